@@ -5,7 +5,7 @@
 base_packages() # SUITE
 {
 	printf '%s\n' dbus openssh-server openssh-client sudo cron iproute2 procps iputils-ping \
-		acl less tmux git ncurses-term ca-certificates \
+		acl less tmux git ncurses-term ca-certificates gpg gpg-agent dropbear-bin tcsh \
 		corosync corosync-qdevice corosync-qnetd \
 		podman crun busybox-static restic nginx-light sqlite3 \
 		libyaml-0-2 libsqlite3-0 libjq1 libjansson4 libmd4c0 libseccomp2 libexpat1 libncursesw6
