@@ -145,7 +145,7 @@ is "$(cat notes.md)" hers
 step="the server uses the deploy key that serve.yml names"
 [ -x /usr/sbin/sshd ] || { echo "remote: passed, but without sshd"; exit 0; }
 "$opsdeck" stop
-LOOPBACK_PORT=$((30000 + $$ % 10000)) "$src/tests/lab/loopback" 1 "$tmp/sshd" >/dev/null
+"$src/tests/lab/loopback" 1 "$tmp/sshd" >/dev/null
 port=$(cut -f 3 "$tmp/sshd/hosts.tsv")
 mkdir "$tmp/state"
 echo "[127.0.0.1]:$port $(cut -d ' ' -f 1,2 "$tmp/sshd/h000/key.pub")" >"$tmp/state/known_hosts"

@@ -26,7 +26,7 @@ has() { printf '%s' "$1" | grep -qF -- "$2" || fail "no \"$2\" in: $1"; }
 field() { sed -n "s/^$1 *//p" | head -n 1; }
 
 # A HOME of its own keeps the shell's start-up files out.
-LOOPBACK_PORT=$((20000 + $$ % 10000)) LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 1 "$tmp/sshd"
+LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 1 "$tmp/sshd"
 port=$(cut -f 3 "$tmp/sshd/hosts.tsv")
 mkdir "$tmp/.ssh" "$tmp/box"
 cp "$tmp/sshd/key" "$tmp/.ssh/id_ed25519"

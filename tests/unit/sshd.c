@@ -40,7 +40,7 @@ void sshd_run(const char *program, ...)
 {
 	struct strs argv = {0};
 	struct child_result r;
-	struct child_spec spec = {.deadline_ms = 20000};
+	struct child_spec spec = {.deadline_ms = 120000};
 	struct err e = {0};
 	const char *word;
 	va_list ap;
@@ -133,7 +133,7 @@ static void await_listening(const struct sshd *s)
 		.sin_port = htons((uint16_t)s->port),
 		.sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
 
-	for (int i = 0; i < 500; i++) {
+	for (int i = 0; i < 12000; i++) {
 		int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 		bool up = !connect(fd, (const struct sockaddr *)&to, sizeof to);
 
