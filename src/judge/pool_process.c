@@ -10,15 +10,19 @@
 #include <string.h>
 #include <sys/types.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/buf.h"
 #include "base/child.h"
+#include "base/clock.h"
 #include "base/loop.h"
 #include "base/mem.h"
 #include "judge/packet.h"
 
 #define CHUNK 65536
+#define STALL_MS 300000 /* elapsed time that a task gets on top of its CPU time */
+#define RECHECK_MS 50
 
 struct pool_process {
 	struct process_spec spec;
@@ -27,6 +31,7 @@ struct pool_process {
 	int to, from;
 	struct loop_io *to_io, *from_io;
 	struct loop_timer *timer;
+	int64_t cpu_end_ms, end_ms; /* limits of the current task: CPU time, and the loop's clock */
 	struct buf out, in;
 	unsigned depth; /* callbacks in progress */
 	bool ended, freed;
@@ -95,12 +100,30 @@ static void end_process(struct pool_process *p, const char *why)
 	leave_callback(p);
 }
 
+/* Return the CPU time that the process has used, or 0 if the system cannot tell. */
+static int64_t cpu_ms(const struct pool_process *p)
+{
+	struct timespec t;
+	clockid_t id;
+
+	if (clock_getcpuclockid(p->pid, &id) || clock_gettime(id, &t))
+		return 0;
+	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
+}
+
+/* A worker has one thread, so it cannot use up its CPU time before as much time has elapsed. */
 static void on_deadline(void *arg)
 {
 	struct pool_process *p = arg;
+	int64_t left_ms = p->cpu_end_ms - cpu_ms(p);
 
 	p->timer = NULL;
-	end_process(p, "took too long");
+	if (left_ms <= 0)
+		end_process(p, "took too long");
+	else if (clock_mono(loop_clock(p->spec.loop)) >= p->end_ms)
+		end_process(p, "stalled");
+	else
+		p->timer = loop_timer_add(p->spec.loop, left_ms + RECHECK_MS, on_deadline, p);
 }
 
 static void handle_frames(struct pool_process *p)
@@ -206,5 +229,10 @@ void process_send(struct pool_process *p, const void *bytes, size_t n)
 void process_deadline(struct pool_process *p, int64_t ms)
 {
 	loop_timer_del(p->timer);
-	p->timer = ms && !p->ended ? loop_timer_add(p->spec.loop, ms, on_deadline, p) : NULL;
+	p->timer = NULL;
+	if (!ms || p->ended)
+		return;
+	p->cpu_end_ms = cpu_ms(p) + ms;
+	p->end_ms = clock_mono(loop_clock(p->spec.loop)) + ms + STALL_MS;
+	p->timer = loop_timer_add(p->spec.loop, ms, on_deadline, p);
 }

@@ -35,7 +35,8 @@ int process_start(
 void process_free(struct pool_process *p);
 /* Queue a frame for sending; the bytes are copied. */
 void process_send(struct pool_process *p, const void *bytes, size_t n);
-/* Set a deadline in ms from now, or clear it with 0. The process is killed when it expires. */
+/* Kill the process once it has used `ms` more of CPU time, so that the load of the machine does not
+ * matter, or when five minutes more than that have elapsed. 0 clears the deadline. */
 void process_deadline(struct pool_process *p, int64_t ms);
 
 #endif

@@ -26,8 +26,8 @@ struct pool_spec {
 	const void *key;       /* the estate's key for redaction tokens; copied */
 	size_t key_len;
 	int workers;	     /* maximum; 0 = 2 */
-	int64_t deadline_ms; /* for judging one request; 0 = 10 s */
-	int64_t load_ms;     /* for loading a catalogue; 0 = 5 minutes */
+	int64_t deadline_ms; /* CPU time for judging one request; 0 = 10 s */
+	int64_t load_ms;     /* CPU time for loading a catalogue; 0 = 5 minutes */
 	/* The first catalogue was already active before a restart: compile each check only when its
 	 * first sample arrives. Otherwise all new checks are compiled before a catalogue becomes
 	 * active. */

@@ -31,6 +31,8 @@
 	"title: t\nabout: a\napplies: everywhere\ncommands: {c: {argv: [/bin/c], read: lines}}\n"
 
 struct world {
+	struct clock clock;
+	int64_t skipped_ms; /* the loop's clock is ahead by this much */
 	struct loop *loop;
 	struct worker_pool *pool;
 	struct catalogue catalogue;
@@ -115,7 +117,7 @@ static void ask(struct world *w, const char *check, const char *out, int64_t now
 	ask_after(w, check, out, NULL, now_ms);
 }
 
-#define AWAIT_MS 60000
+#define AWAIT_MS 120000
 
 static void await(struct world *w, int answers)
 {
@@ -137,13 +139,21 @@ static void judge(struct world *w, const char *check, const char *out, int64_t n
 	await(w, before + 1);
 }
 
+static int64_t read_clock(void *arg)
+{
+	const struct world *w = arg;
+
+	return clock_mono(clock_system()) + w->skipped_ms;
+}
+
 static int setup(void **state)
 {
 	struct world *w = xcalloc(1, sizeof *w);
 	struct pool_spec spec = {.key = "key", .key_len = 3, .deadline_ms = 1000};
 
 	w->self = self_path();
-	w->loop = loop_new(clock_system());
+	w->clock = (struct clock){read_clock, read_clock, w};
+	w->loop = loop_new(&w->clock);
 	spec.loop = w->loop;
 	spec.self = w->self;
 	w->pool = pool_new(&spec);
@@ -468,6 +478,29 @@ static void a_worker_that_is_shot_costs_nothing(void **state)
 	assert_int_equal(w->last.finding.state, FINDING_OK);
 }
 
+static void starve(pid_t pid)
+{
+	kill(pid, SIGSTOP);
+}
+
+static void waiting_for_the_cpu_is_no_hang(void **state)
+{
+	struct world *w = *state;
+
+	load(w);
+	assert_int_equal(each_worker(starve), 1);
+	ask(w, "plain", "a", 1);
+	w->skipped_ms += 60000;
+	loop_step(w->loop, 0);
+	assert_int_equal(pool_stats(w->pool).restarts, 0);
+	/* A worker that never runs again is replaced in the end. */
+	w->skipped_ms += 300000;
+	loop_step(w->loop, 0);
+	assert_int_equal(pool_stats(w->pool).restarts, 1);
+	await(w, 1);
+	assert_int_equal(w->last.finding.state, FINDING_OK);
+}
+
 static void has_its_walls(pid_t pid)
 {
 	char path[64], line[256];
@@ -662,6 +695,7 @@ int main(int argc, char **argv)
 		T(a_hang_gives_unknown_and_says_why),
 		T(a_memory_bomb_ends_only_its_worker),
 		T(a_worker_that_is_shot_costs_nothing),
+		T(waiting_for_the_cpu_is_no_hang),
 		T(every_worker_stands_behind_its_walls),
 		T(the_libraries_read_behind_the_walls),
 		T(a_program_that_is_no_worker_is_told),
