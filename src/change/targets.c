@@ -222,8 +222,22 @@ int target_parse_taken(struct target *t, const struct redact *redact, const stru
 	return rc < 0 ? -1 : 0;
 }
 
-/* The first line of an error that is more than "there is no such file", or NULL. */
-static const char *real_error(const char *errtext)
+/* tar also complains when a folder above the file, or another file of a managed folder, changes
+ * while it is read. In folders like /etc that can happen at any time. */
+static bool is_other_change(const char *line, const char *path)
+{
+	char *own = xasprintf("/%s: ", path_base(path)), *top = xasprintf("tar: %s: ", path + 1);
+	bool other = !strstr(line, own) && !str_starts(line, top);
+
+	free(own);
+	free(top);
+	return other && (str_ends(line, ": file changed as we read it") ||
+				str_ends(line, ": File removed before we read it"));
+}
+
+/* The first line of errtext that says that the file could not be read, or NULL. A missing file is
+ * no error. */
+static const char *real_error(const char *errtext, const char *path)
 {
 	static const char *const harmless[] = {": Cannot stat: No such file or directory",
 		"tar: Exiting with failure status due to previous errors",
@@ -232,7 +246,7 @@ static const char *real_error(const char *errtext)
 	while (*errtext) {
 		size_t n = strcspn(errtext, "\n");
 		char *line = xstrndup(errtext, n);
-		bool known = !n;
+		bool known = !n || is_other_change(line, path);
 
 		for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++)
 			known = known || strstr(line, harmless[i]);
@@ -247,10 +261,10 @@ static const char *real_error(const char *errtext)
 static int check_exit(
 	const char *path, bool sandbox, int exit_status, const char *errtext, struct err *e)
 {
-	const char *why = real_error(errtext);
+	const char *why = real_error(errtext, path);
 	int len;
 
-	if (exit_status == 0 || (exit_status == 2 && !why))
+	if (exit_status == 0 || (exit_status <= 2 && !why && strstr(errtext, "tar: ")))
 		return 0;
 	why = why ? why : errtext;
 	len = (int)strcspn(why, "\n");

@@ -831,6 +831,34 @@ static void every_difference_is_found(void **state)
 	}
 }
 
+static void only_a_change_of_the_file_itself_spoils_a_read(void **state)
+{
+	static const struct {
+		const char *said;
+		int rc;
+	} cases[] = {
+		{"tar: etc: file changed as we read it\n", 0},
+		{"tar: .: file changed as we read it\n", 0},
+		{"tar: ./other: File removed before we read it\n", 0},
+		{"tar: etc/motd: file changed as we read it\n", -1},
+		{"tar: ./motd: file changed as we read it\n", -1},
+		{"sudo: unable to resolve host here\n", -1},
+		{"", -1},
+	};
+	static const char archive[1024];
+	struct world *w = *state;
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct target t;
+
+		assert_int_equal(
+			target_parse(&t, NULL, &(struct redact){0}, &w->host, "/etc/motd", false, 1,
+				archive, sizeof archive, cases[i].said, &w->error),
+			cases[i].rc);
+		target_release(&t);
+	}
+}
+
 #define T(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int main(void)
@@ -863,6 +891,7 @@ int main(void)
 		T(a_secret_is_read_but_not_kept),
 		T(a_reader_needs_the_file_and_its_folders),
 		T(every_difference_is_found),
+		T(only_a_change_of_the_file_itself_spoils_a_read),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
