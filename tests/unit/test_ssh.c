@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <dlfcn.h>
 #include <poll.h>
 #include <pwd.h>
 #include <signal.h>
@@ -15,6 +16,7 @@
 #include <unistd.h>
 
 #include <cmocka.h>
+#include <libssh2.h>
 
 #include "base/clock.h"
 #include "base/file.h"
@@ -249,6 +251,48 @@ static void takes_input_and_long_scripts(void **state)
 		buf_finish(&expected);
 		free(input);
 	}
+	end(&s);
+}
+
+/* If set, the next read of stderr creates this file, and lasts until the channel is closed. */
+static const char *stderr_gate;
+
+ssize_t libssh2_channel_read_ex(LIBSSH2_CHANNEL *channel, int stream, char *into, size_t n)
+{
+	ssize_t (*real)(LIBSSH2_CHANNEL *, int, char *, size_t);
+	struct err e;
+
+	*(void **)&real = dlsym(RTLD_NEXT, "libssh2_channel_read_ex");
+	if (stream && stderr_gate) {
+		assert_int_equal(file_write(stderr_gate, "", 0, 0600, &e), 0);
+		stderr_gate = NULL;
+		while (libssh2_channel_wait_closed(channel)) {
+			poll(NULL, 0, 10);
+			real(channel, stream, into, n);
+		}
+	}
+	return real(channel, stream, into, n);
+}
+
+static void output_that_arrives_between_two_reads_is_seen(void **state)
+{
+	char script[256], gate[128];
+	struct setup s;
+	struct outcome o;
+
+	(void)state;
+	begin(&s, NULL);
+	stderr_gate = sshd_path(&s.sshd, "gate", gate, sizeof gate);
+	snprintf(script, sizeof script, "until [ -e %s ]; do sleep 0.05; done; echo late", gate);
+	start(&s, &o, script);
+	while (stderr_gate && !o.done)
+		loop_step(s.loop, -1);
+	/* The host has sent everything, so there is nothing to wait for. */
+	ahead_ms += DEADLINE_MS;
+	await(&s, &o);
+	assert_ran(&o);
+	assert_string_equal(buf_str(&o.r.out), "late\n");
+	finish(&o);
 	end(&s);
 }
 
@@ -814,6 +858,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(runs_scripts_on_one_held_session),
 		cmocka_unit_test(takes_input_and_long_scripts),
+		cmocka_unit_test(output_that_arrives_between_two_reads_is_seen),
 		cmocka_unit_test(max_sessions_1_is_enough),
 		cmocka_unit_test(an_agent_signs),
 		cmocka_unit_test(only_known_keys_are_logged_in_to),

@@ -107,11 +107,17 @@ static bool is_failure(int rc)
 enum step_result channel_transfer(struct session *s, struct err *e)
 {
 	struct transport_run *r = s->runs;
-	int in = write_input(s);
-	int out = read_stream(s, 0, &r->result.out);
-	int err = read_stream(s, SSH_EXTENDED_DATA_STDERR, &r->result.err);
-	bool failed = is_failure(in) || is_failure(out) || is_failure(err);
+	uint64_t before;
+	bool failed;
 
+	/* Each libssh2 call takes in all that has arrived, also what an earlier call waited for.
+	 * poll(2) would not report that again, so repeat until a pass reads nothing. */
+	do {
+		before = s->conn->received;
+		failed = is_failure(write_input(s));
+		failed |= is_failure(read_stream(s, 0, &r->result.out));
+		failed |= is_failure(read_stream(s, SSH_EXTENDED_DATA_STDERR, &r->result.err));
+	} while (s->conn->received != before && !failed && r->received <= r->received_max);
 	if (r->received > r->received_max) {
 		err_set(e, ERR_LIMIT, "stopped: too much output");
 		return STEP_FAILED;
