@@ -238,6 +238,7 @@ static int read_host_fields(
 		load_choice(l, d, what, "transport", transports, &transport) ||
 		load_names(l, d, what, "tags", false, &h->tags) ||
 		load_names(l, d, what, "without", false, &h->without) ||
+		load_name(l, d, what, "behind", false, &h->behind) ||
 		load_text(l, d, what, &sandbox, &h->sandbox) ||
 		(doc_get(d, "replay") && load_text(l, d, what, &replay, &h->replay)) ||
 		load_duration(l, d, what, "deadline", 1, 3600, &h->deadline_ms))
@@ -251,7 +252,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 {
 	static const char *const keys[] = {"address", "port", "transport", "tags", "params",
 		"managed", "services", "without", "look", "apply", "deadline", "sandbox", "replay",
-		NULL};
+		"behind", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];
@@ -273,6 +274,21 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 	return 0;
 }
 
+static int check_behind(const struct fleet_reader *r, const struct doc *hosts)
+{
+	for (size_t i = 0; i < r->f->host_count; i++) {
+		const struct host *h = &r->f->hosts[i];
+
+		for (int links = 0; h && h->behind; h = fleet_host(r->f, h->behind))
+			if (++links > BEHIND_MAX)
+				return load_err(&r->l, doc_get(doc_get(hosts, h->name), "behind"),
+					"behind in host %s makes a circle, or a chain of more than "
+					"%d hosts: remove it",
+					h->name, BEHIND_MAX);
+	}
+	return 0;
+}
+
 static int read_hosts(struct fleet_reader *r, const struct doc *top)
 {
 	const struct doc *hosts = doc_get(top, "hosts");
@@ -288,20 +304,8 @@ static int read_hosts(struct fleet_reader *r, const struct doc *top)
 			read_host(r, doc_key(hosts, i), doc_value(hosts, i)))
 			return -1;
 	}
-	return 0;
-}
-
-/* Look the name up in the map, which has an index. r->f->hosts has the same order. */
-static struct host *find_host(
-	const struct fleet_reader *r, const struct doc *hosts, const char *name)
-{
-	const struct doc *d = doc_get(hosts, name);
-
-	for (size_t i = 0; d && i < r->f->host_count; i++) {
-		if (doc_value(hosts, i) == d)
-			return &r->f->hosts[i];
-	}
-	return NULL;
+	fleet_index(r->f);
+	return check_behind(r, hosts);
 }
 
 static int read_group(struct fleet_reader *r, const struct doc *top, const char *group)
@@ -315,10 +319,10 @@ static int read_group(struct fleet_reader *r, const struct doc *top, const char 
 	if (load_texts(&r->l, groups, "groups", &members, true, &names))
 		rc = -1;
 	for (size_t i = 0; !rc && i < names.n; i++) {
-		struct host *h = find_host(r, doc_get(top, "hosts"), names.v[i]);
+		const struct host *h = fleet_host(r->f, names.v[i]);
 
 		if (h)
-			strs_add(&h->groups, group);
+			strs_add(&r->f->hosts[h - r->f->hosts].groups, group);
 		else
 			rc = load_err(&r->l, load_item(groups, group, i),
 				"group %s names \"%.64s\", which is not in hosts", group,

@@ -45,6 +45,7 @@ void host_finish(struct host *h)
 		free(h->services[i].unit);
 	free(h->services);
 	strs_finish(&h->without);
+	free(h->behind);
 	*h = (struct host){0};
 }
 
@@ -56,13 +57,39 @@ void fleet_free(struct fleet *f)
 	for (size_t i = 0; i < f->host_count; i++)
 		host_finish(&f->hosts[i]);
 	free(f->hosts);
+	free(f->by_name);
 	strs_finish(&f->groups);
 	free(f);
 }
 
+static int has_name(const void *name, const void *host)
+{
+	return strcmp(name, (*(struct host *const *)host)->name);
+}
+
+static int by_name(const void *a, const void *b)
+{
+	return has_name((*(struct host *const *)a)->name, b);
+}
+
+void fleet_index(struct fleet *f)
+{
+	f->by_name = xreallocarray(f->by_name, f->host_count + 1, sizeof *f->by_name);
+	for (size_t i = 0; i < f->host_count; i++)
+		f->by_name[i] = &f->hosts[i];
+	qsort(f->by_name, f->host_count, sizeof *f->by_name, by_name);
+}
+
 const struct host *fleet_host(const struct fleet *f, const char *name)
 {
-	for (size_t i = 0; f && name && i < f->host_count; i++)
+	if (!f || !name)
+		return NULL;
+	if (f->by_name) {
+		struct host **h = bsearch(name, f->by_name, f->host_count, sizeof *h, has_name);
+
+		return h ? *h : NULL;
+	}
+	for (size_t i = 0; i < f->host_count; i++)
 		if (str_eq(f->hosts[i].name, name))
 			return &f->hosts[i];
 	return NULL;

@@ -38,6 +38,8 @@ struct managed_service {
 	bool restart, reload;
 };
 
+#define BEHIND_MAX 16 /* links in a chain of `behind` */
+
 struct host {
 	char *name;
 	char *address; /* "" for TRANSPORT_LOCAL */
@@ -55,13 +57,15 @@ struct host {
 	struct managed_service *services;
 	size_t service_count, service_cap;
 	struct strs without; /* checks not to run */
+	char *behind; /* what it depends on: another host, or a name such as a switch's; or NULL */
 };
 
 struct fleet {
 	char *estate;
 	struct host *hosts; /* in the order of the file */
 	size_t host_count, host_cap;
-	struct strs groups; /* sorted */
+	struct host **by_name; /* see fleet_index; or NULL */
+	struct strs groups;    /* sorted */
 	int64_t sweep_every_ms;
 	int64_t deadline_ms; /* default for hosts */
 	int width;	     /* hosts to sweep at once */
@@ -69,6 +73,8 @@ struct fleet {
 
 void host_finish(struct host *h);
 void fleet_free(struct fleet *f);
+/* Make fleet_host fast. No host may be added afterwards. */
+void fleet_index(struct fleet *f);
 /* These return NULL if there is none. */
 const struct host *fleet_host(const struct fleet *f, const char *name);
 const struct managed *host_managed(const struct host *h, const char *path);

@@ -31,7 +31,7 @@ static const char whole[] = "estate: homelab\n"
 			    "    apply: Max.Muster@example.org\n"
 			    "    deadline: 5s\n"
 			    "  here: {transport: local, sandbox: /home/max/sandbox}\n"
-			    "  nas: {address: nas.example}\n"
+			    "  nas: {address: nas.example, behind: switch-2}\n"
 			    "  old: {transport: replay, replay: samples/old}\n";
 
 static void reads_a_whole_fleet(void **state)
@@ -74,6 +74,7 @@ static void reads_a_whole_fleet(void **state)
 	assert_string_equal(h->params, "{\"sandbox\":\"/home/max/sandbox\",\"name\":\"here\"}");
 	assert_int_equal(h->deadline_ms, 20000);
 	assert_int_equal(fleet_host(f, "nas")->port, 22);
+	assert_string_equal(fleet_host(f, "nas")->behind, "switch-2");
 	fleet_free(f);
 }
 
@@ -127,6 +128,8 @@ static void names_every_mistake(void **state)
 		{HOST("look: ALL"), "fleet.yml:3:28: look in host web1 must be a login name"},
 		{HOST("apply: -max"), "fleet.yml:3:29: apply in host web1 must be a login name"},
 		{HOST("apply: \"CORP\\\\max\""), "fleet.yml:3:29: apply in host web1 must be"},
+		{HOST("behind: web1"), "fleet.yml:3:30: behind in host web1 makes a circle"},
+		{HOST("behind: A B"), "fleet.yml:3:30: behind in host web1 must be a name"},
 		{HOST("deadline: soon"), "fleet.yml:3:32: deadline in host web1 must be a time"},
 		{HOST("managed: [{}]"), "fleet.yml:3:32: managed of host web1 has no path: add"},
 		{HOST("managed: [{path: etc/x}]"),
