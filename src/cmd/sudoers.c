@@ -10,6 +10,7 @@
 #include "cmd/place.h"
 #include "cmd/worktree.h"
 #include "estate/sudoers.h"
+#include "estate/sudoers_install.h"
 #include "estate/intent.h"
 #include "port/repo/repo.h"
 #include "change/intake.h"
@@ -74,10 +75,12 @@ static int render(struct cmd *c, const struct intent *in, struct buf *out, struc
 	const struct host *h;
 
 	if (c->option[OPTION_ALL])
-		return sudoers_render_script(out, in->fleet, in->catalogue, e);
+		return sudoers_installer_all(out, in->fleet, in->catalogue, e);
 	h = fleet_host(in->fleet, c->args[0]);
 	if (!h)
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", c->args[0]);
+	if (c->option[OPTION_SCRIPT_FORM])
+		return sudoers_installer(out, in->catalogue, h, e);
 	return sudoers_render(out, in->catalogue, h, e);
 }
 
@@ -88,13 +91,16 @@ static int run_sudoers(struct cmd *c, struct err *e)
 	struct intent *in;
 	int rc;
 
-	if (all != script || all == (c->arg_count == 1))
+	if ((all && !script) || all == (c->arg_count == 1))
 		return err_set(e, ERR_INPUT,
-			"usage: opsdeck sudoers HOST, or opsdeck sudoers --all --script");
+			"usage: opsdeck sudoers HOST [--script], or opsdeck sudoers --all "
+			"--script");
 	if (load(c, &in, e))
 		return -1;
 	rc = render(c, in, &text, e);
-	if (!rc)
+	if (!rc && !text.len)
+		out_note("%s needs no " SUDOERS_FILE, c->args[0]);
+	else if (!rc)
 		out_text(buf_str(&text), text.len);
 	buf_finish(&text);
 	intent_free(in);
@@ -103,7 +109,7 @@ static int run_sudoers(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_sudoers = {
 	.name = "sudoers",
-	.args = "HOST | --all --script",
+	.args = "HOST [--script] | --all --script",
 	.help = "print the sudoers file that a host needs",
 	.group = GROUP_ESTATE,
 	.options = OPT(ALL) | OPT(SCRIPT_FORM) | OPT(WORKTREE),

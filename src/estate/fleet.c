@@ -216,6 +216,24 @@ static int read_logins(
 	return 0;
 }
 
+static int read_sudo(const struct load *l, const struct doc *d, const char *what, struct host *h)
+{
+	static const char *const modes[] = {
+		[SUDO_LINES] = "lines", [SUDO_ALL] = "all", [SUDO_NONE] = "none", NULL};
+	struct load_text found = {.key = "found",
+		.max = 1024,
+		.ok = path_is_clean_absolute,
+		.want = "a list of absolute paths"};
+	int mode = SUDO_LINES;
+
+	if (load_choice(l, d, what, "sudo", modes, &mode) ||
+		load_texts(l, d, what, &found, true, &h->found))
+		return -1;
+	h->sudo = (enum sudo_mode)mode;
+	h->has_found = doc_get(d, "found");
+	return 0;
+}
+
 static int read_host_fields(
 	const struct load *l, const struct doc *d, const char *what, struct host *h)
 {
@@ -252,7 +270,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 {
 	static const char *const keys[] = {"address", "port", "transport", "tags", "params",
 		"managed", "services", "without", "look", "apply", "deadline", "sandbox", "replay",
-		"behind", NULL};
+		"sudo", "found", "behind", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];
@@ -267,7 +285,8 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 		h->user[i] = xstrdup(r->user[i]);
 	if (read_host_fields(l, d, what, h) || check_transport(l, d, what, h) ||
 		read_params(l, d, what, h) || read_logins(l, d, what, h->user) ||
-		read_managed(l, d, what, h) || read_services(l, d, what, h))
+		read_managed(l, d, what, h) || read_services(l, d, what, h) ||
+		read_sudo(l, d, what, h))
 		return -1;
 	if (!h->address)
 		h->address = xstrdup("");

@@ -25,6 +25,8 @@ libcore_a_SOURCES += \
 	src/estate/sudoers.h \
 	src/estate/sudoers_allows.c \
 	src/estate/sudoers_allows.h \
+	src/estate/sudoers_install.c \
+	src/estate/sudoers_install.h \
 	src/estate/sudoers_match.c \
 	src/estate/sudoers_match.h \
 	src/estate/sudoers_read.c \

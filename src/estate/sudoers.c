@@ -7,8 +7,12 @@
 
 #include "base/buf.h"
 #include "base/file.h"
+#include "base/hash.h"
 #include "estate/check_argv.h"
 #include "estate/sudoers_read.h"
+
+#define CHECKSUM "# checksum "
+#define CHECKSUM_DIGITS 16
 
 static void add_word(struct buf *out, const char *word)
 {
@@ -48,13 +52,13 @@ int sudo_line(struct buf *out, const char *login, const struct strs *argv, struc
 	return 0;
 }
 
-/* Add the line unless it is there already. Frees the argv. */
+/* Add the line unless it is there already, or is for root. Frees the argv. */
 static int add_line(struct strs *out, const char *login, struct strs *argv, struct err *e)
 {
 	struct buf b = {0};
 	int rc = sudo_line(&b, login, argv, e);
 
-	if (!rc && !strs_has(out, buf_str(&b)))
+	if (!rc && !str_eq(login, "root") && !strs_has(out, buf_str(&b)))
 		strs_add(out, buf_str(&b));
 	buf_finish(&b);
 	strs_finish(argv);
@@ -83,7 +87,7 @@ int sudo_lines_for_check(
 		const struct check_command *cmd = &c->commands[i];
 		struct strs items = {0};
 
-		if (!cmd->sudo)
+		if (!cmd->sudo || host_lacks(h, cmd->present))
 			continue;
 		rc = cmd->each ? check_command_items(&items, cmd, h, e)
 			       : add_command(out, cmd, h, NULL, e);
@@ -157,6 +161,8 @@ int sudo_lines_for_host(
 {
 	struct strs all = {0};
 
+	if (h->sudo != SUDO_LINES || !host_uses_sudo(h))
+		return 0;
 	if (all_lines(&all, c, h, e)) {
 		strs_finish(&all);
 		return err_prefix(e, "host %s", h->name);
@@ -179,7 +185,8 @@ static bool has_login(const struct strs *lines, const char *login)
 }
 
 /* Use only settings that both sudo and sudo-rs know. Turn use_pty off: a pty would alter what the
- * commands read and write through pipes. */
+ * commands read and write through pipes. Any login but opsdeck's own may be a person's, whose
+ * settings must stay as they are. */
 static void render_defaults(struct buf *out, const struct strs *lines, const struct host *h)
 {
 	for (int i = 0; i < IDENTITY_COUNT; i++) {
@@ -187,20 +194,30 @@ static void render_defaults(struct buf *out, const struct strs *lines, const str
 
 		if (i && str_eq(login, h->user[0]))
 			continue;
-		if (has_login(lines, login))
+		if (str_starts(login, "opsdeck-") && has_login(lines, login))
 			buf_addf(out, "Defaults:%s env_reset, !use_pty\n", login);
 	}
 }
 
+static void add_checksum(struct buf *out, const char *text, size_t n)
+{
+	char hex[SHA256_HEX];
+
+	sha256_hex(hex, text, n);
+	buf_addf(out, CHECKSUM "%.*s\n", CHECKSUM_DIGITS, hex);
+}
+
 static void render(struct buf *out, const struct strs *lines, const struct host *h)
 {
+	size_t start = out->len;
 	bool was_look = false;
 
-	buf_addf(out,
-		"# %s: what opsdeck needs on %s, and nothing more.\n"
-		"# Written by `opsdeck sudoers`; the name sorts last on purpose. %s only reads;\n"
-		"# %s is as good as root for the paths and services below.\n",
-		SUDOERS_FILE, h->name, h->user[IDENTITY_LOOK], h->user[IDENTITY_APPLY]);
+	buf_adds(out,
+		"# " SUDOERS_FILE ": what opsdeck needs here, and nothing more.\n"
+		"# Do not edit it: `opsdeck enrol` replaces it. The name sorts last on purpose.\n");
+	if (h->managed_count || h->service_count)
+		buf_addf(out, "# %s is as good as root for the paths and services below.\n",
+			h->user[IDENTITY_APPLY]);
 	render_defaults(out, lines, h);
 	for (size_t i = 0; i < lines->n; i++) {
 		bool look = is_login_line(lines->v[i], h->user[IDENTITY_LOOK]);
@@ -208,6 +225,7 @@ static void render(struct buf *out, const struct strs *lines, const struct host 
 		buf_addf(out, "%s%s\n", !i || look != was_look ? "\n" : "", lines->v[i]);
 		was_look = look;
 	}
+	add_checksum(out, out->data + start, out->len - start);
 }
 
 int sudoers_render(struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
@@ -215,87 +233,39 @@ int sudoers_render(struct buf *out, const struct catalogue *c, const struct host
 	struct strs lines = {0};
 	int rc = sudo_lines_for_host(&lines, c, h, e);
 
-	if (!rc)
+	if (!rc && lines.n)
 		render(out, &lines, h);
 	strs_finish(&lines);
 	return rc;
 }
 
-static const char script_head[] =
-	"#!/bin/sh\n"
-	"# Puts opsdeck's sudoers file in place. Read it, then run it as root on each host:\n"
-	"#   sh SCRIPT HOST      checks the file with visudo and installs it\n"
-	"#   sh SCRIPT           lists the hosts it knows\n"
-	"set -eu\n"
-	"file=" SUDOERS_FILE "\n"
-	"\n"
-	"# Checked beside its place under a name that sudo ignores (a dot), then renamed.\n"
-	"put() {\n"
-	"\tumask 077\n"
-	"\tnew=$(dirname \"$file\")/.opsdeck.new\n"
-	"\ttrap 'rm -f \"$new\"' EXIT\n"
-	"\tcat >\"$new\"\n"
-	"\tchown 0:0 \"$new\"\n"
-	"\tchmod 0440 \"$new\"\n"
-	"\tvisudo -cqf \"$new\" || { echo \"opsdeck: visudo refuses the file\" >&2; exit 1; }\n"
-	"\tfor other in \"$(dirname \"$file\")\"/*; do\n"
-	"\t\tcase ${other##*/} in\n"
-	"\t\tzz-opsdeck | *.* | *~) ;;\n"
-	"\t\t*) [ \"$(printf '%s\\n' \"$other\" \"$file\" | LC_ALL=C sort | tail -n 1)\" = "
-	"\"$file\" ] ||\n"
-	"\t\t\t{ echo \"opsdeck: $other sorts after $file: rename it first\" >&2; exit 1; } ;;\n"
-	"\t\tesac\n"
-	"\tdone\n"
-	"\tif [ -e \"$file\" ]; then cp -p \"$file\" \"$new.was\"; fi\n"
-	"\tmv -f \"$new\" \"$file\"\n"
-	"\tif ! visudo -cq; then\n"
-	"\t\tif [ -e \"$new.was\" ]; then mv -f \"$new.was\" \"$file\"; else rm -f \"$file\"; fi\n"
-	"\t\techo \"opsdeck: visudo refuses the whole set; put back as it was\" >&2\n"
-	"\t\texit 1\n"
-	"\tfi\n"
-	"\trm -f \"$new.was\"\n"
-	"\techo \"opsdeck: $file is in place\"\n"
-	"}\n"
-	"\n"
-	"need_root() { [ \"$(id -u)\" = 0 ] || { echo \"opsdeck: run this as root\" >&2; exit 1; "
-	"}; }\n"
-	"\n"
-	"case ${1-} in\n";
-
-static int script_host(struct buf *out, struct strs *names, const struct catalogue *c,
-	const struct host *h, struct err *e)
+bool sudoers_is_intact(const char *text, size_t n)
 {
-	struct strs lines = {0};
-	int rc = sudo_lines_for_host(&lines, c, h, e);
+	struct buf line = {0};
+	size_t len = strlen(CHECKSUM) + CHECKSUM_DIGITS + 1;
+	bool intact;
 
-	if (!rc && lines.n) {
-		strs_add(names, h->name);
-		/* No line can equal the delimiter: each begins with '#', "Defaults" or a login. */
-		buf_addf(out, "%s)\n\tneed_root\n\tput <<'=OPSDECK='\n", h->name);
-		render(out, &lines, h);
-		buf_adds(out, "=OPSDECK=\n\t;;\n");
+	if (n < len)
+		return false;
+	add_checksum(&line, text, n - len);
+	intact = !memcmp(line.data, text + n - len, len);
+	buf_finish(&line);
+	return intact;
+}
+
+void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h)
+{
+	for (size_t i = 0; i < c->check_count; i++) {
+		const struct check *one = &c->checks[i];
+
+		if (one->on_bastion || (h && !check_applies(one, h)))
+			continue;
+		for (size_t k = 0; k < one->command_count; k++) {
+			const struct check_command *cmd = &one->commands[k];
+
+			if (cmd->sudo && cmd->present && !strs_has(out, cmd->present))
+				strs_add(out, cmd->present);
+		}
 	}
-	strs_finish(&lines);
-	return rc;
-}
-
-int sudoers_render_script(
-	struct buf *out, const struct fleet *f, const struct catalogue *c, struct err *e)
-{
-	struct strs names = {0};
-	char *all;
-	int rc = 0;
-
-	buf_adds(out, script_head);
-	for (size_t i = 0; !rc && i < f->host_count; i++)
-		rc = script_host(out, &names, c, &f->hosts[i], e);
-	all = strs_join(&names, " ");
-	buf_addf(out,
-		"\"\") echo \"hosts: %s\" ;;\n"
-		"*) echo \"opsdeck: no host $1 here\" >&2; exit 2 ;;\n"
-		"esac\n",
-		all);
-	free(all);
-	strs_finish(&names);
-	return rc;
+	strs_sort(out);
 }

@@ -25,12 +25,16 @@ int sudo_lines_for_check(
 int sudo_lines_for_host(struct strs *out, const struct catalogue *c, const struct host *h,
 	struct err *e) WARN_UNUSED;
 
-/* Write the whole file for one host. */
+/* Append the whole file for one host; nothing if the host needs none. Hosts with the same needs get
+ * the same text. */
 int sudoers_render(struct buf *out, const struct catalogue *c, const struct host *h,
 	struct err *e) WARN_UNUSED;
-/* Write a shell script with the files of all hosts. Run as root on a host, `sh SCRIPT HOST` checks
- * its file with visudo and installs it. */
-int sudoers_render_script(struct buf *out, const struct fleet *f, const struct catalogue *c,
-	struct err *e) WARN_UNUSED;
+/* True if the text ends with the checksum that sudoers_render gives it. This tells an older file
+ * from an edited one, but anybody can compute it. */
+bool sudoers_is_intact(const char *text, size_t n);
+
+/* Add the paths on which the lines of a host depend, and sort `out`. Those that exist there belong
+ * in its `found`. If `h` is NULL, add those of all checks. */
+void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h);
 
 #endif

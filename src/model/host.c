@@ -45,6 +45,7 @@ void host_finish(struct host *h)
 		free(h->services[i].unit);
 	free(h->services);
 	strs_finish(&h->without);
+	strs_finish(&h->found);
 	free(h->behind);
 	*h = (struct host){0};
 }
@@ -125,6 +126,17 @@ const struct managed_service *host_service(const struct host *h, const char *uni
 		if (str_eq(h->services[i].unit, unit))
 			return &h->services[i];
 	return NULL;
+}
+
+bool host_uses_sudo(const struct host *h)
+{
+	return h->sudo != SUDO_NONE &&
+	       !(str_eq(h->user[IDENTITY_LOOK], "root") && str_eq(h->user[IDENTITY_APPLY], "root"));
+}
+
+bool host_lacks(const struct host *h, const char *path)
+{
+	return path && h->has_found && !strs_has(&h->found, path);
 }
 
 bool host_in_sandbox(const struct host *h, const char *path)

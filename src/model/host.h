@@ -22,6 +22,13 @@ enum transport_kind {
 /* The two SSH logins of a host. The host's sudoers reference says what each may do. */
 enum identity { IDENTITY_LOOK, IDENTITY_APPLY, IDENTITY_COUNT };
 
+/* What a host's logins may do with sudo. */
+enum sudo_mode {
+	SUDO_LINES, /* what opsdeck's sudoers file allows, once it is installed */
+	SUDO_ALL,   /* everything, without a password: no file is needed */
+	SUDO_NONE,  /* nothing: checks that need root do not run */
+};
+
 /* A file that opsdeck may replace on a host, or a folder from which it may remove any file.
  * `opsdeck sudoers` prints the permissions for it. */
 struct managed {
@@ -57,6 +64,9 @@ struct host {
 	struct managed_service *services;
 	size_t service_count, service_cap;
 	struct strs without; /* checks not to run */
+	enum sudo_mode sudo;
+	struct strs found; /* the paths of the checks' `present` that exist there */
+	bool has_found;	   /* false if fleet.yml does not say */
 	char *behind; /* what it depends on: another host, or a name such as a switch's; or NULL */
 };
 
@@ -82,6 +92,11 @@ const struct managed *host_managed(const struct host *h, const char *path);
 const struct managed *host_managed_folder(const struct host *h, const char *path);
 bool managed_is_folder(const struct managed *m);
 const struct managed_service *host_service(const struct host *h, const char *unit);
+/* False with `sudo: none`, and if both logins are root. */
+bool host_uses_sudo(const struct host *h);
+/* True if fleet.yml lists what was found on the host, and `path` is not among it. False for NULL.
+ */
+bool host_lacks(const struct host *h, const char *path);
 /* True if the path lies below the host's sandbox folder. */
 bool host_in_sandbox(const struct host *h, const char *path);
 

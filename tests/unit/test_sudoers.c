@@ -17,6 +17,7 @@
 #include "estate/check.h"
 #include "estate/fleet.h"
 #include "estate/sudoers.h"
+#include "estate/sudoers_install.h"
 #include "estate/sudoers_allows.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
@@ -214,7 +215,7 @@ static const char fleet_text[] =
 	"    managed: [{path: /etc/sudoers.d/luna, mode: \"0440\"}, {path: /etc/key, secret: "
 	"true}]\n"
 	"    services: [{unit: nginx.service, may: [restart, reload]}]\n"
-	"  nas: {address: b}\n"
+	"  nas: {address: b, sudo: none}\n"
 	"  db1: {address: c, look: Max, apply: max.muster@example.org, managed: [{path: "
 	"/etc/x}]}\n";
 static const char check_text[] = "title: t\nabout: a\napplies: {tags: [linux]}\ncommands:\n"
@@ -400,7 +401,7 @@ static void the_shell_takes_the_script(void **state)
 	struct err e = {0};
 
 	(void)state;
-	assert_int_equal(sudoers_render_script(&b, s.f, s.c, &e), 0);
+	assert_int_equal(sudoers_installer_all(&b, s.f, s.c, &e), 0);
 	estate_finish(&s);
 	assert_non_null(strstr(buf_str(&b), "\nweb1)\n"));
 	assert_null(strstr(buf_str(&b), "\nnas)\n"));
