@@ -301,3 +301,56 @@ estate_make()
 	estate_adopt
 	sweep
 }
+
+# ---- signatures and the remote
+
+# sign_with ssh|gpg: from now on max signs commits, with a new key. Call it after estate_make.
+sign_with()
+{
+	# shellcheck disable=SC2016 # the bastion's shell expands these
+	case $1 in
+	ssh)
+		as max sh -ec 'rm -f ~/signing; ssh-keygen -q -t ed25519 -N "" -f ~/signing
+			echo "max@lab.example $(cat ~/signing.pub)" >~/allowed_signers
+			git config --global gpg.ssh.allowedSignersFile ~/allowed_signers
+			git config --global gpg.format ssh
+			git config --global user.signingkey ~/signing.pub'
+		;;
+	gpg)
+		as max sh -ec 'gpg -q --batch --yes --passphrase "" --quick-gen-key "Max <max@lab.example>" ed25519 sign never
+			git config --global gpg.format openpgp
+			git config --global user.signingkey max@lab.example'
+		;;
+	esac
+	as max git config --global commit.gpgsign true
+}
+
+# Give the ops repo a remote that has its commits: the account `forge` on the bastion, which the server reaches over
+# SSH with a deploy key. Restarts the server.
+remote_make()
+{
+	# shellcheck disable=SC2016 # the bastion's shell expands these
+	on bastion sh -ec 'id forge >/dev/null 2>&1 || useradd -m -s /usr/bin/git-shell forge
+		cd /home/forge; rm -rf ops.git .ssh; mkdir .ssh
+		ssh-keygen -q -t ed25519 -N "" -f /etc/opsdeck/deploy; chown opsdeck /etc/opsdeck/deploy
+		cp /etc/opsdeck/deploy.pub .ssh/authorized_keys
+		runuser -u opsdeck -- git -C /srv/ops.git bundle create -q - main >bundle
+		git clone -q --bare -b main bundle ops.git; chown -R forge: .
+		runuser -u opsdeck -- git -C /srv/ops.git remote add origin "forge@$1:ops.git"
+		sed -i "s|^keys: {|&deploy: /etc/opsdeck/deploy, |" /etc/opsdeck/serve.yml
+		systemctl restart opsdeck.service' sh "$("$lab" addr bastion)"
+	until_true 60 "the restarted server" deck max sweep
+}
+remote_git() { on bastion runuser -u forge -- git -C /home/forge/ops.git "$@"; }
+remote_is_at() { [ "$(remote_git rev-parse main)" = "$1" ]; }
+
+# signed_and_pushed ID: the last commit records that proposal, has a good signature of max, and reaches the remote.
+signed_and_pushed()
+{
+	local tip said
+	tip=$(ops_git rev-parse main)
+	holds "$(ops_git log -1 --format=%B "$tip")" "^Proposal: $1\$" "the last commit"
+	said=$(as max sh -ec "git fetch -q; git verify-commit $tip" 2>&1) || fail "git verify-commit: $said"
+	holds "$said" 'Good .*signature.*max@lab[.]example' "git verify-commit"
+	until_true 60 "$1 on the remote" remote_is_at "$tip"
+}

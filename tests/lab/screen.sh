@@ -21,7 +21,7 @@ screen_close()
 }
 
 screen_print() { tmux -u -L "$screen_of" capture-pane -p 2>/dev/null || true; }
-screen_has() { screen_print | grep -Eq -- "$1"; }
+screen_has() { grep -Eq -- "$1" <<<"$(screen_print)"; }
 
 # screen_wait PATTERN [SECONDS]
 screen_wait()
@@ -32,3 +32,28 @@ screen_lacks() { ! screen_has "$1" || fail "on the screen: $1"; }
 
 keys() { tmux -L "$screen_of" send-keys "$@"; }
 type_text() { tmux -L "$screen_of" send-keys -l "$1"; }
+
+# next_page LAST: true once the review asks for something other than LAST, which is then in $asked.
+next_page()
+{
+	asked=$(grep -Eo 'press (space for lines? [0-9]+-|A to approve)' <<<"$(screen_print)") && [ "$asked" != "$1" ]
+}
+
+# screen_approve TYPED REASON: read the review that is open to its end, and approve it. The caller waits for the
+# outcome, such as 'committed as'.
+screen_approve()
+{
+	local asked=''
+	# One key for each page: a page that was never drawn does not count as read.
+	while until_true 60 "the next page of the review" next_page "$asked" && [ "$asked" != 'press A to approve' ]; do
+		keys Space
+	done
+	keys A
+	screen_wait "Type $1 to approve plan" 60 # earlier keys are dropped
+	type_text "$2"
+	keys Tab
+	screen_wait 'type the name exactly' 60
+	type_text "$1"
+	screen_wait 'approves plan' 60
+	keys C-y
+}
