@@ -563,7 +563,8 @@ static void what_came_before_the_deadline_counts(void **state)
 	end(&s);
 }
 
-/* The connection ends under a held session, and under a script. $PPID is sshd's process for it. */
+/* The connection ends under a held session, and under a script. $(ps -o ppid= -p $PPID) is sshd's
+ * process for it. */
 static void a_dead_session_is_made_anew_but_no_script_runs_twice(void **state)
 {
 	char script[256], path[128];
@@ -575,7 +576,7 @@ static void a_dead_session_is_made_anew_but_no_script_runs_twice(void **state)
 
 	(void)state;
 	begin(&s, NULL);
-	run(&s, &o, "(sleep 0.2; kill $PPID) >/dev/null 2>&1 & echo $PPID");
+	run(&s, &o, "(sleep 0.2; kill $(ps -o ppid= -p $PPID)) >/dev/null 2>&1 & echo $PPID");
 	assert_ran(&o);
 	session = (pid_t)strtol(buf_str(&o.r.out), NULL, 10);
 	assert_true(session > 1);
@@ -589,7 +590,8 @@ static void a_dead_session_is_made_anew_but_no_script_runs_twice(void **state)
 	assert_string_equal(buf_str(&o.r.out), "again\n");
 	finish(&o);
 	sshd_path(&s.sshd, "count", path, sizeof path);
-	snprintf(script, sizeof script, "echo once >>%s; kill $PPID; sleep 5", path);
+	snprintf(script, sizeof script, "echo once >>%s; kill $(ps -o ppid= -p $PPID); sleep 5",
+		path);
 	run(&s, &o, script);
 	assert_failed(&o, ERR_UNREACHABLE, "while the script ran");
 	assert_true(o.r.started);

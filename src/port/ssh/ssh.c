@@ -12,30 +12,51 @@
 #include "port/ssh/known.h"
 #include "port/ssh/session.h"
 
-#define COMMAND_MAX 30000 /* libssh2 1.10 sends a command in one packet of at most 32,768 bytes */
+#define COMMAND_MAX 8900 /* dropbear disconnects at a command of more than 9,000 bytes */
 #define DEADLINE_DEFAULT_MS 30000
 
+/* Append text as one word that sh, csh and fish read alike, and that printf's %b turns back. */
+static void add_escaped(struct buf *out, const char *text)
+{
+	buf_addc(out, '\'');
+	for (const unsigned char *p = (const unsigned char *)text; *p; p++) {
+		if (*p == '\n')
+			buf_adds(out, "\\n");
+		else if (*p < ' ' || *p > '~' || strchr("'\\!", *p))
+			buf_addf(out, "\\0%03o", *p);
+		else
+			buf_addc(out, (char)*p);
+	}
+	buf_addc(out, '\'');
+}
+
 /*
- * Send the script as part of the command, which costs no extra round trip. One that is too long
- * goes first on stdin, before the input: head reads exactly its bytes, and eval runs it.
+ * The login shell reads the command, and need not be a POSIX shell; the script runs in /bin/sh. One
+ * more shell waits for it, and reports a signal as exit status 128+n.
+ *
+ * The script is part of the command, which costs no extra round trip. One that is too long goes on
+ * stdin before the input, in braces, so that nothing runs if it is cut short. Only dd reads no byte
+ * too many on every system.
  */
 static void write_command(struct transport_run *r, const struct transport_spec *spec)
 {
-	const char *no_input = spec->input_len ? "" : " </dev/null";
-	size_t n = strlen(spec->script);
+	static const char shell[] = "exec /bin/sh -c '/bin/sh -c \"$(printf %b \"$1\")\"; exit $?' sh ";
 
-	if (n <= COMMAND_MAX) {
-		buf_adds(&r->command, "exec /bin/sh -c ");
-		shell_quote(&r->command, spec->script);
-		buf_adds(&r->command, no_input);
-	}
-	if (n > COMMAND_MAX || r->command.len > COMMAND_MAX) {
+	buf_adds(&r->command, shell);
+	add_escaped(&r->command, spec->script);
+	if (r->command.len > COMMAND_MAX) {
+		buf_addf(&r->input, "{\n%s\n}", spec->script);
 		buf_reset(&r->command);
-		buf_addf(&r->command, "exec /bin/sh -c 'eval \"$(head -c %zu)\"%s'", n, no_input);
-		buf_add(&r->input, spec->script, n);
+		buf_adds(&r->command, shell);
+		if (spec->input_len)
+			buf_addf(&r->command, "'eval \"$(dd bs=1 count=%zu 2>/dev/null)\"'", r->input.len);
+		else
+			buf_adds(&r->command, "'eval \"$(cat)\"'");
 	}
 	if (spec->input_len)
 		buf_add(&r->input, spec->input, spec->input_len);
+	if (!r->input.len)
+		buf_adds(&r->command, " </dev/null");
 }
 
 static struct transport_run *start(
