@@ -19,6 +19,9 @@ struct transport_run;
 struct transport_spec {
 	const struct host *host; /* borrowed until `done` was called */
 	enum identity identity;
+	/* The socket of an SSH agent to log in with, in place of the identity's key, and in a
+	 * session of its own. Copied; usually NULL. */
+	const char *agent;
 	const char *script; /* POSIX shell text for /bin/sh -c on the host; copied */
 	const void *input;  /* the script's stdin; copied; NULL = /dev/null */
 	size_t input_len;

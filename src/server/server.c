@@ -151,37 +151,18 @@ static int load_key(struct server_core *core, struct err *e)
 
 /* ---- transports ---- */
 
-static char *default_key(void)
-{
-	static const char *const names[] = {"id_ed25519", "id_ecdsa", "id_rsa", NULL};
-	const char *home = getenv("HOME");
-
-	for (size_t i = 0; home && names[i]; i++) {
-		char *path = xasprintf("%s/.ssh/%s", home, names[i]);
-
-		if (file_exists(path))
-			return path;
-		free(path);
-	}
-	return NULL;
-}
-
 static int make_ssh(struct server_core *core, struct err *e)
 {
 	const char *agent = core->config.agent ? core->config.agent : getenv("SSH_AUTH_SOCK");
-	char *key = core->on_demand && !agent ? default_key() : NULL;
 	struct ssh_config config = {.loop = core->loop,
 		.log = core->log,
 		.known_hosts = core->paths.known_hosts,
 		.agent = agent};
-	int rc;
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
-		config.key[i] = core->config.key[i] ? core->config.key[i] : key;
+		config.key[i] = core->config.key[i];
 	core->transports[TRANSPORT_LIBSSH2] = ssh_transport_new(&config, e);
-	rc = core->transports[TRANSPORT_LIBSSH2] ? 0 : -1;
-	free(key);
-	return rc;
+	return core->transports[TRANSPORT_LIBSSH2] ? 0 : -1;
 }
 
 /* As a systemd unit, run nothing on this machine as the user that owns the SSH keys. */

@@ -343,6 +343,7 @@ static void an_agent_signs(void **state)
 		finish(&o);
 		s.t->ops->free(s.t);
 	}
+	s.config.key[IDENTITY_LOOK] = public_key;
 	s.config.agent = "/does/not/exist";
 	open_transport(&s);
 	run(&s, &o, "echo in");

@@ -179,7 +179,10 @@ static int open_socket(const char *path, struct err *e)
 	fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 	if (fd >= 0 && !connect(fd, (const struct sockaddr *)&to, sizeof to))
 		return fd;
-	err_sys(e, errno, "cannot reach the SSH agent at %s", path);
+	err_set(e, ERR_MISSING,
+		"cannot reach the SSH agent at %s (%s): run `opsdeck sweep` from a login that has "
+		"one",
+		path, strerror(errno));
 	if (fd >= 0)
 		close(fd);
 	return -1;
@@ -301,7 +304,9 @@ int agent_read_sign(
 	int kind;
 
 	if (!read_byte(&r, &kind) || kind != SIGN_RESPONSE)
-		return err_set(e, ERR_REFUSED, "the SSH agent refused to sign the login");
+		return err_set(e, ERR_REFUSED,
+			"the SSH agent refused to sign the login: confirm it, or load the key with "
+			"ssh-add");
 	if (!read_string(&r, &whole) || !read_string(&whole, &algorithm) ||
 		!read_string(&whole, &bare) || !read_algorithm(&asked, data, n))
 		return err_set(e, ERR_FAIL, "the SSH agent's signature is cut short");

@@ -79,18 +79,27 @@ bool key_file_is_rsa(const char *path)
 
 /* An OpenSSH key starts with "openssh-key-v1", NUL and the name of the cipher, which is "none" if
  * there is no passphrase (PROTOCOL.key). Older formats say ENCRYPTED. */
-static bool is_encrypted(const struct buf *text, const struct buf *bytes)
+static bool has_passphrase(const char *path)
 {
 	static const char magic[] = "openssh-key-v1\0\0\0\0\4none";
+	struct buf text = {0}, bytes = {0};
+	bool encrypted;
 
-	if (bytes->len >= sizeof magic - 1 && !memcmp(bytes->data, magic, 15))
-		return memcmp(bytes->data, magic, sizeof magic - 1) != 0;
-	return strstr(buf_str(text), "ENCRYPTED") != NULL;
+	if (file_read(&text, path, KEY_FILE_MAX, NULL))
+		return false;
+	decode_pem(&bytes, &text);
+	if (bytes.len >= sizeof magic - 1 && !memcmp(bytes.data, magic, 15))
+		encrypted = memcmp(bytes.data, magic, sizeof magic - 1) != 0;
+	else
+		encrypted = strstr(buf_str(&text), "ENCRYPTED") != NULL;
+	finish_secret(&text);
+	finish_secret(&bytes);
+	return encrypted;
 }
 
 int key_file_check(const char *path, struct err *e)
 {
-	struct buf text = {0}, bytes = {0};
+	struct buf text = {0};
 	struct stat st;
 	int rc = 0;
 
@@ -102,30 +111,30 @@ int key_file_check(const char *path, struct err *e)
 			(unsigned)(st.st_mode & 07777));
 	if (file_read(&text, path, KEY_FILE_MAX, e))
 		return -1;
-	decode_pem(&bytes, &text);
 	if (!strstr(buf_str(&text), "PRIVATE KEY-----"))
 		rc = err_set(e, ERR_INPUT, "%s is not a private key", path);
-	else if (is_encrypted(&text, &bytes))
+	else if (has_passphrase(path))
 		rc = err_set(e, ERR_REFUSED,
-			"the key %s has a passphrase: load it into the SSH agent", path);
+			"the key %s has a passphrase: load it into an SSH agent with ssh-add",
+			path);
 	finish_secret(&text);
-	finish_secret(&bytes);
 	return rc;
 }
 
-static int choose_named(struct key_choice *out, const char *key, struct err *e)
+static int choose_named(struct key_choice *out, const char *key, const char *agent, struct err *e)
 {
-	char *pub;
-	int rc;
+	char *pub = str_ends(key, ".pub") ? xstrdup(key) : xasprintf("%s.pub", key);
+	bool by_agent = str_ends(key, ".pub") || !file_exists(key) ||
+			(!str_empty(agent) && file_exists(pub) && has_passphrase(key));
+	int rc = 0;
 
-	if (!str_ends(key, ".pub") && file_exists(key)) {
+	if (by_agent) {
+		out->source = KEY_AGENT_ONE;
+		rc = file_exists(pub) ? read_public(&out->blob, pub, e)
+				      : err_set(e, ERR_MISSING, "there is no key %s", key);
+	} else {
 		out->path = xstrdup(key);
-		return 0;
 	}
-	pub = str_ends(key, ".pub") ? xstrdup(key) : xasprintf("%s.pub", key);
-	out->source = KEY_AGENT_ONE;
-	rc = file_exists(pub) ? read_public(&out->blob, pub, e)
-			      : err_set(e, ERR_MISSING, "there is no key %s", key);
 	free(pub);
 	return rc;
 }
@@ -149,14 +158,20 @@ int key_choose(struct key_choice *out, const char *key, const char *agent, struc
 {
 	*out = (struct key_choice){.source = KEY_FILE};
 	if (key)
-		return choose_named(out, key, e);
+		return choose_named(out, key, agent, e);
 	if (!str_empty(agent)) {
 		out->source = KEY_AGENT_ALL;
+		if (choose_default(out) && key_file_check(out->path, NULL)) {
+			free(out->path);
+			out->path = NULL;
+		}
 		return 0;
 	}
 	if (choose_default(out))
 		return 0;
-	return err_set(e, ERR_MISSING, "no key and no SSH agent to log in with");
+	return err_set(e, ERR_MISSING,
+		"no key and no SSH agent to log in with: start ssh-agent, run ssh-add, then "
+		"`opsdeck sweep`");
 }
 
 void key_choice_finish(struct key_choice *k)

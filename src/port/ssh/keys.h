@@ -12,7 +12,7 @@
 enum key_source {
 	KEY_FILE,      /* the private key file `path` */
 	KEY_AGENT_ONE, /* the agent's key `blob` */
-	KEY_AGENT_ALL  /* whatever keys the agent has */
+	KEY_AGENT_ALL  /* whatever keys the agent has, then the file `path` unless it is NULL */
 };
 
 struct key_choice {

@@ -15,8 +15,8 @@
 #include "port/ssh/known.h"
 #include "port/ssh/negotiate.h"
 
-/* Keys of the agent to offer. sshd disconnects after 6 (MaxAuthTries), and fail2ban counts too. */
-#define OFFERS_MAX 3
+/* Keys of the agent to offer, before the key file. sshd disconnects after 6 (MaxAuthTries). */
+#define OFFERS_MAX 5
 
 enum phase {
 	PHASE_ALGORITHMS, /* choose those of the known host keys */
@@ -175,8 +175,19 @@ static void on_agent(void *arg, const struct buf *answer, const struct err *e)
 
 static void ask_agent(struct login *l, struct buf *request)
 {
-	l->call = agent_ask(l->s->ssh->loop, l->s->ssh->agent, request, on_agent, l);
+	l->call = agent_ask(l->s->ssh->loop, l->s->agent ? l->s->agent : l->s->ssh->agent, request,
+		on_agent, l);
 	buf_finish(request);
+}
+
+/* If the agent's keys are of no use, go on with the default key file, as ssh does. */
+static bool fall_back_to_file(struct login *l)
+{
+	if (l->choice.source != KEY_AGENT_ALL || !l->choice.path)
+		return false;
+	l->choice.source = KEY_FILE;
+	l->agent_error = (struct err){0};
+	return true;
 }
 
 static enum step_result list_keys(struct login *l, struct err *e)
@@ -192,14 +203,12 @@ static enum step_result list_keys(struct login *l, struct err *e)
 		return STEP_WAIT;
 	}
 	l->answered = false;
-	if (l->agent_error.code) {
+	if (!l->agent_error.code && !agent_read_list(&l->keys, &l->answer, &l->agent_error) &&
+		!l->keys.count)
+		err_set(&l->agent_error, ERR_MISSING,
+			"the SSH agent has no usable key: load one with ssh-add");
+	if (l->agent_error.code && !fall_back_to_file(l)) {
 		*e = l->agent_error;
-		return STEP_FAILED;
-	}
-	if (agent_read_list(&l->keys, &l->answer, e))
-		return STEP_FAILED;
-	if (!l->keys.count) {
-		err_set(e, ERR_MISSING, "the SSH agent has no usable key");
 		return STEP_FAILED;
 	}
 	l->phase = PHASE_OFFER;
@@ -239,7 +248,9 @@ static enum step_result choose_key(struct login *l, struct err *e)
 {
 	const struct session *s = l->s;
 
-	if (key_choose(&l->choice, s->ssh->key[s->identity], s->ssh->agent, e))
+	if (s->agent)
+		l->choice.source = KEY_AGENT_ALL;
+	else if (key_choose(&l->choice, s->ssh->key[s->identity], s->ssh->agent, e))
 		return STEP_FAILED;
 	l->phase = PHASE_OFFER;
 	switch (l->choice.source) {
@@ -291,7 +302,9 @@ static void explain_refusal(struct login *l, struct err *e)
 	l->refused = true;
 	err_set(e, ERR_REFUSED, "the host refuses the login of %s with %s%s%s", l->s->user,
 		l->choice.source == KEY_FILE ? l->choice.path : "the agent's keys",
-		too_old ? ": RSA login keys need libssh2 1.11, this is " : "",
+		too_old		? ": RSA login keys need libssh2 1.11, this is "
+		: l->keys.count ? ": load the right key with ssh-add"
+				: "",
 		too_old ? libssh2_version(0) : "");
 }
 
@@ -321,6 +334,8 @@ static enum step_result offer(struct login *l, struct err *e)
 	}
 	if (l->choice.source == KEY_FILE || l->next_key + 1 >= l->keys.count ||
 		l->next_key + 1 >= OFFERS_MAX) {
+		if (fall_back_to_file(l))
+			return STEP_DONE;
 		explain_refusal(l, e);
 		return STEP_FAILED;
 	}

@@ -165,21 +165,25 @@ static struct session *session_new(
 	return s;
 }
 
-struct session *session_for(struct ssh *ssh, const struct host *host, enum identity identity)
+struct session *session_for(
+	struct ssh *ssh, const struct host *host, enum identity identity, const char *agent)
 {
 	static const struct err changed = {.code = ERR_CONFLICT,
 		.msg = "the host's entry in the fleet changed in the meantime"};
 	struct session *s = ssh->sessions;
 	int port = host->port ? host->port : 22;
 
-	while (s && (s->identity != identity || !str_eq(s->host, host->name)))
+	while (s && (s->identity != identity || !str_eq(s->host, host->name) ||
+			    !str_eq(s->agent, agent)))
 		s = s->next;
 	if (s && str_eq(s->address, host->address) && s->port == port &&
 		str_eq(s->user, host->user[identity]))
 		return s;
 	if (s)
 		session_free(s, &changed);
-	return session_new(ssh, host, port, identity);
+	s = session_new(ssh, host, port, identity);
+	s->agent = xstrdup(agent);
+	return s;
 }
 
 /* Close the connection. If it still works, say goodbye first. */
@@ -218,6 +222,7 @@ void session_free(struct session *s, const struct err *why)
 	free(s->host);
 	free(s->address);
 	free(s->user);
+	free(s->agent);
 	free(s);
 }
 

@@ -13,8 +13,9 @@
 
 #include "port/ssh/shared.h"
 
-/* Find the session for a host and identity, or create it. */
-struct session *session_for(struct ssh *ssh, const struct host *host, enum identity identity);
+/* Find the session for a host, identity and transport_spec.agent, or create it. */
+struct session *session_for(
+	struct ssh *ssh, const struct host *host, enum identity identity, const char *agent);
 /* Close the session and fail the runs in its queue with `why`. Without `why` drop them silently. */
 void session_free(struct session *s, const struct err *why);
 

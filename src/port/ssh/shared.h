@@ -70,6 +70,7 @@ struct session {
 	char *host, *address, *user;
 	int port;
 	enum identity identity;
+	char *agent; /* as in struct transport_spec */
 	enum session_state state;
 	struct conn *conn;
 	struct login *login;

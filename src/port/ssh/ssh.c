@@ -40,7 +40,8 @@ static void add_escaped(struct buf *out, const char *text)
  */
 static void write_command(struct transport_run *r, const struct transport_spec *spec)
 {
-	static const char shell[] = "exec /bin/sh -c '/bin/sh -c \"$(printf %b \"$1\")\"; exit $?' sh ";
+	static const char shell[] =
+		"exec /bin/sh -c '/bin/sh -c \"$(printf %b \"$1\")\"; exit $?' sh ";
 
 	buf_adds(&r->command, shell);
 	add_escaped(&r->command, spec->script);
@@ -49,7 +50,8 @@ static void write_command(struct transport_run *r, const struct transport_spec *
 		buf_reset(&r->command);
 		buf_adds(&r->command, shell);
 		if (spec->input_len)
-			buf_addf(&r->command, "'eval \"$(dd bs=1 count=%zu 2>/dev/null)\"'", r->input.len);
+			buf_addf(&r->command, "'eval \"$(dd bs=1 count=%zu 2>/dev/null)\"'",
+				r->input.len);
 		else
 			buf_adds(&r->command, "'eval \"$(cat)\"'");
 	}
@@ -70,7 +72,7 @@ static struct transport_run *start(
 	buf_init(&r->result.err, spec->err_max);
 	r->received_max = 2 * (spec->out_max + spec->err_max);
 	write_command(r, spec);
-	session_add(session_for(ssh, spec->host, spec->identity), r,
+	session_add(session_for(ssh, spec->host, spec->identity, spec->agent), r,
 		spec->deadline_ms > 0 ? spec->deadline_ms : DEADLINE_DEFAULT_MS);
 	return r;
 }
@@ -87,6 +89,28 @@ static void forget(struct transport *t, const char *host)
 		if (!host || str_eq(s->host, host))
 			session_free(s, &removed);
 	}
+}
+
+void ssh_forget_agent(struct transport *t, const char *agent)
+{
+	static const struct err over = {.code = ERR_CONFLICT, .msg = "the login has ended"};
+	struct session *next;
+
+	for (struct session *s = ((struct ssh *)t)->sessions; s; s = next) {
+		next = s->next;
+		if (str_eq(s->agent, agent))
+			session_free(s, &over);
+	}
+}
+
+void ssh_use_agent(struct transport *t, const char *agent, bool new_keys)
+{
+	struct ssh *ssh = (struct ssh *)t;
+
+	free(ssh->agent);
+	ssh->agent = xstrdup(agent);
+	for (struct session *s = ssh->sessions; s && new_keys; s = s->next)
+		s->blocked_until_ms = 0;
 }
 
 static void free_ssh(struct transport *t)

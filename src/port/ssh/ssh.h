@@ -24,14 +24,20 @@ struct ssh_config {
 	const struct log *log;	 /* or NULL */
 	const char *known_hosts; /* file; read again when it changes */
 
-	/* The private key file of each identity. If it is a .pub file, or only its .pub exists, the
-	 * agent signs with that key. NULL: any key of the agent, or without an agent the user's
+	/* The private key file of each identity. If it is a .pub file, has a passphrase, or only
+	 * its .pub exists, the agent signs with that key. NULL: the agent's keys, then the user's
 	 * default key file. */
 	const char *key[IDENTITY_COUNT];
 	const char *agent; /* socket of the SSH agent; or NULL */
 };
 
 struct transport *ssh_transport_new(const struct ssh_config *config, struct err *e) WARN_UNUSED;
+
+/* Replace ssh_config.agent for later logins; it is copied. With `new_keys`, hosts that refused a
+ * login are tried again at their next run. */
+void ssh_use_agent(struct transport *t, const char *agent, bool new_keys);
+/* Close the sessions that were opened with this transport_spec.agent, and fail their runs. */
+void ssh_forget_agent(struct transport *t, const char *agent);
 
 /* The key that a host offers; for `opsdeck trust`. */
 struct ssh_host_key {
