@@ -130,7 +130,7 @@ static int add_blobs(
 	return rc;
 }
 
-/* One hash a host over its trusted keys, address and login. */
+/* One hash a host over its trusted keys, address and login, and those of its jump hosts. */
 static int add_hostkeys(
 	struct doc *keys, struct server_core *core, const struct proposal *p, struct err *e)
 {
@@ -154,8 +154,15 @@ static int add_hostkeys(
 		buf_reset(&lines);
 		buf_addf(&lines, "%s %s %d %s\n", transport_kind_name(h->transport),
 			h->address ? h->address : "", h->port, h->user[IDENTITY_APPLY]);
-		if (h->transport == TRANSPORT_LIBSSH2)
-			known_hosts_export(&lines, known, h->address, h->port);
+		if (h->transport == TRANSPORT_SSH)
+			known_hosts_export(&lines, known, host_key_name(h), h->port);
+		for (size_t k = 0; k < h->hop_count; k++) {
+			const struct hop *hop = &h->hops[k];
+
+			buf_addf(&lines, "jump %s %d %s\n", hop->address, hop->port,
+				hop->user ? hop->user : "");
+			known_hosts_export(&lines, known, hop->key_name, hop->port);
+		}
 		sha256_hex(hash, buf_str(&lines), lines.len);
 		doc_set_str(keys, h->name, hash);
 	}

@@ -46,7 +46,7 @@ static size_t collect(struct buf *out, const struct fleet *fleet, const struct k
 		const struct host *h = &fleet->hosts[i];
 		struct strs known = {0};
 
-		if (h->transport != TRANSPORT_LIBSSH2)
+		if (h->transport != TRANSPORT_SSH)
 			continue;
 		known_hosts_algorithms(&known, own, h->address, h->port);
 		if (!known.n)

@@ -13,6 +13,7 @@
 #include "codec/json.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
+#include "estate/fleet_jump.h"
 #include "estate/sudoers_read.h"
 
 #define HOSTS_MAX 20000
@@ -234,6 +235,27 @@ static int read_sudo(const struct load *l, const struct doc *d, const char *what
 	return 0;
 }
 
+static int read_transport(
+	const struct load *l, const struct doc *d, const char *what, struct host *h)
+{
+	enum { LOCAL = SSH_CLIENT_COUNT, REPLAY };
+	static const char *const words[] = {[SSH_CLIENT_AUTO] = "auto",
+		[SSH_CLIENT_LIBSSH2] = "libssh2",
+		[SSH_CLIENT_OPENSSH] = "openssh",
+		[LOCAL] = "local",
+		[REPLAY] = "replay",
+		NULL};
+	int word = SSH_CLIENT_AUTO;
+
+	if (load_choice(l, d, what, "transport", words, &word))
+		return -1;
+	if (word < SSH_CLIENT_COUNT)
+		h->client = (enum ssh_client)word;
+	else
+		h->transport = word == LOCAL ? TRANSPORT_LOCAL : TRANSPORT_REPLAY;
+	return 0;
+}
+
 static int read_host_fields(
 	const struct load *l, const struct doc *d, const char *what, struct host *h)
 {
@@ -245,15 +267,10 @@ static int read_host_fields(
 		.want = "a clean absolute path"};
 	struct load_text replay = {
 		.key = "replay", .required = true, .max = 1024, .want = "a folder"};
-	const char *transports[TRANSPORT_KIND_COUNT + 1] = {0};
 	int64_t port = 22;
-	int transport = TRANSPORT_LIBSSH2;
 
-	for (int i = 0; i < TRANSPORT_KIND_COUNT; i++)
-		transports[i] = transport_kind_name((enum transport_kind)i);
 	if (load_text(l, d, what, &address, &h->address) ||
-		load_int(l, d, what, "port", 1, 65535, &port) ||
-		load_choice(l, d, what, "transport", transports, &transport) ||
+		load_int(l, d, what, "port", 1, 65535, &port) || read_transport(l, d, what, h) ||
 		load_names(l, d, what, "tags", false, &h->tags) ||
 		load_names(l, d, what, "without", false, &h->without) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
@@ -262,13 +279,12 @@ static int read_host_fields(
 		load_duration(l, d, what, "deadline", 1, 3600, &h->deadline_ms))
 		return -1;
 	h->port = (int)port;
-	h->transport = (enum transport_kind)transport;
 	return 0;
 }
 
 static int read_host(struct fleet_reader *r, const char *name, const struct doc *d)
 {
-	static const char *const keys[] = {"address", "port", "transport", "tags", "params",
+	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
 		"managed", "services", "without", "look", "apply", "deadline", "sandbox", "replay",
 		"sudo", "found", "behind", NULL};
 	const struct load *l = &r->l;
@@ -324,7 +340,7 @@ static int read_hosts(struct fleet_reader *r, const struct doc *top)
 			return -1;
 	}
 	fleet_index(r->f);
-	return check_behind(r, hosts);
+	return check_behind(r, hosts) || fleet_read_jumps(&r->l, hosts, r->f) ? -1 : 0;
 }
 
 static int read_group(struct fleet_reader *r, const struct doc *top, const char *group)

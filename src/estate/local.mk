@@ -9,6 +9,7 @@ libcore_a_SOURCES += \
 	src/estate/fleet.h \
 	src/estate/fleet_edit.c \
 	src/estate/fleet_edit.h \
+	src/estate/fleet_jump.c src/estate/fleet_jump.h \
 	src/estate/intent.c \
 	src/estate/intent.h \
 	src/estate/manifest.c \

@@ -11,10 +11,9 @@
 #include "model/names.h"
 
 static const char *const transports[TRANSPORT_KIND_COUNT] = {
-	[TRANSPORT_LIBSSH2] = "libssh2",
+	[TRANSPORT_SSH] = "ssh",
 	[TRANSPORT_LOCAL] = "local",
 	[TRANSPORT_REPLAY] = "replay",
-	[TRANSPORT_OPENSSH] = "openssh",
 };
 
 static const char *const identities[IDENTITY_COUNT] = {
@@ -27,6 +26,10 @@ void host_finish(struct host *h)
 {
 	free(h->name);
 	free(h->address);
+	for (size_t i = 0; i < h->hop_count; i++)
+		hop_finish(&h->hops[i]);
+	free(h->hops);
+	free(h->key_name);
 	strs_finish(&h->tags);
 	strs_finish(&h->groups);
 	for (int i = 0; i < IDENTITY_COUNT; i++)
@@ -79,6 +82,11 @@ void fleet_index(struct fleet *f)
 	for (size_t i = 0; i < f->host_count; i++)
 		f->by_name[i] = &f->hosts[i];
 	qsort(f->by_name, f->host_count, sizeof *f->by_name, by_name);
+}
+
+const char *host_key_name(const struct host *h)
+{
+	return h->key_name ? h->key_name : h->address;
 }
 
 const struct host *fleet_host(const struct fleet *f, const char *name)

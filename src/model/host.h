@@ -10,14 +10,12 @@
 #include <stdint.h>
 
 #include "base/strs.h"
+#include "model/hop.h"
 
-enum transport_kind {
-	TRANSPORT_LIBSSH2,
-	TRANSPORT_LOCAL,
-	TRANSPORT_REPLAY,
-	TRANSPORT_OPENSSH, /* valid in fleet.yml but not supported: the host is unreachable */
-	TRANSPORT_KIND_COUNT
-};
+enum transport_kind { TRANSPORT_SSH, TRANSPORT_LOCAL, TRANSPORT_REPLAY, TRANSPORT_KIND_COUNT };
+
+/* What speaks SSH to a host: the library, the installed ssh, or the library where it can. */
+enum ssh_client { SSH_CLIENT_AUTO, SSH_CLIENT_LIBSSH2, SSH_CLIENT_OPENSSH, SSH_CLIENT_COUNT };
 
 /* The two SSH logins of a host. The host's sudoers reference says what each may do. */
 enum identity { IDENTITY_LOOK, IDENTITY_APPLY, IDENTITY_COUNT };
@@ -52,6 +50,10 @@ struct host {
 	char *address; /* "" for TRANSPORT_LOCAL */
 	int port;
 	enum transport_kind transport;
+	enum ssh_client client;
+	struct hop *hops; /* jump hosts, starting with the nearest */
+	size_t hop_count, hop_cap;
+	char *key_name; /* NULL without hops; see host_key_name */
 	struct strs tags;
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
@@ -85,6 +87,9 @@ void host_finish(struct host *h);
 void fleet_free(struct fleet *f);
 /* Make fleet_host fast. No host may be added afterwards. */
 void fleet_index(struct fleet *f);
+/* What stands for the host's address in opsdeck's known_hosts. Behind a jump host this is
+ * ADDRESS/via/JUMP:PORT, because private addresses repeat from one network to the next. */
+const char *host_key_name(const struct host *h);
 /* These return NULL if there is none. */
 const struct host *fleet_host(const struct fleet *f, const char *name);
 const struct managed *host_managed(const struct host *h, const char *path);

@@ -3,6 +3,7 @@ libcore_a_SOURCES += \
 	src/model/check.c src/model/check.h \
 	src/model/finding.c src/model/finding.h \
 	src/model/forecast.c src/model/forecast.h \
+	src/model/hop.c src/model/hop.h \
 	src/model/host.c src/model/host.h \
 	src/model/hours.c src/model/hours.h \
 	src/model/names.h \

@@ -161,8 +161,8 @@ static int make_ssh(struct server_core *core, struct err *e)
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		config.key[i] = core->config.key[i];
-	core->transports[TRANSPORT_LIBSSH2] = ssh_transport_new(&config, e);
-	return core->transports[TRANSPORT_LIBSSH2] ? 0 : -1;
+	core->transports[TRANSPORT_SSH] = ssh_transport_new(&config, e);
+	return core->transports[TRANSPORT_SSH] ? 0 : -1;
 }
 
 /* As a systemd unit, run nothing on this machine as the user that owns the SSH keys. */

@@ -198,7 +198,7 @@ static int trust(struct server_core *core, struct req *r, struct err *e)
 	h = core->intent ? fleet_host(core->intent->fleet, host) : NULL;
 	if (!h)
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
-	if (h->transport != TRANSPORT_LIBSSH2)
+	if (h->transport != TRANSPORT_SSH)
 		return err_set(
 			e, ERR_INPUT, "%s is not reached over SSH: it has no host key", host);
 	if (fingerprint)

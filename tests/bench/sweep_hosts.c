@@ -183,8 +183,8 @@ static void set_up(struct bench *b, const char *dir)
 	struct check *c;
 
 	b->loop = config.loop = loop_new(clock_system());
-	b->transports[TRANSPORT_LIBSSH2] = ssh_transport_new(&config, &e);
-	must(b->transports[TRANSPORT_LIBSSH2] ? 0 : -1, &e);
+	b->transports[TRANSPORT_SSH] = ssh_transport_new(&config, &e);
+	must(b->transports[TRANSPORT_SSH] ? 0 : -1, &e);
 	read_hosts(b, dir);
 	c = ARR_ADD(b->catalogue.checks, b->catalogue.check_count, b->catalogue.check_cap);
 	must(check_read(c, "numbers", check_text, sizeof check_text - 1, "numbers/check.yml", NULL,
@@ -232,7 +232,7 @@ int main(int argc, char **argv)
 		settle(&b);
 		sweep(&b, "warm");
 	}
-	b.transports[TRANSPORT_LIBSSH2]->ops->free(b.transports[TRANSPORT_LIBSSH2]);
+	b.transports[TRANSPORT_SSH]->ops->free(b.transports[TRANSPORT_SSH]);
 	store_close(b.store);
 	judge_free(b.judge);
 	loop_free(b.loop);

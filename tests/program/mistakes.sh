@@ -59,7 +59,7 @@ fleet.yml|1:1|hosts must be a map|estate: home\n
 fleet.yml|3:9|add "address:"|estate: home\nhosts:\n  web1: {tags: [linux]}\n
 fleet.yml|3:3|cannot be a host's name|estate: home\nhosts:\n  Web 1: {address: x}\n
 fleet.yml|3:28|from 1 to 65535|estate: home\nhosts:\n  web1: {address: x, port: 70000}\n
-fleet.yml|3:33|one of libssh2, local|estate: home\nhosts:\n  web1: {address: x, transport: telnet}\n
+fleet.yml|3:33|one of auto, libssh2, openssh, local|estate: home\nhosts:\n  web1: {address: x, transport: telnet}\n
 fleet.yml|3:10|did you mean "address"?|estate: home\nhosts:\n  web1: {adress: x}\n
 fleet.yml|4:3|appears twice|estate: home\nhosts:\n  web1: {address: x}\n  web1: {address: y}\n
 fleet.yml|3:39|an absolute path|estate: home\nhosts:\n  web1: {address: x, managed: [{path: etc/motd}]}\n

@@ -149,11 +149,11 @@ static struct collect_spec begin(struct world *w, size_t hosts, int width)
 	static const char *const names[HOSTS] = {"web1", "web2", "web3", "web4"};
 
 	*w = (struct world){.loop = loop_new(clock_system()), .fake = {.base.ops = &fake_ops}};
-	w->transports[TRANSPORT_LIBSSH2] = &w->fake.base;
+	w->transports[TRANSPORT_SSH] = &w->fake.base;
 	w->check = make_check("disk", "/bin/echo", "{word}");
 	w->checks[0] = &w->check;
 	for (size_t i = 0; i < hosts; i++) {
-		w->hosts[i] = make_host(names[i], TRANSPORT_LIBSSH2);
+		w->hosts[i] = make_host(names[i], TRANSPORT_SSH);
 		w->items[i] = (struct collect_item){&w->hosts[i], w->checks, 1};
 	}
 	return (struct collect_spec){.loop = w->loop,
@@ -251,7 +251,7 @@ static void missing_parameters_and_transports_are_told(void **state)
 	(void)state;
 	free(w.hosts[0].params);
 	w.hosts[0].params = xstrdup("{}");
-	w.hosts[1].transport = TRANSPORT_OPENSSH;
+	w.hosts[1].transport = TRANSPORT_LOCAL;
 	collect_start(&spec);
 	assert_int_equal(w.fake.count, 1);
 	assert_int_equal(w.seen.count, 0);
@@ -262,7 +262,7 @@ static void missing_parameters_and_transports_are_told(void **state)
 	loop_run(w.loop);
 	assert_true(w.seen.done);
 	assert_false(w.seen.last.reachable);
-	assert_non_null(strstr(w.seen.last.error.msg, "openssh is not built in"));
+	assert_non_null(strstr(w.seen.last.error.msg, "local is not built in"));
 	assert_int_equal(w.seen.last.samples[0].status, SAMPLE_NOT_MADE);
 	end(&w);
 }

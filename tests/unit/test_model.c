@@ -224,7 +224,7 @@ static void the_sandbox_ends_at_its_folder(void **state)
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++)
 		assert_int_equal(host_in_sandbox(&h, cases[i].path), cases[i].inside);
-	h.transport = TRANSPORT_LIBSSH2;
+	h.transport = TRANSPORT_SSH;
 	assert_false(host_in_sandbox(&h, "/home/max/sandbox/a"));
 }
 
