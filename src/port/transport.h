@@ -48,6 +48,8 @@ struct transport_ops {
 		transport_done_fn *fn, void *arg);
 	/* Stop the run without calling `done`. */
 	void (*cancel)(struct transport_run *run);
+	/* True while the run waits for any sign that its host is up. May be NULL. */
+	bool (*unanswered)(const struct transport_run *run);
 	/* Close the sessions held for a host that changed or left the fleet (NULL: all hosts). */
 	void (*forget)(struct transport *t, const char *host);
 	void (*free)(struct transport *t);

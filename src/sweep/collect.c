@@ -16,6 +16,7 @@
 #include "port/replay.h"
 
 #define DEADLINE_DEFAULT_MS 30000
+#define SILENT_MS 1000 /* a host that has not answered by then no longer counts for the width */
 #define NOISE_SHOWN 160
 
 /* Commands run on the host, or on the bastion for checks with `from: bastion`. */
@@ -35,7 +36,8 @@ struct job {
 	struct collect *collect;
 	struct job *next, *prev; /* running jobs */
 	struct part parts[PLACE_COUNT];
-	int left; /* parts still running */
+	int left;    /* parts still running */
+	bool silent; /* see SILENT_MS */
 	struct loop_timer *timer;
 	struct collect_result result;
 };
@@ -45,10 +47,10 @@ struct collect {
 	struct collect_item *items;
 	const struct check **checks;
 	size_t next_item;
-	int active;
+	int active; /* jobs that are not silent */
 	struct job *jobs;
 	struct loop_timer *timer;
-	bool in_callback, cancelled;
+	bool in_callback, cancelled, paused;
 };
 
 /* ---- ending ---- */
@@ -122,10 +124,10 @@ static void job_done(struct job *j)
 		collect_free(c);
 		return;
 	}
+	c->active -= !j->silent;
 	job_free(j);
-	c->active--;
 	fill(c);
-	if (!c->active && c->next_item == c->spec.item_count)
+	if (!c->jobs && c->next_item == c->spec.item_count)
 		all_done(c);
 }
 
@@ -412,6 +414,25 @@ static void start_commands(
 	j->left = started;
 }
 
+/* Waiting for a host that is down costs nothing, so hundreds of them must not delay the others. */
+static void on_slow(void *arg)
+{
+	struct job *j = arg;
+	struct collect *c = j->collect;
+	const struct part *p = &j->parts[PLACE_HOST];
+
+	j->timer = NULL;
+	if (!p->run || !p->transport->ops->unanswered)
+		return;
+	j->silent = p->transport->ops->unanswered(p->run);
+	if (j->silent) {
+		c->active--;
+		fill(c);
+	} else {
+		j->timer = loop_timer_add(c->spec.loop, SILENT_MS, on_slow, j);
+	}
+}
+
 static void start_job(struct collect *c, const struct collect_item *item)
 {
 	struct job *j = xcalloc(1, sizeof *j);
@@ -432,14 +453,23 @@ static void start_job(struct collect *c, const struct collect_item *item)
 	tasks_finish(&tasks);
 	if (!j->left)
 		j->timer = loop_timer_add(c->spec.loop, 0, on_nothing_to_run, j);
+	else
+		j->timer = loop_timer_add(c->spec.loop, SILENT_MS, on_slow, j);
 }
 
 static void fill(struct collect *c)
 {
 	int width = c->spec.width > 0 ? c->spec.width : 1;
 
-	while (c->active < width && c->next_item < c->spec.item_count)
+	while (!c->paused && c->active < width && c->next_item < c->spec.item_count)
 		start_job(c, &c->items[c->next_item++]);
+}
+
+void collect_pause(struct collect *c, bool paused)
+{
+	c->paused = paused;
+	if (!c->in_callback)
+		fill(c);
 }
 
 static void copy_items(struct collect *c)

@@ -48,7 +48,7 @@ struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
 	struct transport *const *transports; /* TRANSPORT_KIND_COUNT of them */
-	int width;			     /* hosts at once */
+	int width; /* hosts at once, apart from those that do not answer */
 	const struct collect_item *items;
 	size_t item_count;
 	collect_host_fn *on_host;
@@ -58,6 +58,8 @@ struct collect_spec {
 
 /* host->deadline_ms limits the time of each host. */
 struct collect *collect_start(const struct collect_spec *spec);
+/* While paused, no further host is started. */
+void collect_pause(struct collect *c, bool paused);
 /* Stop without calling back. Not allowed after on_done. NULL is allowed. */
 void collect_cancel(struct collect *c);
 

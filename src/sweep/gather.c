@@ -24,6 +24,8 @@
 #include "store/read.h"
 #include "store/write.h"
 
+#define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
+
 /* The check of a harvest that an answer belongs to. */
 struct ticket {
 	struct harvest *harvest;
@@ -148,6 +150,12 @@ static void store_harvest(struct harvest *h)
 		e.msg);
 }
 
+static void keep_pace(struct gather *g)
+{
+	if (g->collect)
+		collect_pause(g->collect, g->harvest_count >= HARVESTS_MAX);
+}
+
 static void harvest_done(struct harvest *h)
 {
 	struct gather *g = h->gather;
@@ -161,6 +169,7 @@ static void harvest_done(struct harvest *h)
 			break;
 		}
 	harvest_free(h);
+	keep_pace(g);
 	finish_when_done(g);
 }
 
@@ -352,6 +361,7 @@ static void on_host(void *arg, struct collect_result *r)
 	h->g.checks = xcalloc(item->check_count + 1, sizeof *h->g.checks);
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
 	*ARR_ADD(g->harvests, g->harvest_count, g->harvest_cap) = h;
+	keep_pace(g);
 	h->waiting = 1; /* so that an immediate answer does not finish the harvest */
 	for (size_t i = 0; i < item->check_count; i++) {
 		h->g.checks[i].check = item->checks[i];

@@ -126,20 +126,29 @@ static void write_known_hosts(const struct sshd *s)
 	buf_finish(&line);
 }
 
+int sshd_connect(int port)
+{
+	struct sockaddr_in to = {.sin_family = AF_INET,
+		.sin_port = htons((uint16_t)port),
+		.sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+
+	if (!connect(fd, (const struct sockaddr *)&to, sizeof to))
+		return fd;
+	close(fd);
+	return -1;
+}
+
 /* Comes up within some 50 ms; a connection that is taken says so. */
 static void await_listening(const struct sshd *s)
 {
-	struct sockaddr_in to = {.sin_family = AF_INET,
-		.sin_port = htons((uint16_t)s->port),
-		.sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-
 	for (int i = 0; i < 12000; i++) {
-		int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-		bool up = !connect(fd, (const struct sockaddr *)&to, sizeof to);
+		int fd = sshd_connect(s->port);
 
-		close(fd);
-		if (up)
+		if (fd >= 0) {
+			close(fd);
 			return;
+		}
 		poll(NULL, 0, 10);
 	}
 	must(false, "sshd does not listen");

@@ -26,5 +26,7 @@ const char *sshd_path(const struct sshd *s, const char *name, char *path, size_t
 void sshd_run(const char *program, ...);
 /* A bound and listening socket of 127.0.0.1, its port in *port. */
 int sshd_listen(int *port);
+/* A socket that is connected to this port of 127.0.0.1, or -1. */
+int sshd_connect(int port);
 
 #endif

@@ -1,11 +1,14 @@
 #include "config.h"
 
+#include <poll.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -16,7 +19,9 @@
 #include "sweep/collect.h"
 #include "port/local.h"
 #include "port/replay.h"
+#include "port/ssh/ssh.h"
 #include "tests/unit/scratch.h"
+#include "tests/unit/sshd.h"
 
 #define HOSTS 4
 
@@ -372,6 +377,50 @@ static void an_endless_local_command_is_cut(void **state)
 	end(&w);
 }
 
+static void a_pause_starts_no_further_host(void **state)
+{
+	struct world w;
+	struct collect_spec spec = begin(&w, 2, 1);
+	struct collect *c = collect_start(&spec);
+
+	(void)state;
+	collect_pause(c, true);
+	answer(&w.fake, 0, "", false, ERR_UNREACHABLE);
+	assert_int_equal(w.fake.count, 1);
+	assert_false(w.seen.done);
+	collect_pause(c, false);
+	answer(&w.fake, 1, "", false, ERR_UNREACHABLE);
+	assert_true(w.seen.done);
+	end(&w);
+}
+
+/* A socket with a full backlog ignores connections, like a host without power. */
+static void a_silent_host_holds_up_no_other(void **state)
+{
+	struct world w;
+	struct collect_spec spec = begin(&w, 2, 1);
+	struct ssh_config config = {.loop = w.loop, .known_hosts = "/dev/null"};
+	struct transport *ssh = ssh_transport_new(&config, NULL);
+	int silent = sshd_listen(&w.hosts[0].port), filler;
+
+	(void)state;
+	assert_int_equal(listen(silent, 0), 0);
+	filler = sshd_connect(w.hosts[0].port);
+	assert_int_equal(poll(&(struct pollfd){.fd = silent, .events = POLLIN}, 1, -1), 1);
+	w.transports[w.hosts[0].transport] = ssh;
+	w.hosts[0].address = xstrdup("127.0.0.1");
+	w.hosts[0].deadline_ms = 40000;
+	w.hosts[1].transport = TRANSPORT_REPLAY;
+	w.seen.cancel = collect_start(&spec);
+	while (!w.seen.count)
+		loop_step(w.loop, -1);
+	assert_string_equal(w.seen.names[0], "web2");
+	ssh->ops->free(ssh);
+	close(filler);
+	close(silent);
+	end(&w);
+}
+
 static void write_in(const char *folder, const char *name, const char *text)
 {
 	char *path = path_join(folder, name);
@@ -444,6 +493,8 @@ int main(void)
 		cmocka_unit_test(cancelling_ends_every_run),
 		cmocka_unit_test(local_and_bastion_commands_run_here),
 		cmocka_unit_test(an_endless_local_command_is_cut),
+		cmocka_unit_test(a_pause_starts_no_further_host),
+		cmocka_unit_test(a_silent_host_holds_up_no_other),
 		cmocka_unit_test(recorded_hosts_are_read),
 	};
 

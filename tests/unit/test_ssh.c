@@ -620,17 +620,20 @@ static void a_forced_command_is_what_runs(void **state)
 /* sshd with one slot for logins: the others are dropped and come again. */
 static void dropped_connections_are_tried_again(void **state)
 {
-	enum { N = 6 };
+	enum { N = 12 };
 	struct setup s;
 	struct outcome o[N];
 	struct host hosts[N];
 	int ended = 0;
 
 	(void)state;
-	begin(&s, "MaxStartups 2:100:2");
+	begin(&s, "MaxStartups 1");
 	for (int i = 0; i < N; i++) {
-		struct transport_spec spec = {
-			.host = &hosts[i], .script = "echo in", .out_max = 100, .err_max = 100};
+		struct transport_spec spec = {.host = &hosts[i],
+			.script = "echo in",
+			.out_max = 100,
+			.err_max = 100,
+			.deadline_ms = DEADLINE_MS};
 
 		hosts[i] = s.host;
 		hosts[i].name = xasprintf("web%d", i);
@@ -644,6 +647,32 @@ static void dropped_connections_are_tried_again(void **state)
 		free(hosts[i].name);
 	}
 	assert_int_equal(ended, N);
+	end(&s);
+}
+
+/* A stranger holds the only slot for logins, for half a minute by the transport's clock. */
+static void a_busy_sshd_is_waited_for(void **state)
+{
+	struct setup s;
+	struct outcome o;
+	int stranger;
+	char first;
+
+	(void)state;
+	begin(&s, "MaxStartups 1");
+	while (read(stranger = sshd_connect(s.sshd.port), &first, 1) != 1 || first != 'S') {
+		close(stranger);
+		poll(NULL, 0, 10);
+	}
+	start(&s, &o, "true");
+	for (int i = 0; i < 100; i++) {
+		ahead_ms += 300;
+		loop_step(s.loop, 5);
+	}
+	close(stranger);
+	await(&s, &o);
+	assert_ran(&o);
+	finish(&o);
 	end(&s);
 }
 
@@ -874,6 +903,7 @@ int main(void)
 		cmocka_unit_test(a_dead_session_is_made_anew_but_no_script_runs_twice),
 		cmocka_unit_test(a_forced_command_is_what_runs),
 		cmocka_unit_test(dropped_connections_are_tried_again),
+		cmocka_unit_test(a_busy_sshd_is_waited_for),
 		cmocka_unit_test(peers_that_are_no_sshd_cost_their_deadline_at_most),
 		cmocka_unit_test(nobody_waits_for_dead_hosts),
 		cmocka_unit_test(runs_can_be_cancelled_at_any_time),

@@ -10,4 +10,5 @@ libcore_a_SOURCES += \
 	src/port/ssh/resolve.c src/port/ssh/resolve.h \
 	src/port/ssh/session.c src/port/ssh/session.h \
 	src/port/ssh/shared.h \
-	src/port/ssh/ssh.c src/port/ssh/ssh.h
+	src/port/ssh/ssh.c src/port/ssh/ssh.h \
+	src/port/ssh/width.c src/port/ssh/width.h

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
-#include "base/hash.h"
 #include "base/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
@@ -13,10 +12,6 @@
 #include "port/ssh/conn.h"
 #include "port/ssh/login.h"
 
-#define CONNECTING_MAX 32	   /* sessions that connect or log in at the same time */
-#define CONNECTING_PER_ADDRESS 4   /* the same for one address and port */
-#define DROPS_MAX 4		   /* attempts if connections are dropped before the login */
-#define BACKOFF_MS 150		   /* doubled each time, plus a random part of the same length */
 #define BLOCK_MS ((int64_t)300000) /* after a refused login; doubled each time */
 #define BLOCK_MAX_MS (8 * BLOCK_MS)
 #define KEEPALIVE_MS 20000
@@ -102,32 +97,13 @@ static bool is_connecting(const struct session *s)
 	return s->state == SESSION_CONNECTING || s->state == SESSION_LOGIN;
 }
 
-static void count_connecting(
-	const struct ssh *ssh, const struct session *to, int *all, int *same_address)
-{
-	*all = *same_address = 0;
-	for (const struct session *s = ssh->sessions; s; s = s->next) {
-		if (!is_connecting(s))
-			continue;
-		(*all)++;
-		*same_address += s->port == to->port && str_eq(s->address, to->address);
-	}
-}
-
 static void on_connect_next(void *arg)
 {
 	struct ssh *ssh = arg;
 
 	ssh->connect_next = NULL;
 	for (struct session *s = ssh->sessions; s; s = s->next) {
-		int all, same_address;
-
-		if (s->state != SESSION_QUEUED)
-			continue;
-		count_connecting(ssh, s, &all, &same_address);
-		if (all >= CONNECTING_MAX)
-			return;
-		if (same_address >= CONNECTING_PER_ADDRESS)
+		if (s->state != SESSION_QUEUED || !turn_take(&s->turn))
 			continue;
 		s->state = SESSION_CONNECTING;
 		s->used_ms = 0;
@@ -158,6 +134,7 @@ static struct session *session_new(
 	s->host = xstrdup(host->name);
 	s->address = xstrdup(host->address ? host->address : "");
 	s->user = xstrdup(host->user[identity] ? host->user[identity] : "");
+	turn_init(&s->turn, &ssh->widths, host_key_name(host), port);
 	s->next = ssh->sessions;
 	if (s->next)
 		s->next->prev = s;
@@ -189,8 +166,6 @@ struct session *session_for(
 /* Close the connection. If it still works, say goodbye first. */
 static void disconnect(struct session *s, bool works)
 {
-	bool was_connecting = is_connecting(s);
-
 	login_free(s->login);
 	s->login = NULL;
 	conn_free(s->conn, works);
@@ -200,7 +175,7 @@ static void disconnect(struct session *s, bool works)
 	loop_timer_del(s->soon);
 	s->timer = s->soon = NULL;
 	s->state = SESSION_DOWN;
-	if (was_connecting)
+	if (turn_end(&s->turn))
 		connect_next(s->ssh);
 }
 
@@ -219,6 +194,7 @@ void session_free(struct session *s, const struct err *why)
 		s->ssh->sessions = s->next;
 	if (s->next)
 		s->next->prev = s->prev;
+	turn_finish(&s->turn, &s->ssh->widths);
 	free(s->host);
 	free(s->address);
 	free(s->user);
@@ -236,19 +212,29 @@ static void on_backoff_over(void *arg)
 	queue_connect(s);
 }
 
-/* If the host drops a connection before we offer a key, it probably has too many (sshd's
- * MaxStartups). Retry after a random time, so that not all sessions come back at once. */
+/* What sshd sends instead of its banner, before and since OpenSSH 9.8. */
+static bool says_busy(const struct conn *c)
+{
+	return c && (str_starts(buf_str(&c->greeting), "Exceeded MaxStartups") ||
+			    str_starts(buf_str(&c->greeting), "Not allowed at this time"));
+}
+
+/* If the host drops a connection before we offer a key, it probably has too many. */
 static bool retry_later(struct session *s)
 {
-	unsigned char random;
+	bool busy = says_busy(s->conn);
 	int64_t ms;
 
 	if (s->state != SESSION_LOGIN || !s->runs || !s->conn || !s->conn->ended ||
-		login_offered(s->login) || ++s->drops >= DROPS_MAX)
+		login_offered(s->login))
 		return false;
-	ms = (int64_t)BACKOFF_MS << (s->drops - 1);
-	random_bytes(&random, 1);
-	ms += ms * random / 255;
+	ms = turn_dropped(&s->turn, busy);
+	if (ms < 0)
+		return false;
+	if (busy)
+		err_set(&s->last_error, ERR_UNREACHABLE,
+			"sshd admits no login now: see MaxStartups and PerSourcePenalties in its "
+			"sshd_config");
 	disconnect(s, false);
 	s->state = SESSION_BACKOFF;
 	s->timer = loop_timer_add(s->ssh->loop, ms, on_backoff_over, s);
@@ -272,7 +258,6 @@ static void connect_failed(struct session *s, const struct err *why)
 	if (s->login && login_refused(s->login))
 		block(s);
 	disconnect(s, false);
-	s->drops = 0;
 	while (s->runs)
 		fail_run(s, s->runs, why);
 }
@@ -344,7 +329,8 @@ static enum step_result log_in(struct session *s, struct err *e)
 	login_free(s->login);
 	s->login = NULL;
 	s->state = SESSION_OPENING;
-	s->drops = 0;
+	turn_admitted(&s->turn);
+	turn_end(&s->turn);
 	s->blocked_until_ms = s->block_ms = 0;
 	connect_next(s->ssh);
 	return STEP_DONE;
@@ -488,7 +474,7 @@ static void explain_deadline(const struct session *s, const struct transport_run
 		*e = s->last_error;
 		return;
 	case SESSION_QUEUED:
-		why = "too many other hosts were connecting until the deadline";
+		why = "other logins to the same sshd took until the deadline";
 		break;
 	case SESSION_CONNECTING:
 		why = s->conn->state == CONN_RESOLVING
@@ -561,6 +547,13 @@ void session_add(struct session *s, struct transport_run *r, int64_t deadline_ms
 	} else if (s->state == SESSION_IDLE) {
 		advance_soon(s, 0);
 	}
+}
+
+bool session_unanswered(const struct transport_run *r)
+{
+	const struct session *s = r->session;
+
+	return s && s->conn && s->conn->state == CONN_CONNECTING;
 }
 
 void session_cancel(struct transport_run *r)

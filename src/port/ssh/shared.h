@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "model/host.h"
+#include "port/ssh/width.h"
 #include "port/transport.h"
 
 struct conn;
@@ -22,6 +23,7 @@ struct ssh {
 	char *key[IDENTITY_COUNT], *agent; /* as in struct ssh_config */
 	struct known_cache *known;
 	struct session *sessions;
+	struct width *widths;
 	struct transport_run *done; /* finished runs whose callback is still to be called */
 	struct loop_timer *deliver, *connect_next;
 };
@@ -78,7 +80,7 @@ struct session {
 	struct transport_run *runs; /* queue; from SENDING to ENDING the first one is running */
 	struct loop_timer *timer;   /* for the backoff or the next keepalive */
 	struct loop_timer *soon;    /* calls advance() from the loop */
-	int drops;		    /* connections dropped in a row before the login */
+	struct turn turn;	    /* to log in */
 	int refused_channels;	    /* in a row, after a first channel worked */
 	uint64_t sent_before;	    /* bytes sent before the command */
 	int64_t used_ms;	    /* monotonic: end of the last run; 0 = never used */

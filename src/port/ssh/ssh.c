@@ -133,8 +133,11 @@ static void free_ssh(struct transport *t)
 
 struct transport *ssh_transport_new(const struct ssh_config *config, struct err *e)
 {
-	static const struct transport_ops ops = {
-		.start = start, .cancel = session_cancel, .forget = forget, .free = free_ssh};
+	static const struct transport_ops ops = {.start = start,
+		.cancel = session_cancel,
+		.unanswered = session_unanswered,
+		.forget = forget,
+		.free = free_ssh};
 	struct ssh *ssh;
 
 	if (libssh2_init(0)) {
