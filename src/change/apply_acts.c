@@ -96,7 +96,7 @@ static void add_file_step(struct acts *a, const struct apply_env *s, size_t i)
 	act->title = xasprintf("upload the new %s", step->path);
 	act = add_managed(a, s, ACT_STAGE_HASH, i, MANAGED_SUM_NEW);
 	sha256_hex(sum, content, step->content_len);
-	target_hash(act->hash, &s->redact, sum);
+	target_hash(act->hash, &s->redact, step->path, sum);
 	act->title = xstrdup("check the upload");
 	if (was->attrs) {
 		act = add_managed(a, s, ACT_ATTRIBUTES, i, MANAGED_ATTRS);
@@ -337,7 +337,7 @@ static enum act_verdict judge_hash(
 	char hash[SHA256_HEX] = "";
 
 	if (out_len > 64 && (out[64] == ' ' || out[64] == '\n'))
-		target_hash(hash, &s->redact, out);
+		target_hash(hash, &s->redact, a->path, out);
 	if (str_eq(hash, a->hash))
 		return ACT_OK;
 	if (a->kind == ACT_STAGE_HASH) {
@@ -374,7 +374,7 @@ static enum act_verdict judge_read_back(const struct act *a, const struct apply_
 		return ACT_FAILED;
 	}
 	sha256_hex(sum, step->content ? step->content : "", step->content_len);
-	target_hash(hash, &s->redact, sum);
+	target_hash(hash, &s->redact, step->path, sum);
 	if (step->remove && now.kind == TARGET_ABSENT)
 		v = ACT_OK;
 	else if (step->remove)

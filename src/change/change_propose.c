@@ -81,6 +81,15 @@ static int check_secrets(const struct proposal *p, struct err *e)
 	return rc;
 }
 
+/* Everybody sees the plan's hash, and all of the plan but its secrets. Without a salt, they could
+ * try words until the hash fits, or until the server says that this plan is already waiting. */
+static void salt_secrets(struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (p->steps[i].secret)
+			random_hex(p->steps[i].salt, sizeof p->steps[i].salt / 2);
+}
+
 /* The proposer is "max", or "luna (by max)" for an agent that runs as max. */
 static bool proposed_by(const char *proposer, const char *user)
 {
@@ -183,6 +192,7 @@ static int propose(struct server_core *core, struct req *r, struct proposal_row 
 		rc = check_secrets(p, e);
 	if (rc)
 		return rc;
+	salt_secrets(p);
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	rc = check_waiting(core, plan, r->user, e);

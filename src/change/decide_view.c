@@ -173,7 +173,6 @@ static void add_file_step(struct view *v, const struct redact *redact, size_t i,
 	const char *owner = s->owner ? s->owner : "-", *group = s->group ? s->group : "-";
 	const char *content = s->content ? s->content : "";
 	size_t lines = count_lines(s->content, s->content_len);
-	char sum[SHA256_HEX], hash[SHA256_HEX];
 
 	if (s->remove) {
 		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  is removed", i + 1, s->host,
@@ -181,10 +180,8 @@ static void add_file_step(struct view *v, const struct redact *redact, size_t i,
 	} else if (s->secret) {
 		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s", i + 1, s->host,
 			s->path, s->mode, owner, group);
-		sha256_hex(sum, s->content, s->content_len);
-		target_hash(hash, redact, sum);
-		add_line(v, VIEW_NOTE, SAFE_ASCII, "secret, keyed hash %.16s, %zu bytes", hash,
-			s->content_len);
+		/* No hash: a proposer could compare that of a guess with the present file's. */
+		add_line(v, VIEW_NOTE, SAFE_ASCII, "secret, %zu bytes", s->content_len);
 	} else {
 		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s  %zu line%s, all shown",
 			i + 1, s->host, s->path, s->mode, owner, group, lines,

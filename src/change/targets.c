@@ -106,9 +106,13 @@ static char *attributes(const struct tar_entry *entry)
 	return NULL;
 }
 
-void target_hash(char out[SHA256_HEX], const struct redact *redact, const char *sum)
+void target_hash(
+	char out[SHA256_HEX], const struct redact *redact, const char *path, const char *sum)
 {
-	hmac_sha256_hex(out, redact->key, redact->key_len, sum, SHA256_HEX - 1);
+	char key[SHA256_HEX];
+
+	hmac_sha256_hex(key, redact->key, redact->key_len, path, strlen(path));
+	hmac_sha256_hex(out, key, SHA256_HEX - 1, sum, SHA256_HEX - 1);
 }
 
 static void read_file(
@@ -129,7 +133,7 @@ static void read_file(
 	t->kind = TARGET_FILE;
 	t->attrs = attributes(entry);
 	sha256_hex(sum, entry->data, entry->size);
-	target_hash(t->hash, redact, sum);
+	target_hash(t->hash, redact, t->path, sum);
 	if (!secret) {
 		t->content = xmemdup(entry->data, entry->size);
 		t->content_len = entry->size;

@@ -62,8 +62,10 @@ char *target_argv_path(const struct host *h, const char *path);
 
 /* The hash by which the store and the views know a file: an HMAC with the estate's key over the 64
  * digits of its SHA-256. From the SHA-256 itself, readers could guess the secrets in a file whose
- * other text they see. */
-void target_hash(char out[SHA256_HEX], const struct redact *redact, const char *sum);
+ * other text they see. It depends on the path, or they could put their guesses into files of their
+ * own. */
+void target_hash(
+	char out[SHA256_HEX], const struct redact *redact, const char *path, const char *sum);
 
 /* Parse the script's output. With `secret` the content is not kept. Fails if the folder is reached
  * through a symbolic link. `folders` may be NULL. */

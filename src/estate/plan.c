@@ -50,6 +50,8 @@ static struct doc *step_doc(const struct step *s)
 	}
 	if (s->kind == STEP_FILE)
 		doc_set_bool(d, "secret", s->secret);
+	if (*s->salt)
+		doc_set_str(d, "salt", s->salt);
 	if (s->kind == STEP_FILE && !s->remove) {
 		snprintf(mode, sizeof mode, "%04o", s->mode & 07777u);
 		doc_set_str(d, "owner", s->owner);
@@ -138,6 +140,7 @@ static int take_step(struct step *s, const struct doc *d, struct err *e)
 	s->mode = (unsigned)strtoul(doc_get_str(d, "mode", "0"), NULL, 8) & 07777u;
 	s->remove = doc_get_bool(d, "remove", false);
 	s->secret = doc_get_bool(d, "secret", false);
+	snprintf(s->salt, sizeof s->salt, "%s", doc_get_str(d, "salt", ""));
 	s->timeout_ms = doc_get_int(d, "timeout_ms", 0);
 	s->expect_exit = (int)(doc_get_int(d, "expect", 0) & 0xFF);
 	take_strs(&s->argv, doc_get(d, "argv"));

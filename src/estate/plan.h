@@ -4,8 +4,8 @@
  *
  * It is JSON with sorted keys and no blanks: {"hosts":[..],"identity":"apply","rollback":[..],
  * "steps":[..],"v":1,"verify":[..]}. Depending on its kind, a step has "kind", "host", "path",
- * "content" (base64), "from_reference", "remove", "secret", "owner", "group", "mode" (octal text),
- * "argv", "timeout_ms" and "expect".
+ * "content" (base64), "from_reference", "remove", "secret", "salt", "owner", "group", "mode" (octal
+ * text), "argv", "timeout_ms" and "expect".
  */
 #ifndef OPSDECK_ESTATE_PLAN_H
 #define OPSDECK_ESTATE_PLAN_H

@@ -65,17 +65,13 @@ static int read_hosts(
 	return load_names(&r->l, d, what, many ? "hosts" : "host", true, hosts);
 }
 
-static int read_hash(
+static int read_size(
 	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
 {
-	const char *hash = doc_get_str(d, "content_sha256", NULL);
 	int64_t bytes = doc_get_int(d, "content_bytes", -1);
 
-	if (!hash || strlen(hash) != SHA256_HEX - 1 ||
-		strspn(hash, "0123456789abcdef") != SHA256_HEX - 1 || bytes < 0 ||
-		bytes > (int64_t)PROPOSAL_CONTENT_MAX)
-		return load_err(&r->l, d, "%s has a damaged hash", what);
-	s->content_hash = xstrdup(hash);
+	if (bytes < 0 || bytes > (int64_t)PROPOSAL_CONTENT_MAX)
+		return load_err(&r->l, d, "%s has a damaged size", what);
 	s->content_len = (size_t)bytes;
 	return 0;
 }
@@ -104,7 +100,7 @@ static int read_content(
 	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
 {
 	static const char *const ways[] = {
-		"content", "content_base64", "from_reference", "content_sha256", "remove"};
+		"content", "content_base64", "from_reference", "content_bytes", "remove"};
 	struct load_text ref = {.key = "from_reference",
 		.required = true,
 		.max = 1024,
@@ -119,8 +115,8 @@ static int read_content(
 		return load_err(&r->l, d, "%s must have exactly one of %s", what,
 			s->kind == STEP_FILE ? "content, content_base64, from_reference and absent"
 					     : "content, content_base64 and remove");
-	if (doc_get(d, "content_sha256"))
-		return read_hash(r, d, what, s);
+	if (doc_get(d, "content_bytes"))
+		return read_size(r, d, what, s);
 	if (doc_get(d, "content_base64")) {
 		if (decode_base64(r, doc_get(d, "content_base64"), what, s))
 			return -1;
@@ -156,6 +152,7 @@ static int read_file(
 		"from_reference", "owner", "group", "mode", "secret", NULL};
 	static const char *const absent_keys[] = {
 		"file", "host", "hosts", "absent", "secret", NULL};
+	/* Older stores also have content_sha256, which is ignored. */
 	static const char *const stored_keys[] = {"file", "host", "hosts", "content",
 		"content_base64", "from_reference", "owner", "group", "mode", "secret",
 		"content_sha256", "content_bytes", NULL};

@@ -44,11 +44,11 @@ int proposal_read(struct proposal *out, const char *text, size_t n, const char *
 	struct err *e) WARN_UNUSED;
 
 /* The same from a parsed document. With `stored`, it may come from proposal_to_doc with hidden
- * secrets: their steps have content_hash instead of content. */
+ * secrets: their steps have content_len, but no content. */
 int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name, bool stored,
 	struct err *e) WARN_UNUSED;
 
-/* hide_secrets: write the SHA-256 and size of secret contents instead. Caller frees. */
+/* hide_secrets: write only the size of secret contents. Caller frees. */
 struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
 
 /* Set p->hosts to all hosts that the steps name, sorted. */

@@ -28,7 +28,6 @@ static void set_timeout(struct doc *d, int64_t ms)
 
 static void set_content(struct doc *d, const struct step *s, bool hide)
 {
-	char hash[SHA256_HEX];
 	struct buf b = {.max = (size_t)-1};
 
 	if (s->remove) {
@@ -36,9 +35,6 @@ static void set_content(struct doc *d, const struct step *s, bool hide)
 	} else if (s->from_reference) {
 		doc_set_str(d, "from_reference", s->from_reference);
 	} else if (!s->content || (hide && s->secret)) {
-		if (s->content)
-			sha256_hex(hash, s->content, s->content_len);
-		doc_set_str(d, "content_sha256", s->content ? hash : s->content_hash);
 		doc_set_int(d, "content_bytes", (int64_t)s->content_len);
 	} else if (is_text(s->content, s->content_len)) {
 		doc_set(d, "content", doc_new_strn(s->content, s->content_len));

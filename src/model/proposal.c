@@ -59,7 +59,6 @@ static void step_finish(struct step *s)
 	free(s->host);
 	free(s->path);
 	free(s->content);
-	free(s->content_hash);
 	free(s->from_reference);
 	free(s->owner);
 	free(s->group);

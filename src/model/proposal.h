@@ -19,10 +19,10 @@ struct step {
 	char *path;    /* file: absolute on the host; reference: relative in the ops repo */
 	char *content; /* file, reference: the new bytes */
 	size_t content_len;
-	char *content_hash;   /* SHA-256 of a secret whose content was not stored; or NULL */
 	char *from_reference; /* file: take the content from this path in the ops repo; or NULL */
 	bool remove;	      /* file, reference: delete it */
 	bool secret;
+	char salt[33]; /* secret: random, so that the plan's hash tells nothing of the content */
 	char *owner, *group; /* file; NULL if it is removed */
 	unsigned mode;	     /* file */
 	struct strs argv;    /* command; for a service: unit, then "restart" or "reload" */

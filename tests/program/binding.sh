@@ -37,7 +37,7 @@ fleet()
 		groups: {web: [${2:-web1}]}
 		hosts:
 		  web1: {transport: local, sandbox: $tmp/${3:-web1}}
-		  web2: {transport: local, sandbox: $tmp/web2}
+		  web2: {transport: local, sandbox: $tmp/web2, managed: [{path: $tmp/web2/pin, secret: true}]}
 		  far: {address: $1, port: 1, tags: [far]}
 	END
 }
@@ -154,4 +154,31 @@ refused "set the clock" approve "$id" web2
 clock 0
 has "$(approve "$id" web2)" committed
 is "$(ls "$tmp/web2")" four
+
+step="no hash tells whether a guess of a secret is right"
+# pin NAME SECRET: propose the same content for a file.
+pin()
+{
+	"$opsdeck" propose - <<-END | id_of
+		title: a number
+		rationale: the test wants it
+		steps:
+		  - {file: $tmp/web2/$1, host: web2, content: "4711\n", owner: $(id -un), group: $(id -gn), secret: $2}
+	END
+}
+id=$(pin pin true)
+review "$id"
+first=$plan
+has "$(approve "$id" web2)" committed
+is "$(cat "$tmp/web2/pin")" 4711
+sum=$(sha256sum "$tmp/web2/pin" | cut -c 1-16)
+lacks "$(git show HEAD)" "$sum"
+! grep -q "$sum" "$state"/store.db* || fail "its SHA-256 is in the store"
+review "$(pin pin true)"
+lacks "$plan" "$first"
+keyed=$(printf '%s\n' "$text" | field '.*present file.*keyed hash')
+is "$(printf '%s\n' "$text" | grep -c "$keyed")" 1
+cp "$tmp/web2/pin" "$tmp/web2/guess"
+review "$(pin guess false)"
+lacks "$text" "$keyed"
 echo "binding: passed"

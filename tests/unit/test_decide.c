@@ -419,7 +419,7 @@ static void view_hides_secrets(void **state)
 		     "group: root, "
 		     "mode: \"0644\", secret: true}\n");
 	show(&view, &w, &t);
-	assert_non_null(line_of(&view, VIEW_NOTE, "secret, keyed hash "));
+	assert_non_null(line_of(&view, VIEW_NOTE, "secret, 8 bytes"));
 	for (size_t i = 0; i < view.line_count; i++)
 		assert_null(strstr(view.lines[i].text, "hunter2"));
 	view_finish(&view);

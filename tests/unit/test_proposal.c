@@ -276,15 +276,12 @@ static void hidden_secrets_leave_their_hash(void **state)
 	d = proposal_to_doc(&p, true);
 	json_write(&b, d);
 	assert_null(strstr(buf_str(&b), "AAEC"));
-	/* sha256 of the bytes 00 01 02 */
-	assert_non_null(
-		strstr(buf_str(&b), "\"content_sha256\":\"ae4b3280e56e2faf83f414a6e3dabe9d"));
+	assert_null(strstr(buf_str(&b), "ae4b3280")); /* how its SHA-256 begins */
 	assert_int_equal(proposal_from_doc(&q, d, "doc", false, &e), -1);
 	if (proposal_from_doc(&q, d, "doc", true, &e))
 		fail_msg("%s", e.msg);
 	assert_null(q.steps[1].content);
 	assert_int_equal(q.steps[1].content_len, 3);
-	assert_int_equal(strlen(q.steps[1].content_hash), 64);
 	assert_string_equal(q.steps[0].content, "a\n");
 	buf_finish(&b);
 	doc_free(d);
