@@ -178,6 +178,7 @@ int binding_make(struct doc **out, struct server_core *core, const struct change
 	struct doc *binding = doc_new_map(), *blobs = doc_new_map(), *keys = doc_new_map();
 
 	doc_set(binding, "targets", targets_to_doc(c, targets));
+	doc_set(binding, "programs", doc_copy(c->programs));
 	doc_set(binding, "blobs", blobs);
 	doc_set(binding, "hostkeys", keys);
 	if (add_blobs(blobs, core, &c->p, e) || add_hostkeys(keys, core, &c->p, e)) {
@@ -264,6 +265,9 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 	rc = compare_targets(bound, targets, c->p.step_count, e);
 	if (rc == 0)
 		rc = binding_make(&now, core, c, targets, e);
+	if (rc == 0)
+		rc = compare_maps(doc_get(stored, "programs"), c->programs,
+			"is not the program that was reviewed", e);
 	if (rc == 0)
 		rc = compare_maps(doc_get(stored, "blobs"), doc_get(now, "blobs"),
 			"changed in git since the review", e);

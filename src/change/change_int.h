@@ -32,7 +32,8 @@ char *change_frozen(struct server_core *core);
 
 struct change {
 	struct proposal_row row;
-	struct proposal p; /* steps from the plan file, title and rationale from the row */
+	struct proposal p;    /* steps from the plan file, title and rationale from the row */
+	struct doc *programs; /* see programs.h; NULL until they are read */
 };
 /* Read a proposal from the store, and its plan file, whose hash must match the row. */
 int change_load(

@@ -37,6 +37,7 @@ void change_finish(struct change *c)
 {
 	proposal_row_finish(&c->row);
 	proposal_finish(&c->p);
+	doc_free(c->programs);
 	*c = (struct change){0};
 }
 

@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "change/change.h"
 #include "change/change_int.h"
+#include "change/programs.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact.h"
@@ -202,6 +203,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 					   .expires_ms = c->row.p.expires_ms,
 					   .verdict = &verdict,
 					   .targets = targets,
+					   .programs = c->programs,
 					   .references = &references,
 					   .fleet_size = core->intent->fleet->host_count,
 					   .radius = &radius,
@@ -368,6 +370,21 @@ static void on_targets(void *arg, struct target *targets, const struct err *e)
 		on_sudoers(v, NULL, NULL);
 }
 
+static void on_programs(void *arg, struct doc *programs, const struct err *e)
+{
+	struct review *v = arg;
+	struct apply_env env = change_env(v->core, &v->c, NULL);
+
+	doc_free(v->c.programs);
+	v->c.programs = programs;
+	if (began_again(v))
+		return;
+	if (e)
+		end_review(v, e);
+	else
+		targets_read_start(&env, on_targets, v);
+}
+
 static int check_waiting(struct server_core *core, const struct snap_proposal *p, struct err *e)
 {
 	if (p->state != PROPOSAL_PROPOSED && p->state != PROPOSAL_OUTDATED)
@@ -393,7 +410,7 @@ static void read_hosts(struct review *v)
 		return;
 	}
 	env = change_env(core, &v->c, NULL);
-	targets_read_start(&env, on_targets, v);
+	programs_read_start(&env, on_programs, v);
 }
 
 void change_review_start(

@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "change/apply.h"
 #include "change/change_int.h"
+#include "change/programs.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/remote.h"
@@ -438,6 +439,18 @@ static int prepare_apply(struct change_run *run, int first_index, struct err *e)
 	return 0;
 }
 
+static void on_programs(void *arg, struct doc *programs, const struct err *error)
+{
+	struct change_run *run = arg;
+	struct apply_env env = change_env(run->core, &run->c, NULL);
+
+	run->c.programs = programs;
+	if (error)
+		end_outdated(run, error);
+	else
+		targets_read_start(&env, on_targets, run);
+}
+
 void change_run_start(struct server_core *core, struct change *c, struct req *r)
 {
 	struct change_run *run = new_run(core, c, r);
@@ -447,7 +460,7 @@ void change_run_start(struct server_core *core, struct change *c, struct req *r)
 	if (prepare_apply(run, 0, &e))
 		end_outdated(run, &e);
 	else
-		targets_read_start(&env, on_targets, run);
+		programs_read_start(&env, on_programs, run);
 }
 
 void change_run_stop(struct server_core *core, const char *why)

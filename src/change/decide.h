@@ -68,6 +68,7 @@ struct decide_view {
 	const struct verdict *verdict;
 	const struct target *targets;  /* one for each step */
 	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
+	const struct doc *programs;    /* see programs.h; may be NULL */
 	size_t fleet_size;
 	const struct strs *radius;   /* what else the change may affect; may be NULL */
 	const struct strs *warnings; /* may be NULL */

@@ -5,12 +5,11 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/decide.h"
-#include "change/targets.h"
 #include "codec/diff.h"
+#include "codec/doc.h"
 #include "codec/redact.h"
 
 #define TAB_COLUMNS 8
@@ -316,5 +315,8 @@ void decide_view(struct view *v, const struct decide_view *in)
 		add_step(v, in, i);
 	add_verify(v, in->p);
 	add_undo(v, in);
+	for (size_t i = 0; i < doc_len(in->programs); i++)
+		add_key(v, "program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
+			doc_str(doc_value(in->programs, i)));
 	view_add(v, VIEW_END, "(end of change)");
 }

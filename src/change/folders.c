@@ -227,11 +227,16 @@ static const char *stranger_in_acl(struct judge *j, const struct folder *d)
 }
 
 static int refuse_owner(const struct folder *d, const struct strs *user, const char *uid,
-	const char *path, struct err *e)
+	const char *path, bool program, struct err *e)
 {
 	const char *name = user ? user->v[PASSWD_NAME] : uid;
 	const char *home = user ? user->v[PASSWD_HOME] : NULL;
 
+	if (program)
+		return err_set(e, ERR_REFUSED,
+			"%s: %s owns %s, and could replace the program at any moment: install it "
+			"as root, for example in /usr/local/sbin",
+			path, name, d->path);
 	/* In somebody's home, a file of somebody else is the mistake. */
 	if (!str_empty(home) && !str_eq(home, "/") && str_starts(d->path, home))
 		return err_set(e, ERR_REFUSED,
@@ -250,7 +255,7 @@ static int check_folder(struct judge *j, const struct folder *d, const char *pat
 
 	snprintf(uid, sizeof uid, "%ld", d->uid);
 	if (!trusts_user(j, user, uid))
-		return refuse_owner(d, user, uid, path, e);
+		return refuse_owner(d, user, uid, path, j->who->program, e);
 	if (d->mode & STICKY)
 		return 0;
 	if (d->mode & OTHERS_WRITE)

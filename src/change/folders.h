@@ -38,6 +38,7 @@ struct folders_who {
 	long file_uid;	      /* its owner now; -1 if it does not exist */
 	const char *accounts; /* output of the script; NULL if not needed */
 	long own_uid;	      /* opsdeck's own on this machine; 0 for other hosts */
+	bool program; /* the file is run, not changed: the last of the folders is the file itself */
 };
 /* Refuse if anybody but root, the file's owner, and those who may become root anyway can replace
  * `path`. The message names the command that mends it. *by_owner: the owner can, and is not root.

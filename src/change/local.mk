@@ -33,6 +33,8 @@ libcore_a_SOURCES += \
 	src/change/folders.h \
 	src/change/intake.c \
 	src/change/intake.h \
+	src/change/programs.c \
+	src/change/programs.h \
 	src/change/record.c \
 	src/change/record.h \
 	src/change/record_sign.c \

@@ -337,11 +337,10 @@ static const struct host *host_now(const struct targets_read *r)
 	return fleet_host(r->env.fleet, r->env.plan->steps[r->next].host);
 }
 
-static void send(
-	struct targets_read *r, enum identity id, struct buf *script, transport_done_fn *fn)
+void target_ask(const struct apply_env *env, const struct host *host, enum identity id,
+	struct buf *script, transport_done_fn *fn, void *arg)
 {
-	const struct host *host = host_now(r);
-	struct transport *t = r->env.transports[host->transport];
+	struct transport *t = env->transports[host->transport];
 
 	t->ops->start(t,
 		&(struct transport_spec){
@@ -352,8 +351,14 @@ static void send(
 			.err_max = OUT_MAX / 16,
 			.deadline_ms = host->deadline_ms > 0 ? host->deadline_ms : 30000,
 		},
-		fn, r);
+		fn, arg);
 	buf_finish(script);
+}
+
+static void send(
+	struct targets_read *r, enum identity id, struct buf *script, transport_done_fn *fn)
+{
+	target_ask(&r->env, host_now(r), id, script, fn, r);
 }
 
 /* `accounts` may be NULL. */

@@ -12,12 +12,12 @@
 #include "model/host.h"
 #include "model/proposal.h"
 #include "model/target.h"
+#include "port/transport.h"
 
 struct buf;
 struct folders;
 struct clock;
 struct loop;
-struct transport;
 
 /* A plan, and what is needed to carry it out. All borrowed. */
 struct apply_env {
@@ -39,6 +39,10 @@ void targets_read_start(const struct apply_env *env, targets_done_fn *fn, void *
 void targets_free(struct target *t, size_t n);
 
 /* ---- one file ---- */
+
+/* Run a script that only reads, and finish `script`. The host's transport must be built in. */
+void target_ask(const struct apply_env *env, const struct host *host, enum identity id,
+	struct buf *script, transport_done_fn *fn, void *arg);
 
 /* Could this user of this machine read the file by himself? Groups and ACLs do not count for him.
  */

@@ -304,7 +304,7 @@ const char *as_root_command(const struct strs *argv)
 	if (why || !argv->n)
 		return why;
 	if (!is_roots_file(argv->v[0]))
-		return "others than root may change the program, even after the approval";
+		return "the program is outside the system's folders";
 	if (only_reads(program) || is_harmless(argv))
 		return NULL;
 	if (class_of_program(program) == FREE_ARGUMENTS)

@@ -1,6 +1,6 @@
 #!/bin/sh
-# What an approval binds besides files: each host's key and address, the list of hosts, and time. The server's clock is
-# set by a library of our own, so nothing sleeps.
+# What an approval binds besides files: each host's key and address, the list of hosts, scripts, and time.
+# The server's clock is set by a library of our own, so nothing sleeps.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -181,4 +181,39 @@ is "$(printf '%s\n' "$text" | grep -c "$keyed")" 1
 cp "$tmp/web2/pin" "$tmp/web2/guess"
 review "$(pin guess false)"
 lacks "$text" "$keyed"
+
+step="a script that changed after the review is not run"
+runs() { printf 'title: run\nrationale: the test wants it\n%b\n' "$1" | "$opsdeck" propose - | id_of; }
+mkdir -m 0755 "$tmp/bin"
+printf '#!/bin/sh\necho >%s/ran\n' "$tmp" >"$tmp/bin/script"
+chmod 0755 "$tmp/bin/script"
+ln -s web1/../bin/script "$tmp/link"
+script="[{command: [$tmp/link], host: web2}]" note='steps: [{reference: memory/run.md, content: x}]'
+for acts in "steps: $script" "$note\nrollback: $script" "$note\nverify: $script"; do
+	id=$(runs "$acts")
+	review "$id"
+	has "$text" "web2:$tmp/link  0755"
+	echo "# more" >>"$tmp/bin/script"
+	refused "web2:$tmp/link is not the program that was reviewed" approve "$id" web2
+done
+[ ! -e "$tmp/ran" ] || fail "it ran"
+
+step="a script that others can replace is refused"
+for path in bin/script bin; do
+	chmod o+w "$tmp/$path"
+	refused "\`chmod o-w $tmp/web1/../$path\`" "$opsdeck" review "$id"
+	chmod o-w "$tmp/$path"
+done
+chmod 1777 "$tmp/bin"
+refused "anybody could replace" "$opsdeck" review "$(runs "steps: [{command: [$tmp/bin/later], host: web2}]")"
+refused "only root may write" "$opsdeck" review "$(runs "steps:
+  - {file: $tmp/web2/new, host: web2, content: x, owner: daemon, group: root, mode: '0755'}
+  - {command: [$tmp/web2/new], host: web2}")"
+ln -s circle "$tmp/circle"
+refused "not a plain file" "$opsdeck" review "$(runs "steps: [{command: [$tmp/circle], host: web2}]")"
+
+step="the script that was reviewed is run"
+review "$id"
+has "$(approve "$id" web2)" committed
+[ -e "$tmp/ran" ] || fail "it did not run"
 echo "binding: passed"
