@@ -246,26 +246,6 @@ const struct rows_source rows_log = {
 	.rows = log_rows,
 };
 
-/* The store returns the oldest rows first: find the number before the last ROWS_MAX. */
-static int64_t audit_start(struct reader *reader)
-{
-	int64_t last = 0;
-
-	for (;;) {
-		struct audit_row *rows = NULL;
-		size_t n = 0;
-		struct err e;
-
-		if (reader_audit(reader, last, ROWS_MAX, &rows, &n, &e) < 0 || !n)
-			break;
-		last = rows[n - 1].seq;
-		audit_rows_free(rows, n);
-		if (n < ROWS_MAX)
-			break;
-	}
-	return last > ROWS_MAX ? last - ROWS_MAX : 0;
-}
-
 static void audit_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -274,8 +254,7 @@ static void audit_rows(
 	struct err e;
 
 	(void)source;
-	if (!in->reader ||
-		reader_audit(in->reader, audit_start(in->reader), ROWS_MAX, &rows, &n, &e) < 0)
+	if (!in->reader || reader_audit_last(in->reader, ROWS_MAX, &rows, &n, &e) < 0)
 		return;
 	for (size_t i = n; i-- > 0;) {
 		char *key = xasprintf("%lld", (long long)rows[i].seq), when[TIME_RFC3339];

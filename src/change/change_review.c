@@ -15,6 +15,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact.h"
+#include "core/audit.h"
 #include "estate/intent.h"
 #include "estate/proposal.h"
 #include "estate/sudoers_allows.h"
@@ -255,10 +256,28 @@ static void store_error(struct review *v, const struct err *e)
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, failed.msg);
 }
 
+/* The review that follows an agent's proposal answers no request, whose refusal would be audited.
+ */
+static void audit_refusal(const struct review *v, const struct err *why)
+{
+	const struct proposal_row *row = &v->c.row;
+	const struct req proposer = {
+		.uid = row->proposer_uid, .user = row->p.proposer, .role = ROLE_AGENT};
+	struct err e = {0};
+
+	if (v->by_operator || (why->code != ERR_REFUSED && why->code != ERR_CONFLICT))
+		return;
+	if (audit_append(v->core, &proposer, "propose", row->p.id, false,
+		    audit_why(v->core, why->msg), &e))
+		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, e.msg);
+}
+
 static void end_review(struct review *v, const struct err *e)
 {
-	if (e && v->c.row.p.id)
+	if (e && v->c.row.p.id) {
+		audit_refusal(v, e);
 		store_error(v, e);
+	}
 	v->fn(v->arg, e ? NULL : &v->c, e);
 	core_return(v->core);
 	targets_free(v->targets, v->c.p.step_count);

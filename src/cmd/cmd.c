@@ -96,3 +96,16 @@ int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e)
 	reader_close(r);
 	return rc;
 }
+
+int cmd_limit(const struct cmd *c, size_t *limit, struct err *e)
+{
+	const char *text = c->option[OPTION_LIMIT];
+	long long n;
+
+	if (!text)
+		return 0;
+	if (!str_int(text, 1, 1000000, &n))
+		return err_set(e, ERR_INPUT, "--limit wants a number from 1, not %s", text);
+	*limit = (size_t)n;
+	return 0;
+}

@@ -149,12 +149,14 @@ int cmd_reader(struct cmd *c, struct reader **out, struct err *e) WARN_UNUSED;
 /* Read the whole state at once. Free it with snapshot_free. */
 int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e) WARN_UNUSED;
 bool cmd_json(const struct cmd *c);
+/* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
+int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
 
 extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_findings, cmd_diff,
 	cmd_metrics, cmd_check_run, cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table,
 	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,
 	cmd_policy_explain, cmd_freeze, cmd_unfreeze, cmd_commit, cmd_incoming, cmd_accept,
-	cmd_sudoers, cmd_log, cmd_audit_verify, cmd_check_config, cmd_setup, cmd_info, cmd_stop,
-	cmd_worker;
+	cmd_sudoers, cmd_log, cmd_audit_list, cmd_audit_verify, cmd_check_config, cmd_setup,
+	cmd_info, cmd_stop, cmd_worker;
 
 #endif

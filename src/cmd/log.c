@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include "base/clock.h"
-#include "base/strs.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
@@ -38,19 +37,16 @@ static void print_json(const struct transition *t, size_t n)
 
 static int run_log(struct cmd *c, struct err *e)
 {
-	const char *text = c->option[OPTION_LIMIT];
 	struct transition *t;
 	struct reader *r;
-	long long limit = LIMIT_DEFAULT;
+	size_t limit = LIMIT_DEFAULT;
 	size_t n;
 	int rc;
 
-	if (text && !str_int(text, 1, 1000000, &limit))
-		return err_set(e, ERR_INPUT, "--limit wants a number from 1, not %s", text);
-	if (cmd_reader(c, &r, e))
+	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e))
 		return -1;
 	rc = reader_transitions(
-		r, c->option[OPTION_HOST], c->option[OPTION_CHECK], (size_t)limit, &t, &n, e);
+		r, c->option[OPTION_HOST], c->option[OPTION_CHECK], limit, &t, &n, e);
 	reader_close(r);
 	if (rc)
 		return -1;

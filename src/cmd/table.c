@@ -43,6 +43,7 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_setup,
 	&cmd_serve,
 	&cmd_info,
+	&cmd_audit_list,
 	&cmd_audit_verify,
 	&cmd_stop,
 

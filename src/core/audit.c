@@ -12,6 +12,7 @@
 #include "base/safe.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "codec/redact.h"
 #include "store/write.h"
 
 #define SUBJECT_MAX 200 /* bytes; clients may send anything */
@@ -66,6 +67,17 @@ int audit_append(struct server_core *core, const struct req *r, const char *what
 	row.role = (char *)(uintptr_t)role_name(r->role);
 	row.request = (char *)(uintptr_t)what;
 	return append(core, &row, subject, detail, e);
+}
+
+struct doc *audit_why(const struct server_core *core, const char *text)
+{
+	const struct redact redact = core_redact(core);
+	struct doc *detail = doc_new_map();
+	char *plain = redact_str(&redact, text);
+
+	doc_set_str(detail, "why", plain);
+	free(plain);
+	return detail;
 }
 
 int req_audit(const struct req *r, const char *what, const char *subject, struct doc *detail,

@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
+#include "core/audit.h"
 
 #define REST_FACTOR 3 /* rest for this many times the time used: a quarter of the server's time */
 #define ROWS_A_MINUTE 20
@@ -165,7 +166,7 @@ static struct tally *tally_of(struct fair *f, const struct req *r, const char *w
 }
 
 int fair_audit(struct fair *f, const struct req *r, const char *what, const char *subject,
-	bool allowed, struct err *e)
+	bool allowed, const char *why, struct err *e)
 {
 	struct tally *t = r->role == ROLE_OPERATOR ? NULL : tally_of(f, r, what, allowed);
 
@@ -173,7 +174,7 @@ int fair_audit(struct fair *f, const struct req *r, const char *what, const char
 		t->more++;
 		return 0;
 	}
-	if (f->audit(f->core, r, what, subject, allowed, NULL, e))
+	if (f->audit(f->core, r, what, subject, allowed, why ? audit_why(f->core, why) : NULL, e))
 		return -1;
 	if (t)
 		t->rows++;

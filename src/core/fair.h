@@ -28,8 +28,9 @@ void fair_spent(struct fair *f, enum role role, long uid, int64_t ms);
 int64_t fair_wait(const struct fair *f, enum role role, long uid);
 
 /* Append an audit row for r, or count it if the same user sent the same request many times within a
- * minute. At the end of that minute one row says how many more there were. */
+ * minute. At the end of that minute one row says how many more there were. `why` (may be NULL) is
+ * the reason for a refusal. */
 int fair_audit(struct fair *f, const struct req *r, const char *what, const char *subject,
-	bool allowed, struct err *e) WARN_UNUSED;
+	bool allowed, const char *why, struct err *e) WARN_UNUSED;
 
 #endif

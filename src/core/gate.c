@@ -66,15 +66,26 @@ static void roles_text(struct buf *out, unsigned roles)
 			buf_addf(out, "%s%s", out->len ? " and " : "", plural[r]);
 }
 
-static int refuse(struct fair *f, const struct req *r, struct err *e)
+void gate_failed(struct fair *f, const struct req *r, const struct err *why)
+{
+	bool refused = why->code == ERR_REFUSED || why->code == ERR_CONFLICT ||
+		       why->code == ERR_LIMIT || why->code == ERR_INPUT;
+	/* A complaint about input may quote it, and it may be the content of a secret file. */
+	const char *text = why->code == ERR_INPUT ? "invalid input" : why->msg;
+	struct err e;
+
+	if (!refused || (request_allowed(r->request, r->role) && !is_audited(r->request)))
+		return;
+	if (fair_audit(f, r, request_table[r->request].name, subject_of(r->args), false, text, &e))
+		log_line(r->core->log, LOG_LEVEL_ERROR,
+			"cannot write a refusal to the audit log: %s", e.msg);
+}
+
+static int refuse(const struct req *r, struct err *e)
 {
 	const struct request_row *row = &request_table[r->request];
 	struct buf who = {0};
-	struct err audit;
 
-	if (fair_audit(f, r, row->name, subject_of(r->args), false, &audit))
-		log_line(r->core->log, LOG_LEVEL_ERROR,
-			"cannot write a refusal to the audit log: %s", audit.msg);
 	roles_text(&who, row->roles);
 	err_set(e, ERR_REFUSED, "%s may not send `%s`: that is for %s", role_name(r->role),
 		row->name, buf_str(&who));
@@ -85,12 +96,12 @@ static int refuse(struct fair *f, const struct req *r, struct err *e)
 int gate_check(struct fair *f, const struct req *r, size_t open, struct err *e)
 {
 	if (!request_allowed(r->request, r->role))
-		return refuse(f, r, e);
+		return refuse(r, e);
 	if (open >= OPEN_REQUESTS_MAX)
 		return err_set(
 			e, ERR_BUSY, "%s already has %zu unanswered requests", r->user, open);
-	if (!is_audited(r->request) ||
-		!fair_audit(f, r, request_table[r->request].name, subject_of(r->args), true, e))
+	if (!is_audited(r->request) || !fair_audit(f, r, request_table[r->request].name,
+					       subject_of(r->args), true, NULL, e))
 		return 0;
 	/* `stop` must work even if the store is gone or the disk is full. */
 	if (r->request == REQUEST_STOP) {

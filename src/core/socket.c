@@ -180,6 +180,8 @@ void req_fail(struct req *r, const struct err *e)
 {
 	struct server_conn *c = r->conn;
 
+	if (c)
+		gate_failed(c->server->fair, r, e);
 	if (c && !c->dead)
 		wire_put_error(&c->out, r->id, e);
 	req_free(r);
@@ -400,7 +402,7 @@ static void reject_conn(struct server_conn *c, const char *request, const struct
 	const struct req r = {.core = spec->core, .role = c->role, .uid = c->uid, .user = c->user};
 	struct err audit;
 
-	if (request && fair_audit(c->server->fair, &r, request, NULL, false, &audit))
+	if (request && fair_audit(c->server->fair, &r, request, NULL, false, e->msg, &audit))
 		log_line(spec->core->log, LOG_LEVEL_ERROR,
 			"cannot write a refusal to the audit log: %s", audit.msg);
 	bad_request(c, 0, e);

@@ -127,6 +127,18 @@ int reader_audit(struct reader *r, int64_t after, size_t limit, struct audit_row
 	return rc;
 }
 
+int reader_audit_last(
+	struct reader *r, size_t limit, struct audit_row **out, size_t *n, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	int64_t last;
+
+	if (d == NULL || db_one_int(&last, 0, d, "SELECT seq FROM audit ORDER BY seq DESC LIMIT 1",
+				 DB_NONE, e) != 0)
+		return -1;
+	return reader_audit(r, last - (int64_t)limit, limit, out, n, e);
+}
+
 int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct err *e)
 {
 	struct db *d = reader_db(r, e);

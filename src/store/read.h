@@ -60,6 +60,9 @@ void commit_rows_free(struct commit_row *rows, size_t n);
 /* Audit rows after row `after`, oldest first. */
 int reader_audit(struct reader *r, int64_t after, size_t limit, struct audit_row **out, size_t *n,
 	struct err *e) WARN_UNUSED;
+/* The newest `limit` rows, oldest first. Free with audit_rows_free. */
+int reader_audit_last(struct reader *r, size_t limit, struct audit_row **out, size_t *n,
+	struct err *e) WARN_UNUSED;
 /* Recompute the audit chain. ERR_CONFLICT names the first row that does not match. Else sets the
  * number of rows and the last hash (heap). */
 int reader_audit_verify(struct reader *r, int64_t *rows, char **head, struct err *e) WARN_UNUSED;

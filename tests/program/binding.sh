@@ -212,6 +212,11 @@ refused "only root may write" "$opsdeck" review "$(runs "steps:
 ln -s circle "$tmp/circle"
 refused "not a plain file" "$opsdeck" review "$(runs "steps: [{command: [$tmp/circle], host: web2}]")"
 
+step="the audit log says what was refused, and why"
+said=$("$opsdeck" audit list --limit 9)
+is "$(printf '%s\n' "$said" | wc -l)" 9
+has "$(printf '%s\n' "$said" | grep ' review  *refused ')" "only root may write"
+
 step="the script that was reviewed is run"
 review "$id"
 has "$(approve "$id" web2)" committed

@@ -183,7 +183,7 @@ done
 [ "$(grep -c 'listens on' "$tmp/state/serve.log")" = 1 ] || fail "more than one server"
 
 # Data commands print one JSON value.
-for args in status findings log proposals "review P-1" incoming adopt info "audit verify" check-config \
+for args in status findings log proposals "review P-1" incoming adopt info "audit list" "audit verify" check-config \
 	"diff $here files" "check run files $here" "sweep $here"; do
 	# shellcheck disable=SC2086
 	"$opsdeck" $args --json >"$tmp/json" || fail "$args --json: status $?"
