@@ -101,12 +101,17 @@ static void add_path(struct text *t, const struct doc *path)
 {
 	static const struct difftext how = {.context = 3};
 	struct diff *diff = NULL;
+	struct buf also = {0};
 	struct err e;
 
 	text_last(t)->mark = true;
 	text_addf(t, AS_HEAD, "── %s", doc_get_str(path, "path", "?"));
 	text_addf(t, AS_DIM, "  %s%s\n", status_word(doc_get_str(path, "status", "")),
 		doc_get_bool(path, "continued", false) ? ", continued" : "");
+	paging_also(&also, path);
+	if (also.len)
+		text_column(t, 3, AS_STRONG, buf_str(&also));
+	buf_finish(&also);
 	if (doc_get(path, "new_mode"))
 		text_addf(t, AS_WARN, "   mode %06o becomes %06o\n",
 			(unsigned)doc_get_int(path, "old_mode", 0),
@@ -176,6 +181,8 @@ static void *open_adopt(struct app *a, const struct subject *subject)
 		doc_set_str(args, "host", subject->host);
 	if (subject->check)
 		doc_set_str(args, "check", subject->check);
+	if (str_eq(subject->kind, "condition"))
+		doc_set_bool(args, "missing", true);
 	doc_set_bool(args, "preview", true);
 	return open_page(a, subject, REQUEST_ADOPT, args);
 }

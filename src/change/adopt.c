@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/accepted.h"
@@ -20,13 +21,18 @@
 #include "core/roles.h"
 #include "core/sign.h"
 #include "estate/intent.h"
+#include "estate/manifest.h"
 #include "port/repo/repo.h"
 #include "store/write.h"
 #include "sweep/gather.h"
 
+#define GROUP_MAX 1000 /* hosts that share an entry of the review, which must fit on a page */
+
 struct adopted {
-	char *path; /* in the ops repo */
-	char *data; /* NULL: remove it */
+	char *host;
+	char *change; /* equal for the same change of the same file on another host */
+	char *path;   /* in the ops repo */
+	char *data;   /* NULL: remove it */
 	size_t len;
 };
 
@@ -36,6 +42,8 @@ struct adopt {
 	struct adopted *files;
 	size_t file_count, file_cap;
 	struct strs hosts;
+	char *only; /* the one path to take, as in a MANIFEST; NULL = all */
+	bool only_seen;
 	struct doc *head, *problems; /* until all hosts are read; problems is in head */
 	struct pages *pages;
 	char *parent; /* the accepted commit at that time */
@@ -46,6 +54,8 @@ void adopt_free(struct adopt *a)
 	if (!a)
 		return;
 	for (size_t i = 0; i < a->file_count; i++) {
+		free(a->files[i].host);
+		free(a->files[i].change);
 		free(a->files[i].path);
 		free(a->files[i].data);
 	}
@@ -54,17 +64,20 @@ void adopt_free(struct adopt *a)
 	doc_free(a->head);
 	pages_free(a->pages);
 	free(a->parent);
+	free(a->only);
 	free(a);
 }
 
 /* ---- what would change ---- */
 
-static const struct judge_file *current_reference(const struct adopt *a, const char *path)
+static const struct judge_file *current_reference(
+	const struct adopt *a, const char *host, const char *below)
 {
-	for (size_t i = 0; i < refs_count(a->core->refs); i++)
-		if (str_eq(refs_at(a->core->refs, i)->path, path + strlen("refs/")))
-			return refs_at(a->core->refs, i);
-	return NULL;
+	char *path = path_join(host, below);
+	const struct judge_file *f = refs_find(a->core->refs, path);
+
+	free(path);
+	return f;
 }
 
 static void add_problem(struct adopt *a, const char *host, const char *check, const char *what)
@@ -77,10 +90,11 @@ static void add_problem(struct adopt *a, const char *host, const char *check, co
 	doc_push(a->problems, d);
 }
 
-/* Show a file, without secrets. */
-static void add_path(struct adopt *a, const struct adopted *f)
+/* Show the change that n files have in common, without secrets. */
+static void add_path(struct adopt *a, const struct adopted *f, size_t n)
 {
-	const struct judge_file *old = current_reference(a, f->path);
+	const struct judge_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
+	struct strs also = {0};
 	struct doc *d = doc_new_map();
 	struct diff *diff = diff_new();
 	size_t old_len = 0, new_len = 0;
@@ -94,6 +108,11 @@ static void add_path(struct adopt *a, const struct adopted *f)
 		sha256_hex(hex, f->data, f->len);
 		doc_set_str(d, "sha256", hex);
 	}
+	for (size_t i = 1; i < n; i++)
+		strs_add(&also, f[i].host);
+	if (also.n)
+		doc_set_strs(d, "also", &also);
+	strs_finish(&also);
 	diff_lines(diff, before, old_len, after, new_len, NULL);
 	diff_trim(diff, 3);
 	pages_add(a->pages, d, diff);
@@ -102,22 +121,124 @@ static void add_path(struct adopt *a, const struct adopted *f)
 	free(after);
 }
 
+static int by_change(const void *a, const void *b)
+{
+	const struct adopted *x = a, *y = b;
+	int order = strcmp(x->change, y->change);
+
+	return order ? order : strcmp(x->host, y->host);
+}
+
+/* The order puts a file that differs on one host next to the same file of the others. */
+static void add_paths(struct adopt *a)
+{
+	if (a->file_count)
+		qsort(a->files, a->file_count, sizeof *a->files, by_change);
+	for (size_t i = 0, n; i < a->file_count; i += n) {
+		const struct adopted *f = &a->files[i];
+
+		for (n = 1; i + n < a->file_count && n < GROUP_MAX; n++)
+			if (!str_eq(f->change, f[n].change))
+				break;
+		add_path(a, f, n);
+	}
+}
+
 /* `data` NULL removes the file. Ignore a file that stays the same. */
 static void add_file(
 	struct adopt *a, const char *host, const char *below, const char *data, size_t len)
 {
-	char *path = xasprintf("refs/%s/%s", host, below);
-	const struct judge_file *old = current_reference(a, path);
-	struct adopted *f;
+	const struct judge_file *old = current_reference(a, host, below);
+	char before[SHA256_HEX] = "", after[SHA256_HEX] = "";
 
-	if ((!old && !data) || (old && data && old->len == len && !memcmp(old->data, data, len))) {
-		free(path);
+	if (old)
+		sha256_hex(before, old->data, old->len);
+	if (data)
+		sha256_hex(after, data, len);
+	if (str_eq(before, after))
 		return;
-	}
-	f = ARR_ADD(a->files, a->file_count, a->file_cap);
-	*f = (struct adopted){.path = path, .data = data ? xmemdup(data, len) : NULL, .len = len};
+	*ARR_ADD(a->files, a->file_count, a->file_cap) = (struct adopted){.host = xstrdup(host),
+		.change = xasprintf("%s %s %s", below, before, after),
+		.path = xasprintf("refs/%s/%s", host, below),
+		.data = data ? xmemdup(data, len) : NULL,
+		.len = len};
 	if (!strs_has(&a->hosts, host))
 		strs_add(&a->hosts, host);
+}
+
+/* Add the files of a new reference: all, or only the one that `only` names. */
+static void add_answer(
+	struct adopt *a, const char *host, const struct judge_answer *answer, const char *only)
+{
+	for (size_t i = 0; i < answer->adopted_count; i++) {
+		const struct judge_file *f = &answer->adopted[i];
+
+		if (!only || str_eq(only, f->path))
+			add_file(a, host, f->path, f->data, f->len);
+	}
+	for (size_t i = 0; i < answer->drop.n; i++)
+		if (!only || str_eq(only, answer->drop.v[i]))
+			add_file(a, host, answer->drop.v[i], NULL, 0);
+}
+
+static bool is_below(const char *path, const char *folder)
+{
+	return str_starts(path, folder) && path[strlen(folder)] == '/';
+}
+
+/* Write `old` with one path as in `live`, and the new folders that lead to it. */
+static int merge_manifests(struct buf *out, const struct manifest *old, const struct manifest *live,
+	const char *path, struct err *e)
+{
+	struct manifest merged = {0};
+	const struct manifest_entry *taken = manifest_get(live, path);
+	int rc = 0;
+
+	for (size_t i = 0; taken && i < live->count; i++)
+		if (&live->entries[i] == taken || is_below(path, live->entries[i].path))
+			manifest_put(&merged, &live->entries[i]);
+	for (size_t i = 0; i < old->count; i++) {
+		const struct manifest_entry *at = &old->entries[i];
+
+		if ((is_below(path, at->path) && !str_eq(at->type, "dir")) ||
+			(is_below(at->path, path) && !(taken && str_eq(taken->type, "dir"))))
+			rc = err_set(e, ERR_CONFLICT, "adopt /%.200s first", at->path);
+		if (!str_eq(at->path, path))
+			manifest_put(&merged, at);
+	}
+	buf_adds(out, MANIFEST_HEAD);
+	manifest_write(out, &merged);
+	manifest_finish(&merged);
+	return rc;
+}
+
+static void add_only(struct adopt *a, const char *host, const struct gathered_check *c)
+{
+	char *name = path_join(c->check->name, "MANIFEST");
+	char *file = path_join(c->check->name, a->only);
+	const struct judge_file *was = current_reference(a, host, name), *is = NULL;
+	struct manifest old = {0}, live = {0};
+	struct buf text = {0};
+	struct err e;
+
+	for (size_t i = 0; i < c->answer.adopted_count; i++)
+		if (str_eq(c->answer.adopted[i].path, name))
+			is = &c->answer.adopted[i];
+	if (was && is &&
+		(manifest_read(&old, was->data, was->len, name, &e) ||
+			manifest_read(&live, is->data, is->len, name, &e) ||
+			merge_manifests(&text, &old, &live, a->only, &e))) {
+		add_problem(a, host, c->check->name, e.msg);
+	} else if (manifest_get(&old, a->only) || manifest_get(&live, a->only)) {
+		a->only_seen = true;
+		add_file(a, host, name, buf_str(&text), text.len);
+		add_answer(a, host, &c->answer, file);
+	}
+	manifest_finish(&old);
+	manifest_finish(&live);
+	buf_finish(&text);
+	free(name);
+	free(file);
 }
 
 static void on_host(void *arg, struct gathered *g)
@@ -134,11 +255,10 @@ static void on_host(void *arg, struct gathered *g)
 
 		if (!answer->adopted_count && !answer->drop.n)
 			add_problem(a, g->host->name, c->check->name, answer->finding.summary);
-		for (size_t j = 0; j < answer->adopted_count; j++)
-			add_file(a, g->host->name, answer->adopted[j].path, answer->adopted[j].data,
-				answer->adopted[j].len);
-		for (size_t j = 0; j < answer->drop.n; j++)
-			add_file(a, g->host->name, answer->drop.v[j], NULL, 0);
+		else if (a->only)
+			add_only(a, g->host->name, c);
+		else
+			add_answer(a, g->host->name, answer, NULL);
 	}
 }
 
@@ -166,10 +286,20 @@ static void on_done(void *arg)
 	struct server_core *core = a->core;
 	struct req *r = a->r;
 
+	if (a->only && !a->only_seen && !doc_len(a->problems)) {
+		struct err e;
+
+		err_set(&e, ERR_MISSING,
+			"no reference of a folder covers /%.200s: name a file as `opsdeck diff` "
+			"does",
+			a->only);
+		req_fail(r, &e);
+		adopt_free(a);
+		return;
+	}
 	a->pages = pages_new(a->head);
 	a->head = NULL;
-	for (size_t i = 0; i < a->file_count; i++)
-		add_path(a, &a->files[i]);
+	add_paths(a);
 	pages_end(a->pages);
 	a->r = NULL;
 	adopt_free(core->adopt);
@@ -179,16 +309,48 @@ static void on_done(void *arg)
 
 /* ---- reading the hosts ---- */
 
-static size_t plan_host(
-	struct gather_item *item, const struct host *h, const struct catalogue *c, const char *only)
+static bool has_reference(const struct refs *refs, const struct host *h, const struct check *c)
 {
+	char *path = xasprintf(
+		"%s/%s%s", h->name, c->name, c->baseline == BASELINE_TREE ? "/MANIFEST" : "");
+	bool has = refs_find(refs, path);
+
+	free(path);
+	return has;
+}
+
+static bool wants_check(const struct server_core *core, const struct doc *args,
+	const struct host *h, const struct check *c)
+{
+	if (doc_get_bool(args, "missing", false) && has_reference(core->refs, h, c))
+		return false;
+	if (doc_get(args, "path") && c->baseline != BASELINE_TREE)
+		return false;
+	return c->baseline != BASELINE_NONE && check_applies(c, h) &&
+	       str_eq(doc_get_str(args, "check", c->name), c->name);
+}
+
+static bool wants_host(const struct doc *args, const struct host *h)
+{
+	const struct doc *hosts = doc_get(args, "hosts");
+
+	for (size_t i = 0; i < doc_len(hosts); i++)
+		if (str_eq(doc_str(doc_at(hosts, i)), h->name))
+			return true;
+	return !hosts && str_eq(doc_get_str(args, "host", h->name), h->name);
+}
+
+static size_t plan_host(struct gather_item *item, const struct server_core *core,
+	const struct doc *args, const struct host *h)
+{
+	const struct catalogue *c = core->intent->catalogue;
+
 	*item = (struct gather_item){.host = h};
 	item->checks = xcalloc(c->check_count + 1, sizeof *item->checks);
 	for (size_t i = 0; i < c->check_count; i++) {
 		const struct check *check = &c->checks[i];
 
-		if (check->baseline != BASELINE_NONE && check_applies(check, h) &&
-			(!only || str_eq(only, check->name)))
+		if (wants_check(core, args, h, check))
 			item->checks[item->check_count++] = check;
 	}
 	if (!item->check_count) {
@@ -202,6 +364,7 @@ static int start_preview(struct server_core *core, struct req *r, struct err *e)
 {
 	const char *host = doc_get_str(r->args, "host", NULL);
 	const char *check = doc_get_str(r->args, "check", NULL);
+	const char *path = doc_get_str(r->args, "path", NULL);
 	const struct intent *in = core->intent;
 	struct gather_item *items;
 	struct adopt *a;
@@ -216,16 +379,17 @@ static int start_preview(struct server_core *core, struct req *r, struct err *e)
 		return err_set(e, ERR_MISSING, "there is no check %s", check);
 	items = xcalloc(in->fleet->host_count + 1, sizeof *items);
 	for (size_t i = 0; i < in->fleet->host_count; i++)
-		if ((!host || str_eq(host, in->fleet->hosts[i].name)) &&
-			plan_host(&items[n], &in->fleet->hosts[i], in->catalogue, check))
+		if (wants_host(r->args, &in->fleet->hosts[i]) &&
+			plan_host(&items[n], core, r->args, &in->fleet->hosts[i]))
 			n++;
-	if (!n) {
+	if (!n && !doc_get_bool(r->args, "missing", false)) {
 		free(items);
 		return err_set(e, ERR_INPUT, "no check with a reference applies to these hosts");
 	}
 	a = xcalloc(1, sizeof *a);
 	*a = (struct adopt){
 		.core = core, .r = r, .head = doc_new_map(), .parent = xstrdup(core->accepted)};
+	a->only = path ? xstrdup(path + (*path == '/')) : NULL;
 	doc_set(a->head, "problems", a->problems = doc_new_list());
 	doc_set_str(a->head, "accepted", core->accepted);
 	gather_start(&(struct gather_spec){.core = core,

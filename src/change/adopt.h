@@ -7,8 +7,9 @@
 
 #include "core/core.h"
 
-/* {preview:true, host?, check?, after?} -> {page} (codec/pages.h; head {problems, accepted}), then
- * {shown, rationale} -> {commit, left} */
+/* {preview:true, host? or hosts?, check?, path?, missing?, after?} -> {page} (codec/pages.h; head
+ * {problems, accepted}), then {shown, rationale} -> {commit, left}. `path` takes one file of a
+ * folder; `missing` takes only checks that have no reference yet, and therefore no drift. */
 req_handler adopt_request;
 void adopt_free(struct adopt *a);
 

@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include "cmd/adopt.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,10 +12,12 @@
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
+#include "codec/pages.h"
 
-static void add_text(struct buf *out, const struct doc *d)
+void adopt_text(struct buf *out, const struct doc *d)
 {
 	const struct doc *paths = doc_get(d, "paths"), *problems = doc_get(d, "problems");
+	size_t files = 0;
 
 	for (size_t i = 0; i < doc_len(paths); i++) {
 		const struct doc *p = doc_at(paths, i);
@@ -21,6 +25,13 @@ static void add_text(struct buf *out, const struct doc *d)
 		buf_addf(out, "--- %s %s%s\n", doc_get_str(p, "status", "?"),
 			doc_get_str(p, "path", "?"),
 			doc_get_bool(p, "continued", false) ? " (continued)" : "");
+		if (doc_get(p, "also")) {
+			buf_adds(out, "=== ");
+			paging_also(out, p);
+			buf_addc(out, '\n');
+		}
+		if (!doc_get_bool(p, "continued", false))
+			files += 1 + doc_len(doc_get(p, "also"));
 		out_add_diff(out, doc_get(p, "diff"));
 	}
 	for (size_t i = 0; i < doc_len(problems); i++) {
@@ -29,7 +40,7 @@ static void add_text(struct buf *out, const struct doc *d)
 		buf_addf(out, "! %s %s: %s\n", doc_get_str(p, "host", ""),
 			doc_get_str(p, "check", ""), doc_get_str(p, "problem", ""));
 	}
-	buf_addf(out, "%zu reference files would change\n", doc_len(paths));
+	buf_addf(out, "%zu reference files would change\n", files);
 }
 
 static int adopt(struct cmd *c, struct client *client, const char *shown, const char *rationale,
@@ -75,12 +86,14 @@ static int look(struct cmd *c, struct client *client, struct err *e)
 		doc_set_str(args, "host", c->option[OPTION_HOST]);
 	if (c->option[OPTION_CHECK])
 		doc_set_str(args, "check", c->option[OPTION_CHECK]);
+	if (c->option[OPTION_PATH])
+		doc_set_str(args, "path", c->option[OPTION_PATH]);
 	if (client_read_pages(client, REQUEST_ADOPT, args, &d, e))
 		return -1;
 	if (cmd_json(c)) {
 		out_json(d);
 	} else {
-		add_text(&text, d);
+		adopt_text(&text, d);
 		read = ask_read(buf_str(&text), text.len);
 		buf_finish(&text);
 		if (!read)
@@ -115,7 +128,7 @@ const struct cmd_row cmd_adopt = {
 	.args = "",
 	.help = "make the live state the new reference",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON) | OPT(HOST) | OPT(CHECK) | OPT(SHOWN) | OPT(RATIONALE),
+	.options = OPT(JSON) | OPT(HOST) | OPT(CHECK) | OPT(PATH) | OPT(SHOWN) | OPT(RATIONALE),
 	.needs_place = true,
 	.run = run_adopt,
 };

@@ -36,10 +36,11 @@ struct snapshot;
 	X(NOW, "now", "TIME", "fixed time for --script, in RFC 3339 format")                       \
 	X(HOST, "host", "NAME", "only this host")                                                  \
 	X(CHECK, "check", "NAME", "only this check")                                               \
+	X(PATH, "path", "FILE", "only this file of a watched folder")                              \
 	X(STATE_IS, "only", "STATE", "only findings in this state")                                \
 	X(LIMIT, "limit", "N", "show at most N entries")                                           \
 	X(ALL, "all", NULL, "all hosts; for proposals, finished ones too")                         \
-	X(SCRIPT_FORM, "script", NULL, "print one installer for all hosts")                        \
+	X(SCRIPT_FORM, "script", NULL, "print a script that installs it")                          \
 	X(WORKTREE, "worktree", NULL, "use the work tree instead of the accepted commit")          \
 	X(AGENT, "agent", "NAME", "submit the proposal as this agent")                             \
 	X(OPERATORS, "operator", "NAMES", "who may approve: logins or @groups, like max,@adm")     \

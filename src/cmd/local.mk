@@ -5,6 +5,7 @@ opsdeck_LDADD = libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS)
 libcore_a_SOURCES += \
 	src/cmd/accept.c \
 	src/cmd/adopt.c \
+	src/cmd/adopt.h \
 	src/cmd/ask.c \
 	src/cmd/ask.h \
 	src/cmd/audit.c \

@@ -158,10 +158,12 @@ static void add_line(
 
 void pages_add(struct pages *p, struct doc *about, const struct diff *d)
 {
-	const char *path = doc_get_str(about, "path", "");
 	struct diff *part = diff_new();
+	struct buf json = {0};
 
-	make_room(p, about, &part, json_size(path, strlen(path)) + ABOUT_EXTRA);
+	json_write_canonical(&json, about);
+	make_room(p, about, &part, json.len + ABOUT_EXTRA);
+	buf_finish(&json);
 	for (size_t i = 0; i < d->line_count; i++)
 		add_line(p, about, &part, &d->lines[i]);
 	put_part(p, about, &part);
@@ -220,6 +222,15 @@ int paging_add(struct paging *p, const struct doc *answer, bool *more, struct er
 	if (!*more)
 		doc_set_str(p->all, "shown", p->shown);
 	return 0;
+}
+
+void paging_also(struct buf *out, const struct doc *path)
+{
+	const struct doc *also = doc_get(path, "also");
+
+	for (size_t i = 0; i < doc_len(also); i++)
+		if (doc_str(doc_at(also, i)))
+			buf_addf(out, "%s%s", i ? ", " : "the same on ", doc_str(doc_at(also, i)));
 }
 
 void paging_finish(struct paging *p)

@@ -11,6 +11,7 @@
 #include "base/err.h"
 #include "base/hash.h"
 
+struct buf;
 struct diff;
 struct doc;
 
@@ -46,5 +47,7 @@ struct paging {
  * whether another one follows; after the last one, `all` holds `shown`. */
 int paging_add(struct paging *p, const struct doc *answer, bool *more, struct err *e) WARN_UNUSED;
 void paging_finish(struct paging *p);
+/* Append "the same on web2, web3" if an entry of `paths` stands for other hosts too. */
+void paging_also(struct buf *out, const struct doc *path);
 
 #endif

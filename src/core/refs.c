@@ -108,6 +108,13 @@ struct judge_file *refs_of(const struct refs *r, const char *host, const char *c
 	return files;
 }
 
+const struct judge_file *refs_find(const struct refs *r, const char *path)
+{
+	size_t i = r ? lower_bound(r, path) : 0;
+
+	return i < refs_count(r) && str_eq(r->files[i].path, path) ? &r->files[i] : NULL;
+}
+
 size_t refs_count(const struct refs *r)
 {
 	return r ? r->count : 0;

@@ -24,6 +24,9 @@ void refs_free(struct refs *r);
  * the array, not its contents. r may be NULL. */
 struct judge_file *refs_of(const struct refs *r, const char *host, const char *check, size_t *n);
 
+/* Find a file by its path below refs/. Borrowed, or NULL. r may be NULL. */
+const struct judge_file *refs_find(const struct refs *r, const char *path);
+
 /* All files; their paths are below refs/. */
 size_t refs_count(const struct refs *r);
 const struct judge_file *refs_at(const struct refs *r, size_t i);

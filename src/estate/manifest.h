@@ -17,6 +17,8 @@
 
 struct buf;
 
+#define MANIFEST_HEAD "# path mode uid gid type link; contents lie beside this file\n"
+
 struct manifest_entry {
 	char *path; /* relative, clean */
 	unsigned mode;

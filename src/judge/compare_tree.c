@@ -395,7 +395,7 @@ int compare_tree_adopt(
 			emit_file(&t, path, side.data ? side.data : "", side.len, fn, arg);
 	}
 	if (!rc) {
-		buf_adds(&text, "# path mode uid gid type link; contents lie beside this file\n");
+		buf_adds(&text, MANIFEST_HEAD);
 		manifest_write(&text, &kept);
 		emit_file(&t, "MANIFEST", buf_str(&text), text.len, fn, arg);
 		drop_old(&t, &kept, fn, arg);
