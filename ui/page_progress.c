@@ -22,8 +22,16 @@ struct progress {
 	char *error;	      /* the server's answer to the last request, if it failed */
 	bool waiting;	      /* for the answer to the approval */
 	struct doc *decision; /* the store's record of the approval, or NULL */
+	struct doc *outcome;  /* and of what was done */
 	struct text text;
 };
+
+static struct doc *read_column(const char *json)
+{
+	struct doc *d;
+
+	return json && json_read(&d, json, strlen(json), "the store", NULL) == 0 ? d : NULL;
+}
 
 static void refresh(struct app *a, void *state)
 {
@@ -35,16 +43,16 @@ static void refresh(struct app *a, void *state)
 	p->runs = NULL;
 	p->run_count = 0;
 	doc_free(p->decision);
-	p->decision = NULL;
+	doc_free(p->outcome);
+	p->decision = p->outcome = NULL;
 	if (!a->reader)
 		return;
 	if (reader_step_runs(a->reader, p->about.proposal, &p->runs, &p->run_count, &e) < 0)
 		p->run_count = 0;
 	if (reader_proposal(a->reader, p->about.proposal, &row, &e) < 0)
 		return;
-	if (row.decision &&
-		json_read(&p->decision, row.decision, strlen(row.decision), "decision", &e) < 0)
-		p->decision = NULL;
+	p->decision = read_column(row.decision);
+	p->outcome = read_column(row.outcome);
 	proposal_row_finish(&row);
 }
 
@@ -91,6 +99,7 @@ static void close_progress(void *state)
 	subject_finish(&p->about);
 	step_runs_free(p->runs, p->run_count);
 	doc_free(p->decision);
+	doc_free(p->outcome);
 	free(p->error);
 	text_finish(&p->text);
 	free(p);
@@ -144,6 +153,7 @@ static enum role_id outcome_role(enum proposal_state s)
 		return AS_CRIT;
 	case PROPOSAL_OUTDATED:
 	case PROPOSAL_ROLLED_BACK:
+	case PROPOSAL_PARTIAL:
 		return AS_WARN;
 	case PROPOSAL_PROPOSED:
 	case PROPOSAL_APPROVED:
@@ -164,6 +174,17 @@ static bool has_failed(const struct progress *p, const struct snap_proposal *s)
 	return p->error && !(s && s->commit);
 }
 
+static void add_hosts(struct text *t, const struct doc *hosts)
+{
+	for (size_t i = 0; i < doc_len(hosts); i++) {
+		const char *host = doc_key(hosts, i);
+		char *line = xasprintf("%s: %s", host, doc_get_str(hosts, host, "?"));
+
+		detail_pair(t, i ? "" : "hosts", AS_TEXT, line);
+		free(line);
+	}
+}
+
 static void add_outcome(struct progress *p, const struct snap_proposal *s)
 {
 	struct text *t = &p->text;
@@ -177,6 +198,7 @@ static void add_outcome(struct progress *p, const struct snap_proposal *s)
 		if (s->note)
 			detail_pair(t, "note", AS_WARN, s->note);
 	}
+	add_hosts(t, doc_get(p->outcome, "hosts"));
 	if (s && s->commit) {
 		detail_pair(t, "commit", AS_OK, s->commit);
 		detail_pair(t, "", AS_DIM, "press ⏎ to open it");

@@ -26,6 +26,7 @@ static enum finding_state severity(enum proposal_state s)
 		return FINDING_CRIT;
 	case PROPOSAL_OUTDATED:
 	case PROPOSAL_ROLLED_BACK:
+	case PROPOSAL_PARTIAL:
 		return FINDING_WARN;
 	case PROPOSAL_PROPOSED:
 	case PROPOSAL_APPROVED:

@@ -288,7 +288,7 @@ void apply_undo(struct apply *a, apply_end_fn *fn)
 	for (size_t i = a->spec.env.plan->step_count; i-- > 0;)
 		if (a->steps[i].begun)
 			acts_undo_step(&a->acts, &a->spec.env, i, &a->steps[i]);
-	acts_rollback(&a->acts, &a->spec.env);
+	acts_rollback(&a->acts, &a->spec.env, a->steps);
 	start_phase(a, "undo", true, fn);
 }
 

@@ -265,11 +265,25 @@ void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t i, bo
 	add_titled(a, s, i, ACT_CLEAN, MANAGED_RM_NEW, "remove the upload of");
 }
 
-void acts_rollback(struct acts *a, const struct apply_env *s)
+static bool was_spared(const struct proposal *plan, const struct progress *steps, const char *host)
+{
+	bool has_steps = false, begun = false;
+
+	for (size_t i = 0; i < plan->step_count; i++)
+		if (str_eq(plan->steps[i].host, host)) {
+			has_steps = true;
+			begun = begun || steps[i].begun;
+		}
+	return has_steps && !begun;
+}
+
+void acts_rollback(struct acts *a, const struct apply_env *s, const struct progress *steps)
 {
 	for (size_t i = 0; i < s->plan->rollback_count; i++) {
 		const struct step *step = &s->plan->rollback[i];
 
+		if (was_spared(s->plan, steps, step->host))
+			continue;
 		if (step->kind == STEP_COMMAND || step->kind == STEP_SERVICE)
 			add_command_step(a, s, step, i);
 	}

@@ -93,8 +93,9 @@ void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t step,
 /* Remove .NAME.was. */
 void acts_clean_step(struct acts *a, const struct apply_env *s, size_t step);
 
-/* Append the plan's own rollback steps. */
-void acts_rollback(struct acts *a, const struct apply_env *s);
+/* Append the plan's own rollback steps, except for hosts on which none of their steps has begun.
+ * `steps` has one entry for each step. */
+void acts_rollback(struct acts *a, const struct apply_env *s, const struct progress *steps);
 
 /* The shell script for the host. */
 void act_script(struct buf *out, const struct act *a);

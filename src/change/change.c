@@ -107,9 +107,7 @@ void change_reconcile(struct server_core *core, struct req *r)
  * approved again. */
 static bool may_commit(const struct snap_proposal *p)
 {
-	return p->state == PROPOSAL_UNCOMMITTED ||
-	       ((p->state == PROPOSAL_ROLLED_BACK || p->state == PROPOSAL_REJECTED) &&
-		       str_empty(p->commit));
+	return proposal_state_needs_record(p->state) && str_empty(p->commit);
 }
 
 void change_commit(struct server_core *core, struct req *r)

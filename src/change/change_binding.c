@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/change_int.h"
+#include "change/waves.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/knownhosts.h"
@@ -181,6 +182,7 @@ int binding_make(struct doc **out, struct server_core *core, const struct change
 	doc_set(binding, "programs", doc_copy(c->programs));
 	doc_set(binding, "blobs", blobs);
 	doc_set(binding, "hostkeys", keys);
+	doc_set(binding, "waves", waves_make(&c->p, core->intent->fleet, core->intent->catalogue));
 	if (add_blobs(blobs, core, &c->p, e) || add_hostkeys(keys, core, &c->p, e)) {
 		doc_free(binding);
 		return -1;
@@ -220,7 +222,7 @@ static void target_from_doc(struct target *t, const struct doc *d)
 	snprintf(t->hash, sizeof t->hash, "%s", doc_get_str(d, "hash", ""));
 }
 
-static int compare_targets(
+int binding_compare_targets(
 	const struct target *bound, const struct target *now, size_t n, struct err *e)
 {
 	char *why = NULL;
@@ -262,7 +264,7 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 
 	if (read_stored(&stored, &bound, c, e))
 		return -1;
-	rc = compare_targets(bound, targets, c->p.step_count, e);
+	rc = binding_compare_targets(bound, targets, c->p.step_count, e);
 	if (rc == 0)
 		rc = binding_make(&now, core, c, targets, e);
 	if (rc == 0)
@@ -274,6 +276,9 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 	if (rc == 0)
 		rc = compare_maps(doc_get(stored, "hostkeys"), doc_get(now, "hostkeys"),
 			"has another host key, address or login than at the review", e);
+	if (rc == 0 && !doc_equal(doc_get(stored, "waves"), doc_get(now, "waves")))
+		rc = err_set(e, ERR_CONFLICT,
+			"the hosts would be changed in other waves than were shown");
 	targets_free(bound, c->p.step_count);
 	doc_free(stored);
 	doc_free(now);

@@ -71,7 +71,8 @@ void change_answer(struct req *r, const struct proposal_row *row);
 
 /* ---- change_binding.c ---- */
 
-/* What an approval binds besides the plan: {"targets":[..],"blobs":{..},"hostkeys":{..}}. */
+/* What an approval binds besides the plan: {"targets":[..],"blobs":{..},"hostkeys":{..},
+ * "waves":[..]}. */
 int binding_make(struct doc **out, struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e) WARN_UNUSED;
 /* Compare the stored binding with the present: ERR_CONFLICT names the first difference. */
@@ -79,6 +80,31 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 	struct err *e) WARN_UNUSED;
 /* The targets of the stored binding, without content: enough to undo. Free with targets_free. */
 int binding_targets(struct target **out, const struct change *c, struct err *e) WARN_UNUSED;
+
+/* Compare n targets with those that were bound: ERR_CONFLICT names the first difference. */
+int binding_compare_targets(
+	const struct target *bound, const struct target *now, size_t n, struct err *e) WARN_UNUSED;
+
+/* ---- change_archives.c ----
+ *
+ * A file that is removed from a managed folder leaves no copy on the host, so the server keeps one
+ * on disk until the change is over. `bound` has one target for each step. */
+
+/* Move the archives from `targets`, which were read just now, to `bound`, and write them to disk.
+ */
+int archives_keep(const struct server_core *core, const struct change *c, struct target *bound,
+	struct target *targets, struct err *e) WARN_UNUSED;
+/* Read them after a restart. If one is missing, its undo fails and says so. */
+void archives_load(const struct server_core *core, const struct change *c, struct target *bound);
+void archives_forget(
+	const struct server_core *core, const struct change *c, const struct target *bound);
+
+/* ---- change_propose.c ---- */
+
+/* Store `rest`, the part of `c` that was not carried out, as a new proposal by the same proposer.
+ * Call it within a store transaction. *id is on the heap. */
+int change_propose_rest(char **id, struct server_core *core, const struct change *c,
+	const struct proposal *rest, struct err *e) WARN_UNUSED;
 
 /* ---- change_sudoers.c ---- */
 

@@ -178,10 +178,8 @@ bool change_signs(const struct doc *decision)
 bool change_is_unsigned(const struct proposal_row *row)
 {
 	struct doc *decision = change_json(row->decision);
-	bool waits =
-		row->outcome && str_empty(row->p.commit) && change_signs(decision) &&
-		(row->p.state == PROPOSAL_UNCOMMITTED || row->p.state == PROPOSAL_ROLLED_BACK ||
-			row->p.state == PROPOSAL_REJECTED);
+	bool waits = row->outcome && str_empty(row->p.commit) && change_signs(decision) &&
+		     proposal_state_needs_record(row->p.state);
 
 	doc_free(decision);
 	return waits;
@@ -230,13 +228,16 @@ int change_not_expired(struct server_core *core, const struct snap_proposal *p, 
 void change_answer(struct req *r, const struct proposal_row *row)
 {
 	const struct snap_proposal *p = &row->p;
-	struct doc *result = doc_new_map();
+	struct doc *result = doc_new_map(), *outcome = change_json(row->outcome);
 
 	doc_set_str(result, "id", p->id);
 	doc_set_str(result, "plan", p->plan);
 	doc_set_str(result, "state", proposal_state_name(p->state));
 	doc_set_str(result, "commit", p->commit);
 	doc_set_str(result, "note", p->note);
+	if (doc_get(outcome, "hosts"))
+		doc_set(result, "hosts", doc_copy(doc_get(outcome, "hosts")));
+	doc_free(outcome);
 	if (change_is_unsigned(row))
 		doc_set_bool(result, "unsigned", true);
 	req_answer(r, result);

@@ -137,7 +137,7 @@ static int check_waiting(
 }
 
 static void fill_row(struct proposal_row *row, const struct server_core *core,
-	const struct proposal *p, const struct req *r, const char *agent, const char *plan)
+	const struct proposal *p, const char *plan)
 {
 	int64_t now = clock_wall(core->clock);
 	int64_t lifetime =
@@ -149,14 +149,12 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 	doc_free(source);
 	*row = (struct proposal_row){
 		.p = {.title = xstrdup(p->title),
-			.proposer = agent_proposer(r, agent),
 			.runbook = xstrdup(p->runbook),
 			.plan = xstrdup(plan),
 			.state = PROPOSAL_PROPOSED,
 			.created_ms = now,
 			.moved_ms = now,
 			.expires_ms = now + (lifetime > 0 ? lifetime : 3600 * 1000)},
-		.proposer_uid = r->uid,
 		.rationale = xstrdup(p->rationale),
 		.source = buf_take(&json),
 	};
@@ -201,10 +199,40 @@ static int propose(struct server_core *core, struct req *r, struct proposal_row 
 	buf_finish(&bytes);
 	if (rc)
 		return rc;
-	fill_row(row, core, p, r, agent, plan);
+	fill_row(row, core, p, plan);
+	row->p.proposer = agent_proposer(r, agent);
+	row->proposer_uid = r->uid;
 	if (agent_proposed(r, agent, e))
 		return -1;
 	return store_put_proposal(core->store, row, e);
+}
+
+int change_propose_rest(char **id, struct server_core *core, const struct change *c,
+	const struct proposal *rest, struct err *e)
+{
+	char *title = xasprintf("Rest of %s: %s", c->row.p.id, rest->title);
+	struct proposal titled = *rest;
+	struct proposal_row row;
+	struct buf bytes = {0};
+	char plan[SHA256_HEX];
+	int rc = -1;
+
+	plan_encode(&bytes, rest);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	titled.title = strlen(title) <= PROPOSAL_TITLE_MAX ? title : rest->title;
+	fill_row(&row, core, &titled, plan);
+	free(title);
+	row.p.proposer = xstrdup(c->row.p.proposer);
+	row.proposer_uid = c->row.proposer_uid;
+	if (change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) == 0 &&
+		store_put_proposal(core->store, &row, e) == 0)
+		rc = core_audit(core, "proposed", row.p.id, NULL, e);
+	if (rc == 0)
+		change_review_start(core, row.p.id, false, on_first_review, NULL);
+	*id = rc ? NULL : xstrdup(row.p.id);
+	buf_finish(&bytes);
+	proposal_row_finish(&row);
+	return rc;
 }
 
 void change_propose(struct server_core *core, struct req *r)

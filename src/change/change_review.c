@@ -207,6 +207,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 					   .programs = c->programs,
 					   .references = &references,
 					   .fleet_size = core->intent->fleet->host_count,
+					   .waves = doc_get(binding, "waves"),
 					   .radius = &radius,
 					   .warnings = warnings});
 		view_hash(hash, &view);

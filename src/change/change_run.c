@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/buf.h"
 #include "base/clock.h"
@@ -12,6 +11,7 @@
 #include "change/apply.h"
 #include "change/change_int.h"
 #include "change/programs.h"
+#include "change/waves.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/remote.h"
@@ -22,6 +22,8 @@
 /* The way of an approved change. Each function starts one asynchronous phase, and the callback
  * stores the new state before it starts the next:
  *
+ *        +------------------------- next wave -----------------------+
+ *        v                                                           |
  *   start_apply -> on_applied -> start_verify -> on_verified -> on_cleaned -> commit_and_end
  *                      |                             |
  *                      +-------- start_undo ---------+-> on_undone
@@ -29,82 +31,18 @@
 struct change_run {
 	struct server_core *core;
 	struct change c;
-	struct req *req; /* answered at the end; NULL after a restart */
-	struct apply *apply;
-	struct target *bound; /* the targets as approved, without content */
+	struct req *req;       /* answered at the end; NULL after a restart */
+	struct doc *waves;     /* as approved */
+	size_t done;	       /* number of waves that are verified */
+	struct plan_part wave; /* the present one */
+	struct apply *apply;   /* of that wave */
+	struct target *bound;  /* the targets as approved, without content */
 	struct doc *outcome;
 	struct doc *steps;	     /* inside outcome */
-	bool resumed;		     /* the server died while verifying */
+	bool resumed;		     /* an earlier run has started the change */
 	enum proposal_state undo_to; /* the state after a successful undo */
 	char *why;		     /* of the undo, or of the person who reconciles */
 };
-
-/* ---- files taken out of managed folders ----
- *
- * Nothing is left of them on the host, so they are on disk here until the change is over. */
-
-#define ARCHIVE_MAX ((size_t)4 << 20)
-
-static char *archive_path(const struct change_run *run, size_t step)
-{
-	return xasprintf("%s/removed/%s-%zu", run->core->paths.state, run->c.row.p.id, step + 1);
-}
-
-/* Take the archives over from what was read just now. */
-static int keep_archives(struct change_run *run, struct target *targets, struct err *e)
-{
-	int rc = 0;
-
-	for (size_t i = 0; rc == 0 && i < run->c.p.step_count; i++) {
-		struct target *t = &run->bound[i];
-		char *path, *dir;
-
-		if (!t->archive || !targets[i].archive)
-			continue;
-		free(t->archive);
-		t->archive = targets[i].archive;
-		t->archive_len = targets[i].archive_len;
-		targets[i].archive = NULL;
-		path = archive_path(run, i);
-		dir = path_dir(path);
-		rc = dir_make(dir, 0700, e);
-		if (rc == 0)
-			rc = file_write(path, t->archive, t->archive_len, 0600, e);
-		free(dir);
-		free(path);
-	}
-	return rc;
-}
-
-/* After a restart. Without the archive, an undo fails and says so. */
-static void load_archives(struct change_run *run)
-{
-	for (size_t i = 0; i < run->c.p.step_count; i++) {
-		struct target *t = &run->bound[i];
-		char *path = archive_path(run, i);
-		struct buf b = {0};
-		struct err e;
-
-		if (t->archive && file_read(&b, path, ARCHIVE_MAX, &e) == 0) {
-			free(t->archive);
-			t->archive_len = b.len;
-			t->archive = buf_take(&b);
-		}
-		buf_finish(&b);
-		free(path);
-	}
-}
-
-static void forget_archives(const struct change_run *run)
-{
-	for (size_t i = 0; run->bound && i < run->c.p.step_count; i++)
-		if (run->bound[i].archive) {
-			char *path = archive_path(run, i);
-
-			unlink(path);
-			free(path);
-		}
-}
 
 /* True once nothing can be undone any more. */
 static bool is_over(enum proposal_state s)
@@ -117,7 +55,7 @@ static void end_run(struct change_run *run, const struct err *e)
 	struct server_core *core = run->core;
 
 	if (is_over(run->c.row.p.state))
-		forget_archives(run);
+		archives_forget(core, &run->c, run->bound);
 
 	changes_of(core)->run = NULL;
 	if (run->req && e)
@@ -125,6 +63,8 @@ static void end_run(struct change_run *run, const struct err *e)
 	else if (run->req)
 		change_answer(run->req, &run->c.row);
 	apply_free(run->apply);
+	plan_part_finish(&run->wave);
+	doc_free(run->waves);
 	targets_free(run->bound, run->c.p.step_count);
 	doc_free(run->outcome);
 	change_finish(&run->c);
@@ -142,26 +82,70 @@ static void abort_run(struct change_run *run, const struct err *e)
 	end_run(run, e);
 }
 
+/* A list in the outcome, to append to. */
+static struct doc *outcome_list(struct change_run *run, const char *key)
+{
+	const struct doc *old = doc_get(run->outcome, key);
+	struct doc *list = doc_kind(old) == DOC_LIST ? doc_copy(old) : doc_new_list();
+
+	doc_set(run->outcome, key, list);
+	return list;
+}
+
+/* Going on is a new decision: propose the waves that are left, and name that proposal in the note.
+ */
+static int propose_rest(struct change_run *run, struct err *e)
+{
+	char *why = run->c.row.p.note, *id;
+	struct plan_part rest;
+	int rc;
+
+	plan_part_init(&rest, &run->c.p, run->bound, run->waves, run->done, doc_len(run->waves));
+	rc = change_propose_rest(&id, run->core, &run->c, &rest.plan, e);
+	plan_part_finish(&rest);
+	if (rc)
+		return -1;
+	run->c.row.p.note = xasprintf("%s; %s proposes the rest", why, id);
+	doc_set_str(run->outcome, "rest", id);
+	free(why);
+	free(id);
+	return 0;
+}
+
+static int store_run(struct change_run *run, struct err *e)
+{
+	struct proposal_row *row = &run->c.row;
+	struct buf json = {0};
+
+	if (row->p.state == PROPOSAL_PARTIAL && propose_rest(run, e))
+		return -1;
+	if (run->c.p.hosts.n > 1) {
+		doc_set_int(run->outcome, "waves_done", (int64_t)run->done);
+		doc_set(run->outcome, "hosts",
+			waves_report(run->waves, run->done, row->p.state, run->steps));
+	}
+	json_write(&json, run->outcome);
+	free(row->outcome);
+	row->outcome = buf_take(&json);
+	if (store_put_proposal(run->core->store, row, e))
+		return -1;
+	return core_audit(run->core, proposal_state_name(row->p.state), row->p.id, NULL, e);
+}
+
 /* Write state, note and outcome to disk. On failure end the run and return false. */
 static bool set_state(struct change_run *run, enum proposal_state to, const char *note)
 {
 	struct store *store = run->core->store;
 	struct proposal_row *row = &run->c.row;
 	enum proposal_state from = row->p.state;
-	struct buf json = {0};
 	struct err e = {0};
 
 	row->p.state = to;
 	row->p.moved_ms = clock_wall(run->core->clock);
 	free(row->p.note);
 	row->p.note = xstrdup(note);
-	json_write(&json, run->outcome);
-	free(row->outcome);
-	row->outcome = buf_take(&json);
 	if (store_begin(store, &e) == 0) {
-		if (store_put_proposal(store, row, &e) == 0 &&
-			core_audit(run->core, proposal_state_name(to), row->p.id, NULL, &e) == 0 &&
-			store_commit(store, &e) == 0)
+		if (store_run(run, &e) == 0 && store_commit(store, &e) == 0)
 			return true;
 		store_rollback(store);
 	}
@@ -199,6 +183,25 @@ static int on_step(void *arg, const struct step_run *s)
 	return 0;
 }
 
+static struct apply_env wave_env(struct change_run *run)
+{
+	struct apply_env env = change_env(run->core, &run->c, run->wave.targets);
+
+	env.plan = &run->wave.plan;
+	return env;
+}
+
+static void select_wave(struct change_run *run, size_t i)
+{
+	apply_free(run->apply);
+	plan_part_finish(&run->wave);
+	plan_part_init(&run->wave, &run->c.p, run->bound, run->waves, i, i + 1);
+	run->apply = apply_new(&(struct apply_spec){.env = wave_env(run),
+		.on_step = on_step,
+		.arg = run,
+		.first_index = run->resumed ? RESUMED_INDEX : 0});
+}
+
 /* ---- commit ---- */
 
 /* The request succeeds even if the commit fails: the state uncommitted says so. */
@@ -218,6 +221,16 @@ static void commit_and_end(struct change_run *run)
 	remote_fetch(run->core, 0, on_remote, run);
 }
 
+/* End between two waves. */
+static void end_partial(struct change_run *run, const char *why)
+{
+	doc_set_str(run->outcome, "failed", why);
+	if (set_state(run, PROPOSAL_PARTIAL, why))
+		commit_and_end(run);
+}
+
+static void start_next_wave(struct change_run *run);
+
 static void on_cleaned(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
@@ -225,7 +238,12 @@ static void on_cleaned(void *arg, enum apply_end end, const char *why)
 	if (end != APPLY_DONE)
 		log_line(run->core->log, LOG_LEVEL_WARN, "%s: cannot remove the kept copy: %s",
 			run->c.row.p.id, why);
-	commit_and_end(run);
+	if (doc_len(run->waves) <= 1 || run->done == doc_len(run->waves))
+		commit_and_end(run);
+	else if (run->resumed)
+		end_partial(run, "the server stopped before the next wave");
+	else
+		start_next_wave(run);
 }
 
 /* ---- undo ---- */
@@ -244,7 +262,7 @@ static void on_undone(void *arg, enum apply_end end, const char *why)
 		return;
 	note = done ? xstrdup(run->why) : xasprintf("%s; undo failed: %s", run->why, why);
 	if (set_state(run, to, note)) {
-		if (to == PROPOSAL_ROLLED_BACK)
+		if (proposal_state_needs_record(to))
 			commit_and_end(run);
 		else /* a held change is recorded after a person has reconciled it */
 			end_run(run, NULL);
@@ -256,9 +274,9 @@ static void start_undo(struct change_run *run, const char *why, enum proposal_st
 {
 	free(run->why);
 	run->why = xstrdup(why);
-	run->undo_to = to;
+	run->undo_to = run->done ? PROPOSAL_PARTIAL : to;
 	doc_set_str(run->outcome, "failed", why);
-	if (to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
+	if (run->undo_to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
 		return;
 	apply_undo(run->apply, on_undone);
 }
@@ -268,9 +286,9 @@ static void start_undo(struct change_run *run, const char *why, enum proposal_st
 /* Commands can act, and one of them may have run before the restart. */
 static const struct verify *left_out(const struct change_run *run)
 {
-	for (size_t i = 0; run->resumed && i < run->c.p.verify_count; i++)
-		if (run->c.p.verify[i].kind == VERIFY_COMMAND)
-			return &run->c.p.verify[i];
+	for (size_t i = 0; run->resumed && i < run->wave.plan.verify_count; i++)
+		if (run->wave.plan.verify[i].kind == VERIFY_COMMAND)
+			return &run->wave.plan.verify[i];
 	return NULL;
 }
 
@@ -290,25 +308,30 @@ static void hold_unverified(struct change_run *run, const struct verify *v)
 static void on_verified(void *arg, const char *failed, const struct doc *checks)
 {
 	struct change_run *run = arg;
-	char *result = failed ? xasprintf("no: %s", failed)
-			      : xasprintf("%zu of %zu", doc_len(checks), doc_len(checks));
+	struct doc *all = outcome_list(run, "verify");
+	char *result;
 
-	doc_set(run->outcome, "verify", doc_copy(checks));
+	for (size_t i = 0; i < doc_len(checks); i++)
+		doc_push(all, doc_copy(doc_at(checks, i)));
+	result = failed ? xasprintf("no: %s", failed)
+			: xasprintf("%zu of %zu", doc_len(all), run->c.p.verify_count);
 	doc_set_str(run->outcome, "verified", result);
 	free(result);
 	if (failed) {
 		start_undo(run, failed, PROPOSAL_ROLLED_BACK);
 	} else if (left_out(run)) {
 		hold_unverified(run, left_out(run));
-	} else if (set_state(run, PROPOSAL_VERIFIED, NULL)) {
-		apply_clean(run->apply, on_cleaned);
+	} else {
+		run->done++;
+		if (set_state(run, PROPOSAL_VERIFIED, NULL))
+			apply_clean(run->apply, on_cleaned);
 	}
 }
 
 static void start_verify(struct change_run *run)
 {
 	verify_start(&(struct verify_spec){.core = run->core,
-		.plan = &run->c.p,
+		.plan = &run->wave.plan,
 		.id = run->c.row.p.id,
 		.checks_only = run->resumed,
 		.on_step = on_step,
@@ -359,13 +382,15 @@ static void start_apply(struct change_run *run)
 		apply_start(run->apply, on_applied);
 }
 
-/* ---- before the first command: is everything as it was approved? ---- */
+/* ---- before the first command of each wave: is everything as it was approved? ---- */
 
 static void end_outdated(struct change_run *run, const struct err *why)
 {
 	char *note = xasprintf("%s: review it again", why->msg);
 
-	if (set_state(run, PROPOSAL_OUTDATED, note))
+	if (run->done)
+		end_partial(run, why->msg);
+	else if (set_state(run, PROPOSAL_OUTDATED, note))
 		end_run(run, why);
 	free(note);
 }
@@ -380,21 +405,54 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 		start_apply(arg);
 }
 
+/* Drop-ins that the plan does not touch may have changed since the review. */
+static void try_sudoers(struct change_run *run)
+{
+	struct apply_env env = wave_env(run);
+
+	if (!sudoers_try_start(&env, on_sudoers, run))
+		start_apply(run);
+}
+
 static void on_targets(void *arg, struct target *targets, const struct err *error)
 {
 	struct change_run *run = arg;
 	size_t count = run->c.p.step_count; /* the run may be freed below */
-	struct apply_env env = change_env(run->core, &run->c, run->bound);
 	struct err e = {0};
 
-	if (error)
+	if (error) {
 		end_outdated(run, error);
-	else if (binding_check(run->core, &run->c, targets, &e) || keep_archives(run, targets, &e))
+	} else if (binding_check(run->core, &run->c, targets, &e) ||
+		   archives_keep(run->core, &run->c, run->bound, targets, &e)) {
 		end_outdated(run, &e);
-	/* Drop-ins that the plan does not touch may have changed since the review. */
-	else if (!sudoers_try_start(&env, on_sudoers, run))
-		start_apply(run);
+	} else {
+		select_wave(run, 0);
+		try_sudoers(run);
+	}
 	targets_free(targets, count);
+}
+
+static void on_wave_targets(void *arg, struct target *targets, const struct err *error)
+{
+	struct change_run *run = arg;
+	size_t count = run->wave.plan.step_count;
+	struct err e = {0};
+
+	if (error || binding_compare_targets(run->wave.targets, targets, count, &e))
+		end_outdated(run, error ? error : &e);
+	else
+		try_sudoers(run);
+	targets_free(targets, count);
+}
+
+/* The earlier waves may have taken minutes, so read the files of this one again. */
+static void start_next_wave(struct change_run *run)
+{
+	struct apply_env env;
+
+	select_wave(run, run->done);
+	env = wave_env(run);
+	targets_read_start(&env, on_wave_targets, run);
 }
 
 /* ---- entry points ---- */
@@ -415,27 +473,33 @@ static void list_kept_files(const struct change_run *run)
 static struct change_run *new_run(struct server_core *core, struct change *c, struct req *r)
 {
 	struct change_run *run = xcalloc(1, sizeof *run);
+	struct doc *binding = change_json(c->row.binding);
+	const struct doc *waves = doc_get(binding, "waves");
 
 	*run = (struct change_run){.core = core, .c = *c, .req = r, .outcome = doc_new_map()};
 	*c = (struct change){0};
-	run->steps = doc_new_list();
-	doc_set(run->outcome, "steps", run->steps);
+	run->steps = outcome_list(run, "steps");
+	run->waves = waves ? doc_copy(waves) : doc_new_list();
+	doc_free(binding);
 	changes_of(core)->run = run;
 	list_kept_files(run);
 	core_hold(core);
 	return run;
 }
 
-static int prepare_apply(struct change_run *run, int first_index, struct err *e)
+/* Continue the outcome that an earlier run has stored. */
+static int load_run(struct change_run *run, struct err *e)
 {
+	doc_free(run->outcome);
+	run->outcome = change_json(run->c.row.outcome);
+	run->steps = outcome_list(run, "steps");
+	run->done = (size_t)doc_get_int(run->outcome, "waves_done", 0);
+	run->resumed = true;
 	if (binding_targets(&run->bound, &run->c, e))
 		return -1;
-	load_archives(run);
-	run->apply =
-		apply_new(&(struct apply_spec){.env = change_env(run->core, &run->c, run->bound),
-			.on_step = on_step,
-			.arg = run,
-			.first_index = first_index});
+	archives_load(run->core, &run->c, run->bound);
+	select_wave(run,
+		run->c.row.p.state == PROPOSAL_VERIFIED && run->done ? run->done - 1 : run->done);
 	return 0;
 }
 
@@ -457,7 +521,7 @@ void change_run_start(struct server_core *core, struct change *c, struct req *r)
 	struct apply_env env = change_env(core, &run->c, NULL);
 	struct err e = {0};
 
-	if (prepare_apply(run, 0, &e))
+	if (binding_targets(&run->bound, &run->c, &e))
 		end_outdated(run, &e);
 	else
 		programs_read_start(&env, on_programs, run);
@@ -476,12 +540,7 @@ void change_run_resume(struct server_core *core, struct change *c)
 	struct change_run *run = new_run(core, c, NULL);
 	struct err e = {0};
 
-	run->resumed = true;
-	doc_free(run->outcome);
-	run->outcome = change_json(run->c.row.outcome);
-	run->steps = doc_new_list();
-	doc_set(run->outcome, "steps_resumed", run->steps);
-	if (prepare_apply(run, RESUMED_INDEX, &e)) {
+	if (load_run(run, &e)) {
 		abort_run(run, &e);
 	} else if (run->c.row.p.state == PROPOSAL_VERIFIED) {
 		apply_clean(run->apply, on_cleaned);
@@ -515,7 +574,7 @@ void change_run_reconcile(
 
 	run->why = xstrdup(reason);
 	run->undo_to = undo ? PROPOSAL_ROLLED_BACK : PROPOSAL_REJECTED;
-	if (prepare_apply(run, RESUMED_INDEX, &e))
+	if (load_run(run, &e))
 		abort_run(run, &e);
 	else
 		apply_reconcile(run->apply, undo, on_reconciled);

@@ -70,6 +70,7 @@ struct decide_view {
 	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
 	const struct doc *programs;    /* see programs.h; may be NULL */
 	size_t fleet_size;
+	const struct doc *waves;     /* from waves_make; may be NULL */
 	const struct strs *radius;   /* what else the change may affect; may be NULL */
 	const struct strs *warnings; /* may be NULL */
 };

@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/decide.h"
+#include "change/waves.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
@@ -279,6 +280,20 @@ static void add_undo(struct view *v, const struct decide_view *in)
 	}
 }
 
+static void add_waves(struct view *v, const struct doc *waves)
+{
+	char *order = waves_text(waves);
+
+	if (doc_len(waves) > 1)
+		add_key(v, "waves", SAFE_ASCII,
+			"%s; a failure stops the change and undoes that wave only", order);
+	else if (doc_len(doc_at(waves, 0)) > 1)
+		add_key(v, "waves", SAFE_ASCII,
+			"none: the steps go back and forth between hosts, so all run in this order "
+			"before any host is verified");
+	free(order);
+}
+
 static void add_facts(struct view *v, const struct decide_view *in)
 {
 	const struct verdict *verdict = in->verdict;
@@ -287,6 +302,7 @@ static void add_facts(struct view *v, const struct decide_view *in)
 	add_key(v, "hosts", SAFE_ASCII, "%s  (%zu of %zu)", in->p->hosts.n ? hosts : "none",
 		in->p->hosts.n, in->fleet_size);
 	free(hosts);
+	add_waves(v, in->waves);
 	add_key(v, "identity", SAFE_ASCII, "%s", identity_name(in->p->identity));
 	add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action_name(verdict->action), verdict->rule,
 		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");

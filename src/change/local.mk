@@ -10,6 +10,7 @@ libcore_a_SOURCES += \
 	src/change/change.c \
 	src/change/change.h \
 	src/change/change_approve.c \
+	src/change/change_archives.c \
 	src/change/change_binding.c \
 	src/change/change_commit.c \
 	src/change/change_explain.c \
@@ -42,4 +43,6 @@ libcore_a_SOURCES += \
 	src/change/record_text.c \
 	src/change/record_text.h \
 	src/change/targets.c \
-	src/change/targets.h
+	src/change/targets.h \
+	src/change/waves.c \
+	src/change/waves.h

@@ -67,7 +67,11 @@ static int print_result(const struct review *r, const struct doc *result, struct
 	const char *state = doc_get_str(result, "state", "?"),
 		   *note = doc_get_str(result, "note", NULL);
 	const char *commit = doc_get_str(result, "commit", NULL);
+	const struct doc *hosts = doc_get(result, "hosts");
 
+	for (size_t i = 0; !cmd_json(r->cmd) && i < doc_len(hosts); i++)
+		out_printf(
+			"%s: %s\n", doc_key(hosts, i), doc_get_str(hosts, doc_key(hosts, i), "?"));
 	if (cmd_json(r->cmd))
 		out_json(result);
 	else

@@ -347,7 +347,6 @@ static int read_verify(
 
 /* ---- the whole proposal ---- */
 
-#define TITLE_MAX 200
 #define RATIONALE_MAX ((size_t)16 * 1024)
 #define EXPIRES_MIN_S 60
 #define EXPIRES_MAX_S ((int64_t)7 * 86400)
@@ -413,7 +412,7 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 {
 	struct load_text title = {.key = "title",
 		.required = true,
-		.max = TITLE_MAX,
+		.max = PROPOSAL_TITLE_MAX,
 		.want = "what would be done, in one line"};
 	struct load_text rationale = {.key = "rationale",
 		.required = true,

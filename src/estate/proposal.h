@@ -36,6 +36,7 @@
 struct doc;
 
 #define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000)  /* of a step that names none */
+#define PROPOSAL_TITLE_MAX 200			  /* bytes */
 #define PROPOSAL_STEPS_MAX 64			  /* steps, verify and rollback each */
 #define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
 

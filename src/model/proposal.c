@@ -35,7 +35,8 @@ NAMES_DEFINE(action, actions)
 /*
  * The states that can follow each state. Only an approved proposal can be applied. A proposal goes
  * from applying to outdated if the file on the host had changed, which was then restored, and to
- * interrupted if the server died.
+ * interrupted if the server died. Each wave of hosts goes from applying to verified; a change that
+ * stops after its first wave is partial.
  */
 static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_PROPOSED] =
@@ -44,9 +45,9 @@ static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_APPROVED] = TO(APPLYING) | TO(REJECTED) | TO(OUTDATED) | TO(EXPIRED),
 	[PROPOSAL_APPLYING] = TO(APPLIED) | TO(FAILED) | TO(OUTDATED) | TO(INTERRUPTED),
 	[PROPOSAL_APPLIED] = TO(VERIFIED) | TO(FAILED),
-	[PROPOSAL_VERIFIED] = TO(COMMITTED) | TO(UNCOMMITTED),
+	[PROPOSAL_VERIFIED] = TO(COMMITTED) | TO(UNCOMMITTED) | TO(APPLYING) | TO(PARTIAL),
 	[PROPOSAL_UNCOMMITTED] = TO(COMMITTED),
-	[PROPOSAL_FAILED] = TO(ROLLED_BACK) | TO(HELD),
+	[PROPOSAL_FAILED] = TO(ROLLED_BACK) | TO(PARTIAL) | TO(HELD),
 	[PROPOSAL_INTERRUPTED] = TO(HELD),
 	[PROPOSAL_HELD] = TO(REJECTED),
 };
@@ -144,6 +145,11 @@ bool proposal_may_move(enum proposal_state from, enum proposal_state to)
 bool proposal_state_waits(enum proposal_state s)
 {
 	return waiting & 1u << s;
+}
+
+bool proposal_state_needs_record(enum proposal_state s)
+{
+	return (TO(UNCOMMITTED) | TO(ROLLED_BACK) | TO(PARTIAL) | TO(REJECTED)) & 1u << s;
 }
 
 bool proposal_state_is_final(enum proposal_state s)

@@ -53,6 +53,7 @@ struct verify {
 	X(EXPIRED, "expired")                                                                      \
 	X(FAILED, "failed")                                                                        \
 	X(ROLLED_BACK, "rolled-back")                                                              \
+	X(PARTIAL, "partial")                                                                      \
 	X(HELD, "held")                                                                            \
 	X(INTERRUPTED, "interrupted")                                                              \
 	X(UNCOMMITTED, "uncommitted")
@@ -154,6 +155,9 @@ bool proposal_may_move(enum proposal_state from, enum proposal_state to);
 /* True if the proposal waits for a person. */
 bool proposal_state_waits(enum proposal_state s);
 bool proposal_state_is_final(enum proposal_state s);
+/* True if a change that ran and is now in this state has ended, so that its record is due in git.
+ */
+bool proposal_state_needs_record(enum proposal_state s);
 
 const char *step_kind_name(enum step_kind k);
 bool step_kind_parse(const char *s, enum step_kind *out);

@@ -160,11 +160,11 @@ int reader_applied(
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL ||
-		db_query(&q, d,
-			"SELECT n, min(started_ms), hosts FROM step_run JOIN proposal ON n=proposal"
-			" WHERE phase='apply' GROUP BY n HAVING min(started_ms)>?",
-			DB_ARGS(db_int(since_ms)), e) != 0)
+	if (d == NULL || db_query(&q, d,
+				 "SELECT proposal, min(started_ms), group_concat(DISTINCT host) "
+				 "FROM step_run"
+				 " WHERE phase='apply' GROUP BY proposal HAVING min(started_ms)>?",
+				 DB_ARGS(db_int(since_ms)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
 		struct applied_change *c = ARR_ADD(*out, *n, cap);
@@ -172,7 +172,7 @@ int reader_applied(
 		*c = (struct applied_change){
 			.id = xasprintf("P-%" PRId64, db_col_int(q, 0)), .at_ms = db_col_int(q, 1)};
 		if (!db_col_null(q, 2))
-			strs_split(&c->hosts, db_col_text(q, 2), '\n');
+			strs_split(&c->hosts, db_col_text(q, 2), ',');
 	}
 	db_end(q);
 	if (rc != 0) {

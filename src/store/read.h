@@ -41,7 +41,8 @@ int reader_transitions(struct reader *r, const char *host, const char *check, si
 
 int reader_proposal(
 	struct reader *r, const char *id, struct proposal_row *out, struct err *e) WARN_UNUSED;
-/* The changes whose first command ran after that time. Free with applied_changes_free. */
+/* The changes whose first command ran after that time, with the hosts that they reached. Free with
+ * applied_changes_free. */
 int reader_applied(struct reader *r, int64_t since_ms, struct applied_change **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 int reader_step_runs(struct reader *r, const char *id, struct step_run **out, size_t *n,

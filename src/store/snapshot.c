@@ -179,8 +179,8 @@ static bool is_unrecorded(const struct snap_proposal *p, bool reconciled)
 {
 	if (p->state == PROPOSAL_UNCOMMITTED)
 		return true;
-	return str_empty(p->commit) &&
-	       (p->state == PROPOSAL_ROLLED_BACK || (p->state == PROPOSAL_REJECTED && reconciled));
+	return str_empty(p->commit) && proposal_state_needs_record(p->state) &&
+	       (p->state != PROPOSAL_REJECTED || reconciled);
 }
 
 static int read_proposals(struct db *d, struct snapshot *s, struct err *e)

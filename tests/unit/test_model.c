@@ -65,9 +65,9 @@ static void the_moves_are_these_and_no_others(void **state)
 		{"approved", "applying rejected outdated expired"},
 		{"applying", "applied failed outdated interrupted"},
 		{"applied", "verified failed"},
-		{"verified", "committed uncommitted"},
+		{"verified", "applying committed partial uncommitted"},
 		{"uncommitted", "committed"},
-		{"failed", "rolled-back held"},
+		{"failed", "rolled-back partial held"},
 		{"interrupted", "held"},
 		{"held", "rejected"},
 		{"committed", ""},
@@ -75,6 +75,7 @@ static void the_moves_are_these_and_no_others(void **state)
 		{"withdrawn", ""},
 		{"expired", ""},
 		{"rolled-back", ""},
+		{"partial", ""},
 	};
 
 	(void)state;
@@ -96,13 +97,13 @@ static void the_moves_are_these_and_no_others(void **state)
 	}
 }
 
-/* Whatever the way: applying is entered from approved alone, and approved from proposed alone. */
+/* Applying follows only an approval or a verified wave, and an approval only a proposal. */
 static void nothing_is_applied_without_approval(void **state)
 {
 	(void)state;
 	for (int s = 0; s < PROPOSAL_STATE_COUNT; s++) {
 		assert_int_equal(proposal_may_move((enum proposal_state)s, PROPOSAL_APPLYING),
-			s == PROPOSAL_APPROVED);
+			s == PROPOSAL_APPROVED || s == PROPOSAL_VERIFIED);
 		assert_int_equal(proposal_may_move((enum proposal_state)s, PROPOSAL_APPROVED),
 			s == PROPOSAL_PROPOSED);
 	}

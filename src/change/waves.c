@@ -1,0 +1,200 @@
+#include "config.h"
+
+#include "change/waves.h"
+
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "estate/proposal.h"
+#include "model/check.h"
+
+/* ---- dividing a plan ---- */
+
+/* What the plan does on a host, without the contents of files. Heap. */
+static char *outline(const struct proposal *p, const char *host)
+{
+	struct buf b = {.max = (size_t)-1};
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+
+		if (!str_eq(s->host, host))
+			continue;
+		buf_addf(&b, "\n%s %s ", step_kind_name(s->kind), s->path ? s->path : "");
+		shell_quote_argv(&b, &s->argv);
+	}
+	return buf_take(&b);
+}
+
+static bool same_on_all(const struct proposal *p, const struct strs *hosts)
+{
+	char *first = outline(p, hosts->v[0]);
+	bool same = true;
+
+	for (size_t i = 1; same && i < hosts->n; i++) {
+		char *other = outline(p, hosts->v[i]);
+
+		same = str_eq(first, other);
+		free(other);
+	}
+	free(first);
+	return same;
+}
+
+/* List the hosts that are changed. Return true if the steps come back to an earlier host. */
+static bool list_hosts(struct strs *hosts, const struct proposal *p)
+{
+	bool comes_back = false;
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const char *host = p->steps[i].host;
+
+		if (host && !strs_has(hosts, host))
+			strs_add(hosts, host);
+		else if (host && !str_eq(host, hosts->v[hosts->n - 1]))
+			comes_back = true;
+	}
+	return comes_back;
+}
+
+static bool has_quorum_check(const struct host *h, const struct catalogue *c)
+{
+	for (size_t i = 0; h && i < c->check_count; i++)
+		if (c->checks[i].pane == PANE_QUORUM && check_applies(&c->checks[i], h))
+			return true;
+	return false;
+}
+
+struct doc *waves_make(const struct proposal *p, const struct fleet *f, const struct catalogue *c)
+{
+	struct doc *waves = doc_new_list(), *wave = NULL;
+	struct strs hosts = {0};
+	bool keep_order = list_hosts(&hosts, p) && !same_on_all(p, &hosts);
+	size_t room = 0;
+
+	for (size_t i = 0; i < hosts.n; i++) {
+		/* keep_quorum reckons with the loss of one member at a time. */
+		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c);
+
+		if (!wave || (!keep_order && (alone || doc_len(wave) == room))) {
+			room = alone || !wave ? 1 : 2 * doc_len(wave);
+			wave = doc_new_list();
+			doc_push(waves, wave);
+		}
+		doc_push_str(wave, hosts.v[i]);
+	}
+	strs_finish(&hosts);
+	return waves;
+}
+
+size_t waves_find(const struct doc *waves, const char *host)
+{
+	for (size_t i = 0; i < doc_len(waves); i++)
+		for (size_t k = 0; k < doc_len(doc_at(waves, i)); k++)
+			if (str_eq(doc_str(doc_at(doc_at(waves, i), k)), host))
+				return i;
+	return doc_len(waves);
+}
+
+char *waves_text(const struct doc *waves)
+{
+	struct buf b = {0};
+
+	for (size_t i = 0; i < doc_len(waves); i++) {
+		const struct doc *wave = doc_at(waves, i);
+
+		buf_adds(&b, i ? ", then " : "");
+		for (size_t k = 0; k < doc_len(wave); k++)
+			buf_addf(&b, "%s%s", k ? " " : "", doc_str(doc_at(wave, k)));
+	}
+	return buf_take(&b);
+}
+
+/* ---- a part of the plan ---- */
+
+static bool in_part(const struct doc *waves, const char *host, size_t from, size_t to)
+{
+	size_t i = waves_find(waves, host);
+
+	return i >= from && (i < to || to >= doc_len(waves));
+}
+
+void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
+	const struct doc *waves, size_t from, size_t to)
+{
+	struct proposal *part = &out->plan;
+
+	*part = *p;
+	part->hosts = (struct strs){0};
+	part->step_count = part->verify_count = part->rollback_count = 0;
+	part->steps = xcalloc(p->step_count + 1, sizeof *p->steps);
+	part->verify = xcalloc(p->verify_count + 1, sizeof *p->verify);
+	part->rollback = xcalloc(p->rollback_count + 1, sizeof *p->rollback);
+	out->targets = xcalloc(p->step_count + 1, sizeof *targets);
+	for (size_t i = 0; i < p->step_count; i++)
+		if (in_part(waves, p->steps[i].host, from, to)) {
+			out->targets[part->step_count] = targets[i];
+			part->steps[part->step_count++] = p->steps[i];
+		}
+	for (size_t i = 0; i < p->verify_count; i++)
+		if (in_part(waves, p->verify[i].host, from, to))
+			part->verify[part->verify_count++] = p->verify[i];
+	for (size_t i = 0; i < p->rollback_count; i++)
+		if (in_part(waves, p->rollback[i].host, from, to) ||
+			waves_find(waves, p->rollback[i].host) == doc_len(waves))
+			part->rollback[part->rollback_count++] = p->rollback[i];
+	proposal_collect_hosts(part);
+}
+
+void plan_part_finish(struct plan_part *part)
+{
+	strs_finish(&part->plan.hosts);
+	free(part->plan.steps);
+	free(part->plan.verify);
+	free(part->plan.rollback);
+	free(part->targets);
+	*part = (struct plan_part){0};
+}
+
+/* ---- what became of each host ---- */
+
+static bool has_step(const struct doc *steps, const char *host, const char *key, const char *value)
+{
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (str_eq(doc_get_str(doc_at(steps, i), "host", NULL), host) &&
+			str_eq(doc_get_str(doc_at(steps, i), key, NULL), value))
+			return true;
+	return false;
+}
+
+/* For a host of the first wave that is not verified. The words must stay true after a crash. */
+static const char *unverified(enum proposal_state state, const struct doc *steps, const char *host)
+{
+	if (state == PROPOSAL_REJECTED)
+		return "not verified; reconciled by an operator";
+	if (state != PROPOSAL_VERIFIED && state != PROPOSAL_OUTDATED &&
+		!proposal_state_is_final(state))
+		return "may be changed; not verified";
+	if (!has_step(steps, host, "phase", "apply"))
+		return "not touched";
+	return has_step(steps, host, "state", "failed") ? "failed; rolled back" : "rolled back";
+}
+
+struct doc *waves_report(
+	const struct doc *waves, size_t done, enum proposal_state state, const struct doc *steps)
+{
+	struct doc *report = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(waves); i++)
+		for (size_t k = 0; k < doc_len(doc_at(waves, i)); k++) {
+			const char *host = doc_str(doc_at(doc_at(waves, i), k));
+
+			doc_set_str(report, host,
+				i < done    ? "changed and verified"
+				: i == done ? unverified(state, steps, host)
+					    : "not touched");
+		}
+	return report;
+}

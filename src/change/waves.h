@@ -1,0 +1,45 @@
+/*
+ * A change of several hosts goes to one host first, then to two, four and so on. Each such wave is
+ * applied and verified before the next one starts. This module divides a plan into waves: no I/O.
+ */
+#ifndef OPSDECK_CHANGE_WAVES_H
+#define OPSDECK_CHANGE_WAVES_H
+
+#include <stddef.h>
+
+#include "base/strs.h"
+#include "model/proposal.h"
+#include "model/target.h"
+
+struct catalogue;
+struct doc;
+
+/* The waves of a plan, as a list of lists of host names, in the order in which the steps name the
+ * hosts. A host with a quorum check is a wave by itself. A plan that goes back and forth between
+ * hosts with different steps depends on its order, and is a single wave. The caller frees it. */
+struct doc *waves_make(const struct proposal *p, const struct fleet *f, const struct catalogue *c);
+
+/* The index of the wave that changes the host; the number of waves if none does. */
+size_t waves_find(const struct doc *waves, const char *host);
+
+/* "web1, then web2 web3". Heap. */
+char *waves_text(const struct doc *waves);
+
+/* A part of a plan, as a plan of its own. It borrows from the whole plan and its targets. */
+struct plan_part {
+	struct proposal plan;
+	struct target *targets; /* one for each step */
+};
+
+/* The part that waves `from` to `to` - 1 carry out. Reference steps, and the verification of hosts
+ * that are not changed, belong to the last wave; the rollback steps of such hosts to every wave. */
+void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
+	const struct doc *waves, size_t from, size_t to);
+void plan_part_finish(struct plan_part *part);
+
+/* Say what became of each host, as a map from its name to a few words. `done` waves were verified;
+ * `steps` lists the commands that ran, as {phase, host, state}. The caller frees it. */
+struct doc *waves_report(
+	const struct doc *waves, size_t done, enum proposal_state state, const struct doc *steps);
+
+#endif

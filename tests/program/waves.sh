@@ -1,0 +1,121 @@
+#!/bin/sh
+# A change of several hosts goes to one first, then on in waves, and stops at the first failure. Never sleeps.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+hosts='a b c d'
+# propose TEXT [VERIFY]: put the text on every host. A host's verification fails unless it has the file "well".
+propose()
+{
+	{
+		printf 'title: put %s\nrationale: the test wants it\nsteps:\n' "$1"
+		for h in $hosts; do echo "  - {file: $tmp/$h/f, host: $h, content: $1, mode: '0644'}"; done
+		printf 'verify:\n%s\n' "${2:-}"
+		for h in $hosts; do echo "  - {command: [/usr/bin/test, -e, $tmp/$h/well], host: $h}"; done
+	} | "$opsdeck" propose - | sed 's/ .*//'
+}
+approve() # ID [HOSTS]
+{
+	view=$("$opsdeck" review "$1") || fail "review $1"
+	"$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed "${2:-4} hosts" 2>&1 || true
+}
+# hold TEXT COMMAND...: run the command while the first wave is verified; $said is the answer to the approval.
+hold()
+{
+	id=$(propose "$1" "  - {command: [/usr/bin/cat, $tmp/hold], host: a}")
+	shift
+	approve "$id" >"$tmp/answer" &
+	exec 3>"$tmp/hold"
+	"$@"
+	exec 3>&-
+	wait $!
+	said=$(cat "$tmp/answer")
+}
+files() { paste -d ' ' "$tmp"/[a-d]/f; }
+waves_of() { "$opsdeck" review "$("$opsdeck" propose - | sed 's/ .*//')"; }
+
+mkfifo "$tmp/hold"
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir checks
+cp -r "$src/checks/quorum" checks
+{
+	printf 'estate: waves\nhosts:\n'
+	for h in $hosts; do
+		mkdir "$tmp/$h"
+		touch "$tmp/$h/well"
+		echo "  $h: {transport: local, sandbox: $tmp/$h}"
+	done
+	for h in n1 n2; do echo "  $h: {transport: local, tags: [cluster]}"; done
+} >fleet.yml
+git add -A && git commit -qm "an estate"
+
+step="one host first, then two, then the rest"
+id=$(propose one)
+has "$("$opsdeck" review "$id")" "a, then b c, then d;"
+said=$(approve "$id")
+is "$(printf '%s\n' "$said" | awk '/^(apply|verify) / { print $1, $3 }' | uniq | tr -d : | paste -sd,)" \
+	"apply a,verify a,apply b,apply c,verify b,verify c,apply d,verify d"
+has "$said" "$id committed"
+has "$(git log -1)" "Verified: 4 of 4"
+
+step="a failure on the first host touches no other"
+rm "$tmp/a/well"
+said=$(approve "$(propose two)")
+has "$said" rolled-back
+has "$said" "b: not touched"
+is "$(files)" "one one one one"
+touch "$tmp/a/well"
+
+step="a later failure undoes its wave only"
+rm "$tmp/c/well"
+said=$(approve "$(propose three)")
+has "$said" "P-3 partial: commit"
+is "$(printf '%s\n' "$said" | grep '^[a-d]: ' | paste -sd,)" \
+	"a: changed and verified,b: rolled back,c: failed; rolled back,d: not touched"
+is "$(files)" "three one one one"
+has "$(cat changes/*/P-3.yml)" "not touched"
+
+step="going on is a new decision"
+has "$said" "P-4 proposes the rest"
+has "$("$opsdeck" review P-4)" "b, then c d;"
+touch "$tmp/c/well"
+has "$(approve P-4 3)" "P-4 committed"
+is "$(files)" "three three three three"
+
+step="a file that appears during an earlier wave is not overwritten"
+rm "$tmp/b/f"
+hold four sh -c "echo mine >$tmp/b/f"
+has "$said" "the file exists now"
+has "$said" "b: not touched"
+is "$(files)" "four mine three three"
+
+step="a freeze stops the waves"
+hold five "$opsdeck" freeze
+has "$said" "b: not touched"
+is "$(files)" "four mine three three"
+is "$(find "$tmp"/[a-d] -name '.*')" ""
+
+step="members of a cluster are changed one at a time"
+has "$(waves_of <<END
+title: all
+rationale: the test wants it
+steps:
+  - {command: [/usr/bin/true], hosts: [a, n1, n2, b, c]}
+  - {command: [/usr/bin/id], hosts: [a, n1, n2, b, c]}
+END
+)" "a, then n1, then n2, then b c;"
+
+step="steps that depend on their order keep it"
+has "$(waves_of <<END
+title: drain, change, fill
+rationale: the test wants it
+steps:
+  - {command: [/usr/bin/true, drain], host: a}
+  - {command: [/usr/bin/true, change], host: b}
+  - {command: [/usr/bin/true, fill], host: a}
+END
+)" "none:"
+echo "waves: passed"
