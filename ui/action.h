@@ -43,6 +43,8 @@ enum context {
 		"retry the git commit of an applied change")                                       \
 	X(RECONCILE, "reconcile", "C", IN_PROPOSAL, OPERATOR, "close",                             \
 		"close a held or interrupted change, with a reason")                               \
+	X(PUT_BACK, "put-back", "p", IN_FINDING | IN_DIFF, OPERATOR, "put back",                   \
+		"propose to put drifted files back to the reference")                              \
 	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, OPERATOR, "adopt",                 \
 		"make the live state the new reference")                                           \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEWER, "raw",                                    \
@@ -68,7 +70,7 @@ enum context {
 	X(LEFT, "left", "left", IN_TEXT, VIEWER, NULL, "scroll left")                              \
 	X(RIGHT, "right", "right", IN_TEXT, VIEWER, NULL, "scroll right")                          \
 	X(NEXT, "next", "n", IN_TEXT | IN_LIST, VIEWER, NULL, "go to the next change or heading")  \
-	X(PREVIOUS, "previous", "N p", IN_TEXT | IN_LIST, VIEWER, NULL,                            \
+	X(PREVIOUS, "previous", "N", IN_TEXT | IN_LIST, VIEWER, NULL,                              \
 		"go to the previous change or heading")                                            \
 	X(MORE, "more-context", "+", IN_DIFF, VIEWER, "context", "show more lines around changes") \
 	X(LESS, "less-context", "-", IN_DIFF, VIEWER, NULL, "show fewer lines around changes")     \

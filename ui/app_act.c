@@ -62,6 +62,14 @@ const char *app_forbidden(struct app *a, enum action_id action)
 	return a->role == ROLE_OPERATOR ? NULL : "only an operator may do that";
 }
 
+static bool has_drift(struct app *a, const struct subject *s)
+{
+	const struct finding *f =
+		s->host && s->check ? snapshot_finding(a->snap, s->host, s->check) : NULL;
+
+	return f && (f->state == FINDING_DRIFT || f->added || f->removed);
+}
+
 bool app_offers(struct app *a, enum action_id action)
 {
 	const struct open_page *top = app_top(a);
@@ -74,6 +82,8 @@ bool app_offers(struct app *a, enum action_id action)
 	switch ((int)action) {
 	case DO_OPEN:
 		return !top->class->list || s->host || s->proposal || s->kind;
+	case DO_PUT_BACK:
+		return has_drift(a, s);
 	case DO_REVIEW:
 		return p;
 	case DO_COMMIT_AGAIN:
@@ -274,6 +284,12 @@ static void act_on_subject(struct app *a, enum action_id action, const struct su
 		app_open(a, &page_list,
 			&(struct subject){
 				.kind = rows_history.name, .host = s->host, .check = s->check});
+		break;
+	case DO_PUT_BACK:
+		if (has_drift(a, s))
+			app_open(a, &page_put_back, s);
+		else
+			app_error(a, "put back: select a finding that has drift");
 		break;
 	case DO_ADOPT:
 		app_open(a, &page_adopt, s);

@@ -12,6 +12,7 @@ void subject_copy(struct subject *to, const struct subject *from)
 {
 	*to = (struct subject){.host = xstrdup(from->host),
 		.check = xstrdup(from->check),
+		.alike = from->alike,
 		.proposal = xstrdup(from->proposal),
 		.kind = xstrdup(from->kind),
 		.name = xstrdup(from->name)};

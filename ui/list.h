@@ -17,6 +17,7 @@
  * from subject_copy belong to the copy. */
 struct subject {
 	const char *host, *check;
+	bool alike; /* it also stands for the other hosts with the same drift */
 	const char *proposal;
 	const char *kind, *name; /* a document of the store, or a list */
 };

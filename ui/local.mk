@@ -29,6 +29,7 @@ libui_a_SOURCES = \
 	ui/page_home.c \
 	ui/page_list.c \
 	ui/page_progress.c \
+	ui/page_put_back.c \
 	ui/page_reason.c \
 	ui/page_record.c \
 	ui/page_review.c \

@@ -259,6 +259,13 @@ static int by_drift(const void *a, const void *b)
 	return c ? c : x < y ? -1 : x > y; /* fleet order within a group */
 }
 
+void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f)
+{
+	for (size_t i = 0; i < s->finding_count; i++)
+		if (is_drift(&s->findings[i]) && compare_drift(f, &s->findings[i]) == 0)
+			strs_add(hosts, s->findings[i].host);
+}
+
 /* Add one row for n hosts with the same drift. */
 static void add_drift(struct list *l, const struct finding *const *group, size_t n, int64_t now_ms)
 {
@@ -273,6 +280,7 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 		return;
 	free(r->name);
 	r->name = xasprintf("%zu hosts", n);
+	r->subject.alike = true;
 	free(r->status);
 	r->status = xasprintf(
 		"%s on %zu hosts, the same drift on each: %s", f->check, n, summary_of(f, now_ms));

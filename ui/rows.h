@@ -47,6 +47,8 @@ bool rows_is_named(const char *name, const char *aliases, const char *word);
 
 /* Refill a list, keeping its cursor and filter. */
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
+/* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
+void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
 /* What a condition is called in lists; NULL if it has no row of its own. */
 const char *rows_condition(enum finding_condition c);
 

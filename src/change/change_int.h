@@ -106,6 +106,14 @@ void archives_forget(
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,
 	const struct proposal *rest, struct err *e) WARN_UNUSED;
 
+/* ---- change_put_back.c ---- */
+
+/* Make a whole proposal from the short form {put_back: CHECK, host: HOST}: one step for each file
+ * that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
+ * missing. `name` is for messages. The caller finishes *out, also after a failure. */
+int change_put_back(struct proposal *out, struct server_core *core, const struct doc *given,
+	const char *name, struct err *e) WARN_UNUSED;
+
 /* ---- change_sudoers.c ---- */
 
 /* Check a change to sudoers before it is applied: fetch the host's sudoers files, put the plan's on

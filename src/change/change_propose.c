@@ -29,14 +29,21 @@
 static int read_argument(struct proposal *out, const struct req *r, struct err *e)
 {
 	const struct doc *arg = doc_get(r->args, "proposal");
-	const char *text = doc_str(arg);
+	const char *name = doc_get_str(r->args, "name", "proposal");
+	struct doc *parsed = NULL;
+	int rc;
 
-	if (text)
-		return proposal_read(
-			out, text, doc_str_len(arg), doc_get_str(r->args, "name", "proposal"), e);
-	if (doc_kind(arg) != DOC_MAP)
+	if (!doc_str(arg) && doc_kind(arg) != DOC_MAP)
 		return err_set(e, ERR_INPUT, "propose: `proposal` must be a text or a map");
-	return proposal_from_doc(out, arg, "proposal", false, e);
+	if (doc_str(arg)) {
+		if (proposal_parse(&parsed, doc_str(arg), doc_str_len(arg), name, e))
+			return -1;
+		arg = parsed;
+	}
+	rc = doc_get(arg, "put_back") ? change_put_back(out, r->core, arg, name, e)
+				      : proposal_from_doc(out, arg, name, false, e);
+	doc_free(parsed);
+	return rc;
 }
 
 /* The plan contains the bytes themselves, as the accepted commit has them. */

@@ -20,13 +20,13 @@ static bool same_id(const char *name, int64_t id)
 	return str_int(name, 0, UINT32_MAX, &n) && n == id;
 }
 
-static bool same_owner_and_mode(const struct judge_file *manifest, const struct step *s)
+static bool same_owner_and_mode(const struct refs *refs, const struct step *s, const char *check)
 {
 	struct manifest m = {0};
 	const struct manifest_entry *entry;
 	bool same = false;
 
-	if (!manifest_read(&m, manifest->data, manifest->len, "MANIFEST", NULL)) {
+	if (refs_manifest(&m, refs, s->host, check)) {
 		entry = manifest_get(&m, s->path + 1);
 		same = entry && str_eq(entry->type, "file") && entry->mode == s->mode &&
 		       same_id(s->owner, entry->uid) && same_id(s->group, entry->gid);
@@ -38,26 +38,13 @@ static bool same_owner_and_mode(const struct judge_file *manifest, const struct 
 /* The reference copy of /etc/x is refs/HOST/CHECK/etc/x, beside refs/HOST/CHECK/MANIFEST. */
 static bool restores(const struct refs *refs, const struct step *s, const char *check)
 {
-	char *copy = xasprintf("%s%s", check, s->path);
-	const struct judge_file *manifest = NULL;
-	struct judge_file *files;
-	bool same_content = false;
-	size_t n;
+	char *path = xasprintf("%s/%s%s", s->host, check, s->path);
+	const struct judge_file *copy = refs_find(refs, path);
 
-	files = refs_of(refs, s->host, check, &n);
-	for (size_t i = 0; i < n; i++) {
-		const char *name = files[i].path + strlen(check);
-
-		if (str_eq(name, "/MANIFEST"))
-			manifest = &files[i];
-		else if (str_eq(files[i].path, copy))
-			same_content = files[i].len == s->content_len &&
-				       !memcmp(files[i].data, s->content, s->content_len);
-	}
-	same_content = same_content && manifest && same_owner_and_mode(manifest, s);
-	free(files);
-	free(copy);
-	return same_content;
+	free(path);
+	return copy && copy->len == s->content_len &&
+	       !memcmp(copy->data, s->content, s->content_len) &&
+	       same_owner_and_mode(refs, s, check);
 }
 
 bool *change_restores(const struct server_core *core, const struct proposal *p)

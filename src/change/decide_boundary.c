@@ -21,7 +21,8 @@ struct boundary {
 	size_t without_sudo;
 	struct strs wide;    /* "web1 etc/sudoers.d/x:12": lines that allow as much as root */
 	struct strs missing; /* "web1 as opsdeck-apply: /usr/bin/mv ...": commands without a line */
-	struct strs unread;  /* hosts without a reference */
+	struct strs uncovered; /* their hosts */
+	struct strs unread;    /* hosts without a reference */
 };
 
 static bool runs_as_root(const struct decide_input *in, const struct host *h, enum identity id)
@@ -51,6 +52,7 @@ static void check_sudo(struct boundary *b, const struct decide_input *in, const 
 	} else if (a.verdict == SUDOERS_ROOT) {
 		strs_addf(&b->wide, "%s %s:%d, %s", h->name, s->names.v[a.file], a.line, a.why);
 	} else {
+		strs_add(&b->uncovered, h->name);
 		line = strs_join(argv, " ");
 		strs_addf(&b->missing, "%s as %s: %s%s%s", h->name, h->user[id], line,
 			a.line ? ": " : "", a.line ? a.why : "");
@@ -91,7 +93,8 @@ static void check_step(struct boundary *b, const struct decide_input *in, const 
 
 		for (int act = 0; act < MANAGED_ACT_COUNT; act++) {
 			managed_argv(&argv, &m, (enum managed_act)act);
-			if (argv.n)
+			if (argv.n &&
+				!(s->remove && act == MANAGED_PUT)) /* a removal uploads nothing */
 				check_command(b, in, h, managed_identity(&m, (enum managed_act)act),
 					s->path, &argv);
 			strs_finish(&argv);
@@ -154,6 +157,7 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 	if (!text.len)
 		buf_adds(&text, "nothing runs on a host");
 	v->boundary_ok = !b.wide.n && !b.missing.n && !b.unread.n;
+	v->uncovered = b.uncovered;
 	v->boundary = buf_take(&text);
 	strs_addf(&v->explain, "sudoers: %s", v->boundary);
 	if (b.missing.n)

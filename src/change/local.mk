@@ -18,6 +18,7 @@ libcore_a_SOURCES += \
 	src/change/change_int.h \
 	src/change/change_load.c \
 	src/change/change_propose.c \
+	src/change/change_put_back.c \
 	src/change/change_restores.c \
 	src/change/change_review.c \
 	src/change/change_run.c \

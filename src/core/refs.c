@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "estate/manifest.h"
 #include "port/repo/repo.h"
 
 #define FILES_MAX 100000
@@ -113,6 +114,15 @@ const struct judge_file *refs_find(const struct refs *r, const char *path)
 	size_t i = r ? lower_bound(r, path) : 0;
 
 	return i < refs_count(r) && str_eq(r->files[i].path, path) ? &r->files[i] : NULL;
+}
+
+bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check)
+{
+	char *path = xasprintf("%s/%s/MANIFEST", host, check);
+	const struct judge_file *file = refs_find(r, path);
+
+	free(path);
+	return file && manifest_read(out, file->data, file->len, "MANIFEST", NULL) == 0;
 }
 
 size_t refs_count(const struct refs *r)

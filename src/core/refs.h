@@ -10,6 +10,7 @@
 #include "base/err.h"
 #include "judge/judge.h"
 
+struct manifest;
 struct refs;
 struct repo;
 struct strs;
@@ -26,6 +27,9 @@ struct judge_file *refs_of(const struct refs *r, const char *host, const char *c
 
 /* Find a file by its path below refs/. Borrowed, or NULL. r may be NULL. */
 const struct judge_file *refs_find(const struct refs *r, const char *path);
+/* Read the MANIFEST of one check of one host; false if it is missing or damaged. The caller
+ * finishes *out, which must be empty before. */
+bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check);
 
 /* All files; their paths are below refs/. */
 size_t refs_count(const struct refs *r);

@@ -37,7 +37,7 @@ static bool is_printable_ascii(const char *s)
 	return true;
 }
 
-static bool is_host_path(const char *s)
+bool proposal_path_ok(const char *s)
 {
 	return path_is_clean_absolute(s) && is_printable_ascii(s);
 }
@@ -55,14 +55,14 @@ static bool is_repo_path(const char *s)
 	return ok && !str_starts(s, "changes/");
 }
 
-static int read_hosts(
-	struct proposal_reader *r, const struct doc *d, const char *what, struct strs *hosts)
+int proposal_read_hosts(
+	const struct load *l, const struct doc *d, const char *what, struct strs *hosts)
 {
 	const struct doc *many = doc_get(d, "hosts");
 
 	if (many && doc_get(d, "host"))
-		return load_err(&r->l, many, "%s has both host and hosts: keep one", what);
-	return load_names(&r->l, d, what, many ? "hosts" : "host", true, hosts);
+		return load_err(l, many, "%s has both host and hosts: keep one", what);
+	return load_names(l, d, what, many ? "hosts" : "host", true, hosts);
 }
 
 static int read_size(
@@ -159,7 +159,7 @@ static int read_file(
 	struct load_text path = {.key = "file",
 		.required = true,
 		.max = 1024,
-		.ok = is_host_path,
+		.ok = proposal_path_ok,
 		.want = "a clean absolute path of printable ASCII"};
 
 	if (doc_get(d, "absent")) {
@@ -291,7 +291,7 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 		s->timeout_ms = PROPOSAL_TIMEOUT_MS;
 		rc = readers[kind](r, d, what, s);
 		if (!rc && !i && kind != STEP_REFERENCE)
-			rc = read_hosts(r, d, what, &hosts);
+			rc = proposal_read_hosts(&r->l, d, what, &hosts);
 		if (!rc)
 			rc = count_content(r, d, s->content_len);
 		if (!rc && hosts.n)
@@ -336,7 +336,7 @@ static int read_verify(
 		v = ARR_ADD(p->verify, p->verify_count, p->verify_cap);
 		rc = read_verify_fields(r, d, what, v);
 		if (!rc && !i)
-			rc = read_hosts(r, d, what, &hosts);
+			rc = proposal_read_hosts(&r->l, d, what, &hosts);
 		if (!rc)
 			v->host = xstrdup(hosts.v[i]);
 		i++;
@@ -459,21 +459,36 @@ int proposal_from_doc(
 	return -1;
 }
 
-int proposal_read(struct proposal *out, const char *text, size_t n, const char *name, struct err *e)
+/* JSON starts with a brace and a quoted key; {put_back: files} is YAML. */
+static bool is_json(const char *text, size_t n)
 {
-	struct doc *d;
-	size_t blanks = 0;
-	int rc;
+	const char *want = "{\"";
 
-	*out = (struct proposal){0};
+	for (size_t i = 0; i < n && *want; i++)
+		if (text[i] == *want)
+			want++;
+		else if (!strchr(" \t\r\n", text[i]))
+			return false;
+	return !*want;
+}
+
+int proposal_parse(struct doc **out, const char *text, size_t n, const char *name, struct err *e)
+{
 	if (n > 2 * PROPOSAL_CONTENT_MAX)
 		return err_set(e, ERR_LIMIT, "%s: a proposal must be smaller than %zu KiB", name,
 			2 * PROPOSAL_CONTENT_MAX / 1024);
-	while (blanks < n && strchr(" \t\r\n", text[blanks]))
-		blanks++;
 	/* Agents write JSON, and YAML does not know all of its escapes. */
-	if (blanks < n && text[blanks] == '{' ? json_read(&d, text, n, name, e)
-					      : yaml_read(&d, text, n, name, e))
+	return is_json(text, n) ? json_read(out, text, n, name, e)
+				: yaml_read(out, text, n, name, e);
+}
+
+int proposal_read(struct proposal *out, const char *text, size_t n, const char *name, struct err *e)
+{
+	struct doc *d = NULL;
+	int rc;
+
+	*out = (struct proposal){0};
+	if (proposal_parse(&d, text, n, name, e))
 		return -1;
 	rc = proposal_from_doc(out, d, name, false, e);
 	doc_free(d);

@@ -34,11 +34,21 @@
 #include "model/proposal.h"
 
 struct doc;
+struct load;
 
 #define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000)  /* of a step that names none */
 #define PROPOSAL_TITLE_MAX 200			  /* bytes */
 #define PROPOSAL_STEPS_MAX 64			  /* steps, verify and rollback each */
 #define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
+
+/* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. */
+int proposal_parse(
+	struct doc **out, const char *text, size_t n, const char *name, struct err *e) WARN_UNUSED;
+/* Append the names under `host` or `hosts` of a map, which must have exactly one of the two. */
+int proposal_read_hosts(const struct load *l, const struct doc *d, const char *what,
+	struct strs *hosts) WARN_UNUSED;
+/* True if a file step may name this path: absolute, clean, printable ASCII without blanks. */
+bool proposal_path_ok(const char *path);
 
 /* Caller finishes with proposal_finish; on failure *out is empty. */
 int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,

@@ -131,6 +131,7 @@ void verdict_finish(struct verdict *v)
 	free(v->reason);
 	free(v->confirm);
 	free(v->boundary);
+	strs_finish(&v->uncovered);
 	strs_finish(&v->explain);
 	*v = (struct verdict){0};
 }

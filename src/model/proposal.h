@@ -131,11 +131,12 @@ struct policy {
 /* How a plan can be approved. The server computes this itself. */
 struct verdict {
 	enum action action;
-	char *rule;	  /* "rule 7: sudoers, any host" */
-	char *reason;	  /* why the action is this strict */
-	char *confirm;	  /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
-	bool boundary_ok; /* the hosts' sudoers references permit every command */
-	char *boundary;	  /* "3 exact lines, refs/web1/sudoers/...", or what is missing */
+	char *rule;	       /* "rule 7: sudoers, any host" */
+	char *reason;	       /* why the action is this strict */
+	char *confirm;	       /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
+	bool boundary_ok;      /* the hosts' sudoers references permit every command */
+	char *boundary;	       /* "3 exact lines, refs/web1/sudoers/...", or what is missing */
+	struct strs uncovered; /* the host of each command that no sudoers line permits */
 	/* How the verdict came about: each step, the rules up to the one that decided and why the
 	 * others did not, the limits. */
 	struct strs explain;

@@ -1,0 +1,304 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "change/change_int.h"
+#include "codec/diff.h"
+#include "codec/doc.h"
+#include "codec/load.h"
+#include "core/refs.h"
+#include "estate/intent.h"
+#include "estate/manifest.h"
+#include "estate/proposal.h"
+
+/* Something that keeps a file from being put back, and the hosts where it does. */
+struct obstacle {
+	char *text;
+	struct strs hosts;
+};
+
+struct put_back {
+	struct server_core *core;
+	const struct check *check;
+	struct doc *steps; /* of the full proposal */
+	struct obstacle *obstacles;
+	size_t obstacle_count, obstacle_cap;
+	struct strs need_lines; /* hosts that lack sudoers lines, or will once a path is managed */
+};
+
+/* Takes `text`. */
+static void add_obstacle(struct put_back *b, const char *host, char *text)
+{
+	struct obstacle *o = NULL;
+
+	for (size_t i = 0; i < b->obstacle_count; i++)
+		if (str_eq(b->obstacles[i].text, text))
+			o = &b->obstacles[i];
+	if (!o) {
+		o = ARR_ADD(b->obstacles, b->obstacle_count, b->obstacle_cap);
+		o->text = xstrdup(text);
+	}
+	if (!strs_has(&o->hosts, host))
+		strs_add(&o->hosts, host);
+	free(text);
+}
+
+static void need_lines(struct put_back *b, const char *host)
+{
+	if (!strs_has(&b->need_lines, host))
+		strs_add(&b->need_lines, host);
+}
+
+/* ---- one step for each file that differs ---- */
+
+static struct doc *add_step(struct put_back *b, const struct host *h, const char *path)
+{
+	const struct managed *m = host_managed(h, path);
+	struct doc *step = doc_new_map();
+
+	doc_set_str(step, "file", path);
+	doc_set_str(step, "host", h->name);
+	if (m && m->secret)
+		doc_set_bool(step, "secret", true);
+	doc_push(b->steps, step);
+	return step;
+}
+
+static void add_removal(struct put_back *b, const struct host *h, const char *path)
+{
+	char *dir = path_dir(path);
+
+	if (host_in_sandbox(h, path) || host_managed(h, path) || host_managed_folder(h, path)) {
+		doc_set_bool(add_step(b, h, path), "absent", true);
+	} else {
+		add_obstacle(b, h->name,
+			xasprintf("`managed` in fleet.yml needs {path: \"%.200s/*\"}", dir));
+		need_lines(b, h->name);
+	}
+	free(dir);
+}
+
+static char *id_text(int64_t id)
+{
+	return id ? xasprintf("%lld", (long long)id) : xstrdup("root");
+}
+
+/* Only the host knows the number of a name. If it is another one, the verification fails. */
+static bool may_name(const char *name, int64_t id)
+{
+	long long n;
+
+	return str_int(name, 0, UINT32_MAX, &n) ? n == id : str_eq(name, "root") == (id == 0);
+}
+
+static void add_restore(struct put_back *b, const struct host *h, const char *path,
+	const struct manifest_entry *ref)
+{
+	const struct managed *m = host_managed(h, path);
+	bool managed = m && m->mode == ref->mode && may_name(m->owner, ref->uid) &&
+		       may_name(m->group, ref->gid);
+	char *owner = id_text(ref->uid), *group = id_text(ref->gid),
+	     *mode = xasprintf("%04o", ref->mode);
+	char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
+
+	if (managed || host_in_sandbox(h, path)) {
+		struct doc *step = add_step(b, h, path);
+
+		doc_set_str(step, "from_reference", copy);
+		doc_set_str(step, "owner", managed ? m->owner : owner);
+		doc_set_str(step, "group", managed ? m->group : group);
+		doc_set_str(step, "mode", mode);
+	} else {
+		add_obstacle(b, h->name,
+			xasprintf("`managed` in fleet.yml needs {path: \"%.200s\", owner: \"%s\", "
+				  "group: \"%s\", mode: \"%s\"}",
+				path, owner, group, mode));
+		need_lines(b, h->name);
+	}
+	free(owner);
+	free(group);
+	free(mode);
+	free(copy);
+}
+
+/* `name` is the path without its first slash, as the host reported it. */
+static void add_file(
+	struct put_back *b, const struct host *h, const struct manifest *m, const char *name)
+{
+	const struct manifest_entry *ref = manifest_get(m, name);
+	char *path = xasprintf("/%s", name);
+
+	if (!proposal_path_ok(path))
+		add_obstacle(b, h->name,
+			xasprintf("mend \"%.200s\" by hand, because its name is not plain ASCII "
+				  "without blanks",
+				path));
+	else if (!ref)
+		add_removal(b, h, path);
+	else if (str_eq(ref->type, "file"))
+		add_restore(b, h, path, ref);
+	else
+		add_obstacle(b, h->name,
+			xasprintf("mend %.200s by hand, because it is not a plain file", path));
+	free(path);
+}
+
+/* The diff of the last sweep, or NULL. */
+static struct diff *read_drift(const struct put_back *b, const char *host)
+{
+	struct diff *diff = NULL;
+	struct finding f = {0};
+	struct doc *d;
+	struct err e;
+
+	if (reader_finding(b->core->reader, host, b->check->name, &f, &e))
+		return NULL;
+	d = change_json(f.diff);
+	if (f.diff && diff_from_doc(&diff, d, &e))
+		diff = NULL;
+	doc_free(d);
+	finding_finish(&f);
+	return diff;
+}
+
+static void add_host(struct put_back *b, const char *host)
+{
+	const struct host *h = fleet_host(b->core->intent->fleet, host);
+	struct diff *diff = read_drift(b, host);
+	struct manifest m = {0};
+	size_t files = 0;
+
+	if (!h)
+		add_obstacle(b, host, xstrdup("not in fleet.yml"));
+	else if (!refs_manifest(&m, b->core->refs, host, b->check->name))
+		add_obstacle(b, host, xstrdup("there is no reference yet (`opsdeck adopt`)"));
+	else if (!diff)
+		add_obstacle(b, host, xstrdup("the last sweep found no drift (`opsdeck sweep`)"));
+	else
+		for (size_t i = 0; i < diff->line_count && files <= PROPOSAL_STEPS_MAX; i++)
+			if (diff->lines[i].kind == DIFF_FILE) {
+				add_file(b, h, &m, diff->lines[i].text);
+				files++;
+			}
+	manifest_finish(&m);
+	diff_free(diff);
+}
+
+/* ---- the whole proposal ---- */
+
+static struct doc *new_proposal(
+	struct put_back *b, const struct doc *given, const struct strs *hosts)
+{
+	const char *check = b->check->name;
+	char *title = xasprintf("Put %s back to the reference", check);
+	char *why =
+		xasprintf("The check %s found files that differ from the reference in git.", check);
+	struct doc *d = doc_new_map(), *list = doc_new_list(), *verify = doc_new_map();
+
+	doc_set_str(d, "title", title);
+	doc_set_str(d, "rationale", why);
+	doc_set_str(d, "runbook", b->check->runbook);
+	for (size_t i = 0; i < doc_len(given); i++)
+		if (!str_eq(doc_key(given, i), "put_back") &&
+			!str_starts(doc_key(given, i), "host"))
+			doc_set(d, doc_key(given, i), doc_copy(doc_value(given, i)));
+	b->steps = doc_new_list();
+	doc_set(d, "steps", b->steps);
+	doc_set_str(verify, "check", check);
+	doc_set_strs(verify, "hosts", hosts);
+	doc_push(list, verify);
+	doc_set(d, "verify", list);
+	free(title);
+	free(why);
+	return d;
+}
+
+static int check_sudoers(struct put_back *b, const struct proposal *p, struct err *e)
+{
+	struct verdict v;
+
+	if (change_verdict(&v, b->core, &(struct change){.p = *p, .row.p.proposer = (char *)""}, e))
+		return -1;
+	for (size_t i = 0; i < v.uncovered.n; i++)
+		need_lines(b, v.uncovered.v[i]);
+	verdict_finish(&v);
+	return 0;
+}
+
+static int report_obstacles(struct put_back *b, struct err *e)
+{
+	struct buf text = {0};
+
+	for (size_t i = 0; i < b->need_lines.n; i++)
+		add_obstacle(b, b->need_lines.v[i],
+			xstrdup("new sudo lines must be installed (`opsdeck enrol HOST`)"));
+	if (!b->obstacle_count)
+		return 0;
+	for (size_t i = 0; i < b->obstacle_count; i++) {
+		char *hosts = strs_join(&b->obstacles[i].hosts, ", ");
+
+		buf_addf(&text, "%s%s: %s", i ? "; " : "", hosts, b->obstacles[i].text);
+		free(hosts);
+	}
+	err_set(e, ERR_INPUT, "cannot put %s back. %s", b->check->name, buf_str(&text));
+	buf_finish(&text);
+	return -1;
+}
+
+static int read_short(
+	struct put_back *b, struct strs *hosts, const struct load *l, const struct doc *d)
+{
+	static const char *const keys[] = {
+		"put_back", "host", "hosts", "title", "rationale", "runbook", "expires", NULL};
+	const struct doc *at = doc_get(d, "put_back");
+	char *check = NULL;
+
+	if (doc_only_keys(d, l->name, "the proposal", keys, l->e) ||
+		proposal_read_hosts(l, d, "the proposal", hosts) ||
+		load_name(l, d, "the proposal", "put_back", true, &check))
+		return -1;
+	b->check = catalogue_check(b->core->intent->catalogue, check);
+	free(check);
+	if (!b->check)
+		return load_err(l, at, "there is no check \"%s\"", doc_str(at));
+	if (b->check->baseline != BASELINE_TREE)
+		return load_err(l, at,
+			"the check %s does not compare files, so it cannot be put back: propose "
+			"the steps that mend it",
+			doc_str(at));
+	if (hosts->n > PROPOSAL_STEPS_MAX)
+		return load_err(l, d, "a proposal can change at most %d hosts", PROPOSAL_STEPS_MAX);
+	return 0;
+}
+
+int change_put_back(struct proposal *out, struct server_core *core, const struct doc *given,
+	const char *name, struct err *e)
+{
+	struct put_back b = {.core = core};
+	struct strs hosts = {0};
+	int rc = read_short(&b, &hosts, &(struct load){.name = name, .e = e}, given);
+	struct doc *full = rc ? NULL : new_proposal(&b, given, &hosts);
+
+	*out = (struct proposal){0};
+	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
+		add_host(&b, hosts.v[i]);
+	if (rc == 0 && doc_len(b.steps) &&
+		(proposal_from_doc(out, full, name, false, e) || check_sudoers(&b, out, e)))
+		rc = -1;
+	if (rc == 0)
+		rc = report_obstacles(&b, e);
+	for (size_t i = 0; i < b.obstacle_count; i++) {
+		free(b.obstacles[i].text);
+		strs_finish(&b.obstacles[i].hosts);
+	}
+	free(b.obstacles);
+	strs_finish(&b.need_lines);
+	strs_finish(&hosts);
+	doc_free(full);
+	return rc;
+}

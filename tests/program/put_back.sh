@@ -1,0 +1,59 @@
+#!/bin/sh
+# The short proposal {put_back: CHECK, host: HOST}: the server fills in the steps, or says all that is missing.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+propose() { echo "$1" | "$opsdeck" propose -; }
+
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir -p checks/config "$tmp/box" "$tmp/etc"
+cp -r "$src/checks/files" "$src/checks/reachable" checks
+sed "s|{sandbox}|$tmp/etc|" checks/files/check.yml >checks/config/check.yml
+cat >fleet.yml <<END
+estate: put-back
+hosts:
+  a: {transport: local, tags: [sandbox], sandbox: $tmp/box}
+  b: {transport: local, tags: [sandbox], without: [files]}
+END
+git add -A && git commit -qm "an estate"
+umask 022
+for f in box/edited box/lost box/open box/fine etc/conf; do echo right >"$tmp/$f"; done
+chmod 0600 "$tmp/box/open"
+ln -s conf "$tmp/etc/link"
+"$opsdeck" sweep >/dev/null
+
+step="there must be a reference, and a drift"
+refused 2 "a: there is no reference yet" propose '{put_back: files, host: a}'
+"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+"$opsdeck" sweep >/dev/null
+refused 2 "a: the last sweep found no drift" propose '{put_back: files, host: a}'
+refused 2 "c: not in fleet.yml" propose '{"put_back": "files", "host": "c"}'
+refused 2 "no check" propose '{put_back: nothing, host: a}'
+refused 2 "does not compare files" propose '{put_back: reachable, host: a}'
+refused 2 steps propose '{put_back: files, host: a, steps: []}'
+
+step="content, a lost file, a mode and a stray file are put back"
+echo wrong | tee "$tmp/box/edited" "$tmp/box/stray" "$tmp/etc/conf" "$tmp/etc/stray" >"$tmp/etc/a b"
+rm "$tmp/box/lost" "$tmp/etc/link"
+chmod 0666 "$tmp/box/open"
+"$opsdeck" sweep >/dev/null
+has "$(propose '{put_back: files, host: a, rationale: my words}')" P-1
+view=$("$opsdeck" review P-1)
+has "$view" "my words"
+has "$view" "check files on a is ok"
+lacks "$view" box/fine
+has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a)" committed
+is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,lost 644,open 600"
+is "$(sort -u "$tmp"/box/*)" right
+
+step="one message says all that is missing"
+refused 2 "a, b: \`managed\` in fleet.yml needs {path: \"$tmp/etc/conf\"" propose '{put_back: config, hosts: [a, b]}'
+has "$said" 'mode: "0644"}'
+has "$said" "{path: \"$tmp/etc/*\"}"
+has "$said" "link by hand"
+has "$said" 'a b" by hand'
+has "$said" "sudo lines"
+echo "put_back: passed"
