@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -101,6 +102,68 @@ int sock_connect(int *fd, const char *path, struct err *e)
 	if (failed == EAGAIN)
 		return err_set(e, ERR_BUSY, "the server on %s takes no more connections", path);
 	return err_sys(e, failed, "%s", path);
+}
+
+int sock_connect_now(const char *path)
+{
+	struct sockaddr_un a;
+	int dirfd, fd;
+
+	if (!path || !*path || address(&a, &dirfd, path, NULL))
+		return -1;
+	fd = new_socket(NULL);
+	if (fd >= 0 && connect(fd, (const struct sockaddr *)&a, sizeof a))
+		sock_close(&fd);
+	sock_close(&dirfd);
+	return fd;
+}
+
+void sock_close(int *fd)
+{
+	if (*fd >= 0)
+		close(*fd);
+	*fd = -1;
+}
+
+union one_descriptor {
+	char bytes[CMSG_SPACE(sizeof(int))];
+	struct cmsghdr head;
+};
+
+ssize_t sock_send(int fd, const void *p, size_t n, int passed)
+{
+	union one_descriptor control = {0};
+	struct iovec data = {(void *)(uintptr_t)p, n};
+	struct msghdr m = {.msg_iov = &data, .msg_iovlen = 1};
+
+	if (passed >= 0) {
+		control.head.cmsg_len = CMSG_LEN(sizeof passed);
+		control.head.cmsg_level = SOL_SOCKET;
+		control.head.cmsg_type = SCM_RIGHTS;
+		memcpy(control.bytes + CMSG_LEN(0), &passed, sizeof passed);
+		m.msg_control = &control;
+		m.msg_controllen = sizeof control;
+	}
+	return sendmsg(fd, &m, MSG_NOSIGNAL);
+}
+
+ssize_t sock_receive(int fd, void *p, size_t n, int *passed)
+{
+	union one_descriptor control = {0};
+	struct iovec data = {p, n};
+	/* Without padding there is room for exactly one; the kernel closes any others. */
+	struct msghdr m = {.msg_iov = &data,
+		.msg_iovlen = 1,
+		.msg_control = &control,
+		.msg_controllen = CMSG_LEN(sizeof *passed)};
+	ssize_t got = recvmsg(fd, &m, MSG_CMSG_CLOEXEC);
+
+	if (got >= 0 && control.head.cmsg_type == SCM_RIGHTS &&
+		control.head.cmsg_len == CMSG_LEN(sizeof *passed)) {
+		sock_close(passed);
+		memcpy(passed, control.bytes + CMSG_LEN(0), sizeof *passed);
+	}
+	return got;
 }
 
 static int remove_stale(const char *path, struct err *e)

@@ -11,6 +11,7 @@
 #include "change/accepted.h"
 #include "change/change.h"
 #include "change/change_int.h"
+#include "change/personal.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/roles.h"
@@ -126,6 +127,12 @@ static struct doc *decision_doc(
 	if (doc_get(r->args, "git"))
 		doc_set(d, "git", doc_copy(doc_get(r->args, "git")));
 	doc_set_str(d, "typed", a->typed);
+	if (c->personal) {
+		char *identity = personal_describe(c->personal);
+
+		doc_set_str(d, "identity", identity);
+		free(identity);
+	}
 	return d;
 }
 
@@ -187,14 +194,17 @@ static int store_decision(struct server_core *core, struct change *c, struct req
 	return store_commit(core->store, e);
 }
 
-void change_approve(struct server_core *core, struct req *r)
+/* A personal plan comes here twice. The first time nothing is stored: the approver is logged in,
+ * which takes time, so everything is checked again afterwards. Takes `logins`. */
+static void approve(struct req *r, struct personal *logins)
 {
+	struct server_core *core = r->core;
 	struct approval a;
 	struct change c = {0};
 	struct verdict v = {0};
 	struct doc *decision = NULL;
 	struct err e = {0};
-	bool wait = false;
+	bool wait = false, log_in = false;
 	int rc = read_approval(&a, r, &e);
 
 	if (rc == 0)
@@ -204,6 +214,7 @@ void change_approve(struct server_core *core, struct req *r)
 			"another change is being applied; approve this one when it is done");
 	if (rc == 0)
 		rc = change_load(core, a.id, &c, &e);
+	c.personal = logins;
 	if (rc == 0 && !a.rationale)
 		a.rationale = c.p.rationale;
 	if (rc == 0)
@@ -214,10 +225,14 @@ void change_approve(struct server_core *core, struct req *r)
 	}
 	if (rc == 0) {
 		wait = needs_another_person(core, &c, &v, decision);
-		rc = store_decision(core, &c, r, decision, wait, &e);
+		log_in = c.p.personal && !wait && !logins;
+		if (!log_in)
+			rc = store_decision(core, &c, r, decision, wait, &e);
 	}
 	if (rc)
 		req_fail(r, &e);
+	else if (log_in)
+		personal_log_in(r, &c.p, approve);
 	else if (wait)
 		change_answer(r, &c.row);
 	else
@@ -225,4 +240,10 @@ void change_approve(struct server_core *core, struct req *r)
 	doc_free(decision);
 	verdict_finish(&v);
 	change_finish(&c);
+}
+
+void change_approve(struct server_core *core, struct req *r)
+{
+	(void)core;
+	approve(r, NULL);
 }

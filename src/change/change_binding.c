@@ -155,6 +155,8 @@ static int add_hostkeys(
 		buf_reset(&lines);
 		buf_addf(&lines, "%s %s %d %s\n", transport_kind_name(h->transport),
 			h->address ? h->address : "", h->port, h->user[IDENTITY_APPLY]);
+		if (p->personal && h->personal)
+			buf_addf(&lines, "personal %s\n", h->personal);
 		if (h->transport == TRANSPORT_SSH)
 			known_hosts_export(&lines, known, host_key_name(h), h->port);
 		for (size_t k = 0; k < h->hop_count; k++) {

@@ -32,8 +32,9 @@ char *change_frozen(struct server_core *core);
 
 struct change {
 	struct proposal_row row;
-	struct proposal p;    /* steps from the plan file, title and rationale from the row */
-	struct doc *programs; /* see programs.h; NULL until they are read */
+	struct proposal p;	   /* steps from the plan file, title and rationale from the row */
+	struct doc *programs;	   /* see programs.h; NULL until they are read */
+	struct personal *personal; /* the approver's logins while they are lent; or NULL */
 };
 /* Read a proposal from the store, and its plan file, whose hash must match the row. */
 int change_load(

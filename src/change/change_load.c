@@ -11,6 +11,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/change_int.h"
+#include "change/personal.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/intent.h"
@@ -38,6 +39,7 @@ void change_finish(struct change *c)
 	proposal_row_finish(&c->row);
 	proposal_finish(&c->p);
 	doc_free(c->programs);
+	personal_free(c->personal);
 	*c = (struct change){0};
 }
 
@@ -188,7 +190,7 @@ bool change_is_unsigned(const struct proposal_row *row)
 struct apply_env change_env(
 	struct server_core *core, const struct change *c, const struct target *targets)
 {
-	return (struct apply_env){
+	struct apply_env env = {
 		.loop = core->loop,
 		.clock = core->clock,
 		.transports = core->transports,
@@ -198,6 +200,10 @@ struct apply_env change_env(
 		.root = geteuid() == 0,
 		.redact = core_redact(core),
 	};
+
+	if (c->personal)
+		personal_use(c->personal, &env);
+	return env;
 }
 
 int change_needs_fleet(const struct server_core *core, struct err *e)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/buf.h"
+#include "base/mem.h"
 #include "change/decide_int.h"
 #include "change/targets.h"
 #include "estate/sudoers_allows.h"
@@ -23,6 +24,7 @@ struct boundary {
 	struct strs missing; /* "web1 as opsdeck-apply: /usr/bin/mv ...": commands without a line */
 	struct strs uncovered; /* their hosts */
 	struct strs unread;    /* hosts without a reference */
+	struct strs personal;  /* "web1 as root" */
 };
 
 static bool runs_as_root(const struct decide_input *in, const struct host *h, enum identity id)
@@ -60,10 +62,21 @@ static void check_sudo(struct boundary *b, const struct decide_input *in, const 
 	}
 }
 
+static void add_personal(struct boundary *b, const struct host *h)
+{
+	char *login = xasprintf("%s as %s", h->name, h->personal ? h->personal : "yourself");
+
+	if (!strs_has(&b->personal, login))
+		strs_add(&b->personal, login);
+	free(login);
+}
+
 static void check_command(struct boundary *b, const struct decide_input *in, const struct host *h,
 	enum identity id, const char *path, const struct strs *argv)
 {
-	if (runs_as_root(in, h, id))
+	if (in->p->personal && id == IDENTITY_APPLY)
+		add_personal(b, h);
+	else if (runs_as_root(in, h, id))
 		b->as_root++;
 	else if (target_needs_sudo(h, id, path, in->root))
 		check_sudo(b, in, h, id, argv);
@@ -148,6 +161,9 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 		check_step(&b, in, &in->p->rollback[i]);
 	for (size_t i = 0; i < in->p->verify_count; i++)
 		check_verify(&b, in, &in->p->verify[i]);
+	for (size_t i = 0; i < b.personal.n; i++)
+		buf_addf(&text, "%s%s",
+			i ? ", " : "ALL THAT YOUR OWN LOGIN MAY DO: ", b.personal.v[i]);
 	add_count(&text, b.exact, "exact lines in the sudoers reference");
 	add_count(&text, b.as_root, "commands as root");
 	add_count(&text, b.without_sudo, "commands without sudo");
@@ -156,8 +172,8 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 	add_list(&text, "no sudoers reference in git yet: ", &b.unread);
 	if (!text.len)
 		buf_adds(&text, "nothing runs on a host");
-	v->boundary_ok = !b.wide.n && !b.missing.n && !b.unread.n;
 	v->uncovered = b.uncovered;
+	v->boundary_ok = !b.wide.n && !b.missing.n && !b.unread.n && !b.personal.n;
 	v->boundary = buf_take(&text);
 	strs_addf(&v->explain, "sudoers: %s", v->boundary);
 	if (b.missing.n)
@@ -173,4 +189,5 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 	strs_finish(&b.wide);
 	strs_finish(&b.missing);
 	strs_finish(&b.unread);
+	strs_finish(&b.personal);
 }

@@ -12,6 +12,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
+#include "estate/proposal.h"
 
 #define TAB_COLUMNS 8
 
@@ -227,7 +228,7 @@ static void add_step(struct view *v, const struct decide_view *in, size_t i)
 		break;
 	case STEP_COMMAND:
 		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s: run as %s, exit status %d", i + 1,
-			s->host, identity_name(IDENTITY_APPLY), s->expect_exit);
+			s->host, proposal_identity(in->p), s->expect_exit);
 		command = argv_text(&s->argv);
 		add_line(v, VIEW_ADDED, SAFE_ASCII, "%s", command);
 		free(command);
@@ -303,7 +304,8 @@ static void add_facts(struct view *v, const struct decide_view *in)
 		in->p->hosts.n, in->fleet_size);
 	free(hosts);
 	add_waves(v, in->waves);
-	add_key(v, "identity", SAFE_ASCII, "%s", identity_name(in->p->identity));
+	add_key(v, "identity", SAFE_ASCII, "%s%s", proposal_identity(in->p),
+		in->p->personal ? ": your SSH agent is used for this plan only" : "");
 	add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action_name(verdict->action), verdict->rule,
 		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
 	add_key(v, "boundary", SAFE_ASCII, "%s", verdict->boundary);

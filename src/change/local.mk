@@ -37,6 +37,8 @@ libcore_a_SOURCES += \
 	src/change/intake.h \
 	src/change/programs.c \
 	src/change/programs.h \
+	src/change/personal.c \
+	src/change/personal.h \
 	src/change/record.c \
 	src/change/record.h \
 	src/change/record_sign.c \

@@ -24,6 +24,7 @@ struct record_spec {
 	const char *runbook;
 	const char *plan; /* sha256 hex; required with a proposal */
 	const char *proposed_by, *approved_by;
+	const char *identity;	 /* the logins, if they were personal; or NULL */
 	const struct doc *first; /* the first of two approvals: {by, at_ms, rationale}; or NULL */
 	const struct strs *hosts;
 	const char *verified;			/* "3 of 3", "no: ..." */

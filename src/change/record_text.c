@@ -22,7 +22,7 @@
 #define SUBJECT_MAX 72
 
 static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "Approved-by",
-	"Rationale-by", "Host", "Runbook", "Verified", "Audit"};
+	"Rationale-by", "Identity", "Host", "Runbook", "Verified", "Audit"};
 
 /* ---- the message ---- */
 
@@ -169,6 +169,7 @@ void record_message(struct buf *out, const struct record_spec *spec)
 	add_trailer(out, "Approved-by", doc_get_str(spec->first, "by", NULL));
 	add_trailer(out, "Approved-by", spec->approved_by);
 	add_trailer(out, "Rationale-by", spec->rationale_by);
+	add_trailer(out, "Identity", spec->identity);
 	for (size_t i = 0; spec->hosts && i < spec->hosts->n; i++)
 		add_trailer(out, "Host", spec->hosts->v[i]);
 	add_trailer(out, "Runbook", spec->runbook);
@@ -280,6 +281,7 @@ void record_yaml(struct buf *out, const struct record_spec *spec)
 		set_first(d, spec->first);
 	set_text(d, "approved_by", spec->approved_by);
 	set_time(d, "approved", spec->decided_ms);
+	set_text(d, "identity", spec->identity);
 	if (spec->hosts)
 		doc_set_strs(d, "hosts", spec->hosts);
 	set_text(d, "runbook", spec->runbook);

@@ -126,6 +126,7 @@ struct req {
 	const char *user;	  /* login name, or the decimal uid; owned by the request */
 	const struct doc *args;	  /* a map; untrusted */
 	struct server_conn *conn; /* NULL after the client disconnected */
+	int agent_fd;		  /* an approver's connection to their SSH agent, owned; or -1 */
 	int64_t id;
 	struct req *next, **link; /* the socket's list of unanswered requests */
 };

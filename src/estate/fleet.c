@@ -22,6 +22,7 @@ struct fleet_reader {
 	struct load l;
 	struct fleet *f;
 	char *user[IDENTITY_COUNT]; /* logins of hosts without their own */
+	char *personal;
 };
 
 bool fleet_is_address(const char *s)
@@ -203,9 +204,9 @@ static int check_transport(
 	return 0;
 }
 
-/* Read `look` and `apply`. Without one, users[] keeps its login. */
-static int read_logins(
-	const struct load *l, const struct doc *d, const char *what, char *users[IDENTITY_COUNT])
+/* Read `look`, `apply` and `personal`. A missing key leaves its login as it is. */
+static int read_logins(const struct load *l, const struct doc *d, const char *what,
+	char *users[IDENTITY_COUNT], char **personal)
 {
 	struct load_text login = {.max = LOGIN_MAX, .ok = load_is_login, .want = LOGIN_WANT};
 
@@ -214,7 +215,8 @@ static int read_logins(
 		if (load_text(l, d, what, &login, &users[i]))
 			return -1;
 	}
-	return 0;
+	login.key = "personal";
+	return load_text(l, d, what, &login, personal);
 }
 
 static int read_sudo(const struct load *l, const struct doc *d, const char *what, struct host *h)
@@ -285,8 +287,8 @@ static int read_host_fields(
 static int read_host(struct fleet_reader *r, const char *name, const struct doc *d)
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
-		"managed", "services", "without", "look", "apply", "deadline", "sandbox", "replay",
-		"sudo", "found", "behind", NULL};
+		"managed", "services", "without", "look", "apply", "personal", "deadline",
+		"sandbox", "replay", "sudo", "found", "behind", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];
@@ -299,8 +301,9 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 	h->deadline_ms = r->f->deadline_ms;
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		h->user[i] = xstrdup(r->user[i]);
+	h->personal = xstrdup(r->personal);
 	if (read_host_fields(l, d, what, h) || check_transport(l, d, what, h) ||
-		read_params(l, d, what, h) || read_logins(l, d, what, h->user) ||
+		read_params(l, d, what, h) || read_logins(l, d, what, h->user, &h->personal) ||
 		read_managed(l, d, what, h) || read_services(l, d, what, h) ||
 		read_sudo(l, d, what, h))
 		return -1;
@@ -403,14 +406,14 @@ static int read_sweep(struct fleet_reader *r, const struct doc *top)
 
 static int read_identities(struct fleet_reader *r, const struct doc *top)
 {
-	static const char *const keys[] = {"look", "apply", NULL};
+	static const char *const keys[] = {"look", "apply", "personal", NULL};
 	const struct doc *d = doc_get(top, "identities");
 
 	r->user[IDENTITY_LOOK] = xstrdup("opsdeck-look");
 	r->user[IDENTITY_APPLY] = xstrdup("opsdeck-apply");
 	if (d && doc_only_keys(d, r->l.name, "identities", keys, r->l.e))
 		return -1;
-	return read_logins(&r->l, d, "identities", r->user);
+	return read_logins(&r->l, d, "identities", r->user, &r->personal);
 }
 
 static int read_top(struct fleet_reader *r, const struct doc *top)
@@ -445,6 +448,7 @@ int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	rc = read_top(&r, top);
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		free(r.user[i]);
+	free(r.personal);
 	doc_free(top);
 	if (rc) {
 		fleet_free(r.f);

@@ -102,7 +102,7 @@ void plan_encode(struct buf *out, const struct proposal *p)
 
 	doc_set_int(d, "v", PLAN_VERSION);
 	doc_set_strs(d, "hosts", &p->hosts);
-	doc_set_str(d, "identity", identity_name(p->identity));
+	doc_set_str(d, "identity", proposal_identity(p));
 	doc_set(d, "steps", steps_doc(p->steps, p->step_count));
 	doc_set(d, "verify", verify_doc(p));
 	doc_set(d, "rollback", steps_doc(p->rollback, p->rollback_count));
@@ -216,8 +216,7 @@ static int take_plan(struct proposal *p, const struct doc *d, struct err *e)
 {
 	if (doc_get_int(d, "v", 0) != PLAN_VERSION)
 		return err_set(e, ERR_INPUT, PLAN " is not of version %d", PLAN_VERSION);
-	if (!identity_parse(doc_get_str(d, "identity", NULL), &p->identity))
-		return err_set(e, ERR_INPUT, PLAN " names no identity");
+	p->personal = str_eq(doc_get_str(d, "identity", NULL), "personal");
 	if (take_steps(&p->steps, &p->step_count, &p->step_cap, doc_get(d, "steps"), e) ||
 		take_steps(&p->rollback, &p->rollback_count, &p->rollback_cap,
 			doc_get(d, "rollback"), e) ||

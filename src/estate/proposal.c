@@ -397,15 +397,27 @@ static void add_host(struct strs *hosts, const char *host)
 		strs_add(hosts, host);
 }
 
-void proposal_collect_hosts(struct proposal *p)
+void proposal_changed_hosts(struct strs *out, const struct proposal *p)
 {
 	for (size_t i = 0; i < p->step_count; i++)
-		add_host(&p->hosts, p->steps[i].host);
+		add_host(out, p->steps[i].host);
+	for (size_t i = 0; i < p->rollback_count; i++)
+		add_host(out, p->rollback[i].host);
+}
+
+void proposal_collect_hosts(struct proposal *p)
+{
+	proposal_changed_hosts(&p->hosts, p);
 	for (size_t i = 0; i < p->verify_count; i++)
 		add_host(&p->hosts, p->verify[i].host);
-	for (size_t i = 0; i < p->rollback_count; i++)
-		add_host(&p->hosts, p->rollback[i].host);
 	strs_sort(&p->hosts);
+}
+
+static const char *const identities[] = {[false] = "apply", [true] = "personal", NULL};
+
+const char *proposal_identity(const struct proposal *p)
+{
+	return identities[p->personal];
 }
 
 static int read_prose(struct proposal_reader *r, const struct doc *top, struct proposal *p)
@@ -430,11 +442,12 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 
 static int read_top(struct proposal_reader *r, const struct doc *top, struct proposal *p)
 {
-	static const char *const keys[] = {
-		"title", "rationale", "runbook", "expires", "steps", "verify", "rollback", NULL};
+	static const char *const keys[] = {"title", "rationale", "runbook", "expires", "identity",
+		"steps", "verify", "rollback", NULL};
+	int identity = 0;
 
-	p->identity = IDENTITY_APPLY;
 	if (doc_only_keys(top, r->l.name, "the proposal", keys, r->l.e) || read_prose(r, top, p) ||
+		load_choice(&r->l, top, "the proposal", "identity", identities, &identity) ||
 		read_list(r, top, "steps", p) || read_list(r, top, "verify", p) ||
 		read_list(r, top, "rollback", p))
 		return -1;
@@ -443,6 +456,7 @@ static int read_top(struct proposal_reader *r, const struct doc *top, struct pro
 			"the proposal has no steps: it would change nothing");
 	if (refuse_duplicates(r, top, p))
 		return -1;
+	p->personal = identity;
 	proposal_collect_hosts(p);
 	return 0;
 }

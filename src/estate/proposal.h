@@ -64,6 +64,10 @@ struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
 
 /* Set p->hosts to all hosts that the steps name, sorted. */
 void proposal_collect_hosts(struct proposal *p);
+/* Add the hosts of steps and rollback that `out` does not have yet. */
+void proposal_changed_hosts(struct strs *out, const struct proposal *p);
+/* "apply" or "personal". */
+const char *proposal_identity(const struct proposal *p);
 
 /* Check that the fleet has the hosts, checks, services and paths, and that they may be changed.
  * ERR_INPUT names the step. With c == NULL, checks are not looked up. */

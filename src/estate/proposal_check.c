@@ -113,6 +113,24 @@ static int check_verify(const struct verify *v, const struct fleet *f, const str
 	return 0;
 }
 
+static int check_personal(const struct proposal *p, const struct fleet *f, struct err *e)
+{
+	struct strs hosts = {0};
+	int rc = 0;
+
+	proposal_changed_hosts(&hosts, p);
+	if (!hosts.n)
+		rc = err_set(e, ERR_INPUT, "no step runs on a host: leave `identity` out");
+	for (size_t i = 0; !rc && i < hosts.n; i++)
+		if (fleet_host(f, hosts.v[i])->transport != TRANSPORT_SSH)
+			rc = err_set(e, ERR_INPUT,
+				"%s is not reached by SSH, so it has no personal login: leave "
+				"`identity` out",
+				hosts.v[i]);
+	strs_finish(&hosts);
+	return rc;
+}
+
 int proposal_check(
 	const struct proposal *p, const struct fleet *f, const struct catalogue *c, struct err *e)
 {
@@ -142,5 +160,5 @@ int proposal_check(
 		if (check_step(&p->rollback[i], f, what, e))
 			return -1;
 	}
-	return 0;
+	return p->personal ? check_personal(p, f, e) : 0;
 }

@@ -117,6 +117,8 @@ struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets)
 	doc_set_str(d, "rationale", p->rationale);
 	if (p->runbook)
 		doc_set_str(d, "runbook", p->runbook);
+	if (p->personal)
+		doc_set_str(d, "identity", proposal_identity(p));
 	if (p->expires_in_ms)
 		doc_set_int(d, "expires", p->expires_in_ms / 1000);
 	for (size_t i = 0; i < p->step_count; i++)

@@ -34,6 +34,7 @@ void host_finish(struct host *h)
 	strs_finish(&h->groups);
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		free(h->user[i]);
+	free(h->personal);
 	free(h->sandbox);
 	free(h->params);
 	free(h->replay);

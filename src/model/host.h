@@ -57,6 +57,7 @@ struct host {
 	struct strs tags;
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
+	char *personal;	     /* the login for personal plans; NULL = the approver's user name */
 	char *sandbox;	     /* TRANSPORT_LOCAL: folder where files change without sudo; or NULL */
 	char *params;	     /* JSON object for {param} in argv and $params in checks */
 	char *replay;	     /* TRANSPORT_REPLAY: folder with recorded samples */

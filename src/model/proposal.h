@@ -71,7 +71,7 @@ struct proposal {
 	char *rationale;
 	char *runbook;	   /* or NULL */
 	struct strs hosts; /* of all steps and verifications, sorted */
-	enum identity identity;
+	bool personal;	   /* the approver's own login takes the place of the apply login */
 	struct step *steps;
 	size_t step_count, step_cap;
 	struct verify *verify;
@@ -80,6 +80,9 @@ struct proposal {
 	size_t rollback_count, rollback_cap;
 	int64_t expires_in_ms; /* 0 = the policy's default */
 };
+
+/* How the text ends that must be typed to approve a personal plan. */
+#define CONFIRM_PERSONAL " as myself"
 
 enum action { ACTION_APPROVE, ACTION_TYPED, ACTION_TWO_PERSON, ACTION_FORBID, ACTION_COUNT };
 

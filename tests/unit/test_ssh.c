@@ -564,7 +564,7 @@ static void what_came_before_the_deadline_counts(void **state)
 	end(&s);
 }
 
-/* The connection ends under a held session, and under a script. $(ps -o ppid= -p $PPID) is sshd's
+/* The connection ends under a held session, and under a script. The parent of $PPID is sshd's
  * process for it. */
 static void a_dead_session_is_made_anew_but_no_script_runs_twice(void **state)
 {

@@ -3,21 +3,21 @@
 #include "port/ssh/agent.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include "base/loop.h"
 #include "base/mem.h"
+#include "base/sock.h"
 #include "base/strs.h"
 #include "codec/knownhosts.h"
 
-#define ANSWER_MAX ((size_t)256 << 10) /* OpenSSH's own limit */
-#define DEADLINE_MS 20000	       /* somebody may have to confirm the use of the key */
+#define DEADLINE_MS 20000 /* somebody may have to confirm the use of the key */
 
 enum {
 	AGENT_FAILURE = 5,
@@ -33,7 +33,7 @@ struct agent_call {
 	int fd;
 	struct loop_io *io;
 	struct loop_timer *timer;
-	struct buf out, in;
+	struct buf out, in, answer;
 	struct err error;
 	agent_fn *fn;
 	void *arg;
@@ -92,6 +92,30 @@ static void write_string(struct buf *out, const void *p, size_t n)
 	buf_add(out, p, n);
 }
 
+bool agent_take_message(struct buf *message, struct buf *in)
+{
+	struct reader r = {(const unsigned char *)buf_str(in), in->len}, body;
+
+	if (!read_string(&r, &body))
+		return false;
+	buf_add(message, body.p, body.n);
+	buf_consume(in, in->len - r.n);
+	return true;
+}
+
+bool agent_is_for_login(const struct buf *request)
+{
+	return *buf_str(request) == REQUEST_IDENTITIES || *buf_str(request) == SIGN_REQUEST;
+}
+
+void agent_write_answer(struct buf *out, const struct buf *answer)
+{
+	if (answer)
+		write_string(out, buf_str(answer), answer->len);
+	else
+		write_string(out, &(char){AGENT_FAILURE}, 1);
+}
+
 /* ---- one call ---- */
 
 static void call_free(struct agent_call *c)
@@ -102,13 +126,13 @@ static void call_free(struct agent_call *c)
 		close(c->fd);
 	buf_finish(&c->out);
 	buf_finish(&c->in);
+	buf_finish(&c->answer);
 	free(c);
 }
 
 static void finish(struct agent_call *c)
 {
-	buf_consume(&c->in, 4); /* the length */
-	c->fn(c->arg, c->error.code ? NULL : &c->in, &c->error);
+	c->fn(c->arg, c->error.code ? NULL : &c->answer, &c->error);
 	call_free(c);
 }
 
@@ -129,14 +153,6 @@ static void fail(struct agent_call *c, int errnum)
 	finish(c);
 }
 
-static bool is_complete(struct agent_call *c)
-{
-	struct reader r = {(const unsigned char *)buf_str(&c->in), c->in.len};
-	uint32_t len;
-
-	return read_u32(&r, &len) && len && len <= r.n;
-}
-
 static void on_io(void *arg, int fd, short revents)
 {
 	struct agent_call *c = arg;
@@ -144,7 +160,7 @@ static void on_io(void *arg, int fd, short revents)
 	ssize_t n;
 
 	if (c->out.len && (revents & POLLOUT)) {
-		n = send(fd, c->out.data, c->out.len, MSG_NOSIGNAL);
+		n = send(fd, c->out.data, c->out.len, MSG_NOSIGNAL | MSG_DONTWAIT);
 		if (n > 0)
 			buf_consume(&c->out, (size_t)n);
 		else if (errno != EAGAIN && errno != EINTR) {
@@ -156,51 +172,55 @@ static void on_io(void *arg, int fd, short revents)
 	}
 	if (!(revents & (POLLIN | POLLHUP | POLLERR)))
 		return;
-	n = recv(fd, chunk, sizeof chunk, 0);
+	n = recv(fd, chunk, sizeof chunk, MSG_DONTWAIT);
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return;
 	if (n > 0)
 		buf_add(&c->in, chunk, (size_t)n);
-	if (is_complete(c))
+	if (agent_take_message(&c->answer, &c->in))
 		finish(c);
 	else if (n <= 0 || c->in.overflow)
 		fail(c, n < 0 ? errno : 0);
 }
 
-static int open_socket(const char *path, struct err *e)
+/* Takes `fd`. If it is -1, the call fails with `why`. */
+static struct agent_call *call_new(struct loop *loop, int fd, const struct err *why,
+	const struct buf *request, agent_fn *fn, void *arg)
 {
-	struct sockaddr_un to = {.sun_family = AF_UNIX};
-	size_t n = path ? strlen(path) : 0;
-	int fd;
+	struct agent_call *c = xcalloc(1, sizeof *c);
 
-	if (!n || n >= sizeof to.sun_path)
-		return err_set(e, ERR_FAIL, "no SSH agent is configured");
-	memcpy(to.sun_path, path, n);
-	fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-	if (fd >= 0 && !connect(fd, (const struct sockaddr *)&to, sizeof to))
-		return fd;
-	err_set(e, ERR_MISSING,
-		"cannot reach the SSH agent at %s (%s): run `opsdeck sweep` from a login that has "
-		"one",
-		path, strerror(errno));
+	*c = (struct agent_call){.fd = fd, .error = *why, .fn = fn, .arg = arg};
+	buf_init(&c->in, AGENT_MESSAGE_MAX + 4);
+	write_string(&c->out, buf_str(request), request->len);
 	if (fd >= 0)
-		close(fd);
-	return -1;
+		c->io = loop_io_add(loop, fd, POLLIN | POLLOUT, on_io, c);
+	c->timer = loop_timer_add(loop, fd >= 0 ? DEADLINE_MS : 0, on_time, c);
+	return c;
 }
 
 struct agent_call *agent_ask(
 	struct loop *loop, const char *socket, const struct buf *request, agent_fn *fn, void *arg)
 {
-	struct agent_call *c = xcalloc(1, sizeof *c);
+	int fd = sock_connect_now(socket);
+	struct err e = {0};
 
-	*c = (struct agent_call){.fn = fn, .arg = arg};
-	buf_init(&c->in, ANSWER_MAX + 4);
-	write_string(&c->out, buf_str(request), request->len);
-	c->fd = open_socket(socket, &c->error);
-	if (c->fd >= 0)
-		c->io = loop_io_add(loop, c->fd, POLLIN | POLLOUT, on_io, c);
-	c->timer = loop_timer_add(loop, c->fd >= 0 ? DEADLINE_MS : 0, on_time, c);
-	return c;
+	if (fd < 0)
+		err_set(&e, ERR_MISSING,
+			"cannot reach the SSH agent (%s): run `opsdeck sweep` from a login that "
+			"has one",
+			str_empty(socket) ? "SSH_AUTH_SOCK is not set" : socket);
+	return call_new(loop, fd, &e, request, fn, arg);
+}
+
+struct agent_call *agent_ask_on(
+	struct loop *loop, int fd, const struct buf *request, agent_fn *fn, void *arg)
+{
+	int own = fcntl(fd, F_DUPFD_CLOEXEC, 0);
+	struct err e = {0};
+
+	if (own < 0)
+		err_sys(&e, errno, "cannot ask the SSH agent");
+	return call_new(loop, own, &e, request, fn, arg);
 }
 
 void agent_cancel(struct agent_call *c)

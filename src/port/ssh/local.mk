@@ -7,6 +7,7 @@ libcore_a_SOURCES += \
 	src/port/ssh/known.c src/port/ssh/known.h \
 	src/port/ssh/login.c src/port/ssh/login.h \
 	src/port/ssh/negotiate.c src/port/ssh/negotiate.h \
+	src/port/ssh/relay.c src/port/ssh/relay.h \
 	src/port/ssh/resolve.c src/port/ssh/resolve.h \
 	src/port/ssh/session.c src/port/ssh/session.h \
 	src/port/ssh/shared.h \

@@ -1,0 +1,21 @@
+/*
+ * A private socket that leads to an SSH agent of which we have only one open connection. An agent
+ * refuses connections from other users, but each login wants a connection of its own.
+ *
+ * Requests are passed on one at a time, and only those that list keys or sign.
+ */
+#ifndef OPSDECK_PORT_SSH_RELAY_H
+#define OPSDECK_PORT_SSH_RELAY_H
+
+#include "base/err.h"
+
+struct loop;
+struct relay;
+
+/* Keeps a duplicate of `agent_fd`. NULL if the socket cannot be created. */
+struct relay *relay_new(struct loop *loop, int agent_fd, struct err *e) WARN_UNUSED;
+/* Close all connections and remove the socket. NULL is fine. */
+void relay_free(struct relay *r);
+const char *relay_socket(const struct relay *r);
+
+#endif
