@@ -170,7 +170,7 @@ static void on_connect(struct app *a)
 	a->retry_ms = 0;
 	a->joining = true;
 	client_attach(a->client, a->loop, on_news, on_disconnect, a);
-	client_send(a->client, REQUEST_HELLO, NULL, NULL, on_hello, a);
+	client_send(a->client, REQUEST_HELLO, client_hello(), NULL, on_hello, a);
 	if (a->watch < 0) /* the server may just have created the folder */
 		watch_folder(a);
 	reload(a);

@@ -62,6 +62,14 @@ int client_open(struct client **out, const char *socket, struct err *e)
 	return 0;
 }
 
+struct doc *client_hello(void)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "ssh_agent", getenv("SSH_AUTH_SOCK"));
+	return args;
+}
+
 static void destroy(struct client *c)
 {
 	loop_io_del(c->io);

@@ -30,6 +30,8 @@ int client_open(struct client **out, const char *socket, struct err *e) WARN_UNU
  * makes sure that clients that come at once start only one server. */
 int client_open_or_start(
 	struct client **out, const struct client_start *how, struct err *e) WARN_UNUSED;
+/* The arguments of `hello`: they offer $SSH_AUTH_SOCK to the server. Caller frees. */
+struct doc *client_hello(void);
 /* Drops open requests without calling back. */
 void client_close(struct client *c);
 

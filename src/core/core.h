@@ -30,6 +30,7 @@ struct refs;
 struct remote;
 struct repo;
 struct socket_server;
+struct ssh_agents;
 struct store;
 struct sweep;
 struct transport;
@@ -52,7 +53,7 @@ struct server_config {
 	struct strs roles[ROLE_COUNT]; /* user names, @group names, or decimal uids */
 	char *key[IDENTITY_COUNT];     /* private key file; NULL = agent or the default keys */
 	char *deploy;	    /* private key file for the ops repo's remote; NULL = as git does */
-	char *agent;	    /* socket of an SSH agent; NULL = $SSH_AUTH_SOCK at server start */
+	char *agent;	    /* socket of an SSH agent; NULL = see ssh_agents.h */
 	struct strs notify; /* command to run when a finding changes state */
 };
 
@@ -71,6 +72,7 @@ struct server_core {
 	int borrows;
 	struct refs *refs; /* the references of the accepted commit */
 	struct transport *transports[TRANSPORT_KIND_COUNT];
+	struct ssh_agents *ssh_agents;
 	struct worker_pool *pool;
 	struct server_paths paths;
 	struct server_config config;

@@ -20,4 +20,6 @@ libcore_a_SOURCES += \
 	src/core/sign.c \
 	src/core/sign.h \
 	src/core/socket.c \
-	src/core/socket.h
+	src/core/socket.h \
+	src/core/ssh_agents.c \
+	src/core/ssh_agents.h

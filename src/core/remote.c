@@ -15,6 +15,7 @@
 #include "base/strs.h"
 #include "core/core.h"
 #include "core/incoming.h"
+#include "core/ssh_agents.h"
 #include "port/repo/repo.h"
 #include "store/write.h"
 
@@ -83,7 +84,8 @@ static void git_env(struct strs *env, const struct server_core *core)
 	strs_add(env, "GIT_TERMINAL_PROMPT=0");
 	add_env(env, "HOME");
 	add_env(env, "XDG_CONFIG_HOME");
-	add_env(env, "SSH_AUTH_SOCK");
+	if (ssh_agents_current(core))
+		strs_addf(env, "SSH_AUTH_SOCK=%s", ssh_agents_current(core));
 	if (!core->config.deploy)
 		return;
 	buf_adds(&ssh, "GIT_SSH_COMMAND=ssh -o BatchMode=yes -o IdentitiesOnly=yes -i ");

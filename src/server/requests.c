@@ -17,6 +17,7 @@
 #include "sweep/scan.h"
 #include "core/remote.h"
 #include "core/socket.h"
+#include "core/ssh_agents.h"
 #include "sweep/sweep.h"
 #include "server/trust.h"
 #include "judge/worker_pool.h"
@@ -114,6 +115,13 @@ static void on_sweep(struct server_core *core, struct req *r)
 		req_fail(r, &e);
 }
 
+/* A key that was loaded a moment ago counts for what the client does next. */
+static void agents_first(struct server_core *core, struct req *r)
+{
+	(void)core;
+	ssh_agents_refresh(r, r->request == REQUEST_HELLO ? on_hello : on_sweep);
+}
+
 #define FETCH_AGE_MS 3000 /* for those that come in a row: pages, signatures */
 
 /* These work with the newest commits of the remote: it is fetched first. */
@@ -138,9 +146,9 @@ static void fetch_first(struct server_core *core, struct req *r)
 }
 
 req_handler *const request_handlers[REQUEST_COUNT] = {
-	[REQUEST_HELLO] = on_hello,
+	[REQUEST_HELLO] = agents_first,
 	[REQUEST_NEWS] = on_news,
-	[REQUEST_SWEEP] = on_sweep,
+	[REQUEST_SWEEP] = agents_first,
 	[REQUEST_CHECK_RUN] = check_run_request,
 	[REQUEST_SCAN] = scan_request,
 	[REQUEST_PROPOSE] = change_propose,

@@ -37,6 +37,7 @@
 #include "core/remote.h"
 #include "core/sign.h"
 #include "core/socket.h"
+#include "core/ssh_agents.h"
 #include "sweep/sweep.h"
 #include "server/trust.h"
 #include "judge/worker_pool.h"
@@ -153,11 +154,8 @@ static int load_key(struct server_core *core, struct err *e)
 
 static int make_ssh(struct server_core *core, struct err *e)
 {
-	const char *agent = core->config.agent ? core->config.agent : getenv("SSH_AUTH_SOCK");
-	struct ssh_config config = {.loop = core->loop,
-		.log = core->log,
-		.known_hosts = core->paths.known_hosts,
-		.agent = agent};
+	struct ssh_config config = {
+		.loop = core->loop, .log = core->log, .known_hosts = core->paths.known_hosts};
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		config.key[i] = core->config.key[i];
@@ -220,6 +218,7 @@ static int open_ports(struct server *s, struct err *e)
 	if (load_key(core, e) || reader_open(&core->reader, core->paths.state, e) ||
 		repo_open(&core->repo, core->paths.repo, e) || make_ssh(core, e))
 		return -1;
+	ssh_agents_start(core);
 	make_local(core);
 	core->pool = pool_new(&(struct pool_spec){.loop = core->loop,
 		.known = true,
@@ -286,6 +285,7 @@ static void stop(struct server *s)
 	adopt_free(core->adopt);
 	sign_forget(core);
 	remote_free(core);
+	ssh_agents_stop(core);
 	trust_free(core->trust);
 	for (int i = 0; i < TRANSPORT_KIND_COUNT; i++)
 		if (core->transports[i])

@@ -250,15 +250,29 @@ static bool is_usable(const struct reader *blob)
 	return false;
 }
 
+static bool read_key_count(struct reader *r, uint32_t *count)
+{
+	int kind;
+
+	return read_byte(r, &kind) && kind == IDENTITIES_ANSWER && read_u32(r, count);
+}
+
+bool agent_lists_a_key(const struct buf *answer)
+{
+	struct reader r = {(const unsigned char *)buf_str(answer), answer->len};
+	uint32_t count;
+
+	return read_key_count(&r, &count) && count;
+}
+
 int agent_read_list(struct agent_keys *out, const struct buf *answer, struct err *e)
 {
 	struct reader r = {(const unsigned char *)buf_str(answer), answer->len};
 	struct reader blob, comment;
 	uint32_t count;
-	int kind;
 
 	*out = (struct agent_keys){0};
-	if (!read_byte(&r, &kind) || kind != IDENTITIES_ANSWER || !read_u32(&r, &count))
+	if (!read_key_count(&r, &count))
 		return err_set(e, ERR_FAIL, "the SSH agent did not list its keys");
 	while (count-- && out->count < AGENT_KEYS_MAX) {
 		if (!read_string(&r, &blob) || !read_string(&r, &comment)) {

@@ -43,6 +43,8 @@ void agent_write_answer(struct buf *out, const struct buf *answer);
 void agent_write_list(struct buf *request);
 int agent_read_list(struct agent_keys *out, const struct buf *answer, struct err *e) WARN_UNUSED;
 void agent_keys_finish(struct agent_keys *k);
+/* True if the answer has a key of any type. */
+bool agent_lists_a_key(const struct buf *answer);
 
 /* The request to sign a login with the key `blob`, and its answer: the bare signature, as libssh2
  * wants it. `data` is what libssh2 wants signed (RFC 4252 7); it names the algorithm. */

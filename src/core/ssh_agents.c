@@ -1,0 +1,170 @@
+#include "config.h"
+
+#include "core/ssh_agents.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/hash.h"
+#include "base/loop.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "port/ssh/agent.h"
+#include "port/ssh/ssh.h"
+
+#define AGENTS_MAX 8
+#define ANSWER_MS 5000 /* a forwarded agent hangs while its login's network is down */
+#define REFRESH_MS 60000
+
+struct waiter {
+	struct req *req;
+	req_handler *then;
+};
+
+struct ssh_agents {
+	struct server_core *core;
+	struct strs sockets; /* the newest first */
+	char *current;
+	char keys[SHA256_HEX]; /* hash of the last list that had a key */
+	size_t asking;	       /* index in `sockets` */
+	struct agent_call *call;
+	struct loop_timer *timer; /* the deadline of `call`, or the next refresh */
+	struct waiter *waiters;
+	size_t waiter_count, waiter_cap;
+};
+
+static void refresh(void *arg);
+static void ask(struct ssh_agents *a);
+
+/* Drop the call, if there is one, and replace the timer. */
+static void set_timer(struct ssh_agents *a, int64_t ms, loop_timer_fn *fn)
+{
+	agent_cancel(a->call);
+	a->call = NULL;
+	loop_timer_del(a->timer);
+	a->timer = loop_timer_add(a->core->loop, ms, fn, a);
+}
+
+/* `keys` is the agent's list, or NULL if it has none. Hosts that refused a login are tried again
+ * only when the list changes, because they count failures. */
+static void use(struct ssh_agents *a, const char *socket, const struct buf *keys)
+{
+	char before[SHA256_HEX];
+
+	memcpy(before, a->keys, sizeof before);
+	if (keys)
+		sha256_hex(a->keys, keys->data, keys->len);
+	free(a->current);
+	a->current = xstrdup(socket);
+	ssh_use_agent(a->core->transports[TRANSPORT_SSH], socket, !str_eq(before, a->keys));
+	set_timer(a, REFRESH_MS, refresh);
+	for (size_t i = 0; i < a->waiter_count; i++)
+		a->waiters[i].then(a->core, a->waiters[i].req);
+	a->waiter_count = 0;
+}
+
+static void ask_next(void *arg)
+{
+	struct ssh_agents *a = arg;
+
+	if (++a->asking < a->sockets.n)
+		ask(a);
+	else
+		use(a, a->sockets.v[0], NULL);
+}
+
+static void on_keys(void *arg, const struct buf *answer, const struct err *e)
+{
+	struct ssh_agents *a = arg;
+
+	(void)e;
+	a->call = NULL;
+	if (answer && agent_lists_a_key(answer))
+		use(a, a->sockets.v[a->asking], answer);
+	else
+		ask_next(a);
+}
+
+static void ask(struct ssh_agents *a)
+{
+	struct buf request = {0};
+
+	set_timer(a, ANSWER_MS, ask_next);
+	agent_write_list(&request);
+	a->call = agent_ask(a->core->loop, a->sockets.v[a->asking], &request, on_keys, a);
+	buf_finish(&request);
+}
+
+static void refresh(void *arg)
+{
+	struct ssh_agents *a = arg;
+
+	a->asking = 0;
+	ask(a);
+}
+
+/* Put a socket first, and forget those that are gone. Return false if it was first already. */
+static bool learn(struct ssh_agents *a, const char *socket)
+{
+	struct strs old = a->sockets;
+
+	if (!str_starts(socket, "/") || strlen(socket) >= PATH_MAX ||
+		(old.n && str_eq(old.v[0], socket)))
+		return false;
+	a->sockets = (struct strs){0};
+	strs_add(&a->sockets, socket);
+	for (size_t i = 0; i < old.n && a->sockets.n < AGENTS_MAX; i++)
+		if (!str_eq(old.v[i], socket) && !access(old.v[i], F_OK))
+			strs_add(&a->sockets, old.v[i]);
+	strs_finish(&old);
+	return true;
+}
+
+void ssh_agents_refresh(struct req *r, req_handler *then)
+{
+	struct server_core *core = r->core;
+	struct ssh_agents *a = core->ssh_agents;
+	bool may_choose = core->on_demand && r->uid == (long)getuid() && !core->config.agent;
+	bool is_new = r->role == ROLE_OPERATOR && may_choose &&
+		      learn(a, doc_get_str(r->args, "ssh_agent", NULL));
+
+	if (r->role != ROLE_OPERATOR || !a->sockets.n) {
+		then(core, r);
+		return;
+	}
+	*ARR_ADD(a->waiters, a->waiter_count, a->waiter_cap) = (struct waiter){r, then};
+	if (is_new || !a->call)
+		refresh(a);
+}
+
+const char *ssh_agents_current(const struct server_core *core)
+{
+	return core->ssh_agents ? core->ssh_agents->current : NULL;
+}
+
+void ssh_agents_start(struct server_core *core)
+{
+	struct ssh_agents *a = xcalloc(1, sizeof *a);
+
+	a->core = core;
+	core->ssh_agents = a;
+	if (learn(a, core->config.agent ? core->config.agent : getenv("SSH_AUTH_SOCK")))
+		use(a, a->sockets.v[0], NULL);
+}
+
+void ssh_agents_stop(struct server_core *core)
+{
+	struct ssh_agents *a = core->ssh_agents;
+
+	if (!a)
+		return;
+	agent_cancel(a->call);
+	loop_timer_del(a->timer);
+	strs_finish(&a->sockets);
+	free(a->current);
+	free(a->waiters);
+	free(a);
+	core->ssh_agents = NULL;
+}
