@@ -292,16 +292,21 @@ static const struct verify *left_out(const struct change_run *run)
 	return NULL;
 }
 
-static void hold_unverified(struct change_run *run, const struct verify *v)
+/* Takes `why`. */
+static void hold(struct change_run *run, char *why)
 {
-	char *command = strs_join(&v->argv, " ");
-	char *why = xasprintf("the server stopped while verifying, and does not run `%s` on %s "
-			      "again: check the host, then reconcile",
-		command, v->host);
-
 	if (set_state(run, PROPOSAL_FAILED, why) && set_state(run, PROPOSAL_HELD, why))
 		end_run(run, NULL);
 	free(why);
+}
+
+static void hold_unverified(struct change_run *run, const struct verify *v)
+{
+	char *command = strs_join(&v->argv, " ");
+
+	hold(run, xasprintf("the server stopped while verifying, and does not run `%s` on %s "
+			    "again: check the host, then reconcile",
+			  command, v->host));
 	free(command);
 }
 
@@ -317,7 +322,11 @@ static void on_verified(void *arg, const char *failed, const struct doc *checks)
 			: xasprintf("%zu of %zu", doc_len(all), run->c.p.verify_count);
 	doc_set_str(run->outcome, "verified", result);
 	free(result);
-	if (failed) {
+	if (failed && run->c.p.personal && !run->c.personal) {
+		hold(run, xasprintf("%s; the personal login ended with the server, so nothing was "
+				    "undone: check the host, then reconcile",
+				  failed));
+	} else if (failed) {
 		start_undo(run, failed, PROPOSAL_ROLLED_BACK);
 	} else if (left_out(run)) {
 		hold_unverified(run, left_out(run));

@@ -136,7 +136,7 @@ void personal_log_in(struct req *r, const struct proposal *plan, personal_fn *fn
 			"not approved: the plan needs your SSH agent, and SSH_AUTH_SOCK leads to "
 			"none: log in with `ssh -A`, or start ssh-agent and run ssh-add");
 	else
-		relay = relay_new(r->core->loop, r->agent_fd, &e);
+		relay = relay_new(r->core->loop, r->agent_fd, r->core->paths.state, &e);
 	if (!relay) {
 		req_fail(r, &e);
 		return;

@@ -9,7 +9,6 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/file.h"
 #include "base/loop.h"
 #include "base/mem.h"
 #include "base/sock.h"
@@ -26,7 +25,7 @@ struct peer {
 
 struct relay {
 	struct loop *loop;
-	char *folder, *socket;
+	char *socket;
 	int agent_fd, listen_fd;
 	struct loop_io *io;
 	struct peer *peers;
@@ -126,25 +125,21 @@ static void on_listen(void *arg, int listen_fd, short revents)
 	r->peers = p;
 }
 
-static int open_relay(struct relay *r, int agent_fd, struct err *e)
+static int open_relay(struct relay *r, int agent_fd, const char *folder, struct err *e)
 {
-	/* The store's folder may be too long for the address of a socket. */
-	char folder[] = "/tmp/opsdeck-agent.XXXXXX";
-
 	r->agent_fd = fcntl(agent_fd, F_DUPFD_CLOEXEC, 0);
-	if (r->agent_fd < 0 || !mkdtemp(folder))
-		return err_sys(e, errno, "cannot create a socket for the SSH agent in /tmp");
-	r->folder = xstrdup(folder);
-	r->socket = path_join(folder, "sock");
+	if (r->agent_fd < 0)
+		return err_sys(e, errno, "cannot keep the connection to the SSH agent");
+	r->socket = xasprintf("%s/agent.%d", folder, r->agent_fd);
 	return sock_listen(&r->listen_fd, r->socket, 0600, e);
 }
 
-struct relay *relay_new(struct loop *loop, int agent_fd, struct err *e)
+struct relay *relay_new(struct loop *loop, int agent_fd, const char *folder, struct err *e)
 {
 	struct relay *r = xcalloc(1, sizeof *r);
 
 	*r = (struct relay){.loop = loop, .listen_fd = -1};
-	if (open_relay(r, agent_fd, e)) {
+	if (open_relay(r, agent_fd, folder, e)) {
 		relay_free(r);
 		return NULL;
 	}
@@ -162,12 +157,9 @@ void relay_free(struct relay *r)
 	loop_io_del(r->io);
 	sock_close(&r->listen_fd);
 	sock_close(&r->agent_fd);
-	if (r->folder) {
+	if (r->socket)
 		unlink(r->socket);
-		rmdir(r->folder);
-	}
 	free(r->socket);
-	free(r->folder);
 	free(r);
 }
 

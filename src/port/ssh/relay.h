@@ -12,8 +12,10 @@
 struct loop;
 struct relay;
 
-/* Keeps a duplicate of `agent_fd`. NULL if the socket cannot be created. */
-struct relay *relay_new(struct loop *loop, int agent_fd, struct err *e) WARN_UNUSED;
+/* Keeps a duplicate of `agent_fd`. NULL if the socket cannot be created in `folder`, to which no
+ * other process may write. */
+struct relay *relay_new(
+	struct loop *loop, int agent_fd, const char *folder, struct err *e) WARN_UNUSED;
 /* Close all connections and remove the socket. NULL is fine. */
 void relay_free(struct relay *r);
 const char *relay_socket(const struct relay *r);

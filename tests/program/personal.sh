@@ -1,0 +1,80 @@
+#!/bin/sh
+# A plan with the identity personal, with a real sshd and real agents: it runs with the approver's key and no other,
+# and the server keeps neither the login nor the agent.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+# shellcheck source=tests/tools/agents.sh
+. "$src/tests/tools/agents.sh"
+[ "$(id -u)" = 0 ] || sudo -n true 2>/dev/null || { echo "skipped: a change over SSH needs sudo"; exit 77; }
+
+propose() # HOST NAME [YAML]: to make the folder NAME
+{
+	"$opsdeck" propose - <<-END
+		title: make $2
+		rationale: it is missing
+		identity: personal
+		steps: [{command: [/usr/bin/mkdir, $tmp/$2], host: $1}]
+		${3:-}
+	END
+}
+approve() # ID [TYPED]
+{
+	review=$("$opsdeck" review "$1" </dev/null)
+	"$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$review" | field plan)" \
+		--shown "$(printf '%s\n' "$review" | field shown)" --typed "${2:-web1 as myself}" --rationale "once"
+}
+server_pid() { "$opsdeck" info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p'; }
+
+make_estate "apply: $(id -un)"
+cp "$tmp/sshd/key" "$tmp/.ssh/id_ed25519" # the server's
+new_key own
+new_key wrong
+cat "$tmp/own.pub" >>"$tmp/sshd/authorized_keys"
+own="Accepted publickey.*$(ssh-keygen -lf "$tmp/own.pub" | cut -d ' ' -f 2)"
+"$opsdeck" sweep >/dev/null
+
+step="only over SSH"
+refused 2 "no personal login" propose here one
+
+step="typed, whatever the policy says"
+propose web1 one >/dev/null
+has "$("$opsdeck" review P-1 </dev/null)" "ALL THAT YOUR OWN LOGIN MAY DO: web1 as yourself"
+refused 3 "type \`web1 as myself\`" approve P-1 web1
+
+step="never with the server's key"
+refused 3 "needs your SSH agent" approve P-1
+new_agent max
+refused 4 "ssh-add" approve P-1
+ssh-add -q "$tmp/wrong"
+refused 3 "refuses the login" approve P-1
+[ ! -e "$tmp/one" ] || fail "the step ran"
+
+step="with the approver's key"
+ssh-add -q "$tmp/own"
+has "$(approve P-1)" "P-1 committed"
+[ -d "$tmp/one" ] || fail "the step did not run"
+is "$(logged "$own")" 1
+has "$(git log -1 --format=%B)" "Identity: personal ($(id -un)@web1)"
+
+step="for this plan only"
+propose web1 two >/dev/null
+is "$(find "$tmp/.local" -name 'agent.*')" ""
+# The kernel lists the agent's socket once, and once more for each connection.
+until [ "$(grep -c " $SSH_AUTH_SOCK\$" /proc/net/unix)" = 1 ]; do sleep 0.1; done
+ssh-add -q -d "$tmp/own"
+refused 3 "refuses the login" approve P-2
+ssh-add -q "$tmp/own"
+
+step="after a restart, no other login undoes it"
+printf '#!/bin/sh\nkill -KILL %s\n' "$(server_pid)" >"$tmp/crash"
+chmod +x "$tmp/crash"
+propose web1 three "verify: [{command: [$tmp/crash], host: web1}, {check: files, host: web1}]
+rollback: [{command: [/usr/bin/mkdir, $tmp/undone], host: web1}]" >/dev/null
+rmdir "$tmp/box"
+refused 6 "connection" approve P-3
+"$opsdeck" sweep >/dev/null
+until "$opsdeck" proposals --all | grep -E '^P-3 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
+[ ! -e "$tmp/undone" ] || fail "the rollback ran"
+has "$("$opsdeck" reconcile P-3 "the folder may stay")" "P-3 rejected"
+has "$(git log -1 --format=%B)" "Identity: personal"
