@@ -65,6 +65,8 @@ static struct personal *personal_new(
 		*h = fleet->hosts[i];
 		h->user[IDENTITY_APPLY] = h->personal ? h->personal : p->user;
 	}
+	p->fleet.by_name = NULL;
+	fleet_index(&p->fleet);
 	core_hold(core);
 	return p;
 }
@@ -78,6 +80,7 @@ void personal_free(struct personal *p)
 	core_release(p->core);
 	strs_finish(&p->hosts);
 	strs_finish(&p->logins);
+	free(p->fleet.by_name);
 	free(p->fleet.hosts);
 	free(p->user);
 	free(p);

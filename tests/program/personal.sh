@@ -26,7 +26,7 @@ approve() # ID [TYPED]
 }
 server_pid() { "$opsdeck" info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p'; }
 
-make_estate "apply: $(id -un)"
+make_estate "apply: nobody"
 cp "$tmp/sshd/key" "$tmp/.ssh/id_ed25519" # the server's
 new_key own
 new_key wrong
@@ -75,6 +75,6 @@ rmdir "$tmp/box"
 refused 6 "connection" approve P-3
 "$opsdeck" sweep >/dev/null
 until "$opsdeck" proposals --all | grep -E '^P-3 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
-[ ! -e "$tmp/undone" ] || fail "the rollback ran"
+has "$("$opsdeck" proposals --all --json)" "nothing was undone"
 has "$("$opsdeck" reconcile P-3 "the folder may stay")" "P-3 rejected"
 has "$(git log -1 --format=%B)" "Identity: personal"
