@@ -40,7 +40,7 @@ apt_uri() # LABEL
 {
 	# shellcheck disable=SC2016 # apt expands these
 	apt-get indextargets --format '$(ORIGIN)|$(LABEL)|$(REPO_URI)' 'Identifier: Packages' |
-		awk -F'|' -v l="$1" '$1 == "Debian" && $2 == l { print $3; exit }'
+		awk -F'|' -v l="$1" '$1 == "Debian" && $2 == l && !n++ { print $3 }'
 }
 
 # Others who want the same image wait here.

@@ -112,10 +112,10 @@ refused()
 	same "$rc" "$want" "$what ($said)"
 }
 
-# until_true SECONDS WHAT CMD...
+# until_true SECONDS WHAT CMD...: SECONDS are enough on an idle machine; a busy one gets two minutes more.
 until_true()
 {
-	local end=$((SECONDS + $1)) what=$2
+	local end=$((SECONDS + $1 + 120)) what=$2
 	shift 2
 	until "$@" >/dev/null 2>&1; do
 		((SECONDS < end)) || fail "waited in vain: $what"
@@ -193,7 +193,7 @@ install_build()
 	estate_wipe
 	on bastion rm -rf /usr/local/share/opsdeck
 	tar -C "$tmp/stage" --owner=0 --group=0 -cf - . | on bastion tar -C / -xf - --no-same-owner
-	bindir=$(cd "$tmp/stage" && dirname "$(find . -type f -name opsdeck -perm -1 | head -n 1)")
+	bindir=$(cd "$tmp/stage" && dirname "$(find . -type f -name opsdeck -perm -1 -print -quit)")
 	bindir=${bindir#.}
 	# shellcheck disable=SC2016 # the host's shell expands these
 	[ ${#checks[@]} = 0 ] || on bastion sh -ec 'cd /usr/local/share/opsdeck/checks

@@ -19,7 +19,7 @@ fault() # break|heal FAULT
 
 quorum_says() # HOST PATTERN
 {
-	in_host "$1" corosync-quorumtool -s | grep -Eq "$2"
+	in_host "$1" corosync-quorumtool -s | grep -E "$2" >/dev/null
 }
 
 # A node is lost: node1 and the qdevice still have a majority.

@@ -100,7 +100,7 @@ host_start() # HOST
 
 ssh_answers() # ADDR
 {
-	timeout 1 bash -c "exec 3<>/dev/tcp/$1/22 && read -r -u 3 line && [[ \$line == SSH-* ]]"
+	timeout 5 bash -c "exec 3<>/dev/tcp/$1/22 && read -r -u 3 line && [[ \$line == SSH-* ]]"
 }
 
 host_wait() # HOST

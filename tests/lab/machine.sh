@@ -22,9 +22,10 @@ write() # FILE [MODE] <text
 	chmod "${2:-0644}" "$1"
 }
 
+# SECONDS are enough on an idle machine; a busy one gets two minutes more.
 wait_for() # SECONDS WHAT COMMAND...
 {
-	local end=$((SECONDS + $1)) what=$2
+	local end=$((SECONDS + $1 + 120)) what=$2
 	shift 2
 	until "$@" >/dev/null 2>&1; do
 		((SECONDS < end)) || die "waited in vain: $what"

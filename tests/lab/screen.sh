@@ -39,15 +39,21 @@ next_page()
 	asked=$(grep -Eo 'press (space for lines? [0-9]+-|A to approve)' <<<"$(screen_print)") && [ "$asked" != "$1" ]
 }
 
-# screen_approve TYPED REASON: read the review that is open to its end, and approve it. The caller waits for the
-# outcome, such as 'committed as'.
-screen_approve()
+# Read the review that is open to its end.
+screen_read()
 {
 	local asked=''
 	# One key for each page: a page that was never drawn does not count as read.
 	while until_true 60 "the next page of the review" next_page "$asked" && [ "$asked" != 'press A to approve' ]; do
 		keys Space
 	done
+}
+
+# screen_approve TYPED REASON: read the review that is open to its end, and approve it. The caller waits for the
+# outcome, such as 'committed as'.
+screen_approve()
+{
+	screen_read
 	keys A
 	screen_wait "Type $1 to approve plan" 60 # earlier keys are dropped
 	type_text "$2"

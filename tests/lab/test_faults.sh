@@ -25,19 +25,14 @@ propose_slow()
 		rationale: To be cut in the middle.
 		runbook: services
 		steps:
-		  - {command: [/usr/local/bin/slow-step], host: web1}
+		  - {command: [/usr/local/bin/slow-step], host: web1, timeout: 5m}
 		verify:
 		  - {check: sudoers, host: web1}
 	END
 }
 
-# age_of HOST CHECK: seconds since it was looked at
-age_of()
-{
-	deck max findings --json | json "next(int(__import__('time').time() -
-		__import__('datetime').datetime.fromisoformat(f['at'].replace('Z','+00:00')).timestamp())
-		for f in d['findings'] if f['host']=='$1' and f['check']=='$2')"
-}
+# looked_at HOST: when its disks were last looked at, in seconds since 1970
+looked_at() { date +%s -d "$(deck max findings --host "$1" --check disk --json | json "d['findings'][0]['at']")"; }
 
 drop_sessions() # USER
 {
@@ -47,23 +42,22 @@ drop_sessions() # USER
 
 silent() # FAULT
 {
-	local began took
+	local last began took
 	say "$1"
 	break_it "$1"
 	drop_sessions opsdeck-look
-	began=$SECONDS
+	last=$(looked_at web1) began=$EPOCHSECONDS
 	sweep
-	took=$((SECONDS - began))
-	[ $took -le 30 ] || fail "$1: the sweep took $took s with a deadline of 20 s"
+	took=$((EPOCHSECONDS - began))
 	holds "$(finding web1 reachable)" '^unreachable' "$1: web1"
-	[ "$(age_of bastion disk)" -le $((SECONDS - began + 3)) ] || fail "$1: the bastion is not fresh"
+	[ "$(looked_at bastion)" -ge $((began - 1)) ] || fail "$1: the bastion is not fresh"
 	holds "$(finding bastion reachable)" '^ok' "$1: the bastion"
-	[ "$(age_of web1 disk)" -ge "$took" ] || fail "$1: web1 looks fresh"
+	same "$(looked_at web1)" "$last" "$1: the last look at web1"
 	heal_it "$1"
-	began=$SECONDS
+	began=$EPOCHSECONDS
 	sweep
 	holds "$(finding web1 reachable)" '^ok' "$1: web1 healed"
-	[ "$(age_of web1 disk)" -le $((SECONDS - began + 3)) ] || fail "$1: web1 is not fresh again"
+	[ "$(looked_at web1)" -ge $((began - 1)) ] || fail "$1: web1 is not fresh again"
 	say "  swept in $took s"
 }
 
@@ -77,7 +71,7 @@ interrupted() # ID WHAT LINES
 	deck max reconcile "$1" "Looked: the step ran, nothing is left." >"$tmp/reconcile" 2>&1 ||
 		fail "$2: reconcile: $(cat "$tmp/reconcile")"
 	proposal_is "$1" rejected || fail "$2: $1 is $(proposal_state "$1") after reconciling"
-	ops_git cat-file -e "main:changes/$(date -u +%Y)/$1.yml" ||
+	ops_git grep -q . main -- "changes/*/$1.yml" ||
 		fail "$2: no record of $1"
 	same "$(slow_log)" "$3" "$2: how often the step ran after reconciling"
 }

@@ -15,7 +15,7 @@ estate_setup
 refused 1 "max reads the key" as max cat /etc/opsdeck/apply
 same "$(on bastion systemctl show -p User --value opsdeck.service)" opsdeck "the unit's user"
 same "$(on bastion stat -c %a /var/lib/opsdeck/state/plans)" 700 "plans/"
-say "$(deck max info | head -n 4)"
+say "$(deck max info | sed -n 1,4p)"
 
 say "who is who"
 for pair in max:operator vera:viewer luna:agent; do

@@ -109,7 +109,7 @@ for n in 1 2; do
 	twice[n]=$!
 done
 wait "${twice[@]}" || true
-same "$(sort "$tmp/twice.1.rc" "$tmp/twice.2.rc" | head -n 1)" 0 "one approval ($(cat "$tmp"/twice.[12]))"
+same "$(sort "$tmp/twice.1.rc" "$tmp/twice.2.rc" | sed -n 1p)" 0 "one approval ($(cat "$tmp"/twice.[12]))"
 [ "$(cat "$tmp/twice.1.rc")" != "$(cat "$tmp/twice.2.rc")" ] || fail "both approvals were taken"
 proposal_is "$id" committed || fail "$id is $(proposal_state "$id")"
 same "$(ops_git rev-list --count "$tip..main")" 1 "commits"

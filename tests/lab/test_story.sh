@@ -67,14 +67,7 @@ say "the operator approves it in the cockpit"
 keys 6 Enter
 screen_wait "$id.*Put luna's sudoers back"
 screen_wait 'plan [0-9a-f]{8}'
-keys A
-screen_wait 'approve: read all of it first|press A to approve'
-for _ in 1 2 3 4 5 6 7 8 9 10; do
-	screen_has 'press A to approve' && break
-	keys Space
-	until_true 2 "the next page" screen_print
-done
-screen_wait 'press A to approve'
+screen_read
 screen_print
 keys A
 screen_wait 'Why, in your own words'
@@ -118,7 +111,7 @@ for line in '^Max$' "^Put luna's sudoers back$|: Put luna's sudoers back$" 'Seen
 	grep -Eq "$line" "$tmp/commit" || fail "no /$line/ in the commit"
 done
 same "$(ops_git rev-parse main~1)" "$tip" "the commit's parent"
-year=$(date -u +%Y)
+year=$(ops_git ls-tree --name-only main:changes)
 same "$(ops_git diff --name-only main~1 main)" "changes/$year/$id.yml" \
 	"what the commit changes"
 record=$(ops_git show "main:changes/$year/$id.yml")

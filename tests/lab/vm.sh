@@ -15,7 +15,7 @@ vm_number=0
 vm_kernel() # ROOT
 {
 	local root=$1 name modules keep
-	name=$(layer_chroot "$root" apt-cache depends linux-image-amd64 | awk '/Depends: linux-image-[0-9]/ { print $2; exit }')
+	name=$(layer_chroot "$root" apt-cache depends linux-image-amd64 | awk '/Depends: linux-image-[0-9]/ && !n++ { print $2 }')
 	layer_chroot "$root" sh -ec "cd /tmp; apt-get -qq -o APT::Sandbox::User=root download '$name'; dpkg-deb --fsys-tarfile ./linux-image-*.deb | tar -x --keep-directory-symlink -C /; rm linux-image-*.deb"
 	modules=$(echo "$root"/lib/modules/*)
 	mkdir "$modules/kept"

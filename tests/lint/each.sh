@@ -10,7 +10,7 @@ unset TEST_RESULTS
 says() {
 	want=$1 status=0
 	shift
-	"$each" -t 2 "$@" >"$tmp/said" 2>&1 || status=$?
+	"$each" "$@" >"$tmp/said" 2>&1 || status=$?
 	[ $status = "$want" ] || fail "exit status $status, not $want"
 }
 has() { grep -qxE -- "$1" "$tmp/said" || fail "no line '$1'"; }
@@ -26,13 +26,15 @@ has 'skip +[0-9.]+ s  echo no network; exit 77: no network'
 has '1 passed, 0 failed, 1 skipped'
 
 # shellcheck disable=SC2016 # expanded by the test's shell
-says 1 'echo why; exit 3' 'kill -SEGV $$' 'sleep 60' "$tmp/missing" true
+says 1 'echo why; exit 3' 'kill -SEGV $$' "$tmp/missing" true
 has 'FAIL +[0-9.]+ s  echo why; exit 3: exit status 3'
 has ' +why'
 has 'FAIL .*: killed by SIGSEGV'
-has 'FAIL +2[.][0-9] s  sleep 60: still running after 2 s'
 has "FAIL .*$tmp/missing: exit status 127"
-[ "$(tail -n 1 "$tmp/said")" = '1 passed, 4 failed, 0 skipped' ] || fail "another last line"
+[ "$(tail -n 1 "$tmp/said")" = '1 passed, 3 failed, 0 skipped' ] || fail "another last line"
+
+says 1 -t 1 'sleep 600'
+has 'FAIL +[0-9.]+ s  sleep 600: still running after 1 s'
 
 # Without a single test nothing was shown to work.
 says 1

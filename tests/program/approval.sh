@@ -101,7 +101,7 @@ rc=0
 exec 3>&-
 wait $pid || fail "$(cat "$tmp/answer")"
 has "$(cat "$tmp/answer")" "$id committed"
-has "$(git show HEAD:changes/"$(date -u +%Y)"/"$id".yml)" "state: verified"
+has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "state: verified"
 is "$(cat sandbox/held)" one
 
 step="a review that waits for a host keeps up neither accept nor stop"

@@ -40,7 +40,8 @@ perl -e '
 	}' sandbox/app "$tmp/trap" "$tmp/off" &
 swapper=$!
 seen=0 refused=0
-for _ in $(seq 25); do
+# Which of the two a review meets is chance, so go on until both were met.
+while [ $((seen + refused)) -lt 25 ] || [ $seen = 0 ] || [ $refused = 0 ]; do
 	if text=$("$opsdeck" review "$id" 2>&1); then
 		seen=$((seen + 1))
 		plan=$(printf '%s\n' "$text" | sed -n '/^state/,$p' | field plan)
@@ -50,8 +51,6 @@ for _ in $(seq 25); do
 	fi
 	case $text in *"$key"*) fail "the server's key is in the view" ;; esac
 done
-[ $seen != 0 ] || fail "no review worked"
-[ $refused != 0 ] || fail "no review was refused"
 
 step="it is replaced while the change is applied"
 for _ in $(seq 10); do

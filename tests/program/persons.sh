@@ -64,7 +64,7 @@ has "$(approve 1501 "$id" "again")" "a second person must approve it too"
 [ ! -e memory/one.md ] || fail "applied with one approval"
 has "$(approve 1502 "$id" "second reason")" committed
 is "$(trailers Approved-by)" 1501,1502
-has "$(git show HEAD:changes/"$(date -u +%Y)"/"$id".yml)" "rationale: again"
+has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "rationale: again"
 has "$(git log -1 --format=%B)" "second reason"
 
 step="an operator's own proposal needs one other person"

@@ -4,7 +4,7 @@
 set -euo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)
 tmp=$(mktemp -d)
-export OPSDECK_QUICKSTART=$tmp/ops XDG_STATE_HOME=$tmp/state HOME=$tmp/home OPSDECK_LINGER=30s
+export OPSDECK_QUICKSTART=$tmp/ops XDG_STATE_HOME=$tmp/state HOME=$tmp/home OPSDECK_LINGER=2m
 export GIT_CONFIG_NOSYSTEM=1
 unset OPSDECK_REPO OPSDECK_STATE OPSDECK_DATADIR GIT_AUTHOR_NAME GIT_AUTHOR_EMAIL
 mkdir -p "$HOME"
@@ -23,7 +23,7 @@ fail() {
 out=$($quickstart) || fail "quickstart --check: $out"
 id=$(printf '%s\n' "$out" | sed -n 's/^waiting proposal: //p')
 [ -n "$id" ] || fail "no proposal waits: $out"
-printf '%s\n' "$out" | grep -q ' reachable ' || fail "no finding about this machine: $out"
+printf '%s\n' "$out" | grep ' reachable ' >/dev/null || fail "no finding about this machine: $out"
 
 cd "$OPSDECK_QUICKSTART"
 again=$($quickstart | sed -n 's/^waiting proposal: //p')
@@ -54,12 +54,12 @@ left=$(find sandbox -name '.*.opsdeck' -o -name '.*.was')
 message=$(git log -1 --format=%B)
 for trailer in "Proposal: $id" "Plan: $(hash plan)" 'Proposed-by: ' 'Approved-by: ' 'Host: ' \
 	'Runbook: files' 'Verified: 1 of 1' 'Audit: '; do
-	printf '%s\n' "$message" | grep -q "^$trailer" || fail "no trailer '$trailer' in: $message"
+	printf '%s\n' "$message" | grep "^$trailer" >/dev/null || fail "no trailer '$trailer' in: $message"
 done
-printf '%s\n' "$message" | grep -q '^nobody asked for that line$' || fail "the rationale is not in: $message"
+printf '%s\n' "$message" | grep '^nobody asked for that line$' >/dev/null || fail "the rationale is not in: $message"
 [ "$(git log -1 --format=%an)" = "$(git config user.name)" ] || fail "the author is not the approver"
-git show --stat --format= HEAD | grep -q "changes/.*$id" || fail "the commit holds no record"
+git show --stat --format= HEAD | grep "changes/.*$id" >/dev/null || fail "the commit holds no record"
 [ "$(git status --porcelain)" = ' M policy.yml' ] || fail "the operator's work: $(git status --porcelain)"
 git checkout -q policy.yml
 "$opsdeck" audit verify || fail "the audit chain"
-"$opsdeck" findings --check files | grep -q ' ok ' || fail "still drift: $("$opsdeck" findings)"
+"$opsdeck" findings --check files | grep ' ok ' >/dev/null || fail "still drift: $("$opsdeck" findings)"

@@ -263,7 +263,7 @@ int main(int argc, char **argv)
 	fd = listen_at(argv[2]);
 	if (fork() > 0)
 		return 0;
-	alarm(60); /* never outlive the test */
+	alarm(600); /* never outlive the test */
 	clock = clock_frozen(&p.now_ms);
 	must(store_open(&p.store, argv[1], &clock, &e), &e);
 	p.fd = accept(fd, NULL, NULL);

@@ -10,7 +10,7 @@ stop() {
 	rm -rf "$tmp"
 }
 trap stop EXIT
-export LC_ALL=C.UTF-8 HOME="$tmp" OPSDECK_LINGER=1
+export LC_ALL=C.UTF-8 HOME="$tmp" OPSDECK_LINGER=2m
 unset XDG_CONFIG_HOME XDG_STATE_HOME OPSDECK_REPO OPSDECK_STATE || true
 refused() { # why, command...
 	why=$1

@@ -23,6 +23,8 @@
 #include "base/clock.h"
 #include "base/mem.h"
 
+#define PATIENCE_US ((int64_t)60 * 1000 * 1000)
+
 struct run {
 	pid_t pid;
 	int fd;
@@ -99,11 +101,23 @@ static bool said(const struct run *r, const char *text)
 	return memmem(buf_str(&r->out), r->out.len, text, strlen(text)) != NULL;
 }
 
-/* Wait for the first frame, however busy the machine is: until it shows the program's name. */
+/* Read until `text` has come, however busy the machine is. False if it never does. */
+static bool await(struct run *r, const char *text)
+{
+	int64_t end = now_us() + PATIENCE_US;
+	siginfo_t dead = {0};
+
+	while (!said(r, text) && !dead.si_pid && now_us() < end) {
+		waitid(P_PID, (id_t)r->pid, &dead, WEXITED | WNOHANG | WNOWAIT);
+		drain(r, 20, 100);
+	}
+	return said(r, text);
+}
+
+/* Wait for the first frame, which shows the program's name. */
 static void drawn(struct run *r)
 {
-	for (int i = 0; i < 70 && !said(r, "opsdeck"); i++)
-		drain(r, 150, 3000);
+	await(r, "opsdeck");
 	drain(r, 150, 3000);
 }
 
@@ -113,10 +127,10 @@ static void type(struct run *r, const char *keys, size_t n)
 		perror("write");
 }
 
-/* True if it ends on its own within five seconds. */
+/* True if it ends on its own. */
 static bool ended(struct run *r, int *status)
 {
-	for (int i = 0; i < 100; i++) {
+	for (int64_t end = now_us() + PATIENCE_US; now_us() < end;) {
 		drain(r, 50, 50);
 		if (waitpid(r->pid, status, WNOHANG) == r->pid) {
 			drain(r, 20, 200);
@@ -190,8 +204,7 @@ static void hostile_payload_never_reaches_the_terminal(void)
 	begin(&r, "xterm-256color", NULL, 120, 40);
 	drawn(&r);
 	type(&r, "2jw", 3); /* raw output on web1, with ESC, CR and tabs */
-	drawn(&r);
-	expect(said(&r, "<U+001B>[31mred"), "the sample is not on the screen", "payload");
+	expect(await(&r, "<U+001B>[31mred"), "the sample is not on the screen", "payload");
 	expect(!said(&r, "\033[31mred"), "a raw escape sequence came through", "payload");
 	expect(!said(&r, "\xe2\x80\xae"), "a raw RLO came through", "payload");
 	type(&r, "q", 1);
@@ -290,18 +303,18 @@ static void terminal_types(void)
 
 static void stop_and_continue(void)
 {
+	const char *left;
 	struct run r;
-	size_t before;
 
 	begin(&r, "xterm-256color", NULL, 80, 24);
 	drawn(&r);
-	before = r.out.len;
 	kill(r.pid, SIGTSTP); /* without a shell the kernel ignores the stop */
-	drain(&r, 200, 2000);
-	expect(memmem(r.out.data + before, r.out.len - before, "\033[?1049l", 8) != NULL,
-		"the screen is not given back", "SIGTSTP");
+	expect(await(&r, "\033[?1049l"), "the screen is not given back", "SIGTSTP");
+	/* Keys that come before it has the terminal again could be lost. */
+	left = memmem(r.out.data, r.out.len, "\033[?1049l", 8);
+	buf_consume(&r.out, left ? (size_t)(left - r.out.data) : 0);
 	kill(r.pid, SIGCONT);
-	drain(&r, 200, 2000);
+	drawn(&r);
 	type(&r, "q", 1);
 	leaves_clean(&r, "SIGTSTP", true);
 	finish(&r);

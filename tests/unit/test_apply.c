@@ -78,7 +78,7 @@ static int setup(void **state)
 		.address = xstrdup(""),
 		.transport = TRANSPORT_LOCAL,
 		.sandbox = xstrdup(w->dir),
-		.deadline_ms = 20000};
+		.deadline_ms = 120000};
 	w->host.user[IDENTITY_LOOK] = xstrdup("look");
 	w->host.user[IDENTITY_APPLY] = xstrdup("apply");
 	w->fleet = (struct fleet){.hosts = &w->host, .host_count = 1};

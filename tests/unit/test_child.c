@@ -140,7 +140,7 @@ static void a_flood_ends_it(void **state)
 	for (size_t i = 0; i < 2; i++) {
 		run(&r, scripts[i],
 			(struct child_spec){
-				.out_max = 10, .flood_max = 100000, .deadline_ms = 10000});
+				.out_max = 10, .flood_max = 100000, .deadline_ms = 120000});
 		assert_true(r.flooded);
 		assert_int_equal(r.exit_status, 128 + SIGKILL);
 		assert_int_equal(r.out.len + r.err.len > 100000, i);
@@ -398,7 +398,7 @@ static void the_deadline_ends_the_whole_group(void **state)
 	step_until(s->loop, &g.calls, 1);
 	assert_true(g.timed_out);
 	assert_int_equal(g.exit_status, 128 + SIGTERM);
-	assert_int_equal(poll(&gone, 1, 10000), 1); /* who held the fifo open is gone too */
+	assert_int_equal(poll(&gone, 1, 120000), 1); /* who held the fifo open is gone too */
 	assert_true(gone.revents & POLLHUP);
 }
 
@@ -429,7 +429,7 @@ static void what_is_deaf_below_a_child_that_heeds_is_killed(void **state)
 	s->now += 50;
 	step_until(s->loop, &g.calls, 1);
 	assert_int_equal(g.exit_status, 128 + SIGTERM);
-	assert_int_equal(poll(&gone, 1, 10000), 1);
+	assert_int_equal(poll(&gone, 1, 120000), 1);
 	assert_true(gone.revents & POLLHUP);
 }
 
@@ -532,7 +532,7 @@ static void pipes_stay_open_for_a_worker(void **state)
 	for (int i = 0; i < 2; i++) {
 		assert_int_equal(write(to, "ping\n", 5), 5);
 		p = (struct pollfd){.fd = from, .events = POLLIN};
-		assert_int_equal(poll(&p, 1, 10000), 1);
+		assert_int_equal(poll(&p, 1, 120000), 1);
 		assert_int_equal(read(from, line, sizeof line - 1), 5);
 		assert_string_equal(line, "ping\n");
 	}

@@ -704,7 +704,7 @@ static void two_writers_race_for_one_store(void **state)
 				_exit(2);
 			if (store_open(&s, p->dir, &p->clock, NULL) != 0)
 				_exit(1);
-			alarm(20); /* if more than one gets it, no other end comes */
+			alarm(120); /* if more than one gets it, no other end comes */
 			pause();
 		}
 	}
