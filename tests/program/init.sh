@@ -142,6 +142,7 @@ has "$said" "and 1 host
 mkdir -p inv/host_vars inv/group_vars
 printf '[web]\nw1\nw2 ansible_user=Max\n' >inv/hosts
 printf 'ansible_host: 192.0.2.5\nansible_port: 2222\n' >inv/host_vars/w1.yml
+printf 'ansible_port: 2200\nansible_user: dba\n' >inv/group_vars/db.yml
 printf '[db]\ndb[1:2] ansible_host=192.0.2.9\n' >inv/ini-named.yml
 printf '#!/bin/sh\ntouch %s/ran\necho "{\\"s\\": {\\"hosts\\": [\\"s1\\"]}}"\n' "$tmp" >inv/script
 chmod +x inv/script
@@ -161,6 +162,8 @@ if command -v ansible-inventory >/dev/null; then
 	fleet=$(cat text/fleet.yml)
 	has "$fleet" "  db2:
     address: 192.0.2.9
+    port: 2200
+    look: dba
     tags: [db]
   w1:
     address: 192.0.2.5
