@@ -96,6 +96,21 @@ deck() # USER ARGS...
 	as "$user" opsdeck "$@"
 }
 
+# by_key USER ARGS...: ssh as the server's account, with that user's key
+by_key()
+{
+	local user=$1
+	shift
+	ssh -F "$ssh_config" -o BatchMode=yes -i "$("$lab" dir)/keys/$user" "$@"
+}
+git_by_key() # USER ARGS...
+{
+	local user=$1
+	shift
+	GIT_SSH_COMMAND="ssh -F $ssh_config -o BatchMode=yes -i $("$lab" dir)/keys/$user" \
+		git -c user.name="$user" -c user.email="$user@lab.example" "$@"
+}
+
 # ---- asking
 
 # holds TEXT PATTERN WHAT

@@ -1,23 +1,7 @@
 #!/usr/bin/env bash
-# `opsdeck setup`: a bastion from nothing but a build, on which agents and viewers can read the ops repo but neither
-# write where the server or an operator executes something, nor reach the server as somebody else.
+# `opsdeck setup`: a bastion from nothing but a build. test_attack.sh tries what others cannot do there.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
-
-# by_key USER ARGS...: ssh as the server's account, with that user's key
-by_key()
-{
-	local user=$1
-	shift
-	ssh -F "$ssh_config" -o BatchMode=yes -i "$("$lab" dir)/keys/$user" "$@"
-}
-git_by_key() # USER ARGS...
-{
-	local user=$1
-	shift
-	GIT_SSH_COMMAND="ssh -F $ssh_config -o BatchMode=yes -i $("$lab" dir)/keys/$user" \
-		git -c user.name="$user" -c user.email="$user@lab.example" "$@"
-}
 
 # What setup makes, but not what the server writes while it runs.
 # shellcheck disable=SC2016 # the host's shell expands these
@@ -75,39 +59,6 @@ accepted=$(deck max status --json | json "d['accepted']")
 refused 1 "moving the accepted commit" as max git push origin HEAD:refs/opsdeck/accepted
 holds "$said" 'hidden ref' "why"
 same "$(ops_git rev-parse refs/opsdeck/accepted)" "$accepted" "the accepted commit"
-
-say "an agent and a viewer read the ops repo, and no more"
-for user in luna vera; do
-	as "$user" sh -ec "cd; $clone; cd ops; git -c user.name=x -c user.email=x commit -q --allow-empty -m evil"
-	refused 128 "$user pushes through sudo" as "$user" sh -c 'git push </dev/null'
-	refused 2 "$user writes a hook" as "$user" sh -c 'echo id >/srv/ops.git/hooks/post-receive'
-	refused 1 "$user is the server" as "$user" sudo -n -u opsdeck id
-	refused 1 "$user reads another repo as the server" as "$user" sudo -n -u opsdeck git-upload-pack /srv/other.git
-	refused 1 "$user gives git a setting" as "$user" sudo -n -u opsdeck GIT_CONFIG_COUNT=1 git-upload-pack /srv/ops.git
-	git_by_key "$user" clone -q opsdeck@bastion:/srv/ops.git "$tmp/$user"
-	refused 128 "$user pushes by SSH" git_by_key "$user" -C "$tmp/$user" push origin HEAD:evil
-	holds "$said" 'can only fetch' "why"
-done
-same "$(ops_git for-each-ref --format='%(refname)')" "$(printf 'refs/heads/main\nrefs/opsdeck/accepted')" "refs"
-
-say "no key in the server's account does more than git"
-for user in max luna; do
-	refused 1 "$user runs a command" by_key "$user" opsdeck@bastion id
-	refused 255 "$user gets a shell" by_key "$user" -tt opsdeck@bastion
-	by_key "$user" opsdeck@bastion "git-upload-pack '/etc'; id" </dev/null >"$tmp/out" 2>&1 || true
-	lacks "$(tr -d '\0' <"$tmp/out")" 'uid=' "$user adds a command"
-	# As the server's uid, its socket would not ask who is there.
-	by_key "$user" -N -L "$tmp/$user.sock:/run/opsdeck/sock" opsdeck@bastion 2>"$tmp/forward" &
-	forward=$!
-	until_true 10 "ssh listens" test -S "$tmp/$user.sock"
-	answer=$(python3 -c 'import socket, sys
-s = socket.socket(socket.AF_UNIX); s.settimeout(10); s.connect(sys.argv[1])
-s.sendall(b"{\"id\":1,\"request\":\"hello\"}\n"); print(s.recv(100))' "$tmp/$user.sock" 2>&1) || true
-	kill $forward
-	wait $forward || true
-	lacks "$answer" 'opsdeck' "$user reaches the socket"
-	holds "$(cat "$tmp/forward")" 'open failed' "$user forwards the socket"
-done
 
 say "a repo that others could write to is replaced, without what they left there"
 on bastion sh -ec 'cd /srv/ops.git; chown -R max:luna .; chmod -R g+rwX .'

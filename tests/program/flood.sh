@@ -1,6 +1,8 @@
 #!/bin/sh
 # A viewer floods the server with requests and holds locks on what it may read. The operator's requests go on.
 set -eu
+# shellcheck source=tests/tools/hostile.sh
+. "$(dirname "$0")/../tools/hostile.sh"
 
 [ "$(id -u)" = 0 ] || { echo "flood: becoming another user needs root"; exit 77; }
 [ "${OPSDECK_BOUNDED:-}" ] || OPSDECK_BOUNDED=1 exec timeout 300 "$0"
@@ -68,21 +70,7 @@ step="a viewer can read the store's copy, but not the store"
 
 step="a flood of large refused requests does not hold up the operator"
 quiet=$(ten_requests)
-# Eight processes, each with ten requests under way.
-# shellcheck disable=SC2016 # Perl expands it
-as_viewer perl -MIO::Socket::UNIX -e '
-	my ($socket, $work, $first) = (@ARGV, $$);
-	my $line = "{\"id\":1,\"request\":\"approve\",\"args\":{\"id\":\"" . ("x" x 90000) . "\"}}\n";
-	for (1 .. 7) { last unless fork }
-	my $s = IO::Socket::UNIX->new($socket) or die "connect: $!";
-	for my $n (1 .. 1e9) {
-		print $s $line x 10;
-		$s->flush;
-		for (1 .. 10) { <$s> =~ /refused/ or exit }
-		next unless $n == 5 and $$ == $first;
-		open my $f, ">", $work;
-		print $f "yes\n";
-	}' "$tmp/state/sock" "$tmp/work" &
+as_viewer perl -e "$flood_requests" "$tmp/state/sock" "$tmp/work" &
 hostile=$!
 at_work
 flooded=$(ten_requests)
@@ -129,31 +117,11 @@ kill -- $groups
 
 step="an agent cannot fill the disk with proposals that it withdraws"
 host=$(sed -n 's/^estate: //p' fleet.yml)
-# shellcheck disable=SC2016 # Perl expands it
-said=$(as_user $agent perl -MIO::Socket::UNIX -e '
-	my ($socket, $path, $host) = @ARGV;
-	my $s = IO::Socket::UNIX->new($socket) or die "connect: $!";
-	sub ask { print $s "{\"id\":1,\"request\":\"$_[0]\",\"args\":{$_[1]}}\n"; $s->flush; scalar readline $s }
-	for my $n (1 .. 105) {
-		my $said = ask("propose", "\"proposal\":{\"title\":\"t\",\"rationale\":\"r\",\"steps\":[" .
-			"{\"file\":\"$path\",\"host\":\"$host\",\"content\":\"$n\",\"owner\":\"root\"," .
-			"\"group\":\"root\",\"mode\":\"0644\"}]}");
-		$said =~ /"id":"(P-\d+)"/ or print "$n: $said" and last;
-		ask("withdraw", "\"id\":\"$1\",\"reason\":\"x\"");
-	}' "$tmp/state/sock" "$tmp/ops/sandbox/motd" "$host")
+said=$(as_user $agent perl -e "$flood_proposals" "$tmp/state/sock" "$tmp/ops/sandbox/motd" "$host")
 case $said in 101:*"within an hour"*) ;; *) fail "$said" ;; esac
 
 step="a viewer's lock does not hold up the operator"
-# shellcheck disable=SC2016 # Perl expands it
-as_viewer perl -MFcntl -e '
-	my ($shm, $work) = @ARGV;
-	open my $f, "<", $shm or die "$shm: $!";
-	my $lock = pack "s s x4 q q i x4", F_RDLCK, 0, 120, 1, 0; # the write lock: sqlite.org/walformat.html
-	fcntl $f, F_SETLKW, $lock or die "lock: $!";
-	open my $w, ">", $work;
-	print $w "yes\n";
-	close $w;
-	sleep' "$(realpath "$tmp/state/readers.db")-shm" "$tmp/work" &
+as_viewer perl -e "$hold_lock" "$(realpath "$tmp/state/readers.db")-shm" "$tmp/work" &
 hostile=$!
 at_work
 "$opsdeck" sweep >/dev/null || fail "nothing can be written"
