@@ -129,6 +129,13 @@ static int report_step(struct apply *a, const struct act *act, const char *state
 		/* The other acts print archives and hashes. */
 		if (act->kind == ACT_COMMAND || act->kind == ACT_SERVICE)
 			add_output(a, &shown, &r->out);
+		if (act->kind == ACT_UPGRADE && !str_eq(state, "no")) {
+			struct buf report = {0};
+
+			upgrade_report(&report, &act->upgrade, buf_str(&r->out));
+			add_output(a, &shown, &report);
+			buf_finish(&report);
+		}
 		free(s->output);
 		s->output = buf_take(&shown);
 	}
@@ -148,6 +155,8 @@ static void update_progress(
 	if (act->kind == ACT_KEEP && ok)
 		p->kept = true;
 	if ((act->kind == ACT_MOVE || act->kind == ACT_REMOVE) && ok)
+		p->moved = true;
+	if (act->kind == ACT_UPGRADE && act_changes(act) && r->started)
 		p->moved = true;
 	if (act->kind == ACT_TAKE) {
 		buf_finish(&p->taken);

@@ -16,6 +16,7 @@ void acts_finish(struct acts *a)
 	for (size_t i = 0; i < a->n; i++) {
 		strs_finish(&a->v[i].argv);
 		free(a->v[i].title);
+		free(a->v[i].pins);
 	}
 	free(a->v);
 	*a = (struct acts){0};
@@ -165,6 +166,37 @@ static void add_command_step(
 	free(line);
 }
 
+static struct act *add_upgrade(struct acts *a, const struct apply_env *s, size_t i,
+	enum upgrade_phase phase, bool back, const char *verb)
+{
+	const struct step *step = &s->plan->steps[i];
+	struct act *act = add(a, s, ACT_UPGRADE, step, i);
+
+	act->upgrade = (struct upgrade){
+		.plan = s->plan, .targets = s->targets, .step = i, .phase = phase, .back = back};
+	act->title = xasprintf("%s %s", verb, step->argv.v[0]);
+	if (phase != UPGRADE_PROBE) {
+		act->input = act->pins = upgrade_pins(&act->upgrade);
+		act->input_len = strlen(act->pins);
+	}
+	return act;
+}
+
+static void add_package_step(struct acts *a, const struct apply_env *s, size_t i)
+{
+	add_upgrade(a, s, i, UPGRADE_SIMULATE, false, "simulate the upgrade of");
+	add_upgrade(a, s, i, UPGRADE_INSTALL, false, "upgrade");
+}
+
+/* Probe first: if apt failed because of the lock, it would fail again. */
+static void add_package_undo(struct acts *a, const struct apply_env *s, size_t i)
+{
+	add_upgrade(a, s, i, UPGRADE_PROBE, true, "look for the old version of");
+	add_upgrade(a, s, i, UPGRADE_SIMULATE, true, "simulate the downgrade of")->when =
+		ACT_AFTER_NO;
+	add_upgrade(a, s, i, UPGRADE_INSTALL, true, "downgrade")->when = ACT_AFTER_OK;
+}
+
 void acts_for_step(struct acts *a, const struct apply_env *s, size_t i)
 {
 	const struct step *step = &s->plan->steps[i];
@@ -173,6 +205,8 @@ void acts_for_step(struct acts *a, const struct apply_env *s, size_t i)
 		add_removal(a, s, i);
 	else if (step->kind == STEP_FILE)
 		add_file_step(a, s, i);
+	else if (step->kind == STEP_PACKAGE)
+		add_package_step(a, s, i);
 	else if (step->kind != STEP_REFERENCE)
 		add_command_step(a, s, step, i);
 }
@@ -215,6 +249,8 @@ void acts_undo_step(struct acts *a, const struct apply_env *s, size_t i, const s
 {
 	const struct target *was = &s->targets[i];
 
+	if (s->plan->steps[i].kind == STEP_PACKAGE && p->moved)
+		add_package_undo(a, s, i);
 	if (s->plan->steps[i].kind != STEP_FILE)
 		return;
 	if (was->archive) {
@@ -237,6 +273,8 @@ void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t i, bo
 {
 	struct act *act;
 
+	if (s->plan->steps[i].kind == STEP_PACKAGE && undo)
+		add_package_undo(a, s, i);
 	if (s->plan->steps[i].kind != STEP_FILE)
 		return;
 	if (s->targets[i].archive) {
@@ -298,11 +336,16 @@ void acts_clean_step(struct acts *a, const struct apply_env *s, size_t i)
 
 bool act_is_probe(const struct act *a)
 {
-	return a->kind == ACT_PROBE_OLD || a->kind == ACT_PROBE_NEW;
+	return a->kind == ACT_PROBE_OLD || a->kind == ACT_PROBE_NEW ||
+	       (a->kind == ACT_UPGRADE && a->upgrade.phase == UPGRADE_PROBE);
 }
 
 void act_script(struct buf *out, const struct act *a)
 {
+	if (a->kind == ACT_UPGRADE) {
+		upgrade_script(out, &a->upgrade, a->sudo);
+		return;
+	}
 	if (a->kind == ACT_READ_BACK || act_is_probe(a)) {
 		target_read_script(out, a->host, a->path, a->sudo);
 		return;
@@ -327,6 +370,8 @@ bool act_changes(const struct act *a)
 	case ACT_PROBE_OLD:
 	case ACT_PROBE_NEW:
 		return false;
+	case ACT_UPGRADE:
+		return a->upgrade.phase == UPGRADE_INSTALL;
 	case ACT_STAGE:
 	case ACT_ATTRIBUTES:
 	case ACT_KEEP:
@@ -446,12 +491,25 @@ static enum act_verdict judge_taken(
 	return same ? ACT_OK : ACT_OUTDATED;
 }
 
+static enum act_verdict judge_upgrade(
+	const struct act *a, int exit_status, const char *out, const char *errtext, char **why)
+{
+	struct err e = {0};
+
+	if (upgrade_judge(&a->upgrade, exit_status, out, errtext, &e) == 0)
+		return ACT_OK;
+	*why = xstrdup(e.msg);
+	return e.code == ERR_CONFLICT ? ACT_OUTDATED : ACT_FAILED;
+}
+
 enum act_verdict act_judge(const struct act *a, const struct apply_env *s, int exit_status,
 	const char *out, size_t out_len, const char *errtext, char **why)
 {
 	int width;
 
 	*why = NULL;
+	if (a->kind == ACT_UPGRADE)
+		return judge_upgrade(a, exit_status, out, errtext, why);
 	if (a->kind == ACT_PROBE_OLD)
 		return judge_old(a, s, exit_status, out, out_len, errtext, why);
 	if (a->kind == ACT_READ_BACK || a->kind == ACT_PROBE_NEW)

@@ -13,6 +13,7 @@
 #include "base/hash.h"
 #include "base/strs.h"
 #include "change/targets.h"
+#include "change/upgrade.h"
 #include "model/host.h"
 #include "model/proposal.h"
 
@@ -30,6 +31,7 @@ enum act_kind {
 	ACT_TAKE,	/* remove the target from a managed folder, and keep what it was */
 	ACT_COMMAND,
 	ACT_SERVICE,
+	ACT_UPGRADE,	 /* a phase of a package step or of its undo */
 	ACT_UNDO_MOVE,	 /* move .NAME.was over the target */
 	ACT_GIVE_BACK,	 /* put a taken file back */
 	ACT_UNDO_REMOVE, /* remove a target that did not exist before */
@@ -59,6 +61,8 @@ struct act {
 	int expect_exit;
 	char hash[SHA256_HEX]; /* ACT_STAGE_HASH, ACT_KEPT_HASH: see target_hash */
 	int64_t timeout_ms;
+	struct upgrade upgrade; /* ACT_UPGRADE */
+	char *pins;		/* ACT_UPGRADE: owns `input` */
 };
 
 struct acts {
@@ -83,7 +87,7 @@ void acts_for_step(struct acts *a, const struct apply_env *s, size_t step);
 struct progress {
 	bool begun;
 	bool kept;	  /* .NAME.was exists */
-	bool moved;	  /* the target was replaced or removed */
+	bool moved;	  /* the target was replaced or removed; apt was started */
 	struct buf taken; /* what ACT_TAKE printed */
 };
 void acts_undo_step(

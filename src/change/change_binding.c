@@ -24,6 +24,7 @@ static const char *const target_kinds[] = {
 	[TARGET_ABSENT] = "absent",
 	[TARGET_FILE] = "file",
 	[TARGET_OTHER] = "other",
+	[TARGET_PACKAGE] = "package",
 };
 
 static struct doc *targets_to_doc(const struct change *c, const struct target *targets)
@@ -38,6 +39,10 @@ static struct doc *targets_to_doc(const struct change *c, const struct target *t
 		if (t->kind != TARGET_NONE) {
 			doc_set_str(one, "host", t->host);
 			doc_set_str(one, "path", t->path);
+		}
+		if (t->kind == TARGET_PACKAGE) {
+			doc_set_str(one, "hash", t->hash);
+			doc_set_str(one, "upgrade", t->upgrade);
 		}
 		if (t->kind == TARGET_FILE) {
 			doc_set_str(one, "hash", t->hash);
@@ -214,6 +219,7 @@ static void target_from_doc(struct target *t, const struct doc *d)
 		.mode = (unsigned)doc_get_int(d, "mode", 0),
 		.uid = (long)doc_get_int(d, "uid", -1),
 		.gid = (long)doc_get_int(d, "gid", -1),
+		.upgrade = xstrdup(doc_get_str(d, "upgrade", NULL)),
 		.attrs = xstrdup(doc_get_str(d, "attrs", NULL)),
 		/* change_run.c keeps the archive itself. */
 		.archive = doc_get_bool(d, "from_folder", false) ? xstrdup("") : NULL,

@@ -118,6 +118,9 @@ static int add_radius(
 		if (p->steps[i].kind == STEP_SERVICE)
 			strs_addf(out, "%ss %s on %s", p->steps[i].argv.v[1], p->steps[i].argv.v[0],
 				p->steps[i].host);
+		else if (p->steps[i].kind == STEP_PACKAGE)
+			strs_addf(out, "upgrades %s on %s, which may restart services",
+				p->steps[i].argv.v[0], p->steps[i].host);
 	if (!out->n)
 		strs_add(out, "no service restarts");
 	if (reader_snapshot(core->reader, &snap, e))

@@ -7,6 +7,7 @@
 #include "change/decide_int.h"
 #include "change/targets.h"
 #include "estate/sudoers_allows.h"
+#include "model/package.h"
 
 static const struct decide_sudoers *sudoers_of(const struct decide_input *in, const char *host)
 {
@@ -96,6 +97,12 @@ static void check_step(struct boundary *b, const struct decide_input *in, const 
 	} else if (s->kind == STEP_SERVICE) {
 		service_argv(&argv, s->argv.v[0], s->argv.v[1]);
 		check_command(b, in, h, IDENTITY_APPLY, NULL, &argv);
+	} else if (s->kind == STEP_PACKAGE) {
+		for (enum package_act act = 0; act < PACKAGE_ACT_COUNT; act++) {
+			package_argv(&argv, s->argv.v[0], act);
+			check_command(b, in, h, package_identity(act), NULL, &argv);
+			strs_finish(&argv);
+		}
 	} else if (s->kind == STEP_FILE) {
 		char *path = target_argv_path(h, s->path);
 		struct managed m = {.path = path,

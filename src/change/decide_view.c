@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/decide.h"
+#include "change/upgrade.h"
 #include "change/waves.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
@@ -15,23 +16,6 @@
 #include "estate/proposal.h"
 
 #define TAB_COLUMNS 8
-
-/* Add a line. The arguments may contain anything: the text is made safe to show. */
-static void add_line(struct view *v, enum view_kind kind, enum safe_mode mode, const char *fmt, ...)
-	__attribute__((format(printf, 4, 5)));
-static void add_line(struct view *v, enum view_kind kind, enum safe_mode mode, const char *fmt, ...)
-{
-	struct buf text = {0}, safe = {0};
-	va_list ap;
-
-	va_start(ap, fmt);
-	buf_vaddf(&text, fmt, ap);
-	va_end(ap);
-	safe_text(&safe, buf_str(&text), text.len, mode);
-	view_add(v, kind, buf_str(&safe));
-	buf_finish(&text);
-	buf_finish(&safe);
-}
 
 /* Add a line NAME TAB VALUE. */
 static void add_key(struct view *v, const char *name, enum safe_mode mode, const char *fmt, ...)
@@ -58,7 +42,7 @@ static void add_prose(struct view *v, const char *text)
 	strs_split(&lines, text ? text : "", '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (i + 1 < lines.n || *lines.v[i])
-			add_line(v, VIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
+			view_addf(v, VIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
 	strs_finish(&lines);
 }
 
@@ -160,10 +144,10 @@ static void add_attributes(struct view *v, const struct target *was, const char 
 	strs_split(&lines, was->attrs, '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (*lines.v[i])
-			add_line(v, VIEW_NOTE, SAFE_ASCII, "%s %s", verb, lines.v[i]);
+			view_addf(v, VIEW_NOTE, SAFE_ASCII, "%s %s", verb, lines.v[i]);
 	strs_finish(&lines);
 	if (was->by_owner)
-		add_line(v, VIEW_WARN, SAFE_ASCII,
+		view_addf(v, VIEW_WARN, SAFE_ASCII,
 			"its owner could lead the change to another file, and so become root");
 }
 
@@ -176,24 +160,24 @@ static void add_file_step(struct view *v, const struct redact *redact, size_t i,
 	size_t lines = count_lines(s->content, s->content_len);
 
 	if (s->remove) {
-		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  is removed", i + 1, s->host,
+		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  is removed", i + 1, s->host,
 			s->path);
 	} else if (s->secret) {
-		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s", i + 1, s->host,
+		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s", i + 1, s->host,
 			s->path, s->mode, owner, group);
 		/* No hash: a proposer could compare that of a guess with the present file's. */
-		add_line(v, VIEW_NOTE, SAFE_ASCII, "secret, %zu bytes", s->content_len);
+		view_addf(v, VIEW_NOTE, SAFE_ASCII, "secret, %zu bytes", s->content_len);
 	} else {
-		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s  %zu line%s, all shown",
+		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s  %zu line%s, all shown",
 			i + 1, s->host, s->path, s->mode, owner, group, lines,
 			lines == 1 ? "" : "s");
 	}
 	if (was->kind == TARGET_ABSENT)
 		view_add(v, VIEW_NOTE, "a new file");
 	if (exists && !s->remove && was->mode != s->mode)
-		add_line(v, VIEW_NOTE, SAFE_ASCII, "mode %04o becomes %04o", was->mode, s->mode);
+		view_addf(v, VIEW_NOTE, SAFE_ASCII, "mode %04o becomes %04o", was->mode, s->mode);
 	if (exists)
-		add_line(v, VIEW_NOTE, SAFE_ASCII, "present file: %ld:%ld, keyed hash %.16s",
+		view_addf(v, VIEW_NOTE, SAFE_ASCII, "present file: %ld:%ld, keyed hash %.16s",
 			was->uid, was->gid, was->hash);
 	if (exists)
 		add_attributes(v, was, s->remove ? "has" : "keeps");
@@ -221,21 +205,25 @@ static void add_step(struct view *v, const struct decide_view *in, size_t i)
 		add_file_step(v, in->redact, i, s, &in->targets[i]);
 		break;
 	case STEP_REFERENCE:
-		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->path,
+		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->path,
 			s->remove ? "  is removed" : "");
 		add_diff(v, in->redact, *old ? old : NULL, strlen(old), s->remove ? NULL : new,
 			s->remove ? 0 : s->content_len);
 		break;
 	case STEP_COMMAND:
-		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s: run as %s, exit status %d", i + 1,
+		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s: run as %s, exit status %d", i + 1,
 			s->host, proposal_identity(in->p), s->expect_exit);
 		command = argv_text(&s->argv);
-		add_line(v, VIEW_ADDED, SAFE_ASCII, "%s", command);
+		view_addf(v, VIEW_ADDED, SAFE_ASCII, "%s", command);
 		free(command);
 		break;
 	case STEP_SERVICE:
-		add_line(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s: %s %s", i + 1, s->host, s->argv.v[1],
+		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s: %s %s", i + 1, s->host, s->argv.v[1],
 			s->argv.v[0]);
+		break;
+	case STEP_PACKAGE:
+		upgrade_view(
+			v, &(struct upgrade){.plan = in->p, .targets = in->targets, .step = i});
 		break;
 	case STEP_KIND_COUNT:
 		break;
@@ -244,6 +232,11 @@ static void add_step(struct view *v, const struct decide_view *in, size_t i)
 
 static void add_verify(struct view *v, const struct proposal *p)
 {
+	const char *read_back = "files";
+
+	for (size_t i = 0; i < p->step_count; i++)
+		if (p->steps[i].kind == STEP_PACKAGE)
+			read_back = "versions and files";
 	for (size_t i = 0; i < p->verify_count; i++) {
 		const struct verify *c = &p->verify[i];
 		char *command = argv_text(&c->argv);
@@ -255,7 +248,7 @@ static void add_verify(struct view *v, const struct proposal *p)
 		free(command);
 	}
 	if (!p->verify_count)
-		add_key(v, "verify", SAFE_ASCII, "only by reading the files back");
+		add_key(v, "verify", SAFE_ASCII, "only by reading the %s back", read_back);
 }
 
 static void add_undo(struct view *v, const struct decide_view *in)
@@ -321,12 +314,12 @@ void decide_view(struct view *v, const struct decide_view *in)
 
 	time_format(created, in->created_ms);
 	time_format(expires, in->expires_ms);
-	add_line(v, VIEW_TITLE, SAFE_TEXT, "%s  %s", in->p->id ? in->p->id : "", in->p->title);
+	view_addf(v, VIEW_TITLE, SAFE_TEXT, "%s  %s", in->p->id ? in->p->id : "", in->p->title);
 	add_key(v, "plan", SAFE_ASCII, "%s", in->plan);
 	add_key(v, "proposer", SAFE_TEXT, "%s at %s, expires %s", in->proposer, created, expires);
 	add_facts(v, in);
 	for (size_t i = 0; in->warnings && i < in->warnings->n; i++)
-		add_line(v, VIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
+		view_addf(v, VIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
 	add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");
 	add_prose(v, in->p->rationale);
 	for (size_t i = 0; i < in->p->step_count; i++)

@@ -13,6 +13,7 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "change/folders.h"
+#include "change/upgrade.h"
 #include "codec/tar.h"
 #include "port/transport.h"
 
@@ -421,6 +422,25 @@ static void on_read(void *arg, struct transport_result *res)
 	fail_read(r, &e);
 }
 
+static void on_simulated(void *arg, struct transport_result *res)
+{
+	struct targets_read *r = arg;
+	struct err e = {0};
+
+	if (!res->ended)
+		e = res->error;
+	else if (res->out.overflow)
+		err_set(&e, ERR_LIMIT, "apt printed too much");
+	else if (!upgrade_review_parse(&r->targets[r->next], &r->env.plan->steps[r->next],
+			 res->exit_status, buf_str(&res->out), buf_str(&res->err), &e)) {
+		r->next++;
+		loop_timer_add(r->env.loop, 0, read_next, r);
+		return;
+	}
+	redact_err(&r->env.redact, &e);
+	fail_read(r, &e);
+}
+
 static void read_next(void *arg)
 {
 	struct targets_read *r = arg;
@@ -431,7 +451,8 @@ static void read_next(void *arg)
 	enum identity id;
 	struct err e = {0};
 
-	while (r->next < plan->step_count && plan->steps[r->next].kind != STEP_FILE)
+	while (r->next < plan->step_count && plan->steps[r->next].kind != STEP_FILE &&
+		plan->steps[r->next].kind != STEP_PACKAGE)
 		r->next++;
 	if (r->next >= plan->step_count) {
 		end_read(r, NULL);
@@ -443,6 +464,12 @@ static void read_next(void *arg)
 		err_set(&e, ERR_MISSING, "%s",
 			host ? "its transport is not built in" : "no such host in fleet.yml");
 		fail_read(r, &e);
+		return;
+	}
+	if (step->kind == STEP_PACKAGE) {
+		upgrade_review_script(
+			&script, step, target_needs_sudo(host, IDENTITY_LOOK, NULL, r->env.root));
+		send(r, IDENTITY_LOOK, &script, on_simulated);
 		return;
 	}
 	id = step->secret ? IDENTITY_APPLY : IDENTITY_LOOK;

@@ -51,15 +51,19 @@ static int show(const struct review *r, bool *read, struct err *e)
 
 static void progress(void *arg, const struct doc *p)
 {
-	const char *state = doc_get_str(p, "state", ""), *output = doc_get_str(p, "output", NULL);
+	const char *state = doc_get_str(p, "state", ""), *output = doc_get_str(p, "output", "");
 
 	(void)arg;
 	if (str_eq(state, "running"))
 		return;
 	out_printf("%-7s %-8s %s: %s\n", doc_get_str(p, "phase", ""), state,
 		doc_get_str(p, "host", ""), doc_get_str(p, "title", ""));
-	if (output && !str_eq(state, "ok"))
-		out_printf("  %s\n", output);
+	while (*output) {
+		int n = (int)strcspn(output, "\n");
+
+		out_printf("  %.*s\n", n, output);
+		output += n + (output[n] == '\n');
+	}
 }
 
 static int print_result(const struct review *r, const struct doc *result, struct err *e)

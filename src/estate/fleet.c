@@ -15,6 +15,7 @@
 #include "codec/yaml.h"
 #include "estate/fleet_jump.h"
 #include "estate/sudoers_read.h"
+#include "model/package.h"
 
 #define HOSTS_MAX 20000
 
@@ -267,6 +268,10 @@ static int read_host_fields(
 		.max = 1024,
 		.ok = path_is_clean_absolute,
 		.want = "a clean absolute path"};
+	struct load_text packages = {.key = "packages",
+		.max = PACKAGE_WORD_MAX,
+		.ok = package_is_name,
+		.want = PACKAGE_WANT};
 	struct load_text replay = {
 		.key = "replay", .required = true, .max = 1024, .want = "a folder"};
 	int64_t port = 22;
@@ -274,6 +279,7 @@ static int read_host_fields(
 	if (load_text(l, d, what, &address, &h->address) ||
 		load_int(l, d, what, "port", 1, 65535, &port) || read_transport(l, d, what, h) ||
 		load_names(l, d, what, "tags", false, &h->tags) ||
+		load_texts(l, d, what, &packages, true, &h->packages) ||
 		load_names(l, d, what, "without", false, &h->without) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
 		load_text(l, d, what, &sandbox, &h->sandbox) ||
@@ -287,8 +293,8 @@ static int read_host_fields(
 static int read_host(struct fleet_reader *r, const char *name, const struct doc *d)
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
-		"managed", "services", "without", "look", "apply", "personal", "deadline",
-		"sandbox", "replay", "sudo", "found", "behind", NULL};
+		"managed", "services", "packages", "without", "look", "apply", "personal",
+		"deadline", "sandbox", "replay", "sudo", "found", "behind", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];

@@ -58,7 +58,7 @@ static struct doc *step_doc(const struct step *s)
 		doc_set_str(d, "group", s->group);
 		doc_set_str(d, "mode", mode);
 	}
-	if (s->kind == STEP_COMMAND || s->kind == STEP_SERVICE) {
+	if (s->kind == STEP_COMMAND || s->kind == STEP_SERVICE || s->kind == STEP_PACKAGE) {
 		doc_set_strs(d, "argv", &s->argv);
 		doc_set_int(d, "timeout_ms", s->timeout_ms);
 	}
@@ -166,6 +166,7 @@ static bool step_is_complete(const struct step *s)
 	case STEP_REFERENCE:
 		return !s->host && s->path && !s->content == s->remove;
 	case STEP_COMMAND:
+	case STEP_PACKAGE:
 		return s->host && s->argv.n && s->timeout_ms > 0;
 	case STEP_SERVICE:
 		return s->host && s->argv.n == 2 && s->timeout_ms > 0;

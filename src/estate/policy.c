@@ -90,7 +90,7 @@ static int read_scope(const struct policy_reader *r, const struct doc *d, const 
 		{{.key = "kinds",
 			 .max = 16,
 			 .ok = is_kind,
-			 .want = "file, reference, command or service"},
+			 .want = "file, reference, command, service or package"},
 			&out->kinds},
 		{{.key = "paths",
 			 .max = 1024,

@@ -17,6 +17,7 @@
 #include "codec/json.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
+#include "model/package.h"
 
 #define TIMEOUT_MAX_S 3600
 
@@ -238,6 +239,31 @@ static int read_service(
 	return 0;
 }
 
+static int read_package(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+{
+	static const char *const keys[] = {"package", "version", "host", "hosts", "timeout", NULL};
+	static const struct load_text words[] = {
+		{"package", true, PACKAGE_WORD_MAX, .ok = package_is_name, .want = PACKAGE_WANT},
+		{"version", false, PACKAGE_WORD_MAX, .ok = package_is_version,
+			.want = "a version in quotes, like \"1.22.1-9\""},
+	};
+
+	if (doc_only_keys(d, r->l.name, what, keys, r->l.e))
+		return -1;
+	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+		char *word = NULL;
+
+		if (load_text(&r->l, d, what, &words[i], &word))
+			return -1;
+		if (word)
+			strs_take(&s->argv, word);
+	}
+	s->timeout_ms = PROPOSAL_PACKAGE_TIMEOUT_MS;
+	/* A short timeout would interrupt dpkg. */
+	return load_duration(&r->l, d, what, "timeout", 120, TIMEOUT_MAX_S, &s->timeout_ms);
+}
+
 static int too_many(struct proposal_reader *r, const struct doc *d)
 {
 	return load_err(&r->l, d, "more than %d steps (one for each host)", PROPOSAL_STEPS_MAX);
@@ -259,7 +285,8 @@ static int read_kind(
 	}
 	if (count != 1)
 		return load_err(&r->l, d,
-			"%s must have exactly one of file, reference, command and service", what);
+			"%s must have exactly one of file, reference, command, service and package",
+			what);
 	return 0;
 }
 
@@ -273,6 +300,7 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 		[STEP_REFERENCE] = read_reference,
 		[STEP_COMMAND] = read_command,
 		[STEP_SERVICE] = read_service,
+		[STEP_PACKAGE] = read_package,
 	};
 	enum step_kind kind = STEP_FILE;
 	struct strs hosts = {0};

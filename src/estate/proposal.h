@@ -12,6 +12,7 @@
  *     - {reference: refs/web1/ports, content: "..."}
  *     - {command: [/usr/bin/x, -y], host: web1, timeout: 30s, expect: 0}
  *     - {service: nginx.service, do: restart, host: web1}
+ *     - {package: nginx, host: web1, version: "1.22.1-9", timeout: 10m}
  *   verify:
  *     - {check: sudoers, host: web1}
  *     - {command: [/usr/sbin/nginx, -t], host: web1, timeout: 30s}
@@ -40,6 +41,8 @@ struct load;
 #define PROPOSAL_TITLE_MAX 200			  /* bytes */
 #define PROPOSAL_STEPS_MAX 64			  /* steps, verify and rollback each */
 #define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
+
+#define PROPOSAL_PACKAGE_TIMEOUT_MS ((int64_t)600 * 1000) /* of a package step that names none */
 
 /* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. */
 int proposal_parse(

@@ -86,6 +86,13 @@ static int check_step(const struct step *s, const struct fleet *f, const char *w
 		return check_file(s, h, what, e);
 	case STEP_SERVICE:
 		return check_service(s, h, what, e);
+	case STEP_PACKAGE:
+		if (!strs_has(&h->packages, s->argv.v[0]))
+			return err_set(e, ERR_INPUT,
+				"%s: %s may not upgrade %s: name it under `packages` of the host "
+				"in fleet.yml first",
+				what, h->name, s->argv.v[0]);
+		break;
 	case STEP_COMMAND: /* the host's sudoers decide what may run: change/decide.c */
 	case STEP_REFERENCE:
 	case STEP_KIND_COUNT:
@@ -152,10 +159,10 @@ int proposal_check(
 		const struct step *s = &p->rollback[i];
 
 		snprintf(what, sizeof what, "rollback %zu", i + 1);
-		if (s->kind == STEP_FILE || s->kind == STEP_REFERENCE)
+		if (s->kind != STEP_COMMAND && s->kind != STEP_SERVICE)
 			return err_set(e, ERR_INPUT,
-				"%s: name only commands and services: files are restored without "
-				"being named",
+				"%s: name only commands and services: files and packages are "
+				"restored without being named",
 				what);
 		if (check_step(&p->rollback[i], f, what, e))
 			return -1;

@@ -85,6 +85,13 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 		doc_set_str(d, "host", s->host);
 		set_timeout(d, s->timeout_ms);
 		break;
+	case STEP_PACKAGE:
+		doc_set_str(d, "package", s->argv.v[0]);
+		if (s->argv.n > 1)
+			doc_set_str(d, "version", s->argv.v[1]);
+		doc_set_str(d, "host", s->host);
+		set_timeout(d, s->timeout_ms);
+		break;
 	case STEP_KIND_COUNT:
 		break;
 	}

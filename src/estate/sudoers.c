@@ -10,6 +10,7 @@
 #include "base/hash.h"
 #include "estate/check_argv.h"
 #include "estate/sudoers_read.h"
+#include "model/package.h"
 
 #define CHECKSUM "# checksum "
 #define CHECKSUM_DIGITS 16
@@ -130,6 +131,18 @@ static int service_lines(
 	return 0;
 }
 
+static int package_lines(struct strs *out, const char *name, const struct host *h, struct err *e)
+{
+	for (enum package_act act = 0; act < PACKAGE_ACT_COUNT; act++) {
+		struct strs argv = {0};
+
+		package_argv(&argv, name, act);
+		if (add_line(out, h->user[package_identity(act)], &argv, e))
+			return err_prefix(e, "package %s", name);
+	}
+	return 0;
+}
+
 static int all_lines(
 	struct strs *out, const struct catalogue *c, const struct host *h, struct err *e)
 {
@@ -142,6 +155,10 @@ static int all_lines(
 	}
 	for (size_t i = 0; i < h->managed_count; i++) {
 		if (managed_lines(out, &h->managed[i], h, e))
+			return -1;
+	}
+	for (size_t i = 0; i < h->packages.n; i++) {
+		if (package_lines(out, h->packages.v[i], h, e))
 			return -1;
 	}
 	for (size_t i = 0; i < h->service_count; i++) {

@@ -9,6 +9,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "model/package.h"
 
 /* ---- paths ---- */
 
@@ -344,6 +345,8 @@ const char *as_root_rule(const char *path, const char *args)
 		return "a pattern stands for many programs";
 	if (args && is_pattern(args))
 		return "a pattern in the arguments also matches blanks and ..";
+	if (package_is_rule(path, args))
+		return NULL;
 	class = class_of_program(path_base(path));
 	if (class == RUNS_ARGUMENTS || class == HAS_SHELL)
 		return "the program can start a shell";

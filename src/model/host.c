@@ -48,6 +48,7 @@ void host_finish(struct host *h)
 	for (size_t i = 0; i < h->service_count; i++)
 		free(h->services[i].unit);
 	free(h->services);
+	strs_finish(&h->packages);
 	strs_finish(&h->without);
 	strs_finish(&h->found);
 	free(h->behind);

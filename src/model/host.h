@@ -66,7 +66,8 @@ struct host {
 	size_t managed_count, managed_cap;
 	struct managed_service *services;
 	size_t service_count, service_cap;
-	struct strs without; /* checks not to run */
+	struct strs packages; /* that opsdeck may upgrade */
+	struct strs without;  /* checks not to run */
 	enum sudo_mode sudo;
 	struct strs found; /* the paths of the checks' `present` that exist there */
 	bool has_found;	   /* false if fleet.yml does not say */

@@ -19,6 +19,7 @@ static const char *const step_kinds[STEP_KIND_COUNT] = {
 	[STEP_REFERENCE] = "reference",
 	[STEP_COMMAND] = "command",
 	[STEP_SERVICE] = "service",
+	[STEP_PACKAGE] = "package",
 };
 NAMES_DEFINE(step_kind, step_kinds)
 

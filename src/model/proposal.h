@@ -11,7 +11,14 @@
 #include "base/strs.h"
 #include "model/host.h"
 
-enum step_kind { STEP_FILE, STEP_REFERENCE, STEP_COMMAND, STEP_SERVICE, STEP_KIND_COUNT };
+enum step_kind {
+	STEP_FILE,
+	STEP_REFERENCE,
+	STEP_COMMAND,
+	STEP_SERVICE,
+	STEP_PACKAGE,
+	STEP_KIND_COUNT
+};
 
 struct step {
 	enum step_kind kind;
@@ -25,7 +32,8 @@ struct step {
 	char salt[33]; /* secret: random, so that the plan's hash tells nothing of the content */
 	char *owner, *group; /* file; NULL if it is removed */
 	unsigned mode;	     /* file */
-	struct strs argv;    /* command; for a service: unit, then "restart" or "reload" */
+	/* command; service: unit, then "restart" or "reload"; package: name, perhaps a version */
+	struct strs argv;
 	int64_t timeout_ms;
 	int expect_exit; /* command */
 };

@@ -15,6 +15,7 @@ void target_release(struct target *t)
 	free(t->attrs);
 	free(t->content);
 	free(t->archive);
+	free(t->upgrade);
 	*t = (struct target){0};
 }
 
@@ -32,6 +33,8 @@ bool target_same(const struct target *bound, const struct target *now, char **wh
 			now->kind == TARGET_ABSENT     ? "the file is missing"
 			: bound->kind == TARGET_ABSENT ? "the file exists now"
 						       : "it is another kind of file now");
+	if (bound->kind == TARGET_PACKAGE && !str_eq(bound->hash, now->hash))
+		return differs(why, bound->path, "the simulation of its upgrade changed");
 	if (bound->kind != TARGET_FILE)
 		return true;
 	if (!str_eq(bound->hash, now->hash))

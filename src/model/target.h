@@ -13,7 +13,8 @@ enum target_kind {
 	TARGET_NONE, /* the step concerns no file */
 	TARGET_ABSENT,
 	TARGET_FILE,
-	TARGET_OTHER, /* link, folder, device: opsdeck does not replace it */
+	TARGET_OTHER,	/* link, folder, device: opsdeck does not replace it */
+	TARGET_PACKAGE, /* `path` is its name; `hash` covers what apt would do */
 };
 
 struct target {
@@ -31,6 +32,7 @@ struct target {
 	/* In a managed folder: the file as a tar archive, to restore it. NULL elsewhere. */
 	char *archive;
 	size_t archive_len;
+	char *upgrade; /* TARGET_PACKAGE: see change/upgrade_facts.h */
 };
 
 void target_release(struct target *t);

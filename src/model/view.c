@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
 #include "model/names.h"
 
@@ -42,4 +43,18 @@ void view_addn(
 
 	*l = (struct view_line){
 		.kind = kind, .old_no = old_no, .new_no = new_no, .text = xstrndup(text, n)};
+}
+
+void view_addf(struct view *v, enum view_kind kind, enum safe_mode mode, const char *fmt, ...)
+{
+	struct buf text = {0}, safe = {0};
+	va_list ap;
+
+	va_start(ap, fmt);
+	buf_vaddf(&text, fmt, ap);
+	va_end(ap);
+	safe_text(&safe, buf_str(&text), text.len, mode);
+	view_add(v, kind, buf_str(&safe));
+	buf_finish(&text);
+	buf_finish(&safe);
 }

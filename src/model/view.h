@@ -8,6 +8,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/safe.h"
+
 enum view_kind {
 	VIEW_TITLE,
 	VIEW_KEY,  /* name, TAB, value */
@@ -37,6 +39,9 @@ void view_finish(struct view *v);
 void view_add(struct view *v, enum view_kind kind, const char *text);
 void view_addn(
 	struct view *v, enum view_kind kind, int old_no, int new_no, const char *text, size_t n);
+/* The arguments may contain anything: the text is made safe to show. */
+void view_addf(struct view *v, enum view_kind kind, enum safe_mode mode, const char *fmt, ...)
+	__attribute__((format(printf, 4, 5)));
 const char *view_kind_name(enum view_kind k);
 bool view_kind_parse(const char *s, enum view_kind *out);
 

@@ -72,6 +72,7 @@ UNIT_TESTS = \
 	tests/unit/test_sudoers \
 	tests/unit/test_tar \
 	tests/unit/test_theme \
+	tests/unit/test_upgrade \
 	tests/unit/test_wire \
 	tests/unit/test_worker_pool \
 	tests/unit/test_yaml

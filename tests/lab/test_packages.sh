@@ -1,0 +1,179 @@
+#!/usr/bin/env bash
+# A package is upgraded on web1 and its service restarted, by keys; the commit is signed with GPG and pushed. Around
+# that: what is refused, outdated, undone, and cannot be undone. The host's only archive is built here.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
+
+add_file() { install -D -m "$1" /dev/stdin "$tmp/root/$2"; } # MODE PATH <content
+
+pack() # NAME VERSION [DEPENDS]: of the files added since the last call
+{
+	local deb=$tmp/archive/$1_$2.deb
+	add_file 644 DEBIAN/control <<-END
+		Package: $1
+		Source: lab
+		Version: $2
+		Architecture: all
+		Maintainer: Max <max@lab.example>
+		Description: for the lab
+		${3:+Depends: $3}
+	END
+	dpkg-deb -Znone --root-owner-group -b "$tmp/root" "$deb" >/dev/null
+	rm -r "$tmp/root"
+	printf '%s\nFilename: ./%s\nSize: %s\nSHA256: %.64s\n\n' "$(dpkg-deb -f "$deb")" "${deb##*/}" \
+		"$(stat -c %s "$deb")" "$(sha256sum <"$deb")" >>"$tmp/archive/index-$2"
+}
+
+release() # VERSION POSTINST [MORE_DEPENDS]
+{
+	pack lab-data "$1"
+	add_file 755 usr/sbin/lab-web <"$tmp/sleep"
+	add_file 644 usr/lib/systemd/system/lab-web.service <<<$'[Service]\nType=exec\nExecStart=/usr/sbin/lab-web infinity'
+	add_file 644 etc/lab-web.conf <<<"release $1"
+	add_file 644 DEBIAN/conffiles <<</etc/lab-web.conf
+	add_file 755 DEBIAN/postinst <<<$'#!/bin/sh\n'"$2"
+	pack lab-web "$1" "lab-data (= $1)${3:-}"
+}
+
+publish() # VERSION...
+{
+	on web1 sh -ec "cd /srv/archive; cat ${*/#/index-} >Packages; rm -rf /var/lib/apt/lists/*; apt-get -qq update"
+}
+
+# shellcheck disable=SC2016 # dpkg-query and the package's script expand these
+{
+	versions() { on web1 dpkg-query -W -f '${db:Status-Abbrev}${Version} ' lab-data lab-web; }
+	asks='echo "$DEBIAN_FRONTEND:$(cat)" >/run/answer; touch /run/reboot-required'
+}
+main_pid() { on web1 systemctl show -p MainPID --value lab-web.service; }
+
+upgrade() # NAME[, KEY: VALUE]
+{
+	propose luna <<-END
+		title: Upgrade the web service
+		rationale: The new version closes a hole.
+		runbook: updates
+		steps:
+		  - {package: $1, host: web1}
+		  - {service: lab-web.service, do: restart, host: web1}
+		verify:
+		  - {command: [/usr/bin/systemctl, is-active, lab-web.service], host: web1}
+	END
+}
+view() { deck max review "$id" </dev/null 2>&1 || true; }
+ends_as() # STATE: approve what review_words saw; the output is in $said
+{
+	said=$(approve max "$id" web1 2>&1) || true
+	say "$said"
+	same "$(proposal_state "$id")" "$1" "the state of $id"
+}
+
+fleet_yml()
+{
+	cat <<-END
+		estate: lab
+		sweep: {every: 10m, deadline: 2m}
+		hosts:
+		  bastion: {address: $("$lab" addr bastion), tags: [linux]}
+		  web1:
+		    address: $("$lab" addr web1)
+		    tags: [linux]
+		    packages: [lab-web]
+		    services: [{unit: lab-web.service, may: [restart]}]
+	END
+}
+
+all_hosts=(bastion web1) checks=(sudoers)
+estate_make
+remote_make
+
+mkdir -m 755 "$tmp/archive"
+on web1 cat /usr/bin/sleep >"$tmp/sleep"
+release 1.0 true
+pack lab-extra 2.0
+release 2.0 "$asks" ', lab-extra'
+release 3.0 'exit 1'
+tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
+on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] file:/srv/archive ./" >/etc/apt/sources.list'
+publish 1.0
+on web1 sh -ec 'apt-get -qqy install lab-web >/dev/null; echo mine >/etc/lab-web.conf
+	systemctl daemon-reload; systemctl start lab-web.service
+	systemd-run -q --service-type=exec -u borrower /usr/sbin/lab-web infinity' </dev/null
+
+say "what is refused"
+holds "$(upgrade lab-data 2>&1 || true)" 'web1 may not upgrade lab-data' "a package that fleet.yml does not name"
+id=$(upgrade lab-web)
+holds "$(view)" '1.0 is installed, and there is nothing to upgrade' "the newest version"
+publish 1.0 2.0
+on web1 apt-mark hold lab-web cron
+holds "$(view)" 'it is held' "a held package"
+on web1 apt-mark unhold lab-web
+
+say "a version that arrives after the review is not installed"
+review_words max "$id"
+publish 1.0 2.0 3.0
+ends_as outdated
+holds "$said" 'the simulation of its upgrade changed' "the reason"
+same "$(versions)" 'ii 1.0 ii 1.0 ' "the versions"
+
+say "an upgrade that fails is undone"
+review_words max "$id"
+ends_as rolled-back
+holds "$said" 'lab-web is half-configured 3.0' "the report"
+same "$(versions)" 'ii 1.0 ii 1.0 ' "the versions after the undo"
+
+say "the view, while another process holds the lock"
+sign_with gpg
+# shellcheck disable=SC2016 # Perl
+on web1 systemd-run -q -u locker perl -MFcntl -e 'open L, ">", "/var/lib/dpkg/lock-frontend";
+	fcntl L, F_SETLKW, my $all = pack "s x62", F_WRLCK or die; mkdir "/run/locked"; sleep'
+until_true 60 "the lock" on web1 test -e /run/locked
+id=$(upgrade 'lab-web, version: "2.0"')
+text=$(view)
+say "$text"
+for line in '^-lab-web 1.0' '^\+lab-web 2.0' '^\+lab-data 2.0' '^\+lab-extra 2.0 +new' '4 exact lines' \
+	'dpkg lock, held by .*perl' 'held packages.*cron' 'edited configuration.*/etc/lab-web.conf' \
+	'a later step restarts: lab-web.service' 'services to restart.*borrower.service' 'undo installs lab-web 1.0'; do
+	holds "$text" "$line" "the view"
+done
+lacks "$text" 'AS GOOD AS ROOT|reboot' "the view"
+
+say "max approves it in the cockpit"
+pid=$(main_pid)
+screen_open max max
+screen_wait "$id" 60
+keys 6 Enter
+screen_wait "$id +Upgrade the web service" 60
+screen_approve web1 'The advisory applies to us.'
+until_true 60 "apt, waiting for the lock" on web1 pgrep -f '^/usr/bin/apt-get .*Lock::Timeout'
+on web1 systemctl stop locker
+screen_wait 'committed as' 120
+screen_print
+screen_close
+same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions"
+[ "$(main_pid)" != "$pid" ] || fail "the service was not restarted"
+same "$(on web1 cat /etc/lab-web.conf)" mine "the edited configuration"
+same "$(on web1 cat /run/answer)" noninteractive: "what the package's script could read"
+signed_and_pushed "$id"
+record=$(remote_git show main)
+for line in 'lab-web is 2.0 \(was 1.0\)' 'A REBOOT IS NEEDED' 'borrower.service STILL NEEDS A RESTART' \
+	'/etc/lab-web.conf was kept'; do
+	holds "$record" "$line" "the record"
+done
+
+say "without the old version there is no undo, until the archive has it again"
+publish 3.0
+id=$(upgrade lab-web)
+text=$(view)
+for line in 'NO UNDO: the archive no longer has lab-web 2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
+	holds "$text" "$line" "the view"
+done
+review_words max "$id"
+ends_as held
+holds "$said" 'undo failed: .*the archive no longer has lab-web 2.0' "the reason"
+publish 2.0 3.0
+deck max reconcile "$id" --undo "The archive has it again." </dev/null || true
+same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions after reconciling"
+say "done"
