@@ -17,6 +17,7 @@
 #include "core/incoming.h"
 #include "core/refs.h"
 #include "core/remote.h"
+#include "core/roles.h"
 #include "estate/intent.h"
 #include "judge/worker_pool.h"
 #include "port/repo/repo.h"
@@ -51,6 +52,8 @@ static int load(
 	strs_finish(&left_out);
 	if (rc)
 		commit_data_finish(out);
+	else
+		user_for_local_hosts(out->intent->fleet, core->on_demand);
 	return rc;
 }
 

@@ -2,6 +2,7 @@
 
 #include "cmd/ask.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -104,4 +105,28 @@ bool ask_word(const char *question, const char *word)
 
 	free(line);
 	return same;
+}
+
+bool ask_secret(const char *question, char *out, size_t size)
+{
+	struct termios was, quiet;
+	ssize_t n;
+
+	if (!ask_possible() || tcgetattr(STDIN_FILENO, &was))
+		return false;
+	/* ^C only ends the line, so that echo is on again before it ends the program. */
+	quiet = was;
+	quiet.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
+	quiet.c_cc[VEOL] = was.c_cc[VINTR];
+	if (tcsetattr(STDIN_FILENO, TCSAFLUSH, &quiet))
+		return false;
+	out_printf("%s ", question);
+	fflush(stdout);
+	n = read(STDIN_FILENO, out, size - 1);
+	tcsetattr(STDIN_FILENO, TCSAFLUSH, &was);
+	out_printf("\n");
+	if (n > 0 && (cc_t)out[n - 1] == was.c_cc[VINTR])
+		raise(SIGINT);
+	out[n > 1 && out[n - 1] == '\n' ? n : 0] = '\0';
+	return *out;
 }

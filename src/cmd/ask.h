@@ -16,5 +16,8 @@ bool ask_read(const char *s, size_t n);
 char *ask_line(const char *question);
 /* True only if the user types exactly `word`. */
 bool ask_word(const char *question, const char *word);
+/* Read a line without showing it, and keep its newline. False if it is empty or does not fit. No
+ * other copy is made; the caller wipes `out`. */
+bool ask_secret(const char *question, char *out, size_t size);
 
 #endif

@@ -50,10 +50,10 @@ struct snapshot;
 	X(EXPLAIN, "explain", NULL, "show step by step how the result came about")                 \
 	X(RECORD, "record", NULL, "print the output as a sample for the check's folder")           \
 	X(KNOWN_HOSTS, "known-hosts", "FILE", "copy the fleet's host keys from this file")         \
-	X(SCAN, "scan", "HOST", "see what HOST runs and add tags and params for it")               \
-	X(FROM_ANSIBLE, "from-ansible", "[FILE]", "start with the hosts of an Ansible inventory")  \
+	X(NO_SUDO, "no-sudo", NULL, "only look at the hosts, and never call sudo there")           \
+	X(FROM_ANSIBLE, "from-ansible", "[FILE]", "take the hosts of an Ansible inventory")        \
 	X(RUN, "run", NULL, "let Ansible run the inventory's scripts and plugins")                 \
-	X(FROM_SSH_CONFIG, "from-ssh-config", "[FILE]", "start with the hosts that ssh knows")     \
+	X(FROM_SSH_CONFIG, "from-ssh-config", "[FILE]", "take the hosts that ssh knows")           \
 	X(YES, "yes", NULL, "do not ask for confirmation")                                         \
 	X(SHOWN, "shown", "HASH", "hash of what you reviewed, as printed with it")                 \
 	X(PLAN, "plan", "HASH", "hash of the plan, as the review printed it")                      \
@@ -158,6 +158,6 @@ extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_find
 	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,
 	cmd_policy_explain, cmd_freeze, cmd_unfreeze, cmd_commit, cmd_incoming, cmd_accept,
 	cmd_sudoers, cmd_log, cmd_audit_list, cmd_audit_verify, cmd_check_config, cmd_setup,
-	cmd_info, cmd_stop, cmd_worker;
+	cmd_info, cmd_stop, cmd_worker, cmd_enrol;
 
 #endif

@@ -16,9 +16,13 @@
 #include "cmd/init_ansible.h"
 #include "cmd/init_files.h"
 #include "cmd/init_keys.h"
-#include "cmd/init_scan.h"
 #include "cmd/init_ssh.h"
 #include "cmd/out.h"
+#include "cmd/worktree.h"
+#include "codec/doc.h"
+#include "estate/fleet.h"
+#include "estate/fleet_edit.h"
+#include "estate/intent.h"
 #include "port/repo/repo.h"
 
 #define NAME_MAX_LEN 63
@@ -96,6 +100,7 @@ static int refuse_others(const char *dir, struct err *e)
 struct plan {
 	const char *dir;
 	const char *file; /* to read hosts from; NULL = the default */
+	char *ssh_config; /* `file` as an absolute path, if it is one for ssh */
 	char *name;	  /* this machine's */
 	struct import_hosts found;
 	struct buf hosts;
@@ -103,6 +108,7 @@ struct plan {
 
 static void plan_finish(struct plan *p)
 {
+	free(p->ssh_config);
 	free(p->name);
 	import_hosts_finish(&p->found);
 	buf_finish(&p->hosts);
@@ -156,10 +162,11 @@ static int read_words(const struct cmd *c, struct plan *p, struct err *e)
 	if (!from)
 		return err_set(e, ERR_INPUT, "usage: opsdeck init DIR");
 	p->dir = ".";
-	return is_empty(".") ? 0
-			     : err_set(e, ERR_INPUT,
-				       "this folder is not empty: say which DIR the ops repo "
-				       "shall be made in");
+	return is_empty(".") || has_file(".", "fleet.yml")
+		       ? 0
+		       : err_set(e, ERR_INPUT,
+				 "this folder is not empty: say which DIR the ops repo "
+				 "shall be made in");
 }
 
 static void tell_left_out(const struct strs *left_out)
@@ -176,12 +183,11 @@ static int find_hosts(const struct cmd *c, struct plan *p, struct err *e)
 
 	if (!ansible && !c->option[OPTION_FROM_SSH_CONFIG])
 		return 0;
-	if (has_file(p->dir, "fleet.yml"))
-		return err_set(e, ERR_CONFLICT,
-			"%s is an ops repo already: hosts are taken over into a new one", p->dir);
 	if (ansible ? init_from_ansible(&p->found, p->file, c->option[OPTION_RUN], e)
 		    : init_from_ssh_config(&p->found, p->file, e))
 		return -1;
+	if (!ansible && p->file)
+		p->ssh_config = realpath(p->file, NULL);
 	tell_left_out(&p->found.left_out);
 	if (!p->found.n)
 		return err_set(e, ERR_MISSING, "no host was found that fleet.yml can take");
@@ -189,6 +195,17 @@ static int find_hosts(const struct cmd *c, struct plan *p, struct err *e)
 		out_note("left out: %s is this machine", p->name);
 	import_hosts_write(&p->hosts, &p->found, 2);
 	return 0;
+}
+
+static void tell_next(const struct plan *p)
+{
+	out_printf("next: ");
+	if (!str_eq(p->dir, "."))
+		out_printf("cd %s && ", p->dir);
+	out_printf("opsdeck%s", p->found.n ? " enrol --all" : "");
+	if (p->ssh_config)
+		out_printf(" --from-ssh-config=%s", p->ssh_config);
+	out_printf("\n");
 }
 
 static void tell_hosts(const struct import_hosts *f)
@@ -219,18 +236,43 @@ static void tell(const struct plan *p, const char *dir, bool made)
 		return;
 	}
 	out_printf("made an ops repo in %s that watches this machine", dir);
-	if (p->hosts.len) {
-		out_printf(" and %zu host%s\n", p->found.n, p->found.n == 1 ? "" : "s");
+	if (p->found.n)
+		out_printf(" and %zu host%s", p->found.n, p->found.n == 1 ? "" : "s");
+	out_printf("\n");
+	tell_hosts(&p->found);
+	tell_next(p);
+}
+
+/* Add the hosts that the fleet.yml of an existing ops repo lacks. */
+static int add_hosts(struct plan *p, char *dir, struct err *e)
+{
+	struct buf before = {0}, after = {0};
+	struct doc *changes = doc_new_map();
+	struct fleet *fleet = NULL;
+	int rc = intent_dir_read(dir, "fleet.yml", &before, e);
+
+	if (!rc)
+		rc = fleet_read(&fleet, buf_str(&before), before.len, "fleet.yml", e);
+	for (size_t i = 0; !rc && i < fleet->host_count; i++)
+		import_host_drop(&p->found, fleet->hosts[i].name);
+	for (size_t i = 0; i < p->found.n; i++)
+		doc_set(changes, p->found.v[i].name, import_host_entry(&p->found.v[i]));
+	if (rc || fleet_edit(&after, buf_str(&before), before.len, "fleet.yml", changes, e) ||
+		worktree_write_fleet(dir, &before, &after, e)) {
+		rc = -1;
+	} else if (p->found.n) {
+		out_printf("added %zu host%s to %s/fleet.yml, not committed yet\n", p->found.n,
+			p->found.n == 1 ? "" : "s", dir);
 		tell_hosts(&p->found);
-		out_printf("next: cd %s, then for each: opsdeck trust HOST, opsdeck init --scan "
-			   "HOST\n",
-			p->dir);
+		tell_next(p);
 	} else {
-		out_printf("\nnext: ");
-		if (!str_eq(p->dir, "."))
-			out_printf("cd %s && ", p->dir);
-		out_printf("opsdeck\n");
+		out_printf("%s has all of these hosts already: nothing was changed\n", dir);
 	}
+	fleet_free(fleet);
+	doc_free(changes);
+	buf_finish(&before);
+	buf_finish(&after);
+	return rc;
 }
 
 static int make(struct cmd *c, struct plan *p, struct err *e)
@@ -244,8 +286,9 @@ static int make(struct cmd *c, struct plan *p, struct err *e)
 	dir = realpath(p->dir, NULL);
 	if (!dir)
 		return err_sys(e, errno, "%s", p->dir);
-	rc = make_repo(dir, p->name, p->hosts.len ? buf_str(&p->hosts) : NULL, &made, e);
-	if (!rc)
+	if (p->found.n && has_file(dir, "fleet.yml"))
+		rc = add_hosts(p, dir, e);
+	else if (!(rc = make_repo(dir, p->name, p->found.n ? buf_str(&p->hosts) : NULL, &made, e)))
 		tell(p, dir, made);
 	if (!rc && c->option[OPTION_KNOWN_HOSTS])
 		rc = init_take_keys(c, dir, e);
@@ -255,13 +298,9 @@ static int make(struct cmd *c, struct plan *p, struct err *e)
 
 static int run_init(struct cmd *c, struct err *e)
 {
-	struct plan p;
-	int rc;
+	struct plan p = {.name = machine_name()};
+	int rc = read_words(c, &p, e) ? -1 : make(c, &p, e);
 
-	if (c->option[OPTION_SCAN])
-		return init_scan(c, e);
-	p = (struct plan){.name = machine_name()};
-	rc = read_words(c, &p, e) ? -1 : make(c, &p, e);
 	plan_finish(&p);
 	return rc;
 }
@@ -271,8 +310,8 @@ const struct cmd_row cmd_init = {
 	.args = "[DIR] [FILE]",
 	.help = "create an ops repo that watches this machine",
 	.group = GROUP_ESTATE,
-	.options = OPT(SCAN) | OPT(FROM_ANSIBLE) | OPT(RUN) | OPT(FROM_SSH_CONFIG) |
-		   OPT(KNOWN_HOSTS) | OPT(YES),
+	.options =
+		OPT(FROM_ANSIBLE) | OPT(RUN) | OPT(FROM_SSH_CONFIG) | OPT(KNOWN_HOSTS) | OPT(YES),
 	.max_args = 2,
 	.run = run_init,
 };

@@ -3,11 +3,9 @@
 #include "cmd/init_ssh.h"
 
 #include <glob.h>
-#include <limits.h>
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "base/buf.h"
@@ -23,8 +21,6 @@
 #define ANSWER_MAX ((size_t)1 << 20)
 #define DEADLINE_MS 10000
 #define FAILURES_MAX 10 /* in a row: ssh itself is failing, not the hosts */
-
-#define UNNAMED "opsdeck-unnamed" /* stands for a login that is not configured */
 
 static int read_file(struct buf *out, const char *path, struct err *e)
 {
@@ -71,6 +67,26 @@ static int include(
 	return rc;
 }
 
+int init_ssh_names(struct strs *names, struct strs *places, const char *file, struct err *e)
+{
+	const struct passwd *me = getpwuid(getuid()); /* ssh ignores $HOME too */
+	struct buf text;
+	size_t bytes = 0;
+	char *path;
+	int rc;
+
+	if (!me)
+		return err_set(
+			e, ERR_MISSING, "uid %ld has no login: ssh needs one", (long)getuid());
+	path = file ? xstrdup(file) : path_join(me->pw_dir, ".ssh/config");
+	rc = read_file(&text, path, e);
+	if (!rc)
+		rc = ssh_config_names(names, places, buf_str(&text), path, include, &bytes, e);
+	buf_finish(&text);
+	free(path);
+	return rc;
+}
+
 /* ---- running ssh -G ---- */
 
 struct asking {
@@ -82,8 +98,6 @@ struct asking {
 	char **answers;	      /* one for each of asked; NULL = ssh failed */
 	struct strs failures; /* "NAME: why" */
 	size_t failures_in_a_row;
-	struct strs unsure;  /* of asked: the login is our own, perhaps only by default */
-	struct strs unnamed; /* of unsure: no login is configured */
 };
 
 static void asking_finish(struct asking *a)
@@ -96,8 +110,6 @@ static void asking_finish(struct asking *a)
 	strs_finish(&a->places);
 	strs_finish(&a->asked);
 	strs_finish(&a->failures);
-	strs_finish(&a->unsure);
-	strs_finish(&a->unnamed);
 }
 
 static int on_answer(void *arg, size_t i, struct child_result *r, struct err *e)
@@ -122,71 +134,23 @@ static int on_answer(void *arg, size_t i, struct child_result *r, struct err *e)
 	return err_set(e, ERR_INPUT, "%s", a->failures.v[a->failures.n - a->failures_in_a_row]);
 }
 
-static int on_login(void *arg, size_t i, struct child_result *r, struct err *e)
-{
-	struct asking *a = arg;
-	char *user = ssh_config_value(buf_str(&r->out), "user");
-
-	(void)e;
-	if (str_eq(user, UNNAMED))
-		strs_add(&a->unnamed, a->unsure.v[i]);
-	free(user);
-	return 0;
-}
-
-static int ask(const struct asking *a, const char *file, const struct strs *hosts, tool_done_fn *fn,
-	struct err *e)
+static int ask(struct asking *a, struct err *e)
 {
 	struct strs argv = {0};
-	const struct tool_spec spec = {
-		.argv = &argv, .items = hosts, .out_max = ANSWER_MAX, .deadline_ms = DEADLINE_MS};
+	const struct tool_spec spec = {.argv = &argv,
+		.items = &a->asked,
+		.out_max = ANSWER_MAX,
+		.deadline_ms = DEADLINE_MS};
 	int rc;
 
 	strs_add(&argv, a->ssh);
 	strs_add(&argv, "-TG");
 	strs_add(&argv, "-oIgnoreUnknown=*"); /* otherwise UseKeychain from macOS is an error */
-	if (file)
-		strs_addf(&argv, "-F%s", file);
-	strs_add(&argv, "--");
-	rc = tool_run(&spec, fn, (void *)(uintptr_t)a, e);
-	strs_finish(&argv);
-	return rc;
-}
-
-/* Find hosts whose login is our own. ssh also prints it if no login is configured. */
-static void find_unsure(struct strs *out, const struct asking *a, const char *own)
-{
-	for (size_t i = 0; i < a->asked.n; i++) {
-		char *user = a->answers[i] ? ssh_config_value(a->answers[i], "user") : NULL;
-
-		if (str_eq(user, own))
-			strs_add(out, a->asked.v[i]);
-		free(user);
-	}
-}
-
-/* Run ssh again with `User UNNAMED` appended to the configuration. ssh prints UNNAMED for hosts
- * that have no configured login. `file` and `text` are the user's configuration. */
-static int ask_logins(struct asking *a, const char *file, const struct buf *text, struct err *e)
-{
-	struct buf config = {.max = FILE_MAX + PATH_MAX};
-	int fd = memfd_create("opsdeck", MFD_CLOEXEC);
-	char *path = xasprintf("/proc/%ld/fd/%d", (long)getpid(), fd);
-	int rc;
-
 	if (a->file)
-		buf_add(&config, text->data, text->len);
-	else
-		buf_addf(&config, "Include \"%s\"\nInclude /etc/ssh/ssh_config", file);
-	buf_adds(&config, "\nMatch all\nUser " UNNAMED "\n");
-	if (fd < 0 || write(fd, config.data, config.len) != (ssize_t)config.len)
-		rc = err_set(e, ERR_FAIL, "cannot hold the configuration in memory");
-	else
-		rc = ask(a, path, &a->unsure, on_login, e);
-	if (fd >= 0)
-		close(fd);
-	free(path);
-	buf_finish(&config);
+		strs_addf(&argv, "-F%s", a->file);
+	strs_add(&argv, "--");
+	rc = tool_run(&spec, on_answer, a, e);
+	strs_finish(&argv);
 	return rc;
 }
 
@@ -201,24 +165,16 @@ static void take(struct import_hosts *out, const struct asking *a)
 		char *user = answer ? ssh_config_value(answer, "user") : NULL;
 
 		if (answer)
-			ssh_config_take(out, name, a->places.v[i], answer,
-				strs_has(&a->unnamed, name) ? NULL : user);
+			ssh_config_take(out, name, a->places.v[i], answer, user);
 		free(user);
 	}
 	strs_copy(&out->left_out, &a->failures);
 }
 
-static int read_hosts(
-	struct import_hosts *out, struct asking *a, const struct passwd *me, struct err *e)
+static int read_hosts(struct import_hosts *out, struct asking *a, struct err *e)
 {
-	char *path = a->file ? xstrdup(a->file) : path_join(me->pw_dir, ".ssh/config");
-	struct buf text;
-	size_t bytes = 0;
-	int rc = read_file(&text, path, e);
-
-	if (!rc)
-		rc = ssh_config_names(
-			&a->names, &a->places, buf_str(&text), path, include, &bytes, e);
+	if (init_ssh_names(&a->names, &a->places, a->file, e))
+		return -1;
 	for (size_t i = 0; i < a->names.n; i++) {
 		char *name = import_name(a->names.v[i]);
 
@@ -227,22 +183,14 @@ static int read_hosts(
 		free(name);
 	}
 	a->answers = xcalloc(a->asked.n + 1, sizeof *a->answers);
-	if (!rc)
-		rc = ask(a, a->file, &a->asked, on_answer, e);
-	if (!rc)
-		find_unsure(&a->unsure, a, me->pw_name);
-	if (!rc && a->unsure.n)
-		rc = ask_logins(a, path, &text, e);
-	if (!rc)
-		take(out, a);
-	buf_finish(&text);
-	free(path);
-	return rc;
+	if (ask(a, e))
+		return -1;
+	take(out, a);
+	return 0;
 }
 
 int init_from_ssh_config(struct import_hosts *out, const char *file, struct err *e)
 {
-	const struct passwd *me = getpwuid(getuid()); /* ssh ignores $HOME too */
 	struct asking a = {.ssh = tool_find("ssh")};
 	int rc;
 
@@ -251,10 +199,8 @@ int init_from_ssh_config(struct import_hosts *out, const char *file, struct err 
 	if (!a.ssh)
 		rc = err_set(
 			e, ERR_MISSING, "--from-ssh-config asks ssh, which is not installed here");
-	else if (!me)
-		rc = err_set(e, ERR_MISSING, "uid %ld has no login: ssh needs one", (long)getuid());
 	else
-		rc = read_hosts(out, &a, me, e);
+		rc = read_hosts(out, &a, e);
 	asking_finish(&a);
 	return rc;
 }

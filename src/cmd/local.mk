@@ -16,6 +16,10 @@ libcore_a_SOURCES += \
 	src/cmd/check_lint.c src/cmd/check_new.c src/cmd/check_table.c \
 	src/cmd/cmd.c src/cmd/cmd.h \
 	src/cmd/diff.c \
+	src/cmd/enrol.c src/cmd/enrol_int.h \
+	src/cmd/enrol_commit.c src/cmd/enrol_hosts.c src/cmd/enrol_install.c \
+	src/cmd/enrol_login.c src/cmd/enrol_plan.c \
+	src/cmd/own_ssh.c src/cmd/own_ssh.h src/cmd/own_sudo.c src/cmd/own_sudo.h \
 	src/cmd/findings.c \
 	src/cmd/incoming.c \
 	src/cmd/incoming.h \
@@ -29,8 +33,6 @@ libcore_a_SOURCES += \
 	src/cmd/init_fit.h \
 	src/cmd/init_keys.c \
 	src/cmd/init_keys.h \
-	src/cmd/init_scan.c \
-	src/cmd/init_scan.h \
 	src/cmd/init_ssh.c \
 	src/cmd/init_ssh.h \
 	src/cmd/metrics.c \

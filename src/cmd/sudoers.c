@@ -9,6 +9,7 @@
 #include "cmd/out.h"
 #include "cmd/place.h"
 #include "cmd/worktree.h"
+#include "core/roles.h"
 #include "estate/sudoers.h"
 #include "estate/sudoers_install.h"
 #include "estate/intent.h"
@@ -97,6 +98,7 @@ static int run_sudoers(struct cmd *c, struct err *e)
 			"--script");
 	if (load(c, &in, e))
 		return -1;
+	user_for_local_hosts(in->fleet, !c->place.config);
 	rc = render(c, in, &text, e);
 	if (!rc && !text.len)
 		out_note("%s needs no " SUDOERS_FILE, c->args[0]);

@@ -32,6 +32,7 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_accept,
 
 	&cmd_init,
+	&cmd_enrol,
 	&cmd_trust,
 	&cmd_sudoers,
 	&cmd_check_config,

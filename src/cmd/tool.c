@@ -106,22 +106,30 @@ static void start_next(struct run *r)
 	struct tools *t = r->all;
 	const struct tool_spec *s = t->spec;
 	struct strs argv = {0};
+	struct buf input = {0};
 
 	if (t->next == s->items->n)
 		return;
 	r->item = t->next++;
-	strs_copy(&argv, s->argv);
-	strs_add(&argv, s->items->v[r->item]);
+	if (s->prepare) {
+		s->prepare(t->arg, r->item, &argv, &input);
+	} else {
+		strs_copy(&argv, s->argv);
+		strs_add(&argv, s->items->v[r->item]);
+	}
 	if (child_start(&r->child, t->loop,
 		    &(struct child_spec){.argv = (const char *const *)argv.v,
 			    .env = (const char *const *)t->env.v,
 			    .dir = s->dir,
+			    .input = input.data,
+			    .input_len = input.len,
 			    .out_max = s->out_max,
 			    .err_max = s->out_max,
 			    .flood_max = s->out_max,
 			    .deadline_ms = s->deadline_ms},
 		    on_done, r, t->e))
 		stop(t);
+	buf_finish(&input);
 	strs_finish(&argv);
 }
 

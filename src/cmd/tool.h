@@ -11,6 +11,7 @@
 #include "base/err.h"
 #include "base/strs.h"
 
+struct buf;
 struct child_result;
 
 /* Find a program on $PATH, ignoring relative folders. Heap, or NULL if it is not installed. */
@@ -23,6 +24,8 @@ struct tool_spec {
 	const char *dir;	  /* NULL = current folder */
 	size_t out_max;		  /* a run that prints more is killed */
 	int64_t deadline_ms;	  /* of each run */
+	/* Instead of `argv`: fills in all arguments and the input of an item's run. */
+	void (*prepare)(void *arg, size_t item, struct strs *argv, struct buf *input);
 };
 
 /* Called after each run. Return -1 with an error to stop all other runs. */

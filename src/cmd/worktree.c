@@ -3,6 +3,7 @@
 #include "cmd/worktree.h"
 
 #include <stdlib.h>
+#include <sys/stat.h>
 
 #include "base/file.h"
 #include "base/mem.h"
@@ -19,4 +20,22 @@ char *worktree_dir(const struct cmd *c)
 	dir = file_exists(fleet) ? xstrdup(c->place.repo) : place_around();
 	free(fleet);
 	return dir;
+}
+
+int worktree_write_fleet(
+	const char *dir, const struct buf *before, const struct buf *after, struct err *e)
+{
+	char *path = path_join(dir, "fleet.yml");
+	struct buf now = {0};
+	struct stat st;
+	int rc = file_read(&now, path, BUF_MAX_DEFAULT, e);
+
+	if (!rc && !str_eq(buf_str(&now), buf_str(before)))
+		rc = err_set(e, ERR_CONFLICT, "%s was edited meanwhile: try again", path);
+	if (!rc && !str_eq(buf_str(&now), buf_str(after)))
+		rc = file_write(path, after->data, after->len,
+			stat(path, &st) ? 0644 : st.st_mode & 07777, e);
+	buf_finish(&now);
+	free(path);
+	return rc;
 }

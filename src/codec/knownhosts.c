@@ -414,6 +414,12 @@ void known_hosts_line(struct buf *out, const char *host, int port, const void *k
 
 size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const char *host, int port)
 {
+	return known_hosts_export_as(out, k, host, port, host, port);
+}
+
+size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const char *host,
+	int port, const char *new_host, int new_port)
+{
 	struct buf name = {0};
 	size_t count = 0;
 
@@ -425,7 +431,7 @@ size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const ch
 			continue;
 		if (e->marker == MARKER_REVOKED)
 			buf_adds(out, "@revoked ");
-		known_hosts_line(out, host, port, e->key.data, e->key.len);
+		known_hosts_line(out, new_host, new_port, e->key.data, e->key.len);
 		count++;
 	}
 	buf_finish(&name);

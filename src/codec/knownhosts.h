@@ -47,6 +47,9 @@ void known_hosts_algorithms(
 /* Write the host's keys as new lines for exactly this name, revoked ones as @revoked, to copy them
  * into another known_hosts. Return their number. */
 size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const char *host, int port);
+/* The same, for another name. */
+size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const char *host,
+	int port, const char *new_host, int new_port);
 
 /* Write "[host]:2222 ssh-ed25519 AAAA...\n", or "host ssh-..." for port 22. */
 void known_hosts_line(struct buf *out, const char *host, int port, const void *key, size_t n);

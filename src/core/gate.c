@@ -29,12 +29,12 @@ static bool is_audited(enum request request)
 	case REQUEST_NEWS:
 	case REQUEST_INCOMING:
 	case REQUEST_INFO:
+	case REQUEST_KEYS: /* its handler audits the keys that it adds */
 	case REQUEST_EXPLAIN:
 	case REQUEST_COUNT:
 		return false;
 	case REQUEST_SWEEP:
 	case REQUEST_CHECK_RUN:
-	case REQUEST_SCAN:
 	case REQUEST_PROPOSE:
 	case REQUEST_WITHDRAW:
 	case REQUEST_REVIEW:

@@ -211,3 +211,11 @@ bool user_person(struct repo_person *out, const char *user, uid_t uid)
 	out->email = xasprintf("%s@%s", user, uname(&u) == 0 ? u.nodename : "localhost");
 	return true;
 }
+
+void user_for_local_hosts(struct fleet *f, bool on_demand)
+{
+	char *me = on_demand ? user_name(geteuid()) : NULL;
+
+	fleet_set_local_logins(f, me);
+	free(me);
+}

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
+#include "model/host.h"
 #include "model/request.h"
 
 struct repo_person;
@@ -32,6 +33,8 @@ bool roles_agent_separated(const struct server_config *config, bool on_demand, u
 
 /* The login name, or the uid in decimal if there is none. Heap. */
 char *user_name(uid_t uid);
+/* A server that starts on demand runs the commands of this machine as our own user. */
+void user_for_local_hosts(struct fleet *f, bool on_demand);
 
 /* Fill in the author of a commit from the login alone: max <max@bastion>. Return false for the
  * server's own user, whose name and address git's configuration has. */

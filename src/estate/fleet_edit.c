@@ -16,16 +16,17 @@
 #define WIDTH 80
 #define INDENT 2
 
-struct insertion {
-	size_t at; /* in the old text */
+struct splice {
+	size_t at, end; /* the part of the old text that is replaced */
+	size_t order;
 	struct buf text;
 };
 
 struct edit {
 	const char *text;
 	size_t n;
-	struct insertion v[4];
-	size_t count;
+	struct splice *v;
+	size_t count, cap;
 };
 
 /* ---- finding places ---- */
@@ -121,218 +122,211 @@ static size_t block_end(const struct edit *x, size_t at, size_t indent, bool das
 	return end;
 }
 
-static struct buf *insert(struct edit *x, size_t at)
-{
-	struct insertion *i = &x->v[x->count++];
-
-	i->at = at;
-	return &i->text;
-}
-
-/* ---- writing values ---- */
-
-static void put_list(struct buf *out, const struct strs *tags, const char *sep)
-{
-	for (size_t i = 0; i < tags->n; i++) {
-		buf_adds(out, i ? sep : "");
-		yaml_write_word(out, tags->v[i]);
-	}
-}
-
-static void put_flow_params(struct buf *out, const struct doc *params)
-{
-	for (size_t i = 0; i < doc_len(params); i++) {
-		buf_adds(out, i ? ", " : "");
-		yaml_write_word(out, doc_key(params, i));
-		buf_adds(out, ": ");
-		yaml_write_flow(out, doc_value(params, i));
-	}
-}
-
-/* Write a value that is too wide for one line as a block. */
-static void put_block_params(struct buf *out, const struct doc *params, size_t indent)
-{
-	for (size_t i = 0; i < doc_len(params); i++) {
-		struct buf value = {0};
-		const char *s;
-
-		buf_addf(out, "%*s", (int)indent, "");
-		yaml_write_word(out, doc_key(params, i));
-		yaml_write_flow(&value, doc_value(params, i));
-		if (indent + strlen(doc_key(params, i)) + value.len + 2 <= WIDTH ||
-			!doc_len(doc_value(params, i))) {
-			buf_addf(out, ": %s\n", buf_str(&value));
-			buf_finish(&value);
-			continue;
-		}
-		buf_reset(&value);
-		yaml_write(&value, doc_value(params, i));
-		buf_adds(out, ":\n");
-		for (s = buf_str(&value); *s; s += strcspn(s, "\n") + 1)
-			buf_addf(out, "%*s%.*s\n", (int)indent + INDENT, "", (int)strcspn(s, "\n"),
-				s);
-		buf_finish(&value);
-	}
-}
-
-/* ---- inserting ---- */
-
-/* Insert after the last word of a [...] or {...}. */
-static struct buf *insert_flow(struct edit *x, size_t open)
-{
-	size_t end = flow_end(x, open);
-	struct buf *out = insert(x, end);
-
-	buf_adds(out, strchr("[{", x->text[end - 1]) ? "" : x->text[end - 1] == ',' ? " " : ", ");
-	return out;
-}
-
-static struct buf *insert_line(struct edit *x, size_t end)
-{
-	struct buf *out = insert(x, end);
-
-	if (end && x->text[end - 1] != '\n')
-		buf_addc(out, '\n');
-	return out;
-}
-
 static bool is_flow(const struct edit *x, const struct doc *d, size_t *at)
 {
 	*at = offset_of(x, doc_line(d), doc_col(d));
 	return *at < x->n && strchr("[{", x->text[*at]);
 }
 
-/* Insert a new key of the host. *indent is 0 if the host is written as {...}. */
-static struct buf *insert_key(struct edit *x, const struct doc *host, size_t *indent)
+static size_t key_offset(const struct edit *x, const struct doc *map, size_t i)
 {
-	size_t at, first;
-
-	*indent = 0;
-	if (is_flow(x, host, &at))
-		return insert_flow(x, at);
-	first = offset_of(x, doc_key_line(host, 0), doc_key_col(host, 0));
-	*indent = first - line_begin(x, first);
-	return insert_line(x, block_end(x, first, *indent, false));
+	return offset_of(x, doc_key_line(map, i), doc_key_col(map, i));
 }
 
-static void add_scalar_tags(
-	struct edit *x, const struct doc *tags, size_t at, const struct strs *add)
+/* Return where a value ends; for a block, before its last newline. */
+static size_t value_end(const struct edit *x, const struct doc *d)
 {
-	size_t end = at < x->n && strchr("\"'", x->text[at]) ? quoted_end(x, at)
-							     : at + doc_str_len(tags);
-	struct buf *out;
+	size_t at;
 
-	buf_addc(insert(x, at), '[');
-	out = insert(x, end);
-	buf_adds(out, ", ");
-	put_list(out, add, ", ");
-	buf_addc(out, ']');
+	if (is_flow(x, d, &at)) {
+		for (at = flow_end(x, at); at < x->n && !strchr("]}", x->text[at]);)
+			at = x->text[at] == '#' ? line_end(x, at) : at + 1;
+		return at + (at < x->n);
+	}
+	if (doc_len(d)) {
+		at = block_end(x, at, at - line_begin(x, at), doc_kind(d) == DOC_LIST);
+		return at - (x->text[at - 1] == '\n');
+	}
+	if (at < x->n && strchr("\"'", x->text[at]))
+		return quoted_end(x, at);
+	while (at < x->n && !strchr(" \t\r\n,]}", x->text[at]))
+		at++;
+	return at;
 }
 
-static void add_tags(struct edit *x, const struct doc *host, const struct strs *add)
-{
-	const struct doc *tags = doc_get(host, "tags");
-	size_t at, indent;
-	struct buf *out;
+/* ---- writing values ---- */
 
-	if (!tags) {
-		out = insert_key(x, host, &indent);
-		buf_addf(out, "%*stags: [", (int)indent, "");
-		put_list(out, add, ", ");
-		buf_adds(out, indent ? "]\n" : "]");
-	} else if (is_flow(x, tags, &at)) {
-		put_list(insert_flow(x, at), add, ", ");
-	} else if (doc_kind(tags) == DOC_STRING) {
-		add_scalar_tags(x, tags, at, add);
+static void put_flow_entry(struct buf *out, const char *key, const struct doc *value)
+{
+	yaml_write_word(out, key);
+	buf_adds(out, ": ");
+	yaml_write_flow(out, value);
+}
+
+/* Write "KEY: VALUE" without indent before it or newline after it. Maps, and lists that are too
+ * wide for one line, become blocks. */
+static void put_block_entry(
+	struct buf *out, const char *key, const struct doc *value, size_t indent)
+{
+	bool map = doc_kind(value) == DOC_MAP;
+	struct buf line = {0};
+
+	put_flow_entry(&line, key, value);
+	if (!doc_len(value) || (!map && indent + line.len <= WIDTH)) {
+		buf_adds(out, buf_str(&line));
 	} else {
-		size_t begin = line_begin(x, at), end = begin;
-
-		while (end < x->n && x->text[end] == ' ')
-			end++;
-		indent = end - begin;
-		out = insert_line(x, block_end(x, at, indent, true));
-		for (size_t i = 0; i < add->n; i++) {
-			buf_addf(out, "%*s- ", (int)indent, "");
-			yaml_write_word(out, add->v[i]);
-			buf_addc(out, '\n');
+		yaml_write_word(out, key);
+		buf_addc(out, ':');
+		for (size_t i = 0; i < doc_len(value); i++) {
+			buf_addf(out, "\n%*s%s", (int)indent + INDENT, "", map ? "" : "- ");
+			if (map)
+				put_block_entry(out, doc_key(value, i), doc_value(value, i),
+					indent + INDENT);
+			else
+				yaml_write_flow(out, doc_at(value, i));
 		}
 	}
+	buf_finish(&line);
 }
 
-static void add_params(struct edit *x, const struct doc *host, const struct doc *add)
-{
-	const struct doc *params = doc_get(host, "params");
-	size_t at, indent;
-	struct buf *out;
+/* ---- editing ---- */
 
-	if (params && is_flow(x, params, &at)) {
-		put_flow_params(insert_flow(x, at), add);
-	} else if (params) {
-		at = offset_of(x, doc_key_line(params, 0), doc_key_col(params, 0));
-		indent = at - line_begin(x, at);
-		put_block_params(insert_line(x, block_end(x, at, indent, false)), add, indent);
-	} else {
-		out = insert_key(x, host, &indent);
-		buf_addf(out, "%*sparams:%s", (int)indent, "", indent ? "\n" : " {");
-		if (indent)
-			put_block_params(out, add, indent + INDENT);
-		else
-			put_flow_params(out, add);
-		buf_adds(out, indent ? "" : "}");
+/* The buffer is valid until the next call. */
+static struct buf *replace(struct edit *x, size_t at, size_t end)
+{
+	struct splice *s = ARR_ADD(x->v, x->count, x->cap);
+
+	*s = (struct splice){.at = at, .end = end < at ? at : end, .order = x->count};
+	return &s->text;
+}
+
+/* Add an entry to the end of a map, or with a NULL key to a list. `first`: none was added yet. */
+static void append(
+	struct edit *x, const struct doc *to, const char *key, const struct doc *value, bool first)
+{
+	size_t at;
+	bool flow = is_flow(x, to, &at);
+	size_t end = flow ? flow_end(x, at) : value_end(x, to), indent = at - line_begin(x, at);
+	struct buf *out = replace(x, end, end);
+
+	if (!flow)
+		buf_addf(out, "\n%*s%s", (int)indent, "", key ? "" : "- ");
+	else if (!first || doc_len(to))
+		buf_adds(out, first && x->text[end - 1] == ',' ? " " : ", ");
+	if (!key)
+		yaml_write_flow(out, value);
+	else if (flow)
+		put_flow_entry(out, key, value);
+	else
+		put_block_entry(out, key, value, indent);
+}
+
+/* Remove an entry together with the newline or comma before it. */
+static void remove_entry(struct edit *x, const struct doc *map, size_t i)
+{
+	size_t at = key_offset(x, map, i), end = value_end(x, doc_value(map, i));
+
+	while (at && x->text[at - 1] == ' ')
+		at--;
+	if (at && strchr(",\n", x->text[at - 1]))
+		at--;
+	else if (end < x->n && x->text[end] == ',')
+		end++;
+	replace(x, at, end);
+}
+
+static bool continues_list(const struct doc *old, const struct doc *new)
+{
+	bool same = doc_kind(old) == DOC_LIST && doc_kind(new) == DOC_LIST &&
+		    doc_len(old) < doc_len(new);
+
+	for (size_t i = 0; same && i < doc_len(old); i++)
+		same = doc_equal(doc_at(old, i), doc_at(new, i));
+	return same;
+}
+
+static void edit_map(struct edit *x, const struct doc *map, const struct doc *want);
+
+static void edit_entry(struct edit *x, const struct doc *map, size_t i, const struct doc *new)
+{
+	const struct doc *old = doc_value(map, i);
+	size_t key = key_offset(x, map, i), at;
+
+	if (doc_kind(old) == DOC_MAP && doc_kind(new) == DOC_MAP)
+		edit_map(x, old, new);
+	else if (continues_list(old, new))
+		for (size_t k = doc_len(old); k < doc_len(new); k++)
+			append(x, old, NULL, doc_at(new, k), k == doc_len(old));
+	else if (is_flow(x, map, &at))
+		put_flow_entry(replace(x, key, value_end(x, old)), doc_key(map, i), new);
+	else
+		put_block_entry(replace(x, key, value_end(x, old)), doc_key(map, i), new,
+			key - line_begin(x, key));
+}
+
+static void edit_map(struct edit *x, const struct doc *map, const struct doc *want)
+{
+	size_t added = 0;
+
+	for (size_t i = 0; i < doc_len(map); i++) {
+		const struct doc *new = doc_get(want, doc_key(map, i));
+
+		if (!new)
+			remove_entry(x, map, i);
+		else if (!doc_equal(doc_value(map, i), new))
+			edit_entry(x, map, i, new);
 	}
+	for (size_t i = 0; i < doc_len(want); i++)
+		if (!doc_get(map, doc_key(want, i)))
+			append(x, map, doc_key(want, i), doc_value(want, i), !added++);
 }
 
 /* ---- the whole edit ---- */
 
+static int by_place(const void *a, const void *b)
+{
+	const struct splice *p = a, *q = b;
+
+	if (p->at != q->at)
+		return p->at < q->at ? -1 : 1;
+	return (p->order > q->order) - (p->order < q->order);
+}
+
+/* Frees the splices. */
 static void write_result(struct buf *out, struct edit *x)
 {
 	size_t at = 0;
 
-	while (at <= x->n) {
-		size_t next = x->n;
-
-		for (size_t i = 0; i < x->count; i++) {
-			if (x->v[i].at == at)
-				buf_add(out, buf_str(&x->v[i].text), x->v[i].text.len);
-			if (x->v[i].at > at && x->v[i].at < next)
-				next = x->v[i].at;
-		}
-		if (at == x->n)
-			break;
-		buf_add(out, x->text + at, next - at);
-		at = next;
+	replace(x, x->n, x->n);
+	qsort(x->v, x->count, sizeof *x->v, by_place);
+	for (size_t i = 0; i < x->count; i++) {
+		if (x->v[i].at > at)
+			buf_add(out, x->text + at, x->v[i].at - at);
+		buf_add(out, buf_str(&x->v[i].text), x->v[i].text.len);
+		buf_finish(&x->v[i].text);
+		at = x->v[i].end;
 	}
+	free(x->v);
 }
 
-/* Return what the new text must read as. */
-static struct doc *expected(
-	const struct doc *top, const struct doc *host, const struct fleet_addition *add)
+/* JSON Merge Patch (RFC 7386). Caller frees. */
+static struct doc *merged(const struct doc *old, const struct doc *patch)
 {
-	struct doc *new_top = doc_copy(top), *hosts = doc_copy(doc_get(top, "hosts"));
-	struct doc *new_host = doc_copy(host);
-	const struct doc *tags = doc_get(host, "tags");
-	struct doc *list = doc_kind(tags) == DOC_LIST ? doc_copy(tags) : doc_new_list();
+	struct doc *map;
 
-	if (doc_str(tags))
-		doc_push_str(list, doc_str(tags));
-	for (size_t i = 0; i < add->tags->n; i++)
-		doc_push_str(list, add->tags->v[i]);
-	if (add->tags->n)
-		doc_set(new_host, "tags", list);
-	else
-		doc_free(list);
-	if (doc_len(add->params)) {
-		const struct doc *had = doc_get(host, "params");
-		struct doc *params = doc_kind(had) == DOC_MAP ? doc_copy(had) : doc_new_map();
+	if (doc_kind(patch) != DOC_MAP)
+		return doc_copy(patch);
+	map = doc_new_map();
+	for (size_t i = 0; doc_kind(old) == DOC_MAP && i < doc_len(old); i++)
+		if (!doc_get(patch, doc_key(old, i)))
+			doc_set(map, doc_key(old, i), doc_copy(doc_value(old, i)));
+	for (size_t i = 0; i < doc_len(patch); i++) {
+		const char *key = doc_key(patch, i);
 
-		for (size_t i = 0; i < doc_len(add->params); i++)
-			doc_set(params, doc_key(add->params, i),
-				doc_copy(doc_value(add->params, i)));
-		doc_set(new_host, "params", params);
+		if (doc_kind(doc_value(patch, i)) != DOC_NULL)
+			doc_set(map, key, merged(doc_get(old, key), doc_value(patch, i)));
 	}
-	doc_set(hosts, add->host, new_host);
-	doc_set(new_top, "hosts", hosts);
-	return new_top;
+	return map;
 }
 
 static bool reads_as(const struct buf *text, const struct doc *want)
@@ -346,34 +340,25 @@ static bool reads_as(const struct buf *text, const struct doc *want)
 }
 
 int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
-	const struct fleet_addition *add, struct err *e)
+	const struct doc *changes, struct err *e)
 {
 	struct edit x = {.text = text, .n = n};
-	const struct doc *host, *tags, *params;
-	struct doc *top, *want;
+	struct doc *top, *want, *patch;
 	int rc = 0;
 
 	if (yaml_read(&top, text, n, name, e))
 		return -1;
-	host = doc_get(doc_get(top, "hosts"), add->host);
-	if (doc_kind(host) != DOC_MAP || !doc_len(host)) {
-		doc_free(top);
-		return err_set(e, ERR_MISSING, "%s: there is no host %.64s", name, add->host);
-	}
-	tags = doc_get(host, "tags");
-	params = doc_get(host, "params");
-	/* If tags or params have another type, add nothing: the comparison below then fails. */
-	if (add->tags->n && (!tags || doc_str(tags) || doc_kind(tags) == DOC_LIST))
-		add_tags(&x, host, add->tags);
-	if (doc_len(add->params) && (!params || doc_kind(params) == DOC_MAP))
-		add_params(&x, host, add->params);
+	patch = doc_new_map();
+	doc_set(patch, "hosts", doc_copy(changes));
+	want = merged(top, patch);
+	if (doc_kind(top) == DOC_MAP)
+		edit_map(&x, top, want);
 	write_result(out, &x);
-	want = expected(top, host, add);
 	if (!reads_as(out, want))
-		rc = doc_err(e, name, host,
-			"cannot add to %.64s the way it is written: edit it by hand", add->host);
-	for (size_t i = 0; i < x.count; i++)
-		buf_finish(&x.v[i].text);
+		rc = doc_err(e, name, doc_get(top, "hosts"),
+			"cannot edit the hosts the way they are written: give each key a line of "
+			"its own");
+	doc_free(patch);
 	doc_free(want);
 	doc_free(top);
 	return rc;

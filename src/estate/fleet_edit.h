@@ -1,5 +1,5 @@
 /*
- * Adds tags and params to a host in the text of a fleet.yml. Comments and layout stay as they are.
+ * Adds and changes hosts in the text of a fleet.yml. Comments and layout stay as they are.
  */
 #ifndef OPSDECK_ESTATE_FLEET_EDIT_H
 #define OPSDECK_ESTATE_FLEET_EDIT_H
@@ -7,20 +7,14 @@
 #include <stddef.h>
 
 #include "base/err.h"
-#include "base/strs.h"
 
 struct buf;
 struct doc;
 
-struct fleet_addition {
-	const char *host;
-	const struct strs *tags;  /* new ones */
-	const struct doc *params; /* a map of new ones, or NULL */
-};
-
-/* `name` is the file's name for messages. Fails if the new text would not read as the old one with
- * exactly this addition. */
+/* Append the text with `changes` merged into its hosts: {HOST: {KEY: VALUE}}. Maps are merged, null
+ * removes a key, and any other value replaces the old one. `name` is the file's name for messages.
+ * ERR_INPUT if the new text would not read as the old one with exactly these changes. */
 int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
-	const struct fleet_addition *add, struct err *e) WARN_UNUSED;
+	const struct doc *changes, struct err *e) WARN_UNUSED;
 
 #endif

@@ -121,8 +121,8 @@ static void add_fact(struct buf *facts, const char *param, const char *program)
 	buf_finish(&key);
 }
 
-int detect_params_check(struct check *out, const char *name, const struct doc *params,
-	const struct strs *wanted, struct err *e)
+int detect_params_check(
+	struct check *out, const char *name, const struct doc *params, struct err *e)
 {
 	struct doc *commands = doc_new_map();
 	struct buf facts = {0};
@@ -131,11 +131,8 @@ int detect_params_check(struct check *out, const char *name, const struct doc *p
 	buf_addc(&facts, '{');
 	for (size_t i = 0; i < doc_len(params); i++) {
 		const struct doc *p = doc_value(params, i);
-		struct doc *command;
+		struct doc *command = doc_new_map();
 
-		if (!strs_has(wanted, doc_key(params, i)))
-			continue;
-		command = doc_new_map();
 		doc_set(command, "argv", doc_copy(doc_get(p, "argv")));
 		doc_set(command, "read", doc_copy(doc_get(p, "read")));
 		doc_set_bool(command, "optional", true);

@@ -22,10 +22,10 @@ void detect_paths(struct strs *out, const struct doc *detect);
 /* Make a check whose facts are the list of those paths that exist. ERR_LIMIT for more than 1,920
  * paths. */
 int detect_paths_check(struct check *out, const struct strs *paths, struct err *e) WARN_UNUSED;
-/* Make a check that asks for the `wanted` parameters; `params` is from a `detect`. Its facts are
+/* Make a check that asks for the `params` of a `detect`. Its facts are
  * {PARAM: {value: X} or {why: TEXT}}. */
-int detect_params_check(struct check *out, const char *name, const struct doc *params,
-	const struct strs *wanted, struct err *e) WARN_UNUSED;
+int detect_params_check(
+	struct check *out, const char *name, const struct doc *params, struct err *e) WARN_UNUSED;
 
 /* True if a value that a host sent may go into fleet.yml: a word, a number, or a short list of them
  * or of flat maps. Otherwise *why explains. */

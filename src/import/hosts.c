@@ -77,10 +77,7 @@ static void take_user(struct import_host *h, const char *user)
 {
 	if (str_empty(user))
 		return;
-	if (str_eq(user, "root"))
-		strs_add(&h->notes, "the login root is not taken over: opsdeck uses a login "
-				    "without root's rights");
-	else if (load_is_login(user))
+	if (load_is_login(user))
 		h->user = xstrdup(user);
 	else
 		strs_addf(&h->notes, "the login \"%.64s\" is not taken over", user);
@@ -134,40 +131,36 @@ static void put_note(struct buf *out, const char *note, size_t indent)
 	buf_finish(&line);
 }
 
-static void put_field(struct buf *out, size_t indent, const char *key, const char *value)
+struct doc *import_host_entry(const struct import_host *h)
 {
-	buf_addf(out, "%*s%s: ", (int)indent, "", key);
-	yaml_write_word(out, value);
-	buf_addc(out, '\n');
-}
+	struct doc *d = doc_new_map();
 
-static void put_tags(struct buf *out, size_t indent, const struct strs *tags)
-{
-	if (!tags->n)
-		return;
-	buf_addf(out, "%*stags: [", (int)indent, "");
-	for (size_t i = 0; i < tags->n; i++) {
-		buf_adds(out, i ? ", " : "");
-		yaml_write_word(out, tags->v[i]);
-	}
-	buf_adds(out, "]\n");
+	doc_set_str(d, "address", h->address);
+	if (h->port != SSH_PORT)
+		doc_set_int(d, "port", h->port);
+	for (int i = 0; h->user && i < IDENTITY_COUNT; i++)
+		doc_set_str(d, identity_name((enum identity)i), h->user);
+	if (h->tags.n)
+		doc_set_strs(d, "tags", &h->tags);
+	return d;
 }
 
 void import_hosts_write(struct buf *out, const struct import_hosts *f, size_t indent)
 {
 	for (size_t i = 0; i < f->n; i++) {
 		const struct import_host *h = &f->v[i];
+		struct doc *entry = import_host_entry(h);
 
 		buf_addf(out, "%*s", (int)indent, "");
 		yaml_write_word(out, h->name);
 		buf_adds(out, ":\n");
 		for (size_t k = 0; k < h->notes.n; k++)
 			put_note(out, h->notes.v[k], indent + 2);
-		put_field(out, indent + 2, "address", h->address);
-		if (h->port != SSH_PORT)
-			buf_addf(out, "%*sport: %d\n", (int)indent + 2, "", h->port);
-		if (h->user)
-			put_field(out, indent + 2, "look", h->user);
-		put_tags(out, indent + 2, &h->tags);
+		for (size_t k = 0; k < doc_len(entry); k++) {
+			buf_addf(out, "%*s%s: ", (int)indent + 2, "", doc_key(entry, k));
+			yaml_write_flow(out, doc_value(entry, k));
+			buf_addc(out, '\n');
+		}
+		doc_free(entry);
 	}
 }

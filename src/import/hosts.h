@@ -13,13 +13,14 @@
 #include "base/strs.h"
 
 struct buf;
+struct doc;
 
 #define IMPORT_HOSTS_MAX 5000
 
 struct import_host {
 	char *name;
 	char *address;
-	char *user; /* the look login, or NULL */
+	char *user; /* the login, or NULL */
 	int port;
 	struct strs tags;
 	struct strs notes; /* settings that opsdeck does not take over */
@@ -48,6 +49,8 @@ bool import_host_drop(struct import_hosts *f, const char *name);
 /* Return a copy in lower case, as names in fleet.yml must be. Caller frees. */
 char *import_name(const char *s);
 
+/* The host's keys in fleet.yml. Caller frees. */
+struct doc *import_host_entry(const struct import_host *h);
 /* Write the hosts as entries below `hosts:`, indented by `indent` blanks. */
 void import_hosts_write(struct buf *out, const struct import_hosts *f, size_t indent);
 

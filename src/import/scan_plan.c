@@ -13,6 +13,7 @@
 #include "codec/json.h"
 #include "estate/sudoers.h"
 
+#define BASE_TAG "linux" /* added even to a small system, on which few of its checks can run */
 #define ABOUT_MAX 240
 #define WORDS_MAX 8 /* parameters that one command lacks */
 
@@ -46,6 +47,7 @@ void scan_plan_finish(struct scan_plan *p)
 	free(p->tags);
 	free(p->gaps);
 	strs_finish(&p->add_tags);
+	strs_finish(&p->add_without);
 	doc_free(p->add_params);
 	*p = (struct scan_plan){0};
 }
@@ -294,12 +296,28 @@ static void judge_tags(struct planner *t)
 
 		if (strs_has(&t->h->tags, tag->tag))
 			tag->verdict = SCAN_HAS;
-		else if (!tag->checks.n || tag->checks.n * 2 < tag->check_count)
+		else if (!tag->checks.n ||
+			 (tag->checks.n * 2 < tag->check_count && !str_eq(tag->tag, BASE_TAG)))
 			tag->verdict = SCAN_FEW;
 		else
 			tag->verdict = can_add(t, tag) ? SCAN_ADD : SCAN_NEEDS;
 		if (tag->verdict == SCAN_ADD)
 			strs_add(&t->p->add_tags, tag->tag);
+	}
+}
+
+/* Leave out the checks of new tags that find none of their paths. */
+static void find_unfit(struct planner *t)
+{
+	plan_with(t, NULL);
+	for (size_t i = 0; i < t->c->check_count; i++) {
+		const struct check *c = &t->c->checks[i];
+		bool has_paths;
+		char *path = existing_path(t, c, &has_paths);
+
+		if (has_paths && !path && check_applies(c, &t->planned) && !check_applies(c, t->h))
+			strs_add(&t->p->add_without, c->name);
+		free(path);
 	}
 }
 
@@ -429,6 +447,7 @@ void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const stru
 	for (size_t i = 0; i < c->check_count; i++)
 		propose_params(&t, &c->checks[i]);
 	judge_tags(&t);
+	find_unfit(&t);
 	drop_unused_params(&t);
 	find_gaps(&t);
 	planned_finish(&t);

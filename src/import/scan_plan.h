@@ -44,11 +44,12 @@ struct scan_plan {
 	struct scan_gap *gaps;
 	size_t gap_count, gap_cap;
 	struct strs add_tags;
-	struct doc *add_params; /* a map */
-	size_t path_count;	/* paths that exist on the host */
+	struct strs add_without; /* checks of add_tags that have nothing to look at */
+	struct doc *add_params;	 /* a map */
+	size_t path_count;	 /* paths that exist on the host */
 };
 
-/* `answer` is {paths, checks}, as the request `scan` returns it. */
+/* `answer` is {paths, checks}, as scan_hosts returns it. */
 void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const struct host *h,
 	const struct doc *answer);
 void scan_plan_finish(struct scan_plan *p);

@@ -148,28 +148,18 @@ void ssh_config_take(struct import_hosts *out, const char *name, const char *pla
 	const char *answer, const char *user)
 {
 	char *address = ssh_config_value(answer, "hostname"),
-	     *port = ssh_config_value(answer, "port"),
-	     *jump = ssh_config_value(answer, "proxyjump"),
-	     *command = ssh_config_value(answer, "proxycommand");
-	struct import_host *h = NULL;
+	     *port = ssh_config_value(answer, "port");
 
 	if (str_eq(user, "git"))
 		strs_addf(&out->left_out,
 			"%s: %s: the login git is for repositories and runs no commands", place,
 			name);
 	else
-		h = import_host_add(out, &(struct import_entry){.place = place,
-						 .name = name,
-						 .address = address,
-						 .port = port,
-						 .user = user});
-	if (h && jump)
-		strs_addf(&h->notes, "ProxyJump %s is not taken over: opsdeck connects directly",
-			jump);
-	if (h && command) /* it may hold a password */
-		strs_add(&h->notes, "ProxyCommand is not taken over: opsdeck connects directly");
+		import_host_add(out, &(struct import_entry){.place = place,
+					     .name = name,
+					     .address = address,
+					     .port = port,
+					     .user = user});
 	free(address);
 	free(port);
-	free(jump);
-	free(command);
 }

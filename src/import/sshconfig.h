@@ -19,7 +19,7 @@ typedef int ssh_include_fn(
 int ssh_config_names(struct strs *names, struct strs *places, const char *text, const char *file,
 	ssh_include_fn *include, void *arg, struct err *e) WARN_UNUSED;
 
-/* Add the host that `ssh -G` described in `answer`. `user` is the configured login, or NULL. */
+/* Add the host that `ssh -G` described in `answer`. `user` is its login, or NULL. */
 void ssh_config_take(struct import_hosts *out, const char *name, const char *place,
 	const char *answer, const char *user);
 /* Return the value of a key in the output of `ssh -G`, or NULL. Caller frees. */

@@ -138,6 +138,18 @@ const struct managed_service *host_service(const struct host *h, const char *uni
 	return NULL;
 }
 
+void fleet_set_local_logins(struct fleet *f, const char *login)
+{
+	for (struct host *h = f->hosts; h < f->hosts + f->host_count; h++) {
+		for (int i = 0; h->transport == TRANSPORT_LOCAL && i < IDENTITY_COUNT; i++) {
+			free(h->user[i]);
+			h->user[i] =
+				login ? xstrdup(login)
+				      : xasprintf("opsdeck-%s", identity_name((enum identity)i));
+		}
+	}
+}
+
 bool host_uses_sudo(const struct host *h)
 {
 	return h->sudo != SUDO_NONE &&

@@ -92,6 +92,9 @@ void fleet_index(struct fleet *f);
 /* What stands for the host's address in opsdeck's known_hosts. Behind a jump host this is
  * ADDRESS/via/JUMP:PORT, because private addresses repeat from one network to the next. */
 const char *host_key_name(const struct host *h);
+/* Give the hosts with TRANSPORT_LOCAL the logins under which their commands really run: `login`, or
+ * with NULL those of the systemd unit. */
+void fleet_set_local_logins(struct fleet *f, const char *login);
 /* These return NULL if there is none. */
 const struct host *fleet_host(const struct fleet *f, const char *name);
 const struct managed *host_managed(const struct host *h, const char *path);

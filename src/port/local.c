@@ -3,7 +3,7 @@
 #include "port/local.h"
 
 #include <stdlib.h>
-#include <string.h>
+#include <unistd.h>
 
 #include "base/child.h"
 #include "base/loop.h"
@@ -12,9 +12,7 @@
 
 struct local {
 	struct transport base;
-	struct loop *loop;
-	const char *account[IDENTITY_COUNT];
-	const char *refusal;
+	struct local_config config;
 	struct transport_run *runs;
 };
 
@@ -72,41 +70,53 @@ static void on_child(void *arg, struct child_result *c)
 	buf_finish(&result.err);
 }
 
+static void shell_argv(struct strs *argv, const char *account, const char *script)
+{
+	if (account) {
+		strs_add(argv, "/usr/bin/sudo");
+		strs_add(argv, "-n");
+		strs_add(argv, "-u");
+		strs_add(argv, account);
+		strs_add(argv, "--");
+	}
+	strs_add(argv, "/bin/sh");
+	strs_add(argv, "-c");
+	strs_add(argv, script);
+}
+
 static struct transport_run *start(
 	struct transport *t, const struct transport_spec *spec, transport_done_fn *fn, void *arg)
 {
 	struct local *l = (struct local *)t;
 	struct transport_run *r = xcalloc(1, sizeof *r);
-	const char *account = l->account[spec->identity];
+	struct buf input = {0};
 	struct strs argv = {0};
 
 	*r = (struct transport_run){.local = l, .next = l->runs, .fn = fn, .arg = arg};
 	if (l->runs)
 		l->runs->prev = r;
 	l->runs = r;
-	if (account) {
-		strs_add(&argv, "/usr/bin/sudo");
-		strs_add(&argv, "-n");
-		strs_add(&argv, "-u");
-		strs_add(&argv, account);
-		strs_add(&argv, "--");
-	}
-	strs_add(&argv, "/bin/sh");
-	strs_add(&argv, "-c");
-	strs_add(&argv, spec->script);
+	if (l->config.launch)
+		l->config.launch(l->config.arg, spec, &argv, &input);
+	else
+		shell_argv(&argv, l->config.account[spec->identity], spec->script);
+	buf_add(&input, spec->input, spec->input_len);
 
 	const struct child_spec child = {.argv = (const char *const *)argv.v,
-		.input = spec->input,
-		.input_len = spec->input_len,
+		.env = l->config.launch ? (const char *const *)environ : NULL,
+		.input = input.data,
+		.input_len = input.len,
 		.out_max = spec->out_max,
 		.err_max = spec->err_max,
 		.flood_max = 2 * (spec->out_max + spec->err_max),
 		.deadline_ms = spec->deadline_ms};
 
-	if (l->refusal)
-		err_set(&r->error, ERR_REFUSED, "%s", l->refusal);
-	if (l->refusal || child_start(&r->child, l->loop, &child, on_child, r, &r->error))
-		r->failed = loop_timer_add(l->loop, 0, on_failed, r);
+	if (l->config.refusal)
+		err_set(&r->error, ERR_REFUSED, "%s", l->config.refusal);
+	if (l->config.refusal ||
+		child_start(&r->child, l->config.loop, &child, on_child, r, &r->error))
+		r->failed = loop_timer_add(l->config.loop, 0, on_failed, r);
+	buf_finish(&input);
 	strs_finish(&argv);
 	return r;
 }
@@ -140,8 +150,6 @@ struct transport *local_transport_new(const struct local_config *config)
 	struct local *l = xcalloc(1, sizeof *l);
 
 	l->base.ops = &ops;
-	l->loop = config->loop;
-	l->refusal = config->refusal;
-	memcpy(l->account, config->account, sizeof l->account);
+	l->config = *config;
 	return &l->base;
 }

@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/server/keys.c src/server/keys.h \
 	src/server/requests.c \
 	src/server/requests.h \
 	src/server/serve_file.c \

@@ -14,7 +14,7 @@
 #include "change/adopt.h"
 #include "change/change.h"
 #include "sweep/check_run.h"
-#include "sweep/scan.h"
+#include "server/keys.h"
 #include "core/remote.h"
 #include "core/socket.h"
 #include "core/ssh_agents.h"
@@ -150,7 +150,7 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_NEWS] = on_news,
 	[REQUEST_SWEEP] = agents_first,
 	[REQUEST_CHECK_RUN] = check_run_request,
-	[REQUEST_SCAN] = scan_request,
+	[REQUEST_KEYS] = keys_request,
 	[REQUEST_PROPOSE] = change_propose,
 	[REQUEST_WITHDRAW] = change_withdraw,
 	[REQUEST_REVIEW] = change_review,

@@ -5,302 +5,221 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/loop.h"
 #include "base/mem.h"
-#include "import/detect.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "estate/intent.h"
-#include "port/repo/repo.h"
-#include "sweep/gather.h"
+#include "estate/sudoers.h"
+#include "import/detect.h"
 #include "judge/worker_pool.h"
+#include "sweep/collect.h"
 
-/* Two rounds: look for paths, then ask for params of the checks whose paths exist. */
-enum round { ROUND_PATHS, ROUND_PARAMS, ROUND_COUNT };
+#define WIDTH 8
 
+/* Two rounds: look for paths, then ask for the params of the checks whose paths exist. */
 struct scan {
-	struct server_core *core;
-	struct req *r;
-	struct intent *own;	     /* loaded from the work tree, or NULL */
-	const struct intent *intent; /* own, or the accepted one (borrowed) */
-	const struct host *host;
+	const struct scan_spec *spec;
 	struct worker_pool *pool;
-	enum round round;
-	struct catalogue looks[ROUND_COUNT]; /* generated checks of each round */
-	struct strs asked, found;	     /* paths */
-	struct doc *checks;
-	struct err error;
-	bool failed;
+	struct strs asked;	/* all paths */
+	struct catalogue looks; /* one generated check for the params of each check, then that for
+				   the paths */
+	struct strs *paths;	/* for each of the looks, the paths that call for it */
+	struct collect_item *items; /* of this round */
+	struct scan_host **hosts;   /* one for each item */
+	size_t pending;
 };
 
-static void scan_free(void *arg)
+struct ticket {
+	struct scan *scan;
+	struct scan_host *host;
+	const struct check *look;
+};
+
+static bool looks_for_paths(const struct scan *s, const struct check *look)
 {
-	struct scan *s = arg;
-
-	pool_free(s->pool);
-	for (int i = 0; i < ROUND_COUNT; i++) {
-		for (size_t k = 0; k < s->looks[i].check_count; k++)
-			check_finish(&s->looks[i].checks[k]);
-		free(s->looks[i].checks);
-	}
-	strs_finish(&s->asked);
-	strs_finish(&s->found);
-	doc_free(s->checks);
-	core_retire(s->core, s->own);
-	core_return(s->core);
-	free(s);
-}
-
-static void answer(struct scan *s)
-{
-	struct doc *d = doc_new_map();
-
-	doc_set_strs(d, "paths", &s->found);
-	doc_set(d, "checks", s->checks);
-	s->checks = NULL;
-	req_answer(s->r, d);
-}
-
-static void end(struct scan *s)
-{
-	if (s->failed)
-		req_fail(s->r, &s->error);
-	else
-		answer(s);
-	scan_free(s);
-}
-
-/* ---- one round ---- */
-
-static struct doc *facts_of(const struct gathered_check *c)
-{
-	const char *text = c->answer.finding.facts;
-	struct doc *facts = NULL;
-
-	if (!text || json_read(&facts, text, strlen(text), "facts", NULL))
-		return NULL;
-	return facts;
+	return look == &s->looks.checks[s->looks.check_count - 1];
 }
 
 /* Accept only paths that were asked for: the host's answer is untrusted. */
-static void take_paths(struct scan *s, const struct gathered_check *c)
+static void take_paths(const struct ticket *t, const struct doc *facts, const char *problem)
 {
-	struct doc *facts = facts_of(c);
-
-	if (!facts) {
-		s->failed = true;
-		err_set(&s->error, ERR_FAIL, "%s: %s", s->host->name,
-			c->answer.finding.summary ? c->answer.finding.summary : "no answer");
-	}
+	if (!facts)
+		err_set(&t->host->error, ERR_FAIL, "%s", problem);
 	for (size_t i = 0; i < doc_len(facts); i++) {
 		const char *path = doc_str(doc_at(facts, i));
 
-		if (path && strs_has(&s->asked, path) && !strs_has(&s->found, path))
-			strs_add(&s->found, path);
+		if (path && strs_has(&t->scan->asked, path) && !strs_has(&t->host->paths, path))
+			strs_add(&t->host->paths, path);
 	}
-	doc_free(facts);
 }
 
 /* Report the check's problem for each of its params. */
-static struct doc *no_facts(const struct gathered_check *c)
+static struct doc *no_facts(const struct check *look, const char *problem)
 {
 	struct doc *all = doc_new_map();
 
-	for (size_t i = 0; i < c->check->command_count; i++) {
+	for (size_t i = 0; i < look->command_count; i++) {
 		struct doc *one = doc_new_map();
 
-		doc_set_str(one, "why", c->answer.finding.summary);
-		doc_set(all, c->check->commands[i].name, one);
+		doc_set_str(one, "why", problem);
+		doc_set(all, look->commands[i].name, one);
 	}
 	return all;
 }
-
-static void on_host(void *arg, struct gathered *g)
-{
-	struct scan *s = arg;
-
-	for (size_t i = 0; i < g->check_count && !s->failed; i++) {
-		const struct gathered_check *c = &g->checks[i];
-
-		if (!c->judged || !g->reachable) {
-			s->failed = true;
-			s->error = g->error;
-			err_prefix(&s->error, "%s", g->host->name);
-		} else if (s->round == ROUND_PATHS) {
-			take_paths(s, c);
-		} else {
-			struct doc *facts = facts_of(c);
-
-			doc_set(s->checks, c->check->name, facts ? facts : no_facts(c));
-		}
-	}
-}
-
-static void next_round(void *arg);
 
 static void on_done(void *arg)
 {
 	struct scan *s = arg;
 
-	/* Continue later: this may run inside a callback of the pool. */
-	loop_timer_add(s->core->loop, 0, next_round, s);
+	if (!--s->pending)
+		loop_stop(s->spec->loop);
 }
 
-static void start(struct scan *s)
+static void on_judged(void *arg, struct judge_answer *a)
 {
-	struct catalogue *looks = &s->looks[s->round];
-	struct gather_item *item = xcalloc(1, sizeof *item);
+	const char *text = a->finding.facts;
+	const char *problem = a->finding.summary ? a->finding.summary : "no answer";
+	struct ticket *t = arg;
+	struct doc *facts;
 
-	pool_load(s->pool, looks, NULL, NULL);
-	*item = (struct gather_item){.host = s->host, .check_count = looks->check_count};
-	item->checks = xcalloc(looks->check_count, sizeof *item->checks);
-	for (size_t i = 0; i < looks->check_count; i++)
-		item->checks[i] = &looks->checks[i];
-	gather_start(&(struct gather_spec){.core = s->core,
-		.pool = s->pool,
-		.items = item,
-		.item_count = 1,
-		.fresh = true,
-		.on_host = on_host,
-		.on_done = on_done,
-		.arg = s});
-}
-
-/* ---- which parameters ---- */
-
-static bool any_found(const struct scan *s, const struct doc *detect)
-{
-	struct strs paths = {0};
-	bool any = false;
-
-	detect_paths(&paths, detect);
-	for (size_t i = 0; i < paths.n; i++)
-		any = any || strs_has(&s->found, paths.v[i]);
-	strs_finish(&paths);
-	return any;
-}
-
-static void add_look(
-	struct scan *s, const struct check *c, const struct doc *detect, const struct doc *set)
-{
-	struct catalogue *looks = &s->looks[ROUND_PARAMS];
-	const struct doc *params = doc_get(detect, "params");
-	struct strs wanted = {0};
-	struct check look;
-	struct err e = {0};
-
-	for (size_t i = 0; i < doc_len(params); i++)
-		if (!doc_get(set, doc_key(params, i)))
-			strs_add(&wanted, doc_key(params, i));
-	if (wanted.n && detect_params_check(&look, c->name, params, &wanted, &e)) {
-		s->failed = true;
-		s->error = e;
-	} else if (wanted.n) {
-		*ARR_ADD(looks->checks, looks->check_count, looks->check_cap) = look;
+	if (!text || json_read(&facts, text, strlen(text), "facts", NULL))
+		facts = NULL;
+	if (looks_for_paths(t->scan, t->look)) {
+		take_paths(t, facts, problem);
+		doc_free(facts);
+	} else {
+		doc_set(t->host->checks, t->look->name, facts ? facts : no_facts(t->look, problem));
 	}
-	strs_finish(&wanted);
+	on_done(t->scan);
+	free(t);
 }
 
-static void plan_params(struct scan *s)
-{
-	const struct catalogue *c = s->intent->catalogue;
-	const char *text = s->host->params ? s->host->params : "{}";
-	struct doc *set = NULL;
-
-	if (json_read(&set, text, strlen(text), "params", NULL))
-		set = NULL;
-	for (size_t i = 0; i < c->check_count && !s->failed; i++) {
-		struct doc *detect = detect_of(&c->checks[i]);
-
-		if (any_found(s, detect))
-			add_look(s, &c->checks[i], detect, set);
-		doc_free(detect);
-	}
-	doc_free(set);
-}
-
-static void next_round(void *arg)
+static void on_host(void *arg, struct collect_result *r)
 {
 	struct scan *s = arg;
+	size_t at = 0;
 
-	if (!s->failed && s->round == ROUND_PATHS)
-		plan_params(s);
-	if (s->failed || s->round == ROUND_PARAMS || !s->looks[ROUND_PARAMS].check_count) {
-		end(s);
-		return;
+	while (s->items[at].host != r->host)
+		at++;
+	s->hosts[at]->error = r->error;
+	for (size_t i = 0; !r->error.code && i < s->items[at].check_count; i++) {
+		const struct ticket t = {
+			.scan = s, .host = s->hosts[at], .look = s->items[at].checks[i]};
+		const struct judge_request request = {.host = r->host->name,
+			.check = t.look->name,
+			.now_ms = r->at_ms,
+			.params = r->host->params,
+			.samples = r->samples,
+			.sample_count = r->sample_count,
+			.fresh = true};
+
+		s->pending++;
+		pool_judge(s->pool, &request, on_judged, xmemdup(&t, sizeof t));
 	}
-	s->round = ROUND_PARAMS;
-	start(s);
 }
 
-/* ---- the request ---- */
-
-static int load(struct scan *s, const char *host, struct err *e)
+static bool is_due(const struct scan *s, const struct scan_host *h, size_t look, bool first)
 {
-	if (repo_worktree(s->core->repo)) {
-		if (intent_load_dir(
-			    &s->own, repo_worktree(s->core->repo), s->core->paths.data, NULL, e))
-			return -1;
-		s->intent = s->own;
-	} else {
-		s->intent = s->core->intent;
-	}
-	s->host = s->intent ? fleet_host(s->intent->fleet, host) : NULL;
-	if (!s->host)
-		return err_set(e, ERR_MISSING, "there is no host %.64s in fleet.yml", host);
-	if (s->host->transport == TRANSPORT_REPLAY)
-		return err_set(e, ERR_INPUT, "%s is a recording and cannot be scanned", host);
-	return 0;
+	for (size_t i = 0; i < s->paths[look].n; i++)
+		if (strs_has(&h->paths, s->paths[look].v[i]))
+			return true;
+	return first && looks_for_paths(s, &s->looks.checks[look]);
 }
 
-static int plan_paths(struct scan *s, struct err *e)
+static void run_round(struct scan *s, bool first)
 {
-	const struct catalogue *c = s->intent->catalogue;
-	struct catalogue *looks = &s->looks[ROUND_PATHS];
-	struct check look;
+	const struct scan_spec *spec = s->spec;
+	const struct check **all =
+		xcalloc(spec->host_count + 1, s->looks.check_count * sizeof *all);
+	struct transport *transports[TRANSPORT_KIND_COUNT] = {
+		[TRANSPORT_SSH] = spec->transport, [TRANSPORT_LOCAL] = spec->transport};
+	size_t n = 0, used = 0;
 
-	for (size_t i = 0; i < c->check_count; i++) {
+	for (size_t i = 0; i < spec->host_count; i++) {
+		struct scan_host *h = s->hosts[n] = spec->hosts[i];
+		size_t from = used;
+
+		for (size_t k = 0; !h->error.code && k < s->looks.check_count; k++)
+			if (is_due(s, h, k, first))
+				all[used++] = &s->looks.checks[k];
+		if (used > from)
+			s->items[n++] = (struct collect_item){
+				.host = h->host, .checks = all + from, .check_count = used - from};
+	}
+	if (n) {
+		s->pending = 1;
+		collect_start(&(struct collect_spec){.loop = spec->loop,
+			.clock = loop_clock(spec->loop),
+			.transports = transports,
+			.width = WIDTH,
+			.items = s->items,
+			.item_count = n,
+			.on_host = on_host,
+			.on_done = on_done,
+			.arg = s});
+		loop_run(spec->loop);
+	}
+	free(all);
+}
+
+static int make_looks(struct scan *s, struct err *e)
+{
+	const struct catalogue *c = s->spec->catalogue;
+	struct catalogue *looks = &s->looks;
+	int rc = 0;
+
+	strs_add(&s->asked, "/"); /* never an empty list */
+	sudoers_paths(&s->asked, c, NULL);
+	for (size_t i = 0; !rc && i < c->check_count; i++) {
 		struct doc *detect = detect_of(&c->checks[i]);
-		struct strs paths = {0};
+		const struct doc *params = doc_get(detect, "params");
 
-		detect_paths(&paths, detect);
-		for (size_t k = 0; k < paths.n; k++)
-			if (!strs_has(&s->asked, paths.v[k]))
-				strs_add(&s->asked, paths.v[k]);
-		strs_finish(&paths);
+		detect_paths(&s->asked, detect);
+		if (doc_len(params)) {
+			detect_paths(&s->paths[looks->check_count], detect);
+			rc = detect_params_check(
+				&looks->checks[looks->check_count++], c->checks[i].name, params, e);
+		}
 		doc_free(detect);
 	}
-	if (!s->asked.n)
-		return err_set(e, ERR_MISSING, "no check has a `detect` key");
-	if (detect_paths_check(&look, &s->asked, e))
-		return -1;
-	*ARR_ADD(looks->checks, looks->check_count, looks->check_cap) = look;
-	return 0;
+	return rc ? -1 : detect_paths_check(&looks->checks[looks->check_count++], &s->asked, e);
 }
 
-void scan_request(struct server_core *core, struct req *r)
+int scan_hosts(const struct scan_spec *spec, struct err *e)
 {
-	struct err e;
-	const char *host = req_str(r, "host", &e);
-	struct scan *s;
+	size_t most = spec->catalogue->check_count + 1;
+	struct scan s = {.spec = spec,
+		.looks = {.checks = xcalloc(most, sizeof *s.looks.checks)},
+		.paths = xcalloc(most, sizeof *s.paths),
+		.items = xcalloc(spec->host_count + 1, sizeof *s.items),
+		.hosts = xcalloc(spec->host_count + 1, sizeof *s.hosts)};
+	unsigned char key[32];
+	int rc = make_looks(&s, e);
 
-	if (!host) {
-		req_fail(r, &e);
-		return;
+	for (size_t i = 0; i < spec->host_count; i++)
+		spec->hosts[i]->checks = doc_new_map();
+	if (!rc) {
+		random_bytes(key, sizeof key);
+		s.pool = pool_new(&(struct pool_spec){.loop = spec->loop,
+			.self = spec->self,
+			.key = key,
+			.key_len = sizeof key,
+			.workers = 1,
+			.known = true});
+		pool_load(s.pool, &s.looks, NULL, NULL);
+		run_round(&s, true);
+		run_round(&s, false);
+		pool_free(s.pool);
 	}
-	s = xcalloc(1, sizeof *s);
-	*s = (struct scan){.core = core, .r = r, .checks = doc_new_map()};
-	core_borrow(core);
-	if (load(s, host, &e) || plan_paths(s, &e)) {
-		req_fail(r, &e);
-		scan_free(s);
-		return;
+	for (size_t i = 0; i < s.looks.check_count; i++) {
+		check_finish(&s.looks.checks[i]);
+		strs_finish(&s.paths[i]);
 	}
-	s->pool = pool_new(&(struct pool_spec){.loop = core->loop,
-		.log = core->log,
-		.self = core->paths.self,
-		.key = core->estate_key,
-		.key_len = sizeof core->estate_key,
-		.workers = 1});
-	start(s);
+	strs_finish(&s.asked);
+	free(s.looks.checks);
+	free(s.paths);
+	free(s.items);
+	free(s.hosts);
+	return rc;
 }

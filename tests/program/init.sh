@@ -1,6 +1,5 @@
 #!/bin/sh
-# `opsdeck init` with hosts of other tools' files, and `init --scan` of this machine: with the real
-# program, a repo of its own and checks of its own. Needs no network and no root.
+# `opsdeck init` with the hosts of other tools' files. Needs no network and no root.
 set -eu
 
 opsdeck=$(pwd)/opsdeck
@@ -12,7 +11,7 @@ OPSDECK_LINGER=2m
 GIT_CONFIG_NOSYSTEM=1
 export HOME OPSDECK_DATADIR OPSDECK_LINGER GIT_CONFIG_NOSYSTEM
 unset OPSDECK_REPO OPSDECK_STATE XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK ANSIBLE_CONFIG || true
-trap '"$opsdeck" --repo "$tmp/scan" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
+trap '"$opsdeck" --repo "$tmp/again" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
 
 fail()
 {
@@ -69,22 +68,31 @@ has "$said" "config:13: \"-oProxyCommand=touch $tmp/ran\" cannot be"
 want 0 "5 hosts, 0 checks" check-config ssh
 fleet=$(cat ssh/fleet.yml)
 has "$fleet" "  nas:
-    # ProxyJump web1 is not taken over: opsdeck connects directly
     address: 192.0.2.9
     port: 2222
+    look: $me
+    apply: $me
   web1:
     address: web1.example.org
+    look: $me
+    apply: $me
   web2:
     address: web2.example.org
     port: 24
     look: $me.x"
-if [ "$me" = root ]; then
-	has "$fleet" "    # the login root is not taken over"
-else
-	has "$fleet" "    address: own
-    look: $me"
-fi
-want 5 "is an ops repo already" init ssh --from-ssh-config
+printf 'Host nas pve\n  User root\nHost a\n  User max.muster\n' >new
+want 0 "added 2 hosts" init ssh --from-ssh-config=new
+has "$(cat ssh/fleet.yml)" "$fleet
+  pve:
+    address: pve
+    look: root
+    apply: root
+  a:
+    address: a
+    look: max.muster
+    apply: max.muster"
+want 0 "7 hosts, 0 checks" check-config ssh
+(cd ssh && want 0 "has all of these hosts already" init --from-ssh-config=../new)
 want 0 "and 4 hosts" init --from-ssh-config .ssh/config ssh2
 want 2 "not both" init x --from-ssh-config --from-ansible y
 want 4 "nosuch" init x --from-ssh-config=nosuch
@@ -135,6 +143,7 @@ has "$fleet" "  web1:
     port: 24
     tags: [prod, web]"
 hasnt "$fleet" secret
+PATH=/nowhere want 0 "added 1 host" init some --from-ansible list.json
 said=$("$opsdeck" init stdin --from-ansible - <list.json 2>&1) || fail "no list is taken from stdin"
 has "$said" "and 1 host
 "
@@ -195,108 +204,15 @@ else
 fi
 [ ! -e x ] || fail "a file that cannot be read left a folder"
 
-# ---- scan ----
-
-check()
-{
-	mkdir -p "data/checks/$1"
-	echo "# $1" >"data/runbooks/$1.md"
-	cat >"data/checks/$1/check.yml"
-}
-mkdir things
-echo 'one two' >things/list
-check here <<END
-title: Here
-about: It is here.
-applies: {tags: [here]}
-detect:
-  paths: [$tmp/absent, $tmp/things]
-  params:
-    things: {argv: [/bin/cat, $tmp/things/list], read: lines, value: '.[0] | words'}
-    wrong: {argv: [/bin/cat, $tmp/things/none], read: lines, value: .}
-    odd: {argv: [/bin/cat, $tmp/things/list], read: lines, value: '["-rf"]'}
-commands:
-  a: {argv: [/bin/cat, "{each}"], each: things, sudo: true, read: lines}
-facts: '{}'
-rules: [{when: 'false', state: warn, say: '""'}]
-ok: '"fine"'
-END
-check needs <<END
-title: Needs
-about: "The host's params: place (needed)."
-applies: {tags: [needs]}
-detect: {paths: [$tmp/things]}
-commands:
-  a: {argv: [/bin/cat, "{place}"], sudo: true, read: lines}
-facts: '{}'
-rules: [{when: 'false', state: warn, say: '""'}]
-ok: '"fine"'
-END
-check absent <<END
-title: Absent
-about: It is not there.
-applies: {tags: [absent]}
-detect: {paths: [$tmp/nothing]}
-commands: {a: {argv: [/bin/true], read: lines}}
-facts: '{}'
-rules: [{when: 'false', state: warn, say: '""'}]
-ok: '"fine"'
-END
-mkdir scan
-cd scan
-git init -q
-cat >fleet.yml <<'END'
-# the estate
-estate: home
-hosts:
-  here1:
-    transport: local
-    tags: [mine]   # and what a scan finds
-  # the next
-  off: {address: 127.0.0.1, port: 1}
-END
-echo 'rules: []' >policy.yml
-git add . && git commit -qm one
-
-want 0 "tags added" init --scan here1
-has "$said" "here  $tmp/things  here"
-has "$said" 'things: [one, two]'
-has "$said" "place, for check needs: no command can find it
-    place (needed)"
-has "$said" "wrong, for check here: its command failed, with status 1: "
-has "$said" "odd, for check here: a text in it is empty, too long or begins like an option"
-has "$said" "ALL=(root) NOPASSWD: /bin/cat one
-"
-hasnt "$said" "/bin/cat {place}"
-[ "$(git diff --numstat)" = "3	1	fleet.yml" ] || fail "not three lines for one: $(git diff)"
-[ -z "$(git diff --cached)" ] || fail "it is staged"
-fleet=$(cat fleet.yml)
-has "$fleet" "    tags: [mine, here]   # and what a scan finds
-    params:
-      things: [one, two]
-  # the next"
-cp fleet.yml ../once
-want 0 "nothing to add" init --scan here1
-has "$said" "tags that it has"
-cmp -s fleet.yml ../once || fail "a second scan changed something: $(diff ../once fleet.yml)"
-
-# What cannot be reached, read or found changes nothing.
-want 6 "off: " init --scan off
-want 4 "no host nope in fleet.yml" init --scan nope
-want 3 "--read-only" init --scan here1 --read-only
-want 2 "usage: opsdeck init --scan HOST" init --scan here1 --from-ansible x
-cmp -s fleet.yml ../once || fail "a failed scan changed something"
-cd ..
-want 4 "no ops repo" init --scan here1
-want 0 "nothing to add" init --scan here1 scan
-
+want 0 "again" init again
+want 0 "1 host" sweep --repo again
 # Another repository at the same path: what an earlier one left is in the way until somebody moves it.
-"$opsdeck" --repo scan stop
-rm -rf scan
-want 0 "scan" init scan
-want 1 "move the state of the old one away: mv $tmp/.local/state/opsdeck/" sweep --repo scan
+"$opsdeck" --repo again stop
+rm -rf again
+want 0 "again" init again
+want 1 "move the state of the old one away: mv $tmp/.local/state/opsdeck/" sweep --repo again
 eval "${said##*old one away: }"
-want 0 "1 host" sweep --repo scan
+want 0 "1 host" sweep --repo again
 # ---- the server's own repo is bare ----
 
 git init -q --bare -b main bare.git

@@ -14,24 +14,36 @@
 #include "codec/doc.h"
 #include "estate/fleet_edit.h"
 #include "codec/json.h"
+#include "codec/yaml.h"
 
+/* Add tags and params to the host a. */
 static int edit(
 	struct buf *out, const char *text, const char *tags, const char *params, struct err *e)
 {
 	struct strs list = {0};
-	struct doc *map = NULL;
-	struct fleet_addition add = {.host = "a", .tags = &list};
+	struct doc *top, *map, *host = doc_new_map(), *changes = doc_new_map();
+	const struct doc *old;
 	size_t n = strlen(text);
 	char *bare = memcpy(malloc(n), text, n); /* nothing stands behind it */
 	int rc;
 
+	assert_int_equal(yaml_read(&top, text, n, "fleet.yml", NULL), 0);
+	old = doc_get(doc_get(doc_get(top, "hosts"), "a"), "tags");
+	if (doc_str(old))
+		strs_add(&list, doc_str(old));
+	for (size_t i = 0; doc_at(old, i); i++)
+		strs_add(&list, doc_str(doc_at(old, i)));
 	strs_split(&list, tags, ',');
+	if (list.n)
+		doc_set_strs(host, "tags", &list);
 	assert_int_equal(json_read(&map, params, strlen(params), "params", NULL), 0);
-	add.params = map;
-	rc = fleet_edit(out, bare, n, "fleet.yml", &add, e);
+	doc_set(host, "params", map);
+	doc_set(changes, "a", host);
+	rc = fleet_edit(out, bare, n, "fleet.yml", changes, e);
 	free(bare);
 	strs_finish(&list);
-	doc_free(map);
+	doc_free(changes);
+	doc_free(top);
 	return rc;
 }
 
@@ -94,18 +106,33 @@ static void adds_and_keeps_the_rest(void **state)
 	}
 }
 
-static void adds_only_what_is_given(void **state)
+static void replaces_removes_and_adds_hosts(void **state)
 {
-	struct buf out = {0};
-	struct err e = {0};
+	static const char *const cases[][3] = {
+		{"hosts: {a: {port: 1, look: 'x'}}\n", "a: {port: 22, look: max, jump: null}",
+			"hosts: {a: {port: 22, look: max}}\n"},
+		{"hosts: {a: {look: x, port: 1}}\n", "a: {port: null, sudo: all}",
+			"hosts: {a: {look: x, sudo: all}}\n"},
+		{"hosts:\n  a:\n    look: x # why\n    jump: [b, c]\n", "a: {look: z, jump: null}",
+			"hosts:\n  a:\n    look: z # why\n"},
+		{"hosts:\n  a:\n    found:\n    - /a\n    - /b\n    port: 1\n", "a: {found: [/b]}",
+			"hosts:\n  a:\n    found: [/b]\n    port: 1\n"},
+		{"hosts:\n  a:\n    port: 1\n# end\n", "{b: {port: 2, jump: null}, a: {look: x}}",
+			"hosts:\n  a:\n    port: 1\n    look: x\n  b:\n    port: 2\n# end\n"},
+	};
 
 	(void)state;
-	assert_int_equal(edit(&out, "hosts: {a: {tags: [l]}}\n", "", "{\"o\": true}", &e), 0);
-	assert_string_equal(buf_str(&out), "hosts: {a: {tags: [l], params: {o: true}}}\n");
-	buf_reset(&out);
-	assert_int_equal(edit(&out, "hosts: {a: {tags: [l]}}\n", "x", "{}", &e), 0);
-	assert_string_equal(buf_str(&out), "hosts: {a: {tags: [l, x]}}\n");
-	buf_finish(&out);
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		const char *const *c = cases[i];
+		struct buf out = {0};
+		struct doc *changes;
+
+		assert_int_equal(yaml_read(&changes, c[1], strlen(c[1]), "changes", NULL), 0);
+		assert_int_equal(fleet_edit(&out, c[0], strlen(c[0]), "f", changes, NULL), 0);
+		assert_string_equal(buf_str(&out), c[2]);
+		doc_free(changes);
+		buf_finish(&out);
+	}
 }
 
 static void wide_values_take_lines(void **state)
@@ -120,8 +147,8 @@ static void wide_values_take_lines(void **state)
 				 &e),
 		0);
 	assert_string_equal(buf_str(&out),
-		"hosts:\n  a:\n    address: h\n    params:\n      p:\n        - name: "
-		"one.example.org\n          server: \"192.0.2.1\"\n          query: \".\"\n"
+		"hosts:\n  a:\n    address: h\n    params:\n      p:\n        - {name: "
+		"one.example.org, server: 192.0.2.1, query: \".\"}\n"
 		"        - two.example.org\n");
 	buf_finish(&out);
 }
@@ -147,7 +174,7 @@ static void refuses_what_it_cannot_place(void **state)
 
 		if (edit(&out, cases[i], "x", "{\"p\": 1}", &e)) {
 			assert_int_equal(e.code, ERR_INPUT);
-			if (!strstr(e.msg, "by hand"))
+			if (!strstr(e.msg, "a line of its own"))
 				fail_msg("%s: %s", cases[i], e.msg);
 		} else {
 			assert_non_null(strstr(buf_str(&out), "x"));
@@ -156,27 +183,13 @@ static void refuses_what_it_cannot_place(void **state)
 	}
 }
 
-static void says_when_there_is_no_such_host(void **state)
-{
-	struct buf out = {0};
-	struct err e = {0};
-
-	(void)state;
-	assert_int_equal(edit(&out, "hosts: {b: {address: h}}\n", "x", "{}", &e), -1);
-	assert_string_equal(e.msg, "fleet.yml: there is no host a");
-	assert_int_equal(edit(&out, "hosts: {\n", "x", "{}", &e), -1);
-	assert_int_equal(e.code, ERR_INPUT);
-	buf_finish(&out);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(adds_and_keeps_the_rest),
-		cmocka_unit_test(adds_only_what_is_given),
+		cmocka_unit_test(replaces_removes_and_adds_hosts),
 		cmocka_unit_test(wide_values_take_lines),
 		cmocka_unit_test(refuses_what_it_cannot_place),
-		cmocka_unit_test(says_when_there_is_no_such_host),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -117,7 +117,8 @@ static void proposes_what_a_path_speaks_for(void **state)
 
 	expect(f, "{}", "", "{}", "");
 	expect(f, "{\"paths\": [\"/c\", \"/d\"]}", "linux", "{}", "");
-	expect(f, "{\"paths\": [\"/c\"]}", "", "{}", ""); /* one of three */
+	expect(f, "{\"paths\": [\"/c\"]}", "linux", "{}", ""); /* a small system */
+	assert_int_equal(f->p.add_without.n, 2);
 	expect(f, "{\"paths\": [\"/nothing\", 5, null]}", "", "{}", "");
 	expect(f, SMART("{\"value\": [\"/dev/sda\"]}"), "smart", "{\"disks\":[\"/dev/sda\"]}", "");
 	strs_add(&f->h.tags, "smart");
@@ -175,7 +176,7 @@ static void refuses_what_a_host_should_not_say(void **state)
 /* Both kinds of looking are checks like others. */
 static void looks_by_checks(void **state)
 {
-	struct strs paths = {0}, wanted = {0};
+	struct strs paths = {0};
 	struct check look;
 	struct doc *detect;
 	struct fixture *f = *state;
@@ -195,12 +196,9 @@ static void looks_by_checks(void **state)
 	strs_finish(&paths);
 	assert_null(detect_of(&(struct check){0}));
 	detect = detect_of(&f->c.checks[4]);
-	strs_add(&wanted, "disks");
-	assert_int_equal(
-		detect_params_check(&look, "smart", doc_get(detect, "params"), &wanted, &e), 0);
+	assert_int_equal(detect_params_check(&look, "smart", doc_get(detect, "params"), &e), 0);
 	assert_string_equal(look.commands[0].argv.v[1], "--scan");
 	check_finish(&look);
-	strs_finish(&wanted);
 	doc_free(detect);
 }
 

@@ -198,7 +198,7 @@ static const struct {
 	{"news", "vao", false},
 	{"sweep", "ao", true},
 	{"check-run", "ao", true},
-	{"scan", "o", true},
+	{"keys", "o", false},
 	{"propose", "ao", true},
 	{"withdraw", "ao", true},
 	{"review", "o", true},

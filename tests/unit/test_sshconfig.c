@@ -134,15 +134,15 @@ static void writes_entries_of_fleet_yml(void **state)
 	ssh_config_take(&f, "no", "f:1", "hostname 192.0.2.1\n", NULL);
 	ssh_config_take(&f, "10", "f:2",
 		"hostname ::1\nport 24\nproxyjump x\x1b[2J\nproxycommand pw=secret nc\n", "max");
+	strs_add(&f.v[1].notes, "x\x1b[2J");
 	strs_add(&f.v[0].tags, "linux");
 	strs_add(&f.v[0].tags, "off");
 	import_hosts_write(&out, &f, 2);
 	assert_string_equal(buf_str(&out),
 		"  \"no\":\n    address: 192.0.2.1\n    tags: [linux, \"off\"]\n"
 		"  \"10\":\n"
-		"    # ProxyJump x<U+001B>[2J is not taken over: opsdeck connects directly\n"
-		"    # ProxyCommand is not taken over: opsdeck connects directly\n"
-		"    address: \"::1\"\n    port: 24\n    look: max\n");
+		"    # x<U+001B>[2J\n"
+		"    address: \"::1\"\n    port: 24\n    look: max\n    apply: max\n");
 	assert_true(import_host_drop(&f, "no"));
 	assert_false(import_host_drop(&f, "no"));
 	assert_string_equal(f.v[0].name, "10");

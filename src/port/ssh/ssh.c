@@ -113,6 +113,13 @@ void ssh_use_agent(struct transport *t, const char *agent, bool new_keys)
 		s->blocked_until_ms = 0;
 }
 
+void ssh_unblock(struct transport *t, const char *host)
+{
+	for (struct session *s = ((struct ssh *)t)->sessions; s; s = s->next)
+		if (str_eq(s->host, host))
+			s->blocked_until_ms = 0;
+}
+
 static void free_ssh(struct transport *t)
 {
 	struct ssh *ssh = (struct ssh *)t;

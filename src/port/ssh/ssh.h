@@ -36,6 +36,8 @@ struct transport *ssh_transport_new(const struct ssh_config *config, struct err 
 /* Replace ssh_config.agent for later logins; it is copied. With `new_keys`, hosts that refused a
  * login are tried again at their next run. */
 void ssh_use_agent(struct transport *t, const char *agent, bool new_keys);
+/* If this host refused a login, try again at its next run. */
+void ssh_unblock(struct transport *t, const char *host);
 /* Close the sessions that were opened with this transport_spec.agent, and fail their runs. */
 void ssh_forget_agent(struct transport *t, const char *agent);
 

@@ -1,0 +1,286 @@
+#include "config.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/mem.h"
+#include "client/client.h"
+#include "client/sign.h"
+#include "cmd/adopt.h"
+#include "cmd/ask.h"
+#include "cmd/enrol_int.h"
+#include "cmd/out.h"
+#include "codec/diff.h"
+#include "core/roles.h"
+#include "model/snapshot.h"
+
+#define DIFF_CONTEXT 5 /* enough to show whose entry changes */
+
+static void enrol_finish(struct enrol *en)
+{
+	for (size_t i = 0; i < en->host_count; i++) {
+		struct enrol_host *h = en->hosts[i];
+
+		free(h->name);
+		strs_finish(&h->scan.paths);
+		doc_free(h->scan.checks);
+		doc_free(h->route);
+		doc_free(h->changes);
+		strs_finish(&h->notes);
+		free(h);
+	}
+	free(en->hosts);
+	fleet_free(en->fleet);
+	buf_finish(&en->accepted_text);
+	buf_finish(&en->work_text);
+	buf_finish(&en->new_text);
+	intent_free(en->accepted);
+	repo_head_finish(&en->head);
+	repo_close(en->repo);
+	free(en->dir);
+	doc_free(en->server);
+	doc_free(en->server_keys);
+	free(en->me);
+	own_ssh_free(en->ssh);
+	client_close(en->client);
+}
+
+static bool any_left(const struct enrol *en)
+{
+	return enrol_next(en, &(size_t){0});
+}
+
+static bool agreed(const struct enrol *en, const char *question, const char *word)
+{
+	return en->cmd->option[OPTION_YES] || (ask_possible() && ask_word(question, word));
+}
+
+/* ---- looking ---- */
+
+static int look(struct enrol *en, struct err *e)
+{
+	const char *file = en->cmd->option[OPTION_FROM_SSH_CONFIG];
+
+	if (cmd_connect(en->cmd, &en->client, e) ||
+		client_call(en->client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
+		client_call(en->client, REQUEST_INFO, NULL, NULL, NULL, &en->server, e) ||
+		enrol_read_repo(en, e) || own_ssh_new(&en->ssh, str_empty(file) ? NULL : file, e) ||
+		enrol_choose(en, e))
+		return -1;
+	out_printf("Enrolling %zu host%s. You can leave with ^C and run this again. opsdeck will:\n"
+		   "  1. log in as your own ssh does, and look at what runs there\n"
+		   "  2. show what it would write to fleet.yml and install, and ask you\n"
+		   "  3. install that, commit fleet.yml, and check the hosts\n"
+		   "  4. show what is there, and ask whether to adopt it as the reference\n",
+		en->host_count, en->host_count == 1 ? "" : "s");
+	fflush(stdout);
+	return enrol_log_in(en, e) ? -1 : enrol_plan(en, e);
+}
+
+/* Show the difference to the accepted file, so that edits by hand are seen too. */
+static bool show_fleet(const struct enrol *en)
+{
+	struct diff *d = diff_new();
+	struct buf text = {0};
+	bool differs = !str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text));
+
+	diff_lines(d, buf_str(&en->accepted_text), en->accepted_text.len, buf_str(&en->new_text),
+		en->new_text.len, "fleet.yml");
+	diff_trim(d, DIFF_CONTEXT);
+	diff_unified(&text, d);
+	if (differs)
+		out_printf("\n%s", buf_str(&text));
+	buf_finish(&text);
+	diff_free(d);
+	return differs;
+}
+
+static void show_hosts(const struct enrol *en)
+{
+	out_printf("\n");
+	for (size_t i = 0; i < en->host_count; i++) {
+		const struct enrol_host *h = en->hosts[i];
+		char *tags = h->error.code ? NULL : strs_join(&h->host->tags, ", ");
+
+		if (tags)
+			out_printf("%s: as %s; tags: %s\n", h->name, h->host->user[IDENTITY_LOOK],
+				*tags ? tags : "none");
+		else
+			out_printf("%s: left out: %s\n", h->name, h->error.msg);
+		for (size_t k = 0; tags && k < h->notes.n; k++)
+			out_printf("  %s\n", h->notes.v[k]);
+		free(tags);
+	}
+}
+
+static int confirm(struct enrol *en, struct err *e)
+{
+	bool edits = show_fleet(en), installs = enrol_show_install(en);
+
+	show_hosts(en);
+	if ((!edits && !installs) || agreed(en, "\nType yes to make the changes above:", "yes"))
+		return 0;
+	if (!ask_possible())
+		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
+	return err_set(e, ERR_REFUSED, "nothing was changed");
+}
+
+/* ---- changing ---- */
+
+static struct doc *host_args(const struct enrol *en)
+{
+	struct doc *args = doc_new_map(), *hosts = doc_new_list();
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		doc_push_str(hosts, h->name);
+	doc_set(args, "hosts", hosts);
+	return args;
+}
+
+/* Adopt only where there is no reference yet: a second run must not hide drift. */
+static int adopt(struct enrol *en, struct err *e)
+{
+	struct doc *args = host_args(en), *preview, *result = NULL;
+	struct buf text = {0};
+	int rc = 0;
+
+	doc_set_bool(args, "preview", true);
+	doc_set_bool(args, "missing", true);
+	if (client_read_pages(en->client, REQUEST_ADOPT, args, &preview, e))
+		return -1;
+	if (doc_len(doc_get(preview, "paths"))) {
+		adopt_text(&text, preview);
+		out_printf("\n%s\n", buf_str(&text));
+	}
+	if (text.len && agreed(en, "Type adopt to commit this as the reference:", "adopt")) {
+		args = doc_new_map();
+		doc_set_str(args, "shown", doc_get_str(preview, "shown", ""));
+		doc_set_str(args, "rationale",
+			"Written by `opsdeck enrol`: the state in which the hosts were found.");
+		rc = sign_call(en->client, REQUEST_ADOPT, args, en->dir, NULL, NULL, &result, e);
+		if (!rc)
+			rc = enrol_pull(en, e);
+	} else if (text.len) {
+		out_printf(
+			"Nothing was adopted. `opsdeck adopt` can take single hosts and checks.\n");
+	}
+	doc_free(result);
+	doc_free(preview);
+	buf_finish(&text);
+	return rc;
+}
+
+static int change(struct enrol *en, struct err *e)
+{
+	if (confirm(en, e))
+		return -1;
+	enrol_install(en);
+	if (!any_left(en))
+		return 0;
+	/* A host that the server has already gets its key last. Until then the server does not try
+	 * the old login there, which would be logged as an attack. */
+	if (enrol_make_fleet(en, e) || enrol_give_keys(en, true, e) || enrol_commit(en, e) ||
+		enrol_give_keys(en, false, e))
+		return -1;
+	out_printf("fleet.yml is accepted at %.12s. Checking the hosts ...\n", en->head.tip);
+	fflush(stdout);
+	if (adopt(en, e))
+		return -1;
+	return client_call(en->client, REQUEST_SWEEP, host_args(en), NULL, NULL, NULL, e);
+}
+
+/* ---- the result ---- */
+
+/* Print a host's line, and return the same for --json. */
+static struct doc *report_host(struct enrol_host *h, const struct snapshot *snap)
+{
+	struct doc *d = doc_new_map(), *counts = doc_new_map();
+	int count[FINDING_STATE_COUNT] = {0};
+
+	for (size_t i = 0; i < snap->host_count; i++)
+		if (!h->error.code && str_eq(snap->hosts[i].name, h->name) && snap->hosts[i].error)
+			err_set(&h->error, ERR_UNREACHABLE,
+				"you can log in, but opsdeck cannot: %s", snap->hosts[i].error);
+	for (size_t i = 0; !h->error.code && i < snap->finding_count; i++)
+		if (str_eq(snap->findings[i].host, h->name))
+			count[snap->findings[i].state]++;
+	out_printf("%s: %s%s", h->name, h->error.code ? "failed: " : "enrolled", h->error.msg);
+	for (int i = 0; i < FINDING_STATE_COUNT; i++) {
+		const char *state = finding_state_name((enum finding_state)i);
+
+		doc_set_int(counts, state, count[i]);
+		if (count[i])
+			out_printf(", %d %s", count[i], state);
+	}
+	out_printf("\n");
+	doc_set_str(d, "host", h->name);
+	doc_set_bool(d, "enrolled", !h->error.code);
+	doc_set_str(d, "error", h->error.code ? h->error.msg : NULL);
+	doc_set_strs(d, "notes", &h->notes);
+	doc_set(d, "findings", counts);
+	return d;
+}
+
+static int report(struct doc **out, struct enrol *en, struct err *e)
+{
+	struct snapshot *snap;
+	struct doc *hosts;
+	size_t failed = 0;
+
+	if (cmd_snapshot(en->cmd, &snap, e))
+		return -1;
+	*out = doc_new_map();
+	doc_set_str(*out, "accepted", snap->accepted);
+	doc_set(*out, "hosts", hosts = doc_new_list());
+	out_printf("\n");
+	for (size_t i = 0; i < en->host_count; i++) {
+		doc_push(hosts, report_host(en->hosts[i], snap));
+		failed += en->hosts[i]->error.code != ERR_NONE;
+	}
+	snapshot_free(snap);
+	if (failed)
+		return err_set(e, ERR_FAIL,
+			"%zu of %zu failed: fix the cause, then run `opsdeck enrol HOST`", failed,
+			en->host_count);
+	return 0;
+}
+
+static int run_enrol(struct cmd *c, struct err *e)
+{
+	struct enrol en = {.cmd = c};
+	struct doc *result = NULL;
+	int json = -1, rc;
+
+	if (!c->option[OPTION_ALL] == !c->arg_count)
+		return err_set(
+			e, ERR_INPUT, "usage: opsdeck enrol HOST..., or opsdeck enrol --all");
+	/* With --json, the review and the questions go to stderr. */
+	if (cmd_json(c) && (json = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3)) >= 0)
+		dup2(STDERR_FILENO, STDOUT_FILENO);
+	en.me = user_name(geteuid());
+	rc = look(&en, e) || (any_left(&en) && change(&en, e)) ? -1 : report(&result, &en, e);
+	enrol_finish(&en);
+	if (json >= 0) {
+		fflush(stdout);
+		dup2(json, STDOUT_FILENO);
+		close(json);
+		if (result)
+			out_json(result);
+	}
+	doc_free(result);
+	return rc;
+}
+
+const struct cmd_row cmd_enrol = {
+	.name = "enrol",
+	.args = "HOST... | --all",
+	.help = "bring hosts in: keys, checks, sudoers file and first references",
+	.group = GROUP_ESTATE,
+	.options = OPT(ALL) | OPT(NO_SUDO) | OPT(FROM_SSH_CONFIG) | OPT(YES) | OPT(JSON),
+	.max_args = ANY_ARGS,
+	.needs_place = true,
+	.run = run_enrol,
+};

@@ -1,0 +1,196 @@
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/loop.h"
+#include "base/mem.h"
+#include "cmd/enrol_int.h"
+#include "cmd/setup_text.h"
+#include "codec/yaml.h"
+#include "estate/sudoers.h"
+#include "import/scan_plan.h"
+#include "port/local.h"
+
+#define SUDOERS_FOLDER "/etc/sudoers.d/*"
+
+/* ---- what the hosts run ---- */
+
+static void launch(
+	void *arg, const struct transport_spec *spec, struct strs *argv, struct buf *input)
+{
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(arg, &i));)
+		if (h->host == spec->host)
+			own_ssh_command(argv, input, h->machine, OWN_SSH_BATCH, spec->script);
+}
+
+static int scan(struct enrol *en, struct err *e)
+{
+	struct scan_spec spec = {.loop = loop_new(clock_system()),
+		.catalogue = en->accepted->catalogue,
+		.self = en->cmd->self,
+		.hosts = xcalloc(en->host_count + 1, sizeof *spec.hosts)};
+	struct enrol_host *h;
+	int rc;
+
+	spec.transport = local_transport_new(
+		&(struct local_config){.loop = spec.loop, .launch = launch, .arg = en});
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		h->scan.host = h->host;
+		spec.hosts[spec.host_count++] = &h->scan;
+	}
+	rc = scan_hosts(&spec, e);
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		h->error = h->scan.error;
+	spec.transport->ops->free(spec.transport);
+	loop_free(spec.loop);
+	free(spec.hosts);
+	return rc;
+}
+
+static void extend(
+	struct doc *changes, const char *key, const struct strs *old, const struct strs *more)
+{
+	struct strs all = {0};
+
+	strs_copy(&all, old);
+	strs_copy(&all, more);
+	if (more->n)
+		doc_set_strs(changes, key, &all);
+	strs_finish(&all);
+}
+
+static void note_gaps(struct strs *notes, const struct scan_plan *p)
+{
+	for (size_t i = 0; i < p->tag_count; i++)
+		if (p->tags[i].verdict == SCAN_NEEDS)
+			strs_addf(notes, "has %s: add the tag %s once its params are set",
+				p->tags[i].paths.v[0], p->tags[i].tag);
+	for (size_t i = 0; i < p->gap_count; i++) {
+		const struct scan_gap *g = &p->gaps[i];
+		const char *more = g->why ? g->why : g->about;
+
+		strs_addf(notes, "param %s of check %s is not set%s%s", g->param, g->check,
+			more ? ": " : "", more ? more : "");
+	}
+}
+
+static void plan_checks(const struct enrol *en, struct enrol_host *h)
+{
+	struct doc *answer = doc_new_map();
+	struct scan_plan p;
+
+	doc_set_strs(answer, "paths", &h->scan.paths);
+	doc_set(answer, "checks", doc_copy(h->scan.checks));
+	scan_plan_make(&p, en->accepted->catalogue, h->host, answer);
+	extend(h->changes, "tags", &h->host->tags, &p.add_tags);
+	extend(h->changes, "without", &h->host->without, &p.add_without);
+	if (doc_len(p.add_params))
+		doc_set(h->changes, "params", doc_copy(p.add_params));
+	note_gaps(&h->notes, &p);
+	scan_plan_finish(&p);
+	doc_free(answer);
+}
+
+/* ---- logins and sudo ---- */
+
+/* A host that is enrolled for looking only stays so unless the command line names it. */
+static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
+{
+	bool none = h->host->sudo == SUDO_NONE;
+
+	if (!h->implied && en->cmd->option[OPTION_NO_SUDO])
+		none = true;
+	else if (!h->implied && !en->cmd->option[OPTION_ALL])
+		none = false;
+	else if (!h->host->has_found && en->cmd->option[OPTION_NO_SUDO])
+		none = true;
+	if (!none && !h->has_sudo && !str_eq(h->login, "root")) {
+		strs_add(&h->notes, "has no sudo: enrolled for looking only");
+		none = true;
+	}
+	if (none != (h->host->sudo == SUDO_NONE))
+		doc_set_str(h->changes, "sudo", none ? "none" : NULL);
+	return !none;
+}
+
+/* Keep accounts that were made for opsdeck. A server with its own keys gets them where sudo can
+ * make them; otherwise it logs in as the operator does. */
+static void plan_logins(const struct enrol *en, struct enrol_host *h, bool sudo)
+{
+	static const char *const accounts[IDENTITY_COUNT] = {SETUP_LOOK, SETUP_APPLY};
+	char *const *user = h->host->user;
+	bool named = !str_eq(user[IDENTITY_LOOK], user[IDENTITY_APPLY]) &&
+		     !str_eq(user[IDENTITY_LOOK], h->login);
+	bool make = doc_len(en->server_keys) && sudo && !str_eq(h->login, "root");
+
+	if (!h->machine || (named && (make || h->has_accounts)))
+		return;
+	for (int i = 0; i < IDENTITY_COUNT; i++)
+		doc_set_str(
+			h->changes, identity_name((enum identity)i), make ? accounts[i] : h->login);
+}
+
+/* The first time, allow proposals to remove stray sudoers files. `entry` is that in fleet.yml. */
+static void plan_managed(struct enrol_host *h, const struct doc *entry)
+{
+	const struct doc *old = doc_get(entry, "managed");
+	struct doc *list, *folder;
+
+	if ((h->host->has_found && h->host->sudo != SUDO_NONE) ||
+		!strs_has(&h->scan.paths, "/etc/sudoers"))
+		return;
+	for (size_t i = 0; i < h->host->managed_count; i++) {
+		const struct managed *m = &h->host->managed[i];
+
+		if (str_starts(m->path, "/etc/sudoers.d/") && (m->secret || managed_is_folder(m)))
+			return;
+	}
+	list = doc_len(old) ? doc_copy(old) : doc_new_list();
+	folder = doc_new_map();
+	doc_set_str(folder, "path", SUDOERS_FOLDER);
+	doc_push(list, folder);
+	doc_set(h->changes, "managed", list);
+}
+
+/* This depends on the checks that the host has by now. */
+static void plan_found(const struct enrol *en, struct enrol_host *h)
+{
+	struct doc *found = doc_new_list();
+	struct strs paths = {0};
+
+	sudoers_paths(&paths, en->accepted->catalogue, h->host);
+	for (size_t i = 0; i < paths.n; i++)
+		if (strs_has(&h->scan.paths, paths.v[i]))
+			doc_push_str(found, paths.v[i]);
+	doc_set(h->changes, "found", found);
+	strs_finish(&paths);
+}
+
+int enrol_plan(struct enrol *en, struct err *e)
+{
+	struct enrol_host *h;
+	struct doc *top;
+
+	if (scan(en, e) ||
+		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
+		return -1;
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		bool sudo;
+
+		h->changes = doc_copy(h->route);
+		sudo = plan_sudo(en, h);
+		plan_logins(en, h, sudo);
+		plan_checks(en, h);
+		if (sudo)
+			plan_managed(h, doc_get(doc_get(top, "hosts"), h->name));
+	}
+	doc_free(top);
+	if (enrol_make_fleet(en, e))
+		return -1;
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		plan_found(en, h);
+	return enrol_make_fleet(en, e);
+}

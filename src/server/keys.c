@@ -1,0 +1,112 @@
+#include "config.h"
+
+#include "server/keys.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/child.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "codec/knownhosts.h"
+#include "port/ssh/ssh.h"
+
+#define FILE_MAX ((size_t)8 << 20)
+#define KEYGEN_MS 10000
+#define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.:%_-/"
+
+static int add_public_key(struct doc *out, const char *name, const char *key, struct err *e)
+{
+	const char *const argv[] = {"/usr/bin/env", "ssh-keygen", "-y", "-P", "", "-f", key, NULL};
+	char *path = xasprintf("%s%s", key, str_ends(key, ".pub") ? "" : ".pub");
+	struct child_result r = {0};
+	int rc = file_exists(path)
+			 ? file_read(&r.out, path, FILE_MAX, e)
+			 : child_run(&r,
+				   &(struct child_spec){.argv = argv, .deadline_ms = KEYGEN_MS}, e);
+
+	if (!rc && !r.out.len)
+		rc = err_set(e, ERR_MISSING, "the server's public key is missing: create %s", path);
+	if (!rc)
+		doc_set(out, name, doc_new_strn(r.out.data, strcspn(r.out.data, "\r\n")));
+	child_result_finish(&r);
+	free(path);
+	return rc;
+}
+
+static int public_keys(struct doc *out, const struct server_config *config, struct err *e)
+{
+	for (int i = 0; i < IDENTITY_COUNT; i++)
+		if (config->key[i] &&
+			add_public_key(out, identity_name((enum identity)i), config->key[i], e))
+			return -1;
+	return 0;
+}
+
+/* `text` is that of the server's known_hosts. */
+static int add_keys(struct req *r, struct buf *text, const char *name, int port, struct err *e)
+{
+	const char *add = doc_get_str(r->args, "add", "");
+	struct known_hosts *given = known_hosts_new();
+	struct doc *detail;
+	size_t before;
+
+	if (text->len && !str_ends(buf_str(text), "\n"))
+		buf_addc(text, '\n');
+	before = text->len;
+	known_hosts_read(given, add, strlen(add), "add", NULL);
+	known_hosts_export_as(text, given, KEYS_ALIAS, KEYS_PORT, name, port);
+	known_hosts_free(given);
+	if (text->overflow)
+		return err_set(
+			e, ERR_LIMIT, "%s would become too large", r->core->paths.known_hosts);
+	if (text->len == before)
+		return 0;
+	detail = doc_new_map();
+	doc_set_str(detail, "keys", text->data + before);
+	if (req_audit(r, "trusted", name, detail, e) ||
+		file_write(r->core->paths.known_hosts, text->data, text->len, 0600, e))
+		return -1;
+	return 0;
+}
+
+static int host_keys(struct doc *out, struct req *r, const char *name, struct err *e)
+{
+	const char *path = r->core->paths.known_hosts;
+	int64_t port = doc_get_int(r->args, "port", 0);
+	struct buf text = {.max = FILE_MAX}, trusted = {0};
+	struct known_hosts *known;
+	int rc;
+
+	if (!*name || name[strspn(name, NAME_CHARS)] || port < 1 || port > 65535)
+		return err_set(e, ERR_INPUT, "\"%.64s\" and its port do not name one host", name);
+	rc = file_exists(path) ? file_read(&text, path, FILE_MAX, e) : 0;
+	known = known_hosts_new();
+	known_hosts_read(known, buf_str(&text), text.len, path, NULL);
+	known_hosts_export_as(&trusted, known, name, (int)port, KEYS_ALIAS, KEYS_PORT);
+	if (!rc && !trusted.len)
+		rc = add_keys(r, &text, name, (int)port, e);
+	doc_set_str(out, "keys", buf_str(&trusted));
+	known_hosts_free(known);
+	buf_finish(&trusted);
+	buf_finish(&text);
+	return rc;
+}
+
+void keys_request(struct server_core *core, struct req *r)
+{
+	const char *name = doc_get_str(r->args, "name", NULL);
+	const char *host = doc_get_str(r->args, "host", NULL);
+	struct doc *answer = doc_new_map();
+	struct err e;
+
+	if (host)
+		ssh_unblock(core->transports[TRANSPORT_SSH], host);
+	if (name ? host_keys(answer, r, name, &e) : public_keys(answer, &core->config, &e)) {
+		doc_free(answer);
+		req_fail(r, &e);
+	} else {
+		req_answer(r, answer);
+	}
+}

@@ -1,0 +1,123 @@
+#!/bin/sh
+# `opsdeck enrol --no-sudo` with real sshds on loopback: keys, what a host runs, the commit, and references.
+# tests/lab/test_enrol.sh has the part with sudo.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+clean_up() { "$src/tests/lab/loopback" stop "$tmp/sshd"; }
+enrol() { "$opsdeck" enrol --no-sudo --from-ssh-config="$tmp/sshd/ssh_config" "$@" </dev/null; }
+
+cd "$tmp"
+mkdir data/runbooks .ssh
+check()
+{
+	mkdir -p "data/checks/$1"
+	echo "# $1" >"data/runbooks/$1.md"
+	cat >"data/checks/$1/check.yml"
+}
+mkdir things
+echo 'one two' >things/list
+check here <<END
+title: Here
+about: It is here.
+applies: {tags: [here]}
+detect:
+  paths: [$tmp/absent, $tmp/things]
+  params:
+    things: {argv: [/bin/cat, $tmp/things/list], read: lines, value: '.[0] | words'}
+    wrong: {argv: [/bin/cat, $tmp/things/none], read: lines, value: .}
+    odd: {argv: [/bin/cat, $tmp/things/list], read: lines, value: '["-rf"]'}
+commands:
+  a: {argv: [/bin/echo, "{each}"], each: things, read: lines}
+facts: '{}'
+rules: [{when: 'false', state: warn, say: '""'}]
+ok: '"fine"'
+END
+check needs <<END
+title: Needs
+about: "The host's params: place (needed)."
+applies: {tags: [needs]}
+detect: {paths: [$tmp/things]}
+commands:
+  a: {argv: [/bin/cat, "{place}"], sudo: true, read: lines}
+facts: '{}'
+rules: [{when: 'false', state: warn, say: '""'}]
+ok: '"fine"'
+END
+check absent <<END
+title: Absent
+about: It is not there.
+applies: {tags: [absent]}
+detect: {paths: [$tmp/nothing]}
+commands: {a: {argv: [/bin/true], read: lines}}
+facts: '{}'
+rules: [{when: 'false', state: warn, say: '""'}]
+ok: '"fine"'
+END
+check tree <<END
+title: Tree
+about: Files with a reference.
+applies: {tags: [here]}
+commands: {tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, $tmp, things], read: tar}}
+facts: '{}'
+ok: '"fine"'
+baseline: {kind: tree, from: tree, root: $tmp}
+END
+
+# h000 is known to ssh, h001 is unknown, and h002 is known with another key.
+LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 3 "$tmp/sshd"
+cp sshd/key .ssh/id_ed25519
+cp sshd/known_hosts right
+awk 'NR == 1 { print; key = $3 } NR == 3 { print $1, $2, key }' right >sshd/known_hosts
+printf 'Host off\n\tHostName 127.0.0.1\n\tPort 1\n' >>sshd/ssh_config
+chmod 600 sshd/ssh_config
+"$opsdeck" init ops >/dev/null
+cd ops
+
+step='without a yes'
+refused 2 'usage: opsdeck enrol' enrol
+refused 3 --read-only enrol h000 --read-only
+refused 2 'say --yes' enrol h000
+has "$said" '+      things: [one, two]'
+has "$said" 'param place of check needs is not set: place (needed)'
+has "$said" 'param wrong of check here is not set: its command failed, with status 1: '
+has "$said" 'param odd of check here is not set: a text in it is empty, too long or begins like an option'
+is "$(git status --short; git rev-list --count HEAD)" 1
+
+step='hosts that fail stop no other'
+refused 1 'h000: enrolled, 2 ok' enrol h001 off h002 h000 --yes
+has "$said" 'h001: failed: its host key is unknown'
+has "$said" "$(ssh-keygen -lf ../sshd/h001/key.pub | cut -d' ' -f2)"
+has "$said" 'h002: failed: its host key has changed'
+has "$said" 'Connection refused'
+is "$(git status --short; git log --format=%s -1 HEAD^)" 'fleet: enrol h000'
+is "$(cat "$tmp"/.local/state/opsdeck/*/known_hosts)" "$(head -n 1 ../right)"
+has "$(cat fleet.yml)" 'sudo: none'
+lacks "$(cat fleet.yml)" h001
+
+step='again: drift stays drift'
+before=$(git rev-parse HEAD)
+echo intruder >../things/new
+json=$(enrol h000 --yes --json 2>"$tmp/again.log")
+is "$(echo "$json" | head -n 1)" '{'
+has "$json" '"drift": 1'
+is "$(git status --short; git rev-parse HEAD)" "$before"
+
+step='only what was shown is accepted'
+cp ../right ../sshd/known_hosts
+mkdir -p .git/hooks
+printf '#!/bin/sh\necho "rules: []" >policy.yml && git add policy.yml\n' >.git/hooks/pre-commit
+chmod +x .git/hooks/pre-commit
+refused 5 'more was committed than you saw' enrol h001 --yes
+refused 5 'not accepted yet' enrol h001 --yes
+rm .git/hooks/pre-commit
+git reset -q --hard "$before"
+
+step='behind a jump host'
+printf 'Host h001\n\tProxyJump h000\n' >>../sshd/ssh_config
+refused 0 'h001: enrolled, 2 ok' enrol h001 --yes
+has "$(cat fleet.yml)" 'jump: h000'
+has "$(cat fleet.yml)" 'behind: h000'
+
+echo "enrol: all of it"
