@@ -9,6 +9,7 @@
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -39,6 +40,7 @@ struct child {
 	size_t input_sent;
 	size_t total, flood_max; /* bytes of both streams */
 	struct child_result result;
+	bool tied;
 	bool done; /* fn was called: child_kill from inside it does nothing */
 	child_done_fn *fn;
 	void *arg;
@@ -204,7 +206,7 @@ static void on_exited(void *arg, int fd, short revents)
 	(void)revents;
 	drain(c, END_OUT);
 	drain(c, END_ERR);
-	if (c->result.timed_out)
+	if (c->result.timed_out || c->tied)
 		signal_all(c, SIGKILL); /* its descendants */
 	reaped = waitpid(c->pid, &status, WNOHANG);
 	if (!reaped)
@@ -328,6 +330,31 @@ static int start_process(pid_t *pid, const char *const *argv, const char *const 
 	return failed ? err_sys(e, failed, "cannot run %s", argv[0]) : 0;
 }
 
+/* posix_spawn cannot ask for a signal at the parent's death. */
+static int start_tied(
+	pid_t *pid, const struct child_spec *spec, const int ends[END_COUNT], struct err *e)
+{
+	pid_t parent = getpid();
+	sigset_t none;
+
+	keep_children();
+	*pid = fork();
+	if (*pid)
+		return *pid < 0 ? err_sys(e, errno, "cannot run %s", spec->argv[0]) : 0;
+	for (int signo = 1; signo < NSIG; signo++)
+		signal(signo, SIG_DFL);
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+	for (int i = 0; i < END_COUNT; i++)
+		dup2(ends[i], i);
+	closefrom(END_COUNT);
+	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	if (getppid() == parent && setsid() > 0 && (!spec->dir || !chdir(spec->dir)))
+		execve(spec->argv[0], (char *const *)(void *)spec->argv,
+			(char *const *)(void *)spec->env);
+	_exit(127);
+}
+
 /* Start the process with a pipe at each end and open its pidfd. */
 static int start_piped(struct child *c, const struct child_spec *spec, struct err *e)
 {
@@ -345,7 +372,9 @@ static int start_piped(struct child *c, const struct child_spec *spec, struct er
 		theirs[i] = pair[i != END_IN];
 		set_nonblocking(c->fd[i]);
 	}
-	if (!rc)
+	if (!rc && spec->tied)
+		rc = start_tied(&c->pid, spec, theirs, e);
+	else if (!rc)
 		rc = start_process(
 			&c->pid, spec->argv, spec->env, spec->dir, !spec->terminal, theirs, e);
 	for (int i = 0; i < END_COUNT; i++)
@@ -371,6 +400,7 @@ int child_start(struct child **out, struct loop *l, const struct child_spec *spe
 	*c = (struct child){.loop = l, .fn = fn, .arg = arg, .pidfd = -1, .fd = {-1, -1, -1}};
 	buf_init(&c->result.out, spec->out_max);
 	buf_init(&c->result.err, spec->err_max);
+	c->tied = spec->tied;
 	c->flood_max = spec->flood_max;
 	if (start_piped(c, spec, e)) {
 		free(c);
@@ -452,4 +482,23 @@ char *self_path(void)
 	ssize_t n = readlink("/proc/self/exe", path, sizeof path);
 
 	return xmemdup(path, n > 0 && (size_t)n < sizeof path ? (size_t)n : 0);
+}
+
+char *tool_find(const char *name)
+{
+	const char *path = getenv("PATH");
+	struct strs dirs = {0};
+	char *found = NULL;
+
+	strs_split(&dirs, path ? path : "/usr/bin:/bin", ':');
+	for (size_t i = 0; i < dirs.n && !found; i++) {
+		char *at = path_join(dirs.v[i], name);
+
+		if (*at == '/' && !access(at, X_OK) && !file_is_dir(at))
+			found = at;
+		else
+			free(at);
+	}
+	strs_finish(&dirs);
+	return found;
 }

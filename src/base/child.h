@@ -27,6 +27,9 @@ struct child_spec {
 	int64_t deadline_ms;	 /* from now; send TERM, and KILL 2 s later; 0 = no deadline */
 	bool terminal; /* it may ask on our terminal: keep it in our process group, with our stderr
 			*/
+	/* It gets SIGTERM if we die, has no terminal, and its process group ends with it. Needs
+	 * `env`. A program that cannot be run exits with 127. */
+	bool tied;
 };
 
 struct child_result {
@@ -56,6 +59,8 @@ void child_result_finish(struct child_result *r);
 int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const char *const *env,
 	struct err *e) WARN_UNUSED;
 
+/* Find a program on $PATH, ignoring relative folders. Heap, or NULL if it is not installed. */
+char *tool_find(const char *name);
 /* Return the absolute path of the running program; caller frees. */
 char *self_path(void);
 

@@ -35,25 +35,6 @@ struct tools {
 	int rc;
 };
 
-char *tool_find(const char *name)
-{
-	const char *path = getenv("PATH");
-	struct strs dirs = {0};
-	char *found = NULL;
-
-	strs_split(&dirs, path ? path : "/usr/bin:/bin", ':');
-	for (size_t i = 0; i < dirs.n && !found; i++) {
-		char *at = path_join(dirs.v[i], name);
-
-		if (*at == '/' && !access(at, X_OK) && !file_is_dir(at))
-			found = at;
-		else
-			free(at);
-	}
-	strs_finish(&dirs);
-	return found;
-}
-
 static bool sets(const struct strs *env, const char *entry)
 {
 	size_t n = strcspn(entry, "=") + 1;

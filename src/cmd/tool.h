@@ -14,9 +14,6 @@
 struct buf;
 struct child_result;
 
-/* Find a program on $PATH, ignoring relative folders. Heap, or NULL if it is not installed. */
-char *tool_find(const char *name);
-
 struct tool_spec {
 	const struct strs *argv;  /* argv[0] from tool_find */
 	const struct strs *items; /* run once for each item, passed as the last argument */

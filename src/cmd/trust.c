@@ -7,18 +7,27 @@
 #include "cmd/out.h"
 #include "codec/doc.h"
 
-static int accept_key(struct cmd *c, struct client *client, const char *fingerprint, struct err *e)
+/* The machine whose key was fetched: the host, or one of its jump hosts. */
+static const char *owner(const struct doc *d)
+{
+	return doc_get_str(d, "jump", doc_get_str(d, "host", "?"));
+}
+
+static int accept_key(struct cmd *c, struct client *client, const struct doc *d, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;
 
 	doc_set_str(args, "host", c->args[0]);
-	doc_set_str(args, "fingerprint", fingerprint);
+	doc_set_str(args, "fingerprint", doc_get_str(d, "fingerprint", ""));
 	if (client_call(client, REQUEST_TRUST, args, NULL, NULL, &result, e))
 		return -1;
 	if (cmd_json(c))
 		out_json(result);
+	else if (doc_get(d, "jump") && c->option[OPTION_FINGERPRINT])
+		out_printf("the jump host %s is trusted; run `opsdeck trust %s` for the next key\n",
+			owner(d), c->args[0]);
 	else
-		out_printf("%s is trusted\n", c->args[0]);
+		out_printf("%s is trusted\n", owner(d));
 	doc_free(result);
 	return 0;
 }
@@ -27,9 +36,11 @@ static void print(const struct doc *d)
 {
 	const char *known = doc_get_str(d, "known", "?");
 
-	out_printf("%s (%s port %lld)\n  %s\n  %s\n", doc_get_str(d, "host", "?"),
-		doc_get_str(d, "address", "?"), (long long)doc_get_int(d, "port", 0),
-		doc_get_str(d, "algorithm", "?"), doc_get_str(d, "fingerprint", "?"));
+	if (doc_get(d, "jump"))
+		out_printf("first the jump host ");
+	out_printf("%s (%s port %lld)\n  %s\n  %s\n", owner(d), doc_get_str(d, "address", "?"),
+		(long long)doc_get_int(d, "port", 0), doc_get_str(d, "algorithm", "?"),
+		doc_get_str(d, "fingerprint", "?"));
 	if (str_eq(known, "known"))
 		out_printf("this key is trusted already\n");
 	else if (str_eq(known, "changed"))
@@ -39,6 +50,7 @@ static void print(const struct doc *d)
 		out_printf("! this key was revoked\n");
 }
 
+/* Returns 1 if the operator has trusted a jump host, and the next key is to be shown. */
 static int fetch(struct cmd *c, struct client *client, struct err *e)
 {
 	struct doc *args = doc_new_map(), *d;
@@ -51,8 +63,8 @@ static int fetch(struct cmd *c, struct client *client, struct err *e)
 	known = doc_get_str(d, "known", "?");
 	if (c->option[OPTION_FINGERPRINT]) {
 		rc = str_eq(doc_get_str(d, "fingerprint", ""), c->option[OPTION_FINGERPRINT])
-			     ? accept_key(c, client, c->option[OPTION_FINGERPRINT], e)
-			     : err_set(e, ERR_CONFLICT, "%s shows %s", c->args[0],
+			     ? accept_key(c, client, d, e)
+			     : err_set(e, ERR_CONFLICT, "%s shows %s", owner(d),
 				       doc_get_str(d, "fingerprint", "?"));
 	} else if (cmd_json(c)) {
 		out_json(d);
@@ -61,8 +73,8 @@ static int fetch(struct cmd *c, struct client *client, struct err *e)
 		if (!str_eq(known, "known") && !str_eq(known, "revoked") && ask_possible() &&
 			ask_word("compare it with what the host's console says; type its name to "
 				 "trust it:",
-				c->args[0]))
-			rc = accept_key(c, client, doc_get_str(d, "fingerprint", ""), e);
+				owner(d)))
+			rc = accept_key(c, client, d, e) ? -1 : doc_get(d, "jump") != NULL;
 	}
 	doc_free(d);
 	return rc;
@@ -75,7 +87,8 @@ static int run_trust(struct cmd *c, struct err *e)
 
 	if (cmd_connect(c, &client, e))
 		return -1;
-	rc = fetch(c, client, e);
+	while ((rc = fetch(c, client, e)) > 0)
+		continue;
 	client_close(client);
 	return rc;
 }

@@ -287,8 +287,7 @@ static bool glob_matches(const char *glob, const char *s)
 	return !*glob;
 }
 
-/* The name as known_hosts writes it: lower case, "[host]:port" unless the port is 22. */
-static void write_name(struct buf *out, const char *host, int port)
+void known_hosts_name(struct buf *out, const char *host, int port)
 {
 	if (port != 22)
 		buf_addc(out, '[');
@@ -333,7 +332,7 @@ enum known_verdict known_hosts_check(const struct known_hosts *k, const char *ho
 	enum known_verdict verdict = KNOWN_UNKNOWN;
 	struct buf name = {0};
 
-	write_name(&name, host, port);
+	known_hosts_name(&name, host, port);
 	for (size_t i = 0; i < k->count; i++) {
 		const struct entry *e = &k->entries[i];
 		enum known_verdict v = KNOWN_UNKNOWN;
@@ -381,7 +380,7 @@ void known_hosts_algorithms(
 	struct buf name = {0};
 	char type[64];
 
-	write_name(&name, host, port);
+	known_hosts_name(&name, host, port);
 	for (size_t i = 0; i < k->count; i++) {
 		const struct entry *e = &k->entries[i];
 
@@ -406,7 +405,7 @@ void known_hosts_line(struct buf *out, const char *host, int port, const void *k
 	char type[64];
 
 	key_type(type, sizeof type, key, n);
-	write_name(out, host, port);
+	known_hosts_name(out, host, port);
 	buf_addf(out, " %s ", type);
 	base64_encode(out, key, n);
 	buf_addc(out, '\n');
@@ -423,7 +422,7 @@ size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const
 	struct buf name = {0};
 	size_t count = 0;
 
-	write_name(&name, host, port);
+	known_hosts_name(&name, host, port);
 	for (size_t i = 0; i < k->count; i++) {
 		const struct entry *e = &k->entries[i];
 

@@ -51,6 +51,8 @@ size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const ch
 size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const char *host,
 	int port, const char *new_host, int new_port);
 
+/* Write a name as known_hosts has it: lower case, "[host]:port" unless the port is 22. */
+void known_hosts_name(struct buf *out, const char *host, int port);
 /* Write "[host]:2222 ssh-ed25519 AAAA...\n", or "host ssh-..." for port 22. */
 void known_hosts_line(struct buf *out, const char *host, int port, const void *key, size_t n);
 

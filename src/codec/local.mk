@@ -9,6 +9,7 @@ libcore_a_SOURCES += \
 	src/codec/redact.c src/codec/redact.h \
 	src/codec/redact_name.c src/codec/redact_name.h \
 	src/codec/secret.c src/codec/secret.h \
+	src/codec/sshtext.c src/codec/sshtext.h \
 	src/codec/tar.c src/codec/tar.h \
 	src/codec/wire.c src/codec/wire.h \
 	src/codec/xml.c src/codec/xml.h \

@@ -5,7 +5,6 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -25,25 +24,6 @@ struct line {
 	const char *file;
 	int number, depth;
 };
-
-/* Split like ssh: at blanks, with quotes and backslashes, up to a "#". */
-static void split(struct strs *words, const char *s)
-{
-	while (*(s += strspn(s, " \t\r\f")) && *s != '#') {
-		struct buf word = {0};
-		char quote = '\0';
-
-		for (; *s && (quote || !strchr(" \t\r\f", *s)); s++) {
-			if (*s == '\\' && s[1] && strchr("\"'\\ ", s[1]))
-				buf_addc(&word, *++s);
-			else if (quote ? *s == quote : *s == '"' || *s == '\'')
-				quote = quote ? '\0' : *s;
-			else
-				buf_addc(&word, *s);
-		}
-		strs_take(words, buf_take(&word));
-	}
-}
 
 static int add_names(struct reading *r, const struct line *l, const struct strs *words)
 {
@@ -91,17 +71,15 @@ static int include(struct reading *r, const struct line *l, const struct strs *p
 
 static int read_line(struct reading *r, const struct line *l, const char *s)
 {
-	const char *key = s + strspn(s, " \t\r\f");
-	size_t n = strcspn(key, " \t\r\f=\"");
-	bool host = n == 4 && !strncasecmp(key, "host", n);
 	struct strs words = {0};
-	int rc;
+	char *keyword = ssh_config_split(&words, s);
+	int rc = 0;
 
-	if (!host && (n != 7 || strncasecmp(key, "include", n) != 0))
-		return 0;
-	s = key + n + strspn(key + n, " \t\r\f");
-	split(&words, *s == '=' ? s + 1 : s);
-	rc = host ? add_names(r, l, &words) : include(r, l, &words);
+	if (str_eq(keyword, "host"))
+		rc = add_names(r, l, &words);
+	else if (str_eq(keyword, "include"))
+		rc = include(r, l, &words);
+	free(keyword);
 	strs_finish(&words);
 	return rc;
 }
@@ -133,16 +111,6 @@ int ssh_config_names(struct strs *names, struct strs *places, const char *text, 
 }
 
 /* ---- the output of ssh -G ---- */
-
-char *ssh_config_value(const char *answer, const char *key)
-{
-	size_t n = strlen(key);
-
-	for (; *answer; answer += strcspn(answer, "\n"), answer += *answer == '\n')
-		if (!strncmp(answer, key, n) && answer[n] == ' ')
-			return xstrndup(answer + n + 1, strcspn(answer + n + 1, "\n"));
-	return NULL;
-}
 
 void ssh_config_take(struct import_hosts *out, const char *name, const char *place,
 	const char *answer, const char *user)

@@ -8,6 +8,7 @@
 #include <stddef.h>
 
 #include "base/err.h"
+#include "codec/sshtext.h"
 #include "import/hosts.h"
 
 /* Add name and text of each file that the pattern of an Include matches. */
@@ -22,7 +23,5 @@ int ssh_config_names(struct strs *names, struct strs *places, const char *text, 
 /* Add the host that `ssh -G` described in `answer`. `user` is its login, or NULL. */
 void ssh_config_take(struct import_hosts *out, const char *name, const char *place,
 	const char *answer, const char *user);
-/* Return the value of a key in the output of `ssh -G`, or NULL. Caller frees. */
-char *ssh_config_value(const char *answer, const char *key);
 
 #endif

@@ -152,14 +152,31 @@ static int load_key(struct server_core *core, struct err *e)
 
 /* ---- transports ---- */
 
+/* Caller frees. */
+static char *ssh_config_path(const struct server_core *core)
+{
+	const char *home = getenv("HOME");
+
+	if (!core->on_demand)
+		return xstrdup("/etc/opsdeck/ssh_config");
+	return home ? path_join(home, ".ssh/config") : NULL;
+}
+
 static int make_ssh(struct server_core *core, struct err *e)
 {
-	struct ssh_config config = {
-		.loop = core->loop, .log = core->log, .known_hosts = core->paths.known_hosts};
+	char *user_config = ssh_config_path(core),
+	     *folder = path_join(core->paths.state, "ssh-sockets");
+	struct ssh_config config = {.loop = core->loop,
+		.log = core->log,
+		.user_config = user_config,
+		.folder = folder,
+		.known_hosts = core->paths.known_hosts};
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		config.key[i] = core->config.key[i];
 	core->transports[TRANSPORT_SSH] = ssh_transport_new(&config, e);
+	free(user_config);
+	free(folder);
 	return core->transports[TRANSPORT_SSH] ? 0 : -1;
 }
 

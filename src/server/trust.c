@@ -11,9 +11,9 @@
 #include "codec/doc.h"
 #include "codec/knownhosts.h"
 #include "estate/intent.h"
-#include "port/ssh/ssh.h"
+#include "port/ssh/fetch.h"
 
-#define FETCH_MS 15000
+#define FETCH_MS 30000
 #define FILE_MAX ((size_t)8 << 20)
 
 /* The last key that was shown. No other key can be accepted. */
@@ -25,8 +25,7 @@ struct trust {
 struct fetch {
 	struct server_core *core;
 	struct req *r;
-	char *host, *address;
-	int port;
+	char *host;
 };
 
 void trust_free(struct trust *t)
@@ -68,7 +67,7 @@ static enum known_verdict look_up(const struct fetch *f, const struct ssh_host_k
 
 	if (!file_read(&text, f->core->paths.known_hosts, FILE_MAX, &e))
 		known_hosts_read(known, buf_str(&text), text.len, f->core->paths.known_hosts, NULL);
-	v = known_hosts_check(known, f->address, f->port, key->key, key->n, &place);
+	v = known_hosts_check(known, key->of->key_name, key->of->port, key->key, key->n, &place);
 	known_hosts_free(known);
 	buf_finish(&text);
 	return v;
@@ -80,13 +79,15 @@ static void answer(struct fetch *f, const struct ssh_host_key *key)
 	struct doc *d = doc_new_map();
 	struct buf line = {0};
 
-	known_hosts_line(&line, f->address, f->port, key->key, key->n);
+	known_hosts_line(&line, key->of->key_name, key->of->port, key->key, key->n);
 	*t = (struct trust){.host = xstrdup(f->host),
 		.fingerprint = xstrdup(key->fingerprint),
 		.line = buf_take(&line)};
 	doc_set_str(d, "host", f->host);
-	doc_set_str(d, "address", f->address);
-	doc_set_int(d, "port", f->port);
+	if (key->of_jump_host)
+		doc_set_str(d, "jump", key->of->name);
+	doc_set_str(d, "address", key->of->address);
+	doc_set_int(d, "port", key->of->port);
 	doc_set_str(d, "fingerprint", t->fingerprint);
 	doc_set_str(d, "algorithm", key->type);
 	doc_set_str(d, "line", t->line);
@@ -106,7 +107,6 @@ static void on_key(void *arg, const struct ssh_host_key *key, const struct err *
 		req_fail(f->r, error);
 	core_return(f->core);
 	free(f->host);
-	free(f->address);
 	free(f);
 }
 
@@ -114,13 +114,9 @@ static void start_fetch(struct server_core *core, struct req *r, const struct ho
 {
 	struct fetch *f = xcalloc(1, sizeof *f);
 
-	*f = (struct fetch){.core = core,
-		.r = r,
-		.host = xstrdup(h->name),
-		.address = xstrdup(h->address),
-		.port = h->port};
+	*f = (struct fetch){.core = core, .r = r, .host = xstrdup(h->name)};
 	core_borrow(core);
-	ssh_fetch_key(core->loop, h, FETCH_MS, on_key, f);
+	ssh_fetch_key(core->transports[TRANSPORT_SSH], h, FETCH_MS, on_key, f);
 }
 
 /* ---- accepting ---- */
@@ -176,6 +172,7 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 			"this is not the key that %s showed last: fetch it again", host);
 	d = doc_new_map();
 	doc_set_str(d, "fingerprint", fingerprint);
+	doc_set_str(d, "line", t->line); /* it may be that of a jump host */
 	if (req_audit(r, "trusted", host, d, e) || remember(core, t, e))
 		return -1;
 	forget_sessions(core, host);

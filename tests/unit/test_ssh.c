@@ -13,6 +13,8 @@
 #include <signal.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -22,6 +24,9 @@
 #include "base/file.h"
 #include "base/loop.h"
 #include "base/mem.h"
+#include "base/sock.h"
+#include "codec/knownhosts.h"
+#include "port/ssh/fetch.h"
 #include "port/ssh/ssh.h"
 #include "tests/unit/sshd.h"
 
@@ -47,8 +52,11 @@ struct setup {
 	struct transport *t;
 	struct host host;
 	struct ssh_config config;
-	char key[128], known_hosts[128];
+	char key[128], known_hosts[128], folder[128], user_config[128];
 };
+
+/* Of the group of tests that is running. */
+static enum ssh_client client;
 
 #define DEADLINE_MS 120000
 
@@ -87,6 +95,7 @@ static void prepare(struct setup *s, int port)
 	s->host = (struct host){.name = xstrdup("web1"),
 		.address = xstrdup("127.0.0.1"),
 		.port = port,
+		.client = client,
 		.user = {[IDENTITY_LOOK] = login_name(), [IDENTITY_APPLY] = login_name()}};
 	s->config = (struct ssh_config){
 		.loop = s->loop, .known_hosts = s->known_hosts, .key = {s->key, s->key}};
@@ -108,6 +117,9 @@ static void begin(struct setup *s, const char *extra)
 	sshd_path(&s->sshd, "login", s->key, sizeof s->key);
 	sshd_path(&s->sshd, "known_hosts", s->known_hosts, sizeof s->known_hosts);
 	prepare(s, s->sshd.port);
+	s->config.folder = sshd_path(&s->sshd, "100% \"own\" sockets", s->folder, sizeof s->folder);
+	s->config.user_config =
+		sshd_path(&s->sshd, "ssh config", s->user_config, sizeof s->user_config);
 	open_transport(s);
 }
 
@@ -166,6 +178,8 @@ static void run_spec(struct setup *s, struct outcome *o, struct transport_spec s
 {
 	*o = (struct outcome){0};
 	spec.host = &s->host;
+	if (!spec.deadline_ms)
+		spec.deadline_ms = DEADLINE_MS;
 	if (!spec.out_max)
 		spec.out_max = spec.err_max = 4096;
 	s->t->ops->start(s->t, &spec, on_done, o);
@@ -185,6 +199,54 @@ static void assert_ran(const struct outcome *o)
 	if (!o->r.ended)
 		fail_msg("%s", o->r.error.msg);
 	assert_true(o->r.started);
+}
+
+/* The first ssh master that is up, or 0. */
+static pid_t master_pid(const struct setup *s)
+{
+	struct sock_peer peer = {0};
+	struct strs names = {0};
+
+	if (dir_list(&names, s->folder, NULL))
+		return 0;
+	for (size_t i = 0; i < names.n && !peer.pid; i++) {
+		char *path = path_join(s->folder, names.v[i]);
+		int fd = sock_connect_now(path);
+
+		if (fd >= 0 && !sock_peer(&peer, fd, NULL))
+			free(peer.groups);
+		sock_close(&fd);
+		free(path);
+	}
+	strs_finish(&names);
+	return peer.pid;
+}
+
+/* Wait until a process has ended, whoever reaps it. */
+static void await_end(pid_t pid)
+{
+	struct pollfd ended = {.fd = (int)syscall(SYS_pidfd_open, pid, 0), .events = POLLIN};
+
+	if (ended.fd >= 0)
+		assert_int_equal(poll(&ended, 1, DEADLINE_MS), 1);
+	sock_close(&ended.fd);
+}
+
+/* Kill sshd's process for a connection, and wait for the end of `master` unless it is 0. */
+static void cut_connection(pid_t session, pid_t master)
+{
+	char command[128];
+
+	/* A monitor process above it holds the connection too, unless root has logged in. */
+	snprintf(command, sizeof command, "%d", (int)session);
+	sshd_run("/bin/sh", "-c",
+		"up=$(ps -o ppid= -p $0); kill -9 $0; "
+		"while case $(ps -o args= -p $up) in *'[priv]'*) ;; *) false;; esac; do sleep "
+		"0.02; done",
+		command, NULL);
+	await_end(session);
+	if (master)
+		await_end(master);
 }
 
 /* ---- what works ---- */
@@ -347,7 +409,10 @@ static void an_agent_signs(void **state)
 	s.config.agent = "/does/not/exist";
 	open_transport(&s);
 	run(&s, &o, "echo in");
-	assert_failed(&o, ERR_MISSING, "cannot reach the SSH agent");
+	if (client == SSH_CLIENT_OPENSSH)
+		assert_failed(&o, ERR_REFUSED, "ssh-add");
+	else
+		assert_failed(&o, ERR_MISSING, "cannot reach the SSH agent");
 	finish(&o);
 	snprintf(command, sizeof command, "%s.pid", socket);
 	pid_file = fopen(command, "r");
@@ -377,7 +442,7 @@ static void only_known_keys_are_logged_in_to(void **state)
 		{"[127.0.0.1]:%1$d ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYAAAAIbmlzdHAy"
 		 "NTYAAABBBIxO+4Tf8Y3Lf+nB7oGGzx6Hm0lbWT/mJVrfoPTzWIU++z7lpjkISZ7QMUn38ZAPSw9WhShT"
 		 "c7BqaGUcjDQv7/Y=\n# %2$s\n",
-			"no common host key algorithm"},
+			"THE HOST KEY CHANGED"},
 	};
 	struct setup s;
 	struct outcome o;
@@ -429,7 +494,7 @@ static void a_key_is_fetched_without_a_login(void **state)
 
 	(void)state;
 	begin(&s, NULL);
-	ssh_fetch_key(s.loop, &s.host, 10000, keep_key, &key);
+	ssh_fetch_key(s.t, &s.host, DEADLINE_MS, keep_key, &key);
 	loop_run(s.loop);
 	assert_string_equal(key.type, "ssh-ed25519");
 	snprintf(command, sizeof command, "ssh-keygen -lf %s | grep -qF ' %s '",
@@ -439,7 +504,7 @@ static void a_key_is_fetched_without_a_login(void **state)
 	end(&s);
 }
 
-/* What libssh2 1.10 cannot do is told in one line; 1.11 may do it. */
+/* What libssh2 1.10 cannot do is told in one line, or left to ssh; 1.11 may do it. */
 static void a_failed_negotiation_is_told_in_one_line(void **state)
 {
 	static const struct {
@@ -459,6 +524,10 @@ static void a_failed_negotiation_is_told_in_one_line(void **state)
 		run(&s, &o, "echo in");
 		if (!o.r.ended)
 			assert_failed(&o, ERR_UNREACHABLE, cases[i].says);
+		finish(&o);
+		s.host.client = SSH_CLIENT_AUTO;
+		run(&s, &o, "echo in");
+		assert_ran(&o);
 		finish(&o);
 		end(&s);
 	}
@@ -577,16 +646,15 @@ static void a_dead_session_is_made_anew_but_no_script_runs_twice(void **state)
 
 	(void)state;
 	begin(&s, NULL);
-	run(&s, &o, "(sleep 0.2; kill $(ps -o ppid= -p $PPID)) >/dev/null 2>&1 & echo $PPID");
+	run(&s, &o, "ps -o ppid= -p $PPID");
 	assert_ran(&o);
 	session = (pid_t)strtol(buf_str(&o.r.out), NULL, 10);
 	assert_true(session > 1);
 	finish(&o);
 	/* The loop does not see the end before the next run is asked for. */
-	while (!kill(session, 0))
-		poll(NULL, 0, 10);
-	poll(NULL, 0, 200);
-	run(&s, &o, "echo again");
+	cut_connection(session, client == SSH_CLIENT_OPENSSH ? master_pid(&s) : 0);
+	run_spec(&s, &o,
+		(struct transport_spec){.script = "cat", .input = "again\n", .input_len = 6});
 	assert_ran(&o);
 	assert_string_equal(buf_str(&o.r.out), "again\n");
 	finish(&o);
@@ -849,7 +917,7 @@ static void runs_can_be_cancelled_at_any_time(void **state)
 	begin(&s, NULL);
 	sshd_path(&s.sshd, "runs", path, sizeof path);
 	snprintf(script, sizeof script, ">%s; sleep 60", path);
-	for (; access(path, F_OK); steps++) {
+	for (; access(path, F_OK); steps += client == SSH_CLIENT_OPENSSH ? 1 + steps : 1) {
 		struct transport_run *r = start(&s, &o, script);
 
 		for (int i = 0; i < steps && !o.done; i++)
@@ -885,34 +953,494 @@ static void names_are_resolved_without_blocking(void **state)
 	end(&s);
 }
 
-int main(void)
+/* ---- the installed ssh, and jump hosts ---- */
+
+/* Run a shell command in the sshd's folder. */
+__attribute__((format(printf, 2, 3))) static void shell(const struct sshd *in, const char *fmt, ...)
 {
-	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(runs_scripts_on_one_held_session),
-		cmocka_unit_test(takes_input_and_long_scripts),
-		cmocka_unit_test(output_that_arrives_between_two_reads_is_seen),
-		cmocka_unit_test(max_sessions_1_is_enough),
-		cmocka_unit_test(an_agent_signs),
-		cmocka_unit_test(only_known_keys_are_logged_in_to),
-		cmocka_unit_test(a_key_is_fetched_without_a_login),
-		cmocka_unit_test(a_failed_negotiation_is_told_in_one_line),
-		cmocka_unit_test(a_refused_key_is_not_offered_again),
-		cmocka_unit_test(keys_that_cannot_be_used_are_named),
-		cmocka_unit_test(endless_output_is_cut),
-		cmocka_unit_test(what_came_before_the_deadline_counts),
-		cmocka_unit_test(a_dead_session_is_made_anew_but_no_script_runs_twice),
-		cmocka_unit_test(a_forced_command_is_what_runs),
-		cmocka_unit_test(dropped_connections_are_tried_again),
-		cmocka_unit_test(a_busy_sshd_is_waited_for),
-		cmocka_unit_test(peers_that_are_no_sshd_cost_their_deadline_at_most),
-		cmocka_unit_test(nobody_waits_for_dead_hosts),
-		cmocka_unit_test(runs_can_be_cancelled_at_any_time),
-		cmocka_unit_test(names_are_resolved_without_blocking),
-	};
+	struct buf command = {0};
+	va_list ap;
+
+	buf_adds(&command, "umask 077; cd \"$0\"; ");
+	va_start(ap, fmt);
+	buf_vaddf(&command, fmt, ap);
+	va_end(ap);
+	sshd_run("/bin/sh", "-exc", command.data, in->dir, NULL);
+	buf_finish(&command);
+}
+
+static void reaches(struct setup *s)
+{
+	struct outcome o;
+
+	run_spec(s, &o, (struct transport_spec){.script = "cat", .input = "in", .input_len = 2});
+	assert_ran(&o);
+	assert_string_equal(buf_str(&o.r.out), "in");
+	finish(&o);
+}
+
+static void fails(struct setup *s, enum err_code code, const char *says)
+{
+	struct outcome o;
+
+	run(s, &o, "true");
+	assert_failed(&o, code, says);
+	assert_false(o.r.started);
+	finish(&o);
+}
+
+static void await_file(struct setup *s, const struct sshd *in, const char *name)
+{
+	char path[128];
+
+	for (int i = 0; !file_exists(sshd_path(in, name, path, sizeof path)); i++) {
+		assert_true(i < 100000);
+		loop_step(s->loop, 10);
+	}
+}
+
+struct trusting {
+	const struct setup *s;
+	char *name;
+};
+
+static void trust_key(void *arg, const struct ssh_host_key *key, const struct err *e)
+{
+	struct trusting *t = arg;
+	struct buf line = {0};
+
+	if (!key)
+		fail_msg("%s", e->msg);
+	known_hosts_line(&line, key->of->key_name, key->of->port, key->key, key->n);
+	shell(&t->s->sshd, "printf %%s '%s' >>known_hosts", line.data);
+	t->name = xstrdup(key->of->name);
+	buf_finish(&line);
+}
+
+/* The next key on the way to the host must be that of `name`. */
+static void trust(struct setup *s, const char *name)
+{
+	struct trusting t = {.s = s};
+
+	ssh_fetch_key(s->t, &s->host, DEADLINE_MS, trust_key, &t);
+	while (!t.name)
+		loop_step(s->loop, -1);
+	assert_string_equal(t.name, name);
+	free(t.name);
+}
+
+/* An sshd that admits the setup's key and logs each login. */
+static void start_gate(const struct setup *s, struct sshd *gate, const char *extra)
+{
+	char *config = xasprintf("LogLevel INFO\n%s", extra);
+
+	sshd_start(gate, config);
+	shell(gate, "cp %s.pub login.pub", s->key);
+	free(config);
+}
+
+static void put_behind(struct host *h, const struct sshd *gate)
+{
+	*ARR_ADD(h->hops, h->hop_count, h->hop_cap) = (struct hop){.name = xstrdup("gate"),
+		.address = xstrdup("127.0.0.1"),
+		.port = gate->port,
+		.key_name = xstrdup("127.0.0.1")};
+	h->key_name = xasprintf("127.0.0.1/via/127.0.0.1:%d", gate->port);
+}
+
+static pid_t read_pid(struct setup *s, const struct sshd *in)
+{
+	struct buf text = {0};
+	char path[128];
+	long pid;
+
+	await_file(s, in, "pid");
+	assert_int_equal(file_read(&text, sshd_path(in, "pid", path, sizeof path), 99, NULL), 0);
+	pid = strtol(buf_str(&text), NULL, 10);
+	assert_true(pid > 1);
+	buf_finish(&text);
+	return (pid_t)pid;
+}
+
+static void hosts_share_one_login_to_their_jump_host(void **state)
+{
+	enum { N = 4 };
+	struct outcome o[N];
+	struct sshd gate;
+	struct setup s;
+
+	(void)state;
+	begin(&s, NULL);
+	start_gate(&s, &gate, "");
+	put_behind(&s.host, &gate);
+	fails(&s, ERR_REFUSED, "jump host gate: no host key is known");
+	trust(&s, "gate");
+	/* The key of the same address without a jump host does not count. */
+	fails(&s, ERR_REFUSED, "check it with `opsdeck trust web1`");
+	trust(&s, "web1");
+	for (int i = 0; i < N; i++) {
+		s.host.name[3] = (char)('1' + i);
+		start(&s, &o[i], "true");
+	}
+	for (int i = 0; i < N; i++) {
+		await(&s, &o[i]);
+		assert_ran(&o[i]);
+		finish(&o[i]);
+	}
+	shell(&gate, "test $(grep -c Accepted log) = 1");
+	end(&s);
+	sshd_stop(&gate);
+}
+
+static void troubles_of_a_jump_host_are_named(void **state)
+{
+	struct sshd gate;
+	struct setup s;
+
+	(void)state;
+	begin(&s, NULL);
+	start_gate(&s, &gate, "AllowTcpForwarding no");
+	put_behind(&s.host, &gate);
+	shell(&s.sshd, "echo \"* $(cat host.pub)\" >known_hosts; echo StrictHostKeyChecking no "
+		       ">'ssh config'");
+	fails(&s, ERR_REFUSED, "jump host gate: THE HOST KEY CHANGED");
+	trust(&s, "gate");
+	shell(&gate, "mv login.pub away");
+	fails(&s, ERR_REFUSED, "jump host gate: the host refuses the login");
+	shell(&gate, "mv away login.pub");
+	fails(&s, ERR_REFUSED, "jump host gate: the host refuses the login");
+	ssh_use_agent(s.t, NULL, true);
+	fails(&s, ERR_UNREACHABLE, "allows port forwarding");
+	end(&s);
+	sshd_stop(&gate);
+}
+
+static void a_jump_host_may_reboot(void **state)
+{
+	struct sshd gate;
+	struct setup s;
+	struct outcome o;
+	pid_t session, master;
+
+	(void)state;
+	begin(&s, NULL);
+	start_gate(&s, &gate, "ForceCommand cd; echo $PPID >new; mv new pid");
+	put_behind(&s.host, &gate);
+	trust(&s, "gate");
+	trust(&s, "web1");
+	master = master_pid(&s);
+	session = read_pid(&s, &gate);
+	start(&s, &o, "cd; echo once >>count; >runs; while echo; do sleep 0.2; done");
+	await_file(&s, &s.sshd, "runs");
+	cut_connection(session, master);
+	await(&s, &o);
+	assert_failed(&o, ERR_UNREACHABLE, "connection");
+	assert_true(o.r.started);
+	finish(&o);
+	reaches(&s);
+	shell(&s.sshd, "test \"$(cat count)\" = once");
+	end(&s);
+	sshd_stop(&gate);
+}
+
+static void a_personal_login_uses_only_its_agent(void **state)
+{
+	struct setup s;
+	struct outcome o;
+
+	(void)state;
+	begin(&s, NULL);
+	reaches(&s);
+	run_spec(&s, &o, (struct transport_spec){.script = "true", .agent = "/does/not/exist"});
+	assert_false(o.r.started);
+	finish(&o);
+	end(&s);
+}
+
+static void a_killed_master_is_replaced(void **state)
+{
+	struct setup s;
+	struct outcome o;
+	pid_t master;
+
+	(void)state;
+	begin(&s, NULL);
+	reaches(&s);
+	assert_true((master = master_pid(&s)) > 1);
+	kill(master, SIGKILL);
+	await_end(master);
+	reaches(&s);
+	/* The shell has exited, but its output is not complete. */
+	assert_true((master = master_pid(&s)) > 1);
+	start(&s, &o,
+		"cd; { while kill -0 $PPID; do sleep 0.1; done; "
+		"head -c 4000 /dev/zero; sleep 0.3; >runs; while echo; do sleep 0.2; done; } &");
+	await_file(&s, &s.sshd, "runs");
+	kill(master, SIGKILL);
+	await(&s, &o);
+	assert_failed(&o, ERR_UNREACHABLE, "the connection was lost");
+	assert_true(o.r.started);
+	finish(&o);
+	reaches(&s);
+	end(&s);
+}
+
+static void masters_end_with_their_server(void **state)
+{
+	struct setup s;
+	struct outcome o;
+	pid_t server, master;
+
+	(void)state;
+	begin(&s, NULL);
+	server = fork();
+	assert_true(server >= 0);
+	if (!server) {
+		run(&s, &o, "true");
+		raise(SIGSTOP);
+		_exit(1);
+	}
+	waitpid(server, NULL, WUNTRACED);
+	master = master_pid(&s);
+	kill(server, SIGKILL);
+	waitpid(server, NULL, 0);
+	assert_true(master > 1);
+	await_end(master);
+	reaches(&s);
+	end(&s);
+}
+
+static void ssh_config_cannot_weaken_a_login(void **state)
+{
+	struct setup s;
+	struct outcome o;
+
+	(void)state;
+	begin(&s, NULL);
+	shell(&s.sshd,
+		"cp known_hosts theirs; echo \"* $(cat login.pub)\" >known_hosts\n"
+		"mkdir -m 755 '%s'; cat >'ssh config' <<END\n"
+		"StrictHostKeyChecking no\nNoHostAuthenticationForLocalhost yes\n"
+		"UserKnownHostsFile $PWD/theirs\nGlobalKnownHostsFile $PWD/theirs\n"
+		"KnownHostsCommand /bin/cat $PWD/theirs\nHostKeyAlias other\n"
+		"HostName 127.0.0.2\nPort 1\nUser other\nLogLevel QUIET\n"
+		"PermitLocalCommand yes\nLocalCommand touch $PWD/local\nRemoteCommand false\n"
+		"LocalForward $PWD/local /x\nControlPersist yes\nForkAfterAuthentication yes\n"
+		"RequestTTY force\nStdinNull yes\nIgnoreUnknown UseKeychain\nUseKeychain yes\nEND",
+		s.folder);
+	fails(&s, ERR_REFUSED, "run `opsdeck trust web1`");
+	shell(&s.sshd, "cp theirs known_hosts; test $(stat -c %%a '%s') = 700", s.folder);
+	reaches(&s);
+	run(&s, &o, "test ! -e ~/local && test ! -t 1");
+	assert_ran(&o);
+	assert_int_equal(o.r.exit_status, 0);
+	finish(&o);
+	end(&s);
+}
+
+static void a_hung_agent_costs_one_deadline(void **state)
+{
+	struct pollfd agent = {.events = POLLIN};
+	char socket[128];
+	struct sshd gate;
+	struct setup s;
+	struct outcome o;
+
+	(void)state;
+	begin(&s, NULL);
+	start_gate(&s, &gate, "");
+	put_behind(&s.host, &gate);
+	shell(&s.sshd, "sed 's/^/* /' host.pub %s/host.pub >known_hosts", gate.dir);
+	assert_int_equal(sock_listen(&agent.fd, sshd_path(&s.sshd, "agent", socket, sizeof socket),
+				 0600, NULL),
+		0);
+	ssh_use_agent(s.t, socket, false);
+	start(&s, &o, "true");
+	while (!o.done && !poll(&agent, 1, 0))
+		loop_step(s.loop, 10);
+	ahead_ms += DEADLINE_MS;
+	await(&s, &o);
+	assert_failed(&o, ERR_TIMEOUT, "jump host gate: ssh did not log in");
+	finish(&o);
+	ssh_use_agent(s.t, NULL, false);
+	reaches(&s);
+	close(agent.fd);
+	end(&s);
+	sshd_stop(&gate);
+}
+
+/* The folder is made when ssh first runs. */
+static void auto_never_switches_after_a_refusal(void **state)
+{
+	struct setup s;
+
+	(void)state;
+	begin(&s, NULL);
+	shell(&s.sshd,
+		"printf 'Host other\\nProxyJump gate\\n' >'ssh config'; mv known_hosts right");
+	fails(&s, ERR_REFUSED, "no host key is known");
+	shell(&s.sshd, "echo \"* $(cat login.pub)\" >known_hosts");
+	fails(&s, ERR_REFUSED, "THE HOST KEY CHANGED");
+	shell(&s.sshd, "ssh-keygen -qt ecdsa -N '' -f e; echo \"* $(cat e.pub)\" >known_hosts");
+	fails(&s, ERR_REFUSED, "THE HOST KEY CHANGED");
+	shell(&s.sshd, "mv right known_hosts; rm login.pub");
+	fails(&s, ERR_REFUSED, "refuses the login");
+	assert_false(file_exists(s.folder));
+	end(&s);
+}
+
+static void auto_follows_ssh_config_and_its_includes(void **state)
+{
+	struct sshd outer, inner;
+	struct setup s;
+
+	(void)state;
+	begin(&s, NULL);
+	start_gate(&s, &outer, "");
+	start_gate(&s, &inner, "");
+	shell(&s.sshd,
+		"cat >'ssh config' <<END\nInclude $PWD/*.conf\nHostName 127.0.0.1\n"
+		"Host outer\nPort %d\nHost inner\nPort %d\nProxyJump outer\nEND",
+		outer.port, inner.port);
+	reaches(&s);
+	s.t->ops->forget(s.t, NULL);
+	shell(&s.sshd, "printf 'Host Web1 outer\\nProxyJump inner\\n' >a.conf");
+	fails(&s, ERR_INPUT, "leads in a circle");
+	shell(&s.sshd, "printf 'ProxyJump inner\\nNonsense 1\\n' >a.conf");
+	fails(&s, ERR_INPUT, "a.conf: line 2");
+	shell(&s.sshd, "printf 'Match originalhost web1 exec \"echo >>%%s\"\\nProxyJump inner\\n' "
+		       "$PWD/asked >a.conf");
+	trust(&s, "outer");
+	trust(&s, "inner");
+	reaches(&s);
+	shell(&s.sshd, "test $(wc -l <asked) = 1; grep Accepted %s/log", inner.dir);
+	s.t->ops->forget(s.t, NULL);
+	shell(&s.sshd, "echo ProxyCommand /usr/sbin/sshd -i -f $PWD/config >a.conf");
+	reaches(&s);
+	assert_true(master_pid(&s));
+	end(&s);
+	sshd_stop(&outer);
+	sshd_stop(&inner);
+}
+
+static void reopen(struct setup *s)
+{
+	s->t->ops->free(s->t);
+	open_transport(s);
+}
+
+static void auto_logs_in_with_any_key(void **state)
+{
+	char socket[128];
+	struct setup s;
+
+	(void)state;
+	begin(&s, NULL);
+	shell(&s.sshd,
+		"ssh-keygen -qs host -I test -n %s login.pub; echo \"cert-authority $(cat "
+		"host.pub)\" >login.pub",
+		s.host.user[IDENTITY_LOOK]);
+	reaches(&s);
+
+	shell(&s.sshd, "rm login*; ssh-keygen -qt rsa -b 2048 -N '' -f login");
+	reopen(&s);
+	reaches(&s);
+
+	shell(&s.sshd, "printf 'Host web1\\nIdentityFile %%s\\n' $PWD/login >'ssh config'");
+	s.config.key[IDENTITY_LOOK] = NULL;
+	reopen(&s);
+	reaches(&s);
+
+	shell(&s.sshd, "rm 'ssh config'; eval \"$(ssh-agent -sa $PWD/agent)\"; echo $SSH_AGENT_PID "
+		       ">pid; ssh-add login");
+	s.config.agent = sshd_path(&s.sshd, "agent", socket, sizeof socket);
+	reopen(&s);
+	reaches(&s);
+	kill(read_pid(&s, &s.sshd), SIGTERM);
+	end(&s);
+}
+
+static void auto_reaches_a_host_with_only_an_rsa_key(void **state)
+{
+	char extra[256];
+	struct sshd rsa;
+	struct setup s;
+
+	(void)state;
+	begin(&s, NULL);
+	shell(&s.sshd, "ssh-keygen -qt rsa -b 2048 -N '' -f rsa");
+	snprintf(extra, sizeof extra, "HostKey %s/rsa\nHostKeyAlgorithms rsa-sha2-512", s.sshd.dir);
+	start_gate(&s, &rsa, extra);
+	s.host.port = rsa.port;
+	trust(&s, "web1");
+	shell(&rsa, "test $(grep -c Accepted log) = 0");
+	reaches(&s);
+	end(&s);
+	sshd_stop(&rsa);
+}
+
+static const struct CMUnitTest both[] = {
+	cmocka_unit_test(runs_scripts_on_one_held_session),
+	cmocka_unit_test(takes_input_and_long_scripts),
+	cmocka_unit_test(max_sessions_1_is_enough),
+	cmocka_unit_test(an_agent_signs),
+	cmocka_unit_test(only_known_keys_are_logged_in_to),
+	cmocka_unit_test(a_key_is_fetched_without_a_login),
+	cmocka_unit_test(a_refused_key_is_not_offered_again),
+	cmocka_unit_test(keys_that_cannot_be_used_are_named),
+	cmocka_unit_test(endless_output_is_cut),
+	cmocka_unit_test(what_came_before_the_deadline_counts),
+	cmocka_unit_test(a_dead_session_is_made_anew_but_no_script_runs_twice),
+	cmocka_unit_test(a_forced_command_is_what_runs),
+	cmocka_unit_test(dropped_connections_are_tried_again),
+	cmocka_unit_test(runs_can_be_cancelled_at_any_time),
+	cmocka_unit_test(hosts_share_one_login_to_their_jump_host),
+	cmocka_unit_test(troubles_of_a_jump_host_are_named),
+	cmocka_unit_test(a_jump_host_may_reboot),
+	cmocka_unit_test(a_personal_login_uses_only_its_agent),
+};
+
+static const struct CMUnitTest library[] = {
+	cmocka_unit_test(output_that_arrives_between_two_reads_is_seen),
+	cmocka_unit_test(a_failed_negotiation_is_told_in_one_line),
+	cmocka_unit_test(a_busy_sshd_is_waited_for),
+	cmocka_unit_test(peers_that_are_no_sshd_cost_their_deadline_at_most),
+	cmocka_unit_test(nobody_waits_for_dead_hosts),
+	cmocka_unit_test(names_are_resolved_without_blocking),
+};
+
+static const struct CMUnitTest program[] = {
+	cmocka_unit_test(a_killed_master_is_replaced),
+	cmocka_unit_test(masters_end_with_their_server),
+	cmocka_unit_test(ssh_config_cannot_weaken_a_login),
+	cmocka_unit_test(a_hung_agent_costs_one_deadline),
+};
+
+static const struct CMUnitTest automatic[] = {
+	cmocka_unit_test(auto_never_switches_after_a_refusal),
+	cmocka_unit_test(auto_follows_ssh_config_and_its_includes),
+	cmocka_unit_test(auto_logs_in_with_any_key),
+	cmocka_unit_test(auto_reaches_a_host_with_only_an_rsa_key),
+};
+
+/* An argument selects the tests whose names match it. */
+int main(int argc, char **argv)
+{
+	int failed;
 
 	if (!sshd_installed()) {
 		puts("test_ssh: skipped, no sshd is installed");
 		return 77;
 	}
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	if (argc > 1)
+		cmocka_set_test_filter(argv[1]);
+	setenv("HOME", "/does/not/exist", 1); /* no default keys */
+	client = SSH_CLIENT_LIBSSH2;
+	failed = cmocka_run_group_tests_name("libssh2", both, NULL, NULL);
+	failed += cmocka_run_group_tests(library, NULL, NULL);
+	client = SSH_CLIENT_OPENSSH;
+	failed += cmocka_run_group_tests_name("openssh", both, NULL, NULL);
+	failed += cmocka_run_group_tests(program, NULL, NULL);
+	client = SSH_CLIENT_AUTO;
+	return failed + cmocka_run_group_tests(automatic, NULL, NULL);
 }

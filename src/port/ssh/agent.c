@@ -16,6 +16,7 @@
 #include "base/sock.h"
 #include "base/strs.h"
 #include "codec/knownhosts.h"
+#include "port/ssh/bytes.h"
 
 #define DEADLINE_MS 20000 /* somebody may have to confirm the use of the key */
 
@@ -39,64 +40,11 @@ struct agent_call {
 	void *arg;
 };
 
-/* ---- numbers and strings in wire format ---- */
-
-/* The bytes that are still to be read. */
-struct reader {
-	const unsigned char *p;
-	size_t n;
-};
-
-static bool read_u32(struct reader *r, uint32_t *v)
-{
-	if (r->n < 4)
-		return false;
-	*v = (uint32_t)r->p[0] << 24 | (uint32_t)r->p[1] << 16 | (uint32_t)r->p[2] << 8 | r->p[3];
-	r->p += 4;
-	r->n -= 4;
-	return true;
-}
-
-static bool read_string(struct reader *r, struct reader *out)
-{
-	uint32_t len;
-
-	if (!read_u32(r, &len) || len > r->n)
-		return false;
-	*out = (struct reader){r->p, len};
-	r->p += len;
-	r->n -= len;
-	return true;
-}
-
-static bool read_byte(struct reader *r, int *v)
-{
-	if (!r->n)
-		return false;
-	*v = *r->p++;
-	r->n--;
-	return true;
-}
-
-static void write_u32(struct buf *out, size_t v)
-{
-	const unsigned char bytes[4] = {(unsigned char)(v >> 24), (unsigned char)(v >> 16),
-		(unsigned char)(v >> 8), (unsigned char)v};
-
-	buf_add(out, bytes, sizeof bytes);
-}
-
-static void write_string(struct buf *out, const void *p, size_t n)
-{
-	write_u32(out, n);
-	buf_add(out, p, n);
-}
-
 bool agent_take_message(struct buf *message, struct buf *in)
 {
-	struct reader r = {(const unsigned char *)buf_str(in), in->len}, body;
+	struct bytes r = {(const unsigned char *)buf_str(in), in->len}, body;
 
-	if (!read_string(&r, &body))
+	if (!bytes_string(&r, &body))
 		return false;
 	buf_add(message, body.p, body.n);
 	buf_consume(in, in->len - r.n);
@@ -111,9 +59,9 @@ bool agent_is_for_login(const struct buf *request)
 void agent_write_answer(struct buf *out, const struct buf *answer)
 {
 	if (answer)
-		write_string(out, buf_str(answer), answer->len);
+		bytes_add_string(out, buf_str(answer), answer->len);
 	else
-		write_string(out, &(char){AGENT_FAILURE}, 1);
+		bytes_add_string(out, &(char){AGENT_FAILURE}, 1);
 }
 
 /* ---- one call ---- */
@@ -191,7 +139,7 @@ static struct agent_call *call_new(struct loop *loop, int fd, const struct err *
 
 	*c = (struct agent_call){.fd = fd, .error = *why, .fn = fn, .arg = arg};
 	buf_init(&c->in, AGENT_MESSAGE_MAX + 4);
-	write_string(&c->out, buf_str(request), request->len);
+	bytes_add_string(&c->out, buf_str(request), request->len);
 	if (fd >= 0)
 		c->io = loop_io_add(loop, fd, POLLIN | POLLOUT, on_io, c);
 	c->timer = loop_timer_add(loop, fd >= 0 ? DEADLINE_MS : 0, on_time, c);
@@ -237,7 +185,7 @@ void agent_write_list(struct buf *request)
 }
 
 /* libssh2 1.10 can use neither security keys (sk-...) nor certificates. */
-static bool is_usable(const struct reader *blob)
+static bool is_usable(const struct bytes *blob)
 {
 	static const char *const types[] = {"ssh-ed25519", "ecdsa-sha2-nistp256",
 		"ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-rsa"};
@@ -250,16 +198,16 @@ static bool is_usable(const struct reader *blob)
 	return false;
 }
 
-static bool read_key_count(struct reader *r, uint32_t *count)
+static bool read_key_count(struct bytes *r, uint32_t *count)
 {
 	int kind;
 
-	return read_byte(r, &kind) && kind == IDENTITIES_ANSWER && read_u32(r, count);
+	return bytes_u8(r, &kind) && kind == IDENTITIES_ANSWER && bytes_u32(r, count);
 }
 
 bool agent_lists_a_key(const struct buf *answer)
 {
-	struct reader r = {(const unsigned char *)buf_str(answer), answer->len};
+	struct bytes r = {(const unsigned char *)buf_str(answer), answer->len};
 	uint32_t count;
 
 	return read_key_count(&r, &count) && count;
@@ -267,20 +215,22 @@ bool agent_lists_a_key(const struct buf *answer)
 
 int agent_read_list(struct agent_keys *out, const struct buf *answer, struct err *e)
 {
-	struct reader r = {(const unsigned char *)buf_str(answer), answer->len};
-	struct reader blob, comment;
+	struct bytes r = {(const unsigned char *)buf_str(answer), answer->len};
+	struct bytes blob, comment;
 	uint32_t count;
 
 	*out = (struct agent_keys){0};
 	if (!read_key_count(&r, &count))
 		return err_set(e, ERR_FAIL, "the SSH agent did not list its keys");
 	while (count-- && out->count < AGENT_KEYS_MAX) {
-		if (!read_string(&r, &blob) || !read_string(&r, &comment)) {
+		if (!bytes_string(&r, &blob) || !bytes_string(&r, &comment)) {
 			agent_keys_finish(out);
 			return err_set(e, ERR_FAIL, "the SSH agent's list of keys is cut short");
 		}
 		if (is_usable(&blob))
 			buf_add(&out->blobs[out->count++], blob.p, blob.n);
+		else
+			out->left_out++;
 	}
 	return 0;
 }
@@ -296,17 +246,17 @@ void agent_keys_finish(struct agent_keys *k)
 
 /* Read the algorithm from the data of a login: session id, 50, user, service, "publickey", TRUE,
  * algorithm, key (RFC 4252 7). */
-static bool read_algorithm(struct reader *algorithm, const void *data, size_t n)
+static bool read_algorithm(struct bytes *algorithm, const void *data, size_t n)
 {
-	struct reader r = {data, n}, skip;
+	struct bytes r = {data, n}, skip;
 	int byte;
 
-	return read_string(&r, &skip) && read_byte(&r, &byte) && read_string(&r, &skip) &&
-	       read_string(&r, &skip) && read_string(&r, &skip) && read_byte(&r, &byte) &&
-	       read_string(&r, algorithm);
+	return bytes_string(&r, &skip) && bytes_u8(&r, &byte) && bytes_string(&r, &skip) &&
+	       bytes_string(&r, &skip) && bytes_string(&r, &skip) && bytes_u8(&r, &byte) &&
+	       bytes_string(&r, algorithm);
 }
 
-static bool reader_is(const struct reader *r, const char *text)
+static bool bytes_are(const struct bytes *r, const char *text)
 {
 	return r->n == strlen(text) && !memcmp(r->p, text, r->n);
 }
@@ -314,35 +264,35 @@ static bool reader_is(const struct reader *r, const char *text)
 int agent_write_sign(
 	struct buf *request, const struct buf *blob, const void *data, size_t n, struct err *e)
 {
-	struct reader algorithm;
+	struct bytes algorithm;
 	size_t flags = 0;
 
 	if (!read_algorithm(&algorithm, data, n))
 		return err_set(e, ERR_FAIL, "libssh2 wants something signed that is not a login");
-	if (reader_is(&algorithm, "rsa-sha2-256"))
+	if (bytes_are(&algorithm, "rsa-sha2-256"))
 		flags = RSA_SHA2_256;
-	else if (reader_is(&algorithm, "rsa-sha2-512"))
+	else if (bytes_are(&algorithm, "rsa-sha2-512"))
 		flags = RSA_SHA2_512;
 	buf_addc(request, SIGN_REQUEST);
-	write_string(request, buf_str(blob), blob->len);
-	write_string(request, data, n);
-	write_u32(request, flags);
+	bytes_add_string(request, buf_str(blob), blob->len);
+	bytes_add_string(request, data, n);
+	bytes_add_u32(request, flags);
 	return 0;
 }
 
 int agent_read_sign(
 	struct buf *signature, const struct buf *answer, const void *data, size_t n, struct err *e)
 {
-	struct reader r = {(const unsigned char *)buf_str(answer), answer->len};
-	struct reader whole, algorithm, bare, asked;
+	struct bytes r = {(const unsigned char *)buf_str(answer), answer->len};
+	struct bytes whole, algorithm, bare, asked;
 	int kind;
 
-	if (!read_byte(&r, &kind) || kind != SIGN_RESPONSE)
+	if (!bytes_u8(&r, &kind) || kind != SIGN_RESPONSE)
 		return err_set(e, ERR_REFUSED,
 			"the SSH agent refused to sign the login: confirm it, or load the key with "
 			"ssh-add");
-	if (!read_string(&r, &whole) || !read_string(&whole, &algorithm) ||
-		!read_string(&whole, &bare) || !read_algorithm(&asked, data, n))
+	if (!bytes_string(&r, &whole) || !bytes_string(&whole, &algorithm) ||
+		!bytes_string(&whole, &bare) || !read_algorithm(&asked, data, n))
 		return err_set(e, ERR_FAIL, "the SSH agent's signature is cut short");
 	if (algorithm.n != asked.n || memcmp(algorithm.p, asked.p, asked.n) != 0)
 		return err_set(

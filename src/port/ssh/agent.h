@@ -17,7 +17,7 @@ struct loop;
 
 struct agent_keys {
 	struct buf blobs[AGENT_KEYS_MAX]; /* in wire format */
-	size_t count;
+	size_t count, left_out;
 };
 
 /* `answer` is the agent's message without its length. It is NULL on failure; then `e` says why. */

@@ -23,7 +23,7 @@ static enum step_result fail(struct session *s, struct err *e, const char *what)
 	return STEP_FAILED;
 }
 
-enum step_result channel_open(struct session *s, struct err *e)
+static enum step_result channel_open(struct session *s, struct err *e)
 {
 	LIBSSH2_SESSION *ssh = s->conn->ssh;
 
@@ -35,7 +35,7 @@ enum step_result channel_open(struct session *s, struct err *e)
 	return fail(s, e, "the host did not open a channel");
 }
 
-enum step_result channel_send_command(struct session *s, struct err *e)
+static enum step_result channel_send_command(struct session *s, struct err *e)
 {
 	struct transport_run *r = s->runs;
 	int rc = libssh2_channel_process_startup(
@@ -48,7 +48,7 @@ enum step_result channel_send_command(struct session *s, struct err *e)
 		return wait_for_data(s);
 	if (rc == LIBSSH2_ERROR_CHANNEL_REQUEST_DENIED) {
 		r->result.started = false;
-		err_set(e, ERR_REFUSED, "the host does not let %s run commands", s->user);
+		err_set(e, ERR_REFUSED, "the host does not let %s run commands", s->at->user);
 		return STEP_FAILED;
 	}
 	return fail(s, e, "cannot send the script");
@@ -104,7 +104,7 @@ static bool is_failure(int rc)
 	return rc < 0 && rc != LIBSSH2_ERROR_EAGAIN;
 }
 
-enum step_result channel_transfer(struct session *s, struct err *e)
+static enum step_result channel_transfer(struct session *s, struct err *e)
 {
 	struct transport_run *r = s->runs;
 	uint64_t before;
@@ -147,7 +147,7 @@ static int signal_status(const char *name)
 	return 255;
 }
 
-enum step_result channel_read_status(struct session *s, struct err *e)
+static enum step_result channel_read_status(struct session *s, struct err *e)
 {
 	struct transport_run *r = s->runs;
 	char *name = NULL;
@@ -168,7 +168,7 @@ enum step_result channel_read_status(struct session *s, struct err *e)
 	return STEP_DONE;
 }
 
-enum step_result channel_close(struct session *s, struct err *e)
+static enum step_result channel_close(struct session *s, struct err *e)
 {
 	int rc = libssh2_channel_free(s->channel);
 
@@ -180,7 +180,7 @@ enum step_result channel_close(struct session *s, struct err *e)
 	return STEP_DONE;
 }
 
-enum step_result channel_wait_idle(struct session *s, struct err *e)
+static enum step_result channel_wait_idle(struct session *s, struct err *e)
 {
 	char byte;
 	ssize_t n = libssh2_channel_read(s->channel, &byte, 1);
@@ -191,3 +191,12 @@ enum step_result channel_wait_idle(struct session *s, struct err *e)
 	}
 	return fail(s, e, "the host closed the session");
 }
+
+const struct channel_ops channel_ops = {
+	.open = channel_open,
+	.wait_idle = channel_wait_idle,
+	.send_command = channel_send_command,
+	.transfer = channel_transfer,
+	.read_status = channel_read_status,
+	.close = channel_close,
+};

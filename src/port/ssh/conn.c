@@ -148,13 +148,12 @@ static void open_session(struct conn *c)
 	c->ssh = libssh2_session_init_ex(NULL, NULL, NULL, c);
 	if (!c->ssh) {
 		err_set(&c->error, ERR_FAIL, "cannot create a libssh2 session");
-		fail(c);
+		c->state = CONN_FAILED;
 		return;
 	}
 	libssh2_session_set_blocking(c->ssh, 0);
 	set_callbacks(c->ssh);
 	c->state = CONN_OPEN;
-	c->fn(c->arg);
 }
 
 static void connect_next(struct conn *c);
@@ -195,10 +194,12 @@ static void on_connected(void *arg, int fd, short revents)
 	(void)revents;
 	if (getsockopt(fd, SOL_SOCKET, SO_ERROR, &errnum, &n))
 		errnum = errno;
-	if (errnum)
+	if (errnum) {
 		address_failed(c, errnum);
-	else
-		open_session(c);
+		return;
+	}
+	open_session(c);
+	c->fn(c->arg);
 }
 
 static void set_socket_options(int fd)
@@ -263,6 +264,16 @@ struct conn *conn_new(struct loop *loop, const char *address, int port, conn_fn 
 	c->address = xstrdup(address);
 	buf_init(&c->greeting, GREETING_MAX);
 	c->resolve = resolve_start(loop, address, port, on_resolved, c);
+	return c;
+}
+
+struct conn *conn_adopt(struct loop *loop, int fd, conn_fn *fn, void *arg)
+{
+	struct conn *c = xcalloc(1, sizeof *c);
+
+	*c = (struct conn){.loop = loop, .fn = fn, .arg = arg, .fd = fd};
+	buf_init(&c->greeting, GREETING_MAX);
+	open_session(c);
 	return c;
 }
 

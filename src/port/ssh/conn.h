@@ -35,6 +35,7 @@ struct conn {
 	LIBSSH2_SESSION *ssh;
 	int fd;
 	bool ended;		 /* the host closed the connection, or it broke */
+	bool unsupported;	 /* libssh2 lacks an algorithm or key type; nothing was offered */
 	uint64_t sent, received; /* bytes */
 	struct buf greeting;	 /* the first bytes received: banner and KEXINIT, not encrypted */
 
@@ -57,6 +58,8 @@ struct conn {
 };
 
 struct conn *conn_new(struct loop *loop, const char *address, int port, conn_fn *fn, void *arg);
+/* Takes a connected, non-blocking socket. The state is CONN_OPEN or CONN_FAILED at once. */
+struct conn *conn_adopt(struct loop *loop, int fd, conn_fn *fn, void *arg);
 /* Close the connection and free its libssh2 session and channels, without blocking. `goodbye` sends
  * a disconnect message first. */
 void conn_free(struct conn *c, bool goodbye);

@@ -3,6 +3,7 @@
 #include "port/ssh/keys.h"
 
 #include <errno.h>
+#include <libssh2.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -12,6 +13,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "codec/knownhosts.h"
 
 #define KEY_FILE_MAX ((size_t)64 << 10)
 
@@ -139,19 +141,64 @@ static int choose_named(struct key_choice *out, const char *key, const char *age
 	return rc;
 }
 
-static bool choose_default(struct key_choice *out)
+void key_list_defaults(struct strs *out)
 {
-	static const char *const names[] = {".ssh/id_ed25519", ".ssh/id_ecdsa", ".ssh/id_rsa"};
+	static const char *const types[] = {"ed25519", "ecdsa", "rsa", "ed25519_sk", "ecdsa_sk"};
 	const char *home = getenv("HOME");
 
-	for (size_t i = 0; home && i < sizeof names / sizeof *names; i++) {
-		out->path = path_join(home, names[i]);
-		if (file_exists(out->path))
-			return true;
-		free(out->path);
-		out->path = NULL;
+	for (size_t i = 0; home && i < sizeof types / sizeof *types; i++) {
+		char *path = xasprintf("%s/.ssh/id_%s", home, types[i]);
+
+		if (file_exists(path))
+			strs_add(out, path);
+		free(path);
 	}
-	return false;
+}
+
+static bool choose_default(struct key_choice *out)
+{
+	struct strs paths = {0};
+
+	key_list_defaults(&paths);
+	out->path = paths.n ? xstrdup(paths.v[0]) : NULL;
+	strs_finish(&paths);
+	return out->path;
+}
+
+bool key_type_needs_client(const char *type)
+{
+	return str_starts(type, "sk-") || (str_eq(type, "ssh-rsa") && !libssh2_version(0x010b00));
+}
+
+static bool file_needs_client(const char *key)
+{
+	int stem = (int)(strlen(key) - (str_ends(key, ".pub") ? strlen(".pub") : 0));
+	char *pub = xasprintf("%.*s.pub", stem, key), *cert = xasprintf("%.*s-cert.pub", stem, key);
+	struct buf blob = {0};
+	char type[64] = "";
+	bool needs;
+
+	if (!read_public(&blob, pub, NULL))
+		key_type(type, sizeof type, blob.data, blob.len);
+	needs = file_exists(cert) ||
+		key_type_needs_client(!*type && key_file_is_rsa(key) ? "ssh-rsa" : type);
+	buf_finish(&blob);
+	free(pub);
+	free(cert);
+	return needs;
+}
+
+bool key_needs_client(const char *key)
+{
+	struct strs paths = {0};
+	bool needs;
+
+	if (key)
+		return file_needs_client(key);
+	key_list_defaults(&paths);
+	needs = paths.n > 1 || (paths.n && file_needs_client(paths.v[0]));
+	strs_finish(&paths);
+	return needs;
 }
 
 int key_choose(struct key_choice *out, const char *key, const char *agent, struct err *e)

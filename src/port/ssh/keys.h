@@ -8,6 +8,7 @@
 
 #include "base/buf.h"
 #include "base/err.h"
+#include "base/strs.h"
 
 enum key_source {
 	KEY_FILE,      /* the private key file `path` */
@@ -29,5 +30,12 @@ void key_choice_finish(struct key_choice *k);
 /* Check that a private key file can be read, is not open to others and has no passphrase. */
 int key_file_check(const char *path, struct err *e) WARN_UNUSED;
 bool key_file_is_rsa(const char *path);
+
+/* Append the user's default key files that exist, best first. */
+void key_list_defaults(struct strs *out);
+/* True for a key that only ssh can log in with: a security key, one with a certificate, or RSA
+ * before libssh2 1.11. NULL stands for the default files, of which libssh2 tries only one. */
+bool key_needs_client(const char *key);
+bool key_type_needs_client(const char *type);
 
 #endif

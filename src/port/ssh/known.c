@@ -80,3 +80,26 @@ const struct known_hosts *known_cache_get(struct known_cache *c, struct err *e)
 		return c->known;
 	return reload(c, &now, exists, e) ? NULL : c->known;
 }
+
+int known_cache_algorithms(
+	struct strs *out, struct known_cache *c, const struct hop *at, struct err *e)
+{
+	const struct known_hosts *known = known_cache_get(c, e);
+	struct known_source source;
+
+	if (!known)
+		return -1;
+	known_hosts_algorithms(out, known, at->key_name, at->port);
+	if (out->n)
+		return 0;
+	known_hosts_check(known, at->key_name, at->port, "", 0, &source);
+	return err_set(e, ERR_REFUSED, "no host key is known for %s port %d%s: check it with",
+		at->address, at->port, source.line ? " (host certificates are not supported)" : "");
+}
+
+void known_add_remedy(struct err *e, const char *host)
+{
+	const struct err before = *e;
+
+	err_set(e, before.code, "%s `opsdeck trust %s`", before.msg, host);
+}

@@ -14,6 +14,7 @@
 #include "port/ssh/keys.h"
 #include "port/ssh/known.h"
 #include "port/ssh/negotiate.h"
+#include "port/ssh/route.h"
 
 /* Keys of the agent to offer, before the key file. sshd disconnects after 6 (MaxAuthTries). */
 #define OFFERS_MAX 5
@@ -76,20 +77,11 @@ bool login_refused(const struct login *l)
 static enum step_result choose_algorithms(struct login *l, struct err *e)
 {
 	const struct session *s = l->s;
-	const struct known_hosts *known = known_cache_get(s->ssh->known, e);
 	struct strs algorithms = {0};
-	struct known_source source;
 
-	if (!known)
-		return STEP_FAILED;
-	known_hosts_algorithms(&algorithms, known, s->address, s->port);
-	if (!algorithms.n) {
-		known_hosts_check(known, s->address, s->port, "", 0, &source);
-		err_set(e, ERR_REFUSED,
-			"no host key is known for %s port %d: check it with `opsdeck trust %s`%s",
-			s->address, s->port, s->host,
-			source.line ? " (host certificates are not supported)" : "");
-		strs_finish(&algorithms);
+	if (known_cache_algorithms(&algorithms, s->ssh->known, s->at, e)) {
+		if (e->code == ERR_REFUSED)
+			known_add_remedy(e, s->at->name);
 		return STEP_FAILED;
 	}
 	l->algorithms = strs_join(&algorithms, ",");
@@ -116,7 +108,8 @@ static enum step_result check_host_key(struct login *l, struct err *e)
 		return STEP_FAILED;
 	key_fingerprint(&fingerprint, key ? key : "", n);
 	key_type(type, sizeof type, key ? key : "", n);
-	verdict = known_hosts_check(known, s->address, s->port, key ? key : "", n, &source);
+	verdict =
+		known_hosts_check(known, s->at->key_name, s->at->port, key ? key : "", n, &source);
 	switch (verdict) {
 	case KNOWN_MATCH:
 		l->phase = PHASE_CHOOSE_KEY;
@@ -125,7 +118,7 @@ static enum step_result check_host_key(struct login *l, struct err *e)
 		err_set(e, ERR_REFUSED,
 			"THE HOST KEY CHANGED: the host offers %s %s, but %s:%d has another key. "
 			"If the new one is right, run `opsdeck trust %s`",
-			type, buf_str(&fingerprint), source.name, source.line, s->host);
+			type, buf_str(&fingerprint), source.name, source.line, s->at->name);
 		break;
 	case KNOWN_REVOKED:
 		err_set(e, ERR_REFUSED, "THE HOST KEY IS REVOKED by %s:%d: %s %s", source.name,
@@ -135,7 +128,7 @@ static enum step_result check_host_key(struct login *l, struct err *e)
 	case KNOWN_VERDICT_COUNT:
 		err_set(e, ERR_REFUSED,
 			"the host key %s %s is not known: check it with `opsdeck trust %s`", type,
-			buf_str(&fingerprint), s->host);
+			buf_str(&fingerprint), s->at->name);
 		break;
 	}
 	buf_finish(&fingerprint);
@@ -154,6 +147,9 @@ static enum step_result handshake(struct login *l, struct err *e)
 	if (!rc)
 		return check_host_key(l, e);
 	negotiate_explain(c, rc, l->algorithms, e);
+	if (e->code == ERR_REFUSED && !c->unsupported)
+		err_prefix(e, "THE HOST KEY CHANGED its type; check it with `opsdeck trust %s`",
+			l->s->at->name);
 	return STEP_FAILED;
 }
 
@@ -190,6 +186,19 @@ static bool fall_back_to_file(struct login *l)
 	return true;
 }
 
+/* Decide this before the first offer: after a refusal, no other client may try. */
+static bool agent_needs_client(const struct agent_keys *keys)
+{
+	char type[64];
+
+	for (size_t i = 0; i < keys->count; i++) {
+		key_type(type, sizeof type, keys->blobs[i].data, keys->blobs[i].len);
+		if (key_type_needs_client(type))
+			return true;
+	}
+	return keys->left_out;
+}
+
 static enum step_result list_keys(struct login *l, struct err *e)
 {
 	struct buf request = {0};
@@ -207,6 +216,11 @@ static enum step_result list_keys(struct login *l, struct err *e)
 		!l->keys.count)
 		err_set(&l->agent_error, ERR_MISSING,
 			"the SSH agent has no usable key: load one with ssh-add");
+	if (l->s->route->client == SSH_CLIENT_AUTO && agent_needs_client(&l->keys)) {
+		l->s->conn->unsupported = true;
+		err_set(e, ERR_FAIL, "libssh2 cannot use all keys of the SSH agent");
+		return STEP_FAILED;
+	}
 	if (l->agent_error.code && !fall_back_to_file(l)) {
 		*e = l->agent_error;
 		return STEP_FAILED;
@@ -272,7 +286,7 @@ static enum step_result choose_key(struct login *l, struct err *e)
 static int offer_key(struct login *l)
 {
 	LIBSSH2_SESSION *ssh = l->s->conn->ssh;
-	const char *user = l->s->user;
+	const char *user = l->s->at->user;
 	const struct buf *blob = &l->keys.blobs[l->next_key];
 	void *self = l;
 
@@ -300,7 +314,7 @@ static void explain_refusal(struct login *l, struct err *e)
 	bool too_old = !libssh2_version(0x010b00) && is_rsa(l);
 
 	l->refused = true;
-	err_set(e, ERR_REFUSED, "the host refuses the login of %s with %s%s%s", l->s->user,
+	err_set(e, ERR_REFUSED, "the host refuses the login of %s with %s%s%s", l->s->at->user,
 		l->choice.source == KEY_FILE ? l->choice.path : "the agent's keys",
 		too_old		? ": RSA login keys need libssh2 1.11, this is "
 		: l->keys.count ? ": load the right key with ssh-add"

@@ -157,6 +157,18 @@ int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e)
 	return rc ? -1 : 0;
 }
 
+/* A host that has none of the wanted host keys has changed; that is not libssh2's fault. */
+static bool has_wanted_key(const struct kex_offer *host, const char *algorithms)
+{
+	struct strs wanted = {0};
+	bool has;
+
+	strs_split(&wanted, algorithms, ',');
+	has = have_common(&host->lists[KEX_HOST_KEY], &wanted);
+	strs_finish(&wanted);
+	return has;
+}
+
 void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct err *e)
 {
 	static const int methods[KEX_CLASS_COUNT] = {[KEX_METHOD] = LIBSSH2_METHOD_KEX,
@@ -179,6 +191,8 @@ void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct er
 			err_set(e, ERR_UNREACHABLE, "this port does not speak SSH");
 		else
 			conn_explain(c, e, "the SSH handshake failed");
+	} else {
+		c->unsupported = has_wanted_key(&host, algorithms);
 	}
 	kex_offer_finish(&host);
 	kex_offer_finish(&ours);

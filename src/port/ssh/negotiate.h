@@ -15,7 +15,8 @@ struct conn;
 
 /* Ask for these host key algorithms, best first, separated by commas. */
 int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e) WARN_UNUSED;
-/* Explain a failed handshake. `algorithms` are those given to negotiate_prefer. */
+/* Explain a failed handshake, and set c->unsupported. `algorithms` are those given to
+ * negotiate_prefer. */
 void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct err *e);
 
 enum kex_class {

@@ -4,13 +4,15 @@
 
 #include <stdlib.h>
 
-#include "base/clock.h"
 #include "base/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "port/ssh/channel.h"
 #include "port/ssh/conn.h"
+#include "port/ssh/dial.h"
 #include "port/ssh/login.h"
+#include "port/ssh/muxrun.h"
+#include "port/ssh/run.h"
 
 #define BLOCK_MS ((int64_t)300000) /* after a refused login; doubled each time */
 #define BLOCK_MAX_MS (8 * BLOCK_MS)
@@ -21,74 +23,6 @@
 #define LOGIN_BYTES_MAX ((uint64_t)256 << 10) /* a login takes about 5 KB */
 
 static void advance(void *arg);
-
-static int64_t now_ms(const struct ssh *ssh)
-{
-	return clock_mono(loop_clock(ssh->loop));
-}
-
-/* ---- runs ---- */
-
-static void append(struct transport_run **list, struct transport_run *r)
-{
-	while (*list)
-		list = &(*list)->next;
-	*list = r;
-}
-
-static void take_out(struct transport_run **list, struct transport_run *r)
-{
-	while (*list != r)
-		list = &(*list)->next;
-	*list = r->next;
-	r->next = NULL;
-}
-
-static void run_free(struct transport_run *r)
-{
-	loop_timer_del(r->deadline);
-	buf_finish(&r->command);
-	buf_finish(&r->input);
-	buf_finish(&r->result.out);
-	buf_finish(&r->result.err);
-	free(r);
-}
-
-static void on_deliver(void *arg)
-{
-	struct ssh *ssh = arg;
-
-	ssh->deliver = NULL;
-	while (ssh->done) {
-		struct transport_run *r = ssh->done;
-
-		ssh->done = r->next;
-		r->fn(r->arg, &r->result);
-		run_free(r);
-	}
-}
-
-/* Take a run out of the session's queue; the loop calls its callback. */
-static void finish_run(struct session *s, struct transport_run *r)
-{
-	struct ssh *ssh = s->ssh;
-
-	take_out(&s->runs, r);
-	r->session = NULL;
-	append(&ssh->done, r);
-	loop_timer_del(r->deadline);
-	r->deadline = NULL;
-	if (!r->result.started)
-		r->result.connect_ms = now_ms(ssh) - r->queued_ms;
-	if (!ssh->deliver)
-		ssh->deliver = loop_timer_add(ssh->loop, 0, on_deliver, ssh);
-}
-
-static void fail_run(struct session *s, struct transport_run *r, const struct err *why)
-{
-	r->result.error = *why;
-	finish_run(s, r);
-}
 
 /* ---- connecting, a limited number at a time ---- */
 
@@ -107,7 +41,12 @@ static void on_connect_next(void *arg)
 			continue;
 		s->state = SESSION_CONNECTING;
 		s->used_ms = 0;
-		s->conn = conn_new(ssh->loop, s->address, s->port, advance, s);
+		s->dial = dial_new(ssh, s->route,
+			&(struct dial_spec){.key = ssh->key[s->identity],
+				.agent = s->agent,
+				.use_client = s->use_client,
+				.fn = advance,
+				.arg = s});
 	}
 }
 
@@ -125,16 +64,13 @@ static void queue_connect(struct session *s)
 
 /* ---- creating and closing ---- */
 
-static struct session *session_new(
-	struct ssh *ssh, const struct host *host, int port, enum identity identity)
+static struct session *session_new(struct ssh *ssh, struct route *route, enum identity identity)
 {
 	struct session *s = xcalloc(1, sizeof *s);
 
-	*s = (struct session){.ssh = ssh, .port = port, .identity = identity};
-	s->host = xstrdup(host->name);
-	s->address = xstrdup(host->address ? host->address : "");
-	s->user = xstrdup(host->user[identity] ? host->user[identity] : "");
-	turn_init(&s->turn, &ssh->widths, host_key_name(host), port);
+	*s = (struct session){
+		.ssh = ssh, .route = route, .at = &route->stops[0].at, .identity = identity};
+	turn_init(&s->turn, &ssh->widths, s->at->key_name, s->at->port);
 	s->next = ssh->sessions;
 	if (s->next)
 		s->next->prev = s;
@@ -148,17 +84,18 @@ struct session *session_for(
 	static const struct err changed = {.code = ERR_CONFLICT,
 		.msg = "the host's entry in the fleet changed in the meantime"};
 	struct session *s = ssh->sessions;
-	int port = host->port ? host->port : 22;
+	struct route *route = route_new(host, identity);
 
-	while (s && (s->identity != identity || !str_eq(s->host, host->name) ||
+	while (s && (s->identity != identity || !str_eq(s->at->name, host->name) ||
 			    !str_eq(s->agent, agent)))
 		s = s->next;
-	if (s && str_eq(s->address, host->address) && s->port == port &&
-		str_eq(s->user, host->user[identity]))
+	if (s && route_equal(s->route, route)) {
+		route_free(route);
 		return s;
+	}
 	if (s)
 		session_free(s, &changed);
-	s = session_new(ssh, host, port, identity);
+	s = session_new(ssh, route, identity);
 	s->agent = xstrdup(agent);
 	return s;
 }
@@ -168,7 +105,10 @@ static void disconnect(struct session *s, bool works)
 {
 	login_free(s->login);
 	s->login = NULL;
-	conn_free(s->conn, works);
+	muxrun_free(s->muxrun);
+	s->muxrun = NULL;
+	dial_free(s->dial, works);
+	s->dial = NULL;
 	s->conn = NULL;
 	s->channel = NULL;
 	loop_timer_del(s->timer);
@@ -184,7 +124,7 @@ void session_free(struct session *s, const struct err *why)
 	disconnect(s, true);
 	while (s->runs) {
 		if (why)
-			fail_run(s, s->runs, why);
+			run_fail(s, s->runs, why);
 		else
 			session_cancel(s->runs);
 	}
@@ -195,9 +135,7 @@ void session_free(struct session *s, const struct err *why)
 	if (s->next)
 		s->next->prev = s->prev;
 	turn_finish(&s->turn, &s->ssh->widths);
-	free(s->host);
-	free(s->address);
-	free(s->user);
+	route_free(s->route);
 	free(s->agent);
 	free(s);
 }
@@ -223,10 +161,11 @@ static bool says_busy(const struct conn *c)
 static bool retry_later(struct session *s)
 {
 	bool busy = says_busy(s->conn);
+	bool dropped = s->login ? s->conn->ended && !login_offered(s->login)
+				: s->dial->fault == FAULT_DROPPED;
 	int64_t ms;
 
-	if (s->state != SESSION_LOGIN || !s->runs || !s->conn || !s->conn->ended ||
-		login_offered(s->login))
+	if (!dropped || !s->runs)
 		return false;
 	ms = turn_dropped(&s->turn, busy);
 	if (ms < 0)
@@ -248,18 +187,25 @@ static void block(struct session *s)
 	if (s->block_ms > BLOCK_MAX_MS)
 		s->block_ms = BLOCK_MAX_MS;
 	s->blocked_until_ms = now_ms(s->ssh) + s->block_ms;
+	s->block_version = openssh_config_version(&s->ssh->openssh);
 }
 
 static void connect_failed(struct session *s, const struct err *why)
 {
 	s->last_error = *why;
+	if (dial_wants_client(s->dial)) {
+		s->use_client = true;
+		disconnect(s, false);
+		queue_connect(s);
+		return;
+	}
 	if (retry_later(s))
 		return;
-	if (s->login && login_refused(s->login))
+	if (s->login ? login_refused(s->login) : s->dial->fault == FAULT_REFUSED)
 		block(s);
 	disconnect(s, false);
 	while (s->runs)
-		fail_run(s, s->runs, why);
+		run_fail(s, s->runs, why);
 }
 
 /* Drop a session that is dead: reconnect and retry the run once, or fail it if it may have begun.
@@ -269,7 +215,7 @@ static void session_lost(struct session *s, const struct err *why)
 	struct transport_run *r = s->runs;
 
 	if (r && (r->result.started || r->retried || why->code == ERR_REFUSED))
-		fail_run(s, r, why);
+		run_fail(s, r, why);
 	else if (r)
 		r->retried = true;
 	disconnect(s, why->code == ERR_LIMIT);
@@ -303,14 +249,33 @@ static void advance_soon(struct session *s, int64_t ms)
 		s->soon = loop_timer_add(s->ssh->loop, ms, on_soon, s);
 }
 
+static const struct channel_ops *ops(const struct session *s)
+{
+	return s->muxrun ? &muxrun_ops : &channel_ops;
+}
+
+static enum step_result logged_in(struct session *s)
+{
+	s->state = SESSION_OPENING;
+	turn_admitted(&s->turn);
+	turn_end(&s->turn);
+	s->blocked_until_ms = s->block_ms = 0;
+	connect_next(s->ssh);
+	return STEP_DONE;
+}
+
 static enum step_result wait_connected(struct session *s, struct err *e)
 {
-	if (s->conn->state == CONN_FAILED) {
-		*e = s->conn->error;
-		return STEP_FAILED;
+	enum step_result r = dial_step(s->dial, e);
+
+	if (r != STEP_DONE)
+		return r;
+	if (s->dial->master) {
+		s->muxrun = muxrun_new(s->dial->master, advance, s);
+		return logged_in(s);
 	}
-	if (s->conn->state != CONN_OPEN)
-		return STEP_WAIT;
+	s->conn = s->dial->conn;
+	conn_start_round(s->conn);
 	s->login = login_new(s);
 	s->state = SESSION_LOGIN;
 	return STEP_DONE;
@@ -328,12 +293,7 @@ static enum step_result log_in(struct session *s, struct err *e)
 		return r;
 	login_free(s->login);
 	s->login = NULL;
-	s->state = SESSION_OPENING;
-	turn_admitted(&s->turn);
-	turn_end(&s->turn);
-	s->blocked_until_ms = s->block_ms = 0;
-	connect_next(s->ssh);
-	return STEP_DONE;
+	return logged_in(s);
 }
 
 static void on_keepalive(void *arg)
@@ -348,7 +308,7 @@ static void on_keepalive(void *arg)
 	}
 	/* Do not ask for a reply, because libssh2 would store each one. If the host is gone, TCP
 	 * notices. */
-	if (s->state == SESSION_IDLE && libssh2_keepalive_send(s->conn->ssh, &next) &&
+	if (s->state == SESSION_IDLE && s->conn && libssh2_keepalive_send(s->conn->ssh, &next) &&
 		s->conn->ended) {
 		disconnect(s, false);
 		return;
@@ -364,17 +324,18 @@ static void become_idle(struct session *s)
 		s->used_ms = now_ms(s->ssh);
 	if (s->timer)
 		return;
-	libssh2_keepalive_config(s->conn->ssh, 0, 1);
+	if (s->conn)
+		libssh2_keepalive_config(s->conn->ssh, 0, 1);
 	s->timer = loop_timer_add(s->ssh->loop, KEEPALIVE_MS, on_keepalive, s);
 }
 
 static enum step_result open_channel(struct session *s, struct err *e)
 {
-	enum step_result r = channel_open(s, e);
+	enum step_result r = ops(s)->open(s, e);
 
 	if (r == STEP_DONE) {
 		become_idle(s);
-	} else if (r == STEP_FAILED && s->used_ms && !s->conn->ended &&
+	} else if (r == STEP_FAILED && s->used_ms && s->conn && !s->conn->ended &&
 		   s->refused_channels++ < CHANNEL_RETRIES) {
 		/* With MaxSessions 1, sshd refuses the next channel until it has seen the last one
 		 * close. */
@@ -387,13 +348,13 @@ static enum step_result open_channel(struct session *s, struct err *e)
 
 static enum step_result start_next_run(struct session *s, struct err *e)
 {
-	enum step_result result = channel_wait_idle(s, e);
+	enum step_result result = ops(s)->wait_idle(s, e);
 	struct transport_run *r = s->runs;
 
 	if (result == STEP_FAILED || !r)
 		return result;
 	r->result.connect_ms = now_ms(s->ssh) - r->queued_ms;
-	s->sent_before = s->conn->sent;
+	s->sent_before = s->conn ? s->conn->sent : 0;
 	s->state = SESSION_SENDING;
 	return STEP_DONE;
 }
@@ -418,23 +379,23 @@ static enum step_result step(struct session *s, struct err *e)
 	case SESSION_IDLE:
 		return start_next_run(s, e);
 	case SESSION_SENDING:
-		r = channel_send_command(s, e);
+		r = ops(s)->send_command(s, e);
 		next = SESSION_RUNNING;
 		break;
 	case SESSION_RUNNING:
-		r = channel_transfer(s, e);
+		r = ops(s)->transfer(s, e);
 		next = SESSION_ENDING;
 		break;
 	case SESSION_ENDING:
-		r = channel_read_status(s, e);
+		r = ops(s)->read_status(s, e);
 		next = SESSION_CLOSING;
 		if (r == STEP_DONE) {
 			s->used_ms = now_ms(s->ssh);
-			finish_run(s, s->runs);
+			run_finish(s, s->runs);
 		}
 		break;
 	case SESSION_CLOSING:
-		r = channel_close(s, e);
+		r = ops(s)->close(s, e);
 		next = SESSION_OPENING;
 		break;
 	}
@@ -477,10 +438,8 @@ static void explain_deadline(const struct session *s, const struct transport_run
 		why = "other logins to the same sshd took until the deadline";
 		break;
 	case SESSION_CONNECTING:
-		why = s->conn->state == CONN_RESOLVING
-			      ? "the host name was not resolved before the deadline"
-			      : "the host did not answer before the deadline";
-		break;
+		dial_explain_deadline(s->dial, e);
+		return;
 	case SESSION_LOGIN:
 		why = !s->conn->received ? "connected, but no SSH banner before the deadline"
 		      : login_offered(s->login)
@@ -524,7 +483,7 @@ static void on_deadline(void *arg)
 
 	r->deadline = NULL;
 	explain_deadline(s, r, &why);
-	fail_run(s, r, &why);
+	run_fail(s, r, &why);
 	after_removal(s, hangs);
 }
 
@@ -532,16 +491,17 @@ void session_add(struct session *s, struct transport_run *r, int64_t deadline_ms
 {
 	int64_t now = now_ms(s->ssh);
 
-	append(&s->runs, r);
+	run_append(&s->runs, r);
 	r->session = s;
 	r->queued_ms = now;
 	r->deadline = loop_timer_add(s->ssh->loop, deadline_ms, on_deadline, r);
-	if (s->blocked_until_ms > now) {
+	if (s->blocked_until_ms > now &&
+		s->block_version == openssh_config_version(&s->ssh->openssh)) {
 		struct err why = s->last_error;
 
 		err_prefix(&why, "not tried again for %lld s",
 			(long long)(s->blocked_until_ms - now + 999) / 1000);
-		fail_run(s, r, &why);
+		run_fail(s, r, &why);
 	} else if (s->state == SESSION_DOWN) {
 		queue_connect(s);
 	} else if (s->state == SESSION_IDLE) {
@@ -553,7 +513,7 @@ bool session_unanswered(const struct transport_run *r)
 {
 	const struct session *s = r->session;
 
-	return s && s->conn && s->conn->state == CONN_CONNECTING;
+	return s && s->state == SESSION_CONNECTING && dial_unanswered(s->dial);
 }
 
 void session_cancel(struct transport_run *r)
@@ -563,10 +523,10 @@ void session_cancel(struct transport_run *r)
 	if (s) {
 		bool hangs = is_running(s, r);
 
-		take_out(&s->runs, r);
+		run_take_out(&s->runs, r);
 		after_removal(s, hangs);
 	} else {
-		take_out(&r->ssh->done, r);
+		run_take_out(&r->ssh->done, r);
 	}
 	run_free(r);
 }

@@ -8,7 +8,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/clock.h"
+#include "base/loop.h"
 #include "model/host.h"
+#include "port/ssh/openssh.h"
 #include "port/ssh/width.h"
 #include "port/transport.h"
 
@@ -24,9 +27,20 @@ struct ssh {
 	struct known_cache *known;
 	struct session *sessions;
 	struct width *widths;
+	struct openssh openssh;
+	struct answer *answers;	  /* of `ssh -G` */
+	unsigned answers_version; /* of the ssh_config files */
+	struct jump *jumps;
+	struct fetch *fetches;
 	struct transport_run *done; /* finished runs whose callback is still to be called */
 	struct loop_timer *deliver, *connect_next;
 };
+
+/* Monotonic. */
+static inline int64_t now_ms(const struct ssh *ssh)
+{
+	return clock_mono(loop_clock(ssh->loop));
+}
 
 struct transport_run {
 	struct ssh *ssh;
@@ -52,13 +66,25 @@ enum step_result {
 	STEP_FAILED /* the connection cannot be used any more; `e` says why */
 };
 
+/* The steps of one run, for each of the two clients. */
+struct channel_ops {
+	enum step_result (*open)(struct session *s, struct err *e);
+	enum step_result (*send_command)(struct session *s, struct err *e);
+	/* Send the run's input and read its output, until the output ends. */
+	enum step_result (*transfer)(struct session *s, struct err *e);
+	enum step_result (*read_status)(struct session *s, struct err *e);
+	enum step_result (*close)(struct session *s, struct err *e);
+	/* Between two runs: notice when the host closes the session. */
+	enum step_result (*wait_idle)(struct session *s, struct err *e);
+};
+
 enum session_state {
 	SESSION_DOWN,
 	SESSION_BACKOFF,    /* the connection was dropped before the login: wait and retry */
 	SESSION_QUEUED,	    /* until fewer sessions connect at the same time */
-	SESSION_CONNECTING, /* the TCP connection */
-	SESSION_LOGIN,
-	SESSION_OPENING, /* a channel */
+	SESSION_CONNECTING, /* see dial.h */
+	SESSION_LOGIN,	    /* with libssh2 */
+	SESSION_OPENING,    /* a channel */
 	SESSION_IDLE,
 	SESSION_SENDING, /* the command */
 	SESSION_RUNNING,
@@ -69,12 +95,15 @@ enum session_state {
 struct session {
 	struct ssh *ssh;
 	struct session *next, *prev;
-	char *host, *address, *user;
-	int port;
+	struct route *route;  /* as in fleet.yml */
+	const struct hop *at; /* its first stop: the host */
 	enum identity identity;
 	char *agent; /* as in struct transport_spec */
 	enum session_state state;
-	struct conn *conn;
+	bool use_client; /* libssh2 has turned out to be unable */
+	struct dial *dial;
+	struct muxrun *muxrun; /* with ssh */
+	struct conn *conn;     /* with libssh2; belongs to the dial */
 	struct login *login;
 	LIBSSH2_CHANNEL *channel;
 	struct transport_run *runs; /* queue; from SENDING to ENDING the first one is running */
@@ -86,6 +115,7 @@ struct session {
 	int64_t used_ms;	    /* monotonic: end of the last run; 0 = never used */
 	int64_t blocked_until_ms;   /* monotonic: do not log in before; 0 = not blocked */
 	int64_t block_ms;	    /* length of that block */
+	unsigned block_version;	    /* of the ssh_config files; a change ends the block */
 	struct err last_error;	    /* why it is in backoff or blocked */
 };
 

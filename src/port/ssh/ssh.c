@@ -9,6 +9,8 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "port/ssh/fetch.h"
+#include "port/ssh/jump.h"
 #include "port/ssh/known.h"
 #include "port/ssh/session.h"
 
@@ -86,9 +88,10 @@ static void forget(struct transport *t, const char *host)
 
 	for (struct session *s = ssh->sessions; s; s = next) {
 		next = s->next;
-		if (!host || str_eq(s->host, host))
+		if (!host || str_eq(s->at->name, host))
 			session_free(s, &removed);
 	}
+	jump_retire(ssh, !host);
 }
 
 void ssh_forget_agent(struct transport *t, const char *agent)
@@ -111,13 +114,16 @@ void ssh_use_agent(struct transport *t, const char *agent, bool new_keys)
 	ssh->agent = xstrdup(agent);
 	for (struct session *s = ssh->sessions; s && new_keys; s = s->next)
 		s->blocked_until_ms = 0;
+	if (new_keys)
+		jump_retire(ssh, false);
 }
 
 void ssh_unblock(struct transport *t, const char *host)
 {
 	for (struct session *s = ((struct ssh *)t)->sessions; s; s = s->next)
-		if (str_eq(s->host, host))
+		if (str_eq(s->at->name, host))
 			s->blocked_until_ms = 0;
+	jump_retire((struct ssh *)t, false);
 }
 
 static void free_ssh(struct transport *t)
@@ -128,6 +134,10 @@ static void free_ssh(struct transport *t)
 		session_free(ssh->sessions, NULL);
 	while (ssh->done)
 		session_cancel(ssh->done);
+	fetch_fail_all(ssh);
+	jump_retire(ssh, true);
+	route_forget_answers(ssh);
+	openssh_finish(&ssh->openssh);
 	loop_timer_del(ssh->deliver);
 	loop_timer_del(ssh->connect_next);
 	known_cache_free(ssh->known);
@@ -154,6 +164,10 @@ struct transport *ssh_transport_new(const struct ssh_config *config, struct err 
 	ssh = xcalloc(1, sizeof *ssh);
 	ssh->base.ops = &ops;
 	ssh->loop = config->loop;
+	ssh->openssh = (struct openssh){.loop = config->loop,
+		.folder = xstrdup(config->folder),
+		.user_config = xstrdup(config->user_config),
+		.known_hosts = xstrdup(config->known_hosts)};
 	ssh->known = known_cache_new(config->known_hosts, config->log);
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		ssh->key[i] = xstrdup(config->key[i]);

@@ -1,9 +1,11 @@
 /*
- * The SSH transport, on libssh2: one event loop, many hosts, and one login for each that stays open
- * between runs. A host's key must be known before anything is sent to it.
+ * The SSH transport: one event loop, many hosts, and one login for each that stays open between
+ * runs. A host's key must be known before anything is sent to it.
  *
  * Layers, from the top: ssh.c (the transport) - session.c (one login and its queue of runs) -
- * channel.c (one run), login.c (handshake, host key, user key) - conn.c (the TCP connection).
+ * dial.c (the way to the host, and which client). Below that, for libssh2: channel.c (one run),
+ * login.c (handshake, host key, user key) - conn.c (the connection). For the installed ssh:
+ * muxrun.c (one run) - mux.c (the control socket) - master.c (the login) - openssh.c (the process).
  */
 #ifndef OPSDECK_PORT_SSH_SSH_H
 #define OPSDECK_PORT_SSH_SSH_H
@@ -18,11 +20,14 @@
 struct log;
 struct loop;
 
-/* Strings are copied. */
+/* Strings are copied. Paths are absolute. */
 struct ssh_config {
 	struct loop *loop;
 	const struct log *log;	 /* or NULL */
 	const char *known_hosts; /* file; read again when it changes */
+	const char *user_config; /* an ssh_config(5), which need not exist; or NULL */
+	/* For the sockets of ssh; it is made, emptied and removed. NULL: never run ssh. */
+	const char *folder;
 
 	/* The private key file of each identity. If it is a .pub file, has a passphrase, or only
 	 * its .pub exists, the agent signs with that key. NULL: the agent's keys, then the user's
@@ -40,19 +45,5 @@ void ssh_use_agent(struct transport *t, const char *agent, bool new_keys);
 void ssh_unblock(struct transport *t, const char *host);
 /* Close the sessions that were opened with this transport_spec.agent, and fail their runs. */
 void ssh_forget_agent(struct transport *t, const char *agent);
-
-/* The key that a host offers; for `opsdeck trust`. */
-struct ssh_host_key {
-	char type[64];	    /* "ssh-ed25519" */
-	unsigned char *key; /* in wire format; freed after the callback */
-	size_t n;
-	char fingerprint[64]; /* "SHA256:..." */
-};
-/* `key` is NULL on failure; then `e` says why. */
-typedef void ssh_key_fn(void *arg, const struct ssh_host_key *key, const struct err *e);
-
-/* Fetch a host's key without logging in. Calls fn once, and never before returning. */
-void ssh_fetch_key(
-	struct loop *loop, const struct host *host, int64_t deadline_ms, ssh_key_fn *fn, void *arg);
 
 #endif
