@@ -64,7 +64,7 @@ struct app {
 	pid_t start_pid; /* child that starts a server, as long as start_io is set */
 	int start_fd;
 	struct loop_io *start_io;
-	struct loop_timer *retry_timer; /* reconnects */
+	struct loop_timer *retry_timer, *reload_timer; /* reconnects */
 	int64_t retry_ms;
 
 	/* Open pages; the first is home. */

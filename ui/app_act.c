@@ -137,7 +137,7 @@ static void open_subject(struct app *a, const struct subject *s)
 	else if (str_eq(s->kind, "check"))
 		app_open(a, &page_list,
 			&(struct subject){.kind = rows_findings.name, .check = s->name});
-	else if (str_eq(s->kind, "condition"))
+	else if (str_eq(s->kind, "condition") || str_eq(s->kind, rows_fleet.name))
 		app_open(a, &page_list, s);
 	else if (s->kind)
 		app_open(a, &page_doc, s);

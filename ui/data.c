@@ -18,6 +18,7 @@
 #include "store/read.h"
 #include "ui/app.h"
 
+#define LARGE_FLEET 100 /* hosts */
 #define RETRY_FIRST_MS 1000
 #define RETRY_MOST_MS 30000
 
@@ -72,6 +73,25 @@ static void reload(struct app *a)
 	app_refresh(a);
 }
 
+static void on_reload_due(void *arg)
+{
+	struct app *a = arg;
+
+	a->reload_timer = NULL;
+	reload(a);
+}
+
+/* A sweep commits once for each host, and each reload reads all hosts. So wait a millisecond for
+ * each host while a large fleet is swept. */
+static void reload_soon(struct app *a)
+{
+	if (a->snap->host_count < LARGE_FLEET || a->snap->sweep.ended_ms)
+		reload(a);
+	else if (!a->reload_timer)
+		a->reload_timer =
+			loop_timer_add(a->loop, (int64_t)a->snap->host_count, on_reload_due, a);
+}
+
 /* Reload after a write to store.seq, which follows every commit; ignore other files. */
 static void on_folder_change(void *arg, int fd, short revents)
 {
@@ -90,7 +110,7 @@ static void on_folder_change(void *arg, int fd, short revents)
 		}
 	}
 	if (committed)
-		reload(a);
+		reload_soon(a);
 }
 
 static void watch_folder(struct app *a)
@@ -112,7 +132,7 @@ static void on_news(void *arg, int64_t seq)
 	struct app *a = arg;
 
 	if (seq != a->snap->seq)
-		reload(a);
+		reload_soon(a);
 }
 
 static void on_retry(void *arg)
@@ -263,6 +283,7 @@ void app_disconnect(struct app *a)
 	client_close(a->client);
 	a->client = NULL;
 	loop_timer_del(a->retry_timer);
+	loop_timer_del(a->reload_timer);
 	loop_io_del(a->start_io);
 	if (a->start_fd >= 0)
 		close(a->start_fd); /* the child ends on its own */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/strs.h"
+#include "model/outage.h"
 #include "model/forecast.h"
 
 #define VALUE_COLUMN 11
@@ -145,6 +146,7 @@ static const char *remedy(enum finding_condition c)
 	case CONDITION_NOT_LOOKED:
 		return "No sweep has checked this yet.";
 	case CONDITION_NONE:
+	case CONDITION_DOWN:
 	case CONDITION_COUNT:
 		break;
 	}
@@ -191,6 +193,8 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 	if (!str_empty(h->address))
 		detail_pair(t, "address", AS_TEXT, h->address);
 	detail_pair(t, "transport", AS_TEXT, h->transport ? h->transport : "");
+	if (h->behind)
+		detail_pair(t, "behind", AS_TEXT, h->behind);
 	if (*tags)
 		detail_pair(t, "tags", AS_TEXT, tags);
 	if (*groups)
@@ -242,6 +246,8 @@ static void add_subject(struct app *a, struct text *t, struct draw *d, const str
 
 		if (p)
 			detail_proposal(t, d, p);
+	} else if (str_eq(about->kind, rows_fleet.name) && outage_named(a->snap, about->name)) {
+		detail_finding(a, t, d, outage_named(a->snap, about->name), NULL, 0);
 	} else if (about->host && about->check) {
 		const struct finding *f = snapshot_finding(a->snap, about->host, about->check);
 

@@ -93,7 +93,9 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 {
 	struct list_page *p = state;
 	struct rows_input in = app_rows_input(a, &p->about);
-	const char *host = p->about.host, *check = p->about.check, *filter = p->list.filter.text;
+	const char *outage = p->source == &rows_fleet ? p->about.name : NULL;
+	const char *host = outage ? outage : p->about.host;
+	const char *check = p->about.check, *filter = p->list.filter.text;
 	char title[160], right[64];
 	struct frame f = {.title = title, .right = right, .focus = true};
 
@@ -101,7 +103,7 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 		host ? host : "", check ? "  " : "", check ? check : "", filter ? "  /" : "",
 		filter ? filter : "");
 	snprintf(right, sizeof right, "%zu", p->list.row_count);
-	if (p->source->summary)
+	if (p->source->summary && !outage)
 		p->source->summary(p->source, &in, right, sizeof right, &f.bad);
 	if (d->c->w >= WIDE)
 		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w * 2 / 5), &p->list);

@@ -9,6 +9,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "model/outage.h"
 
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,
 	&rows_backups, &rows_containers, &rows_proposals, &rows_findings, &rows_checks,
@@ -92,6 +93,21 @@ static struct row *add_finding(
 	return r;
 }
 
+/* Its row leads to the list of the hosts that are down. */
+static struct row *add_outage(struct list *l, const struct finding *o, const struct rows_input *in)
+{
+	struct row *r = add_finding(l, o, NULL, in->now_ms);
+
+	free(r->status);
+	r->status = xasprintf("%s: %s", o->host, o->summary);
+	subject_finish(&r->subject);
+	subject_copy(
+		&r->subject, &(struct subject){.kind = rows_fleet.name,
+				     .name = o->host,
+				     .host = snapshot_host(in->snap, o->host) ? o->host : NULL});
+	return r;
+}
+
 static bool is_about(const struct subject *about, const struct finding *f)
 {
 	if (str_eq(about->kind, "condition"))
@@ -104,20 +120,24 @@ static void finding_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	const struct subject *about = in->about;
+	const struct finding **all =
+		outages_and_findings(in->snap, !about->host && !l->filter.text);
 
 	(void)source;
-	for (size_t i = 0; i < in->snap->finding_count; i++) {
-		const struct finding *f = &in->snap->findings[i];
+	for (size_t i = 0; all[i]; i++) {
+		const struct finding *f = all[i];
 		struct row *r;
 
 		if (!is_about(about, f))
 			continue;
-		r = add_finding(l, f, NULL, in->now_ms);
+		r = f == outage_named(in->snap, f->host) ? add_outage(l, f, in)
+							 : add_finding(l, f, NULL, in->now_ms);
 		if (about->check)
 			continue;
 		free(r->name);
 		r->name = about->host ? xstrdup(f->check) : xasprintf("%s  %s", f->host, f->check);
 	}
+	free(all);
 	list_sort_worst(l);
 }
 
@@ -166,15 +186,29 @@ static void describe_host(struct row *r, const struct snapshot *s, const struct 
 	}
 }
 
+/* True if the host is `name`, is behind it, or is down because of it; or if `name` is NULL. */
+static bool depends_on(const struct snap_host *h, const char *name)
+{
+	return !name || str_eq(h->name, name) || str_eq(h->behind, name) ||
+	       (h->outage && str_eq(h->outage->host, name));
+}
+
 static void host_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	const struct snapshot *s = in->snap;
+	const char *only = in->about ? in->about->name : NULL;
+	bool fold = !only && !l->filter.text;
 
 	(void)source;
+	for (size_t i = 0; fold && i < s->outage_count; i++)
+		add_outage(l, &s->outages[i], in);
 	for (size_t i = 0; i < s->host_count; i++) {
 		const struct snap_host *h = &s->hosts[i];
-		struct row *r = list_add(l, h->name);
+		struct row *r;
 
+		if ((fold && h->outage) || !depends_on(h, only))
+			continue;
+		r = list_add(l, h->name);
 		r->sign = true;
 		r->state = h->looked ? h->state : FINDING_UNKNOWN;
 		r->name = xstrdup(h->name);

@@ -9,18 +9,7 @@
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "estate/finding.h"
-#include "model/snapshot.h"
-
-/* Worst first; findings of equal rank keep the order of the fleet. */
-static int by_rank(const void *pa, const void *pb)
-{
-	const struct finding *const *a = pa, *const *b = pb;
-	int ra = finding_state_rank((*a)->state), rb = finding_state_rank((*b)->state);
-
-	if (ra != rb)
-		return rb - ra;
-	return *a < *b ? -1 : *a > *b;
-}
+#include "model/outage.h"
 
 static bool wanted(const struct cmd *c, const struct finding *f, enum finding_state state)
 {
@@ -102,13 +91,17 @@ static void print_json(const struct finding **list, size_t n)
 
 static void show(const struct cmd *c, const struct snapshot *s, enum finding_state state)
 {
+	const char *host = c->option[OPTION_HOST];
+	const struct finding **all = outages_and_findings(s, !host || outage_named(s, host));
 	const struct finding **list = xcalloc(s->finding_count + 1, sizeof *list);
 	size_t n = 0;
 
-	for (size_t i = 0; i < s->finding_count; i++)
-		if (wanted(c, &s->findings[i], state))
-			list[n++] = &s->findings[i];
-	qsort(list, n, sizeof *list, by_rank);
+	/* Worst first; findings of equal rank keep the order of the fleet. */
+	for (int rank = finding_state_rank(FINDING_CRIT); rank >= 0; rank--)
+		for (const struct finding **f = all; *f; f++)
+			if (finding_state_rank((*f)->state) == rank && wanted(c, *f, state))
+				list[n++] = *f;
+	free(all);
 	if (cmd_json(c))
 		print_json(list, n);
 	else

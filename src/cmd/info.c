@@ -1,5 +1,8 @@
 #include "config.h"
 
+#include <stdlib.h>
+
+#include "base/file.h"
 #include "client/client.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
@@ -9,6 +12,7 @@
 static struct doc *local_info(const struct cmd *c)
 {
 	struct doc *d = doc_new_map();
+	char *beside = path_join(c->place.state, "serve.yml");
 
 	doc_set_str(d, "version", PACKAGE_VERSION);
 	doc_set_str(d, "program", c->self);
@@ -16,7 +20,9 @@ static struct doc *local_info(const struct cmd *c)
 	doc_set_str(d, "repo", c->place.repo);
 	doc_set_str(d, "state", c->place.state);
 	doc_set_str(d, "socket", c->place.socket);
-	doc_set_str(d, "config", c->place.config);
+	doc_set_str(
+		d, "config", c->place.config || !file_exists(beside) ? c->place.config : beside);
+	free(beside);
 	doc_set_bool(d, "system", c->place.system);
 	return d;
 }
@@ -39,8 +45,10 @@ static void ask(const struct cmd *c, struct doc *out)
 		doc_set_str(out, "user", doc_get_str(hello, "user", NULL));
 		doc_set_str(out, "role", doc_get_str(hello, "role", NULL));
 		doc_free(hello);
-		if (!client_call(client, REQUEST_INFO, NULL, NULL, NULL, &info, &e))
+		if (!client_call(client, REQUEST_INFO, NULL, NULL, NULL, &info, &e)) {
+			doc_set_str(out, "config", doc_get_str(info, "config", NULL));
 			doc_set(out, "server", info);
+		}
 	}
 	client_close(client);
 }

@@ -57,6 +57,8 @@ static struct doc *host_doc(const struct snap_host *h)
 	doc_set(d, "at", time_to_doc(h->at_ms));
 	doc_set(d, "since", time_to_doc(h->since_ms));
 	doc_set_str(d, "error", h->error);
+	doc_set_str(d, "behind", h->behind);
+	doc_set_str(d, "outage", h->outage ? h->outage->host : NULL);
 	return d;
 }
 
@@ -140,11 +142,19 @@ static void print_hosts(const struct snapshot *s)
 	struct out_table t = {.columns = 5};
 	char age[16];
 
+	for (size_t i = 0; i < s->outage_count; i++) {
+		const struct finding *o = &s->outages[i];
+
+		out_row(&t, (const char *[]){o->host, finding_state_name(o->state),
+				    out_age(age, sizeof age, o->since_ms), o->check, o->summary});
+	}
 	for (size_t i = 0; i < s->host_count; i++) {
 		const struct snap_host *h = &s->hosts[i];
 		const struct finding *f = snapshot_reason(s, h);
 		bool fine = h->looked && h->state == FINDING_OK;
 
+		if (h->outage)
+			continue;
 		out_row(&t,
 			(const char *[]){h->name, h->looked ? finding_state_name(h->state) : "?",
 				out_age(age, sizeof age, h->at_ms),

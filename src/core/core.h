@@ -42,6 +42,7 @@ struct server_paths {
 	char *repo;
 	char *state; /* the store's folder */
 	char *socket;
+	char *config;	   /* the serve.yml that was read; or NULL */
 	char *plans;	   /* state/plans, 0700 */
 	char *known_hosts; /* opsdeck's own, not ~/.ssh/known_hosts */
 	char *data;	   /* installed checks/, runbooks/, themes/ */

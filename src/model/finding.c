@@ -48,6 +48,7 @@ static const char *const signs[2][FINDING_STATE_COUNT] = {
 
 static const char *const conditions[CONDITION_COUNT] = {
 	[CONDITION_NONE] = "none",
+	[CONDITION_DOWN] = "down",
 	[CONDITION_NOT_LOOKED] = "not-looked",
 	[CONDITION_NO_REFERENCE] = "no-reference",
 	[CONDITION_SUDO_MISSING] = "sudo-missing",

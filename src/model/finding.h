@@ -22,6 +22,7 @@ enum finding_state {
 /* What many hosts can share: the screen shows it as one row with the fix. */
 enum finding_condition {
 	CONDITION_NONE,
+	CONDITION_DOWN,		/* unreachable, and not because a key was refused: see outage.h */
 	CONDITION_NOT_LOOKED,	/* not swept yet */
 	CONDITION_NO_REFERENCE, /* fix: adopt */
 	CONDITION_SUDO_MISSING, /* fix: opsdeck sudoers HOST */

@@ -8,6 +8,7 @@ libcore_a_SOURCES += \
 	src/model/hours.c src/model/hours.h \
 	src/model/names.h \
 	src/model/package.c src/model/package.h \
+	src/model/outage.c src/model/outage.h \
 	src/model/proposal.c src/model/proposal.h \
 	src/model/request.c src/model/request.h \
 	src/model/series.c src/model/series.h \

@@ -12,6 +12,7 @@ static void host_clear(struct snap_host *h)
 	strs_finish(&h->tags);
 	strs_finish(&h->groups);
 	free(h->error);
+	free(h->behind);
 }
 
 static void check_clear(struct snap_check *c)
@@ -48,6 +49,7 @@ void snapshot_free(struct snapshot *s)
 		host_clear(&s->hosts[i]);
 	free(s->hosts);
 	findings_free(s->findings, s->finding_count);
+	findings_free(s->outages, s->outage_count);
 	for (size_t i = 0; i < s->check_count; i++)
 		check_clear(&s->checks[i]);
 	free(s->checks);
@@ -106,14 +108,19 @@ const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const ch
 	return NULL;
 }
 
+void transition_finish(struct transition *t)
+{
+	free(t->host);
+	free(t->check);
+	free(t->summary);
+	free(t->cause);
+	free(t->hosts);
+}
+
 void transitions_free(struct transition *t, size_t n)
 {
-	for (size_t i = 0; i < n; i++) {
-		free(t[i].host);
-		free(t[i].check);
-		free(t[i].summary);
-		free(t[i].cause);
-	}
+	for (size_t i = 0; i < n; i++)
+		transition_finish(&t[i]);
 	free(t);
 }
 

@@ -23,6 +23,9 @@ struct snap_host {
 	int64_t at_ms;			     /* last successful sweep; 0 = never */
 	char *error;			     /* why the host is unreachable; or NULL */
 	size_t first_finding, finding_count; /* its part of snapshot.findings */
+	char *behind;			     /* as in fleet.yml; or NULL */
+	const struct finding *down;	     /* its finding with CONDITION_DOWN; or NULL */
+	const struct finding *outage; /* the one of snapshot.outages that it is part of; or NULL */
 };
 
 struct snap_check { /* of the accepted catalogue */
@@ -74,6 +77,8 @@ struct snapshot {
 	size_t host_count, host_cap;
 	struct finding *findings; /* by host, then check name */
 	size_t finding_count, finding_cap;
+	struct finding *outages; /* see outage.h */
+	size_t outage_count;
 	struct snap_check *checks;
 	size_t check_count, check_cap;
 	struct snap_proposal *proposals; /* waiting ones first, newest first */
@@ -98,7 +103,9 @@ struct transition {
 	enum finding_state from, to;
 	char *summary;
 	char *cause; /* "P-12 applied", "dpkg", ...; or NULL */
+	char *hosts; /* if one notification is about several hosts: one name a line; else NULL */
 };
+void transition_finish(struct transition *t);
 void transitions_free(struct transition *t, size_t n);
 
 struct audit_row {

@@ -56,6 +56,7 @@ static void on_info(struct server_core *core, struct req *r)
 	doc_set_str(d, "repo", core->paths.repo);
 	doc_set_str(d, "state", core->paths.state);
 	doc_set_str(d, "socket", core->paths.socket);
+	doc_set_str(d, "config", core->paths.config);
 	doc_set_str(d, "known_hosts", core->paths.known_hosts);
 	doc_set_str(d, "data", core->paths.data);
 	doc_set_str(d, "accepted", core->accepted);

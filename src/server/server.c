@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -44,6 +45,7 @@
 #include "store/read.h"
 #include "store/write.h"
 
+#define FILES_WANTED 65536
 #define HOLD_RETRY_MS 1000
 #define KEY_TEXT_MAX 256
 #define LOCK_WAIT_MS 5000
@@ -100,6 +102,7 @@ static int load_config(struct server *s, const struct serve_spec *spec, struct e
 	struct serve_file file = {0};
 	int rc = path ? serve_file_load(&file, path, e) : 0;
 
+	s->core.paths.config = path ? realpath(path, NULL) : NULL;
 	free(beside);
 	if (rc)
 		return -1;
@@ -266,11 +269,23 @@ static int listen_on(struct server *s, struct err *e)
 	return 0;
 }
 
+/* Each host keeps a connection open, and the usual soft limit is 1,024 descriptors. */
+static void allow_many_files(void)
+{
+	struct rlimit limit;
+
+	if (getrlimit(RLIMIT_NOFILE, &limit) || limit.rlim_cur >= FILES_WANTED)
+		return;
+	limit.rlim_cur = limit.rlim_max < FILES_WANTED ? limit.rlim_max : FILES_WANTED;
+	setrlimit(RLIMIT_NOFILE, &limit);
+}
+
 static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 {
 	struct server_core *core = &s->core;
 
 	umask(027);
+	allow_many_files();
 	signal(SIGPIPE, SIG_IGN);
 	s->log = (struct log){.fd = STDERR_FILENO, .level = LOG_LEVEL_INFO};
 	core->log = &s->log;
@@ -319,6 +334,7 @@ static void stop(struct server *s)
 	free(core->paths.repo);
 	free(core->paths.state);
 	free(core->paths.socket);
+	free(core->paths.config);
 	free(core->paths.plans);
 	free(core->paths.known_hosts);
 	free(core->paths.data);

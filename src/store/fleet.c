@@ -11,13 +11,13 @@ static int put_host(struct store *s, const struct host *h, size_t pos, int64_t n
 	char *tags = strs_join(&h->tags, "\n"), *groups = strs_join(&h->groups, "\n");
 	int rc = db_run(s->db,
 		"INSERT INTO host(name, pos, address, transport, tags, groups, state, looked,"
-		" since_ms, at_ms) VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'unknown', 0, ?7, 0)"
+		" since_ms, at_ms, behind) VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'unknown', 0, ?7, 0, ?8)"
 		" ON CONFLICT(name) DO UPDATE SET pos=?2, address=?3, transport=?4, tags=?5,"
-		" groups=?6 WHERE pos<>?2 OR address IS NOT ?3 OR transport IS NOT ?4"
-		" OR tags IS NOT ?5 OR groups IS NOT ?6",
+		" groups=?6, behind=?8 WHERE pos<>?2 OR address IS NOT ?3 OR transport IS NOT ?4"
+		" OR tags IS NOT ?5 OR groups IS NOT ?6 OR behind IS NOT ?8",
 		DB_ARGS(db_text(h->name), db_int((int64_t)pos), db_text(h->address),
 			db_text(transport_kind_name(h->transport)), db_text(tags), db_text(groups),
-			db_int(now)),
+			db_int(now), db_text(h->behind)),
 		e);
 
 	free(tags);

@@ -63,6 +63,13 @@ int write_series(struct store *s, const struct finding *f, struct err *e) WARN_U
 int write_transition(struct store *s, const struct finding *f, enum finding_state from,
 	const char *cause, struct err *e) WARN_UNUSED;
 
+/* ---- outage.c, snapshot.c ---- */
+
+/* Release the held transitions for notification, one for all that have the same cause. */
+int write_outages(struct store *s, struct err *e) WARN_UNUSED;
+/* Fill in the hosts, findings and outages of a snapshot. */
+int read_fleet(struct db *d, struct snapshot *s, struct err *e) WARN_UNUSED;
+
 /* ---- rows ---- */
 
 /* Append the first column of all rows to a list. */

@@ -19,7 +19,7 @@
  *   chk        the accepted checks         judgement  findings, without their large columns
  *   detail     facts and diff of findings  sample     the latest output of each check
  *   series     metrics                     point      their values (series.c)
- *   transition changes of state; `told` is 1 once somebody was notified
+ *   transition changes of state; `told` is 1 once somebody was notified, 2 while held
  *   counter    last numbers given out      meta       what store_set wrote
  */
 static const char tables_1[] =
@@ -79,8 +79,16 @@ static const char tables_2[] =
 	" tier INTEGER NOT NULL, at INTEGER NOT NULL, low REAL, high REAL, last REAL,"
 	" PRIMARY KEY(series, tier, at)) WITHOUT ROWID;";
 
+/* What hosts are behind, and notifications about several hosts (outage.c). */
+static const char tables_3[] = "ALTER TABLE host ADD COLUMN behind TEXT;"
+			       "CREATE INDEX host_behind ON host(behind);"
+			       "ALTER TABLE transition ADD COLUMN group_name TEXT;"
+			       "ALTER TABLE transition ADD COLUMN group_summary TEXT;"
+			       "ALTER TABLE transition ADD COLUMN group_hosts TEXT;"
+			       "CREATE INDEX transition_held ON transition(host) WHERE told=2;";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
-static const char *const migrations[] = {tables_1, tables_2};
+static const char *const migrations[] = {tables_1, tables_2, tables_3};
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))
 

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
+#include "model/outage.h"
 #include "store/internal.h"
 
 #define FINISHED_MAX 200 /* newest finished proposals in a snapshot */
@@ -91,7 +92,7 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 
 	if (db_query(&q, d,
 		    "SELECT name, address, transport, tags, groups, state, looked, since_ms, at_ms,"
-		    " error FROM host ORDER BY pos",
+		    " error, behind FROM host ORDER BY pos",
 		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -109,6 +110,7 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 		h->since_ms = db_col_int(q, 7);
 		h->at_ms = db_col_int(q, 8);
 		h->error = db_col_dup(q, 9);
+		h->behind = db_col_dup(q, 10);
 	}
 	db_end(q);
 	return rc;
@@ -139,6 +141,20 @@ static int read_findings(struct db *d, struct snapshot *s, struct err *e)
 	}
 	db_end(q);
 	return rc < 0 ? -1 : 0;
+}
+
+int read_fleet(struct db *d, struct snapshot *s, struct err *e)
+{
+	if (read_hosts(d, s, e) != 0 || read_findings(d, s, e) != 0)
+		return -1;
+	for (size_t i = 0; i < s->host_count; i++) {
+		const struct finding *f = snapshot_reason(s, &s->hosts[i]);
+
+		if (f != NULL && f->state == FINDING_UNREACHABLE && f->condition == CONDITION_DOWN)
+			s->hosts[i].down = f;
+	}
+	outages_find(s);
+	return 0;
 }
 
 static int read_checks(struct db *d, struct snapshot *s, struct err *e)
@@ -213,8 +229,8 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 
 static int read_all(struct db *d, struct snapshot *s, struct err *e)
 {
-	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || read_hosts(d, s, e) != 0 ||
-		read_findings(d, s, e) != 0 || read_checks(d, s, e) != 0)
+	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || read_fleet(d, s, e) != 0 ||
+		read_checks(d, s, e) != 0)
 		return -1;
 	return read_proposals(d, s, e);
 }

@@ -7,15 +7,20 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 	const char *cause, struct err *e)
 {
 	return db_run(s->db,
-		"INSERT INTO transition(at_ms, host, chk, was, became, summary, cause)"
-		" VALUES(?,?,?,?,?,?,?)",
+		"INSERT INTO transition(at_ms, host, chk, was, became, summary, cause, told)"
+		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, CASE WHEN 'unreachable' IN (?4, ?5) AND"
+		" EXISTS(SELECT 1 FROM host WHERE behind=?2 OR (name=?2 AND behind IS NOT NULL))"
+		" THEN 2 ELSE 0 END)", /* see outage.c */
 		DB_ARGS(db_int(f->at_ms), db_text(f->host), db_text(f->check),
 			db_text(finding_state_name(from)), db_text(finding_state_name(f->state)),
 			db_text(f->summary), db_text(cause)),
 		e);
 }
 
-#define COLS "at_ms, host, chk, was, became, summary, cause, id"
+#define COLS "at_ms, host, chk, was, became, summary, cause, id, NULL"
+#define NOTIFY_COLS                                                                                \
+	"at_ms, coalesce(group_name, host), chk, was, became, coalesce(group_summary, summary),"   \
+	" cause, id, group_hosts"
 
 /* Read all rows and end the query. *last_id is that of the last row. */
 static int read_rows(
@@ -33,6 +38,7 @@ static int read_rows(
 			.to = row_state(q, 4),
 			.summary = db_col_dup(q, 5),
 			.cause = db_col_dup(q, 6),
+			.hosts = db_col_dup(q, 8),
 		};
 		*last_id = db_col_int(q, 7);
 	}
@@ -88,7 +94,8 @@ static int take_unnotified(
 	struct db_rows *q;
 	int64_t last_id = 0;
 
-	if (db_query(&q, s->db, "SELECT " COLS " FROM transition WHERE told=0 ORDER BY id LIMIT ?",
+	if (db_query(&q, s->db,
+		    "SELECT " NOTIFY_COLS " FROM transition WHERE told=0 ORDER BY id LIMIT ?",
 		    DB_ARGS(db_int((int64_t)limit)), e) != 0 ||
 		read_rows(q, out, n, &last_id, e) != 0)
 		return -1;

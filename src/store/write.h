@@ -77,6 +77,7 @@ int store_put_log(
 
 int store_sweep_start(struct store *s, int hosts, struct err *e) WARN_UNUSED;
 int store_sweep_progress(struct store *s, int done, struct err *e) WARN_UNUSED;
+/* Also releases the notifications that waited for the end of the sweep. */
 int store_sweep_end(struct store *s, struct err *e) WARN_UNUSED;
 
 /* Record that a host answered (`error` NULL) or why it could not be reached. */

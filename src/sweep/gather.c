@@ -188,6 +188,8 @@ void gather_reachable(struct finding *f, const struct host *host, const struct c
 	free(id);
 	f->fingerprint = xstrdup(hex);
 	f->state = error ? FINDING_UNREACHABLE : FINDING_OK;
+	if (error && (error->code == ERR_UNREACHABLE || error->code == ERR_TIMEOUT))
+		f->condition = CONDITION_DOWN;
 	if (error)
 		f->summary = xstrdup(error->msg);
 	else if (host->transport == TRANSPORT_LOCAL)

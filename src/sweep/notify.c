@@ -53,6 +53,7 @@ static char *as_json(const struct notify *n, const struct transition *t)
 {
 	struct doc *d = doc_new_map();
 	struct buf text = {0};
+	struct strs hosts = {0};
 	char at[TIME_RFC3339];
 
 	time_format(at, t->at_ms);
@@ -64,6 +65,9 @@ static char *as_json(const struct notify *n, const struct transition *t)
 	doc_set_str(d, "to", finding_state_name(t->to));
 	doc_set_str(d, "summary", t->summary);
 	doc_set_str(d, "cause", t->cause);
+	strs_split(&hosts, t->hosts ? t->hosts : t->host, '\n');
+	doc_set_strs(d, "hosts", &hosts);
+	strs_finish(&hosts);
 	json_write(&text, d);
 	buf_addc(&text, '\n');
 	doc_free(d);
@@ -108,10 +112,7 @@ void notify_wake(struct notify *n)
 
 	while (!n->child && n->spec.next(n->spec.arg, &t)) {
 		run(n, &t);
-		free(t.host);
-		free(t.check);
-		free(t.summary);
-		free(t.cause);
+		transition_finish(&t);
 	}
 }
 

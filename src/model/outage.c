@@ -1,0 +1,157 @@
+#include "config.h"
+
+#include "model/outage.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "model/host.h"
+
+/* A host, or another name that hosts are behind. */
+struct node {
+	const char *name;
+	struct snap_host *host; /* or NULL */
+	struct node *parent;
+	size_t behind, behind_down; /* hosts at any depth */
+	struct finding *outage;
+};
+
+struct nodes {
+	struct node *v; /* sorted by name */
+	size_t n;
+};
+
+static int by_name(const void *a, const void *b)
+{
+	return strcmp(((const struct node *)a)->name, ((const struct node *)b)->name);
+}
+
+static struct node *node_named(const struct nodes *all, const char *name)
+{
+	return bsearch(&(struct node){.name = name}, all->v, all->n, sizeof *all->v, by_name);
+}
+
+static struct nodes make_nodes(struct snapshot *s)
+{
+	struct nodes all = {.v = xcalloc(2 * s->host_count + 1, sizeof *all.v)};
+	size_t names = 0;
+
+	for (size_t i = 0; i < s->host_count; i++) {
+		all.v[names++].name = s->hosts[i].name;
+		if (s->hosts[i].behind)
+			all.v[names++].name = s->hosts[i].behind;
+	}
+	qsort(all.v, names, sizeof *all.v, by_name);
+	for (size_t i = 0; i < names; i++)
+		if (!all.n || by_name(&all.v[all.n - 1], &all.v[i]))
+			all.v[all.n++] = all.v[i];
+	for (size_t i = 0; i < s->host_count; i++) {
+		struct node *n = node_named(&all, s->hosts[i].name);
+
+		n->host = &s->hosts[i];
+		n->parent = n->host->behind ? node_named(&all, n->host->behind) : NULL;
+	}
+	for (size_t i = 0; i < all.n; i++) {
+		struct node *up = all.v[i].parent;
+
+		for (int links = 0; up && links < BEHIND_MAX; links++, up = up->parent) {
+			up->behind++;
+			up->behind_down += all.v[i].host->down != NULL;
+		}
+	}
+	return all;
+}
+
+static bool is_down(const struct node *n)
+{
+	return n->host ? n->host->down != NULL : n->behind > 1 && n->behind_down == n->behind;
+}
+
+static struct node *cause_of(struct node *n)
+{
+	for (int links = 0; links < BEHIND_MAX && n->parent && is_down(n->parent); links++)
+		n = n->parent;
+	return n;
+}
+
+static void add_host(struct snapshot *s, struct node *cause, struct snap_host *h)
+{
+	const struct finding *like = cause->host ? cause->host->down : h->down;
+	struct finding *o = cause->outage;
+
+	if (!o) {
+		o = cause->outage = &s->outages[s->outage_count++];
+		*o = (struct finding){.host = xstrdup(cause->name),
+			.check = xstrdup(like->check),
+			.state = FINDING_UNREACHABLE,
+			.condition = CONDITION_DOWN,
+			.fingerprint = xstrdup(like->fingerprint),
+			.at_ms = like->at_ms,
+			.every_ms = like->every_ms};
+	}
+	if (like->since_ms > o->since_ms)
+		o->since_ms = like->since_ms;
+	*ARR_ADD(o->items, o->item_count, o->item_cap) =
+		(struct finding_item){.name = xstrdup(h->name),
+			.state = FINDING_UNREACHABLE,
+			.text = xstrdup(h->down->summary)};
+	h->outage = o;
+	if (cause->host)
+		cause->host->outage = o;
+}
+
+static char *summarize(const struct node *cause)
+{
+	size_t n = cause->outage->item_count;
+	const char *why;
+
+	if (!cause->host)
+		return xasprintf("all %zu hosts behind it are down", n);
+	why = cause->host->down->summary;
+	return xasprintf(
+		"down with %zu host%s behind it: %s", n, n == 1 ? "" : "s", why ? why : "");
+}
+
+void outages_find(struct snapshot *s)
+{
+	struct nodes all = make_nodes(s);
+
+	findings_free(s->outages, s->outage_count);
+	s->outages = xcalloc(s->host_count + 1, sizeof *s->outages);
+	s->outage_count = 0;
+	for (size_t i = 0; i < s->host_count; i++)
+		s->hosts[i].outage = NULL;
+	for (struct node *n = all.v; n < all.v + all.n; n++)
+		if (n->host && is_down(n) && cause_of(n) != n)
+			add_host(s, cause_of(n), n->host);
+	for (struct node *n = all.v; n < all.v + all.n; n++)
+		if (n->outage)
+			n->outage->summary = summarize(n);
+	free(all.v);
+}
+
+const struct finding *outage_named(const struct snapshot *s, const char *name)
+{
+	for (size_t i = 0; i < s->outage_count; i++)
+		if (str_eq(s->outages[i].host, name))
+			return &s->outages[i];
+	return NULL;
+}
+
+const struct finding **outages_and_findings(const struct snapshot *s, bool fold)
+{
+	const struct finding **list = xcalloc(s->outage_count + s->finding_count + 1, sizeof *list);
+	size_t n = 0;
+
+	for (size_t i = 0; fold && i < s->outage_count; i++)
+		list[n++] = &s->outages[i];
+	for (size_t i = 0; i < s->host_count; i++) {
+		const struct snap_host *h = &s->hosts[i];
+
+		for (size_t k = h->first_finding; k < h->first_finding + h->finding_count; k++)
+			if (!fold || !h->outage || &s->findings[k] != h->down)
+				list[n++] = &s->findings[k];
+	}
+	return list;
+}

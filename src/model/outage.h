@@ -1,0 +1,19 @@
+/*
+ * An outage is one finding for a switch, hypervisor or jump host that is down; its items are the
+ * hosts behind it that are down too. What is not a host itself counts as down if it has several
+ * hosts behind it, and all of them are.
+ */
+#ifndef OPSDECK_MODEL_OUTAGE_H
+#define OPSDECK_MODEL_OUTAGE_H
+
+#include "model/snapshot.h"
+
+/* Set s->outages and each host's `outage` from the hosts' `down`. Frees the earlier ones. */
+void outages_find(struct snapshot *s);
+/* The outage of this host or switch, or NULL. */
+const struct finding *outage_named(const struct snapshot *s, const char *name);
+/* All findings; with `fold`, outages replace those that they explain. The caller frees the array,
+ * which ends with NULL. */
+const struct finding **outages_and_findings(const struct snapshot *s, bool fold);
+
+#endif
