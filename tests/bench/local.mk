@@ -9,7 +9,7 @@ tests_bench_store_LDADD = libcore.a $(CORE_LIBS)
 tests_bench_delay_proxy_SOURCES = tests/lab/delay_proxy.c
 tests_bench_delay_proxy_LDADD =
 
-bench-sweep: tests/bench/sweep_hosts tests/bench/delay_proxy
+bench-sweep:
 	$(top_srcdir)/tests/bench/sweep $(abs_builddir)
 bench-judge: tests/bench/judge
 	tests/bench/judge $(srcdir)/checks 100

@@ -1,7 +1,7 @@
 /*
- * sweep_hosts DIR ROUNDS: sweeps the hosts of DIR (as tests/lab/loopback made it) with one check of
- * 2 KB, through collect, judge and store as the server does, first cold and then ROUNDS times on
- * the held sessions. Prints a line for each: hosts that were right, wall and CPU milliseconds.
+ * sweep_hosts DIR CHECK.yml ROUNDS: sweeps the hosts of DIR (as tests/lab/loopback made it) with
+ * one check, through collect, judge and store as the server does, first cold and then ROUNDS times
+ * on the held sessions. Prints a line for each: hosts that were right, wall and CPU milliseconds.
  * Asserts nothing.
  */
 #include "config.h"
@@ -23,19 +23,6 @@
 #include "port/ssh/ssh.h"
 #include "judge/judge.h"
 #include "store/write.h"
-
-static const char check_text[] =
-	"title: Numbers\n"
-	"about: 2 KB of output, counted\n"
-	"applies: everywhere\n"
-	"every: 60s\n"
-	"commands:\n"
-	"  seq: {argv: [/usr/bin/seq, \"1\", \"539\"], timeout: 20s, cap: 64K, read: {kind: "
-	"lines}}\n"
-	"facts: '{n: (.seq.value | length)}'\n"
-	"rules:\n"
-	"  - {when: '.n != 539', state: crit, say: '\"only \\(.n) lines\"'}\n"
-	"ok: '\"\\(.n) lines\"'\n";
 
 struct bench {
 	struct loop *loop;
@@ -110,7 +97,6 @@ static void on_done(void *arg)
 	((struct bench *)arg)->done = true;
 }
 
-/* As the server does it: one transaction a sweep. */
 static void sweep(struct bench *b, const char *label)
 {
 	const struct collect_spec spec = {.loop = b->loop,
@@ -166,18 +152,19 @@ static void read_hosts(struct bench *b, const char *dir)
 		strs_finish(&words);
 	}
 	b->fleet.estate = xstrdup("bench");
-	b->fleet.width = (int)b->fleet.host_count;
+	b->fleet.width = 32; /* the default of fleet.yml */
 	strs_finish(&lines);
 	buf_finish(&text);
 	free(path);
 }
 
-static void set_up(struct bench *b, const char *dir)
+static void set_up(struct bench *b, const char *dir, const char *check)
 {
 	char *key = path_join(dir, "key"), *known = path_join(dir, "known_hosts");
 	char *store = path_join(dir, "store");
 	struct ssh_config config = {.known_hosts = known, .key = {key, key}};
 	struct strs names = {0}, texts = {0};
+	struct buf text = {0};
 	struct judge_source source;
 	struct err e = {0};
 	struct check *c;
@@ -187,9 +174,8 @@ static void set_up(struct bench *b, const char *dir)
 	must(b->transports[TRANSPORT_SSH] ? 0 : -1, &e);
 	read_hosts(b, dir);
 	c = ARR_ADD(b->catalogue.checks, b->catalogue.check_count, b->catalogue.check_cap);
-	must(check_read(c, "numbers", check_text, sizeof check_text - 1, "numbers/check.yml", NULL,
-		     NULL, &e),
-		&e);
+	must(file_read(&text, check, 1 << 20, &e), &e);
+	must(check_read(c, "numbers", text.data, text.len, check, NULL, NULL, &e), &e);
 	b->checks[0] = c;
 	source = (struct judge_source){.name = "numbers", .body = c->body};
 	b->judge = judge_new(&source, 1, "0123456789abcdef", 16, &names, &texts);
@@ -203,6 +189,7 @@ static void set_up(struct bench *b, const char *dir)
 		b->items[i] = (struct collect_item){&b->fleet.hosts[i], b->checks, 1};
 	strs_finish(&names);
 	strs_finish(&texts);
+	buf_finish(&text);
 	free(key);
 	free(known);
 	free(store);
@@ -222,11 +209,11 @@ int main(int argc, char **argv)
 	struct bench b = {0};
 	long long rounds;
 
-	if (argc != 3 || !str_int(argv[2], 0, 1000, &rounds)) {
-		fprintf(stderr, "usage: sweep_hosts DIR ROUNDS\n");
+	if (argc != 4 || !str_int(argv[3], 0, 1000, &rounds)) {
+		fprintf(stderr, "usage: sweep_hosts DIR CHECK.yml ROUNDS\n");
 		return 2;
 	}
-	set_up(&b, argv[1]);
+	set_up(&b, argv[1], argv[2]);
 	sweep(&b, "cold");
 	for (long long i = 0; i < rounds; i++) {
 		settle(&b);
