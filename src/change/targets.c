@@ -275,6 +275,11 @@ static int check_exit(
 	len = (int)strcspn(why, "\n");
 	if (sandbox && exit_status == ENTER_STATUS)
 		return err_set(e, ERR_CONFLICT, "%s: " ENTER_REFUSAL, path);
+	if (exit_status == 127 || strstr(errtext, "BusyBox v"))
+		return err_set(e, ERR_FAIL,
+			"cannot read %s: %.*s (changing files needs GNU tar and coreutils in "
+			"/usr/bin)",
+			path, len > 200 ? 200 : len, why);
 	if (strstr(why, "sudo"))
 		return err_set(e, ERR_REFUSED,
 			"cannot read %s: %.*s (install what `opsdeck sudoers` prints)", path,

@@ -114,6 +114,18 @@ static bool not_ended(struct parsed *out, const struct sample *s)
 	return true;
 }
 
+/* BusyBox answers an option that it does not know with its usage, and with exit status 1, which
+ * many checks expect for a missing file. */
+static char *busybox_refusal(const char *err)
+{
+	char *said = first_line(err, "");
+	char *why = xasprintf("BusyBox cannot do this: %s",
+		str_starts(said, "BusyBox v") ? "it lacks an option" : said);
+
+	free(said);
+	return why;
+}
+
 /* Handle a command that ended without usable output. */
 static bool unusable(
 	struct parsed *out, const struct doc *command, const struct sample *s, enum read_kind kind)
@@ -127,6 +139,8 @@ static bool unusable(
 		fail(out, PARSE_FAILED, first_line(out->err, "is not installed"));
 	} else if (s->exit_status == EXIT_NOT_EXECUTABLE) {
 		fail(out, PARSE_FAILED, first_line(out->err, "cannot be executed"));
+	} else if (s->exit_status && contains(out->err, ") multi-call binary")) {
+		fail(out, PARSE_FAILED, busybox_refusal(out->err));
 	} else if (!exit_is_expected(command, s, kind)) {
 		char *said = first_line(out->err, "");
 

@@ -55,37 +55,59 @@ struct frame {
 static void write_prologue(struct frame *f, const char *boundary)
 {
 	/* Shell start-up files may have changed these. */
-	buf_adds(&f->script, "LC_ALL=C TZ=UTC PATH=/usr/sbin:/usr/bin:/sbin:/bin\n"
-			     "export LC_ALL TZ PATH\n"
-			     "t=\ncommand -v timeout >/dev/null 2>&1 && t=y\n"
-			     "m() {\nu=\n{ read -r u z </proc/uptime; } 2>/dev/null\n");
+	buf_adds(&f->script,
+		"LC_ALL=C TZ=UTC PATH=/usr/sbin:/usr/bin:/sbin:/bin\n"
+		"export LC_ALL TZ PATH\n"
+		/* BusyBox's timeout may be missing, or may not know -k. */
+		"for t in 'timeout -k 2' timeout ''; do $t 60 true 2>/dev/null && break; done\n"
+		"w() { p=$1; [ ! -e \"$p\" ] && [ -e \"${p#/usr}\" ] && p=${p#/usr}; }\n"
+		"m() {\nu=\n{ read -r u z </proc/uptime; } 2>/dev/null\n");
 	buf_addf(&f->script, "printf '\\n%s %%s %%s\\n' \"$1\" \"$u\"\n", boundary);
 	buf_addf(&f->script, "printf '\\n%s %%s\\n' \"$1\" >&2\n}\nm s\n", boundary);
 }
 
-static void write_command(struct frame *f, const struct frame_command *c, size_t i, bool is_root)
+/* Set $p to the path. Systems without a merged /usr have /bin/cat where Debian has /usr/bin/cat. */
+static void write_lookup(struct buf *s, const char *path)
 {
-	struct buf *s = &f->script;
+	buf_adds(s, str_starts(path, "/usr/bin/") || str_starts(path, "/usr/sbin/") ? "w " : "p=");
+	shell_quote(s, path);
+	buf_addc(s, '\n');
+}
 
-	if (c->present) {
-		buf_adds(s, "if [ -e ");
-		shell_quote(s, c->present);
-		buf_adds(s, " ]; then\n");
-	}
-	if (c->timeout_ms > 0)
-		buf_addf(s, "${t:+timeout -k 2 %lld} ", (long long)(c->timeout_ms + 999) / 1000);
+static void write_plain(struct buf *s, const struct frame_command *c, const char *limit)
+{
 	if (c->script) {
-		buf_adds(s, "/bin/sh -c ");
+		buf_addf(s, "%s/bin/sh -c ", limit);
 		shell_quote(s, c->script);
 		buf_addc(s, ' ');
 		shell_quote(s, c->command);
-		if (c->argv && c->argv->n)
-			buf_addc(s, ' ');
-	} else if (c->sudo && !is_root) {
-		buf_adds(s, "sudo -n ");
+	} else {
+		write_lookup(s, c->argv->v[0]);
+		buf_addf(s, "%s\"$p\"", limit);
 	}
-	if (c->argv)
+	for (size_t i = c->script ? 0 : 1; c->argv && i < c->argv->n; i++) {
+		buf_addc(s, ' ');
+		shell_quote(s, c->argv->v[i]);
+	}
+}
+
+static void write_command(struct frame *f, const struct frame_command *c, size_t i, bool is_root)
+{
+	struct buf *s = &f->script, limit = {0};
+
+	if (c->present) {
+		write_lookup(s, c->present);
+		buf_adds(s, "if [ -e \"$p\" ]; then\n");
+	}
+	if (c->timeout_ms > 0)
+		buf_addf(&limit, "${t:+$t %lld} ", (long long)(c->timeout_ms + 999) / 1000);
+	if (c->sudo && !c->script && !is_root) {
+		buf_addf(s, "%ssudo -n ", buf_str(&limit));
 		shell_quote_argv(s, c->argv);
+	} else {
+		write_plain(s, c, buf_str(&limit));
+	}
+	buf_finish(&limit);
 	buf_addf(s, " </dev/null\nm \"e %zu $?\"\n", i);
 	if (c->present)
 		buf_addf(s, "else\nm 'a %zu -'\nfi\n", i);
@@ -355,11 +377,12 @@ static void time_sample(struct sample *out, const struct frame *f, size_t i, int
 		out->duration_ms = r->uptime_ms - before;
 }
 
-/* timeout(1) exits with 124, or with 137 if it had to kill the command. A command may also exit
- * like that by itself, so compare the duration too. */
+/* timeout(1) exits with 124, or with 137 if it had to kill the command; that of BusyBox with 143. A
+ * command may also exit like that by itself, so compare the duration too. */
 static bool timed_out(const struct result *r, const struct sample *s)
 {
-	if (!r->limit_ms || (r->exit_status != 124 && r->exit_status != 137))
+	if (!r->limit_ms ||
+		(r->exit_status != 124 && r->exit_status != 137 && r->exit_status != 143))
 		return false;
 	return r->uptime_ms < 0 || s->duration_ms >= r->limit_ms - 50;
 }

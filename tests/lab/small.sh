@@ -10,6 +10,7 @@ make_busybox()
 		mount --bind /small /small
 		cd /small
 		chmod 1777 tmp
+		chmod 0700 root root/.ssh
 		cp -L --parents /bin/busybox /usr/sbin/dropbear $(ldd /usr/sbin/dropbear | grep -o '/[^ ]*') .
 		for name in $(busybox --list-full); do [ -e "$name" ] || ln -s /bin/busybox "$name"; done
 		for name in proc sys dev; do mount --rbind /$name $name; done

@@ -66,15 +66,25 @@ ssh-add -q -d "$tmp/own"
 refused 3 "refuses the login" approve P-2
 ssh-add -q "$tmp/own"
 
+step="the server's socket for the agent serves many at once, and only for logins"
+cat >"$tmp/ask" <<END
+#!/bin/sh
+export SSH_AUTH_SOCK=\$(find $tmp/.local -name 'agent.*')
+! ssh-add -D && seq 8 | xargs -P 8 -I {} ssh-add -T $tmp/own.pub
+END
+chmod +x "$tmp/ask"
+propose web1 asked "verify: [{command: [$tmp/ask], host: web1, timeout: 2m}]" >/dev/null
+has "$(approve P-3)" "P-3 committed"
+
 step="after a restart, no other login undoes it"
 printf '#!/bin/sh\nkill -KILL %s\n' "$(server_pid)" >"$tmp/crash"
 chmod +x "$tmp/crash"
 propose web1 three "verify: [{command: [$tmp/crash], host: web1}, {check: files, host: web1}]
 rollback: [{command: [/usr/bin/mkdir, $tmp/undone], host: web1}]" >/dev/null
 rmdir "$tmp/box"
-refused 6 "connection" approve P-3
+refused 6 "connection" approve P-4
 "$opsdeck" sweep >/dev/null
-until "$opsdeck" proposals --all | grep -E '^P-3 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
+until "$opsdeck" proposals --all | grep -E '^P-4 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
 has "$("$opsdeck" proposals --all --json)" "nothing was undone"
-has "$("$opsdeck" reconcile P-3 "the folder may stay")" "P-3 rejected"
+has "$("$opsdeck" reconcile P-4 "the folder may stay")" "P-4 rejected"
 has "$(git log -1 --format=%B)" "Identity: personal"

@@ -1,0 +1,92 @@
+#!/usr/bin/env bash
+# Small systems: node1 has only BusyBox and dropbear, and the logins of web1 have tcsh. Both are judged and changed.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+# shellcheck source=tests/lab/small.sh
+. "$lab_dir/small.sh"
+
+fleet_yml()
+{
+	cat <<-END
+		estate: lab
+		sweep: {every: 10m, deadline: 2m}
+		hosts:
+		  bastion: {transport: local}
+		  node1: {address: $("$lab" addr node1), tags: [linux], look: root, apply: root,
+		    managed: [{path: /etc/motd, owner: root, group: root, mode: "0644"}]}
+		  web1: {address: $("$lab" addr web1), tags: [linux], without: [suid, services],
+		    managed: [{path: /etc/motd, owner: root, group: root, mode: "0644"}]}
+	END
+}
+
+# add_check NAME TIMEOUT <script: its finding is the first line that the script prints.
+add_check()
+{
+	local dir=/usr/local/share/opsdeck/checks/$1
+	on bastion sh -c "mkdir $dir && cat >$dir/run.sh"
+	on bastion sh -c "cat >$dir/check.yml" <<-END
+		title: $1
+		about: For the test.
+		system: Linux
+		runbook: disk
+		applies: {tags: [linux]}
+		every: 10m
+		commands: {run: {script: run.sh, read: lines, timeout: $2}}
+		facts: '{line: .run.value[0]}'
+		rules: [{when: .line == null, state: unknown, say: '"no line"'}]
+		ok: .line
+	END
+}
+
+propose_step() { propose max <<<$'title: A change\nrationale: To try it.\n'"steps: [$1]"; }
+change() # HOST STEP
+{
+	id=$(propose_step "$2")
+	review_words max "$id"
+	approve max "$id" "$1" >/dev/null || fail "approve $id"
+}
+
+all_hosts=(bastion node1 web1) checks=(disk memory services sudoers suid)
+lab_up
+make_busybox node1
+make_tcsh web1 opsdeck-look
+make_tcsh web1 opsdeck-apply
+install_build
+# shellcheck disable=SC2016 # no shell may expand it
+odd='it'\''s !! $HOME `id` \n \\ "100%" é'
+add_check odd 60s <<<"cat <<'END'"$'\n'"$odd"$'\nEND'
+add_check long 60s <<<"$(seq -f 'n=%g' 2000)"$'\necho "$n lines"' # more than dropbear takes as a command
+add_check slow 1s <<<'exec sleep 600'
+estate_repo
+estate_setup
+all_hosts=(node1 web1)
+estate_trust
+all_hosts=(web1)
+estate_sudoers
+sweep
+estate_adopt
+sweep
+
+for host in node1 web1; do
+	say "$host is judged"
+	holds "$(finding $host disk)" '^(ok|warn|crit) .*%' "the disk" # they are the machine's
+	holds "$(finding $host memory)" '^(ok|warn|crit) ' "the memory"
+	same "$(finding $host long)" 'ok 2000 lines' "a long script"
+	holds "$(finding $host slow)" '^unknown .*time limit' "a command that hangs"
+	same "$(deck max check run odd $host --json | json "d['finding']['summary']")" "$odd" "a short script"
+done
+holds "$(finding web1 sudoers)" '^ok' "sudo from tcsh"
+
+say "what BusyBox cannot do is unknown, with the reason"
+holds "$(finding node1 suid)" '^unknown .*BusyBox cannot do this: find' "an option that is missing"
+holds "$(finding node1 services)" '^unknown .*systemctl.*No such file' "a tool that is missing"
+
+say "changes"
+motd='file: /etc/motd, content: "Hello!\n", owner: root, group: root, mode: "0644"'
+change web1 "{host: web1, $motd}"
+same "$(on web1 cat /etc/motd)" 'Hello!' "the file on web1"
+change node1 '{host: node1, command: [/bin/mkdir, /made]}'
+on node1 test -d /small/made || fail "the command did not run on node1"
+refused 1 "a file on node1" deck max review "$(propose_step "{host: node1, $motd}")"
+holds "$said" 'needs GNU tar' "the refusal"
+say "done"
