@@ -26,7 +26,7 @@ approve() # ID [TYPED]
 }
 server_pid() { "$opsdeck" info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p'; }
 
-make_estate "apply: nobody"
+make_estate "apply: nobody" "transport: openssh, personal: $(id -un)"
 cp "$tmp/sshd/key" "$tmp/.ssh/id_ed25519" # the server's
 new_key own
 new_key wrong
@@ -76,15 +76,31 @@ chmod +x "$tmp/ask"
 propose web1 asked "verify: [{command: [$tmp/ask], host: web1, timeout: 2m}]" >/dev/null
 has "$(approve P-3)" "P-3 committed"
 
+step="in waves, and through the ssh client"
+"$opsdeck" propose - >/dev/null <<END
+title: both hosts
+rationale: they need it
+identity: personal
+steps: [{command: [/usr/bin/true], host: web1}, {command: [/usr/bin/true], host: web2}]
+END
+before=$(logged "$own")
+has "$(approve P-4 '2 hosts as myself')" "P-4 committed"
+is "$(logged "$own")" $((before + 2))
+has "$(git log -1 --format=%B)" "Identity: personal ($(id -un)@web1, $(id -un)@web2)"
+propose web2 other >/dev/null
+ssh-add -q -d "$tmp/own"
+refused 3 "not approved" approve P-5 'web2 as myself'
+ssh-add -q "$tmp/own"
+
 step="after a restart, no other login undoes it"
 printf '#!/bin/sh\nkill -KILL %s\n' "$(server_pid)" >"$tmp/crash"
 chmod +x "$tmp/crash"
 propose web1 three "verify: [{command: [$tmp/crash], host: web1}, {check: files, host: web1}]
 rollback: [{command: [/usr/bin/mkdir, $tmp/undone], host: web1}]" >/dev/null
 rmdir "$tmp/box"
-refused 6 "connection" approve P-4
+refused 6 "connection" approve P-6
 "$opsdeck" sweep >/dev/null
-until "$opsdeck" proposals --all | grep -E '^P-4 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
+until "$opsdeck" proposals --all | grep -E '^P-6 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
 has "$("$opsdeck" proposals --all --json)" "nothing was undone"
-has "$("$opsdeck" reconcile P-4 "the folder may stay")" "P-4 rejected"
+has "$("$opsdeck" reconcile P-6 "the folder may stay")" "P-6 rejected"
 has "$(git log -1 --format=%B)" "Identity: personal"

@@ -21,7 +21,7 @@ new_agent()
 new_key() { ssh-keygen -q -t ed25519 -N "${2:-}" -f "$tmp/$1"; } # NAME [PASSPHRASE]
 logged() { grep -c "$1" "$tmp/sshd/h000/log" || true; }
 
-# make_estate YAML: with more keys of web1.
+# make_estate YAML [YAML]: with more keys of web1, and those of web2, the same sshd.
 make_estate()
 {
 	LOOPBACK_EXTRA="SetEnv HOME=$tmp
@@ -32,13 +32,14 @@ make_estate()
 	ln -s "$src/runbooks" "$tmp/data"
 	"$opsdeck" init "$tmp/ops" >/dev/null
 	cd "$tmp/ops" || exit
+	sshd="address: 127.0.0.1, port: $(cut -f 3 "$tmp/sshd/hosts.tsv"), look: $(id -un), deadline: 2m"
 	cat >fleet.yml <<-END
 		estate: loopback
 		hosts:
 		  here: {transport: local}
-		  web1: {address: 127.0.0.1, port: $(cut -f 3 "$tmp/sshd/hosts.tsv"), look: $(id -un), deadline: 2m,
-		    tags: [sandbox], params: {sandbox: $tmp/box}, $1}
+		  web1: {$sshd, tags: [sandbox], params: {sandbox: $tmp/box}, $1}
 	END
+	[ $# = 1 ] || echo "  web2: {$sshd, $2}" >>fleet.yml
 	echo "rules: [{name: all, action: approve}]" >policy.yml
 	git commit -qam "fleet: a host on loopback"
 	"$opsdeck" sweep >/dev/null

@@ -115,7 +115,7 @@ static void names_every_mistake(void **state)
 			"p:2:12: rationale in the proposal holds a control"},
 		{HEAD, "p:1:1: the proposal has no steps"},
 		{HEAD "steps: []\n", "p:3:8: the proposal has no steps"},
-		{HEAD "identity: root\n", "p:3:1: unknown key \"identity\" in the proposal"},
+		{HEAD "identity: root\n", "p:3:11: identity in the proposal must be"},
 		{HEAD "state: approved\n", "p:3:1: unknown key \"state\" in the proposal"},
 		{HEAD "runbook: ../x\n", "p:3:10: runbook in the proposal must be"},
 		{HEAD "expires: 1s\n", "p:3:10: expires in the proposal must be a time from 60s"},
