@@ -34,6 +34,21 @@ static int load(struct known_hosts **out, const char *path, struct err *e)
 	return rc;
 }
 
+/* Append the keys of one machine to `out` and `own`, unless `own` has one. True if any were. */
+static bool copy_keys(struct buf *out, struct known_hosts *own, const struct known_hosts *from,
+	const char *address, const char *key_name, int port)
+{
+	struct strs known = {0};
+	size_t before = out->len;
+
+	known_hosts_algorithms(&known, own, key_name, port);
+	if (!known.n)
+		known_hosts_export_as(out, from, address, port, key_name, port);
+	strs_finish(&known);
+	known_hosts_read(own, buf_str(out) + before, out->len - before, "known_hosts", NULL);
+	return out->len > before;
+}
+
 /* Collect the lines of hosts that are not in our own file yet. */
 static size_t collect(struct buf *out, const struct fleet *fleet, const struct known_hosts *from,
 	const struct buf *ours)
@@ -44,14 +59,13 @@ static size_t collect(struct buf *out, const struct fleet *fleet, const struct k
 	known_hosts_read(own, buf_str(ours), ours->len, "known_hosts", NULL);
 	for (size_t i = 0; i < fleet->host_count; i++) {
 		const struct host *h = &fleet->hosts[i];
-		struct strs known = {0};
 
 		if (h->transport != TRANSPORT_SSH)
 			continue;
-		known_hosts_algorithms(&known, own, h->address, h->port);
-		if (!known.n)
-			hosts += known_hosts_export(out, from, h->address, h->port) > 0;
-		strs_finish(&known);
+		for (size_t k = 0; k < h->hop_count; k++)
+			hosts += copy_keys(out, own, from, h->hops[k].address, h->hops[k].key_name,
+				h->hops[k].port);
+		hosts += copy_keys(out, own, from, h->address, host_key_name(h), h->port);
 	}
 	known_hosts_free(own);
 	return hosts;

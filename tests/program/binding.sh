@@ -119,6 +119,17 @@ fleet 127.0.0.2 >fleet.yml
 commit "far: another address"
 refused "far has another host key, address or login" approve "$id" far
 
+step="another jump host than at the review"
+fleet '127.0.0.2, jump: "max@127.0.0.3:1"' >fleet.yml
+commit "far: behind a jump host"
+review "$id"
+echo "[127.0.0.3]:1 ssh-ed25519 ${key}ZbBcCdDeEfFgGhHiIjJkKlLmMnNoOpPqQrRsStTuUvV" >>"$state/known_hosts"
+refused "far has another host key, address or login" approve "$id" far
+review "$id"
+fleet '127.0.0.2, jump: "eve@127.0.0.3:1"' >fleet.yml
+commit "far: another login on the jump host"
+refused "far has another host key, address or login" approve "$id" far
+
 step="a host that joins after the review is not changed"
 id=$(put one web1)
 review "$id"

@@ -620,9 +620,19 @@ static void what_came_before_the_deadline_counts(void **state)
 	(void)state;
 	begin(&s, NULL);
 	sshd_path(&s.sshd, "printed", path, sizeof path);
-	snprintf(script, sizeof script, "echo first; sleep 0.3; >%s; sleep 60", path);
-	start(&s, &o, script);
-	while (access(path, F_OK))
+	/* The zeros exceed all buffers on the way, so what comes before them has arrived. */
+	snprintf(script, sizeof script,
+		"echo first; head -c 8M /dev/zero >&2; >%s; while echo >&2; do sleep 0.2; done",
+		path);
+	o = (struct outcome){0};
+	s.t->ops->start(s.t,
+		&(struct transport_spec){.host = &s.host,
+			.script = script,
+			.out_max = 8 << 20,
+			.err_max = 1,
+			.deadline_ms = DEADLINE_MS},
+		on_done, &o);
+	while (access(path, F_OK) && !o.done)
 		loop_step(s.loop, 20);
 	ahead_ms += DEADLINE_MS;
 	await(&s, &o);
@@ -659,10 +669,9 @@ static void a_dead_session_is_made_anew_but_no_script_runs_twice(void **state)
 	assert_string_equal(buf_str(&o.r.out), "again\n");
 	finish(&o);
 	sshd_path(&s.sshd, "count", path, sizeof path);
-	snprintf(script, sizeof script, "echo once >>%s; kill $(ps -o ppid= -p $PPID); sleep 5",
-		path);
+	snprintf(script, sizeof script, "echo once >>%s; kill -9 $(ps -o ppid= -p $PPID)", path);
 	run(&s, &o, script);
-	assert_failed(&o, ERR_UNREACHABLE, "while the script ran");
+	assert_failed(&o, ERR_UNREACHABLE, "connection");
 	assert_true(o.r.started);
 	finish(&o);
 	assert_int_equal(file_read(&text, path, 100, &e), 0);
@@ -1124,7 +1133,7 @@ static void a_jump_host_may_reboot(void **state)
 
 	(void)state;
 	begin(&s, NULL);
-	start_gate(&s, &gate, "ForceCommand cd; echo $PPID >new; mv new pid");
+	start_gate(&s, &gate, "ForceCommand cd && echo $PPID >new && mv new pid");
 	put_behind(&s.host, &gate);
 	trust(&s, "gate");
 	trust(&s, "web1");
@@ -1174,7 +1183,7 @@ static void a_killed_master_is_replaced(void **state)
 	assert_true((master = master_pid(&s)) > 1);
 	start(&s, &o,
 		"cd; { while kill -0 $PPID; do sleep 0.1; done; "
-		"head -c 4000 /dev/zero; sleep 0.3; >runs; while echo; do sleep 0.2; done; } &");
+		"sleep 0.3; >runs; while echo; do sleep 0.2; done; } &");
 	await_file(&s, &s.sshd, "runs");
 	kill(master, SIGKILL);
 	await(&s, &o);
@@ -1212,6 +1221,7 @@ static void masters_end_with_their_server(void **state)
 
 static void ssh_config_cannot_weaken_a_login(void **state)
 {
+	struct stat folder;
 	struct setup s;
 	struct outcome o;
 
@@ -1229,7 +1239,9 @@ static void ssh_config_cannot_weaken_a_login(void **state)
 		"RequestTTY force\nStdinNull yes\nIgnoreUnknown UseKeychain\nUseKeychain yes\nEND",
 		s.folder);
 	fails(&s, ERR_REFUSED, "run `opsdeck trust web1`");
-	shell(&s.sshd, "cp theirs known_hosts; test $(stat -c %%a '%s') = 700", s.folder);
+	shell(&s.sshd, "cp theirs known_hosts");
+	assert_int_equal(stat(s.folder, &folder), 0);
+	assert_int_equal(folder.st_mode & 0777, 0700);
 	reaches(&s);
 	run(&s, &o, "test ! -e ~/local && test ! -t 1");
 	assert_ran(&o);
@@ -1393,6 +1405,7 @@ static const struct CMUnitTest both[] = {
 	cmocka_unit_test(a_dead_session_is_made_anew_but_no_script_runs_twice),
 	cmocka_unit_test(a_forced_command_is_what_runs),
 	cmocka_unit_test(dropped_connections_are_tried_again),
+	cmocka_unit_test(a_busy_sshd_is_waited_for),
 	cmocka_unit_test(runs_can_be_cancelled_at_any_time),
 	cmocka_unit_test(hosts_share_one_login_to_their_jump_host),
 	cmocka_unit_test(troubles_of_a_jump_host_are_named),
@@ -1403,7 +1416,6 @@ static const struct CMUnitTest both[] = {
 static const struct CMUnitTest library[] = {
 	cmocka_unit_test(output_that_arrives_between_two_reads_is_seen),
 	cmocka_unit_test(a_failed_negotiation_is_told_in_one_line),
-	cmocka_unit_test(a_busy_sshd_is_waited_for),
 	cmocka_unit_test(peers_that_are_no_sshd_cost_their_deadline_at_most),
 	cmocka_unit_test(nobody_waits_for_dead_hosts),
 	cmocka_unit_test(names_are_resolved_without_blocking),

@@ -63,10 +63,12 @@ static void on_ended(void *arg, struct child_result *r)
 			m->user ? m->user : "the default user");
 	} else if (strstr(said, "Stdio forwarding request failed")) {
 		m->fault = FAULT_FORWARD;
-	} else if (strstr(said, "Connection closed by") || strstr(said, "Connection reset by") ||
-		   strstr(said, "Broken pipe")) {
-		/* Not all versions say whether that was before the login. */
-		m->fault = FAULT_DROPPED;
+	} else if (!strstr(said, "Remote protocol version")) {
+		if (width_says_busy(said))
+			m->fault = FAULT_BUSY;
+		else if (strstr(said, "Connection closed by") ||
+			 strstr(said, "Connection reset by") || strstr(said, "Broken pipe"))
+			m->fault = FAULT_DROPPED;
 	}
 }
 

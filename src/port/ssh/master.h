@@ -9,7 +9,8 @@
 /* Why a connection was not made, as far as that decides what happens next. */
 enum fault {
 	FAULT_OTHER,
-	FAULT_DROPPED,	/* closed without a reason: worth trying again */
+	FAULT_DROPPED,	/* closed before any key was offered: trying again does no harm */
+	FAULT_BUSY,	/* the same, and sshd said that it admits no login now */
 	FAULT_HOST_KEY, /* unknown or changed; the message wants the command that trusts it */
 	FAULT_REFUSED,	/* the login */
 	FAULT_FORWARD	/* the jump host before it did not connect to it */

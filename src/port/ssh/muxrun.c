@@ -69,7 +69,8 @@ void muxrun_free(struct muxrun *x)
 static enum step_result lost(struct err *e, const char *when)
 {
 	err_set(e, ERR_UNREACHABLE,
-		"the connection was lost %s: ssh has ended; the next sweep connects again", when);
+		"the connection was lost %s, or ssh was killed: the next sweep connects again",
+		when);
 	return STEP_FAILED;
 }
 

@@ -14,6 +14,7 @@
 #include "base/safe.h"
 
 #define OUTPUT_MAX ((size_t)256 << 10)
+#define GREETING_TAG "kex_exchange_identification()"
 #define LINE_SHOWN 250 /* bytes */
 
 /* The first value of an option wins, so the files that are included below cannot change these. */
@@ -43,7 +44,9 @@ static const char forced[] = "BatchMode yes\n"
 			     "PermitLocalCommand no\n"
 			     "RemoteCommand none\n"
 			     "RequestTTY no\n"
-			     "LogLevel INFO\n";
+			     "LogLevel INFO\n"
+			     /* Shows the greeting, or what a busy sshd sends instead. */
+			     "LogVerbose *:" GREETING_TAG ":*\n";
 
 /* `tokens`: the option expands "%". */
 static void add_quoted(struct buf *out, const char *text, bool tokens)
@@ -214,6 +217,8 @@ void openssh_explain(const struct child_result *r, struct err *e)
 		const char *line = lines.v[i] + (str_starts(lines.v[i], "ssh: ") ? 5 : 0);
 		size_t n = strcspn(line, "\r");
 
+		if (strstr(line, GREETING_TAG))
+			continue;
 		if (n && text.len)
 			buf_adds(&text, "; ");
 		safe_text(&text, line, n < LINE_SHOWN ? n : LINE_SHOWN, SAFE_TEXT);

@@ -76,7 +76,7 @@ static bool names_key(const char *text)
 
 	while ((text = strstr(text, option))) {
 		text += strlen(option);
-		if (!str_starts(text, "none\n") && !str_starts(text, "~/.ssh/id_ed25519\n"))
+		if (!str_starts(text, "none\n") && !str_starts(text, SETTINGS_USUAL_KEY "\n"))
 			return true;
 	}
 	return false;
@@ -200,6 +200,16 @@ static int take_answer(struct route *r, struct stop *s, const struct answer *a, 
 	return a->jump && s == &r->stops[r->count - 1] ? add_jumps(r, a->jump, e) : 0;
 }
 
+/* `ssh -G` costs several times as much as a login with libssh2. */
+static bool worth_asking(const struct ssh *ssh, const struct hop *at)
+{
+	const struct settings *settings = &ssh->openssh.settings;
+	bool own_keys = ssh->key[IDENTITY_LOOK] && ssh->key[IDENTITY_APPLY];
+
+	return !at->key_name || settings_match(&settings->special, at) ||
+	       (!own_keys && settings_match(&settings->keyed, at));
+}
+
 enum step_result route_resolve(struct route *r, struct ssh *ssh, struct err *e)
 {
 	const struct settings *settings = &ssh->openssh.settings;
@@ -216,7 +226,7 @@ enum step_result route_resolve(struct route *r, struct ssh *ssh, struct err *e)
 		const struct answer *a;
 
 		s->needs_client = settings_match(&settings->kerberos, &s->at);
-		if (s->at.key_name && !settings_match(&settings->special, &s->at))
+		if (!worth_asking(ssh, &s->at))
 			continue;
 		a = ask(ssh, &s->at, e);
 		if (a && a->child)

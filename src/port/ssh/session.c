@@ -150,19 +150,13 @@ static void on_backoff_over(void *arg)
 	queue_connect(s);
 }
 
-/* What sshd sends instead of its banner, before and since OpenSSH 9.8. */
-static bool says_busy(const struct conn *c)
-{
-	return c && (str_starts(buf_str(&c->greeting), "Exceeded MaxStartups") ||
-			    str_starts(buf_str(&c->greeting), "Not allowed at this time"));
-}
-
 /* If the host drops a connection before we offer a key, it probably has too many. */
 static bool retry_later(struct session *s)
 {
-	bool busy = says_busy(s->conn);
+	bool busy = s->conn ? width_says_busy(buf_str(&s->conn->greeting))
+			    : s->dial->fault == FAULT_BUSY;
 	bool dropped = s->login ? s->conn->ended && !login_offered(s->login)
-				: s->dial->fault == FAULT_DROPPED;
+				: busy || s->dial->fault == FAULT_DROPPED;
 	int64_t ms;
 
 	if (!dropped || !s->runs)

@@ -43,7 +43,7 @@ static void find_files(struct strs *paths, struct buf *stamp, const char *patter
 
 static bool is_special(const char *keyword)
 {
-	static const char *const keywords[] = {"proxyjump", "identityfile", SETTINGS_CLIENT_ONLY};
+	static const char *const keywords[] = {"proxyjump", SETTINGS_CLIENT_ONLY};
 
 	for (size_t i = 0; i < sizeof keywords / sizeof *keywords; i++)
 		if (str_eq(keyword, keywords[i]))
@@ -95,6 +95,9 @@ static void read_line(struct reading *r, const char *line, struct strs *block)
 				strs_split(&r->s->named, word, ',');
 		} else if (str_eq(keyword, "include")) {
 			read_include(r, word, block);
+		} else if (str_eq(keyword, "identityfile")) {
+			if (!str_eq(word, SETTINGS_USUAL_KEY))
+				add_all(&r->s->keyed, block);
 		} else if (str_eq(keyword, "gssapiauthentication")) {
 			/* Debian's own file says yes for all hosts. */
 			if (!r->system && !strcasecmp(word, "yes"))
@@ -164,6 +167,7 @@ void settings_finish(struct settings *s)
 	buf_finish(&s->stamp);
 	strs_finish(&s->named);
 	strs_finish(&s->special);
+	strs_finish(&s->keyed);
 	strs_finish(&s->kerberos);
 }
 

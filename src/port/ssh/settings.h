@@ -12,6 +12,7 @@
 #include "model/hop.h"
 
 #define SETTINGS_SYSTEM "/etc/ssh/ssh_config"
+#define SETTINGS_USUAL_KEY "~/.ssh/id_ed25519" /* libssh2 tries it anyway */
 /* Options that only ssh can follow. `ssh -G` prints them only if they are set. */
 #define SETTINGS_CLIENT_ONLY                                                                       \
 	"proxycommand", "certificatefile", "pkcs11provider", "identityagent", "bindaddress",       \
@@ -24,6 +25,7 @@ struct settings {
 	/* Patterns of Host lines. */
 	struct strs named;    /* all but "*" */
 	struct strs special;  /* with an option that libssh2 may be unable to follow */
+	struct strs keyed;    /* with an IdentityFile other than SETTINGS_USUAL_KEY */
 	struct strs kerberos; /* with GSSAPIAuthentication in the user's files */
 };
 

@@ -3,6 +3,7 @@
 #include "port/ssh/width.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/hash.h"
 #include "base/mem.h"
@@ -101,4 +102,10 @@ int64_t turn_dropped(struct turn *t, bool busy)
 	ms = (int64_t)BACKOFF_MS << (t->drops - 1);
 	random_bytes(&random, 1);
 	return ms + ms * random / 255;
+}
+
+bool width_says_busy(const char *text)
+{
+	/* Before and since OpenSSH 9.8. */
+	return strstr(text, "Exceeded MaxStartups") || strstr(text, "Not allowed at this time");
 }

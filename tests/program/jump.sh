@@ -1,0 +1,75 @@
+#!/bin/sh
+# Hosts behind jump hosts, with real sshds on loopback: `opsdeck trust` hop by hop, a jump host that reboots,
+# changes its key, or stays down.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+clean_up() { for name in gate far; do "$src/tests/lab/loopback" stop "$tmp/$name"; done; }
+up() { LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 1 "$tmp/$1"; }
+port() { cut -f 3 "$tmp/$1/hosts.tsv"; }
+fingerprint() { ssh-keygen -lf "$tmp/$1/h000/key.pub" | cut -d ' ' -f 2; }
+# A sweep that meets a connection as it ends reports that; a later one must find the text.
+sweeps_find()
+{
+	for _ in 1 2 3; do
+		"$opsdeck" sweep >/dev/null
+		said=$("$opsdeck" status --json)
+		case $said in *"$1"*) return ;; esac
+	done
+	has "$said" "$1"
+}
+descendants() { for pid in $(ps -o pid= --ppid "$1"); do echo "$pid" && descendants "$pid"; done; }
+cut_connections()
+{
+	for pid in $(descendants "$(cat "$tmp/gate/h000/pid")"); do kill -9 "$pid" 2>/dev/null || true; done
+}
+
+umask 077
+up gate
+up far
+mkdir "$tmp/.ssh" "$tmp/box"
+cp "$tmp/far/key" "$tmp/.ssh/id_ed25519"
+printf 'Host gate\n\tIdentityFile %s\n' "$tmp/gate/key" >"$tmp/.ssh/config"
+unset OPSDECK_DATADIR
+"$opsdeck" init "$tmp/ops" >/dev/null
+cd "$tmp/ops"
+cat >fleet.yml <<END
+estate: loopback
+sweep: {every: 24h, deadline: 2m}
+identities: {look: $(id -un), apply: $(id -un)}
+hosts:
+  gate: {address: 127.0.0.1, port: $(port gate)}
+  far: {address: 127.0.0.1, port: $(port far), jump: gate, tags: [sandbox], params: {sandbox: $tmp/box}}
+END
+echo "rules: []" >policy.yml
+git commit -qam "fleet: a host behind a jump host"
+
+step="the jump host's key comes first"
+sweeps_find "jump host gate: no host key is known"
+has "$("$opsdeck" trust far </dev/null)" "first the jump host gate (127.0.0.1 port $(port gate))"
+refused 5 "gate shows $(fingerprint gate)" "$opsdeck" trust far --fingerprint "$(fingerprint far)"
+has "$("$opsdeck" trust far --fingerprint "$(fingerprint gate)")" "the jump host gate is trusted"
+is "$("$opsdeck" trust far --fingerprint "$(fingerprint far)")" "far is trusted"
+has "$(cat "$tmp"/.local/state/opsdeck/*/known_hosts)" "[127.0.0.1/via/127.0.0.1:$(port gate)]:$(port far) "
+sweeps_find '"unreachable": 0'
+
+step="the jump host reboots"
+cut_connections
+sweeps_find '"unreachable": 0'
+
+step="it comes back with another key than the trusted one"
+sed -i "s|$(cut -d ' ' -f 2 ../gate/h000/key.pub)|$(cut -d ' ' -f 2 ../gate/key.pub)|" "$tmp"/.local/state/opsdeck/*/known_hosts
+cut_connections
+sweeps_find "jump host gate: THE HOST KEY CHANGED: the host offers $(fingerprint gate),"
+has "$said" "opsdeck trust far"
+has "$("$opsdeck" trust far </dev/null)" "ANOTHER key is trusted"
+"$opsdeck" trust far --fingerprint "$(fingerprint gate)" >/dev/null
+sweeps_find '"unreachable": 0'
+
+step="it stays down"
+cut_connections
+"$src/tests/lab/loopback" stop "$tmp/gate"
+sweeps_find "jump host gate: ssh: connect to host 127.0.0.1 port $(port gate): Connection refused"
+
+echo "jump: passed"
