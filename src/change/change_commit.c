@@ -199,16 +199,17 @@ static int on_committed(struct server_core *core, struct change *c, struct req *
 	const struct record_result *result, struct err *e)
 {
 	struct proposal_row *row = &c->row;
+	/* Accept it first: after a crash, only a change that is not stored as committed comes back
+	 * here. A commit that brings more than this change is accepted already, or needs a review.
+	 */
+	int rc = result->alone ? accepted_advance(core, r, result->commit, e) : 0;
 
 	free(row->p.commit);
 	row->p.commit = xstrdup(result->commit);
 	if (row->p.state == PROPOSAL_VERIFIED || row->p.state == PROPOSAL_UNCOMMITTED)
 		row->p.state = PROPOSAL_COMMITTED;
 	set_note(row, left_note(&result->left));
-	if (store_put_proposal(core->store, row, e))
-		return -1;
-	/* An existing commit is part of what is accepted: do not move back to it. */
-	return result->already ? 0 : accepted_advance(core, r, result->commit, e);
+	return store_put_proposal(core->store, row, e) ? -1 : rc;
 }
 
 static void on_commit_failed(struct server_core *core, struct change *c, const struct err *why)

@@ -261,6 +261,28 @@ int record_preflight(struct repo *r, const struct record_spec *spec, struct err 
 	return rc;
 }
 
+/* True if an existing commit follows the parent directly and changes only the draft's files. */
+static bool is_alone(struct repo *r, const struct draft *m, const char *commit)
+{
+	struct repo_commit *log;
+	struct repo_delta *deltas;
+	struct err e;
+	size_t n, ours = 0;
+	bool follows;
+
+	if (repo_log(r, commit, 2, &log, &n, &e))
+		return false;
+	follows = n == 2 && str_eq(log[1].id, m->spec->parent);
+	repo_commits_free(log, n);
+	if (!follows || repo_diff(r, m->spec->parent, commit, &deltas, &n, &e))
+		return false;
+	for (size_t i = 0; i < n; i++)
+		for (size_t k = 0; k < m->change_count; k++)
+			ours += str_eq(deltas[i].path, m->changes[k].path);
+	repo_deltas_free(deltas, n);
+	return ours == n;
+}
+
 static int commit(struct repo *r, struct draft *m, struct record_result *out, struct err *e)
 {
 	struct err why = {0};
@@ -269,6 +291,7 @@ static int commit(struct repo *r, struct draft *m, struct record_result *out, st
 		return -1;
 	if (out->commit[0] != '\0') {
 		out->already = true;
+		out->alone = is_alone(r, m, out->commit);
 		if (repo_update_worktree(r, out->commit, &out->left, &why))
 			strs_add(&out->left, why.msg);
 		return 0;
@@ -277,6 +300,7 @@ static int commit(struct repo *r, struct draft *m, struct record_result *out, st
 		out->needs_signature = true;
 		return 0;
 	}
+	out->alone = true;
 	return check_content(r, m, e) || repo_commit(r, &m->commit, out->commit, &out->left, e) ? -1
 												: 0;
 }

@@ -46,6 +46,7 @@ struct record_result {
 	char commit[REPO_ID_HEX];
 	bool needs_signature; /* nothing was committed yet */
 	bool already;	      /* the commit existed: found by its Proposal and Plan trailers */
+	bool alone;	      /* it follows the spec's parent, and changes nothing but this */
 	struct strs left;     /* "PATH: why": files not updated in the work tree or index */
 };
 void record_result_finish(struct record_result *r);

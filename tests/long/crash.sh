@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Kill the server (-9) at each of its writes to disk in turn, while it applies an approved change. The
-# file must always have the old or the new content, nothing may happen twice, and the next start or
-# `reconcile` must finish the change.
+# Kill the server (-9) at each of its writes to disk in turn, while it applies an approved change to three hosts in two
+# waves, has the commit signed, and pushes it. Each file must always have the old or the new content, nothing may
+# happen twice, the record must say where each host stands, and the next start or `reconcile` must finish the change.
 #   tests/long/crash.sh BUILD
 # strace kills at the Nth fdatasync or fsync: only these change what the next start knows.
 set -uo pipefail
@@ -13,7 +13,9 @@ work=$(mktemp -d)
 export HOME=$work/home GIT_CONFIG_NOSYSTEM=1
 # The leak checker does not work under strace.
 export ASAN_OPTIONS=detect_leaks=0
-mkdir -p "$HOME" "$work/tmpl"
+export OPSDECK_DATADIR=$work/data
+mkdir -p "$HOME" "$work/data/checks"
+cp -r "$(dirname "$0")/../../checks/reachable" "$work/data/checks"
 git config --global user.name Max
 git config --global user.email max@example.net
 trap 'rm -rf "$work"' EXIT
@@ -24,31 +26,36 @@ fail() {
 }
 od() { "$opsdeck" --repo "$1/ops" --state "$1/state" "${@:2}"; }
 field() { /usr/bin/python3 -c 'import json,sys; print(json.load(sys.stdin).get(sys.argv[1]) or "")' "$1"; }
-state_of() { od "$1" proposals --all --json | /usr/bin/python3 -c 'import json,sys; print(json.load(sys.stdin)["proposals"][0]["state"])'; }
+state_of() { od "$1" proposals --all | awk -v id="${2:-P-1}" '$1 == id { print $2 }'; }
 
 # ---- a template: an estate with one proposal, and no server ----
 t=$work/tmpl
-mkdir -p "$t/ops" "$t/sandbox"
-printf 'old\n' >"$t/sandbox/f"
+mkdir -p "$t/ops"
 git -C "$t/ops" init -q -b main
-cat >"$t/ops/policy.yml" <<'Y'
-rules:
-  - {name: sandbox, hosts: [here], kinds: [file], action: approve}
-Y
-cat >"$t/proposal.yml" <<Y
+printf 'estate: crash\nhosts:\n' >"$t/ops/fleet.yml"
+cat >"$t/proposal.yml" <<'Y'
 title: a new f
 rationale: the old one is old
+verify: [{check: reachable, hosts: [a, b, c]}]
 steps:
-  - {file: $work/run/sandbox/f, host: here, content: "new\n", owner: root, group: root, mode: "0644"}
-verify:
-  - {check: reachable, host: here}
 Y
-cat >"$t/ops/fleet.yml" <<Y
-estate: crash
-hosts:
-  here: {transport: local, sandbox: $work/run/sandbox}
-Y
+for h in a b c; do
+	mkdir "$t/$h" "$t/ran-$h"
+	echo old >"$t/$h/f"
+	echo "  $h: {transport: local, sandbox: $work/run/$h}" >>"$t/ops/fleet.yml"
+	echo "  - {file: $work/run/$h/f, host: $h, content: new, mode: '0644'}" >>"$t/proposal.yml"
+	# Leaves one file each time it runs. Without root it would need sudo.
+	[ $UID != 0 ] || echo "  - {command: [/usr/bin/mktemp, -p, $work/run/ran-$h], host: $h}" >>"$t/proposal.yml"
+done
 git -C "$t/ops" add -A && git -C "$t/ops" commit -qm "an estate"
+git clone -q --bare "$t/ops" "$t/forge.git"
+git -C "$t/ops" remote add origin "$work/run/forge.git"
+ssh-keygen -q -t ed25519 -N '' -f "$HOME/key"
+echo "max@example.net $(cat "$HOME/key.pub")" >"$HOME/allowed"
+git config --global commit.gpgsign true
+git config --global gpg.format ssh
+git config --global user.signingkey "$HOME/key.pub"
+git config --global gpg.ssh.allowedSignersFile "$HOME/allowed"
 
 fresh() {
 	rm -rf "$work/run"
@@ -69,35 +76,50 @@ shown=$(field shown <<<"$review")
 rm -rf "$t"
 cp -a "$work/run" "$t"
 
-check_end() {
-	local run=$1 state content commits
-	od "$run" incoming >/dev/null || fail "no server after the restart"
-	# The new server continues an applied or verified change.
-	for _ in $(seq 200); do
-		state=$(state_of "$run") || fail "no state after the restart"
-		case $state in applied | verified) sleep 0.05 ;; *) break ;; esac
+# One signed commit, which reaches the remote and says which hosts are changed.
+check_record() {
+	local run=$1 h want end=$((SECONDS + 120))
+	until [ -n "$(git -C "$run/forge.git" log --grep '^Proposal: P-1$')" ]; do
+		od "$run" commit P-1 >"$work/commit.log" 2>&1 # fails if it is committed already
+		((SECONDS < end)) || fail "the remote has no record: $(cat "$work/commit.log")"
 	done
-	content=$(cat "$run/sandbox/f")
-	case $content in old | new) ;; *) fail "the file is neither old nor new" ;; esac
-	case $state in
-	proposed | outdated)
-		[ "$content" = old ] || fail "$state, but the file was changed"
-		;;
-	interrupted)
+	[ "$(git -C "$run/ops" rev-list --count HEAD)" = 2 ] || fail "more than one commit"
+	git -C "$run/ops" verify-commit HEAD 2>/dev/null || fail "the commit is not signed"
+	for h in a b c; do
+		want=old
+		! grep -Eq "^ +$h: \"?changed and verified" "$run"/ops/changes/*/P-1.yml || want=new
+		[ "$(cat "$run/$h/f")" = $want ] || fail "by the record, the file of $h is $want"
+	done
+}
+
+check_end() {
+	local run=$1 state files h end=$((SECONDS + 120))
+	od "$run" incoming >/dev/null || fail "no server after the restart"
+	# The new server continues an applied or verified wave.
+	while state=$(state_of "$run") && [[ $state =~ ^(applied|verified)$ ]] && ((SECONDS < end)); do sleep 0.05; done
+	files=$(paste -d ' ' "$run"/[abc]/f)
+	case "$state $files" in
+	"proposed old old old" | "outdated old old old") ;;
+	"interrupted "*)
+		[[ $files =~ ^((old|new) ?){3}$ ]] || fail "a file is neither old nor new"
 		od "$run" reconcile P-1 "looked at it" --undo >/dev/null || fail "cannot reconcile"
-		[ "$(cat "$run/sandbox/f")" = old ] || fail "reconciled with undo, but the file is new"
-		state=$(state_of "$run")
-		[ "$state" = rejected ] || fail "reconciled, but $state"
-		[ "$(ls -A "$run/sandbox")" = f ] || fail "leftovers: $(ls -A "$run/sandbox")"
+		[ "$(state_of "$run")" = rejected ] || fail "reconciled, but $(state_of "$run")"
+		check_record "$run"
 		;;
-	committed)
-		[ "$content" = new ] || fail "committed, but the file is old"
+	"partial new old old")
+		[ "$(state_of "$run" P-2),$(state_of "$run" P-3)" = proposed, ] || fail "the rest is not proposed once"
+		check_record "$run"
 		;;
-	*) fail "ended as $state" ;;
+	"committed new new new" | "uncommitted new new new")
+		check_record "$run"
+		[ "$(state_of "$run")" = committed ] || fail "in git, but $(state_of "$run")"
+		;;
+	*) fail "ended as $state, with the files $files" ;;
 	esac
-	commits=$(git -C "$run/ops" log --format=%B | grep -c '^Proposal: P-1$')
-	[ "$commits" -le 1 ] || fail "$commits commits of one change"
-	[ "$state" != committed ] || [ "$commits" = 1 ] || fail "committed without a commit"
+	for h in a b c; do
+		[ "$(ls -A "$run/$h")" = f ] || fail "leftovers: $(ls -A "$run/$h")"
+		[ "$(find "$run/ran-$h" -type f | wc -l)" -le 1 ] || fail "a command ran twice on $h"
+	done
 	git -C "$run/ops" fsck --strict >/dev/null 2>&1 || fail "git fsck"
 	[ -z "$(git -C "$run/ops" status --porcelain)" ] || fail "work tree: $(git -C "$run/ops" status --porcelain)"
 	od "$run" audit verify >/dev/null || fail "the audit chain does not hold"
@@ -120,20 +142,23 @@ while [ $((n += 1)) -lt 200 ]; do
 	fresh
 	serve
 	timeout 60 "$opsdeck" --repo "$work/run/ops" --state "$work/run/state" review P-1 --approve --plan "$plan" \
-		--shown "$shown" --rationale "it is old" >"$work/approve.log" 2>&1
-	approved=$?
-	if kill -0 "$server" 2>/dev/null && [ $approved = 0 ]; then
-		stop
-		wait "$server" 2>/dev/null
-		check_end "$work/run"
-		stop
-		break
-	fi
+		--shown "$shown" --typed "3 hosts" --rationale "it is old" >"$work/approve.log" 2>&1
+	# If it still lives, it must push before it stops.
+	end=$((SECONDS + 120))
+	while kill -0 "$server" 2>/dev/null && [ "$(git -C "$work/run/forge.git" rev-list --count main)" = 1 ]; do
+		((SECONDS < end)) || fail "neither killed nor done: $(cat "$work/approve.log")"
+		sleep 0.05
+	done
+	stop
 	wait "$server" 2>/dev/null
+	survived=$?
 	check_end "$work/run"
 	stop
+	[ $survived != 0 ] || break
 done
 sort "$work/ends" | uniq -c
-[ "$n" -gt 10 ] || fail "only $n writes: the server was never killed in the middle"
-grep -q interrupted "$work/ends" || grep -q rejected "$work/ends" || fail "it was never killed while it was applying"
+[ "$survived" = 0 ] || fail "the server never came to its end"
+for state in interrupted partial uncommitted committed; do
+	grep -qx $state "$work/ends" || fail "no crash left the change $state"
+done
 echo "killed at each of $((n - 1)) writes"

@@ -198,6 +198,23 @@ static void a_retry_makes_no_second_commit(void **state)
 	free(first);
 }
 
+static void a_commit_that_brings_more_is_not_alone(void **state)
+{
+	struct place *p = *state;
+	struct record_spec spec = spec_for(p);
+	struct record_result out = commit_ok(p, &spec);
+
+	record_result_finish(&out);
+	out = commit_ok(p, &spec);
+	assert_true(out.already && out.alone);
+	record_result_finish(&out);
+	free(GIT(p->dir, "rm", "-q", "fleet.yml"));
+	free(GIT(p->dir, "commit", "-q", "--amend", "--no-edit"));
+	out = commit_ok(p, &spec);
+	assert_true(out.already && !out.alone);
+	record_result_finish(&out);
+}
+
 /* Everybody who can push can write our trailers. */
 static void forged_trailers_are_refused(void **state)
 {
@@ -465,6 +482,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		RECORD_TEST(a_change_becomes_a_commit),
 		RECORD_TEST(a_retry_makes_no_second_commit),
+		RECORD_TEST(a_commit_that_brings_more_is_not_alone),
 		RECORD_TEST(forged_trailers_are_refused),
 		RECORD_TEST(rationale_cannot_forge_trailers),
 		cmocka_unit_test(trailers_are_read_from_the_last_paragraph),
