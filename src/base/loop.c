@@ -9,17 +9,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/epoll.h>
 #include <sys/signalfd.h>
 #include <unistd.h>
 
 #include "base/clock.h"
 #include "base/mem.h"
 
+#define WAKE_MAX 64 /* resting sources in one round */
+
 struct loop_io {
 	struct loop *loop;
 	int fd;
 	short events;
-	bool dead; /* deleted; freed when the outermost round ends */
+	bool dead;  /* deleted; freed when the outermost round ends */
+	bool rests; /* in loop.resting at `at`, not in loop.ios */
+	size_t at;
 	loop_io_fn *fn;
 	void *arg;
 };
@@ -28,6 +33,7 @@ struct loop_timer {
 	struct loop *loop;
 	int64_t due;  /* clock_mono */
 	uint64_t seq; /* order in which timers were added */
+	size_t at;    /* in loop.timers */
 	bool fired;   /* no longer in loop.timers, its callback runs */
 	loop_timer_fn *fn;
 	void *arg;
@@ -44,7 +50,10 @@ struct loop {
 	const struct clock *clock;
 	struct loop_io **ios;
 	size_t io_count, io_cap, io_live;
-	struct loop_timer **timers;
+	struct loop_io **resting;
+	size_t resting_count, resting_cap;
+	int epoll_fd;		    /* watches them; -1 until loop_io_rest */
+	struct loop_timer **timers; /* a binary heap, earliest first */
 	size_t timer_count, timer_cap;
 	uint64_t next_seq;
 	struct signal_source *signals;
@@ -65,7 +74,7 @@ struct loop *loop_new(const struct clock *clock)
 	struct loop *l = xcalloc(1, sizeof *l);
 
 	l->clock = clock;
-	l->signal_fd = -1;
+	l->signal_fd = l->epoll_fd = -1;
 	return l;
 }
 
@@ -86,8 +95,55 @@ struct loop_io *loop_io_add(struct loop *l, int fd, short events, loop_io_fn *fn
 	return io;
 }
 
+void loop_io_rest(struct loop_io *io)
+{
+	struct epoll_event event = {.events = EPOLLIN, .data.ptr = io};
+	struct loop *l = io->loop;
+	size_t i = 0;
+
+	io->events = POLLIN;
+	if (l->epoll_fd < 0)
+		l->epoll_fd = epoll_create1(EPOLL_CLOEXEC);
+	/* If epoll fails, poll still watches it. */
+	if (io->rests || epoll_ctl(l->epoll_fd, EPOLL_CTL_ADD, io->fd, &event))
+		return;
+	while (l->ios[i] != io)
+		i++;
+	memmove(l->ios + i, l->ios + i + 1, (--l->io_count - i) * sizeof *l->ios);
+	l->io_live--;
+	io->rests = true;
+	io->at = l->resting_count;
+	*ARR_ADD(l->resting, l->resting_count, l->resting_cap) = io;
+}
+
+static void wake(struct loop_io *io)
+{
+	struct loop *l = io->loop;
+
+	if (!io->rests)
+		return;
+	if (epoll_ctl(l->epoll_fd, EPOLL_CTL_DEL, io->fd, NULL))
+		die("epoll_ctl");
+	l->resting[io->at] = l->resting[--l->resting_count];
+	l->resting[io->at]->at = io->at;
+	io->rests = false;
+	*ARR_ADD(l->ios, l->io_count, l->io_cap) = io;
+	l->io_live++;
+}
+
+/* The next round handles them. */
+static void wake_ready(struct loop *l)
+{
+	struct epoll_event ready[WAKE_MAX];
+	int n = epoll_wait(l->epoll_fd, ready, WAKE_MAX, 0);
+
+	for (int i = 0; i < n; i++)
+		wake(ready[i].data.ptr);
+}
+
 void loop_io_events(struct loop_io *io, short events)
 {
+	wake(io);
 	io->events = events;
 }
 
@@ -113,6 +169,7 @@ void loop_io_del(struct loop_io *io)
 	if (!io || io->dead)
 		return;
 	l = io->loop;
+	wake(io);
 	io->dead = true;
 	l->io_live--;
 	if (!l->depth)
@@ -121,18 +178,36 @@ void loop_io_del(struct loop_io *io)
 
 /* ---- timers ---- */
 
-/* Timers are few: search them all. */
 static struct loop_timer *next_timer(const struct loop *l)
 {
-	struct loop_timer *first = NULL;
+	return l->timer_count ? l->timers[0] : NULL;
+}
 
-	for (size_t i = 0; i < l->timer_count; i++) {
-		struct loop_timer *t = l->timers[i];
+static bool is_earlier(const struct loop_timer *a, const struct loop_timer *b)
+{
+	return a->due != b->due ? a->due < b->due : a->seq < b->seq;
+}
 
-		if (!first || t->due < first->due || (t->due == first->due && t->seq < first->seq))
-			first = t;
+static void put_timer(struct loop *l, size_t at, struct loop_timer *t)
+{
+	l->timers[at] = t;
+	t->at = at;
+}
+
+/* Put the timer into the heap, which has a gap at `at`. */
+static void sift(struct loop *l, size_t at, struct loop_timer *t)
+{
+	for (; at && is_earlier(t, l->timers[(at - 1) / 2]); at = (at - 1) / 2)
+		put_timer(l, at, l->timers[(at - 1) / 2]);
+	for (size_t child; (child = 2 * at + 1) < l->timer_count; at = child) {
+		if (child + 1 < l->timer_count &&
+			is_earlier(l->timers[child + 1], l->timers[child]))
+			child++;
+		if (!is_earlier(l->timers[child], t))
+			break;
+		put_timer(l, at, l->timers[child]);
 	}
-	return first;
+	put_timer(l, at, t);
 }
 
 struct loop_timer *loop_timer_add(struct loop *l, int64_t ms, loop_timer_fn *fn, void *arg)
@@ -145,17 +220,17 @@ struct loop_timer *loop_timer_add(struct loop *l, int64_t ms, loop_timer_fn *fn,
 	*t = (struct loop_timer){.loop = l, .fn = fn, .arg = arg, .seq = l->next_seq++};
 	t->due = ms > INT64_MAX - now ? INT64_MAX : now + ms;
 	*ARR_ADD(l->timers, l->timer_count, l->timer_cap) = t;
+	sift(l, l->timer_count - 1, t);
 	return t;
 }
 
 static void remove_timer(struct loop_timer *t)
 {
 	struct loop *l = t->loop;
-	size_t i = 0;
+	struct loop_timer *last = l->timers[--l->timer_count];
 
-	while (l->timers[i] != t)
-		i++;
-	l->timers[i] = l->timers[--l->timer_count];
+	if (last != t)
+		sift(l, t->at, last);
 }
 
 void loop_timer_del(struct loop_timer *t)
@@ -263,7 +338,12 @@ void loop_free(struct loop *l)
 		free(l->ios[i]);
 	for (size_t i = 0; i < l->timer_count; i++)
 		free(l->timers[i]);
+	for (size_t i = 0; i < l->resting_count; i++)
+		free(l->resting[i]);
+	if (l->epoll_fd >= 0)
+		close(l->epoll_fd);
 	finish_signals(l);
+	free(l->resting);
 	free(l->ios);
 	free(l->timers);
 	free(l);
@@ -273,7 +353,7 @@ void loop_free(struct loop *l)
 
 static bool has_work(const struct loop *l)
 {
-	return !l->stopped && (l->io_live || l->timer_count);
+	return !l->stopped && (l->io_live || l->resting_count || l->timer_count);
 }
 
 static int wait_ms(const struct loop *l, int64_t max_ms)
@@ -292,7 +372,7 @@ static int wait_ms(const struct loop *l, int64_t max_ms)
 	return ms > INT_MAX ? INT_MAX : (int)ms;
 }
 
-/* Fill the arrays for poll. The signalfd, if any, comes first and has no loop_io. */
+/* Fill the arrays for poll. The signalfd and the epoll come first and have no loop_io. */
 static nfds_t fill_pollfds(const struct loop *l, struct pollfd *fds, struct loop_io **ios)
 {
 	nfds_t n = 0;
@@ -300,6 +380,10 @@ static nfds_t fill_pollfds(const struct loop *l, struct pollfd *fds, struct loop
 	if (l->signal_fd >= 0) {
 		ios[n] = NULL;
 		fds[n++] = (struct pollfd){.fd = l->signal_fd, .events = POLLIN};
+	}
+	if (l->resting_count) {
+		ios[n] = NULL;
+		fds[n++] = (struct pollfd){.fd = l->epoll_fd, .events = POLLIN};
 	}
 	for (size_t i = 0; i < l->io_count; i++) {
 		/* poll reports a hang-up even with no events, again and again. */
@@ -320,7 +404,10 @@ static void dispatch(struct loop *l, const struct pollfd *fds, struct loop_io **
 		if (!revents)
 			continue;
 		if (!io) {
-			run_signals(l);
+			if (fds[i].fd == l->signal_fd)
+				run_signals(l);
+			else
+				wake_ready(l);
 			continue;
 		}
 		/* An earlier callback of this round may have deleted it or changed its events. */
@@ -342,8 +429,8 @@ bool loop_step(struct loop *l, int64_t max_ms)
 	if (!has_work(l))
 		return false;
 	l->depth++;
-	fds = xcalloc(l->io_count + 1, sizeof *fds);
-	ios = xcalloc(l->io_count + 1, sizeof *ios);
+	fds = xcalloc(l->io_count + 2, sizeof *fds);
+	ios = xcalloc(l->io_count + 2, sizeof *ios);
 	n = fill_pollfds(l, fds, ios);
 	ready = poll(fds, n, wait_ms(l, max_ms));
 	if (ready < 0 && errno != EINTR && errno != EAGAIN)

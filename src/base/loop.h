@@ -26,6 +26,9 @@ const struct clock *loop_clock(const struct loop *l);
 /* Watch fd for POLLIN|POLLOUT; with 0 the source is paused. Does not take ownership of fd. */
 struct loop_io *loop_io_add(struct loop *l, int fd, short events, loop_io_fn *fn, void *arg);
 void loop_io_events(struct loop_io *io, short events);
+/* Watch for POLLIN that is not expected soon: until then, the source adds nothing to the cost of a
+ * round. Delete the source before closing its fd. */
+void loop_io_rest(struct loop_io *io);
 void loop_io_del(struct loop_io *io);
 
 /* Call fn once, `ms` from now. The timer is freed after the callback. */

@@ -155,6 +155,29 @@ static void a_timer_may_delete_any_source(void **state)
 	assert_string_equal(b->trace, "1");
 }
 
+static void resting_sources_wake_unless_deleted_or_paused(void **state)
+{
+	struct bench *b = *state;
+	struct mark marks[2] = {{b, 'a'}, {b, 'b'}};
+
+	b->ios[0] = loop_io_add(b->loop, b->a[0], 0, on_read, &marks[0]);
+	b->ios[1] = loop_io_add(b->loop, b->b[0], 0, on_read, &marks[1]);
+	loop_io_rest(b->ios[0]);
+	loop_io_rest(b->ios[1]);
+	loop_io_rest(b->ios[1]);
+	assert_true(loop_step(b->loop, 0));
+	say(b->a[1]);
+	say(b->b[1]);
+	loop_io_events(b->ios[0], 0);
+	assert_true(loop_step(b->loop, 0) && loop_step(b->loop, 0));
+	assert_string_equal(b->trace, "b");
+	loop_io_rest(b->ios[0]);
+	loop_io_rest(b->ios[1]);
+	loop_io_del(b->ios[0]);
+	assert_true(loop_step(b->loop, 0) && loop_step(b->loop, 0));
+	assert_string_equal(b->trace, "b");
+}
+
 static void on_renew(void *arg)
 {
 	struct bench *b = arg;
@@ -405,6 +428,7 @@ int main(void)
 		TEST(timers_run_in_order_of_time_then_of_adding),
 		TEST(deleted_timers_do_not_run),
 		TEST(a_timer_may_delete_any_source),
+		TEST(resting_sources_wake_unless_deleted_or_paused),
 		TEST(a_timer_that_renews_itself_starves_nobody),
 		TEST(whoever_runs_first_may_delete_both),
 		TEST(a_source_that_asks_for_nothing_gets_nothing),

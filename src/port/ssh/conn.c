@@ -316,7 +316,7 @@ void conn_wait(struct conn *c)
 
 void conn_listen(struct conn *c)
 {
-	loop_io_events(c->io, POLLIN);
+	loop_io_rest(c->io);
 }
 
 void conn_pause(struct conn *c)
