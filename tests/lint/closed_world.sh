@@ -1,7 +1,7 @@
 #!/bin/sh
 # Names lead somewhere: every check has a runbook, samples and expected findings; every theme has a colour
 # for every role; runbooks call subcommands as they are; every guard is in the code, and its test exists.
-# (tests/unit/test_cmd.c compares the man page.)
+# The man page has every key of fleet.yml (tests/unit/test_cmd.c compares its commands and options).
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 fail=0
@@ -37,6 +37,16 @@ if [ -f ui/role.h ]; then
 		for role in $(printf '%s\n' "$roles" | grep -vxF "$has"); do
 			bad "$theme: role $role is missing"
 		done
+	done
+fi
+
+# ---- fleet.yml ----
+if [ -f src/estate/fleet.c ]; then
+	keys=$(cat src/estate/fleet*.c | tr '\n;' ' \n' | grep 'keys\[\] =' | grep -o '"[a-z_]*"' | tr -d '"' | sort -u)
+	[ -n "$keys" ] || bad "src/estate/fleet.c: no keys found"
+	has=$(sed -n '/^\.SH FLEET/,/^\.SH /s/^\.B //p' opsdeck.1)
+	for key in $(printf '%s\n' "$keys" | grep -vxF "$has"); do
+		bad "opsdeck.1: the section FLEET lacks the key $key"
 	done
 fi
 

@@ -103,6 +103,10 @@ rm checks/disk/expected/a
 finds closed_world.sh 'checks/disk/expected is empty'
 echo 'text: 1' >themes/light.yml
 finds closed_world.sh 'themes/light.yml: role dim is missing'
+mkdir -p src/estate
+echo 'static const char *const keys[] = {"port", "colour", NULL};' >src/estate/fleet.c
+printf '.SH FLEET\n.B port\n' >opsdeck.1
+finds closed_world.sh 'FLEET lacks the key colour'
 mkdir tests/guards
 cp "$lints/../guards/remove" tests/guards
 printf 'What it guards.\n\ntest: tests/run: hello\n- gone();\n' >tests/guards/x.guard
