@@ -25,16 +25,29 @@ static int read_size(struct ui_spec *spec, const char *text, struct err *e)
 	return 0;
 }
 
+static void own_command(struct strs *out, const struct cmd *c)
+{
+	static const int place[] = {OPTION_REPO, OPTION_STATE, OPTION_SOCKET, OPTION_CONFIG};
+
+	strs_add(out, c->self);
+	for (size_t i = 0; i < sizeof place / sizeof *place; i++)
+		if (c->option[place[i]])
+			strs_addf(out, "--%s=%s", option_table[place[i]].name, c->option[place[i]]);
+}
+
 static int cockpit(struct cmd *c, struct err *e)
 {
 	const char *const *o = (const char *const *)c->option;
 	const struct client_start start = cmd_start(c);
+	struct strs command = {0};
 	struct ui_spec spec = {.state = c->place.state,
 		.socket = c->place.socket,
 		.start = c->place.system ? NULL : &start,
+		.command = &command,
 		.read_only = o[OPTION_READ_ONLY],
 		.theme = o[OPTION_THEME],
 		.script = o[OPTION_SCRIPT]};
+	int rc;
 
 	if (o[OPTION_SIZE] && read_size(&spec, o[OPTION_SIZE], e))
 		return -1;
@@ -44,7 +57,10 @@ static int cockpit(struct cmd *c, struct err *e)
 		return err_set(e, ERR_INPUT, "--script wants --size");
 	if (o[OPTION_SCRIPT] && private_check(&c->place, e))
 		return -1;
-	return ui_main(&spec, e);
+	own_command(&command, c);
+	rc = ui_main(&spec, e);
+	strs_finish(&command);
+	return rc;
 }
 
 int main(int argc, char **argv)

@@ -23,13 +23,16 @@ enum context {
 	IN_ADOPT = 1 << 9,
 	IN_APPROVE = 1 << 10, /* the approval dialog, in addition to IN_DIALOG */
 	IN_HELP = 1 << 11,
-	IN_ANY = 1 << 12, /* everywhere but in dialogs */
+	IN_ENROL = 1 << 12, /* a row of the enrol page */
+	IN_ANY = 1 << 13,   /* everywhere but in dialogs */
 };
 
 /* id, script name, default keys, contexts, required role, word in the footer (or NULL), help */
 #define ACTIONS(X)                                                                                 \
 	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL, VIEWER, "open",               \
 		"open the selected row")                                                           \
+	X(ENROL, "enrol", "e", IN_FINDING | IN_ENROL, OPERATOR, "enrol",                           \
+		"enrol hosts, or renew their sudo lines")                                          \
 	X(DIFF, "diff", "d", IN_FINDING, VIEWER, "diff", "show what differs from the reference")   \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEWER,         \
 		"runbook", "read the runbook: what to do about it")                                \

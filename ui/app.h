@@ -156,7 +156,9 @@ const char *app_forbidden(struct app *a, enum action_id action);
 /* True if the action would do anything to what is selected. */
 bool app_offers(struct app *a, enum action_id action);
 
-/* app_sign.c */
+/* app_lend.c */
+/* Run `opsdeck enrol HOST...` on the terminal, and wait for it. */
+void app_enrol(struct app *a, const struct strs *hosts);
 /* Let git sign a commit (client/sign.h). It gets the terminal, since it may ask for a passphrase.
  */
 int app_sign(struct app *a, enum request *request, struct doc *args, const struct doc *answer,

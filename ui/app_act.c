@@ -33,6 +33,8 @@ unsigned app_contexts(struct app *a)
 	contexts |= IN_ANY;
 	if (!app_top(a)->class->list)
 		return contexts;
+	if (str_eq(s->kind, rows_enrol.name))
+		return contexts | IN_ENROL;
 	if (s->host || str_eq(s->kind, "condition"))
 		contexts |= IN_FINDING;
 	if (s->proposal)
@@ -81,7 +83,10 @@ bool app_offers(struct app *a, enum action_id action)
 		return false;
 	switch ((int)action) {
 	case DO_OPEN:
-		return !top->class->list || s->host || s->proposal || s->kind;
+		return !top->class->list || s->host || s->proposal ||
+		       (s->kind && !str_eq(s->kind, rows_enrol.name));
+	case DO_ENROL:
+		return rows_enrol_hosts(NULL, a->snap, s) > 0;
 	case DO_PUT_BACK:
 		return has_drift(a, s);
 	case DO_REVIEW:
@@ -139,7 +144,7 @@ static void open_subject(struct app *a, const struct subject *s)
 			&(struct subject){.kind = rows_findings.name, .check = s->name});
 	else if (str_eq(s->kind, "condition") || str_eq(s->kind, rows_fleet.name))
 		app_open(a, &page_list, s);
-	else if (s->kind)
+	else if (s->kind && !str_eq(s->kind, rows_enrol.name))
 		app_open(a, &page_doc, s);
 	else if (s->host && s->check)
 		app_open(a, &page_finding, s);
@@ -268,6 +273,27 @@ static void act_on_progress(struct app *a, enum action_id action, const struct s
 	app_act(a, action);
 }
 
+/* A host or finding leads to the enrol page first, since other hosts are likely to need it too. */
+static void enrol(struct app *a, const struct subject *s)
+{
+	struct strs hosts = {0};
+	struct list *l;
+
+	if (s->kind && rows_enrol_hosts(&hosts, a->snap, s)) {
+		app_enrol(a, &hosts);
+	} else {
+		char *host = xstrdup(s->host);
+
+		app_open(a, &page_list, &(struct subject){.kind = rows_enrol.name});
+		l = app_top(a)->class == &page_list ? page_list.list(app_top(a)->state) : NULL;
+		for (size_t i = 0; l && host && i < l->row_count; i++)
+			if (str_eq(l->rows[i].key, host))
+				list_move(l, (long)i);
+		free(host);
+	}
+	strs_finish(&hosts);
+}
+
 static void act_on_subject(struct app *a, enum action_id action, const struct subject *s)
 {
 	switch ((int)action) {
@@ -293,6 +319,9 @@ static void act_on_subject(struct app *a, enum action_id action, const struct su
 		break;
 	case DO_ADOPT:
 		app_open(a, &page_adopt, s);
+		break;
+	case DO_ENROL:
+		enrol(a, s);
 		break;
 	case DO_SWEEP_HOST:
 		if (s->host)

@@ -140,9 +140,11 @@ static const char *remedy(enum finding_condition c)
 	case CONDITION_NO_REFERENCE:
 		return "There is no reference yet: press o to adopt the live state.";
 	case CONDITION_SUDO_MISSING:
-		return "The host lacks sudo lines: `opsdeck sudoers HOST` prints them.";
+		return "The host lacks sudo lines: press e to install them.";
 	case CONDITION_SUDO_OLD:
-		return "Install what `opsdeck sudoers HOST` prints, then press o to adopt it.";
+		return "Press e to install the new sudo lines.";
+	case CONDITION_NO_SUDO:
+		return "These checks need root, and fleet.yml says `sudo: none` for this host.";
 	case CONDITION_NOT_LOOKED:
 		return "No sweep has checked this yet.";
 	case CONDITION_NONE:

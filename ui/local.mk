@@ -5,7 +5,7 @@ libui_a_SOURCES = \
 	ui/action.c ui/action.h \
 	ui/app.c ui/app.h \
 	ui/app_act.c \
-	ui/app_sign.c \
+	ui/app_lend.c \
 	ui/app_draw.c \
 	ui/app_input.c \
 	ui/canvas.c ui/canvas.h \
@@ -36,6 +36,7 @@ libui_a_SOURCES = \
 	ui/review.h \
 	ui/role.h \
 	ui/rows.c ui/rows.h \
+	ui/rows_enrol.c \
 	ui/rows_store.c \
 	ui/script.c ui/script.h \
 	ui/spec.h \

@@ -14,7 +14,7 @@
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,
 	&rows_backups, &rows_containers, &rows_proposals, &rows_findings, &rows_checks,
 	&rows_runbooks, &rows_memory, &rows_references, &rows_log, &rows_audit, &rows_history,
-	NULL};
+	&rows_enrol, NULL};
 
 bool rows_is_named(const char *name, const char *aliases, const char *word)
 {
@@ -166,13 +166,17 @@ static void describe_host(struct row *r, const struct snapshot *s, const struct 
 {
 	int bad = count_bad(s, h);
 	const struct finding *worst = bad ? snapshot_reason(s, h) : NULL;
+	const struct finding *unseen = snapshot_condition(s, h, CONDITION_NO_SUDO);
 
 	if (!h->looked) {
 		r->text = xstrdup("not checked yet");
-		r->status = xasprintf("%s: not checked yet", h->name);
+		r->status = xasprintf("%s: not checked yet; e enrols it", h->name);
 	} else if (h->state == FINDING_UNREACHABLE) {
 		r->text = xstrdup(h->error ? h->error : "unreachable");
 		r->status = xasprintf("%s is unreachable: %s", h->name, r->text);
+	} else if (!worst && unseen) {
+		r->text = xasprintf("%zu checks, without sudo", h->finding_count);
+		r->status = xasprintf("%s: %s", h->name, unseen->summary);
 	} else if (!worst) {
 		r->text = xasprintf(
 			"%zu check%s", h->finding_count, h->finding_count == 1 ? "" : "s");
@@ -252,10 +256,8 @@ static const struct {
 	const char *text, *remedy;
 } conditions[] = {
 	{CONDITION_NO_REFERENCE, "no reference yet", "o adopts the live state as the reference"},
-	{CONDITION_SUDO_MISSING, "sudo lines missing",
-		"`opsdeck sudoers --all --script` prints them"},
-	{CONDITION_SUDO_OLD, "sudo lines to renew",
-		"install what `opsdeck sudoers --all --script` prints, then adopt it with o"},
+	{CONDITION_SUDO_MISSING, "sudo lines missing", "e installs them"},
+	{CONDITION_SUDO_OLD, "sudo lines to renew", "e installs the new ones"},
 };
 
 #define CONDITION_ROWS (sizeof conditions / sizeof *conditions)

@@ -36,7 +36,7 @@ struct rows_source {
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
 	rows_proposals, rows_findings, rows_checks, rows_runbooks, rows_memory, rows_references,
-	rows_log, rows_audit, rows_history;
+	rows_log, rows_audit, rows_history, rows_enrol;
 
 /* All lists, NULL-terminated. */
 extern const struct rows_source *const rows_sources[];
@@ -51,5 +51,7 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
 /* What a condition is called in lists; NULL if it has no row of its own. */
 const char *rows_condition(enum finding_condition c);
+/* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
+size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
 
 #endif

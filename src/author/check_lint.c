@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
@@ -16,7 +15,6 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/sudoers.h"
-#include "estate/sudoers_allows.h"
 #include "estate/intent.h"
 #include "author/check_folder.h"
 #include "judge/judge_worker.h"
@@ -175,99 +173,16 @@ static void lint_commands(struct lint *l)
 			(long long)total_ms / 1000, (long long)l->check.every_ms / 1000);
 }
 
-/* ---- sudo lines against the sudoers references of the ops repo ---- */
-
-struct reference {
-	struct strs names, texts;
-};
-
-static void add_file(struct reference *r, const char *path)
-{
-	struct buf text = {0};
-
-	if (!file_read(&text, path, FILE_MAX, NULL)) {
-		strs_add(&r->names, path);
-		sudoers_add_text(&r->texts, &text);
-	}
-	buf_finish(&text);
-}
-
-/* In the order in which sudo reads them: sudoers, then its drop-ins by name. */
-static void read_reference(struct reference *r, const char *repo, const char *host)
-{
-	char *etc = xasprintf("%s/refs/%s/sudoers/etc", repo, host);
-	char *sudoers = path_join(etc, "sudoers"), *folder = path_join(etc, "sudoers.d");
-	struct strs names = {0};
-
-	add_file(r, sudoers);
-	if (!dir_list(&names, folder, NULL))
-		for (size_t i = 0; i < names.n; i++) {
-			char *path = path_join(folder, names.v[i]);
-
-			add_file(r, path);
-			free(path);
-		}
-	strs_finish(&names);
-	free(folder);
-	free(sudoers);
-	free(etc);
-}
-
-static bool is_covered(const struct reference *r, const char *user, const struct strs *argv)
-{
-	struct sudoers_answer a = sudoers_allows(&(struct sudoers_question){.names = &r->names,
-		.texts = &r->texts,
-		.user = user,
-		.argv = argv,
-		.now_ms = clock_wall(clock_system())});
-
-	return a.verdict == SUDOERS_EXACT || a.verdict == SUDOERS_ROOT;
-}
-
-/* The command as it runs on the host, for one item of its `each` or for none. */
-static int lint_sudo_command(struct lint *l, const struct host *h, const struct check_command *cmd,
-	const char *item, struct err *e)
-{
-	const char *user = h->user[IDENTITY_LOOK];
-	struct strs argv = {0};
-	struct reference r = {0};
-	struct buf line = {0};
-	int rc = check_command_argv(&argv, cmd, h, item, e);
-
-	if (!rc)
-		rc = sudo_line(&line, user, &argv, e);
-	if (!rc)
-		read_reference(&r, l->spec->repo, h->name);
-	if (r.texts.n && !is_covered(&r, user, &argv))
-		fault(l, "host %s: its sudoers reference has no line for: %s", h->name,
-			buf_str(&line));
-	buf_finish(&line);
-	strs_finish(&argv);
-	strs_finish(&r.names);
-	strs_finish(&r.texts);
-	return rc;
-}
+/* ---- sudo lines for the hosts of the ops repo ---- */
 
 static void lint_host(struct lint *l, const struct host *h)
 {
-	for (size_t i = 0; i < l->check.command_count; i++) {
-		const struct check_command *cmd = &l->check.commands[i];
-		struct strs items = {0};
-		struct err e = {0};
-		int rc = 0;
+	struct strs lines = {0};
+	struct err e;
 
-		if (!cmd->sudo)
-			continue;
-		if (!cmd->each)
-			rc = lint_sudo_command(l, h, cmd, NULL, &e);
-		else
-			rc = check_command_items(&items, cmd, h, &e);
-		for (size_t j = 0; !rc && j < items.n; j++)
-			rc = lint_sudo_command(l, h, cmd, items.v[j], &e);
-		if (rc)
-			fault(l, "host %s: %s", h->name, e.msg);
-		strs_finish(&items);
-	}
+	if (sudo_lines_for_check(&lines, &l->check, h, &e))
+		fault(l, "host %s: %s", h->name, e.msg);
+	strs_finish(&lines);
 }
 
 static void lint_sudo(struct lint *l)

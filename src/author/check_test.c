@@ -157,13 +157,19 @@ static bool adopts(struct tester *t, const char *name, const struct check_sample
 {
 	struct judge_request again = s->request;
 	struct judge_answer second = {0};
+	struct judge_file *refs;
 	bool good;
 
 	if (!first->adopted_count)
 		return true;
-	again.refs = first->adopted;
+	again.refs = refs = xcalloc(first->adopted_count + s->request.ref_count, sizeof *refs);
+	memcpy(refs, first->adopted, first->adopted_count * sizeof *refs);
 	again.ref_count = first->adopted_count;
+	for (size_t i = 0; i < s->request.ref_count; i++)
+		if (str_eq(s->request.refs[i].path, JUDGE_OWN_SUDOERS))
+			refs[again.ref_count++] = s->request.refs[i];
 	judge_worker_run(t->worker, &again, &second);
+	free(refs);
 	good = second.finding.state != FINDING_DRIFT &&
 	       second.finding.condition != CONDITION_NO_REFERENCE;
 	if (!good)

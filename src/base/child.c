@@ -451,6 +451,20 @@ void child_result_finish(struct child_result *r)
 	buf_finish(&r->err);
 }
 
+int child_foreground(const char *const *argv, struct err *e)
+{
+	static const int ours[END_COUNT] = {-1, -1, -1};
+	pid_t pid = 0;
+	int status = 0;
+
+	if (start_process(&pid, argv, (const char *const *)environ, NULL, false, ours, e))
+		return -1;
+	/* We may have Ctrl-Z blocked, and then no shell would take over from a stopped child. */
+	while (waitpid(pid, &status, WUNTRACED) < 0 ? errno == EINTR : WIFSTOPPED(status))
+		kill(0, SIGCONT);
+	return 0;
+}
+
 int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const char *const *env,
 	struct err *e)
 {

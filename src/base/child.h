@@ -54,6 +54,10 @@ void child_kill(struct child *c);
 int child_run(struct child_result *r, const struct child_spec *spec, struct err *e) WARN_UNUSED;
 void child_result_finish(struct child_result *r);
 
+/* Run a program with our environment, stdin, stdout and stderr, and wait for it. Its exit status is
+ * not reported: it speaks to the user itself. */
+int child_foreground(const char *const *argv, struct err *e) WARN_UNUSED;
+
 /* Start a program with open pipes to its stdin and stdout (for the worker); it shares our stderr.
  * Our ends are non-blocking. The caller closes them and reaps the process. */
 int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const char *const *env,

@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "estate/sudo_gate.h"
 
 #define ACT_TIMEOUT_MS 30000
 
@@ -322,8 +323,10 @@ void acts_rollback(struct acts *a, const struct apply_env *s, const struct progr
 
 		if (was_spared(s->plan, steps, step->host))
 			continue;
-		if (step->kind == STEP_COMMAND || step->kind == STEP_SERVICE)
-			add_command_step(a, s, step, i);
+		if (step->kind != STEP_COMMAND && step->kind != STEP_SERVICE)
+			continue;
+		add_command_step(a, s, step, i);
+		a->v[a->n - 1].rollback = true;
 	}
 }
 
@@ -340,6 +343,14 @@ bool act_is_probe(const struct act *a)
 	       (a->kind == ACT_UPGRADE && a->upgrade.phase == UPGRADE_PROBE);
 }
 
+/* A file was read through sudo just before its first act. From then on, a refusal of something else
+ * must not leave it half replaced, nor prevent the undo. */
+static unsigned sudo_flags(const struct act *a)
+{
+	return (a->kind == ACT_COMMAND ? SUDO_FOREIGN : 0u) |
+	       (a->path || a->rollback ? SUDO_FINISH : 0u);
+}
+
 void act_script(struct buf *out, const struct act *a)
 {
 	if (a->kind == ACT_UPGRADE) {
@@ -347,7 +358,7 @@ void act_script(struct buf *out, const struct act *a)
 		return;
 	}
 	if (a->kind == ACT_READ_BACK || act_is_probe(a)) {
-		target_read_script(out, a->host, a->path, a->sudo);
+		target_read_script(out, a->host, a->identity, a->path, a->sudo, SUDO_FINISH);
 		return;
 	}
 	buf_adds(out, "export LC_ALL=C TZ=UTC; ");
@@ -357,8 +368,9 @@ void act_script(struct buf *out, const struct act *a)
 	if (a->kind == ACT_STAGE)
 		buf_adds(out, "cat | ");
 	if (a->sudo)
-		buf_adds(out, "sudo -n ");
-	shell_quote_argv(out, &a->argv);
+		sudo_gate_command(out, a->host, a->identity, &a->argv, sudo_flags(a));
+	else
+		shell_quote_argv(out, &a->argv);
 }
 
 bool act_changes(const struct act *a)

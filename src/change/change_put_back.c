@@ -15,6 +15,7 @@
 #include "estate/intent.h"
 #include "estate/manifest.h"
 #include "estate/proposal.h"
+#include "estate/sudoers.h"
 
 /* Something that keeps a file from being put back, and the hosts where it does. */
 struct obstacle {
@@ -138,6 +139,8 @@ static void add_file(
 			xasprintf("mend \"%.200s\" by hand, because its name is not plain ASCII "
 				  "without blanks",
 				path));
+	else if (str_eq(path, SUDOERS_FILE))
+		add_obstacle(b, h->name, xstrdup("restore " SUDOERS_FILE " with `opsdeck enrol`"));
 	else if (!ref)
 		add_removal(b, h, path);
 	else if (str_eq(ref->type, "file"))

@@ -18,6 +18,7 @@
 #include "core/audit.h"
 #include "estate/intent.h"
 #include "estate/proposal.h"
+#include "estate/sudoers.h"
 #include "estate/sudoers_allows.h"
 #include "estate/view.h"
 #include "model/hours.h"
@@ -48,6 +49,22 @@ static int add_sudoers_file(struct decide_sudoers *s, struct server_core *core, 
 	return rc;
 }
 
+/* opsdeck's own file is not in git, but follows from it. False if the host has none. */
+static bool add_own_sudoers(struct decide_sudoers *s, const struct intent *in)
+{
+	const struct host *h = fleet_host(in->fleet, s->host);
+	struct buf text = {0};
+	struct err e;
+	bool has = h && !sudoers_render(&text, in->catalogue, h, &e) && text.len;
+
+	if (has) {
+		strs_add(&s->names, &SUDOERS_FILE[1]);
+		sudoers_add_text(&s->texts, &text);
+	}
+	buf_finish(&text);
+	return has;
+}
+
 /* Read a host's sudoers reference. The byte order of the paths is the order in which sudo reads the
  * files. */
 static int read_sudoers(
@@ -55,12 +72,18 @@ static int read_sudoers(
 {
 	char *under = xasprintf("refs/%s/sudoers", host);
 	struct repo_entry *v = NULL;
-	size_t n = 0;
+	size_t n = 0, i = 0;
+	char *own = xasprintf("%s" SUDOERS_FILE, under);
 	int rc = repo_list(core->repo, core->accepted, under, SUDOERS_FILES_MAX, &v, &n, e);
 
 	*s = (struct decide_sudoers){.host = host};
-	for (size_t i = 0; rc == 0 && i < n; i++)
+	for (; rc == 0 && i < n && strcmp(v[i].path, own) < 0; i++)
 		rc = add_sudoers_file(s, core, under, v[i].path, e);
+	if (s->texts.n && add_own_sudoers(s, core->intent) && i < n && str_eq(v[i].path, own))
+		i++; /* an older version adopted it */
+	for (; rc == 0 && i < n; i++)
+		rc = add_sudoers_file(s, core, under, v[i].path, e);
+	free(own);
 	repo_entries_free(v, n);
 	free(under);
 	return rc;

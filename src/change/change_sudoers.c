@@ -12,6 +12,7 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "codec/tar.h"
+#include "estate/sudo_gate.h"
 #include "estate/sudoers.h"
 #include "estate/sudoers_allows.h"
 #include "port/transport.h"
@@ -306,6 +307,7 @@ static void try_next_host(void *arg)
 	const struct host *h;
 	struct transport *transport;
 	struct buf script = {0};
+	struct strs argv = {0};
 
 	while (t->next < hosts->n && !has_sudoers_step(t->env.plan, hosts->v[t->next]))
 		t->next++;
@@ -317,10 +319,13 @@ static void try_next_host(void *arg)
 	h = fleet_host(t->env.fleet, t->host);
 	transport = t->env.transports[h->transport];
 	/* The same command as the sudoers check's, so that the same sudoers line allows it. */
-	buf_addf(&script,
-		"export LC_ALL=C TZ=UTC; exec %s/usr/bin/tar --numeric-owner -cf - -C /etc sudoers "
-		"sudoers.d",
-		target_needs_sudo(h, IDENTITY_LOOK, NULL, t->env.root) ? "sudo -n " : "");
+	strs_split(&argv, "/usr/bin/tar --numeric-owner -cf - -C /etc sudoers sudoers.d", ' ');
+	buf_adds(&script, "export LC_ALL=C TZ=UTC; ");
+	if (target_needs_sudo(h, IDENTITY_LOOK, NULL, t->env.root))
+		sudo_gate_command(&script, h, IDENTITY_LOOK, &argv, 0);
+	else
+		shell_quote_argv(&script, &argv);
+	strs_finish(&argv);
 	transport->ops->start(transport,
 		&(struct transport_spec){.host = h,
 			.identity = IDENTITY_LOOK,

@@ -185,8 +185,8 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 	strs_addf(&v->explain, "sudoers: %s", v->boundary);
 	if (b.missing.n)
 		raise_action(v, ACTION_FORBID, "built in",
-			"the apply login may not run all of it: install the sudoers lines that "
-			"`opsdeck sudoers` prints, then adopt them");
+			"the apply login may not run all of it: allow it in a sudoers file on the "
+			"host, then adopt that");
 	else if (b.unread.n)
 		raise_action(
 			v, ACTION_TYPED, "built in", "a host has no sudoers reference in git yet");

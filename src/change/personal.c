@@ -64,6 +64,7 @@ static struct personal *personal_new(
 
 		*h = fleet->hosts[i];
 		h->user[IDENTITY_APPLY] = h->personal ? h->personal : p->user;
+		h->own_login = true;
 	}
 	p->fleet.by_name = NULL;
 	fleet_index(&p->fleet);

@@ -15,6 +15,7 @@
 #include "change/folders.h"
 #include "change/upgrade.h"
 #include "codec/tar.h"
+#include "estate/sudo_gate.h"
 #include "port/transport.h"
 
 #define OUT_MAX ((size_t)1 << 20)
@@ -77,7 +78,8 @@ char *target_argv_path(const struct host *h, const char *path)
 	return xstrdup(in_managed_folder(h, path) ? host_managed_folder(h, path)->path : path);
 }
 
-void target_read_script(struct buf *script, const struct host *h, const char *path, bool sudo)
+void target_read_script(struct buf *script, const struct host *h, enum identity id,
+	const char *path, bool sudo, unsigned sudo_flags)
 {
 	struct strs argv = {0};
 	char *name = target_argv_path(h, path);
@@ -86,9 +88,11 @@ void target_read_script(struct buf *script, const struct host *h, const char *pa
 	buf_adds(script, "export LC_ALL=C TZ=UTC; ");
 	if (host_in_sandbox(h, path))
 		target_enter_script(script, path);
-	buf_addf(script, "exec %s", sudo ? "sudo -n " : "");
 	managed_argv(&argv, &m, MANAGED_READ);
-	shell_quote_argv(script, &argv);
+	if (sudo)
+		sudo_gate_command(script, h, id, &argv, sudo_flags);
+	else
+		shell_quote_argv(script, &argv);
 	strs_finish(&argv);
 	free(name);
 }
@@ -280,10 +284,10 @@ static int check_exit(
 			"cannot read %s: %.*s (changing files needs GNU tar and coreutils in "
 			"/usr/bin)",
 			path, len > 200 ? 200 : len, why);
-	if (strstr(why, "sudo"))
-		return err_set(e, ERR_REFUSED,
-			"cannot read %s: %.*s (install what `opsdeck sudoers` prints)", path,
-			len > 200 ? 200 : len, why);
+	if (sudo_refused(why))
+		return err_set(e, ERR_REFUSED, "cannot read %s: %.*s%s", path,
+			len > 200 ? 200 : len, why,
+			strstr(why, "opsdeck enrol") ? "" : " (run `opsdeck enrol`)");
 	return err_set(e, ERR_FAIL, "cannot read %s: %.*s", path, len > 200 ? 200 : len, why);
 }
 
@@ -478,8 +482,8 @@ static void read_next(void *arg)
 		return;
 	}
 	id = step->secret ? IDENTITY_APPLY : IDENTITY_LOOK;
-	target_read_script(
-		&script, host, step->path, target_needs_sudo(host, id, step->path, r->env.root));
+	target_read_script(&script, host, id, step->path,
+		target_needs_sudo(host, id, step->path, r->env.root), 0);
 	send(r, id, &script, on_read);
 }
 

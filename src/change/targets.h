@@ -53,7 +53,8 @@ bool target_readable_by(const struct target *t, long uid);
 bool target_needs_sudo(const struct host *h, enum identity id, const char *path, bool root);
 
 /* The script prints the file and the folders above it as a tar archive. */
-void target_read_script(struct buf *script, const struct host *h, const char *path, bool sudo);
+void target_read_script(struct buf *script, const struct host *h, enum identity id,
+	const char *path, bool sudo, unsigned sudo_flags);
 
 /* Append commands that enter the folder of a file in a sandbox, and fail if that leads anywhere
  * else. Somebody may replace a folder with a link at any moment, so what follows must use names

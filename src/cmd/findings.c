@@ -25,11 +25,8 @@ static void print_next(const struct finding **list, size_t n)
 	static const char *const next[CONDITION_COUNT] = {
 		[CONDITION_NOT_LOOKED] = "not looked at yet: opsdeck sweep",
 		[CONDITION_NO_REFERENCE] = "no reference yet: opsdeck adopt",
-		[CONDITION_SUDO_MISSING] = "needs its sudo line: opsdeck sudoers --all --script "
-					   "prints an installer to read and run as root",
-		[CONDITION_SUDO_OLD] = "sudo lines to renew: opsdeck sudoers --all --script "
-				       "prints an installer to read and run as root; then opsdeck "
-				       "adopt",
+		[CONDITION_SUDO_MISSING] = "sudo lines missing: opsdeck enrol HOST installs them",
+		[CONDITION_SUDO_OLD] = "sudo lines to renew: opsdeck enrol HOST installs them",
 	};
 
 	for (int c = 0; c < CONDITION_COUNT; c++)
@@ -72,7 +69,7 @@ static void print(const struct finding **list, size_t n)
 		out_row(&t,
 			(const char *[]){f->host, missing > 1 ? checks : f->check,
 				finding_state_name(f->state), out_age(age, sizeof age, f->since_ms),
-				missing > 1 ? "sudo lines to renew" : f->summary});
+				missing > 1 ? "sudo lines missing" : f->summary});
 	}
 	out_table_end(&t);
 	print_next(list, n);

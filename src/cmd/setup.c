@@ -214,28 +214,39 @@ static char *this_host(const char *state)
 	return name;
 }
 
+/* Run `opsdeck sudoers` as the server; `option` may be NULL. Caller finishes `r`. */
+static int ask_sudoers(struct child_result *r, const struct setup *s, const char *host,
+	const char *option, struct err *e)
+{
+	const char *const argv[] = {"/usr/bin/env", "runuser", "-u", SETUP_SERVER, "--", s->self,
+		"sudoers", host, "--config", s->serve_yml, option, NULL};
+
+	if (child_run(r, &(struct child_spec){.argv = argv, .dir = "/"}, e))
+		return -1;
+	if (r->exit_status)
+		return err_set(e, ERR_FAIL, "no sudoers file for the checks of %s: %.400s", host,
+			buf_str(&r->err));
+	return 0;
+}
+
 /* Only the server knows which fleet is accepted, so this comes after its start. */
 static int allow_checks(const struct cmd *c, const struct setup *s, size_t *changes, struct err *e)
 {
 	char *host = this_host(s->roles->file.state);
-	const char *const argv[] = {"/usr/bin/env", "runuser", "-u", SETUP_SERVER, "--", s->self,
-		"sudoers", host, "--config", s->serve_yml, NULL};
-	struct child_result r = {0};
+	struct child_result text = {0}, script = {0};
 	struct setup_steps steps;
-	int rc = 0;
+	int rc = host ? ask_sudoers(&text, s, host, NULL, e) : 0;
 
-	if (host)
-		rc = child_run(&r, &(struct child_spec){.argv = argv, .dir = "/"}, e);
-	if (!rc && r.exit_status)
-		rc = err_set(e, ERR_FAIL, "no sudoers file for the checks of %s: %.400s", host,
-			buf_str(&r.err));
-	if (!rc && r.out.len) {
-		setup_steps_checks(&steps, buf_str(&r.out));
+	if (!rc && text.out.len)
+		rc = ask_sudoers(&script, s, host, "--script", e);
+	if (!rc && text.out.len) {
+		setup_steps_checks(&steps, buf_str(&text.out), buf_str(&script.out));
 		*changes += steps.n;
 		rc = make(c, &steps, e);
 		setup_steps_finish(&steps);
 	}
-	child_result_finish(&r);
+	child_result_finish(&text);
+	child_result_finish(&script);
 	free(host);
 	return rc;
 }

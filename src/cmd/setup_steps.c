@@ -17,6 +17,7 @@
 #include "cmd/setup_roles.h"
 #include "core/roles.h"
 #include "estate/sudoers.h"
+#include "estate/sudoers_install.h"
 
 #define SERVER_HOME "/var/lib/opsdeck"
 #define SUDOERS "/etc/sudoers.d/opsdeck"
@@ -133,13 +134,19 @@ static bool file(struct setup_steps *s, const char *path, const char *owner, con
 	return true;
 }
 
+static bool has_sudoers(const char *path, const char *text)
+{
+	struct stat st;
+
+	return !lstat(path, &st) && is_owned(&st, "root", "root", 0440) && has_text(path, text);
+}
+
 /* sudo ignores a name with a dot, so a broken file does no harm before visudo has seen it. */
 static void sudoers(struct setup_steps *s, const char *path, const char *text)
 {
 	char *new = xasprintf("%s.new", path);
-	struct stat st;
 
-	if (lstat(path, &st) || !is_owned(&st, "root", "root", 0440) || !has_text(path, text)) {
+	if (!has_sudoers(path, text)) {
 		file(s, new, "root", "0440", text);
 		run(s, "visudo", "-cqf", new, NULL);
 		run(s, "mv", "-T", new, path, NULL);
@@ -147,10 +154,18 @@ static void sudoers(struct setup_steps *s, const char *path, const char *text)
 	free(new);
 }
 
-void setup_steps_checks(struct setup_steps *out, const char *text)
+void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer)
 {
+	struct buf test = {0};
+
 	*out = (struct setup_steps){.title = "sudo for the checks of this machine"};
-	sudoers(out, SUDOERS_FILE, text);
+	sudoers_installed_test(&test, text);
+	if (!has_sudoers(SUDOERS_FILE, text) ||
+		!succeeds((const char *const[]){"/bin/sh", "-c", buf_str(&test), NULL})) {
+		run(out, "sh", NULL);
+		out->v[out->n - 1].input = xstrdup(installer);
+	}
+	buf_finish(&test);
 }
 
 static void authorized_keys(struct setup_steps *s, const struct setup *w)

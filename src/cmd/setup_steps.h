@@ -39,8 +39,9 @@ struct setup_steps {
 };
 
 int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err *e) WARN_UNUSED;
-/* The same for the sudoers file that the checks of this machine need. */
-void setup_steps_checks(struct setup_steps *out, const char *sudoers);
+/* The same for the sudoers file that the checks of this machine need, with the script that installs
+ * it. */
+void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer);
 void setup_steps_finish(struct setup_steps *steps);
 
 /* Whether systemd runs this machine. */

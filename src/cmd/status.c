@@ -151,6 +151,7 @@ static void print_hosts(const struct snapshot *s)
 	for (size_t i = 0; i < s->host_count; i++) {
 		const struct snap_host *h = &s->hosts[i];
 		const struct finding *f = snapshot_reason(s, h);
+		const struct finding *unseen = snapshot_condition(s, h, CONDITION_NO_SUDO);
 		bool fine = h->looked && h->state == FINDING_OK;
 
 		if (h->outage)
@@ -162,6 +163,7 @@ static void print_hosts(const struct snapshot *s)
 				h->error     ? h->error
 				: !h->looked ? "not looked at yet"
 				: f && !fine ? f->summary
+				: unseen     ? unseen->summary
 					     : ""});
 	}
 	out_table_end(&t);

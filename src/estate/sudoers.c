@@ -8,10 +8,14 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/hash.h"
+#include "base/mem.h"
+#include "codec/doc.h"
 #include "estate/check_argv.h"
 #include "estate/sudoers_read.h"
 #include "model/package.h"
 
+#define RULE " ALL=(root) NOPASSWD: "
+#define SETTINGS " env_reset, !use_pty"
 #define CHECKSUM "# checksum "
 #define CHECKSUM_DIGITS 16
 
@@ -42,7 +46,7 @@ int sudo_line(struct buf *out, const char *login, const struct strs *argv, struc
 {
 	if (check_argv(argv, e))
 		return -1;
-	buf_addf(out, "%s ALL=(root) NOPASSWD: ", login);
+	buf_addf(out, "%s" RULE, login);
 	for (size_t i = 0; i < argv->n; i++) {
 		if (i)
 			buf_addc(out, ' ');
@@ -212,7 +216,7 @@ static void render_defaults(struct buf *out, const struct strs *lines, const str
 		if (i && str_eq(login, h->user[0]))
 			continue;
 		if (str_starts(login, "opsdeck-") && has_login(lines, login))
-			buf_addf(out, "Defaults:%s env_reset, !use_pty\n", login);
+			buf_addf(out, "Defaults:%s" SETTINGS "\n", login);
 	}
 }
 
@@ -270,12 +274,64 @@ bool sudoers_is_intact(const char *text, size_t n)
 	return intact;
 }
 
+static bool is_harmless(const char *line, const struct strs *wanted)
+{
+	char *login = xstrndup(line, strcspn(line, " "));
+	const struct doc *commands;
+	struct doc *read;
+	struct err e;
+	bool ok = (has_login(wanted, login) || str_eq(login, "opsdeck-apply")) &&
+		  str_starts(line + strlen(login), RULE "/");
+
+	free(login);
+	if (!ok || sudoers_read(&read, line, strlen(line), &e))
+		return false;
+	commands = doc_get(doc_at(read, 0), "commands");
+	ok = doc_len(read) == 1 && doc_len(commands) == 1 &&
+	     doc_get_str(doc_at(commands, 0), "args", NULL) &&
+	     !doc_get_str(doc_at(commands, 0), "root", NULL);
+	doc_free(read);
+	return ok;
+}
+
+static void split_lines(struct strs *out, const char *text, size_t n)
+{
+	char *copy = xstrndup(text, n);
+
+	strs_split(out, copy, '\n');
+	free(copy);
+}
+
+bool sudoers_is_older(
+	size_t *surplus, const char *text, size_t n, const char *wanted, size_t wanted_n)
+{
+	struct strs has = {0}, wants = {0};
+	bool older = sudoers_is_intact(text, n) && !memchr(text, '\0', n);
+
+	*surplus = 0;
+	split_lines(&has, text, n);
+	split_lines(&wants, wanted, wanted_n);
+	strs_add(&wants, "Defaults:opsdeck-apply" SETTINGS);
+	for (size_t i = 0; older && i < has.n; i++) {
+		const char *line = has.v[i];
+
+		if (strs_has(&wants, line))
+			continue;
+		older = !str_ends(line, "\\") && !strchr(line, '\r') &&
+			(str_starts(line, "# ") || is_harmless(line, &wants));
+		*surplus += *line != '#';
+	}
+	strs_finish(&has);
+	strs_finish(&wants);
+	return older;
+}
+
 void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h)
 {
 	for (size_t i = 0; i < c->check_count; i++) {
 		const struct check *one = &c->checks[i];
 
-		if (one->on_bastion || (h && !check_applies(one, h)))
+		if (one->on_bastion || (h && !check_is_chosen(one, h)))
 			continue;
 		for (size_t k = 0; k < one->command_count; k++) {
 			const struct check_command *cmd = &one->commands[k];

@@ -32,6 +32,11 @@ int sudoers_render(struct buf *out, const struct catalogue *c, const struct host
 /* True if the text ends with the checksum that sudoers_render gives it. This tells an older file
  * from an edited one, but anybody can compute it. */
 bool sudoers_is_intact(const char *text, size_t n);
+/* True if `text` may be what an earlier fleet.yml or version gave instead of `wanted`: it is
+ * intact, and its additional lines, counted in *surplus, allow the same logins exact commands that
+ * are not as good as root. */
+bool sudoers_is_older(
+	size_t *surplus, const char *text, size_t n, const char *wanted, size_t wanted_n);
 
 /* Add the paths on which the lines of a host depend, and sort `out`. Those that exist there belong
  * in its `found`. If `h` is NULL, add those of all checks. */

@@ -154,26 +154,31 @@ static bool same_data(const struct side *live, const char *data, size_t len)
 	return live->data && data && live->len == len && !memcmp(live->data, data, len);
 }
 
-/* opsdeck's own sudoers file changes with fleet.yml and with new versions. The present one is no
- * drift before it is adopted, and neither is the adopted one before the present one is installed.
- */
-static void judge_own_sudoers(struct tree *t, struct side *ref, const struct side *live)
+/* The reference of opsdeck's own sudoers file, if that is what the path names; else NULL. */
+static const struct compare_file *own_sudoers(const struct tree *t, const char *path)
 {
-	const struct compare_file *own = compare_ref(t->in, JUDGE_OWN_SUDOERS);
+	return str_eq(path, &SUDOERS_FILE[1]) ? compare_ref(t->in, JUDGE_OWN_SUDOERS) : NULL;
+}
 
-	if (!own || same_data(ref, own->data, own->len))
-		return;
-	if (same_data(live, own->data, own->len)) {
-		*ref = *live;
-		verdict_add(t->verdicts, FINDING_OK, "own-sudoers",
-			"new sudo lines are installed: adopt them");
-	} else if (same_data(live, ref->data, ref->len)) {
-		verdict_add(t->verdicts, FINDING_OK, "own-sudoers",
-			"sudo lines to renew: install what `opsdeck sudoers` prints");
-	} else {
-		return;
-	}
+static void ask_renewal(struct tree *t, const char *why)
+{
+	verdict_add(t->verdicts, FINDING_OK, "own-sudoers",
+		"sudo lines to renew (%s): run `opsdeck enrol`", why);
 	t->verdicts->condition = CONDITION_SUDO_OLD;
+}
+
+/* The file changes with fleet.yml and with new versions, so an older one is no drift. */
+static struct side own_side(struct tree *t, const struct compare_file *own, const struct side *live)
+{
+	static char type[] = "file";
+	static const struct manifest_entry entry = {.mode = 0440, .type = type};
+	size_t surplus;
+
+	if (!live->data || same_data(live, own->data, own->len) ||
+		!sudoers_is_older(&surplus, live->data, live->len, own->data, own->len))
+		return (struct side){&entry, own->data, own->len};
+	ask_renewal(t, surplus ? "they allow more than is needed" : "they are out of date");
+	return (struct side){&entry, live->data, live->len};
 }
 
 /* Add a header and the differences of one path. Remove the header again if there are none. */
@@ -197,6 +202,8 @@ static void compare_path(
 		t->diff->line_count = start;
 	} else if (t->files++ < SUMMARY_FILES) {
 		buf_addf(&t->summary, "%s/%s: %s", t->summary.len ? "; " : "", path, said.data);
+		if (own_sudoers(t, path))
+			buf_adds(&t->summary, " (`opsdeck enrol` restores it)");
 	}
 	buf_finish(&said);
 }
@@ -240,15 +247,19 @@ static void compare_all(struct tree *t)
 		struct side live_at = {0};
 
 		const char *path = order <= 0 ? ref->entries[i].path : live->entries[k].path;
+		const struct compare_file *own = own_sudoers(t, path);
 
 		if (order >= 0)
 			live_at = live_side(t, k);
-		if (str_eq(path, &SUDOERS_FILE[1]))
-			judge_own_sudoers(t, &ref_at, &live_at);
-		compare_path(t, path, &ref_at, &live_at);
+		if (own)
+			ref_at = own_side(t, own, &live_at);
+		if (!own || live_at.entry)
+			compare_path(t, path, &ref_at, &live_at);
 		i += order <= 0;
 		k += order >= 0;
 	}
+	if (own_sudoers(t, &SUDOERS_FILE[1]) && !manifest_get(live, &SUDOERS_FILE[1]))
+		ask_renewal(t, "none are installed");
 }
 
 /* ---- entry points ---- */
@@ -315,6 +326,8 @@ void compare_tree(struct verdict_list *l, const struct compare_input *in)
 			buf_addf(&t.summary, "; and %d more", t.files - SUMMARY_FILES);
 		if (t.files) {
 			verdict_add(l, FINDING_DRIFT, "diff", "%s", buf_str(&t.summary));
+			if (l->condition == CONDITION_SUDO_OLD)
+				l->condition = CONDITION_NONE; /* a renewal must not hide drift */
 			l->diff = t.diff;
 		} else {
 			diff_free(t.diff);
@@ -384,7 +397,7 @@ int compare_tree_adopt(
 		struct side side = live_side(&t, i);
 		const char *path = side.entry->path;
 
-		if (ignored_whole(&t, path))
+		if (ignored_whole(&t, path) || own_sudoers(&t, path))
 			continue;
 		if (!is_valid_in_git(path)) {
 			rc = err_set(e, ERR_INPUT, "%s cannot be kept in git", path);

@@ -12,6 +12,7 @@
 #include "codec/doc.h"
 #include "codec/xml.h"
 #include "codec/yaml.h"
+#include "estate/sudo_gate.h"
 #include "judge/parse_kinds.h"
 #include "estate/sudoers_read.h"
 #include "model/check.h"
@@ -32,25 +33,6 @@ void parsed_finish(struct parsed *p)
 }
 
 /* ---- commands that failed ---- */
-
-static bool contains(const char *text, const char *word)
-{
-	return strstr(text, word) != NULL;
-}
-
-/* Messages of sudo (1.9) and sudo-rs (0.2) when no sudoers rule covers the command. */
-static bool sudo_refused(const char *err)
-{
-	static const char *const words[] = {"a password is required", "a terminal is required",
-		"you must have a tty", "is not allowed to execute", "is not in the sudoers file",
-		"may not run sudo", "I'm afraid I can't do that",
-		"interactive authentication is required", NULL};
-
-	for (size_t i = 0; words[i]; i++)
-		if (contains(err, words[i]))
-			return true;
-	return false;
-}
 
 /* Return the first line with text, ignoring sudo's warning that the host name does not resolve. */
 static char *first_line(const char *text, const char *otherwise)
@@ -139,7 +121,7 @@ static bool unusable(
 		fail(out, PARSE_FAILED, first_line(out->err, "is not installed"));
 	} else if (s->exit_status == EXIT_NOT_EXECUTABLE) {
 		fail(out, PARSE_FAILED, first_line(out->err, "cannot be executed"));
-	} else if (s->exit_status && contains(out->err, ") multi-call binary")) {
+	} else if (s->exit_status && strstr(out->err, ") multi-call binary")) {
 		fail(out, PARSE_FAILED, busybox_refusal(out->err));
 	} else if (!exit_is_expected(command, s, kind)) {
 		char *said = first_line(out->err, "");

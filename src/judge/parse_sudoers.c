@@ -7,6 +7,7 @@
 #include "base/buf.h"
 #include "base/strs.h"
 #include "codec/tar.h"
+#include "estate/sudoers.h"
 
 /* sudo skips drop-ins with `.` or `~` in their name. */
 static bool is_read_by_sudo(const struct tar_entry *t)
@@ -16,6 +17,13 @@ static bool is_read_by_sudo(const struct tar_entry *t)
 	return t->type == TAR_FILE &&
 	       (str_eq(t->path, "sudoers") || (str_starts(t->path, folder) &&
 						      !strpbrk(t->path + sizeof folder - 1, ".~")));
+}
+
+/* The sudoers check judges opsdeck's own lines, which would otherwise be drift at each renewal. */
+static bool is_own(const struct tar_entry *t)
+{
+	return str_eq(t->path, &SUDOERS_FILE[strlen("/etc/")]) &&
+	       sudoers_is_intact(t->data, t->size);
 }
 
 int parse_sudoers(struct buf *text, const char *s, size_t n, struct err *e)
@@ -30,7 +38,7 @@ int parse_sudoers(struct buf *text, const char *s, size_t n, struct err *e)
 	}
 	tar_init(&tar, s, n);
 	while ((rc = tar_next(&tar, &t, e)) > 0) {
-		if (!is_read_by_sudo(&t))
+		if (!is_read_by_sudo(&t) || is_own(&t))
 			continue;
 		buf_addf(text, "# /etc/%s\n", t.path);
 		buf_add(text, t.data, t.size);

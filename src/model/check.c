@@ -89,10 +89,33 @@ static bool have_common(const struct strs *a, const struct strs *b)
 	return false;
 }
 
-bool check_applies(const struct check *c, const struct host *h)
+bool check_is_chosen(const struct check *c, const struct host *h)
 {
 	if (strs_has(&h->without, c->name))
 		return false;
 	return c->everywhere || have_common(&c->tags, &h->tags) ||
 	       have_common(&c->groups, &h->groups);
+}
+
+/* True if a required command needs root, or if nothing is left without those that do. */
+static bool needs_root(const struct check *c, const struct host *h)
+{
+	bool with = false, without = false;
+
+	for (size_t i = 0; i < c->command_count; i++) {
+		const struct check_command *cmd = &c->commands[i];
+
+		if (cmd->sudo && !cmd->optional && !host_lacks(h, cmd->present))
+			return true;
+		with |= cmd->sudo;
+		without |= !cmd->sudo;
+	}
+	return with && !without;
+}
+
+bool check_applies(const struct check *c, const struct host *h)
+{
+	return check_is_chosen(c, h) &&
+	       (h->sudo != SUDO_NONE || c->on_bastion || str_eq(h->user[IDENTITY_LOOK], "root") ||
+		       !needs_root(c, h));
 }

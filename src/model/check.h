@@ -83,6 +83,9 @@ struct catalogue {
 void check_finish(struct check *c);
 void catalogue_free(struct catalogue *c);
 const struct check *catalogue_check(const struct catalogue *c, const char *name);
+/* True if the host's tags and groups call for the check. */
+bool check_is_chosen(const struct check *c, const struct host *h);
+/* The same, but false if the check needs root and the host has `sudo: none`. */
 bool check_applies(const struct check *c, const struct host *h);
 
 const char *read_kind_name(enum read_kind k);

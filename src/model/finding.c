@@ -53,6 +53,7 @@ static const char *const conditions[CONDITION_COUNT] = {
 	[CONDITION_NO_REFERENCE] = "no-reference",
 	[CONDITION_SUDO_MISSING] = "sudo-missing",
 	[CONDITION_SUDO_OLD] = "sudo-old",
+	[CONDITION_NO_SUDO] = "no-sudo",
 };
 NAMES_DEFINE(finding_condition, conditions)
 

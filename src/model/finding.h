@@ -25,8 +25,9 @@ enum finding_condition {
 	CONDITION_DOWN,		/* unreachable, and not because a key was refused: see outage.h */
 	CONDITION_NOT_LOOKED,	/* not swept yet */
 	CONDITION_NO_REFERENCE, /* fix: adopt */
-	CONDITION_SUDO_MISSING, /* fix: opsdeck sudoers HOST */
+	CONDITION_SUDO_MISSING, /* fix: opsdeck enrol HOST */
 	CONDITION_SUDO_OLD,	/* the same, but nothing is broken: the finding is not unknown */
+	CONDITION_NO_SUDO,	/* of `reachable`: checks are left out on purpose (`sudo: none`) */
 	CONDITION_COUNT
 };
 

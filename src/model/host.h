@@ -69,6 +69,7 @@ struct host {
 	struct strs packages; /* that opsdeck may upgrade */
 	struct strs without;  /* checks not to run */
 	enum sudo_mode sudo;
+	bool own_login;	   /* in a copy for one plan: the apply login is the operator's own */
 	struct strs found; /* the paths of the checks' `present` that exist there */
 	bool has_found;	   /* false if fleet.yml does not say */
 	char *behind; /* what it depends on: another host, or a name such as a switch's; or NULL */

@@ -92,6 +92,15 @@ const struct finding *snapshot_reason(const struct snapshot *s, const struct sna
 	return NULL;
 }
 
+const struct finding *snapshot_condition(
+	const struct snapshot *s, const struct snap_host *h, enum finding_condition c)
+{
+	for (size_t i = 0; i < h->finding_count && h->first_finding + i < s->finding_count; i++)
+		if (s->findings[h->first_finding + i].condition == c)
+			return &s->findings[h->first_finding + i];
+	return NULL;
+}
+
 const struct snap_check *snapshot_check(const struct snapshot *s, const char *name)
 {
 	for (size_t i = 0; name && i < s->check_count; i++)

@@ -93,6 +93,9 @@ const struct finding *snapshot_finding(
 /* The finding that explains the host's state: the first of its findings in that state. An
  * unreachable host has none but "reachable", however bad the others were before. */
 const struct finding *snapshot_reason(const struct snapshot *s, const struct snap_host *h);
+/* The host's first finding with this condition, or NULL. */
+const struct finding *snapshot_condition(
+	const struct snapshot *s, const struct snap_host *h, enum finding_condition c);
 const struct snap_check *snapshot_check(const struct snapshot *s, const char *name);
 const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const char *id);
 

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "estate/check_argv.h"
+#include "estate/sudo_gate.h"
 #include "sweep/frame.h"
 #include "port/replay.h"
 
@@ -332,7 +333,9 @@ static void make_frame(struct job *j, enum place place, struct batch *b)
 {
 	const struct host *h = j->result.host;
 	bool here = place == PLACE_BASTION || h->transport == TRANSPORT_LOCAL;
-	const struct frame_options options = {
+	const struct frame_options options = {.sudo = place == PLACE_HOST ? h->sudo : SUDO_LINES,
+		.sudo_flags = place == PLACE_HOST ? 0 : SUDO_FOREIGN,
+		.host = place == PLACE_HOST ? h->name : NULL,
 		.is_root = here ? geteuid() == 0 : str_eq(h->user[IDENTITY_LOOK], "root")};
 	char boundary[FRAME_BOUNDARY];
 

@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "estate/sudo_gate.h"
 
 #define CAP_DEFAULT ((size_t)64 << 10)
 #define NOISE_MAX 512
@@ -45,6 +46,7 @@ struct frame {
 	size_t count;
 	struct stream streams[FRAME_STREAM_COUNT];
 	struct buf script;
+	bool has_gate; /* the script defines the function that calls sudo */
 	struct buf noise;
 	char needle[FRAME_BOUNDARY + 1]; /* newline and boundary */
 	int64_t begin_uptime_ms, last_uptime_ms;
@@ -91,22 +93,26 @@ static void write_plain(struct buf *s, const struct frame_command *c, const char
 	}
 }
 
-static void write_command(struct frame *f, const struct frame_command *c, size_t i, bool is_root)
+static void write_command(
+	struct frame *f, const struct frame_command *c, size_t i, const struct frame_options *o)
 {
 	struct buf *s = &f->script, limit = {0};
+	bool sudo = c->sudo && !c->script && !o->is_root;
 
+	if (sudo && !f->has_gate) {
+		sudo_gate_define(s, o->sudo, o->host);
+		f->has_gate = true;
+	}
 	if (c->present) {
 		write_lookup(s, c->present);
 		buf_adds(s, "if [ -e \"$p\" ]; then\n");
 	}
 	if (c->timeout_ms > 0)
 		buf_addf(&limit, "${t:+$t %lld} ", (long long)(c->timeout_ms + 999) / 1000);
-	if (c->sudo && !c->script && !is_root) {
-		buf_addf(s, "%ssudo -n ", buf_str(&limit));
-		shell_quote_argv(s, c->argv);
-	} else {
+	if (sudo)
+		sudo_gate_call(s, c->argv, buf_str(&limit), o->sudo_flags);
+	else
 		write_plain(s, c, buf_str(&limit));
-	}
 	buf_finish(&limit);
 	buf_addf(s, " </dev/null\nm \"e %zu $?\"\n", i);
 	if (c->present)
@@ -136,7 +142,7 @@ struct frame *frame_new(const struct frame_command *commands, size_t n,
 			.status = SAMPLE_NOT_MADE};
 		buf_init(&r->out[FRAME_OUT], c->cap ? c->cap : CAP_DEFAULT);
 		buf_init(&r->out[FRAME_ERR], FRAME_ERR_CAP);
-		write_command(f, c, i, options->is_root);
+		write_command(f, c, i, options);
 	}
 	buf_adds(&f->script, "exit 0\n");
 	for (int s = 0; s < FRAME_STREAM_COUNT; s++)

@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "base/strs.h"
+#include "model/host.h"
 #include "model/sample.h"
 
 struct frame;
@@ -31,6 +32,9 @@ struct frame_command {
 
 struct frame_options {
 	bool is_root; /* the script runs as root: do not use sudo */
+	enum sudo_mode sudo;
+	unsigned sudo_flags; /* see sudo_gate.h */
+	const char *host;    /* its name, for messages; or NULL */
 };
 
 enum frame_stream { FRAME_OUT, FRAME_ERR, FRAME_STREAM_COUNT };

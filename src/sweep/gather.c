@@ -271,7 +271,7 @@ static void add_own_sudoers(const struct intent *in, const struct host *host, st
 	static char path[] = JUDGE_OWN_SUDOERS;
 	struct err e;
 
-	if (!in || sudoers_render(text, in->catalogue, host, &e))
+	if (!in || sudoers_render(text, in->catalogue, host, &e) || !text->len)
 		return;
 	*refs = xreallocarray(*refs, *n + 1, sizeof **refs);
 	(*refs)[(*n)++] = (struct judge_file){path, text->data, text->len};
@@ -312,6 +312,28 @@ static void judge(struct harvest *h, size_t index)
 	free(previous);
 }
 
+/* Say in one line what a host without sudo cannot show. */
+static void note_unseen(struct finding *f, const struct intent *in, const struct host *host)
+{
+	struct strs names = {0};
+	char *list;
+
+	for (size_t i = 0; in && host->sudo == SUDO_NONE && i < in->catalogue->check_count; i++) {
+		const struct check *c = &in->catalogue->checks[i];
+
+		if (check_is_chosen(c, host) && !check_applies(c, host))
+			strs_add(&names, c->name);
+	}
+	if (!names.n)
+		return;
+	list = strs_join(&names, ", ");
+	free(f->summary);
+	f->summary = xasprintf("without sudo, not checked: %s", list);
+	f->condition = CONDITION_NO_SUDO;
+	free(list);
+	strs_finish(&names);
+}
+
 static void take_check(struct harvest *h, size_t index)
 {
 	struct gathered_check *c = &h->g.checks[index];
@@ -319,6 +341,8 @@ static void take_check(struct harvest *h, size_t index)
 	if (c->check->builtin) {
 		gather_reachable(&c->answer.finding, h->g.host, c->check,
 			h->g.reachable ? NULL : &h->g.error, h->at_ms, h->connect_ms);
+		if (h->g.reachable)
+			note_unseen(&c->answer.finding, h->gather->spec.core->intent, h->g.host);
 		c->judged = true;
 	} else if (h->g.reachable || c->check->on_bastion) {
 		judge(h, index);

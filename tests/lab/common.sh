@@ -289,8 +289,7 @@ estate_sudoers()
 {
 	local h
 	for h in "${all_hosts[@]}"; do
-		deck max sudoers "$h" >"$tmp/sudoers.$h" || fail "opsdeck sudoers $h"
-		"$lab" sudoers "$h" "$tmp/sudoers.$h" || fail "lab sudoers $h"
+		deck max sudoers "$h" --script | on "$h" sh || fail "the sudoers file of $h"
 	done
 }
 

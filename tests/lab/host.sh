@@ -116,20 +116,6 @@ host_wait() # HOST
 	wait_for 30 "$h: sshd" ssh_answers "$(host_addr "$h")"
 }
 
-# FILE becomes opsdeck's drop-in. The whole set is checked, for two drop-ins that each parse may fail
-# together.
-host_sudoers() # HOST FILE
-{
-	in_host "$1" sh -c 'set -e; cd /etc/sudoers.d; umask 0227
-		cat >.zz-opsdeck.new; chmod 0440 .zz-opsdeck.new
-		visudo -q -c -f .zz-opsdeck.new || { rm .zz-opsdeck.new; exit 1; }
-		[ ! -e zz-opsdeck ] || ln -Tf zz-opsdeck .zz-opsdeck.was
-		mv -T .zz-opsdeck.new zz-opsdeck
-		visudo -q -c && { rm -f .zz-opsdeck.was; exit 0; }
-		if [ -e .zz-opsdeck.was ]; then mv -T .zz-opsdeck.was zz-opsdeck; else rm zz-opsdeck; fi
-		exit 1' <"$2"
-}
-
 host_link() # HOST: this machine's end of its cable
 {
 	local n

@@ -80,7 +80,8 @@ refused 1 "sudo refuses" approve max "$id" web1
 holds "$said" 'upload the new .*sudo: .*see .opsdeck sudoers' "what sudo refuses"
 proposal_is "$id" rolled-back || fail "$id is $(proposal_state "$id")"
 same "$(print_target)" "$now" "the target that sudo keeps"
-"$lab" sudoers web1 "$tmp/sudoers.web1"
+as max git pull -q
+estate_sudoers
 put_back
 
 say "an incoming commit"

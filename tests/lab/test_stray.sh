@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Somebody left a file in web1's sudoers.d that fleet.yml does not name. It is removed by a proposal, and comes back
-# with owner, mode and ACL when the change fails. Then the sudo lines change, which is no drift.
+# with owner, mode and ACL when the change fails.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 
@@ -57,19 +57,4 @@ same "$(on bastion sh -c 'ls -A /var/lib/opsdeck/state/removed')" "" "what was k
 holds "$(ops_git log -1 --format=%B main)" "^Proposal: $id\$" "the commit"
 sweep
 holds "$(finding web1 sudoers)" '^ok' "web1 afterwards"
-
-say "sudo lines to renew are no drift"
-on web1 sh -c 'sed -i "s/, and nothing more//" /etc/sudoers.d/zz-opsdeck' # as an older version wrote it
-sweep
-holds "$(finding web1 sudoers)" '^drift' "a changed file"
-estate_adopt
-sweep
-holds "$(finding web1 sudoers)" '^ok sudo lines to renew' "an older file"
-as max git pull -q
-estate_sudoers
-sweep
-holds "$(finding web1 sudoers)" '^ok new sudo lines are installed' "the new file"
-estate_adopt
-sweep
-holds "$(finding web1 sudoers)" '^ok [0-9]+ files' "after adopting it"
 say "done"

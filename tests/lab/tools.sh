@@ -225,8 +225,8 @@ estate_make()
 	git -C "$ops" commit -qam "fleet: $tool"
 	for h in "${hosts[@]}"; do
 		deck trust "$h" --fingerprint "$(host_fingerprint "$h")" >/dev/null || die "trust $h"
-		deck sudoers "$h" >"$lab/sudoers.$h" || die "opsdeck sudoers $h"
-		host_sudoers "$h" "$lab/sudoers.$h" || die "$h: visudo refuses $lab/sudoers.$h"
+		deck sudoers "$h" --script >"$lab/sudoers.$h" || die "opsdeck sudoers $h"
+		in_host "$h" sh <"$lab/sudoers.$h" || die "$h: $lab/sudoers.$h failed"
 	done
 	sweep
 	# Checks without a reference have nothing to adopt, and adopt says so.

@@ -43,6 +43,7 @@ hosts:
     address: 127.0.0.1
     port: $port
     tags: [sandbox]
+    sudo: all
     params: {sandbox: $tmp/box}
     managed: [{path: $tmp/box/motd, owner: $(id -un), group: $(id -gn), mode: "0644", check: files}]
 END

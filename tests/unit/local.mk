@@ -69,6 +69,7 @@ UNIT_TESTS = \
 	tests/unit/test_steady \
 	tests/unit/test_store \
 	tests/unit/test_strs \
+	tests/unit/test_sudo_gate \
 	tests/unit/test_sudoers \
 	tests/unit/test_tar \
 	tests/unit/test_theme \

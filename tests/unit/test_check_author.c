@@ -245,43 +245,27 @@ static void sudo_that_only_lists_is_no_fault(void **state)
 	}
 }
 
-#define FLEET "estate: e\nhosts:\n  web1: {address: 192.0.2.1, tags: [linux]}\n"
-#define LINE "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/cat /proc/sys/fs/file-nr\n"
-
-/* The references are asked as the host's sudo would. */
-static void sudo_lines_are_covered_by_the_reference(void **state)
+static void sudo_lines_are_exact_for_each_host(void **state)
 {
-	static const struct {
-		const char *reference;
-		bool covered;
-	} cases[] = {
-		{LINE, true},
-		{"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/cat /proc/uptime\n", false},
-	};
-	static const char sudo[] = HEAD COMMANDS(
-		"argv: [/usr/bin/cat, /proc/sys/fs/file-nr], sudo: true, read: {kind: "
-		"table, columns: [used, free, most]}") TAIL;
+	struct world w;
+	char *text;
+	int status;
 
 	(void)state;
-	for (size_t i = 0; i < COUNT(cases); i++) {
-		struct world w;
-		char *text;
-		int status;
-
-		begin(&w);
-		w.repo = w.root;
-		put(w.root, "fleet.yml", FLEET);
-		put(w.root, "policy.yml", "rules: []\n");
-		put(w.root, "checks/files/check.yml", sudo);
-		put(w.root, "refs/web1/sudoers/etc/sudoers.d/zz-opsdeck", cases[i].reference);
-		text = lint(&w, &status);
-		if (!!strstr(text, "host web1: its sudoers reference has no line") ==
-				cases[i].covered ||
-			strstr(text, "cannot be read"))
-			fail_msg("%zu: %s", i, text);
-		free(text);
-		end(&w);
-	}
+	begin(&w);
+	w.repo = w.root;
+	put(w.root, "fleet.yml",
+		"estate: e\nhosts:\n"
+		"  web1: {address: a, tags: [linux], params: {file: \"/proc/*\"}}\n"
+		"  web2: {address: b, tags: [linux], params: {file: /proc/uptime}}\n");
+	put(w.root, "policy.yml", "rules: []\n");
+	put(w.root, "checks/files/check.yml",
+		HEAD COMMANDS("argv: [/usr/bin/cat, \"{file}\"], sudo: true, read: lines") TAIL);
+	text = lint(&w, &status);
+	assert_non_null(strstr(text, "host web1 cannot stand in an exact sudoers line"));
+	assert_null(strstr(text, "web2"));
+	free(text);
+	end(&w);
 }
 
 static void the_table_lists_every_check(void **state)
@@ -322,7 +306,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(each_fault_is_told),
 		cmocka_unit_test(unused_keys_are_no_fault),
 		cmocka_unit_test(sudo_that_only_lists_is_no_fault),
-		cmocka_unit_test(sudo_lines_are_covered_by_the_reference),
+		cmocka_unit_test(sudo_lines_are_exact_for_each_host),
 		cmocka_unit_test(the_table_lists_every_check),
 	};
 

@@ -302,7 +302,7 @@ static void sudo_is_for_users_only_and_never_for_scripts(void **state)
 	struct frame *f = frame_new(&c, 1, &as_user, B);
 
 	(void)state;
-	assert_non_null(strstr(frame_script(f), "sudo -n /bin/x </dev/null"));
+	assert_non_null(strstr(frame_script(f), "\nas_root "));
 	frame_free(f);
 	f = frame_new(&c, 1, &(struct frame_options){.is_root = true}, B);
 	assert_null(strstr(frame_script(f), "sudo"));

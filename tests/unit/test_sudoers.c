@@ -13,6 +13,7 @@
 #include "base/buf.h"
 #include "base/child.h"
 #include "base/file.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "estate/check.h"
 #include "estate/fleet.h"
@@ -284,6 +285,64 @@ static void a_host_gets_the_smallest_file(void **state)
 	estate_finish(&s);
 }
 
+static bool file_has(const struct estate *s, const char *host, const char *text)
+{
+	struct buf b = {0};
+	struct err e;
+	bool has;
+
+	assert_int_equal(sudoers_render(&b, s->c, fleet_host(s->f, host), &e), 0);
+	has = strstr(buf_str(&b), text);
+	buf_finish(&b);
+	return has;
+}
+
+static void lines_follow_the_host(void **state)
+{
+	struct estate s = estate();
+	struct host *web1 = &s.f->hosts[0];
+
+	(void)state;
+	assert_false(file_has(&s, "db1", "Defaults"));
+	s.c->checks[0].commands[0].present = xstrdup("/etc/sudoers");
+	web1->has_found = true;
+	assert_false(file_has(&s, "web1", "-C /etc sudoers"));
+	strs_add(&web1->found, "/etc/sudoers");
+	assert_true(file_has(&s, "web1", "-C /etc sudoers"));
+	free(web1->user[IDENTITY_APPLY]);
+	web1->user[IDENTITY_APPLY] = xstrdup("root");
+	assert_false(file_has(&s, "web1", "root ALL"));
+	web1->sudo = SUDO_ALL;
+	assert_false(file_has(&s, "web1", "\n"));
+	estate_finish(&s);
+}
+
+#define LOOK "look ALL=(root) NOPASSWD: "
+
+static void an_older_file_is_told_from_a_forged_one(void **state)
+{
+	static const char wanted[] = LOOK "/usr/bin/df -h\n";
+	static const char *const texts[] = {"# only this one is older\n" LOOK "/usr/bin/df -i\n",
+		"luna ALL=(root) NOPASSWD: /usr/bin/df -i\n", LOOK "/bin/sh \"\"\n", LOOK "ALL\n",
+		LOOK "/usr/bin/df -i, ALL\n", LOOK "/usr/bin/df -i : ALL=ALL\n",
+		LOOK "/usr/bin/df\n", "#include /tmp/x\n", "#1000 ALL=ALL\n",
+		"Defaults !authenticate\n"};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(texts); i++) {
+		char hex[SHA256_HEX], *text;
+		size_t n;
+
+		sha256_hex(hex, texts[i], strlen(texts[i]));
+		text = xasprintf("%s# checksum %.16s\n", texts[i], hex);
+		if (sudoers_is_older(&n, text, strlen(text), wanted, strlen(wanted)) != !i)
+			fail_msg("%s", text);
+		text[2] = 'X';
+		assert_false(sudoers_is_older(&n, text, strlen(text), wanted, strlen(wanted)));
+		free(text);
+	}
+}
+
 /* Every line that is printed allows exactly its own command, by this reader's own judgement. */
 static void each_item_has_its_line(void **state)
 {
@@ -443,6 +502,8 @@ int main(void)
 		cmocka_unit_test(files_are_read_where_they_are_included),
 		cmocka_unit_test(a_nul_is_not_trusted),
 		cmocka_unit_test(a_host_gets_the_smallest_file),
+		cmocka_unit_test(lines_follow_the_host),
+		cmocka_unit_test(an_older_file_is_told_from_a_forged_one),
 		cmocka_unit_test(each_item_has_its_line),
 		cmocka_unit_test(what_is_written_is_what_is_allowed),
 		cmocka_unit_test(drop_ins_have_the_last_word),

@@ -1,4 +1,4 @@
 state: ok
-summary: "new sudo lines are installed: adopt them"
+summary: "2 files as in the reference, 1 NOPASSWD line"
 metrics:
   nopasswd: 1.0

@@ -1,4 +1,4 @@
 state: ok
-summary: "sudo lines to renew: install what `opsdeck sudoers` prints"
+summary: "sudo lines to renew (they allow more than is needed): run `opsdeck enrol`"
 metrics:
   nopasswd: 1.0

@@ -1,0 +1,67 @@
+#!/usr/bin/env bash
+# opsdeck does not try sudo where it would be refused: not on a host of an older version, not with lines that are out of
+# date, not on a host without sudo. Each is one line with its remedy.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+
+own=/etc/sudoers.d/zz-opsdeck
+calls() { on web1 sh -c 'cat /var/log/sudo.log; : >/var/log/sudo.log'; } # since the last time
+edit_web1()                                                              # LINE for its entry in fleet.yml
+{
+	local incoming
+	as max git pull -q
+	as max sed -i "/^  web1:/,\$ {/^    ${1%%:*}:/d}; /^  web1:/a\\    $1" fleet.yml
+	as max sh -ec 'git commit -qam "fleet: web1" && git push -q'
+	incoming=$(deck max incoming --json)
+	deck max accept --tip "$(json "d['tip']" <<<"$incoming")" --shown "$(json "d['shown']" <<<"$incoming")" >/dev/null
+	sweep
+}
+
+all_hosts=(bastion web1) checks=(sudoers sudo-rights ports disk)
+estate_make
+on web1 sh -c 'umask 227; echo "Defaults logfile=/var/log/sudo.log, loglinelen=0" >/etc/sudoers.d/log'
+estate_adopt
+lacks "$(ops_git ls-tree -r --name-only main)" zz-opsdeck "the references"
+lacks "$(ops_git show main:refs/web1/sudo-rights)" opsdeck-look "the rights in git"
+
+say "a host of an older version has no mark"
+on web1 rm -r /var/lib/opsdeck-sudo
+sweep # one that began earlier ends first
+calls >/dev/null
+sweep
+same "$(calls)" "" "sudo without the mark"
+holds "$(finding web1 sudoers)" '^unknown .*older version: run .opsdeck enrol web1' "the remedy"
+holds "$(deck max findings --host web1 2>&1)" 'web1 +3 checks +unknown .*sudo lines missing' "one line"
+
+say "lines that are out of date go on working"
+edit_web1 'without: [ports]'
+estate_sudoers
+edit_web1 'without: []'
+holds "$(finding web1 sudoers)" '^ok sudo lines to renew' "an older file"
+holds "$(finding web1 ports)" '^unknown .*lack this command' "a check without its line"
+log=$(calls)
+holds "$log" 'COMMAND=/usr/bin/tar' "a command with a line"
+lacks "$log" 'bin/ss|password|not allowed' "a command without a line"
+
+say "new lines need no adoption"
+estate_sudoers
+sweep
+holds "$(finding web1 sudoers)" '^ok [0-9]+ files' "the new file"
+holds "$(finding web1 ports)" '^ok' "the check with its line"
+
+say "an edited file is drift, and cannot be adopted"
+on web1 sh -c "echo 'luna ALL=(root) NOPASSWD: /usr/bin/id' >>$own"
+sweep
+holds "$(finding web1 sudoers)" '^drift .*zz-opsdeck.*opsdeck enrol' "an edited file"
+holds "$(deck max adopt --check sudoers </dev/null)" '^0 reference files' "adopting it"
+refused 2 "putting it back" as max sh -c 'echo "{put_back: sudoers, host: web1}" | opsdeck propose -'
+holds "$said" 'opsdeck enrol' "putting it back"
+
+say "a host without sudo is one quiet line"
+edit_web1 'sudo: none'
+calls >/dev/null
+sweep
+same "$(calls)" "" "sudo on a host without it"
+same "$(finding web1 reachable)" "ok without sudo, not checked: ports, sudo-rights, sudoers" "the line"
+lacks "$(deck max findings --host web1 2>&1)" unknown "its findings"
+say "done"
