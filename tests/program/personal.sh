@@ -40,6 +40,7 @@ refused 2 "no personal login" propose here one
 step="typed, whatever the policy says"
 propose web1 one >/dev/null
 has "$("$opsdeck" review P-1 </dev/null)" "ALL THAT YOUR OWN LOGIN MAY DO: web1 as yourself"
+has "$("$opsdeck" review P-1 </dev/null)" "typed  built in: it uses your own login"
 refused 3 "type \`web1 as myself\`" approve P-1 web1
 
 step="never with the server's key"
