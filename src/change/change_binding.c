@@ -186,7 +186,8 @@ int binding_make(struct doc **out, struct server_core *core, const struct change
 	struct doc *binding = doc_new_map(), *blobs = doc_new_map(), *keys = doc_new_map();
 
 	doc_set(binding, "targets", targets_to_doc(c, targets));
-	doc_set(binding, "programs", doc_copy(c->programs));
+	if (c->programs)
+		doc_set(binding, "programs", doc_copy(c->programs));
 	doc_set(binding, "blobs", blobs);
 	doc_set(binding, "hostkeys", keys);
 	doc_set(binding, "waves", waves_make(&c->p, core->intent->fleet, core->intent->catalogue));
@@ -263,6 +264,20 @@ static int read_stored(
 	return 0;
 }
 
+int binding_check_programs(const struct change *c, const struct doc *now, struct err *e)
+{
+	struct doc *stored = change_json(c->row.binding);
+	const struct doc *bound = doc_get(stored, "programs");
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < doc_len(now); i++)
+		if (!doc_equal(doc_value(now, i), doc_get(bound, doc_key(now, i))))
+			rc = err_set(e, ERR_CONFLICT, "%s is not the program that was reviewed",
+				doc_key(now, i));
+	doc_free(stored);
+	return rc;
+}
+
 int binding_check(struct server_core *core, const struct change *c, const struct target *targets,
 	struct err *e)
 {
@@ -275,9 +290,6 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 	rc = binding_compare_targets(bound, targets, c->p.step_count, e);
 	if (rc == 0)
 		rc = binding_make(&now, core, c, targets, e);
-	if (rc == 0)
-		rc = compare_maps(doc_get(stored, "programs"), c->programs,
-			"is not the program that was reviewed", e);
 	if (rc == 0)
 		rc = compare_maps(doc_get(stored, "blobs"), doc_get(now, "blobs"),
 			"changed in git since the review", e);

@@ -33,7 +33,7 @@ char *change_frozen(struct server_core *core);
 struct change {
 	struct proposal_row row;
 	struct proposal p;	   /* steps from the plan file, title and rationale from the row */
-	struct doc *programs;	   /* see programs.h; NULL until they are read */
+	struct doc *programs;	   /* see programs.h; NULL except in a review */
 	struct personal *personal; /* the approver's logins while they are lent; or NULL */
 };
 /* Read a proposal from the store, and its plan file, whose hash must match the row. */
@@ -79,6 +79,9 @@ int binding_make(struct doc **out, struct server_core *core, const struct change
 /* Compare the stored binding with the present: ERR_CONFLICT names the first difference. */
 int binding_check(struct server_core *core, const struct change *c, const struct target *targets,
 	struct err *e) WARN_UNUSED;
+/* ERR_CONFLICT if one of the programs in `now` (see programs.h) is not as it was bound. */
+int binding_check_programs(
+	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
 /* The targets of the stored binding, without content: enough to undo. Free with targets_free. */
 int binding_targets(struct target **out, const struct change *c, struct err *e) WARN_UNUSED;
 

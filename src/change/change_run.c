@@ -454,6 +454,20 @@ static void on_wave_targets(void *arg, struct target *targets, const struct err 
 	targets_free(targets, count);
 }
 
+/* Before the first wave, the whole plan is compared; before a later one, that wave. */
+static void on_programs(void *arg, struct doc *programs, const struct err *error)
+{
+	struct change_run *run = arg;
+	struct apply_env env = run->done ? wave_env(run) : change_env(run->core, &run->c, NULL);
+	struct err e = {0};
+
+	if (error || binding_check_programs(&run->c, programs, &e))
+		end_outdated(run, error ? error : &e);
+	else
+		targets_read_start(&env, run->done ? on_wave_targets : on_targets, run);
+	doc_free(programs);
+}
+
 /* The earlier waves may have taken minutes, so read the files of this one again. */
 static void start_next_wave(struct change_run *run)
 {
@@ -461,7 +475,7 @@ static void start_next_wave(struct change_run *run)
 
 	select_wave(run, run->done);
 	env = wave_env(run);
-	targets_read_start(&env, on_wave_targets, run);
+	programs_read_start(&env, on_programs, run);
 }
 
 /* ---- entry points ---- */
@@ -510,18 +524,6 @@ static int load_run(struct change_run *run, struct err *e)
 	select_wave(run,
 		run->c.row.p.state == PROPOSAL_VERIFIED && run->done ? run->done - 1 : run->done);
 	return 0;
-}
-
-static void on_programs(void *arg, struct doc *programs, const struct err *error)
-{
-	struct change_run *run = arg;
-	struct apply_env env = change_env(run->core, &run->c, NULL);
-
-	run->c.programs = programs;
-	if (error)
-		end_outdated(run, error);
-	else
-		targets_read_start(&env, on_targets, run);
 }
 
 void change_run_start(struct server_core *core, struct change *c, struct req *r)

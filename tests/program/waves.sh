@@ -92,6 +92,12 @@ has "$said" "the file exists now"
 has "$said" "b: not touched"
 is "$(files)" "four mine three three"
 
+step="a script that changes during an earlier wave is not run"
+printf '#!/bin/sh\necho >>%s\n' "$tmp/grows" >"$tmp/grows"
+chmod 0755 "$tmp/grows"
+has "$(approve "$(propose four "  - {command: [$tmp/grows], host: a}
+  - {command: [$tmp/grows], host: b}")")" "b:$tmp/grows is not the program that was reviewed"
+
 step="a freeze stops the waves"
 hold five "$opsdeck" freeze
 has "$said" "b: not touched"
