@@ -157,7 +157,8 @@ int change_verdict(struct verdict *out, struct server_core *core, const struct c
 typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
 /* Read the targets, and store the view and the binding that an approval must match. An outdated
  * proposal becomes proposed again. Everybody can read the view, so without an operator who asks for
- * it, it holds no file of this machine that the proposer could not read by himself. */
+ * it, it holds no file of this machine that the proposer could not read by himself. `fn` is NULL
+ * for the automatic review of a new proposal, whose error is only stored as its note. */
 void change_review_start(
 	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);
 

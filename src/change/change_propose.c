@@ -168,14 +168,6 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 	strs_copy(&row->p.hosts, &p->hosts);
 }
 
-/* An error is stored as the proposal's note. */
-static void on_first_review(void *arg, struct change *c, const struct err *e)
-{
-	(void)arg;
-	(void)c;
-	(void)e;
-}
-
 static int propose(struct server_core *core, struct req *r, struct proposal_row *row,
 	struct proposal *p, struct err *e)
 {
@@ -235,7 +227,7 @@ int change_propose_rest(char **id, struct server_core *core, const struct change
 		store_put_proposal(core->store, &row, e) == 0)
 		rc = core_audit(core, "proposed", row.p.id, NULL, e);
 	if (rc == 0)
-		change_review_start(core, row.p.id, false, on_first_review, NULL);
+		change_review_start(core, row.p.id, false, NULL, NULL);
 	*id = rc ? NULL : xstrdup(row.p.id);
 	buf_finish(&bytes);
 	proposal_row_finish(&row);
@@ -258,8 +250,7 @@ void change_propose(struct server_core *core, struct req *r)
 	}
 	if (rc == 0) {
 		/* Make the view now, so that viewers can read it before an operator reviews it. */
-		change_review_start(
-			core, row.p.id, r->role == ROLE_OPERATOR, on_first_review, NULL);
+		change_review_start(core, row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
 		change_answer(r, &row);
 	} else {
 		req_fail(r, &e);

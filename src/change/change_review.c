@@ -265,6 +265,24 @@ struct review {
 	struct err early; /* an error at the start, reported from the loop */
 };
 
+/* Other requests went on while the hosts were read, so what is stored must start from the present
+ * row. False if another review has come in between and this one is only the automatic one. */
+static bool reload_row(struct review *v)
+{
+	struct proposal_row *row = &v->c.row, now = {0};
+	struct err e = {0};
+
+	if (store_get_proposal(v->core->store, row->p.id, &now, &e))
+		return true; /* storing will fail too, and say why */
+	if (!v->fn && (now.view || !str_eq(now.p.note, row->p.note))) {
+		proposal_row_finish(&now);
+		return false;
+	}
+	proposal_row_finish(row);
+	*row = now;
+	return true;
+}
+
 /* Store the error as the proposal's note, and drop the earlier view, which must not be approved any
  * more. */
 static void store_error(struct review *v, const struct err *e)
@@ -303,9 +321,11 @@ static void end_review(struct review *v, const struct err *e)
 {
 	if (e && v->c.row.p.id) {
 		audit_refusal(v, e);
-		store_error(v, e);
+		if (reload_row(v))
+			store_error(v, e);
 	}
-	v->fn(v->arg, e ? NULL : &v->c, e);
+	if (v->fn)
+		v->fn(v->arg, e ? NULL : &v->c, e);
 	core_return(v->core);
 	targets_free(v->targets, v->c.p.step_count);
 	change_finish(&v->c);
@@ -380,7 +400,7 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 
 	if (began_again(v))
 		return;
-	if (error) {
+	if (error || !reload_row(v)) {
 		end_review(v, error);
 		return;
 	}

@@ -1,0 +1,39 @@
+#!/bin/sh
+# The automatic review of a new proposal may end after an operator's review. It must not replace that one.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+install -m 0755 /usr/bin/false "$tmp/slow"
+install -m 0755 /usr/bin/true "$tmp/quick"
+mkfifo "$tmp/hold" "$tmp/news"
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+printf 'estate: late\nhosts: {here: {transport: local}}\n' >fleet.yml
+git add -A && git commit -qm "one host"
+propose()
+{
+	printf 'title: t\nrationale: r\nsteps: [{reference: memory/%s.md, content: x}]\n%s\n' "$1" \
+		"verify: [{command: [$tmp/slow], host: here}]" | "$opsdeck" propose - >/dev/null
+}
+
+step="the operator's review stays valid"
+"$opsdeck" sweep >/dev/null # the server must not inherit the fifos
+# Whoever opens a file with a lease (F_SETLEASE, 1024) waits for its holder, who gets SIGIO.
+perl -MFcntl -e '$| = 1; $SIG{IO} = sub { $opened = 1 };
+	open my $f, "<", $ARGV[0] or die; fcntl $f, 1024, F_WRLCK or die "lease: $!";
+	print "held\n"; select undef, undef, undef, 0.01 until $opened;
+	print "opened\n"; <STDIN>' "$tmp/slow" <"$tmp/hold" >"$tmp/news" &
+exec 3>"$tmp/hold" 4<"$tmp/news"
+read -r _ <&4 || { echo "late_review: this file system has no leases"; exit 77; }
+propose one
+read -r _ <&4
+mv "$tmp/quick" "$tmp/slow"
+view=$("$opsdeck" review P-1)
+exec 3>&-
+wait $!
+# These reviews take longer than the rest of the one that was held.
+propose two
+"$opsdeck" review P-2 >/dev/null
+has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed here 2>&1)" "P-1 committed"
