@@ -111,7 +111,7 @@ for line in '^Max$' "^Put luna's sudoers back$|: Put luna's sudoers back$" 'Seen
 	grep -Eq "$line" "$tmp/commit" || fail "no /$line/ in the commit"
 done
 same "$(ops_git rev-parse main~1)" "$tip" "the commit's parent"
-year=$(ops_git ls-tree --name-only main:changes)
+year=$(ops_git ls-tree -d --name-only main:changes)
 same "$(ops_git diff --name-only main~1 main)" "changes/$year/$id.yml" \
 	"what the commit changes"
 record=$(ops_git show "main:changes/$year/$id.yml")
