@@ -8,6 +8,7 @@ export LC_ALL=C
 native=$(dpkg --print-architecture) || exit
 dir=$(mktemp -d) || exit
 trap 'rm -rf "$dir"' EXIT
+trap 'exit 1' HUP PIPE TERM
 
 # [NAME...]: named as apt names them.
 states() {
@@ -113,13 +114,15 @@ instance() {
 # 'NAME...' 'UNIT...'
 upgrade() {
 	for unit in $2; do instance "$unit"; done >"$dir/before"
+	before=$(states $1)
 	pinned_apt
+	after=$(states $1)
 	printf '%s\n' "$(tail -n 15 "$dir/log")" | sed 's/.*\r\(.\)/\1/; s/^/apt /'
 	for unit in $2; do
 		if ! systemctl -q is-active -- "$unit"; then
 			printf 'stopped %s\n' "$unit"
 		elif grep -qFx -- "$(instance "$unit")" "$dir/before"; then
-			printf 'stale %s\n' "$unit"
+			[ "$before" = "$after" ] || printf 'stale %s\n' "$unit"
 		else
 			printf 'restarted %s\n' "$unit"
 		fi
