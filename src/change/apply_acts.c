@@ -354,7 +354,7 @@ static unsigned sudo_flags(const struct act *a)
 void act_script(struct buf *out, const struct act *a)
 {
 	if (a->kind == ACT_UPGRADE) {
-		upgrade_script(out, &a->upgrade, a->sudo);
+		upgrade_script(out, &a->upgrade, a->sudo ? a->host : NULL);
 		return;
 	}
 	if (a->kind == ACT_READ_BACK || act_is_probe(a)) {

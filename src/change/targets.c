@@ -476,8 +476,8 @@ static void read_next(void *arg)
 		return;
 	}
 	if (step->kind == STEP_PACKAGE) {
-		upgrade_review_script(
-			&script, step, target_needs_sudo(host, IDENTITY_LOOK, NULL, r->env.root));
+		upgrade_review_script(&script, step,
+			target_needs_sudo(host, IDENTITY_LOOK, NULL, r->env.root) ? host : NULL);
 		send(r, IDENTITY_LOOK, &script, on_simulated);
 		return;
 	}

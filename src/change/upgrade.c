@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "change/upgrade_facts.h"
+#include "estate/sudo_gate.h"
 
 /* Above 1000, apt also downgrades. */
 #define PIN "Package: %s\nPin: version %s\nPin-Priority: 1001\n\n"
@@ -16,8 +17,8 @@
 /* ---- scripts ---- */
 
 /* Append upgrade.sh and a call of one of its functions. */
-static void add_script(struct buf *script, const struct step *s, enum package_act act, bool sudo,
-	const char *function, const struct strs *args)
+static void add_script(struct buf *script, const struct step *s, enum package_act act,
+	const struct host *sudo, unsigned flags, const char *function, const struct strs *args)
 {
 	static const char *const lines[] = {
 #include "change/upgrade.inc"
@@ -27,19 +28,22 @@ static void add_script(struct buf *script, const struct step *s, enum package_ac
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		buf_adds(script, lines[i]);
 	package_argv(&argv, s->argv.v[0], act);
-	buf_addf(script, "privileged() { %s", sudo ? "sudo -n " : "");
-	shell_quote_argv(script, &argv);
-	buf_addf(script, "; }\n%s ", function);
+	buf_adds(script, "privileged() ( set +f; "); /* the gate uses a glob */
+	if (sudo)
+		sudo_gate_command(script, sudo, package_identity(act), &argv, flags);
+	else
+		shell_quote_argv(script, &argv);
+	buf_addf(script, " )\n%s ", function);
 	shell_quote_argv(script, args);
 	strs_finish(&argv);
 }
 
-void upgrade_review_script(struct buf *script, const struct step *s, bool sudo)
+void upgrade_review_script(struct buf *script, const struct step *s, const struct host *sudo)
 {
-	add_script(script, s, PACKAGE_USERS, sudo, "review", &s->argv);
+	add_script(script, s, PACKAGE_USERS, sudo, 0, "review", &s->argv);
 }
 
-void upgrade_script(struct buf *script, const struct upgrade *u, bool sudo)
+void upgrade_script(struct buf *script, const struct upgrade *u, const struct host *sudo)
 {
 	static const char *const functions[] = {[UPGRADE_PROBE] = "report",
 		[UPGRADE_SIMULATE] = "simulate",
@@ -55,7 +59,7 @@ void upgrade_script(struct buf *script, const struct upgrade *u, bool sudo)
 	strs_take(&args, strs_join(&f.of[FACT_SERVICE], " "));
 	add_script(script, &u->plan->steps[u->step],
 		u->phase == UPGRADE_INSTALL ? PACKAGE_INSTALL : PACKAGE_SIMULATE, sudo,
-		functions[u->phase], &args);
+		u->back ? SUDO_FINISH : 0, functions[u->phase], &args);
 	strs_finish(&args);
 	upgrade_facts_finish(&f);
 }
@@ -91,7 +95,7 @@ char *upgrade_pins(const struct upgrade *u)
 static int fail_with(const char *line, struct err *e)
 {
 	return err_set(e, ERR_FAIL, "%.*s%s", (int)strcspn(line, "\n"), line,
-		strstr(line, "sudo") ? " (see `opsdeck sudoers`)" : "");
+		str_starts(line, "sudo: ") ? " (run `opsdeck enrol`)" : "");
 }
 
 /* Finish *f in any case. */
@@ -147,8 +151,14 @@ static int check_review(const struct upgrade_facts *f, const struct step *s, str
 	if (strs_has(&f->of[FACT_HELD], name))
 		return err_set(
 			e, ERR_CONFLICT, "it is held: run `apt-mark unhold %s` there first", name);
-	if (check_apt(f, e))
+	if (check_apt(f, e)) {
+		char *held = strs_join(&f->of[FACT_HELD], ", ");
+
+		if (*held) /* apt does not say that this is why a dependency stays old */
+			err_prefix(e, "with %.200s on hold", held);
+		free(held);
 		return -1;
+	}
 	if (!m || !*m->from)
 		return err_set(e, ERR_CONFLICT,
 			"%.100s is installed, and there is nothing to upgrade: if you expect a "

@@ -17,8 +17,9 @@ struct buf;
 
 /* ---- the review ---- */
 
-/* Append a script for the look login that finds out what the step would do. */
-void upgrade_review_script(struct buf *script, const struct step *s, bool sudo);
+/* Append a script for the look login that finds out what the step would do. `sudo` is the host,
+ * or NULL if the login needs no sudo there. */
+void upgrade_review_script(struct buf *script, const struct step *s, const struct host *sudo);
 /* Make a TARGET_PACKAGE of its output. Fails if there is nothing to upgrade, or apt cannot do it;
  * the message may quote the host. */
 int upgrade_review_parse(struct target *t, const struct step *s, int exit_status, const char *out,
@@ -41,8 +42,9 @@ struct upgrade {
 	bool back; /* undo: the old versions are wanted */
 };
 
-/* Append the script of the phase, for the apply login. It reads upgrade_pins on stdin. */
-void upgrade_script(struct buf *script, const struct upgrade *u, bool sudo);
+/* Append the script of the phase, for the apply login. It reads upgrade_pins on stdin. `sudo` as
+ * above. */
+void upgrade_script(struct buf *script, const struct upgrade *u, const struct host *sudo);
 /* apt preferences that allow the wanted versions and forbid all others. Heap. */
 char *upgrade_pins(const struct upgrade *u);
 /* Judge the script's output. ERR_CONFLICT if apt would install something that was not approved. */

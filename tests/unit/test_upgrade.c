@@ -85,6 +85,7 @@ static void a_review_refuses_what_it_cannot_show(void **state)
 		{"", "not installed"},
 		{HOST, "nothing to upgrade"},
 		{HOST WEB "held web\n", "it is held"},
+		{"state web installed 1.0\nheld lib\nexit 100\n", "with lib on hold: apt failed"},
 		{HOST WEB "broken cron unpacked 3\n", "dpkg --configure -a"},
 		{HOST WEB "apt Remv cron [3]\n", "would remove cron"},
 		{HOST WEB "apt Inst cron\n", "cannot read"},
