@@ -227,8 +227,10 @@ static void await_end(pid_t pid)
 {
 	struct pollfd ended = {.fd = (int)syscall(SYS_pidfd_open, pid, 0), .events = POLLIN};
 
-	if (ended.fd >= 0)
-		assert_int_equal(poll(&ended, 1, DEADLINE_MS), 1);
+	if (ended.fd >= 0 && poll(&ended, 1, DEADLINE_MS) != 1) {
+		kill(pid, SIGKILL);
+		fail_msg("process %d does not end", (int)pid);
+	}
 	sock_close(&ended.fd);
 }
 
@@ -1343,6 +1345,7 @@ static void reopen(struct setup *s)
 
 static void auto_logs_in_with_any_key(void **state)
 {
+	struct outcome o;
 	char socket[128];
 	struct setup s;
 
@@ -1368,6 +1371,10 @@ static void auto_logs_in_with_any_key(void **state)
 	s.config.agent = sshd_path(&s.sshd, "agent", socket, sizeof socket);
 	reopen(&s);
 	reaches(&s);
+	ssh_use_agent(s.t, NULL, false);
+	run_spec(&s, &o, (struct transport_spec){.script = "true", .agent = socket});
+	assert_ran(&o);
+	finish(&o);
 	kill(read_pid(&s, &s.sshd), SIGTERM);
 	end(&s);
 }
