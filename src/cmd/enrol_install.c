@@ -85,13 +85,16 @@ static void add_key(
 	const char *key = doc_get_str(en->server_keys, identity_name(id), NULL);
 	const char *login = h->host->user[id];
 	bool look = id == IDENTITY_LOOK, own = str_eq(login, h->login);
+	const char *options = "restrict";
 	char *line;
 
 	if (!key || (h->host->sudo == SUDO_NONE && !(look && own)))
 		return;
-	line = xasprintf("%s %s",
-		look && is_jump_host(en->fleet, h->name) ? "restrict,port-forwarding" : "restrict",
-		key);
+	/* Without accounts of ours it may be dropbear, which cannot lift a part of `restrict`. */
+	if (look && is_jump_host(en->fleet, h->name))
+		options = own ? "no-pty,no-agent-forwarding,no-X11-forwarding"
+			      : "restrict,port-forwarding";
+	line = xasprintf("%s %s", options, key);
 	buf_addf(&j->keys, "%s%s: %s\n", login, own ? " (your login)" : "", line);
 	if (!j->there.len)
 		buf_adds(&j->there, let_in);

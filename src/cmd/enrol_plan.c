@@ -101,12 +101,12 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 {
 	bool none = h->host->sudo == SUDO_NONE;
 
-	if (!h->implied && en->cmd->option[OPTION_NO_SUDO])
+	if (en->cmd->option[OPTION_NO_SUDO] && !(h->implied && h->host->has_found))
 		none = true;
 	else if (!h->implied && !en->cmd->option[OPTION_ALL])
 		none = false;
-	else if (!h->host->has_found && en->cmd->option[OPTION_NO_SUDO])
-		none = true;
+	if (none && h->host->has_found && host_uses_sudo(h->host))
+		strs_add(&h->notes, SUDOERS_FILE " is no longer used: remove it there");
 	if (!none && !h->has_sudo && !str_eq(h->login, "root")) {
 		strs_add(&h->notes, "has no sudo: enrolled for looking only");
 		none = true;
@@ -153,6 +153,9 @@ static void plan_managed(struct enrol_host *h, const struct doc *entry)
 	doc_set_str(folder, "path", SUDOERS_FOLDER);
 	doc_push(list, folder);
 	doc_set(h->changes, "managed", list);
+	if (str_eq(doc_get_str(h->changes, "apply", ""), h->login) && !str_eq(h->login, "root"))
+		strs_addf(&h->notes, "%s can then change /etc/sudoers.d without a password",
+			h->login);
 }
 
 /* This depends on the checks that the host has by now. */
@@ -184,7 +187,8 @@ int enrol_plan(struct enrol *en, struct err *e)
 		sudo = plan_sudo(en, h);
 		plan_logins(en, h, sudo);
 		plan_checks(en, h);
-		if (sudo)
+		/* Not for our own account here: every program that runs in it could become root. */
+		if (sudo && (h->machine || !str_eq(h->host->user[IDENTITY_APPLY], en->me)))
 			plan_managed(h, doc_get(doc_get(top, "hosts"), h->name));
 	}
 	doc_free(top);
