@@ -65,4 +65,4 @@ ok: >
 metrics:
   - {name: connected, unit: count, value: 'if .state == null then null elif .state == "Connected" then 1 else 0 end'}
   - {name: spare, unit: count, value: .spare}
-detect: {paths: [/usr/sbin/corosync-qdevice-tool]}
+detect: {paths: [/run/corosync-qdevice, /etc/systemd/system/multi-user.target.wants/corosync-qdevice.service]}

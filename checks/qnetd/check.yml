@@ -61,4 +61,4 @@ ok: >
 metrics:
   - {name: clusters, unit: count, value: .count}
   - {name: clients, unit: count, value: .clients}
-detect: {paths: [/usr/bin/corosync-qnetd-tool]}
+detect: {paths: [/run/corosync-qnetd, /etc/systemd/system/multi-user.target.wants/corosync-qnetd.service]}

@@ -97,6 +97,26 @@ static bool show_fleet(const struct enrol *en)
 	return differs;
 }
 
+static void show_notes(const struct enrol *en)
+{
+	struct doc *notes = doc_new_map();
+	const struct enrol_host *h;
+	const char *last = NULL;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		for (size_t k = 0; k < h->notes.n; k++)
+			enrol_group(notes, h->notes.v[k], h->name);
+	for (size_t i = 0; i < doc_len(notes); i++) {
+		const char *hosts = doc_str(doc_value(notes, i));
+
+		if (!str_eq(hosts, last))
+			out_printf("\n--- notes on %s\n", hosts);
+		out_printf("* %s\n", doc_key(notes, i));
+		last = hosts;
+	}
+	doc_free(notes);
+}
+
 static void show_hosts(const struct enrol *en)
 {
 	out_printf("\n");
@@ -109,8 +129,6 @@ static void show_hosts(const struct enrol *en)
 				*tags ? tags : "none");
 		else
 			out_printf("%s: left out: %s\n", h->name, h->error.msg);
-		for (size_t k = 0; tags && k < h->notes.n; k++)
-			out_printf("  %s\n", h->notes.v[k]);
 		free(tags);
 	}
 }
@@ -119,6 +137,7 @@ static int confirm(struct enrol *en, struct err *e)
 {
 	bool edits = show_fleet(en), installs = enrol_show_install(en);
 
+	show_notes(en);
 	show_hosts(en);
 	if ((!edits && !installs) || agreed(en, "\nType yes to make the changes above:", "yes"))
 		return 0;
@@ -138,6 +157,11 @@ static struct doc *host_args(const struct enrol *en)
 		doc_push_str(hosts, h->name);
 	doc_set(args, "hosts", hosts);
 	return args;
+}
+
+static int sweep(const struct enrol *en, struct err *e)
+{
+	return client_call(en->client, REQUEST_SWEEP, host_args(en), NULL, NULL, NULL, e);
 }
 
 /* Adopt only where there is no reference yet: a second run must not hide drift. */
@@ -162,7 +186,7 @@ static int adopt(struct enrol *en, struct err *e)
 			"Written by `opsdeck enrol`: the state in which the hosts were found.");
 		rc = sign_call(en->client, REQUEST_ADOPT, args, en->dir, NULL, NULL, &result, e);
 		if (!rc)
-			rc = enrol_pull(en, e);
+			rc = sweep(en, e) ? -1 : enrol_pull(en, e);
 	} else if (text.len) {
 		out_printf(
 			"Nothing was adopted. `opsdeck adopt` can take single hosts and checks.\n");
@@ -187,9 +211,7 @@ static int change(struct enrol *en, struct err *e)
 		return -1;
 	out_printf("fleet.yml is accepted at %.12s. Checking the hosts ...\n", en->head.tip);
 	fflush(stdout);
-	if (adopt(en, e))
-		return -1;
-	return client_call(en->client, REQUEST_SWEEP, host_args(en), NULL, NULL, NULL, e);
+	return sweep(en, e) ? -1 : adopt(en, e);
 }
 
 /* ---- the result ---- */

@@ -256,3 +256,13 @@ int enrol_choose(struct enrol *en, struct err *e)
 		name_keys(h);
 	return 0;
 }
+
+void enrol_group(struct doc *texts, const char *text, const char *host)
+{
+	const char *others = doc_get_str(texts, text, "");
+	char *names = xasprintf("%s%s%s", others, *others ? ", " : "", host);
+
+	if (*text)
+		doc_set_str(texts, text, names);
+	free(names);
+}

@@ -129,17 +129,6 @@ static int job_init(
 
 /* ---- showing ---- */
 
-/* `texts` maps each text to the names of the hosts that get it. */
-static void group(struct doc *texts, const struct buf *text, const char *host)
-{
-	const char *others = doc_get_str(texts, buf_str(text), "");
-	char *names = xasprintf("%s%s%s", others, *others ? ", " : "", host);
-
-	if (text->len)
-		doc_set_str(texts, buf_str(text), names);
-	free(names);
-}
-
 /* Takes `texts`. */
 static void show_groups(struct doc *texts, const char *title)
 {
@@ -159,9 +148,9 @@ bool enrol_show_install(struct enrol *en)
 		struct job j;
 
 		if (!job_init(&j, en, h, &h->error)) {
-			group(keys, &j.keys, h->name);
-			group(sudoers, &j.sudoers, h->name);
-			group(configs, &j.ssh_config, h->name);
+			enrol_group(keys, buf_str(&j.keys), h->name);
+			enrol_group(sudoers, buf_str(&j.sudoers), h->name);
+			enrol_group(configs, buf_str(&j.ssh_config), h->name);
 			any = any || j.there.len || j.here.len;
 		}
 		job_finish(&j);

@@ -56,6 +56,8 @@ int enrol_choose(struct enrol *en, struct err *e) WARN_UNUSED;
 int enrol_make_fleet(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Step through the hosts that have not failed: start with *at = 0, until NULL. */
 struct enrol_host *enrol_next(const struct enrol *en, size_t *at);
+/* To show equal texts once: `texts` maps each text to the names of the hosts that have it. */
+void enrol_group(struct doc *texts, const char *text, const char *host);
 
 /* enrol_login.c: settle the host keys, and try the logins. */
 int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;

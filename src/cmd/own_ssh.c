@@ -122,7 +122,7 @@ static int write_config(const struct own_ssh *s, const struct machine *m, struct
 {
 	static const char fixed[] =
 		"IgnoreUnknown *\nBatchMode yes\nLogLevel ERROR\n"
-		"StrictHostKeyChecking yes\n"
+		"StrictHostKeyChecking yes\n" /* for each hop */
 		"HostKeyAlias " KEYS_ALIAS "\nGlobalKnownHostsFile /dev/null\n"
 		"KnownHostsCommand none\nVerifyHostKeyDNS no\nCheckHostIP no\n"
 		"NoHostAuthenticationForLocalhost no\nUpdateHostKeys no\n"

@@ -41,17 +41,32 @@ static bool looks_for_paths(const struct scan *s, const struct check *look)
 	return look == &s->looks.checks[s->looks.check_count - 1];
 }
 
+/* Where a system without a merged /usr has this program; NULL for other paths. See frame.c. */
+static const char *without_usr(const char *path)
+{
+	return str_starts(path, "/usr/bin/") || str_starts(path, "/usr/sbin/")
+		       ? path + strlen("/usr")
+		       : NULL;
+}
+
 /* Accept only paths that were asked for: the host's answer is untrusted. */
 static void take_paths(const struct ticket *t, const struct doc *facts, const char *problem)
 {
+	const struct strs *asked = &t->scan->asked;
+	struct strs listed = {0};
+
 	if (!facts)
 		err_set(&t->host->error, ERR_FAIL, "%s", problem);
-	for (size_t i = 0; i < doc_len(facts); i++) {
-		const char *path = doc_str(doc_at(facts, i));
+	for (size_t i = 0; i < doc_len(facts) && i < asked->n; i++)
+		if (doc_str(doc_at(facts, i)))
+			strs_add(&listed, doc_str(doc_at(facts, i)));
+	for (size_t i = 0; i < asked->n; i++) {
+		const char *other = without_usr(asked->v[i]);
 
-		if (path && strs_has(&t->scan->asked, path) && !strs_has(&t->host->paths, path))
-			strs_add(&t->host->paths, path);
+		if (strs_has(&listed, asked->v[i]) || (other && strs_has(&listed, other)))
+			strs_add(&t->host->paths, asked->v[i]);
 	}
+	strs_finish(&listed);
 }
 
 /* Report the check's problem for each of its params. */
@@ -183,6 +198,9 @@ static int make_looks(struct scan *s, struct err *e)
 		}
 		doc_free(detect);
 	}
+	for (size_t i = 0; i < s->asked.n; i++)
+		if (without_usr(s->asked.v[i]))
+			strs_add(&s->asked, without_usr(s->asked.v[i]));
 	return rc ? -1 : detect_paths_check(&looks->checks[looks->check_count++], &s->asked, e);
 }
 
