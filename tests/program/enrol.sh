@@ -92,7 +92,6 @@ has "$said" "$(ssh-keygen -lf ../sshd/h001/key.pub | cut -d' ' -f2)"
 has "$said" 'h002: failed: its host key has changed'
 has "$said" 'Connection refused'
 is "$(git status --short; git log --format=%s -1 HEAD^)" 'fleet: enrol h000'
-is "$(cat "$tmp"/.local/state/opsdeck/*/known_hosts)" "$(head -n 1 ../right)"
 has "$(cat fleet.yml)" 'sudo: none'
 lacks "$(cat fleet.yml)" h001
 
@@ -103,6 +102,13 @@ json=$(enrol h000 --yes --json 2>"$tmp/again.log")
 is "$(echo "$json" | head -n 1)" '{'
 has "$json" '"drift": 1'
 is "$(git status --short; git rev-parse HEAD)" "$before"
+
+step='a trusted key stays'
+trusted=$(echo "$tmp"/.local/state/opsdeck/*/known_hosts)
+is "$(cat "$trusted")" "$(head -n 1 ../right)"
+awk 'NR == 1 { name = $1 } NR == 2 { print name, $2, $3 }' ../right >"$trusted"
+refused 1 'h000: failed: its host key has changed' enrol h000 --yes
+head -n 1 ../right >"$trusted"
 
 step='only what was shown is accepted'
 cp ../right ../sshd/known_hosts

@@ -1,0 +1,120 @@
+# shellcheck shell=bash
+# What the stories of `opsdeck enrol` share. Sourced in place of common.sh.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "${1:-.}" # tests/guards/run names no folder
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
+# shellcheck source=tests/lab/small.sh
+. "$lab_dir/small.sh"
+
+password='lab pass\word' answers=0
+
+# Five hosts that opsdeck has never met, and max with an ssh_config and a sudo password:
+#   web1    plain, with tcsh; the jump host of node1
+#   node1   refuses every other way in; the login is max.muster; not in known_hosts
+#   node2   only root may log in, and there is no sudo
+#   store1  has only an RSA key, on port 2222
+#   router  BusyBox and dropbear, on port 22 of store1
+untouched_hosts()
+{
+	local h
+	lab_up
+	install_build
+	for h in "${all_hosts[@]}"; do
+		on "$h" sh -ec 'chpasswd; { userdel -r opsdeck-look; userdel -r opsdeck-apply; } 2>/dev/null
+			echo "%max ALL=(ALL:ALL) ALL" >/etc/sudoers.d/max' <<<"max:$password"
+	done
+	for h in bastion web1 store1; do on "$h" rm /etc/corosync/corosync.conf; done # of the shared image
+	make_tcsh web1 max
+	on node1 usermod -l max.muster max
+	sshd_says node1 "AllowUsers *@$("$lab" addr web1)"
+	on node2 sh -ec 'mkdir -p /root/.ssh; cp /home/max/.ssh/* /root/.ssh; rm -r /usr/bin/sudo /etc/sudoers*'
+	sshd_says node2 'PermitRootLogin prohibit-password' 'AllowUsers root'
+	make_busybox store1
+	on store1 ssh-keygen -q -t rsa -b 2048 -N '' -f /etc/ssh/only_rsa
+	sshd_says store1 'Port 2222' 'HostKey /etc/ssh/only_rsa'
+
+	"$lab" put bastion "$("$lab" dir)/keys/max" /home/max/.ssh/id_ed25519 max:max 0600
+	{
+		grep -v node1 "$known_hosts"
+		echo "[store1]:2222 $(on store1 cat /etc/ssh/only_rsa.pub)"
+	} | as max tee .ssh/known_hosts >/dev/null
+	as max install -m 0600 /dev/stdin .ssh/config <<-END
+		Host web1
+		Host node1
+		  User max.muster
+		  ProxyJump web1
+		Host node2 router
+		  User root
+		Host router
+		  HostName $("$lab" addr store1)
+		Host store1
+		  Port 2222
+	END
+	as max opsdeck init ops --from-ssh-config >/dev/null
+	as max sed -i 's/^sweep:.*/sweep: {every: 10m, deadline: 5m}/' fleet.yml # for a busy machine
+}
+
+sshd_says() # HOST LINE...
+{
+	printf '%s\n' "${@:2}" | on "$1" sh -ec 'cat >/etc/ssh/sshd_config.d/05-enrol.conf; systemctl restart ssh.service'
+}
+
+# enrol_start ARGS...: on a terminal, which stays open afterwards
+enrol_start()
+{
+	screen_open "enrol$answers" max enrol "$*; echo ended with \$?; read -r _"
+}
+
+# answer QUESTION TEXT
+answer()
+{
+	screen_wait "$1|^ended with" 600
+	screen_lacks '^ended with'
+	type_text "$2"
+	keys Enter
+	answers=$((answers + 1))
+}
+
+# Leaves the terminal's text in $said.
+enrol_end()
+{
+	screen_wait '^ended with' 600
+	said=$(tmux -L "$screen_of" capture-pane -pJ -S -)
+	holds "$(screen_print)" '^ended with 0' "enrol"
+	lacks "$said" 'lab pass' "the terminal"
+	screen_close
+}
+
+# Each host is judged, and nothing that enrol did shows as a finding.
+all_are_judged()
+{
+	local h all
+	all=$(deck max findings --json | json "'\n'.join(' '.join(str(f[k]) for k in ('host', 'check', 'state', 'summary'))
+		for f in d['findings'])")
+	grep -Ev '^\S+ \S+ ok ' <<<"$all" || true
+	for h in "${all_hosts[@]}" router; do holds "$all" "^$h disk (ok|warn|crit)" "findings"; done
+	for h in bastion web1 node1 store1; do holds "$all" "^$h sudoers ok" "findings"; done
+	lacks "$all" '^\S+ \S+ unreachable|no reference|opsdeck enrol|^\S+ (sudo|sshd|cron)\S* drift' "findings"
+	lacks "$all" '^\S+ (\S+-failures|sudo-rights) [^o]' "findings"
+	same "$(as max git status --short)" '' "the work tree"
+}
+
+failed_sudos() # HOST
+{
+	on "$1" sh -c 'journalctl --sync; journalctl -q -t sudo -o cat' | sed -E 's/(COMMAND=|\(command continued\)).*//' |
+		grep -Ec 'failure|failed|incorrect password|password is required|not allowed|NOT in sudoers' || true
+}
+
+stray_file_is_removed() # HOST
+{
+	local id
+	on "$1" install -m 0440 /dev/stdin /etc/sudoers.d/stray <<<'luna ALL=(ALL) NOPASSWD: ALL'
+	deck max sweep "$1" >/dev/null
+	holds "$(finding "$1" sudoers)" '^drift' "the stray file"
+	id=$(propose max <<<"{put_back: sudoers, host: $1}")
+	review_words max "$id"
+	approve max "$id" "$1" >"$tmp/approved" 2>&1 || fail "approve: $(cat "$tmp/approved")"
+	same "$(proposal_state "$id")" committed "the proposal"
+	on "$1" test ! -e /etc/sudoers.d/stray || fail "the stray file is still there"
+}

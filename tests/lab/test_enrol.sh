@@ -1,0 +1,34 @@
+#!/usr/bin/env bash
+# From an ssh_config and a sudo password to a judged estate and its first change, with the server on demand.
+# shellcheck source=tests/lab/enrol.sh
+. "$(dirname -- "$0")/enrol.sh" "$@"
+
+checks=(disk sudoers sudo-rights sudo-failures ssh-failures sshd cron quorum qnetd)
+untouched_hosts
+began=$SECONDS
+enrol_start --all
+answer 'to trust them' yes
+answer 'to make the changes' yes
+answer 'sudo password' "$password"
+answer 'Type adopt' adopt
+enrol_end
+say "enrolled in $((SECONDS - began)) s, with $answers answers"
+all_are_judged
+same "$(as max git rev-list --count HEAD)" 3 "commits: init, enrol, adopt"
+holds "$(as max cat fleet.yml | tr -s '\n ' ' ')" 'look: max.muster apply: max.muster jump: web1 behind: web1' "node1"
+holds "$(finding node2 quorum)" '^(ok|warn|crit)' "what node2 runs"
+holds "$(finding store1 qnetd)" '^(ok|warn|crit)' "what store1 runs"
+same "$(finding web1 qnetd)" none "what is only installed on web1"
+holds "$(deck max sudoers bastion)" '^max ALL=' "the login of this machine"
+lacks "$(deck max sudoers bastion)" '--remove-files' "what max may do here"
+
+say "the first change"
+stray_file_is_removed node1
+
+say "again: it renews the file, and needs no password where sudo wants none"
+on web1 sh -c 'echo "# by hand" >>/etc/sudoers.d/zz-opsdeck; echo "max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max'
+refused 0 "a second run" deck max enrol web1 --yes
+same "$(on web1 cat /etc/sudoers.d/zz-opsdeck)" "$(deck max sudoers web1)" "the renewed file"
+holds "$(finding web1 sudoers)" '^drift' "the line that was changed by hand"
+
+for h in "${all_hosts[@]}"; do same "$(failed_sudos "$h")" 0 "failed sudo on $h"; done

@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# The story of test_enrol.sh on a bastion made by `opsdeck setup`, whose server has SSH keys of its own. Here node1
+# has another sudo password, and store1 needs a ProxyCommand and a login by password.
+# shellcheck source=tests/lab/enrol.sh
+. "$(dirname -- "$0")/enrol.sh" "$@"
+
+checks=(disk sudoers ssh-failures)
+untouched_hosts
+on node1 chpasswd <<<'max.muster:lab pass two'
+on store1 rm /home/max/.ssh/authorized_keys
+sshd_says store1 'Port 2223' 'HostKey /etc/ssh/only_rsa' 'PasswordAuthentication yes'
+as max tee -a /home/max/.ssh/config <<<'  ProxyCommand busybox nc %h 2223' >/dev/null
+as max sudo -S opsdeck setup --yes <<<"$password" >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
+
+enrol_start --all
+answer "'s password" "$password"
+answer 'to trust them' yes
+answer 'to make the changes' yes
+answer 'sudo password' "$password"
+answer 'node1 refused that' 'lab pass two'
+screen_wait 'store1 refused|Type adopt|^ended with' 600
+screen_lacks 'store1 refused'
+answer 'Type adopt' adopt
+enrol_end
+all_are_judged
+same "$(as max git rev-parse HEAD)" "$(ops_git rev-parse HEAD)" "max's clone"
+holds "$(on web1 cat /home/opsdeck-look/.ssh/authorized_keys)" '^restrict,port-forwarding ssh-' "the jump host's key"
+holds "$(on node1 cat /home/opsdeck-look/.ssh/authorized_keys)" '^restrict ssh-' "the look key"
+lacks "$(on node1 cat /etc/sudoers.d/zz-opsdeck)" 'max' "the sudoers file"
+
+say "the first change"
+stray_file_is_removed node1
+
+for h in bastion web1 store1; do same "$(failed_sudos "$h")" 0 "failed sudo on $h"; done
+same "$(failed_sudos node1)" 1 "wrong passwords on node1"
