@@ -102,12 +102,15 @@ static void write_config(const struct sshd *s, const char *extra)
 {
 	struct buf text = {0};
 
+	/* Unlike with other options, sshd may take the last MaxStartups. */
+	if (!extra || !strstr(extra, "MaxStartups"))
+		buf_adds(&text, "MaxStartups 100\n");
 	buf_addf(&text,
 		"%s\nListenAddress 127.0.0.1:%d\nHostKey %s/host\nPidFile none\n"
 		"AuthorizedKeysFile %s/login.pub\nStrictModes no\nUsePAM no\n"
 		"PasswordAuthentication no\nKbdInteractiveAuthentication no\n"
 		"PermitRootLogin prohibit-password\nPrintMotd no\nUseDNS no\n"
-		"MaxStartups 100\nLogLevel ERROR\n"
+		"LogLevel ERROR\n"
 		"SetEnv HOME=%s\n",
 		extra ? extra : "", s->port, s->dir, s->dir, s->dir);
 	write_text(s, "config", buf_str(&text));

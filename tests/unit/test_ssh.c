@@ -734,7 +734,8 @@ static void a_busy_sshd_is_waited_for(void **state)
 {
 	struct setup s;
 	struct outcome o;
-	int stranger;
+	struct transport_run *r;
+	int stranger, attempts = 0;
 	char first;
 
 	(void)state;
@@ -743,10 +744,14 @@ static void a_busy_sshd_is_waited_for(void **state)
 		close(stranger);
 		poll(NULL, 0, 10);
 	}
-	start(&s, &o, "true");
-	for (int i = 0; i < 100; i++) {
-		ahead_ms += 300;
+	r = start(&s, &o, "true");
+	/* Only the attempts of libssh2 can be counted from here. */
+	for (int i = 0; !o.done && (i < 100 || (attempts && attempts < 5)); i++) {
+		bool connecting = s.t->ops->unanswered(r);
+
+		ahead_ms += i < 100 ? 300 : 0;
 		loop_step(s.loop, 5);
+		attempts += !o.done && !connecting && s.t->ops->unanswered(r);
 	}
 	close(stranger);
 	await(&s, &o);
