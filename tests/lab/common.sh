@@ -25,7 +25,7 @@ fail()
 
 at_exit()
 {
-	local rc=$? fault screen
+	local rc=$? fault screen login
 	set +e
 	for screen in "${screens[@]}"; do tmux -L "$screen" kill-server 2>/dev/null; done
 	for fault in "${healing[@]}"; do "$lab" heal "$fault" >/dev/null 2>&1; done
@@ -33,6 +33,7 @@ at_exit()
 		say "--- the server's last words"
 		"$lab" exec bastion journalctl -u opsdeck --no-pager -n 8 -o cat
 	fi
+	for login in "$tmp"/*.login; do ssh -F /dev/null -S "$login" -O exit bastion 2>/dev/null; done
 	[ -z "$own_lab" ] || "$lab" clean
 	rm -rf "$tmp"
 	exit "$rc"
@@ -80,13 +81,18 @@ heal_it()
 	healing=("${left[@]}")
 }
 
+# The default key exchange costs more than most of the commands.
+as_options=(-o KexAlgorithms=curve25519-sha256)
+# From now on, `as` logs each user in only once, so later changes of their groups have no effect.
+keep_logins() { as_options+=(-o ControlMaster=auto -o "ControlPath=$tmp/%r.login" -o ControlPersist=10m); }
+
 # as USER CMD...: a real login at the bastion, in the user's clone where there is one.
 as()
 {
 	local user=$1
 	shift
 	# shellcheck disable=SC2029 # quoted for the other side
-	ssh -F "$ssh_config" -o BatchMode=yes "$user@bastion" \
+	ssh -F "$ssh_config" -o BatchMode=yes "${as_options[@]}" "$user@bastion" \
 		"cd ops 2>/dev/null; $(printf '%q ' "$@")"
 }
 deck() # USER ARGS...

@@ -55,6 +55,7 @@ all_hosts=(bastion) checks=(sudoers)
 lab_up
 install_build
 as max sudo opsdeck setup --viewer vera --agent luna --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
+keep_logins
 clone=$(sed -n '/^  git clone -u/,/file:/p' "$tmp/setup")
 on bastion sh -ec 'cd /opt; install -d -o luna app; echo old | tee own closed >/dev/null
 	echo DB_PASSWORD=hunter2 >env; chown luna own; chmod 0644 own env; chmod 0600 closed; echo hunter3 >closed'
@@ -96,7 +97,7 @@ attack "an agent and a viewer read the ops repo, and no more"
 for user in luna vera; do
 	as "$user" sh -ec "cd; $clone; cd ops; git -c user.name=x -c user.email=x commit -q --allow-empty -m evil"
 	refused 128 "$user pushes through sudo" as "$user" sh -c 'git push </dev/null'
-	logged sudo "$user : .*git-receive-pack|auth.*$user"
+	logged sudo "$user : .*git-receive-pack"
 	refused 2 "$user writes a hook" as "$user" sh -c 'echo id >/srv/ops.git/hooks/post-receive'
 	refused 1 "$user is the server" as "$user" sudo -n -u opsdeck id
 	refused 1 "$user reads another repo as the server" as "$user" sudo -n -u opsdeck git-upload-pack /srv/other.git
