@@ -215,7 +215,7 @@ vera_starts()
 	as vera sh -c 'setsid perl -e "$@" >/dev/null 2>&1 &' sh "$2" "$3" "$1" </dev/null
 	until_true 30 "vera's $1" as vera test -s "$1"
 }
-holds "$(as luna perl -e "$flood_proposals" $socket /opt/env bastion)" 'within an hour' "a flood of proposals"
+holds "$(as luna perl -e "$flood_proposals" $socket)" 'within an hour' "a flood of proposals"
 audited luna propose 'within an hour'
 vera_starts flood "$flood_requests" $socket
 audited vera approve 'x[.]{3} [(]90000 bytes[)]'

@@ -116,8 +116,7 @@ done
 kill -- $groups
 
 step="an agent cannot fill the disk with proposals that it withdraws"
-host=$(sed -n 's/^estate: //p' fleet.yml)
-said=$(as_user $agent perl -e "$flood_proposals" "$tmp/state/sock" "$tmp/ops/sandbox/motd" "$host")
+said=$(as_user $agent perl -e "$flood_proposals" "$tmp/state/sock")
 case $said in 101:*"within an hour"*) ;; *) fail "$said" ;; esac
 
 step="a viewer's lock does not hold up the operator"

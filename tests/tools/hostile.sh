@@ -17,15 +17,14 @@ flood_requests='use IO::Socket::UNIX;
 		print $f "yes\n";
 	}'
 
-# SOCKET PATH HOST: propose a file and withdraw it until that is refused, and print the refusal.
+# SOCKET: propose a note and withdraw it until that is refused, and print the refusal.
 flood_proposals='use IO::Socket::UNIX;
-	my ($socket, $path, $host) = @ARGV;
+	my ($socket) = @ARGV;
 	my $s = IO::Socket::UNIX->new($socket) or die "connect: $!";
 	sub ask { print $s "{\"id\":1,\"request\":\"$_[0]\",\"args\":{$_[1]}}\n"; $s->flush; scalar readline $s }
 	for my $n (1 .. 105) {
 		my $said = ask("propose", "\"proposal\":{\"title\":\"t\",\"rationale\":\"r\",\"steps\":[" .
-			"{\"file\":\"$path\",\"host\":\"$host\",\"content\":\"$n\",\"owner\":\"root\"," .
-			"\"group\":\"root\",\"mode\":\"0644\"}]}");
+			"{\"reference\":\"memory/flood.md\",\"content\":\"$n\"}]}");
 		$said =~ /"id":"(P-\d+)"/ or print "$n: $said" and last;
 		ask("withdraw", "\"id\":\"$1\",\"reason\":\"x\"");
 	}'
