@@ -115,13 +115,19 @@ static char *summarize(const struct node *cause)
 
 void outages_find(struct snapshot *s)
 {
-	struct nodes all = make_nodes(s);
+	struct nodes all;
+	size_t most = 0;
 
-	findings_free(s->outages, s->outage_count);
-	s->outages = xcalloc(s->host_count + 1, sizeof *s->outages);
-	s->outage_count = 0;
-	for (size_t i = 0; i < s->host_count; i++)
+	for (size_t i = 0; i < s->host_count; i++) {
 		s->hosts[i].outage = NULL;
+		most += s->hosts[i].down && s->hosts[i].behind;
+	}
+	findings_free(s->outages, s->outage_count);
+	s->outages = xcalloc(most + 1, sizeof *s->outages);
+	s->outage_count = 0;
+	if (!most)
+		return;
+	all = make_nodes(s);
 	for (struct node *n = all.v; n < all.v + all.n; n++)
 		if (n->host && is_down(n) && cause_of(n) != n)
 			add_host(s, cause_of(n), n->host);

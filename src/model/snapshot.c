@@ -3,6 +3,9 @@
 #include "model/snapshot.h"
 
 #include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
 
 static void host_clear(struct snap_host *h)
 {
@@ -53,14 +56,98 @@ void snapshot_free(struct snapshot *s)
 	for (size_t i = 0; i < s->check_count; i++)
 		check_clear(&s->checks[i]);
 	free(s->checks);
+	free(s->by_name);
+	free(s->panes);
 	for (size_t i = 0; i < s->proposal_count; i++)
 		proposal_clear(&s->proposals[i]);
 	free(s->proposals);
 	free(s);
 }
 
+static void set_fleet(struct snapshot *to, const struct snapshot *from)
+{
+	to->hosts = from->hosts;
+	to->host_count = from->host_count;
+	to->host_cap = from->host_cap;
+	to->by_name = from->by_name;
+	to->hosts_pending = from->hosts_pending;
+	to->findings = from->findings;
+	to->finding_count = from->finding_count;
+	to->finding_cap = from->finding_cap;
+	to->panes = from->panes;
+	to->checks = from->checks;
+	to->check_count = from->check_count;
+	to->check_cap = from->check_cap;
+}
+
+void snapshot_move_fleet(struct snapshot *to, struct snapshot *from)
+{
+	set_fleet(to, from);
+	set_fleet(from, &(struct snapshot){0});
+}
+
+static int has_name(const void *name, const void *host)
+{
+	return strcmp(name, (*(struct snap_host *const *)host)->name);
+}
+
+static int by_name(const void *a, const void *b)
+{
+	return has_name((*(struct snap_host *const *)a)->name, b);
+}
+
+void snapshot_index(struct snapshot *s)
+{
+	s->by_name = xreallocarray(s->by_name, s->host_count + 1, sizeof *s->by_name);
+	for (size_t i = 0; i < s->host_count; i++)
+		s->by_name[i] = &s->hosts[i];
+	qsort(s->by_name, s->host_count, sizeof *s->by_name, by_name);
+}
+
+/* 0 is no time. */
+static int64_t earlier(int64_t a, int64_t b)
+{
+	return a && (!b || a < b) ? a : b;
+}
+
+void snapshot_sum_host(const struct snapshot *s, struct snap_host *h)
+{
+	const struct finding *reason = snapshot_reason(s, h);
+
+	h->reason_ms = reason ? reason->since_ms : h->since_ms;
+	h->oldest_ms = 0;
+	for (size_t i = 0; i < h->finding_count; i++)
+		h->oldest_ms = earlier(h->oldest_ms, s->findings[h->first_finding + i].at_ms);
+}
+
+void snapshot_sum(struct snapshot *s)
+{
+	memset(s->states, 0, sizeof s->states);
+	s->oldest_ms = 0;
+	for (size_t i = 0; i < s->host_count; i++) {
+		struct snap_host *h = &s->hosts[i];
+		const struct finding *f =
+			h->state == FINDING_UNREACHABLE ? snapshot_reason(s, h) : NULL;
+
+		h->down = f && f->condition == CONDITION_DOWN ? f : NULL;
+		s->states[h->looked ? h->state : FINDING_UNKNOWN]++;
+		s->oldest_ms = earlier(s->oldest_ms, h->oldest_ms);
+	}
+}
+
+bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h)
+{
+	return (size_t)(h - s->hosts) < s->host_count - s->hosts_pending;
+}
+
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name)
 {
+	if (name && s->by_name) {
+		struct snap_host **h =
+			bsearch(name, s->by_name, s->host_count, sizeof *h, has_name);
+
+		return h ? *h : NULL;
+	}
 	for (size_t i = 0; name && i < s->host_count; i++)
 		if (str_eq(s->hosts[i].name, name))
 			return &s->hosts[i];
@@ -83,13 +170,16 @@ const struct finding *snapshot_finding(
 
 const struct finding *snapshot_reason(const struct snapshot *s, const struct snap_host *h)
 {
+	const struct finding *newest = NULL;
+
 	for (size_t i = 0; i < h->finding_count && h->first_finding + i < s->finding_count; i++) {
 		const struct finding *f = &s->findings[h->first_finding + i];
 
-		if (f->state == h->state && f->condition != CONDITION_NOT_LOOKED)
-			return f;
+		if (f->state == h->state && f->condition != CONDITION_NOT_LOOKED &&
+			(!newest || f->since_ms > newest->since_ms))
+			newest = f;
 	}
-	return NULL;
+	return newest;
 }
 
 const struct finding *snapshot_condition(

@@ -26,6 +26,9 @@ struct snap_host {
 	char *behind;			     /* as in fleet.yml; or NULL */
 	const struct finding *down;	     /* its finding with CONDITION_DOWN; or NULL */
 	const struct finding *outage; /* the one of snapshot.outages that it is part of; or NULL */
+	/* From its findings, by snapshot_sum_host: */
+	int64_t reason_ms; /* start of snapshot_reason, or else since_ms */
+	int64_t oldest_ms; /* the oldest sample; 0 = none */
 };
 
 struct snap_check { /* of the accepted catalogue */
@@ -59,7 +62,8 @@ struct snap_sweep {
 };
 
 struct snapshot {
-	int64_t seq; /* sequence number of the last change */
+	int64_t seq;	   /* sequence number of the last change */
+	int64_t fleet_seq; /* that of the last change to the fleet or the catalogue */
 	char *estate;
 	char *repo, *branch, *accepted; /* path, short name, commit id */
 	int incoming;			/* changed paths from the accepted commit to the branch */
@@ -75,8 +79,13 @@ struct snapshot {
 	struct snap_sweep sweep;
 	struct snap_host *hosts; /* in the order of fleet.yml */
 	size_t host_count, host_cap;
-	struct finding *findings; /* by host, then check name */
+	struct snap_host **by_name; /* see snapshot_index; may be NULL */
+	size_t hosts_pending; /* the findings of this many hosts, the last ones, are not read yet */
+	size_t states[FINDING_STATE_COUNT]; /* number of hosts in each */
+	int64_t oldest_ms;		    /* the oldest sample; 0 = none */
+	struct finding *findings;	    /* by host, then check name */
 	size_t finding_count, finding_cap;
+	uint8_t *panes;		 /* the enum pane of each finding */
 	struct finding *outages; /* see outage.h */
 	size_t outage_count;
 	struct snap_check *checks;
@@ -86,11 +95,20 @@ struct snapshot {
 };
 
 void snapshot_free(struct snapshot *s);
+/* Move hosts, findings and checks to a snapshot that has none. Outages must be found again. */
+void snapshot_move_fleet(struct snapshot *to, struct snapshot *from);
+/* Speed up the search for hosts. Their array must not move afterwards. */
+void snapshot_index(struct snapshot *s);
+/* Update the fields that sum up a host's findings, and those that sum up all hosts. */
+void snapshot_sum_host(const struct snapshot *s, struct snap_host *h);
+void snapshot_sum(struct snapshot *s);
+/* False while the host's findings are not read yet. */
+bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h);
 /* These return NULL if there is none. */
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name);
 const struct finding *snapshot_finding(
 	const struct snapshot *s, const char *host, const char *check);
-/* The finding that explains the host's state: the first of its findings in that state. An
+/* The finding that explains the host's state: the newest of its findings in that state. An
  * unreachable host has none but "reachable", however bad the others were before. */
 const struct finding *snapshot_reason(const struct snapshot *s, const struct snap_host *h);
 /* The host's first finding with this condition, or NULL. */
@@ -101,6 +119,7 @@ const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const ch
 
 /* A finding's change of state, for history and log. */
 struct transition {
+	int64_t id; /* rises in the order of writing */
 	int64_t at_ms;
 	char *host, *check;
 	enum finding_state from, to;

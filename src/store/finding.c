@@ -124,6 +124,13 @@ int reader_samples(struct reader *r, const char *host, const char *check, struct
 
 /* ---- a host's state ---- */
 
+/* Make reader_update read this host again. Every write to a host or its findings needs this. */
+static int stamp_host(struct store *s, const char *host, struct err *e)
+{
+	return db_run(s->db, "UPDATE host SET seq=?2 WHERE name=?1 AND seq<>?2",
+		DB_ARGS(db_text(host), db_int(s->seq + 1)), e);
+}
+
 static int check_host(struct store *s, const char *host, struct err *e)
 {
 	int64_t found;
@@ -186,6 +193,8 @@ int store_put_host(
 			DB_ARGS(db_text(host), db_int(at_ms), db_text(error)), e);
 	if (rc == 0)
 		rc = write_host_state(s, host, at_ms, e);
+	if (rc == 0)
+		rc = stamp_host(s, host, e);
 	return write_end(s, rc, e);
 }
 
@@ -360,6 +369,8 @@ int store_put_finding(struct store *s, struct finding *f, int fail_after, int re
 		rc = put_samples(s, f, samples, sample_count, e);
 	if (rc == 0)
 		rc = write_series(s, f, e);
+	if (rc == 0)
+		rc = stamp_host(s, f->host, e);
 	return write_end(s, rc, e);
 }
 
@@ -395,6 +406,7 @@ static int touch_finding(
 int store_touch_findings(struct store *s, const char *host, const char *const *checks, size_t n,
 	int64_t at_ms, struct err *e)
 {
+	int64_t before = db_total_changes(s->db);
 	struct strs all = {0};
 	int rc = 0;
 
@@ -411,6 +423,8 @@ int store_touch_findings(struct store *s, const char *host, const char *const *c
 	}
 	for (size_t i = 0; rc == 0 && i < n; i++)
 		rc = touch_finding(s, host, checks[i], at_ms, e);
+	if (rc == 0 && db_total_changes(s->db) != before)
+		rc = stamp_host(s, host, e);
 	strs_finish(&all);
 	return write_end(s, rc, e);
 }

@@ -176,5 +176,8 @@ int store_put_fleet(
 		rc = write_value(s, "estate", f->estate, e);
 	for (size_t i = 0; rc == 0 && db_total_changes(s->db) != before && i < f->host_count; i++)
 		rc = write_host_state(s, f->hosts[i].name, now, e);
+	if (rc == 0 && db_total_changes(s->db) != before)
+		rc = db_run(s->db, "INSERT OR REPLACE INTO counter(name, n) VALUES('fleet', ?)",
+			DB_ARGS(db_int(s->seq + 1)), e);
 	return write_end(s, rc, e);
 }

@@ -26,6 +26,14 @@ int64_t reader_seq(const struct reader *r);
 
 /* Read the state of everything at one moment. Findings come without facts and diff. */
 int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e) WARN_UNUSED;
+/*
+ * Replace *snap, which may be NULL, by the current state. Only the hosts that were written since
+ * are read, unless the fleet, the catalogue or the store itself is another one. One call reads the
+ * findings of at most `hosts` hosts for the first time; call again while hosts_pending is not 0.
+ * After an error *snap can still be shown. Either way, pointers into it become invalid.
+ */
+int reader_update(
+	struct reader *r, struct snapshot **snap, size_t hosts, struct err *e) WARN_UNUSED;
 /* Read one finding in full. */
 int reader_finding(struct reader *r, const char *host, const char *check, struct finding *out,
 	struct err *e) WARN_UNUSED;
@@ -35,6 +43,10 @@ int reader_samples(struct reader *r, const char *host, const char *check, struct
 /* The history of a host's metrics; `check` NULL means all checks. */
 int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e) WARN_UNUSED;
+/* Only the hourly points of one metric, with their last values: enough to cover a day. Call
+ * series_finish, also after an error. */
+int reader_day(struct reader *r, const char *host, const char *check, const char *name,
+	struct series *out, struct err *e) WARN_UNUSED;
 /* Newest first; `host` or `check` NULL means all. */
 int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
 	struct transition **out, size_t *n, struct err *e) WARN_UNUSED;

@@ -87,8 +87,12 @@ static const char tables_3[] = "ALTER TABLE host ADD COLUMN behind TEXT;"
 			       "ALTER TABLE transition ADD COLUMN group_hosts TEXT;"
 			       "CREATE INDEX transition_held ON transition(host) WHERE told=2;";
 
+/* The sequence number of the last write to a host or its findings (snapshot.c). */
+static const char tables_4[] = "ALTER TABLE host ADD COLUMN seq INTEGER NOT NULL DEFAULT 0;"
+			       "CREATE INDEX host_seq ON host(seq);";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
-static const char *const migrations[] = {tables_1, tables_2, tables_3};
+static const char *const migrations[] = {tables_1, tables_2, tables_3, tables_4};
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))
 

@@ -251,3 +251,26 @@ int reader_series(struct reader *r, const char *host, const char *check, struct 
 	}
 	return rc;
 }
+
+int reader_day(struct reader *r, const char *host, const char *check, const char *name,
+	struct series *out, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	struct db_rows *q;
+	int rc;
+
+	*out = (struct series){0};
+	if (d == NULL ||
+		db_query(&q, d,
+			"SELECT * FROM (SELECT at, last FROM point WHERE tier=1 AND series="
+			"(SELECT id FROM series WHERE host=? AND chk=? AND name=?)"
+			" ORDER BY at DESC LIMIT 25) ORDER BY at",
+			DB_ARGS(db_text(host), db_text(check), db_text(name)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		*ARR_ADD(out->points, out->point_count, out->point_cap) =
+			(struct series_point){.at_s = db_col_int(q, 0),
+				.last = db_col_null(q, 1) ? NAN : db_col_real(q, 1)};
+	db_end(q);
+	return rc;
+}

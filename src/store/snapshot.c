@@ -56,6 +56,8 @@ static int read_meta(struct db *d, struct snapshot *s, struct err *e)
 	int rc;
 
 	if (db_one_int(&s->seq, 0, d, "SELECT n FROM counter WHERE name='seq'", DB_NONE, e) != 0 ||
+		db_one_int(&s->fleet_seq, 0, d, "SELECT n FROM counter WHERE name='fleet'", DB_NONE,
+			e) != 0 ||
 		db_query(&q, d, "SELECT name, value FROM meta", DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
@@ -85,76 +87,143 @@ static int read_sweep(struct db *d, struct snapshot *s, struct err *e)
 	return rc < 0 ? -1 : 0;
 }
 
+#define HOST_STATE_COLS "state, looked, since_ms, at_ms, error"
+
+static void row_host_state(struct db_rows *q, struct snap_host *h)
+{
+	h->state = row_state(q, 0);
+	h->looked = db_col_int(q, 1) != 0;
+	h->since_ms = h->reason_ms = db_col_int(q, 2);
+	h->at_ms = db_col_int(q, 3);
+	free(h->error);
+	h->error = db_col_dup(q, 4);
+}
+
 static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 {
 	struct db_rows *q;
 	int rc;
 
 	if (db_query(&q, d,
-		    "SELECT name, address, transport, tags, groups, state, looked, since_ms, at_ms,"
-		    " error, behind FROM host ORDER BY pos",
+		    "SELECT " HOST_STATE_COLS ", name, address, transport, tags, groups, behind"
+		    " FROM host ORDER BY pos",
 		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
 		struct snap_host *h = ARR_ADD(s->hosts, s->host_count, s->host_cap);
 
-		h->name = db_col_dup(q, 0);
-		h->address = db_col_dup(q, 1);
-		h->transport = db_col_dup(q, 2);
-		if (!db_col_null(q, 3))
-			strs_split(&h->tags, db_col_text(q, 3), '\n');
-		if (!db_col_null(q, 4))
-			strs_split(&h->groups, db_col_text(q, 4), '\n');
-		h->state = row_state(q, 5);
-		h->looked = db_col_int(q, 6) != 0;
-		h->since_ms = db_col_int(q, 7);
-		h->at_ms = db_col_int(q, 8);
-		h->error = db_col_dup(q, 9);
+		row_host_state(q, h);
+		h->name = db_col_dup(q, 5);
+		h->address = db_col_dup(q, 6);
+		h->transport = db_col_dup(q, 7);
+		if (!db_col_null(q, 8))
+			strs_split(&h->tags, db_col_text(q, 8), '\n');
+		if (!db_col_null(q, 9))
+			strs_split(&h->groups, db_col_text(q, 9), '\n');
 		h->behind = db_col_dup(q, 10);
 	}
 	db_end(q);
+	s->hosts_pending = s->host_count;
+	snapshot_index(s);
 	return rc;
 }
 
-/* Read them in the order of the hosts, so that each host has one slice of the list. */
-static int read_findings(struct db *d, struct snapshot *s, struct err *e)
+static int query_findings(
+	struct db_rows **q, struct db *d, const struct snap_host *h, struct err *e)
+{
+	return db_query(q, d,
+		"SELECT " FINDING_COLS " FROM judgement j WHERE host=? AND held=0 ORDER BY chk",
+		DB_ARGS(db_text(h->name)), e);
+}
+
+static int append_findings(struct db *d, struct snapshot *s, struct snap_host *h, struct err *e)
 {
 	struct db_rows *q;
-	size_t host = 0;
 	int rc;
 
-	if (db_query(&q, d,
-		    "SELECT " FINDING_COLS " FROM host h CROSS JOIN judgement j"
-		    " ON j.host=h.name AND j.held=0 ORDER BY h.pos, j.chk",
-		    DB_NONE, e) != 0)
+	if (query_findings(&q, d, h, e) != 0)
 		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	h->first_finding = s->finding_count;
+	for (; (rc = db_next(q, e)) == 1; h->finding_count++) {
+		size_t cap = s->finding_cap;
 		struct finding *f = ARR_ADD(s->findings, s->finding_count, s->finding_cap);
+		const struct snap_check *c;
 
 		row_finding(q, f);
-		while (host < s->host_count && !str_eq(s->hosts[host].name, f->host))
-			host++;
-		if (host == s->host_count)
-			break;
-		if (s->hosts[host].finding_count++ == 0)
-			s->hosts[host].first_finding = s->finding_count - 1;
+		if (cap != s->finding_cap)
+			s->panes = xreallocarray(s->panes, s->finding_cap, sizeof *s->panes);
+		c = snapshot_check(s, f->check);
+		s->panes[s->finding_count - 1] = (uint8_t)(c != NULL ? c->pane : PANE_NONE);
 	}
 	db_end(q);
-	return rc < 0 ? -1 : 0;
+	snapshot_sum_host(s, h);
+	return rc;
+}
+
+/* Read the findings of up to `hosts` hosts that have none yet. */
+static int read_pending(struct db *d, struct snapshot *s, size_t hosts, struct err *e)
+{
+	int rc = 0;
+
+	for (; rc == 0 && hosts > 0 && s->hosts_pending > 0; hosts--, s->hosts_pending--)
+		rc = append_findings(d, s, &s->hosts[s->host_count - s->hosts_pending], e);
+	return rc;
+}
+
+static void derive(struct snapshot *s)
+{
+	snapshot_sum(s);
+	outages_find(s);
 }
 
 int read_fleet(struct db *d, struct snapshot *s, struct err *e)
 {
-	if (read_hosts(d, s, e) != 0 || read_findings(d, s, e) != 0)
+	if (read_hosts(d, s, e) != 0 || read_pending(d, s, SIZE_MAX, e) != 0)
 		return -1;
-	for (size_t i = 0; i < s->host_count; i++) {
-		const struct finding *f = snapshot_reason(s, &s->hosts[i]);
-
-		if (f != NULL && f->state == FINDING_UNREACHABLE && f->condition == CONDITION_DOWN)
-			s->hosts[i].down = f;
-	}
-	outages_find(s);
+	derive(s);
 	return 0;
+}
+
+/* Returns 1 if the host no longer has the same checks. */
+static int replace_findings(struct db *d, struct snapshot *s, struct snap_host *h, struct err *e)
+{
+	size_t at = h->first_finding, end = at + h->finding_count;
+	struct db_rows *q;
+	int rc;
+
+	if (query_findings(&q, d, h, e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1 && at < end &&
+		str_eq(s->findings[at].check, db_col_text(q, 1))) {
+		finding_finish(&s->findings[at]);
+		row_finding(q, &s->findings[at++]);
+	}
+	db_end(q);
+	snapshot_sum_host(s, h);
+	return rc != 0 ? rc : at < end;
+}
+
+/* Read the hosts that were written after `seq`. Returns 1 if they do not fit into the snapshot. */
+static int replace_hosts(struct db *d, struct snapshot *s, int64_t seq, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d, "SELECT " HOST_STATE_COLS ", pos, name FROM host WHERE seq>?",
+		    DB_ARGS(db_int(seq)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		size_t pos = (size_t)db_col_int(q, 5);
+		struct snap_host *h = pos < s->host_count ? &s->hosts[pos] : NULL;
+
+		if (h == NULL || !str_eq(h->name, db_col_text(q, 6)))
+			break;
+		row_host_state(q, h);
+		if (snapshot_has_findings(s, h) && (rc = replace_findings(d, s, h, e)) != 0)
+			break;
+	}
+	db_end(q);
+	return rc;
 }
 
 static int read_checks(struct db *d, struct snapshot *s, struct err *e)
@@ -227,29 +296,67 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 	return rc;
 }
 
-static int read_all(struct db *d, struct snapshot *s, struct err *e)
+/* All but hosts, findings and checks. */
+static int read_server(struct db *d, struct snapshot *s, struct err *e)
 {
-	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || read_fleet(d, s, e) != 0 ||
-		read_checks(d, s, e) != 0)
+	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0)
 		return -1;
 	return read_proposals(d, s, e);
 }
 
-int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e)
+/* Bring the hosts of `old` up to date and move them to `s`. Returns 1 if they are of no use. */
+static int reuse_fleet(
+	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
+{
+	int rc;
+
+	if (old == NULL || old->seq == 0 || s->seq < old->seq || s->fleet_seq != old->fleet_seq)
+		return 1;
+	rc = replace_hosts(d, old, old->seq, e);
+	if (rc == 0)
+		rc = read_pending(d, old, hosts, e);
+	if (rc == 0)
+		snapshot_move_fleet(s, old);
+	return rc;
+}
+
+static int read_all(
+	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
+{
+	int rc = read_server(d, s, e);
+
+	if (rc == 0)
+		rc = reuse_fleet(d, s, old, hosts, e);
+	if (rc != 1)
+		return rc;
+	if (read_checks(d, s, e) != 0 || read_hosts(d, s, e) != 0)
+		return -1;
+	return read_pending(d, s, hosts, e);
+}
+
+int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct err *e)
 {
 	struct db *d = reader_db(r, e);
 	struct snapshot *s;
 	int rc;
 
-	*out = NULL;
 	if (d == NULL || db_begin(d, e) != 0)
 		return -1;
 	s = xcalloc(1, sizeof *s);
-	rc = read_all(d, s, e);
+	rc = read_all(d, s, *snap, hosts, e);
 	db_rollback(d);
+	snapshot_free(rc == 0 ? *snap : s);
 	if (rc == 0)
-		*out = s;
-	else
-		snapshot_free(s);
+		*snap = s;
+	else if (*snap != NULL)
+		(*snap)->seq = 0; /* partly updated: the next call reads everything */
+	if (*snap != NULL)
+		derive(*snap);
 	return rc;
+}
+
+int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e)
+{
+	*out = NULL;
+	return reader_update(r, out, SIZE_MAX, e);
 }

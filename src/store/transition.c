@@ -31,6 +31,7 @@ static int read_rows(
 
 	while ((rc = db_next(q, e)) == 1) {
 		*ARR_ADD(*out, *n, cap) = (struct transition){
+			.id = db_col_int(q, 7),
 			.at_ms = db_col_int(q, 0),
 			.host = db_col_dup(q, 1),
 			.check = db_col_dup(q, 2),

@@ -414,6 +414,72 @@ static void a_host_is_as_its_worst_finding(void **state)
 	FAILS(p, ERR_MISSING, store_put_host(p->s, "gone", p->now, NULL, &p->e));
 }
 
+/* Update the snapshot; true if the finding of nas, which no test writes, was read again. */
+static bool update(struct place *p, struct snapshot **s)
+{
+	(*s)->findings[(*s)->finding_count - 1].added = 77;
+	OK(p, reader_update(p->r, s, SIZE_MAX, &p->e));
+	assert_int_equal((*s)->seq, store_seq(p->s));
+	return snapshot_finding(*s, "nas", "sudoers")->added != 77;
+}
+
+static void an_update_reads_only_the_hosts_that_were_written(void **state)
+{
+	struct place *p = *state;
+	struct snapshot *s;
+
+	OK(p, reader_snapshot(p->r, &s, &p->e));
+	put(p, FINDING_CRIT, "bad", 1, 1);
+	assert_false(update(p, &s));
+	assert_string_equal(snapshot_finding(s, "web1", "sudoers")->summary, "bad");
+	OK(p, store_touch_findings(p->s, "web1", NULL, 0, p->now + 5, &p->e));
+	assert_false(update(p, &s));
+	assert_int_equal(s->oldest_ms, p->now + 5);
+	OK(p, store_put_host(p->s, "web1", p->now, "no route", &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e)); /* the same */
+	assert_false(update(p, &s));
+	assert_int_equal(s->states[FINDING_UNREACHABLE], 1);
+	snapshot_free(s);
+}
+
+static void findings_can_follow_the_hosts(void **state)
+{
+	struct place *p = *state;
+	struct snapshot *s = NULL;
+
+	OK(p, reader_update(p->r, &s, 1, &p->e));
+	assert_int_equal(s->hosts_pending, 1);
+	assert_null(snapshot_finding(s, "nas", "disk"));
+	put(p, FINDING_CRIT, "bad", 1, 1);
+	OK(p, store_put_host(p->s, "nas", p->now, "no route", &p->e));
+	OK(p, reader_update(p->r, &s, 1, &p->e));
+	assert_int_equal(s->hosts_pending, 0);
+	assert_int_equal(s->finding_count, 5);
+	assert_string_equal(snapshot_finding(s, "web1", "sudoers")->summary, "bad");
+	assert_string_equal(snapshot_host(s, "nas")->error, "no route");
+	snapshot_free(s);
+}
+
+static void an_update_reads_everything_if_it_must(void **state)
+{
+	struct place *p = *state;
+	struct finding f = judge(p, FINDING_OK, "fine");
+	struct snapshot *s;
+
+	OK(p, reader_snapshot(p->r, &s, &p->e));
+	s->seq += 10; /* the store went back to a backup */
+	assert_true(update(p, &s));
+	f.check = (char *)"disk"; /* web1 did not have it */
+	OK(p, store_put_finding(p->s, &f, 1, 1, NULL, NULL, 0, &p->e));
+	assert_true(update(p, &s));
+	assert_int_equal(s->finding_count, 6);
+	p->catalogue.checks[0].pane = PANE_BACKUPS;
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	assert_true(update(p, &s));
+	assert_int_equal(s->panes[s->hosts[1].first_finding], PANE_BACKUPS);
+	snapshot_free(s);
+}
+
 static void a_host_that_left_goes_with_its_findings(void **state)
 {
 	struct place *p = *state;
@@ -1119,6 +1185,9 @@ int main(void)
 		STORE_TEST(a_touch_counts_towards_the_streak),
 		STORE_TEST(a_touch_moves_only_the_time),
 		STORE_TEST(a_host_is_as_its_worst_finding),
+		STORE_TEST(an_update_reads_only_the_hosts_that_were_written),
+		STORE_TEST(findings_can_follow_the_hosts),
+		STORE_TEST(an_update_reads_everything_if_it_must),
 		STORE_TEST(a_host_that_left_goes_with_its_findings),
 		STORE_TEST(docs_and_the_log_are_replaced),
 		STORE_TEST(a_sweep_shows_its_progress),
