@@ -1,5 +1,10 @@
 # Figures, no assertions:  make bench-sweep
 EXTRA_PROGRAMS += tests/bench/sweep_hosts tests/bench/delay_proxy tests/bench/judge tests/bench/store
+EXTRA_PROGRAMS += tests/bench/estate tests/bench/terminal
+tests_bench_estate_SOURCES = tests/bench/estate.c
+tests_bench_estate_LDADD = libcore.a $(CORE_LIBS)
+tests_bench_terminal_SOURCES = tests/bench/terminal.c
+tests_bench_terminal_LDADD = libcore.a $(CORE_LIBS) -lutil
 tests_bench_sweep_hosts_SOURCES = tests/bench/sweep_hosts.c
 tests_bench_sweep_hosts_LDADD = libcore.a $(CORE_LIBS)
 tests_bench_judge_SOURCES = tests/bench/judge.c tests/bench/judge_subjects.c tests/bench/judge_subjects.h
@@ -15,5 +20,8 @@ bench-judge: tests/bench/judge
 	tests/bench/judge $(srcdir)/checks 100
 bench-store: tests/bench/store
 	tests/bench/store 1000
-.PHONY: bench-sweep bench-judge bench-store
+bench-screen: tests/bench/estate tests/bench/terminal tests/screens/screen
+	$(top_srcdir)/tests/bench/screen
+.PHONY: bench-screen bench-sweep bench-judge bench-store
 CLEANFILES += tests/bench/judge tests/bench/store tests/bench/sweep_hosts tests/bench/delay_proxy
+CLEANFILES += tests/bench/estate tests/bench/terminal

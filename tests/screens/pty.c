@@ -1,7 +1,6 @@
 /*
- * Runs the cockpit on a pseudo-terminal. `pty smoke SCREEN STORE` checks that it restores the
- * terminal however it ends, at any size, with any terminal type and any input. `pty bench SCREEN
- * STORE` prints times and bytes.
+ * Runs the cockpit on a pseudo-terminal. `pty SCREEN STORE` checks that it restores the
+ * terminal however it ends, at any size, with any terminal type and any input.
  */
 #include "config.h"
 
@@ -31,7 +30,6 @@ struct run {
 	int keep; /* the slave side, to read its modes at the end */
 	struct termios before;
 	struct buf out;
-	int64_t start_us, last_us;
 };
 
 static const char *screen, *store;
@@ -70,7 +68,6 @@ static void begin(struct run *r, const char *term, const char *no_color, int w, 
 		exit(1);
 	}
 	tcgetattr(r->keep, &r->before);
-	r->start_us = r->last_us = now_us();
 	r->pid = fork();
 	if (r->pid == 0)
 		child(term, no_color, r->keep);
@@ -92,7 +89,6 @@ static void drain(struct run *r, int quiet, int most)
 		if (n <= 0)
 			return;
 		buf_add(&r->out, bytes, (size_t)n);
-		r->last_us = now_us();
 	}
 }
 
@@ -337,83 +333,11 @@ static int smoke(void)
 	return failures ? 1 : 0;
 }
 
-/* How often the process has woken up. */
-static long wakeups(pid_t pid)
-{
-	char path[64], line[128];
-	long n = 0, sum = 0;
-	FILE *f;
-
-	snprintf(path, sizeof path, "/proc/%d/status", (int)pid);
-	f = fopen(path, "r");
-	while (f && fgets(line, sizeof line, f)) {
-		if (sscanf(line, "voluntary_ctxt_switches: %ld", &n) == 1)
-			sum += n;
-	}
-	if (f)
-		fclose(f);
-	return sum;
-}
-
-static int by_value(const void *a, const void *b)
-{
-	const int64_t *x = a, *y = b;
-
-	return *x < *y ? -1 : *x > *y;
-}
-
-#define MOVES 60
-
-static void bench_size(int w, int h)
-{
-	int64_t times[MOVES], bytes[MOVES];
-	struct run r;
-	size_t before;
-	long woke;
-
-	begin(&r, "xterm-256color", NULL, w, h);
-	drain(&r, 200, 3000);
-	printf("%dx%d\n  first frame          %8.2f ms, %zu bytes (from exec)\n", w, h,
-		(double)(r.last_us - r.start_us) / 1000, r.out.len);
-	for (int i = 0; i < MOVES; i++) {
-		int64_t start;
-
-		before = r.out.len;
-		start = now_us();
-		type(&r, i / 15 % 2 ? "k" : "j", 1);
-		drain(&r, 15, 1000);
-		times[i] = r.last_us - start;
-		bytes[i] = (int64_t)(r.out.len - before);
-	}
-	qsort(times, MOVES, sizeof *times, by_value);
-	qsort(bytes, MOVES, sizeof *bytes, by_value);
-	printf("  cursor move          %8.3f ms median, %.3f ms at 95%%\n",
-		(double)times[MOVES / 2] / 1000, (double)times[MOVES * 95 / 100] / 1000);
-	printf("  bytes of a move      %8lld median, %lld at most\n", (long long)bytes[MOVES / 2],
-		(long long)bytes[MOVES - 1]);
-	before = r.out.len;
-	woke = wakeups(r.pid);
-	drain(&r, 5000, 5000);
-	printf("  idle for 5 s         %8zu bytes, %ld wake-ups\n", r.out.len - before,
-		wakeups(r.pid) - woke);
-	type(&r, "q", 1);
-	ended(&r, &(int){0});
-	finish(&r);
-}
-
-static int bench(void)
-{
-	bench_size(80, 24);
-	bench_size(120, 40);
-	bench_size(200, 60);
-	return 0;
-}
-
 int main(int argc, char **argv)
 {
-	if (argc != 4)
+	if (argc != 3)
 		return 2;
-	screen = argv[2];
-	store = argv[3];
-	return strcmp(argv[1], "bench") == 0 ? bench() : smoke();
+	screen = argv[1];
+	store = argv[2];
+	return smoke();
 }

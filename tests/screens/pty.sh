@@ -7,4 +7,4 @@ trap 'rm -rf "$tmp"' EXIT
 export LC_ALL=C.UTF-8 HOME="$tmp"
 unset XDG_CONFIG_HOME || true
 "$bin/fill_store" "$tmp/store"
-"$bin/pty" smoke "$bin/screen" "$tmp/store"
+"$bin/pty" "$bin/screen" "$tmp/store"
