@@ -1,6 +1,9 @@
 #include "config.h"
 
+#include <stdlib.h>
+
 #include "base/clock.h"
+#include "base/mem.h"
 #include "base/strs.h"
 #include "client/client.h"
 #include "cmd/cmd.h"
@@ -35,6 +38,15 @@ static void own_command(struct strs *out, const struct cmd *c)
 			strs_addf(out, "--%s=%s", option_table[place[i]].name, c->option[place[i]]);
 }
 
+/* One file for each user and store, which may belong to somebody else. Heap. */
+static char *visit_path(const struct place *place)
+{
+	char *own = place_state(place->state), *path = xasprintf("%s.visit", own);
+
+	free(own);
+	return path;
+}
+
 static int cockpit(struct cmd *c, struct err *e)
 {
 	const char *const *o = (const char *const *)c->option;
@@ -47,6 +59,7 @@ static int cockpit(struct cmd *c, struct err *e)
 		.read_only = o[OPTION_READ_ONLY],
 		.theme = o[OPTION_THEME],
 		.script = o[OPTION_SCRIPT]};
+	char *visit;
 	int rc;
 
 	if (o[OPTION_SIZE] && read_size(&spec, o[OPTION_SIZE], e))
@@ -58,7 +71,9 @@ static int cockpit(struct cmd *c, struct err *e)
 	if (o[OPTION_SCRIPT] && private_check(&c->place, e))
 		return -1;
 	own_command(&command, c);
+	spec.visit = visit = spec.script ? NULL : visit_path(&c->place);
 	rc = ui_main(&spec, e);
+	free(visit);
 	strs_finish(&command);
 	return rc;
 }

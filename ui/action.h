@@ -33,6 +33,8 @@ enum context {
 		"open the selected row")                                                           \
 	X(ENROL, "enrol", "e", IN_FINDING | IN_ENROL, OPERATOR, "enrol",                           \
 		"enrol hosts, or renew their sudo lines")                                          \
+	X(NEWS, "news", "u", IN_HOME, VIEWER, "news",                                              \
+		"list what has changed since you last looked")                                     \
 	X(DIFF, "diff", "d", IN_FINDING, VIEWER, "diff", "show what differs from the reference")   \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEWER,         \
 		"runbook", "read the runbook: what to do about it")                                \

@@ -58,6 +58,7 @@ struct rows_input app_rows_input(struct app *a, const struct subject *about)
 	return (struct rows_input){.snap = a->snap,
 		.reader = a->reader,
 		.about = about ? about : &everything,
+		.visit = &a->visit,
 		.now_ms = app_now(a)};
 }
 
@@ -162,6 +163,7 @@ struct app *app_new(const struct ui_spec *spec, struct terminal *term, struct lo
 	a->start_fd = -1;
 	a->snap = xcalloc(1, sizeof *a->snap);
 	set_host_name(a);
+	visit_begin(&a->visit, spec->visit, app_now(a));
 	theme_plain(&a->theme);
 	keymap_defaults(&a->keymap);
 	term->ops->size(term, &w, &h);
@@ -178,6 +180,7 @@ void app_free(struct app *a)
 	while (a->page_count)
 		drop_top(a);
 	doc_free(a->approval);
+	visit_end(&a->visit, a->spec->visit);
 	snapshot_free(a->snap);
 	loop_timer_del(a->age_timer);
 	loop_timer_del(a->key_timer);
@@ -196,6 +199,7 @@ void app_free(struct app *a)
 
 void app_refresh(struct app *a)
 {
+	a->refreshed_ms = app_now(a);
 	for (size_t i = 0; i < a->page_count; i++) {
 		if (a->pages[i].class->refresh)
 			a->pages[i].class->refresh(a, a->pages[i].state);

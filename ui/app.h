@@ -24,6 +24,7 @@
 #include "ui/term.h"
 #include "ui/theme.h"
 #include "ui/spec.h"
+#include "ui/visit.h"
 
 struct client;
 struct doc;
@@ -66,6 +67,8 @@ struct app {
 	struct loop_io *start_io;
 	struct loop_timer *retry_timer, *reload_timer; /* reconnects */
 	int64_t retry_ms;
+	int64_t refreshed_ms; /* of the last app_refresh */
+	struct visit visit;
 
 	/* Open pages; the first is home. */
 	struct open_page pages[PAGES_MAX];

@@ -57,6 +57,8 @@ const char *app_forbidden(struct app *a, enum action_id action)
 		return NULL;
 	if (a->spec->read_only)
 		return "this cockpit is read-only";
+	if (a->snap->hosts_pending && action != DO_FREEZE)
+		return "still reading the findings";
 	if (a->joining)
 		return "still connecting to the server";
 	if (!a->client)
@@ -89,6 +91,8 @@ bool app_offers(struct app *a, enum action_id action)
 		return rows_enrol_hosts(NULL, a->snap, s) > 0;
 	case DO_PUT_BACK:
 		return has_drift(a, s);
+	case DO_NEWS:
+		return a->visit.news.n;
 	case DO_REVIEW:
 		return p;
 	case DO_COMMIT_AGAIN:
@@ -350,6 +354,9 @@ static bool act_anywhere(struct app *a, enum action_id action)
 	case DO_FREEZE:
 		freeze(a);
 		return true;
+	case DO_NEWS:
+		app_open(a, &page_list, &(struct subject){.kind = rows_news.name});
+		return true;
 	case DO_INCOMING:
 		app_open(a, &page_incoming, NULL);
 		return true;
@@ -412,6 +419,7 @@ void app_act(struct app *a, enum action_id action)
 	const char *why = app_forbidden(a, action);
 	struct subject s;
 
+	visit_touch(&a->visit, app_now(a));
 	app_dirty(a);
 	if (why) {
 		app_error(a, "%s: %s", action_table[action].name, why);

@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/buf.h"
 #include "base/file.h"
@@ -18,13 +17,11 @@ static int draw_counts(struct app *a, int y, int least)
 {
 	static const enum finding_state order[] = {FINDING_OK, FINDING_DRIFT, FINDING_WARN,
 		FINDING_CRIT, FINDING_UNREACHABLE, FINDING_UNKNOWN};
-	size_t counts[FINDING_STATE_COUNT] = {0}, n = a->snap->host_count;
+	const size_t *counts = a->snap->states, n = a->snap->host_count;
 	struct canvas *c = &a->now;
 	char text[32];
 	int w, x, gap = c->w < 100 ? 1 : 2;
 
-	for (size_t i = 0; i < n; i++)
-		counts[a->snap->hosts[i].looked ? a->snap->hosts[i].state : FINDING_UNKNOWN]++;
 	snprintf(text, sizeof text, "%zu host%s", n, n == 1 ? "" : "s");
 	w = canvas_cells(c, text) + 3 - gap;
 	for (size_t i = 0; i < FINDING_STATE_COUNT; i++) {
@@ -76,44 +73,55 @@ static void draw_repo(struct app *a, int x, int limit)
 	canvas_fit(c, x, 0, limit, s->edits || s->incoming ? AS_WARN : AS_DIM, text);
 }
 
-/* Append a piece if it still fits into the right half of the line. */
-static bool add_fitting(struct app *a, struct buf *out, const char *piece)
+/* Append a piece if the whole then takes at most `room` columns. */
+static void add_fitting(struct app *a, struct buf *out, int room, const char *piece)
 {
-	const struct canvas *c = &a->now;
+	if (canvas_cells(&a->now, buf_str(out)) + canvas_cells(&a->now, piece) <= room)
+		buf_adds(out, piece);
+}
 
-	if (canvas_cells(c, buf_str(out)) + canvas_cells(c, piece) > c->w - c->w / 2 - 1)
-		return false;
-	buf_adds(out, piece);
-	return true;
+static bool lacks_server(const struct app *a)
+{
+	return !a->client && a->snap->on_demand;
 }
 
 static void add_sweep(struct app *a, struct draw *d, struct buf *out)
 {
 	const struct snap_sweep *sw = &a->snap->sweep;
-	char age[16], until[16], next[48];
+	char age[16];
 
-	if (sw->started_ms && !sw->ended_ms && !a->client && a->snap->on_demand) {
-		buf_adds(out, "last sweep was interrupted · no server");
-		return;
-	}
-	if (sw->started_ms && !sw->ended_ms) {
-		buf_addf(out, "checked %d of %d hosts", sw->hosts_done, sw->hosts_total);
-		return;
-	}
-	if (!sw->ended_ms) {
-		buf_adds(out, "no sweep yet");
-		return;
-	}
 	draw_age_text(d, age, sizeof age, sw->ended_ms);
-	buf_addf(out, "last sweep %s%s", age, strcmp(age, "now") == 0 ? "" : " ago");
-	if (!a->client && a->snap->on_demand) {
+	if (sw->ended_ms)
+		buf_addf(out, "last sweep %s%s", age, strcmp(age, "now") == 0 ? "" : " ago");
+	else if (!sw->started_ms)
+		buf_adds(out, "no sweep yet");
+	else if (lacks_server(a))
+		buf_adds(out, "last sweep was interrupted");
+	else
+		buf_addf(out, "checked %d of %d hosts", sw->hosts_done, sw->hosts_total);
+	if (sw->started_ms && lacks_server(a))
 		buf_adds(out, " · no server");
-	} else if (sw->next_ms) {
-		draw_until_text(d, until, sizeof until, sw->next_ms);
-		snprintf(next, sizeof next, " · next %s%s", strcmp(until, "now") == 0 ? "" : "in ",
-			until);
-		add_fitting(a, out, next);
+}
+
+/* What the header says about sweeps if there is room, most important first. */
+static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, int room)
+{
+	const struct snapshot *s = a->snap;
+	char age[16], piece[48];
+
+	if (s->oldest_ms && !s->hosts_pending) {
+		draw_age_text(d, age, sizeof age, s->oldest_ms);
+		snprintf(piece, sizeof piece, " · oldest %s", strcmp(age, "now") == 0 ? "0s" : age);
+		add_fitting(a, out, room, piece);
 	}
+	if (s->sweep.ended_ms && s->sweep.next_ms && !lacks_server(a)) {
+		draw_until_text(d, age, sizeof age, s->sweep.next_ms);
+		snprintf(piece, sizeof piece, " · next %s%s", strcmp(age, "now") == 0 ? "" : "in ",
+			age);
+		add_fitting(a, out, room, piece);
+	}
+	if (s->on_demand && a->client && a->page_count == 1)
+		add_fitting(a, out, room, " · stops when you quit");
 }
 
 static int draw_badge(struct app *a, int x, int limit, enum role_id role, const char *text)
@@ -124,25 +132,24 @@ static int draw_badge(struct app *a, int x, int limit, enum role_id role, const 
 	return canvas_fit(&a->now, x, 1, limit, role, badge) + 1;
 }
 
-/* The clock's time, or the day if it is longer ago. */
 static int draw_unpushed(struct app *a, int x, int limit)
 {
-	time_t since = (time_t)(a->snap->unpushed_ms / 1000);
-	bool today = app_now(a) - a->snap->unpushed_ms < 20 * 3600 * 1000;
-	char text[48];
-	struct tm tm;
+	char since[32], text[48];
 
-	if (!a->snap->unpushed_ms || !localtime_r(&since, &tm) ||
-		!strftime(text, sizeof text,
-			today ? "not pushed since %H:%M" : "not pushed since %Y-%m-%d", &tm))
+	if (!a->snap->unpushed_ms)
 		return x;
+	draw_since_text(since, sizeof since, a->snap->unpushed_ms, app_now(a));
+	snprintf(text, sizeof text, "not pushed %s", since);
 	return draw_badge(a, x, limit, AS_WARN, text);
 }
 
 static void add_user(struct app *a, struct buf *out)
 {
-	buf_addf(out, "%s %s%s%s", a->spec->read_only ? "viewer" : role_name(a->role), a->user,
-		a->user[0] ? "@" : "", a->host);
+	buf_adds(out, a->spec->read_only ? "viewer" : role_name(a->role));
+	if (a->user[0])
+		buf_addf(out, " %s", a->user);
+	if (!a->visit.news.n || a->now.w >= 100) /* news needs the room */
+		buf_addf(out, "%s%s", a->user[0] ? "@" : " ", a->host);
 }
 
 static void add_crumbs(struct app *a, struct buf *out)
@@ -169,7 +176,7 @@ static void add_crumbs(struct app *a, struct buf *out)
 static void draw_header(struct app *a, struct draw *d)
 {
 	struct canvas *c = &a->now;
-	struct buf left = {0}, right = {0};
+	struct buf left = {0}, news = {0}, right = {0};
 	int x, limit;
 
 	draw_repo(a, 1, draw_counts(a, 0, c->w / 2 - 8) - 1);
@@ -178,9 +185,11 @@ static void draw_header(struct app *a, struct draw *d)
 		buf_adds(&right, " · ");
 	}
 	add_sweep(a, d, &right);
-	if (a->snap->on_demand && a->client && a->page_count == 1)
-		add_fitting(a, &right, " · stops when you quit");
-	limit = canvas_right(c, c->w / 2, 1, c->w - 1, AS_DIM, buf_str(&right)) - 1;
+	limit = c->w - canvas_cells(c, buf_str(&right)) - 2;
+	if (limit < c->w / 2 - 1)
+		limit = c->w / 2 - 1;
+	if (a->page_count == 1)
+		visit_text(&news, &a->visit, d->now_ms);
 	add_crumbs(a, &left);
 	x = 1;
 	if (a->spec->read_only || (a->role == ROLE_VIEWER && !a->joining))
@@ -190,7 +199,12 @@ static void draw_header(struct app *a, struct draw *d)
 	if (a->snap->frozen)
 		x = draw_badge(a, x, limit, AS_ALARM, "FROZEN");
 	x = draw_unpushed(a, x, limit);
-	canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left));
+	x = canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left)) + 2;
+	if (news.len)
+		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&news)) + 2;
+	add_sweep_details(a, d, &right, c->w - 1 - x);
+	canvas_right(c, x < limit ? x : limit + 1, 1, c->w - 1, AS_DIM, buf_str(&right));
+	buf_finish(&news);
 	buf_finish(&left);
 	buf_finish(&right);
 }
@@ -330,6 +344,8 @@ void app_draw(struct app *a)
 	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
 	struct open_page *top = app_top(a);
 
+	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS) /* findings go stale without any news */
+		app_refresh(a);
 	a->dirty = false;
 	canvas_clear(&a->now);
 	if (a->now.w < SMALLEST_W || a->now.h < SMALLEST_H) {

@@ -19,6 +19,8 @@
 #include "ui/app.h"
 
 #define LARGE_FLEET 100 /* hosts */
+#define FIRST_HOSTS 200 /* whose findings are read before the first screen */
+#define NEXT_HOSTS 500	/* and then between two keys */
 #define RETRY_FIRST_MS 1000
 #define RETRY_MOST_MS 30000
 
@@ -46,30 +48,43 @@ static void open_reader(struct app *a)
 	}
 }
 
+/* Only the first reading comes in parts: later, rows would vanish from under the cursor. */
+static size_t hosts_to_read(const struct app *a)
+{
+	if (a->spec->script)
+		return SIZE_MAX;
+	return !a->snap->host_count ? FIRST_HOSTS : a->snap->hosts_pending ? NEXT_HOSTS : SIZE_MAX;
+}
+
+static void on_reload_due(void *arg);
+
 static void reload(struct app *a)
 {
-	struct snapshot *now = NULL;
+	int64_t announced;
 	struct err e;
+	int rc;
 
 	open_reader(a);
-	if (!a->reader || (a->snap->seq && reader_seq(a->reader) == a->snap->seq))
+	if (!a->reader)
 		return;
-	if (reader_snapshot(a->reader, &now, &e) < 0 || now->seq < reader_seq(a->reader)) {
+	announced = reader_seq(a->reader); /* first, since the server may commit at any time */
+	if (a->snap->seq && announced == a->snap->seq && !a->snap->hosts_pending)
+		return;
+	rc = reader_update(a->reader, &a->snap, hosts_to_read(a), &e);
+	if (rc < 0 || a->snap->seq < announced) {
 		/* Unreadable, or older than announced: the store was deleted and created again. */
-		snapshot_free(now);
-		now = NULL;
 		reader_close(a->reader);
 		a->reader = NULL;
 		open_reader(a);
-		if (!a->reader)
-			return;
-		if (reader_snapshot(a->reader, &now, &e) < 0) {
+		rc = a->reader ? reader_update(a->reader, &a->snap, hosts_to_read(a), &e) : -1;
+		if (rc < 0 && a->reader)
 			app_error(a, "cannot read the store: %s", e.msg);
-			return;
-		}
 	}
-	snapshot_free(a->snap);
-	a->snap = now;
+	if (rc == 0 && a->snap->hosts_pending) {
+		loop_timer_del(a->reload_timer);
+		a->reload_timer = loop_timer_add(a->loop, 1, on_reload_due, a);
+	}
+	visit_update(&a->visit, a->reader, a->snap);
 	app_refresh(a);
 }
 
@@ -81,15 +96,15 @@ static void on_reload_due(void *arg)
 	reload(a);
 }
 
-/* A sweep commits once for each host, and each reload reads all hosts. So wait a millisecond for
- * each host while a large fleet is swept. */
+/* A sweep commits once for each host, and each reload sorts all rows again. So a large fleet
+ * collects its news: for a second at 10,000 hosts. */
 static void reload_soon(struct app *a)
 {
-	if (a->snap->host_count < LARGE_FLEET || a->snap->sweep.ended_ms)
+	if (a->snap->host_count < LARGE_FLEET)
 		reload(a);
 	else if (!a->reload_timer)
-		a->reload_timer =
-			loop_timer_add(a->loop, (int64_t)a->snap->host_count, on_reload_due, a);
+		a->reload_timer = loop_timer_add(
+			a->loop, (int64_t)a->snap->host_count / 10, on_reload_due, a);
 }
 
 /* Reload after a write to store.seq, which follows every commit; ignore other files. */

@@ -3,6 +3,7 @@
 #include "ui/draw.h"
 
 #include <stdio.h>
+#include <time.h>
 
 #include "base/clock.h"
 
@@ -34,6 +35,17 @@ void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms)
 	snprintf(out, size, "%s", age);
 	if (left % 1000 + 1 < d->change_ms)
 		d->change_ms = left < 60000 ? left % 1000 + 1 : left % 60000 + 1;
+}
+
+void draw_since_text(char *out, size_t size, int64_t at_ms, int64_t now_ms)
+{
+	bool today = now_ms - at_ms < 20 * 3600 * 1000;
+	time_t at = (time_t)(at_ms / 1000);
+	struct tm tm;
+
+	if (!localtime_r(&at, &tm) ||
+		!strftime(out, size, today ? "since %H:%M" : "since %Y-%m-%d", &tm))
+		out[0] = '\0';
 }
 
 enum role_id state_role(enum finding_state s)

@@ -19,6 +19,8 @@ struct draw {
 void draw_age_text(struct draw *d, char *out, size_t size, int64_t since_ms);
 /* The time left until at_ms, as in "48s", or "now". */
 void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms);
+/* "since 23:10" in local time, or with the day if it is longer ago. */
+void draw_since_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
 enum role_id state_role(enum finding_state s);
 
 struct frame {

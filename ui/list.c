@@ -28,8 +28,22 @@ void subject_finish(struct subject *s)
 	*s = (struct subject){0};
 }
 
+/* True if the row has no strings yet. */
+static bool is_bare(const struct row *r)
+{
+	return !r->key && r->ref.describe;
+}
+
+/* Other rows belong to the one above them. */
+static bool takes_cursor(const struct row *r)
+{
+	return r->key || is_bare(r);
+}
+
 static void row_finish(struct row *r)
 {
+	if (is_bare(r))
+		return;
 	free(r->key);
 	free(r->name);
 	free(r->text);
@@ -46,11 +60,58 @@ struct row *list_add(struct list *l, const char *key)
 	return r;
 }
 
+struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells)
+{
+	struct row *r = ARR_ADD(l->rows, l->row_count, l->row_cap);
+
+	r->ref = ref;
+	l->has_text = true;
+	if ((int)name_cells > l->name_cells)
+		l->name_cells = (int)name_cells;
+	return r;
+}
+
+static char *key_of(const struct row_ref *ref)
+{
+	if (ref->host)
+		return xstrdup(ref->host->name);
+	return xasprintf("%s/%s/%s", ref->finding->host, ref->finding->check,
+		ref->item ? ref->item->name : "");
+}
+
+static bool has_key(const struct row *r, const char *key)
+{
+	char *own;
+	bool same;
+
+	if (!is_bare(r))
+		return str_eq(r->key, key);
+	if (!str_starts(key, r->ref.host ? r->ref.host->name : r->ref.finding->host))
+		return false;
+	own = key_of(&r->ref);
+	same = str_eq(own, key);
+	free(own);
+	return same;
+}
+
+struct row *list_at(struct list *l, size_t i)
+{
+	struct row *r = &l->rows[i];
+
+	if (is_bare(r)) {
+		r->key = key_of(&r->ref);
+		r->ref.describe(r, &l->input);
+	}
+	return r;
+}
+
 void list_clear(struct list *l)
 {
 	for (size_t i = 0; i < l->row_count; i++)
 		row_finish(&l->rows[i]);
 	l->row_count = 0;
+	l->name_cells = 0;
+	l->measured = l->has_text = l->has_age = false;
 }
 
 void list_finish(struct list *l)
@@ -62,6 +123,32 @@ void list_finish(struct list *l)
 	*l = (struct list){0};
 }
 
+static bool text_matches(struct list *l, const struct row *r)
+{
+	char *all = xasprintf("%s %s %s %s", r->name ? r->name : "", r->text ? r->text : "",
+		r->right ? r->right : "", r->sign ? finding_state_name(r->state) : "");
+	bool found = filter_matches(&l->filter, all);
+
+	free(all);
+	return found;
+}
+
+static bool matches(struct list *l, const struct row *r)
+{
+	struct rows_input in = l->input;
+	struct row full = *r;
+	bool found;
+
+	if (!is_bare(r))
+		return text_matches(l, r);
+	in.reader = NULL;
+	r->ref.describe(&full, &in);
+	full.ref = (struct row_ref){0};
+	found = text_matches(l, &full);
+	row_finish(&full);
+	return found;
+}
+
 static void apply_filter(struct list *l)
 {
 	size_t kept = 0;
@@ -71,13 +158,9 @@ static void apply_filter(struct list *l)
 		return;
 	for (size_t i = 0; i < l->row_count; i++) {
 		struct row *r = &l->rows[i];
-		char *all = xasprintf("%s %s %s %s", r->name ? r->name : "", r->text ? r->text : "",
-			r->right ? r->right : "", r->sign ? finding_state_name(r->state) : "");
 
-		/* A row without a key belongs to the one above it. */
-		if (r->key)
-			last_kept = filter_matches(&l->filter, all);
-		free(all);
+		if (takes_cursor(r))
+			last_kept = matches(l, r);
 		if (last_kept)
 			l->rows[kept++] = *r;
 		else
@@ -88,7 +171,7 @@ static void apply_filter(struct list *l)
 
 static void select_at(struct list *l, size_t i)
 {
-	char *key = xstrdup(l->rows[i].key);
+	char *key = xstrdup(list_at(l, i)->key);
 
 	free(l->selected);
 	l->selected = key;
@@ -101,13 +184,13 @@ static void select_near(struct list *l, size_t i)
 	if (i >= l->row_count)
 		i = l->row_count ? l->row_count - 1 : 0;
 	for (size_t k = i; k < l->row_count; k++) {
-		if (l->rows[k].key) {
+		if (takes_cursor(&l->rows[k])) {
 			select_at(l, k);
 			return;
 		}
 	}
 	for (size_t k = i; k-- > 0;) {
-		if (l->rows[k].key) {
+		if (takes_cursor(&l->rows[k])) {
 			select_at(l, k);
 			return;
 		}
@@ -116,42 +199,66 @@ static void select_near(struct list *l, size_t i)
 
 void list_settle(struct list *l)
 {
+	l->crit = false;
+	for (size_t i = 0; i < l->row_count && !l->crit; i++)
+		l->crit = l->rows[i].state == FINDING_CRIT;
 	apply_filter(l);
+	l->urgent = 0;
+	for (size_t i = 0; i < l->row_count; i++)
+		if (takes_cursor(&l->rows[i]) ? l->rows[i].state != FINDING_OK : l->urgent == i)
+			l->urgent = i + 1;
 	for (size_t i = 0; l->selected && i < l->row_count; i++) {
-		if (l->rows[i].key && strcmp(l->rows[i].key, l->selected) == 0) {
-			l->at = i;
+		if (has_key(&l->rows[i], l->selected)) {
+			select_at(l, i);
 			return;
 		}
 	}
 	select_near(l, l->selected ? l->at : 0);
 }
 
-/* Rows without a key belong to the one above and move with it. */
+struct ranked {
+	int rank;
+	int64_t age_ms;
+	size_t index;
+	struct row row;
+};
+
+static int by_rank(const void *a, const void *b)
+{
+	const struct ranked *x = a, *y = b;
+
+	if (x->rank != y->rank)
+		return y->rank - x->rank;
+	if (x->age_ms != y->age_ms)
+		return x->age_ms < y->age_ms ? 1 : -1;
+	return (x->index > y->index) - (x->index < y->index);
+}
+
+/* Most rows are ok: those only move to the end. A row without a key stays below its owner. */
 void list_sort_worst(struct list *l)
 {
-	struct row *sorted = xcalloc(l->row_count + 1, sizeof *sorted);
-	size_t n = 0;
-	int worst = 0;
+	struct ranked *bad = NULL;
+	size_t n = 0, cap = 0;
 
-	for (size_t i = 0; i < l->row_count; i++) {
-		int rank = finding_state_rank(l->rows[i].state);
+	for (size_t i = l->row_count; i-- > 0;) {
+		const struct row *owner = &l->rows[i];
 
-		worst = rank > worst ? rank : worst;
-	}
-	for (int rank = worst; rank >= 0; rank--) {
-		bool in_block = false;
-
-		for (size_t i = 0; i < l->row_count; i++) {
-			if (l->rows[i].key)
-				in_block = finding_state_rank(l->rows[i].state) == rank;
-			if (in_block)
-				sorted[n++] = l->rows[i];
-		}
+		while (owner > l->rows && !takes_cursor(owner))
+			owner--;
+		if (owner->state != FINDING_OK)
+			*ARR_ADD(bad, n, cap) =
+				(struct ranked){.rank = finding_state_rank(owner->state),
+					.age_ms = owner->age_ms,
+					.index = i,
+					.row = l->rows[i]};
+		else if (n)
+			l->rows[i + n] = l->rows[i];
 	}
 	if (n)
-		memcpy(l->rows, sorted, n * sizeof *sorted);
-	l->row_count = n;
-	free(sorted);
+		qsort(bad, n, sizeof *bad, by_rank);
+	for (size_t i = 0; i < n; i++)
+		l->rows[i] = bad[i].row;
+	free(bad);
 }
 
 const struct row *list_row(const struct list *l)
@@ -172,12 +279,12 @@ void list_move(struct list *l, long by)
 		if (at < 0 || at >= (long)l->row_count)
 			break;
 		moved += step;
-		if (l->rows[at].key)
+		if (takes_cursor(&l->rows[at]))
 			last = at;
 		else if (moved == by)
 			moved -= step; /* go on to the next row with a key */
 	}
-	if (l->rows[last].key)
+	if (takes_cursor(&l->rows[last]))
 		select_at(l, (size_t)last);
 }
 
@@ -191,20 +298,19 @@ struct widths {
 	int name, age;
 };
 
-static void measure(const struct list *l, const struct canvas *c, int w, struct widths *out)
+static void measure(struct list *l, const struct canvas *c, int w, struct widths *out)
 {
-	bool has_text = false; /* otherwise names may take the whole row */
-
-	*out = (struct widths){0};
-	for (size_t i = 0; i < l->row_count; i++) {
+	for (size_t i = 0; !l->measured && i < l->row_count; i++) {
 		const struct row *r = &l->rows[i];
 		int name = r->name && r->key ? canvas_cells(c, r->name) : 0;
 
-		out->name = name > out->name ? name : out->name;
-		out->age = r->age_ms ? 4 : out->age;
-		has_text = has_text || r->text || r->right;
+		l->name_cells = name > l->name_cells ? name : l->name_cells;
+		l->has_age = l->has_age || r->age_ms;
+		l->has_text = l->has_text || r->text || r->right;
 	}
-	if (has_text && out->name > w * 2 / 5)
+	l->measured = true;
+	*out = (struct widths){.name = l->name_cells, .age = l->has_age ? 4 : 0};
+	if (l->has_text && out->name > w * 2 / 5) /* otherwise names may take the whole row */
 		out->name = w * 2 / 5;
 }
 
@@ -256,17 +362,17 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 			canvas_fit(d->c, at.x + 1, at.y, at.x + at.w, AS_DIM, why);
 		return;
 	}
-	if (l->at < l->top)
-		l->top = l->at;
-	if (l->at >= l->top + (size_t)at.h)
-		l->top = l->at - (size_t)at.h + 1;
+	/* Scroll by half a page, so that most moves send two rows to the terminal instead of all.
+	 */
+	if (l->at < l->top || l->at >= l->top + (size_t)at.h)
+		l->top = l->at > (size_t)at.h / 2 ? l->at - (size_t)at.h / 2 : 0;
 	if (l->top + (size_t)at.h > l->row_count)
 		l->top = l->row_count > (size_t)at.h ? l->row_count - (size_t)at.h : 0;
 	measure(l, d->c, at.w, &w);
 	for (int y = 0; y < at.h && l->top + (size_t)y < l->row_count; y++) {
 		size_t i = l->top + (size_t)y;
 
-		draw_row(&l->rows[i], &w, d, at, at.y + y);
+		draw_row(list_at(l, i), &w, d, at, at.y + y);
 		if (i != l->at || !l->rows[i].key)
 			continue;
 		if (focus) {

@@ -1,6 +1,6 @@
 /*
  * A list of rows with a cursor. Rows are rebuilt from each snapshot; the cursor stays on the same
- * thing when rows move.
+ * thing when rows move. Rows of long lists only refer to the snapshot until they are shown.
  */
 #ifndef OPSDECK_UI_LIST_H
 #define OPSDECK_UI_LIST_H
@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/finding.h"
+#include "model/snapshot.h"
 #include "ui/draw.h"
 #include "ui/filter.h"
 
@@ -25,8 +25,32 @@ struct subject {
 void subject_copy(struct subject *to, const struct subject *from);
 void subject_finish(struct subject *s);
 
+struct reader;
+struct visit;
+
+struct rows_input {
+	const struct snapshot *snap;
+	struct reader *reader;	     /* NULL before the store exists */
+	const struct subject *about; /* limits the list to a host, a check or a condition */
+	const struct visit *visit;
+	int64_t now_ms;
+};
+
+struct row;
+/* Complete a row from list_add_ref. If it is only for the filter, in->reader is NULL. */
+typedef void row_describe_fn(struct row *r, const struct rows_input *in);
+
+/* A host, a finding, or a finding and one of its items; borrowed from the snapshot. */
+struct row_ref {
+	const struct snap_host *host;
+	const struct finding *finding;
+	const struct finding_item *item;
+	row_describe_fn *describe;
+};
+
 struct row {
-	char *key; /* identifies the row in the next snapshot; NULL: the cursor skips it */
+	struct row_ref ref; /* if set, the row has only state and age until list_at returns it */
+	char *key;	    /* identifies the row in the next snapshot; NULL: the cursor skips it */
 	enum finding_state state;
 	bool sign; /* show the state's sign */
 	bool dim;
@@ -45,17 +69,30 @@ struct list {
 	size_t top;
 	int height; /* in the last draw */
 	struct filter filter;
-	const char *empty; /* shown when there are no rows; may be NULL */
+	const char *empty;	 /* shown when there are no rows; may be NULL */
+	struct rows_input input; /* of the last filling */
+	/* Computed once after each filling: */
+	char summary[64]; /* for the title */
+	bool crit;	  /* a row is, even if the filter hides it */
+	bool partial;	  /* findings were still being read */
+	size_t urgent;	  /* number of rows up to the last that is not ok */
+	bool measured, has_text, has_age;
+	int name_cells;
 };
 
 /* Append a row. The key is copied; the caller sets the other fields, with strings from the heap. */
 struct row *list_add(struct list *l, const char *key);
+/* Append a row without text, whose name will take `name_cells` columns. The list must be filled
+ * again whenever the snapshot changes. */
+struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells);
+/* The row at an index, complete. */
+struct row *list_at(struct list *l, size_t i);
 /* Remove the rows, but keep the cursor and the filter. */
 void list_clear(struct list *l);
 void list_finish(struct list *l);
 /* Apply the filter and put the cursor back; call it after adding rows. */
 void list_settle(struct list *l);
-/* Sort by state, worst first; equal rows keep their order. */
+/* Sort the worst first, then the newest. Rows that are ok keep their order. */
 void list_sort_worst(struct list *l);
 /* The row with the cursor, or NULL. */
 const struct row *list_row(const struct list *l);

@@ -37,6 +37,8 @@ libui_a_SOURCES = \
 	ui/role.h \
 	ui/rows.c ui/rows.h \
 	ui/rows_enrol.c \
+	ui/rows_fleet.c \
+	ui/rows_sources.c \
 	ui/rows_store.c \
 	ui/script.c ui/script.h \
 	ui/spec.h \
@@ -45,4 +47,5 @@ libui_a_SOURCES = \
 	ui/term_ncurses.c \
 	ui/text.c ui/text.h \
 	ui/theme.c ui/theme.h \
-	ui/ui.c ui/ui.h
+	ui/ui.c ui/ui.h \
+	ui/visit.c ui/visit.h

@@ -9,6 +9,9 @@
 #include "ui/detail.h"
 
 #define PANES 6
+#define FRAME 2	     /* rows */
+#define BESIDE_W 110 /* room from which Fleet is beside the other panes, not above them */
+#define BESIDE_H 24
 #define WIDE 160 /* columns from which details are shown beside the panes */
 
 static const struct rows_source *const sources[PANES] = {
@@ -50,21 +53,73 @@ static void close_home(void *state)
 	free(h);
 }
 
-static void draw_pane(struct app *a, struct home *h, struct draw *d, size_t i, struct rect at)
+static void draw_pane(struct home *h, struct draw *d, size_t i, struct rect at)
 {
-	struct rows_input in = app_rows_input(a, NULL);
 	struct list *l = &h->panes[i];
-	struct frame f = {.focus = i == h->focus};
-	char title[96], right[64];
+	struct frame f = {.focus = i == h->focus, .right = l->summary, .bad = l->crit};
+	char title[96];
 	struct rect inside;
 
 	snprintf(title, sizeof title, "%zu %s%s%s", i + 1, sources[i]->title,
 		l->filter.text ? "  /" : "", l->filter.text ? l->filter.text : "");
-	sources[i]->summary(sources[i], &in, right, sizeof right, &f.bad);
 	f.title = title;
-	f.right = right;
 	inside = frame_draw(d->c, at, &f);
 	list_draw(l, d, inside, i == h->focus);
+}
+
+/* The height that the panes from `first` to before `end` need for all rows, or the urgent ones. */
+static int wanted(const struct home *h, size_t first, size_t end, bool all)
+{
+	size_t sum = 0;
+
+	for (size_t i = first; i < end; i++) {
+		size_t rows = all ? h->panes[i].row_count : h->panes[i].urgent;
+
+		sum += FRAME + (rows ? rows : 1);
+	}
+	return (int)sum;
+}
+
+/* Stack panes. They take rows in turn: for what is urgent, then for the rest, then empty ones. */
+static void draw_column(struct home *h, struct draw *d, size_t first, size_t end, struct rect at)
+{
+	int heights[PANES] = {0}, left = at.h;
+
+	for (int round = 0; left > 0;) {
+		int before = left;
+
+		for (size_t i = first; i < end && left > 0; i++) {
+			if (round > 1 || heights[i] < wanted(h, i, i + 1, round == 1)) {
+				heights[i]++;
+				left--;
+			}
+		}
+		round += left == before;
+	}
+	for (size_t i = first; i < end; i++) {
+		at.h = heights[i];
+		draw_pane(h, d, i, at);
+		at.y += at.h;
+	}
+}
+
+static int larger(int a, int b)
+{
+	return a > b ? a : b;
+}
+
+/* Fleet has the whole width, and at least two fifths of the height if it needs them. */
+static void draw_fleet_above(struct home *h, struct draw *d, struct rect at)
+{
+	const size_t split = 3;
+	int others = larger(wanted(h, 1, split, true), wanted(h, split, PANES, true));
+	int fleet = larger(at.h * 2 / 5, at.h - others);
+	struct rect below =
+		rect_cut_bottom(&at, larger(at.h - fleet, at.h - wanted(h, 0, 1, true)));
+
+	draw_pane(h, d, 0, at);
+	draw_column(h, d, split, PANES, rect_cut_right(&below, below.w / 2));
+	draw_column(h, d, 1, split, below);
 }
 
 static void draw_home(struct app *a, void *state, struct draw *d, struct rect at)
@@ -75,17 +130,12 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 		detail_draw(
 			a, &h->detail, d, rect_cut_right(&at, at.w * 2 / 5), &h->panes[h->focus]);
 	if (h->zoom || d->c->w < 80 || d->c->h < 24) {
-		draw_pane(a, h, d, h->focus, at);
+		draw_pane(h, d, h->focus, at);
+	} else if (at.w >= BESIDE_W && at.h >= BESIDE_H) {
+		draw_column(h, d, 1, PANES, rect_cut_right(&at, at.w * 9 / 20));
+		draw_pane(h, d, 0, at);
 	} else {
-		int top = at.h * 2 / 5;
-		int xs[] = {0, at.w / 2, at.w}, ys[] = {0, top, top + (at.h - top) / 2, at.h};
-
-		for (size_t i = 0; i < PANES; i++) {
-			int *x = &xs[i % 2], *y = &ys[i / 2];
-
-			draw_pane(a, h, d, i,
-				(struct rect){at.x + x[0], at.y + y[0], x[1] - x[0], y[1] - y[0]});
-		}
+		draw_fleet_above(h, d, at);
 	}
 }
 

@@ -35,6 +35,8 @@ static void *open_list(struct app *a, const struct subject *subject)
 	p->source = rows_source_find(subject->kind);
 	if (!p->source) /* findings with one condition */
 		p->source = &rows_findings;
+	if (p->source == &rows_news)
+		visit_list(&a->visit, app_now(a));
 	text_init(&p->detail, &a->now, 0);
 	refresh(a, p);
 	return p;
@@ -92,7 +94,6 @@ static void draw_host(struct app *a, const struct list_page *p, struct draw *d, 
 static void draw_list(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct list_page *p = state;
-	struct rows_input in = app_rows_input(a, &p->about);
 	const char *outage = p->source == &rows_fleet ? p->about.name : NULL;
 	const char *host = outage ? outage : p->about.host;
 	const char *check = p->about.check, *filter = p->list.filter.text;
@@ -103,8 +104,9 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 		host ? host : "", check ? "  " : "", check ? check : "", filter ? "  /" : "",
 		filter ? filter : "");
 	snprintf(right, sizeof right, "%zu", p->list.row_count);
-	if (p->source->summary && !outage)
-		p->source->summary(p->source, &in, right, sizeof right, &f.bad);
+	if (!outage)
+		f.right = p->list.summary;
+	f.bad = p->list.crit && p->source != &rows_history && p->source != &rows_audit;
 	if (d->c->w >= WIDE)
 		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w * 2 / 5), &p->list);
 	at = frame_draw(d->c, at, &f);

@@ -11,37 +11,24 @@
 #include "base/strs.h"
 #include "model/outage.h"
 
-const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,
-	&rows_backups, &rows_containers, &rows_proposals, &rows_findings, &rows_checks,
-	&rows_runbooks, &rows_memory, &rows_references, &rows_log, &rows_audit, &rows_history,
-	&rows_enrol, NULL};
-
-bool rows_is_named(const char *name, const char *aliases, const char *word)
-{
-	struct strs all = {0};
-	bool named;
-
-	strs_split(&all, aliases, ' ');
-	named = str_eq(name, word) || strs_has(&all, word);
-	strs_finish(&all);
-	return named;
-}
-
-const struct rows_source *rows_source_find(const char *word)
-{
-	for (size_t i = 0; rows_sources[i]; i++) {
-		if (rows_is_named(rows_sources[i]->name, rows_sources[i]->aliases, word))
-			return rows_sources[i];
-	}
-	return NULL;
-}
-
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
+	if (l->partial && !l->at) { /* stay on top while worse rows arrive */
+		free(l->selected);
+		l->selected = NULL;
+	}
 	list_clear(l);
-	l->empty = source->empty;
+	l->input = *in;
+	l->partial = in->snap->hosts_pending;
+	l->empty = l->partial ? "reading ..." : source->empty;
 	source->rows(l, source, in);
 	list_settle(l);
+	if (l->partial)
+		snprintf(l->summary, sizeof l->summary, "reading");
+	else if (source->summary)
+		source->summary(source, in, l->summary, sizeof l->summary);
+	else
+		snprintf(l->summary, sizeof l->summary, "%zu", l->row_count);
 }
 
 /* ---- findings ---- */
@@ -67,36 +54,47 @@ static const char *summary_of(const struct finding *f, int64_t now_ms)
 	return str_empty(f->summary) ? finding_state_name(f->state) : f->summary;
 }
 
-/* Add a row for a finding, or for one item of it if item is not NULL. */
-static struct row *add_finding(
-	struct list *l, const struct finding *f, const struct finding_item *item, int64_t now_ms)
+/* Add a row without text for a finding, or for one item of it if item is not NULL. */
+static void refer_to(struct list *l, const struct finding *f, const struct finding_item *item,
+	size_t cells, row_describe_fn *describe)
 {
+	struct row *r = list_add_ref(
+		l, (struct row_ref){.finding = f, .item = item, .describe = describe}, cells);
 	enum finding_state state = item ? item->state : f->state;
-	const char *summary = summary_of(f, now_ms);
-	char *key = xasprintf("%s/%s/%s", f->host, f->check, item ? item->name : "");
-	struct row *r = list_add(l, key);
 
-	free(key);
+	r->state = current_state(f, state, l->input.now_ms);
+	r->age_ms = state == FINDING_OK ? f->at_ms : f->since_ms;
+}
+
+static void describe_finding(struct row *r, const struct rows_input *in)
+{
+	const struct finding *f = r->ref.finding;
+	const struct finding_item *item = r->ref.item;
+	const char *summary = summary_of(f, in->now_ms);
+
 	r->sign = true;
-	r->state = current_state(f, state, now_ms);
-	r->stale = is_stale(f, now_ms);
+	r->stale = is_stale(f, in->now_ms);
 	r->dim = f->condition == CONDITION_NOT_LOOKED;
 	r->name = xstrdup(f->host);
 	r->text = item ? xasprintf("%s  %s", item->name, item->text ? item->text : "")
 		       : xstrdup(summary);
-	r->age_ms = state == FINDING_OK ? f->at_ms : f->since_ms;
 	r->subject.host = xstrdup(f->host);
 	r->subject.check = xstrdup(f->check);
 	if (item && !str_empty(item->text))
 		summary = item->text;
 	r->status = xasprintf("%s on %s: %s", item ? item->name : f->check, f->host, summary);
-	return r;
 }
 
-/* Its row leads to the list of the hosts that are down. */
-static struct row *add_outage(struct list *l, const struct finding *o, const struct rows_input *in)
+/* Add a complete row, which the caller may change. */
+static struct row *add_finding(struct list *l, const struct finding *f)
 {
-	struct row *r = add_finding(l, o, NULL, in->now_ms);
+	refer_to(l, f, NULL, 0, describe_finding);
+	return list_at(l, l->row_count - 1);
+}
+
+struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in)
+{
+	struct row *r = add_finding(l, o);
 
 	free(r->status);
 	r->status = xasprintf("%s: %s", o->host, o->summary);
@@ -116,6 +114,30 @@ static bool is_about(const struct subject *about, const struct finding *f)
 	       (!about->check || str_eq(about->check, f->check));
 }
 
+/* The name leaves out what all rows of the list share. */
+static void name_finding(struct row *r, const struct subject *about)
+{
+	const struct finding *f = r->ref.finding;
+
+	if (about->check)
+		return;
+	free(r->name);
+	r->name = about->host ? xstrdup(f->check) : xasprintf("%s  %s", f->host, f->check);
+}
+
+static size_t name_cells(const struct finding *f, const struct subject *about)
+{
+	if (about->check)
+		return strlen(f->host);
+	return strlen(f->check) + (about->host ? 0 : strlen(f->host) + 2);
+}
+
+static void describe_named(struct row *r, const struct rows_input *in)
+{
+	describe_finding(r, in);
+	name_finding(r, in->about);
+}
+
 static void finding_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -126,16 +148,13 @@ static void finding_rows(
 	(void)source;
 	for (size_t i = 0; all[i]; i++) {
 		const struct finding *f = all[i];
-		struct row *r;
 
 		if (!is_about(about, f))
 			continue;
-		r = f == outage_named(in->snap, f->host) ? add_outage(l, f, in)
-							 : add_finding(l, f, NULL, in->now_ms);
-		if (about->check)
-			continue;
-		free(r->name);
-		r->name = about->host ? xstrdup(f->check) : xasprintf("%s  %s", f->host, f->check);
+		if (i < in->snap->outage_count && f == &in->snap->outages[i])
+			name_finding(rows_add_outage(l, f, in), about);
+		else
+			refer_to(l, f, NULL, name_cells(f, about), describe_named);
 	}
 	free(all);
 	list_sort_worst(l);
@@ -148,104 +167,6 @@ const struct rows_source rows_findings = {
 	.empty = "no findings",
 	.help = "all findings of all hosts",
 	.rows = finding_rows,
-};
-
-/* ---- hosts ---- */
-
-static int count_bad(const struct snapshot *s, const struct snap_host *h)
-{
-	int bad = 0;
-
-	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++)
-		bad += s->findings[i].state != FINDING_OK &&
-		       s->findings[i].condition != CONDITION_NOT_LOOKED;
-	return bad;
-}
-
-static void describe_host(struct row *r, const struct snapshot *s, const struct snap_host *h)
-{
-	int bad = count_bad(s, h);
-	const struct finding *worst = bad ? snapshot_reason(s, h) : NULL;
-	const struct finding *unseen = snapshot_condition(s, h, CONDITION_NO_SUDO);
-
-	if (!h->looked) {
-		r->text = xstrdup("not checked yet");
-		r->status = xasprintf("%s: not checked yet; e enrols it", h->name);
-	} else if (h->state == FINDING_UNREACHABLE) {
-		r->text = xstrdup(h->error ? h->error : "unreachable");
-		r->status = xasprintf("%s is unreachable: %s", h->name, r->text);
-	} else if (!worst && unseen) {
-		r->text = xasprintf("%zu checks, without sudo", h->finding_count);
-		r->status = xasprintf("%s: %s", h->name, unseen->summary);
-	} else if (!worst) {
-		r->text = xasprintf(
-			"%zu check%s", h->finding_count, h->finding_count == 1 ? "" : "s");
-		r->status = xasprintf("%s: all %zu checks are ok", h->name, h->finding_count);
-	} else {
-		r->text = xstrdup(str_empty(worst->summary) ? worst->check : worst->summary);
-		r->right = bad > 1 ? xasprintf("+%d", bad - 1) : NULL;
-		r->status = xasprintf("%s on %s: %s", worst->check, h->name,
-			str_empty(worst->summary) ? finding_state_name(worst->state)
-						  : worst->summary);
-	}
-}
-
-/* True if the host is `name`, is behind it, or is down because of it; or if `name` is NULL. */
-static bool depends_on(const struct snap_host *h, const char *name)
-{
-	return !name || str_eq(h->name, name) || str_eq(h->behind, name) ||
-	       (h->outage && str_eq(h->outage->host, name));
-}
-
-static void host_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
-{
-	const struct snapshot *s = in->snap;
-	const char *only = in->about ? in->about->name : NULL;
-	bool fold = !only && !l->filter.text;
-
-	(void)source;
-	for (size_t i = 0; fold && i < s->outage_count; i++)
-		add_outage(l, &s->outages[i], in);
-	for (size_t i = 0; i < s->host_count; i++) {
-		const struct snap_host *h = &s->hosts[i];
-		struct row *r;
-
-		if ((fold && h->outage) || !depends_on(h, only))
-			continue;
-		r = list_add(l, h->name);
-		r->sign = true;
-		r->state = h->looked ? h->state : FINDING_UNKNOWN;
-		r->name = xstrdup(h->name);
-		r->subject.host = xstrdup(h->name);
-		r->age_ms = !h->looked ? 0 : h->state == FINDING_OK ? h->at_ms : h->since_ms;
-		r->dim = !h->looked;
-		for (size_t k = 0; h->looked && k < h->finding_count; k++)
-			r->stale |= is_stale(&s->findings[h->first_finding + k], in->now_ms);
-		describe_host(r, s, h);
-	}
-	list_sort_worst(l);
-}
-
-static void host_summary(const struct rows_source *source, const struct rows_input *in, char *out,
-	size_t size, bool *bad)
-{
-	(void)source;
-	for (size_t i = 0; i < in->snap->host_count; i++) {
-		enum finding_state state = in->snap->hosts[i].state;
-
-		*bad |= state == FINDING_CRIT || state == FINDING_UNREACHABLE;
-	}
-	snprintf(out, size, "%zu", in->snap->host_count);
-}
-
-const struct rows_source rows_fleet = {
-	.name = "fleet",
-	.aliases = "hosts f",
-	.title = "Fleet",
-	.empty = "fleet.yml lists no hosts",
-	.help = "all hosts, worst first",
-	.rows = host_rows,
-	.summary = host_summary,
 };
 
 /* ---- drift ---- */
@@ -306,7 +227,7 @@ void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct 
 static void add_drift(struct list *l, const struct finding *const *group, size_t n, int64_t now_ms)
 {
 	const struct finding *f = group[0];
-	struct row *r = add_finding(l, f, NULL, now_ms);
+	struct row *r = add_finding(l, f);
 
 	free(r->text);
 	r->text = xstrdup(f->check);
@@ -380,8 +301,8 @@ static void drift_rows(
 		add_condition(l, s, i);
 }
 
-static void drift_summary(const struct rows_source *source, const struct rows_input *in, char *out,
-	size_t size, bool *bad)
+static void drift_summary(
+	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
 	size_t hosts = 0;
 	const char *last = "";
@@ -397,7 +318,6 @@ static void drift_summary(const struct rows_source *source, const struct rows_in
 		hosts += !str_eq(f->host, last);
 		last = f->host;
 	}
-	*bad = hosts > 0;
 	if (hosts)
 		snprintf(out, size, "%zu host%s", hosts, hosts == 1 ? "" : "s");
 	else
@@ -418,9 +338,7 @@ const struct rows_source rows_drift = {
 
 static bool in_pane(const struct rows_source *source, const struct snapshot *s, size_t finding)
 {
-	const struct snap_check *c = snapshot_check(s, s->findings[finding].check);
-
-	return c && c->pane == source->pane;
+	return s->panes[finding] == source->pane;
 }
 
 /* One row for each item, or for the finding itself if it has none. */
@@ -432,15 +350,15 @@ static void item_rows(struct list *l, const struct rows_source *source, const st
 		if (!in_pane(source, in->snap, i))
 			continue;
 		for (size_t k = 0; k < f->item_count; k++)
-			add_finding(l, f, &f->items[k], in->now_ms);
+			refer_to(l, f, &f->items[k], strlen(f->host), describe_finding);
 		if (!f->item_count)
-			add_finding(l, f, NULL, in->now_ms);
+			refer_to(l, f, NULL, strlen(f->host), describe_finding);
 	}
 	list_sort_worst(l);
 }
 
-static void item_summary(const struct rows_source *source, const struct rows_input *in, char *out,
-	size_t size, bool *bad)
+static void item_summary(
+	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
 	size_t counts[FINDING_STATE_COUNT] = {0}, all = 0, wrong;
 
@@ -456,7 +374,6 @@ static void item_summary(const struct rows_source *source, const struct rows_inp
 			counts[current_state(f, f->state, in->now_ms)]++;
 	}
 	wrong = all - counts[FINDING_OK] - counts[FINDING_UNKNOWN];
-	*bad = wrong > 0;
 	if (wrong)
 		snprintf(out, size, "%zu %s", wrong, source->wrong);
 	else if (counts[FINDING_UNKNOWN])
@@ -535,7 +452,7 @@ static void quorum_rows(
 			continue;
 		if (last && f->condition == CONDITION_NONE && is_same_cluster(last, f))
 			continue;
-		r = add_finding(l, f, NULL, in->now_ms);
+		r = add_finding(l, f);
 		r->dim |= r->stale;
 		add_nodes(l, f);
 		last = f;

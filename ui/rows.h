@@ -9,15 +9,6 @@
 #include "model/snapshot.h"
 #include "ui/list.h"
 
-struct reader;
-
-struct rows_input {
-	const struct snapshot *snap;
-	struct reader *reader;	     /* NULL before the store exists */
-	const struct subject *about; /* limits the list to a host, a check or a condition */
-	int64_t now_ms;
-};
-
 struct rows_source {
 	const char *name;    /* as typed after ":" */
 	const char *aliases; /* separated by blanks */
@@ -25,10 +16,9 @@ struct rows_source {
 	const char *empty; /* shown instead of rows */
 	const char *help;
 	void (*rows)(struct list *l, const struct rows_source *source, const struct rows_input *in);
-	/* Write the text on the right of the title, and set *bad if a row needs attention. NULL:
-	 * the number of rows. */
+	/* Write the text on the right of the title. NULL: the number of rows. */
 	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
-		size_t size, bool *bad);
+		size_t size);
 	enum pane pane;		  /* of checks; used by the pane lists ... */
 	const char *good, *wrong; /* ... with the words of their summary */
 	const char *document;	  /* kind of document, for lists of documents */
@@ -36,7 +26,7 @@ struct rows_source {
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
 	rows_proposals, rows_findings, rows_checks, rows_runbooks, rows_memory, rows_references,
-	rows_log, rows_audit, rows_history, rows_enrol;
+	rows_log, rows_audit, rows_history, rows_news, rows_enrol;
 
 /* All lists, NULL-terminated. */
 extern const struct rows_source *const rows_sources[];
@@ -47,6 +37,8 @@ bool rows_is_named(const char *name, const char *aliases, const char *word);
 
 /* Refill a list, keeping its cursor and filter. */
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
+/* Add the row of an outage, which leads to the list of the hosts that are down. */
+struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in);
 /* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
 /* What a condition is called in lists; NULL if it has no row of its own. */

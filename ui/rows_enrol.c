@@ -38,9 +38,10 @@ static bool is_meant(
 
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about)
 {
-	size_t n = 0;
+	const struct snap_host *only = snapshot_host(s, about->host);
+	size_t n = 0, first = only ? (size_t)(only - s->hosts) : 0;
 
-	for (size_t i = 0; i < s->host_count; i++) {
+	for (size_t i = first; i < (only ? first + 1 : s->host_count); i++) {
 		if (!is_meant(s, &s->hosts[i], about))
 			continue;
 		n++;
@@ -101,11 +102,10 @@ static void enrol_rows(
 	list_sort_worst(l);
 }
 
-static void enrol_summary(const struct rows_source *source, const struct rows_input *in, char *out,
-	size_t size, bool *bad)
+static void enrol_summary(
+	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
 	(void)source;
-	(void)bad;
 	snprintf(out, size, "%zu of %zu to do", count_lacking(in->snap), in->snap->host_count);
 }
 

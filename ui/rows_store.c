@@ -10,6 +10,7 @@
 #include "base/strs.h"
 #include "store/read.h"
 #include "ui/rows.h"
+#include "ui/visit.h"
 
 #define ROWS_MAX 500 /* newest records shown; the command line shows all */
 
@@ -86,8 +87,8 @@ static void proposal_rows(
 	}
 }
 
-static void proposal_summary(const struct rows_source *source, const struct rows_input *in,
-	char *out, size_t size, bool *bad)
+static void proposal_summary(
+	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
 	size_t waiting = 0, stuck = 0;
 
@@ -98,7 +99,6 @@ static void proposal_summary(const struct rows_source *source, const struct rows
 		stuck += is_stuck(s);
 		waiting += proposal_state_waits(s) && !is_stuck(s);
 	}
-	*bad = stuck > 0;
 	if (stuck && waiting)
 		snprintf(out, size, "%zu stuck, %zu waiting", stuck, waiting);
 	else if (stuck)
@@ -286,17 +286,8 @@ const struct rows_source rows_audit = {
 	.rows = audit_rows,
 };
 
-static void history_rows(
-	struct list *l, const struct rows_source *source, const struct rows_input *in)
+static void add_transitions(struct list *l, const struct transition *rows, size_t n)
 {
-	struct transition *rows = NULL;
-	size_t n = 0;
-	struct err e;
-
-	(void)source;
-	if (!in->reader || reader_transitions(in->reader, in->about->host, in->about->check,
-				   ROWS_MAX, &rows, &n, &e) < 0)
-		return;
 	for (size_t i = 0; i < n; i++) {
 		const char *summary = rows[i].summary ? rows[i].summary : "";
 		char *key = xasprintf(
@@ -315,6 +306,20 @@ static void history_rows(
 		r->subject.check = xstrdup(rows[i].check);
 		r->status = xstrdup(summary);
 	}
+}
+
+static void history_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	struct transition *rows = NULL;
+	size_t n = 0;
+	struct err e;
+
+	(void)source;
+	if (!in->reader || reader_transitions(in->reader, in->about->host, in->about->check,
+				   ROWS_MAX, &rows, &n, &e) < 0)
+		return;
+	add_transitions(l, rows, n);
 	transitions_free(rows, n);
 }
 
@@ -325,4 +330,33 @@ const struct rows_source rows_history = {
 	.empty = "no finding has changed its state yet",
 	.help = "changes of state, newest first",
 	.rows = history_rows,
+};
+
+static void news_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	struct news news = news_read(in->reader, in->snap, in->visit->listed);
+
+	(void)source;
+	add_transitions(l, news.v, news.n);
+	list_sort_worst(l);
+	if (news.cut)
+		list_add(l, NULL)->text = xstrdup("older changes are left out");
+	news_finish(&news);
+}
+
+static void news_summary(
+	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
+{
+	(void)source;
+	draw_since_text(out, size, in->visit->listed.at_ms, in->now_ms);
+}
+
+const struct rows_source rows_news = {
+	.name = "news",
+	.aliases = "new",
+	.title = "News",
+	.empty = "nothing has changed since you last looked",
+	.help = "what has changed since you last looked, worst first",
+	.rows = news_rows,
+	.summary = news_summary,
 };

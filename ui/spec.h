@@ -14,6 +14,7 @@ struct ui_spec {
 	const struct client_start *start; /* how to start a server; NULL: never start one */
 	const struct strs *command; /* opsdeck, with the options that name this estate; or NULL */
 	bool read_only;		    /* send no request that changes anything, and start no server */
+	const char *visit;	    /* file that remembers the last visit; may be NULL */
 	const char *theme;	    /* NULL: the one in config.yml, otherwise "dark" */
 	const char *script;	    /* file of actions, for tests; NULL: interactive */
 	int width, height;	    /* screen size for the script */

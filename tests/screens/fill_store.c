@@ -54,6 +54,8 @@ static const struct {
 	{"backups", "Backups", "backups", PANE_BACKUPS, "nas pve1 dns1 db1"},
 	{"containers", "Containers", "containers", PANE_CONTAINERS, "media web1 app1"},
 	{"disk", "Disk space and inodes", "disk", PANE_NONE, NULL},
+	{"load", "Load", "load", PANE_NONE, "web2 web3"},
+	{"memory", "Memory", "memory", PANE_NONE, "web2 web3"},
 	{"ports", "Listening ports", "ports", PANE_NONE, NULL},
 	{"quorum", "Cluster quorum", "quorum", PANE_QUORUM, "pve1 pve2"},
 	{"reachable", "Reachable over SSH", "reachable", PANE_NONE, NULL},
@@ -298,6 +300,26 @@ static void put_disk(struct fill *f)
 	put(f, &x, DAY, NULL, 0);
 }
 
+static void put_metric(struct fill *f, const char *host, const char *check, const char *name,
+	double value, int64_t age)
+{
+	struct finding x = {.host = xstrdup(host), .check = xstrdup(check)};
+
+	*ARR_ADD(x.metrics, x.metric_count, x.metric_cap) =
+		(struct metric){.name = xstrdup(name), .unit = xstrdup("ratio"), .value = value};
+	put(f, &x, age, NULL, 0);
+}
+
+static void put_healthy(struct fill *f)
+{
+	put_metric(f, "web2", "load", "load1", 0.4, HOUR);
+	put_metric(f, "web2", "memory", "memory", 0.61, HOUR);
+	for (int i = 3; i > 0; i--)
+		put_metric(f, "web2", "disk", "disk /", 0.73 - 0.02 * i, (7 * i - 6) * HOUR);
+	put_simple(f, "web3", "load", FINDING_WARN, "load is 9", 20 * HOUR);
+	put_metric(f, "web3", "load", "load1", 1.3, HOUR);
+}
+
 static void fill_findings(struct fill *f)
 {
 	struct err e;
@@ -313,6 +335,7 @@ static void fill_findings(struct fill *f)
 	}
 	put_panes(f);
 	put_disk(f);
+	put_healthy(f);
 	put_simple(
 		f, "nas", "disk", FINDING_CRIT, "tank is DEGRADED: 1 of 6 disks is gone", 2 * HOUR);
 	put_sudoers(f, "web1", 4 * MINUTE);

@@ -1,7 +1,7 @@
 /*
  * Runs the cockpit over an existing store without starting a server, for tests and benchmarks.
  * Usage: screen [--script FILE --size WxH --now TIME] [--socket PATH] [--theme NAME]
- * [--read-only] DIR
+ * [--read-only] [--visit FILE] DIR
  */
 #include "config.h"
 
@@ -17,7 +17,8 @@ int main(int argc, char **argv)
 	static const struct option options[] = {{"script", required_argument, NULL, 's'},
 		{"size", required_argument, NULL, 'z'}, {"now", required_argument, NULL, 'n'},
 		{"socket", required_argument, NULL, 'k'}, {"theme", required_argument, NULL, 't'},
-		{"read-only", no_argument, NULL, 'r'}, {NULL, 0, NULL, 0}};
+		{"visit", required_argument, NULL, 'v'}, {"read-only", no_argument, NULL, 'r'},
+		{NULL, 0, NULL, 0}};
 	struct ui_spec spec = {.width = 80, .height = 24, .host = "bastion"};
 	struct err e = {0};
 	int c;
@@ -33,6 +34,8 @@ int main(int argc, char **argv)
 			spec.socket = optarg;
 		else if (c == 't')
 			spec.theme = optarg;
+		else if (c == 'v')
+			spec.visit = optarg;
 		else if (c == 'r')
 			spec.read_only = true;
 		else if (c == '?')

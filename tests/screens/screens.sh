@@ -15,9 +15,13 @@ run() { # script, size
 	out=$tmp/$1.$2
 	mkdir -p "$out"
 	"$bin/fill_store" "$out/store"
+	if [ "$1" = news ]; then
+		echo quit >"$out/script"
+		"$bin/screen" --script "$out/script" --now 2026-11-21T23:10:00Z --visit "$out/visit" "$out/store"
+	fi
 	"$bin/play_server" "$out/store" "$out/sock" "$1"
 	if ! (cd "$out" && "$bin/screen" --script "$dir/$1.script" --size "$2" --now $now \
-		--socket "$out/sock" --theme dark "$out/store"); then
+		--socket "$out/sock" --visit "$out/visit" --theme dark "$out/store"); then
 		echo "FAIL $1 at $2"
 		exit 1
 	fi
@@ -40,6 +44,7 @@ fi
 for size in 80x24 120x40 200x60; do
 	run browse $size
 	run approve $size
+	run news $size
 done
 run small 80x24
 run keys 80x24

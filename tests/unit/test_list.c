@@ -86,6 +86,33 @@ static void the_worst_stand_first(void **state)
 	list_finish(&l);
 }
 
+static void describe(struct row *r, const struct rows_input *in)
+{
+	(void)in;
+	r->name = xstrdup(r->ref.host->name);
+}
+
+static void references_get_their_text_when_needed(void **state)
+{
+	const struct snap_host hosts[] = {
+		{.name = (char *)"a"}, {.name = (char *)"ab"}, {.name = (char *)"c"}};
+	struct list l = {.selected = xstrdup("ab")};
+
+	(void)state;
+	for (size_t i = 0; i < 3; i++)
+		list_add_ref(&l, (struct row_ref){.host = &hosts[i], .describe = describe}, 2)
+			->age_ms = (int64_t)i;
+	l.rows[0].state = l.rows[2].state = FINDING_WARN;
+	list_sort_worst(&l);
+	list_settle(&l);
+	assert_int_equal(l.at, 2);
+	assert_string_equal(list_row(&l)->name, "ab");
+	assert_null(l.rows[0].name);
+	assert_string_equal(list_at(&l, 0)->name, "c"); /* the newer warning */
+	assert_false(l.crit);
+	list_finish(&l);
+}
+
 static void filters(void **state)
 {
 	static const struct {
@@ -161,6 +188,7 @@ int main(void)
 		cmocka_unit_test(the_cursor_follows_the_thing),
 		cmocka_unit_test(rows_without_a_key_are_skipped),
 		cmocka_unit_test(the_worst_stand_first),
+		cmocka_unit_test(references_get_their_text_when_needed),
 		cmocka_unit_test(filters),
 		cmocka_unit_test(a_filter_keeps_the_cursor),
 		cmocka_unit_test(typed_text_is_edited),
