@@ -82,7 +82,16 @@ static int check_secrets(const struct proposal *p, struct err *e)
 	for (size_t i = 0; rc == 0 && i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		if (s->content && !s->secret)
+		/* The view would show such a line as unchanged, and the password would become a
+		 * word that everybody can read. */
+		if (s->kind == STEP_FILE && s->content &&
+			secret_has_placeholder(s->content, s->content_len))
+			rc = err_set(e, ERR_INPUT,
+				"%.300s: the content has a [secret-...] placeholder, which would "
+				"overwrite the real value: manage the file as secret, and give its "
+				"real content",
+				s->path);
+		else if (s->content && !s->secret)
 			rc = secret_scan(s->path, s->content, s->content_len, e);
 	}
 	return rc;

@@ -349,3 +349,14 @@ int secret_scan(const char *where, const char *s, size_t n, struct err *e)
 
 	return n ? scan_text(&c) : 0;
 }
+
+bool secret_has_placeholder(const char *s, size_t n)
+{
+	const size_t mark = strlen(token_mark);
+
+	for (size_t i = 0; i + mark + TOKEN_HEX < n; i++)
+		if (!memcmp(s + i, token_mark, mark) && s[i + mark + TOKEN_HEX] == ']' &&
+			strspn(s + i + mark, "0123456789abcdef") == TOKEN_HEX)
+			return true;
+	return false;
+}

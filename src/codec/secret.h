@@ -5,6 +5,7 @@
 #ifndef OPSDECK_CODEC_SECRET_H
 #define OPSDECK_CODEC_SECRET_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"
@@ -15,5 +16,8 @@
 
 /* ERR_REFUSED names `where`, the line and the kind of secret, but not the secret. */
 int secret_scan(const char *where, const char *s, size_t n, struct err *e) WARN_UNUSED;
+
+/* True if the text contains a token that redact_text writes in place of a secret. */
+bool secret_has_placeholder(const char *s, size_t n);
 
 #endif

@@ -56,4 +56,13 @@ has "$said" "{path: \"$tmp/etc/*\"}"
 has "$said" "link by hand"
 has "$said" 'a b" by hand'
 has "$said" "sudo lines"
+
+step="a placeholder never overwrites the secret that it stands for"
+line='password=[secret-0123456789ab]'
+refused 2 placeholder propose "{title: t, rationale: r, steps: [{file: $tmp/box/fine, host: a, mode: '0644', content: '$line'}]}"
+echo "$line" >"refs/a/files$tmp/box/fine"
+git commit -qam "a reference without its secret"
+"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+"$opsdeck" sweep >/dev/null
+refused 2 placeholder propose '{put_back: files, host: a}'
 echo "put_back: passed"
