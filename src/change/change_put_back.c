@@ -290,7 +290,7 @@ int change_put_back(struct proposal *out, struct server_core *core, const struct
 	*out = (struct proposal){0};
 	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
 		add_host(&b, hosts.v[i]);
-	if (rc == 0 && doc_len(b.steps) &&
+	if (rc == 0 && (doc_len(b.steps) || !b.obstacle_count) &&
 		(proposal_from_doc(out, full, name, false, e) || check_sudoers(&b, out, e)))
 		rc = -1;
 	if (rc == 0)

@@ -132,6 +132,11 @@ static int put_plan_files(struct trial *t, struct err *e)
 
 		if (!is_sudoers_step(s, t->host))
 			continue;
+		if (str_eq(s->path, SUDOERS_FILE))
+			return err_set(e, ERR_REFUSED,
+				"%s: a change of " SUDOERS_FILE
+				" could take away the right to undo it: use `opsdeck enrol`",
+				t->host);
 		name = s->path + strlen("/etc/");
 		if (s->remove) {
 			drop_file(t, name);

@@ -32,6 +32,7 @@ refused 2 "a: the last sweep found no drift" propose '{put_back: files, host: a}
 refused 2 "c: not in fleet.yml" propose '{"put_back": "files", "host": "c"}'
 refused 2 "no check" propose '{put_back: nothing, host: a}'
 refused 2 "does not compare files" propose '{put_back: reachable, host: a}'
+refused 2 "" propose '{put_back: files, hosts: []}'
 refused 2 steps propose '{put_back: files, host: a, steps: []}'
 
 step="content, a lost file, a mode and a stray file are put back"

@@ -182,6 +182,12 @@ static void a_later_file_on_the_host_counts_too(void **state)
 	expect(w, "/etc/sudoers.d/zzz is read after zz-opsdeck");
 }
 
+static void our_own_file_is_left_alone(void **state)
+{
+	try(*state, "/etc/sudoers.d/zz-opsdeck", "");
+	expect(*state, "use `opsdeck enrol`");
+}
+
 static void no_rule_follows_the_drop_ins(void **state)
 {
 	try(*state, "/etc/sudoers", "@includedir /etc/sudoers.d\nALL ALL=(ALL) !ALL\n");
@@ -204,6 +210,7 @@ int main(void)
 		TEST(an_alias_defined_twice_is_refused),
 		TEST(nothing_is_read_after_our_own_file),
 		TEST(a_later_file_on_the_host_counts_too),
+		TEST(our_own_file_is_left_alone),
 		TEST(no_rule_follows_the_drop_ins),
 		TEST(a_file_that_sudo_ignores_is_refused),
 	};
