@@ -23,7 +23,7 @@ struct commit_input {
 	struct repo_change *paths;
 	struct repo_person author;
 	struct doc *proposal, *outcome;
-	char *audit;
+	char *audit, *verified;
 };
 
 static void commit_input_finish(struct commit_input *m)
@@ -33,6 +33,7 @@ static void commit_input_finish(struct commit_input *m)
 	doc_free(m->proposal);
 	doc_free(m->outcome);
 	free(m->audit);
+	free(m->verified);
 }
 
 /* The references that the plan changes. */
@@ -144,6 +145,9 @@ static int make_commit(struct server_core *core, struct change *c, struct req *r
 	m.spec.outcome = m.outcome;
 	m.spec.state = succeeded ? "verified" : proposal_state_name(state);
 	m.spec.verified = doc_get_str(m.outcome, "verified", NULL);
+	/* The count of an earlier wave must not make a change that stopped look successful. */
+	if (!succeeded && !str_starts(m.spec.verified, "no: "))
+		m.spec.verified = m.verified = xasprintf("no: %s", m.spec.state);
 	/* An approver who has stopped signing may commit without. */
 	m.spec.must_sign =
 		change_signs(decision) &&
@@ -180,16 +184,16 @@ static char *left_note(const struct strs *left)
  * other change has only the latter. */
 static void set_note(struct proposal_row *row, char *note)
 {
-	char *why = row->p.note, *end = why ? strstr(why, NOT_YET) : NULL;
+	char *why = row->p.note, *end = why ? strstr(why, "; " NOT_YET) : NULL;
 
 	if (row->p.state == PROPOSAL_COMMITTED || row->p.state == PROPOSAL_UNCOMMITTED || !why ||
-		end == why) {
+		str_starts(why, NOT_YET)) {
 		row->p.note = note;
 		free(why);
 		return;
 	}
-	if (end) /* cut the earlier NOT_YET and the "; " before it */
-		end[-2] = '\0';
+	if (end)
+		*end = '\0';
 	row->p.note = note ? xasprintf("%s; %s", why, note) : xstrdup(why);
 	free(note);
 	free(why);

@@ -131,10 +131,32 @@ int record_scan_commands(const struct doc *d, struct err *e)
 	return rc;
 }
 
+/* Leave out what happened on the hosts: its secrets are already replaced, and after a false alarm
+ * the change could never be committed. */
+static int scan_record(const struct draft *m, struct err *e)
+{
+	struct record_spec approved = *m->spec;
+	struct buf yaml = {0}, message = {0};
+	int rc = 0;
+
+	approved.outcome = NULL;
+	approved.verified = NULL;
+	record_message(&message, &approved);
+	if (m->path) {
+		record_yaml(&yaml, &approved);
+		rc = secret_scan(m->path, yaml.data, yaml.len, e);
+	}
+	if (rc == 0)
+		rc = secret_scan("the commit message", message.data, message.len, e);
+	buf_finish(&yaml);
+	buf_finish(&message);
+	return rc;
+}
+
 static int scan_secrets(const struct draft *m, struct err *e)
 {
-	for (size_t i = 0; i < m->change_count; i++) {
-		const struct repo_change *c = &m->changes[i];
+	for (size_t i = 0; i < m->spec->path_count; i++) {
+		const struct repo_change *c = &m->spec->paths[i];
 
 		if (secret_scan("a file name", c->path, strlen(c->path), e) ||
 			(!c->remove && secret_scan(c->path, c->bytes, c->len, e)))
@@ -142,7 +164,7 @@ static int scan_secrets(const struct draft *m, struct err *e)
 	}
 	if (secret_scan("the title", m->spec->title, strlen(m->spec->title), e) ||
 		secret_scan("the rationale", m->spec->rationale, strlen(m->spec->rationale), e) ||
-		secret_scan("the commit message", m->message.data, m->message.len, e))
+		scan_record(m, e))
 		return -1;
 	return record_scan_commands(m->spec->proposal_doc, e);
 }

@@ -49,6 +49,7 @@ cp -r "$src/checks/quorum" checks
 		echo "  $h: {transport: local, sandbox: $tmp/$h}"
 	done
 	for h in n1 n2; do echo "  $h: {transport: local, tags: [cluster]}"; done
+	echo "  token: {transport: local, sandbox: $tmp/token}"
 } >fleet.yml
 git add -A && git commit -qm "an estate"
 
@@ -91,12 +92,18 @@ hold four sh -c "echo mine >$tmp/b/f"
 has "$said" "the file exists now"
 has "$said" "b: not touched"
 is "$(files)" "four mine three three"
+has "$(git log -1)" "Verified: no: partial"
 
 step="a script that changes during an earlier wave is not run"
 printf '#!/bin/sh\necho >>%s\n' "$tmp/grows" >"$tmp/grows"
 chmod 0755 "$tmp/grows"
 has "$(approve "$(propose four "  - {command: [$tmp/grows], host: a}
   - {command: [$tmp/grows], host: b}")")" "b:$tmp/grows is not the program that was reviewed"
+
+step="nothing in the outcome prevents the commit, not even \"token: changed\""
+mkdir "$tmp/token"
+touch "$tmp/token/well"
+has "$(approve "$(hosts='a token' propose four)" 2)" " committed: commit"
 
 step="a freeze stops the waves"
 hold five "$opsdeck" freeze
