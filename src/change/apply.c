@@ -312,7 +312,16 @@ void apply_clean(struct apply *a, apply_end_fn *fn)
 void apply_reconcile(struct apply *a, bool undo, apply_end_fn *fn)
 {
 	acts_finish(&a->acts);
-	for (size_t i = a->spec.env.plan->step_count; i-- > 0;)
-		acts_reconcile_step(&a->acts, &a->spec.env, i, undo);
 	start_phase(a, "reconcile", true, fn);
+	for (size_t i = a->spec.env.plan->step_count; i-- > 0;) {
+		const char *host = a->spec.env.plan->steps[i].host;
+
+		if (host && !fleet_host(a->spec.env.fleet, host))
+			add_result(a, APPLY_FAILED,
+				xasprintf("%s is no longer in fleet.yml: add it again, or "
+					  "reconcile without --undo",
+					host));
+		else
+			acts_reconcile_step(&a->acts, &a->spec.env, i, undo);
+	}
 }

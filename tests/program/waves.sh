@@ -1,5 +1,5 @@
 #!/bin/sh
-# A change of several hosts goes to one first, then on in waves, and stops at the first failure. Never sleeps.
+# A change of several hosts goes to one first, then on in waves, and stops at the first failure.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -104,6 +104,22 @@ step="nothing in the outcome prevents the commit, not even \"token: changed\""
 mkdir "$tmp/token"
 touch "$tmp/token/well"
 has "$(approve "$(hosts='a token' propose four)" 2)" " committed: commit"
+
+step="a change can be reconciled after its host has left the fleet"
+id=$(hosts='a token' propose four "  - {command: [/usr/bin/cat, $tmp/hold], host: token}")
+approve "$id" 2 >/dev/null &
+exec 3>"$tmp/hold"
+kill -KILL "$("$opsdeck" info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')"
+exec 3>&-
+wait $!
+"$opsdeck" sweep >/dev/null
+until "$opsdeck" proposals | grep "^$id  *held" >/dev/null; do sleep 0.1; done
+sed -i /token:/d fleet.yml
+git commit -qam "a host is gone"
+"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+has "$("$opsdeck" reconcile "$id" "it is gone" --undo 2>&1 || true)" "token is no longer in fleet.yml"
+has "$("$opsdeck" reconcile "$id" "it is gone")" "$id rejected"
+has "$(git log -1)" "Verified: no: rejected"
 
 step="a freeze stops the waves"
 hold five "$opsdeck" freeze
