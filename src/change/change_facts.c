@@ -9,6 +9,8 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/intent.h"
+#include "model/hours.h"
+#include "sweep/sweep.h"
 
 /* No budget looks back further (estate/policy.c). */
 #define LOOK_BACK_MS ((int64_t)30 * 86400 * 1000)
@@ -117,4 +119,79 @@ void change_facts_finish(struct change_facts *f)
 	free(f->hosts);
 	applied_changes_free(f->applied, f->applied_count);
 	*f = (struct change_facts){0};
+}
+
+/* ---- the quorum before a later wave ---- */
+
+struct recount {
+	struct server_core *core;
+	const struct proposal *wave;
+	const char *proposer;
+	quorum_fn *fn;
+	void *arg;
+};
+
+static int judge_quorum(const struct recount *r, struct err *e)
+{
+	struct change_facts facts;
+	char *why;
+	int rc;
+
+	if (change_facts_read(&facts, r->core, r->wave, e))
+		return -1;
+	why = decide_quorum(&(struct decide_input){.p = r->wave,
+		.fleet = r->core->intent->fleet,
+		.policy = r->core->intent->policy,
+		.proposer = r->proposer,
+		.week_minute = week_minute(clock_wall(r->core->clock)),
+		.hosts = facts.hosts,
+		.host_count = facts.host_count});
+	rc = why ? err_set(e, ERR_REFUSED, "keep_quorum: %s", why) : 0;
+	change_facts_finish(&facts);
+	free(why);
+	return rc;
+}
+
+static void on_recounted(void *arg, const struct finding *f, const struct sample *samples, size_t n,
+	const struct err *error)
+{
+	struct recount *r = arg;
+	struct err e = {0};
+
+	(void)f;
+	(void)samples;
+	(void)n;
+	if (!error && judge_quorum(r, &e))
+		error = &e;
+	r->fn(r->arg, error);
+	free(r);
+}
+
+static bool needs_recount(const struct intent *in, const char *host)
+{
+	const struct check *c = catalogue_check(in->catalogue, "quorum");
+
+	for (size_t i = 0; c && in->policy && i < in->policy->limit_count; i++)
+		if (in->policy->limits[i].keep_quorum >= 0)
+			return check_applies(c, fleet_host(in->fleet, host));
+	return false;
+}
+
+void change_check_quorum(struct server_core *core, const struct change *c,
+	const struct proposal *wave, quorum_fn *fn, void *arg)
+{
+	const char *host = NULL; /* a member is alone in its wave */
+	struct recount *r;
+	struct err e = {0};
+
+	for (size_t i = 0; !host && i < wave->step_count; i++)
+		host = wave->steps[i].host;
+	if (!needs_recount(core->intent, host)) {
+		fn(arg, NULL);
+		return;
+	}
+	r = xcalloc(1, sizeof *r);
+	*r = (struct recount){core, wave, c->row.p.proposer, fn, arg};
+	if (sweep_look(core->sweep, host, "quorum", true, NULL, on_recounted, r, &e))
+		on_recounted(r, NULL, NULL, 0, &e);
 }

@@ -142,6 +142,13 @@ int change_facts_read(struct change_facts *out, struct server_core *core, const 
 	struct err *e) WARN_UNUSED;
 void change_facts_finish(struct change_facts *f);
 
+/* If the policy has keep_quorum and `wave` changes a member of a cluster, count its votes again.
+ * `fn` is called once, perhaps at once, with the refusal or NULL. Borrows `c` and `wave` until
+ * then. */
+typedef void quorum_fn(void *arg, const struct err *e);
+void change_check_quorum(struct server_core *core, const struct change *c,
+	const struct proposal *wave, quorum_fn *fn, void *arg);
+
 /* ---- change_restores.c ---- */
 
 /* For each step, whether it puts a file back to bytes, owner and mode of an accepted reference.

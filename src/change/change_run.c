@@ -468,14 +468,21 @@ static void on_programs(void *arg, struct doc *programs, const struct err *error
 	doc_free(programs);
 }
 
-/* The earlier waves may have taken minutes, so read the files of this one again. */
+static void on_quorum(void *arg, const struct err *e)
+{
+	struct apply_env env = wave_env(arg);
+
+	if (e)
+		end_outdated(arg, e);
+	else
+		programs_read_start(&env, on_programs, arg);
+}
+
+/* The earlier waves may have taken minutes, and cost the cluster a member: look again. */
 static void start_next_wave(struct change_run *run)
 {
-	struct apply_env env;
-
 	select_wave(run, run->done);
-	env = wave_env(run);
-	programs_read_start(&env, on_programs, run);
+	change_check_quorum(run->core, &run->c, &run->wave.plan, on_quorum, run);
 }
 
 /* ---- entry points ---- */

@@ -56,6 +56,9 @@ struct decide_input {
 /* The strictest of all that applies. Free with verdict_finish. */
 void decide_verdict(struct verdict *out, const struct decide_input *in);
 
+/* Why a keep_quorum limit refuses the plan, or NULL. Heap. */
+char *decide_quorum(const struct decide_input *in);
+
 /* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */
 int decide_confirm(const struct verdict *v, const char *typed, struct err *e) WARN_UNUSED;
 

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "change/decide_int.h"
+#include "change/waves.h"
 #include "model/hours.h"
 
 /* The hosts of all steps that the limit is about. False if there is no such step. */
@@ -94,8 +95,20 @@ static char *check_backup(int64_t limit_ms, const struct decide_input *in, const
 	return xasprintf("the last backup of %s is %s old, and %s are allowed", host, age, limit);
 }
 
+/* Findings do not name their cluster, so this counts all members as one cluster. */
+static int votes_of(const struct decide_input *in, const struct strs *hosts)
+{
+	int votes = 0;
+
+	for (size_t i = 0; i < in->host_count; i++)
+		if (in->hosts[i].in_cluster && strs_has(hosts, in->hosts[i].host))
+			votes += in->hosts[i].votes;
+	return votes;
+}
+
 /* A host that is changed may have to leave its cluster for a while. */
-static char *check_quorum(int keep, const struct decide_input *in, const char *host)
+static char *check_quorum(
+	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
 {
 	const struct decide_host *h = facts_of(in, host);
 
@@ -103,6 +116,11 @@ static char *check_quorum(int keep, const struct decide_input *in, const char *h
 		return NULL;
 	if (h->spare < 0)
 		return xasprintf("no check says how many votes the cluster of %s has", host);
+	if (h->spare - h->votes >= keep && waves_keep_order(in->p) &&
+		h->spare - votes_of(in, hosts) < keep)
+		return xasprintf("the cluster of %s cannot spare all of these hosts at once: "
+				 "finish with one host before the next",
+			host);
 	if (h->spare - h->votes >= keep)
 		return NULL;
 	if (h->spare < h->votes)
@@ -125,7 +143,7 @@ static char *check_limit(
 		if (!why)
 			why = check_backup(l->fresh_backup_ms, in, hosts->v[i]);
 		if (!why)
-			why = check_quorum(l->keep_quorum, in, hosts->v[i]);
+			why = check_quorum(l->keep_quorum, in, hosts, hosts->v[i]);
 	}
 	return why;
 }
@@ -150,4 +168,20 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 		free(why);
 		free(name);
 	}
+}
+
+char *decide_quorum(const struct decide_input *in)
+{
+	char *why = NULL;
+
+	for (size_t i = 0; i < in->policy->limit_count; i++) {
+		const struct policy_limit *l = &in->policy->limits[i];
+		struct strs hosts = {0};
+
+		hosts_in_scope(&hosts, l, in);
+		for (size_t k = 0; !why && k < hosts.n; k++)
+			why = check_quorum(l->keep_quorum, in, &hosts, hosts.v[k]);
+		strs_finish(&hosts);
+	}
+	return why;
 }

@@ -59,6 +59,15 @@ static bool list_hosts(struct strs *hosts, const struct proposal *p)
 	return comes_back;
 }
 
+bool waves_keep_order(const struct proposal *p)
+{
+	struct strs hosts = {0};
+	bool keep_order = list_hosts(&hosts, p) && !same_on_all(p, &hosts);
+
+	strs_finish(&hosts);
+	return keep_order;
+}
+
 static bool has_quorum_check(const struct host *h, const struct catalogue *c)
 {
 	for (size_t i = 0; h && i < c->check_count; i++)
@@ -71,9 +80,10 @@ struct doc *waves_make(const struct proposal *p, const struct fleet *f, const st
 {
 	struct doc *waves = doc_new_list(), *wave = NULL;
 	struct strs hosts = {0};
-	bool keep_order = list_hosts(&hosts, p) && !same_on_all(p, &hosts);
+	bool keep_order = waves_keep_order(p);
 	size_t room = 0;
 
+	list_hosts(&hosts, p);
 	for (size_t i = 0; i < hosts.n; i++) {
 		/* keep_quorum reckons with the loss of one member at a time. */
 		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c);

@@ -5,6 +5,7 @@
 #ifndef OPSDECK_CHANGE_WAVES_H
 #define OPSDECK_CHANGE_WAVES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/strs.h"
@@ -18,6 +19,9 @@ struct doc;
  * hosts. A host with a quorum check is a wave by itself. A plan that goes back and forth between
  * hosts with different steps depends on its order, and is a single wave. The caller frees it. */
 struct doc *waves_make(const struct proposal *p, const struct fleet *f, const struct catalogue *c);
+
+/* True for such a plan that depends on its order. */
+bool waves_keep_order(const struct proposal *p);
 
 /* The index of the wave that changes the host; the number of waves if none does. */
 size_t waves_find(const struct doc *waves, const char *host);

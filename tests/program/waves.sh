@@ -39,8 +39,21 @@ waves_of() { "$opsdeck" review "$("$opsdeck" propose - | sed 's/ .*//')"; }
 mkfifo "$tmp/hold"
 git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
-mkdir checks
-cp -r "$src/checks/quorum" checks
+mkdir -p checks/quorum "$tmp/n1" "$tmp/n2"
+echo 1 >"$tmp/n1/f"
+cat >checks/quorum/check.yml <<END
+title: Quorum
+about: The file of n1 says how many votes the cluster can lose.
+applies: {tags: [cluster]}
+pane: quorum
+commands:
+  spare: {argv: [/usr/bin/cat, $tmp/n1/f], read: lines}
+facts: '{spare: (.spare.value[0] | num)}'
+rules: [{when: '.spare == 0', state: warn, say: '"no vote to spare"'}]
+ok: '"quorate"'
+metrics: [{name: spare, unit: count, value: .spare}]
+END
+echo 'limits: [{name: stay up, keep_quorum: 0}]' >policy.yml
 {
 	printf 'estate: waves\nhosts:\n'
 	for h in $hosts; do
@@ -48,7 +61,7 @@ cp -r "$src/checks/quorum" checks
 		touch "$tmp/$h/well"
 		echo "  $h: {transport: local, sandbox: $tmp/$h}"
 	done
-	for h in n1 n2; do echo "  $h: {transport: local, tags: [cluster]}"; done
+	for h in n1 n2; do echo "  $h: {transport: local, sandbox: $tmp/$h, tags: [cluster]}"; done
 	echo "  token: {transport: local, sandbox: $tmp/token}"
 } >fleet.yml
 git add -A && git commit -qm "an estate"
@@ -120,6 +133,21 @@ git commit -qam "a host is gone"
 has "$("$opsdeck" reconcile "$id" "it is gone" --undo 2>&1 || true)" "token is no longer in fleet.yml"
 has "$("$opsdeck" reconcile "$id" "it is gone")" "$id rejected"
 has "$(git log -1)" "Verified: no: rejected"
+
+step="keep_quorum counts all members of a single wave"
+"$opsdeck" sweep >/dev/null
+has "$(waves_of <<END
+title: back and forth
+rationale: the test wants it
+steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/id], host: n1}]
+END
+)" "cannot spare all of these hosts at once"
+
+step="keep_quorum counts again before each member"
+touch "$tmp/n1/well" "$tmp/n2/well"
+has "$(approve "$(hosts='n1 n2' propose "'1'")" 2)" " committed: commit"
+has "$(approve "$(hosts='n1 n2' propose "'0'")" 2)" "keep_quorum: without n2 its cluster would stop"
+is "$(cat "$tmp/n2/f")" 1
 
 step="a freeze stops the waves"
 hold five "$opsdeck" freeze
