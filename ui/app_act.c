@@ -85,8 +85,7 @@ bool app_offers(struct app *a, enum action_id action)
 		return false;
 	switch ((int)action) {
 	case DO_OPEN:
-		return !top->class->list || s->host || s->proposal ||
-		       (s->kind && !str_eq(s->kind, rows_enrol.name));
+		return !top->class->list || s->host || s->proposal || s->kind;
 	case DO_ENROL:
 		return rows_enrol_hosts(NULL, a->snap, s) > 0;
 	case DO_PUT_BACK:
@@ -148,7 +147,9 @@ static void open_subject(struct app *a, const struct subject *s)
 			&(struct subject){.kind = rows_findings.name, .check = s->name});
 	else if (str_eq(s->kind, "condition") || str_eq(s->kind, rows_fleet.name))
 		app_open(a, &page_list, s);
-	else if (s->kind && !str_eq(s->kind, rows_enrol.name))
+	else if (str_eq(s->kind, rows_enrol.name))
+		app_open_host(a, s->host);
+	else if (s->kind)
 		app_open(a, &page_doc, s);
 	else if (s->host && s->check)
 		app_open(a, &page_finding, s);

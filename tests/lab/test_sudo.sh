@@ -3,6 +3,8 @@
 # date, not on a host without sudo. Each is one line with its remedy.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
 
 own=/etc/sudoers.d/zz-opsdeck
 calls() { on web1 sh -c 'cat /var/log/sudo.log; : >/var/log/sudo.log'; } # since the last time
@@ -43,8 +45,34 @@ log=$(calls)
 holds "$log" 'COMMAND=/usr/bin/tar' "a command with a line"
 lacks "$log" 'bin/ss|password|not allowed' "a command without a line"
 
-say "new lines need no adoption"
-estate_sudoers
+say "one key installs the new lines, and they need no adoption"
+"$lab" put bastion "$("$lab" dir)/keys/max" /home/max/.ssh/id_ed25519 max:max 0600
+"$lab" put bastion "$known_hosts" /home/max/.ssh/known_hosts max:max 0600
+screen_open max max
+screen_wait 'operator max'
+keys 2 G
+screen_wait 'sudo lines to renew: e installs'
+keys e
+screen_wait 'to make the changes'
+type_text yes
+keys Enter
+screen_wait 'Press Enter to go back'
+keys Enter
+screen_wait 'everything matches'
+
+say "the enrol page, left with Ctrl-C"
+type_text :enrol
+keys Enter G
+screen_wait 'runs .opsdeck enrol web1'
+keys e
+screen_wait 'to make the changes.*: *$'
+keys C-c
+screen_wait 'Press Enter to go back'
+keys Enter
+screen_wait 'web1 +enrolled'
+keys Escape
+screen_wait 'Drift'
+screen_close
 sweep
 holds "$(finding web1 sudoers)" '^ok [0-9]+ files' "the new file"
 holds "$(finding web1 ports)" '^ok' "the check with its line"
