@@ -66,7 +66,7 @@ static int add_hosts(struct enrol *en, struct err *e)
 static char *personal_login(const struct host *h)
 {
 	return str_eq(h->user[IDENTITY_LOOK], h->user[IDENTITY_APPLY]) ? h->user[IDENTITY_LOOK]
-								       : NULL;
+								       : h->personal;
 }
 
 /* Follow ssh if it knows the name, and otherwise fleet.yml. */

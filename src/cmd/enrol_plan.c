@@ -126,6 +126,11 @@ static void plan_logins(const struct enrol *en, struct enrol_host *h, bool sudo)
 		     !str_eq(user[IDENTITY_LOOK], h->login);
 	bool make = doc_len(en->server_keys) && sudo && !str_eq(h->login, "root");
 
+	/* A login that came from fleet.yml is needed again for the next run. One from an ssh_config
+	 * would be wrong for colleagues, if the server has any. */
+	if (!h->host->personal && !str_eq(h->login, en->me) &&
+		(!doc_len(en->server_keys) || !own_ssh_alias(en->ssh, h->name)))
+		doc_set_str(h->changes, "personal", h->login);
 	if (!h->machine || (named && (make || h->has_accounts)))
 		return;
 	for (int i = 0; i < IDENTITY_COUNT; i++)

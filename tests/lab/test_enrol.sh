@@ -15,7 +15,7 @@ enrol_end
 say "enrolled in $((SECONDS - began)) s, with $answers answers"
 all_are_judged
 same "$(as max git rev-list --count HEAD)" 3 "commits: init, enrol, adopt"
-holds "$(as max cat fleet.yml | tr -s '\n ' ' ')" 'look: max.muster apply: max.muster jump: web1 behind: web1' "node1"
+holds "$(as max cat fleet.yml | tr -s '\n ' ' ')" 'apply: max.muster jump: web1 behind: web1 personal: max.muster' "node1"
 holds "$(finding node2 quorum)" '^(ok|warn|crit)' "what node2 runs"
 holds "$(finding store1 qnetd)" '^(ok|warn|crit)' "what store1 runs"
 same "$(finding web1 qnetd)" none "what is only installed on web1"

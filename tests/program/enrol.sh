@@ -126,4 +126,9 @@ refused 0 'h001: enrolled, 2 ok' enrol h001 --yes
 has "$(cat fleet.yml)" 'jump: h000'
 has "$(cat fleet.yml)" 'behind: h000'
 
+step='a host that only fleet.yml knows'
+printf '  far: {address: 127.0.0.1, port: %s, jump: h001} # by hand\n' "$(cat ../sshd/h002/port)" >>fleet.yml
+refused 0 'far: enrolled, 2 ok' enrol far --yes
+has "$(git show HEAD:fleet.yml)" 'found: []} # by hand'
+
 echo "enrol: all of it"
