@@ -173,6 +173,7 @@ if command -v ansible-inventory >/dev/null; then
     address: 192.0.2.9
     port: 2200
     look: dba
+    apply: dba
     tags: [db]
   w1:
     address: 192.0.2.5
