@@ -206,6 +206,7 @@ fi
 [ ! -e x ] || fail "a file that cannot be read left a folder"
 
 want 0 "again" init again
+git -C again commit -q --allow-empty -m "a commit that the next repo lacks"
 want 0 "1 host" sweep --repo again
 # Another repository at the same path: what an earlier one left is in the way until somebody moves it.
 "$opsdeck" --repo again stop
