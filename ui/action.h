@@ -23,8 +23,9 @@ enum context {
 	IN_ADOPT = 1 << 9,
 	IN_APPROVE = 1 << 10, /* the approval dialog, in addition to IN_DIALOG */
 	IN_HELP = 1 << 11,
-	IN_ENROL = 1 << 12, /* a row of the enrol page */
-	IN_ANY = 1 << 13,   /* everywhere but in dialogs */
+	IN_ENROL = 1 << 12,  /* a row of the enrol page */
+	IN_COMMIT = 1 << 13, /* a commit, or a row about one */
+	IN_ANY = 1 << 14,    /* everywhere but in dialogs */
 };
 
 /* id, script name, default keys, contexts, required role, word in the footer (or NULL), help */
@@ -36,6 +37,10 @@ enum context {
 	X(NEWS, "news", "u", IN_HOME, VIEWER, "news",                                              \
 		"list what has changed since you last looked")                                     \
 	X(DIFF, "diff", "d", IN_FINDING, VIEWER, "diff", "show what differs from the reference")   \
+	X(PUT_BACK, "put-back", "p", IN_FINDING | IN_DIFF, OPERATOR, "put back",                   \
+		"propose to put drifted files back to the reference")                              \
+	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, OPERATOR, "adopt",                 \
+		"make the live state the new reference")                                           \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEWER,         \
 		"runbook", "read the runbook: what to do about it")                                \
 	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW, OPERATOR, "review",                      \
@@ -48,10 +53,8 @@ enum context {
 		"retry the git commit of an applied change")                                       \
 	X(RECONCILE, "reconcile", "C", IN_PROPOSAL, OPERATOR, "close",                             \
 		"close a held or interrupted change, with a reason")                               \
-	X(PUT_BACK, "put-back", "p", IN_FINDING | IN_DIFF, OPERATOR, "put back",                   \
-		"propose to put drifted files back to the reference")                              \
-	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, OPERATOR, "adopt",                 \
-		"make the live state the new reference")                                           \
+	X(UNDO, "undo", "U", IN_PROPOSAL | IN_COMMIT, OPERATOR, "undo",                            \
+		"propose to undo a committed change")                                              \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEWER, "raw",                                    \
 		"show the output of the commands on the host")                                     \
 	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEWER, "history",                        \
@@ -65,10 +68,14 @@ enum context {
 		"go to the next field")                                                            \
 	X(TAKE_REASON, "take-reason", "ctrl-t", IN_APPROVE, OPERATOR, "proposer's reason",         \
 		"take the proposer's reason; the commit says whose words it has")                  \
+	X(MARK, "mark", "space", IN_LIST, VIEWER, NULL,                                            \
+		"mark this row, to put back, adopt or check several")                              \
+	X(MARK_RANGE, "mark-range", "v", IN_LIST, VIEWER, NULL, "begin or end a range of marks")   \
+	X(READ_ON, "read-on", "space", IN_TEXT, VIEWER, NULL, "show the next page of a text")      \
 	X(UP, "up", "up k", IN_LIST | IN_TEXT, VIEWER, NULL, "move up")                            \
 	X(DOWN, "down", "down j", IN_LIST | IN_TEXT, VIEWER, NULL, "move down")                    \
 	X(PAGE_UP, "page-up", "page-up ctrl-b", IN_LIST | IN_TEXT, VIEWER, NULL, "one page up")    \
-	X(PAGE_DOWN, "page-down", "page-down ctrl-f space", IN_LIST | IN_TEXT, VIEWER, NULL,       \
+	X(PAGE_DOWN, "page-down", "page-down ctrl-f", IN_LIST | IN_TEXT, VIEWER, NULL,             \
 		"one page down")                                                                   \
 	X(TOP, "top", "home g", IN_LIST | IN_TEXT, VIEWER, NULL, "go to the top")                  \
 	X(BOTTOM, "bottom", "end G", IN_LIST | IN_TEXT, VIEWER, NULL, "go to the bottom")          \
@@ -105,7 +112,8 @@ enum context {
 		"suspend opsdeck and go to the shell; fg comes back")                              \
 	X(BACK, "back", "esc backspace", IN_ANY, VIEWER, "back", "go back")                        \
 	X(LEAVE, "leave", "esc", IN_DIALOG, VIEWER, "cancel", "close the dialog; nothing is done") \
-	X(QUIT, "quit", "q ctrl-q", IN_ANY, VIEWER, "quit", "quit opsdeck")
+	X(CLOSE, "close", "q", IN_ANY, VIEWER, "quit", "leave this view; at home, quit opsdeck")   \
+	X(QUIT, "quit", "ctrl-q", IN_ANY, VIEWER, NULL, "quit opsdeck")
 
 enum action_id {
 #define X(id, ...) DO_##id,

@@ -159,6 +159,24 @@ const char *app_forbidden(struct app *a, enum action_id action);
 /* True if the action would do anything to what is selected. */
 bool app_offers(struct app *a, enum action_id action);
 
+/* app_marks.c; all about the list on top, if there is one */
+/* Handle the actions that set and remove marks; false for others. */
+bool app_mark(struct app *a, enum action_id action);
+/* Let an open range follow the cursor. */
+void app_extend_range(struct app *a);
+bool app_has_marks(struct app *a);
+void app_unmark(struct app *a);
+/* The finding that a subject is about; a host stands for its worst one. NULL if there is none. */
+const struct finding *app_finding(struct app *a, const struct subject *s);
+struct targets {
+	struct strs hosts; /* sorted; the caller finishes it */
+	const char *check; /* borrowed from the snapshot */
+	bool mixed;	   /* the rows are not all about that check */
+};
+/* Find the hosts of the marked rows that are shown; without marks, those of `s`. If there are none,
+ * show an error and return false. */
+bool app_targets(struct app *a, const struct subject *s, struct targets *out);
+
 /* app_lend.c */
 /* Run `opsdeck enrol HOST...` on the terminal, and wait for it. */
 void app_enrol(struct app *a, const struct strs *hosts);

@@ -39,6 +39,8 @@ unsigned app_contexts(struct app *a)
 		contexts |= IN_FINDING;
 	if (s->proposal)
 		contexts |= IN_PROPOSAL;
+	if (str_eq(s->kind, "commit"))
+		contexts |= IN_COMMIT;
 	return contexts;
 }
 
@@ -66,12 +68,10 @@ const char *app_forbidden(struct app *a, enum action_id action)
 	return a->role == ROLE_OPERATOR ? NULL : "only an operator may do that";
 }
 
-static bool has_drift(struct app *a, const struct subject *s)
+static bool has_drift(const struct finding *f)
 {
-	const struct finding *f =
-		s->host && s->check ? snapshot_finding(a->snap, s->host, s->check) : NULL;
-
-	return f && (f->state == FINDING_DRIFT || f->added || f->removed);
+	return f && f->condition != CONDITION_CHECKING &&
+	       (f->state == FINDING_DRIFT || f->added || f->removed);
 }
 
 bool app_offers(struct app *a, enum action_id action)
@@ -88,10 +88,16 @@ bool app_offers(struct app *a, enum action_id action)
 		return !top->class->list || s->host || s->proposal || s->kind;
 	case DO_ENROL:
 		return rows_enrol_hosts(NULL, a->snap, s) > 0;
-	case DO_PUT_BACK:
-		return has_drift(a, s);
 	case DO_NEWS:
 		return a->visit.news.n;
+	case DO_PUT_BACK:
+		return app_has_marks(a) || has_drift(app_finding(a, s));
+	case DO_UNDO:
+		return p ? p->state == PROPOSAL_COMMITTED : str_eq(s->kind, "commit");
+	case DO_BACK:
+		return a->page_count > 1;
+	case DO_CLOSE:
+		return a->page_count == 1;
 	case DO_REVIEW:
 		return p;
 	case DO_COMMIT_AGAIN:
@@ -152,18 +158,9 @@ static void open_subject(struct app *a, const struct subject *s)
 	else if (s->kind)
 		app_open(a, &page_doc, s);
 	else if (s->host && s->check)
-		app_open(a, &page_finding, s);
+		app_open(a, s->alike ? &page_alike : &page_finding, s);
 	else if (s->host)
 		app_open_host(a, s->host);
-}
-
-/* The check that explains the host's state; NULL if there is none. */
-static const char *worst_check(struct app *a, const char *host)
-{
-	const struct snap_host *h = snapshot_host(a->snap, host);
-	const struct finding *worst = h ? snapshot_reason(a->snap, h) : NULL;
-
-	return worst ? worst->check : NULL;
 }
 
 /* ---- actions ---- */
@@ -180,18 +177,40 @@ static void sweep_done(
 		app_info(a, "checked %lld host%s", hosts, hosts == 1 ? "" : "s");
 }
 
-/* Sweep one host, or all if host is NULL. */
-static void sweep(struct app *a, const char *host)
+/* Sweep the marked or selected hosts, or all if `s` is NULL. */
+static void sweep(struct app *a, const struct subject *s)
 {
-	struct doc *args = doc_new_map(), *hosts;
+	struct targets t = {0};
+	struct doc *args;
+	char *names;
 
-	if (host) {
-		hosts = doc_new_list();
-		doc_push_str(hosts, host);
-		doc_set(args, "hosts", hosts);
-	}
-	app_info(a, "checking %s ...", host ? host : "all hosts");
+	if (s && !app_targets(a, s, &t))
+		return;
+	args = doc_new_map();
+	if (s)
+		doc_set_strs(args, "hosts", &t.hosts);
+	names = strs_join(&t.hosts, " ");
+	app_info(a, "checking %s ...", s ? names : "all hosts");
+	free(names);
+	strs_finish(&t.hosts);
 	app_request(a, REQUEST_SWEEP, args, NULL, sweep_done);
+}
+
+/* Open the page that adopts or puts back. Its hosts are fixed from here on. */
+static void mend(struct app *a, const struct page_class *page, const struct subject *s)
+{
+	struct targets t;
+	char *hosts;
+
+	if (!app_targets(a, s, &t))
+		return;
+	hosts = strs_join(&t.hosts, " ");
+	if (t.mixed)
+		app_error(a, "%s: select findings of one check", page->name);
+	else
+		app_open(a, page, &(struct subject){.hosts = hosts, .check = t.check});
+	free(hosts);
+	strs_finish(&t.hosts);
 }
 
 static void froze(struct app *a, void *state, const struct doc *result, const struct err *error)
@@ -317,20 +336,28 @@ static void act_on_subject(struct app *a, enum action_id action, const struct su
 				.kind = rows_history.name, .host = s->host, .check = s->check});
 		break;
 	case DO_PUT_BACK:
-		if (has_drift(a, s))
-			app_open(a, &page_put_back, s);
+		if (app_offers(a, action))
+			mend(a, &page_put_back, s);
 		else
 			app_error(a, "put back: select a finding that has drift");
 		break;
 	case DO_ADOPT:
-		app_open(a, &page_adopt, s);
+		if (str_eq(s->kind, "condition") && !app_has_marks(a))
+			app_open(a, &page_adopt, s);
+		else
+			mend(a, &page_adopt, s);
+		break;
+	case DO_UNDO:
+		if (app_offers(a, action))
+			app_open(a, &page_undo, s);
+		else
+			app_error(a, "undo: select a committed change");
 		break;
 	case DO_ENROL:
 		enrol(a, s);
 		break;
 	case DO_SWEEP_HOST:
-		if (s->host)
-			sweep(a, s->host);
+		sweep(a, s);
 		break;
 	case DO_REVIEW:
 		if (s->proposal)
@@ -381,6 +408,10 @@ static bool act_anywhere(struct app *a, enum action_id action)
 	case DO_LEAVE:
 		app_back(a);
 		return true;
+	case DO_CLOSE:
+		a->quit |= a->page_count == 1;
+		app_back(a);
+		return true;
 	case DO_QUIT:
 		a->quit = true;
 		return true;
@@ -426,15 +457,21 @@ void app_act(struct app *a, enum action_id action)
 		app_error(a, "%s: %s", action_table[action].name, why);
 		return;
 	}
-	if ((top->class->act && top->class->act(a, top->state, action)) ||
-		act_on_list(top, action) || act_anywhere(a, action))
+	if (action == DO_READ_ON)
+		action = DO_PAGE_DOWN;
+	if (app_mark(a, action) || (top->class->act && top->class->act(a, top->state, action)) ||
+		act_anywhere(a, action))
 		return;
+	if (act_on_list(top, action)) {
+		app_extend_range(a);
+		return;
+	}
 	s = *subject_of_top(a);
 	if (action == DO_OPEN) {
 		open_subject(a, &s);
 		return;
 	}
-	if (s.host && !s.check) /* a host stands for its worst finding */
-		s.check = worst_check(a, s.host);
+	if (!s.check && app_finding(a, &s))
+		s.check = app_finding(a, &s)->check;
 	act_on_subject(a, action, &s);
 }

@@ -17,11 +17,16 @@ static int draw_counts(struct app *a, int y, int least)
 {
 	static const enum finding_state order[] = {FINDING_OK, FINDING_DRIFT, FINDING_WARN,
 		FINDING_CRIT, FINDING_UNREACHABLE, FINDING_UNKNOWN};
-	const size_t *counts = a->snap->states, n = a->snap->host_count;
+	size_t counts[FINDING_STATE_COUNT], n = a->snap->host_count;
 	struct canvas *c = &a->now;
 	char text[32];
 	int w, x, gap = c->w < 100 ? 1 : 2;
 
+	memcpy(counts, a->snap->states, sizeof counts);
+	if (snapshot_silent_since(a->snap, app_now(a))) {
+		counts[FINDING_UNKNOWN] += counts[FINDING_OK];
+		counts[FINDING_OK] = 0;
+	}
 	snprintf(text, sizeof text, "%zu host%s", n, n == 1 ? "" : "s");
 	w = canvas_cells(c, text) + 3 - gap;
 	for (size_t i = 0; i < FINDING_STATE_COUNT; i++) {
@@ -82,7 +87,7 @@ static void add_fitting(struct app *a, struct buf *out, int room, const char *pi
 
 static bool lacks_server(const struct app *a)
 {
-	return !a->client && a->snap->on_demand;
+	return !a->client && !a->joining && (a->snap->on_demand || a->spec->socket);
 }
 
 static void add_sweep(struct app *a, struct draw *d, struct buf *out)
@@ -143,6 +148,21 @@ static int draw_unpushed(struct app *a, int x, int limit)
 	return draw_badge(a, x, limit, AS_WARN, text);
 }
 
+static int draw_silence(struct app *a, struct draw *d, int x, int limit)
+{
+	int64_t last = snapshot_silent_since(a->snap, d->now_ms);
+	char since[32], text[48];
+
+	if (!last) {
+		if (d->change_ms > 2 * AGE_LEAST_MS) /* no event announces silence */
+			d->change_ms = 2 * AGE_LEAST_MS;
+		return x;
+	}
+	draw_since_text(since, sizeof since, last, d->now_ms);
+	snprintf(text, sizeof text, "NO NEWS SINCE%s", since + strcspn(since, " "));
+	return draw_badge(a, x, limit, AS_ALARM, text);
+}
+
 static void add_user(struct app *a, struct buf *out)
 {
 	buf_adds(out, a->spec->read_only ? "viewer" : role_name(a->role));
@@ -194,6 +214,7 @@ static void draw_header(struct app *a, struct draw *d)
 	x = 1;
 	if (a->spec->read_only || (a->role == ROLE_VIEWER && !a->joining))
 		x = draw_badge(a, x, limit, AS_BADGE, "READ-ONLY");
+	x = draw_silence(a, d, x, limit);
 	if (a->snap->agent_seen && !a->snap->agent_separated)
 		x = draw_badge(a, x, limit, AS_ALARM, "AGENT NOT SEPARATED");
 	if (a->snap->frozen)
@@ -209,13 +230,12 @@ static void draw_header(struct app *a, struct draw *d)
 	buf_finish(&right);
 }
 
-/* Draw the key of an action with its word, dimmed if the operator may not use it: from x on, or
+/* Draw the key of an action with its word: from x on, or
  * ending at `limit` if x < 0. Return the columns used; 0 if it has no key or does not fit. */
 static int draw_hint(struct app *a, enum action_id action, int x, int y, int limit)
 {
 	const char *hint = action_table[action].hint;
 	struct canvas *c = &a->now;
-	bool off = app_forbidden(a, action) != NULL;
 	char key[32];
 	int w;
 
@@ -227,28 +247,27 @@ static int draw_hint(struct app *a, enum action_id action, int x, int y, int lim
 		x = limit - w;
 	if (!key[0] || x < 0 || x + w > limit)
 		return 0;
-	x = canvas_text(c, x, y, limit, off ? AS_DIM : AS_KEY, key);
-	canvas_text(c, x + 1, y, limit, off ? AS_DIM : AS_HINT, hint);
+	x = canvas_text(c, x, y, limit, AS_KEY, key);
+	canvas_text(c, x + 1, y, limit, AS_HINT, hint);
 	return w + 2;
 }
 
 /* Draw the keys that work here; help and the way out are always on the right. */
 static void draw_hints(struct app *a, int y)
 {
-	static const enum action_id right[] = {DO_LEAVE, DO_QUIT, DO_BACK, DO_HELP};
+	static const enum action_id right[] = {DO_LEAVE, DO_CLOSE, DO_BACK, DO_HELP};
 	unsigned contexts = app_contexts(a);
 	int x = 1, limit = a->now.w - 1;
 
 	for (size_t i = 0; i < sizeof right / sizeof *right; i++) {
-		if ((action_table[right[i]].contexts & contexts) &&
-			(right[i] != DO_BACK || a->page_count > 1))
+		if ((action_table[right[i]].contexts & contexts) && app_offers(a, right[i]))
 			limit -= draw_hint(a, right[i], -1, y, limit);
 	}
 	for (enum action_id i = 0; i < DO_COUNT; i++) {
-		bool done = i == DO_LEAVE || i == DO_QUIT || i == DO_BACK || i == DO_HELP;
+		bool done = i == DO_LEAVE || i == DO_CLOSE || i == DO_BACK || i == DO_HELP;
 
 		if (!done && action_table[i].hint && (action_table[i].contexts & contexts) &&
-			app_offers(a, i))
+			!app_forbidden(a, i) && app_offers(a, i))
 			x += draw_hint(a, i, x, y, limit);
 	}
 }

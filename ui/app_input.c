@@ -106,6 +106,14 @@ void app_key(struct app *a, int32_t key)
 	struct open_page *top = app_top(a);
 	enum action_id action;
 
+	/* Esc and a letter that are read together look like Alt and that letter. */
+	if ((key & KEY_MOD_ALT) &&
+		(a->prompt != PROMPT_NONE ||
+			keymap_find(&a->keymap, key, app_contexts(a)) == DO_COUNT)) {
+		app_key(a, KEYCODE_ESC);
+		app_key(a, key & ~KEY_MOD_ALT);
+		return;
+	}
 	free(a->message);
 	a->message = NULL;
 	app_dirty(a);

@@ -32,6 +32,15 @@ static char plain_form(int32_t cp)
 	return at ? at[strlen(sign)] : '\0';
 }
 
+/* U+FE0F after a symbol asks for its emoji form, whose width terminals disagree on: the symbol is
+ * drawn alone. Anywhere else the selector could hide something, and is spelt out. */
+static size_t emoji_selector(int32_t cp, const char *rest, size_t n)
+{
+	bool symbol = (cp >= 0x2190 && cp < 0x2c00) || (cp >= 0x1f000 && cp < 0x1fb00);
+
+	return symbol && n >= 3 && memcmp(rest, "\xef\xb8\x8f", 3) == 0 ? 3 : 0;
+}
+
 static void step_at(struct step *st, const char *s, size_t n, bool ascii)
 {
 	st->used = safe_decode(s, n, &st->cp);
@@ -46,6 +55,8 @@ static void step_at(struct step *st, const char *s, size_t n, bool ascii)
 		return;
 	}
 	st->width = safe_width(st->cp);
+	if (st->width)
+		st->used += emoji_selector(st->cp, s + st->used, n - st->used);
 	if (st->width && ascii) {
 		st->cp = plain_form(st->cp);
 		st->width = st->cp != 0;

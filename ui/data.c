@@ -165,7 +165,9 @@ static void schedule_retry(struct app *a)
 	if (a->retry_ms > RETRY_MOST_MS)
 		a->retry_ms = RETRY_MOST_MS;
 	loop_timer_del(a->retry_timer);
-	a->retry_timer = a->spec->script ? NULL : loop_timer_add(a->loop, a->retry_ms, on_retry, a);
+	a->retry_timer = a->spec->script && !a->spec->read_only
+				 ? NULL
+				 : loop_timer_add(a->loop, a->retry_ms, on_retry, a);
 }
 
 static void on_disconnect(void *arg, const struct err *why)
@@ -191,6 +193,9 @@ static void on_hello(void *arg, const struct doc *result, const struct err *erro
 		app_error(a, "%s", error->msg);
 		return;
 	}
+	if (a->retry_ms)
+		app_info(a, "connected to the server again");
+	a->retry_ms = 0;
 	if (!role_parse(role, &a->role))
 		a->role = ROLE_VIEWER;
 	free(a->user);
@@ -200,12 +205,10 @@ static void on_hello(void *arg, const struct doc *result, const struct err *erro
 
 static void on_connect(struct app *a)
 {
-	if (a->retry_ms)
-		app_info(a, "connected to the server again");
-	a->retry_ms = 0;
 	a->joining = true;
 	client_attach(a->client, a->loop, on_news, on_disconnect, a);
-	client_send(a->client, REQUEST_HELLO, client_hello(), NULL, on_hello, a);
+	client_send(a->client, REQUEST_HELLO, a->spec->read_only ? doc_new_map() : client_hello(),
+		NULL, on_hello, a);
 	if (a->watch < 0) /* the server may just have created the folder */
 		watch_folder(a);
 	reload(a);
@@ -272,13 +275,17 @@ void app_join_server(struct app *a)
 {
 	struct err e = {0};
 
-	if (!a->spec->socket || a->spec->read_only || a->client)
+	if (!a->spec->socket || a->client)
 		return;
 	if (client_open(&a->client, a->spec->socket, &e) == 0) {
 		on_connect(a);
 		return;
 	}
 	a->client = NULL;
+	if (a->spec->read_only) { /* starts no server, and needs none: look again quietly */
+		a->retry_timer = loop_timer_add(a->loop, RETRY_FIRST_MS, on_retry, a);
+		return;
+	}
 	if (a->spec->start) {
 		start_server(a);
 		return;
@@ -372,7 +379,7 @@ void app_request(struct app *a, enum request request, struct doc *args, app_prog
 	struct request_wait *w;
 	struct err e;
 
-	if (!a->client) {
+	if (!a->client || a->spec->read_only) {
 		doc_free(args);
 		err_set(&e, a->spec->read_only ? ERR_REFUSED : ERR_UNREACHABLE, "%s",
 			a->spec->read_only ? "this cockpit is read-only"

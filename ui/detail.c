@@ -20,6 +20,16 @@ void detail_pair(struct text *t, const char *name, enum role_id role, const char
 	text_column(t, VALUE_COLUMN, role, value);
 }
 
+void detail_hosts(struct text *t, const char *hosts)
+{
+	size_t n = 1;
+
+	for (const char *at = hosts; *at; at++)
+		n += *at == ' ';
+	text_addf(t, AS_DIM, " on %zu host%s: ", n, n == 1 ? "" : "s");
+	text_column(t, t->column, AS_STRONG, hosts);
+}
+
 void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms, const char *tail)
 {
 	char age[16], when[TIME_RFC3339], value[96];
@@ -147,6 +157,8 @@ static const char *remedy(enum finding_condition c)
 		return "These checks need root, and fleet.yml says `sudo: none` for this host.";
 	case CONDITION_NOT_LOOKED:
 		return "No sweep has checked this yet.";
+	case CONDITION_CHECKING:
+		return "The next sweep shows whether the host matches its reference now.";
 	case CONDITION_NONE:
 	case CONDITION_DOWN:
 	case CONDITION_COUNT:

@@ -23,5 +23,7 @@ void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal 
 void detail_title(const struct subject *about, char *out, size_t size);
 /* Draw a frame with the details of the selected row; `t` is scratch space. */
 void detail_draw(struct app *a, struct text *t, struct draw *d, struct rect at, struct list *l);
+/* Count and name the hosts of an action, which are separated by blanks. */
+void detail_hosts(struct text *t, const char *hosts);
 
 #endif

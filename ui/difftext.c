@@ -7,6 +7,8 @@
 
 #include "base/mem.h"
 #include "base/safe.h"
+#include "codec/doc.h"
+#include "codec/json.h"
 
 /* A line of a diff or of a canonical view. */
 struct diff_row {
@@ -236,4 +238,19 @@ void difftext_view(struct text *t, const struct view_line *from, size_t n)
 			.s = from[i].text ? from[i].text : ""};
 	add_rows(t, lines, n, &how);
 	free(lines);
+}
+
+struct diff *difftext_read(const struct finding *f)
+{
+	struct diff *diff;
+	struct doc *d;
+	struct err e;
+
+	if (!f->diff || f->condition == CONDITION_CHECKING ||
+		json_read(&d, f->diff, strlen(f->diff), "diff", &e) < 0)
+		return NULL;
+	if (diff_from_doc(&diff, d, &e) < 0)
+		diff = NULL;
+	doc_free(d);
+	return diff;
 }

@@ -20,5 +20,8 @@ struct difftext {
 void difftext_add(struct text *t, const struct diff *d, const struct difftext *how);
 /* Add a run of SAME, REMOVED and ADDED lines of a canonical view, all of them. */
 void difftext_view(struct text *t, const struct view_line *lines, size_t n);
+/* The diff of a finding from reader_finding, or NULL if it has none that is current. Caller frees.
+ */
+struct diff *difftext_read(const struct finding *f);
 
 #endif

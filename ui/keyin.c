@@ -163,8 +163,8 @@ static void esc_byte(struct keyin *k, unsigned char byte, const struct keyin_han
 	case 'P':
 	case '_':
 	case '^':
-	case 'X':
 		k->len = 0;
+		k->seq[1] = byte;
 		k->string = true;
 		k->string_esc = false;
 		return;
@@ -175,7 +175,12 @@ static void esc_byte(struct keyin *k, unsigned char byte, const struct keyin_han
 		break;
 	}
 	k->len = 0;
-	key = byte < 0x80 ? plain_key(byte) : KEYCODE_NONE;
+	if (byte >= 0x80) { /* the first byte of a letter */
+		k->seq[k->len++] = byte;
+		send_key(to, KEYCODE_ESC);
+		return;
+	}
+	key = plain_key(byte);
 	if (key != KEYCODE_NONE)
 		send_key(to, KEY_MOD_ALT | key);
 }
@@ -185,6 +190,7 @@ static void string_byte(struct keyin *k, unsigned char byte)
 	if (byte == 0x07 || (k->string_esc && byte == '\\'))
 		k->string = false;
 	k->string_esc = byte == ESC;
+	k->seq[1] = 0;
 }
 
 /* Collect bytes of UTF-8 until they make a code point. */
@@ -250,8 +256,13 @@ int keyin_wait_ms(const struct keyin *k)
 void keyin_timeout(struct keyin *k, const struct keyin_handlers *to)
 {
 	bool lone = k->len == 1 && k->seq[0] == ESC;
+	/* Nothing followed the start of a sequence, so it was typed. */
+	int32_t typed =
+		k->string || (!k->pasting && k->len == 2 && k->seq[0] == ESC) ? k->seq[1] : 0;
 
 	keyin_reset(k);
-	if (lone)
+	if (typed)
+		send_key(to, KEY_MOD_ALT | typed);
+	else if (lone)
 		send_key(to, KEYCODE_ESC);
 }

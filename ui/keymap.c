@@ -105,10 +105,17 @@ static bool has_key(const int32_t *keys, int32_t key)
 static bool can_meet(unsigned a, unsigned b)
 {
 	const unsigned dialogs = IN_DIALOG | IN_APPROVE;
+	const unsigned lists = IN_LIST | IN_HOME | IN_FINDING | IN_PROPOSAL | IN_ENROL | IN_COMMIT;
+	const unsigned texts = ~(dialogs | IN_LIST | IN_HOME | IN_ENROL);
 
 	if ((a & IN_ANY) && (b & ~dialogs))
 		return true;
 	if ((b & IN_ANY) && (a & ~dialogs))
+		return true;
+	if (((a & (IN_LIST | IN_HOME)) && (b & lists)) ||
+		((b & (IN_LIST | IN_HOME)) && (a & lists)))
+		return true;
+	if (((a & IN_TEXT) && (b & texts)) || ((b & IN_TEXT) && (a & texts)))
 		return true;
 	return (a & b) != 0 || ((a & dialogs) && (b & dialogs));
 }
@@ -151,15 +158,23 @@ enum action_id keymap_find(const struct keymap *m, int32_t key, unsigned context
 	return a;
 }
 
+/* True if another action gets this key: see keymap_conflicts. */
+static bool is_lost(const struct keymap *m, enum action_id a, int32_t key)
+{
+	for (enum action_id b = 0; b < a; b++)
+		if (has_key(m->keys[b], key) &&
+			can_meet(action_table[a].contexts, action_table[b].contexts))
+			return true;
+	return false;
+}
+
 void keymap_key(const struct keymap *m, enum action_id a, char *out, size_t size)
 {
-	char word[KEY_NAME_MAX] = "";
+	char all[KEYMAP_KEYS_MAX * KEY_NAME_MAX];
 
-	if (m->keys[a][0] == KEYCODE_ENTER)
-		snprintf(word, sizeof word, "⏎");
-	else if (m->keys[a][0])
-		key_name(word, m->keys[a][0]);
-	snprintf(out, size, "%s", word);
+	keymap_keys(m, a, all, sizeof all);
+	all[strcspn(all, " ")] = '\0';
+	snprintf(out, size, "%s", strcmp(all, "enter") == 0 ? "⏎" : all);
 }
 
 void keymap_keys(const struct keymap *m, enum action_id a, char *out, size_t size)
@@ -171,8 +186,10 @@ void keymap_keys(const struct keymap *m, enum action_id a, char *out, size_t siz
 		char word[KEY_NAME_MAX];
 		int wrote;
 
+		if (is_lost(m, a, m->keys[a][i]))
+			continue;
 		key_name(word, m->keys[a][i]);
-		wrote = snprintf(out + n, size - n, "%s%s", i ? " " : "", word);
+		wrote = snprintf(out + n, size - n, "%s%s", n ? " " : "", word);
 		if (wrote < 0 || (size_t)wrote >= size - n)
 			return;
 		n += (size_t)wrote;

@@ -13,6 +13,7 @@ void subject_copy(struct subject *to, const struct subject *from)
 	*to = (struct subject){.host = xstrdup(from->host),
 		.check = xstrdup(from->check),
 		.alike = from->alike,
+		.hosts = xstrdup(from->hosts),
 		.proposal = xstrdup(from->proposal),
 		.kind = xstrdup(from->kind),
 		.name = xstrdup(from->name)};
@@ -22,6 +23,7 @@ void subject_finish(struct subject *s)
 {
 	free((char *)s->host);
 	free((char *)s->check);
+	free((char *)s->hosts);
 	free((char *)s->proposal);
 	free((char *)s->kind);
 	free((char *)s->name);
@@ -105,6 +107,20 @@ struct row *list_at(struct list *l, size_t i)
 	return r;
 }
 
+char *list_key(const struct list *l, size_t i)
+{
+	return is_bare(&l->rows[i]) ? key_of(&l->rows[i].ref) : xstrdup(l->rows[i].key);
+}
+
+size_t list_find(const struct list *l, const char *key)
+{
+	size_t i = 0;
+
+	while (i < l->row_count && !has_key(&l->rows[i], key))
+		i++;
+	return i;
+}
+
 void list_clear(struct list *l)
 {
 	for (size_t i = 0; i < l->row_count; i++)
@@ -120,6 +136,7 @@ void list_finish(struct list *l)
 	free(l->rows);
 	free(l->selected);
 	filter_finish(&l->filter);
+	marks_finish(&l->marks);
 	*l = (struct list){0};
 }
 
@@ -373,6 +390,8 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 		size_t i = l->top + (size_t)y;
 
 		draw_row(list_at(l, i), &w, d, at, at.y + y);
+		if (marks_has(&l->marks, l->rows[i].key))
+			canvas_text(d->c, at.x, at.y + y, at.x + 1, AS_KEY, "▸");
 		if (i != l->at || !l->rows[i].key)
 			continue;
 		if (focus) {

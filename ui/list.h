@@ -12,12 +12,14 @@
 #include "model/snapshot.h"
 #include "ui/draw.h"
 #include "ui/filter.h"
+#include "ui/marks.h"
 
 /* What a row or a page is about; unused strings are NULL. A literal may borrow its strings; those
  * from subject_copy belong to the copy. */
 struct subject {
 	const char *host, *check;
-	bool alike; /* it also stands for the other hosts with the same drift */
+	bool alike;	   /* it also stands for the other hosts with the same drift */
+	const char *hosts; /* all that an action is for, separated by blanks */
 	const char *proposal;
 	const char *kind, *name; /* a document of the store, or a list */
 };
@@ -69,6 +71,7 @@ struct list {
 	size_t top;
 	int height; /* in the last draw */
 	struct filter filter;
+	struct marks marks;
 	const char *empty;	 /* shown when there are no rows; may be NULL */
 	struct rows_input input; /* of the last filling */
 	/* Computed once after each filling: */
@@ -87,6 +90,10 @@ struct row *list_add(struct list *l, const char *key);
 struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells);
 /* The row at an index, complete. */
 struct row *list_at(struct list *l, size_t i);
+/* The key of a row, without completing the row. Heap; NULL if it has none. */
+char *list_key(const struct list *l, size_t i);
+/* The index of the row with this key, or row_count. */
+size_t list_find(const struct list *l, const char *key);
 /* Remove the rows, but keep the cursor and the filter. */
 void list_clear(struct list *l);
 void list_finish(struct list *l);

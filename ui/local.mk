@@ -6,6 +6,7 @@ libui_a_SOURCES = \
 	ui/app.c ui/app.h \
 	ui/app_act.c \
 	ui/app_lend.c \
+	ui/app_marks.c \
 	ui/app_draw.c \
 	ui/app_input.c \
 	ui/canvas.c ui/canvas.h \
@@ -22,6 +23,8 @@ libui_a_SOURCES = \
 	ui/keymap.c ui/keymap.h \
 	ui/list.c ui/list.h \
 	ui/page.h \
+	ui/marks.c ui/marks.h \
+	ui/page_alike.c \
 	ui/page_approve.c \
 	ui/page_changes.c \
 	ui/page_finding.c \
@@ -29,7 +32,7 @@ libui_a_SOURCES = \
 	ui/page_home.c \
 	ui/page_list.c \
 	ui/page_progress.c \
-	ui/page_put_back.c \
+	ui/page_propose.c \
 	ui/page_reason.c \
 	ui/page_record.c \
 	ui/page_review.c \

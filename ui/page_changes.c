@@ -12,10 +12,11 @@
 #include "codec/doc.h"
 #include "codec/pages.h"
 #include "ui/app.h"
+#include "ui/detail.h"
 #include "ui/difftext.h"
 
 struct changes_page {
-	struct subject about; /* adopt: host and check; without them, all that lack a reference */
+	struct subject about; /* adopt: hosts and check; without them, all that lack a reference */
 	enum request request;
 	struct doc *args;    /* of the request, or NULL */
 	struct paging pages; /* read so far */
@@ -176,9 +177,13 @@ static const char read_first[] = "read all of it first: press space";
 static void *open_adopt(struct app *a, const struct subject *subject)
 {
 	struct doc *args = doc_new_map();
+	struct strs hosts = {0};
 
-	if (subject->host)
-		doc_set_str(args, "host", subject->host);
+	if (subject->hosts) {
+		strs_split(&hosts, subject->hosts, ' ');
+		doc_set_strs(args, "hosts", &hosts);
+		strs_finish(&hosts);
+	}
 	if (subject->check)
 		doc_set_str(args, "check", subject->check);
 	if (str_eq(subject->kind, "condition"))
@@ -197,11 +202,13 @@ static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect a
 	(void)a;
 	if ((!p->fresh || t->wrap != text_wrap_in(at)) &&
 		begin_text(p, at, " reading the live state ...")) {
+		if (p->about.hosts)
+			detail_hosts(t, p->about.hosts);
 		text_add(t, AS_DIM, " − reference now   + live state, the new reference\n\n");
 		add_changes(t, p->result);
 	}
-	snprintf(title, sizeof title, "Adopt  %s %s", p->about.host ? p->about.host : "all hosts",
-		p->about.check ? p->about.check : "");
+	snprintf(title, sizeof title, "Adopt  %s",
+		p->about.check ? p->about.check : "all that have no reference");
 	text_draw_framed(t, d, at, &f);
 }
 
@@ -216,7 +223,7 @@ static bool act_on_adopt(struct app *a, void *state, enum action_id action)
 	else if (p->result)
 		app_open(a, &page_reason,
 			&(struct subject){.kind = "adopt",
-				.host = p->about.host,
+				.hosts = p->about.hosts,
 				.check = p->about.check,
 				.name = doc_get_str(p->result, "shown", "")});
 	return true;

@@ -8,8 +8,6 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "codec/diff.h"
-#include "codec/doc.h"
-#include "codec/json.h"
 #include "store/read.h"
 #include "ui/app.h"
 #include "ui/detail.h"
@@ -35,7 +33,6 @@ static void refresh(struct app *a, void *state)
 {
 	struct finding_page *p = state;
 	const char *host = p->about.host, *check = p->about.check;
-	struct doc *d = NULL;
 	struct err e;
 
 	finding_finish(&p->finding);
@@ -51,12 +48,7 @@ static void refresh(struct app *a, void *state)
 		return;
 	if (reader_series(a->reader, host, check, &p->past, &p->past_count, &e) < 0)
 		p->past_count = 0;
-	if (!p->finding.diff ||
-		json_read(&d, p->finding.diff, strlen(p->finding.diff), "diff", &e) < 0)
-		return;
-	if (diff_from_doc(&p->diff, d, &e) < 0)
-		p->diff = NULL;
-	doc_free(d);
+	p->diff = difftext_read(&p->finding);
 }
 
 static void *open_finding(struct app *a, const struct subject *subject)
@@ -178,7 +170,10 @@ static void build_diff(struct finding_page *p, int wrap)
 	p->text.wrap = wrap;
 	p->fresh = true;
 	if (!p->diff) {
-		text_add(&p->text, AS_DIM, " no difference from the reference");
+		text_add(&p->text, AS_DIM,
+			p->finding.condition == CONDITION_CHECKING
+				? " the host is being checked again"
+				: " no difference from the reference");
 		return;
 	}
 	text_add(&p->text, AS_DIM, " − reference   + live\n\n");
@@ -197,7 +192,8 @@ static void draw_diff(struct app *a, void *state, struct draw *d, struct rect at
 		build_diff(p, wrap);
 	if (p->diff)
 		snprintf(counts, sizeof counts, "  +%d −%d", p->diff->added, p->diff->removed);
-	snprintf(title, sizeof title, "%s  %s%s", p->about.host ? p->about.host : "",
+	snprintf(title, sizeof title, "%s%s  %s%s", p->about.host ? p->about.host : "",
+		p->about.alike ? " and all with the same drift" : "",
 		p->about.check ? p->about.check : "", counts);
 	text_draw_framed(&p->text, d, at, &f);
 }

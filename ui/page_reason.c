@@ -10,6 +10,7 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "ui/app.h"
+#include "ui/detail.h"
 
 /* subject.kind selects one of these. */
 static const struct reason_kind {
@@ -59,15 +60,29 @@ static void close_reason(void *state)
 	free(p);
 }
 
+/* Name the hosts above the dialog, and take those lines off *at. */
+static void draw_hosts(const char *hosts, struct draw *d, struct rect *at)
+{
+	struct text t;
+
+	text_init(&t, d->c, text_wrap_in(*at));
+	detail_hosts(&t, hosts);
+	text_draw_framed(&t, d, rect_cut_bottom(at, (int)t.line_count + 2),
+		&(struct frame){.title = "Targets"});
+	text_finish(&t);
+}
+
 static void draw_reason(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct reason *p = state;
-	const char *about = p->about.proposal ? p->about.proposal : p->about.host;
+	const char *about = p->about.proposal ? p->about.proposal : p->about.check;
 	char title[128], text[96], key[32];
 	struct frame f = {.title = title, .focus = true};
 	struct rect in = rect_cut_bottom(&at, at.h > 12 ? 10 : at.h);
 	struct open_page *below = a->page_count > 1 ? &a->pages[a->page_count - 2] : NULL;
 
+	if (p->about.hosts && at.h > 2)
+		draw_hosts(p->about.hosts, d, &at);
 	if (below && at.h > 3)
 		below->class->draw(a, below->state, d, at);
 	snprintf(title, sizeof title, "%s %s", p->kind->name, about ? about : "");
@@ -97,8 +112,10 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		p->about.proposal ? " " : "", p->kind->done, commit ? " as " : "",
 		commit ? commit : "");
 	app_back(a); /* this dialog, and p with it */
-	if (has_page)
+	if (has_page) {
 		app_back(a); /* the page that opened it */
+		app_unmark(a);
+	}
 }
 
 static void send_reason(struct app *a, struct reason *p)
@@ -115,13 +132,8 @@ static void send_reason(struct app *a, struct reason *p)
 	args = doc_new_map();
 	if (p->about.proposal)
 		doc_set_str(args, "id", p->about.proposal);
-	if (p->kind->request == REQUEST_ADOPT) {
+	if (p->kind->request == REQUEST_ADOPT)
 		doc_set_str(args, "shown", p->about.name);
-		if (p->about.host)
-			doc_set_str(args, "host", p->about.host);
-		if (p->about.check)
-			doc_set_str(args, "check", p->about.check);
-	}
 	if (p->kind->request == REQUEST_FREEZE)
 		doc_set_bool(args, "off", true);
 	doc_set_str(args, p->kind->field, why);

@@ -176,14 +176,20 @@ static void draw_commit(struct app *a, void *state, struct draw *d, struct rect 
 	draw_record(a, p, d, at, title, build_commit);
 }
 
+static const struct subject *commit_subject(void *state)
+{
+	return &((struct record_page *)state)->about;
+}
+
 const struct page_class page_commit = {
 	.name = "commit",
-	.contexts = IN_TEXT,
+	.contexts = IN_TEXT | IN_COMMIT,
 	.open = open_record,
 	.close = close_record,
 	.draw = draw_commit,
 	.act = act,
 	.refresh = refresh,
+	.subject = commit_subject,
 	.crumb = commit_crumb,
 };
 

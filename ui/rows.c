@@ -194,7 +194,8 @@ const char *rows_condition(enum finding_condition c)
 
 static bool is_drift(const struct finding *f)
 {
-	return f->state == FINDING_DRIFT && f->condition == CONDITION_NONE;
+	return (f->state == FINDING_DRIFT && f->condition == CONDITION_NONE) ||
+	       f->condition == CONDITION_CHECKING;
 }
 
 /* Order drifts by check and by the lines that differ: 0 means the same drift on two hosts. */
@@ -230,7 +231,8 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 	struct row *r = add_finding(l, f);
 
 	free(r->text);
-	r->text = xstrdup(f->check);
+	r->dim = f->condition == CONDITION_CHECKING;
+	r->text = r->dim ? xasprintf("%s  %s", f->check, summary_of(f, now_ms)) : xstrdup(f->check);
 	if (f->added || f->removed)
 		r->right = xasprintf("+%d −%d", f->added, f->removed);
 	if (n == 1)
@@ -239,8 +241,8 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 	r->name = xasprintf("%zu hosts", n);
 	r->subject.alike = true;
 	free(r->status);
-	r->status = xasprintf(
-		"%s on %zu hosts, the same drift on each: %s", f->check, n, summary_of(f, now_ms));
+	r->status = xasprintf("%s on %zu hosts%s: %s", f->check, n,
+		r->dim ? "" : ", the same drift on each", summary_of(f, now_ms));
 	for (size_t i = 1; i < n; i++) {
 		if (group[i]->since_ms < r->age_ms)
 			r->age_ms = group[i]->since_ms;

@@ -157,6 +157,8 @@ static void describe_host(struct row *r, const struct rows_input *in)
 		r->text = xstrdup("...");
 	} else if (n) {
 		describe_problems(r, bad, n);
+	} else if (r->state != h->state) {
+		r->text = xstrdup("last seen ok");
 	} else {
 		describe_healthy(r, h, in);
 	}
@@ -174,6 +176,7 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 {
 	const struct snapshot *s = in->snap;
 	const char *only = in->about ? in->about->name : NULL;
+	bool silent = snapshot_silent_since(s, in->now_ms);
 	bool fold = !only && !l->filter.text;
 
 	(void)source;
@@ -187,7 +190,8 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 			continue;
 		r = list_add_ref(
 			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
-		r->state = h->looked ? h->state : FINDING_UNKNOWN;
+		r->state = h->looked && !(silent && h->state == FINDING_OK) ? h->state
+									    : FINDING_UNKNOWN;
 		r->age_ms = !h->looked ? 0 : h->state == FINDING_OK ? h->at_ms : h->reason_ms;
 	}
 	list_sort_worst(l);

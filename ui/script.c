@@ -11,7 +11,7 @@
 #include "ui/app.h"
 #include "ui/key.h"
 
-#define WAIT_MS 20000
+#define WAIT_MS 90000
 #define SCRIPT_MAX ((size_t)1 << 20)
 
 /* Handle pending events and redraw, without waiting for more. */

@@ -170,7 +170,8 @@ static void run(struct terminal *t, int x, int y, const struct cell *cells, int 
 			continue;
 		/* The C library may know another version of Unicode than base/safe.c. */
 		if (cells[i].cp >= 0x80 && wcwidth((wchar_t)cells[i].cp) != 1 + cells[i].wide)
-			text[0] = L'?';
+			text[0] =
+				cells[i].wide ? 0xff1f : L'?'; /* as wide, or the row would shift */
 		cell_look(r, &cells[i], &look);
 		if (blank_fits(&cells[i], &look, &before))
 			look = before;
@@ -250,9 +251,10 @@ static void set_theme(struct terminal *t, const struct theme *theme)
 {
 	struct real *r = real_of(t);
 
+	if (!r->colours) /* keep the plain theme: its attributes stand in for colours */
+		return;
 	r->theme = *theme;
-	if (r->colours)
-		reset_color_pairs();
+	reset_color_pairs();
 	redraw(t);
 }
 

@@ -148,7 +148,10 @@ static void run_interactive(struct app *a)
 		loop_signal(a->loop, signals[i], on_signal, a);
 	signal(SIGPIPE, SIG_IGN); /* writing to a dead server returns an error instead */
 	app_listen(a);
+	a->joining = a->spec->socket;
 	app_draw(a); /* show the stored state before waiting for a server */
+	a->joining = false;
+	app_dirty(a);
 	app_join_server(a);
 	while (!a->quit) {
 		if (a->dirty)

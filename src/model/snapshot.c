@@ -261,3 +261,14 @@ void applied_changes_free(struct applied_change *c, size_t n)
 	}
 	free(c);
 }
+
+int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms)
+{
+	int64_t limit = now_ms - 3 * (s->sweep.every_ms > 0 ? s->sweep.every_ms : 60000);
+	int64_t last = s->sweep.last_ended_ms;
+
+	for (size_t i = 0; last < limit && i < s->host_count; i++)
+		if (s->hosts[i].at_ms > last)
+			last = s->hosts[i].at_ms;
+	return last < limit ? last : 0;
+}

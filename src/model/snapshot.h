@@ -58,7 +58,9 @@ void applied_changes_free(struct applied_change *c, size_t n);
 struct snap_sweep {
 	int64_t started_ms, ended_ms; /* ended 0 = running */
 	int hosts_total, hosts_done;
-	int64_t next_ms; /* 0 = none planned */
+	int64_t next_ms;       /* 0 = none planned */
+	int64_t last_ended_ms; /* of the last complete sweep; 0 = none */
+	int64_t every_ms;      /* the interval; 0 = not stored */
 };
 
 struct snapshot {
@@ -104,6 +106,9 @@ void snapshot_sum_host(const struct snapshot *s, struct snap_host *h);
 void snapshot_sum(struct snapshot *s);
 /* False while the host's findings are not read yet. */
 bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h);
+/* If no sweep has ended and no host has answered for three intervals, return when that happened
+ * last. Otherwise 0. */
+int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
 /* These return NULL if there is none. */
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name);
 const struct finding *snapshot_finding(

@@ -325,7 +325,8 @@ static int put_finding(struct store *s, struct finding *f, int fail_after, int r
 	change = direction(old.state, f->state);
 	need = change > 0 ? fail_after : recover_after;
 	streak = old.pending_direction == change ? old.streak + 1 : 1;
-	if (!old.exists || old.condition == CONDITION_NOT_LOOKED || change == 0 || streak >= need)
+	if (!old.exists || old.condition == CONDITION_NOT_LOOKED ||
+		old.condition == CONDITION_CHECKING || change == 0 || streak >= need)
 		return make_current(s, f, &old, cause, e);
 	f->since_ms = old.since_ms;
 	if (put_row(s, f, PENDING, f->at_ms, streak, need, cause, e) != 0)
@@ -371,6 +372,25 @@ int store_put_finding(struct store *s, struct finding *f, int fail_after, int re
 		rc = write_series(s, f, e);
 	if (rc == 0)
 		rc = stamp_host(s, f->host, e);
+	return write_end(s, rc, e);
+}
+
+int store_put_checking(
+	struct store *s, const char *host, const char *check, const char *summary, struct err *e)
+{
+	int rc;
+
+	if (write_begin(s, e) != 0)
+		return -1;
+	rc = db_run(s->db,
+		"UPDATE judgement SET cond=?3, summary=?4, fingerprint=?4, items=NULL, added=0,"
+		" removed=0 WHERE host=?1 AND chk=?2 AND held=0 AND (state='drift' OR cond=?5)",
+		DB_ARGS(db_text(host), db_text(check),
+			db_text(finding_condition_name(CONDITION_CHECKING)), db_text(summary),
+			db_text(finding_condition_name(CONDITION_NO_REFERENCE))),
+		e);
+	if (rc == 0 && db_changes(s->db) > 0)
+		rc = delete_pending(s, host, check, e) != 0 ? -1 : stamp_host(s, host, e);
 	return write_end(s, rc, e);
 }
 

@@ -36,6 +36,8 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 
 	if (str_eq(key, "unpushed_ms"))
 		s->unpushed_ms = strtoll(value, NULL, 10);
+	if (str_eq(key, "sweep_every_ms"))
+		s->sweep.every_ms = strtoll(value, NULL, 10);
 	if (str_eq(key, "sweep_next_ms"))
 		s->sweep.next_ms = strtoll(value, NULL, 10);
 	for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
@@ -72,8 +74,9 @@ static int read_sweep(struct db *d, struct snapshot *s, struct err *e)
 	int rc;
 
 	if (db_query(&q, d,
-		    "SELECT started_ms, ended_ms, hosts_total, hosts_done FROM sweep"
-		    " ORDER BY id DESC LIMIT 1",
+		    "SELECT started_ms, ended_ms, hosts_total, hosts_done,"
+		    " (SELECT ended_ms FROM sweep WHERE ended_ms>0 ORDER BY id DESC LIMIT 1)"
+		    " FROM sweep ORDER BY id DESC LIMIT 1",
 		    DB_NONE, e) != 0)
 		return -1;
 	rc = db_next(q, e);
@@ -82,6 +85,7 @@ static int read_sweep(struct db *d, struct snapshot *s, struct err *e)
 		s->sweep.ended_ms = db_col_int(q, 1);
 		s->sweep.hosts_total = (int)db_col_int(q, 2);
 		s->sweep.hosts_done = (int)db_col_int(q, 3);
+		s->sweep.last_ended_ms = db_col_int(q, 4);
 	}
 	db_end(q);
 	return rc < 0 ? -1 : 0;

@@ -48,8 +48,8 @@ void store_rollback(struct store *s);
 
 /* Set a value about the server or the repo that headers show: "estate", "repo", "branch",
  * "accepted", "unconfirmed", "incoming", "incoming_rewritten", "edits", "unpushed_ms",
- * "remote_error", "on_demand", "agent_seen", "agent_separated", "server_error", "frozen" or
- * "sweep_next_ms". NULL removes it. */
+ * "remote_error", "on_demand", "agent_seen", "agent_separated", "server_error", "frozen",
+ * "sweep_every_ms" or "sweep_next_ms". NULL removes it. */
 int store_set(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
 /* Read it back; heap, NULL if it is not set. */
 char *store_get(struct store *s, const char *key);
@@ -94,6 +94,10 @@ int store_put_host(struct store *s, const char *host, int64_t at_ms, const char 
  */
 int store_put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
 	const char *cause, const struct sample *samples, size_t sample_count,
+	struct err *e) WARN_UNUSED;
+/* If the finding is a drift or lacks a reference, give it CONDITION_CHECKING and this summary. The
+ * next finding replaces it at once. */
+int store_put_checking(struct store *s, const char *host, const char *check, const char *summary,
 	struct err *e) WARN_UNUSED;
 /* Confirm findings whose samples have not changed: set their time, and count once more towards a
  * pending one. `checks` NULL means all of the host. */

@@ -141,6 +141,6 @@ keys C-y
 screen_print
 screen_lacks 'Why, in your own words'
 proposal_is "$id2" proposed || fail "$id2 moved by a viewer's keys"
-keys q
+keys C-q
 screen_close
 say "done: $id"

@@ -203,7 +203,7 @@ static void hostile_payload_never_reaches_the_terminal(void)
 	expect(await(&r, "<U+001B>[31mred"), "the sample is not on the screen", "payload");
 	expect(!said(&r, "\033[31mred"), "a raw escape sequence came through", "payload");
 	expect(!said(&r, "\xe2\x80\xae"), "a raw RLO came through", "payload");
-	type(&r, "q", 1);
+	type(&r, "\033q", 2); /* in one read, as on a slow machine: back, then quit */
 	leaves_clean(&r, "payload", true);
 	finish(&r);
 }
@@ -223,7 +223,7 @@ static void any_size(void)
 		type(&r, "j\rdrw?", 6);
 		drain(&r, 80, 2000);
 	}
-	type(&r, "q", 1);
+	type(&r, "\021", 1); /* ctrl-q */
 	leaves_clean(&r, "any size", true);
 	finish(&r);
 }
@@ -292,6 +292,8 @@ static void terminal_types(void)
 	drawn(&r);
 	expect(said(&r, "opsdeck") && !said(&r, "\033[38;5"), "colours in spite of NO_COLOR",
 		"NO_COLOR");
+	/* Only the selected row has text that is bold and reversed. */
+	expect(await(&r, ";1;7m"), "no bar shows the selection", "NO_COLOR");
 	type(&r, "q", 1);
 	leaves_clean(&r, "NO_COLOR", true);
 	finish(&r);

@@ -10,6 +10,7 @@
 #include "base/buf.h"
 #include "base/safe.h"
 #include "ui/canvas.h"
+#include "ui/text.h"
 
 struct runs {
 	int count, cells;
@@ -40,6 +41,9 @@ static void hostile_text_is_spelt_out(void **state)
 	static const struct {
 		const char *in, *out;
 	} cases[] = {
+		{"⚠\xef\xb8\x8f!", "⚠!"},
+		{"⚠\xef\xb8\x8f\xef\xb8\x8f", "⚠<U+FE0F>"},
+		{"a\xef\xb8\x8f", "a<U+FE0F>"},
 		{"a\033[31mb", "a<U+001B>[31mb"},
 		{"\xe2\x80\xae"
 		 "evil",
@@ -160,6 +164,30 @@ static void long_text_ends_in_an_ellipsis(void **state)
 	canvas_finish(&c);
 }
 
+static void wrapped_lines_leave_the_frame_whole(void **state)
+{
+	static const char line[] = "a-word-that-is-longer-than-a-line 日本語の文 ⚠\xef\xb8\x8f end";
+
+	(void)state;
+	for (int w = 12; w < 60; w++) {
+		struct rect at = {0, 0, w, 30};
+		struct canvas c;
+		struct text t;
+
+		canvas_init(&c, w, at.h, false);
+		text_init(&t, &c, text_wrap_in(at));
+		text_column(&t, 3, AS_TEXT, line);
+		text_add(&t, AS_TEXT, line);
+		text_draw_framed(&t, &(struct draw){.c = &c}, at, &(struct frame){.title = ""});
+		for (int y = 1; y < at.h - 1; y++) {
+			assert_int_equal(c.cells[y * w + w - 2].cp, ' ');
+			assert_int_equal(c.cells[y * w + w - 1].cp, 0x2502);
+		}
+		text_finish(&t);
+		canvas_finish(&c);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -168,6 +196,7 @@ int main(void)
 		cmocka_unit_test(only_what_changed_is_sent),
 		cmocka_unit_test(nothing_is_drawn_outside),
 		cmocka_unit_test(ascii_has_plain_forms_of_our_signs_only),
+		cmocka_unit_test(wrapped_lines_leave_the_frame_whole),
 		cmocka_unit_test(long_text_ends_in_an_ellipsis),
 	};
 

@@ -50,7 +50,8 @@ static void bytes_become_keys(void **state)
 		{"\033[5~\033[6~\033[3~\033[H\033[4~", "page-up page-down delete home end"},
 		{"\r\t \177\001", "enter tab space backspace ctrl-a"},
 		{"\033[Z", "shift-tab"},
-		{"\033a", "alt-a"},
+		{"\033a\033X", "alt-a alt-X"},
+		{"\033й", "esc й"},
 		{"\xd0\xb9", "й"},
 		/* Sequences that nobody knows say nothing: none of their letters runs. */
 		{"\033[?62;22cq", "q"},
@@ -94,6 +95,11 @@ static void a_lone_escape_is_a_key_after_a_while(void **state)
 	keyin_timeout(&k, &to);
 	keyin_bytes(&k, "q", 1, &to);
 	assert_string_equal(g.keys, "esc q");
+	keyin_bytes(&k, "\033P", 2, &to);
+	keyin_timeout(&k, &to);
+	keyin_bytes(&k, "\033O", 2, &to);
+	keyin_timeout(&k, &to);
+	assert_string_equal(g.keys, "esc q alt-P alt-O");
 	keyin_reset(&k);
 }
 
@@ -225,9 +231,10 @@ static void keys_can_be_changed(void **state)
 	struct keymap m;
 	struct strs conflicts = {0};
 	struct err e;
-	static const char good[] = "quit: [ctrl-q, x]\nraw: []\n";
-	static const char clash[] = "quit: j\n";
+	static const char good[] = "quit: [Q, x]\nraw: []\n";
+	static const char clash[] = "quit: [j, Q]\ntop: d\n";
 	static const char *const bad[] = {"fly: x\n", "quit: banana\n", "quit: 7\n", "- quit\n"};
+	char shown[32];
 	int32_t x;
 
 	(void)state;
@@ -235,7 +242,7 @@ static void keys_can_be_changed(void **state)
 	assert_int_equal(keymap_read(&m, good, sizeof good - 1, "keys.yml", &e), 0);
 	assert_true(key_parse("x", 1, &x));
 	assert_int_equal(keymap_find(&m, x, IN_ANY), DO_QUIT);
-	assert_int_equal(keymap_find(&m, 'q', IN_ANY), DO_COUNT);
+	assert_int_equal(keymap_find(&m, KEY_MOD_CTRL | 'q', IN_ANY), DO_COUNT);
 	assert_int_equal(keymap_find(&m, 'w', IN_FINDING), DO_COUNT);
 	for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
 		assert_int_equal(keymap_read(&m, bad[i], strlen(bad[i]), "keys.yml", &e), -1);
@@ -244,7 +251,12 @@ static void keys_can_be_changed(void **state)
 	}
 	assert_int_equal(keymap_read(&m, clash, sizeof clash - 1, "keys.yml", &e), 0);
 	keymap_conflicts(&m, &conflicts);
-	assert_true(conflicts.n > 0);
+	assert_int_equal(conflicts.n, 2);
+	/* A key that another action wins is not shown. */
+	keymap_key(&m, DO_QUIT, shown, sizeof shown);
+	assert_string_equal(shown, "Q");
+	keymap_keys(&m, DO_TOP, shown, sizeof shown);
+	assert_string_equal(shown, "");
 	strs_finish(&conflicts);
 }
 
@@ -254,7 +266,7 @@ static void other_layouts_fall_back_to_the_place(void **state)
 
 	(void)state;
 	keymap_defaults(&m);
-	assert_int_equal(keymap_find(&m, 0x439, IN_ANY), DO_QUIT);	 /* й is on q */
+	assert_int_equal(keymap_find(&m, 0x439, IN_ANY), DO_CLOSE);	 /* й is on q */
 	assert_int_equal(keymap_find(&m, 0x424, IN_REVIEW), DO_APPROVE); /* Ф is on A */
 }
 
