@@ -25,6 +25,7 @@
 #include "port/repo/repo.h"
 #include "store/write.h"
 #include "sweep/gather.h"
+#include "sweep/sweep.h"
 
 #define GROUP_MAX 1000 /* hosts that share an entry of the review, which must fit on a page */
 
@@ -448,6 +449,20 @@ static int commit(struct server_core *core, const struct adopt *a, struct req *r
 	return rc;
 }
 
+/* In one transaction, since there may be thousands. If it fails, the old drift shows until the next
+ * sweep. */
+static void expect_mended(const struct adopt *a)
+{
+	struct err e;
+
+	if (store_begin(a->core->store, &e))
+		return;
+	for (size_t i = 0; i < a->file_count; i++)
+		sweep_expect_reference(a->core->sweep, a->files[i].path, "adopted, checking");
+	if (store_commit(a->core->store, &e))
+		store_rollback(a->core->store);
+}
+
 static int commit_shown(struct server_core *core, struct req *r, struct err *e)
 {
 	const char *shown = req_str(r, "shown", e);
@@ -455,6 +470,7 @@ static int commit_shown(struct server_core *core, struct req *r, struct err *e)
 	struct adopt *a = core->adopt;
 	struct record_result result = {0};
 	struct doc *d, *offer = NULL;
+	int rc;
 
 	if (!rationale)
 		return -1;
@@ -473,8 +489,11 @@ static int commit_shown(struct server_core *core, struct req *r, struct err *e)
 		return 0;
 	}
 	core->adopt = NULL;
+	rc = accepted_advance(core, r, result.commit, e);
+	if (rc == 0)
+		expect_mended(a);
 	adopt_free(a);
-	if (accepted_advance(core, r, result.commit, e)) {
+	if (rc) {
 		err_prefix(e, "commit %.12s was made, but", result.commit);
 		record_result_finish(&result);
 		return -1;

@@ -212,6 +212,8 @@ static int on_committed(struct server_core *core, struct change *c, struct req *
 	row->p.commit = xstrdup(result->commit);
 	if (row->p.state == PROPOSAL_VERIFIED || row->p.state == PROPOSAL_UNCOMMITTED)
 		row->p.state = PROPOSAL_COMMITTED;
+	if (rc == 0 && result->alone && row->p.state == PROPOSAL_COMMITTED)
+		change_expect_mended(core, &c->p);
 	set_note(row, left_note(&result->left));
 	return store_put_proposal(core->store, row, e) ? -1 : rc;
 }

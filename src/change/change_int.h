@@ -118,6 +118,25 @@ int change_propose_rest(char **id, struct server_core *core, const struct change
 int change_put_back(struct proposal *out, struct server_core *core, const struct doc *given,
 	const char *name, struct err *e) WARN_UNUSED;
 
+/* True if a path that is managed like this (`m` may be NULL) can have this owner and mode. */
+bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, unsigned mode);
+/* Give a file step the owner, group and mode of `m`, or the other ones if `m` is NULL. */
+void change_set_owner(
+	struct doc *step, const struct managed *m, int64_t uid, int64_t gid, unsigned mode);
+/* Let the drifts in the files of a committed change say that they are being checked. */
+void change_expect_mended(struct server_core *core, const struct proposal *p);
+
+/* ---- change_undo.c ---- */
+
+/* Before a change is applied, keep the contents of its targets for as long as its plan. Contents
+ * with secrets are not kept. */
+int undo_keep(const struct server_core *core, const struct change *c, const struct target *targets,
+	struct err *e) WARN_UNUSED;
+/* Make a whole proposal from the short form {undo: P-12} or {undo: COMMIT}. Its rationale names
+ * later changes of the same files, and what cannot be undone. Otherwise as change_put_back. */
+int change_undo(struct proposal *out, const struct req *r, const struct doc *given,
+	const char *name, struct err *e) WARN_UNUSED;
+
 /* ---- change_sudoers.c ---- */
 
 /* Check a change to sudoers before it is applied: fetch the host's sudoers files, put the plan's on

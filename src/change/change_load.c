@@ -62,13 +62,13 @@ int change_drop_plans(struct server_core *core, struct err *e)
 		rc = store_plans(core->store, &needed, e);
 	if (rc == 0)
 		rc = dir_list(&files, core->paths.plans, e);
-	/* Both lists are sorted. */
+	/* Both lists are sorted. What undo_keep wrote starts with the name of its plan. */
 	for (size_t i = 0, k = 0; rc == 0 && i < files.n; i++) {
 		char *path;
 
-		while (k < needed.n && strcmp(needed.v[k], files.v[i]) < 0)
+		while (k < needed.n && strncmp(needed.v[k], files.v[i], SHA256_HEX - 1) < 0)
 			k++;
-		if (k < needed.n && str_eq(needed.v[k], files.v[i]))
+		if (k < needed.n && str_starts(files.v[i], needed.v[k]))
 			continue;
 		path = path_join(core->paths.plans, files.v[i]);
 		if (unlink(path))

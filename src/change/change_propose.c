@@ -40,8 +40,12 @@ static int read_argument(struct proposal *out, const struct req *r, struct err *
 			return -1;
 		arg = parsed;
 	}
-	rc = doc_get(arg, "put_back") ? change_put_back(out, r->core, arg, name, e)
-				      : proposal_from_doc(out, arg, name, false, e);
+	if (doc_get(arg, "put_back"))
+		rc = change_put_back(out, r->core, arg, name, e);
+	else if (doc_get(arg, "undo"))
+		rc = change_undo(out, r, arg, name, e);
+	else
+		rc = proposal_from_doc(out, arg, name, false, e);
 	doc_free(parsed);
 	return rc;
 }

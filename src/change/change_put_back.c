@@ -16,6 +16,7 @@
 #include "estate/manifest.h"
 #include "estate/proposal.h"
 #include "estate/sudoers.h"
+#include "sweep/sweep.h"
 
 /* Something that keeps a file from being put back, and the hosts where it does. */
 struct obstacle {
@@ -97,33 +98,46 @@ static bool may_name(const char *name, int64_t id)
 	return str_int(name, 0, UINT32_MAX, &n) ? n == id : str_eq(name, "root") == (id == 0);
 }
 
+bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, unsigned mode)
+{
+	return m && m->mode == mode && may_name(m->owner, uid) && may_name(m->group, gid);
+}
+
+void change_set_owner(
+	struct doc *step, const struct managed *m, int64_t uid, int64_t gid, unsigned mode)
+{
+	char *owner = id_text(uid), *group = id_text(gid), octal[16];
+
+	snprintf(octal, sizeof octal, "%04o", m ? m->mode : mode);
+	doc_set_str(step, "owner", m ? m->owner : owner);
+	doc_set_str(step, "group", m ? m->group : group);
+	doc_set_str(step, "mode", octal);
+	free(owner);
+	free(group);
+}
+
 static void add_restore(struct put_back *b, const struct host *h, const char *path,
 	const struct manifest_entry *ref)
 {
 	const struct managed *m = host_managed(h, path);
-	bool managed = m && m->mode == ref->mode && may_name(m->owner, ref->uid) &&
-		       may_name(m->group, ref->gid);
-	char *owner = id_text(ref->uid), *group = id_text(ref->gid),
-	     *mode = xasprintf("%04o", ref->mode);
+	bool managed = change_is_managed_as(m, ref->uid, ref->gid, ref->mode);
+	char *owner = id_text(ref->uid), *group = id_text(ref->gid);
 	char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
 
 	if (managed || host_in_sandbox(h, path)) {
 		struct doc *step = add_step(b, h, path);
 
 		doc_set_str(step, "from_reference", copy);
-		doc_set_str(step, "owner", managed ? m->owner : owner);
-		doc_set_str(step, "group", managed ? m->group : group);
-		doc_set_str(step, "mode", mode);
+		change_set_owner(step, managed ? m : NULL, ref->uid, ref->gid, ref->mode);
 	} else {
 		add_obstacle(b, h->name,
 			xasprintf("`managed` in fleet.yml needs {path: \"%.200s\", owner: \"%s\", "
-				  "group: \"%s\", mode: \"%s\"}",
-				path, owner, group, mode));
+				  "group: \"%s\", mode: \"%04o\"}",
+				path, owner, group, ref->mode));
 		need_lines(b, h->name);
 	}
 	free(owner);
 	free(group);
-	free(mode);
 	free(copy);
 }
 
@@ -152,14 +166,14 @@ static void add_file(
 }
 
 /* The diff of the last sweep, or NULL. */
-static struct diff *read_drift(const struct put_back *b, const char *host)
+static struct diff *read_drift(struct server_core *core, const char *host, const char *check)
 {
 	struct diff *diff = NULL;
 	struct finding f = {0};
 	struct doc *d;
 	struct err e;
 
-	if (reader_finding(b->core->reader, host, b->check->name, &f, &e))
+	if (reader_finding(core->reader, host, check, &f, &e))
 		return NULL;
 	d = change_json(f.diff);
 	if (f.diff && diff_from_doc(&diff, d, &e))
@@ -172,7 +186,7 @@ static struct diff *read_drift(const struct put_back *b, const char *host)
 static void add_host(struct put_back *b, const char *host)
 {
 	const struct host *h = fleet_host(b->core->intent->fleet, host);
-	struct diff *diff = read_drift(b, host);
+	struct diff *diff = read_drift(b->core, host, b->check->name);
 	struct manifest m = {0};
 	size_t files = 0;
 
@@ -304,4 +318,35 @@ int change_put_back(struct proposal *out, struct server_core *core, const struct
 	strs_finish(&hosts);
 	doc_free(full);
 	return rc;
+}
+
+/* ---- after a change ---- */
+
+static bool is_in_drift(struct server_core *core, const struct step *s, const struct check *c)
+{
+	struct diff *diff =
+		c->baseline == BASELINE_TREE ? read_drift(core, s->host, c->name) : NULL;
+	bool found = false;
+
+	for (size_t i = 0; diff && !found && i < diff->line_count; i++)
+		found = diff->lines[i].kind == DIFF_FILE &&
+			str_eq(diff->lines[i].text, s->path + 1);
+	diff_free(diff);
+	return found;
+}
+
+void change_expect_mended(struct server_core *core, const struct proposal *p)
+{
+	static const char summary[] = "applied, checking";
+	const struct catalogue *c = core->intent->catalogue;
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+
+		if (s->kind == STEP_REFERENCE)
+			sweep_expect_reference(core->sweep, s->path, summary);
+		for (size_t k = 0; s->kind == STEP_FILE && k < c->check_count; k++)
+			if (is_in_drift(core, s, &c->checks[k]))
+				sweep_expect(core->sweep, s->host, c->checks[k].name, summary);
+	}
 }

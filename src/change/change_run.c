@@ -432,6 +432,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 	if (error) {
 		end_outdated(run, error);
 	} else if (binding_check(run->core, &run->c, targets, &e) ||
+		   undo_keep(run->core, &run->c, targets, &e) ||
 		   archives_keep(run->core, &run->c, run->bound, targets, &e)) {
 		end_outdated(run, &e);
 	} else {

@@ -23,6 +23,7 @@ libcore_a_SOURCES += \
 	src/change/change_review.c \
 	src/change/change_run.c \
 	src/change/change_sudoers.c \
+	src/change/change_undo.c \
 	src/change/change_verify.c \
 	src/change/decide.c \
 	src/change/decide.h \

@@ -137,13 +137,37 @@ static void on_loaded(
 void sweep_reload(struct sweep *s)
 {
 	const struct intent *in = s->core->intent;
+	char interval[24];
+	struct err e;
 
+	snprintf(interval, sizeof interval, "%" PRId64, every(s));
+	if (store_set(s->core->store, "sweep_every_ms", interval, &e))
+		log_store(s, &e);
 	due_free(s->due);
 	s->due = due_new(in);
 	pool_load(s->core->pool, in->catalogue, on_loaded, s);
 	s->owed = s->core->socket; /* NULL while the server starts */
 	if (!s->run)
 		schedule(s, FIRST_MS);
+}
+
+void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary)
+{
+	struct err e;
+
+	pool_forget(s->core->pool, host, check); /* the same output must replace the summary too */
+	if (store_put_checking(s->core->store, host, check, summary, &e))
+		log_store(s, &e);
+}
+
+void sweep_expect_reference(struct sweep *s, const char *path, const char *summary)
+{
+	struct strs parts = {0};
+
+	strs_split(&parts, path, '/');
+	if (parts.n >= 3 && str_eq(parts.v[0], "refs"))
+		sweep_expect(s, parts.v[1], parts.v[2], summary);
+	strs_finish(&parts);
 }
 
 /* ---- a run ---- */

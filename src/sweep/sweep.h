@@ -21,6 +21,13 @@ void sweep_free(struct sweep *s);
 /* The accepted intent changed: load its checks into the workers and make everything due. */
 void sweep_reload(struct sweep *s);
 
+/* An accepted commit may have mended a drift: show `summary` in its place until the sweep that
+ * follows. */
+void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary);
+/* The same for the finding whose reference has this path in the ops repo; other paths are ignored.
+ */
+void sweep_expect_reference(struct sweep *s, const char *path, const char *summary);
+
 /* A client connected: resume sweeps that were paused for lack of clients. */
 void sweep_wake(struct sweep *s);
 

@@ -65,6 +65,9 @@ END
 refused "only its proposer can withdraw it" as $luna withdraw "$id" "not mine"
 has "$(as $max withdraw "$id" "mine")" withdrawn
 
+step="an agent cannot propose an undo"
+echo "{undo: P-1}" | refused "only an operator" as "$luna" propose -
+
 step="only operators run checks that are not accepted"
 mkdir -p ops/checks/evil
 refused "only operators may run checks that are not accepted" as $luna check run evil "$host" --worktree

@@ -144,12 +144,12 @@ step="the server stops when asked, and starts again after a kill"
 pid=$("$opsdeck" info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')
 kill -9 "$pid"
 plans=$(echo "$tmp"/.local/state/opsdeck/*/plans)
-is "$(find "$plans" -type f | wc -l)" 2
+is "$(find "$plans" -type f | wc -l)" 3 # two plans, and what the first one replaced
 echo half >"$plans/.half-written"
 has "$("$opsdeck" sweep)" "1 host "
 
 step="the plans of withdrawn proposals are deleted, the others stay"
-is "$(ls -A "$plans")" "$plan"
+is "$(LC_ALL=C ls -A "$plans")" "$(printf '%s\n' "$plan" "$plan.P-1-1")"
 refused 5 "P-3 is withdrawn" "$opsdeck" review P-3
 "$opsdeck" stop
 [ ! -S "$(echo "$tmp"/.local/state/opsdeck/*/sock)" ] || fail "the socket was left behind"

@@ -1,0 +1,145 @@
+#!/bin/sh
+# The cockpit with the real server and git: adopt and put back on several hosts, undo both, and watch read-only.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+screen=$(pwd)/tests/screens/screen
+state=$tmp/state
+export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$state"
+cp -r "$src/themes" "$tmp/data"
+# cockpit 'LINE;LINE' OPTION...: run a script; its last screen is in $tmp/screen.
+cockpit()
+{
+	echo "$1;save-screen $tmp/screen" | tr ';' '\n' | sed 's/^[[:blank:]]*//' >"$tmp/script"
+	shift
+	"$screen" --script "$tmp/script" --size 110x90 --socket "$state/sock" "$@" "$state" || fail "the script"
+}
+operate() { cockpit "wait-for operator;$1"; }
+propose() { printf '%s\n' "$1" | "$opsdeck" propose -; }
+approve() # ID TYPED
+{
+	view=$("$opsdeck" review "$1")
+	has "$("$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed "$2")" committed
+}
+sweep() { "$opsdeck" sweep >/dev/null; }
+files() { cat "$@" | paste -sd' '; }
+owner="owner: '$(id -u)', group: '$(id -g)', mode: '0600'"
+write() { propose "{title: write, rationale: why, steps: [{file: $1, host: a, content: \"$2\\n\", $owner}$3]}" >/dev/null; }
+
+# Three hosts see the same folder. Their check waits while the test holds the gate.
+umask 022
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir -p checks/files "$tmp/box"
+cp -r "$src/checks/reachable" checks
+sed "s|\[/usr/bin/tar|[/usr/bin/flock, -s, $tmp/gate, /usr/bin/tar|; s|20s|120s|; s|60s|1h|" \
+	"$src/checks/files/check.yml" >checks/files/check.yml
+{
+	printf 'estate: mend\nsweep: {every: 1h, deadline: 200s}\nhosts:\n'
+	for h in a b c; do echo "  $h: {transport: local, tags: [sandbox], sandbox: $tmp/box}"; done
+} >fleet.yml
+git add -A && git commit -qm "an estate"
+conf=$tmp/box/conf
+echo old >"$conf"
+"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+echo new >"$conf"
+chmod 0600 "$conf"
+sweep
+exec 9>"$tmp/gate"
+adopt="adopt;wait-for end of change;adopt;type right;confirm;wait-for adopted and committed"
+
+step="adopt on the marked hosts"
+operate "pane-2;open;down;mark;down;mark;$adopt"
+is "$(files refs/*/files"$conf")" "new old new"
+
+step="undo an adoption"
+operate "command;type log;key enter;open;undo;wait-for end of change"
+approve P-1 references
+is "$(files refs/*/files"$conf")" "old old old"
+sweep
+
+step="put back on one host, and undo that"
+operate "pane-2;open;down;put-back;wait-for end of change"
+approve P-2 a
+is "$(cat "$conf") $(stat -c %a "$conf")" "old 644"
+"$opsdeck" stop >/dev/null
+sweep 9>&-
+operate "pane-6;undo;wait-for end of change;wait-for Undo P-2"
+refused 2 "it is proposed, not committed" propose '{undo: P-3}'
+approve P-3 a
+lacks "$view" "later;"
+is "$(cat "$conf") $(stat -c %a "$conf")" "new 600"
+sweep
+
+step="a changed file is being checked, even if the drift stays the same"
+write "$conf" new ""
+flock 9
+approve P-4 a
+operate "wait-for applied, checking"
+flock -u 9
+sweep
+
+step="adopt on all hosts"
+operate "pane-2;wait-for 3 hosts  files;$adopt"
+is "$(files refs/*/files"$conf")" "new new new"
+adoption=$(git rev-parse HEAD)
+
+step="an adopted drift is being checked"
+echo newer >"$conf"
+sweep
+shown=$("$opsdeck" adopt </dev/null | field shown)
+flock 9
+"$opsdeck" adopt --shown "$shown" --rationale right >/dev/null
+operate "pane-2;zoom;wait-for files  adopted, checking"
+flock -u 9
+operate "wait-for everything matches"
+
+step="an undo names later changes of the same file"
+propose '{undo: P-2}' >/dev/null
+has "$("$opsdeck" review P-5)" "P-4 changed a:$conf later"
+propose "{undo: '$adoption'}" >/dev/null
+has "$("$opsdeck" review P-6)" "Commit $(git rev-parse HEAD | cut -c-7) changed refs/b/files$conf later"
+
+step="a new file is removed, and a command is not undone"
+write "$tmp/box/added" text ", {command: [/usr/bin/true], host: a}"
+approve P-7 a
+propose '{undo: P-7}' >/dev/null
+approve P-8 a
+has "$view" "/usr/bin/true on a is not undone"
+[ ! -e "$tmp/box/added" ] || fail "the file is still there"
+
+step="secrets are not kept"
+echo password=hunter2hunter2 >"$conf"
+write "$conf" plain ""
+approve P-9 a
+lacks "$(cat "$state"/plans/*)" hunter2
+refused 2 "was not kept" propose '{undo: P-9}'
+
+step="what cannot be undone"
+refused 2 "git revert" propose "{undo: '$(git rev-list --max-parents=0 HEAD)'}"
+refused 2 "not among" propose '{undo: ""}'
+refused 2 "must be a proposal" propose '{undo: [P-1]}'
+
+step="old news counts no host as ok"
+echo newer >"$conf"
+chmod 0600 "$conf"
+sweep
+cockpit "wait-for ● 3" --read-only --now "$(date -d '2 hours' +%FT%TZ)"
+lacks "$(cat "$tmp/screen")" "no server"
+lacks "$(cat "$tmp/screen")" "o adopt"
+cockpit "wait-for NO NEWS SINCE;wait-for 3 hosts  ? 3;wait-for last seen ok" --read-only --now "$(date -d '4 hours' +%FT%TZ)"
+
+step="a read-only cockpit finds a restarted server"
+cockpit "wait-for viewer $(id -un);save-screen $tmp/1;wait-for no server;save-screen $tmp/2
+	wait-for connected to the server again" --read-only &
+watcher=$!
+reached() { while [ ! -e "$tmp/$1" ] && kill -0 "$watcher"; do sleep 0.05; done; }
+reached 1
+"$opsdeck" stop >/dev/null
+reached 2
+sweep 9>&-
+wait "$watcher"
+lacks "$(cat "$tmp/screen")" "no server"
+echo "mend: passed"
