@@ -56,7 +56,7 @@ include $(top_srcdir)/tests/bench/local.mk
 # What ships as data. A check, runbook or theme is a matter of its own files alone, so they are found,
 # not listed. Samples are for the tests and not installed.
 DATA_DIRS = checks refs runbooks themes
-DATA_FIND = find $(DATA_DIRS) -type f ! -name '*~'
+DATA_FIND = find -H $(DATA_DIRS) -type f ! -name '*~'
 install-data-local:
 	@cd $(srcdir) && $(DATA_FIND) ! -path '*/samples/*' ! -path '*/expected/*' | \
 	while read -r f; do \
