@@ -29,6 +29,7 @@ struct ssh_agents {
 	char *current;
 	char keys[SHA256_HEX]; /* hash of the last list that had a key */
 	size_t asking;	       /* index in `sockets` */
+	bool stranger; /* another user answered at the first socket: keep ssh and git from it */
 	struct agent_call *call;
 	struct loop_timer *timer; /* the deadline of `call`, or the next refresh */
 	struct waiter *waiters;
@@ -72,14 +73,15 @@ static void ask_next(void *arg)
 	if (++a->asking < a->sockets.n)
 		ask(a);
 	else
-		use(a, a->sockets.v[0], NULL);
+		use(a, a->stranger ? NULL : a->sockets.v[0], NULL);
 }
 
 static void on_keys(void *arg, const struct buf *answer, const struct err *e)
 {
 	struct ssh_agents *a = arg;
 
-	(void)e;
+	if (!a->asking)
+		a->stranger = e->code == ERR_REFUSED;
 	a->call = NULL;
 	if (answer && agent_lists_a_key(answer))
 		use(a, a->sockets.v[a->asking], answer);

@@ -64,6 +64,16 @@ end_agent "$first" first
 hang_up
 has "$(look)" "run \`opsdeck sweep\` from a login that has one"
 
+if [ "$(id -u)" = 0 ]; then
+	step="another user takes the name of a socket that is gone"
+	chmod 711 "$tmp"
+	mkdir -m 777 "$tmp/open"
+	agents="$agents $(setpriv --reuid=64123 ssh-agent -s -a "$tmp/open/s" | sed -n 's/.*PID=\([0-9]*\);.*/\1/p')"
+	mv "$tmp/open/s" "$SSH_AUTH_SOCK"
+	ssh-add -q "$tmp/sshd/key"
+	has "$(look)" "start ssh-agent"
+fi
+
 step="a new login"
 new_agent second "$tmp/sshd/key"
 logs_in

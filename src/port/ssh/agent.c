@@ -11,6 +11,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "base/file.h"
 #include "base/loop.h"
 #include "base/mem.h"
 #include "base/sock.h"
@@ -146,6 +147,24 @@ static struct agent_call *call_new(struct loop *loop, int fd, const struct err *
 	return c;
 }
 
+/* When a login has ended, any user can take the name that its socket had in /tmp. After su or sudo,
+ * the agent is that of the user who logged in. */
+static bool is_stranger(int fd)
+{
+	struct sock_peer peer;
+	struct buf login = {0};
+	bool stranger;
+
+	if (sock_peer(&peer, fd, NULL))
+		return true;
+	stranger = peer.uid && peer.uid != geteuid() &&
+		   (file_read(&login, "/proc/self/loginuid", 32, NULL) ||
+			   peer.uid != strtoul(buf_str(&login), NULL, 10));
+	free(peer.groups);
+	buf_finish(&login);
+	return stranger;
+}
+
 struct agent_call *agent_ask(
 	struct loop *loop, const char *socket, const struct buf *request, agent_fn *fn, void *arg)
 {
@@ -157,6 +176,11 @@ struct agent_call *agent_ask(
 			"cannot reach the SSH agent (%s): run `opsdeck sweep` from a login that "
 			"has one",
 			str_empty(socket) ? "SSH_AUTH_SOCK is not set" : socket);
+	if (fd >= 0 && is_stranger(fd)) {
+		err_set(&e, ERR_REFUSED, "the SSH agent %s belongs to another user: start your own",
+			socket);
+		sock_close(&fd);
+	}
 	return call_new(loop, fd, &e, request, fn, arg);
 }
 

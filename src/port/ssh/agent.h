@@ -23,7 +23,7 @@ struct agent_keys {
 /* `answer` is the agent's message without its length. It is NULL on failure; then `e` says why. */
 typedef void agent_fn(void *arg, const struct buf *answer, const struct err *e);
 
-/* Send a request. Calls fn once, from the loop. */
+/* Send a request. Calls fn once, from the loop; with ERR_REFUSED for another user's agent. */
 struct agent_call *agent_ask(
 	struct loop *loop, const char *socket, const struct buf *request, agent_fn *fn, void *arg);
 /* The same on an open connection, which stays open. */
