@@ -130,7 +130,7 @@ static int write_config(const struct own_ssh *s, const struct machine *m, struct
 		"ClearAllForwardings yes\nForwardAgent no\nForwardX11 no\n"
 		"PermitLocalCommand no\nRemoteCommand none\nRequestTTY no\n"
 		"ForkAfterAuthentication no\nStdinNull no\nSessionType default\n"
-		"Tunnel no\nConnectTimeout 30\n";
+		"GSSAPIDelegateCredentials no\nTunnel no\nConnectTimeout 30\n";
 	struct buf text = {0};
 	int rc;
 

@@ -809,6 +809,15 @@ static void on_peer(void *arg, int fd, short revents)
 	}
 }
 
+/* The client sends its banner at once, and more when it has read the peer's. */
+static bool client_waits(const struct peer *p)
+{
+	char sent[512];
+	ssize_t n = p->taken ? recv(p->held[0], sent, sizeof sent, MSG_PEEK | MSG_DONTWAIT) : 0;
+
+	return n > 0 && (p->kind == PEER_SILENT || memchr(sent, '\n', (size_t)n - 1));
+}
+
 static void peers_that_are_no_sshd_cost_their_deadline_at_most(void **state)
 {
 	static const struct {
@@ -843,9 +852,13 @@ static void peers_that_are_no_sshd_cost_their_deadline_at_most(void **state)
 		open_transport(&s);
 		peer_loop = s.loop;
 		loop_io_add(s.loop, p.fd, POLLIN, on_peer, &p);
-		run_spec(&s, &o,
-			(struct transport_spec){.script = "true",
-				.deadline_ms = cases[i].code == ERR_TIMEOUT ? 300 : 120000});
+		start(&s, &o, "true");
+		if (cases[i].code == ERR_TIMEOUT) {
+			while (!o.done && !client_waits(&p))
+				loop_step(s.loop, 10);
+			ahead_ms += DEADLINE_MS;
+		}
+		await(&s, &o);
 		assert_failed(&o, cases[i].code, cases[i].says);
 		assert_false(o.r.started);
 		assert_int_equal(p.taken, cases[i].taken);
@@ -870,12 +883,12 @@ static void nobody_waits_for_dead_hosts(void **state)
 	struct host hosts[N];
 	struct buf known = {0};
 	struct err e;
-	int silent, closed, good = 0;
+	const int closed = 1; /* a port that was merely free could go to another test */
+	int silent, good = 0;
 
 	(void)state;
 	begin(&s, NULL);
 	p.fd = sshd_listen(&silent);
-	close(sshd_listen(&closed));
 	loop_io_add(s.loop, p.fd, POLLIN, on_peer, &p);
 	assert_int_equal(file_read(&known, s.known_hosts, 4096, &e), 0);
 	buf_addf(&known,
@@ -1241,11 +1254,13 @@ static void ssh_config_cannot_weaken_a_login(void **state)
 		"UserKnownHostsFile $PWD/theirs\nGlobalKnownHostsFile $PWD/theirs\n"
 		"KnownHostsCommand /bin/cat $PWD/theirs\nHostKeyAlias other\n"
 		"HostName 127.0.0.2\nPort 1\nUser other\nLogLevel QUIET\n"
+		"GSSAPIDelegateCredentials yes\n"
 		"PermitLocalCommand yes\nLocalCommand touch $PWD/local\nRemoteCommand false\n"
 		"LocalForward $PWD/local /x\nControlPersist yes\nForkAfterAuthentication yes\n"
 		"RequestTTY force\nStdinNull yes\nIgnoreUnknown UseKeychain\nUseKeychain yes\nEND",
 		s.folder);
 	fails(&s, ERR_REFUSED, "run `opsdeck trust web1`");
+	shell(&s.sshd, "! ssh -G -F '%s/config' web1 | grep 'delegatecredentials yes'", s.folder);
 	shell(&s.sshd, "cp theirs known_hosts");
 	assert_int_equal(stat(s.folder, &folder), 0);
 	assert_int_equal(folder.st_mode & 0777, 0700);
@@ -1254,6 +1269,27 @@ static void ssh_config_cannot_weaken_a_login(void **state)
 	assert_ran(&o);
 	assert_int_equal(o.r.exit_status, 0);
 	finish(&o);
+	end(&s);
+}
+
+static void a_greeting_cannot_disguise_a_changed_key(void **state)
+{
+	struct buf fingerprint = {0};
+	struct setup s;
+	char path[128];
+
+	(void)state;
+	begin(&s, NULL);
+	shell(&s.sshd, "echo \"* $(cat login.pub)\" >known_hosts\n"
+		       "printf %%s $(ssh-keygen -lf host.pub | cut -d' ' -f2) >print\n"
+		       "seq -f 'REVOKED HOST KEY SHA256:%%0900g' 300 >greeting\n"
+		       "echo \"cat $PWD/greeting; exec /usr/sbin/sshd -i -f $PWD/config\" >proxy\n"
+		       "echo ProxyCommand sh $PWD/proxy >'ssh config'");
+	assert_int_equal(
+		file_read(&fingerprint, sshd_path(&s.sshd, "print", path, sizeof path), 99, NULL),
+		0);
+	fails(&s, ERR_REFUSED, buf_str(&fingerprint));
+	buf_finish(&fingerprint);
 	end(&s);
 }
 
@@ -1437,6 +1473,7 @@ static const struct CMUnitTest program[] = {
 	cmocka_unit_test(a_killed_master_is_replaced),
 	cmocka_unit_test(masters_end_with_their_server),
 	cmocka_unit_test(ssh_config_cannot_weaken_a_login),
+	cmocka_unit_test(a_greeting_cannot_disguise_a_changed_key),
 	cmocka_unit_test(a_hung_agent_costs_one_deadline),
 };
 

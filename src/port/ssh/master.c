@@ -46,16 +46,16 @@ static void explain_host_key(struct master *m, const char *said)
 static void on_ended(void *arg, struct child_result *r)
 {
 	struct master *m = arg;
-	const char *said = buf_str(&r->err);
+	const char *said = buf_str(&r->err), *later = openssh_after_greeting(said);
 
 	m->child = NULL;
 	openssh_explain(r, &m->error);
 	if (m->was_up) {
 		m->fault = FAULT_DROPPED;
-	} else if (str_ends(said, "Host key verification failed.\r\n")) {
-		explain_host_key(m, said);
-	} else if (strstr(said, ": Permission denied (") ||
-		   strstr(said, "Too many authentication")) {
+	} else if (str_ends(later, "Host key verification failed.\r\n")) {
+		explain_host_key(m, later);
+	} else if (strstr(later, ": Permission denied (") ||
+		   strstr(later, "Too many authentication")) {
 		m->fault = FAULT_REFUSED;
 		err_set(&m->error, ERR_REFUSED,
 			"the host refuses the login of %s with the keys that ssh offers: authorize "

@@ -13,7 +13,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 
-#define OUTPUT_MAX ((size_t)256 << 10)
+#define OUTPUT_MAX ((size_t)2 << 20) /* ssh repeats up to 1 MB of a greeting */
 #define GREETING_TAG "kex_exchange_identification()"
 #define LINE_SHOWN 250 /* bytes */
 
@@ -40,6 +40,7 @@ static const char forced[] = "BatchMode yes\n"
 			     "Tunnel no\n"
 			     "ForwardAgent no\n"
 			     "ForwardX11 no\n"
+			     "GSSAPIDelegateCredentials no\n"
 			     "AddKeysToAgent no\n"
 			     "PermitLocalCommand no\n"
 			     "RemoteCommand none\n"
@@ -204,6 +205,13 @@ int openssh_start(struct child **out, struct openssh *o, const struct strs *args
 	strs_finish(&argv);
 	strs_finish(&env);
 	return rc;
+}
+
+const char *openssh_after_greeting(const char *said)
+{
+	for (const char *at; (at = strstr(said, GREETING_TAG));)
+		said = strchrnul(at, '\n');
+	return said;
 }
 
 void openssh_explain(const struct child_result *r, struct err *e)
