@@ -35,6 +35,7 @@ make_estate()
 	sshd="address: 127.0.0.1, port: $(cut -f 3 "$tmp/sshd/hosts.tsv"), look: $(id -un), deadline: 2m"
 	cat >fleet.yml <<-END
 		estate: loopback
+		sweep: {every: 24h}
 		hosts:
 		  here: {transport: local}
 		  web1: {$sshd, tags: [sandbox], params: {sandbox: $tmp/box}, $1}

@@ -65,7 +65,8 @@ const char *sshd_path(const struct sshd *s, const char *name, char *path, size_t
 	return path;
 }
 
-int sshd_listen(int *port)
+/* While this socket is open, the port goes only to a program that asks for it by number. */
+static int reserve_port(int *port)
 {
 	struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
 	socklen_t n = sizeof at;
@@ -75,9 +76,16 @@ int sshd_listen(int *port)
 	must(fd >= 0, "socket");
 	setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof one);
 	must(!bind(fd, (const struct sockaddr *)&at, sizeof at), "bind");
-	must(!listen(fd, 64), "listen");
 	must(!getsockname(fd, (struct sockaddr *)&at, &n), "getsockname");
 	*port = ntohs(at.sin_port);
+	return fd;
+}
+
+int sshd_listen(int *port)
+{
+	int fd = reserve_port(port);
+
+	must(!listen(fd, 64), "listen");
 	return fd;
 }
 
@@ -160,11 +168,12 @@ static void await_listening(const struct sshd *s)
 void sshd_start(struct sshd *s, const char *extra)
 {
 	char config[128], log[128];
+	int reserved;
 
 	*s = (struct sshd){.dir = "/tmp/opsdeck-sshd.XXXXXX"};
 	must(mkdtemp(s->dir) != NULL, "mkdtemp");
 	must(geteuid() || !mkdir("/run/sshd", 0755) || !access("/run/sshd", X_OK), "/run/sshd");
-	close(sshd_listen(&s->port));
+	reserved = reserve_port(&s->port);
 	make_key(s, "host");
 	make_key(s, "login");
 	write_config(s, extra);
@@ -184,6 +193,7 @@ void sshd_start(struct sshd *s, const char *extra)
 		_exit(127);
 	}
 	await_listening(s);
+	close(reserved);
 }
 
 void sshd_stop(struct sshd *s)
