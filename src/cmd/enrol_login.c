@@ -46,6 +46,8 @@ static void ssh_failed(struct err *e, const char *name, const struct child_resul
 		err_set(e, ERR_TIMEOUT, "no answer within %d seconds", DEADLINE_MS / 1000);
 	else if (r->exit_status != SSH_FAILED)
 		own_ssh_error(e, ERR_FAIL, *said ? said : buf_str(&r->out));
+	else if (strstr(said, "REVOKED HOST KEY"))
+		err_set(e, ERR_CONFLICT, "its host key is revoked: give the host a new one");
 	else if (strstr(said, "Host key verification failed"))
 		err_set(e, ERR_CONFLICT,
 			"its host key has changed: find out why, then see `ssh %s` and `opsdeck "
@@ -89,14 +91,25 @@ int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e)
 	return 0;
 }
 
-/* The first line that does not revoke a key, or NULL. */
 static const char *first_key(const struct machine *m)
 {
-	const char *line = buf_str(&m->keys);
+	return known_hosts_skip_revoked(buf_str(&m->keys));
+}
 
-	while (*line == '@')
-		line = strchrnul(line, '\n') + !!strchr(line, '\n');
-	return *line ? line : NULL;
+/* If the server has a key, take only what the operator has revoked. */
+static void add_own_keys(struct machine *m)
+{
+	bool has_key = first_key(m);
+	struct strs lines = {0};
+	struct buf own = {0};
+
+	own_ssh_known_keys(&own, m);
+	strs_split(&lines, buf_str(&own), '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (*lines.v[i] && (!has_key || *lines.v[i] == '@'))
+			buf_addf(&m->keys, "%s\n", lines.v[i]);
+	strs_finish(&lines);
+	buf_finish(&own);
 }
 
 static void prepare_fetch(void *arg, size_t i, struct strs *argv, struct buf *input)
@@ -175,8 +188,7 @@ static int settle_keys(struct enrol *en, size_t depth, struct err *e)
 			continue;
 		}
 		rc = exchange_keys(en, m, NULL, e);
-		if (!m->keys.len)
-			own_ssh_known_keys(&m->keys, m);
+		add_own_keys(m);
 		if (!first_key(m))
 			batch_add(&unknown, m->at.name, m);
 	}

@@ -436,3 +436,10 @@ size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const
 	buf_finish(&name);
 	return count;
 }
+
+const char *known_hosts_skip_revoked(const char *lines)
+{
+	while (*lines == '@')
+		lines = strchrnul(lines, '\n') + !!strchr(lines, '\n');
+	return *lines ? lines : NULL;
+}

@@ -50,6 +50,8 @@ size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const ch
 /* The same, for another name. */
 size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const char *host,
 	int port, const char *new_host, int new_port);
+/* The first of these exported lines that does not revoke a key, or NULL. */
+const char *known_hosts_skip_revoked(const char *lines);
 
 /* Write a name as known_hosts has it: lower case, "[host]:port" unless the port is 22. */
 void known_hosts_name(struct buf *out, const char *host, int port);

@@ -85,7 +85,7 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 	known = known_hosts_new();
 	known_hosts_read(known, buf_str(&text), text.len, path, NULL);
 	known_hosts_export_as(&trusted, known, name, (int)port, KEYS_ALIAS, KEYS_PORT);
-	if (!rc && !trusted.len)
+	if (!rc && !known_hosts_skip_revoked(buf_str(&trusted)))
 		rc = add_keys(r, &text, name, (int)port, e);
 	doc_set_str(out, "keys", buf_str(&trusted));
 	known_hosts_free(known);

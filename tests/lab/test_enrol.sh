@@ -9,6 +9,9 @@ began=$SECONDS
 enrol_start --all
 answer 'to trust them' yes
 answer 'to make the changes' yes
+screen_wait 'sudo password' 600
+# shellcheck disable=SC2016 # for the shell there
+same "$(on bastion sh -c 'stat -c %U /proc/$(pgrep -nf "^[^ ]*opsdeck .*enrol")/mem')" root "who may read enrol's memory"
 answer 'sudo password' "$password"
 answer 'Type adopt' adopt
 enrol_end

@@ -110,6 +110,14 @@ awk 'NR == 1 { name = $1 } NR == 2 { print name, $2, $3 }' ../right >"$trusted"
 refused 1 'h000: failed: its host key has changed' enrol h000 --yes
 head -n 1 ../right >"$trusted"
 
+step='a key that is revoked for all hosts is not a key of theirs'
+echo "@revoked * $(cat ../sshd/key.pub)" >"$trusted"
+refused 0 'h000: enrolled' enrol h000 --yes
+
+step='a key that the operator has revoked is not used'
+echo "@revoked $(head -n 1 ../right)" >../sshd/known_hosts
+refused 1 'h000: failed: its host key is revoked' enrol h000 --yes
+
 step='only what was shown is accepted'
 cp ../right ../sshd/known_hosts
 mkdir -p .git/hooks
