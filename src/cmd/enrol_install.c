@@ -14,13 +14,15 @@
 #define SSH_CONFIG "/etc/opsdeck/ssh_config"
 
 /* Add the line $2 for the key $1. Only a line of ours that lacks a permission is replaced. The file
- * is rewritten in place, because on Proxmox it is a link. */
+ * is rewritten in place, because on Proxmox it is a link; appending first stops at a full disk
+ * before the other keys are at risk. */
 #define ADD_KEY                                                                                    \
 	"umask 077; f=$HOME/.ssh/authorized_keys\n"                                                \
 	"[ ! -w /etc/dropbear/authorized_keys ] || f=/etc/dropbear/authorized_keys\n"              \
 	"grep -qsxF \"$2\" \"$f\" && exit\n"                                                       \
 	"if grep -qsxF \"restrict $1\" \"$f\"; then\n"                                             \
 	"\trest=$(grep -vxF \"restrict $1\" \"$f\")\n"                                             \
+	"\tprintf \"\\n%s\\n\" \"$2\" >>\"$f\" || exit\n"                                          \
 	"\tprintf \"%s\\n\" \"$rest\" \"$2\" >\"$f\"\n"                                            \
 	"elif ! grep -qsF \"$1\" \"$f\"; then\n"                                                   \
 	"\tmkdir -p \"${f%/*}\" && printf \"\\n%s\\n\" \"$2\" >>\"$f\"\n"                          \
