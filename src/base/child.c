@@ -459,7 +459,10 @@ int child_foreground(const char *const *argv, struct err *e)
 
 	if (start_process(&pid, argv, (const char *const *)environ, NULL, false, ours, e))
 		return -1;
-	/* We may have Ctrl-Z blocked, and then no shell would take over from a stopped child. */
+	/*
+	 * Do not leave the child stopped: if we block Ctrl-Z, the shell never gets the terminal
+	 * back.
+	 */
 	while (waitpid(pid, &status, WUNTRACED) < 0 ? errno == EINTR : WIFSTOPPED(status))
 		kill(0, SIGCONT);
 	return 0;

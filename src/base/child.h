@@ -54,8 +54,10 @@ void child_kill(struct child *c);
 int child_run(struct child_result *r, const struct child_spec *spec, struct err *e) WARN_UNUSED;
 void child_result_finish(struct child_result *r);
 
-/* Run a program with our environment, stdin, stdout and stderr, and wait for it. Its exit status is
- * not reported: it speaks to the user itself. */
+/*
+ * Run a program with our environment, stdin, stdout and stderr, and wait for it. Its exit status is
+ * not reported: the program prints its own errors.
+ */
 int child_foreground(const char *const *argv, struct err *e) WARN_UNUSED;
 
 /* Start a program with open pipes to its stdin and stdout (for the worker); it shares our stderr.

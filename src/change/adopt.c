@@ -449,8 +449,10 @@ static int commit(struct server_core *core, const struct adopt *a, struct req *r
 	return rc;
 }
 
-/* In one transaction, since there may be thousands. If it fails, the old drift shows until the next
- * sweep. */
+/*
+ * Use one transaction, since there may be thousands of findings. If it fails, the old drift shows
+ * until the next sweep.
+ */
 static void expect_mended(const struct adopt *a)
 {
 	struct err e;

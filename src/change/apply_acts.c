@@ -343,8 +343,10 @@ bool act_is_probe(const struct act *a)
 	       (a->kind == ACT_UPGRADE && a->upgrade.phase == UPGRADE_PROBE);
 }
 
-/* A file was read through sudo just before its first act. From then on, a refusal of something else
- * must not leave it half replaced, nor prevent the undo. */
+/*
+ * A file was read through sudo just before its first act. From then on, sudo's refusal of another
+ * command must not leave the file half replaced, nor prevent the undo.
+ */
 static unsigned sudo_flags(const struct act *a)
 {
 	return (a->kind == ACT_COMMAND ? SUDO_FOREIGN : 0u) |

@@ -194,8 +194,10 @@ static int store_decision(struct server_core *core, struct change *c, struct req
 	return store_commit(core->store, e);
 }
 
-/* A personal plan comes here twice. The first time nothing is stored: the approver is logged in,
- * which takes time, so everything is checked again afterwards. Takes `logins`. */
+/*
+ * A personal plan comes here twice. The first time nothing is stored: logging in as the approver
+ * takes time, so everything is checked again afterwards. Takes `logins`.
+ */
 static void approve(struct req *r, struct personal *logins)
 {
 	struct server_core *core = r->core;

@@ -136,7 +136,7 @@ static int add_blobs(
 	return rc;
 }
 
-/* One hash a host over its trusted keys, address and login, and those of its jump hosts. */
+/* For each host, hash its trusted keys, address and login, and those of its jump hosts. */
 static int add_hostkeys(
 	struct doc *keys, struct server_core *core, const struct proposal *p, struct err *e)
 {

@@ -120,10 +120,12 @@ int change_put_back(struct proposal *out, struct server_core *core, const struct
 
 /* True if a path that is managed like this (`m` may be NULL) can have this owner and mode. */
 bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, unsigned mode);
-/* Give a file step the owner, group and mode of `m`, or the other ones if `m` is NULL. */
+/*
+ * Give a file step the owner, group and mode of `m`, or those passed as arguments if `m` is NULL.
+ */
 void change_set_owner(
 	struct doc *step, const struct managed *m, int64_t uid, int64_t gid, unsigned mode);
-/* Let the drifts in the files of a committed change say that they are being checked. */
+/* Mark the drift findings for the files of a committed change as being checked. */
 void change_expect_mended(struct server_core *core, const struct proposal *p);
 
 /* ---- change_undo.c ---- */
@@ -181,10 +183,12 @@ int change_verdict(struct verdict *out, struct server_core *core, const struct c
 	struct err *e) WARN_UNUSED;
 /* Called with the error, or with NULL and the updated change (borrowed). */
 typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
-/* Read the targets, and store the view and the binding that an approval must match. An outdated
- * proposal becomes proposed again. Everybody can read the view, so without an operator who asks for
- * it, it holds no file of this machine that the proposer could not read by himself. `fn` is NULL
- * for the automatic review of a new proposal, whose error is only stored as its note. */
+/*
+ * Read the targets, and store the view and the binding that an approval must match. An outdated
+ * proposal becomes proposed again. Everybody can read the view, so unless an operator requested it,
+ * it omits local files that the proposer cannot read. `fn` is NULL for the automatic review of a
+ * new proposal, whose error is only stored as its note.
+ */
 void change_review_start(
 	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);
 

@@ -86,8 +86,10 @@ static int check_secrets(const struct proposal *p, struct err *e)
 	for (size_t i = 0; rc == 0 && i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		/* The view would show such a line as unchanged, and the password would become a
-		 * word that everybody can read. */
+		/*
+		 * The view would show such a line as unchanged, and the password would be replaced
+		 * by its placeholder, which everybody can read.
+		 */
 		if (s->kind == STEP_FILE && s->content &&
 			secret_has_placeholder(s->content, s->content_len))
 			rc = err_set(e, ERR_INPUT,

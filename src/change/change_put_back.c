@@ -18,7 +18,7 @@
 #include "estate/sudoers.h"
 #include "sweep/sweep.h"
 
-/* Something that keeps a file from being put back, and the hosts where it does. */
+/* A reason why a file cannot be put back, and the hosts that it applies to. */
 struct obstacle {
 	char *text;
 	struct strs hosts;
@@ -90,7 +90,7 @@ static char *id_text(int64_t id)
 	return id ? xasprintf("%lld", (long long)id) : xstrdup("root");
 }
 
-/* Only the host knows the number of a name. If it is another one, the verification fails. */
+/* Only the host can map a name to its uid or gid. If that is wrong, verification fails. */
 static bool may_name(const char *name, int64_t id)
 {
 	long long n;

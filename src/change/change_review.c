@@ -49,7 +49,7 @@ static int add_sudoers_file(struct decide_sudoers *s, struct server_core *core, 
 	return rc;
 }
 
-/* opsdeck's own file is not in git, but follows from it. False if the host has none. */
+/* opsdeck's own sudoers file is generated, not stored in git. False if the host has none. */
 static bool add_own_sudoers(struct decide_sudoers *s, const struct intent *in)
 {
 	const struct host *h = fleet_host(in->fleet, s->host);
@@ -265,8 +265,10 @@ struct review {
 	struct err early; /* an error at the start, reported from the loop */
 };
 
-/* Other requests went on while the hosts were read, so what is stored must start from the present
- * row. False if another review has come in between and this one is only the automatic one. */
+/*
+ * Reload the row, because other requests may have changed it while the hosts were read. False if
+ * another review has come in between and this one is only the automatic one.
+ */
 static bool reload_row(struct review *v)
 {
 	struct proposal_row *row = &v->c.row, now = {0};
@@ -301,8 +303,7 @@ static void store_error(struct review *v, const struct err *e)
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, failed.msg);
 }
 
-/* The review that follows an agent's proposal answers no request, whose refusal would be audited.
- */
+/* Refusals are normally audited with their request, but an automatic review has none. */
 static void audit_refusal(const struct review *v, const struct err *why)
 {
 	const struct proposal_row *row = &v->c.row;

@@ -19,7 +19,7 @@
 /* After a restart step runs are numbered from here, to keep those of the server before. */
 #define RESUMED_INDEX 2000
 
-/* The way of an approved change. Each function starts one asynchronous phase, and the callback
+/* Carry out an approved change. Each function starts one asynchronous phase, and the callback
  * stores the new state before it starts the next:
  *
  *        +------------------------- next wave -----------------------+
@@ -92,7 +92,9 @@ static struct doc *outcome_list(struct change_run *run, const char *key)
 	return list;
 }
 
-/* Going on is a new decision: propose the waves that are left, and name that proposal in the note.
+/*
+ * Continuing needs a new approval: propose the waves that are left, and name that proposal in the
+ * note.
  */
 static int propose_rest(struct change_run *run, struct err *e)
 {
@@ -479,7 +481,7 @@ static void on_quorum(void *arg, const struct err *e)
 		programs_read_start(&env, on_programs, arg);
 }
 
-/* The earlier waves may have taken minutes, and cost the cluster a member: look again. */
+/* Check again: the cluster may have lost a member during the earlier waves. */
 static void start_next_wave(struct change_run *run)
 {
 	select_wave(run, run->done);

@@ -58,7 +58,7 @@ int undo_keep(const struct server_core *core, const struct change *c, const stru
 	return rc;
 }
 
-/* ---- the steps back ---- */
+/* ---- the steps of the undo ---- */
 
 struct undo {
 	struct server_core *core;

@@ -165,7 +165,7 @@ static void add_file_step(struct view *v, const struct redact *redact, size_t i,
 	} else if (s->secret) {
 		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s", i + 1, s->host,
 			s->path, s->mode, owner, group);
-		/* No hash: a proposer could compare that of a guess with the present file's. */
+		/* Show no hash: a proposer could use it to test guesses about the file. */
 		view_addf(v, VIEW_NOTE, SAFE_ASCII, "secret, %zu bytes", s->content_len);
 	} else {
 		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s  %zu line%s, all shown",

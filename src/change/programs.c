@@ -111,7 +111,7 @@ static bool parse_walk(struct programs_read *r, const char *out)
 
 	strs_split(&lines, out, '\n');
 	while (i < lines.n && !str_starts(lines.v[i], "at "))
-		i++; /* what the login's shell said */
+		i++; /* output of the login shell */
 	while (i < lines.n && add_to_way(&r->way, lines.v[i]))
 		i++;
 	if (r->way.n && i < lines.n)

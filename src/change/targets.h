@@ -65,10 +65,12 @@ void target_enter_script(struct buf *script, const char *path);
  * Caller frees. */
 char *target_argv_path(const struct host *h, const char *path);
 
-/* The hash by which the store and the views know a file: an HMAC with the estate's key over the 64
- * digits of its SHA-256. From the SHA-256 itself, readers could guess the secrets in a file whose
- * other text they see. It depends on the path, or they could put their guesses into files of their
- * own. */
+/*
+ * The hash that identifies a file in the store and in views: an HMAC with the estate's key over the
+ * 64 digits of its SHA-256. From the SHA-256 itself, readers could guess the secrets in a file
+ * whose other text they see. The hash also covers the path, so that they cannot test guesses with
+ * files of their own.
+ */
 void target_hash(
 	char out[SHA256_HEX], const struct redact *redact, const char *path, const char *sum);
 

@@ -69,7 +69,7 @@ static const char *wanted(const struct upgrade *u, const struct upgrade_move *m)
 	return u->back ? m->from : m->to;
 }
 
-/* An undo may have to take along what other steps upgraded on the same host. */
+/* An undo may have to downgrade packages that other steps upgraded on the same host. */
 char *upgrade_pins(const struct upgrade *u)
 {
 	const struct step *steps = u->plan->steps;
@@ -205,8 +205,11 @@ int upgrade_review_parse(struct target *t, const struct step *s, int exit_status
 	return rc ? err_prefix(e, "package %s", s->argv.v[0]) : 0;
 }
 
-/* The pins alone are not enough: apt silently ignores them if sudo turns stdin into a pipe, as it
- * does with log_input. Fewer moves are fine, since an earlier step may have made them. */
+/*
+ * The pins alone are not enough: apt silently ignores them if sudo turns stdin into a pipe, as it
+ * does with log_input. apt may install fewer packages, since an earlier step may have upgraded
+ * some.
+ */
 static int check_moves(const struct upgrade *u, const struct upgrade_facts *now, struct err *e)
 {
 	char *pins = upgrade_pins(u);

@@ -1,6 +1,6 @@
 /*
  * The step `package`: scripts that simulate, install and undo an upgrade with apt, the judgement of
- * their output, and the words for the operator. Runs nothing: targets.c and apply.c do.
+ * their output, and the text for the operator. Runs nothing: targets.c and apply.c do.
  */
 #ifndef OPSDECK_CHANGE_UPGRADE_H
 #define OPSDECK_CHANGE_UPGRADE_H

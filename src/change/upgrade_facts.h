@@ -51,8 +51,10 @@ struct upgrade_facts {
 	size_t move_count, move_cap;
 };
 
-/* Fails if there are too many lines, or apt would do something other than a move. Finish *f in any
- * case. */
+/*
+ * Fails if there are too many lines, or apt would do anything but install package versions. Finish
+ * *f in any case.
+ */
 int upgrade_facts_read(struct upgrade_facts *f, const char *text, struct err *e) WARN_UNUSED;
 /* The facts of a review. None if they are damaged. */
 void upgrade_facts_of(struct upgrade_facts *f, const struct target *t);

@@ -85,7 +85,7 @@ struct doc *waves_make(const struct proposal *p, const struct fleet *f, const st
 
 	list_hosts(&hosts, p);
 	for (size_t i = 0; i < hosts.n; i++) {
-		/* keep_quorum reckons with the loss of one member at a time. */
+		/* keep_quorum assumes the loss of one member at a time. */
 		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c);
 
 		if (!wave || (!keep_order && (alone || doc_len(wave) == room))) {
@@ -179,7 +179,7 @@ static bool has_step(const struct doc *steps, const char *host, const char *key,
 	return false;
 }
 
-/* For a host of the first wave that is not verified. The words must stay true after a crash. */
+/* Describe a host in the first unverified wave. The text must stay true after a crash. */
 static const char *unverified(enum proposal_state state, const struct doc *steps, const char *host)
 {
 	if (state == PROPOSAL_REJECTED)

@@ -20,7 +20,7 @@ struct doc;
  * hosts with different steps depends on its order, and is a single wave. The caller frees it. */
 struct doc *waves_make(const struct proposal *p, const struct fleet *f, const struct catalogue *c);
 
-/* True for such a plan that depends on its order. */
+/* True if the plan depends on the order of its steps, as described above. */
 bool waves_keep_order(const struct proposal *p);
 
 /* The index of the wave that changes the host; the number of waves if none does. */

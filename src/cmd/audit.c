@@ -36,7 +36,7 @@ static struct doc *row_to_doc(const struct audit_row *r)
 	return d;
 }
 
-/* The sender chooses the subject, so it comes after all that it could imitate. */
+/* The sender chooses the subject, so print it after the fields that it could imitate. */
 static void print_rows(const struct doc *list)
 {
 	struct out_table table = {.columns = 6};

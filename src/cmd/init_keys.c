@@ -34,7 +34,10 @@ static int load(struct known_hosts **out, const char *path, struct err *e)
 	return rc;
 }
 
-/* Append the keys of one machine to `out` and `own`, unless `own` has one. True if any were. */
+/*
+ * Append the keys of one machine to `out` and `own`, unless `own` has one. Return true if any were
+ * appended.
+ */
 static bool copy_keys(struct buf *out, struct known_hosts *own, const struct known_hosts *from,
 	const char *address, const char *key_name, int port)
 {

@@ -70,7 +70,7 @@ void gate_failed(struct fair *f, const struct req *r, const struct err *why)
 {
 	bool refused = why->code == ERR_REFUSED || why->code == ERR_CONFLICT ||
 		       why->code == ERR_LIMIT || why->code == ERR_INPUT;
-	/* A complaint about input may quote it, and it may be the content of a secret file. */
+	/* An input error may quote the content of a secret file. */
 	const char *text = why->code == ERR_INPUT ? "invalid input" : why->msg;
 	struct err e;
 

@@ -1,7 +1,7 @@
 /*
  * The remote that the ops repo shares with others: fetched before opsdeck commits, and pushed to
  * afterwards, never by force. git does both in a process of its own, so that no slow network can
- * hold up the server. What the remote has more is an incoming change (incoming.h).
+ * hold up the server. New commits on the remote are incoming (incoming.h).
  */
 #ifndef OPSDECK_CORE_REMOTE_H
 #define OPSDECK_CORE_REMOTE_H

@@ -53,7 +53,10 @@ static void add_hop(struct host *h, struct hop *hop, const struct host *named)
 	*ARR_ADD(h->hops, h->hop_count, h->hop_cap) = *hop;
 }
 
-/* Add the hops that lead to the host `name`. As in ssh, only the first brings its own jump. */
+/*
+ * Add the hops that lead to the host `name`. As in ssh, only the first hop's own `jump` is
+ * followed.
+ */
 static int add_hops_of(const struct jump_reader *r, const char *name, int depth)
 {
 	struct load_text jump = {.key = "jump",

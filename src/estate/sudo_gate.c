@@ -16,7 +16,10 @@ static const char *const refusals[] = {"a password is required", "a terminal is 
 	"may not run sudo", "is not allowed to run sudo", "I'm afraid I can't do that",
 	"interactive authentication is required", NULL};
 
-/* A login that was never enrolled, as with a handwritten `sudo: all`, notes a refusal at home. */
+/*
+ * A login that was never enrolled, as with a handwritten `sudo: all`, notes a refusal in its home
+ * folder.
+ */
 static const char state[] =
 	"s_nl='\n' s_seen= s_me=$(id -un)\n"
 	"s_note=" SUDO_REFUSED "$s_me\n"

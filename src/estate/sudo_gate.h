@@ -2,7 +2,7 @@
  * The shell function through which scripts call sudo on a host. A refused sudo, even `sudo -n -l`,
  * may be logged and mailed to root as an attack. So the function consults the mark of
  * sudoers_install.h first, and if sudo refuses all the same, stops calling it until the host is
- * enrolled again. This is a courtesy and no security boundary: that is the sudoers file.
+ * enrolled again. This only avoids false alarms; the sudoers file is the security boundary.
  */
 #ifndef OPSDECK_ESTATE_SUDO_GATE_H
 #define OPSDECK_ESTATE_SUDO_GATE_H

@@ -32,9 +32,11 @@ int sudoers_render(struct buf *out, const struct catalogue *c, const struct host
 /* True if the text ends with the checksum that sudoers_render gives it. This tells an older file
  * from an edited one, but anybody can compute it. */
 bool sudoers_is_intact(const char *text, size_t n);
-/* True if `text` may be what an earlier fleet.yml or version gave instead of `wanted`: it is
- * intact, and its additional lines, counted in *surplus, allow the same logins exact commands that
- * are not as good as root. */
+/*
+ * True if `text` may be an earlier version of `wanted`. It must be intact. Any additional lines
+ * must be for the same logins, and allow only exact commands that are not as good as root. *surplus
+ * counts these lines.
+ */
 bool sudoers_is_older(
 	size_t *surplus, const char *text, size_t n, const char *wanted, size_t wanted_n);
 

@@ -14,10 +14,15 @@ struct buf;
 #define SUDO_MARK_DIR "/var/lib/opsdeck-sudo"
 /* Readable by all: the SHA-256 of the sudoers file, then a line "LOGIN:ID" for each rule. */
 #define SUDO_MARK SUDO_MARK_DIR "/mark"
-/* Followed by a login, which owns the file. It is empty until sudo refuses that login. */
+/*
+ * Append a login to get the path of a file that it owns. The file is empty until sudo refuses that
+ * login.
+ */
 #define SUDO_REFUSED SUDO_MARK_DIR "/refused."
 
-/* Append the ID that stands in the mark for a line from sudo_line. The login is no part of it. */
+/*
+ * Append the ID under which the mark lists a line from sudo_line. It does not depend on the login.
+ */
 void sudo_rule_id(struct buf *out, const char *line);
 
 /* Append one shell command, to be run as root on the host once its logins exist. It installs the

@@ -14,7 +14,7 @@
 
 enum transport_kind { TRANSPORT_SSH, TRANSPORT_LOCAL, TRANSPORT_REPLAY, TRANSPORT_KIND_COUNT };
 
-/* What speaks SSH to a host: the library, the installed ssh, or the library where it can. */
+/* The SSH client for a host: libssh2, the installed ssh, or libssh2 where possible. */
 enum ssh_client { SSH_CLIENT_AUTO, SSH_CLIENT_LIBSSH2, SSH_CLIENT_OPENSSH, SSH_CLIENT_COUNT };
 
 /* The two SSH logins of a host. The host's sudoers reference says what each may do. */
@@ -90,8 +90,10 @@ void host_finish(struct host *h);
 void fleet_free(struct fleet *f);
 /* Make fleet_host fast. No host may be added afterwards. */
 void fleet_index(struct fleet *f);
-/* What stands for the host's address in opsdeck's known_hosts. Behind a jump host this is
- * ADDRESS/via/JUMP:PORT, because private addresses repeat from one network to the next. */
+/*
+ * The host's name in opsdeck's known_hosts. Behind a jump host this is ADDRESS/via/JUMP:PORT,
+ * because private addresses repeat from one network to the next.
+ */
 const char *host_key_name(const struct host *h);
 /* Give the hosts with TRANSPORT_LOCAL the logins under which their commands really run: `login`, or
  * with NULL those of the systemd unit. */

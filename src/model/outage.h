@@ -1,7 +1,7 @@
 /*
  * An outage is one finding for a switch, hypervisor or jump host that is down; its items are the
- * hosts behind it that are down too. What is not a host itself counts as down if it has several
- * hosts behind it, and all of them are.
+ * hosts behind it that are down too. A name that is not a host counts as down if several hosts are
+ * behind it and all of them are down.
  */
 #ifndef OPSDECK_MODEL_OUTAGE_H
 #define OPSDECK_MODEL_OUTAGE_H

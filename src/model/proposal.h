@@ -89,7 +89,7 @@ struct proposal {
 	int64_t expires_in_ms; /* 0 = the policy's default */
 };
 
-/* How the text ends that must be typed to approve a personal plan. */
+/* The end of the text that the operator types to approve a personal plan. */
 #define CONFIRM_PERSONAL " as myself"
 
 enum action { ACTION_APPROVE, ACTION_TYPED, ACTION_TWO_PERSON, ACTION_FORBID, ACTION_COUNT };

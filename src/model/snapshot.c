@@ -104,7 +104,7 @@ void snapshot_index(struct snapshot *s)
 	qsort(s->by_name, s->host_count, sizeof *s->by_name, by_name);
 }
 
-/* 0 is no time. */
+/* 0 means that the time is not set. */
 static int64_t earlier(int64_t a, int64_t b)
 {
 	return a && (!b || a < b) ? a : b;

@@ -106,8 +106,10 @@ void snapshot_sum_host(const struct snapshot *s, struct snap_host *h);
 void snapshot_sum(struct snapshot *s);
 /* False while the host's findings are not read yet. */
 bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h);
-/* If no sweep has ended and no host has answered for three intervals, return when that happened
- * last. Otherwise 0. */
+/*
+ * If no sweep has ended and no host has answered for three intervals, return the time of the last
+ * sweep or answer. Otherwise 0.
+ */
 int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
 /* These return NULL if there is none. */
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name);

@@ -1,6 +1,7 @@
 /*
- * The interface of all transports: run a script on a host under one of its logins, and return both
- * output streams and the exit status.
+ * src/port/ connects opsdeck to the outside: hosts (ssh/, local.h, replay.h), SQLite (db/) and git
+ * (repo/). This is the interface of all transports: run a script on a host under one of its logins,
+ * and return both output streams and the exit status.
  */
 #ifndef OPSDECK_PORT_TRANSPORT_H
 #define OPSDECK_PORT_TRANSPORT_H

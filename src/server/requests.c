@@ -116,7 +116,7 @@ static void on_sweep(struct server_core *core, struct req *r)
 		req_fail(r, &e);
 }
 
-/* A key that was loaded a moment ago counts for what the client does next. */
+/* Ask the SSH agents first, so that the request can use a key that was just loaded. */
 static void agents_first(struct server_core *core, struct req *r)
 {
 	(void)core;

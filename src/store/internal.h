@@ -65,7 +65,7 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 
 /* ---- outage.c, snapshot.c ---- */
 
-/* Release the held transitions for notification, one for all that have the same cause. */
+/* Release the held transitions for notification, one for each cause. */
 int write_outages(struct store *s, struct err *e) WARN_UNUSED;
 /* Fill in the hosts, findings and outages of a snapshot. */
 int read_fleet(struct db *d, struct snapshot *s, struct err *e) WARN_UNUSED;

@@ -7,8 +7,8 @@
 #include "store/internal.h"
 
 /*
- * If a host that has to do with `behind` goes down or comes back, its transition is held (told=2)
- * until the sweep ends. Then one transition of each group is released, and speaks for the others.
+ * If a host on either side of a `behind` goes down or comes back, its transition is held (told=2)
+ * until the sweep ends. Then one transition of each group is released, and represents the others.
  */
 struct move {
 	int64_t id;
@@ -24,7 +24,7 @@ struct moves {
 	size_t n, cap;
 };
 
-/* A host that moved twice joins no group, so that its transitions keep their order. */
+/* A host that changed state twice joins no group, so that its transitions keep their order. */
 static int read_moves(struct db *d, struct snapshot *s, struct moves *out, struct err *e)
 {
 	struct db_rows *q;
@@ -62,7 +62,7 @@ static char *summarize(const struct move *m, const struct strs *hosts)
 		m->outage->item_count == 1 ? "" : "s");
 }
 
-/* Let `first` speak for the later moves of its group. */
+/* Merge the later transitions of its group into `first`. */
 static int merge(struct db *d, const struct moves *all, struct move *first, struct err *e)
 {
 	struct strs hosts = {0};

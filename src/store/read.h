@@ -1,6 +1,9 @@
 /*
- * Read the store. Any number of processes may do this, with or without a running server, and never
- * block it. Lists are on the heap; each has its function to free it.
+ * src/store/ keeps findings, metrics, proposals and the audit log in SQLite. schema.c has the
+ * tables, and only the server writes them (write.h).
+ *
+ * These functions read the store. Any number of processes may do this, with or without a running
+ * server, and never block it. Lists are on the heap; each has its function to free it.
  */
 #ifndef OPSDECK_STORE_READ_H
 #define OPSDECK_STORE_READ_H
@@ -28,7 +31,7 @@ int64_t reader_seq(const struct reader *r);
 int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e) WARN_UNUSED;
 /*
  * Replace *snap, which may be NULL, by the current state. Only the hosts that were written since
- * are read, unless the fleet, the catalogue or the store itself is another one. One call reads the
+ * are read, unless the fleet, the catalogue or the store itself was replaced. One call reads the
  * findings of at most `hosts` hosts for the first time; call again while hosts_pending is not 0.
  * After an error *snap can still be shown. Either way, pointers into it become invalid.
  */

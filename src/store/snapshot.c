@@ -308,7 +308,7 @@ static int read_server(struct db *d, struct snapshot *s, struct err *e)
 	return read_proposals(d, s, e);
 }
 
-/* Bring the hosts of `old` up to date and move them to `s`. Returns 1 if they are of no use. */
+/* Bring the hosts of `old` up to date and move them to `s`. Returns 1 if they cannot be reused. */
 static int reuse_fleet(
 	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
 {

@@ -24,7 +24,7 @@ struct scan {
 	struct strs asked;	/* all paths */
 	struct catalogue looks; /* one generated check for the params of each check, then that for
 				   the paths */
-	struct strs *paths;	/* for each of the looks, the paths that call for it */
+	struct strs *paths;	/* for each of `looks`, the paths that trigger it */
 	struct collect_item *items; /* of this round */
 	struct scan_host **hosts;   /* one for each item */
 	size_t pending;

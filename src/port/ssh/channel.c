@@ -110,8 +110,10 @@ static enum step_result channel_transfer(struct session *s, struct err *e)
 	uint64_t before;
 	bool failed;
 
-	/* Each libssh2 call takes in all that has arrived, also what an earlier call waited for.
-	 * poll(2) would not report that again, so repeat until a pass reads nothing. */
+	/*
+	 * Each libssh2 call reads all available data, including data that an earlier call waited
+	 * for. poll(2) would not report that again, so repeat until a pass reads nothing.
+	 */
 	do {
 		before = s->conn->received;
 		failed = is_failure(write_input(s));

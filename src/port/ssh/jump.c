@@ -88,8 +88,7 @@ enum step_result jump_poll(struct jump *j)
 	enum step_result r = master_poll(j->master);
 	int ends[3];
 
-	/* sshd sets TCP_NODELAY only when a command starts; without it every run behind it waits.
-	 */
+	/* sshd sets TCP_NODELAY only when a command starts; without it, forwarded runs are slow. */
 	if (r == STEP_DONE && !j->first_command) {
 		j->first_command = mux_new(j->master, NULL, NULL);
 		if (mux_command(j->first_command, "true", ends))

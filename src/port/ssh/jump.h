@@ -26,7 +26,10 @@ struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct m
 void jump_release(struct jump *j);
 /* As master_poll. */
 enum step_result jump_poll(struct jump *j);
-/* Start over with those that are not logged in, or with `all`. Their users may finish. */
+/*
+ * Stop reusing connections that are not logged in, or with `all` every connection. Their current
+ * users may finish.
+ */
 void jump_retire(struct ssh *ssh, bool all);
 
 #endif

@@ -42,7 +42,7 @@ static void explain_host_key(struct master *m, const char *said)
 		m->ssh->openssh.known_hosts);
 }
 
-/* ssh's exit status is always 255, so only its words tell the cases apart. */
+/* ssh's exit status is always 255, so only its messages tell the cases apart. */
 static void on_ended(void *arg, struct child_result *r)
 {
 	struct master *m = arg;

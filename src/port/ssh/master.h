@@ -11,7 +11,7 @@ enum fault {
 	FAULT_OTHER,
 	FAULT_DROPPED,	/* closed before any key was offered: trying again does no harm */
 	FAULT_BUSY,	/* the same, and sshd said that it admits no login now */
-	FAULT_HOST_KEY, /* unknown or changed; the message wants the command that trusts it */
+	FAULT_HOST_KEY, /* unknown or changed; see known_add_remedy for the message */
 	FAULT_REFUSED,	/* the login */
 	FAULT_FORWARD	/* the jump host before it did not connect to it */
 };

@@ -181,7 +181,7 @@ bool mux_forward(struct mux *m, const char *address, int port, int *end)
 
 	begin_request(&request, C_NEW_STDIO_FWD);
 	bytes_add_string(&request, address, strlen(address));
-	bytes_add_u32(&request, (size_t)port); /* the document wrongly says "string" */
+	bytes_add_u32(&request, (size_t)port); /* PROTOCOL.mux wrongly says "string" */
 	*end = send_request(m, &request) ? send_stream(m, 2) : -1;
 	if (*end < 0)
 		hang_up(m);

@@ -19,7 +19,7 @@ struct mux {
 	bool exited;
 	int exit_status;
 	bool closed; /* nothing more will come; also if there never was a connection */
-	bool busy;   /* there was none because too many others are waiting */
+	bool busy;   /* not connected: too many others are waiting */
 
 	/* For mux.c only. */
 	int fd;

@@ -34,7 +34,7 @@ int openssh_start(struct child **out, struct openssh *o, const struct strs *args
 	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 /* The part of ssh's stderr after the greeting, which anyone on the network can have written. */
 const char *openssh_after_greeting(const char *said);
-/* Set `e` to the last words of an ssh that ended, in one line. */
+/* Set `e` to the last messages of an ssh that has exited, in one line. */
 void openssh_explain(const struct child_result *r, struct err *e);
 
 #endif

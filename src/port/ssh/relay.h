@@ -1,5 +1,5 @@
 /*
- * A private socket that leads to an SSH agent of which we have only one open connection. An agent
+ * A private socket that lets several logins share one open connection to an SSH agent. An agent
  * refuses connections from other users, but each login wants a connection of its own.
  *
  * Requests are passed on one at a time, and only those that list keys or sign.

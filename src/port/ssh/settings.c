@@ -65,7 +65,7 @@ static void read_include(struct reading *r, const char *pattern, const struct st
 {
 	char *full = strchr("/~", *pattern) ? xstrdup(pattern) : path_join("~/.ssh", pattern);
 
-	/* What cannot be followed here may hold anything. */
+	/* An Include that we cannot expand may set any option. */
 	if (strpbrk(pattern, "%$") || r->depth >= DEPTH_MAX || r->files >= FILES_MAX)
 		add_all(&r->s->special, block);
 	else
@@ -182,7 +182,7 @@ const char *settings_alias(const struct settings *s, const struct hop *at)
 	const char *alias = at->address;
 
 	for (size_t i = 0; i < s->named.n; i++) {
-		/* Names in the fleet have no capitals, but ssh minds them. */
+		/* Fleet names are lower case, but ssh matches case-sensitively. */
 		if (!strcasecmp(s->named.v[i], at->name))
 			return s->named.v[i];
 		if (matches(s->named.v[i], at->name) && !matches(s->named.v[i], at->address))

@@ -100,7 +100,7 @@ struct session {
 	enum identity identity;
 	char *agent; /* as in struct transport_spec */
 	enum session_state state;
-	bool use_client; /* libssh2 has turned out to be unable */
+	bool use_client; /* libssh2 cannot handle this host */
 	struct dial *dial;
 	struct muxrun *muxrun; /* with ssh */
 	struct conn *conn;     /* with libssh2; belongs to the dial */

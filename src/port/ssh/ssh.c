@@ -17,7 +17,7 @@
 #define COMMAND_MAX 8900 /* dropbear disconnects at a command of more than 9,000 bytes */
 #define DEADLINE_DEFAULT_MS 30000
 
-/* Append text as one word that sh, csh and fish read alike, and that printf's %b turns back. */
+/* Append text as one word that sh, csh and fish read alike, and that printf's %b decodes. */
 static void add_escaped(struct buf *out, const char *text)
 {
 	buf_addc(out, '\'');
@@ -37,8 +37,8 @@ static void add_escaped(struct buf *out, const char *text)
  * more shell waits for it, and reports a signal as exit status 128+n.
  *
  * The script is part of the command, which costs no extra round trip. One that is too long goes on
- * stdin before the input, in braces, so that nothing runs if it is cut short. Only dd reads no byte
- * too many on every system.
+ * stdin before the input, in braces, so that nothing runs if it is cut short. dd is the only
+ * portable way to read an exact number of bytes.
  */
 static void write_command(struct transport_run *r, const struct transport_spec *spec)
 {

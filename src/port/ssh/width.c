@@ -88,7 +88,7 @@ int64_t turn_dropped(struct turn *t, bool busy)
 	int64_t ms;
 
 	w->limit = w->taken > 1 ? w->taken - 1 : 1;
-	/* Our own logins were in the way, so this says nothing against the host. */
+	/* Our own logins caused the drop, so do not count it against the host. */
 	if (w->taken > 1 || t->admitted != w->admitted)
 		t->drops = 0;
 	t->admitted = w->admitted;
