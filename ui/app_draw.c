@@ -154,7 +154,7 @@ static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 	char since[32], text[48];
 
 	if (!last) {
-		if (d->change_ms > 2 * AGE_LEAST_MS) /* no event announces silence */
+		if (d->change_ms > 2 * AGE_LEAST_MS) /* no event reports that sweeps have stopped */
 			d->change_ms = 2 * AGE_LEAST_MS;
 		return x;
 	}

@@ -20,7 +20,7 @@
 
 #define LARGE_FLEET 100 /* hosts */
 #define FIRST_HOSTS 200 /* whose findings are read before the first screen */
-#define NEXT_HOSTS 500	/* and then between two keys */
+#define NEXT_HOSTS 500	/* and then between keystrokes */
 #define RETRY_FIRST_MS 1000
 #define RETRY_MOST_MS 30000
 
@@ -48,7 +48,7 @@ static void open_reader(struct app *a)
 	}
 }
 
-/* Only the first reading comes in parts: later, rows would vanish from under the cursor. */
+/* Only the first load is done in parts. In a later one, rows would vanish from under the cursor. */
 static size_t hosts_to_read(const struct app *a)
 {
 	if (a->spec->script)
@@ -96,8 +96,10 @@ static void on_reload_due(void *arg)
 	reload(a);
 }
 
-/* A sweep commits once for each host, and each reload sorts all rows again. So a large fleet
- * collects its news: for a second at 10,000 hosts. */
+/*
+ * A sweep commits once for each host, and each reload sorts all rows again. So delay the reload in
+ * a large fleet: by a second at 10,000 hosts.
+ */
 static void reload_soon(struct app *a)
 {
 	if (a->snap->host_count < LARGE_FLEET)

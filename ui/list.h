@@ -19,7 +19,7 @@
 struct subject {
 	const char *host, *check;
 	bool alike;	   /* it also stands for the other hosts with the same drift */
-	const char *hosts; /* all that an action is for, separated by blanks */
+	const char *hosts; /* the targets of an action, separated by blanks */
 	const char *proposal;
 	const char *kind, *name; /* a document of the store, or a list */
 };
@@ -76,7 +76,7 @@ struct list {
 	struct rows_input input; /* of the last filling */
 	/* Computed once after each filling: */
 	char summary[64]; /* for the title */
-	bool crit;	  /* a row is, even if the filter hides it */
+	bool crit;	  /* a row is critical, even if the filter hides it */
 	bool partial;	  /* findings were still being read */
 	size_t urgent;	  /* number of rows up to the last that is not ok */
 	bool measured, has_text, has_age;

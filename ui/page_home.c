@@ -10,7 +10,7 @@
 
 #define PANES 6
 #define FRAME 2	     /* rows */
-#define BESIDE_W 110 /* room from which Fleet is beside the other panes, not above them */
+#define BESIDE_W 110 /* minimum room for Fleet beside the other panes */
 #define BESIDE_H 24
 #define WIDE 160 /* columns from which details are shown beside the panes */
 
@@ -80,7 +80,10 @@ static int wanted(const struct home *h, size_t first, size_t end, bool all)
 	return (int)sum;
 }
 
-/* Stack panes. They take rows in turn: for what is urgent, then for the rest, then empty ones. */
+/*
+ * Stack panes. Share out screen rows in turn: first for urgent entries, then for the others, then
+ * as padding.
+ */
 static void draw_column(struct home *h, struct draw *d, size_t first, size_t end, struct rect at)
 {
 	int heights[PANES] = {0}, left = at.h;

@@ -170,8 +170,7 @@ static void run(struct terminal *t, int x, int y, const struct cell *cells, int 
 			continue;
 		/* The C library may know another version of Unicode than base/safe.c. */
 		if (cells[i].cp >= 0x80 && wcwidth((wchar_t)cells[i].cp) != 1 + cells[i].wide)
-			text[0] =
-				cells[i].wide ? 0xff1f : L'?'; /* as wide, or the row would shift */
+			text[0] = cells[i].wide ? 0xff1f : L'?'; /* a narrower one shifts the row */
 		cell_look(r, &cells[i], &look);
 		if (blank_fits(&cells[i], &look, &before))
 			look = before;

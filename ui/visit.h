@@ -10,7 +10,10 @@
 struct buf;
 struct reader;
 
-/* Neither is enough: a transition has the time of its sample, and ids restart in a new store. */
+/*
+ * Both time and id are needed: a transition has the time of its sample, and ids restart in a new
+ * store.
+ */
 struct moment {
 	int64_t at_ms;
 	int64_t last_id; /* of the newest transition; INT64_MAX: not known yet */
@@ -27,7 +30,7 @@ struct news {
 struct visit {
 	struct moment since;  /* the header counts from here */
 	struct moment listed; /* the list of news starts here */
-	struct moment active; /* the last key; the next visit counts from here */
+	struct moment active; /* the last keystroke; the next visit counts from here */
 	struct news news;     /* for the header */
 };
 

@@ -204,8 +204,10 @@ static int change(struct enrol *en, struct err *e)
 	enrol_install(en);
 	if (!any_left(en))
 		return 0;
-	/* A host that the server has already gets its key last. Until then the server does not try
-	 * the old login there, which would be logged as an attack. */
+	/*
+	 * If a host is already in the server's fleet, send its key last. Until then the server does
+	 * not try the old login there, which would be logged as an attack.
+	 */
 	if (enrol_make_fleet(en, e) || enrol_give_keys(en, true, e) || enrol_commit(en, e) ||
 		enrol_give_keys(en, false, e))
 		return -1;

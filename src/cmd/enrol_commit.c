@@ -15,7 +15,7 @@
 
 /* ---- the operator's git ---- */
 
-/* git prints its own complaints, and may ask for the passphrase of a signing key. */
+/* git prints its own errors, and may ask for the passphrase of a signing key. */
 static int git(const struct enrol *en, const char *const *words, const char *input, struct err *e)
 {
 	struct child_result r = {0};

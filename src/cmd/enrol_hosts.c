@@ -62,7 +62,7 @@ static int add_hosts(struct enrol *en, struct err *e)
 
 /* ---- the way to them ---- */
 
-/* One login for everything is a person's. Two are accounts of opsdeck's own. */
+/* If look and apply are the same login, it is a person's. Otherwise both are opsdeck's. */
 static char *personal_login(const struct host *h)
 {
 	return str_eq(h->user[IDENTITY_LOOK], h->user[IDENTITY_APPLY]) ? h->user[IDENTITY_LOOK]
@@ -131,7 +131,10 @@ static const struct host *entry_at(const struct enrol *en, const struct machine 
 	return NULL;
 }
 
-/* Add the hops up to and including `m`. Return the name of `m` in the fleet, or that for ssh. */
+/*
+ * Add the hops up to and including `m`. Return the name of `m` in the fleet, or else its name for
+ * ssh.
+ */
 static const char *add_hops(struct strs *out, struct enrol *en, struct machine *m)
 {
 	const struct enrol_host *h = host_at(en, m);
@@ -175,7 +178,7 @@ static void plan_route(struct enrol *en, struct enrol_host *h)
 		doc_set_strs(h->route, "jump", &hops);
 	else
 		doc_set_str(h->route, "jump", hops.n ? hops.v[0] : NULL);
-	/* Keep a `behind` that names something else than the old jump host. */
+	/* Keep a `behind` that names something other than the old jump host. */
 	if (!was || !was->behind ||
 		(was->hop_count && str_eq(was->behind, was->hops[was->hop_count - 1].name)))
 		doc_set_str(h->route, "behind",

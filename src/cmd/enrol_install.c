@@ -92,7 +92,10 @@ static void add_key(
 
 	if (!key || (h->host->sudo == SUDO_NONE && !(look && own)))
 		return;
-	/* Without accounts of ours it may be dropbear, which cannot lift a part of `restrict`. */
+	/*
+	 * A host without opsdeck's accounts may run dropbear, which allows no exceptions to
+	 * `restrict`.
+	 */
 	if (look && is_jump_host(en->fleet, h->name))
 		options = own ? "no-pty,no-agent-forwarding,no-X11-forwarding"
 			      : "restrict,port-forwarding";
@@ -163,7 +166,7 @@ bool enrol_show_install(struct enrol *en)
 	return any;
 }
 
-/* ---- doing ---- */
+/* ---- installing ---- */
 
 void enrol_install(struct enrol *en)
 {

@@ -1,6 +1,6 @@
 /*
  * What the steps of `opsdeck enrol` share; enrol.c calls them in order. A step fails only if the
- * whole run must stop. A host that fails gets an error, and later steps pass over it.
+ * whole run must stop. A host that fails gets an error, and later steps skip it.
  */
 #ifndef OPSDECK_CMD_ENROL_INT_H
 #define OPSDECK_CMD_ENROL_INT_H
@@ -21,7 +21,7 @@ struct enrol_host {
 	char *name;
 	bool implied;		 /* not asked for: others are behind it */
 	struct machine *machine; /* NULL for this machine */
-	const char *login;	 /* the operator's there */
+	const char *login;	 /* the operator's login on the host */
 	bool has_sudo, has_accounts;
 	struct scan_host scan;
 	struct doc *route;	 /* the changes to fleet.yml that lead to the host */

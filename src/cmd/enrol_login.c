@@ -283,7 +283,7 @@ static int try_logins(struct enrol *en, size_t depth, struct err *e)
 		h = hosts.v[i];
 		if (h->error.code == ERR_REFUSED)
 			after_refusal(en, h);
-		/* A jump host that only runs no commands still leads to others. */
+		/* A jump host that refuses commands can still forward connections. */
 		if (h->machine && h->error.code != ERR_FAIL)
 			h->machine->error = h->error;
 	}

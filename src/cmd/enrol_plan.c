@@ -116,8 +116,10 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 	return !none;
 }
 
-/* Keep accounts that were made for opsdeck. A server with its own keys gets them where sudo can
- * make them; otherwise it logs in as the operator does. */
+/*
+ * Keep accounts that were made for opsdeck. A server with its own keys gets such accounts where
+ * sudo can create them; otherwise it logs in as the operator does.
+ */
 static void plan_logins(const struct enrol *en, struct enrol_host *h, bool sudo)
 {
 	static const char *const accounts[IDENTITY_COUNT] = {SETUP_LOOK, SETUP_APPLY};
@@ -192,7 +194,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 		sudo = plan_sudo(en, h);
 		plan_logins(en, h, sudo);
 		plan_checks(en, h);
-		/* Not for our own account here: every program that runs in it could become root. */
+		/* Skip our own account on this machine: any of its programs could become root. */
 		if (sudo && (h->machine || !str_eq(h->host->user[IDENTITY_APPLY], en->me)))
 			plan_managed(h, doc_get(doc_get(top, "hosts"), h->name));
 	}

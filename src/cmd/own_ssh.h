@@ -45,7 +45,7 @@ struct machine *own_ssh_machines(const struct own_ssh *s);
 void own_ssh_known_keys(struct buf *out, const struct machine *m);
 /* Let ssh accept m->keys, and no others. */
 int own_ssh_trust(const struct machine *m, struct err *e) WARN_UNUSED;
-/* Append the key that ssh met when it ran with OWN_SSH_FETCH. */
+/* Append the key that ssh received when it ran with OWN_SSH_FETCH. */
 void own_ssh_fetched_key(struct buf *out, const struct machine *m);
 /* Append those lines of an ssh_config that the machine needs and fleet.yml cannot express. */
 void own_ssh_extras(struct buf *out, struct own_ssh *s, const struct machine *m);

@@ -29,7 +29,7 @@ struct ssh_agents {
 	char *current;
 	char keys[SHA256_HEX]; /* hash of the last list that had a key */
 	size_t asking;	       /* index in `sockets` */
-	bool stranger; /* the first socket is another user's: ssh and git must not use it */
+	bool stranger;	       /* the first socket is another user's: ssh and git must not use it */
 	struct agent_call *call;
 	struct loop_timer *timer; /* the deadline of `call`, or the next refresh */
 	struct waiter *waiters;
