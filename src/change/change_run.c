@@ -92,10 +92,7 @@ static struct doc *outcome_list(struct change_run *run, const char *key)
 	return list;
 }
 
-/*
- * Continuing needs a new approval: propose the waves that are left, and name that proposal in the
- * note.
- */
+/* Continuing needs a new approval: propose the remaining waves, and say so in the note. */
 static int propose_rest(struct change_run *run, struct err *e)
 {
 	char *why = run->c.row.p.note, *id;
