@@ -120,4 +120,5 @@ metrics:
     unit: count
     value: 'select(.unread | not) | [.containers[] | select(.state == "running")] | length'
   - {name: restarts, unit: count, value: '.containers | by_name(.restarts)'}
-detect: {paths: [/usr/bin/podman, /usr/bin/docker]}
+# An installed podman is not enough: root must have pulled an image or started a container.
+detect: {paths: [/var/lib/containers/cache, /run/crun, /usr/bin/docker]}

@@ -48,4 +48,5 @@ ok: >
 metrics:
   - {name: links, unit: count, value: .links}
   - {name: disconnected, unit: count, value: '[.peers[].connected, .rings[].good | select(not)] | length'}
-detect: {paths: [/etc/corosync/corosync.conf]}
+# Not corosync.conf: Debian's package installs an example.
+detect: {paths: [/run/corosync.pid, /etc/corosync/authkey]}

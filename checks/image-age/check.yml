@@ -108,4 +108,5 @@ ok: >
 metrics:
   - {name: age, unit: seconds, value: '.containers | by_name($now - .created)'}
 valid_until: $now + 21600
-detect: {paths: [/usr/bin/podman, /usr/bin/docker]}
+# An installed podman is not enough: root must have pulled an image or started a container.
+detect: {paths: [/var/lib/containers/cache, /run/crun, /usr/bin/docker]}

@@ -8,7 +8,8 @@ about: >
 applies: {tags: [cluster]}
 every: 60s
 pane: quorum
-detect: {paths: [/etc/corosync/corosync.conf]}
+# Not corosync.conf: Debian's package installs an example.
+detect: {paths: [/run/corosync.pid, /etc/corosync/authkey]}
 commands:
   quorumtool:
     argv: [/usr/sbin/corosync-quorumtool, -siH]
