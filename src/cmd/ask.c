@@ -48,12 +48,12 @@ static size_t screenful(const char *s, size_t n, size_t width, size_t height)
 	return at;
 }
 
-bool ask_read(const char *s, size_t n)
+static bool page(const char *s, size_t n, bool offer_rest)
 {
 	struct winsize size = {0};
 	struct buf safe = {0};
 	size_t at = 0;
-	bool stopped = false;
+	bool stopped = false, rest = false;
 
 	if (!ask_possible() || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_row < 3 ||
 		!size.ws_col) {
@@ -62,20 +62,35 @@ bool ask_read(const char *s, size_t n)
 	}
 	safe_lines(&safe, s, n, SAFE_TEXT);
 	while (!stopped && at < safe.len) {
-		size_t len =
-			screenful(safe.data + at, safe.len - at, size.ws_col, size.ws_row - 2U);
+		size_t len = rest ? safe.len - at
+				  : screenful(safe.data + at, safe.len - at, size.ws_col,
+					    size.ws_row - 2U);
 
 		out_text(safe.data + at, len);
 		at += len;
 		if (at < safe.len) {
-			char *answer = ask_line("-- enter: go on, q: stop reading --");
+			char *question = xasprintf("-- %zu%%; enter: go on, %sq: stop reading --",
+				at * 100 / safe.len, offer_rest ? "a: print the rest, " : "");
+			char *answer = ask_line(question);
 
-			stopped = !answer || *answer;
+			rest = offer_rest && str_eq(answer, "a");
+			stopped = !rest && (!answer || *answer);
+			free(question);
 			free(answer);
 		}
 	}
 	buf_finish(&safe);
 	return !stopped;
+}
+
+bool ask_read(const char *s, size_t n)
+{
+	return page(s, n, false);
+}
+
+bool ask_skim(const char *s, size_t n)
+{
+	return page(s, n, true);
 }
 
 char *ask_line(const char *question)

@@ -12,6 +12,8 @@ bool ask_possible(void);
 /* Print a long text screen by screen, and let the user stop. Return true if all of it was shown:
  * only then may it be approved. Without a terminal, print it at once. */
 bool ask_read(const char *s, size_t n);
+/* The same for dozens of screens: the user may also have the rest printed at once. */
+bool ask_skim(const char *s, size_t n);
 /* Read a line, without its newline. Heap, or NULL at end of input. */
 char *ask_line(const char *question);
 /* True only if the user types exactly `word`. */

@@ -52,9 +52,15 @@ static bool any_left(const struct enrol *en)
 	return enrol_next(en, &(size_t){0});
 }
 
-static bool agreed(const struct enrol *en, const char *question, const char *word)
+/* Show the text, then ask. */
+static bool agreed(
+	const struct enrol *en, const struct buf *text, const char *question, const char *word)
 {
-	return en->cmd->option[OPTION_YES] || (ask_possible() && ask_word(question, word));
+	if (!en->cmd->option[OPTION_YES])
+		return ask_skim(buf_str(text), text->len) && ask_possible() &&
+		       ask_word(question, word);
+	out_text(buf_str(text), text->len);
+	return true;
 }
 
 /* ---- looking ---- */
@@ -80,7 +86,7 @@ static int look(struct enrol *en, struct err *e)
 }
 
 /* Show the difference to the accepted file, so that edits by hand are seen too. */
-static bool show_fleet(const struct enrol *en)
+static bool show_fleet(struct buf *out, const struct enrol *en)
 {
 	struct diff *d = diff_new();
 	struct buf text = {0};
@@ -91,13 +97,13 @@ static bool show_fleet(const struct enrol *en)
 	diff_trim(d, DIFF_CONTEXT);
 	diff_unified(&text, d);
 	if (differs)
-		out_printf("\n%s", buf_str(&text));
+		buf_addf(out, "\n%s", buf_str(&text));
 	buf_finish(&text);
 	diff_free(d);
 	return differs;
 }
 
-static void show_notes(const struct enrol *en)
+static void show_notes(struct buf *out, const struct enrol *en)
 {
 	struct doc *notes = doc_new_map();
 	const struct enrol_host *h;
@@ -110,36 +116,42 @@ static void show_notes(const struct enrol *en)
 		const char *hosts = doc_str(doc_value(notes, i));
 
 		if (!str_eq(hosts, last))
-			out_printf("\n--- notes on %s\n", hosts);
-		out_printf("* %s\n", doc_key(notes, i));
+			buf_addf(out, "\n--- notes on %s\n", hosts);
+		buf_addf(out, "* %s\n", doc_key(notes, i));
 		last = hosts;
 	}
 	doc_free(notes);
 }
 
-static void show_hosts(const struct enrol *en)
+static void show_hosts(struct buf *out, const struct enrol *en)
 {
-	out_printf("\n");
+	buf_addc(out, '\n');
 	for (size_t i = 0; i < en->host_count; i++) {
 		const struct enrol_host *h = en->hosts[i];
 		char *tags = h->error.code ? NULL : strs_join(&h->host->tags, ", ");
 
 		if (tags)
-			out_printf("%s: as %s; tags: %s\n", h->name, h->host->user[IDENTITY_LOOK],
-				*tags ? tags : "none");
+			buf_addf(out, "%s: as %s; tags: %s\n", h->name,
+				h->host->user[IDENTITY_LOOK], *tags ? tags : "none");
 		else
-			out_printf("%s: left out: %s\n", h->name, h->error.msg);
+			buf_addf(out, "%s: left out: %s\n", h->name, h->error.msg);
 		free(tags);
 	}
 }
 
 static int confirm(struct enrol *en, struct err *e)
 {
-	bool edits = show_fleet(en), installs = enrol_show_install(en);
+	struct buf text = {0};
+	bool edits = show_fleet(&text, en), installs = enrol_show_install(&text, en), yes = true;
 
-	show_notes(en);
-	show_hosts(en);
-	if ((!edits && !installs) || agreed(en, "\nType yes to make the changes above:", "yes"))
+	show_notes(&text, en);
+	show_hosts(&text, en);
+	if (edits || installs)
+		yes = agreed(en, &text, "\nType yes to make the changes above:", "yes");
+	else
+		out_text(buf_str(&text), text.len);
+	buf_finish(&text);
+	if (yes)
 		return 0;
 	if (!ask_possible())
 		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
@@ -176,10 +188,12 @@ static int adopt(struct enrol *en, struct err *e)
 	if (client_read_pages(en->client, REQUEST_ADOPT, args, &preview, e))
 		return -1;
 	if (doc_len(doc_get(preview, "paths"))) {
+		buf_adds(&text, "\nThis is on the hosts now. Once you adopt it, any difference is "
+				"drift.\n");
 		adopt_text(&text, preview);
-		out_printf("\n%s\n", buf_str(&text));
 	}
-	if (text.len && agreed(en, "Type adopt to commit this as the reference:", "adopt")) {
+	if (text.len &&
+		agreed(en, &text, "\nType adopt to commit this as the reference:", "adopt")) {
 		args = doc_new_map();
 		doc_set_str(args, "shown", doc_get_str(preview, "shown", ""));
 		doc_set_str(args, "rationale",
@@ -269,6 +283,7 @@ static int report(struct doc **out, struct enrol *en, struct err *e)
 		return err_set(e, ERR_FAIL,
 			"%zu of %zu failed: fix the cause, then run `opsdeck enrol HOST`", failed,
 			en->host_count);
+	out_printf("\n`opsdeck` opens the cockpit, and `opsdeck findings` lists what was found.\n");
 	return 0;
 }
 

@@ -49,6 +49,17 @@ static const char put_host[] =
 	"\tchown " SETUP_SERVER " $f.new && chmod 400 $f.new && mv $f.new $f || exit\n"
 	"}\n";
 
+#define HAS_ALL "<opsdeck:all>"
+
+/* has_all LOGIN. Root asks, because the login's own question could be logged as a failure, and only
+ * if root has a rule itself. The last rule wins, so no other may follow. */
+static const char has_all[] =
+	"has_all() {\n"
+	"\tgrep -Eqs '^root[[:space:]]+ALL *= *[(]ALL[^)]*[)][[:space:]]*ALL$' /etc/sudoers &&\n"
+	"\tLC_ALL=C sudo -n -l -U \"$1\" 2>/dev/null | grep . | tail -n 1 |\n"
+	"\tgrep -Eqx ' *[(](ALL|root)( : [A-Za-z]+)?[)] NOPASSWD: ALL'\n"
+	"}\n";
+
 /* What is done for one host. */
 struct job {
 	struct buf keys, sudoers, ssh_config; /* to show */
@@ -107,11 +118,28 @@ static void add_key(
 	free(line);
 }
 
+/* For a login that needs no lines, leave only the mark and end the script. */
+static int add_all_branch(
+	struct buf *script, const struct catalogue *c, const struct enrol_host *h, struct err *e)
+{
+	struct host all = *h->host;
+
+	all.sudo = SUDO_ALL;
+	buf_addf(script, "%sif ", has_all);
+	add_call(script, (const char *const[]){"has_all", h->login, NULL});
+	buf_adds(script, "then {\n");
+	if (sudoers_installer(script, c, &all, e))
+		return -1;
+	buf_adds(script, "} && echo '" HAS_ALL "'; exit; fi\n");
+	return 0;
+}
+
 /* The caller finishes the job in any case. */
 static int job_init(
 	struct job *j, const struct enrol *en, const struct enrol_host *h, struct err *e)
 {
 	const struct catalogue *c = en->accepted->catalogue;
+	struct host host = *h->host;
 
 	*j = (struct job){0};
 	for (int id = 0; h->machine && id < IDENTITY_COUNT; id++)
@@ -125,25 +153,28 @@ static int job_init(
 	}
 	if (!host_uses_sudo(h->host))
 		return 0;
-	if (sudoers_render(&j->sudoers, c, h->host, e))
+	if (h->try_all)
+		host.sudo = SUDO_LINES;
+	if ((h->try_all && add_all_branch(&j->there, c, h, e)) ||
+		sudoers_render(&j->sudoers, c, &host, e))
 		return -1;
 	if (!j->sudoers.len)
 		buf_adds(&j->sudoers, "(none is needed; an older one is removed)\n");
-	return sudoers_installer(&j->there, c, h->host, e);
+	return sudoers_installer(&j->there, c, &host, e);
 }
 
 /* ---- showing ---- */
 
 /* Takes `texts`. */
-static void show_groups(struct doc *texts, const char *title)
+static void show_groups(struct buf *out, struct doc *texts, const char *title)
 {
 	for (size_t i = 0; i < doc_len(texts); i++)
-		out_printf(
-			"\n--- %s %s\n%s", title, doc_str(doc_value(texts, i)), doc_key(texts, i));
+		buf_addf(out, "\n--- %s %s\n%s", title, doc_str(doc_value(texts, i)),
+			doc_key(texts, i));
 	doc_free(texts);
 }
 
-bool enrol_show_install(struct enrol *en)
+bool enrol_show_install(struct buf *out, struct enrol *en)
 {
 	struct doc *keys = doc_new_map(), *sudoers = doc_new_map(), *configs = doc_new_map();
 	struct enrol_host *h;
@@ -160,9 +191,9 @@ bool enrol_show_install(struct enrol *en)
 		}
 		job_finish(&j);
 	}
-	show_groups(keys, "accounts (made if missing) and the server's keys on");
-	show_groups(configs, SSH_CONFIG " of this machine, for");
-	show_groups(sudoers, SUDOERS_FILE " on");
+	show_groups(out, keys, "accounts (made if missing) and the server's keys on");
+	show_groups(out, configs, SSH_CONFIG " of this machine, for");
+	show_groups(out, sudoers, SUDOERS_FILE " on");
 	return any;
 }
 
@@ -175,16 +206,25 @@ void enrol_install(struct enrol *en)
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
 		struct job j;
+		struct buf said = {0};
+		bool all;
 		int rc = job_init(&j, en, h, &h->error);
 
 		if (!rc && j.here.len)
-			rc = own_sudo_run(
-				&sudo, NULL, "this machine", buf_str(&j.here), true, &h->error);
+			rc = own_sudo_run(&sudo, NULL, "this machine", buf_str(&j.here), true, NULL,
+				&h->error);
 		if (!rc && j.there.len)
 			rc = own_sudo_run(&sudo, h->machine, h->name, buf_str(&j.there),
-				h->host->sudo != SUDO_NONE, &h->error);
+				h->host->sudo != SUDO_NONE, &said, &h->error);
+		all = h->try_all && strstr(buf_str(&said), HAS_ALL);
+		if (h->try_all)
+			doc_set_str(h->changes, "sudo", all ? "all" : NULL);
 		if (rc || j.there.len)
-			out_printf("%s: %s\n", h->name, rc ? "failed" : "installed");
+			out_printf("%s: %s\n", h->name,
+				rc    ? "failed"
+				: all ? "needs no sudoers file (sudo: all)"
+				      : "installed");
+		buf_finish(&said);
 		job_finish(&j);
 	}
 	own_sudo_finish(&sudo);

@@ -23,6 +23,7 @@ struct enrol_host {
 	struct machine *machine; /* NULL for this machine */
 	const char *login;	 /* the operator's login on the host */
 	bool has_sudo, has_accounts;
+	bool try_all; /* the installer finds out whether `sudo: all` holds */
 	struct scan_host scan;
 	struct doc *route;	 /* the changes to fleet.yml that lead to the host */
 	struct doc *changes;	 /* all changes to its entry; NULL until they are planned */
@@ -67,8 +68,8 @@ int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED
 /* enrol_plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
 int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 
-/* enrol_install.c: print what the hosts would get, and return false if that is nothing. */
-bool enrol_show_install(struct enrol *en);
+/* enrol_install.c: append what the hosts would get, and return false if that is nothing. */
+bool enrol_show_install(struct buf *out, struct enrol *en);
 void enrol_install(struct enrol *en);
 
 /* enrol_commit.c: read the ops repo, which must be at the accepted commit. */

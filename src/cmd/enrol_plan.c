@@ -165,6 +165,19 @@ static void plan_managed(struct enrol_host *h, const struct doc *entry)
 			h->login);
 }
 
+/* Only for the operator's own login. A host that has lines, or asks for them, keeps them. */
+static void plan_all(struct enrol_host *h, const struct doc *entry)
+{
+	const char *mode = doc_get_str(entry, "sudo", doc_get(entry, "found") ? "lines" : "");
+
+	h->try_all = host_uses_sudo(h->host) && !str_eq(mode, "lines") &&
+		     str_eq(h->host->user[IDENTITY_LOOK], h->login) &&
+		     str_eq(h->host->user[IDENTITY_APPLY], h->login);
+	if (h->try_all)
+		strs_add(&h->notes, "a login with NOPASSWD: ALL gets `sudo: all` in fleet.yml, and "
+				    "no sudoers file");
+}
+
 /* This depends on the checks that the host has by now. */
 static void plan_found(const struct enrol *en, struct enrol_host *h)
 {
@@ -183,6 +196,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 {
 	struct enrol_host *h;
 	struct doc *top;
+	int rc;
 
 	if (scan(en, e) ||
 		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
@@ -198,10 +212,11 @@ int enrol_plan(struct enrol *en, struct err *e)
 		if (sudo && (h->machine || !str_eq(h->host->user[IDENTITY_APPLY], en->me)))
 			plan_managed(h, doc_get(doc_get(top, "hosts"), h->name));
 	}
-	doc_free(top);
-	if (enrol_make_fleet(en, e))
-		return -1;
-	for (size_t i = 0; (h = enrol_next(en, &i));)
+	rc = enrol_make_fleet(en, e);
+	for (size_t i = 0; !rc && (h = enrol_next(en, &i));) {
 		plan_found(en, h);
-	return enrol_make_fleet(en, e);
+		plan_all(h, doc_get(doc_get(top, "hosts"), h->name));
+	}
+	doc_free(top);
+	return rc ? -1 : enrol_make_fleet(en, e);
 }

@@ -114,7 +114,7 @@ static int judge_end(const struct dialogue *d, int status, struct err *e)
 }
 
 int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, const char *script,
-	bool as_root, struct err *e)
+	bool as_root, struct buf *output, struct err *e)
 {
 	struct dialogue d = {.shared = s, .name = name, .output.max = OUTPUT_MAX};
 	struct buf call = {0}, input = {0};
@@ -141,6 +141,8 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	}
 	if (!rc)
 		rc = judge_end(&d, status, e);
+	if (output)
+		buf_adds(output, buf_str(&d.output));
 	strs_finish(&argv);
 	buf_finish(&call);
 	buf_finish(&input);

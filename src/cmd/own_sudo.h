@@ -9,6 +9,7 @@
 
 #include "base/err.h"
 
+struct buf;
 struct machine;
 
 #define PASSWORD_MAX 1024
@@ -20,9 +21,10 @@ struct own_sudo {
 };
 
 /* `m` is NULL for this machine; `name` is for questions. Without `as_root`, or if the login is
- * root, sudo is not called. The script gets no input. Its last line of output is the error. */
+ * root, sudo is not called. The script gets no input. Its last line of output is the error.
+ * What it printed is appended to `output`, which may be NULL. */
 int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, const char *script,
-	bool as_root, struct err *e) WARN_UNUSED;
+	bool as_root, struct buf *output, struct err *e) WARN_UNUSED;
 /* Wipe the password. */
 void own_sudo_finish(struct own_sudo *s);
 

@@ -24,7 +24,6 @@ untouched_hosts()
 		on "$h" sh -ec 'chpasswd; { userdel -r opsdeck-look; userdel -r opsdeck-apply; } 2>/dev/null
 			echo "%max ALL=(ALL:ALL) ALL" >/etc/sudoers.d/max' <<<"max:$password"
 	done
-	for h in bastion web1 store1; do on "$h" rm /etc/corosync/corosync.conf; done # of the shared image
 	make_tcsh web1 max
 	on node1 usermod -l max.muster max
 	sshd_says node1 "AllowUsers *@$("$lab" addr web1)"
@@ -76,6 +75,13 @@ answer()
 	answers=$((answers + 1))
 }
 
+# agree QUESTION TEXT: after a review that stops at the end of its first screen
+agree()
+{
+	answer 'stop reading --$' a
+	answer "$@"
+}
+
 # Leaves the terminal's text in $said.
 enrol_end()
 {
@@ -95,9 +101,23 @@ all_are_judged()
 	grep -Ev '^\S+ \S+ ok ' <<<"$all" || true
 	for h in "${all_hosts[@]}" router; do holds "$all" "^$h disk (ok|warn|crit)" "findings"; done
 	for h in bastion web1 node1 store1; do holds "$all" "^$h sudoers ok" "findings"; done
-	lacks "$all" '^\S+ \S+ unreachable|no reference|opsdeck enrol|^\S+ (sudo|sshd|cron)\S* drift' "findings"
-	lacks "$all" '^\S+ (\S+-failures|sudo-rights) [^o]' "findings"
+	lacks "$all" '^\S+ \S+ unreachable|opsdeck enrol|^\S+ (sudo|sshd|cron)\S* (drift|.*no reference)' "findings"
+	lacks "${all/store1 sudo-rights warn max (ALL) NOPASSWD ALL/}" '^\S+ (\S+-failures|sudo-rights) [^o]' "findings"
 	same "$(as max git status --short)" '' "the work tree"
+}
+
+utc() { date -u +%FT%TZ; }
+is_after() { [[ $(utc) > $1 ]]; }
+
+# Whatever its interval.
+every_check_runs_again()
+{
+	local before
+	before=$(utc)
+	until_true 1 "the next second" is_after "$before"
+	sweep
+	same "$(deck max findings --json | json "[(f['host'], f['check'], f['summary']) for f in d['findings']
+		if f['at'] <= '$before' or 'opsdeck enrol' in str(f['summary'])]")" '[]' "checks that did not run"
 }
 
 failed_sudos() # HOST

@@ -3,17 +3,18 @@
 # shellcheck source=tests/lab/enrol.sh
 . "$(dirname -- "$0")/enrol.sh" "$@"
 
-checks=(disk sudoers sudo-rights sudo-failures ssh-failures sshd cron quorum qnetd)
 untouched_hosts
+keep_logins
+on store1 sh -c 'echo "max ALL=(ALL) NOPASSWD:ALL" >/etc/sudoers.d/max'
 began=$SECONDS
 enrol_start --all
 answer 'to trust them' yes
-answer 'to make the changes' yes
+agree 'to make the changes' yes
 screen_wait 'sudo password' 600
 # shellcheck disable=SC2016 # for the shell there
 same "$(on bastion sh -c 'stat -c %U /proc/$(pgrep -nf "^[^ ]*opsdeck .*enrol")/mem')" root "who may read enrol's memory"
 answer 'sudo password' "$password"
-answer 'Type adopt' adopt
+agree 'Type adopt' adopt
 enrol_end
 say "enrolled in $((SECONDS - began)) s, with $answers answers"
 all_are_judged
@@ -21,16 +22,27 @@ same "$(as max git rev-list --count HEAD)" 3 "commits: init, enrol, adopt"
 holds "$(as max cat fleet.yml | tr -s '\n ' ' ')" 'apply: max.muster jump: web1 behind: web1 personal: max.muster' "node1"
 holds "$(finding node2 quorum)" '^(ok|warn|crit)' "what node2 runs"
 holds "$(finding store1 qnetd)" '^(ok|warn|crit)' "what store1 runs"
-same "$(finding web1 qnetd)" none "what is only installed on web1"
+lacks "$(finding store1 containers)" '^none' "what store1 runs"
+lacks "$(deck max findings)" '^web1 +(qnetd|quorum|corosync-links|containers|image-age) ' "what is only installed"
+same "$(as max grep -c 'sudo: all' fleet.yml)" 1 "hosts with sudo: all"
+on store1 test ! -e /etc/sudoers.d/zz-opsdeck || fail "a sudoers file for a login that needs none"
 holds "$(deck max sudoers bastion)" '^max ALL=' "the login of this machine"
 lacks "$(deck max sudoers bastion)" '--remove-files' "what max may do here"
 
 say "the first change"
 stray_file_is_removed node1
+stray_file_is_removed store1
+
+say "later sweeps, also by a new server"
+every_check_runs_again
+deck max stop >/dev/null
+every_check_runs_again
 
 say "again: it renews the file, and needs no password where sudo wants none"
 on web1 sh -c 'echo "# by hand" >>/etc/sudoers.d/zz-opsdeck; echo "max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max'
-refused 0 "a second run" deck max enrol web1 --yes
+on store1 sh -c 'echo "max ALL=(ALL) PASSWD: /usr/bin/tar" >>/etc/sudoers.d/max'
+refused 0 "a second run" deck max enrol web1 store1 --yes
+lacks "$(as max cat fleet.yml)" 'sudo: all' "a later rule that wants a password"
 same "$(on web1 cat /etc/sudoers.d/zz-opsdeck)" "$(deck max sudoers web1)" "the renewed file"
 holds "$(finding web1 sudoers)" '^drift' "the line that was changed by hand"
 
