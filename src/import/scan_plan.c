@@ -359,10 +359,21 @@ static const char *explained_at(const char *about, const char *param)
 	return NULL;
 }
 
-/* Return `about` from where it explains param to the end of that sentence, or NULL. Heap. */
+/* The first full stop or semicolon outside parentheses that more text follows, or NULL. */
+static const char *clause_end(const char *s)
+{
+	for (int depth = 0; *s; s++) {
+		depth += (*s == '(') - (*s == ')');
+		if (depth <= 0 && strchr(".;", *s) && s[1] == ' ')
+			return s;
+	}
+	return NULL;
+}
+
+/* Return `about` from where it explains param to the end of that clause, or NULL. Heap. */
 static char *sentence(const char *about, const char *param)
 {
-	const char *at = explained_at(about, param), *end = at ? strstr(at, ". ") : NULL;
+	const char *at = explained_at(about, param), *end = at ? clause_end(at) : NULL;
 	size_t n = at ? end ? (size_t)(end - at) : strlen(at) : 0;
 	char *out;
 

@@ -18,7 +18,7 @@
 #include "codec/json.h"
 #include "import/scan_plan.h"
 
-#define HEAD "title: T\nabout: \"The params: disks, a list of devices. repo (needed).\"\n"
+#define HEAD "title: T\nabout: \"The params: disks, a list of devices; repo (needed).\"\n"
 #define TAIL "facts: '{}'\nrules: [{when: 'false', state: warn, say: '\"\"'}]\nok: '\"\"'\n"
 #define DETECT(path) "detect: {paths: [" path "]}\n"
 
