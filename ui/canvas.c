@@ -67,6 +67,11 @@ static void step_at(struct step *st, const char *s, size_t n, bool ascii)
 		st->width = snprintf(st->spelt, sizeof st->spelt, "<U+%04X>", (unsigned)st->cp);
 }
 
+static bool is_plain(char c)
+{
+	return c >= 0x20 && c < 0x7f;
+}
+
 void canvas_init(struct canvas *c, int w, int h, bool ascii)
 {
 	*c = (struct canvas){.ascii = ascii};
@@ -145,6 +150,15 @@ int canvas_textn(
 	if (limit > c->w)
 		limit = c->w;
 	while (n && x < limit) {
+		struct cell *at = cell_at(c, x, y);
+
+		if (is_plain(*text) && at && at->cp && !at->wide) { /* nearly all of a screen */
+			at->cp = *text++;
+			at->role = (uint8_t)role;
+			x++;
+			n--;
+			continue;
+		}
 		step_at(&st, text, n, c->ascii);
 		if (st.spelt[0]) {
 			for (const char *p = st.spelt; *p && x < limit; p++)
@@ -171,9 +185,10 @@ int canvas_cellsn(const struct canvas *c, const char *text, size_t n)
 	int cells = 0;
 
 	while (n && cells < 1 << 20) {
-		struct step st;
+		struct step st = {.used = 1, .width = 1};
 
-		step_at(&st, text, n, c->ascii);
+		if (!is_plain(*text))
+			step_at(&st, text, n, c->ascii);
 		cells += st.width;
 		text += st.used;
 		n -= st.used;
@@ -269,6 +284,8 @@ void canvas_diff(const struct canvas *old, const struct canvas *now, canvas_run_
 		const struct cell *was = all ? NULL : &old->cells[(size_t)y * (size_t)old->w];
 		int start = -1, end = -1;
 
+		if (was && memcmp(row, was, (size_t)now->w * sizeof *row) == 0)
+			continue;
 		for (int x = 0; x < now->w; x++) {
 			if (was && same(&row[x], &was[x]))
 				continue;

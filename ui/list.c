@@ -214,8 +214,15 @@ static void select_near(struct list *l, size_t i)
 	}
 }
 
+/* A host that recovers must not take an untouched cursor, and the view, away from the worst. */
+static bool is_dragged(const struct list *l, size_t to)
+{
+	return !l->chosen && l->rows[to].ref.describe && l->height > 0 && to >= (size_t)l->height;
+}
+
 void list_settle(struct list *l)
 {
+	l->chosen = l->chosen || l->filter.text;
 	l->crit = false;
 	for (size_t i = 0; i < l->row_count && !l->crit; i++)
 		l->crit = l->rows[i].state == FINDING_CRIT;
@@ -226,7 +233,7 @@ void list_settle(struct list *l)
 			l->urgent = i + 1;
 	for (size_t i = 0; l->selected && i < l->row_count; i++) {
 		if (has_key(&l->rows[i], l->selected)) {
-			select_at(l, i);
+			select_near(l, is_dragged(l, i) ? 0 : i);
 			return;
 		}
 	}
@@ -291,6 +298,7 @@ void list_move(struct list *l, long by)
 
 	if (!l->row_count)
 		return;
+	l->chosen = true;
 	for (long moved = 0; moved != by;) {
 		at += step;
 		if (at < 0 || at >= (long)l->row_count)
@@ -307,6 +315,7 @@ void list_move(struct list *l, long by)
 
 void list_to(struct list *l, bool last)
 {
+	l->chosen = true;
 	if (l->row_count)
 		select_near(l, last ? l->row_count - 1 : 0);
 }

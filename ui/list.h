@@ -68,6 +68,7 @@ struct list {
 	size_t row_count, row_cap;
 	char *selected; /* key of the row with the cursor */
 	size_t at;	/* its index */
+	bool chosen;	/* the user has moved the cursor or filtered */
 	size_t top;
 	int height; /* in the last draw */
 	struct filter filter;

@@ -24,8 +24,9 @@ struct real {
 	struct terminal term; /* must be first */
 	SCREEN *screen;
 	struct theme theme;
-	int colours;	/* 0: none; 8, 16, 256; 1<<24: direct */
-	bool has_paste; /* bracketed paste works */
+	int colours;			/* 0: none; 8, 16, 256; 1<<24: direct */
+	int fg[AS_COUNT], bg[AS_COUNT]; /* of the theme, as this terminal has them */
+	bool has_paste;			/* bracketed paste works */
 	struct termios original;
 };
 
@@ -130,15 +131,19 @@ static void cell_look(const struct real *r, const struct cell *c, struct look *o
 {
 	const struct style *st = &r->theme.styles[c->role];
 	const struct style *ground = &r->theme.styles[c->background];
-	int fg = fg_of(r, st);
+	int fg = r->fg[c->role];
 
-	out->bg = colour_of(r, &st->bg);
+	/* One colour for the words of the selected row: easier to read, and fewer bytes. */
+	if (c->background == AS_SELECTED &&
+		(c->role == AS_TEXT || c->role == AS_DIM || c->role == AS_AGE))
+		fg = r->fg[AS_STRONG];
+	out->bg = r->bg[c->role];
 	out->attrs = attrs_of(r, st);
 	if (c->background != AS_TEXT) {
 		out->attrs |= attrs_of(r, ground);
-		out->bg = colour_of(r, &ground->bg);
-		if (fg_of(r, ground) >= 0)
-			fg = fg_of(r, ground);
+		out->bg = r->bg[c->background];
+		if (r->fg[c->background] >= 0)
+			fg = r->fg[c->background];
 	}
 	out->pair = r->colours && (fg >= 0 || out->bg >= 0) ? alloc_pair(fg, out->bg) : 0;
 	if (out->pair < 0)
@@ -162,6 +167,8 @@ static void run(struct terminal *t, int x, int y, const struct cell *cells, int 
 	cchar_t out[256];
 	int count = 0, at = x;
 
+	if (n > 1) /* a blank at the start takes the look of what follows */
+		cell_look(r, &cells[1], &before);
 	for (int i = 0; i < n; i++) {
 		wchar_t text[2] = {(wchar_t)cells[i].cp, 0};
 		struct look look;
@@ -253,6 +260,10 @@ static void set_theme(struct terminal *t, const struct theme *theme)
 	if (!r->colours) /* keep the plain theme: its attributes stand in for colours */
 		return;
 	r->theme = *theme;
+	for (int i = 0; i < AS_COUNT; i++) {
+		r->fg[i] = fg_of(r, &r->theme.styles[i]);
+		r->bg[i] = colour_of(r, &r->theme.styles[i].bg);
+	}
 	reset_color_pairs();
 	redraw(t);
 }

@@ -110,6 +110,12 @@ static void references_get_their_text_when_needed(void **state)
 	assert_null(l.rows[0].name);
 	assert_string_equal(list_at(&l, 0)->name, "c"); /* the newer warning */
 	assert_false(l.crit);
+	l.height = 2; /* an untouched cursor does not leave the first page */
+	list_settle(&l);
+	assert_int_equal(l.at, 0);
+	list_move(&l, 2);
+	list_settle(&l);
+	assert_int_equal(l.at, 2);
 	list_finish(&l);
 }
 
