@@ -166,7 +166,6 @@ static void refresh(struct app *a, void *state)
 	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
 	const char *why = app_forbidden(a, DO_REVIEW);
 
-	r->fresh = false;
 	if (p && r->state == REVIEW_SHOWN && p->state != r->at)
 		r->changed = true;
 	if (r->state == REVIEW_STORED)
