@@ -118,14 +118,17 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 
 /*
  * Keep accounts that were made for opsdeck. A server with its own keys gets such accounts where
- * sudo can create them; otherwise it logs in as the operator does.
+ * sudo can create them; otherwise it logs in as the operator does. `top` is the present fleet.yml.
  */
-static void plan_logins(const struct enrol *en, struct enrol_host *h, bool sudo)
+static void plan_logins(
+	const struct enrol *en, struct enrol_host *h, bool sudo, const struct doc *top)
 {
 	static const char *const accounts[IDENTITY_COUNT] = {SETUP_LOOK, SETUP_APPLY};
 	char *const *user = h->host->user;
 	bool named = !str_eq(user[IDENTITY_LOOK], user[IDENTITY_APPLY]) &&
 		     !str_eq(user[IDENTITY_LOOK], h->login);
+	/* Accounts on a new host that merely have the default names belong to another server. */
+	bool chosen = doc_get(top, "identities") || doc_get(doc_get(top, "hosts"), h->name);
 	bool make = doc_len(en->server_keys) && sudo && !str_eq(h->login, "root");
 
 	/* A login that came from fleet.yml is needed again for the next run. One from an ssh_config
@@ -133,7 +136,7 @@ static void plan_logins(const struct enrol *en, struct enrol_host *h, bool sudo)
 	if (!h->host->personal && !str_eq(h->login, en->me) &&
 		(!doc_len(en->server_keys) || !own_ssh_alias(en->ssh, h->name)))
 		doc_set_str(h->changes, "personal", h->login);
-	if (!h->machine || (named && (make || h->has_accounts)))
+	if (!h->machine || (named && (make || (chosen && h->has_accounts))))
 		return;
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		doc_set_str(
@@ -206,7 +209,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 
 		h->changes = doc_copy(h->route);
 		sudo = plan_sudo(en, h);
-		plan_logins(en, h, sudo);
+		plan_logins(en, h, sudo, top);
 		plan_checks(en, h);
 		/* Skip our own account on this machine: any of its programs could become root. */
 		if (sudo && (h->machine || !str_eq(h->host->user[IDENTITY_APPLY], en->me)))
