@@ -760,6 +760,32 @@ static void a_busy_sshd_is_waited_for(void **state)
 	end(&s);
 }
 
+static void a_penalty_is_waited_out(void **state)
+{
+	struct setup s;
+	struct outcome o;
+	char first = 0;
+
+	(void)state;
+	/* Both came with OpenSSH 9.8. */
+	if (access("/usr/lib/openssh/sshd-session", X_OK)) {
+		print_message("skipped: this sshd has no PerSourcePenalties\n");
+		skip();
+	}
+	begin(&s, "PerSourcePenalties noauth:2s min:1s max:2s");
+	while (first != 'N') { /* "Not allowed at this time" */
+		int stranger = sshd_connect(s.sshd.port);
+
+		assert_true(read(stranger, &first, 1) >= 0);
+		close(stranger);
+	}
+	start(&s, &o, "true");
+	await(&s, &o);
+	assert_ran(&o);
+	finish(&o);
+	end(&s);
+}
+
 /* A peer that is no sshd: what it does with each connection. */
 struct peer {
 	enum { PEER_SILENT, PEER_DROPS, PEER_BABBLES, PEER_BANNER_ONLY, PEER_GARBAGE } kind;
@@ -1454,6 +1480,7 @@ static const struct CMUnitTest both[] = {
 	cmocka_unit_test(a_forced_command_is_what_runs),
 	cmocka_unit_test(dropped_connections_are_tried_again),
 	cmocka_unit_test(a_busy_sshd_is_waited_for),
+	cmocka_unit_test(a_penalty_is_waited_out),
 	cmocka_unit_test(runs_can_be_cancelled_at_any_time),
 	cmocka_unit_test(hosts_share_one_login_to_their_jump_host),
 	cmocka_unit_test(troubles_of_a_jump_host_are_named),
