@@ -39,6 +39,7 @@ stop() { # mon.1
 }
 clean() { ceph --connect-timeout 5 pg stat | grep -Eq '^([0-9]+) pgs: \1 active\+clean;'; }
 health() { ceph --connect-timeout 5 health detail | grep -q "$1"; }
+no_quorum() { ! timeout 10 ceph --connect-timeout 5 mon stat; } # the last monitor answers until its lease ends
 
 tool_ready()
 {
@@ -70,4 +71,4 @@ tool_ready()
 turns ceph 'stop osd.2; until_true 60 health OSD_DOWN' 'start_osd 2; until_true 120 clean; until_true 60 health HEALTH_OK' warn '1 osds down'
 turns ceph 'stop mon.3; until_true 60 health MON_DOWN' 'start_mon 3; until_true 120 clean; until_true 60 health HEALTH_OK' warn 'mons down'
 turns ceph 'ceph osd set noout; until_true 60 health noout' 'ceph osd unset noout; until_true 60 health HEALTH_OK' warn 'noout'
-turns ceph 'stop mon.2; stop mon.3' 'start_mon 2; start_mon 3; until_true 120 clean; until_true 60 health HEALTH_OK' crit 'no answer from the monitors'
+turns ceph 'stop mon.2; stop mon.3; until_true 120 no_quorum' 'start_mon 2; start_mon 3; until_true 120 clean; until_true 60 health HEALTH_OK' crit 'no answer from the monitors'
