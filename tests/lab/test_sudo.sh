@@ -53,6 +53,8 @@ screen_wait 'operator max'
 keys 2 G
 screen_wait 'sudo lines to renew: e installs'
 keys e
+screen_wait 'stop reading -- *$'
+keys a Enter
 screen_wait 'to make the changes'
 type_text yes
 keys Enter
@@ -65,6 +67,8 @@ type_text :enrol
 keys Enter G
 screen_wait 'runs .opsdeck enrol web1'
 keys e
+screen_wait 'stop reading -- *$'
+keys a Enter
 screen_wait 'to make the changes.*: *$'
 keys C-c
 screen_wait 'Press Enter to go back'
