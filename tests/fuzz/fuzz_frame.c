@@ -20,10 +20,10 @@ static void require(int truth)
 
 static struct sample *read_all(const uint8_t *data, size_t n, size_t piece, size_t *count)
 {
-	static const struct strs none;
+	const struct strs argv = {.v = (char *[]){(char *)"/bin/true", NULL}, .n = 1};
 	const struct frame_command commands[] = {
-		{.check = "a", .command = "x", .argv = &none, .cap = CAP, .timeout_ms = 1000},
-		{.check = "b", .command = "y", .argv = &none, .cap = CAP},
+		{.check = "a", .command = "x", .argv = &argv, .cap = CAP, .timeout_ms = 1000},
+		{.check = "b", .command = "y", .argv = &argv, .cap = CAP},
 	};
 	struct frame *f =
 		frame_new(commands, 2, &(struct frame_options){.is_root = true}, BOUNDARY);
