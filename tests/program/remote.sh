@@ -129,7 +129,8 @@ is "$(git log -1 --format='%s, %an' --merges)" "Merge the commits of the remote,
 is "$(cat other.md sandbox/fourth)" "beside it
 fourth"
 pushed
-lacks "$("$opsdeck" status)" "not pushed"
+# The remote has the commit a moment before git tells the server.
+while "$opsdeck" status | grep -q "not pushed"; do "$opsdeck" info >/dev/null || fail "no server"; done
 git -C "$tmp/vera" pull -q --no-rebase
 git -C "$tmp/vera" log --format=%s | grep -q "put fourth" || fail "the forge lacks a commit"
 
