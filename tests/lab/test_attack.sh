@@ -90,6 +90,7 @@ estate_adopt
 tip=$(ops_git rev-parse main)
 luna_proposes "$(note first)"
 screen_open max max
+screen_wait 'operator' 60 # until it has joined the server, it cannot review
 screen_wait 'Tidy up'
 keys 6
 

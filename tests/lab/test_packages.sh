@@ -143,6 +143,7 @@ lacks "$text" 'AS GOOD AS ROOT|reboot' "the view"
 say "max approves it in the cockpit"
 pid=$(main_pid)
 screen_open max max
+screen_wait 'operator' 60 # until it has joined the server, it cannot review
 screen_wait "$id" 60
 keys 6 Enter
 screen_wait "$id +Upgrade the web service" 60

@@ -43,6 +43,7 @@ keys i
 screen_wait 'From a colleague' 60
 keys C-y
 screen_wait '1 Fleet' 60
+sweep # the one that follows the accept must not end after the change
 
 say "first one host, then two"
 keys 6 Enter
