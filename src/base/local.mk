@@ -7,6 +7,7 @@ libcore_a_SOURCES += \
 	src/base/hash.c src/base/hash.h \
 	src/base/log.c src/base/log.h \
 	src/base/loop.c src/base/loop.h \
+	src/base/marks.c src/base/marks.h \
 	src/base/mem.c src/base/mem.h \
 	src/base/safe.c src/base/safe.h \
 	src/base/safe_table.c src/base/safe_table.h \
