@@ -41,6 +41,7 @@ include $(top_srcdir)/src/import/local.mk
 include $(top_srcdir)/src/judge/local.mk
 include $(top_srcdir)/src/core/local.mk
 include $(top_srcdir)/src/sweep/local.mk
+include $(top_srcdir)/src/notify/local.mk
 include $(top_srcdir)/src/change/local.mk
 include $(top_srcdir)/src/author/local.mk
 include $(top_srcdir)/src/server/local.mk

@@ -6,6 +6,7 @@ libcore_a_SOURCES += \
 	src/model/hop.c src/model/hop.h \
 	src/model/host.c src/model/host.h \
 	src/model/hours.c src/model/hours.h \
+	src/model/message.c src/model/message.h \
 	src/model/names.h \
 	src/model/package.c src/model/package.h \
 	src/model/outage.c src/model/outage.h \

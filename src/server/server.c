@@ -23,7 +23,7 @@
 #include "base/mem.h"
 #include "base/sock.h"
 #include "estate/intent.h"
-#include "sweep/notify.h"
+#include "notify/hook.h"
 #include "port/local.h"
 #include "port/repo/repo.h"
 #include "port/ssh/ssh.h"

@@ -9,8 +9,6 @@ libcore_a_SOURCES += \
 	src/sweep/frame.h \
 	src/sweep/gather.c \
 	src/sweep/gather.h \
-	src/sweep/notify.c \
-	src/sweep/notify.h \
 	src/sweep/scan.c \
 	src/sweep/scan.h \
 	src/sweep/sweep.c \

@@ -17,7 +17,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "sweep/notify.h"
+#include "notify/hook.h"
 #include "model/snapshot.h"
 #include "scratch.h"
 

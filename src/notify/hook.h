@@ -2,8 +2,8 @@
  * Runs the operator's notify command once for each change of a finding's state, one after another,
  * with JSON on stdin. The store remembers which changes were already reported.
  */
-#ifndef OPSDECK_SWEEP_NOTIFY_H
-#define OPSDECK_SWEEP_NOTIFY_H
+#ifndef OPSDECK_NOTIFY_HOOK_H
+#define OPSDECK_NOTIFY_HOOK_H
 
 #include <stdbool.h>
 

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "sweep/notify.h"
+#include "notify/hook.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,0 +1,2 @@
+libcore_a_SOURCES += \
+	src/notify/hook.c src/notify/hook.h
