@@ -32,7 +32,7 @@ enum context {
 #define ACTIONS(X)                                                                                 \
 	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL, VIEWER, "open",               \
 		"open the selected row")                                                           \
-	X(ENROL, "enrol", "e", IN_FINDING | IN_ENROL, OPERATOR, "enrol",                           \
+	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, OPERATOR, "enrol",                           \
 		"enrol hosts, or renew their sudo lines")                                          \
 	X(NEWS, "news", "u", IN_HOME, VIEWER, "news",                                              \
 		"list what has changed since you last looked")                                     \
@@ -60,7 +60,7 @@ enum context {
 	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEWER, "history",                        \
 		"show when the state of this finding changed")                                     \
 	X(SWEEP, "sweep", "S", IN_ANY, OPERATOR, NULL, "check all hosts now")                      \
-	X(SWEEP_HOST, "sweep-host", "s", IN_FINDING, OPERATOR, NULL, "check this host now")        \
+	X(SWEEP_HOST, "sweep-host", "R", IN_FINDING, OPERATOR, NULL, "check this host now")        \
 	X(ACCEPT, "accept", "ctrl-y", IN_INCOMING, OPERATOR, "accept",                             \
 		"accept the commits shown here")                                                   \
 	X(CONFIRM, "confirm", "ctrl-y", IN_DIALOG, OPERATOR, "confirm", "confirm the dialog")      \

@@ -149,7 +149,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	}
 	if (!h->looked) {
 		r->text = xstrdup("not checked yet");
-		r->status = xasprintf("%s: not checked yet; e enrols it", h->name);
+		r->status = xasprintf("%s: not checked yet; E enrols it", h->name);
 	} else if (h->state == FINDING_UNREACHABLE) {
 		r->text = xstrdup(h->error ? h->error : "unreachable");
 		r->status = xasprintf("%s is unreachable: %s", h->name, r->text);

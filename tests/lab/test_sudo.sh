@@ -51,8 +51,8 @@ say "one key installs the new lines, and they need no adoption"
 screen_open max max
 screen_wait 'operator max'
 keys 2 G
-screen_wait 'sudo lines to renew: e installs'
-keys e
+screen_wait 'sudo lines to renew: E installs'
+keys E
 screen_wait 'stop reading -- *$'
 keys a Enter
 screen_wait 'to make the changes'
@@ -66,7 +66,7 @@ say "the enrol page, left with Ctrl-C"
 type_text :enrol
 keys Enter G
 screen_wait 'runs .opsdeck enrol web1'
-keys e
+keys E
 screen_wait 'stop reading -- *$'
 keys a Enter
 screen_wait 'to make the changes.*: *$'
