@@ -36,6 +36,7 @@ libui_a_SOURCES = \
 	ui/page_reason.c \
 	ui/page_record.c \
 	ui/page_review.c \
+	ui/picture.c ui/picture.h \
 	ui/review.h \
 	ui/role.h \
 	ui/rows.c ui/rows.h \

@@ -10,6 +10,7 @@
 #include "base/strs.h"
 #include "ui/app.h"
 #include "ui/key.h"
+#include "ui/picture.h"
 
 #define WAIT_MS 90000
 #define SCRIPT_MAX ((size_t)1 << 20)
@@ -82,6 +83,17 @@ static int act_named(struct app *a, const char *name, struct err *e)
 	return 0;
 }
 
+static int save_picture(struct app *a, const char *path, struct err *e)
+{
+	struct buf svg = {0};
+	int rc;
+
+	picture_svg(&a->shown, &a->theme, &svg);
+	rc = file_write(path, svg.data, svg.len, 0644, e);
+	buf_finish(&svg);
+	return rc;
+}
+
 static int run_line(struct app *a, char *line, struct err *e)
 {
 	char *arg = line + strcspn(line, " ");
@@ -92,6 +104,8 @@ static int run_line(struct app *a, char *line, struct err *e)
 		return wait_for(a, arg, e);
 	if (strcmp(line, "resize") == 0)
 		return resize(a, arg, e);
+	if (strcmp(line, "save-picture") == 0)
+		return save_picture(a, arg, e);
 	if (strcmp(line, "key") == 0)
 		return press(a, arg, e);
 	if (strcmp(line, "type") == 0)

@@ -9,8 +9,12 @@
 
 #include "base/buf.h"
 #include "base/safe.h"
+#include "codec/doc.h"
+#include "codec/xml.h"
 #include "ui/canvas.h"
+#include "ui/picture.h"
 #include "ui/text.h"
+#include "ui/theme.h"
 
 struct runs {
 	int count, cells;
@@ -188,6 +192,31 @@ static void wrapped_lines_leave_the_frame_whole(void **state)
 	}
 }
 
+static void a_picture_shows_markup_as_text(void **state)
+{
+	const struct doc *parts;
+	struct theme theme;
+	struct buf svg = {0};
+	struct canvas c;
+	struct doc *d;
+	struct err e;
+
+	(void)state;
+	theme_plain(&theme);
+	canvas_init(&c, 40, 1, false);
+	canvas_text(&c, 0, 0, c.w, AS_TEXT, "──</text> &\033]]>  日本");
+	picture_svg(&c, &theme, &svg);
+	assert_int_equal(xml_read(&d, svg.data, svg.len, "picture", &e), 0);
+	parts = doc_get(doc_at(doc_get(d, "children"), 1), "children");
+	assert_int_equal(doc_len(parts), 3);
+	assert_string_equal(doc_get_str(doc_at(parts, 0), "name", ""), "path");
+	assert_string_equal(doc_get_str(doc_at(parts, 1), "text", ""), "</text> &<U+001B>]]>");
+	assert_string_equal(doc_get_str(doc_at(parts, 2), "text", ""), "日本");
+	doc_free(d);
+	buf_finish(&svg);
+	canvas_finish(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -197,6 +226,7 @@ int main(void)
 		cmocka_unit_test(nothing_is_drawn_outside),
 		cmocka_unit_test(ascii_has_plain_forms_of_our_signs_only),
 		cmocka_unit_test(wrapped_lines_leave_the_frame_whole),
+		cmocka_unit_test(a_picture_shows_markup_as_text),
 		cmocka_unit_test(long_text_ends_in_an_ellipsis),
 	};
 
