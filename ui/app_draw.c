@@ -15,8 +15,8 @@
 
 static int draw_counts(struct app *a, int y, int least)
 {
-	static const enum finding_state order[] = {FINDING_OK, FINDING_DRIFT, FINDING_WARN,
-		FINDING_CRIT, FINDING_UNREACHABLE, FINDING_UNKNOWN};
+	static const enum finding_state order[] = {FINDING_OK, FINDING_WAIVED, FINDING_DRIFT,
+		FINDING_WARN, FINDING_CRIT, FINDING_UNREACHABLE, FINDING_UNKNOWN};
 	size_t counts[FINDING_STATE_COUNT], n = a->snap->host_count;
 	struct canvas *c = &a->now;
 	char text[32];

@@ -57,6 +57,7 @@ enum role_id state_role(enum finding_state s)
 		[FINDING_CRIT] = AS_CRIT,
 		[FINDING_UNKNOWN] = AS_UNKNOWN,
 		[FINDING_UNREACHABLE] = AS_UNREACHABLE,
+		[FINDING_WAIVED] = AS_DIM,
 	};
 
 	return roles[s];

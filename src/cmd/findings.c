@@ -114,7 +114,9 @@ static int run_findings(struct cmd *c, struct err *e)
 
 	if (only && !finding_state_parse(only, &state))
 		return err_set(e, ERR_INPUT,
-			"--only wants ok, drift, warn, crit, unknown or unreachable, not %s", only);
+			"--only wants ok, drift, warn, crit, unknown, unreachable or waived, not "
+			"%s",
+			only);
 	if (cmd_snapshot(c, &s, e))
 		return -1;
 	show(c, s, state);

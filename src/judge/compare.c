@@ -40,7 +40,7 @@ static void judge_plugins(
 
 		if (!r->read || !perf || !name)
 			continue;
-		if (!finding_state_parse(name, &state))
+		if (!finding_verdict_parse(name, &state))
 			state = FINDING_UNKNOWN;
 		if (state != FINDING_OK)
 			add_plugin_verdict(l, state, r);
@@ -73,7 +73,7 @@ static void judge_rules(struct verdict_list *l, const struct doc *check, const s
 		enum finding_state state;
 		char *id, *text;
 
-		if (!finding_state_parse(doc_get_str(rule, "state", "crit"), &state) ||
+		if (!finding_verdict_parse(doc_get_str(rule, "state", "crit"), &state) ||
 			state == FINDING_OK)
 			state = FINDING_UNKNOWN;
 		l->unread |= state == FINDING_UNKNOWN;
@@ -95,7 +95,7 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
-		if (!finding_state_parse(doc_get_str(at, "state", "unknown"), &item->state))
+		if (!finding_verdict_parse(doc_get_str(at, "state", "unknown"), &item->state))
 			item->state = FINDING_UNKNOWN;
 		if (item->state == FINDING_OK)
 			continue;

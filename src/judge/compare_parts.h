@@ -29,6 +29,7 @@ struct verdict_list {
 	enum finding_condition condition;
 	bool unread;	   /* a required command could not be read */
 	struct diff *diff; /* NULL if there is no drift */
+	bool of_files;	   /* the diff compares a folder, not a list of lines */
 };
 
 struct verdict_line *verdict_add(struct verdict_list *l, enum finding_state state, const char *id,

@@ -329,6 +329,7 @@ void compare_tree(struct verdict_list *l, const struct compare_input *in)
 			if (l->condition == CONDITION_SUDO_OLD)
 				l->condition = CONDITION_NONE; /* a renewal must not hide drift */
 			l->diff = t.diff;
+			l->of_files = true;
 		} else {
 			diff_free(t.diff);
 		}

@@ -11,6 +11,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "model/cause.h"
 
 /* Limits of a finding. */
 #define SUMMARY_MAX 400
@@ -127,8 +128,7 @@ static int by_id(const void *a, const void *b)
 	return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
-/* Hash what is wrong, but not the numbers: an acknowledgement stays valid as long as the
- * fingerprint is the same. */
+/* Hash what is wrong, but not the numbers, so that equal problems can be shown together. */
 static void take_fingerprint(struct finding *out, const struct verdict_list *l, const char *check)
 {
 	const char **ids = xcalloc(l->n + 1, sizeof *ids);
@@ -149,6 +149,53 @@ static void take_fingerprint(struct finding *out, const struct verdict_list *l, 
 	out->fingerprint = xstrdup(hex);
 	buf_finish(&text);
 	free(ids);
+}
+
+/* The cause for the file whose header is at `at`. Its mark changes with every further edit. */
+static void add_file_cause(struct buf *causes, const struct diff *d, size_t at)
+{
+	struct buf text = {0};
+	char hex[SHA256_HEX];
+
+	for (size_t i = at + 1; i < d->line_count && d->lines[i].kind != DIFF_FILE; i++)
+		buf_addf(&text, "%s %s\n", diff_kind_name(d->lines[i].kind), d->lines[i].text);
+	sha256_hex(hex, buf_str(&text), text.len);
+	buf_reset(&text);
+	buf_addf(&text, "%s%s", *d->lines[at].text == '/' ? "" : "/", d->lines[at].text);
+	cause_add(causes, FINDING_DRIFT, hex, text.data);
+	buf_finish(&text);
+}
+
+static void add_drift_causes(struct buf *causes, const struct verdict_list *l)
+{
+	for (size_t i = 0; i < l->diff->line_count; i++) {
+		const struct diff_line *line = &l->diff->lines[i];
+		char *name;
+
+		if (l->of_files && line->kind == DIFF_FILE)
+			add_file_cause(causes, l->diff, i);
+		if (l->of_files || (line->kind != DIFF_ADDED && line->kind != DIFF_REMOVED))
+			continue;
+		name = xasprintf("%c%s", line->kind == DIFF_ADDED ? '+' : '-', line->text);
+		cause_add(causes, FINDING_DRIFT, CAUSE_ITEM, name);
+		free(name);
+	}
+}
+
+static void take_causes(struct finding *out, const struct verdict_list *l)
+{
+	struct buf causes = {0};
+
+	for (const struct verdict_line *v = l->v; v < l->v + l->n; v++) {
+		if (l->diff && v->state == FINDING_DRIFT && str_eq(v->id, "diff"))
+			add_drift_causes(&causes, l);
+		else if (str_starts(v->id, "item:"))
+			cause_add(&causes, v->state, CAUSE_ITEM, v->id + strlen("item:"));
+		else if (v->state != FINDING_OK)
+			cause_add(&causes, v->state, CAUSE_RULE, v->id);
+	}
+	causes_limit(&causes);
+	out->causes = buf_take(&causes);
 }
 
 /* Sort the worst first. The sort must be stable, which qsort() is not. */
@@ -178,5 +225,6 @@ void verdict_conclude(struct finding *out, struct verdict_list *l, const char *c
 	out->state = l->v[0].state;
 	take_summary(out, l);
 	take_fingerprint(out, l, check);
+	take_causes(out, l);
 	take_diff(out, l);
 }

@@ -181,6 +181,7 @@ static void put_finding(struct packet_out *w, const struct finding *f)
 	packet_put_int(w, f->condition);
 	packet_put_str(w, f->summary);
 	packet_put_str(w, f->fingerprint);
+	packet_put_str(w, f->causes);
 	packet_put_str(w, f->facts);
 	packet_put_str(w, f->diff);
 	packet_put_int(w, f->added);
@@ -265,7 +266,7 @@ static void get_rows(struct finding *f, struct packet_in *in)
 	f->items = xcalloc(f->item_count + 1, sizeof *f->items);
 	for (size_t i = 0; i < f->item_count; i++) {
 		f->items[i].name = take_text(in);
-		f->items[i].state = (enum finding_state)packet_get_enum(in, FINDING_STATE_COUNT);
+		f->items[i].state = (enum finding_state)packet_get_enum(in, FINDING_WAIVED);
 		f->items[i].text = take_text(in);
 	}
 	f->metric_count = f->metric_cap = packet_get_count(in, ROWS_MAX);
@@ -284,10 +285,11 @@ static void get_finding(struct finding *f, struct packet_in *in)
 {
 	f->host = take_text(in);
 	f->check = take_text(in);
-	f->state = (enum finding_state)packet_get_enum(in, FINDING_STATE_COUNT);
+	f->state = (enum finding_state)packet_get_enum(in, FINDING_WAIVED);
 	f->condition = (enum finding_condition)packet_get_enum(in, CONDITION_COUNT);
 	f->summary = take_text(in);
 	f->fingerprint = take_str(in);
+	f->causes = take_str(in);
 	f->facts = take_str(in);
 	f->diff = take_str(in);
 	f->added = (int)packet_get_int(in);

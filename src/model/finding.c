@@ -15,16 +15,18 @@ static const char *const states[FINDING_STATE_COUNT] = {
 	[FINDING_CRIT] = "crit",
 	[FINDING_UNKNOWN] = "unknown",
 	[FINDING_UNREACHABLE] = "unreachable",
+	[FINDING_WAIVED] = "waived",
 };
 NAMES_DEFINE(finding_state, states)
 
 static const int ranks[FINDING_STATE_COUNT] = {
 	[FINDING_OK] = 0,
-	[FINDING_UNKNOWN] = 1,
-	[FINDING_DRIFT] = 2,
-	[FINDING_WARN] = 3,
-	[FINDING_UNREACHABLE] = 4,
-	[FINDING_CRIT] = 5,
+	[FINDING_WAIVED] = 1,
+	[FINDING_UNKNOWN] = 2,
+	[FINDING_DRIFT] = 3,
+	[FINDING_WARN] = 4,
+	[FINDING_UNREACHABLE] = 5,
+	[FINDING_CRIT] = 6,
 };
 
 static const char *const signs[2][FINDING_STATE_COUNT] = {
@@ -35,6 +37,7 @@ static const char *const signs[2][FINDING_STATE_COUNT] = {
 		[FINDING_CRIT] = "✖",
 		[FINDING_UNKNOWN] = "?",
 		[FINDING_UNREACHABLE] = "⊘",
+		[FINDING_WAIVED] = "○",
 	},
 	{
 		[FINDING_OK] = ".",
@@ -43,6 +46,7 @@ static const char *const signs[2][FINDING_STATE_COUNT] = {
 		[FINDING_CRIT] = "X",
 		[FINDING_UNKNOWN] = "?",
 		[FINDING_UNREACHABLE] = "#",
+		[FINDING_WAIVED] = "o",
 	},
 };
 
@@ -76,6 +80,7 @@ void finding_finish(struct finding *f)
 	free(f->facts);
 	free(f->diff);
 	free(f->fingerprint);
+	free(f->causes);
 	*f = (struct finding){0};
 }
 
@@ -84,6 +89,21 @@ void findings_free(struct finding *f, size_t n)
 	for (size_t i = 0; i < n; i++)
 		finding_finish(&f[i]);
 	free(f);
+}
+
+bool finding_verdict_parse(const char *s, enum finding_state *out)
+{
+	return !str_eq(s, states[FINDING_WAIVED]) && finding_state_parse(s, out);
+}
+
+bool finding_state_stands(enum finding_state s)
+{
+	return s != FINDING_OK && s != FINDING_WAIVED;
+}
+
+bool finding_is_silenced(const struct finding *f)
+{
+	return f->state == FINDING_WAIVED || f->acknowledged || f->in_maintenance;
 }
 
 int finding_state_rank(enum finding_state s)

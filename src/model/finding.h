@@ -16,6 +16,7 @@ enum finding_state {
 	FINDING_CRIT,
 	FINDING_UNKNOWN,
 	FINDING_UNREACHABLE,
+	FINDING_WAIVED, /* set by the store only: a check gives one of the states above */
 	FINDING_STATE_COUNT
 };
 
@@ -59,11 +60,13 @@ struct finding {
 	char *facts;		/* JSON, redacted */
 	char *diff;		/* from diff_to_doc as JSON, redacted; NULL = no drift */
 	int added, removed;	/* lines of the diff */
-	char *fingerprint;	/* stable id of the problem, for acknowledgements */
+	char *fingerprint;	/* stable id of the problem */
+	char *causes;		/* see cause.h; only where facts and diff are */
 	int64_t at_ms;		/* when the sample was taken */
 	int64_t since_ms;	/* start of this state */
 	int64_t valid_until_ms; /* judge again then, even if nothing changed; 0 = never */
 	int64_t every_ms;	/* the check's interval */
+	bool acknowledged, in_maintenance; /* set by the store: see silence.h */
 };
 
 void finding_finish(struct finding *f);
@@ -71,7 +74,11 @@ void findings_free(struct finding *f, size_t n);
 
 const char *finding_state_name(enum finding_state s);
 bool finding_state_parse(const char *s, enum finding_state *out);
-/* Higher is worse: ok < unknown < drift < warn < unreachable < crit. */
+/* The same for what a check or host says: "waived" is refused. */
+bool finding_verdict_parse(const char *s, enum finding_state *out);
+/* True if the state is neither ok nor waived. */
+bool finding_state_stands(enum finding_state s);
+/* Higher is worse: ok < waived < unknown < drift < warn < unreachable < crit. */
 int finding_state_rank(enum finding_state s);
 /* The symbol beside the state's name. */
 const char *finding_state_sign(enum finding_state s, bool ascii);
@@ -79,5 +86,7 @@ const char *finding_condition_name(enum finding_condition c);
 bool finding_condition_parse(const char *s, enum finding_condition *out);
 /* True if the check missed three intervals. */
 bool finding_is_stale(const struct finding *f, int64_t now_ms);
+/* True if it is waived, acknowledged or in maintenance. */
+bool finding_is_silenced(const struct finding *f);
 
 #endif

@@ -1,5 +1,6 @@
 libcore_a_SOURCES += \
 	src/model/as_root.c src/model/as_root.h \
+	src/model/cause.c src/model/cause.h \
 	src/model/check.c src/model/check.h \
 	src/model/finding.c src/model/finding.h \
 	src/model/forecast.c src/model/forecast.h \
@@ -14,6 +15,7 @@ libcore_a_SOURCES += \
 	src/model/request.c src/model/request.h \
 	src/model/series.c src/model/series.h \
 	src/model/sample.c src/model/sample.h \
+	src/model/silence.c src/model/silence.h \
 	src/model/snapshot.c src/model/snapshot.h \
 	src/model/target.c src/model/target.h \
 	src/model/view.c src/model/view.h

@@ -13,6 +13,7 @@
 #include "model/check.h"
 #include "model/finding.h"
 #include "model/proposal.h"
+#include "model/silence.h"
 
 struct snap_host {
 	char *name, *address, *transport;
@@ -79,7 +80,8 @@ struct snapshot {
 	int64_t unpushed_ms; /* since when the ops repo could not be pushed; 0: all is pushed */
 	char *remote_error;  /* why; or NULL */
 	struct snap_sweep sweep;
-	struct snap_host *hosts; /* in the order of fleet.yml */
+	size_t silences[SILENCE_KIND_COUNT]; /* how many are in force */
+	struct snap_host *hosts;	     /* in the order of fleet.yml */
 	size_t host_count, host_cap;
 	struct snap_host **by_name; /* see snapshot_index; may be NULL */
 	size_t hosts_pending; /* the findings of this many hosts, the last ones, are not read yet */

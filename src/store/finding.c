@@ -3,8 +3,10 @@
 #include <stdlib.h>
 
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "model/cause.h"
 #include "store/internal.h"
 #include "store/pack.h"
 
@@ -15,6 +17,16 @@
 enum held { CURRENT = 0, PENDING = 1 };
 
 /* ---- reading ---- */
+
+static void waive_items(struct finding *f, const char *covered)
+{
+	struct cause c;
+
+	while (cause_next(&covered, &c))
+		for (size_t i = 0; i < f->item_count; i++)
+			if (f->items[i].state == c.state && str_eq(f->items[i].name, c.name))
+				f->items[i].state = FINDING_WAIVED;
+}
 
 void row_finding(struct db_rows *q, struct finding *out)
 {
@@ -30,11 +42,14 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.since_ms = db_col_int(q, 11),
 		.valid_until_ms = db_col_int(q, 12),
 		.every_ms = db_col_int(q, 13),
+		.acknowledged = db_col_int(q, 15) != 0,
+		.in_maintenance = db_col_int(q, 16) != 0,
 	};
 	if (!finding_condition_parse(db_col_text(q, 3), &out->condition))
 		out->condition = CONDITION_NONE;
 	unpack_metrics(out, db_col_text(q, 5));
 	unpack_items(out, db_col_text(q, 6));
+	waive_items(out, db_col_text(q, 14));
 }
 
 /* Read the current finding, or a pending one that was seen often enough. Returns 1, or 0 if there
@@ -46,7 +61,7 @@ static int read_finding(struct db *d, const char *host, const char *check, enum 
 	int rc;
 
 	if (db_query(&q, d,
-		    "SELECT " FINDING_COLS ", d.facts, d.diff, j.cause FROM judgement j"
+		    "SELECT " FINDING_COLS ", d.facts, d.diff, d.causes, j.cause FROM judgement j"
 		    " LEFT JOIN detail d ON d.host=j.host AND d.held=j.held AND d.chk=j.chk"
 		    " WHERE j.host=? AND j.chk=? AND j.held=? AND j.streak>=j.need",
 		    DB_ARGS(db_text(host), db_text(check), db_int(held)), e) != 0)
@@ -54,10 +69,11 @@ static int read_finding(struct db *d, const char *host, const char *check, enum 
 	rc = db_next(q, e);
 	if (rc == 1) {
 		row_finding(q, out);
-		out->facts = db_col_dup(q, 14);
-		out->diff = db_col_dup(q, 15);
+		out->facts = db_col_dup(q, FINDING_COL_COUNT);
+		out->diff = db_col_dup(q, FINDING_COL_COUNT + 1);
+		out->causes = db_col_dup(q, FINDING_COL_COUNT + 2);
 		if (cause != NULL)
-			*cause = db_col_dup(q, 16);
+			*cause = db_col_dup(q, FINDING_COL_COUNT + 3);
 	}
 	db_end(q);
 	return rc;
@@ -152,7 +168,9 @@ static int worst_state(struct store *s, const char *host, enum finding_state *ou
 	*out = FINDING_UNKNOWN;
 	if (db_query(&q, s->db,
 		    "SELECT DISTINCT j.state FROM judgement j WHERE host=?1 AND held=0"
-		    " UNION SELECT 'unreachable' FROM host WHERE name=?1 AND error IS NOT NULL",
+		    " UNION SELECT 'unreachable' FROM host WHERE name=?1 AND error IS NOT NULL"
+		    " AND NOT EXISTS(SELECT 1 FROM judgement WHERE host=?1 AND held=0"
+		    " AND judged='unreachable')",
 		    DB_ARGS(db_text(host)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -203,7 +221,8 @@ int store_put_host(
 /* What is stored for a check of a host. */
 struct stored_finding {
 	bool exists;
-	enum finding_state state;
+	enum finding_state state; /* as the check gave it */
+	enum finding_state shown; /* with waivers applied */
 	enum finding_condition condition;
 	int64_t since_ms;
 	int streak;	       /* how often the pending finding was seen in a row; 0 = none */
@@ -224,10 +243,10 @@ static int load_stored(struct store *s, const char *host, const char *check,
 	struct db_rows *q;
 	int rc;
 
-	*out = (struct stored_finding){.state = FINDING_UNKNOWN};
+	*out = (struct stored_finding){.state = FINDING_UNKNOWN, .shown = FINDING_UNKNOWN};
 	if (db_query(&q, s->db,
-		    "SELECT held, state, cond, since_ms, streak FROM judgement"
-		    " WHERE host=? AND chk=? ORDER BY held",
+		    "SELECT held, coalesce(judged, state), cond, since_ms, streak, state"
+		    " FROM judgement WHERE host=? AND chk=? ORDER BY held",
 		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -238,6 +257,7 @@ static int load_stored(struct store *s, const char *host, const char *check,
 		}
 		out->exists = true;
 		out->state = row_state(q, 1);
+		out->shown = row_state(q, 5);
 		if (!finding_condition_parse(db_col_text(q, 2), &out->condition))
 			out->condition = CONDITION_NONE;
 		out->since_ms = db_col_int(q, 3);
@@ -250,6 +270,7 @@ static int put_row(struct store *s, const struct finding *f, enum held held, int
 	int streak, int need, const char *cause, struct err *e)
 {
 	struct buf metrics = {0}, items = {0};
+	char *causes = causes_of(f);
 	int rc;
 
 	pack_metrics(&metrics, f);
@@ -268,14 +289,16 @@ static int put_row(struct store *s, const struct finding *f, enum held held, int
 		e);
 	if (rc == 0)
 		rc = db_run(s->db,
-			"INSERT INTO detail(host, chk, held, facts, diff) VALUES(?1,?2,?3,?4,?5)"
-			" ON CONFLICT(host, held, chk) DO UPDATE SET facts=?4, diff=?5"
-			" WHERE facts IS NOT ?4 OR diff IS NOT ?5",
+			"INSERT INTO detail(host, chk, held, facts, diff, causes)"
+			" VALUES(?1,?2,?3,?4,?5,?6)"
+			" ON CONFLICT(host, held, chk) DO UPDATE SET facts=?4, diff=?5, causes=?6"
+			" WHERE facts IS NOT ?4 OR diff IS NOT ?5 OR causes IS NOT ?6",
 			DB_ARGS(db_text(f->host), db_text(f->check), db_int(held),
-				db_text(f->facts), db_text(f->diff)),
+				db_text(f->facts), db_text(f->diff), db_text(causes)),
 			e);
 	buf_finish(&metrics);
 	buf_finish(&items);
+	free(causes);
 	return rc;
 }
 
@@ -288,21 +311,71 @@ static int delete_pending(struct store *s, const char *host, const char *check, 
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
+/* Store what waivers made of the state `judged`: f->state, by covering these causes. */
+static int put_waived(struct store *s, const struct finding *f, enum finding_state judged,
+	const char *covered, struct err *e)
+{
+	return db_run(s->db,
+		"UPDATE judgement SET state=?3, judged=nullif(?4, ?3), waived=?5, since_ms=?6"
+		" WHERE host=?1 AND chk=?2 AND held=0",
+		DB_ARGS(db_text(f->host), db_text(f->check), db_text(finding_state_name(f->state)),
+			db_text(finding_state_name(judged)), db_text(covered), db_int(f->since_ms)),
+		e);
+}
+
 /* Replace the current finding, drop a pending one, and write a transition if the state changes. */
 static int make_current(struct store *s, struct finding *f, const struct stored_finding *old,
 	const char *cause, struct err *e)
 {
-	bool first = !old->exists || old->condition == CONDITION_NOT_LOOKED;
-	bool same = f->state == old->state;
+	bool first = !old->exists || old->condition == CONDITION_NOT_LOOKED, same;
+	struct finding shown = *f;
+	char *covered;
+	int rc;
 
-	f->since_ms = same && !first ? old->since_ms : f->at_ms;
 	if (delete_pending(s, f->host, f->check, e) != 0 ||
-		put_row(s, f, CURRENT, f->since_ms, 0, 0, NULL, e) != 0)
+		read_waived(s->db, &shown, &covered, e) != 0)
+		return -1;
+	same = shown.state == old->shown;
+	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;
+	rc = put_row(s, f, CURRENT, f->since_ms, 0, 0, NULL, e);
+	if (rc == 0 && covered != NULL)
+		rc = put_waived(s, &shown, f->state, covered, e);
+	free(covered);
+	if (rc != 0 || write_ack_news(s, f, e) != 0)
 		return -1;
 	if (!same && !(first && f->state == FINDING_OK) &&
-		write_transition(s, f, old->state, cause, e) != 0)
+		write_transition(s, &shown, old->shown, cause, e) != 0)
 		return -1;
 	return same && !first ? 0 : write_host_state(s, f->host, f->at_ms, e);
+}
+
+int write_waived(
+	struct store *s, const char *host, const char *check, const char *cause, struct err *e)
+{
+	struct stored_finding old;
+	struct finding f;
+	char *covered;
+	int rc;
+
+	if (load_stored(s, host, check, &old, e) != 0)
+		return -1;
+	rc = read_finding(s->db, host, check, CURRENT, &f, NULL, e);
+	if (rc != 1)
+		return rc;
+	f.state = old.state;
+	f.at_ms = clock_wall(s->clock);
+	rc = read_waived(s->db, &f, &covered, e);
+	if (rc == 0 && f.state != old.shown) {
+		f.since_ms = f.at_ms;
+		rc = write_transition(s, &f, old.shown, cause, e);
+	}
+	if (rc == 0 &&
+		(put_waived(s, &f, old.state, covered, e) != 0 ||
+			write_host_state(s, host, f.at_ms, e) != 0 || stamp_host(s, host, e) != 0))
+		rc = -1;
+	free(covered);
+	finding_finish(&f);
+	return rc;
 }
 
 /* Set the time of the current finding. */

@@ -75,7 +75,7 @@ static int delete_finding(
 	for (size_t i = 0; i < sizeof sql / sizeof sql[0]; i++)
 		if (db_run(s->db, sql[i], DB_ARGS(db_text(host), db_text(check)), e) != 0)
 			return -1;
-	return 0;
+	return write_ack_end(s, host, check, "no longer watched", e);
 }
 
 /* List the findings whose check no longer applies, as host, check, host, check, ... */
@@ -174,6 +174,8 @@ int store_put_fleet(
 		rc = put_hosts(s, f, c, now, e);
 	if (rc == 0 && f->estate != NULL)
 		rc = write_value(s, "estate", f->estate, e);
+	if (rc == 0 && db_total_changes(s->db) != before)
+		rc = write_silenced(s, e);
 	for (size_t i = 0; rc == 0 && db_total_changes(s->db) != before && i < f->host_count; i++)
 		rc = write_host_state(s, f->hosts[i].name, now, e);
 	if (rc == 0 && db_total_changes(s->db) != before)

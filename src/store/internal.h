@@ -63,6 +63,33 @@ int write_series(struct store *s, const struct finding *f, struct err *e) WARN_U
 int write_transition(struct store *s, const struct finding *f, enum finding_state from,
 	const char *cause, struct err *e) WARN_UNUSED;
 
+/* Apply the waivers in force to the current finding. `cause` explains a change of its state. */
+int write_waived(struct store *s, const char *host, const char *check, const char *cause,
+	struct err *e) WARN_UNUSED;
+
+/* ---- silence.c, silenced.c ---- */
+
+/* What reader_silences without a host, and reader_silence do. */
+int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) WARN_UNUSED;
+int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
+/* The id of a finding's acknowledgement; 0 = none. */
+int read_ack(
+	struct db *d, const char *host, const char *check, int64_t *id, struct err *e) WARN_UNUSED;
+/* Work out again what waivers and maintenance cover, after a change of the fleet. */
+int write_silenced(struct store *s, struct err *e) WARN_UNUSED;
+/* Mark a silence as ended, and remove what it covered. States of findings stay as they are. */
+int write_silence_end(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
+/* Make readers see that what a silence covers has changed. */
+int write_silence_stamp(struct store *s, int64_t id, struct err *e) WARN_UNUSED;
+/* End the acknowledgement of a finding, if it has one. */
+int write_ack_end(struct store *s, const char *host, const char *check, const char *why,
+	struct err *e) WARN_UNUSED;
+/* End the acknowledgement of a finding with new causes, or note since when the finding is ok. */
+int write_ack_news(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
+/* Apply the waivers in force: change f->state, and set *covered (heap) to the causes that they
+ * cover, or NULL. */
+int read_waived(struct db *d, struct finding *f, char **covered, struct err *e) WARN_UNUSED;
+
 /* ---- outage.c, snapshot.c ---- */
 
 /* Release the held transitions for notification, one for each cause. */
@@ -79,9 +106,19 @@ int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_a
 /* The state named in a column; FINDING_UNKNOWN if this version does not know the name. */
 enum finding_state row_state(struct db_rows *q, int col);
 
+/* Conditions on a row of `judgement j`. */
+#define SQL_ACKNOWLEDGED                                                                           \
+	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='acknowledgement' AND "          \
+	"chk=j.chk)"
+#define SQL_IN_MAINTENANCE                                                                         \
+	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='maintenance'"                   \
+	" AND +chk IN ('', j.chk))"
+
+#define FINDING_COL_COUNT 17
 #define FINDING_COLS                                                                               \
 	"j.host, j.chk, j.state, j.cond, j.summary, j.metrics, j.items, j.added, j.removed,"       \
-	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms"
+	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
+	"j.waived, " SQL_ACKNOWLEDGED ", " SQL_IN_MAINTENANCE
 /* Everything but facts and diff. The caller frees it with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);
 

@@ -14,6 +14,8 @@ libcore_a_SOURCES += \
 	src/store/read.h \
 	src/store/schema.c src/store/schema.h \
 	src/store/series.c \
+	src/store/silence.c src/store/silence.h \
+	src/store/silenced.c \
 	src/store/snapshot.c \
 	src/store/transition.c \
 	src/store/write.h

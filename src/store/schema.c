@@ -91,8 +91,28 @@ static const char tables_3[] = "ALTER TABLE host ADD COLUMN behind TEXT;"
 static const char tables_4[] = "ALTER TABLE host ADD COLUMN seq INTEGER NOT NULL DEFAULT 0;"
 			       "CREATE INDEX host_seq ON host(seq);";
 
+/*
+ * Acknowledgements, waivers and maintenance (silence.c). `silenced` lists what those in force
+ * cover; an empty `chk` means all checks. Where waivers cover causes of a finding, `waived` lists
+ * these, and `judged` is the state that the check gave.
+ */
+static const char tables_silence[] =
+	"CREATE TABLE silence(id INTEGER PRIMARY KEY, kind TEXT NOT NULL, key TEXT UNIQUE,"
+	" state TEXT, who TEXT, reason TEXT NOT NULL, from_ms INTEGER NOT NULL,"
+	" until_ms INTEGER NOT NULL, due_ms INTEGER NOT NULL, ended TEXT, causes TEXT,"
+	" items TEXT, checks TEXT, tags TEXT, hosts TEXT);"
+	"CREATE INDEX silence_due ON silence(due_ms) WHERE ended IS NULL;"
+	"CREATE INDEX silence_kind ON silence(kind) WHERE ended IS NULL;"
+	"CREATE TABLE silenced(host TEXT NOT NULL, kind TEXT NOT NULL, chk TEXT NOT NULL,"
+	" silence INTEGER NOT NULL, PRIMARY KEY(host, kind, chk, silence)) WITHOUT ROWID;"
+	"CREATE INDEX silenced_by ON silenced(silence);"
+	"ALTER TABLE judgement ADD COLUMN judged TEXT;"
+	"ALTER TABLE judgement ADD COLUMN waived TEXT;"
+	"ALTER TABLE detail ADD COLUMN causes TEXT;"
+	"ALTER TABLE detail ADD COLUMN silence_ended TEXT;";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
-static const char *const migrations[] = {tables_1, tables_2, tables_3, tables_4};
+static const char *const migrations[] = {tables_1, tables_2, tables_3, tables_4, tables_silence};
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))
 

@@ -300,10 +300,24 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 	return rc;
 }
 
+static int count_silences(struct db *d, struct snapshot *s, struct err *e)
+{
+	for (int i = 0; i < SILENCE_KIND_COUNT; i++) {
+		int64_t n;
+
+		if (db_one_int(&n, 0, d,
+			    "SELECT count(*) FROM silence WHERE kind=? AND ended IS NULL",
+			    DB_ARGS(db_text(silence_table[i].name)), e) != 0)
+			return -1;
+		s->silences[i] = (size_t)n;
+	}
+	return 0;
+}
+
 /* All but hosts, findings and checks. */
 static int read_server(struct db *d, struct snapshot *s, struct err *e)
 {
-	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0)
+	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || count_silences(d, s, e) != 0)
 		return -1;
 	return read_proposals(d, s, e);
 }

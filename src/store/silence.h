@@ -1,0 +1,41 @@
+/*
+ * Acknowledgements, waivers and maintenance in the store (model/silence.h). Their effect is part of
+ * every finding that is read, so most readers need nothing from here.
+ */
+#ifndef OPSDECK_STORE_SILENCE_H
+#define OPSDECK_STORE_SILENCE_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "model/silence.h"
+
+struct reader;
+struct store;
+
+/*
+ * Put a silence in force and set its id. An acknowledgement has one host and one check, covers the
+ * present causes of that finding, and replaces an earlier one. Maintenance of all checks also
+ * covers the check "reachable" of the hosts behind the named ones.
+ */
+int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNUSED;
+/* End one early. ERR_MISSING if it is not in force. */
+int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
+/* End those whose time has come. *next_ms is the time of the next end; 0 = none. */
+int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN_UNUSED;
+/* Set the silences that come from the ops repo, which are those with a key. One that was ended
+ * early does not start again. */
+int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e) WARN_UNUSED;
+/* One line about the last acknowledgement or waiver of a finding that ended, with its reason. Heap;
+ * NULL if there was none. */
+char *store_silence_ended(struct store *s, const char *host, const char *check);
+
+/* The silences in force that cover a finding, with `check` NULL a host, with both NULL anything.
+ * The one that ends first comes first. Free with silences_free. */
+int reader_silences(struct reader *r, const char *host, const char *check, struct silence **out,
+	size_t *n, struct err *e) WARN_UNUSED;
+/* ERR_MISSING if it is not in force. */
+int reader_silence(struct reader *r, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
+
+#endif
