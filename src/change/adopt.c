@@ -40,6 +40,8 @@ struct adopted {
 struct adopt {
 	struct server_core *core;
 	struct req *r; /* answered when all hosts are read */
+	adopt_fn *fn;  /* or else called then */
+	void *arg;
 	struct adopted *files;
 	size_t file_count, file_cap;
 	struct strs hosts;
@@ -281,6 +283,31 @@ static void answer_page(struct server_core *core, struct req *r)
 	req_answer(r, result);
 }
 
+static void give_steps(struct adopt *a)
+{
+	struct doc *steps = doc_new_list();
+	struct err e = {0};
+
+	if (doc_len(a->problems))
+		err_set(&e, ERR_CONFLICT, "cannot adopt on %s: %s",
+			doc_get_str(doc_at(a->problems, 0), "host", ""),
+			doc_get_str(doc_at(a->problems, 0), "problem", ""));
+	for (size_t i = 0; i < a->file_count; i++) {
+		const struct adopted *f = &a->files[i];
+		struct doc *step = doc_new_map();
+
+		doc_set_str(step, "reference", f->path);
+		if (f->data)
+			doc_set(step, "content", doc_new_strn(f->data, f->len));
+		else
+			doc_set_bool(step, "remove", true);
+		doc_push(steps, step);
+	}
+	a->fn(a->arg, steps, e.code ? &e : NULL);
+	doc_free(steps);
+	adopt_free(a);
+}
+
 static void on_done(void *arg)
 {
 	struct adopt *a = arg;
@@ -294,8 +321,15 @@ static void on_done(void *arg)
 			"no reference of a folder covers /%.200s: name a file as `opsdeck diff` "
 			"does",
 			a->only);
-		req_fail(r, &e);
+		if (r)
+			req_fail(r, &e);
+		else
+			a->fn(a->arg, NULL, &e);
 		adopt_free(a);
+		return;
+	}
+	if (!r) {
+		give_steps(a);
 		return;
 	}
 	a->pages = pages_new(a->head);
@@ -361,11 +395,13 @@ static size_t plan_host(struct gather_item *item, const struct server_core *core
 	return item->check_count;
 }
 
-static int start_preview(struct server_core *core, struct req *r, struct err *e)
+/* `to` says who gets the result. */
+static int start_reading(
+	struct server_core *core, const struct doc *args, const struct adopt *to, struct err *e)
 {
-	const char *host = doc_get_str(r->args, "host", NULL);
-	const char *check = doc_get_str(r->args, "check", NULL);
-	const char *path = doc_get_str(r->args, "path", NULL);
+	const char *host = doc_get_str(args, "host", NULL);
+	const char *check = doc_get_str(args, "check", NULL);
+	const char *path = doc_get_str(args, "path", NULL);
 	const struct intent *in = core->intent;
 	struct gather_item *items;
 	struct adopt *a;
@@ -380,16 +416,20 @@ static int start_preview(struct server_core *core, struct req *r, struct err *e)
 		return err_set(e, ERR_MISSING, "there is no check %s", check);
 	items = xcalloc(in->fleet->host_count + 1, sizeof *items);
 	for (size_t i = 0; i < in->fleet->host_count; i++)
-		if (wants_host(r->args, &in->fleet->hosts[i]) &&
-			plan_host(&items[n], core, r->args, &in->fleet->hosts[i]))
+		if (wants_host(args, &in->fleet->hosts[i]) &&
+			plan_host(&items[n], core, args, &in->fleet->hosts[i]))
 			n++;
-	if (!n && !doc_get_bool(r->args, "missing", false)) {
+	if (!n && !doc_get_bool(args, "missing", false)) {
 		free(items);
 		return err_set(e, ERR_INPUT, "no check with a reference applies to these hosts");
 	}
 	a = xcalloc(1, sizeof *a);
-	*a = (struct adopt){
-		.core = core, .r = r, .head = doc_new_map(), .parent = xstrdup(core->accepted)};
+	*a = (struct adopt){.core = core,
+		.r = to->r,
+		.fn = to->fn,
+		.arg = to->arg,
+		.head = doc_new_map(),
+		.parent = xstrdup(core->accepted)};
 	a->only = path ? xstrdup(path + (*path == '/')) : NULL;
 	doc_set(a->head, "problems", a->problems = doc_new_list());
 	doc_set_str(a->head, "accepted", core->accepted);
@@ -402,6 +442,12 @@ static int start_preview(struct server_core *core, struct req *r, struct err *e)
 		.on_done = on_done,
 		.arg = a});
 	return 0;
+}
+
+int adopt_steps(
+	struct server_core *core, const struct doc *args, adopt_fn *fn, void *arg, struct err *e)
+{
+	return start_reading(core, args, &(struct adopt){.fn = fn, .arg = arg}, e);
 }
 
 /* ---- committing ---- */
@@ -515,6 +561,7 @@ void adopt_request(struct server_core *core, struct req *r)
 
 	if (preview && !str_empty(doc_get_str(r->args, "after", NULL)))
 		answer_page(core, r);
-	else if (preview ? start_preview(core, r, &e) : commit_shown(core, r, &e))
+	else if (preview ? start_reading(core, r->args, &(struct adopt){.r = r}, &e)
+			 : commit_shown(core, r, &e))
 		req_fail(r, &e);
 }

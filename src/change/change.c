@@ -5,18 +5,66 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/mem.h"
 #include "change/change_int.h"
 #include "codec/doc.h"
+#include "codec/json.h"
 #include "core/remote.h"
 
 #define UPKEEP_MS 60000
 #define REASON_MAX 2000 /* bytes; it goes into the audit log */
 
 /* ---- withdraw, reject ---- */
+
+/* An agent under an operator's uid does not own what the operator proposed. */
+static bool is_own(const struct proposal_row *row, const struct req *r)
+{
+	return row->proposer_uid == r->uid && !(r->lowered && str_eq(row->p.proposer, r->user));
+}
+
+/* Keep who rejected the proposal and why, for its proposer to read. */
+static int store_rejection(const struct req *r, const char *id, const char *reason, struct err *e)
+{
+	struct proposal_row row = {0};
+	struct buf json = {0};
+	struct doc *d;
+	int rc;
+
+	if (store_get_proposal(r->core->store, id, &row, e))
+		return -1;
+	d = doc_new_map();
+	doc_set_str(d, "verdict", "rejected");
+	doc_set_str(d, "by", r->user);
+	doc_set_int(d, "at_ms", clock_wall(r->core->clock));
+	doc_set_str(d, "rationale", reason);
+	json_write(&json, d);
+	doc_free(d);
+	free(row.decision);
+	row.decision = buf_take(&json);
+	rc = store_put_proposal(r->core->store, &row, e);
+	proposal_row_finish(&row);
+	return rc;
+}
+
+/* Set the state and the decision in one transaction, because the proposer may be watching. */
+static int store_closed(const struct req *r, const struct snap_proposal *p, enum proposal_state to,
+	const char *reason, struct err *e)
+{
+	struct store *store = r->core->store;
+
+	if (store_begin(store, e))
+		return -1;
+	if (store_set_proposal_state(store, p->id, p->state, to, reason, e) ||
+		(to == PROPOSAL_REJECTED && store_rejection(r, p->id, reason, e))) {
+		store_rollback(store);
+		return -1;
+	}
+	return store_commit(store, e);
+}
 
 /* Close a proposal that has not been applied. */
 static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
@@ -38,13 +86,13 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 		return err_set(e, ERR_LIMIT, "a reason may have at most %d bytes", REASON_MAX);
 	if (store_get_proposal(store, id, &row, e))
 		return -1;
-	if (to == PROPOSAL_WITHDRAWN && row.proposer_uid != r->uid)
+	if (to == PROPOSAL_WITHDRAWN && !is_own(&row, r))
 		rc = err_set(e, ERR_REFUSED, "%s is %s's; only its proposer can withdraw it", id,
 			p->proposer);
 	else if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_APPROVED)
 		rc = err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_state_name(p->state));
 	else
-		rc = store_set_proposal_state(store, id, p->state, to, reason, e);
+		rc = store_closed(r, p, to, reason, e);
 	if (rc == 0) {
 		detail = doc_new_map();
 		doc_set_str(detail, "reason", reason);

@@ -110,7 +110,21 @@ void archives_forget(
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,
 	const struct proposal *rest, struct err *e) WARN_UNUSED;
 
+/* Read the content of each step with `from_reference` from the accepted commit. */
+int change_fill_references(struct server_core *core, struct proposal *p, struct err *e) WARN_UNUSED;
+
+/* ---- change_short.c ---- */
+
+/* Must answer `r`. Borrows `full`. */
+typedef void expanded_fn(struct req *r, const struct doc *full);
+/* Replace the short steps of a proposal by full ones, then call `fn` or fail `r`, now or later. A
+ * short step can also be the whole proposal. Takes `given`; `name` must live as long as `r`. */
+void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn);
+
 /* ---- change_put_back.c ---- */
+
+/* The diff of the last sweep, or NULL. The caller frees it. */
+struct diff *change_read_drift(struct server_core *core, const char *host, const char *check);
 
 /* Make a whole proposal from the short form {put_back: CHECK, host: HOST}: one step for each file
  * that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
@@ -181,6 +195,10 @@ bool *change_restores(const struct server_core *core, const struct proposal *p);
 /* Judge the plan by the policy and sudoers references of the accepted commit. */
 int change_verdict(struct verdict *out, struct server_core *core, const struct change *c,
 	struct err *e) WARN_UNUSED;
+/* The verdict as it is stored and sent. The caller frees it. */
+struct doc *change_verdict_doc(const struct verdict *v);
+/* Answer `r` with the review of a change that is not stored, and store nothing. Takes `c`. */
+void change_try(struct change *c, struct req *r);
 /* Called with the error, or with NULL and the updated change (borrowed). */
 typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
 /*

@@ -26,32 +26,30 @@
 #define HOURLY_PER_USER_MAX 100 /* the store keeps a row of each */
 #define HOUR_MS ((int64_t)3600 * 1000)
 
-static int read_argument(struct proposal *out, const struct req *r, struct err *e)
+static const char *name_of(const struct req *r)
+{
+	return doc_get_str(r->args, "name", "proposal");
+}
+
+static bool is_trial(const struct req *r)
+{
+	return doc_get_bool(r->args, "try", false);
+}
+
+static int read_argument(struct doc **out, const struct req *r, struct err *e)
 {
 	const struct doc *arg = doc_get(r->args, "proposal");
-	const char *name = doc_get_str(r->args, "name", "proposal");
-	struct doc *parsed = NULL;
-	int rc;
 
-	if (!doc_str(arg) && doc_kind(arg) != DOC_MAP)
+	if (doc_str(arg))
+		return proposal_parse(out, doc_str(arg), doc_str_len(arg), name_of(r), e);
+	if (doc_kind(arg) != DOC_MAP)
 		return err_set(e, ERR_INPUT, "propose: `proposal` must be a text or a map");
-	if (doc_str(arg)) {
-		if (proposal_parse(&parsed, doc_str(arg), doc_str_len(arg), name, e))
-			return -1;
-		arg = parsed;
-	}
-	if (doc_get(arg, "put_back"))
-		rc = change_put_back(out, r->core, arg, name, e);
-	else if (doc_get(arg, "undo"))
-		rc = change_undo(out, r, arg, name, e);
-	else
-		rc = proposal_from_doc(out, arg, name, false, e);
-	doc_free(parsed);
-	return rc;
+	*out = doc_copy(arg);
+	return 0;
 }
 
 /* The plan contains the bytes themselves, as the accepted commit has them. */
-static int fill_references(struct server_core *core, struct proposal *p, struct err *e)
+int change_fill_references(struct server_core *core, struct proposal *p, struct err *e)
 {
 	for (size_t i = 0; i < p->step_count; i++) {
 		struct step *s = &p->steps[i];
@@ -183,21 +181,20 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 	strs_copy(&row->p.hosts, &p->hosts);
 }
 
-static int propose(struct server_core *core, struct req *r, struct proposal_row *row,
-	struct proposal *p, struct err *e)
+static int propose(struct server_core *core, struct req *r, const struct doc *full,
+	struct proposal_row *row, struct proposal *p, struct err *e)
 {
 	char plan[SHA256_HEX];
 	struct buf bytes = {0};
 	const char *agent;
 	int rc;
 
-	if (change_needs_fleet(core, e))
-		return -1;
 	rc = agent_named(r, &agent, e);
 	if (rc == 0)
-		rc = read_argument(p, r, e);
+		rc = doc_get(full, "undo") ? change_undo(p, r, full, name_of(r), e)
+					   : proposal_from_doc(p, full, name_of(r), false, e);
 	if (rc == 0)
-		rc = fill_references(core, p, e);
+		rc = change_fill_references(core, p, e);
 	if (rc == 0)
 		rc = proposal_check(p, core->intent->fleet, core->intent->catalogue, e);
 	if (rc == 0)
@@ -208,7 +205,7 @@ static int propose(struct server_core *core, struct req *r, struct proposal_row 
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	rc = check_waiting(core, plan, r->user, e);
-	if (rc == 0)
+	if (rc == 0 && !is_trial(r))
 		rc = change_put_plan(core, buf_str(&bytes), bytes.len, plan, e);
 	buf_finish(&bytes);
 	if (rc)
@@ -216,6 +213,8 @@ static int propose(struct server_core *core, struct req *r, struct proposal_row 
 	fill_row(row, core, p, plan);
 	row->p.proposer = agent_proposer(r, agent);
 	row->proposer_uid = r->uid;
+	if (is_trial(r))
+		return 0;
 	if (agent_proposed(r, agent, e))
 		return -1;
 	return store_put_proposal(core->store, row, e);
@@ -249,14 +248,19 @@ int change_propose_rest(char **id, struct server_core *core, const struct change
 	return rc;
 }
 
-void change_propose(struct server_core *core, struct req *r)
+static void on_expanded(struct req *r, const struct doc *full)
 {
+	struct server_core *core = r->core;
 	struct proposal p = {0};
 	struct proposal_row row = {0};
 	struct doc *detail;
 	struct err e = {0};
-	int rc = propose(core, r, &row, &p, &e);
+	int rc = propose(core, r, full, &row, &p, &e);
 
+	if (rc == 0 && is_trial(r)) {
+		change_try(&(struct change){.row = row, .p = p}, r);
+		return;
+	}
 	if (rc == 0) {
 		detail = doc_new_map();
 		doc_set_str(detail, "plan", row.p.plan);
@@ -272,4 +276,15 @@ void change_propose(struct server_core *core, struct req *r)
 	}
 	proposal_row_finish(&row);
 	proposal_finish(&p);
+}
+
+void change_propose(struct server_core *core, struct req *r)
+{
+	struct doc *given = NULL;
+	struct err e = {0};
+
+	if (change_needs_fleet(core, &e) || read_argument(&given, r, &e))
+		req_fail(r, &e);
+	else
+		change_expand(r, given, name_of(r), on_expanded);
 }

@@ -165,8 +165,7 @@ static void add_file(
 	free(path);
 }
 
-/* The diff of the last sweep, or NULL. */
-static struct diff *read_drift(struct server_core *core, const char *host, const char *check)
+struct diff *change_read_drift(struct server_core *core, const char *host, const char *check)
 {
 	struct diff *diff = NULL;
 	struct finding f = {0};
@@ -186,7 +185,7 @@ static struct diff *read_drift(struct server_core *core, const char *host, const
 static void add_host(struct put_back *b, const char *host)
 {
 	const struct host *h = fleet_host(b->core->intent->fleet, host);
-	struct diff *diff = read_drift(b->core, host, b->check->name);
+	struct diff *diff = change_read_drift(b->core, host, b->check->name);
 	struct manifest m = {0};
 	size_t files = 0;
 
@@ -325,7 +324,7 @@ int change_put_back(struct proposal *out, struct server_core *core, const struct
 static bool is_in_drift(struct server_core *core, const struct step *s, const struct check *c)
 {
 	struct diff *diff =
-		c->baseline == BASELINE_TREE ? read_drift(core, s->host, c->name) : NULL;
+		c->baseline == BASELINE_TREE ? change_read_drift(core, s->host, c->name) : NULL;
 	bool found = false;
 
 	for (size_t i = 0; diff && !found && i < diff->line_count; i++)

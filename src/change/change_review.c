@@ -193,7 +193,7 @@ static void set_json(char **column, struct doc *d)
 	*column = buf_take(&json);
 }
 
-static struct doc *verdict_to_doc(const struct verdict *v)
+struct doc *change_verdict_doc(const struct verdict *v)
 {
 	struct doc *d = doc_new_map();
 
@@ -240,7 +240,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 		free(c->row.shown);
 		c->row.shown = xstrdup(hash);
 		set_json(&c->row.view, view_to_doc(&view));
-		set_json(&c->row.verdict, verdict_to_doc(&verdict));
+		set_json(&c->row.verdict, change_verdict_doc(&verdict));
 		set_json(&c->row.binding, binding);
 		rc = 0;
 	}
@@ -262,6 +262,7 @@ struct review {
 	reviewed_fn *fn;
 	void *arg;
 	bool by_operator;
+	bool trial;	  /* the change is not in the store */
 	struct err early; /* an error at the start, reported from the loop */
 };
 
@@ -320,7 +321,7 @@ static void audit_refusal(const struct review *v, const struct err *why)
 
 static void end_review(struct review *v, const struct err *e)
 {
-	if (e && v->c.row.p.id) {
+	if (e && v->c.row.p.id && !v->trial) {
 		audit_refusal(v, e);
 		if (reload_row(v))
 			store_error(v, e);
@@ -401,7 +402,7 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 
 	if (began_again(v))
 		return;
-	if (error || !reload_row(v)) {
+	if (error || (!v->trial && !reload_row(v))) {
 		end_review(v, error);
 		return;
 	}
@@ -412,7 +413,7 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 		first = change_first_approval(&v->c);
 		row->p.note = first ? change_first_note(first) : NULL;
 		doc_free(first);
-		if (store_put_proposal(v->core->store, row, &e) == 0) {
+		if (v->trial || store_put_proposal(v->core->store, row, &e) == 0) {
 			end_review(v, NULL);
 			return;
 		}
@@ -520,6 +521,21 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_strs(result, "hosts", &c->row.p.hosts);
 	doc_set_int(result, "expires_ms", c->row.p.expires_ms);
 	req_answer(r, result);
+}
+
+void change_try(struct change *c, struct req *r)
+{
+	struct review *v = xcalloc(1, sizeof *v);
+
+	*v = (struct review){.core = r->core,
+		.c = *c,
+		.by_operator = r->role == ROLE_OPERATOR,
+		.trial = true,
+		.fn = on_reviewed,
+		.arg = r};
+	*c = (struct change){0};
+	core_borrow(r->core);
+	read_hosts(v);
 }
 
 void change_review(struct server_core *core, struct req *r)

@@ -231,6 +231,53 @@ static int put_file(const struct intake *in, const char *kind, const char *path)
 	return rc;
 }
 
+/* Add the paths that agents read in addition to references. Other files of the repo are not
+ * opsdeck's, and may hold secrets that redaction does not recognize. */
+static int list_agent_files(const struct intake *in, struct strs *paths)
+{
+	static const char *const folders[] = {"checks", "memory", "runbooks"};
+
+	strs_split(paths, "AGENTS.md README.md fleet.yml notify.yml policy.yml waivers.yml", ' ');
+	for (size_t k = 0; k < sizeof folders / sizeof *folders; k++) {
+		struct repo_entry *v;
+		size_t n;
+
+		if (repo_list(in->core->repo, in->commit, folders[k], ENTRIES_MAX, &v, &n, in->e))
+			return -1;
+		for (size_t i = 0; i < n; i++)
+			if (str_ends(v[i].path, ".md") || str_ends(v[i].path, "/check.yml"))
+				strs_add(paths, v[i].path);
+		repo_entries_free(v, n);
+	}
+	return 0;
+}
+
+static int put_agent_files(const struct intake *in)
+{
+	const struct redact no_secrets = core_redact(in->core);
+	struct strs paths = {0}, seen = {0};
+	int rc = list_agent_files(in, &paths);
+
+	for (size_t i = 0; i < paths.n && !rc; i++) {
+		struct buf raw = {0}, text = {0};
+		struct err unread;
+
+		if (!repo_read(in->core->repo, in->commit, paths.v[i], DOC_MAX, &raw, &unread)) {
+			redact_text(&text, &no_secrets, buf_str(&raw), raw.len);
+			strs_add(&seen, paths.v[i]);
+			rc = store_put_doc(in->core->store, "file", paths.v[i], buf_str(&text),
+				text.len, in->e);
+		}
+		buf_finish(&raw);
+		buf_finish(&text);
+	}
+	if (!rc)
+		rc = store_keep_docs(in->core->store, "file", &seen, in->e);
+	strs_finish(&paths);
+	strs_finish(&seen);
+	return rc;
+}
+
 static int put_log(const struct intake *in)
 {
 	struct repo_commit *commits;
@@ -266,7 +313,7 @@ int intake_docs(
 		!put_notes(&in, "memory", "memory", &memory) &&
 		!store_keep_docs(core->store, "memory", &memory, e) && !put_references(&in, refs) &&
 		!put_file(&in, "policy", "policy.yml") && !put_file(&in, "fleet", "fleet.yml"))
-		rc = put_log(&in);
+		rc = put_agent_files(&in) ? -1 : put_log(&in);
 	strs_finish(&runbooks);
 	strs_finish(&memory);
 	return rc;

@@ -3,6 +3,7 @@ libcore_a_SOURCES += \
 	src/change/accepted.h \
 	src/change/adopt.c \
 	src/change/adopt.h \
+	src/change/adopt_step.c \
 	src/change/apply.c \
 	src/change/apply.h \
 	src/change/apply_acts.c \
@@ -17,11 +18,13 @@ libcore_a_SOURCES += \
 	src/change/change_facts.c \
 	src/change/change_int.h \
 	src/change/change_load.c \
+	src/change/change_options.c \
 	src/change/change_propose.c \
 	src/change/change_put_back.c \
 	src/change/change_restores.c \
 	src/change/change_review.c \
 	src/change/change_run.c \
+	src/change/change_short.c \
 	src/change/change_sudoers.c \
 	src/change/change_undo.c \
 	src/change/change_verify.c \

@@ -70,6 +70,14 @@ struct doc *client_hello(void)
 	return args;
 }
 
+struct doc *client_hello_as_agent(void)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "as", role_name(ROLE_AGENT));
+	return args;
+}
+
 static void destroy(struct client *c)
 {
 	loop_io_del(c->io);

@@ -22,6 +22,7 @@ struct client_start {
 	const char *state; /* the store's folder; created if missing */
 	const char *socket;
 	const char *linger; /* value of --linger ("10m"); NULL = the server's default */
+	bool as_agent;	    /* see client_hello_as_agent */
 };
 
 /* ERR_UNREACHABLE if no server listens. */
@@ -32,6 +33,8 @@ int client_open_or_start(
 	struct client **out, const struct client_start *how, struct err *e) WARN_UNUSED;
 /* The arguments of `hello`: they offer $SSH_AUTH_SOCK to the server. Caller frees. */
 struct doc *client_hello(void);
+/* The arguments of a `hello` that gives up an operator's rights on this connection. */
+struct doc *client_hello_as_agent(void);
 /* Drops open requests without calling back. */
 void client_close(struct client *c);
 

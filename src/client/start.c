@@ -265,7 +265,9 @@ int client_open_or_start(struct client **out, const struct client_start *how, st
 			if (e->code != ERR_UNREACHABLE || start_locked(&c, how, e))
 				return -1;
 		}
-		if (!client_call(c, REQUEST_HELLO, client_hello(), NULL, NULL, NULL, e)) {
+		if (!client_call(c, REQUEST_HELLO,
+			    how->as_agent ? client_hello_as_agent() : client_hello(), NULL, NULL,
+			    NULL, e)) {
 			*out = c;
 			return 0;
 		}

@@ -107,6 +107,7 @@ struct cmd_row {
 	const char *name; /* one or two words */
 	const char *args; /* "ID", "HOST CHECK", "[HOST...]" */
 	const char *help;
+	const char *more_help; /* lines after the options; or NULL */
 	enum cmd_group group;
 	uint64_t options; /* in addition to OPTIONS_COMMON */
 	int min_args, max_args;
@@ -159,5 +160,6 @@ extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_find
 	cmd_policy_explain, cmd_freeze, cmd_unfreeze, cmd_commit, cmd_incoming, cmd_accept,
 	cmd_sudoers, cmd_log, cmd_audit_list, cmd_audit_verify, cmd_check_config, cmd_setup,
 	cmd_info, cmd_stop, cmd_worker, cmd_enrol;
+extern const struct cmd_row cmd_mcp;
 
 #endif

@@ -81,6 +81,8 @@ static void help_row(const struct cmd_row *row)
 	printf("usage: opsdeck %s%s%s [OPTION...]\n%s\n\n", row->name, *row->args ? " " : "",
 		row->args, row->help);
 	help_options(OPTIONS_COMMON | row->options);
+	if (row->more_help)
+		printf("\n%s", row->more_help);
 }
 
 /* ---- running a command ---- */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/marks.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "model/names.h"
@@ -435,4 +436,17 @@ void diff_unified(struct buf *out, const struct diff *d)
 		buf_adds(out, d->lines[i].text);
 		buf_addc(out, '\n');
 	}
+}
+
+void diff_line_marked(struct buf *out, const struct diff_line *l)
+{
+	static const char *const labels[DIFF_KIND_COUNT] = {
+		[DIFF_FILE] = "file",
+		[DIFF_SAME] = " ",
+		[DIFF_REMOVED] = "-",
+		[DIFF_ADDED] = "+",
+		[DIFF_NOTE] = "#",
+	};
+
+	marks_data(out, l->text, "%s", labels[l->kind]);
 }

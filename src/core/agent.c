@@ -46,7 +46,7 @@ int agent_named(const struct req *r, const char **out, struct err *e)
 {
 	const struct doc *name = doc_get(r->args, "agent");
 
-	*out = NULL;
+	*out = r->lowered ? role_name(ROLE_AGENT) : NULL;
 	if (!name || doc_kind(name) == DOC_NULL)
 		return 0;
 	if (!doc_str(name) || !name_is_valid(doc_str(name)))
@@ -58,7 +58,7 @@ int agent_named(const struct req *r, const char **out, struct err *e)
 
 char *agent_proposer(const struct req *r, const char *agent)
 {
-	if (!agent || str_eq(agent, r->user))
+	if (!agent || (str_eq(agent, r->user) && !r->lowered))
 		return xstrdup(r->user);
 	return xasprintf("%s (by %s)", agent, r->user);
 }
@@ -69,7 +69,7 @@ int agent_proposed(const struct req *r, const char *agent, struct err *e)
 	char *shared;
 	int rc = 0;
 
-	if (r->role != ROLE_AGENT) {
+	if (r->role != ROLE_AGENT || r->lowered) {
 		if (!agent)
 			return 0; /* proposed by a person */
 		return store_set(core->store, SHARED, agent, e) || put(core, true, false, e) ? -1

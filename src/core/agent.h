@@ -13,7 +13,8 @@ struct server_core;
 /* At server start: set "agent_seen" and "agent_separated" in the store. */
 int agent_start(struct server_core *core, struct err *e) WARN_UNUSED;
 
-/* Get the argument `agent` of a proposal request, or NULL. ERR_INPUT if it is not a valid name. */
+/* Get the argument `agent` of a proposal request, or NULL; "agent" if the connection is lowered and
+ * names none. ERR_INPUT if it is not a valid name. */
 int agent_named(const struct req *r, const char **out, struct err *e) WARN_UNUSED;
 /* The proposer as shown and committed: "luna", or "luna (by max)" if the login max named the
  * agent. Heap. */

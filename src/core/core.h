@@ -125,6 +125,7 @@ struct req {
 	struct server_core *core;
 	enum request request;
 	enum role role;
+	bool lowered; /* an operator's connection that asked for the role of an agent */
 	long uid;
 	const char *user;	  /* login name, or the decimal uid; owned by the request */
 	const struct doc *args;	  /* a map; untrusted */

@@ -27,6 +27,7 @@ static bool is_audited(enum request request)
 	switch (request) {
 	case REQUEST_HELLO:
 	case REQUEST_NEWS:
+	case REQUEST_OPTIONS:
 	case REQUEST_INCOMING:
 	case REQUEST_INFO:
 	case REQUEST_KEYS: /* its handler audits the keys that it adds */

@@ -42,6 +42,7 @@ struct server_conn {
 	struct wire_in in;
 	struct buf out;
 	enum role role;
+	bool lowered;
 	long uid;
 	char *user;
 	struct req **open;
@@ -231,14 +232,27 @@ static size_t count_open(const struct server_conn *c)
 
 /* ---- requests ---- */
 
+/* `hello` with {as: agent} takes an operator's rights from the connection until it ends. */
+static void lower(struct server_conn *c, const struct doc *hello)
+{
+	if (c->role != ROLE_OPERATOR || !str_eq(doc_get_str(hello, "as", NULL), "agent"))
+		return;
+	c->role = ROLE_AGENT;
+	c->lowered = true;
+	sock_close(&c->agent_fd);
+}
+
 static void handle(struct server_conn *c, struct wire_request *w)
 {
 	struct req *r = xcalloc(1, sizeof *r);
 	struct err e;
 
+	if (w->request == REQUEST_HELLO)
+		lower(c, w->args);
 	*r = (struct req){.core = c->server->spec.core,
 		.request = w->request,
 		.role = c->role,
+		.lowered = c->lowered,
 		.uid = c->uid,
 		.user = xstrdup(c->user),
 		.args = w->args,

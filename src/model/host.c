@@ -119,6 +119,23 @@ bool managed_is_folder(const struct managed *m)
 	return str_ends(m->path, "/*");
 }
 
+bool fleet_reference_is_secret(const struct fleet *f, const char *path)
+{
+	const char *host = str_starts(path, "refs/") ? path + strlen("refs/") : "";
+	const char *check = strchr(host, '/'), *file = check ? strchr(check + 1, '/') : NULL;
+	const struct managed *m;
+	const struct host *h;
+	char *name;
+
+	if (!file)
+		return false;
+	name = xstrndup(host, (size_t)(check - host));
+	h = fleet_host(f, name);
+	m = h ? host_managed(h, file) : NULL;
+	free(name);
+	return m && m->secret;
+}
+
 const struct managed *host_managed_folder(const struct host *h, const char *path)
 {
 	size_t dir = path ? strlen(path) - strlen(path_base(path)) : 0;

@@ -101,6 +101,8 @@ void fleet_set_local_logins(struct fleet *f, const char *login);
 /* These return NULL if there is none. */
 const struct host *fleet_host(const struct fleet *f, const char *name);
 const struct managed *host_managed(const struct host *h, const char *path);
+/* True if `path`, in the ops repo, is the reference of a file that is managed as secret. */
+bool fleet_reference_is_secret(const struct fleet *f, const char *path);
 /* The managed folder that holds the path. */
 const struct managed *host_managed_folder(const struct host *h, const char *path);
 bool managed_is_folder(const struct managed *m);

@@ -21,6 +21,7 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 		"run one check on one host and show everything")                                   \
 	X(KEYS, "keys", ROLE_O, "read the trusted keys of a host, or give it its first ones")      \
 	X(PROPOSE, "propose", ROLE_A | ROLE_O, "ask for a change")                                 \
+	X(OPTIONS, "options", ROLE_A | ROLE_O, "what can be proposed, and who would decide")       \
 	X(WITHDRAW, "withdraw", ROLE_A | ROLE_O, "take back one's own proposal")                   \
 	X(REVIEW, "review", ROLE_O,                                                                \
 		"read the targets again and give the text that an approval binds")                 \

@@ -153,6 +153,7 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_CHECK_RUN] = check_run_request,
 	[REQUEST_KEYS] = keys_request,
 	[REQUEST_PROPOSE] = change_propose,
+	[REQUEST_OPTIONS] = change_options_request,
 	[REQUEST_WITHDRAW] = change_withdraw,
 	[REQUEST_REVIEW] = change_review,
 	[REQUEST_EXPLAIN] = change_explain,

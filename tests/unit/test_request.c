@@ -34,6 +34,7 @@ static const struct {
 	{"stop", false, false, true},
 	{"sweep", false, true, true},
 	{"trust", false, false, true},
+	{"options", false, true, true},
 	{"withdraw", false, true, true},
 };
 

@@ -201,6 +201,7 @@ static const struct {
 	{"check-run", "ao", true},
 	{"keys", "o", false},
 	{"propose", "ao", true},
+	{"options", "ao", false},
 	{"withdraw", "ao", true},
 	{"review", "o", true},
 	{"approve", "o", true},

@@ -1,0 +1,152 @@
+/*
+ * Short steps, such as {put_back: files, host: web1}: the server replaces each by the full steps
+ * that it stands for, before it reads the proposal.
+ */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "change/adopt.h"
+#include "change/change_int.h"
+#include "codec/doc.h"
+#include "estate/proposal.h"
+
+struct expansion {
+	struct req *r;
+	const char *name; /* of the proposal, for messages */
+	struct doc *given;
+	size_t next;		    /* index in the given steps */
+	struct doc *full;	    /* the result */
+	struct doc *steps, *verify; /* parts of `full` */
+	expanded_fn *fn;
+};
+
+/* Call `fn` once, now or later, with a proposal that does what `step` says. */
+typedef void expand_fn(struct server_core *core, const struct doc *step, const char *name,
+	adopt_fn *fn, void *arg);
+
+static void expand_put_back(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	struct proposal p;
+	struct err e = {0};
+	struct doc *d =
+		change_put_back(&p, core, step, name, &e) ? NULL : proposal_to_doc(&p, false);
+
+	fn(arg, d, d ? NULL : &e);
+	doc_free(d);
+	proposal_finish(&p);
+}
+
+static const struct {
+	const char *key;
+	expand_fn *expand;
+} short_steps[] = {
+	{"put_back", expand_put_back},
+	{"adopt", adopt_as_proposal},
+};
+
+/* What a short step supplies unless the proposal has its own. */
+static const char *const default_keys[] = {"title", "rationale", "runbook", "expires"};
+
+/* NULL for a full step. */
+static expand_fn *expander_of(const struct doc *step)
+{
+	for (size_t i = 0; i < sizeof short_steps / sizeof *short_steps; i++)
+		if (doc_get(step, short_steps[i].key))
+			return short_steps[i].expand;
+	return NULL;
+}
+
+static void end_expansion(struct expansion *x, const struct err *e)
+{
+	if (e)
+		req_fail(x->r, e);
+	else
+		x->fn(x->r, x->full);
+	doc_free(x->given);
+	doc_free(x->full);
+	free(x);
+}
+
+static void append(struct doc *list, const struct doc *more)
+{
+	for (size_t i = 0; i < doc_len(more); i++)
+		doc_push(list, doc_copy(doc_at(more, i)));
+}
+
+static void expand_next(struct expansion *x);
+
+static void on_expanded(void *arg, const struct doc *part, const struct err *e)
+{
+	struct expansion *x = arg;
+
+	if (e) {
+		end_expansion(x, e);
+		return;
+	}
+	append(x->steps, doc_get(part, "steps"));
+	append(x->verify, doc_get(part, "verify"));
+	/* The title of one step would mislead about the others. */
+	for (size_t i = doc_len(doc_get(x->given, "steps")) > 1;
+		i < sizeof default_keys / sizeof *default_keys; i++)
+		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))
+			doc_set(x->full, default_keys[i], doc_copy(doc_get(part, default_keys[i])));
+	expand_next(x);
+}
+
+/* Stops when there are too many steps: reading the result then fails. */
+static void expand_next(struct expansion *x)
+{
+	const struct doc *steps = doc_get(x->given, "steps");
+
+	while (x->next < doc_len(steps) && doc_len(x->steps) <= PROPOSAL_STEPS_MAX) {
+		const struct doc *step = doc_at(steps, x->next++);
+		expand_fn *expand = expander_of(step);
+
+		if (expand) {
+			expand(x->r->core, step, x->name, on_expanded, x);
+			return;
+		}
+		doc_push(x->steps, doc_copy(step));
+	}
+	end_expansion(x, NULL);
+}
+
+/* False also if the lists are malformed, which reading the proposal reports. */
+static bool has_short_steps(const struct doc *given)
+{
+	const struct doc *steps = doc_get(given, "steps"), *verify = doc_get(given, "verify");
+
+	if (doc_kind(steps) != DOC_LIST || (verify && doc_kind(verify) != DOC_LIST))
+		return false;
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (expander_of(doc_at(steps, i)))
+			return true;
+	return false;
+}
+
+void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn)
+{
+	struct expansion *x;
+
+	if (expander_of(given)) {
+		struct doc *steps = doc_new_list();
+
+		doc_push(steps, given);
+		doc_set(given = doc_new_map(), "steps", steps);
+	}
+	if (!has_short_steps(given)) {
+		fn(r, given);
+		doc_free(given);
+		return;
+	}
+	x = xcalloc(1, sizeof *x);
+	*x = (struct expansion){
+		.r = r, .name = name, .given = given, .full = doc_copy(given), .fn = fn};
+	doc_set(x->full, "steps", x->steps = doc_new_list());
+	doc_set(x->full, "verify", x->verify = doc_new_list());
+	append(x->verify, doc_get(given, "verify"));
+	expand_next(x);
+}
