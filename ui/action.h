@@ -55,6 +55,7 @@ enum context {
 		"close a held or interrupted change, with a reason")                               \
 	X(UNDO, "undo", "U", IN_PROPOSAL | IN_COMMIT, OPERATOR, "undo",                            \
 		"propose to undo a committed change")                                              \
+	X(LOOK, "look", "l", IN_FINDING, OPERATOR, "logs", "fetch the logs behind this finding")   \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEWER, "raw",                                    \
 		"show the output of the commands on the host")                                     \
 	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEWER, "history",                        \

@@ -74,6 +74,13 @@ static bool has_drift(const struct finding *f)
 	       (f->state == FINDING_DRIFT || f->added || f->removed);
 }
 
+static bool has_look(const struct snapshot *s, const struct finding *f)
+{
+	const struct snap_check *c = f ? snapshot_check(s, f->check) : NULL;
+
+	return c && c->has_look;
+}
+
 bool app_offers(struct app *a, enum action_id action)
 {
 	const struct open_page *top = app_top(a);
@@ -88,6 +95,8 @@ bool app_offers(struct app *a, enum action_id action)
 		return !top->class->list || s->host || s->proposal || s->kind;
 	case DO_ENROL:
 		return rows_enrol_hosts(NULL, a->snap, s) > 0;
+	case DO_LOOK:
+		return has_look(a->snap, app_finding(a, s));
 	case DO_NEWS:
 		return a->visit.news.n;
 	case DO_PUT_BACK:
@@ -326,6 +335,9 @@ static void act_on_subject(struct app *a, enum action_id action, const struct su
 		break;
 	case DO_RUNBOOK:
 		open_runbook(a, s);
+		break;
+	case DO_LOOK:
+		app_open(a, &page_look, s);
 		break;
 	case DO_RAW:
 		app_open(a, &page_raw, s);

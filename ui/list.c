@@ -12,6 +12,7 @@ void subject_copy(struct subject *to, const struct subject *from)
 {
 	*to = (struct subject){.host = xstrdup(from->host),
 		.check = xstrdup(from->check),
+		.item = xstrdup(from->item),
 		.alike = from->alike,
 		.hosts = xstrdup(from->hosts),
 		.proposal = xstrdup(from->proposal),
@@ -23,6 +24,7 @@ void subject_finish(struct subject *s)
 {
 	free((char *)s->host);
 	free((char *)s->check);
+	free((char *)s->item);
 	free((char *)s->hosts);
 	free((char *)s->proposal);
 	free((char *)s->kind);

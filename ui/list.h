@@ -18,6 +18,7 @@
  * from subject_copy belong to the copy. */
 struct subject {
 	const char *host, *check;
+	const char *item;  /* of the finding; or NULL */
 	bool alike;	   /* it also stands for the other hosts with the same drift */
 	const char *hosts; /* the targets of an action, separated by blanks */
 	const char *proposal;

@@ -31,6 +31,7 @@ libui_a_SOURCES = \
 	ui/page_help.c \
 	ui/page_home.c \
 	ui/page_list.c \
+	ui/page_look.c \
 	ui/page_progress.c \
 	ui/page_propose.c \
 	ui/page_reason.c \

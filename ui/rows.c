@@ -76,6 +76,7 @@ static void describe_finding(struct row *r, const struct rows_input *in)
 	r->stale = is_stale(f, in->now_ms);
 	r->dim = f->condition == CONDITION_NOT_LOOKED;
 	r->name = xstrdup(f->host);
+	r->subject.item = item ? xstrdup(item->name) : NULL;
 	r->text = item ? xasprintf("%s  %s", item->name, item->text ? item->text : "")
 		       : xstrdup(summary);
 	r->subject.host = xstrdup(f->host);

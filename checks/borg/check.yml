@@ -31,6 +31,14 @@ commands:
     exits: [0, 1]
     read: {kind: json, noise: true}
     timeout: 60s
+look:
+  journal:
+    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
+      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
+    sudo: true
+    present: /usr/bin/journalctl
+    cap: 2M
+    pick: [borg, borgmatic]
 facts: |
   # The part before the date: "nas" of "nas-2026-11-22", "vm-1001" of "vm-1001-20261122"
   def series: split("_") | join("-") | split("-") as $parts

@@ -5,7 +5,8 @@ about: >
   Finds containers of podman and docker that are unhealthy, keep restarting, ran out of memory or exited
   with an error, and those that should run but do not. It also says which of them are privileged or can use
   the docker or podman socket. Root's containers are checked, not those of other users. Params: containers,
-  names that must run; these are inspected in detail.
+  names that must run; these are inspected in detail. The logs of other containers can be shown only if
+  they go to the journal.
 applies: {tags: [containers]}
 every: 60s
 pane: containers
@@ -48,6 +49,23 @@ commands:
     present: /usr/bin/docker
     exits: [0, 1]
     read: {kind: json, empty: true}
+look:
+  podman_logs:
+    argv: [/usr/bin/podman, logs, --timestamps, --tail, "100", "{each}"]
+    each: containers
+    sudo: true
+    present: /usr/bin/podman
+  docker_logs:
+    argv: [/usr/bin/docker, logs, --timestamps, --tail, "100", "{each}"]
+    each: containers
+    sudo: true
+    present: /usr/bin/docker
+  journal:
+    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, short-iso, -n, "5000", _COMM=conmon, _COMM=dockerd]
+    sudo: true
+    present: /usr/bin/journalctl
+    cap: 2M
+    pick: ["{item}"]
 facts: |
   # Docker prints "Up 20 seconds (healthy)", "Exited (137) 2 days ago", "Restarting (3) 6 seconds ago", "Created"
   def docker_state: if endswith("(Paused)") then "paused" elif startswith("Up ") then "running"

@@ -18,6 +18,14 @@ commands:
     read: json
     cap: 8M
     timeout: 60s
+look:
+  journal:
+    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
+      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
+    sudo: true
+    present: /usr/bin/journalctl
+    cap: 2M
+    pick: [proxmox-backup]
 facts: |
   [.snapshots.value[] | {group: "\(.["backup-type"])/\(.["backup-id"])", at: .["backup-time"],
      verified: .verification.state} | select(.group | one_of($params.pbs_ignore) | not)] as $kept

@@ -32,6 +32,14 @@ commands:
     optional: true
     read: {kind: json, noise: true}
     timeout: 30s
+look:
+  journal:
+    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
+      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
+    sudo: true
+    present: /usr/bin/journalctl
+    cap: 2M
+    pick: [proxmox-backup]
 facts: |
   def jobs($command; $kind): .[$command].value[]?
     | {kind: $command, name: "\($kind) \(.id // .store)", id: (.id // .store), schedule, off: (.disable == true),

@@ -21,6 +21,14 @@ commands:
     read: {kind: json, empty: true}
     cap: 8M
     timeout: 60s
+look:
+  journal:
+    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
+      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
+    sudo: true
+    present: /usr/bin/journalctl
+    cap: 2M
+    pick: [restic, resticprofile, autorestic]
 facts: |
   [.snapshots.value[]? | {host: .hostname, set: "\(.hostname):\(.paths | join(","))", at: (.time | epoch),
      files: .summary.total_files_processed, bytes: .summary.total_bytes_processed}] as $all

@@ -31,6 +31,19 @@ commands:
     exits: [0, 1]
     optional: true
     read: lines
+look:
+  status:
+    argv: [/usr/bin/systemctl, status, --failed, --full, --no-pager, -o, with-unit, -n, "30"]
+    sudo: true
+    present: /usr/bin/journalctl
+    pick: ["{item}"]
+  journal:
+    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
+      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
+    sudo: true
+    present: /usr/bin/journalctl
+    cap: 2M
+    pick: ["{item}"]
 facts: |
   def full: if test("[.][a-z]+$") then . else "\(.).service" end;
   # Sun 2026-11-22 06:00:19 UTC

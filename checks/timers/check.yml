@@ -15,6 +15,14 @@ commands:
     argv: [/usr/bin/systemctl, list-units, --all, --type=timer, --no-legend, --plain, --full, --no-pager]
     present: /run/systemd/system
     read: {kind: table, columns: [unit, load, active, sub, description], empty: true}
+look:
+  journal:
+    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
+      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
+    sudo: true
+    present: /usr/bin/journalctl
+    cap: 2M
+    pick: ["{item}", "{stem}.service"]
 facts: |
   def full: if endswith(".timer") then . else "\(.).timer" end;
   # JSON since systemd 249; before, a table whose last columns are UNIT and ACTIVATES.

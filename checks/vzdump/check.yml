@@ -27,6 +27,14 @@ commands:
     optional: true
     read: {kind: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
     cap: 1M
+look:
+  journal:
+    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
+      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
+    sudo: true
+    present: /usr/bin/journalctl
+    cap: 2M
+    pick: [vzdump, pvescheduler]
 facts: |
   # "/var/log/vzdump/qemu-101.log:2026-11-22 02:01:44 INFO: Finished Backup of VM 101 (00:01:41)"
   (reduce (.log.value[]? | select(contains(" Backup of VM ")) | split(" Backup of VM ")) as $line ({};

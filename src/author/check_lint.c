@@ -166,6 +166,10 @@ static void lint_commands(struct lint *l)
 		lint_words(l, cmd);
 		total_ms += cmd->timeout_ms;
 	}
+	for (size_t i = 0; l->check.look && i < l->check.look->command_count; i++) {
+		lint_tool(l, &l->check.look->commands[i]);
+		lint_words(l, &l->check.look->commands[i]);
+	}
 	if (total_ms > l->check.every_ms)
 		fault(l,
 			"its commands may take %lld s together, but it runs every %lld s: lower "

@@ -154,6 +154,7 @@ bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
 
+extern const struct cmd_row cmd_look;
 extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_findings, cmd_diff,
 	cmd_metrics, cmd_check_run, cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table,
 	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,

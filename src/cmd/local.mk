@@ -37,6 +37,7 @@ libcore_a_SOURCES += \
 	src/cmd/init_ssh.h \
 	src/cmd/metrics.c \
 	src/cmd/log.c \
+	src/cmd/look.c \
 	src/cmd/main.c \
 	src/cmd/out.c \
 	src/cmd/out.h \

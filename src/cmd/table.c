@@ -14,6 +14,7 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_status,
 	&cmd_findings,
 	&cmd_diff,
+	&cmd_look,
 	&cmd_metrics,
 	&cmd_log,
 	&cmd_check_run,

@@ -36,6 +36,7 @@ static bool is_audited(enum request request)
 		return false;
 	case REQUEST_SWEEP:
 	case REQUEST_CHECK_RUN:
+	case REQUEST_LOOK:
 	case REQUEST_PROPOSE:
 	case REQUEST_WITHDRAW:
 	case REQUEST_REVIEW:

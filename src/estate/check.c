@@ -28,12 +28,14 @@ struct check_reader {
 /* ---- keys ---- */
 
 const char *const check_keys_top[] = {"title", "about", "system", "list", "applies", "from",
-	"every", "pane", "commands", "facts", "rules", "ok", "items", "metrics", "baseline",
+	"every", "pane", "commands", "look", "facts", "rules", "ok", "items", "metrics", "baseline",
 	"valid_until", "fail_after", "recover_after", "runbook", "builtin", "detect", "needs",
 	"facts_as", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
 	"exits", "optional", "timeout", "cap", "reads", NULL};
+const char *const check_keys_look[] = {
+	"argv", "sudo", "present", "each", "pick", "timeout", "cap", NULL};
 const char *const check_keys_unused[] = {"needs", "facts_as", "reads", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
@@ -152,8 +154,20 @@ static int read_kind(
 			   : 0;
 }
 
-static int read_command(struct check_reader *r, const char *name, const struct doc *d)
+static bool is_pick_word(const char *s)
 {
+	return *s != '{' || str_starts(s, CHECK_PICK_ITEM) || str_starts(s, CHECK_PICK_STEM);
+}
+
+/* `to` is the check or its look. */
+static int read_command(
+	struct check_reader *r, struct check *to, const char *name, const struct doc *d)
+{
+	const bool in_look = to != r->c;
+	struct load_text pick = {.key = "pick",
+		.max = 64,
+		.ok = is_pick_word,
+		.want = "a word, which may begin with " CHECK_PICK_ITEM " or " CHECK_PICK_STEM};
 	const struct load *l = &r->l;
 	struct load_text present = {.key = "present",
 		.max = 1024,
@@ -162,10 +176,10 @@ static int read_command(struct check_reader *r, const char *name, const struct d
 	struct check_command *cmd;
 	char what[96];
 
-	snprintf(what, sizeof what, "command %.64s", name);
-	if (doc_only_keys(d, l->name, what, check_keys_command, l->e))
+	snprintf(what, sizeof what, "%s %.64s", in_look ? "look" : "command", name);
+	if (doc_only_keys(d, l->name, what, in_look ? check_keys_look : check_keys_command, l->e))
 		return -1;
-	cmd = ARR_ADD(r->c->commands, r->c->command_count, r->c->command_cap);
+	cmd = ARR_ADD(to->commands, to->command_count, to->command_cap);
 	cmd->name = xstrdup(name);
 	cmd->timeout_ms = 10 * 1000;
 	cmd->cap = CAP_DEFAULT;
@@ -175,14 +189,16 @@ static int read_command(struct check_reader *r, const char *name, const struct d
 		load_text(l, d, what, &present, &cmd->present) ||
 		load_duration(l, d, what, "timeout", 1, 600, &cmd->timeout_ms) ||
 		load_bytes(l, d, what, "cap", CAP_MAX, &cmd->cap) ||
-		read_kind(r, d, what, &cmd->read))
+		(in_look ? load_texts(l, d, what, &pick, false, &cmd->pick)
+			 : read_kind(r, d, what, &cmd->read)))
 		return -1;
 	return doc_get(d, "script") ? read_script(r, d, what, cmd) : read_argv(r, d, what, cmd);
 }
 
-static int read_commands(struct check_reader *r, const struct doc *top)
+static int read_commands(
+	struct check_reader *r, struct check *to, const struct doc *top, const char *key)
 {
-	const struct doc *d = doc_get(top, "commands");
+	const struct doc *d = doc_get(top, key);
 
 	if (r->c->builtin) {
 		if (d)
@@ -190,14 +206,24 @@ static int read_commands(struct check_reader *r, const struct doc *top)
 		return 0;
 	}
 	if (doc_kind(d) != DOC_MAP || !doc_len(d) || doc_len(d) > COMMANDS_MAX)
-		return load_err(&r->l, load_place(top, "commands"),
-			"commands must be a map of 1 to %d named commands", COMMANDS_MAX);
+		return load_err(&r->l, load_place(top, key),
+			"%s must be a map of 1 to %d named commands", key, COMMANDS_MAX);
 	for (size_t i = 0; i < doc_len(d); i++) {
 		if (load_key(&r->l, d, i, "a command's name") ||
-			read_command(r, doc_key(d, i), doc_value(d, i)))
+			read_command(r, to, doc_key(d, i), doc_value(d, i)))
 			return -1;
 	}
 	return 0;
+}
+
+static int read_look(struct check_reader *r, const struct doc *top)
+{
+	if (!doc_get(top, "look"))
+		return 0;
+	r->c->look = xcalloc(1, sizeof *r->c->look);
+	r->c->look->name = xstrdup(r->c->name);
+	r->c->look->on_bastion = r->c->on_bastion;
+	return read_commands(r, r->c->look, top, "look");
 }
 
 /* ---- judging ---- */
@@ -278,15 +304,6 @@ static int read_metrics(const struct check_reader *r, const struct doc *top)
 	return rc;
 }
 
-static const struct check_command *command(const struct check *c, const char *name)
-{
-	for (size_t i = 0; i < c->command_count; i++) {
-		if (str_eq(c->commands[i].name, name))
-			return &c->commands[i];
-	}
-	return NULL;
-}
-
 static int read_baseline(struct check_reader *r, const struct doc *top)
 {
 	static const char *const kinds[] = {"lines", "tree", NULL};
@@ -304,7 +321,7 @@ static int read_baseline(struct check_reader *r, const struct doc *top)
 		return load_err(
 			&r->l, d, "baseline has no kind: add \"kind: lines\" or \"kind: tree\"");
 	r->c->baseline = kind ? BASELINE_TREE : BASELINE_LINES;
-	from = command(r->c, doc_str(doc_get(d, "from")));
+	from = check_find_command(r->c, doc_str(doc_get(d, "from")));
 	if (kind && (!from || from->read != READ_TAR || from->each))
 		return load_err(&r->l, doc_get(d, "from"),
 			"a tree baseline needs a command with \"read: tar\", which \"%.64s\" is "
@@ -450,8 +467,8 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		load_text(&r->l, top, "the check", &system, &r->c->system) ||
 		load_name(&r->l, top, "the check", "runbook", false, &r->c->runbook) ||
 		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
-		read_applies(r, top) || read_numbers(r, top) || read_commands(r, top) ||
-		read_detect(r, top))
+		read_applies(r, top) || read_numbers(r, top) ||
+		read_commands(r, r->c, top, "commands") || read_look(r, top) || read_detect(r, top))
 		return -1;
 	return read_judgement(r, top);
 }

@@ -100,7 +100,9 @@ int sudo_lines_for_check(
 			rc = add_command(out, cmd, h, items.v[k], e);
 		strs_finish(&items);
 	}
-	return rc ? err_prefix(e, "check %s", c->name) : 0;
+	if (rc)
+		return err_prefix(e, "check %s", c->name);
+	return c->look ? sudo_lines_for_check(out, c->look, h, e) : 0;
 }
 
 static int managed_lines(
@@ -326,6 +328,16 @@ bool sudoers_is_older(
 	return older;
 }
 
+static void add_paths(struct strs *out, const struct check *c)
+{
+	for (size_t i = 0; c && i < c->command_count; i++) {
+		const struct check_command *cmd = &c->commands[i];
+
+		if (cmd->sudo && cmd->present && !strs_has(out, cmd->present))
+			strs_add(out, cmd->present);
+	}
+}
+
 void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h)
 {
 	for (size_t i = 0; i < c->check_count; i++) {
@@ -333,12 +345,8 @@ void sudoers_paths(struct strs *out, const struct catalogue *c, const struct hos
 
 		if (one->on_bastion || (h && !check_is_chosen(one, h)))
 			continue;
-		for (size_t k = 0; k < one->command_count; k++) {
-			const struct check_command *cmd = &one->commands[k];
-
-			if (cmd->sudo && cmd->present && !strs_has(out, cmd->present))
-				strs_add(out, cmd->present);
-		}
+		add_paths(out, one);
+		add_paths(out, one->look);
 	}
 	strs_sort(out);
 }

@@ -43,6 +43,7 @@ static void command_finish(struct check_command *c)
 	free(c->present);
 	free(c->each);
 	free(c->script);
+	strs_finish(&c->pick);
 }
 
 void check_finish(struct check *c)
@@ -57,6 +58,9 @@ void check_finish(struct check *c)
 	for (size_t i = 0; i < c->command_count; i++)
 		command_finish(&c->commands[i]);
 	free(c->commands);
+	if (c->look)
+		check_finish(c->look);
+	free(c->look);
 	free(c->body);
 	free(c->source);
 	free(c->digest);
@@ -78,6 +82,15 @@ const struct check *catalogue_check(const struct catalogue *c, const char *name)
 	for (size_t i = 0; c && name && i < c->check_count; i++)
 		if (str_eq(c->checks[i].name, name))
 			return &c->checks[i];
+	return NULL;
+}
+
+const struct check_command *check_find_command(const struct check *c, const char *name)
+{
+	for (size_t i = 0; i < c->command_count; i++) {
+		if (str_eq(c->commands[i].name, name))
+			return &c->commands[i];
+	}
 	return NULL;
 }
 

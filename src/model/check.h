@@ -39,6 +39,10 @@ enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_COUNT };
 
 enum baseline_kind { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
+/* A word of `pick` may begin with one of these. */
+#define CHECK_PICK_ITEM "{item}"
+#define CHECK_PICK_STEM "{stem}" /* the item's name up to its last dot */
+
 struct check_command {
 	char *name;
 	struct strs argv; /* "{param}" stands for a param of the host */
@@ -50,6 +54,7 @@ struct check_command {
 	int64_t timeout_ms;
 	size_t cap; /* bytes to keep of stdout */
 	enum read_kind read;
+	struct strs pick; /* in a look: keep only the lines that contain one of these words */
 };
 
 struct check {
@@ -69,6 +74,7 @@ struct check {
 	enum baseline_kind baseline;
 	struct check_command *commands;
 	size_t command_count, command_cap;
+	struct check *look; /* the commands of `look:`, as a check that judges nothing; or NULL */
 	char *body;	    /* the whole check.yml as JSON */
 	bool uses_previous; /* its jq needs the facts of the last judgement */
 	char *source;	    /* path for messages: "checks/sudoers/check.yml" */
@@ -83,6 +89,8 @@ struct catalogue {
 void check_finish(struct check *c);
 void catalogue_free(struct catalogue *c);
 const struct check *catalogue_check(const struct catalogue *c, const char *name);
+/* NULL if the check has no command of this name. */
+const struct check_command *check_find_command(const struct check *c, const char *name);
 /* True if the host's tags and groups call for the check. */
 bool check_is_chosen(const struct check *c, const struct host *h);
 /* The same, but false if the check needs root and the host has `sudo: none`. */

@@ -35,6 +35,7 @@ struct snap_host {
 struct snap_check { /* of the accepted catalogue */
 	char *name, *title, *runbook;
 	enum pane pane;
+	bool has_look;
 };
 
 struct snap_proposal {

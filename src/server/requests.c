@@ -14,6 +14,7 @@
 #include "change/adopt.h"
 #include "change/change.h"
 #include "sweep/check_run.h"
+#include "sweep/look.h"
 #include "server/keys.h"
 #include "core/remote.h"
 #include "core/socket.h"
@@ -151,6 +152,7 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_NEWS] = on_news,
 	[REQUEST_SWEEP] = agents_first,
 	[REQUEST_CHECK_RUN] = check_run_request,
+	[REQUEST_LOOK] = look_request,
 	[REQUEST_KEYS] = keys_request,
 	[REQUEST_PROPOSE] = change_propose,
 	[REQUEST_OPTIONS] = change_options_request,

@@ -142,11 +142,14 @@ static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 		const struct check *k = &c->checks[i];
 
 		rc = db_run(s->db,
-			"INSERT INTO chk(name, title, runbook, pane) VALUES(?1, ?2, ?3, ?4)"
-			" ON CONFLICT(name) DO UPDATE SET title=?2, runbook=?3, pane=?4"
-			" WHERE title IS NOT ?2 OR runbook IS NOT ?3 OR pane IS NOT ?4",
+			"INSERT INTO chk(name, title, runbook, pane, has_look)"
+			" VALUES(?1, ?2, ?3, ?4, ?5)"
+			" ON CONFLICT(name) DO UPDATE SET title=?2, runbook=?3, pane=?4, "
+			"has_look=?5"
+			" WHERE title IS NOT ?2 OR runbook IS NOT ?3 OR pane IS NOT ?4"
+			" OR has_look IS NOT ?5",
 			DB_ARGS(db_text(k->name), db_text(k->title), db_text(k->runbook),
-				db_text(pane_name(k->pane))),
+				db_text(pane_name(k->pane)), db_int(k->look != NULL)),
 			e);
 	}
 	if (rc == 0)

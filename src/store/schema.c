@@ -111,8 +111,18 @@ static const char tables_silence[] =
 	"ALTER TABLE detail ADD COLUMN causes TEXT;"
 	"ALTER TABLE detail ADD COLUMN silence_ended TEXT;";
 
+static const char tables_looks[] =
+	"ALTER TABLE chk ADD COLUMN has_look INTEGER NOT NULL DEFAULT 0;";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
-static const char *const migrations[] = {tables_1, tables_2, tables_3, tables_4, tables_silence};
+static const char *const migrations[] = {
+	tables_1,
+	tables_2,
+	tables_3,
+	tables_4,
+	tables_silence,
+	tables_looks,
+};
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))
 

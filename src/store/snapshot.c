@@ -235,8 +235,8 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 	struct db_rows *q;
 	int rc;
 
-	if (db_query(&q, d, "SELECT name, title, runbook, pane FROM chk ORDER BY name", DB_NONE,
-		    e) != 0)
+	if (db_query(&q, d, "SELECT name, title, runbook, pane, has_look FROM chk ORDER BY name",
+		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
 		struct snap_check *c = ARR_ADD(s->checks, s->check_count, s->check_cap);
@@ -246,6 +246,7 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 		c->runbook = db_col_dup(q, 2);
 		if (!pane_parse(db_col_text(q, 3), &c->pane))
 			c->pane = PANE_NONE;
+		c->has_look = db_col_int(q, 4);
 	}
 	db_end(q);
 	return rc;

@@ -223,17 +223,13 @@ static int try_worktree(
 static int explain_accepted(
 	struct server_core *core, struct req *r, const char *host, const char *check, struct err *e)
 {
-	const struct intent *in = core->intent;
-	const struct host *h = in ? fleet_host(in->fleet, host) : NULL;
-	const struct check *c = in ? catalogue_check(in->catalogue, check) : NULL;
+	const struct host *h;
+	const struct check *c;
 	struct gather_item *item;
 	struct trial *t;
 
-	if (!h || !c)
-		return err_set(e, ERR_MISSING, "%s%s",
-			!h ? "there is no host " : "there is no check ", !h ? host : check);
-	if (!check_applies(c, h))
-		return err_set(e, ERR_INPUT, "check %s does not apply to %s", check, host);
+	if (gather_find(&h, &c, core, host, check, e))
+		return -1;
 	t = xcalloc(1, sizeof *t);
 	*t = (struct trial){.core = core, .r = r};
 	item = gather_one(h, c);

@@ -37,8 +37,6 @@ struct harvest {
 	struct gather *gather;
 	struct gathered g;
 	struct ticket *tickets; /* one for each check */
-	struct sample *samples;
-	size_t sample_count;
 	int64_t at_ms, connect_ms;
 	char *params;	/* the host's params as JSON */
 	size_t waiting; /* judgements not finished yet */
@@ -85,7 +83,7 @@ static void harvest_free(struct harvest *h)
 		judge_answer_finish(&h->g.checks[i].answer);
 	free(h->g.checks);
 	free(h->tickets);
-	samples_free(h->samples, h->sample_count);
+	samples_free(h->g.samples, h->g.sample_count);
 	free(h->params);
 	free(h);
 }
@@ -257,10 +255,10 @@ static bool was_cut(const struct harvest *h, const char *check)
 {
 	bool cut = false;
 
-	for (size_t i = 0; i < h->sample_count && !cut; i++)
-		if (str_eq(h->samples[i].check, check))
-			cut = h->samples[i].status == SAMPLE_CUT ||
-			      (h->g.error.code && h->samples[i].status == SAMPLE_NOT_MADE);
+	for (size_t i = 0; i < h->g.sample_count && !cut; i++)
+		if (str_eq(h->g.samples[i].check, check))
+			cut = h->g.samples[i].status == SAMPLE_CUT ||
+			      (h->g.error.code && h->g.samples[i].status == SAMPLE_NOT_MADE);
 	return cut;
 }
 
@@ -295,8 +293,8 @@ static void judge(struct harvest *h, size_t index)
 		.now_ms = h->at_ms,
 		.params = h->params,
 		.previous = previous,
-		.samples = h->samples,
-		.sample_count = h->sample_count,
+		.samples = h->g.samples,
+		.sample_count = h->g.sample_count,
 		.refs = refs,
 		.ref_count = ref_count,
 		.adopt = spec->adopt,
@@ -373,13 +371,13 @@ static void on_host(void *arg, struct collect_result *r)
 	struct harvest *h = xcalloc(1, sizeof *h);
 
 	*h = (struct harvest){.gather = g,
-		.samples = r->samples,
-		.sample_count = r->sample_count,
 		.at_ms = r->at_ms,
 		.connect_ms = r->connect_ms,
 		.g = {.host = r->host,
 			.reachable = r->reachable || !r->asked,
 			.error = r->error,
+			.samples = r->samples,
+			.sample_count = r->sample_count,
 			.check_count = item->check_count}};
 	r->samples = NULL;
 	r->sample_count = 0;
@@ -391,7 +389,8 @@ static void on_host(void *arg, struct collect_result *r)
 	h->waiting = 1; /* so that an immediate answer does not finish the harvest */
 	for (size_t i = 0; i < item->check_count; i++) {
 		h->g.checks[i].check = item->checks[i];
-		take_check(h, i);
+		if (!g->spec.unjudged)
+			take_check(h, i);
 	}
 	if (!--h->waiting)
 		harvest_done(h);
@@ -412,6 +411,22 @@ static void nothing_to_do(void *arg)
 
 	g->later = NULL;
 	on_collected(g);
+}
+
+int gather_find(const struct host **h, const struct check **c, const struct server_core *core,
+	const char *host, const char *check, struct err *e)
+{
+	if (!core->intent)
+		return err_set(e, ERR_INPUT, "no accepted fleet.yml is in force");
+	*h = fleet_host(core->intent->fleet, host);
+	*c = catalogue_check(core->intent->catalogue, check);
+	if (!*h)
+		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
+	if (!*c)
+		return err_set(e, ERR_MISSING, "there is no check %s", check);
+	if (!check_applies(*c, *h))
+		return err_set(e, ERR_INPUT, "check %s does not apply to %s", check, host);
+	return 0;
 }
 
 struct gather_item *gather_one(const struct host *host, const struct check *check)

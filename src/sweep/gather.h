@@ -23,6 +23,10 @@ struct gather_item {
 	size_t check_count;
 };
 
+/* Find a host and one of its checks in the accepted intent. ERR_MISSING if either is not there,
+ * ERR_INPUT if the check does not apply to the host. */
+int gather_find(const struct host **h, const struct check **c, const struct server_core *core,
+	const char *host, const char *check, struct err *e) WARN_UNUSED;
 /* Make an item for one check of one host. */
 struct gather_item *gather_one(const struct host *host, const struct check *check);
 
@@ -40,6 +44,8 @@ struct gathered {
 	struct err error; /* set if it was unreachable or cut off */
 	struct gathered_check *checks;
 	size_t check_count;
+	struct sample *samples; /* raw: they may hold secrets */
+	size_t sample_count;
 };
 
 struct gather_spec {
@@ -47,9 +53,10 @@ struct gather_spec {
 	struct worker_pool *pool;  /* NULL = the server's */
 	struct gather_item *items; /* heap, in the order of the fleet; taken */
 	size_t item_count;
-	bool fresh;   /* judge unchanged output too */
-	bool explain; /* also return how the finding came about */
-	bool adopt;   /* also return live state as new reference files */
+	bool fresh;    /* judge unchanged output too */
+	bool explain;  /* also return how the finding came about */
+	bool adopt;    /* also return live state as new reference files */
+	bool unjudged; /* only collect the samples */
 	bool store;
 	const char *cause; /* recorded with state changes; copied; may be NULL */
 	void (*on_host)(void *arg, struct gathered *g);

@@ -9,6 +9,8 @@ libcore_a_SOURCES += \
 	src/sweep/frame.h \
 	src/sweep/gather.c \
 	src/sweep/gather.h \
+	src/sweep/look.c \
+	src/sweep/look.h \
 	src/sweep/scan.c \
 	src/sweep/scan.h \
 	src/sweep/sweep.c \

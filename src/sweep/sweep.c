@@ -390,16 +390,8 @@ int sweep_look(struct sweep *s, const char *host, const char *check, bool store,
 	struct gather_item *item;
 	struct look *l;
 
-	if (!core->intent)
-		return err_set(e, ERR_INPUT, "no accepted fleet.yml is in force");
-	h = fleet_host(core->intent->fleet, host);
-	c = catalogue_check(core->intent->catalogue, check);
-	if (!h)
-		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
-	if (!c)
-		return err_set(e, ERR_MISSING, "there is no check %s", check);
-	if (!check_applies(c, h))
-		return err_set(e, ERR_INPUT, "check %s does not apply to %s", check, host);
+	if (gather_find(&h, &c, core, host, check, e))
+		return -1;
 	l = xcalloc(1, sizeof *l);
 	*l = (struct look){.fn = fn, .arg = arg};
 	item = gather_one(h, c);

@@ -5,21 +5,23 @@
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
 
-# shows FAULT HOST CHECK STATE SAYS SCREEN: broken, one sweep, seen; healed, one sweep, gone.
+# shows FAULT HOST CHECK STATE SAYS SCREEN [LOGGED]: broken, one sweep, seen; healed, one sweep, gone.
 shows()
 {
-	local fault=$1 host=$2 check=$3 state=$4 says=$5 pane=$6
+	local fault=$1 host=$2 check=$3 state=$4 says=$5 pane=$6 logged=${7:-}
 	say "$fault"
 	holds "$(finding "$host" "$check")" '^ok ' "$fault: before"
 	break_it "$fault"
 	sweep
 	holds "$(finding "$host" "$check")" "^$state .*($says)" "$fault: $host $check"
 	screen_wait "$pane"
+	[ -z "$logged" ] || until_true 10 "$logged in the logs" has_logged "$host" "$check" "$logged"
 	heal_it "$fault"
 	sweep
 	holds "$(finding "$host" "$check")" '^ok ' "$fault: $host $check healed"
 	until_true 10 "$pane has left the screen" screen_gone "$pane"
 }
+has_logged() { grep -Eq -- "$3" <<<"$(deck luna look "$1" "$2")"; }
 screen_gone() { ! screen_has "$1"; }
 
 checks=(quorum containers restic services sudoers)
@@ -32,10 +34,10 @@ screen_print
 
 shows quorum-node node1 quorum warn 'missing' '▲ node1 +2 of 3'
 shows qdevice node1 quorum warn '2 of 3 votes|quorum device gives no' '▲ node1 +2 of 3'
-shows container store1 containers crit 'restart loop' '✖ store1 +queue|queue +restart'
+shows container store1 containers crit 'restart loop' '✖ store1 +queue|queue +restart' 'no queue.conf'
 shows container-unhealthy store1 containers crit 'unhealthy' '✖ store1 +web|web +unhealthy'
 shows backup store1 restic crit '[0-9]+ ?[dh]' '✖ store1'
-shows service web1 services crit 'nginx' '✖ web1'
+shows service web1 services crit 'nginx' '✖ web1' 'unknown directive "broken"'
 screen_print
 keys q
 screen_close

@@ -1,0 +1,85 @@
+#!/bin/sh
+# Looks: the logs behind a finding, from the command line and in the cockpit.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+screen=$(pwd)/tests/screens/screen
+export LC_ALL=C.UTF-8 OPSDECK_STATE="$tmp/state"
+cp -r "$src/themes" "$tmp/data"
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir -p checks/jobs
+cp -r "$src/checks/reachable" checks
+cat >checks/jobs/check.yml <<END
+title: Jobs
+about: "Jobs that failed. Param: jobs."
+applies: everywhere
+commands:
+  failed: {argv: [/bin/echo, db.timer], read: lines}
+look:
+  own: {argv: [/bin/cat, "$tmp/{each}.out"], each: jobs}
+  all: {argv: [/bin/cat, $tmp/journal], pick: ["{item}", "{stem}.service"]}
+  other: {argv: [/bin/false], present: /nonexistent}
+facts: .failed.value
+items: '[.[] | {name: .} + crit("failed")]'
+END
+cat >fleet.yml <<END
+estate: look
+hosts:
+  a: {transport: local, params: {jobs: [web, gone]}}
+END
+git add -A && git commit -qm "an estate"
+seq -f 'request %g.' 300 >"$tmp/web.out"
+cat >"$tmp/journal" <<END
+db.service: bad line 7
+  in db.conf
+mariadb.service: fine
+  really
+web: started
+db.service: login with password=hunter2hunter2 $(printf '\033[2J')
+END
+"$opsdeck" sweep >/dev/null
+
+step="without an item, the lines about what failed"
+out=$("$opsdeck" look a jobs)
+has "$out" "| db.service: bad line 7"
+has "$out" "in db.conf"
+for other in mariadb really web false "$(printf '\033')"; do lacks "$(echo "$out" | sed 1d)" "$other"; done
+
+step="secrets are not shown, and cannot be searched for"
+lacks "$out" hunter2
+has "$("$opsdeck" look a jobs hunter2hunter2)" "no lines about it"
+
+step="an item is taken from the first command that knows it"
+out=$("$opsdeck" look a jobs web)
+has "$out" "earlier lines left out: 100"
+has "$out" "request 300."
+lacks "$out" "request 100."
+lacks "$out" started
+has "$("$opsdeck" look a jobs gone)" "problem | "
+
+step="an item never reaches the host"
+echo classified >"$tmp/private.out"
+lacks "$("$opsdeck" look a jobs private)" classified
+
+step=refusals
+refused 4 "has no look" "$opsdeck" look a reachable
+refused 4 "no host b" "$opsdeck" look b jobs
+
+step="the cockpit"
+cat >"$tmp/script" <<END
+wait-for operator
+wait-for l logs
+look
+wait-for Logs of jobs on a
+wait-for bad line 7
+END
+"$screen" --script "$tmp/script" --size 120x24 --socket "$tmp/state/sock" "$tmp/state" || fail "the script"
+
+step="a look with sudo gets exact lines"
+sed -i 's/each: jobs/&, sudo: true/' checks/jobs/check.yml
+sed -i 's/transport: local/address: 127.0.0.1/' fleet.yml
+has "$("$opsdeck" sudoers a)" "NOPASSWD: /bin/cat $tmp/web.out"
+sed -i 's/{stem}/{steam}/' checks/jobs/check.yml
+refused 2 "{stem}" "$opsdeck" check-config .
