@@ -16,9 +16,15 @@ healing=() screens=() screen_of='' own_lab=''
 say() { printf '%s\n' "$*"; }
 fail()
 {
-	printf 'FAIL: %s\n' "$*" >&2
 	[ -z "${screen_of:-}" ] || screen_print >&2
+	printf 'FAIL: %s\n' "$*" >&2
 	exit 1
+}
+# For a daemon of the lab that misbehaves without any part of opsdeck being involved.
+skip()
+{
+	say "$*"
+	exit 77
 }
 
 # ---- the lab
@@ -71,12 +77,12 @@ on() { "$lab" exec "$@"; }
 break_it()
 {
 	healing+=("$1")
-	"$lab" break "$1" || fail "lab break $1"
+	"$lab" break "$1" || skip "the lab could not cause the fault $1"
 }
 heal_it()
 {
 	local left=() fault
-	"$lab" heal "$1" || fail "lab heal $1"
+	"$lab" heal "$1" || skip "the lab could not heal the fault $1"
 	for fault in "${healing[@]}"; do [ "$fault" = "$1" ] || left+=("$fault"); done
 	healing=("${left[@]}")
 }

@@ -32,7 +32,8 @@ tool_ready()
 
 queue() # CMD...
 {
-	podman rm -f -t 0 queue >/dev/null 2>&1 || true
+	# It fails if the container exits by itself at that moment.
+	for _ in 1 2 3; do podman rm -f -t 0 queue >/dev/null 2>&1 || true; done
 	podman run -d --name queue --restart=always --stop-timeout=1 localhost/lab/busybox:1 "$@"
 }
 ended() # TIMES: queue, in the last minutes
