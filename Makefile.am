@@ -54,6 +54,9 @@ include $(top_srcdir)/tests/lint/local.mk
 include $(top_srcdir)/tests/fuzz/local.mk
 include $(top_srcdir)/tests/bench/local.mk
 
+examplesdir = $(pkgdatadir)/examples
+dist_examples_SCRIPTS = examples/apprise-channel
+
 # What ships as data. A check, runbook or theme is a matter of its own files alone, so they are found,
 # not listed. Samples are for the tests and not installed.
 DATA_DIRS = checks refs runbooks themes

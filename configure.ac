@@ -44,6 +44,10 @@ AC_SUBST([JQ_LIBS])
 AS_IF([test -z "$JQ_LIBS"], [missing="$missing
   jq >= 1.6 (Debian package: libjq-dev)"])
 
+# libcurl is not linked: src/port/http.c loads it on demand.
+AC_CHECK_HEADER([curl/curl.h], [:], [missing="$missing
+  libcurl >= 7.66 (Debian package: libcurl4-openssl-dev)"])
+
 AS_IF([test -n "$missing"], [AC_MSG_ERROR([these libraries are missing or too old:$missing
 Install the packages named above and run configure again.])])
 

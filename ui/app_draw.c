@@ -220,6 +220,8 @@ static void draw_header(struct app *a, struct draw *d)
 	if (a->snap->frozen)
 		x = draw_badge(a, x, limit, AS_ALARM, "FROZEN");
 	x = draw_unpushed(a, x, limit);
+	if (a->snap->channel_error)
+		x = draw_badge(a, x, limit, AS_ALARM, "CHANNEL FAILED");
 	x = canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left)) + 2;
 	if (news.len)
 		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&news)) + 2;
@@ -311,6 +313,8 @@ static void draw_footer(struct app *a)
 		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->server_error);
 	} else if (a->snap->frozen && a->page_count == 1) {
 		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->frozen);
+	} else if (a->snap->channel_error && a->page_count == 1) {
+		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->channel_error);
 	} else if (top->class->status) {
 		top->class->status(a, top->state, &status);
 		canvas_fit(c, 1, y, c->w - 1, AS_DIM, buf_str(&status));

@@ -18,6 +18,7 @@
 #include "core/roles.h"
 #include "estate/sudoers.h"
 #include "estate/sudoers_install.h"
+#include "model/channel.h"
 
 #define SERVER_HOME "/var/lib/opsdeck"
 #define SUDOERS "/etc/sudoers.d/opsdeck"
@@ -374,7 +375,33 @@ static void key(struct setup_steps *s, const char *path, const char *login)
 	free(comment);
 }
 
+/* ---- secrets of channels ---- */
+
+/* A link is left alone: whoever made it could have any file given to the server. */
+static void secret(struct setup_steps *s, const char *path)
+{
+	struct stat st;
+
+	if (!path || lstat(path, &st) || !S_ISREG(st.st_mode) ||
+		is_owned(&st, SETUP_SERVER, SETUP_SERVER, 0600))
+		return;
+	run(s, "chown", "-h", SETUP_SERVER ":" SETUP_SERVER, path, NULL);
+	run(s, "runuser", "-u", SETUP_SERVER, "--", "chmod", "0600", path, NULL);
+}
+
 /* ---- the unit ---- */
+
+/* True if serve.yml was edited after the server made its socket. */
+static bool was_edited(const struct setup *w)
+{
+	struct stat config, sock;
+
+	if (stat(w->serve_yml, &config) || stat(w->roles->file.socket, &sock))
+		return false;
+	if (config.st_ctim.tv_sec != sock.st_ctim.tv_sec)
+		return config.st_ctim.tv_sec > sock.st_ctim.tv_sec;
+	return config.st_ctim.tv_nsec > sock.st_ctim.tv_nsec;
+}
 
 /* `changed`: the server has to read serve.yml again. */
 static int unit(struct setup_steps *s, bool changed, struct err *e)
@@ -420,6 +447,9 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	folder(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
 	key(out, f->config.key[IDENTITY_LOOK], SETUP_LOOK);
 	key(out, f->config.key[IDENTITY_APPLY], SETUP_APPLY);
+	for (size_t i = 0; i < f->config.channel_count; i++)
+		secret(out, f->config.channels[i].secret);
+	secret(out, f->config.dead_man);
 	if (takes_store(s))
 		run(out, "runuser", "-u", s->old_user, "--", s->self, "stop", "--repo", s->old_repo,
 			NULL);
@@ -427,7 +457,7 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	store(out, s);
 	out->title = "who may do what";
 	changed = file(out, s->serve_yml, "root", "0644", s->roles->text) ||
-		  !setup_repo_ready(f->repo);
+		  !setup_repo_ready(f->repo) || was_edited(s);
 	text = setup_sudoers(f, &s->git);
 	sudoers(out, SUDOERS, text);
 	free(text);

@@ -83,6 +83,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	doc_set_bool(d, "agent_seen", s->agent_seen);
 	doc_set_bool(d, "agent_separated", s->agent_separated);
 	doc_set_str(d, "error", s->server_error);
+	doc_set_str(d, "channel_error", s->channel_error);
 	doc_set_str(d, "frozen", s->frozen);
 	doc_set(d, "unpushed", time_to_doc(s->unpushed_ms));
 	doc_set_str(d, "remote_error", s->remote_error);
@@ -113,6 +114,8 @@ static void print_head(const struct snapshot *s)
 			"AGENT NOT SEPARATED: the agent is an operator too, or may become root\n");
 	if (s->server_error)
 		out_printf("! %s\n", s->server_error);
+	if (s->channel_error)
+		out_printf("! %s\n", s->channel_error);
 	if (s->frozen)
 		out_printf("! %s\n", s->frozen);
 	if (s->unpushed_ms) {

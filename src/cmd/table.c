@@ -45,6 +45,8 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_setup,
 	&cmd_serve,
 	&cmd_info,
+	&cmd_notify_test,
+	&cmd_post,
 	&cmd_audit_list,
 	&cmd_audit_verify,
 	&cmd_stop,

@@ -16,6 +16,7 @@
 struct adopt;
 struct changes;
 struct clock;
+struct dead_man;
 struct doc;
 struct gather;
 struct incoming;
@@ -23,7 +24,9 @@ struct intent;
 struct log;
 struct loop;
 struct notify;
+struct notify_channel;
 struct offers;
+struct outbox;
 struct reader;
 struct redact;
 struct refs;
@@ -56,6 +59,9 @@ struct server_config {
 	char *deploy;	    /* private key file for the ops repo's remote; NULL = as git does */
 	char *agent;	    /* socket of an SSH agent; NULL = see ssh_agents.h */
 	struct strs notify; /* command to run when a finding changes state */
+	struct notify_channel *channels;
+	size_t channel_count;
+	char *dead_man; /* file with the URL to ping after each sweep; or NULL */
 };
 
 struct server_core {
@@ -98,6 +104,9 @@ struct server_core {
 	struct adopt *adopt;	 /* the last adoption shown to an operator, or NULL */
 	struct trust *trust;	 /* the last host key shown to an operator, or NULL */
 	struct socket_server *socket;
+	struct outbox *outbox;
+	struct dead_man *dead_man;
+	int64_t sweeps_stored; /* how many sweeps have ended with all their findings in the store */
 };
 
 /* Keep the server running: with at least one hold it neither exits by itself nor obeys `stop`. Used

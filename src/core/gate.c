@@ -47,6 +47,7 @@ static bool is_audited(enum request request)
 	case REQUEST_ADOPT:
 	case REQUEST_TRUST:
 	case REQUEST_ACCEPT:
+	case REQUEST_NOTIFY_TEST:
 	case REQUEST_FREEZE:
 	case REQUEST_STOP:
 		return true;

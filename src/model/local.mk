@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/model/as_root.c src/model/as_root.h \
 	src/model/cause.c src/model/cause.h \
+	src/model/channel.c src/model/channel.h \
 	src/model/check.c src/model/check.h \
 	src/model/finding.c src/model/finding.h \
 	src/model/forecast.c src/model/forecast.h \

@@ -14,6 +14,9 @@ static const char *const kinds[MESSAGE_KIND_COUNT] = {
 	[MESSAGE_IMPROVED] = "improved",
 	[MESSAGE_RESOLVED] = "resolved",
 	[MESSAGE_BRIEFING] = "briefing",
+	[MESSAGE_DIGEST] = "digest",
+	[MESSAGE_CHANNEL] = "channel",
+	[MESSAGE_TEST] = "test",
 };
 NAMES_DEFINE(message_kind, kinds)
 

@@ -20,6 +20,9 @@ enum message_kind {
 	MESSAGE_IMPROVED, /* better than reported, but not ok */
 	MESSAGE_RESOLVED,
 	MESSAGE_BRIEFING,
+	MESSAGE_DIGEST,	 /* sums up what could not be delivered */
+	MESSAGE_CHANNEL, /* another channel failed, or works again */
+	MESSAGE_TEST,
 	MESSAGE_KIND_COUNT
 };
 

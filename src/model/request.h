@@ -38,6 +38,7 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 	X(INCOMING, "incoming", ROLE_V | ROLE_A | ROLE_O,                                          \
 		"what the branch has that is not accepted")                                        \
 	X(ACCEPT, "accept", ROLE_O, "accept the branch's tip as it was shown")                     \
+	X(NOTIFY_TEST, "notify-test", ROLE_O, "send a test message to the channels")               \
 	X(INFO, "info", ROLE_V | ROLE_A | ROLE_O, "versions, paths, limits")                       \
 	X(STOP, "stop", ROLE_O, "end the server when nothing is applying")
 

@@ -48,6 +48,7 @@ void snapshot_free(struct snapshot *s)
 	free(s->server_error);
 	free(s->frozen);
 	free(s->remote_error);
+	free(s->channel_error);
 	for (size_t i = 0; i < s->host_count; i++)
 		host_clear(&s->hosts[i]);
 	free(s->hosts);

@@ -80,6 +80,7 @@ struct snapshot {
 	char *frozen;	     /* who stopped all applying, and why; or NULL */
 	int64_t unpushed_ms; /* since when the ops repo could not be pushed; 0: all is pushed */
 	char *remote_error;  /* why; or NULL */
+	char *channel_error; /* which channels cannot deliver, and why; or NULL */
 	struct snap_sweep sweep;
 	size_t silences[SILENCE_KIND_COUNT]; /* how many are in force */
 	struct snap_host *hosts;	     /* in the order of fleet.yml */

@@ -1,2 +1,8 @@
 libcore_a_SOURCES += \
-	src/notify/hook.c src/notify/hook.h
+	src/notify/dead_man.c src/notify/dead_man.h \
+	src/notify/delivery.c src/notify/delivery.h \
+	src/notify/document.c src/notify/document.h \
+	src/notify/hook.c src/notify/hook.h \
+	src/notify/outbox.c src/notify/outbox.h \
+	src/notify/payload.c src/notify/payload.h \
+	src/notify/secret_file.c src/notify/secret_file.h

@@ -12,7 +12,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/load.h"
 #include "codec/yaml.h"
+#include "model/channel.h"
 
 #define FILE_MAX ((size_t)256 << 10)
 
@@ -25,6 +27,10 @@ void config_finish(struct server_config *c)
 	free(c->agent);
 	free(c->deploy);
 	strs_finish(&c->notify);
+	for (size_t i = 0; i < c->channel_count; i++)
+		notify_channel_finish(&c->channels[i]);
+	free(c->channels);
+	free(c->dead_man);
 	*c = (struct server_config){0};
 }
 
@@ -113,10 +119,76 @@ static int read_notify(
 	return 0;
 }
 
+/* The error does not quote the value, which may be the secret itself. */
+static int read_secret(
+	char **out, const struct doc *map, const char *key, const char *name, struct err *e)
+{
+	if (!read_path(out, map, key, name, e))
+		return 0;
+	return doc_err(e, name, doc_get(map, key),
+		"%s is the absolute path of a file of mode 0600 that holds the URL", key);
+}
+
+static int read_mail(struct notify_channel *out, const struct doc *d, const struct load *l)
+{
+	struct load_text address = {.key = "from",
+		.max = 254,
+		.ok = mail_address_is_valid,
+		.want = "a plain mail address"};
+
+	if (load_text(l, d, out->name, &address, &out->from))
+		return -1;
+	address.key = "to";
+	return load_texts(l, d, out->name, &address, true, &out->to);
+}
+
+static int read_channel(struct notify_channel *out, const struct doc *d, const struct load *l)
+{
+	/* The first key of each list is required. */
+	static const char *const http[] = {"secret", "kind", NULL};
+	static const char *const mail[] = {"to", "from", "kind", NULL};
+	static const char *const program[] = {"run", "secret", "kind", NULL};
+	const char *const *keys;
+	int kind = 0;
+
+	if (!doc_get(d, "kind"))
+		return doc_err(l->e, l->name, d, "channel %s needs a kind, such as ntfy or mail",
+			out->name);
+	if (load_choice(l, d, out->name, "kind", channel_kinds, &kind))
+		return -1;
+	out->kind = (enum channel_kind)kind;
+	keys = kind == CHANNEL_MAIL ? mail : kind == CHANNEL_PROGRAM ? program : http;
+	if (doc_only_keys(d, l->name, out->name, keys, l->e) ||
+		read_secret(&out->secret, d, "secret", l->name, l->e) || read_mail(out, d, l) ||
+		(doc_get(d, "run") && load_argv(l, d, out->name, "run", &out->run)))
+		return -1;
+	if (keys == http ? !out->secret : !out->to.n && !out->run.n)
+		return doc_err(l->e, l->name, d, "channel %s needs `%s`", out->name, keys[0]);
+	return 0;
+}
+
+static int read_channels(
+	struct server_config *out, const struct doc *d, const char *name, struct err *e)
+{
+	const struct load l = {.name = name, .e = e};
+	size_t cap = 0;
+
+	if (doc_kind(d) != DOC_NULL && doc_kind(d) != DOC_MAP)
+		return doc_err(e, name, d, "channels is a map from names to channels");
+	for (size_t i = 0; i < doc_len(d); i++) {
+		struct notify_channel *c = ARR_ADD(out->channels, out->channel_count, cap);
+
+		c->name = xstrdup(doc_key(d, i));
+		if (load_key(&l, d, i, "a channel's name") || read_channel(c, doc_value(d, i), &l))
+			return -1;
+	}
+	return 0;
+}
+
 static int read_all(struct serve_file *out, const struct doc *d, const char *name, struct err *e)
 {
-	static const char *const known[] = {
-		"repo", "state", "socket", "roles", "keys", "known_hosts", "notify", NULL};
+	static const char *const known[] = {"repo", "state", "socket", "roles", "keys",
+		"known_hosts", "notify", "channels", "dead_man", NULL};
 
 	if (doc_kind(d) == DOC_NULL)
 		return 0;
@@ -125,6 +197,8 @@ static int read_all(struct serve_file *out, const struct doc *d, const char *nam
 		read_path(&out->state, d, "state", name, e) ||
 		read_path(&out->socket, d, "socket", name, e) ||
 		read_path(&out->known_hosts, d, "known_hosts", name, e) ||
+		read_secret(&out->config.dead_man, d, "dead_man", name, e) ||
+		read_channels(&out->config, doc_get(d, "channels"), name, e) ||
 		read_roles(&out->config, doc_get(d, "roles"), name, e) ||
 		read_keys(&out->config, doc_get(d, "keys"), name, e))
 		return -1;

@@ -27,6 +27,8 @@ struct serve_file {
  * keys: {look: /path, apply: /path, agent: /path/of/an/agent's/socket, deploy: /path}
  * known_hosts: /path
  * notify: [/usr/local/bin/tell, --estate]
+ * channels: {chat: {kind: discord, secret: /path}, mail: {kind: mail, to: [root]}}
+ * dead_man: /path
  *
  * Errors name line and column.
  */

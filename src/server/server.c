@@ -24,6 +24,8 @@
 #include "base/sock.h"
 #include "estate/intent.h"
 #include "notify/hook.h"
+#include "notify/dead_man.h"
+#include "notify/outbox.h"
 #include "port/local.h"
 #include "port/repo/repo.h"
 #include "port/ssh/ssh.h"
@@ -55,6 +57,7 @@ struct server {
 	struct server_core core;
 	struct log log;
 	struct loop_timer *linger;
+	int64_t idle_ms; /* mono: when the last client left */
 	bool listening;
 };
 
@@ -65,7 +68,8 @@ static void linger_over(void *arg)
 	struct server *s = arg;
 
 	s->linger = NULL;
-	if (s->core.holds)
+	if (s->core.holds || dead_man_is_busy(&s->core) ||
+		outbox_keeps_server(&s->core, clock_mono(s->core.clock) - s->idle_ms))
 		s->linger = loop_timer_add(s->core.loop, HOLD_RETRY_MS, linger_over, s);
 	else if (!socket_client_count(s->core.socket))
 		core_stop(&s->core);
@@ -77,6 +81,7 @@ static void on_idle(void *arg, bool idle)
 
 	loop_timer_del(s->linger);
 	s->linger = NULL;
+	s->idle_ms = clock_mono(s->core.clock);
 	if (idle && s->core.on_demand)
 		s->linger = loop_timer_add(s->core.loop, s->core.linger_ms, linger_over, s);
 	if (!idle && s->core.sweep)
@@ -295,7 +300,7 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 	if (make_paths(s, spec, e) || open_ports(s, e) || put_facts(core, e) ||
 		accepted_start(core, e))
 		return -1;
-	if (listen_on(s, e))
+	if (outbox_start(core, e) || listen_on(s, e))
 		return -1;
 	changes_start(core);
 	notify_start(core);
@@ -315,6 +320,8 @@ static void stop(struct server *s)
 	sweep_free(core->sweep);
 	notify_free(core->notify);
 	adopt_free(core->adopt);
+	outbox_stop(core);
+	dead_man_stop(core);
 	sign_forget(core);
 	remote_free(core);
 	ssh_agents_stop(core);
@@ -370,6 +377,7 @@ int server_run(const struct serve_spec *spec, struct err *e)
 	/* After each event, report what it changed in the store. */
 	while (loop_step(core->loop, wait_ms)) {
 		notify_news(core);
+		dead_man_news(core);
 		if (store_tend(core->store, &wait_ms, e))
 			log_line(&s.log, LOG_LEVEL_WARN, "%s", e->msg);
 		socket_news(core->socket, store_announced(core->store));

@@ -114,6 +114,14 @@ static const char tables_silence[] =
 static const char tables_looks[] =
 	"ALTER TABLE chk ADD COLUMN has_look INTEGER NOT NULL DEFAULT 0;";
 
+/* Messages that wait for delivery, and the channels whose last try failed (outbox.c). */
+static const char tables_outbox[] =
+	"CREATE TABLE outbox(pos INTEGER PRIMARY KEY, channel TEXT NOT NULL,"
+	" message TEXT NOT NULL);"
+	"CREATE INDEX outbox_channel ON outbox(channel, pos);"
+	"CREATE TABLE channel(name TEXT PRIMARY KEY, failures INTEGER NOT NULL,"
+	" error TEXT NOT NULL, refused TEXT, until_ms INTEGER NOT NULL);";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
 static const char *const migrations[] = {
 	tables_1,
@@ -122,6 +130,7 @@ static const char *const migrations[] = {
 	tables_4,
 	tables_silence,
 	tables_looks,
+	tables_outbox,
 };
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))

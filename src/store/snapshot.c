@@ -26,6 +26,7 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 		{.key = "server_error", .text = &s->server_error},
 		{.key = "frozen", .text = &s->frozen},
 		{.key = "remote_error", .text = &s->remote_error},
+		{.key = "channel_error", .text = &s->channel_error},
 		{.key = "incoming", .number = &s->incoming},
 		{.key = "edits", .number = &s->edits},
 		{.key = "incoming_rewritten", .flag = &s->incoming_rewritten},

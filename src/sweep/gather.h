@@ -41,6 +41,7 @@ struct gathered_check {
 struct gathered {
 	const struct host *host;
 	bool reachable;
+	bool lost;	  /* its findings could not be stored */
 	struct err error; /* set if it was unreachable or cut off */
 	struct gathered_check *checks;
 	size_t check_count;

@@ -52,6 +52,7 @@ struct sweep {
 	struct asks joined;		       /* answered by this run */
 	struct asks queue;		       /* for the next one */
 	int64_t pruned_ms;
+	bool lost; /* some findings of this run could not be stored */
 	bool owed; /* the intent changed: sweep once even if no client is connected */
 };
 
@@ -180,6 +181,7 @@ static void on_host(void *arg, struct gathered *g)
 
 	if (s->run_intent == s->core->intent)
 		due_again(s->due, g, now, every(s));
+	s->lost = s->lost || g->lost;
 	s->done++;
 	if (now - s->told_ms < PROGRESS_MS && s->done < s->total)
 		return;
@@ -242,6 +244,8 @@ static void on_done(void *arg)
 	s->ended_ms = clock_mono(s->core->clock);
 	if (store_sweep_end(s->core->store, &e))
 		log_store(s, &e);
+	else if (!s->lost)
+		s->core->sweeps_stored++;
 	incoming_refresh(s->core);
 	left = every(s) - (s->ended_ms - s->started_ms);
 	if (s->run_intent != s->core->intent || left < 0)
@@ -276,12 +280,15 @@ static void start(struct sweep *s, bool due)
 	}
 	s->total = n;
 	s->done = 0;
+	s->lost = false;
 	s->started_ms = s->told_ms = now;
 	s->run_intent = s->core->intent;
 	loop_timer_del(s->timer);
 	s->timer = NULL;
-	if (store_sweep_start(s->core->store, (int)n, &e))
+	if (store_sweep_start(s->core->store, (int)n, &e)) {
 		log_store(s, &e);
+		s->lost = true;
+	}
 	s->run = gather_start(&(struct gather_spec){.core = s->core,
 		.items = items,
 		.item_count = n,

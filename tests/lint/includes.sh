@@ -61,6 +61,7 @@ BEGIN {
 	home["git2.h"] = "^src/port/repo/"
 	home["sqlite3.h"] = "^src/port/db/"
 	home["libssh2.h"] = home["libssh2_sftp.h"] = "^src/port/ssh/"
+	home["curl.h"] = "^src/port/http"
 	home["jq.h"] = home["jv.h"] = "^src/judge/program"
 	home["jansson.h"] = "^src/codec/json"
 	home["yaml.h"] = "^src/codec/yaml"

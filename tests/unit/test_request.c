@@ -31,6 +31,7 @@ static const struct {
 	{"reject", false, false, true},
 	{"review", false, false, true},
 	{"keys", false, false, true},
+	{"notify-test", false, false, true},
 	{"stop", false, false, true},
 	{"sweep", false, true, true},
 	{"trust", false, false, true},

@@ -64,6 +64,15 @@ static void names_the_place_of_a_mistake(void **state)
 		{"roles: {agents: [[]]}\n", "serve.yml:1:18"},
 		{"keys: {look: id}\n", "serve.yml:1:14"},
 		{"notify: [tell]\n", "serve.yml:1:9"},
+		{"channels: [a]\n", "serve.yml:1:11"},
+		{"channels: {a: ntfy}\n", "needs a kind"},
+		{"channels: {a: {kind: pigeon}}\n", "serve.yml:1:22"},
+		{"channels: {a: {kind: ntfy}}\n", "needs `secret`"},
+		{"channels: {a: {kind: ntfy, secret: 'https://x/y'}}\n", "a file of mode 0600"},
+		{"channels: {a: {kind: mail, to: []}}\n", "serve.yml:1:"},
+		{"channels: {a: {kind: mail, to: [-oQ]}}\n", "serve.yml:1:33"},
+		{"channels: {a: {kind: program, secret: /s}}\n", "needs `run`"},
+		{"dead_man: https://x/y\n", "a file of mode 0600"},
 		{"roles: [\n", "serve.yml:"},
 	};
 
