@@ -80,6 +80,6 @@ END
 step="a look with sudo gets exact lines"
 sed -i 's/each: jobs/&, sudo: true/' checks/jobs/check.yml
 sed -i 's/transport: local/address: 127.0.0.1/' fleet.yml
-has "$("$opsdeck" sudoers a)" "NOPASSWD: /bin/cat $tmp/web.out"
+has "$("$opsdeck" sudoers --worktree a)" "NOPASSWD: /bin/cat $tmp/web.out"
 sed -i 's/{stem}/{steam}/' checks/jobs/check.yml
 refused 2 "{stem}" "$opsdeck" check-config .
