@@ -38,6 +38,8 @@ struct snapshot;
 	X(CHECK, "check", "NAME", "only this check")                                               \
 	X(PATH, "path", "FILE", "only this file of a watched folder")                              \
 	X(STATE_IS, "only", "STATE", "only findings in this state")                                \
+	X(CHANGES, "changes", NULL, "print only the changes of state since the last such call")    \
+	X(FAIL_ON, "fail-on", "STATE", "exit with 8 if a finding is this bad or worse")            \
 	X(LIMIT, "limit", "N", "show at most N entries")                                           \
 	X(ALL, "all", NULL, "all hosts; for proposals, finished ones too")                         \
 	X(SCRIPT_FORM, "script", NULL, "print a script that installs it")                          \
@@ -154,7 +156,7 @@ bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
 
-extern const struct cmd_row cmd_look;
+extern const struct cmd_row cmd_export_prometheus, cmd_look;
 extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_findings, cmd_diff,
 	cmd_metrics, cmd_check_run, cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table,
 	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,

@@ -21,6 +21,7 @@ libcore_a_SOURCES += \
 	src/cmd/enrol_login.c src/cmd/enrol_plan.c \
 	src/cmd/notify_test.c \
 	src/cmd/own_ssh.c src/cmd/own_ssh.h src/cmd/own_sudo.c src/cmd/own_sudo.h \
+	src/cmd/export.c \
 	src/cmd/findings.c \
 	src/cmd/incoming.c \
 	src/cmd/incoming.h \

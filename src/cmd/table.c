@@ -16,6 +16,7 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_diff,
 	&cmd_look,
 	&cmd_metrics,
+	&cmd_export_prometheus,
 	&cmd_log,
 	&cmd_check_run,
 
