@@ -74,12 +74,18 @@ static const struct shape *shape_of(int32_t cp)
 	return NULL;
 }
 
+static void add_colour(unsigned *to, struct colour c)
+{
+	if (c.rgb != COLOUR_DEFAULT)
+		*to = (unsigned)c.rgb;
+	else if (c.ansi != COLOUR_DEFAULT)
+		*to = (unsigned)colour_rgb(c.ansi);
+}
+
 static void add_style(struct ink *ink, const struct style *st)
 {
-	if (st->fg.rgb != COLOUR_DEFAULT)
-		ink->fg = (unsigned)st->fg.rgb;
-	if (st->bg.rgb != COLOUR_DEFAULT)
-		ink->bg = (unsigned)st->bg.rgb;
+	add_colour(&ink->fg, st->fg);
+	add_colour(&ink->bg, st->bg);
 	ink->attrs |= st->attrs;
 }
 
@@ -96,10 +102,15 @@ static struct ink ink_of(const struct picture *p, const struct cell *c)
 
 	add_style(&ink, &p->theme->styles[c->role]);
 	if (cell_is_lit(c))
-		add_style(&ink, &(struct style){.fg = p->theme->styles[AS_STRONG].fg,
-					.bg.rgb = COLOUR_DEFAULT});
-	if (c->background != AS_TEXT)
-		add_style(&ink, &p->theme->styles[c->background]);
+		add_colour(&ink.fg, p->theme->styles[AS_STRONG].fg);
+	if (c->background != AS_TEXT) {
+		const struct style *ground = &p->theme->styles[c->background];
+
+		ink.attrs &= ~(unsigned)ATTR_DIM;
+		if (ground->attrs & ATTR_REVERSE)
+			ink.fg = p->plain.fg;
+		add_style(&ink, ground);
+	}
 	if (ink.attrs & ATTR_REVERSE)
 		return (struct ink){.fg = ink.bg, .bg = ink.fg, .attrs = ink.attrs};
 	return ink;

@@ -93,13 +93,12 @@ static void size(struct terminal *t, int *w, int *h)
 
 static int colour_of(const struct real *r, const struct colour *c)
 {
-	if (r->colours == 0 || c->rgb == COLOUR_DEFAULT)
-		return r->colours && c->ansi >= 0 && r->colours <= 16 ? c->ansi % r->colours : -1;
-	if (r->colours > 256)
-		return c->rgb;
-	if (r->colours == 256)
-		return colour_256(c->rgb);
-	return c->ansi < 0 ? -1 : c->ansi % r->colours;
+	/* With direct colours, only the numbers below 8 stand for the palette. */
+	int palette = r->colours == 16 || r->colours == 256 ? 16 : 8;
+
+	if (c->rgb != COLOUR_DEFAULT && r->colours >= 256)
+		return r->colours > 256 ? c->rgb : colour_256(c->rgb);
+	return c->ansi < 0 ? -1 : c->ansi % palette;
 }
 
 static attr_t attrs_of(const struct real *r, const struct style *st)
@@ -140,9 +139,9 @@ static void cell_look(const struct real *r, const struct cell *c, struct look *o
 	out->bg = r->bg[c->role];
 	out->attrs = attrs_of(r, st);
 	if (c->background != AS_TEXT) {
-		out->attrs |= attrs_of(r, ground);
+		out->attrs = (out->attrs & ~A_DIM) | attrs_of(r, ground);
 		out->bg = r->bg[c->background];
-		if (r->fg[c->background] >= 0)
+		if (r->fg[c->background] >= 0 || (ground->attrs & ATTR_REVERSE))
 			fg = r->fg[c->background];
 	}
 	out->pair = r->colours && (fg >= 0 || out->bg >= 0) ? alloc_pair(fg, out->bg) : 0;

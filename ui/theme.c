@@ -38,7 +38,6 @@ void theme_plain(struct theme *t)
 		t->styles[i] = (struct style){.fg = none, .bg = none, .attrs = plain_attrs[i]};
 }
 
-/* How xterm shows the 16 colours; used only to find the nearest one. */
 static const int32_t ansi_rgb[16] = {0x000000, 0xcd0000, 0x00cd00, 0xcdcd00, 0x0000ee, 0xcd00cd,
 	0x00cdcd, 0xe5e5e5, 0x7f7f7f, 0xff0000, 0x00ff00, 0xffff00, 0x5c5cff, 0xff00ff, 0x00ffff,
 	0xffffff};
@@ -51,12 +50,24 @@ static long distance(int32_t a, int32_t b)
 	return 3 * r * r + 4 * g * g + 2 * u * u; /* the eye is most sensitive to green */
 }
 
-static int nearest_ansi(int32_t rgb)
+int32_t colour_rgb(int index)
 {
-	int best = 0;
+	static const int levels[6] = {0, 95, 135, 175, 215, 255};
+	int c = index - 16;
 
-	for (int i = 1; i < 16; i++) {
-		if (distance(rgb, ansi_rgb[i]) < distance(rgb, ansi_rgb[best]))
+	if (index < 16)
+		return ansi_rgb[index];
+	if (index < 232)
+		return levels[c / 36] << 16 | levels[c / 6 % 6] << 8 | levels[c % 6];
+	return (8 + 10 * (index - 232)) * 0x010101;
+}
+
+static int nearest(int32_t rgb, int first, int last)
+{
+	int best = first;
+
+	for (int i = first + 1; i <= last; i++) {
+		if (distance(rgb, colour_rgb(i)) < distance(rgb, colour_rgb(best)))
 			best = i;
 	}
 	return best;
@@ -64,22 +75,7 @@ static int nearest_ansi(int32_t rgb)
 
 int colour_256(int32_t rgb)
 {
-	static const int levels[6] = {0, 95, 135, 175, 215, 255};
-	int best = 16;
-	long best_distance = -1;
-
-	for (int i = 16; i < 256; i++) {
-		int c = i - 16;
-		int32_t is = i < 232 ? levels[c / 36] << 16 | levels[c / 6 % 6] << 8 | levels[c % 6]
-				     : (8 + 10 * (i - 232)) * 0x010101;
-		long d = distance(rgb, is);
-
-		if (best_distance < 0 || d < best_distance) {
-			best = i;
-			best_distance = d;
-		}
-	}
-	return best;
+	return nearest(rgb, 16, 255);
 }
 
 static int read_ansi(int *out, const struct doc *d, const char *name, struct err *e)
@@ -117,7 +113,7 @@ static int read_colour(struct colour *c, const struct doc *d, const char *name, 
 	rgb = strtol(s + 1, &end, 16);
 	if (*end || strchr(s, '-') || strchr(s, '+') || strchr(s, 'x'))
 		return doc_err(e, name, d, "not a colour; write \"#rrggbb\" or \"default\"");
-	*c = (struct colour){.rgb = (int32_t)rgb, .ansi = nearest_ansi((int32_t)rgb)};
+	*c = (struct colour){.rgb = (int32_t)rgb, .ansi = nearest((int32_t)rgb, 0, 15)};
 	return 0;
 }
 

@@ -22,7 +22,7 @@ enum {
 
 struct colour {
 	int32_t rgb; /* 0xRRGGBB, or COLOUR_DEFAULT */
-	int ansi;    /* 0-15 for terminals of 8 or 16 colours, or COLOUR_DEFAULT */
+	int ansi;    /* 0-15, or COLOUR_DEFAULT: used without rgb, and with at most 16 colours */
 };
 
 struct style {
@@ -40,6 +40,8 @@ void theme_plain(struct theme *t);
 int theme_read(
 	struct theme *t, const char *text, size_t n, const char *name, struct err *e) WARN_UNUSED;
 
+/* How xterm shows a colour of its palette, 0 to 255, as 0xRRGGBB. */
+int32_t colour_rgb(int index);
 /* The nearest of xterm's 256 colours, but none of the first 16, which users change. */
 int colour_256(int32_t rgb);
 
