@@ -46,6 +46,7 @@ libui_a_SOURCES = \
 	ui/rows_sources.c \
 	ui/rows_store.c \
 	ui/script.c ui/script.h \
+	ui/settings.c ui/settings.h \
 	ui/spec.h \
 	ui/term.h \
 	ui/term_memory.c \

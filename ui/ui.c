@@ -5,116 +5,10 @@
 #include <signal.h>
 #include <stdlib.h>
 
-#include "base/buf.h"
-#include "base/file.h"
-#include "base/mem.h"
-#include "base/strs.h"
-#include "codec/doc.h"
-#include "codec/yaml.h"
-#include "estate/intent.h"
 #include "ui/app.h"
 #include "ui/key.h"
 #include "ui/script.h"
-
-#define SETTINGS_MAX ((size_t)256 << 10)
-
-/* The path of a file in the user's configuration folder (XDG Base Directory Specification), or NULL
- * without a home. */
-static char *config_path(const char *name)
-{
-	const char *xdg = getenv("XDG_CONFIG_HOME"), *home = getenv("HOME");
-
-	if (!str_empty(xdg) && xdg[0] == '/')
-		return xasprintf("%s/opsdeck/%s", xdg, name);
-	return str_empty(home) ? NULL : xasprintf("%s/.config/opsdeck/%s", home, name);
-}
-
-/* Read a settings file; if it does not exist, the text is empty. */
-static int read_optional(struct buf *text, const char *path, struct err *e)
-{
-	return path && file_exists(path) ? file_read(text, path, SETTINGS_MAX, e) : 0;
-}
-
-static int load_keys(struct keymap *m, struct err *e)
-{
-	char *path = config_path("keys.yml");
-	struct buf text = {0};
-	int rc = read_optional(&text, path, e);
-
-	if (rc == 0 && text.len)
-		rc = keymap_read(m, buf_str(&text), text.len, path, e);
-	buf_finish(&text);
-	free(path);
-	return rc;
-}
-
-/* Set *name to the theme that config.yml names (heap), or NULL. */
-static int read_theme_name(char **name, struct err *e)
-{
-	static const char *const keys[] = {"theme", NULL};
-	char *path = config_path("config.yml");
-	struct buf text = {0};
-	struct doc *d = NULL;
-	int rc = read_optional(&text, path, e);
-
-	*name = NULL;
-	if (rc == 0 && text.len)
-		rc = yaml_read(&d, buf_str(&text), text.len, path, e);
-	if (rc == 0 && d && doc_kind(d) != DOC_NULL)
-		rc = doc_only_keys(d, path, "the configuration", keys, e);
-	if (rc == 0)
-		*name = xstrdup(doc_get_str(d, "theme", NULL));
-	doc_free(d);
-	buf_finish(&text);
-	free(path);
-	return rc;
-}
-
-/* Load a theme from the user's folder, or the one that ships with opsdeck. */
-static int load_theme(struct theme *t, const char *name, struct err *e)
-{
-	struct buf text = {0};
-	char *file, *path;
-	int rc;
-
-	if (!name_is_valid(name))
-		return err_set(e, ERR_INPUT, "\"%s\" is not a valid theme name", name);
-	file = xasprintf("themes/%s.yml", name);
-	path = config_path(file);
-	if (!path || !file_exists(path)) {
-		free(path);
-		path = path_join(intent_datadir(), file);
-	}
-	rc = file_read(&text, path, SETTINGS_MAX, e);
-	if (rc == 0)
-		rc = theme_read(t, buf_str(&text), text.len, path, e);
-	buf_finish(&text);
-	free(file);
-	free(path);
-	return rc;
-}
-
-/* Load the user's theme and keys. A broken file leaves the defaults and shows an error. */
-static void load_settings(struct app *a)
-{
-	struct strs conflicts = {0};
-	char *theme = str_empty(a->spec->theme) ? NULL : xstrdup(a->spec->theme);
-	struct err e;
-
-	if ((!theme && read_theme_name(&theme, &e) < 0) ||
-		load_theme(&a->theme, str_empty(theme) ? "dark" : theme, &e) < 0)
-		app_error(a, "theme: %s", e.msg);
-	free(theme);
-	a->term->ops->theme(a->term, &a->theme);
-	if (a->spec->script) /* scripts rely on the default keys */
-		return;
-	if (load_keys(&a->keymap, &e) < 0)
-		app_error(a, "keys: %s", e.msg);
-	keymap_conflicts(&a->keymap, &conflicts);
-	if (conflicts.n)
-		app_error(a, "%s", conflicts.v[0]);
-	strs_finish(&conflicts);
-}
+#include "ui/settings.h"
 
 static void on_signal(void *arg, int signo)
 {
@@ -166,6 +60,7 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 	struct terminal *term = NULL;
 	struct loop *loop;
 	struct app *a;
+	struct settings *settings;
 	int rc = 0;
 
 	if (spec->script)
@@ -175,7 +70,7 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 	loop = loop_new(clock_system());
 	a = app_new(spec, term, loop);
 	app_open_store(a);
-	load_settings(a);
+	settings = settings_new(a);
 	app_open(a, &page_home, NULL);
 	if (spec->script) {
 		app_join_server(a);
@@ -183,6 +78,7 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 	} else {
 		run_interactive(a);
 	}
+	settings_free(settings);
 	app_disconnect(a);
 	app_free(a);
 	loop_free(loop);

@@ -63,6 +63,7 @@ UNIT_TESTS = \
 	tests/unit/test_scan_plan \
 	tests/unit/test_secret \
 	tests/unit/test_serve_file \
+	tests/unit/test_settings \
 	tests/unit/test_setup \
 	tests/unit/test_socket \
 	tests/unit/test_ssh \

@@ -1,0 +1,254 @@
+#include "config.h"
+
+#include "ui/settings.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/inotify.h>
+#include <unistd.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "codec/yaml.h"
+#include "estate/intent.h"
+#include "ui/app.h"
+
+#define SETTINGS_MAX ((size_t)256 << 10)
+#define SETTLE_MS 100 /* an editor saves a file in several steps */
+
+/* The path of a file in the user's configuration folder (XDG Base Directory Specification), or NULL
+ * without a home. */
+static char *config_path(const char *name)
+{
+	const char *xdg = getenv("XDG_CONFIG_HOME"), *home = getenv("HOME");
+
+	if (!str_empty(xdg) && xdg[0] == '/')
+		return xasprintf("%s/opsdeck/%s", xdg, name);
+	return str_empty(home) ? NULL : xasprintf("%s/.config/opsdeck/%s", home, name);
+}
+
+/* Watch the folder of a file, or the nearest one above it that exists. */
+static void watch_folder_of(int watch, const char *path)
+{
+	const uint32_t names = IN_CREATE | IN_DELETE | IN_MOVE | IN_MOVE_SELF | IN_ONLYDIR;
+	char *folder = path_dir(path);
+
+	if (inotify_add_watch(watch, folder, names) < 0 && !str_eq(folder, path)) {
+		watch_folder_of(watch, folder);
+		inotify_add_watch(watch, folder, names); /* it may have been created meanwhile */
+	}
+	free(folder);
+}
+
+/* Call this before reading the file, so that no change is missed. It may be missing, or a link into
+ * a repository of dotfiles. */
+static void watch_file(int watch, const char *path)
+{
+	char *target;
+
+	if (watch < 0 || !path)
+		return;
+	watch_folder_of(watch, path);
+	target = realpath(path, NULL);
+	if (target)
+		watch_folder_of(watch, target);
+	free(target);
+	inotify_add_watch(watch, path, IN_CLOSE_WRITE | IN_ATTRIB);
+}
+
+/* Read a settings file; if it does not exist, the text is empty. */
+static int read_optional(struct buf *text, const char *path, int watch, struct err *e)
+{
+	watch_file(watch, path);
+	return path && file_exists(path) ? file_read(text, path, SETTINGS_MAX, e) : 0;
+}
+
+static int load_keys(struct keymap *m, int watch, struct err *e)
+{
+	char *path = config_path("keys.yml");
+	struct buf text = {0};
+	struct keymap keys;
+	int rc = read_optional(&text, path, watch, e);
+
+	keymap_defaults(&keys);
+	if (rc == 0 && text.len)
+		rc = keymap_read(&keys, buf_str(&text), text.len, path, e);
+	if (rc == 0)
+		memcpy(m, &keys, sizeof keys);
+	buf_finish(&text);
+	free(path);
+	return rc;
+}
+
+/* Load a theme from the user's folder, or the one that ships with opsdeck. */
+static int load_theme(struct theme *t, const char *name, int watch, struct err *e)
+{
+	struct buf text = {0};
+	char *file, *path;
+	int rc;
+
+	if (!name_is_valid(name))
+		return err_set(e, ERR_INPUT, "\"%s\" is not a valid theme name", name);
+	file = xasprintf("themes/%s.yml", name);
+	path = config_path(file);
+	watch_file(watch, path);
+	if (!path || !file_exists(path)) {
+		free(path);
+		path = path_join(intent_datadir(), file);
+	}
+	rc = file_read(&text, path, SETTINGS_MAX, e);
+	if (rc == 0)
+		rc = theme_read(t, buf_str(&text), text.len, path, e);
+	else if (e->code == ERR_MISSING)
+		err_set(e, ERR_MISSING, "there is no theme \"%s\"; see THEMES in man opsdeck",
+			name);
+	buf_finish(&text);
+	free(file);
+	free(path);
+	return rc;
+}
+
+/* Load the theme that config.yml names; if it names none, the theme `otherwise`, unless NULL. */
+static int load_config(struct theme *t, const char *otherwise, int watch, struct err *e)
+{
+	static const char *const keys[] = {"theme", NULL};
+	char *path = config_path("config.yml");
+	struct buf text = {0};
+	struct doc *d = NULL;
+	const struct doc *theme;
+	int rc = read_optional(&text, path, watch, e);
+
+	if (rc == 0 && text.len)
+		rc = yaml_read(&d, buf_str(&text), text.len, path, e);
+	if (rc == 0 && d && doc_kind(d) != DOC_NULL)
+		rc = doc_only_keys(d, path, "the configuration", keys, e);
+	theme = doc_get(d, "theme");
+	if (rc == 0 && theme && !doc_str(theme))
+		rc = doc_err(e, path, theme, "theme must be a name, such as dark or light");
+	if (rc == 0 && (theme || otherwise))
+		rc = load_theme(t, theme ? doc_str(theme) : otherwise, watch, e);
+	doc_free(d);
+	buf_finish(&text);
+	free(path);
+	return rc;
+}
+
+void settings_check(struct strs *problems)
+{
+	struct keymap keys;
+	struct theme theme;
+	struct err e;
+
+	if (load_config(&theme, NULL, -1, &e) < 0)
+		strs_add(problems, e.msg);
+	if (load_keys(&keys, -1, &e) < 0)
+		strs_add(problems, e.msg);
+	else
+		keymap_conflicts(&keys, problems);
+}
+
+/* ---- in a running cockpit ---- */
+
+struct settings {
+	struct app *app;
+	int watch; /* inotify, or -1 */
+	struct loop_io *io;
+	struct loop_timer *timer;
+	char *problems; /* of the last reading; "" if none */
+};
+
+/* The footer has one line: leave out the folder, so that there is room for the mistake. */
+static void add_problem(struct strs *problems, const char *what, const struct err *e)
+{
+	char *folder = config_path("");
+	size_t skip = folder && str_starts(e->msg, folder) ? strlen(folder) : 0;
+
+	strs_addf(problems, "%s not changed: %s", what, e->msg + skip);
+	free(folder);
+}
+
+/* Read all files into the app. Return their problems in one line; the caller frees it. */
+static char *load(struct app *a, int watch)
+{
+	const char *name = a->spec->theme;
+	struct strs problems = {0};
+	struct err e;
+	char *line;
+
+	if (str_empty(name) ? load_config(&a->theme, "dark", watch, &e)
+			    : load_theme(&a->theme, name, watch, &e))
+		add_problem(&problems, "theme", &e);
+	if (!a->spec->script && load_keys(&a->keymap, watch, &e) < 0)
+		add_problem(&problems, "keys", &e);
+	keymap_conflicts(&a->keymap, &problems);
+	line = strs_join(&problems, "; ");
+	strs_finish(&problems);
+	return line;
+}
+
+static void apply(struct settings *s)
+{
+	struct app *a = s->app;
+
+	a->term->ops->theme(a->term, &a->theme);
+	canvas_resize(&a->shown, 1, 1); /* cells hold roles, so none would differ */
+	if (*s->problems)
+		app_error(a, "%s", s->problems);
+	app_refresh(a);
+}
+
+static void reload(void *arg)
+{
+	struct settings *s = arg;
+	struct app *a = s->app;
+	struct theme theme = a->theme;
+	struct keymap keys;
+	char *problems = s->problems;
+
+	s->timer = NULL;
+	memcpy(&keys, &a->keymap, sizeof keys);
+	s->problems = load(a, s->watch);
+	if (memcmp(&theme, &a->theme, sizeof theme) || memcmp(&keys, &a->keymap, sizeof keys) ||
+		!str_eq(problems, s->problems)) {
+		app_info(a, "the new settings are in use");
+		apply(s);
+	}
+	free(problems);
+}
+
+static void on_change(void *arg, int fd, short revents)
+{
+	struct settings *s = arg;
+	char events[4096];
+
+	(void)revents;
+	while (read(fd, events, sizeof events) > 0)
+		;
+	if (!s->timer)
+		s->timer = loop_timer_add(s->app->loop, SETTLE_MS, reload, s);
+}
+
+struct settings *settings_new(struct app *a)
+{
+	struct settings *s = xcalloc(1, sizeof *s);
+
+	s->app = a;
+	s->watch = a->spec->script ? -1 : inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+	if (s->watch >= 0)
+		s->io = loop_io_add(a->loop, s->watch, POLLIN, on_change, s);
+	s->problems = load(a, s->watch);
+	apply(s);
+	return s;
+}
+
+void settings_free(struct settings *s)
+{
+	loop_timer_del(s->timer);
+	loop_io_del(s->io);
+	if (s->watch >= 0)
+		close(s->watch);
+	free(s->problems);
+	free(s);
+}

@@ -1,0 +1,21 @@
+/*
+ * The user's config.yml, keys.yml and theme. They are read at the start and whenever one of them
+ * changes, and are never written.
+ */
+#ifndef OPSDECK_UI_SETTINGS_H
+#define OPSDECK_UI_SETTINGS_H
+
+struct app;
+struct settings;
+struct strs;
+
+/* Set the app's theme and keys, and keep them up to date. A file with a mistake changes nothing,
+ * and the app shows the mistake. A script has the default keys and is not updated. Free the result
+ * before the app. */
+struct settings *settings_new(struct app *a);
+void settings_free(struct settings *s);
+
+/* Append a line for each file with a mistake, and for each conflict between keys. */
+void settings_check(struct strs *problems);
+
+#endif
