@@ -89,21 +89,14 @@ static void read_host(
 	}
 }
 
-int change_facts_read(
+static int read_hosts(
 	struct change_facts *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
 	int64_t now = clock_wall(core->clock);
 	struct snapshot *snap;
 
-	*out = (struct change_facts){0};
-	if (!core->intent->policy || !core->intent->policy->limit_count)
-		return 0;
-	if (reader_applied(
-		    core->reader, now - LOOK_BACK_MS, &out->applied, &out->applied_count, e) ||
-		reader_snapshot(core->reader, &snap, e)) {
-		change_facts_finish(out);
+	if (reader_snapshot(core->reader, &snap, e))
 		return -1;
-	}
 	out->hosts = xcalloc(p->hosts.n + 1, sizeof *out->hosts);
 	out->host_count = p->hosts.n;
 	for (size_t i = 0; i < p->hosts.n; i++) {
@@ -111,6 +104,36 @@ int change_facts_read(
 		out->hosts[i].backup_age_ms = backup_age(core->intent, snap, p->hosts.v[i], now);
 	}
 	snapshot_free(snap);
+	return 0;
+}
+
+int change_facts_read(
+	struct change_facts *out, struct server_core *core, const struct proposal *p, struct err *e)
+{
+	int64_t now = clock_wall(core->clock);
+
+	*out = (struct change_facts){0};
+	if (!core->intent->policy || !core->intent->policy->limit_count)
+		return 0;
+	if (reader_applied(
+		    core->reader, now - LOOK_BACK_MS, &out->applied, &out->applied_count, e) ||
+		read_hosts(out, core, p, e)) {
+		change_facts_finish(out);
+		return -1;
+	}
+	return 0;
+}
+
+int change_radius(
+	struct strs *out, struct server_core *core, const struct proposal *p, struct err *e)
+{
+	struct change_facts facts = {0};
+
+	if (read_hosts(&facts, core, p, e))
+		return -1;
+	decide_radius(out, &(struct decide_input){
+				   .p = p, .hosts = facts.hosts, .host_count = facts.host_count});
+	change_facts_finish(&facts);
 	return 0;
 }
 

@@ -176,6 +176,9 @@ struct change_facts {
 int change_facts_read(struct change_facts *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 void change_facts_finish(struct change_facts *f);
+/* Call decide_radius with these facts, even if the policy has no limits. */
+int change_radius(struct strs *out, struct server_core *core, const struct proposal *p,
+	struct err *e) WARN_UNUSED;
 
 /* If the policy has keep_quorum and `wave` changes a member of a cluster, count its votes again.
  * `fn` is called once, perhaps at once, with the refusal or NULL. Borrows `c` and `wave` until

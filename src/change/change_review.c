@@ -130,39 +130,6 @@ int change_verdict(
 
 /* ---- the view ---- */
 
-/* What else the change may affect: services it restarts, and the quorum and backup findings of its
- * hosts. */
-static int add_radius(
-	struct strs *out, struct server_core *core, const struct proposal *p, struct err *e)
-{
-	struct snapshot *snap;
-
-	for (size_t i = 0; i < p->step_count; i++)
-		if (p->steps[i].kind == STEP_SERVICE)
-			strs_addf(out, "%ss %s on %s", p->steps[i].argv.v[1], p->steps[i].argv.v[0],
-				p->steps[i].host);
-		else if (p->steps[i].kind == STEP_PACKAGE)
-			strs_addf(out, "upgrades %s on %s, which may restart services",
-				p->steps[i].argv.v[0], p->steps[i].host);
-	if (!out->n)
-		strs_add(out, "no service restarts");
-	if (reader_snapshot(core->reader, &snap, e))
-		return -1;
-	for (size_t i = 0; i < snap->finding_count; i++) {
-		const struct finding *f = &snap->findings[i];
-		const struct snap_check *c = snapshot_check(snap, f->check);
-
-		if (!c || f->condition == CONDITION_NOT_LOOKED || !strs_has(&p->hosts, f->host))
-			continue;
-		if (c->pane == PANE_QUORUM)
-			strs_addf(out, "quorum (%s): %s", f->host, f->summary);
-		else if (c->pane == PANE_BACKUPS)
-			strs_addf(out, "backup of %s: %s", f->host, f->summary);
-	}
-	snapshot_free(snap);
-	return 0;
-}
-
 /* For each step, what the ops repo has at the path it writes; "" if nothing. */
 static int read_references(
 	struct strs *out, struct server_core *core, const struct proposal *p, struct err *e)
@@ -220,7 +187,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 
 	if (change_verdict(&verdict, core, c, e) == 0 &&
 		read_references(&references, core, &c->p, e) == 0 &&
-		add_radius(&radius, core, &c->p, e) == 0 &&
+		change_radius(&radius, core, &c->p, e) == 0 &&
 		binding_make(&binding, core, c, targets, e) == 0) {
 		decide_view(&view, &(struct decide_view){.p = &c->p,
 					   .redact = &redact,

@@ -59,6 +59,10 @@ void decide_verdict(struct verdict *out, const struct decide_input *in);
 /* Why a keep_quorum limit refuses the plan, or NULL. Heap. */
 char *decide_quorum(const struct decide_input *in);
 
+/* Append the blast radius, one line each for services, quorum and backups, from the facts that the
+ * limits use. Needs only `p` and `hosts`. */
+void decide_radius(struct strs *out, const struct decide_input *in);
+
 /* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */
 int decide_confirm(const struct verdict *v, const char *typed, struct err *e) WARN_UNUSED;
 

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "change/decide_int.h"
 #include "change/waves.h"
+#include "estate/proposal.h"
 #include "model/hours.h"
 
 /* The hosts of all steps that the limit is about. False if there is no such step. */
@@ -184,4 +185,99 @@ char *decide_quorum(const struct decide_input *in)
 		strs_finish(&hosts);
 	}
 	return why;
+}
+
+/* ---- the blast radius ---- */
+
+static void add_services(struct strs *out, const struct proposal *p)
+{
+	struct strs effects = {0};
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+		char *effect = NULL;
+
+		if (s->kind == STEP_SERVICE)
+			effect = xasprintf("%ss %s", s->argv.v[1], s->argv.v[0]);
+		else if (s->kind == STEP_PACKAGE)
+			effect = xasprintf("upgrading %s may restart services", s->argv.v[0]);
+		else if (s->kind == STEP_COMMAND)
+			effect = xstrdup("commands may affect services");
+		if (effect && !strs_has(&effects, effect))
+			strs_add(&effects, effect);
+		free(effect);
+	}
+	strs_take(out, effects.n ? strs_join(&effects, ", ") : xstrdup("no service restarts"));
+	strs_finish(&effects);
+}
+
+/* The smallest margin at any time of the change; nothing if no host is in a cluster. */
+static void add_margin(struct strs *out, const struct decide_input *in, const struct strs *hosts)
+{
+	const struct decide_host *worst = NULL;
+	bool together = waves_keep_order(in->p);
+	const char *who;
+	int margin = 0;
+
+	for (size_t i = 0; i < hosts->n; i++) {
+		const struct decide_host *h = facts_of(in, hosts->v[i]);
+		int left;
+
+		if (!h || !h->in_cluster)
+			continue;
+		if (h->spare < 0) {
+			strs_addf(out, "quorum margin of %s unknown", h->host);
+			return;
+		}
+		left = h->spare - (together ? votes_of(in, hosts) : h->votes);
+		if (!worst || left < margin) {
+			worst = h;
+			margin = left;
+		}
+	}
+	if (!worst)
+		return;
+	who = together && hosts->n > 1 ? "these hosts" : worst->host;
+	if (margin < 0)
+		strs_addf(out, "quorum margin %d (LOST without %s)", worst->spare, who);
+	else
+		strs_addf(out, "quorum margin %d (%d without %s)", worst->spare, margin, who);
+}
+
+/* The worst of the hosts. Whole hours, because two approvers must see the same text. */
+static void add_backup(struct strs *out, const struct decide_input *in, const struct strs *hosts)
+{
+	const struct decide_host *worst = NULL;
+	const char *lacking = NULL;
+	size_t unknown = 0;
+
+	for (size_t i = 0; i < hosts->n; i++) {
+		const struct decide_host *h = facts_of(in, hosts->v[i]);
+
+		if (!h || h->backup_age_ms < 0) {
+			if (!unknown++)
+				lacking = hosts->v[i];
+		} else if (!worst || h->backup_age_ms > worst->backup_age_ms) {
+			worst = h;
+		}
+	}
+	if (unknown > 1)
+		strs_addf(out, "no backup known of %s and %zu more", lacking, unknown - 1);
+	else if (unknown)
+		strs_addf(out, "no backup known of %s", lacking);
+	else if (worst)
+		strs_addf(out, "newest backup%s under %lldh old",
+			hosts->n > 1 ? " of each host" : "",
+			(long long)(worst->backup_age_ms / 3600000 + 1));
+}
+
+void decide_radius(struct strs *out, const struct decide_input *in)
+{
+	struct strs hosts = {0};
+
+	proposal_changed_hosts(&hosts, in->p);
+	add_services(out, in->p);
+	add_margin(out, in, &hosts);
+	add_backup(out, in, &hosts);
+	strs_finish(&hosts);
 }

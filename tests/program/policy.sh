@@ -89,6 +89,7 @@ has "$("$opsdeck" policy explain "$id")" "limit 2: saved: refuses, the checks do
 echo 60 >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
 has "$("$opsdeck" policy explain "$id")" "limit 2: saved: holds"
+has "$("$opsdeck" review "$id")" "newest backup under 1h old"
 
 step="a freeze stops approvals, and everybody sees it"
 review "$first"

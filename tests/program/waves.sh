@@ -136,12 +136,14 @@ has "$(git log -1)" "Verified: no: rejected"
 
 step="keep_quorum counts all members of a single wave"
 "$opsdeck" sweep >/dev/null
-has "$(waves_of <<END
+view=$(waves_of <<END
 title: back and forth
 rationale: the test wants it
 steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/id], host: n1}]
 END
-)" "cannot spare all of these hosts at once"
+)
+has "$view" "cannot spare all of these hosts at once"
+has "$view" "quorum margin 1 (LOST without these hosts)"
 
 step="keep_quorum counts again before each member"
 touch "$tmp/n1/well" "$tmp/n2/well"
