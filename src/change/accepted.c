@@ -317,6 +317,18 @@ void accepted_incoming(struct server_core *core, struct req *r)
 	req_answer(r, result);
 }
 
+void accepted_patch(struct server_core *core, struct req *r)
+{
+	struct doc *page;
+	struct err e;
+	const char *commit = req_str(r, "commit", &e);
+
+	if (!commit || incoming_patch(&page, core, commit, &e))
+		req_fail(r, &e);
+	else
+		req_answer(r, page);
+}
+
 /* ---- startup ---- */
 
 /* Find the accepted commit for a new store. If the repo remembers one, the old store was lost or

@@ -21,6 +21,6 @@ int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
 int accepted_advance(
 	struct server_core *core, struct req *r, const char *commit, struct err *e) WARN_UNUSED;
 
-req_handler accepted_incoming, accepted_accept;
+req_handler accepted_incoming, accepted_patch, accepted_accept;
 
 #endif

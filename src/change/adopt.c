@@ -13,6 +13,7 @@
 #include "change/accepted.h"
 #include "change/record.h"
 #include "change/record_sign.h"
+#include "change/ticked.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/pages.h"
@@ -471,6 +472,8 @@ static int commit(struct server_core *core, const struct adopt *a, struct req *r
 		.rationale = rationale,
 		.author = named ? &author : NULL,
 		.approved_by = r->user,
+		.runbook = doc_get_str(r->args, "runbook", NULL),
+		.ticked = doc_get(r->args, "ticked"),
 		.hosts = &a->hosts,
 		.audit = head,
 		.at_ms = clock_wall(core->clock),
@@ -485,7 +488,9 @@ static int commit(struct server_core *core, const struct adopt *a, struct req *r
 			.bytes = a->files[i].data,
 			.len = a->files[i].len,
 			.remove = !a->files[i].data};
-	rc = record_preflight(core->repo, &spec, e);
+	rc = ticked_check(core, spec.runbook, spec.ticked, e);
+	if (!rc)
+		rc = record_preflight(core->repo, &spec, e);
 	if (!rc)
 		rc = record_signed(core, r, &spec, out, offer, e);
 	repo_person_finish(&author);

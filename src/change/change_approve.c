@@ -12,6 +12,7 @@
 #include "change/change.h"
 #include "change/change_int.h"
 #include "change/personal.h"
+#include "change/ticked.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/roles.h"
@@ -58,6 +59,8 @@ static int check_approval(struct server_core *core, const struct approval *a,
 	if (!c->row.shown || !str_eq(a->shown, c->row.shown))
 		return err_set(e, ERR_CONFLICT,
 			"%s was reviewed again since this was shown: review it again", p->id);
+	if (ticked_check(core, c->p.runbook, doc_get(r->args, "ticked"), e))
+		return -1;
 	/* An accepted fleet.yml may have taken the path or service away since the review. */
 	if (accepted_is_tip(core, e) ||
 		proposal_check(&c->p, core->intent->fleet, core->intent->catalogue, e) ||
@@ -126,6 +129,8 @@ static struct doc *decision_doc(
 	free(who);
 	if (doc_get(r->args, "git"))
 		doc_set(d, "git", doc_copy(doc_get(r->args, "git")));
+	if (doc_get(r->args, "ticked"))
+		doc_set(d, "ticked", doc_copy(doc_get(r->args, "ticked")));
 	doc_set_str(d, "typed", a->typed);
 	if (c->personal) {
 		char *identity = personal_describe(c->personal);

@@ -51,6 +51,7 @@ libcore_a_SOURCES += \
 	src/change/record_text.h \
 	src/change/targets.c \
 	src/change/targets.h \
+	src/change/ticked.c src/change/ticked.h \
 	src/change/upgrade.c \
 	src/change/upgrade.h \
 	src/change/upgrade_facts.c \

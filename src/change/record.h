@@ -22,7 +22,8 @@ struct record_spec {
 	const char *rationale;	  /* why the operator wants it; not blank */
 	const char *rationale_by; /* who wrote that, if not the approver alone; or NULL */
 	const char *runbook;
-	const char *plan; /* sha256 hex; required with a proposal */
+	const struct doc *ticked; /* a list of its steps that the approver ticked; or NULL */
+	const char *plan;	  /* sha256 hex; required with a proposal */
 	const char *proposed_by, *approved_by;
 	const char *identity;	 /* the logins, if they were personal; or NULL */
 	const struct doc *first; /* the first of two approvals: {by, at_ms, rationale}; or NULL */

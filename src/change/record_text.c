@@ -22,7 +22,7 @@
 #define SUBJECT_MAX 72
 
 static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "Approved-by",
-	"Rationale-by", "Identity", "Host", "Runbook", "Verified", "Audit"};
+	"Rationale-by", "Identity", "Host", "Runbook", "Runbook-step", "Verified", "Audit"};
 
 /* ---- the message ---- */
 
@@ -173,6 +173,13 @@ void record_message(struct buf *out, const struct record_spec *spec)
 	for (size_t i = 0; spec->hosts && i < spec->hosts->n; i++)
 		add_trailer(out, "Host", spec->hosts->v[i]);
 	add_trailer(out, "Runbook", spec->runbook);
+	for (size_t i = 0; i < doc_len(spec->ticked); i++) {
+		const struct doc *step = doc_at(spec->ticked, i);
+		char *text = without_secrets(doc_str(step), doc_str_len(step));
+
+		add_trailer(out, "Runbook-step", text);
+		free(text);
+	}
 	add_trailer(out, "Verified", verified);
 	add_trailer(out, "Audit", spec->audit);
 	free(verified);
@@ -253,6 +260,12 @@ static void set_text(struct doc *d, const char *key, const char *value)
 		doc_set_str(d, key, value);
 }
 
+static void set_ticked(struct doc *d, const struct doc *ticked)
+{
+	if (doc_len(ticked))
+		doc_set(d, "runbook_steps", copy_without_secrets(ticked));
+}
+
 static void set_first(struct doc *d, const struct doc *first)
 {
 	struct doc *one = doc_new_map();
@@ -262,6 +275,7 @@ static void set_first(struct doc *d, const struct doc *first)
 	set_time(one, "at", doc_get_int(first, "at_ms", 0));
 	doc_set_str(one, "rationale", rationale);
 	set_text(one, "rationale_by", doc_get_str(first, "rationale_by", NULL));
+	set_ticked(one, doc_get(first, "ticked"));
 	doc_set(d, "first_approval", one);
 	free(rationale);
 }
@@ -285,6 +299,7 @@ void record_yaml(struct buf *out, const struct record_spec *spec)
 	if (spec->hosts)
 		doc_set_strs(d, "hosts", spec->hosts);
 	set_text(d, "runbook", spec->runbook);
+	set_ticked(d, spec->ticked);
 	doc_set_str(d, "rationale", rationale);
 	set_text(d, "rationale_by", spec->rationale_by);
 	set_text(d, "verified", verified);

@@ -68,8 +68,7 @@ static void add_span(struct reader *r, enum markdown_style style, const char *s,
 		return;
 	}
 	span = ARR_ADD(line->spans, line->span_count, line->span_cap);
-	span->style = style;
-	span->text = xstrndup(s, n);
+	*span = (struct markdown_span){.style = style, .text = xstrndup(s, n)};
 }
 
 /* Begin a paragraph. The first one of an item gets its marker. */
@@ -235,8 +234,12 @@ static int enter_span(MD_SPANTYPE type, void *detail, void *arg)
 /* Show the target of a link, because its text can lie. */
 static void add_target(struct reader *r, const MD_ATTRIBUTE *href)
 {
+	struct markdown_line *line = last_line(r);
+
 	if (!href->size)
 		return;
+	if (line && line->span_count && !line->spans[line->span_count - 1].target)
+		line->spans[line->span_count - 1].target = xstrndup(href->text, href->size);
 	add_span(r, MARKDOWN_PLAIN, " (", 2);
 	add_span(r, MARKDOWN_PLAIN, href->text, href->size);
 	add_span(r, MARKDOWN_PLAIN, ")", 1);
@@ -346,8 +349,10 @@ int markdown_read(struct markdown *out, const char *source, size_t n, struct err
 void markdown_finish(struct markdown *m)
 {
 	for (size_t i = 0; i < m->line_count; i++) {
-		for (size_t k = 0; k < m->lines[i].span_count; k++)
+		for (size_t k = 0; k < m->lines[i].span_count; k++) {
 			free(m->lines[i].spans[k].text);
+			free(m->lines[i].spans[k].target);
+		}
 		free(m->lines[i].spans);
 	}
 	free(m->lines);

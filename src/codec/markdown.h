@@ -35,6 +35,7 @@ enum markdown_box { MARKDOWN_NO_BOX, MARKDOWN_BOX_OPEN, MARKDOWN_BOX_DONE };
 struct markdown_span {
 	enum markdown_style style;
 	char *text;
+	char *target; /* where a link leads, in its last span; otherwise NULL */
 };
 
 struct markdown_line {

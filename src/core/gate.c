@@ -29,6 +29,7 @@ static bool is_audited(enum request request)
 	case REQUEST_NEWS:
 	case REQUEST_OPTIONS:
 	case REQUEST_INCOMING:
+	case REQUEST_PATCH:
 	case REQUEST_INFO:
 	case REQUEST_KEYS: /* its handler audits the keys that it adds */
 	case REQUEST_EXPLAIN:

@@ -18,6 +18,7 @@
 #include "store/write.h"
 
 #define CONTEXT 3
+#define PATCH_CONTEXT 100 /* the reader chooses how much of it to show */
 
 char *shown_text(
 	const struct server_core *core, const char *path, const char *text, size_t n, size_t *len)
@@ -53,14 +54,13 @@ static struct diff *diff_of(const struct server_core *core, const struct repo_de
 		note(diff, "not shown: opsdeck does not read files of this size");
 	else
 		diff_lines(diff, old, old_len, new, new_len, NULL);
-	diff_trim(diff, CONTEXT);
 	free(old);
 	free(new);
 	return diff;
 }
 
-static void add_path(
-	struct incoming *in, const struct server_core *core, const struct repo_delta *d)
+static void add_path(struct pages *pages, const struct server_core *core,
+	const struct repo_delta *d, int context)
 {
 	struct doc *about = doc_new_map();
 	char status[2] = {d->status, '\0'};
@@ -72,7 +72,8 @@ static void add_path(
 		doc_set_int(about, "old_mode", (int64_t)d->old_mode);
 		doc_set_int(about, "new_mode", (int64_t)d->new_mode);
 	}
-	pages_add(in->pages, about, diff);
+	diff_trim(diff, context);
+	pages_add(pages, about, diff);
 	diff_free(diff);
 }
 
@@ -119,7 +120,7 @@ static int make_pages(struct incoming *in, struct server_core *core, struct err 
 	doc_set_bool(head, "rewritten", !descends);
 	in->pages = pages_new(head);
 	for (size_t i = 0; i < n; i++)
-		add_path(in, core, &deltas[i]);
+		add_path(in->pages, core, &deltas[i], CONTEXT);
 	pages_end(in->pages);
 	repo_deltas_free(deltas, n);
 	return rc;
@@ -197,6 +198,37 @@ void incoming_free(struct incoming *in)
 	pages_free(in->pages);
 	free(in->branch);
 	free(in);
+}
+
+int incoming_patch(struct doc **out, struct server_core *core, const char *commit, struct err *e)
+{
+	struct repo_commit *log;
+	struct repo_delta *deltas;
+	struct pages *pages;
+	size_t commits, n;
+	bool is_accepted;
+	int rc;
+
+	if (repo_descends(core->repo, core->accepted, commit, &is_accepted, e))
+		return -1;
+	if (!is_accepted)
+		return err_set(e, ERR_MISSING, "%.12s is not among the accepted commits", commit);
+	if (repo_log(core->repo, commit, 1, &log, &commits, e))
+		return -1;
+	rc = repo_diff(core->repo, commits ? log->parent : "", commit, &deltas, &n, e);
+	repo_commits_free(log, commits);
+	if (rc)
+		return -1;
+	pages = pages_new(doc_new_map());
+	for (int records = 0; records < 2; records++) /* last, since they repeat the message */
+		for (size_t i = 0; i < n; i++)
+			if (str_starts(deltas[i].path, "changes/") == records)
+				add_path(pages, core, &deltas[i], PATCH_CONTEXT);
+	pages_end(pages);
+	rc = pages_after(out, pages, "", e);
+	pages_free(pages);
+	repo_deltas_free(deltas, n);
+	return rc;
 }
 
 /* ---- counts for the header ---- */

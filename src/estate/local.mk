@@ -22,6 +22,7 @@ libcore_a_SOURCES += \
 	src/estate/proposal.h \
 	src/estate/proposal_check.c \
 	src/estate/proposal_write.c \
+	src/estate/runbook.c src/estate/runbook.h \
 	src/estate/sudo_gate.c \
 	src/estate/sudo_gate.h \
 	src/estate/sudoers.c \

@@ -37,6 +37,7 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 	X(TRUST, "trust", ROLE_O, "fetch a host's key, or accept the one that was shown")          \
 	X(INCOMING, "incoming", ROLE_V | ROLE_A | ROLE_O,                                          \
 		"what the branch has that is not accepted")                                        \
+	X(PATCH, "patch", ROLE_V | ROLE_O, "what an accepted commit changed")                      \
 	X(ACCEPT, "accept", ROLE_O, "accept the branch's tip as it was shown")                     \
 	X(NOTIFY_TEST, "notify-test", ROLE_O, "send a test message to the channels")               \
 	X(INFO, "info", ROLE_V | ROLE_A | ROLE_O, "versions, paths, limits")                       \

@@ -168,6 +168,7 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_ADOPT] = fetch_first,
 	[REQUEST_TRUST] = trust_request,
 	[REQUEST_INCOMING] = fetch_first,
+	[REQUEST_PATCH] = accepted_patch,
 	[REQUEST_ACCEPT] = fetch_first,
 	[REQUEST_NOTIFY_TEST] = outbox_test,
 	[REQUEST_INFO] = on_info,

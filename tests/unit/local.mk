@@ -58,6 +58,7 @@ UNIT_TESTS = \
 	tests/unit/test_repo \
 	tests/unit/test_request \
 	tests/unit/test_roles \
+	tests/unit/test_runbook \
 	tests/unit/test_safe \
 	tests/unit/test_sandbox \
 	tests/unit/test_scan_plan \

@@ -24,6 +24,7 @@ static const struct {
 	{"freeze", false, false, true},
 	{"hello", true, true, true},
 	{"incoming", true, true, true},
+	{"patch", true, false, true},
 	{"info", true, true, true},
 	{"news", true, true, true},
 	{"propose", false, true, true},

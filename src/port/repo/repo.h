@@ -85,7 +85,8 @@ void repo_entries_free(struct repo_entry *v, size_t n);
 
 struct repo_commit {
 	char id[REPO_ID_HEX];
-	char *author; /* name only */
+	char parent[REPO_ID_HEX]; /* the first; "" if there is none */
+	char *author;		  /* name only */
 	char *email;
 	char *subject; /* first line */
 	char *body;    /* the rest, with trailers */

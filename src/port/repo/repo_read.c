@@ -186,6 +186,9 @@ static void fill_commit(struct repo_commit *out, const git_commit *c)
 		message++;
 	end = strchr(message, '\n');
 	git_hex(out->id, git_commit_id(c));
+	out->parent[0] = '\0';
+	if (git_commit_parentcount(c))
+		git_hex(out->parent, git_commit_parent_id(c, 0));
 	out->author = xstrdup(author->name);
 	out->email = xstrdup(author->email);
 	out->at_ms = (int64_t)author->when.time * 1000;

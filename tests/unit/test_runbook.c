@@ -1,0 +1,111 @@
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "change/ticked.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "core/core.h"
+#include "estate/runbook.h"
+#include "store/read.h"
+#include "store/write.h"
+#include "tests/unit/scratch.h"
+
+static const char text[] = "- [x] Done.\n- [ ] Start `it`:\n\n```sh\na\nb\n```\n\n"
+			   "- [ ] On the bastion:\n\n```\ngit pull\n```\n\n"
+			   "- [ ] See the runbooks of `zpool` and `lvm`, then run `df`.\n\n"
+			   "[one](sshd.md), [two](https://example.org/x.md)\n";
+
+static void steps_and_links_are_found(void **state)
+{
+	struct runbook r;
+	struct err e;
+
+	(void)state;
+	assert_int_equal(runbook_read(&r, text, &e), 0);
+	assert_int_equal(r.entry_count, 5);
+	assert_string_equal(r.entries[0].step, "1. Start it:");
+	assert_string_equal(r.entries[0].commands, "a\nb");
+	assert_null(r.entries[1].commands);
+	assert_string_equal(r.entries[2].link, "zpool");
+	assert_string_equal(r.entries[3].link, "lvm");
+	assert_null(r.entries[3].step);
+	assert_string_equal(r.entries[4].link, "sshd");
+	runbook_finish(&r);
+}
+
+static void commands_become_steps(void **state)
+{
+	static const struct {
+		const char *commands, *result;
+	} cases[] = {
+		{"/x 'a | $b' c\"d e\" '' # no", "[\"/x\",\"a | $b\",\"cd e\",\"\"]"},
+		{"\n/usr/bin/systemctl reload ssh",
+			"\"service\":\"ssh.service\",\"do\":\"reload\""},
+		{"/x\n/bin/rm a && b", "line 2: & needs a shell"},
+		{"/x \"$HOME\"", "$ needs a shell"},
+		{"/x *", "* needs a shell"},
+		{"/x 'a", "closing ' is missing"},
+		{" \n# nothing", "write a command"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf got = {0};
+		struct doc *steps;
+		struct err e;
+
+		if (runbook_steps(&steps, cases[i].commands, &(struct strs){0}, &e))
+			buf_adds(&got, e.msg);
+		else
+			json_write(&got, steps);
+		if (!strstr(buf_str(&got), cases[i].result))
+			fail_msg("%s: %s", cases[i].commands, buf_str(&got));
+		doc_free(steps);
+		buf_finish(&got);
+	}
+}
+
+static void ticks_must_be_steps(void **state)
+{
+	static const char *const lists[] = {"[\"1. Start it:\"]", "[\"1. Stop it:\"]",
+		"[\"1. Start it:\", \"1. Start it:\"]", "[null]", "{\"a\": 1}"};
+	struct server_core core = {0};
+	char *dir = scratch_new();
+	struct err e;
+
+	(void)state;
+	assert_int_equal(store_open(&core.store, dir, clock_system(), &e), 0);
+	assert_int_equal(store_put_doc(core.store, "runbook", "r", text, strlen(text), &e), 0);
+	assert_int_equal(reader_open(&core.reader, dir, &e), 0);
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+		struct doc *d;
+
+		assert_int_equal(json_read(&d, lists[i], strlen(lists[i]), "list", &e), 0);
+		assert_int_equal(ticked_check(&core, "r", d, &e), i ? -1 : 0);
+		assert_int_equal(ticked_check(&core, NULL, d, &e), -1);
+		doc_free(d);
+	}
+	reader_close(core.reader);
+	store_close(core.store);
+	scratch_free(dir);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(steps_and_links_are_found),
+		cmocka_unit_test(commands_become_steps),
+		cmocka_unit_test(ticks_must_be_steps),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
