@@ -25,12 +25,14 @@ enum context {
 	IN_HELP = 1 << 11,
 	IN_ENROL = 1 << 12,  /* a row of the enrol page */
 	IN_COMMIT = 1 << 13, /* a commit, or a row about one */
-	IN_ANY = 1 << 14,    /* everywhere but in dialogs */
+	IN_PATCH = 1 << 14,  /* a diff whose form can be chosen */
+	IN_RUNBOOK = 1 << 15,
+	IN_ANY = 1 << 16, /* everywhere but in dialogs */
 };
 
 /* id, script name, default keys, contexts, required role, word in the footer (or NULL), help */
 #define ACTIONS(X)                                                                                 \
-	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL, VIEWER, "open",               \
+	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK, VIEWER, "open",  \
 		"open the selected row")                                                           \
 	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, OPERATOR, "enrol",                           \
 		"enrol hosts, or renew their sudo lines")                                          \
@@ -56,6 +58,16 @@ enum context {
 	X(UNDO, "undo", "U", IN_PROPOSAL | IN_COMMIT, OPERATOR, "undo",                            \
 		"propose to undo a committed change")                                              \
 	X(LOOK, "look", "l", IN_FINDING, OPERATOR, "logs", "fetch the logs behind this finding")   \
+	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEWER, "split",                       \
+		"show a diff side by side, or unified again")                                      \
+	X(TICK, "tick", "x", IN_RUNBOOK, OPERATOR, "tick",                                         \
+		"tick this step; the commit of the change records it")                             \
+	X(PROPOSE_STEP, "propose-step", "p", IN_RUNBOOK, OPERATOR, "propose",                      \
+		"propose the commands of this step")                                               \
+	X(NEXT_STEP, "next-step", "tab", IN_RUNBOOK, VIEWER, "next step",                          \
+		"go to the next step or link of a runbook")                                        \
+	X(PREVIOUS_STEP, "previous-step", "shift-tab", IN_RUNBOOK, VIEWER, NULL,                   \
+		"go to the previous step or link")                                                 \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEWER, "raw",                                    \
 		"show the output of the commands on the host")                                     \
 	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEWER, "history",                        \
@@ -75,9 +87,10 @@ enum context {
 	X(READ_ON, "read-on", "space", IN_TEXT, VIEWER, NULL, "show the next page of a text")      \
 	X(UP, "up", "up k", IN_LIST | IN_TEXT, VIEWER, NULL, "move up")                            \
 	X(DOWN, "down", "down j", IN_LIST | IN_TEXT, VIEWER, NULL, "move down")                    \
-	X(PAGE_UP, "page-up", "page-up ctrl-b", IN_LIST | IN_TEXT, VIEWER, NULL, "one page up")    \
-	X(PAGE_DOWN, "page-down", "page-down ctrl-f", IN_LIST | IN_TEXT, VIEWER, NULL,             \
-		"one page down")                                                                   \
+	X(PAGE_UP, "page-up", "page-up ctrl-b", IN_LIST | IN_TEXT | IN_APPROVE, VIEWER, NULL,      \
+		"one page up")                                                                     \
+	X(PAGE_DOWN, "page-down", "page-down ctrl-f", IN_LIST | IN_TEXT | IN_APPROVE, VIEWER,      \
+		NULL, "one page down")                                                             \
 	X(TOP, "top", "home g", IN_LIST | IN_TEXT, VIEWER, NULL, "go to the top")                  \
 	X(BOTTOM, "bottom", "end G", IN_LIST | IN_TEXT, VIEWER, NULL, "go to the bottom")          \
 	X(LEFT, "left", "left", IN_TEXT, VIEWER, NULL, "scroll left")                              \
@@ -85,10 +98,11 @@ enum context {
 	X(NEXT, "next", "n", IN_TEXT | IN_LIST, VIEWER, NULL, "go to the next change or heading")  \
 	X(PREVIOUS, "previous", "N", IN_TEXT | IN_LIST, VIEWER, NULL,                              \
 		"go to the previous change or heading")                                            \
-	X(MORE, "more-context", "+", IN_DIFF, VIEWER, "context", "show more lines around changes") \
-	X(LESS, "less-context", "-", IN_DIFF, VIEWER, NULL, "show fewer lines around changes")     \
-	X(SPACES, "white-space", "b", IN_DIFF, VIEWER, "spaces", "make spaces and tabs visible")   \
-	X(WRAP, "wrap", "W", IN_DIFF, VIEWER, NULL, "wrap or cut long lines")                      \
+	X(MORE, "more-context", "+", IN_PATCH, VIEWER, "context",                                  \
+		"show more lines around changes")                                                  \
+	X(LESS, "less-context", "-", IN_PATCH, VIEWER, NULL, "show fewer lines around changes")    \
+	X(SPACES, "white-space", "b", IN_PATCH, VIEWER, "spaces", "make spaces and tabs visible")  \
+	X(WRAP, "wrap", "W", IN_PATCH, VIEWER, NULL, "wrap or cut long lines")                     \
 	X(NEXT_PANE, "next-pane", "tab", IN_HOME, VIEWER, "pane", "go to the next pane")           \
 	X(PREVIOUS_PANE, "previous-pane", "shift-tab", IN_HOME, VIEWER, NULL,                      \
 		"go to the previous pane")                                                         \

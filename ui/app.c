@@ -180,6 +180,7 @@ void app_free(struct app *a)
 	while (a->page_count)
 		drop_top(a);
 	doc_free(a->approval);
+	ticks_finish(&a->ticks);
 	visit_end(&a->visit, a->spec->visit);
 	snapshot_free(a->snap);
 	loop_timer_del(a->age_timer);

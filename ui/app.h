@@ -23,6 +23,7 @@
 #include "ui/rows.h"
 #include "ui/term.h"
 #include "ui/theme.h"
+#include "ui/ticks.h"
 #include "ui/spec.h"
 #include "ui/visit.h"
 
@@ -69,6 +70,7 @@ struct app {
 	int64_t retry_ms;
 	int64_t refreshed_ms; /* of the last app_refresh */
 	struct visit visit;
+	struct ticks ticks;
 
 	/* Open pages; the first is home. */
 	struct open_page pages[PAGES_MAX];

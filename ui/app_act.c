@@ -133,11 +133,21 @@ static void open_runbook(struct app *a, const struct subject *s)
 		s->proposal ? snapshot_proposal(a->snap, s->proposal) : NULL;
 	const struct snap_check *c = s->check ? snapshot_check(a->snap, s->check) : NULL;
 	const char *name = p ? p->runbook : c ? c->runbook : NULL;
+	struct targets t = {0};
+	char *hosts;
 
-	if (str_empty(name))
+	if (str_empty(name)) {
 		app_info(a, "there is no runbook for this");
-	else
-		app_open(a, &page_doc, &(struct subject){.kind = "runbook", .name = name});
+		return;
+	}
+	if (!p && s->host && !app_targets(a, s, &t))
+		return;
+	hosts = strs_join(&t.hosts, " ");
+	app_open(a, &page_runbook,
+		&(struct subject){
+			.kind = "runbook", .name = name, .hosts = hosts, .proposal = s->proposal});
+	free(hosts);
+	strs_finish(&t.hosts);
 }
 
 /* A proposal opens as a review until it is approved, and as a progress report afterwards. */
@@ -165,7 +175,7 @@ static void open_subject(struct app *a, const struct subject *s)
 	else if (str_eq(s->kind, rows_enrol.name))
 		app_open_host(a, s->host);
 	else if (s->kind)
-		app_open(a, &page_doc, s);
+		app_open(a, str_eq(s->kind, "runbook") ? &page_runbook : &page_doc, s);
 	else if (s->host && s->check)
 		app_open(a, s->alike ? &page_alike : &page_finding, s);
 	else if (s->host)

@@ -381,7 +381,7 @@ void app_request(struct app *a, enum request request, struct doc *args, app_prog
 	struct request_wait *w;
 	struct err e;
 
-	if (!a->client || a->spec->read_only) {
+	if (!a->client || (a->spec->read_only && request != REQUEST_PATCH)) {
 		doc_free(args);
 		err_set(&e, a->spec->read_only ? ERR_REFUSED : ERR_UNREACHABLE, "%s",
 			a->spec->read_only ? "this cockpit is read-only"

@@ -5,17 +5,23 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
-#include "base/safe.h"
+#include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "codec/pages.h"
+#include "ui/diffwords.h"
+
+#define LOOK_AHEAD 8   /* lines that are tried as the partner of one */
+#define SIDES_LEAST 48 /* columns; a narrower text stays unified */
 
 /* A line of a diff or of a canonical view. */
 struct diff_row {
 	enum diff_kind kind;
 	int old_no, new_no;
 	const char *s;
-	size_t from, to; /* bytes to highlight; none if equal */
+	const char *partner; /* the other version of a changed line, or NULL */
 };
 
 /* Columns for line numbers up to n, at least 3. */
@@ -30,45 +36,47 @@ static int number_width(int n)
 	return d < 3 ? 3 : d;
 }
 
-static bool starts_char(const char *s, size_t i)
+static bool is_change(const struct diff_row *l)
 {
-	return ((unsigned char)s[i] & 0xc0) != 0x80;
+	return l->kind == DIFF_REMOVED || l->kind == DIFF_ADDED;
 }
 
-/* Highlight what lies between the common start and the common end of two lines. */
-static void mark_words(struct diff_row *a, struct diff_row *b)
-{
-	size_t na = strlen(a->s), nb = strlen(b->s), head = 0, tail = 0;
+/* Removed lines, and the added ones that follow them. */
+struct hunk {
+	struct diff_row *old, *new;
+	size_t removed, added;
+};
 
-	while (head < na && head < nb && a->s[head] == b->s[head])
-		head++;
-	while (head && !(starts_char(a->s, head) && starts_char(b->s, head)))
-		head--;
-	while (tail < na - head && tail < nb - head && a->s[na - 1 - tail] == b->s[nb - 1 - tail])
-		tail++;
-	while (tail && !starts_char(a->s, na - tail))
-		tail--;
-	if (head + tail < 3) /* too little in common to highlight a part */
-		return;
-	a->from = b->from = head;
-	a->to = na - tail;
-	b->to = nb - tail;
+static struct hunk hunk_at(struct diff_row *lines, size_t n)
+{
+	struct hunk h = {.old = lines};
+
+	while (h.removed < n && lines[h.removed].kind == DIFF_REMOVED)
+		h.removed++;
+	h.new = lines + h.removed;
+	while (h.removed + h.added < n && h.new[h.added].kind == DIFF_ADDED)
+		h.added++;
+	return h;
 }
 
-/* Compare removed lines with the added ones after them, if there are as many of both. */
-static void pair_up(struct diff_row *lines, size_t n)
+/* Give each line of the shorter side the most similar line of the other, keeping their order. */
+static void pair_up(const struct hunk *h)
 {
-	for (size_t i = 0; i < n;) {
-		size_t removed = 0, added = 0;
+	bool grows = h->added > h->removed;
+	struct diff_row *few = grows ? h->old : h->new, *many = grows ? h->new : h->old;
+	size_t n = grows ? h->removed : h->added, spare = h->removed + h->added - 2 * n;
 
-		while (i + removed < n && lines[i + removed].kind == DIFF_REMOVED)
-			removed++;
-		while (removed && i + removed + added < n &&
-			lines[i + removed + added].kind == DIFF_ADDED)
-			added++;
-		for (size_t k = 0; removed == added && k < removed; k++)
-			mark_words(&lines[i + k], &lines[i + removed + k]);
-		i += removed + added ? removed + added : 1;
+	for (size_t i = 0; i < n; i++) {
+		size_t best = 0;
+
+		for (size_t k = 1; k <= spare && k < LOOK_AHEAD; k++)
+			if (diffwords_likeness(few[i].s, many[k].s) >
+				diffwords_likeness(few[i].s, many[best].s))
+				best = k;
+		few[i].partner = many[best].s;
+		many[best].partner = few[i].s;
+		many += best + 1;
+		spare -= best;
 	}
 }
 
@@ -100,25 +108,39 @@ static size_t trimmed_length(const char *s)
 	return n;
 }
 
-/* Add the line itself: tabs reach to the next multiple of 8 columns, visible spaces are dots. */
-static void add_content(struct text *t, const struct diff_row *l, bool spaces)
+/* Wrapping between words reads better in a narrow column, but may drop blanks. */
+static void add_run(struct text *t, enum role_id role, const char *s, size_t n, bool between_words)
 {
-	size_t trimmed = spaces ? 0 : trimmed_length(l->s); /* spaces from here on are visible */
+	char *run = xstrndup(s, n);
+
+	if (between_words)
+		text_words(t, role, run);
+	else
+		text_add(t, role, run);
+	free(run);
+}
+
+/* Add the line itself: tabs reach to the next multiple of 8 columns, visible spaces are dots. */
+static void add_content(struct text *t, const struct diff_row *l, const struct difftext *how)
+{
+	size_t trimmed =
+		how->spaces ? 0 : trimmed_length(l->s); /* spaces from here on are visible */
+	bool *changed = l->partner ? diffwords_mark(l->s, l->partner) : NULL;
 	int start = t->column;
 
 	for (size_t i = 0, end; l->s[i]; i = end) {
-		bool word = i >= l->from && i < l->to;
+		bool word = changed && changed[i];
 		bool tab = l->s[i] == '\t', dot = l->s[i] == ' ' && i >= trimmed;
 		enum role_id role = line_role(l->kind, word);
 		int column = t->column - start;
 
 		for (end = i + 1; !tab && l->s[end] && l->s[end] != '\t'; end++) {
-			if ((end >= l->from && end < l->to) != word ||
+			if ((changed && changed[end]) != word ||
 				(l->s[end] == ' ' && end >= trimmed) != dot)
 				break;
 		}
 		if (!tab && !dot)
-			text_addn(t, role, l->s + i, end - i);
+			add_run(t, role, l->s + i, end - i, how->sides && !word);
 		for (size_t k = i; dot && k < end; k++)
 			text_add(t, word ? role : AS_SPACE, "·");
 		if (tab) {
@@ -127,29 +149,87 @@ static void add_content(struct text *t, const struct diff_row *l, bool spaces)
 				text_add(t, AS_SPACE, " ");
 		}
 	}
+	free(changed);
 }
 
 static void add_number(struct text *t, int width, int no)
 {
 	if (no > 0)
-		text_addf(t, AS_LINE_NO, "%*d", width, no);
+		text_addf(t, AS_LINE_NO, " %*d", width, no);
 	else
-		text_addf(t, AS_LINE_NO, "%*s", width, "");
+		text_addf(t, AS_LINE_NO, " %*s", width, "");
 }
 
-static void add_line(struct text *t, const struct diff_row *l, int width, bool spaces)
+/* Add what follows the line numbers. */
+static void add_signed(struct text *t, const struct diff_row *l, const struct difftext *how)
 {
 	const char *sign = l->kind == DIFF_REMOVED ? "−" : l->kind == DIFF_ADDED ? "+" : " ";
 
-	text_add(t, AS_TEXT, " ");
-	add_number(t, width, l->kind == DIFF_ADDED ? 0 : l->old_no);
-	text_add(t, AS_TEXT, " ");
-	add_number(t, width, l->kind == DIFF_REMOVED ? 0 : l->new_no);
 	text_addf(t, line_role(l->kind, false), " %s ", sign);
-	t->indent = 2 * width + 6;
-	add_content(t, l, spaces);
+	t->indent = t->column;
+	add_content(t, l, how);
 	text_break(t);
 	t->indent = 0;
+}
+
+static void add_unified(
+	struct text *t, const struct diff_row *l, int width, const struct difftext *how)
+{
+	add_number(t, width, l->kind == DIFF_ADDED ? 0 : l->old_no);
+	add_number(t, width, l->kind == DIFF_REMOVED ? 0 : l->new_no);
+	add_signed(t, l, how);
+}
+
+static void copy_line(struct text *t, const struct text *from, size_t i)
+{
+	for (size_t k = 0; i < from->line_count && k < from->lines[i].span_count; k++)
+		text_add(t, from->lines[i].spans[k].role, from->lines[i].spans[k].s);
+}
+
+/* Wrap each line in its own half. Either may be NULL. */
+static void add_sides(struct text *t, const struct diff_row *old, const struct diff_row *new,
+	int width, const struct difftext *how)
+{
+	int half = (t->wrap - 2) / 2;
+	struct text left, right;
+
+	text_init(&left, t->measure, half);
+	text_init(&right, t->measure, half);
+	if (old) {
+		add_number(&left, width, old->old_no);
+		add_signed(&left, old, how);
+	}
+	if (new) {
+		add_number(&right, width, new->new_no);
+		add_signed(&right, new, how);
+	}
+	for (size_t i = 0; i < left.line_count || i < right.line_count; i++) {
+		copy_line(t, &left, i);
+		text_to(t, half + 1);
+		text_add(t, AS_FRAME, "│");
+		copy_line(t, &right, i);
+		text_break(t);
+	}
+	text_finish(&left);
+	text_finish(&right);
+}
+
+/* Return the number of its lines. */
+static size_t add_hunk(struct text *t, struct hunk h, int width, const struct difftext *how)
+{
+	pair_up(&h);
+	text_last(t)->mark = true;
+	for (size_t i = 0; !how->sides && i < h.removed + h.added; i++)
+		add_unified(t, &h.old[i], width, how);
+	for (size_t i = 0, k = 0; how->sides && (i < h.removed || k < h.added);) {
+		if (i < h.removed && !h.old[i].partner)
+			add_sides(t, &h.old[i++], NULL, width, how);
+		else if (!h.new[k].partner)
+			add_sides(t, NULL, &h.new[k++], width, how);
+		else
+			add_sides(t, &h.old[i++], &h.new[k++], width, how);
+	}
+	return h.removed + h.added;
 }
 
 /* True if a change is at most `context` lines away from line i. */
@@ -158,7 +238,7 @@ static bool near_change(const struct diff_row *lines, size_t n, size_t i, int co
 	size_t distance = (size_t)context;
 
 	for (size_t k = i > distance ? i - distance : 0; k < n && k <= i + distance; k++) {
-		if (lines[k].kind == DIFF_REMOVED || lines[k].kind == DIFF_ADDED)
+		if (is_change(&lines[k]))
 			return true;
 	}
 	return false;
@@ -177,33 +257,33 @@ static void add_rows(struct text *t, struct diff_row *lines, size_t n, const str
 {
 	int most = 0, width;
 	size_t hidden = 0;
-	bool in_change = false;
+	struct difftext fitting = *how;
 
+	fitting.sides = how->sides && t->wrap >= SIDES_LEAST;
+	how = &fitting;
 	for (size_t i = 0; i < n; i++) {
 		most = lines[i].old_no > most ? lines[i].old_no : most;
 		most = lines[i].new_no > most ? lines[i].new_no : most;
 	}
 	width = number_width(most);
-	pair_up(lines, n);
 	for (size_t i = 0; i < n; i++) {
-		bool change = lines[i].kind == DIFF_REMOVED || lines[i].kind == DIFF_ADDED;
+		struct diff_row *l = &lines[i];
 
-		if (lines[i].kind == DIFF_SAME && how->context >= 0 &&
+		if (l->kind == DIFF_SAME && how->context >= 0 &&
 			!near_change(lines, n, i, how->context)) {
 			hidden++;
-			in_change = false;
 			continue;
 		}
 		add_hidden(t, &hidden, width);
-		if (change && !in_change)
-			text_last(t)->mark = true;
-		in_change = change;
-		if (lines[i].kind == DIFF_FILE || lines[i].kind == DIFF_NOTE) {
-			text_addf(t, line_role(lines[i].kind, false), "%s%s\n",
-				lines[i].kind == DIFF_FILE ? "── " : "   ", lines[i].s);
-		} else {
-			add_line(t, &lines[i], width, how->spaces);
-		}
+		if (is_change(l))
+			i += add_hunk(t, hunk_at(l, n - i), width, how) - 1;
+		else if (l->kind != DIFF_SAME)
+			text_addf(t, line_role(l->kind, false), "%s%s\n",
+				l->kind == DIFF_FILE ? "── " : "   ", l->s);
+		else if (how->sides)
+			add_sides(t, l, l, width, how);
+		else
+			add_unified(t, l, width, how);
 	}
 	add_hidden(t, &hidden, width);
 }
@@ -224,10 +304,10 @@ void difftext_add(struct text *t, const struct diff *d, const struct difftext *h
 	free(lines);
 }
 
-void difftext_view(struct text *t, const struct view_line *from, size_t n)
+void difftext_view(struct text *t, const struct view_line *from, size_t n, bool sides)
 {
 	struct diff_row *lines = xcalloc(n + 1, sizeof *lines);
-	struct difftext how = {.context = -1};
+	struct difftext how = {.context = -1, .sides = sides};
 
 	for (size_t i = 0; i < n; i++)
 		lines[i] = (struct diff_row){.kind = from[i].kind == VIEW_REMOVED ? DIFF_REMOVED
@@ -253,4 +333,73 @@ struct diff *difftext_read(const struct finding *f)
 		diff = NULL;
 	doc_free(d);
 	return diff;
+}
+
+static const char *status_word(const char *status)
+{
+	if (str_eq(status, "A"))
+		return "new";
+	if (str_eq(status, "D"))
+		return "removed";
+	return str_eq(status, "M") ? "changed" : status;
+}
+
+void difftext_path(struct text *t, const struct doc *path, const struct difftext *how)
+{
+	struct diff *diff = NULL;
+	struct buf also = {0};
+	struct err e;
+
+	text_last(t)->mark = true;
+	text_addf(t, AS_HEAD, "── %s", doc_get_str(path, "path", "?"));
+	text_addf(t, AS_DIM, "  %s%s\n", status_word(doc_get_str(path, "status", "")),
+		doc_get_bool(path, "continued", false) ? ", continued" : "");
+	paging_also(&also, path);
+	if (also.len)
+		text_column(t, 3, AS_STRONG, buf_str(&also));
+	buf_finish(&also);
+	if (doc_get(path, "new_mode"))
+		text_addf(t, AS_WARN, "   mode %06o becomes %06o\n",
+			(unsigned)doc_get_int(path, "old_mode", 0),
+			(unsigned)doc_get_int(path, "new_mode", 0));
+	if (diff_from_doc(&diff, doc_get(path, "diff"), &e) < 0) {
+		text_addf(t, AS_WARN, "   %s\n", e.msg);
+	} else {
+		difftext_add(t, diff, how);
+		diff_free(diff);
+	}
+	text_break(t);
+}
+
+bool difftext_act(struct difftext *how, enum action_id action)
+{
+	if (action == DO_MORE)
+		how->context = how->context < 0 || how->context > 20 ? -1 : how->context * 2 + 1;
+	else if (action == DO_LESS)
+		how->context = how->context < 0 ? 31 : how->context / 2;
+	else if (action == DO_SPACES)
+		how->spaces = !how->spaces;
+	else if (action == DO_SIDES)
+		how->sides = !how->sides;
+	else if (action == DO_WRAP)
+		how->cut = !how->cut;
+	else
+		return false;
+	return true;
+}
+
+int difftext_wrap(const struct difftext *how, struct rect at)
+{
+	return how->cut && !how->sides ? 0 : text_wrap_in(at);
+}
+
+void difftext_status(struct buf *out, const struct difftext *how)
+{
+	if (how->context < 0)
+		buf_adds(out, "all lines are shown");
+	else
+		buf_addf(out, "%d line%s around each change", how->context,
+			how->context == 1 ? "" : "s");
+	buf_adds(out, how->sides ? ", side by side" : how->cut ? ", long lines cut" : "");
+	buf_adds(out, how->spaces ? ", spaces and tabs visible" : "");
 }

@@ -210,6 +210,25 @@ static void add_line(struct text *t, const struct markdown_line *l)
 	text_break(t);
 }
 
+void doctext_add(struct text *t, const struct markdown *m, struct doctext_place *places)
+{
+	for (size_t i = 0; i < m->line_count;) {
+		size_t line = i, first;
+
+		if (m->lines[i].loose && t->line_count)
+			text_break(t);
+		first = t->line_count;
+		if (m->lines[i].block == MARKDOWN_TABLE_HEAD)
+			i = add_table(t, m, i);
+		else
+			add_line(t, &m->lines[i++]);
+		while (places && line < i)
+			places[line++] = (struct doctext_place){first, t->line_count};
+	}
+	if (m->cut)
+		text_add(t, AS_WARN, " the rest is too long to show\n");
+}
+
 void doctext_markdown(struct text *t, const char *markdown, size_t n)
 {
 	struct markdown m;
@@ -219,16 +238,6 @@ void doctext_markdown(struct text *t, const char *markdown, size_t n)
 		doctext_plain(t, markdown, n);
 		return;
 	}
-	for (size_t i = 0; i < m.line_count;) {
-		if (m.lines[i].loose && t->line_count)
-			text_break(t);
-		if (m.lines[i].block == MARKDOWN_TABLE_HEAD)
-			i = add_table(t, &m, i);
-		else
-			add_line(t, &m.lines[i++]);
-	}
-	if (m.cut) {
-		text_add(t, AS_WARN, " the rest is too long to show\n");
-	}
+	doctext_add(t, &m, NULL);
 	markdown_finish(&m);
 }

@@ -8,6 +8,16 @@
 
 #include "ui/text.h"
 
+struct markdown;
+
+/* The rows of a text from `first` up to `end`. */
+struct doctext_place {
+	size_t first, end;
+};
+
+/* Add parsed Markdown. `places` is NULL, or receives the rows of each of its lines; a line of a
+ * table has those of the whole table. */
+void doctext_add(struct text *t, const struct markdown *m, struct doctext_place *places);
 /* Text that is not valid Markdown is shown as it is. */
 void doctext_markdown(struct text *t, const char *markdown, size_t n);
 /* Add plain text at the text's indent, with tabs expanded; long lines are cut anywhere. */

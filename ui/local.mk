@@ -14,6 +14,7 @@ libui_a_SOURCES = \
 	ui/data.c \
 	ui/detail.c ui/detail.h \
 	ui/difftext.c ui/difftext.h \
+	ui/diffwords.c ui/diffwords.h \
 	ui/doctext.c ui/doctext.h \
 	ui/draw.c ui/draw.h \
 	ui/field.c ui/field.h \
@@ -38,6 +39,8 @@ libui_a_SOURCES = \
 	ui/page_record.c \
 	ui/page_review.c \
 	ui/picture.c ui/picture.h \
+	ui/page_runbook.c \
+	ui/page_step.c \
 	ui/review.h \
 	ui/role.h \
 	ui/rows.c ui/rows.h \
@@ -45,6 +48,7 @@ libui_a_SOURCES = \
 	ui/rows_fleet.c \
 	ui/rows_sources.c \
 	ui/rows_store.c \
+	ui/runbook_pane.c ui/runbook_pane.h \
 	ui/script.c ui/script.h \
 	ui/settings.c ui/settings.h \
 	ui/spec.h \
@@ -53,5 +57,6 @@ libui_a_SOURCES = \
 	ui/term_ncurses.c \
 	ui/text.c ui/text.h \
 	ui/theme.c ui/theme.h \
+	ui/ticks.c ui/ticks.h \
 	ui/ui.c ui/ui.h \
 	ui/visit.c ui/visit.h

@@ -44,8 +44,8 @@ struct page_class {
 };
 
 extern const struct page_class page_look;
-extern const struct page_class page_home, page_list, page_finding, page_diff, page_doc, page_raw,
-	page_review, page_approve, page_reason, page_progress, page_commit, page_incoming,
-	page_adopt, page_alike, page_put_back, page_undo, page_help;
+extern const struct page_class page_home, page_list, page_finding, page_diff, page_doc,
+	page_runbook, page_raw, page_review, page_approve, page_reason, page_progress, page_commit,
+	page_incoming, page_adopt, page_alike, page_put_back, page_undo, page_help;
 
 #endif

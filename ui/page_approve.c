@@ -21,6 +21,7 @@ struct approve {
 	char *confirm; /* what must be typed; NULL or "": only the key */
 	struct field why, typed;
 	bool taken;	 /* the reason began as the proposer's words */
+	bool placed;	 /* the change has been scrolled to its first step */
 	bool confirming; /* the cursor is in the confirmation, not in the reason */
 };
 
@@ -87,19 +88,59 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 	}
 }
 
+/* Repeat the lines of the view that say what else the change may affect. */
+static void add_radius(struct text *t, const struct view *v)
+{
+	static const char name[] = "radius\t";
+	struct buf line = {0};
+
+	for (size_t i = 0; i < v->line_count; i++)
+		if (v->lines[i].kind == VIEW_KEY && str_starts(v->lines[i].text, name))
+			buf_addf(&line, "%s%s", line.len ? " · " : "",
+				v->lines[i].text + strlen(name));
+	text_column(t, 1, AS_WARN, buf_str(&line));
+	buf_finish(&line);
+}
+
+/* Draw the change, and below it the frame of the dialog. Return the room for the fields. */
+static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d, struct rect at)
+{
+	struct review *r = review_current(a);
+	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
+	int fields = at.h > 30 ? 8 : at.h > 16 ? 4 : 3;
+	char title[96], right[64] = "";
+	struct text radius;
+	struct rect panel, room;
+
+	text_init(&radius, d->c, text_wrap_in(at));
+	if (r && at.h > 12)
+		add_radius(&radius, &r->view);
+	panel = rect_cut_bottom(
+		&at, fields + 2 + (radius.line_count < 3 ? (int)radius.line_count : 3));
+	if (r && at.h > 2) {
+		if (!p->placed)
+			review_show_first_step(a, r, d, at);
+		p->placed = true;
+		review_draw_change(a, r, d, at, false);
+	}
+	snprintf(title, sizeof title, "approve %s", p->about.proposal);
+	if (ticked)
+		snprintf(right, sizeof right, "%zu runbook step%s ticked", ticked,
+			ticked == 1 ? "" : "s");
+	panel = frame_draw(
+		d->c, panel, &(struct frame){.title = title, .right = right, .focus = true});
+	room = rect_cut_bottom(&panel, fields);
+	text_draw(&radius, d->c, panel);
+	text_finish(&radius);
+	return room;
+}
+
 static void draw_approve(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct approve *p = state;
-	struct review *r = review_current(a);
-	char title[96], right[64], key[32];
-	struct frame f = {.title = title, .right = right, .focus = true};
-	struct rect panel = rect_cut_bottom(&at, at.h > 30 ? 12 : at.h > 16 ? 9 : at.h);
+	struct rect panel = draw_frames(a, p, d, at);
+	char title[96], key[32];
 
-	if (r && at.h > 3)
-		review_draw_change(a, r, d, at, false);
-	snprintf(title, sizeof title, "approve %s", p->about.proposal);
-	snprintf(right, sizeof right, "plan %.8s", p->plan ? p->plan : "");
-	panel = frame_draw(d->c, panel, &f);
 	d->c->cursor_x = -1;
 	keymap_key(&a->keymap, DO_TAKE_REASON, key, sizeof key);
 	snprintf(title, sizeof title,
@@ -109,7 +150,10 @@ static void draw_approve(struct app *a, void *state, struct draw *d, struct rect
 	canvas_fit(d->c, panel.x + 1, panel.y, panel.x + panel.w,
 		p->confirming ? AS_DIM : AS_STRONG, title);
 	field_draw(&p->why, d->c,
-		(struct rect){panel.x + 1, panel.y + 1, panel.w - 2, panel.h > 4 ? panel.h - 3 : 1},
+		(struct rect){panel.x + 1, panel.y + 1, panel.w - 2,
+			panel.h > 4   ? panel.h - 3
+			: panel.h > 3 ? 2
+				      : 1},
 		!p->confirming);
 	draw_confirm(a, p, d, panel, panel.y + panel.h - 1);
 }
@@ -131,6 +175,7 @@ static const char *missing(const struct approve *p)
 static void approve(struct app *a, struct approve *p)
 {
 	const char *why = is_outdated(a) ? outdated : missing(p);
+	const struct runbook_pane *runbook;
 	struct subject about;
 	struct doc *args;
 
@@ -146,6 +191,9 @@ static void approve(struct app *a, struct approve *p)
 	doc_set_bool(args, "taken", p->taken);
 	if (!str_empty(p->confirm))
 		doc_set_str(args, "typed", field_text(&p->typed));
+	runbook = &review_current(a)->beside;
+	runbook_pane_ticked(runbook, a, args);
+	ticks_spend(&a->ticks, runbook->name, &runbook->scope, p->about.proposal);
 	doc_free(a->approval);
 	a->approval = args;
 	subject_copy(&about, &p->about);
@@ -176,6 +224,9 @@ static bool act(struct app *a, void *state, enum action_id action)
 	case DO_TAKE_REASON:
 		take_reason(a, p);
 		return true;
+	case DO_PAGE_UP:
+	case DO_PAGE_DOWN:
+		return review_current(a) && text_act(&review_current(a)->text, action);
 	case DO_NEXT_FIELD:
 		p->confirming = !p->confirming;
 		return true;

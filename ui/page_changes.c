@@ -89,43 +89,6 @@ static void close_page(void *state)
 	free(p);
 }
 
-static const char *status_word(const char *status)
-{
-	if (str_eq(status, "A"))
-		return "new";
-	if (str_eq(status, "D"))
-		return "removed";
-	return str_eq(status, "M") ? "changed" : status;
-}
-
-static void add_path(struct text *t, const struct doc *path)
-{
-	static const struct difftext how = {.context = 3};
-	struct diff *diff = NULL;
-	struct buf also = {0};
-	struct err e;
-
-	text_last(t)->mark = true;
-	text_addf(t, AS_HEAD, "── %s", doc_get_str(path, "path", "?"));
-	text_addf(t, AS_DIM, "  %s%s\n", status_word(doc_get_str(path, "status", "")),
-		doc_get_bool(path, "continued", false) ? ", continued" : "");
-	paging_also(&also, path);
-	if (also.len)
-		text_column(t, 3, AS_STRONG, buf_str(&also));
-	buf_finish(&also);
-	if (doc_get(path, "new_mode"))
-		text_addf(t, AS_WARN, "   mode %06o becomes %06o\n",
-			(unsigned)doc_get_int(path, "old_mode", 0),
-			(unsigned)doc_get_int(path, "new_mode", 0));
-	if (diff_from_doc(&diff, doc_get(path, "diff"), &e) < 0) {
-		text_addf(t, AS_WARN, "   %s\n", e.msg);
-	} else {
-		difftext_add(t, diff, &how);
-		diff_free(diff);
-	}
-	text_break(t);
-}
-
 static void add_problem(struct text *t, const struct doc *p)
 {
 	text_add(t, AS_WARN, " ");
@@ -148,7 +111,7 @@ static void add_changes(struct text *t, const struct doc *result)
 	if (doc_len(problems))
 		text_break(t);
 	for (size_t i = 0; i < doc_len(paths); i++)
-		add_path(t, doc_at(paths, i));
+		difftext_path(t, doc_at(paths, i), &(struct difftext){.context = 3});
 	if (!doc_len(paths)) {
 		text_add(t, AS_DIM, " no changes\n");
 	}

@@ -12,8 +12,9 @@
 #include "ui/app.h"
 #include "ui/detail.h"
 #include "ui/difftext.h"
+#include "ui/runbook_pane.h"
 
-#define WIDE 120 /* columns from which the diff is shown beside the finding */
+#define WIDE 120 /* columns from which diff and runbook are shown beside the finding */
 
 struct finding_page {
 	struct subject about;
@@ -23,9 +24,9 @@ struct finding_page {
 	struct series *past; /* of its metrics */
 	size_t past_count;
 	struct text text, beside;
+	struct runbook_pane runbook;
 	/* Of the diff page. */
 	struct difftext style;
-	bool wrap;
 	bool fresh; /* text matches diff and style */
 };
 
@@ -33,8 +34,10 @@ static void refresh(struct app *a, void *state)
 {
 	struct finding_page *p = state;
 	const char *host = p->about.host, *check = p->about.check;
+	const struct snap_check *c = check ? snapshot_check(a->snap, check) : NULL;
 	struct err e;
 
+	runbook_pane_load(&p->runbook, a, c ? c->runbook : NULL, &p->about);
 	finding_finish(&p->finding);
 	diff_free(p->diff);
 	p->diff = NULL;
@@ -57,7 +60,6 @@ static void *open_finding(struct app *a, const struct subject *subject)
 
 	subject_copy(&p->about, subject);
 	p->style = (struct difftext){.context = 3};
-	p->wrap = true;
 	text_init(&p->text, &a->now, 0);
 	text_init(&p->beside, &a->now, 0);
 	refresh(a, p);
@@ -74,6 +76,7 @@ static void close_finding(void *state)
 	series_list_free(p->past, p->past_count);
 	text_finish(&p->text);
 	text_finish(&p->beside);
+	runbook_pane_finish(&p->runbook);
 	free(p);
 }
 
@@ -84,14 +87,21 @@ static const struct subject *subject_of(void *state)
 
 /* ---- the finding ---- */
 
-static void draw_beside(struct finding_page *p, struct draw *d, struct rect at)
+/* The diff, and the runbook in the rows that it leaves. */
+static void draw_beside(struct app *a, struct finding_page *p, struct draw *d, struct rect at)
 {
-	struct frame f = {.title = "diff"};
+	int rows = at.h;
 
-	text_clear(&p->beside);
-	p->beside.wrap = text_wrap_in(at);
-	difftext_add(&p->beside, p->diff, &p->style);
-	text_draw_framed(&p->beside, d, at, &f);
+	if (p->diff) {
+		text_clear(&p->beside);
+		p->beside.wrap = text_wrap_in(at);
+		difftext_add(&p->beside, p->diff, &p->style);
+		rows -= (int)p->beside.line_count + 2;
+	}
+	if (p->runbook.source && (rows > 5 || !p->diff))
+		runbook_pane_draw(&p->runbook, a, d, rect_cut_bottom(&at, rows), false);
+	if (p->diff)
+		text_draw_framed(&p->beside, d, at, &(struct frame){.title = "diff"});
 }
 
 static void draw_finding(struct app *a, void *state, struct draw *d, struct rect at)
@@ -99,12 +109,12 @@ static void draw_finding(struct app *a, void *state, struct draw *d, struct rect
 	struct finding_page *p = state;
 	char title[160];
 	struct frame f = {.title = title, .focus = true};
-	bool beside = p->diff && d->c->w >= WIDE;
+	bool beside = (p->diff || p->runbook.source) && d->c->w >= WIDE;
 
 	detail_title(&p->about, title, sizeof title);
 	f.bad = p->found && p->finding.state == FINDING_CRIT;
 	if (beside)
-		draw_beside(p, d, rect_cut_right(&at, at.w * 11 / 20));
+		draw_beside(a, p, d, rect_cut_right(&at, at.w * (p->diff ? 11 : 8) / 20));
 	text_clear(&p->text);
 	p->text.wrap = text_wrap_in(at);
 	if (p->found)
@@ -185,7 +195,7 @@ static void draw_diff(struct app *a, void *state, struct draw *d, struct rect at
 	struct finding_page *p = state;
 	char title[160], counts[48] = "";
 	struct frame f = {.title = title, .focus = true};
-	int wrap = p->wrap ? text_wrap_in(at) : 0;
+	int wrap = difftext_wrap(&p->style, at);
 
 	(void)a;
 	if (!p->fresh || p->text.wrap != wrap)
@@ -201,28 +211,13 @@ static void draw_diff(struct app *a, void *state, struct draw *d, struct rect at
 static bool act_on_diff(struct app *a, void *state, enum action_id action)
 {
 	struct finding_page *p = state;
-	int *context = &p->style.context;
 
 	(void)a;
-	switch ((int)action) {
-	case DO_OPEN: /* there is nothing below a diff */
+	if (action == DO_OPEN) /* there is nothing below a diff */
 		return true;
-	case DO_MORE:
-		*context = *context < 0 || *context > 20 ? -1 : *context * 2 + 1;
-		break;
-	case DO_LESS:
-		*context = *context < 0 ? 21 : *context / 2;
-		break;
-	case DO_SPACES:
-		p->style.spaces = !p->style.spaces;
-		break;
-	case DO_WRAP:
-		p->wrap = !p->wrap;
-		p->text.left = 0;
-		break;
-	default:
+	if (!difftext_act(&p->style, action))
 		return text_act(&p->text, action);
-	}
+	p->text.left = 0;
 	p->fresh = false;
 	return true;
 }
@@ -232,17 +227,12 @@ static void diff_status(struct app *a, void *state, struct buf *out)
 	const struct finding_page *p = state;
 
 	(void)a;
-	if (p->style.context < 0)
-		buf_adds(out, "all lines are shown");
-	else
-		buf_addf(out, "%d line%s around each change", p->style.context,
-			p->style.context == 1 ? "" : "s");
-	buf_adds(out, p->style.spaces ? ", spaces and tabs visible" : "");
+	difftext_status(out, &p->style);
 }
 
 const struct page_class page_diff = {
 	.name = "diff",
-	.contexts = IN_DIFF | IN_TEXT,
+	.contexts = IN_DIFF | IN_PATCH | IN_TEXT,
 	.open = open_finding,
 	.close = close_finding,
 	.draw = draw_diff,

@@ -11,6 +11,7 @@
 #include "codec/doc.h"
 #include "ui/app.h"
 #include "ui/detail.h"
+#include "ui/runbook_pane.h"
 
 /* subject.kind selects one of these. */
 static const struct reason_kind {
@@ -33,6 +34,7 @@ struct reason {
 	struct subject about; /* for adopt, name is the hash of the changes that were shown */
 	const struct reason_kind *kind;
 	struct field why;
+	struct runbook_pane runbook; /* for adopt: not drawn, but its ticks are sent */
 	bool sent;
 };
 
@@ -46,6 +48,11 @@ static void *open_reason(struct app *a, const struct subject *subject)
 		if (str_eq(kinds[i].name, subject->kind))
 			p->kind = &kinds[i];
 	}
+	if (p->kind->request == REQUEST_ADOPT && subject->check) {
+		const struct snap_check *c = snapshot_check(a->snap, subject->check);
+
+		runbook_pane_load(&p->runbook, a, c ? c->runbook : NULL, subject);
+	}
 	p->why.many = true;
 	app_discard_input(a);
 	return p;
@@ -57,6 +64,7 @@ static void close_reason(void *state)
 
 	subject_finish(&p->about);
 	field_finish(&p->why);
+	runbook_pane_finish(&p->runbook);
 	free(p);
 }
 
@@ -107,6 +115,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		app_error(a, "%s: %s", p->kind->name, error->msg);
 		return;
 	}
+	ticks_spend(&a->ticks, p->runbook.name, &p->runbook.scope, NULL);
 	commit = doc_get_str(result, "commit", NULL);
 	app_info(a, "%s%s%s%s%.7s", p->about.proposal ? p->about.proposal : "",
 		p->about.proposal ? " " : "", p->kind->done, commit ? " as " : "",
@@ -137,6 +146,7 @@ static void send_reason(struct app *a, struct reason *p)
 	if (p->kind->request == REQUEST_FREEZE)
 		doc_set_bool(args, "off", true);
 	doc_set_str(args, p->kind->field, why);
+	runbook_pane_ticked(&p->runbook, a, args);
 	p->sent = true;
 	app_request(a, p->kind->request, args, NULL, on_answer);
 }

@@ -15,6 +15,7 @@
 #include "store/read.h"
 #include "ui/app.h"
 #include "ui/detail.h"
+#include "ui/difftext.h"
 #include "ui/doctext.h"
 
 #define LOG_MAX 500 /* commits to search */
@@ -23,6 +24,11 @@ struct record_page {
 	struct subject about;
 	struct text text;
 	int64_t until_ms; /* build the text again at this time; 0: now */
+	/* Of a commit. */
+	struct difftext style;
+	struct doc *patch; /* NULL until the server has sent it */
+	char *error;	   /* why it has not */
+	bool asked;
 };
 
 static void *open_record(struct app *a, const struct subject *subject)
@@ -31,6 +37,7 @@ static void *open_record(struct app *a, const struct subject *subject)
 
 	subject_copy(&p->about, subject);
 	text_init(&p->text, &a->now, 0);
+	p->style.context = 3;
 	return p;
 }
 
@@ -40,6 +47,8 @@ static void close_record(void *state)
 
 	subject_finish(&p->about);
 	text_finish(&p->text);
+	doc_free(p->patch);
+	free(p->error);
 	free(p);
 }
 
@@ -57,11 +66,12 @@ static void draw_record(struct app *a, struct record_page *p, struct draw *d, st
 {
 	struct frame f = {.title = title, .focus = true};
 	struct draw ages = *d;
+	int wrap = difftext_wrap(&p->style, at);
 
-	if (d->now_ms >= p->until_ms || p->text.wrap != text_wrap_in(at)) {
+	if (d->now_ms >= p->until_ms || p->text.wrap != wrap) {
 		ages.change_ms = INT64_MAX;
 		text_clear(&p->text);
-		p->text.wrap = text_wrap_in(at);
+		p->text.wrap = wrap;
 		build(a, p, &ages);
 		p->until_ms = ages.change_ms < INT64_MAX ? d->now_ms + ages.change_ms : INT64_MAX;
 	}
@@ -72,8 +82,13 @@ static void draw_record(struct app *a, struct record_page *p, struct draw *d, st
 
 static bool act(struct app *a, void *state, enum action_id action)
 {
-	(void)a;
-	return text_act(&((struct record_page *)state)->text, action);
+	struct record_page *p = state;
+
+	if (!difftext_act(&p->style, action))
+		return text_act(&p->text, action);
+	p->text.left = 0;
+	refresh(a, p);
+	return true;
 }
 
 /* ---- documents ---- */
@@ -90,7 +105,7 @@ static void build_document(struct app *a, struct record_page *p, struct draw *d)
 			p->about.name);
 		return;
 	}
-	if (str_eq(kind, "runbook") || str_eq(kind, "memory")) {
+	if (str_eq(kind, "memory")) {
 		doctext_markdown(&p->text, source, strlen(source));
 	} else {
 		p->text.indent = 1;
@@ -141,6 +156,57 @@ static void add_commit(struct text *t, struct draw *d, const struct commit_row *
 	doctext_prose(t, c->body ? c->body : "", c->body ? strlen(c->body) : 0);
 }
 
+static void on_patch(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct record_page *p = state;
+
+	free(p->error);
+	p->error = error ? xstrdup(error->msg) : NULL;
+	p->patch = error ? NULL : doc_copy(result);
+	refresh(a, p);
+}
+
+/* Ask once on each connection, until the patch has come. */
+static void request_patch(struct app *a, struct record_page *p)
+{
+	struct doc *args;
+
+	if (!a->client)
+		p->asked = false;
+	if (p->patch || p->asked || !a->client || app_top(a)->state != p)
+		return;
+	p->asked = true;
+	args = doc_new_map();
+	doc_set_str(args, "commit", p->about.name);
+	app_request(a, REQUEST_PATCH, args, NULL, on_patch);
+}
+
+static void add_patch(struct record_page *p)
+{
+	const struct doc *paths = doc_get(p->patch, "paths");
+	struct text *t = &p->text;
+
+	t->indent = 0;
+	text_break(t);
+	if (p->error)
+		text_column(t, 1, AS_WARN, p->error);
+	else if (!p->patch)
+		text_column(t, 1, AS_DIM, "waiting for the server to send the patch ...");
+	for (size_t i = 0; i < doc_len(paths); i++)
+		difftext_path(t, doc_at(paths, i), &p->style);
+	if (doc_get_bool(p->patch, "more", false))
+		text_addf(t, AS_WARN, " the rest is too long; run `git show %.7s`", p->about.name);
+}
+
+static void commit_status(struct app *a, void *state, struct buf *out)
+{
+	const struct record_page *p = state;
+
+	(void)a;
+	if (p->patch)
+		difftext_status(out, &p->style);
+}
+
 static void build_commit(struct app *a, struct record_page *p, struct draw *d)
 {
 	struct commit_row *rows = NULL;
@@ -156,10 +222,11 @@ static void build_commit(struct app *a, struct record_page *p, struct draw *d)
 		add_commit(&p->text, d, &rows[i]);
 	} else {
 		text_break(&p->text);
-		text_addf(&p->text, AS_DIM, " too old to be shown here; run `git show %.7s`",
-			p->about.name);
+		text_addf(&p->text, AS_DIM,
+			" its message is no longer stored; run `git show %.7s`\n", p->about.name);
 	}
 	commit_rows_free(rows, count);
+	add_patch(p);
 }
 
 static void commit_crumb(void *state, struct buf *out)
@@ -173,6 +240,7 @@ static void draw_commit(struct app *a, void *state, struct draw *d, struct rect 
 	char title[32];
 
 	snprintf(title, sizeof title, "commit %.7s", p->about.name);
+	request_patch(a, p);
 	draw_record(a, p, d, at, title, build_commit);
 }
 
@@ -183,7 +251,7 @@ static const struct subject *commit_subject(void *state)
 
 const struct page_class page_commit = {
 	.name = "commit",
-	.contexts = IN_TEXT | IN_COMMIT,
+	.contexts = IN_TEXT | IN_COMMIT | IN_PATCH,
 	.open = open_record,
 	.close = close_record,
 	.draw = draw_commit,
@@ -191,6 +259,7 @@ const struct page_class page_commit = {
 	.refresh = refresh,
 	.subject = commit_subject,
 	.crumb = commit_crumb,
+	.status = commit_status,
 };
 
 /* ---- raw output ---- */

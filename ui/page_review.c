@@ -24,8 +24,7 @@
 
 static void clear(struct review *r)
 {
-	char **strings[] = {&r->why, &r->plan, &r->rationale, &r->runbook, &r->runbook_text,
-		&r->confirm, &r->reason};
+	char **strings[] = {&r->why, &r->plan, &r->rationale, &r->runbook, &r->confirm, &r->reason};
 
 	view_finish(&r->view);
 	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++) {
@@ -33,7 +32,8 @@ static void clear(struct review *r)
 		*strings[i] = NULL;
 	}
 	r->text.end_seen = false;
-	r->fresh = false;
+	r->fresh = r->sides = false;
+	r->split.wrap = 0;
 }
 
 static void fail(struct review *r, const char *why)
@@ -53,11 +53,7 @@ static void read_verdict(struct review *r, const struct doc *v)
 
 static void load_runbook(struct app *a, struct review *r)
 {
-	struct err e;
-
-	if (!r->runbook || !a->reader ||
-		reader_doc(a->reader, "runbook", r->runbook, &r->runbook_text, &e) < 0)
-		r->runbook_text = NULL;
+	runbook_pane_load(&r->beside, a, r->runbook, &r->about);
 }
 
 /* Show the last review in the store, for reading only; `why` there is no fresh one. */
@@ -127,6 +123,7 @@ static void request_review(struct app *a, struct review *r)
 	const char *why = app_forbidden(a, DO_REVIEW);
 	struct doc *args;
 
+	r->postponed = why;
 	if (why) {
 		show_stored(a, r, why);
 		return;
@@ -134,6 +131,7 @@ static void request_review(struct app *a, struct review *r)
 	args = doc_new_map();
 	doc_set_str(args, "id", r->about.proposal);
 	r->state = REVIEW_ASKING;
+	r->sides = false;
 	app_request(a, REQUEST_REVIEW, args, NULL, on_review);
 }
 
@@ -143,7 +141,7 @@ static void *open_review(struct app *a, const struct subject *subject)
 
 	subject_copy(&r->about, subject);
 	text_init(&r->text, &a->now, 0);
-	text_init(&r->beside, &a->now, 0);
+	text_init(&r->split, &a->now, 0);
 	app_top(a)->state = r; /* the answer may come at once */
 	request_review(a, r);
 	return r;
@@ -156,7 +154,8 @@ static void close_review(void *state)
 	clear(r);
 	subject_finish(&r->about);
 	text_finish(&r->text);
-	text_finish(&r->beside);
+	text_finish(&r->split);
+	runbook_pane_finish(&r->beside);
 	free(r);
 }
 
@@ -168,8 +167,14 @@ static void refresh(struct app *a, void *state)
 
 	if (p && r->state == REVIEW_SHOWN && p->state != r->at)
 		r->changed = true;
-	if (r->state == REVIEW_STORED)
+	if (r->state == REVIEW_STORED) {
+		bool sides = r->sides;
+
 		show_stored(a, r, why ? why : "");
+		r->sides = sides && r->view.line_count;
+	} else {
+		load_runbook(a, r);
+	}
 }
 
 /* ---- its text ---- */
@@ -218,7 +223,7 @@ static bool is_diff(const struct view_line *l)
 	return l->kind == VIEW_SAME || l->kind == VIEW_REMOVED || l->kind == VIEW_ADDED;
 }
 
-static void build_view(struct text *t, const struct view *v)
+static void build_view(struct text *t, const struct view *v, bool sides)
 {
 	for (size_t i = 0; i < v->line_count;) {
 		size_t end = i;
@@ -226,7 +231,7 @@ static void build_view(struct text *t, const struct view *v)
 		while (end < v->line_count && is_diff(&v->lines[end]))
 			end++;
 		if (end > i) {
-			difftext_view(t, v->lines + i, end - i);
+			difftext_view(t, v->lines + i, end - i, sides);
 			i = end;
 		} else if (v->lines[i].kind == VIEW_KEY) {
 			add_pair(t, v->lines[i++].text);
@@ -257,7 +262,12 @@ static void build(struct app *a, struct review *r, struct draw *d, int wrap)
 {
 	bool has_view = r->state == REVIEW_SHOWN || r->state == REVIEW_STORED;
 
-	if (has_view && r->fresh && r->text.wrap == wrap)
+	if (r->sides && r->split.wrap != wrap) {
+		text_clear(&r->split);
+		r->split.wrap = wrap;
+		build_view(&r->split, &r->view, true);
+	}
+	if (r->sides || (has_view && r->fresh && r->text.wrap == wrap))
 		return;
 	text_clear(&r->text);
 	r->text.wrap = wrap;
@@ -268,7 +278,7 @@ static void build(struct app *a, struct review *r, struct draw *d, int wrap)
 				? " closed long ago: its text is no longer stored\n"
 				: " not reviewed yet: an operator must open it first\n");
 	} else if (has_view) {
-		build_view(&r->text, &r->view);
+		build_view(&r->text, &r->view, false);
 	} else {
 		build_summary(a, r, d);
 	}
@@ -294,30 +304,39 @@ void review_draw_change(struct app *a, struct review *r, struct draw *d, struct 
 		snprintf(right, sizeof right, "plan %.8s", r->plan);
 		f.right = right;
 	}
-	text_draw_framed(&r->text, d, at, &f);
+	text_draw_framed(r->sides ? &r->split : &r->text, d, at, &f);
 }
 
-static void draw_runbook(struct review *r, struct draw *d, struct rect at)
+void review_show_first_step(struct app *a, struct review *r, struct draw *d, struct rect at)
 {
-	char title[120];
-	struct frame f = {.title = title};
-	int wrap = text_wrap_in(at);
+	struct text *t = &r->text;
+	size_t head = 0, change, rows = (size_t)at.h - 2;
 
-	snprintf(title, sizeof title, "runbook %s", r->runbook);
-	if (r->beside.wrap != wrap || !r->beside.line_count) {
-		text_clear(&r->beside);
-		r->beside.wrap = wrap;
-		doctext_markdown(&r->beside, r->runbook_text, strlen(r->runbook_text));
-	}
-	text_draw_framed(&r->beside, d, at, &f);
+	build(a, r, d, text_wrap_in(at));
+	while (head < t->line_count && !t->lines[head].mark)
+		head++;
+	for (change = head + 1; change < t->line_count && !t->lines[change].mark;)
+		change++;
+	t->top = change < t->line_count && change - head > rows * 2 / 3 ? change - rows / 3 : head;
+}
+
+/* Ask for the review that could not be had while the cockpit was starting or had no server. Only
+ * the page on top can send a request. */
+static void catch_up(struct app *a, struct review *r)
+{
+	if (app_forbidden(a, DO_REVIEW))
+		r->postponed = r->state != REVIEW_SHOWN;
+	else if (r->postponed && app_top(a)->state == r)
+		request_review(a, r);
 }
 
 static void draw_review(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct review *r = state;
 
-	if (r->runbook_text && d->c->w >= WIDE)
-		draw_runbook(r, d, rect_cut_right(&at, at.w * 2 / 5));
+	catch_up(a, r);
+	if (r->beside.source && d->c->w >= WIDE && !r->sides)
+		runbook_pane_draw(&r->beside, a, d, rect_cut_right(&at, at.w * 2 / 5), false);
 	d->c->cursor_x = -1;
 	review_draw_change(a, r, d, at, true);
 }
@@ -351,6 +370,8 @@ static const char *blocked(struct app *a, struct review *r)
 		return "this proposal does not wait for an approval";
 	if (r->action == ACTION_FORBID)
 		return r->reason ? r->reason : "the policy forbids it";
+	if (r->sides)
+		return "only the unified form can be approved: press D";
 	why = unread(r);
 	if (!why && a->snap->incoming) /* the server would refuse */
 		why = "new commits must be accepted first: press i to see them";
@@ -388,8 +409,11 @@ static bool act(struct app *a, void *state, enum action_id action)
 		if (action == DO_REVIEW || is_outdated(r))
 			request_review(a, r);
 		return true;
+	case DO_SIDES:
+		r->sides = !r->sides && r->view.line_count;
+		return true;
 	default:
-		return text_act(&r->text, action);
+		return text_act(r->sides ? &r->split : &r->text, action);
 	}
 }
 
@@ -398,7 +422,8 @@ static bool offers(void *state, enum action_id action)
 	const struct review *r = state;
 
 	if (action == DO_APPROVE)
-		return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED;
+		return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED &&
+		       !r->sides;
 	return action != DO_REVIEW || is_outdated(r);
 }
 

@@ -12,7 +12,7 @@
 #include "model/proposal.h"
 #include "model/view.h"
 #include "ui/list.h"
-#include "ui/text.h"
+#include "ui/runbook_pane.h"
 
 struct app;
 
@@ -27,7 +27,7 @@ struct review {
 	char *why; /* REVIEW_FAILED: the error; REVIEW_STORED: why there is no fresh review */
 	struct view view;
 	char shown[SHA256_HEX]; /* hash of view, computed here */
-	char *plan, *rationale, *runbook, *runbook_text;
+	char *plan, *rationale, *runbook;
 	enum action action;
 	char *confirm; /* ACTION_TYPED: what the operator must type */
 	char *reason;  /* ACTION_FORBID: why */
@@ -35,11 +35,18 @@ struct review {
 	bool changed; /* the proposal has left that state since */
 	bool fresh;   /* text matches view */
 	char unread[80];
-	struct text text, beside;
+	bool postponed; /* ask the server as soon as that is possible */
+	struct text text;
+	/* Side by side it is another text, so that reading it does not count for the approval. */
+	bool sides;
+	struct text split;
+	struct runbook_pane beside;
 };
 
 /* The review on top, or below a dialog; NULL if there is none. */
 struct review *review_current(struct app *a);
+/* Scroll so that a frame of this size, at least 3 rows high, shows the first changed line. */
+void review_show_first_step(struct app *a, struct review *r, struct draw *d, struct rect at);
 /* Draw the change without the runbook. */
 void review_draw_change(
 	struct app *a, struct review *r, struct draw *d, struct rect at, bool focus);

@@ -40,6 +40,8 @@ sed "s|\[/usr/bin/tar|[/usr/bin/flock, -s, $tmp/gate, /usr/bin/tar|; s|20s|120s|
 	printf 'estate: mend\nsweep: {every: 1h, deadline: 200s}\nhosts:\n'
 	for h in a b c; do echo "  $h: {transport: local, tags: [sandbox], sandbox: $tmp/box}"; done
 } >fleet.yml
+mkdir -p runbooks
+printf '%s\n' '- [ ] Ask around.' '- [ ] Wait.' '- [ ] Leave a note:' '' '~~~' "touch $tmp/NAME" '~~~' >runbooks/files.md
 git add -A && git commit -qm "an estate"
 conf=$tmp/box/conf
 echo old >"$conf"
@@ -82,9 +84,14 @@ flock -u 9
 sweep
 
 step="adopt on all hosts"
-operate "pane-2;wait-for 3 hosts  files;$adopt"
+operate "pane-2;wait-for 3 hosts  files;runbook;tick;back;$adopt"
 is "$(files refs/*/files"$conf")" "new new new"
 adoption=$(git rev-parse HEAD)
+has "$(git log -1)" "Runbook-step: 1. Ask around."
+
+step="a commit is shown with its patch, also the first, and also read-only"
+cockpit "command;type log;key enter;open;wait-for − old;wait-for + new
+	back;bottom;open;wait-for checks/files/check.yml  new" --read-only
 
 step="an adopted drift is being checked"
 echo newer >"$conf"
@@ -116,6 +123,17 @@ write "$conf" plain ""
 approve P-9 a
 lacks "$(cat "$state"/plans/*)" hunter2
 refused 2 "was not kept" propose '{undo: P-9}'
+
+step="the command of a runbook step is proposed, and the commit has the ticks"
+sweep
+operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
+	propose-step;type .done;confirm;wait-for end of change;approve;wait-for 2 runbook steps ticked
+	wait-for commands may affect services · no backup known of a
+	type as the runbook says;next-field;type a;confirm;wait-for committed as"
+[ -e "$tmp/NAME.done" ] || fail "the command did not run"
+is "$(git log -1 --format=%B | grep ^Runbook | paste -sd'|')" \
+	"Runbook: files|Runbook-step: 1. Ask around.|Runbook-step: 3. Leave a note:"
+has "$(git show --format= HEAD)" runbook_steps
 
 step="what cannot be undone"
 refused 2 "git revert" propose "{undo: '$(git rev-list --max-parents=0 HEAD)'}"

@@ -367,7 +367,7 @@ static const char runbook[] =
 	"1. put the reference back, or\n2. adopt what is live, with the reason why\n\n"
 	"| line | lets in |\n|---|---|\n| `/bin/bash` | everything |\n| `ss -tulpnH` | listening "
 	"ports |\n\n"
-	"```\nvisudo -c -f /etc/sudoers\n```\n\n"
+	"- [ ] Test the files:\n\n```\nvisudo -c -f /etc/sudoers\n```\n\n"
 	"> Stop and call somebody when the line names a shell and nobody can say who wrote it.\n\n"
 	"See [sshd](sshd.md) too.\n";
 
@@ -391,6 +391,7 @@ static void make_view(struct view *v)
 		"boundary\t3 exact lines, refs/web1/sudoers/etc/sudoers.d/zz-opsdeck");
 	add_line(v, VIEW_KEY, 0, 0, "policy\ttyped, rule 1: sudoers");
 	add_line(v, VIEW_KEY, 0, 0, "radius\tno service restarts");
+	add_line(v, VIEW_KEY, 0, 0, "radius\tnewest backup under 6h old");
 	add_line(v, VIEW_HEAD, 0, 0,
 		"1. web1:/etc/sudoers.d/luna  0440 root:root  6 lines, all shown");
 	add_line(v, VIEW_SAME, 1, 1, "# /etc/sudoers.d/luna: what the agent's look login may read");

@@ -2,6 +2,7 @@
  * A fake server for the golden screens: gives fixed answers to some requests, and ends with its
  * only client. Usage: play_server DIR SOCKET SCRIPT
  * For the script `tampered`, the text to approve is not the one of its hash.
+ * For `late`, it answers nothing until the script has saved its first screen.
  */
 #include "config.h"
 
@@ -172,6 +173,20 @@ static struct doc *paths(bool rewritten)
 	return answer;
 }
 
+static struct doc *patch(void)
+{
+	struct doc *d = doc_new_map(), *list = doc_new_list();
+
+	doc_push(list, path_doc("refs/media/files/compose.yml",
+			       "services:\n  jellyfin:\n    image: jellyfin:10.8\n    user: media\n"
+			       "    read_only: true\n    init: true\n    mem_limit: 2g\n",
+			       "services:\n  jellyfin:\n    image: jellyfin:10.9\n    user: media\n"
+			       "    read_only: true\n    init: true\n    # for transcoding\n    "
+			       "mem_limit: 4g\n"));
+	doc_set(d, "paths", list);
+	return d;
+}
+
 static int answer(
 	struct play *p, const char *name, const struct doc *args, struct doc **out, struct err *e)
 {
@@ -184,6 +199,8 @@ static int answer(
 		return approve(p, args, out, e);
 	else if (str_eq(name, "incoming"))
 		*out = paths(true);
+	else if (str_eq(name, "patch"))
+		*out = patch();
 	else if (str_eq(name, "adopt"))
 		*out = paths(false);
 	else if (str_eq(name, "reject"))
@@ -250,6 +267,15 @@ static int listen_at(const char *path)
 	return fd;
 }
 
+static void wait_for_screen(const char *store)
+{
+	char *path = xasprintf("%s/../review-waiting.screen", store);
+
+	while (access(store, F_OK) == 0 && access(path, F_OK) < 0)
+		usleep(10000);
+	free(path);
+}
+
 int main(int argc, char **argv)
 {
 	struct play p = {0};
@@ -267,6 +293,8 @@ int main(int argc, char **argv)
 	clock = clock_frozen(&p.now_ms);
 	must(store_open(&p.store, argv[1], &clock, &e), &e);
 	p.fd = accept(fd, NULL, NULL);
+	if (str_eq(argv[3], "late"))
+		wait_for_screen(argv[1]);
 	serve(&p);
 	store_close(p.store);
 	return 0;

@@ -44,6 +44,7 @@ fi
 for size in 80x24 120x40 200x60; do
 	run browse $size
 	run approve $size
+	run diffs $size
 	run news $size
 	run alike $size
 done
@@ -51,6 +52,7 @@ run small 80x24
 run keys 80x24
 run actions 120x40
 run tampered 80x24
+run late 80x24
 
 # Nor does the command line show a text that does not match its hash.
 "$bin/fill_store" "$tmp/store"

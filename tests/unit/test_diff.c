@@ -14,6 +14,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "estate/view.h"
+#include "ui/diffwords.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 
@@ -252,9 +253,34 @@ static void a_views_hash_binds_everything(void **state)
 	}
 }
 
+static void changed_words_are_marked(void **state)
+{
+	static const struct {
+		const char *line, *other, *marks;
+	} cases[] = {
+		{"port 22 from lan only", "port 2222 from any only", "     ^^      ^^^     "},
+		{"a = b ", "a = b", "     ^"},
+		{"a = b", "a = b ", "     "},
+		{"name Jörg", "name Jürg", "     ^^^^^"},
+		{"nothing alike", "other words", NULL},
+		{"", "x", NULL},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		bool *changed = diffwords_mark(cases[i].line, cases[i].other);
+
+		assert_int_equal(!changed, !cases[i].marks);
+		for (size_t k = 0; changed && cases[i].marks && cases[i].line[k]; k++)
+			assert_int_equal(changed[k], cases[i].marks[k] == '^');
+		free(changed);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(changed_words_are_marked),
 		cmocka_unit_test(shows_every_line),
 		cmocka_unit_test(binary_texts_give_their_sizes),
 		cmocka_unit_test(both_sides_stand_in_the_diff),
