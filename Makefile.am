@@ -18,7 +18,7 @@ EXTRA_DIST =
 CLEANFILES =
 dist_man_MANS =
 EXTRA_DIST += quickstart .ci/run .clang-format .editorconfig ARCHITECTURE.md CONTRIBUTING.md \
-	checks refs runbooks themes
+	checks demo refs runbooks themes
 
 # Automake would add what was built in tests/.
 dist-hook:
@@ -46,6 +46,7 @@ include $(top_srcdir)/src/change/local.mk
 include $(top_srcdir)/src/author/local.mk
 include $(top_srcdir)/src/server/local.mk
 include $(top_srcdir)/src/client/local.mk
+include $(top_srcdir)/src/demo/local.mk
 include $(top_srcdir)/src/cmd/local.mk
 include $(top_srcdir)/ui/local.mk
 include $(top_srcdir)/tests/unit/local.mk
@@ -59,7 +60,7 @@ dist_examples_SCRIPTS = examples/apprise-channel
 
 # What ships as data. A check, runbook or theme is a matter of its own files alone, so they are found,
 # not listed. Samples are for the tests and not installed.
-DATA_DIRS = checks refs runbooks themes
+DATA_DIRS = checks demo refs runbooks themes
 DATA_FIND = find -H $(DATA_DIRS) -type f ! -name '*~'
 install-data-local:
 	@cd $(srcdir) && $(DATA_FIND) ! -path '*/samples/*' ! -path '*/expected/*' | \

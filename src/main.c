@@ -8,6 +8,8 @@
 #include "client/client.h"
 #include "cmd/cmd.h"
 #include "cmd/private.h"
+#include "demo/demo.h"
+#include "demo/demo_clock.h"
 #include "ui/ui.h"
 
 /* "80x24" */
@@ -47,6 +49,19 @@ static char *visit_path(const struct place *place)
 	return path;
 }
 
+static int show_demo(struct ui_spec *spec, const struct demo *demo, struct err *e)
+{
+	spec->state = demo->state;
+	spec->socket = demo->socket;
+	spec->visit = demo->visit;
+	spec->start = NULL;
+	spec->command = NULL;
+	spec->host = "bastion";
+	spec->demo_clock = demo_clock_face(demo->clock);
+	spec->skip = demo_clock_skip;
+	return ui_main(spec, e);
+}
+
 static int cockpit(struct cmd *c, struct err *e)
 {
 	const char *const *o = (const char *const *)c->option;
@@ -68,6 +83,8 @@ static int cockpit(struct cmd *c, struct err *e)
 		return err_set(e, ERR_INPUT, "--now wants a time such as 2026-11-22T01:00:00Z");
 	if (o[OPTION_SCRIPT] && !spec.width)
 		return err_set(e, ERR_INPUT, "--script wants --size");
+	if (c->demo)
+		return show_demo(&spec, c->demo, e);
 	if (o[OPTION_SCRIPT] && private_check(&c->place, e))
 		return -1;
 	own_command(&command, c);

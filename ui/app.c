@@ -153,7 +153,7 @@ struct app *app_new(const struct ui_spec *spec, struct terminal *term, struct lo
 	a->spec = spec;
 	a->term = term;
 	a->loop = loop;
-	a->clock = *clock_system();
+	a->clock = spec->demo_clock ? *spec->demo_clock : *clock_system();
 	a->frozen_ms = spec->now_ms;
 	if (spec->now_ms)
 		a->clock = clock_frozen(&a->frozen_ms);

@@ -59,6 +59,8 @@ static void draw_repo(struct app *a, int x, int limit)
 	char text[160];
 
 	x = canvas_text(c, x, 0, limit, AS_STRONG, "opsdeck") + 2;
+	if (a->spec->demo_clock)
+		x = canvas_text(c, x - 1, 0, limit, AS_BADGE, " DEMO ") + 1;
 	if (!s->repo) {
 		canvas_fit(c, x, 0, limit, AS_DIM, a->reader ? "" : "no data yet");
 		return;

@@ -2,6 +2,7 @@
 
 #include "ui/script.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,6 +26,15 @@ static void run_pending(struct app *a)
 	} while (a->dirty);
 }
 
+static void print_screen(const struct app *a)
+{
+	struct buf text = {0};
+
+	canvas_dump(&a->shown, &text);
+	fputs(buf_str(&text), stderr);
+	buf_finish(&text);
+}
+
 static int wait_for(struct app *a, const char *text, struct err *e)
 {
 	int64_t end = clock_mono(clock_system()) + WAIT_MS;
@@ -41,6 +51,7 @@ static int wait_for(struct app *a, const char *text, struct err *e)
 		if (!loop_step(a->loop, left) && !a->client && a->watch < 0)
 			break; /* nothing can change the screen any more */
 	}
+	print_screen(a);
 	return err_set(e, ERR_TIMEOUT, "\"%s\" did not appear on the screen", text);
 }
 
@@ -94,6 +105,17 @@ static int save_picture(struct app *a, const char *path, struct err *e)
 	return rc;
 }
 
+static int skip(struct app *a, const char *time, struct err *e)
+{
+	int64_t ms;
+
+	if (!a->spec->skip || !duration_parse(time, &ms))
+		return err_set(e, ERR_INPUT, "skip needs the demo, and a time such as 90s");
+	a->spec->skip(a->spec->demo_clock, ms);
+	app_dirty(a);
+	return 0;
+}
+
 static int run_line(struct app *a, char *line, struct err *e)
 {
 	char *arg = line + strcspn(line, " ");
@@ -106,6 +128,8 @@ static int run_line(struct app *a, char *line, struct err *e)
 		return resize(a, arg, e);
 	if (strcmp(line, "save-picture") == 0)
 		return save_picture(a, arg, e);
+	if (strcmp(line, "skip") == 0)
+		return skip(a, arg, e);
 	if (strcmp(line, "key") == 0)
 		return press(a, arg, e);
 	if (strcmp(line, "type") == 0)

@@ -15,6 +15,7 @@ struct app;
  *   type TEXT
  *   paste TEXT
  *   resize WxH
+ *   skip TIME         move the clock of the demo, which stands still otherwise
  *   wait-for TEXT     fails if the text is not on the screen within 90 seconds
  *   save-screen FILE  save the screen as text
  *   save-picture FILE save it as SVG, in the colours of the theme

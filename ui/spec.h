@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 struct client_start;
+struct clock;
 struct strs;
 
 struct ui_spec {
@@ -20,6 +21,10 @@ struct ui_spec {
 	int width, height;	    /* screen size for the script */
 	int64_t now_ms;		    /* frozen clock for the script; 0: the system's clock */
 	const char *host;	    /* this machine's name in the header; NULL: ask the system */
+
+	/* In the demo, its clock and how a script moves it; else NULL. */
+	const struct clock *demo_clock;
+	void (*skip)(const struct clock *clock, int64_t ms);
 };
 
 #endif

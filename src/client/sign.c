@@ -3,7 +3,6 @@
 #include "client/sign.h"
 
 #include <errno.h>
-#include <ftw.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +11,7 @@
 
 #include "base/buf.h"
 #include "base/child.h"
+#include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/strs.h"
@@ -142,14 +142,6 @@ struct scratch {
 	char dir[32];
 	struct strs key; /* "-c", "user.signingkey=...", from the operator's clone */
 };
-
-static int remove_one(const char *path, const struct stat *st, int type, struct FTW *at)
-{
-	(void)st;
-	(void)type;
-	(void)at;
-	return remove(path);
-}
 
 static void add_git_dir(struct strs *argv, const struct scratch *s)
 {
@@ -308,7 +300,7 @@ int sign_answer_to(enum request *request, struct doc *args, const struct doc *an
 		base64_encode(&base64, commit.data, commit.len);
 		doc_set_str(args, "signed", buf_str(&base64));
 	}
-	nftw(s.dir, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+	dir_remove(s.dir);
 	strs_finish(&s.key);
 	buf_finish(&commit);
 	buf_finish(&base64);

@@ -15,6 +15,7 @@
 
 struct client;
 struct client_start;
+struct demo;
 struct doc;
 struct reader;
 struct snapshot;
@@ -86,7 +87,10 @@ extern const struct option_row option_table[OPTION_COUNT];
 
 #define OPT(id) ((uint64_t)1 << OPTION_##id)
 
+struct cmd;
 struct cmd_row;
+
+typedef int cockpit_fn(struct cmd *c, struct err *e);
 
 /* A parsed command line. */
 struct cmd {
@@ -96,6 +100,8 @@ struct cmd {
 	int arg_count;
 	struct place place;
 	char *self; /* path of the running program */
+	cockpit_fn *cockpit;
+	const struct demo *demo; /* if set, the cockpit shows it instead of `place` */
 };
 
 /* Return the exit status, or -1 with an error, whose code determines the exit status. */
@@ -126,7 +132,6 @@ extern const int cmd_count;
 
 /* Run the command line. The caller passes the cockpit, so that src/cmd does not depend on the UI.
  */
-typedef int cockpit_fn(struct cmd *c, struct err *e);
 int cmd_main(int argc, char **argv, cockpit_fn *cockpit);
 
 /* Split argv into row, options and args. */
@@ -156,7 +161,7 @@ bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
 
-extern const struct cmd_row cmd_export_prometheus, cmd_look;
+extern const struct cmd_row cmd_demo, cmd_export_prometheus, cmd_look;
 extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_findings, cmd_diff,
 	cmd_metrics, cmd_check_run, cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table,
 	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,

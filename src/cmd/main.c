@@ -101,6 +101,7 @@ static int run(struct cmd *c, cockpit_fn *cockpit, struct err *e)
 		return 0;
 	}
 	c->self = self_path();
+	c->cockpit = cockpit;
 	if ((!c->row || c->row->needs_place) && cmd_place(c, e))
 		return -1;
 	return c->row ? c->row->run(c, e) : cockpit(c, e);

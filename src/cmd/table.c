@@ -10,6 +10,7 @@ const struct option_row option_table[OPTION_COUNT] = {
 
 /* In the order of `opsdeck --help`. */
 const struct cmd_row *const cmd_table[] = {
+	&cmd_demo,
 	&cmd_sweep,
 	&cmd_status,
 	&cmd_findings,

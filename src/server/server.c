@@ -58,6 +58,7 @@ struct server {
 	struct log log;
 	struct loop_timer *linger;
 	int64_t idle_ms; /* mono: when the last client left */
+	int64_t tend_ms; /* until the store needs attention; -1 = after the next event */
 	bool listening;
 };
 
@@ -294,7 +295,7 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 	signal(SIGPIPE, SIG_IGN);
 	s->log = (struct log){.fd = STDERR_FILENO, .level = LOG_LEVEL_INFO};
 	core->log = &s->log;
-	core->clock = clock_system();
+	core->clock = spec->clock ? spec->clock : clock_system();
 	core->on_demand = spec->on_demand;
 	core->linger_ms = spec->linger_ms > 0 ? spec->linger_ms : SERVER_LINGER_MS;
 	if (make_paths(s, spec, e) || open_ports(s, e) || put_facts(core, e) ||
@@ -361,29 +362,58 @@ static void tell_ready(const struct serve_spec *spec, const char *text)
 	close(spec->ready_fd);
 }
 
+void server_free(struct server *s)
+{
+	if (s)
+		stop(s);
+	free(s);
+}
+
+struct server *server_new(const struct serve_spec *spec, struct err *e)
+{
+	struct server *s = xcalloc(1, sizeof *s);
+
+	s->tend_ms = -1;
+	if (start(s, spec, e)) {
+		server_free(s);
+		return NULL;
+	}
+	log_line(&s->log, LOG_LEVEL_INFO, "%s listens on %s", PACKAGE_STRING, s->core.paths.socket);
+	return s;
+}
+
+struct server_core *server_core_of(struct server *s)
+{
+	return &s->core;
+}
+
+bool server_step(struct server *s, int64_t max_ms)
+{
+	struct server_core *core = &s->core;
+	struct err e;
+
+	if (max_ms < 0 || (s->tend_ms >= 0 && s->tend_ms < max_ms))
+		max_ms = s->tend_ms;
+	if ((core->stopping && !core->holds) || !loop_step(core->loop, max_ms))
+		return false;
+	/* After each event, report what it changed in the store. */
+	notify_news(core);
+	dead_man_news(core);
+	if (store_tend(core->store, &s->tend_ms, &e))
+		log_line(&s->log, LOG_LEVEL_WARN, "%s", e.msg);
+	socket_news(core->socket, store_announced(core->store));
+	return true;
+}
+
 int server_run(const struct serve_spec *spec, struct err *e)
 {
-	struct server s = {0};
-	struct server_core *core = &s.core;
-	int64_t wait_ms = -1;
+	struct server *s = server_new(spec, e);
 
-	if (start(&s, spec, e)) {
-		tell_ready(spec, e->msg);
-		stop(&s);
+	tell_ready(spec, s ? "ready" : e->msg);
+	if (!s)
 		return -1;
-	}
-	log_line(&s.log, LOG_LEVEL_INFO, "%s listens on %s", PACKAGE_STRING, core->paths.socket);
-	tell_ready(spec, "ready");
-	/* After each event, report what it changed in the store. */
-	while (loop_step(core->loop, wait_ms)) {
-		notify_news(core);
-		dead_man_news(core);
-		if (store_tend(core->store, &wait_ms, e))
-			log_line(&s.log, LOG_LEVEL_WARN, "%s", e->msg);
-		socket_news(core->socket, store_announced(core->store));
-		if (core->stopping && !core->holds)
-			break;
-	}
-	stop(&s);
+	while (server_step(s, -1))
+		;
+	server_free(s);
 	return 0;
 }

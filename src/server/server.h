@@ -15,7 +15,8 @@
 /* Absolute paths, borrowed. */
 struct serve_spec {
 	const char *repo, *state, *socket;
-	const char *config; /* serve.yml; NULL = state/serve.yml if it exists */
+	const char *config;	   /* serve.yml; NULL = state/serve.yml if it exists */
+	const struct clock *clock; /* must outlive the server; NULL = the system's */
 	bool on_demand;
 	int64_t linger_ms; /* on demand: exit this long after the last client left; 0 = default */
 	int ready_fd;	   /* gets "ready\n" or an error message after the start; -1 = none */
@@ -23,5 +24,14 @@ struct serve_spec {
 
 /* Run the server until it is stopped. Returns -1 if it could not start. */
 int server_run(const struct serve_spec *spec, struct err *e) WARN_UNUSED;
+
+/* The parts of server_run, for a caller that acts between the server's events. */
+struct server;
+/* NULL if it could not start. Ignores ready_fd. */
+struct server *server_new(const struct serve_spec *spec, struct err *e);
+/* Wait at most max_ms (-1 = forever) for events and handle them. False once it has stopped. */
+bool server_step(struct server *s, int64_t max_ms);
+struct server_core *server_core_of(struct server *s);
+void server_free(struct server *s);
 
 #endif

@@ -33,7 +33,8 @@ BEGIN {
 	may["change"] = may["notify"] " change"
 	may["server"] = may["change"] " author server"
 	may["client"] = "base model codec client"
-	may["cmd"] = may["server"] " client cmd"
+	may["demo"] = may["server"] " client demo"
+	may["cmd"] = may["server"] " client demo cmd"
 	may["ui"] = "base model codec estate client store ui"
 }
 /^[ \t]*#[ \t]*include[ \t]*"/ {

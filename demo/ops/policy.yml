@@ -1,0 +1,9 @@
+# What mira and her agent wren have agreed on.
+expires: 12h
+rules:
+  # The demo must not learn of real hosts.
+  - {name: the demo stays a demo, kinds: [reference], paths: [fleet.yml, policy.yml], action: forbid}
+  - {name: sudoers, kinds: [file], paths: ["/etc/sudoers.d/*"], action: typed}
+  - {name: everyday work, kinds: [file, service, reference], action: approve}
+limits:
+  - {name: the cluster stays up, tags: [cluster], keep_quorum: 0}

@@ -1,0 +1,33 @@
+/*
+ * `opsdeck demo`: an invented estate behind a real server, in a temporary folder (folder.h). The
+ * server lives through the events of demo/story.yml (story.h): at once through those of the past,
+ * and through the others when their time comes. Its hosts are folders (world.h, commands.h).
+ */
+#ifndef OPSDECK_DEMO_DEMO_H
+#define OPSDECK_DEMO_DEMO_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "base/err.h"
+
+struct demo_clock;
+
+struct demo {
+	char *folder;
+	char *state, *socket, *visit; /* for the cockpit */
+	struct demo_clock *clock;
+	pid_t server;
+	int line; /* to the server, which stops and removes the folder when this is closed */
+	int log;  /* the server's stderr */
+};
+
+/* Start the server, and wait until it has reached the present. The clock then runs, unless it is to
+ * stay `stopped`. Changes the environment, so that this process finds none of the user's settings
+ * and keys. Call demo_stop whatever the result. */
+int demo_start(struct demo *d, bool stopped, struct err *e) WARN_UNUSED;
+/* Stop the server and remove the folder. If the server had failed, print its log and return false.
+ */
+bool demo_stop(struct demo *d);
+
+#endif

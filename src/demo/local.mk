@@ -1,0 +1,18 @@
+libcore_a_SOURCES += \
+	src/demo/commands.c src/demo/commands.h \
+	src/demo/demo.c src/demo/demo.h \
+	src/demo/demo_clock.c src/demo/demo_clock.h \
+	src/demo/folder.c src/demo/folder.h \
+	src/demo/people.c src/demo/people.h \
+	src/demo/story.c src/demo/story.h \
+	src/demo/world.c src/demo/world.h
+
+# The pictures at the top of README.md.
+picture: opsdeck
+	for theme in dark light; do \
+		printf '%s\n' 'wait-for operator mira' \
+			"save-picture $(srcdir)/data/cockpit-$$theme.svg" >picture.script && \
+		./opsdeck demo --theme $$theme --size 120x34 --script picture.script || exit 1; done
+CLEANFILES += picture.script
+EXTRA_DIST += data/cockpit-dark.svg data/cockpit-light.svg
+.PHONY: picture

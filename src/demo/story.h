@@ -1,0 +1,24 @@
+/*
+ * Runs the demo's server through the events of demo/story.yml, which describes its own format.
+ */
+#ifndef OPSDECK_DEMO_STORY_H
+#define OPSDECK_DEMO_STORY_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+
+struct demo_clock;
+
+struct story_spec {
+	const char *folder; /* the working directory; absolute, like `data` */
+	const char *data;   /* opsdeck's data folder, which has demo/ */
+	struct demo_clock *clock;
+	bool stopped; /* leave the clock stopped in the present */
+	int line;     /* a socket; gets one byte when the present is reached */
+};
+
+/* Serve until the other end of the line is closed. */
+int story_play(const struct story_spec *spec, struct err *e) WARN_UNUSED;
+
+#endif

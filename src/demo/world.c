@@ -1,0 +1,269 @@
+#include "config.h"
+
+#include "demo/world.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/child.h"
+#include "base/clock.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "estate/intent.h"
+#include "estate/sudoers.h"
+
+#define DAY_MS 86400000
+#define SUDOERS "/etc/sudoers"
+
+char *world_path(const char *host, const char *path)
+{
+	return xasprintf("hosts/%s/root%s", host, path);
+}
+
+/* Unlike file_write, this does not wait for the disk. */
+static int put(const char *path, const char *text, mode_t mode, struct err *e)
+{
+	int fd, rc = 0;
+
+	unlink(path);
+	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+	if (fd < 0 || write(fd, text, strlen(text)) != (ssize_t)strlen(text))
+		rc = err_sys(e, errno, "%s", path);
+	if (fd >= 0)
+		close(fd);
+	return rc;
+}
+
+/* ---- samples that depend on the time ---- */
+
+/* A daily wave between 0 and 1, whose level and phase differ by host and figure. */
+static double wave(const char *host, const char *figure, double swing, int64_t now_ms)
+{
+	char *name = xasprintf("%s %s", host, figure);
+	unsigned char hash[32];
+
+	sha256(hash, name, strlen(name));
+	free(name);
+	return 0.2 + hash[0] / 512.0 +
+	       swing * sin(2 * M_PI * (double)(now_ms % DAY_MS) / DAY_MS + hash[1]);
+}
+
+static void add_disk(struct buf *out, double share)
+{
+	const double kib = 60 << 20;
+
+	buf_addf(out, "%.0f %.0f %.0f %.0f%%", kib, kib * share, kib * (1 - share), 100 * share);
+}
+
+static void add_value(struct buf *out, const char *name, const char *host, int64_t now_ms)
+{
+	char day[TIME_RFC3339];
+	int64_t ms;
+
+	if (str_eq(name, "load")) {
+		buf_addf(out, "%.2f", wave(host, name, 0.15, now_ms));
+	} else if (str_eq(name, "memory")) {
+		buf_addf(out, "%.0f", (8 << 20) * wave(host, name, 0.05, now_ms));
+	} else if (str_eq(name, "disk")) {
+		/* Most disks hardly change in a day. */
+		add_disk(out, wave(host, name, wave(host, name, 0, 0) > 0.52 ? 0.02 : 0, now_ms));
+	} else if (str_starts(name, "full ") && time_parse(name + 5, &ms)) {
+		add_disk(out, fmin(1, 1 - 0.009 * (double)(ms - now_ms) / DAY_MS));
+	} else if (str_starts(name, "daily ") && duration_parse(name + 6, &ms)) {
+		time_format(day, now_ms - (now_ms - ms) % DAY_MS);
+		buf_add(out, day, strlen(day) - 1);
+	} else if (str_eq(name, "midnight")) {
+		buf_addf(out, "%lld", (long long)(now_ms - now_ms % DAY_MS) / 1000);
+	} else if (str_eq(name, "host")) {
+		buf_adds(out, host);
+	}
+}
+
+static int put_sample(
+	const struct world *w, const char *host, const char *path, const char *text, struct err *e)
+{
+	struct buf out = {0};
+	const char *start, *end;
+	int rc;
+
+	for (; (start = strstr(text, "${")) && (end = strchr(start, '}')); text = end + 1) {
+		char *name = xstrndup(start + 2, (size_t)(end - start - 2));
+
+		buf_add(&out, text, (size_t)(start - text));
+		add_value(&out, name, host, clock_wall(w->clock));
+		free(name);
+	}
+	buf_adds(&out, text);
+	rc = put(path, buf_str(&out), 0600, e);
+	buf_finish(&out);
+	return rc;
+}
+
+int world_age(const struct world *w, const char *host, struct err *e)
+{
+	char *folder = xasprintf("hosts/%s/", host);
+	int rc = 0;
+
+	for (size_t i = 0; !rc && i < doc_len(w->templates); i++) {
+		const char *path = doc_key(w->templates, i);
+		const char *text = doc_str(doc_value(w->templates, i));
+
+		if (text && str_starts(path, folder))
+			rc = put_sample(w, host, path, text, e);
+	}
+	free(folder);
+	return rc;
+}
+
+/* ---- scenes ---- */
+
+int world_record_sudoers(const char *host, struct err *e)
+{
+	char *etc = world_path(host, "/etc"), *to = xasprintf("hosts/%s/sudoers.tree.out", host);
+	const char *argv[] = {WORLD_TAR, "-cf", to, "-C", etc, "sudoers", "sudoers.d", NULL};
+	struct child_result r = {0};
+	int rc = child_run(&r, &(struct child_spec){.argv = argv}, e);
+
+	if (!rc && r.exit_status)
+		rc = err_set(e, ERR_FAIL, "%s", buf_str(&r.err));
+	child_result_finish(&r);
+	free(etc);
+	free(to);
+	return rc;
+}
+
+static int set_file(const char *host, const char *name, const char *text, struct err *e)
+{
+	char *path = world_path(host, name), *dir = path_dir(path);
+	int rc = dir_make(dir, 0755, e);
+
+	if (!rc)
+		rc = put(path, text, str_starts(name, SUDOERS) ? 0440 : 0644, e);
+	free(dir);
+	free(path);
+	return rc;
+}
+
+static int set_sample(
+	struct world *w, const char *host, const char *name, const char *text, struct err *e)
+{
+	char *path = xasprintf("hosts/%s/%s", host, name);
+	int rc = 0;
+
+	doc_set_str(w->templates, path, text && strstr(text, "${") ? text : NULL);
+	if (text)
+		rc = put_sample(w, host, path, text, e);
+	else
+		unlink(path);
+	free(path);
+	return rc;
+}
+
+static const struct doc *scene_named(const struct world *w, const char *name)
+{
+	return doc_get(doc_get(w->data, "scenes"), name);
+}
+
+/* `scene` may be NULL. */
+static int show(struct world *w, const char *host, const struct doc *scene, struct err *e)
+{
+	bool sudoers = false;
+
+	for (size_t i = 0; i < doc_len(scene); i++) {
+		const char *name = doc_key(scene, i), *text = doc_str(doc_value(scene, i));
+
+		if (*name == '/' ? set_file(host, name, text ? text : "", e)
+				 : set_sample(w, host, name, text, e))
+			return -1;
+		sudoers |= str_starts(name, SUDOERS);
+	}
+	return sudoers ? world_record_sudoers(host, e) : 0;
+}
+
+int world_show(struct world *w, const char *host, const char *scene, struct err *e)
+{
+	if (!scene_named(w, scene))
+		return err_set(e, ERR_INPUT, "demo/hosts.yml has no scene \"%s\"", scene);
+	return show(w, host, scene_named(w, scene), e);
+}
+
+static bool file_has(const char *host, const char *name, const char *part)
+{
+	char *path = world_path(host, name);
+	struct buf text = {0};
+	bool has = !file_read(&text, path, BUF_MAX_DEFAULT, NULL) && strstr(buf_str(&text), part);
+
+	buf_finish(&text);
+	free(path);
+	return has;
+}
+
+int world_restart(struct world *w, const char *host, const char *unit, struct err *e)
+{
+	const struct doc *cases = doc_get(doc_get(w->data, "units"), unit);
+
+	for (size_t i = 0; i < doc_len(cases); i++) {
+		const struct doc *c = doc_at(cases, i);
+		const char *file = doc_get_str(c, "if", NULL);
+
+		if (!file || file_has(host, file, doc_get_str(c, "has", "")))
+			return world_show(w, host, doc_get_str(c, "scene", ""), e);
+	}
+	return 0;
+}
+
+/* ---- the beginning ---- */
+
+/* A host does not have the programs for which no scene gave it a sample. */
+static int mark_absent(const struct host *h, const struct check *c, struct err *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; !rc && i < c->command_count; i++) {
+		char *out = xasprintf("hosts/%s/%s.%s.out", h->name, c->name, c->commands[i].name);
+		char *status = xasprintf("%.*s.rc", (int)strlen(out) - 4, out);
+
+		if (!file_exists(out))
+			rc = put(status, "absent", 0600, e);
+		free(status);
+		free(out);
+	}
+	return rc;
+}
+
+static int create_host(
+	struct world *w, const struct catalogue *c, const struct host *h, struct err *e)
+{
+	struct buf lines = {0};
+	int rc = sudoers_render(&lines, c, h, e);
+
+	if (!rc)
+		rc = set_file(h->name, SUDOERS_FILE, buf_str(&lines), e);
+	buf_finish(&lines);
+	for (size_t i = 0; !rc && i <= h->tags.n; i++)
+		rc = show(w, h->name, scene_named(w, i < h->tags.n ? h->tags.v[i] : h->name), e);
+	for (size_t i = 0; !rc && i < c->check_count; i++)
+		if (check_applies(&c->checks[i], h))
+			rc = mark_absent(h, &c->checks[i], e);
+	return rc;
+}
+
+int world_create(struct world *w, const struct intent *in, struct err *e)
+{
+	w->templates = doc_new_map();
+	for (size_t i = 0; i < in->fleet->host_count; i++)
+		if (create_host(w, in->catalogue, &in->fleet->hosts[i], e))
+			return -1;
+	return 0;
+}
+
+void world_finish(struct world *w)
+{
+	doc_free(w->templates);
+}

@@ -1,0 +1,40 @@
+/*
+ * The demo's hosts. Each is a folder of samples and files, which the scenes of demo/hosts.yml fill;
+ * that file describes its own format.
+ */
+#ifndef OPSDECK_DEMO_WORLD_H
+#define OPSDECK_DEMO_WORLD_H
+
+#include "base/err.h"
+
+struct clock;
+struct doc;
+struct host;
+struct intent;
+
+struct world {
+	const struct doc *data; /* demo/hosts.yml */
+	const struct clock *clock;
+	struct doc *templates; /* by path, the samples that depend on the time */
+};
+
+/* Create the folders of all hosts, each with the scenes that are named like its tags and itself. */
+int world_create(struct world *w, const struct intent *in, struct err *e) WARN_UNUSED;
+void world_finish(struct world *w);
+
+/* Lay a scene over a host. */
+int world_show(struct world *w, const char *host, const char *scene, struct err *e) WARN_UNUSED;
+/* Show the scene that follows when this unit is restarted or reloaded, if there is one. */
+int world_restart(struct world *w, const char *host, const char *unit, struct err *e) WARN_UNUSED;
+/* Bring the figures and dates in a host's samples up to the present time. */
+int world_age(const struct world *w, const char *host, struct err *e) WARN_UNUSED;
+/* Record the sample of the check sudoers again, after the host's files have changed. */
+int world_record_sudoers(const char *host, struct err *e) WARN_UNUSED;
+
+/* Where a host's file with this absolute path is. Heap. */
+char *world_path(const char *host, const char *path);
+
+/* The start of a tar command for which all files belong to root. */
+#define WORLD_TAR "/usr/bin/tar", "--owner=+0", "--group=+0", "--numeric-owner"
+
+#endif
