@@ -244,6 +244,14 @@ struct verify_spec {
 
 void verify_start(const struct verify_spec *spec);
 
+/* ---- change_expect.c ---- */
+
+struct plan_part;
+/* If the wave is being applied or just was, expect changes of state on the hosts and checks that it
+ * concerns. */
+int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
+	struct err *e) WARN_UNUSED;
+
 /* ---- change_run.c: these take over `c` and answer `r` at the end ---- */
 
 /* Compare everything that was bound with the present, then apply, verify and commit. */

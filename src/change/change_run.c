@@ -126,7 +126,8 @@ static int store_run(struct change_run *run, struct err *e)
 	json_write(&json, run->outcome);
 	free(row->outcome);
 	row->outcome = buf_take(&json);
-	if (store_put_proposal(run->core->store, row, e))
+	if (store_put_proposal(run->core->store, row, e) ||
+		change_expect(run->core, &run->c, &run->wave, e))
 		return -1;
 	return core_audit(run->core, proposal_state_name(row->p.state), row->p.id, NULL, e);
 }

@@ -184,6 +184,9 @@ static const char *demands_typed_reference(const char *path)
 
 	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") || below(path, "checks"))
 		return "it changes opsdeck's own rules";
+	if (str_eq(path, "notify.yml") || str_eq(path, "waivers.yml") ||
+		str_eq(path, "maintenance.yml"))
+		return "it can silence an alarm";
 	if (!path || !str_starts(path, "refs/"))
 		return NULL;
 	check = strchr(path + strlen("refs/"), '/');

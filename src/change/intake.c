@@ -91,7 +91,7 @@ static int tree_list(void *arg, const char *path, struct strs *names, struct err
 static bool is_intent(const char *path)
 {
 	return str_eq(path, "fleet.yml") || str_eq(path, "policy.yml") ||
-	       str_starts(path, "checks/");
+	       str_eq(path, "notify.yml") || str_starts(path, "checks/");
 }
 
 int intake_try(struct repo *repo, const char *commit, const struct repo_change *changes, size_t n,

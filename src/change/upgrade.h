@@ -53,6 +53,8 @@ int upgrade_judge(const struct upgrade *u, int exit_status, const char *out, con
 
 /* ---- upgrade_text.c ---- */
 
+/* Append "openssh-server 9.2 → 9.3". */
+void upgrade_versions(struct buf *text, const struct target *t);
 /* Add what the step will do, and how it is undone. */
 void upgrade_view(struct view *v, const struct upgrade *u);
 /* Append what the script's output says about versions, configuration files, services and a reboot.

@@ -164,3 +164,16 @@ void upgrade_report(struct buf *text, const struct upgrade *u, const char *out)
 	}
 	upgrade_facts_finish(&now);
 }
+
+void upgrade_versions(struct buf *text, const struct target *t)
+{
+	const struct upgrade_move *m;
+	struct upgrade_facts f;
+
+	upgrade_facts_of(&f, t);
+	m = upgrade_move_of(&f, t->path);
+	buf_adds(text, t->path);
+	if (m)
+		buf_addf(text, " %s → %s", m->from, m->to);
+	upgrade_facts_finish(&f);
+}

@@ -167,7 +167,7 @@ extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_find
 	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,
 	cmd_policy_explain, cmd_freeze, cmd_unfreeze, cmd_commit, cmd_incoming, cmd_accept,
 	cmd_sudoers, cmd_log, cmd_audit_list, cmd_audit_verify, cmd_check_config, cmd_setup,
-	cmd_info, cmd_stop, cmd_worker, cmd_enrol, cmd_notify_test, cmd_post;
+	cmd_info, cmd_stop, cmd_worker, cmd_enrol, cmd_notify_explain, cmd_notify_test, cmd_post;
 extern const struct cmd_row cmd_mcp;
 
 #endif

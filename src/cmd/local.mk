@@ -20,6 +20,7 @@ libcore_a_SOURCES += \
 	src/cmd/enrol.c src/cmd/enrol_int.h \
 	src/cmd/enrol_commit.c src/cmd/enrol_hosts.c src/cmd/enrol_install.c \
 	src/cmd/enrol_login.c src/cmd/enrol_plan.c \
+	src/cmd/notify_explain.c \
 	src/cmd/notify_test.c \
 	src/cmd/own_ssh.c src/cmd/own_ssh.h src/cmd/own_sudo.c src/cmd/own_sudo.h \
 	src/cmd/export.c \

@@ -47,6 +47,7 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_setup,
 	&cmd_serve,
 	&cmd_info,
+	&cmd_notify_explain,
 	&cmd_notify_test,
 	&cmd_post,
 	&cmd_audit_list,

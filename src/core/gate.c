@@ -33,6 +33,7 @@ static bool is_audited(enum request request)
 	case REQUEST_INFO:
 	case REQUEST_KEYS: /* its handler audits the keys that it adds */
 	case REQUEST_EXPLAIN:
+	case REQUEST_NOTIFY_EXPLAIN:
 	case REQUEST_COUNT:
 		return false;
 	case REQUEST_SWEEP:

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "estate/check.h"
 #include "estate/fleet.h"
+#include "estate/notify_rules.h"
 #include "estate/policy.h"
 
 #define FILE_MAX ((size_t)8 << 20)
@@ -167,11 +168,24 @@ static int load_fleet_checks(struct loading *l, struct err *e)
 		buf_str(&l->fleet_text), l->fleet_text.len, "fleet.yml", l->i->catalogue, e);
 }
 
+static int load_notify(struct loading *l, struct err *e)
+{
+	const struct catalogue *known = l->i->problem.code == ERR_NONE ? l->i->catalogue : NULL;
+	struct buf text;
+	int rc = read_text(l, "notify.yml", &text, e);
+
+	if (!rc || e->code == ERR_MISSING)
+		rc = notify_rules_read(
+			&l->i->notify, buf_str(&text), text.len, l->i->fleet, known, e);
+	buf_finish(&text);
+	return rc;
+}
+
 /* Go on after a failure, so that check-config reports all mistakes at once. */
 static int load_all(struct loading *l, struct err *first)
 {
 	static int (*const parts[])(struct loading *, struct err *) = {
-		load_policy, load_catalogue, load_fleet_checks};
+		load_policy, load_catalogue, load_fleet_checks, load_notify};
 	int rc = 0;
 
 	if (load_fleet(l, first)) {
@@ -215,6 +229,7 @@ void intent_free(struct intent *i)
 		return;
 	fleet_free(i->fleet);
 	catalogue_free(i->catalogue);
+	notify_rules_free(i->notify);
 	policy_free(i->policy);
 	free(i->commit);
 	free(i);

@@ -17,6 +17,7 @@
 #include "model/proposal.h"
 
 struct buf;
+struct notify_rules;
 
 /* Append a file's bytes. The path is relative to the ops repo. ERR_MISSING if there is none. */
 typedef int intent_read_fn(void *arg, const char *path, struct buf *out, struct err *e);
@@ -33,9 +34,10 @@ struct intent_source {
 struct intent {
 	struct fleet *fleet;
 	struct catalogue *catalogue;
-	struct policy *policy; /* never NULL; without a policy.yml everything is `typed` */
-	char *commit;	       /* set by the caller, or NULL */
-	struct err problem;    /* the first broken check; ERR_NONE if there is none */
+	struct notify_rules *notify; /* never NULL */
+	struct policy *policy;	     /* never NULL; without a policy.yml everything is `typed` */
+	char *commit;		     /* set by the caller, or NULL */
+	struct err problem;	     /* the first broken check; ERR_NONE if there is none */
 };
 
 /* Fail if fleet.yml is missing or broken, or if policy.yml is broken. Leave broken checks out. Add

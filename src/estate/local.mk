@@ -14,6 +14,7 @@ libcore_a_SOURCES += \
 	src/estate/intent.h \
 	src/estate/manifest.c \
 	src/estate/manifest.h \
+	src/estate/notify_rules.c src/estate/notify_rules.h \
 	src/estate/plan.c \
 	src/estate/plan.h \
 	src/estate/policy.c \

@@ -8,8 +8,6 @@
 #include "base/strs.h"
 #include "model/names.h"
 
-#define DAY_MINUTES (24 * 60)
-
 static const char *const day_names[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
 
 struct span {
@@ -48,6 +46,11 @@ static bool read_time(int *minutes, const char *s)
 		return false;
 	*minutes = ((s[0] - '0') * 10 + s[1] - '0') * 60 + (s[3] - '0') * 10 + s[4] - '0';
 	return s[3] < '6' && *minutes <= DAY_MINUTES;
+}
+
+bool day_minute_parse(const char *text, int *minute)
+{
+	return strlen(text) == 5 && read_time(minute, text) && *minute < DAY_MINUTES;
 }
 
 /* Read "08:00-18:00". */

@@ -7,10 +7,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define WEEK_MINUTES (7 * 24 * 60)
+#define DAY_MINUTES (24 * 60)
+#define WEEK_MINUTES (7 * DAY_MINUTES)
 
 /* The local time in minutes since Monday, 00:00. */
 int week_minute(int64_t wall_ms);
+/* Read "07:30" as minutes since midnight. */
+bool day_minute_parse(const char *text, int *minute);
 bool hours_valid(const char *text);
 /* False for an invalid text. A span past midnight belongs to the day on which it begins. */
 bool hours_contain(const char *text, int week_minute);

@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/model/alert.c src/model/alert.h \
 	src/model/as_root.c src/model/as_root.h \
 	src/model/cause.c src/model/cause.h \
 	src/model/channel.c src/model/channel.h \

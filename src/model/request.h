@@ -39,6 +39,7 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 		"what the branch has that is not accepted")                                        \
 	X(PATCH, "patch", ROLE_V | ROLE_O, "what an accepted commit changed")                      \
 	X(ACCEPT, "accept", ROLE_O, "accept the branch's tip as it was shown")                     \
+	X(NOTIFY_EXPLAIN, "notify-explain", ROLE_V | ROLE_A | ROLE_O, "how a finding is reported") \
 	X(NOTIFY_TEST, "notify-test", ROLE_O, "send a test message to the channels")               \
 	X(INFO, "info", ROLE_V | ROLE_A | ROLE_O, "versions, paths, limits")                       \
 	X(STOP, "stop", ROLE_O, "end the server when nothing is applying")

@@ -15,6 +15,7 @@
 #include "change/change.h"
 #include "sweep/check_run.h"
 #include "sweep/look.h"
+#include "notify/explain.h"
 #include "notify/outbox.h"
 #include "server/keys.h"
 #include "core/remote.h"
@@ -170,6 +171,7 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_INCOMING] = fetch_first,
 	[REQUEST_PATCH] = accepted_patch,
 	[REQUEST_ACCEPT] = fetch_first,
+	[REQUEST_NOTIFY_EXPLAIN] = notify_explain,
 	[REQUEST_NOTIFY_TEST] = outbox_test,
 	[REQUEST_INFO] = on_info,
 	[REQUEST_STOP] = on_stop,

@@ -23,6 +23,7 @@
 #include "base/mem.h"
 #include "base/sock.h"
 #include "estate/intent.h"
+#include "notify/alerts.h"
 #include "notify/hook.h"
 #include "notify/dead_man.h"
 #include "notify/outbox.h"
@@ -55,6 +56,7 @@
 
 struct server {
 	struct server_core core;
+	struct alerts *alerts;
 	struct log log;
 	struct loop_timer *linger;
 	int64_t idle_ms; /* mono: when the last client left */
@@ -69,7 +71,7 @@ static void linger_over(void *arg)
 	struct server *s = arg;
 
 	s->linger = NULL;
-	if (s->core.holds || dead_man_is_busy(&s->core) ||
+	if (s->core.holds || dead_man_is_busy(&s->core) || alerts_busy(s->alerts) ||
 		outbox_keeps_server(&s->core, clock_mono(s->core.clock) - s->idle_ms))
 		s->linger = loop_timer_add(s->core.loop, HOLD_RETRY_MS, linger_over, s);
 	else if (!socket_client_count(s->core.socket))
@@ -305,6 +307,7 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 		return -1;
 	changes_start(core);
 	notify_start(core);
+	s->alerts = alerts_new(core);
 	return 0;
 }
 
@@ -319,6 +322,7 @@ static void stop(struct server *s)
 	pool_free(core->pool);
 	gather_cancel_all(core);
 	sweep_free(core->sweep);
+	alerts_free(s->alerts);
 	notify_free(core->notify);
 	adopt_free(core->adopt);
 	outbox_stop(core);

@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/store/alert.c src/store/alert.h \
 	src/store/audit.c src/store/audit.h \
 	src/store/copy.c src/store/copy.h \
 	src/store/docs.c \

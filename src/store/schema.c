@@ -122,6 +122,17 @@ static const char tables_outbox[] =
 	"CREATE TABLE channel(name TEXT PRIMARY KEY, failures INTEGER NOT NULL,"
 	" error TEXT NOT NULL, refused TEXT, until_ms INTEGER NOT NULL);";
 
+/* What was reported, and windows of expected change, in which chk '' means all (alert.c). */
+static const char tables_alert[] =
+	"CREATE TABLE alert(host TEXT NOT NULL, chk TEXT NOT NULL, began_ms INTEGER,"
+	" reported TEXT, emergency INTEGER, flapping INTEGER, silenced INTEGER,"
+	" channels TEXT NOT NULL, outage TEXT, alarm1_ms INTEGER, alarm2_ms INTEGER,"
+	" alarm3_ms INTEGER, remind_ms INTEGER, trend TEXT, trend_ms INTEGER,"
+	" confirmed_ms INTEGER, PRIMARY KEY(host, chk)) WITHOUT ROWID;"
+	"CREATE TABLE expected(host TEXT NOT NULL, chk TEXT NOT NULL, cause TEXT NOT NULL,"
+	" approver TEXT, from_ms INTEGER NOT NULL, until_ms INTEGER NOT NULL,"
+	" PRIMARY KEY(host, chk, cause)) WITHOUT ROWID;";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
 static const char *const migrations[] = {
 	tables_1,
@@ -131,6 +142,7 @@ static const char *const migrations[] = {
 	tables_silence,
 	tables_looks,
 	tables_outbox,
+	tables_alert,
 };
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))

@@ -442,6 +442,7 @@ static void start_job(struct collect *c, const struct collect_item *item)
 	struct tasks tasks;
 
 	*j = (struct job){.collect = c, .next = c->jobs, .result.host = item->host};
+	j->result.started_ms = clock_mono(c->spec.clock);
 	if (c->jobs)
 		c->jobs->prev = j;
 	c->jobs = j;

@@ -35,7 +35,8 @@ struct collect_result {
 	struct err error; /* why the host was unreachable or cut off; else ERR_NONE */
 	struct sample *samples; /* one for each command, in order; set to NULL to keep them */
 	size_t sample_count;
-	int64_t at_ms; /* wall time at the end */
+	int64_t started_ms; /* monotonic */
+	int64_t at_ms;	    /* wall time at the end */
 	int64_t connect_ms;
 };
 

@@ -30,16 +30,24 @@
 struct ticket {
 	struct harvest *harvest;
 	size_t index;
+	bool overtaken; /* a newer result is stored already */
 };
 
 /* One host whose samples are being judged. */
 struct harvest {
 	struct gather *gather;
 	struct gathered g;
-	struct ticket *tickets; /* one for each check */
-	int64_t at_ms, connect_ms;
-	char *params;	/* the host's params as JSON */
-	size_t waiting; /* judgements not finished yet */
+	struct ticket *tickets;		       /* one for each check */
+	int64_t started_ms, at_ms, connect_ms; /* as in collect_result */
+	char *params;			       /* the host's params as JSON */
+	size_t waiting;			       /* judgements not finished yet */
+};
+
+/* Findings of one host that another gather has stored. */
+struct stored {
+	char *host;
+	struct strs checks;
+	int64_t started_ms;
 };
 
 struct gather {
@@ -51,6 +59,8 @@ struct gather {
 	bool collected;
 	struct harvest **harvests; /* not finished yet */
 	size_t harvest_count, harvest_cap;
+	struct stored *others; /* since this one started */
+	size_t other_count, other_cap;
 };
 
 /* ---- freeing ---- */
@@ -60,6 +70,11 @@ static void gather_free(struct gather *g)
 	for (size_t i = 0; i < g->spec.item_count; i++)
 		free(g->spec.items[i].checks);
 	free(g->spec.items);
+	for (size_t i = 0; i < g->other_count; i++) {
+		free(g->others[i].host);
+		strs_finish(&g->others[i].checks);
+	}
+	free(g->others);
 	free(g->cause);
 	free(g->harvests);
 	*g->link = g->next;
@@ -73,7 +88,8 @@ static void finish_when_done(struct gather *g)
 {
 	if (!g->collected || g->harvest_count)
 		return;
-	g->spec.on_done(g->spec.arg);
+	if (g->spec.on_done)
+		g->spec.on_done(g->spec.arg);
 	gather_free(g);
 }
 
@@ -89,6 +105,45 @@ static void harvest_free(struct harvest *h)
 }
 
 /* ---- storing ---- */
+
+/* Of two runs of a check, the one that started later counts. The times of findings cannot decide
+ * that: they are taken when the whole host is done, and the wall clock can go back. */
+static void mark_overtaken(struct harvest *h)
+{
+	for (size_t i = 0; i < h->gather->other_count; i++) {
+		const struct stored *other = &h->gather->others[i];
+
+		if (other->started_ms <= h->started_ms || !str_eq(other->host, h->g.host->name))
+			continue;
+		for (size_t k = 0; k < h->g.check_count; k++)
+			if (strs_has(&other->checks, h->g.checks[k].check->name))
+				h->tickets[k].overtaken = true;
+	}
+}
+
+static void tell_other_gathers(const struct harvest *h)
+{
+	for (struct gather *g = h->gather->spec.core->gathers; g; g = g->next) {
+		struct stored *s;
+
+		if (g == h->gather || !g->spec.store)
+			continue;
+		s = ARR_ADD(g->others, g->other_count, g->other_cap);
+		*s = (struct stored){.host = xstrdup(h->g.host->name), .started_ms = h->started_ms};
+		for (size_t i = 0; i < h->g.check_count; i++)
+			if (h->g.checks[i].judged)
+				strs_add(&s->checks, h->g.checks[i].check->name);
+	}
+}
+
+static int put_reach(const struct harvest *h, struct err *e)
+{
+	for (size_t i = 0; i < h->g.check_count; i++)
+		if (h->g.checks[i].check->builtin && h->tickets[i].overtaken)
+			return 0;
+	return store_put_host(h->gather->spec.core->store, h->g.host->name, h->at_ms,
+		h->g.reachable ? NULL : h->g.error.msg, e);
+}
 
 static int put_answer(
 	struct harvest *h, struct gathered_check *c, struct strs *touched, struct err *e)
@@ -111,11 +166,11 @@ static int put_host(struct harvest *h, struct err *e)
 	struct server_core *core = h->gather->spec.core;
 	const char *name = h->g.host->name;
 	struct strs touched = {0};
-	int rc = store_put_host(
-		core->store, name, h->at_ms, h->g.reachable ? NULL : h->g.error.msg, e);
+	int rc = put_reach(h, e);
 
 	for (size_t i = 0; i < h->g.check_count && !rc; i++)
-		rc = put_answer(h, &h->g.checks[i], &touched, e);
+		if (!h->tickets[i].overtaken)
+			rc = put_answer(h, &h->g.checks[i], &touched, e);
 	if (!rc && touched.n)
 		rc = store_touch_findings(
 			core->store, name, (const char *const *)touched.v, touched.n, h->at_ms, e);
@@ -126,7 +181,8 @@ static int put_host(struct harvest *h, struct err *e)
 static void remember(struct worker_pool *pool, const struct harvest *h)
 {
 	for (size_t i = 0; i < h->g.check_count; i++)
-		if (h->g.checks[i].judged && !h->g.checks[i].answer.unchanged)
+		if (h->g.checks[i].judged && !h->g.checks[i].answer.unchanged &&
+			!h->tickets[i].overtaken)
 			pool_stored(pool, &h->g.checks[i].answer);
 }
 
@@ -137,9 +193,11 @@ static void store_harvest(struct harvest *h)
 
 	if (!core->intent || !fleet_host(core->intent->fleet, h->g.host->name))
 		return; /* removed from the fleet meanwhile */
+	mark_overtaken(h);
 	if (!store_begin(core->store, &e)) {
 		if (!put_host(h, &e) && !store_commit(core->store, &e)) {
 			remember(core->pool, h);
+			tell_other_gathers(h);
 			return;
 		}
 		store_rollback(core->store);
@@ -161,7 +219,8 @@ static void harvest_done(struct harvest *h)
 
 	if (g->spec.store)
 		store_harvest(h);
-	g->spec.on_host(g->spec.arg, &h->g);
+	if (g->spec.on_host)
+		g->spec.on_host(g->spec.arg, &h->g);
 	for (size_t i = 0; i < g->harvest_count; i++)
 		if (g->harvests[i] == h) {
 			g->harvests[i] = g->harvests[--g->harvest_count];
@@ -372,6 +431,7 @@ static void on_host(void *arg, struct collect_result *r)
 	struct harvest *h = xcalloc(1, sizeof *h);
 
 	*h = (struct harvest){.gather = g,
+		.started_ms = r->started_ms,
 		.at_ms = r->at_ms,
 		.connect_ms = r->connect_ms,
 		.g = {.host = r->host,

@@ -60,6 +60,7 @@ struct gather_spec {
 	bool unjudged; /* only collect the samples */
 	bool store;
 	const char *cause; /* recorded with state changes; copied; may be NULL */
+	/* Both may be NULL. */
 	void (*on_host)(void *arg, struct gathered *g);
 	void (*on_done)(void *arg); /* called once; the gather is freed when it returns */
 	void *arg;

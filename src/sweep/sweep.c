@@ -364,6 +364,49 @@ int sweep_now(
 	return 0;
 }
 
+/* ---- checking again ---- */
+
+static int by_host(const void *a, const void *b)
+{
+	const struct gather_item *x = a, *y = b;
+
+	return (x->host > y->host) - (x->host < y->host);
+}
+
+static void add_check(struct gather_item *item, const struct check *c)
+{
+	if (!c || !check_applies(c, item->host) || (item->check_count && item->checks[0] == c))
+		return;
+	item->checks = xreallocarray(item->checks, item->check_count + 1, sizeof *item->checks);
+	item->checks[item->check_count++] = c;
+}
+
+void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_t n)
+{
+	const struct intent *in = s->core->intent;
+	struct gather_spec spec = {.core = s->core, .fresh = true, .store = true};
+	struct gather_item *item = NULL;
+	size_t cap = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		const struct host *h = fleet_host(in->fleet, findings[i]->host);
+
+		if (!h)
+			continue;
+		if (!item || item->host != h) {
+			item = ARR_ADD(spec.items, spec.item_count, cap);
+			item->host = h;
+			/* The host may have gone down, and no sweep may follow. */
+			add_check(item, catalogue_check(in->catalogue, "reachable"));
+		}
+		add_check(item, catalogue_check(in->catalogue, findings[i]->check));
+	}
+	if (!spec.item_count)
+		return;
+	qsort(spec.items, spec.item_count, sizeof *spec.items, by_host);
+	gather_start(&spec);
+}
+
 /* ---- one check of one host ---- */
 
 struct look {

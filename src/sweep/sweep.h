@@ -39,6 +39,10 @@ typedef void sweep_done_fn(void *arg, const struct doc *result, const struct err
 int sweep_now(struct sweep *s, const struct strs *hosts, sweep_done_fn *fn, void *arg,
 	struct err *e) WARN_UNUSED;
 
+/* Run the checks of these findings now, outside the sweep, and store the results. The findings of a
+ * host must follow each other. */
+void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_t n);
+
 /* Run one check of one host now, outside the sweep. fn is called once, later, with the finding and
  * its redacted samples (both borrowed). With `store` the finding is already stored by then. */
 typedef void look_done_fn(void *arg, const struct finding *f, const struct sample *samples,

@@ -2,6 +2,7 @@
 UNIT_TESTS = \
 	tests/unit/test_agent \
 	tests/unit/test_agreement \
+	tests/unit/test_alert_cases \
 	tests/unit/test_ansible \
 	tests/unit/test_apply \
 	tests/unit/test_as_root \

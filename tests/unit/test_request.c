@@ -32,6 +32,7 @@ static const struct {
 	{"reject", false, false, true},
 	{"review", false, false, true},
 	{"keys", false, false, true},
+	{"notify-explain", true, true, true},
 	{"notify-test", false, false, true},
 	{"stop", false, false, true},
 	{"sweep", false, true, true},

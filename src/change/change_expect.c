@@ -1,0 +1,75 @@
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "change/change_int.h"
+#include "change/upgrade.h"
+#include "change/waves.h"
+#include "codec/doc.h"
+#include "store/alert.h"
+
+/* "P-12", followed by the packages that it upgrades on the host. Caller frees. */
+static char *cause_on(const char *id, const struct plan_part *wave, const char *host)
+{
+	struct buf cause = {0};
+
+	buf_adds(&cause, id);
+	for (size_t i = 0; i < wave->plan.step_count; i++) {
+		const struct step *s = &wave->plan.steps[i];
+
+		if (s->kind == STEP_PACKAGE && str_eq(s->host, host)) {
+			buf_adds(&cause, ", ");
+			upgrade_versions(&cause, &wave->targets[i]);
+		}
+	}
+	return buf_take(&cause);
+}
+
+/* A command, a restart or an upgrade can affect any check. */
+static bool runs_programs_on(const struct proposal *plan, const char *host)
+{
+	for (size_t i = 0; i < plan->step_count; i++)
+		if (plan->steps[i].kind != STEP_FILE && str_eq(plan->steps[i].host, host))
+			return true;
+	return false;
+}
+
+static int expect_on(struct store *store, const struct proposal *plan,
+	struct expected_change window, struct err *e)
+{
+	if (runs_programs_on(plan, window.host))
+		return store_expect(store, &window, e);
+	for (size_t i = 0; i < plan->verify_count; i++) {
+		const struct verify *v = &plan->verify[i];
+
+		window.check = v->check;
+		if (v->kind == VERIFY_CHECK && str_eq(v->host, window.host) &&
+			store_expect(store, &window, e))
+			return -1;
+	}
+	return 0;
+}
+
+int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
+	struct err *e)
+{
+	struct doc *decision = change_json(c->row.decision);
+	struct expected_change window = {.approver = xstrdup(doc_get_str(decision, "by", NULL)),
+		.from_ms = clock_wall(core->clock)};
+	bool acts = c->row.p.state == PROPOSAL_APPLYING || c->row.p.state == PROPOSAL_APPLIED;
+	int rc = 0;
+
+	window.until_ms = window.from_ms + EXPECTED_MS;
+	for (size_t i = 0; acts && !rc && i < c->p.hosts.n; i++) {
+		window.host = c->p.hosts.v[i];
+		window.cause = cause_on(c->row.p.id, wave, window.host);
+		rc = expect_on(core->store, &wave->plan, window, e);
+		free(window.cause);
+	}
+	free(window.approver);
+	doc_free(decision);
+	return rc;
+}

@@ -1,0 +1,63 @@
+/*
+ * Reads notify.yml, and finds the rule that says how urgently a finding is reported, and where.
+ */
+#ifndef OPSDECK_ESTATE_NOTIFY_RULES_H
+#define OPSDECK_ESTATE_NOTIFY_RULES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+
+struct catalogue;
+struct finding;
+struct fleet;
+
+enum urgency {
+	URGENCY_NEVER,
+	URGENCY_BRIEFING,
+	URGENCY_NORMAL, /* like NOW, but like BRIEFING during quiet hours */
+	URGENCY_NOW,
+	URGENCY_EMERGENCY,
+};
+
+/* An empty list means "all". */
+struct notify_rule {
+	char *label; /* "rule 2 (backups)" */
+	struct strs states, checks, tags, hosts;
+	struct strs hours; /* see model/hours.h */
+	struct strs says;  /* fnmatch(3) patterns for the summary or the text of an item */
+	enum urgency urgency;
+	struct strs channels;
+};
+
+struct notify_rules {
+	struct notify_rule *v; /* those of the file, then the built-in ones */
+	size_t n, cap;
+	size_t own; /* how many are from the file */
+	struct strs quiet_hours;
+	int briefing_minute; /* of the day, in local time; -1 = never */
+	int64_t confirm_ms, group_wait_ms, group_every_ms;
+};
+
+/* An empty text gives the defaults. Hosts and checks that rules name must be in `fleet` and
+ * `catalogue`, unless these are NULL. Caller frees with notify_rules_free. */
+int notify_rules_read(struct notify_rules **out, const char *text, size_t n,
+	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e) WARN_UNUSED;
+void notify_rules_free(struct notify_rules *r);
+
+/* The first rule that matches; there always is one. Only a rule that names the check can overrule a
+ * built-in emergency. `tags` are the host's, and `minute` is from week_minute. */
+const struct notify_rule *notify_rule_for(
+	const struct notify_rules *r, const struct finding *f, const struct strs *tags, int minute);
+/* Append those of `all` channels that the rule sends to. If it names none of them, that is all of
+ * them, so that a mistyped name loses no alarm. */
+void notify_rule_channels(struct strs *out, const struct notify_rule *rule, const struct strs *all);
+bool notify_is_quiet(const struct notify_rules *r, int minute);
+/* The time of the first briefing after `after_ms`; INT64_MAX if there are no briefings. */
+int64_t notify_next_briefing(const struct notify_rules *r, int64_t after_ms);
+const char *urgency_name(enum urgency u);
+
+#endif

@@ -1,0 +1,22 @@
+/*
+ * Start here to read src/notify/. Whenever the store changes, this passes the findings to decide.h,
+ * stores its messages in the outbox (outbox.h) and has the sweep run the checks that it asks for.
+ * It also sends the daily briefing.
+ */
+#ifndef OPSDECK_NOTIFY_ALERTS_H
+#define OPSDECK_NOTIFY_ALERTS_H
+
+#include <stdbool.h>
+
+struct alerts;
+struct server_core;
+
+/* Returns NULL if serve.yml has no channels. The other functions accept that. */
+struct alerts *alerts_new(struct server_core *core);
+void alerts_free(struct alerts *a);
+/* Call after the store may have changed. */
+void alerts_news(struct alerts *a);
+/* True while a problem waits for its second result, or an emergency stands unacknowledged. */
+bool alerts_busy(const struct alerts *a);
+
+#endif
