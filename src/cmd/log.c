@@ -1,6 +1,9 @@
 #include "config.h"
 
+#include <stdlib.h>
+
 #include "base/clock.h"
+#include "base/mem.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
@@ -15,11 +18,15 @@ static void print(const struct transition *t, size_t n)
 	struct out_table table = {.columns = 5};
 
 	for (size_t i = 0; i < n; i++) {
+		const char *summary = t[i].summary ? t[i].summary : "";
+		char *text =
+			t[i].cause ? xasprintf("%s (%s)", summary, t[i].cause) : xstrdup(summary);
 		char at[TIME_RFC3339];
 
 		time_format(at, t[i].at_ms);
 		out_row(&table, (const char *[]){at, t[i].host, t[i].check,
-					finding_state_name(t[i].to), t[i].summary});
+					finding_state_name(t[i].to), text});
+		free(text);
 	}
 	out_table_end(&table);
 }

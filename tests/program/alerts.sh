@@ -1,0 +1,84 @@
+#!/bin/sh
+# notify.yml, `notify explain`, an alarm after a single sweep, and a proposal as the cause of a change of state.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+OPSDECK_STATE=$tmp/state
+export OPSDECK_STATE
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir checks runbooks "$tmp/box" "$tmp/web" "$tmp/state"
+for check in files reachable quorum; do
+	mkdir checks/$check
+	cp "$src/checks/$check/check.yml" checks/$check
+	cp "$src/runbooks/$check.md" runbooks
+done
+cat >fleet.yml <<END
+estate: alerts
+sweep: {every: 1d}
+hosts:
+  a: {transport: local, tags: [sandbox], sandbox: $tmp/box}
+  web: {transport: replay, replay: $tmp/web, tags: [cluster]}
+END
+echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
+: >"$tmp/sent"
+sent() { until grep -qF "$1" "$tmp/sent"; do sleep 0.05; done; }
+
+step="mistakes in notify.yml"
+mistake()
+{
+	echo "$1" >notify.yml
+	refused 2 "$2" "$opsdeck" check-config
+	has "$said" notify.yml:1:
+}
+mistake 'rules: [{hosts: wbe}]' 'not in fleet.yml'
+mistake 'rules: [{checks: fils}]' 'does not exist'
+mistake 'rules: [{hosts: [], notify: never}]' hosts
+mistake 'rules: [{states: ok}]' 'crit, unreachable'
+mistake 'rules: [{notify: soon}]' emergency
+mistake 'rules: [{notify: emergency, channels: phone}]' 'can choose channels'
+mistake 'quiet_hour: 22:00-07:00' quiet_hours
+mistake 'briefing: 24:00' 'time of day'
+mistake '{briefing: never, quiet_hours: sun}' 'need a briefing'
+cat >notify.yml <<END
+confirm_after: 1s
+group_wait: 0s
+briefing: never
+rules:
+  - {name: noise, states: warn, notify: never}
+  - {checks: reachable, notify: now, channels: [phone, pager]}
+END
+git add -A && git commit -qm "an estate"
+
+step="one sweep is enough for an alarm, and one for its resolve"
+echo "no route" >"$tmp/web/unreachable"
+"$opsdeck" sweep >/dev/null
+sent "unreachable: web"
+has "$("$opsdeck" notify explain web reachable)" "> unreachable: an alarm after 1s to phone, by rule 2"
+rm "$tmp/web/unreachable"
+"$opsdeck" sweep >/dev/null
+sent "resolved: web"
+
+step=explain
+said=$("$opsdeck" notify explain web quorum)
+has "$said" 'crit that says "*NO QUORUM*": an emergency, every 15m to phone, by built-in rule (quorum lost)'
+has "$said" "warn: not reported, by rule 1 (noise)"
+has "$said" "unknown: in the briefing"
+has "$said" "serve.yml has no channel pager"
+has "$("$opsdeck" notify explain web quorum --json)" '"notify": "emergency"'
+has "$("$opsdeck" notify explain wbe quorum 2>&1 || true)" "no host wbe"
+
+step="a change of state after a proposal carries its cause"
+echo right >"$tmp/box/conf"
+"$opsdeck" sweep >/dev/null
+"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+echo wrong >"$tmp/box/conf"
+"$opsdeck" sweep >/dev/null
+echo '{put_back: files, host: a}' | "$opsdeck" propose - >/dev/null
+view=$("$opsdeck" review P-1)
+has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a)" committed
+echo wrong >"$tmp/box/conf"
+"$opsdeck" sweep >/dev/null
+has "$("$opsdeck" log)" "(P-1)"
