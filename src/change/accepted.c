@@ -20,6 +20,7 @@
 #include "core/roles.h"
 #include "estate/intent.h"
 #include "judge/worker_pool.h"
+#include "notify/planned.h"
 #include "port/repo/repo.h"
 #include "store/write.h"
 #include "sweep/sweep.h"
@@ -57,16 +58,28 @@ static int load(
 	return rc;
 }
 
+/* Show the first mistake that does not keep the commit from being accepted. */
+static int put_problem(struct server_core *core, const struct intent *in, struct err *e)
+{
+	struct strs problems = {0};
+	int rc;
+
+	if (in->problem.code)
+		strs_add(&problems, in->problem.msg);
+	planned_too_long(&problems, &in->planned, clock_wall(core->clock));
+	rc = store_set(core->store, "server_error", problems.n ? problems.v[0] : NULL, e);
+	strs_finish(&problems);
+	return rc;
+}
+
 static int put_into_store(
 	struct server_core *core, const struct commit_data *l, const char *commit, struct err *e)
 {
-	const struct err *problem = &l->intent->problem;
-
 	if (store_begin(core->store, e))
 		return -1;
 	if (store_set(core->store, "accepted", commit, e) ||
 		store_set(core->store, "estate", l->intent->fleet->estate, e) ||
-		store_set(core->store, "server_error", problem->code ? problem->msg : NULL, e) ||
+		put_problem(core, l->intent, e) ||
 		store_put_fleet(core->store, l->intent->fleet, l->intent->catalogue, e) ||
 		intake_docs(core, l->refs, commit, e)) {
 		store_rollback(core->store);
@@ -112,6 +125,7 @@ static int enforce(
 		free(core->accepted);
 		core->accepted = xstrdup(commit);
 	}
+	planned_enforce(core);
 	sweep_reload(core->sweep);
 	incoming_refresh(core);
 	return 0;

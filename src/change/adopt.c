@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/clock.h"
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
@@ -19,8 +18,6 @@
 #include "codec/pages.h"
 #include "core/incoming.h"
 #include "core/refs.h"
-#include "core/roles.h"
-#include "core/sign.h"
 #include "estate/intent.h"
 #include "estate/manifest.h"
 #include "port/repo/repo.h"
@@ -464,23 +461,15 @@ static int commit(struct server_core *core, const struct adopt *a, struct req *r
 	const char *rationale, struct record_result *out, struct doc **offer, struct err *e)
 {
 	struct repo_change *changes = xcalloc(a->file_count + 1, sizeof *changes);
-	char *title = title_of(a), *head = store_audit_head(core->store);
-	struct repo_person author;
-	bool named = sign_person(&author, doc_get(r->args, "git")) ||
-		     user_person(&author, r->user, r->uid);
+	char *title = title_of(a);
 	struct record_spec spec = {.title = title,
 		.rationale = rationale,
-		.author = named ? &author : NULL,
-		.approved_by = r->user,
 		.runbook = doc_get_str(r->args, "runbook", NULL),
 		.ticked = doc_get(r->args, "ticked"),
 		.hosts = &a->hosts,
-		.audit = head,
-		.at_ms = clock_wall(core->clock),
 		.parent = a->parent,
 		.paths = changes,
-		.path_count = a->file_count,
-		.must_sign = sign_wanted(r)};
+		.path_count = a->file_count};
 	int rc;
 
 	for (size_t i = 0; i < a->file_count; i++)
@@ -490,13 +479,9 @@ static int commit(struct server_core *core, const struct adopt *a, struct req *r
 			.remove = !a->files[i].data};
 	rc = ticked_check(core, spec.runbook, spec.ticked, e);
 	if (!rc)
-		rc = record_preflight(core->repo, &spec, e);
-	if (!rc)
-		rc = record_signed(core, r, &spec, out, offer, e);
-	repo_person_finish(&author);
+		rc = record_by_operator(core, r, spec, out, offer, e);
 	free(changes);
 	free(title);
-	free(head);
 	return rc;
 }
 

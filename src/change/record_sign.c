@@ -10,6 +10,7 @@
 #include "core/core.h"
 #include "core/roles.h"
 #include "core/sign.h"
+#include "store/write.h"
 
 int record_signed(struct server_core *core, struct req *r, struct record_spec *spec,
 	struct record_result *result, struct doc **offer, struct err *e)
@@ -39,6 +40,27 @@ int record_signed(struct server_core *core, struct req *r, struct record_spec *s
 		}
 	}
 	sign_returned_finish(&back);
+	return rc;
+}
+
+int record_by_operator(struct server_core *core, struct req *r, struct record_spec spec,
+	struct record_result *result, struct doc **offer, struct err *e)
+{
+	char *head = store_audit_head(core->store);
+	struct repo_person author;
+	int rc;
+
+	if (sign_person(&author, doc_get(r->args, "git")) || user_person(&author, r->user, r->uid))
+		spec.author = &author;
+	spec.approved_by = r->user;
+	spec.audit = head;
+	spec.at_ms = clock_wall(core->clock);
+	spec.must_sign = sign_wanted(r);
+	rc = record_preflight(core->repo, &spec, e);
+	if (!rc)
+		rc = record_signed(core, r, &spec, result, offer, e);
+	repo_person_finish(&author);
+	free(head);
 	return rc;
 }
 

@@ -15,6 +15,10 @@ struct server_core;
  * a commit that cannot be made any more, *offer becomes the answer that asks for a signature. */
 int record_signed(struct server_core *core, struct req *r, struct record_spec *spec,
 	struct record_result *result, struct doc **offer, struct err *e) WARN_UNUSED;
+/* Check and make a commit that needs no proposal, in the name of the operator who sent the request.
+ * The spec gives title, rationale, hosts, parent and paths. */
+int record_by_operator(struct server_core *core, struct req *r, struct record_spec spec,
+	struct record_result *result, struct doc **offer, struct err *e) WARN_UNUSED;
 /* repo_commit for a spec with `take`. A merge is made in the name of the operator who sent the
  * request, and signed like other commits. */
 int record_take(struct server_core *core, struct req *r, const struct repo_commit_spec *spec,

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/clock.h"
 #include "base/strs.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
@@ -43,6 +44,9 @@ static int run_check_config(struct cmd *c, struct err *e)
 	} else if (in->problem.code && !problems.n) {
 		strs_add(&problems, in->problem.msg);
 	}
+	if (in)
+		planned_mistakes(&problems, &in->planned, in->fleet, in->catalogue,
+			clock_wall(clock_system()));
 	if (cmd_json(c))
 		print_json(&problems, in);
 	else

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "client/client.h"
+#include "client/sign.h"
 #include "codec/doc.h"
 #include "store/read.h"
 
@@ -71,7 +72,9 @@ int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result, 
 		doc_free(args);
 		return -1;
 	}
-	rc = client_call(client, (enum request)request, args, NULL, NULL, result, e);
+	rc = sign_may_commit(request)
+		     ? sign_call(client, request, args, cmd_clone(c), NULL, NULL, result, e)
+		     : client_call(client, request, args, NULL, NULL, result, e);
 	client_close(client);
 	return rc;
 }

@@ -38,6 +38,9 @@ struct snapshot;
 	X(HOST, "host", "NAME", "only this host")                                                  \
 	X(CHECK, "check", "NAME", "only this check")                                               \
 	X(PATH, "path", "FILE", "only this file of a watched folder")                              \
+	X(ITEM, "item", "NAME", "only this item of the finding")                                   \
+	X(TAG, "tag", "NAME", "for all hosts with this tag")                                       \
+	X(FOR, "for", "TIME", "how long, such as 30m, 8h or 7d")                                   \
 	X(STATE_IS, "only", "STATE", "only findings in this state")                                \
 	X(CHANGES, "changes", NULL, "print only the changes of state since the last such call")    \
 	X(FAIL_ON, "fail-on", "STATE", "exit with 8 if a finding is this bad or worse")            \
@@ -107,7 +110,15 @@ struct cmd {
 /* Return the exit status, or -1 with an error, whose code determines the exit status. */
 typedef int cmd_run_fn(struct cmd *c, struct err *e);
 
-enum cmd_group { GROUP_LOOK, GROUP_CHANGE, GROUP_ESTATE, GROUP_SERVER, GROUP_HIDDEN, GROUP_COUNT };
+enum cmd_group {
+	GROUP_LOOK,
+	GROUP_CHANGE,
+	GROUP_QUIET,
+	GROUP_ESTATE,
+	GROUP_SERVER,
+	GROUP_HIDDEN,
+	GROUP_COUNT
+};
 
 #define ANY_ARGS 1000000 /* for max_args */
 
@@ -150,7 +161,7 @@ const char *cmd_clone(const struct cmd *c);
 int cmd_connect(struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
 /* The same, but start none: ERR_UNREACHABLE if no server is running. */
 int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
-/* Connect, send one request and disconnect. Takes ownership of args. */
+/* Connect, send one request, sign its commit if asked, and disconnect. Takes ownership of args. */
 int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result,
 	struct err *e) WARN_UNUSED;
 /* Open the store for reading. */
@@ -162,6 +173,9 @@ bool cmd_json(const struct cmd *c);
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
 
 extern const struct cmd_row cmd_demo, cmd_export_prometheus, cmd_look;
+extern const struct cmd_row cmd_ack, cmd_waive, cmd_maintenance, cmd_silences, cmd_unsilence,
+	cmd_briefing;
+
 extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_findings, cmd_diff,
 	cmd_metrics, cmd_check_run, cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table,
 	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,

@@ -56,7 +56,7 @@ static size_t count_sudo_missing(const struct finding **list, size_t n, size_t a
 static void print(const struct finding **list, size_t n)
 {
 	struct out_table t = {.columns = 5};
-	char age[16], checks[32];
+	char age[16], checks[32], state[48];
 
 	for (size_t i = 0; i < n; i++) {
 		const struct finding *f = list[i];
@@ -65,11 +65,12 @@ static void print(const struct finding **list, size_t n)
 
 		if (!missing)
 			continue;
+		snprintf(state, sizeof state, "%s%s%s", finding_state_name(f->state),
+			*finding_silence_text(f) ? ", " : "", finding_silence_text(f));
 		snprintf(checks, sizeof checks, "%zu checks", missing);
-		out_row(&t,
-			(const char *[]){f->host, missing > 1 ? checks : f->check,
-				finding_state_name(f->state), out_age(age, sizeof age, f->since_ms),
-				missing > 1 ? "sudo lines missing" : f->summary});
+		out_row(&t, (const char *[]){f->host, missing > 1 ? checks : f->check, state,
+				    out_age(age, sizeof age, f->since_ms),
+				    missing > 1 ? "sudo lines missing" : f->summary});
 	}
 	out_table_end(&t);
 	print_next(list, n);

@@ -9,6 +9,7 @@ libcore_a_SOURCES += \
 	src/cmd/ask.c \
 	src/cmd/ask.h \
 	src/cmd/audit.c \
+	src/cmd/briefing.c \
 	src/cmd/check_config.c \
 	src/cmd/check_record.c src/cmd/check_record.h src/cmd/check_run.c \
 	src/cmd/check_test.c \
@@ -60,6 +61,7 @@ libcore_a_SOURCES += \
 	src/cmd/setup_roles.c src/cmd/setup_roles.h \
 	src/cmd/setup_steps.c src/cmd/setup_steps.h \
 	src/cmd/setup_text.c src/cmd/setup_text.h \
+	src/cmd/silence.c \
 	src/cmd/status.c \
 	src/cmd/stop.c \
 	src/cmd/sudoers.c \

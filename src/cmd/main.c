@@ -18,6 +18,7 @@
 static const char *const group_title[GROUP_COUNT] = {
 	[GROUP_LOOK] = "Look",
 	[GROUP_CHANGE] = "Change",
+	[GROUP_QUIET] = "Quiet",
 	[GROUP_ESTATE] = "Estate",
 	[GROUP_SERVER] = "Server",
 	[GROUP_HIDDEN] = NULL,

@@ -134,6 +134,10 @@ static void print_counts(const struct snapshot *s)
 	for (int i = 0; i < FINDING_STATE_COUNT; i++)
 		if (n[i])
 			out_printf("%zu %s  ", n[i], finding_state_name((enum finding_state)i));
+	if (s->silences[SILENCE_ACK])
+		out_printf("%zu acknowledged  ", s->silences[SILENCE_ACK]);
+	if (s->silences[SILENCE_MAINTENANCE])
+		out_printf("%zu maintenance  ", s->silences[SILENCE_MAINTENANCE]);
 	if (not_looked)
 		out_printf("%zu not looked at yet  ", not_looked);
 	out_printf("%zu proposals waiting  oldest look %s\n\n", waiting(s),

@@ -13,6 +13,7 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_demo,
 	&cmd_sweep,
 	&cmd_status,
+	&cmd_briefing,
 	&cmd_findings,
 	&cmd_diff,
 	&cmd_look,
@@ -33,6 +34,12 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_adopt,
 	&cmd_incoming,
 	&cmd_accept,
+
+	&cmd_ack,
+	&cmd_waive,
+	&cmd_maintenance,
+	&cmd_silences,
+	&cmd_unsilence,
 
 	&cmd_init,
 	&cmd_enrol,

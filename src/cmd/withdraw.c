@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include "client/sign.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
@@ -10,23 +9,13 @@
 static int move(struct cmd *c, enum request request, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;
-	struct client *client;
-	int rc;
 
 	doc_set_str(args, "id", c->args[0]);
 	if (c->arg_count > 1)
 		doc_set_str(args, "reason", c->args[1]);
 	if (c->option[OPTION_UNDO])
 		doc_set_bool(args, "undo", true);
-	if (cmd_connect(c, &client, e)) {
-		doc_free(args);
-		return -1;
-	}
-	rc = sign_may_commit(request)
-		     ? sign_call(client, request, args, cmd_clone(c), NULL, NULL, &result, e)
-		     : client_call(client, request, args, NULL, NULL, &result, e);
-	client_close(client);
-	if (rc)
+	if (cmd_call(c, request, args, &result, e))
 		return -1;
 	if (cmd_json(c))
 		out_json(result);

@@ -23,6 +23,7 @@ struct incoming;
 struct intent;
 struct log;
 struct loop;
+struct loop_timer;
 struct notify;
 struct notify_channel;
 struct offers;
@@ -96,13 +97,14 @@ struct server_core {
 	bool stopping;
 	struct gather *gathers; /* running collections */
 	struct sweep *sweep;
-	struct changes *changes; /* owned by src/change/; NULL before the first change */
-	struct notify *notify;	 /* NULL without a notify command */
-	int64_t told_seq;	 /* store sequence up to which transitions were reported */
-	struct remote *remote;	 /* owned by remote.c; NULL before the first use */
-	struct offers *offers;	 /* commits that wait for a signature (sign.h), or NULL */
-	struct adopt *adopt;	 /* the last adoption shown to an operator, or NULL */
-	struct trust *trust;	 /* the last host key shown to an operator, or NULL */
+	struct loop_timer *silence_timer; /* of notify/planned.c; freed with the loop */
+	struct changes *changes;	  /* owned by src/change/; NULL before the first change */
+	struct notify *notify;		  /* NULL without a notify command */
+	int64_t told_seq;		  /* store sequence up to which transitions were reported */
+	struct remote *remote;		  /* owned by remote.c; NULL before the first use */
+	struct offers *offers;		  /* commits that wait for a signature (sign.h), or NULL */
+	struct adopt *adopt;		  /* the last adoption shown to an operator, or NULL */
+	struct trust *trust;		  /* the last host key shown to an operator, or NULL */
 	struct socket_server *socket;
 	struct outbox *outbox;
 	struct dead_man *dead_man;

@@ -47,6 +47,10 @@ static bool is_audited(enum request request)
 	case REQUEST_RECONCILE:
 	case REQUEST_COMMIT:
 	case REQUEST_ADOPT:
+	case REQUEST_ACK:
+	case REQUEST_WAIVE:
+	case REQUEST_MAINTENANCE:
+	case REQUEST_UNSILENCE:
 	case REQUEST_TRUST:
 	case REQUEST_ACCEPT:
 	case REQUEST_NOTIFY_TEST:

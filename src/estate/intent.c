@@ -69,6 +69,29 @@ static int load_policy(struct loading *l, struct err *e)
 	return rc;
 }
 
+static int load_planned(struct loading *l, enum silence_kind kind, const char *path, struct err *e)
+{
+	struct buf text;
+	int rc;
+
+	if (read_text(l, path, &text, e))
+		rc = e->code == ERR_MISSING ? 0 : -1;
+	else
+		rc = planned_read(&l->i->planned, kind, buf_str(&text), text.len, e);
+	buf_finish(&text);
+	return rc;
+}
+
+static int load_waivers(struct loading *l, struct err *e)
+{
+	return load_planned(l, SILENCE_WAIVER, WAIVERS_FILE, e);
+}
+
+static int load_windows(struct loading *l, struct err *e)
+{
+	return load_planned(l, SILENCE_MAINTENANCE, MAINTENANCE_FILE, e);
+}
+
 /* The folder of one check, in the ops repo or in the shipped data. */
 struct check_folder {
 	const struct intent_source *src;
@@ -184,8 +207,8 @@ static int load_notify(struct loading *l, struct err *e)
 /* Go on after a failure, so that check-config reports all mistakes at once. */
 static int load_all(struct loading *l, struct err *first)
 {
-	static int (*const parts[])(struct loading *, struct err *) = {
-		load_policy, load_catalogue, load_fleet_checks, load_notify};
+	static int (*const parts[])(struct loading *, struct err *) = {load_policy, load_waivers,
+		load_windows, load_catalogue, load_fleet_checks, load_notify};
 	int rc = 0;
 
 	if (load_fleet(l, first)) {
@@ -231,6 +254,7 @@ void intent_free(struct intent *i)
 	catalogue_free(i->catalogue);
 	notify_rules_free(i->notify);
 	policy_free(i->policy);
+	planned_finish(&i->planned);
 	free(i->commit);
 	free(i);
 }

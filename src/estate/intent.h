@@ -12,6 +12,7 @@
 
 #include "base/err.h"
 #include "base/strs.h"
+#include "estate/silences.h"
 #include "model/check.h"
 #include "model/host.h"
 #include "model/proposal.h"
@@ -36,6 +37,7 @@ struct intent {
 	struct catalogue *catalogue;
 	struct notify_rules *notify; /* never NULL */
 	struct policy *policy;	     /* never NULL; without a policy.yml everything is `typed` */
+	struct planned planned;	     /* waivers.yml and maintenance.yml */
 	char *commit;		     /* set by the caller, or NULL */
 	struct err problem;	     /* the first broken check; ERR_NONE if there is none */
 };

@@ -24,6 +24,7 @@ libcore_a_SOURCES += \
 	src/estate/proposal_check.c \
 	src/estate/proposal_write.c \
 	src/estate/runbook.c src/estate/runbook.h \
+	src/estate/silences.c src/estate/silences.h \
 	src/estate/sudo_gate.c \
 	src/estate/sudo_gate.h \
 	src/estate/sudoers.c \

@@ -106,6 +106,11 @@ bool finding_is_silenced(const struct finding *f)
 	return f->state == FINDING_WAIVED || f->acknowledged || f->in_maintenance;
 }
 
+const char *finding_silence_text(const struct finding *f)
+{
+	return f->in_maintenance ? "in maintenance" : f->acknowledged ? "acknowledged" : "";
+}
+
 int finding_state_rank(enum finding_state s)
 {
 	return ranks[s];

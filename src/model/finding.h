@@ -88,5 +88,7 @@ bool finding_condition_parse(const char *s, enum finding_condition *out);
 bool finding_is_stale(const struct finding *f, int64_t now_ms);
 /* True if it is waived, acknowledged or in maintenance. */
 bool finding_is_silenced(const struct finding *f);
+/* "in maintenance", "acknowledged" or "". */
+const char *finding_silence_text(const struct finding *f);
 
 #endif

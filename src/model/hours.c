@@ -2,9 +2,11 @@
 
 #include "model/hours.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
+#include "base/clock.h"
 #include "base/strs.h"
 #include "model/names.h"
 
@@ -81,6 +83,12 @@ bool hours_valid(const char *text)
 	return read_span(&span, text);
 }
 
+static bool has_day(const struct span *span, int day)
+{
+	return span->first_day <= span->last_day ? day >= span->first_day && day <= span->last_day
+						 : day >= span->first_day || day <= span->last_day;
+}
+
 bool hours_contain(const char *text, int minute)
 {
 	struct span span;
@@ -89,12 +97,70 @@ bool hours_contain(const char *text, int minute)
 		return false;
 	for (int day = 0; day < 7; day++) {
 		int since = (minute - day * DAY_MINUTES + WEEK_MINUTES) % WEEK_MINUTES;
-		bool named = span.first_day <= span.last_day
-				     ? day >= span.first_day && day <= span.last_day
-				     : day >= span.first_day || day <= span.last_day;
 
-		if (named && since >= span.from && since < span.to)
+		if (has_day(&span, day) && since >= span.from && since < span.to)
 			return true;
 	}
 	return false;
+}
+
+#define DATED_LEN 16 /* "2027-01-10 22:00" */
+
+static bool read_start(struct span *out, const char *text)
+{
+	size_t n = strlen(text);
+	char midnight[TIME_RFC3339];
+	int64_t ms;
+
+	*out = (struct span){.last_day = 6};
+	if (n < 5 || !read_time(&out->from, text + n - 5) || out->from == DAY_MINUTES)
+		return false;
+	snprintf(midnight, sizeof midnight, "%.10sT00:00:00Z", text);
+	return n == 5 || (text[n - 6] == ' ' && (n == DATED_LEN ? time_parse(midnight, &ms)
+								: read_days(out, text, n - 6)));
+}
+
+bool start_valid(const char *text)
+{
+	struct span span;
+
+	return read_start(&span, text);
+}
+
+static time_t local_minute(const struct tm *day, int minute)
+{
+	time_t first = 0, latest = 0;
+
+	for (int summer = 0; summer <= 1; summer++) {
+		struct tm tm = *day;
+		time_t t;
+
+		tm.tm_hour = minute / 60;
+		tm.tm_min = minute % 60;
+		tm.tm_sec = 0;
+		tm.tm_isdst = summer;
+		t = mktime(&tm);
+		latest = t > latest ? t : latest;
+		if (t > 0 && tm.tm_hour * 60 + tm.tm_min == minute && (!first || t < first))
+			first = t;
+	}
+	return first ? first : latest;
+}
+
+int64_t start_on_day(const char *text, int64_t wall_ms, int days)
+{
+	time_t t = (time_t)(wall_ms / 1000);
+	struct span span;
+	struct tm day;
+	char date[32];
+
+	if (!read_start(&span, text) || !localtime_r(&t, &day))
+		return 0;
+	day.tm_mday += days;
+	timegm(&day); /* only to normalize the date */
+	strftime(date, sizeof date, "%Y-%m-%d", &day);
+	if (!has_day(&span, (day.tm_wday + 6) % 7) ||
+		(strlen(text) == DATED_LEN && !str_starts(text, date)))
+		return 0;
+	return (int64_t)local_minute(&day, span.from) * 1000;
 }

@@ -34,6 +34,10 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 	X(RECONCILE, "reconcile", ROLE_O, "close an interrupted or held change with a reason")     \
 	X(COMMIT, "commit", ROLE_O, "try again to commit what is uncommitted")                     \
 	X(ADOPT, "adopt", ROLE_O, "take live state as the new reference")                          \
+	X(ACK, "ack", ROLE_O, "acknowledge findings")                                              \
+	X(WAIVE, "waive", ROLE_O, "commit an exception for findings")                              \
+	X(MAINTENANCE, "maintenance", ROLE_O, "start maintenance of hosts")                        \
+	X(UNSILENCE, "unsilence", ROLE_O, "end an acknowledgement, a waiver or maintenance")       \
 	X(TRUST, "trust", ROLE_O, "fetch a host's key, or accept the one that was shown")          \
 	X(INCOMING, "incoming", ROLE_V | ROLE_A | ROLE_O,                                          \
 		"what the branch has that is not accepted")                                        \

@@ -6,6 +6,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/mem.h"
 #include "model/cause.h"
 
 #define NAMED_MAX 3
@@ -61,6 +62,12 @@ void silence_scope(struct buf *out, const struct silence *s)
 	add_names(out, "", &s->hosts);
 	add_names(out, s->hosts.n ? ", tag " : "tag ", &s->tags);
 	add_names(out, ": ", &s->checks);
+}
+
+char *silence_target(const struct finding *f)
+{
+	return xasprintf("%s %s %s-%.16s", f->host, f->check, finding_state_name(f->state),
+		f->fingerprint ? f->fingerprint : "");
 }
 
 /* The highest rank of the causes with the name and mark of `like`, or with NULL of all. */

@@ -49,6 +49,10 @@ int64_t silence_longest_ms(enum silence_kind kind);
 /* Append "web1, web2, tag db: disk". Long lists are cut. */
 void silence_scope(struct buf *out, const struct silence *s);
 
+/* "HOST CHECK VERSION": how a request names a finding, so that the server can tell whether it has
+ * changed since the operator saw it. Heap. */
+char *silence_target(const struct finding *f);
+
 /* Compare the causes of a finding with those that were acknowledged. Returns why the
  * acknowledgement ends, or NULL if it stays. */
 const char *silence_ack_outgrown(const char *acknowledged, const char *causes);

@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/notify/alerts.c src/notify/alerts.h \
 	src/notify/compose.c src/notify/compose.h \
+	src/notify/briefing.c src/notify/briefing.h \
 	src/notify/dead_man.c src/notify/dead_man.h \
 	src/notify/decide.c src/notify/decide.h \
 	src/notify/delivery.c src/notify/delivery.h \
@@ -9,4 +10,5 @@ libcore_a_SOURCES += \
 	src/notify/hook.c src/notify/hook.h \
 	src/notify/outbox.c src/notify/outbox.h \
 	src/notify/payload.c src/notify/payload.h \
+	src/notify/planned.c src/notify/planned.h \
 	src/notify/secret_file.c src/notify/secret_file.h

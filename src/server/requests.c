@@ -13,6 +13,7 @@
 #include "change/accepted.h"
 #include "change/adopt.h"
 #include "change/change.h"
+#include "change/silence.h"
 #include "sweep/check_run.h"
 #include "sweep/look.h"
 #include "notify/explain.h"
@@ -133,6 +134,8 @@ static req_handler *const after_fetch[REQUEST_COUNT] = {
 	[REQUEST_APPROVE] = change_approve,
 	[REQUEST_COMMIT] = change_commit,
 	[REQUEST_ADOPT] = adopt_request,
+	[REQUEST_WAIVE] = silence_waive_request,
+	[REQUEST_UNSILENCE] = silence_end_request,
 	[REQUEST_INCOMING] = accepted_incoming,
 	[REQUEST_ACCEPT] = accepted_accept,
 };
@@ -167,6 +170,10 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_RECONCILE] = change_reconcile,
 	[REQUEST_COMMIT] = fetch_first,
 	[REQUEST_ADOPT] = fetch_first,
+	[REQUEST_ACK] = silence_ack_request,
+	[REQUEST_WAIVE] = fetch_first,
+	[REQUEST_MAINTENANCE] = silence_maintenance_request,
+	[REQUEST_UNSILENCE] = fetch_first,
 	[REQUEST_TRUST] = trust_request,
 	[REQUEST_INCOMING] = fetch_first,
 	[REQUEST_PATCH] = accepted_patch,

@@ -2,6 +2,7 @@ libcore_a_SOURCES += \
 	src/store/alert.c src/store/alert.h \
 	src/store/audit.c src/store/audit.h \
 	src/store/copy.c src/store/copy.h \
+	src/store/digest.c src/store/digest.h \
 	src/store/docs.c \
 	src/store/finding.c \
 	src/store/fleet.c \

@@ -1,0 +1,33 @@
+/*
+ * The briefing: what stands, what came and went, what fills up or expires, waivers that end,
+ * proposals that wait, and what ran automatically. It is read from the store alone. Its lines carry
+ * the marks of base/marks.h.
+ */
+#ifndef OPSDECK_NOTIFY_BRIEFING_H
+#define OPSDECK_NOTIFY_BRIEFING_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "model/message.h"
+
+struct buf;
+struct reader;
+
+#define BRIEFING_MAX 4000 /* bytes, however large the estate is */
+
+struct briefing_spec {
+	int64_t since_ms, now_ms;
+	/* True to leave a finding out; may be NULL. */
+	bool (*skip)(void *arg, const char *host, const char *check, enum finding_state state);
+	void *arg;
+};
+
+/* Make a message without channels and subjects. Free it with message_finish. */
+int briefing_make(struct message *out, struct reader *r, const struct briefing_spec *spec,
+	struct err *e) WARN_UNUSED;
+/* Append title and text for the last 24 hours. */
+int briefing_write(struct buf *out, struct reader *r, int64_t now_ms, struct err *e) WARN_UNUSED;
+
+#endif

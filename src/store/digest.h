@@ -1,0 +1,25 @@
+/*
+ * Questions about the whole estate that the briefing asks.
+ */
+#ifndef OPSDECK_STORE_DIGEST_H
+#define OPSDECK_STORE_DIGEST_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+#include "model/finding.h"
+
+struct reader;
+
+/* The findings that recovered after since_ms and are ok now, as they were last while they were bad:
+ * state, summary, since_ms, and in at_ms their end. Call findings_free, also after an error. */
+int reader_recovered(struct reader *r, int64_t since_ms, struct finding **out, size_t *n,
+	struct err *e) WARN_UNUSED;
+/* Add "HOST CHECK" for the `limit` findings with a metric that has used up the largest share of its
+ * free room since since_ms. Only these are worth a forecast. */
+int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs *out,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,131 @@
+#!/bin/sh
+# Acknowledging, waiving and maintenance from the command line, with real drift and real commits.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+finding() { "$opsdeck" findings --host "$1" --check files --json; }
+# becomes HOST TEXT: sweep until the finding's JSON has the text.
+becomes() {
+	for _ in $(seq 100); do
+		"$opsdeck" sweep >/dev/null
+		case $(finding "$1") in *"$2"*) return ;; esac
+	done
+	fail "$1 never had $2: $(finding "$1")"
+}
+id_of() { "$opsdeck" silences 2>/dev/null | awk -v kind="$1" '$2 == kind { print $1 }'; }
+accept() {
+	git add -A
+	git commit -qm "$1"
+	text=$("$opsdeck" incoming)
+	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$(printf '%s\n' "$text" | field shown)" >/dev/null
+}
+
+box=$tmp/box
+mkdir "$box" "$tmp/data/checks"
+cp -R "$src/checks/files" "$tmp/data/checks"
+echo hello >"$box/motd"
+"$opsdeck" init "$tmp/ops" >/dev/null
+cd "$tmp/ops"
+{
+	printf 'estate: test\nhosts:\n'
+	for host in a b; do echo "  $host: {transport: local, tags: [sandbox], sandbox: $box}"; done
+} >fleet.yml
+echo "rules: []" >policy.yml
+git commit -qam "fleet: two hosts"
+"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale "it is right" >/dev/null
+becomes a '"state": "ok"'
+
+step="only a problem can be acknowledged"
+refused 5 "reports no problem" "$opsdeck" ack a files early
+echo more >>"$box/motd"
+becomes a '"state": "drift"'
+becomes b '"state": "drift"'
+
+step="an acknowledgement needs a reason"
+refused 2 "give a reason" "$opsdeck" ack a files " "
+step="an acknowledgement lasts 30 days at most"
+refused 2 "30d at most" "$opsdeck" ack a files --for 31d later
+refused 2 "like 30m" "$opsdeck" ack a files --for soon later
+refused 4 "no finding" "$opsdeck" ack nowhere files later
+
+step="an acknowledgement says who, why and until when"
+"$opsdeck" ack a files "Kim knows, password=hunter2hunter2" >/dev/null
+has "$(finding a)" '"acknowledged": true'
+has "$(finding b)" '"acknowledged": false'
+text=$("$opsdeck" silences --json)
+has "$text" "\"by\": \"$(id -un)\""
+has "$text" "Kim knows"
+lacks "$text" hunter2
+seconds() { date -d "$(printf '%s\n' "$text" | sed -n "s/.*\"$1\": \"\(.*\)\".*/\1/p")" +%s; }
+[ $(($(seconds until) - $(seconds from))) = 86400 ] || fail "it does not last 24 hours: $text"
+has "$("$opsdeck" findings)" "drift, acknowledged"
+has "$("$opsdeck" status)" "1 acknowledged"
+
+step="an acknowledgement is audited"
+has "$("$opsdeck" audit list --json)" "Kim knows"
+
+step="an acknowledgement survives a restart"
+"$opsdeck" stop >/dev/null
+"$opsdeck" sweep >/dev/null
+has "$(finding a)" '"acknowledged": true'
+
+step="another edit of the file ends the acknowledgement"
+echo evil >>"$box/motd"
+becomes a '"acknowledged": false'
+
+step="the server ends an acknowledgement on time"
+"$opsdeck" ack a files --for 1s "a moment" >/dev/null
+for _ in $(seq 600); do
+	[ -n "$(id_of acknowledgement)" ] || break
+	sleep 0.1
+done
+has "$(finding a)" '"acknowledged": false'
+
+step="a waiver is committed and leaves the reference alone"
+refused 2 "366d at most" "$opsdeck" waive a files --for 367d never
+refused 4 "no such failing item" "$opsdeck" waive a files --item /etc/other why
+"$opsdeck" waive a files "until the move: #12" >/dev/null
+[ "$(git show --name-only --format= HEAD)" = waivers.yml ] || fail "the commit changes other files"
+has "$(git log -1)" "Approved-by: $(id -un)"
+has "$(cat waivers.yml)" "$box/motd"
+has "$("$opsdeck" diff a files)" +evil
+"$opsdeck" check-config >/dev/null
+
+step="a waived finding is counted as waived"
+has "$(finding a)" '"state": "waived"'
+has "$("$opsdeck" status --json)" '"waived": 1'
+has "$("$opsdeck" sweep)" "1 waived"
+has "$("$opsdeck" briefing)" "1 drift, 1 waived"
+
+step="another file is not waived"
+echo evil >"$box/intruder"
+becomes a '"state": "drift"'
+rm "$box/intruder"
+becomes a '"state": "waived"'
+
+step="ending a waiver is a commit"
+"$opsdeck" unsilence "$(id_of waiver)" "moved early" >/dev/null
+lacks "$(git show HEAD:waivers.yml)" motd
+has "$(finding a)" '"state": "drift"'
+refused 4 "not in force" "$opsdeck" unsilence S-999 why
+
+step="maintenance from now"
+refused 4 "no host c" "$opsdeck" maintenance a c disks
+"$opsdeck" maintenance a --for 3h "new disks" >/dev/null
+has "$(finding a)" '"maintenance": true'
+has "$(finding b)" '"maintenance": false'
+echo hello >"$box/motd"
+becomes a '"state": "ok"'
+"$opsdeck" unsilence "$(id_of maintenance)" finished >/dev/null
+has "$(finding a)" '"maintenance": false'
+
+step="planned maintenance"
+echo '- {tags: sandbox, start: "00:00", for: 2d, reason: always}' >maintenance.yml
+echo '- {hosts: a, check: files, state: drift, until: 2999-01-01, reason: for good}' >waivers.yml
+accept "plan a window"
+has "$(finding b)" '"maintenance": true'
+
+step="a waiver without a near end is named"
+has "$("$opsdeck" status)" "waivers.yml:1:3: this waiver is ignored"
+refused 2 "waivers.yml:1:3" "$opsdeck" check-config
