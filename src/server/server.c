@@ -402,6 +402,7 @@ bool server_step(struct server *s, int64_t max_ms)
 		return false;
 	/* After each event, report what it changed in the store. */
 	notify_news(core);
+	alerts_news(s->alerts);
 	dead_man_news(core);
 	if (store_tend(core->store, &s->tend_ms, &e))
 		log_line(&s->log, LOG_LEVEL_WARN, "%s", e.msg);
