@@ -74,6 +74,8 @@ enum context {
 		"show when the state of this finding changed")                                     \
 	X(SWEEP, "sweep", "S", IN_ANY, OPERATOR, NULL, "check all hosts now")                      \
 	X(SWEEP_HOST, "sweep-host", "R", IN_FINDING, OPERATOR, NULL, "check this host now")        \
+	X(CANCEL, "cancel", "ctrl-g", IN_ANY, OPERATOR, NULL,                                      \
+		"cancel the sweeps that were requested")                                           \
 	X(ACCEPT, "accept", "ctrl-y", IN_INCOMING, OPERATOR, "accept",                             \
 		"accept the commits shown here")                                                   \
 	X(CONFIRM, "confirm", "ctrl-y", IN_DIALOG, OPERATOR, "confirm", "confirm the dialog")      \
@@ -84,6 +86,12 @@ enum context {
 	X(MARK, "mark", "space", IN_LIST, VIEWER, NULL,                                            \
 		"mark this row, to put back, adopt or check several")                              \
 	X(MARK_RANGE, "mark-range", "v", IN_LIST, VIEWER, NULL, "begin or end a range of marks")   \
+	X(SORT_NEXT, "sort-next", ">", IN_LIST, VIEWER, NULL, "sort by the next column")           \
+	X(SORT_PREVIOUS, "sort-previous", "<", IN_LIST, VIEWER, NULL,                              \
+		"sort by the previous column")                                                     \
+	X(SORT_REVERSE, "sort-reverse", "I", IN_LIST, VIEWER, NULL, "reverse the order")           \
+	X(COPY, "copy", "y", IN_LIST | IN_TEXT, VIEWER, NULL,                                      \
+		"copy the selected or marked rows, the text, or the line found")                   \
 	X(READ_ON, "read-on", "space", IN_TEXT, VIEWER, NULL, "show the next page of a text")      \
 	X(UP, "up", "up k", IN_LIST | IN_TEXT, VIEWER, NULL, "move up")                            \
 	X(DOWN, "down", "down j", IN_LIST | IN_TEXT, VIEWER, NULL, "move down")                    \
@@ -95,9 +103,10 @@ enum context {
 	X(BOTTOM, "bottom", "end G", IN_LIST | IN_TEXT, VIEWER, NULL, "go to the bottom")          \
 	X(LEFT, "left", "left", IN_TEXT, VIEWER, NULL, "scroll left")                              \
 	X(RIGHT, "right", "right", IN_TEXT, VIEWER, NULL, "scroll right")                          \
-	X(NEXT, "next", "n", IN_TEXT | IN_LIST, VIEWER, NULL, "go to the next change or heading")  \
+	X(NEXT, "next", "n", IN_TEXT | IN_LIST, VIEWER, NULL,                                      \
+		"go to the next match, change or heading")                                         \
 	X(PREVIOUS, "previous", "N", IN_TEXT | IN_LIST, VIEWER, NULL,                              \
-		"go to the previous change or heading")                                            \
+		"go to the previous match, change or heading")                                     \
 	X(MORE, "more-context", "+", IN_PATCH, VIEWER, "context",                                  \
 		"show more lines around changes")                                                  \
 	X(LESS, "less-context", "-", IN_PATCH, VIEWER, NULL, "show fewer lines around changes")    \
@@ -117,11 +126,19 @@ enum context {
 		"stop all applying at once; again: allow it")                                      \
 	X(INCOMING, "incoming", "i", IN_ANY, VIEWER, NULL,                                         \
 		"show new commits that wait to be accepted")                                       \
-	X(FILTER, "filter", "/", IN_LIST | IN_HELP, VIEWER, "filter",                              \
-		"show only matching rows (!WORD: all others, -f WORD: fuzzy)")                     \
+	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEWER, "filter",                              \
+		"search a text, or filter rows (!WORD: all others, -f WORD: fuzzy, -t TAG)")       \
+	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, OPERATOR, "shell",                 \
+		"open a shell on the host, with your own ssh and keys")                            \
+	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, OPERATOR, "edit",                                  \
+		"edit a copy of the reference or document, and propose it")                        \
 	X(COMMAND, "command", ":", IN_ANY, VIEWER, "command", "open a view by its name")           \
 	X(HELP, "help", "?", IN_ANY, VIEWER, "help", "show all keys and commands")                 \
-	X(SAVE, "save", "ctrl-s", IN_ANY, VIEWER, NULL, "save the screen as a text file")          \
+	X(SAVE, "save", "ctrl-s", IN_ANY, VIEWER, NULL,                                            \
+		"save the screen or view as text, CSV or JSON")                                    \
+	X(HOLD, "hold", "Z", IN_ANY, VIEWER, NULL, "hold the screen still; again: update it")      \
+	X(EARLIER, "earlier", ", [", IN_ANY, VIEWER, NULL, "go to the view where you were before") \
+	X(LATER, "later", ". ]", IN_ANY, VIEWER, NULL, "go forward again")                         \
 	X(REDRAW, "redraw", "ctrl-l", IN_ANY | IN_DIALOG, VIEWER, NULL, "redraw the screen")       \
 	X(SUSPEND, "suspend", "ctrl-z", IN_ANY | IN_DIALOG, VIEWER, NULL,                          \
 		"suspend opsdeck and go to the shell; fg comes back")                              \

@@ -16,7 +16,7 @@
 
 int64_t app_now(const struct app *a)
 {
-	return clock_wall(&a->clock);
+	return a->held_ms ? a->held_ms : clock_wall(&a->clock);
 }
 
 void app_dirty(struct app *a)
@@ -30,6 +30,7 @@ __attribute__((format(printf, 3, 0))) static void set_message(
 	free(a->message);
 	a->message = xvasprintf(fmt, ap);
 	a->message_bad = bad;
+	a->message_ms = app_now(a);
 	app_dirty(a);
 }
 
@@ -67,27 +68,58 @@ struct open_page *app_top(struct app *a)
 	return &a->pages[a->page_count - 1];
 }
 
-void app_open(struct app *a, const struct page_class *class, const struct subject *subject)
+struct list *app_list(struct app *a)
+{
+	struct open_page *top = app_top(a);
+
+	return top->class->list ? top->class->list(top->state) : NULL;
+}
+
+const struct subject *app_subject(struct app *a)
 {
 	static const struct subject nothing;
-	struct open_page *p;
+	struct open_page *top = app_top(a);
+	const struct subject *s = top->class->subject ? top->class->subject(top->state) : NULL;
+	const struct row *r = app_list(a) ? list_row(app_list(a)) : NULL;
 
-	if (a->page_count == PAGES_MAX) {
-		app_error(a, "too many views are open; press esc to close some");
-		return;
-	}
-	p = &a->pages[a->page_count++];
-	*p = (struct open_page){.class = class, .serial = ++a->last_serial};
-	p->state = class->open(a, subject ? subject : &nothing);
-	app_dirty(a);
+	return s ? s : r ? &r->subject : &nothing;
+}
+
+void stop_finish(struct stop *s)
+{
+	subject_finish(&s->about);
+	free(s->filter);
+	free(s->selected);
+}
+
+static void drop_page(struct app *a, size_t i)
+{
+	struct open_page *p = &a->pages[i];
+
+	p->class->close(p->state);
+	subject_finish(&p->about);
+	filter_finish(&p->search);
+	memmove(p, p + 1, (--a->page_count - i) * sizeof *p);
 }
 
 static void drop_top(struct app *a)
 {
-	struct open_page *p = app_top(a);
+	drop_page(a, a->page_count - 1);
+}
 
-	p->class->close(p->state);
-	a->page_count--;
+void app_open(struct app *a, const struct page_class *class, const struct subject *subject)
+{
+	struct subject about = {0};
+	struct open_page *p;
+
+	if (subject)
+		subject_copy(&about, subject);
+	if (a->page_count == PAGES_MAX) /* the oldest makes room */
+		drop_page(a, 1);
+	p = &a->pages[a->page_count++];
+	*p = (struct open_page){.class = class, .serial = ++a->last_serial, .about = about};
+	p->state = class->open(a, &about);
+	app_dirty(a);
 }
 
 void app_back(struct app *a)
@@ -179,6 +211,8 @@ void app_free(struct app *a)
 		return;
 	while (a->page_count)
 		drop_top(a);
+	while (a->trail_count)
+		stop_finish(&a->trail[--a->trail_count]);
 	doc_free(a->approval);
 	ticks_finish(&a->ticks);
 	visit_end(&a->visit, a->spec->visit);

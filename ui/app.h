@@ -37,7 +37,21 @@ struct request_wait;
 struct open_page {
 	const struct page_class *class;
 	void *state;
-	int64_t serial; /* never reused: identifies the page when an answer comes */
+	int64_t serial;	      /* never reused: identifies the page when an answer comes */
+	struct subject about; /* what it was opened with */
+	struct text *text;    /* had the focus in the last draw; or NULL */
+	struct filter search; /* in that text */
+};
+
+#define TRAIL_MAX 64
+
+/* A view where the user has been, with enough to open it again. */
+struct stop {
+	const struct page_class *class;
+	struct subject about;
+	int64_t serial, parent;
+	char *filter, *selected; /* of its list; or NULL */
+	struct order order;
 };
 
 enum prompt { PROMPT_NONE, PROMPT_COMMAND, PROMPT_FILTER };
@@ -57,11 +71,13 @@ struct app {
 	struct snapshot *snap; /* never NULL */
 	struct client *client; /* NULL: not connected */
 	struct request_wait *waits;
-	enum role role; /* as the server said; viewer until then */
-	bool joining;	/* connecting: the server has not answered hello yet */
-	char *user;	/* heap; "" before hello */
-	char host[64];	/* name of this machine */
-	int watch;	/* inotify on the store's folder, or -1 */
+	enum role role;	  /* as the server said; viewer until then */
+	bool is_operator; /* as the server said last; outlasts the connection */
+	int64_t held_ms;  /* since when the screen is held still; 0: it is not */
+	bool joining;	  /* connecting: the server has not answered hello yet */
+	char *user;	  /* heap; "" before hello */
+	char host[64];	  /* name of this machine */
+	int watch;	  /* inotify on the store's folder, or -1 */
 	struct loop_io *watch_io;
 	pid_t start_pid; /* child that starts a server, as long as start_io is set */
 	int start_fd;
@@ -76,6 +92,8 @@ struct app {
 	struct open_page pages[PAGES_MAX];
 	size_t page_count;
 	int64_t last_serial;
+	struct stop trail[TRAIL_MAX];
+	size_t trail_count, trail_at;
 
 	/* The prompt and the message below the page. */
 	enum prompt prompt;
@@ -85,6 +103,7 @@ struct app {
 	char *old_filter; /* restored when the prompt is cancelled */
 	char *message;	  /* shown until the next key */
 	bool message_bad;
+	int64_t message_ms;
 
 	struct doc *approval; /* arguments that the approval dialog leaves for page_progress */
 
@@ -105,9 +124,14 @@ void app_open(struct app *a, const struct page_class *class, const struct subjec
 void app_back(struct app *a);
 void app_home(struct app *a);
 struct open_page *app_top(struct app *a);
+/* The list with the cursor, or NULL. */
+struct list *app_list(struct app *a);
+/* What the cursor is on, or the page is about; never NULL. */
+const struct subject *app_subject(struct app *a);
+void stop_finish(struct stop *s);
 /* The state of an open page, or NULL if it was closed. */
 void *app_state_of(struct app *a, int64_t serial);
-/* Show a message until the next key. */
+/* Show a message until the next key. One that is not an error also fades after a while. */
 void app_info(struct app *a, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void app_error(struct app *a, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void app_dirty(struct app *a);
@@ -128,6 +152,8 @@ int app_save_screen(struct app *a, const char *path, struct err *e) WARN_UNUSED;
 void app_open_store(struct app *a);
 /* Connect to the server, or start one if the spec says how. Returns at once. */
 void app_join_server(struct app *a);
+/* Stop the clock and ignore news, or catch up. Any request ends the hold. */
+void app_hold(struct app *a, bool on);
 /* Close the connection and the store. */
 void app_disconnect(struct app *a);
 typedef void app_answer_fn(
@@ -144,6 +170,8 @@ void app_draw(struct app *a);
 /* app_input.c */
 void app_listen(struct app *a);
 void app_key(struct app *a, int32_t key);
+/* Select the row at this cell, or open it if it is selected. */
+void app_click(struct app *a, int x, int y);
 /* Type a text, for scripts. */
 void app_text(struct app *a, const char *text);
 void app_paste(struct app *a, const char *text, size_t n);
@@ -154,8 +182,6 @@ void app_suspend(struct app *a);
 void app_open_host(struct app *a, const char *host);
 /* The contexts of the page on top and of its selected row. */
 unsigned app_contexts(struct app *a);
-/* The filter that `/` edits here, or NULL. */
-struct filter *app_filter(struct app *a);
 /* Why the operator may not do this now; NULL if they may. */
 const char *app_forbidden(struct app *a, enum action_id action);
 /* True if the action would do anything to what is selected. */
@@ -179,7 +205,45 @@ struct targets {
  * show an error and return false. */
 bool app_targets(struct app *a, const struct subject *s, struct targets *out);
 
+/* app_view.c */
+/* The filter or search that `/` edits here, or NULL. */
+struct filter *app_filter(struct app *a);
+/* Change and apply it. A bad pattern shows an error and returns false. */
+bool app_set_filter(struct app *a, const char *text);
+/* Handle the actions that sort, go to a match, or remove a filter; false for others. */
+bool app_arrange(struct app *a, enum action_id action);
+
+/* app_trail.c */
+/* Remember the view on top. Call it before each action. */
+void app_note_view(struct app *a);
+/* Go to the view that was visited before this one, or after it. */
+void app_travel(struct app *a, bool later);
+
+/* app_export.c */
+void app_copy(struct app *a);
+/* Write a new file in the current folder. `format` is one of app_formats, or "" for the first. */
+void app_save(struct app *a, const char *format);
+extern const char *const app_formats[]; /* NULL-terminated */
+
+/* app_shell.c */
+void app_shell(struct app *a, const struct subject *s);
+void app_run_own(struct app *a, const struct own_command *c);
+
+/* page_propose.c */
+/* A proposal opens as a review until it is approved, and as a progress report afterwards. */
+void app_open_proposal(struct app *a, const struct subject *s);
+/* The document that is selected or shown, if it can be edited; otherwise NULL. */
+const struct subject *app_document(struct app *a);
+/* Edit that document, or the reference of the selected finding, and propose the result. */
+void app_edit(struct app *a);
+
 /* app_lend.c */
+/* Why this cockpit may not start programs for its user; NULL if it may. */
+const char *app_may_not_run(struct app *a);
+/* Run a program from $PATH on the terminal, and return its exit status. From the status
+ * `pause_from` on, wait for Enter before the screen is taken back. Returns -1 and shows an error
+ * that begins with `what` if it may not or cannot be run. */
+int app_run(struct app *a, const char *what, const struct strs *argv, int pause_from);
 /* Run `opsdeck enrol HOST...` on the terminal, and wait for it. */
 void app_enrol(struct app *a, const struct strs *hosts);
 /* Let git sign a commit (client/sign.h). It gets the terminal, since it may ask for a passphrase.

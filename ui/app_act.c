@@ -13,19 +13,9 @@
 
 /* ---- what works now ---- */
 
-/* What the cursor is on, or the page is about; never NULL. */
-static const struct subject *subject_of_top(struct app *a)
-{
-	static const struct subject nothing;
-	struct open_page *top = app_top(a);
-	const struct subject *s = top->class->subject ? top->class->subject(top->state) : NULL;
-
-	return s ? s : &nothing;
-}
-
 unsigned app_contexts(struct app *a)
 {
-	const struct subject *s = subject_of_top(a);
+	const struct subject *s = app_subject(a);
 	unsigned contexts = app_top(a)->class->contexts;
 
 	if (contexts & IN_DIALOG)
@@ -44,17 +34,12 @@ unsigned app_contexts(struct app *a)
 	return contexts;
 }
 
-struct filter *app_filter(struct app *a)
-{
-	struct open_page *top = app_top(a);
-
-	if (top->class->filter)
-		return top->class->filter(top->state);
-	return top->class->list ? &top->class->list(top->state)->filter : NULL;
-}
-
 const char *app_forbidden(struct app *a, enum action_id action)
 {
+	if (action == DO_SAVE && a->spec->read_only)
+		return "a read-only cockpit writes no files";
+	if (action == DO_SHELL) /* it is needed most when the server is down */
+		return app_may_not_run(a);
 	if (action_table[action].role == ROLE_VIEWER)
 		return NULL;
 	if (a->spec->read_only)
@@ -84,7 +69,7 @@ static bool has_look(const struct snapshot *s, const struct finding *f)
 bool app_offers(struct app *a, enum action_id action)
 {
 	const struct open_page *top = app_top(a);
-	const struct subject *s = subject_of_top(a);
+	const struct subject *s = app_subject(a);
 	const struct snap_proposal *p =
 		s->proposal ? snapshot_proposal(a->snap, s->proposal) : NULL;
 
@@ -97,6 +82,10 @@ bool app_offers(struct app *a, enum action_id action)
 		return rows_enrol_hosts(NULL, a->snap, s) > 0;
 	case DO_LOOK:
 		return has_look(a->snap, app_finding(a, s));
+	case DO_SHELL:
+		return s->host && !s->alike;
+	case DO_EDIT:
+		return app_document(a) || (!top->class->list && has_drift(app_finding(a, s)));
 	case DO_NEWS:
 		return a->visit.news.n;
 	case DO_PUT_BACK:
@@ -150,21 +139,10 @@ static void open_runbook(struct app *a, const struct subject *s)
 	strs_finish(&t.hosts);
 }
 
-/* A proposal opens as a review until it is approved, and as a progress report afterwards. */
-static void open_proposal(struct app *a, const struct subject *s)
-{
-	const struct snap_proposal *p = snapshot_proposal(a->snap, s->proposal);
-	bool review = p && (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||
-				   p->state == PROPOSAL_EXPIRED || p->state == PROPOSAL_WITHDRAWN ||
-				   (p->state == PROPOSAL_REJECTED && !p->unrecorded));
-
-	app_open(a, review ? &page_review : &page_progress, s);
-}
-
 static void open_subject(struct app *a, const struct subject *s)
 {
 	if (s->proposal)
-		open_proposal(a, s);
+		app_open_proposal(a, s);
 	else if (str_eq(s->kind, "commit"))
 		app_open(a, &page_commit, s);
 	else if (str_eq(s->kind, "check"))
@@ -201,7 +179,7 @@ static void sweep(struct app *a, const struct subject *s)
 {
 	struct targets t = {0};
 	struct doc *args;
-	char *names;
+	char *names, key[32];
 
 	if (s && !app_targets(a, s, &t))
 		return;
@@ -209,10 +187,18 @@ static void sweep(struct app *a, const struct subject *s)
 	if (s)
 		doc_set_strs(args, "hosts", &t.hosts);
 	names = strs_join(&t.hosts, " ");
-	app_info(a, "checking %s ...", s ? names : "all hosts");
+	keymap_key(&a->keymap, DO_CANCEL, key, sizeof key);
+	app_info(a, "checking %s ... (%s cancels)", s ? names : "all hosts", key);
 	free(names);
 	strs_finish(&t.hosts);
 	app_request(a, REQUEST_SWEEP, args, NULL, sweep_done);
+}
+
+static void cancelled(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	(void)state;
+	(void)result;
+	app_info(a, "%s", error ? error->msg : "the sweep is cancelled");
 }
 
 /* Open the page that adopts or puts back. Its hosts are fixed from here on. */
@@ -263,18 +249,6 @@ static void start_prompt(struct app *a, enum prompt prompt)
 		a->old_filter = xstrdup(f->text);
 		field_set(&a->input, f->text);
 	}
-}
-
-static void save_screen(struct app *a)
-{
-	char *name = xasprintf("opsdeck-%lld.txt", (long long)(clock_wall(clock_system()) / 1000));
-	struct err e;
-
-	if (app_save_screen(a, name, &e) < 0)
-		app_error(a, "%s", e.msg);
-	else
-		app_info(a, "saved the screen as %s", name);
-	free(name);
 }
 
 static void redraw(struct app *a)
@@ -417,9 +391,6 @@ static bool act_anywhere(struct app *a, enum action_id action)
 	case DO_HELP:
 		app_open(a, &page_help, NULL);
 		return true;
-	case DO_SAVE:
-		save_screen(a);
-		return true;
 	case DO_REDRAW:
 		redraw(a);
 		return true;
@@ -439,6 +410,38 @@ static bool act_anywhere(struct app *a, enum action_id action)
 		return true;
 	default:
 		return false;
+	}
+}
+
+/* Handle an action that works on whatever is shown; false for others. */
+static bool act_on_view(struct app *a, enum action_id action)
+{
+	switch ((int)action) {
+	case DO_SHELL:
+		app_shell(a, app_subject(a));
+		return true;
+	case DO_EDIT:
+		app_edit(a);
+		return true;
+	case DO_COPY:
+		app_copy(a);
+		return true;
+	case DO_SAVE:
+		start_prompt(a, PROMPT_COMMAND);
+		field_set(&a->input, "save ");
+		return true;
+	case DO_HOLD:
+		app_hold(a, !a->held_ms);
+		return true;
+	case DO_CANCEL:
+		app_request(a, REQUEST_CANCEL, doc_new_map(), NULL, cancelled);
+		return true;
+	case DO_EARLIER:
+	case DO_LATER:
+		app_travel(a, action == DO_LATER);
+		return true;
+	default:
+		return app_mark(a, action) || app_arrange(a, action);
 	}
 }
 
@@ -481,14 +484,17 @@ void app_act(struct app *a, enum action_id action)
 	}
 	if (action == DO_READ_ON)
 		action = DO_PAGE_DOWN;
-	if (app_mark(a, action) || (top->class->act && top->class->act(a, top->state, action)) ||
+	if (action_table[action].role != ROLE_VIEWER) /* decide on the current state */
+		app_hold(a, false);
+	app_note_view(a);
+	if (act_on_view(a, action) || (top->class->act && top->class->act(a, top->state, action)) ||
 		act_anywhere(a, action))
 		return;
 	if (act_on_list(top, action)) {
 		app_extend_range(a);
 		return;
 	}
-	s = *subject_of_top(a);
+	s = *app_subject(a);
 	if (action == DO_OPEN) {
 		open_subject(a, &s);
 		return;

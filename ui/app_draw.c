@@ -8,6 +8,7 @@
 #include "base/file.h"
 #include "base/strs.h"
 #include "ui/app.h"
+#include "ui/key.h"
 
 #define SMALLEST_W 40
 #define SMALLEST_H 10
@@ -195,6 +196,16 @@ static void add_crumbs(struct app *a, struct buf *out)
 	}
 }
 
+/* Drop the first breadcrumbs until the rest fits: the last one says where the user is. */
+static void shorten_crumbs(const struct canvas *c, struct buf *crumbs, int room)
+{
+	const char *next;
+
+	while (crumbs->len && canvas_cells(c, crumbs->data) > room &&
+		(next = strstr(crumbs->data, " › ")))
+		buf_consume(crumbs, (size_t)(next - crumbs->data) + 1);
+}
+
 static void draw_header(struct app *a, struct draw *d)
 {
 	struct canvas *c = &a->now;
@@ -216,6 +227,8 @@ static void draw_header(struct app *a, struct draw *d)
 	x = 1;
 	if (a->spec->read_only || (a->role == ROLE_VIEWER && !a->joining))
 		x = draw_badge(a, x, limit, AS_BADGE, "READ-ONLY");
+	if (a->held_ms)
+		x = draw_badge(a, x, limit, AS_ALARM, "SCREEN HELD");
 	x = draw_silence(a, d, x, limit);
 	if (a->snap->agent_seen && !a->snap->agent_separated)
 		x = draw_badge(a, x, limit, AS_ALARM, "AGENT NOT SEPARATED");
@@ -224,6 +237,7 @@ static void draw_header(struct app *a, struct draw *d)
 	x = draw_unpushed(a, x, limit);
 	if (a->snap->channel_error)
 		x = draw_badge(a, x, limit, AS_ALARM, "CHANNEL FAILED");
+	shorten_crumbs(c, &left, limit - x);
 	x = canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left)) + 2;
 	if (news.len)
 		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&news)) + 2;
@@ -234,19 +248,12 @@ static void draw_header(struct app *a, struct draw *d)
 	buf_finish(&right);
 }
 
-/* Draw the key of an action with its word: from x on, or
- * ending at `limit` if x < 0. Return the columns used; 0 if it has no key or does not fit. */
-static int draw_hint(struct app *a, enum action_id action, int x, int y, int limit)
+/* Draw a key with its word: from x on, or ending at `limit` if x < 0. Return the columns used; 0 if
+ * there is no key or it does not fit. */
+static int draw_key(struct canvas *c, const char *key, const char *hint, int x, int y, int limit)
 {
-	const char *hint = action_table[action].hint;
-	struct canvas *c = &a->now;
-	char key[32];
-	int w;
+	int w = canvas_cells(c, key) + 1 + canvas_cells(c, hint);
 
-	keymap_key(&a->keymap, action, key, sizeof key);
-	if (a->term->ascii && strcmp(key, "⏎") == 0)
-		snprintf(key, sizeof key, "enter");
-	w = canvas_cells(c, key) + 1 + canvas_cells(c, hint);
 	if (x < 0)
 		x = limit - w;
 	if (!key[0] || x < 0 || x + w > limit)
@@ -254,6 +261,35 @@ static int draw_hint(struct app *a, enum action_id action, int x, int y, int lim
 	x = canvas_text(c, x, y, limit, AS_KEY, key);
 	canvas_text(c, x + 1, y, limit, AS_HINT, hint);
 	return w + 2;
+}
+
+static int draw_hint(struct app *a, enum action_id action, int x, int y, int limit)
+{
+	const char *hint =
+		action == DO_FILTER && !app_list(a) ? "search" : action_table[action].hint;
+	char key[32];
+
+	keymap_key(&a->keymap, action, key, sizeof key);
+	if (a->term->ascii && strcmp(key, "⏎") == 0)
+		snprintf(key, sizeof key, "enter");
+	return draw_key(&a->now, key, hint, x, y, limit);
+}
+
+/* Draw the user's own commands before `limit`, in about a third of the line; return the new limit.
+ */
+static int draw_own_hints(struct app *a, int y, int limit)
+{
+	const struct keymap *m = &a->keymap;
+	int least = limit - a->now.w / 4;
+
+	for (size_t i = 0; i < m->command_count && limit > least; i++) {
+		char key[KEY_NAME_MAX];
+
+		key_name(key, m->commands[i].key);
+		if (keymap_command(m, m->commands[i].key) == &m->commands[i])
+			limit -= draw_key(&a->now, key, m->commands[i].name, -1, y, limit);
+	}
+	return limit;
 }
 
 /* Draw the keys that work here; help and the way out are always on the right. */
@@ -267,6 +303,8 @@ static void draw_hints(struct app *a, int y)
 		if ((action_table[right[i]].contexts & contexts) && app_offers(a, right[i]))
 			limit -= draw_hint(a, right[i], -1, y, limit);
 	}
+	if ((contexts & IN_ANY) && !app_may_not_run(a))
+		limit = draw_own_hints(a, y, limit);
 	for (enum action_id i = 0; i < DO_COUNT; i++) {
 		bool done = i == DO_LEAVE || i == DO_CLOSE || i == DO_BACK || i == DO_HELP;
 
@@ -289,14 +327,17 @@ static void draw_prompt_hint(struct app *a, int y)
 {
 	struct canvas *c = &a->now;
 	struct buf offers = {0};
-	const char *hint = "⏎ keep   !WORD all others   -f WORD fuzzy   esc cancel";
+	const char *hint =
+		app_list(a) ? "⏎ keep   !WORD all others   -f WORD fuzzy   -t TAG   esc cancel"
+			    : "⏎ keep   esc cancel";
 
 	if (a->prompt == PROMPT_COMMAND) {
 		command_offers(a, &a->input, &offers);
 		hint = offers.len ? buf_str(&offers)
 				  : "⏎ open   tab complete   ↑ ↓ history   esc cancel";
 	}
-	canvas_fit(c, 1, y, c->w - 1, AS_HINT, hint);
+	canvas_fit(c, 1, y, c->w - 1, a->message && a->message_bad ? AS_CRIT : AS_HINT,
+		a->message ? a->message : hint);
 	buf_finish(&offers);
 }
 
@@ -317,8 +358,13 @@ static void draw_footer(struct app *a)
 		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->frozen);
 	} else if (a->snap->channel_error && a->page_count == 1) {
 		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->channel_error);
-	} else if (top->class->status) {
-		top->class->status(a, top->state, &status);
+	} else {
+		const struct row *r = app_list(a) ? list_row(app_list(a)) : NULL;
+
+		if (top->class->status)
+			top->class->status(a, top->state, &status);
+		if (!status.len && r && r->status)
+			buf_adds(&status, r->status);
 		canvas_fit(c, 1, y, c->w - 1, AS_DIM, buf_str(&status));
 	}
 	if (a->prompt == PROMPT_NONE)
@@ -364,6 +410,18 @@ static void draw_run(void *arg, int x, int y, const struct cell *cells, int n)
 	t->ops->run(t, x, y, cells, n);
 }
 
+static void fade_message(struct app *a, struct draw *d)
+{
+	if (!a->message || a->message_bad || a->spec->script)
+		return;
+	if (d->now_ms - a->message_ms < AGE_LEAST_MS) {
+		d->change_ms = AGE_LEAST_MS;
+		return;
+	}
+	free(a->message);
+	a->message = NULL;
+}
+
 void app_draw(struct app *a)
 {
 	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
@@ -371,12 +429,16 @@ void app_draw(struct app *a)
 
 	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS) /* findings go stale without any news */
 		app_refresh(a);
+	fade_message(a, &d);
+	d.search = &top->search;
+	a->term->mouse = a->keymap.mouse;
 	a->dirty = false;
 	canvas_clear(&a->now);
 	if (a->now.w < SMALLEST_W || a->now.h < SMALLEST_H) {
 		draw_too_small(&a->now);
 	} else {
 		top->class->draw(a, top->state, &d, (struct rect){0, 2, a->now.w, a->now.h - 4});
+		top->text = top->class->contexts & IN_TEXT ? d.text : NULL;
 		draw_header(a, &d);
 		draw_footer(a);
 	}

@@ -21,23 +21,6 @@ static void end_prompt(struct app *a)
 	app_dirty(a);
 }
 
-static void apply_filter(struct app *a, const char *text)
-{
-	struct filter *f = app_filter(a);
-	struct open_page *top = app_top(a);
-	struct err e;
-
-	if (!f)
-		return;
-	if (filter_set(f, text, &e) < 0) {
-		app_error(a, "%s", e.msg);
-		return;
-	}
-	if (top->class->refresh)
-		top->class->refresh(a, top->state);
-	app_dirty(a);
-}
-
 static void run_command(struct app *a)
 {
 	char *line = xstrdup(field_text(&a->input));
@@ -45,6 +28,7 @@ static void run_command(struct app *a)
 	end_prompt(a);
 	if (line[0]) {
 		strs_add(&a->history, line);
+		app_draw(a); /* without the prompt, in case the screen is saved */
 		command_run(a, line);
 	}
 	free(line);
@@ -67,13 +51,13 @@ static void prompt_key(struct app *a, int32_t key)
 	case KEY_MOD_CTRL | 'g':
 	case KEY_MOD_CTRL | 'c':
 		if (a->prompt == PROMPT_FILTER)
-			apply_filter(a, a->old_filter ? a->old_filter : "");
+			app_set_filter(a, a->old_filter ? a->old_filter : "");
 		end_prompt(a);
 		return;
 	case KEYCODE_ENTER:
 		if (a->prompt == PROMPT_COMMAND)
 			run_command(a);
-		else
+		else if (app_set_filter(a, field_text(&a->input)))
 			end_prompt(a);
 		return;
 	case KEYCODE_TAB:
@@ -97,7 +81,7 @@ static void prompt_key(struct app *a, int32_t key)
 		break;
 	}
 	if (a->prompt == PROMPT_FILTER)
-		apply_filter(a, field_text(&a->input));
+		app_set_filter(a, field_text(&a->input));
 	app_dirty(a);
 }
 
@@ -126,10 +110,35 @@ void app_key(struct app *a, int32_t key)
 		return;
 	}
 	action = keymap_find(&a->keymap, key, app_contexts(a));
+	if (!top->text && (action == DO_FILTER || action == DO_COPY))
+		app_draw(a); /* typed ahead: a page builds its text when it is drawn */
 	if (action != DO_COUNT)
 		app_act(a, action);
+	else if ((app_contexts(a) & IN_ANY) && keymap_command(&a->keymap, key))
+		app_run_own(a, keymap_command(&a->keymap, key));
 	else if (top->class->key)
 		top->class->key(a, top->state, key);
+}
+
+void app_click(struct app *a, int x, int y)
+{
+	struct open_page *top = app_top(a);
+	const struct row *before = app_list(a) ? list_row(app_list(a)) : NULL;
+
+	if (!app_list(a) || a->prompt != PROMPT_NONE)
+		return;
+	app_dirty(a);
+	if (top->class->focus)
+		top->class->focus(top->state, x, y);
+	if (list_click(app_list(a), x, y) && list_row(app_list(a)) == before)
+		app_act(a, DO_OPEN);
+	else
+		app_extend_range(a);
+}
+
+static void on_click(void *arg, int x, int y)
+{
+	app_click(arg, x, y);
 }
 
 void app_text(struct app *a, const char *text)
@@ -178,12 +187,17 @@ void app_paste(struct app *a, const char *text, size_t n)
 		top->class->paste(a, top->state, text, n);
 	else
 		app_info(a, "there is no text field to paste into");
+	if (a->prompt == PROMPT_FILTER)
+		app_set_filter(a, field_text(&a->input));
 	app_dirty(a);
 }
 
 static struct keyin_handlers handlers(struct app *a)
 {
-	return (struct keyin_handlers){.key = on_key, .paste = on_paste, .arg = a};
+	return (struct keyin_handlers){.key = on_key,
+		.paste = on_paste,
+		.click = a->keymap.mouse ? on_click : NULL,
+		.arg = a};
 }
 
 static void key_timeout(void *arg)

@@ -1,8 +1,9 @@
-/* Lending the terminal to programs that ask the operator: git for signing, and `opsdeck enrol`. */
+/* Lending the terminal to other programs. */
 #include "config.h"
 
 #include <signal.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "base/child.h"
 #include "client/sign.h"
@@ -49,11 +50,52 @@ int app_sign(struct app *a, enum request *request, struct doc *args, const struc
 	return rc;
 }
 
+const char *app_may_not_run(struct app *a)
+{
+	if (a->spec->read_only)
+		return "a read-only cockpit starts no programs";
+	if (a->is_operator)
+		return NULL;
+	return a->client && !a->joining ? "only an operator may do that"
+					: "not connected to a server";
+}
+
+/* A shell that is killed does not give the terminal back. */
+static void become_foreground(int fd)
+{
+	void (*old)(int) = signal(SIGTTOU, SIG_IGN);
+
+	tcsetpgrp(fd, getpgrp());
+	signal(SIGTTOU, old);
+}
+
+int app_run(struct app *a, const char *what, const struct strs *argv, int pause_from)
+{
+	const char *refusal = app_may_not_run(a);
+	struct strs all = {0};
+	struct err e;
+	int status;
+
+	if (refusal || a->term->fd < 0) {
+		app_error(a, "%s: %s", what, refusal ? refusal : "this needs a terminal");
+		return -1;
+	}
+	if (argv->v[0][0] != '/')
+		strs_split(&all, "/usr/bin/env --", ' ');
+	strs_copy(&all, argv);
+	a->term->ops->suspend(a->term);
+	status = child_foreground((const char *const *)all.v, &e);
+	become_foreground(a->term->fd);
+	take_back(a, status >= pause_from);
+	if (status < 0)
+		app_error(a, "%s: %s", what, e.msg);
+	strs_finish(&all);
+	return status;
+}
+
 void app_enrol(struct app *a, const struct strs *hosts)
 {
 	struct strs argv = {0};
-	struct err e;
-	int rc;
 
 	if (a->term->fd < 0 || !a->spec->command) {
 		app_error(a, "enrolling %zu host%s needs a terminal", hosts->n,
@@ -64,10 +106,6 @@ void app_enrol(struct app *a, const struct strs *hosts)
 	strs_add(&argv, "enrol");
 	strs_add(&argv, "--");
 	strs_copy(&argv, hosts);
-	a->term->ops->suspend(a->term);
-	rc = child_foreground((const char *const *)argv.v, &e);
-	take_back(a, rc == 0);
-	if (rc)
-		app_error(a, "enrol: %s", e.msg);
+	app_run(a, "enrol", &argv, 0);
 	strs_finish(&argv);
 }

@@ -6,16 +6,9 @@
 #include "base/mem.h"
 #include "ui/app.h"
 
-static struct list *list_on_top(struct app *a)
-{
-	struct open_page *top = app_top(a);
-
-	return top->class->list ? top->class->list(top->state) : NULL;
-}
-
 bool app_has_marks(struct app *a)
 {
-	struct list *l = list_on_top(a);
+	struct list *l = app_list(a);
 
 	return l && marks_any(&l->marks);
 }
@@ -23,16 +16,7 @@ bool app_has_marks(struct app *a)
 void app_unmark(struct app *a)
 {
 	if (app_has_marks(a))
-		marks_finish(&list_on_top(a)->marks);
-}
-
-static bool is_marked(const struct list *l, size_t i)
-{
-	char *key = list_key(l, i);
-	bool marked = marks_has(&l->marks, key);
-
-	free(key);
-	return marked;
+		marks_finish(&app_list(a)->marks);
 }
 
 static void report(struct app *a, struct list *l)
@@ -41,7 +25,7 @@ static void report(struct app *a, struct list *l)
 	size_t n = 0;
 
 	for (size_t i = 0; i < l->row_count; i++)
-		n += is_marked(l, i);
+		n += list_is_marked(l, i);
 	keymap_key(&a->keymap, l->marks.anchor ? DO_MARK_RANGE : DO_BACK, key, sizeof key);
 	if (n)
 		app_info(a, "%zu marked; %s %s", n, key,
@@ -50,7 +34,7 @@ static void report(struct app *a, struct list *l)
 
 void app_extend_range(struct app *a)
 {
-	struct list *l = list_on_top(a);
+	struct list *l = app_list(a);
 	size_t from;
 
 	if (!l || !l->marks.anchor)
@@ -73,7 +57,7 @@ void app_extend_range(struct app *a)
 
 bool app_mark(struct app *a, enum action_id action)
 {
-	struct list *l = list_on_top(a);
+	struct list *l = app_list(a);
 
 	if (action == DO_BACK && app_has_marks(a)) {
 		app_unmark(a);
@@ -119,7 +103,7 @@ static void add_targets(struct app *a, struct targets *t, const struct subject *
 
 bool app_targets(struct app *a, const struct subject *s, struct targets *out)
 {
-	struct list *l = app_has_marks(a) ? list_on_top(a) : NULL;
+	struct list *l = app_has_marks(a) ? app_list(a) : NULL;
 	struct targets all = {0};
 
 	if (a->snap->hosts_pending) { /* a row for many hosts does not know all of them yet */
@@ -129,7 +113,7 @@ bool app_targets(struct app *a, const struct subject *s, struct targets *out)
 	if (!l)
 		add_targets(a, &all, s);
 	for (size_t i = 0; l && i < l->row_count; i++)
-		if (is_marked(l, i))
+		if (list_is_marked(l, i))
 			add_targets(a, &all, &list_at(l, i)->subject);
 	*out = (struct targets){.check = all.check, .mixed = all.mixed};
 	strs_sort(&all.hosts);

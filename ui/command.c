@@ -42,6 +42,14 @@ static void do_fleet_file(struct app *a, const char *arg)
 	app_open(a, &page_doc, &(struct subject){.kind = "fleet", .name = "fleet.yml"});
 }
 
+static void do_save(struct app *a, const char *arg)
+{
+	if (app_forbidden(a, DO_SAVE))
+		app_error(a, "save: %s", app_forbidden(a, DO_SAVE));
+	else
+		app_save(a, arg);
+}
+
 static const struct command {
 	struct command_row row;
 	void (*run)(struct app *a, const char *arg); /* NULL: do the action instead */
@@ -54,20 +62,20 @@ static const struct command {
 	{{"fleet.yml", "", "fleet.yml: the hosts"}, do_fleet_file, DO_COUNT},
 	{{"sweep", "", "check all hosts now"}, NULL, DO_SWEEP},
 	{{"adopt", "", "[HOST]: make the live state the reference"}, do_adopt, DO_COUNT},
+	{{"save", "w", "[text|csv|json|screen]: write this view to a new file"}, do_save, DO_COUNT},
 	{{"help", "?", "all keys and commands"}, NULL, DO_HELP},
 	{{"quit", "q! exit", "quit opsdeck"}, NULL, DO_QUIT},
 };
 
 #define COMMAND_COUNT (sizeof commands / sizeof *commands)
 
-void command_run(struct app *a, const char *line)
+static void run_word(struct app *a, const char *line)
 {
 	size_t n;
 	char *word;
 	const char *arg;
 	const struct rows_source *source;
 
-	line += strspn(line, " :");
 	n = strcspn(line, " ");
 	word = xstrndup(line, n);
 	arg = line + n + strspn(line + n, " ");
@@ -96,6 +104,38 @@ void command_run(struct app *a, const char *line)
 	free(word);
 }
 
+static void trim(char *s)
+{
+	for (size_t n = strlen(s); n && s[n - 1] == ' ';)
+		s[--n] = '\0';
+}
+
+/* The line with its first word replaced, if that is one of the user's aliases. Heap. */
+static char *expand(const struct keymap *m, const char *line)
+{
+	size_t n = strcspn(line, " ");
+
+	for (size_t i = 0; i < m->alias_count; i++)
+		if (strlen(m->aliases[i].name) == n && str_starts(line, m->aliases[i].name))
+			return xasprintf("%s%s", m->aliases[i].line, line + n);
+	return xstrdup(line);
+}
+
+void command_run(struct app *a, const char *line)
+{
+	char *full = expand(&a->keymap, line + strspn(line, " :")), *filter;
+	int64_t before = a->last_serial;
+
+	trim(full);
+	filter = full + strcspn(full, " ");
+	run_word(a, full);
+	if (str_starts(filter, " /") && a->last_serial != before && app_list(a))
+		app_set_filter(a, filter + 2);
+	free(full);
+}
+
+#define OFFERS_MAX 100 /* more than a line can show */
+
 struct completions {
 	const char *typed;
 	char *prefix; /* common to all completions */
@@ -109,7 +149,7 @@ static void add_completion(struct completions *o, const char *name)
 
 	if (!str_starts(name, o->typed))
 		return;
-	if (o->names)
+	if (o->names && o->count < OFFERS_MAX)
 		buf_addf(o->names, "%s%s", o->count ? "  " : "", name);
 	if (!o->count++) {
 		o->prefix = xstrdup(name);
@@ -120,56 +160,51 @@ static void add_completion(struct completions *o, const char *name)
 	o->prefix[n] = '\0';
 }
 
-/* Collect hosts, and unless hosts_only also commands, lists and checks. */
-static void collect(struct app *a, struct completions *o, bool hosts_only)
+/* Collect what can stand at the end of the line. */
+static void collect(struct app *a, struct completions *o, const char *line)
 {
-	for (size_t i = 0; !hosts_only && i < COMMAND_COUNT; i++)
+	bool first = !strchr(line, ' ');
+	bool hosts = first || str_starts(line, "host ") || str_starts(line, "adopt ");
+
+	o->typed = first ? line : strchr(line, ' ') + 1;
+	for (size_t i = 0; str_starts(line, "save ") && app_formats[i]; i++)
+		add_completion(o, app_formats[i]);
+	for (size_t i = 0; first && i < a->keymap.alias_count; i++)
+		add_completion(o, a->keymap.aliases[i].name);
+	for (size_t i = 0; first && i < COMMAND_COUNT; i++)
 		add_completion(o, commands[i].row.name);
-	for (size_t i = 0; !hosts_only && rows_sources[i]; i++)
+	for (size_t i = 0; first && rows_sources[i]; i++)
 		add_completion(o, rows_sources[i]->name);
-	for (size_t i = 0; !hosts_only && i < a->snap->check_count; i++) {
+	for (size_t i = 0; first && i < a->snap->check_count; i++) {
 		if (!rows_source_find(a->snap->checks[i].name))
 			add_completion(o, a->snap->checks[i].name);
 	}
-	for (size_t i = 0; i < a->snap->host_count; i++)
+	for (size_t i = 0; hosts && i < a->snap->host_count; i++)
 		add_completion(o, a->snap->hosts[i].name);
-}
-
-/* Where the word to complete begins; *hosts: the command before it takes a host. */
-static size_t last_word(const char *line, bool *hosts)
-{
-	*hosts = str_starts(line, "host ") || str_starts(line, "adopt ");
-	return *hosts ? strcspn(line, " ") + 1 : 0;
 }
 
 void command_complete(struct app *a, struct field *f)
 {
-	char *line = xstrdup(field_text(f)), *whole;
-	bool hosts;
-	size_t at = last_word(line, &hosts);
-	struct completions o = {.typed = line + at};
+	const char *line = field_text(f);
+	struct completions o = {0};
+	char *whole;
 
-	collect(a, &o, hosts);
-	if (o.count) {
-		whole = xasprintf("%.*s%s", (int)at, line, o.prefix);
-		field_set(f, whole);
-		free(whole);
-		if (o.count == 1 && !hosts)
-			field_key(f, ' ');
-	}
+	collect(a, &o, line);
+	if (!o.count)
+		return;
+	whole = xasprintf("%.*s%s%s", (int)(o.typed - line), line, o.prefix,
+		o.count == 1 && o.typed == line ? " " : "");
+	field_set(f, whole);
+	free(whole);
 	free(o.prefix);
-	free(line);
 }
 
 void command_offers(struct app *a, const struct field *f, struct buf *out)
 {
-	const char *line = field_text(f);
-	bool hosts;
-	size_t at = last_word(line, &hosts);
-	struct completions o = {.typed = line + at, .names = out};
+	struct completions o = {.names = out};
 
-	if (line[0])
-		collect(a, &o, hosts);
+	if (field_text(f)[0])
+		collect(a, &o, field_text(f));
 	free(o.prefix);
 }
 

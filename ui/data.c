@@ -65,7 +65,7 @@ static void reload(struct app *a)
 	int rc;
 
 	open_reader(a);
-	if (!a->reader)
+	if (!a->reader || a->held_ms)
 		return;
 	announced = reader_seq(a->reader); /* first, since the server may commit at any time */
 	if (a->snap->seq && announced == a->snap->seq && !a->snap->hosts_pending)
@@ -107,6 +107,14 @@ static void reload_soon(struct app *a)
 	else if (!a->reload_timer)
 		a->reload_timer = loop_timer_add(
 			a->loop, (int64_t)a->snap->host_count / 10, on_reload_due, a);
+}
+
+void app_hold(struct app *a, bool on)
+{
+	if (a->held_ms &&
+		!a->reload_timer) /* not at once: the caller may point into the snapshot */
+		a->reload_timer = loop_timer_add(a->loop, 0, on_reload_due, a);
+	a->held_ms = on ? app_now(a) : 0;
 }
 
 /* Reload after a write to store.seq, which follows every commit; ignore other files. */
@@ -200,6 +208,7 @@ static void on_hello(void *arg, const struct doc *result, const struct err *erro
 	a->retry_ms = 0;
 	if (!role_parse(role, &a->role))
 		a->role = ROLE_VIEWER;
+	a->is_operator = a->role == ROLE_OPERATOR;
 	free(a->user);
 	a->user = xstrdup(doc_get_str(result, "user", ""));
 	app_dirty(a);
@@ -389,6 +398,7 @@ void app_request(struct app *a, enum request request, struct doc *args, app_prog
 		answer(a, app_top(a)->state, NULL, &e);
 		return;
 	}
+	app_hold(a, false);
 	w = xcalloc(1, sizeof *w);
 	*w = (struct request_wait){.next = a->waits,
 		.app = a,

@@ -136,3 +136,8 @@ struct rect rect_cut_right(struct rect *at, int w)
 	cut.w = w;
 	return cut;
 }
+
+bool rect_has(struct rect r, int x, int y)
+{
+	return x >= r.x && x < r.x + r.w && y >= r.y && y < r.y + r.h;
+}

@@ -9,10 +9,15 @@
 #include "model/finding.h"
 #include "ui/canvas.h"
 
+struct filter;
+struct text;
+
 struct draw {
 	struct canvas *c;
 	int64_t now_ms;
 	int64_t change_ms; /* milliseconds until an age on the screen changes; INT64_MAX: never */
+	const struct filter *search; /* marked in the text that has the focus; may be NULL */
+	struct text *text;	     /* set to that text */
 };
 
 /* The age of a wall-clock time, as in "12s"; "" for 0. */
@@ -35,5 +40,6 @@ struct rect frame_draw(struct canvas *c, struct rect at, const struct frame *f);
 /* Split off and return the lowest h rows, or the rightmost w columns, of *at. */
 struct rect rect_cut_bottom(struct rect *at, int h);
 struct rect rect_cut_right(struct rect *at, int w);
+bool rect_has(struct rect r, int x, int y);
 
 #endif

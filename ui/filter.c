@@ -16,7 +16,15 @@ void filter_finish(struct filter *f)
 		regfree(&f->re);
 	free(f->text);
 	free(f->letters);
+	free(f->memo);
 	*f = (struct filter){0};
+}
+
+static bool is_literal(const char *s)
+{
+	while (*s && (unsigned char)*s < 0x80 && !strchr("\\^$.[]|()*+?{}", *s))
+		s++;
+	return !*s;
 }
 
 int filter_set(struct filter *f, const char *text, struct err *e)
@@ -35,18 +43,22 @@ int filter_set(struct filter *f, const char *text, struct err *e)
 	if (strncmp(s, "-f ", 3) == 0) {
 		now.fuzzy = true;
 		now.letters = xstrdup(s + 3);
-	} else if (*s) {
-		rc = regcomp(&now.re, s, REG_EXTENDED | REG_ICASE | REG_NOSUB);
+	} else if (*s && strncmp(s, "-t ", 3) != 0) {
+		rc = regcomp(&now.re, s, REG_EXTENDED | REG_ICASE | REG_NEWLINE);
 		if (rc) {
 			char why[80];
 
 			regerror(rc, &now.re, why, sizeof why);
-			return err_set(e, ERR_INPUT, "filter: %s", why);
+			return err_set(e, ERR_INPUT, "bad pattern: %s", why);
 		}
 		now.compiled = true;
 	}
 	if (*s)
 		now.text = xstrdup(text);
+	if (now.compiled && is_literal(s))
+		now.literal = now.text + (s - text);
+	if (strncmp(s, "-t ", 3) == 0)
+		now.tag = now.text + (s - text) + 3;
 	filter_finish(f);
 	*f = now;
 	return 0;
@@ -62,12 +74,18 @@ static bool fuzzy(const char *letters, const char *row)
 	return !*letters;
 }
 
+bool filter_occurs(const struct filter *f, const char *text)
+{
+	if (f->fuzzy)
+		return fuzzy(f->letters, text);
+	if (f->tag) /* a text has no tags: "-t nat" stands for itself */
+		return strcasestr(text, f->text + f->invert);
+	if (f->literal)
+		return strcasestr(text, f->literal);
+	return regexec(&f->re, text, 0, NULL, 0) == 0;
+}
+
 bool filter_matches(const struct filter *f, const char *row)
 {
-	bool hit;
-
-	if (!f->text)
-		return true;
-	hit = f->fuzzy ? fuzzy(f->letters, row) : regexec(&f->re, row, 0, NULL, 0) == 0;
-	return hit != f->invert;
+	return !f->text || filter_occurs(f, row) != f->invert;
 }

@@ -1,25 +1,33 @@
 /*
  * Selects rows by what is typed after `/`: an extended regular expression, ignoring case. "!RE"
- * shows the others; "-f abc" matches rows that contain these letters in this order.
+ * shows the others; "-f abc" matches rows that contain these letters in this order; "-t web"
+ * matches those whose host has this tag or group.
  */
 #ifndef OPSDECK_UI_FILTER_H
 #define OPSDECK_UI_FILTER_H
 
 #include <regex.h>
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "base/err.h"
 
 struct filter {
 	char *text; /* as typed; NULL: show everything */
 	bool invert, fuzzy, compiled;
-	char *letters; /* of a fuzzy filter */
+	char *letters;	     /* of a fuzzy filter */
+	const char *tag;     /* points into text; or NULL */
+	const char *literal; /* the same, if the pattern is plain ASCII without operators */
 	regex_t re;
+	uint64_t *memo; /* heap, for the caller's results; dropped when the filter changes */
+	size_t memo_count;
 };
 
 void filter_finish(struct filter *f);
 /* "" shows everything. On an error the old filter stays in place. */
 int filter_set(struct filter *f, const char *text, struct err *e) WARN_UNUSED;
+/* True if the pattern occurs in the text, regardless of "!". */
+bool filter_occurs(const struct filter *f, const char *text);
 bool filter_matches(const struct filter *f, const char *row);
 
 #endif

@@ -16,9 +16,15 @@ static const struct {
 #undef X
 };
 
-/* The keys of a Latin keyboard where a Russian one has the letters U+0430 to U+044F, in that order.
- */
-static const char latin_keys[] = "f,dult;pbqrkvyjghcnea[wxio]sm'.z";
+/* Letters of other layouts, and the keys of a US keyboard in the same places. */
+static const struct {
+	const char *letters, *keys;
+} layouts[] = {
+	{"йцукенгшщзхъфывапролджэячсмитьбюіїєў", "qwertyuiop[]asdfghjkl;'zxcvbnm,.s]'o"},
+	{"ЙЦУКЕНГШЩЗХЪФЫВАПРОЛДЖЭЯЧСМИТЬБЮІЇЄЎ", "QWERTYUIOP{}ASDFGHJKL:\"ZXCVBNM<>S}\"O"},
+	{"ςερτυθιοπασδφγηξκλζχψωβνμ", "wertyuiopasdfghjklzxcvbnm"},
+	{"ΕΡΤΥΘΙΟΠΑΣΔΦΓΗΞΚΛΖΧΨΩΒΝΜ", "ERTYUIOPASDFGHJKLZXCVBNM"},
+};
 
 static bool special_parse(const char *word, size_t n, int32_t *key)
 {
@@ -75,13 +81,17 @@ void key_name(char out[KEY_NAME_MAX], int32_t key)
 
 int32_t key_latin(int32_t key)
 {
-	int32_t mods = key & (KEY_MOD_CTRL | KEY_MOD_ALT), letter = (key & ~mods) - 0x410;
-	char latin;
+	int32_t mods = key & (KEY_MOD_CTRL | KEY_MOD_ALT), cp = key & ~mods;
+	char letter[5] = "";
 
-	if (letter < 0 || letter >= 0x40)
+	if (cp < 0x80 || cp >= 0x800) /* each of those letters takes two bytes */
 		return key;
-	latin = latin_keys[letter % 0x20]; /* capitals come first, in the same order */
-	if (letter < 0x20 && latin >= 'a' && latin <= 'z')
-		latin = (char)(latin - 0x20);
-	return latin | mods;
+	safe_encode(letter, cp);
+	for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++) {
+		const char *at = strstr(layouts[i].letters, letter);
+
+		if (at)
+			return layouts[i].keys[(at - layouts[i].letters) / 2] | mods;
+	}
+	return key;
 }

@@ -42,7 +42,8 @@ enum {
 bool key_parse(const char *word, size_t n, int32_t *key);
 #define KEY_NAME_MAX 24
 void key_name(char out[KEY_NAME_MAX], int32_t key);
-/* The Latin key in the same position as a Russian letter; other keys are returned as they are. */
+/* The Latin key in the same position as a Cyrillic or Greek letter; other keys are returned as they
+ * are. */
 int32_t key_latin(int32_t key);
 
 #endif

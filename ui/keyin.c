@@ -85,6 +85,26 @@ static int32_t sequence_key(const unsigned char *seq, size_t len)
 	return KEYCODE_NONE;
 }
 
+/* ESC [ < BUTTON ; X ; Y M, in xterm's mode 1006. */
+static void mouse_done(const unsigned char *seq, size_t len, const struct keyin_handlers *to)
+{
+	enum { LEFT = 0, WHEEL_UP = 64, WHEEL_DOWN = 65 };
+	int v[3] = {0}, n = 0;
+
+	for (size_t i = 3; i + 1 < len; i++) {
+		if (seq[i] == ';' && n < 2)
+			n++;
+		else if (seq[i] >= '0' && seq[i] <= '9' && v[n] < 10000)
+			v[n] = v[n] * 10 + seq[i] - '0';
+		else
+			return;
+	}
+	if (v[0] == LEFT && n == 2)
+		to->click(to->arg, v[1] - 1, v[2] - 1);
+	else if (v[0] == WHEEL_UP || v[0] == WHEEL_DOWN)
+		send_key(to, v[0] == WHEEL_UP ? KEYCODE_UP : KEYCODE_DOWN);
+}
+
 static void sequence_done(struct keyin *k, const struct keyin_handlers *to)
 {
 	size_t len = k->len;
@@ -100,7 +120,10 @@ static void sequence_done(struct keyin *k, const struct keyin_handlers *to)
 		k->paste.max = KEYIN_PASTE_MAX;
 		return;
 	}
-	send_key(to, sequence_key(k->seq, len));
+	if (to->click && k->seq[2] == '<' && k->seq[len - 1] == 'M')
+		mouse_done(k->seq, len, to);
+	else
+		send_key(to, sequence_key(k->seq, len));
 }
 
 static void paste_byte(struct keyin *k, unsigned char byte, const struct keyin_handlers *to)

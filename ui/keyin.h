@@ -27,6 +27,9 @@ struct keyin_handlers {
 	void (*key)(void *arg, int32_t key);
 	void (*paste)(void *arg, const char *text, size_t n); /* raw bytes */
 	void *arg;
+	/* The left button was pressed at this cell, counted from 0. May be NULL. The wheel sends
+	 * the keys up and down. */
+	void (*click)(void *arg, int x, int y);
 };
 
 /* Drop an unfinished sequence or paste. */

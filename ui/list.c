@@ -2,59 +2,13 @@
 
 #include "ui/list.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-
-void subject_copy(struct subject *to, const struct subject *from)
-{
-	*to = (struct subject){.host = xstrdup(from->host),
-		.check = xstrdup(from->check),
-		.item = xstrdup(from->item),
-		.alike = from->alike,
-		.hosts = xstrdup(from->hosts),
-		.proposal = xstrdup(from->proposal),
-		.kind = xstrdup(from->kind),
-		.name = xstrdup(from->name)};
-}
-
-void subject_finish(struct subject *s)
-{
-	free((char *)s->host);
-	free((char *)s->check);
-	free((char *)s->item);
-	free((char *)s->hosts);
-	free((char *)s->proposal);
-	free((char *)s->kind);
-	free((char *)s->name);
-	*s = (struct subject){0};
-}
-
-/* True if the row has no strings yet. */
-static bool is_bare(const struct row *r)
-{
-	return !r->key && r->ref.describe;
-}
-
-/* Other rows belong to the one above them. */
-static bool takes_cursor(const struct row *r)
-{
-	return r->key || is_bare(r);
-}
-
-static void row_finish(struct row *r)
-{
-	if (is_bare(r))
-		return;
-	free(r->key);
-	free(r->name);
-	free(r->text);
-	free(r->right);
-	free(r->status);
-	subject_finish(&r->subject);
-}
 
 struct row *list_add(struct list *l, const char *key)
 {
@@ -88,7 +42,7 @@ static bool has_key(const struct row *r, const char *key)
 	char *own;
 	bool same;
 
-	if (!is_bare(r))
+	if (!row_is_bare(r))
 		return str_eq(r->key, key);
 	if (!str_starts(key, r->ref.host ? r->ref.host->name : r->ref.finding->host))
 		return false;
@@ -102,7 +56,7 @@ struct row *list_at(struct list *l, size_t i)
 {
 	struct row *r = &l->rows[i];
 
-	if (is_bare(r)) {
+	if (row_is_bare(r)) {
 		r->key = key_of(&r->ref);
 		r->ref.describe(r, &l->input);
 	}
@@ -111,7 +65,7 @@ struct row *list_at(struct list *l, size_t i)
 
 char *list_key(const struct list *l, size_t i)
 {
-	return is_bare(&l->rows[i]) ? key_of(&l->rows[i].ref) : xstrdup(l->rows[i].key);
+	return row_is_bare(&l->rows[i]) ? key_of(&l->rows[i].ref) : xstrdup(l->rows[i].key);
 }
 
 size_t list_find(const struct list *l, const char *key)
@@ -142,52 +96,6 @@ void list_finish(struct list *l)
 	*l = (struct list){0};
 }
 
-static bool text_matches(struct list *l, const struct row *r)
-{
-	char *all = xasprintf("%s %s %s %s", r->name ? r->name : "", r->text ? r->text : "",
-		r->right ? r->right : "", r->sign ? finding_state_name(r->state) : "");
-	bool found = filter_matches(&l->filter, all);
-
-	free(all);
-	return found;
-}
-
-static bool matches(struct list *l, const struct row *r)
-{
-	struct rows_input in = l->input;
-	struct row full = *r;
-	bool found;
-
-	if (!is_bare(r))
-		return text_matches(l, r);
-	in.reader = NULL;
-	r->ref.describe(&full, &in);
-	full.ref = (struct row_ref){0};
-	found = text_matches(l, &full);
-	row_finish(&full);
-	return found;
-}
-
-static void apply_filter(struct list *l)
-{
-	size_t kept = 0;
-	bool last_kept = true;
-
-	if (!l->filter.text)
-		return;
-	for (size_t i = 0; i < l->row_count; i++) {
-		struct row *r = &l->rows[i];
-
-		if (takes_cursor(r))
-			last_kept = matches(l, r);
-		if (last_kept)
-			l->rows[kept++] = *r;
-		else
-			row_finish(r);
-	}
-	l->row_count = kept;
-}
-
 static void select_at(struct list *l, size_t i)
 {
 	char *key = xstrdup(list_at(l, i)->key);
@@ -203,13 +111,13 @@ static void select_near(struct list *l, size_t i)
 	if (i >= l->row_count)
 		i = l->row_count ? l->row_count - 1 : 0;
 	for (size_t k = i; k < l->row_count; k++) {
-		if (takes_cursor(&l->rows[k])) {
+		if (row_takes_cursor(&l->rows[k])) {
 			select_at(l, k);
 			return;
 		}
 	}
 	for (size_t k = i; k-- > 0;) {
-		if (takes_cursor(&l->rows[k])) {
+		if (row_takes_cursor(&l->rows[k])) {
 			select_at(l, k);
 			return;
 		}
@@ -228,10 +136,11 @@ void list_settle(struct list *l)
 	l->crit = false;
 	for (size_t i = 0; i < l->row_count && !l->crit; i++)
 		l->crit = l->rows[i].state == FINDING_CRIT;
-	apply_filter(l);
+	list_filter(l);
+	list_sort(l);
 	l->urgent = 0;
 	for (size_t i = 0; i < l->row_count; i++)
-		if (takes_cursor(&l->rows[i]) ? l->rows[i].state != FINDING_OK : l->urgent == i)
+		if (row_takes_cursor(&l->rows[i]) ? l->rows[i].state != FINDING_OK : l->urgent == i)
 			l->urgent = i + 1;
 	for (size_t i = 0; l->selected && i < l->row_count; i++) {
 		if (has_key(&l->rows[i], l->selected)) {
@@ -269,7 +178,7 @@ void list_sort_worst(struct list *l)
 	for (size_t i = l->row_count; i-- > 0;) {
 		const struct row *owner = &l->rows[i];
 
-		while (owner > l->rows && !takes_cursor(owner))
+		while (owner > l->rows && !row_takes_cursor(owner))
 			owner--;
 		if (owner->state != FINDING_OK)
 			*ARR_ADD(bad, n, cap) =
@@ -306,12 +215,12 @@ void list_move(struct list *l, long by)
 		if (at < 0 || at >= (long)l->row_count)
 			break;
 		moved += step;
-		if (takes_cursor(&l->rows[at]))
+		if (row_takes_cursor(&l->rows[at]))
 			last = at;
 		else if (moved == by)
 			moved -= step; /* go on to the next row with a key */
 	}
-	if (takes_cursor(&l->rows[last]))
+	if (row_takes_cursor(&l->rows[last]))
 		select_at(l, (size_t)last);
 }
 
@@ -381,6 +290,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	struct widths w;
 
 	l->height = at.h;
+	l->area = at;
 	if (at.w < 4 || at.h < 1)
 		return;
 	if (!l->row_count) {
@@ -410,4 +320,46 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 			canvas_cursor(d->c, at.x, at.y + y);
 		}
 	}
+}
+
+bool list_is_marked(const struct list *l, size_t i)
+{
+	char *key = list_key(l, i);
+	bool marked = marks_has(&l->marks, key);
+
+	free(key);
+	return marked;
+}
+
+struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f)
+{
+	struct buf title = {0};
+	char count[48];
+
+	buf_adds(&title, f.title);
+	if (l->order.column || l->order.reverse)
+		buf_addf(&title, "  %s%s", l->order.reverse ? "↑" : "↓",
+			column_name(l->order.column));
+	if (!f.right)
+		f.right = l->summary;
+	if (l->filter.text) {
+		buf_addf(&title, "  /%s", l->filter.text);
+		snprintf(count, sizeof count, "%zu of %zu", l->matched, l->total);
+		f.right = l->partial ? l->summary : count;
+	}
+	f.title = buf_str(&title);
+	at = frame_draw(c, at, &f);
+	buf_finish(&title);
+	return at;
+}
+
+bool list_click(struct list *l, int x, int y)
+{
+	size_t i = l->top + (size_t)(y - l->area.y);
+
+	if (!rect_has(l->area, x, y) || i >= l->row_count || !row_takes_cursor(&l->rows[i]))
+		return false;
+	l->chosen = true;
+	select_at(l, i);
+	return true;
 }

@@ -61,7 +61,26 @@ struct row {
 	int64_t age_ms; /* wall-clock time whose age is shown on the right; 0: none */
 	bool stale;
 	char *status; /* shown below the page while the cursor is on this row */
+	char *hosts;  /* of a row for several, one a line; needed only while a filter is set */
 	struct subject subject;
+};
+
+enum column {
+	COLUMN_NONE,
+	COLUMN_NAME,
+	COLUMN_TEXT,
+	COLUMN_DETAIL,
+	COLUMN_AGE,
+	COLUMN_STATE,
+	COLUMN_LOAD, /* from here on, only in lists of hosts */
+	COLUMN_MEMORY,
+	COLUMN_DISK,
+	COLUMN_COUNT
+};
+
+struct order {
+	enum column column; /* COLUMN_NONE: as the rows were added */
+	bool reverse;
 };
 
 struct list {
@@ -71,16 +90,22 @@ struct list {
 	size_t at;	/* its index */
 	bool chosen;	/* the user has moved the cursor or filtered */
 	size_t top;
-	int height; /* in the last draw */
+	int height;	  /* in the last draw */
+	struct rect area; /* of the last draw */
+	struct order order;
+	/* A host's value in COLUMN_LOAD or a later one, or NULL. Not set in other lists. */
+	const struct metric *(*figure)(
+		const struct snapshot *s, const struct snap_host *h, enum column c);
 	struct filter filter;
 	struct marks marks;
 	const char *empty;	 /* shown when there are no rows; may be NULL */
 	struct rows_input input; /* of the last filling */
 	/* Computed once after each filling: */
-	char summary[64]; /* for the title */
-	bool crit;	  /* a row is critical, even if the filter hides it */
-	bool partial;	  /* findings were still being read */
-	size_t urgent;	  /* number of rows up to the last that is not ok */
+	char summary[64];      /* for the title */
+	bool crit;	       /* a row is critical, even if the filter hides it */
+	bool partial;	       /* findings were still being read */
+	size_t urgent;	       /* number of rows up to the last that is not ok */
+	size_t matched, total; /* rows that pass the filter, if one is set, and all */
 	bool measured, has_text, has_age;
 	int name_cells;
 };
@@ -99,7 +124,7 @@ size_t list_find(const struct list *l, const char *key);
 /* Remove the rows, but keep the cursor and the filter. */
 void list_clear(struct list *l);
 void list_finish(struct list *l);
-/* Apply the filter and put the cursor back; call it after adding rows. */
+/* Filter, sort, and put the cursor back; call it after adding rows. */
 void list_settle(struct list *l);
 /* Sort the worst first, then the newest. Rows that are ok keep their order. */
 void list_sort_worst(struct list *l);
@@ -109,5 +134,29 @@ void list_move(struct list *l, long by);
 /* Move the cursor to the first or last row. */
 void list_to(struct list *l, bool last);
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
+/* Draw the frame for a list, with its filter, order and summary, and return what is inside. */
+struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);
+/* Move the cursor to the row that was drawn at this cell; false if there is none. */
+bool list_click(struct list *l, int x, int y);
+bool list_is_marked(const struct list *l, size_t i);
+
+/* list_row.c */
+/* True if the row has no strings yet. */
+bool row_is_bare(const struct row *r);
+/* Other rows belong to the one above them. */
+bool row_takes_cursor(const struct row *r);
+void row_finish(struct row *r);
+/* The row with its strings, without reading the store or keeping them in the list. `scratch` must
+ * be {0}; finish it afterwards. */
+const struct row *row_peek(const struct row *r, const struct rows_input *in, struct row *scratch);
+
+/* list_filter.c */
+/* Drop the rows that do not pass the filter. It sees all findings of a host, and their items. */
+void list_filter(struct list *l);
+
+/* list_sort.c */
+/* Sort by l->order. Equal rows keep their order. */
+void list_sort(struct list *l);
+const char *column_name(enum column c);
 
 #endif

@@ -8,21 +8,31 @@ libui_a_SOURCES = \
 	ui/app_lend.c \
 	ui/app_marks.c \
 	ui/app_draw.c \
+	ui/app_export.c \
 	ui/app_input.c \
+	ui/app_shell.c \
+	ui/app_trail.c \
+	ui/app_view.c \
 	ui/canvas.c ui/canvas.h \
+	ui/clipboard.c ui/clipboard.h \
 	ui/command.c \
 	ui/data.c \
 	ui/detail.c ui/detail.h \
 	ui/difftext.c ui/difftext.h \
 	ui/diffwords.c ui/diffwords.h \
 	ui/doctext.c ui/doctext.h \
+	ui/draft.c ui/draft.h \
 	ui/draw.c ui/draw.h \
+	ui/export.c ui/export.h \
 	ui/field.c ui/field.h \
 	ui/filter.c ui/filter.h \
 	ui/key.c ui/key.h \
 	ui/keyin.c ui/keyin.h \
 	ui/keymap.c ui/keymap.h \
 	ui/list.c ui/list.h \
+	ui/list_filter.c \
+	ui/list_row.c \
+	ui/list_sort.c \
 	ui/page.h \
 	ui/marks.c ui/marks.h \
 	ui/page_alike.c \
@@ -56,6 +66,7 @@ libui_a_SOURCES = \
 	ui/term_memory.c \
 	ui/term_ncurses.c \
 	ui/text.c ui/text.h \
+	ui/text_search.c \
 	ui/theme.c ui/theme.h \
 	ui/ticks.c ui/ticks.h \
 	ui/ui.c ui/ui.h \

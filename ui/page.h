@@ -36,16 +36,19 @@ struct page_class {
 	struct list *(*list)(void *state);
 	/* The filter that `/` edits, for pages without a list. */
 	struct filter *(*filter)(void *state);
-	/* What the selected row or the page is about; may return NULL. */
+	/* Give the focus to the list that was drawn at this cell. */
+	void (*focus)(void *state, int x, int y);
+	/* What a page without a list is about; may return NULL. */
 	const struct subject *(*subject)(void *state);
 	void (*crumb)(void *state, struct buf *out);
-	/* Write the line below the page: what is selected, or what to do next. */
+	/* Write the line below the page: what to do next. By default, the status of the selected
+	 * row. */
 	void (*status)(struct app *a, void *state, struct buf *out);
 };
 
 extern const struct page_class page_look;
 extern const struct page_class page_home, page_list, page_finding, page_diff, page_doc,
 	page_runbook, page_raw, page_review, page_approve, page_reason, page_progress, page_commit,
-	page_incoming, page_adopt, page_alike, page_put_back, page_undo, page_help;
+	page_incoming, page_adopt, page_alike, page_put_back, page_undo, page_edit, page_help;
 
 #endif

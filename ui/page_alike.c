@@ -44,6 +44,7 @@ static void refresh(struct app *a, void *state)
 	size_t n = 0;
 
 	list_clear(&p->list);
+	p->list.input = app_rows_input(a, NULL);
 	p->count = 0;
 	for (size_t i = 0; i < a->snap->finding_count && n < a->snap->host_count; i++) {
 		const struct finding *f = &a->snap->findings[i];
@@ -51,10 +52,11 @@ static void refresh(struct app *a, void *state)
 		if (!str_eq(f->check, p->check) || !(has_it(p, f) || marks_has(&p->seen, f->host)))
 			continue;
 		shown[n++] = f;
-		if (has_it(p, f) && !p->count++)
+		/* Above filtered hosts, "all of them" would seem to mean only those. */
+		if (has_it(p, f) && !p->count++ && !p->list.filter.text)
 			add_row(p, "all of them", f)->subject.alike = true;
 	}
-	if (p->count)
+	if (p->list.row_count)
 		p->list.rows[0].text = xasprintf("%zu host%s", p->count, p->count == 1 ? "" : "s");
 	marks_finish(&p->seen);
 	for (size_t i = 0; i < n; i++) {
@@ -121,14 +123,11 @@ static void draw_diff(struct alike *p, struct draw *d, struct rect *at)
 static void draw_alike(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct alike *p = state;
-	const char *filter = p->list.filter.text;
-	char title[128];
 
 	(void)a;
 	if (p->diff && p->count)
 		draw_diff(p, d, &at);
-	snprintf(title, sizeof title, "Hosts%s%s", filter ? "  /" : "", filter ? filter : "");
-	at = frame_draw(d->c, at, &(struct frame){.title = title, .focus = true});
+	at = list_frame(&p->list, d->c, at, (struct frame){.title = "Hosts", .focus = true});
 	list_draw(&p->list, d, at, true);
 }
 
@@ -137,26 +136,12 @@ static struct list *list_of(void *state)
 	return &((struct alike *)state)->list;
 }
 
-static const struct subject *subject_of(void *state)
-{
-	const struct row *r = list_row(list_of(state));
-
-	return r ? &r->subject : NULL;
-}
-
 static bool act(struct app *a, void *state, enum action_id action)
 {
-	struct alike *p = state;
-	const struct subject *s = subject_of(p);
-
-	if (action == DO_OPEN && s && s->alike) {
-		app_open(a, &page_diff, s);
-	} else if (action == DO_BACK && p->list.filter.text) {
-		filter_finish(&p->list.filter);
-		refresh(a, p);
-	} else {
+	(void)state;
+	if (action != DO_OPEN || !app_subject(a)->alike)
 		return false;
-	}
+	app_open(a, &page_diff, app_subject(a));
 	return true;
 }
 
@@ -167,16 +152,15 @@ static void crumb(void *state, struct buf *out)
 
 static void status(struct app *a, void *state, struct buf *out)
 {
-	const struct subject *s = subject_of(state);
+	const struct row *r = list_row(list_of(state));
 	char mark[32], range[32];
 
-	if (!s || app_forbidden(a, DO_ADOPT))
+	if (!r || app_forbidden(a, DO_ADOPT))
 		return;
 	keymap_key(&a->keymap, DO_MARK, mark, sizeof mark);
 	keymap_key(&a->keymap, DO_MARK_RANGE, range, sizeof range);
 	buf_addf(out, "put back or adopt %s; %s marks a host, %s a range",
-		app_has_marks(a) ? "the marked hosts" : list_row(list_of(state))->name, mark,
-		range);
+		app_has_marks(a) ? "the marked hosts" : r->name, mark, range);
 }
 
 const struct page_class page_alike = {
@@ -188,7 +172,6 @@ const struct page_class page_alike = {
 	.act = act,
 	.refresh = refresh,
 	.list = list_of,
-	.subject = subject_of,
 	.crumb = crumb,
 	.status = status,
 };

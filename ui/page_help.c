@@ -6,6 +6,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "ui/app.h"
+#include "ui/key.h"
 #include "ui/text.h"
 
 #define FILTER_TITLE 240
@@ -95,6 +96,30 @@ static void add_actions(struct app *a, struct help *h, bool here)
 	}
 }
 
+static void add_own(struct app *a, struct help *h)
+{
+	const struct keymap *m = &a->keymap;
+
+	if (m->command_count || m->alias_count)
+		heading(&h->text, "Your own commands");
+	for (size_t i = 0; i < m->command_count; i++) {
+		const struct own_command *c = &m->commands[i];
+		struct strs argv = {0};
+		struct buf line = {0};
+		char key[KEY_NAME_MAX] = "";
+
+		if (keymap_command(m, c->key) == c)
+			key_name(key, c->key);
+		own_command_argv(&argv, c);
+		shell_quote_argv(&line, &argv);
+		add_entry(h, key, c->name, buf_str(&line), app_may_not_run(a));
+		buf_finish(&line);
+		strs_finish(&argv);
+	}
+	for (size_t i = 0; i < m->alias_count; i++)
+		add_command(h, m->aliases[i].name, "", m->aliases[i].line);
+}
+
 static void add_conflicts(struct app *a, struct text *t)
 {
 	struct strs conflicts = {0};
@@ -120,6 +145,7 @@ static void draw_help(struct app *a, void *state, struct draw *d, struct rect at
 	t->wrap = text_wrap_in(at);
 	heading(t, "Keys in this view");
 	add_actions(a, h, true);
+	add_own(a, h);
 	add_conflicts(a, t);
 	heading(t, "Commands");
 	for (size_t i = 0; command_row_at(i); i++)
@@ -141,10 +167,6 @@ static bool act(struct app *a, void *state, enum action_id action)
 		app_back(a);
 		return true;
 	}
-	if (action == DO_BACK && h->filter.text) {
-		filter_finish(&h->filter);
-		return true;
-	}
 	return text_act(&h->text, action);
 }
 
@@ -157,7 +179,7 @@ static void status(struct app *a, void *state, struct buf *out)
 {
 	(void)a;
 	(void)state;
-	buf_adds(out, "change keys in ~/.config/opsdeck/keys.yml: `zoom: Z` or `zoom: [z, Z]`");
+	buf_adds(out, "change keys in ~/.config/opsdeck/keys.yml: `zoom: f` or `zoom: [z, f]`");
 }
 
 const struct page_class page_help = {

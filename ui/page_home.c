@@ -56,15 +56,11 @@ static void close_home(void *state)
 static void draw_pane(struct home *h, struct draw *d, size_t i, struct rect at)
 {
 	struct list *l = &h->panes[i];
-	struct frame f = {.focus = i == h->focus, .right = l->summary, .bad = l->crit};
-	char title[96];
-	struct rect inside;
+	char title[32];
+	struct frame f = {.title = title, .focus = i == h->focus, .bad = l->crit};
 
-	snprintf(title, sizeof title, "%zu %s%s%s", i + 1, sources[i]->title,
-		l->filter.text ? "  /" : "", l->filter.text ? l->filter.text : "");
-	f.title = title;
-	inside = frame_draw(d->c, at, &f);
-	list_draw(l, d, inside, i == h->focus);
+	snprintf(title, sizeof title, "%zu %s", i + 1, sources[i]->title);
+	list_draw(l, d, list_frame(l, d->c, at, f), f.focus);
 }
 
 /* The height that the panes from `first` to before `end` need for all rows, or the urgent ones. */
@@ -129,6 +125,8 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 {
 	struct home *h = state;
 
+	for (size_t i = 0; i < PANES; i++) /* a hidden pane takes no click */
+		h->panes[i].area = (struct rect){0};
 	if (d->c->w >= WIDE)
 		detail_draw(
 			a, &h->detail, d, rect_cut_right(&at, at.w * 2 / 5), &h->panes[h->focus]);
@@ -146,6 +144,7 @@ static bool act(struct app *a, void *state, enum action_id action)
 {
 	struct home *h = state;
 
+	(void)a;
 	switch ((int)action) {
 	case DO_NEXT_PANE:
 		h->focus = (h->focus + 1) % PANES;
@@ -166,10 +165,6 @@ static bool act(struct app *a, void *state, enum action_id action)
 		return true;
 	case DO_BACK:
 		h->zoom = false;
-		if (h->panes[h->focus].filter.text) {
-			filter_finish(&h->panes[h->focus].filter);
-			refresh(a, h);
-		}
 		return true;
 	default:
 		return false;
@@ -183,20 +178,19 @@ static struct list *focused(void *state)
 	return &h->panes[h->focus];
 }
 
-static const struct subject *subject_of(void *state)
+static void focus_at(void *state, int x, int y)
 {
-	const struct row *r = list_row(focused(state));
+	struct home *h = state;
 
-	return r ? &r->subject : NULL;
+	for (size_t i = 0; i < PANES; i++)
+		if (rect_has(h->panes[i].area, x, y))
+			h->focus = i;
 }
 
 static void status(struct app *a, void *state, struct buf *out)
 {
-	const struct row *r = list_row(focused(state));
-
-	if (r && r->status)
-		buf_adds(out, r->status);
-	else if (!a->reader)
+	(void)state;
+	if (!a->reader)
 		buf_adds(out, "no host has been checked yet");
 }
 
@@ -209,6 +203,6 @@ const struct page_class page_home = {
 	.act = act,
 	.refresh = refresh,
 	.list = focused,
-	.subject = subject_of,
+	.focus = focus_at,
 	.status = status,
 };

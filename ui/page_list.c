@@ -96,47 +96,25 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 	struct list_page *p = state;
 	const char *outage = p->source == &rows_fleet ? p->about.name : NULL;
 	const char *host = outage ? outage : p->about.host;
-	const char *check = p->about.check, *filter = p->list.filter.text;
+	const char *check = p->about.check;
 	char title[160], right[64];
-	struct frame f = {.title = title, .right = right, .focus = true};
+	struct frame f = {.title = title, .right = outage ? right : NULL, .focus = true};
 
-	snprintf(title, sizeof title, "%s%s%s%s%s%s%s", title_of(p), host ? "  " : "",
-		host ? host : "", check ? "  " : "", check ? check : "", filter ? "  /" : "",
-		filter ? filter : "");
+	snprintf(title, sizeof title, "%s%s%s%s%s", title_of(p), host ? "  " : "", host ? host : "",
+		check ? "  " : "", check ? check : "");
 	snprintf(right, sizeof right, "%zu", p->list.row_count);
-	if (!outage)
-		f.right = p->list.summary;
 	f.bad = p->list.crit && p->source != &rows_history && p->source != &rows_audit;
 	if (d->c->w >= WIDE)
 		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w * 2 / 5), &p->list);
-	at = frame_draw(d->c, at, &f);
+	at = list_frame(&p->list, d->c, at, f);
 	if (is_host(p))
 		draw_host(a, p, d, &at);
 	list_draw(&p->list, d, at, true);
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
-{
-	struct list_page *p = state;
-
-	if (action == DO_BACK && p->list.filter.text) {
-		filter_finish(&p->list.filter);
-		refresh(a, p);
-		return true;
-	}
-	return false;
-}
-
 static struct list *list_of(void *state)
 {
 	return &((struct list_page *)state)->list;
-}
-
-static const struct subject *subject_of(void *state)
-{
-	const struct row *r = list_row(list_of(state));
-
-	return r ? &r->subject : NULL;
 }
 
 static void crumb(void *state, struct buf *out)
@@ -148,25 +126,13 @@ static void crumb(void *state, struct buf *out)
 		p->about.host ? p->about.host : "");
 }
 
-static void status(struct app *a, void *state, struct buf *out)
-{
-	const struct row *r = list_row(list_of(state));
-
-	(void)a;
-	if (r && r->status)
-		buf_adds(out, r->status);
-}
-
 const struct page_class page_list = {
 	.name = "list",
 	.contexts = IN_LIST,
 	.open = open_list,
 	.close = close_list,
 	.draw = draw_list,
-	.act = act,
 	.refresh = refresh,
 	.list = list_of,
-	.subject = subject_of,
 	.crumb = crumb,
-	.status = status,
 };

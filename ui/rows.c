@@ -115,6 +115,15 @@ static bool is_about(const struct subject *about, const struct finding *f)
 	       (!about->check || str_eq(about->check, f->check));
 }
 
+static bool has_check(const struct rows_source *source, const char *check)
+{
+	const char *const *c = source->checks;
+
+	while (c && *c && !str_eq(*c, check))
+		c++;
+	return !c || *c;
+}
+
 /* The name leaves out what all rows of the list share. */
 static void name_finding(struct row *r, const struct subject *about)
 {
@@ -146,11 +155,10 @@ static void finding_rows(
 	const struct finding **all =
 		outages_and_findings(in->snap, !about->host && !l->filter.text);
 
-	(void)source;
 	for (size_t i = 0; all[i]; i++) {
 		const struct finding *f = all[i];
 
-		if (!is_about(about, f))
+		if (!is_about(about, f) || !has_check(source, f->check))
 			continue;
 		if (i < in->snap->outage_count && f == &in->snap->outages[i])
 			name_finding(rows_add_outage(l, f, in), about);
@@ -168,6 +176,48 @@ const struct rows_source rows_findings = {
 	.empty = "no findings",
 	.help = "all findings of all hosts",
 	.rows = finding_rows,
+};
+
+const struct rows_source rows_services = {
+	.name = "services",
+	.aliases = "svc units",
+	.title = "Services",
+	.empty = "no host has a check for services",
+	.help = "services and timers",
+	.rows = finding_rows,
+	.checks = (const char *const[]){"services", "timers", NULL},
+};
+
+const struct rows_source rows_certs = {
+	.name = "certs",
+	.aliases = "certificates tls",
+	.title = "Certificates",
+	.empty = "no host has a check for certificates",
+	.help = "certificates, and when they expire",
+	.rows = finding_rows,
+	.checks = (const char *const[]){"tls-files", "tls-endpoints", "cert-manager",
+		"proxmox-certificates", NULL},
+};
+
+const struct rows_source rows_updates = {
+	.name = "updates",
+	.aliases = "upgrades",
+	.title = "Updates",
+	.empty = "no host has a check for updates",
+	.help = "pending upgrades and restarts",
+	.rows = finding_rows,
+	.checks = (const char *const[]){"updates", "unattended-upgrades", "restarts", "image-age",
+		NULL},
+};
+
+const struct rows_source rows_boundary = {
+	.name = "boundary",
+	.aliases = "sudo",
+	.title = "Boundary",
+	.empty = "no host has a check for sudo",
+	.help = "what sudo permits on each host, and what it has refused",
+	.rows = finding_rows,
+	.checks = (const char *const[]){"sudoers", "sudo-rights", "sudo-failures", NULL},
 };
 
 /* ---- drift ---- */
@@ -230,6 +280,7 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 {
 	const struct finding *f = group[0];
 	struct row *r = add_finding(l, f);
+	struct buf hosts = {0};
 
 	free(r->text);
 	r->dim = f->condition == CONDITION_CHECKING;
@@ -241,6 +292,9 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 	free(r->name);
 	r->name = xasprintf("%zu hosts", n);
 	r->subject.alike = true;
+	for (size_t i = 0; l->filter.text && i < n; i++)
+		buf_addf(&hosts, "%s%s", i ? "\n" : "", group[i]->host);
+	r->hosts = buf_take(&hosts);
 	free(r->status);
 	r->status = xasprintf("%s on %zu hosts%s: %s", f->check, n,
 		r->dim ? "" : ", the same drift on each", summary_of(f, now_ms));

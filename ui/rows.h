@@ -19,14 +19,16 @@ struct rows_source {
 	/* Write the text on the right of the title. NULL: the number of rows. */
 	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
 		size_t size);
-	enum pane pane;		  /* of checks; used by the pane lists ... */
-	const char *good, *wrong; /* ... with the words of their summary */
-	const char *document;	  /* kind of document, for lists of documents */
+	enum pane pane;		   /* of checks; used by the pane lists ... */
+	const char *good, *wrong;  /* ... with the words of their summary */
+	const char *const *checks; /* limits a list of findings to these; NULL-terminated */
+	const char *document;	   /* kind of document, for lists of documents */
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
-	rows_proposals, rows_findings, rows_checks, rows_runbooks, rows_memory, rows_references,
-	rows_log, rows_audit, rows_history, rows_news, rows_enrol;
+	rows_proposals, rows_findings, rows_services, rows_certs, rows_updates, rows_boundary,
+	rows_checks, rows_runbooks, rows_memory, rows_references, rows_log, rows_audit,
+	rows_history, rows_news, rows_enrol;
 
 /* All lists, NULL-terminated. */
 extern const struct rows_source *const rows_sources[];
@@ -41,6 +43,8 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in);
 /* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
+/* Append the names of the stored documents of a kind; for a finding, those of its reference. */
+void rows_documents(struct strs *out, const char *kind, const struct rows_input *in);
 /* What a condition is called in lists; NULL if it has no row of its own. */
 const char *rows_condition(enum finding_condition c);
 /* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */

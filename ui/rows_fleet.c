@@ -34,6 +34,12 @@ static const struct metric *highest(
 	return best;
 }
 
+static const struct metric *figure(
+	const struct snapshot *s, const struct snap_host *h, enum column c)
+{
+	return highest(s, h, column_name(c), c == COLUMN_LOAD ? "load1" : column_name(c));
+}
+
 static void add_spark(struct buf *out, struct reader *reader, const struct snap_host *h,
 	const struct metric *disk)
 {
@@ -52,9 +58,9 @@ static void add_spark(struct buf *out, struct reader *reader, const struct snap_
 /* "load 0.4  mem 61%  / 71% ▂▃▅", with the fullest file system. Heap. */
 static char *vitals(const struct snap_host *h, const struct rows_input *in)
 {
-	const struct metric *load = highest(in->snap, h, "load", "load1");
-	const struct metric *memory = highest(in->snap, h, "memory", "memory");
-	const struct metric *disk = highest(in->snap, h, "disk", "disk");
+	const struct metric *load = figure(in->snap, h, COLUMN_LOAD);
+	const struct metric *memory = figure(in->snap, h, COLUMN_MEMORY);
+	const struct metric *disk = figure(in->snap, h, COLUMN_DISK);
 	struct buf out = {0};
 
 	if (load)
@@ -106,13 +112,22 @@ static const char *text_of(const struct finding *f)
 	return str_empty(f->summary) ? finding_state_name(f->state) : f->summary;
 }
 
+/* The text without the check's name, if that is its first word. */
+static const char *after_name(const struct finding *f)
+{
+	const char *text = text_of(f);
+	size_t n = strlen(f->check);
+
+	return str_starts(text, f->check) && text[n] == ' ' ? text + n + 1 : text;
+}
+
 /* The first problem in full, the others by name. */
 static void describe_problems(struct row *r, const struct finding **bad, size_t n)
 {
 	struct buf others = {0}, status = {0};
 
 	qsort(bad, n, sizeof *bad, by_worst_then_newest);
-	r->text = xasprintf("%s  %s", bad[0]->check, text_of(bad[0]));
+	r->text = xasprintf("%s  %s", bad[0]->check, after_name(bad[0]));
 	for (size_t i = 1; i < n; i++) {
 		if (i > 1 && others.len + 2 + strlen(bad[i]->check) > OTHERS_MAX) {
 			buf_addf(&others, " +%zu", n - i);
@@ -180,6 +195,7 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 	bool fold = !only && !l->filter.text;
 
 	(void)source;
+	l->figure = figure;
 	for (size_t i = 0; fold && i < s->outage_count; i++)
 		rows_add_outage(l, &s->outages[i], in);
 	for (size_t i = 0; i < s->host_count; i++) {

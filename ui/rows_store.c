@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/clock.h"
 #include "base/mem.h"
@@ -67,6 +68,7 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 		r->right = xstrdup(proposal_state_name(p->state));
 	r->age_ms = p->moved_ms ? p->moved_ms : p->created_ms;
 	r->subject.proposal = xstrdup(p->id);
+	r->hosts = l->filter.text ? strs_join(&p->hosts, "\n") : NULL;
 	r->status = str_empty(p->note)
 			    ? xasprintf("%s by %s: %s", p->id, p->proposer, p->title)
 			    : xasprintf("%s %s: %s", p->id, proposal_state_name(p->state), p->note);
@@ -161,14 +163,28 @@ const struct rows_source rows_checks = {
 
 /* ---- documents ---- */
 
+void rows_documents(struct strs *out, const char *kind, const struct rows_input *in)
+{
+	const struct subject *s = in->about;
+	char *own = s->host && s->check ? xasprintf("%s/%s", s->host, s->check) : NULL;
+	struct strs all = {0};
+	struct err e;
+
+	if (in->reader && reader_docs(in->reader, kind, &all, &e) == 0)
+		for (size_t i = 0; i < all.n; i++)
+			if (!own ||
+				(str_starts(all.v[i], own) && strchr("/.", all.v[i][strlen(own)])))
+				strs_add(out, all.v[i]);
+	strs_finish(&all);
+	free(own);
+}
+
 static void document_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	struct strs names = {0};
-	struct err e;
 
-	if (!in->reader || reader_docs(in->reader, source->document, &names, &e) < 0)
-		return;
+	rows_documents(&names, source->document, in);
 	for (size_t i = 0; i < names.n; i++) {
 		struct row *r;
 

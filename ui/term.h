@@ -28,6 +28,8 @@ struct term_ops {
 	/* Restore the terminal for the shell, and take it back. */
 	void (*suspend)(struct terminal *t);
 	void (*resume)(struct terminal *t);
+	/* Put a text on the clipboard. NULL if there is none. */
+	void (*copy)(struct terminal *t, const char *text);
 	void (*free)(struct terminal *t);
 };
 
@@ -35,6 +37,7 @@ struct terminal {
 	const struct term_ops *ops;
 	int fd;	    /* for input; -1: none */
 	bool ascii; /* can show only ASCII */
+	bool mouse; /* set it to get clicks and the wheel from the next flush on */
 };
 
 /* Use the terminal on stdin and stdout. ERR_INPUT if there is none, or it cannot place the cursor.

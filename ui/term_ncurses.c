@@ -18,6 +18,7 @@
 #undef columns
 
 #include "base/mem.h"
+#include "ui/clipboard.h"
 #include "ui/term.h"
 
 struct real {
@@ -27,6 +28,7 @@ struct real {
 	int colours;			/* 0: none; 8, 16, 256; 1<<24: direct */
 	int fg[AS_COUNT], bg[AS_COUNT]; /* of the theme, as this terminal has them */
 	bool has_paste;			/* bracketed paste works */
+	bool mouse_on;
 	struct termios original;
 };
 
@@ -59,6 +61,14 @@ static void paste_mode(struct real *r, bool on)
 {
 	if (r->has_paste)
 		send(on ? "\033[?2004h" : "\033[?2004l");
+}
+
+/* Switch reports of mouse buttons (xterm's modes 1000 and 1006). */
+static void mouse_mode(struct real *r, bool on)
+{
+	if (r->has_paste && on != r->mouse_on)
+		send(on ? "\033[?1006h\033[?1000h" : "\033[?1000l\033[?1006l");
+	r->mouse_on = on;
 }
 
 /* Make ctrl-s, ctrl-q, ctrl-v, ctrl-z and ctrl-\\ ordinary keys; cbreak() leaves them special. */
@@ -192,7 +202,7 @@ static void run(struct terminal *t, int x, int y, const struct cell *cells, int 
 
 static void flush(struct terminal *t, int x, int y)
 {
-	(void)t;
+	mouse_mode(real_of(t), t->mouse);
 	if (x < 0) {
 		curs_set(0);
 		move(LINES - 1, 0);
@@ -230,6 +240,7 @@ static void suspend(struct terminal *t)
 	struct real *r = real_of(t);
 
 	paste_mode(r, false);
+	mouse_mode(r, false);
 	curs_set(1);
 	endwin();
 	tcsetattr(STDIN_FILENO, TCSADRAIN, &r->original);
@@ -241,6 +252,16 @@ static void resume(struct terminal *t)
 	redraw(t);
 	refresh();
 	paste_mode(real_of(t), true);
+}
+
+static void copy(struct terminal *t, const char *text)
+{
+	struct buf bytes = {0};
+
+	clipboard_set(&bytes, text);
+	send(buf_str(&bytes));
+	buf_finish(&bytes);
+	redraw(t); /* a terminal that does not know the sequence may have printed it */
 }
 
 static void end(struct terminal *t)
@@ -276,6 +297,7 @@ static const struct term_ops real_ops = {
 	.drain = drain,
 	.suspend = suspend,
 	.resume = resume,
+	.copy = copy,
 	.free = end,
 };
 

@@ -82,6 +82,8 @@ static void wrap_line(struct text *t)
 	text_break(t);
 	text_last(t)->background = background;
 	text_to(t, t->indent < t->wrap ? t->indent : 0);
+	text_last(t)->wrapped = true;
+	text_last(t)->indent_spans = text_last(t)->span_count;
 }
 
 static void add_row(struct text *t, enum role_id role, const char *s, size_t n)
@@ -156,6 +158,7 @@ void text_words(struct text *t, enum role_id role, const char *s)
 		add_row(t, role, s, word);
 		s += word;
 		blanks = strspn(s, " \n");
+		text_last(t)->lost_blank = blanks && t->wrap > 0 && t->column >= t->wrap;
 		for (size_t i = 0; i < blanks && (t->wrap <= 0 || t->column < t->wrap); i++)
 			put(t, role, " ", 1, 1);
 		s += blanks;
@@ -299,6 +302,10 @@ void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct fra
 		f->right = place;
 	inside = frame_draw(d->c, at, f);
 	text_draw(t, d->c, inside);
+	if (f->focus)
+		d->text = t;
+	if (f->focus && d->search)
+		text_draw_matches(t, d->search, d->c, inside);
 	if (d->c->cursor_x < 0)
 		canvas_cursor(d->c, inside.x, inside.y);
 }

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/buf.h"
 #include "ui/action.h"
 #include "ui/draw.h"
 
@@ -19,9 +20,12 @@ struct text_span {
 struct text_line {
 	struct text_span *spans;
 	size_t span_count, span_cap;
-	bool mark; /* a change or a heading: `next` stops here */
-	bool end;  /* the end of a change that must be read completely */
-	bool seen; /* has been on the screen */
+	bool mark;	     /* a change or a heading: `next` stops here */
+	bool end;	     /* the end of a change that must be read completely */
+	bool seen;	     /* has been on the screen */
+	bool wrapped;	     /* it continues the line above ... */
+	size_t indent_spans; /* ... after this many spans of blanks */
+	bool lost_blank;     /* a blank at its end did not fit */
 	enum role_id background;
 };
 
@@ -36,6 +40,7 @@ struct text {
 	size_t top;	   /* first line shown */
 	int left;	   /* columns scrolled to the right */
 	int height;	   /* in the last draw */
+	size_t match;	   /* the line that the search is at, counted from 1; 0: none */
 	size_t seen_count; /* lines that have been on the screen since they were built */
 	bool end_seen;	   /* all lines were on the screen, including one marked as end */
 };
@@ -72,5 +77,15 @@ void text_draw(struct text *t, struct canvas *c, struct rect at);
 void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct frame *f);
 /* The columns for text in a frame of this size. */
 int text_wrap_in(struct rect at);
+
+/* text_search.c */
+/* Append line i as it was before wrapping, and return the index of the next such line. */
+size_t text_unwrap(const struct text *t, size_t i, struct buf *out);
+/* Go to the next (step 1) or previous (-1) line that matches, or with 0 to the first from the top
+ * of the screen on; the search wraps around. Return how many lines match; *nth counts from 1. */
+size_t text_search(struct text *t, const struct filter *f, int step, size_t *nth);
+/* Mark the matches in a text that was just drawn there. */
+void text_draw_matches(
+	const struct text *t, const struct filter *f, struct canvas *c, struct rect at);
 
 #endif

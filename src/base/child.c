@@ -465,7 +465,7 @@ int child_foreground(const char *const *argv, struct err *e)
 	 */
 	while (waitpid(pid, &status, WUNTRACED) < 0 ? errno == EINTR : WIFSTOPPED(status))
 		kill(0, SIGCONT);
-	return 0;
+	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
 int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const char *const *env,

@@ -55,8 +55,8 @@ int child_run(struct child_result *r, const struct child_spec *spec, struct err 
 void child_result_finish(struct child_result *r);
 
 /*
- * Run a program with our environment, stdin, stdout and stderr, and wait for it. Its exit status is
- * not reported: the program prints its own errors.
+ * Run a program with our environment, stdin, stdout and stderr, and wait for it. Returns its exit
+ * status, 128 + the signal that ended it, or -1 if it cannot be started.
  */
 int child_foreground(const char *const *argv, struct err *e) WARN_UNUSED;
 

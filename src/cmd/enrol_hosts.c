@@ -62,13 +62,6 @@ static int add_hosts(struct enrol *en, struct err *e)
 
 /* ---- the way to them ---- */
 
-/* If look and apply are the same login, it is a person's. Otherwise both are opsdeck's. */
-static char *personal_login(const struct host *h)
-{
-	return str_eq(h->user[IDENTITY_LOOK], h->user[IDENTITY_APPLY]) ? h->user[IDENTITY_LOOK]
-								       : h->personal;
-}
-
 /* Follow ssh if it knows the name, and otherwise fleet.yml. */
 static struct machine *find_machine(struct enrol *en, const char *name, struct err *e)
 {
@@ -86,7 +79,7 @@ static struct machine *find_machine(struct enrol *en, const char *name, struct e
 
 		to = (struct hop){.name = hop->address,
 			.port = hop->port,
-			.user = named ? personal_login(named) : hop->user};
+			.user = named ? fleet_personal_login(named) : hop->user};
 		via = named && named->hop_count == i ? find_machine(en, hop->name, e)
 						     : own_ssh_find(en->ssh, &to, via, e);
 		if (!via)
@@ -94,7 +87,7 @@ static struct machine *find_machine(struct enrol *en, const char *name, struct e
 	}
 	to = (struct hop){.name = h->address,
 		.port = h->port == SSH_PORT ? 0 : h->port,
-		.user = personal_login(h)};
+		.user = fleet_personal_login(h)};
 	return own_ssh_find(en->ssh, &to, via, e);
 }
 

@@ -37,6 +37,7 @@ static bool is_audited(enum request request)
 	case REQUEST_COUNT:
 		return false;
 	case REQUEST_SWEEP:
+	case REQUEST_CANCEL:
 	case REQUEST_CHECK_RUN:
 	case REQUEST_LOOK:
 	case REQUEST_PROPOSE:

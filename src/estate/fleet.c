@@ -500,3 +500,10 @@ int fleet_read_checks(
 	doc_free(top);
 	return rc;
 }
+
+/* If look and apply are the same login, it is a person's. Otherwise both are opsdeck's. */
+char *fleet_personal_login(const struct host *h)
+{
+	return str_eq(h->user[IDENTITY_LOOK], h->user[IDENTITY_APPLY]) ? h->user[IDENTITY_LOOK]
+								       : h->personal;
+}

@@ -23,4 +23,7 @@ int fleet_read_checks(const char *text, size_t n, const char *name, const struct
 /* True for a host name or an IP address. */
 bool fleet_is_address(const char *s);
 
+/* The login that a person uses on the host, borrowed; NULL if ssh should choose. */
+char *fleet_personal_login(const struct host *h);
+
 #endif

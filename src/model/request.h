@@ -17,6 +17,7 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 	X(HELLO, "hello", ROLE_V | ROLE_A | ROLE_O, "who am I, and what is this server")           \
 	X(NEWS, "news", ROLE_V | ROLE_A | ROLE_O, "send the sequence number after each change")    \
 	X(SWEEP, "sweep", ROLE_A | ROLE_O, "look at hosts now")                                    \
+	X(CANCEL, "cancel", ROLE_O, "stop the sweeps that were requested")                         \
 	X(CHECK_RUN, "check-run", ROLE_A | ROLE_O,                                                 \
 		"run one check on one host and show everything")                                   \
 	X(LOOK, "look", ROLE_A | ROLE_O, "fetch the logs behind a finding")                        \

@@ -98,6 +98,16 @@ static void swept(void *arg, const struct doc *result, const struct err *error)
 		req_answer(arg, doc_copy(result));
 }
 
+static void on_cancel(struct server_core *core, struct req *r)
+{
+	struct err e;
+
+	if (sweep_cancel(core->sweep, &e))
+		req_fail(r, &e);
+	else
+		req_answer(r, NULL);
+}
+
 static void on_sweep(struct server_core *core, struct req *r)
 {
 	const struct doc *list = doc_get(r->args, "hosts");
@@ -156,6 +166,7 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_HELLO] = agents_first,
 	[REQUEST_NEWS] = on_news,
 	[REQUEST_SWEEP] = agents_first,
+	[REQUEST_CANCEL] = on_cancel,
 	[REQUEST_CHECK_RUN] = check_run_request,
 	[REQUEST_LOOK] = look_request,
 	[REQUEST_KEYS] = keys_request,

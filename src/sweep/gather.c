@@ -533,6 +533,15 @@ struct gather *gather_start(const struct gather_spec *spec)
 	return g;
 }
 
+void gather_stop(struct gather *g)
+{
+	if (!g->collect)
+		return;
+	collect_cancel(g->collect);
+	g->collect = NULL;
+	g->later = loop_timer_add(g->spec.core->loop, 0, nothing_to_do, g);
+}
+
 static void cancel(struct gather *g)
 {
 	loop_timer_del(g->later);

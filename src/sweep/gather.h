@@ -69,6 +69,8 @@ struct gather_spec {
 /* Callbacks never run from within this call. Keeps the intent with its hosts and checks valid until
  * on_done. */
 struct gather *gather_start(const struct gather_spec *spec);
+/* Give up on the hosts that have not answered yet. on_done is still called, later. */
+void gather_stop(struct gather *g);
 /* Stop all gathers without calling back, when the server ends: after freeing the worker pools,
  * before freeing the transports. */
 void gather_cancel_all(struct server_core *core);

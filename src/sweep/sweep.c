@@ -364,6 +364,23 @@ int sweep_now(
 	return 0;
 }
 
+int sweep_cancel(struct sweep *s, struct err *e)
+{
+	struct err why;
+
+	if (!s->joined.n && !s->queue.n)
+		return err_set(e, ERR_MISSING, "no requested sweep is running");
+	if (s->joined.n) {
+		gather_stop(s->run);
+		due_free(s->due); /* it counts the skipped checks as done */
+		s->due = due_new(s->core->intent);
+	}
+	err_set(&why, ERR_CONFLICT, "an operator cancelled the sweep");
+	answer(&s->queue, NULL, &why);
+	answer(&s->joined, NULL, &why);
+	return 0;
+}
+
 /* ---- checking again ---- */
 
 static int by_host(const void *a, const void *b)

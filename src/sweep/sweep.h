@@ -39,6 +39,10 @@ typedef void sweep_done_fn(void *arg, const struct doc *result, const struct err
 int sweep_now(struct sweep *s, const struct strs *hosts, sweep_done_fn *fn, void *arg,
 	struct err *e) WARN_UNUSED;
 
+/* Stop the sweeps that sweep_now has started or queued; their callbacks get an error. Regular
+ * sweeps go on. ERR_MISSING if there is none. */
+int sweep_cancel(struct sweep *s, struct err *e) WARN_UNUSED;
+
 /* Run the checks of these findings now, outside the sweep, and store the results. The findings of a
  * host must follow each other. */
 void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_t n);

@@ -6,7 +6,7 @@ set -eu
 . "$(dirname "$0")/../tools/program.sh"
 
 chmod 0755 "$tmp"
-cp opsdeck "$tmp/opsdeck" # the others may not be able to reach the build folder
+cp opsdeck tests/screens/screen "$tmp" # the others may not be able to reach the build folder
 server=
 clean_up() { [ -z "$server" ] || kill "$server"; wait; }
 
@@ -64,6 +64,13 @@ END
 )
 refused "only its proposer can withdraw it" as $luna withdraw "$id" "not mine"
 has "$(as $max withdraw "$id" "mine")" withdrawn
+
+step="a viewer's cockpit opens no shell"
+printf '%s\n' 'wait-for viewer' shell 'save-screen vera/screen' >script
+chmod 0644 script
+install -d -o $vera vera
+setpriv --reuid=$vera --regid=$vera --clear-groups ./screen --script script --socket "$tmp/sock" "$tmp/state"
+has "$(cat vera/screen)" "shell: only an operator"
 
 step="an agent cannot propose an undo"
 echo "{undo: P-1}" | refused "only an operator" as "$luna" propose -

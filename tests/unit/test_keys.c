@@ -65,7 +65,7 @@ static void bytes_become_keys(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct got g = {{0}, {0}, 0};
-		struct keyin_handlers to = {key, paste, &g};
+		struct keyin_handlers to = {.key = key, .paste = paste, .arg = &g};
 		struct keyin k = {0};
 
 		/* One byte at a time: a slow link changes nothing. */
@@ -79,7 +79,7 @@ static void bytes_become_keys(void **state)
 static void a_lone_escape_is_a_key_after_a_while(void **state)
 {
 	struct got g = {{0}, {0}, 0};
-	struct keyin_handlers to = {key, paste, &g};
+	struct keyin_handlers to = {.key = key, .paste = paste, .arg = &g};
 	struct keyin k = {0};
 
 	(void)state;
@@ -106,7 +106,7 @@ static void a_lone_escape_is_a_key_after_a_while(void **state)
 static void pasted_text_never_runs_keys(void **state)
 {
 	struct got g = {{0}, {0}, 0};
-	struct keyin_handlers to = {key, paste, &g};
+	struct keyin_handlers to = {.key = key, .paste = paste, .arg = &g};
 	struct keyin k = {0};
 	static const char bytes[] = "\033[200~A\ryq\033[A\033[201~j";
 
@@ -121,7 +121,7 @@ static void pasted_text_never_runs_keys(void **state)
 static void a_huge_paste_is_bounded(void **state)
 {
 	struct got g = {{0}, {0}, 0};
-	struct keyin_handlers to = {key, paste, &g};
+	struct keyin_handlers to = {.key = key, .paste = paste, .arg = &g};
 	struct keyin k = {0};
 	char block[1024];
 
@@ -233,7 +233,10 @@ static void keys_can_be_changed(void **state)
 	struct err e;
 	static const char good[] = "quit: [Q, x]\nraw: []\n";
 	static const char clash[] = "quit: [j, Q]\ntop: d\n";
-	static const char *const bad[] = {"fly: x\n", "quit: banana\n", "quit: 7\n", "- quit\n"};
+	static const char *const bad[] = {"fly: x\n", "quit: banana\n", "quit: 7\n", "- quit\n",
+		"commands: [a]", "commands: {a: {key: T, run: htop}}",
+		"commands: {a: {key: T, run: [1]}}", "commands: {a: {run: [b]}}",
+		"aliases: {A b: c}", "aliases: {a: []}", "mouse: 1"};
 	char shown[32];
 	int32_t x;
 
@@ -258,6 +261,28 @@ static void keys_can_be_changed(void **state)
 	keymap_keys(&m, DO_TOP, shown, sizeof shown);
 	assert_string_equal(shown, "");
 	strs_finish(&conflicts);
+}
+
+static void own_commands_take_only_free_keys(void **state)
+{
+	static const char text[] =
+		"commands: {a: {key: j, run: [a]}, b: {key: '{', run: [b, '', c]}, "
+		"c: {key: '{', run: [c]}}";
+	struct strs conflicts = {0}, argv = {0};
+	struct keymap m;
+	struct err e;
+
+	(void)state;
+	keymap_defaults(&m);
+	assert_int_equal(keymap_read(&m, text, sizeof text - 1, "keys.yml", &e), 0);
+	assert_null(keymap_command(&m, 'j'));
+	own_command_argv(&argv, keymap_command(&m, '{'));
+	assert_int_equal(argv.n, 3);
+	keymap_conflicts(&m, &conflicts);
+	assert_int_equal(conflicts.n, 2);
+	assert_string_equal(conflicts.v[0], "key j is bound to both down and a; down wins");
+	strs_finish(&conflicts);
+	strs_finish(&argv);
 }
 
 static void other_layouts_fall_back_to_the_place(void **state)
@@ -297,6 +322,7 @@ int main(void)
 		cmocka_unit_test(every_action_is_complete),
 		cmocka_unit_test(every_action_is_scripted),
 		cmocka_unit_test(keys_can_be_changed),
+		cmocka_unit_test(own_commands_take_only_free_keys),
 		cmocka_unit_test(other_layouts_fall_back_to_the_place),
 		cmocka_unit_test(the_opener_never_confirms),
 	};

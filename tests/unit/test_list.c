@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
+#include "ui/export.h"
 #include "ui/field.h"
 #include "ui/key.h"
 #include "ui/list.h"
@@ -166,6 +167,52 @@ static void a_filter_keeps_the_cursor(void **state)
 	list_finish(&l);
 }
 
+static void a_filter_sees_new_findings(void **state)
+{
+	char summary[] = "old";
+	struct snap_host host = {.name = (char *)"a", .finding_count = 1};
+	struct finding f = {.host = host.name, .summary = summary};
+	struct snapshot s = {.hosts = &host, .host_count = 1, .findings = &f, .finding_count = 1};
+	struct list l = {.input.snap = &s};
+	struct err e;
+
+	(void)state;
+	assert_int_equal(filter_set(&l.filter, "new", &e), 0);
+	for (; f.at_ms < 2; f.at_ms++) {
+		list_add_ref(&l, (struct row_ref){.host = &host, .describe = describe}, 1);
+		list_settle(&l);
+		assert_int_equal(l.row_count, f.at_ms);
+		memcpy(summary, "new", sizeof summary);
+	}
+	list_finish(&l);
+}
+
+static void exported_cells_are_harmless(void **state)
+{
+	static const struct {
+		enum export_format format;
+		const char *cell, *written;
+	} cases[] = {
+		{EXPORT_CSV, "=1+1", ",\"'=1+1\","},
+		{EXPORT_CSV, " @a;-1", ",\"' @a;'-1\","},
+		{EXPORT_CSV, "a\",\r\n=1", ",\"a\"\",<U+000D><U+000A>=1\","},
+		{EXPORT_JSON, "\"\\\xff", "\"name\": \"\\\"\\\\<0xFF>\","},
+		{EXPORT_TEXT, "a\033[201~\nb", "a<U+001B>[201~<U+000A>b\n"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct list l = {0};
+		struct buf out = {0};
+
+		list_add(&l, "key")->name = xstrdup(cases[i].cell);
+		assert_int_equal(export_list(&out, &l, cases[i].format, true), 1);
+		assert_non_null(strstr(buf_str(&out), cases[i].written));
+		buf_finish(&out);
+		list_finish(&l);
+	}
+}
+
 static void typed_text_is_edited(void **state)
 {
 	struct field f = {.many = true};
@@ -196,6 +243,8 @@ int main(void)
 		cmocka_unit_test(the_worst_stand_first),
 		cmocka_unit_test(references_get_their_text_when_needed),
 		cmocka_unit_test(filters),
+		cmocka_unit_test(a_filter_sees_new_findings),
+		cmocka_unit_test(exported_cells_are_harmless),
 		cmocka_unit_test(a_filter_keeps_the_cursor),
 		cmocka_unit_test(typed_text_is_edited),
 	};

@@ -18,6 +18,7 @@ static const struct {
 	{"accept", false, false, true},
 	{"adopt", false, false, true},
 	{"approve", false, false, true},
+	{"cancel", false, false, true},
 	{"check-run", false, true, true},
 	{"commit", false, false, true},
 	{"explain", true, true, true},

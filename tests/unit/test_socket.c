@@ -198,6 +198,7 @@ static const struct {
 	{"hello", "vao", false},
 	{"news", "vao", false},
 	{"sweep", "ao", true},
+	{"cancel", "o", true},
 	{"check-run", "ao", true},
 	{"keys", "o", false},
 	{"propose", "ao", true},
