@@ -40,14 +40,13 @@ static int send_request(
 static int send_finding(struct cmd *c, enum request request, enum silence_kind kind, struct err *e)
 {
 	struct strs targets = {0};
-	const struct finding *outage;
-	struct snapshot *s;
+	const struct finding *outage = NULL;
+	struct snapshot *s = NULL;
 	struct doc *args;
 
-	if (cmd_snapshot(c, &s, e))
-		return -1;
-	outage = outage_named(s, c->args[0]);
-	for (size_t i = 0; outage && str_eq(outage->check, c->args[1]) && i < s->host_count; i++)
+	if (str_eq(c->args[1], "reachable") && !cmd_snapshot(c, &s, e))
+		outage = outage_named(s, c->args[0]);
+	for (size_t i = 0; outage && i < s->host_count; i++)
 		if (s->hosts[i].outage == outage)
 			strs_addf(&targets, "%s %s", s->hosts[i].name, outage->check);
 	if (!targets.n)

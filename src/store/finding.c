@@ -365,6 +365,8 @@ int write_waived(
 	f.state = old.state;
 	f.at_ms = clock_wall(s->clock);
 	rc = read_waived(s->db, &f, &covered, e);
+	if (rc == 0 && finding_state_rank(f.state) > finding_state_rank(old.shown))
+		rc = write_ack_end(s, host, check, "a waiver ended", e);
 	if (rc == 0 && f.state != old.shown) {
 		f.since_ms = f.at_ms;
 		rc = write_transition(s, &f, old.shown, cause, e);

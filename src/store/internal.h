@@ -72,9 +72,6 @@ int write_waived(struct store *s, const char *host, const char *check, const cha
 /* What reader_silences without a host, and reader_silence do. */
 int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) WARN_UNUSED;
 int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
-/* The id of a finding's acknowledgement; 0 = none. */
-int read_ack(
-	struct db *d, const char *host, const char *check, int64_t *id, struct err *e) WARN_UNUSED;
 /* Work out again what waivers and maintenance cover, after a change of the fleet. */
 int write_silenced(struct store *s, struct err *e) WARN_UNUSED;
 /* Mark a silence as ended, and remove what it covered. States of findings stay as they are. */

@@ -123,16 +123,6 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 	return rc;
 }
 
-int write_ack_end(
-	struct store *s, const char *host, const char *check, const char *why, struct err *e)
-{
-	int64_t id;
-
-	if (read_ack(s->db, host, check, &id, e) != 0)
-		return -1;
-	return id == 0 ? 0 : write_silence_end(s, id, why, e);
-}
-
 static int start(struct store *s, struct silence *what, struct err *e)
 {
 	if (what->kind == SILENCE_ACK &&

@@ -164,11 +164,21 @@ int write_silence_end(struct store *s, int64_t id, const char *why, struct err *
 	return db_run(s->db, "DELETE FROM silenced WHERE silence=?", DB_ARGS(db_int(id)), e);
 }
 
-int read_ack(struct db *d, const char *host, const char *check, int64_t *id, struct err *e)
+static int read_ack(struct db *d, const char *host, const char *check, int64_t *id, struct err *e)
 {
 	return db_one_int(id, 0, d,
 		"SELECT silence FROM silenced WHERE host=? AND kind='acknowledgement' AND chk=?",
 		DB_ARGS(db_text(host), db_text(check)), e);
+}
+
+int write_ack_end(
+	struct store *s, const char *host, const char *check, const char *why, struct err *e)
+{
+	int64_t id;
+
+	if (read_ack(s->db, host, check, &id, e) != 0)
+		return -1;
+	return id == 0 ? 0 : write_silence_end(s, id, why, e);
 }
 
 int write_ack_news(struct store *s, const struct finding *f, struct err *e)

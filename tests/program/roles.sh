@@ -82,5 +82,10 @@ refused "only operators may run checks that are not accepted" as $luna check run
 step="without a role nothing is answered, and a viewer only looks"
 refused "has no role" as $nobody sweep
 refused "that is for" as $vera sweep
+for who in $vera $luna; do
+	refused "that is for operators" as "$who" ack "$host" reachable "hush"
+	refused "that is for operators" as "$who" waive "$host" reachable "hush"
+	refused "that is for operators" as "$who" maintenance "$host" "hush"
+done
 has "$(as $vera info)" "$tmp/ops"
 echo "roles: passed"

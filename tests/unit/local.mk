@@ -67,6 +67,7 @@ UNIT_TESTS = \
 	tests/unit/test_serve_file \
 	tests/unit/test_settings \
 	tests/unit/test_setup \
+	tests/unit/test_silence \
 	tests/unit/test_socket \
 	tests/unit/test_ssh \
 	tests/unit/test_sshconfig \
