@@ -47,6 +47,7 @@ include $(top_srcdir)/src/author/local.mk
 include $(top_srcdir)/src/server/local.mk
 include $(top_srcdir)/src/client/local.mk
 include $(top_srcdir)/src/demo/local.mk
+include $(top_srcdir)/src/agent/local.mk
 include $(top_srcdir)/src/cmd/local.mk
 include $(top_srcdir)/ui/local.mk
 include $(top_srcdir)/tests/unit/local.mk

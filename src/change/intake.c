@@ -237,7 +237,9 @@ static int list_agent_files(const struct intake *in, struct strs *paths)
 {
 	static const char *const folders[] = {"checks", "memory", "runbooks"};
 
-	strs_split(paths, "AGENTS.md README.md fleet.yml notify.yml policy.yml waivers.yml", ' ');
+	strs_split(paths,
+		"AGENTS.md README.md fleet.yml maintenance.yml notify.yml policy.yml waivers.yml",
+		' ');
 	for (size_t k = 0; k < sizeof folders / sizeof *folders; k++) {
 		struct repo_entry *v;
 		size_t n;

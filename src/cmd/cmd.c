@@ -30,6 +30,7 @@ struct client_start cmd_start(const struct cmd *c)
 		.repo = c->place.repo,
 		.state = c->place.state,
 		.socket = c->place.socket,
+		.as_agent = c->row && c->row->as_agent,
 		.linger = getenv("OPSDECK_LINGER")};
 }
 

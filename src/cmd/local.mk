@@ -40,6 +40,7 @@ libcore_a_SOURCES += \
 	src/cmd/init_keys.h \
 	src/cmd/init_ssh.c \
 	src/cmd/init_ssh.h \
+	src/cmd/mcp.c \
 	src/cmd/metrics.c \
 	src/cmd/log.c \
 	src/cmd/look.c \

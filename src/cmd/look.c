@@ -1,7 +1,7 @@
 #include "config.h"
 
+#include "agent/recon.h"
 #include "base/buf.h"
-#include "base/marks.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
@@ -11,20 +11,7 @@ static void print(const struct doc *parts)
 {
 	struct buf text = {0};
 
-	for (size_t i = 0; i < doc_len(parts); i++) {
-		const struct doc *part = doc_at(parts, i), *lines = doc_get(part, "lines");
-		long long omitted = doc_get_int(part, "omitted", 0);
-
-		marks_data(&text, doc_get_str(part, "command", ""), "command");
-		if (omitted)
-			marks_own(&text, "earlier lines left out: %lld", omitted);
-		for (size_t k = 0; k < doc_len(lines); k++)
-			marks_data(&text, doc_str(doc_at(lines, k)), NULL);
-		if (doc_get(part, "problem"))
-			marks_data(&text, doc_get_str(part, "problem", ""), "problem");
-	}
-	if (!doc_len(parts))
-		marks_own(&text, "the logs that this check reads have no lines about it");
+	recon_look(&text, parts);
 	out_text(buf_str(&text), text.len);
 	buf_finish(&text);
 }

@@ -53,6 +53,7 @@ const struct cmd_row *const cmd_table[] = {
 
 	&cmd_setup,
 	&cmd_serve,
+	&cmd_mcp,
 	&cmd_info,
 	&cmd_notify_explain,
 	&cmd_notify_test,

@@ -13,6 +13,7 @@
 #include "core/roles.h"
 #include "store/write.h"
 
+#define UNNAMED "agent"
 #define SHARED "agent_shared" /* store key: an agent that proposed with an operator's uid */
 
 static int put(struct server_core *core, bool seen, bool separated, struct err *e)
@@ -34,7 +35,9 @@ int agent_start(struct server_core *core, struct err *e)
 	bool separated = configured(core);
 	int rc = 0;
 
-	if (shared && separated && strs_has(agents, shared))
+	/* An agent that gave no name is taken to be one of those that serve.yml now names. */
+	if (shared && separated &&
+		(strs_has(agents, shared) || (agents->n && str_eq(shared, UNNAMED))))
 		rc = store_set(core->store, SHARED, NULL, e); /* has its own uid now */
 	else if (shared)
 		separated = false;
@@ -46,7 +49,7 @@ int agent_named(const struct req *r, const char **out, struct err *e)
 {
 	const struct doc *name = doc_get(r->args, "agent");
 
-	*out = r->lowered ? role_name(ROLE_AGENT) : NULL;
+	*out = r->lowered ? UNNAMED : NULL;
 	if (!name || doc_kind(name) == DOC_NULL)
 		return 0;
 	if (!doc_str(name) || !name_is_valid(doc_str(name)))

@@ -22,6 +22,8 @@ bench-store: tests/bench/store
 	tests/bench/store 1000
 bench-screen: tests/bench/estate tests/bench/terminal tests/screens/screen
 	$(top_srcdir)/tests/bench/screen
-.PHONY: bench-screen bench-sweep bench-judge bench-store
+bench-agent: opsdeck tests/bench/estate
+	$(top_srcdir)/tests/bench/agent
+.PHONY: bench-agent bench-screen bench-sweep bench-judge bench-store
 CLEANFILES += tests/bench/judge tests/bench/store tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal

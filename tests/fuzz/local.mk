@@ -9,6 +9,7 @@ FUZZ_TARGETS = \
 	tests/fuzz/fuzz_jq \
 	tests/fuzz/fuzz_json \
 	tests/fuzz/fuzz_knownhosts \
+	tests/fuzz/fuzz_mcp \
 	tests/fuzz/fuzz_packet \
 	tests/fuzz/fuzz_parse \
 	tests/fuzz/fuzz_proposal \

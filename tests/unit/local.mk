@@ -45,6 +45,7 @@ UNIT_TESTS = \
 	tests/unit/test_manifest \
 	tests/unit/test_markdown \
 	tests/unit/test_marks \
+	tests/unit/test_mcp \
 	tests/unit/test_model \
 	tests/unit/test_notify \
 	tests/unit/test_pages \

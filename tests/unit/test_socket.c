@@ -256,6 +256,24 @@ static void each_role_sends_each_request(void **state)
 		}
 }
 
+static void hello_lowers_for_good_and_never_raises(void **state)
+{
+	static const char as_agent[] =
+		"{\"id\":1,\"request\":\"hello\",\"args\":{\"as\":\"agent\"}}\n";
+	struct fixture *f = *state;
+	int fd = join(f, ROLE_OPERATOR), viewer = join_uid(f, ROLE_VIEWER, 1001);
+
+	say(fd, as_agent);
+	say(fd, "{\"id\":2,\"request\":\"hello\",\"args\":{\"as\":\"operator\"}}\n");
+	say(fd, "{\"id\":3,\"request\":\"approve\"}\n");
+	expect(f, fd, "agent may not send `approve`");
+	say(viewer, as_agent);
+	say(viewer, "{\"id\":2,\"request\":\"propose\"}\n");
+	expect(f, viewer, "viewer may not send `propose`");
+	close(fd);
+	close(viewer);
+}
+
 static void what_cannot_be_audited_is_not_done(void **state)
 {
 	struct fixture *f = *state;
@@ -717,6 +735,7 @@ int main(void)
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 	const struct CMUnitTest tests[] = {
 		TEST(each_role_sends_each_request),
+		TEST(hello_lowers_for_good_and_never_raises),
 		TEST(what_cannot_be_audited_is_not_done),
 		TEST(a_flood_is_summed_up_in_the_audit_log),
 		TEST(a_sum_is_written_when_the_server_stops),

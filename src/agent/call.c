@@ -1,0 +1,181 @@
+#include "config.h"
+
+#include "agent/call.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/loop.h"
+#include "client/client.h"
+#include "codec/doc.h"
+#include "model/outage.h"
+#include "store/read.h"
+
+#define NAMES_SHOWN 30
+
+static void disconnect(struct call *c)
+{
+	client_close(c->client);
+	if (c->loop)
+		loop_free(c->loop);
+	c->client = NULL;
+	c->loop = NULL;
+}
+
+void call_finish(struct call *c)
+{
+	disconnect(c);
+	snapshot_free(c->snapshot);
+	reader_close(c->reader);
+	buf_finish(&c->out);
+}
+
+const char *call_text(const struct call *c, const char *name)
+{
+	const char *text = doc_get_str(c->args, name, NULL);
+
+	return str_empty(text) ? NULL : text;
+}
+
+/* ---- the store ---- */
+
+int call_open_store(struct call *c, struct err *e)
+{
+	if (c->reader || c->env->open_store(c->env->arg, &c->reader, e) == 0)
+		return 0;
+	c->reader = NULL;
+	return -1;
+}
+
+/* Fail unless `name` is NULL or among the known ones, which are freed. */
+static int check_name(const char *what, const char *name, struct strs *known, struct err *e)
+{
+	struct buf list = {0};
+	const char *near;
+
+	if (!name || strs_has(known, name)) {
+		strs_finish(known);
+		return 0;
+	}
+	near = known->n ? doc_nearest(name, (const char *const *)known->v) : NULL;
+	for (size_t i = 0; i < known->n && i < NAMES_SHOWN; i++)
+		buf_addf(&list, " %s", known->v[i]);
+	if (near)
+		err_set(e, ERR_MISSING, "there is no %s %.64s: did you mean %s?", what, name, near);
+	else
+		err_set(e, ERR_MISSING, "there is no %s %.64s; there are %zu:%s%s", what, name,
+			known->n, buf_str(&list), known->n > NAMES_SHOWN ? " ..." : "");
+	buf_finish(&list);
+	strs_finish(known);
+	return -1;
+}
+
+int call_read_estate(struct call *c, struct err *e)
+{
+	const char *host = call_text(c, "host");
+	struct strs hosts = {0}, checks = {0};
+	const struct snapshot *s;
+	const struct snap_host *h;
+
+	if (call_open_store(c, e) || reader_snapshot(c->reader, &c->snapshot, e))
+		return -1;
+	s = c->snapshot;
+	for (size_t i = 0; i < s->host_count; i++)
+		strs_add(&hosts, s->hosts[i].name);
+	if (check_name("host", host && outage_named(s, host) ? NULL : host, &hosts, e))
+		return -1;
+	h = host ? snapshot_host(s, host) : NULL;
+	for (size_t i = 0; i < (h ? h->finding_count : s->check_count); i++)
+		strs_add(&checks, h ? s->findings[h->first_finding + i].check : s->checks[i].name);
+	return check_name("check", call_text(c, "check"), &checks, e);
+}
+
+/* ---- the server ---- */
+
+struct doc *call_pass(const struct call *c, const char *names)
+{
+	struct doc *d = doc_new_map();
+	struct strs list = {0};
+
+	strs_split(&list, names, ' ');
+	for (size_t i = 0; i < list.n; i++) {
+		const struct doc *value = doc_get(c->args, list.v[i]);
+
+		if (doc_kind(value) != DOC_NULL && !str_eq(doc_str(value), ""))
+			doc_set(d, list.v[i], doc_copy(value));
+	}
+	strs_finish(&list);
+	return d;
+}
+
+struct reply {
+	struct doc *result;
+	struct err error;
+};
+
+static void on_reply(void *arg, const struct doc *result, const struct err *error)
+{
+	struct reply *r = arg;
+
+	if (error)
+		r->error = *error;
+	else
+		r->result = doc_copy(result);
+}
+
+static int exchange(
+	struct call *c, enum request request, struct doc *args, struct doc **result, struct err *e)
+{
+	struct reply r = {0};
+
+	client_send(c->client, request, args, NULL, on_reply, &r);
+	while (!r.result && !r.error.code) {
+		int64_t left_ms = c->deadline_ms - clock_mono(c->env->clock);
+
+		if (left_ms > 0)
+			loop_step(c->loop, left_ms);
+		else
+			err_set(&r.error, ERR_TIMEOUT,
+				"no answer to `%s` within %d s; the server may still carry it out",
+				request_table[request].name, CALL_SECONDS_MAX);
+	}
+	*result = r.result;
+	if (r.result)
+		return 0;
+	disconnect(c);
+	*e = r.error;
+	return -1;
+}
+
+static int connect_as_agent(struct call *c, struct err *e)
+{
+	struct client *client;
+	struct doc *hello;
+	bool is_operator;
+
+	if (c->env->connect(c->env->arg, &client, e))
+		return -1;
+	c->client = client;
+	c->loop = loop_new(c->env->clock);
+	client_attach(c->client, c->loop, NULL, NULL, NULL);
+	if (exchange(c, REQUEST_HELLO, client_hello_as_agent(), &hello, e))
+		return -1;
+	is_operator = str_eq(doc_get_str(hello, "role", ""), role_name(ROLE_OPERATOR));
+	doc_free(hello);
+	if (!is_operator)
+		return 0;
+	disconnect(c);
+	return err_set(e, ERR_REFUSED, "the running server is too old for agents: restart it");
+}
+
+int call_ask(
+	struct call *c, enum request request, struct doc *args, struct doc **result, struct err *e)
+{
+	*result = NULL;
+	if (!c->client && connect_as_agent(c, e)) {
+		doc_free(args);
+		return -1;
+	}
+	doc_set_str(args, "agent", c->env->agent);
+	return exchange(c, request, args, result, e);
+}
