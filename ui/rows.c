@@ -335,6 +335,18 @@ static void add_condition(struct list *l, const struct snapshot *s, size_t which
 	r->subject.name = xstrdup(name);
 }
 
+/* Add the drifts that several hosts share, or else the others. */
+static void add_drifts(
+	struct list *l, const struct finding **drifts, size_t n, bool shared, int64_t now_ms)
+{
+	for (size_t i = 0, end; i < n; i = end) {
+		for (end = i + 1; end < n && compare_drift(drifts[i], drifts[end]) == 0;)
+			end++;
+		if ((end - i > 1) == shared)
+			add_drift(l, drifts + i, end - i, now_ms);
+	}
+}
+
 static void drift_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -348,11 +360,8 @@ static void drift_rows(
 			drifts[n++] = &s->findings[i];
 	}
 	qsort(drifts, n, sizeof *drifts, by_drift);
-	for (size_t i = 0, end; i < n; i = end) {
-		for (end = i + 1; end < n && compare_drift(drifts[i], drifts[end]) == 0;)
-			end++;
-		add_drift(l, drifts + i, end - i, in->now_ms);
-	}
+	add_drifts(l, drifts, n, true, in->now_ms);
+	add_drifts(l, drifts, n, false, in->now_ms);
 	free(drifts);
 	for (size_t i = 0; i < CONDITION_ROWS; i++)
 		add_condition(l, s, i);
