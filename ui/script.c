@@ -82,6 +82,32 @@ static int press(struct app *a, const char *word, struct err *e)
 	return 0;
 }
 
+/* End the first word, and return what follows it. */
+static char *split_word(char *text)
+{
+	char *rest = text + strcspn(text, " ");
+
+	if (*rest)
+		*rest++ = '\0';
+	return rest;
+}
+
+static int repeat(struct app *a, char *count, struct err *e)
+{
+	char *key = split_word(count), *text = split_word(key);
+	long long n;
+
+	if (!str_int(count, 1, 1000, &n) || !*text)
+		return err_set(e, ERR_INPUT, "repeat needs a number, a key and a text");
+	for (; canvas_has(&a->shown, text); run_pending(a)) {
+		if (!n--)
+			return err_set(e, ERR_FAIL, "\"%s\" is still on the screen", text);
+		if (press(a, key, e))
+			return -1;
+	}
+	return 0;
+}
+
 static int act_named(struct app *a, const char *name, struct err *e)
 {
 	enum action_id action = action_parse_name(name);
@@ -118,10 +144,8 @@ static int skip(struct app *a, const char *time, struct err *e)
 
 static int run_line(struct app *a, char *line, struct err *e)
 {
-	char *arg = line + strcspn(line, " ");
+	char *arg = split_word(line);
 
-	if (*arg)
-		*arg++ = '\0';
 	if (strcmp(line, "wait-for") == 0)
 		return wait_for(a, arg, e);
 	if (strcmp(line, "resize") == 0)
@@ -130,6 +154,8 @@ static int run_line(struct app *a, char *line, struct err *e)
 		return save_picture(a, arg, e);
 	if (strcmp(line, "skip") == 0)
 		return skip(a, arg, e);
+	if (strcmp(line, "repeat") == 0)
+		return repeat(a, arg, e);
 	if (strcmp(line, "key") == 0)
 		return press(a, arg, e);
 	if (strcmp(line, "type") == 0)

@@ -7,10 +7,13 @@ tests_screens_fill_store_SOURCES = tests/screens/fill_store.c
 tests_screens_fill_store_LDADD = libcore.a $(CORE_LIBS)
 tests_screens_play_server_SOURCES = tests/screens/play_server.c
 tests_screens_play_server_LDADD = libcore.a $(CORE_LIBS)
-tests_screens_pty_SOURCES = tests/screens/pty.c
+tests_screens_pty_SOURCES = tests/screens/pty.c tests/screens/pty_run.c tests/screens/pty_run.h
 tests_screens_pty_LDADD = libcore.a $(CORE_LIBS) -lutil
 tests_screens_screen_SOURCES = tests/screens/screen.c
 tests_screens_screen_LDADD = libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS)
+check_PROGRAMS += tests/screens/storm
+tests_screens_storm_SOURCES = tests/screens/storm.c tests/screens/pty_run.c
+tests_screens_storm_LDADD = libcore.a $(CORE_LIBS) -lutil
 
 update-goldens: tests/screens/fill_store tests/screens/play_server tests/screens/screen
 	OPSDECK_SRCDIR=$(abs_top_srcdir) $(srcdir)/tests/screens/screens.sh --update

@@ -4,110 +4,23 @@
  */
 #include "config.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <poll.h>
-#include <pty.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/wait.h>
-#include <termios.h>
-#include <time.h>
-#include <unistd.h>
 
-#include "base/buf.h"
-#include "base/clock.h"
-#include "base/mem.h"
-
-#define PATIENCE_US ((int64_t)60 * 1000 * 1000)
-
-struct run {
-	pid_t pid;
-	int fd;
-	int keep; /* the slave side, to read its modes at the end */
-	struct termios before;
-	struct buf out;
-};
+#include "tests/screens/pty_run.h"
 
 static const char *screen, *store;
 
-static int64_t now_us(void)
+static void begin(struct run *r, const char *term, const char *no_color, int w, int h)
 {
-	struct timespec ts;
-
-	clock_gettime(CLOCK_MONOTONIC, &ts);
-	return (int64_t)ts.tv_sec * 1000000 + ts.tv_nsec / 1000;
-}
-
-static void child(const char *term, const char *no_color, int slave)
-{
-	setsid();
-	ioctl(slave, TIOCSCTTY, 0);
-	for (int fd = 0; fd < 3; fd++)
-		dup2(slave, fd);
-	for (int fd = 3; fd < 20; fd++)
-		close(fd);
 	setenv("TERM", term, 1);
 	unsetenv("NO_COLOR");
 	if (no_color)
 		setenv("NO_COLOR", no_color, 1);
-	execl(screen, screen, "--read-only", store, (char *)NULL);
-	_exit(127);
-}
-
-static void begin(struct run *r, const char *term, const char *no_color, int w, int h)
-{
-	struct winsize ws = {.ws_row = (unsigned short)h, .ws_col = (unsigned short)w};
-
-	*r = (struct run){0};
-	if (openpty(&r->fd, &r->keep, NULL, NULL, &ws) < 0) {
-		perror("openpty");
-		exit(1);
-	}
-	tcgetattr(r->keep, &r->before);
-	r->pid = fork();
-	if (r->pid == 0)
-		child(term, no_color, r->keep);
-}
-
-/* Read until nothing came for `quiet` ms, or for `most` ms in all. */
-static void drain(struct run *r, int quiet, int most)
-{
-	int64_t end = now_us() + (int64_t)most * 1000;
-
-	while (now_us() < end) {
-		struct pollfd p = {.fd = r->fd, .events = POLLIN};
-		char bytes[8192];
-		ssize_t n;
-
-		if (poll(&p, 1, quiet) <= 0)
-			return;
-		n = read(r->fd, bytes, sizeof bytes);
-		if (n <= 0)
-			return;
-		buf_add(&r->out, bytes, (size_t)n);
-	}
-}
-
-static bool said(const struct run *r, const char *text)
-{
-	return memmem(buf_str(&r->out), r->out.len, text, strlen(text)) != NULL;
-}
-
-/* Read until `text` has come, however busy the machine is. False if it never does. */
-static bool await(struct run *r, const char *text)
-{
-	int64_t end = now_us() + PATIENCE_US;
-	siginfo_t dead = {0};
-
-	while (!said(r, text) && !dead.si_pid && now_us() < end) {
-		waitid(P_PID, (id_t)r->pid, &dead, WEXITED | WNOHANG | WNOWAIT);
-		drain(r, 20, 100);
-	}
-	return said(r, text);
+	run_start(r, (const char *const[]){screen, "--read-only", store, NULL}, w, h);
 }
 
 /* Wait for the first frame, which shows the program's name. */
@@ -115,67 +28,6 @@ static void drawn(struct run *r)
 {
 	await(r, "opsdeck");
 	drain(r, 150, 3000);
-}
-
-static void type(struct run *r, const char *keys, size_t n)
-{
-	if (write(r->fd, keys, n) < 0)
-		perror("write");
-}
-
-/* True if it ends on its own. */
-static bool ended(struct run *r, int *status)
-{
-	for (int64_t end = now_us() + PATIENCE_US; now_us() < end;) {
-		drain(r, 50, 50);
-		if (waitpid(r->pid, status, WNOHANG) == r->pid) {
-			drain(r, 20, 200);
-			return true;
-		}
-	}
-	kill(r->pid, SIGKILL);
-	waitpid(r->pid, status, 0);
-	return false;
-}
-
-static void finish(struct run *r)
-{
-	close(r->fd);
-	close(r->keep);
-	buf_finish(&r->out);
-}
-
-static int failures;
-
-static void expect(bool good, const char *what, const char *name)
-{
-	if (good)
-		return;
-	fprintf(stderr, "FAIL %s: %s\n", name, what);
-	failures++;
-}
-
-static bool same_modes(const struct run *r)
-{
-	struct termios now;
-
-	return tcgetattr(r->keep, &now) == 0 && now.c_iflag == r->before.c_iflag &&
-	       now.c_oflag == r->before.c_oflag && now.c_lflag == r->before.c_lflag &&
-	       memcmp(now.c_cc, r->before.c_cc, sizeof now.c_cc) == 0;
-}
-
-static void leaves_clean(struct run *r, const char *name, bool xterm)
-{
-	int status = 0;
-
-	expect(ended(r, &status), "did not end", name);
-	expect(same_modes(r), "the terminal's modes are not as they were", name);
-	if (xterm) {
-		expect(said(r, "\033[?1049h") && said(r, "\033[?1049l"),
-			"the screen is not given back", name);
-		expect(said(r, "\033[?2004h") && said(r, "\033[?2004l"), "bracketed paste stays on",
-			name);
-	}
 }
 
 static void leave_by(const char *name, const char *keys, int signo)

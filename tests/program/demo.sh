@@ -1,0 +1,57 @@
+#!/bin/sh
+# Whatever is approved in `opsdeck demo` stays in its folder, which is removed even if the cockpit
+# is killed.
+set -eu
+opsdeck=$(pwd)/opsdeck
+tmp=$(mktemp -d) pid=
+trap '[ -z "$pid" ] || kill -KILL "$pid"; rm -rf "$tmp"' EXIT
+fail() {
+	echo "FAIL: $*"
+	exit 1
+}
+await() {
+	for _ in $(seq 1800); do
+		if "$@"; then return; fi
+		sleep 0.1
+	done
+	fail "still not true: $*"
+}
+export HOME="$tmp" GIT_CONFIG_NOSYSTEM=1
+unset XDG_CONFIG_HOME OPSDECK_REPO
+cd "$tmp"
+
+"$opsdeck" demo </dev/null >out 2>&1 && fail "it ran without a terminal"
+grep -q 'needs a terminal' out || fail "$(cat out)"
+
+printf 'save-screen ready\nwait-for what never comes\n' >script
+TMPDIR=$tmp "$opsdeck" demo --script script --size 80x24 &
+pid=$!
+await test -e ready
+kill -STOP "$pid" # or its wait would time out on a slow machine
+demo=$(echo "$tmp"/opsdeck-demo.*)
+mira() { "$opsdeck" --state "$demo/state" --socket "$demo/mira.sock" "$@"; }
+
+# Propose, review and approve, as far as the server goes along.
+try() {
+	echo "{title: Try, rationale: Try., $1}" | mira propose - >out 2>&1 || return 0
+	id=$(grep -o 'P-[0-9]*' out | sed -n 1p)
+	mira review "$id" >out 2>&1 || return 0
+	plan=$(sed -n 's/^plan *\([0-9a-f]\{64\}\)$/\1/p' out | tail -n 1)
+	shown=$(sed -n 's/^shown *\([0-9a-f]\{64\}\)$/\1/p' out | tail -n 1)
+	mira review "$id" --approve --plan "$plan" --shown "$shown" --typed dns2 --rationale Try. >out 2>&1 || :
+}
+
+file='{file: /etc/pihole/custom.list, host: dns2, content: changed}'
+try "steps: [$file], verify: [{command: [/usr/bin/touch, $tmp/escaped], host: dns2}]"
+[ ! -e escaped ] || fail "a command ran outside of the demo"
+grep -q 'the demo runs no commands' out || fail "the command was not refused: $(cat out)"
+
+try "steps: [$file]"
+grep -qx changed "$demo/hosts/dns2/root/etc/pihole/custom.list" || fail "the file is unchanged: $(cat out)"
+
+try "steps: [{reference: fleet.yml, content: '{estate: real, hosts: {here: {transport: local}}}'}]"
+grep -q 'the demo stays a demo' out || fail "the demo took a real host: $(cat out)"
+
+kill -KILL "$pid"
+pid=
+await test ! -e "$demo"

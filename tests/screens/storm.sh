@@ -1,0 +1,41 @@
+#!/bin/sh
+# Ten thousand random keys, pastes and resizes in `opsdeck demo` while its hosts come and go: see
+# storm.c. `storm.sh SEED` tries another sequence.
+set -eu
+
+# Round N takes some hosts down, and in every fourth round others leave or rejoin the fleet.
+weather() {
+	demo=$(echo "$TMPDIR"/opsdeck-demo.*) n=$1
+	mira() { "$OPSDECK" --state "$demo/state" --socket "$demo/mira.sock" "$@"; }
+	for host in "$demo"/hosts/*; do
+		n=$((n + 1))
+		if [ $((n % 5)) = 0 ]; then echo 'no route' >"$host/unreachable"; else rm -f "$host/unreachable"; fi
+	done
+	if [ $(($1 % 4)) = 0 ]; then
+		first=$(git -C "$demo/ops" rev-list --max-parents=0 HEAD)
+		git -C "$demo/ops" show "$first:fleet.yml" | awk -v leave=$(($1 % 8 == 0)) '
+			/^  [a-z]/ { gone = leave && /^  (media|nas|pbx|web.|k.):/ } !gone' >"$demo/ops/fleet.yml"
+		HOME=$demo git -C "$demo/ops" commit -qm "fleet: round $1" fleet.yml
+		mira accept --tip "$(git -C "$demo/ops" rev-parse HEAD)" \
+			--shown "$(mira incoming | sed -n 's/^shown *//p')"
+	fi
+	mira sweep
+}
+if [ "${1:-}" = --weather ]; then
+	weather "$2" >>weather.log 2>&1
+	exit
+fi
+
+self=$(cd "$(dirname "$0")" && pwd)/storm.sh
+build=$(pwd)
+tmp=$(mktemp -d)
+trap 'rm -rf "$tmp"' EXIT
+# Keys may start a shell or an editor, and save files in the working directory.
+export LC_ALL=C.UTF-8 HOME="$tmp" TMPDIR="$tmp" GIT_CONFIG_NOSYSTEM=1 OPSDECK="$build/opsdeck" \
+	SHELL=/bin/true VISUAL=/bin/true EDITOR=/bin/true
+unset XDG_CONFIG_HOME OPSDECK_REPO TMUX STY
+cd "$tmp"
+"$build/tests/screens/storm" "$OPSDECK" "$self" "${1:-1}" || {
+	tail weather.log
+	exit 1
+}
