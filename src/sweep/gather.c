@@ -14,6 +14,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "sweep/collect.h"
+#include "sweep/package_log.h"
 #include "estate/check_argv.h"
 #include "estate/intent.h"
 #include "estate/sudoers.h"
@@ -121,12 +122,21 @@ static void mark_overtaken(struct harvest *h)
 	}
 }
 
+/* By name, because the gather may be of another intent. */
+static bool has_host(const struct gather *g, const char *name)
+{
+	for (size_t i = 0; i < g->spec.item_count; i++)
+		if (str_eq(g->spec.items[i].host->name, name))
+			return true;
+	return false;
+}
+
 static void tell_other_gathers(const struct harvest *h)
 {
 	for (struct gather *g = h->gather->spec.core->gathers; g; g = g->next) {
 		struct stored *s;
 
-		if (g == h->gather || !g->spec.store)
+		if (g == h->gather || !g->spec.store || !has_host(g, h->g.host->name))
 			continue;
 		s = ARR_ADD(g->others, g->other_count, g->other_cap);
 		*s = (struct stored){.host = xstrdup(h->g.host->name), .started_ms = h->started_ms};
@@ -156,6 +166,8 @@ static int put_answer(
 		strs_add(touched, c->check->name);
 		return 0;
 	}
+	if (package_log_expect(core->store, &c->answer.finding, e))
+		return -1;
 	return store_put_finding(core->store, &c->answer.finding, c->check->fail_after,
 		c->check->recover_after, h->gather->cause, c->answer.samples,
 		c->answer.sample_count, e);

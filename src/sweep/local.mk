@@ -11,6 +11,8 @@ libcore_a_SOURCES += \
 	src/sweep/gather.h \
 	src/sweep/look.c \
 	src/sweep/look.h \
+	src/sweep/package_log.c \
+	src/sweep/package_log.h \
 	src/sweep/scan.c \
 	src/sweep/scan.h \
 	src/sweep/sweep.c \

@@ -30,7 +30,7 @@ tool_setup() # ROOT HOST
 }
 
 # Whoever has these tags has these on every Debian; the base image brings corosync, which is not set up.
-here_too='block-devices|clock|cron|disk|load|logins|memory|mounts|path-modes|ports|pressure|reachable|restarts|services|sshd|ssh-failures|sudo-failures|sudoers|suid|timers|updates'
+here_too='block-devices|clock|cron|disk|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|restarts|services|sshd|ssh-failures|sudo-failures|sudoers|suid|timers|updates'
 faults='could not be judged|the check is broken|needs its sudo line|gives no reason|^unknown [a-z0-9-]+ *$'
 
 # wrong WHAT CMD...: a line that CMD prints must not be there

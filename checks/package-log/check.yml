@@ -1,0 +1,38 @@
+title: Package upgrades
+about: >
+  The packages that dpkg upgraded last, and when. The server expects changes of state on the host
+  for 10 minutes after an upgrade, and names the packages as their cause. No params.
+system: dpkg
+list: 1
+applies: {tags: [package-log, unattended-upgrades]}
+every: 60s
+commands:
+  upgrades:
+    argv: [/usr/bin/grep, -aF, " upgrade ", /var/log/dpkg.log]
+    present: /var/log/dpkg.log
+    exits: [0, 1]
+    cap: 1M
+    read: {kind: lines, empty: true}
+  # The log is in local time, but commands run with TZ=UTC.
+  zone:
+    argv: [/usr/bin/env, -u, TZ, date, "+%z"]
+    read: lines
+facts: |
+  # 2026-11-22 06:25:11 upgrade openssh-server:amd64 1:9.2p1-2+deb12u5 1:9.2p1-2+deb12u6
+  (.zone.value | list | first) as $zone
+  | [.upgrades.value | list | .[-500:][] | words
+     | {at: ("\(.[0])T\(.[1])\($zone)" | epoch), text: "\(.[3] // "" | split(":")[0]) \(.[4]) → \(.[5])"}] as $all
+  | $all[-1].at as $last
+  | [$all[] | select($last != null and .at > $last - 600)] as $recent
+  # The server reads first, last and packages.
+  | {logged: (.upgrades.status == "ran"), first: $recent[0].at, last: $last,
+     readable: (("2026-01-01T00:00:00\($zone)" | epoch) != null and ($all == [] or $last != null)),
+     packages: (([$recent[-3:][].text] | join(", "))
+       + if $recent[3] then " and \(($recent | length) - 3) more" else "" end)}
+rules:
+  - when: .readable | not
+    state: unknown
+    say: '"the time of the last upgrade in /var/log/dpkg.log cannot be read"'
+ok: >
+  if .last != null then "\(.last | todate | .[:10]): \(.packages)"
+  elif .logged then "no upgrade in /var/log/dpkg.log" else "this host has no /var/log/dpkg.log" end

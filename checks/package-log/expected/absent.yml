@@ -1,0 +1,2 @@
+state: ok
+summary: this host has no /var/log/dpkg.log

@@ -1,0 +1,2 @@
+state: ok
+summary: no upgrade in /var/log/dpkg.log

@@ -1,0 +1,47 @@
+#include "config.h"
+
+#include "sweep/package_log.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/safe.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "store/alert.h"
+
+#define CAUSE_MAX 300
+
+/* The host's clock may be ahead, or the host may lie: no window ends more than EXPECTED_MS from
+ * now. */
+static int64_t time_of(const struct doc *seconds, int64_t now_ms)
+{
+	double ms = doc_real(seconds) * 1000;
+
+	if (ms > (double)now_ms)
+		return now_ms;
+	return ms > 0 ? (int64_t)ms : 0;
+}
+
+int package_log_expect(struct store *s, const struct finding *f, struct err *e)
+{
+	struct expected_change window = {.host = f->host};
+	const char *packages;
+	struct buf cause = {0};
+	struct doc *facts;
+	int rc = 0;
+
+	if (!str_eq(f->check, "package-log") || !f->facts ||
+		json_read(&facts, f->facts, strlen(f->facts), "facts", NULL))
+		return 0;
+	packages = doc_get_str(facts, "packages", "");
+	safe_text(&cause, packages, strnlen(packages, CAUSE_MAX), SAFE_TEXT);
+	window.cause = cause.data;
+	window.from_ms = time_of(doc_get(facts, "first"), f->at_ms);
+	window.until_ms = time_of(doc_get(facts, "last"), f->at_ms) + EXPECTED_MS;
+	if (cause.len && window.from_ms)
+		rc = store_expect(s, &window, e);
+	buf_finish(&cause);
+	doc_free(facts);
+	return rc;
+}
