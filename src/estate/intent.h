@@ -42,9 +42,9 @@ struct intent {
 	struct err problem;	     /* the first broken check; ERR_NONE if there is none */
 };
 
-/* Fail if fleet.yml is missing or broken, or if policy.yml is broken. Leave broken checks out. Add
- * the message of every mistake to `problems`, unless it is NULL. A check in the ops repo replaces
- * the shipped one of the same name. */
+/* Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken
+ * checks out. Add the message of every mistake to `problems`, unless it is NULL. A check in the ops
+ * repo replaces the shipped one of the same name. */
 int intent_load(struct intent **out, const struct intent_source *src, struct strs *problems,
 	struct err *e) WARN_UNUSED;
 /* The same from a folder, such as a work tree. */

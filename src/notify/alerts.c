@@ -14,6 +14,7 @@
 #include "estate/intent.h"
 #include "estate/notify_rules.h"
 #include "model/hours.h"
+#include "notify/briefing.h"
 #include "notify/decide.h"
 #include "notify/outbox.h"
 #include "store/alert.h"
@@ -34,6 +35,7 @@ struct alerts {
 	bool busy;
 	struct loop_timer *timer;
 	int64_t timer_ms, decided_ms; /* monotonic */
+	int64_t started_ms;	      /* wall time */
 	int64_t seq;		      /* of the store after the last decision */
 };
 
@@ -49,8 +51,79 @@ static void add_notes(struct alerts *a)
 	}
 }
 
+static bool is_never_reported(void *arg, const struct finding *f)
+{
+	const struct alerts *a = arg;
+	const struct snap_host *h = snapshot_host(a->snap, f->host);
+	const struct notify_rules *rules = a->core->intent->notify;
+
+	return h &&
+	       notify_rule_for(rules, f, &h->tags, week_minute(f->at_ms))->urgency == URGENCY_NEVER;
+}
+
+/* A briefing that cannot be made must not hold back the alarms. */
+static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct err *e)
+{
+	const struct briefing_spec spec = {
+		.since_ms = since_ms, .now_ms = now, .skip = is_never_reported, .arg = a};
+	struct message m;
+	int rc;
+
+	if (briefing_make(&m, a->core->reader, &spec, e)) {
+		m.title = xstrdup("The briefing could not be made");
+		m.text = xstrdup(e->msg);
+	}
+	m.silent = true;
+	rc = outbox_add(a->core, &m, e);
+	message_finish(&m);
+	return rc;
+}
+
+/* A briefing that was missed waits for this server's first sweep. */
+static int brief_if_due(struct alerts *a, int64_t now, struct err *e)
+{
+	char *stored = store_get(a->core->store, "briefed_ms"), text[24];
+	int64_t last = stored ? strtoll(stored, NULL, 10) : INT64_MAX;
+
+	free(stored);
+	if (a->started_ms > now)
+		a->started_ms = now;
+	if (last <= now) {
+		if (now < notify_next_briefing(a->core->intent->notify, last) ||
+			a->snap->sweep.last_ended_ms < a->started_ms)
+			return 0;
+		if (add_briefing(a, last, now, e))
+			return -1;
+	}
+	snprintf(text, sizeof text, "%" PRId64, now);
+	return store_set(a->core->store, "briefed_ms", text, e);
+}
+
+/* An acknowledgement from before an emergency would stop its reminders. */
+static int end_acknowledgements(struct server_core *core, const struct message *m, struct err *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; !rc && m->kind == MESSAGE_EMERGENCY && i < m->subject_count; i++) {
+		const struct message_subject *s = &m->subjects[i];
+		struct silence *list;
+		size_t n;
+
+		if (reader_silences(core->reader, s->host, s->check, &list, &n, e))
+			return -1;
+		for (size_t k = 0; !rc && k < n; k++)
+			if (list[k].kind == SILENCE_ACK &&
+				store_end_silence(
+					core->store, list[k].id, "ended by an emergency", e))
+				rc = e->code == ERR_MISSING ? 0 : -1;
+		silences_free(list, n);
+	}
+	return rc;
+}
+
 /* One transaction: after a crash, a problem has both its message and its mark, or neither. */
-static int store_output(struct alerts *a, const struct alert_output *out, struct err *e)
+static int store_output(
+	struct alerts *a, const struct alert_output *out, int64_t now, struct err *e)
 {
 	struct store *store = a->core->store;
 	int rc;
@@ -60,6 +133,10 @@ static int store_output(struct alerts *a, const struct alert_output *out, struct
 	rc = store_put_alerts(store, &a->list, e);
 	for (size_t i = 0; !rc && i < out->message_count; i++)
 		rc = outbox_add(a->core, &out->messages[i], e);
+	for (size_t i = 0; !rc && i < out->message_count; i++)
+		rc = end_acknowledgements(a->core, &out->messages[i], e);
+	if (!rc)
+		rc = brief_if_due(a, now, e);
 	if (rc)
 		store_rollback(store);
 	return rc ? -1 : store_commit(store, e);
@@ -87,7 +164,7 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
 				.now_ms = now,
 				.minute = week_minute(now)});
 	expected_changes_free(expected, n);
-	return rc ? -1 : store_output(a, out, e);
+	return rc ? -1 : store_output(a, out, now, e);
 }
 
 /* Returns the milliseconds until the next run. */
@@ -153,7 +230,8 @@ struct alerts *alerts_new(struct server_core *core)
 	if (!channels.n)
 		return NULL;
 	a = xcalloc(1, sizeof *a);
-	*a = (struct alerts){.core = core, .channels = channels};
+	*a = (struct alerts){
+		.core = core, .channels = channels, .started_ms = clock_wall(core->clock)};
 	schedule(a, 0);
 	return a;
 }

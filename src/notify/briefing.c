@@ -156,8 +156,7 @@ static int add_findings(struct briefing *b, const struct finding **list, bool ov
 	for (size_t i = 0; list[i]; i++) {
 		const struct finding *f = list[i];
 
-		if (f->state == FINDING_OK ||
-			(spec->skip && spec->skip(spec->arg, f->host, f->check, f->state)))
+		if (f->state == FINDING_OK || (spec->skip && spec->skip(spec->arg, f)))
 			continue;
 		b->states[f->state] += !over;
 		if (finding_state_stands(f->state))

@@ -20,7 +20,7 @@ struct reader;
 struct briefing_spec {
 	int64_t since_ms, now_ms;
 	/* True to leave a finding out; may be NULL. */
-	bool (*skip)(void *arg, const char *host, const char *check, enum finding_state state);
+	bool (*skip)(void *arg, const struct finding *f);
 	void *arg;
 };
 

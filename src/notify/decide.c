@@ -115,6 +115,11 @@ static void describe_down(const struct round *r, struct problem *p, const struct
 	}
 }
 
+static bool is_emergency(const struct problem *p)
+{
+	return p->rule && p->rule->urgency == URGENCY_EMERGENCY;
+}
+
 static struct problem describe(
 	const struct round *r, struct alert *a, const struct snap_host *h, const struct finding *f)
 {
@@ -125,6 +130,9 @@ static struct problem describe(
 	else
 		p.outage = a->outage;
 	p.silenced = f->state == FINDING_WAIVED || (p.rule && f->acknowledged);
+	/* Whoever acknowledged "on battery" still wants to hear of "battery low". */
+	if (is_emergency(&p) && !a->emergency)
+		p.silenced = false;
 	p.held = f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_LOOKED;
 	p.held |= f->in_maintenance;
 	p.held |= h->state == FINDING_UNREACHABLE && f->state != FINDING_UNREACHABLE;
@@ -136,11 +144,6 @@ static struct problem describe(
 static bool may_alarm(const struct problem *p)
 {
 	return p->rule && p->rule->urgency > URGENCY_BRIEFING && !p->silenced && !p->held;
-}
-
-static bool is_emergency(const struct problem *p)
-{
-	return p->rule && p->rule->urgency == URGENCY_EMERGENCY;
 }
 
 static enum trend trend_of(const struct problem *p)
@@ -512,7 +515,8 @@ static bool examine(struct round *r, struct problem *p, struct alert *a)
 	*p = describe(r, a, snapshot_host(r->in->snap, a->host), f);
 	follow_trend(p);
 	limit_times(a, r->now);
-	*last = later(*last, a->alarm_ms[0]);
+	if (!a->emergency)
+		*last = later(*last, a->alarm_ms[0]);
 	if (a->trend != TREND_NONE)
 		confirm(r, p);
 	else

@@ -27,3 +27,10 @@ bench-agent: opsdeck tests/bench/estate
 .PHONY: bench-agent bench-screen bench-sweep bench-judge bench-store
 CLEANFILES += tests/bench/judge tests/bench/store tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal
+
+EXTRA_PROGRAMS += tests/bench/alerts
+CLEANFILES += tests/bench/alerts
+tests_bench_alerts_LDADD = libcore.a $(CORE_LIBS)
+bench-alerts: tests/bench/alerts
+	tests/bench/alerts
+.PHONY: bench-alerts

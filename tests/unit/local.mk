@@ -47,6 +47,7 @@ UNIT_TESTS = \
 	tests/unit/test_marks \
 	tests/unit/test_mcp \
 	tests/unit/test_model \
+	tests/unit/test_night \
 	tests/unit/test_notify \
 	tests/unit/test_pages \
 	tests/unit/test_parse \
