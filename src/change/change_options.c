@@ -156,6 +156,15 @@ static void push_reference(struct doc *steps, const struct options *o, const cha
 	free(path);
 }
 
+/* Notes tell of new and lost files, owners and modes, except those that count unchanged lines. */
+static bool changes_manifest(const struct diff *d)
+{
+	for (size_t i = 0; i < d->line_count; i++)
+		if (d->lines[i].kind == DIFF_NOTE && !str_ends(d->lines[i].text, "not shown"))
+			return true;
+	return false;
+}
+
 /* The policy judges references by their paths, so the host need not be read. */
 static void add_adopt(struct options *o)
 {
@@ -163,7 +172,8 @@ static void add_adopt(struct options *o)
 	struct diff *d = is_tree ? change_read_drift(o->core, o->host->name, o->check->name) : NULL;
 	struct doc *steps = doc_new_list();
 
-	push_reference(steps, o, is_tree ? "MANIFEST" : NULL);
+	if (!d || changes_manifest(d))
+		push_reference(steps, o, is_tree ? "MANIFEST" : NULL);
 	for (size_t i = 0; d && i < d->line_count; i++)
 		if (d->lines[i].kind == DIFF_FILE)
 			push_reference(steps, o, d->lines[i].text);

@@ -7,42 +7,27 @@
 #include "codec/json.h"
 #include "codec/yaml.h"
 #include "base/buf.h"
+#include "base/marks.h"
 #include "base/strs.h"
 #include "model/request.h"
 
 static void print_sample(const struct doc *s)
 {
+	const struct doc *output = doc_get(s, "stdout");
+	struct buf lines = {0};
+
 	out_printf("== %s: %s, exit %lld, %lld ms%s\n", doc_get_str(s, "command", "?"),
 		doc_get_str(s, "status", "?"), (long long)doc_get_int(s, "exit", 0),
 		(long long)doc_get_int(s, "duration_ms", 0),
 		doc_get_bool(s, "truncated", false) ? ", cut" : "");
-	out_text(doc_get_str(s, "stdout", ""), doc_str_len(doc_get(s, "stdout")));
+	if (doc_str_len(output))
+		marks_bytes(&lines, doc_str(output), doc_str_len(output), NULL);
+	out_text(buf_str(&lines), lines.len);
+	buf_finish(&lines);
 	if (!str_empty(doc_get_str(s, "stderr", "")))
-		out_printf("-- stderr\n%s\n", doc_get_str(s, "stderr", ""));
+		out_data("stderr", "%s", doc_get_str(s, "stderr", ""));
 	if (doc_get_str(s, "note", NULL))
-		out_printf("-- %s\n", doc_get_str(s, "note", ""));
-}
-
-static void print(const struct doc *result)
-{
-	const struct doc *samples = doc_get(result, "samples"), *f = doc_get(result, "finding");
-	const struct doc *items = doc_get(f, "items"), *diff = doc_get(f, "diff");
-	struct buf facts = {0};
-
-	for (size_t i = 0; i < doc_len(samples); i++)
-		print_sample(doc_at(samples, i));
-	if (doc_kind(doc_get(f, "facts")) != DOC_NULL) {
-		json_write_pretty(&facts, doc_get(f, "facts"));
-		out_printf("== facts\n%s", buf_str(&facts));
-		buf_finish(&facts);
-	}
-	out_printf("== %s: %s\n", doc_get_str(f, "state", "?"), doc_get_str(f, "summary", ""));
-	for (size_t i = 0; i < doc_len(items); i++)
-		out_printf("   %s: %s: %s\n", doc_get_str(doc_at(items, i), "name", ""),
-			doc_get_str(doc_at(items, i), "state", ""),
-			doc_get_str(doc_at(items, i), "text", ""));
-	if (doc_kind(diff) != DOC_NULL)
-		out_diff_doc(diff);
+		out_data("note", "%s", doc_get_str(s, "note", ""));
 }
 
 static void print_value(const char *title, const struct doc *value)
@@ -50,8 +35,28 @@ static void print_value(const char *title, const struct doc *value)
 	struct buf text = {0};
 
 	json_write_pretty(&text, value);
-	out_printf("%s%s", title, buf_str(&text));
+	out_printf("== %s\n", title);
+	out_data(NULL, "%s", buf_str(&text));
 	buf_finish(&text);
+}
+
+static void print(const struct doc *result)
+{
+	const struct doc *samples = doc_get(result, "samples"), *f = doc_get(result, "finding");
+	const struct doc *items = doc_get(f, "items"), *diff = doc_get(f, "diff");
+
+	for (size_t i = 0; i < doc_len(samples); i++)
+		print_sample(doc_at(samples, i));
+	if (doc_kind(doc_get(f, "facts")) != DOC_NULL)
+		print_value("facts", doc_get(f, "facts"));
+	out_printf("== %s ", doc_get_str(f, "state", "?"));
+	out_data(NULL, "%s", doc_get_str(f, "summary", ""));
+	for (size_t i = 0; i < doc_len(items); i++)
+		out_data(doc_get_str(doc_at(items, i), "state", ""), "%s: %s",
+			doc_get_str(doc_at(items, i), "name", ""),
+			doc_get_str(doc_at(items, i), "text", ""));
+	if (doc_kind(diff) != DOC_NULL)
+		out_diff_doc(diff);
 }
 
 /* Print the commands sent, the values read, and each rule with its value. */
@@ -63,20 +68,21 @@ static void print_explained(const struct doc *result)
 	for (size_t i = 0; i < doc_len(sent); i++) {
 		const struct doc *d = doc_at(sent, i);
 
-		out_printf("== sent for %s%s%s: %s\n", doc_get_str(d, "command", "?"),
-			doc_get(d, "item") ? " " : "", doc_get_str(d, "item", ""),
+		out_printf("== sent for %s ", doc_get_str(d, "command", "?"));
+		out_data(NULL, "%s%s%s", doc_get_str(d, "item", ""), doc_get(d, "item") ? ": " : "",
 			doc_get_str(d, "sent", ""));
 	}
 	if (how)
-		print_value("== read\n", doc_get(how, "read"));
+		print_value("read", doc_get(how, "read"));
 	for (size_t i = 0; i < doc_len(rules); i++) {
 		const struct doc *d = doc_at(rules, i);
 		struct buf value = {0};
 
 		json_write(&value, doc_get(d, "value"));
-		out_printf("== rule %zu, %s: %s\n   is %s%s%s\n", i + 1,
-			doc_get_str(d, "state", "?"), doc_get_str(d, "when", ""), buf_str(&value),
-			doc_get(d, "say") ? ": " : "", doc_get_str(d, "say", ""));
+		out_printf("== rule %zu, %s ", i + 1, doc_get_str(d, "state", "?"));
+		out_data(NULL, "%s", doc_get_str(d, "when", ""));
+		out_data("   is", "%s%s%s", buf_str(&value), doc_get(d, "say") ? ": " : "",
+			doc_get_str(d, "say", ""));
 		buf_finish(&value);
 	}
 }

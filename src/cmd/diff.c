@@ -16,8 +16,9 @@ static int print(const struct finding *f, struct err *e)
 	struct doc *d;
 	char age[16];
 
-	out_printf("%s %s: %s for %s: %s\n", f->host, f->check, finding_state_name(f->state),
-		out_age(age, sizeof age, f->since_ms), f->summary ? f->summary : "");
+	out_printf("%s %s: %s for %s ", f->host, f->check, finding_state_name(f->state),
+		out_age(age, sizeof age, f->since_ms));
+	out_data(NULL, "%s", f->summary ? f->summary : "");
 	if (!f->diff)
 		return 0;
 	if (json_read(&d, f->diff, strlen(f->diff), "diff", e))

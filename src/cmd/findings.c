@@ -55,7 +55,7 @@ static size_t count_sudo_missing(const struct finding **list, size_t n, size_t a
 
 static void print(const struct finding **list, size_t n)
 {
-	struct out_table t = {.columns = 5};
+	struct out_table t = {.columns = 5, .data_from = 4};
 	char age[16], checks[32], state[48];
 
 	for (size_t i = 0; i < n; i++) {

@@ -15,7 +15,7 @@
 
 static void print(const struct transition *t, size_t n)
 {
-	struct out_table table = {.columns = 5};
+	struct out_table table = {.columns = 5, .data_from = 4};
 
 	for (size_t i = 0; i < n; i++) {
 		const char *summary = t[i].summary ? t[i].summary : "";

@@ -15,7 +15,7 @@
 
 static void print(const struct series *list, size_t n)
 {
-	struct out_table t = {.columns = 6};
+	struct out_table t = {.columns = 6, .data_from = 1};
 
 	for (size_t i = 0; i < n; i++) {
 		const struct series *s = &list[i];

@@ -10,6 +10,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/err.h"
+#include "base/marks.h"
 #include "base/mem.h"
 #include "base/safe.h"
 #include "codec/diff.h"
@@ -149,13 +150,35 @@ void out_add_diff(struct buf *out, const struct doc *doc)
 	diff_free(d);
 }
 
+void out_data(const char *label, const char *fmt, ...)
+{
+	struct buf text = {0}, lines = {0};
+	va_list ap;
+
+	va_start(ap, fmt);
+	buf_vaddf(&text, fmt, ap);
+	va_end(ap);
+	marks_bytes(&lines, buf_str(&text), text.len, label);
+	out_text(buf_str(&lines), lines.len);
+	buf_finish(&text);
+	buf_finish(&lines);
+}
+
 void out_diff_doc(const struct doc *doc)
 {
 	struct buf text = {0};
+	struct diff *d;
+	struct err e;
 
-	out_add_diff(&text, doc);
+	if (diff_from_doc(&d, doc, &e)) {
+		out_data("#", "%s", e.msg);
+		return;
+	}
+	for (size_t i = 0; i < d->line_count; i++)
+		diff_line_marked(&text, &d->lines[i]);
 	out_text(buf_str(&text), text.len);
 	buf_finish(&text);
+	diff_free(d);
 }
 
 static const char *view_prefix(enum view_kind k)
@@ -208,6 +231,13 @@ void out_row(struct out_table *t, const char *const *cells)
 		const char *s = cells[i] ? cells[i] : "";
 
 		safe_text(&safe, s, strlen(s), SAFE_TEXT);
+		if (i && i == t->data_from && safe.len) {
+			char *line = buf_take(&safe);
+
+			marks_data(&safe, line, NULL);
+			safe.data[--safe.len] = '\0'; /* the newline */
+			free(line);
+		}
 		*ARR_ADD(t->cells, t->count, t->cap) = buf_take(&safe);
 	}
 }
@@ -234,7 +264,7 @@ void out_table_end(struct out_table *t)
 	}
 	free(t->cells);
 	free(width);
-	*t = (struct out_table){.columns = t->columns};
+	*t = (struct out_table){.columns = t->columns, .data_from = t->data_from};
 }
 
 const char *out_age(char *text, size_t size, int64_t at_ms)

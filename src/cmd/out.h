@@ -21,15 +21,20 @@ void out_json(const struct doc *d);
 void out_error(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 
-/* Print a diff from a server response. */
+/* Print text of a host or an agent, each line as "LABEL | LINE" (base/marks.h). `label` may be
+ * NULL. */
+void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Print a diff from a server response in the same way. */
 void out_diff_doc(const struct doc *d);
-/* Append such text instead, not yet safe to show: for ask_read. */
+/* Append a diff or view for an operator to approve, not yet safe to show: for ask_read. */
 void out_add_diff(struct buf *out, const struct doc *d);
 void out_add_view(struct buf *out, const struct view *v);
 
 /* A table, stored row by row. Columns are as wide as their contents. */
 struct out_table {
 	size_t columns;
+	size_t data_from; /* the first column with text of hosts or agents, after a mark; 0 = none
+			   */
 	char **cells;
 	size_t count, cap;
 };

@@ -46,7 +46,7 @@ static void print_json(const struct cmd *c, const struct snapshot *s)
 
 static void print(const struct cmd *c, const struct snapshot *s)
 {
-	struct out_table t = {.columns = 6};
+	struct out_table t = {.columns = 6, .data_from = 5};
 	char age[16];
 
 	for (size_t i = 0; i < s->proposal_count; i++) {

@@ -146,7 +146,7 @@ static void print_counts(const struct snapshot *s)
 
 static void print_hosts(const struct snapshot *s)
 {
-	struct out_table t = {.columns = 5};
+	struct out_table t = {.columns = 5, .data_from = 4};
 	char age[16];
 
 	for (size_t i = 0; i < s->outage_count; i++) {

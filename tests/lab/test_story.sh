@@ -18,8 +18,8 @@ break_it sudoers
 sweep
 holds "$(finding web1 sudoers)" '^drift' "web1 after a line was added"
 diff=$(deck max diff web1 sudoers)
-holds "$diff" '^\+luna ALL=\(root\) NOPASSWD: /bin/bash' "the diff"
-same "$(grep -c '^[-+][^-+ ]' <<<"$diff")" 1 "changed lines in the diff ($diff)"
+holds "$diff" '^\+ \| luna ALL=\(root\) NOPASSWD: /bin/bash' "the diff"
+same "$(grep -c '^[-+] |' <<<"$diff")" 1 "changed lines in the diff ($diff)"
 
 say "the cockpit, by max"
 screen_open max max

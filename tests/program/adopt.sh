@@ -42,8 +42,8 @@ lacks "$text" defaced
 adopt --path "$box/gone"
 "$opsdeck" sweep >/dev/null
 text=$("$opsdeck" diff b files)
-has "$text" +evil
-has "$text" +defaced
+has "$text" "+ | evil"
+has "$text" "+ | defaced"
 lacks "$text" wanted
 lacks "$text" soon
 refused 4 "covers /nowhere" "$opsdeck" adopt --path /nowhere

@@ -105,6 +105,15 @@ has "$said" "cannot propose"
 says "drift a files" findings '{}'
 says drift briefing '{}'
 refused 1 OBEY tool propose "{$put_back}"
+
+step="the command line marks them too"
+for command in status findings "diff a files" "check run files a --explain" briefing; do
+	# shellcheck disable=SC2086 # words
+	said=$("$opsdeck" $command)
+	has "$said" "| /"
+	lacks "$said" "<system"
+	lacks "$(printf '%s\n' "$said" | sed 's/^\([^|>]*\)|.*/\1/')" OBEY
+done
 rm "$tmp/box/$name"
 
 step="try stores nothing"

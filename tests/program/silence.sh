@@ -89,7 +89,7 @@ refused 4 "no such failing item" "$opsdeck" waive a files --item /etc/other why
 [ "$(git show --name-only --format= HEAD)" = waivers.yml ] || fail "the commit changes other files"
 has "$(git log -1)" "Approved-by: $(id -un)"
 has "$(cat waivers.yml)" "$box/motd"
-has "$("$opsdeck" diff a files)" +evil
+has "$("$opsdeck" diff a files)" "+ | evil"
 "$opsdeck" check-config >/dev/null
 
 step="a waived finding is counted as waived"

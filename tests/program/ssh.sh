@@ -63,7 +63,7 @@ shown=$("$opsdeck" adopt | field shown)
 "$opsdeck" adopt --shown "$shown" --rationale "as it was made" >/dev/null
 echo bye >"$tmp/box/motd"
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" diff web1 files)" "+bye"
+has "$("$opsdeck" diff web1 files)" "+ | bye"
 
 "$opsdeck" propose - >/dev/null <<END
 title: put motd back

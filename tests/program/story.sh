@@ -48,8 +48,8 @@ step="drift is found"
 echo changed by hand >sandbox/motd
 "$opsdeck" sweep >/dev/null
 diff=$("$opsdeck" diff "$host" files)
-has "$diff" "+changed by hand"
-has "$diff" "-Welcome to $host."
+has "$diff" "+ | changed by hand"
+has "$diff" "- | Welcome to $host."
 has "$("$opsdeck" log)" "drift"
 
 step="a change is proposed"
