@@ -27,7 +27,10 @@ enum context {
 	IN_COMMIT = 1 << 13, /* a commit, or a row about one */
 	IN_PATCH = 1 << 14,  /* a diff whose form can be chosen */
 	IN_RUNBOOK = 1 << 15,
-	IN_ANY = 1 << 16, /* everywhere but in dialogs */
+	IN_SILENCE = 1 << 16, /* a row of the list of silences */
+	IN_FORM = 1 << 17,    /* a dialog with several fields */
+	IN_OUTAGE = 1 << 18,  /* the row of an outage */
+	IN_ANY = 1 << 19,     /* everywhere but in dialogs */
 };
 
 /* id, script name, default keys, contexts, required role, word in the footer (or NULL), help */
@@ -68,6 +71,14 @@ enum context {
 		"go to the next step or link of a runbook")                                        \
 	X(PREVIOUS_STEP, "previous-step", "shift-tab", IN_RUNBOOK, VIEWER, NULL,                   \
 		"go to the previous step or link")                                                 \
+	X(ACK, "acknowledge", "m", IN_OUTAGE | IN_FINDING | IN_DIFF, OPERATOR, "ack",              \
+		"acknowledge: no reminders unless it gets worse")                                  \
+	X(WAIVE, "waive", "X", IN_FINDING | IN_DIFF, OPERATOR, NULL,                               \
+		"waive: commit an exception that has an end")                                      \
+	X(MAINTENANCE, "maintenance", "M", IN_OUTAGE | IN_FINDING, OPERATOR, NULL,                 \
+		"start maintenance of this host")                                                  \
+	X(UNSILENCE, "unsilence", "ctrl-x", IN_SILENCE, OPERATOR, "end",                           \
+		"end this acknowledgement, waiver or maintenance")                                 \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEWER, "raw",                                    \
 		"show the output of the commands on the host")                                     \
 	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEWER, "history",                        \
@@ -79,7 +90,7 @@ enum context {
 	X(ACCEPT, "accept", "ctrl-y", IN_INCOMING, OPERATOR, "accept",                             \
 		"accept the commits shown here")                                                   \
 	X(CONFIRM, "confirm", "ctrl-y", IN_DIALOG, OPERATOR, "confirm", "confirm the dialog")      \
-	X(NEXT_FIELD, "next-field", "tab", IN_APPROVE, VIEWER, "next field",                       \
+	X(NEXT_FIELD, "next-field", "tab", IN_APPROVE | IN_FORM, VIEWER, "next field",             \
 		"go to the next field")                                                            \
 	X(TAKE_REASON, "take-reason", "ctrl-t", IN_APPROVE, OPERATOR, "proposer's reason",         \
 		"take the proposer's reason; the commit says whose words it has")                  \

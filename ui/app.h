@@ -237,6 +237,10 @@ const struct subject *app_document(struct app *a);
 /* Edit that document, or the reference of the selected finding, and propose the result. */
 void app_edit(struct app *a);
 
+/* app_silence.c */
+/* Open the dialog that starts or ends a silence; false for other actions. */
+bool app_silence(struct app *a, enum action_id action, const struct subject *s);
+
 /* app_lend.c */
 /* Why this cockpit may not start programs for its user; NULL if it may. */
 const char *app_may_not_run(struct app *a);

@@ -25,6 +25,10 @@ unsigned app_contexts(struct app *a)
 		return contexts;
 	if (str_eq(s->kind, rows_enrol.name))
 		return contexts | IN_ENROL;
+	if (str_eq(s->kind, "silence"))
+		return contexts | IN_SILENCE;
+	if (str_eq(s->kind, rows_fleet.name))
+		contexts |= IN_OUTAGE;
 	if (s->host || str_eq(s->kind, "condition"))
 		contexts |= IN_FINDING;
 	if (s->proposal)
@@ -72,6 +76,7 @@ bool app_offers(struct app *a, enum action_id action)
 	const struct subject *s = app_subject(a);
 	const struct snap_proposal *p =
 		s->proposal ? snapshot_proposal(a->snap, s->proposal) : NULL;
+	const struct finding *f = app_finding(a, s);
 
 	if (top->class->offers && !top->class->offers(top->state, action))
 		return false;
@@ -81,15 +86,17 @@ bool app_offers(struct app *a, enum action_id action)
 	case DO_ENROL:
 		return rows_enrol_hosts(NULL, a->snap, s) > 0;
 	case DO_LOOK:
-		return has_look(a->snap, app_finding(a, s));
+		return has_look(a->snap, f);
 	case DO_SHELL:
 		return s->host && !s->alike;
 	case DO_EDIT:
-		return app_document(a) || (!top->class->list && has_drift(app_finding(a, s)));
+		return app_document(a) || (!top->class->list && has_drift(f));
+	case DO_ACK:
+		return app_has_marks(a) || !f || finding_state_stands(f->state);
 	case DO_NEWS:
 		return a->visit.news.n;
 	case DO_PUT_BACK:
-		return app_has_marks(a) || has_drift(app_finding(a, s));
+		return app_has_marks(a) || has_drift(f);
 	case DO_UNDO:
 		return p ? p->state == PROPOSAL_COMMITTED : str_eq(s->kind, "commit");
 	case DO_BACK:
@@ -145,6 +152,10 @@ static void open_subject(struct app *a, const struct subject *s)
 		app_open_proposal(a, s);
 	else if (str_eq(s->kind, "commit"))
 		app_open(a, &page_commit, s);
+	else if (str_eq(s->kind, "silence"))
+		app_open(a, &page_list,
+			&(struct subject){
+				.kind = rows_findings.name, .host = s->host, .check = s->check});
 	else if (str_eq(s->kind, "check"))
 		app_open(a, &page_list,
 			&(struct subject){.kind = rows_findings.name, .check = s->name});
@@ -499,6 +510,8 @@ void app_act(struct app *a, enum action_id action)
 		open_subject(a, &s);
 		return;
 	}
+	if (app_silence(a, action, &s))
+		return;
 	if (!s.check && app_finding(a, &s))
 		s.check = app_finding(a, &s)->check;
 	act_on_subject(a, action, &s);

@@ -25,8 +25,8 @@ static int draw_counts(struct app *a, int y, int least)
 
 	memcpy(counts, a->snap->states, sizeof counts);
 	if (snapshot_silent_since(a->snap, app_now(a))) {
-		counts[FINDING_UNKNOWN] += counts[FINDING_OK];
-		counts[FINDING_OK] = 0;
+		counts[FINDING_UNKNOWN] += counts[FINDING_OK] + counts[FINDING_WAIVED];
+		counts[FINDING_OK] = counts[FINDING_WAIVED] = 0;
 	}
 	snprintf(text, sizeof text, "%zu host%s", n, n == 1 ? "" : "s");
 	w = canvas_cells(c, text) + 3 - gap;
@@ -117,6 +117,10 @@ static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, in
 	const struct snapshot *s = a->snap;
 	char age[16], piece[48];
 
+	if (s->silences[SILENCE_ACK]) {
+		snprintf(piece, sizeof piece, " · %zu ack", s->silences[SILENCE_ACK]);
+		add_fitting(a, out, room, piece);
+	}
 	if (s->oldest_ms && !s->hosts_pending) {
 		draw_age_text(d, age, sizeof age, s->oldest_ms);
 		snprintf(piece, sizeof piece, " · oldest %s", strcmp(age, "now") == 0 ? "0s" : age);
@@ -238,6 +242,8 @@ static void draw_header(struct app *a, struct draw *d)
 	if (a->snap->channel_error)
 		x = draw_badge(a, x, limit, AS_ALARM, "CHANNEL FAILED");
 	shorten_crumbs(c, &left, limit - x);
+	if (a->snap->silences[SILENCE_MAINTENANCE])
+		x = draw_badge(a, x, limit, AS_BADGE, "MAINTENANCE");
 	x = canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left)) + 2;
 	if (news.len)
 		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&news)) + 2;

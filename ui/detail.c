@@ -9,6 +9,7 @@
 #include "base/strs.h"
 #include "model/outage.h"
 #include "model/forecast.h"
+#include "store/read.h"
 
 #define VALUE_COLUMN 11
 #define SPARK 24 /* characters of a metric's graph */
@@ -51,6 +52,22 @@ static void add_state(struct text *t, enum finding_state s, const char *summary)
 		t, state_role(s), " %s %s   ", finding_state_sign(s, false), finding_state_name(s));
 	text_column(t, 3, AS_STRONG, summary ? summary : "");
 	text_break(t);
+}
+
+static void add_silences(struct app *a, struct text *t, const char *host, const char *check)
+{
+	struct silence *list;
+	size_t n;
+
+	if (!a->reader || reader_silences(a->reader, host, check, &list, &n, NULL))
+		return;
+	for (size_t i = 0; i < n; i++) {
+		char *text = rows_silence_text(&list[i]);
+
+		detail_pair(t, i ? "" : "silence", AS_STRONG, text);
+		free(text);
+	}
+	silences_free(list, n);
 }
 
 static void add_items(struct text *t, const struct finding *f)
@@ -175,6 +192,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 	bool stale = f->at_ms && finding_is_stale(f, d->now_ms);
 
 	add_state(t, f->state, f->summary);
+	add_silences(a, t, f->host, f->check);
 	detail_pair(t, "host", AS_TEXT, f->host);
 	detail_pair(t, "check", AS_TEXT, f->check);
 	if (c && c->title)
@@ -204,6 +222,7 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 		h->error    ? h->error
 		: h->looked ? NULL
 			    : "not checked yet");
+	add_silences(a, t, h->name, NULL);
 	if (!str_empty(h->address))
 		detail_pair(t, "address", AS_TEXT, h->address);
 	detail_pair(t, "transport", AS_TEXT, h->transport ? h->transport : "");

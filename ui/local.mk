@@ -11,6 +11,7 @@ libui_a_SOURCES = \
 	ui/app_export.c \
 	ui/app_input.c \
 	ui/app_shell.c \
+	ui/app_silence.c \
 	ui/app_trail.c \
 	ui/app_view.c \
 	ui/canvas.c ui/canvas.h \
@@ -48,6 +49,7 @@ libui_a_SOURCES = \
 	ui/page_reason.c \
 	ui/page_record.c \
 	ui/page_review.c \
+	ui/page_silence.c \
 	ui/picture.c ui/picture.h \
 	ui/page_runbook.c \
 	ui/page_step.c \
@@ -56,6 +58,7 @@ libui_a_SOURCES = \
 	ui/rows.c ui/rows.h \
 	ui/rows_enrol.c \
 	ui/rows_fleet.c \
+	ui/rows_silence.c \
 	ui/rows_sources.c \
 	ui/rows_store.c \
 	ui/runbook_pane.c ui/runbook_pane.h \

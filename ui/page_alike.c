@@ -22,8 +22,8 @@ struct alike {
 
 static bool has_it(const struct alike *p, const struct finding *f)
 {
-	return f->fingerprint && f->condition == p->drift.condition && f->state != FINDING_OK &&
-	       str_eq(f->fingerprint, p->drift.fingerprint);
+	return f->fingerprint && f->condition == p->drift.condition &&
+	       finding_state_stands(f->state) && str_eq(f->fingerprint, p->drift.fingerprint);
 }
 
 static struct row *add_row(struct alike *p, const char *key, const struct finding *f)

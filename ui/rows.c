@@ -42,7 +42,7 @@ static bool is_stale(const struct finding *f, int64_t now_ms)
 static enum finding_state current_state(
 	const struct finding *f, enum finding_state state, int64_t now_ms)
 {
-	return state == FINDING_OK && is_stale(f, now_ms) ? FINDING_UNKNOWN : state;
+	return !finding_state_stands(state) && is_stale(f, now_ms) ? FINDING_UNKNOWN : state;
 }
 
 static const char *summary_of(const struct finding *f, int64_t now_ms)
@@ -84,6 +84,7 @@ static void describe_finding(struct row *r, const struct rows_input *in)
 	if (item && !str_empty(item->text))
 		summary = item->text;
 	r->status = xasprintf("%s on %s: %s", item ? item->name : f->check, f->host, summary);
+	rows_show_silence(r, f, in);
 }
 
 /* Add a complete row, which the caller may change. */
@@ -249,6 +250,11 @@ static bool is_drift(const struct finding *f)
 	       f->condition == CONDITION_CHECKING;
 }
 
+static bool is_waived_drift(const struct finding *f)
+{
+	return f->state == FINDING_WAIVED && (f->added || f->removed);
+}
+
 /* Order drifts by check and by the lines that differ: 0 means the same drift on two hosts. */
 static int compare_drift(const struct finding *a, const struct finding *b)
 {
@@ -280,13 +286,18 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 {
 	const struct finding *f = group[0];
 	struct row *r = add_finding(l, f);
+	size_t silenced = 0;
 	struct buf hosts = {0};
 
 	free(r->text);
 	r->dim = f->condition == CONDITION_CHECKING;
 	r->text = r->dim ? xasprintf("%s  %s", f->check, summary_of(f, now_ms)) : xstrdup(f->check);
-	if (f->added || f->removed)
-		r->right = xasprintf("+%d −%d", f->added, f->removed);
+	free(r->right);
+	r->right = f->added || f->removed ? xasprintf("+%d −%d", f->added, f->removed) : NULL;
+	while (silenced < n && finding_is_silenced(group[silenced]))
+		silenced++;
+	if (silenced == n)
+		rows_show_silence(r, f, &l->input);
 	if (n == 1)
 		return;
 	free(r->name);
@@ -297,7 +308,8 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 	r->hosts = buf_take(&hosts);
 	free(r->status);
 	r->status = xasprintf("%s on %zu hosts%s: %s", f->check, n,
-		r->dim ? "" : ", the same drift on each", summary_of(f, now_ms));
+		f->condition == CONDITION_CHECKING ? "" : ", the same drift on each",
+		summary_of(f, now_ms));
 	for (size_t i = 1; i < n; i++) {
 		if (group[i]->since_ms < r->age_ms)
 			r->age_ms = group[i]->since_ms;
@@ -365,12 +377,18 @@ static void drift_rows(
 	free(drifts);
 	for (size_t i = 0; i < CONDITION_ROWS; i++)
 		add_condition(l, s, i);
+	for (size_t i = 0; s->silences[SILENCE_WAIVER] && i < s->finding_count; i++)
+		if (is_waived_drift(&s->findings[i]))
+			refer_to(l, &s->findings[i], NULL, strlen(s->findings[i].host),
+				describe_finding);
+	if (s->silences[SILENCE_WAIVER] && !l->partial)
+		l->empty = "no drift that is not waived";
 }
 
 static void drift_summary(
 	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
-	size_t hosts = 0;
+	size_t hosts = 0, waived = 0;
 	const char *last = "";
 	bool incomplete = false;
 
@@ -379,6 +397,7 @@ static void drift_summary(
 		const struct finding *f = &in->snap->findings[i];
 
 		incomplete |= f->state == FINDING_UNKNOWN && rows_condition(f->condition);
+		waived += is_waived_drift(f);
 		if (!is_drift(f))
 			continue;
 		hosts += !str_eq(f->host, last);
@@ -386,6 +405,8 @@ static void drift_summary(
 	}
 	if (hosts)
 		snprintf(out, size, "%zu host%s", hosts, hosts == 1 ? "" : "s");
+	else if (waived && !incomplete)
+		snprintf(out, size, "%zu waived", waived);
 	else
 		snprintf(out, size, "%s", incomplete ? "incomplete" : "none");
 }
@@ -439,11 +460,13 @@ static void item_summary(
 		if (!f->item_count)
 			counts[current_state(f, f->state, in->now_ms)]++;
 	}
-	wrong = all - counts[FINDING_OK] - counts[FINDING_UNKNOWN];
+	wrong = all - counts[FINDING_OK] - counts[FINDING_WAIVED] - counts[FINDING_UNKNOWN];
 	if (wrong)
 		snprintf(out, size, "%zu %s", wrong, source->wrong);
 	else if (counts[FINDING_UNKNOWN])
 		snprintf(out, size, "%zu unknown", counts[FINDING_UNKNOWN]);
+	else if (counts[FINDING_WAIVED])
+		snprintf(out, size, "%zu waived", counts[FINDING_WAIVED]);
 	else
 		snprintf(out, size, "%s", all ? source->good : "none");
 }

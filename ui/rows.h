@@ -50,4 +50,10 @@ const char *rows_condition(enum finding_condition c);
 /* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
 
+extern const struct rows_source rows_silences;
+/* Dim the complete row of a finding that is silenced, and say who did that and why. */
+void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in);
+/* "acknowledged by max until 2027-03-18 08:00: REASON", in local time. Heap. */
+char *rows_silence_text(const struct silence *s);
+
 #endif

@@ -145,6 +145,21 @@ static void describe_problems(struct row *r, const struct finding **bad, size_t 
 
 /* ---- the list ---- */
 
+/* A host looks silenced only if all its problems are, or, without any, all its checks. */
+static void show_silence(struct row *r, const struct snap_host *h, const struct rows_input *in)
+{
+	const struct finding *reason = snapshot_reason(in->snap, h);
+
+	for (size_t i = 0; h->state != FINDING_UNREACHABLE && i < h->finding_count; i++) {
+		const struct finding *f = &in->snap->findings[h->first_finding + i];
+
+		if ((f->state != FINDING_OK || h->state == FINDING_OK) && !finding_is_silenced(f))
+			return;
+	}
+	if (reason)
+		rows_show_silence(r, reason, in);
+}
+
 static void describe_host(struct row *r, const struct rows_input *in)
 {
 	const struct snap_host *h = r->ref.host;
@@ -177,6 +192,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	} else {
 		describe_healthy(r, h, in);
 	}
+	show_silence(r, h, in);
 	free(bad);
 }
 
@@ -206,8 +222,9 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 			continue;
 		r = list_add_ref(
 			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
-		r->state = h->looked && !(silent && h->state == FINDING_OK) ? h->state
-									    : FINDING_UNKNOWN;
+		r->state = h->looked && !(silent && !finding_state_stands(h->state))
+				   ? h->state
+				   : FINDING_UNKNOWN;
 		r->age_ms = !h->looked ? 0 : h->state == FINDING_OK ? h->at_ms : h->reason_ms;
 	}
 	list_sort_worst(l);

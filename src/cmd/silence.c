@@ -10,7 +10,6 @@
 #include "model/outage.h"
 #include "model/request.h"
 #include "store/read.h"
-#include "store/silence.h"
 
 /* Add the options and the reason, which is the last word, and send the request. Takes args. */
 static int send_request(

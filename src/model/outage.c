@@ -88,8 +88,12 @@ static void add_host(struct snapshot *s, struct node *cause, struct snap_host *h
 			.condition = CONDITION_DOWN,
 			.fingerprint = xstrdup(like->fingerprint),
 			.at_ms = like->at_ms,
-			.every_ms = like->every_ms};
+			.every_ms = like->every_ms,
+			.acknowledged = like->acknowledged,
+			.in_maintenance = like->in_maintenance};
 	}
+	o->acknowledged &= like->acknowledged;
+	o->in_maintenance &= like->in_maintenance;
 	if (like->since_ms > o->since_ms)
 		o->since_ms = like->since_ms;
 	*ARR_ADD(o->items, o->item_count, o->item_cap) =

@@ -14,7 +14,6 @@
 #include "model/outage.h"
 #include "store/digest.h"
 #include "store/read.h"
-#include "store/silence.h"
 
 #define DAY_MS ((int64_t)86400000)
 #define AHEAD_MS (14 * DAY_MS)

@@ -63,6 +63,13 @@ int reader_applied(struct reader *r, int64_t since_ms, struct applied_change **o
 int reader_step_runs(struct reader *r, const char *id, struct step_run **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 
+/* The silences in force that cover a finding, with `check` NULL a host, with both NULL anything.
+ * The one that ends first comes first. Free with silences_free. */
+int reader_silences(struct reader *r, const char *host, const char *check, struct silence **out,
+	size_t *n, struct err *e) WARN_UNUSED;
+/* ERR_MISSING if it is not in force. */
+int reader_silence(struct reader *r, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
+
 /* A document that store_put_doc wrote; ERR_MISSING if there is none. */
 int reader_doc(struct reader *r, const char *kind, const char *name, char **out,
 	struct err *e) WARN_UNUSED;

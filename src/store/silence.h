@@ -1,6 +1,6 @@
 /*
- * Acknowledgements, waivers and maintenance in the store (model/silence.h). Their effect is part of
- * every finding that is read, so most readers need nothing from here.
+ * Start and end acknowledgements, waivers and maintenance (model/silence.h). Their effect is part
+ * of every finding that is read; read.h lists them.
  */
 #ifndef OPSDECK_STORE_SILENCE_H
 #define OPSDECK_STORE_SILENCE_H
@@ -11,7 +11,6 @@
 #include "base/err.h"
 #include "model/silence.h"
 
-struct reader;
 struct store;
 
 /*
@@ -30,12 +29,5 @@ int store_put_planned(struct store *s, struct silence *list, size_t n, struct er
 /* One line about the last acknowledgement or waiver of a finding that ended, with its reason. Heap;
  * NULL if there was none. */
 char *store_silence_ended(struct store *s, const char *host, const char *check);
-
-/* The silences in force that cover a finding, with `check` NULL a host, with both NULL anything.
- * The one that ends first comes first. Free with silences_free. */
-int reader_silences(struct reader *r, const char *host, const char *check, struct silence **out,
-	size_t *n, struct err *e) WARN_UNUSED;
-/* ERR_MISSING if it is not in force. */
-int reader_silence(struct reader *r, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 
 #endif

@@ -1,0 +1,36 @@
+#!/bin/sh
+# silence.script, against a real server: web1 and web2 have a full disk, db1 and db2 are behind a dead switch.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+export LC_ALL=C.UTF-8
+clean_up() { "$opsdeck" --repo "$tmp/ops" --state "$tmp/state" stop >/dev/null 2>&1 || true; }
+
+mkdir "$tmp/data/checks" "$tmp/web" "$tmp/db"
+cp -R "$src/checks/disk" "$src/checks/reachable" "$tmp/data/checks"
+cp -R "$src/themes" "$tmp/data"
+echo "/dev/sda1 ext4 1000 990 10 99% /srv" >"$tmp/web/disk.df.out"
+echo "/dev/sda1 ext4 1000 10 990 1% /srv" >"$tmp/web/disk.inodes.out"
+echo "timed out" >"$tmp/db/unreachable"
+"$opsdeck" init "$tmp/ops" >/dev/null
+cd "$tmp/ops"
+{
+	printf 'estate: test\nhosts:\n'
+	for n in 1 2; do
+		echo "  web$n: {transport: replay, replay: $tmp/web, tags: [linux]}"
+		echo "  db$n: {transport: replay, replay: $tmp/db, behind: switch}"
+	done
+} >fleet.yml
+echo "rules: []" >policy.yml
+git commit -qam "fleet: recordings"
+"$opsdeck" --state "$tmp/state" sweep >/dev/null
+
+step="the keys m, X and M"
+"$opsdeck" --state "$tmp/state" --script "$src/tests/screens/silence.script" --size 80x24 || fail "the script failed"
+is "$(git log -2 --format=%s | paste -sd/)" "end the waiver for web1, web2: disk/waive web1, web2: disk"
+
+step="a finding that has changed is not acknowledged unseen"
+refused 5 "has changed" "$opsdeck" --state "$tmp/state" ack web1 "disk warn-0" "it was only a warning"
+
+step="an outage from the command line"
+has "$("$opsdeck" --state "$tmp/state" ack switch reachable "no power" --json)" '"count": 2'
