@@ -219,6 +219,10 @@ static const struct {
 	{"trust", "o", true},
 	{"incoming", "vao", false},
 	{"accept", "o", true},
+	{"look", "ao", true},
+	{"patch", "vo", false},
+	{"notify-explain", "vao", false},
+	{"notify-test", "o", true},
 	{"info", "vao", false},
 	{"stop", "o", true},
 };
