@@ -122,7 +122,7 @@ static int run_check_run(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_check_run = {
 	.name = "check run",
-	.args = "NAME HOST",
+	.args = "CHECK HOST",
 	.help = "run one check and show all of its output",
 	.group = GROUP_LOOK,
 	.options = OPT(JSON) | OPT(WORKTREE) | OPT(EXPLAIN) | OPT(RECORD),

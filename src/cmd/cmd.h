@@ -35,8 +35,8 @@ struct snapshot;
 	X(SCRIPT, "script", "FILE", "drive the cockpit with a file of actions (for tests)")        \
 	X(SIZE, "size", "COLSxROWS", "screen size for --script")                                   \
 	X(NOW, "now", "TIME", "fixed time for --script, in RFC 3339 format")                       \
-	X(HOST, "host", "NAME", "only this host")                                                  \
-	X(CHECK, "check", "NAME", "only this check")                                               \
+	X(HOST, "host", "HOST", "only this host")                                                  \
+	X(CHECK, "check", "CHECK", "only this check")                                              \
 	X(PATH, "path", "FILE", "only this file of a watched folder")                              \
 	X(ITEM, "item", "NAME", "only this item of the finding")                                   \
 	X(TAG, "tag", "NAME", "for all hosts with this tag")                                       \
@@ -148,6 +148,10 @@ int cmd_main(int argc, char **argv, cockpit_fn *cockpit);
 
 /* Split argv into row, options and args. */
 int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
+/* The same, but with any number of arguments. */
+int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
+/* All options that a command takes; NULL is the cockpit. */
+uint64_t cmd_options(const struct cmd_row *row);
 void cmd_finish(struct cmd *c);
 
 /* How to start a server for c->place. The result borrows from c. */
@@ -177,6 +181,7 @@ extern const struct cmd_row cmd_demo, cmd_export_prometheus, cmd_look;
 extern const struct cmd_row cmd_ack, cmd_waive, cmd_maintenance, cmd_silences, cmd_unsilence,
 	cmd_briefing;
 
+extern const struct cmd_row cmd_complete;
 extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_findings, cmd_diff,
 	cmd_metrics, cmd_check_run, cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table,
 	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,

@@ -17,6 +17,7 @@ libcore_a_SOURCES += \
 	src/cmd/check_lint.c src/cmd/check_new.c src/cmd/check_table.c \
 	src/cmd/cmd.c src/cmd/cmd.h \
 	src/cmd/demo.c \
+	src/cmd/complete.c \
 	src/cmd/diff.c \
 	src/cmd/enrol.c src/cmd/enrol_int.h \
 	src/cmd/enrol_commit.c src/cmd/enrol_hosts.c src/cmd/enrol_install.c \

@@ -40,7 +40,7 @@ static int find_option(const char *text, size_t n, uint64_t mask)
 	return OPTION_COUNT;
 }
 
-static uint64_t taken_by(const struct cmd_row *row)
+uint64_t cmd_options(const struct cmd_row *row)
 {
 	return OPTIONS_COMMON | (row ? row->options : OPTIONS_COCKPIT);
 }
@@ -56,7 +56,7 @@ static int take_option(struct cmd *c, int argc, char **argv, int *at, struct err
 {
 	const char *text = argv[*at] + 2, *equals = strchr(text, '=');
 	size_t n = equals ? (size_t)(equals - text) : strlen(text);
-	int o = find_option(text, n, taken_by(c->row));
+	int o = find_option(text, n, cmd_options(c->row));
 	bool wants_value;
 
 	if (o == OPTION_COUNT)
@@ -105,7 +105,7 @@ static int first_word(int argc, char **argv)
 	return i;
 }
 
-int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e)
+int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
 {
 	int word = first_word(argc, argv), words = 0;
 	bool plain = false; /* after "--" */
@@ -135,6 +135,13 @@ int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e)
 			out->args[out->arg_count++] = argv[i++];
 		}
 	}
+	return 0;
+}
+
+int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e)
+{
+	if (cmd_parse_unfinished(out, argc, argv, e))
+		return -1;
 	if (count_args(out, e)) {
 		cmd_finish(out);
 		return -1;

@@ -63,6 +63,7 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_stop,
 
 	&cmd_worker,
+	&cmd_complete,
 };
 
 const int cmd_count = sizeof cmd_table / sizeof *cmd_table;

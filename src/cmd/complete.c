@@ -1,0 +1,147 @@
+/*
+ * Completion for all shells (data/completion/), from the command table and the store. The arguments
+ * are the words of a command line up to the cursor. Prints one candidate a line, with a description
+ * after a tab, and exits with 1 if there is none. It never starts a server.
+ */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/strs.h"
+#include "cmd/cmd.h"
+#include "model/snapshot.h"
+#include "store/read.h"
+
+struct completion {
+	const char *typed; /* the word at the cursor */
+	struct cmd line;   /* the words before it */
+	size_t count;
+};
+
+static void offer(struct completion *c, const char *word, const char *help)
+{
+	if (!str_starts(word, c->typed))
+		return;
+	printf("%s%s%s\n", word, help ? "\t" : "", help ? help : "");
+	c->count++;
+}
+
+/* Offer the first words of commands, or the second words of those that begin with `first`. */
+static void offer_commands(struct completion *c, const char *first)
+{
+	struct strs seen = {0};
+
+	for (int i = 0; i < cmd_count; i++) {
+		const struct cmd_row *row = cmd_table[i];
+		struct strs words = {0};
+
+		if (row->group == GROUP_HIDDEN)
+			continue;
+		strs_split(&words, row->name, ' ');
+		if (!first && !strs_has(&seen, words.v[0]))
+			offer(c, words.v[0], words.n == 1 ? row->help : NULL);
+		else if (words.n == 2 && str_eq(words.v[0], first))
+			offer(c, words.v[1], row->help);
+		strs_add(&seen, words.v[0]);
+		strs_finish(&words);
+	}
+	strs_finish(&seen);
+}
+
+static void offer_options(struct completion *c)
+{
+	for (int i = 0; i < OPTION_COUNT; i++) {
+		char *word = xasprintf("--%s", option_table[i].name);
+
+		if (cmd_options(c->line.row) >> i & 1 && !c->line.option[i])
+			offer(c, word, option_table[i].help);
+		free(word);
+	}
+}
+
+/* `kind` is what the usage calls the value. Only validated names are offered, since shells insert
+ * them unquoted. */
+static void offer_values(struct completion *c, const char *kind)
+{
+	struct snapshot *s = NULL;
+	struct reader *r;
+	struct err e;
+
+	for (enum finding_state i = 0; str_eq(kind, "STATE") && i < FINDING_STATE_COUNT; i++)
+		offer(c, finding_state_name(i), NULL);
+	if (cmd_place(&c->line, &e) || reader_open(&r, c->line.place.state, &e))
+		return;
+	if (!reader_update(r, &s, 1, &e)) {
+		for (size_t i = 0; strstr(kind, "HOST") && i < s->host_count; i++)
+			offer(c, s->hosts[i].name, NULL);
+		for (size_t i = 0; strstr(kind, "CHECK") && i < s->check_count; i++)
+			offer(c, s->checks[i].name, NULL);
+		for (size_t i = 0; str_eq(kind, "ID") && i < s->proposal_count; i++)
+			offer(c, s->proposals[i].id, proposal_state_name(s->proposals[i].state));
+	}
+	snapshot_free(s);
+	reader_close(r);
+}
+
+static void offer_argument(struct completion *c)
+{
+	struct strs usage = {0};
+
+	strs_split(&usage, c->line.row->args, ' ');
+	for (size_t i = 0; i < usage.n; i++)
+		if (i == (size_t)c->line.arg_count || strstr(usage.v[i], "...")) {
+			offer_values(c, usage.v[i]);
+			break;
+		}
+	strs_finish(&usage);
+}
+
+static bool parses(struct completion *c, const struct cmd *given, int n)
+{
+	char **argv = xcalloc((size_t)n + 2, sizeof *argv);
+	struct err e;
+	int rc;
+
+	memcpy(argv + 1, given->args, (size_t)n * sizeof *argv);
+	rc = cmd_parse_unfinished(&c->line, n + 1, argv, &e);
+	free(argv);
+	return !rc;
+}
+
+static int run_complete(struct cmd *given, struct err *e)
+{
+	const int before = given->arg_count - 1;
+	struct completion c = {.typed = given->args[before]};
+
+	(void)e;
+	if (!parses(&c, given, before)) {
+		/* An option lacks its value, or a command its second word. */
+		if (parses(&c, given, before + 1))
+			for (int i = 0; i < OPTION_COUNT; i++)
+				if (c.line.option[i] == c.typed)
+					offer_values(&c, option_table[i].arg);
+	} else if (*c.typed == '-') {
+		offer_options(&c);
+	} else if (c.line.row) {
+		offer_argument(&c);
+	} else {
+		offer_commands(&c, NULL);
+	}
+	if (before && !c.line.arg_count)
+		offer_commands(&c, given->args[before - 1]);
+	cmd_finish(&c.line);
+	return !c.count;
+}
+
+const struct cmd_row cmd_complete = {
+	.name = "complete",
+	.args = "WORD...",
+	.help = "complete a command line for a shell",
+	.group = GROUP_HIDDEN,
+	.min_args = 1,
+	.max_args = ANY_ARGS,
+	.run = run_complete,
+};

@@ -1,0 +1,36 @@
+#!/bin/sh
+# What the shells are offered. tests/long/package.sh presses Tab in each of them.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+offers() { "$opsdeck" complete -- "$@" | cut -f 1 | paste -sd ' '; }
+
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir checks
+cp -r "$src/checks/reachable" checks
+printf 'estate: tab\nhosts:\n  web1: {transport: local}\n  db1: {transport: local}\n' >fleet.yml
+git add -A && git commit -qm "an estate"
+
+step="commands and options"
+is "$(offers swe)" sweep
+is "$(offers --read-only che)" "check check-config"
+is "$(offers check l)" lint
+is "$(offers work)" ""
+is "$(offers sweep --fa)" --fail-on
+is "$(offers status --fa)" ""
+is "$(offers sweep --fail-on cr)" crit
+is "$("$opsdeck" complete -- nonsense '' || echo $?)" 1
+
+step="no server is started"
+is "$(offers sweep '')" ""
+[ ! -e "$tmp/.local/state/opsdeck" ] || fail "a store was made"
+
+step="names from the store"
+"$opsdeck" sweep >/dev/null
+cd /
+is "$(offers --repo "$tmp/ops" sweep db1 w)" web1
+is "$(offers diff --repo="$tmp/ops" web1 '')" reachable
+is "$(offers --repo "$tmp/ops" findings --host '')" "web1 db1"
+is "$(offers --repo "$tmp/ops" check run '')" reachable
