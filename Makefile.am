@@ -56,13 +56,23 @@ include $(top_srcdir)/tests/lint/local.mk
 include $(top_srcdir)/tests/fuzz/local.mk
 include $(top_srcdir)/tests/bench/local.mk
 
+tmpfilesdir = $(prefix)/lib/tmpfiles.d
+dist_tmpfiles_DATA = data/opsdeck.conf
+bashcompletiondir = $(datadir)/bash-completion/completions
+dist_bashcompletion_DATA = data/completion/opsdeck
+fishcompletiondir = $(datadir)/fish/vendor_completions.d
+dist_fishcompletion_DATA = data/completion/opsdeck.fish
+zshcompletiondir = $(datadir)/zsh/site-functions
+dist_zshcompletion_DATA = data/completion/_opsdeck
+EXTRA_DIST += debian
+
 examplesdir = $(pkgdatadir)/examples
 dist_examples_SCRIPTS = examples/apprise-channel
 
 # What ships as data. A check, runbook or theme is a matter of its own files alone, so they are found,
 # not listed. Samples are for the tests and not installed.
 DATA_DIRS = checks demo refs runbooks themes
-DATA_FIND = find -H $(DATA_DIRS) -type f ! -name '*~'
+DATA_FIND = find -H $(DATA_DIRS) -type f ! -name '*~' ! -path checks/table.sh
 install-data-local:
 	@cd $(srcdir) && $(DATA_FIND) ! -path '*/samples/*' ! -path '*/expected/*' | \
 	while read -r f; do \
