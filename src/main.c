@@ -10,6 +10,7 @@
 #include "cmd/private.h"
 #include "demo/demo.h"
 #include "demo/demo_clock.h"
+#include "ui/settings.h"
 #include "ui/ui.h"
 
 /* "80x24" */
@@ -97,5 +98,5 @@ static int cockpit(struct cmd *c, struct err *e)
 
 int main(int argc, char **argv)
 {
-	return cmd_main(argc, argv, cockpit);
+	return cmd_main(argc, argv, cockpit, settings_check);
 }

@@ -47,6 +47,7 @@ static int run_check_config(struct cmd *c, struct err *e)
 	if (in)
 		planned_mistakes(&problems, &in->planned, in->fleet, in->catalogue,
 			clock_wall(clock_system()));
+	c->check_settings(&problems);
 	if (cmd_json(c))
 		print_json(&problems, in);
 	else

@@ -19,6 +19,7 @@ struct demo;
 struct doc;
 struct reader;
 struct snapshot;
+struct strs;
 
 /* id, name, name of its value, help text. The value name is NULL for a flag and "[NAME]" for an
  * optional value, which must follow "=". Document each option in opsdeck.1 too. */
@@ -94,6 +95,8 @@ struct cmd;
 struct cmd_row;
 
 typedef int cockpit_fn(struct cmd *c, struct err *e);
+/* Append the mistakes in the settings of the cockpit. */
+typedef void settings_check_fn(struct strs *problems);
 
 /* A parsed command line. */
 struct cmd {
@@ -104,6 +107,7 @@ struct cmd {
 	struct place place;
 	char *self; /* path of the running program */
 	cockpit_fn *cockpit;
+	settings_check_fn *check_settings;
 	const struct demo *demo; /* if set, the cockpit shows it instead of `place` */
 };
 
@@ -144,7 +148,7 @@ extern const int cmd_count;
 
 /* Run the command line. The caller passes the cockpit, so that src/cmd does not depend on the UI.
  */
-int cmd_main(int argc, char **argv, cockpit_fn *cockpit);
+int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *check_settings);
 
 /* Split argv into row, options and args. */
 int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;

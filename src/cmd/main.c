@@ -108,7 +108,7 @@ static int run(struct cmd *c, cockpit_fn *cockpit, struct err *e)
 	return c->row ? c->row->run(c, e) : cockpit(c, e);
 }
 
-int cmd_main(int argc, char **argv, cockpit_fn *cockpit)
+int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *check_settings)
 {
 	struct cmd c;
 	struct err e = {0};
@@ -119,6 +119,7 @@ int cmd_main(int argc, char **argv, cockpit_fn *cockpit)
 		out_error("%s", e.msg);
 		return err_exit_status(e.code);
 	}
+	c.check_settings = check_settings;
 	rc = run(&c, cockpit, &e);
 	cmd_finish(&c);
 	if (rc < 0) {

@@ -140,6 +140,11 @@ refused 2 "git revert" propose "{undo: '$(git rev-list --max-parents=0 HEAD)'}"
 refused 2 "not among" propose '{undo: ""}'
 refused 2 "must be a proposal" propose '{undo: [P-1]}'
 
+step="check-config reads the settings of the cockpit"
+mkdir -p "$tmp/config/opsdeck"
+echo 'zom: z' >"$tmp/config/opsdeck/keys.yml"
+refused 2 "keys.yml:1:" env XDG_CONFIG_HOME="$tmp/config" "$opsdeck" check-config
+
 step="old news counts no host as ok"
 echo newer >"$conf"
 chmod 0600 "$conf"
