@@ -16,13 +16,13 @@ roles:
   ok: {fg16: green}
   drift: {fg16: magenta}
   warn: {fg16: yellow}
-  crit: {fg16: red, attrs: [bold]}
+  crit: {fg16: bright-red, attrs: [bold]}
   unknown: {fg16: cyan}
-  unreachable: {fg16: red}
+  unreachable: {fg16: bright-red}
   added: {fg16: green}
   added-word: {fg16: green, attrs: [reverse]}
-  removed: {fg16: red}
-  removed-word: {fg16: red, attrs: [reverse]}
+  removed: {fg16: bright-red}
+  removed-word: {fg16: bright-red, attrs: [reverse]}
   head: {fg16: cyan, attrs: [bold]}
   line-number: {attrs: [dim]}
   space: {attrs: [dim]}
@@ -31,5 +31,5 @@ roles:
   link: {fg16: cyan, attrs: [underline]}
   field: {attrs: [underline]}
   badge: {fg16: yellow, attrs: [reverse]}
-  alarm: {fg16: red, attrs: [reverse, bold]}
+  alarm: {fg16: bright-red, attrs: [reverse, bold]}
   selected: {attrs: [reverse]}

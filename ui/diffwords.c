@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/strs.h"
 
 #define WORDS_MAX 64 /* between the first and the last difference; the rest counts as one */
 
@@ -16,9 +17,15 @@ static bool in_word(char c)
 	return (unsigned char)c >= 0x80 || c == '_' || isalnum((unsigned char)c);
 }
 
+/* A review has these signs in place of white space. */
+static bool is_space_sign(const char *s)
+{
+	return str_starts(s, "·") || str_starts(s, "→");
+}
+
 static bool splits_word(const char *s, size_t i)
 {
-	return i && in_word(s[i - 1]) && in_word(s[i]);
+	return i && !is_space_sign(s + i) && in_word(s[i - 1]) && in_word(s[i]);
 }
 
 /* Count the bytes of whole words that both lines begin and end with. */

@@ -98,7 +98,7 @@ static void add_radius(struct text *t, const struct view *v)
 		if (v->lines[i].kind == VIEW_KEY && str_starts(v->lines[i].text, name))
 			buf_addf(&line, "%s%s", line.len ? " · " : "",
 				v->lines[i].text + strlen(name));
-	text_column(t, 1, AS_WARN, buf_str(&line));
+	text_column(t, 1, AS_TEXT, buf_str(&line));
 	buf_finish(&line);
 }
 
@@ -107,7 +107,7 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 {
 	struct review *r = review_current(a);
 	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
-	int fields = at.h > 30 ? 8 : at.h > 16 ? 4 : 3;
+	int fields = at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
 	char title[96], right[64] = "";
 	struct text radius;
 	struct rect panel, room;
@@ -150,10 +150,7 @@ static void draw_approve(struct app *a, void *state, struct draw *d, struct rect
 	canvas_fit(d->c, panel.x + 1, panel.y, panel.x + panel.w,
 		p->confirming ? AS_DIM : AS_STRONG, title);
 	field_draw(&p->why, d->c,
-		(struct rect){panel.x + 1, panel.y + 1, panel.w - 2,
-			panel.h > 4   ? panel.h - 3
-			: panel.h > 3 ? 2
-				      : 1},
+		(struct rect){panel.x + 1, panel.y + 1, panel.w - 2, panel.h > 4 ? panel.h - 3 : 1},
 		!p->confirming);
 	draw_confirm(a, p, d, panel, panel.y + panel.h - 1);
 }

@@ -186,7 +186,9 @@ static void build_diff(struct finding_page *p, int wrap)
 				: " no difference from the reference");
 		return;
 	}
-	text_add(&p->text, AS_DIM, " − reference   + live\n\n");
+	text_add(&p->text, AS_REMOVED, " − reference  ");
+	text_to(&p->text, p->style.sides ? wrap / 2 + 1 : 0);
+	text_add(&p->text, AS_ADDED, " + live\n\n");
 	difftext_add(&p->text, p->diff, &p->style);
 }
 

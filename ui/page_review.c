@@ -233,6 +233,8 @@ static void build_view(struct text *t, const struct view *v, bool sides)
 		if (end > i) {
 			difftext_view(t, v->lines + i, end - i, sides);
 			i = end;
+			if (i < v->line_count && v->lines[i].kind == VIEW_KEY)
+				text_break(t);
 		} else if (v->lines[i].kind == VIEW_KEY) {
 			add_pair(t, v->lines[i++].text);
 		} else {
@@ -336,7 +338,7 @@ static void draw_review(struct app *a, void *state, struct draw *d, struct rect 
 
 	catch_up(a, r);
 	if (r->beside.source && d->c->w >= WIDE && !r->sides)
-		runbook_pane_draw(&r->beside, a, d, rect_cut_right(&at, at.w * 2 / 5), false);
+		runbook_pane_draw(&r->beside, a, d, rect_cut_right(&at, at.w / 3), false);
 	d->c->cursor_x = -1;
 	review_draw_change(a, r, d, at, true);
 }

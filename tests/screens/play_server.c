@@ -199,6 +199,10 @@ static int answer(
 		return approve(p, args, out, e);
 	else if (str_eq(name, "incoming"))
 		*out = paths(true);
+	else if (str_eq(name, "look"))
+		*out = parsed(
+			"{\"parts\": [{\"command\": \"journalctl -n 200\", \"omitted\": 198, "
+			"\"lines\": [\"jellyfin: starting\", \"jellyfin: out of memory\"]}]}");
 	else if (str_eq(name, "patch"))
 		*out = patch();
 	else if (str_eq(name, "adopt"))

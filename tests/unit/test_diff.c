@@ -260,6 +260,7 @@ static void changed_words_are_marked(void **state)
 	} cases[] = {
 		{"port 22 from lan only", "port 2222 from any only", "     ^^      ^^^     "},
 		{"a = b ", "a = b", "     ^"},
+		{"a = b·", "a = b", "     ^^"},
 		{"a = b", "a = b ", "     "},
 		{"name Jörg", "name Jürg", "     ^^^^^"},
 		{"nothing alike", "other words", NULL},
