@@ -28,6 +28,7 @@ struct play {
 	int fd;
 	int64_t now_ms;
 	bool tampered;
+	bool sweeps; /* begin a sweep when asked, and never end it */
 };
 
 static void must(int rc, const struct err *e)
@@ -203,6 +204,8 @@ static int answer(
 		*out = parsed(
 			"{\"parts\": [{\"command\": \"journalctl -n 200\", \"omitted\": 198, "
 			"\"lines\": [\"jellyfin: starting\", \"jellyfin: out of memory\"]}]}");
+	else if (str_eq(name, "sweep") && p->sweeps)
+		return store_sweep_start(p->store, 31, e);
 	else if (str_eq(name, "patch"))
 		*out = patch();
 	else if (str_eq(name, "adopt"))
@@ -290,6 +293,7 @@ int main(int argc, char **argv)
 	if (argc != 4 || !time_parse("2026-11-22T12:02:00Z", &p.now_ms))
 		return 2;
 	p.tampered = str_eq(argv[3], "tampered");
+	p.sweeps = str_eq(argv[3], "gallery");
 	fd = listen_at(argv[2]);
 	if (fork() > 0)
 		return 0;

@@ -45,6 +45,7 @@ for size in 80x24 120x40 200x60; do
 	run browse $size
 	run approve $size
 	run diffs $size
+	run gallery $size
 	run news $size
 	run alike $size
 done

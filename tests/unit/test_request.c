@@ -32,6 +32,7 @@ static const struct {
 	{"reconcile", false, false, true},
 	{"reject", false, false, true},
 	{"review", false, false, true},
+	{"look", false, true, true},
 	{"keys", false, false, true},
 	{"notify-explain", true, true, true},
 	{"notify-test", false, false, true},

@@ -24,7 +24,7 @@ struct fixture {
 
 static int start(void **state)
 {
-	static const struct ui_spec spec;
+	static const struct ui_spec spec = {.now_ms = 1};
 	struct fixture *f = *state = xcalloc(1, sizeof *f);
 
 	f->home = scratch_new();
@@ -134,11 +134,29 @@ static void a_bad_theme_keeps_the_good_one(void **state)
 	assert_memory_equal(&a->theme, &dark, sizeof dark);
 }
 
+static void only_good_news_fades(void **state)
+{
+	struct app *a = ((struct fixture *)*state)->app;
+
+	app_open(a, &page_home, NULL);
+	app_info(a, "good");
+	app_draw(a);
+	assert_true(canvas_has(&a->shown, "good"));
+	a->frozen_ms += 60000;
+	app_draw(a);
+	assert_false(canvas_has(&a->shown, "good"));
+	app_error(a, "mistake");
+	a->frozen_ms += 60000;
+	app_draw(a);
+	assert_true(canvas_has(&a->shown, "mistake"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(keys_follow_their_file, start, stop),
 		cmocka_unit_test_setup_teardown(a_bad_theme_keeps_the_good_one, start, stop),
+		cmocka_unit_test_setup_teardown(only_good_news_fades, start, stop),
 	};
 	const char *src = getenv("OPSDECK_SRCDIR");
 
