@@ -10,8 +10,9 @@
 /* A row with the lines below it. */
 struct entry {
 	size_t first, count;
-	double number; /* the highest comes first */
-	char *text;    /* heap; or NULL */
+	double number;		 /* the highest comes first */
+	const char *text, *more; /* compared next; may be NULL */
+	char *own;		 /* to free; or NULL */
 };
 
 const char *column_name(enum column c)
@@ -29,18 +30,27 @@ const char *column_name(enum column c)
 	return names[c];
 }
 
-static char *cell_of(const struct list *l, const struct row *r)
+/* A list can have 200,000 findings: take their words from the snapshot instead of making rows. */
+static void set_text(struct entry *e, const struct list *l, const struct row *r)
 {
+	const struct finding *f = row_is_bare(r) ? r->ref.finding : NULL;
 	enum column c = l->order.column;
 	struct row scratch = {0};
-	char *text;
 
-	if (c == COLUMN_NAME && r->ref.host)
-		return xstrdup(r->ref.host->name);
-	r = row_peek(r, &l->input, &scratch);
-	text = xstrdup(c == COLUMN_NAME ? r->name : c == COLUMN_TEXT ? r->text : r->right);
-	row_finish(&scratch);
-	return text;
+	if (f && c == COLUMN_NAME) {
+		e->text = f->host;
+		e->more = f->check;
+	} else if (f && c == COLUMN_TEXT) {
+		e->text = r->ref.item ? r->ref.item->name : f->summary;
+	} else if (r->ref.host && c == COLUMN_NAME) {
+		e->text = r->ref.host->name;
+	} else if (!f || f->state != FINDING_OK) { /* a good finding has no detail */
+		r = row_peek(r, &l->input, &scratch);
+		e->text = e->own = xstrdup(c == COLUMN_NAME   ? r->name
+					   : c == COLUMN_TEXT ? r->text
+							      : r->right);
+		row_finish(&scratch);
+	}
 }
 
 static void set_value(struct entry *e, const struct list *l, const struct row *r)
@@ -51,7 +61,7 @@ static void set_value(struct entry *e, const struct list *l, const struct row *r
 	case COLUMN_NAME:
 	case COLUMN_TEXT:
 	case COLUMN_DETAIL:
-		e->text = cell_of(l, r);
+		set_text(e, l, r);
 		e->number = !str_empty(e->text);
 		break;
 	case COLUMN_AGE:
@@ -79,6 +89,8 @@ static int compare(const void *a, const void *b)
 
 	if (!c && !str_empty(x->text))
 		c = strverscmp(x->text, y->text); /* web2 before web10 */
+	if (!c)
+		c = strcmp(x->more ? x->more : "", y->more ? y->more : "");
 	return c ? c : (x->first > y->first) - (x->first < y->first);
 }
 
@@ -105,7 +117,7 @@ void list_sort(struct list *l)
 
 		memcpy(sorted + to, l->rows + e->first, e->count * sizeof *sorted);
 		to += e->count;
-		free(e->text);
+		free(e->own);
 	}
 	free(entries);
 	free(l->rows);
