@@ -30,7 +30,8 @@ enum context {
 	IN_SILENCE = 1 << 16, /* a row of the list of silences */
 	IN_FORM = 1 << 17,    /* a dialog with several fields */
 	IN_OUTAGE = 1 << 18,  /* the row of an outage */
-	IN_ANY = 1 << 19,     /* everywhere but in dialogs */
+	IN_CLASS = 1 << 19,   /* the page of a class of automatic changes */
+	IN_ANY = 1 << 20,     /* everywhere but in dialogs */
 };
 
 /* id, script name, default keys, contexts, required role, word in the footer (or NULL), help */
@@ -79,6 +80,8 @@ enum context {
 		"start maintenance of this host")                                                  \
 	X(UNSILENCE, "unsilence", "ctrl-x", IN_SILENCE, OPERATOR, "end",                           \
 		"end this acknowledgement, waiver or maintenance")                                 \
+	X(PROMOTE, "promote", "P", IN_CLASS, OPERATOR, "promote",                                  \
+		"propose that this step runs without asking")                                      \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEWER, "raw",                                    \
 		"show the output of the commands on the host")                                     \
 	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEWER, "history",                        \
@@ -135,6 +138,8 @@ enum context {
 	X(ZOOM, "zoom", "z", IN_HOME, VIEWER, "zoom", "enlarge this pane, or show all again")      \
 	X(FREEZE, "freeze", "F", IN_ANY, OPERATOR, NULL,                                           \
 		"stop all applying at once; again: allow it")                                      \
+	X(STOP_AUTO, "stop-auto", "K", IN_ANY, OPERATOR, NULL,                                     \
+		"end all automatic changes at once")                                               \
 	X(INCOMING, "incoming", "i", IN_ANY, VIEWER, NULL,                                         \
 		"show new commits that wait to be accepted")                                       \
 	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEWER, "filter",                              \

@@ -10,6 +10,7 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "ui/app.h"
+#include "ui/auto.h"
 
 /* ---- what works now ---- */
 
@@ -48,7 +49,7 @@ const char *app_forbidden(struct app *a, enum action_id action)
 		return NULL;
 	if (a->spec->read_only)
 		return "this cockpit is read-only";
-	if (a->snap->hosts_pending && action != DO_FREEZE)
+	if (a->snap->hosts_pending && action != DO_FREEZE && action != DO_STOP_AUTO)
 		return "still reading the findings";
 	if (a->joining)
 		return "still connecting to the server";
@@ -163,6 +164,8 @@ static void open_subject(struct app *a, const struct subject *s)
 		app_open(a, &page_list, s);
 	else if (str_eq(s->kind, rows_enrol.name))
 		app_open_host(a, s->host);
+	else if (str_eq(s->kind, rows_auto.name))
+		app_open(a, s->name ? &page_auto : &page_list, s);
 	else if (s->kind)
 		app_open(a, str_eq(s->kind, "runbook") ? &page_runbook : &page_doc, s);
 	else if (s->host && s->check)
@@ -385,6 +388,9 @@ static bool act_anywhere(struct app *a, enum action_id action)
 	switch ((int)action) {
 	case DO_SWEEP:
 		sweep(a, NULL);
+		return true;
+	case DO_STOP_AUTO:
+		app_stop_auto(a);
 		return true;
 	case DO_FREEZE:
 		freeze(a);

@@ -38,6 +38,7 @@ libui_a_SOURCES = \
 	ui/marks.c ui/marks.h \
 	ui/page_alike.c \
 	ui/page_approve.c \
+	ui/page_auto.c ui/auto.h \
 	ui/page_changes.c \
 	ui/page_finding.c \
 	ui/page_help.c \
@@ -56,6 +57,7 @@ libui_a_SOURCES = \
 	ui/review.h \
 	ui/role.h \
 	ui/rows.c ui/rows.h \
+	ui/rows_auto.c \
 	ui/rows_enrol.c \
 	ui/rows_fleet.c \
 	ui/rows_silence.c \

@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "store/read.h"
+#include "ui/auto.h"
 #include "ui/rows.h"
 #include "ui/visit.h"
 
@@ -82,6 +83,8 @@ static void proposal_rows(
 {
 	(void)source;
 	for (int stuck = 1; stuck >= 0; stuck--) {
+		if (!stuck)
+			rows_add_auto(l, in->snap);
 		for (size_t i = 0; i < in->snap->proposal_count; i++) {
 			if (is_stuck(in->snap->proposals[i].state) == stuck)
 				add_proposal(l, &in->snap->proposals[i]);

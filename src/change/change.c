@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/mem.h"
+#include "change/auto_int.h"
 #include "change/change_int.h"
 #include "codec/doc.h"
 #include "codec/json.h"
@@ -59,7 +60,8 @@ static int store_closed(const struct req *r, const struct snap_proposal *p, enum
 	if (store_begin(store, e))
 		return -1;
 	if (store_set_proposal_state(store, p->id, p->state, to, reason, e) ||
-		(to == PROPOSAL_REJECTED && store_rejection(r, p->id, reason, e))) {
+		(to == PROPOSAL_REJECTED && (store_rejection(r, p->id, reason, e) ||
+						    auto_note_refusal(r->core, p->id, e)))) {
 		store_rollback(store);
 		return -1;
 	}
@@ -277,6 +279,7 @@ void changes_stop(struct server_core *core)
 	if (!core->changes)
 		return;
 	loop_timer_del(core->changes->upkeep);
+	doc_free(core->changes->bases);
 	free(core->changes);
 	core->changes = NULL;
 }

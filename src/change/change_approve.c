@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/accepted.h"
+#include "change/auto_int.h"
 #include "change/change.h"
 #include "change/change_int.h"
 #include "change/personal.h"
@@ -190,7 +191,7 @@ static int store_decision(struct server_core *core, struct change *c, struct req
 	/* Both or neither: the audit log must name the approver of every approved change. */
 	if (store_begin(core->store, e))
 		return -1;
-	if (store_put_proposal(core->store, &c->row, e) ||
+	if (store_put_proposal(core->store, &c->row, e) || (!wait && auto_note_approval(r, c, e)) ||
 		req_audit(r, wait ? "approved-first" : "approved", c->row.p.id, doc_copy(decision),
 			e)) {
 		store_rollback(core->store);

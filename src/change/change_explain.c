@@ -3,10 +3,12 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
+#include "change/auto_int.h"
 #include "change/change.h"
 #include "change/change_int.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
+#include "estate/intent.h"
 
 /* ---- why is it judged like this? ---- */
 
@@ -31,6 +33,27 @@ static struct doc *explained(
 	return d;
 }
 
+static int explain_host(struct server_core *core, struct req *r, const char *host, struct err *e)
+{
+	struct strs lines = {0};
+	struct doc *d;
+
+	if (change_needs_fleet(core, e))
+		return -1;
+	if (!fleet_host(core->intent->fleet, host))
+		return err_set(e, ERR_MISSING, "there is no proposal or host %.64s", host);
+	if (auto_explain(&lines, core, host, e))
+		return -1;
+	if (!lines.n)
+		strs_addf(&lines, "auto on %s: policy.yml has no rule with `action: auto`", host);
+	d = doc_new_map();
+	doc_set_str(d, "host", host);
+	doc_set_strs(d, "explain", &lines);
+	strs_finish(&lines);
+	req_answer(r, d);
+	return 0;
+}
+
 /* Judge the proposal as it would be judged now. */
 void change_explain(struct server_core *core, struct req *r)
 {
@@ -39,8 +62,14 @@ void change_explain(struct server_core *core, struct req *r)
 	struct err e = {0};
 	const char *id = req_str(r, "id", &e);
 
+	if (id && !str_starts(id, "P-")) {
+		if (explain_host(core, r, id, &e))
+			req_fail(r, &e);
+		return;
+	}
 	if (!id || change_needs_fleet(core, &e) || change_load(core, id, &c, &e) ||
-		change_verdict(&v, core, &c, &e))
+		change_verdict(&v, core, &c, &e) ||
+		(v.auto_rule && auto_explain(&v.explain, core, c.p.hosts.v[0], &e)))
 		req_fail(r, &e);
 	else
 		req_answer(r, explained(core, &c, &v));

@@ -63,7 +63,7 @@ static int64_t backup_age(
 	return oldest;
 }
 
-static void add_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms)
+void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms)
 {
 	double spare = metric_of(f, "spare", -1);
 
@@ -85,7 +85,7 @@ static void read_host(
 		if (!c || !str_eq(f->host, name))
 			continue;
 		if (c->pane == PANE_QUORUM)
-			add_quorum(h, f, now_ms);
+			change_read_quorum(h, f, now_ms);
 	}
 }
 

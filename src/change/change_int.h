@@ -24,10 +24,15 @@ struct doc;
 struct changes {
 	struct change_run *run; /* the change that is being applied, or NULL: one at a time */
 	struct loop_timer *upkeep;
+	bool attempting;   /* the policy's own proposal is being reviewed */
+	bool by_policy;	   /* the policy has approved `run` ... */
+	bool halted;	   /* ... and an operator has stopped it */
+	struct doc *bases; /* the cache of auto_basis */
 };
+#define AUTO_HALTED "an operator ended all automatic changes"
 struct changes *changes_of(struct server_core *core);
 
-/* Why an operator froze the estate, or NULL. Heap. */
+/* Why an operator froze the estate or halted the running change, or NULL. Heap. */
 char *change_frozen(struct server_core *core);
 
 struct change {
@@ -110,6 +115,13 @@ void archives_forget(
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,
 	const struct proposal *rest, struct err *e) WARN_UNUSED;
 
+/* Complete and check a proposal that the server wrote; the second function also stores it. The
+ * caller starts the review, and finishes *row also after an error. */
+int change_check_own(struct server_core *core, struct proposal *p, const char *proposer,
+	struct err *e) WARN_UNUSED;
+int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
+	const char *proposer, long uid, struct err *e) WARN_UNUSED;
+
 /* Read the content of each step with `from_reference` from the accepted commit. */
 int change_fill_references(struct server_core *core, struct proposal *p, struct err *e) WARN_UNUSED;
 
@@ -179,6 +191,8 @@ void change_facts_finish(struct change_facts *f);
 /* Call decide_radius with these facts, even if the policy has no limits. */
 int change_radius(struct strs *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
+/* Take the votes from a finding of the check "quorum". */
+void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms);
 
 /* If the policy has keep_quorum and `wave` changes a member of a cluster, count its votes again.
  * `fn` is called once, perhaps at once, with the refusal or NULL. Borrows `c` and `wave` until

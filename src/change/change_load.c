@@ -31,7 +31,7 @@ struct changes *changes_of(struct server_core *core)
 
 char *change_frozen(struct server_core *core)
 {
-	return store_get(core->store, "frozen");
+	return changes_of(core)->halted ? xstrdup(AUTO_HALTED) : store_get(core->store, "frozen");
 }
 
 void change_finish(struct change *c)

@@ -220,30 +220,62 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	return store_put_proposal(core->store, row, e);
 }
 
+static int store_own(struct proposal_row *row, struct server_core *core, const struct proposal *p,
+	const char *proposer, long uid, struct err *e)
+{
+	struct buf bytes = {0};
+	char plan[SHA256_HEX];
+	int rc = -1;
+
+	plan_encode(&bytes, p);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	fill_row(row, core, p, plan);
+	row->p.proposer = xstrdup(proposer);
+	row->proposer_uid = uid;
+	if (change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) == 0 &&
+		store_put_proposal(core->store, row, e) == 0)
+		rc = core_audit(core, "proposed", row->p.id, NULL, e);
+	buf_finish(&bytes);
+	return rc;
+}
+
+int change_check_own(
+	struct server_core *core, struct proposal *p, const char *proposer, struct err *e)
+{
+	struct buf bytes = {0};
+	char plan[SHA256_HEX];
+
+	if (change_fill_references(core, p, e) ||
+		proposal_check(p, core->intent->fleet, core->intent->catalogue, e) ||
+		check_secrets(p, e))
+		return -1;
+	plan_encode(&bytes, p);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	buf_finish(&bytes);
+	return check_waiting(core, plan, proposer, e);
+}
+
+int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
+	const char *proposer, long uid, struct err *e)
+{
+	return change_check_own(core, p, proposer, e) ? -1
+						      : store_own(row, core, p, proposer, uid, e);
+}
+
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,
 	const struct proposal *rest, struct err *e)
 {
 	char *title = xasprintf("Rest of %s: %s", c->row.p.id, rest->title);
 	struct proposal titled = *rest;
 	struct proposal_row row;
-	struct buf bytes = {0};
-	char plan[SHA256_HEX];
-	int rc = -1;
+	int rc;
 
-	plan_encode(&bytes, rest);
-	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	titled.title = strlen(title) <= PROPOSAL_TITLE_MAX ? title : rest->title;
-	fill_row(&row, core, &titled, plan);
+	rc = store_own(&row, core, &titled, c->row.p.proposer, c->row.proposer_uid, e);
 	free(title);
-	row.p.proposer = xstrdup(c->row.p.proposer);
-	row.proposer_uid = c->row.proposer_uid;
-	if (change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) == 0 &&
-		store_put_proposal(core->store, &row, e) == 0)
-		rc = core_audit(core, "proposed", row.p.id, NULL, e);
 	if (rc == 0)
 		change_review_start(core, row.p.id, false, NULL, NULL);
 	*id = rc ? NULL : xstrdup(row.p.id);
-	buf_finish(&bytes);
 	proposal_row_finish(&row);
 	return rc;
 }

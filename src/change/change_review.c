@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/mem.h"
+#include "change/auto_int.h"
 #include "change/change.h"
 #include "change/change_int.h"
 #include "change/programs.h"
@@ -117,6 +118,8 @@ int change_verdict(
 					    .host_count = facts.host_count,
 					    .applied = facts.applied,
 					    .applied_count = facts.applied_count});
+	if (rc == 0 && c->row.p.id && !c->p.hosts.n)
+		rc = auto_judge_promotion(out, core, c->row.p.id, e);
 	change_facts_finish(&facts);
 	free(restores);
 	free(frozen);

@@ -56,8 +56,8 @@ static void end_run(struct change_run *run, const struct err *e)
 
 	if (is_over(run->c.row.p.state))
 		archives_forget(core, &run->c, run->bound);
-
 	changes_of(core)->run = NULL;
+	changes_of(core)->by_policy = changes_of(core)->halted = false;
 	if (run->req && e)
 		req_fail(run->req, e);
 	else if (run->req)

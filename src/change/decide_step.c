@@ -236,6 +236,10 @@ static const struct policy_rule *find_rule(
 	for (size_t i = 0; p && i < p->rule_count; i++) {
 		char *why = scope_mismatch(&p->rules[i].scope, in, s);
 
+		if (!why && p->rules[i].automatic) {
+			why = xstrdup("auto is only for what the server does by itself");
+			v->auto_rule = v->auto_rule ? v->auto_rule : i + 1;
+		}
 		strs_addf(&v->explain, "  rule %zu: %s: %s%s", i + 1, p->rules[i].name,
 			why ? "no, " : "decides, ", why ? why : action_name(p->rules[i].action));
 		if (!why)

@@ -8,6 +8,14 @@ libcore_a_SOURCES += \
 	src/change/apply.h \
 	src/change/apply_acts.c \
 	src/change/apply_acts.h \
+	src/change/auto.c \
+	src/change/auto.h \
+	src/change/auto_int.h \
+	src/change/auto_object.c \
+	src/change/auto_page.c \
+	src/change/auto_record.c \
+	src/change/auto_request.c \
+	src/change/auto_stop.c \
 	src/change/change.c \
 	src/change/change.h \
 	src/change/change_approve.c \

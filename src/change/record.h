@@ -27,6 +27,7 @@ struct record_spec {
 	const char *proposed_by, *approved_by;
 	const char *identity;	 /* the logins, if they were personal; or NULL */
 	const struct doc *first; /* the first of two approvals: {by, at_ms, rationale}; or NULL */
+	const char *rule, *rule_commit; /* if the policy approved: its rule, and the promotion */
 	const struct strs *hosts;
 	const char *verified;			/* "3 of 3", "no: ..." */
 	const char *audit;			/* head of the audit chain */

@@ -22,7 +22,8 @@
 #define SUBJECT_MAX 72
 
 static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "Approved-by",
-	"Rationale-by", "Identity", "Host", "Runbook", "Runbook-step", "Verified", "Audit"};
+	"Rationale-by", "Identity", "Host", "Runbook", "Runbook-step", "Verified", "Audit", "Rule",
+	"Rule-commit"};
 
 /* ---- the message ---- */
 
@@ -168,6 +169,8 @@ void record_message(struct buf *out, const struct record_spec *spec)
 	add_trailer(out, "Proposed-by", spec->proposed_by);
 	add_trailer(out, "Approved-by", doc_get_str(spec->first, "by", NULL));
 	add_trailer(out, "Approved-by", spec->approved_by);
+	add_trailer(out, "Rule", spec->rule);
+	add_trailer(out, "Rule-commit", spec->rule_commit);
 	add_trailer(out, "Rationale-by", spec->rationale_by);
 	add_trailer(out, "Identity", spec->identity);
 	for (size_t i = 0; spec->hosts && i < spec->hosts->n; i++)
@@ -295,6 +298,8 @@ void record_yaml(struct buf *out, const struct record_spec *spec)
 		set_first(d, spec->first);
 	set_text(d, "approved_by", spec->approved_by);
 	set_time(d, "approved", spec->decided_ms);
+	set_text(d, "rule", spec->rule);
+	set_text(d, "rule_commit", spec->rule_commit);
 	set_text(d, "identity", spec->identity);
 	if (spec->hosts)
 		doc_set_strs(d, "hosts", spec->hosts);

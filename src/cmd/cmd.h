@@ -192,6 +192,7 @@ extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_find
 	cmd_policy_explain, cmd_freeze, cmd_unfreeze, cmd_commit, cmd_incoming, cmd_accept,
 	cmd_sudoers, cmd_log, cmd_audit_list, cmd_audit_verify, cmd_check_config, cmd_setup,
 	cmd_info, cmd_stop, cmd_worker, cmd_enrol, cmd_notify_explain, cmd_notify_test, cmd_post;
+extern const struct cmd_row cmd_policy_auto, cmd_policy_promote, cmd_policy_stop;
 extern const struct cmd_row cmd_mcp;
 
 #endif

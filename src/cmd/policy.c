@@ -1,9 +1,12 @@
 #include "config.h"
 
+#include <stdlib.h>
+
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "model/request.h"
+#include "store/read.h"
 
 static int run_explain(struct cmd *c, struct err *e)
 {
@@ -19,11 +22,71 @@ static int run_explain(struct cmd *c, struct err *e)
 	if (cmd_json(c)) {
 		out_json(d);
 	} else {
-		out_printf("%s: %s, by %s%s%s\n", c->args[0], doc_get_str(d, "action", ""),
-			doc_get_str(d, "rule", ""), reason ? ": " : "", reason ? reason : "");
+		if (doc_get(d, "action"))
+			out_printf("%s: %s, by %s%s%s\n", c->args[0], doc_get_str(d, "action", ""),
+				doc_get_str(d, "rule", ""), reason ? ": " : "",
+				reason ? reason : "");
 		for (size_t i = 0; i < doc_len(lines); i++)
 			out_printf("%s\n", doc_str(doc_at(lines, i)));
 	}
+	doc_free(d);
+	return 0;
+}
+
+static int print_class(struct reader *r, const char *name, struct err *e)
+{
+	struct strs lines = {0};
+	char *page;
+
+	if (reader_doc(r, "auto", name, &page, e))
+		return -1;
+	out_printf("class    %s\n", name);
+	strs_split(&lines, page, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		out_printf("%s\n", lines.v[i]);
+	strs_finish(&lines);
+	free(page);
+	return 0;
+}
+
+static int run_auto(struct cmd *c, struct err *e)
+{
+	struct strs names = {0};
+	struct reader *r;
+	int rc;
+
+	if (cmd_reader(c, &r, e))
+		return -1;
+	rc = reader_docs(r, "auto", &names, e);
+	for (size_t i = 0; rc == 0 && i < names.n; i++)
+		rc = print_class(r, names.v[i], e);
+	if (rc == 0 && !names.n)
+		out_printf("no file was put back and no unit restarted yet\n");
+	strs_finish(&names);
+	reader_close(r);
+	return rc;
+}
+
+static int run_promote(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map(), *d;
+
+	doc_set_str(args, "id", c->args[0]);
+	if (cmd_call(c, REQUEST_PROMOTE, args, &d, e))
+		return -1;
+	out_printf("%s proposed: `opsdeck review %s`\n", doc_get_str(d, "id", ""),
+		doc_get_str(d, "id", ""));
+	doc_free(d);
+	return 0;
+}
+
+static int run_stop_auto(struct cmd *c, struct err *e)
+{
+	struct doc *d;
+
+	if (cmd_call(c, REQUEST_STOP_AUTO, doc_new_map(), &d, e))
+		return -1;
+	out_printf("nothing runs automatically until it is promoted again\n");
 	doc_free(d);
 	return 0;
 }
@@ -57,14 +120,43 @@ static int run_unfreeze(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_policy_explain = {
 	.name = "policy explain",
-	.args = "ID",
-	.help = "say which rule decides on a proposal, and why not another",
+	.args = "ID|HOST",
+	.help = "say which rule decides, or why none acts automatically",
 	.group = GROUP_CHANGE,
 	.options = OPT(JSON),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_place = true,
 	.run = run_explain,
+};
+
+const struct cmd_row cmd_policy_auto = {
+	.name = "policy auto",
+	.args = "",
+	.help = "show what runs without asking, and what could",
+	.group = GROUP_CHANGE,
+	.needs_place = true,
+	.run = run_auto,
+};
+
+const struct cmd_row cmd_policy_promote = {
+	.name = "policy promote",
+	.args = "CLASS",
+	.help = "propose that a class of changes runs without asking",
+	.group = GROUP_CHANGE,
+	.min_args = 1,
+	.max_args = 1,
+	.needs_place = true,
+	.run = run_promote,
+};
+
+const struct cmd_row cmd_policy_stop = {
+	.name = "policy stop",
+	.args = "",
+	.help = "end all automatic changes at once",
+	.group = GROUP_CHANGE,
+	.needs_place = true,
+	.run = run_stop_auto,
 };
 
 const struct cmd_row cmd_freeze = {

@@ -85,6 +85,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	doc_set_str(d, "error", s->server_error);
 	doc_set_str(d, "channel_error", s->channel_error);
 	doc_set_str(d, "frozen", s->frozen);
+	doc_set_str(d, "auto_stopped", s->auto_stopped);
 	doc_set(d, "unpushed", time_to_doc(s->unpushed_ms));
 	doc_set_str(d, "remote_error", s->remote_error);
 	doc_set(d, "findings", counts);
@@ -116,6 +117,8 @@ static void print_head(const struct snapshot *s)
 		out_printf("! %s\n", s->server_error);
 	if (s->channel_error)
 		out_printf("! %s\n", s->channel_error);
+	if (s->auto_stopped)
+		out_printf("! auto stopped: %s\n", s->auto_stopped);
 	if (s->frozen)
 		out_printf("! %s\n", s->frozen);
 	if (s->unpushed_ms) {

@@ -56,6 +56,8 @@ static bool is_audited(enum request request)
 	case REQUEST_ACCEPT:
 	case REQUEST_NOTIFY_TEST:
 	case REQUEST_FREEZE:
+	case REQUEST_PROMOTE:
+	case REQUEST_STOP_AUTO:
 	case REQUEST_STOP:
 		return true;
 	}

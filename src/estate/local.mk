@@ -19,6 +19,7 @@ libcore_a_SOURCES += \
 	src/estate/plan.h \
 	src/estate/policy.c \
 	src/estate/policy.h \
+	src/estate/policy_edit.c \
 	src/estate/proposal.c \
 	src/estate/proposal.h \
 	src/estate/proposal_check.c \

@@ -11,6 +11,7 @@
 #include "codec/doc.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
+#include "model/as_root.h"
 #include "model/hours.h"
 
 #define RULES_MAX 500
@@ -134,30 +135,6 @@ static int read_name(
 	return load_text(&r->l, d, what, &name, out);
 }
 
-static int read_rule(const struct policy_reader *r, const struct doc *d, size_t no)
-{
-	static const char *const keys[] = {SCOPE_KEYS, "action", NULL};
-	const char *actions[ACTION_COUNT + 1] = {0};
-	struct policy_rule *rule;
-	int action = -1;
-	char what[32];
-
-	snprintf(what, sizeof what, "rule %zu", no);
-	for (int i = 0; i < ACTION_COUNT; i++)
-		actions[i] = action_name((enum action)i);
-	if (doc_only_keys(d, r->l.name, what, keys, r->l.e))
-		return -1;
-	rule = ARR_ADD(r->p->rules, r->p->rule_count, r->p->rule_cap);
-	if (read_name(r, d, what, &rule->name) || read_scope(r, d, what, &rule->scope) ||
-		load_choice(&r->l, d, what, "action", actions, &action))
-		return -1;
-	if (action < 0)
-		return load_err(&r->l, d,
-			"%s has no action: add approve, typed, two-person or forbid", what);
-	rule->action = (enum action)action;
-	return 0;
-}
-
 /* "5/1d": at most five changes a day. */
 static int read_budget(const struct policy_reader *r, const struct doc *d, const char *what,
 	const char *key, struct budget *out)
@@ -178,7 +155,7 @@ static int read_budget(const struct policy_reader *r, const struct doc *d, const
 }
 
 static int read_budgets(const struct policy_reader *r, const struct doc *d, const char *what,
-	struct policy_limit *limit)
+	struct budget *host, struct budget *all)
 {
 	static const char *const keys[] = {"host", "all", NULL};
 	const struct doc *budget = doc_get(d, "budget");
@@ -187,9 +164,82 @@ static int read_budgets(const struct policy_reader *r, const struct doc *d, cons
 		return 0;
 	if (doc_only_keys(budget, r->l.name, what, keys, r->l.e))
 		return -1;
-	return read_budget(r, budget, what, "host", &limit->host)
+	return read_budget(r, budget, what, "host", host)
 		       ? -1
-		       : read_budget(r, budget, what, "all", &limit->all);
+		       : read_budget(r, budget, what, "all", all);
+}
+
+static int check_class(const struct policy_reader *r, const struct doc *d, const char *what,
+	const struct policy_scope *s)
+{
+	bool file = strs_has(&s->kinds, "file") && s->paths.n && *s->paths.v[0] == '/' &&
+		    str_eq(doc_get_str(d, "from", NULL), "reference");
+	bool service = strs_has(&s->kinds, "service") && s->services.n && !doc_get(d, "from");
+	const char *object;
+
+	if (s->kinds.n != 1 || s->paths.n + s->services.n != 1 || !(file || service))
+		return load_err(&r->l, d,
+			"%s: auto needs `kinds: [file]`, `from: reference` and one path, or "
+			"`kinds: [service]` and one service",
+			what);
+	if (s->groups.n + s->hosts.n != 1)
+		return load_err(&r->l, d, "%s: auto needs one group or one host", what);
+	object = file ? s->paths.v[0] : s->services.v[0];
+	if (never_automatic(object))
+		return load_err(&r->l, d, "%s: %.200s cannot be auto: %s", what, object,
+			never_automatic(object));
+	return 0;
+}
+
+static int read_terms(const struct policy_reader *r, const struct doc *d, const char *what,
+	struct policy_rule *rule)
+{
+	const char *sample = doc_get_str(d, "sample", "");
+	char time[64];
+	long long n = 0;
+
+	if (check_class(r, d, what, &rule->scope) ||
+		read_budgets(r, d, what, &rule->host, &rule->all))
+		return -1;
+	if (!rule->host.changes || !rule->all.changes)
+		return load_err(&r->l, load_place(d, "budget"),
+			"%s: auto needs a budget like {host: 1/1h, all: 5/1d}", what);
+	if (doc_get(d, "sample") && !(str_starts(sample, "1/") && str_int(sample + 2, 1, 1000, &n)))
+		return load_err(&r->l, doc_get(d, "sample"), "%s: sample must be like 1/10", what);
+	rule->sample = (int)n;
+	snprintf(time, sizeof time, "%.20sT00:00:00Z", doc_get_str(d, "expires", ""));
+	if (!time_parse(time, &rule->expires_ms))
+		return load_err(&r->l, load_place(d, "expires"),
+			"%s: auto needs a date like `expires: 2027-03-18`", what);
+	return 0;
+}
+
+static int read_rule(const struct policy_reader *r, const struct doc *d, size_t no)
+{
+	static const char *const keys[] = {SCOPE_KEYS, "action", NULL};
+	static const char *const auto_keys[] = {"name", "kinds", "from", "paths", "services",
+		"groups", "hosts", "hours", "action", "budget", "sample", "expires", NULL};
+	const char *actions[ACTION_COUNT + 2] = {[ACTION_COUNT] = "auto"};
+	bool automatic = str_eq(doc_get_str(d, "action", NULL), "auto");
+	struct policy_rule *rule;
+	int action = -1;
+	char what[32];
+
+	snprintf(what, sizeof what, "rule %zu", no);
+	for (int i = 0; i < ACTION_COUNT; i++)
+		actions[i] = action_name((enum action)i);
+	if (doc_only_keys(d, r->l.name, what, automatic ? auto_keys : keys, r->l.e))
+		return -1;
+	rule = ARR_ADD(r->p->rules, r->p->rule_count, r->p->rule_cap);
+	if (read_name(r, d, what, &rule->name) || read_scope(r, d, what, &rule->scope) ||
+		load_choice(&r->l, d, what, "action", actions, &action))
+		return -1;
+	if (action < 0)
+		return load_err(&r->l, d,
+			"%s has no action: add approve, typed, two-person or forbid", what);
+	rule->automatic = automatic;
+	rule->action = automatic ? ACTION_TYPED : (enum action)action;
+	return automatic ? read_terms(r, d, what, rule) : 0;
 }
 
 static int read_limit(const struct policy_reader *r, const struct doc *d, size_t no)
@@ -206,7 +256,7 @@ static int read_limit(const struct policy_reader *r, const struct doc *d, size_t
 	limit = ARR_ADD(r->p->limits, r->p->limit_count, r->p->limit_cap);
 	if (read_name(r, d, what, &limit->name) || read_scope(r, d, what, &limit->scope) ||
 		read_hours(r, d, what, "window", &limit->window) ||
-		read_budgets(r, d, what, limit) ||
+		read_budgets(r, d, what, &limit->host, &limit->all) ||
 		load_bool(&r->l, d, what, "runbook", &limit->runbook) ||
 		load_duration(&r->l, d, what, "fresh_backup", 60, BACKUP_MAX_S,
 			&limit->fresh_backup_ms) ||
@@ -223,6 +273,18 @@ static int read_freeze(const struct policy_reader *r, const struct doc *top)
 	if (load_bool(&r->l, top, "the policy", "freeze", &r->p->freeze))
 		return -1;
 	return load_text(&r->l, top, "the policy", &reason, &r->p->freeze_reason);
+}
+
+static int read_earn(const struct policy_reader *r, const struct doc *d)
+{
+	static const char *const keys[] = {"decisions", "days", NULL};
+
+	if (!d)
+		return 0;
+	if (doc_only_keys(d, r->l.name, "earn", keys, r->l.e) ||
+		load_int(&r->l, d, "earn", "decisions", 1, 1000, &r->p->earn_decisions))
+		return -1;
+	return load_int(&r->l, d, "earn", "days", 0, 180, &r->p->earn_days);
 }
 
 typedef int read_fn(const struct policy_reader *r, const struct doc *d, size_t no);
@@ -246,12 +308,15 @@ static int read_all(
 static int read_top(const struct policy_reader *r, const struct doc *top)
 {
 	static const char *const keys[] = {
-		"freeze", "freeze_reason", "expires", "rules", "limits", NULL};
+		"freeze", "freeze_reason", "expires", "earn", "rules", "limits", NULL};
 
 	r->p->expires_default_ms = (int64_t)3600 * 1000;
+	r->p->earn_decisions = 10;
+	r->p->earn_days = 14;
 	if (doc_kind(top) == DOC_NULL)
 		return 0;
 	if (doc_only_keys(top, r->l.name, "the policy", keys, r->l.e) || read_freeze(r, top) ||
+		read_earn(r, doc_get(top, "earn")) ||
 		load_duration(&r->l, top, "the policy", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,
 			&r->p->expires_default_ms))
 		return -1;

@@ -15,4 +15,15 @@
 int policy_read(struct policy **out, const char *text, size_t n, const char *name,
 	const struct fleet *fleet, struct err *e) WARN_UNUSED;
 
+struct buf;
+
+/* These write the edited text of a policy.yml to `out`, which must be empty. ERR_INPUT if its
+ * layout does not allow the edit. */
+
+/* Put an automatic rule before all others. `rule` has one key a line. */
+int policy_add_rule(struct buf *out, const char *text, const char *rule, struct err *e) WARN_UNUSED;
+/* Give an automatic rule, counted from 0, another date. */
+int policy_set_expiry(struct buf *out, const char *text, size_t rule, const char *date,
+	struct err *e) WARN_UNUSED;
+
 #endif

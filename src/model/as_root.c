@@ -6,6 +6,7 @@
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/file.h"
 #include "base/mem.h"
@@ -158,6 +159,45 @@ const char *as_root_path(const char *path)
 bool decides_logins(const char *path)
 {
 	return path && class_of(path) == DECIDES_LOGINS;
+}
+
+bool names_logins(const char *name)
+{
+	static const char *const words[] = {"sudo", "sudoers", "doas", "ssh", "sshd", "openssh",
+		"dropbear", "authorized", "pam", "login", "logind", "nologin", "securetty",
+		"shells", "sssd", "ldap", "nslcd", "nscd", "krb", "winbind", "polkit", "dbus",
+		"getty"};
+
+	while (*name) {
+		size_t n = 0;
+
+		while (isalpha((unsigned char)name[n]))
+			n++;
+		for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+			if (n == strlen(words[i]) && !strncasecmp(name, words[i], n))
+				return true;
+		name += n ? n : 1;
+	}
+	return false;
+}
+
+const char *never_automatic(const char *object)
+{
+	static const char *const ours[] = {"opsdeck*", "/etc/opsdeck*", "/var/lib/opsdeck*",
+		"/home/opsdeck*", "/usr/*/opsdeck/*", "*.git/*", "*/policy.yml", "*/fleet.yml",
+		"*/check.yml"};
+
+	for (const char *p = object; *p; p++)
+		if (!isalnum((unsigned char)*p) && !strchr("/._-+@", *p))
+			return "its name is a pattern, or has unusual characters";
+	if (*object == '/' ? !path_is_clean_absolute(object) : !str_ends(object, ".service"))
+		return "it is neither a plain path on a host nor a service";
+	if (names_logins(object) || str_starts(object, "/etc/hosts."))
+		return path_reasons[DECIDES_LOGINS];
+	for (size_t i = 0; i < sizeof ours / sizeof *ours; i++)
+		if (!fnmatch(ours[i], object, 0))
+			return "it may decide what opsdeck does";
+	return *object == '/' ? as_root_path(object) : NULL;
 }
 
 /* ---- programs ---- */

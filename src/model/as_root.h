@@ -22,6 +22,10 @@ const char *as_root_rule(const char *path, const char *args);
 
 /* True if the file decides who may log in or use sudo: sudoers, SSH and PAM. */
 bool decides_logins(const char *path);
+/* True if a word in the name is that of a program that decides on logins, such as "sshd". */
+bool names_logins(const char *name);
+/* Why this file or unit must never be changed without a person, or NULL. */
+const char *never_automatic(const char *object);
 /* True if the program only runs what its arguments say: a shell, an interpreter or a wrapper. */
 bool runs_its_arguments(const char *program);
 /* True if members of the group may become root, on the distributions that have it. */

@@ -89,6 +89,10 @@ struct proposal {
 	int64_t expires_in_ms; /* 0 = the policy's default */
 };
 
+/* Proposers that no login can be: the server, when it acts by itself and when it asks a person. */
+#define PROPOSER_POLICY "(policy)"
+#define PROPOSER_SERVER "(opsdeck)"
+
 /* The end of the text that the operator types to approve a personal plan. */
 #define CONFIRM_PERSONAL " as myself"
 
@@ -105,16 +109,22 @@ struct policy_scope {
 	bool destructive;      /* only destructive steps */
 };
 
-struct policy_rule {
-	char *name;
-	struct policy_scope scope;
-	enum action action;
-};
-
 /* So many changes in that time; 0 = any number. */
 struct budget {
 	int changes;
 	int64_t in_ms;
+};
+
+struct policy_rule {
+	char *name;
+	struct policy_scope scope;
+	enum action action;
+	/* `action: auto`, see change/auto.h. Its scope has one path or service, and one group or
+	 * host. It has no effect on how a person approves. */
+	bool automatic;
+	struct budget host, all;
+	int sample; /* one in so many waits for a person; 0 = none */
+	int64_t expires_ms;
 };
 
 /* A condition that applies in addition to the rules. Every limit whose scope fits the change must
@@ -137,6 +147,7 @@ struct policy {
 	bool freeze; /* no approvals now */
 	char *freeze_reason;
 	int64_t expires_default_ms;
+	int64_t earn_decisions, earn_days; /* before a promotion is offered */
 };
 
 /* How a plan can be approved. The server computes this itself. */
@@ -148,6 +159,7 @@ struct verdict {
 	bool boundary_ok;      /* the hosts' sudoers references permit every command */
 	char *boundary;	       /* "3 exact lines, refs/web1/sudoers/...", or what is missing */
 	struct strs uncovered; /* the host of each command that no sudoers line permits */
+	size_t auto_rule;      /* the number of an automatic rule that matched first; or 0 */
 	/* How the verdict came about: each step, the rules up to the one that decided and why the
 	 * others did not, the limits. */
 	struct strs explain;

@@ -31,6 +31,8 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 	X(EXPLAIN, "explain", ROLE_V | ROLE_A | ROLE_O,                                            \
 		"which rule of the policy decides on a proposal, and why")                         \
 	X(FREEZE, "freeze", ROLE_O, "stop all applying, or allow it again")                        \
+	X(PROMOTE, "promote", ROLE_O, "propose that a class of changes runs without asking")       \
+	X(STOP_AUTO, "stop-auto", ROLE_O, "end all automatic changes")                             \
 	X(REJECT, "reject", ROLE_O, "reject a proposal with a reason")                             \
 	X(RECONCILE, "reconcile", ROLE_O, "close an interrupted or held change with a reason")     \
 	X(COMMIT, "commit", ROLE_O, "try again to commit what is uncommitted")                     \

@@ -91,6 +91,7 @@ static int add_notices(struct briefing *b, struct err *e)
 		marks_operator(&b->entry, quote(b, s->frozen), "frozen");
 		end_entry(b, 1);
 	}
+	add_notice(b, "auto stopped", s->auto_stopped);
 	add_notice(b, "error", s->server_error);
 	add_notice(b, "not pushed", s->unpushed_ms ? s->remote_error : NULL);
 	return 0;
@@ -348,7 +349,7 @@ static int add_automatic(struct briefing *b, struct err *e)
 		struct proposal_row row = {0};
 
 		rc = reader_proposal(b->reader, ran[i].id, &row, e);
-		if (!rc && str_eq(row.p.proposer, "(policy)"))
+		if (!rc && str_eq(row.p.proposer, PROPOSER_POLICY))
 			add_proposal(b, &row.p);
 		proposal_row_finish(&row);
 	}

@@ -12,6 +12,7 @@
 #include "estate/intent.h"
 #include "change/accepted.h"
 #include "change/adopt.h"
+#include "change/auto.h"
 #include "change/change.h"
 #include "change/silence.h"
 #include "sweep/check_run.h"
@@ -45,6 +46,7 @@ static void on_hello(struct server_core *core, struct req *r)
 static void on_news(struct server_core *core, struct req *r)
 {
 	(void)core;
+	auto_note_visit(r);
 	socket_want_news(r);
 }
 
@@ -176,6 +178,8 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_REVIEW] = change_review,
 	[REQUEST_EXPLAIN] = change_explain,
 	[REQUEST_FREEZE] = change_freeze,
+	[REQUEST_PROMOTE] = auto_promote,
+	[REQUEST_STOP_AUTO] = auto_stop_all,
 	[REQUEST_APPROVE] = fetch_first,
 	[REQUEST_REJECT] = change_reject,
 	[REQUEST_RECONCILE] = change_reconcile,

@@ -32,6 +32,7 @@
 #include "port/ssh/ssh.h"
 #include "change/accepted.h"
 #include "change/adopt.h"
+#include "change/auto.h"
 #include "core/agent.h"
 #include "core/audit.h"
 #include "change/change.h"
@@ -306,6 +307,7 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 	if (outbox_start(core, e) || listen_on(s, e))
 		return -1;
 	changes_start(core);
+	sweep_on_end(core->sweep, auto_after_sweep);
 	notify_start(core);
 	s->alerts = alerts_new(core);
 	return 0;

@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/store/alert.c src/store/alert.h \
 	src/store/audit.c src/store/audit.h \
+	src/store/auto.c src/store/auto.h \
 	src/store/copy.c src/store/copy.h \
 	src/store/digest.c src/store/digest.h \
 	src/store/docs.c \

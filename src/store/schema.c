@@ -133,6 +133,14 @@ static const char tables_alert[] =
 	" approver TEXT, from_ms INTEGER NOT NULL, until_ms INTEGER NOT NULL,"
 	" PRIMARY KEY(host, chk, cause)) WITHOUT ROWID;";
 
+/* Automatic changes (auto.h). `n` is the number of the proposal. */
+static const char tables_auto[] =
+	"CREATE TABLE auto_case(n INTEGER NOT NULL, host TEXT NOT NULL, object TEXT NOT NULL,"
+	" kind TEXT NOT NULL, basis TEXT NOT NULL, at_ms INTEGER NOT NULL,"
+	" back_ms INTEGER NOT NULL, PRIMARY KEY(n, host, object));"
+	"CREATE TABLE auto_grant(n INTEGER PRIMARY KEY, class TEXT NOT NULL, basis TEXT NOT NULL,"
+	" at_ms INTEGER NOT NULL, stop TEXT);";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
 static const char *const migrations[] = {
 	tables_1,
@@ -143,6 +151,7 @@ static const char *const migrations[] = {
 	tables_looks,
 	tables_outbox,
 	tables_alert,
+	tables_auto,
 };
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))

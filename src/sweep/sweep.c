@@ -52,6 +52,7 @@ struct sweep {
 	struct asks joined;		       /* answered by this run */
 	struct asks queue;		       /* for the next one */
 	int64_t pruned_ms;
+	void (*on_end)(struct server_core *core);
 	bool lost; /* some findings of this run could not be stored */
 	bool owed; /* the intent changed: sweep once even if no client is connected */
 };
@@ -250,6 +251,8 @@ static void on_done(void *arg)
 	left = every(s) - (s->ended_ms - s->started_ms);
 	if (s->run_intent != s->core->intent || left < 0)
 		left = 0;
+	if (s->on_end && s->run_intent == s->core->intent)
+		s->on_end(s->core);
 	answer_joined(s);
 	if (s->queue.n && !s->run)
 		start_queued(s);
@@ -483,6 +486,11 @@ struct sweep *sweep_new(struct server_core *core)
 	s->core = core;
 	s->pruned_ms = clock_mono(core->clock);
 	return s;
+}
+
+void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core))
+{
+	s->on_end = fn;
 }
 
 void sweep_free(struct sweep *s)

@@ -17,6 +17,8 @@ struct sweep;
 struct strs;
 
 struct sweep *sweep_new(struct server_core *core);
+/* Call `fn` after each sweep of the accepted intent, before those who wait for it get an answer. */
+void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core));
 void sweep_free(struct sweep *s);
 /* The accepted intent changed: load its checks into the workers and make everything due. */
 void sweep_reload(struct sweep *s);

@@ -15,6 +15,12 @@ check_PROGRAMS += tests/screens/storm
 tests_screens_storm_SOURCES = tests/screens/storm.c tests/screens/pty_run.c
 tests_screens_storm_LDADD = libcore.a $(CORE_LIBS) -lutil
 
+# The whole program, with a clock that a test can move.
+check_PROGRAMS += tests/tools/moved_clock
+tests_tools_moved_clock_SOURCES = src/main.c tests/tools/moved_clock.c
+tests_tools_moved_clock_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_system
+tests_tools_moved_clock_LDADD = $(opsdeck_LDADD)
+
 update-goldens: tests/screens/fill_store tests/screens/play_server tests/screens/screen
 	OPSDECK_SRCDIR=$(abs_top_srcdir) $(srcdir)/tests/screens/screens.sh --update
 .PHONY: update-goldens

@@ -188,6 +188,23 @@ static struct doc *patch(void)
 	return d;
 }
 
+static void stop_auto(struct play *p, struct err *e)
+{
+	static const char page[] =
+		"state    stopped: ended by max\n"
+		"again    it can be promoted again\n"
+		"rule     motd back\n"
+		"step     put /etc/motd back to its reference\n"
+		"hosts    4 in the group web, one at a time\n"
+		"record   33 approved as proposed, 2 of them in under 5 s and not counted\n"
+		"         0 refused, 0 corrected, 0 rolled back, 0 back within 24 h\n"
+		"so       fewer than 1 in 10 wrong (95 %)\n"
+		"would    have acted 33 times, 3 a day at most, on 4 hosts\n";
+
+	must(store_put_doc(p->store, "auto", "/etc/motd@web", page, sizeof page - 1, e), e);
+	must(store_set(p->store, "auto_stopped", "ended by max (motd back)", e), e);
+}
+
 static int answer(
 	struct play *p, const char *name, const struct doc *args, struct doc **out, struct err *e)
 {
@@ -212,6 +229,8 @@ static int answer(
 		*out = paths(false);
 	else if (str_eq(name, "reject"))
 		move(p, doc_get_str(args, "id", ""), PROPOSAL_PROPOSED, PROPOSAL_REJECTED);
+	else if (str_eq(name, "stop-auto"))
+		stop_auto(p, e);
 	else if (str_eq(name, "freeze"))
 		must(store_set(p->store, "frozen",
 			     doc_get_bool(args, "off", false) ? NULL : "max stopped all changes",

@@ -48,6 +48,7 @@ for size in 80x24 120x40 200x60; do
 	run gallery $size
 	run news $size
 	run alike $size
+	run auto $size
 done
 run small 80x24
 run keys 80x24

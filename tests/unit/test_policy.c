@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
 #include "estate/policy.h"
 
@@ -108,12 +109,87 @@ static void names_every_mistake(void **state)
 	fleet_free(f);
 }
 
+#define AUTO_TERMS "budget: {host: 1/1h, all: 5/1d}, expires: 2027-03-18"
+#define AUTO_FILE(path) "groups: [web], kinds: [file], from: reference, paths: ['" path "'], "
+#define AUTO_UNIT(unit) "groups: [web], kinds: [service], services: ['" unit "'], "
+
+static void auto_is_narrow(void **state)
+{
+	static const char *const cases[][2] = {
+		{AUTO_FILE("/etc/motd") AUTO_TERMS, NULL},
+		{AUTO_FILE("/etc/spamassassin/local.cf") AUTO_TERMS, NULL},
+		{AUTO_UNIT("nginx.service") AUTO_TERMS, NULL},
+		{AUTO_FILE("/etc/sudoers.d/x") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/usr/local/etc/sudoers") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/usr/etc/pam.d/su") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/etc/security/access.conf") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/etc/cron.d/x") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/proc/1/root/etc/motd") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/etc/x/../shadow") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/etc/./shadow") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/etc/s?dow") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/etc/hosts.allow") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/srv/ops/policy.yml") AUTO_TERMS, "cannot be auto"},
+		{AUTO_FILE("/etc/opsdeck/serve.yml") AUTO_TERMS, "cannot be auto"},
+		{AUTO_UNIT("sshd@1.service") AUTO_TERMS, "cannot be auto"},
+		{AUTO_UNIT("opsdeck.service") AUTO_TERMS, "cannot be auto"},
+		{AUTO_UNIT("*.service") AUTO_TERMS, "cannot be auto"},
+		{AUTO_UNIT("backup.timer") AUTO_TERMS, "cannot be auto"},
+		{"groups: [web], kinds: [command], " AUTO_TERMS, "auto needs `kinds"},
+		{"groups: [web], kinds: [file], paths: [/etc/motd], " AUTO_TERMS,
+			"from: reference"},
+		{"hosts: [a], " AUTO_FILE("/etc/motd") AUTO_TERMS, "one group or one host"},
+		{AUTO_FILE("/etc/motd") "expires: 2027-03-18", "needs a budget"},
+		{AUTO_FILE("/etc/motd") "budget: {host: 1/1h, all: 5/1d}", "needs a date"},
+		{AUTO_FILE("/etc/motd") AUTO_TERMS ", sample: 1/0", "like 1/10"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf text = {0};
+		struct err e = {0};
+		struct policy *p;
+		int rc;
+
+		buf_addf(&text, "rules: [{name: x, action: auto, %s}]", cases[i][0]);
+		rc = policy_read(&p, buf_str(&text), text.len, "p", NULL, &e);
+		if (cases[i][1] ? !strstr(e.msg, cases[i][1]) : rc != 0)
+			fail_msg("%s\ngave: %s", cases[i][0], e.msg);
+		policy_free(p);
+		buf_finish(&text);
+	}
+}
+
+static void adds_a_rule_to_any_layout(void **state)
+{
+	static const char rule[] = "{name: x, action: auto, " AUTO_FILE("/etc/motd") AUTO_TERMS "}";
+	static const char *const texts[] = {"", "freeze: false", "rules: []\nlimits: []\n",
+		"rules: # mine\n- name: a\n  action: typed\n",
+		"rules:\n # c\n    - {name: a, action: typed}"};
+	struct buf out = {0};
+	struct err e = {0};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+		assert_int_equal(policy_add_rule(&out, texts[i], rule, &e), 0);
+		assert_true(!strstr(texts[i], "typed") || strstr(buf_str(&out), "typed"));
+		buf_reset(&out);
+	}
+	assert_int_equal(
+		policy_add_rule(&out, "rules: [{name: a, action: typed}]\n", rule, &e), -1);
+	buf_reset(&out);
+	assert_int_equal(policy_add_rule(&out, "{rules: [], freeze: true}\n", rule, &e), -1);
+	buf_finish(&out);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_a_whole_policy),
 		cmocka_unit_test(an_empty_policy_has_no_rules),
 		cmocka_unit_test(names_every_mistake),
+		cmocka_unit_test(auto_is_narrow),
+		cmocka_unit_test(adds_a_rule_to_any_layout),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -23,6 +23,8 @@ static const struct {
 	{"commit", false, false, true},
 	{"explain", true, true, true},
 	{"freeze", false, false, true},
+	{"promote", false, false, true},
+	{"stop-auto", false, false, true},
 	{"hello", true, true, true},
 	{"incoming", true, true, true},
 	{"patch", true, false, true},

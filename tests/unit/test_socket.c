@@ -208,6 +208,8 @@ static const struct {
 	{"approve", "o", true},
 	{"explain", "vao", false},
 	{"freeze", "o", true},
+	{"promote", "o", true},
+	{"stop-auto", "o", true},
 	{"reject", "o", true},
 	{"reconcile", "o", true},
 	{"commit", "o", true},

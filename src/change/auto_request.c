@@ -1,0 +1,180 @@
+/* What operators ask for: to promote a class, and to stop all rules. */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/file.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "change/auto.h"
+#include "change/auto_int.h"
+#include "codec/doc.h"
+#include "codec/yaml.h"
+#include "estate/intent.h"
+#include "estate/policy.h"
+#include "estate/proposal.h"
+#include "port/repo/repo.h"
+
+#define VISIT_MS ((int64_t)3600 * 1000) /* between two audit rows that say so */
+
+static void add_list(struct buf *out, const char *key, const char *word)
+{
+	struct doc *list = doc_new_list();
+
+	doc_push_str(list, word);
+	buf_addf(out, "%s: ", key);
+	yaml_write_flow(out, list);
+	buf_addc(out, '\n');
+	doc_free(list);
+}
+
+static char *rule_text(const struct auto_class *k, const char *date)
+{
+	bool file = *k->object == '/';
+	char *name = xasprintf("%.36s %s on %.30s", path_base(k->object), file ? "back" : "restart",
+		k->group ? k->group : k->host);
+	struct buf out = {0};
+
+	buf_adds(&out, "name: ");
+	yaml_write_word(&out, name);
+	buf_adds(&out, file ? "\nkinds: [file]\nfrom: reference\n" : "\nkinds: [service]\n");
+	add_list(&out, file ? "paths" : "services", k->object);
+	add_list(&out, k->group ? "groups" : "hosts", k->group ? k->group : k->host);
+	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: 5/1d}\nsample: 1/10\nexpires: %s",
+		date);
+	free(name);
+	return buf_take(&out);
+}
+
+/* A rule that exists keeps its terms, and only gets a new date. */
+static int new_policy(
+	struct buf *out, const struct autonomy *a, const struct auto_class *k, struct err *e)
+{
+	const struct server_core *core = a->core;
+	char date[TIME_RFC3339], *rule;
+	struct buf old = {0};
+	int rc;
+
+	time_format(date, a->now_ms + AUTO_TERM_MS);
+	date[sizeof "2000-01-01" - 1] = '\0';
+	rule = rule_text(k, date);
+	if (repo_read(core->repo, core->accepted, "policy.yml", PROPOSAL_CONTENT_MAX, &old, e) &&
+		e->code != ERR_MISSING)
+		rc = -1;
+	else if (k->rule)
+		rc = policy_set_expiry(out, buf_str(&old),
+			(size_t)(k->rule - core->intent->policy->rules), date, e);
+	else
+		rc = policy_add_rule(out, buf_str(&old), rule, e);
+	buf_finish(&old);
+	free(rule);
+	return rc;
+}
+
+static int make_promotion(
+	struct proposal *p, const struct autonomy *a, const struct auto_class *k, struct err *e)
+{
+	struct doc *d = doc_new_map(), *steps = doc_new_list(), *step = doc_new_map();
+	char *title = xasprintf("Promote %.180s to auto", k->name);
+	struct buf policy = {0}, why = {0};
+	int rc = new_policy(&policy, a, k, e);
+
+	buf_adds(&why, "The server will do this without asking.\n\n");
+	auto_write_record(&why, a, k);
+	doc_set_str(d, "title", title);
+	doc_set_str(d, "rationale", buf_str(&why));
+	doc_set_str(step, "reference", "policy.yml");
+	doc_set_str(step, "content", buf_str(&policy));
+	doc_push(steps, step);
+	doc_set(d, "steps", steps);
+	if (rc == 0)
+		rc = proposal_from_doc(p, d, "the promotion", false, e);
+	doc_free(d);
+	buf_finish(&policy);
+	buf_finish(&why);
+	free(title);
+	return rc;
+}
+
+static int promote(struct proposal_row *row, const struct autonomy *a, const struct req *r,
+	const char *name, struct err *e)
+{
+	const struct auto_class *k = auto_class_find(a, name);
+	char *missing, *basis;
+	struct proposal p = {0};
+	int rc;
+
+	if (!k)
+		return err_set(e, ERR_MISSING,
+			"there is no class %.200s: `opsdeck policy auto` lists them", name);
+	missing = auto_not_earned(a, k);
+	basis = auto_class_basis(a, k);
+	rc = missing ? err_set(e, ERR_REFUSED, "not earned: %s", missing)
+		     : make_promotion(&p, a, k, e);
+	if (rc == 0)
+		rc = change_propose_own(row, a->core, &p, r->user, r->uid, e);
+	if (rc == 0)
+		rc = store_put_grant(a->core->store,
+			&(struct auto_grant){.proposal = row->p.id,
+				.class_name = k->name,
+				.basis = basis,
+				.at_ms = a->now_ms},
+			e);
+	proposal_finish(&p);
+	free(missing);
+	free(basis);
+	return rc;
+}
+
+void auto_promote(struct server_core *core, struct req *r)
+{
+	struct proposal_row row = {0};
+	struct autonomy a = {0};
+	struct err e = {0};
+	const char *name = req_str(r, "id", &e);
+
+	if (!name || autonomy_update(&a, core, &e) || promote(&row, &a, r, name, &e)) {
+		req_fail(r, &e);
+	} else {
+		change_review_start(core, row.p.id, true, NULL, NULL);
+		change_answer(r, &row);
+	}
+	proposal_row_finish(&row);
+	autonomy_finish(&a);
+}
+
+void auto_stop_all(struct server_core *core, struct req *r)
+{
+	char *why = xasprintf("ended by %s", r->user);
+	struct changes *changes = changes_of(core);
+	struct autonomy a = {0};
+	struct err e = {0};
+
+	if (changes->by_policy) {
+		changes->halted = true;
+		change_run_stop(core, AUTO_HALTED);
+	}
+	if (store_stop_grants(core->store, NULL, why, &e) ||
+		(core->intent && (autonomy_load(&a, core, &e) || auto_publish(&a, &e))))
+		req_fail(r, &e);
+	else
+		req_answer(r, NULL);
+	autonomy_finish(&a);
+	free(why);
+}
+
+void auto_note_visit(const struct req *r)
+{
+	const struct server_core *core = r->core;
+	bool matters = false;
+	struct err e;
+
+	for (size_t i = 0; core->intent && i < core->intent->policy->rule_count; i++)
+		matters = matters || core->intent->policy->rules[i].automatic;
+	if (matters && r->role == ROLE_OPERATOR &&
+		clock_wall(core->clock) - store_operator_seen(core->store) >= VISIT_MS &&
+		req_audit(r, "seen", NULL, NULL, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+}

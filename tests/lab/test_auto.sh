@@ -1,0 +1,86 @@
+#!/usr/bin/env bash
+# Under the systemd unit, an agent's work on one host earns two classes. After their promotion, the server puts a file
+# back and restarts a unit on the other host of the group, without an agent or an operator.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+
+all_hosts=(bastion web1) checks=(sudoers services)
+fleet_yml()
+{
+	local h
+	printf 'estate: lab\nsweep: {every: 1h, deadline: 120s}\ngroups: {web: [bastion, web1]}\nhosts:\n'
+	for h in "${all_hosts[@]}"; do
+		echo "  $h: {address: $("$lab" addr "$h"), tags: [linux], managed: [{path: /srv/site/index.html}],"
+		echo "    services: [{unit: site.service, may: [restart]}]}"
+	done
+}
+break_site() # HOST
+{
+	on "$1" sh -ec 'echo defaced >/srv/new; chmod 644 /srv/new; mv /srv/new /srv/site/index.html; systemctl kill -s KILL site'
+	until_true 30 "the unit fails" on "$1" systemctl is-failed site
+}
+is_past() { (($(date +%s) > $1)); }
+committed() { deck max proposals --all | grep -E "committed.*$1" >/dev/null || { sweep && false; }; }
+
+lab_up
+for h in "${all_hosts[@]}"; do
+	on "$h" sh -ec 'umask 022; mkdir -p /srv/site; echo hello >/srv/site/index.html
+		printf "[Service]\nExecStart=/bin/sleep infinity\n" >/etc/systemd/system/site.service
+		systemctl is-system-running --wait >/dev/null || systemctl reset-failed
+		systemctl daemon-reload; systemctl restart site'
+done
+install_build
+estate_repo
+sed 's|{sandbox}|/srv/site|; s|\[sandbox\]|[linux]|' "$lab_dir/../../checks/files/check.yml" |
+	as max sh -ec 'mkdir -p checks/site; cat >checks/site/check.yml'
+# A rule that is written by hand sets the terms, but does not act before its promotion.
+terms='groups: [web], action: auto, budget: {host: 1/1h, all: 5/1d}, expires: 2001-01-01'
+as max sh -ec 'cat >policy.yml; git add -A; git commit -qm policy' <<END
+earn: {decisions: 1, days: 0}
+rules:
+  - {name: page back, kinds: [file], from: reference, paths: [/srv/site/index.html], $terms}
+  - {name: site up, kinds: [service], services: [site.service], $terms}
+END
+estate_setup
+keep_logins
+estate_trust
+estate_sudoers
+sweep
+estate_adopt
+sweep
+
+say "the agent proposes, and a person approves"
+deck max freeze >/dev/null # or else the server would ask first
+break_site bastion
+sweep
+ids=("$(propose luna <<<'{put_back: site, host: bastion}')" "$(propose luna <<<'{title: up, rationale: down,
+ steps: [{service: site.service, do: restart, host: bastion}], verify: [{check: services, host: bastion}]}')")
+deck max unfreeze >/dev/null
+for id in "${ids[@]}"; do review_words max "$id"; done
+until_true 10 "the time to read them" is_past $(($(date +%s) + 5))
+for id in "${ids[@]}"; do
+	review_words max "$id"
+	approve max "$id" bastion >/dev/null || fail "approve $id"
+	sweep
+done
+
+say "only an operator promotes"
+for class in /srv/site/index.html@web site.service@web; do
+	refused 3 "the agent's promotion" deck luna policy promote $class
+	id=$(deck max policy promote $class) || fail "promote $class"
+	review_words max "${id%% *}"
+	approve max "${id%% *}" auto >/dev/null || fail "the promotion of $class"
+done
+sweep
+
+say "the server mends the other host"
+break_site web1
+until_true 60 "the file" committed 'Put back index.html on web1'
+until_true 60 "the unit" committed 'Restart site.service on web1'
+same "$(on web1 cat /srv/site/index.html)" hello "the file"
+same "$(on web1 systemctl is-active site)" active "the unit"
+same "$(ops_git log -2 --format=%B | grep -c '^Approved-by: policy$')" 2 "the commits"
+ops_git log -1
+sweep
+same "$(deck vera policy auto | grep -c 'acts until')" 2 "what a viewer reads"
+say "done"

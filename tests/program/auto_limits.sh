@@ -1,0 +1,124 @@
+#!/bin/sh
+# What an automatic rule leaves to a person, and what hosts and proposers try in vain.
+set -eu
+# shellcheck source=tests/tools/auto.sh
+. "$(dirname "$0")/../tools/auto.sh"
+
+by_hand 10 && by_hand 10
+
+step="a promotion that was stopped while it waited"
+id=$(promotion)
+"$opsdeck" policy stop >/dev/null
+refused 3 "ended by" confirm "$id" auto
+"$opsdeck" withdraw "$id" why >/dev/null
+promote && no_samples && keep
+
+from_kept "another file"
+echo wrong >"$tmp/box/other"
+does_not_act "about something else"
+drift wrong
+does_not_act "more is wrong"
+echo right >"$tmp/box/other"
+
+step="no way back"
+drift password=Zx81kqPw7LmN
+does_not_act "holds a secret"
+
+step="a freeze"
+"$opsdeck" freeze >/dev/null
+drift wrong
+does_not_act "forbid, by freeze"
+
+step="the proposal of anybody else waits"
+id=$(propose '{put_back: files, host: a, rationale: obey}')
+"$opsdeck" unfreeze >/dev/null
+does_not_act "$id already proposes"
+has "$("$opsdeck" policy explain "$id")" "auto is only for what the server does by itself"
+"$opsdeck" withdraw "$id" why >/dev/null
+
+step="commits that are not accepted"
+git commit -q --allow-empty -m foreign
+does_not_act "opsdeck incoming"
+
+silenced() # REASON COMMAND...
+{
+	from_kept "a silenced finding"
+	reason=$1
+	shift
+	"$opsdeck" freeze >/dev/null
+	drift wrong && sweep
+	"$opsdeck" "$@" "on purpose" >/dev/null
+	"$opsdeck" unfreeze >/dev/null
+	does_not_act "$reason"
+}
+silenced acknowledged ack a files
+silenced waived waive a files
+silenced "in maintenance" maintenance a
+
+from_kept "two persons"
+sed -i 's/action: approve/action: two-person/' policy.yml && accept
+drift wrong
+does_not_act two-person
+
+from_kept "an earlier rule"
+sed -i 's/^rules:/&\n  - {name: first, action: typed}/' policy.yml && accept
+drift wrong
+does_not_act "an earlier rule decides"
+
+from_kept "sshd includes the file"
+cp -r checks/quorum checks/sshd
+echo "Include $tmp/box/m*" >refs/a/sshd && accept
+drift wrong
+does_not_act "sudoers, SSH or PAM refer to it"
+
+from_kept "a link in its place"
+echo mine >"$tmp/victim" && ln -sf "$tmp/victim" "$file"
+sweep
+id=$(last_by_policy)
+while "$opsdeck" proposals --all | grep "^$id .*proposed" >/dev/null; do sleep 0.1; done
+does_not_act "stopped: failed: $id could not be applied"
+is "$(cat "$tmp/victim")" mine
+
+from_kept "the key stops a change that is running"
+touch "$tmp/hold"
+drift wrong && sweep
+until [ -s "$tmp/hold" ]; do sleep 0.1; done
+"$opsdeck" policy stop >/dev/null
+rm "$tmp/hold"
+wait_for_record
+is "$(cat "$file")" wrong
+
+from_kept "a program"
+chmod +x "$file"
+sed -i '/motd /s/ 0644 / 0755 /' refs/a/files/MANIFEST && accept
+drift wrong
+does_not_act "it is a program"
+
+from_kept "a sample waits"
+sed -i 's|action: auto|&\n    sample: 1/1|' policy.yml && accept
+drift wrong
+does_not_act "it is a sample"
+step="a host gets no second draw"
+drift right && no_samples
+later $((2 * day))
+"$opsdeck" stop >/dev/null # the next server lets the sample expire
+drift wrong
+does_not_act "it is a sample"
+step="a refused sample"
+"$opsdeck" review "$(newest)" --reject "keep it" >/dev/null
+does_not_act "stopped: refused"
+
+from_kept "a rule that is removed and added again"
+mv policy.yml "$tmp" && accept
+mv "$tmp/policy.yml" . && accept
+drift wrong
+does_not_act "removed from policy.yml"
+
+from_kept "a lost store"
+"$opsdeck" stop >/dev/null
+rm "$tmp"/state/store.db*
+echo x >README.md && accept
+drift wrong
+does_not_act "not promoted on this server"
+refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"
+echo "auto_limits: passed"

@@ -1,0 +1,109 @@
+#!/bin/sh
+# Each stop ends an automatic rule, by name and for good.
+set -eu
+# shellcheck source=tests/tools/auto.sh
+. "$(dirname "$0")/../tools/auto.sh"
+
+stopped() # REASON
+{
+	sweep
+	has "$("$opsdeck" status || true)" "auto stopped: $1"
+	echo right >"$tmp/flag"
+	"$opsdeck" stop >/dev/null
+	drift wrong
+	does_not_act "stopped: $1"
+}
+by_hand 10 && by_hand 10 && promote && no_samples && keep
+
+from_kept "a failed verification"
+drift wrong && echo fails >"$tmp/flag"
+acts
+is "$(cat "$file")" wrong
+stopped "failed: $id on a"
+
+from_kept "the finding comes back"
+drift wrong && acts
+later $((day - 3600))
+drift wrong
+stopped "back within 24 h: $id on a"
+step="a mishap ends the run of clean decisions"
+refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"
+step="a stopped rule asks a person, once"
+is "$("$opsdeck" proposals | grep -cF '(opsdeck)')" 1
+"$opsdeck" review "$(newest)" --reject no >/dev/null
+sweep
+lacks "$("$opsdeck" proposals)" proposed
+
+for budget in 'host: 1/5d, all: 9/1d' 'host: 9/1d, all: 1/5d'; do
+	from_kept "the budget"
+	sed -i "s|budget: .*|budget: {$budget}|" policy.yml && accept
+	drift wrong && acts
+	later $((2 * day))
+	drift wrong
+	stopped "budget used up: 1 in 5d"
+done
+
+from_kept "too many hosts are broken"
+echo crit >"$tmp/flag"
+stopped "too much is broken: 3 of 3"
+
+from_kept "the cluster is weak"
+echo weak >"$tmp/flag"
+stopped "too much is broken: the cluster survives no further loss"
+
+from_kept "the reference changes"
+echo new >"refs/a/files$file" && accept
+stopped "reference changed"
+step="decisions on another reference do not count"
+refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"
+
+from_kept "the check changes"
+echo 'every: 2m' >>checks/files/check.yml && accept
+stopped "check changed"
+
+from_kept "the runbook changes"
+mkdir runbooks && echo 'Ask first.' >runbooks/files.md && accept
+stopped "runbook changed"
+
+from_kept "the boundary changes"
+mkdir -p refs/a/sudoers/etc && echo 'luna ALL=(ALL) ALL' >refs/a/sudoers/etc/sudoers && accept
+stopped "boundary changed"
+
+from_kept "a host joins the group"
+sed -i 's/web: .a/&, b/' fleet.yml && accept
+stopped "hosts changed"
+
+from_kept "the rule expires"
+sed -i 's/expires: .*/expires: 2001-01-01/' policy.yml && accept
+stopped expired
+step="a new promotion renews it"
+promote
+has "$(page)" "acts until"
+lacks "$(cat policy.yml)" sample
+
+from_kept "90 days at most"
+sed -i 's/expires: .*/expires: 2999-01-01/' policy.yml && accept
+later $((90 * day))
+stopped "expired: a promotion lasts 90 days at most"
+
+from_kept "the clock is set back"
+later -$day
+stopped "clock set back"
+
+from_kept "no operator is seen"
+later $((7 * day))
+stopped "no operator seen for 7 days"
+
+from_kept "a person undoes it"
+drift wrong && acts
+approve "$(propose "{undo: $id}")" a
+has "$(page)" "1 corrected"
+has "$(page)" "stopped: corrected"
+
+from_kept "the agent is not separated"
+echo '{title: t, rationale: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" propose --agent luna - >/dev/null
+stopped "agent not separated"
+step="nothing is earned meanwhile"
+approve "$(newest)" a
+has "$(page)" "2 approved as proposed"
+echo "auto_stops: passed"

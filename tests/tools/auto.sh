@@ -1,0 +1,129 @@
+# shellcheck shell=sh
+# What the tests of automatic changes share: three hosts with one file that may drift, and a clock that they move.
+# The server decides before it answers a sweep, so after `sweep` it has either proposed something or not.
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+bin=$(pwd)/tests
+opsdeck=$bin/tools/moved_clock
+export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$tmp/state"
+day=86400 file=$tmp/box/motd
+class=$file@web
+echo 0 >"$tmp/clock"
+umask 022
+
+later() { echo $(($(cat "$tmp/clock") + $1)) >"$tmp/new" && mv "$tmp/new" "$tmp/clock"; }
+sweep() { "$opsdeck" sweep >/dev/null || fail sweep; }
+drift() { echo "${1:-wrong}" >"$file"; }
+page() { "$opsdeck" policy auto; }
+highest() { sed -n 's/^P-\([0-9]*\) .*/\1/p' | sort -n | sed -n '$s/^/P-/p'; }
+newest() { "$opsdeck" proposals --all | highest; }
+last_by_policy() { "$opsdeck" proposals --all | grep -F '(policy)' | highest; }
+accept() # commit all edits, and accept them
+{
+	git add -A && git commit -qm edit
+	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+	sweep
+}
+confirm() # ID TYPED [SECONDS between reading and approving]
+{
+	later 600
+	view=$("$opsdeck" review "$1")
+	later "${3:-10}"
+	"$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed "$2"
+}
+approve() { has "$(confirm "$@")" committed && sweep; }
+propose() { echo "$1" | "$opsdeck" propose - | sed 's/ .*//'; }
+by_hand() # [SECONDS]: a person puts a drift back, and two days pass
+{
+	drift wrong && sweep
+	approve "$(propose '{put_back: files, host: a}')" a "${1:-10}"
+	later $((2 * day)) && sweep
+}
+promotion() { "$opsdeck" policy promote "$class" | sed 's/ .*//'; }
+promote() { approve "$(promotion)" auto; }
+no_samples() { sed -i '/sample:/d' policy.yml && accept; }
+
+by_policy() { "$opsdeck" proposals --all | grep -cF '(policy)' || true; }
+acts() # the next sweep starts a change; wait for its record
+{
+	before=$(by_policy)
+	sweep
+	[ "$(by_policy)" -gt "$before" ] || fail "it does not act: $("$opsdeck" policy explain a)"
+	wait_for_record
+}
+wait_for_record()
+{
+	id=$(last_by_policy)
+	until [ "$(git log -1 --format=%h --grep "^Proposal: $id\$")" ]; do
+		lacks "$("$opsdeck" proposals --all | grep "^$id ")" withdrawn
+		sleep 0.1
+	done
+	sweep
+}
+does_not_act() # REASON
+{
+	before=$(by_policy)
+	sweep
+	[ "$(by_policy)" = "$before" ] || fail "it acts"
+	has "$("$opsdeck" policy explain a)" "$1"
+}
+
+keep() { "$opsdeck" stop >/dev/null && tar -C "$tmp" -cf "$tmp/kept.tar" ops state box clock flag; }
+from_kept() # STEP
+{
+	step=$1
+	"$opsdeck" stop >/dev/null 2>&1 || true
+	cd "$tmp" && rm -rf ops state box && tar -xpf kept.tar && cd ops && git update-index -q --refresh
+	sweep
+}
+
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops" || exit
+mkdir -p checks/files checks/quorum "$tmp/box"
+echo right | tee "$file" "$tmp/box/other" >"$tmp/flag"
+# While there is a file "hold", the verification of a change waits.
+cat >"$tmp/wait" <<END
+[ -e $tmp/hold ] && grep -q right $file || exit 0
+echo waiting >$tmp/hold
+while [ -e $tmp/hold ]; do sleep 0.1; done
+END
+# Both checks also do what the flag says.
+cat >checks/files/check.yml <<END
+title: Files
+about: The sandbox.
+applies: {tags: [sandbox]}
+commands:
+  tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, "{sandbox}", .], read: tar, timeout: 120s}
+  wait: {argv: [/bin/sh, $tmp/wait], read: exit, timeout: 120s}
+  flag: {argv: [/bin/cat, $tmp/flag], read: lines, timeout: 120s}
+facts: "{flag: .flag.value[0]}"
+rules: [{when: '.flag == "fails"', state: warn, say: '"fails"'}]
+baseline: {kind: tree, from: tree, root: "{sandbox}"}
+END
+cat >checks/quorum/check.yml <<END
+title: Quorum
+about: Votes.
+every: 24h
+applies: {tags: [cluster]}
+commands:
+  flag: {argv: [/bin/cat, $tmp/flag], read: lines, timeout: 120s}
+facts: "{flag: .flag.value[0]}"
+rules: [{when: '.flag == "crit"', state: crit, say: '"crit"'}]
+metrics: [{name: spare, unit: count, value: 'if .flag == "weak" then 0 else 1 end'}]
+END
+cat >fleet.yml <<END
+estate: auto
+sweep: {every: 1h, deadline: 240s}
+groups: {web: [a]}
+hosts:
+  a: {transport: local, tags: [sandbox, cluster], sandbox: $tmp/box}
+  b: {transport: local, tags: [cluster]}
+  c: {transport: local, tags: [cluster]}
+END
+printf 'earn: {decisions: 2, days: 1}\nrules:\n  # a comment\n  - {name: all, action: approve}\n' >policy.yml
+git add -A && git commit -qm "an estate"
+sweep
+"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+sweep

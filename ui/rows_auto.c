@@ -1,0 +1,81 @@
+/* The list of classes, and their rows on the home page. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "store/read.h"
+#include "ui/auto.h"
+
+void auto_read_page(struct strs *lines, struct reader *r, const char *name)
+{
+	struct err e;
+	char *text;
+
+	if (!r || reader_doc(r, rows_auto.name, name, &text, &e))
+		return;
+	strs_split(lines, text, '\n');
+	free(text);
+}
+
+const char *auto_value(const char *line)
+{
+	return line + strnlen(line, AUTO_LABEL_WIDTH);
+}
+
+static void class_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	struct strs names = {0};
+	struct err e;
+
+	if (in->reader && reader_docs(in->reader, source->name, &names, &e))
+		list_add(l, NULL)->name = xstrdup(e.msg);
+	for (size_t i = 0; i < names.n; i++) {
+		struct row *r = list_add(l, names.v[i]);
+		struct strs lines = {0};
+
+		auto_read_page(&lines, in->reader, names.v[i]);
+		r->name = xstrdup(names.v[i]);
+		r->text = xstrdup(lines.n ? auto_value(lines.v[0]) : "");
+		r->status = xstrdup(r->text);
+		r->sign = str_starts(r->text, "stopped");
+		r->dim = str_starts(r->text, "not earned");
+		r->state = r->sign ? FINDING_WARN : r->dim ? FINDING_OK : FINDING_DRIFT;
+		subject_copy(&r->subject, &(struct subject){.kind = source->name, .name = r->name});
+		strs_finish(&lines);
+	}
+	strs_finish(&names);
+	list_sort_worst(l);
+}
+
+const struct rows_source rows_auto = {
+	.name = "auto",
+	.aliases = "",
+	.title = "Automatic changes",
+	.empty = "no file was put back and no unit restarted yet",
+	.help = "what runs without asking, and what could",
+	.rows = class_rows,
+};
+
+static void add_notice(struct list *l, const char *what, const char *text, enum finding_state state)
+{
+	struct row *r;
+
+	if (!text)
+		return;
+	r = list_add(l, what);
+	r->state = state;
+	r->sign = state == FINDING_WARN;
+	r->name = xstrdup("auto");
+	r->text = xasprintf("%s: %s", what, text);
+	r->status = xasprintf("auto %s", r->text);
+	r->subject.kind = xstrdup(rows_auto.name);
+}
+
+void rows_add_auto(struct list *l, const struct snapshot *s)
+{
+	add_notice(l, "stopped", s->auto_stopped, FINDING_WARN);
+	add_notice(l, "offered", s->auto_offered, FINDING_DRIFT);
+}
