@@ -49,10 +49,12 @@ UNIT_TESTS = \
 	tests/unit/test_model \
 	tests/unit/test_night \
 	tests/unit/test_notify \
+	tests/unit/test_outbox \
 	tests/unit/test_pages \
 	tests/unit/test_parse \
 	tests/unit/test_parse_dig \
 	tests/unit/test_parse_kinds \
+	tests/unit/test_payload \
 	tests/unit/test_policy \
 	tests/unit/test_program \
 	tests/unit/test_proposal \
