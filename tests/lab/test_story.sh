@@ -71,7 +71,7 @@ screen_read
 screen_print
 keys A
 screen_wait 'Why, in your own words'
-screen_wait 'A line that nobody asked for'
+screen_wait '− luna ALL=\(root\) NOPASSWD: /bin/bash'
 # Keys typed too early are dropped: wait for the prompt.
 screen_wait 'Type web1 to approve plan [0-9a-f]{8}'
 type_text ' Seen by max.'
