@@ -85,7 +85,12 @@ has "$(finding a)" '"acknowledged": false'
 step="a waiver is committed and leaves the reference alone"
 refused 2 "366d at most" "$opsdeck" waive a files --for 367d never
 refused 4 "no such failing item" "$opsdeck" waive a files --item /etc/other why
+ssh-keygen -q -t ed25519 -N "" -f "$tmp/key"
+git config --global gpg.format ssh
+git config --global user.signingkey "$tmp/key"
+git config --global commit.gpgsign true
 "$opsdeck" waive a files "until the move: #12" >/dev/null
+has "$(git cat-file commit HEAD)" "BEGIN SSH SIGNATURE"
 [ "$(git show --name-only --format= HEAD)" = waivers.yml ] || fail "the commit changes other files"
 has "$(git log -1)" "Approved-by: $(id -un)"
 has "$(cat waivers.yml)" "$box/motd"
