@@ -338,6 +338,7 @@ int term_ncurses_new(struct terminal **out, struct err *e)
 {
 	const char *name = getenv("TERM"), *cup;
 	struct real *r;
+	bool can_move;
 	int bad = 0;
 
 	setlocale(LC_CTYPE, "");
@@ -348,7 +349,9 @@ int term_ncurses_new(struct terminal **out, struct err *e)
 		return err_set(
 			e, ERR_INPUT, "there is no terminfo entry for TERM=%s", name ? name : "");
 	cup = tigetstr("cup");
-	if (!cup || cup == (char *)-1)
+	can_move = cup && cup != (char *)-1;
+	del_curterm(cur_term); /* newterm reads the entry again */
+	if (!can_move)
 		return err_set(e, ERR_INPUT,
 			"a terminal with TERM=%s cannot show the cockpit; use `opsdeck status` "
 			"instead",
