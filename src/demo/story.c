@@ -122,10 +122,9 @@ static int play(struct story *s, const struct doc *events, struct err *e)
 
 		if (!reach(s, time_of(event, "at")))
 			return 0;
-		if (happen(s, event, e))
-			return s->core->stopping
-				       ? 0
-				       : err_prefix(e, "demo/story.yml:%d", doc_line(event));
+		/* In the present, the operator may have cancelled the sweep. */
+		if (happen(s, event, e) && !s->present)
+			return err_prefix(e, "demo/story.yml:%d", doc_line(event));
 	}
 	while (reach(s, clock_wall(s->clock) + AGE_MS))
 		if (age_all(s, e))

@@ -46,6 +46,9 @@ void run_start(struct run *r, const char *const *argv, int w, int h)
 		exit(1);
 	}
 	tcgetattr(r->keep, &r->before);
+	/* Typed while the program has lent the terminal, ctrl-s would block its output forever. */
+	r->before.c_cc[VSTOP] = _POSIX_VDISABLE;
+	tcsetattr(r->keep, TCSANOW, &r->before);
 	r->pid = fork();
 	if (r->pid == 0)
 		child(argv, r->keep);

@@ -31,7 +31,7 @@ build=$(pwd)
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 # Keys may start a shell or an editor, and save files in the working directory.
-export LC_ALL=C.UTF-8 HOME="$tmp" TMPDIR="$tmp" GIT_CONFIG_NOSYSTEM=1 OPSDECK="$build/opsdeck" \
+export LC_ALL=C.UTF-8 HOME="$tmp" GIT_CONFIG_NOSYSTEM=1 OPSDECK="$build/opsdeck" \
 	SHELL=/bin/true VISUAL=/bin/true EDITOR=/bin/true
 unset XDG_CONFIG_HOME OPSDECK_REPO TMUX STY
 cd "$tmp"
