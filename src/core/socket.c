@@ -527,6 +527,11 @@ void socket_server_free(struct socket_server *s)
 	free(s);
 }
 
+bool socket_is_busy(const struct socket_server *s)
+{
+	return s->live;
+}
+
 size_t socket_client_count(const struct socket_server *s)
 {
 	return s->conn_count;

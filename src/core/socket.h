@@ -37,6 +37,8 @@ void socket_server_free(struct socket_server *s);
 /* Serve a connected fd with the given role. Takes the fd. */
 void socket_adopt(struct socket_server *s, int fd, enum role role, long uid, const char *user);
 size_t socket_client_count(const struct socket_server *s);
+/* True while a request is unanswered, even if its client has left. */
+bool socket_is_busy(const struct socket_server *s);
 
 /* Send the store's sequence number to the clients that asked for news, if it changed. */
 void socket_news(struct socket_server *s, int64_t seq);

@@ -12,6 +12,7 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "codec/yaml.h"
+#include "core/socket.h"
 #include "demo/commands.h"
 #include "demo/demo_clock.h"
 #include "demo/folder.h"
@@ -24,6 +25,7 @@
 
 #define GLANCE_MS 250 /* between looks at the clock, which a script may move */
 #define AGE_MS 60000
+#define FINISH_MS 120000
 
 struct story {
 	const struct story_spec *spec;
@@ -32,8 +34,8 @@ struct story {
 	struct server_core *core;
 	struct world world;
 	struct person mira, wren;
-	struct loop_io *line;
-	int64_t now_ms; /* where the past ends */
+	struct loop_io *line; /* NULL once it is closed */
+	int64_t now_ms;	      /* where the past ends */
 	bool present;
 };
 
@@ -97,7 +99,7 @@ static int happen(struct story *s, const struct doc *event, struct err *e)
 	return sweep(s, doc_get(event, "sweep"), e);
 }
 
-/* False if the server stopped first. */
+/* False if the demo ends first. */
 static bool reach(struct story *s, int64_t at_ms)
 {
 	if (!s->present && at_ms > s->now_ms) {
@@ -109,10 +111,10 @@ static bool reach(struct story *s, int64_t at_ms)
 	}
 	if (!s->present)
 		jump_to(s, at_ms);
-	while (clock_wall(s->clock) < at_ms)
+	while (s->line && clock_wall(s->clock) < at_ms)
 		if (!server_step(s->server, GLANCE_MS))
 			return false;
-	return true;
+	return s->line;
 }
 
 static int play(struct story *s, const struct doc *events, struct err *e)
@@ -141,7 +143,17 @@ static void on_line_closed(void *arg, int fd, short revents)
 	(void)fd;
 	(void)revents;
 	loop_io_del(s->line);
-	core_stop(s->core);
+	s->line = NULL;
+}
+
+/* A review that is cut off would leave its files for visudo in /tmp. */
+static void finish_requests(struct story *s)
+{
+	int64_t end = clock_mono(s->clock) + FINISH_MS;
+
+	while ((s->core->holds || socket_is_busy(s->core->socket)) && clock_mono(s->clock) < end &&
+		server_step(s->server, GLANCE_MS))
+		;
 }
 
 static int start_server(struct story *s, struct err *e)
@@ -192,9 +204,10 @@ static int run(struct story *s, const struct doc *story, struct err *e)
 			s->core->store, doc_get_int(story, "earlier_proposals", 0), e) ||
 		world_create(&s->world, s->core->intent, e) ||
 		person_init(&s->mira, s->server, FOLDER_OPERATOR, ROLE_OPERATOR, e) ||
-		person_init(&s->wren, s->server, FOLDER_AGENT, ROLE_AGENT, e))
+		person_init(&s->wren, s->server, FOLDER_AGENT, ROLE_AGENT, e) || play(s, events, e))
 		return -1;
-	return play(s, events, e);
+	finish_requests(s);
+	return 0;
 }
 
 /* NULL on error. Caller frees. */

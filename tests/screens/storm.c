@@ -87,12 +87,15 @@ static void resize(struct run *r, unsigned w, unsigned h)
 
 /* Try to approve something, so that the next keys meet a running change. Dialogs ignore what is
  * typed ahead, hence the pauses. */
-static void approve(struct run *r)
+static void approve(struct run *r, bool first)
 {
-	const char *steps[] = {roll(2) ? "\033\033:home\r6g\r" : "\033\033:home\r2gp", " ", " ",
-		"A", "why\t8 hosts\031"};
+	static const char *const steps[] = {" ", " ", "A", "why\t8 hosts\031"};
+	size_t old = r->out.len;
 
 	resize(r, 160, 60);
+	send_text(r, first ? "2p" : "\033\033:home\r6g\r");
+	for (int i = 0; i < (first ? 300 : 20) && !strstr(buf_str(&r->out) + old, "expires"); i++)
+		drain(r, 100, 100);
 	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
 		drain(r, 200, 1000);
 		send_text(r, steps[i]);
@@ -212,8 +215,8 @@ int main(int argc, char **argv)
 				return 1;
 			start_demo(&r, argv);
 		}
-		if (round % 4 == 1)
-			approve(&r);
+		if (round % 6 == 1) /* all hosts are up */
+			approve(&r, round == 1);
 		weather = start_weather(argv[2], round);
 		for (int i = 0; i < EVENTS_A_ROUND && !has_ended(r.pid); i++, sent++)
 			send_event(&r);

@@ -3,19 +3,20 @@
 # storm.c. `storm.sh SEED` tries another sequence.
 set -eu
 
-# Round N takes some hosts down, and in every fourth round others leave or rejoin the fleet.
+# Round N takes some hosts down. In the third of six rounds others leave the fleet; in the sixth all are back.
 weather() {
 	demo=$(echo "$TMPDIR"/opsdeck-demo.*) n=$1
 	mira() { "$OPSDECK" --state "$demo/state" --socket "$demo/mira.sock" "$@"; }
 	for host in "$demo"/hosts/*; do
 		n=$((n + 1))
-		if [ $((n % 5)) = 0 ]; then echo 'no route' >"$host/unreachable"; else rm -f "$host/unreachable"; fi
+		rm -f "$host/unreachable"
+		[ $((n % 5 == 0 && $1 % 6 != 0)) = 0 ] || echo 'no route' >"$host/unreachable"
 	done
-	if [ $(($1 % 4)) = 0 ]; then
+	if [ $(($1 % 3)) = 0 ]; then
 		first=$(git -C "$demo/ops" rev-list --max-parents=0 HEAD)
-		git -C "$demo/ops" show "$first:fleet.yml" | awk -v leave=$(($1 % 8 == 0)) '
+		git -C "$demo/ops" show "$first:fleet.yml" | awk -v leave=$(($1 % 6)) '
 			/^  [a-z]/ { gone = leave && /^  (media|nas|pbx|web.|k.):/ } !gone' >"$demo/ops/fleet.yml"
-		HOME=$demo git -C "$demo/ops" commit -qm "fleet: round $1" fleet.yml
+		HOME=$demo git -C "$demo/ops" commit --allow-empty -qm "fleet: round $1" fleet.yml
 		mira accept --tip "$(git -C "$demo/ops" rev-parse HEAD)" \
 			--shown "$(mira incoming | sed -n 's/^shown *//p')"
 	fi
