@@ -18,7 +18,7 @@ suite=bookworm
 
 lab=$(mktemp -d /var/tmp/opsdeck-package.XXXX) bridge=odp$$
 root=$(host_dir bare)/root
-trap 'host_wipe bare; ip link del $bridge 2>/dev/null; rm -rf --one-file-system "$lab"' EXIT
+trap 'host_wipe bare; ip link del $bridge 2>/dev/null || true; rm -rf --one-file-system "$lab"' EXIT
 host_prepare() { :; } # no overlay: the lab's image is not bare
 
 on() { in_host bare "$@"; }
@@ -52,6 +52,7 @@ fetching env -u TMPDIR mmdebstrap --variant=minbase --include=systemd-sysv,dbus 
 	--skip=cleanup/apt --customize-hook="upload $deb /new.deb" --customize-hook="upload $older /older.deb" \
 	--customize-hook='chroot "$1" apt-get -y --no-install-recommends -d install /new.deb bash-completion zsh fish tmux' \
 	"$suite" "$root" "$(apt_uri Debian)"
+echo bare >"$root/etc/hostname"
 echo '127.0.0.1 localhost bare' >"$root/etc/hosts"
 ip link add $bridge type bridge
 host_start bare
@@ -72,7 +73,7 @@ max sh -c 'echo "autoload compinit; compinit" >.zshrc'
 for shell in bash zsh fish; do
 	max tmux -L $shell new-session -d $shell
 	wait_for 30 "$shell's prompt" says 'bare.*[$%>]' max tmux -L $shell capture-pane -p
-	max tmux -L $shell send-keys 'opsdeck swe' Tab '' --fa Tab cr Tab ba Tab
+	max tmux -L $shell send-keys 'opsdeck swe' Tab --fa Tab cr Tab ba Tab
 	wait_for 30 "$shell completes" says 'opsdeck sweep --fail-on crit bare' max tmux -L $shell capture-pane -p
 	max tmux -L $shell kill-server
 done
@@ -80,7 +81,8 @@ done
 say "an upgrade waits for a change, and keeps history and acknowledgements"
 max opsdeck ack bare sudoers --for 8h 'kept over the upgrade' >/dev/null
 oldest=$(max opsdeck log --limit 10000 | awk 'END { print $1 " +" $2 " +" $3 }')
-on mkfifo -m 0666 /dev/gate
+on mkfifo /dev/gate
+echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/cat /dev/gate' | write "$root/etc/sudoers.d/gate" 0440
 max opsdeck propose - >/dev/null <<'END'
 title: Wait at the gate
 rationale: To be running during the upgrade.
