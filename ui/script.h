@@ -1,5 +1,5 @@
 /*
- * Runs the cockpit from a file of actions, for tests.
+ * Runs the cockpit from a file of actions, for tests. Real hosts are refused (cmd/private.h).
  */
 #ifndef OPSDECK_UI_SCRIPT_H
 #define OPSDECK_UI_SCRIPT_H

@@ -22,7 +22,7 @@ struct snapshot;
 struct strs;
 
 /* id, name, name of its value, help text. The value name is NULL for a flag and "[NAME]" for an
- * optional value, which must follow "=". Document each option in opsdeck.1 too. */
+ * optional value, which must follow "=". `make update-man` copies them to opsdeck.1. */
 #define OPTIONS(X)                                                                                 \
 	X(REPO, "repo", "DIR", "ops repo (default: the current one, then $OPSDECK_REPO)")          \
 	X(STATE, "state", "DIR", "folder of the store (default: in $XDG_STATE_HOME/opsdeck)")      \

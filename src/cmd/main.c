@@ -33,7 +33,7 @@ static void help_group(enum cmd_group group)
 	printf("%-7s", group_title[group]);
 	for (int i = 0; i < cmd_count; i++) {
 		const struct cmd_row *row = cmd_table[i];
-		size_t n = strlen(row->name) + strlen(row->args) + 3;
+		size_t n = strlen(row->name) + 2;
 
 		if (row->group != group)
 			continue;
@@ -41,8 +41,7 @@ static void help_group(enum cmd_group group)
 			printf(",\n%-7s", "");
 			column = 0;
 		}
-		printf("%s%s%s%s", column ? ", " : " ", row->name, *row->args ? " " : "",
-			row->args);
+		printf("%s%s", column ? ", " : " ", row->name);
 		column += n;
 	}
 	putchar('\n');
@@ -73,8 +72,8 @@ static void help_all(void)
 	for (int g = 0; g < GROUP_HIDDEN; g++)
 		help_group((enum cmd_group)g);
 	putchar('\n');
-	help_options(OPTIONS_COMMON | OPT(THEME) | OPT(VERSION));
-	printf("\nFor more, see `opsdeck COMMAND --help` and opsdeck(1).\n");
+	help_options(OPT(REPO) | OPT(READ_ONLY) | OPT(THEME) | OPT(VERSION));
+	printf("\nFor arguments and more options, see `opsdeck COMMAND --help` and opsdeck(1).\n");
 }
 
 static void help_row(const struct cmd_row *row)

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Names lead somewhere: every check has a runbook, samples and expected findings; every theme has a colour
 # for every role; runbooks call subcommands as they are; every guard is in the code, and its test exists.
-# The man page has every key of fleet.yml (tests/unit/test_cmd.c compares its commands and options).
+# The man page has every key of fleet.yml (tests/unit/test_cmd.c compares its commands).
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 fail=0

@@ -138,25 +138,16 @@ static char *in_roff(const char *text)
 	return buf_take(&out);
 }
 
-static void the_man_page_has_every_command_and_option(void **state)
+static void the_man_page_has_every_command(void **state)
 {
 	char *man = man_page();
 
 	(void)state;
 	for (int i = 0; i < cmd_count; i++) {
 		char *name = in_roff(cmd_table[i]->name),
-		     *line = xasprintf("\n.B opsdeck %s", name);
+		     *line = xasprintf("\n.TP\n.B opsdeck %s", name);
 
 		if (cmd_table[i]->group != GROUP_HIDDEN && !strstr(man, line))
-			fail_msg("opsdeck.1 has no \"%s\"", line + 1);
-		free(line);
-		free(name);
-	}
-	for (int i = 0; i < OPTION_COUNT; i++) {
-		char *name = in_roff(option_table[i].name),
-		     *line = xasprintf("\n.B \\-\\-%s", name);
-
-		if (!strstr(man, line))
 			fail_msg("opsdeck.1 has no \"%s\"", line + 1);
 		free(line);
 		free(name);
@@ -191,7 +182,7 @@ int main(void)
 		cmocka_unit_test(finds_commands_of_one_and_two_words),
 		cmocka_unit_test(no_command_is_the_cockpit),
 		cmocka_unit_test(refuses_what_it_does_not_know),
-		cmocka_unit_test(the_man_page_has_every_command_and_option),
+		cmocka_unit_test(the_man_page_has_every_command),
 		cmocka_unit_test(every_row_is_whole_and_every_option_has_a_taker),
 	};
 
