@@ -35,6 +35,6 @@ int world_record_sudoers(const char *host, struct err *e) WARN_UNUSED;
 char *world_path(const char *host, const char *path);
 
 /* The start of a tar command for which all files belong to root. */
-#define WORLD_TAR "/usr/bin/tar", "--owner=+0", "--group=+0", "--numeric-owner"
+#define WORLD_TAR "/usr/bin/tar", "--owner=root:0", "--group=root:0", "--numeric-owner"
 
 #endif

@@ -25,7 +25,10 @@ cat "$here/demo-drift.script" "$here/demo-morning.script" >script
 mkdir home tmp
 printf '[commit]\ngpgsign = true\n[gpg]\nprogram = false\n' >home/.gitconfig
 before=$(find . | sort)
+# If possible without a network, and as an ordinary user.
+set -- unshare --net --map-user=1000 --map-group=1000
+"$@" "$opsdeck" --version >/dev/null 2>&1 || set -- env
 umask 077
 HOME=$tmp/home XDG_STATE_HOME=$tmp/home OPSDECK_REPO=$tmp/home OPSDECK_STATE=$tmp/home \
-	TMPDIR=$tmp/tmp TAR_OPTIONS=--bad LC_ALL=C.UTF-8 "$opsdeck" demo --script script --size 80x24
+	TMPDIR=$tmp/tmp TAR_OPTIONS=--bad LC_ALL=C.UTF-8 "$@" "$opsdeck" demo --script script --size 80x24
 [ "$(find . | sort)" = "$before" ] || fail "the demo left files: $(find .)"
