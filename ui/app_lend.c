@@ -97,6 +97,10 @@ void app_enrol(struct app *a, const struct strs *hosts)
 {
 	struct strs argv = {0};
 
+	if (a->spec->demo_clock) {
+		app_error(a, "the hosts of the demo cannot be enrolled");
+		return;
+	}
 	if (a->term->fd < 0 || !a->spec->command) {
 		app_error(a, "enrolling %zu host%s needs a terminal", hosts->n,
 			hosts->n == 1 ? "" : "s");

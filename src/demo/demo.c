@@ -38,6 +38,7 @@ static int make_folder(struct demo *d, struct err *e)
 static void leave_home(const char *folder)
 {
 	setenv("HOME", folder, 1);
+	setenv("TMPDIR", folder, 1);
 	unsetenv("XDG_CONFIG_HOME");
 	unsetenv("XDG_STATE_HOME");
 	unsetenv("SSH_AUTH_SOCK");
