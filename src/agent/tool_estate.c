@@ -84,6 +84,22 @@ const struct agent_tool tool_metrics = {
 
 /* ---- boundary ---- */
 
+/* Add what the server would do on the host by itself, or why not. */
+static int add_automatic(struct call *c, const char *host, struct err *e)
+{
+	struct doc *args = doc_new_map(), *result;
+	const struct doc *lines;
+
+	doc_set_str(args, "id", host);
+	if (call_ask(c, REQUEST_EXPLAIN, args, &result, e))
+		return -1;
+	lines = doc_get(result, "explain");
+	for (size_t i = 0; i < doc_len(lines); i++)
+		marks_data(&c->out, doc_str(doc_at(lines, i)), NULL);
+	doc_free(result);
+	return 0;
+}
+
 static int run_boundary(struct call *c, struct err *e)
 {
 	const char *host = call_text(c, "host");
@@ -100,14 +116,14 @@ static int run_boundary(struct call *c, struct err *e)
 	marks_own(&c->out, "a command that needs root must have a line in refs/%s/sudoers", host);
 	marks_own(&c->out, "the rules and limits are in policy.yml");
 	doc_free(result);
-	return 0;
+	return add_automatic(c, host, e);
 }
 
 const struct agent_tool tool_boundary = {
 	.name = "boundary",
 	.help = "List the files, services and packages that a proposal can change on a host, as "
-		"steps, and how the policy judges each: auto (no person), approve or typed (one "
-		"operator), two-person, or forbid.",
+		"steps, and how the policy judges each: approve or typed (one "
+		"operator), two-person, or forbid. Also says what opsdeck mends by itself.",
 	.args =
 		{
 			{.name = "host", .required = true},

@@ -84,7 +84,7 @@ static int run_propose(struct call *c, struct err *e)
 
 const struct agent_tool tool_propose = {
 	.name = "propose",
-	.help = "Propose a change. The operator or the policy decides; opsdeck then applies it, "
+	.help = "Propose a change. If the operator approves it, opsdeck applies it, "
 		"verifies it and commits it, or undoes it if that fails. Prefer the steps that "
 		"finding and boundary offer.",
 	.args =

@@ -23,11 +23,12 @@ static int run_explain(struct cmd *c, struct err *e)
 		out_json(d);
 	} else {
 		if (doc_get(d, "action"))
-			out_printf("%s: %s, by %s%s%s\n", c->args[0], doc_get_str(d, "action", ""),
-				doc_get_str(d, "rule", ""), reason ? ": " : "",
-				reason ? reason : "");
+			out_printf("%s: %s, by %s%s", c->args[0], doc_get_str(d, "action", ""),
+				doc_get_str(d, "rule", ""), reason ? " " : "\n");
+		if (reason)
+			out_data(NULL, "%s", reason);
 		for (size_t i = 0; i < doc_len(lines); i++)
-			out_printf("%s\n", doc_str(doc_at(lines, i)));
+			out_data(NULL, "%s", doc_str(doc_at(lines, i)));
 	}
 	doc_free(d);
 	return 0;
