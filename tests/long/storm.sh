@@ -1,6 +1,7 @@
 #!/bin/sh
 # Ten thousand random keys, pastes and resizes in `opsdeck demo` while its hosts come and go: see
-# storm.c. `storm.sh SEED` tries another sequence.
+# tests/screens/storm.c.
+#   tests/long/storm.sh BUILD_DIR [SEED]
 set -eu
 
 # Round N takes some hosts down. In the third of six rounds others leave the fleet; in the sixth all are back.
@@ -28,7 +29,9 @@ if [ "${1:-}" = --weather ]; then
 fi
 
 self=$(cd "$(dirname "$0")" && pwd)/storm.sh
-build=$(pwd)
+build=$(cd "${1:?usage: $0 BUILD_DIR [SEED]}" && pwd)
+OPSDECK_SRCDIR=${self%/tests/*}
+export OPSDECK_SRCDIR LSAN_OPTIONS="suppressions=$OPSDECK_SRCDIR/tests/unit/leaks.supp"
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 # Keys may start a shell or an editor, and save files in the working directory.
@@ -36,7 +39,7 @@ export LC_ALL=C.UTF-8 HOME="$tmp" GIT_CONFIG_NOSYSTEM=1 OPSDECK="$build/opsdeck"
 	SHELL=/bin/true VISUAL=/bin/true EDITOR=/bin/true
 unset XDG_CONFIG_HOME OPSDECK_REPO TMUX STY
 cd "$tmp"
-"$build/tests/screens/storm" "$OPSDECK" "$self" "${1:-1}" || {
+"$build/tests/screens/storm" "$OPSDECK" "$self" "${2:-1}" || {
 	tail weather.log
 	exit 1
 }
