@@ -495,10 +495,14 @@ int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const ch
 
 char *self_path(void)
 {
+	static const char replaced[] = " (deleted)"; /* the kernel appends it: see proc(5) */
 	char path[4096];
 	ssize_t n = readlink("/proc/self/exe", path, sizeof path);
+	char *self = xmemdup(path, n > 0 && (size_t)n < sizeof path ? (size_t)n : 0);
 
-	return xmemdup(path, n > 0 && (size_t)n < sizeof path ? (size_t)n : 0);
+	if (str_ends(self, replaced) && access(self, F_OK))
+		self[strlen(self) - strlen(replaced)] = '\0';
+	return self;
 }
 
 char *tool_find(const char *name)

@@ -52,6 +52,7 @@ struct worker_pool {
 	struct good_bodies good; /* last versions that compiled */
 	struct pool_stats stats;
 	int64_t next_id;
+	bool cannot_start; /* the last attempt failed, and the log says so */
 };
 
 static void dispatch(struct worker_pool *p);
@@ -86,6 +87,8 @@ static void on_callbacks_due(void *arg)
 	struct job *j;
 
 	p->settle_timer = NULL;
+	if (p->cannot_start && (p->loading || p->waiting.n))
+		dispatch(p);
 	/* Handle only the present ones: a callback may add new jobs. */
 	while (n-- && (j = jobs_pop(&p->done))) {
 		j->fn(j->arg, &j->answer);
@@ -167,17 +170,18 @@ static void give_up(struct worker_pool *p, struct generation *g, const char *why
 	struct err e = {0};
 	struct job *j;
 
+	g->fails = 0; /* the next request tries again */
 	err_set(&e, ERR_FAIL, "no worker can be started: %s", why);
 	if (g == p->loading) {
 		p->loading = NULL;
+		if (!p->active) /* there is no older one to fall back on */
+			p->active = generation_hold(g);
 		release_deferred(p);
 		close_slots(p, g);
 		generation_tell(g, NULL, NULL, &e);
 		generation_drop(g);
-	} else {
-		g->fails = 0; /* the next request tries again */
 	}
-	if (p->loading || (p->active && g != p->active))
+	if (p->loading || g != p->active)
 		return; /* other workers can still judge */
 	while ((j = jobs_pop(&p->waiting)))
 		finish_unknown(p, j, e.msg);
@@ -301,23 +305,6 @@ static void on_frame(void *arg, struct pool_process *process, struct packet_in *
 		on_end(s, process, "answered nonsense");
 }
 
-static void start_worker(struct worker_pool *p, struct slot *s, struct generation *g)
-{
-	const struct process_spec spec = {p->spec.loop, p->self, on_frame, on_end, s};
-	struct err e = {0};
-
-	*s = (struct slot){.pool = p, .gen = generation_hold(g)};
-	if (process_start(&s->process, &spec, &e)) {
-		close_slot(s);
-		log_end(p, "cannot be started", e.msg);
-		if (++g->fails >= START_FAILS_MAX)
-			give_up(p, g, e.msg);
-		return;
-	}
-	process_send(s->process, g->frame.data, g->frame.len);
-	process_deadline(s->process, p->spec.load_ms);
-}
-
 static size_t count_workers(const struct worker_pool *p, const struct generation *g)
 {
 	size_t n = 0;
@@ -325,6 +312,29 @@ static size_t count_workers(const struct worker_pool *p, const struct generation
 	for (size_t i = 0; i < sizeof p->slots / sizeof *p->slots; i++)
 		n += p->slots[i].process && p->slots[i].gen == g && !p->slots[i].retiring;
 	return n;
+}
+
+static void start_worker(struct worker_pool *p, struct slot *s, struct generation *g)
+{
+	const struct process_spec spec = {p->spec.loop, p->self, on_frame, on_end, s};
+	bool logged = p->cannot_start;
+	struct err e = {0};
+
+	*s = (struct slot){.pool = p, .gen = generation_hold(g)};
+	p->cannot_start = process_start(&s->process, &spec, &e) != 0;
+	if (!p->cannot_start) {
+		process_send(s->process, g->frame.data, g->frame.len);
+		process_deadline(s->process, p->spec.load_ms);
+		return;
+	}
+	close_slot(s);
+	if (!logged)
+		log_end(p, "cannot be started", e.msg);
+	if (count_workers(p, g))
+		return;
+	schedule_callbacks(p); /* no worker will cause the next attempt */
+	if (++g->fails >= START_FAILS_MAX)
+		give_up(p, g, e.msg);
 }
 
 /* Start with one worker and add more as the queue grows. Each worker compiles the checks it judges,
@@ -346,8 +356,7 @@ static void start_missing(struct worker_pool *p)
 		if (p->slots[i].process || count_workers(p, g) >= workers_wanted(p))
 			continue;
 		start_worker(p, &p->slots[i], g);
-		g = p->loading ? p->loading : p->active;
-		if (g && g->fails && !p->slots[i].process)
+		if (p->cannot_start)
 			return;
 	}
 }

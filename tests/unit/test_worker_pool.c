@@ -599,6 +599,30 @@ static void a_program_that_is_no_worker_is_told(void **state)
 	assert_non_null(strstr(w->last.finding.summary, "no worker can be started"));
 }
 
+static void a_missing_program_is_reported_and_tried_again(void **state)
+{
+	struct world *w = *state;
+	char dir[] = "/tmp/ods-pool.XXXXXX", *link;
+
+	assert_non_null(mkdtemp(dir));
+	link = xasprintf("%s/program", dir);
+	pool_free(w->pool);
+	w->pool = pool_new(
+		&(struct pool_spec){.loop = w->loop, .self = link, .key = "k", .key_len = 1});
+	pool_load(w->pool, &w->catalogue, on_loaded, w);
+	for (int i = 1; i <= 4; i++) {
+		judge(w, "plain", "a", i);
+		assert_non_null(strstr(w->last.finding.summary, "no worker can be started"));
+	}
+	assert_int_equal(w->load_error, ERR_FAIL);
+	assert_int_equal(symlink(w->self, link), 0);
+	judge(w, "plain", "a", 5);
+	assert_int_equal(w->last.finding.state, FINDING_OK);
+	unlink(link);
+	rmdir(dir);
+	free(link);
+}
+
 static void a_newer_catalogue_overtakes(void **state)
 {
 	struct world *w = *state;
@@ -699,6 +723,7 @@ int main(int argc, char **argv)
 		T(every_worker_stands_behind_its_walls),
 		T(the_libraries_read_behind_the_walls),
 		T(a_program_that_is_no_worker_is_told),
+		T(a_missing_program_is_reported_and_tried_again),
 		T(a_newer_catalogue_overtakes),
 	};
 
