@@ -258,7 +258,7 @@ static void upkeep(void *arg)
 	struct snapshot *snap = NULL;
 	struct err e = {0};
 
-	if (reader_snapshot(core->reader, &snap, &e))
+	if (reader_update(core->reader, &snap, 0, &e)) /* without findings */
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 	for (size_t i = 0; snap && i < snap->proposal_count; i++)
 		check_proposal(core, &snap->proposals[i]);

@@ -149,7 +149,7 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
 	size_t n;
 	int rc;
 
-	if (reader_update(core->reader, &a->snap, SIZE_MAX, e) ||
+	if (reader_problems(core->reader, &a->snap, e) ||
 		(!a->loaded && store_get_alerts(core->store, &a->list, e)))
 		return -1;
 	add_notes(a);

@@ -7,7 +7,15 @@
 #include "base/err.h"
 #include "model/alert.h"
 
+struct reader;
+struct snapshot;
 struct store;
+
+/*
+ * Like reader_update, but without proposals, and with only the findings that are not ok or have a
+ * stored alert. *snap is NULL or from an earlier call; after an error it is NULL.
+ */
+int reader_problems(struct reader *r, struct snapshot **snap, struct err *e) WARN_UNUSED;
 
 /* Call alert_list_finish, also after an error. */
 int store_get_alerts(struct store *s, struct alert_list *out, struct err *e) WARN_UNUSED;

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/outage.h"
+#include "store/alert.h"
 #include "store/internal.h"
 
 #define FINISHED_MAX 200 /* newest finished proposals in a snapshot */
@@ -135,32 +136,38 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 	return rc;
 }
 
-static int query_findings(
-	struct db_rows **q, struct db *d, const struct snap_host *h, struct err *e)
+#define HOST_FINDINGS "SELECT " FINDING_COLS " FROM judgement j WHERE host=?1 AND held=0"
+
+static const char all_findings[] = HOST_FINDINGS " ORDER BY chk";
+/* Searching one string is faster than a subquery for each finding. */
+static const char problems[] =
+	HOST_FINDINGS " AND (state<>'ok' OR instr((SELECT ','||group_concat(chk)||','"
+		      " FROM alert WHERE host=?1), ','||chk||',')) ORDER BY chk";
+
+static struct finding *add_finding(struct snapshot *s, enum pane pane)
 {
-	return db_query(q, d,
-		"SELECT " FINDING_COLS " FROM judgement j WHERE host=? AND held=0 ORDER BY chk",
-		DB_ARGS(db_text(h->name)), e);
+	size_t cap = s->finding_cap;
+	struct finding *f = ARR_ADD(s->findings, s->finding_count, s->finding_cap);
+
+	if (cap != s->finding_cap)
+		s->panes = xreallocarray(s->panes, s->finding_cap, sizeof *s->panes);
+	s->panes[s->finding_count - 1] = (uint8_t)pane;
+	return f;
 }
 
-static int append_findings(struct db *d, struct snapshot *s, struct snap_host *h, struct err *e)
+static int append_findings(
+	struct db *d, struct snapshot *s, struct snap_host *h, const char *sql, struct err *e)
 {
 	struct db_rows *q;
 	int rc;
 
-	if (query_findings(&q, d, h, e) != 0)
+	if (db_query(&q, d, sql, DB_ARGS(db_text(h->name)), e) != 0)
 		return -1;
 	h->first_finding = s->finding_count;
-	for (; (rc = db_next(q, e)) == 1; h->finding_count++) {
-		size_t cap = s->finding_cap;
-		struct finding *f = ARR_ADD(s->findings, s->finding_count, s->finding_cap);
-		const struct snap_check *c;
+	for (h->finding_count = 0; (rc = db_next(q, e)) == 1; h->finding_count++) {
+		const struct snap_check *c = snapshot_check(s, db_col_text(q, 1));
 
-		row_finding(q, f);
-		if (cap != s->finding_cap)
-			s->panes = xreallocarray(s->panes, s->finding_cap, sizeof *s->panes);
-		c = snapshot_check(s, f->check);
-		s->panes[s->finding_count - 1] = (uint8_t)(c != NULL ? c->pane : PANE_NONE);
+		row_finding(q, add_finding(s, c != NULL ? c->pane : PANE_NONE));
 	}
 	db_end(q);
 	snapshot_sum_host(s, h);
@@ -173,7 +180,8 @@ static int read_pending(struct db *d, struct snapshot *s, size_t hosts, struct e
 	int rc = 0;
 
 	for (; rc == 0 && hosts > 0 && s->hosts_pending > 0; hosts--, s->hosts_pending--)
-		rc = append_findings(d, s, &s->hosts[s->host_count - s->hosts_pending], e);
+		rc = append_findings(
+			d, s, &s->hosts[s->host_count - s->hosts_pending], all_findings, e);
 	return rc;
 }
 
@@ -198,7 +206,7 @@ static int replace_findings(struct db *d, struct snapshot *s, struct snap_host *
 	struct db_rows *q;
 	int rc;
 
-	if (query_findings(&q, d, h, e) != 0)
+	if (db_query(&q, d, all_findings, DB_ARGS(db_text(h->name)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1 && at < end &&
 		str_eq(s->findings[at].check, db_col_text(q, 1))) {
@@ -210,8 +218,10 @@ static int replace_findings(struct db *d, struct snapshot *s, struct snap_host *
 	return rc != 0 ? rc : at < end;
 }
 
-/* Read the hosts that were written after `seq`. Returns 1 if they do not fit into the snapshot. */
-static int replace_hosts(struct db *d, struct snapshot *s, int64_t seq, struct err *e)
+/* Read the hosts that were written after `seq`. Returns 1 if they do not fit into the snapshot.
+ * With `written`, mark them there instead of reading their findings. */
+static int replace_hosts(
+	struct db *d, struct snapshot *s, int64_t seq, bool *written, struct err *e)
 {
 	struct db_rows *q;
 	int rc;
@@ -226,7 +236,9 @@ static int replace_hosts(struct db *d, struct snapshot *s, int64_t seq, struct e
 		if (h == NULL || !str_eq(h->name, db_col_text(q, 6)))
 			break;
 		row_host_state(q, h);
-		if (snapshot_has_findings(s, h) && (rc = replace_findings(d, s, h, e)) != 0)
+		if (written != NULL)
+			written[pos] = true;
+		else if (snapshot_has_findings(s, h) && (rc = replace_findings(d, s, h, e)) != 0)
 			break;
 	}
 	db_end(q);
@@ -326,15 +338,20 @@ static int read_server(struct db *d, struct snapshot *s, struct err *e)
 	return read_proposals(d, s, e);
 }
 
+static bool follows(const struct snapshot *s, const struct snapshot *old)
+{
+	return old != NULL && old->seq != 0 && s->seq >= old->seq && s->fleet_seq == old->fleet_seq;
+}
+
 /* Bring the hosts of `old` up to date and move them to `s`. Returns 1 if they cannot be reused. */
 static int reuse_fleet(
 	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
 {
 	int rc;
 
-	if (old == NULL || old->seq == 0 || s->seq < old->seq || s->fleet_seq != old->fleet_seq)
+	if (!follows(s, old))
 		return 1;
-	rc = replace_hosts(d, old, old->seq, e);
+	rc = replace_hosts(d, old, old->seq, NULL, e);
 	if (rc == 0)
 		rc = read_pending(d, old, hosts, e);
 	if (rc == 0)
@@ -381,4 +398,71 @@ int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e)
 {
 	*out = NULL;
 	return reader_update(r, out, SIZE_MAX, e);
+}
+
+/* Read the problems of the hosts marked in `written`, or of all if it is NULL; keep the others. */
+static int merge_problems(struct db *d, struct snapshot *s, const bool *written, struct err *e)
+{
+	struct snapshot old = *s;
+	int rc = 0;
+
+	s->findings = NULL;
+	s->panes = NULL;
+	s->finding_count = s->finding_cap = s->hosts_pending = 0;
+	for (size_t i = 0; rc == 0 && i < s->host_count; i++) {
+		struct snap_host *h = &s->hosts[i];
+
+		if (written == NULL || written[i]) {
+			rc = append_findings(d, s, h, problems, e);
+			continue;
+		}
+		for (size_t k = h->first_finding; k < h->first_finding + h->finding_count; k++) {
+			*add_finding(s, old.panes[k]) = old.findings[k];
+			old.findings[k] = (struct finding){0};
+		}
+		h->first_finding = s->finding_count - h->finding_count;
+	}
+	findings_free(old.findings, old.finding_count);
+	free(old.panes);
+	return rc;
+}
+
+static int read_problems(struct db *d, struct snapshot *s, struct snapshot *old, struct err *e)
+{
+	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0)
+		return -1;
+	if (follows(s, old)) {
+		bool *written = xcalloc(old->host_count, sizeof *written);
+		int rc = replace_hosts(d, old, old->seq, written, e);
+
+		if (rc == 0) {
+			snapshot_move_fleet(s, old);
+			rc = merge_problems(d, s, written, e);
+		}
+		free(written);
+		if (rc != 1)
+			return rc;
+	}
+	if (read_checks(d, s, e) != 0 || read_hosts(d, s, e) != 0)
+		return -1;
+	return merge_problems(d, s, NULL, e);
+}
+
+int reader_problems(struct reader *r, struct snapshot **snap, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	struct snapshot *s = xcalloc(1, sizeof *s);
+	int rc = -1;
+
+	if (d != NULL && db_begin(d, e) == 0) {
+		rc = read_problems(d, s, *snap, e);
+		db_rollback(d);
+	}
+	snapshot_free(*snap);
+	*snap = rc == 0 ? s : NULL;
+	if (rc == 0)
+		derive(s);
+	else
+		snapshot_free(s);
+	return rc;
 }

@@ -201,10 +201,15 @@ static struct doc *count_findings(const struct sweep *s, struct err *e)
 		doc_free(d);
 		return NULL;
 	}
-	for (size_t i = 0; i < snap->finding_count; i++)
-		if (strs_has(&s->run_hosts, snap->findings[i].host) &&
-			snap->findings[i].condition != CONDITION_NOT_LOOKED)
-			count[snap->findings[i].state]++;
+	for (size_t i = 0; i < s->run_hosts.n; i++) {
+		const struct snap_host *h = snapshot_host(snap, s->run_hosts.v[i]);
+
+		for (size_t k = 0; h && k < h->finding_count; k++) {
+			const struct finding *f = &snap->findings[h->first_finding + k];
+
+			count[f->state] += f->condition != CONDITION_NOT_LOOKED;
+		}
+	}
 	snapshot_free(snap);
 	for (int i = 0; i < FINDING_STATE_COUNT; i++)
 		doc_set_int(d, finding_state_name((enum finding_state)i), (int64_t)count[i]);

@@ -1,6 +1,7 @@
 /*
  * Times the decisions for 10,000 hosts with 20 checks each, of which 1,000 hosts fail at once and
- * then recover. Half of them go down, in racks of 10. Prints CPU time; asserts nothing.
+ * then recover. Half of them go down, in racks of 10. Each decision reads and writes a store in the
+ * given folder, as the server does. Prints CPU time; asserts nothing.
  */
 #include "config.h"
 
@@ -8,82 +9,130 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "base/buf.h"
+#include "base/clock.h"
 #include "base/mem.h"
+#include "estate/fleet.h"
 #include "estate/notify_rules.h"
-#include "model/outage.h"
 #include "notify/decide.h"
+#include "store/alert.h"
+#include "store/read.h"
+#include "store/write.h"
 
 #define HOSTS 10000
 #define CHECKS 20
 #define FAILING 1000
 
-static struct snapshot *make_estate(void)
-{
-	struct snapshot *s = xcalloc(1, sizeof *s);
+static struct err e;
+static struct check checks[CHECKS];
 
-	for (int i = 1; i <= CHECKS; i++)
-		ARR_ADD(s->checks, s->check_count, s->check_cap)->name =
-			i < CHECKS ? xasprintf("check%02d", i) : xstrdup("reachable");
-	for (int i = 0; i < HOSTS; i++) {
-		*ARR_ADD(s->hosts, s->host_count, s->host_cap) =
-			(struct snap_host){.name = xasprintf("host%d", i),
-				.behind = xasprintf("rack%d", i / 10),
-				.first_finding = s->finding_count,
-				.finding_count = CHECKS};
-		for (int k = 0; k < CHECKS; k++)
-			*ARR_ADD(s->findings, s->finding_count, s->finding_cap) =
-				(struct finding){.host = xstrdup(s->hosts[i].name),
-					.check = xstrdup(s->checks[k].name),
-					.summary = xasprintf("%d things", i)};
-	}
-	snapshot_index(s);
-	return s;
+static void must(int rc)
+{
+	if (!rc)
+		return;
+	fprintf(stderr, "alerts: %s\n", e.msg);
+	exit(1);
 }
 
-static void sweep(struct snapshot *s, bool bad, int64_t now_ms)
+static void put(struct store *s, int host, int check, bool bad, int64_t now_ms)
 {
-	for (int i = 0; i < FAILING; i++) {
-		bool down = i < FAILING / 2;
-		struct finding *f = &s->findings[i * CHECKS + (down ? CHECKS - 1 : i % 10)];
+	struct finding f = {.host = xasprintf("host%d", host),
+		.check = xstrdup(checks[check].name),
+		.state = !bad	 ? FINDING_OK
+			 : check ? FINDING_CRIT
+				 : FINDING_UNREACHABLE,
+		.condition = bad && !check ? CONDITION_DOWN : CONDITION_NONE,
+		.summary = xasprintf("%d things", host),
+		.at_ms = now_ms};
 
-		f->state = !bad ? FINDING_OK : down ? FINDING_UNREACHABLE : FINDING_CRIT;
-		f->condition = bad && down ? CONDITION_DOWN : CONDITION_NONE;
-		f->at_ms = now_ms;
-		s->hosts[i].state = f->state;
-	}
-	snapshot_sum(s);
-	outages_find(s);
+	must(store_put_finding(s, &f, 1, 1, NULL, NULL, 0, &e));
+	if (!check)
+		must(store_put_host(s, f.host, now_ms, bad ? "no route" : NULL, &e));
+	finding_finish(&f);
 }
 
-int main(void)
+static void fill(struct store *s, int64_t now_ms)
 {
-	struct snapshot *snap = make_estate();
-	struct alert_list alerts = {0};
+	struct buf yaml = {0};
+	struct fleet *fleet;
+
+	for (int i = 0; i < CHECKS; i++)
+		checks[i] =
+			(struct check){.name = i ? xasprintf("check%02d", i) : xstrdup("reachable"),
+				.title = xstrdup("A check"),
+				.everywhere = true};
+	buf_adds(&yaml, "estate: bench\nhosts:\n");
+	for (int i = 0; i < HOSTS; i++)
+		buf_addf(&yaml, "  host%d: {address: localhost, behind: rack%d}\n", i, i / 10);
+	must(fleet_read(&fleet, buf_str(&yaml), yaml.len, "fleet.yml", &e));
+	must(store_put_fleet(
+		s, fleet, &(struct catalogue){.checks = checks, .check_count = CHECKS}, &e));
+	must(store_begin(s, &e));
+	for (int i = 0; i < HOSTS * CHECKS; i++)
+		put(s, i / CHECKS, i % CHECKS, false, now_ms);
+	must(store_commit(s, &e));
+	fleet_free(fleet);
+	buf_finish(&yaml);
+}
+
+static void sweep(struct store *s, bool bad, int64_t now_ms)
+{
+	must(store_begin(s, &e));
+	for (int i = 0; i < FAILING; i++)
+		put(s, i, i < FAILING / 2 ? 0 : 1 + i % 10, bad, now_ms);
+	must(store_commit(s, &e));
+}
+
+static void print_lap(clock_t *start)
+{
+	printf(" %7.1f", (double)(clock() - *start) * 1000 / CLOCKS_PER_SEC);
+	*start = clock();
+}
+
+int main(int argc, char **argv)
+{
 	struct strs channels = {0};
+	struct alert_input in = {.channels = &channels, .now_ms = 1800000000000};
+	const struct clock frozen = clock_frozen(&in.now_ms);
+	struct snapshot *snap = NULL;
+	struct alert_list alerts = {0};
 	struct notify_rules *rules;
+	struct reader *reader;
+	struct store *store;
 
-	if (notify_rules_read(&rules, "", 0, NULL, NULL, NULL))
-		return 1;
+	if (argc != 2 || notify_rules_read(&rules, "", 0, NULL, NULL, NULL))
+		return 2;
+	in.rules = rules;
 	strs_add(&channels, "phone");
-	for (int minute = 0; minute < 10; minute++) {
-		const struct alert_input in = {.snap = snap,
-			.rules = rules,
-			.channels = &channels,
-			.now_ms = 1800000000000 + minute * 60000};
+	must(store_open(&store, argv[1], &frozen, &e));
+	fill(store, in.now_ms);
+	must(reader_open(&reader, argv[1], &e));
+	puts("ms of CPU     read  decide   write messages");
+	for (int minute = 0; minute < 13; minute++, in.now_ms += 60000) {
+		bool swept = minute > 1 && minute != 7;
 		struct alert_output out;
 		clock_t start;
 
-		sweep(snap, minute < 5, in.now_ms);
+		if (swept)
+			sweep(store, minute < 7, in.now_ms);
+		printf("%-10s", !minute ? "start" : !swept ? "no news" : minute < 7 ? "bad" : "ok");
 		start = clock();
+		must(reader_problems(reader, &snap, &e));
+		print_lap(&start);
+		in.snap = snap;
 		alerts_decide(&out, &alerts, &in);
+		print_lap(&start);
+		must(store_put_alerts(store, &alerts, &e));
 		alert_list_settle(&alerts);
-		printf("minute %d: %5.1f ms, %zu messages\n", minute,
-			(double)(clock() - start) * 1000 / CLOCKS_PER_SEC, out.message_count);
+		print_lap(&start);
+		printf(" %8zu\n", out.message_count);
 		alert_output_finish(&out);
 	}
 	alert_list_finish(&alerts);
 	strs_finish(&channels);
 	notify_rules_free(rules);
 	snapshot_free(snap);
+	reader_close(reader);
+	store_close(store);
 	return 0;
 }

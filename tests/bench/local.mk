@@ -32,5 +32,5 @@ EXTRA_PROGRAMS += tests/bench/alerts
 CLEANFILES += tests/bench/alerts
 tests_bench_alerts_LDADD = libcore.a $(CORE_LIBS)
 bench-alerts: tests/bench/alerts
-	tests/bench/alerts
+	dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && tests/bench/alerts "$$dir/state"
 .PHONY: bench-alerts

@@ -23,6 +23,7 @@
 #include "base/mem.h"
 #include "port/db/db.h"
 #include "scratch.h"
+#include "store/alert.h"
 #include "store/read.h"
 #include "store/write.h"
 
@@ -457,6 +458,27 @@ static void findings_can_follow_the_hosts(void **state)
 	assert_int_equal(s->finding_count, 5);
 	assert_string_equal(snapshot_finding(s, "web1", "sudoers")->summary, "bad");
 	assert_string_equal(snapshot_host(s, "nas")->error, "no route");
+	snapshot_free(s);
+}
+
+static void problems_are_what_is_bad_or_has_an_alert(void **state)
+{
+	struct place *p = *state;
+	struct alert a = {.host = (char *)"web1", .check = (char *)"sudoers", .changed = true};
+	struct snapshot *s = NULL;
+
+	put(p, FINDING_OK, "fine", 1, 1);
+	OK(p, reader_problems(p->r, &s, &p->e));
+	assert_null(snapshot_finding(s, "web1", "sudoers"));
+	s->findings[s->finding_count - 1].added = 77;
+	put(p, FINDING_CRIT, "bad", 1, 1);
+	OK(p, reader_problems(p->r, &s, &p->e));
+	assert_string_equal(snapshot_finding(s, "web1", "sudoers")->summary, "bad");
+	OK(p, store_put_alerts(p->s, &(struct alert_list){.v = &a, .n = 1}, &p->e));
+	put(p, FINDING_OK, "fine", 1, 1);
+	OK(p, reader_problems(p->r, &s, &p->e));
+	assert_string_equal(snapshot_finding(s, "web1", "sudoers")->summary, "fine");
+	assert_int_equal(snapshot_finding(s, "nas", "sudoers")->added, 77); /* not read again */
 	snapshot_free(s);
 }
 
@@ -1187,6 +1209,7 @@ int main(void)
 		STORE_TEST(a_host_is_as_its_worst_finding),
 		STORE_TEST(an_update_reads_only_the_hosts_that_were_written),
 		STORE_TEST(findings_can_follow_the_hosts),
+		STORE_TEST(problems_are_what_is_bad_or_has_an_alert),
 		STORE_TEST(an_update_reads_everything_if_it_must),
 		STORE_TEST(a_host_that_left_goes_with_its_findings),
 		STORE_TEST(docs_and_the_log_are_replaced),
