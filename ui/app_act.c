@@ -317,9 +317,8 @@ static void enrol(struct app *a, const struct subject *s)
 
 		app_open(a, &page_list, &(struct subject){.kind = rows_enrol.name});
 		l = app_top(a)->class == &page_list ? page_list.list(app_top(a)->state) : NULL;
-		for (size_t i = 0; l && host && i < l->row_count; i++)
-			if (str_eq(l->rows[i].key, host))
-				list_move(l, (long)i);
+		if (l && host && list_find(l, host) < l->row_count)
+			list_move(l, (long)list_find(l, host));
 		free(host);
 	}
 	strs_finish(&hosts);

@@ -54,7 +54,7 @@ static void step_at(struct step *st, const char *s, size_t n, bool ascii)
 			st->spelt, sizeof st->spelt, "<0x%02X>", (unsigned)(unsigned char)*s);
 		return;
 	}
-	st->width = safe_width(st->cp);
+	st->width = st->cp >= 0x2500 && st->cp < 0x2580 ? 1 : safe_width(st->cp); /* frames */
 	if (st->width)
 		st->used += emoji_selector(st->cp, s + st->used, n - st->used);
 	if (st->width && ascii) {
@@ -94,10 +94,12 @@ void canvas_resize(struct canvas *c, int w, int h)
 
 void canvas_clear(struct canvas *c)
 {
-	size_t n = (size_t)c->w * (size_t)c->h;
+	size_t w = (size_t)c->w;
 
-	for (size_t i = 0; i < n; i++)
-		c->cells[i] = (struct cell){.cp = ' '};
+	for (size_t x = 0; x < w; x++)
+		c->cells[x] = (struct cell){.cp = ' '};
+	for (size_t y = 1; y < (size_t)c->h; y++)
+		memcpy(c->cells + y * w, c->cells, w * sizeof *c->cells);
 	c->cursor_x = c->cursor_y = -1;
 }
 
@@ -122,13 +124,14 @@ static void break_wide(struct canvas *c, int x, int y)
 	}
 }
 
-static void put_one(struct canvas *c, int x, int y, enum role_id role, int32_t cp, int width)
+static inline void put_one(struct canvas *c, int x, int y, enum role_id role, int32_t cp, int width)
 {
 	struct cell *at = cell_at(c, x, y), *right = cell_at(c, x + 1, y);
 
 	if (!at)
 		return;
-	break_wide(c, x, y);
+	if (at->wide || !at->cp)
+		break_wide(c, x, y);
 	if (width == 2 && !right) {
 		cp = ' ';
 		width = 1;
@@ -142,6 +145,18 @@ static void put_one(struct canvas *c, int x, int y, enum role_id role, int32_t c
 	}
 }
 
+/* Draw ASCII over narrow cells, which is nearly all of a screen. Return the bytes drawn. */
+static size_t put_plain(struct cell *at, enum role_id role, const char *text, size_t n)
+{
+	size_t i = 0;
+
+	for (; at && i < n && is_plain(text[i]) && at[i].cp && !at[i].wide; i++) {
+		at[i].cp = text[i];
+		at[i].role = (uint8_t)role;
+	}
+	return i;
+}
+
 int canvas_textn(
 	struct canvas *c, int x, int y, int limit, enum role_id role, const char *text, size_t n)
 {
@@ -150,15 +165,14 @@ int canvas_textn(
 	if (limit > c->w)
 		limit = c->w;
 	while (n && x < limit) {
-		struct cell *at = cell_at(c, x, y);
+		size_t room = (size_t)(limit - x);
+		size_t plain = put_plain(cell_at(c, x, y), role, text, n < room ? n : room);
 
-		if (is_plain(*text) && at && at->cp && !at->wide) { /* nearly all of a screen */
-			at->cp = *text++;
-			at->role = (uint8_t)role;
-			x++;
-			n--;
+		x += (int)plain;
+		text += plain;
+		n -= plain;
+		if (plain)
 			continue;
-		}
 		step_at(&st, text, n, c->ascii);
 		if (st.spelt[0]) {
 			for (const char *p = st.spelt; *p && x < limit; p++)
@@ -185,10 +199,15 @@ int canvas_cellsn(const struct canvas *c, const char *text, size_t n)
 	int cells = 0;
 
 	while (n && cells < 1 << 20) {
-		struct step st = {.used = 1, .width = 1};
+		struct step st;
 
-		if (!is_plain(*text))
-			step_at(&st, text, n, c->ascii);
+		if (is_plain(*text)) {
+			cells++;
+			text++;
+			n--;
+			continue;
+		}
+		step_at(&st, text, n, c->ascii);
 		cells += st.width;
 		text += st.used;
 		n -= st.used;
@@ -220,13 +239,15 @@ size_t canvas_take(const struct canvas *c, const char *s, size_t n, int cells, i
 
 int canvas_fit(struct canvas *c, int x, int y, int limit, enum role_id role, const char *text)
 {
+	size_t n = strlen(text);
+
 	if (limit > c->w)
 		limit = c->w;
 	if (x >= limit)
 		return x;
-	if (canvas_cells(c, text) <= limit - x)
-		return canvas_text(c, x, y, limit, role, text);
-	canvas_text(c, x, y, limit - 1, role, text);
+	if (canvas_cellsn(c, text, n) <= limit - x)
+		return canvas_textn(c, x, y, limit, role, text, n);
+	canvas_textn(c, x, y, limit - 1, role, text, n);
 	return canvas_text(c, limit - 1, y, limit, role, "…");
 }
 

@@ -19,7 +19,7 @@
 #include "ui/app.h"
 
 #define LARGE_FLEET 100 /* hosts */
-#define FIRST_HOSTS 200 /* whose findings are read before the first screen */
+#define FIRST_HOSTS 100 /* whose findings are read before the first screen */
 #define NEXT_HOSTS 500	/* and then between keystrokes */
 #define RETRY_FIRST_MS 1000
 #define RETRY_MOST_MS 30000

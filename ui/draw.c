@@ -3,6 +3,7 @@
 #include "ui/draw.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 #include "base/clock.h"
@@ -16,7 +17,7 @@ void draw_age_text(struct draw *d, char *out, size_t size, int64_t since_ms)
 	if (since_ms <= 0)
 		return;
 	age_format(age, d->now_ms - since_ms);
-	snprintf(out, size, "%s", age);
+	strncat(out, age, size - 1);
 	next = age_next_change(d->now_ms - since_ms);
 	if (next < d->change_ms)
 		d->change_ms = next;

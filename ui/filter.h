@@ -12,6 +12,11 @@
 
 #include "base/err.h"
 
+/* Results for one host or finding. Bit 0 is for itself, the others are for its first items. */
+struct filter_memo {
+	uint64_t stamp, known, found;
+};
+
 struct filter {
 	char *text; /* as typed; NULL: show everything */
 	bool invert, fuzzy, compiled;
@@ -19,7 +24,8 @@ struct filter {
 	const char *tag;     /* points into text; or NULL */
 	const char *literal; /* the same, if the pattern is plain ASCII without operators */
 	regex_t re;
-	uint64_t *memo; /* heap, for the caller's results; dropped when the filter changes */
+	struct filter_memo
+		*memo; /* heap, for the caller's results; dropped when the filter changes */
 	size_t memo_count;
 };
 

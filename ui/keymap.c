@@ -270,11 +270,12 @@ static bool is_lost(const struct keymap *m, enum action_id a, int32_t key)
 
 void keymap_key(const struct keymap *m, enum action_id a, char *out, size_t size)
 {
-	char all[KEYMAP_KEYS_MAX * KEY_NAME_MAX];
+	char word[KEY_NAME_MAX] = "";
 
-	keymap_keys(m, a, all, sizeof all);
-	all[strcspn(all, " ")] = '\0';
-	snprintf(out, size, "%s", strcmp(all, "enter") == 0 ? "⏎" : all);
+	for (size_t i = 0; !word[0] && i < KEYMAP_KEYS_MAX && m->keys[a][i]; i++)
+		if (!is_lost(m, a, m->keys[a][i]))
+			key_name(word, m->keys[a][i]);
+	snprintf(out, size, "%s", strcmp(word, "enter") == 0 ? "⏎" : word);
 }
 
 void keymap_keys(const struct keymap *m, enum action_id a, char *out, size_t size)

@@ -91,6 +91,7 @@ void list_finish(struct list *l)
 	list_clear(l);
 	free(l->rows);
 	free(l->selected);
+	list_sort_forget(l);
 	filter_finish(&l->filter);
 	marks_finish(&l->marks);
 	*l = (struct list){0};
@@ -316,7 +317,8 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 		if (i != l->at || !l->rows[i].key)
 			continue;
 		if (focus) {
-			canvas_background(d->c, at.x, at.y + y, at.w, AS_SELECTED);
+			/* The bar starts after the sign: a move sends three colours fewer. */
+			canvas_background(d->c, at.x + 2, at.y + y, at.w - 2, AS_SELECTED);
 			canvas_cursor(d->c, at.x, at.y + y);
 		}
 	}

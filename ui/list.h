@@ -93,10 +93,13 @@ struct list {
 	int height;	  /* in the last draw */
 	struct rect area; /* of the last draw */
 	struct order order;
+	struct sort_memo *sort_memo; /* for each host; see list_sort.c */
+	size_t sort_memo_count;
 	/* A host's value in COLUMN_LOAD or a later one, or NULL. Not set in other lists. */
 	const struct metric *(*figure)(
 		const struct snapshot *s, const struct snap_host *h, enum column c);
 	struct filter filter;
+	bool shallow; /* the filter does not see the findings of hosts */
 	struct marks marks;
 	const char *empty;	 /* shown when there are no rows; may be NULL */
 	struct rows_input input; /* of the last filling */
@@ -149,6 +152,8 @@ void row_finish(struct row *r);
 /* The row with its strings, without reading the store or keeping them in the list. `scratch` must
  * be {0}; finish it afterwards. */
 const struct row *row_peek(const struct row *r, const struct rows_input *in, struct row *scratch);
+/* For a row from list_add_ref: a number other than 0 that changes with its host or finding. */
+uint64_t row_stamp(const struct row *r, const struct rows_input *in);
 
 /* list_filter.c */
 /* Drop the rows that do not pass the filter. It sees all findings of a host, and their items. */
@@ -157,6 +162,8 @@ void list_filter(struct list *l);
 /* list_sort.c */
 /* Sort by l->order. Equal rows keep their order. */
 void list_sort(struct list *l);
+/* Free what list_sort remembers. */
+void list_sort_forget(struct list *l);
 const char *column_name(enum column c);
 
 #endif

@@ -34,9 +34,10 @@ static void add_finding(struct buf *out, const struct finding *f)
 }
 
 /* What the row stands for but has no room to show. */
-static void add_hidden(struct buf *out, const struct snapshot *s, const struct row *r)
+static void add_hidden(struct buf *out, const struct list *l, const struct row *r)
 {
-	const struct snap_host *h = r->ref.host;
+	const struct snapshot *s = l->input.snap;
+	const struct snap_host *h = l->shallow ? NULL : r->ref.host;
 
 	for (size_t i = 0; h && i < h->finding_count; i++)
 		add_finding(out, &s->findings[h->first_finding + i]);
@@ -57,7 +58,7 @@ static bool has_pattern(const struct list *l, const struct row *row, struct buf 
 	add_word(text, r->right);
 	add_word(text, r->sign ? finding_state_name(r->state) : NULL);
 	if (!l->filter.fuzzy) /* a long text has any letters in any order */
-		add_hidden(text, l->input.snap, r);
+		add_hidden(text, l, r);
 	row_finish(&scratch);
 	return filter_occurs(&l->filter, buf_str(text));
 }
@@ -83,27 +84,6 @@ static bool has_tag(const struct list *l, const struct row *r)
 	return found;
 }
 
-static uint64_t mix(uint64_t hash, uint64_t value)
-{
-	hash = (hash ^ value) * 0x9e3779b97f4a7c15;
-	return hash ^ hash >> 32;
-}
-
-/* An even number other than 0 that changes when one of the row's findings is read again. */
-static uint64_t stamp_of(const struct snapshot *s, const struct row *r)
-{
-	const struct snap_host *h = r->ref.host;
-	uint64_t stamp = mix(mix(1, (uint64_t)s->fleet_seq), r->state);
-
-	for (size_t i = 0; i < (h ? h->finding_count : 1); i++) {
-		const struct finding *f = h ? &s->findings[h->first_finding + i] : r->ref.finding;
-
-		stamp = mix(mix(stamp, (uint64_t)f->at_ms), (uintptr_t)f->summary);
-		stamp = mix(mix(stamp, f->state), f->condition);
-	}
-	return stamp << 2 | 2;
-}
-
 /* During a sweep, search only the hosts and findings that have changed. */
 static bool has_pattern_cached(struct list *l, const struct row *r, struct buf *text)
 {
@@ -111,23 +91,31 @@ static bool has_pattern_cached(struct list *l, const struct row *r, struct buf *
 	struct filter *f = &l->filter;
 	size_t count = r->ref.host ? s->host_count : s->finding_count;
 	size_t i = (size_t)(r->ref.host ? r->ref.host - s->hosts : r->ref.finding - s->findings);
-	uint64_t stamp = stamp_of(s, r);
+	size_t bit = r->ref.item ? (size_t)(r->ref.item - r->ref.finding->items) + 1 : 0;
+	uint64_t stamp = row_stamp(r, &l->input);
+	struct filter_memo *m;
 
+	if (bit >= 64)
+		return has_pattern(l, r, text);
 	if (f->memo_count < count) {
 		free(f->memo);
 		f->memo = xcalloc(count, sizeof *f->memo);
 		f->memo_count = count;
 	}
-	if (f->memo[i] >> 1 != stamp >> 1)
-		f->memo[i] = stamp | has_pattern(l, r, text);
-	return f->memo[i] & 1;
+	m = &f->memo[i];
+	if (m->stamp != stamp)
+		*m = (struct filter_memo){.stamp = stamp};
+	if (!(m->known >> bit & 1))
+		m->found |= (uint64_t)has_pattern(l, r, text) << bit;
+	m->known |= (uint64_t)1 << bit;
+	return m->found >> bit & 1;
 }
 
 static bool passes(struct list *l, const struct row *r, struct buf *text)
 {
-	bool found = l->filter.tag		      ? has_tag(l, r)
-		     : row_is_bare(r) && !r->ref.item ? has_pattern_cached(l, r, text)
-						      : has_pattern(l, r, text);
+	bool found = l->filter.tag    ? has_tag(l, r)
+		     : row_is_bare(r) ? has_pattern_cached(l, r, text)
+				      : has_pattern(l, r, text);
 
 	return found != l->filter.invert;
 }

@@ -65,3 +65,29 @@ const struct row *row_peek(const struct row *r, const struct rows_input *in, str
 	scratch->ref.describe = NULL;
 	return scratch;
 }
+
+static uint64_t mix(uint64_t hash, uint64_t value)
+{
+	hash = (hash ^ value) * 0x9e3779b97f4a7c15;
+	return hash ^ hash >> 32;
+}
+
+uint64_t row_stamp(const struct row *r, const struct rows_input *in)
+{
+	const struct snapshot *s = in->snap;
+	const struct snap_host *h = r->ref.host;
+	const struct finding *f = r->ref.finding;
+	uint64_t stamp =
+		mix(mix(1, (uint64_t)s->fleet_seq), h ? r->state : finding_is_stale(f, in->now_ms));
+
+	for (size_t i = 0; !h && i < f->item_count && i < 64; i++) /* a waiver changes only this */
+		stamp = mix(stamp, f->items[i].state);
+	for (size_t i = 0; i < (h ? h->finding_count : 1); i++) {
+		if (h)
+			f = &s->findings[h->first_finding + i];
+		stamp = mix(mix(stamp, (uint64_t)f->at_ms), (uintptr_t)f->summary);
+		stamp = mix(stamp, f->state << 16 | f->condition << 8 | f->acknowledged << 1 |
+					   f->in_maintenance);
+	}
+	return stamp | 1;
+}

@@ -15,6 +15,13 @@ struct entry {
 	char *own;		 /* to free; or NULL */
 };
 
+/* A host's value in the column, kept until the host changes. */
+struct sort_memo {
+	uint64_t stamp;
+	enum column column;
+	struct entry value;
+};
+
 const char *column_name(enum column c)
 {
 	static const char *const names[COLUMN_COUNT] = {[COLUMN_NONE] = "",
@@ -40,7 +47,7 @@ static void set_text(struct entry *e, const struct list *l, const struct row *r)
 	if (f && c == COLUMN_NAME) {
 		e->text = f->host;
 		e->more = f->check;
-	} else if (f && c == COLUMN_TEXT) {
+	} else if (f && c == COLUMN_TEXT && (r->ref.item || f->state == FINDING_OK)) {
 		e->text = r->ref.item ? r->ref.item->name : f->summary;
 	} else if (r->ref.host && c == COLUMN_NAME) {
 		e->text = r->ref.host->name;
@@ -73,13 +80,50 @@ static void set_value(struct entry *e, const struct list *l, const struct row *r
 	case COLUMN_LOAD:
 	case COLUMN_MEMORY:
 	case COLUMN_DISK:
-		m = r->ref.host ? l->figure(l->input.snap, r->ref.host, l->order.column) : NULL;
+		m = r->ref.host && l->figure
+			    ? l->figure(l->input.snap, r->ref.host, l->order.column)
+			    : NULL;
 		e->number = m ? m->value : -1;
 		break;
 	case COLUMN_NONE:
 	case COLUMN_COUNT:
 		break;
 	}
+}
+
+void list_sort_forget(struct list *l)
+{
+	while (l->sort_memo_count)
+		free(l->sort_memo[--l->sort_memo_count].value.own);
+	free(l->sort_memo);
+	l->sort_memo = NULL;
+}
+
+static void set_value_cached(struct entry *e, struct list *l, const struct row *r)
+{
+	const struct snapshot *s = l->input.snap;
+	enum column c = l->order.column;
+	struct sort_memo *m;
+	uint64_t stamp;
+
+	if (!r->ref.host || (c != COLUMN_TEXT && c != COLUMN_DETAIL && c < COLUMN_LOAD)) {
+		set_value(e, l, r);
+		return;
+	}
+	if (l->sort_memo_count != s->host_count) {
+		list_sort_forget(l);
+		l->sort_memo = xcalloc(s->host_count, sizeof *l->sort_memo);
+		l->sort_memo_count = s->host_count;
+	}
+	m = &l->sort_memo[r->ref.host - s->hosts];
+	stamp = row_stamp(r, &l->input);
+	if (m->stamp != stamp || m->column != c) {
+		free(m->value.own);
+		*m = (struct sort_memo){.stamp = stamp, .column = c};
+		set_value(&m->value, l, r);
+	}
+	e->number = m->value.number;
+	e->text = m->value.own;
 }
 
 static int compare(const void *a, const void *b)
@@ -107,7 +151,7 @@ void list_sort(struct list *l)
 	for (size_t i = 0; i < l->row_count; i++) {
 		if (!i || row_takes_cursor(&l->rows[i])) {
 			entries[n].first = i;
-			set_value(&entries[n++], l, &l->rows[i]);
+			set_value_cached(&entries[n++], l, &l->rows[i]);
 		}
 		entries[n - 1].count++;
 	}

@@ -21,13 +21,14 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 	l->input = *in;
 	l->partial = in->snap->hosts_pending;
 	l->empty = l->partial ? "reading ..." : source->empty;
+	l->summary[0] = '\0';
 	source->rows(l, source, in);
 	list_settle(l);
 	if (l->partial)
 		snprintf(l->summary, sizeof l->summary, "reading");
 	else if (source->summary)
 		source->summary(source, in, l->summary, sizeof l->summary);
-	else
+	else if (!l->summary[0])
 		snprintf(l->summary, sizeof l->summary, "%zu", l->row_count);
 }
 
@@ -281,25 +282,42 @@ void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct 
 			strs_add(hosts, s->findings[i].host);
 }
 
+static void show_drift(struct row *r, const struct rows_input *in, bool silenced)
+{
+	const struct finding *f = r->ref.finding;
+
+	free(r->text);
+	r->dim = f->condition == CONDITION_CHECKING;
+	r->text = r->dim ? xasprintf("%s  %s", f->check, summary_of(f, in->now_ms))
+			 : xstrdup(f->check);
+	free(r->right);
+	r->right = f->added || f->removed ? xasprintf("+%d −%d", f->added, f->removed) : NULL;
+	if (silenced)
+		rows_show_silence(r, f, in);
+}
+
+static void describe_drift(struct row *r, const struct rows_input *in)
+{
+	describe_finding(r, in);
+	show_drift(r, in, finding_is_silenced(r->ref.finding));
+}
+
 /* Add one row for n hosts with the same drift. */
 static void add_drift(struct list *l, const struct finding *const *group, size_t n, int64_t now_ms)
 {
 	const struct finding *f = group[0];
-	struct row *r = add_finding(l, f);
 	size_t silenced = 0;
 	struct buf hosts = {0};
+	struct row *r;
 
-	free(r->text);
-	r->dim = f->condition == CONDITION_CHECKING;
-	r->text = r->dim ? xasprintf("%s  %s", f->check, summary_of(f, now_ms)) : xstrdup(f->check);
-	free(r->right);
-	r->right = f->added || f->removed ? xasprintf("+%d −%d", f->added, f->removed) : NULL;
+	if (n == 1) {
+		refer_to(l, f, NULL, strlen(f->host), describe_drift);
+		return;
+	}
 	while (silenced < n && finding_is_silenced(group[silenced]))
 		silenced++;
-	if (silenced == n)
-		rows_show_silence(r, f, &l->input);
-	if (n == 1)
-		return;
+	r = add_finding(l, f);
+	show_drift(r, &l->input, silenced == n);
 	free(r->name);
 	r->name = xasprintf("%zu hosts", n);
 	r->subject.alike = true;
@@ -316,15 +334,15 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 	}
 }
 
-static void add_condition(struct list *l, const struct snapshot *s, size_t which)
+static void add_condition(struct list *l, const struct finding *const *notable, size_t which)
 {
 	size_t hosts = 0, findings = 0;
 	const struct finding *first = NULL, *last = NULL;
 	const char *name = finding_condition_name(conditions[which].condition);
 	struct row *r;
 
-	for (size_t i = 0; i < s->finding_count; i++) {
-		const struct finding *f = &s->findings[i];
+	for (size_t i = 0; notable[i]; i++) {
+		const struct finding *f = notable[i];
 
 		if (f->condition != conditions[which].condition)
 			continue;
@@ -359,42 +377,14 @@ static void add_drifts(
 	}
 }
 
-static void drift_rows(
-	struct list *l, const struct rows_source *source, const struct rows_input *in)
-{
-	const struct snapshot *s = in->snap;
-	const struct finding **drifts = xcalloc(s->finding_count + 1, sizeof *drifts);
-	size_t n = 0;
-
-	(void)source;
-	for (size_t i = 0; i < s->finding_count; i++) {
-		if (is_drift(&s->findings[i]))
-			drifts[n++] = &s->findings[i];
-	}
-	qsort(drifts, n, sizeof *drifts, by_drift);
-	add_drifts(l, drifts, n, true, in->now_ms);
-	add_drifts(l, drifts, n, false, in->now_ms);
-	free(drifts);
-	for (size_t i = 0; i < CONDITION_ROWS; i++)
-		add_condition(l, s, i);
-	for (size_t i = 0; s->silences[SILENCE_WAIVER] && i < s->finding_count; i++)
-		if (is_waived_drift(&s->findings[i]))
-			refer_to(l, &s->findings[i], NULL, strlen(s->findings[i].host),
-				describe_finding);
-	if (s->silences[SILENCE_WAIVER] && !l->partial)
-		l->empty = "no drift that is not waived";
-}
-
-static void drift_summary(
-	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
+static void drift_summary(const struct finding *const *notable, char *out, size_t size)
 {
 	size_t hosts = 0, waived = 0;
 	const char *last = "";
 	bool incomplete = false;
 
-	(void)source;
-	for (size_t i = 0; i < in->snap->finding_count; i++) {
-		const struct finding *f = &in->snap->findings[i];
+	for (size_t i = 0; notable[i]; i++) {
+		const struct finding *f = notable[i];
 
 		incomplete |= f->state == FINDING_UNKNOWN && rows_condition(f->condition);
 		waived += is_waived_drift(f);
@@ -411,6 +401,38 @@ static void drift_summary(
 		snprintf(out, size, "%s", incomplete ? "incomplete" : "none");
 }
 
+static void drift_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	const struct snapshot *s = in->snap;
+	const struct finding **notable = NULL, **drifts;
+	size_t count = 0, cap = 0, n = 0;
+
+	(void)source;
+	for (size_t i = 0; i < s->finding_count; i++) /* the only pass over all findings */
+		if (s->findings[i].state != FINDING_OK ||
+			s->findings[i].condition != CONDITION_NONE)
+			*ARR_ADD(notable, count, cap) = &s->findings[i];
+	*ARR_ADD(notable, count, cap) = NULL;
+	drifts = xcalloc(count, sizeof *drifts);
+	for (size_t i = 0; notable[i]; i++)
+		if (is_drift(notable[i]))
+			drifts[n++] = notable[i];
+	qsort(drifts, n, sizeof *drifts, by_drift);
+	add_drifts(l, drifts, n, true, in->now_ms);
+	add_drifts(l, drifts, n, false, in->now_ms);
+	for (size_t i = 0; i < CONDITION_ROWS; i++)
+		add_condition(l, notable, i);
+	for (size_t i = 0; s->silences[SILENCE_WAIVER] && notable[i]; i++)
+		if (is_waived_drift(notable[i]))
+			refer_to(l, notable[i], NULL, strlen(notable[i]->host), describe_finding);
+	if (s->silences[SILENCE_WAIVER] && !l->partial)
+		l->empty = "no drift that is not waived";
+	drift_summary(notable, l->summary, sizeof l->summary);
+	free(drifts);
+	free(notable);
+}
+
 const struct rows_source rows_drift = {
 	.name = "drift",
 	.aliases = "diffs d",
@@ -418,7 +440,6 @@ const struct rows_source rows_drift = {
 	.empty = "everything matches its reference",
 	.help = "what differs from its reference; the same drift on several hosts is one row",
 	.rows = drift_rows,
-	.summary = drift_summary,
 };
 
 /* ---- quorum, backups, containers ---- */

@@ -16,7 +16,8 @@ struct rows_source {
 	const char *empty; /* shown instead of rows */
 	const char *help;
 	void (*rows)(struct list *l, const struct rows_source *source, const struct rows_input *in);
-	/* Write the text on the right of the title. NULL: the number of rows. */
+	/* Write the text on the right of the title. NULL: what `rows` wrote to l->summary, or else
+	 * the number of rows. */
 	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
 		size_t size);
 	enum pane pane;		   /* of checks; used by the pane lists ... */

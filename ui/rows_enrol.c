@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "base/strs.h"
@@ -51,29 +52,16 @@ size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct
 	return n;
 }
 
-static size_t count_lacking(const struct snapshot *s)
+static void describe_host(struct row *r, const struct rows_input *in)
 {
-	return rows_enrol_hosts(NULL, s, &(struct subject){.kind = rows_enrol.name});
-}
-
-static struct row *add_row(struct list *l, const char *key, bool lacks)
-{
-	struct row *r = list_add(l, key);
+	const struct snap_host *h = r->ref.host;
+	const struct finding *unseen = snapshot_condition(in->snap, h, CONDITION_NO_SUDO);
+	const char *lack = lack_of(in->snap, h);
 
 	r->sign = true;
-	r->state = lacks ? FINDING_UNKNOWN : FINDING_OK;
-	r->dim = !lacks;
-	r->subject.kind = xstrdup(rows_enrol.name);
-	return r;
-}
-
-static void add_host(struct list *l, const struct snapshot *s, const struct snap_host *h)
-{
-	const struct finding *unseen = snapshot_condition(s, h, CONDITION_NO_SUDO);
-	const char *lack = lack_of(s, h);
-	struct row *r = add_row(l, h->name, lack);
-
+	r->dim = !lack;
 	r->name = xstrdup(h->name);
+	r->subject.kind = xstrdup(rows_enrol.name);
 	r->subject.host = xstrdup(h->name);
 	if (!h->at_ms && h->error)
 		r->text = xasprintf("%s: %s", lack, h->error);
@@ -86,27 +74,30 @@ static void add_host(struct list *l, const struct snapshot *s, const struct snap
 static void enrol_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
-	size_t n = count_lacking(in->snap);
+	const struct snapshot *s = in->snap;
+	size_t n = rows_enrol_hosts(NULL, s, &(struct subject){.kind = source->name});
 
-	(void)source;
+	l->shallow = true;
 	if (n > 1) {
-		struct row *r = add_row(l, "*", true);
+		struct row *r = list_add(l, "*");
 
+		r->sign = true;
+		r->state = FINDING_UNKNOWN;
+		r->subject.kind = xstrdup(source->name);
 		r->name = xasprintf("%zu hosts", n);
 		r->text = xstrdup("all that lack something");
 		r->status = xstrdup(
 			"runs `opsdeck enrol` for them, which asks before it changes anything");
 	}
-	for (size_t i = 0; i < in->snap->host_count; i++)
-		add_host(l, in->snap, &in->snap->hosts[i]);
-	list_sort_worst(l);
-}
+	for (size_t i = 0; i < s->host_count; i++) {
+		const struct snap_host *h = &s->hosts[i];
+		struct row *r = list_add_ref(
+			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
 
-static void enrol_summary(
-	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
-{
-	(void)source;
-	snprintf(out, size, "%zu of %zu to do", count_lacking(in->snap), in->snap->host_count);
+		r->state = n && lack_of(s, h) ? FINDING_UNKNOWN : FINDING_OK;
+	}
+	list_sort_worst(l);
+	snprintf(l->summary, sizeof l->summary, "%zu of %zu to do", n, s->host_count);
 }
 
 const struct rows_source rows_enrol = {
@@ -116,5 +107,4 @@ const struct rows_source rows_enrol = {
 	.empty = "fleet.yml lists no hosts",
 	.help = "what hosts lack before they can be judged",
 	.rows = enrol_rows,
-	.summary = enrol_summary,
 };

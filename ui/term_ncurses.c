@@ -154,7 +154,10 @@ static void cell_look(const struct real *r, const struct cell *c, struct look *o
 		if (r->fg[c->background] >= 0 || (ground->attrs & ATTR_REVERSE))
 			fg = r->fg[c->background];
 	}
-	out->pair = r->colours && (fg >= 0 || out->bg >= 0) ? alloc_pair(fg, out->bg) : 0;
+	/* Plain text gets a pair too: around pair 0, ncurses resets everything twice. */
+	out->pair = r->colours && (fg >= 0 || out->bg >= 0 || c->cp != ' ')
+			    ? alloc_pair(fg, out->bg)
+			    : 0;
 	if (out->pair < 0)
 		out->pair = 0;
 }
@@ -172,25 +175,26 @@ static bool blank_fits(const struct cell *c, const struct look *own, const struc
 static void run(struct terminal *t, int x, int y, const struct cell *cells, int n)
 {
 	const struct real *r = real_of(t);
-	struct look before = {.bg = -2}; /* never matches */
+	struct look own = {0};
+	struct look look = {.bg = -2}; /* never matches */
 	cchar_t out[256];
 	int count = 0, at = x;
 
 	if (n > 1) /* a blank at the start takes the look of what follows */
-		cell_look(r, &cells[1], &before);
+		cell_look(r, &cells[1], &look);
 	for (int i = 0; i < n; i++) {
 		wchar_t text[2] = {(wchar_t)cells[i].cp, 0};
-		struct look look;
 
 		if (!cells[i].cp)
 			continue;
 		/* The C library may know another version of Unicode than base/safe.c. */
 		if (cells[i].cp >= 0x80 && wcwidth((wchar_t)cells[i].cp) != 1 + cells[i].wide)
 			text[0] = cells[i].wide ? 0xff1f : L'?'; /* a narrower one shifts the row */
-		cell_look(r, &cells[i], &look);
-		if (blank_fits(&cells[i], &look, &before))
-			look = before;
-		before = look;
+		if (!own.pair || cells[i].role != cells[i - 1].role ||
+			cells[i].background != cells[i - 1].background || !cells[i - 1].cp)
+			cell_look(r, &cells[i], &own);
+		if (!blank_fits(&cells[i], &own, &look))
+			look = own;
 		setcchar(&out[count++], text, look.attrs, (short)look.pair, &look.pair);
 		if (count == 250 || i == n - 1 || (i == n - 2 && !cells[n - 1].cp)) {
 			mvadd_wchnstr(y, at, out, count);
@@ -314,10 +318,24 @@ static int count_colours(void)
 	return COLORS >= 256 ? 256 : COLORS >= 16 ? 16 : COLORS >= 8 ? 8 : 0;
 }
 
+/* Until it has been left once, ncurses writes after each cursor movement instead of once for a
+ * frame. Leave it without switching screens. */
+static void buffer_frames(void)
+{
+	char *enter = enter_ca_mode, *leave = exit_ca_mode;
+
+	enter_ca_mode = exit_ca_mode = NULL;
+	endwin();
+	refresh();
+	enter_ca_mode = enter;
+	exit_ca_mode = leave;
+}
+
 static void begin(struct real *r)
 {
 	const char *cup = tigetstr("cup");
 
+	buffer_frames();
 	set_escdelay(25);
 	cbreak();
 	noecho();

@@ -219,12 +219,18 @@ static const struct unit *unit_of_age(int64_t age_ms)
 void age_format(char out[AGE_MAX], int64_t age_ms)
 {
 	const struct unit *u = unit_of_age(age_ms);
+	int64_t n = age_ms / u->ms > 99999 ? 99999 : age_ms / u->ms;
+	int digits = 1 + (n > 9) + (n > 99) + (n > 999) + (n > 9999);
 
-	if (age_ms < SECOND)
-		snprintf(out, AGE_MAX, "now");
-	else
-		snprintf(out, AGE_MAX, "%d%c",
-			age_ms / u->ms > 99999 ? 99999 : (int)(age_ms / u->ms), u->letter);
+	if (age_ms < SECOND) {
+		memcpy(out, "now", sizeof "now");
+		return;
+	}
+	/* Without printf, because each row of each screen has an age. */
+	out[digits] = u->letter;
+	out[digits + 1] = '\0';
+	for (; digits--; n /= 10)
+		out[digits] = (char)('0' + n % 10);
 }
 
 int64_t age_next_change(int64_t age_ms)

@@ -187,6 +187,61 @@ static void a_filter_sees_new_findings(void **state)
 	list_finish(&l);
 }
 
+static int described;
+
+static void describe_counting(struct row *r, const struct rows_input *in)
+{
+	const struct snap_host *h = r->ref.host;
+
+	described += !r->key; /* only for the filter or the order */
+	r->text = xstrdup(h ? in->snap->findings[h->first_finding].summary : r->ref.item->text);
+}
+
+static void only_changed_rows_are_described_again(void **state)
+{
+	struct snap_host hosts[] = {{.name = (char *)"a", .finding_count = 1},
+		{.name = (char *)"b", .first_finding = 1, .finding_count = 1}};
+	struct finding_item items[] = {{.name = (char *)"x", .text = (char *)"up"},
+		{.name = (char *)"y", .text = (char *)"down"}};
+	struct finding f[] = {{.host = (char *)"a",
+				      .check = (char *)"c",
+				      .summary = (char *)"2",
+				      .items = items,
+				      .item_count = 2},
+		{.summary = (char *)"1"}};
+	struct snapshot s = {.hosts = hosts, .host_count = 2, .findings = f, .finding_count = 2};
+	struct list sorted = {.input.snap = &s, .order.column = COLUMN_TEXT},
+		    some = {.input.snap = &s};
+
+	(void)state;
+	assert_int_equal(filter_set(&some.filter, "down", NULL), 0);
+	for (int round = 0; round < 3; round++) {
+		if (round == 2) {
+			f[0].summary = (char *)"0";
+			items[0].text = (char *)"down";
+		}
+		list_clear(&sorted);
+		list_clear(&some);
+		for (int i = 0; i < 2; i++) {
+			list_add_ref(&sorted,
+				(struct row_ref){.host = &hosts[i], .describe = describe_counting},
+				1);
+			list_add_ref(&some,
+				(struct row_ref){.finding = f,
+					.item = &items[i],
+					.describe = describe_counting},
+				1);
+		}
+		list_settle(&sorted);
+		list_settle(&some);
+		assert_int_equal(described, round < 2 ? 4 : 7);
+		assert_string_equal(sorted.rows[0].ref.host->name, round < 2 ? "b" : "a");
+		assert_int_equal(some.row_count, round < 2 ? 1 : 2);
+	}
+	list_finish(&sorted);
+	list_finish(&some);
+}
+
 static void exported_cells_are_harmless(void **state)
 {
 	static const struct {
@@ -244,6 +299,7 @@ int main(void)
 		cmocka_unit_test(references_get_their_text_when_needed),
 		cmocka_unit_test(filters),
 		cmocka_unit_test(a_filter_sees_new_findings),
+		cmocka_unit_test(only_changed_rows_are_described_again),
 		cmocka_unit_test(exported_cells_are_harmless),
 		cmocka_unit_test(a_filter_keeps_the_cursor),
 		cmocka_unit_test(typed_text_is_edited),
