@@ -4,15 +4,6 @@ set -eu
 # shellcheck source=tests/tools/auto.sh
 . "$(dirname "$0")/../tools/auto.sh"
 
-stopped() # REASON
-{
-	sweep
-	has "$("$opsdeck" status || true)" "auto stopped: $1"
-	echo right >"$tmp/flag"
-	"$opsdeck" stop >/dev/null
-	drift wrong
-	does_not_act "stopped: $1"
-}
 by_hand 10 && by_hand 10 && promote && no_samples && keep
 
 from_kept "a failed verification"
@@ -50,45 +41,6 @@ stopped "too much is broken: 3 of 3"
 from_kept "the cluster is weak"
 echo weak >"$tmp/flag"
 stopped "too much is broken: the cluster survives no further loss"
-
-from_kept "the reference changes"
-echo new >"refs/a/files$file" && accept
-stopped "reference changed"
-step="decisions on another reference do not count"
-refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"
-
-from_kept "the check changes"
-echo 'every: 2m' >>checks/files/check.yml && accept
-stopped "check changed"
-
-from_kept "the runbook changes"
-mkdir runbooks && echo 'Ask first.' >runbooks/files.md && accept
-stopped "runbook changed"
-
-from_kept "the boundary changes"
-mkdir -p refs/a/sudoers/etc && echo 'luna ALL=(ALL) ALL' >refs/a/sudoers/etc/sudoers && accept
-stopped "boundary changed"
-
-from_kept "a host joins the group"
-sed -i 's/web: .a/&, b/' fleet.yml && accept
-stopped "hosts changed"
-
-from_kept "the rule expires"
-sed -i 's/expires: .*/expires: 2001-01-01/' policy.yml && accept
-stopped expired
-step="a new promotion renews it"
-promote
-has "$(page)" "acts until"
-lacks "$(cat policy.yml)" sample
-
-from_kept "90 days at most"
-sed -i 's/expires: .*/expires: 2999-01-01/' policy.yml && accept
-later $((90 * day))
-stopped "expired: a promotion lasts 90 days at most"
-
-from_kept "the clock is set back"
-later -$day
-stopped "clock set back"
 
 from_kept "no operator is seen"
 later $((7 * day))

@@ -69,6 +69,15 @@ does_not_act() # REASON
 	[ "$(by_policy)" = "$before" ] || fail "it acts"
 	has "$("$opsdeck" policy explain a)" "$1"
 }
+stopped() # REASON
+{
+	sweep
+	has "$("$opsdeck" status || true)" "auto stopped: $1"
+	echo right >"$tmp/flag"
+	"$opsdeck" stop >/dev/null
+	drift wrong
+	does_not_act "stopped: $1"
+}
 
 keep() { "$opsdeck" stop >/dev/null && tar -C "$tmp" -cf "$tmp/kept.tar" ops state box clock flag; }
 from_kept() # STEP
