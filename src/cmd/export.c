@@ -95,7 +95,7 @@ static void add_metrics(struct buf *out, const struct finding *f)
 
 static int run_export(struct cmd *c, struct err *e)
 {
-	struct buf text = {0};
+	struct buf text = {.max = SIZE_MAX / 4}; /* node_exporter drops a file that is cut off */
 	struct snapshot *s;
 	int rc = 0;
 
