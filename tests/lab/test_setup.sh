@@ -12,7 +12,7 @@ state_of_things()
 		systemctl show -p MainPID opsdeck.service'
 }
 
-all_hosts=(bastion) checks=(sudoers disk)
+all_hosts=(bastion) checks=(sudoers disk services)
 lab_up
 install_build
 
@@ -59,6 +59,21 @@ accepted=$(deck max status --json | json "d['accepted']")
 refused 1 "moving the accepted commit" as max git push origin HEAD:refs/opsdeck/accepted
 holds "$said" 'hidden ref' "why"
 same "$(ops_git rev-parse refs/opsdeck/accepted)" "$accepted" "the accepted commit"
+
+say "silences, the briefing and looks"
+deck max accept --tip "$(ops_git rev-parse main)" --shown "$(deck max incoming --json | json "d['shown']")" >/dev/null
+refused 1 "a unit that fails" on bastion systemd-run -q --wait -u broken sh -c 'exit 1'
+has_log() { [[ $(deck luna look bastion services broken.service) == *status=1* ]]; }
+until_true 60 "the log of the unit" has_log
+for verb in ack waive; do
+	refused 3 "an agent's $verb" deck luna $verb bastion sudoers mine
+	deck max $verb bastion sudoers "adopted later" >/dev/null || fail $verb
+done
+refused 3 "a viewer's maintenance" deck vera maintenance bastion mine
+deck max maintenance bastion "new fan" >/dev/null || fail maintenance
+all_shown() { [[ $(deck vera silences) == *"new fan"* && $(deck vera briefing) == *"1 waived"* ]]; }
+until_true 60 "the silences" all_shown
+holds "$(ops_git show main:waivers.yml)" 'adopted later' waivers.yml
 
 say "a repo that others could write to is replaced, without what they left there"
 on bastion sh -ec 'cd /srv/ops.git; chown -R max:luna .; chmod -R g+rwX .'
