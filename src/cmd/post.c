@@ -57,7 +57,8 @@ static int post_http(
 	if (endpoint_read(&to, path, e))
 		return -1;
 	rc = send_payload(&answer, &spec, e);
-	if (!rc && (answer.status == 400 || answer.status == 413)) {
+	/* 403 can come from a firewall that dislikes a text, such as /etc/passwd. */
+	if (!rc && (answer.status == 400 || answer.status == 403 || answer.status == 413)) {
 		spec.brief = true;
 		rc = send_payload(&answer, &spec, e);
 	}

@@ -27,11 +27,6 @@ void notify_channel_finish(struct notify_channel *c)
 	*c = (struct notify_channel){0};
 }
 
-bool channel_kind_is_http(enum channel_kind k)
-{
-	return k != CHANNEL_MAIL && k != CHANNEL_PROGRAM;
-}
-
 bool mail_address_is_valid(const char *s)
 {
 	size_t n =

@@ -31,7 +31,6 @@ struct notify_channel {
 extern const char *const channel_kinds[CHANNEL_KIND_COUNT + 1]; /* ends with NULL */
 
 void notify_channel_finish(struct notify_channel *c);
-bool channel_kind_is_http(enum channel_kind k);
 /* True for a login or a plain address, which is safe in a mail header and as an argument. */
 bool mail_address_is_valid(const char *s);
 

@@ -20,7 +20,7 @@
 
 #define RETRY_FIRST_MS 10000
 #define RETRY_MAX_MS 600000
-#define RETRY_REFUSED_MS 3600000 /* for mail and programs, whose own settings we cannot watch */
+#define RETRY_REFUSED_MS 3600000
 #define MERGE_AFTER_MS 300000
 #define DAY_MS 86400000
 #define FAILURES_SHOWN 5 /* from this many in a row, the screen shows the channel as failed */
@@ -65,6 +65,16 @@ static char *make_document(const struct server_core *core, const struct message 
 	return json;
 }
 
+/* An emergency waits only if the service asked for it. */
+static void wake_for(struct sender *s, const struct message *m)
+{
+	bool asked = s->status.until_ms && str_empty(s->status.refused);
+
+	if (m->kind == MESSAGE_EMERGENCY && !asked)
+		s->next_ms = clock_mono(s->outbox->core->clock);
+	wake(s, 0);
+}
+
 int outbox_add(struct server_core *core, const struct message *m, struct err *e)
 {
 	char *json = make_document(core, m);
@@ -77,7 +87,7 @@ int outbox_add(struct server_core *core, const struct message *m, struct err *e)
 			continue;
 		rc = store_outbox_add(core->store, name, json, e);
 		if (core->outbox)
-			wake(&core->outbox->senders[i], 0);
+			wake_for(&core->outbox->senders[i], m);
 	}
 	free(json);
 	return rc;
@@ -239,8 +249,9 @@ static int merge_queue(const struct sender *s, struct err *e)
 	return rc;
 }
 
-/* The time until the next try, or until the next look at the files of a channel that refuses. A
- * dead URL is not tried again, because services block addresses that keep doing so. */
+/* The time until the next try, or until the next look at the files of a channel that refuses.
+ * Discord blocks addresses that keep trying a dead URL. Other refusals can pass: a proxy answers
+ * 404 while the service behind it restarts. */
 static int64_t time_to_wait(const struct sender *s)
 {
 	int64_t left = s->next_ms - clock_mono(s->outbox->core->clock);
@@ -252,8 +263,7 @@ static int64_t time_to_wait(const struct sender *s)
 	hash = delivery_config_hash(s->channel);
 	repaired = !str_eq(hash, s->status.refused);
 	free(hash);
-	return repaired || (left <= 0 && !channel_kind_is_http(s->channel->kind)) ? 0
-										  : RETRY_FIRST_MS;
+	return repaired || (left <= 0 && s->channel->kind != CHANNEL_DISCORD) ? 0 : RETRY_FIRST_MS;
 }
 
 static void on_result(void *arg, const struct delivery_result *r)
@@ -385,6 +395,24 @@ void outbox_test(struct server_core *core, struct req *r)
 
 /* ---- beginning and end ---- */
 
+/* Its alarms count as reported, so the remaining channels must say that they were not. */
+static int report_removed(struct server_core *core, const char *name, struct err *e)
+{
+	struct message m = {.kind = MESSAGE_CHANNEL,
+		.state = FINDING_WARN,
+		.at_ms = clock_wall(core->clock),
+		.title = xasprintf("channel %s was removed with undelivered messages", name),
+		.text = xstrdup("To see what stands, run: opsdeck briefing\n")};
+	struct strs first = {0};
+	int rc = store_outbox_read(core->store, name, 1, &first, e);
+
+	if (first.n)
+		rc = outbox_add(core, &m, e);
+	strs_finish(&first);
+	message_finish(&m);
+	return rc;
+}
+
 static int drop_removed_channels(struct server_core *core, struct err *e)
 {
 	struct strs stored = {0}, listed = {0};
@@ -396,7 +424,9 @@ static int drop_removed_channels(struct server_core *core, struct err *e)
 			continue;
 		log_line(core->log, LOG_LEVEL_WARN,
 			"channel %s is no longer in serve.yml: dropping its messages", stored.v[i]);
-		rc = store_outbox_remove(core->store, stored.v[i], -1, e);
+		rc = report_removed(core, stored.v[i], e);
+		if (!rc)
+			rc = store_outbox_remove(core->store, stored.v[i], -1, e);
 		if (!rc)
 			rc = store_put_channel(
 				core->store, stored.v[i], &(struct channel_status){0}, e);

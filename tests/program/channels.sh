@@ -37,12 +37,13 @@ signed = d["headers"]["X-Opsdeck-Timestamp"] + "." + d["raw"]
 assert d["headers"]["X-Opsdeck-Signature"] == "v1=" + hmac.digest(os.environ["KEY"].encode(), signed.encode(), "sha256").hex()'
 
 step="what each answer means"
-answers slack 503 408 401 307 400 400 400 200 "429 1.5"
+answers slack 503 408 401 307 400 400 400 200 403 200 "429 1.5"
 refused 75 "HTTP 503" post slack
 refused 75 "HTTP 408" post slack
 refused 3 "HTTP 401" post slack
 refused 3 "HTTP 307" post slack
 refused 3 "HTTP 400" post slack
+post slack
 post slack
 has "$(last slack)" '"text": "hello"'
 refused 75 "retry-after: 2" post slack

@@ -17,10 +17,12 @@
 #include "base/file.h"
 #include "base/loop.h"
 #include "base/mem.h"
+#include "model/channel.h"
 #include "model/message.h"
 #include "notify/dead_man.h"
 #include "notify/outbox.h"
 #include "server/serve_file.h"
+#include "store/outbox.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"
 
@@ -132,7 +134,7 @@ static int set_up(void **state)
 	w.dir = scratch_new();
 	w.now_ms = 1800000000000;
 	w.clock = clock_frozen(&w.now_ms);
-	text = xasprintf("dead_man: %s/ping\nchannels:\n  web: {kind: ntfy, secret: %s/web}\n"
+	text = xasprintf("dead_man: %s/ping\nchannels:\n  web: {kind: discord, secret: %s/web}\n"
 			 "  own: {kind: program, run: [%s/post, a, b, %s/own], secret: %s/own}\n",
 		w.dir, w.dir, w.dir, w.dir, w.dir);
 	assert_int_equal(serve_file_read(&f, text, strlen(text), "serve.yml", NULL), 0);
@@ -287,6 +289,43 @@ static void a_failed_program_is_tried_every_hour(void **state)
 	shows("channel own: its program exited with 1");
 }
 
+static void a_url_behind_a_proxy_is_tried_again(void **state)
+{
+	(void)state;
+	w.core.config.channels[0].kind = CHANNEL_NTFY;
+	scratch_write(w.dir, "web.answer", "echo HTTP 404 >&2; exit 3");
+	alarm_on(1);
+	pass(MINUTE);
+	scratch_write(w.dir, "web.answer", "");
+	pass(HOUR);
+	assert_int_equal(lines("web.got"), 1);
+}
+
+static void an_emergency_waits_only_for_retry_after(void **state)
+{
+	(void)state;
+	scratch_write(w.dir, "own.answer", "exit 1");
+	scratch_write(w.dir, "web.answer", "echo retry-after: 100; exit 75");
+	alarm_on(1);
+	pass(MINUTE);
+	scratch_write(w.dir, "own.answer", "");
+	add(MESSAGE_EMERGENCY, 2, FINDING_CRIT, "faulted");
+	pass(1);
+	assert_int_equal(lines("own.got"), 2);
+	assert_int_equal(lines("web.tries"), 1);
+}
+
+static void dropped_messages_are_reported(void **state)
+{
+	(void)state;
+	assert_int_equal(store_outbox_add(w.core.store, "old", "{}", NULL), 0);
+	restart();
+	restart();
+	pass(1);
+	assert_int_equal(lines("web.got"), 1);
+	has(0, "channel old was removed");
+}
+
 static void a_killed_program_has_not_refused(void **state)
 {
 	(void)state;
@@ -362,6 +401,9 @@ int main(void)
 		TEST(only_the_newest_briefing_waits),
 		TEST(a_dead_url_is_reported_once_and_left_alone),
 		TEST(a_failed_program_is_tried_every_hour),
+		TEST(a_url_behind_a_proxy_is_tried_again),
+		TEST(an_emergency_waits_only_for_retry_after),
+		TEST(dropped_messages_are_reported),
 		TEST(a_killed_program_has_not_refused),
 		TEST(a_store_that_fails_causes_no_repeats),
 		TEST(secrets_stay_out_of_messages_and_errors),
