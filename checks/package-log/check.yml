@@ -6,6 +6,7 @@ system: dpkg
 list: 1
 applies: {tags: [package-log, unattended-upgrades]}
 every: 60s
+detect: {paths: [/var/log/dpkg.log]}
 commands:
   upgrades:
     argv: [/usr/bin/grep, -aF, " upgrade ", /var/log/dpkg.log]
