@@ -23,6 +23,7 @@ static void alert_finish(struct alert *a)
 	free(a->outage);
 	free(a->note);
 	strs_finish(&a->channels);
+	strs_finish(&a->items);
 }
 
 void alert_list_settle(struct alert_list *l)

@@ -36,6 +36,8 @@ struct alert {
 	char *outage;		       /* the one that it was reported with; or NULL */
 	int64_t alarm_ms[FLAP_ALARMS]; /* the latest alarms, newest first */
 	int64_t remind_ms;
+	struct strs items; /* that were reported as crit */
+	int64_t items_ms;  /* the latest alarm for a further item */
 
 	enum trend trend;
 	int64_t trend_ms;     /* the first result with this trend */

@@ -117,18 +117,23 @@ static char *summarize(const struct node *cause)
 		"down with %zu host%s behind it: %s", n, n == 1 ? "" : "s", why ? why : "");
 }
 
+static void reset_outages(struct snapshot *s, size_t room)
+{
+	for (size_t i = 0; i < s->host_count; i++)
+		s->hosts[i].outage = NULL;
+	findings_free(s->outages, s->outage_count);
+	s->outages = xcalloc(room + 1, sizeof *s->outages);
+	s->outage_count = 0;
+}
+
 void outages_find(struct snapshot *s)
 {
 	struct nodes all;
 	size_t most = 0;
 
-	for (size_t i = 0; i < s->host_count; i++) {
-		s->hosts[i].outage = NULL;
+	for (size_t i = 0; i < s->host_count; i++)
 		most += s->hosts[i].down && s->hosts[i].behind;
-	}
-	findings_free(s->outages, s->outage_count);
-	s->outages = xcalloc(most + 1, sizeof *s->outages);
-	s->outage_count = 0;
+	reset_outages(s, most);
 	if (!most)
 		return;
 	all = make_nodes(s);
@@ -139,6 +144,43 @@ void outages_find(struct snapshot *s)
 		if (n->outage)
 			n->outage->summary = summarize(n);
 	free(all.v);
+}
+
+bool outage_is_total(const struct snapshot *s)
+{
+	size_t down = 0;
+
+	for (size_t i = 0; i < s->host_count; i++) {
+		const struct snap_host *h = &s->hosts[i];
+		const struct finding *f =
+			h->down ? NULL : snapshot_finding(s, h->name, "reachable");
+
+		if (h->down)
+			down++;
+		else if (!str_eq(h->transport, "local") && !(f && f->state == FINDING_WAIVED))
+			return false;
+	}
+	return down > 1;
+}
+
+void outages_merge_total(struct snapshot *s)
+{
+	struct node all = {.name = OUTAGE_BASTION};
+	const struct finding_item *first;
+	size_t lost = 0;
+
+	for (size_t i = 0; i < s->host_count; i++)
+		lost += s->hosts[i].down && s->hosts[i].at_ms;
+	if (lost < 2 || !outage_is_total(s))
+		return;
+	reset_outages(s, 1);
+	for (size_t i = 0; i < s->host_count; i++)
+		if (s->hosts[i].down && s->hosts[i].at_ms)
+			add_host(s, &all, &s->hosts[i]);
+	first = s->outages->items;
+	s->outages->state = FINDING_UNKNOWN;
+	s->outages->summary = xasprintf("the bastion reaches nothing (%zu hosts): %s", lost,
+		first->text ? first->text : "");
 }
 
 const struct finding *outage_named(const struct snapshot *s, const char *name)

@@ -8,8 +8,16 @@
 
 #include "model/snapshot.h"
 
+/* The outage of all hosts when none of them answers. No host can have this name. */
+#define OUTAGE_BASTION "(all)"
+
 /* Set s->outages and each host's `outage` from the hosts' `down`. Frees the earlier ones. */
 void outages_find(struct snapshot *s);
+/* True if there are several remote hosts and none of them answers. */
+bool outage_is_total(const struct snapshot *s);
+/* In that case, replace what outages_find found by OUTAGE_BASTION, whose state is unknown. Hosts
+ * that have never answered stay apart. */
+void outages_merge_total(struct snapshot *s);
 /* The outage of this host or switch, or NULL. */
 const struct finding *outage_named(const struct snapshot *s, const char *name);
 /* All findings; with `fold`, outages replace those that they explain. The caller frees the array,

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/clock.h"
 #include "base/log.h"
@@ -22,7 +23,8 @@
 #include "store/silence.h"
 #include "sweep/sweep.h"
 
-#define NEWS_MS 1000 /* between two decisions while a sweep writes */
+#define NEWS_MS 1000	  /* between two decisions while a sweep writes */
+#define SUSPECT_MS 300000 /* how long a host gets to repeat a bad result */
 #define RETRY_MS 10000
 #define IDLE_MS 60000 /* rules depend on the hour, and the wall clock can jump */
 
@@ -34,9 +36,9 @@ struct alerts {
 	bool loaded; /* `list` is as in the store */
 	bool busy;
 	struct loop_timer *timer;
-	int64_t timer_ms, decided_ms; /* monotonic */
-	int64_t started_ms;	      /* wall time */
-	int64_t seq;		      /* of the store after the last decision */
+	int64_t timer_ms, decided_ms, suspects_ms; /* monotonic */
+	int64_t started_ms;			   /* wall time */
+	int64_t seq;				   /* of the store after the last decision */
 };
 
 static void add_notes(struct alerts *a)
@@ -167,6 +169,35 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
 	return rc ? -1 : store_output(a, out, now, e);
 }
 
+/* A bad result that `fail_after` hides must not wait for the next interval of its check either.
+ * Returns true if there is one. */
+static bool recheck_suspects(struct alerts *a, int64_t now)
+{
+	int64_t due = now - a->core->intent->notify->confirm_ms, mono = clock_mono(a->core->clock);
+	const struct finding **list = NULL;
+	struct strs names = {0};
+	size_t n = 0, cap = 0;
+	struct err e;
+	bool any;
+
+	if (store_get_suspects(a->core->store, due - SUSPECT_MS, &names, &e))
+		log_line(a->core->log, LOG_LEVEL_ERROR, "notifications: %s", e.msg);
+	for (size_t i = 0; mono >= a->suspects_ms && i < names.n; i++) {
+		char *check = names.v[i], *host = strsep(&check, " ");
+		const struct finding *f = snapshot_finding(a->snap, host, check);
+
+		if (f && f->at_ms <= due)
+			*ARR_ADD(list, n, cap) = f;
+	}
+	if (n)
+		a->suspects_ms = mono + IDLE_MS;
+	sweep_recheck(a->core->sweep, list, n);
+	any = names.n > 0;
+	strs_finish(&names);
+	free(list);
+	return any;
+}
+
 /* Returns the milliseconds until the next run. */
 static int64_t run(struct alerts *a)
 {
@@ -179,6 +210,7 @@ static int64_t run(struct alerts *a)
 	if (a->loaded) {
 		alert_list_settle(&a->list);
 		sweep_recheck(a->core->sweep, out.rechecks, out.recheck_count);
+		a->busy |= recheck_suspects(a, now);
 		wait = out.next_ms - now;
 	} else {
 		alert_list_finish(&a->list); /* what it marks as reported is not in the outbox */

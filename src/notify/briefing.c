@@ -93,6 +93,7 @@ static int add_notices(struct briefing *b, struct err *e)
 	}
 	add_notice(b, "auto stopped", s->auto_stopped);
 	add_notice(b, "error", s->server_error);
+	add_notice(b, "not delivered", s->channel_error);
 	add_notice(b, "not pushed", s->unpushed_ms ? s->remote_error : NULL);
 	return 0;
 }
@@ -139,7 +140,7 @@ static int write_finding(
 	if (*finding_silence_text(f))
 		buf_addf(&label, ", %s", finding_silence_text(f));
 	marks_data(&b->entry, quote(b, f->summary), "%s", label.data);
-	if (n > bad && last[bad].cause)
+	if (n > bad && last[bad].cause && (!over || last[bad].at_ms == f->since_ms))
 		marks_data(&b->entry, quote(b, last[bad].cause), "  cause");
 	transitions_free(last, n);
 	buf_finish(&label);

@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "model/outage.h"
 
 #define NAMES_MAX 30 /* in one line */
 #define LINES_MAX 30
@@ -36,6 +37,8 @@ static int compare_lines(const struct topic *a, const struct topic *b)
 	if (!c)
 		c = compare_texts(
 			a->change ? a->change->cause : "", b->change ? b->change->cause : "");
+	if (!c)
+		c = compare_texts(a->new_item, b->new_item);
 	return c ? c : compare_texts(a->note, b->note);
 }
 
@@ -100,6 +103,8 @@ static void add_line(struct buf *out, const struct topic *t, size_t n, int64_t n
 		buf_addf(out, " (approved by %s)", t->change->approver);
 	if (!over && t->finding->summary)
 		buf_addf(out, ": %s", t->finding->summary);
+	if (t->new_item)
+		buf_addf(out, " (new: %s)", t->new_item);
 	if (t->note)
 		buf_addf(out, " (%s)", t->note);
 	buf_addc(out, '\n');
@@ -124,7 +129,7 @@ static char *make_text(const struct message *m, const struct topic *t, size_t n)
 		buf_adds(&text,
 			"It failed three times within an hour. The next message comes when its "
 			"state has not changed for 30 minutes.\n");
-	if (m->kind == MESSAGE_EMERGENCY)
+	if (m->kind == MESSAGE_EMERGENCY && t->finding->state != FINDING_WAIVED)
 		buf_addf(&text, "To stop the reminders: opsdeck ack %s %s REASON\n",
 			n == 1 ? t->finding->host : "HOST", t->finding->check);
 	return buf_take(&text);

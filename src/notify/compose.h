@@ -9,15 +9,12 @@
 #include "model/alert.h"
 #include "model/message.h"
 
-/* The outage of all hosts when none of them answers. No host can have this name. */
-#define OUTAGE_BASTION "*"
-
 /* All borrowed. */
 struct topic {
 	const struct finding *finding;
 	enum finding_state state;	      /* to report */
 	const char *outage;		      /* the host or switch that took it down; or NULL */
-	const char *note;		      /* or NULL */
+	const char *note, *new_item;	      /* or NULL */
 	const struct expected_change *change; /* or NULL */
 	int64_t began_ms;
 };

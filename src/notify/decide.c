@@ -7,25 +7,16 @@
 
 #include "base/mem.h"
 #include "estate/notify_rules.h"
-#include "model/snapshot.h"
+#include "model/outage.h"
 #include "notify/compose.h"
 
 #define MINUTE_MS ((int64_t)60 * 1000)
 #define REMIND_FIRST_MS (4 * 60 * MINUTE_MS)
 #define REMIND_NEXT_MS (24 * 60 * MINUTE_MS)
+#define EXPECTED_MAX_MS (30 * MINUTE_MS) /* a window can be extended again and again */
+#define UNANSWERED_MS (10 * MINUTE_MS)
 #define FLAP_WITHIN_MS (60 * MINUTE_MS)
 #define FLAP_CALM_MS (30 * MINUTE_MS)
-
-/* An alert with what is true of it now. */
-struct problem {
-	struct alert *alert;
-	const struct finding *finding;
-	const struct notify_rule *rule; /* NULL if the finding is ok or waived */
-	const struct expected_change *change;
-	enum finding_state state; /* to report */
-	const char *outage;
-	bool silenced, held, remind;
-};
 
 /* Problems that share a message. */
 struct group {
@@ -64,19 +55,6 @@ static bool has_come(struct round *r, int64_t at_ms)
 
 /* ---- what is true now ---- */
 
-static bool reaches_nothing(const struct snapshot *s)
-{
-	size_t down = 0;
-
-	for (size_t i = 0; i < s->host_count; i++) {
-		if (s->hosts[i].down)
-			down++;
-		else if (!str_eq(s->hosts[i].transport, "local"))
-			return false;
-	}
-	return down > 1;
-}
-
 /* Of several windows the one that ends first, so that further changes cannot delay an alarm. */
 static const struct expected_change *expected_at(
 	const struct alert_input *in, const struct alert *a)
@@ -99,71 +77,6 @@ static const struct expected_change *expected_at(
 			return c;
 	}
 	return NULL;
-}
-
-/* Hosts that are down behind another one share its acknowledgement. */
-static void describe_down(const struct round *r, struct problem *p, const struct snap_host *h)
-{
-	const struct snap_host *cause =
-		h->outage ? snapshot_host(r->in->snap, h->outage->host) : NULL;
-
-	p->silenced |= cause && cause->down && cause->down->acknowledged;
-	p->outage = h->outage ? h->outage->host : NULL;
-	if (r->reaches_nothing && p->alert->reported != FINDING_UNREACHABLE) {
-		p->state = FINDING_UNKNOWN;
-		p->outage = OUTAGE_BASTION;
-	}
-}
-
-static bool is_emergency(const struct problem *p)
-{
-	return p->rule && p->rule->urgency == URGENCY_EMERGENCY;
-}
-
-static struct problem describe(
-	const struct round *r, struct alert *a, const struct snap_host *h, const struct finding *f)
-{
-	struct problem p = {.alert = a, .finding = f, .state = f->state};
-
-	if (finding_state_stands(f->state))
-		p.rule = notify_rule_for(r->in->rules, f, &h->tags, r->in->minute);
-	else
-		p.outage = a->outage;
-	p.silenced = f->state == FINDING_WAIVED || (p.rule && f->acknowledged);
-	/* Whoever acknowledged "on battery" still wants to hear of "battery low". */
-	if (is_emergency(&p) && !a->emergency)
-		p.silenced = false;
-	p.held = f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_LOOKED;
-	p.held |= f->in_maintenance;
-	p.held |= h->state == FINDING_UNREACHABLE && f->state != FINDING_UNREACHABLE;
-	if (f == h->down)
-		describe_down(r, &p, h);
-	return p;
-}
-
-static bool may_alarm(const struct problem *p)
-{
-	return p->rule && p->rule->urgency > URGENCY_BRIEFING && !p->silenced && !p->held;
-}
-
-static enum trend trend_of(const struct problem *p)
-{
-	const struct alert *a = p->alert;
-	int step = finding_state_rank(p->state) - finding_state_rank(a->reported);
-
-	if (p->held)
-		return TREND_NONE;
-	if (!p->rule)
-		return a->reported != FINDING_OK ? TREND_OK : TREND_NONE;
-	if (may_alarm(p)) {
-		if (is_emergency(p) && (!a->emergency || a->silenced || step > 0))
-			return TREND_EMERGENCY;
-		if (step > 0)
-			return TREND_WORSE;
-		if (a->silenced || a->flapping)
-			return TREND_AGAIN;
-	}
-	return step < 0 || (!step && a->emergency && !is_emergency(p)) ? TREND_BETTER : TREND_NONE;
 }
 
 static int by_name(const void *x, const void *y)
@@ -190,8 +103,8 @@ static void add_new_alerts(const struct round *r, struct alert_list *l)
 			if (f->state == FINDING_OK ||
 				(known && bsearch(&a, l->v, known, sizeof a, by_name)))
 				continue;
-			p = describe(r, &a, h, f);
-			if (may_alarm(&p) || p.silenced)
+			p = problem_describe(r->in, r->reaches_nothing, &a, h, f);
+			if (problem_may_alarm(&p) || p.silenced)
 				*ARR_ADD(l->v, l->n, l->cap) = (struct alert){
 					.host = xstrdup(f->host), .check = xstrdup(f->check)};
 		}
@@ -205,7 +118,7 @@ static void add_new_alerts(const struct round *r, struct alert_list *l)
 /* After the clock was set back, nothing may wait for the old time to return. */
 static void limit_times(struct alert *a, int64_t now)
 {
-	int64_t *past[] = {&a->began_ms, &a->trend_ms, &a->confirmed_ms, &a->asked_ms,
+	int64_t *past[] = {&a->began_ms, &a->trend_ms, &a->confirmed_ms, &a->asked_ms, &a->items_ms,
 		&a->alarm_ms[0], &a->alarm_ms[1], &a->alarm_ms[2]};
 	int64_t latest = now + (a->emergency ? EMERGENCY_REMIND_MS : REMIND_NEXT_MS);
 
@@ -240,11 +153,13 @@ static void follow_trend(struct problem *p)
 	struct alert *a = p->alert;
 	enum trend trend;
 
-	if (p->state == FINDING_WAIVED && a->reported != FINDING_OK)
+	if (p->state == FINDING_WAIVED && a->reported != FINDING_OK) {
 		close_alert(a);
+		p->outage = NULL; /* it was the alert's own */
+	}
 	if (p->silenced || (!p->rule && a->reported == FINDING_OK))
 		set_silenced(a, p->silenced);
-	trend = trend_of(p);
+	trend = problem_trend(p);
 	if (trend == a->trend)
 		return;
 	if (a->reported == FINDING_OK && a->trend == TREND_NONE)
@@ -255,7 +170,8 @@ static void follow_trend(struct problem *p)
 	a->changed = true;
 }
 
-/* True if the finding is from `at_ms` or later. If not, have it checked at that time. */
+/* True if the finding is from `at_ms` or later, or is the last one. If not, have it checked at that
+ * time. */
 static bool has_result_from(struct round *r, const struct problem *p, int64_t at_ms)
 {
 	struct alert_output *out = r->out;
@@ -263,7 +179,7 @@ static bool has_result_from(struct round *r, const struct problem *p, int64_t at
 
 	if (!has_come(r, at_ms))
 		return false;
-	if (p->finding->at_ms >= at_ms)
+	if (p->finding->at_ms >= at_ms || p->host_lost)
 		return true;
 	if (has_come(r, a->asked_ms + MINUTE_MS)) {
 		*ARR_ADD(out->rechecks, out->recheck_count, out->recheck_cap) = p->finding;
@@ -283,6 +199,8 @@ static int64_t confirm_time(const struct round *r, const struct problem *p)
 							       : a->trend_ms + EMERGENCY_CONFIRM_MS;
 	if (a->flapping && a->trend != TREND_WORSE)
 		return later(at, a->trend_ms + FLAP_CALM_MS);
+	if (p->change && p->change->until_ms > a->trend_ms + EXPECTED_MAX_MS)
+		return later(at, a->trend_ms + EXPECTED_MAX_MS);
 	return p->change ? later(at, p->change->until_ms) : at;
 }
 
@@ -339,7 +257,7 @@ static void remind(struct round *r, struct problem *p)
 
 	if (!a->remind_ms || !has_come(r, a->remind_ms))
 		return;
-	if (!may_alarm(p) || waits_for_briefing(r, p)) {
+	if (!problem_may_alarm(p) || waits_for_briefing(r, p)) {
 		plan_reminder(r, p, REMIND_FIRST_MS);
 		return;
 	}
@@ -356,14 +274,14 @@ static enum message_kind kind_of(const struct round *r, const struct problem *p)
 {
 	const struct alert *a = p->alert;
 
-	if (a->trend == TREND_OK) {
+	if (a->trend == TREND_OK || a->trend == TREND_BETTER) {
 		bool third = a->alarm_ms[FLAP_ALARMS - 1] > r->now - FLAP_WITHIN_MS;
 
-		return third && !a->flapping && !a->emergency ? MESSAGE_FLAPPING : MESSAGE_RESOLVED;
+		if (third && !a->flapping && !a->emergency)
+			return MESSAGE_FLAPPING;
+		return a->trend == TREND_OK ? MESSAGE_RESOLVED : MESSAGE_IMPROVED;
 	}
-	if (a->trend == TREND_BETTER)
-		return MESSAGE_IMPROVED;
-	if (is_emergency(p))
+	if (problem_is_emergency(p))
 		return MESSAGE_EMERGENCY;
 	return p->remind ? MESSAGE_REMINDER : MESSAGE_ALARM;
 }
@@ -442,19 +360,21 @@ static void join_group(struct round *r, struct problem *p)
 static void note_state(const struct round *r, const struct problem *p, const struct message *m)
 {
 	struct alert *a = p->alert;
+	char *outage = xstrdup(p->outage); /* it can be the alert's own */
 
-	if (a->reported == FINDING_OK && m->channels.n) {
+	if (finding_state_rank(p->state) > finding_state_rank(a->reported) && m->channels.n) {
 		memmove(a->alarm_ms + 1, a->alarm_ms, sizeof a->alarm_ms - sizeof *a->alarm_ms);
 		a->alarm_ms[0] = r->now;
 	}
 	for (size_t i = 0; i < m->channels.n; i++)
 		if (!strs_has(&a->channels, m->channels.v[i]))
 			strs_add(&a->channels, m->channels.v[i]);
+	problem_note_items(p, r->now);
 	a->reported = p->state;
-	a->emergency = is_emergency(p);
+	a->emergency = problem_is_emergency(p);
 	a->flapping = false;
 	free(a->outage);
-	a->outage = xstrdup(p->outage);
+	a->outage = outage;
 	plan_reminder(r, p, p->remind ? REMIND_NEXT_MS : REMIND_FIRST_MS);
 }
 
@@ -489,6 +409,7 @@ static void send_group(struct round *r, struct group *g)
 			.state = p->state,
 			.outage = p->outage,
 			.note = p->rule ? p->alert->note : NULL,
+			.new_item = p->new_item,
 			.change = p->change,
 			.began_ms = p->alert->began_ms};
 	}
@@ -504,6 +425,21 @@ static void send_group(struct round *r, struct group *g)
 
 /* ---- one round ---- */
 
+/* A check without a result does not refute a bad one: an overloaded host answers only now and then.
+ */
+static bool awaits_answer(struct round *r, const struct problem *p)
+{
+	struct alert *a = p->alert;
+
+	if (a->trend != TREND_WORSE || p->finding->state != FINDING_UNKNOWN || p->held ||
+		problem_may_alarm(p) || a->trend_ms > r->now ||
+		has_come(r, a->trend_ms + UNANSWERED_MS))
+		return false;
+	a->confirmed_ms = 0;
+	has_result_from(r, p, p->finding->at_ms + MINUTE_MS);
+	return true;
+}
+
 /* Returns false if the host or the check is no longer watched. */
 static bool examine(struct round *r, struct problem *p, struct alert *a)
 {
@@ -512,7 +448,9 @@ static bool examine(struct round *r, struct problem *p, struct alert *a)
 
 	if (!f)
 		return false;
-	*p = describe(r, a, snapshot_host(r->in->snap, a->host), f);
+	*p = problem_describe(r->in, r->reaches_nothing, a, snapshot_host(r->in->snap, a->host), f);
+	if (awaits_answer(r, p))
+		return true;
 	follow_trend(p);
 	limit_times(a, r->now);
 	if (!a->emergency)
@@ -550,7 +488,7 @@ static void conclude(struct round *r, const struct problem *p)
 	struct alert *a = p->alert;
 
 	has_come(r, a->remind_ms);
-	r->out->busy |= a->trend != TREND_NONE || (a->emergency && may_alarm(p));
+	r->out->busy |= a->trend != TREND_NONE || (a->emergency && problem_may_alarm(p));
 	a->over = a->reported == FINDING_OK && a->trend == TREND_NONE && !a->silenced &&
 		  has_come(r, a->alarm_ms[0] + FLAP_WITHIN_MS);
 }
@@ -562,7 +500,7 @@ void alerts_decide(
 		.out = out,
 		.now = in->now_ms,
 		.quiet = notify_is_quiet(in->rules, in->minute),
-		.reaches_nothing = reaches_nothing(in->snap),
+		.reaches_nothing = outage_is_total(in->snap),
 		.alarm_ms = xcalloc(in->snap->check_count + 1, sizeof *r.alarm_ms)};
 	struct problem *problems;
 	size_t n = 0;

@@ -15,23 +15,10 @@
 
 #include "model/alert.h"
 #include "model/message.h"
-
-struct notify_rules;
-struct snapshot;
+#include "notify/problem.h"
 
 #define EMERGENCY_CONFIRM_MS 20000
 #define EMERGENCY_REMIND_MS ((int64_t)15 * 60 * 1000)
-
-/* All borrowed. */
-struct alert_input {
-	const struct snapshot *snap;
-	const struct notify_rules *rules;
-	const struct strs *channels;
-	const struct expected_change *expected; /* sorted by host, then by their end */
-	size_t expected_count;
-	int64_t now_ms;
-	int minute; /* week_minute of now_ms */
-};
 
 struct alert_output {
 	struct message *messages;

@@ -11,4 +11,5 @@ libcore_a_SOURCES += \
 	src/notify/outbox.c src/notify/outbox.h \
 	src/notify/payload.c src/notify/payload.h \
 	src/notify/planned.c src/notify/planned.h \
+	src/notify/problem.c src/notify/problem.h \
 	src/notify/secret_file.c src/notify/secret_file.h

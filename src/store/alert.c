@@ -12,7 +12,8 @@
 
 #define ALERT_COLS                                                                                 \
 	"host, chk, began_ms, reported, emergency, flapping, silenced, channels, outage,"          \
-	" alarm1_ms, alarm2_ms, alarm3_ms, remind_ms, trend, trend_ms, confirmed_ms"
+	" alarm1_ms, alarm2_ms, alarm3_ms, remind_ms, trend, trend_ms, confirmed_ms,"              \
+	" items, items_ms"
 
 static void row_alert(struct db_rows *q, struct alert *a)
 {
@@ -26,7 +27,9 @@ static void row_alert(struct db_rows *q, struct alert *a)
 		.outage = db_col_dup(q, 8),
 		.alarm_ms = {db_col_int(q, 9), db_col_int(q, 10), db_col_int(q, 11)},
 		.remind_ms = db_col_int(q, 12),
-		.trend_ms = db_col_int(q, 14)};
+		.trend_ms = db_col_int(q, 14),
+		.items_ms = db_col_int(q, 17)};
+	strs_split(&a->items, db_col_text(q, 16), '\n');
 	strs_split(&a->channels, db_col_text(q, 7), '\n');
 	if (trend_parse(db_col_text(q, 13), &a->trend) && a->trend != TREND_NONE)
 		a->confirmed_ms = db_col_int(q, 15);
@@ -48,19 +51,21 @@ int store_get_alerts(struct store *s, struct alert_list *out, struct err *e)
 
 static int put_alert(struct db *d, const struct alert *a, struct err *e)
 {
-	char *channels = strs_join(&a->channels, "\n");
+	char *channels = strs_join(&a->channels, "\n"), *items = strs_join(&a->items, "\n");
 	int rc = db_run(d,
 		"INSERT OR REPLACE INTO alert(" ALERT_COLS ")"
-		" VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+		" VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
 		DB_ARGS(db_text(a->host), db_text(a->check), db_int(a->began_ms),
 			db_text(finding_state_name(a->reported)), db_int(a->emergency),
 			db_int(a->flapping), db_int(a->silenced), db_text(channels),
 			db_text(a->outage), db_int(a->alarm_ms[0]), db_int(a->alarm_ms[1]),
 			db_int(a->alarm_ms[2]), db_int(a->remind_ms), db_text(trend_name(a->trend)),
-			db_int(a->trend_ms), db_int(a->confirmed_ms)),
+			db_int(a->trend_ms), db_int(a->confirmed_ms), db_text(items),
+			db_int(a->items_ms)),
 		e);
 
 	free(channels);
+	free(items);
 	return rc;
 }
 
@@ -80,6 +85,14 @@ int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e)
 			rc = put_alert(s->db, a, e);
 	}
 	return write_end(s, rc, e);
+}
+
+int store_get_suspects(struct store *s, int64_t since_ms, struct strs *out, struct err *e)
+{
+	return read_strs(out, s->db,
+		"SELECT host || ' ' || chk FROM judgement INDEXED BY judgement_pending"
+		" WHERE held=1 AND at_ms>? AND state<>'ok' ORDER BY host, chk",
+		DB_ARGS(db_int(since_ms)), e);
 }
 
 static int put_expected(struct store *s, const struct expected_change *c, struct err *e)

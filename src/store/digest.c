@@ -20,8 +20,10 @@ int reader_recovered(
 			"SELECT j.host, j.chk, t.became, t.summary, t.at_ms, j.since_ms"
 			" FROM judgement j JOIN transition t ON t.id=(SELECT id FROM transition"
 			" WHERE host=j.host AND chk=j.chk ORDER BY id DESC LIMIT 1 OFFSET 1)"
-			" WHERE j.held=0 AND j.state='ok' AND j.since_ms>?"
-			" AND t.became NOT IN ('ok', 'waived')",
+			" WHERE j.held=0 AND j.state='ok' AND j.since_ms>?1"
+			" AND t.became NOT IN ('ok', 'waived')"
+			" UNION ALL SELECT host, chk, state, summary, from_ms, until_ms FROM blip"
+			" WHERE until_ms>?1",
 			DB_ARGS(db_int(since_ms)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1)

@@ -389,6 +389,15 @@ static int touch_current(
 		DB_ARGS(db_text(host), db_text(check), db_int(at_ms)), e);
 }
 
+/* Keep the pending finding for the briefing: it ended before it was shown. */
+static int put_blip(struct store *s, const struct finding *f, struct err *e)
+{
+	return db_run(s->db,
+		"REPLACE INTO blip SELECT host, chk, state, summary, since_ms, ? FROM judgement"
+		" WHERE host=? AND held=1 AND chk=?",
+		DB_ARGS(db_int(f->at_ms), db_text(f->host), db_text(f->check)), e);
+}
+
 static int put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
 	const char *cause, struct err *e)
 {
@@ -398,6 +407,8 @@ static int put_finding(struct store *s, struct finding *f, int fail_after, int r
 	if (check_host(s, f->host, e) != 0 || load_stored(s, f->host, f->check, &old, e) != 0)
 		return -1;
 	change = direction(old.state, f->state);
+	if (old.pending_direction > 0 && change <= 0 && put_blip(s, f, e) != 0)
+		return -1;
 	need = change > 0 ? fail_after : recover_after;
 	streak = old.pending_direction == change ? old.streak + 1 : 1;
 	if (!old.exists || old.condition == CONDITION_NOT_LOOKED ||

@@ -61,6 +61,7 @@ static int delete_finding(
 	static const char *const sql[] = {
 		"DELETE FROM judgement WHERE host=? AND chk=?",
 		"DELETE FROM detail WHERE host=? AND chk=?",
+		"DELETE FROM blip WHERE host=? AND chk=?",
 		"DELETE FROM sample WHERE host=? AND chk=?",
 		"DELETE FROM series WHERE host=? AND chk=?",
 	};

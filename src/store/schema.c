@@ -141,6 +141,14 @@ static const char tables_auto[] =
 	"CREATE TABLE auto_grant(n INTEGER PRIMARY KEY, class TEXT NOT NULL, basis TEXT NOT NULL,"
 	" at_ms INTEGER NOT NULL, stop TEXT);";
 
+/* The items that were reported, and the last bad result that `fail_after` kept off the screen. */
+static const char tables_blips[] =
+	"ALTER TABLE alert ADD COLUMN items TEXT NOT NULL DEFAULT '';"
+	"ALTER TABLE alert ADD COLUMN items_ms INTEGER;"
+	"CREATE INDEX judgement_pending ON judgement(at_ms) WHERE held=1;"
+	"CREATE TABLE blip(host TEXT NOT NULL, chk TEXT NOT NULL, state TEXT NOT NULL,"
+	" summary TEXT, from_ms INTEGER, until_ms INTEGER, PRIMARY KEY(host, chk)) WITHOUT ROWID;";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
 static const char *const migrations[] = {
 	tables_1,
@@ -152,6 +160,7 @@ static const char *const migrations[] = {
 	tables_outbox,
 	tables_alert,
 	tables_auto,
+	tables_blips,
 };
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))

@@ -389,8 +389,10 @@ int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct
 		*snap = s;
 	else if (*snap != NULL)
 		(*snap)->seq = 0; /* partly updated: the next call reads everything */
-	if (*snap != NULL)
+	if (*snap != NULL) {
 		derive(*snap);
+		outages_merge_total(*snap);
+	}
 	return rc;
 }
 

@@ -39,6 +39,9 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 	window.cause = cause.data;
 	window.from_ms = time_of(doc_get(facts, "first"), f->at_ms);
 	window.until_ms = time_of(doc_get(facts, "last"), f->at_ms) + EXPECTED_MS;
+	/* Nor can it give a cause to the whole history. */
+	if (window.from_ms && window.from_ms < window.until_ms - 2 * EXPECTED_MS)
+		window.from_ms = window.until_ms - 2 * EXPECTED_MS;
 	if (cause.len && window.from_ms)
 		rc = store_expect(s, &window, e);
 	buf_finish(&cause);

@@ -92,6 +92,19 @@ lacks "$(cat "$tmp/list")" gate
 down
 told "switch ok: back with 4 of 4 hosts behind it [nas,pve,vm1,vm2]"
 
+step="the bastion reaches nothing"
+down pve nas vm1 vm2 gate far
+told " unreachable"
+told " unreachable"
+is "$(unreachable status)" ""
+has "$("$opsdeck" status | tr -s ' ')" "(all) unknown"
+"$opsdeck" --read-only --script "$tmp/script" --size 120x30
+has "$(cat "$tmp/home")" "the bastion reaches nothing"
+has "$(cat "$tmp/list")" "no route to far"
+down
+told " ok: back"
+told " ok: back"
+
 step="an outage does not hide a wrong host key"
 echo "  odd: {address: 127.0.0.1, port: $(cut -f 3 "$tmp/sshd/hosts.tsv"), behind: gate, deadline: 2m}" >>fleet.yml
 git commit -qam "a host whose key is not known"

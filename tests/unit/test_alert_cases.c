@@ -76,6 +76,21 @@ static struct row {
 			    "01:27:30 flapping: disk on 2 hosts (silent)\n"
 			    "01:32:30 crit: disk on w02\n"
 			    "02:00:30 warn: disk on w01\n"},
+	{"flapping between warn and crit",
+		"01:00 w01 disk crit;01:05 w01 disk warn;01:10 w01 disk crit;01:15 w01 disk warn;"
+		"01:20 w01 disk crit;01:25 w01 disk warn;01:30 w01 disk crit;01:50 w01 disk warn;"
+		"04:00 end",
+		.messages = "01:02:30 crit: disk on w01\n"
+			    "01:07:30 now warn: disk on w01 (silent)\n"
+			    "01:12:30 crit: disk on w01\n"
+			    "01:17:30 now warn: disk on w01 (silent)\n"
+			    "01:22:30 crit: disk on w01\n"
+			    "01:27:30 flapping: disk on w01 (silent)\n"
+			    "02:20:30 now warn: disk on w01 (silent)\n"},
+	{"crit and no result in turn are bad twice",
+		"01:00 w01 load crit;01:01 w01 load unknown;01:03 w01 load crit;01:04 w01 load "
+		"unknown;01:05 end",
+		.messages = "01:03:30 crit: load on w01\n"},
 
 	{"a switch and the 12 hosts behind it",
 		"01:00 [sh]* reachable unreachable;01:20 * reachable ok;02:00 end",
@@ -209,6 +224,46 @@ static struct row {
 		"01:00 w01 quorum P-12;01:01 w01 quorum lost;01:10 end",
 		"01:01:20 emergency: quorum on w01\n", .text = "since P-12"},
 
+	{"a window that is extended again and again ends",
+		"01:00 w01 disk P-12;01:01 w01 disk crit;01:02 w01 disk extend;02:00 end",
+		.messages = "01:31:30 crit: disk on w01\n"},
+
+	{"an emergency is reported although its host goes down",
+		"03:00 w01 quorum lost;03:00:10 w01 reachable unreachable;04:00 end",
+		"03:01:00 emergency: quorum on w01\n", .rules = QUIET},
+	{"an emergency is not over when its check has no result",
+		"03:00 w01 quorum lost;03:05 w01 quorum unknown;03:20 w01 quorum ok;04:00 end",
+		.messages = "03:00:20 emergency: quorum on w01\n"
+			    "03:15:20 emergency: quorum on w01\n"
+			    "03:22:30 resolved: quorum on w01 (silent)\n"},
+	{"an emergency is reported although its second check fails",
+		"03:00 w01 quorum lost;03:00:10 w01 quorum unknown;03:10 w01 quorum ack;04:00 end",
+		.messages = "03:00:20 emergency: quorum on w01\n"},
+	{"maintenance does not hold back an emergency",
+		"02:00 w01 * maintenance;03:00 w01 quorum lost;03:20 w01 quorum ok;04:00 end",
+		.messages = "03:00:20 emergency: quorum on w01\n"
+			    "03:15:20 emergency: quorum on w01\n"
+			    "03:22:30 resolved: quorum on w01 (silent)\n"},
+	{"maintenance covers the reboot of a vital host",
+		"02:00 w01 * maintenance;03:00 w01 reachable unreachable;04:00 end", "",
+		.rules = "rules: [{hosts: w01, notify: emergency}]"},
+	{"the bastion reaches nothing but has a waiver for one host",
+		"00:10 w20 reachable waived;01:00 [shw][w01]* reachable unreachable;02:00 end",
+		.messages = "01:02:30 unknown: the bastion reaches nothing\n"},
+
+	{"further items are reported, but at most every hour",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:10 w01 disk /b;01:20 w01 disk /c;04:00 "
+		"end",
+		"01:02:30 crit: disk on w01\n"
+		"01:12:30 crit: disk on w01\n"
+		"02:15:30 crit: disk on w01\n",
+		.text = "(new: /c)"},
+	{"an item that returns is not reported again",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:10 w01 disk /b;01:20 w01 disk /a;04:00 "
+		"end",
+		.messages = "01:02:30 crit: disk on w01\n"
+			    "01:12:30 crit: disk on w01\n"},
+
 	{"the clock goes back a day",
 		"01:00 w01 quorum lost;01:05 w02 disk crit;01:06 w01 disk clock;01:30 end",
 		.messages = "01:00:20 emergency: quorum on w01\n"
@@ -281,7 +336,16 @@ static void look(struct world *w, size_t i)
 	f->summary = str_eq(truth, "lost") ? xstrdup("NO QUORUM") : xasprintf("it is %s", truth);
 }
 
-/* `what` is a state, "lost" for a lost quorum, or one of the words here. */
+static void set_item(struct finding *f, const char *name)
+{
+	if (!f->item_count)
+		ARR_ADD(f->items, f->item_count, f->item_cap)->state = FINDING_CRIT;
+	free(f->items->name);
+	f->items->name = xstrdup(name);
+}
+
+/* `what` is a state, "lost" for a lost quorum, the path of the item that is crit, or one of the
+ * words here. */
 static void apply(struct world *w, size_t i, const char *what)
 {
 	struct finding *f = &w->snap->findings[i];
@@ -292,6 +356,10 @@ static void apply(struct world *w, size_t i, const char *what)
 		f->in_maintenance = !f->in_maintenance;
 	else if (str_eq(what, "look"))
 		look(w, i);
+	else if (*what == '/')
+		set_item(f, what);
+	else if (str_eq(what, "extend"))
+		w->expected->until_ms += 86400000;
 	else if (str_eq(what, "clock"))
 		w->in.now_ms -= 86400000;
 	else if (str_starts(what, "P-"))

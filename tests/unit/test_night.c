@@ -347,6 +347,73 @@ static void an_emergency_ends_an_earlier_acknowledgement(void **state)
 	assert_string_equal(sent(n, "kind"), "alarm\nemergency\nemergency\n");
 }
 
+static void an_emergency_under_a_waiver_is_reported_once(void **state)
+{
+	struct night *n = *state;
+
+	show(n, "nas", "zpool", "resilver-spare");
+	scratch_write(n->dir, "ops/waivers.yml",
+		"- {check: zpool, hosts: [nas], state: crit, until: 2026-12-01, reason: "
+		"ordered}\n");
+	START(n, "nas: tags: [zfs]");
+	run_until(n, AT(1, 4));
+	assert_string_equal(sent(n, "kind"), "");
+	show(n, "nas", "zpool", "list-faulted");
+	run_until(n, AT(1, 12));
+	restart(n);
+	run_until(n, AT(1, 30));
+	assert_string_equal(sent(n, "kind"), "emergency\n");
+}
+
+/* A daily check whose failed jobs are the lines of web/jobs.failed.out. */
+static void start_with_jobs(struct night *n)
+{
+	scratch_write(n->dir, "checks/jobs/check.yml",
+		"title: Jobs\nabout: Jobs.\napplies: everywhere\nevery: 1d\nfail_after: 2\n"
+		"commands: {failed: {argv: [/bin/true], read: {kind: lines, empty: true}}}\n"
+		"facts: .failed.value\nitems: '[.[] | {name: .} + crit(\"failed\")]'\n");
+	scratch_write(n->dir, "web/jobs.failed.out", "");
+	START(n, "web: tags: [linux]");
+	run_until(n, AT(1, 1));
+}
+
+static void sweep_jobs(struct night *n, const char *failed)
+{
+	scratch_write(n->dir, "web/jobs.failed.out", failed);
+	OK(n, sweep_now(n->core->sweep, NULL, on_swept, NULL, &n->e));
+	settle(n);
+}
+
+static void a_blip_below_fail_after_is_in_the_briefing(void **state)
+{
+	struct night *n = *state;
+
+	start_with_jobs(n);
+	sweep_jobs(n, "dump\n");
+	run_until(n, AT(1, 2));
+	sweep_jobs(n, "");
+	rest_until(n, AT(7, 29));
+	run_until(n, AT(7, 32));
+	assert_string_equal(sent(n, "kind"), "briefing\n");
+	assert_said(n, "crit web jobs for 1m");
+}
+
+static void each_failed_job_is_reported_soon_and_once(void **state)
+{
+	struct night *n = *state;
+
+	start_with_jobs(n);
+	sweep_jobs(n, "dump\n");
+	run_until(n, AT(1, 9));
+	assert_string_equal(sent(n, "kind"), "alarm\n");
+	restart(n);
+	run_until(n, AT(1, 14));
+	sweep_jobs(n, "dump\nsync\n");
+	run_until(n, AT(1, 19));
+	assert_string_equal(sent(n, "kind"), "alarm\nalarm\n");
+	assert_said(n, "(new: sync)");
+}
+
 /* The upgrade was at 00:59:30. */
 static void an_upgrade_is_an_expected_change(void **state)
 {
@@ -483,6 +550,9 @@ int main(int argc, char **argv)
 		T(a_sweep_from_cron_is_enough),
 		T(an_acknowledgement_ends_with_its_reason),
 		T(an_emergency_ends_an_earlier_acknowledgement),
+		T(an_emergency_under_a_waiver_is_reported_once),
+		T(a_blip_below_fail_after_is_in_the_briefing),
+		T(each_failed_job_is_reported_soon_and_once),
 		T(an_upgrade_is_an_expected_change),
 		T(an_upgrade_in_the_future_counts_from_now),
 		T(an_alarm_that_cannot_be_stored_is_not_lost),
