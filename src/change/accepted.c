@@ -331,13 +331,18 @@ void accepted_incoming(struct server_core *core, struct req *r)
 	req_answer(r, result);
 }
 
+static bool is_ours(const char *path)
+{
+	return str_starts(path, "refs/") || str_starts(path, "changes/") || intake_is_shared(path);
+}
+
 void accepted_patch(struct server_core *core, struct req *r)
 {
 	struct doc *page;
 	struct err e;
 	const char *commit = req_str(r, "commit", &e);
 
-	if (!commit || incoming_patch(&page, core, commit, &e))
+	if (!commit || incoming_patch(&page, core, commit, is_ours, &e))
 		req_fail(r, &e);
 	else
 		req_answer(r, page);

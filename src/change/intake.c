@@ -231,23 +231,34 @@ static int put_file(const struct intake *in, const char *kind, const char *path)
 	return rc;
 }
 
-/* Add the paths that agents read in addition to references. Other files of the repo are not
- * opsdeck's, and may hold secrets that redaction does not recognize. */
+static const char *const shared_files[] = {"AGENTS.md", "README.md", "fleet.yml", "maintenance.yml",
+	"notify.yml", "policy.yml", "waivers.yml", NULL};
+static const char *const shared_folders[] = {"checks", "memory", "runbooks", NULL};
+
+bool intake_is_shared(const char *path)
+{
+	for (const char *const *file = shared_files; *file; file++)
+		if (str_eq(path, *file))
+			return true;
+	for (const char *const *folder = shared_folders; *folder; folder++)
+		if (str_starts(path, *folder) && path[strlen(*folder)] == '/')
+			return str_ends(path, ".md") || str_ends(path, "/check.yml");
+	return false;
+}
+
 static int list_agent_files(const struct intake *in, struct strs *paths)
 {
-	static const char *const folders[] = {"checks", "memory", "runbooks"};
-
-	strs_split(paths,
-		"AGENTS.md README.md fleet.yml maintenance.yml notify.yml policy.yml waivers.yml",
-		' ');
-	for (size_t k = 0; k < sizeof folders / sizeof *folders; k++) {
+	for (size_t k = 0; shared_files[k]; k++)
+		strs_add(paths, shared_files[k]);
+	for (size_t k = 0; shared_folders[k]; k++) {
 		struct repo_entry *v;
 		size_t n;
 
-		if (repo_list(in->core->repo, in->commit, folders[k], ENTRIES_MAX, &v, &n, in->e))
+		if (repo_list(in->core->repo, in->commit, shared_folders[k], ENTRIES_MAX, &v, &n,
+			    in->e))
 			return -1;
 		for (size_t i = 0; i < n; i++)
-			if (str_ends(v[i].path, ".md") || str_ends(v[i].path, "/check.yml"))
+			if (intake_is_shared(v[i].path))
 				strs_add(paths, v[i].path);
 		repo_entries_free(v, n);
 	}

@@ -7,6 +7,8 @@
 
 #include <stddef.h>
 
+#include <stdbool.h>
+
 #include "base/err.h"
 
 struct intent;
@@ -25,5 +27,9 @@ int intake_intent(struct intent **out, struct repo *repo, const char *commit, co
  * log. Call it within a store transaction. */
 int intake_docs(struct server_core *core, const struct refs *refs, const char *commit,
 	struct err *e) WARN_UNUSED;
+
+/* True if agents and viewers may read this file of the repo, in addition to references. Other files
+ * are not opsdeck's, and may hold secrets that redaction does not recognize. */
+bool intake_is_shared(const char *path);
 
 #endif

@@ -20,20 +20,30 @@
 #define CONTEXT 3
 #define PATCH_CONTEXT 100 /* the reader chooses how much of it to show */
 
-char *shown_text(
-	const struct server_core *core, const char *path, const char *text, size_t n, size_t *len)
+/* An operator who accepts a change must see all that takes effect. A patch is for viewers too. */
+enum purpose { FOR_APPROVAL, FOR_PATCH, NAME_ONLY };
+
+static char *text_for(enum purpose purpose, const struct server_core *core, const char *path,
+	const char *text, size_t n, size_t *len)
 {
 	struct redact redact = core_redact(core);
 	struct buf spelt = {0}, out = {0};
 
 	if (!text)
 		return NULL;
-	redact.approval = true;
+	redact.approval = purpose == FOR_APPROVAL;
 	safe_raw(&spelt, text, n);
-	redact_text(&out, str_starts(path, "checks/") ? NULL : &redact, buf_str(&spelt), spelt.len);
+	redact_text(&out, redact.approval && str_starts(path, "checks/") ? NULL : &redact,
+		buf_str(&spelt), spelt.len);
 	buf_finish(&spelt);
 	*len = out.len;
 	return buf_take(&out);
+}
+
+char *shown_text(
+	const struct server_core *core, const char *path, const char *text, size_t n, size_t *len)
+{
+	return text_for(FOR_APPROVAL, core, path, text, n, len);
 }
 
 static void note(struct diff *d, const char *text)
@@ -41,16 +51,19 @@ static void note(struct diff *d, const char *text)
 	diff_add(d, DIFF_NOTE, 0, 0, text, strlen(text));
 }
 
-static struct diff *diff_of(const struct server_core *core, const struct repo_delta *d)
+static struct diff *diff_of(
+	const struct server_core *core, const struct repo_delta *d, enum purpose purpose)
 {
 	struct diff *diff = diff_new();
 	size_t old_len = 0, new_len = 0;
-	char *old = shown_text(core, d->path, d->old, d->old_len, &old_len);
-	char *new = shown_text(core, d->path, d->new, d->new_len, &new_len);
+	char *old = text_for(purpose, core, d->path, d->old, d->old_len, &old_len);
+	char *new = text_for(purpose, core, d->path, d->new, d->new_len, &new_len);
 
 	if (d->old_left_out)
 		note(diff, "the old text is too large to compare: all of the new one follows");
-	if (d->new_left_out)
+	if (purpose == NAME_ONLY)
+		note(diff, "not shown: this file may hold secrets; use `git show`");
+	else if (d->new_left_out)
 		note(diff, "not shown: opsdeck does not read files of this size");
 	else
 		diff_lines(diff, old, old_len, new, new_len, NULL);
@@ -60,11 +73,11 @@ static struct diff *diff_of(const struct server_core *core, const struct repo_de
 }
 
 static void add_path(struct pages *pages, const struct server_core *core,
-	const struct repo_delta *d, int context)
+	const struct repo_delta *d, enum purpose purpose)
 {
 	struct doc *about = doc_new_map();
 	char status[2] = {d->status, '\0'};
-	struct diff *diff = diff_of(core, d);
+	struct diff *diff = diff_of(core, d, purpose);
 
 	doc_set_str(about, "path", d->path);
 	doc_set_str(about, "status", status);
@@ -72,7 +85,7 @@ static void add_path(struct pages *pages, const struct server_core *core,
 		doc_set_int(about, "old_mode", (int64_t)d->old_mode);
 		doc_set_int(about, "new_mode", (int64_t)d->new_mode);
 	}
-	diff_trim(diff, context);
+	diff_trim(diff, purpose == FOR_PATCH ? PATCH_CONTEXT : CONTEXT);
 	pages_add(pages, about, diff);
 	diff_free(diff);
 }
@@ -120,7 +133,7 @@ static int make_pages(struct incoming *in, struct server_core *core, struct err 
 	doc_set_bool(head, "rewritten", !descends);
 	in->pages = pages_new(head);
 	for (size_t i = 0; i < n; i++)
-		add_path(in->pages, core, &deltas[i], CONTEXT);
+		add_path(in->pages, core, &deltas[i], FOR_APPROVAL);
 	pages_end(in->pages);
 	repo_deltas_free(deltas, n);
 	return rc;
@@ -200,7 +213,8 @@ void incoming_free(struct incoming *in)
 	free(in);
 }
 
-int incoming_patch(struct doc **out, struct server_core *core, const char *commit, struct err *e)
+int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
+	bool (*may_show)(const char *path), struct err *e)
 {
 	struct repo_commit *log;
 	struct repo_delta *deltas;
@@ -223,7 +237,8 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	for (int records = 0; records < 2; records++) /* last, since they repeat the message */
 		for (size_t i = 0; i < n; i++)
 			if (str_starts(deltas[i].path, "changes/") == records)
-				add_path(pages, core, &deltas[i], PATCH_CONTEXT);
+				add_path(pages, core, &deltas[i],
+					may_show(deltas[i].path) ? FOR_PATCH : NAME_ONLY);
 	pages_end(pages);
 	rc = pages_after(out, pages, "", e);
 	pages_free(pages);

@@ -37,9 +37,10 @@ int incoming_read(const struct incoming **out, struct server_core *core, struct 
 void incoming_free(struct incoming *in);
 
 /* What a commit changed, without secrets, as the first page of codec/pages.h: {paths, more}. The
- * caller frees it. ERR_MISSING unless the commit is the accepted one or an ancestor of it. */
-int incoming_patch(
-	struct doc **out, struct server_core *core, const char *commit, struct err *e) WARN_UNUSED;
+ * caller frees it. ERR_MISSING unless the commit is the accepted one or an ancestor of it. Files
+ * that may_show refuses are only named. */
+int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
+	bool (*may_show)(const char *path), struct err *e) WARN_UNUSED;
 
 /* The text of a file in the ops repo as an operator reads it before they accept it. Tokens replace
  * secrets, but nothing that could be a command or a rule, and nothing in checks, which are
