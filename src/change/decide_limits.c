@@ -7,6 +7,7 @@
 #include "change/decide_int.h"
 #include "change/waves.h"
 #include "estate/proposal.h"
+#include "estate/view.h"
 #include "model/hours.h"
 
 /* The hosts of all steps that the limit is about. False if there is no such step. */
@@ -244,7 +245,7 @@ static void add_margin(struct strs *out, const struct decide_input *in, const st
 		strs_addf(out, "quorum margin %d (%d without %s)", worst->spare, margin, who);
 }
 
-/* The worst of the hosts. Whole hours, because two approvers must see the same text. */
+/* The worst of the hosts. */
 static void add_backup(struct strs *out, const struct decide_input *in, const struct strs *hosts)
 {
 	const struct decide_host *worst = NULL;
@@ -266,7 +267,7 @@ static void add_backup(struct strs *out, const struct decide_input *in, const st
 	else if (unknown)
 		strs_addf(out, "no backup known of %s", lacking);
 	else if (worst)
-		strs_addf(out, "newest backup%s under %lldh old",
+		strs_addf(out, VIEW_BACKUP "%s under %lldh old",
 			hosts->n > 1 ? " of each host" : "",
 			(long long)(worst->backup_age_ms / 3600000 + 1));
 }

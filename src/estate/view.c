@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/strs.h"
 #include "codec/doc.h"
 
 struct doc *view_to_doc(const struct view *v)
@@ -65,15 +66,18 @@ int view_from_doc(struct view *out, const struct doc *d, struct err *e)
 
 void view_hash(char out[SHA256_HEX], const struct view *v)
 {
+	static const char ageing[] = "radius\t" VIEW_BACKUP;
 	/* Without a limit: two texts cut at the same place would have the same hash. */
 	struct buf b = {.max = (size_t)-1};
 
 	for (size_t i = 0; i < v->line_count; i++) {
 		const struct view_line *l = &v->lines[i];
+		const char *text =
+			l->kind == VIEW_KEY && str_starts(l->text, ageing) ? ageing : l->text;
 
 		buf_addf(&b, "%s %d %d %zu:", view_kind_name(l->kind), l->old_no, l->new_no,
-			strlen(l->text));
-		buf_adds(&b, l->text);
+			strlen(text));
+		buf_adds(&b, text);
 		buf_addc(&b, '\n');
 	}
 	sha256_hex(out, buf_str(&b), b.len);

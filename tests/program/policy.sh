@@ -89,7 +89,15 @@ has "$("$opsdeck" policy explain "$id")" "limit 2: saved: refuses, the checks do
 echo 60 >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
 has "$("$opsdeck" policy explain "$id")" "limit 2: saved: holds"
-has "$("$opsdeck" review "$id")" "newest backup under 1h old"
+young=$("$opsdeck" review "$id")
+has "$young" "newest backup under 1h old"
+
+step="an approval outlasts the ageing of a backup"
+echo 3660 >"$tmp/never"
+"$opsdeck" sweep >/dev/null || true
+older=$("$opsdeck" review "$id")
+has "$older" "newest backup under 2h old"
+is "$(printf '%s\n' "$older" | field shown)" "$(printf '%s\n' "$young" | field shown)"
 
 step="a freeze stops approvals, and everybody sees it"
 review "$first"
