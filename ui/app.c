@@ -129,6 +129,17 @@ void app_back(struct app *a)
 	app_dirty(a);
 }
 
+void app_close(struct app *a, const void *state)
+{
+	size_t i = a->page_count - 1;
+
+	while (i && a->pages[i].state != state)
+		i--;
+	if (i)
+		drop_page(a, i);
+	app_dirty(a);
+}
+
 void app_home(struct app *a)
 {
 	while (a->page_count > 1)

@@ -67,7 +67,8 @@ struct app {
 	struct keyin keyin;
 
 	/* Store and server. */
-	struct reader *reader; /* NULL: the store does not exist yet */
+	struct reader *reader; /* NULL: there is no store that can be read */
+	struct err no_reader;  /* why not */
 	struct snapshot *snap; /* never NULL */
 	struct client *client; /* NULL: not connected */
 	struct request_wait *waits;
@@ -122,6 +123,8 @@ void app_free(struct app *a);
 void app_open(struct app *a, const struct page_class *class, const struct subject *subject);
 /* Close the page on top; home stays. */
 void app_back(struct app *a);
+/* Close the page with this state. When an answer comes, other pages may be on top of it. */
+void app_close(struct app *a, const void *state);
 void app_home(struct app *a);
 struct open_page *app_top(struct app *a);
 /* The list with the cursor, or NULL. */
@@ -163,6 +166,9 @@ typedef void app_progress_fn(struct app *a, void *state, const struct doc *progr
  * first; without a server it runs before this returns, with an error. `progress` may be NULL. */
 void app_request(struct app *a, enum request request, struct doc *args, app_progress_fn *progress,
 	app_answer_fn *answer);
+/* The same for the open page with this state, which need not be on top. */
+void app_request_for(struct app *a, void *state, enum request request, struct doc *args,
+	app_progress_fn *progress, app_answer_fn *answer);
 
 /* app_draw.c */
 void app_draw(struct app *a);

@@ -128,21 +128,26 @@ static void open_runbook(struct app *a, const struct subject *s)
 {
 	const struct snap_proposal *p =
 		s->proposal ? snapshot_proposal(a->snap, s->proposal) : NULL;
-	const struct snap_check *c = s->check ? snapshot_check(a->snap, s->check) : NULL;
-	const char *name = p ? p->runbook : c ? c->runbook : NULL;
 	struct targets t = {0};
+	const struct snap_check *c;
+	const char *name;
 	char *hosts;
 
-	if (str_empty(name)) {
-		app_info(a, "there is no runbook for this");
-		return;
-	}
 	if (!p && s->host && !app_targets(a, s, &t))
 		return;
+	c = t.check || s->check ? snapshot_check(a->snap, t.check ? t.check : s->check) : NULL;
+	name = p ? p->runbook : c ? c->runbook : NULL;
 	hosts = strs_join(&t.hosts, " ");
-	app_open(a, &page_runbook,
-		&(struct subject){
-			.kind = "runbook", .name = name, .hosts = hosts, .proposal = s->proposal});
+	if (t.mixed && app_has_marks(a))
+		app_error(a, "runbook: select findings of one check");
+	else if (str_empty(name))
+		app_info(a, "there is no runbook for this");
+	else
+		app_open(a, &page_runbook,
+			&(struct subject){.kind = "runbook",
+				.name = name,
+				.hosts = hosts,
+				.proposal = s->proposal});
 	free(hosts);
 	strs_finish(&t.hosts);
 }

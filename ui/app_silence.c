@@ -7,6 +7,8 @@ struct selection {
 	const struct snapshot *snap;
 	enum action_id action;
 	struct strs targets;
+	const char *item; /* a waiver is for this one, or for all if it is NULL */
+	bool mixed;	  /* the rows are about different items */
 };
 
 static void add_finding(struct selection *s, const struct finding *f)
@@ -54,28 +56,43 @@ static void add_subject(struct selection *s, const struct subject *about)
 	strs_finish(&hosts);
 }
 
+/* `row` is NULL outside of lists. */
+static void add_row(struct selection *s, const struct subject *about, const struct row *row)
+{
+	const struct finding_item *item = row && s->action == DO_WAIVE ? row->ref.item : NULL;
+	const char *name = item ? item->name : NULL;
+	size_t before = s->targets.n;
+
+	if (!item || finding_state_stands(item->state))
+		add_subject(s, about);
+	if (s->targets.n == before)
+		return;
+	s->mixed |= before && name != s->item && !str_eq(name, s->item);
+	s->item = name;
+}
+
 static void start(struct app *a, enum action_id action, const struct subject *about)
 {
 	struct selection s = {.snap = a->snap, .action = action};
 	struct list *l = app_list(a);
-	const struct row *row = l && !app_has_marks(a) ? list_row(l) : NULL;
-	const struct finding_item *item = row && action == DO_WAIVE ? row->ref.item : NULL;
 	struct buf lines = {0};
 
 	if (!app_has_marks(a))
-		add_subject(&s, about);
+		add_row(&s, about, l ? list_row(l) : NULL);
 	for (size_t i = 0; l && app_has_marks(a) && i < l->row_count; i++)
 		if (list_is_marked(l, i))
-			add_subject(&s, &list_at(l, i)->subject);
+			add_row(&s, &list_at(l, i)->subject, list_at(l, i));
 	strs_sort(&s.targets);
 	for (size_t i = 0; i < s.targets.n; i++)
 		if (!i || !str_eq(s.targets.v[i - 1], s.targets.v[i]))
 			buf_addf(&lines, "%s%s", i ? "\n" : "", s.targets.v[i]);
-	if (lines.len && (!item || finding_state_stands(item->state)))
+	if (s.mixed)
+		app_error(a, "waive: a waiver is for one item; mark rows with the same name");
+	else if (lines.len)
 		app_open(a, &page_silence,
 			&(struct subject){.kind = action_table[action].name,
 				.hosts = lines.data,
-				.name = item ? item->name : NULL});
+				.name = s.item});
 	else
 		app_error(a, "%s: select %s", action_table[action].name,
 			action == DO_MAINTENANCE ? "a host"

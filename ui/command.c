@@ -19,7 +19,7 @@ static void do_adopt(struct app *a, const char *arg)
 	if (app_forbidden(a, DO_ADOPT))
 		app_error(a, "adopt: %s", app_forbidden(a, DO_ADOPT));
 	else
-		app_open(a, &page_adopt, &(struct subject){.host = *arg ? arg : NULL});
+		app_open(a, &page_adopt, &(struct subject){.hosts = *arg ? arg : NULL});
 }
 
 static void do_host(struct app *a, const char *arg)

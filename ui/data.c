@@ -43,6 +43,7 @@ static void open_reader(struct app *a)
 		return;
 	if (reader_open(&a->reader, a->spec->state, &e) < 0) {
 		a->reader = NULL;
+		a->no_reader = e;
 		if (e.code != ERR_MISSING)
 			app_error(a, "%s", e.msg);
 	}
@@ -387,6 +388,13 @@ static void on_progress(void *arg, const struct doc *progress)
 void app_request(struct app *a, enum request request, struct doc *args, app_progress_fn *progress,
 	app_answer_fn *answer)
 {
+	app_request_for(a, app_top(a)->state, request, args, progress, answer);
+}
+
+void app_request_for(struct app *a, void *state, enum request request, struct doc *args,
+	app_progress_fn *progress, app_answer_fn *answer)
+{
+	const struct open_page *page = app_top(a);
 	struct request_wait *w;
 	struct err e;
 
@@ -395,14 +403,16 @@ void app_request(struct app *a, enum request request, struct doc *args, app_prog
 		err_set(&e, a->spec->read_only ? ERR_REFUSED : ERR_UNREACHABLE, "%s",
 			a->spec->read_only ? "this cockpit is read-only"
 					   : "not connected to a server");
-		answer(a, app_top(a)->state, NULL, &e);
+		answer(a, state, NULL, &e);
 		return;
 	}
+	while (page->state != state)
+		page--;
 	app_hold(a, false);
 	w = xcalloc(1, sizeof *w);
 	*w = (struct request_wait){.next = a->waits,
 		.app = a,
-		.page = app_top(a)->serial,
+		.page = page->serial,
 		.progress = progress,
 		.answer = answer,
 		.request = request};

@@ -36,7 +36,7 @@ static void read_page(struct app *a, struct changes_page *p)
 
 	doc_set_str(args, "after", p->pages.shown);
 	p->reading = true;
-	app_request(a, p->request, args, NULL, on_page);
+	app_request_for(a, p, p->request, args, NULL, on_page);
 }
 
 static void on_page(struct app *a, void *state, const struct doc *answer, const struct err *error)
@@ -262,17 +262,25 @@ static void build_incoming(struct app *a, struct changes_page *p, struct rect at
 	add_changes(t, p->result);
 }
 
+static size_t count_files(const struct doc *paths)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < doc_len(paths); i++)
+		n += !doc_get_bool(doc_at(paths, i), "continued", false);
+	return n;
+}
+
 static void draw_incoming(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct changes_page *p = state;
-	size_t files = doc_len(doc_get(p->result, "paths"));
+	size_t files = count_files(doc_get(p->result, "paths"));
 	char title[64];
 	struct frame f = {.title = title, .focus = true};
 
 	if (!p->fresh || p->text.wrap != text_wrap_in(at))
 		build_incoming(a, p, at);
 	snprintf(title, sizeof title, "Incoming  %zu file%s", files, files == 1 ? "" : "s");
-	f.bad = doc_get_bool(p->result, "rewritten", false);
 	text_draw_framed(&p->text, d, at, &f);
 }
 
@@ -288,7 +296,7 @@ static void on_accepted(
 		return;
 	}
 	app_info(a, "accepted: these commits are now in force");
-	app_back(a);
+	app_close(a, p);
 }
 
 static const char no_commits[] = "there are no new commits";

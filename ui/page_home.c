@@ -191,7 +191,7 @@ static void status(struct app *a, void *state, struct buf *out)
 {
 	(void)state;
 	if (!a->reader)
-		buf_adds(out, "no host has been checked yet");
+		buf_adds(out, a->no_reader.msg);
 }
 
 const struct page_class page_home = {

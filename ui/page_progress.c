@@ -234,7 +234,6 @@ static void draw_progress(struct app *a, void *state, struct draw *d, struct rec
 				   : " no step was run");
 	snprintf(title, sizeof title, "%s  %s", p->about.proposal, s && s->title ? s->title : "");
 	snprintf(right, sizeof right, "%s", s ? proposal_state_name(s->state) : "");
-	f.bad = has_failed(p, s) || (s && outcome_role(s->state) == AS_CRIT);
 	text_draw_framed(t, d, at, &f);
 }
 

@@ -61,11 +61,14 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		return;
 	}
 	p->draft.keep = false;
-	while (app_top(a)->state != p)
+	if (app_top(a)->state == p) {
 		app_back(a);
-	app_back(a);
-	app_unmark(a);
-	app_open_proposal(a, &(struct subject){.proposal = id});
+		app_unmark(a);
+		app_open_proposal(a, &(struct subject){.proposal = id});
+	} else { /* keys that are meant for another page must not reach the review */
+		app_close(a, p);
+		app_info(a, "proposed as %s", id);
+	}
 	free(id);
 }
 

@@ -298,7 +298,7 @@ void review_draw_change(struct app *a, struct review *r, struct draw *d, struct 
 {
 	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
 	char title[200], right[80];
-	struct frame f = {.title = title, .focus = focus, .bad = is_outdated(r)};
+	struct frame f = {.title = title, .focus = focus};
 
 	build(a, r, d, text_wrap_in(at));
 	snprintf(title, sizeof title, "%s  %s", r->about.proposal, p && p->title ? p->title : "");

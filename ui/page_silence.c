@@ -47,12 +47,13 @@ static void describe_finding(struct app *a, struct silence_page *p, const char *
 
 	strs_split(&words, target, ' ');
 	buf_addf(&line, "%s %s", words.v[0], words.v[1]);
-	if (a->reader && !reader_finding(a->reader, words.v[0], words.v[1], &f, NULL) && !p->name)
+	if (p->name)
+		buf_addf(&line, "  only %s", p->name);
+	else if (a->reader && !reader_finding(a->reader, words.v[0], words.v[1], &f, NULL))
 		buf_addf(&line, "  %s", f.summary ? f.summary : "");
 	strs_take(&p->lines, buf_take(&line));
 	for (const char *at = f.causes; p->form->action == DO_WAIVE && cause_next(&at, &c);)
-		if (!p->name || str_eq(p->name, c.name))
-			strs_addf(&p->lines, "  %s %s", finding_state_sign(c.state, false), c.name);
+		strs_addf(&p->lines, "  %s %s", finding_state_sign(c.state, false), c.name);
 	finding_finish(&f);
 	strs_finish(&words);
 }

@@ -16,7 +16,9 @@ struct step_dialog {
 	char *runbook, *step;
 	struct strs hosts;
 	struct field commands;
-	char *refusal; /* or NULL */
+	char *original; /* the commands as the runbook has them */
+	char *doubted;	/* the commands when a placeholder was last pointed out; or NULL */
+	char *refusal;	/* or NULL */
 	bool sent;
 };
 
@@ -33,6 +35,8 @@ static void close_dialog(void *state)
 
 	free(p->runbook);
 	free(p->step);
+	free(p->original);
+	free(p->doubted);
 	free(p->refusal);
 	strs_finish(&p->hosts);
 	field_finish(&p->commands);
@@ -76,13 +80,29 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	app_open(a, &page_review, &(struct subject){.proposal = doc_get_str(result, "id", "")});
 }
 
+/* Refuse once what seems to have a placeholder left. */
+static int check_filled(struct step_dialog *p, struct err *e)
+{
+	const char *text = field_text(&p->commands);
+	char *word = str_eq(text, p->doubted) ? NULL : runbook_placeholder(text, p->original);
+
+	if (!word)
+		return 0;
+	free(p->doubted);
+	p->doubted = xstrdup(text);
+	err_set(e, ERR_INPUT, "fill in %s, or confirm again if it is meant literally", word);
+	free(word);
+	return -1;
+}
+
 static void propose(struct app *a, struct step_dialog *p)
 {
 	struct doc *steps, *proposal, *args;
 	char *title, *why;
 	struct err e;
 
-	if (runbook_steps(&steps, field_text(&p->commands), &p->hosts, &e) < 0) {
+	if (check_filled(p, &e) ||
+		runbook_steps(&steps, field_text(&p->commands), &p->hosts, &e) < 0) {
 		on_answer(a, p, NULL, &e);
 		return;
 	}
@@ -185,6 +205,7 @@ void step_open(struct app *a, const struct runbook_pane *pane)
 	p = app_top(a)->state;
 	p->runbook = xstrdup(pane->name);
 	p->step = xstrdup(entry->step);
+	p->original = xstrdup(entry->commands);
 	strs_copy(&p->hosts, &pane->hosts);
 	suggest(&p->commands, entry->commands);
 }

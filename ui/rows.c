@@ -20,7 +20,7 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 	list_clear(l);
 	l->input = *in;
 	l->partial = in->snap->hosts_pending;
-	l->empty = l->partial ? "reading ..." : source->empty;
+	l->empty = !in->reader ? "no data" : l->partial ? "reading ..." : source->empty;
 	l->summary[0] = '\0';
 	source->rows(l, source, in);
 	list_settle(l);

@@ -92,6 +92,18 @@ static char *split_word(char *text)
 	return rest;
 }
 
+static int press_all(struct app *a, char *words, struct err *e)
+{
+	do {
+		char *word = words;
+
+		words = split_word(word);
+		if (press(a, word, e))
+			return -1;
+	} while (*words);
+	return 0;
+}
+
 static int repeat(struct app *a, char *count, struct err *e)
 {
 	char *key = split_word(count), *text = split_word(key);
@@ -157,7 +169,7 @@ static int run_line(struct app *a, char *line, struct err *e)
 	if (strcmp(line, "repeat") == 0)
 		return repeat(a, arg, e);
 	if (strcmp(line, "key") == 0)
-		return press(a, arg, e);
+		return press_all(a, arg, e);
 	if (strcmp(line, "type") == 0)
 		app_text(a, arg);
 	else if (strcmp(line, "paste") == 0)

@@ -11,7 +11,7 @@ struct app;
 /*
  * Run a script with one command a line; '#' begins a comment:
  *   ACTION            a name from the action table
- *   key KEY           press a key, written as in keys.yml
+ *   key KEY...        press keys at once, written as in keys.yml
  *   repeat N KEY TEXT press the key as long as the text is on the screen, at most N times
  *   type TEXT
  *   paste TEXT

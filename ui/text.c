@@ -209,6 +209,8 @@ static void scroll(struct text *t, long rows)
 
 void text_draw(struct text *t, struct canvas *c, struct rect at)
 {
+	if (t->wrap) /* it may have been scrolled before its width was known */
+		t->left = 0;
 	t->height = at.h;
 	scroll(t, 0);
 	for (int y = 0; y < at.h && t->top + (size_t)y < t->line_count; y++) {
@@ -220,7 +222,8 @@ void text_draw(struct text *t, struct canvas *c, struct rect at)
 		t->seen_count += !line->seen;
 		line->seen = true;
 	}
-	if (t->line_count && t->seen_count == t->line_count && t->lines[t->line_count - 1].end)
+	if (t->line_count && t->line_count < LINES_MAX && t->seen_count == t->line_count &&
+		t->lines[t->line_count - 1].end)
 		t->end_seen = true;
 }
 

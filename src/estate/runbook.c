@@ -100,6 +100,22 @@ void runbook_finish(struct runbook *r)
 
 /* ---- commands ---- */
 
+#define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ_"
+
+char *runbook_placeholder(const char *commands, const char *original)
+{
+	for (const char *s = commands; *s;) {
+		size_t n = strspn(s, CAPITALS "abcdefghijklmnopqrstuvwxyz0123456789");
+		bool is_option = s - commands >= 2 && str_starts(s - 2, " -");
+
+		if (n > 1 && strspn(s, CAPITALS) == n && !is_option &&
+			memmem(original, strlen(original), s, n))
+			return xstrndup(s, n);
+		s += n ? n : 1;
+	}
+	return NULL;
+}
+
 static bool needs_shell(char c, char quote)
 {
 	return quote != '\'' && strchr(quote ? "$`\\" : "$`\\|&;<>()*?[{~", c);

@@ -29,6 +29,10 @@ struct runbook {
 int runbook_read(struct runbook *out, const char *text, struct err *e) WARN_UNUSED;
 void runbook_finish(struct runbook *r);
 
+/* The first word in CAPITALS that `commands` still has from the runbook's `original`. It is likely
+ * to be a placeholder, but may be meant, like POST. Heap; NULL if there is none. */
+char *runbook_placeholder(const char *commands, const char *original);
+
 /* Turn commands, one a line, into the `steps` of a proposal for these hosts; the caller frees them.
  * ERR_INPUT if there is none, or if a line needs more of a shell than its quotes. */
 int runbook_steps(struct doc **out, const char *commands, const struct strs *hosts,

@@ -69,7 +69,13 @@ screen_wait "$id.*Put luna's sudoers back"
 screen_wait 'plan [0-9a-f]{8}'
 screen_read
 screen_print
-keys A
+keys r
+screen_wait 'next step'
+keys Tab
+screen_wait 'x tick'
+keys x
+screen_wait '1 step ticked'
+keys q A
 screen_wait 'Why, in your own words'
 screen_wait '− luna ALL=\(root\) NOPASSWD: /bin/bash'
 # Keys typed too early are dropped: wait for the prompt.
@@ -107,7 +113,7 @@ ops_git log -1 --format='%an%n%cn%n%B' main >"$tmp/commit"
 cat "$tmp/commit"
 for line in '^Max$' "^Put luna's sudoers back$|: Put luna's sudoers back$" 'Seen by max' \
 	"^Proposal: $id$" '^Plan: [0-9a-f]{64}$' '^Proposed-by: luna' '^Approved-by: max' \
-	'^Host: web1$' '^Runbook: sudoers' '^Verified: ' '^Audit: [0-9a-f]+'; do
+	'^Host: web1$' '^Runbook: sudoers' '^Runbook-step: 1[.] ' '^Verified: ' '^Audit: [0-9a-f]+'; do
 	grep -Eq "$line" "$tmp/commit" || fail "no /$line/ in the commit"
 done
 same "$(ops_git rev-parse main~1)" "$tip" "the commit's parent"
@@ -141,6 +147,12 @@ keys C-y
 screen_print
 screen_lacks 'Why, in your own words'
 proposal_is "$id2" proposed || fail "$id2 moved by a viewer's keys"
+type_text :log
+keys Enter Enter
+screen_wait "Proposal: $id"
+screen_wait 'around each change'
+keys n
+screen_wait "changes/$year/$id.yml"
 keys C-q
 screen_close
 say "done: $id"

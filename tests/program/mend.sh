@@ -127,7 +127,8 @@ refused 2 "was not kept" propose '{undo: P-9}'
 step="the command of a runbook step is proposed, and the commit has the ticks"
 sweep
 operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
-	propose-step;type .done;confirm;wait-for end of change;approve;wait-for 2 runbook steps ticked
+	propose-step;type .done;confirm;wait-for fill in NAME;confirm
+	wait-for end of change;approve;wait-for 2 runbook steps ticked
 	wait-for commands may affect services · no backup known of a
 	type as the runbook says;next-field;type a;confirm;wait-for committed as"
 [ -e "$tmp/NAME.done" ] || fail "the command did not run"

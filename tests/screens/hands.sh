@@ -67,6 +67,8 @@ aliases: {box: "fleet /-t sandbox"}
 commands:
   note: {key: ctrl-n, run: [sh, -c, 'env >"\$0"', "$tmp/noted"], pause: false}
 END
+settings() { find "$tmp/.config/opsdeck" -printf '%p %i %s %C@\n' | sort; }
+written=$(settings)
 # ssh ignores HOME.
 printf 'IdentityFile %s\nUserKnownHostsFile %s\n' "$tmp/sshd/key" "$tmp/sshd/known_hosts" >"$tmp/ssh_config"
 printf '#!/bin/sh\nexec %s -F %s "$@"\n' "$(command -v ssh)" "$tmp/ssh_config" >"$tmp/bin/ssh"
@@ -201,4 +203,7 @@ keys s
 shows "logged in by $port."
 enter exit
 shows "back from far"
+
+step="the settings were never written"
+is "$(settings)" "$written"
 echo "hands: passed"

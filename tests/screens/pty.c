@@ -136,6 +136,11 @@ static void terminal_types(void)
 		leaves_clean(&r, types[i], false);
 		finish(&r);
 	}
+	begin(&r, "sixteen", NULL, 80, 24); /* from pty.sh */
+	expect(await(&r, "\033[90m") && await(&r, "\033[91m"), "no grey or bright red", "sixteen");
+	type(&r, "q", 1);
+	leaves_clean(&r, "sixteen", true);
+	finish(&r);
 	begin(&r, "dumb", NULL, 80, 24);
 	expect(ended(&r, &status) && WEXITSTATUS(status) == 1, "does not refuse", "dumb");
 	expect(said(&r, "opsdeck status"), "does not say what to do instead", "dumb");

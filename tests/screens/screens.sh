@@ -53,6 +53,7 @@ done
 run small 80x24
 run keys 80x24
 run sort 80x24
+run marked 80x24
 run search 80x24
 run views 80x24
 run actions 120x40
