@@ -250,9 +250,9 @@ bool app_silence(struct app *a, enum action_id action, const struct subject *s);
 /* app_lend.c */
 /* Why this cockpit may not start programs for its user; NULL if it may. */
 const char *app_may_not_run(struct app *a);
-/* Run a program from $PATH on the terminal, and return its exit status. From the status
- * `pause_from` on, wait for Enter before the screen is taken back. Returns -1 and shows an error
- * that begins with `what` if it may not or cannot be run. */
+/* Run a program from $PATH on the terminal, and return its exit status. If that is at least
+ * `pause_from`, wait for Enter before redrawing. Returns -1 and shows an error that begins with
+ * `what` if it may not or cannot be run. */
 int app_run(struct app *a, const char *what, const struct strs *argv, int pause_from);
 /* Run `opsdeck enrol HOST...` on the terminal, and wait for it. */
 void app_enrol(struct app *a, const struct strs *hosts);
@@ -268,7 +268,7 @@ void command_run(struct app *a, const char *line);
 void command_complete(struct app *a, struct field *f);
 /* List the possible completions; nothing while the field is empty. */
 void command_offers(struct app *a, const struct field *f, struct buf *out);
-/* Commands besides the lists in rows_sources, for the help; NULL after the last. */
+/* Commands other than the lists in rows_sources, for the help; NULL after the last. */
 struct command_row {
 	const char *name, *aliases, *help;
 };

@@ -126,7 +126,7 @@ static void add_variable(struct strs *argv, const char *name, const char *value)
 	strs_take(argv, buf_take(&word));
 }
 
-/* What is about one host stays empty if there are several, so that none is taken for all. */
+/* With several hosts, the single-host variables stay empty, so no command acts on just one. */
 static void add_environment(struct strs *argv, struct app *a, const struct targets *t)
 {
 	const struct snap_host *h = t->hosts.n == 1 ? snapshot_host(a->snap, t->hosts.v[0]) : NULL;

@@ -160,7 +160,7 @@ static void add_completion(struct completions *o, const char *name)
 	o->prefix[n] = '\0';
 }
 
-/* Collect what can stand at the end of the line. */
+/* Collect the completions for the end of the line. */
 static void collect(struct app *a, struct completions *o, const char *line)
 {
 	bool first = !strchr(line, ' ');

@@ -214,7 +214,7 @@ static void add_sides(struct text *t, const struct diff_row *old, const struct d
 	text_finish(&right);
 }
 
-/* Return the number of its lines. */
+/* Return the number of lines in the hunk. */
 static size_t add_hunk(struct text *t, struct hunk h, int width, const struct difftext *how)
 {
 	pair_up(&h);

@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-/* The share of the longer line that both have at their start and end, in percent. */
+/* The length of the common prefix and suffix, as a percentage of the longer line. */
 int diffwords_likeness(const char *a, const char *b);
 /* Return a flag for each byte of `line`: true in the words that `other` lacks. NULL if the lines
  * have too little in common for that to help. The caller frees it. */

@@ -24,8 +24,7 @@ struct filter {
 	const char *tag;     /* points into text; or NULL */
 	const char *literal; /* the same, if the pattern is plain ASCII without operators */
 	regex_t re;
-	struct filter_memo
-		*memo; /* heap, for the caller's results; dropped when the filter changes */
+	struct filter_memo *memo; /* the caller's cache; freed when the filter changes */
 	size_t memo_count;
 };
 

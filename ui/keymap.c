@@ -113,7 +113,7 @@ static int read_alias(struct alias *a, const struct doc *d, const struct load *l
 	return 0;
 }
 
-/* Read the commands, or else the aliases. */
+/* Read the section `commands` or `aliases`. */
 static int read_own(struct keymap *m, bool commands, const struct doc *d, const struct load *l)
 {
 	if ((doc_kind(d) != DOC_MAP && doc_kind(d) != DOC_NULL) || doc_len(d) > KEYMAP_OWN_MAX)

@@ -317,7 +317,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 		if (i != l->at || !l->rows[i].key)
 			continue;
 		if (focus) {
-			/* The bar starts after the sign: a move sends three colours fewer. */
+			/* Start after the sign, to save three colour changes per move. */
 			canvas_background(d->c, at.x + 2, at.y + y, at.w - 2, AS_SELECTED);
 			canvas_cursor(d->c, at.x, at.y + y);
 		}

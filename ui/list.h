@@ -146,7 +146,7 @@ bool list_is_marked(const struct list *l, size_t i);
 /* list_row.c */
 /* True if the row has no strings yet. */
 bool row_is_bare(const struct row *r);
-/* Other rows belong to the one above them. */
+/* True if the row can be selected. Other rows belong to the one above them. */
 bool row_takes_cursor(const struct row *r);
 void row_finish(struct row *r);
 /* The row with its strings, without reading the store or keeping them in the list. `scratch` must

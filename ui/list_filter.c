@@ -57,7 +57,7 @@ static bool has_pattern(const struct list *l, const struct row *row, struct buf 
 	add_word(text, r->text);
 	add_word(text, r->right);
 	add_word(text, r->sign ? finding_state_name(r->state) : NULL);
-	if (!l->filter.fuzzy) /* a long text has any letters in any order */
+	if (!l->filter.fuzzy) /* a fuzzy pattern would match almost any long text */
 		add_hidden(text, l, r);
 	row_finish(&scratch);
 	return filter_occurs(&l->filter, buf_str(text));

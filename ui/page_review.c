@@ -322,7 +322,7 @@ void review_show_first_step(struct app *a, struct review *r, struct draw *d, str
 	t->top = change < t->line_count && change - head > rows * 2 / 3 ? change - rows / 3 : head;
 }
 
-/* Ask for the review that could not be had while the cockpit was starting or had no server. Only
+/* Ask for the review that was postponed while the cockpit was starting or had no server. Only
  * the page on top can send a request. */
 static void catch_up(struct app *a, struct review *r)
 {

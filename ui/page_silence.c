@@ -99,7 +99,7 @@ static struct rect frame_over(struct canvas *c, struct rect at, const struct fra
 	return frame_draw(c, at, f);
 }
 
-/* Take their lines off the bottom of *at. */
+/* Draw at the bottom of *at, and shrink it by the lines used. */
 static void draw_targets(const struct silence_page *p, struct canvas *c, struct rect *at)
 {
 	char *count = xasprintf("%zu", p->targets.n);

@@ -1,5 +1,4 @@
-/* The dialog that proposes the commands of a runbook step, after the operator has completed them.
- */
+/* The dialog that proposes the commands of a runbook step, after the operator has edited them. */
 #include "config.h"
 
 #include <stdio.h>

@@ -365,7 +365,7 @@ static void add_condition(struct list *l, const struct finding *const *notable, 
 	r->subject.name = xstrdup(name);
 }
 
-/* Add the drifts that several hosts share, or else the others. */
+/* With `shared`, add the drifts that several hosts have; without it, those of single hosts. */
 static void add_drifts(
 	struct list *l, const struct finding **drifts, size_t n, bool shared, int64_t now_ms)
 {

@@ -33,8 +33,7 @@ void runbook_pane_draw(
 /* The entry with the cursor; NULL if none is on the screen. */
 const struct runbook_entry *runbook_pane_entry(const struct runbook_pane *p);
 void runbook_pane_move(struct runbook_pane *p, bool forward);
-/* Count the ticked steps. If there are any and `args` is not NULL, set its `runbook` and `ticked`.
- */
+/* Count the ticked steps. If there are any, set `runbook` and `ticked` in `args` (may be NULL). */
 size_t runbook_pane_ticked(const struct runbook_pane *p, struct app *a, struct doc *args);
 
 /* page_step.c */

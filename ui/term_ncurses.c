@@ -318,8 +318,8 @@ static int count_colours(void)
 	return COLORS >= 256 ? 256 : COLORS >= 16 ? 16 : COLORS >= 8 ? 8 : 0;
 }
 
-/* Until it has been left once, ncurses writes after each cursor movement instead of once for a
- * frame. Leave it without switching screens. */
+/* Until the first endwin, ncurses writes after each cursor movement instead of once per frame. Call
+ * endwin without switching screens. */
 static void buffer_frames(void)
 {
 	char *enter = enter_ca_mode, *leave = exit_ca_mode;

@@ -1,6 +1,7 @@
 /*
- * One call of a tool: its arguments, its answer, and its ways to the store and the server. Both are
- * opened when first needed and closed with the call, so a server may restart between calls.
+ * One call of a tool: its arguments, its answer, and its connections to the store and the server.
+ * Both are opened when first needed and closed with the call, so a server may restart between
+ * calls.
  */
 #ifndef OPSDECK_AGENT_CALL_H
 #define OPSDECK_AGENT_CALL_H

@@ -140,7 +140,7 @@ static void succeed(struct buf *out, const struct doc *request, struct doc *resu
 
 /* ---- methods ---- */
 
-/* A client uses only one of the two openings, so both carry the instructions. */
+/* A client uses only one of the two handshakes, so both carry the instructions. */
 static struct doc *opening(void)
 {
 	struct doc *d = map_of("capabilities", map_of("tools", doc_new_map()));

@@ -25,7 +25,7 @@ struct recon {
 	int64_t now_ms;
 };
 
-/* Append all about one finding: items, diff, runbook, history, earlier proposals with the
+/* Append a report on one finding: items, diff, runbook, history, earlier proposals with the
  * operator's words, and what can be proposed. ERR_MISSING if there is no such finding. */
 int recon_write(struct buf *out, const struct recon *r, struct err *e) WARN_UNUSED;
 

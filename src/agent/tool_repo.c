@@ -163,7 +163,7 @@ const struct agent_tool tool_read = {
 
 /* ---- grep ---- */
 
-/* The text is no regular expression, because those can take exponential time and memory. */
+/* The text is literal, because regular expressions can take exponential time and memory. */
 static void grep_file(struct call *c, const char *path, char *rest, size_t *matches)
 {
 	const char *wanted = call_text(c, "text"), *line;

@@ -22,7 +22,7 @@ bool file_exists(const char *path);
 bool file_is_dir(const char *path);
 /* Create the folder and its parents, as mkdir -p does. */
 int dir_make(const char *path, mode_t mode, struct err *e) WARN_UNUSED;
-/* Remove a folder with all that is in it, as far as possible. Does not follow links. */
+/* Remove a folder and its contents, as far as possible. Does not follow links. */
 void dir_remove(const char *path);
 /* Append the names in a folder, sorted, without "." and "..". */
 int dir_list(struct strs *out, const char *path, struct err *e) WARN_UNUSED;

@@ -15,8 +15,7 @@
 
 struct buf;
 
-/* A line is broken after about this many bytes of quoted text. It continues with the label "...".
- */
+/* Quoted text wraps after about this many bytes, and continues with the label "...". */
 #define MARKS_LINE_MAX 2000
 
 /* Append a line of opsdeck's own; `fmt` has no newline. Pass only numbers, times and validated

@@ -38,7 +38,7 @@ static int obstacle(struct err *e, const char *why)
 	return err_set(e, ERR_REFUSED, "%s", why);
 }
 
-/* ---- is there something to do? Each of these fails with the reason why not ---- */
+/* ---- preconditions: each of these fails with the reason for not acting ---- */
 
 static const struct auto_case *last_case(const struct job *j)
 {
@@ -197,7 +197,7 @@ static int make_proposal(struct proposal *p, const struct job *j, struct err *e)
 
 /* ---- the approval ---- */
 
-/* From the proposal to its approval. Holds the server. */
+/* Lives from the proposal to its approval, and keeps the server from exiting. */
 struct attempt {
 	struct server_core *core;
 	char *id, *class_name;
@@ -324,7 +324,7 @@ static void on_fetched(void *arg)
 
 /* ---- after a sweep ---- */
 
-/* The draw cannot be predicted, and a host cannot get another by hiding its fault for a while. */
+/* A host can neither predict the random choice nor get a new one by hiding its fault. */
 static bool is_sample(const struct job *j)
 {
 	const struct auto_case *last = last_case(j);
@@ -414,7 +414,7 @@ void auto_after_sweep(struct server_core *core)
 	autonomy_finish(&a);
 }
 
-/* ---- why not? ---- */
+/* ---- explaining why a rule does not act ---- */
 
 static char *explain_job(const struct job *j)
 {

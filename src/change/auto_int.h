@@ -23,7 +23,7 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 enum fault {
 	FAULT_NONE,
 	FAULT_ALONE,
-	FAULT_AMONG_OTHERS, /* the check would still fail if the object were mended */
+	FAULT_AMONG_OTHERS, /* the check would still fail if the object were repaired */
 	FAULT_WITH_SECRET   /* the present content would not be kept for an undo */
 };
 /* What the stored finding says about the object. */

@@ -48,7 +48,7 @@ static bool has_one_object(const struct proposal *p)
 	return true;
 }
 
-/* True if the step mends an open finding just as the server would. */
+/* True if the step fixes an open finding just as the server would. */
 static bool is_evidence(struct server_core *core, const struct proposal *p, const struct host *h,
 	const char *object)
 {
@@ -256,7 +256,7 @@ static enum mishap mishap_of(const struct auto_case *c)
 	return c->back_ms ? MISHAP_BACK : MISHAP_COUNT;
 }
 
-/* Adds their proposals to `bad`. */
+/* Also adds the proposals that had a mishap to `bad`. */
 static void count_mishaps(const struct autonomy *a, struct auto_class *k, struct strs *bad)
 {
 	struct auto_record *r = &k->record;

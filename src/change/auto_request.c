@@ -17,7 +17,7 @@
 #include "estate/proposal.h"
 #include "port/repo/repo.h"
 
-#define VISIT_MS ((int64_t)3600 * 1000) /* between two audit rows that say so */
+#define VISIT_MS ((int64_t)3600 * 1000) /* a visit is audited at most this often */
 
 static void add_list(struct buf *out, const char *key, const char *word)
 {

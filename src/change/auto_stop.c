@@ -1,5 +1,5 @@
 /* When a class is earned, and when its rule stops. Only a new promotion ends a stop. The functions
- * that look for one return its reason on the heap, or NULL. */
+ * that detect a stop return its reason on the heap, or NULL. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -13,7 +13,7 @@
 #include "estate/intent.h"
 
 #define ABSENCE_MS (7 * AUTO_DAY_MS)
-#define CLOCK_STEP_MS 60000 /* that a clock may go back when it is synchronised */
+#define CLOCK_STEP_MS 60000 /* how far time synchronisation may set the clock back */
 
 /* Findings do not name their cluster, so a weak one stops the rules of all hosts. */
 static char *cluster_stop(const struct autonomy *a)

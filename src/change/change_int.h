@@ -77,7 +77,7 @@ void change_answer(struct req *r, const struct proposal_row *row);
 
 /* ---- change_binding.c ---- */
 
-/* What an approval binds besides the plan: {"targets":[..],"blobs":{..},"hostkeys":{..},
+/* What an approval binds in addition to the plan: {"targets":[..],"blobs":{..},"hostkeys":{..},
  * "waves":[..]}. */
 int binding_make(struct doc **out, struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e) WARN_UNUSED;

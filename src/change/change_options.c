@@ -156,7 +156,7 @@ static void push_reference(struct doc *steps, const struct options *o, const cha
 	free(path);
 }
 
-/* Notes tell of new and lost files, owners and modes, except those that count unchanged lines. */
+/* A note reports a new or missing file, an owner or a mode, unless it counts unchanged lines. */
 static bool changes_manifest(const struct diff *d)
 {
 	for (size_t i = 0; i < d->line_count; i++)

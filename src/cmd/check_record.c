@@ -33,7 +33,7 @@ static struct doc *sample(const struct doc *s)
 		doc_set_str(d, "note", note);
 	if (doc_get_bool(s, "truncated", false)) {
 		doc_set_bool(d, "truncated", true);
-		fprintf(stderr, "opsdeck: %s: more than is told; the sample is cut\n", command);
+		fprintf(stderr, "opsdeck: %s: too much output; the sample is cut\n", command);
 	}
 	if (strstr(out, NO_TEXT))
 		fprintf(stderr,

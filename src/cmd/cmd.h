@@ -135,7 +135,7 @@ struct cmd_row {
 	uint64_t options; /* in addition to OPTIONS_COMMON */
 	int min_args, max_args;
 	bool needs_place;
-	bool as_agent; /* it never greets a server as an operator */
+	bool as_agent; /* it connects as an agent, even if an operator runs it */
 	cmd_run_fn *run;
 };
 extern const struct cmd_row *const cmd_table[];

@@ -13,9 +13,9 @@
 
 #define SSH_CONFIG "/etc/opsdeck/ssh_config"
 
-/* Add the line $2 for the key $1. Only a line of ours that lacks a permission is replaced. The file
- * is rewritten in place, because on Proxmox it is a link; appending first stops at a full disk
- * before the other keys are at risk. */
+/* Add the line $2 for the key $1. An existing line is replaced only if opsdeck wrote it and it
+ * lacks a permission. The file is rewritten in place, because on Proxmox it is a link; appending
+ * first stops at a full disk before the other keys are at risk. */
 #define ADD_KEY                                                                                    \
 	"umask 077; f=$HOME/.ssh/authorized_keys\n"                                                \
 	"[ ! -w /etc/dropbear/authorized_keys ] || f=/etc/dropbear/authorized_keys\n"              \

@@ -33,8 +33,7 @@ void out_add_view(struct buf *out, const struct view *v);
 /* A table, stored row by row. Columns are as wide as their contents. */
 struct out_table {
 	size_t columns;
-	size_t data_from; /* the first column with text of hosts or agents, after a mark; 0 = none
-			   */
+	size_t data_from; /* the first column with untrusted text, after a mark; 0 = none */
 	char **cells;
 	size_t count, cap;
 };

@@ -84,7 +84,7 @@ static int ping(const char *path, struct err *e)
 	return rc ? -1 : check_answer(&answer, path, e);
 }
 
-/* A sendmail without a queue reports a cut link in several ways, also as an unknown host. */
+/* A sendmail without a queue reports a network failure in several ways, also as an unknown host. */
 static bool is_temporary(const struct child_result *r)
 {
 	int status = r->exit_status;

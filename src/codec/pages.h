@@ -28,7 +28,7 @@ void pages_add(struct pages *p, struct doc *about, const struct diff *d);
 /* Call this after the last file, and before the functions below. */
 void pages_end(struct pages *p);
 /* The page that follows after the pages with this hash; "" gives the first. ERR_CONFLICT if there
- * is none: the list was built anew since. */
+ * is none: the list has been rebuilt since. */
 int pages_after(
 	struct doc **out, const struct pages *p, const char *hash, struct err *e) WARN_UNUSED;
 /* The hash of all pages. */

@@ -20,8 +20,8 @@
 /* "key" alone is a common name: only values of this length or more count as secrets. */
 #define KEY_VALUE_MIN 16
 
-/* Where a search ended that began at `from`: a search from between there ends at the same place. A
- * line may hold many thousand names, and each searching it anew would take minutes. */
+/* A cached search: any search that begins between `from` and `to` ends at `to`. A line may hold
+ * thousands of names, and searching it again for each would take minutes. */
 struct reach {
 	size_t from, to;
 	bool known;

@@ -52,7 +52,7 @@ static bool find_file_command(struct strs *argv, const struct transport_spec *sp
 		const struct managed *m = &h->managed[i / MANAGED_ACT_COUNT];
 
 		strs_finish(argv);
-		if (!managed_is_folder(m)) /* whose commands take paths from their input */
+		if (!managed_is_folder(m)) /* a folder's commands read paths from stdin */
 			managed_argv(argv, m, (enum managed_act)(i % MANAGED_ACT_COUNT));
 	}
 	return asks_for(spec, argv);

@@ -1,7 +1,7 @@
 /*
  * `opsdeck demo`: an invented estate behind a real server, in a temporary folder (folder.h). The
- * server lives through the events of demo/story.yml (story.h): at once through those of the past,
- * and through the others when their time comes. Its hosts are folders (world.h, commands.h).
+ * server plays the events of demo/story.yml (story.h): past ones at startup, and the others when
+ * they are due. Its hosts are folders (world.h, commands.h).
  */
 #ifndef OPSDECK_DEMO_DEMO_H
 #define OPSDECK_DEMO_DEMO_H
@@ -18,7 +18,7 @@ struct demo {
 	char *state, *socket, *visit; /* for the cockpit */
 	struct demo_clock *clock;
 	pid_t server;
-	int line; /* to the server, which stops and removes the folder when this is closed */
+	int line; /* a socket; closing it makes the server stop and remove the folder */
 	int log;  /* the server's stderr */
 };
 
@@ -26,8 +26,7 @@ struct demo {
  * stay `stopped`. Changes the environment, so that this process finds none of the user's settings
  * and keys. Call demo_stop whatever the result. */
 int demo_start(struct demo *d, bool stopped, struct err *e) WARN_UNUSED;
-/* Stop the server and remove the folder. If the server had failed, print its log and return false.
- */
+/* Stop the server and remove the folder. If the server failed, print its log and return false. */
 bool demo_stop(struct demo *d);
 
 #endif

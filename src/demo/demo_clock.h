@@ -14,11 +14,11 @@ struct demo_clock;
 /* A stopped clock at time 0. */
 struct demo_clock *demo_clock_new(void);
 void demo_clock_free(struct demo_clock *c);
-/* Valid as long as c. */
+/* The demo's time as an ordinary clock. Valid until c is freed. */
 const struct clock *demo_clock_face(const struct demo_clock *c);
-/* Move the clock with this face forward. */
+/* Move the time forward. `face` is from demo_clock_face. */
 void demo_clock_skip(const struct clock *face, int64_t ms);
-/* Let a stopped clock run from where it stands. */
+/* Start a stopped clock at its current time. */
 void demo_clock_run(struct demo_clock *c);
 
 #endif

@@ -23,7 +23,7 @@
 #include "server/server.h"
 #include "store/write.h"
 
-#define GLANCE_MS 250 /* between looks at the clock, which a script may move */
+#define GLANCE_MS 250 /* how often to read the clock, which a script may move */
 #define AGE_MS 60000
 #define FINISH_MS 120000
 

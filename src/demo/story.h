@@ -18,7 +18,7 @@ struct story_spec {
 	int line;     /* a socket; gets one byte when the present is reached */
 };
 
-/* Serve until the other end of the line is closed. */
+/* Serve until the other end of spec->line is closed. */
 int story_play(const struct story_spec *spec, struct err *e) WARN_UNUSED;
 
 #endif

@@ -18,11 +18,11 @@ struct world {
 	struct doc *templates; /* by path, the samples that depend on the time */
 };
 
-/* Create the folders of all hosts, each with the scenes that are named like its tags and itself. */
+/* Create the folders of all hosts, each with the scenes that are named after it or its tags. */
 int world_create(struct world *w, const struct intent *in, struct err *e) WARN_UNUSED;
 void world_finish(struct world *w);
 
-/* Lay a scene over a host. */
+/* Write the samples and files of a scene into a host's folder. */
 int world_show(struct world *w, const char *host, const char *scene, struct err *e) WARN_UNUSED;
 /* Show the scene that follows when this unit is restarted or reloaded, if there is one. */
 int world_restart(struct world *w, const char *host, const char *unit, struct err *e) WARN_UNUSED;

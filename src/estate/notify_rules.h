@@ -52,8 +52,8 @@ void notify_rules_free(struct notify_rules *r);
  * built-in emergency. `tags` are the host's, and `minute` is from week_minute. */
 const struct notify_rule *notify_rule_for(
 	const struct notify_rules *r, const struct finding *f, const struct strs *tags, int minute);
-/* Append those of `all` channels that the rule sends to. If it names none of them, that is all of
- * them, so that a mistyped name loses no alarm. */
+/* Append those of `all` channels that the rule sends to. If it names none of them, append them all,
+ * so that a mistyped name loses no alarm. */
 void notify_rule_channels(struct strs *out, const struct notify_rule *rule, const struct strs *all);
 bool notify_is_quiet(const struct notify_rules *r, int minute);
 /* The time of the first briefing after `after_ms`; INT64_MAX if there are no briefings. */

@@ -47,8 +47,7 @@ void planned_too_long(struct strs *out, const struct planned *p, int64_t now_ms)
 /* The same, and for waivers that have ended and for names that match nothing. */
 void planned_mistakes(struct strs *out, const struct planned *p, const struct fleet *fleet,
 	const struct catalogue *checks, int64_t now_ms);
-/* ERR_MISSING for a host, tag or check that does not exist. What hosts are behind counts as a host.
- */
+/* ERR_MISSING for a host, tag or check that does not exist. A name in `behind` counts as a host. */
 int silence_check_names(const struct silence *s, const struct fleet *fleet,
 	const struct catalogue *checks, struct err *e) WARN_UNUSED;
 

@@ -1,5 +1,5 @@
 /*
- * What was reported about a finding and what waits to be (see notify/decide.h), and the windows in
+ * What was reported about a finding and what is pending (see notify/decide.h), and the windows in
  * which changes of state are expected. Times are wall times; 0 means "none".
  */
 #ifndef OPSDECK_MODEL_ALERT_H

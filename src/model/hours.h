@@ -20,8 +20,8 @@ bool hours_contain(const char *text, int week_minute);
 
 /* A start is a local time: "03:00" every day, "sun 02:30", "mon-fri 22:00", "2027-01-10 22:00". */
 bool start_valid(const char *text);
-/* When the start happens on the day that is `days` after wall_ms; 0 if not on that day. A time that
- * summer time repeats means the first one; one that it skips is read as standard time. */
+/* When the start happens on the day that is `days` after wall_ms; 0 if not on that day. If a clock
+ * change repeats the time, the first occurrence counts; a skipped time is read as standard time. */
 int64_t start_on_day(const char *text, int64_t wall_ms, int days);
 
 #endif

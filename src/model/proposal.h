@@ -89,7 +89,7 @@ struct proposal {
 	int64_t expires_in_ms; /* 0 = the policy's default */
 };
 
-/* Proposers that no login can be: the server, when it acts by itself and when it asks a person. */
+/* The server as proposer, when it acts by itself and when it asks a person. Not valid logins. */
 #define PROPOSER_POLICY "(policy)"
 #define PROPOSER_SERVER "(opsdeck)"
 
@@ -109,7 +109,7 @@ struct policy_scope {
 	bool destructive;      /* only destructive steps */
 };
 
-/* So many changes in that time; 0 = any number. */
+/* A limit on the number of changes in a period; 0 = no limit. */
 struct budget {
 	int changes;
 	int64_t in_ms;
@@ -123,7 +123,7 @@ struct policy_rule {
 	 * host. It has no effect on how a person approves. */
 	bool automatic;
 	struct budget host, all;
-	int sample; /* one in so many waits for a person; 0 = none */
+	int sample; /* one change in this many waits for a person; 0 = none */
 	int64_t expires_ms;
 };
 

@@ -83,8 +83,7 @@ static int highest_rank(const char *causes, const struct cause *like)
 	return rank;
 }
 
-/* A check that cannot be read for a while, or a rule that takes over at a lower limit, is no news.
- */
+/* An acknowledgement survives an unreadable check, and a milder rule that replaces a worse one. */
 static bool is_milder(const struct cause *c, int worst)
 {
 	return finding_state_rank(c->state) < worst &&

@@ -20,7 +20,7 @@ struct buf;
 enum silence_kind { SILENCE_ACK, SILENCE_WAIVER, SILENCE_MAINTENANCE, SILENCE_KIND_COUNT };
 
 #define SILENCE_REASON_MAX 400
-#define SILENCE_OK_MS ((int64_t)15 * 60000) /* an acknowledgement ends after this long of ok */
+#define SILENCE_OK_MS ((int64_t)15 * 60000) /* being ok this long ends an acknowledgement */
 
 struct silence_row {
 	const char *name;	     /* "acknowledgement" */

@@ -16,7 +16,7 @@ struct alerts *alerts_new(struct server_core *core);
 void alerts_free(struct alerts *a);
 /* Call after the store may have changed. */
 void alerts_news(struct alerts *a);
-/* True while a problem waits for its second result, or an emergency stands unacknowledged. */
+/* True while a problem waits for its second result, or an emergency is unacknowledged. */
 bool alerts_busy(const struct alerts *a);
 
 #endif

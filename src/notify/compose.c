@@ -23,7 +23,7 @@ static bool is_about_host(const struct topic *t)
 	return str_eq(t->finding->check, "reachable");
 }
 
-/* The worst first; 0 if one line can say both. */
+/* The worst first; 0 if the two can share a line. */
 static int compare_lines(const struct topic *a, const struct topic *b)
 {
 	int c = finding_state_rank(b->state) - finding_state_rank(a->state);

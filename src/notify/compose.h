@@ -1,5 +1,5 @@
 /*
- * Words one message about one or many findings.
+ * Writes the text of a message about one or many findings.
  */
 #ifndef OPSDECK_NOTIFY_COMPOSE_H
 #define OPSDECK_NOTIFY_COMPOSE_H

@@ -1,5 +1,5 @@
 /*
- * One try to deliver a message. Every channel is a program that reads the document on stdin and
+ * One attempt to deliver a message. Every channel is a program that reads the document on stdin and
  * exits with 0 (delivered), 75 (try again) or anything else (refused).
  */
 #ifndef OPSDECK_NOTIFY_DELIVERY_H
@@ -17,7 +17,7 @@ struct delivery_result {
 	enum delivery_end end;
 	int64_t retry_after_ms; /* what the channel asked for; 0 = nothing */
 	const char *error;	/* one line without secrets; NULL if it was delivered */
-	char *config_hash;	/* delivery_config_hash before the try */
+	char *config_hash;	/* delivery_config_hash before the attempt */
 };
 
 /* The delivery and its result are freed when this returns. */

@@ -16,7 +16,7 @@ struct redact;
 char *document_write(const struct message *m, const char *estate, const struct redact *r);
 /* When the message, or the oldest that it sums up, was written; 0 if it cannot be read. */
 int64_t document_time(const char *json);
-/* Append what replaces a queue of documents: one that says what stands and what came and went,
+/* Append what replaces a queue of documents: one that lists the open and the resolved problems,
  * and the newest briefing. A single document stays as it is, with its id. */
 void documents_merge(struct strs *out, const struct strs *queue);
 

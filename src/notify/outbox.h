@@ -18,15 +18,13 @@ int outbox_add(struct server_core *core, const struct message *m, struct err *e)
 /* Append the names of the channels in serve.yml. */
 void outbox_channels(const struct server_core *core, struct strs *names);
 
-/* Begin to send, also what an earlier server left. Call outbox_stop even after an error. */
+/* Start sending, including what an earlier server left. Call outbox_stop even after an error. */
 int outbox_start(struct server_core *core, struct err *e) WARN_UNUSED;
 void outbox_stop(struct server_core *core);
-/* True if an on-demand server whose last client left `idle_ms` ago must stay to deliver something.
- */
+/* True if an on-demand server whose last client left `idle_ms` ago still has messages to send. */
 bool outbox_keeps_server(const struct server_core *core, int64_t idle_ms);
 
-/* The request `notify-test`: {id?: CHANNEL} -> {channels: [{name, error}]}. It bypasses the queue.
- */
+/* The request `notify-test`: {id?: CHANNEL} -> {channels: [{name, error}]}. Bypasses the queue. */
 req_handler outbox_test;
 
 #endif

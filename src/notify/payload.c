@@ -114,7 +114,7 @@ static char *get_text(const struct doc *m, bool brief, size_t max, const struct 
 	return out;
 }
 
-/* As much of the id as can stand in a header. Heap. */
+/* As much of the id as is safe in a header. Heap. */
 static char *get_id(const struct doc *m)
 {
 	const char *id = doc_get_str(m, "id", "");

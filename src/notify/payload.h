@@ -1,6 +1,7 @@
 /*
  * Turns a message's document into what each service expects. Text is cut to the service's limits,
- * and can neither mention people, nor become markup, nor add a header. Nothing is sent here.
+ * and escaped so that it cannot mention people, become markup or add a header. Nothing is sent
+ * here.
  */
 #ifndef OPSDECK_NOTIFY_PAYLOAD_H
 #define OPSDECK_NOTIFY_PAYLOAD_H
@@ -25,8 +26,7 @@ struct payload_spec {
 
 /* The caller frees the request with http_request_finish. */
 void payload_http(struct http_request *out, const struct payload_spec *spec);
-/* Return headers and body for `sendmail -t`; heap. The addresses must be valid; `from` may be NULL.
- */
+/* Headers and body for `sendmail -t`; heap. The addresses must be valid; `from` may be NULL. */
 char *payload_mail(const struct doc *message, const struct strs *to, const char *from);
 
 #endif

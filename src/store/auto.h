@@ -21,7 +21,7 @@ enum case_kind {
 	CASE_REFUSED,
 	CASE_CORRECTED, /* a person approved something else for the file */
 	CASE_ASKED,	/* the server left it to a person, because the rule is stopped */
-	CASE_SAMPLED,	/* the same, by chance */
+	CASE_SAMPLED,	/* left to a person as a random sample */
 	CASE_AUTOMATIC,
 	CASE_KIND_COUNT
 };

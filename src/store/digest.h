@@ -13,9 +13,9 @@
 
 struct reader;
 
-/* The findings that recovered after since_ms and are ok now, as they were last while they were bad:
- * state, summary, since_ms, and in at_ms their end. Also the last blip of each finding that
- * `fail_after` hid. Call findings_free, also after an error. */
+/* The findings that recovered after since_ms and are ok now, with their last bad state, summary and
+ * since_ms. at_ms is the time of recovery. Also the last blip of each finding that `fail_after`
+ * hid. Call findings_free, also after an error. */
 int reader_recovered(struct reader *r, int64_t since_ms, struct finding **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 /* Add "HOST CHECK" for the `limit` findings with a metric that has used up the largest share of its

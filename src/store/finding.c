@@ -311,7 +311,7 @@ static int delete_pending(struct store *s, const char *host, const char *check, 
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
-/* Store what waivers made of the state `judged`: f->state, by covering these causes. */
+/* Store the state before waivers (`judged`), after them (f->state), and the causes they cover. */
 static int put_waived(struct store *s, const struct finding *f, enum finding_state judged,
 	const char *covered, struct err *e)
 {

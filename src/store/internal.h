@@ -69,7 +69,7 @@ int write_waived(struct store *s, const char *host, const char *check, const cha
 
 /* ---- silence.c, silenced.c ---- */
 
-/* What reader_silences without a host, and reader_silence do. */
+/* Like reader_silences without a host, and like reader_silence. */
 int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) WARN_UNUSED;
 int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 /* Work out again what waivers and maintenance cover, after a change of the fleet. */

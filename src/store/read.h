@@ -63,8 +63,8 @@ int reader_applied(struct reader *r, int64_t since_ms, struct applied_change **o
 int reader_step_runs(struct reader *r, const char *id, struct step_run **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 
-/* The silences in force that cover a finding, with `check` NULL a host, with both NULL anything.
- * The one that ends first comes first. Free with silences_free. */
+/* The silences in force for a finding; for a host if `check` is NULL; all of them if `host` is NULL
+ * too. They are sorted by their end. Free with silences_free. */
 int reader_silences(struct reader *r, const char *host, const char *check, struct silence **out,
 	size_t *n, struct err *e) WARN_UNUSED;
 /* ERR_MISSING if it is not in force. */

@@ -21,7 +21,7 @@ struct store;
 int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNUSED;
 /* End one early. ERR_MISSING if it is not in force. */
 int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
-/* End those whose time has come. *next_ms is the time of the next end; 0 = none. */
+/* End those that have expired. *next_ms is the time of the next end; 0 = none. */
 int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN_UNUSED;
 /* Set the silences that come from the ops repo, which are those with a key. One that was ended
  * early does not start again. */

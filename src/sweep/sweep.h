@@ -46,7 +46,7 @@ int sweep_now(struct sweep *s, const struct strs *hosts, sweep_done_fn *fn, void
 int sweep_cancel(struct sweep *s, struct err *e) WARN_UNUSED;
 
 /* Run the checks of these findings now, outside the sweep, and store the results. The findings of a
- * host must follow each other. */
+ * host must be adjacent. */
 void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_t n);
 
 /* Run one check of one host now, outside the sweep. fn is called once, later, with the finding and

@@ -29,7 +29,7 @@ bool turn_end(struct turn *t);
 /* Record that the login worked. */
 void turn_admitted(struct turn *t);
 /* Record that the sshd dropped the connection before a key was offered; `busy` if it said that it
- * admits no more. Returns the milliseconds until the next attempt, or -1 to give up. */
+ * has too many connections. Returns the milliseconds until the next attempt, or -1 to give up. */
 int64_t turn_dropped(struct turn *t, bool busy);
 /* True if the text has what a busy sshd sends instead of its banner. */
 bool width_says_busy(const char *text);
