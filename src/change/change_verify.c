@@ -81,7 +81,7 @@ static void end_step(struct verify_run *v, bool ok, int exit_status, const char 
 	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
 }
 
-static void on_look(void *arg, const struct finding *f, const struct sample *samples, size_t n,
+static void on_checked(void *arg, const struct finding *f, const struct sample *samples, size_t n,
 	const struct err *error)
 {
 	struct verify_run *v = arg;
@@ -100,7 +100,7 @@ static void run_check(struct verify_run *v, const struct verify *c)
 	char *cause = xasprintf("%s applied", v->spec.id);
 	struct err e = {0};
 
-	if (sweep_look(v->spec.core->sweep, c->host, c->check, true, cause, on_look, v, &e))
+	if (sweep_run_check(v->spec.core->sweep, c->host, c->check, true, cause, on_checked, v, &e))
 		end_step(v, false, 0, e.msg);
 	free(cause);
 }

@@ -32,7 +32,7 @@ static struct doc *result_doc(const struct finding *f, const struct sample *samp
 	return d;
 }
 
-static void looked(void *arg, const struct finding *f, const struct sample *samples,
+static void on_checked(void *arg, const struct finding *f, const struct sample *samples,
 	size_t sample_count, const struct err *error)
 {
 	if (error)
@@ -259,7 +259,7 @@ void check_run_request(struct server_core *core, struct req *r)
 	else if (host && doc_get_bool(r->args, "explain", false))
 		rc = explain_accepted(core, r, host, check, &e);
 	else if (host)
-		rc = sweep_look(core->sweep, host, check, false, NULL, looked, r, &e);
+		rc = sweep_run_check(core->sweep, host, check, false, NULL, on_checked, r, &e);
 	if (rc)
 		req_fail(r, &e);
 }

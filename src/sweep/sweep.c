@@ -434,41 +434,41 @@ void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_
 
 /* ---- one check of one host ---- */
 
-struct look {
-	look_done_fn *fn;
+struct one_check {
+	check_done_fn *fn;
 	void *arg;
 };
 
-static void on_look_host(void *arg, struct gathered *g)
+static void on_check_host(void *arg, struct gathered *g)
 {
-	struct look *l = arg;
+	struct one_check *one = arg;
 	struct gathered_check *c = &g->checks[0];
 
 	if (!c->judged) {
 		gather_reachable(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
 		c->judged = true;
 	}
-	l->fn(l->arg, &c->answer.finding, c->answer.samples, c->answer.sample_count, NULL);
+	one->fn(one->arg, &c->answer.finding, c->answer.samples, c->answer.sample_count, NULL);
 }
 
-static void on_look_done(void *arg)
+static void on_check_done(void *arg)
 {
 	free(arg);
 }
 
-int sweep_look(struct sweep *s, const char *host, const char *check, bool store, const char *cause,
-	look_done_fn *fn, void *arg, struct err *e)
+int sweep_run_check(struct sweep *s, const char *host, const char *check, bool store,
+	const char *cause, check_done_fn *fn, void *arg, struct err *e)
 {
 	struct server_core *core = s->core;
 	const struct host *h;
 	const struct check *c;
 	struct gather_item *item;
-	struct look *l;
+	struct one_check *one;
 
 	if (gather_find(&h, &c, core, host, check, e))
 		return -1;
-	l = xcalloc(1, sizeof *l);
-	*l = (struct look){.fn = fn, .arg = arg};
+	one = xcalloc(1, sizeof *one);
+	*one = (struct one_check){.fn = fn, .arg = arg};
 	item = gather_one(h, c);
 	gather_start(&(struct gather_spec){.core = core,
 		.items = item,
@@ -476,9 +476,9 @@ int sweep_look(struct sweep *s, const char *host, const char *check, bool store,
 		.fresh = true,
 		.store = store,
 		.cause = cause,
-		.on_host = on_look_host,
-		.on_done = on_look_done,
-		.arg = l});
+		.on_host = on_check_host,
+		.on_done = on_check_done,
+		.arg = one});
 	return 0;
 }
 

@@ -51,9 +51,9 @@ void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_
 
 /* Run one check of one host now, outside the sweep. fn is called once, later, with the finding and
  * its redacted samples (both borrowed). With `store` the finding is already stored by then. */
-typedef void look_done_fn(void *arg, const struct finding *f, const struct sample *samples,
+typedef void check_done_fn(void *arg, const struct finding *f, const struct sample *samples,
 	size_t sample_count, const struct err *error);
-int sweep_look(struct sweep *s, const char *host, const char *check, bool store, const char *cause,
-	look_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+int sweep_run_check(struct sweep *s, const char *host, const char *check, bool store,
+	const char *cause, check_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 
 #endif
