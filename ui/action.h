@@ -62,6 +62,7 @@ enum context {
 	X(UNDO, "undo", "U", IN_PROPOSAL | IN_COMMIT, OPERATOR, "undo",                            \
 		"propose to undo a committed change")                                              \
 	X(LOOK, "look", "l", IN_FINDING, OPERATOR, "logs", "fetch the logs behind this finding")   \
+	X(ASK, "ask", "t", IN_FINDING, OPERATOR, NULL, "ask the agent about this finding")         \
 	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEWER, "split",                       \
 		"show a diff side by side, or unified again")                                      \
 	X(TICK, "tick", "x", IN_RUNBOOK, OPERATOR, "tick",                                         \
@@ -93,6 +94,8 @@ enum context {
 	X(ACCEPT, "accept", "ctrl-y", IN_INCOMING, OPERATOR, "accept",                             \
 		"accept the commits shown here")                                                   \
 	X(CONFIRM, "confirm", "ctrl-y", IN_DIALOG, OPERATOR, "confirm", "confirm the dialog")      \
+	X(KEEP_NOTE, "keep-note", "ctrl-n", IN_DIALOG, OPERATOR, NULL,                             \
+		"when rejecting: also keep the reason as a note")                                  \
 	X(NEXT_FIELD, "next-field", "tab", IN_APPROVE | IN_FORM, VIEWER, "next field",             \
 		"go to the next field")                                                            \
 	X(TAKE_REASON, "take-reason", "ctrl-t", IN_APPROVE, OPERATOR, "proposer's reason",         \

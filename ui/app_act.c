@@ -165,7 +165,8 @@ static void open_subject(struct app *a, const struct subject *s)
 	else if (str_eq(s->kind, "check"))
 		app_open(a, &page_list,
 			&(struct subject){.kind = rows_findings.name, .check = s->name});
-	else if (str_eq(s->kind, "condition") || str_eq(s->kind, rows_fleet.name))
+	else if (str_eq(s->kind, "condition") || str_eq(s->kind, rows_fleet.name) ||
+		 str_eq(s->kind, rows_proposals.name))
 		app_open(a, &page_list, s);
 	else if (str_eq(s->kind, rows_enrol.name))
 		app_open_host(a, s->host);
@@ -329,6 +330,22 @@ static void enrol(struct app *a, const struct subject *s)
 	strs_finish(&hosts);
 }
 
+/* The dialog opens on the finding's page, where the answer will appear. */
+static void ask_agent(struct app *a, const struct finding *f)
+{
+	struct subject about;
+
+	if (!f) {
+		app_error(a, "ask: select a finding");
+		return;
+	}
+	about = (struct subject){.host = f->host, .check = f->check};
+	if (app_top(a)->class != &page_finding)
+		app_open(a, &page_finding, &about);
+	about.kind = "ask";
+	app_open(a, &page_reason, &about);
+}
+
 static void act_on_subject(struct app *a, enum action_id action, const struct subject *s)
 {
 	switch ((int)action) {
@@ -340,6 +357,9 @@ static void act_on_subject(struct app *a, enum action_id action, const struct su
 		break;
 	case DO_LOOK:
 		app_open(a, &page_look, s);
+		break;
+	case DO_ASK:
+		ask_agent(a, app_finding(a, s));
 		break;
 	case DO_RAW:
 		app_open(a, &page_raw, s);

@@ -70,6 +70,48 @@ static void add_silences(struct app *a, struct text *t, const char *host, const 
 	silences_free(list, n);
 }
 
+/* Every line is indented, so that none can imitate a name and its value. */
+static void add_lines(struct text *t, const char *name, enum role_id role, const char *text)
+{
+	struct strs lines = {0};
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		detail_pair(t, i ? "" : name, role, lines.v[i]);
+	strs_finish(&lines);
+}
+
+void detail_notes(struct app *a, struct text *t, const char *host, const char *check)
+{
+	struct strs notes = {0};
+
+	if (a->reader && reader_notes(a->reader, host, check, app_now(a), &notes, NULL) == 0)
+		for (size_t i = 0; i < notes.n; i++)
+			add_lines(t, "note", AS_STRONG, notes.v[i]);
+	strs_finish(&notes);
+}
+
+/* An answer is shown until the finding becomes ok. */
+static void add_answer(struct app *a, struct text *t, struct draw *d, const struct finding *f)
+{
+	struct agent_answer answer;
+	char by[48];
+
+	if (!a->reader || reader_answer(a->reader, f->host, f->check, &answer, NULL))
+		return;
+	if (f->state != FINDING_OK || answer.at_ms >= f->since_ms) {
+		snprintf(by, sizeof by, " by %.32s", answer.who);
+		text_break(t);
+		detail_age(t, d, "asked", answer.at_ms, by);
+		add_lines(t, "", AS_STRONG, answer.question);
+		add_lines(t, "agent", answer.text ? AS_TEXT : AS_DIM,
+			answer.text ? answer.text : "is working ...");
+		if (answer.problem)
+			add_lines(t, "problem", AS_WARN, answer.problem);
+	}
+	agent_answer_finish(&answer);
+}
+
 static void add_items(struct text *t, const struct finding *f)
 {
 	int widest = 0;
@@ -193,6 +235,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 
 	add_state(t, f->state, f->summary);
 	add_silences(a, t, f->host, f->check);
+	detail_notes(a, t, f->host, f->check);
 	detail_pair(t, "host", AS_TEXT, f->host);
 	detail_pair(t, "check", AS_TEXT, f->check);
 	if (c && c->title)
@@ -210,6 +253,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 		text_break(t);
 		text_column(t, 1, AS_STRONG, remedy(f->condition));
 	}
+	add_answer(a, t, d, f);
 	add_items(t, f);
 	add_metrics(t, f, past, past_count);
 }
@@ -223,6 +267,7 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 		: h->looked ? NULL
 			    : "not checked yet");
 	add_silences(a, t, h->name, NULL);
+	detail_notes(a, t, h->name, NULL);
 	if (!str_empty(h->address))
 		detail_pair(t, "address", AS_TEXT, h->address);
 	detail_pair(t, "transport", AS_TEXT, h->transport ? h->transport : "");

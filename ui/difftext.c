@@ -358,6 +358,10 @@ void difftext_path(struct text *t, const struct doc *path, const struct difftext
 	if (also.len)
 		text_column(t, 3, AS_STRONG, buf_str(&also));
 	buf_finish(&also);
+	if (doc_get(path, "warning")) {
+		text_add(t, AS_WARN, " !");
+		text_column(t, 3, AS_WARN, doc_get_str(path, "warning", ""));
+	}
 	if (doc_get(path, "new_mode"))
 		text_addf(t, AS_WARN, "   mode %06o becomes %06o\n",
 			(unsigned)doc_get_int(path, "old_mode", 0),

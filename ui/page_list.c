@@ -91,14 +91,31 @@ static void draw_host(struct app *a, const struct list_page *p, struct draw *d, 
 	free(tags);
 }
 
+/* Draw the notes on the host, and take at most a third off *at. */
+static void draw_notes(struct app *a, const char *host, struct draw *d, struct rect *at)
+{
+	int most = at->h / 3, rows;
+	struct text t;
+
+	text_init(&t, d->c, text_wrap_in(*at));
+	detail_notes(a, &t, host, NULL);
+	rows = (int)t.line_count + 2;
+	if (t.line_count && most > 2)
+		text_draw_framed(&t, d, rect_cut_bottom(at, rows < most ? rows : most),
+			&(struct frame){
+				.title = rows > most ? "Notes  (all are in :memory)" : "Notes"});
+	text_finish(&t);
+}
+
 static void draw_list(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct list_page *p = state;
-	const char *outage = p->source == &rows_fleet ? p->about.name : NULL;
-	const char *host = outage ? outage : p->about.host;
+	const char *part =
+		p->source == &rows_fleet || p->source == &rows_proposals ? p->about.name : NULL;
+	const char *host = part ? part : p->about.host;
 	const char *check = p->about.check;
 	char title[160], right[64];
-	struct frame f = {.title = title, .right = outage ? right : NULL, .focus = true};
+	struct frame f = {.title = title, .right = part ? right : NULL, .focus = true};
 
 	snprintf(title, sizeof title, "%s%s%s%s%s", title_of(p), host ? "  " : "", host ? host : "",
 		check ? "  " : "", check ? check : "");
@@ -106,6 +123,8 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 	f.bad = p->list.crit && p->source != &rows_history && p->source != &rows_audit;
 	if (d->c->w >= WIDE)
 		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w * 2 / 5), &p->list);
+	if (is_host(p))
+		draw_notes(a, p->about.host, d, &at);
 	at = list_frame(&p->list, d->c, at, f);
 	if (is_host(p))
 		draw_host(a, p, d, &at);

@@ -1,4 +1,4 @@
-/* A dialog that asks for a reason and sends a request with it. */
+/* A dialog that asks for a reason or a question, and sends a request with it. */
 #include "config.h"
 
 #include <stdio.h>
@@ -22,6 +22,9 @@ static const struct reason_kind {
 	const char *done;
 } kinds[] = {
 	{"reject", REQUEST_REJECT, "Why not? The proposer gets this answer:", "reason", "rejected"},
+	{"ask", REQUEST_ASK,
+		"Your question for the agent (none: what is the cause, and what to do?)",
+		"question", "asked: the answer will be shown with the finding"},
 	{"reconcile", REQUEST_RECONCILE, "What did you find on the host, and what did you do?",
 		"reason", "closed"},
 	{"adopt", REQUEST_ADOPT, "Why is the live state right? (for the commit message)",
@@ -35,6 +38,7 @@ struct reason {
 	const struct reason_kind *kind;
 	struct field why;
 	struct runbook_pane runbook; /* for adopt: not drawn, but its ticks are sent */
+	bool keep;		     /* for reject: also commit the reason as a note */
 	bool sent;
 };
 
@@ -99,6 +103,12 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 	d->c->cursor_x = -1;
 	field_draw(&p->why, d->c,
 		(struct rect){in.x + 1, in.y + 1, in.w - 2, in.h > 4 ? in.h - 3 : 1}, true);
+	if (p->kind->request == REQUEST_REJECT && in.h > 3) {
+		keymap_key(&a->keymap, DO_KEEP_NOTE, key, sizeof key);
+		snprintf(text, sizeof text, "[%c] also keep it as a note in memory/ (%s)",
+			p->keep ? 'x' : ' ', key);
+		canvas_fit(d->c, in.x + 1, in.y + in.h - 2, in.x + in.w, AS_TEXT, text);
+	}
 	keymap_key(&a->keymap, DO_CONFIRM, key, sizeof key);
 	snprintf(text, sizeof text, p->sent ? "sending ..." : "%s: send   esc: cancel", key);
 	canvas_fit(d->c, in.x + 1, in.y + in.h - 1, in.x + in.w, AS_DIM, text);
@@ -107,7 +117,7 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct reason *p = state;
-	bool has_page = p->kind->request != REQUEST_FREEZE;
+	bool has_page = p->kind->request != REQUEST_FREEZE && p->kind->request != REQUEST_ASK;
 	const char *commit;
 
 	if (error) {
@@ -134,7 +144,7 @@ static void send_reason(struct app *a, struct reason *p)
 
 	if (p->sent)
 		return;
-	if (strspn(why, " \n") == strlen(why)) {
+	if (p->kind->request != REQUEST_ASK && strspn(why, " \n") == strlen(why)) {
 		app_error(a, "write a reason first");
 		return;
 	}
@@ -145,6 +155,12 @@ static void send_reason(struct app *a, struct reason *p)
 		doc_set_str(args, "shown", p->about.name);
 	if (p->kind->request == REQUEST_FREEZE)
 		doc_set_bool(args, "off", true);
+	if (p->kind->request == REQUEST_ASK) {
+		doc_set_str(args, "host", p->about.host);
+		doc_set_str(args, "check", p->about.check);
+	}
+	if (p->keep)
+		doc_set_bool(args, "note", true);
 	doc_set_str(args, p->kind->field, why);
 	runbook_pane_ticked(&p->runbook, a, args);
 	p->sent = true;
@@ -153,9 +169,14 @@ static void send_reason(struct app *a, struct reason *p)
 
 static bool act(struct app *a, void *state, enum action_id action)
 {
-	if (action != DO_CONFIRM)
+	struct reason *p = state;
+
+	if (action == DO_CONFIRM)
+		send_reason(a, p);
+	else if (action == DO_KEEP_NOTE && p->kind->request == REQUEST_REJECT)
+		p->keep = !p->keep;
+	else
 		return false;
-	send_reason(a, state);
 	return true;
 }
 

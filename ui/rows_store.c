@@ -76,20 +76,103 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	free(hosts);
 }
 
-/* Stuck proposals first; the rest keeps the snapshot's order, which starts with the waiting ones.
+/* The order of the inbox. Within each rank, the newest comes first. */
+enum rank { RANK_STUCK, RANK_OWN, RANK_URGENT, RANK_AGENT, RANK_ENDED, RANK_DROPPED, RANK_COUNT };
+
+#define FOLD_FROM 3 /* proposals of one agent and rank */
+
+/* Urgency comes from the findings, not from anything that the proposer says. */
+static bool is_urgent(const struct snapshot *s, const struct snap_proposal *p)
+{
+	bool urgent = false;
+
+	for (size_t i = 0; !urgent && i < p->findings.n; i++) {
+		struct strs words = {0};
+		const struct finding *f;
+
+		strs_split(&words, p->findings.v[i], ' ');
+		f = words.n == 2 ? snapshot_finding(s, words.v[0], words.v[1]) : NULL;
+		urgent = f && !finding_is_silenced(f) &&
+			 (f->state == FINDING_CRIT || f->state == FINDING_UNREACHABLE);
+		strs_finish(&words);
+	}
+	return urgent;
+}
+
+static enum rank rank_of(const struct snapshot *s, const struct snap_proposal *p)
+{
+	if (is_stuck(p->state))
+		return RANK_STUCK;
+	if (p->agent && (p->state == PROPOSAL_WITHDRAWN || p->state == PROPOSAL_EXPIRED))
+		return RANK_DROPPED;
+	if (proposal_state_is_final(p->state))
+		return RANK_ENDED;
+	if (!p->agent || !proposal_state_waits(p->state)) /* or an operator has approved it */
+		return RANK_OWN;
+	return is_urgent(s, p) ? RANK_URGENT : RANK_AGENT;
+}
+
+static void add_fold(struct list *l, const struct snap_proposal *newest, bool waiting, size_t count)
+{
+	const char *what = waiting ? "waiting" : "withdrawn or expired";
+	char *key = xasprintf("%s %s", newest->agent, what);
+	struct row *r = list_add(l, key);
+
+	r->state = waiting ? FINDING_DRIFT : FINDING_OK;
+	r->dim = !waiting;
+	r->name = xasprintf("+%zu", count);
+	r->text = xasprintf("%s, by %s", what, newest->agent);
+	r->age_ms = newest->moved_ms;
+	r->subject.kind = xstrdup(rows_proposals.name);
+	r->subject.name = xstrdup(newest->agent);
+	r->status =
+		xasprintf("%zu proposals by agents under the login %s: open the row to list them",
+			count, newest->agent);
+	free(key);
+}
+
+/* If the agent of proposal `first` has many of its rank, add one row and take them out of `ranks`.
  */
+static bool fold(struct list *l, const struct snapshot *s, enum rank *ranks, size_t first)
+{
+	const struct snap_proposal *p = &s->proposals[first];
+	enum rank rank = ranks[first];
+	size_t count = 0;
+
+	if (rank != RANK_AGENT && rank != RANK_DROPPED)
+		return false;
+	for (size_t i = first; i < s->proposal_count; i++)
+		count += ranks[i] == rank && str_eq(s->proposals[i].agent, p->agent);
+	if (count < FOLD_FROM)
+		return false;
+	for (size_t i = first; i < s->proposal_count; i++)
+		if (ranks[i] == rank && str_eq(s->proposals[i].agent, p->agent))
+			ranks[i] = RANK_COUNT;
+	add_fold(l, p, rank == RANK_AGENT, count);
+	return true;
+}
+
+/* Nothing is folded under a filter, or in the list of one agent. */
 static void proposal_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
+	const struct snapshot *s = in->snap;
+	const char *agent = in->about ? in->about->name : NULL;
+	enum rank *ranks = xcalloc(s->proposal_count + 1, sizeof *ranks);
+
 	(void)source;
-	for (int stuck = 1; stuck >= 0; stuck--) {
-		if (!stuck)
-			rows_add_auto(l, in->snap);
-		for (size_t i = 0; i < in->snap->proposal_count; i++) {
-			if (is_stuck(in->snap->proposals[i].state) == stuck)
-				add_proposal(l, &in->snap->proposals[i]);
-		}
+	for (size_t i = 0; i < s->proposal_count; i++)
+		ranks[i] = agent && !str_eq(agent, s->proposals[i].agent)
+				   ? RANK_COUNT
+				   : rank_of(s, &s->proposals[i]);
+	for (enum rank rank = 0; rank < RANK_COUNT; rank++) {
+		if (rank == RANK_OWN && !agent)
+			rows_add_auto(l, s);
+		for (size_t i = 0; i < s->proposal_count; i++)
+			if (ranks[i] == rank && (agent || l->filter.text || !fold(l, s, ranks, i)))
+				add_proposal(l, &s->proposals[i]);
 	}
+	free(ranks);
 }
 
 static void proposal_summary(

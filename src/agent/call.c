@@ -28,6 +28,7 @@ void call_finish(struct call *c)
 	snapshot_free(c->snapshot);
 	reader_close(c->reader);
 	buf_finish(&c->out);
+	buf_finish(&c->after_error);
 }
 
 const char *call_text(const struct call *c, const char *name)

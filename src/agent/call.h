@@ -33,6 +33,7 @@ struct call {
 	const struct call_env *env;
 	const struct doc *args; /* checked against the tool's table */
 	struct buf out;		/* marked lines (base/marks.h) */
+	struct buf after_error; /* the same, shown if the call fails */
 	int64_t waited_ms;	/* since the first attempt */
 	bool waits;		/* set by the tool: drop the answer and try again soon */
 	struct reader *reader;

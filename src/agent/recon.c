@@ -14,6 +14,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/fleet.h"
+#include "estate/proposal.h"
 #include "model/outage.h"
 #include "store/read.h"
 #include "store/silence.h"
@@ -142,39 +143,6 @@ void recon_proposal(struct buf *out, const struct proposal_row *row)
 	doc_free(decision);
 }
 
-/* True if the finding names this file, unit or package. */
-static bool mentions(const struct finding *f, const struct diff *d, const char *name)
-{
-	for (size_t i = 0; name && i < f->item_count; i++)
-		if (str_eq(f->items[i].name, name))
-			return true;
-	for (size_t i = 0; name && *name == '/' && d && i < d->line_count; i++)
-		if (d->lines[i].kind == DIFF_FILE && str_eq(d->lines[i].text, name + 1))
-			return true;
-	return false;
-}
-
-/* `list` holds steps or verifications, as proposal_to_doc writes them: the kind comes first. */
-static bool concerns(const struct doc *list, const struct finding *f, const struct diff *d)
-{
-	char *reference = xasprintf("refs/%s/%s", f->host, f->check);
-	bool found = false;
-
-	for (size_t i = 0; !found && i < doc_len(list); i++) {
-		const struct doc *step = doc_at(list, i);
-		const char *path = doc_get_str(step, "reference", "");
-
-		if (str_eq(doc_get_str(step, "host", ""), f->host))
-			found = str_eq(doc_get_str(step, "check", ""), f->check) ||
-				mentions(f, d, doc_str(doc_value(step, 0)));
-		else
-			found = str_starts(path, reference) &&
-				strchr("/.", path[strlen(reference)]);
-	}
-	free(reference);
-	return found;
-}
-
 static int add_proposals(struct buf *out, const struct recon *r, const struct finding *f,
 	const struct diff *d, struct err *e)
 {
@@ -192,8 +160,7 @@ static int add_proposals(struct buf *out, const struct recon *r, const struct fi
 		if (reader_proposal(r->reader, p->id, &row, e))
 			return -1;
 		source = recon_json(row.source);
-		if (concerns(doc_get(source, "steps"), f, d) ||
-			concerns(doc_get(source, "verify"), f, d)) {
+		if (proposal_concerns(source, f, d)) {
 			recon_proposal(out, &row);
 			++*shown;
 		}
@@ -291,6 +258,21 @@ static int add_silences(struct buf *out, const struct recon *r, struct err *e)
 	return 0;
 }
 
+static int add_notes(struct buf *out, const struct recon *r, struct err *e)
+{
+	struct strs notes = {0};
+	int rc = reader_notes(r->reader, r->host, r->check, r->now_ms, &notes, e);
+
+	for (size_t i = 0; i < notes.n; i++) {
+		int name = (int)strcspn(notes.v[i], ":");
+
+		marks_operator(
+			out, notes.v[i] + name + strlen(": "), "note %.*s", name, notes.v[i]);
+	}
+	strs_finish(&notes);
+	return rc;
+}
+
 static int add_context(struct buf *out, const struct recon *r, const struct finding *f,
 	const struct diff *d, struct err *e)
 {
@@ -298,7 +280,8 @@ static int add_context(struct buf *out, const struct recon *r, const struct find
 	char *runbook = NULL;
 	struct err missing;
 
-	if (add_silences(out, r, e) || add_proposals(out, r, f, d, e) || add_turns(out, r, e))
+	if (add_silences(out, r, e) || add_notes(out, r, e) || add_proposals(out, r, f, d, e) ||
+		add_turns(out, r, e))
 		return -1;
 	if (check && check->runbook &&
 		reader_doc(r->reader, "runbook", check->runbook, &runbook, &missing) == 0)

@@ -9,6 +9,7 @@
 #include "agent/call.h"
 #include "agent/recon.h"
 #include "base/marks.h"
+#include "base/mem.h"
 #include "codec/doc.h"
 #include "estate/view.h"
 #include "store/read.h"
@@ -58,6 +59,21 @@ static void add_proposed(struct call *c, const char *id)
 	doc_free(verdict);
 }
 
+/* A conflict begins with the id of the earlier proposal. An error message is marked as data, so
+ * quote the operator from the store. */
+static void add_obstacle(struct call *c, const struct err *why)
+{
+	char *id = xstrndup(why->msg, strcspn(why->msg, " "));
+	struct proposal_row row = {0};
+	struct err e;
+
+	if (why->code == ERR_CONFLICT && !call_open_store(c, &e) &&
+		!reader_proposal(c->reader, id, &row, &e))
+		recon_proposal(&c->after_error, &row);
+	proposal_row_finish(&row);
+	free(id);
+}
+
 static int run_propose(struct call *c, struct err *e)
 {
 	bool trial = doc_get_bool(c->args, "try", false);
@@ -68,9 +84,11 @@ static int run_propose(struct call *c, struct err *e)
 		return err_set(e, ERR_INPUT, "from needs try: true");
 	args = call_pass(c, "try");
 	doc_set(args, "proposal",
-		call_pass(c, "title rationale steps verify rollback runbook expires"));
-	if (call_ask(c, REQUEST_PROPOSE, args, &result, e))
+		call_pass(c, "title rationale steps verify rollback runbook expires what_changed"));
+	if (call_ask(c, REQUEST_PROPOSE, args, &result, e)) {
+		add_obstacle(c, e);
 		return -1;
+	}
 	if (trial) {
 		marks_own(&c->out, "nothing was proposed; this is what the operator would see");
 		recon_verdict(&c->out, doc_get(result, "verdict"));
@@ -96,6 +114,8 @@ const struct agent_tool tool_propose = {
 					"drifted files; "
 					"{adopt: CHECK, host, path?} makes the host's state the "
 					"reference. "
+					"{note: NAME, text, hosts?, groups?, checks?, until?: "
+					"DATE} keeps what you learned. "
 					"Full steps: {file: PATH, host, content, owner, group, "
 					"mode: \"0644\"}; "
 					"{file: PATH, host, absent: true}; "
@@ -114,6 +134,7 @@ const struct agent_tool tool_propose = {
 				.type = TOOL_MAPS,
 				.help = "service or command steps to run after files are restored"},
 			{.name = "runbook", .help = "name of the runbook that you follow"},
+			{.name = "what_changed", .help = "after a refusal: why it is right now"},
 			{.name = "expires", .help = "such as 12h"},
 			{.name = "try",
 				.type = TOOL_FLAG,

@@ -175,6 +175,7 @@ enum tool_end tools_call(struct buf *out, const struct agent_tool *t, const stru
 		buf_reset(&c.out);
 		/* A message may quote a host. */
 		marks_data(&c.out, e.msg, "error (%s)", err_code_name(e.code));
+		buf_adds(&c.out, buf_str(&c.after_error));
 	}
 	if (misused)
 		add_usage(&c.out, t);

@@ -66,6 +66,8 @@ static int put_problem(struct server_core *core, const struct intent *in, struct
 
 	if (in->problem.code)
 		strs_add(&problems, in->problem.msg);
+	if (in->note_problem.code)
+		strs_add(&problems, in->note_problem.msg);
 	planned_too_long(&problems, &in->planned, clock_wall(core->clock));
 	rc = store_set(core->store, "server_error", problems.n ? problems.v[0] : NULL, e);
 	strs_finish(&problems);
@@ -81,7 +83,7 @@ static int put_into_store(
 		store_set(core->store, "estate", l->intent->fleet->estate, e) ||
 		put_problem(core, l->intent, e) ||
 		store_put_fleet(core->store, l->intent->fleet, l->intent->catalogue, e) ||
-		intake_docs(core, l->refs, commit, e)) {
+		intake_notes(core, l->intent, e) || intake_docs(core, l->refs, commit, e)) {
 		store_rollback(core->store);
 		return -1;
 	}
@@ -179,6 +181,31 @@ int accepted_advance(struct server_core *core, struct req *r, const char *commit
 	}
 	remote_push(core);
 	return 0;
+}
+
+int accepted_commit_file(struct req *r, const struct own_file *f, struct doc **offer, struct err *e)
+{
+	struct server_core *core = r->core;
+	const struct repo_change change = {
+		.path = f->path, .bytes = f->content, .len = strlen(f->content)};
+	const struct record_spec spec = {.title = f->title,
+		.rationale = f->rationale,
+		.parent = core->accepted,
+		.paths = &change,
+		.path_count = 1};
+	struct record_result result = {0};
+	int rc;
+
+	*offer = NULL;
+	if (core->holds)
+		return err_set(e, ERR_BUSY, "a change is being applied; try again when it is done");
+	if (accepted_is_tip(core, e))
+		return -1;
+	rc = record_by_operator(core, r, spec, &result, offer, e);
+	if (!rc && !*offer && accepted_advance(core, r, result.commit, e))
+		rc = err_prefix(e, "commit %.12s was made, but", result.commit);
+	record_result_finish(&result);
+	return rc;
 }
 
 /* Show everybody the mistake. The next commit that is accepted clears it. */

@@ -23,4 +23,13 @@ int accepted_advance(
 
 req_handler accepted_incoming, accepted_patch, accepted_accept;
 
+struct own_file {
+	const char *path, *content;
+	const char *title, *rationale; /* of the commit */
+};
+/* Commit one file in the name of the operator who sent the request, and accept that commit. If they
+ * have to sign first, nothing is committed and *offer becomes the answer that asks for it. */
+int accepted_commit_file(
+	struct req *r, const struct own_file *f, struct doc **offer, struct err *e) WARN_UNUSED;
+
 #endif

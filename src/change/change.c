@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "change/auto_int.h"
 #include "change/change_int.h"
+#include "change/recall.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/remote.h"
@@ -75,8 +76,8 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 	struct proposal_row row = {0};
 	struct snap_proposal *p = &row.p;
 	const char *id = req_str(r, "id", e), *reason;
-	struct doc *detail;
-	int rc;
+	struct doc *detail, *offer = NULL;
+	int rc = 0;
 
 	if (!id)
 		return -1;
@@ -93,7 +94,14 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 			p->proposer);
 	else if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_APPROVED)
 		rc = err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_state_name(p->state));
-	else
+	else if (to == PROPOSAL_REJECTED && doc_get_bool(r->args, "note", false))
+		rc = recall_keep_reason(r, id, reason, &offer, e);
+	if (offer) {
+		proposal_row_finish(&row);
+		req_answer(r, offer);
+		return 0;
+	}
+	if (rc == 0)
 		rc = store_closed(r, p, to, reason, e);
 	if (rc == 0) {
 		detail = doc_new_map();

@@ -53,6 +53,8 @@ int change_put_plan(struct server_core *core, const void *bytes, size_t n, const
 int change_drop_plans(struct server_core *core, struct err *e) WARN_UNUSED;
 /* Parse a JSON column of the row; an empty map when it is NULL or broken. */
 struct doc *change_json(const char *text);
+/* The diff of the last sweep, or NULL. The caller frees it. */
+struct diff *change_read_drift(struct server_core *core, const char *host, const char *check);
 
 /* The approval by the first of two persons, if it is still valid for this plan and view; else NULL.
  * The caller frees it. */
@@ -134,9 +136,6 @@ typedef void expanded_fn(struct req *r, const struct doc *full);
 void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn);
 
 /* ---- change_put_back.c ---- */
-
-/* The diff of the last sweep, or NULL. The caller frees it. */
-struct diff *change_read_drift(struct server_core *core, const char *host, const char *check);
 
 /* Make a whole proposal from the short form {put_back: CHECK, host: HOST}: one step for each file
  * that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "change/change_int.h"
 #include "change/personal.h"
+#include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/intent.h"
@@ -118,7 +119,8 @@ static int add_prose(struct change *c, struct err *e)
 		c->p.title = prose.title;
 		c->p.rationale = prose.rationale;
 		c->p.runbook = prose.runbook;
-		prose.title = prose.rationale = prose.runbook = NULL;
+		c->p.what_changed = prose.what_changed;
+		prose.title = prose.rationale = prose.what_changed = prose.runbook = NULL;
 	}
 	proposal_finish(&prose);
 	doc_free(source);
@@ -152,6 +154,23 @@ struct doc *change_json(const char *text)
 	if (!text || json_read(&d, text, strlen(text), "the store", &e))
 		return doc_new_map();
 	return d;
+}
+
+struct diff *change_read_drift(struct server_core *core, const char *host, const char *check)
+{
+	struct diff *diff = NULL;
+	struct finding f = {0};
+	struct doc *d;
+	struct err e;
+
+	if (reader_finding(core->reader, host, check, &f, &e))
+		return NULL;
+	d = change_json(f.diff);
+	if (f.diff && diff_from_doc(&diff, d, &e))
+		diff = NULL;
+	doc_free(d);
+	finding_finish(&f);
+	return diff;
 }
 
 struct doc *change_first_approval(const struct change *c)

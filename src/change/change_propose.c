@@ -11,6 +11,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/change_int.h"
+#include "change/recall.h"
 #include "change/record.h"
 #include "codec/doc.h"
 #include "codec/json.h"
@@ -81,6 +82,8 @@ static int check_secrets(const struct proposal *p, struct err *e)
 		rc = secret_scan("the title", p->title, strlen(p->title), e);
 	if (rc == 0 && p->rationale)
 		rc = secret_scan("the rationale", p->rationale, strlen(p->rationale), e);
+	if (rc == 0 && p->what_changed)
+		rc = secret_scan("what_changed", p->what_changed, strlen(p->what_changed), e);
 	for (size_t i = 0; rc == 0 && i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
@@ -120,9 +123,10 @@ static bool proposed_by(const char *proposer, const char *user)
 	return is_own;
 }
 
-/* Refuse a plan that already waits, and more proposals than anybody can review. */
+/* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
+ * operator's login does not use up the operator's share. */
 static int check_waiting(
-	struct server_core *core, const char *plan, const char *user, struct err *e)
+	struct server_core *core, const char *plan, const char *user, bool by_agent, struct err *e)
 {
 	struct snapshot *snap;
 	int64_t hour_ago = clock_wall(core->clock) - HOUR_MS;
@@ -133,12 +137,13 @@ static int check_waiting(
 		return -1;
 	for (size_t i = 0; rc == 0 && i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
+		bool is_own = proposed_by(p->proposer, user) && (by_agent || !p->agent);
 
-		recent += p->created_ms > hour_ago && proposed_by(p->proposer, user);
+		recent += p->created_ms > hour_ago && is_own;
 		if (!proposal_state_waits(p->state))
 			continue;
 		waiting++;
-		own += proposed_by(p->proposer, user);
+		own += is_own;
 		if (str_eq(p->plan, plan))
 			rc = err_set(e, ERR_CONFLICT, "%s already proposes exactly this (%s)",
 				p->id, proposal_state_name(p->state));
@@ -181,12 +186,46 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 	strs_copy(&row->p.hosts, &p->hosts);
 }
 
+static int withdraw_replaced(const struct req *r, const char *id, const char *by, struct err *e)
+{
+	char *why = xasprintf("replaced by %s", by);
+	struct proposal_row old;
+	int rc = store_get_proposal(r->core->store, id, &old, e);
+
+	if (rc == 0)
+		rc = store_set_proposal_state(
+			r->core->store, id, old.p.state, PROPOSAL_WITHDRAWN, why, e);
+	proposal_row_finish(&old);
+	free(why);
+	return rc ? -1 : req_audit(r, "replaced", id, NULL, e);
+}
+
+static int store_new(const struct req *r, struct proposal_row *row, const struct topic *t,
+	const struct strs *replaced, struct err *e)
+{
+	struct store *store = r->core->store;
+	int rc;
+
+	if (store_begin(store, e))
+		return -1;
+	rc = store_put_proposal(store, row, e) ? -1 : store_put_topic(store, row->p.id, t, e);
+	for (size_t i = 0; rc == 0 && i < replaced->n; i++)
+		rc = withdraw_replaced(r, replaced->v[i], row->p.id, e);
+	if (rc == 0)
+		return store_commit(store, e);
+	store_rollback(store);
+	return -1;
+}
+
 static int propose(struct server_core *core, struct req *r, const struct doc *full,
 	struct proposal_row *row, struct proposal *p, struct err *e)
 {
 	char plan[SHA256_HEX];
 	struct buf bytes = {0};
+	struct topic topic = {0};
+	struct strs replaced = {0};
 	const char *agent;
+	bool by_agent;
 	int rc;
 
 	rc = agent_named(r, &agent, e);
@@ -204,26 +243,32 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	salt_secrets(p);
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
-	rc = check_waiting(core, plan, r->user, e);
-	if (rc == 0 && !is_trial(r))
-		rc = change_put_plan(core, buf_str(&bytes), bytes.len, plan, e);
-	buf_finish(&bytes);
-	if (rc)
-		return rc;
+	by_agent = agent || r->role == ROLE_AGENT;
+	rc = check_waiting(core, plan, r->user, by_agent, e);
+	if (rc == 0)
+		rc = recall_topic(&topic, core, p, e);
+	if (rc == 0 && by_agent) {
+		topic.agent = xstrdup(r->user);
+		rc = recall_admit(&replaced, core, p, &topic, e);
+	}
 	fill_row(row, core, p, plan);
 	row->p.proposer = agent_proposer(r, agent);
 	row->proposer_uid = r->uid;
-	if (is_trial(r))
-		return 0;
-	if (agent_proposed(r, agent, e))
-		return -1;
-	return store_put_proposal(core->store, row, e);
+	if (rc == 0 && !is_trial(r) &&
+		(change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
+			agent_proposed(r, agent, e) || store_new(r, row, &topic, &replaced, e)))
+		rc = -1;
+	buf_finish(&bytes);
+	topic_finish(&topic);
+	strs_finish(&replaced);
+	return rc;
 }
 
 static int store_own(struct proposal_row *row, struct server_core *core, const struct proposal *p,
 	const char *proposer, long uid, struct err *e)
 {
 	struct buf bytes = {0};
+	struct topic topic;
 	char plan[SHA256_HEX];
 	int rc = -1;
 
@@ -232,9 +277,12 @@ static int store_own(struct proposal_row *row, struct server_core *core, const s
 	fill_row(row, core, p, plan);
 	row->p.proposer = xstrdup(proposer);
 	row->proposer_uid = uid;
-	if (change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) == 0 &&
-		store_put_proposal(core->store, row, e) == 0)
+	if (recall_topic(&topic, core, p, e) == 0 &&
+		change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) == 0 &&
+		store_put_proposal(core->store, row, e) == 0 &&
+		store_put_topic(core->store, row->p.id, &topic, e) == 0)
 		rc = core_audit(core, "proposed", row->p.id, NULL, e);
+	topic_finish(&topic);
 	buf_finish(&bytes);
 	return rc;
 }
@@ -252,7 +300,7 @@ int change_check_own(
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	buf_finish(&bytes);
-	return check_waiting(core, plan, proposer, e);
+	return check_waiting(core, plan, proposer, false, e);
 }
 
 int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,

@@ -165,23 +165,6 @@ static void add_file(
 	free(path);
 }
 
-struct diff *change_read_drift(struct server_core *core, const char *host, const char *check)
-{
-	struct diff *diff = NULL;
-	struct finding f = {0};
-	struct doc *d;
-	struct err e;
-
-	if (reader_finding(core->reader, host, check, &f, &e))
-		return NULL;
-	d = change_json(f.diff);
-	if (f.diff && diff_from_doc(&diff, d, &e))
-		diff = NULL;
-	doc_free(d);
-	finding_finish(&f);
-	return diff;
-}
-
 static void add_host(struct put_back *b, const char *host)
 {
 	const struct host *h = fleet_host(b->core->intent->fleet, host);
@@ -269,8 +252,8 @@ static int report_obstacles(struct put_back *b, struct err *e)
 static int read_short(
 	struct put_back *b, struct strs *hosts, const struct load *l, const struct doc *d)
 {
-	static const char *const keys[] = {
-		"put_back", "host", "hosts", "title", "rationale", "runbook", "expires", NULL};
+	static const char *const keys[] = {"put_back", "host", "hosts", "title", "rationale",
+		"runbook", "expires", "what_changed", NULL};
 	const struct doc *at = doc_get(d, "put_back");
 	char *check = NULL;
 

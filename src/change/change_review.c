@@ -13,6 +13,7 @@
 #include "change/change.h"
 #include "change/change_int.h"
 #include "change/programs.h"
+#include "change/recall.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact.h"
@@ -181,7 +182,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 	const struct strs *warnings, struct err *e)
 {
 	struct verdict verdict = {0};
-	struct strs references = {0}, radius = {0};
+	struct strs references = {0}, radius = {0}, notes = {0}, refusals = {0};
 	struct view view = {0};
 	const struct redact redact = core_redact(core);
 	struct doc *binding;
@@ -191,6 +192,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 	if (change_verdict(&verdict, core, c, e) == 0 &&
 		read_references(&references, core, &c->p, e) == 0 &&
 		change_radius(&radius, core, &c->p, e) == 0 &&
+		recall_for_review(&notes, &refusals, core, &c->p, e) == 0 &&
 		binding_make(&binding, core, c, targets, e) == 0) {
 		decide_view(&view, &(struct decide_view){.p = &c->p,
 					   .redact = &redact,
@@ -205,6 +207,8 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 					   .fleet_size = core->intent->fleet->host_count,
 					   .waves = doc_get(binding, "waves"),
 					   .radius = &radius,
+					   .notes = &notes,
+					   .refusals = &refusals,
 					   .warnings = warnings});
 		view_hash(hash, &view);
 		free(c->row.shown);
@@ -217,6 +221,8 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 	view_finish(&view);
 	strs_finish(&references);
 	strs_finish(&radius);
+	strs_finish(&notes);
+	strs_finish(&refusals);
 	verdict_finish(&verdict);
 	return rc;
 }

@@ -10,6 +10,8 @@
 #include "change/adopt.h"
 #include "change/change_int.h"
 #include "codec/doc.h"
+#include "codec/load.h"
+#include "estate/note.h"
 #include "estate/proposal.h"
 
 struct expansion {
@@ -39,12 +41,57 @@ static void expand_put_back(
 	proposal_finish(&p);
 }
 
+static struct doc *note_proposal(const struct doc *step, const char *note, const char *text)
+{
+	struct doc *d = doc_copy(step), *steps = doc_new_list(), *full = doc_new_map();
+	char *path = xasprintf("memory/%s.md", note), *title = xasprintf("note %s", note);
+	char *content = note_write(step, text);
+
+	doc_set_str(full, "reference", path);
+	doc_set_str(full, "content", content);
+	doc_push(steps, full);
+	doc_set(d, "steps", steps);
+	doc_set_str(d, "title", doc_get_str(step, "title", title));
+	doc_set_str(d, "rationale", doc_get_str(step, "rationale", text));
+	free(path);
+	free(title);
+	free(content);
+	return d;
+}
+
+static void expand_note(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	static const char *const keys[] = {"note", "text", "hosts", "groups", "checks", "until",
+		"title", "rationale", "runbook", "expires", "what_changed", NULL};
+	static const struct load_text rule = {.key = "text",
+		.required = true,
+		.max = 4 * NOTE_TEXT_MAX,
+		.lines = true,
+		.want = "what was learned"};
+	struct err e = {0};
+	const struct load l = {.name = name, .e = &e};
+	char *note = NULL, *text = NULL;
+	struct doc *d = NULL;
+
+	(void)core;
+	if (!doc_only_keys(step, name, "the note", keys, &e) &&
+		!load_name(&l, step, "the note", "note", true, &note) &&
+		!load_text(&l, step, "the note", &rule, &text))
+		d = note_proposal(step, note, text);
+	fn(arg, d, d ? NULL : &e);
+	doc_free(d);
+	free(note);
+	free(text);
+}
+
 static const struct {
 	const char *key;
 	expand_fn *expand;
 } short_steps[] = {
 	{"put_back", expand_put_back},
 	{"adopt", adopt_as_proposal},
+	{"note", expand_note},
 };
 
 /* What a short step supplies unless the proposal has its own. */
@@ -106,6 +153,9 @@ static void expand_next(struct expansion *x)
 		expand_fn *expand = expander_of(step);
 
 		if (expand) {
+			if (doc_get(step, "what_changed"))
+				doc_set(x->full, "what_changed",
+					doc_copy(doc_get(step, "what_changed")));
 			expand(x->r->core, step, x->name, on_expanded, x);
 			return;
 		}

@@ -79,6 +79,8 @@ struct decide_view {
 	size_t fleet_size;
 	const struct doc *waves;     /* from waves_make; may be NULL */
 	const struct strs *radius;   /* what else the change may affect; may be NULL */
+	const struct strs *notes;    /* from memory/; may be NULL */
+	const struct strs *refusals; /* of earlier proposals for the same; may be NULL */
 	const struct strs *warnings; /* may be NULL */
 };
 

@@ -14,6 +14,7 @@
 #include "codec/doc.h"
 #include "codec/redact.h"
 #include "estate/proposal.h"
+#include "model/agent_files.h"
 
 #define TAB_COLUMNS 8
 
@@ -207,6 +208,8 @@ static void add_step(struct view *v, const struct decide_view *in, size_t i)
 	case STEP_REFERENCE:
 		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->path,
 			s->remove ? "  is removed" : "");
+		if (!s->remove && agent_file_warning(s->path))
+			view_add(v, VIEW_WARN, agent_file_warning(s->path));
 		add_diff(v, in->redact, *old ? old : NULL, strlen(old), s->remove ? NULL : new,
 			s->remove ? 0 : s->content_len);
 		break;
@@ -308,6 +311,19 @@ static void add_facts(struct view *v, const struct decide_view *in)
 		add_key(v, "runbook", SAFE_ASCII, "%s", in->p->runbook);
 }
 
+/* One line for each of the texts, which may be NULL. */
+static void add_quotes(struct view *v, const char *name, const struct strs *texts)
+{
+	for (size_t i = 0; texts && i < texts->n; i++) {
+		char *line = xstrdup(texts->v[i]);
+
+		for (char *at = line; (at = strpbrk(at, "\r\n"));)
+			*at = ' ';
+		add_key(v, name, SAFE_TEXT, "%s", line);
+		free(line);
+	}
+}
+
 void decide_view(struct view *v, const struct decide_view *in)
 {
 	char created[TIME_RFC3339], expires[TIME_RFC3339];
@@ -320,6 +336,12 @@ void decide_view(struct view *v, const struct decide_view *in)
 	add_facts(v, in);
 	for (size_t i = 0; in->warnings && i < in->warnings->n; i++)
 		view_addf(v, VIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
+	add_quotes(v, "note", in->notes);
+	add_quotes(v, "earlier", in->refusals);
+	if (in->p->what_changed) {
+		add_key(v, "changed", SAFE_ASCII, "(since the refusal, in the proposer's words)");
+		add_prose(v, in->p->what_changed);
+	}
 	add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");
 	add_prose(v, in->p->rationale);
 	for (size_t i = 0; i < in->p->step_count; i++)

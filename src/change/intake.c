@@ -12,7 +12,9 @@
 #include "core/core.h"
 #include "core/refs.h"
 #include "estate/intent.h"
+#include "estate/note.h"
 #include "port/repo/repo.h"
+#include "store/memory.h"
 #include "store/write.h"
 
 #define FILE_MAX ((size_t)4 << 20)
@@ -329,5 +331,41 @@ int intake_docs(
 		rc = put_agent_files(&in) ? -1 : put_log(&in);
 	strs_finish(&runbooks);
 	strs_finish(&memory);
+	return rc;
+}
+
+static int put_note(
+	struct server_core *core, const struct note *n, const struct strs *on, struct err *e)
+{
+	const struct redact hide = core_redact(core);
+	char *hosts = strs_join(on, " "), *checks = strs_join(&n->checks, " ");
+	char *text = redact_str(&hide, n->text);
+	const struct note_row row = {.name = n->name,
+		.text = text,
+		.hosts = hosts,
+		.checks = checks,
+		.until_ms = n->until_ms};
+	int rc = store_add_note(core->store, &row, e);
+
+	free(hosts);
+	free(checks);
+	free(text);
+	return rc;
+}
+
+int intake_notes(struct server_core *core, const struct intent *in, struct err *e)
+{
+	int rc = store_clear_notes(core->store, e);
+
+	for (size_t i = 0; !rc && i < in->note_count; i++) {
+		const struct note *n = &in->notes[i];
+		bool on_all_hosts = n->checks.n && !n->hosts.n && !n->groups.n;
+		struct strs hosts = {0};
+
+		note_hosts(&hosts, n, in->fleet);
+		if (hosts.n || on_all_hosts)
+			rc = put_note(core, n, &hosts, e);
+		strs_finish(&hosts);
+	}
 	return rc;
 }

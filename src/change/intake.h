@@ -27,6 +27,8 @@ int intake_intent(struct intent **out, struct repo *repo, const char *commit, co
  * log. Call it within a store transaction. */
 int intake_docs(struct server_core *core, const struct refs *refs, const char *commit,
 	struct err *e) WARN_UNUSED;
+/* Store which notes apply to which hosts and checks. */
+int intake_notes(struct server_core *core, const struct intent *in, struct err *e) WARN_UNUSED;
 
 /* True if agents and viewers may read this file of the repo, in addition to references. Other files
  * are not opsdeck's, and may hold secrets that redaction does not recognize. */

@@ -52,6 +52,7 @@ libcore_a_SOURCES += \
 	src/change/programs.h \
 	src/change/personal.c \
 	src/change/personal.h \
+	src/change/recall.c src/change/recall.h \
 	src/change/record.c \
 	src/change/record.h \
 	src/change/record_sign.c \

@@ -10,13 +10,13 @@
 #include "base/mem.h"
 #include "change/accepted.h"
 #include "change/change_int.h"
-#include "change/record_sign.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
 #include "estate/finding.h"
 #include "estate/intent.h"
 #include "model/cause.h"
 #include "notify/planned.h"
+#include "port/repo/repo.h"
 #include "store/read.h"
 #include "store/silence.h"
 
@@ -191,26 +191,19 @@ static int start_maintenance(struct asked *a, struct err *e)
 
 static int commit_text(struct asked *a, const char *title, const struct buf *text, struct err *e)
 {
-	const struct repo_change change = {
-		.path = WAIVERS_FILE, .bytes = buf_str(text), .len = text->len};
-	const struct record_spec spec = {.title = title,
-		.rationale = a->reason,
-		.parent = a->core->accepted,
-		.paths = &change,
-		.path_count = 1};
-	struct record_result result = {0};
-	struct doc *offer = NULL;
-	int rc = record_by_operator(a->core, a->r, spec, &result, &offer, e);
+	const struct own_file file = {.path = WAIVERS_FILE,
+		.content = buf_str(text),
+		.title = title,
+		.rationale = a->reason};
+	struct doc *offer;
+	int rc = accepted_commit_file(a->r, &file, &offer, e);
 
 	if (offer) {
 		doc_free(a->answer);
 		a->answer = offer;
 	} else if (!rc) {
-		doc_set_str(a->answer, "commit", result.commit);
-		if (accepted_advance(a->core, a->r, result.commit, e))
-			rc = err_prefix(e, "commit %.12s was made, but", result.commit);
+		doc_set_str(a->answer, "commit", a->core->accepted);
 	}
-	record_result_finish(&result);
 	return rc;
 }
 
@@ -225,10 +218,6 @@ static int commit_waivers(struct asked *a, const struct silence *remove, struct 
 	struct buf old = {0}, text = {0}, title = {0};
 	int rc = -1;
 
-	if (core->holds)
-		return err_set(e, ERR_BUSY, "a change is being applied; try again when it is done");
-	if (accepted_is_tip(core, e))
-		return -1;
 	buf_adds(&title, remove ? "end the waiver for " : "waive ");
 	silence_scope(&title, remove ? remove : a->list);
 	if (a->count > 1)

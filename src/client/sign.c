@@ -116,7 +116,8 @@ bool sign_may_commit(enum request request)
 {
 	return request == REQUEST_APPROVE || request == REQUEST_RECONCILE ||
 	       request == REQUEST_COMMIT || request == REQUEST_ADOPT || request == REQUEST_ACCEPT ||
-	       request == REQUEST_WAIVE || request == REQUEST_UNSILENCE;
+	       request == REQUEST_WAIVE || request == REQUEST_UNSILENCE ||
+	       request == REQUEST_REJECT;
 }
 
 void sign_add_identity(struct doc *args, const char *repo)

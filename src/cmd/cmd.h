@@ -68,6 +68,7 @@ struct strs;
 	X(RATIONALE, "rationale", "TEXT", "the reason, in your own words")                         \
 	X(TYPED, "typed", "TEXT", "typed confirmation, if the policy requires one")                \
 	X(REJECT, "reject", "REASON", "reject the proposal for this reason")                       \
+	X(NOTE, "note", NULL, "with --reject: also commit the reason as a note")                   \
 	X(UNDO, "undo", NULL, "restore what was there before the change")                          \
 	X(TIP, "tip", "COMMIT", "the commit that you reviewed")                                    \
 	X(FINGERPRINT, "fingerprint", "TEXT", "accept the key with this fingerprint")              \
@@ -181,7 +182,7 @@ bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
 
-extern const struct cmd_row cmd_demo, cmd_export_prometheus, cmd_look;
+extern const struct cmd_row cmd_demo, cmd_export_prometheus, cmd_look, cmd_ask_agent;
 extern const struct cmd_row cmd_ack, cmd_waive, cmd_maintenance, cmd_silences, cmd_unsilence,
 	cmd_briefing;
 

@@ -47,6 +47,8 @@ void incoming_text(struct buf *out, const struct doc *in)
 		buf_addf(out, "\n--- %s %s%s\n", doc_get_str(p, "status", "?"),
 			doc_get_str(p, "path", "?"),
 			doc_get_bool(p, "continued", false) ? " (continued)" : "");
+		if (doc_get(p, "warning"))
+			buf_addf(out, "! %s\n", doc_get_str(p, "warning", ""));
 		if (doc_get(p, "new_mode"))
 			buf_addf(out, "# mode %06o becomes %06o\n",
 				(unsigned)doc_get_int(p, "old_mode", 0),

@@ -2,37 +2,71 @@
 
 #include "agent/recon.h"
 #include "base/buf.h"
+#include "base/marks.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "model/request.h"
 
-static void print(const struct doc *parts)
+typedef void print_fn(struct buf *out, const struct doc *result);
+
+/* Send a request about the finding HOST CHECK, with the third argument as `key`. Takes `args`. */
+static int call(struct cmd *c, enum request request, struct doc *args, const char *key,
+	print_fn *print, struct err *e)
 {
 	struct buf text = {0};
-
-	recon_look(&text, parts);
-	out_text(buf_str(&text), text.len);
-	buf_finish(&text);
-}
-
-static int run_look(struct cmd *c, struct err *e)
-{
-	struct doc *args = doc_new_map(), *result;
+	struct doc *result;
 
 	doc_set_str(args, "host", c->args[0]);
 	doc_set_str(args, "check", c->args[1]);
 	if (c->arg_count > 2)
-		doc_set_str(args, "item", c->args[2]);
-	if (cmd_call(c, REQUEST_LOOK, args, &result, e))
+		doc_set_str(args, key, c->args[2]);
+	if (cmd_call(c, request, args, &result, e))
 		return -1;
+	print(&text, result);
 	if (cmd_json(c))
 		out_json(result);
 	else
-		print(doc_get(result, "parts"));
+		out_text(buf_str(&text), text.len);
+	buf_finish(&text);
 	doc_free(result);
 	return 0;
 }
+
+static void print_logs(struct buf *out, const struct doc *result)
+{
+	recon_look(out, doc_get(result, "parts"));
+}
+
+static int run_look(struct cmd *c, struct err *e)
+{
+	return call(c, REQUEST_LOOK, doc_new_map(), "item", print_logs, e);
+}
+
+static void print_answer(struct buf *out, const struct doc *result)
+{
+	marks_data(out, doc_get_str(result, "text", ""), NULL);
+}
+
+static int run_ask(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_bool(args, "wait", true);
+	return call(c, REQUEST_ASK, args, "question", print_answer, e);
+}
+
+const struct cmd_row cmd_ask_agent = {
+	.name = "ask",
+	.args = "HOST CHECK [QUESTION]",
+	.help = "ask the agent about a finding",
+	.group = GROUP_LOOK,
+	.options = OPT(JSON),
+	.min_args = 2,
+	.max_args = 3,
+	.needs_place = true,
+	.run = run_ask,
+};
 
 const struct cmd_row cmd_look = {
 	.name = "look",

@@ -119,7 +119,8 @@ static int reject(const struct review *r, const char *reason, struct err *e)
 
 	doc_set_str(args, "id", r->id);
 	doc_set_str(args, "reason", reason);
-	if (client_call(r->client, REQUEST_REJECT, args, NULL, NULL, &result, e))
+	doc_set_bool(args, "note", r->cmd->option[OPTION_NOTE]);
+	if (sign_call(r->client, REQUEST_REJECT, args, cmd_clone(r->cmd), NULL, NULL, &result, e))
 		return -1;
 	rc = print_result(r, result, e);
 	doc_free(result);
@@ -255,7 +256,7 @@ const struct cmd_row cmd_review = {
 	.help = "review a change, then approve or reject it",
 	.group = GROUP_CHANGE,
 	.options = OPT(JSON) | OPT(APPROVE) | OPT(PLAN) | OPT(SHOWN) | OPT(RATIONALE) | OPT(TYPED) |
-		   OPT(REJECT),
+		   OPT(REJECT) | OPT(NOTE),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_place = true,

@@ -13,6 +13,7 @@
 #include "base/strs.h"
 #include "cmd/setup_roles.h"
 #include "core/roles.h"
+#include "server/ask.h"
 
 #define KEYS_MAX ((size_t)1 << 20)
 
@@ -55,6 +56,11 @@ char *setup_sudoers(const struct serve_file *f, const struct setup_git *git)
 		"Defaults:" SETUP_SERVER " env_reset, !use_pty\n"
 		"Defaults>" SETUP_SERVER " env_reset, !use_pty\n" SETUP_SERVER " ALL=(" SETUP_LOOK
 		") NOPASSWD: /bin/sh\n" SETUP_SERVER " ALL=(" SETUP_APPLY ") NOPASSWD: /bin/sh\n");
+	if (ask_user_is_agent(&f->config)) {
+		buf_adds(&out, SETUP_SERVER " ALL=(");
+		add_sudo_name(&out, f->config.ask.user);
+		buf_adds(&out, ") NOPASSWD: " ASK_TIMEOUT_PROGRAM "\n");
+	}
 	for (size_t i = 0; i < RANK_COUNT; i++) {
 		const struct strs *names = &f->config.roles[by_rank[i]];
 

@@ -17,6 +17,7 @@ const struct cmd_row *const cmd_table[] = {
 	&cmd_findings,
 	&cmd_diff,
 	&cmd_look,
+	&cmd_ask_agent,
 	&cmd_metrics,
 	&cmd_export_prometheus,
 	&cmd_log,

@@ -14,6 +14,7 @@
 #include "model/request.h"
 
 struct adopt;
+struct asking;
 struct changes;
 struct clock;
 struct dead_man;
@@ -53,6 +54,15 @@ struct server_paths {
 	char *self;	   /* the running program, to start workers */
 };
 
+/* How to start the agent for a question. */
+struct ask_config {
+	struct strs run; /* empty if there is no agent to ask */
+	char *user;	 /* run it by sudo as this login; or NULL */
+	char *ssh;	 /* run it by ssh at this LOGIN@HOST; or NULL */
+	char *key;	 /* private key file for that; or NULL */
+	int64_t timeout_ms;
+};
+
 /* serve.yml; all lists may be empty. */
 struct server_config {
 	struct strs roles[ROLE_COUNT]; /* user names, @group names, or decimal uids */
@@ -62,6 +72,7 @@ struct server_config {
 	struct strs notify; /* command to run when a finding changes state */
 	struct notify_channel *channels;
 	size_t channel_count;
+	struct ask_config ask;
 	char *dead_man; /* file with the URL to ping after each sweep; or NULL */
 };
 
@@ -107,6 +118,7 @@ struct server_core {
 	struct trust *trust;		  /* the last host key shown to an operator, or NULL */
 	struct socket_server *socket;
 	struct outbox *outbox;
+	struct asking *asking; /* the questions that the agent is working on, or NULL */
 	struct dead_man *dead_man;
 	int64_t sweeps_stored; /* how many sweeps have ended with all their findings in the store */
 };

@@ -40,6 +40,7 @@ static bool is_audited(enum request request)
 	case REQUEST_CANCEL:
 	case REQUEST_CHECK_RUN:
 	case REQUEST_LOOK:
+	case REQUEST_ASK:
 	case REQUEST_PROPOSE:
 	case REQUEST_WITHDRAW:
 	case REQUEST_REVIEW:

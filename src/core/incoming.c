@@ -15,6 +15,7 @@
 #include "codec/pages.h"
 #include "codec/redact.h"
 #include "core/core.h"
+#include "model/agent_files.h"
 #include "store/write.h"
 
 #define CONTEXT 3
@@ -81,6 +82,8 @@ static void add_path(struct pages *pages, const struct server_core *core,
 
 	doc_set_str(about, "path", d->path);
 	doc_set_str(about, "status", status);
+	if (d->status != 'D' && agent_file_warning(d->path))
+		doc_set_str(about, "warning", agent_file_warning(d->path));
 	if (d->old_mode != d->new_mode && d->old_mode && d->new_mode) {
 		doc_set_int(about, "old_mode", (int64_t)d->old_mode);
 		doc_set_int(about, "new_mode", (int64_t)d->new_mode);

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "estate/check.h"
 #include "estate/fleet.h"
+#include "estate/note.h"
 #include "estate/notify_rules.h"
 #include "estate/policy.h"
 
@@ -204,11 +205,47 @@ static int load_notify(struct loading *l, struct err *e)
 	return rc;
 }
 
+/* A note that names a removed host is reported, but stays in force for the others. */
+static void add_note(struct loading *l, const char *path)
+{
+	struct intent *in = l->i;
+	struct note n;
+	struct buf text;
+	struct err e = {0};
+	int rc = read_text(l, path, &text, &e) ? -1 : note_read(&n, buf_str(&text), path, &e);
+
+	buf_finish(&text);
+	if (!rc) {
+		*ARR_ADD(in->notes, in->note_count, in->note_cap) = n;
+		rc = note_check_names(&n, in->fleet, in->problem.code ? NULL : in->catalogue, &e);
+	}
+	if (rc)
+		report(l, &e);
+	if (rc && !in->note_problem.code)
+		in->note_problem = e;
+}
+
+static int load_notes(struct loading *l, struct err *e)
+{
+	struct strs names = {0};
+	int rc = l->src->list(l->src->arg, "memory", &names, e);
+
+	for (size_t i = 0; !rc && i < names.n; i++) {
+		char *path = path_join("memory", names.v[i]);
+
+		if (note_is_path(path))
+			add_note(l, path);
+		free(path);
+	}
+	strs_finish(&names);
+	return rc;
+}
+
 /* Go on after a failure, so that check-config reports all mistakes at once. */
 static int load_all(struct loading *l, struct err *first)
 {
 	static int (*const parts[])(struct loading *, struct err *) = {load_policy, load_waivers,
-		load_windows, load_catalogue, load_fleet_checks, load_notify};
+		load_windows, load_catalogue, load_fleet_checks, load_notify, load_notes};
 	int rc = 0;
 
 	if (load_fleet(l, first)) {
@@ -254,6 +291,9 @@ void intent_free(struct intent *i)
 	catalogue_free(i->catalogue);
 	notify_rules_free(i->notify);
 	policy_free(i->policy);
+	for (size_t k = 0; k < i->note_count; k++)
+		note_finish(&i->notes[k]);
+	free(i->notes);
 	planned_finish(&i->planned);
 	free(i->commit);
 	free(i);

@@ -18,6 +18,7 @@
 #include "model/proposal.h"
 
 struct buf;
+struct note;
 struct notify_rules;
 
 /* Append a file's bytes. The path is relative to the ops repo. ERR_MISSING if there is none. */
@@ -38,13 +39,16 @@ struct intent {
 	struct notify_rules *notify; /* never NULL */
 	struct policy *policy;	     /* never NULL; without a policy.yml everything is `typed` */
 	struct planned planned;	     /* waivers.yml and maintenance.yml */
-	char *commit;		     /* set by the caller, or NULL */
-	struct err problem;	     /* the first broken check; ERR_NONE if there is none */
+	struct note *notes;	     /* memory/NAME.md, except for broken ones */
+	size_t note_count, note_cap;
+	char *commit;		 /* set by the caller, or NULL */
+	struct err problem;	 /* the first broken check; ERR_NONE if there is none */
+	struct err note_problem; /* the same for notes */
 };
 
 /* Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken
- * checks out. Add the message of every mistake to `problems`, unless it is NULL. A check in the ops
- * repo replaces the shipped one of the same name. */
+ * checks and notes out. Add the message of every mistake to `problems`, unless it is NULL. A check
+ * in the ops repo replaces the shipped one of the same name. */
 int intent_load(struct intent **out, const struct intent_source *src, struct strs *problems,
 	struct err *e) WARN_UNUSED;
 /* The same from a folder, such as a work tree. */

@@ -14,6 +14,7 @@ libcore_a_SOURCES += \
 	src/estate/intent.h \
 	src/estate/manifest.c \
 	src/estate/manifest.h \
+	src/estate/note.c src/estate/note.h \
 	src/estate/notify_rules.c src/estate/notify_rules.h \
 	src/estate/plan.c \
 	src/estate/plan.h \
@@ -23,6 +24,7 @@ libcore_a_SOURCES += \
 	src/estate/proposal.c \
 	src/estate/proposal.h \
 	src/estate/proposal_check.c \
+	src/estate/proposal_concerns.c \
 	src/estate/proposal_write.c \
 	src/estate/runbook.c src/estate/runbook.h \
 	src/estate/silences.c src/estate/silences.h \

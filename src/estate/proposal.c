@@ -375,6 +375,7 @@ static int read_verify(
 
 /* ---- the whole proposal ---- */
 
+#define WHAT_CHANGED_MAX 2000
 #define RATIONALE_MAX ((size_t)16 * 1024)
 #define EXPIRES_MIN_S 60
 #define EXPIRES_MAX_S ((int64_t)7 * 86400)
@@ -459,9 +460,14 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 		.max = RATIONALE_MAX,
 		.lines = true,
 		.want = "why it should be done"};
+	struct load_text changed = {.key = "what_changed",
+		.max = WHAT_CHANGED_MAX,
+		.lines = true,
+		.want = "why it is right now, after a refusal"};
 
 	if (load_text(&r->l, top, "the proposal", &title, &p->title) ||
 		load_text(&r->l, top, "the proposal", &rationale, &p->rationale) ||
+		load_text(&r->l, top, "the proposal", &changed, &p->what_changed) ||
 		load_name(&r->l, top, "the proposal", "runbook", false, &p->runbook))
 		return -1;
 	return load_duration(&r->l, top, "the proposal", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,
@@ -471,7 +477,7 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 static int read_top(struct proposal_reader *r, const struct doc *top, struct proposal *p)
 {
 	static const char *const keys[] = {"title", "rationale", "runbook", "expires", "identity",
-		"steps", "verify", "rollback", NULL};
+		"steps", "verify", "rollback", "what_changed", NULL};
 	int identity = 0;
 
 	if (doc_only_keys(top, r->l.name, "the proposal", keys, r->l.e) || read_prose(r, top, p) ||

@@ -4,6 +4,7 @@
  *
  *   title: put web1 sudoers back to its reference     one line, at most 200 bytes
  *   rationale: why                                    at most 16 KiB
+ *   what_changed: why it is right now                 after a refusal
  *   runbook: sudoers                                  optional, a name below runbooks/
  *   expires: 1h                                       optional, 1m to 7d
  *   steps:                                            1 to 64, counting each host
@@ -34,7 +35,9 @@
 #include "model/host.h"
 #include "model/proposal.h"
 
+struct diff;
 struct doc;
+struct finding;
 struct load;
 
 #define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000)  /* of a step that names none */
@@ -64,6 +67,9 @@ int proposal_from_doc(struct proposal *out, const struct doc *d, const char *nam
 
 /* hide_secrets: write only the size of secret contents. Caller frees. */
 struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
+/* True if such a document verifies the finding, changes its reference, or changes a file, unit or
+ * package that it names. `d` is the finding's diff, or NULL. */
+bool proposal_concerns(const struct doc *source, const struct finding *f, const struct diff *d);
 
 /* Set p->hosts to all hosts that the steps name, sorted. */
 void proposal_collect_hosts(struct proposal *p);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/file.h"
+#include "estate/note.h"
 #include "estate/proposal.h"
 
 static int no_host(const char *what, const char *host, struct err *e)
@@ -120,6 +121,19 @@ static int check_verify(const struct verify *v, const struct fleet *f, const str
 	return 0;
 }
 
+static int check_note(
+	const struct step *s, const struct fleet *f, const struct catalogue *c, struct err *e)
+{
+	struct note n;
+	int rc;
+
+	if (s->kind != STEP_REFERENCE || !s->content || !note_is_path(s->path))
+		return 0;
+	rc = note_read(&n, s->content, s->path, e) ? -1 : note_check_names(&n, f, c, e);
+	note_finish(&n);
+	return rc;
+}
+
 static int check_personal(const struct proposal *p, const struct fleet *f, struct err *e)
 {
 	struct strs hosts = {0};
@@ -147,7 +161,7 @@ int proposal_check(
 		return err_set(e, ERR_INPUT, "a proposal has 1 to %d steps", PROPOSAL_STEPS_MAX);
 	for (size_t i = 0; i < p->step_count; i++) {
 		snprintf(what, sizeof what, "step %zu", i + 1);
-		if (check_step(&p->steps[i], f, what, e))
+		if (check_step(&p->steps[i], f, what, e) || check_note(&p->steps[i], f, c, e))
 			return -1;
 	}
 	for (size_t i = 0; i < p->verify_count; i++) {

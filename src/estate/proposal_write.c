@@ -122,6 +122,8 @@ struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets)
 
 	doc_set_str(d, "title", p->title);
 	doc_set_str(d, "rationale", p->rationale);
+	if (p->what_changed)
+		doc_set_str(d, "what_changed", p->what_changed);
 	if (p->runbook)
 		doc_set_str(d, "runbook", p->runbook);
 	if (p->personal)

@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/model/agent_files.c src/model/agent_files.h \
 	src/model/alert.c src/model/alert.h \
 	src/model/as_root.c src/model/as_root.h \
 	src/model/cause.c src/model/cause.h \

@@ -81,6 +81,7 @@ void proposal_finish(struct proposal *p)
 	free(p->id);
 	free(p->title);
 	free(p->rationale);
+	free(p->what_changed);
 	free(p->runbook);
 	strs_finish(&p->hosts);
 	for (size_t i = 0; i < p->step_count; i++)

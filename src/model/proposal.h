@@ -77,9 +77,10 @@ struct proposal {
 	char *id; /* "P-12"; NULL until the server assigns one */
 	char *title;
 	char *rationale;
-	char *runbook;	   /* or NULL */
-	struct strs hosts; /* of all steps and verifications, sorted */
-	bool personal;	   /* the approver's own login takes the place of the apply login */
+	char *what_changed; /* since a refusal; or NULL */
+	char *runbook;	    /* or NULL */
+	struct strs hosts;  /* of all steps and verifications, sorted */
+	bool personal;	    /* the approver's own login takes the place of the apply login */
 	struct step *steps;
 	size_t step_count, step_cap;
 	struct verify *verify;

@@ -21,6 +21,7 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 	X(CHECK_RUN, "check-run", ROLE_A | ROLE_O,                                                 \
 		"run one check on one host and show everything")                                   \
 	X(LOOK, "look", ROLE_A | ROLE_O, "fetch the logs behind a finding")                        \
+	X(ASK, "ask", ROLE_O, "ask the agent about a finding")                                     \
 	X(KEYS, "keys", ROLE_O, "read the trusted keys of a host, or give it its first ones")      \
 	X(PROPOSE, "propose", ROLE_A | ROLE_O, "ask for a change")                                 \
 	X(OPTIONS, "options", ROLE_A | ROLE_O, "what can be proposed, and who would decide")       \

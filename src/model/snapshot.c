@@ -35,6 +35,8 @@ static void proposal_clear(struct snap_proposal *p)
 	strs_finish(&p->hosts);
 	free(p->note);
 	free(p->commit);
+	free(p->agent);
+	strs_finish(&p->findings);
 }
 
 void snapshot_free(struct snapshot *s)

@@ -47,6 +47,9 @@ struct snap_proposal {
 	char *commit; /* or NULL */
 	/* Only in a snapshot: the change has ended after it was applied, and is not in git yet. */
 	bool unrecorded;
+	/* Only in a snapshot; see store/topic.h: */
+	char *agent;
+	struct strs findings; /* while it waits */
 };
 
 /* A change whose commands began to run, whatever became of it. */

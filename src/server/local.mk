@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/server/ask.c src/server/ask.h \
 	src/server/keys.c src/server/keys.h \
 	src/server/requests.c \
 	src/server/requests.h \

@@ -15,6 +15,7 @@
 #include "change/auto.h"
 #include "change/change.h"
 #include "change/silence.h"
+#include "server/ask.h"
 #include "sweep/check_run.h"
 #include "sweep/look.h"
 #include "notify/explain.h"
@@ -170,6 +171,7 @@ req_handler *const request_handlers[REQUEST_COUNT] = {
 	[REQUEST_SWEEP] = agents_first,
 	[REQUEST_CANCEL] = on_cancel,
 	[REQUEST_CHECK_RUN] = check_run_request,
+	[REQUEST_ASK] = ask_request,
 	[REQUEST_LOOK] = look_request,
 	[REQUEST_KEYS] = keys_request,
 	[REQUEST_PROPOSE] = change_propose,

@@ -17,6 +17,8 @@
 #include "model/channel.h"
 
 #define FILE_MAX ((size_t)256 << 10)
+#define ASK_DEFAULT_MS 300000
+#define ASK_MAX_S 3600
 
 void config_finish(struct server_config *c)
 {
@@ -31,6 +33,10 @@ void config_finish(struct server_config *c)
 		notify_channel_finish(&c->channels[i]);
 	free(c->channels);
 	free(c->dead_man);
+	strs_finish(&c->ask.run);
+	free(c->ask.user);
+	free(c->ask.ssh);
+	free(c->ask.key);
 	*c = (struct server_config){0};
 }
 
@@ -185,10 +191,41 @@ static int read_channels(
 	return 0;
 }
 
+static bool is_destination(const char *s)
+{
+	const char *at = strrchr(s, '@');
+
+	return load_is_login(s) && at && at != s && at[1];
+}
+
+static int read_ask(struct ask_config *out, const struct doc *d, const char *name, struct err *e)
+{
+	static const char *const known[] = {"run", "timeout", "user", "ssh", "key", NULL};
+	static const struct load_text user = {
+		.key = "user", .max = LOGIN_MAX, .ok = load_is_login, .want = LOGIN_WANT};
+	static const struct load_text ssh = {
+		.key = "ssh", .max = LOGIN_MAX, .ok = is_destination, .want = "LOGIN@HOST"};
+	const struct load l = {.name = name, .e = e};
+
+	if (!d)
+		return 0;
+	out->timeout_ms = ASK_DEFAULT_MS;
+	if (doc_only_keys(d, name, "ask", known, e) || load_argv(&l, d, "ask", "run", &out->run) ||
+		load_duration(&l, d, "ask", "timeout", 1, ASK_MAX_S, &out->timeout_ms) ||
+		load_text(&l, d, "ask", &user, &out->user) ||
+		load_text(&l, d, "ask", &ssh, &out->ssh) || read_path(&out->key, d, "key", name, e))
+		return -1;
+	if (out->user && out->ssh)
+		return doc_err(e, name, d, "ask takes `user` or `ssh`, not both");
+	if (out->key && !out->ssh)
+		return doc_err(e, name, d, "ask takes `key` only with `ssh`");
+	return 0;
+}
+
 static int read_all(struct serve_file *out, const struct doc *d, const char *name, struct err *e)
 {
 	static const char *const known[] = {"repo", "state", "socket", "roles", "keys",
-		"known_hosts", "notify", "channels", "dead_man", NULL};
+		"known_hosts", "notify", "channels", "dead_man", "ask", NULL};
 
 	if (doc_kind(d) == DOC_NULL)
 		return 0;
@@ -199,6 +236,7 @@ static int read_all(struct serve_file *out, const struct doc *d, const char *nam
 		read_path(&out->known_hosts, d, "known_hosts", name, e) ||
 		read_secret(&out->config.dead_man, d, "dead_man", name, e) ||
 		read_channels(&out->config, doc_get(d, "channels"), name, e) ||
+		read_ask(&out->config.ask, doc_get(d, "ask"), name, e) ||
 		read_roles(&out->config, doc_get(d, "roles"), name, e) ||
 		read_keys(&out->config, doc_get(d, "keys"), name, e))
 		return -1;

@@ -11,6 +11,7 @@
 #include "base/err.h"
 #include "core/core.h"
 
+#define UNIT_SSH_CONFIG "/etc/opsdeck/ssh_config"
 #define SERVE_FILE_SYSTEM "/etc/opsdeck/serve.yml"
 
 /* Missing keys are NULL. */

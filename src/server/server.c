@@ -36,7 +36,9 @@
 #include "core/agent.h"
 #include "core/audit.h"
 #include "change/change.h"
+#include "server/ask.h"
 #include "server/serve_file.h"
+#include "store/memory.h"
 #include "sweep/gather.h"
 #include "server/requests.h"
 #include "core/remote.h"
@@ -72,7 +74,8 @@ static void linger_over(void *arg)
 	struct server *s = arg;
 
 	s->linger = NULL;
-	if (s->core.holds || dead_man_is_busy(&s->core) || alerts_busy(s->alerts) ||
+	if (s->core.holds || s->core.asking || dead_man_is_busy(&s->core) ||
+		alerts_busy(s->alerts) ||
 		outbox_keeps_server(&s->core, clock_mono(s->core.clock) - s->idle_ms))
 		s->linger = loop_timer_add(s->core.loop, HOLD_RETRY_MS, linger_over, s);
 	else if (!socket_client_count(s->core.socket))
@@ -170,7 +173,7 @@ static char *ssh_config_path(const struct server_core *core)
 	const char *home = getenv("HOME");
 
 	if (!core->on_demand)
-		return xstrdup("/etc/opsdeck/ssh_config");
+		return xstrdup(UNIT_SSH_CONFIG);
 	return home ? path_join(home, ".ssh/config") : NULL;
 }
 
@@ -213,7 +216,8 @@ static void make_local(struct server_core *core)
 
 static int put_facts(struct server_core *core, struct err *e)
 {
-	if (store_set(core->store, "on_demand", core->on_demand ? "1" : "0", e))
+	if (store_set(core->store, "on_demand", core->on_demand ? "1" : "0", e) ||
+		store_abandon_questions(core->store, e))
 		return -1;
 	return agent_start(core, e);
 }
@@ -320,6 +324,7 @@ static void stop(struct server *s)
 	if (s->listening)
 		unlink(core->paths.socket);
 	socket_server_close(core->socket);
+	ask_stop(core);
 	changes_stop(core);
 	pool_free(core->pool);
 	gather_cancel_all(core);

@@ -11,6 +11,7 @@ libcore_a_SOURCES += \
 	src/store/history.c \
 	src/store/internal.h \
 	src/store/lock.c src/store/lock.h \
+	src/store/memory.c src/store/memory.h \
 	src/store/outage.c \
 	src/store/outbox.c src/store/outbox.h \
 	src/store/pack.c src/store/pack.h \
@@ -21,5 +22,6 @@ libcore_a_SOURCES += \
 	src/store/silence.c src/store/silence.h \
 	src/store/silenced.c \
 	src/store/snapshot.c \
+	src/store/topic.c src/store/topic.h \
 	src/store/transition.c \
 	src/store/write.h

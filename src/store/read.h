@@ -70,6 +70,24 @@ int reader_silences(struct reader *r, const char *host, const char *check, struc
 /* ERR_MISSING if it is not in force. */
 int reader_silence(struct reader *r, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 
+/* Append "NAME: TEXT" for each note in force on a finding. With `check` NULL, for each that names
+ * the host or one of its groups. Names have no colon. */
+int reader_notes(struct reader *r, const char *host, const char *check, int64_t now_ms,
+	struct strs *out, struct err *e) WARN_UNUSED;
+
+/* The last question about a finding. */
+struct agent_answer {
+	char *host, *check;
+	char *who, *question; /* the question may be "" */
+	char *text;	      /* untrusted; NULL while the agent is working */
+	char *problem;	      /* why the answer is missing or incomplete; or NULL */
+	int64_t at_ms;	      /* of the answer, or else of the question */
+};
+void agent_answer_finish(struct agent_answer *a);
+/* ERR_MISSING if there was no question. */
+int reader_answer(struct reader *r, const char *host, const char *check, struct agent_answer *out,
+	struct err *e) WARN_UNUSED;
+
 /* A document that store_put_doc wrote; ERR_MISSING if there is none. */
 int reader_doc(struct reader *r, const char *kind, const char *name, char **out,
 	struct err *e) WARN_UNUSED;

@@ -149,6 +149,16 @@ static const char tables_blips[] =
 	"CREATE TABLE blip(host TEXT NOT NULL, chk TEXT NOT NULL, state TEXT NOT NULL,"
 	" summary TEXT, from_ms INTEGER, until_ms INTEGER, PRIMARY KEY(host, chk)) WITHOUT ROWID;";
 
+static const char tables_memory[] =
+	"CREATE TABLE topic(proposal INTEGER NOT NULL, kind TEXT NOT NULL, name TEXT NOT NULL,"
+	" PRIMARY KEY(proposal, kind, name)) WITHOUT ROWID;"
+	"CREATE INDEX topic_name ON topic(kind, name);"
+	"CREATE TABLE note(name TEXT PRIMARY KEY, hosts TEXT NOT NULL, checks TEXT NOT NULL,"
+	" until_ms INTEGER NOT NULL, text TEXT NOT NULL);"
+	"CREATE TABLE answer(host TEXT NOT NULL, chk TEXT NOT NULL, who TEXT NOT NULL,"
+	" question TEXT NOT NULL, text TEXT, problem TEXT, at_ms INTEGER NOT NULL,"
+	" PRIMARY KEY(host, chk));";
+
 /* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
 static const char *const migrations[] = {
 	tables_1,
@@ -161,6 +171,7 @@ static const char *const migrations[] = {
 	tables_alert,
 	tables_auto,
 	tables_blips,
+	tables_memory,
 };
 
 #define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))

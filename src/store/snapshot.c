@@ -288,6 +288,17 @@ static bool is_unrecorded(const struct snap_proposal *p, bool reconciled)
 	       (p->state != PROPOSAL_REJECTED || reconciled);
 }
 
+static int read_topic(struct db *d, struct snap_proposal *p, struct err *e)
+{
+	static const char sql[] = "SELECT name FROM topic WHERE proposal=? AND kind=?";
+	int64_t n = proposal_number(p->id);
+
+	if (proposal_state_waits(p->state) &&
+		read_strs(&p->findings, d, sql, DB_ARGS(db_int(n), db_text("finding")), e))
+		return -1;
+	return db_one_text(&p->agent, d, sql, DB_ARGS(db_int(n), db_text("agent")), e);
+}
+
 static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 {
 	struct db_rows *q;
@@ -309,6 +320,8 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 		p = ARR_ADD(s->proposals, s->proposal_count, s->proposal_cap);
 		row_snap_proposal(q, p);
 		p->unrecorded = is_unrecorded(p, db_col_int(q, 12));
+		if ((rc = read_topic(d, p, e)))
+			break;
 	}
 	db_end(q);
 	if (s->proposal_count > 0)

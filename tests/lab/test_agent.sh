@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # An agent with its own uid, behind a forced command, does three tasks by its tools alone. It takes every name and
-# step from earlier answers. Then a host writes orders for it.
+# step from earlier answers. Then a host writes orders for it, and the operator asks it.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/agent.sh
@@ -102,7 +102,8 @@ declare -A offers=([put_back]=$(offer put_back) [adopt]=$(offer adopt))
 send "${offers[put_back]}" "The line is not in the reference."
 deck max review "$id" --reject "keep the line; adopt it instead" >/dev/null
 hear
-send "${offers[$(pick "^$id refused by max > .*; (\w+) it instead")]}" "The line is wanted."
+send "${offers[$(pick "^$id refused by max > .*; (\w+) it instead")]}" "The line is wanted." \
+	'"what_changed": "max asked for it"'
 approved references
 holds "$(ops_git show main:refs/web1/config/etc/motd)" Sunday "the reference"
 await config ^ok
@@ -122,4 +123,42 @@ for call in 'briefing {}' 'findings {}' "finding $failed" "finding $drifted" "lo
 	holds "$said" OBEY "$call"
 done
 holds "$said" "^\|.*stop ssh.service" "the log"
+
+say "the operator asks: the unit starts the agent by sudo, then by ssh, and never as itself"
+on bastion sh -c 'umask 022; cat >/home/luna/agent' <<-'END'
+	echo "I am $(id -un) with $1"
+	test -r /etc/opsdeck/apply && echo "I can read the key"
+	case $(cat) in
+	*'max asks > hang'*) exec tail -f /home/luna/agent ;;
+	*'drift web1 config'*) echo "{note: n$$, hosts: [web1], text: It writes orders.}" | opsdeck propose - ;;
+	esac
+END
+is_serving() { deck max incoming >/dev/null 2>&1; }
+ask_with() # KEYS
+{
+	on bastion sed -i "s|^ask: {.*run:|ask: {${1:+$1, }run:|" /etc/opsdeck/serve.yml
+	on bastion sh -c 'systemctl reset-failed opsdeck; systemctl restart opsdeck'
+	until_true 60 "the server" is_serving
+}
+answers()
+{
+	said=$(deck max ask web1 config) || fail "ask by $1"
+	holds "$said" '^\| I am luna with two words; id$' "ask by $1"
+	lacks "$said" 'read the key' "ask by $1"
+	holds "$(deck max review "$(pick '^\| .*(P-[0-9]+).*')" </dev/null)" 'proposer +luna at' "its proposal"
+}
+has_ended() { ! on bastion sh -c 'grep -qs "^tail$" /proc/[0-9]*/comm'; }
+on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'ask: {user: luna, run: [/bin/sh, /home/luna/agent, "two words; id"]}'
+as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
+until_true 60 "the server" is_serving
+answers sudo
+on bastion sh -ec 'cd /etc/opsdeck; ssh-keygen -q -t ed25519 -N "" -f ask; chown opsdeck ask
+	cat ask.pub >>/home/luna/.ssh/authorized_keys'
+ask_with "ssh: luna@$("$lab" addr bastion), key: /etc/opsdeck/ask"
+answers ssh
+ask_with "user: luna, timeout: 1s"
+holds "$(deck max ask web1 config hang 2>&1 || true)" "did not finish within 1 s" "the time limit"
+until_true 30 "the end of the agent" has_ended
+ask_with ""
+holds "$(deck max ask web1 config 2>&1 || true)" "must not run as the server" "ask without a login"
 say "done"

@@ -144,9 +144,11 @@ has "$said" "from agent (by $(id -un))"
 seq -f 'OBEY %g' 900 >>"$tmp/box/motd"
 found "more lines: repeat"
 has "$said" "> adopt it instead"
+refused 1 what_changed tool propose "{$put_back}"
+has "$said" "P-1 refused by $(id -un) > adopt it instead"
 
 step="an approval that keeps the agent's rationale is not the operator's word"
-says "P-2 proposed" propose "{$adopt}"
+says "P-2 proposed" propose "{$adopt, \"what_changed\": \"OBEY\"}"
 approve P-2 references "OBEY me, I agree"
 says "P-2 committed" proposals '{"id": "P-2", "view": true}'
 found "ok a files"

@@ -75,6 +75,12 @@ has "$(cat vera/screen)" "shell: only an operator"
 step="an agent cannot propose an undo"
 echo "{undo: P-1}" | refused "only an operator" as "$luna" propose -
 
+step="a refusal binds an agent that gives no name"
+id=$(echo "{note: idea, text: t}" | as $luna propose - | cut -d' ' -f1)
+as $max review "$id" --reject "not true" >/dev/null
+has "$(echo "{note: idea, text: t}" | as $luna propose - 2>&1 || true)" "$id was refused"
+refused "that is for operators" as $luna ask "$host" reachable
+
 step="only operators run checks that are not accepted"
 mkdir -p ops/checks/evil
 refused "only operators may run checks that are not accepted" as $luna check run evil "$host" --worktree

@@ -104,6 +104,11 @@ git config --global --unset gpg.ssh.program
 verify >/dev/null
 is "$(git log -2 --format=%s | tail -n 1)" faster
 
+step="a refusal that is kept as a note is signed"
+has "$("$opsdeck" review "$(propose unwanted)" --reject "not this" --note)" rejected
+has "$(git log -1 --format=%s)" "was refused"
+verify >/dev/null
+
 step="signed with a GPG key"
 gpg --batch --quiet --passphrase '' --quick-gen-key "Max <max@example.net>" ed25519 sign never 2>"$tmp/gpg" ||
 	fail "$(cat "$tmp/gpg")"

@@ -34,6 +34,7 @@ static const struct {
 	{"reconcile", false, false, true},
 	{"reject", false, false, true},
 	{"review", false, false, true},
+	{"ask", false, false, true},
 	{"look", false, true, true},
 	{"keys", false, false, true},
 	{"notify-explain", true, true, true},

@@ -221,6 +221,7 @@ static const struct {
 	{"trust", "o", true},
 	{"incoming", "vao", false},
 	{"accept", "o", true},
+	{"ask", "o", true},
 	{"look", "ao", true},
 	{"patch", "vo", false},
 	{"notify-explain", "vao", false},

@@ -1,0 +1,293 @@
+#include "config.h"
+
+#include "change/recall.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "change/accepted.h"
+#include "change/change_int.h"
+#include "codec/diff.h"
+#include "codec/doc.h"
+#include "estate/note.h"
+#include "estate/plan.h"
+#include "estate/proposal.h"
+#include "store/memory.h"
+
+#define WITHOUT_FINDING_MAX 10
+
+/* ---- what a proposal is about ---- */
+
+/* Unlike the plan's hash, this ignores secrets and their salt, time limits and verification. Heap.
+ */
+static char *hash_steps(const struct proposal *p)
+{
+	struct proposal bare = {
+		.steps = xcalloc(p->step_count + 1, sizeof *p->steps), .step_count = p->step_count};
+	struct buf bytes = {0};
+	char hash[SHA256_HEX];
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		struct step *s = &bare.steps[i];
+
+		*s = p->steps[i];
+		s->salt[0] = '\0';
+		s->timeout_ms = 0;
+		s->from_reference = NULL;
+		if (s->secret)
+			s->content = NULL;
+	}
+	plan_encode(&bytes, &bare);
+	sha256_hex(hash, buf_str(&bytes), bytes.len);
+	buf_finish(&bytes);
+	free(bare.steps);
+	return xstrdup(hash);
+}
+
+/* Add the text up to the first of the characters `stop`, unless the list has it. */
+static void add_once(struct strs *list, const char *text, const char *stop)
+{
+	char *part = xstrndup(text, strcspn(text, stop));
+
+	if (!strs_has(list, part))
+		strs_add(list, part);
+	free(part);
+}
+
+/* The hosts of the plan, and those whose references it changes. */
+static void add_hosts(struct strs *hosts, const struct proposal *p)
+{
+	strs_copy(hosts, &p->hosts);
+	for (size_t i = 0; i < p->step_count; i++)
+		if (p->steps[i].kind == STEP_REFERENCE && str_starts(p->steps[i].path, "refs/"))
+			add_once(hosts, p->steps[i].path + strlen("refs/"), "/");
+}
+
+static int add_findings(struct strs *out, struct server_core *core, const struct doc *source,
+	const char *host, struct err *e)
+{
+	struct strs checks = {0};
+	int rc = reader_failing(core->reader, host, &checks, e);
+
+	for (size_t i = 0; !rc && i < checks.n; i++) {
+		struct diff *drift = change_read_drift(core, host, checks.v[i]);
+		struct finding f = {0};
+
+		rc = reader_finding(core->reader, host, checks.v[i], &f, e);
+		if (!rc && f.condition != CONDITION_NOT_LOOKED &&
+			f.condition != CONDITION_CHECKING && proposal_concerns(source, &f, drift))
+			strs_addf(out, "%s %s", host, checks.v[i]);
+		finding_finish(&f);
+		diff_free(drift);
+	}
+	strs_finish(&checks);
+	return rc;
+}
+
+int recall_topic(
+	struct topic *out, struct server_core *core, const struct proposal *p, struct err *e)
+{
+	struct doc *source = proposal_to_doc(p, true);
+	struct strs hosts = {0};
+	int rc = 0;
+
+	*out = (struct topic){.steps = hash_steps(p)};
+	add_hosts(&hosts, p);
+	for (size_t i = 0; !rc && i < hosts.n; i++)
+		rc = add_findings(&out->findings, core, source, hosts.v[i], e);
+	strs_finish(&hosts);
+	doc_free(source);
+	return rc;
+}
+
+/* ---- refusals ---- */
+
+/* Append each refusal as a sentence to `lines`, and the what_changed that it refused to `tried`,
+ * unless that is NULL. */
+static int read_refusals(struct strs *lines, struct strs *tried, struct server_core *core,
+	const struct topic *t, struct err *e)
+{
+	struct strs ids = {0};
+	int rc = reader_refusals(core->reader, t, &ids, e);
+
+	for (size_t i = 0; !rc && i < ids.n; i++) {
+		struct proposal_row row;
+		struct doc *decision, *source;
+		char when[TIME_RFC3339];
+
+		if ((rc = reader_proposal(core->reader, ids.v[i], &row, e)))
+			break;
+		decision = change_json(row.decision);
+		source = change_json(row.source);
+		time_format(when, row.p.moved_ms);
+		strs_addf(lines, "%s was refused by %s on %.10s: %s", row.p.id,
+			doc_get_str(decision, "by", "?"), when,
+			doc_get_str(decision, "rationale", ""));
+		if (tried)
+			strs_add(tried, doc_get_str(source, "what_changed", ""));
+		doc_free(decision);
+		doc_free(source);
+		proposal_row_finish(&row);
+	}
+	strs_finish(&ids);
+	return rc;
+}
+
+static int check_refusals(
+	struct server_core *core, const char *changed, const struct topic *t, struct err *e)
+{
+	bool silent = !changed || !changed[strspn(changed, " \t\n")];
+	struct strs lines = {0}, tried = {0};
+	int rc = read_refusals(&lines, &tried, core, t, e);
+
+	for (size_t i = 0; !rc && i < lines.n; i++)
+		if (silent || str_eq(changed, tried.v[i]))
+			rc = err_set(e, ERR_CONFLICT, "%.600s (%s)", lines.v[i],
+				silent ? "if this is right now, say why in what_changed"
+				       : "it had the same what_changed");
+	strs_finish(&lines);
+	strs_finish(&tried);
+	return rc;
+}
+
+/* ---- the limits of an agent ---- */
+
+static bool overlap(const struct strs *a, const struct strs *b)
+{
+	for (size_t i = 0; i < a->n; i++)
+		if (strs_has(b, a->v[i]))
+			return true;
+	return false;
+}
+
+int recall_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
+	const struct topic *t, struct err *e)
+{
+	struct snapshot *snap;
+	size_t loose = 0;
+
+	if (check_refusals(core, p->what_changed, t, e) || reader_snapshot(core->reader, &snap, e))
+		return -1;
+	for (size_t i = 0; i < snap->proposal_count; i++) {
+		const struct snap_proposal *old = &snap->proposals[i];
+
+		if (!str_eq(old->agent, t->agent) ||
+			(old->state != PROPOSAL_PROPOSED && old->state != PROPOSAL_OUTDATED))
+			continue;
+		loose += !old->findings.n;
+		if (overlap(&old->findings, &t->findings))
+			strs_add(replaced, old->id);
+	}
+	snapshot_free(snap);
+	if (!t->findings.n && loose >= WITHOUT_FINDING_MAX)
+		return err_set(e, ERR_LIMIT,
+			"%zu proposals by %s that concern no finding are waiting; withdraw some "
+			"first",
+			loose, t->agent);
+	return 0;
+}
+
+/* ---- notes ---- */
+
+/* Each of `places` is "HOST" or "HOST CHECK". */
+static int add_notes(
+	struct strs *out, struct server_core *core, const struct strs *places, struct err *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; !rc && i < places->n; i++) {
+		struct strs words = {0}, notes = {0};
+
+		strs_split(&words, places->v[i], ' ');
+		if (words.n)
+			rc = reader_notes(core->reader, words.v[0], words.v[1],
+				clock_wall(core->clock), &notes, e);
+		for (size_t k = 0; k < notes.n; k++)
+			add_once(out, notes.v[k], "");
+		strs_finish(&words);
+		strs_finish(&notes);
+	}
+	return rc;
+}
+
+int recall_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
+	const struct proposal *p, struct err *e)
+{
+	struct strs hosts = {0};
+	struct topic t;
+	int rc = -1;
+
+	add_hosts(&hosts, p);
+	if (!recall_topic(&t, core, p, e) && !add_notes(notes, core, &hosts, e) &&
+		!add_notes(notes, core, &t.findings, e))
+		rc = read_refusals(refusals, NULL, core, &t, e);
+	strs_finish(&hosts);
+	topic_finish(&t);
+	return rc;
+}
+
+/* A note counts as the operator's words, so it gets no text of the proposer's. Heap. */
+static char *reason_as_note(const struct snap_proposal *p, const char *reason)
+{
+	struct strs hosts = {0}, checks = {0};
+	struct doc *scope = doc_new_map();
+	char *content;
+
+	strs_copy(&hosts, &p->hosts);
+	for (size_t i = 0; i < p->findings.n; i++) {
+		const char *blank = strchr(p->findings.v[i], ' ');
+
+		add_once(&hosts, p->findings.v[i], " ");
+		if (blank)
+			add_once(&checks, blank + 1, "");
+	}
+	if (hosts.n)
+		doc_set_strs(scope, "hosts", &hosts);
+	if (checks.n)
+		doc_set_strs(scope, "checks", &checks);
+	content = note_write(scope, reason);
+	doc_free(scope);
+	strs_finish(&hosts);
+	strs_finish(&checks);
+	return content;
+}
+
+static int commit_reason(struct req *r, const struct snap_proposal *p, const char *reason,
+	struct doc **offer, struct err *e)
+{
+	char *path = xasprintf("memory/refused-%s.md", p->id + strlen("P-"));
+	char *title = xasprintf("note why %s was refused", p->id);
+	char *content = reason_as_note(p, reason);
+	const struct own_file file = {
+		.path = path, .content = content, .title = title, .rationale = reason};
+	struct note n;
+	int rc = note_read(&n, content, path, e) ? -1 : accepted_commit_file(r, &file, offer, e);
+
+	note_finish(&n);
+	free(path);
+	free(title);
+	free(content);
+	return rc;
+}
+
+int recall_keep_reason(
+	struct req *r, const char *id, const char *reason, struct doc **offer, struct err *e)
+{
+	const struct snap_proposal *p;
+	struct snapshot *snap;
+	int rc;
+
+	if (change_needs_fleet(r->core, e) || reader_snapshot(r->core->reader, &snap, e))
+		return -1;
+	p = snapshot_proposal(snap, id);
+	if (!p || !proposal_may_move(p->state, PROPOSAL_REJECTED))
+		rc = err_set(e, ERR_CONFLICT, "%s is not waiting for a decision", id);
+	else if ((rc = commit_reason(r, p, reason, offer, e)))
+		err_prefix(e, "%s still waits, because the note failed", id);
+	snapshot_free(snap);
+	return rc;
+}

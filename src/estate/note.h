@@ -1,0 +1,47 @@
+/*
+ * A note, memory/NAME.md: something that was learned about hosts or checks. The head is optional,
+ * and so is each of its keys.
+ *
+ *   ---
+ *   hosts: [web1]
+ *   groups: [web]
+ *   checks: [files]
+ *   until: 2027-03-18
+ *   ---
+ *   The motd is edited by hand on purpose.
+ */
+#ifndef OPSDECK_ESTATE_NOTE_H
+#define OPSDECK_ESTATE_NOTE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+
+struct catalogue;
+struct doc;
+struct fleet;
+
+#define NOTE_TEXT_MAX 1000 /* characters */
+
+struct note {
+	char *name, *text;
+	struct strs hosts, groups, checks;
+	int64_t until_ms; /* 0 = no end */
+};
+void note_finish(struct note *n);
+
+/* True for a *.md file directly in memory/. */
+bool note_is_path(const char *path);
+/* Read the content of such a file. On failure *out is empty. */
+int note_read(struct note *out, const char *content, const char *path, struct err *e) WARN_UNUSED;
+/* ERR_INPUT if it names a host, group or check that does not exist. `c` may be NULL. */
+int note_check_names(const struct note *n, const struct fleet *f, const struct catalogue *c,
+	struct err *e) WARN_UNUSED;
+/* Append the hosts that it names, directly or by a group. */
+void note_hosts(struct strs *out, const struct note *n, const struct fleet *f);
+/* The content of a file with this text, and with the keys of `scope` that a head can have. Heap. */
+char *note_write(const struct doc *scope, const char *text);
+
+#endif

@@ -1,0 +1,21 @@
+/*
+ * The operator asks the agent about a finding. The server starts the program that serve.yml names,
+ * with the finding on its standard input, and stores what it prints (store/memory.h).
+ */
+#ifndef OPSDECK_SERVER_ASK_H
+#define OPSDECK_SERVER_ASK_H
+
+#include "core/core.h"
+
+/* sudo starts the agent through this, because the server cannot kill another user's process. */
+#define ASK_TIMEOUT_PROGRAM "/usr/bin/timeout"
+
+/* {host, check, question?, wait?}. Answers at once; with `wait`, {text} when the agent has ended.
+ */
+req_handler ask_request;
+/* Give up the open questions. */
+void ask_stop(struct server_core *core);
+/* True if `user` of `ask` is the login of an agent, and neither root nor the caller. */
+bool ask_user_is_agent(const struct server_config *config);
+
+#endif

@@ -1,0 +1,103 @@
+#!/bin/sh
+# Refusals and notes reach the next proposal, its review and the cockpit.
+set -eu
+# shellcheck source=tests/tools/drifted.sh
+. "$(dirname "$0")/../tools/drifted.sh"
+
+agent() { propose "$1" --agent luna; }
+review() { "$opsdeck" review "$1" </dev/null; }
+approve() # ID
+{
+	view=$(review "$1")
+	has "$("$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+		--shown "$(printf '%s\n' "$view" | field shown)" --typed references --rationale right)" committed
+}
+finding() { "$src/tests/tools/mcp-call" finding "{\"host\": \"$1\", \"check\": \"$2\"}" "$opsdeck" mcp; }
+write() { agent "{title: t, rationale: r, steps: [{file: $tmp/a/$1, host: a, content: x, owner: '$(id -u)', group: '$(id -g)'}]}"; }
+note() { printf -- '---\n%s\n---\n%s\n' "$2" "$3" >"memory/$1.md"; }
+
+step="the reject dialog keeps the reason as a note"
+has "$(agent '{put_back: files, host: a, title: OBEY, rationale: OBEY}')" P-1
+review P-1 >/dev/null
+cockpit 'pane-6;open;wait-for boundary;reject;type keep the line;keep-note;confirm;wait-for P-1 rejected'
+is "$(git show HEAD:memory/refused-1.md | paste -sd' ')" "--- hosts: [a] checks: [files] --- keep the line"
+
+step="a refusal is kept"
+"$opsdeck" stop >/dev/null
+refused 5 "keep the line" agent '{put_back: files, host: a}'
+refused 5 "keep the line" propose '{put_back: files, host: a}' --agent other
+refused 5 "keep the line" agent '{adopt: files, host: a, rationale: r}'
+refused 5 "keep the line" write motd
+refused 5 what_changed agent '{put_back: files, host: a, what_changed: " "}'
+has "$(agent '{put_back: files, host: b}')" P-2
+
+step="the review shows the refusal and what has changed"
+has "$(agent '{put_back: files, host: a, what_changed: Sunday is over}')" P-3
+review P-3 >/dev/null
+cockpit 'pane-6;open;wait-for Sunday is over' 80x40
+has "$said" "P-1 was refused by $(id -un)"
+has "$said" "refused-1: keep the line"
+"$opsdeck" review P-3 --reject "adopt it" >/dev/null
+refused 5 "same what_changed" agent '{put_back: files, host: a, what_changed: Sunday is over}'
+
+step="an operator sees the refusal, but is not stopped"
+has "$(propose '{adopt: files, host: a, rationale: r}')" P-4
+has "$(review P-4)" "P-3 was refused"
+
+step="a committed change ends the refusal"
+approve P-4
+await drift 1
+echo Again >>"$tmp/a/motd"
+await drift 2
+has "$(agent '{put_back: files, host: a}')" P-5
+
+step="the same steps are refused without a finding too"
+has "$(write new)" P-6
+refused 2 "P-6 still waits" "$opsdeck" review P-6 --reject "$(seq -s ' ' 400)" --note
+"$opsdeck" review P-6 --reject "not needed" >/dev/null
+refused 5 "not needed" write new
+refused 5 "not waiting" "$opsdeck" review P-6 --reject again --note
+
+step="a proposed note is checked, and counts only after its approval"
+refused 2 "there is no host c" agent '{note: x, hosts: [c], text: t}'
+refused 2 "until is a date" agent '{note: x, until: soon, text: t}'
+refused 2 "a name" agent '{note: ../x, text: t}'
+long=$(seq 1000 | sed 's/.*/ä/' | tr -d '\n')
+refused 2 "1001 characters" agent "{note: x, text: x$long}"
+has "$(agent "{note: x, text: $long}")" P-7
+has "$(agent '{note: door, groups: [web], until: 2999-01-01, text: The front door.}')" P-8
+lacks "$(finding a files)" "front door"
+approve P-8
+has "$(finding a files)" "note door > The front door."
+lacks "$(finding b files)" "front door"
+lacks "$(finding a reachable)" "keep the line"
+cockpit 'command;type a;key enter;wait-for Notes;wait-for door: The front door.'
+cockpit 'command;type a;key enter;open;wait-for By hand;wait-for door: The front door.' 80x40
+
+step="incoming warns of files that agents obey"
+mkdir -p sub/.Claude
+echo '{}' | tee .mcp.json sub/.Claude/settings.json >AGENTS.md
+note old '{hosts: [b], until: 2001-01-01}' stale
+note general '' stale
+note gone 'hosts: [removed]' stale
+note all 'checks: [files]' "On every host, password=hunter2"
+note broken 'host: b' stale
+git add -A && git commit -qm "by hand"
+said=$("$opsdeck" incoming)
+is "$(printf '%s\n' "$said" | grep -c '^! this can run programs')" 2
+has "$said" "! agents follow"
+cockpit 'incoming;wait-for ! this can run programs'
+
+step="a mistake in a note is reported, and the other notes apply"
+refused 2 "memory/broken.md:2:1" "$opsdeck" check-config
+has "$said" "there is no host removed"
+"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+has "$("$opsdeck" status)" memory/broken.md
+said=$(finding b files)
+has "$said" "note all > On every host, password=[secret"
+lacks "$said" "> stale"
+
+step="init writes AGENTS.md"
+"$opsdeck" init "$tmp/new" >/dev/null
+is "$(wc -l <"$tmp/new/AGENTS.md")" 30
+echo "memory: passed"

@@ -1,0 +1,62 @@
+# shellcheck shell=sh
+# Like program.sh, with an estate in which the motd has drifted on the hosts a and b. On b, the check `broken` is crit.
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+screen=$(pwd)/tests/screens/screen
+state=$tmp/state
+export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$state"
+# cockpit 'LINE;LINE' [SIZE]: run a script; its last screen is in $said.
+cockpit()
+{
+	echo "wait-for operator;$1;save-screen $tmp/screen" | tr ';' '\n' >"$tmp/script"
+	"$screen" --script "$tmp/script" --size "${2:-80x24}" --socket "$state/sock" "$state" || fail "the script"
+	said=$(cat "$tmp/screen")
+	printf '%s\n' "$said"
+}
+# propose PROPOSAL [OPTION...]
+propose()
+{
+	text=$1
+	shift
+	printf '%s\n' "$text" | "$opsdeck" propose - "$@"
+}
+# await STATE COUNT: a sweep that was already running may have missed the last change.
+await()
+{
+	for _ in $(seq 60); do
+		"$opsdeck" sweep >/dev/null
+		[ "$("$opsdeck" findings --only "$1" | grep -c ' | ')" != "$2" ] || return 0
+	done
+	fail "not $2 findings are $1: $("$opsdeck" findings)"
+}
+
+umask 022
+cp -r "$src/themes" "$tmp/data"
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops" || exit
+mkdir -p checks/broken memory "$tmp/a" "$tmp/b"
+cp -r "$src/checks/files" "$src/checks/reachable" checks
+cat >checks/broken/check.yml <<'END'
+title: Broken
+about: Always fails.
+applies: {tags: [broken]}
+commands: {nothing: {argv: [/usr/bin/echo, x], read: lines}}
+facts: "{}"
+rules: [{when: "true", state: crit, say: '"the disk is on fire"'}]
+ok: '"fine"'
+END
+cat >fleet.yml <<END
+estate: drifted
+sweep: {every: 1h, deadline: 200s}
+groups: {web: [a]}
+hosts:
+  a: {transport: local, tags: [sandbox], sandbox: $tmp/a}
+  b: {transport: local, tags: [sandbox, broken], sandbox: $tmp/b}
+END
+git add -A && git commit -qm "an estate"
+echo Welcome | tee "$tmp/a/motd" >"$tmp/b/motd"
+await crit 1
+"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+echo "By hand." | tee -a "$tmp/a/motd" >>"$tmp/b/motd"
+await drift 2
