@@ -131,6 +131,13 @@ static void add_fold(struct list *l, const struct snap_proposal *newest, bool wa
 	free(key);
 }
 
+/* The row with the cursor is never folded away. */
+static bool folds_with(
+	const struct list *l, const struct snap_proposal *p, const struct snap_proposal *first)
+{
+	return str_eq(p->agent, first->agent) && !str_eq(p->id, l->selected);
+}
+
 /* If the agent of proposal `first` has many of its rank, add one row and take them out of `ranks`.
  */
 static bool fold(struct list *l, const struct snapshot *s, enum rank *ranks, size_t first)
@@ -139,14 +146,14 @@ static bool fold(struct list *l, const struct snapshot *s, enum rank *ranks, siz
 	enum rank rank = ranks[first];
 	size_t count = 0;
 
-	if (rank != RANK_AGENT && rank != RANK_DROPPED)
+	if ((rank != RANK_AGENT && rank != RANK_DROPPED) || !folds_with(l, p, p))
 		return false;
 	for (size_t i = first; i < s->proposal_count; i++)
-		count += ranks[i] == rank && str_eq(s->proposals[i].agent, p->agent);
+		count += ranks[i] == rank && folds_with(l, &s->proposals[i], p);
 	if (count < FOLD_FROM)
 		return false;
 	for (size_t i = first; i < s->proposal_count; i++)
-		if (ranks[i] == rank && str_eq(s->proposals[i].agent, p->agent))
+		if (ranks[i] == rank && folds_with(l, &s->proposals[i], p))
 			ranks[i] = RANK_COUNT;
 	add_fold(l, p, rank == RANK_AGENT, count);
 	return true;
