@@ -216,6 +216,9 @@ vera_starts()
 	as vera sh -c 'setsid perl -e "$@" >/dev/null 2>&1 &' sh "$2" "$3" "$1" </dev/null
 	until_true 30 "vera's $1" as vera test -s "$1"
 }
+proposal "$(note eleventh)" | as luna tee more.yml >/dev/null
+holds "$(deck luna propose more.yml --agent other 2>&1 || true)" '10 proposals by luna' "one too many"
+deck luna withdraw "$id" "to make room" >/dev/null
 holds "$(as luna perl -e "$flood_proposals" $socket)" 'within an hour' "a flood of proposals"
 audited luna propose 'within an hour'
 vera_starts flood "$flood_requests" $socket
