@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/clock.h"
 #include "base/log.h"
@@ -175,27 +174,21 @@ static bool recheck_suspects(struct alerts *a, int64_t now)
 {
 	int64_t due = now - a->core->intent->notify->confirm_ms, mono = clock_mono(a->core->clock);
 	const struct finding **list = NULL;
-	struct strs names = {0};
-	size_t n = 0, cap = 0;
+	size_t count, n = 0, cap = 0;
+	struct finding *all;
 	struct err e;
-	bool any;
 
-	if (store_get_suspects(a->core->store, due - SUSPECT_MS, &names, &e))
+	if (store_get_suspects(a->core->store, due - SUSPECT_MS, &all, &count, &e))
 		log_line(a->core->log, LOG_LEVEL_ERROR, "notifications: %s", e.msg);
-	for (size_t i = 0; mono >= a->suspects_ms && i < names.n; i++) {
-		char *check = names.v[i], *host = strsep(&check, " ");
-		const struct finding *f = snapshot_finding(a->snap, host, check);
-
-		if (f && f->at_ms <= due)
-			*ARR_ADD(list, n, cap) = f;
-	}
+	for (size_t i = 0; mono >= a->suspects_ms && i < count; i++)
+		if (all[i].at_ms <= due)
+			*ARR_ADD(list, n, cap) = &all[i];
 	if (n)
 		a->suspects_ms = mono + IDLE_MS;
 	sweep_recheck(a->core->sweep, list, n);
-	any = names.n > 0;
-	strs_finish(&names);
+	findings_free(all, count);
 	free(list);
-	return any;
+	return count > 0;
 }
 
 /* Returns the milliseconds until the next run. */

@@ -87,12 +87,26 @@ int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e)
 	return write_end(s, rc, e);
 }
 
-int store_get_suspects(struct store *s, int64_t since_ms, struct strs *out, struct err *e)
+int store_get_suspects(
+	struct store *s, int64_t since_ms, struct finding **out, size_t *n, struct err *e)
 {
-	return read_strs(out, s->db,
-		"SELECT host || ' ' || chk FROM judgement INDEXED BY judgement_pending"
-		" WHERE held=1 AND at_ms>? AND state<>'ok' ORDER BY host, chk",
-		DB_ARGS(db_int(since_ms)), e);
+	struct db_rows *q;
+	size_t cap = 0;
+	int rc;
+
+	*out = NULL;
+	*n = 0;
+	if (db_query(&q, s->db,
+		    "SELECT host, chk, at_ms FROM judgement INDEXED BY judgement_pending"
+		    " WHERE held=1 AND at_ms>? AND state<>'ok' ORDER BY host, chk",
+		    DB_ARGS(db_int(since_ms)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		*ARR_ADD(*out, *n, cap) = (struct finding){.host = db_col_dup(q, 0),
+			.check = db_col_dup(q, 1),
+			.at_ms = db_col_int(q, 2)};
+	db_end(q);
+	return rc;
 }
 
 static int put_expected(struct store *s, const struct expected_change *c, struct err *e)

@@ -29,9 +29,9 @@ int store_expect(struct store *s, const struct expected_change *c, struct err *e
  * expected_changes_free, also after an error. */
 int store_get_expected(
 	struct store *s, struct expected_change **out, size_t *n, struct err *e) WARN_UNUSED;
-/* Add "HOST CHECK", sorted, for each bad result after since_ms that has not been seen often enough
- * to replace its finding. */
-int store_get_suspects(
-	struct store *s, int64_t since_ms, struct strs *out, struct err *e) WARN_UNUSED;
+/* Host, check and at_ms of each bad result after since_ms that has not been seen often enough to
+ * replace its finding, sorted by host. Call findings_free, also after an error. */
+int store_get_suspects(struct store *s, int64_t since_ms, struct finding **out, size_t *n,
+	struct err *e) WARN_UNUSED;
 
 #endif
