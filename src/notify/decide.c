@@ -55,11 +55,12 @@ static bool has_come(struct round *r, int64_t at_ms)
 
 /* ---- what is true now ---- */
 
-/* Of several windows the one that ends first, so that further changes cannot delay an alarm. */
+/* The newest window that was open when the trend began. Later changes cannot delay an alarm. */
 static const struct expected_change *expected_at(
 	const struct alert_input *in, const struct alert *a)
 {
 	size_t low = 0, high = in->expected_count;
+	const struct expected_change *newest = NULL;
 
 	while (low < high) {
 		size_t mid = low + (high - low) / 2;
@@ -74,9 +75,9 @@ static const struct expected_change *expected_at(
 
 		if ((!c->check || str_eq(c->check, a->check)) && c->from_ms <= a->trend_ms &&
 			a->trend_ms < c->until_ms)
-			return c;
+			newest = c;
 	}
-	return NULL;
+	return newest;
 }
 
 static int by_name(const void *x, const void *y)

@@ -10,7 +10,7 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 		"INSERT INTO transition(at_ms, host, chk, was, became, summary, cause, told)"
 		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, coalesce(?7, (SELECT cause FROM expected"
 		" WHERE host=?2 AND chk IN ('', ?3) AND from_ms<=?1 AND ?1<until_ms"
-		" ORDER BY until_ms)), CASE WHEN 'unreachable' IN (?4, ?5) AND"
+		" ORDER BY until_ms DESC)), CASE WHEN 'unreachable' IN (?4, ?5) AND"
 		" EXISTS(SELECT 1 FROM host WHERE behind=?2 OR (name=?2 AND behind IS NOT NULL))"
 		" THEN 2 ELSE 0 END)", /* see outage.c */
 		DB_ARGS(db_int(f->at_ms), db_text(f->host), db_text(f->check),

@@ -216,6 +216,9 @@ static struct row {
 	{"an expected change that is still bad at the end",
 		"01:00 w01 disk P-12;01:01 w01 disk crit;01:08 w01 disk P-13;02:00 end",
 		"01:10:30 crit: disk on w01\n", .text = "since P-12 (approved by max)"},
+	{"the newest change is the cause",
+		"01:00 w01 disk P-12;01:02 w01 disk P-13;01:03 w01 disk crit;02:00 end",
+		"01:12:30 crit: disk on w01\n", .text = "since P-13"},
 	{"a change explains neither other checks nor older problems",
 		"01:00 w01 disk crit;01:01 w01 disk P-12;01:03 w01 load warn;02:00 end",
 		.messages = "01:02:30 crit: disk on w01\n"
