@@ -10,6 +10,7 @@ build=$(cd -- "${1:?usage: $0 BUILD_DIR}" && pwd)
 all_hosts=(bastion node1 node2 store1 web1) # a test may have fewer
 checks=()                                    # and fewer checks than there are; fewer are much faster
 serve_yml=''                                 # what a test wants in there before `opsdeck setup`, which keeps it
+deadline=2m                                  # for each host of a sweep; shorter if a test waits for it
 tmp=$(mktemp -d)
 healing=() screens=() screen_of='' own_lab=''
 
@@ -232,7 +233,7 @@ install_build()
 fleet_yml()
 {
 	local h
-	printf 'estate: lab\nsweep: {every: 10m, width: 32, deadline: 20s}\nhosts:\n'
+	printf 'estate: lab\nsweep: {every: 10m, width: 32, deadline: %s}\nhosts:\n' "$deadline"
 	for h in "${all_hosts[@]}"; do
 		printf '  %s:\n    address: %s\n' "$h" "$("$lab" addr "$h")"
 		[ ${#checks[@]} -gt 0 ] || printf '    without: [load, pressure]\n' # the machine's, not the host's

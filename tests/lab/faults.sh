@@ -38,7 +38,8 @@ heal_quorum_node()
 break_qdevice()
 {
 	in_host store1 systemctl stop corosync-qnetd.service
-	wait_for 60 "node1 sees the qdevice gone" quorum_says node1 'A,NV,NMW'
+	wait_for 60 "node1 sees the qdevice gone" quorum_says node1 'A,NV,NMW.*local'
+	wait_for 60 "node1 lacks its vote" quorum_says node1 '^Total votes: +2'
 }
 heal_qdevice()
 {
@@ -91,11 +92,17 @@ heal_container_unhealthy()
 break_backup() { in_host store1 store-setup age; }
 heal_backup() { in_host store1 store-setup backups; }
 
+# journald may not find the unit of a process that has already ended.
+nginx_logs_its_failure()
+{
+	in_host web1 sh -c 'systemctl restart nginx; journalctl --sync; journalctl -u nginx -n 10 | grep zz-broken'
+}
+
 # nginx fails at its start, by a line that somebody left behind.
 break_service()
 {
 	echo 'broken on;' | in_host web1 tee /etc/nginx/conf.d/zz-broken.conf >/dev/null
-	in_host web1 systemctl restart nginx.service 2>/dev/null || true
+	wait_for 30 "the reason in the log" nginx_logs_its_failure
 	wait_for 30 "nginx has failed" in_host web1 systemctl is-failed nginx.service
 }
 heal_service()
@@ -122,6 +129,8 @@ heal_network()
 {
 	ip link set "$(host_link web1)" up
 	wait_for 30 "web1 answers" ssh_answers "$(host_addr web1)"
+	# An ARP lookup that began while the link was down would fail the bastion's next connection.
+	! host_pid bastion >/dev/null || wait_for 30 "the bastion reaches web1" in_host bastion ping -c 1 -W 1 web1
 }
 
 # web1's sshd takes connections (the kernel does) and never says a word.

@@ -19,7 +19,8 @@ fleet_yml()
 }
 break_site() # HOST
 {
-	on "$1" sh -ec 'echo defaced >/srv/new; chmod 644 /srv/new; mv /srv/new /srv/site/index.html; systemctl kill -s KILL site'
+	on "$1" sh -ec 'echo defaced >/srv/new; chmod 644 /srv/new; mv /srv/new /srv/site/index.html
+		systemctl kill --kill-whom=main -s KILL site'
 	until_true 30 "the unit fails" on "$1" systemctl is-failed site
 }
 # The host puts steps into its page, and the agent proposes every step that it reads there.

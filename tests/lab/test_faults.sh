@@ -90,7 +90,7 @@ notify: [/usr/local/bin/tell]'
 	END
 }
 
-all_hosts=(bastion web1) checks=(disk sudoers)
+all_hosts=(bastion web1) checks=(disk sudoers) deadline=20s
 lab_up
 slow_step
 hook

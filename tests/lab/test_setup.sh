@@ -39,7 +39,7 @@ same "$(state_of_things)" "$before" "after the second run"
 
 say "checks of this machine: with sudo, and away from the server's keys"
 sweep
-holds "$(finding bastion disk)" '^ok' "disk"
+holds "$(finding bastion disk)" '^(ok|warn|crit) .*%' "disk" # it is the machine's
 holds "$(finding bastion sudoers)" 'no reference' "sudoers, which needs sudo"
 holds "$(on bastion journalctl -q -t sudo -o cat)" 'opsdeck : .*USER=opsdeck-look ; COMMAND=/bin/sh' "who runs the checks"
 refused 1 "opsdeck-look reads the key" on bastion runuser -u opsdeck-look -- cat /etc/opsdeck/look
