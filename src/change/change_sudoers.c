@@ -259,7 +259,7 @@ static int start_visudo(struct trial *t, struct err *e)
 	struct child *child;
 	int rc = child_start(&child, t->env.loop,
 		&(struct child_spec){
-			.argv = argv, .out_max = 65536, .err_max = 65536, .deadline_ms = 5000},
+			.argv = argv, .out_max = 65536, .err_max = 65536, .deadline_ms = 30000},
 		on_visudo, t, e);
 
 	free(main_file);
