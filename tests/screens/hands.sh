@@ -29,6 +29,9 @@ is_shown() { case $(terminal capture-pane -p) in *"$1"*) ;; *) return 1 ;; esac 
 shows() { until_true is_shown "$1"; }
 # cockpit COMMAND: in a new window.
 cockpit() { terminal new-window -c "$tmp/ops" "$1" && shows "$(id -un)@"; }
+# A cockpit writes to $HOME as it ends. GNU screen may keep Ctrl-Q for itself.
+is_closed() { [ "$(terminal list-windows | wc -l)" = 1 ]; }
+leave() { enter :quit && until_true is_closed; }
 
 LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 2 "$tmp/sshd"
 gate=$(sed -n 1p "$tmp/sshd/hosts.tsv" | cut -f 3)
@@ -88,7 +91,7 @@ keys s
 shows "shell: a read-only cockpit"
 keys e
 shows "edit: this cockpit is read-only"
-keys C-q
+leave
 
 step="the clipboard, directly and through tmux and screen"
 is_copied() { case $(terminal show-buffer 2>&1) in *"  far  "*Z) ;; *) return 1 ;; esac }
@@ -99,7 +102,7 @@ for through in "" "tmux -u -S $tmp/inner -f /dev/null new-session" "screen -U -c
 	shows "1 of 2"
 	keys y
 	until_true is_copied
-	keys C-q
+	leave
 done
 
 step="a held screen stays as it is"
@@ -191,7 +194,7 @@ until_true "$opsdeck" sweep >/dev/null 2>&1 # a key may still be on its way
 
 step="a shell here, and one behind a jump host"
 echo "echo logged in by \${SSH_CONNECTION##* }." >"$tmp/.profile"
-keys C-q
+leave
 cockpit "ENV=$tmp/.profile $opsdeck"
 enter :box
 keys s
@@ -203,6 +206,7 @@ keys s
 shows "logged in by $port."
 enter exit
 shows "back from far"
+leave
 
 step="the settings were never written"
 is "$(settings)" "$written"

@@ -307,18 +307,24 @@ int main(int argc, char **argv)
 	struct play p = {0};
 	struct clock clock;
 	struct err e;
-	int fd;
+	int fd, ready[2];
+	char byte;
 
 	if (argc != 4 || !time_parse("2026-11-22T12:02:00Z", &p.now_ms))
 		return 2;
 	p.tampered = str_eq(argv[3], "tampered");
 	p.sweeps = str_eq(argv[3], "gallery");
 	fd = listen_at(argv[2]);
-	if (fork() > 0)
-		return 0;
+	if (pipe(ready))
+		return 1;
+	if (fork() > 0) { /* the cockpit must not start while the store is being opened */
+		close(ready[1]);
+		return read(ready[0], &byte, 1) != 0;
+	}
 	alarm(600); /* never outlive the test */
 	clock = clock_frozen(&p.now_ms);
 	must(store_open(&p.store, argv[1], &clock, &e), &e);
+	close(ready[1]);
 	p.fd = accept(fd, NULL, NULL);
 	if (str_eq(argv[3], "late"))
 		wait_for_screen(argv[1]);

@@ -47,5 +47,6 @@ refused()
 # The last value that the text on standard input has for a name.
 field() { sed -n "s/^$1 *//p" | tail -n 1; }
 
+git config --global maintenance.auto false # it would write in the background
 git config --global user.name max
 git config --global user.email max@example.net
