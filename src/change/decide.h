@@ -80,7 +80,7 @@ struct decide_view {
 	const struct doc *waves;     /* from waves_make; may be NULL */
 	const struct strs *radius;   /* what else the change may affect; may be NULL */
 	const struct strs *notes;    /* from memory/; may be NULL */
-	const struct strs *refusals; /* of earlier proposals for the same; may be NULL */
+	const struct strs *refusals; /* of the same steps or findings; may be NULL */
 	const struct strs *warnings; /* may be NULL */
 };
 

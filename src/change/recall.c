@@ -230,7 +230,7 @@ int recall_for_review(struct strs *notes, struct strs *refusals, struct server_c
 	return rc;
 }
 
-/* A note counts as the operator's words, so it gets no text of the proposer's. Heap. */
+/* A note counts as the operator's words, so it must not quote the proposer. Heap. */
 static char *reason_as_note(const struct snap_proposal *p, const char *reason)
 {
 	struct strs hosts = {0}, checks = {0};

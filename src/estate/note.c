@@ -54,7 +54,7 @@ static int read_keys(struct note *n, const struct doc *head, const struct load *
 	return 0;
 }
 
-/* Read the head, if there is one, and move *content behind it. */
+/* Read the head, if there is one, and move *content past it. */
 static int read_head(struct note *n, const char **content, const char *path, struct err *e)
 {
 	const char *start = *content, *end = strstr(start, "\n---");

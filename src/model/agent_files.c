@@ -13,7 +13,7 @@ static const char *const run[] = {".mcp.json", "mcp.json", ".claude", ".claude-p
 static const char *const instruct[] = {"AGENTS.md", "AGENTS.override.md", "CLAUDE.md",
 	"CLAUDE.local.md", "GEMINI.md", ".agents", ".cursorrules", "copilot-instructions.md", NULL};
 
-/* At any depth, and in any case: a clone may be on a file system that ignores it. */
+/* Match at any depth, and ignore case, as the file system of a clone may. */
 static bool has_part(const char *path, const char *const *names)
 {
 	for (size_t n; *path; path += n + (path[n] == '/')) {

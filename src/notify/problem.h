@@ -25,7 +25,7 @@ struct alert_input {
 	int minute; /* week_minute of now_ms */
 };
 
-/* An alert with what is true of it now. All borrowed. */
+/* An alert with the current facts about its finding. All borrowed. */
 struct problem {
 	struct alert *alert;
 	const struct finding *finding;
@@ -34,7 +34,7 @@ struct problem {
 	enum finding_state state; /* to report */
 	const char *outage;
 	const char *new_item; /* that became crit after the finding was reported as crit; or NULL */
-	bool host_lost;	      /* no newer result can be had */
+	bool host_lost;	      /* it cannot be checked again */
 	bool silenced, held, remind;
 };
 

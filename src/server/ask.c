@@ -57,8 +57,7 @@ static bool is_own_login(const char *destination)
 	return own;
 }
 
-/* The agent reads what hosts wrote. Under the unit's account it would hold the keys to all of them.
- */
+/* The agent reads what hosts wrote. Under the unit's account it would hold all their keys. */
 static int check_config(const struct server_core *core, struct err *e)
 {
 	const struct ask_config *c = &core->config.ask;
@@ -142,7 +141,7 @@ static void end_asking(struct asking *a)
 	free(a);
 }
 
-/* Redacted, without the last line ends. Heap. */
+/* Redacted, without trailing newlines. Heap. */
 static char *clean(const struct server_core *core, const char *text)
 {
 	const struct redact secrets = core_redact(core);

@@ -10,10 +10,9 @@
 /* sudo starts the agent through this, because the server cannot kill another user's process. */
 #define ASK_TIMEOUT_PROGRAM "/usr/bin/timeout"
 
-/* {host, check, question?, wait?}. Answers at once; with `wait`, {text} when the agent has ended.
- */
+/* {host, check, question?, wait?}. Answers at once; with `wait`, {text} when the agent exits. */
 req_handler ask_request;
-/* Give up the open questions. */
+/* Cancel the open questions. */
 void ask_stop(struct server_core *core);
 /* True if `user` of `ask` is the login of an agent, and neither root nor the caller. */
 bool ask_user_is_agent(const struct server_config *config);
