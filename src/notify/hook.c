@@ -7,12 +7,12 @@
 
 #include "base/buf.h"
 #include "base/child.h"
-#include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/core.h"
+#include "estate/finding.h"
 #include "estate/intent.h"
 #include "model/snapshot.h"
 #include "store/read.h"
@@ -51,20 +51,11 @@ void notify_free(struct notify *n)
 /* opsdeck.1 documents these keys. */
 static char *as_json(const struct notify *n, const struct transition *t)
 {
-	struct doc *d = doc_new_map();
+	struct doc *d = transition_to_doc(t);
 	struct buf text = {0};
 	struct strs hosts = {0};
-	char at[TIME_RFC3339];
 
-	time_format(at, t->at_ms);
 	doc_set_str(d, "estate", n->estate);
-	doc_set_str(d, "at", at);
-	doc_set_str(d, "host", t->host);
-	doc_set_str(d, "check", t->check);
-	doc_set_str(d, "from", finding_state_name(t->from));
-	doc_set_str(d, "to", finding_state_name(t->to));
-	doc_set_str(d, "summary", t->summary);
-	doc_set_str(d, "cause", t->cause);
 	strs_split(&hosts, t->hosts ? t->hosts : t->host, '\n');
 	doc_set_strs(d, "hosts", &hosts);
 	strs_finish(&hosts);
