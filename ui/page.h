@@ -46,8 +46,7 @@ struct page_class {
 	void (*status)(struct app *a, void *state, struct buf *out);
 };
 
-extern const struct page_class page_look;
-extern const struct page_class page_home, page_list, page_finding, page_diff, page_doc,
+extern const struct page_class page_home, page_list, page_finding, page_diff, page_look, page_doc,
 	page_runbook, page_raw, page_review, page_approve, page_reason, page_progress, page_commit,
 	page_incoming, page_adopt, page_alike, page_put_back, page_undo, page_edit, page_help;
 /* subject.kind is the action's name. `hosts` has one target a line, as its request names them;

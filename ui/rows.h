@@ -29,7 +29,7 @@ struct rows_source {
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
 	rows_proposals, rows_findings, rows_services, rows_certs, rows_updates, rows_boundary,
 	rows_checks, rows_runbooks, rows_memory, rows_references, rows_log, rows_audit,
-	rows_history, rows_news, rows_enrol;
+	rows_history, rows_news, rows_enrol, rows_silences;
 
 /* All lists, NULL-terminated. */
 extern const struct rows_source *const rows_sources[];
@@ -51,7 +51,6 @@ const char *rows_condition(enum finding_condition c);
 /* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
 
-extern const struct rows_source rows_silences;
 /* Dim the complete row of a finding that is silenced, and say who did that and why. */
 void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in);
 /* "acknowledged by max until 2027-03-18 08:00: REASON", in local time. Heap. */

@@ -182,18 +182,17 @@ bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
 
-extern const struct cmd_row cmd_demo, cmd_export_prometheus, cmd_look, cmd_ask_agent;
-extern const struct cmd_row cmd_ack, cmd_waive, cmd_maintenance, cmd_silences, cmd_unsilence,
-	cmd_briefing;
-
-extern const struct cmd_row cmd_complete;
-extern const struct cmd_row cmd_init, cmd_serve, cmd_sweep, cmd_status, cmd_findings, cmd_diff,
-	cmd_metrics, cmd_check_run, cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table,
-	cmd_adopt, cmd_trust, cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,
-	cmd_policy_explain, cmd_freeze, cmd_unfreeze, cmd_commit, cmd_incoming, cmd_accept,
-	cmd_sudoers, cmd_log, cmd_audit_list, cmd_audit_verify, cmd_check_config, cmd_setup,
-	cmd_info, cmd_stop, cmd_worker, cmd_enrol, cmd_notify_explain, cmd_notify_test, cmd_post;
-extern const struct cmd_row cmd_policy_auto, cmd_policy_promote, cmd_policy_stop;
-extern const struct cmd_row cmd_mcp;
+/* Grouped as in cmd_table. */
+extern const struct cmd_row cmd_demo, cmd_sweep, cmd_status, cmd_briefing, cmd_findings, cmd_diff,
+	cmd_look, cmd_ask_agent, cmd_metrics, cmd_export_prometheus, cmd_log, cmd_check_run;
+extern const struct cmd_row cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,
+	cmd_commit, cmd_policy_explain, cmd_policy_auto, cmd_policy_promote, cmd_policy_stop,
+	cmd_freeze, cmd_unfreeze, cmd_adopt, cmd_incoming, cmd_accept;
+extern const struct cmd_row cmd_ack, cmd_waive, cmd_maintenance, cmd_silences, cmd_unsilence;
+extern const struct cmd_row cmd_init, cmd_enrol, cmd_trust, cmd_sudoers, cmd_check_config,
+	cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table;
+extern const struct cmd_row cmd_setup, cmd_serve, cmd_mcp, cmd_info, cmd_notify_explain,
+	cmd_notify_test, cmd_post, cmd_audit_list, cmd_audit_verify, cmd_stop;
+extern const struct cmd_row cmd_worker, cmd_complete;
 
 #endif
