@@ -27,7 +27,7 @@ events:
   - {at: 2026-11-23T07:00:00Z, sweep: all}
   - at: 2026-11-23T09:58:00Z
     propose:
-      title: bring its records in line with dns1
+      title: copy the printer's new name from dns1
       rationale: dns1 calls the printer print.example.org since Friday. dns2 still has the old name.
       runbook: pihole
       steps:
@@ -38,7 +38,7 @@ events:
             192.0.2.45 print.example.org
         - {service: pihole-FTL.service, do: reload, host: dns2}
       verify: [{check: pihole, host: dns2}]
-  - {at: 2026-11-23T10:05:00Z, approve: P-38, why: dns2 missed the rename of the printer.}
+  - {at: 2026-11-23T10:05:00Z, approve: P-38, why: Both resolvers must give the same answer.}
   - {at: 2026-11-23T12:00:00Z, sweep: all}
   - {at: 2026-11-23T13:20:00Z, sweep: {gw: memory-short}}
   - {at: 2026-11-23T13:26:00Z, sweep: {gw: memory-free}}
@@ -51,7 +51,7 @@ events:
       rationale: The release notes mention a memory leak, and gw was short of memory at 13:20.
       steps: [{service: firmware-update.service, do: restart, host: gw}]
       verify: [{check: wireguard, host: gw}]
-  - {at: 2026-11-23T16:20:00Z, reject: P-39, why: Not while I am away from its console. Saturday.}
+  - {at: 2026-11-23T16:20:00Z, reject: P-39, why: A failed update would lock me out. Wait until I am on site.}
   - {at: 2026-11-23T17:00:00Z, sweep: all}
   # An installer lets the account `backup` run tar with any arguments, which is as good as root.
   - at: 2026-11-23T21:10:00Z
@@ -66,7 +66,7 @@ events:
   - {at: 2026-11-24T03:10:00Z, sweep: {media: restart-loop}}
   - at: 2026-11-24T03:31:00Z
     propose:
-      title: jellyfin back to 10.10.3
+      title: pin jellyfin at 10.10.3
       rationale: A timer pulled jellyfin:latest at 03:10, and it has restarted every 20 seconds since. 10.10.3 ran for weeks.
       runbook: containers
       steps:
@@ -89,7 +89,7 @@ events:
   - {at: 2026-11-24T06:41:00Z, sweep: {pve2: down, ci2: down, siem: down, pve1: alone}}
   - at: 2026-11-24T06:52:00Z
     propose:
-      title: remove the stale lock and run the missed backup
+      title: unlock restic and back up again
       rationale: A restore test that was stopped at 22:40 left its lock, so the backup at 23:10 ended at once.
       runbook: restic
       steps:
