@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "cmd/cmd.h"
@@ -28,6 +29,25 @@ static const struct cmd_row *find_row(int argc, char **argv, int *words)
 			return cmd_table[i];
 	}
 	return NULL;
+}
+
+/* If `word` begins commands of two words, the error lists their second words. */
+static void refuse_command(const char *word, struct err *e)
+{
+	struct buf next = {0};
+	size_t n = strlen(word);
+
+	for (int i = 0; i < cmd_count; i++) {
+		const char *name = cmd_table[i]->name;
+
+		if (str_starts(name, word) && name[n] == ' ')
+			buf_addf(&next, "%s%s", next.len ? "|" : "", name + n + 1);
+	}
+	if (next.len)
+		err_set(e, ERR_INPUT, "usage: opsdeck %s %s ...", word, buf_str(&next));
+	else
+		err_set(e, ERR_INPUT, "there is no command `%s`; see `opsdeck --help`", word);
+	buf_finish(&next);
 }
 
 /* Find an option among those in `mask`: the same name can mean different things in two commands. */
@@ -86,8 +106,9 @@ static int count_args(const struct cmd *c, struct err *e)
 	if (c->arg_count < row->min_args)
 		return err_set(e, ERR_INPUT, "usage: opsdeck %s %s", row->name, row->args);
 	if (c->arg_count > row->max_args)
-		return err_set(
-			e, ERR_INPUT, "too many words: usage: opsdeck %s %s", row->name, row->args);
+		return err_set(e, ERR_INPUT, "too many words%s: usage: opsdeck %s %s",
+			strstr(row->args, "REASON") ? " (put the reason in quotes)" : "", row->name,
+			row->args);
 	return 0;
 }
 
@@ -114,8 +135,7 @@ int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
 	if (word < argc) {
 		out->row = find_row(argc - word, argv + word, &words);
 		if (!out->row) {
-			err_set(e, ERR_INPUT, "there is no command `%s`; see `opsdeck --help`",
-				argv[word]);
+			refuse_command(argv[word], e);
 			cmd_finish(out);
 			return -1;
 		}

@@ -91,7 +91,8 @@ static void refuses_what_it_does_not_know(void **state)
 		const char *line, *message;
 	} cases[] = {
 		{"fly", "no command `fly`"},
-		{"check", "no command `check`"},
+		{"audit", "usage: opsdeck audit list|verify"},
+		{"ack web1 disk known problem", "put the reason in quotes"},
 		{"sweep --approve", "takes no option --approve"},
 		{"--approve", "takes no option --approve"},
 		{"diff web1", "usage: opsdeck diff HOST CHECK"},
