@@ -86,6 +86,11 @@ bool app_offers(struct app *a, enum action_id action)
 		return !top->class->list || s->host || s->proposal || s->kind;
 	case DO_ENROL:
 		return rows_enrol_hosts(NULL, a->snap, s) > 0;
+	case DO_DIFF:
+		return has_drift(f);
+	case DO_ADOPT:
+		return app_has_marks(a) || !f || has_drift(f) ||
+		       f->condition == CONDITION_NO_REFERENCE;
 	case DO_LOOK:
 		return has_look(a->snap, f);
 	case DO_SHELL:

@@ -22,7 +22,7 @@ static const struct form {
 	{DO_ACK, REQUEST_ACK, &silence_table[SILENCE_ACK], "findings",
 		"No reminders, unless it gets worse or something else fails."},
 	{DO_WAIVE, REQUEST_WAIVE, &silence_table[SILENCE_WAIVER], "findings",
-		"Commits to waivers.yml. A file is waived whatever it contains later."},
+		"Commits an exception to waivers.yml. For a file, it covers later edits too."},
 	{DO_MAINTENANCE, REQUEST_MAINTENANCE, &silence_table[SILENCE_MAINTENANCE], "hosts",
 		"Checks go on. At the end, only what differs is reported."},
 	{DO_UNSILENCE, REQUEST_UNSILENCE, NULL, NULL,

@@ -54,7 +54,7 @@ const struct rows_source rows_auto = {
 	.name = "auto",
 	.aliases = "",
 	.title = "Automatic changes",
-	.empty = "no file was put back and no unit restarted yet",
+	.empty = "no change counts towards automation yet; see AUTOMATIC CHANGES in opsdeck(1)",
 	.help = "what runs without asking, and what could",
 	.rows = class_rows,
 };

@@ -140,7 +140,7 @@ void visit_text(struct buf *out, const struct visit *v, int64_t now_ms)
 		rest -= counts[worst];
 	}
 	if (counts[FINDING_OK])
-		buf_addf(out, "%zu mended", counts[FINDING_OK]);
+		buf_addf(out, "%zu resolved", counts[FINDING_OK]);
 	if (rest > counts[FINDING_OK])
 		buf_addf(out, ", %zu more", rest - counts[FINDING_OK]);
 }

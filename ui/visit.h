@@ -46,7 +46,7 @@ void visit_end(struct visit *v, const char *path);
 void visit_update(struct visit *v, struct reader *r, const struct snapshot *s);
 void visit_touch(struct visit *v, int64_t now_ms);
 void visit_list(struct visit *v, int64_t now_ms);
-/* Append "since 23:10  2 new ✖, 1 mended", or nothing. */
+/* Append "since 23:10  2 new ✖, 1 resolved", or nothing. */
 void visit_text(struct buf *out, const struct visit *v, int64_t now_ms);
 
 #endif

@@ -62,7 +62,8 @@ static int run_auto(struct cmd *c, struct err *e)
 	for (size_t i = 0; rc == 0 && i < names.n; i++)
 		rc = print_class(r, names.v[i], e);
 	if (rc == 0 && !names.n)
-		out_printf("no file was put back and no unit restarted yet\n");
+		out_printf("no change counts towards automation yet; see AUTOMATIC CHANGES in "
+			   "opsdeck(1)\n");
 	strs_finish(&names);
 	reader_close(r);
 	return rc;

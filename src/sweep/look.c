@@ -289,8 +289,8 @@ static int start(struct server_core *core, struct req *r, struct err *e)
 	if (!check || gather_find(&h, &c, core, host, check, e))
 		return -1;
 	if (!c->look)
-		return err_set(
-			e, ERR_MISSING, "check %s has no look: its check.yml names no logs", check);
+		return err_set(e, ERR_MISSING,
+			"check %s has no logs to show: its check.yml has no `look`", check);
 	if (strlen(item) > CHECK_ITEM_MAX)
 		return err_set(
 			e, ERR_INPUT, "the name of an item has at most %d bytes", CHECK_ITEM_MAX);

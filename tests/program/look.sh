@@ -64,7 +64,7 @@ echo classified >"$tmp/private.out"
 lacks "$("$opsdeck" look a jobs private)" classified
 
 step=refusals
-refused 4 "has no look" "$opsdeck" look a reachable
+refused 4 "has no logs" "$opsdeck" look a reachable
 refused 4 "no host b" "$opsdeck" look b jobs
 
 step="the cockpit"
