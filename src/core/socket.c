@@ -216,17 +216,16 @@ const char *req_str(const struct req *r, const char *key, struct err *e)
 	return NULL;
 }
 
-/* Unanswered requests: an operator's of this connection, anybody else's of all connections. */
-static size_t count_open(const struct server_conn *c)
+/* The unanswered requests before `r`: an operator's of this connection, anybody else's of all
+ * connections, including closed ones, whose work goes on. */
+static size_t count_open(const struct req *r)
 {
-	const struct socket_server *s = c->server;
 	size_t n = 0;
 
-	if (c->role == ROLE_OPERATOR)
-		return c->open_count;
-	for (size_t i = 0; i < s->conn_count; i++)
-		if (s->conns[i]->uid == c->uid)
-			n += s->conns[i]->open_count;
+	if (r->role == ROLE_OPERATOR)
+		return r->conn->open_count;
+	for (const struct req *older = r->next; older; older = older->next)
+		n += older->uid == r->uid && older->role != ROLE_OPERATOR;
 	return n;
 }
 
@@ -269,7 +268,7 @@ static void handle(struct server_conn *c, struct wire_request *w)
 	if (r->next)
 		r->next->link = &r->next;
 	c->server->live = r;
-	if (gate_check(c->server->fair, r, count_open(c), &e)) {
+	if (gate_check(c->server->fair, r, count_open(r), &e)) {
 		req_fail(r, &e);
 		return;
 	}

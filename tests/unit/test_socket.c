@@ -659,6 +659,12 @@ static void open_requests_are_bounded(void **state)
 	expect(f, two, "\"code\":\"busy\"");
 	close(one);
 	close(two);
+	/* Nor by hanging up, which does not end the work. */
+	turn(f);
+	one = join(f, ROLE_AGENT);
+	say(one, "{\"id\":1,\"request\":\"sweep\"}\n");
+	expect(f, one, "\"code\":\"busy\"");
+	close(one);
 }
 
 static void news_come_once_a_change_to_who_asked(void **state)
