@@ -129,10 +129,11 @@ void recon_proposal(struct buf *out, const struct proposal_row *row)
 	struct doc *decision = recon_json(row->decision);
 	const char *by = doc_get_str(decision, "by", NULL);
 	const char *words = doc_get_str(decision, "rationale", NULL);
+	const char *login = strstr(p->proposer, " (by "); /* an agent chose the name before it */
 	bool refused = str_eq(doc_get_str(decision, "verdict", ""), "rejected");
 
-	marks_data(out, p->title, "%s %s %s, from %s", p->id, proposal_state_name(p->state),
-		recon_time(p->moved_ms).text, p->proposer);
+	marks_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_state_name(p->state),
+		recon_time(p->moved_ms).text, login ? "agent" : "", login ? login : p->proposer);
 	if (by && (refused || in_own_words(decision, row->rationale)))
 		marks_operator(
 			out, words, "%s %s by %s", p->id, refused ? "refused" : "approved", by);

@@ -18,6 +18,7 @@
 #include "codec/json.h"
 #include "codec/redact.h"
 #include "core/audit.h"
+#include "core/roles.h"
 #include "estate/intent.h"
 #include "estate/proposal.h"
 #include "estate/sudoers.h"
@@ -284,15 +285,17 @@ static void store_error(struct review *v, const struct err *e)
 static void audit_refusal(const struct review *v, const struct err *why)
 {
 	const struct proposal_row *row = &v->c.row;
-	const struct req proposer = {
-		.uid = row->proposer_uid, .user = row->p.proposer, .role = ROLE_AGENT};
+	struct req proposer = {.uid = row->proposer_uid, .role = ROLE_AGENT};
 	struct err e = {0};
+	char *login;
 
 	if (v->by_operator || (why->code != ERR_REFUSED && why->code != ERR_CONFLICT))
 		return;
+	proposer.user = login = user_name((uid_t)proposer.uid);
 	if (audit_append(v->core, &proposer, "propose", row->p.id, false,
 		    audit_why(v->core, why->msg), &e))
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, e.msg);
+	free(login);
 }
 
 static void end_review(struct review *v, const struct err *e)

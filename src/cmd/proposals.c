@@ -1,7 +1,9 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/mem.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
@@ -52,11 +54,15 @@ static void print(const struct cmd *c, const struct snapshot *s)
 	for (size_t i = 0; i < s->proposal_count; i++) {
 		const struct snap_proposal *p = &s->proposals[i];
 		char *hosts = strs_join(&p->hosts, ",");
+		/* An agent chooses its own name, so that is data. */
+		bool named = strstr(p->proposer, " (by ");
+		char *text = named ? xasprintf("%s: %s", p->proposer, p->title) : xstrdup(p->title);
 
 		if (wanted(c, p))
 			out_row(&t, (const char *[]){p->id, proposal_state_name(p->state),
-					    out_age(age, sizeof age, p->moved_ms), p->proposer,
-					    hosts, p->title});
+					    out_age(age, sizeof age, p->moved_ms),
+					    named ? "agent" : p->proposer, hosts, text});
+		free(text);
 		free(hosts);
 	}
 	out_table_end(&t);
