@@ -14,7 +14,7 @@
 #include "store/write.h"
 
 #define UNNAMED "agent"
-#define SHARED "agent_shared" /* store key: an agent that proposed with an operator's uid */
+#define SHARED "agent_shared" /* store key: an agent that ran with an operator's uid */
 
 static int put(struct server_core *core, bool seen, bool separated, struct err *e)
 {
@@ -66,6 +66,20 @@ char *agent_proposer(const struct req *r, const char *agent)
 	return xasprintf("%s (by %s)", agent, r->user);
 }
 
+static int put_shared(struct server_core *core, const char *agent, struct err *e)
+{
+	return store_set(core->store, SHARED, agent, e) ? -1 : put(core, true, false, e);
+}
+
+int agent_runs_as_operator(struct server_core *core, struct err *e)
+{
+	char *shared = store_get(core->store, SHARED);
+	int rc = shared ? 0 : put_shared(core, UNNAMED, e);
+
+	free(shared);
+	return rc;
+}
+
 int agent_proposed(const struct req *r, const char *agent, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -75,12 +89,14 @@ int agent_proposed(const struct req *r, const char *agent, struct err *e)
 	if (r->role != ROLE_AGENT || r->lowered) {
 		if (!agent)
 			return 0; /* proposed by a person */
-		return store_set(core->store, SHARED, agent, e) || put(core, true, false, e) ? -1
-											     : 0;
+		return put_shared(core, agent, e);
 	}
 	shared = store_get(core->store, SHARED);
-	if (shared && str_eq(shared, agent ? agent : r->user))
+	if (shared && str_eq(shared, r->user))
 		rc = store_set(core->store, SHARED, NULL, e);
+	else if (shared &&
+		 str_eq(shared, agent)) /* any agent can claim a name: wait for a restart */
+		rc = store_set(core->store, SHARED, UNNAMED, e) ? -1 : 1;
 	else if (shared)
 		rc = 1; /* another agent still shares a uid */
 	free(shared);

@@ -19,6 +19,8 @@ int agent_named(const struct req *r, const char **out, struct err *e) WARN_UNUSE
 /* The proposer as shown and committed: "luna", or "luna (by max)" if the login max named the
  * agent. Heap. */
 char *agent_proposer(const struct req *r, const char *agent);
+/* Note that an agent has an operator's uid, although it may never propose as an agent. */
+int agent_runs_as_operator(struct server_core *core, struct err *e) WARN_UNUSED;
 /* Update both settings after a proposal arrived. agent: as returned by agent_named. */
 int agent_proposed(const struct req *r, const char *agent, struct err *e) WARN_UNUSED;
 

@@ -17,6 +17,7 @@
 #include "change/change.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
+#include "core/agent.h"
 #include "core/roles.h"
 #include "server/serve_file.h"
 #include "store/memory.h"
@@ -57,11 +58,16 @@ static bool is_own_login(const char *destination)
 	return own;
 }
 
+static bool runs_as_server(const struct ask_config *c)
+{
+	return !c->user && (!c->ssh || is_own_login(c->ssh));
+}
+
 /* The agent reads what hosts wrote. Under the unit's account it would hold all their keys. */
 static int check_config(const struct server_core *core, struct err *e)
 {
 	const struct ask_config *c = &core->config.ask;
-	bool as_server = !c->user && (!c->ssh || is_own_login(c->ssh));
+	bool as_server = runs_as_server(c);
 
 	if (!c->run.n)
 		return err_set(e, ERR_MISSING,
@@ -239,6 +245,8 @@ static int start(struct asking *a, struct err *e)
 
 	make_argv(&argv, a->core);
 	make_env(&env, a->core);
+	if (!rc && runs_as_server(c))
+		rc = agent_runs_as_operator(a->core, e);
 	if (!rc)
 		rc = child_start(&a->child, a->core->loop,
 			&(struct child_spec){.argv = (const char *const *)argv.v,

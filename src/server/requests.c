@@ -21,6 +21,7 @@
 #include "notify/explain.h"
 #include "notify/outbox.h"
 #include "server/keys.h"
+#include "core/agent.h"
 #include "core/remote.h"
 #include "core/socket.h"
 #include "core/ssh_agents.h"
@@ -32,8 +33,14 @@
 
 static void on_hello(struct server_core *core, struct req *r)
 {
-	struct doc *d = doc_new_map();
+	struct doc *d;
+	struct err e;
 
+	if (r->lowered && agent_runs_as_operator(core, &e)) {
+		req_fail(r, &e);
+		return;
+	}
+	d = doc_new_map();
 	doc_set_str(d, "role", role_name(r->role));
 	doc_set_str(d, "user", r->user);
 	doc_set_str(d, "version", PACKAGE_VERSION);

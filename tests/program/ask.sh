@@ -33,6 +33,9 @@ for line in "$(id -un) asks > who did it?" "+ | By hand." 'may propose {"put_bac
 	has "$(cat "$tmp/input")" "$line"
 done
 
+step="under the operator's uid it is not separated"
+has "$("$opsdeck" status || true)" "AGENT NOT SEPARATED"
+
 step="its proposals come through the socket"
 has "$("$opsdeck" ask a files mend)" P-1
 

@@ -104,6 +104,21 @@ static void an_agent_under_the_operators_uid_is_not_separated(void **state)
 	end(&p);
 }
 
+static void a_claimed_name_separates_only_after_a_restart(void **state)
+{
+	struct place p;
+
+	(void)state;
+	begin(&p, OPERATOR, AGENT);
+	proposes(&p, ROLE_OPERATOR, "max", "luna");
+	proposes(&p, ROLE_AGENT, "vega", "luna");
+	proposes(&p, ROLE_AGENT, "vega", "agent");
+	is(&p, "1", "0");
+	assert_int_equal(agent_start(&p.core, &p.e), 0);
+	is(&p, "1", "1");
+	end(&p);
+}
+
 static void a_lowered_operator_is_not_separated(void **state)
 {
 	struct place p;
@@ -176,6 +191,7 @@ int main(void)
 		cmocka_unit_test(an_agent_under_the_operators_uid_is_not_separated),
 		cmocka_unit_test(an_agent_with_a_uid_of_its_own_is_separated),
 		cmocka_unit_test(a_name_that_another_login_gave_is_told_as_such),
+		cmocka_unit_test(a_claimed_name_separates_only_after_a_restart),
 		cmocka_unit_test(a_lowered_operator_is_not_separated),
 		cmocka_unit_test(only_a_name_names_an_agent),
 	};
