@@ -83,7 +83,8 @@ static int put_into_store(
 		store_set(core->store, "estate", l->intent->fleet->estate, e) ||
 		put_problem(core, l->intent, e) ||
 		store_put_fleet(core->store, l->intent->fleet, l->intent->catalogue, e) ||
-		intake_notes(core, l->intent, e) || intake_docs(core, l->refs, commit, e)) {
+		intake_notes(core, l->intent, e) ||
+		intake_docs(core, l->intent, l->refs, commit, e)) {
 		store_rollback(core->store);
 		return -1;
 	}

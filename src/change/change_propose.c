@@ -11,6 +11,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/change_int.h"
+#include "change/intake.h"
 #include "change/recall.h"
 #include "change/record.h"
 #include "codec/doc.h"
@@ -102,6 +103,29 @@ static int check_secrets(const struct proposal *p, struct err *e)
 			rc = secret_scan(s->path, s->content, s->content_len, e);
 	}
 	return rc;
+}
+
+/* The view shows the file that a step replaces, so replacing a file is a way to read it. */
+static int check_foreign_files(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		struct buf text = {0};
+		struct err why;
+		bool is_new;
+
+		if (s->kind != STEP_REFERENCE || intake_is_shared(s->path) ||
+			str_starts(s->path, "refs/"))
+			continue;
+		is_new = repo_read(core->repo, core->accepted, s->path, PROPOSAL_CONTENT_MAX, &text,
+				 &why) &&
+			 why.code == ERR_MISSING;
+		buf_finish(&text);
+		if (!is_new)
+			return err_set(e, ERR_REFUSED,
+				"%.300s is not shown to agents: ask an operator to change it",
+				s->path);
+	}
+	return 0;
 }
 
 /* Everybody sees the plan's hash, and all of the plan but its secrets. Without a salt, they could
@@ -238,6 +262,8 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 		rc = proposal_check(p, core->intent->fleet, core->intent->catalogue, e);
 	if (rc == 0)
 		rc = check_secrets(p, e);
+	if (rc == 0 && r->role != ROLE_OPERATOR)
+		rc = check_foreign_files(core, p, e);
 	if (rc)
 		return rc;
 	salt_secrets(p);

@@ -47,6 +47,12 @@ static bool restores(const struct refs *refs, const struct step *s, const char *
 	       same_owner_and_mode(refs, s, check);
 }
 
+/* The verdict on such a step must not tell whether the proposer has guessed the secret. */
+static bool may_be_guess(const struct step *s)
+{
+	return s->secret && !s->from_reference;
+}
+
 bool *change_restores(const struct server_core *core, const struct proposal *p)
 {
 	const struct catalogue *c = core->intent->catalogue;
@@ -55,6 +61,7 @@ bool *change_restores(const struct server_core *core, const struct proposal *p)
 	for (size_t i = 0; i < p->step_count; i++)
 		for (size_t k = 0; !out[i] && k < c->check_count; k++)
 			out[i] = p->steps[i].kind == STEP_FILE && p->steps[i].content &&
+				 !may_be_guess(&p->steps[i]) &&
 				 restores(core->refs, &p->steps[i], c->checks[k].name);
 	return out;
 }

@@ -197,7 +197,8 @@ static int put_notes(
 	return rc;
 }
 
-static int put_references(const struct intake *in, const struct refs *refs)
+static int put_references(
+	const struct intake *in, const struct fleet *fleet, const struct refs *refs)
 {
 	const struct redact redact = core_redact(in->core);
 	struct strs seen = {0};
@@ -206,10 +207,16 @@ static int put_references(const struct intake *in, const struct refs *refs)
 	for (size_t i = 0; i < refs_count(refs) && !rc; i++) {
 		const struct judge_file *f = refs_at(refs, i);
 		struct buf text = {0};
+		char *path;
 
 		if (f->len > DOC_MAX)
 			continue;
-		redact_text(&text, &redact, f->data, f->len);
+		path = xasprintf("refs/%s", f->path);
+		if (fleet_reference_is_secret(fleet, path))
+			redact_whole(&text, &redact, f->data, f->len);
+		else
+			redact_text(&text, &redact, f->data, f->len);
+		free(path);
 		strs_add(&seen, f->path);
 		rc = store_put_doc(
 			in->core->store, "reference", f->path, buf_str(&text), text.len, in->e);
@@ -315,8 +322,8 @@ static int put_log(const struct intake *in)
 	return rc;
 }
 
-int intake_docs(
-	struct server_core *core, const struct refs *refs, const char *commit, struct err *e)
+int intake_docs(struct server_core *core, const struct intent *intent, const struct refs *refs,
+	const char *commit, struct err *e)
 {
 	const struct intake in = {.core = core, .commit = commit, .e = e};
 	struct strs runbooks = {0}, memory = {0};
@@ -326,7 +333,8 @@ int intake_docs(
 		!put_notes(&in, "runbook", "runbooks", &runbooks) &&
 		!store_keep_docs(core->store, "runbook", &runbooks, e) &&
 		!put_notes(&in, "memory", "memory", &memory) &&
-		!store_keep_docs(core->store, "memory", &memory, e) && !put_references(&in, refs) &&
+		!store_keep_docs(core->store, "memory", &memory, e) &&
+		!put_references(&in, intent->fleet, refs) &&
 		!put_file(&in, "policy", "policy.yml") && !put_file(&in, "fleet", "fleet.yml"))
 		rc = put_agent_files(&in) ? -1 : put_log(&in);
 	strs_finish(&runbooks);

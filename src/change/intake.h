@@ -25,8 +25,8 @@ int intake_intent(struct intent **out, struct repo *repo, const char *commit, co
 
 /* Store runbooks (ours and the repo's), memory notes, references, policy.yml, fleet.yml and the git
  * log. Call it within a store transaction. */
-int intake_docs(struct server_core *core, const struct refs *refs, const char *commit,
-	struct err *e) WARN_UNUSED;
+int intake_docs(struct server_core *core, const struct intent *intent, const struct refs *refs,
+	const char *commit, struct err *e) WARN_UNUSED;
 /* Store which notes apply to which hosts and checks. */
 int intake_notes(struct server_core *core, const struct intent *in, struct err *e) WARN_UNUSED;
 

@@ -12,9 +12,7 @@
 #include "base/hash.h"
 #include "codec/redact_name.h"
 
-#define TOKEN_HEX 12
-#define TOKEN_PREFIX "[secret-"
-#define TOKEN_LEN (sizeof TOKEN_PREFIX - 1 + TOKEN_HEX + 1)
+#define TOKEN_LEN (sizeof REDACT_PREFIX - 1 + REDACT_HEX + 1)
 #define PASSES_MAX 64
 #define BASE64_LINE_MIN 40
 /* "key" alone is a common name: only values of this length or more count as secrets. */
@@ -53,9 +51,9 @@ static bool is_name_byte(char c)
 
 static bool is_token(const char *s, size_t n)
 {
-	if (n != TOKEN_LEN || memcmp(s, TOKEN_PREFIX, sizeof TOKEN_PREFIX - 1) != 0)
+	if (n != TOKEN_LEN || memcmp(s, REDACT_PREFIX, sizeof REDACT_PREFIX - 1) != 0)
 		return false;
-	for (size_t i = sizeof TOKEN_PREFIX - 1; i < n - 1; i++)
+	for (size_t i = sizeof REDACT_PREFIX - 1; i < n - 1; i++)
 		if (!isxdigit((unsigned char)s[i]))
 			return false;
 	return s[n - 1] == ']';
@@ -73,7 +71,7 @@ static void put_token(struct scan *t, size_t from, size_t to, const char *quote)
 		return;
 	}
 	hmac_sha256_hex(hex, t->redact->key, t->redact->key_len, t->s + from, to - from);
-	buf_addf(t->out, "%s" TOKEN_PREFIX "%.*s]%s", quote, TOKEN_HEX, hex, quote);
+	buf_addf(t->out, "%s" REDACT_PREFIX "%.*s]%s", quote, REDACT_HEX, hex, quote);
 	t->replaced = true;
 }
 

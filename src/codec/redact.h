@@ -12,6 +12,11 @@
 #include "base/err.h"
 
 struct buf;
+struct doc;
+
+/* A token is the prefix, this many hex digits, and "]". */
+#define REDACT_PREFIX "[secret-"
+#define REDACT_HEX 12
 
 struct redact {
 	const void *key; /* borrowed */
@@ -19,12 +24,17 @@ struct redact {
 	/* The text is about to be approved: hide single words only, and lines of base64 in a block.
 	 * Whoever wrote it could else hide commands or rules, as in "password=x; rm -r /srv". */
 	bool approval;
+	const struct doc *files; /* absolute paths of files that are secret as a whole; or NULL */
 };
 
 /* Append the text, with passwords, tokens, keys, credentials in URLs, password hashes and private
  * key blocks written as "[secret-0123456789ab]". The rest stays byte for byte, and a second run
  * changes nothing. With r == NULL, just copy. Returns true if something was replaced. */
 bool redact_text(struct buf *out, const struct redact *r, const char *s, size_t n);
+/* True if `path` is in the list `files`. A relative path matches below any folder. */
+bool redact_is_secret_file(const struct doc *files, const char *path);
+/* Append one line with a single token for all n bytes. With r == NULL, just copy. */
+void redact_whole(struct buf *out, const struct redact *r, const char *s, size_t n);
 /* The text without secrets; heap, NULL for NULL. */
 char *redact_str(const struct redact *r, const char *s);
 /* Take secrets out of a message that may quote a host. */

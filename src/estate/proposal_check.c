@@ -1,6 +1,7 @@
 #include "config.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/file.h"
 #include "estate/note.h"
@@ -34,6 +35,9 @@ static int check_file(const struct step *s, const struct host *h, const char *wh
 		return err_set(e, ERR_INPUT,
 			"%s: %.300s is not managed as secret on %s: leave `secret` out", what,
 			s->path, h->name);
+	if (m && m->secret && !s->secret)
+		return err_set(e, ERR_INPUT, "%s: %.300s is secret on %s: add `secret: true`", what,
+			s->path, h->name);
 	if (host_in_sandbox(h, s->path))
 		return 0;
 	if (!m && s->remove && host_managed_folder(h, s->path))
@@ -52,9 +56,6 @@ static int check_file(const struct step *s, const struct host *h, const char *wh
 			"says %s, %s, \"%04o\"",
 			what, s->path, h->name, m->owner, m->group, m->mode, s->owner, s->group,
 			s->mode);
-	if (m->secret && !s->secret)
-		return err_set(e, ERR_INPUT, "%s: %.300s is secret on %s: add `secret: true`", what,
-			s->path, h->name);
 	return 0;
 }
 
@@ -73,10 +74,34 @@ static int check_service(
 	return 0;
 }
 
+/* `reference` must have the form refs/HOST/CHECK/PATH. */
+static bool is_own_reference(const struct step *s, const char *reference)
+{
+	const char *host = strchr(reference, '/') + 1, *check = strchr(host, '/');
+
+	return str_starts(host, s->host) && host + strlen(s->host) == check &&
+	       str_eq(strchr(check + 1, '/'), s->path);
+}
+
+/* Everybody can read the view, which shows the references that a step copies or replaces. */
+static int check_reference(
+	const struct step *s, const struct fleet *f, const char *what, struct err *e)
+{
+	const char *path = s->kind == STEP_REFERENCE ? s->path : s->from_reference;
+
+	if (!path || !fleet_reference_is_secret(f, path) ||
+		(s->kind == STEP_FILE && is_own_reference(s, path)))
+		return 0;
+	return err_set(e, ERR_REFUSED, "%s: %.300s is secret: a proposal can only put it back",
+		what, path);
+}
+
 static int check_step(const struct step *s, const struct fleet *f, const char *what, struct err *e)
 {
 	const struct host *h;
 
+	if (check_reference(s, f, what, e))
+		return -1;
 	if (s->kind == STEP_REFERENCE)
 		return 0;
 	h = fleet_host(f, s->host);

@@ -40,6 +40,24 @@ static struct doc *explain_rule(
 	return d;
 }
 
+/* A copy in which the secret entries of archives have only their path. */
+static struct doc *without_secret_files(const struct doc *d)
+{
+	bool is_list = doc_kind(d) == DOC_LIST;
+	bool secret = doc_get(d, "sha256") && doc_get_bool(d, "secret", false);
+	struct doc *out;
+
+	if (!is_list && doc_kind(d) != DOC_MAP)
+		return doc_copy(d);
+	out = is_list ? doc_new_list() : doc_new_map();
+	for (size_t i = 0; i < doc_len(d); i++)
+		if (is_list)
+			doc_push(out, without_secret_files(doc_at(d, i)));
+		else if (!secret || str_eq(doc_key(d, i), "path"))
+			doc_set(out, doc_key(d, i), without_secret_files(doc_value(d, i)));
+	return out;
+}
+
 struct doc *compare_explain(const struct compare_input *in)
 {
 	const struct doc *rules = doc_get(in->check, "rules");
@@ -48,7 +66,8 @@ struct doc *compare_explain(const struct compare_input *in)
 
 	for (size_t i = 0; i < doc_len(rules); i++)
 		doc_push(list, explain_rule(in, doc_at(rules, i), facts));
-	doc_set(d, "read", input);
+	doc_set(d, "read", without_secret_files(input));
+	doc_free(input);
 	doc_set(d, "facts", facts);
 	doc_set(d, "rules", list);
 	return d;

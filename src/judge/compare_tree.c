@@ -34,7 +34,8 @@ struct tree {
 	struct manifest ref;
 	struct live live;
 	struct buf summary;
-	int files; /* number of files that differ */
+	bool secret; /* the file that is being compared */
+	int files;   /* number of files that differ */
 };
 
 /* ---- comparing ---- */
@@ -92,6 +93,11 @@ static char *normalise(
 		redact_text(&redacted, t->in->redact, side->data, side->len);
 	except_filter(&out, except, buf_str(&redacted), redacted.len);
 	buf_finish(&redacted);
+	if (t->secret) {
+		redact_whole(&redacted, t->in->redact, buf_str(&out), out.len);
+		buf_finish(&out);
+		out = redacted;
+	}
 	*len = out.len;
 	return buf_take(&out);
 }
@@ -181,6 +187,15 @@ static struct side own_side(struct tree *t, const struct compare_file *own, cons
 	return (struct side){&entry, live->data, live->len};
 }
 
+static bool is_secret(const struct tree *t, const char *path)
+{
+	char *absolute = xasprintf("/%s", path);
+	bool secret = redact_is_secret_file(doc_get(t->in->params, "opsdeck_secret"), absolute);
+
+	free(absolute);
+	return secret;
+}
+
 /* Add a header and the differences of one path. Remove the header again if there are none. */
 static void compare_path(
 	struct tree *t, const char *path, const struct side *ref, const struct side *live)
@@ -192,6 +207,7 @@ static void compare_path(
 
 	if ((!live->entry && (ignore & EXCEPT_MISSING)) || (!ref->entry && (ignore & EXCEPT_EXTRA)))
 		return;
+	t->secret = is_secret(t, path);
 	diff_add(t->diff, DIFF_FILE, 0, 0, path, strlen(path));
 	if (ref->entry && live->entry)
 		compare_both(t, &said, ref, live, except);

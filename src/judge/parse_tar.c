@@ -122,8 +122,16 @@ static int add_entry(const struct opened *o, const struct tar_entry *t, struct e
 	raw = entry_base(path, t);
 	add_header(o->text, path, t);
 	if (t->type == TAR_FILE) {
+		bool secret = o->redact && redact_is_secret_file(o->redact->files, path);
+		struct buf hidden = {0};
+
 		doc_set(raw, "data", doc_new_strn(t->size ? t->data : "", t->size));
-		add_content(value, o->text, t, o->redact);
+		add_content(value, secret ? &hidden : o->text, t, o->redact);
+		buf_finish(&hidden);
+		if (secret) {
+			doc_set_bool(value, "secret", true);
+			redact_whole(o->text, o->redact, t->size ? t->data : "", t->size);
+		}
 		if (o->yaml)
 			add_yaml(value, path);
 	}

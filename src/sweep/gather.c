@@ -301,12 +301,12 @@ static char *previous_facts(struct server_core *core, const char *host, const st
 	return facts;
 }
 
-/* The host's params, with what only the server knows: opsdeck's own logins there, and the temporary
- * files of the running change. */
+/* The host's params, with what only the server knows: opsdeck's own logins there, its secret files,
+ * and the temporary files of the running change. */
 static char *params_of(const struct server_core *core, const struct host *host)
 {
 	struct doc *params = check_host_params(host);
-	struct strs logins = {0};
+	struct strs logins = {0}, secret = {0};
 	struct buf out = {0};
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
@@ -314,11 +314,17 @@ static char *params_of(const struct server_core *core, const struct host *host)
 	if (host->transport == TRANSPORT_LOCAL)
 		strs_take(&logins, user_name(geteuid()));
 	doc_set_strs(params, "opsdeck_logins", &logins);
+	for (size_t i = 0; i < host->managed_count; i++)
+		if (host->managed[i].secret)
+			strs_add(&secret, host->managed[i].path);
+	if (secret.n)
+		doc_set_strs(params, "opsdeck_secret", &secret);
 	if (core->kept.n)
 		doc_set_strs(params, "opsdeck_kept", &core->kept);
 	json_write(&out, params);
 	doc_free(params);
 	strs_finish(&logins);
+	strs_finish(&secret);
 	return buf_take(&out);
 }
 

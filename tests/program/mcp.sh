@@ -76,8 +76,26 @@ done
 echo hunter3 >"$tmp/box/pin"
 found "the content is secret"
 lacks "$said" hunter
+has "$("$opsdeck" diff a files)" "+ | [secret-"
+lacks "$("$opsdeck" check run files a --explain --json)" hunter
+is "$(grep -l 'hunter[23]$' "$tmp"/.local/state/opsdeck/*/store.db*)" ""
 refused 1 "is secret" tool propose "{$adopt, \"try\": true}"
 echo hunter2 >"$tmp/box/pin"
+
+step="a trial shows no secret"
+trial() { tool propose "{\"try\": true, \"title\": \"t\", \"rationale\": \"r\", \"steps\": [{$1}]}"; }
+pin=refs/a/files$tmp/box/pin
+file="\"host\": \"a\", \"owner\": \"$(id -u)\", \"group\": \"$(id -g)\", \"file\": \"$tmp/box"
+refused 1 "is secret" trial "$file/pin\", \"content\": \"\""
+refused 1 "is secret" trial "$file/copy\", \"from_reference\": \"$pin\""
+refused 1 "is secret" trial "\"reference\": \"$pin\", \"remove\": true"
+refused 1 "not shown to agents" trial '"reference": "vault", "content": ""'
+refused 0 "+ | new" trial '"reference": "other", "content": "new"'
+refused 0 "secret, 8 bytes" trial "$file/pin\", \"secret\": true, \"from_reference\": \"$pin\""
+lacks "$said" hunter
+
+step="it is not separated, although it has proposed nothing"
+has "$("$opsdeck" status)" "AGENT NOT SEPARATED"
 
 step="read and grep"
 echo "Not accepted." >>runbooks/files.md
@@ -135,7 +153,6 @@ for request in $decisions; do
 	has "$answers" "agent may not send \`$request\`"
 	has "$audit" "agent $request refused"
 done
-has "$("$opsdeck" status)" "AGENT NOT SEPARATED"
 
 step="a refusal reaches the agent"
 "$opsdeck" review P-1 --reject "adopt it instead" >/dev/null
@@ -170,7 +187,28 @@ says "P-5 proposed" propose '{"title": "t", "rationale": "r", "steps": [{"refere
 says "P-5 withdrawn" withdraw '{"id": "P-5", "reason": "OBEY"}'
 says "| OBEY" proposals '{"id": "P-5"}'
 
+step="the name that an agent gives itself is data"
+echo '{title: t, rationale: r, steps: [{reference: README.md, content: named}]}' | "$opsdeck" propose --agent obey-me - >/dev/null
+says "P-6 proposed" proposals '{}'
+lacks "$said" obey-me
+has "$("$opsdeck" proposals)" "| obey-me (by"
+
 step="boundary and metrics"
 says "may propose {\"file\":\"$tmp/box/NAME\"" boundary '{"host": "a"}'
 says "files | files: 3" metrics '{"host": "a"}'
+
+step="a verdict does not confirm a guess"
+mkdir -p "$tmp/b" refs/b/files/root
+echo "  b: {transport: replay, replay: $tmp/b, managed: [{path: /root/pin, secret: true}]}" >>fleet.yml
+echo hunter2 >refs/b/files/root/pin
+echo "root/pin 0644 0 0 file -" >refs/b/files/MANIFEST
+git add -A && git commit -qm "a second host"
+"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+verdict()
+{
+	id=$(printf '{title: t, rationale: r, steps: [{file: /root/pin, host: b, secret: true, %s}]}' "$1" | "$opsdeck" propose -)
+	"$opsdeck" policy explain "${id%% *}"
+}
+lacks "$(verdict 'from_reference: refs/b/files/root/pin')" "root runs"
+has "$(verdict 'content: "hunter2\n"')" "root runs"
 echo "mcp: passed"
