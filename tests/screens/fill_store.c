@@ -356,7 +356,7 @@ static void fill_findings(struct fill *f)
 
 static const char runbook[] =
 	"# Sudoers drift\n\n"
-	"A file under `/etc/sudoers.d` is not what git says. Either a person\nchanged it, or "
+	"A file under `/etc/sudoers.d` differs from its reference. Either a person\nchanged it, or "
 	"somebody "
 	"else did.\n\n"
 	"## Look first\n\n"
@@ -368,7 +368,7 @@ static const char runbook[] =
 	"| line | lets in |\n|---|---|\n| `/bin/bash` | everything |\n| `ss -tulpnH` | listening "
 	"ports |\n\n"
 	"- [ ] Test the files:\n\n```\nvisudo -c -f /etc/sudoers\n```\n\n"
-	"> Stop and call somebody when the line names a shell and nobody can say who wrote it.\n\n"
+	"> Treat an unexplained rule for a shell as a break-in, and get help before you go on.\n\n"
 	"See [sshd](sshd.md) too.\n";
 
 static void add_line(struct view *v, enum view_kind kind, int old_no, int new_no, const char *text)
@@ -383,8 +383,8 @@ static void make_view(struct view *v)
 	add_line(v, VIEW_TITLE, 0, 0, "put web1 sudoers back to its reference");
 	add_line(v, VIEW_KEY, 0, 0, "proposed\tby luna (uid 1002)");
 	add_line(v, VIEW_TEXT, 0, 0,
-		"A NOPASSWD line for /bin/bash appeared on web1 at 11:58, outside "
-		"any change; dpkg log is silent, max logged in 11:57.");
+		"A NOPASSWD line now gives luna a root shell on web1. It is in no "
+		"commit, and no package was upgraded around that time.");
 	add_line(v, VIEW_KEY, 0, 0, "hosts\tweb1 (1 of 31)");
 	add_line(v, VIEW_KEY, 0, 0, "identity\tapply");
 	add_line(v, VIEW_KEY, 0, 0,
