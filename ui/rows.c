@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/outage.h"
@@ -67,6 +68,22 @@ static void refer_to(struct list *l, const struct finding *f, const struct findi
 	r->age_ms = state == FINDING_OK ? f->at_ms : f->since_ms;
 }
 
+/* Show the date of a backup (backup_age in prelude.jq) as an age, which fits. Caller frees. */
+static char *item_text(const struct finding_item *item, int64_t now_ms)
+{
+	char date[TIME_RFC3339] = "", age[AGE_MAX];
+	const char *text = item->text ? item->text : "";
+	int64_t at_ms;
+	int end = 0;
+
+	if (sscanf(text, "newest is from %20s%n", date, &end) != 1 || !time_parse(date, &at_ms) ||
+		at_ms > now_ms)
+		return xasprintf("%s  %s", item->name, text);
+	age_format(age, now_ms - at_ms);
+	return xasprintf("%s  last %s%s%s", item->name, age, str_eq(age, "now") ? "" : " ago",
+		str_starts(text + end, ", more than") ? "" : text + end);
+}
+
 static void describe_finding(struct row *r, const struct rows_input *in)
 {
 	const struct finding *f = r->ref.finding;
@@ -78,8 +95,7 @@ static void describe_finding(struct row *r, const struct rows_input *in)
 	r->dim = f->condition == CONDITION_NOT_LOOKED;
 	r->name = xstrdup(f->host);
 	r->subject.item = item ? xstrdup(item->name) : NULL;
-	r->text = item ? xasprintf("%s  %s", item->name, item->text ? item->text : "")
-		       : xstrdup(summary);
+	r->text = item ? item_text(item, in->now_ms) : xstrdup(summary);
 	r->subject.host = xstrdup(f->host);
 	r->subject.check = xstrdup(f->check);
 	if (item && !str_empty(item->text))

@@ -32,3 +32,6 @@ umask 077
 HOME=$tmp/home XDG_STATE_HOME=$tmp/home OPSDECK_REPO=$tmp/home OPSDECK_STATE=$tmp/home \
 	TMPDIR=$tmp/tmp TAR_OPTIONS=--bad LC_ALL=C.UTF-8 "$@" "$opsdeck" demo --script script --size 80x24
 [ "$(find . | sort)" = "$before" ] || fail "the demo left files: $(find .)"
+
+echo "wait-for nas:/tank/photos  last 32h ago" >script
+HOME=$tmp/home TMPDIR=$tmp/tmp "$opsdeck" demo --script script --size 120x40
