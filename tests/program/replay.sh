@@ -95,6 +95,7 @@ has "$("$opsdeck" log)" "warn early"
 step="what a host sends cannot control the terminal"
 printf 'ok \033]0;owned\007 fine\n' >"$tmp/web3/mood.say.out"
 has "$("$opsdeck" check run mood web3)" "ok <U+001B>]0;owned<U+0007> fine"
+has "$("$opsdeck" check run mood "$(printf '\033[2J')" 2>&1)" "<U+001B>[2J" # errors have no marks
 
 step="a look that is not stored hides nothing from the next sweep"
 for mood in "warn seen" "ok fine"; do
