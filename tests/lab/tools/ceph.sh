@@ -15,6 +15,8 @@ tool_setup() # ROOT HOST
 		auth_client_required = none
 		pid_file = /run/ceph/$type.$id.pid
 		mon_data_avail_warn = 1
+		# Requests that waited while there was no quorum would be reported after the healing.
+		mon_op_complaint_time = 3600
 		mon_allow_pool_size_one = true
 		osd_crush_chooseleaf_type = 0
 		osd_objectstore = memstore
