@@ -79,6 +79,9 @@ for shell in bash zsh fish; do
 done
 
 say "an upgrade waits for a change, and keeps history and acknowledgements"
+# The first sweep may come before the sudo lines, and a new problem would end the acknowledgement.
+max opsdeck sweep >/dev/null
+must_say 'no reference' max opsdeck findings --check sudoers
 max opsdeck ack bare sudoers --for 8h 'kept over the upgrade' >/dev/null
 oldest=$(max opsdeck log --limit 10000 | awk 'END { print $1 " +" $2 " +" $3 }')
 on mkfifo /dev/gate
