@@ -36,7 +36,8 @@ OPSDECK_NEED([SECCOMP], [libseccomp >= 2.5], [libseccomp-dev])
 OPSDECK_NEED([EXPAT], [expat >= 2.4], [libexpat1-dev])
 AC_CHECK_LIB([sqlite3], [sqlite3session_create], [:], [missing="$missing
   sqlite3 with its session extension (Debian package: libsqlite3-dev)"], [-lm])
-PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1], [], [:])
+# Only the tests need cmocka, so it may be installed after configure has run.
+PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1], [], [CMOCKA_LIBS=-lcmocka])
 
 # jq 1.6 ships no .pc file.
 AC_CHECK_HEADER([jq.h], [AC_CHECK_LIB([jq], [jq_init], [JQ_LIBS="-ljq"], [JQ_LIBS=], [-lm])], [JQ_LIBS=])
