@@ -3,9 +3,12 @@
 #include "server/serve_file.h"
 
 #include <errno.h>
+#include <grp.h>
+#include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "base/buf.h"
@@ -259,6 +262,37 @@ int serve_file_read(
 	return rc;
 }
 
+/* True if the group is the user's private group: it has the user's name and no other member. */
+static bool is_private_group(gid_t gid, uid_t uid)
+{
+	const struct passwd *user = getpwuid(uid);
+	const struct group *group = getgrgid(gid);
+	bool alone = true;
+
+	if (!user || !group || user->pw_gid != gid || !str_eq(group->gr_name, user->pw_name))
+		return false;
+	for (char **member = group->gr_mem; *member; member++)
+		if (!str_eq(*member, user->pw_name))
+			return false;
+	setpwent();
+	while (alone && (user = getpwent()))
+		alone = user->pw_gid != gid || user->pw_uid == uid;
+	endpwent();
+	return alone;
+}
+
+/* Debian 13 gives users with a private group the umask 002, so their files are group-writable.
+ * With an ACL, the group's bits stand for everyone whom the ACL names; see acl(5). */
+static bool others_can_write(const char *path, const struct stat *st)
+{
+	if (st->st_mode & S_IWOTH)
+		return true;
+	if (!(st->st_mode & S_IWGRP))
+		return false;
+	return getxattr(path, "system.posix_acl_access", NULL, 0) > 0 ||
+	       !is_private_group(st->st_gid, st->st_uid);
+}
+
 int serve_file_load(struct serve_file *out, const char *path, struct err *e)
 {
 	struct buf text = {.max = FILE_MAX};
@@ -268,10 +302,12 @@ int serve_file_load(struct serve_file *out, const char *path, struct err *e)
 	*out = (struct serve_file){0};
 	if (stat(path, &st))
 		return err_sys(e, errno, "%s", path);
-	if ((st.st_uid != getuid() && st.st_uid != 0) || (st.st_mode & 022))
+	if (st.st_uid != getuid() && st.st_uid != 0)
+		return err_set(
+			e, ERR_REFUSED, "%s gives roles, so it must be yours or root's", path);
+	if (others_can_write(path, &st))
 		return err_set(e, ERR_REFUSED,
-			"%s gives roles: it must be yours or root's, and writable by nobody else",
-			path);
+			"%s gives roles, but others can write to it: run `chmod go-w` on it", path);
 	rc = file_read(&text, path, FILE_MAX, e);
 	if (!rc)
 		rc = serve_file_read(out, buf_str(&text), text.len, path, e);

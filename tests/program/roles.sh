@@ -44,7 +44,11 @@ END
 
 step="a serve.yml that others can write gives no roles"
 chmod 0666 serve.yml
-refused "writable by nobody else" ./opsdeck --config serve.yml info
+refused "chmod go-w" ./opsdeck --config serve.yml info
+chmod 0664 serve.yml
+chgrp $luna serve.yml
+refused "chmod go-w" ./opsdeck --config serve.yml info
+chgrp 0 serve.yml
 chmod 0644 serve.yml
 chown $luna serve.yml
 refused "must be yours or root's" ./opsdeck --config serve.yml info
