@@ -131,6 +131,14 @@ static void add_kind(struct buf *out, const struct check *c, size_t at)
 	buf_addf(out, "%s%s", out->len ? ", " : "", read_kind_name(c->commands[at].read));
 }
 
+/* Why one may believe that the check understands its tool. */
+static const char *evidence(const struct check *c, bool ran)
+{
+	if (ran)
+		return c->upstream ? "real tool, source" : "real tool";
+	return c->upstream ? "source" : "neither";
+}
+
 static void print_row(FILE *out, const struct check *c, const char *dir, const struct strs *broken)
 {
 	struct buf plain = {0}, sudo = {0}, kinds = {0};
@@ -143,13 +151,14 @@ static void print_row(FILE *out, const struct check *c, const char *dir, const s
 	count_samples(&n, dir, c->name);
 	fprintf(out,
 		"| %s | [%s](%s/check.yml) | %s | %s | %s | [%s](../runbooks/%s.md) | %zu, %zu | "
-		"%s |\n",
+		"%s | %s |\n",
 		c->system ? c->system : "", c->name, c->name,
 		plain.len  ? buf_str(&plain)
 		: sudo.len ? ""
 			   : "built in",
 		sudo.len ? buf_str(&sudo) : "", buf_str(&kinds), c->runbook, c->runbook, n.made,
-		n.written, strs_has(broken, c->name) ? "yes" : "");
+		n.written, strs_has(broken, c->name) ? "yes" : "",
+		evidence(c, n.made || strs_has(broken, c->name)));
 	buf_finish(&plain);
 	buf_finish(&sudo);
 	buf_finish(&kinds);
@@ -197,7 +206,7 @@ int check_table(
 		qsort(checks, n, sizeof *checks, by_system);
 	if (!rc)
 		fputs("| system | check | command | sudo line | reading | runbook | samples: made, "
-		      "written | lab |\n|---|---|---|---|---|---|---|---|\n",
+		      "written | lab | tested against |\n|---|---|---|---|---|---|---|---|---|\n",
 			out);
 	for (size_t i = 0; i < n; i++) {
 		if (!rc)

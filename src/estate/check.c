@@ -27,10 +27,10 @@ struct check_reader {
 
 /* ---- keys ---- */
 
-const char *const check_keys_top[] = {"title", "about", "system", "list", "applies", "from",
-	"every", "pane", "commands", "look", "facts", "rules", "ok", "items", "metrics", "baseline",
-	"valid_until", "fail_after", "recover_after", "runbook", "builtin", "detect", "needs",
-	"facts_as", NULL};
+const char *const check_keys_top[] = {"title", "about", "system", "source", "list", "applies",
+	"from", "every", "pane", "commands", "look", "facts", "rules", "ok", "items", "metrics",
+	"baseline", "valid_until", "fail_after", "recover_after", "runbook", "builtin", "detect",
+	"needs", "facts_as", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
 	"exits", "optional", "timeout", "cap", "reads", NULL};
@@ -459,12 +459,16 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		.want = "what it watches and why"};
 	struct load_text system = {
 		.key = "system", .max = 64, .want = "the name of the system that is watched"};
+	struct load_text source = {.key = "source",
+		.max = 1024,
+		.want = "the source code and version that the check was held against"};
 
 	r->c->runbook = xstrdup(r->c->name);
 	if (doc_only_keys(top, r->l.name, "the check", check_keys_top, r->l.e) ||
 		load_text(&r->l, top, "the check", &title, &r->c->title) ||
 		load_text(&r->l, top, "the check", &about, &r->c->about) ||
 		load_text(&r->l, top, "the check", &system, &r->c->system) ||
+		load_text(&r->l, top, "the check", &source, &r->c->upstream) ||
 		load_name(&r->l, top, "the check", "runbook", false, &r->c->runbook) ||
 		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
 		read_applies(r, top) || read_numbers(r, top) ||

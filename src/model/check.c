@@ -53,6 +53,7 @@ void check_finish(struct check *c)
 	free(c->about);
 	free(c->runbook);
 	free(c->system);
+	free(c->upstream);
 	strs_finish(&c->tags);
 	strs_finish(&c->groups);
 	for (size_t i = 0; i < c->command_count; i++)

@@ -62,6 +62,7 @@ struct check {
 	char *title;
 	char *about;
 	char *system;		  /* the watched product: "Proxmox VE"; or NULL */
+	char *upstream;		  /* `source` in check.yml: what it was held against; or NULL */
 	int list;		  /* section of the catalogue, 1 to 5; 0 = none */
 	char *runbook;		  /* name below runbooks/, without .md; or NULL */
 	struct strs tags, groups; /* the check applies to hosts with one of these */

@@ -270,15 +270,14 @@ static void sudo_lines_are_exact_for_each_host(void **state)
 
 static void the_table_lists_every_check(void **state)
 {
-	static const char want[] = "| system | check | command | sudo line | reading | runbook | "
-				   "samples: made, written | "
-				   "lab |\n|---|---|---|---|---|---|---|---|\n"
-				   "| s | [a](a/check.yml) |  | `/bin/a {x\\|y}` | lines | "
-				   "[a](../runbooks/a.md) | 0, 0 |  "
-				   "|\n"
-				   "| Linux kernel | [files](files/check.yml) | `/usr/bin/cat "
-				   "/proc/sys/fs/file-nr` |  | "
-				   "table | [files](../runbooks/files.md) | 0, 5 | yes |\n";
+	static const char want[] =
+		"| system | check | command | sudo line | reading | runbook | samples: made, "
+		"written | lab | tested against |\n"
+		"|---|---|---|---|---|---|---|---|---|\n"
+		"| s | [a](a/check.yml) |  | `/bin/a {x\\|y}` | lines | [a](../runbooks/a.md) | 0, "
+		"0 |  | neither |\n"
+		"| Linux kernel | [files](files/check.yml) | `/usr/bin/cat /proc/sys/fs/file-nr` | "
+		" | table | [files](../runbooks/files.md) | 0, 5 | yes | real tool |\n";
 	char *text = NULL, *lab;
 	struct world w;
 	size_t n = 0;
