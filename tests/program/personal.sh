@@ -6,7 +6,7 @@ set -eu
 . "$(dirname "$0")/../tools/program.sh"
 # shellcheck source=tests/tools/agents.sh
 . "$src/tests/tools/agents.sh"
-[ "$(id -u)" = 0 ] || sudo -n true 2>/dev/null || { echo "skipped: a change over SSH needs sudo"; exit 77; }
+[ "$(id -u)" = 0 ] || sudo -kn true 2>/dev/null || { echo "skipped: a change over SSH needs sudo"; exit 77; }
 
 propose() # HOST NAME [YAML]: to make the folder NAME
 {

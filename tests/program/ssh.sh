@@ -5,7 +5,7 @@ set -eu
 
 opsdeck=$(pwd)/opsdeck
 src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
-sudo -n true 2>/dev/null || { echo "skipped: a change over SSH needs sudo"; exit 77; }
+sudo -kn true 2>/dev/null || { echo "skipped: a change over SSH needs sudo"; exit 77; }
 tmp=$(mktemp -d "${TMPDIR:-/tmp}/opsdeck-ssh.XXXXXX")
 HOME=$tmp
 OPSDECK_LINGER=2m
