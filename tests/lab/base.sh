@@ -65,9 +65,11 @@ base_make()
 	exec 7>&-
 }
 
-base_fresh() # DIR
+# Install a minimal Debian $suite from this machine's apt sources.
+bootstrap() # ROOT PACKAGE,...
 {
-	local new=$1.new mirror security proxy
+	local mirror security proxy
+	[ -n "$(apt_uri Debian)" ] || apt-get update -qq
 	mirror=${OPSDECK_LAB_MIRROR:-$(apt_uri Debian)}
 	security=$(apt_uri Debian-Security)
 	proxy=$(apt-config dump --format '%v' Acquire::http::Proxy)
@@ -76,10 +78,15 @@ base_fresh() # DIR
 		echo "no Debian mirror in this machine's apt sources (OPSDECK_LAB_MIRROR names one)"
 		return 1
 	}
+	env -u TMPDIR mmdebstrap --variant=minbase --include="$2" --dpkgopt=force-unsafe-io "$suite" "$1" \
+		"deb $mirror $suite main" ${security:+"deb $security $suite-security main"}
+}
+
+base_fresh() # DIR
+{
+	local new=$1.new
 	rm -rf --one-file-system "$new"
-	base_install "$new" "deb $mirror $suite main" ${security:+"deb $security $suite-security main"} &&
-		base_configure "$new" &&
-		mv -T "$new" "$1"
+	base_install "$new" && base_configure "$new" && mv -T "$new" "$1"
 }
 
 image_unused() # DIR: for a day, and below no host that is mounted
@@ -96,13 +103,10 @@ base_prune() # CURRENT
 	done
 }
 
-base_install() # ROOT SOURCE...
+base_install() # ROOT
 {
-	local root=$1 packages
-	shift
-	packages=$(base_packages "$suite" | paste -sd,)
-	env -u TMPDIR mmdebstrap --variant=minbase --include="systemd,systemd-sysv,$packages" \
-		--dpkgopt=force-unsafe-io "$suite" "$root" "$@" || return
+	local root=$1
+	bootstrap "$root" "systemd,systemd-sysv,$(base_packages "$suite" | paste -sd,)" || return
 	rm -f "$root"/etc/ssh/ssh_host_* "$root/etc/resolv.conf"
 }
 
