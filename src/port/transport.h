@@ -23,6 +23,9 @@ struct transport_spec {
 	/* The socket of an SSH agent to log in with, in place of the identity's key, and in a
 	 * session of its own. Copied; usually NULL. */
 	const char *agent;
+	/* Log in again, even if a session is open or the last login was refused. The new session
+	 * replaces the old one only if the script succeeds. */
+	bool new_login;
 	const char *script; /* POSIX shell text for /bin/sh -c on the host; copied */
 	const void *input;  /* the script's stdin; copied; NULL = /dev/null */
 	size_t input_len;

@@ -78,25 +78,56 @@ static struct session *session_new(struct ssh *ssh, struct route *route, enum id
 	return s;
 }
 
-struct session *session_for(
-	struct ssh *ssh, const struct host *host, enum identity identity, const char *agent)
+static struct session *find_current(
+	struct ssh *ssh, const char *host, enum identity identity, const char *agent)
+{
+	struct session *s = ssh->sessions;
+
+	while (s && (s->use != SESSION_CURRENT || s->identity != identity ||
+			    !str_eq(s->at->name, host) || !str_eq(s->agent, agent)))
+		s = s->next;
+	return s;
+}
+
+static void make_current(struct session *s)
+{
+	struct session *old = find_current(s->ssh, s->at->name, s->identity, s->agent);
+
+	if (old)
+		old->use = SESSION_REPLACED;
+	s->use = SESSION_CURRENT;
+}
+
+static void free_unused(struct ssh *ssh)
+{
+	struct session *next;
+
+	for (struct session *s = ssh->sessions; s; s = next) {
+		next = s->next;
+		if (s->use != SESSION_CURRENT && !s->runs)
+			session_free(s, NULL);
+	}
+}
+
+struct session *session_for(struct ssh *ssh, const struct transport_spec *spec)
 {
 	static const struct err changed = {.code = ERR_CONFLICT,
 		.msg = "the host's entry in the fleet changed in the meantime"};
-	struct session *s = ssh->sessions;
-	struct route *route = route_new(host, identity);
+	struct route *route = route_new(spec->host, spec->identity);
+	struct session *s = NULL;
 
-	while (s && (s->identity != identity || !str_eq(s->at->name, host->name) ||
-			    !str_eq(s->agent, agent)))
-		s = s->next;
+	free_unused(ssh);
+	if (!spec->new_login)
+		s = find_current(ssh, spec->host->name, spec->identity, spec->agent);
 	if (s && route_equal(s->route, route)) {
 		route_free(route);
 		return s;
 	}
 	if (s)
 		session_free(s, &changed);
-	s = session_new(ssh, route, identity);
-	s->agent = xstrdup(agent);
+	s = session_new(ssh, route, spec->identity);
+	s->agent = xstrdup(spec->agent);
+	s->use = spec->new_login ? SESSION_ON_TRIAL : SESSION_CURRENT;
 	return s;
 }
 
@@ -385,6 +416,8 @@ static enum step_result step(struct session *s, struct err *e)
 		next = SESSION_CLOSING;
 		if (r == STEP_DONE) {
 			s->used_ms = now_ms(s->ssh);
+			if (s->use == SESSION_ON_TRIAL && !s->runs->result.exit_status)
+				make_current(s);
 			run_finish(s, s->runs);
 		}
 		break;

@@ -13,9 +13,8 @@
 
 #include "port/ssh/shared.h"
 
-/* Find the session for a host, identity and transport_spec.agent, or create it. */
-struct session *session_for(
-	struct ssh *ssh, const struct host *host, enum identity identity, const char *agent);
+/* Find the session for the spec's host, identity and agent, or create it. It belongs to `ssh`. */
+struct session *session_for(struct ssh *ssh, const struct transport_spec *spec);
 /* Close the session and fail the runs in its queue with `why`. Without `why` drop them silently. */
 void session_free(struct session *s, const struct err *why);
 

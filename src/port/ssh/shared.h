@@ -92,6 +92,9 @@ enum session_state {
 	SESSION_CLOSING /* the channel */
 };
 
+/* Only a current session takes further runs. The others are freed when they have none left. */
+enum session_use { SESSION_CURRENT, SESSION_ON_TRIAL, SESSION_REPLACED };
+
 struct session {
 	struct ssh *ssh;
 	struct session *next, *prev;
@@ -100,6 +103,7 @@ struct session {
 	enum identity identity;
 	char *agent; /* as in struct transport_spec */
 	enum session_state state;
+	enum session_use use;
 	bool use_client; /* libssh2 cannot handle this host */
 	struct dial *dial;
 	struct muxrun *muxrun; /* with ssh */

@@ -74,7 +74,7 @@ static struct transport_run *start(
 	buf_init(&r->result.err, spec->err_max);
 	r->received_max = 2 * (spec->out_max + spec->err_max);
 	write_command(r, spec);
-	session_add(session_for(ssh, spec->host, spec->identity, spec->agent), r,
+	session_add(session_for(ssh, spec), r,
 		spec->deadline_ms > 0 ? spec->deadline_ms : DEADLINE_DEFAULT_MS);
 	return r;
 }
