@@ -7,6 +7,7 @@ system: Ceph
 list: 2
 applies: {tags: [ceph]}
 every: 2m
+verify: {within: 5m, stays: 30s}
 detect: {paths: [/etc/ceph/ceph.conf]}
 commands:
   status:

@@ -7,6 +7,7 @@ about: >
   judges it. Params: compose_projects, projects that must run; their containers are checked one by one.
 applies: {tags: [compose]}
 every: 60s
+verify: {within: 60s, stays: 30s}
 pane: containers
 fail_after: 2
 commands:

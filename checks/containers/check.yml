@@ -9,6 +9,7 @@ about: >
   they go to the journal.
 applies: {tags: [containers]}
 every: 60s
+verify: {within: 60s, stays: 30s}
 pane: containers
 commands:
   podman:

@@ -7,6 +7,7 @@ about: >
   show it. No params.
 applies: {tags: [cluster]}
 every: 60s
+verify: {within: 2m, stays: 10s}
 fail_after: 2
 commands:
   links:

@@ -9,6 +9,7 @@ system: Kubernetes, k3s
 list: 3
 applies: {tags: [kubernetes]}
 every: 60s
+verify: {within: 5m, stays: 30s}
 commands:
   k3s:
     argv: [/usr/local/bin/k3s, kubectl, get, nodes, -o, json, --request-timeout=10s]

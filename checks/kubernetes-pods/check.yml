@@ -10,6 +10,7 @@ system: Kubernetes, k3s
 list: 3
 applies: {tags: [kubernetes]}
 every: 2m
+verify: {within: 5m, stays: 30s}
 commands:
   k3s:
     argv: [/usr/local/bin/k3s, kubectl, get, pods, -A, -o, json, --request-timeout=15s]

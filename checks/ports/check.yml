@@ -7,6 +7,7 @@ system: Open ports
 list: 1
 applies: {tags: [linux]}
 every: 60s
+verify: {within: 30s, stays: 10s}
 commands:
   ss:
     argv: [/usr/bin/ss, -tulpnH]

@@ -7,6 +7,7 @@ system: Proxmox VE
 list: 2
 applies: {tags: [proxmox]}
 every: 2m
+verify: {within: 5m, stays: 30s}
 detect: {paths: [/usr/bin/pvesh]}
 commands:
   machines:

@@ -7,6 +7,7 @@ system: Proxmox VE
 list: 2
 applies: {tags: [proxmox-ha]}
 every: 60s
+verify: {within: 5m, stays: 30s}
 fail_after: 2
 detect: {paths: [/etc/pve/ha/resources.cfg]}
 commands:

@@ -7,6 +7,7 @@ about: >
   No params.
 applies: {tags: [qdevice]}
 every: 60s
+verify: {within: 2m, stays: 10s}
 pane: quorum
 fail_after: 2
 commands:

@@ -7,6 +7,7 @@ about: >
   when it stops. No params.
 applies: {tags: [cluster]}
 every: 60s
+verify: {within: 2m, stays: 10s}
 pane: quorum
 # Not corosync.conf: Debian's package installs an example.
 detect: {paths: [/run/corosync.pid, /etc/corosync/authkey]}

@@ -8,6 +8,7 @@ system: systemd
 list: 1
 applies: {tags: [linux]}
 every: 60s
+verify: {within: 30s, stays: 10s}
 commands:
   failed:
     argv: [/usr/bin/systemctl, list-units, --failed, --no-legend, --plain, --full, --no-pager]

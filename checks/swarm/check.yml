@@ -7,6 +7,7 @@ about: >
   paused.
 applies: {tags: [swarm]}
 every: 60s
+verify: {within: 60s, stays: 30s}
 pane: containers
 fail_after: 2
 commands:

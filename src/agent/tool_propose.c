@@ -129,7 +129,7 @@ const struct agent_tool tool_propose = {
 			{.name = "title", .help = "one line; optional for a single short step"},
 			{.name = "verify",
 				.type = TOOL_MAPS,
-				.help = "{check, host} that must be ok afterwards"},
+				.help = "{check, host, within?, stays?} must be ok"},
 			{.name = "rollback",
 				.type = TOOL_MAPS,
 				.help = "service or command steps to run after files are restored"},

@@ -237,21 +237,46 @@ int change_preflight(struct server_core *core, const struct change *c, const str
 int change_record(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e) WARN_UNUSED;
 
+/* ---- change_login.c ---- */
+
+/* True if a step is a command that is known to reboot this host. */
+bool change_reboots(const struct proposal *p, const char *host);
+
+/* Show that an SSH host is up, is not shutting down, and admits new logins of both identities. A
+ * connection that is already open would outlive a lock-out. All pointers are borrowed until on_end.
+ */
+struct login_spec {
+	struct server_core *core;
+	struct apply_env env;
+	const struct host *host;
+	bool look_only;
+	bool may_reboot;    /* if it does, wait until it is back or the estate is frozen */
+	int64_t applied_ms; /* monotonic: when the first step began; 0 if that is not known */
+	/* Called once, from the loop. `failed` (borrowed) is NULL on success. */
+	void (*on_end)(void *arg, const char *failed);
+	void *arg;
+};
+
+void login_start(const struct login_spec *spec);
+
 /* ---- change_verify.c ---- */
 
-/* Run the verify entries of a plan, one after the other: checks that must be ok, and commands that
- * must exit with 0. Uses the login that can only look. A freeze fails the verification. */
+/* Verify a wave: the changed hosts must admit new logins, checks must be ok, and commands must exit
+ * with 0, each in time and for long enough (struct patience). Checks see the references that the
+ * change brings. Checks and commands use the look login. A freeze fails the verification. All
+ * pointers are borrowed until on_end. */
 struct verify_spec {
 	struct server_core *core;
-	const struct proposal *plan; /* borrowed until on_end */
-	const char *id;
-	/* After a restart: a command may have run already, so leave all commands out. */
-	bool checks_only;
+	const struct change *change;
+	struct apply_env env; /* its plan is the wave */
+	int64_t applied_ms;   /* as in struct login_spec */
+	bool resumed;	 /* after a restart: leave out the commands, which may have run already */
+	bool after_undo; /* only try the logins */
 	int (*on_step)(void *arg, const struct step_run *r);
-	/* Called once, from the loop. `failed` says what went wrong,
-	 * NULL if nothing. `checks` (borrowed) has {what, host, ok, said} for each entry that ran.
-	 */
-	void (*on_end)(void *arg, const char *failed, const struct doc *checks);
+	/* Called once, from the loop. `failed` says what went wrong, or is NULL; `lost_login` is
+	 * true if that was a login. `checks` (borrowed) has {what, host, ok, said} for each
+	 * finished entry. */
+	void (*on_end)(void *arg, const char *failed, bool lost_login, const struct doc *checks);
 	void *arg;
 };
 

@@ -206,6 +206,8 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 					   .programs = c->programs,
 					   .references = &references,
 					   .fleet_size = core->intent->fleet->host_count,
+					   .fleet = core->intent->fleet,
+					   .catalogue = core->intent->catalogue,
 					   .waves = doc_get(binding, "waves"),
 					   .radius = &radius,
 					   .notes = &notes,

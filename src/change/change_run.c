@@ -40,6 +40,8 @@ struct change_run {
 	struct doc *outcome;
 	struct doc *steps;	     /* inside outcome */
 	bool resumed;		     /* an earlier run has started the change */
+	int64_t applied_ms;	     /* monotonic: when this run began to apply the wave */
+	bool lost_login;	     /* the verification could not log in */
 	enum proposal_state undo_to; /* the state after a successful undo */
 	char *why;		     /* of the undo, or of the person who reconciles */
 };
@@ -248,10 +250,8 @@ static void on_cleaned(void *arg, enum apply_end end, const char *why)
 
 /* ---- undo ---- */
 
-static void on_undone(void *arg, enum apply_end end, const char *why)
+static void end_undo(struct change_run *run, bool done, const char *why)
 {
-	struct change_run *run = arg;
-	bool done = end == APPLY_DONE;
 	enum proposal_state to = done ? run->undo_to : PROPOSAL_HELD;
 	char *note;
 
@@ -268,6 +268,26 @@ static void on_undone(void *arg, enum apply_end end, const char *why)
 			end_run(run, NULL);
 	}
 	free(note);
+}
+
+static void on_undo_verified(
+	void *arg, const char *failed, bool lost_login, const struct doc *checks)
+{
+	(void)checks;
+	end_undo(arg, !lost_login, failed);
+}
+
+static void start_verify(struct change_run *run);
+
+/* A lock-out is not undone until a login works again. */
+static void on_undone(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+
+	if (end == APPLY_DONE && run->lost_login)
+		start_verify(run);
+	else
+		end_undo(run, end == APPLY_DONE, why);
 }
 
 static void start_undo(struct change_run *run, const char *why, enum proposal_state to)
@@ -310,7 +330,7 @@ static void hold_unverified(struct change_run *run, const struct verify *v)
 	free(command);
 }
 
-static void on_verified(void *arg, const char *failed, const struct doc *checks)
+static void on_verified(void *arg, const char *failed, bool lost_login, const struct doc *checks)
 {
 	struct change_run *run = arg;
 	struct doc *all = outcome_list(run, "verify");
@@ -322,6 +342,7 @@ static void on_verified(void *arg, const char *failed, const struct doc *checks)
 			: xasprintf("%zu of %zu", doc_len(all), run->c.p.verify_count);
 	doc_set_str(run->outcome, "verified", result);
 	free(result);
+	run->lost_login = lost_login;
 	if (failed && run->c.p.personal && !run->c.personal) {
 		hold(run, xasprintf("%s; the personal login ended with the server, so nothing was "
 				    "undone: check the host, then reconcile",
@@ -340,11 +361,13 @@ static void on_verified(void *arg, const char *failed, const struct doc *checks)
 static void start_verify(struct change_run *run)
 {
 	verify_start(&(struct verify_spec){.core = run->core,
-		.plan = &run->wave.plan,
-		.id = run->c.row.p.id,
-		.checks_only = run->resumed,
+		.change = &run->c,
+		.env = wave_env(run),
+		.applied_ms = run->applied_ms,
+		.resumed = run->resumed,
+		.after_undo = run->lost_login,
 		.on_step = on_step,
-		.on_end = on_verified,
+		.on_end = run->lost_login ? on_undo_verified : on_verified,
 		.arg = run});
 }
 
@@ -387,6 +410,7 @@ static void start_apply(struct change_run *run)
 		end_outdated(run, &e);
 		return;
 	}
+	run->applied_ms = clock_mono(run->core->clock);
 	if (set_state(run, PROPOSAL_APPLYING, NULL))
 		apply_start(run->apply, on_applied);
 }

@@ -4,7 +4,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/buf.h"
 #include "base/clock.h"
@@ -15,93 +14,190 @@
 #include "codec/redact.h"
 #include "core/core.h"
 #include "estate/intent.h"
+#include "estate/proposal.h"
 #include "port/transport.h"
-#include "sweep/sweep.h"
+#include "sweep/gather.h"
 
 #define COMMAND_TIMEOUT_MS 30000
+#define PAUSE_MS 2000 /* between two rounds */
 #define OUTPUT_MAX 65536
 #define SHOWN_MAX 2000
 #define FIRST_INDEX 1000 /* step runs are numbered after those of apply */
+#define AFTER_UNDO_INDEX 3000
 
+/* One verify entry of the plan. Times are monotonic. */
+struct probe {
+	const struct verify *entry;
+	struct patience patience;
+	struct step_run step;
+	bool begun, ok, was_ok, done;
+	int64_t began_ms, ok_since_ms;
+};
+
+/* Log in to each changed host, then run the probes in rounds until each has been ok for long
+ * enough. If that took more than one round, log in once more. */
 struct verify_run {
 	struct verify_spec spec;
 	struct doc *checks;
 	char *failed;
-	size_t next;
-	struct step_run now;
+	bool lost_login;
+	int next_index;
+
+	struct strs hosts;
+	size_t next_host;
+	struct step_run login;
+
+	struct probe *probes;
+	size_t probe_count, next;
+	bool blocked; /* a probe of this round is not ok, so later ones do not begin yet */
+	bool waited;
 };
 
 static void verify_next(void *arg);
 
-static void begin_step(struct verify_run *v, const struct verify *c)
-{
-	char *argv = strs_join(&c->argv, " ");
+/* ---- steps ---- */
 
-	step_run_finish(&v->now);
-	v->now = (struct step_run){
-		.index = FIRST_INDEX + (int)v->next,
-		.phase = xstrdup("verify"),
-		.host = xstrdup(c->host),
-		.title = c->kind == VERIFY_CHECK ? xasprintf("check %s", c->check)
-						 : xasprintf("run %s", argv),
+/* Takes `title`. */
+static void begin_step(struct verify_run *v, struct step_run *step, const char *host, char *title)
+{
+	step_run_finish(step);
+	*step = (struct step_run){
+		.index = v->next_index++,
+		.phase = xstrdup(v->spec.after_undo ? "undo" : "verify"),
+		.host = xstrdup(host),
+		.title = title,
 		.state = xstrdup("running"),
 		.started_ms = clock_wall(v->spec.core->clock),
 		.output = xstrdup(""),
 	};
-	free(argv);
 	/* Verifying changes nothing, so it may go on when the step cannot be stored. */
-	(void)v->spec.on_step(v->spec.arg, &v->now);
+	(void)v->spec.on_step(v->spec.arg, step);
 }
 
-static void end_step(struct verify_run *v, bool ok, int exit_status, const char *text)
+static void end_step(
+	struct verify_run *v, struct step_run *step, const char *state, const char *text)
 {
-	const struct redact redact = core_redact(v->spec.core);
 	struct buf shown = {0};
-	struct doc *one = doc_new_map();
 	/* Before the text is cut, since half a secret is not recognized. */
-	char *plain = redact_str(&redact, text);
+	char *plain = redact_str(&v->spec.env.redact, text);
 
 	safe_lines(&shown, plain, strnlen(plain, SHOWN_MAX), SAFE_TEXT);
 	free(plain);
-	free(v->now.output);
-	v->now.output = buf_take(&shown);
-	free(v->now.state);
-	v->now.state = xstrdup(ok ? "ok" : "failed");
-	v->now.exit_status = exit_status;
-	v->now.ended_ms = clock_wall(v->spec.core->clock);
-	doc_set_str(one, "what", v->now.title);
-	doc_set_str(one, "host", v->now.host);
-	doc_set_bool(one, "ok", ok);
-	doc_set_str(one, "said", v->now.output);
-	doc_push(v->checks, one);
-	(void)v->spec.on_step(v->spec.arg, &v->now);
-	if (!ok)
-		v->failed = xasprintf("%s on %s: %s", v->now.title, v->now.host, v->now.output);
-	v->next++;
-	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
+	free(step->output);
+	step->output = buf_take(&shown);
+	free(step->state);
+	step->state = xstrdup(state);
+	step->ended_ms = clock_wall(v->spec.core->clock);
+	(void)v->spec.on_step(v->spec.arg, step);
+	if (str_eq(state, "failed"))
+		v->failed = xasprintf("%s on %s: %s", step->title, step->host, step->output);
 }
 
-static void on_checked(void *arg, const struct finding *f, const struct sample *samples, size_t n,
-	const struct err *error)
+/* ---- logins ---- */
+
+static void on_login(void *arg, const char *failed)
 {
 	struct verify_run *v = arg;
 
-	(void)samples;
-	(void)n;
-	if (error)
-		end_step(v, false, 0, error->msg);
+	v->lost_login = failed;
+	end_step(v, &v->login, failed ? "failed" : "ok", failed ? failed : "");
+	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
+}
+
+/* Return false if no host is left. */
+static bool start_next_login(struct verify_run *v)
+{
+	const struct verify_spec *spec = &v->spec;
+	bool may_reboot = !v->waited && !spec->after_undo;
+	const struct host *h;
+
+	do {
+		if (v->next_host == v->hosts.n)
+			return false;
+		h = fleet_host(spec->env.fleet, v->hosts.v[v->next_host++]);
+	} while (!h || h->transport != TRANSPORT_SSH);
+	begin_step(v, &v->login, h->name,
+		xstrdup(may_reboot && change_reboots(spec->env.plan, h->name)
+				? "wait for the reboot"
+				: "new login"));
+	login_start(&(struct login_spec){.core = spec->core,
+		.env = spec->env,
+		.host = h,
+		.look_only = spec->resumed && spec->env.plan->personal,
+		.may_reboot = may_reboot,
+		.applied_ms = spec->applied_ms,
+		.on_end = on_login,
+		.arg = v});
+	return true;
+}
+
+/* ---- probes ---- */
+
+static void end_probe(struct verify_run *v, struct probe *p, const char *text)
+{
+	char *said = xasprintf("%s%s", !p->ok && p->was_ok ? "did not stay ok: " : "", text);
+	struct doc *one = doc_new_map();
+
+	p->done = true;
+	end_step(v, &p->step, p->ok ? "ok" : "failed", said);
+	free(said);
+	doc_set_str(one, "what", p->step.title);
+	doc_set_str(one, "host", p->step.host);
+	doc_set_bool(one, "ok", p->ok);
+	doc_set_str(one, "said", p->step.output);
+	doc_push(v->checks, one);
+}
+
+static void on_result(struct verify_run *v, bool ok, int exit_status, const char *text)
+{
+	struct probe *p = &v->probes[v->next++];
+	int64_t now = clock_mono(v->spec.core->clock);
+
+	if (ok && !p->ok)
+		p->ok_since_ms = now;
+	p->ok = ok;
+	p->was_ok = p->was_ok || ok;
+	p->step.exit_status = exit_status;
+	v->blocked = v->blocked || !ok;
+	if (ok && now - p->ok_since_ms >= p->patience.stays_ms)
+		end_probe(v, p, text);
+	if (!ok && now - p->began_ms >= p->patience.within_ms)
+		end_probe(v, p, text);
+	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
+}
+
+static void on_checked(void *arg, struct gathered *g)
+{
+	const struct finding *f = &g->checks[0].answer.finding;
+
+	if (!g->checks[0].judged)
+		on_result(arg, false, 0, g->error.msg);
 	else
-		end_step(v, f->state == FINDING_OK, 0,
+		on_result(arg, f->state == FINDING_OK, 0,
 			f->summary ? f->summary : finding_state_name(f->state));
 }
 
 static void run_check(struct verify_run *v, const struct verify *c)
 {
-	char *cause = xasprintf("%s applied", v->spec.id);
+	const struct host *host;
+	const struct check *check;
 	struct err e = {0};
+	char *cause;
 
-	if (sweep_run_check(v->spec.core->sweep, c->host, c->check, true, cause, on_checked, v, &e))
-		end_step(v, false, 0, e.msg);
+	if (gather_find(&host, &check, v->spec.core, c->host, c->check, &e)) {
+		on_result(v, false, 0, e.msg);
+		return;
+	}
+	cause = xasprintf("%s applied", v->spec.change->row.p.id);
+	gather_start(&(struct gather_spec){.core = v->spec.core,
+		.items = gather_one(host, check),
+		.item_count = 1,
+		.proposed = &v->spec.change->p,
+		.fresh = true,
+		.store = true,
+		.cause = cause,
+		.on_host = on_checked,
+		.arg = v});
 	free(cause);
 }
 
@@ -110,9 +206,9 @@ static void on_command(void *arg, struct transport_result *r)
 	struct verify_run *v = arg;
 
 	if (!r->ended)
-		end_step(v, false, 0, r->error.msg);
+		on_result(v, false, 0, r->error.msg);
 	else
-		end_step(v, r->exit_status == 0, r->exit_status,
+		on_result(v, r->exit_status == 0, r->exit_status,
 			r->err.len && r->exit_status ? buf_str(&r->err) : buf_str(&r->out));
 }
 
@@ -124,7 +220,7 @@ static void run_command(struct verify_run *v, const struct verify *c)
 	struct buf script = {0};
 
 	if (!t) {
-		end_step(v, false, 0,
+		on_result(v, false, 0,
 			"the host is not in fleet.yml, or its transport is not built in");
 		return;
 	}
@@ -141,37 +237,105 @@ static void run_command(struct verify_run *v, const struct verify *c)
 	buf_finish(&script);
 }
 
+static void begin_probe(struct verify_run *v, struct probe *p)
+{
+	const struct verify *c = p->entry;
+	char *argv = strs_join(&c->argv, " ");
+
+	p->begun = true;
+	p->began_ms = clock_mono(v->spec.core->clock);
+	begin_step(v, &p->step, c->host,
+		c->kind == VERIFY_CHECK ? xasprintf("check %s", c->check)
+					: xasprintf("run %s", argv));
+	free(argv);
+}
+
+/* Return false at the end of the round. */
+static bool start_next_probe(struct verify_run *v)
+{
+	for (; v->next < v->probe_count; v->next++) {
+		struct probe *p = &v->probes[v->next];
+
+		if (p->done || (v->blocked && !p->begun))
+			continue;
+		if (!p->begun)
+			begin_probe(v, p);
+		if (p->entry->kind == VERIFY_CHECK)
+			run_check(v, p->entry);
+		else
+			run_command(v, p->entry);
+		return true;
+	}
+	return false;
+}
+
+/* Return false if all probes are done. */
+static bool start_next_round(struct verify_run *v)
+{
+	for (v->next = 0; v->next < v->probe_count; v->next++)
+		if (!v->probes[v->next].done) {
+			v->blocked = false;
+			v->waited = true;
+			v->next_host = 0;
+			loop_timer_add(v->spec.core->loop, PAUSE_MS, verify_next, v);
+			return true;
+		}
+	return false;
+}
+
+/* ---- the whole verification ---- */
+
+static void finish(struct verify_run *v)
+{
+	for (struct probe *p = v->probes; p < v->probes + v->probe_count; p++) {
+		if (p->begun && !p->done)
+			end_step(v, &p->step, "unknown", "not completed");
+		step_run_finish(&p->step);
+	}
+	v->spec.on_end(v->spec.arg, v->failed, v->lost_login, v->checks);
+	step_run_finish(&v->login);
+	strs_finish(&v->hosts);
+	doc_free(v->checks);
+	free(v->probes);
+	free(v->failed);
+	free(v);
+}
+
+/* Return false if nothing is left to do. */
+static bool start_next(struct verify_run *v)
+{
+	if (!v->waited && start_next_login(v))
+		return true;
+	return start_next_probe(v) || start_next_round(v) || start_next_login(v);
+}
+
 static void verify_next(void *arg)
 {
 	struct verify_run *v = arg;
-	const struct verify *c;
 
-	while (v->spec.checks_only && v->next < v->spec.plan->verify_count &&
-		v->spec.plan->verify[v->next].kind == VERIFY_COMMAND)
-		v->next++;
-	if (!v->failed)
+	if (!v->failed && !v->spec.after_undo)
 		v->failed = change_frozen(v->spec.core);
-	if (v->failed || v->next >= v->spec.plan->verify_count) {
-		v->spec.on_end(v->spec.arg, v->failed, v->checks);
-		step_run_finish(&v->now);
-		doc_free(v->checks);
-		free(v->failed);
-		free(v);
-		return;
-	}
-	c = &v->spec.plan->verify[v->next];
-	begin_step(v, c);
-	if (c->kind == VERIFY_CHECK)
-		run_check(v, c);
-	else
-		run_command(v, c);
+	if (v->failed || !start_next(v))
+		finish(v);
 }
 
 void verify_start(const struct verify_spec *spec)
 {
+	const struct proposal *plan = spec->env.plan;
 	struct verify_run *v = xcalloc(1, sizeof *v);
 
 	v->spec = *spec;
 	v->checks = doc_new_list();
+	v->next_index = spec->after_undo ? AFTER_UNDO_INDEX : FIRST_INDEX;
+	proposal_changed_hosts(&v->hosts, plan);
+	v->probes = xcalloc(plan->verify_count + 1, sizeof *v->probes);
+	for (size_t i = 0; !spec->after_undo && i < plan->verify_count; i++) {
+		const struct verify *c = &plan->verify[i];
+
+		if (c->kind == VERIFY_CHECK || !spec->resumed)
+			v->probes[v->probe_count++] = (struct probe){.entry = c,
+				.patience = verify_patience(
+					c, spec->env.fleet, spec->core->intent->catalogue)};
+	}
 	loop_timer_add(spec->core->loop, 0, verify_next, v);
 }

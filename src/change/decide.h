@@ -77,11 +77,13 @@ struct decide_view {
 	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
 	const struct doc *programs;    /* see programs.h; may be NULL */
 	size_t fleet_size;
-	const struct doc *waves;     /* from waves_make; may be NULL */
-	const struct strs *radius;   /* what else the change may affect; may be NULL */
-	const struct strs *notes;    /* from memory/; may be NULL */
-	const struct strs *refusals; /* of the same steps or findings; may be NULL */
-	const struct strs *warnings; /* may be NULL */
+	const struct fleet *fleet;	   /* with the catalogue, for the times of verify entries */
+	const struct catalogue *catalogue; /* may be NULL */
+	const struct doc *waves;	   /* from waves_make; may be NULL */
+	const struct strs *radius;	   /* what else the change may affect; may be NULL */
+	const struct strs *notes;	   /* from memory/; may be NULL */
+	const struct strs *refusals;	   /* of the same steps or findings; may be NULL */
+	const struct strs *warnings;	   /* may be NULL */
 };
 
 /* Describe the whole change, with every line of every file. Ends with VIEW_END. */

@@ -233,23 +233,36 @@ static void add_step(struct view *v, const struct decide_view *in, size_t i)
 	}
 }
 
-static void add_verify(struct view *v, const struct proposal *p)
+static void add_verify_entry(struct view *v, const struct decide_view *in, const struct verify *c)
 {
+	struct patience patience = verify_patience(c, in->fleet, in->catalogue);
+	char *command = argv_text(&c->argv);
+	struct buf times = {0};
+
+	if (patience.within_ms)
+		buf_addf(&times, " within %lld s", (long long)patience.within_ms / 1000);
+	if (patience.stays_ms)
+		buf_addf(&times, " and stays so for %lld s", (long long)patience.stays_ms / 1000);
+	if (c->kind == VERIFY_CHECK)
+		add_key(v, "verify", SAFE_ASCII, "check %s on %s is ok%s", c->check, c->host,
+			buf_str(&times));
+	else
+		add_key(v, "verify", SAFE_ASCII, "on %s%s%s: %s", c->host,
+			times.len ? ", repeated until it is ok" : "", buf_str(&times), command);
+	buf_finish(&times);
+	free(command);
+}
+
+static void add_verify(struct view *v, const struct decide_view *in)
+{
+	const struct proposal *p = in->p;
 	const char *read_back = "files";
 
 	for (size_t i = 0; i < p->step_count; i++)
 		if (p->steps[i].kind == STEP_PACKAGE)
 			read_back = "versions and files";
-	for (size_t i = 0; i < p->verify_count; i++) {
-		const struct verify *c = &p->verify[i];
-		char *command = argv_text(&c->argv);
-
-		if (c->kind == VERIFY_CHECK)
-			add_key(v, "verify", SAFE_ASCII, "check %s on %s is ok", c->check, c->host);
-		else
-			add_key(v, "verify", SAFE_ASCII, "on %s: %s", c->host, command);
-		free(command);
-	}
+	for (size_t i = 0; i < p->verify_count; i++)
+		add_verify_entry(v, in, &p->verify[i]);
 	if (!p->verify_count)
 		add_key(v, "verify", SAFE_ASCII, "only by reading the %s back", read_back);
 }
@@ -346,7 +359,7 @@ void decide_view(struct view *v, const struct decide_view *in)
 	add_prose(v, in->p->rationale);
 	for (size_t i = 0; i < in->p->step_count; i++)
 		add_step(v, in, i);
-	add_verify(v, in->p);
+	add_verify(v, in);
 	add_undo(v, in);
 	for (size_t i = 0; i < doc_len(in->programs); i++)
 		add_key(v, "program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),

@@ -26,7 +26,7 @@ libcore_a_SOURCES += \
 	src/change/change_explain.c \
 	src/change/change_facts.c \
 	src/change/change_int.h \
-	src/change/change_load.c \
+	src/change/change_load.c src/change/change_login.c \
 	src/change/change_options.c \
 	src/change/change_propose.c \
 	src/change/change_put_back.c \

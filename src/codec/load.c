@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "model/check.h"
 
 #define ARGV_MAX 128
 #define WORD_MAX 4096
@@ -227,6 +228,14 @@ static bool bytes_parse(const char *s, long long max, long long *out)
 		return false;
 	*out *= unit;
 	return true;
+}
+
+int load_patience(
+	const struct load *l, const struct doc *map, const char *what, struct patience *out)
+{
+	if (load_duration(l, map, what, "within", 0, PATIENCE_MAX_S, &out->within_ms))
+		return -1;
+	return load_duration(l, map, what, "stays", 0, PATIENCE_MAX_S, &out->stays_ms);
 }
 
 int load_bytes(const struct load *l, const struct doc *map, const char *what, const char *key,

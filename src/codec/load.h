@@ -16,6 +16,8 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 
+struct patience;
+
 struct load {
 	const char *name; /* file name for errors */
 	struct err *e;
@@ -55,6 +57,9 @@ int load_int(const struct load *l, const struct doc *map, const char *what, cons
 /* "30s", "15m" or a number of seconds. *out is in milliseconds, the limits are in seconds. */
 int load_duration(const struct load *l, const struct doc *map, const char *what, const char *key,
 	int64_t min_s, int64_t max_s, int64_t *out) WARN_UNUSED;
+/* The keys `within` and `stays`. */
+int load_patience(const struct load *l, const struct doc *map, const char *what,
+	struct patience *out) WARN_UNUSED;
 /* A number of bytes, "64K" or "1M". */
 int load_bytes(const struct load *l, const struct doc *map, const char *what, const char *key,
 	size_t max, size_t *out) WARN_UNUSED;

@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "estate/manifest.h"
+#include "model/proposal.h"
 #include "port/repo/repo.h"
 
 #define FILES_MAX 100000
@@ -107,6 +108,36 @@ struct judge_file *refs_of(const struct refs *r, const char *host, const char *c
 	}
 	free(prefix);
 	return files;
+}
+
+static int by_path(const void *a, const void *b)
+{
+	const struct judge_file *x = a, *y = b;
+
+	return strcmp(x->path, y->path);
+}
+
+void refs_overlay(struct judge_file **files, size_t *n, const struct proposal *p, const char *host,
+	const char *check)
+{
+	char *prefix = xasprintf(FOLDER "%s/", host);
+	struct judge_file *v = xreallocarray(*files, *n + p->step_count + 1, sizeof *v);
+	size_t skip = strlen(prefix);
+
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		if (s->kind != STEP_REFERENCE || !str_starts(s->path, prefix) ||
+			!belongs(s->path + skip, check))
+			continue;
+		for (size_t i = 0; i < *n; i++)
+			if (str_eq(v[i].path, s->path + skip))
+				v[i] = v[--*n];
+		if (!s->remove)
+			v[(*n)++] = (struct judge_file){
+				.path = s->path + skip, .data = s->content, .len = s->content_len};
+	}
+	qsort(v, *n, sizeof *v, by_path);
+	*files = v;
+	free(prefix);
 }
 
 const struct judge_file *refs_find(const struct refs *r, const char *path)

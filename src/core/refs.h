@@ -11,6 +11,7 @@
 #include "judge/judge.h"
 
 struct manifest;
+struct proposal;
 struct refs;
 struct repo;
 struct strs;
@@ -24,6 +25,9 @@ void refs_free(struct refs *r);
 /* Get the files of one check of one host: CHECK, CHECK.except.yml and everything below CHECK/. Free
  * the array, not its contents. r may be NULL. */
 struct judge_file *refs_of(const struct refs *r, const char *host, const char *check, size_t *n);
+/* Apply the plan's reference steps to a result of refs_of, which then also borrows from `p`. */
+void refs_overlay(struct judge_file **files, size_t *n, const struct proposal *p, const char *host,
+	const char *check);
 
 /* Find a file by its path below refs/. Borrowed, or NULL. r may be NULL. */
 const struct judge_file *refs_find(const struct refs *r, const char *path);

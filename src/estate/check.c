@@ -29,8 +29,8 @@ struct check_reader {
 
 const char *const check_keys_top[] = {"title", "about", "system", "source", "list", "applies",
 	"from", "every", "pane", "commands", "look", "facts", "rules", "ok", "items", "metrics",
-	"baseline", "valid_until", "fail_after", "recover_after", "runbook", "builtin", "detect",
-	"needs", "facts_as", NULL};
+	"baseline", "valid_until", "fail_after", "recover_after", "verify", "runbook", "builtin",
+	"detect", "needs", "facts_as", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
 	"exits", "optional", "timeout", "cap", "reads", NULL};
@@ -446,6 +446,22 @@ static int read_numbers(struct check_reader *r, const struct doc *top)
 	return 0;
 }
 
+/* A check that runs often and has no reference watches something alive, which needs time to start
+ * and can die soon afterwards. */
+static int read_verify(struct check_reader *r, const struct doc *top)
+{
+	static const char *const keys[] = {"within", "stays", NULL};
+	const struct doc *verify = doc_get(top, "verify");
+
+	if (!doc_get(top, "baseline") && r->c->every_ms <= 300000)
+		r->c->verify = (struct patience){.within_ms = 30000, .stays_ms = 10000};
+	if (!verify)
+		return 0;
+	if (doc_only_keys(verify, r->l.name, "verify", keys, r->l.e))
+		return -1;
+	return load_patience(&r->l, verify, "verify", &r->c->verify);
+}
+
 static int read_top(struct check_reader *r, const struct doc *top)
 {
 	struct load_text title = {.key = "title",
@@ -471,7 +487,7 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		load_text(&r->l, top, "the check", &source, &r->c->upstream) ||
 		load_name(&r->l, top, "the check", "runbook", false, &r->c->runbook) ||
 		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
-		read_applies(r, top) || read_numbers(r, top) ||
+		read_applies(r, top) || read_numbers(r, top) || read_verify(r, top) ||
 		read_commands(r, r->c, top, "commands") || read_look(r, top) || read_detect(r, top))
 		return -1;
 	return read_judgement(r, top);

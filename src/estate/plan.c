@@ -91,6 +91,10 @@ static struct doc *verify_doc(const struct proposal *p)
 		else
 			doc_set_strs(d, "argv", &v->argv);
 		doc_set_int(d, "timeout_ms", v->timeout_ms);
+		if (v->given.within_ms >= 0)
+			doc_set_int(d, "within_ms", v->given.within_ms);
+		if (v->given.stays_ms >= 0)
+			doc_set_int(d, "stays_ms", v->given.stays_ms);
 		doc_push(list, d);
 	}
 	return list;
@@ -205,6 +209,8 @@ static int take_verify(struct proposal *p, const struct doc *list, struct err *e
 		v->host = take(d, "host");
 		v->check = take(d, "check");
 		v->timeout_ms = doc_get_int(d, "timeout_ms", 0);
+		v->given.within_ms = doc_get_int(d, "within_ms", -1);
+		v->given.stays_ms = doc_get_int(d, "stays_ms", -1);
 		take_strs(&v->argv, doc_get(d, "argv"));
 		if (!v->host || v->timeout_ms <= 0 ||
 			(v->kind == VERIFY_CHECK ? !v->check : !v->argv.n))

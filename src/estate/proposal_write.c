@@ -112,6 +112,10 @@ static struct doc *verify_doc(const struct verify *v)
 	}
 	doc_set_str(d, "host", v->host);
 	set_timeout(d, v->timeout_ms);
+	if (v->given.within_ms >= 0)
+		doc_set_int(d, "within", v->given.within_ms / 1000);
+	if (v->given.stays_ms >= 0)
+		doc_set_int(d, "stays", v->given.stays_ms / 1000);
 	return d;
 }
 

@@ -57,6 +57,12 @@ struct check_command {
 	struct strs pick; /* in a look: keep only the lines that contain one of these words */
 };
 
+/* When a change is verified, a result must become ok within one time and stay so for the other. */
+struct patience {
+	int64_t within_ms, stays_ms;
+};
+#define PATIENCE_MAX_S 1800
+
 struct check {
 	char *name;
 	char *title;
@@ -71,6 +77,7 @@ struct check {
 	bool builtin;		  /* "reachable": has no commands, the server judges it */
 	int64_t every_ms;
 	int fail_after, recover_after; /* bad or good results in a row that change the state */
+	struct patience verify;	       /* unless the proposal gives other times */
 	enum pane pane;
 	enum baseline_kind baseline;
 	struct check_command *commands;

@@ -68,6 +68,22 @@ static void step_finish(struct step *s)
 	*s = (struct step){0};
 }
 
+struct patience verify_patience(
+	const struct verify *v, const struct fleet *f, const struct catalogue *c)
+{
+	const struct check *check = c && v->check ? catalogue_check(c, v->check) : NULL;
+	const struct host *h = check ? fleet_host(f, v->host) : NULL;
+	struct patience p = {0};
+
+	if (h && h->transport != TRANSPORT_REPLAY) /* a recording does not change with time */
+		p = check->verify;
+	if (v->given.within_ms >= 0)
+		p.within_ms = v->given.within_ms;
+	if (v->given.stays_ms >= 0)
+		p.stays_ms = v->given.stays_ms;
+	return p;
+}
+
 static void verify_finish(struct verify *v)
 {
 	free(v->host);

@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "base/strs.h"
+#include "model/check.h"
 #include "model/host.h"
 
 enum step_kind {
@@ -46,7 +47,12 @@ struct verify {
 	char *check; /* VERIFY_CHECK: must be ok */
 	struct strs argv;
 	int64_t timeout_ms;
+	struct patience given; /* -1 for a time that the proposal leaves open */
 };
+
+/* The entry's own times, or else its check's. By default a command runs once. `c` may be NULL. */
+struct patience verify_patience(
+	const struct verify *v, const struct fleet *f, const struct catalogue *c);
 
 #define PROPOSAL_STATES(X)                                                                         \
 	X(PROPOSED, "proposed")                                                                    \

@@ -363,6 +363,8 @@ static void judge(struct harvest *h, size_t index)
 	struct judge_file *refs = refs_of(spec->core->refs, host->name, c->name, &ref_count);
 	struct buf own_sudoers = {0};
 
+	if (spec->proposed)
+		refs_overlay(&refs, &ref_count, spec->proposed, host->name, c->name);
 	if (str_eq(c->name, "sudoers"))
 		add_own_sudoers(spec->core->intent, host, &own_sudoers, &refs, &ref_count);
 

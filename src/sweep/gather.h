@@ -14,6 +14,7 @@
 #include "judge/judge.h"
 
 struct gather;
+struct proposal;
 struct server_core;
 struct worker_pool;
 
@@ -54,6 +55,8 @@ struct gather_spec {
 	struct worker_pool *pool;  /* NULL = the server's */
 	struct gather_item *items; /* heap, in the order of the fleet; taken */
 	size_t item_count;
+	/* Judge by the references as this plan would leave them. Borrowed; may be NULL. */
+	const struct proposal *proposed;
 	bool fresh;    /* judge unchanged output too */
 	bool explain;  /* also return how the finding came about */
 	bool adopt;    /* also return live state as new reference files */

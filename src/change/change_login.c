@@ -1,0 +1,172 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/file.h"
+#include "base/loop.h"
+#include "base/mem.h"
+#include "change/change_int.h"
+#include "port/transport.h"
+
+#define ATTEMPT_MS 60000 /* the operator may have to confirm the use of a key */
+#define WITHIN_MS 30000	 /* enough for a restart of sshd */
+#define REBOOT_MS 900000 /* a hypervisor stops and starts its guests too */
+#define PAUSE_MS 2000
+#define REFUSED_PAUSE_MS 10000
+#define OUTPUT_MAX ((size_t)64 << 10)
+
+/* Print systemd's state, and the age of process 1 in seconds. A container's /proc/uptime may be its
+ * host's, so the age comes from start times: field 22 of proc_pid_stat(5), in 1/100 s. */
+static const char script[] =
+	"started() { set -- $(cat /proc/$1/stat 2>/dev/null); echo \"${22:-0}\"; }\n"
+	"echo \"system-state=$(systemctl is-system-running 2>/dev/null)\"\n"
+	"echo \"system-age=$((($(started self) - $(started 1)) / 100))\"\n";
+
+struct login_run {
+	struct login_spec spec;
+	enum identity identity;
+	int64_t began_ms; /* monotonic */
+	bool must_reboot; /* the plan reboots the host */
+	bool rebooting;	  /* the same, or the host was seen shutting down */
+};
+
+/* True if the command reboots its own host within minutes. */
+static bool is_reboot(const struct strs *argv)
+{
+	const char *program = path_base(argv->v[0]), *last = "";
+
+	for (size_t i = 1; i < argv->n; i++) {
+		const char *word = argv->v[i];
+
+		if (strchr(word, ':') || (*word == '+' && strlen(word) > 2))
+			return false; /* at a time of day, or in ten minutes or more */
+		if (*word != '-')
+			last = path_base(word);
+	}
+	if (str_eq(program, "systemctl") || str_eq(program, "systemd-run"))
+		return str_eq(last, "reboot");
+	if (str_eq(program, "shutdown"))
+		return strs_has(argv, "-r") || strs_has(argv, "--reboot");
+	return str_eq(program, "reboot");
+}
+
+bool change_reboots(const struct proposal *p, const char *host)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (s->kind == STEP_COMMAND && str_eq(s->host, host) && is_reboot(&s->argv))
+			return true;
+	return false;
+}
+
+static void ask(struct login_run *l, bool new_login, transport_done_fn *fn)
+{
+	struct transport *t = l->spec.env.transports[TRANSPORT_SSH];
+
+	t->ops->start(t,
+		&(struct transport_spec){.host = l->spec.host,
+			.identity = l->identity,
+			.new_login = new_login,
+			.script = script,
+			.out_max = OUTPUT_MAX,
+			.err_max = OUTPUT_MAX,
+			.deadline_ms = ATTEMPT_MS},
+		fn, l);
+}
+
+static bool is_stopping(const struct transport_result *r)
+{
+	return strstr(buf_str(&r->out), "system-state=stopping\n");
+}
+
+/* Why the host is not ready, or NULL. */
+static const char *obstacle(const struct login_run *l, const struct transport_result *r)
+{
+	const char *out = buf_str(&r->out), *age = strstr(out, "system-age=");
+	int64_t since_apply_s = (clock_mono(l->spec.env.clock) - l->spec.applied_ms) / 1000;
+
+	if (!r->ended)
+		return r->error.msg;
+	if (r->exit_status || !age)
+		return "the login cannot run commands";
+	if (is_stopping(r))
+		return "the host is shutting down";
+	if (l->must_reboot && strtoll(strchr(age, '=') + 1, NULL, 10) > since_apply_s)
+		return "the host has not rebooted";
+	if (l->rebooting && (strstr(out, "system-state=starting\n") ||
+				    strstr(out, "system-state=initializing\n")))
+		return "the host is still starting";
+	return NULL;
+}
+
+/* Takes `failed`. */
+static void finish(struct login_run *l, char *failed)
+{
+	l->spec.on_end(l->spec.arg, failed);
+	free(failed);
+	free(l);
+}
+
+static void attempt(void *arg);
+
+static void on_attempt(void *arg, struct transport_result *r)
+{
+	struct login_run *l = arg;
+	const char *why = obstacle(l, r);
+	bool refused = !r->ended && r->error.code == ERR_REFUSED;
+	int64_t waited = clock_mono(l->spec.env.clock) - l->began_ms;
+	bool retry;
+
+	if (!why && l->identity == IDENTITY_LOOK && !l->spec.look_only) {
+		l->identity = IDENTITY_APPLY;
+		attempt(l);
+		return;
+	}
+	if (!why) {
+		finish(l, NULL);
+		return;
+	}
+	l->rebooting = l->rebooting || (l->spec.may_reboot && is_stopping(r));
+	/* Repeated refusals would get us banned, but pam_nologin refuses all during a reboot. */
+	retry = l->rebooting ? waited < REBOOT_MS : waited < WITHIN_MS && !refused && !r->ended;
+	if (retry)
+		loop_timer_add(l->spec.env.loop, refused ? REFUSED_PAUSE_MS : PAUSE_MS, attempt, l);
+	else
+		finish(l, xasprintf("as %s: %s", l->spec.host->user[l->identity], why));
+}
+
+static void attempt(void *arg)
+{
+	struct login_run *l = arg;
+	char *frozen = l->rebooting ? change_frozen(l->spec.core) : NULL;
+
+	if (frozen)
+		finish(l, frozen);
+	else
+		ask(l, true, on_attempt);
+}
+
+static void on_state(void *arg, struct transport_result *r)
+{
+	struct login_run *l = arg;
+
+	l->rebooting = is_stopping(r);
+	attempt(l);
+}
+
+void login_start(const struct login_spec *spec)
+{
+	struct login_run *l = xcalloc(1, sizeof *l);
+
+	*l = (struct login_run){
+		.spec = *spec, .identity = IDENTITY_LOOK, .began_ms = clock_mono(spec->env.clock)};
+	l->rebooting = spec->may_reboot && change_reboots(spec->env.plan, spec->host->name);
+	l->must_reboot = l->rebooting && spec->applied_ms;
+	/* A script can reboot too. Then only the connection that is still open can tell us. */
+	if (spec->may_reboot && !l->rebooting)
+		ask(l, false, on_state);
+	else
+		ask(l, true, on_attempt);
+}

@@ -1,0 +1,144 @@
+#!/usr/bin/env bash
+# "Verified" means that it works: a lock-out, a container that dies, a rolling reboot, and a correct change of sshd.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+
+all_hosts=(bastion node1 node2 store1) checks=(sshd sudoers containers quorum)
+conf=/etc/ssh/sshd_config.d/01-ops.conf
+
+fleet_yml()
+{
+	local h
+	printf 'estate: lab\nsweep: {every: 10m}\nhosts:\n'
+	for h in "${all_hosts[@]}"; do
+		printf '  %s:\n    address: %s\n' "$h" "$("$lab" addr "$h")"
+		case $h in
+		node*) printf '    tags: [linux, cluster]\n' ;;
+		store1) printf '    tags: [linux, containers]\n' ;;
+		esac
+		printf '    managed: [{path: %s, owner: root, group: root, mode: "0644"}]\n' $conf
+		printf '    services: [{unit: ssh.service, may: [reload]}, {unit: app.service, may: [restart]}]\n'
+	done
+}
+
+prepare() # HOST
+{
+	on "$1" sh -e <<-'END'
+		echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/systemctl reboot' >/etc/sudoers.d/reboot
+		chmod 0440 /etc/sudoers.d/reboot
+		cd /etc/systemd/system
+		printf '%s\n' '[Service]' Type=oneshot KillMode=process \
+			'ExecStart=/usr/bin/podman run -d --name app localhost/lab/busybox:1 /bin/sh -c "sleep 8; exit 1"' >app.service
+		# Like a guest that takes its time to stop, while sshd and corosync still run.
+		printf '%s\n' '[Unit]' 'After=multi-user.target' '[Service]' RemainAfterExit=yes TimeoutStopSec=5m \
+			ExecStart=/bin/true 'ExecStop=/bin/sh -c "until [ -e /run/go ]; do sleep 0.1; done"' >guest.service
+		systemctl daemon-reload
+		systemctl start guest.service
+	END
+}
+
+start() # TYPED <steps: propose, and approve in the background
+{
+	id=$({ printf 'title: A change\nrationale: To be verified.\nrunbook: sshd\n' && cat; } | propose max)
+	review_words max "$id"
+	approve max "$id" "$1" >"$tmp/said" 2>&1 &
+	approval=$!
+}
+ends() # STATE
+{
+	wait "$approval" || true
+	said=$(cat "$tmp/said")
+	same "$(proposal_state "$id")" "$1" "$id ($said)"
+}
+
+sshd_change() # SETTING HOSTS
+{
+	cat <<-END
+		steps:
+		  - {file: $conf, hosts: [$2], content: "$1\n"}
+		  - {service: ssh.service, do: reload, hosts: [$2]}
+	END
+}
+
+system_is() { [ "$(on "$1" systemctl is-system-running)" = "$2" ]; }
+is_down() { "$lab" status | grep "^$1 .* down" >/dev/null; }
+logins() { on "$1" journalctl -u ssh -o cat | grep -Ec '(Accepted .*|denied for user) opsdeck-look'; }
+logins_reach() { [ "$(logins "$1")" -ge "$2" ]; }
+
+# Let HOST finish its reboot, once the server has twice found it shutting down.
+reboot_ends() # HOST OTHER
+{
+	until_true 30 "$1 shuts down" system_is "$1" stopping
+	until_true 30 "the server waits for $1" logins_reach "$1" $(($(logins "$1") + 2))
+	on "$1" touch /run/go
+	until_true 30 "$1 is down" is_down "$1"
+	on "$2" systemctl -q is-active multi-user.target corosync.service || fail "$2 is down with $1"
+	! system_is "$2" stopping || fail "$2 shuts down while $1 is away"
+	proposal_is "$id" applied || fail "$id is $(proposal_state "$id") while $1 is away"
+	"$lab" down "$1" # a container does not start again by itself
+	"$lab" up "$1"
+}
+
+lab_up
+for h in node1 node2 store1; do prepare $h; done
+install_build
+estate_repo
+estate_setup
+estate_trust
+estate_sudoers
+sweep
+estate_adopt
+sweep
+
+say "an sshd fix with its reference"
+reference=$(ops_git show main:refs/node1/sshd | sed 's/^allowtcpforwarding yes/allowtcpforwarding no/' | base64 -w 0)
+start node1 <<END
+$(sshd_change 'AllowTcpForwarding no' node1)
+  - {reference: refs/node1/sshd, content_base64: "$reference"}
+verify: [{check: sshd, host: node1}]
+END
+ends committed
+sweep
+holds "$(finding node1 sshd)" '^ok' "sshd after the fix"
+
+for login in opsdeck-look opsdeck-apply; do
+	say "a lock-out of $login"
+	start '2 hosts' <<-END
+		$(sshd_change "DenyUsers $login" 'node1, node2')
+		rollback: [{service: ssh.service, do: reload, hosts: [node1, node2]}]
+	END
+	ends rolled-back
+	holds "$said" "new login on node1: as $login" "the reason"
+	lacks "$said" 'node2' "the second host"
+done
+
+say "a lock-out that the undo does not end"
+start '2 hosts' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
+rollback: []"
+wait "$approval" || true
+holds "$(proposal_state "$id")" '^(held|rolled-back)$' "$id"
+if proposal_is "$id" held; then
+	on node1 systemctl reload ssh.service
+	deck max reconcile "$id" "Reloaded by hand." >/dev/null
+fi
+say "STATE $(proposal_state "$id") $(cat "$tmp/said")"
+
+say "a container that dies after eight seconds"
+holds "$(finding store1 containers)" '^ok' "the containers before"
+start '2 hosts' <<END
+steps: [{service: app.service, do: restart, hosts: [store1, node2]}]
+verify: [{check: containers, host: store1, within: 5s}]
+END
+ends rolled-back
+holds "$said" 'app: exited with status 1' "the reason"
+lacks "$said" 'node2' "the second host"
+
+say "a rolling reboot"
+start '2 hosts' <<END
+steps: [{command: [/usr/bin/systemctl, reboot], hosts: [node1, node2]}]
+verify: [{check: quorum, hosts: [node1, node2], stays: 2s}]
+END
+reboot_ends node1 node2
+reboot_ends node2 node1
+ends committed
+say "verify: as it should be"

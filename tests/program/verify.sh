@@ -1,0 +1,80 @@
+#!/bin/sh
+# A verification waits for ok, requires it to last, and compares with the proposal's own references.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+# change TEXT VERIFY [STEP]: write the file and approve. Sets $view and $said.
+change()
+{
+	id=$("$opsdeck" propose - <<-END | sed 's/ .*//'
+		title: write $1
+		rationale: the test wants it
+		steps: [{file: $tmp/a/f, host: a, content: "$1\n", owner: '$(id -u)', group: '$(id -g)'}, ${3:-}]
+		verify: [$2]
+	END
+	)
+	view=$("$opsdeck" review "$id") || fail "review $id"
+	said=$("$opsdeck" review "$id" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a 2>&1) || true
+}
+
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir -p "$tmp/a" checks/text checks/alive refs/a
+echo old | tee refs/a/text >"$tmp/a/f"
+cat >checks/text/check.yml <<END
+title: Text
+about: The lines of a file.
+applies: everywhere
+commands: {f: {argv: [/usr/bin/cat, $tmp/a/f], read: lines}}
+facts: .f.value
+baseline: {kind: lines, from: .}
+ok: '"as in the reference"'
+END
+cat >checks/alive/check.yml <<END
+title: Alive
+about: A daemon.
+applies: everywhere
+verify: {within: 5m, stays: 1s}
+commands: {f: {argv: [/usr/bin/cat, $tmp/a/f], read: lines}}
+facts: '{text: .f.value[0], seen: (\$previous.text == .f.value[0])}'
+rules: [{when: '.text == "slow" and (.seen | not)', state: crit, say: '"starting"'}]
+ok: '"alive"'
+END
+printf 'estate: verify\nhosts:\n  a: {transport: local, sandbox: %s}\n' "$tmp/a" >fleet.yml
+git add -A
+git commit -qm 'fleet: one host'
+"$opsdeck" sweep >/dev/null
+
+step="without its reference, a change is drift"
+change new '{check: text, host: a}'
+has "$said" "$id rolled-back"
+
+step="a change is compared with its own reference"
+change new '{check: text, host: a}' '{reference: refs/a/text, content: "new\n"}'
+has "$said" "$id committed"
+change other '{check: text, host: a}' '{reference: refs/a/text, content: "third\n"}'
+has "$said" "$id rolled-back"
+is "$(git show HEAD:refs/a/text)" new
+
+step="a check that needs time is waited for"
+"$opsdeck" sweep >/dev/null
+change slow '{check: alive, host: a}'
+has "$view" 'check alive on a is ok within 300 s and stays so for 1 s'
+has "$said" "$id committed"
+
+step="ok must last"
+change brief "{command: [/usr/bin/mkdir, $tmp/once], host: a, stays: 5m}"
+has "$view" 'repeated until it is ok and stays so for 300 s'
+has "$said" 'did not stay ok'
+is "$(cat "$tmp/a/f")" slow
+
+step="waiting ends, and later entries do not run"
+change never "{command: [/usr/bin/false], host: a, within: 1s}, {command: [/usr/bin/mkdir, $tmp/later], host: a}"
+has "$said" "$id rolled-back"
+[ ! -e "$tmp/later" ] || fail "the second entry ran"
+
+step="a command without times runs once"
+change once "{command: [/usr/bin/mkdir, $tmp/later], host: a}, {check: alive, host: a}"
+has "$said" "$id committed"
