@@ -1,6 +1,7 @@
 title: Disk space and inodes
 about: >
-  How full the file systems are, in bytes and in inodes. A full disk stops databases, logins and
+  How full the file systems are, in bytes and in inodes; a tmpfs is listed only when it is too full.
+  A full disk stops databases, logins and
   backups. The space reserved for root counts as used. Params, all in percent: disk_warn (85, and less than 200 GiB
   left), disk_crit (95, and less than 50 GiB left, else it is a warning), inodes_warn (85), inodes_crit (95), and
   disk_limits, a map from mount point to its own critical limit (the warning comes 10 points earlier).
@@ -23,14 +24,17 @@ facts: |
     | first(range(5; $w | length) | select($w[.] == "-" or ($w[.] | endswith("%")))) as $share
     | {type: $w[$share - 4], size: ($w[$share - 3] | num), used: ($w[$share - 2] | num),
        free: ([$w[$share - 1] | num, 0] | max), mount: ($w[$share + 1:] | join(" "))};
-  # File systems in memory, read-only images (those of AppImages too), and container layers.
-  def ignored: (.type | IN("tmpfs", "devtmpfs", "ramfs", "efivarfs", "squashfs", "erofs", "iso9660", "udf",
+  # The kernel's file systems, read-only images (those of AppImages too), snapshots, and container layers.
+  def ignored: (.type | IN("devtmpfs", "ramfs", "efivarfs", "squashfs", "erofs", "iso9660", "udf",
       "fuse.squashfuse", "fuse.squashfuse_ll", "fuse.snapfuse"))
-    or (.type == "overlay" and .mount != "/")
-    or any(.mount | startswith("/run/host/", "/snap/", "/tmp/.mount_", "/var/lib/docker/", "/var/lib/containers/"); .);
-  def disks: [.value // [] | .[] | row | select(.used + .free > 0 and (ignored | not))
+    or ((.type | IN("overlay", "fuse.fuse-overlayfs")) and .mount != "/")
+    or any(.mount | startswith("/run/host/", "/run/credentials/", "/proc/", "/sys/", "/snap/", "/tmp/.mount_"),
+      contains("/.zfs/snapshot/"); .)
+    or (.mount | any(startswith("/var/lib/docker/", "/var/lib/containers/"); .) and test("/[0-9a-f]{12}"));
+  def usage(which): [.value // [] | .[] | row | select(which and .used + .free > 0 and (ignored | not))
     | {mount, size, free, used: (.used / (.used + .free))}];
-  {disks: (.df | disks), inodes: (.inodes | disks),
+  {disks: (.df | usage(.type != "tmpfs")), inodes: (.inodes | usage(.type != "tmpfs")),
+   tmpfs: (.df | usage(.type == "tmpfs")), tmpfs_inodes: (.inodes | usage(.type == "tmpfs")),
    errors: [.df.stderr, .inodes.stderr | lines[] | select(contains("df: "))
      | select(any(contains("/run/user/", "/gvfs", "/doc: "); .) | not)]}
 rules:
@@ -50,10 +54,10 @@ items: |
         if $params.disk_crit != null or gib_left(50) then "crit" else "warn" end
       elif .used >= ($params.disk_warn // 85) / 100 and ($params.disk_warn != null or gib_left(200)) then "warn"
       else "ok" end;
-  [.disks[] | {name: .mount, state: disk_state,
+  [.disks[], (.tmpfs[] | select(disk_state != "ok")) | {name: .mount, state: disk_state,
      text: (if disk_state == "ok" then "\(.used | percent) of \(.size * 1024 | bytes_text) used"
             else "\(.used | percent) full, \(.free * 1024 | bytes_text) left" end)}]
-  + [.inodes[] | {name: .mount, state: state($params.inodes_warn // 85; $params.inodes_crit // 95),
+  + [.inodes[], .tmpfs_inodes[] | {name: .mount, state: state($params.inodes_warn // 85; $params.inodes_crit // 95),
        text: "\(.used | percent) of the inodes used"} | select(.state != "ok")]
 ok: '.disks | max_by(.used) | "the fullest disk is \(.mount): \(.used | percent) of \(.size * 1024 | bytes_text) used"'
 metrics:
