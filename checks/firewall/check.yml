@@ -39,21 +39,48 @@ commands:
     cap: 1M
     read: lines
 facts: |
-  # The chain drops or rejects everything that no other rule accepts.
-  def stops($chain): any(.[]; . == "-P \($chain) DROP" or startswith("-A \($chain) -j DROP")
-    or startswith("-A \($chain) -j REJECT"));
-  # INPUT itself, or a chain to which it passes everything.
-  def iptables_filters: . as $rules
-    | any("INPUT", (.[] | select(startswith("-A INPUT -j ")) | words[3]); . as $chain | $rules | stops($chain));
-  def nft_filters: any(join("\n") | split("chain ") | .[] | select(contains("type filter hook input")) | split("\n")[];
-    contains("policy drop") or IN("drop", "counter drop") or startswith("reject") or startswith("counter reject"));
+  # What happens to a packet that matches no condition: "accept", "drop" or "return". The input lists the rules
+  # without a condition as {chain, action, to}. The kernel allows no loops.
+  def verdict($chain): . as $rules
+    | reduce (.[] | select(.chain == $chain)) as $rule (null;
+        . // if $rule.action == "goto" then $rules | verdict($rule.to)
+             elif $rule.action == "jump" then $rules | verdict($rule.to) | if . == "return" then null else . end
+             else $rule.action end) | . // "return";
+  def drops($chain; $by_policy): verdict($chain) | . == "drop" or (. == "return" and $by_policy);
+  def unquoted: split("\\\"") | join("") | split("\"lo\"") | join("lo")
+    | split("\"") | [.[range(0; length; 2)]] | join("TEXT") | words;
+  def is_new: ascii_downcase | split(",") | holds("new");
+  # Both skip the words that exclude no new connection from outside.
+  def iptables_rule: if .[0] == "-m" or .[0] == "--comment"
+      or ((.[0] == "--ctstate" or .[0] == "--state") and (.[1] | is_new)) then .[2:] | iptables_rule
+    elif .[:3] == ["!", "-i", "lo"] then .[3:] | iptables_rule
+    elif .[0] == "-g" then {action: "goto", to: .[1]}
+    elif .[0] == "-j" then
+      {action: ({ACCEPT: "accept", DROP: "drop", REJECT: "drop", RETURN: "return"}[.[1]] // "jump"), to: .[1]}
+    else empty end;
+  def nft_rule: if .[0] | IN("counter", "log") then .[1:] | nft_rule
+    elif .[0] | IN("packets", "bytes", "name", "prefix", "level", "group", "flags") then .[2:] | nft_rule
+    elif (.[:2] == ["ct", "state"] and (.[2] | is_new)) or .[1:3] == ["!=", "lo"] then .[3:] | nft_rule
+    elif .[0] == "reject" then {action: "drop"}
+    else select(.[0] | IN("accept", "drop", "return", "jump", "goto")) | {action: .[0], to: .[1]} end;
+  def iptables_filters: holds("-P INPUT DROP") as $by_policy
+    | [.[] | select(startswith("-A ")) | unquoted | {chain: .[1]} + (.[2:] | iptables_rule)]
+    | drops("INPUT"; $by_policy);
+  # The address families of the tables that filter.
+  def nft_families: ["\n" + join("\n") | split("\ntable ")[1:][] | split("\nchain ")
+    | select(.[0] | contains("\nflags dormant") | not) | (.[0][:8] | words[0]) as $family
+    | [.[1:][] | split("\n") | {chain: (.[0] | words[0]), line: .[1:][]}] as $lines
+    | [$lines[] | {chain} + (.line | unquoted | nft_rule)] as $rules
+    | $lines[] | select(.line | startswith("type filter hook input")) | . as $hook
+    | select($rules | drops($hook.chain; $hook.line | contains("policy drop")))
+    | $family | select(IN("ip", "ip6", "inet"))];
   def is_nft_rule: . != "}" and (any(startswith("table ", "chain ", "type filter hook"); .) | not);
-  [.nft.value | list[] | trim] as $nft
+  [.nft.value | list[] | trim] as $nft | ($nft | nft_families) as $families
   | {off: ($params.firewall | . == "off" or . == false),
      ufw: (.ufw.value | list | field("Status")),
      firewalld: (.firewalld | if .status == "ran" then .value[0] // (.stderr | lines | first) else null end),
-     ipv6: (.ip6tables.value | if . then iptables_filters else null end),
-     iptables: (.iptables.value | list | iptables_filters), nftables: ($nft | nft_filters),
+     ipv6: (.ip6tables.value | if $families - ["ip"] != [] then true elif . then iptables_filters else null end),
+     iptables: (.iptables.value | list | iptables_filters), nftables: ($families != []),
      rules: (if .iptables.value then [.iptables.value[] | select(startswith("-A "))] | length
              elif .nft.value then [$nft[] | select(is_nft_rule)] | length else null end)}
   | .by = [if .ufw == "active" then "ufw" else empty end, if .firewalld == "running" then "firewalld" else empty end,
@@ -64,7 +91,7 @@ rules:
     say: >
       if .ufw then "no firewall: ufw is off" elif .firewalld then "no firewall: firewalld is \(.firewalld)"
       else "no firewall: no rule drops or rejects incoming traffic" end
-  - when: (.off | not) and .by == ["iptables"] and .ipv6 == false
+  - when: (.off | not) and .by - ["nftables"] == ["iptables"] and .ipv6 == false
     state: warn
     say: '"iptables filters only IPv4, not IPv6"'
 ok: 'if .by == [] then "no firewall needed" else "incoming traffic is filtered by \(.by | join(" and "))" end'

@@ -1,0 +1,2 @@
+state: warn
+summary: 'no firewall: no rule drops or rejects incoming traffic'

@@ -1,0 +1,2 @@
+state: ok
+summary: incoming traffic is filtered by nftables
