@@ -1,7 +1,8 @@
 title: Load
 about: >
   The average load of the last 15 minutes per CPU. Processes that wait for a disk count too: a high
-  load with idle CPUs means that a disk or a network file system hangs. Params, per CPU: load_warn
+  load with idle CPUs means that a disk or a network file system hangs. An LXC guest sees the load of
+  its node, so there it counts only while the guest's own processes wait half of the time. Params, per CPU: load_warn
   (2), load_crit (4).
 system: Load
 list: 1
@@ -19,12 +20,32 @@ commands:
     argv: [/usr/bin/cat, /proc/uptime]
     optional: true
     read: lines
+  container:
+    argv: [/usr/bin/cat, /run/systemd/container]
+    present: /run/systemd/container
+    optional: true
+    read: lines
+  own_cpu:
+    argv: [/usr/bin/cat, /sys/fs/cgroup/cpu.pressure]
+    present: /run/systemd/container
+    optional: true
+    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+  own_io:
+    argv: [/usr/bin/cat, /sys/fs/cgroup/io.pressure]
+    present: /run/systemd/container
+    optional: true
+    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
 facts: |
   def first_line: .value // [] | first // "";
   # "0-3,6" means five CPUs.
   def count_cpus: [split(",")[] | split("-") | map(num) | last - first + 1] | add;
   {load: (.loadavg | first_line | words[:3] | map(num)), cpus: (.cpus | first_line | count_cpus),
-   uptime: (.since | first_line | words[0] | num)}
+   uptime: (.since | first_line | words[0] | num),
+   # Other containers see all CPUs of their node, so that load and CPUs belong together.
+   lxc: (.container | first_line | startswith("lxc")),
+   waiting: ([.own_cpu, .own_io | .value | list[] | select(.kind == "some") | .avg300 | ltrimstr("avg300=") | num]
+     | max)}
+  | .counts = ((.lxc | not) or .waiting >= 50)
   | .each = (if .load[2] then .load[2] / (.cpus // 1) else null end)
   | .warn = ($params.load_warn // 2)
   | .crit = ($params.load_crit // 4)
@@ -32,14 +53,19 @@ rules:
   - when: .each == null
     state: unknown
     say: '"/proc/loadavg has no load averages"'
-  - when: .cpus != null and .each >= .crit
+  - when: .lxc and .waiting == null and .each >= .warn
+    state: unknown
+    say: '"the load is high, but may be that of the node: this container has no /sys/fs/cgroup/cpu.pressure"'
+  - when: .counts and .cpus != null and .each >= .crit
     state: crit
     say: '"load above \(.crit) per CPU for 15 minutes (\(.cpus | count_text("CPU"; "CPUs")))"'
-  - when: .each >= .warn and (.cpus == null or .each < .crit)
+  - when: .counts and .each >= .warn and (.cpus == null or .each < .crit)
     state: warn
     say: >
       "load above \(.warn) per CPU for 15 minutes (\(.cpus // "unknown number of" | count_text("CPU"; "CPUs")))"
-ok: '"load below \(.warn) per CPU (\(.cpus // "unknown number of" | count_text("CPU"; "CPUs")))"'
+ok: >
+  if .counts then "load below \(.warn) per CPU (\(.cpus // "unknown number of" | count_text("CPU"; "CPUs")))"
+  else "this container is not overloaded (the load is that of its node)" end
 metrics:
   - {name: load1, unit: count, value: '.load[0]'}
   - {name: load5, unit: count, value: '.load[1]'}
