@@ -22,11 +22,50 @@ commands:
     argv: [/usr/bin/cat, /proc/pressure/io]
     present: /proc/pressure
     read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+  # In a container, /proc/pressure describes the whole node.
+  own_cpu:
+    argv: [/usr/bin/cat, /sys/fs/cgroup/cpu.pressure]
+    present: /run/systemd/container
+    optional: true
+    timeout: 5s
+    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+  own_memory:
+    argv: [/usr/bin/cat, /sys/fs/cgroup/memory.pressure]
+    present: /run/systemd/container
+    optional: true
+    timeout: 5s
+    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+  own_io:
+    argv: [/usr/bin/cat, /sys/fs/cgroup/io.pressure]
+    present: /run/systemd/container
+    optional: true
+    timeout: 5s
+    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+  loadavg:
+    argv: [/usr/bin/cat, /proc/loadavg]
+    present: /proc/pressure
+    optional: true
+    timeout: 5s
+    read: lines
+  diskstats:
+    argv: [/usr/bin/cat, /proc/diskstats]
+    present: /proc/pressure
+    optional: true
+    timeout: 5s
+    read: {kind: lines, empty: true}
 facts: |
   def share: split("=")[1] | num / 100;
   def waiting($kind): if .value == null then null else
     [.value[] | select(.kind == $kind)] | first | {minute: (.avg60 | share), five: (.avg300 | share)} end;
-  {cpu: (.cpu | waiting("some")), memory: (.memory | waiting("full")), disk: (.io | waiting("full"))}
+  (.loadavg.value | list | first // "" | words[:2] | map(num) | min) as $load
+  | .diskstats.value as $disks
+  | {cpu: ((.own_cpu | waiting("some")) // (.cpu | waiting("some"))),
+     memory: ((.own_memory | waiting("full")) // (.memory | waiting("full"))),
+     disk: ((.own_io | waiting("full")) // (.io | waiting("full")))}
+  # The kernel counts a program that idles in io_uring as waiting. A real wait adds its share of the time to the
+  # load, or shows as a request in progress (column 12).
+  | .idle = ($load != null and $disks != null and $load * 1.5 < ([.disk.minute, .disk.five] | min)
+      and all($disks[]; words[11] == "0"))
 items: |
   def item($name; $warn; $crit; $who): select(. != null)
     | ([.minute, .five] | min * 100) as $lasting
@@ -35,7 +74,10 @@ items: |
        text: (if $limit == null then "below \($warn) %" else "\($who) waited more than \($limit) % of the time" end)};
   [(.cpu | item("cpu"; $params.pressure_cpu_warn // 80; 101; "some processes")),
    (.memory | item("memory"; $params.pressure_memory_warn // 10; $params.pressure_memory_crit // 40; "all processes")),
-   (.disk | item("disk"; $params.pressure_io_warn // 40; $params.pressure_io_crit // 80; "all processes"))]
+   (.idle as $idle
+    | .disk | item("disk"; $params.pressure_io_warn // 40; $params.pressure_io_crit // 80; "all processes")
+    | if $idle and .state != "ok" then . + ok("the disks are idle: probably a program that waits in io_uring")
+      else . end)]
 ok: '"no long waits for CPU, memory or disk"'
 metrics:
   - {name: cpu, unit: ratio, value: .cpu.minute}

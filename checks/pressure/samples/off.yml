@@ -8,3 +8,13 @@ samples:
     status: absent
   io:
     status: absent
+  own_cpu:
+    status: absent
+  own_memory:
+    status: absent
+  own_io:
+    status: absent
+  loadavg:
+    status: absent
+  diskstats:
+    status: absent

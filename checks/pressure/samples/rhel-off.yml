@@ -17,3 +17,13 @@ samples:
     stdout: ''
     stderr: |
       cat: /proc/pressure/io: Operation not supported
+  own_cpu:
+    status: absent
+  own_memory:
+    status: absent
+  own_io:
+    status: absent
+  loadavg:
+    status: absent
+  diskstats:
+    status: absent

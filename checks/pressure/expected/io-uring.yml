@@ -1,0 +1,2 @@
+state: ok
+summary: no long waits for CPU, memory or disk
