@@ -1,6 +1,7 @@
 title: Memory and swap
 about: >
-  How much memory and swap is in use. Memory that only caches files counts as free, also that of ZFS. When none is left,
+  How much memory and swap is in use. Memory that only caches files counts as free, also that of ZFS.
+  A full swap counts only while memory is short too. When none is left,
   the kernel kills processes. Params, in percent: memory_warn (90), memory_crit (95), swap_warn (80).
 system: Memory
 list: 1
@@ -10,17 +11,22 @@ commands:
   memory:
     argv: [/usr/bin/cat, /proc/meminfo]
     read: fields
-  # Containers see the cache of their host, but have no /dev/zfs.
   arc:
     argv: [/usr/bin/cat, /proc/spl/kstat/zfs/arcstats]
     present: /dev/zfs
     optional: true
     read: {kind: table, columns: [name, type, data]}
+  container:
+    argv: [/usr/bin/cat, /run/systemd/container]
+    present: /run/systemd/container
+    optional: true
+    read: lines
 facts: |
   def kib($key): .memory.value[$key] // "" | words[0] | num;
   def arc($name): [.arc.value[]? | select(.name == $name) | .data | num] | first // 0;
   # MemAvailable does not know that ZFS gives its cache back, down to c_min.
-  ([arc("size") - arc("c_min"), 0] | max / 1024 | floor) as $cache
+  # An LXC guest sees its own memory, but the cache of its node.
+  (if .container.value == ["lxc"] then 0 else [arc("size") - arc("c_min"), 0] | max / 1024 | floor end) as $cache
   | {total: kib("MemTotal"), left: (kib("MemAvailable") | if . then . + $cache else . end), swap: kib("SwapTotal"), swap_free: kib("SwapFree"),
    broken: kib("HardwareCorrupted")}
   | .used = (if .total and .left then 1 - .left / .total else null end)
@@ -28,6 +34,8 @@ facts: |
   | .warn = ($params.memory_warn // 90) / 100
   | .crit = ($params.memory_crit // 95) / 100
   | .swap_warn = ($params.swap_warn // 80) / 100
+  # Unused pages stay in swap for good. That matters when memory runs low, or could not take them back.
+  | .short = (.used >= 0.75 or (.used >= 0.5 and .swap_used != null and .left < .swap - .swap_free))
 rules:
   - when: .used == null
     state: unknown
@@ -38,7 +46,7 @@ rules:
   - when: .used >= .warn and .used < .crit
     state: warn
     say: '"memory \(.used | percent) used, \(.left * 1024 | bytes_text) left"'
-  - when: .swap_used >= .swap_warn
+  - when: .swap_used >= .swap_warn and .short
     state: warn
     say: '"\(.swap_used | percent) of \(.swap * 1024 | bytes_text) swap used"'
   - when: .broken > 0
@@ -46,7 +54,8 @@ rules:
     say: '"\(.broken) kB of memory is defective: plan to replace the module"'
 ok: >
   "less than \(.warn | percent) of \(.total * 1024 | bytes_text) memory used, "
-  + if .swap_used then "less than \(.swap_warn | percent) of \(.swap * 1024 | bytes_text) swap used" else "no swap" end
+  + if .swap_used >= .swap_warn then "so the full swap does no harm"
+    elif .swap_used then "less than \(.swap_warn | percent) of \(.swap * 1024 | bytes_text) swap used" else "no swap" end
 metrics:
   - {name: memory, unit: ratio, value: .used}
   - {name: left, unit: bytes, value: .left * 1024}

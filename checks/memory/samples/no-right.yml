@@ -9,3 +9,5 @@ samples:
       /usr/bin/cat: /proc/meminfo: Permission denied
   arc:
     status: absent
+  container:
+    status: absent

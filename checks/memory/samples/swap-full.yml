@@ -1,4 +1,4 @@
-about: swap is nearly full
+about: swap is nearly full, and memory is short
 origin: written
 now: '2026-11-22T06:04:56Z'
 samples:
@@ -6,8 +6,8 @@ samples:
     exit: 0
     stdout: |
       MemTotal:       24684084 kB
-      MemFree:        21218284 kB
-      MemAvailable:   24094664 kB
+      MemFree:        1218284 kB
+      MemAvailable:   4094664 kB
       Buffers:           74108 kB
       Cached:          2748976 kB
       SwapTotal:        4000000 kB
