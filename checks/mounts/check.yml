@@ -9,7 +9,7 @@ applies: {tags: [linux]}
 every: 5m
 commands:
   findmnt:
-    argv: [/usr/bin/findmnt, -J, -o, "TARGET,SOURCE,FSTYPE,OPTIONS"]
+    argv: [/usr/bin/findmnt, -J, -o, "TARGET,SOURCE,FSTYPE,OPTIONS,VFS-OPTIONS"]
     present: /usr/bin/findmnt
     read: json
   proc:
@@ -29,12 +29,24 @@ facts: |
     | {target: (.[1] | unescape | if . == "/" then . else rtrimstr("/") end), options: (.[3] // "")};
   def has_option(names): IN(.options | split(",") | .[]; names);
   # SOURCE[FOLDER] is a bind mount, or a btrfs subvolume.
-  def is_disk: (.fstype == "btrfs" or (.source | contains("[") | not))
-    and (.fstype | IN("ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "jfs", "zfs", "bcachefs", "nfs", "nfs4", "cifs"))
-    and (any(.target | startswith("/run/", "/snap/", "/sys/", "/proc/", "/var/lib/"); .) | not);
+  def device: .source // "" | split("[")[0];
+  def is_local: .fstype | IN("ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "jfs", "bcachefs", "vfat", "exfat");
+  # After errors, the kernel makes a local file system read-only in all its mounts, and leaves their own (VFS) options
+  # as they were. It never does so with ZFS or a share, which count only where they are $required.
+  def became_read_only($mounts; $required): device as $device
+    | if has_option("emergency_ro") then true
+      elif has_option("ro") and (is_local or (.fstype | IN("zfs", "nfs", "nfs4", "cifs"))) | not then false
+      elif any($mounts[]; device == $device and has_option("rw")) or (.fstype == "zfs" and ($device | contains("@")))
+      then false
+      elif .target | IN($required[]) then true
+      elif is_local | not then false
+      elif .["vfs-options"] then .["vfs-options"] | startswith("rw")
+      else (.fstype == "btrfs" or .source == $device)
+        and (any(.target | startswith("/run/", "/snap/", "/sys/", "/proc/", "/var/lib/kubelet/"); .) | not) end;
   [mounted] as $mounts | [fstab] as $fstab | [$mounts[].target] as $mounted
+  | ["/", ($fstab[] | select(has_option("bind", "rbind") | not) | .target)] as $required
   | {mounts: ($mounts | length), fstab: (.fstab.status == "ran"),
-     read_only: ([$mounts[] | select(is_disk and has_option("ro", "emergency_ro")) | .target]
+     read_only: ([$mounts[] | select(became_read_only($mounts; $required)) | .target]
        - [$fstab[] | select(has_option("ro")) | .target] - ($params.mounts_read_only | list) | unique),
      missing: [$fstab[] | select((.target | IN($mounted[])) or has_option("noauto", "x-systemd.automount") | not)
        | {target, nofail: has_option("nofail")}]}
