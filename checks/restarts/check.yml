@@ -36,24 +36,41 @@ commands:
     optional: true
     timeout: 30s
     read: {kind: lines, empty: true}
+  container:
+    argv: [/usr/bin/cat, /run/systemd/container]
+    present: /run/systemd/container
+    optional: true
+    read: lines
 facts: |
   def values($key): [.needrestart.value | list[] | select(startswith("NEEDRESTART-\($key):")) | split(":")[1] | trim];
   def status($key): values($key) | first | num;
   # Numbers compare as numbers: 6.1.0-9 is older than 6.1.0-10.
   def version: [splits("[.+-]") | num // .];
+  # Raspberry Pi OS installs a kernel for every board: 6.6.51+rpt-rpi-2712, 6.1.21-v7l+, 6.1.21+.
+  def board: [match("-rpi-.+$|(-v[678].*)?[+]$").string][0];
+  def flavour: board // [match("(-cloud|-rt)?-[a-z][^-]*$").string][0] // "";
+  def release: rtrimstr(flavour);
   (.kernel.value | list | first // "") as $running
-  | [.modules.value | list[] | split("/") | last] as $kernels
+  # A container runs the kernel of its node, whatever it has installed.
+  | (.container.value == null) as $boots
+  | [select($boots) | .modules.value | list[] | split("/") | last] as $kernels
   | {answered: (.needrestart.status == "ran"), running: $running,
      services: [values("SVC")[]
        | select(rtrimstr(".service") | IN($params.restarts_ignore | list[] | rtrimstr(".service")) | not)],
      containers: (values("CONT") | length),
-     kernel_status: status("KSTA"), kernel_runs: values("KCUR")[0], kernel_waits: values("KEXP")[0],
-     microcode_status: status("UCSTA"),
+     kernel_status: (if $boots then status("KSTA") else null end),
+     kernel_runs: values("KCUR")[0], kernel_waits: values("KEXP")[0],
+     microcode_status: (if $boots then status("UCSTA") else null end),
      gone: ($kernels != [] and ($running | IN($kernels[]) | not)),
      # Only kernels of the same flavour count, such as amd64.
-     newer: ([$kernels[] | select((split("-") | last) == ($running | split("-") | last))
+     newer: ([$kernels[] | select(flavour == ($running | flavour) and (version[0] | type) == "number")
        | select(version > ($running | version))] | max_by(version)),
      packages_ask: ((.mark.value | list) != [] or any(.dnf.value | list[]; contains("Reboot is required")))}
+  # needrestart expects the kernel that sorts last, even one of another flavour.
+  | (.kernel_waits // $running) as $expected
+  | if ($expected | flavour) != ($running | flavour)
+      and (($expected | release) == ($running | release) or (($expected | board) != null and $kernels != []))
+    then .kernel_waits = .newer else . end
 rules:
   - when: .services != []
     state: warn
@@ -63,7 +80,7 @@ rules:
   - when: .containers > 0
     state: warn
     say: '"\(.containers | count_text("container uses"; "containers use")) old libraries"'
-  - when: .kernel_status >= 2
+  - when: .kernel_status >= 2 and .kernel_waits != null
     state: warn
     say: '"reboot to use the new kernel \(.kernel_waits) (running: \(.kernel_runs))"'
   - when: .microcode_status >= 2
