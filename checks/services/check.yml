@@ -1,6 +1,7 @@
 title: Services
 about: >
-  Units that failed, services that keep crashing and restarting, and required services that are not
+  Units that failed (except podman's health checks, and the kernel's mounts in a container),
+  services that keep crashing and restarting, and required services that are not
   running or not enabled. The enabled services that run are compared with refs/HOST/services, so that one that
   was stopped or disabled is noticed; those that a timer or socket starts are left out, unless they are always
   restarted. Params: services, a list of services that must run; services_ignore, a list of units that may fail.
@@ -32,6 +33,11 @@ commands:
     exits: [0, 1]
     optional: true
     read: lines
+  container:
+    argv: [/usr/bin/cat, /run/systemd/container]
+    present: /run/systemd/container
+    optional: true
+    read: lines
 look:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
@@ -50,7 +56,17 @@ facts: |
   def full: if test("[.][a-z]+$") then . else "\(.).service" end;
   # Sun 2026-11-22 06:00:19 UTC
   def time: words | "\(.[1])T\(.[2])Z" | epoch;
-  [$params.services_ignore | list[] | full] as $ignored
+  # podman runs each health check in a transient unit that is named after the container's ID. The check `containers`
+  # judges the result.
+  def is_health_check: length > 64 and test("^[0-9a-f]{64}(-startup)?(-[0-9a-f]+)?[.](service|timer)$");
+  # What the kernel refuses to an unprivileged container.
+  def needs_kernel: startswith("modprobe@") or IN("sys-kernel-config.mount", "sys-kernel-debug.mount",
+    "sys-kernel-tracing.mount", "sys-fs-fuse-connections.mount", "dev-hugepages.mount", "dev-mqueue.mount",
+    "proc-sys-fs-binfmt_misc.mount", "proc-sys-fs-binfmt_misc.automount", "run-rpc_pipefs.mount",
+    "var-lib-nfs-rpc_pipefs.mount", "systemd-journald-audit.socket", "systemd-modules-load.service");
+  (.container.value != null) as $container
+  | [($params.services_ignore | list[] | full),
+     (.failed.value | list[].unit | select(is_health_check or ($container and needs_kernel)))] as $ignored
   | (.services.value | list) as $services
   | (.shown.value | list) as $shown
   | [.masked.value | list[].unit] as $masked

@@ -25,11 +25,14 @@ look:
     pick: ["{item}", "{stem}.service"]
 facts: |
   def full: if endswith(".timer") then . else "\(.).timer" end;
+  # podman runs each health check in a transient unit that is named after the container's ID. The check `containers`
+  # judges the result.
+  def is_health_check: length > 64 and test("^[0-9a-f]{64}(-startup)?(-[0-9a-f]+)?[.](service|timer)$");
   # JSON since systemd 249; before, a table whose last columns are UNIT and ACTIVATES.
   def timers: if .[0] | startswith("[") then join("\n") | fromjson | .[]
     else .[] | words | {unit: .[-2], activates: .[-1]} | select(.unit // "" | endswith(".timer")) end;
   [.units.value | list[] | select(.active == "active") | .unit] as $active
-  | {timers: [.timers.value | select(.) | timers
+  | {timers: [.timers.value | select(.) | timers | select(all(.unit, .activates; is_health_check) | not)
        | {unit, activates: (.activates | if IN(null, "") then "-" else . end), on: (.unit | IN($active[]))}],
      off: ([select(.units.status == "ran") | $params.timers | list[] | full] - $active)}
 rules:

@@ -1,0 +1,2 @@
+state: crit
+summary: 'sys-kernel-debug.mount: failed'

@@ -1,0 +1,2 @@
+state: crit
+summary: 'srv-data.mount: failed'

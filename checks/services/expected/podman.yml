@@ -1,0 +1,2 @@
+state: ok
+summary: none of 1 services failed

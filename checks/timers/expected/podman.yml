@@ -1,0 +1,2 @@
+state: ok
+summary: 1 timer as in the reference
