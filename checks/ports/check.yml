@@ -2,7 +2,8 @@ title: Open ports
 about: >
   The open ports, each with protocol, scope and program, compared with refs/HOST/ports. The scope is
   loopback (only this host), link (only this network), any (all addresses), or a single address. The
-  program is "-" if ss cannot name it, as for ports of the kernel.
+  program is "-" if ss cannot name it, as for ports of the kernel. Ports that the kernel picks at random
+  are called "ephemeral"; a program's second such TCP port is "ephemeral-2", so a new one is still drift.
 system: Open ports
 list: 1
 applies: {tags: [linux]}
@@ -25,10 +26,18 @@ facts: |
     elif IN("*", "0.0.0.0", "::") then "any" elif startswith("fe80:") then "link" else . end;
   # users:(("nginx",pid=74,fd=5),("nginx",pid=73,fd=5))
   def programs: split("\",pid=") | [.[:-1][] | split("\"") | last] | unique | if . == [] then "-" else join(",") end;
+  def is_random: (.port | num) as $port
+    | if .net == "udp" then $port >= 32768
+        or ($port >= 512 and $port < 1024 and any(.program | startswith("rpc.statd", "rpcbind"); .))
+      # These programs listen where they are told to.
+      else $port >= 32768 and $port <= 60999 and (.program | split(",") | . == . - ["sshd", "sshd-session", "systemd",
+        "docker-proxy", "conmon", "rootlessport", "nginx", "apache2", "httpd", "caddy", "haproxy"]) end;
+  def name_random: map(select(is_random | not))
+    + [map(select(is_random)) | group_by([.net, .scope, .program])[] | to_entries[]
+       | .value + {port: (if .key == 0 or .value.net == "udp" then "ephemeral" else "ephemeral-\(.key + 1)" end)}];
   {open: [.ss.value // .sbin.value | list[] | (.local | split(":")) as $local
      | {net, scope: ($local[:-1] | join(":") | split("%")[0] | ltrimstr("[") | rtrimstr("]") | scope),
-        port: (if .net == "udp" and ($local | last | num) >= 32768 then "ephemeral" else $local | last end),
-        program: (.process // "" | programs)}] | unique}
+        port: ($local | last), program: (.process // "" | programs)}] | unique | name_random | unique}
 ok: >
   "\(.open | length | count_text("open port"; "open ports")) as in the reference, "
   + "\([.open[] | select(.scope != "loopback")] | length) open to the network"
