@@ -34,6 +34,10 @@ facts: |
      | select(.name | one_of($params.sensors_ignore) | not)
      | {chip, name, kind, value: .input, min, max, crit: (.crit // .emergency), fault: (.fault == 1),
         crit_alarm: (.crit_alarm == 1), alarm: any(to_entries[]; (.key | endswith("alarm")) and .value == 1)}
+     # A minimum at or above the maximum is what a chip holds before it is set up, and always raises its alarm.
+     # A plausible highest temperature still counts.
+     | if .kind != "fan" and .max != null and .min >= .max
+       then .alarm = false | .max |= (if . >= 60 then . else null end) else . end
      | if .kind == "temp" then .value |= real | .max |= limit | .crit |= limit else . end]}
 rules:
   - when: .read | not
