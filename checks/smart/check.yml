@@ -1,9 +1,10 @@
 title: SMART
 about: >
   The health of each disk from SMART (ATA, NVMe, SAS, also behind USB and RAID controllers): its
-  verdict, unreadable and replaced sectors, media errors, wear, self-tests, temperature. A disk may
+  verdict, unreadable and replaced sectors, media errors, wear, self-tests, temperature. A sleeping disk is not woken,
+  and keeps the problems that it had when it was last read. A disk may
   say "passed" and still show any of these. The host's params: disks, a list of devices (/dev/sda)
-  or of maps {name: /dev/sda, type: sat, nocheck: standby, reallocated: 8}, where type is smartctl's
+  or of maps {name: /dev/sda, type: sat, nocheck: never, reallocated: 8}, where type is smartctl's
   -d, nocheck its -n, and reallocated, pending, uncorrectable, media_errors and grown_defects are
   the counts that you accept; smart_raid, a list of {name: slot0, device: /dev/sda, type:
   "megaraid,0"}; smart_ignore, devices that need no monitoring; smart_wear (90), in percent;
@@ -22,7 +23,7 @@ detect:
         [.[] | split(" ")[0] | select(startswith("/dev/") and (startswith("/dev/bus") | not))] | unique
 commands:
   disks:
-    argv: [/usr/sbin/smartctl, -j, -a, -d, "{each.type|auto}", -n, "{each.nocheck|never}", "{each}"]
+    argv: [/usr/sbin/smartctl, -j, -a, -d, "{each.type|auto}", -n, "{each.nocheck|standby}", "{each}"]
     each: disks
     sudo: true
     exits: any
@@ -30,7 +31,7 @@ commands:
     cap: 1M
     timeout: 60s
   members:
-    argv: [/usr/sbin/smartctl, -j, -a, -d, "{each.type}", "{each.device}"]
+    argv: [/usr/sbin/smartctl, -j, -a, -d, "{each.type}", -n, "{each.nocheck|standby}", "{each.device}"]
     each: smart_raid
     sudo: true
     exits: any
@@ -60,7 +61,7 @@ facts: |
     | .nvme_smart_health_information_log as $nvme
     | {model: (.model_name // .scsi_model_name), passed: .smart_status.passed, critical_warning: $nvme.critical_warning,
        asleep: any($messages[]; startswith("Device is in ")),
-       said: ($messages | map(select(startswith("Warning") | not)) | first),
+       said: ($messages | map(select(startswith("Warning") or contains("ignoring -n") | not)) | first),
        read: (.smart_status.passed != null or $nvme != null or $attributes != []
               or .scsi_error_counter_log != null),
        failing: below("now"; true), below_limit: below("now"; false), was_failing: below("past"; true),
@@ -75,9 +76,11 @@ facts: |
        hours: .power_on_time.hours,
        selftest: (.ata_smart_self_test_log | (.standard.table // .extended.table // [])[0].status),
        selftest_nvme: .nvme_self_test_log.table[0].self_test_result};
+  def or_last_reading: . as $disk | if .asleep then
+    ([$previous.disks[]? | select(.name == $disk.name and .read)][0] // .) + {asleep, accepted, temperature} else . end;
   [.scan.value.devices[]?.name | select(startswith("/dev/bus") | not)] as $found
   | {disks: [(.disks, .members) | .each[]? | select(.value != null)
-       | {name, accepted: ((.item | objects) // {})} + (.value | disk)], found: $found,
+       | {name, accepted: ((.item | objects) // {})} + (.value | disk) | or_last_reading], found: $found,
      asked: (($params.disks | list) + ($params.smart_raid | list) != []), scanned: (.scan.status == "ran"),
      unwatched: ($found - ($params.disks | list | map(.name? // .)) - ($params.smart_raid | list | map(.device))
        - ($params.smart_ignore | list))}
@@ -120,7 +123,10 @@ items: |
      elif .passed == null and .critical_warning == null then
        warn("no verdict from SMART: is it enabled?\(if .said == null then "" else " \(.said)" end)")
      else ok("passed\(if .model == null then "" else ", \(.model)" end)") end)]
-ok: '"\(.disks | length | count_text("disk"; "disks")) passed"'
+ok: >
+  (.disks | map(select(.asleep)) | length) as $asleep
+  | [((.disks | length) - $asleep | select(. > 0 or $asleep == 0) | "\(count_text("disk"; "disks")) passed"),
+     ($asleep | select(. > 0) | "\(count_text("disk"; "disks")) asleep and not checked")] | join(", ")
 metrics:
   - {name: reallocated, unit: count, value: .disks | by_name(.reallocated)}
   - {name: pending, unit: count, value: .disks | by_name(.pending)}

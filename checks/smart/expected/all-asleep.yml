@@ -1,0 +1,2 @@
+state: ok
+summary: 1 disk asleep and not checked

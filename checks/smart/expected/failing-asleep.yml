@@ -1,0 +1,2 @@
+state: crit
+summary: '/dev/sdc: SMART says that it is failing: copy its data and replace it'

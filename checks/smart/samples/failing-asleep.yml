@@ -1,0 +1,25 @@
+about: a failing disk does not recover by going to sleep
+origin: written
+now: '2026-11-22T06:00:00Z'
+params:
+  disks:
+  - /dev/sdc
+previous:
+  disks:
+  - name: /dev/sdc
+    read: true
+    passed: false
+    failing: []
+    below_limit: []
+    was_failing: []
+samples:
+  disks:
+    each:
+    - name: /dev/sdc
+      exit: 2
+      stdout: |
+        {"smartctl": {"messages": [{"string": "Device is in STANDBY mode, exit(2)", "severity": "information"}]}}
+  members:
+    each: []
+  scan:
+    status: absent
