@@ -65,9 +65,15 @@ facts: |
      excepted: [.reference | list[] | select(.reason != null) | .entry],
      adopted: [.reference | list[] | select(.reason == null) | .entry],
      exit: .sshd.exit, has_sshd: (.sshd.status != "absent"),
+     # sshd looks for this folder after it has accepted the configuration. Its unit creates the folder at each start.
+     no_folder: (.sshd.stderr | lines | list | field("Missing privilege separation directory")
+       | if IN("/run/sshd", "/var/run/sshd") then . else null end),
      error: ([.sshd.stderr | lines[] | select(contains("eprecated") | not) | trim] | first)}
 rules:
-  - when: .exit == 255
+  - when: .no_folder != null
+    state: unknown
+    say: '"sshd cannot show its settings without \(.no_folder): create it, or use ssh.service instead of ssh.socket"'
+  - when: .exit == 255 and .no_folder == null
     state: crit
     say: >
       "faulty configuration, sshd will not start again: \(.error // "exit status 255")"
