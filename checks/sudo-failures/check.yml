@@ -19,7 +19,7 @@ commands:
     read: {kind: log, empty: true}
   pam:
     argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours|24}h",
-      -n, "1000", -g, authentication.failure, -t, sudo-rs]
+      -n, "1000", -g, authentication.failure, -t, sudo, -t, sudo-rs]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
@@ -51,6 +51,12 @@ commands:
     present: /var/log/secure
     cap: 2M
     read: {kind: log, empty: true}
+  # sudo-rs may be installed under the name sudo.
+  sudo_rs:
+    argv: [/usr/bin/grep, -ls, sudo-rs, /usr/local/bin/sudo, /usr/bin/sudo]
+    exits: [0, 1, 2]
+    optional: true
+    read: {kind: lines, empty: true}
 facts: |
   # USER : REASON ; PWD=/ ; USER=root ; COMMAND=/usr/bin/id
   def sudo_failure: (contains(" TTY=") and (contains(" TTY=unknown") | not)) as $tty
@@ -62,13 +68,14 @@ facts: |
     elif contains("a password is required") then "no password given"
     elif contains("account validation failure") or contains("PAM account management error") then "account refused"
     elif contains("you must have a tty") then "no terminal" else empty end)};
-  def failure: .tag as $tag | .text
+  def failure($original): .tag as $tag | .text
     | if startswith("FAILED SU ") then {user: (split(") ")[1] | words[0]), why: "failed su"}
       elif startswith("pam_faillock(") and contains("Consecutive login failures for user ") then
         {user: (split(" for user ")[1] | words[0]), why: "locked by PAM"}
-      elif $tag == "sudo" then sudo_failure
-      elif $tag == "sudo-rs" and contains("authentication failure;") then
+      elif ($tag == "sudo-rs" or ($tag == "sudo" and ($original | not)))
+        and startswith("pam_") and contains("authentication failure;") then
         {user: (split("ruser=")[1] | words[0]), why: "wrong password"}
+      elif $tag == "sudo" then sudo_failure
       elif startswith("command not permitted for ") or startswith("failed auth for ") then
         {user: (split(" for ")[1] | words[0] | rtrimstr(":")), why: "refused by doas"}
       else empty end;
@@ -79,8 +86,11 @@ facts: |
   ($params.sudo_failures_hours // 24) as $hours | ($now - $hours * 3600) as $since
   | [.denied, .pam, .su | .value | list[]] as $journal
   | (if $journal != [] then $journal else [.authlog, .secure | .value | list[]] end) as $lines
+  # The original sudo logs wrong passwords itself. PAM's lines would count them twice, and every corrected typo too.
+  | (if .sudo_rs.value then .sudo_rs.value == []
+     else any($lines[]; .tag == "sudo" and (.text | contains(" incorrect password attempt"))) end) as $original
   | [$lines[] | select((.tag | IN("sudo", "sudo-rs", "su", "su-l", "doas")) and .at > $since)
-     | {times: (.times // 1)} + failure | select(is_probe | not)] as $failures
+     | {times: (.times // 1)} + failure($original) | select(is_probe | not)] as $failures
   | {hours: $hours, failures: ($failures | map(.times) | add // 0),
      by: ($failures | group_by(.user)
        | map({user: .[0].user, count: (map(.times) | add), why: (map(.why) | unique | join(", "))})),

@@ -26,3 +26,5 @@ samples:
     status: absent
   secure:
     status: absent
+  sudo_rs:
+    status: absent
