@@ -28,7 +28,7 @@ facts: |
   # zpool status prints 1.2K for 1229, and for a spare words in place of counters.
   def count: num // (try ((.[:-1] | num) * {"K": 1024, "M": 1048576, "G": 1073741824}[.[-1:]]) catch 0);
   # "scrub repaired 0B in 01:11:42 with 0 errors on Sun Nov  8 01:35:43 2026"
-  def scan: {text: ., repaired: (startswith("scrub repaired") and words[2] != "0B"),
+  def scan: {text: ., repaired: (startswith("scrub repaired") and (words[2] | rtrimstr("B") | num) != 0),
     errors: (split(" with ")[1] // "0" | words[0] | count),
     ended: (if startswith("scrub repaired") and contains(" on ") then split(" on ")[1] | ctime else null end)};
   # "sdb  FAULTED  12  40  0  too many errors"

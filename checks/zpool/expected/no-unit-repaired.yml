@@ -1,0 +1,2 @@
+state: warn
+summary: 'tank: the last scrub had to repair data'

@@ -1,0 +1,2 @@
+state: ok
+summary: 1 pool, ONLINE
