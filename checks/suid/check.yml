@@ -42,7 +42,9 @@ facts: |
   | {files: [.files.value, (.more.each | list[].value) | list[] | words | (.[2] | octal) as $mode
        | (.[10:] | join(" ")) as $path | {path: $path, mode: $mode, entry: "\($mode) \(.[4]) \(.[5]) \($path)"}],
      capabilities: [.capabilities.value | list[] | words | {path: .[0], gives: .[1], entry: "cap \(.[1]) \(.[0])"}],
-     error: (.files.stderr | lines | first), denied: [.files.stderr | lines[] | select(contains("ermission denied"))]}
+     error: (.files.stderr | lines | first),
+     # In an unprivileged container, lost+found belongs to the root of the node.
+     denied: [.files.stderr | lines[] | select(contains("ermission denied") and (contains("/lost+found") | not))]}
   | .suspects = [(.files + .capabilities)[] | select(.entry | IN($excepted[]) | not)]
 rules:
   - when: .denied != []
