@@ -80,6 +80,8 @@ scenes:
          "status": {"nodeInfo": {"kubeletVersion": "v1.34.1"}, "conditions": [{"type": "Ready", "status": "True"}]}}]}
   pihole:
     pihole.status.out: "  [✓] FTL is listening on port 53\n  [✓] Pi-hole blocking is enabled\n"
+    pihole.summary.rc: absent
+    pihole.messages.rc: absent
     pihole.gravity.out: "${midnight}\n"
   ups:
     ups.names.out: "rack\n"
@@ -166,8 +168,10 @@ scenes:
   pbs:
     pbs-backups.journal.out: ""
     pbs-backups.snapshots.out: |
-      [{"backup-type": "vm", "backup-id": "100", "backup-time": ${midnight}, "verification": {"state": "ok"}},
-       {"backup-type": "ct", "backup-id": "101", "backup-time": ${midnight}, "verification": {"state": "ok"}}]
+      [{"backup-type": "vm", "backup-id": "100", "backup-time": ${midnight}, "size": 8589934592,
+        "verification": {"state": "ok"}},
+       {"backup-type": "ct", "backup-id": "101", "backup-time": ${midnight}, "size": 8589934592,
+        "verification": {"state": "ok"}}]
   pbx:
     ports.ss.out: |
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))

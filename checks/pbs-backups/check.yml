@@ -3,10 +3,10 @@ system: Proxmox Backup Server
 list: 1
 about: >
   The snapshots in one datastore (and namespace) of a Proxmox Backup Server, as a client sees them:
-  how old the newest of each guest or host is, and which failed verification. Params: pbs_repository
-  (USER@REALM!TOKEN@HOST:STORE, required); pbs_password_file (required), a file with the token's
-  secret that the look login can read (give the token the role DatastoreAudit and no more);
-  pbs_namespace; pbs_hours (26); pbs_groups, a list of groups such as vm/100 that must exist;
+  how old the newest finished one of each guest or host is, and which failed verification. Params:
+  pbs_repository (USER@REALM!TOKEN@HOST:STORE, required); pbs_password_file (required), a file with
+  the token's secret that the look login can read (give the token the role DatastoreAudit and no
+  more); pbs_namespace; pbs_hours (26); pbs_groups, a list of groups such as vm/100 that must exist;
   pbs_ignore, a list of groups that are no longer made.
 applies: {tags: [pbs-client]}
 every: 15m
@@ -15,7 +15,8 @@ commands:
   snapshots:
     argv: [/usr/bin/env, "PBS_PASSWORD_FILE={pbs_password_file}", TZ=UTC, /usr/bin/proxmox-backup-client,
       snapshot, list, --repository, "{pbs_repository}", --ns, "{pbs_namespace|}", --output-format, json]
-    read: json
+    exits: [0, 255]
+    read: {kind: json, empty: true}
     cap: 8M
     timeout: 60s
 look:
@@ -27,19 +28,33 @@ look:
     cap: 2M
     pick: [proxmox-backup]
 facts: |
+  # A snapshot has a size once its manifest is written, which is the last step of a backup.
   [.snapshots.value[] | {group: "\(.["backup-type"])/\(.["backup-id"])", at: .["backup-time"],
-     verified: .verification.state} | select(.group | one_of($params.pbs_ignore) | not)] as $kept
-  | {snapshots: (.snapshots.value | length), kept: ($kept | length),
+     finished: (.size != null), verified: .verification.state}
+   | select(.group | one_of($params.pbs_ignore) | not)] as $all
+  | ($all | map(select(.finished))) as $kept
+  | (.snapshots | if .exit == 0 then null else .stderr | words | join(" ") | ltrimstr("Error: ") end) as $error
+  | {error: $error, snapshots: (if $error then null else .snapshots.value | length end), kept: ($kept | length),
+     # A bare ENOENT means that the namespace does not exist.
+     lost: ($error // "" | (test("certificate|fingerprint") | not)
+       and test("no such datastore|chunk store|namespace not found|ENOENT|EIO|mounted|maintenance|deleted|[Cc]onnect")),
      failed: [$kept[] | select(.verified == "failed") | "\(.group) of \(.at | todate)"],
      verified: ([$kept[] | select(.verified == "ok")] | length),
      unverified: ([$kept[] | select(.verified == null)] | length),
-     groups: [$kept | group_by(.group)[] | max_by(.at) | {name: .group, newest: .at, verified: (.verified == "ok")}],
-     missing: (($params.pbs_groups | list) - [$kept[].group]), limit: (($params.pbs_hours // 26) * 3600)}
+     groups: [$all | group_by(.group)[] | max_by([.finished, .at])
+       | {name: .group, newest: .at, finished, verified: (.verified == "ok")}],
+     missing: (($params.pbs_groups | list) - [$all[].group]), limit: (($params.pbs_hours // 26) * 3600)}
 rules:
+  - when: .lost
+    state: crit
+    say: '"cannot find the backups\(.error | after_colon)"'
+  - when: .error != null and (.lost | not)
+    state: unknown
+    say: '"cannot list the snapshots\(.error | after_colon)"'
   - when: .snapshots == 0
     state: crit
     say: '"the datastore has no snapshots in this namespace"'
-  - when: .snapshots > 0 and .kept == 0
+  - when: .snapshots > 0 and .groups == []
     state: unknown
     say: '"all groups are ignored: check pbs_ignore"'
   - when: .snapshots > 0 and .missing != []
@@ -52,7 +67,10 @@ rules:
       + if (.failed | length) > 3 then " and \((.failed | length) - 3) more" else "" end
 items: |
   .limit as $limit
-  | [.groups[] | .verified as $verified | {name} + backup_age(.newest; $limit; $now)
+  | [.groups[] | .verified as $verified | {name}
+     + if .finished then backup_age(.newest; $limit; $now)
+       elif $now - .newest > $limit then crit("no finished snapshot")
+       else warn("its first backup has not finished") end
      | if $verified then .text += ", verified" else . end]
 ok: >
   "\(.kept | count_text("snapshot"; "snapshots")) of \(.groups | length
@@ -60,6 +78,8 @@ ok: >
 metrics:
   - {name: snapshots, unit: count, value: .snapshots}
   - {name: unverified, unit: count, value: .unverified}
-  - {name: age, unit: seconds, value: 'if .missing == [] then $now - ([.groups[].newest] | min) else null end'}
+  - name: age
+    unit: seconds
+    value: 'if .missing == [] and all(.groups[]; .finished) then $now - ([.groups[].newest] | min) else null end'
 valid_until: '[.limit + 1 + .groups[].newest] | next_time($now; 900)'
 detect: {paths: [/usr/bin/proxmox-backup-client]}

@@ -1,2 +1,2 @@
 state: unknown
-summary: "snapshots: exit status 255: Error: permission check failed - missing Datastore.Audit on /datastore/main"
+summary: "cannot list the snapshots: permission check failed - missing Datastore.Audit on /datastore/main"

@@ -1,0 +1,2 @@
+state: crit
+summary: "cannot find the backups: no such datastore 'tank'"

@@ -1,0 +1,2 @@
+state: crit
+summary: "cannot find the backups: ENOENT: No such file or directory"

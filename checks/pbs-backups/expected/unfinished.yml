@@ -1,0 +1,12 @@
+state: crit
+summary: "ct/110: newest is from 2026-11-19T07:00:00Z, more than 26 h ago; ct/111: no finished snapshot; ct/112: its first backup has not finished"
+items:
+  - name: ct/110
+    state: crit
+    text: "newest is from 2026-11-19T07:00:00Z, more than 26 h ago"
+  - name: ct/111
+    state: crit
+    text: no finished snapshot
+  - name: ct/112
+    state: warn
+    text: its first backup has not finished
