@@ -2,7 +2,8 @@ title: Backup server datastores
 about: >
   How full the datastores of a Proxmox Backup Server are, and which cannot be read (not mounted, in
   maintenance mode). A full datastore takes no backups, and its garbage collection may fail too. The
-  host's params: storage_warn (85) and storage_crit (95), in percent.
+  host's params: storage_warn (85) and storage_crit (95), in percent; proxmox_storage_ignore, a list
+  of datastores, such as removable ones.
 system: Proxmox Backup Server
 list: 2
 applies: {tags: [pbs]}
@@ -11,17 +12,26 @@ pane: backups
 detect: {paths: [/usr/sbin/proxmox-backup-manager]}
 commands:
   usage:
-    argv: [/usr/bin/proxmox-backup-debug, api, get, /status/datastore-usage, --output-format, json]
+    argv: [/usr/sbin/proxmox-backup-debug, api, get, /status/datastore-usage, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    exits: [0, 255]
+    read: {kind: json, noise: true, empty: true}
+    cap: 2M
     timeout: 30s
 facts: |
-  {stores: [.usage.value[] | {name: .store, error, mount: .["mount-status"], free: (try (.total - .used) catch null),
-     full: (try (.used / .total) catch null)}],
+  # `total` includes the blocks reserved for root, which the server cannot use.
+  {error: (.usage | if .exit == 0 then null else last_error | ltrimstr("Error: ") end), listed: (.usage.value | length),
+   stores: [.usage.value[] | select(.store | one_of($params.proxmox_storage_ignore) | not)
+     | {name: .store, error, mount: .["mount-status"], free: .avail,
+        full: (if .avail then try (.used / (.used + .avail)) catch null else null end)}],
    warn: (($params.storage_warn // 85) / 100), crit: (($params.storage_crit // 95) / 100)}
 rules:
-  - when: .stores == []
-    state: unknown
+  # The whole request fails if the folder of one open datastore disappears.
+  - when: .error != null
+    state: crit
+    say: '"cannot find the datastores: \(.error)"'
+  - when: .error == null and .listed == 0
+    state: crit
     say: '"the server has no datastore"'
 items: |
   def room: "\(.full | percent) full, \(.free | bytes_text) left";

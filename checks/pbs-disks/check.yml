@@ -1,8 +1,8 @@
 title: Backup server disks
 about: >
   SMART health and wear of the disks of a Proxmox Backup Server. The host's params: smart_wear (90),
-  how many percent of a disk's life may be used; pbs_disks_ignore, a list of disks (virtual disks
-  have no health to report).
+  how many percent of a disk's life may be used; pbs_disks_ignore, a list of disks that report
+  no health, such as those behind a RAID controller.
 system: Proxmox Backup Server
 list: 2
 applies: {tags: [pbs]}
@@ -15,16 +15,23 @@ commands:
     read: json
     timeout: 60s
 facts: |
-  {disks: [.disks.value[] | {name, status, wearout} | select(.name | one_of($params.pbs_disks_ignore) | not)]}
+  # Despite its name, `wearout` is the percentage of life that is left. Some disks start above 100.
+  {disks: [.disks.value[] | select(.name | one_of($params.pbs_disks_ignore) | not)
+     | {name, status, worn: (if .wearout == null then null else [100 - .wearout, 0] | max end),
+        virtual: ("\(.name) \(.vendor) \(.model)" | test("^x?vd|QEMU|VBOX|VMware|Msft"))}]}
 rules:
   - when: .disks == []
     state: unknown
     say: '"the server lists no disks"'
 items: |
   [.disks[] | {name} + if .status == "failed" then crit("SMART says that it is failing: replace it")
-     elif .wearout >= ($params.smart_wear // 90) then warn("\(.wearout | round) % of its life used")
+     elif .worn >= ($params.smart_wear // 90) then warn("\(.worn | round) % of its life used")
      elif .status == "passed" then ok("passed")
+     elif .virtual then ok("virtual")
      else unknown("no health from SMART: a virtual disk, or behind a RAID controller?") end]
-ok: '"\(.disks | length | count_text("disk"; "disks")) passed"'
+ok: >
+  [(.disks | map(select(.status == "passed")) | length | select(. > 0) | count_text("disk"; "disks") + " passed"),
+   (.disks | map(select(.status != "passed")) | length | select(. > 0)
+    | count_text("virtual disk"; "virtual disks") + " without SMART")] | join(", ")
 metrics:
-  - {name: wear, unit: ratio, full: 1, value: .disks | by_name(.wearout / 100)}
+  - {name: wear, unit: ratio, full: 1, value: .disks | by_name(.worn / 100)}

@@ -17,19 +17,24 @@ commands:
     read: {kind: json, noise: true}
     timeout: 30s
   verify:
-    argv: [/usr/bin/proxmox-backup-debug, api, get, /admin/verify, --output-format, json]
+    argv: [/usr/sbin/proxmox-backup-debug, api, get, /admin/verify, --output-format, json]
     sudo: true
     read: {kind: json, noise: true}
     timeout: 30s
   prune:
-    argv: [/usr/bin/proxmox-backup-debug, api, get, /admin/prune, --output-format, json]
+    argv: [/usr/sbin/proxmox-backup-debug, api, get, /admin/prune, --output-format, json]
     sudo: true
     read: {kind: json, noise: true}
     timeout: 30s
   sync:
-    argv: [/usr/bin/proxmox-backup-debug, api, get, /admin/sync, --output-format, json]
+    argv: [/usr/sbin/proxmox-backup-debug, api, get, /admin/sync, --output-format, json]
     sudo: true
-    optional: true
+    read: {kind: json, noise: true}
+    timeout: 30s
+  push:
+    argv: [/usr/sbin/proxmox-backup-debug, api, get, /admin/sync, --sync-direction, push, --output-format, json]
+    sudo: true
+    optional: true # versions without push jobs refuse the option
     read: {kind: json, noise: true}
     timeout: 30s
 look:
@@ -41,33 +46,50 @@ look:
     cap: 2M
     pick: [proxmox-backup]
 facts: |
+  # "UPID:NODE:PID:PSTART:TASK:STARTTIME:...", in hexadecimal
+  def start_time: reduce (split(":")[5] // "" | ascii_upcase | explode[]) as $c (0;
+    . * 16 + $c - (if $c > 57 then 55 else 48 end));
+  # A running job has a task but no result. Garbage collection names the task of its last complete run instead.
   def jobs($command; $kind): .[$command].value[]?
     | {kind: $command, name: "\($kind) \(.id // .store)", id: (.id // .store), schedule, off: (.disable == true),
        result: .["last-run-state"], ended: .["last-run-endtime"], bad_chunks: .["still-bad"],
-       pending: .["pending-bytes"]};
+       pending: .["pending-bytes"], due: .["next-run"],
+       started: (if .["last-run-state"] then null else (.["last-run-upid"] // .upid | values | start_time) // null end)};
   {read: map_values(.status == "ran"), limit: (($params.pbs_job_days // 60) * 86400),
-   jobs: [jobs("gc"; "garbage collection"), jobs("verify"; "verify"), jobs("prune"; "prune"), jobs("sync"; "sync")]}
+   push_failed: (.push | (.status | one_of(["failed", "sudo"])) and (.stderr | contains("parameter verification") | not)),
+   jobs: [jobs("gc"; "garbage collection"), jobs("verify"; "verify"), jobs("prune"; "prune"), jobs("sync"; "sync"),
+     jobs("push"; "push")]}
 rules:
   - when: .read.verify and all(.jobs[]; .kind != "verify" or .off)
     state: warn
     say: '"no verification job: nothing checks that backups can be read"'
   - when: .read.gc and all(.jobs[]; .kind != "gc")
+    state: crit
+    say: '"the server has no datastore that it can open"'
+  - when: .read.sync and .push_failed
     state: unknown
-    say: '"the server has no datastore"'
+    say: '"cannot list the sync jobs that push"'
 items: |
   .limit as $limit
   | [.jobs[] | {name} + if .off then ok("disabled")
      elif .bad_chunks > 0 then
        crit("\(.bad_chunks | count_text("chunk is"; "chunks are")) bad: backups that use them are damaged")
+     elif .started != null and $now - .started > (if .kind == "gc" then $limit else 7 * 86400 end) then
+       warn("running, and no run has finished since \(.started | todate[0:10])")
+     elif .started != null then ok("running")
      elif .result == null and .kind == "gc" and .schedule == null then warn("never run, and has no schedule")
      elif .result == null then warn("never run")
      elif .result == "OK" and $now - .ended > $limit then warn("last run \(.ended | todate[0:10])")
+     elif .result == "OK" and $now - (.due // $now) > 86400 then warn("was due \(.due | todate[0:10]) and has not run")
      elif .result == "OK" then ok("last run OK")
      elif .result | startswith("WARNINGS") then warn("last run ended with warnings")
      elif .result | startswith("unknown") then unknown("result of the last run unknown")
      else crit("last run failed: \(.result)") end]
-ok: '"\([.jobs[] | select(.off | not)] | length | count_text("job"; "jobs")), last run of each OK"'
+ok: >
+  [.jobs[] | select(.off | not)] | (map(select(.started)) | length) as $running
+  | (length | count_text("job"; "jobs"))
+    + if $running == 0 then ", last run of each OK" else ", \($running) running, none failed" end
 metrics:
   - {name: last_run, unit: seconds, value: '[.jobs[] | .name = "\(.kind) \(.id)"] | by_name($now - .ended)'}
   - {name: pending, unit: bytes, value: '[.jobs[] | .name = .id] | by_name(.pending)'}
-valid_until: '[.limit + 1 + .jobs[].ended] | next_time($now; 86400)'
+valid_until: '[.limit + 1 + .jobs[].ended] | next_time($now; 3600)'

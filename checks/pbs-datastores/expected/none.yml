@@ -1,2 +1,2 @@
-state: unknown
+state: crit
 summary: the server has no datastore

@@ -5,4 +5,4 @@ samples:
   disks:
     exit: 0
     stdout: |
-      [{"name": "sda", "devpath": "/dev/sda", "status": "failed", "used": "zfs", "gpt": true, "size": 4000000000000, "model": "Disk 4T", "disk-type": "hdd"}, {"name": "sdb", "devpath": "/dev/sdb", "status": "unknown", "used": "zfs", "gpt": true, "size": 4000000000000, "model": "Disk 4T", "disk-type": "hdd"}, {"name": "nvme0n1", "devpath": "/dev/nvme0n1", "status": "passed", "used": "zfs", "gpt": true, "size": 4000000000000, "model": "Disk 4T", "disk-type": "hdd", "wearout": 96.0}]
+      [{"name": "sda", "devpath": "/dev/sda", "status": "failed", "used": "zfs", "gpt": true, "size": 4000000000000, "model": "Disk 4T", "disk-type": "hdd"}, {"name": "sdb", "devpath": "/dev/sdb", "status": "unknown", "used": "zfs", "gpt": true, "size": 4000000000000, "model": "Disk 4T", "disk-type": "hdd"}, {"name": "nvme0n1", "devpath": "/dev/nvme0n1", "status": "passed", "used": "zfs", "gpt": true, "size": 4000000000000, "model": "Disk 4T", "disk-type": "hdd", "wearout": 4.0}]

@@ -23,4 +23,4 @@ metrics:
   last_run sync s-off: 75600.0
   pending tank: 4732488637.0
   pending new: 4732488637.0
-valid_until: "2026-11-23T01:00:00Z"
+valid_until: "2026-11-22T02:00:00Z"

@@ -15,4 +15,4 @@ metrics:
   last_run verify v-weekly: 75600.0
   last_run prune daily: 3600.0
   pending tank: 4732488637.0
-valid_until: "2026-11-23T01:00:00Z"
+valid_until: "2026-11-22T02:00:00Z"

@@ -7,4 +7,4 @@ items:
 metrics:
   last_run gc tank: 10078516.0
   pending tank: 4732488637.0
-valid_until: "2026-11-23T01:00:00Z"
+valid_until: "2026-11-22T02:00:00Z"

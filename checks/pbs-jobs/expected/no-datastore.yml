@@ -1,3 +1,3 @@
-state: warn
-summary: "no verification job: nothing checks that backups can be read; the server has no datastore"
-valid_until: "2026-11-23T01:00:00Z"
+state: crit
+summary: "the server has no datastore that it can open; no verification job: nothing checks that backups can be read"
+valid_until: "2026-11-22T02:00:00Z"

@@ -18,3 +18,4 @@ samples:
     exit: 0
     stdout: |
       [{"id": "s-off", "store": "tank", "schedule": "sun 03:00", "ignore-verified": true, "outdated-after": 30, "last-run-state": "WARNINGS: 2", "last-run-endtime": 1795233600, "next-run": 1795921200, "remote": "other"}]
+  push: {exit: 0, stdout: "[]\n"}

@@ -18,3 +18,4 @@ samples:
     exit: 0
     stdout: |
       []
+  push: {exit: 0, stdout: "[]\n"}

@@ -6,3 +6,4 @@ samples:
   verify: {exit: 0, stdout: "[]\n"}
   prune: {exit: 0, stdout: "[]\n"}
   sync: {exit: 0, stdout: "[]\n"}
+  push: {exit: 0, stdout: "[]\n"}

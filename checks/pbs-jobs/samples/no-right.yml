@@ -22,3 +22,4 @@ samples:
     stdout: ''
     stderr: |
       sudo: a password is required
+  push: {exit: 1, stderr: "sudo: a password is required\n"}

@@ -1,0 +1,2 @@
+state: crit
+summary: "cannot find the datastores: No such file or directory (os error 2)"
