@@ -3,23 +3,24 @@ system: Proxmox VE vzdump
 list: 1
 about: >
   The last backup of each guest on this Proxmox VE node, from vzdump's logs and the archives in the
-  dump folder. Params: vzdump_hours (26), how old a backup may be; vzdump_guests, a list of guest
-  ids that must have a backup here; vzdump_ignore, a list of guest ids that need none; vzdump_dir
-  (/var/lib/vz/dump).
+  dump folder. Guests that have left the node do not count. Params: vzdump_hours (26), how old a
+  backup may be; vzdump_guests, a list of guest ids that must have a backup here; vzdump_ignore, a
+  list of guest ids that need none; vzdump_dir (/var/lib/vz/dump).
 applies: {tags: [vzdump]}
 every: 15m
 pane: backups
 commands:
   log:
-    argv: [/usr/bin/grep, -r, -e, Backup, -e, ERROR, -e, TASK, /var/log/vzdump]
+    argv: [/usr/bin/grep, -r, -e, Backup, -e, creating, /var/log/vzdump]
     sudo: true
-    exits: [0, 1]
+    exits: [0, 1, 2]
     read: {kind: lines, empty: true}
     cap: 2M
     timeout: 20s
   logs:
     argv: [/usr/bin/ls, -ln, --time-style=+%s, /var/log/vzdump]
     sudo: true
+    exits: [0, 2]
     read: {kind: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
   dumps:
     argv: [/usr/bin/ls, -ln, --time-style=+%s, "{vzdump_dir|/var/lib/vz/dump}"]
@@ -27,6 +28,20 @@ commands:
     optional: true
     read: {kind: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
     cap: 1M
+  machines:
+    argv: [/usr/bin/pvesh, get, /nodes/localhost/qemu, --output-format, json]
+    sudo: true
+    present: /usr/bin/pvesh
+    read: {kind: json, noise: true}
+    cap: 2M
+    timeout: 40s
+  containers:
+    argv: [/usr/bin/pvesh, get, /nodes/localhost/lxc, --output-format, json]
+    sudo: true
+    present: /usr/bin/pvesh
+    read: {kind: json, noise: true}
+    cap: 2M
+    timeout: 40s
 look:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
@@ -36,39 +51,73 @@ look:
     cap: 2M
     pick: [vzdump, pvescheduler]
 facts: |
+  def ids: list | map(tostring);
+  def no_folder: .stderr | contains("No such file");
+  ($params.vzdump_dir // "/var/lib/vz/dump" | rtrimstr("/") + "/") as $dir
+  | (if .machines.value and .containers.value then .machines.value + .containers.value
+       | map({key: (.vmid | tostring), value: {template: (.template == 1), unlocked: (.lock == null)}}) | from_entries
+     else null end) as $here
+  | (if .dumps | .status == "ran" or no_folder then [$dir + .dumps.value[]?.name] else null end) as $files
+  # "/var/log/vzdump/qemu-101.log:2026-11-22 02:00:03 INFO: creating vzdump archive '/var/lib/vz/dump/...'"
   # "/var/log/vzdump/qemu-101.log:2026-11-22 02:01:44 INFO: Finished Backup of VM 101 (00:01:41)"
-  (reduce (.log.value[]? | select(contains(" Backup of VM ")) | split(" Backup of VM ")) as $line ({};
-     .[$line[1] | words[0]] = {result: ($line[0] | words[-1]),
-                               why: ($line[1] | split(" failed - ")[1:] | join(" failed - "))})) as $last
-  | [.logs.value[]? | select(.name | endswith(".log")) | {id: (.name[:-4] | split("-")[-1]), at: (.at | num)}
-     | select($last[.id].result != "ERROR:")] as $logs
-  | [.dumps.value[]? | select(.name | contains(".vma") or contains(".tar") or endswith(".tgz"))
+  | (reduce .log.value[]? as $line ({}; .[$line | split(":")[0] | split("/")[-1]] += ($line
+      | if contains(" Backup of VM ") then
+          {result: (split(" Backup of VM ")[0] | words[-1]), why: (split(" failed - ")[1:] | join(" failed - "))}
+        elif $files != null and contains("archive '\($dir)") then {lost: (split("'")[1] | one_of($files) | not)}
+        else {} end))) as $runs
+  | [.logs.value[]? | select(.name | endswith(".log"))
+     | {id: (.name[:-4] | split("-")[-1]), logged: (.at | num)} + $runs[.name]] as $logs
+  | [.dumps.value[]? | select(.name | startswith("vzdump-") and (contains(".vma") or contains(".tar") or endswith(".tgz")))
      | select(.name | endswith(".notes") or endswith(".protected") or endswith(".dat") | not)
      | {id: (.name | split("-")[2]), at: (.at | num), size: (.size | num)}] as $archives
-  | {limit: (($params.vzdump_hours // 26) * 3600),
+  | {limit: (($params.vzdump_hours // 26) * 3600), read: (.log.status == "ran" and .logs.status == "ran"),
+     # The first backup creates the folder of the logs.
+     error: ([.log, .logs | select(.exit == 2 and ($here == null or (no_folder | not))) | last_error] | first),
+     lost_dir: ($params.vzdump_dir != null and (.dumps | no_folder)),
+     here: (if $here then ($here | with_entries(select(.value.template | not)) | keys) - ($params.vzdump_ignore | ids)
+            else null end),
      archives: ($archives | length), bytes: ($archives | map(.size) | add),
-     guests: [($last | keys) + ($logs + $archives | map(.id)) | unique[]
-       | select(one_of($params.vzdump_ignore | list | map(tostring)) | not) | . as $id
-       | {id: $id, at: ([($logs + $archives)[] | select(.id == $id) | .at] | max)} + ($last[$id] // {})]}
-  | .missing = ($params.vzdump_guests | list | map(tostring)) - [.guests[].id]
+     guests: [($logs + $archives | map(.id) | unique) - ($params.vzdump_ignore | ids) | .[] | . as $id
+       | select($here == null or $here[$id] != null or one_of($params.vzdump_guests | ids))
+       # An id has two logs if it was used for both a container and a virtual machine.
+       | {id: $id} + ($logs | map(select(.id == $id)) | max_by(.logged)) + $here[$id]
+       | .at = ([(select(.result == "Finished" and (.lost | not)) | .logged), ($archives[] | select(.id == $id) | .at)]
+           | max)]}
+  | .read = (.read and .error == null)
+  | .missing = ($params.vzdump_guests | ids) - [.guests[].id]
 rules:
-  - when: .guests == []
+  - when: .error != null
     state: unknown
+    say: '"cannot read the logs: \(.error)"'
+  - when: .lost_dir
+    state: crit
+    say: '"the dump folder \($params.vzdump_dir) is missing"'
+  - when: .read and .guests == [] and .here != []
+    state: crit
     say: '"no log and no archive from vzdump: does it run on this node?"'
-  - when: .missing != []
+  - when: .read and .missing != []
     state: crit
     say: '"no backup of guest \(.missing | join(", "))"'
 items: |
   .limit as $limit
-  | [.guests[] | {name: "guest \(.id)"} + if .result == "ERROR:" then crit("failed: \(.why[:160])")
-       elif .result == "Starting" and $now - .at <= $limit then ok("being backed up")
+  | [select(.read) | .guests[] | {name: "guest \(.id)"} + if .result == "ERROR:" then crit("failed: \(.why[:160])")
+       # A running backup locks its guest, except at its very start and end.
+       elif .result == "Starting" and $now - .logged > (if .unlocked then 3600 else $limit end) then
+         crit("the last backup did not finish")
+       elif .result == "Starting" then ok("being backed up")
+       elif .at == null then crit(if .lost then "its archive is missing" else "its log shows no finished backup" end)
+       elif .template then ok("template, backed up \(.at | todate)")
        else backup_age(.at; $limit; $now) end]
-ok: '"\(.guests | length | count_text("guest"; "guests")) backed up"'
+ok: >
+  if .guests == [] then "no guest on this node needs a backup"
+  else "\(.guests | length | count_text("guest"; "guests")) backed up" end
 metrics:
   - {name: archives, unit: count, value: 'if .archives > 0 then .archives else null end'}
   - {name: archives_size, unit: bytes, value: .bytes}
   - name: age
     unit: seconds
-    value: 'if .missing == [] and all(.guests[]; .at != null) then $now - ([.guests[].at] | min) else null end'
+    value: >
+      [.guests[] | select(.template | not) | .at] as $times
+      | if .missing == [] and ($times | min) != null then $now - ($times | min) else null end
 valid_until: '[.limit + 1 + .guests[].at] | next_time($now; 900)'
 detect: {paths: [/usr/bin/vzdump]}

@@ -1,2 +1,2 @@
-state: unknown
+state: crit
 summary: "no log and no archive from vzdump: does it run on this node?"

@@ -14,3 +14,5 @@ samples:
     exit: 2
     stderr: |
       /usr/bin/ls: cannot access '/var/lib/vz/dump': No such file or directory
+  machines: {status: absent}
+  containers: {status: absent}

@@ -5,3 +5,5 @@ samples:
   log: {exit: 1, stdout: ""}
   logs: {exit: 0, stdout: "total 0\n"}
   dumps: {exit: 0, stdout: "total 0\n"}
+  machines: {exit: 0, stdout: '[{"vmid": 101, "status": "running"}]'}
+  containers: {exit: 0, stdout: '[{"vmid": 110, "status": "running"}]'}

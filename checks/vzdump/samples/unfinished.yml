@@ -26,3 +26,5 @@ samples:
       -rw-r--r-- 1 0 0       1340 1795312900 vzdump-qemu-101-2026_11_22-02_00_03.log
       -rw-r--r-- 1 0 0  104857600 1795312928 vzdump-lxc-110-2026_11_22-02_01_44.tar.zst
       -rw-r--r-- 1 0 0  104857600 1795226528 vzdump-lxc-110-2026_11_21-02_01_44.tar.zst
+  machines: {exit: 0, stdout: '[{"vmid": 101, "status": "running"}]'}
+  containers: {exit: 0, stdout: '[{"vmid": 110, "status": "running", "lock": "backup"}]'}

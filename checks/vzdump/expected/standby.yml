@@ -1,0 +1,2 @@
+state: ok
+summary: no guest on this node needs a backup
