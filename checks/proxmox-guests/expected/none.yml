@@ -1,2 +1,2 @@
-state: unknown
-summary: this node has no guests
+state: ok
+summary: no guests on this node
