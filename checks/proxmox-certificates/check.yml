@@ -10,7 +10,8 @@ every: 1h
 detect: {paths: [/usr/bin/pvesh]}
 commands:
   info:
-    argv: [/usr/bin/pvesh, get, /nodes/localhost/certificates/info, --output-format, json]
+    # Not pvesh: for the node "localhost" the API finds only the cluster's CA.
+    argv: [/usr/bin/pvenode, cert, info, --output-format, json]
     sudo: true
     read: {kind: json, noise: true}
     timeout: 30s
@@ -26,6 +27,8 @@ items: |
   | [.certificates[] | (.ends - $now) as $left | "expires \(.ends | todate[0:10])" as $text
      | {name} + if $left <= 0 then crit("expired \(.ends | todate[0:10])")
        elif $left < $limits.crit then crit($text)
+       # The node renews this one in a daily job, and only in its last 14 days.
+       elif .name == "pve-ssl.pem" and $left >= 12 * 86400 and .begins <= $now then ok($text)
        elif $left < $limits.warn then warn($text)
        elif .begins > $now + 3600 then warn("not valid before \(.begins | todate[0:10])")
        else ok($text) end]
@@ -34,4 +37,4 @@ ok: >
     | min | todate[0:10])"
 metrics:
   - {name: left, unit: seconds, value: .certificates | by_name(.ends - $now)}
-valid_until: '[.certificates[].ends - (.warn, .crit, 0) + 1] | next_time($now; 86400)'
+valid_until: '[.certificates[].ends - (.warn, 12 * 86400, .crit, 0) + 1] | next_time($now; 86400)'

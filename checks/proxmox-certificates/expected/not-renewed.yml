@@ -1,11 +1,11 @@
 state: crit
-summary: "pve-root-ca.pem: expired 2026-11-22; pveproxy-ssl.pem: expires 2026-11-24; pve-ssl.pem: expires 2026-12-06"
+summary: "pve-root-ca.pem: expired 2026-11-22; pveproxy-ssl.pem: expires 2026-11-24"
 items:
   - name: pve-root-ca.pem
     state: crit
     text: expired 2026-11-22
   - name: pve-ssl.pem
-    state: warn
+    state: ok
     text: expires 2026-12-06
   - name: pveproxy-ssl.pem
     state: crit
