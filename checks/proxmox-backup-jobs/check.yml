@@ -1,9 +1,9 @@
 title: Proxmox backup jobs
 about: >
-  The cluster's vzdump jobs, and guests that no job backs up. It finds disabled jobs and jobs that
-  the scheduler skipped; whether a run succeeded is seen by the checks proxmox-tasks and vzdump. The
-  host's params: proxmox_jobs_off, a list of jobs that may be disabled; proxmox_not_backed_up, a
-  list of guest ids that need no backup.
+  The cluster's vzdump jobs, and guests that no job backs up. It finds disabled jobs and a stopped
+  scheduler; whether a run succeeded is seen by the checks proxmox-tasks and vzdump. The host's
+  params: proxmox_jobs_off, a list of jobs that may be disabled; proxmox_not_backed_up, a list of
+  guest ids that need no backup.
 system: Proxmox VE
 list: 2
 applies: {tags: [proxmox]}
@@ -19,16 +19,24 @@ commands:
   uncovered:
     argv: [/usr/bin/pvesh, get, /cluster/backup-info/not-backed-up, --output-format, json]
     sudo: true
-    optional: true
     read: {kind: json, noise: true}
     timeout: 30s
+  # A job's `next-run` is computed from the current time, so it never shows a missed run.
+  scheduler:
+    argv: [/usr/bin/systemctl, is-active, pvescheduler.service]
+    present: /usr/bin/pvescheduler
+    exits: [0, 3]
+    read: lines
 facts: |
-  {read: (.jobs.status == "ran"),
-   jobs: [.jobs.value[]? | {name: .id, on: (.enabled != 0), schedule, storage, next: .["next-run"]}
+  {read: (.jobs.status == "ran"), scheduler: .scheduler.value[0],
+   jobs: [.jobs.value[]? | {name: .id, on: (.enabled != 0), schedule, storage}
      | .may_be_off = (.name | one_of($params.proxmox_jobs_off))],
    uncovered: [.uncovered.value[]? | {id: (.vmid | tostring), name}
      | select(.id | one_of($params.proxmox_not_backed_up | list | map(tostring)) | not)]}
 rules:
+  - when: .scheduler | one_of(["inactive", "failed"])
+    state: crit
+    say: '"pvescheduler is not running, so no job starts on this node"'
   - when: .read and all(.jobs[]; .on | not)
     state: crit
     say: '"no backup job is enabled"'
@@ -38,13 +46,10 @@ rules:
       "no job backs up " + (.uncovered[:8] | map(.id + if .name == null then "" else " (\(.name))" end) | join(", "))
       + if (.uncovered | length) > 8 then " and \((.uncovered | length) - 8) more" else "" end
 items: |
-  [.jobs[] | {name} + if .on and .next != null and $now - .next > 7200 then
-       warn("was due \(.next | todate[0:16]) and has not run: is pvescheduler running?")
-     elif .on then ok("\(.schedule) to \(.storage)")
+  [.jobs[] | {name} + if .on then ok("\(.schedule) to \(.storage)")
      elif .may_be_off then ok("disabled, as allowed")
      else warn("disabled") end]
 ok: '"\([.jobs[] | select(.on)] | length | count_text("job"; "jobs")) enabled, every guest has one"'
 metrics:
   - {name: jobs, unit: count, value: '[.jobs[] | select(.on)] | length'}
   - {name: uncovered, unit: count, value: .uncovered | length}
-valid_until: '[.jobs[] | select(.on) | .next + 7201] | next_time($now; 21600)'

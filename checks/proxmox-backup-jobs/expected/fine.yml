@@ -7,4 +7,3 @@ items:
 metrics:
   jobs: 1.0
   uncovered: 0.0
-valid_until: "2026-11-22T04:00:01Z"

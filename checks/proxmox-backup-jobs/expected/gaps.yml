@@ -1,5 +1,5 @@
 state: warn
-summary: "no job backs up 101 (dns1), 102; backup-1: disabled; backup-3: was due 2026-11-20T18:40 and has not run: is pvescheduler running?"
+summary: "no job backs up 101 (dns1), 102; backup-1: disabled"
 items:
   - name: backup-1
     state: warn
@@ -8,9 +8,8 @@ items:
     state: ok
     text: "disabled, as allowed"
   - name: backup-3
-    state: warn
-    text: "was due 2026-11-20T18:40 and has not run: is pvescheduler running?"
+    state: ok
+    text: "02:00 to pbs"
 metrics:
   jobs: 1.0
   uncovered: 2.0
-valid_until: "2026-11-22T07:00:00Z"

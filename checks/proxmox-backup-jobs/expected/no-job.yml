@@ -3,4 +3,3 @@ summary: "no backup job is enabled; no job backs up 100 (vm0), 101 (vm1), 102 (v
 metrics:
   jobs: 0.0
   uncovered: 11.0
-valid_until: "2026-11-22T07:00:00Z"

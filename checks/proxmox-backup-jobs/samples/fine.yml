@@ -10,3 +10,4 @@ samples:
     exit: 0
     stdout: |
       []
+  scheduler: {exit: 0, stdout: "active\n"}

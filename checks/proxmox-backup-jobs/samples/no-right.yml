@@ -12,3 +12,4 @@ samples:
     stdout: ''
     stderr: |
       sudo: a password is required
+  scheduler: {exit: 0, stdout: "active\n"}
