@@ -25,11 +25,13 @@ commands:
 facts: |
   # "2026-11-22T00:00:10+0000 pve1 pvedaemon[1204]: authentication failure; rhost=::ffff:192.0.2.50 user=root@pam ..."
   # "2026-11-22T00:00:12+01:00: authentication failure; rhost=[::ffff:192.0.2.50]:41400 user=root@pam ..."
+  # A failure with OpenID, or with a bad token on a backup server, names no user.
   def address: split("rhost=")[1] | words[0] | ltrimstr("[") | split("]")[0] | ltrimstr("::ffff:")
     | split(":") as $parts | if ($parts | length) == 2 then $parts[0] else . end;
   {warn: ($params.auth_warn // 10),
    failures: [(.pve, .pbs) | .value[]? | select(contains("authentication failure; rhost="))
-     | {address: address, user: (split(" user=")[1] | words[0]), at: (.[0:25] | epoch // (.[0:19] + "Z" | epoch))}
+     | {address: address, user: (split(" user=")[1] // "(unknown)" | words[0]),
+        at: (.[0:25] | epoch // (.[0:19] + "Z" | epoch))}
      | select($now - .at < 86400) | select(.address | one_of($params.auth_ignore) | not)]}
 items: |
   .warn as $warn

@@ -21,6 +21,7 @@ facts: |
   def mode: split(" (")[1] | split(",")[0] | rtrimstr(")");
   def of($type): .status.value | map(select(.type == $type));
   {quorum: of("quorum")[0].status, master: (of("master") | map({node, mode: (.status | mode)}) | first),
+   fencing: of("fencing")[0]["armed-state"],
    lrm: (of("lrm") | map({node, mode: (.status | mode)})),
    resources: (of("service") | map({name: .sid, node, state, requested: .request_state}))}
 rules:
@@ -39,11 +40,15 @@ rules:
   - when: .resources != [] and (.master.mode == "old timestamp - dead?" or .master.mode == "detected time drift!")
     state: crit
     say: '"master \(.master.node): \(.master.mode)"'
+  - when: .fencing | one_of(["disarming", "disarmed"])
+    state: warn
+    say: '"HA is disarmed: the guests of a failed node will not be recovered"'
 items: |
   def expected: . as $state | ["started", "ignored", "stopped", "disabled", "starting", "stopping", "queued", "migrate",
     "relocate", "deleting", "request_start", "request_start_balance", "request_stop"] | holds($state);
-  [.resources[].node] as $used
+  [.resources[].node] as $used | [.resources[] | select(.requested == "started") | .node] as $needed
   | [.lrm[] | .node as $node | {name: "lrm \(.node)"} + if .mode == "active" or .mode == "idle" then ok(.mode)
+       elif .mode == "wait_for_agent_lock" and ($needed | holds($node)) then warn("has resources, but not its lock")
        elif .mode == "wait_for_agent_lock" then ok("idle")
        elif .mode == "restart mode" then ok("restarting")
        elif .mode == "maintenance mode" then warn("in maintenance mode")
@@ -57,6 +62,7 @@ items: |
          crit("in error: HA no longer manages it\($where)")
        elif .state == "fence" then crit("its node is being fenced\($where)")
        elif .state == "recovery" then crit("waiting for a node to run on (recovery)\($where)")
+       elif .state == "not found" then crit("its guest does not exist")
        elif .state == "freeze" then warn("frozen while its node restarts\($where)")
        elif .state == "stopped" and .requested == "started" then warn("stopped, but should run\($where)")
        elif .state | expected then ok("\(.state)\($where)")

@@ -1,8 +1,8 @@
 title: Proxmox replication
 about: >
   The replication jobs of this node: failed runs with their errors, and jobs whose last sync is too
-  old. The host's params: replication_hours (24), how old a sync may be; replication_crit (3), how
-  many failures in a row are critical.
+  old. The host's params: replication_hours (24), how old a sync may be unless the job's schedule
+  explains it; replication_crit (3), how many failures in a row are critical.
 system: Proxmox VE
 list: 2
 applies: {tags: [proxmox-replication]}
@@ -15,22 +15,22 @@ commands:
     read: json
     timeout: 30s
 facts: |
-  {jobs: [.jobs.value[] | {name: .id, target, fails: .fail_count, error, last: .last_sync,
+  {jobs: [.jobs.value[] | {name: .id, target, fails: .fail_count, error, last: .last_sync, next: .next_sync,
      running: (.pid != null), disabled: (.disable == 1)}],
    limit: (($params.replication_hours // 24) * 3600), crit: ($params.replication_crit // 3)}
-rules:
-  - when: .jobs == []
-    state: unknown
-    say: '"this node has no replication jobs: create one, or remove the tag from this host"'
 items: |
   . as $limits
   | [.jobs[] | {name} + if .disabled then ok("disabled")
      elif .fails >= $limits.crit then crit("failed \($limits.crit) times or more: \(.error)")
      elif .fails > 0 then warn("failed: \(.error)")
      elif .last == 0 and (.running | not) then warn("never synced")
-     elif .last > 0 and $now - .last > $limits.limit then warn("last sync more than \($limits.limit | age_text) ago")
+     elif .last > 0 and $now - .last > $limits.limit and $now - (.next // 0) > 3600 then
+       warn("last sync more than \($limits.limit | age_text) ago")
      else ok("to \(.target)") end]
-ok: '"\(.jobs | length | count_text("job"; "jobs")), none failed"'
+# A node lists only the jobs of its own guests, so a standby node has none.
+ok: >
+  if .jobs == [] then "no guest is replicated from this node"
+  else "\(.jobs | length | count_text("job"; "jobs")), none failed" end
 metrics:
   - {name: failures, unit: count, value: .jobs | by_name(.fails)}
   - {name: age, unit: seconds, value: '[.jobs[] | select(.last > 0)] | by_name($now - .last)'}

@@ -12,12 +12,14 @@ commands:
   storage:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/storage, --output-format, json]
     sudo: true
-    read: json
+    read: {kind: json, noise: true}
     cap: 1M
     timeout: 60s
 facts: |
+  # `total` can include reserved blocks; `avail` is what can still be written.
   {storages: [.storage.value[] | select(.enabled == 1 and (.storage | one_of($params.proxmox_storage_ignore) | not))
-     | {name: .storage, active: (.active == 1), free: (.total - .used), full: (try (.used / .total) catch null)}],
+     | (.avail // ((.total // 0) - (.used // 0))) as $free
+     | {name: .storage, active: (.active == 1), free: $free, full: (try (.used / (.used + $free)) catch null)}],
    warn: (($params.storage_warn // 85) / 100), crit: (($params.storage_crit // 95) / 100)}
 rules:
   - when: .storages == []

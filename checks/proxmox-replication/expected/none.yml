@@ -1,3 +1,3 @@
-state: unknown
-summary: "this node has no replication jobs: create one, or remove the tag from this host"
+state: ok
+summary: no guest is replicated from this node
 valid_until: "2026-11-22T02:00:00Z"
