@@ -42,16 +42,25 @@ facts: |
    blocking: (if says("blocking is enabled") then true elif says("blocking is disabled") then false else null end),
    deaf: [.status.value[]? | select(contains("✗") and contains("(IPv4)")) | words[1]],
    refused: ([.summary, .messages | .value.error.message? | select(. != null)] | first),
+   # Version 5 has no `pihole api`: it prints its help and succeeds.
+   api_failed: ([.summary, .messages | select(.status != "absent")]
+     | any(.exit != 0) or (map(.status) | unique) == ["failed", "ran"]),
    queries: $summary.queries.total, blocked: $summary.queries.percent_blocked,
    domains: $summary.gravity.domains_being_blocked,
-   updated: ($summary.gravity.last_update // (.gravity.value[0]? | num)),
-   messages: [.messages.value.messages[]?.plain],
+   updated: (($summary.gravity.last_update | select(. > 0)) // (.gravity.value[0]? | num)),
+   # A message stays until FTL restarts. An event that happens again gets a new timestamp.
+   messages: [.messages.value.messages[]? | {text: .plain, ends:
+       (if .timestamp and (.type | one_of(["CONNECTION_ERROR", "DNSMASQ_WARN", "LOAD", "NTP", "RATE_LIMIT"]))
+        then .timestamp + 86400 else null end)} | select(.ends == null or .ends > $now)],
    peers: [.peers.each[]? | {name, error: (if .status == "ran" then null else .stderr end),
      silent: (.value == ["silent"]), names: [.value[]? | select(contains("\t")) | split("\t")]}]}
 rules:
   - when: .refused != null
     state: unknown
     say: '"its API refuses: \(.refused)"'
+  - when: .running and .api_failed
+    state: unknown
+    say: '"cannot ask its API: try pihole api stats/summary"'
   - when: .running == false
     state: crit
     say: '"the DNS service is not running"'
@@ -67,6 +76,9 @@ rules:
   - when: .running and .blocking == null
     state: unknown
     say: '"pihole status does not say whether blocking is enabled"'
+  - when: .domains != null and .domains < 0
+    state: warn
+    say: '"cannot read its block lists from gravity.db: run pihole -g"'
   - when: .domains == 0
     state: warn
     say: '"its block lists are empty: run pihole -g"'
@@ -77,7 +89,7 @@ rules:
   - when: .messages != []
     state: warn
     say: >
-      "Pi-hole reports: \(.messages[0])" +
+      "Pi-hole reports: \(.messages[0].text)" +
       if .messages[1] == null then "" else " (and \(.messages | length - 1) more)" end
 items: |
   [.peers[] | [.names[] | select(.[1] != .[2]) | .[0]] as $different | {name} +
@@ -89,7 +101,7 @@ ok: '"running and blocking" + if .domains == null then "" else " (lists from \(.
 metrics:
   - {name: queries, unit: count, value: .queries}
   - {name: blocked, unit: ratio, value: .blocked / 100}
-  - {name: domains, unit: count, value: .domains}
+  - {name: domains, unit: count, value: 'if .domains < 0 then null else .domains end'}
   - {name: gravity, unit: seconds, value: $now - .updated}
-valid_until: '[.updated + ($params.pihole_gravity_days // 14) * 86400 + 1] | next_time($now; 86400)'
+valid_until: '[.updated + ($params.pihole_gravity_days // 14) * 86400 + 1, .messages[].ends] | next_time($now; 86400)'
 detect: {paths: [/usr/local/bin/pihole]}

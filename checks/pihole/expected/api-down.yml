@@ -1,0 +1,2 @@
+state: unknown
+summary: "cannot ask its API: try pihole api stats/summary"

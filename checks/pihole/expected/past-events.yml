@@ -1,0 +1,2 @@
+state: ok
+summary: running and blocking (lists from 2026-11-21)

@@ -1,0 +1,19 @@
+about: DNS works, but the API does not
+origin: written
+now: '2026-11-22T07:00:00Z'
+samples:
+  status:
+    exit: 0
+    stdout: "  [✓] FTL is listening on port 53\n  [✓] Pi-hole blocking is enabled\n"
+  summary:
+    exit: 1
+    stdout: |
+      API not available.
+  messages:
+    exit: 1
+    stdout: |
+      API not available.
+  gravity:
+    exit: 0
+    stdout: |
+      1795244400

@@ -1,0 +1,19 @@
+about: messages about events of last week
+origin: written
+now: '2026-11-22T07:00:00Z'
+samples:
+  status:
+    exit: 0
+    stdout: "  [✓] FTL is listening on port 53\n  [✓] Pi-hole blocking is enabled\n"
+  summary:
+    exit: 0
+    stdout: |
+      {"queries": {"total": 5120, "percent_blocked": 3}, "gravity": {"domains_being_blocked": 131270, "last_update": 1795244400}}
+  messages:
+    exit: 0
+    stdout: |
+      {"messages": [{"type": "LOAD", "timestamp": 1794812400, "plain": "high load"}, {"type": "CONNECTION_ERROR", "timestamp": 1794898800, "plain": "upstream closed the connection"}]}
+  gravity:
+    exit: 0
+    stdout: |
+      1795244400
