@@ -21,6 +21,10 @@ commands:
 facts: |
   def node: {name: (.DNSName | split(".") | first // "" | ascii_downcase), host: (.HostName | ascii_downcase),
     online: .Online, expires: (.KeyExpiry | epoch | if . > 0 then . else null end)};
+  # `Health` mixes faults with remarks, and does not give their severity.
+  def remark: contains("--accept-routes is false") or startswith("An update from version")
+    or startswith("This is an unstable version") or startswith("SELinux is enabled")
+    or startswith("Fetching TLS certificate") or startswith("Tailnet Lock state is only");
   # JSON, perhaps below a remark; or text, for some errors
   (.status.value // []) as $lines
   | ($lines | join("\n") | .[(index("{") // 0):] | (try fromjson catch null) | if type == "object" then . else {} end) as $status
@@ -32,11 +36,13 @@ facts: |
        elif $logged_out != null and $status.BackendState != "Running" then "NeedsLogin"
        else $status.BackendState end),
      login_error: ($logged_out // "" | split("login error was: ")[1]),
-     self: $nodes[0], online: ($nodes[1:] | map(select(.online)) | length), health: ($status.Health // []),
+     self: $nodes[0], online: ($nodes[1:] | map(select(.online)) | length),
+     health: ($status.Health // [] | map(select(remark | not))),
      wanted: [$params.tailscale_nodes | list[] | ascii_downcase as $name
-       | {name: ., node: ([$nodes[] | select(.name == $name or .host == $name)] | first)}],
+       # Only the DNS name is unique: a clone or an old installation has the same host name.
+       | {name: ., node: ($nodes | map(select(.name == $name)) + map(select(.host == $name)) | first)}],
      udp: ($report // [] | field("UDP")),
-     relays: ($report | map_unless_null(select(startswith("- ") and contains("ms")))),
+     relays: ($report | map_unless_null(select(startswith("- ") and test("[0-9](m|µ)?s ")))),
      days: ($params.tailscale_expiry_days // 14)}
 rules:
   - when: .state | one_of(["NoDaemon", "NeedsLogin", "Stopped", "NeedsMachineAuth"])

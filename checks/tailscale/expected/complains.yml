@@ -1,5 +1,5 @@
 state: warn
-summary: "tailscaled reports: Some peers are advertising routes but --accept-routes is false"
+summary: "tailscaled reports: no connection to the relay server"
 items:
   - name: nas
     state: ok

@@ -56,7 +56,8 @@ samples:
         "KeyExpiry": "2027-03-01T10:00:00Z"
        },
        "Health": [
-        "Some peers are advertising routes but --accept-routes is false"
+        "Some peers are advertising routes but --accept-routes is false",
+        "no connection to the relay server"
        ],
        "MagicDNSSuffix": "tail0000.ts.net",
        "CurrentTailnet": {

@@ -1,0 +1,6 @@
+state: crit
+summary: "nas: offline"
+items:
+  - name: nas
+    state: crit
+    text: offline
