@@ -1,5 +1,6 @@
 title: PBS snapshots
 system: Proxmox Backup Server
+source: "proxmox-backup 3.2.4: src/api2/admin/datastore.rs, debian/*.install"
 list: 1
 about: >
   The snapshots in one datastore (and namespace) of a Proxmox Backup Server, as a client sees them:

@@ -5,6 +5,7 @@ about: >
   host's params: storage_warn (85) and storage_crit (95), in percent; proxmox_storage_ignore, a list
   of datastores, such as removable ones.
 system: Proxmox Backup Server
+source: "proxmox-backup 3.2.4 and 4.2.3 (loong64 port): src/api2/status, debian/*.install"
 list: 2
 applies: {tags: [pbs]}
 every: 5m

@@ -4,6 +4,7 @@ about: >
   how many percent of a disk's life may be used; pbs_disks_ignore, a list of disks that report
   no health, such as those behind a RAID controller.
 system: Proxmox Backup Server
+source: "proxmox-backup 3.2.4: src/tools/disks, debian/*.install"
 list: 2
 applies: {tags: [pbs]}
 every: 1h

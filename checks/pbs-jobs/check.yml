@@ -5,6 +5,7 @@ about: >
   the datastore fills up; without verification nobody knows whether backups can be restored. The
   host's param: pbs_job_days (60), after how many days without a run to warn.
 system: Proxmox Backup Server
+source: "proxmox-backup 3.2.4 and 4.2.3 (loong64 port): src/api2/admin, src/server/jobstate.rs, debian/*.install"
 list: 2
 applies: {tags: [pbs]}
 every: 15m

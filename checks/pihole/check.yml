@@ -4,6 +4,7 @@ about: >
   to its operator, and whether your other Pi-holes know the same local names. Params: pihole_gravity_days
   (14), how old the block lists may be; pihole_peers, addresses of the other Pi-holes.
 system: Pi-hole
+source: "pi-hole 6.2.2: pihole, advanced/Scripts/api.sh; FTL 6.4.1: src/api/stats.c, src/database"
 list: 1
 applies: {tags: [pihole]}
 every: 5m

@@ -4,6 +4,7 @@ about: >
   day, by address. The host's params: auth_warn (10), how many failures of one address are a
   warning; auth_ignore, a list of addresses that do not count (your own).
 system: Proxmox VE and Backup Server
+source: "pve-access-control 9.1.1: src/PVE/API2/AccessControl.pm, OpenId.pm"
 list: 2
 applies: {tags: [proxmox, pbs]}
 every: 5m

@@ -5,6 +5,7 @@ about: >
   params: proxmox_jobs_off, a list of jobs that may be disabled; proxmox_not_backed_up, a list of
   guest ids that need no backup.
 system: Proxmox VE
+source: "pve-manager 9.2.11: PVE/API2/Backup.pm, PVE/API2/Cluster/BackupInfo.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 15m

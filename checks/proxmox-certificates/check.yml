@@ -4,6 +4,7 @@ about: >
   certificate and those from ACME, so one that is close to its end was not renewed. The host's
   params: cert_warn_days (20), cert_crit_days (7).
 system: Proxmox VE
+source: "pve-manager 9.2.11: PVE/API2/Certificates.pm, PVE/CLI/pvenode.pm, bin/pveupdate"
 list: 2
 applies: {tags: [proxmox]}
 every: 1h

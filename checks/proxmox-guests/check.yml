@@ -5,6 +5,7 @@ about: >
   count, nor do the guests in proxmox_guests_ignore. A virtual machine that is paused or frozen is
   always reported.
 system: Proxmox VE
+source: "qemu-server 9.2.6: src/PVE/QemuServer.pm; pve-container 6.1.10: src/PVE/LXC.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 2m

@@ -4,6 +4,7 @@ about: >
   of each node, and resources that are in error, being fenced or recovered, or not in the requested
   state. A node in maintenance mode is a warning, so that it is not forgotten. No params.
 system: Proxmox VE
+source: "pve-ha-manager 5.2.0: src/PVE/API2/HA/Status.pm, src/PVE/HA/Tools.pm"
 list: 2
 applies: {tags: [proxmox-ha]}
 every: 60s

@@ -4,6 +4,7 @@ about: >
   cluster is quorate. It also works on a single node. The host's param: proxmox_nodes, a list of
   nodes that must be there.
 system: Proxmox VE
+source: "pve-manager 9.2.11: PVE/API2/Cluster.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 2m

@@ -4,6 +4,7 @@ about: >
   old. The host's params: replication_hours (24), how old a sync may be unless the job's schedule
   explains it; replication_crit (3), how many failures in a row are critical.
 system: Proxmox VE
+source: "pve-manager 9.2.11: PVE/API2/Replication.pm; pve-guest-common 6.0.2: src/PVE/ReplicationState.pm"
 list: 2
 applies: {tags: [proxmox-replication]}
 every: 5m

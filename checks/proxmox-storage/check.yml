@@ -4,6 +4,7 @@ about: >
   they are. The host's params: storage_warn (85) and storage_crit (95), in percent;
   proxmox_storage_ignore, a list of storages.
 system: Proxmox VE
+source: "pve-storage 9.1.7: src/PVE/Storage.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 5m

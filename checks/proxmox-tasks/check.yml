@@ -4,6 +4,7 @@ about: >
   failed and then succeeded is fine. Closed consoles do not count. The host's params:
   proxmox_task_hours (26), for how long a failure counts; proxmox_task_ignore, a list of task types.
 system: Proxmox VE
+source: "pve-manager 9.2.11: PVE/API2/Tasks.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 5m

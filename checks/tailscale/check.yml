@@ -4,6 +4,7 @@ about: >
   of this and other nodes expire, and whether UDP and relays work. Params: tailscale_nodes, a list
   of nodes that must be online; tailscale_expiry_days, how long before a key expires to warn (14).
 system: Tailscale
+source: "tailscale 1.103.0: ipn/ipnstate, health, cmd/tailscale/cli/netcheck.go"
 list: 1
 applies: {tags: [tailscale]}
 every: 2m

@@ -1,5 +1,6 @@
 title: vzdump backups
 system: Proxmox VE vzdump
+source: "pve-manager 9.2.11: PVE/VZDump.pm"
 list: 1
 about: >
   The last backup of each guest on this Proxmox VE node, from vzdump's logs and the archives in the
