@@ -17,8 +17,8 @@ commands:
       /usr/bin/borg, --bypass-lock, list, --json, "{borg_repo}"]
     sudo: true
     present: /usr/bin/borg
-    exits: [0, 1]
-    read: {kind: json, noise: true}
+    exits: [0, 1, 2]
+    read: {kind: json, noise: true, empty: true}
     cap: 8M
     timeout: 60s
   info:
@@ -44,12 +44,23 @@ facts: |
   def series: split("_") | join("-") | split("-") as $parts
     | ([range($parts | length) | select($parts[.][0:4] | num | . >= 2000 and . < 2100)] | first) as $date
     | $parts[:$date] | join("-") | if . == "" then "all" else . end;
-  [.list.value.archives[]? | {series: (.name | series), at: (.time + "Z" | epoch)}] as $archives
-  | {listed: (.list.status == "ran"), archives: ($archives | length), size: .info.value.cache.stats.unique_csize,
+  [.list.value | objects | .archives[]? | {series: (.name | series), at: (.time + "Z" | epoch)}] as $archives
+  | {listed: (.list.value | type == "object"), failed: (.list.exit == 2), said: (.list.stderr | lines[0]),
+     bad_passphrase: (.list.stderr // "" | contains("BORG_PASS")),
+     archives: ($archives | length), size: .info.value.cache.stats.unique_csize,
      limit: (($params.borg_hours // 26) * 3600), missing: (($params.borg_series | list) - [$archives[].series]),
      series: [$archives | group_by(.series)[] | {name: .[0].series, newest: (map(.at) | max)}
        | select(.name | one_of($params.borg_ignore) | not)]}
 rules:
+  - when: .failed and (.bad_passphrase | not)
+    state: crit
+    say: '"the repository is missing or cannot be opened\(.said | after_colon)"'
+  - when: .failed and .bad_passphrase
+    state: unknown
+    say: '"borg has no valid passphrase: check borg_passcommand"'
+  - when: .listed or .failed | not
+    state: unknown
+    say: '"borg printed no list of archives\(.said | after_colon)"'
   - when: .listed and .archives == 0
     state: crit
     say: '"the repository has no archives"'
@@ -64,7 +75,7 @@ ok: >
   "\(.archives | count_text("archive"; "archives")) in \(.series | length
     | count_text("series"; "series")), the newest of each less than \(.limit | age_text) old"
 metrics:
-  - {name: archives, unit: count, value: .archives}
+  - {name: archives, unit: count, value: 'if .listed then .archives else null end'}
   - {name: age, unit: seconds, value: 'if .missing == [] then $now - ([.series[].newest] | min) else null end'}
   - {name: size, unit: bytes, value: .size}
 valid_until: '[.limit + 1 + .series[].newest] | next_time($now; 900)'

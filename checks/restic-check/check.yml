@@ -13,7 +13,7 @@ commands:
     argv: [/usr/bin/restic, -r, "{restic_repo}", --password-file, "{restic_password_file}", --no-lock, check]
     sudo: true
     present: /usr/bin/restic
-    exits: [0, 1]
+    exits: [0, 1, 10, 11, 12]
     read: {kind: lines, empty: true}
     timeout: 10m
     cap: 1M
@@ -21,6 +21,7 @@ facts: |
   (.check.value + (.check.stderr | lines)) as $lines
   | {sound: (.check.exit == 0 and any($lines[]; startswith("no errors were found"))),
      damaged: any($lines[]; contains("repository contains errors")),
+     missing: (.check.exit == 10 or any($lines[]; contains("unable to open config file", "unable to open repo"))),
      # "pack 31f2dd96...: unexpected file size: got 0, expected 147"
      packs: ([$lines[] | select(startswith("pack ") and (contains("not referenced") | not)) | words[1]] | unique),
      # "[0:00] 100.00%  2 / 2 snapshots"
@@ -34,7 +35,10 @@ rules:
       + (if .packs == [] then ""
          else ": \(.packs | length | count_text("pack"; "packs")), first \(.packs[0][0:10])" end)
       + ". Write nothing to it"
-  - when: .damaged or .sound | not
+  - when: .missing
+    state: crit
+    say: '"the repository is missing or cannot be opened\(.said | after_colon)"'
+  - when: .damaged or .missing or .sound | not
     state: unknown
     say: '"restic check did not finish: \(.said // "it printed no result")"'
 ok: '"no errors found in \(.snapshots | count_text("snapshot"; "snapshots"))"'

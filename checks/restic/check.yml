@@ -17,7 +17,7 @@ commands:
       --no-cache, --no-lock, snapshots, --json]
     sudo: true
     present: /usr/bin/restic
-    exits: [0, 10, 11, 12]
+    exits: [0, 1, 10, 11, 12]
     read: {kind: json, empty: true}
     cap: 8M
     timeout: 60s
@@ -32,8 +32,11 @@ look:
 facts: |
   [.snapshots.value[]? | {host: .hostname, set: "\(.hostname):\(.paths | join(","))", at: (.time | epoch),
      files: .summary.total_files_processed, bytes: .summary.total_bytes_processed}] as $all
-  | (.snapshots.stderr | lines | map(select(. != ""))) as $errors
-  | {failed: (if .snapshots.exit == 0 then null else $errors[0] | (try (fromjson | .message) catch .) end),
+  | (.snapshots.stderr | lines | map(select(. != "") | . as $line | [try fromjson.message][0] // $line | lines[0]))
+    as $errors
+  | {failed: (if .snapshots.exit == 0 then null
+       else [$errors[] | select(contains("Fatal:"))][0] // $errors[0] // "exit status \(.snapshots.exit)" end),
+     bad_password: any($errors[]; contains("wrong password", "Resolving password", "empty password")),
      unreadable: ($errors | map(select(startswith("could not load snapshot"))) | length),
      snapshots: ($all | length), missing: (($params.backup_hosts | list) - [$all[].host]),
      limit: (($params.backup_hours // 26) * 3600),
@@ -44,7 +47,10 @@ rules:
   - when: .unreadable > 0
     state: crit
     say: '"\(.unreadable | count_text("snapshot"; "snapshots")) cannot be read: run restic check"'
-  - when: .failed != null
+  - when: .failed != null and (.bad_password | not)
+    state: crit
+    say: '"the repository is missing or cannot be opened: \(.failed)"'
+  - when: .failed != null and .bad_password
     state: unknown
     say: '"restic could not read the repository: \(.failed)"'
   - when: .failed == null and .snapshots == 0
@@ -67,7 +73,7 @@ ok: >
   "\(.snapshots | count_text("snapshot"; "snapshots")) in \(.sets | length
     | count_text("set"; "sets")), the newest of each less than \(.limit | age_text) old"
 metrics:
-  - {name: snapshots, unit: count, value: .snapshots}
+  - {name: snapshots, unit: count, value: 'if .failed == null then .snapshots else null end'}
   - {name: age, unit: seconds, value: 'if .missing == [] then $now - ([.sets[].newest] | min) else null end'}
 valid_until: '[.limit + 1 + .sets[].newest] | next_time($now; 900)'
 detect: {paths: [/usr/bin/restic]}

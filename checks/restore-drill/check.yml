@@ -19,15 +19,19 @@ facts: |
    | {at: ($words[0] | epoch // (. + "T00:00:00Z" | epoch)), what: ($words[2:] | join(" ")),
       failed: ($words[1] // "" | ascii_downcase | startswith("fail"))}] as $drills
   | {exit: .stamp.exit, missing: (.stamp.stderr | contains("No such file")), last: $drills[-1],
+     had_drills: ($drills != [] or $previous.had_drills == true),
      good: ([$drills[] | select(.failed | not) | .at] | max), limit: (($params.restore_drill_days // 90) * 86400)}
 rules:
-  - when: .exit == 1 and .missing
+  - when: .had_drills and .last == null and (.missing or .exit == 0)
+    state: crit
+    say: '"the record of drills has vanished: restore a backup, and record the date"'
+  - when: .exit == 1 and .missing and (.had_drills | not)
     state: warn
     say: '"no restore drill on record: restore a backup, and record the date"'
   - when: .exit == 1 and (.missing | not)
     state: unknown
     say: '"the record of drills cannot be read: is it readable for the look login?"'
-  - when: .exit == 0 and .last == null
+  - when: .exit == 0 and .last == null and (.had_drills | not)
     state: warn
     say: '"the record of drills is empty"'
   - when: .last != null and .last.at == null

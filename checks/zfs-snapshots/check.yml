@@ -4,13 +4,15 @@ list: 1
 about: >
   How old the newest snapshot of each dataset is, for datasets that have any and for those that must
   have one. Params: zfs_snapshot_hours (26); zfs_datasets, a list of datasets that must have
-  snapshots; zfs_snapshot_ignore, a list of datasets whose old snapshots are kept on purpose.
+  snapshots; zfs_snapshot_ignore, a list of datasets whose old snapshots are kept on purpose, and of pools
+  that may be away.
 applies: {tags: [zfs-snapshots]}
 every: 15m
 pane: backups
 commands:
   snapshots:
     argv: [/usr/sbin/zfs, list, -H, -p, -t, snapshot, -o, "name,creation,used"]
+    exits: [0, 1]
     read: {kind: table, columns: [name, creation, used], separator: "\t", empty: true}
     cap: 8M
     timeout: 30s
@@ -24,12 +26,27 @@ look:
     pick: [sanoid, syncoid, zrepl, zfs-auto-snapshot]
 facts: |
   [.snapshots.value[] | {dataset: (.name | split("@")[0]), at: (.creation | num)}] as $all
-  | {snapshots: ($all | length), missing: (($params.zfs_datasets | list) - [$all[].dataset]),
+  # Datasets come and go, but a pool that had snapshots is remembered.
+  | ([$all[].dataset | split("/")[0]] | unique) as $pools
+  | (($previous.pools + $pools | unique) - ($params.zfs_snapshot_ignore | list)) as $known
+  | {pools: $known, vanished: ($known - $pools),
+     failed: (if .snapshots.exit == 0 then null else .snapshots.stderr | lines[0] // "exit status 1" end),
+     denied: (.snapshots.stderr | ascii_downcase | contains("permission denied")),
+     snapshots: ($all | length), missing: (($params.zfs_datasets | list) - [$all[].dataset]),
      limit: (($params.zfs_snapshot_hours // 26) * 3600),
      datasets: [$all | group_by(.dataset)[] | {name: .[0].dataset, newest: (map(.at) | max)}
        | select(.name | one_of($params.zfs_snapshot_ignore) | not)]}
 rules:
-  - when: .snapshots == 0
+  - when: .failed != null and (.denied | not)
+    state: crit
+    say: '"the snapshots cannot be found: \(.failed)"'
+  - when: .failed != null and .denied
+    state: unknown
+    say: '"the look login may not list snapshots: check the mode of /dev/zfs"'
+  - when: .snapshots > 0 and .vanished != []
+    state: crit
+    say: '"all snapshots of \(.vanished | join(", ")) have vanished: import the pool, or add it to zfs_snapshot_ignore"'
+  - when: .failed == null and .snapshots == 0
     state: crit
     say: '"there are no snapshots"'
   - when: .snapshots > 0 and .missing != []
@@ -43,7 +60,7 @@ ok: >
   "\(.snapshots | count_text("snapshot"; "snapshots")) of \(.datasets | length
     | count_text("dataset"; "datasets")), the newest of each less than \(.limit | age_text) old"
 metrics:
-  - {name: snapshots, unit: count, value: .snapshots}
+  - {name: snapshots, unit: count, value: 'if .failed == null then .snapshots else null end'}
   - {name: age, unit: seconds, value: 'if .missing == [] then $now - ([.datasets[].newest] | min) else null end'}
 valid_until: '[.limit + 1 + .datasets[].newest] | next_time($now; 900)'
 detect: {paths: [/usr/sbin/zfs]}

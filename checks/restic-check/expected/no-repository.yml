@@ -1,2 +1,2 @@
-state: unknown
-summary: "restic check did not finish: Fatal: unable to open config file: stat /srv/restic/config: no such file or directory"
+state: crit
+summary: "the repository is missing or cannot be opened: Fatal: unable to open config file: stat /srv/restic/config: no such file or directory"

@@ -1,2 +1,2 @@
-state: unknown
-summary: "snapshots: exit status 1: Fatal: unable to open config file: stat /srv/gone/config: no such file or directory"
+state: crit
+summary: "the repository is missing or cannot be opened: Fatal: unable to open config file: stat /srv/gone/config: no such file or directory"

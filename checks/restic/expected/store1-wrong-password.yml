@@ -1,2 +1,2 @@
 state: unknown
-summary: "snapshots: exit status 1: Fatal: wrong password or no key found"
+summary: "restic could not read the repository: Fatal: wrong password or no key found"

@@ -1,2 +1,2 @@
-state: unknown
-summary: "snapshots: exit status 1: The ZFS modules cannot be auto-loaded."
+state: crit
+summary: "the snapshots cannot be found: The ZFS modules cannot be auto-loaded."

@@ -62,16 +62,17 @@ turns restic repo_old 'put_back restic' crit 'newest is from .* more than 26 h a
 turns restic 'repo backup --host web1 /srv/data; repo forget --host nas --keep-last 1 --keep-tag none
 	repo forget "$(repo snapshots --host nas --json | python3 -c "import json, sys; print(json.load(sys.stdin)[0][\"short_id\"])")"' \
 	'put_back restic' crit 'no snapshot of nas'
-turns restic 'mv /srv/restic /srv/away' 'mv /srv/away /srv/restic' unknown 'unable to open config file'
+turns restic 'mv /srv/restic /srv/away' 'mv /srv/away /srv/restic' crit 'the repository is missing'
 turns restic 'echo wrong >/etc/restic/password' 'echo lab-only >/etc/restic/password' unknown 'wrong password'
 turns restic-check damage 'put_back restic' crit 'the repository is damaged'
 turns borg vault_old 'vault create "$(archive nas)" /srv/data' crit 'nas: newest is from .* more than 26 h ago'
 turns borg 'vault create "$(archive web1)" /srv/data; vault delete -a "nas-*" /srv/borg' \
 	'vault create "$(archive nas)" /srv/data' crit 'no archive of nas'
 turns borg 'printf "#!/bin/sh\necho wrong\n" >/etc/borg/passphrase' \
-	'printf "#!/bin/sh\necho lab-only\n" >/etc/borg/passphrase' unknown 'is incorrect'
+	'printf "#!/bin/sh\necho lab-only\n" >/etc/borg/passphrase' unknown 'no valid passphrase'
+turns borg 'mv /srv/borg /srv/away' 'mv /srv/away /srv/borg' crit 'the repository is missing'
 drills=/var/lib/opsdeck/restore-drill
-turns restore-drill "mv $drills /root/drills" "mv /root/drills $drills" warn 'no restore drill on record'
+turns restore-drill "mv $drills /root/drills" "mv /root/drills $drills" crit 'has vanished'
 turns restore-drill "echo \"\$(date +%F) failed db1: dump does not load\" >>$drills" "sed -i '\$d' $drills" \
 	crit 'failed: db1: dump does not load'
 turns restore-drill "cp $drills /root/; echo '2020-01-01 ok nas' >$drills" "cp /root/restore-drill $drills" \

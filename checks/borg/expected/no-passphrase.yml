@@ -1,0 +1,2 @@
+state: unknown
+summary: "borg has no valid passphrase: check borg_passcommand"

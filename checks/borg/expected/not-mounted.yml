@@ -1,0 +1,2 @@
+state: crit
+summary: "the repository is missing or cannot be opened: /srv/mnt is not a valid repository. Check repo config."

@@ -1,0 +1,2 @@
+state: unknown
+summary: borg printed no list of archives

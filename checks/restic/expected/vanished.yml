@@ -1,0 +1,2 @@
+state: crit
+summary: "the repository is missing or cannot be opened: Fatal: repository does not exist: unable to open config file: stat /srv/mnt/restic/config: no such file or directory"

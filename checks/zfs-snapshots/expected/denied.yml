@@ -1,0 +1,2 @@
+state: unknown
+summary: "the look login may not list snapshots: check the mode of /dev/zfs"
