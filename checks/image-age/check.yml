@@ -53,14 +53,19 @@ commands:
     timeout: 30s
 facts: |
   # Docker writes nginx:1 where podman writes docker.io/library/nginx:1.
-  def short: ltrimstr("docker.io/library/") | ltrimstr("docker.io/") | ltrimstr("localhost/");
-  # "5 months ago" in seconds. Up to two days count as 0.
-  def age: words | (.[0] | num // 0) * ({days: 1, weeks: 7, months: 30, years: 365}[.[1]] // 0) * 86400;
-  def named($name): [.[] | select(.names | holds($name))] | first;
+  def short: ltrimstr("index.docker.io/") | ltrimstr("docker.io/") | ltrimstr("library/") | ltrimstr("localhost/");
+  # "5 months ago" as a time, and "N/A" as null. Up to two days count as now.
+  def created: words | if last != "ago" then null
+    else $now - (.[0] | num // 0) * ({days: 1, weeks: 7, months: 30, years: 365}[.[1]] // 0) * 86400 end;
+  # A digest counts for more than a tag, and a name without either stands for its tag "latest".
+  def named($name): ($name | split("@")[1]) as $digest
+    | map(select(if $digest then .digests | holds($digest) else .names | holds($name) or holds($name + ":latest") end))
+    | first;
+  def with_id($start): map(select(.id | ltrimstr("sha256:") | startswith($start | ltrimstr("sha256:")))) | first;
   [(.podman_images.value[]?
     | {names: [.Names[]? | short], id: .Id, created: .Created, digests: [.RepoDigests[]? | split("@")[1]]}),
    (.docker_images.value[]?
-    | {names: ["\(.REPOSITORY):\(.TAG)" | short], id: .["IMAGE ID"], created: ($now - (.CREATED | age)),
+    | {names: ["\(.REPOSITORY):\(.TAG)" | short], id: .["IMAGE ID"], created: (.CREATED | created),
        digests: [.DIGEST | select(. != "<none>")]})] as $images
   | {images: ($images | length), unasked: (.registry.status == "absent" and $params.images != null),
      containers: [
@@ -69,8 +74,9 @@ facts: |
        (.docker_ps.value[]? | {name: .NAMES, image: (.IMAGE | short),
          id: (.IMAGE | if startswith("sha256:") then . else null end)})
        | .id as $id | .image as $name | ($images | named($name)) as $tagged
-       | (if $id == null then $tagged else [$images[] | select(.id == $id)] | first end) as $image
-       | {name, image, created: $image.created,
+       | (if $id == null and $tagged != null then $tagged else $images | with_id($id // $name) end) as $image
+       # Reproducible builds give their images a date in 1970 or 1980, long before there were any.
+       | {name, image, found: ($image != null), created: ($image.created | if . > 1e9 then . else null end),
           outdated: ($id != null and ($name == $id or ($tagged != null and $tagged.id != $id)))}],
      registry: [.registry.each[]? | .name as $name | ($images | named($name | short)) as $local
        | {name, digest: .value.Digest, created: .value.Created, local: $local.digests,
@@ -87,7 +93,8 @@ items: |
   ($params.image_days // 180) as $days
   | [(.containers[] | {name} +
        if .outdated then warn("runs an older image than its tag: recreate the container")
-       elif .created == null then unknown("cannot find its image \(.image)")
+       elif .found | not then unknown("cannot find its image \(.image)")
+       elif .created == null then ok("\(.image) has no build date, so its age is not checked")
        elif $now - .created > $days * 86400 then warn("\(.image) is more than \($days) days old")
        else ok("\(.image) is less than \($days) days old") end),
      (.registry[] | .digest as $digest | {name} +
@@ -101,8 +108,10 @@ items: |
        elif .updated == "pending" then warn("update available for \(.image)")
        else warn(.updated) end)]
 ok: >
-  "\(.containers | length | count_text("container"; "containers")) on images less than
+  (.containers | map(select(.created == null)) | length) as $undated
+  | "\(.containers | length - $undated | count_text("container"; "containers")) on images less than
   \($params.image_days // 180) days old" +
+  if $undated == 0 then "" else ", \($undated) on images without a build date" end +
   if .registry == [] then ""
   else ", \(.registry | length | count_text("image matches"; "images match")) the registry" end
 metrics:
