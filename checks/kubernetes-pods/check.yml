@@ -2,10 +2,11 @@ title: Kubernetes pods
 about: >
   Finds pods that do not work: crash loops, images that cannot be pulled, missing secrets and config maps,
   failed init containers, pods killed for lack of memory, failed and evicted pods, and pods that have been
-  pending, not ready or terminating for too long. Runs kubectl the way the host allows: through k3s on a k3s
+  pending, not ready or terminating for too long. Also finds deployments, stateful sets and daemon sets that
+  lack pods, and rollouts that are stuck. Runs kubectl the way the host allows: through k3s on a k3s
   server, with the admin.conf of kubeadm on a control plane node, else with the kubeconfig in the home of
   `look`. Params: pods_grace (10), how many minutes a pod may be pending, not ready or terminating;
-  pods_ignore, pods to leave out, each NAMESPACE or NAMESPACE/START-OF-NAME.
+  pods_ignore, pods and workloads to leave out, each NAMESPACE or NAMESPACE/START-OF-NAME.
 system: Kubernetes, k3s
 list: 3
 applies: {tags: [kubernetes]}
@@ -13,7 +14,8 @@ every: 2m
 verify: {within: 5m, stays: 30s}
 commands:
   k3s:
-    argv: [/usr/local/bin/k3s, kubectl, get, pods, -A, -o, json, --request-timeout=15s]
+    argv: [/usr/local/bin/k3s, kubectl, get,
+      "pods,deployments.apps,statefulsets.apps,daemonsets.apps", -A, -o, json, --request-timeout=15s]
     sudo: true
     present: /etc/rancher/k3s/k3s.yaml
     optional: true
@@ -22,8 +24,8 @@ commands:
     cap: 8M
     timeout: 30s
   admin:
-    argv: [/usr/bin/kubectl, --kubeconfig=/etc/kubernetes/admin.conf, get, pods, -A, -o, json,
-      --request-timeout=15s]
+    argv: [/usr/bin/kubectl, --kubeconfig=/etc/kubernetes/admin.conf, get,
+      "pods,deployments.apps,statefulsets.apps,daemonsets.apps", -A, -o, json, --request-timeout=15s]
     sudo: true
     present: /etc/kubernetes/admin.conf
     optional: true
@@ -32,7 +34,8 @@ commands:
     cap: 8M
     timeout: 30s
   kubectl:
-    argv: [/usr/bin/kubectl, get, pods, -A, -o, json, --request-timeout=15s]
+    argv: [/usr/bin/kubectl, get,
+      "pods,deployments.apps,statefulsets.apps,daemonsets.apps", -A, -o, json, --request-timeout=15s]
     present: /usr/bin/kubectl
     optional: true
     exits: [0, 1]
@@ -54,13 +57,17 @@ facts: |
     | max_by(.at);
   ([.k3s, .admin, .kubectl] | kubectl_list) as $list
   | [$params.pods_ignore | list[] | if contains("/") then . else . + "/" end] as $ignored
-  | [$list.items[]? | .metadata as $metadata | .status as $status
-     | "\($metadata.namespace)/\($metadata.name)" as $name
-     | select(any($ignored[]; . as $beginning | $name | startswith($beginning)) | not)
+  # The names of a workload's pods start with its own name and a dash.
+  | [$list.items[]? | .name = "\(.metadata.namespace)/\(.metadata.name)"
+     | (if .kind == "Pod" then .name else .name + "-" end) as $start
+     | select(any($ignored[]; . as $beginning | $start | startswith($beginning)) | not)] as $objects
+  | [$objects[] | select(.kind == "Pod") | .metadata as $metadata | .status as $status
      | ([$status.initContainerStatuses[]? | .name = "init container \(.name)"]
         + [$status.containerStatuses[]?]) as $containers
      | ($status.conditions | condition("Ready")) as $ready
-     | {name: $name, phase: $status.phase, reason: $status.reason,
+     | {name, phase: $status.phase, reason: $status.reason,
+        owner: ("\($metadata.namespace)/\($metadata.ownerReferences[0].name)"
+          | rtrimstr("-\($metadata.labels["pod-template-hash"])")),
         job: any($metadata.ownerReferences[]?; .kind == "Job"),
         scheduled: ($status.conditions | condition("PodScheduled")),
         created: ($metadata.creationTimestamp | epoch), deleted: ($metadata.deletionTimestamp | epoch),
@@ -68,7 +75,18 @@ facts: |
         unready: [$status.containerStatuses[]? | select(.ready | not) | .name],
         restarts: ([$containers[].restartCount] | add),
         waiting: ($containers | waits), failure: ($containers | last_failure)}] as $pods
-  | {error: $list.error, grace: (($params.pods_grace // 10) * 60), pods: ($pods | length),
+  | [$objects[] | select(.kind != "Pod" and .metadata.deletionTimestamp == null)
+     | .name as $name | .status.conditions as $conditions | (.metadata.creationTimestamp | epoch) as $created
+     | {name: "\($name) (\(.kind))", wanted: (.spec.replicas // .status.desiredNumberScheduled // 0),
+        available: (.status.availableReplicas // .status.numberAvailable // 0),
+        refused: ($conditions | condition("ReplicaFailure") | .status == "True"),
+        stuck: ($conditions | condition("Progressing") | .status == "False")}
+     | select(.wanted > 0 and (.available < .wanted or .refused or .stuck))
+     # Only a deployment says since when it is unavailable. Otherwise, take the last change of a pod.
+     | .since = (($conditions | condition("Available") | select(.status == "False") | .lastTransitionTime | epoch)
+         // ([$created, ($pods[] | select(.owner == $name) | .created, .deleted, .ready_since)] | max))] as $workloads
+  | {workloads: $workloads,
+     error: $list.error, grace: (($params.pods_grace // 10) * 60), pods: ($pods | length),
      ready: ([$pods[] | select(.ready)] | length), restarts: ([$pods[].restarts] | add),
      suspects: [$pods[] | select(.phase != "Succeeded")
                 | select(.ready and .deleted == null and .failure == null | not)]}
@@ -76,12 +94,17 @@ rules:
   - when: .error != null
     state: unknown
     say: '"kubectl could not list the pods: \(.error)"'
-  - when: .error == null and .pods == 0
+  - when: .error == null and .pods == 0 and .workloads == []
     state: unknown
     say: '"found no pods: may this user list them?"'
 items: |
   .grace as $grace | "more than \($grace / 60) minutes" as $long
-  | [.suspects[] | {name} +
+  | [.workloads[] | "\(.available) of \(.wanted | count_text("pod"; "pods")) available" as $count
+     | {name, state: (if .available == 0 then "crit" else "warn" end),
+        text: (if .refused then "\($count), and the cluster refuses to create more"
+          elif .stuck then "\($count), and the rollout is stuck"
+          elif $now - .since > $grace then $count else empty end)}]
+  + [.suspects[] | {name} +
       if .deleted != null then
         if $now - .deleted > $grace then warn("still terminating after \($grace / 60) minutes") else empty end
       elif .phase == "Failed" then
@@ -109,6 +132,7 @@ metrics:
   - {name: ready, unit: count, value: .ready}
   - {name: restarts, unit: count, value: .restarts}
 valid_until: >
-  [(.suspects[] | .deleted, .created, .ready_since) + .grace + 1, .suspects[].failure.at + (600, 3600)]
+  [(.workloads[].since, (.suspects[] | .deleted, .created, .ready_since)) + .grace + 1,
+  .suspects[].failure.at + (600, 3600)]
   | next_time($now; 86400)
 detect: {paths: [/etc/rancher/k3s/k3s.yaml, /etc/kubernetes/admin.conf]}

@@ -1,0 +1,2 @@
+state: ok
+summary: "1 pod, none crashing, stuck or failed"
