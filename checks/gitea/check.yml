@@ -1,8 +1,9 @@
 title: Gitea
 about: >
-  Asks Gitea or Forgejo for its health (`/api/healthz`), which covers its database and cache. Params:
+  Asks Gitea or Forgejo for its health (`/api/healthz`), which only pings its database and cache, and for a
+  repository, which makes it read the database. Params:
   gitea_url (http://127.0.0.1:3000); gitea_curl, a curl config file on the host, for instance with a CA
-  certificate (cacert).
+  certificate (cacert), or a token (oauth2-bearer) if visitors must sign in.
 system: Gitea, Forgejo
 list: 5
 applies: {tags: [gitea]}
@@ -15,9 +16,18 @@ commands:
     exits: any
     timeout: 15s
     read: http
+  search:
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitea_curl|/dev/null}", -w, "\\n%{json}",
+      "{gitea_url|http://127.0.0.1:3000}/api/v1/repos/search?limit=1"]
+    optional: true
+    exits: any
+    timeout: 15s
+    read: http
 facts: |
   (.health | body_object) as $health
   | {failure: (.health | curl_failure), code: .health.value.code, status: $health.status,
+     search: {failure: (.search | curl_failure), code: .search.value.code, works: (.search | body_object.ok == true),
+       error: (.search | body_object | .error // .message)},
      checks: [$health.checks // {} | to_entries[] | .key as $name | .value[] | {name: $name, status, output}]}
 rules:
   - when: .failure == null and .status == null and .code >= 500
@@ -30,7 +40,14 @@ rules:
     state: crit
     say: >
       "Gitea reports a failure" +
-      ([.checks[] | select(.status != "pass") | "\(.name) (\(.output))"] | join(", ") | after_colon)
+      ([.checks[] | select(.status != "pass") | .name + if .output then " (\(.output))" else "" end]
+       | join(", ") | after_colon)
+  - when: .status == "pass" and .checks == []
+    state: crit
+    say: '"the installer is open, so any visitor can take over: restore app.ini, or finish the installation"'
+  - when: (.status | one_of(["pass", "warn"])) and (.search.code >= 500 or .search.failure != null)
+    state: crit
+    say: '"Gitea cannot list repositories\(.search | .failure.text // .error // "HTTP \(.code)" | after_colon)"'
   - when: .status == "warn"
     state: warn
     say: '"Gitea reports a warning"'
@@ -41,5 +58,8 @@ items: |
   [(.failure | named("gitea")),
    (.checks[] | {name, told: true}
     + if .status == "pass" then ok("pass") elif .status == "warn" then warn("warn") else crit(.status) end)]
-ok: '"healthy: \([.checks[].name] | join(", "))"'
+ok: >
+  "healthy: \([.checks[].name] | join(", "))" +
+  if .search.works then ", repository search"
+  else "; reading the database is not checked: that needs a token in gitea_curl" end
 detect: {paths: [/usr/local/bin/gitea, /usr/bin/gitea, /usr/local/bin/forgejo, /usr/bin/forgejo]}

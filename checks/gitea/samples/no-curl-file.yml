@@ -7,3 +7,4 @@ samples:
     stderr: |
       curl: option -K: error encountered when reading a file
       curl: try 'curl --help' or 'curl --manual' for more information
+  search: {status: absent}

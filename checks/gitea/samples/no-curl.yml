@@ -6,3 +6,4 @@ samples:
     exit: 127
     stderr: |
       curl: command not found
+  search: {status: absent}

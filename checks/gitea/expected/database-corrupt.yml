@@ -1,0 +1,2 @@
+state: crit
+summary: "Gitea cannot list repositories: Count: file is not a database"

@@ -1,0 +1,2 @@
+state: crit
+summary: "Gitea reports a failure: database:ping"
