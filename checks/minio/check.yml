@@ -42,6 +42,7 @@ facts: |
      nodes_offline: ($cluster.nodes_offline_total // 0), free: $cluster.capacity_usable_free_bytes,
      used: (if $cluster.capacity_usable_total_bytes > 0
             then 1 - $cluster.capacity_usable_free_bytes / $cluster.capacity_usable_total_bytes else null end)}
+  | .had_metrics = (.drives != null or $previous.had_metrics == true)
 rules:
   - when: .quorum >= 500
     state: crit
@@ -54,6 +55,9 @@ rules:
   - when: .failure == null and .strange
     state: unknown
     say: '"the answer is not from MinIO: check minio_url"'
+  - when: .had_metrics and .drives == null and .quorum == 200 and $params.minio_curl != null
+    state: unknown
+    say: '"drives and space can no longer be read: renew the token in minio_curl"'
   - when: .nodes_offline > 0
     state: warn
     say: '"\(.nodes_offline | count_text("node"; "nodes")) offline"'
@@ -69,7 +73,8 @@ rules:
 items: '[.failure | named("minio")]'
 ok: >
   "running, with write quorum" +
-  if .drives == null then "" else ", \(.drives | count_text("drive"; "drives")) online" end
+  if .drives == null then "; drives and space are not checked: that needs a token in minio_curl"
+  else ", \(.drives | count_text("drive"; "drives")) online" end
 metrics:
   - {name: used, unit: ratio, full: 1, value: .used}
   - {name: free, unit: bytes, value: .free}

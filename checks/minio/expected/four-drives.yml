@@ -1,0 +1,2 @@
+state: ok
+summary: "running, with write quorum, 4 drives online"

@@ -1,0 +1,2 @@
+state: crit
+summary: "no write quorum: MinIO cannot store anything"
