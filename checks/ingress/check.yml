@@ -51,6 +51,8 @@ facts: |
   # What is wrong with a backend, the name and port of a service.
   | def fault($namespace): "\($namespace)/\(.name)" as $service | (.port.number // .port.name) as $port
       | if $services[$service] == null then "service \(.name) does not exist"
+        # An external name need not list its ports, unless the ingress refers to one by name.
+        elif $services[$service].type == "ExternalName" and .port.number != null then empty
         elif any($services[$service].ports[]?; .port == $port or .name == $port) | not then
           "service \(.name) has no port \($port)"
         elif $services[$service].type == "ExternalName" or ($service | one_of($ready_services)) then empty

@@ -1,0 +1,2 @@
+state: ok
+summary: "1 ingress, all with an address and ready endpoints"

@@ -1,0 +1,2 @@
+state: crit
+summary: "default/photos: service nas has no port http; default/wiki: service wiki does not exist"
