@@ -119,6 +119,18 @@ static bool only_lists_rights(const struct strs *argv)
 	return lists;
 }
 
+/* The program that does the work: the first word, unless that is a setpriv that only changes the
+ * account. */
+static const char *tool_of(const struct strs *argv)
+{
+	bool changes_account = argv->n > 4 && str_eq(path_base(argv->v[0]), "setpriv") &&
+			       str_starts(argv->v[1], "--reuid=") &&
+			       str_starts(argv->v[2], "--regid=") &&
+			       str_eq(argv->v[3], "--clear-groups") && *argv->v[4] == '/';
+
+	return path_base(argv->v[changes_account ? 4 : 0]);
+}
+
 static void lint_tool(struct lint *l, const struct check_command *cmd)
 {
 	static const char *const pagers[] = {
@@ -126,7 +138,7 @@ static void lint_tool(struct lint *l, const struct check_command *cmd)
 	static const char *const runners[] = {"sh", "bash", "dash", "zsh", "ksh", "fish", "csh",
 		"eval", "xargs", "sudo", "su", "doas", "runuser", "setpriv", "nohup", "script",
 		"ssh", NULL};
-	const char *tool = path_base(cmd->argv.v[0]);
+	const char *tool = tool_of(&cmd->argv);
 
 	if (is_one_of(tool, pagers))
 		fault(l, "command %s: %s waits for somebody to press a key", cmd->name, tool);

@@ -141,6 +141,10 @@ static void each_fault_is_told(void **state)
 			HEAD COMMANDS("argv: [/usr/bin/su, -l], read: lines") TAIL,
 			"command x: su can run any command"},
 		{"checks/files/check.yml",
+			HEAD COMMANDS("argv: [/usr/bin/setpriv, --reuid=a, --regid=a, "
+				      "--clear-groups, /bin/sh], read: lines") TAIL,
+			"command x: sh can run any command"},
+		{"checks/files/check.yml",
 			HEAD COMMANDS("argv: [/bin/x, '|', grep], read: lines") TAIL,
 			"command x: \"|\" needs a shell"},
 		{"checks/files/check.yml",
