@@ -4,13 +4,15 @@ about: >
   last daily run reports them. Params: aide_log (/var/log/aide/aide.log); aide_days, how old the
   last run may be (2 days); aide_configs, for hosts without a daily run, a list of configuration
   files to check each time. Such a run reads every file, so keep those configurations small.
+  The log is read as aide_user (nobody) and aide_group (adm).
 system: AIDE
 list: 4
 applies: {tags: [aide]}
 every: 6h
 commands:
   log:
-    argv: [/usr/bin/cat, "{aide_log|/var/log/aide/aide.log}"]
+    argv: [/usr/bin/setpriv, "--reuid={aide_user|nobody}", "--regid={aide_group|adm}", --clear-groups,
+      /usr/bin/cat, "{aide_log|/var/log/aide/aide.log}"]
     sudo: true
     optional: true
     exits: [0, 1]
@@ -39,9 +41,13 @@ facts: |
   def reports: [.value | select((. // []) != []) | report];
   (.log | reports) as $log
   | {log_at: $log[0].at, reports: ($log + [.check.each[]? | reports[]]),
+     denied: (.log.stderr // "" | contains("Permission denied") or startswith("setpriv:")),
      asked: (.check.status != "absent"), days: ($params.aide_days // 2)}
 rules:
-  - when: .reports == [] and (.asked | not)
+  - when: .denied and (.asked | not)
+    state: unknown
+    say: '"cannot read the log: check the params aide_user and aide_group"'
+  - when: .reports == [] and (.asked or .denied | not)
     state: unknown
     say: '"there is no AIDE report: check the daily run, or set the param aide_log"'
   - when: any(.reports[]; .clean == null)

@@ -36,7 +36,8 @@ commands:
     exits: [0, 1]
     read: lines
   notifications:
-    argv: [/usr/sbin/fwconsole, notifications, --list, --json]
+    argv: [/usr/bin/setpriv, --reuid=asterisk, --regid=asterisk, --clear-groups,
+      /usr/sbin/fwconsole, notifications, --list, --json]
     sudo: true
     present: /usr/sbin/fwconsole
     optional: true

@@ -4,6 +4,7 @@ about: >
   log of clamd (/var/log/clamav/clamav.log); clamav_days, for how long its findings count (7);
   clamav_paths, a list of paths to scan each time, if neither clamd nor a timer scans them;
   clamav_warn_days (3) and clamav_crit_days (7), how old the signatures may be.
+  The log is read as clamav_user (clamav) and clamav_group (clamav).
 system: ClamAV
 list: 4
 applies: {tags: [clamav]}
@@ -13,7 +14,8 @@ commands:
     argv: [/usr/bin/clamscan, --version]
     read: lines
   log:
-    argv: [/usr/bin/tail, -n, "2000", "{clamav_log|/var/log/clamav/clamav.log}"]
+    argv: [/usr/bin/setpriv, "--reuid={clamav_user|clamav}", "--regid={clamav_group|clamav}", --clear-groups,
+      /usr/bin/tail, -n, "2000", "{clamav_log|/var/log/clamav/clamav.log}"]
     sudo: true
     optional: true
     read: {kind: lines, empty: true}
@@ -33,6 +35,7 @@ facts: |
   | {version: $version[0], database: ($version[1] | num), signed: ($version[2] | ctime),
      log: (.log.value | map_unless_null(select(endswith(" FOUND"))
        | {at: (.[:24] | ctime)} + (split(" -> ") | last | found))),
+     denied: (.log.stderr // "" | contains("Permission denied") or startswith("setpriv:")),
      scans: [.scan.each[]? | select(.status == "ran") | .value as $lines
        | {name, viruses: ($lines | field("Known viruses") | num), files: ($lines | field("Scanned files") | num),
           errors: ($lines | field("Total errors") | num), found: [$lines[] | select(endswith(" FOUND")) | found],
@@ -51,6 +54,9 @@ rules:
   - when: .signed != null and $now - .signed > .warn * 86400 and $now - .signed <= .crit * 86400
     state: warn
     say: '"the virus signatures are more than \(.warn) days old: check freshclam"'
+  - when: .denied
+    state: unknown
+    say: '"cannot read the log: check the params clamav_user and clamav_group"'
 items: |
   .log_days as $days
   | [.scans[] | if .found != [] then .found[] | {name} + crit(.virus)

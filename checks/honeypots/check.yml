@@ -6,6 +6,8 @@ about: >
   honeypot_minutes, for how long hits count (1440); honeypot_public, true for a honeypot on the
   internet, whose hits are only listed; honeypot_ignore, a list of addresses to ignore, such as
   your own scanners; honeypot_quiet, true if an empty log is normal.
+  Cowrie's log is read as cowrie_user (cowrie) and cowrie_group (cowrie).
+  OpenCanary's log is read as opencanary_user (nobody) and opencanary_group (65534).
 system: Cowrie, OpenCanary
 list: 4
 applies: {tags: [honeypot]}
@@ -15,13 +17,15 @@ detect:
     /etc/opencanaryd/opencanary.conf]
 commands:
   cowrie:
-    argv: [/usr/bin/tail, -n, "2000", "{cowrie_log|/home/cowrie/cowrie/var/log/cowrie/cowrie.json}"]
+    argv: [/usr/bin/setpriv, "--reuid={cowrie_user|cowrie}", "--regid={cowrie_group|cowrie}", --clear-groups,
+      /usr/bin/tail, -n, "2000", "{cowrie_log|/home/cowrie/cowrie/var/log/cowrie/cowrie.json}"]
     sudo: true
     optional: true
     read: {kind: json-lines, noise: true, empty: true}
     cap: 4M
   opencanary:
-    argv: [/usr/bin/tail, -n, "2000", "{opencanary_log|/var/tmp/opencanary.log}"]
+    argv: [/usr/bin/setpriv, "--reuid={opencanary_user|nobody}", "--regid={opencanary_group|65534}", --clear-groups,
+      /usr/bin/tail, -n, "2000", "{opencanary_log|/var/tmp/opencanary.log}"]
     sudo: true
     optional: true
     read: {kind: json-lines, noise: true, empty: true}
@@ -39,10 +43,15 @@ facts: |
   | [(.cowrie.value // [] | .[] | select(.eventid) | cowrie),
      (.opencanary.value // [] | .[] | select(.logtype) | opencanary)] as $events
   | {minutes: $minutes, public: ($params.honeypot_public == true),
+     denied: [{cowrie, opencanary} | to_entries[]
+       | select(.value.stderr // "" | contains("Permission denied")) | .key],
      mute: ($events == [] and $params.honeypot_quiet != true),
      hits: [$events[] | select((.from // "") != "" and (.from | one_of($params.honeypot_ignore) | not))
        | select($now - .at <= $minutes * 60)]}
 rules:
+  - when: .denied != []
+    state: unknown
+    say: '.denied | map("\(.)_user may not read \(.)_log: is it a link?") | join("; ")'
   - when: .mute
     state: unknown
     say: '"the log is empty: check that the honeypot is running, or set the param honeypot_quiet"'

@@ -4,13 +4,15 @@ about: >
   Nagios still updates that file. Acknowledged problems, problems in a downtime and soft states
   are listed but do not count. Params: nagios_status (/var/lib/nagios4/status.dat, as on Debian;
   Nagios from source uses /usr/local/nagios/var/status.dat).
+  The file is read as nagios_user (nagios) and nagios_group (nagios).
 system: Nagios
 list: 5
 applies: {tags: [nagios]}
 every: 60s
 commands:
   status:
-    argv: [/usr/bin/cat, "{nagios_status|/var/lib/nagios4/status.dat}"]
+    argv: [/usr/bin/setpriv, "--reuid={nagios_user|nagios}", "--regid={nagios_group|nagios}", --clear-groups,
+      /usr/bin/cat, "{nagios_status|/var/lib/nagios4/status.dat}"]
     sudo: true
     read: {kind: fields, separator: "=", blocks: true}
     cap: 8M

@@ -18,7 +18,8 @@ commands:
     cap: 2M
     timeout: 30s
   pbs:
-    argv: [/usr/bin/tail, -n, "1000", /var/log/proxmox-backup/api/auth.log]
+    argv: [/usr/bin/setpriv, --reuid=backup, --regid=backup, --clear-groups,
+      /usr/bin/tail, -n, "1000", /var/log/proxmox-backup/api/auth.log]
     sudo: true
     present: /usr/sbin/proxmox-backup-manager
     read: {kind: lines, empty: true}

@@ -6,6 +6,7 @@ about: >
   suricata_minutes, for how long alerts count (60); suricata_drop_warn (1) and suricata_drop_crit
   (10), dropped packets in percent; suricata_silence, after how many seconds without an event the
   log counts as dead (600).
+  The log is read as suricata_user (nobody) and suricata_group (65534).
 system: Suricata
 list: 4
 applies: {tags: [suricata]}
@@ -17,7 +18,8 @@ commands:
     exits: [0, 3, 4]
     read: lines
   eve:
-    argv: [/usr/bin/tail, -n, "1000", "{suricata_eve|/var/log/suricata/eve.json}"]
+    argv: [/usr/bin/setpriv, "--reuid={suricata_user|nobody}", "--regid={suricata_group|65534}", --clear-groups,
+      /usr/bin/tail, -n, "1000", "{suricata_eve|/var/log/suricata/eve.json}"]
     sudo: true
     read: json-lines
     cap: 8M

@@ -3,13 +3,15 @@ about: >
   Recent alerts of a Wazuh or OSSEC manager. Params: wazuh_alerts
   (/var/ossec/logs/alerts/alerts.log; alerts.json works too); wazuh_minutes, for how long alerts
   count (60); wazuh_warn (7) and wazuh_crit (12), the rule levels.
+  The log is read as wazuh_user (wazuh) and wazuh_group (wazuh).
 system: Wazuh, OSSEC
 list: 4
 applies: {tags: [wazuh]}
 every: 5m
 commands:
   alerts:
-    argv: [/usr/bin/tail, -n, "2000", "{wazuh_alerts|/var/ossec/logs/alerts/alerts.log}"]
+    argv: [/usr/bin/setpriv, "--reuid={wazuh_user|wazuh}", "--regid={wazuh_group|wazuh}", --clear-groups,
+      /usr/bin/tail, -n, "2000", "{wazuh_alerts|/var/ossec/logs/alerts/alerts.log}"]
     sudo: true
     read: lines
     cap: 2M

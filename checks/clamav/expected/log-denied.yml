@@ -1,0 +1,2 @@
+state: unknown
+summary: "cannot read the log: check the params clamav_user and clamav_group"
