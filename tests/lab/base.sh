@@ -78,8 +78,9 @@ bootstrap() # ROOT PACKAGE,...
 		echo "no Debian mirror in this machine's apt sources (OPSDECK_LAB_MIRROR names one)"
 		return 1
 	}
+	# Without our locks: mmdebstrap passes a descriptor to sh, which knows none above 9.
 	env -u TMPDIR mmdebstrap --variant=minbase --include="$2" --dpkgopt=force-unsafe-io "$suite" "$1" \
-		"deb $mirror $suite main" ${security:+"deb $security $suite-security main"}
+		"deb $mirror $suite main" ${security:+"deb $security $suite-security main"} 7>&- 8>&- 9>&-
 }
 
 base_fresh() # DIR
