@@ -271,15 +271,16 @@ printf 'DB_PASSWORD=hunter2\nlevel=1\n' >sandbox/app.env
 # shellcheck disable=SC2016 # the script expands these
 printf '#!/bin/sh\necho token=hunter2; echo "$1" >&2; exit "$2"\n' >"$tmp/leak"
 chmod +x "$tmp/leak"
+leak="- {command: [$tmp/leak, fine, '0'], host: $host}"
 id=$("$opsdeck" propose - <<END | sed 's/ .*//'
 title: no password here
 rationale: it moves elsewhere
 steps:
   - {file: $tmp/ops/sandbox/app.env, host: $host, content: "level=1\n", owner: $(id -un), group: $(id -gn),
      mode: "0644"}
-  - {command: [$tmp/leak, fine, "0"], host: $host}
+  $(! runs_commands || echo "$leak")
 verify:
-  - {command: [$tmp/leak, fine, "0"], host: $host}
+  $leak
 END
 )
 review "$id"

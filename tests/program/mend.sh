@@ -110,11 +110,11 @@ propose "{undo: '$adoption'}" >/dev/null
 has "$("$opsdeck" review P-6)" "Commit $(git rev-parse HEAD | cut -c-7) changed refs/b/files$conf later"
 
 step="a new file is removed, and a command is not undone"
-write "$tmp/box/added" text ", {command: [/usr/bin/true], host: a}"
+write "$tmp/box/added" text "$(! runs_commands || echo ", {command: [/usr/bin/true], host: a}")"
 approve P-7 a
 propose '{undo: P-7}' >/dev/null
 approve P-8 a
-has "$view" "/usr/bin/true on a is not undone"
+! runs_commands || has "$view" "/usr/bin/true on a is not undone"
 [ ! -e "$tmp/box/added" ] || fail "the file is still there"
 
 step="secrets are not kept"
@@ -125,16 +125,18 @@ lacks "$(cat "$state"/plans/*)" hunter2
 refused 2 "was not kept" propose '{undo: P-9}'
 
 step="the command of a runbook step is proposed, and the commit has the ticks"
-sweep
-operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
-	propose-step;type .done;confirm;wait-for fill in NAME;confirm
-	wait-for end of change;approve;wait-for 2 runbook steps ticked
-	wait-for commands may affect services · no backup known of a
-	type as the runbook says;next-field;type a;confirm;wait-for committed as"
-[ -e "$tmp/NAME.done" ] || fail "the command did not run"
-is "$(git log -1 --format=%B | grep ^Runbook | paste -sd'|')" \
-	"Runbook: files|Runbook-step: 1. Ask around.|Runbook-step: 3. Leave a note:"
-has "$(git show --format= HEAD)" runbook_steps
+if runs_commands; then
+	sweep
+	operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
+		propose-step;type .done;confirm;wait-for fill in NAME;confirm
+		wait-for end of change;approve;wait-for 2 runbook steps ticked
+		wait-for commands may affect services · no backup known of a
+		type as the runbook says;next-field;type a;confirm;wait-for committed as"
+	[ -e "$tmp/NAME.done" ] || fail "the command did not run"
+	is "$(git log -1 --format=%B | grep ^Runbook | paste -sd'|')" \
+		"Runbook: files|Runbook-step: 1. Ask around.|Runbook-step: 3. Leave a note:"
+	has "$(git show --format= HEAD)" runbook_steps
+fi
 
 step="what cannot be undone"
 refused 2 "git revert" propose "{undo: '$(git rev-list --max-parents=0 HEAD)'}"

@@ -116,23 +116,30 @@ refused approve "$first"
 "$opsdeck" unfreeze >/dev/null
 [ -z "$("$opsdeck" status | grep stopped || true)" ] || fail "still frozen"
 
-step="a freeze in the middle undoes what was done"
 mkfifo "$tmp/hold"
-id=$(propose b.txt "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
+step="a freeze in the middle undoes what was done"
+if runs_commands; then
+	id=$(propose b.txt "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
   - {command: [/usr/bin/touch, $tmp/sandbox/never], host: here}")
-review "$id"
-approve "$id" >"$tmp/answer" 2>&1 &
-pid=$!
-exec 3>"$tmp/hold" # opens once the first command reads it
-is "$(cat "$tmp/sandbox/b.txt")" new
-"$opsdeck" freeze >/dev/null
-exec 3>&-
-wait $pid || true
-is "$(state_of "$id")" rolled-back
-has "$("$opsdeck" proposals --all --json)" "stopped all changes"
-[ ! -e "$tmp/sandbox/b.txt" ] || fail "the file is still there"
-[ ! -e "$tmp/sandbox/never" ] || fail "the next command ran"
-"$opsdeck" unfreeze "the test goes on" >/dev/null
+	review "$id"
+	approve "$id" >"$tmp/answer" 2>&1 &
+	pid=$!
+	exec 3>"$tmp/hold" # opens once the first command reads it
+	is "$(cat "$tmp/sandbox/b.txt")" new
+	"$opsdeck" freeze >/dev/null
+	exec 3>&-
+	wait $pid || true
+	is "$(state_of "$id")" rolled-back
+	has "$("$opsdeck" proposals --all --json)" "stopped all changes"
+	[ ! -e "$tmp/sandbox/b.txt" ] || fail "the file is still there"
+	[ ! -e "$tmp/sandbox/never" ] || fail "the next command ran"
+	"$opsdeck" unfreeze "the test goes on" >/dev/null
+else
+	# The budget below needs two changes.
+	id=$(propose b.txt "verify: [{command: [/usr/bin/false], host: here}]")
+	review "$id"
+	has "$(approve "$id" 2>&1)" rolled-back
+fi
 
 step="a freeze while verifying does the same"
 id=$(propose c.txt "verify:

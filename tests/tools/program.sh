@@ -44,6 +44,8 @@ refused()
 	is "$rc" "$want"
 	has "$said" "$wanted"
 }
+# A command step runs as root, and the tests do not enrol this machine. So only root can test such steps.
+runs_commands() { [ "$(id -u)" = 0 ]; }
 # The last value that the text on standard input has for a name.
 field() { sed -n "s/^$1 *//p" | tail -n 1; }
 
