@@ -137,16 +137,6 @@ static void salt_secrets(struct proposal *p)
 			random_hex(p->steps[i].salt, sizeof p->steps[i].salt / 2);
 }
 
-/* The proposer is "max", or "luna (by max)" for an agent that runs as max. */
-static bool proposed_by(const char *proposer, const char *user)
-{
-	char *by = xasprintf("(by %s)", user);
-	bool is_own = str_eq(proposer, user) || str_ends(proposer, by);
-
-	free(by);
-	return is_own;
-}
-
 /* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
  * operator's login does not use up the operator's share. */
 static int check_waiting(
@@ -161,7 +151,7 @@ static int check_waiting(
 		return -1;
 	for (size_t i = 0; rc == 0 && i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
-		bool is_own = proposed_by(p->proposer, user) && (by_agent || !p->agent);
+		bool is_own = proposer_has_login(p->proposer, user) && (by_agent || !p->agent);
 
 		recent += p->created_ms > hour_ago && is_own;
 		if (!proposal_state_waits(p->state))

@@ -116,6 +116,14 @@ static bool matches_one(const struct strs *patterns, const char *text)
 	return false;
 }
 
+static bool has_login_of(const struct strs *logins, const char *proposer)
+{
+	for (size_t i = 0; i < logins->n; i++)
+		if (proposer_has_login(proposer, logins->v[i]))
+			return true;
+	return false;
+}
+
 static bool holds_now(const struct strs *hours, int minute)
 {
 	for (size_t i = 0; i < hours->n; i++)
@@ -155,7 +163,7 @@ char *scope_mismatch(
 		return not_among("the path is not", &scope->paths);
 	if (scope->services.n && !matches_one(&scope->services, unit))
 		return not_among("the service is not", &scope->services);
-	if (scope->proposers.n && !strs_has(&scope->proposers, in->proposer))
+	if (scope->proposers.n && !has_login_of(&scope->proposers, in->proposer))
 		return not_among("the proposer is not", &scope->proposers);
 	if (scope->hours.n && !holds_now(&scope->hours, in->week_minute))
 		return not_among("the time is not", &scope->hours);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/buf.h"
+#include "base/mem.h"
 #include "model/names.h"
 
 static const char *const states[PROPOSAL_STATE_COUNT] = {
@@ -152,6 +153,15 @@ void verdict_finish(struct verdict *v)
 	strs_finish(&v->uncovered);
 	strs_finish(&v->explain);
 	*v = (struct verdict){0};
+}
+
+bool proposer_has_login(const char *proposer, const char *login)
+{
+	char *by = xasprintf(" (by %s)", login);
+	bool has = proposer && (str_eq(proposer, login) || str_ends(proposer, by));
+
+	free(by);
+	return has;
 }
 
 bool proposal_may_move(enum proposal_state from, enum proposal_state to)

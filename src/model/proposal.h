@@ -111,7 +111,7 @@ struct policy_scope {
 	struct strs hosts, groups, tags;
 	struct strs paths;     /* fnmatch(3) patterns, FNM_PATHNAME */
 	struct strs services;  /* the same for units that a step restarts or reloads */
-	struct strs proposers; /* user names */
+	struct strs proposers; /* logins */
 	struct strs hours;     /* see model/hours.h */
 	bool destructive;      /* only destructive steps */
 };
@@ -175,6 +175,10 @@ struct verdict {
 void proposal_finish(struct proposal *p);
 void policy_free(struct policy *p);
 void verdict_finish(struct verdict *v);
+
+/* Both "max" and "luna (by max)" have the login max. The name before a login proves nothing, since
+ * the sender chose it. */
+bool proposer_has_login(const char *proposer, const char *login);
 
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);

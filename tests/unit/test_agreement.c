@@ -94,6 +94,8 @@ static const struct {
 		"refuses, changes are made sat 10:00-12:00, 20:00-22:00 only", NULL},
 	{LIMIT("window: [sat], tags: [cluster]"), FILE_ON("nas"), ACTION_APPROVE,
 		"limit 1: l: not about this change", NULL},
+	{LIMIT("window: [sat], proposers: [luna]"), FILE_ON("nas"), ACTION_FORBID,
+		"refuses, changes are made sat only", NULL},
 	/* budgets */
 	{LIMIT("budget: {host: 1/1h}"), FILE_ON("web1"), ACTION_FORBID,
 		"refuses, web1 had 1 change in the last 1h, and 1 is allowed: wait 30m", NULL},
@@ -136,12 +138,11 @@ static bool explains(const struct verdict *v, const char *why)
 	return false;
 }
 
-static void cases(void **state)
+static void judge_rows(const char *proposer)
 {
 	struct fleet *fleet;
 	struct err e = {0};
 
-	(void)state;
 	assert_int_equal(fleet_read(&fleet, fleet_text, strlen(fleet_text), "fleet.yml", &e), 0);
 	for (size_t i = 0; i < COUNT(rows); i++) {
 		struct strs text = {0};
@@ -159,7 +160,7 @@ static void cases(void **state)
 					   .fleet = fleet,
 					   .policy = policy,
 					   .root = true,
-					   .proposer = "luna",
+					   .proposer = proposer,
 					   .frozen = rows[i].frozen,
 					   .now_ms = NOW,
 					   .week_minute = TUESDAY_9,
@@ -178,6 +179,18 @@ static void cases(void **state)
 		strs_finish(&text);
 	}
 	fleet_free(fleet);
+}
+
+static void cases(void **state)
+{
+	(void)state;
+	judge_rows("luna");
+}
+
+static void a_claimed_name_changes_no_verdict(void **state)
+{
+	(void)state;
+	judge_rows("max (by luna)");
 }
 
 static void mistakes(void **state)
@@ -252,6 +265,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(cases),
+		cmocka_unit_test(a_claimed_name_changes_no_verdict),
 		cmocka_unit_test(mistakes),
 		cmocka_unit_test(hours),
 	};
