@@ -197,6 +197,8 @@ static const char *demands_typed_reference(const char *path)
 		return "it can silence an alarm";
 	if (!path || !str_starts(path, "refs/"))
 		return NULL;
+	if (str_ends(path, ".except.yml"))
+		return "it can hide drift";
 	check = strchr(path + strlen("refs/"), '/');
 	if (!check)
 		return NULL;
