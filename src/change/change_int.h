@@ -112,6 +112,11 @@ void archives_forget(
 
 /* ---- change_propose.c ---- */
 
+/* ERR_LIMIT if `more` bytes would make the undecided proposals of a uid too large. What it proposes
+ * as an agent is counted separately. */
+int change_check_room(
+	struct server_core *core, long uid, bool by_agent, size_t more, struct err *e) WARN_UNUSED;
+
 /* Store `rest`, the part of `c` that was not carried out, as a new proposal by the same proposer.
  * Call it within a store transaction. *id is on the heap. */
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,

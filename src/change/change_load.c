@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/buf.h"
@@ -20,8 +21,10 @@
 #include "estate/proposal.h"
 
 #define PLAN_MAX ((size_t)4 << 20)
-#define CLOSED_TEXTS_MAX 20 /* withdrawn and expired proposals that can still be read in full */
-#define CLOCK_STEP_MS 60000 /* that a clock may go back when it is synchronised */
+#define CLOSED_TEXTS_MAX 20    /* withdrawn and expired proposals that can still be read in full */
+#define CLOCK_STEP_MS 60000    /* that a clock may go back when it is synchronised */
+#define ROOM_MIB 8	       /* for the undecided proposals of one user */
+#define ROOM_CLOSED_MS 3600000 /* until a withdrawn proposal no longer counts */
 
 struct changes *changes_of(struct server_core *core)
 {
@@ -51,6 +54,29 @@ int change_put_plan(
 	int rc = file_exists(path) ? 0 : file_write(path, bytes, n, 0400, e);
 
 	free(path);
+	return rc;
+}
+
+int change_check_room(struct server_core *core, long uid, bool by_agent, size_t more, struct err *e)
+{
+	int64_t bytes, since = clock_wall(core->clock) - ROOM_CLOSED_MS;
+	struct strs plans = {0};
+	int rc = store_undecided(core->store, uid, by_agent, since, &bytes, &plans, e);
+
+	for (size_t i = 0; i < plans.n; i++) {
+		char *path = path_join(core->paths.plans, plans.v[i]);
+		struct stat st;
+
+		if (stat(path, &st) == 0)
+			bytes += st.st_size;
+		free(path);
+	}
+	strs_finish(&plans);
+	if (rc == 0 && bytes + (int64_t)more > ROOM_MIB << 20)
+		rc = err_set(e, ERR_LIMIT,
+			"the proposals of one login may take up %d MiB: ask an operator to "
+			"review them, or withdraw some and wait an hour",
+			ROOM_MIB);
 	return rc;
 }
 

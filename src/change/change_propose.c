@@ -262,6 +262,8 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	by_agent = agent || r->role == ROLE_AGENT;
 	rc = check_waiting(core, plan, r->user, by_agent, e);
 	if (rc == 0)
+		rc = change_check_room(core, r->uid, by_agent, bytes.len, e);
+	if (rc == 0)
 		rc = recall_topic(&topic, core, p, e);
 	if (rc == 0 && by_agent) {
 		topic.agent = xstrdup(r->user);

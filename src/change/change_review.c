@@ -361,6 +361,14 @@ static int check_proposer(const struct review *v, struct err *e)
 	return 0;
 }
 
+/* A small plan can have a large view, so one that nobody asked for must fit the agent's limit. */
+static int check_view_size(const struct review *v, struct err *e)
+{
+	if (v->by_operator || v->fn)
+		return 0;
+	return change_check_room(v->core, v->c.row.proposer_uid, true, strlen(v->c.row.view), e);
+}
+
 static void read_hosts(struct review *v);
 
 /* Another commit may have been accepted while hosts were read: begin again with its fleet. */
@@ -388,7 +396,8 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 		return;
 	}
 	if (check_kinds(v, &e) == 0 && check_proposer(v, &e) == 0 &&
-		make_view(v->core, &v->c, v->targets, warnings, &e) == 0) {
+		make_view(v->core, &v->c, v->targets, warnings, &e) == 0 &&
+		check_view_size(v, &e) == 0) {
 		row->p.state = PROPOSAL_PROPOSED;
 		free(row->p.note);
 		first = change_first_approval(&v->c);

@@ -321,6 +321,30 @@ int store_plans(struct store *s, struct strs *out, struct err *e)
 		DB_NONE, e);
 }
 
+#define BYTES(column) "ifnull(length(CAST(" column " AS BLOB)), 0)"
+#define TEXT_BYTES BYTES("rationale") "+" BYTES("source") "+" BYTES("view") "+" BYTES("binding")
+
+int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, int64_t *bytes,
+	struct strs *plans, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	*bytes = 0;
+	if (db_query(&q, s->db,
+		    "SELECT plan, " TEXT_BYTES " FROM proposal WHERE proposer_uid=?"
+		    " AND (state IN ('proposed', 'outdated') OR " CLOSED " AND created_ms>?)"
+		    " AND EXISTS(SELECT 1 FROM topic t WHERE t.proposal=n AND kind='agent')=?",
+		    DB_ARGS(db_int(uid), db_int(since_ms), db_int(by_agent)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		strs_add(plans, db_col_text(q, 0));
+		*bytes += db_col_int(q, 1);
+	}
+	db_end(q);
+	return rc;
+}
+
 int store_put_step_run(
 	struct store *s, const char *proposal, const struct step_run *r, struct err *e)
 {

@@ -142,6 +142,11 @@ int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e) 
 int store_drop_closed_texts(struct store *s, int keep, struct err *e) WARN_UNUSED;
 /* The hashes of all plans but those of withdrawn and expired proposals, sorted. */
 int store_plans(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
+/* Measure the proposals of a uid that wait for a decision, or were made after since_ms and closed
+ * without one: the bytes of their texts, and the hashes of their plans, which are appended. Takes
+ * either those that it made as an agent, or the others. */
+int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, int64_t *bytes,
+	struct strs *plans, struct err *e) WARN_UNUSED;
 int store_put_step_run(
 	struct store *s, const char *proposal, const struct step_run *r, struct err *e) WARN_UNUSED;
 

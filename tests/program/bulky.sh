@@ -1,0 +1,40 @@
+#!/bin/sh
+# An agent sends few proposals, but large ones. They must not fill the disk.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+large() # NAME
+{
+	printf 'title: %s\nrationale: r\nsteps:\n- reference: runbooks/%s.md\n  content: |\n' "$1" "$1"
+	seq -f "    %g $(seq -s ' ' 100)" 1500
+}
+
+"$opsdeck" init "$tmp/ops" >/dev/null
+cd "$tmp/ops"
+mkdir -p runbooks
+perl -e 'print "\t" x 99, "\n" for 1 .. 4500' | tee runbooks/a.md >runbooks/b.md
+git add -A
+git commit -qm "files whose view is ten times their size"
+"$opsdeck" sweep >/dev/null
+
+step="a view that is too large is not stored"
+"$src/tests/tools/mcp-call" propose '{"title": "t", "rationale": "r", "steps": [
+	{"reference": "runbooks/a.md", "content": "a"}, {"reference": "runbooks/b.md", "content": "b"}]}' \
+	"$opsdeck" mcp >"$tmp/mcp.log"
+"$opsdeck" sweep >/dev/null
+has "$("$opsdeck" proposals --json)" "may take up 8 MiB"
+
+step="withdrawing makes no room at once, nor does another name"
+n=0
+while said=$(large "a$n" | "$opsdeck" propose - --agent "name$n" 2>&1); do
+	"$opsdeck" withdraw "${said%% *}" again >/dev/null
+	n=$((n + 1))
+	[ $n -lt 20 ] || fail "all were taken"
+done
+has "$said" "may take up 8 MiB"
+[ $n -gt 3 ] || fail "only $n were taken"
+
+step="the operator can still propose"
+has "$(large mine | "$opsdeck" propose -)" proposed
+echo "bulky: passed"
