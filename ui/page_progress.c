@@ -154,6 +154,7 @@ static enum role_id outcome_role(enum proposal_state s)
 	case PROPOSAL_OUTDATED:
 	case PROPOSAL_ROLLED_BACK:
 	case PROPOSAL_PARTIAL:
+	case PROPOSAL_RECONCILED:
 		return AS_WARN;
 	case PROPOSAL_PROPOSED:
 	case PROPOSAL_APPROVED:

@@ -27,7 +27,7 @@ void app_open_proposal(struct app *a, const struct subject *s)
 	bool review =
 		!p || (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||
 			      p->state == PROPOSAL_EXPIRED || p->state == PROPOSAL_WITHDRAWN ||
-			      (p->state == PROPOSAL_REJECTED && !p->unrecorded));
+			      p->state == PROPOSAL_REJECTED);
 
 	app_open(a, review ? &page_review : &page_progress, s);
 }

@@ -183,7 +183,7 @@ static char *left_note(const struct strs *left)
 
 #define NOT_YET "not in git yet: "
 
-/* The note of a rolled back or rejected change says why, and what is left to do is appended. Any
+/* The note of a rolled back or reconciled change says why, and what is left to do is appended. Any
  * other change has only the latter. */
 static void set_note(struct proposal_row *row, char *note)
 {

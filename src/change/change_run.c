@@ -604,7 +604,7 @@ static void on_reconciled(void *arg, enum apply_end end, const char *why)
 	if (end != APPLY_DONE && run->undo_to == PROPOSAL_ROLLED_BACK) {
 		err_set(&e, ERR_FAIL, "%s", why);
 		abort_run(run, &e);
-	} else if (set_state(run, PROPOSAL_REJECTED, run->why)) {
+	} else if (set_state(run, PROPOSAL_RECONCILED, run->why)) {
 		commit_and_end(run);
 	}
 }
@@ -616,7 +616,7 @@ void change_run_reconcile(
 	struct err e = {0};
 
 	run->why = xstrdup(reason);
-	run->undo_to = undo ? PROPOSAL_ROLLED_BACK : PROPOSAL_REJECTED;
+	run->undo_to = undo ? PROPOSAL_ROLLED_BACK : PROPOSAL_RECONCILED;
 	if (load_run(run, &e))
 		abort_run(run, &e);
 	else

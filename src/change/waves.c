@@ -182,7 +182,7 @@ static bool has_step(const struct doc *steps, const char *host, const char *key,
 /* Describe a host in the first unverified wave. The text must stay true after a crash. */
 static const char *unverified(enum proposal_state state, const struct doc *steps, const char *host)
 {
-	if (state == PROPOSAL_REJECTED)
+	if (state == PROPOSAL_RECONCILED)
 		return "not verified; reconciled by an operator";
 	if (state != PROPOSAL_VERIFIED && state != PROPOSAL_OUTDATED &&
 		!proposal_state_is_final(state))

@@ -51,7 +51,7 @@ static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_UNCOMMITTED] = TO(COMMITTED),
 	[PROPOSAL_FAILED] = TO(ROLLED_BACK) | TO(PARTIAL) | TO(HELD),
 	[PROPOSAL_INTERRUPTED] = TO(HELD),
-	[PROPOSAL_HELD] = TO(REJECTED),
+	[PROPOSAL_HELD] = TO(RECONCILED),
 };
 
 static const unsigned waiting =
@@ -178,7 +178,7 @@ bool proposal_state_waits(enum proposal_state s)
 
 bool proposal_state_needs_record(enum proposal_state s)
 {
-	return (TO(UNCOMMITTED) | TO(ROLLED_BACK) | TO(PARTIAL) | TO(REJECTED)) & 1u << s;
+	return (TO(UNCOMMITTED) | TO(ROLLED_BACK) | TO(PARTIAL) | TO(RECONCILED)) & 1u << s;
 }
 
 bool proposal_state_is_final(enum proposal_state s)

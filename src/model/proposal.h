@@ -70,6 +70,7 @@ struct patience verify_patience(
 	X(PARTIAL, "partial")                                                                      \
 	X(HELD, "held")                                                                            \
 	X(INTERRUPTED, "interrupted")                                                              \
+	X(RECONCILED, "reconciled")                                                                \
 	X(UNCOMMITTED, "uncommitted")
 
 enum proposal_state {
@@ -182,8 +183,8 @@ bool proposer_has_login(const char *proposer, const char *login);
 
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);
-/* True if a proposal may go from one state to the other. A person closes a held, interrupted or
- * outdated proposal by rejecting it; reviewing an outdated one opens it again. "committed" means
+/* True if a proposal may go from one state to the other. A person closes a held or interrupted
+ * change by reconciling it; reviewing an outdated one opens it again. "committed" means
  * applied, verified and in git: the record of a failed change is committed without a change of
  * state. */
 bool proposal_may_move(enum proposal_state from, enum proposal_state to);

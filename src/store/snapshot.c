@@ -280,12 +280,11 @@ static int compare_proposals(const void *a, const void *b)
 }
 
 /* True if commands of the change ran, it has ended, and git has no record of that. */
-static bool is_unrecorded(const struct snap_proposal *p, bool reconciled)
+static bool is_unrecorded(const struct snap_proposal *p)
 {
 	if (p->state == PROPOSAL_UNCOMMITTED)
 		return true;
-	return str_empty(p->commit) && proposal_state_needs_record(p->state) &&
-	       (p->state != PROPOSAL_REJECTED || reconciled);
+	return str_empty(p->commit) && proposal_state_needs_record(p->state);
 }
 
 static int read_topic(struct db *d, struct snap_proposal *p, struct err *e)
@@ -305,10 +304,8 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 	size_t finished = 0;
 	int rc;
 
-	if (db_query(&q, d,
-		    "SELECT " SNAP_PROPOSAL_COLS ", state='rejected' AND outcome LIKE "
-		    "'%\"reconciled\":%' FROM proposal ORDER BY n DESC",
-		    DB_NONE, e) != 0)
+	if (db_query(&q, d, "SELECT " SNAP_PROPOSAL_COLS " FROM proposal ORDER BY n DESC", DB_NONE,
+		    e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
 		enum proposal_state state;
@@ -319,7 +316,7 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 			continue;
 		p = ARR_ADD(s->proposals, s->proposal_count, s->proposal_cap);
 		row_snap_proposal(q, p);
-		p->unrecorded = is_unrecorded(p, db_col_int(q, 12));
+		p->unrecorded = is_unrecorded(p);
 		if ((rc = read_topic(d, p, e)))
 			break;
 	}

@@ -34,7 +34,6 @@ int store_put_topic(struct store *s, const char *id, const struct topic *t, stru
 	return write_end(s, rc, e);
 }
 
-/* A change that was reconciled is in the state "rejected" too, but its decision is an approval. */
 static int add_refusal(
 	struct strs *ids, struct db *d, const char *kind, const char *name, struct err *e)
 {
@@ -43,8 +42,7 @@ static int add_refusal(
 	if (db_one_text(&id, d,
 		    "SELECT iif(state='rejected', 'P-' || n, '')"
 		    " FROM topic t CROSS JOIN proposal ON n=t.proposal"
-		    " WHERE kind=? AND name=? AND (state='committed' OR state='rejected'"
-		    " AND json_extract(decision, '$.verdict')='rejected')"
+		    " WHERE kind=? AND name=? AND state IN ('committed', 'rejected')"
 		    " ORDER BY moved_ms DESC, n DESC LIMIT 1",
 		    DB_ARGS(db_text(kind), db_text(name)), e))
 		return -1;

@@ -70,7 +70,7 @@ interrupted() # ID WHAT LINES
 	same "$(slow_log)" "$3" "$2: how often the step ran"
 	deck max reconcile "$1" "Looked: the step ran, nothing is left." >"$tmp/reconcile" 2>&1 ||
 		fail "$2: reconcile: $(cat "$tmp/reconcile")"
-	proposal_is "$1" rejected || fail "$2: $1 is $(proposal_state "$1") after reconciling"
+	proposal_is "$1" reconciled || fail "$2: $1 is $(proposal_state "$1") after reconciling"
 	ops_git grep -q . main -- "changes/*/$1.yml" ||
 		fail "$2: no record of $1"
 	same "$(slow_log)" "$3" "$2: how often the step ran after reconciling"

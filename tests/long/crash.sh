@@ -103,7 +103,7 @@ check_end() {
 	"interrupted "*)
 		[[ $files =~ ^((old|new) ?){3}$ ]] || fail "a file is neither old nor new"
 		od "$run" reconcile P-1 "looked at it" --undo >/dev/null || fail "cannot reconcile"
-		[ "$(state_of "$run")" = rejected ] || fail "reconciled, but $(state_of "$run")"
+		[ "$(state_of "$run")" = reconciled ] || fail "reconciled, but $(state_of "$run")"
 		check_record "$run"
 		;;
 	"partial new old old")

@@ -163,7 +163,7 @@ done
 has "$("$opsdeck" proposals --all --json)" "does not run \`/usr/bin/cat $tmp/hold\` on $host again"
 is "$(cat sandbox/killed)" one
 "$opsdeck" reconcile "$id" "looked at it" >/dev/null
-is "$(state_of "$id")" rejected
+is "$(state_of "$id")" reconciled
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
 is "$(find sandbox -name '*was*')" ""
 

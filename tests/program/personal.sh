@@ -103,5 +103,5 @@ refused 6 "connection" approve P-6
 "$opsdeck" sweep >/dev/null
 until "$opsdeck" proposals --all | grep -E '^P-6 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
 has "$("$opsdeck" proposals --all --json)" "nothing was undone"
-has "$("$opsdeck" reconcile P-6 "the folder may stay")" "P-6 rejected"
+has "$("$opsdeck" reconcile P-6 "the folder may stay")" "P-6 reconciled"
 has "$(git log -1 --format=%B)" "Identity: personal"

@@ -131,8 +131,8 @@ sed -i /token:/d fleet.yml
 git commit -qam "a host is gone"
 "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
 has "$("$opsdeck" reconcile "$id" "it is gone" --undo 2>&1 || true)" "token is no longer in fleet.yml"
-has "$("$opsdeck" reconcile "$id" "it is gone")" "$id rejected"
-has "$(git log -1)" "Verified: no: rejected"
+has "$("$opsdeck" reconcile "$id" "it is gone")" "$id reconciled"
+has "$(git log -1)" "Verified: no: reconciled"
 
 step="keep_quorum counts all members of a single wave"
 "$opsdeck" sweep >/dev/null

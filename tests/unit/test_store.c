@@ -677,7 +677,7 @@ static void what_git_lacks_is_known(void **state)
 		{PROPOSAL_UNCOMMITTED, NULL, "{}", true},
 		{PROPOSAL_ROLLED_BACK, NULL, "{}", true},
 		{PROPOSAL_ROLLED_BACK, "abc", "{}", false},
-		{PROPOSAL_REJECTED, NULL, "{\"steps\":[],\"reconciled\":\"by hand\"}", true},
+		{PROPOSAL_RECONCILED, NULL, "{}", true},
 		{PROPOSAL_REJECTED, NULL, "{\"steps\":[]}", false}, /* outdated before */
 		{PROPOSAL_REJECTED, NULL, NULL, false},
 		{PROPOSAL_HELD, NULL, "{}", false},
