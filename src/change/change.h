@@ -19,6 +19,10 @@ req_handler change_options_request;
 int change_options(struct doc **out, struct server_core *core, const char *host, const char *check,
 	const char *proposer, struct err *e) WARN_UNUSED;
 
+/* Copy a freeze from the ops repo to the store, which may be new or an older copy. Fails if the
+ * store cannot be written. */
+int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;
+
 /* Call once at startup, when store, repo and intent are open: picks up what the last server left
  * unfinished, expires old proposals, and repeats both every minute. */
 void changes_start(struct server_core *core);

@@ -9,6 +9,7 @@
 #include "codec/doc.h"
 #include "codec/redact.h"
 #include "estate/intent.h"
+#include "port/repo/repo.h"
 
 /* ---- why is it judged like this? ---- */
 
@@ -79,6 +80,34 @@ void change_explain(struct server_core *core, struct req *r)
 
 /* ---- freeze ---- */
 
+int change_restore_freeze(struct server_core *core, struct err *e)
+{
+	char *why = repo_frozen(core->repo);
+	int rc = why ? store_set(core->store, "frozen", why, e) : 0;
+
+	free(why);
+	return rc;
+}
+
+/* Write to both the store and the ops repo, even if one of them fails. */
+static int freeze(struct server_core *core, const char *why, struct err *e)
+{
+	int rc = repo_set_frozen(core->repo, why, e);
+
+	if (rc)
+		err_prefix(e, "changes are frozen, but only in the store");
+	if (store_set(core->store, "frozen", why, e))
+		rc = -1;
+	change_run_stop(core, why);
+	return rc;
+}
+
+static int unfreeze(struct server_core *core, struct err *e)
+{
+	return repo_set_frozen(core->repo, NULL, e) ? -1
+						    : store_set(core->store, "frozen", NULL, e);
+}
+
 /* `off` allows changes again. The reason may be missing: stopping must be quick. */
 void change_freeze(struct server_core *core, struct req *r)
 {
@@ -91,13 +120,11 @@ void change_freeze(struct server_core *core, struct req *r)
 	struct err e = {0};
 
 	doc_set_str(detail, "reason", reason);
-	if (store_set(core->store, "frozen", text, &e) ||
-		req_audit(r, off ? "unfrozen" : "frozen", NULL, detail, &e)) {
+	if ((off ? unfreeze(core, &e) : freeze(core, text, &e)) ||
+		req_audit(r, off ? "unfrozen" : "frozen", NULL, doc_copy(detail), &e))
 		req_fail(r, &e);
-	} else {
-		if (text)
-			change_run_stop(core, text);
+	else
 		req_answer(r, NULL);
-	}
+	doc_free(detail);
 	free(text);
 }

@@ -19,6 +19,7 @@
 #include "estate/intent.h"
 #include "estate/plan.h"
 #include "estate/proposal.h"
+#include "port/repo/repo.h"
 
 #define PLAN_MAX ((size_t)4 << 20)
 #define CLOSED_TEXTS_MAX 20    /* withdrawn and expired proposals that can still be read in full */
@@ -35,7 +36,10 @@ struct changes *changes_of(struct server_core *core)
 
 char *change_frozen(struct server_core *core)
 {
-	return changes_of(core)->halted ? xstrdup(AUTO_HALTED) : store_get(core->store, "frozen");
+	char *why =
+		changes_of(core)->halted ? xstrdup(AUTO_HALTED) : store_get(core->store, "frozen");
+
+	return why ? why : repo_frozen(core->repo);
 }
 
 void change_finish(struct change *c)

@@ -76,4 +76,30 @@ rm -f "$state"/store.db*
 cp -p "$tmp/older"/* "$state"
 accept
 refused 5 "an older store was put back" "$opsdeck" audit verify
+
+step="a freeze survives the loss of the store"
+lose_store()
+{
+	stop
+	rm -r "$state"
+	"$opsdeck" sweep >/dev/null
+	accept
+}
+"$opsdeck" freeze "the rack is moving" >/dev/null
+git gc -q --prune=now
+lose_store
+has "$("$opsdeck" status)" "stopped all changes: the rack is moving"
+id=$(echo '{title: t, rationale: r, steps: [{reference: memory/a.md, content: a}]}' | "$opsdeck" propose -)
+has "$("$opsdeck" policy explain "${id%% *}")" "freeze: nothing is applied"
+
+step="so does its end"
+"$opsdeck" unfreeze >/dev/null
+lose_store
+lacks "$("$opsdeck" status)" "stopped all changes"
+"$opsdeck" unfreeze >/dev/null
+
+step="a lock of git does not prevent a freeze"
+: >.git/refs/opsdeck/frozen.lock
+refused 6 "only in the store" "$opsdeck" freeze
+has "$("$opsdeck" status)" "stopped all changes"
 echo "store: all of it"

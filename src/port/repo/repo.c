@@ -278,3 +278,40 @@ void repo_pinned(struct repo *r, char out[REPO_ID_HEX])
 	if (git_reference_name_to_id(&id, r->git, "refs/opsdeck/accepted") == 0)
 		git_hex(out, &id);
 }
+
+#define FROZEN_REF "refs/opsdeck/frozen"
+
+int repo_set_frozen(struct repo *r, const char *why, struct err *e)
+{
+	git_reference *ref = NULL;
+	git_oid id;
+	int rc;
+
+	if (why == NULL) {
+		rc = git_reference_remove(r->git, FROZEN_REF);
+		return rc == 0 || rc == GIT_ENOTFOUND
+			       ? 0
+			       : git_fail(e, rc, "cannot remove " FROZEN_REF);
+	}
+	rc = git_blob_create_from_buffer(&id, r->git, why, strlen(why));
+	if (rc == 0)
+		rc = git_reference_create(&ref, r->git, FROZEN_REF, &id, 1, "opsdeck: freeze");
+	git_reference_free(ref);
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot set " FROZEN_REF);
+}
+
+char *repo_frozen(struct repo *r)
+{
+	git_blob *blob;
+	git_oid id;
+	char *why;
+	int rc = git_reference_name_to_id(&id, r->git, FROZEN_REF);
+
+	if (rc == GIT_ENOTFOUND)
+		return NULL;
+	if (rc != 0 || git_blob_lookup(&blob, r->git, &id) != 0)
+		return xstrdup("changes are frozen, and " FROZEN_REF " cannot be read");
+	why = xstrndup(git_blob_rawcontent(blob), (size_t)git_blob_rawsize(blob));
+	git_blob_free(blob);
+	return why;
+}

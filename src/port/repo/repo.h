@@ -139,6 +139,12 @@ int repo_pin(struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
 /* The commit it points at; "" if there is none. */
 void repo_pinned(struct repo *r, char out[REPO_ID_HEX]);
 
+/* Keep the reason for a freeze in refs/opsdeck/frozen; NULL removes it. ERR_BUSY if git holds a
+ * lock on that ref. */
+int repo_set_frozen(struct repo *r, const char *why, struct err *e) WARN_UNUSED;
+/* That reason; heap, NULL if there is no freeze. A ref that cannot be read counts as a freeze. */
+char *repo_frozen(struct repo *r);
+
 /* List the uncommitted changes: modified, staged and untracked files. */
 int repo_edits(struct repo *r, struct strs *out, struct err *e) WARN_UNUSED;
 
