@@ -100,11 +100,29 @@ static void add_prose(struct buf *out, const char *text)
 	free(prose);
 }
 
-static void add_subject(struct buf *out, const char *title)
+/* In a list of subjects, a change that failed must not look like one that was made. */
+static const char *subject_prefix(const struct record_spec *spec)
+{
+	const struct doc *hosts = doc_get(spec->outcome, "hosts");
+
+	if (str_eq(spec->state, "rolled-back"))
+		return "Rolled back: ";
+	if (str_eq(spec->state, "reconciled"))
+		return "Reconciled: ";
+	if (!str_eq(spec->state, "partial"))
+		return "";
+	for (size_t i = 0; i < doc_len(hosts); i++)
+		if (str_ends(doc_get_str(hosts, doc_key(hosts, i), ""), "rolled back"))
+			return "Partly rolled back: ";
+	return "Partly applied: ";
+}
+
+static void add_subject(struct buf *out, const char *prefix, const char *title)
 {
 	struct buf b = {0};
 	size_t n;
 
+	buf_adds(&b, prefix);
 	safe_text(&b, title, strcspn(title, "\n"), SAFE_TEXT);
 	n = b.len;
 	if (n > SUBJECT_MAX) {
@@ -161,7 +179,7 @@ void record_message(struct buf *out, const struct record_spec *spec)
 {
 	char *verified = clean_verified(spec);
 
-	add_subject(out, spec->title);
+	add_subject(out, subject_prefix(spec), spec->title);
 	add_prose(out, spec->rationale);
 	buf_addc(out, '\n');
 	add_trailer(out, "Proposal", spec->proposal);

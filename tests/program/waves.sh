@@ -79,6 +79,7 @@ step="a failure on the first host touches no other"
 rm "$tmp/a/well"
 said=$(approve "$(propose two)")
 has "$said" rolled-back
+has "$(git log -1 --format=%s)" "Rolled back: "
 has "$said" "b: not touched"
 is "$(files)" "one one one one"
 touch "$tmp/a/well"
@@ -87,6 +88,7 @@ step="a later failure undoes its wave only"
 rm "$tmp/c/well"
 said=$(approve "$(propose three)")
 has "$said" "P-3 partial: commit"
+has "$(git log -1 --format=%s)" "Partly rolled back: "
 is "$(printf '%s\n' "$said" | grep '^[a-d]: ' | paste -sd,)" \
 	"a: changed and verified,b: rolled back,c: failed; rolled back,d: not touched"
 is "$(files)" "three one one one"
@@ -106,6 +108,7 @@ has "$said" "the file exists now"
 has "$said" "b: not touched"
 is "$(files)" "four mine three three"
 has "$(git log -1)" "Verified: no: partial"
+has "$(git log -1 --format=%s)" "Partly applied: "
 
 step="a script that changes during an earlier wave is not run"
 printf '#!/bin/sh\necho >>%s\n' "$tmp/grows" >"$tmp/grows"
@@ -133,6 +136,7 @@ git commit -qam "a host is gone"
 has "$("$opsdeck" reconcile "$id" "it is gone" --undo 2>&1 || true)" "token is no longer in fleet.yml"
 has "$("$opsdeck" reconcile "$id" "it is gone")" "$id reconciled"
 has "$(git log -1)" "Verified: no: reconciled"
+has "$(git log -1 --format=%s)" "Reconciled: "
 
 step="keep_quorum counts all members of a single wave"
 "$opsdeck" sweep >/dev/null
