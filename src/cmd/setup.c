@@ -50,7 +50,7 @@ static int read_roles(const struct cmd *c, struct setup_roles *out, const char *
 
 /* The ops repo that has been used on demand so far. All heap, or NULL. */
 struct old {
-	char *repo, *state, *user;
+	char *repo, *state, *user, *remote;
 };
 
 static void old_finish(struct old *o)
@@ -58,6 +58,7 @@ static void old_finish(struct old *o)
 	free(o->repo);
 	free(o->state);
 	free(o->user);
+	free(o->remote);
 }
 
 static bool is_operator(const struct setup_roles *roles, const char *login)
@@ -98,6 +99,64 @@ static int find_old(
 			"%s belongs to %s, who is no operator: run this in another folder",
 			out->repo, out->user);
 	return 0;
+}
+
+/* Run a script with one argument as the owner of the old repo. Returns its output (heap), or NULL.
+ */
+static char *ask_owner(const struct old *o, const char *script, const char *arg, struct err *e)
+{
+	const char *const argv[] = {"/usr/bin/env", "runuser", "-u", o->user, "--", "sh", "-ec",
+		script, "sh", arg, NULL};
+	struct child_result r;
+	char *out = NULL;
+
+	if (child_run(&r, &(struct child_spec){.argv = argv, .dir = "/"}, e))
+		return NULL;
+	if (r.exit_status)
+		err_set(e, ERR_FAIL, "cannot read %s as %s: %.*s", arg, o->user,
+			(int)strcspn(buf_str(&r.err), "\n"), buf_str(&r.err));
+	else
+		out = xstrdup(buf_str(&r.out));
+	child_result_finish(&r);
+	return out;
+}
+
+/* Find the remote that repo_remote chooses, unless it is the server's own ops repo. */
+static int find_remote(struct old *o, const char *own, struct err *e)
+{
+	static const char script[] = "cd \"$1\"; branch=$(git branch --show-current)\n"
+				     "name=$(git config \"branch.$branch.remote\") || name=origin\n"
+				     "git remote get-url -- \"$name\" || true";
+	char *url = ask_owner(o, script, o->repo, e);
+
+	if (!url)
+		return -1;
+	url[strcspn(url, "\n")] = '\0';
+	if (*url && !str_eq(url + (str_starts(url, "file://") ? strlen("file://") : 0), own))
+		o->remote =
+			*url == '/' || strchr(url, ':') ? xstrdup(url) : path_join(o->repo, url);
+	free(url);
+	return 0;
+}
+
+/* Only until the new server has a store: what is removed from its settings later stays removed. */
+static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
+{
+	char *path, *text;
+	int rc;
+
+	if (!o->repo || setup_has_store(roles->file.state))
+		return 0;
+	if (find_remote(o, roles->file.repo, e))
+		return -1;
+	path = path_join(o->state, "serve.yml");
+	text = ask_owner(o, "test ! -e \"$1\" || cat \"$1\"", path, e);
+	rc = text ? setup_roles_take_over(roles, text, path, o->remote, e) : -1;
+	for (size_t i = 0; !rc && i < roles->left_out.n; i++)
+		out_printf("! `%s` in %s is not taken over\n", roles->left_out.v[i], path);
+	free(text);
+	free(path);
+	return rc;
 }
 
 /* ---- show and do ---- */
@@ -278,6 +337,24 @@ static void tell_remotes(const struct setup *s)
 		host, repo);
 }
 
+/* What worked under the operator's account may not work under the server's. */
+static void tell_tests(const struct setup *s)
+{
+	const struct server_config *config = &s->roles->file.config;
+
+	if (config->channel_count)
+		out_printf("To try the channels under the server's account: opsdeck notify test\n");
+	if (!s->old_remote)
+		return;
+	out_printf("The account " SETUP_SERVER " now pushes to %s, and needs write access.\n",
+		s->old_remote);
+	if (config->deploy)
+		out_printf("For SSH, add the key %s.pub there, and confirm the host key:\n"
+			   "  sudo -u " SETUP_SERVER
+			   " git -C %s -c core.sshCommand='ssh -i %s' fetch\n",
+			config->deploy, s->roles->file.repo, config->deploy);
+}
+
 static int finish(const struct cmd *c, const struct setup *s, size_t changes, struct err *e)
 {
 	if (!setup_has_systemd())
@@ -290,6 +367,7 @@ static int finish(const struct cmd *c, const struct setup *s, size_t changes, st
 	out_printf(changes ? "The server is set up. Who was added to a group must log in again.\n"
 			   : "Nothing to do: the server is set up.\n");
 	tell_remotes(s);
+	tell_tests(s);
 	return 0;
 }
 
@@ -322,13 +400,14 @@ static int run_setup(struct cmd *c, struct err *e)
 		return err_set(e, ERR_REFUSED, "setup makes accounts: run `sudo opsdeck setup`");
 	if (read_roles(c, &roles, s.serve_yml, e))
 		return -1;
-	rc = find_old(c, &roles, &old, e);
+	rc = find_old(c, &roles, &old, e) ? -1 : take_over(&roles, &old, e);
 	if (!rc) {
 		s.git = (struct setup_git){
 			tool_find("git-receive-pack"), tool_find("git-upload-pack")};
 		s.old_repo = old.repo;
 		s.old_state = old.state;
 		s.old_user = old.user;
+		s.old_remote = old.remote;
 		rc = setup(c, &s, e);
 		free(s.git.receive);
 		free(s.git.upload);

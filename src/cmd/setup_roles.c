@@ -34,6 +34,9 @@ void setup_roles_finish(struct setup_roles *r)
 {
 	serve_file_finish(&r->file);
 	free(r->text);
+	strs_finish(&r->secrets_from);
+	strs_finish(&r->secrets_to);
+	strs_finish(&r->left_out);
 	*r = (struct setup_roles){0};
 }
 
@@ -199,4 +202,86 @@ int setup_roles_read(struct setup_roles *out, const char *path, const struct str
 	if (rc)
 		setup_roles_finish(out);
 	return rc;
+}
+
+/* ---- the settings of a server that ran on demand ---- */
+
+/* Note that a secret must be copied, and return its new path. */
+static struct doc *move_secret(
+	struct setup_roles *r, const char *from, const char *name, const char *ending)
+{
+	strs_add(&r->secrets_from, from);
+	strs_addf(&r->secrets_to, "/etc/opsdeck/%s.%s", name, ending);
+	return doc_new_str(r->secrets_to.v[r->secrets_to.n - 1]);
+}
+
+static struct doc *move_channels(struct setup_roles *r, const struct doc *old)
+{
+	struct doc *all = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(old); i++) {
+		struct doc *channel = doc_copy(doc_value(old, i));
+		const char *name = doc_key(old, i), *secret = doc_get_str(channel, "secret", NULL);
+
+		if (secret)
+			doc_set(channel, "secret", move_secret(r, secret, name, "secret"));
+		doc_set(all, name, channel);
+	}
+	return all;
+}
+
+static void add_settings(
+	struct buf *text, struct setup_roles *r, const struct doc *old, const struct doc *now)
+{
+	struct doc *taken = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(old); i++) {
+		const char *key = doc_key(old, i);
+		const struct doc *value = doc_value(old, i);
+		bool unset = !doc_get(now, key);
+
+		if (unset && str_eq(key, "channels"))
+			doc_set(taken, key, move_channels(r, value));
+		else if (unset && str_eq(key, "dead_man"))
+			doc_set(taken, key, move_secret(r, doc_str(value), key, "url"));
+		else if (unset && str_eq(key, "notify"))
+			doc_set(taken, key, doc_copy(value));
+		else
+			strs_add(&r->left_out, key);
+	}
+	if (doc_len(taken)) {
+		buf_adds(text, str_ends(buf_str(text), "\n") ? "" : "\n");
+		yaml_write(text, taken);
+	}
+	doc_free(taken);
+}
+
+int setup_roles_take_over(struct setup_roles *r, const char *old_text, const char *old_path,
+	bool deploy, struct err *e)
+{
+	static const char keys[] = "\nkeys: {";
+	const char *at = deploy && !r->file.config.deploy ? strstr(r->text, keys) : NULL;
+	struct doc *old = NULL, *now = NULL;
+	struct serve_file valid;
+	struct buf text = {0};
+
+	if (serve_file_read(&valid, old_text, strlen(old_text), old_path, e))
+		return -1;
+	serve_file_finish(&valid);
+	if (yaml_read(&old, old_text, strlen(old_text), old_path, e) ||
+		yaml_read(&now, r->text, strlen(r->text), "serve.yml", e)) {
+		doc_free(old);
+		return -1;
+	}
+	if (at)
+		buf_addf(&text, "%.*s%sdeploy: " SETUP_DEPLOY_KEY ", ", (int)(at - r->text),
+			r->text, keys);
+	buf_adds(&text, at ? at + strlen(keys) : r->text);
+	add_settings(&text, r, old, now);
+	doc_free(old);
+	doc_free(now);
+	free(r->text);
+	r->text = buf_take(&text);
+	serve_file_finish(&r->file);
+	return serve_file_read(&r->file, r->text, strlen(r->text), "the new serve.yml", e);
 }

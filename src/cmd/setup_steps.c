@@ -289,7 +289,9 @@ static void repo(struct setup_steps *s, const struct setup *w)
 	const struct passwd *pw = exists ? getpwuid(st.st_uid) : NULL;
 	char *owner = pw ? xstrdup(pw->pw_name) : NULL;
 
-	s->title = "the ops repo, which only the server can write";
+	s->title =
+		exists ? "a new ops repo with the same commits; add its remote again if it had one"
+		       : "the ops repo, which only the server can write";
 	if (!setup_repo_ready(path)) {
 		if (exists && setup_has_systemd())
 			run(s, "systemctl", "stop", SETUP_UNIT, NULL);
@@ -303,6 +305,9 @@ static void repo(struct setup_steps *s, const struct setup *w)
 			copy_commits(s, w->old_repo, w->old_user, new);
 		else
 			run(s, w->self, "init", new, NULL);
+		if (w->old_remote)
+			run(s, "git", "-C", new, "remote", "add", "--", "origin", w->old_remote,
+				NULL);
 		run(s, "chown", "-R", SETUP_SERVER ":" SETUP_SERVER, new, NULL);
 		run(s, "chmod", "0700", new, NULL);
 		if (exists)
@@ -316,7 +321,7 @@ static void repo(struct setup_steps *s, const struct setup *w)
 
 /* ---- the store ---- */
 
-static bool has_store(const char *state)
+bool setup_has_store(const char *state)
 {
 	char *db = path_join(state, "store.db");
 	bool has = file_exists(db);
@@ -327,7 +332,8 @@ static bool has_store(const char *state)
 
 static bool takes_store(const struct setup *w)
 {
-	return w->old_state && has_store(w->old_state) && !has_store(w->roles->file.state);
+	return w->old_state && setup_has_store(w->old_state) &&
+	       !setup_has_store(w->roles->file.state);
 }
 
 static void store(struct setup_steps *s, const struct setup *w)
@@ -389,6 +395,21 @@ static void secret(struct setup_steps *s, const char *path)
 	run(s, "runuser", "-u", SETUP_SERVER, "--", "chmod", "0600", path, NULL);
 }
 
+/* Read them as their user: root would hand the server any file that the old serve.yml names. */
+static void copy_secrets(struct setup_steps *s, const struct setup *w)
+{
+	for (size_t i = 0; i < w->roles->secrets_to.n; i++) {
+		const char *to = w->roles->secrets_to.v[i];
+
+		if (str_eq(w->roles->secrets_from.v[i], to))
+			continue;
+		run(s, "install", "-o", SETUP_SERVER, "-g", SETUP_SERVER, "-m", "0600", "-T",
+			"/dev/null", to, NULL);
+		run(s, "sh", "-c", "runuser -u \"$0\" -- cat \"$1\" >\"$2\"", w->old_user,
+			w->roles->secrets_from.v[i], to, NULL);
+	}
+}
+
 /* ---- the unit ---- */
 
 /* True if serve.yml was edited after the server made its socket. */
@@ -447,9 +468,12 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	folder(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
 	key(out, f->config.key[IDENTITY_LOOK], SETUP_LOOK);
 	key(out, f->config.key[IDENTITY_APPLY], SETUP_APPLY);
+	if (s->old_remote)
+		key(out, f->config.deploy, SETUP_SERVER);
 	for (size_t i = 0; i < f->config.channel_count; i++)
 		secret(out, f->config.channels[i].secret);
 	secret(out, f->config.dead_man);
+	copy_secrets(out, s);
 	if (takes_store(s))
 		run(out, "runuser", "-u", s->old_user, "--", s->self, "stop", "--repo", s->old_repo,
 			NULL);

@@ -24,6 +24,7 @@ struct setup {
 	struct setup_git git;
 	/* An ops repo and its on-demand store to take over, and whose they are; or NULL. */
 	const char *old_repo, *old_state, *old_user;
+	const char *old_remote; /* the URL of its remote; or NULL */
 };
 
 struct setup_step {
@@ -44,6 +45,7 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer);
 void setup_steps_finish(struct setup_steps *steps);
 
+bool setup_has_store(const char *state);
 /* Whether systemd runs this machine. */
 bool setup_has_systemd(void);
 

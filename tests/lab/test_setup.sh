@@ -86,7 +86,7 @@ as max sh -ec 'git pull -q; git commit -q --allow-empty -m more; git push -q'
 refused 1 "what the hook did" on bastion test -e /tmp/hooked
 same "$(deck max info --json | json "d['role']")" operator "max's role afterwards"
 
-say "who used it on demand keeps the history"
+say "who used it on demand keeps the history, the channels and the remote"
 estate_wipe
 as max sh -ec 'opsdeck init ops >/dev/null; cd ops; opsdeck sweep; opsdeck propose - >/dev/null' <<-'END'
 	title: Greet
@@ -94,12 +94,28 @@ as max sh -ec 'opsdeck init ops >/dev/null; cd ops; opsdeck sweep; opsdeck propo
 	steps:
 	  - {command: [/usr/bin/true], host: bastion}
 END
+on bastion sh -ec 'rm -rf /srv/mirror.git; git init -q --bare /srv/mirror.git; chown -R opsdeck /srv/mirror.git'
+as max sh -e <<-'END'
+	umask 077
+	git remote add mirror /srv/mirror.git
+	git config branch.main.remote mirror
+	ln -sf /etc/shadow ~/token
+	cd ~/.local/state/opsdeck/*/
+	echo 'channels: {log: {kind: program, run: [/usr/bin/logger], secret: /home/max/token}}' >serve.yml
+END
+refused 1 "a secret that max cannot read" as max sudo opsdeck setup --agent luna --yes
+holds "$said" 'token: Permission denied' "why"
+as max sh -ec 'umask 077; rm ~/token; echo sesame >~/token'
 as max sudo opsdeck setup --agent luna --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 same "$(deck max info --json | json "d['system']")" True "the system's server"
 same "$(proposal_state P-1)" proposed "the proposal"
+same "$(on bastion runuser -u opsdeck -- cat /etc/opsdeck/log.secret)" sesame "the channel's secret"
+deck max notify test >/dev/null || fail "the channel"
+until_true 60 "a push to the remote" on bastion test -e /srv/mirror.git/refs/heads/main
+holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the next run"
 deck max audit verify >/dev/null || fail "audit verify"
 same "$(on bastion stat -c "%U %a" /var/lib/opsdeck/state/store.db)" "opsdeck 600" "who may lock the store"
-as max sh -ec "$(grep '^  git .*remote' "$tmp/setup")
+as max sh -ec "$(grep '^  git .*remote.*bastion' "$tmp/setup")
 	echo >memory/x.md; git add -A; git commit -q -m x; git push -q bastion main"
 holds "$(deck max incoming)" 'memory/x.md' "incoming"
 

@@ -14,6 +14,7 @@
 #include "base/strs.h"
 #include "cmd/setup_roles.h"
 #include "cmd/setup_text.h"
+#include "model/channel.h"
 #include "scratch.h"
 
 static const struct setup_git git = {(char *)(uintptr_t) "/usr/bin/git-receive-pack",
@@ -102,6 +103,38 @@ static void refuses_what_would_not_hold(void **state)
 	}
 }
 
+static void takes_over_the_channels(void **state)
+{
+	static const char old[] = "channels:\n"
+				  "  pager: {kind: ntfy, secret: /home/max/url}\n"
+				  "  post: {kind: mail, to: [root]}\n"
+				  "dead_man: /home/max/ping\n"
+				  "notify: [/bin/old]\n"
+				  "roles: {operators: [bin]}\n";
+	struct setup_roles r;
+	const struct server_config *c = &r.file.config;
+	struct err e;
+
+	(void)state;
+	assert_int_equal(
+		read_roles(&r, PATHS "roles: {operators: [max]}\nkeys: {}\nnotify: [/bin/new]",
+			ROLE_AGENT, NULL, &e),
+		0);
+	assert_int_equal(setup_roles_take_over(&r, "channels: {../x: {kind: ntfy, secret: /x}}",
+				 "old.yml", false, &e),
+		-1);
+	assert_int_equal(setup_roles_take_over(&r, old, "old.yml", true, &e), 0);
+	assert_int_equal(c->channel_count, 2);
+	assert_string_equal(c->channels[0].secret, "/etc/opsdeck/pager.secret");
+	assert_string_equal(r.secrets_from.v[1], "/home/max/ping");
+	assert_string_equal(r.secrets_to.v[1], c->dead_man);
+	assert_string_equal(c->deploy, SETUP_DEPLOY_KEY);
+	assert_string_equal(c->notify.v[0], "/bin/new");
+	assert_false(strs_has(&c->roles[ROLE_OPERATOR], "bin"));
+	assert_true(strs_has(&r.left_out, "notify") && strs_has(&r.left_out, "roles"));
+	setup_roles_finish(&r);
+}
+
 static void only_operators_push(void **state)
 {
 	static const char text[] = PATHS "roles: {operators: [max, 12], viewers: [\"@staff\", "
@@ -158,6 +191,7 @@ int main(void)
 		cmocka_unit_test(the_caller_is_the_first_operator),
 		cmocka_unit_test(an_edit_keeps_the_rest),
 		cmocka_unit_test(refuses_what_would_not_hold),
+		cmocka_unit_test(takes_over_the_channels),
 		cmocka_unit_test(only_operators_push),
 		cmocka_unit_test(keys_only_reach_the_repo),
 	};
