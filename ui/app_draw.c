@@ -62,6 +62,8 @@ static void draw_repo(struct app *a, int x, int limit)
 	x = canvas_text(c, x, 0, limit, AS_STRONG, "opsdeck") + 2;
 	if (a->spec->demo_clock)
 		x = canvas_text(c, x - 1, 0, limit, AS_BADGE, " DEMO ") + 1;
+	else if (s->no_channel)
+		x = canvas_text(c, x - 1, 0, limit, AS_WARN, " NO CHANNEL ") + 1;
 	if (!s->repo) {
 		canvas_fit(c, x, 0, limit, AS_DIM, a->reader ? "" : "no data yet");
 		return;
@@ -121,6 +123,8 @@ static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, in
 		snprintf(piece, sizeof piece, " · %zu ack", s->silences[SILENCE_ACK]);
 		add_fitting(a, out, room, piece);
 	}
+	if (s->on_demand && a->client && a->page_count == 1 && !a->spec->demo_clock)
+		add_fitting(a, out, room, " · stops when you quit");
 	if (s->oldest_ms && !s->hosts_pending) {
 		draw_age_text(d, age, sizeof age, s->oldest_ms);
 		snprintf(piece, sizeof piece, " · oldest %s", strcmp(age, "now") == 0 ? "0s" : age);
@@ -132,8 +136,6 @@ static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, in
 			age);
 		add_fitting(a, out, room, piece);
 	}
-	if (s->on_demand && a->client && a->page_count == 1)
-		add_fitting(a, out, room, " · stops when you quit");
 }
 
 static int draw_badge(struct app *a, int x, int limit, enum role_id role, const char *text)

@@ -80,6 +80,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	doc_set_bool(d, "incoming_rewritten", s->incoming_rewritten);
 	doc_set_int(d, "edits", s->edits);
 	doc_set_bool(d, "on_demand", s->on_demand);
+	doc_set_bool(d, "no_channel", s->no_channel);
 	doc_set_bool(d, "agent_seen", s->agent_seen);
 	doc_set_bool(d, "agent_separated", s->agent_separated);
 	doc_set_str(d, "error", s->server_error);
@@ -117,6 +118,11 @@ static void print_head(const struct snapshot *s)
 		out_printf("! %s\n", s->server_error);
 	if (s->channel_error)
 		out_printf("! %s\n", s->channel_error);
+	if (s->no_channel)
+		out_printf("! no channel: nobody is told of problems; see `opsdeck notify test`\n");
+	if (s->on_demand)
+		out_printf("! watching ends with the cockpit; `sudo opsdeck setup` makes it "
+			   "permanent\n");
 	if (s->auto_stopped)
 		out_printf("! auto stopped: %s\n", s->auto_stopped);
 	if (s->frozen)

@@ -78,6 +78,7 @@ struct snapshot {
 	int edits;			/* uncommitted files */
 	bool agent_separated;		/* the agent has its own user */
 	bool agent_seen;
+	bool no_channel;     /* serve.yml names neither a channel nor a program to notify */
 	bool on_demand;	     /* the server sweeps only while clients are connected */
 	char *server_error;  /* e.g. an invalid fleet.yml that is ignored; or NULL */
 	char *frozen;	     /* who stopped all applying, and why; or NULL */

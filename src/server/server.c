@@ -216,7 +216,10 @@ static void make_local(struct server_core *core)
 
 static int put_facts(struct server_core *core, struct err *e)
 {
+	bool can_notify = core->config.channel_count || core->config.notify.n;
+
 	if (store_set(core->store, "on_demand", core->on_demand ? "1" : "0", e) ||
+		store_set(core->store, "no_channel", can_notify ? "0" : "1", e) ||
 		store_abandon_questions(core->store, e) || change_restore_freeze(core, e))
 		return -1;
 	return agent_start(core, e);

@@ -34,6 +34,7 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 		{.key = "edits", .number = &s->edits},
 		{.key = "incoming_rewritten", .flag = &s->incoming_rewritten},
 		{.key = "on_demand", .flag = &s->on_demand},
+		{.key = "no_channel", .flag = &s->no_channel},
 		{.key = "agent_seen", .flag = &s->agent_seen},
 		{.key = "agent_separated", .flag = &s->agent_separated},
 	};

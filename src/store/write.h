@@ -49,7 +49,7 @@ void store_rollback(struct store *s);
 /* Set a value about the server or the repo that headers show: "estate", "repo", "branch",
  * "accepted", "unconfirmed", "incoming", "incoming_rewritten", "edits", "unpushed_ms",
  * "remote_error", "on_demand", "agent_seen", "agent_separated", "server_error", "frozen",
- * "channel_error", "sweep_every_ms" or "sweep_next_ms". NULL removes it. */
+ * "channel_error", "no_channel", "sweep_every_ms" or "sweep_next_ms". NULL removes it. */
 int store_set(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
 /* Read it back; heap, NULL if it is not set. */
 char *store_get(struct store *s, const char *key);
