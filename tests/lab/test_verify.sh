@@ -109,19 +109,16 @@ for login in opsdeck-look opsdeck-apply; do
 	END
 	ends rolled-back
 	holds "$said" "new login on node1: as $login" "the reason"
-	lacks "$said" 'node2' "the second host"
+	holds "$said" 'node2: not touched' "the second host"
 done
 
 say "a lock-out that the undo does not end"
-start '2 hosts' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
-rollback: []"
-wait "$approval" || true
-holds "$(proposal_state "$id")" '^(held|rolled-back)$' "$id"
-if proposal_is "$id" held; then
-	on node1 systemctl reload ssh.service
-	deck max reconcile "$id" "Reloaded by hand." >/dev/null
-fi
-say "STATE $(proposal_state "$id") $(cat "$tmp/said")"
+start '2 hosts' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')"
+ends held
+holds "$said" 'undo failed: new login on node1' "the reason"
+on node2 test ! -e $conf || fail "node2 was changed"
+on node1 systemctl reload ssh.service
+deck max reconcile "$id" "Reloaded by hand." >/dev/null
 
 say "a container that dies after eight seconds"
 holds "$(finding store1 containers)" '^ok' "the containers before"
@@ -131,7 +128,7 @@ verify: [{check: containers, host: store1, within: 5s}]
 END
 ends rolled-back
 holds "$said" 'app: exited with status 1' "the reason"
-lacks "$said" 'node2' "the second host"
+holds "$said" 'node2: not touched' "the second host"
 
 say "a rolling reboot"
 start '2 hosts' <<END
