@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
+#include "model/summary.h"
 
 #define QUIET_MS 150 /* app_discard_input ends after this time without input */
 
@@ -246,6 +247,7 @@ void app_free(struct app *a)
 void app_refresh(struct app *a)
 {
 	a->refreshed_ms = app_now(a);
+	summary_update(a->snap, a->refreshed_ms);
 	for (size_t i = 0; i < a->page_count; i++) {
 		if (a->pages[i].class->refresh)
 			a->pages[i].class->refresh(a, a->pages[i].state);

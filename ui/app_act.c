@@ -61,7 +61,7 @@ const char *app_forbidden(struct app *a, enum action_id action)
 static bool has_drift(const struct finding *f)
 {
 	return f && f->condition != CONDITION_CHECKING &&
-	       (f->state == FINDING_DRIFT || f->added || f->removed);
+	       (f->state == FINDING_DRIFT || f->differs || f->added || f->removed);
 }
 
 static bool has_look(const struct snapshot *s, const struct finding *f)

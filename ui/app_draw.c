@@ -18,16 +18,11 @@ static int draw_counts(struct app *a, int y, int least)
 {
 	static const enum finding_state order[] = {FINDING_OK, FINDING_WAIVED, FINDING_DRIFT,
 		FINDING_WARN, FINDING_CRIT, FINDING_UNREACHABLE, FINDING_UNKNOWN};
-	size_t counts[FINDING_STATE_COUNT], n = a->snap->host_count;
+	const size_t *counts = a->snap->states, n = a->snap->host_count;
 	struct canvas *c = &a->now;
 	char text[32];
 	int w, x, gap = c->w < 100 ? 1 : 2;
 
-	memcpy(counts, a->snap->states, sizeof counts);
-	if (snapshot_silent_since(a->snap, app_now(a))) {
-		counts[FINDING_UNKNOWN] += counts[FINDING_OK] + counts[FINDING_WAIVED];
-		counts[FINDING_OK] = counts[FINDING_WAIVED] = 0;
-	}
 	snprintf(text, sizeof text, "%zu host%s", n, n == 1 ? "" : "s");
 	w = canvas_cells(c, text) + 3 - gap;
 	for (size_t i = 0; i < FINDING_STATE_COUNT; i++) {

@@ -15,7 +15,8 @@ static void add_finding(struct selection *s, const struct finding *f)
 {
 	if (f && s->action == DO_MAINTENANCE)
 		strs_add(&s->targets, f->host);
-	else if (f && finding_state_stands(f->state) && f->condition != CONDITION_NOT_LOOKED)
+	else if (f && finding_state_stands(f->state) && !f->expired &&
+		 f->condition != CONDITION_NOT_LOOKED)
 		strs_take(&s->targets, silence_target(f));
 }
 

@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "codec/diff.h"
+#include "model/summary.h"
 #include "store/read.h"
 #include "ui/app.h"
 #include "ui/detail.h"
@@ -49,6 +50,7 @@ static void refresh(struct app *a, void *state)
 		   reader_finding(a->reader, host, check, &p->finding, &e) == 0;
 	if (!p->found)
 		return;
+	summary_update_finding(&p->finding, a->snap, app_now(a));
 	if (reader_series(a->reader, host, check, &p->past, &p->past_count, &e) < 0)
 		p->past_count = 0;
 	p->diff = difftext_read(&p->finding);

@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/outage.h"
+#include "model/summary.h"
 
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -22,6 +23,8 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 	l->input = *in;
 	l->partial = in->snap->hosts_pending;
 	l->empty = !in->reader ? "no data" : l->partial ? "reading ..." : source->empty;
+	if (in->snap->server_error && !in->snap->host_count && source != &rows_proposals)
+		l->empty = "unknown: the ops repo has a mistake";
 	l->summary[0] = '\0';
 	source->rows(l, source, in);
 	list_settle(l);
@@ -35,24 +38,10 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 
 /* ---- findings ---- */
 
-static bool is_stale(const struct finding *f, int64_t now_ms)
-{
-	return f->at_ms && finding_is_stale(f, now_ms);
-}
-
-/* An old "ok" proves nothing about now: it counts as unknown. */
-static enum finding_state current_state(
-	const struct finding *f, enum finding_state state, int64_t now_ms)
-{
-	return !finding_state_stands(state) && is_stale(f, now_ms) ? FINDING_UNKNOWN : state;
-}
-
-static const char *summary_of(const struct finding *f, int64_t now_ms)
+static const char *summary_of(const struct finding *f)
 {
 	if (f->condition == CONDITION_NOT_LOOKED)
 		return "not checked yet";
-	if (f->state == FINDING_OK && is_stale(f, now_ms))
-		return "last seen ok";
 	return str_empty(f->summary) ? finding_state_name(f->state) : f->summary;
 }
 
@@ -64,7 +53,7 @@ static void refer_to(struct list *l, const struct finding *f, const struct findi
 		l, (struct row_ref){.finding = f, .item = item, .describe = describe}, cells);
 	enum finding_state state = item ? item->state : f->state;
 
-	r->state = current_state(f, state, l->input.now_ms);
+	r->state = state;
 	r->age_ms = state == FINDING_OK ? f->at_ms : f->since_ms;
 }
 
@@ -88,10 +77,10 @@ static void describe_finding(struct row *r, const struct rows_input *in)
 {
 	const struct finding *f = r->ref.finding;
 	const struct finding_item *item = r->ref.item;
-	const char *summary = summary_of(f, in->now_ms);
+	const char *summary = summary_of(f);
 
 	r->sign = true;
-	r->stale = is_stale(f, in->now_ms);
+	r->stale = finding_is_stale(f, in->now_ms);
 	r->dim = f->condition == CONDITION_NOT_LOOKED;
 	r->name = xstrdup(f->host);
 	r->subject.item = item ? xstrdup(item->name) : NULL;
@@ -261,10 +250,13 @@ const char *rows_condition(enum finding_condition c)
 	return NULL;
 }
 
+/* A rule that fires too makes the state worse than drift. */
 static bool is_drift(const struct finding *f)
 {
-	return (f->state == FINDING_DRIFT && f->condition == CONDITION_NONE) ||
-	       f->condition == CONDITION_CHECKING;
+	bool differs = f->state == FINDING_DRIFT ||
+		       (finding_state_stands(f->state) && !f->expired && f->differs);
+
+	return (differs && f->condition == CONDITION_NONE) || f->condition == CONDITION_CHECKING;
 }
 
 static bool is_waived_drift(const struct finding *f)
@@ -304,8 +296,7 @@ static void show_drift(struct row *r, const struct rows_input *in, bool silenced
 
 	free(r->text);
 	r->dim = f->condition == CONDITION_CHECKING;
-	r->text = r->dim ? xasprintf("%s  %s", f->check, summary_of(f, in->now_ms))
-			 : xstrdup(f->check);
+	r->text = r->dim ? xasprintf("%s  %s", f->check, summary_of(f)) : xstrdup(f->check);
 	free(r->right);
 	r->right = f->added || f->removed ? xasprintf("+%d −%d", f->added, f->removed) : NULL;
 	if (silenced)
@@ -319,7 +310,7 @@ static void describe_drift(struct row *r, const struct rows_input *in)
 }
 
 /* Add one row for n hosts with the same drift. */
-static void add_drift(struct list *l, const struct finding *const *group, size_t n, int64_t now_ms)
+static void add_drift(struct list *l, const struct finding *const *group, size_t n)
 {
 	const struct finding *f = group[0];
 	size_t silenced = 0;
@@ -343,10 +334,12 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 	free(r->status);
 	r->status = xasprintf("%s on %zu hosts%s: %s", f->check, n,
 		f->condition == CONDITION_CHECKING ? "" : ", the same drift on each",
-		summary_of(f, now_ms));
+		summary_of(f));
 	for (size_t i = 1; i < n; i++) {
 		if (group[i]->since_ms < r->age_ms)
 			r->age_ms = group[i]->since_ms;
+		if (finding_state_rank(group[i]->state) > finding_state_rank(r->state))
+			r->state = group[i]->state;
 	}
 }
 
@@ -382,22 +375,21 @@ static void add_condition(struct list *l, const struct finding *const *notable, 
 }
 
 /* With `shared`, add the drifts that several hosts have; without it, those of single hosts. */
-static void add_drifts(
-	struct list *l, const struct finding **drifts, size_t n, bool shared, int64_t now_ms)
+static void add_drifts(struct list *l, const struct finding **drifts, size_t n, bool shared)
 {
 	for (size_t i = 0, end; i < n; i = end) {
 		for (end = i + 1; end < n && compare_drift(drifts[i], drifts[end]) == 0;)
 			end++;
 		if ((end - i > 1) == shared)
-			add_drift(l, drifts + i, end - i, now_ms);
+			add_drift(l, drifts + i, end - i);
 	}
 }
 
-static void drift_summary(const struct finding *const *notable, char *out, size_t size)
+static void drift_summary(
+	const struct finding *const *notable, bool incomplete, char *out, size_t size)
 {
 	size_t hosts = 0, waived = 0;
 	const char *last = "";
-	bool incomplete = false;
 
 	for (size_t i = 0; notable[i]; i++) {
 		const struct finding *f = notable[i];
@@ -423,8 +415,8 @@ static void drift_rows(
 	const struct snapshot *s = in->snap;
 	const struct finding **notable = NULL, **drifts;
 	size_t count = 0, cap = 0, n = 0;
+	bool incomplete = finding_state_stands(s->pane_states[PANE_DRIFT]);
 
-	(void)source;
 	for (size_t i = 0; i < s->finding_count; i++) /* the only pass over all findings */
 		if (s->findings[i].state != FINDING_OK ||
 			s->findings[i].condition != CONDITION_NONE)
@@ -435,16 +427,18 @@ static void drift_rows(
 		if (is_drift(notable[i]))
 			drifts[n++] = notable[i];
 	qsort(drifts, n, sizeof *drifts, by_drift);
-	add_drifts(l, drifts, n, true, in->now_ms);
-	add_drifts(l, drifts, n, false, in->now_ms);
+	add_drifts(l, drifts, n, true);
+	add_drifts(l, drifts, n, false);
 	for (size_t i = 0; i < CONDITION_ROWS; i++)
 		add_condition(l, notable, i);
 	for (size_t i = 0; s->silences[SILENCE_WAIVER] && notable[i]; i++)
 		if (is_waived_drift(notable[i]))
 			refer_to(l, notable[i], NULL, strlen(notable[i]->host), describe_finding);
-	if (s->silences[SILENCE_WAIVER] && !l->partial)
+	if (l->empty == source->empty && incomplete)
+		l->empty = "not everything could be compared";
+	else if (l->empty == source->empty && s->silences[SILENCE_WAIVER])
 		l->empty = "no drift that is not waived";
-	drift_summary(notable, l->summary, sizeof l->summary);
+	drift_summary(notable, incomplete, l->summary, sizeof l->summary);
 	free(drifts);
 	free(notable);
 }
@@ -465,7 +459,29 @@ static bool in_pane(const struct rows_source *source, const struct snapshot *s, 
 	return s->panes[finding] == source->pane;
 }
 
-/* One row for each item, or for the finding itself if it has none. */
+/* Sort the rows of a pane, and count them for its title. */
+static void end_pane(struct list *l, const struct rows_source *source)
+{
+	size_t counts[FINDING_STATE_COUNT] = {0}, size = sizeof l->summary, wrong;
+
+	list_sort_worst(l);
+	for (size_t i = 0; i < l->row_count; i++)
+		counts[l->rows[i].state]++;
+	wrong = l->row_count - counts[FINDING_OK] - counts[FINDING_WAIVED] -
+		counts[FINDING_UNKNOWN];
+	if (wrong)
+		snprintf(l->summary, size, "%zu not ok", wrong);
+	else if (counts[FINDING_UNKNOWN])
+		snprintf(l->summary, size, "%zu unknown", counts[FINDING_UNKNOWN]);
+	else if (finding_state_stands(l->input.snap->pane_states[source->pane]))
+		snprintf(l->summary, size, "incomplete");
+	else if (counts[FINDING_WAIVED])
+		snprintf(l->summary, size, "%zu waived", counts[FINDING_WAIVED]);
+	else
+		snprintf(l->summary, size, "%s", l->row_count ? source->good : "none");
+}
+
+/* One row for each item, and one for the finding if it says more than they do. */
 static void item_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	for (size_t i = 0; i < in->snap->finding_count; i++) {
@@ -473,39 +489,12 @@ static void item_rows(struct list *l, const struct rows_source *source, const st
 
 		if (!in_pane(source, in->snap, i))
 			continue;
+		if (summary_exceeds_items(f))
+			refer_to(l, f, NULL, strlen(f->host), describe_finding);
 		for (size_t k = 0; k < f->item_count; k++)
 			refer_to(l, f, &f->items[k], strlen(f->host), describe_finding);
-		if (!f->item_count)
-			refer_to(l, f, NULL, strlen(f->host), describe_finding);
 	}
-	list_sort_worst(l);
-}
-
-static void item_summary(
-	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
-{
-	size_t counts[FINDING_STATE_COUNT] = {0}, all = 0, wrong;
-
-	for (size_t i = 0; i < in->snap->finding_count; i++) {
-		const struct finding *f = &in->snap->findings[i];
-
-		if (!in_pane(source, in->snap, i))
-			continue;
-		all += f->item_count ? f->item_count : 1;
-		for (size_t k = 0; k < f->item_count; k++)
-			counts[current_state(f, f->items[k].state, in->now_ms)]++;
-		if (!f->item_count)
-			counts[current_state(f, f->state, in->now_ms)]++;
-	}
-	wrong = all - counts[FINDING_OK] - counts[FINDING_WAIVED] - counts[FINDING_UNKNOWN];
-	if (wrong)
-		snprintf(out, size, "%zu %s", wrong, source->wrong);
-	else if (counts[FINDING_UNKNOWN])
-		snprintf(out, size, "%zu unknown", counts[FINDING_UNKNOWN]);
-	else if (counts[FINDING_WAIVED])
-		snprintf(out, size, "%zu waived", counts[FINDING_WAIVED]);
-	else
-		snprintf(out, size, "%s", all ? source->good : "none");
+	end_pane(l, source);
 }
 
 const struct rows_source rows_containers = {
@@ -515,10 +504,8 @@ const struct rows_source rows_containers = {
 	.empty = "no host has a container check",
 	.help = "all containers, worst first",
 	.rows = item_rows,
-	.summary = item_summary,
 	.pane = PANE_CONTAINERS,
 	.good = "all ok",
-	.wrong = "not ok",
 };
 
 const struct rows_source rows_backups = {
@@ -528,10 +515,8 @@ const struct rows_source rows_backups = {
 	.empty = "no host has a backup check",
 	.help = "all backups, worst first",
 	.rows = item_rows,
-	.summary = item_summary,
 	.pane = PANE_BACKUPS,
 	.good = "all fresh",
-	.wrong = "late",
 };
 
 static bool is_same_cluster(const struct finding *a, const struct finding *b)
@@ -558,7 +543,7 @@ static void add_nodes(struct list *l, const struct finding *f)
 	if (f->item_count)
 		list_add(l, NULL)->text = buf_take(&nodes);
 	for (size_t i = 0; i < f->item_count; i++) {
-		if (f->items[i].state != FINDING_OK && !str_empty(f->items[i].text))
+		if (f->items[i].state != FINDING_OK && !f->expired && !str_empty(f->items[i].text))
 			list_add(l, NULL)->text =
 				xasprintf("%s: %s", f->items[i].name, f->items[i].text);
 	}
@@ -583,7 +568,7 @@ static void quorum_rows(
 		add_nodes(l, f);
 		last = f;
 	}
-	list_sort_worst(l);
+	end_pane(l, source);
 }
 
 const struct rows_source rows_quorum = {
@@ -593,8 +578,6 @@ const struct rows_source rows_quorum = {
 	.empty = "no host has a quorum check",
 	.help = "clusters, and whether they would survive the loss of a node",
 	.rows = quorum_rows,
-	.summary = item_summary,
 	.pane = PANE_QUORUM,
 	.good = "quorate",
-	.wrong = "not ok",
 };

@@ -21,7 +21,7 @@ struct rows_source {
 	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
 		size_t size);
 	enum pane pane;		   /* of checks; used by the pane lists ... */
-	const char *good, *wrong;  /* ... with the words of their summary */
+	const char *good;	   /* ... with their summary if all is well */
 	const char *const *checks; /* limits a list of findings to these; NULL-terminated */
 	const char *document;	   /* kind of document, for lists of documents */
 };

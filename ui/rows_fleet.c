@@ -164,7 +164,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 {
 	const struct snap_host *h = r->ref.host;
 	const struct finding **bad = xcalloc(h->finding_count + 1, sizeof *bad);
-	size_t n = 0;
+	size_t n = 0, expired = 0;
 
 	r->sign = true;
 	r->dim = !h->looked;
@@ -174,7 +174,8 @@ static void describe_host(struct row *r, const struct rows_input *in)
 		const struct finding *f = &in->snap->findings[h->first_finding + i];
 
 		r->stale |= finding_is_stale(f, in->now_ms);
-		if (f->state != FINDING_OK && f->condition != CONDITION_NOT_LOOKED)
+		expired += f->expired;
+		if (f->state != FINDING_OK && !f->expired && f->condition != CONDITION_NOT_LOOKED)
 			bad[n++] = f;
 	}
 	if (!h->looked) {
@@ -187,8 +188,10 @@ static void describe_host(struct row *r, const struct rows_input *in)
 		r->text = xstrdup("...");
 	} else if (n) {
 		describe_problems(r, bad, n);
-	} else if (r->state != h->state) {
+	} else if (expired) {
 		r->text = xstrdup("last seen ok");
+		r->status = xasprintf("%s: %zu of %zu results are out of date", h->name, expired,
+			h->finding_count);
 	} else {
 		describe_healthy(r, h, in);
 	}
@@ -207,7 +210,6 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 {
 	const struct snapshot *s = in->snap;
 	const char *only = in->about ? in->about->name : NULL;
-	bool silent = snapshot_silent_since(s, in->now_ms);
 	bool fold = !only && !l->filter.text;
 
 	(void)source;
@@ -222,9 +224,7 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 			continue;
 		r = list_add_ref(
 			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
-		r->state = h->looked && !(silent && !finding_state_stands(h->state))
-				   ? h->state
-				   : FINDING_UNKNOWN;
+		r->state = h->state;
 		r->age_ms = !h->looked ? 0 : h->state == FINDING_OK ? h->at_ms : h->reason_ms;
 	}
 	list_sort_worst(l);

@@ -9,6 +9,7 @@
 #include "client/client.h"
 #include "codec/doc.h"
 #include "model/outage.h"
+#include "model/summary.h"
 #include "store/read.h"
 
 #define NAMES_SHOWN 30
@@ -80,6 +81,7 @@ int call_read_estate(struct call *c, struct err *e)
 
 	if (call_open_store(c, e) || reader_snapshot(c->reader, &c->snapshot, e))
 		return -1;
+	summary_update(c->snapshot, clock_wall(c->env->clock));
 	s = c->snapshot;
 	for (size_t i = 0; i < s->host_count; i++)
 		strs_add(&hosts, s->hosts[i].name);

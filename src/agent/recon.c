@@ -16,6 +16,7 @@
 #include "estate/fleet.h"
 #include "estate/proposal.h"
 #include "model/outage.h"
+#include "model/summary.h"
 #include "store/read.h"
 #include "store/silence.h"
 
@@ -333,6 +334,7 @@ int recon_write(struct buf *out, const struct recon *r, struct err *e)
 		return add_finding(out, r, outage, e);
 	if (reader_finding(r->reader, r->host, r->check, &f, e))
 		return -1;
+	summary_update_finding(&f, r->snapshot, r->now_ms);
 	rc = add_finding(out, r, &f, e);
 	finding_finish(&f);
 	return rc;

@@ -78,11 +78,14 @@ static int run_findings(struct call *c, struct err *e)
 			continue;
 		total++;
 		ok += (*f)->state == FINDING_OK;
-		stale += finding_is_stale(*f, clock_wall(c->env->clock));
-		if ((*f)->state != FINDING_OK || doc_get_bool(c->args, "all", false))
+		stale += (*f)->expired || finding_is_stale(*f, clock_wall(c->env->clock));
+		if (((*f)->state != FINDING_OK && !(*f)->expired) ||
+			doc_get_bool(c->args, "all", false))
 			list[n++] = *f;
 	}
 	marks_own(&c->out, "%zu of %zu findings are ok", ok, total);
+	if (c->snapshot->server_error)
+		marks_data(&c->out, c->snapshot->server_error, "error");
 	if (stale)
 		marks_own(&c->out, "%zu are stale: fresh: true checks the hosts again", stale);
 	qsort(list, n, sizeof *list, worst_first);

@@ -4,9 +4,11 @@
 
 #include <stdlib.h>
 
+#include "base/clock.h"
 #include "client/client.h"
 #include "client/sign.h"
 #include "codec/doc.h"
+#include "model/summary.h"
 #include "store/read.h"
 
 int cmd_place(struct cmd *c, struct err *e)
@@ -97,6 +99,8 @@ int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e)
 	if (cmd_reader(c, &r, e))
 		return -1;
 	rc = reader_snapshot(r, out, e);
+	if (rc == 0)
+		summary_update(*out, clock_wall(clock_system()));
 	reader_close(r);
 	return rc;
 }

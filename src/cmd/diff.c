@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/clock.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/diff.h"
@@ -9,6 +10,7 @@
 #include "estate/finding.h"
 #include "codec/json.h"
 #include "model/finding.h"
+#include "model/summary.h"
 #include "store/read.h"
 
 static int print(const struct finding *f, struct err *e)
@@ -32,12 +34,16 @@ static int print(const struct finding *f, struct err *e)
 static int run_diff(struct cmd *c, struct err *e)
 {
 	struct reader *r;
+	struct snapshot *s = NULL;
 	struct finding f;
 	int rc;
 
 	if (cmd_reader(c, &r, e))
 		return -1;
-	rc = reader_finding(r, c->args[0], c->args[1], &f, e);
+	rc = reader_snapshot(r, &s, e) ? -1 : reader_finding(r, c->args[0], c->args[1], &f, e);
+	if (rc == 0)
+		summary_update_finding(&f, s, clock_wall(clock_system()));
+	snapshot_free(s);
 	reader_close(r);
 	if (rc)
 		return -1;

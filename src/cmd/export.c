@@ -44,6 +44,8 @@ static void add_estate(struct buf *out, const struct snapshot *s)
 	add_family(out, "last_sweep_timestamp_seconds", "End of the last sweep.");
 	buf_addf(out, "opsdeck_last_sweep_timestamp_seconds %lld\n",
 		(long long)s->sweep.last_ended_ms / 1000);
+	add_family(out, "estate_state", "1 for the current state of the whole estate.");
+	buf_addf(out, "opsdeck_estate_state{state=\"%s\"} 1\n", finding_state_name(s->state));
 	add_family(out, "hosts", "Hosts by their worst finding.");
 	for (enum finding_state i = 0; i < FINDING_STATE_COUNT; i++)
 		buf_addf(out, "opsdeck_hosts{state=\"%s\"} %zu\n", finding_state_name(i),

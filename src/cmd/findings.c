@@ -104,6 +104,8 @@ static void show(const struct cmd *c, const struct snapshot *s, enum finding_sta
 		print_json(list, n);
 	else
 		print(list, n);
+	if (s->server_error && !cmd_json(c))
+		out_note("%s", s->server_error);
 	free(list);
 }
 

@@ -73,6 +73,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	for (size_t i = 0; i < s->host_count; i++)
 		doc_push(hosts, host_doc(&s->hosts[i]));
 	doc_set_str(d, "estate", s->estate);
+	doc_set_str(d, "state", finding_state_name(s->state));
 	doc_set_str(d, "repo", s->repo);
 	doc_set_str(d, "branch", s->branch);
 	doc_set_str(d, "accepted", s->accepted);
@@ -200,6 +201,8 @@ static int run_status(struct cmd *c, struct err *e)
 		print_head(s);
 		print_counts(s);
 		print_hosts(s);
+		if (snapshot_silent_since(s, clock_wall(clock_system())))
+			out_note("these results are out of date: opsdeck sweep");
 	}
 	snapshot_free(s);
 	return 0;

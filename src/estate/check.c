@@ -430,7 +430,7 @@ static int read_numbers(struct check_reader *r, const struct doc *top)
 	int64_t fail = 1, recover = 1, list = 0;
 	int pane = PANE_NONE;
 
-	for (int i = 0; i < PANE_COUNT; i++)
+	for (int i = 0; i < PANE_DRIFT; i++)
 		panes[i] = pane_name((enum pane)i);
 	r->c->every_ms = 60 * 1000;
 	if (load_duration(&r->l, top, "the check", "every", 5, 7 * 86400, &r->c->every_ms) ||

@@ -79,6 +79,6 @@ char *causes_of(const struct finding *f)
 		buf_adds(&list, f->causes);
 	else if (f->state != FINDING_OK)
 		cause_add(&list, f->state, CAUSE_RULE,
-			f->condition ? finding_condition_name(f->condition) : "other");
+			f->condition ? finding_condition_name(f->condition) : CAUSE_OTHER);
 	return buf_take(&list);
 }

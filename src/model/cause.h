@@ -16,6 +16,7 @@ struct buf;
 #define CAUSES_MAX 500
 #define CAUSE_ITEM "item"
 #define CAUSE_RULE "rule"
+#define CAUSE_OTHER "other" /* the name of the cause if none is known */
 
 struct cause {
 	enum finding_state state;

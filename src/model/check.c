@@ -33,6 +33,7 @@ static const char *const panes[PANE_COUNT] = {
 	[PANE_QUORUM] = "quorum",
 	[PANE_BACKUPS] = "backups",
 	[PANE_CONTAINERS] = "containers",
+	[PANE_DRIFT] = "drift",
 };
 NAMES_DEFINE(pane, panes)
 

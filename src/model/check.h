@@ -34,8 +34,9 @@ enum read_kind {
 	READ_KIND_COUNT
 };
 
-/* The pane of the home page that also lists the check's findings. */
-enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_COUNT };
+/* The pane of the home page that also lists the check's findings. PANE_DRIFT cannot be chosen in
+ * check.yml: the store gives it to the other checks that have a baseline. */
+enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_DRIFT, PANE_COUNT };
 
 enum baseline_kind { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 

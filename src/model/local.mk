@@ -20,5 +20,6 @@ libcore_a_SOURCES += \
 	src/model/sample.c src/model/sample.h \
 	src/model/silence.c src/model/silence.h \
 	src/model/snapshot.c src/model/snapshot.h \
+	src/model/summary.c src/model/summary.h \
 	src/model/target.c src/model/target.h \
 	src/model/view.c src/model/view.h

@@ -180,8 +180,10 @@ const struct finding *snapshot_reason(const struct snapshot *s, const struct sna
 	for (size_t i = 0; i < h->finding_count && h->first_finding + i < s->finding_count; i++) {
 		const struct finding *f = &s->findings[h->first_finding + i];
 
-		if (f->state == h->state && f->condition != CONDITION_NOT_LOOKED &&
-			(!newest || f->since_ms > newest->since_ms))
+		if (f->state != h->state || f->condition == CONDITION_NOT_LOOKED)
+			continue;
+		if (!newest || (f->expired == newest->expired ? f->since_ms > newest->since_ms
+							      : newest->expired))
 			newest = f;
 	}
 	return newest;

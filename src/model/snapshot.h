@@ -104,6 +104,8 @@ struct snapshot {
 	size_t check_count, check_cap;
 	struct snap_proposal *proposals; /* waiting ones first, newest first */
 	size_t proposal_count, proposal_cap;
+	/* Of the estate and of each pane; set by summary_update: */
+	enum finding_state state, pane_states[PANE_COUNT];
 };
 
 void snapshot_free(struct snapshot *s);

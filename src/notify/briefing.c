@@ -12,6 +12,7 @@
 #include "base/safe.h"
 #include "model/forecast.h"
 #include "model/outage.h"
+#include "model/summary.h"
 #include "store/digest.h"
 #include "store/read.h"
 
@@ -30,6 +31,7 @@ struct briefing {
 	struct reader *reader;
 	struct snapshot *snap;
 	size_t states[FINDING_STATE_COUNT]; /* number of findings in each */
+	bool skipped;			    /* a problem is left out on purpose */
 	struct buf entry, quote;	    /* being written */
 	/* The section that is being written: */
 	struct buf lines;
@@ -157,8 +159,14 @@ static int add_findings(struct briefing *b, const struct finding **list, bool ov
 	for (size_t i = 0; list[i]; i++) {
 		const struct finding *f = list[i];
 
-		if (f->state == FINDING_OK || (spec->skip && spec->skip(spec->arg, f)))
+		if (f->state == FINDING_OK)
 			continue;
+		if (spec->skip && spec->skip(spec->arg, f)) {
+			b->skipped |= !over;
+			continue;
+		}
+		if (f->expired && snapshot_host(b->snap, f->host)->error)
+			continue; /* the host is listed as unreachable */
 		b->states[f->state] += !over;
 		if (finding_state_stands(f->state))
 			list[n++] = f;
@@ -413,6 +421,10 @@ static void write_title(struct message *m, const struct briefing *b)
 			if (m->state == FINDING_OK && finding_state_stands(s))
 				m->state = s;
 		}
+	if (m->state == FINDING_OK && b->snap->state == FINDING_UNKNOWN && !b->skipped) {
+		m->state = FINDING_UNKNOWN;
+		buf_adds(&title, " (incomplete)");
+	}
 	m->title = buf_take(&title);
 }
 
@@ -421,8 +433,12 @@ int briefing_make(
 {
 	struct briefing b = {.spec = spec, .reader = r};
 	struct buf text = {0};
-	int rc = reader_snapshot(r, &b.snap, e) ? -1 : write_sections(&text, &b, e);
+	int rc = reader_snapshot(r, &b.snap, e);
 
+	if (!rc) {
+		summary_update(b.snap, spec->now_ms);
+		rc = write_sections(&text, &b, e);
+	}
 	*out = (struct message){.kind = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
 	if (!rc) {
 		write_title(out, &b);

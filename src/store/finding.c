@@ -28,6 +28,16 @@ static void waive_items(struct finding *f, const char *covered)
 				f->items[i].state = FINDING_WAIVED;
 }
 
+static bool has_rule(const char *causes)
+{
+	struct cause c;
+
+	while (cause_next(&causes, &c))
+		if (str_eq(c.mark, CAUSE_RULE) && !str_eq(c.name, CAUSE_OTHER))
+			return true;
+	return false;
+}
+
 void row_finding(struct db_rows *q, struct finding *out)
 {
 	*out = (struct finding){
@@ -44,6 +54,8 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.every_ms = db_col_int(q, 13),
 		.acknowledged = db_col_int(q, 15) != 0,
 		.in_maintenance = db_col_int(q, 16) != 0,
+		.rule_fired = has_rule(db_col_text(q, 17)),
+		.differs = db_col_int(q, 18) != 0,
 	};
 	if (!finding_condition_parse(db_col_text(q, 3), &out->condition))
 		out->condition = CONDITION_NONE;

@@ -141,6 +141,8 @@ static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 
 	for (size_t i = 0; rc == 0 && i < c->check_count; i++) {
 		const struct check *k = &c->checks[i];
+		enum pane pane =
+			k->pane == PANE_NONE && k->baseline != BASELINE_NONE ? PANE_DRIFT : k->pane;
 
 		rc = db_run(s->db,
 			"INSERT INTO chk(name, title, runbook, pane, has_look)"
@@ -150,7 +152,7 @@ static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 			" WHERE title IS NOT ?2 OR runbook IS NOT ?3 OR pane IS NOT ?4"
 			" OR has_look IS NOT ?5",
 			DB_ARGS(db_text(k->name), db_text(k->title), db_text(k->runbook),
-				db_text(pane_name(k->pane)), db_int(k->look != NULL)),
+				db_text(pane_name(pane)), db_int(k->look != NULL)),
 			e);
 	}
 	if (rc == 0)

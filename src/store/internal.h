@@ -111,11 +111,18 @@ enum finding_state row_state(struct db_rows *q, int col);
 	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='maintenance'"                   \
 	" AND +chk IN ('', j.chk))"
 
-#define FINDING_COL_COUNT 17
+/* Most findings are ok, and cost no search. */
+#define SQL_DETAIL_IF_BAD(what)                                                                    \
+	"CASE WHEN j.state<>'ok' THEN (SELECT " what " FROM detail"                                \
+	" WHERE host=j.host AND held=j.held AND chk=j.chk) END"
+#define SQL_CAUSES SQL_DETAIL_IF_BAD("causes")
+#define SQL_DIFFERS SQL_DETAIL_IF_BAD("diff IS NOT NULL")
+
+#define FINDING_COL_COUNT 19
 #define FINDING_COLS                                                                               \
 	"j.host, j.chk, j.state, j.cond, j.summary, j.metrics, j.items, j.added, j.removed,"       \
 	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
-	"j.waived, " SQL_ACKNOWLEDGED ", " SQL_IN_MAINTENANCE
+	"j.waived, " SQL_ACKNOWLEDGED ", " SQL_IN_MAINTENANCE ", " SQL_CAUSES ", " SQL_DIFFERS
 /* Everything but facts and diff. The caller frees it with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);
 

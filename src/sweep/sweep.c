@@ -20,6 +20,7 @@
 #include "core/incoming.h"
 #include "core/socket.h"
 #include "judge/worker_pool.h"
+#include "model/summary.h"
 #include "store/read.h"
 #include "store/write.h"
 
@@ -201,6 +202,7 @@ static struct doc *count_findings(const struct sweep *s, struct err *e)
 		doc_free(d);
 		return NULL;
 	}
+	summary_update(snap, clock_wall(s->core->clock));
 	for (size_t i = 0; i < s->run_hosts.n; i++) {
 		const struct snap_host *h = snapshot_host(snap, s->run_hosts.v[i]);
 

@@ -80,6 +80,7 @@ UNIT_TESTS = \
 	tests/unit/test_strs \
 	tests/unit/test_sudo_gate \
 	tests/unit/test_sudoers \
+	tests/unit/test_summary \
 	tests/unit/test_tar \
 	tests/unit/test_theme \
 	tests/unit/test_upgrade \

@@ -1,0 +1,104 @@
+#include "config.h"
+
+#include "model/summary.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+
+static void worsen(enum finding_state *state, enum finding_state part)
+{
+	if (finding_state_rank(part) > finding_state_rank(*state))
+		*state = part;
+}
+
+/* A waiver for a host that is switched off also covers the results that it cannot give. */
+static bool may_be_down(const struct snapshot *s, const struct snap_host *h)
+{
+	const struct finding *f = h && h->error ? snapshot_finding(s, h->name, "reachable") : NULL;
+
+	return f && f->state == FINDING_WAIVED;
+}
+
+static void update_finding(
+	struct finding *f, const struct snapshot *s, const struct snap_host *h, int64_t now_ms)
+{
+	bool down = h && h->state == FINDING_UNREACHABLE;
+	enum finding_state state;
+
+	if (f->every_ms && f->every_ms < s->sweep.every_ms) /* checks run only in sweeps */
+		f->every_ms = s->sweep.every_ms;
+	if (!down && !finding_is_stale(f, now_ms))
+		return;
+	state = may_be_down(s, h) ? FINDING_WAIVED : FINDING_UNKNOWN;
+	for (size_t i = 0; i < f->item_count; i++)
+		worsen(&f->items[i].state, state);
+	if (finding_state_rank(f->state) >= finding_state_rank(state))
+		return;
+	free(f->summary);
+	f->summary = xasprintf("last seen %s", finding_state_name(f->state));
+	f->state = state;
+	f->since_ms = f->at_ms;
+	f->expired = true;
+}
+
+void summary_update_finding(struct finding *f, const struct snapshot *s, int64_t now_ms)
+{
+	update_finding(f, s, snapshot_host(s, f->host), now_ms);
+}
+
+/* True if the finding is bad although it has just been compared and shows no difference. */
+static bool only_breaks_rules(const struct finding *f, int64_t now_ms)
+{
+	return (f->state == FINDING_WARN || f->state == FINDING_CRIT) && !f->differs &&
+	       f->condition == CONDITION_NONE && !finding_is_stale(f, now_ms);
+}
+
+static void update_host(struct snapshot *s, struct snap_host *h, int64_t now_ms)
+{
+	enum finding_state before = h->state;
+
+	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++) {
+		struct finding *f = &s->findings[i];
+
+		update_finding(f, s, h, now_ms);
+		if (f->state == FINDING_OK)
+			continue;
+		if (s->panes[i] != PANE_DRIFT || !only_breaks_rules(f, now_ms))
+			worsen(&s->pane_states[s->panes[i]], f->state);
+		worsen(&s->state, f->state);
+		if (h->state != FINDING_UNREACHABLE)
+			worsen(&h->state, f->state);
+	}
+	if (h->state != before)
+		snapshot_sum_host(s, h);
+}
+
+void summary_update(struct snapshot *s, int64_t now_ms)
+{
+	bool silent = snapshot_silent_since(s, now_ms);
+
+	/* With a mistake in the ops repo, the server may not watch all that it is meant to. */
+	s->state = s->server_error || !s->host_count ? FINDING_UNKNOWN : FINDING_OK;
+	for (int i = 0; i < PANE_COUNT; i++)
+		s->pane_states[i] = s->state;
+	for (struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++) {
+		if (!h->looked || (silent && !snapshot_has_findings(s, h)))
+			worsen(&h->state, FINDING_UNKNOWN);
+		update_host(s, h, now_ms);
+		worsen(&s->state, h->state);
+	}
+	if (silent)
+		worsen(&s->state, FINDING_UNKNOWN);
+	snapshot_sum(s);
+}
+
+bool summary_exceeds_items(const struct finding *f)
+{
+	enum finding_state worst = FINDING_OK;
+
+	for (size_t i = 0; i < f->item_count; i++)
+		worsen(&worst, f->items[i].state);
+	return !f->item_count || f->rule_fired || f->differs ||
+	       finding_state_rank(f->state) > finding_state_rank(worst);
+}

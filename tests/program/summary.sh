@@ -1,0 +1,89 @@
+#!/bin/sh
+# Cockpit, command line, briefing, agent and export call nothing ok that they cannot know.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+screen=$(pwd)/tests/screens/screen
+opsdeck=$(pwd)/tests/tools/moved_clock
+
+ahead=0
+move_clock() { ahead=$1 && echo "$1" >"$HOME/clock"; }
+agent() { "$src/tests/tools/mcp-call" "$1" "$2" "$opsdeck" mcp; }
+# estate_is STATE; $home is then the cockpit's home page.
+estate_is()
+{
+	echo "save-screen $tmp/home" >"$tmp/script"
+	LC_ALL=C.UTF-8 "$screen" --script "$tmp/script" --size 120x30 --read-only \
+		--now "$(date -u -d "$ahead seconds" +%FT%TZ)" "$tmp"/.local/state/opsdeck/*/
+	home=$(cat "$tmp/home")
+	has "$("$opsdeck" status --json | grep '"state"' | head -n 1)" "\"$1\""
+	has "$("$opsdeck" export prometheus)" "opsdeck_estate_state{state=\"$1\"} 1"
+}
+
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir -p checks/dump "$tmp/a"
+cp -r "$src/checks/reachable" checks
+cat >checks/dump/check.yml <<'END'
+title: Dumps
+about: Whether the dump can be read.
+applies: everywhere
+pane: backups
+commands:
+  log: {argv: [/bin/cat, /var/log/dump], read: lines}
+facts: .log.value
+rules: [{when: '.[0] == "bad"', state: crit, say: '"cannot be restored"'}]
+items: '[{name: "db", state: "ok", text: "made today"}]'
+END
+
+step="a broken fleet.yml"
+echo 'hosts: [' >fleet.yml
+git add -A && git commit -qm "an estate"
+"$opsdeck" sweep >/dev/null 2>&1 || true
+estate_is unknown
+has "$home" "the ops repo has a mistake"
+lacks "$home" "everything matches"
+lacks "$home" "no host"
+has "$("$opsdeck" findings 2>&1)" fleet.yml
+has "$("$opsdeck" briefing)" incomplete
+has "$(agent findings '{}')" fleet.yml
+"$opsdeck" stop >/dev/null
+rm -r "$tmp/.local/state/opsdeck"
+
+step="a rule fires, and all items are ok"
+echo "{estate: sums, sweep: {every: 1d}, hosts: {a: {transport: replay, replay: $tmp/a}}}" >fleet.yml
+git commit -qam "a host"
+echo bad >"$tmp/a/dump.log.out"
+"$opsdeck" sweep >/dev/null
+estate_is crit
+has "$home" "a  cannot be restored"
+lacks "$home" "all fresh"
+
+step="the results of a host that does not answer"
+echo good >"$tmp/a/dump.log.out"
+sweeps() { for _ in 1 2 3; do "$opsdeck" sweep >/dev/null; done; }
+sweeps
+echo "no route" >"$tmp/a/unreachable"
+sweeps
+estate_is unreachable
+lacks "$home" "all fresh"
+lacks "$("$opsdeck" briefing)" "unknown"
+rm "$tmp/a/unreachable"
+sweeps
+"$opsdeck" stop >/dev/null
+
+step="a result is not stale between two sweeps"
+move_clock 80000
+estate_is ok
+has "$home" "all fresh"
+
+step="results that are a month old"
+move_clock 2592000
+estate_is unknown
+lacks "$home" "all fresh"
+has "$("$opsdeck" status 2>&1)" "2 unknown"
+is "$("$opsdeck" findings --only ok)" ""
+has "$("$opsdeck" diff a dump)" "unknown"
+has "$("$opsdeck" briefing)" "2 unknown"
+has "$("$opsdeck" export prometheus)" 'opsdeck_hosts{state="ok"} 0'
+has "$(agent findings '{}')" "0 of 2 findings are ok"
