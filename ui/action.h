@@ -139,10 +139,8 @@ enum context {
 	X(PANE_5, "pane-5", "5", IN_HOME, VIEWER, NULL, "go to Containers")                        \
 	X(PANE_6, "pane-6", "6", IN_HOME, VIEWER, NULL, "go to Proposals")                         \
 	X(ZOOM, "zoom", "z", IN_HOME, VIEWER, "zoom", "enlarge this pane, or show all again")      \
-	X(FREEZE, "freeze", "F", IN_ANY, OPERATOR, NULL,                                           \
-		"stop all applying at once; again: allow it")                                      \
-	X(STOP_AUTO, "stop-auto", "K", IN_ANY, OPERATOR, NULL,                                     \
-		"end all automatic changes at once")                                               \
+	X(FREEZE, "freeze", "F", IN_ANY, OPERATOR, NULL, "stop all applying; again: allow it")     \
+	X(STOP_AUTO, "stop-auto", "K", IN_ANY, OPERATOR, NULL, "end all automatic changes")        \
 	X(INCOMING, "incoming", "i", IN_ANY, VIEWER, NULL,                                         \
 		"show new commits that wait to be accepted")                                       \
 	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEWER, "filter",                              \

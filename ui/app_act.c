@@ -49,7 +49,8 @@ const char *app_forbidden(struct app *a, enum action_id action)
 		return NULL;
 	if (a->spec->read_only)
 		return "this cockpit is read-only";
-	if (a->snap->hosts_pending && action != DO_FREEZE && action != DO_STOP_AUTO)
+	if (a->snap->hosts_pending && action != DO_FREEZE && action != DO_STOP_AUTO &&
+		action != DO_CONFIRM)
 		return "still reading the findings";
 	if (a->joining)
 		return "still connecting to the server";
@@ -98,7 +99,7 @@ bool app_offers(struct app *a, enum action_id action)
 	case DO_EDIT:
 		return app_document(a) || (!top->class->list && has_drift(f));
 	case DO_ACK:
-		return app_has_marks(a) || !f || finding_state_stands(f->state);
+		return app_has_marks(a) || !f || (finding_state_stands(f->state) && !f->expired);
 	case DO_NEWS:
 		return a->visit.news.n;
 	case DO_PUT_BACK:
@@ -241,25 +242,6 @@ static void mend(struct app *a, const struct page_class *page, const struct subj
 		app_open(a, page, &(struct subject){.hosts = hosts, .check = t.check});
 	free(hosts);
 	strs_finish(&t.hosts);
-}
-
-static void froze(struct app *a, void *state, const struct doc *result, const struct err *error)
-{
-	(void)state;
-	(void)result;
-	if (error)
-		app_error(a, "freeze: %s", error->msg);
-	else
-		app_info(a, "nothing is applied until you press the same key again");
-}
-
-/* Stopping takes one key; allowing changes again takes a reason. */
-static void freeze(struct app *a)
-{
-	if (a->snap->frozen)
-		app_open(a, &page_reason, &(struct subject){.kind = "unfreeze"});
-	else
-		app_request(a, REQUEST_FREEZE, doc_new_map(), NULL, froze);
 }
 
 static void start_prompt(struct app *a, enum prompt prompt)
@@ -419,10 +401,11 @@ static bool act_anywhere(struct app *a, enum action_id action)
 		sweep(a, NULL);
 		return true;
 	case DO_STOP_AUTO:
-		app_stop_auto(a);
+		app_open(a, &page_reason, &(struct subject){.kind = "stop-auto"});
 		return true;
 	case DO_FREEZE:
-		freeze(a);
+		app_open(a, &page_reason,
+			&(struct subject){.kind = a->snap->frozen ? "unfreeze" : "freeze"});
 		return true;
 	case DO_NEWS:
 		app_open(a, &page_list, &(struct subject){.kind = rows_news.name});

@@ -18,6 +18,5 @@ void auto_read_page(struct strs *lines, struct reader *r, const char *name);
 const char *auto_value(const char *line);
 /* Add a row for stopped rules and one for offers, if there are any. */
 void rows_add_auto(struct list *l, const struct snapshot *s);
-void app_stop_auto(struct app *a);
 
 #endif

@@ -94,20 +94,3 @@ const struct page_class page_auto = {
 	.act = act,
 	.refresh = refresh,
 };
-
-/* ---- stopping ---- */
-
-static void on_stopped(struct app *a, void *state, const struct doc *result, const struct err *e)
-{
-	(void)state;
-	(void)result;
-	if (e)
-		app_error(a, "stop-auto: %s", e->msg);
-	else
-		app_info(a, "nothing runs automatically until it is promoted again");
-}
-
-void app_stop_auto(struct app *a)
-{
-	app_request(a, REQUEST_STOP_AUTO, doc_new_map(), NULL, on_stopped);
-}

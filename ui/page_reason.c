@@ -20,17 +20,25 @@ static const struct reason_kind {
 	const char *question;
 	const char *field; /* the request's name for the reason */
 	const char *done;
+	bool optional; /* the text may be empty */
 } kinds[] = {
-	{"reject", REQUEST_REJECT, "Why not? The proposer gets this answer:", "reason", "rejected"},
+	{"reject", REQUEST_REJECT, "Why not? The proposer gets this answer:", "reason", "rejected",
+		false},
 	{"ask", REQUEST_ASK,
 		"Your question for the agent (none: what is the cause, and what to do?)",
-		"question", "asked: the answer will be shown with the finding"},
+		"question", "asked: the answer will be shown with the finding", true},
 	{"reconcile", REQUEST_RECONCILE, "What did you find on the host, and what did you do?",
-		"reason", "closed"},
+		"reason", "closed", false},
 	{"adopt", REQUEST_ADOPT, "Why is the live state right? (for the commit message)",
-		"rationale", "adopted and committed"},
+		"rationale", "adopted and committed", false},
 	{"unfreeze", REQUEST_FREEZE, "Why may changes be applied again?", "reason",
-		"changes can be applied again"},
+		"changes can be applied again", false},
+	{"freeze", REQUEST_FREEZE,
+		"Stop all changes, and undo one that is running? Reason (optional):", "reason",
+		"nothing is applied until you press the same key again", true},
+	{"stop-auto", REQUEST_STOP_AUTO,
+		"End all automatic changes until each is promoted again? Reason (optional):",
+		"reason", "nothing runs automatically until it is promoted again", true},
 };
 
 struct reason {
@@ -117,7 +125,8 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct reason *p = state;
-	bool has_page = p->kind->request != REQUEST_FREEZE && p->kind->request != REQUEST_ASK;
+	bool has_page = p->kind->request != REQUEST_FREEZE && p->kind->request != REQUEST_ASK &&
+			p->kind->request != REQUEST_STOP_AUTO;
 	const char *commit;
 
 	if (error) {
@@ -144,7 +153,7 @@ static void send_reason(struct app *a, struct reason *p)
 
 	if (p->sent)
 		return;
-	if (p->kind->request != REQUEST_ASK && strspn(why, " \n") == strlen(why)) {
+	if (!p->kind->optional && strspn(why, " \n") == strlen(why)) {
 		app_error(a, "write a reason first");
 		return;
 	}
@@ -153,7 +162,7 @@ static void send_reason(struct app *a, struct reason *p)
 		doc_set_str(args, "id", p->about.proposal);
 	if (p->kind->request == REQUEST_ADOPT)
 		doc_set_str(args, "shown", p->about.name);
-	if (p->kind->request == REQUEST_FREEZE)
+	if (str_eq(p->kind->name, "unfreeze"))
 		doc_set_bool(args, "off", true);
 	if (p->kind->request == REQUEST_ASK) {
 		doc_set_str(args, "host", p->about.host);
@@ -161,7 +170,8 @@ static void send_reason(struct app *a, struct reason *p)
 	}
 	if (p->keep)
 		doc_set_bool(args, "note", true);
-	doc_set_str(args, p->kind->field, why);
+	if (*why)
+		doc_set_str(args, p->kind->field, why);
 	runbook_pane_ticked(&p->runbook, a, args);
 	p->sent = true;
 	app_request(a, p->kind->request, args, NULL, on_answer);

@@ -147,7 +147,8 @@ void auto_promote(struct server_core *core, struct req *r)
 
 void auto_stop_all(struct server_core *core, struct req *r)
 {
-	char *why = xasprintf("ended by %s", r->user);
+	const char *reason = doc_get_str(r->args, "reason", "");
+	char *why = xasprintf("ended by %s%s%s", r->user, *reason ? ": " : "", reason);
 	struct changes *changes = changes_of(core);
 	struct autonomy a = {0};
 	struct err e = {0};

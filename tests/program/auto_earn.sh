@@ -77,7 +77,7 @@ later $((6 * day))
 does_not_act "no finding is open"
 
 step="one key ends it"
-cockpit "stop-auto;wait-for nothing runs automatically"
+cockpit "stop-auto;confirm;wait-for nothing runs automatically"
 drift wrong
 does_not_act "stopped: ended by"
 cockpit "wait-for stopped: ended by"
