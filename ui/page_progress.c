@@ -160,6 +160,7 @@ static enum role_id outcome_role(enum proposal_state s)
 	case PROPOSAL_APPROVED:
 	case PROPOSAL_APPLYING:
 	case PROPOSAL_APPLIED:
+	case PROPOSAL_WAVE_DONE:
 	case PROPOSAL_REJECTED:
 	case PROPOSAL_WITHDRAWN:
 	case PROPOSAL_EXPIRED:

@@ -35,6 +35,7 @@ static enum finding_state severity(enum proposal_state s)
 	case PROPOSAL_APPROVED:
 	case PROPOSAL_APPLYING:
 	case PROPOSAL_APPLIED:
+	case PROPOSAL_WAVE_DONE:
 	case PROPOSAL_VERIFIED:
 		return FINDING_DRIFT;
 	case PROPOSAL_COMMITTED:

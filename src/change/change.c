@@ -256,7 +256,8 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 	else if (p->state == PROPOSAL_FAILED)
 		set_state(core, p, PROPOSAL_HELD,
 			"the server stopped while undoing it: check the hosts, then reconcile");
-	else if (p->state == PROPOSAL_APPLIED || p->state == PROPOSAL_VERIFIED)
+	else if (p->state == PROPOSAL_APPLIED || p->state == PROPOSAL_WAVE_DONE ||
+		 p->state == PROPOSAL_VERIFIED)
 		resume(core, p);
 }
 

@@ -130,6 +130,22 @@ static int check_remote(struct server_core *core, struct err *e)
 	return rc;
 }
 
+/* A change that succeeded is not called verified if the commands on some host were not. */
+static void note_unchecked(struct commit_input *m, const struct proposal *p)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < p->hosts.n; i++)
+		n += proposal_is_unchecked(p, p->hosts.v[i]);
+	if (!n)
+		return;
+	m->spec.state = proposal_state_name(PROPOSAL_APPLIED);
+	m->spec.verified = m->verified = p->verify_count
+						 ? xasprintf("%s; nothing on %zu of %zu hosts",
+							   m->spec.verified, n, p->hosts.n)
+						 : xstrdup("no: only the exit status was checked");
+}
+
 static int make_commit(struct server_core *core, struct change *c, struct req *r,
 	struct record_result *result, struct doc **offer, struct err *e)
 {
@@ -151,6 +167,8 @@ static int make_commit(struct server_core *core, struct change *c, struct req *r
 	/* The count of an earlier wave must not make a change that stopped look successful. */
 	if (!succeeded && !str_starts(m.spec.verified, "no: "))
 		m.spec.verified = m.verified = xasprintf("no: %s", m.spec.state);
+	if (succeeded)
+		note_unchecked(&m, &c->p);
 	/* An approver who has stopped signing may commit without. */
 	m.spec.must_sign =
 		change_signs(decision) &&

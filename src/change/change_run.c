@@ -123,7 +123,7 @@ static int store_run(struct change_run *run, struct err *e)
 	if (run->c.p.hosts.n > 1) {
 		doc_set_int(run->outcome, "waves_done", (int64_t)run->done);
 		doc_set(run->outcome, "hosts",
-			waves_report(run->waves, run->done, row->p.state, run->steps));
+			waves_report(&run->c.p, run->waves, run->done, row->p.state, run->steps));
 	}
 	json_write(&json, run->outcome);
 	free(row->outcome);
@@ -352,8 +352,7 @@ static void on_verified(void *arg, const char *failed, bool lost_login, const st
 	} else if (left_out(run)) {
 		hold_unverified(run, left_out(run));
 	} else {
-		run->done++;
-		if (set_state(run, PROPOSAL_VERIFIED, NULL))
+		if (set_state(run, waves_state(run->waves, ++run->done), NULL))
 			apply_clean(run->apply, on_cleaned);
 	}
 }
@@ -553,8 +552,7 @@ static int load_run(struct change_run *run, struct err *e)
 	if (binding_targets(&run->bound, &run->c, e))
 		return -1;
 	archives_load(run->core, &run->c, run->bound);
-	select_wave(run,
-		run->c.row.p.state == PROPOSAL_VERIFIED && run->done ? run->done - 1 : run->done);
+	select_wave(run, waves_passed(run->c.row.p.state) && run->done ? run->done - 1 : run->done);
 	return 0;
 }
 
@@ -585,7 +583,7 @@ void change_run_resume(struct server_core *core, struct change *c)
 
 	if (load_run(run, &e)) {
 		abort_run(run, &e);
-	} else if (run->c.row.p.state == PROPOSAL_VERIFIED) {
+	} else if (waves_passed(run->c.row.p.state)) {
 		apply_clean(run->apply, on_cleaned);
 	} else {
 		apply_assume_done(run->apply);

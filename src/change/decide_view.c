@@ -256,15 +256,25 @@ static void add_verify_entry(struct view *v, const struct decide_view *in, const
 static void add_verify(struct view *v, const struct decide_view *in)
 {
 	const struct proposal *p = in->p;
-	const char *read_back = "files";
+	const char *read_back = NULL;
+	struct buf unchecked = {0};
 
 	for (size_t i = 0; i < p->step_count; i++)
 		if (p->steps[i].kind == STEP_PACKAGE)
 			read_back = "versions and files";
+		else if (p->steps[i].kind == STEP_FILE && !read_back)
+			read_back = "files";
 	for (size_t i = 0; i < p->verify_count; i++)
 		add_verify_entry(v, in, &p->verify[i]);
-	if (!p->verify_count)
+	if (!p->verify_count && read_back)
 		add_key(v, "verify", SAFE_ASCII, "only by reading the %s back", read_back);
+	for (size_t i = 0; i < p->hosts.n; i++)
+		if (proposal_is_unchecked(p, p->hosts.v[i]))
+			buf_addf(&unchecked, " %s", p->hosts.v[i]);
+	if (unchecked.len)
+		add_key(v, "verify", SAFE_ASCII, "nothing but the exit status of the commands on%s",
+			unchecked.data);
+	buf_finish(&unchecked);
 }
 
 static void add_undo(struct view *v, const struct decide_view *in)

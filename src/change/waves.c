@@ -170,6 +170,16 @@ void plan_part_finish(struct plan_part *part)
 
 /* ---- what became of each host ---- */
 
+enum proposal_state waves_state(const struct doc *waves, size_t done)
+{
+	return done < doc_len(waves) ? PROPOSAL_WAVE_DONE : PROPOSAL_VERIFIED;
+}
+
+bool waves_passed(enum proposal_state state)
+{
+	return state == PROPOSAL_WAVE_DONE || state == PROPOSAL_VERIFIED;
+}
+
 static bool has_step(const struct doc *steps, const char *host, const char *key, const char *value)
 {
 	for (size_t i = 0; i < doc_len(steps); i++)
@@ -184,25 +194,27 @@ static const char *unverified(enum proposal_state state, const struct doc *steps
 {
 	if (state == PROPOSAL_RECONCILED)
 		return "not verified; reconciled by an operator";
-	if (state != PROPOSAL_VERIFIED && state != PROPOSAL_OUTDATED &&
-		!proposal_state_is_final(state))
+	if (!waves_passed(state) && state != PROPOSAL_OUTDATED && !proposal_state_is_final(state))
 		return "may be changed; not verified";
 	if (!has_step(steps, host, "phase", "apply"))
 		return "not touched";
 	return has_step(steps, host, "state", "failed") ? "failed; rolled back" : "rolled back";
 }
 
-struct doc *waves_report(
-	const struct doc *waves, size_t done, enum proposal_state state, const struct doc *steps)
+struct doc *waves_report(const struct proposal *p, const struct doc *waves, size_t done,
+	enum proposal_state state, const struct doc *steps)
 {
 	struct doc *report = doc_new_map();
 
 	for (size_t i = 0; i < doc_len(waves); i++)
 		for (size_t k = 0; k < doc_len(doc_at(waves, i)); k++) {
 			const char *host = doc_str(doc_at(doc_at(waves, i), k));
+			const char *changed = proposal_is_unchecked(p, host)
+						      ? "changed; not verified"
+						      : "changed and verified";
 
 			doc_set_str(report, host,
-				i < done    ? "changed and verified"
+				i < done    ? changed
 				: i == done ? unverified(state, steps, host)
 					    : "not touched");
 		}

@@ -41,9 +41,14 @@ void plan_part_init(struct plan_part *out, const struct proposal *p, const struc
 	const struct doc *waves, size_t from, size_t to);
 void plan_part_finish(struct plan_part *part);
 
+/* The state of a change once `done` waves have passed their verification. */
+enum proposal_state waves_state(const struct doc *waves, size_t done);
+/* True for the states that waves_state returns. */
+bool waves_passed(enum proposal_state state);
+
 /* Say what became of each host, as a map from its name to a few words. `done` waves were verified;
  * `steps` lists the commands that ran, as {phase, host, state}. The caller frees it. */
-struct doc *waves_report(
-	const struct doc *waves, size_t done, enum proposal_state state, const struct doc *steps);
+struct doc *waves_report(const struct proposal *p, const struct doc *waves, size_t done,
+	enum proposal_state state, const struct doc *steps);
 
 #endif

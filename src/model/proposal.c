@@ -37,8 +37,8 @@ NAMES_DEFINE(action, actions)
 /*
  * The states that can follow each state. Only an approved proposal can be applied. A proposal goes
  * from applying to outdated if the file on the host had changed, which was then restored, and to
- * interrupted if the server died. Each wave of hosts goes from applying to verified; a change that
- * stops after its first wave is partial.
+ * interrupted if the server died. Each wave of hosts goes from applying to wave-done, the last one
+ * to verified; a change that stops after its first wave is partial.
  */
 static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_PROPOSED] =
@@ -46,8 +46,9 @@ static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_OUTDATED] = TO(PROPOSED) | TO(REJECTED) | TO(WITHDRAWN) | TO(EXPIRED),
 	[PROPOSAL_APPROVED] = TO(APPLYING) | TO(REJECTED) | TO(OUTDATED) | TO(EXPIRED),
 	[PROPOSAL_APPLYING] = TO(APPLIED) | TO(FAILED) | TO(OUTDATED) | TO(INTERRUPTED),
-	[PROPOSAL_APPLIED] = TO(VERIFIED) | TO(FAILED),
-	[PROPOSAL_VERIFIED] = TO(COMMITTED) | TO(UNCOMMITTED) | TO(APPLYING) | TO(PARTIAL),
+	[PROPOSAL_APPLIED] = TO(WAVE_DONE) | TO(VERIFIED) | TO(FAILED),
+	[PROPOSAL_WAVE_DONE] = TO(APPLYING) | TO(PARTIAL),
+	[PROPOSAL_VERIFIED] = TO(COMMITTED) | TO(UNCOMMITTED),
 	[PROPOSAL_UNCOMMITTED] = TO(COMMITTED),
 	[PROPOSAL_FAILED] = TO(ROLLED_BACK) | TO(PARTIAL) | TO(HELD),
 	[PROPOSAL_INTERRUPTED] = TO(HELD),
@@ -162,6 +163,18 @@ bool proposer_has_login(const char *proposer, const char *login)
 
 	free(by);
 	return has;
+}
+
+bool proposal_is_unchecked(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->verify_count; i++)
+		if (str_eq(p->verify[i].host, host))
+			return false;
+	for (size_t i = 0; i < p->step_count; i++)
+		if ((p->steps[i].kind == STEP_COMMAND || p->steps[i].kind == STEP_SERVICE) &&
+			str_eq(p->steps[i].host, host))
+			return true;
+	return false;
 }
 
 bool proposal_may_move(enum proposal_state from, enum proposal_state to)

@@ -59,6 +59,7 @@ struct patience verify_patience(
 	X(APPROVED, "approved")                                                                    \
 	X(APPLYING, "applying")                                                                    \
 	X(APPLIED, "applied")                                                                      \
+	X(WAVE_DONE, "wave-done")                                                                  \
 	X(VERIFIED, "verified")                                                                    \
 	X(COMMITTED, "committed")                                                                  \
 	X(REJECTED, "rejected")                                                                    \
@@ -191,6 +192,9 @@ bool proposal_may_move(enum proposal_state from, enum proposal_state to);
 /* True if the proposal waits for a person. */
 bool proposal_state_waits(enum proposal_state s);
 bool proposal_state_is_final(enum proposal_state s);
+/* True if a command or service step runs on the host and nothing verifies that host. Other steps
+ * read back what they have changed. */
+bool proposal_is_unchecked(const struct proposal *p, const char *host);
 /* True if a change that ran and is now in this state has ended, so that its record is due in git.
  */
 bool proposal_state_needs_record(enum proposal_state s);

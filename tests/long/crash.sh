@@ -96,7 +96,7 @@ check_end() {
 	local run=$1 state files h end=$((SECONDS + 120))
 	od "$run" incoming >/dev/null || fail "no server after the restart"
 	# The new server continues an applied or verified wave.
-	while state=$(state_of "$run") && [[ $state =~ ^(applied|verified)$ ]] && ((SECONDS < end)); do sleep 0.05; done
+	while state=$(state_of "$run") && [[ $state =~ ^(applied|wave-done|verified)$ ]] && ((SECONDS < end)); do sleep 0.05; done
 	files=$(paste -d ' ' "$run"/[abc]/f)
 	case "$state $files" in
 	"proposed old old old" | "outdated old old old") ;;

@@ -74,6 +74,7 @@ is "$(printf '%s\n' "$said" | awk '/^(apply|verify) / { print $1, $3 }' | uniq |
 	"apply a,verify a,apply b,apply c,verify b,verify c,apply d,verify d"
 has "$said" "$id committed"
 has "$(git log -1)" "Verified: 4 of 4"
+is "$("$opsdeck" audit list | grep -Eow 'wave-done|verified' | sort | paste -sd,)" verified,wave-done,wave-done
 
 step="a failure on the first host touches no other"
 rm "$tmp/a/well"
@@ -154,6 +155,17 @@ touch "$tmp/n1/well" "$tmp/n2/well"
 has "$(approve "$(hosts='n1 n2' propose "'1'")" 2)" " committed: commit"
 has "$(approve "$(hosts='n1 n2' propose "'0'")" 2)" "keep_quorum: without n2 its cluster would stop"
 is "$(cat "$tmp/n2/f")" 1
+
+step="a command that nothing checks is not called verified"
+id=$(echo '{title: run, rationale: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}]}' |
+	"$opsdeck" propose - | sed 's/ .*//')
+has "$("$opsdeck" review "$id")" "nothing but the exit status of the commands on a b"
+lacks "$("$opsdeck" review "$id")" "files back"
+if [ "$(id -u)" = 0 ]; then # anybody else would need sudo
+	has "$(approve "$id" 2)" "a: changed; not verified"
+	has "$(git log -1)" "Verified: no: only the exit status"
+	has "$(cat changes/*/"$id.yml")" "state: applied"
+fi
 
 step="a freeze stops the waves"
 hold five "$opsdeck" freeze

@@ -64,8 +64,9 @@ static void the_moves_are_these_and_no_others(void **state)
 		{"outdated", "proposed rejected withdrawn expired"},
 		{"approved", "applying rejected outdated expired"},
 		{"applying", "applied failed outdated interrupted"},
-		{"applied", "verified failed"},
-		{"verified", "applying committed partial uncommitted"},
+		{"applied", "wave-done verified failed"},
+		{"wave-done", "applying partial"},
+		{"verified", "committed uncommitted"},
 		{"uncommitted", "committed"},
 		{"failed", "rolled-back partial held"},
 		{"interrupted", "held"},
@@ -104,7 +105,7 @@ static void nothing_is_applied_without_approval(void **state)
 	(void)state;
 	for (int s = 0; s < PROPOSAL_STATE_COUNT; s++) {
 		assert_int_equal(proposal_may_move((enum proposal_state)s, PROPOSAL_APPLYING),
-			s == PROPOSAL_APPROVED || s == PROPOSAL_VERIFIED);
+			s == PROPOSAL_APPROVED || s == PROPOSAL_WAVE_DONE);
 		assert_int_equal(proposal_may_move((enum proposal_state)s, PROPOSAL_APPROVED),
 			s == PROPOSAL_PROPOSED);
 	}
