@@ -4,6 +4,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "change/change_int.h"
 #include "change/upgrade.h"
@@ -72,4 +73,15 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 	free(window.approver);
 	doc_free(decision);
 	return rc;
+}
+
+void change_expect_copies(struct server_core *core, const struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (p->steps[i].kind == STEP_FILE) {
+			const char *name = path_base(p->steps[i].path);
+
+			strs_addf(&core->kept, ".%s.was", name);
+			strs_addf(&core->kept, ".%s.opsdeck", name);
+		}
 }

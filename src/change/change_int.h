@@ -76,6 +76,8 @@ int change_not_expired(
 	struct server_core *core, const struct snap_proposal *p, struct err *e) WARN_UNUSED;
 /* Answer {id, plan, state, commit, note, unsigned}. */
 void change_answer(struct req *r, const struct proposal_row *row);
+/* A step as the outcome and the progress messages have it. The caller frees it. */
+struct doc *change_step_doc(const struct step_run *s);
 
 /* ---- change_binding.c ---- */
 
@@ -294,6 +296,9 @@ struct plan_part;
  * concerns. */
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e) WARN_UNUSED;
+/* Name the copies that lie beside each target until the change is verified, so that no check
+ * reports them as drift. */
+void change_expect_copies(struct server_core *core, const struct proposal *p);
 
 /* ---- change_run.c: these take over `c` and answer `r` at the end ---- */
 

@@ -297,3 +297,21 @@ void change_answer(struct req *r, const struct proposal_row *row)
 		doc_set_bool(result, "unsigned", true);
 	req_answer(r, result);
 }
+
+struct doc *change_step_doc(const struct step_run *s)
+{
+	struct doc *d = doc_new_map();
+
+	doc_set_int(d, "index", s->index);
+	doc_set_str(d, "phase", s->phase);
+	doc_set_str(d, "host", s->host);
+	doc_set_str(d, "title", s->title);
+	doc_set_str(d, "state", s->state);
+	if (!str_eq(s->state, "running")) {
+		doc_set_int(d, "exit", s->exit_status);
+		doc_set_int(d, "ms", s->ended_ms - s->started_ms);
+		if (!str_empty(s->output))
+			doc_set_str(d, "output", s->output);
+	}
+	return d;
+}

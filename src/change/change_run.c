@@ -5,7 +5,6 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "change/apply.h"
@@ -160,20 +159,10 @@ static int on_step(void *arg, const struct step_run *s)
 {
 	struct change_run *run = arg;
 	struct err e = {0};
-	struct doc *d = doc_new_map();
+	struct doc *d = change_step_doc(s);
 
-	doc_set_int(d, "index", s->index);
-	doc_set_str(d, "phase", s->phase);
-	doc_set_str(d, "host", s->host);
-	doc_set_str(d, "title", s->title);
-	doc_set_str(d, "state", s->state);
-	if (!str_eq(s->state, "running")) {
-		doc_set_int(d, "exit", s->exit_status);
-		doc_set_int(d, "ms", s->ended_ms - s->started_ms);
-		if (!str_empty(s->output))
-			doc_set_str(d, "output", s->output);
+	if (!str_eq(s->state, "running"))
 		doc_push(run->steps, doc_copy(d));
-	}
 	if (run->req)
 		req_progress(run->req, d);
 	else
@@ -511,19 +500,6 @@ static void start_next_wave(struct change_run *run)
 
 /* ---- entry points ---- */
 
-/* Name the copies that lie beside each target until the change is verified, so that no check
- * reports them as drift. */
-static void list_kept_files(const struct change_run *run)
-{
-	for (size_t i = 0; i < run->c.p.step_count; i++)
-		if (run->c.p.steps[i].kind == STEP_FILE) {
-			const char *name = path_base(run->c.p.steps[i].path);
-
-			strs_addf(&run->core->kept, ".%s.was", name);
-			strs_addf(&run->core->kept, ".%s.opsdeck", name);
-		}
-}
-
 static struct change_run *new_run(struct server_core *core, struct change *c, struct req *r)
 {
 	struct change_run *run = xcalloc(1, sizeof *run);
@@ -536,7 +512,7 @@ static struct change_run *new_run(struct server_core *core, struct change *c, st
 	run->waves = waves ? doc_copy(waves) : doc_new_list();
 	doc_free(binding);
 	changes_of(core)->run = run;
-	list_kept_files(run);
+	change_expect_copies(core, &run->c.p);
 	core_hold(core);
 	return run;
 }
