@@ -55,7 +55,8 @@ step="with the approver's key"
 ssh-add -q "$tmp/own"
 has "$(approve P-1)" "P-1 committed"
 [ -d "$tmp/one" ] || fail "the step did not run"
-is "$(logged "$own")" 1
+# Once to apply and once to verify. A server under the same account uses the agent for its look login too.
+is "$(logged "$own")" 3
 has "$(git log -1 --format=%B)" "Identity: personal ($(id -un)@web1)"
 
 step="for this plan only"
@@ -86,7 +87,7 @@ steps: [{command: [/usr/bin/true], host: web1}, {command: [/usr/bin/true], host:
 END
 before=$(logged "$own")
 has "$(approve P-4 '2 hosts as myself')" "P-4 committed"
-is "$(logged "$own")" $((before + 2))
+is "$(logged "$own")" $((before + 6))
 has "$(git log -1 --format=%B)" "Identity: personal ($(id -un)@web1, $(id -un)@web2)"
 propose web2 other >/dev/null
 ssh-add -q -d "$tmp/own"

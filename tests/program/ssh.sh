@@ -81,3 +81,17 @@ has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$review" | sed -
 [ "$(cat "$tmp/box/motd")" = hello ] || fail "the file was not changed"
 has "$(git log -1 --format=%B)" "Verified: 1 of 1"
 has "$("$opsdeck" findings)" "1 file as in the reference"
+
+# The open connections still work, but the host admits no new login.
+: >"$tmp/sshd/authorized_keys"
+"$opsdeck" propose - >/dev/null <<END
+title: change motd
+rationale: to be locked out
+steps: [{file: $tmp/box/motd, host: web1, content: new, owner: $(id -un), group: $(id -gn), mode: "0644"}]
+END
+review=$("$opsdeck" review P-2)
+said=$("$opsdeck" review P-2 --approve --plan "$(printf '%s\n' "$review" | sed -n '/^state/,$p' | field plan)" \
+	--shown "$(printf '%s\n' "$review" | field shown)" --typed web1 --rationale "try it" 2>&1) || true
+has "$said" "refuses the login"
+has "$said" "P-2 held"
+[ "$(cat "$tmp/box/motd")" = hello ] || fail "the change was not undone"

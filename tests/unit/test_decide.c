@@ -18,6 +18,7 @@
 #include "estate/proposal.h"
 #include "estate/sudoers.h"
 #include "estate/view.h"
+#include "change/change_int.h"
 #include "change/decide.h"
 #include "codec/redact.h"
 
@@ -479,6 +480,36 @@ static void hash_binds_kind_and_text(void **state)
 	view_finish(&b);
 }
 
+static void reboots_are_recognized(void **state)
+{
+	static const struct {
+		const char *command;
+		bool reboots;
+	} cases[] = {
+		{"/usr/sbin/reboot", true},
+		{"/usr/bin/systemctl reboot --no-wall", true},
+		{"/usr/bin/systemd-run --on-active=5 /usr/sbin/reboot", true},
+		{"/usr/sbin/shutdown -r +1", true},
+		{"/usr/sbin/shutdown -r +90", false},
+		{"/usr/sbin/shutdown -r 03:00", false},
+		{"/usr/sbin/shutdown -c", false},
+		{"/usr/sbin/qm reboot 100", false},
+		{"/usr/bin/touch /run/reboot", false},
+	};
+	char host[] = "pve1";
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct step s = {.kind = STEP_COMMAND, .host = host};
+		const struct proposal p = {.steps = &s, .step_count = 1};
+
+		strs_split(&s.argv, cases[i].command, ' ');
+		if (change_reboots(&p, host) != cases[i].reboots || change_reboots(&p, "pve2"))
+			fail_msg("%s", cases[i].command);
+		strs_finish(&s.argv);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -492,6 +523,7 @@ int main(void)
 		cmocka_unit_test(view_hides_secrets),
 		cmocka_unit_test(view_shows_text_with_nul_bytes),
 		cmocka_unit_test(hash_binds_kind_and_text),
+		cmocka_unit_test(reboots_are_recognized),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
