@@ -38,12 +38,14 @@ hosts:
   web1:
     transport: replay
     replay: hosts/web1
-    tags: [linux, containers, web]
+    tags: [linux, containers]
+    labels: [web]
     managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   web2:
     transport: replay
     replay: hosts/web2
-    tags: [linux, containers, web]
+    tags: [linux, containers]
+    labels: [web]
     managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   git:
     transport: replay

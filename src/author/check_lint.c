@@ -14,6 +14,7 @@
 #include "estate/check_argv.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "estate/params.h"
 #include "estate/sudoers.h"
 #include "estate/intent.h"
 #include "author/check_folder.h"
@@ -189,6 +190,84 @@ static void lint_commands(struct lint *l)
 			(long long)total_ms / 1000, (long long)l->check.every_ms / 1000);
 }
 
+/* ---- params ---- */
+
+/* Add the params in a word of argv. `each` is the list that its command runs for, or NULL. */
+static void word_params(struct lint *l, struct strs *used, const char *word, const char *each)
+{
+	const struct doc *list = each ? doc_get(doc_get(l->body, "params"), each) : NULL;
+	struct strs names = {0}, with_fallback = {0};
+
+	check_argv_params(&names, &with_fallback, word);
+	for (size_t i = 0; i < names.n; i++) {
+		const char *name = names.v[i];
+
+		if (params_is_builtin(name) || str_eq(name, "each") || str_eq(name, "each.name"))
+			continue;
+		if (strs_has(&with_fallback, name))
+			fault(l, "move the default of {%s} to its declaration under params", name);
+		if (!str_starts(name, "each."))
+			strs_add(used, name);
+		else if (!doc_get(doc_get(list, "keys"), name + strlen("each.")))
+			fault(l, "{%s} is not declared under the keys of its list", name);
+	}
+	strs_finish(&names);
+	strs_finish(&with_fallback);
+}
+
+static void command_params(struct lint *l, struct strs *used, const struct check *c)
+{
+	for (size_t i = 0; c && i < c->command_count; i++) {
+		const struct check_command *cmd = &c->commands[i];
+
+		if (cmd->each)
+			strs_add(used, cmd->each);
+		for (size_t k = 0; k < cmd->argv.n; k++)
+			word_params(l, used, cmd->argv.v[k], cmd->each);
+	}
+}
+
+/* Add each name that follows `before` in the check, which is searched as JSON. */
+static void program_params(struct lint *l, struct strs *used, const char *before)
+{
+	for (const char *s = l->check.body; (s = strstr(s, before));) {
+		char *name;
+
+		s += strlen(before);
+		name = xstrndup(s, strspn(s, "abcdefghijklmnopqrstuvwxyz0123456789_"));
+		if (doc_get(doc_get(doc_get(l->body, "params"), name), "default") &&
+			str_starts(s + strlen(name), " //"))
+			fault(l, "the param %s has a default: remove the // after it", name);
+		if (*name && !params_is_builtin(name) && !str_starts(name, "opsdeck_"))
+			strs_add(used, name);
+		free(name);
+	}
+}
+
+static void lint_params(struct lint *l)
+{
+	const struct doc *declared = doc_get(l->body, "params");
+	const struct doc *detected = doc_get(doc_get(l->body, "detect"), "params");
+	struct strs used = {0};
+
+	command_params(l, &used, &l->check);
+	command_params(l, &used, l->check.look);
+	word_params(l, &used, doc_get_str(doc_get(l->body, "baseline"), "root", ""), NULL);
+	program_params(l, &used, "$params.");
+	program_params(l, &used, "$params[\\\"");
+	program_params(l, &used, "$params; \\\"");
+	for (size_t i = 0; i < doc_len(declared); i++)
+		if (!strs_has(&used, doc_key(declared, i)))
+			fault(l, "the param %s is declared but not used", doc_key(declared, i));
+	for (size_t i = 0; i < doc_len(detected); i++)
+		strs_add(&used, doc_key(detected, i));
+	strs_sort(&used);
+	for (size_t i = 0; i < used.n; i++)
+		if (!doc_get(declared, used.v[i]) && (!i || !str_eq(used.v[i - 1], used.v[i])))
+			fault(l, "the param %s is used but not declared under params", used.v[i]);
+	strs_finish(&used);
+}
+
 /* ---- sudo lines for the hosts of the ops repo ---- */
 
 static void lint_host(struct lint *l, const struct host *h)
@@ -318,6 +397,7 @@ static void lint_one(struct lint *l)
 		return;
 	lint_programs(l);
 	lint_commands(l);
+	lint_params(l);
 	lint_metrics(l);
 	lint_samples(l);
 	lint_sudo(l);

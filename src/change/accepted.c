@@ -66,6 +66,8 @@ static int put_problem(struct server_core *core, const struct intent *in, struct
 
 	if (in->problem.code)
 		strs_add(&problems, in->problem.msg);
+	if (in->misfit.code)
+		strs_add(&problems, in->misfit.msg);
 	if (in->note_problem.code)
 		strs_add(&problems, in->note_problem.msg);
 	planned_too_long(&problems, &in->planned, clock_wall(core->clock));
@@ -267,12 +269,24 @@ static int take_remote(struct server_core *core, struct req *r, const struct inc
 	return rc;
 }
 
+static int refuse_mistakes(struct server_core *core, const char *commit, struct err *e)
+{
+	struct commit_data l;
+	int rc = 0;
+
+	if (load(&l, core, commit, e))
+		return -1;
+	if (l.intent->misfit.code && !str_eq(commit, core->accepted))
+		rc = err_set(e, ERR_INPUT, "%s", l.intent->misfit.msg);
+	commit_data_finish(&l);
+	return rc;
+}
+
 /* The commit to accept: what was shown, once the branch leads there. */
 static int take_tip(struct server_core *core, struct req *r, const char *shown,
 	char commit[REPO_ID_HEX], struct doc **offer, struct err *e)
 {
 	struct incoming_tip t;
-	struct commit_data l;
 	int rc = 0;
 
 	if (incoming_find_tip(&t, core, e))
@@ -280,12 +294,10 @@ static int take_tip(struct server_core *core, struct req *r, const char *shown,
 	memcpy(commit, t.tip, REPO_ID_HEX);
 	if (!str_eq(t.tip, shown)) {
 		rc = err_set(e, ERR_CONFLICT, "%s has moved: review it again", t.head.branch);
+	} else if (refuse_mistakes(core, t.tip, e)) {
+		rc = -1;
 	} else if (*t.theirs) {
-		rc = load(&l, core, t.tip, e); /* the branch must not lead to a mistake */
-		if (rc == 0) {
-			commit_data_finish(&l);
-			rc = take_remote(core, r, &t, commit, offer, e);
-		}
+		rc = take_remote(core, r, &t, commit, offer, e);
 	}
 	repo_head_finish(&t.head);
 	return rc;

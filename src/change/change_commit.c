@@ -37,11 +37,11 @@ static void commit_input_finish(struct commit_input *m)
 }
 
 /* The references that the plan changes. */
-static void set_paths(struct commit_input *m, const struct change *c)
+static void set_paths(struct commit_input *m, const struct proposal *p)
 {
-	m->paths = xcalloc(c->p.step_count + 1, sizeof *m->paths);
-	for (size_t i = 0; i < c->p.step_count; i++) {
-		const struct step *s = &c->p.steps[i];
+	m->paths = xcalloc(p->step_count + 1, sizeof *m->paths);
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
 
 		if (s->kind == STEP_REFERENCE)
 			m->paths[m->spec.path_count++] = (struct repo_change){.path = s->path,
@@ -87,7 +87,7 @@ static void commit_input_make(struct commit_input *m, struct server_core *core,
 		user_person(&m->author, user, (uid_t)doc_get_int(decision, "uid", -1)))
 		m->spec.author = &m->author;
 	if (with_references)
-		set_paths(m, c);
+		set_paths(m, &c->p);
 }
 
 int change_preflight(
@@ -102,6 +102,24 @@ int change_preflight(
 		rc = intake_try(core->repo, core->accepted, m.paths, m.spec.path_count,
 			core->paths.data, e);
 	commit_input_finish(&m);
+	return rc;
+}
+
+/* Other files are tried only at approval: a proposed check could be used to guess the values of the
+ * accepted params. */
+int change_try_fleet(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	struct commit_input m = {0};
+	size_t n;
+	int rc = 0;
+
+	set_paths(&m, p);
+	n = m.spec.path_count;
+	for (size_t i = 0; !rc && i < n; i++)
+		if (str_eq(m.paths[i].path, "fleet.yml"))
+			rc = intake_try(
+				core->repo, core->accepted, m.paths, n, core->paths.data, e);
+	free(m.paths);
 	return rc;
 }
 

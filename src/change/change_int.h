@@ -238,6 +238,8 @@ void change_review_start(
 /* Fail if the commit could not be made, without making it. `decision` is the approval. */
 int change_preflight(struct server_core *core, const struct change *c, const struct doc *decision,
 	struct err *e) WARN_UNUSED;
+/* If the proposal replaces fleet.yml, fail for the mistakes that the ops repo would then have. */
+int change_try_fleet(struct server_core *core, const struct proposal *p, struct err *e) WARN_UNUSED;
 /* Commit the record, and accept that commit. A verified or uncommitted change becomes committed; if
  * the commit fails, verified becomes uncommitted. `r` (may be NULL) is named in the audit log. If
  * the approver signs and `r` is theirs, *offer may become an answer that asks for the signature. */

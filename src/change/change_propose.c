@@ -254,6 +254,8 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 		rc = check_secrets(p, e);
 	if (rc == 0 && r->role != ROLE_OPERATOR)
 		rc = check_foreign_files(core, p, e);
+	if (rc == 0)
+		rc = change_try_fleet(core, p, e);
 	if (rc)
 		return rc;
 	salt_secrets(p);

@@ -10,6 +10,7 @@
 #include "core/roles.h"
 #include "estate/fleet.h"
 #include "estate/fleet_edit.h"
+#include "estate/fleet_fit.h"
 #include "import/hosts.h"
 
 #define SSH_PORT 22
@@ -212,8 +213,7 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 	rc = fleet_edit(text, buf_str(&en->work_text), en->work_text.len, "fleet.yml", changes, e);
 	doc_free(changes);
 	if (rc || fleet_read(&en->fleet, buf_str(text), text->len, "fleet.yml", e) ||
-		fleet_read_checks(
-			buf_str(text), text->len, "fleet.yml", en->accepted->catalogue, e))
+		fleet_fit(en->fleet, buf_str(text), text->len, en->accepted->catalogue, NULL, e))
 		return -1;
 	user_for_local_hosts(en->fleet, doc_get_bool(en->server, "on_demand", false));
 	for (size_t i = 0; i < en->host_count; i++)

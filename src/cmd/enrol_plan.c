@@ -80,12 +80,15 @@ static void note_gaps(struct strs *notes, const struct scan_plan *p)
 static void plan_checks(const struct enrol *en, struct enrol_host *h)
 {
 	struct doc *answer = doc_new_map();
+	struct strs tags = {0};
 	struct scan_plan p;
 
 	doc_set_strs(answer, "paths", &h->scan.paths);
 	doc_set(answer, "checks", doc_copy(h->scan.checks));
 	scan_plan_make(&p, en->accepted->catalogue, h->host, answer);
-	extend(h->changes, "tags", &h->host->tags, &p.add_tags);
+	host_check_tags(&tags, h->host);
+	extend(h->changes, "tags", &tags, &p.add_tags);
+	strs_finish(&tags);
 	extend(h->changes, "without", &h->host->without, &p.add_without);
 	if (doc_len(p.add_params))
 		doc_set(h->changes, "params", doc_copy(p.add_params));

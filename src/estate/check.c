@@ -16,6 +16,7 @@
 #include "codec/json.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
+#include "estate/params.h"
 
 struct check_reader {
 	struct load l;
@@ -30,7 +31,7 @@ struct check_reader {
 const char *const check_keys_top[] = {"title", "about", "system", "source", "list", "applies",
 	"from", "every", "pane", "commands", "look", "facts", "rules", "ok", "items", "metrics",
 	"baseline", "valid_until", "fail_after", "recover_after", "verify", "runbook", "builtin",
-	"detect", "needs", "facts_as", NULL};
+	"detect", "needs", "facts_as", "params", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
 	"exits", "optional", "timeout", "cap", "reads", NULL};
@@ -181,6 +182,7 @@ static int read_command(
 		return -1;
 	cmd = ARR_ADD(to->commands, to->command_count, to->command_cap);
 	cmd->name = xstrdup(name);
+	cmd->params = r->c->params;
 	cmd->timeout_ms = 10 * 1000;
 	cmd->cap = CAP_DEFAULT;
 	if (load_bool(l, d, what, "sudo", &cmd->sudo) ||
@@ -462,6 +464,18 @@ static int read_verify(struct check_reader *r, const struct doc *top)
 	return load_patience(&r->l, verify, "verify", &r->c->verify);
 }
 
+static int read_params(struct check_reader *r, const struct doc *top)
+{
+	const struct doc *declared = doc_get(top, "params");
+	struct buf text = {0};
+
+	if (!declared)
+		return 0;
+	json_write(&text, declared);
+	r->c->params = buf_take(&text);
+	return params_read(&r->l, declared);
+}
+
 static int read_top(struct check_reader *r, const struct doc *top)
 {
 	struct load_text title = {.key = "title",
@@ -488,7 +502,8 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		load_name(&r->l, top, "the check", "runbook", false, &r->c->runbook) ||
 		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
 		read_applies(r, top) || read_numbers(r, top) || read_verify(r, top) ||
-		read_commands(r, r->c, top, "commands") || read_look(r, top) || read_detect(r, top))
+		read_params(r, top) || read_commands(r, r->c, top, "commands") ||
+		read_look(r, top) || read_detect(r, top))
 		return -1;
 	return read_judgement(r, top);
 }

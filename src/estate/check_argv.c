@@ -8,6 +8,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/json.h"
+#include "estate/params.h"
 #include "estate/sudoers_read.h"
 
 #define EACH "each"
@@ -93,6 +94,18 @@ int check_argv_word(
 	return 0;
 }
 
+void check_argv_params(struct strs *names, struct strs *with_fallback, const char *word)
+{
+	struct param p;
+
+	for (const char *s = word; next_param(&p, word, s); s = p.end) {
+		strs_add(names, p.name);
+		if (p.fallback)
+			strs_add(with_fallback, p.name);
+		param_finish(&p);
+	}
+}
+
 /* ---- for one host ---- */
 
 /* Where to look up parameters. */
@@ -108,6 +121,8 @@ static char *value_text(const struct doc *v)
 {
 	if (doc_kind(v) == DOC_STRING)
 		return xstrdup(doc_str(v));
+	if (doc_kind(v) == DOC_REAL)
+		return xasprintf("%.15g", doc_real(v));
 	if (doc_kind(v) == DOC_INT)
 		return xasprintf("%lld", (long long)doc_int(v));
 	return NULL;
@@ -241,10 +256,20 @@ struct doc *check_host_params(const struct host *h)
 	return params;
 }
 
+static struct doc *command_params(const struct check_command *cmd, const struct host *h)
+{
+	struct doc *given = check_host_params(h), *declared = params_declared(cmd->params);
+	struct doc *params = params_with_defaults(declared, given);
+
+	doc_free(given);
+	doc_free(declared);
+	return params;
+}
+
 int check_command_argv(struct strs *out, const struct check_command *cmd, const struct host *h,
 	const char *item, struct err *e)
 {
-	struct doc *params = check_host_params(h);
+	struct doc *params = command_params(cmd, h);
 	struct scope scope = {.h = h, .cmd = cmd, .params = params, .item_name = item};
 	int rc = 0;
 
@@ -303,7 +328,7 @@ static int add_items(struct strs *out, const struct check_command *cmd, const st
 int check_command_items(
 	struct strs *out, const struct check_command *cmd, const struct host *h, struct err *e)
 {
-	struct doc *params = check_host_params(h);
+	struct doc *params = command_params(cmd, h);
 	const struct doc *list = doc_get(params, cmd->each);
 	int rc = 0;
 

@@ -1,6 +1,6 @@
 /*
  * Turns a check's command into the argv that runs on one host. In argv, "{name}" stands for a
- * parameter of the host and "{name|default}" gives a default. With `each: PARAM` the command runs
+ * parameter of the host or its declared default (params.h). With `each: PARAM` the command runs
  * for each item of that list, and "{each}" and "{each.key}" stand for the item.
  */
 #ifndef OPSDECK_ESTATE_CHECK_ARGV_H
@@ -30,6 +30,9 @@ int check_command_argv(struct strs *out, const struct check_command *cmd, const 
 
 /* Return the host's params, a map. Caller frees. */
 struct doc *check_host_params(const struct host *h);
+
+/* Add the names of the parameters in a word, and of those written "{name|fallback}". */
+void check_argv_params(struct strs *names, struct strs *with_fallback, const char *word);
 
 /* Check a word of an argv when check.yml is read. */
 int check_argv_word(const struct load *l, const struct doc *at, const char *what, const char *word,

@@ -259,6 +259,19 @@ static int read_transport(
 	return 0;
 }
 
+static int read_labels(const struct load *l, const struct doc *d, const char *what, struct host *h)
+{
+	struct strs names = {0};
+	int rc = load_names(l, d, what, "labels", false, &names);
+
+	for (size_t i = 0; i < names.n; i++)
+		if (!strs_has(&h->tags, names.v[i]))
+			strs_add(&h->labels, names.v[i]);
+	strs_copy(&h->tags, &h->labels);
+	strs_finish(&names);
+	return rc;
+}
+
 static int read_host_fields(
 	const struct load *l, const struct doc *d, const char *what, struct host *h)
 {
@@ -278,7 +291,7 @@ static int read_host_fields(
 
 	if (load_text(l, d, what, &address, &h->address) ||
 		load_int(l, d, what, "port", 1, 65535, &port) || read_transport(l, d, what, h) ||
-		load_names(l, d, what, "tags", false, &h->tags) ||
+		load_names(l, d, what, "tags", false, &h->tags) || read_labels(l, d, what, h) ||
 		load_texts(l, d, what, &packages, true, &h->packages) ||
 		load_names(l, d, what, "without", false, &h->without) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
@@ -294,7 +307,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
 		"managed", "services", "packages", "without", "look", "apply", "personal",
-		"deadline", "sandbox", "replay", "sudo", "found", "behind", NULL};
+		"deadline", "sandbox", "replay", "sudo", "found", "behind", "labels", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];
@@ -462,43 +475,6 @@ int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	}
 	*out = r.f;
 	return 0;
-}
-
-/* The check may be NULL. */
-static int check_exists(
-	const struct load *l, const struct catalogue *c, const char *what, const struct doc *check)
-{
-	if (!doc_str(check) || catalogue_check(c, doc_str(check)))
-		return 0;
-	return load_err(l, check, "%s names the check \"%.64s\", which does not exist", what,
-		doc_str(check));
-}
-
-int fleet_read_checks(
-	const char *text, size_t n, const char *name, const struct catalogue *c, struct err *e)
-{
-	const struct load l = {.name = name, .e = e};
-	const struct doc *hosts;
-	struct doc *top;
-	int rc = 0;
-
-	if (yaml_read(&top, text, n, name, e))
-		return -1;
-	hosts = doc_get(top, "hosts");
-	for (size_t i = 0; !rc && i < doc_len(hosts); i++) {
-		const struct doc *without = doc_get(doc_value(hosts, i), "without");
-		const struct doc *managed = doc_get(doc_value(hosts, i), "managed");
-		char what[80];
-
-		snprintf(what, sizeof what, "host %.64s", doc_key(hosts, i));
-		rc = check_exists(&l, c, what, without); /* one name without a list */
-		for (size_t k = 0; !rc && k < doc_len(without); k++)
-			rc = check_exists(&l, c, what, doc_at(without, k));
-		for (size_t k = 0; !rc && k < doc_len(managed); k++)
-			rc = check_exists(&l, c, what, doc_get(doc_at(managed, k), "check"));
-	}
-	doc_free(top);
-	return rc;
 }
 
 /* If look and apply are the same login, it is a person's. Otherwise both are opsdeck's. */

@@ -1,6 +1,6 @@
 /*
  * Reads fleet.yml into a struct fleet. Each mistake is reported with file, line, column and what to
- * do. Knows no files, no git and, at first, no checks.
+ * do. Knows no files, no git and no checks: see fleet_fit.h for those.
  */
 #ifndef OPSDECK_ESTATE_FLEET_H
 #define OPSDECK_ESTATE_FLEET_H
@@ -14,10 +14,6 @@
 
 /* `name` is the file's name for messages. Caller frees with fleet_free. */
 int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
-	struct err *e) WARN_UNUSED;
-
-/* Refuse a fleet.yml that names checks which do not exist. */
-int fleet_read_checks(const char *text, size_t n, const char *name, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
 
 /* True for a host name or an IP address. */

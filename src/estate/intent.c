@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "estate/check.h"
 #include "estate/fleet.h"
+#include "estate/fleet_fit.h"
 #include "estate/note.h"
 #include "estate/notify_rules.h"
 #include "estate/policy.h"
@@ -186,10 +187,12 @@ static int load_catalogue(struct loading *l, struct err *e)
 /* Do not complain that a check does not exist when it is only broken. */
 static int load_fleet_checks(struct loading *l, struct err *e)
 {
-	if (l->i->problem.code != ERR_NONE)
-		return 0;
-	return fleet_read_checks(
-		buf_str(&l->fleet_text), l->fleet_text.len, "fleet.yml", l->i->catalogue, e);
+	struct intent *in = l->i;
+
+	if (!in->problem.code && fleet_fit(in->fleet, buf_str(&l->fleet_text), l->fleet_text.len,
+					 in->catalogue, l->problems, e))
+		in->misfit = *e;
+	return 0;
 }
 
 static int load_notify(struct loading *l, struct err *e)

@@ -44,6 +44,9 @@ struct intent {
 	char *commit;		 /* set by the caller, or NULL */
 	struct err problem;	 /* the first broken check; ERR_NONE if there is none */
 	struct err note_problem; /* the same for notes */
+	/* The first mistake that fleet_fit found. A new commit is refused for it. An accepted one
+	 * stays in force, because an upgrade can change the shipped checks. */
+	struct err misfit;
 };
 
 /* Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken

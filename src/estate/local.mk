@@ -9,6 +9,7 @@ libcore_a_SOURCES += \
 	src/estate/fleet.h \
 	src/estate/fleet_edit.c \
 	src/estate/fleet_edit.h \
+	src/estate/fleet_fit.c src/estate/fleet_fit.h \
 	src/estate/fleet_jump.c src/estate/fleet_jump.h \
 	src/estate/intent.c \
 	src/estate/intent.h \
@@ -16,6 +17,7 @@ libcore_a_SOURCES += \
 	src/estate/manifest.h \
 	src/estate/note.c src/estate/note.h \
 	src/estate/notify_rules.c src/estate/notify_rules.h \
+	src/estate/params.c src/estate/params.h \
 	src/estate/plan.c \
 	src/estate/plan.h \
 	src/estate/policy.c \

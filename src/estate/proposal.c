@@ -335,17 +335,20 @@ static int read_verify_fields(
 {
 	static const char *const keys[] = {
 		"check", "command", "host", "hosts", "timeout", "within", "stays", NULL};
+	const struct doc *check = doc_get(d, "check");
 
 	v->given = (struct patience){.within_ms = -1, .stays_ms = -1};
 	v->timeout_ms = PROPOSAL_TIMEOUT_MS;
 	if (doc_only_keys(d, r->l.name, what, keys, r->l.e))
 		return -1;
-	if (!doc_get(d, "check") == !doc_get(d, "command"))
+	if (!check == !doc_get(d, "command"))
 		return load_err(&r->l, d, "%s must have one of check and command", what);
 	if (load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &v->timeout_ms) ||
 		load_patience(&r->l, d, what, &v->given))
 		return -1;
-	v->kind = doc_get(d, "check") ? VERIFY_CHECK : VERIFY_COMMAND;
+	if (doc_line(check))
+		v->place = xasprintf("%s:%d:%d", r->l.name, doc_line(check), doc_col(check));
+	v->kind = check ? VERIFY_CHECK : VERIFY_COMMAND;
 	return v->kind == VERIFY_CHECK ? load_name(&r->l, d, what, "check", true, &v->check)
 				       : load_argv(&r->l, d, what, "command", &v->argv);
 }

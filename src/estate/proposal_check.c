@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/file.h"
+#include "estate/fleet_fit.h"
 #include "estate/note.h"
 #include "estate/proposal.h"
 
@@ -131,19 +132,12 @@ static int check_verify(const struct verify *v, const struct fleet *f, const str
 	const char *what, struct err *e)
 {
 	const struct host *h = fleet_host(f, v->host);
-	const struct check *check;
 
 	if (!h)
 		return no_host(what, v->host ? v->host : "", e);
-	if (v->kind != VERIFY_CHECK || !c)
+	if (v->kind != VERIFY_CHECK || !c || !fleet_fit_verify(h, c, v->check, e))
 		return 0;
-	check = catalogue_check(c, v->check);
-	if (!check)
-		return err_set(e, ERR_INPUT, "%s: there is no check \"%.64s\"", what, v->check);
-	if (!check_applies(check, h))
-		return err_set(e, ERR_INPUT, "%s: the check %s does not apply to %s", what,
-			v->check, h->name);
-	return 0;
+	return v->place ? err_prefix(e, "%s: %s", v->place, what) : err_prefix(e, "%s", what);
 }
 
 static int check_note(

@@ -141,7 +141,7 @@ struct doc *import_host_entry(const struct import_host *h)
 	for (int i = 0; h->user && i < IDENTITY_COUNT; i++)
 		doc_set_str(d, identity_name((enum identity)i), h->user);
 	if (h->tags.n)
-		doc_set_strs(d, "tags", &h->tags);
+		doc_set_strs(d, "labels", &h->tags);
 	return d;
 }
 

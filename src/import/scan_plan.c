@@ -11,11 +11,11 @@
 #include "import/detect.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "estate/params.h"
 #include "estate/sudoers.h"
 
 #define BASE_TAG "linux" /* added even to a small system, on which few of its checks can run */
 #define ABOUT_MAX 240
-#define WORDS_MAX 8 /* parameters that one command lacks */
 
 struct planner {
 	const struct catalogue *c;
@@ -69,7 +69,8 @@ static void plan_with(struct planner *t, const char *extra)
 	planned_finish(t);
 	t->planned = *t->h;
 	t->planned.tags = (struct strs){0};
-	strs_copy(&t->planned.tags, &t->h->tags);
+	t->planned.labels = (struct strs){0};
+	host_check_tags(&t->planned.tags, t->h);
 	strs_copy(&t->planned.tags, &t->p->add_tags);
 	if (extra)
 		strs_add(&t->planned.tags, extra);
@@ -98,81 +99,13 @@ static bool is_set(const struct planner *t, const char *param)
 	return set;
 }
 
-/* Return the parameter that an error of check_command_argv names. Caller frees. */
-static char *named_in(const char *msg)
-{
-	const char *begin = strstr(msg, "no parameter \""), *end;
-
-	if (!begin)
-		return NULL;
-	begin += strlen("no parameter \"");
-	end = strchr(begin, '"');
-	return end ? xstrndup(begin, (size_t)(end - begin)) : NULL;
-}
-
-/* Adds the parameters that the command's argv lacks. Each error names only the first, so each is
- * filled in before trying again. */
-static void missing_words(
-	struct strs *out, const struct planner *t, const struct check_command *cmd)
-{
-	struct doc *params = check_host_params(&t->planned);
-	struct host h = t->planned;
-
-	for (int i = 0; i < WORDS_MAX; i++) {
-		struct buf text = {0};
-		struct strs argv = {0};
-		struct err e = {0};
-		char *name = NULL;
-
-		json_write(&text, params);
-		h.params = buf_take(&text);
-		if (check_command_argv(&argv, cmd, &h, NULL, &e))
-			name = named_in(e.msg);
-		if (name && !strs_has(out, name))
-			strs_add(out, name);
-		if (name)
-			doc_set_str(params, name, "x");
-		i = name ? i : WORDS_MAX;
-		free(name);
-		free(h.params);
-		strs_finish(&argv);
-	}
-	doc_free(params);
-}
-
-/* If all required commands have `each` and none of their lists is set, the check cannot run: name
- * the missing lists. Prefer those that `detect` asked the host for. */
-static void missing_lists(struct strs *out, const struct planner *t, const struct check *c)
-{
-	struct strs lists = {0};
-	bool asked = false;
-
-	for (size_t i = 0; i < c->command_count; i++) {
-		const struct check_command *cmd = &c->commands[i];
-
-		if (cmd->optional)
-			continue;
-		if (!cmd->each || is_set(t, cmd->each)) {
-			strs_finish(&lists);
-			return;
-		}
-		if (!strs_has(&lists, cmd->each))
-			strs_add(&lists, cmd->each);
-		asked = asked || doc_get(answers_for(t, c), cmd->each);
-	}
-	for (size_t i = 0; i < lists.n; i++)
-		if (!asked || doc_get(answers_for(t, c), lists.v[i]))
-			strs_add(out, lists.v[i]);
-	strs_finish(&lists);
-}
-
-/* Adds the parameters without which the check says nothing, or has no sudoers line. */
 static void find_missing(struct strs *out, const struct planner *t, const struct check *c)
 {
-	for (size_t i = 0; i < c->command_count; i++)
-		if (!c->commands[i].each && (!c->commands[i].optional || c->commands[i].sudo))
-			missing_words(out, t, &c->commands[i]);
-	missing_lists(out, t, c);
+	struct doc *given = check_host_params(&t->planned), *declared = params_declared(c->params);
+
+	params_missing(out, declared, given);
+	doc_free(given);
+	doc_free(declared);
 }
 
 /* ---- tags ---- */
@@ -266,10 +199,10 @@ static void propose_params(struct planner *t, const struct check *c)
 	doc_free(detect);
 }
 
-/* False when a check of the tag cannot have a sudoers line, or when none has all its parameters. */
+/* False when a check of the tag cannot have a sudoers line, or lacks a required parameter. */
 static bool can_add(struct planner *t, struct scan_tag *tag)
 {
-	size_t work = 0;
+	size_t work = 0, missing = 0;
 
 	plan_with(t, tag->tag);
 	for (size_t i = 0; i < t->c->check_count; i++) {
@@ -282,11 +215,12 @@ static bool can_add(struct planner *t, struct scan_tag *tag)
 		if (!c->on_bastion && sudo_lines_for_check(&lines, c, &t->planned, &e) && !tag->why)
 			tag->why = xstrdup(e.msg);
 		find_missing(&names, t, c);
-		work += !names.n;
+		work++;
+		missing += names.n;
 		strs_finish(&lines);
 		strs_finish(&names);
 	}
-	return !tag->why && work;
+	return !tag->why && work && !missing;
 }
 
 static void judge_tags(struct planner *t)
@@ -294,7 +228,7 @@ static void judge_tags(struct planner *t)
 	for (size_t i = 0; i < t->p->tag_count; i++) {
 		struct scan_tag *tag = &t->p->tags[i];
 
-		if (strs_has(&t->h->tags, tag->tag))
+		if (host_has_check_tag(t->h, tag->tag))
 			tag->verdict = SCAN_HAS;
 		else if (!tag->checks.n ||
 			 (tag->checks.n * 2 < tag->check_count && !str_eq(tag->tag, BASE_TAG)))
@@ -345,49 +279,6 @@ static void drop_unused_params(struct planner *t)
 
 /* ---- what the user has to fill in ---- */
 
-/* Where `about` explains the parameter: "NAME, a list" or "NAME (24)". */
-static const char *explained_at(const char *about, const char *param)
-{
-	size_t n = strlen(param);
-
-	for (const char *at = about; (at = strstr(at, param)); at++) {
-		if (at > about && !strchr(" (\n", at[-1]))
-			continue;
-		if (at[n] == ',' || !strncmp(at + n, " (", 2) || !strncmp(at + n, " and ", 5))
-			return at;
-	}
-	return NULL;
-}
-
-/* The first full stop or semicolon outside parentheses that more text follows, or NULL. */
-static const char *clause_end(const char *s)
-{
-	for (int depth = 0; *s; s++) {
-		depth += (*s == '(') - (*s == ')');
-		if (depth <= 0 && strchr(".;", *s) && s[1] == ' ')
-			return s;
-	}
-	return NULL;
-}
-
-/* Return `about` from where it explains param to the end of that clause, or NULL. Heap. */
-static char *sentence(const char *about, const char *param)
-{
-	const char *at = explained_at(about, param), *end = at ? clause_end(at) : NULL;
-	size_t n = at ? end ? (size_t)(end - at) : strlen(at) : 0;
-	char *out;
-
-	if (!at)
-		return NULL;
-	while (!end && n && strchr(". \n", at[n - 1]))
-		n--;
-	out = xasprintf(
-		"%.*s%s", (int)(n < ABOUT_MAX ? n : ABOUT_MAX), at, n < ABOUT_MAX ? "" : " ...");
-	for (char *p = out; *p; p++)
-		*p = *p == '\n' ? ' ' : *p;
-	return out;
-}
-
 /* Drops "PARAM: " from the beginning. */
 static const char *without_name(const char *why, const char *param)
 {
@@ -399,6 +290,7 @@ static const char *without_name(const char *why, const char *param)
 static void add_gap(struct planner *t, const struct check *c, const char *param)
 {
 	const struct doc *answer = doc_get(answers_for(t, c), param);
+	struct doc *declared = params_declared(c->params);
 	struct scan_gap *g;
 	const char *why = NULL;
 
@@ -409,7 +301,8 @@ static void add_gap(struct planner *t, const struct check *c, const char *param)
 	*g = (struct scan_gap){.check = xstrdup(c->name),
 		.param = xstrdup(param),
 		.why = why ? xasprintf("%.*s", ABOUT_MAX, without_name(why, param)) : NULL,
-		.about = sentence(c->about, param)};
+		.about = xstrdup(doc_get_str(doc_get(declared, param), "help", NULL))};
+	doc_free(declared);
 }
 
 static bool was_found(const struct planner *t, const struct check *c, enum scan_verdict with)

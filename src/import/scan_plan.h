@@ -35,7 +35,7 @@ struct scan_tag {
 struct scan_gap {
 	char *check, *param;
 	char *why;   /* why the scan did not find it; NULL if no command can */
-	char *about; /* what the check's `about` says on it, or NULL */
+	char *about; /* the help of its declaration, or NULL */
 };
 
 struct scan_plan {

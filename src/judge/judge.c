@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "estate/params.h"
 #include "judge/compare.h"
 #include "judge/parse.h"
 #include "model/host.h"
@@ -282,14 +283,16 @@ int judge_run(
 	struct judge *j, const struct judge_request *r, struct judge_answer *out, struct err *e)
 {
 	struct judge_check *c = find_check(j, r->check);
-	struct doc *params = NULL, *previous = NULL;
+	struct doc *given = NULL, *params, *previous = NULL;
 	struct compare_input in;
 
 	*out = (struct judge_answer){0};
 	if (!c)
 		return err_set(e, ERR_MISSING, "there is no check %s in the catalogue", r->check);
-	if (read_map(&params, r->params, "params", e))
+	if (read_map(&given, r->params, "params", e))
 		return -1;
+	params = params_with_defaults(doc_get(c->body, "params"), given);
+	doc_free(given);
 	/* Ignore previous facts that cannot be parsed. */
 	if (read_map(&previous, r->previous, "previous", NULL))
 		previous = NULL;

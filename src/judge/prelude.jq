@@ -63,10 +63,12 @@ def backup_age($newest; $limit; $now):
   elif $now - $newest > $limit then crit("newest is from \($newest | todate), more than \($limit | age_text) ago")
   elif $newest > $now + 3600 then warn("newest is from the future, \($newest | todate): check the clocks")
   else ok("newest is from \($newest | todate)") end;
-# How many seconds before its end to report a certificate {starts, ends}: $param days if the host has that param,
-# else $days, but at most $share of its life, since a short-lived one is renewed late.
-def certificate_limit($param; $days; $share): if $param != null then $param * 86400
-  else [$days * 86400, (if .starts != null and .ends != null then (.ends - .starts) * $share else empty end)] | min end;
+# True if fleet.yml sets the param, false if it has its default.
+def is_set($all; $name): $all[$name] != null and ($all.opsdeck_defaults | list | holds($name) | not);
+# How many seconds before its end to report a certificate {starts, ends}. The param $name gives the days.
+# Its default is limited to $share of the certificate's life, since a short-lived one is renewed late.
+def certificate_limit($all; $name; $share): if is_set($all; $name) then $all[$name] * 86400
+  else [$all[$name] * 86400, (if .starts != null and .ends != null then (.ends - .starts) * $share else empty end)] | min end;
 # True if a param (a word or a list of words) contains this name: .name | one_of($params.may_be_away)
 def one_of($names): . as $name | $names | list | holds($name);
 # The state that an alert's severity label stands for.

@@ -64,6 +64,7 @@ void check_finish(struct check *c)
 		check_finish(c->look);
 	free(c->look);
 	free(c->body);
+	free(c->params);
 	free(c->source);
 	free(c->digest);
 	*c = (struct check){0};
@@ -104,12 +105,17 @@ static bool have_common(const struct strs *a, const struct strs *b)
 	return false;
 }
 
+bool check_is_for(const struct check *c, const struct host *h)
+{
+	for (size_t i = 0; i < c->tags.n; i++)
+		if (host_has_check_tag(h, c->tags.v[i]))
+			return true;
+	return c->everywhere || have_common(&c->groups, &h->groups);
+}
+
 bool check_is_chosen(const struct check *c, const struct host *h)
 {
-	if (strs_has(&h->without, c->name))
-		return false;
-	return c->everywhere || have_common(&c->tags, &h->tags) ||
-	       have_common(&c->groups, &h->groups);
+	return !strs_has(&h->without, c->name) && check_is_for(c, h);
 }
 
 /* True if a required command needs root, or if nothing is left without those that do. */

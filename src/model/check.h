@@ -46,12 +46,13 @@ enum baseline_kind { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
 struct check_command {
 	char *name;
-	struct strs argv; /* "{param}" stands for a param of the host */
-	bool sudo;	  /* run with `sudo -n`, unless the login is root */
-	char *present;	  /* run only if this path exists; NULL = always */
-	char *script;	  /* text for /bin/sh, with argv as its arguments; or NULL */
-	char *each;	  /* run once for each item of this list param; or NULL */
-	bool optional;	  /* the finding is not unknown if this fails */
+	struct strs argv;   /* "{param}" stands for a param of the host */
+	bool sudo;	    /* run with `sudo -n`, unless the login is root */
+	char *present;	    /* run only if this path exists; NULL = always */
+	char *script;	    /* text for /bin/sh, with argv as its arguments; or NULL */
+	char *each;	    /* run once for each item of this list param; or NULL */
+	const char *params; /* borrowed from its check */
+	bool optional;	    /* the finding is not unknown if this fails */
 	int64_t timeout_ms;
 	size_t cap; /* bytes to keep of stdout */
 	enum read_kind read;
@@ -85,6 +86,7 @@ struct check {
 	size_t command_count, command_cap;
 	struct check *look; /* the commands of `look:`, as a check that judges nothing; or NULL */
 	char *body;	    /* the whole check.yml as JSON */
+	char *params;	    /* the declarations of its params as JSON; or NULL */
 	bool uses_previous; /* its jq needs the facts of the last judgement */
 	char *source;	    /* path for messages: "checks/sudoers/check.yml" */
 	char *digest;	    /* SHA-256 of check.yml and its scripts */
@@ -101,6 +103,8 @@ const struct check *catalogue_check(const struct catalogue *c, const char *name)
 /* NULL if the check has no command of this name. */
 const struct check_command *check_find_command(const struct check *c, const char *name);
 /* True if the host's tags and groups call for the check. */
+bool check_is_for(const struct check *c, const struct host *h);
+/* The same, but false if the host leaves it out with `without`. */
 bool check_is_chosen(const struct check *c, const struct host *h);
 /* The same, but false if the check needs root and the host has `sudo: none`. */
 bool check_applies(const struct check *c, const struct host *h);

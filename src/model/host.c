@@ -31,6 +31,7 @@ void host_finish(struct host *h)
 	free(h->hops);
 	free(h->key_name);
 	strs_finish(&h->tags);
+	strs_finish(&h->labels);
 	strs_finish(&h->groups);
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		free(h->user[i]);
@@ -165,6 +166,18 @@ void fleet_set_local_logins(struct fleet *f, const char *login)
 				      : xasprintf("opsdeck-%s", identity_name((enum identity)i));
 		}
 	}
+}
+
+bool host_has_check_tag(const struct host *h, const char *tag)
+{
+	return strs_has(&h->tags, tag) && !strs_has(&h->labels, tag);
+}
+
+void host_check_tags(struct strs *out, const struct host *h)
+{
+	for (size_t i = 0; i < h->tags.n; i++)
+		if (!strs_has(&h->labels, h->tags.v[i]))
+			strs_add(out, h->tags.v[i]);
 }
 
 bool host_uses_sudo(const struct host *h)

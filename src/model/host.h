@@ -53,8 +53,9 @@ struct host {
 	enum ssh_client client;
 	struct hop *hops; /* jump hosts, starting with the nearest */
 	size_t hop_count, hop_cap;
-	char *key_name; /* NULL without hops; see host_key_name */
-	struct strs tags;
+	char *key_name;	    /* NULL without hops; see host_key_name */
+	struct strs tags;   /* `tags`, then `labels`: rules and filters match both */
+	struct strs labels; /* those among them that choose no checks */
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
 	char *personal;	     /* the login for personal plans; NULL = the approver's user name */
@@ -107,6 +108,10 @@ bool fleet_reference_is_secret(const struct fleet *f, const char *path);
 const struct managed *host_managed_folder(const struct host *h, const char *path);
 bool managed_is_folder(const struct managed *m);
 const struct managed_service *host_service(const struct host *h, const char *unit);
+/* True if the host has the tag, and not just as a label. */
+bool host_has_check_tag(const struct host *h, const char *tag);
+/* Add all such tags. */
+void host_check_tags(struct strs *out, const struct host *h);
 /* False with `sudo: none`, and if both logins are root. */
 bool host_uses_sudo(const struct host *h);
 /* True if fleet.yml lists what was found on the host, and `path` is not among it. False for NULL.

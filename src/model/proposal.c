@@ -90,6 +90,7 @@ static void verify_finish(struct verify *v)
 {
 	free(v->host);
 	free(v->check);
+	free(v->place);
 	strs_finish(&v->argv);
 	*v = (struct verify){0};
 }

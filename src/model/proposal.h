@@ -45,6 +45,7 @@ struct verify {
 	enum verify_kind kind;
 	char *host;
 	char *check; /* VERIFY_CHECK: must be ok */
+	char *place; /* FILE:LINE:COL of the check's name, for messages; or NULL */
 	struct strs argv;
 	int64_t timeout_ms;
 	struct patience given; /* -1 for a time that the proposal leaves open */

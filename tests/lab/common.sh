@@ -230,6 +230,8 @@ install_build()
 
 # ---- the estate
 
+has_check() { [ ${#checks[@]} = 0 ] || [[ " ${checks[*]} " = *" $1 "* ]]; }
+
 fleet_yml()
 {
 	local h
@@ -245,10 +247,10 @@ fleet_yml()
 			printf 'restic_password_file: /etc/restic/password, containers: [web, queue]}\n'
 			;;
 		web1)
-			printf '    tags: [linux, web]\n'
-			printf '    params: {services: [nginx]}\n'
+			printf '    tags: [linux]\n    labels: [web]\n'
+			! has_check services || printf '    params: {services: [nginx]}\n'
 			printf '    managed:\n      - {path: /etc/sudoers.d/luna, owner: root, '
-			printf 'group: root, mode: "0440", check: sudoers}\n'
+			printf 'group: root, mode: "0440"%s}\n' "$(! has_check sudoers || echo ', check: sudoers')"
 			printf '      - {path: "/etc/sudoers.d/*"}\n'
 			printf '    services: [{unit: nginx.service, may: [restart, reload]}]\n'
 			;;

@@ -21,6 +21,7 @@ echo 'one two' >things/list
 check here <<END
 title: Here
 about: It is here.
+params: {things: {type: list, required: true, help: what is here}}
 applies: {tags: [here]}
 detect:
   paths: [$tmp/absent, $tmp/things]
@@ -36,7 +37,8 @@ ok: '"fine"'
 END
 check needs <<END
 title: Needs
-about: "The host's params: place (needed)."
+about: It needs a param.
+params: {place: {type: text, required: true, help: the file to read}}
 applies: {tags: [needs]}
 detect: {paths: [$tmp/things]}
 commands:
@@ -80,7 +82,7 @@ refused 2 'usage: opsdeck enrol' enrol
 refused 3 --read-only enrol h000 --read-only
 refused 2 'say --yes' enrol h000
 has "$said" '+      things: [one, two]'
-has "$said" 'param place of check needs is not set: place (needed)'
+has "$said" 'param place of check needs is not set: the file to read'
 has "$said" 'param wrong of check here is not set: its command failed, with status 1: '
 has "$said" 'param odd of check here is not set: a text in it is empty, too long or begins like an option'
 is "$(git status --short; git rev-list --count HEAD)" 1

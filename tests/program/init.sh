@@ -141,8 +141,9 @@ fleet=$(cat list/fleet.yml)
 has "$fleet" "  web1:
     address: 192.0.2.5
     port: 24
-    tags: [prod, web]"
+    labels: [prod, web]"
 hasnt "$fleet" secret
+want 0 "all good" check-config list
 PATH=/nowhere want 0 "added 1 host" init some --from-ansible list.json
 said=$("$opsdeck" init stdin --from-ansible - <list.json 2>&1) || fail "no list is taken from stdin"
 has "$said" "and 1 host
@@ -174,11 +175,11 @@ if command -v ansible-inventory >/dev/null; then
     port: 2200
     look: dba
     apply: dba
-    tags: [db]
+    labels: [db]
   w1:
     address: 192.0.2.5
     port: 2222
-    tags: [web]
+    labels: [web]
   w2:
     address: w2
     look: Max"

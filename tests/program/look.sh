@@ -13,7 +13,8 @@ mkdir -p checks/jobs
 cp -r "$src/checks/reachable" checks
 cat >checks/jobs/check.yml <<END
 title: Jobs
-about: "Jobs that failed. Param: jobs."
+about: Jobs that failed.
+params: {jobs: {type: list, help: jobs with their own logs}}
 applies: everywhere
 commands:
   failed: {argv: [/bin/echo, db.timer], read: lines}

@@ -38,9 +38,12 @@ hosts:
     tags: [sandbox]
     sandbox: $tmp/box
     managed: [{path: $tmp/box/pin, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
+    without: [vault]
     params:
       password: hunter2-in-the-fleet
 END
+mkdir -p "$tmp/data/checks/vault"
+echo 'params: {password: {type: text, help: a secret}}' | cat checks/files/check.yml - >"$tmp/data/checks/vault/check.yml"
 echo 'rules: [{name: box, kinds: [file], action: approve}]' >policy.yml
 printf 'Ask before you adopt.\npassword=hunter2-in-a-runbook\n' >runbooks/files.md
 echo hunter2 | tee vault >"$tmp/box/pin"

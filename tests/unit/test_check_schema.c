@@ -15,6 +15,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "estate/check.h"
+#include "estate/params.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/yaml.h"
@@ -96,6 +97,7 @@ static void schema_and_loader_know_the_same_keys(void **state)
 		{"metric", check_keys_metric},
 		{"baseline", check_keys_baseline},
 		{"detect", check_keys_detect},
+		{"param", params_keys},
 		{"detect-param", check_keys_detect_param},
 	};
 	const struct doc *definitions = doc_get(schema, "definitions");

@@ -191,36 +191,11 @@ static void names_every_mistake(void **state)
 	assert_int_equal(bad, 0);
 }
 
-static void holds_checks_against_the_catalogue(void **state)
-{
-	static const struct {
-		const char *text, *message;
-	} cases[] = {
-		{"hosts: {a: {without: [ports], managed: [{path: /x, check: ports}]}}", NULL},
-		{"hosts: {a: {without: [port]}}", "f:1:23: host a names the check \"port\""},
-		{"hosts: {a: {managed: [{check: x}]}}", "f:1:31: host a names the check \"x\""},
-	};
-	struct catalogue *c = xcalloc(1, sizeof *c);
-
-	(void)state;
-	ARR_ADD(c->checks, c->check_count, c->check_cap)->name = xstrdup("ports");
-	for (size_t i = 0; i < COUNT(cases); i++) {
-		struct err e = {0};
-		int rc = fleet_read_checks(cases[i].text, strlen(cases[i].text), "f", c, &e);
-
-		assert_int_equal(rc, cases[i].message ? -1 : 0);
-		if (cases[i].message)
-			assert_memory_equal(e.msg, cases[i].message, strlen(cases[i].message));
-	}
-	catalogue_free(c);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_a_whole_fleet),
 		cmocka_unit_test(names_every_mistake),
-		cmocka_unit_test(holds_checks_against_the_catalogue),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

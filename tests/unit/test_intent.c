@@ -132,7 +132,6 @@ static void what_does_not_fit_together_is_refused(void **state)
 	} cases[] = {
 		{{{NULL, NULL}}, "there is no fleet.yml: make an ops repo with `opsdeck init`"},
 		{{{"fleet.yml", "x"}}, "fleet.yml:1:1: the fleet must be a map"},
-		{{FLEET}, "fleet.yml:2:38: host web1 names the check \"disk\""},
 		{{FLEET, {"checks/disk/check.yml", CHECK},
 			 {"policy.yml", "rules: [{name: r, hosts: [nas], "
 					"action: typed}]\n"}},

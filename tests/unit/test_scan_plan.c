@@ -18,13 +18,16 @@
 #include "codec/json.h"
 #include "import/scan_plan.h"
 
-#define HEAD "title: T\nabout: \"The params: disks, a list of devices; repo (needed).\"\n"
+#define HEAD "title: T\nabout: A\n"
 #define TAIL "facts: '{}'\nrules: [{when: 'false', state: warn, say: '\"\"'}]\nok: '\"\"'\n"
+#define NEEDS(name, type) "  " name ": {type: " type ", required: true, help: the " name "}\n"
+#define BACKUP_PARAMS "params:\n" NEEDS("repo", "text") NEEDS("pass", "text")
+#define SMART_PARAMS "params:\n" NEEDS("disks", "list")
 #define DETECT(path) "detect: {paths: [" path "]}\n"
 
 /* Sorted by name, as a catalogue is. */
 static const char *const texts[][2] = {
-	{"backup", HEAD "applies: {tags: [backup]}\n" DETECT(
+	{"backup", HEAD BACKUP_PARAMS "applies: {tags: [backup]}\n" DETECT(
 			   "/b") "commands: {a: {argv: [/b, \"{repo}\", \"{pass}\"], sudo: true, "
 				 "read: lines}}\n" TAIL},
 	{"cron", HEAD "applies: {tags: [linux]}\n" DETECT(
@@ -33,11 +36,12 @@ static const char *const texts[][2] = {
 			 "/d") "commands: {a: {argv: [/d], read: lines}}\n" TAIL},
 	{"disk2", HEAD "applies: {tags: [linux]}\n" DETECT(
 			  "/d2") "commands: {a: {argv: [/d], read: lines}}\n" TAIL},
-	{"smart", HEAD "applies: {tags: [smart]}\n"
-		       "detect: {paths: [/s], params: {disks: {argv: [/s, --scan], read: lines, "
-		       "value: .}}}\n"
-		       "commands: {a: {argv: [/s, \"{each}\"], each: disks, sudo: true, read: "
-		       "lines}, b: {argv: [/s], optional: true, read: lines}}\n" TAIL},
+	{"smart", HEAD SMART_PARAMS
+		"applies: {tags: [smart]}\n"
+		"detect: {paths: [/s], params: {disks: {argv: [/s, --scan], read: lines, "
+		"value: .}}}\n"
+		"commands: {a: {argv: [/s, \"{each}\"], each: disks, sudo: true, read: "
+		"lines}, b: {argv: [/s], optional: true, read: lines}}\n" TAIL},
 };
 
 struct fixture {
@@ -135,15 +139,16 @@ static void names_what_a_person_fills_in(void **state)
 	struct fixture *f = *state;
 
 	expect(f, "{\"paths\": [\"/b\"]}", "", "{}", "repo,pass");
-	assert_string_equal(f->p.gaps[0].about, "repo (needed)");
+	assert_string_equal(f->p.gaps[0].about, "the repo");
 	assert_null(f->p.gaps[0].why);
-	assert_null(f->p.gaps[1].about);
 	expect(f, SMART("{\"why\": \"disks: no such tool\"}"), "", "{}", "disks");
 	assert_string_equal(f->p.gaps[0].why, "no such tool");
-	assert_string_equal(f->p.gaps[0].about, "disks, a list of devices");
+	assert_string_equal(f->p.gaps[0].about, "the disks");
 	expect(f, SMART("{\"value\": []}"), "", "{}", "disks");
 	assert_string_equal(f->p.gaps[0].why, "it found nothing");
 	f->h.params = xstrdup("{\"repo\": \"/srv\", \"pass\": \"/etc/p\"}");
+	strs_add(&f->h.tags, "backup"); /* a label does not stand in for the tag */
+	strs_add(&f->h.labels, "backup");
 	expect(f, "{\"paths\": [\"/b\"]}", "backup", "{}", "");
 }
 

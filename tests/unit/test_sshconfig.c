@@ -139,7 +139,7 @@ static void writes_entries_of_fleet_yml(void **state)
 	strs_add(&f.v[0].tags, "off");
 	import_hosts_write(&out, &f, 2);
 	assert_string_equal(buf_str(&out),
-		"  \"no\":\n    address: 192.0.2.1\n    tags: [linux, \"off\"]\n"
+		"  \"no\":\n    address: 192.0.2.1\n    labels: [linux, \"off\"]\n"
 		"  \"10\":\n"
 		"    # x<U+001B>[2J\n"
 		"    address: \"::1\"\n    port: 24\n    look: max\n    apply: max\n");

@@ -9,6 +9,7 @@ quiet='load_warn: 1000, load_crit: 1000, pressure_cpu_warn: 101, pressure_memory
 tool_fleet="tags: $(catalogue_tags)
 params:
   $(tr -s ', ' '\n' <<<"$quiet" | paste -sd' \n' | sed '2,$s/^/  /')
+$(printf '  %s: []\n' btrfs disks dns git_repos http mcp mcp_http nvme oidc pdus plugins s3_endpoints tls_endpoints ups zones)
   borg_repo: /srv/none
   compose_dir: /srv/none
   harbor_url: http://127.0.0.1:9

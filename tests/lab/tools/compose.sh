@@ -5,7 +5,7 @@ tool_suite=trixie
 tool_packages='docker.io docker-cli docker-compose busybox-static'
 # shellcheck disable=SC2034 # for host_start
 nspawn_options=("${docker_options[@]}")
-tool_fleet='tags: [compose, compose-files, containers]
+tool_fleet='tags: [compose, compose-files]
 params:
   compose_projects: [home]
   compose_dir: /srv/compose

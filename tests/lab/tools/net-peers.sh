@@ -14,7 +14,7 @@ params:
   git_repos: [/srv/app]
   mcp: [{name: home, key: $secrets/mcp, known_hosts: $secrets/known_hosts, user: mcp, tools: [list-hosts]}]
   mcp_http: [{name: home, url: http://127.0.0.1:3000/mcp, tools: [list-hosts]}]"
-tool_fleet_right='tags: [peer]'
+tool_fleet_right='labels: [peer]'
 
 tool_setup() # ROOT HOST
 {

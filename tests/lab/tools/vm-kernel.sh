@@ -5,7 +5,7 @@ tool_machine=vm
 tool_packages='mdadm lvm2 thin-provisioning-tools smartmontools nvme-cli auditd e2fsprogs'
 # shellcheck disable=SC2034 # for vm.sh
 vm_load='ahci sd_mod nvme raid1 dm_mod dm_thin_pool'
-tool_fleet='tags: [mdraid, lvm, smart, nvme, auditd, block-devices, linux]
+tool_fleet='tags: [mdraid, lvm, smart, nvme, auditd, linux]
 params:
   md_arrays: [md0]
   disks: [/dev/nvme0]

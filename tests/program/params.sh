@@ -1,0 +1,119 @@
+#!/bin/sh
+# Tags and params that do not fit the checks are refused at every gate, but never stop the watching.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+mkdir "$tmp/data/checks"
+for name in reachable disk firewall http restic smart sudoers tls-endpoints tls-files zpool; do
+	cp -r "$src/checks/$name" "$tmp/data/checks"
+done
+chmod -R u+w "$tmp/data"
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+fleet() { printf 'estate: home\nhosts:\n  a: {transport: local,\n    %s}\n' "$1" >fleet.yml; }
+
+while IFS='|' read -r step says; do
+	fleet "$step"
+	if [ -z "$says" ]; then
+		has "$("$opsdeck" check-config)" "all good"
+	else
+		refused 2 "$says" "$opsdeck" check-config
+		has "$said" fleet.yml:4:
+	fi
+done <<'END'
+tags: [linux], params: {disk_warn: 70.5, disk_limits: {/srv: 99}, firewall: off}|
+tags: [linux], params: {disk_wran: 10}|4:29: unknown param "disk_wran" of host a: did you mean "disk_warn"?
+tags: [linux], params: {disk_warn: 80%}|disk_warn of host a must be a number (percent:
+tags: [linux], params: {disk_warn: -1}|must be 0 or more
+tags: [linux], params: {disk_warn: null}|must be a number
+tags: [linux], params: {disk_limits: /srv}|must be a map
+tags: [linux], params: {disk_limits: {/srv: full}}|an entry of disk_limits of host a must be a number
+tags: [linux], params: {firewall: none}|must be one of
+tags: [linux], params: {opsdeck_kept: [/etc]}|unknown param
+tags: [linux], params: {zpools: [tank]}|give the host the tag zfs
+tags: [zfs], params: {zpools: tank}, without: [zpool]|
+tags: [linxu]|did you mean "linux"?
+tags: [zpool]|did you mean "zfs"?
+tags: [production]|labels: [production]
+labels: [production, restic]|
+tags: [restic], params: {restic_repo: /r}|needs the param restic_password_file
+tags: [restic], without: [restic]|
+tags: [tls]|or tls_files
+tags: [tls], params: {tls_files: [/a.pem]}|
+tags: [http], params: {http: [{name: x, url: u, status: 204}]}|
+tags: [http], params: {http: [{name: x, url: u, contians: y}]}|did you mean "contains"?
+tags: [http], params: {http: [{name: x, url: u, status: [ok]}]}|must be a whole number
+tags: [http], params: {http: [{url: u}]}|needs name
+tags: [http], params: {http: [example.org]}|must be a map with name, url
+tags: [smart], params: {disks: /dev/sda}|must be a list
+tags: [smart], params: {disks: [/dev/sda, {name: /dev/sda}]}|each once
+tags: [linux], sudo: none, managed: [{path: /x, check: sudoers}]|
+without: [dsik]|did you mean "disk"?
+managed: [{path: /x, check: dsik}]|did you mean "disk"?
+managed: [{path: /x, check: zpool}]|the check zpool does not apply to a
+tags: [zfs], without: [zpool], managed: [{path: /x, check: zpool}]|take it out
+END
+
+step="the demo"
+has "$(OPSDECK_DATADIR=$src "$opsdeck" check-config "$src/demo/ops")" "all good"
+
+greeter() # PARAMS
+{
+	mkdir -p "$tmp/data/checks/greet"
+	cat >"$tmp/data/checks/greet/check.yml" <<END
+title: Greeting
+about: It greets.
+applies: everywhere
+params: {word: {type: text, default: hello, help: h}, $1}
+commands: {a: {argv: [/bin/echo, "{word}"], read: lines}}
+facts: .a.value[0]
+rules: [{when: 'false', state: warn, say: '""'}]
+ok: '"\(.) \(\$params.word) \(\$params.whom)"'
+END
+}
+lint() { "$opsdeck" check lint --dir "$tmp/data/checks" greet; }
+
+step=declarations
+fleet 'params: {whom: vera}'
+greeter 'whom: {type: number, default: many, help: h}'
+refused 2 "the default of whom must be a number" lint
+greeter 'who: {type: text, help: h}'
+refused 1 "whom is used but not declared" lint
+has "$said" "who is declared but not used"
+
+step="a default reaches argv and jq"
+greeter 'whom: {type: text, help: h}'
+git add -A && git commit -qm "an estate"
+"$opsdeck" sweep >/dev/null
+has "$("$opsdeck" findings)" "hello hello vera"
+
+propose() # HOST-KEYS MORE
+{
+	cat >"$tmp/p.yml" <<END
+title: Change the fleet
+rationale: To try it.
+steps: [{reference: fleet.yml, content: "{estate: home, hosts: {a: {transport: local, $1}}}"}]
+$2
+END
+	"$opsdeck" propose "$tmp/p.yml"
+}
+
+step=proposals
+refused 2 'did you mean "whom"?' propose 'params: {whon: max}' ''
+refused 2 'p.yml:4:18: verify 1: the check disk does not apply to a' propose 'labels: [x]' 'verify: [{check: disk, host: a}]'
+refused 2 'did you mean "greet"?' propose 'labels: [x]' 'verify: [{check: gret, host: a}]'
+
+step=accept
+fleet 'params: {whon: max}'
+git commit -qam "a mistake"
+refused 2 'did you mean "whom"?' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+git reset -q --hard HEAD^
+
+step="an upgrade drops the param"
+"$opsdeck" stop >/dev/null
+greeter 'other: {type: text, help: h}'
+sed -i s/hello/welcome/ "$tmp/data/checks/greet/check.yml"
+"$opsdeck" sweep >/dev/null
+has "$("$opsdeck" findings)" "welcome welcome"
+has "$("$opsdeck" status 2>&1 || true)" 'unknown param "whom"'
