@@ -1,18 +1,22 @@
 title: AIDE file integrity
 about: >
-  Files that were added, removed or changed since the AIDE database was written, as the log of the
-  last daily run reports them. Params: aide_log (/var/log/aide/aide.log); aide_days, how old the
-  last run may be (2 days); aide_configs, for hosts without a daily run, a list of configuration
-  files to check each time. Such a run reads every file, so keep those configurations small.
-  The log is read as aide_user (nobody) and aide_group (adm).
+  Files that were added, removed or changed since the AIDE database was written, as the log of the last daily run
+  reports them.
 system: AIDE
 list: 4
 applies: {tags: [aide]}
 every: 6h
+params:
+  aide_log: {type: text, default: /var/log/aide/aide.log, help: the log of the daily run}
+  aide_days: {type: number, unit: days, default: 2, help: how old the last run may be}
+  aide_configs: {type: list,
+    help: "configuration files to check each time, for hosts without a daily run; keep them small"}
+  aide_user: {type: text, default: nobody, help: the user as whom the log is read}
+  aide_group: {type: text, default: adm, help: the group with which the log is read}
 commands:
   log:
-    argv: [/usr/bin/setpriv, "--reuid={aide_user|nobody}", "--regid={aide_group|adm}", --clear-groups,
-      /usr/bin/cat, "{aide_log|/var/log/aide/aide.log}"]
+    argv: [/usr/bin/setpriv, "--reuid={aide_user}", "--regid={aide_group}", --clear-groups,
+      /usr/bin/cat, "{aide_log}"]
     sudo: true
     optional: true
     exits: [0, 1]
@@ -42,7 +46,7 @@ facts: |
   (.log | reports) as $log
   | {log_at: $log[0].at, reports: ($log + [.check.each[]? | reports[]]),
      denied: (.log.stderr // "" | contains("Permission denied") or startswith("setpriv:")),
-     asked: (.check.status != "absent"), days: ($params.aide_days // 2)}
+     asked: (.check.status != "absent"), days: $params.aide_days}
 rules:
   - when: .denied and (.asked | not)
     state: unknown

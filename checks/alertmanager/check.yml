@@ -1,24 +1,26 @@
 title: Alertmanager
 about: >
-  Active alerts in Alertmanager, and the state of its cluster. The label severity decides, as in
-  the check prometheus. Silenced and inhibited alerts are listed but do not count. Params:
-  alertmanager_url (http://127.0.0.1:9093); alertmanager_curl_config, a curl config file on the
-  host with the credentials.
+  Active alerts in Alertmanager, and the state of its cluster. The label severity decides, as in the check prometheus.
+  Silenced and inhibited alerts are listed but do not count.
 system: Alertmanager
 list: 5
 applies: {tags: [alertmanager]}
 every: 60s
+params:
+  alertmanager_url: {type: text, default: "http://127.0.0.1:9093", help: the address of Alertmanager}
+  alertmanager_curl_config: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   alerts:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{alertmanager_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{alertmanager_url|http://127.0.0.1:9093}/api/v2/alerts"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{alertmanager_curl_config}",
+           -w, "\\n%{json}", "{alertmanager_url}/api/v2/alerts"]
     exits: any
     read: http
     cap: 4M
     timeout: 15s
   status:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{alertmanager_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{alertmanager_url|http://127.0.0.1:9093}/api/v2/status"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{alertmanager_curl_config}",
+           -w, "\\n%{json}", "{alertmanager_url}/api/v2/status"]
     exits: any
     read: http
     cap: 1M

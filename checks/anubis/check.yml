@@ -1,23 +1,25 @@
 title: Anubis
 about: >
-  Whether Anubis, the proxy that makes browsers solve a challenge before they reach a site, is
-  running, and how often it challenged or denied requests. Params: anubis_url, its metrics address
-  (http://127.0.0.1:9090, the default port of Prometheus too); anubis_curl_config, a curl config
-  file on the host.
+  Whether Anubis, the proxy that makes browsers solve a challenge before they reach a site, is running, and how often it
+  challenged or denied requests.
 system: Anubis
 list: 4
 applies: {tags: [anubis]}
 every: 60s
+params:
+  anubis_url: {type: text, default: "http://127.0.0.1:9090", help: the address of its metrics}
+  anubis_curl_config: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   health:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{anubis_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{anubis_url|http://127.0.0.1:9090}/healthz"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{anubis_curl_config}",
+           -w, "\\n%{json}", "{anubis_url}/healthz"]
     exits: any
     read: http
     timeout: 15s
   metrics:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{anubis_curl_config|/dev/null}",
-           "{anubis_url|http://127.0.0.1:9090}/metrics"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{anubis_curl_config}",
+           "{anubis_url}/metrics"]
     optional: true
     read: {kind: openmetrics, names: [
       anubis_policy_results, anubis_challenges_issued, anubis_challenges_validated,

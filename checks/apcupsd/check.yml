@@ -1,13 +1,16 @@
 title: UPS (apcupsd)
 about: >
-  The APC UPS that apcupsd on this host monitors: whether it runs on its battery, charge, time left,
-  load, a worn battery, lost communication. The host's params: ups_charge (30) and ups_load (80), in
-  percent; ups_runtime (120), in seconds.
+  The APC UPS that apcupsd on this host monitors: whether it runs on its battery, charge, time left, load, a worn
+  battery, lost communication.
 system: apcupsd
 list: 2
 applies: {tags: [apcupsd]}
 every: 60s
 detect: {paths: [/usr/sbin/apcaccess, /sbin/apcaccess]}
+params:
+  ups_charge: {type: number, unit: percent, default: 30, help: the lowest acceptable charge of the battery}
+  ups_load: {type: number, unit: percent, default: 80, help: the highest acceptable load}
+  ups_runtime: {type: number, unit: seconds, default: 120, help: how long the battery must be able to last}
 commands:
   status:
     argv: [/usr/sbin/apcaccess, status]
@@ -23,8 +26,8 @@ facts: |
      selftest: .SELFTEST, bad_batteries: (.BADBATTS | figure), error: $error,
      charge: (.BCHARGE | figure), load: (.LOADPCT | figure), minutes: (.TIMELEFT | figure),
      temperature: (.ITEMP | figure),
-     limits: {charge: ($params.ups_charge // 30), load: ($params.ups_load // 80),
-              runtime: ($params.ups_runtime // 120)}}
+     limits: {charge: $params.ups_charge, load: $params.ups_load,
+              runtime: $params.ups_runtime}}
 rules:
   - when: .status == null and (.error // "" | contains("Error contacting"))
     state: crit

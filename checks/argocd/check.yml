@@ -1,14 +1,16 @@
 title: Argo CD applications
 about: >
-  Finds applications that are degraded, missing or out of sync with git, that Argo CD cannot compare with
-  git, or whose last sync failed. Runs kubectl the way the host allows: through k3s on a k3s server, with
-  the admin.conf of kubeadm on a control plane node, else with the kubeconfig in the home of `look`. Params:
-  argocd_outofsync and argocd_suspended, names of applications that may be out of sync or suspended;
-  argocd_grace (30), how many minutes an application may be progressing.
+  Finds applications that are degraded, missing or out of sync with git, that Argo CD cannot compare with git, or whose
+  last sync failed. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on
+  a control plane node, else with the kubeconfig in the home of `look`.
 system: Argo CD
 list: 3
 applies: {tags: [argocd]}
 every: 2m
+params:
+  argocd_outofsync: {type: list, help: applications that may be out of sync}
+  argocd_suspended: {type: list, help: applications that may be suspended}
+  argocd_grace: {type: number, unit: minutes, default: 30, help: how long an application may be progressing}
 commands:
   k3s:
     argv: [/usr/local/bin/k3s, kubectl, get, applications.argoproj.io, -A, -o, json,
@@ -40,7 +42,7 @@ commands:
     timeout: 30s
 facts: |
   ([.k3s, .admin, .kubectl] | kubectl_list) as $list
-  | {error: $list.error, grace: (($params.argocd_grace // 30) * 60),
+  | {error: $list.error, grace: ($params.argocd_grace * 60),
      apps: [$list.items[]? | .status.health as $health | .status.operationState as $operation
        | {name: .metadata.name, sync: .status.sync.status, health: $health.status, message: $health.message,
           operation: $operation.phase, result: $operation.message,

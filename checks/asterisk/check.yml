@@ -1,15 +1,16 @@
 title: Asterisk, FreePBX
 about: >
-  Whether Asterisk answers, its registrations at providers (PJSIP and the old chan_sip), the
-  phones that must be reachable, and FreePBX's notifications. `look` must be allowed to use
-  Asterisk's control socket: set astctlgroup and astctlpermissions in asterisk.conf. Params:
-  asterisk_contacts, a list of contacts (AORs) that must be reachable; asterisk_trunks, a list of
-  registrations that must exist.
+  Whether Asterisk answers, its registrations at providers (PJSIP and the old chan_sip), the phones that must be
+  reachable, and FreePBX's notifications. `look` must be allowed to use Asterisk's control socket: set astctlgroup and
+  astctlpermissions in asterisk.conf.
 system: Asterisk, FreePBX
 list: 5
 applies: {tags: [asterisk]}
 every: 2m
 fail_after: 2
+params:
+  asterisk_contacts: {type: list, help: contacts (AORs) that must be reachable}
+  asterisk_trunks: {type: list, help: registrations that must exist}
 commands:
   channels:
     argv: [/usr/sbin/asterisk, -rx, core show channels]

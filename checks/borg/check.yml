@@ -2,17 +2,21 @@ title: Borg backups
 system: BorgBackup
 list: 1
 about: >
-  How old the newest archive of each series in a borg repository (1.1 to 1.4) is. A series is the
-  part of an archive's name before the date. The check runs on the host that has the passphrase.
-  Params: borg_repo (required); borg_passcommand, the path of a program that prints the passphrase
-  (root runs it, without arguments); borg_hours (26); borg_series, a list of series that must exist;
-  borg_ignore, a list of series that are no longer made.
+  How old the newest archive of each series in a borg repository (1.1 to 1.4) is. A series is the part of an archive's
+  name before the date. The check runs on the host that has the passphrase.
 applies: {tags: [borg]}
 every: 15m
 pane: backups
+params:
+  borg_repo: {type: text, required: true, help: the repository}
+  borg_passcommand: {type: text, default: /bin/false,
+    help: a program that prints the passphrase; root runs it without arguments}
+  borg_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  borg_series: {type: list, help: series that must exist}
+  borg_ignore: {type: list, help: series that are no longer made}
 commands:
   list:
-    argv: [/usr/bin/env, TZ=UTC, "BORG_PASSCOMMAND={borg_passcommand|/bin/false}",
+    argv: [/usr/bin/env, TZ=UTC, "BORG_PASSCOMMAND={borg_passcommand}",
       BORG_RELOCATED_REPO_ACCESS_IS_OK=yes, BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes,
       /usr/bin/borg, --bypass-lock, list, --json, "{borg_repo}"]
     sudo: true
@@ -22,7 +26,7 @@ commands:
     cap: 8M
     timeout: 60s
   info:
-    argv: [/usr/bin/env, TZ=UTC, "BORG_PASSCOMMAND={borg_passcommand|/bin/false}",
+    argv: [/usr/bin/env, TZ=UTC, "BORG_PASSCOMMAND={borg_passcommand}",
       BORG_RELOCATED_REPO_ACCESS_IS_OK=yes, BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes,
       /usr/bin/borg, --bypass-lock, info, --json, "{borg_repo}"]
     sudo: true
@@ -48,7 +52,7 @@ facts: |
   | {listed: (.list.value | type == "object"), failed: (.list.exit == 2), said: (.list.stderr | lines[0]),
      bad_passphrase: (.list.stderr // "" | contains("BORG_PASS")),
      archives: ($archives | length), size: .info.value.cache.stats.unique_csize,
-     limit: (($params.borg_hours // 26) * 3600), missing: (($params.borg_series | list) - [$archives[].series]),
+     limit: ($params.borg_hours * 3600), missing: (($params.borg_series | list) - [$archives[].series]),
      series: [$archives | group_by(.series)[] | {name: .[0].series, newest: (map(.at) | max)}
        | select(.name | one_of($params.borg_ignore) | not)]}
 rules:

@@ -1,9 +1,7 @@
 title: Btrfs
 about: >
-  Btrfs file systems: missing devices, error counters of each device, the result of the last scrub,
-  and free space, also space that is not yet allocated (btrfs can be full while df shows room). The
-  host's params: btrfs, a list of mount points; btrfs_warn (85) and btrfs_crit (95), how full in
-  percent; btrfs_scrub_days, after how many days without a scrub to warn (by default never).
+  Btrfs file systems: missing devices, error counters of each device, the result of the last scrub, and free space, also
+  space that is not yet allocated (btrfs can be full while df shows room).
 system: Btrfs
 list: 2
 applies: {tags: [btrfs]}
@@ -15,6 +13,11 @@ detect:
       argv: [/usr/bin/findmnt, -nr, -t, btrfs, -o, "SOURCE,TARGET"]
       read: lines
       value: '[.[] | split(" ") | {d: (.[0] | split("[")[0]), m: .[1]}] | group_by(.d) | map(min_by(.m | length) | .m)'
+params:
+  btrfs: {type: list, required: true, help: the mount points to watch}
+  btrfs_warn: {type: number, unit: percent, default: 85, help: warn when a file system is this full}
+  btrfs_crit: {type: number, unit: percent, default: 95, help: critical when a file system is this full}
+  btrfs_scrub_days: {type: number, unit: days, help: warn after this long without a scrub; never if not set}
 commands:
   show:
     argv: [/usr/bin/btrfs, filesystem, show]
@@ -93,8 +96,8 @@ items: |
         | if any($bad[].kind; startswith("corruption") or startswith("generation")) then crit($text)
           else warn($text) end end;
   def room: if .full == null then unknown("its sizes are missing in the output")
-    elif .full >= ($params.btrfs_crit // 95) / 100 then crit("\(.full | percent) full")
-    elif .full >= ($params.btrfs_warn // 85) / 100 then warn("\(.full | percent) full")
+    elif .full >= $params.btrfs_crit / 100 then crit("\(.full | percent) full")
+    elif .full >= $params.btrfs_warn / 100 then warn("\(.full | percent) full")
     elif .unallocated < 1073741824 and .unallocated < .size * 0.02 and .full > 0.5 then
       warn("no unallocated space left, so metadata may run out: run btrfs balance")
     else empty end;

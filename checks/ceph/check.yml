@@ -1,14 +1,15 @@
 title: Ceph
 about: >
-  The health of a Ceph cluster as its monitors report it, monitors out of quorum, OSDs that are down, data that
-  has lost copies, and the fullest OSD. Muted health checks are left out. One node with the tag `ceph` is enough.
-  Params: ceph_warn (80), in percent, for the fullest OSD.
+  The health of a Ceph cluster as its monitors report it, monitors out of quorum, OSDs that are down, data that has lost
+  copies, and the fullest OSD. Muted health checks are left out. One node with the tag `ceph` is enough.
 system: Ceph
 list: 2
 applies: {tags: [ceph]}
 every: 2m
 verify: {within: 5m, stays: 30s}
 detect: {paths: [/etc/ceph/ceph.conf]}
+params:
+  ceph_warn: {type: number, unit: percent, default: 80, help: warn when an OSD is this full}
 commands:
   status:
     argv: [/usr/bin/ceph, --connect-timeout, "10", -s, -f, json]
@@ -42,7 +43,7 @@ facts: |
      osds: $osds.num_osds, up: $osds.num_up_osds, in: $osds.num_in_osds,
      used: ($status.pgmap | try (.bytes_used / .bytes_total) catch null),
      fullest: ([.usage.value | objects | .nodes[]? | select(.utilization != null) | {name, used: (.utilization / 100)}] | max_by(.used)),
-     warn: (($params.ceph_warn // 80) / 100)}
+     warn: ($params.ceph_warn / 100)}
 rules:
   - when: .health == null and (.error | ascii_downcase | contains("timed out") or contains("timedout"))
     state: crit

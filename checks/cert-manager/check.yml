@@ -1,14 +1,16 @@
 title: cert-manager certificates
 about: >
-  Finds certificates that are not ready, expire soon or are late to be renewed, and issuers that cannot
-  issue. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm
-  on a control plane node, else with the kubeconfig in the home of `look`. Params: certificate_warn (14) and
-  certificate_crit (3), how many days before the end to report a certificate; certificate_grace (1), how
-  many hours the first issuance may take.
+  Finds certificates that are not ready, expire soon or are late to be renewed, and issuers that cannot issue. Runs
+  kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node,
+  else with the kubeconfig in the home of `look`.
 system: cert-manager
 list: 3
 applies: {tags: [cert-manager]}
 every: 15m
+params:
+  certificate_warn: {type: number, unit: days, default: 14, help: warn this long before a certificate expires}
+  certificate_crit: {type: number, unit: days, default: 3, help: critical this long before a certificate expires}
+  certificate_grace: {type: number, unit: hours, default: 1, help: how long the first issuance may take}
 commands:
   k3s:
     argv: [/usr/local/bin/k3s, kubectl, get,
@@ -44,7 +46,7 @@ commands:
     timeout: 20s
 facts: |
   ([.k3s, .admin, .kubectl] | kubectl_list) as $list
-  | {error: $list.error, grace: (($params.certificate_grace // 1) * 3600),
+  | {error: $list.error, grace: ($params.certificate_grace * 3600),
      certificates: [$list.items[]? | select(.kind == "Certificate")
        | (.status.conditions | condition("Ready")) as $ready
        | {name: "\(.metadata.namespace)/\(.metadata.name)", has_status: (.status != null),
@@ -72,11 +74,11 @@ items: |
        elif .has_status | not then
          if $now - .created > $grace then warn("not processed yet: is cert-manager running?") else ok("new") end
        elif .ready == null then unknown("its status has no Ready condition")
-       elif ends_within($params.certificate_crit // 3) then crit("expires on \(.end | todate[:10])")
+       elif ends_within($params.certificate_crit) then crit("expires on \(.end | todate[:10])")
        elif .ready != "True" and .issuing and .failures == 0 and $now - .created <= $grace then
          ok("being issued for the first time")
        elif .ready != "True" then crit("not ready: \(.reason)")
-       elif ends_within($params.certificate_warn // 14) then warn("expires on \(.end | todate[:10])")
+       elif ends_within($params.certificate_warn) then warn("expires on \(.end | todate[:10])")
        elif .renewal != null and $now - .renewal > 86400 then
          warn("renewal has been due since \(.renewal | todate[:10])")
        elif .failures > 0 then warn("renewal failed")

@@ -1,21 +1,25 @@
 title: ClamAV
 about: >
-  How old the virus signatures are, and which infected files ClamAV found. Params: clamav_log, the
-  log of clamd (/var/log/clamav/clamav.log); clamav_days, for how long its findings count (7);
-  clamav_paths, a list of paths to scan each time, if neither clamd nor a timer scans them;
-  clamav_warn_days (3) and clamav_crit_days (7), how old the signatures may be.
-  The log is read as clamav_user (clamav) and clamav_group (clamav).
+  How old the virus signatures are, and which infected files ClamAV found.
 system: ClamAV
 list: 4
 applies: {tags: [clamav]}
 every: 1h
+params:
+  clamav_log: {type: text, default: /var/log/clamav/clamav.log, help: the log of clamd}
+  clamav_days: {type: number, unit: days, default: 7, help: how long a finding in the log counts}
+  clamav_paths: {type: list, help: "paths to scan each time, if neither clamd nor a timer scans them"}
+  clamav_warn_days: {type: number, unit: days, default: 3, help: warn when the signatures are this old}
+  clamav_crit_days: {type: number, unit: days, default: 7, help: critical when the signatures are this old}
+  clamav_user: {type: text, default: clamav, help: the user as whom the log is read}
+  clamav_group: {type: text, default: clamav, help: the group with which the log is read}
 commands:
   version:
     argv: [/usr/bin/clamscan, --version]
     read: lines
   log:
-    argv: [/usr/bin/setpriv, "--reuid={clamav_user|clamav}", "--regid={clamav_group|clamav}", --clear-groups,
-      /usr/bin/tail, -n, "2000", "{clamav_log|/var/log/clamav/clamav.log}"]
+    argv: [/usr/bin/setpriv, "--reuid={clamav_user}", "--regid={clamav_group}", --clear-groups,
+      /usr/bin/tail, -n, "2000", "{clamav_log}"]
     sudo: true
     optional: true
     read: {kind: lines, empty: true}
@@ -40,7 +44,7 @@ facts: |
        | {name, viruses: ($lines | field("Known viruses") | num), files: ($lines | field("Scanned files") | num),
           errors: ($lines | field("Total errors") | num), found: [$lines[] | select(endswith(" FOUND")) | found],
           said: ([.stderr | lines[] | select(contains("ERROR") or contains("WARNING"))] | first)}],
-     warn: ($params.clamav_warn_days // 3), crit: ($params.clamav_crit_days // 7), log_days: ($params.clamav_days // 7)}
+     warn: $params.clamav_warn_days, crit: $params.clamav_crit_days, log_days: $params.clamav_days}
 rules:
   - when: .version != null and .signed == null and (any(.scans[]; .viruses > 0) | not)
     state: crit

@@ -1,13 +1,14 @@
 title: Clock
 about: >
-  Whether the host's clock is synchronised (chrony, ntpd, systemd-timesyncd, or the kernel's own word), with
-  which servers, and how far it is off. One-time passwords, Kerberos, certificates and clusters fail when clocks
-  differ. The clock is also compared with that of the machine on which opsdeck runs. A container has the clock of
-  its host. Params: clock_offset, how many seconds off are critical (1).
+  Whether the host's clock is synchronised (chrony, ntpd, systemd-timesyncd, or the kernel's own word), with which
+  servers, and how far it is off. One-time passwords, Kerberos, certificates and clusters fail when clocks differ. The
+  clock is also compared with that of the machine on which opsdeck runs. A container has the clock of its host.
 system: Clock
 list: 1
 applies: {tags: [linux]}
 every: 5m
+params:
+  clock_offset: {type: number, unit: seconds, default: 1, help: critical when the clock is this far off}
 commands:
   chrony:
     argv: [/usr/bin/chronyc, -n, -c, tracking]
@@ -73,7 +74,7 @@ facts: |
      # The output may be a while older than $now, but not newer.
      ahead: (if $here - $now >= 2 then $here - $now else null end),
      behind: (if $now - $here >= 120 then $now - $here else null end),
-     limit: ($params.clock_offset // 1)}
+     limit: $params.clock_offset}
   | .wrong = (.offset != null and (.offset | fabs) >= .limit)
 rules:
   - when: .read | not

@@ -2,17 +2,19 @@ title: Compose files
 system: Compose files
 list: 1
 about: >
-  Compares the files in the folder of the compose projects with the reference in git, and looks for secrets
-  in compose files. It also says which services are privileged, can use the docker socket, or have no fixed
-  image tag. `.env` files are left out: see the check `env-files`. Params: compose_dir, the folder
-  (required); compose_exclude, a file on the host with tar patterns to leave out, for data that lies in the
-  folder; compose_secrets_ignore, values that are not secret, each "PATH: NAME".
+  Compares the files in the folder of the compose projects with the reference in git, and looks for secrets in compose
+  files. It also says which services are privileged, can use the docker socket, or have no fixed image tag. `.env` files
+  are left out: see the check `env-files`.
 applies: {tags: [compose-files]}
 every: 15m
+params:
+  compose_dir: {type: text, required: true, help: the folder with the compose files}
+  compose_exclude: {type: text, default: /dev/null, help: a file on the host with tar patterns for data to leave out}
+  compose_secrets_ignore: {type: list, help: 'values that are not secret, each "PATH: NAME"'}
 commands:
   tree:
     argv: [/usr/bin/tar, --numeric-owner, --one-file-system, --exclude-vcs, --exclude=.env,
-      -X, "{compose_exclude|/dev/null}", -cf, "-", -C, "{compose_dir}", .]
+      -X, "{compose_exclude}", -cf, "-", -C, "{compose_dir}", .]
     sudo: true
     read: {kind: tar, yaml: true}
     cap: 4M

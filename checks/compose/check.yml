@@ -2,14 +2,15 @@ title: Compose projects
 system: Docker Compose
 list: 1
 about: >
-  Finds projects of docker compose with containers that keep restarting, are dead or paused, and projects
-  that are down. A single container that has exited may have finished its work; the check `containers`
-  judges it. Params: compose_projects, projects that must run; their containers are checked one by one.
+  Finds projects of docker compose with containers that keep restarting, are dead or paused, and projects that are down.
+  A single container that has exited may have finished its work; the check `containers` judges it.
 applies: {tags: [compose]}
 every: 60s
 verify: {within: 60s, stays: 30s}
 pane: containers
 fail_after: 2
+params:
+  compose_projects: {type: list, help: projects that must run; their containers are checked one by one}
 commands:
   projects:
     argv: [/usr/bin/docker, compose, ls, -a, --format, json]

@@ -2,15 +2,16 @@ title: Containers
 system: Podman, Docker
 list: 1
 about: >
-  Finds containers of podman and docker that are unhealthy, keep restarting, ran out of memory or exited
-  with an error, and those that should run but do not. It also says which of them are privileged or can use
-  the docker or podman socket. Root's containers are checked, not those of other users. Params: containers,
-  names that must run; these are inspected in detail. The logs of other containers can be shown only if
+  Finds containers of podman and docker that are unhealthy, keep restarting, ran out of memory or exited with an error,
+  and those that should run but do not. It also says which of them are privileged or can use the docker or podman
+  socket. Root's containers are checked, not those of other users. The logs of other containers can be shown only if
   they go to the journal.
 applies: {tags: [containers]}
 every: 60s
 verify: {within: 60s, stays: 30s}
 pane: containers
+params:
+  containers: {type: list, help: containers that must run; these are inspected in detail}
 commands:
   podman:
     argv: [/usr/bin/podman, ps, -a, --format, json]

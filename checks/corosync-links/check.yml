@@ -2,9 +2,8 @@ title: Cluster links
 system: corosync
 list: 1
 about: >
-  The network links of corosync from this node to every other node (knet, udpu, and the rings of
-  corosync 2). A link fails seconds before votes are lost, and with a second link the votes never
-  show it. No params.
+  The network links of corosync from this node to every other node (knet, udpu, and the rings of corosync 2). A link
+  fails seconds before votes are lost, and with a second link the votes never show it.
 applies: {tags: [cluster]}
 every: 60s
 verify: {within: 2m, stays: 10s}

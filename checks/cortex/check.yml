@@ -1,22 +1,24 @@
 title: Cortex
 about: >
-  Whether Cortex answers, and whether some of its analyzers or responders are obsolete. Params:
-  cortex_url (http://127.0.0.1:9001); cortex_curl_config, a curl config file on the host with an
-  API key. Without it, analyzers and responders are not checked.
+  Whether Cortex answers, and whether some of its analyzers or responders are obsolete.
 system: Cortex
 list: 4
 applies: {tags: [cortex]}
 every: 5m
+params:
+  cortex_url: {type: text, default: "http://127.0.0.1:9001", help: the address of Cortex}
+  cortex_curl_config: {type: text, default: /dev/null,
+    help: a curl config file on the host with an API key; needed to check analyzers and responders}
 commands:
   status:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{cortex_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{cortex_url|http://127.0.0.1:9001}/api/status"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{cortex_curl_config}",
+           -w, "\\n%{json}", "{cortex_url}/api/status"]
     exits: any
     read: http
     timeout: 15s
   alerts:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{cortex_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{cortex_url|http://127.0.0.1:9001}/api/alert"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{cortex_curl_config}",
+           -w, "\\n%{json}", "{cortex_url}/api/alert"]
     exits: any
     read: http
     timeout: 15s
@@ -25,7 +27,7 @@ facts: |
   {trouble: (.status | http_problem("cortex"; .versions.Cortex != null)),
    version: (.status | body_object.versions.Cortex),
    alerts: [.alerts.value.body | arrays[]],
-   key_refused: ($params.cortex_curl_config != null and (.alerts.value.code == 401 or .alerts.value.code == 403))}
+   key_refused: (is_set($params; "cortex_curl_config") and (.alerts.value.code == 401 or .alerts.value.code == 403))}
 rules:
   - when: .trouble.state == "crit"
     state: crit

@@ -1,12 +1,14 @@
 title: Printers
 about: >
-  Whether the CUPS scheduler is running, and printers that are disabled, reject jobs or have jobs
-  waiting. Params: cups_printers, a list of printers that must exist; cups_ignore, printers that
-  may be off; cups_job_hours, how long a job may wait (2).
+  Whether the CUPS scheduler is running, and printers that are disabled, reject jobs or have jobs waiting.
 system: CUPS
 list: 5
 applies: {tags: [cups]}
 every: 5m
+params:
+  cups_printers: {type: list, help: printers that must exist}
+  cups_ignore: {type: list, help: printers that may be off}
+  cups_job_hours: {type: number, unit: hours, default: 2, help: how long a job may wait}
 commands:
   lpstat:
     argv: [/usr/bin/lpstat, -t]
@@ -28,7 +30,7 @@ facts: |
      | .complains = (.reason // "" | is_complaint)],
    # "laser-1  root  1024  Sun Nov 22 06:31:02 2026"
    jobs: [$lines[] | words | select(.[2] | num) | {name: .[0], since: (.[3:8] | join(" ") | ctime)}],
-   limit: (($params.cups_job_hours // 2) * 3600)}
+   limit: ($params.cups_job_hours * 3600)}
   | .missing = ($params.cups_printers | list) - [.printers[].name]
 rules:
   - when: .stopped

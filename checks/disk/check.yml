@@ -1,14 +1,20 @@
 title: Disk space and inodes
 about: >
-  How full the file systems are, in bytes and in inodes; a tmpfs is listed only when it is too full.
-  A full disk stops databases, logins and
-  backups. The space reserved for root counts as used. Params, all in percent: disk_warn (85, and less than 200 GiB
-  left), disk_crit (95, and less than 50 GiB left, else it is a warning), inodes_warn (85), inodes_crit (95), and
-  disk_limits, a map from mount point to its own critical limit (the warning comes 10 points earlier).
+  How full the file systems are, in bytes and in inodes; a tmpfs is listed only when it is too full. A full disk stops
+  databases, logins and backups. The space reserved for root counts as used.
 system: Disks
 list: 1
 applies: {tags: [linux]}
 every: 60s
+params:
+  disk_warn: {type: number, unit: percent, default: 85,
+    help: warn when a disk is this full; the default applies only with less than 200 GiB left}
+  disk_crit: {type: number, unit: percent, default: 95,
+    help: critical when a disk is this full; the default only warns with 50 GiB or more left}
+  inodes_warn: {type: number, unit: percent, default: 85, help: warn when this many inodes are used}
+  inodes_crit: {type: number, unit: percent, default: 95, help: critical when this many inodes are used}
+  disk_limits: {type: map, of: number, unit: percent,
+    help: mount points with their own critical limits; the warning comes 10 points earlier}
 commands:
   df:
     argv: [/usr/bin/df, -PT]
@@ -50,14 +56,14 @@ items: |
     # A few percent of a large disk are a lot.
     | def gib_left($n): .free < $n * 1048576;
     if $crit then state($crit - 10; $crit)
-      elif .used >= ($params.disk_crit // 95) / 100 then
-        if $params.disk_crit != null or gib_left(50) then "crit" else "warn" end
-      elif .used >= ($params.disk_warn // 85) / 100 and ($params.disk_warn != null or gib_left(200)) then "warn"
+      elif .used >= $params.disk_crit / 100 then
+        if is_set($params; "disk_crit") or gib_left(50) then "crit" else "warn" end
+      elif .used >= $params.disk_warn / 100 and (is_set($params; "disk_warn") or gib_left(200)) then "warn"
       else "ok" end;
   [.disks[], (.tmpfs[] | select(disk_state != "ok")) | {name: .mount, state: disk_state,
      text: (if disk_state == "ok" then "\(.used | percent) of \(.size * 1024 | bytes_text) used"
             else "\(.used | percent) full, \(.free * 1024 | bytes_text) left" end)}]
-  + [.inodes[], .tmpfs_inodes[] | {name: .mount, state: state($params.inodes_warn // 85; $params.inodes_crit // 95),
+  + [.inodes[], .tmpfs_inodes[] | {name: .mount, state: state($params.inodes_warn; $params.inodes_crit),
        text: "\(.used | percent) of the inodes used"} | select(.state != "ok")]
 ok: '.disks | max_by(.used) | "the fullest disk is \(.mount): \(.used | percent) of \(.size * 1024 | bytes_text) used"'
 metrics:

@@ -1,17 +1,27 @@
 title: DNS resolvers
 about: >
   Asks each DNS resolver the same questions: every one must answer, and all with the same records.
-  Params: dns, a list of {name, server, query} with optional type (A), port (53), expect (a list
-  of the records that must come), status (NXDOMAIN if the name must not exist) and compare (false
-  if the resolvers may answer differently).
 system: DNS resolvers
 list: 1
 applies: {tags: [dns]}
 every: 60s
+params:
+  dns:
+    type: list
+    required: true
+    help: the queries to send
+    keys:
+      server: {type: text, required: true, help: the server to ask}
+      query: {type: text, required: true, help: the name to look up}
+      type: {type: text, default: A, help: the record type}
+      port: {type: integer, default: 53, help: the server's port}
+      expect: {type: list, help: the records that the answer must have}
+      status: {type: text, default: NOERROR, help: the expected status; NXDOMAIN if the name must not exist}
+      compare: {type: bool, help: false if the resolvers may answer differently}
 commands:
   replies:
     each: dns
-    argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port|53}", "{each.query}", "{each.type|A}",
+    argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port}", "{each.query}", "{each.type}",
       +time=2, +tries=2]
     exits: [0, 9]
     timeout: 15s
@@ -26,8 +36,8 @@ facts: |
     elif .expect != [] and (.data | map(plain) | sort) != .expect then
       "answers \(.data | join(", ")), not \(.expect | join(", "))"
     else null end;
-  [.replies.each[]? | select(.status == "ran") | (.item.type // "A") as $type
-   | .value[0] + {name, query: .item.query, type: $type, wanted: (.item.status // "NOERROR"),
+  [.replies.each[]? | select(.status == "ran") | .item.type as $type
+   | .value[0] + {name, query: .item.query, type: $type, wanted: .item.status,
        expect: (.item.expect | list | map(plain) | sort), compare: (.item.compare != false)}
    | .data = ([.records[]? | select(.type == $type).data] | sort) | .problem = problem] as $answers
   | ($answers | map(select(.compare and .problem == null)) | group_by([.query, .type])) as $alike

@@ -1,24 +1,40 @@
 title: DNS zones
 about: >
-  Asks the name servers of a zone directly: each must be authoritative, all must have the same SOA
-  serial, and the records that matter must be right. Params: zones, a list of zones, or of {name,
-  servers: "NS1 NS2"} for servers that the NS records do not list (a hidden primary);
-  zone_records, a list of {name, server, query, expect} with optional type (A) and port (53).
+  Asks the name servers of a zone directly: each must be authoritative, all must have the same SOA serial, and the
+  records that matter must be right.
 system: Authoritative DNS
 list: 1
 applies: {tags: [dns-zones]}
 every: 5m
+params:
+  zones:
+    type: list
+    required: true
+    unless: [zone_records]
+    help: the zones to watch
+    keys:
+      port: {type: integer, default: 53, help: the server's port}
+      servers: {type: text, default: "", help: "servers that the NS records do not list, separated by blanks"}
+  zone_records:
+    type: list
+    help: records that must have certain values
+    keys:
+      server: {type: text, required: true, help: the server to ask}
+      query: {type: text, required: true, help: the name to look up}
+      type: {type: text, default: A, help: the record type}
+      port: {type: integer, default: 53, help: the server's port}
+      expect: {type: list, help: the records that the answer must have}
 commands:
   soa:
     each: zones
     script: soa.sh
-    argv: ["{each}", "{each.servers|}", "{each.port|53}"]
+    argv: ["{each}", "{each.servers}", "{each.port}"]
     exits: [0, 3]
     timeout: 60s
     read: {kind: dig, empty: true}
   records:
     each: zone_records
-    argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port|53}", "{each.query}", "{each.type|A}",
+    argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port}", "{each.query}", "{each.type}",
       +norecurse, +time=2, +tries=2]
     exits: [0, 9]
     timeout: 15s
@@ -34,7 +50,7 @@ facts: |
        problem: (problem // if $soa then null else "the answer has no SOA record" end)};
   {zones: [.soa.each[]? | select(.status == "ran") | {name, servers: (.value | map(name_server))}
      | .serials = (.servers | map(.serial | values) | unique)],
-   records: [.records.each[]? | (.item.type // "A") as $type | {name, query: .item.query, type: $type,
+   records: [.records.each[]? | .item.type as $type | {name, query: .item.query, type: $type,
      unread: (if .status == "ran" then null else .stderr end), problem: (.value[0] | problem),
      expect: (.item.expect | list | map(plain) | sort), data: [.value[0].records[]? | select(.type == $type).data]}]}
 rules:

@@ -1,18 +1,23 @@
 title: dnsmasq
 about: >
-  Whether dnsmasq answers, whether the servers it forwards to answer, whether its configuration is
-  valid, and how many DHCP leases it has. Params: dnsmasq_forwards, a list of names to look up
-  through those servers; dnsmasq_address (127.0.0.1); dnsmasq_port (53); dnsmasq_config
-  (/etc/dnsmasq.conf); dnsmasq_confdir (/etc/dnsmasq.d without the files that dpkg leaves);
-  dnsmasq_leases, the lease file (/var/lib/misc/dnsmasq.leases); dnsmasq_pool, the size of
-  dhcp-range (a warning at 90 %).
+  Whether dnsmasq answers, whether the servers it forwards to answer, whether its configuration is valid, and how many
+  DHCP leases it has.
 system: dnsmasq
 list: 1
 applies: {tags: [dnsmasq]}
 every: 60s
+params:
+  dnsmasq_forwards: {type: list, help: names to look up through the upstream servers}
+  dnsmasq_address: {type: text, default: "127.0.0.1", help: the address on which dnsmasq listens}
+  dnsmasq_port: {type: integer, default: 53, help: the port on which dnsmasq listens}
+  dnsmasq_config: {type: text, default: /etc/dnsmasq.conf, help: the configuration file}
+  dnsmasq_confdir: {type: text, default: "/etc/dnsmasq.d,.dpkg-dist,.dpkg-old,.dpkg-new",
+    help: "the folder with more configuration, and the file endings to skip"}
+  dnsmasq_leases: {type: text, default: /var/lib/misc/dnsmasq.leases, help: the lease file}
+  dnsmasq_pool: {type: integer, unit: count, help: the size of dhcp-range; warn when 90 % of it is leased}
 commands:
   counters:
-    argv: [/usr/bin/dig, "@{dnsmasq_address|127.0.0.1}", -p, "{dnsmasq_port|53}", +time=2, +tries=1,
+    argv: [/usr/bin/dig, "@{dnsmasq_address}", -p, "{dnsmasq_port}", +time=2, +tries=1,
       -c, CH, -t, TXT, version.bind, servers.bind, cachesize.bind, insertions.bind, evictions.bind,
       misses.bind, hits.bind]
     exits: [0, 9]
@@ -20,18 +25,18 @@ commands:
     read: {kind: dig, empty: true}
   forwards:
     each: dnsmasq_forwards
-    argv: [/usr/bin/dig, "@{dnsmasq_address|127.0.0.1}", -p, "{dnsmasq_port|53}", "{each}", +time=4, +tries=1]
+    argv: [/usr/bin/dig, "@{dnsmasq_address}", -p, "{dnsmasq_port}", "{each}", +time=4, +tries=1]
     exits: [0, 9]
     optional: true
     read: {kind: dig, empty: true}
   test:
-    argv: [/usr/sbin/dnsmasq, --test, -C, "{dnsmasq_config|/etc/dnsmasq.conf}",
-      "--conf-dir={dnsmasq_confdir|/etc/dnsmasq.d,.dpkg-dist,.dpkg-old,.dpkg-new}"]
+    argv: [/usr/sbin/dnsmasq, --test, -C, "{dnsmasq_config}",
+      "--conf-dir={dnsmasq_confdir}"]
     exits: any
     optional: true
     read: exit
   leases:
-    argv: [/usr/bin/cat, "{dnsmasq_leases|/var/lib/misc/dnsmasq.leases}"]
+    argv: [/usr/bin/cat, "{dnsmasq_leases}"]
     optional: true
     read: {kind: lines, empty: true}
 facts: |

@@ -1,14 +1,15 @@
 title: Memory errors (ECC)
 about: >
   Memory errors that ECC corrected or could not correct: the kernel's counters since boot (EDAC,
-  /sys/devices/system/edac) and what rasdaemon recorded across boots. A module whose corrected
-  errors keep coming is about to fail. The host's params: edac_corrected (0), how many corrected
-  errors are accepted.
+  /sys/devices/system/edac) and what rasdaemon recorded across boots. A module whose corrected errors keep coming is
+  about to fail.
 system: EDAC
 list: 2
 applies: {tags: [ecc]}
 every: 10m
 detect: {paths: [/sys/devices/system/edac/mc/mc0]}
+params:
+  edac_corrected: {type: integer, unit: count, default: 0, help: how many corrected errors are accepted}
 commands:
   counters:
     argv: [/usr/bin/grep, -rs, --include=ce_count, --include=ue_count, --include=ce_noinfo_count,
@@ -36,7 +37,7 @@ facts: |
      recorded: [$recorded[]? | select(contains(" on DIMM Label")) | (split("errors: ")[1] | num) as $count
        | {name: "rasdaemon \(split("'")[1])", label: ""}
          + if contains("Uncorrected") or contains("Fatal") then {uncorrected: $count} else {corrected: $count} end],
-     allowed: ($params.edac_corrected // 0)}
+     allowed: $params.edac_corrected}
 rules:
   - when: .controllers == []
     state: unknown

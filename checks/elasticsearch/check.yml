@@ -1,33 +1,35 @@
 title: Elasticsearch
 about: >
-  Cluster health, unassigned shards, and how close each node's disk is to the watermarks. Above
-  the low one, Elasticsearch places no new shards; above the high one, it moves shards away; above
-  the flood stage, it makes indices read-only. Works for OpenSearch too. Params: elasticsearch_url
-  (http://127.0.0.1:9200); elasticsearch_curl_config, a curl config file on the host with the
-  credentials and CA certificate; elasticsearch_yellow, true if a yellow cluster is fine, as with
-  a single node.
+  Cluster health, unassigned shards, and how close each node's disk is to the watermarks. Above the low one,
+  Elasticsearch places no new shards; above the high one, it moves shards away; above the flood stage, it makes indices
+  read-only. Works for OpenSearch too.
 system: Elasticsearch
 list: 5
 applies: {tags: [elasticsearch]}
 every: 60s
+params:
+  elasticsearch_url: {type: text, default: "http://127.0.0.1:9200", help: the address of Elasticsearch}
+  elasticsearch_yellow: {type: bool, default: false, help: "true if a yellow cluster is fine, as with a single node"}
+  elasticsearch_curl_config: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   health:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{elasticsearch_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{elasticsearch_url|http://127.0.0.1:9200}/_cluster/health"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{elasticsearch_curl_config}",
+           -w, "\\n%{json}", "{elasticsearch_url}/_cluster/health"]
     exits: any
     read: http
     timeout: 15s
   allocation:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{elasticsearch_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{elasticsearch_url|http://127.0.0.1:9200}/_cat/allocation?format=json&bytes=b"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{elasticsearch_curl_config}",
+           -w, "\\n%{json}", "{elasticsearch_url}/_cat/allocation?format=json&bytes=b"]
     exits: any
     read: http
     cap: 1M
     timeout: 15s
     optional: true
   settings:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{elasticsearch_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{elasticsearch_url|http://127.0.0.1:9200}/_cluster/settings\
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{elasticsearch_curl_config}",
+           -w, "\\n%{json}", "{elasticsearch_url}/_cluster/settings\
             ?include_defaults=true&flat_settings=true"]
     exits: any
     read: http
@@ -45,7 +47,7 @@ facts: |
       | $settings | .transient[$key] // .persistent[$key] // .defaults[$key] // $default;
   {trouble: (.health | http_problem("elasticsearch"; .number_of_nodes != null)),
    cluster: (.health | body_object),
-   yellow_ok: ($params.elasticsearch_yellow == true),
+   yellow_ok: $params.elasticsearch_yellow,
    disks: [.allocation.value.body | arrays[] | select(.["disk.total"]) | (.["disk.total"] | num) as $total
      | {name: .node, used: (1 - (.["disk.avail"] | num) / $total), low: (watermark("low"; "85%") | share($total)),
         high: (watermark("high"; "90%") | share($total)), flood: (watermark("flood_stage"; "95%") | share($total))}]}

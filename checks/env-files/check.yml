@@ -2,14 +2,18 @@ title: Env files
 system: .env files
 list: 1
 about: >
-  Who can read files named `.env`, `NAME.env` or `.env.NAME`. They often contain passwords and tokens.
-  Their contents are not read. Params: env_dir, the folder to search (/srv); env_depth, how many levels
-  deep (4); env_groups, a list of groups that may read them; env_ignore, a list of paths to skip.
+  Who can read files named `.env`, `NAME.env` or `.env.NAME`. They often contain passwords and tokens. Their contents
+  are not read.
 applies: {tags: [compose, env-files]}
 every: 15m
+params:
+  env_dir: {type: text, default: /srv, help: the folder to search}
+  env_depth: {type: integer, default: 4, help: how many levels deep to search}
+  env_groups: {type: list, help: groups that may read the files}
+  env_ignore: {type: list, help: paths to skip}
 commands:
   files:
-    argv: [/usr/bin/find, "{env_dir|/srv}", -xdev, -maxdepth, "{env_depth|4}", -type, f, -regex, .+/.+env, -ls,
+    argv: [/usr/bin/find, "{env_dir}", -xdev, -maxdepth, "{env_depth}", -type, f, -regex, .+/.+env, -ls,
       -o, -type, f, -regex, .+/.env..+, -ls]
     sudo: true
     exits: [0, 1]
@@ -20,7 +24,7 @@ facts: |
   def entry: words | {mode: .[2], owner: .[4], group: .[5], path: (.[10:] | join(" ") | split("\\ ") | join(" "))};
   # "rw" or "r-" from the mode
   def can: if .[1:] == "w" then "write" elif .[:1] == "r" then "read" else null end;
-  {dir: ($params.env_dir // "/srv"), exit: .files.exit, error: (.files.stderr | lines | first),
+  {dir: $params.env_dir, exit: .files.exit, error: (.files.stderr | lines | first),
    files: [.files.value | list[] | entry
      | select(.path | IN($params.env_ignore | list[]) | not)
      | select(.path | split("/") | last | endswith(".env") or startswith(".env."))

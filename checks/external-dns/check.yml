@@ -1,16 +1,18 @@
 title: external-dns
 about: >
-  Checks that external-dns runs and keeps updating the DNS provider. It looks at the deployment with the
-  label app.kubernetes.io/name=external-dns and reads its metrics through the API server. Runs kubectl the
-  way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node,
-  else with the kubeconfig in the home of `look`. Params: external_dns_namespace (external-dns) and
-  external_dns_service (external-dns:7979), where its metrics are; external_dns_late (30), how many minutes
-  may pass between syncs.
+  Checks that external-dns runs and keeps updating the DNS provider. It looks at the deployment with the label
+  app.kubernetes.io/name=external-dns and reads its metrics through the API server. Runs kubectl the way the host
+  allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node, else with the kubeconfig
+  in the home of `look`.
 system: external-dns
 list: 3
 applies: {tags: [external-dns]}
 every: 5m
 fail_after: 2
+params:
+  external_dns_namespace: {type: text, default: external-dns, help: the namespace in which it runs}
+  external_dns_service: {type: text, default: "external-dns:7979", help: the service and port of its metrics}
+  external_dns_late: {type: number, unit: minutes, default: 30, help: how much time may pass between syncs}
 commands:
   deployment_k3s:
     argv: [/usr/local/bin/k3s, kubectl, get, deployments.apps, -A, -l,
@@ -43,8 +45,8 @@ commands:
     timeout: 20s
   metrics_k3s:
     argv: [/usr/local/bin/k3s, kubectl, get,
-      "--raw=/api/v1/namespaces/{external_dns_namespace|external-dns}/services/\
-        {external_dns_service|external-dns:7979}/proxy/metrics",
+      "--raw=/api/v1/namespaces/{external_dns_namespace}/services/\
+        {external_dns_service}/proxy/metrics",
       --request-timeout=10s]
     sudo: true
     present: /etc/rancher/k3s/k3s.yaml
@@ -55,8 +57,8 @@ commands:
     timeout: 20s
   metrics_admin:
     argv: [/usr/bin/kubectl, --kubeconfig=/etc/kubernetes/admin.conf, get,
-      "--raw=/api/v1/namespaces/{external_dns_namespace|external-dns}/services/\
-        {external_dns_service|external-dns:7979}/proxy/metrics",
+      "--raw=/api/v1/namespaces/{external_dns_namespace}/services/\
+        {external_dns_service}/proxy/metrics",
       --request-timeout=10s]
     sudo: true
     present: /etc/kubernetes/admin.conf
@@ -67,8 +69,8 @@ commands:
     timeout: 20s
   metrics_kubectl:
     argv: [/usr/bin/kubectl, get,
-      "--raw=/api/v1/namespaces/{external_dns_namespace|external-dns}/services/\
-        {external_dns_service|external-dns:7979}/proxy/metrics",
+      "--raw=/api/v1/namespaces/{external_dns_namespace}/services/\
+        {external_dns_service}/proxy/metrics",
       --request-timeout=10s]
     present: /usr/bin/kubectl
     optional: true
@@ -88,7 +90,7 @@ facts: |
      soft_errors: $metrics.external_dns_controller_consecutive_soft_errors,
      errors: ($metrics.external_dns_registry_errors_total + $metrics.external_dns_source_errors_total),
      endpoints: $metrics.external_dns_registry_endpoints_total,
-     late: (($params.external_dns_late // 30) * 60)}
+     late: ($params.external_dns_late * 60)}
 rules:
   - when: .error != null
     state: unknown

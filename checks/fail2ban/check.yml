@@ -1,12 +1,13 @@
 title: fail2ban
 about: >
-  Whether fail2ban is running, its jails, and how many addresses each of them bans. Param:
-  fail2ban_jails, a list of jails that must exist; fail2ban does not start a jail with a faulty
-  configuration. Whether a jail reads the right log is not checked: the runbook shows how to test it.
+  Whether fail2ban is running, its jails, and how many addresses each of them bans. Whether a jail reads the right log
+  is not checked: the runbook shows how to test it.
 system: fail2ban
 list: 4
 applies: {tags: [fail2ban]}
 every: 5m
+params:
+  fail2ban_jails: {type: list, help: jails that must exist; fail2ban does not start one with a faulty configuration}
 commands:
   status:
     argv: [/usr/bin/fail2ban-client, status]

@@ -1,29 +1,33 @@
 title: Falco
 about: >
-  Whether Falco is running, and what its rules reported recently. Priority Error and above is
-  critical, Warning is a warning, lower ones are only listed. Params: falco_url
-  (http://127.0.0.1:8765); falco_curl_config, a curl config file on the host; falco_log, the file
-  with its events (/var/log/falco/events.log; set json_output and file_output in falco.yaml);
-  falco_minutes, for how long events count (60).
+  Whether Falco is running, and what its rules reported recently. Priority Error and above is critical, Warning is a
+  warning, lower ones are only listed.
 system: Falco (sysdig)
 list: 4
 applies: {tags: [falco]}
 every: 5m
+params:
+  falco_url: {type: text, default: "http://127.0.0.1:8765", help: the address of Falco (sysdig)}
+  falco_log: {type: text, default: /var/log/falco/events.log,
+    help: the file with its events; set json_output and file_output in falco.yaml}
+  falco_minutes: {type: number, unit: minutes, default: 60, help: how long an event counts}
+  falco_curl_config: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   health:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{falco_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{falco_url|http://127.0.0.1:8765}/healthz"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{falco_curl_config}",
+           -w, "\\n%{json}", "{falco_url}/healthz"]
     exits: any
     read: http
     timeout: 15s
   events:
-    argv: [/usr/bin/tail, -n, "1000", "{falco_log|/var/log/falco/events.log}"]
+    argv: [/usr/bin/tail, -n, "1000", "{falco_log}"]
     sudo: true
     optional: true
     read: {kind: json-lines, noise: true, empty: true}
     cap: 4M
 facts: |
-  ($params.falco_minutes // 60) as $minutes
+  $params.falco_minutes as $minutes
   | {trouble: (.health | http_problem("falco"; .status == "ok")),
      minutes: $minutes,
      events: (.events.value | map_unless_null(.output_fields as $of

@@ -1,12 +1,13 @@
 title: Firewall
 about: >
-  Whether a firewall filters incoming traffic: ufw, firewalld, or nftables or iptables rules that drop
-  or reject it. Also warns if iptables filters only IPv4. Param: firewall, set to "off" for a host that
-  needs no firewall.
+  Whether a firewall filters incoming traffic: ufw, firewalld, or nftables or iptables rules that drop or reject it.
+  Also warns if iptables filters only IPv4.
 system: Firewall
 list: 1
 applies: {tags: [linux]}
 every: 5m
+params:
+  firewall: {type: any, choices: ["on", "off", true, false], help: '"off" for a host that needs no firewall'}
 commands:
   ufw:
     argv: [/usr/sbin/ufw, status]

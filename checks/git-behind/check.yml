@@ -1,13 +1,20 @@
 title: Git repositories
 about: >
-  Whether checked-out git repositories are behind the branch they follow, or have changes or commits
-  that the remote does not have. The remote is asked (git ls-remote), and nothing is fetched. The
-  host's params: git_repos, a list of paths, or of maps {name: PATH} with branch (main), remote
-  (origin) and dirty (true if changed files are expected).
+  Whether checked-out git repositories are behind the branch they follow, or have changes or commits that the remote
+  does not have. The remote is asked (git ls-remote), and nothing is fetched.
 system: Git
 list: 1
 applies: {tags: [git]}
 every: 15m
+params:
+  git_repos:
+    type: list
+    required: true
+    help: the paths of the repositories
+    keys:
+      branch: {type: text, default: main, help: the branch that must be checked out}
+      remote: {type: text, default: origin, help: the remote to compare with}
+      dirty: {type: bool, default: false, help: true if changed files are expected}
 commands:
   status:
     each: git_repos
@@ -17,7 +24,7 @@ commands:
   remote:
     each: git_repos
     argv: [/usr/bin/env, GIT_TERMINAL_PROMPT=0, "GIT_SSH_COMMAND=ssh -o BatchMode=yes",
-      /usr/bin/git, -C, "{each}", ls-remote, --exit-code, "{each.remote|origin}", "refs/heads/{each.branch|main}"]
+      /usr/bin/git, -C, "{each}", ls-remote, --exit-code, "{each.remote}", "refs/heads/{each.branch}"]
     exits: [0, 2]
     timeout: 30s
     read: {kind: lines, empty: true}
@@ -27,7 +34,7 @@ commands:
     read: lines
   tracked:
     each: git_repos
-    argv: [/usr/bin/git, -C, "{each}", rev-parse, "refs/remotes/{each.remote|origin}/{each.branch|main}"]
+    argv: [/usr/bin/git, -C, "{each}", rev-parse, "refs/remotes/{each.remote}/{each.branch}"]
     optional: true
     read: lines
 facts: |
@@ -36,7 +43,7 @@ facts: |
   {repos: [.status.each[]? | select(.value != null) | .name as $name
      # "# branch.head main", "# branch.ab +1 -0"; every other line is a changed file.
      | (.value | map(select(startswith("# ")) | words | {key: .[1], value: .[2:]}) | from_entries) as $branch
-     | {name: $name, wanted: (.item.branch? // "main"), dirty: (.item.dirty? // false),
+     | {name: $name, wanted: .item.branch, dirty: .item.dirty,
         new: ($branch["branch.oid"][0] == "(initial)"), branch: $branch["branch.head"][0],
         upstream: $branch["branch.upstream"][0], ahead: ($branch["branch.ab"][0] // "" | ltrimstr("+") | num),
         behind: ($branch["branch.ab"][1] // "" | ltrimstr("-") | num),

@@ -1,24 +1,26 @@
 title: Gitea
 about: >
-  Asks Gitea or Forgejo for its health (`/api/healthz`), which only pings its database and cache, and for a
-  repository, which makes it read the database. Params:
-  gitea_url (http://127.0.0.1:3000); gitea_curl, a curl config file on the host, for instance with a CA
-  certificate (cacert), or a token (oauth2-bearer) if visitors must sign in.
+  Asks Gitea or Forgejo for its health (`/api/healthz`), which only pings its database and cache, and for a repository,
+  which makes it read the database.
 system: Gitea, Forgejo
 list: 5
 applies: {tags: [gitea]}
 every: 2m
 fail_after: 2
+params:
+  gitea_url: {type: text, default: "http://127.0.0.1:3000", help: "the address of Gitea, Forgejo"}
+  gitea_curl: {type: text, default: /dev/null,
+    help: a curl config file on the host with a CA certificate (cacert) or a token (oauth2-bearer)}
 commands:
   health:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitea_curl|/dev/null}", -w, "\\n%{json}",
-      "{gitea_url|http://127.0.0.1:3000}/api/healthz"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitea_curl}", -w, "\\n%{json}",
+      "{gitea_url}/api/healthz"]
     exits: any
     timeout: 15s
     read: http
   search:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitea_curl|/dev/null}", -w, "\\n%{json}",
-      "{gitea_url|http://127.0.0.1:3000}/api/v1/repos/search?limit=1"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitea_curl}", -w, "\\n%{json}",
+      "{gitea_url}/api/v1/repos/search?limit=1"]
     optional: true
     exits: any
     timeout: 15s

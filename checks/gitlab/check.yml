@@ -1,24 +1,27 @@
 title: GitLab
 about: >
   Asks GitLab whether it is alive and ready, including its database, cache and Gitaly (`/-/liveness` and
-  `/-/readiness`). GitLab answers these only to addresses in its allow-list for monitoring; 127.0.0.1 is in
-  it. Params: gitlab_url (http://127.0.0.1), which must be the https name where Omnibus serves https itself;
-  gitlab_curl, a curl config file on the host, for instance with a CA certificate (cacert) or a Host header.
+  `/-/readiness`). GitLab answers these only to addresses in its allow-list for monitoring; 127.0.0.1 is in it.
 system: GitLab
 list: 5
 applies: {tags: [gitlab]}
 every: 2m
 fail_after: 2
+params:
+  gitlab_url: {type: text, default: "http://127.0.0.1",
+    help: the address of GitLab; its https name if Omnibus serves https itself}
+  gitlab_curl: {type: text, default: /dev/null,
+    help: a curl config file on the host with a CA certificate (cacert) or a Host header}
 commands:
   readiness:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitlab_curl|/dev/null}", -w, "\\n%{json}",
-      "{gitlab_url|http://127.0.0.1}/-/readiness?all=1"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitlab_curl}", -w, "\\n%{json}",
+      "{gitlab_url}/-/readiness?all=1"]
     exits: any
     timeout: 15s
     read: http
   liveness:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitlab_curl|/dev/null}", -w, "\\n%{json}",
-      "{gitlab_url|http://127.0.0.1}/-/liveness"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitlab_curl}", -w, "\\n%{json}",
+      "{gitlab_url}/-/liveness"]
     exits: any
     timeout: 15s
     read: http

@@ -1,22 +1,24 @@
 title: Grafana
 about: >
-  Whether Grafana runs and reaches its database, and which of its alert rules fire. Params:
-  grafana_url (http://127.0.0.1:3000); grafana_curl_config, a curl config file on the host with
-  the token of a service account. Without it, the rules are not checked.
+  Whether Grafana runs and reaches its database, and which of its alert rules fire.
 system: Grafana
 list: 5
 applies: {tags: [grafana]}
 every: 60s
+params:
+  grafana_url: {type: text, default: "http://127.0.0.1:3000", help: the address of Grafana}
+  grafana_curl_config: {type: text, default: /dev/null,
+    help: a curl config file on the host with a service account's token; needed to check the rules}
 commands:
   health:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{grafana_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{grafana_url|http://127.0.0.1:3000}/api/health"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{grafana_curl_config}",
+           -w, "\\n%{json}", "{grafana_url}/api/health"]
     exits: any
     read: http
     timeout: 15s
   rules:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{grafana_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{grafana_url|http://127.0.0.1:3000}/api/prometheus/grafana/api/v1/rules"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{grafana_curl_config}",
+           -w, "\\n%{json}", "{grafana_url}/api/prometheus/grafana/api/v1/rules"]
     exits: any
     read: http
     cap: 4M
@@ -27,7 +29,7 @@ facts: |
     error: (if .health == "error" then .lastError else null end)};
   (.health | body_object.database) as $database
   | {trouble: ((if $database then null else .health | http_problem("grafana"; .database != null) end)
-       // (if $params.grafana_curl_config then .rules | http_problem("grafana"; .data.groups != null) else null end)),
+       // (if is_set($params; "grafana_curl_config") then .rules | http_problem("grafana"; .data.groups != null) else null end)),
      database: $database,
      rules: (.rules | body_object.data.groups | map_unless_null(.file as $folder | .rules[] | rule($folder)))}
 rules:

@@ -1,16 +1,19 @@
 title: Greenbone vulnerability scans
 about: >
-  When each scan task of Greenbone (GVM, OpenVAS) last finished, and the highest severity (CVSS)
-  that it found. `look` needs the group of the manager's socket. Params: gvm_config, the file with
-  the GMP user and password (/etc/gvm/gvm-tools.conf); gvm_warn (7) and gvm_crit (9), the
-  severities; gvm_days, how old a scan may be (35).
+  When each scan task of Greenbone (GVM, OpenVAS) last finished, and the highest severity (CVSS) that it found. `look`
+  needs the group of the manager's socket.
 system: Greenbone GVM
 list: 4
 applies: {tags: [gvm]}
 every: 1h
+params:
+  gvm_config: {type: text, default: /etc/gvm/gvm-tools.conf, help: the file with the GMP user and password}
+  gvm_warn: {type: number, default: 7, help: warn from this severity}
+  gvm_crit: {type: number, default: 9, help: critical from this severity}
+  gvm_days: {type: number, unit: days, default: 35, help: how old a scan may be}
 commands:
   tasks:
-    argv: [/usr/bin/gvm-cli, --config, "{gvm_config|/etc/gvm/gvm-tools.conf}", socket,
+    argv: [/usr/bin/gvm-cli, --config, "{gvm_config}", socket,
            --xml, "<get_tasks filter='rows=-1'/>"]
     read: xml
     timeout: 60s
@@ -24,7 +27,7 @@ facts: |
        | {name: text_at(["name"]), status: text_at(["status"]),
           severity: (text_at(["last_report", "report", "severity"]) | num),
           scanned: (text_at(["last_report", "report", "scan_end"]) | epoch)}],
-     warn: ($params.gvm_warn // 7), crit: ($params.gvm_crit // 9), days: ($params.gvm_days // 35)}
+     warn: $params.gvm_warn, crit: $params.gvm_crit, days: $params.gvm_days}
 rules:
   - when: .tasks == [] and .status != "200"
     state: unknown

@@ -1,13 +1,7 @@
 title: Honeypot hits
 about: >
-  Who connected to a honeypot (Cowrie or OpenCanary), tried to log in or gave commands. On an
-  internal network, every hit is critical. Params: cowrie_log
-  (/home/cowrie/cowrie/var/log/cowrie/cowrie.json); opencanary_log (/var/tmp/opencanary.log);
-  honeypot_minutes, for how long hits count (1440); honeypot_public, true for a honeypot on the
-  internet, whose hits are only listed; honeypot_ignore, a list of addresses to ignore, such as
-  your own scanners; honeypot_quiet, true if an empty log is normal.
-  Cowrie's log is read as cowrie_user (cowrie) and cowrie_group (cowrie).
-  OpenCanary's log is read as opencanary_user (nobody) and opencanary_group (65534).
+  Who connected to a honeypot (Cowrie or OpenCanary), tried to log in or gave commands. On an internal network, every
+  hit is critical.
 system: Cowrie, OpenCanary
 list: 4
 applies: {tags: [honeypot]}
@@ -15,17 +9,28 @@ every: 5m
 detect:
   paths: [/home/cowrie/cowrie, /opt/cowrie, /usr/local/bin/opencanaryd, /usr/bin/opencanaryd,
     /etc/opencanaryd/opencanary.conf]
+params:
+  cowrie_log: {type: text, default: /home/cowrie/cowrie/var/log/cowrie/cowrie.json, help: Cowrie's JSON log}
+  opencanary_log: {type: text, default: /var/tmp/opencanary.log, help: OpenCanary's log}
+  honeypot_minutes: {type: number, unit: minutes, default: 1440, help: how long a hit counts}
+  honeypot_public: {type: bool, default: false, help: "true for a honeypot on the internet, whose hits are only listed"}
+  honeypot_ignore: {type: list, help: "addresses to ignore, such as your own scanners"}
+  honeypot_quiet: {type: bool, default: false, help: true if an empty log is normal}
+  cowrie_user: {type: text, default: cowrie, help: the user as whom the log is read}
+  cowrie_group: {type: text, default: cowrie, help: the group with which the log is read}
+  opencanary_user: {type: text, default: nobody, help: the user as whom the log is read}
+  opencanary_group: {type: text, default: "65534", help: the group with which the log is read}
 commands:
   cowrie:
-    argv: [/usr/bin/setpriv, "--reuid={cowrie_user|cowrie}", "--regid={cowrie_group|cowrie}", --clear-groups,
-      /usr/bin/tail, -n, "2000", "{cowrie_log|/home/cowrie/cowrie/var/log/cowrie/cowrie.json}"]
+    argv: [/usr/bin/setpriv, "--reuid={cowrie_user}", "--regid={cowrie_group}", --clear-groups,
+      /usr/bin/tail, -n, "2000", "{cowrie_log}"]
     sudo: true
     optional: true
     read: {kind: json-lines, noise: true, empty: true}
     cap: 4M
   opencanary:
-    argv: [/usr/bin/setpriv, "--reuid={opencanary_user|nobody}", "--regid={opencanary_group|65534}", --clear-groups,
-      /usr/bin/tail, -n, "2000", "{opencanary_log|/var/tmp/opencanary.log}"]
+    argv: [/usr/bin/setpriv, "--reuid={opencanary_user}", "--regid={opencanary_group}", --clear-groups,
+      /usr/bin/tail, -n, "2000", "{opencanary_log}"]
     sudo: true
     optional: true
     read: {kind: json-lines, noise: true, empty: true}
@@ -39,10 +44,10 @@ facts: |
   def opencanary: {at: (.utc_time | split(" ") | join("T") + "Z" | epoch), from: .src_host,
     on: (.logtype | if . > 5000 and . < 6000 then "port scan" else service end),
     depth: (if .logdata.USERNAME? // null then 1 else 0 end)};
-  ($params.honeypot_minutes // 1440) as $minutes
+  $params.honeypot_minutes as $minutes
   | [(.cowrie.value // [] | .[] | select(.eventid) | cowrie),
      (.opencanary.value // [] | .[] | select(.logtype) | opencanary)] as $events
-  | {minutes: $minutes, public: ($params.honeypot_public == true),
+  | {minutes: $minutes, public: $params.honeypot_public,
      denied: [{cowrie, opencanary} | to_entries[]
        | select(.value.stderr // "" | contains("Permission denied")) | .key],
      mute: ($events == [] and $params.honeypot_quiet != true),

@@ -1,20 +1,35 @@
 title: HTTP endpoints
 about: >
-  Asks the health endpoints of services and compares the answers with what you expect: the status, the body,
-  how long it took and when the certificate expires. Params: http, a list of {name, url} with, as needed,
-  status (200, or a list), path (a place in a JSON body, such as checks.db or items.0.state) and equals (its
-  value; without it the place must be true), contains (a text), matches (a regular expression), seconds
-  (warn if the answer takes longer), timeout (10) and config (a curl config file on the host with headers, a
-  login or a CA certificate); tls_warn_days (30) and tls_crit_days (7), how many days before the end to
-  report a certificate.
+  Asks the health endpoints of services and compares the answers with what you expect: the status, the body, how long it
+  took and when the certificate expires.
 system: HTTP health endpoints
 list: 5
 applies: {tags: [http]}
 every: 60s
+params:
+  http:
+    type: list
+    required: true
+    help: the requests to send
+    keys:
+      url: {type: text, required: true, help: the address to request}
+      status: {type: list, of: integer, default: 200, help: the acceptable status codes}
+      path: {type: text, help: "a place in a JSON body, such as checks.db or items.0.state"}
+      equals: {type: any, help: "the value at that place; if not set, it must be true"}
+      contains: {type: text, help: a text that the body must contain}
+      matches: {type: text, help: a regular expression that the body must match}
+      seconds: {type: number, unit: seconds, help: warn if the answer takes longer}
+      timeout: {type: integer, unit: seconds, default: 10, help: give up after this time}
+      config: {type: text, default: /dev/null,
+        help: "a curl config file on the host with headers, a login or a CA certificate"}
+  tls_warn_days: {type: number, unit: days, default: 30,
+    help: warn this long before a certificate expires; the default is limited to a quarter of its life}
+  tls_crit_days: {type: number, unit: days, default: 7,
+    help: critical this long before a certificate expires; the default is limited to an eighth of its life}
 commands:
   answers:
     each: http
-    argv: [/usr/bin/curl, -sS, --max-time, "{each.timeout|10}", -K, "{each.config|/dev/null}", -w, "\\n%{json}",
+    argv: [/usr/bin/curl, -sS, --max-time, "{each.timeout}", -K, "{each.config}", -w, "\\n%{json}",
       "{each.url}"]
     exits: any
     timeout: 20s
@@ -24,7 +39,7 @@ facts: |
   def place($path): reduce ($path | split("."))[] as $key (.;
     if type == "array" then .[$key | num] elif type == "object" then .[$key] else null end);
   # How an answer differs from what its params ask for, or null.
-  def problem($want): ($want.status // 200 | list | map(num)) as $codes | (.body | place($want.path // "")) as $value
+  def problem($want): ($want.status | list | map(num)) as $codes | (.body | place($want.path // "")) as $value
     | if .code == 0 then "no answer: \(.error | ltrimstr("curl: ") | sub(" after [0-9]+ (ms|milliseconds)"; ""))"
       elif .code | one_of($codes) | not then "HTTP \(.code) instead of \($codes | map(tostring) | join(" or "))"
       elif $want.path != null and .body == null then "the body is not JSON"
@@ -38,8 +53,8 @@ facts: |
     | {name, problem: ($answer | problem($want)), code: $answer.code, seconds: $answer.seconds, slow: $want.seconds,
        expires: $answer.expires}
     | ({starts: $answer.starts, ends: $answer.expires}
-       | {warn: certificate_limit($params.tls_warn_days; 30; 1 / 4),
-          crit: certificate_limit($params.tls_crit_days; 7; 1 / 8)}) + .]}
+       | {warn: certificate_limit($params; "tls_warn_days"; 1 / 4),
+          crit: certificate_limit($params; "tls_crit_days"; 1 / 8)}) + .]}
 items: |
   def ends_within($seconds): .expires != null and .expires - $now < $seconds;
   [.answers[] | {name} +

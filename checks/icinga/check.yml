@@ -1,31 +1,33 @@
 title: Icinga
 about: >
-  Hosts that are down and services with problems, as Icinga 2 sees them. Acknowledged problems,
-  problems in a downtime and soft states are listed but do not count. Params: icinga_url
-  (https://127.0.0.1:5665); icinga_curl_config, a curl config file on the host with the name,
-  password and CA certificate (cacert) for an API user who may query status, hosts and services.
+  Hosts that are down and services with problems, as Icinga 2 sees them. Acknowledged problems, problems in a downtime
+  and soft states are listed but do not count.
 system: Icinga
 list: 5
 applies: {tags: [icinga]}
 every: 60s
+params:
+  icinga_url: {type: text, default: "https://127.0.0.1:5665", help: the address of Icinga}
+  icinga_curl_config: {type: text, default: /dev/null,
+    help: "a curl config file on the host with the CA and an API user who may query status, hosts and services"}
 commands:
   status:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{icinga_url|https://127.0.0.1:5665}/v1/status/CIB"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config}",
+           -w, "\\n%{json}", "{icinga_url}/v1/status/CIB"]
     exits: any
     read: http
     cap: 1M
     timeout: 15s
   application:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{icinga_url|https://127.0.0.1:5665}/v1/status/IcingaApplication"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config}",
+           -w, "\\n%{json}", "{icinga_url}/v1/status/IcingaApplication"]
     exits: any
     read: http
     cap: 1M
     timeout: 15s
   hosts:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{icinga_url|https://127.0.0.1:5665}/v1/objects/hosts\
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config}",
+           -w, "\\n%{json}", "{icinga_url}/v1/objects/hosts\
             ?attrs=name&attrs=state&attrs=state_type&attrs=acknowledgement&attrs=downtime_depth\
             &attrs=last_check_result&filter=host.state%21%3D0"]
     exits: any
@@ -33,8 +35,8 @@ commands:
     cap: 4M
     timeout: 15s
   services:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{icinga_url|https://127.0.0.1:5665}/v1/objects/services\
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config}",
+           -w, "\\n%{json}", "{icinga_url}/v1/objects/services\
             ?attrs=host_name&attrs=name&attrs=state&attrs=state_type&attrs=acknowledgement&attrs=downtime_depth\
             &attrs=last_check_result&filter=service.state%21%3D0"]
     exits: any

@@ -2,12 +2,14 @@ title: Image age
 system: Podman, Docker
 list: 1
 about: >
-  Finds running containers whose image is old, is no longer the one that its tag names, or is older than the
-  one in the registry. Params: image_days (180), how old an image may be; images, names with a tag as
-  `podman images` or `docker images` list them: `skopeo inspect` (1.8 or later) asks the registry about
-  these, without a login. `podman auto-update` is asked about containers that are labelled for it.
+  Finds running containers whose image is old, is no longer the one that its tag names, or is older than the one in the
+  registry. `podman auto-update` is asked about containers that are labelled for it.
 applies: {tags: [containers, image-age]}
 every: 6h
+params:
+  image_days: {type: number, unit: days, default: 180, help: how old an image may be}
+  images: {type: list,
+    help: "images, each NAME:TAG, that skopeo (1.8 or later) looks up in the registry without a login"}
 commands:
   podman_images:
     argv: [/usr/bin/podman, images, --format, json]
@@ -90,7 +92,7 @@ rules:
     state: unknown
     say: '"found no images"'
 items: |
-  ($params.image_days // 180) as $days
+  $params.image_days as $days
   | [(.containers[] | {name} +
        if .outdated then warn("runs an older image than its tag: recreate the container")
        elif .found | not then unknown("cannot find its image \(.image)")
@@ -110,7 +112,7 @@ items: |
 ok: >
   (.containers | map(select(.created == null)) | length) as $undated
   | "\(.containers | length - $undated | count_text("container"; "containers")) on images less than
-  \($params.image_days // 180) days old" +
+  \($params.image_days) days old" +
   if $undated == 0 then "" else ", \($undated) on images without a build date" end +
   if .registry == [] then ""
   else ", \(.registry | length | count_text("image matches"; "images match")) the registry" end

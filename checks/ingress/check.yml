@@ -1,13 +1,15 @@
 title: Kubernetes ingress
 about: >
-  Finds ingresses that do not work: those without an address, with an ingress class that does not exist, or
-  with a service that is missing, lacks the port or has no ready endpoints. Runs kubectl the way the host
-  allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node, else with the
-  kubeconfig in the home of `look`. Params: ingress_ignore, ingresses to leave out, each NAMESPACE/NAME.
+  Finds ingresses that do not work: those without an address, with an ingress class that does not exist, or with a
+  service that is missing, lacks the port or has no ready endpoints. Runs kubectl the way the host allows: through k3s
+  on a k3s server, with the admin.conf of kubeadm on a control plane node, else with the kubeconfig in the home of
+  `look`.
 system: Kubernetes Ingress
 list: 3
 applies: {tags: [ingress]}
 every: 5m
+params:
+  ingress_ignore: {type: list, help: "ingresses to leave out, each NAMESPACE/NAME"}
 commands:
   k3s:
     argv: [/usr/local/bin/k3s, kubectl, get,

@@ -1,14 +1,15 @@
 title: IPMI sensors
 about: >
-  What the board's management controller (BMC) measures and what is in its event log: fans,
-  temperatures, voltages, power supplies, memory. The state "ns" means that there is no reading; it
-  is no fault. The host's params: ipmi_ignore, a list of sensor names; ipmi_sel_days (7), for how
-  many days an event counts.
+  What the board's management controller (BMC) measures and what is in its event log: fans, temperatures, voltages,
+  power supplies, memory. The state "ns" means that there is no reading; it is no fault.
 system: IPMI
 list: 2
 applies: {tags: [ipmi]}
 every: 5m
 detect: {paths: [/usr/bin/ipmitool]}
+params:
+  ipmi_ignore: {type: list, help: sensors to leave out}
+  ipmi_sel_days: {type: number, unit: days, default: 7, help: how long an event counts}
 commands:
   sdr:
     argv: [/usr/bin/ipmitool, sdr, elist]
@@ -32,7 +33,7 @@ facts: |
      | select(.name | one_of($params.ipmi_ignore) | not)],
    log_read: (.sel.status == "ran"), log_empty: (.sel.stderr | contains("no entries")),
    events: [.sel.value[]? | cells | {at: at, what: "\(.[3]): \(.[4])", ended: (.[5] == "Deasserted")}],
-   days: ($params.ipmi_sel_days // 7)}
+   days: $params.ipmi_sel_days}
 rules:
   - when: .log_read and .events == [] and (.log_empty | not)
     state: unknown

@@ -1,22 +1,25 @@
 title: Jellyfin
 about: >
-  Asks Jellyfin for its health (`/health`), which covers its database, and for its version. Params:
-  jellyfin_url (http://127.0.0.1:8096); jellyfin_curl, a curl config file on the host.
+  Asks Jellyfin for its health (`/health`), which covers its database, and for its version.
 system: Jellyfin
 list: 5
 applies: {tags: [jellyfin]}
 every: 5m
 fail_after: 2
+params:
+  jellyfin_url: {type: text, default: "http://127.0.0.1:8096", help: the address of Jellyfin}
+  jellyfin_curl: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   health:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{jellyfin_curl|/dev/null}", -w, "\\n%{json}",
-      "{jellyfin_url|http://127.0.0.1:8096}/health"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{jellyfin_curl}", -w, "\\n%{json}",
+      "{jellyfin_url}/health"]
     exits: any
     timeout: 15s
     read: http
   info:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{jellyfin_curl|/dev/null}", -w, "\\n%{json}",
-      "{jellyfin_url|http://127.0.0.1:8096}/System/Info/Public"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{jellyfin_curl}", -w, "\\n%{json}",
+      "{jellyfin_url}/System/Info/Public"]
     exits: any
     timeout: 15s
     read: http

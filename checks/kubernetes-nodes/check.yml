@@ -1,15 +1,16 @@
 title: Kubernetes nodes
 about: >
-  Checks that the API server answers, and that every node is ready, open for new pods and not short of
-  memory, disk or process IDs. Runs kubectl the way the host allows: through k3s on a k3s server, with the
-  admin.conf of kubeadm on a control plane node, else with the kubeconfig in the home of `look`. Params:
-  kubernetes_nodes, names of nodes that must be there; kubernetes_cordoned, names of nodes that may be
-  closed for new pods.
+  Checks that the API server answers, and that every node is ready, open for new pods and not short of memory, disk or
+  process IDs. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on a
+  control plane node, else with the kubeconfig in the home of `look`.
 system: Kubernetes, k3s
 list: 3
 applies: {tags: [kubernetes]}
 every: 60s
 verify: {within: 5m, stays: 30s}
+params:
+  kubernetes_nodes: {type: list, help: nodes that must exist}
+  kubernetes_cordoned: {type: list, help: nodes that may be closed for new pods}
 commands:
   k3s:
     argv: [/usr/local/bin/k3s, kubectl, get, nodes, -o, json, --request-timeout=10s]

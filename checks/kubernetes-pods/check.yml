@@ -1,17 +1,19 @@
 title: Kubernetes pods
 about: >
-  Finds pods that do not work: crash loops, images that cannot be pulled, missing secrets and config maps,
-  failed init containers, pods killed for lack of memory, failed and evicted pods, and pods that have been
-  pending, not ready or terminating for too long. Also finds deployments, stateful sets and daemon sets that
-  lack pods, and rollouts that are stuck. Runs kubectl the way the host allows: through k3s on a k3s
-  server, with the admin.conf of kubeadm on a control plane node, else with the kubeconfig in the home of
-  `look`. Params: pods_grace (10), how many minutes a pod may be pending, not ready or terminating;
-  pods_ignore, pods and workloads to leave out, each NAMESPACE or NAMESPACE/START-OF-NAME.
+  Finds pods that do not work: crash loops, images that cannot be pulled, missing secrets and config maps, failed init
+  containers, pods killed for lack of memory, failed and evicted pods, and pods that have been pending, not ready or
+  terminating for too long. Also finds deployments, stateful sets and daemon sets that lack pods, and rollouts that are
+  stuck. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control
+  plane node, else with the kubeconfig in the home of `look`.
 system: Kubernetes, k3s
 list: 3
 applies: {tags: [kubernetes]}
 every: 2m
 verify: {within: 5m, stays: 30s}
+params:
+  pods_grace: {type: number, unit: minutes, default: 10,
+    help: "how long a pod may be pending, not ready or terminating"}
+  pods_ignore: {type: list, help: "pods and workloads to leave out, each NAMESPACE or NAMESPACE/START-OF-NAME"}
 commands:
   k3s:
     argv: [/usr/local/bin/k3s, kubectl, get,
@@ -86,7 +88,7 @@ facts: |
      | .since = (($conditions | condition("Available") | select(.status == "False") | .lastTransitionTime | epoch)
          // ([$created, ($pods[] | select(.owner == $name) | .created, .deleted, .ready_since)] | max))] as $workloads
   | {workloads: $workloads,
-     error: $list.error, grace: (($params.pods_grace // 10) * 60), pods: ($pods | length),
+     error: $list.error, grace: ($params.pods_grace * 60), pods: ($pods | length),
      ready: ([$pods[] | select(.ready)] | length), restarts: ([$pods[].restarts] | add),
      suspects: [$pods[] | select(.phase != "Succeeded")
                 | select(.ready and .deleted == null and .failure == null | not)]}

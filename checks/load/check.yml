@@ -1,13 +1,15 @@
 title: Load
 about: >
-  The average load of the last 15 minutes per CPU. Processes that wait for a disk count too: a high
-  load with idle CPUs means that a disk or a network file system hangs. An LXC guest sees the load of
-  its node, so there it counts only while the guest's own processes wait half of the time. Params, per CPU: load_warn
-  (2), load_crit (4).
+  The average load of the last 15 minutes per CPU. Processes that wait for a disk count too: a high load with idle CPUs
+  means that a disk or a network file system hangs. An LXC guest sees the load of its node, so there it counts only
+  while the guest's own processes wait half of the time.
 system: Load
 list: 1
 applies: {tags: [linux]}
 every: 60s
+params:
+  load_warn: {type: number, default: 2, help: warn from this load per CPU}
+  load_crit: {type: number, default: 4, help: critical from this load per CPU}
 commands:
   loadavg:
     argv: [/usr/bin/cat, /proc/loadavg]
@@ -47,8 +49,8 @@ facts: |
      | max)}
   | .counts = ((.lxc | not) or .waiting >= 50)
   | .each = (if .load[2] then .load[2] / (.cpus // 1) else null end)
-  | .warn = ($params.load_warn // 2)
-  | .crit = ($params.load_crit // 4)
+  | .warn = $params.load_warn
+  | .crit = $params.load_crit
 rules:
   - when: .each == null
     state: unknown

@@ -1,12 +1,14 @@
 title: Logins
 about: >
-  Who logged in on a terminal and from which address, compared with refs/HOST/logins. A new user or a
-  new address is drift; one that is no longer seen is not. Param: logins_network, how many parts of an
-  IPv4 address to compare (4; with 3 the whole /24 counts as one address).
+  Who logged in on a terminal and from which address, compared with refs/HOST/logins. A new user or a new address is
+  drift; one that is no longer seen is not.
 system: Logins
 list: 1
 applies: {tags: [linux]}
 every: 5m
+params:
+  logins_network: {type: integer, default: 4,
+    help: "how many parts of an IPv4 address to compare; with 3, a /24 counts as one address"}
 commands:
   last:
     argv: [/usr/bin/last, -w, -i, -n, "300"]
@@ -24,7 +26,7 @@ commands:
 facts: |
   # USER TTY [FROM] WEEKDAY ...
   def place: if IN(null, "0.0.0.0", "::", "-", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun") then "local"
-    elif split(".") | length == 4 and ($params.logins_network // 4) < 4
+    elif split(".") | length == 4 and $params.logins_network < 4
     then (split(".")[:$params.logins_network] | join(".")) + ".*" else . end;
   # The last line is "wtmp begins ..." or "btmp begins ...".
   def entries: .value | list[] | select(contains(" begins ") | not) | words;

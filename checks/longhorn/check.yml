@@ -1,17 +1,19 @@
 title: Longhorn volumes
 about: >
-  Checks Longhorn volumes, nodes and disks: replicas that are missing, nodes and disks that are not ready,
-  and disks that are nearly full. Runs kubectl the way the host allows: through k3s on a k3s server, with
-  the admin.conf of kubeadm on a control plane node, else with the kubeconfig in the home of `look`. Params:
-  longhorn_disk_warn (80) and longhorn_disk_crit (90), how full a disk may be in percent; longhorn_namespace
-  (longhorn-system).
+  Checks Longhorn volumes, nodes and disks: replicas that are missing, nodes and disks that are not ready, and disks
+  that are nearly full. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of
+  kubeadm on a control plane node, else with the kubeconfig in the home of `look`.
 system: Longhorn
 list: 3
 applies: {tags: [longhorn]}
 every: 2m
+params:
+  longhorn_namespace: {type: text, default: longhorn-system, help: the namespace in which it runs}
+  longhorn_disk_warn: {type: number, unit: percent, default: 80, help: warn when a disk is this full}
+  longhorn_disk_crit: {type: number, unit: percent, default: 90, help: critical when a disk is this full}
 commands:
   k3s:
-    argv: [/usr/local/bin/k3s, kubectl, -n, "{longhorn_namespace|longhorn-system}", get,
+    argv: [/usr/local/bin/k3s, kubectl, -n, "{longhorn_namespace}", get,
       "volumes.longhorn.io,nodes.longhorn.io", -o, json, --request-timeout=10s]
     sudo: true
     present: /etc/rancher/k3s/k3s.yaml
@@ -22,7 +24,7 @@ commands:
     timeout: 20s
   admin:
     argv: [/usr/bin/kubectl, --kubeconfig=/etc/kubernetes/admin.conf, -n,
-      "{longhorn_namespace|longhorn-system}", get, "volumes.longhorn.io,nodes.longhorn.io", -o, json,
+      "{longhorn_namespace}", get, "volumes.longhorn.io,nodes.longhorn.io", -o, json,
       --request-timeout=10s]
     sudo: true
     present: /etc/kubernetes/admin.conf
@@ -32,7 +34,7 @@ commands:
     cap: 8M
     timeout: 20s
   kubectl:
-    argv: [/usr/bin/kubectl, -n, "{longhorn_namespace|longhorn-system}", get,
+    argv: [/usr/bin/kubectl, -n, "{longhorn_namespace}", get,
       "volumes.longhorn.io,nodes.longhorn.io", -o, json, --request-timeout=10s]
     present: /usr/bin/kubectl
     optional: true
@@ -66,7 +68,7 @@ rules:
     state: unknown
     say: '"found no volumes and no nodes: set longhorn_namespace if Longhorn is in another namespace"'
 items: |
-  (($params.longhorn_disk_warn // 80) / 100) as $warn | (($params.longhorn_disk_crit // 90) / 100) as $crit
+  ($params.longhorn_disk_warn / 100) as $warn | ($params.longhorn_disk_crit / 100) as $crit
   | [(.volumes[] | {name} +
        if .robustness == "faulted" then crit("faulted: no usable replica")
        elif .robustness == "degraded" then warn("degraded: fewer than \(.replicas) replicas")

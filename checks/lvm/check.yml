@@ -1,13 +1,15 @@
 title: LVM
 about: >
-  Logical volumes: how full thin pools (data and metadata) and old-style snapshots are, unhealthy
-  volumes, and volume groups with missing disks. A full thin pool stops every volume in it. The
-  host's params: lvm_warn (80) and lvm_crit (90), in percent.
+  Logical volumes: how full thin pools (data and metadata) and old-style snapshots are, unhealthy volumes, and volume
+  groups with missing disks. A full thin pool stops every volume in it.
 system: LVM
 list: 2
 applies: {tags: [lvm]}
 every: 5m
 detect: {paths: [/usr/sbin/lvs, /sbin/lvs]}
+params:
+  lvm_warn: {type: number, unit: percent, default: 80, help: warn when a thin pool or snapshot is this full}
+  lvm_crit: {type: number, unit: percent, default: 90, help: critical when a thin pool or snapshot is this full}
 commands:
   volumes:
     argv: [/usr/sbin/lvs, --reportformat, json, --units, b, --nosuffix, -o,
@@ -35,8 +37,8 @@ rules:
     state: unknown
     say: '"lvs lists no logical volumes"'
 items: |
-  def level($what): if . >= ($params.lvm_crit // 90) then crit("\($what) \(floor) % full")
-    elif . >= ($params.lvm_warn // 80) then warn("\($what) \(floor) % full") else empty end;
+  def level($what): if . >= $params.lvm_crit then crit("\($what) \(floor) % full")
+    elif . >= $params.lvm_warn then warn("\($what) \(floor) % full") else empty end;
   # The ninth and the fifth letter of lv_attr, see lvs(8)
   def health: {p: crit("a disk is missing (partial)"), F: crit("the pool has failed"),
     D: crit("out of data space"), M: crit("metadata is read-only"), X: unknown("its health is unknown"),

@@ -1,18 +1,25 @@
 title: MCP servers over HTTP
 about: >
-  Connects to MCP servers that listen on this host (streamable HTTP), and lists their tools. It speaks both
-  versions of the protocol: server/discover (2026-07-28) and initialize. Params: mcp_http, a list of {name,
-  url} with, as needed, tools (names that the server must have) and config (a curl config file on the host
-  with the header of a token).
+  Connects to MCP servers that listen on this host (streamable HTTP), and lists their tools. It speaks both versions of
+  the protocol: server/discover (2026-07-28) and initialize.
 system: MCP (HTTP on loopback)
 list: 5
 applies: {tags: [mcp-http]}
 every: 5m
+params:
+  mcp_http:
+    type: list
+    required: true
+    help: the servers to ask
+    keys:
+      url: {type: text, required: true, help: the address to request}
+      tools: {type: list, help: tools that the server must have}
+      config: {type: text, default: /dev/null, help: a curl config file on the host with the token}
 commands:
   exchange:
     each: mcp_http
     script: exchange.sh
-    argv: ["{each.url}", "{each.config|/dev/null}"]
+    argv: ["{each.url}", "{each.config}"]
     timeout: 60s
     cap: 4M
     read: lines

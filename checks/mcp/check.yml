@@ -1,22 +1,33 @@
 title: MCP servers over SSH
 about: >
-  Connects to MCP servers that run behind a forced command in authorized_keys, and lists their tools. The
-  bastion does this with a key that is used for nothing else. A key that opens a shell instead is reported.
-  It speaks both versions of the protocol: server/discover (2026-07-28) and initialize. Params: mcp, a list
-  of {name, key, user}, where key is the private key on the bastion, with, as needed, host (address), port
-  (22), known_hosts (a file), tools (names that the server must have) and command (what to ask ssh for; a
-  forced command ignores it).
+  Connects to MCP servers that run behind a forced command in authorized_keys, and lists their tools. The bastion does
+  this with a key that is used for nothing else. A key that opens a shell instead is reported. It speaks both versions
+  of the protocol: server/discover (2026-07-28) and initialize.
 system: MCP (forced-command SSH key)
 list: 1
 applies: {tags: [mcp]}
 from: bastion
 every: 5m
+params:
+  mcp:
+    type: list
+    required: true
+    help: the servers to ask
+    keys:
+      port: {type: integer, default: 22, help: the server's port}
+      key: {type: text, required: true, help: the private key on the bastion}
+      user: {type: text, required: true, help: the login}
+      host: {type: text, default: "", help: "where to connect, if not to the host's address"}
+      known_hosts: {type: text, default: "~/.ssh/known_hosts", help: the file with the server's host key}
+      command: {type: text, default: echo opsdeck-no-forced-command,
+        help: the command to ask for; a forced command ignores it}
+      tools: {type: list, help: tools that the server must have}
 commands:
   exchange:
     each: mcp
     script: exchange.sh
-    argv: ["{each.key}", "{each.user}", "{each.host|}", "{address|127.0.0.1}", "{each.port|22}",
-      "{each.known_hosts|~/.ssh/known_hosts}", "{each.command|echo opsdeck-no-forced-command}"]
+    argv: ["{each.key}", "{each.user}", "{each.host}", "{address|127.0.0.1}", "{each.port}",
+      "{each.known_hosts}", "{each.command}"]
     timeout: 60s
     cap: 4M
     exits: [0, 1]

@@ -1,8 +1,7 @@
 title: Software RAID (md)
 about: >
-  The arrays of the kernel's software RAID: degraded, not started, with failed devices, or
-  rebuilding. Any user may read /proc/mdstat. The host's param md_arrays (a list such as [md0, md1])
-  names the arrays that must be there, and mdadm is asked about each of them.
+  The arrays of the kernel's software RAID: degraded, not started, with failed devices, or rebuilding. Any user may read
+  /proc/mdstat.
 system: mdadm
 list: 2
 applies: {tags: [mdraid]}
@@ -14,6 +13,8 @@ detect:
       argv: [/usr/bin/cat, /proc/mdstat]
       read: lines
       value: '[.[] | select(startswith("md") and contains(" : ")) | split(" ")[0]]'
+params:
+  md_arrays: {type: list, help: "arrays that must exist, such as md0; mdadm is asked about each"}
 commands:
   mdstat:
     argv: [/usr/bin/cat, /proc/mdstat]

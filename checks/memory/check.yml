@@ -1,12 +1,15 @@
 title: Memory and swap
 about: >
-  How much memory and swap is in use. Memory that only caches files counts as free, also that of ZFS.
-  A full swap counts only while memory is short too. When none is left,
-  the kernel kills processes. Params, in percent: memory_warn (90), memory_crit (95), swap_warn (80).
+  How much memory and swap is in use. Memory that only caches files counts as free, also that of ZFS. A full swap counts
+  only while memory is short too. When none is left, the kernel kills processes.
 system: Memory
 list: 1
 applies: {tags: [linux]}
 every: 60s
+params:
+  memory_warn: {type: number, unit: percent, default: 90, help: warn when memory is this full}
+  memory_crit: {type: number, unit: percent, default: 95, help: critical when memory is this full}
+  swap_warn: {type: number, unit: percent, default: 80, help: warn when swap is this full}
 commands:
   memory:
     argv: [/usr/bin/cat, /proc/meminfo]
@@ -31,9 +34,9 @@ facts: |
    broken: kib("HardwareCorrupted")}
   | .used = (if .total and .left then 1 - .left / .total else null end)
   | .swap_used = (if (.swap // 0) > 0 then 1 - .swap_free / .swap else null end)
-  | .warn = ($params.memory_warn // 90) / 100
-  | .crit = ($params.memory_crit // 95) / 100
-  | .swap_warn = ($params.swap_warn // 80) / 100
+  | .warn = $params.memory_warn / 100
+  | .crit = $params.memory_crit / 100
+  | .swap_warn = $params.swap_warn / 100
   # Unused pages stay in swap for good. That matters when memory runs low, or could not take them back.
   | .short = (.used >= 0.75 or (.used >= 0.5 and .swap_used != null and .left < .swap - .swap_free))
 rules:

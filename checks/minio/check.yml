@@ -1,30 +1,33 @@
 title: MinIO
 about: >
   Asks MinIO whether it is alive and has write quorum, and reads its metrics for drives, nodes and space.
-  Params: minio_url (http://127.0.0.1:9000); minio_curl, a curl config file on the host with a CA
-  certificate or the bearer token for the metrics; minio_warn (80) and minio_crit (90), how full it may be
-  in percent.
 system: MinIO
 list: 5
 applies: {tags: [minio]}
 every: 2m
 fail_after: 2
+params:
+  minio_url: {type: text, default: "http://127.0.0.1:9000", help: the address of MinIO}
+  minio_curl: {type: text, default: /dev/null,
+    help: a curl config file on the host with a CA certificate or the token for the metrics}
+  minio_warn: {type: number, unit: percent, default: 80, help: warn when the storage is this full}
+  minio_crit: {type: number, unit: percent, default: 90, help: critical when the storage is this full}
 commands:
   live:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{minio_curl|/dev/null}", -w, "\\n%{json}",
-      "{minio_url|http://127.0.0.1:9000}/minio/health/live"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{minio_curl}", -w, "\\n%{json}",
+      "{minio_url}/minio/health/live"]
     exits: any
     timeout: 15s
     read: http
   cluster:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{minio_curl|/dev/null}", -w, "\\n%{json}",
-      "{minio_url|http://127.0.0.1:9000}/minio/health/cluster"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{minio_curl}", -w, "\\n%{json}",
+      "{minio_url}/minio/health/cluster"]
     exits: any
     timeout: 15s
     read: http
   metrics:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{minio_curl|/dev/null}",
-      "{minio_url|http://127.0.0.1:9000}/minio/v2/metrics/cluster"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{minio_curl}",
+      "{minio_url}/minio/v2/metrics/cluster"]
     optional: true
     timeout: 15s
     cap: 1M
@@ -55,7 +58,7 @@ rules:
   - when: .failure == null and .strange
     state: unknown
     say: '"the answer is not from MinIO: check minio_url"'
-  - when: .had_metrics and .drives == null and .quorum == 200 and $params.minio_curl != null
+  - when: .had_metrics and .drives == null and .quorum == 200 and is_set($params; "minio_curl")
     state: unknown
     say: '"drives and space can no longer be read: renew the token in minio_curl"'
   - when: .nodes_offline > 0
@@ -64,10 +67,10 @@ rules:
   - when: .drives_offline > 0 and .quorum < 500
     state: warn
     say: '"\(.drives_offline | count_text("drive"; "drives")) offline: less redundancy"'
-  - when: .used >= ($params.minio_crit // 90) / 100
+  - when: .used >= $params.minio_crit / 100
     state: crit
     say: '"\(.used | percent) full"'
-  - when: .used >= ($params.minio_warn // 80) / 100 and .used < ($params.minio_crit // 90) / 100
+  - when: .used >= $params.minio_warn / 100 and .used < $params.minio_crit / 100
     state: warn
     say: '"\(.used | percent) full"'
 items: '[.failure | named("minio")]'

@@ -1,24 +1,26 @@
 title: MISP
 about: >
-  Whether MISP answers and its background workers run. Without them, feeds are not fetched and
-  events are not published. Params: misp_url (https://127.0.0.1); misp_curl_config, a curl config
-  file on the host with the key of a site admin (header = "Authorization: ..." and header =
-  "Accept: application/json"); misp_jobs, how many jobs may wait (1000).
+  Whether MISP answers and its background workers run. Without them, feeds are not fetched and events are not published.
 system: MISP
 list: 4
 applies: {tags: [misp]}
 every: 5m
+params:
+  misp_url: {type: text, default: "https://127.0.0.1", help: the address of MISP}
+  misp_curl_config: {type: text, default: /dev/null,
+    help: 'a curl config file on the host with the headers Authorization (a site admin''s key) and "Accept: application/json"'}
+  misp_jobs: {type: integer, unit: count, default: 1000, help: how many jobs may wait}
 commands:
   workers:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{misp_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{misp_url|https://127.0.0.1}/servers/getWorkers"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{misp_curl_config}",
+           -w, "\\n%{json}", "{misp_url}/servers/getWorkers"]
     exits: any
     read: http
     cap: 1M
     timeout: 15s
   version:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{misp_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{misp_url|https://127.0.0.1}/servers/getVersion"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{misp_curl_config}",
+           -w, "\\n%{json}", "{misp_url}/servers/getVersion"]
     exits: any
     read: http
     timeout: 15s
@@ -26,7 +28,7 @@ commands:
 facts: |
   {trouble: (.workers | http_problem("misp"; any(.[]; .ok? != null))),
    version: (.version | body_object.version),
-   jobs_max: ($params.misp_jobs // 1000),
+   jobs_max: $params.misp_jobs,
    queues: [.workers | body_object // {} | to_entries[] | select(.value.ok? != null)
      | {name: .key, jobs: .value.jobCount, ok: .value.ok, workers: (.value.workers | length),
         dead: (.value.workers | map(select(.ok | not)) | length)}]}

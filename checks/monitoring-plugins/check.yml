@@ -1,13 +1,23 @@
 title: Monitoring plugins
 about: >
-  Runs any plugin of Nagios, Icinga or the monitoring-plugins project and takes over its state,
-  text and performance data. Params: plugins, a list of {name, plugin, args}: the file in
-  /usr/lib/nagios/plugins and a list of its arguments; nrpe, a list of commands of the host's own
-  NRPE daemon, for plugins that need more rights; nrpe_address (127.0.0.1); nrpe_port (5666).
+  Runs any plugin of Nagios, Icinga or the monitoring-plugins project and takes over its state, text and performance
+  data.
 system: Monitoring plugins
 list: 5
 applies: {tags: [plugins]}
 every: 5m
+params:
+  plugins:
+    type: list
+    required: true
+    unless: [nrpe]
+    help: the plugins to run
+    keys:
+      plugin: {type: text, required: true, help: the file in /usr/lib/nagios/plugins}
+      args: {type: list, required: true, help: "its arguments, or [] for none"}
+  nrpe: {type: list, help: "commands of the host's own NRPE daemon, for plugins that need more rights"}
+  nrpe_address: {type: text, default: "127.0.0.1", help: the address of the NRPE daemon}
+  nrpe_port: {type: integer, default: 5666, help: the port of the NRPE daemon}
 commands:
   plugin:
     argv: ["/usr/lib/nagios/plugins/{each.plugin}", "{each.args}"]
@@ -15,7 +25,7 @@ commands:
     timeout: 60s
     read: nagios
   nrpe:
-    argv: [/usr/lib/nagios/plugins/check_nrpe, -H, "{nrpe_address|127.0.0.1}", -p, "{nrpe_port|5666}",
+    argv: [/usr/lib/nagios/plugins/check_nrpe, -H, "{nrpe_address}", -p, "{nrpe_port}",
            -c, "{each}"]
     each: nrpe
     timeout: 60s

@@ -1,12 +1,14 @@
 title: Mounts
 about: >
-  File systems from /etc/fstab that are not mounted, and disks that became read-only, which the kernel
-  does after disk errors. Params: mounts, a list of other mount points that must exist;
-  mounts_read_only, a list of mount points that are read-only on purpose.
+  File systems from /etc/fstab that are not mounted, and disks that became read-only, which the kernel does after disk
+  errors.
 system: Mounts
 list: 1
 applies: {tags: [linux]}
 every: 5m
+params:
+  mounts: {type: list, help: "mount points that must exist, besides those in fstab"}
+  mounts_read_only: {type: list, help: mount points that are read-only on purpose}
 commands:
   findmnt:
     argv: [/usr/bin/findmnt, -J, -o, "TARGET,SOURCE,FSTYPE,OPTIONS,VFS-OPTIONS"]

@@ -1,18 +1,20 @@
 title: Nagios
 about: >
-  Hosts that are down and services with problems, read from Nagios' status file, and whether
-  Nagios still updates that file. Acknowledged problems, problems in a downtime and soft states
-  are listed but do not count. Params: nagios_status (/var/lib/nagios4/status.dat, as on Debian;
-  Nagios from source uses /usr/local/nagios/var/status.dat).
-  The file is read as nagios_user (nagios) and nagios_group (nagios).
+  Hosts that are down and services with problems, read from Nagios' status file, and whether Nagios still updates that
+  file. Acknowledged problems, problems in a downtime and soft states are listed but do not count.
 system: Nagios
 list: 5
 applies: {tags: [nagios]}
 every: 60s
+params:
+  nagios_status: {type: text, default: /var/lib/nagios4/status.dat,
+    help: the status file; Nagios from source uses /usr/local/nagios/var/status.dat}
+  nagios_user: {type: text, default: nagios, help: the user as whom the status file is read}
+  nagios_group: {type: text, default: nagios, help: the group with which the status file is read}
 commands:
   status:
-    argv: [/usr/bin/setpriv, "--reuid={nagios_user|nagios}", "--regid={nagios_group|nagios}", --clear-groups,
-      /usr/bin/cat, "{nagios_status|/var/lib/nagios4/status.dat}"]
+    argv: [/usr/bin/setpriv, "--reuid={nagios_user}", "--regid={nagios_group}", --clear-groups,
+      /usr/bin/cat, "{nagios_status}"]
     sudo: true
     read: {kind: fields, separator: "=", blocks: true}
     cap: 8M

@@ -1,23 +1,25 @@
 title: Netdata
 about: >
-  The alarms that Netdata has raised on this host. Params: netdata_url (http://127.0.0.1:19999);
-  netdata_curl_config, a curl config file on the host with the credentials, if a proxy asks for
-  them.
+  The alarms that Netdata has raised on this host.
 system: Netdata
 list: 5
 applies: {tags: [netdata]}
 every: 60s
+params:
+  netdata_url: {type: text, default: "http://127.0.0.1:19999", help: the address of Netdata}
+  netdata_curl_config: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   alarms:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{netdata_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{netdata_url|http://127.0.0.1:19999}/api/v1/alarms"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{netdata_curl_config}",
+           -w, "\\n%{json}", "{netdata_url}/api/v1/alarms"]
     exits: any
     read: http
     cap: 2M
     timeout: 15s
   info:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{netdata_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{netdata_url|http://127.0.0.1:19999}/api/v1/info"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{netdata_curl_config}",
+           -w, "\\n%{json}", "{netdata_url}/api/v1/info"]
     exits: any
     read: http
     cap: 1M

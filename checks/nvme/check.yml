@@ -1,10 +1,7 @@
 title: NVMe
 about: >
-  The SMART log of each NVMe controller (critical warnings, spare blocks, wear, media errors), and
-  controllers that nobody monitors. Where smartmontools is installed, the check smart covers the
-  same and more. The host's params: nvme, a list of devices (/dev/nvme0) or of maps {name:
-  /dev/nvme0, media_errors: 2} with the number of errors that you accept; smart_wear (90), in
-  percent.
+  The SMART log of each NVMe controller (critical warnings, spare blocks, wear, media errors), and controllers that
+  nobody monitors. Where smartmontools is installed, the check smart covers the same and more.
 system: nvme-cli
 list: 2
 applies: {tags: [nvme]}
@@ -16,6 +13,14 @@ detect:
       argv: [/usr/bin/ls, /sys/class/nvme]
       read: lines
       value: '[.[] | "/dev/" + .]'
+params:
+  nvme:
+    type: list
+    required: true
+    help: "the devices to watch, such as /dev/nvme0"
+    keys:
+      media_errors: {type: integer, unit: count, default: 0, help: how many media errors are accepted}
+  smart_wear: {type: number, unit: percent, default: 90, help: warn when this much of a disk's life is used}
 commands:
   log:
     argv: [/usr/sbin/nvme, smart-log, "{each}", -o, json]
@@ -35,10 +40,10 @@ commands:
     read: {kind: json, noise: true}
     timeout: 20s
 facts: |
-  ($params.nvme | list | map(.name? // .)) as $watched
+  ($params.nvme | list | map(.name)) as $watched
   | {listed: (.list.status == "ran"), watched: $watched,
      unwatched: ([.there.value[]? | "/dev/" + .] - $watched),
-     logs: [.log.each[]? | select(.value != null) | {name, accepted: (.item.media_errors? // 0)}
+     logs: [.log.each[]? | select(.value != null) | {name, accepted: .item.media_errors}
        + (.value | {critical_warning, avail_spare, spare_thresh, percent_used, media_errors, temperature}
           | map_values(num))]}
 rules:
@@ -62,7 +67,7 @@ items: |
      elif .critical_warning > 0 then crit(.critical_warning | warnings) else empty end,
      (select(.media_errors > .accepted) | warn(.media_errors | count_text("media error"; "media errors"))),
      (select(.avail_spare < .spare_thresh) | crit("spare blocks below their limit")),
-     (select(.percent_used >= ($params.smart_wear // 90)) | warn("\(.percent_used) % of its life used"))
+     (select(.percent_used >= $params.smart_wear) | warn("\(.percent_used) % of its life used"))
    ] | together("no warnings"))]
 ok: '"\(.logs | length | count_text("controller"; "controllers")) without warnings"'
 metrics:

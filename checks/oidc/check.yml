@@ -1,24 +1,31 @@
 title: OpenID Connect providers
 about: >
-  Checks OpenID Connect providers such as Keycloak, Authentik and Dex: the discovery document, whether the
-  provider calls itself what its clients call it, and its signing keys. Params: oidc, a list of {name,
-  issuer, keys, curl}: issuer as the clients know it, keys the address in `jwks_uri`, curl a curl config
-  file on the host with a CA certificate.
+  Checks OpenID Connect providers such as Keycloak, Authentik and Dex: the discovery document, whether the provider
+  calls itself what its clients call it, and its signing keys.
 system: OpenID Connect
 list: 5
 applies: {tags: [oidc]}
 every: 10m
 fail_after: 2
+params:
+  oidc:
+    type: list
+    required: true
+    help: the providers to ask
+    keys:
+      issuer: {type: text, required: true, help: the issuer as the clients know it}
+      keys: {type: text, required: true, help: the address in jwks_uri}
+      curl: {type: text, default: /dev/null, help: a curl config file on the host with a CA certificate}
 commands:
   discovery:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl|/dev/null}", -w, "\\n%{json}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl}", -w, "\\n%{json}",
       "{each.issuer}/.well-known/openid-configuration"]
     exits: any
     timeout: 15s
     read: http
     each: oidc
   keys:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl|/dev/null}", -w, "\\n%{json}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl}", -w, "\\n%{json}",
       "{each.keys}"]
     exits: any
     timeout: 15s

@@ -1,7 +1,7 @@
 title: Package upgrades
 about: >
-  The packages that dpkg upgraded last, and when. The server expects changes of state on the host
-  for 10 minutes after an upgrade, and names the packages as their cause. No params.
+  The packages that dpkg upgraded last, and when. The server expects changes of state on the host for 10 minutes after
+  an upgrade, and names the packages as their cause.
 system: dpkg
 list: 1
 applies: {tags: [package-log, unattended-upgrades]}

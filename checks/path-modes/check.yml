@@ -1,14 +1,20 @@
 title: Modes and owners
 about: >
-  Files and folders with too many rights or the wrong owner: secrets that others can read (private
-  keys, .pm2, .aws, .kube), files below /etc that everybody can write, and system files such as
-  /etc/shadow. Params: paths, a list of your own paths, each either a path that others may not open or
-  {name: PATH, mode: "0700", owner: USER, group: GROUP}, where mode is the most that is allowed;
-  paths_ignore, a list of paths that may be open.
+  Files and folders with too many rights or the wrong owner: secrets that others can read (private keys, .pm2, .aws,
+  .kube), files below /etc that everybody can write, and system files such as /etc/shadow.
 system: File modes
 list: 1
 applies: {tags: [linux]}
 every: 15m
+params:
+  paths:
+    type: list
+    help: your own paths that others may not open
+    keys:
+      mode: {type: text, help: 'the most that is allowed, such as "0700"'}
+      owner: {type: text, help: the user who must own it}
+      group: {type: text, help: the group that must own it}
+  paths_ignore: {type: list, help: paths that may be open}
 commands:
   system:
     argv: [/usr/bin/stat, -c, "%a:%U:%G:%n", /etc/passwd, /etc/group, /etc/shadow, /etc/gshadow, /etc/sudoers,

@@ -3,19 +3,23 @@ system: Proxmox Backup Server
 source: "proxmox-backup 3.2.4: src/api2/admin/datastore.rs, debian/*.install"
 list: 1
 about: >
-  The snapshots in one datastore (and namespace) of a Proxmox Backup Server, as a client sees them:
-  how old the newest finished one of each guest or host is, and which failed verification. Params:
-  pbs_repository (USER@REALM!TOKEN@HOST:STORE, required); pbs_password_file (required), a file with
-  the token's secret that the look login can read (give the token the role DatastoreAudit and no
-  more); pbs_namespace; pbs_hours (26); pbs_groups, a list of groups such as vm/100 that must exist;
-  pbs_ignore, a list of groups that are no longer made.
+  The snapshots in one datastore (and namespace) of a Proxmox Backup Server, as a client sees them: how old the newest
+  finished one of each guest or host is, and which failed verification.
 applies: {tags: [pbs-client]}
 every: 15m
 pane: backups
+params:
+  pbs_repository: {type: text, required: true, help: "the datastore, as USER@REALM!TOKEN@HOST:STORE"}
+  pbs_password_file: {type: text, required: true,
+    help: "a file that the look login can read, with the secret of a token that has only the role DatastoreAudit"}
+  pbs_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  pbs_namespace: {type: text, default: "", help: the namespace in the datastore}
+  pbs_groups: {type: list, help: "groups that must exist, such as vm/100"}
+  pbs_ignore: {type: list, help: groups that are no longer made}
 commands:
   snapshots:
     argv: [/usr/bin/env, "PBS_PASSWORD_FILE={pbs_password_file}", TZ=UTC, /usr/bin/proxmox-backup-client,
-      snapshot, list, --repository, "{pbs_repository}", --ns, "{pbs_namespace|}", --output-format, json]
+      snapshot, list, --repository, "{pbs_repository}", --ns, "{pbs_namespace}", --output-format, json]
     exits: [0, 255]
     read: {kind: json, empty: true}
     cap: 8M
@@ -44,7 +48,7 @@ facts: |
      unverified: ([$kept[] | select(.verified == null)] | length),
      groups: [$all | group_by(.group)[] | max_by([.finished, .at])
        | {name: .group, newest: .at, finished, verified: (.verified == "ok")}],
-     missing: (($params.pbs_groups | list) - [$all[].group]), limit: (($params.pbs_hours // 26) * 3600)}
+     missing: (($params.pbs_groups | list) - [$all[].group]), limit: ($params.pbs_hours * 3600)}
 rules:
   - when: .lost
     state: crit

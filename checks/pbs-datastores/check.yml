@@ -1,9 +1,7 @@
 title: Backup server datastores
 about: >
-  How full the datastores of a Proxmox Backup Server are, and which cannot be read (not mounted, in
-  maintenance mode). A full datastore takes no backups, and its garbage collection may fail too. The
-  host's params: storage_warn (85) and storage_crit (95), in percent; proxmox_storage_ignore, a list
-  of datastores, such as removable ones.
+  How full the datastores of a Proxmox Backup Server are, and which cannot be read (not mounted, in maintenance mode). A
+  full datastore takes no backups, and its garbage collection may fail too.
 system: Proxmox Backup Server
 source: "proxmox-backup 3.2.4 and 4.2.3 (loong64 port): src/api2/status, debian/*.install"
 list: 2
@@ -11,6 +9,10 @@ applies: {tags: [pbs]}
 every: 5m
 pane: backups
 detect: {paths: [/usr/sbin/proxmox-backup-manager]}
+params:
+  storage_warn: {type: number, unit: percent, default: 85, help: warn when a storage or datastore is this full}
+  storage_crit: {type: number, unit: percent, default: 95, help: critical when a storage or datastore is this full}
+  proxmox_storage_ignore: {type: list, help: "storages or datastores to leave out, such as removable ones"}
 commands:
   usage:
     argv: [/usr/sbin/proxmox-backup-debug, api, get, /status/datastore-usage, --output-format, json]
@@ -25,7 +27,7 @@ facts: |
    stores: [.usage.value[] | select(.store | one_of($params.proxmox_storage_ignore) | not)
      | {name: .store, error, mount: .["mount-status"], free: .avail,
         full: (if .avail then try (.used / (.used + .avail)) catch null else null end)}],
-   warn: (($params.storage_warn // 85) / 100), crit: (($params.storage_crit // 95) / 100)}
+   warn: ($params.storage_warn / 100), crit: ($params.storage_crit / 100)}
 rules:
   # The whole request fails if the folder of one open datastore disappears.
   - when: .error != null

@@ -1,14 +1,15 @@
 title: Backup server disks
 about: >
-  SMART health and wear of the disks of a Proxmox Backup Server. The host's params: smart_wear (90),
-  how many percent of a disk's life may be used; pbs_disks_ignore, a list of disks that report
-  no health, such as those behind a RAID controller.
+  SMART health and wear of the disks of a Proxmox Backup Server.
 system: Proxmox Backup Server
 source: "proxmox-backup 3.2.4: src/tools/disks, debian/*.install"
 list: 2
 applies: {tags: [pbs]}
 every: 1h
 detect: {paths: [/usr/sbin/proxmox-backup-manager]}
+params:
+  smart_wear: {type: number, unit: percent, default: 90, help: warn when this much of a disk's life is used}
+  pbs_disks_ignore: {type: list, help: "disks that report no health, such as those behind a RAID controller"}
 commands:
   disks:
     argv: [/usr/sbin/proxmox-backup-manager, disk, list, --output-format, json]
@@ -26,7 +27,7 @@ rules:
     say: '"the server lists no disks"'
 items: |
   [.disks[] | {name} + if .status == "failed" then crit("SMART says that it is failing: replace it")
-     elif .worn >= ($params.smart_wear // 90) then warn("\(.worn | round) % of its life used")
+     elif .worn >= $params.smart_wear then warn("\(.worn | round) % of its life used")
      elif .status == "passed" then ok("passed")
      elif .virtual then ok("virtual")
      else unknown("no health from SMART: a virtual disk, or behind a RAID controller?") end]

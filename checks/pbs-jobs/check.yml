@@ -1,9 +1,8 @@
 title: Backup server jobs
 about: >
-  The garbage collection, verification, prune and sync jobs of a Proxmox Backup Server: failed runs,
-  warnings, jobs that never ran or not for a long time, and bad chunks. Without garbage collection
-  the datastore fills up; without verification nobody knows whether backups can be restored. The
-  host's param: pbs_job_days (60), after how many days without a run to warn.
+  The garbage collection, verification, prune and sync jobs of a Proxmox Backup Server: failed runs, warnings, jobs that
+  never ran or not for a long time, and bad chunks. Without garbage collection the datastore fills up; without
+  verification nobody knows whether backups can be restored.
 system: Proxmox Backup Server
 source: "proxmox-backup 3.2.4 and 4.2.3 (loong64 port): src/api2/admin, src/server/jobstate.rs, debian/*.install"
 list: 2
@@ -11,6 +10,8 @@ applies: {tags: [pbs]}
 every: 15m
 pane: backups
 detect: {paths: [/usr/sbin/proxmox-backup-manager]}
+params:
+  pbs_job_days: {type: number, unit: days, default: 60, help: warn after this long without a run}
 commands:
   gc:
     argv: [/usr/sbin/proxmox-backup-manager, garbage-collection, list, --output-format, json]
@@ -56,7 +57,7 @@ facts: |
        result: .["last-run-state"], ended: .["last-run-endtime"], bad_chunks: .["still-bad"],
        pending: .["pending-bytes"], due: .["next-run"],
        started: (if .["last-run-state"] then null else (.["last-run-upid"] // .upid | values | start_time) // null end)};
-  {read: map_values(.status == "ran"), limit: (($params.pbs_job_days // 60) * 86400),
+  {read: map_values(.status == "ran"), limit: ($params.pbs_job_days * 86400),
    push_failed: (.push | (.status | one_of(["failed", "sudo"])) and (.stderr | contains("parameter verification") | not)),
    jobs: [jobs("gc"; "garbage collection"), jobs("verify"; "verify"), jobs("prune"; "prune"), jobs("sync"; "sync"),
      jobs("push"; "push")]}

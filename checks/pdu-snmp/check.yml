@@ -1,20 +1,26 @@
 title: Power distribution units
 about: >
-  Rack power distribution units over SNMP: load of the device, its phases and banks, power supplies,
-  outlets that must be on, and sensors. It knows APC's rPDU2 and rPDU (PowerNet-MIB) and Raritan's
-  PDU2-MIB. The SNMP community or SNMPv3 user belongs in the snmp.conf of `look` on this host
-  (snmp.conf(5)), never in fleet.yml. The host's params: pdus, a list of {name, host, tree,
-  outlets}: tree is .1.3.6.1.4.1.318.1.1.26 (APC rPDU2, the default), .1.3.6.1.4.1.318.1.1.12 (APC
-  rPDU) or .1.3.6.1.4.1.13742.6.5 (Raritan); outlets lists the names or numbers of the outlets that
-  must be on.
+  Rack power distribution units over SNMP: load of the device, its phases and banks, power supplies, outlets that must
+  be on, and sensors. It knows APC's rPDU2 and rPDU (PowerNet-MIB) and Raritan's PDU2-MIB. The SNMP community or SNMPv3
+  user belongs in the snmp.conf of `look` on this host (snmp.conf(5)), never in fleet.yml.
 system: Power distribution units
 list: 5
 applies: {tags: [pdu]}
 every: 5m
 fail_after: 2
+params:
+  pdus:
+    type: list
+    required: true
+    help: the PDUs to ask
+    keys:
+      host: {type: text, required: true, help: its address}
+      tree: {type: text, default: ".1.3.6.1.4.1.318.1.1.26",
+        help: "the default is for APC rPDU2; APC rPDU has .1.3.6.1.4.1.318.1.1.12, Raritan .1.3.6.1.4.1.13742.6.5"}
+      outlets: {type: list, help: names or numbers of the outlets that must be on}
 commands:
   walk:
-    argv: [/usr/bin/snmpbulkwalk, -Oqne, -Cr25, "{each.host}", "{each.tree|.1.3.6.1.4.1.318.1.1.26}"]
+    argv: [/usr/bin/snmpbulkwalk, -Oqne, -Cr25, "{each.host}", "{each.tree}"]
     each: pdus
     exits: [0, 1]
     timeout: 90s

@@ -1,14 +1,19 @@
 title: Packet filter of pfSense and OPNsense
 about: >
-  Whether the packet filter pf is enabled, how full its state table is, and failed logins to the web
-  interface. Install the package sudo on the firewall. Params: pf_warn (80) and pf_crit (95), in percent
-  of the state limit; pf_minutes, for how long a failed login counts (60); pf_filter_log
-  (/var/log/filter.log) and pf_system_log (/var/log/system.log). On OPNsense, set the last two to
-  /var/log/filter/latest.log and /var/log/audit/latest.log.
+  Whether the packet filter pf is enabled, how full its state table is, and failed logins to the web interface. Install
+  the package sudo on the firewall.
 system: pfSense, OPNsense
 list: 4
 applies: {tags: [pf]}
 every: 5m
+params:
+  pf_warn: {type: number, unit: percent, default: 80, help: warn when the state table is this full}
+  pf_crit: {type: number, unit: percent, default: 95, help: critical when the state table is this full}
+  pf_minutes: {type: number, unit: minutes, default: 60, help: how long a failed login counts}
+  pf_filter_log: {type: text, default: /var/log/filter.log,
+    help: "the filter's log; on OPNsense, /var/log/filter/latest.log"}
+  pf_system_log: {type: text, default: /var/log/system.log,
+    help: "the log with the logins; on OPNsense, /var/log/audit/latest.log"}
 commands:
   info:
     argv: [/sbin/pfctl, -s, info]
@@ -20,13 +25,13 @@ commands:
     optional: true
     read: lines
   filter:
-    argv: [/usr/bin/tail, -n, "500", "{pf_filter_log|/var/log/filter.log}"]
+    argv: [/usr/bin/tail, -n, "500", "{pf_filter_log}"]
     sudo: true
     optional: true
     read: log
     cap: 1M
   logins:
-    argv: [/usr/bin/tail, -n, "500", "{pf_system_log|/var/log/system.log}"]
+    argv: [/usr/bin/tail, -n, "500", "{pf_system_log}"]
     sudo: true
     optional: true
     read: log
@@ -41,9 +46,9 @@ facts: |
    filter_log: (.filter.status == "ran"), login_log: (.logins.status == "ran"),
    failed_logins: [.logins.value | list[] | select(.text | contains("authentication error for")) | failed_login]}
   | .used = (if .states and .limit then .states / .limit else null end)
-  | .minutes = ($params.pf_minutes // 60)
-  | .warn = ($params.pf_warn // 80)
-  | .crit = ($params.pf_crit // 95)
+  | .minutes = $params.pf_minutes
+  | .warn = $params.pf_warn
+  | .crit = $params.pf_crit
 rules:
   - when: .status == "Disabled"
     state: crit

@@ -1,13 +1,15 @@
 title: Pi-hole
 about: >
-  Checks that Pi-hole (version 5 or 6) is running and blocking, how old its block lists are, what it reports
-  to its operator, and whether your other Pi-holes know the same local names. Params: pihole_gravity_days
-  (14), how old the block lists may be; pihole_peers, addresses of the other Pi-holes.
+  Checks that Pi-hole (version 5 or 6) is running and blocking, how old its block lists are, what it reports to its
+  operator, and whether your other Pi-holes know the same local names.
 system: Pi-hole
 source: "pi-hole 6.2.2: pihole, advanced/Scripts/api.sh; FTL 6.4.1: src/api/stats.c, src/database"
 list: 1
 applies: {tags: [pihole]}
 every: 5m
+params:
+  pihole_gravity_days: {type: number, unit: days, default: 14, help: how old the block lists may be}
+  pihole_peers: {type: list, help: addresses of the other Pi-holes}
 commands:
   status:
     argv: [/usr/local/bin/pihole, status]
@@ -83,7 +85,7 @@ rules:
   - when: .domains == 0
     state: warn
     say: '"its block lists are empty: run pihole -g"'
-  - when: $now - (.updated // $now) > ($params.pihole_gravity_days // 14) * 86400
+  - when: $now - (.updated // $now) > $params.pihole_gravity_days * 86400
     state: warn
     say: >
       "its block lists date from \(.updated | todate[:10]): does pihole -g run every week?"
@@ -104,5 +106,5 @@ metrics:
   - {name: blocked, unit: ratio, value: .blocked / 100}
   - {name: domains, unit: count, value: 'if .domains < 0 then null else .domains end'}
   - {name: gravity, unit: seconds, value: $now - .updated}
-valid_until: '[.updated + ($params.pihole_gravity_days // 14) * 86400 + 1, .messages[].ends] | next_time($now; 86400)'
+valid_until: '[.updated + $params.pihole_gravity_days * 86400 + 1, .messages[].ends] | next_time($now; 86400)'
 detect: {paths: [/usr/local/bin/pihole]}

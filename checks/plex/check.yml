@@ -1,23 +1,25 @@
 title: Plex Media Server
 about: >
   Checks that Plex Media Server answers (`/identity`), and with a token that its libraries are there.
-  Params: plex_url (http://127.0.0.1:32400); plex_curl, a curl config file on the host with the header
-  X-Plex-Token; plex_libraries, names of libraries that must be there.
 system: Plex
 list: 5
 applies: {tags: [plex]}
 every: 5m
 fail_after: 2
+params:
+  plex_url: {type: text, default: "http://127.0.0.1:32400", help: the address of Plex}
+  plex_curl: {type: text, default: /dev/null, help: a curl config file on the host with the header X-Plex-Token}
+  plex_libraries: {type: list, help: libraries that must exist}
 commands:
   identity:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{plex_curl|/dev/null}", -H, "Accept: application/json",
-      -w, "\\n%{json}", "{plex_url|http://127.0.0.1:32400}/identity"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{plex_curl}", -H, "Accept: application/json",
+      -w, "\\n%{json}", "{plex_url}/identity"]
     exits: any
     timeout: 15s
     read: http
   sections:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{plex_curl|/dev/null}", -H, "Accept: application/json",
-      -w, "\\n%{json}", "{plex_url|http://127.0.0.1:32400}/library/sections"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{plex_curl}", -H, "Accept: application/json",
+      -w, "\\n%{json}", "{plex_url}/library/sections"]
     exits: any
     timeout: 15s
     read: http

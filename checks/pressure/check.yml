@@ -1,14 +1,22 @@
 title: Pressure
 about: >
-  How much of the time processes waited for CPU, memory or disk (Linux pressure stall information). A
-  limit counts once it is exceeded in both the last minute and the last five minutes. Params, in
-  percent of the time: pressure_cpu_warn (80), for the time when some processes waited for a CPU;
-  pressure_memory_warn (10), pressure_memory_crit (40), pressure_io_warn (40) and pressure_io_crit (80),
-  for the time when all of them waited. On RHEL, boot with psi=1.
+  How much of the time processes waited for CPU, memory or disk (Linux pressure stall information). A limit counts once
+  it is exceeded in both the last minute and the last five minutes. On RHEL, boot with psi=1.
 system: Pressure (PSI)
 list: 1
 applies: {tags: [linux]}
 every: 60s
+params:
+  pressure_cpu_warn: {type: number, unit: percent, default: 80,
+    help: warn when some processes wait for a CPU this much of the time}
+  pressure_memory_warn: {type: number, unit: percent, default: 10,
+    help: warn when all processes wait for memory this much of the time}
+  pressure_memory_crit: {type: number, unit: percent, default: 40,
+    help: critical when all processes wait for memory this much of the time}
+  pressure_io_warn: {type: number, unit: percent, default: 40,
+    help: warn when all processes wait for a disk this much of the time}
+  pressure_io_crit: {type: number, unit: percent, default: 80,
+    help: critical when all processes wait for a disk this much of the time}
 commands:
   cpu:
     argv: [/usr/bin/cat, /proc/pressure/cpu]
@@ -72,10 +80,10 @@ items: |
     | ([$crit, $warn | select($lasting >= .)] | first) as $limit
     | {name: $name, state: (if $limit == null then "ok" elif $limit == $crit then "crit" else "warn" end),
        text: (if $limit == null then "below \($warn) %" else "\($who) waited more than \($limit) % of the time" end)};
-  [(.cpu | item("cpu"; $params.pressure_cpu_warn // 80; 101; "some processes")),
-   (.memory | item("memory"; $params.pressure_memory_warn // 10; $params.pressure_memory_crit // 40; "all processes")),
+  [(.cpu | item("cpu"; $params.pressure_cpu_warn; 101; "some processes")),
+   (.memory | item("memory"; $params.pressure_memory_warn; $params.pressure_memory_crit; "all processes")),
    (.idle as $idle
-    | .disk | item("disk"; $params.pressure_io_warn // 40; $params.pressure_io_crit // 80; "all processes")
+    | .disk | item("disk"; $params.pressure_io_warn; $params.pressure_io_crit; "all processes")
     | if $idle and .state != "ok" then . + ok("the disks are idle: probably a program that waits in io_uring")
       else . end)]
 ok: '"no long waits for CPU, memory or disk"'

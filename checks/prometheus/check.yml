@@ -1,32 +1,35 @@
 title: Prometheus alerts and targets
 about: >
-  Firing alerts, rules that Prometheus cannot evaluate, and targets that it cannot scrape. The
-  label severity of an alert decides: critical, page, error, high and disaster are critical, info
-  and none are only listed, all others are warnings. Params: prometheus_url
-  (http://127.0.0.1:9090, with the path prefix if there is one); prometheus_curl_config, a curl
-  config file on the host with the credentials.
+  Firing alerts, rules that Prometheus cannot evaluate, and targets that it cannot scrape. The label severity of an
+  alert decides: critical, page, error, high and disaster are critical, info and none are only listed, all others are
+  warnings.
 system: Prometheus
 list: 5
 applies: {tags: [prometheus]}
 every: 60s
+params:
+  prometheus_url: {type: text, default: "http://127.0.0.1:9090",
+    help: "the address of Prometheus, with the path prefix if there is one"}
+  prometheus_curl_config: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   rules:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prometheus_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{prometheus_url|http://127.0.0.1:9090}/api/v1/rules"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prometheus_curl_config}",
+           -w, "\\n%{json}", "{prometheus_url}/api/v1/rules"]
     exits: any
     read: http
     cap: 4M
     timeout: 15s
   targets:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prometheus_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{prometheus_url|http://127.0.0.1:9090}/api/v1/targets?state=active"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prometheus_curl_config}",
+           -w, "\\n%{json}", "{prometheus_url}/api/v1/targets?state=active"]
     exits: any
     read: http
     cap: 4M
     timeout: 15s
   up:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prometheus_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{prometheus_url|http://127.0.0.1:9090}/api/v1/query?query=up"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prometheus_curl_config}",
+           -w, "\\n%{json}", "{prometheus_url}/api/v1/query?query=up"]
     exits: any
     read: http
     cap: 2M

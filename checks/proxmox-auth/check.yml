@@ -1,14 +1,15 @@
 title: Proxmox logins
 about: >
-  Failed logins to the API and web interface of Proxmox VE and Proxmox Backup Server in the last
-  day, by address. The host's params: auth_warn (10), how many failures of one address are a
-  warning; auth_ignore, a list of addresses that do not count (your own).
+  Failed logins to the API and web interface of Proxmox VE and Proxmox Backup Server in the last day, by address.
 system: Proxmox VE and Backup Server
 source: "pve-access-control 9.1.1: src/PVE/API2/AccessControl.pm, OpenId.pm"
 list: 2
 applies: {tags: [proxmox, pbs]}
 every: 5m
 detect: {paths: [/usr/bin/pvesh, /usr/sbin/proxmox-backup-manager]}
+params:
+  auth_warn: {type: integer, unit: count, default: 10, help: warn from this many failures of one address}
+  auth_ignore: {type: list, help: "addresses that do not count, such as your own"}
 commands:
   pve:
     argv: [/usr/bin/journalctl, -u, pvedaemon.service, --since=-24h, -o, short-iso, --no-pager]
@@ -30,7 +31,7 @@ facts: |
   # A failure with OpenID, or with a bad token on a backup server, names no user.
   def address: split("rhost=")[1] | words[0] | ltrimstr("[") | split("]")[0] | ltrimstr("::ffff:")
     | split(":") as $parts | if ($parts | length) == 2 then $parts[0] else . end;
-  {warn: ($params.auth_warn // 10),
+  {warn: $params.auth_warn,
    failures: [(.pve, .pbs) | .value[]? | select(contains("authentication failure; rhost="))
      | {address: address, user: (split(" user=")[1] // "(unknown)" | words[0]),
         at: (.[0:25] | epoch // (.[0:19] + "Z" | epoch))}

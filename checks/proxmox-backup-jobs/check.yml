@@ -1,9 +1,7 @@
 title: Proxmox backup jobs
 about: >
-  The cluster's vzdump jobs, and guests that no job backs up. It finds disabled jobs and a stopped
-  scheduler; whether a run succeeded is seen by the checks proxmox-tasks and vzdump. The host's
-  params: proxmox_jobs_off, a list of jobs that may be disabled; proxmox_not_backed_up, a list of
-  guest ids that need no backup.
+  The cluster's vzdump jobs, and guests that no job backs up. It finds disabled jobs and a stopped scheduler; whether a
+  run succeeded is seen by the checks proxmox-tasks and vzdump.
 system: Proxmox VE
 source: "pve-manager 9.2.11: PVE/API2/Backup.pm, PVE/API2/Cluster/BackupInfo.pm"
 list: 2
@@ -11,6 +9,9 @@ applies: {tags: [proxmox]}
 every: 15m
 pane: backups
 detect: {paths: [/usr/bin/pvesh]}
+params:
+  proxmox_jobs_off: {type: list, help: jobs that may be disabled}
+  proxmox_not_backed_up: {type: list, help: ids of guests that need no backup}
 commands:
   jobs:
     argv: [/usr/bin/pvesh, get, /cluster/backup, --output-format, json]

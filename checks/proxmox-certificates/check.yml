@@ -1,14 +1,16 @@
 title: Proxmox certificates
 about: >
-  When the certificates of this node's API and web interface expire. The node renews its own
-  certificate and those from ACME, so one that is close to its end was not renewed. The host's
-  params: cert_warn_days (20), cert_crit_days (7).
+  When the certificates of this node's API and web interface expire. The node renews its own certificate and those from
+  ACME, so one that is close to its end was not renewed.
 system: Proxmox VE
 source: "pve-manager 9.2.11: PVE/API2/Certificates.pm, PVE/CLI/pvenode.pm, bin/pveupdate"
 list: 2
 applies: {tags: [proxmox]}
 every: 1h
 detect: {paths: [/usr/bin/pvesh]}
+params:
+  cert_warn_days: {type: number, unit: days, default: 20, help: warn this long before a certificate expires}
+  cert_crit_days: {type: number, unit: days, default: 7, help: critical this long before a certificate expires}
 commands:
   info:
     # Not pvesh: for the node "localhost" the API finds only the cluster's CA.
@@ -18,7 +20,7 @@ commands:
     timeout: 30s
 facts: |
   {certificates: [.info.value[] | {name: (.filename | split("/")[-1]), begins: .notbefore, ends: .notafter}],
-   warn: (($params.cert_warn_days // 20) * 86400), crit: (($params.cert_crit_days // 7) * 86400)}
+   warn: ($params.cert_warn_days * 86400), crit: ($params.cert_crit_days * 86400)}
 rules:
   - when: .certificates == []
     state: unknown

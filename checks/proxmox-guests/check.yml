@@ -11,6 +11,9 @@ applies: {tags: [proxmox]}
 every: 2m
 verify: {within: 5m, stays: 30s}
 detect: {paths: [/usr/bin/pvesh]}
+params:
+  proxmox_guests: {type: list, help: ids or names of guests that must run}
+  proxmox_guests_ignore: {type: list, help: ids or names of guests to leave out}
 commands:
   machines:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/qemu, --full, "1", --output-format, json]

@@ -1,8 +1,8 @@
 title: Proxmox HA
 about: >
-  The high availability manager of Proxmox VE: quorum, its master, the local resource manager (LRM)
-  of each node, and resources that are in error, being fenced or recovered, or not in the requested
-  state. A node in maintenance mode is a warning, so that it is not forgotten. No params.
+  The high availability manager of Proxmox VE: quorum, its master, the local resource manager (LRM) of each node, and
+  resources that are in error, being fenced or recovered, or not in the requested state. A node in maintenance mode is a
+  warning, so that it is not forgotten.
 system: Proxmox VE
 source: "pve-ha-manager 5.2.0: src/PVE/API2/HA/Status.pm, src/PVE/HA/Tools.pm"
 list: 2

@@ -1,8 +1,7 @@
 title: Proxmox nodes
 about: >
-  The nodes of a Proxmox VE cluster as this node sees them: whether each is online, and whether the
-  cluster is quorate. It also works on a single node. The host's param: proxmox_nodes, a list of
-  nodes that must be there.
+  The nodes of a Proxmox VE cluster as this node sees them: whether each is online, and whether the cluster is quorate.
+  It also works on a single node.
 system: Proxmox VE
 source: "pve-manager 9.2.11: PVE/API2/Cluster.pm"
 list: 2
@@ -10,6 +9,8 @@ applies: {tags: [proxmox]}
 every: 2m
 verify: {within: 5m, stays: 30s}
 detect: {paths: [/usr/bin/pvesh]}
+params:
+  proxmox_nodes: {type: list, help: nodes that must exist}
 commands:
   cluster:
     argv: [/usr/bin/pvesh, get, /cluster/status, --output-format, json]

@@ -1,14 +1,16 @@
 title: Proxmox replication
 about: >
-  The replication jobs of this node: failed runs with their errors, and jobs whose last sync is too
-  old. The host's params: replication_hours (24), how old a sync may be unless the job's schedule
-  explains it; replication_crit (3), how many failures in a row are critical.
+  The replication jobs of this node: failed runs with their errors, and jobs whose last sync is too old.
 system: Proxmox VE
 source: "pve-manager 9.2.11: PVE/API2/Replication.pm; pve-guest-common 6.0.2: src/PVE/ReplicationState.pm"
 list: 2
 applies: {tags: [proxmox-replication]}
 every: 5m
 detect: {paths: [/etc/pve/replication.cfg]}
+params:
+  replication_hours: {type: number, unit: hours, default: 24,
+    help: "how old a sync may be, unless the job's schedule explains it"}
+  replication_crit: {type: integer, unit: count, default: 3, help: critical from this many failures in a row}
 commands:
   jobs:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/replication, --output-format, json]
@@ -18,7 +20,7 @@ commands:
 facts: |
   {jobs: [.jobs.value[] | {name: .id, target, fails: .fail_count, error, last: .last_sync, next: .next_sync,
      running: (.pid != null), disabled: (.disable == 1)}],
-   limit: (($params.replication_hours // 24) * 3600), crit: ($params.replication_crit // 3)}
+   limit: ($params.replication_hours * 3600), crit: $params.replication_crit}
 items: |
   . as $limits
   | [.jobs[] | {name} + if .disabled then ok("disabled")

@@ -1,14 +1,16 @@
 title: Proxmox storage
 about: >
-  The enabled storages of this node: whether they are active (mounted and reachable), and how full
-  they are. The host's params: storage_warn (85) and storage_crit (95), in percent;
-  proxmox_storage_ignore, a list of storages.
+  The enabled storages of this node: whether they are active (mounted and reachable), and how full they are.
 system: Proxmox VE
 source: "pve-storage 9.1.7: src/PVE/Storage.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 5m
 detect: {paths: [/usr/bin/pvesh]}
+params:
+  storage_warn: {type: number, unit: percent, default: 85, help: warn when a storage or datastore is this full}
+  storage_crit: {type: number, unit: percent, default: 95, help: critical when a storage or datastore is this full}
+  proxmox_storage_ignore: {type: list, help: "storages or datastores to leave out, such as removable ones"}
 commands:
   storage:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/storage, --output-format, json]
@@ -21,7 +23,7 @@ facts: |
   {storages: [.storage.value[] | select(.enabled == 1 and (.storage | one_of($params.proxmox_storage_ignore) | not))
      | (.avail // ((.total // 0) - (.used // 0))) as $free
      | {name: .storage, active: (.active == 1), free: $free, full: (try (.used / (.used + $free)) catch null)}],
-   warn: (($params.storage_warn // 85) / 100), crit: (($params.storage_crit // 95) / 100)}
+   warn: ($params.storage_warn / 100), crit: ($params.storage_crit / 100)}
 rules:
   - when: .storages == []
     state: unknown

@@ -1,14 +1,16 @@
 title: Proxmox tasks
 about: >
-  Failed tasks of this node. Only the newest task of each type and object counts, so a backup that
-  failed and then succeeded is fine. Closed consoles do not count. The host's params:
-  proxmox_task_hours (26), for how long a failure counts; proxmox_task_ignore, a list of task types.
+  Failed tasks of this node. Only the newest task of each type and object counts, so a backup that failed and then
+  succeeded is fine. Closed consoles do not count.
 system: Proxmox VE
 source: "pve-manager 9.2.11: PVE/API2/Tasks.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 5m
 detect: {paths: [/usr/bin/pvesh]}
+params:
+  proxmox_task_hours: {type: number, unit: hours, default: 26, help: how long a failure counts}
+  proxmox_task_ignore: {type: list, help: task types to leave out}
 commands:
   tasks:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/tasks, --limit, "300", --output-format, json]
@@ -20,7 +22,7 @@ facts: |
   # A closed console ends with an error.
   (["vncproxy", "vncshell", "spiceproxy", "spiceshell", "termproxy"] + ($params.proxmox_task_ignore | list)) as $ignored
   | def failed: .status | . != null and . != "OK";
-  {listed: (.tasks.value | length), limit: (($params.proxmox_task_hours // 26) * 3600),
+  {listed: (.tasks.value | length), limit: ($params.proxmox_task_hours * 3600),
    failed: ([.tasks.value[] | select(failed and (.status | startswith("WARNINGS") | not))] | length),
    last_failures: [.tasks.value | group_by([.node, .type, .id])[] | max_by(.endtime // .starttime)
      | select(failed and (.type | one_of($ignored) | not)) | {name: "\(.type) \(.id)", status, ended: .endtime}]}

@@ -1,17 +1,19 @@
 title: PRTG
 about: >
-  Sensors that PRTG reports as down, unusual or in warning. PRTG runs on Windows, so the bastion
-  asks it. Acknowledged sensors are listed but do not count; paused ones are left out. Params:
-  prtg_url, the core server (https://192.0.2.20); prtg_curl_config, a curl config file on the
-  bastion with the API token (url-query = "apitoken=...").
+  Sensors that PRTG reports as down, unusual or in warning. PRTG runs on Windows, so the bastion asks it. Acknowledged
+  sensors are listed but do not count; paused ones are left out.
 system: PRTG
 list: 5
 applies: {tags: [prtg]}
 from: bastion
 every: 60s
+params:
+  prtg_url: {type: text, required: true, help: the address of the core server}
+  prtg_curl_config: {type: text, default: /dev/null,
+    help: 'a curl config file on the bastion with the API token (url-query = "apitoken=...")'}
 commands:
   sensors:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prtg_curl_config|/dev/null}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prtg_curl_config}",
            -w, "\\n%{json}", "{prtg_url}/api/table.json\
             ?content=sensors&columns=objid,device,sensor,status,message,priority&count=2500"]
     exits: any
@@ -19,7 +21,7 @@ commands:
     cap: 8M
     timeout: 15s
   status:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prtg_curl_config|/dev/null}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prtg_curl_config}",
            -w, "\\n%{json}", "{prtg_url}/api/getstatus.htm?id=0"]
     exits: any
     read: http

@@ -2,9 +2,8 @@ title: Quorum device
 system: corosync-qdevice
 list: 1
 about: >
-  Whether corosync-qdevice on this node reaches its witness and gets its vote. Without the device
-  the cluster stays quorate, but has lost its reserve: the finding says what one more loss would do.
-  No params.
+  Whether corosync-qdevice on this node reaches its witness and gets its vote. Without the device the cluster stays
+  quorate, but has lost its reserve: the finding says what one more loss would do.
 applies: {tags: [qdevice]}
 every: 60s
 verify: {within: 2m, stays: 10s}

@@ -2,12 +2,14 @@ title: Quorum witness
 system: corosync-qnetd
 list: 1
 about: >
-  The clusters that use this witness: which of their nodes are connected and are members, and the
-  vote that each node was given. Params: qnetd_clusters, a list of clusters that must be connected.
+  The clusters that use this witness: which of their nodes are connected and are members, and the vote that each node
+  was given.
 applies: {tags: [qnetd]}
 every: 60s
 pane: quorum
 fail_after: 2
+params:
+  qnetd_clusters: {type: list, help: clusters that must be connected}
 commands:
   list:
     argv: [/usr/bin/corosync-qnetd-tool, -lv]

@@ -1,30 +1,34 @@
 title: Container registry
 about: >
-  Checks that a container registry answers at `/v2/`. Where they are configured, it also asks for the
-  registry's own health at its debug address, and for the health of Harbor's components. Params:
-  registry_url (http://127.0.0.1:5000); registry_debug_url and harbor_url (not asked unless set);
-  registry_curl, a curl config file on the host with a login or a CA certificate.
+  Checks that a container registry answers at `/v2/`. Where they are configured, it also asks for the registry's own
+  health at its debug address, and for the health of Harbor's components.
 system: Container registries (Distribution, Harbor)
 list: 5
 applies: {tags: [registry]}
 every: 2m
 fail_after: 2
+params:
+  registry_url: {type: text, default: "http://127.0.0.1:5000", help: the address of the registry}
+  registry_debug_url: {type: text, help: the registry's debug address; not asked unless set}
+  harbor_url: {type: text, help: the address of Harbor; not asked unless set}
+  registry_curl: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   api:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{registry_curl|/dev/null}", -w, "\\n%{json}",
-      "{registry_url|http://127.0.0.1:5000}/v2/"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{registry_curl}", -w, "\\n%{json}",
+      "{registry_url}/v2/"]
     exits: any
     timeout: 15s
     read: http
   debug:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{registry_curl|/dev/null}", -w, "\\n%{json}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{registry_curl}", -w, "\\n%{json}",
       "{registry_debug_url}/debug/health"]
     exits: any
     timeout: 15s
     read: http
     optional: true
   harbor:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{registry_curl|/dev/null}", -w, "\\n%{json}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{registry_curl}", -w, "\\n%{json}",
       "{harbor_url}/api/v2.0/health"]
     exits: any
     timeout: 15s

@@ -1,12 +1,13 @@
 title: Restarts needed
 about: >
-  Services that still use old libraries after an update, and reboots that a new kernel or a package
-  needs. Services are only checked if needrestart is installed. Param: restarts_ignore, a list of
-  services that may keep running as they are.
+  Services that still use old libraries after an update, and reboots that a new kernel or a package needs. Services are
+  only checked if needrestart is installed.
 system: Restarts
 list: 1
 applies: {tags: [linux]}
 every: 1h
+params:
+  restarts_ignore: {type: list, help: services that need not be restarted}
 commands:
   needrestart:
     argv: [/usr/sbin/needrestart, -b, -r, l]

@@ -2,12 +2,14 @@ title: Restic repository
 system: restic
 list: 1
 about: >
-  The structure of a restic repository, once a day: `restic check` reads its indexes, packs and
-  trees, but not the data in the packs. If that takes too long on a large repository, leave the
-  check out with the host's `without`. Params: restic_repo and restic_password_file, as for restic.
+  The structure of a restic repository, once a day: `restic check` reads its indexes, packs and trees, but not the data
+  in the packs. If that takes too long on a large repository, leave the check out with the host's `without`.
 applies: {tags: [restic-check]}
 every: 24h
 pane: backups
+params:
+  restic_repo: {type: text, required: true, help: the repository}
+  restic_password_file: {type: text, required: true, help: the file with the repository's password}
 commands:
   check:
     argv: [/usr/bin/restic, -r, "{restic_repo}", --password-file, "{restic_password_file}", --no-lock, check]

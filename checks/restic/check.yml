@@ -2,15 +2,18 @@ title: Restic backups
 system: restic
 list: 1
 about: >
-  How old the newest restic snapshot (restic 0.14 or later) of each host and set of paths is, and, from restic 0.17
-  on, whether it is empty or far smaller than those before, as when a disk was not mounted. The
-  check runs on the host that has the repository's password. Params: restic_repo and
-  restic_password_file (required); backup_hours (26, since a nightly backup takes a while); backup_hosts, a list of hosts that must have a
-  snapshot; backup_ignore, a list of "HOST:PATH,PATH" that are no longer backed up. Whether a
-  snapshot can be restored is a matter of restic-check and restore-drill.
+  How old the newest restic snapshot (restic 0.14 or later) of each host and set of paths is, and, from restic 0.17 on,
+  whether it is empty or far smaller than those before, as when a disk was not mounted. The check runs on the host that
+  has the repository's password. Whether a snapshot can be restored is a matter of restic-check and restore-drill.
 applies: {tags: [backup, restic]}
 every: 15m
 pane: backups
+params:
+  restic_repo: {type: text, required: true, help: the repository}
+  restic_password_file: {type: text, required: true, help: the file with the repository's password}
+  backup_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  backup_hosts: {type: list, help: hosts that must have a snapshot}
+  backup_ignore: {type: list, help: "what is no longer backed up, each HOST:PATH,PATH"}
 commands:
   snapshots:
     argv: [/usr/bin/restic, -r, "{restic_repo}", --password-file, "{restic_password_file}",
@@ -39,7 +42,7 @@ facts: |
      bad_password: any($errors[]; contains("wrong password", "Resolving password", "empty password")),
      unreadable: ($errors | map(select(startswith("could not load snapshot"))) | length),
      snapshots: ($all | length), missing: (($params.backup_hosts | list) - [$all[].host]),
-     limit: (($params.backup_hours // 26) * 3600),
+     limit: ($params.backup_hours * 3600),
      sets: [$all | group_by(.set)[] | sort_by(.at) | {name: .[0].set, newest: last.at, files: last.files,
          bytes: last.bytes, before: (.[-11:-1] | map(.bytes // 0) | max)}
        | select(.name | one_of($params.backup_ignore) | not)]}

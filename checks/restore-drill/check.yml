@@ -2,16 +2,18 @@ title: Restore drill
 system: restore drill
 list: 1
 about: >
-  When a backup was last restored and looked at. Whoever does it appends a line to a file: a date
-  (2026-11-22 or 2026-11-22T09:00:00Z), ok or failed, and what was restored. Params:
-  restore_drill_file (/var/lib/opsdeck/restore-drill) and restore_drill_days (90).
+  When a backup was last restored and looked at. Whoever does it appends a line to a file: a date (2026-11-22 or
+  2026-11-22T09:00:00Z), ok or failed, and what was restored.
 applies: {tags: [restore-drill]}
 every: 1h
 pane: backups
 detect: {paths: [/var/lib/opsdeck/restore-drill]}
+params:
+  restore_drill_file: {type: text, default: /var/lib/opsdeck/restore-drill, help: the file in which drills are noted}
+  restore_drill_days: {type: number, unit: days, default: 90, help: how old the last drill may be}
 commands:
   stamp:
-    argv: [/usr/bin/tail, -n, "20", "{restore_drill_file|/var/lib/opsdeck/restore-drill}"]
+    argv: [/usr/bin/tail, -n, "20", "{restore_drill_file}"]
     exits: [0, 1]
     read: {kind: lines, empty: true}
 facts: |
@@ -20,7 +22,7 @@ facts: |
       failed: ($words[1] // "" | ascii_downcase | startswith("fail"))}] as $drills
   | {exit: .stamp.exit, missing: (.stamp.stderr | contains("No such file")), last: $drills[-1],
      had_drills: ($drills != [] or $previous.had_drills == true),
-     good: ([$drills[] | select(.failed | not) | .at] | max), limit: (($params.restore_drill_days // 90) * 86400)}
+     good: ([$drills[] | select(.failed | not) | .at] | max), limit: ($params.restore_drill_days * 86400)}
 rules:
   - when: .had_drills and .last == null and (.missing or .exit == 0)
     state: crit

@@ -1,15 +1,22 @@
 title: CI runners
 about: >
-  Checks CI runners of GitLab, Gitea and Forgejo from both sides. On a host with a runner it checks the
-  service, and with `gitlab-runner verify` whether the server knows the runner. From the servers in
-  runner_apis it reads the list of runners. Params: runner_apis, a list of {name, url, curl}: url such as
-  https://GITLAB/api/v4/runners/all?per_page=100 or https://GITEA/api/v1/admin/actions/runners, curl a curl
-  config file on the host with the token; runners_ignore, runners that may be offline.
+  Checks CI runners of GitLab, Gitea and Forgejo from both sides. On a host with a runner it checks the service, and
+  with `gitlab-runner verify` whether the server knows the runner. From the servers in runner_apis it reads the list of
+  runners.
 system: GitLab Runner, Gitea act_runner
 list: 5
 applies: {tags: [runners]}
 every: 5m
 fail_after: 2
+params:
+  runner_apis:
+    type: list
+    help: the servers whose lists of runners are read
+    keys:
+      curl: {type: text, default: /dev/null, help: a curl config file on the host with the token}
+      url: {type: text, required: true,
+        help: "https://GITLAB/api/v4/runners/all?per_page=100 or https://GITEA/api/v1/admin/actions/runners"}
+  runners_ignore: {type: list, help: runners that may be offline}
 commands:
   services:
     argv: [/usr/bin/systemctl, show, -p, "Id,LoadState,ActiveState,SubState", gitlab-runner.service,
@@ -24,7 +31,7 @@ commands:
     timeout: 60s
     read: {kind: lines, empty: true}
   api:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl|/dev/null}", -w, "\\n%{json}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl}", -w, "\\n%{json}",
       "{each.url}"]
     exits: any
     timeout: 15s

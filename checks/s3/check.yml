@@ -1,17 +1,25 @@
 title: S3 endpoints
 about: >
-  Checks that S3 services answer (Garage, Ceph RGW, SeaweedFS, AWS and others). No login is needed: a
-  refusal in the words of S3 shows that the service works. Params: s3_endpoints, a list of {name, url,
-  curl}, where curl is a curl config file on the host with a CA certificate, or with `aws-sigv4` and a user;
-  s3_slow (5), how many seconds an answer may take.
+  Checks that S3 services answer (Garage, Ceph RGW, SeaweedFS, AWS and others). No login is needed: a refusal in the
+  words of S3 shows that the service works.
 system: S3
 list: 5
 applies: {tags: [s3]}
 every: 5m
 fail_after: 2
+params:
+  s3_endpoints:
+    type: list
+    required: true
+    help: the endpoints to ask
+    keys:
+      url: {type: text, required: true, help: the address to request}
+      curl: {type: text, default: /dev/null,
+        help: "a curl config file on the host with a CA certificate, or aws-sigv4 and a user"}
+  s3_slow: {type: number, unit: seconds, default: 5, help: how long an answer may take}
 commands:
   endpoint:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl|/dev/null}", -w, "\\n%{json}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl}", -w, "\\n%{json}",
       "{each.url}"]
     exits: any
     timeout: 15s
@@ -23,7 +31,7 @@ facts: |
        error: ($answer.text | split("<Code>")[1] // "" | split("</Code>")[0]),
        lists: ($answer.text | contains("<ListAllMyBucketsResult") or contains("<ListBucketResult"))}]}
 items: |
-  ($params.s3_slow // 5) as $slow
+  $params.s3_slow as $slow
   | [.endpoints[] | {name} +
       if .failure != null then .failure
       elif .code >= 500 then crit("error: \(.error // "HTTP \(.code)")")

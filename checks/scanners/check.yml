@@ -1,12 +1,12 @@
 title: Scanners
 about: >
-  Scanners that SANE finds on this host. `look` needs the group `scanner` for USB devices. Params:
-  scanners, a list of scanners that must be there: their device names, or a part of their
-  description.
+  Scanners that SANE finds on this host. `look` needs the group `scanner` for USB devices.
 system: SANE scanners
 list: 5
 applies: {tags: [scanners]}
 every: 30m
+params:
+  scanners: {type: list, help: "scanners that must exist, by device name or a part of the description"}
 commands:
   list:
     argv: [/usr/bin/scanimage, -L]

@@ -1,15 +1,16 @@
 title: Temperatures and fans
 about: >
-  What lm-sensors reads from the host's chips: temperatures at or above the chip's own limits, fans
-  below their minimum, voltages outside of limits that were set. Impossible readings, limits of 0
-  and chassis intrusion contacts do not count. The host's params: sensors_ignore, a list of
-  "CHIP/LABEL" or "CHIP" (names as sensors prints them).
+  What lm-sensors reads from the host's chips: temperatures at or above the chip's own limits, fans below their minimum,
+  voltages outside of limits that were set. Impossible readings, limits of 0 and chassis intrusion contacts do not
+  count.
 system: lm-sensors
 list: 2
 applies: {tags: [sensors]}
 every: 2m
 fail_after: 2
 detect: {paths: [/usr/bin/sensors]}
+params:
+  sensors_ignore: {type: list, help: "sensors to leave out, each CHIP or CHIP/LABEL as sensors prints them"}
 commands:
   json:
     argv: [/usr/bin/sensors, -j]

@@ -1,15 +1,17 @@
 title: Services
 about: >
-  Units that failed (except podman's health checks, and the kernel's mounts in a container),
-  services that keep crashing and restarting, and required services that are not
-  running or not enabled. The enabled services that run are compared with refs/HOST/services, so that one that
-  was stopped or disabled is noticed; those that a timer or socket starts are left out, unless they are always
-  restarted. Params: services, a list of services that must run; services_ignore, a list of units that may fail.
+  Units that failed (except podman's health checks, and the kernel's mounts in a container), services that keep crashing
+  and restarting, and required services that are not running or not enabled. The enabled services that run are compared
+  with refs/HOST/services, so that one that was stopped or disabled is noticed; those that a timer or socket starts are
+  left out, unless they are always restarted.
 system: systemd
 list: 1
 applies: {tags: [linux]}
 every: 60s
 verify: {within: 30s, stays: 10s}
+params:
+  services: {type: list, help: services that must run}
+  services_ignore: {type: list, help: units that may fail}
 commands:
   failed:
     argv: [/usr/bin/systemctl, list-units, --failed, --no-legend, --plain, --full, --no-pager]

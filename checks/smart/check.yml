@@ -1,14 +1,8 @@
 title: SMART
 about: >
-  The health of each disk from SMART (ATA, NVMe, SAS, also behind USB and RAID controllers): its
-  verdict, unreadable and replaced sectors, media errors, wear, self-tests, temperature. A sleeping disk is not woken,
-  and keeps the problems that it had when it was last read. A disk may
-  say "passed" and still show any of these. The host's params: disks, a list of devices (/dev/sda)
-  or of maps {name: /dev/sda, type: sat, nocheck: never, reallocated: 8}, where type is smartctl's
-  -d, nocheck its -n, and reallocated, pending, uncorrectable, media_errors and grown_defects are
-  the counts that you accept; smart_raid, a list of {name: slot0, device: /dev/sda, type:
-  "megaraid,0"}; smart_ignore, devices that need no monitoring; smart_wear (90), in percent;
-  smart_temperature (60 for hard disks, 80 for others), in degrees Celsius.
+  The health of each disk from SMART (ATA, NVMe, SAS, also behind USB and RAID controllers): its verdict, unreadable and
+  replaced sectors, media errors, wear, self-tests, temperature. A sleeping disk is not woken, and keeps the problems
+  that it had when it was last read. A disk may say "passed" and still show any of these.
 system: smartmontools
 list: 2
 applies: {tags: [smart]}
@@ -21,9 +15,39 @@ detect:
       read: lines
       value: >
         [.[] | split(" ")[0] | select(startswith("/dev/") and (startswith("/dev/bus") | not))] | unique
+params:
+  disks:
+    type: list
+    required: true
+    unless: [smart_raid]
+    help: "the devices to watch, such as /dev/sda"
+    keys:
+      type: {type: text, default: auto, help: the value of smartctl's -d}
+      nocheck: {type: text, default: standby, help: the value of smartctl's -n}
+      reallocated: {type: integer, unit: count, help: how many reallocated sectors are accepted}
+      pending: {type: integer, unit: count, help: how many pending sectors are accepted}
+      uncorrectable: {type: integer, unit: count, help: how many uncorrectable sectors are accepted}
+      media_errors: {type: integer, unit: count, help: how many media errors are accepted}
+      grown_defects: {type: integer, unit: count, help: how many grown defects are accepted}
+  smart_wear: {type: number, unit: percent, default: 90, help: warn when this much of a disk's life is used}
+  smart_raid:
+    type: list
+    help: disks behind a RAID controller
+    keys:
+      nocheck: {type: text, default: standby, help: the value of smartctl's -n}
+      device: {type: text, required: true, help: "the controller's device, such as /dev/sda"}
+      type: {type: text, required: true, help: "the value of smartctl's -d, such as megaraid,0"}
+      reallocated: {type: integer, unit: count, help: how many reallocated sectors are accepted}
+      pending: {type: integer, unit: count, help: how many pending sectors are accepted}
+      uncorrectable: {type: integer, unit: count, help: how many uncorrectable sectors are accepted}
+      media_errors: {type: integer, unit: count, help: how many media errors are accepted}
+      grown_defects: {type: integer, unit: count, help: how many grown defects are accepted}
+  smart_ignore: {type: list, help: devices that need no monitoring}
+  smart_temperature: {type: number, unit: celsius,
+    help: "how hot a disk may be; if not set, 60 for hard disks and 80 for others"}
 commands:
   disks:
-    argv: [/usr/sbin/smartctl, -j, -a, -d, "{each.type|auto}", -n, "{each.nocheck|standby}", "{each}"]
+    argv: [/usr/sbin/smartctl, -j, -a, -d, "{each.type}", -n, "{each.nocheck}", "{each}"]
     each: disks
     sudo: true
     exits: any
@@ -31,7 +55,7 @@ commands:
     cap: 1M
     timeout: 60s
   members:
-    argv: [/usr/sbin/smartctl, -j, -a, -d, "{each.type}", -n, "{each.nocheck|standby}", "{each.device}"]
+    argv: [/usr/sbin/smartctl, -j, -a, -d, "{each.type}", -n, "{each.nocheck}", "{each.device}"]
     each: smart_raid
     sudo: true
     exits: any
@@ -82,7 +106,7 @@ facts: |
   | {disks: [(.disks, .members) | .each[]? | select(.value != null)
        | {name, accepted: ((.item | objects) // {})} + (.value | disk) | or_last_reading], found: $found,
      asked: (($params.disks | list) + ($params.smart_raid | list) != []), scanned: (.scan.status == "ran"),
-     unwatched: ($found - ($params.disks | list | map(.name? // .)) - ($params.smart_raid | list | map(.device))
+     unwatched: ($found - ($params.disks | list | map(.name)) - ($params.smart_raid | list | map(.device))
        - ($params.smart_ignore | list))}
 rules:
   - when: (.asked | not) and .scanned and .found == []
@@ -113,7 +137,7 @@ items: |
       count("reallocated"; "sector"; " reallocated"), count("media_errors"; "media error"; ""),
       count("grown_defects"; "grown defect"; ""), count("scsi_errors"; "uncorrected error"; ""),
       (select(.spare < .spare_limit) | crit("spare blocks below their limit")),
-      (select(.wear >= ($params.smart_wear // 90)) | warn("\(.wear) % of its life used")),
+      (select(.wear >= $params.smart_wear) | warn("\(.wear) % of its life used")),
       (select(.selftest.passed == false) | warn("the last self-test failed: \(.selftest.string)")),
       (.selftest_nvme | select(.value >= 5 and .value <= 7) | warn("the last self-test failed: \(.string)")),
       (select(.temperature >= $hot) | warn("hotter than \($hot) °C")));

@@ -1,16 +1,20 @@
 title: Failed SSH logins
 about: >
-  Failed SSH logins, from the journal or the last 2000 lines of the log file. If an address fails five
-  times and then gets in with a password, the finding is critical. Params: ssh_failures_hours, how far
-  to look back (24); ssh_failures_warn (10) and ssh_failures_crit (0, which means never), how many
-  failures to tolerate; ssh_own, a list of addresses to ignore, such as a monitoring probe.
+  Failed SSH logins, from the journal or the last 2000 lines of the log file. If an address fails five times and then
+  gets in with a password, the finding is critical.
 system: OpenSSH
 list: 1
 applies: {tags: [linux]}
 every: 5m
+params:
+  ssh_failures_hours: {type: integer, unit: hours, default: 24, help: how far to look back}
+  ssh_failures_warn: {type: integer, unit: count, default: 10, help: the limit of failures for a warning}
+  ssh_failures_crit: {type: integer, unit: count, default: 0,
+    help: the limit of failures for a critical finding; 0 means never}
+  ssh_own: {type: list, help: "addresses to ignore, such as a monitoring probe"}
 commands:
   failed:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours|24}h",
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
       -n, "1000", -g, Failed., -t, sshd, -t, sshd-session, -t, sshd-auth]
     sudo: true
     present: /usr/bin/journalctl
@@ -18,7 +22,7 @@ commands:
     cap: 1M
     read: {kind: log, empty: true}
   preauth:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours|24}h",
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
       -n, "1000", -g, preauth, -t, sshd, -t, sshd-session, -t, sshd-auth]
     sudo: true
     present: /usr/bin/journalctl
@@ -26,7 +30,7 @@ commands:
     cap: 1M
     read: {kind: log, empty: true}
   accepted:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours|24}h",
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
       -n, "200", -g, Accepted.password, -t, sshd, -t, sshd-session, -t, sshd-auth]
     sudo: true
     present: /usr/bin/journalctl
@@ -34,7 +38,7 @@ commands:
     cap: 1M
     read: {kind: log, empty: true}
   keyboard:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours|24}h",
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
       -n, "200", -g, Accepted.keyboard, -t, sshd, -t, sshd-session, -t, sshd-auth]
     sudo: true
     present: /usr/bin/journalctl
@@ -82,7 +86,7 @@ facts: |
   def failures: group_by(.pid)[] | [.[] | select(.kind == "password")] as $passwords
     | if $passwords != [] or any(.[]; .kind == "login") then $passwords[]
       else [.[] | select(.kind == "try")] | last | select(.) end;
-  ($params.ssh_failures_hours // 24) as $hours | ($now - $hours * 3600) as $since
+  $params.ssh_failures_hours as $hours | ($now - $hours * 3600) as $since
   | [.failed, .preauth, .accepted, .keyboard | .value | list[]] as $journal
   | (if $journal != [] then $journal else [.authlog, .secure, .messages | .value | list[]] end) as $lines
   | [$lines[] | select((.tag // "" | startswith("sshd")) and .at > $since)
@@ -102,8 +106,8 @@ facts: |
      broken: ([.failed, .preauth, .accepted, .keyboard | select(.status == "ran" and .exit == 1) | .stderr | lines[]]
        | first)}
   | .dead = (.newest == null or .newest <= $since)
-  | .warn = ($params.ssh_failures_warn // 10)
-  | .crit = ($params.ssh_failures_crit // 0)
+  | .warn = $params.ssh_failures_warn
+  | .crit = $params.ssh_failures_crit
 rules:
   - when: .broken != null
     state: unknown

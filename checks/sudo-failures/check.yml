@@ -1,16 +1,17 @@
 title: Failed sudo and su
 about: >
-  Failed attempts to use sudo, su or doas, from the journal or the last 2000 lines of the log file: wrong
-  passwords, users without sudo rights, and commands that are not allowed. sudo-rs does not log the
-  latter. Params: sudo_failures_hours, how far to look back (24); sudo_failures_crit, how many failures
-  are critical (10).
+  Failed attempts to use sudo, su or doas, from the journal or the last 2000 lines of the log file: wrong passwords,
+  users without sudo rights, and commands that are not allowed. sudo-rs does not log the latter.
 system: sudo
 list: 1
 applies: {tags: [linux]}
 every: 5m
+params:
+  sudo_failures_hours: {type: integer, unit: hours, default: 24, help: how far to look back}
+  sudo_failures_crit: {type: integer, unit: count, default: 10, help: critical from this many failures}
 commands:
   denied:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours|24}h",
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
       -n, "1000", -p, warning, -t, sudo]
     sudo: true
     present: /usr/bin/journalctl
@@ -18,7 +19,7 @@ commands:
     cap: 1M
     read: {kind: log, empty: true}
   pam:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours|24}h",
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
       -n, "1000", -g, authentication.failure, -t, sudo, -t, sudo-rs]
     sudo: true
     present: /usr/bin/journalctl
@@ -26,7 +27,7 @@ commands:
     cap: 1M
     read: {kind: log, empty: true}
   su:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours|24}h",
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
       -n, "1000", -t, su, -t, su-l, -t, doas]
     sudo: true
     present: /usr/bin/journalctl
@@ -83,7 +84,7 @@ facts: |
   # it says so. With `!authenticate` sudo words it differently.
   def is_probe: (.tty | not) and (.why | IN("no password given", "command not allowed"))
     and (.user | one_of($params.opsdeck_logins));
-  ($params.sudo_failures_hours // 24) as $hours | ($now - $hours * 3600) as $since
+  $params.sudo_failures_hours as $hours | ($now - $hours * 3600) as $since
   | [.denied, .pam, .su | .value | list[]] as $journal
   | (if $journal != [] then $journal else [.authlog, .secure | .value | list[]] end) as $lines
   # The original sudo logs wrong passwords itself. PAM's lines would count them twice, and every corrected typo too.
@@ -97,7 +98,7 @@ facts: |
      newest: ([(.alive.value | list[]), $lines[] | .at] | max), lines: ($lines | length),
      broken: ([.denied, .pam, .su | select(.status == "ran" and .exit == 1) | .stderr | lines[]] | first)}
   | .dead = (.newest == null or .newest <= $since)
-  | .crit = ($params.sudo_failures_crit // 10)
+  | .crit = $params.sudo_failures_crit
 rules:
   - when: .broken != null
     state: unknown

@@ -1,13 +1,14 @@
 title: sudo rights
 about: >
-  Who may run what as whom with sudo, compared with refs/HOST/sudo-rights, and errors that visudo
-  finds. Warns about rights that make a user root without a password, such as ALL, a shell, an editor or
-  a wildcard, until the reference gives a reason: "max (ALL) NOPASSWD ALL  # except: REASON". Param:
-  sudo_users, a list of users whose rights are not in the sudoers files, for example from LDAP.
+  Who may run what as whom with sudo, compared with refs/HOST/sudo-rights, and errors that visudo finds. Warns about
+  rights that make a user root without a password, such as ALL, a shell, an editor or a wildcard, until the reference
+  gives a reason: "max (ALL) NOPASSWD ALL  # except: REASON".
 system: sudo
 list: 1
 applies: {tags: [linux]}
 every: 5m
+params:
+  sudo_users: {type: list, help: "users whose rights are not in the sudoers files, for example from LDAP"}
 commands:
   text:
     argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, /etc, sudoers, sudoers.d]

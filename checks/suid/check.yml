@@ -1,13 +1,14 @@
 title: SUID, SGID and capabilities
 about: >
-  Programs that give their user additional rights (SUID, SGID and capabilities), compared with
-  refs/HOST/suid. Such rights on a shell, an interpreter or an editor, or on a file that everybody can
-  write, are critical until the reference gives a reason: "4755 root root /usr/bin/x  # except: REASON".
-  Containers are skipped. Param: suid_paths, a list of other mount points to search. Needs GNU find.
+  Programs that give their user additional rights (SUID, SGID and capabilities), compared with refs/HOST/suid. Such
+  rights on a shell, an interpreter or an editor, or on a file that everybody can write, are critical until the
+  reference gives a reason: "4755 root root /usr/bin/x  # except: REASON". Containers are skipped. Needs GNU find.
 system: SUID and capabilities
 list: 1
 applies: {tags: [linux]}
 every: 6h
+params:
+  suid_paths: {type: list, help: other mount points to search}
 commands:
   files:
     argv: [/usr/bin/find, /, -xdev, -path, /var/lib/docker, -prune, -o, -path, /var/lib/containers, -prune,

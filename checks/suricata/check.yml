@@ -1,16 +1,20 @@
 title: Suricata
 about: >
-  Whether Suricata is running and writes its event log, how many packets the kernel dropped, and
-  recent alerts: those of severity 1 are critical, those of severity 2 warnings; others and
-  blocked ones are only listed. Params: suricata_eve (/var/log/suricata/eve.json);
-  suricata_minutes, for how long alerts count (60); suricata_drop_warn (1) and suricata_drop_crit
-  (10), dropped packets in percent; suricata_silence, after how many seconds without an event the
-  log counts as dead (600).
-  The log is read as suricata_user (nobody) and suricata_group (65534).
+  Whether Suricata is running and writes its event log, how many packets the kernel dropped, and recent alerts: those of
+  severity 1 are critical, those of severity 2 warnings; others and blocked ones are only listed.
 system: Suricata
 list: 4
 applies: {tags: [suricata]}
 every: 5m
+params:
+  suricata_eve: {type: text, default: /var/log/suricata/eve.json, help: the event log}
+  suricata_minutes: {type: number, unit: minutes, default: 60, help: how long an alert counts}
+  suricata_drop_warn: {type: number, unit: percent, default: 1, help: warn when this many packets are dropped}
+  suricata_drop_crit: {type: number, unit: percent, default: 10, help: critical when this many packets are dropped}
+  suricata_silence: {type: number, unit: seconds, default: 600,
+    help: the log counts as dead after this long without an event}
+  suricata_user: {type: text, default: nobody, help: the user as whom the log is read}
+  suricata_group: {type: text, default: "65534", help: the group with which the log is read}
 commands:
   unit:
     argv: [/usr/bin/systemctl, is-active, suricata.service]
@@ -18,8 +22,8 @@ commands:
     exits: [0, 3, 4]
     read: lines
   eve:
-    argv: [/usr/bin/setpriv, "--reuid={suricata_user|nobody}", "--regid={suricata_group|65534}", --clear-groups,
-      /usr/bin/tail, -n, "1000", "{suricata_eve|/var/log/suricata/eve.json}"]
+    argv: [/usr/bin/setpriv, "--reuid={suricata_user}", "--regid={suricata_group}", --clear-groups,
+      /usr/bin/tail, -n, "1000", "{suricata_eve}"]
     sudo: true
     read: json-lines
     cap: 8M
@@ -37,7 +41,7 @@ facts: |
     | (map(select(.uptime < $last.uptime)) | first.capture // {kernel_packets: 0, kernel_drops: 0}) as $first
     | ($last.capture.kernel_packets - $first.kernel_packets) as $packets
     | if $packets > 0 then ($last.capture.kernel_drops - $first.kernel_drops) / $packets else null end;
-  ($params.suricata_minutes // 60) as $minutes
+  $params.suricata_minutes as $minutes
   | (.eve.value // []) as $events
   | [($events[] | select(.event_type == "stats").stats), .counters.value.message | select(.capture?.kernel_packets)]
     as $statistics
@@ -48,8 +52,8 @@ facts: |
      dropped: (if $statistics == [] then null else $statistics | drop_ratio end),
      alerts: [$events[] | select(.event_type == "alert") | {from: .src_ip, at: (.timestamp | epoch)} + .alert
        | select($now - .at <= $minutes * 60)],
-     minutes: $minutes, silence: ($params.suricata_silence // 600),
-     drop_warn: ($params.suricata_drop_warn // 1), drop_crit: ($params.suricata_drop_crit // 10)}
+     minutes: $minutes, silence: $params.suricata_silence,
+     drop_warn: $params.suricata_drop_warn, drop_crit: $params.suricata_drop_crit}
 rules:
   - when: .unit != null and .unit != "active"
     state: crit

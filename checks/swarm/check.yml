@@ -2,14 +2,15 @@ title: Docker Swarm
 system: Docker Swarm
 list: 1
 about: >
-  Checks the nodes, managers and services of a docker swarm. It must run on a manager; a worker cannot list
-  them. Params: swarm_services, services that must exist; swarm_drained, nodes that may be drained or
-  paused.
+  Checks the nodes, managers and services of a docker swarm. It must run on a manager; a worker cannot list them.
 applies: {tags: [swarm]}
 every: 60s
 verify: {within: 60s, stays: 30s}
 pane: containers
 fail_after: 2
+params:
+  swarm_services: {type: list, help: services that must exist}
+  swarm_drained: {type: list, help: nodes that may be drained or paused}
 commands:
   nodes:
     argv: [/usr/bin/docker, node, ls]

@@ -1,47 +1,50 @@
 title: Syncthing
 about: >
-  Checks that Syncthing keeps its folders in sync and still sees its other devices. Params: syncthing_url
-  (http://127.0.0.1:8384); syncthing_curl, a curl config file on the host with the header X-API-Key;
-  syncthing_folders, IDs of the folders to check; syncthing_days (7), how many days a device may be offline;
-  syncthing_ignore, names of devices that may be offline for longer.
+  Checks that Syncthing keeps its folders in sync and still sees its other devices.
 system: Syncthing
 list: 5
 applies: {tags: [syncthing]}
 every: 5m
+params:
+  syncthing_url: {type: text, default: "http://127.0.0.1:8384", help: the address of Syncthing}
+  syncthing_curl: {type: text, default: /dev/null, help: a curl config file on the host with the header X-API-Key}
+  syncthing_folders: {type: list, help: IDs of the folders to check}
+  syncthing_days: {type: number, unit: days, default: 7, help: how long a device may be offline}
+  syncthing_ignore: {type: list, help: devices that may be offline for longer}
 commands:
   folders:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl|/dev/null}", -w, "\\n%{json}",
-      "{syncthing_url|http://127.0.0.1:8384}/rest/config/folders"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
+      "{syncthing_url}/rest/config/folders"]
     exits: any
     timeout: 15s
     read: http
   devices:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl|/dev/null}", -w, "\\n%{json}",
-      "{syncthing_url|http://127.0.0.1:8384}/rest/config/devices"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
+      "{syncthing_url}/rest/config/devices"]
     exits: any
     timeout: 15s
     read: http
   seen:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl|/dev/null}", -w, "\\n%{json}",
-      "{syncthing_url|http://127.0.0.1:8384}/rest/stats/device"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
+      "{syncthing_url}/rest/stats/device"]
     exits: any
     timeout: 15s
     read: http
   self:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl|/dev/null}", -w, "\\n%{json}",
-      "{syncthing_url|http://127.0.0.1:8384}/rest/system/status"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
+      "{syncthing_url}/rest/system/status"]
     exits: any
     timeout: 15s
     read: http
   connections:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl|/dev/null}", -w, "\\n%{json}",
-      "{syncthing_url|http://127.0.0.1:8384}/rest/system/connections"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
+      "{syncthing_url}/rest/system/connections"]
     exits: any
     timeout: 15s
     read: http
   status:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl|/dev/null}", -w, "\\n%{json}",
-      "{syncthing_url|http://127.0.0.1:8384}/rest/db/status?folder={each}"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
+      "{syncthing_url}/rest/db/status?folder={each}"]
     exits: any
     timeout: 15s
     read: http
@@ -77,7 +80,7 @@ rules:
     state: unknown
     say: '"no folder is checked: add some to syncthing_folders (\([.folders[].id] | join(", ")))"'
 items: |
-  ($params.syncthing_days // 7) as $days
+  $params.syncthing_days as $days
   | [(.failure | named("syncthing")),
      (.folders[] | {name} +
        if .paused then warn("paused")
@@ -102,5 +105,5 @@ ok: >
 metrics:
   - {name: need, unit: count, value: '[.folders[] | {key: .id, value: .need}] | from_entries'}
 valid_until: >
-  [.devices[].seen + ($params.syncthing_days // 7) * 86400 + 1, .folders[].changed + 3601] | next_time($now; 86400)
+  [.devices[].seen + $params.syncthing_days * 86400 + 1, .folders[].changed + 3601] | next_time($now; 86400)
 detect: {paths: [/usr/bin/syncthing]}

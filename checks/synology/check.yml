@@ -1,13 +1,15 @@
 title: Synology DSM
 about: >
-  The drives, storage pools and volumes of a Synology NAS as DSM judges them. `synowebapi` on the
-  NAS asks the Web API SYNO.Storage.CGI.Storage. The host's params: synology_warn (85) and
-  synology_crit (95), how full a volume may be in percent; synology_temp (55), the highest
-  temperature of a drive in degrees Celsius.
+  The drives, storage pools and volumes of a Synology NAS as DSM judges them. `synowebapi` on the NAS asks the Web API
+  SYNO.Storage.CGI.Storage.
 system: Synology DSM
 list: 5
 applies: {tags: [synology]}
 every: 10m
+params:
+  synology_warn: {type: number, unit: percent, default: 85, help: warn when a volume is this full}
+  synology_crit: {type: number, unit: percent, default: 95, help: critical when a volume is this full}
+  synology_temp: {type: number, unit: celsius, default: 55, help: warn when a drive is this hot}
 commands:
   storage:
     argv: [/usr/syno/bin/synowebapi, --exec, api=SYNO.Storage.CGI.Storage, method=load_info, version=1]
@@ -23,7 +25,7 @@ facts: |
      disks: [.disks[]? | {name: .longName, model: (.model | trim), status, smart: (.smart_status // "normal"), temp,
        # DSM 7.2 puts this into an object; without a figure it is -1.
        life: (.remain_life.value? // .remain_life), worn: .below_remain_life_thr, bad_sectors: .exceed_bad_sector_thr}],
-     warn: (($params.synology_warn // 85) / 100), crit: (($params.synology_crit // 95) / 100)}
+     warn: ($params.synology_warn / 100), crit: ($params.synology_crit / 100)}
 rules:
   - when: .success | not
     state: unknown
@@ -58,7 +60,7 @@ items: |
     elif .worn then warn("near the end of its life\(if .life >= 0 then " (\(.life) %)" else "" end)")
     elif .smart != "normal" and .smart != "safe" then warn("SMART \(.smart)")
     elif .status != "normal" then warn(.status // "status missing")
-    elif .temp >= ($params.synology_temp // 55) then warn("hotter than \($params.synology_temp // 55) °C")
+    elif .temp >= $params.synology_temp then warn("hotter than \($params.synology_temp) °C")
     else ok("normal, \(.model)") end;
   . as $limits
   | [(.pools[] | {name} + pool), (.volumes[] | {name} + volume($limits.warn; $limits.crit)), (.disks[] | {name} + disk)]

@@ -1,13 +1,15 @@
 title: Tailscale
 about: >
-  Whether this node is connected to its tailnet, problems that tailscaled reports, when the keys
-  of this and other nodes expire, and whether UDP and relays work. Params: tailscale_nodes, a list
-  of nodes that must be online; tailscale_expiry_days, how long before a key expires to warn (14).
+  Whether this node is connected to its tailnet, problems that tailscaled reports, when the keys of this and other nodes
+  expire, and whether UDP and relays work.
 system: Tailscale
 source: "tailscale 1.103.0: ipn/ipnstate, health, cmd/tailscale/cli/netcheck.go"
 list: 1
 applies: {tags: [tailscale]}
 every: 2m
+params:
+  tailscale_nodes: {type: list, help: nodes that must be online}
+  tailscale_expiry_days: {type: number, unit: days, default: 14, help: warn this long before a key expires}
 commands:
   status:
     argv: [/usr/bin/tailscale, status, --json]
@@ -44,7 +46,7 @@ facts: |
        | {name: ., node: ($nodes | map(select(.name == $name)) + map(select(.host == $name)) | first)}],
      udp: ($report // [] | field("UDP")),
      relays: ($report | map_unless_null(select(startswith("- ") and test("[0-9](m|µ)?s ")))),
-     days: ($params.tailscale_expiry_days // 14)}
+     days: $params.tailscale_expiry_days}
 rules:
   - when: .state | one_of(["NoDaemon", "NeedsLogin", "Stopped", "NeedsMachineAuth"])
     state: crit

@@ -1,23 +1,26 @@
 title: TheHive
 about: >
-  Whether TheHive is healthy, and whether its connectors reach Cortex and MISP. Params:
-  thehive_url (http://127.0.0.1:9000); thehive_status, the path of its status (/api/status; in
-  version 5 /api/v1/status/public); thehive_curl_config, a curl config file on the host with the
-  credentials, if needed.
+  Whether TheHive is healthy, and whether its connectors reach Cortex and MISP.
 system: TheHive
 list: 4
 applies: {tags: [thehive]}
 every: 60s
+params:
+  thehive_url: {type: text, default: "http://127.0.0.1:9000", help: the address of TheHive}
+  thehive_status: {type: text, default: /api/status,
+    help: "the path of its status; in version 5, /api/v1/status/public"}
+  thehive_curl_config: {type: text, default: /dev/null,
+    help: "a curl config file on the host, for credentials or a CA certificate"}
 commands:
   health:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{thehive_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{thehive_url|http://127.0.0.1:9000}/api/health"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{thehive_curl_config}",
+           -w, "\\n%{json}", "{thehive_url}/api/health"]
     exits: any
     read: http
     timeout: 15s
   status:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{thehive_curl_config|/dev/null}",
-           -w, "\\n%{json}", "{thehive_url|http://127.0.0.1:9000}{thehive_status|/api/status}"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{thehive_curl_config}",
+           -w, "\\n%{json}", "{thehive_url}{thehive_status}"]
     exits: any
     read: http
     cap: 1M

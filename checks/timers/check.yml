@@ -1,11 +1,12 @@
 title: systemd timers
 about: >
-  The systemd timers and what they start, compared with refs/HOST/timers. Inactive timers are marked
-  "off" there. Param: timers, a list of timers that must be active.
+  The systemd timers and what they start, compared with refs/HOST/timers. Inactive timers are marked "off" there.
 system: systemd timers
 list: 1
 applies: {tags: [linux]}
 every: 5m
+params:
+  timers: {type: list, help: timers that must be active}
 commands:
   timers:
     argv: [/usr/bin/systemctl, list-timers, --all, --output=json, --no-pager, --full]

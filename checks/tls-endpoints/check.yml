@@ -1,21 +1,34 @@
 title: TLS endpoints
 about: >
-  Connects to TLS endpoints from the bastion, as a client would, and checks when the certificate
-  expires, whether it is trusted and whether it matches the name. Params: tls_endpoints, a list of
-  names, or of {name} with optional host to connect to (the name), port (443), servername (the
-  host), starttls (smtp, imap, pop3, ftp, ldap, lmtp, sieve, xmpp, postgres or mysql), ca (a file
-  of CA certificates, instead of the system's) and chain (false if any issuer will do);
-  tls_warn_days (30, but at most a quarter of the certificate's life); tls_crit_days (7, but at most an eighth).
+  Connects to TLS endpoints from the bastion, as a client would, and checks when the certificate expires, whether it is
+  trusted and whether it matches the name.
 system: TLS certificates (endpoints)
 list: 1
 applies: {tags: [tls]}
 from: bastion
 every: 15m
+params:
+  tls_endpoints:
+    type: list
+    required: true
+    unless: [tls_files, tls_root_files]
+    help: the names of the servers to connect to
+    keys:
+      port: {type: integer, default: 443, help: the server's port}
+      host: {type: text, default: "", help: "where to connect, if not to the name"}
+      servername: {type: text, default: "", help: "the name to ask for, if not the host"}
+      starttls: {type: text, default: "", help: "smtp, imap, pop3, ftp, ldap, lmtp, sieve, xmpp, postgres or mysql"}
+      ca: {type: text, default: "", help: a file with the CA certificates to trust}
+      chain: {type: bool, help: false if any issuer will do}
+  tls_warn_days: {type: number, unit: days, default: 30,
+    help: warn this long before a certificate expires; the default is limited to a quarter of its life}
+  tls_crit_days: {type: number, unit: days, default: 7,
+    help: critical this long before a certificate expires; the default is limited to an eighth of its life}
 commands:
   endpoints:
     each: tls_endpoints
     script: endpoint.sh
-    argv: ["{each.host|}", "{each}", "{each.port|443}", "{each.servername|}", "{each.starttls|}", "{each.ca|}"]
+    argv: ["{each.host}", "{each}", "{each.port}", "{each.servername}", "{each.starttls}", "{each.ca}"]
     exits: [0, 1]
     timeout: 20s
     read: lines
@@ -41,8 +54,8 @@ facts: |
         chain: ($lines | map(select(startswith("v:NotBefore")) | split("NotAfter: ")[1] | ctime) | .[1:]),
         failure: ($lines | failure + alert | first), verdict: ($lines | verdict),
         errors: ($lines | map(select(startswith("verify error:num=")) | split("=")[1] | split(":")[0] | num))}
-     | .warn = certificate_limit($params.tls_warn_days; 30; 1 / 4)
-     | .crit = certificate_limit($params.tls_crit_days; 7; 1 / 8)]}
+     | .warn = certificate_limit($params; "tls_warn_days"; 1 / 4)
+     | .crit = certificate_limit($params; "tls_crit_days"; 1 / 8)]}
 items: |
   # Error codes of openssl-verification-options(1), in the order in which they matter.
   def problem: .errors as $errors | [[62, "certificate is for \(.cn), not for this name"],

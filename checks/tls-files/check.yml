@@ -1,15 +1,28 @@
 title: Certificates in files
 about: >
-  When the certificates in files expire, whether they are trusted and whether they match a name.
-  Only the first certificate in a file counts. Params: tls_files, a list of paths, or of {name:
-  PATH} with optional host (a name that the certificate must cover), ca (a file of CA
-  certificates, instead of the system's) and chain (false if any issuer will do); tls_root_files,
-  the same for files that only root can read (their issuers are not checked); tls_warn_days (30, but at most a
-  quarter of the certificate's life) and tls_crit_days (7, but at most an eighth).
+  When the certificates in files expire, whether they are trusted and whether they match a name. Only the first
+  certificate in a file counts.
 system: TLS certificates (files)
 list: 1
 applies: {tags: [tls]}
 every: 15m
+params:
+  tls_warn_days: {type: number, unit: days, default: 30,
+    help: warn this long before a certificate expires; the default is limited to a quarter of its life}
+  tls_crit_days: {type: number, unit: days, default: 7,
+    help: critical this long before a certificate expires; the default is limited to an eighth of its life}
+  tls_files:
+    type: list
+    help: the paths of the certificates
+    keys:
+      host: {type: text, help: a name that the certificate must cover}
+      ca: {type: text, default: /etc/ssl/certs/ca-certificates.crt, help: a file with the CA certificates to trust}
+      chain: {type: bool, help: false if any issuer will do}
+  tls_root_files:
+    type: list
+    help: certificates that only root can read; their issuers are not checked
+    keys:
+      host: {type: text, help: a name that the certificate must cover}
 commands:
   files:
     each: tls_files
@@ -26,7 +39,7 @@ commands:
     read: {kind: lines, empty: true}
   chains:
     each: tls_files
-    argv: [/usr/bin/openssl, verify, -CAfile, "{each.ca|/etc/ssl/certs/ca-certificates.crt}",
+    argv: [/usr/bin/openssl, verify, -CAfile, "{each.ca}",
       -untrusted, "{each}", "{each}"]
     exits: [0, 1, 2]
     optional: true
@@ -48,8 +61,8 @@ facts: |
         starts: ($lines | value("notBefore") | ctime), ends: ($lines | value("notAfter") | ctime),
         covered: ($host == null
           or (if $names == [] then [$cn // ""] else $names end | covers($host | ascii_downcase)))}
-     | .warn = certificate_limit($params.tls_warn_days; 30; 1 / 4)
-     | .crit = certificate_limit($params.tls_crit_days; 7; 1 / 8)],
+     | .warn = certificate_limit($params; "tls_warn_days"; 1 / 4)
+     | .crit = certificate_limit($params; "tls_crit_days"; 1 / 8)],
    # "error 20 at 0 depth lookup: unable to get local issuer certificate"
    chains: [.chains.each[]? | select(.status == "ran" and (.item | type == "object" and .chain == false | not))
      | {name, exit, error: (.stderr | split(" depth lookup: ") | .[1] // .[0] | lines | first)}]}

@@ -1,29 +1,36 @@
 title: Tor onion services
 about: >
-  Checks that tor is running, that its onion services have introduction circuits, and that they answer
-  through tor. Set MetricsPort in torrc, the param tor_onions, or both. Params: tor_unit
-  (tor@default.service); tor_metrics (http://127.0.0.1:9035), the address of MetricsPort; tor_onions, a list
-  of {name, onion, path} to fetch, where onion ends in `.onion`; tor_socks (127.0.0.1:9050), the SOCKS port
-  for that.
+  Checks that tor is running, that its onion services have introduction circuits, and that they answer through tor. Set
+  MetricsPort in torrc, the param tor_onions, or both.
 system: Tor
 list: 5
 applies: {tags: [tor]}
 every: 10m
 fail_after: 2
+params:
+  tor_unit: {type: text, default: tor@default.service, help: the systemd unit}
+  tor_metrics: {type: text, default: "http://127.0.0.1:9035", help: the address of MetricsPort}
+  tor_onions:
+    type: list
+    help: the onion services to fetch
+    keys:
+      onion: {type: text, required: true, help: "its address, which ends in .onion"}
+      path: {type: text, default: /, help: the path to fetch}
+  tor_socks: {type: text, default: "127.0.0.1:9050", help: the SOCKS port through which they are fetched}
 commands:
   unit:
-    argv: [/usr/bin/systemctl, show, -p, "Id,LoadState,ActiveState,SubState", "{tor_unit|tor@default.service}"]
+    argv: [/usr/bin/systemctl, show, -p, "Id,LoadState,ActiveState,SubState", "{tor_unit}"]
     read: {kind: fields, separator: "="}
   metrics:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", "{tor_metrics|http://127.0.0.1:9035}/metrics"]
+    argv: [/usr/bin/curl, -sS, --max-time, "10", "{tor_metrics}/metrics"]
     optional: true
     exits: [0, 7, 28, 52, 56]
     cap: 1M
     timeout: 15s
     read: {kind: openmetrics, empty: true, names: [tor_hs_intro_established_count]}
   fetch:
-    argv: [/usr/bin/curl, -sS, --max-time, "60", --socks5-hostname, "{tor_socks|127.0.0.1:9050}", -w, "\\n%{json}",
-      "http://{each.onion}{each.path|/}"]
+    argv: [/usr/bin/curl, -sS, --max-time, "60", --socks5-hostname, "{tor_socks}", -w, "\\n%{json}",
+      "http://{each.onion}{each.path}"]
     each: tor_onions
     optional: true
     exits: any

@@ -1,12 +1,13 @@
 title: Unattended upgrades
 about: >
-  Whether the host installs updates automatically: unattended-upgrades is switched on, its timers are
-  active, and its last run was recent and without errors. With dnf-automatic, only its timer is checked.
-  Param: unattended_days, how old the last run may be (3).
+  Whether the host installs updates automatically: unattended-upgrades is switched on, its timers are active, and its
+  last run was recent and without errors. With dnf-automatic, only its timer is checked.
 system: unattended-upgrades
 list: 1
 applies: {tags: [unattended-upgrades]}
 every: 15m
+params:
+  unattended_days: {type: number, unit: days, default: 3, help: how old the last run may be}
 commands:
   periodic:
     argv: [/usr/bin/apt-config, dump, "APT::Periodic"]
@@ -47,7 +48,7 @@ facts: |
             ($run[-1:][] | words | "\(.[0])T\(.[1][:8])Z") | epoch] | max),
      dead: [$timers[] | select(.ActiveState != "active") | .Id | select(startswith("apt"))],
      automatic: [$timers[] | select(.ActiveState == "active") | .Id | select(startswith("dnf"))],
-     days: ($params.unattended_days // 3)}
+     days: $params.unattended_days}
 rules:
   - when: .asked and (.lists | IN(null, "0"))
     state: crit

@@ -1,26 +1,28 @@
 title: Unbound
 about: >
-  Whether the Unbound resolver is running, and whether it drops queries because too many are open.
-  Whether its answers are right is up to the check dns-resolvers. Params: unbound_config
-  (/etc/unbound/unbound.conf); unbound_unit (unbound.service).
+  Whether the Unbound resolver is running, and whether it drops queries because too many are open. Whether its answers
+  are right is up to the check dns-resolvers.
 system: Unbound
 list: 1
 applies: {tags: [unbound]}
 every: 60s
+params:
+  unbound_config: {type: text, default: /etc/unbound/unbound.conf, help: the configuration file}
+  unbound_unit: {type: text, default: unbound.service, help: the systemd unit}
 commands:
   status:
-    argv: [/usr/sbin/unbound-control, -c, "{unbound_config|/etc/unbound/unbound.conf}", status]
+    argv: [/usr/sbin/unbound-control, -c, "{unbound_config}", status]
     sudo: true
     exits: [0, 1, 3]
     read: {kind: lines, empty: true}
   stats:
-    argv: [/usr/sbin/unbound-control, -c, "{unbound_config|/etc/unbound/unbound.conf}", stats_noreset]
+    argv: [/usr/sbin/unbound-control, -c, "{unbound_config}", stats_noreset]
     sudo: true
     optional: true
     cap: 1M
     read: {kind: fields, separator: "="}
   unit:
-    argv: [/usr/bin/systemctl, is-active, "{unbound_unit|unbound.service}"]
+    argv: [/usr/bin/systemctl, is-active, "{unbound_unit}"]
     exits: [0, 3, 4]
     optional: true
     read: lines

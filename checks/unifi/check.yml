@@ -1,22 +1,24 @@
 title: UniFi
 about: >
-  Asks a UniFi access point, switch or gateway whether it is connected to its controller (`mca-cli-op
-  info`), and the UniFi Network application whether it is up (`/status`). Params: unifi_url, where the
-  application listens, for instance https://127.0.0.1:8443 (not asked unless set); unifi_curl, a curl config
-  file on the host, with cacert or insecure for its certificate; unifi_version, the firmware that the device
-  should run.
+  Asks a UniFi access point, switch or gateway whether it is connected to its controller (`mca-cli-op info`), and the
+  UniFi Network application whether it is up (`/status`).
 system: UniFi
 list: 5
 applies: {tags: [unifi]}
 every: 5m
 fail_after: 2
+params:
+  unifi_url: {type: text, help: "where the application listens, such as https://127.0.0.1:8443; not asked unless set"}
+  unifi_curl: {type: text, default: /dev/null,
+    help: a curl config file on the host with cacert or insecure for its certificate}
+  unifi_version: {type: text, help: the firmware that the device should run}
 commands:
   info:
     argv: [/usr/bin/mca-cli-op, info]
     present: /usr/bin/mca-cli-op
     read: fields
   status:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{unifi_curl|/dev/null}", -w, "\\n%{json}",
+    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{unifi_curl}", -w, "\\n%{json}",
       "{unifi_url}/status"]
     exits: any
     timeout: 15s

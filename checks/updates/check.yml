@@ -1,13 +1,17 @@
 title: Pending updates
 about: >
-  Available updates that are not installed, according to the host's own package lists, and whether these
-  lists are there and up to date; packages on hold count too (apt, dnf, zypper, apk and pacman). apk and pacman do not mark security updates.
-  Params: updates_security_crit, how many missing security updates are critical (25); updates_warn, how
-  many other updates may be missing (100); updates_lists_days, how old the lists may be (7).
+  Available updates that are not installed, according to the host's own package lists, and whether these lists are there
+  and up to date; packages on hold count too (apt, dnf, zypper, apk and pacman). apk and pacman do not mark security
+  updates.
 system: Package updates
 list: 1
 applies: {tags: [linux]}
 every: 1h
+params:
+  updates_security_crit: {type: integer, unit: count, default: 25,
+    help: critical when this many security updates are missing}
+  updates_warn: {type: integer, unit: count, default: 100, help: warn when this many other updates are missing}
+  updates_lists_days: {type: number, unit: days, default: 7, help: how old the package lists may be}
 commands:
   apt:
     argv: [/usr/bin/apt-get, -s, --ignore-hold, -o, "Debug::NoLocking=true", dist-upgrade]
@@ -136,9 +140,9 @@ facts: |
        then "zypper refresh" else null end),
      unindexed: (.index.status == "ran" and .index.value == []),
      fetched: ([.lists, .fetched, .databases, .repositories | .value | list[] | split(":")[0] | num] | max),
-     days: ($params.updates_lists_days // 7)}
+     days: $params.updates_lists_days}
   | .other = .updates - (.security | length)
-  | .security_crit = ($params.updates_security_crit // 25)
+  | .security_crit = $params.updates_security_crit
   | .expired = (.days as $days | [.expiry[] | select(.until < $now - $days * 86400)])
 rules:
   - when: .sources == 0
@@ -169,7 +173,7 @@ rules:
   - when: (.security | length) >= .security_crit
     state: crit
     say: '"\(.security | length) security updates are not installed"'
-  - when: .other >= ($params.updates_warn // 100)
+  - when: .other >= $params.updates_warn
     state: warn
     say: '"\(.other | count_text("other update is"; "other updates are")) not installed"'
   - when: .fetched != null and .fetched < $now - .days * 86400

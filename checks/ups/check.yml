@@ -1,10 +1,7 @@
 title: UPS (NUT)
 about: >
-  Each UPS of Network UPS Tools: whether it runs on its battery, a low or worn battery, overload,
-  charge, load, time left, and whether the driver still reaches the UPS. The host's params: ups, a
-  list of names as upsc takes them (rack or rack@nas.home.example); ups_charge (30) and ups_load
-  (80), in percent; ups_runtime (120), in seconds; ups_host (localhost), whose list of UPSes must be
-  covered by ups; ups_ignore.
+  Each UPS of Network UPS Tools: whether it runs on its battery, a low or worn battery, overload, charge, load, time
+  left, and whether the driver still reaches the UPS.
 system: Network UPS Tools
 list: 2
 applies: {tags: [ups]}
@@ -13,6 +10,13 @@ detect:
   paths: [/usr/bin/upsc]
   params:
     ups: {argv: [/usr/bin/upsc, -l], read: lines, value: '[.[] | select(contains(" ") | not)]'}
+params:
+  ups: {type: list, required: true, help: "names as upsc takes them, such as rack or rack@nas.home.example"}
+  ups_charge: {type: number, unit: percent, default: 30, help: the lowest acceptable charge of the battery}
+  ups_load: {type: number, unit: percent, default: 80, help: the highest acceptable load}
+  ups_runtime: {type: number, unit: seconds, default: 120, help: how long the battery must be able to last}
+  ups_host: {type: text, default: localhost, help: the server whose UPSes must all be watched}
+  ups_ignore: {type: list, help: UPSes that need no monitoring}
 commands:
   ups:
     argv: [/usr/bin/upsc, "{each}"]
@@ -21,7 +25,7 @@ commands:
     read: {kind: fields, empty: true}
     timeout: 15s
   names:
-    argv: [/usr/bin/upsc, -l, "{ups_host|localhost}"]
+    argv: [/usr/bin/upsc, -l, "{ups_host}"]
     present: /usr/bin/upsc
     optional: true
     read: {kind: lines, empty: true}
@@ -35,7 +39,7 @@ facts: |
           charge: (.["battery.charge"] | between(0; 100)), runtime: (.["battery.runtime"] | between(0; 65534)),
           temperature: (.["ups.temperature"] // .["battery.temperature"] | num)})],
    listed: (.names.status == "ran"), names: (.names.value // []),
-   limits: {charge: ($params.ups_charge // 30), load: ($params.ups_load // 80), runtime: ($params.ups_runtime // 120)}}
+   limits: {charge: $params.ups_charge, load: $params.ups_load, runtime: $params.ups_runtime}}
   | .unwatched = .names - ($params.ups | list | map(split("@")[0])) - ($params.ups_ignore | list)
 rules:
   - when: .units != [] and .unwatched != []

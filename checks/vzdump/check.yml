@@ -3,13 +3,16 @@ system: Proxmox VE vzdump
 source: "pve-manager 9.2.11: PVE/VZDump.pm"
 list: 1
 about: >
-  The last backup of each guest on this Proxmox VE node, from vzdump's logs and the archives in the
-  dump folder. Guests that have left the node do not count. Params: vzdump_hours (26), how old a
-  backup may be; vzdump_guests, a list of guest ids that must have a backup here; vzdump_ignore, a
-  list of guest ids that need none; vzdump_dir (/var/lib/vz/dump).
+  The last backup of each guest on this Proxmox VE node, from vzdump's logs and the archives in the dump folder. Guests
+  that have left the node do not count.
 applies: {tags: [vzdump]}
 every: 15m
 pane: backups
+params:
+  vzdump_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  vzdump_ignore: {type: list, help: ids of guests that need no backup}
+  vzdump_guests: {type: list, help: ids of guests that must have a backup here}
+  vzdump_dir: {type: text, default: /var/lib/vz/dump, help: the folder with the dumps}
 commands:
   log:
     argv: [/usr/bin/grep, -r, -e, Backup, -e, creating, /var/log/vzdump]
@@ -24,7 +27,7 @@ commands:
     exits: [0, 2]
     read: {kind: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
   dumps:
-    argv: [/usr/bin/ls, -ln, --time-style=+%s, "{vzdump_dir|/var/lib/vz/dump}"]
+    argv: [/usr/bin/ls, -ln, --time-style=+%s, "{vzdump_dir}"]
     sudo: true
     optional: true
     read: {kind: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
@@ -54,7 +57,7 @@ look:
 facts: |
   def ids: list | map(tostring);
   def no_folder: .stderr | contains("No such file");
-  ($params.vzdump_dir // "/var/lib/vz/dump" | rtrimstr("/") + "/") as $dir
+  ($params.vzdump_dir | rtrimstr("/") + "/") as $dir
   | (if .machines.value and .containers.value then .machines.value + .containers.value
        | map({key: (.vmid | tostring), value: {template: (.template == 1), unlocked: (.lock == null)}}) | from_entries
      else null end) as $here
@@ -71,10 +74,10 @@ facts: |
   | [.dumps.value[]? | select(.name | startswith("vzdump-") and (contains(".vma") or contains(".tar") or endswith(".tgz")))
      | select(.name | endswith(".notes") or endswith(".protected") or endswith(".dat") | not)
      | {id: (.name | split("-")[2]), at: (.at | num), size: (.size | num)}] as $archives
-  | {limit: (($params.vzdump_hours // 26) * 3600), read: (.log.status == "ran" and .logs.status == "ran"),
+  | {limit: ($params.vzdump_hours * 3600), read: (.log.status == "ran" and .logs.status == "ran"),
      # The first backup creates the folder of the logs.
      error: ([.log, .logs | select(.exit == 2 and ($here == null or (no_folder | not))) | last_error] | first),
-     lost_dir: ($params.vzdump_dir != null and (.dumps | no_folder)),
+     lost_dir: (is_set($params; "vzdump_dir") and (.dumps | no_folder)),
      here: (if $here then ($here | with_entries(select(.value.template | not)) | keys) - ($params.vzdump_ignore | ids)
             else null end),
      archives: ($archives | length), bytes: ($archives | map(.size) | add),

@@ -1,12 +1,12 @@
 title: Wazuh and OSSEC agents
 about: >
-  The Wazuh daemons of a manager or agent, and on a manager (also of OSSEC) the state of its
-  agents. Params: wazuh_quiet, a list of names or ids of agents that may be offline, such as
-  laptops.
+  The Wazuh daemons of a manager or agent, and on a manager (also of OSSEC) the state of its agents.
 system: Wazuh, OSSEC
 list: 4
 applies: {tags: [wazuh]}
 every: 5m
+params:
+  wazuh_quiet: {type: list, help: "names or ids of agents that may be offline, such as laptops"}
 commands:
   daemons:
     argv: [/var/ossec/bin/wazuh-control, status]

@@ -1,17 +1,21 @@
 title: Wazuh and OSSEC alerts
 about: >
-  Recent alerts of a Wazuh or OSSEC manager. Params: wazuh_alerts
-  (/var/ossec/logs/alerts/alerts.log; alerts.json works too); wazuh_minutes, for how long alerts
-  count (60); wazuh_warn (7) and wazuh_crit (12), the rule levels.
-  The log is read as wazuh_user (wazuh) and wazuh_group (wazuh).
+  Recent alerts of a Wazuh or OSSEC manager.
 system: Wazuh, OSSEC
 list: 4
 applies: {tags: [wazuh]}
 every: 5m
+params:
+  wazuh_minutes: {type: number, unit: minutes, default: 60, help: how long an alert counts}
+  wazuh_alerts: {type: text, default: /var/ossec/logs/alerts/alerts.log, help: the log of alerts; alerts.json works too}
+  wazuh_warn: {type: number, default: 7, help: warn from this rule level}
+  wazuh_crit: {type: number, default: 12, help: critical from this rule level}
+  wazuh_user: {type: text, default: wazuh, help: the user as whom the log is read}
+  wazuh_group: {type: text, default: wazuh, help: the group with which the log is read}
 commands:
   alerts:
-    argv: [/usr/bin/setpriv, "--reuid={wazuh_user|wazuh}", "--regid={wazuh_group|wazuh}", --clear-groups,
-      /usr/bin/tail, -n, "2000", "{wazuh_alerts|/var/ossec/logs/alerts/alerts.log}"]
+    argv: [/usr/bin/setpriv, "--reuid={wazuh_user}", "--regid={wazuh_group}", --clear-groups,
+      /usr/bin/tail, -n, "2000", "{wazuh_alerts}"]
     sudo: true
     read: lines
     cap: 2M
@@ -24,10 +28,10 @@ facts: |
   # alerts.json: an object on each line.
   def from_json: map(fromjson? | {at: (.timestamp | epoch), rule: (.rule.id | num), level: .rule.level,
     text: .rule.description, place: "\(.agent.name)->\(.location)", ip: .data.srcip});
-  ($params.wazuh_minutes // 60) as $minutes
+  $params.wazuh_minutes as $minutes
   | (.alerts.value | if .[0] // "" | startswith("{") then from_json else from_log end) as $alerts
   | {found: ($alerts != []), minutes: $minutes,
-     warn: ($params.wazuh_warn // 7), crit: ($params.wazuh_crit // 12),
+     warn: $params.wazuh_warn, crit: $params.wazuh_crit,
      alerts: [$alerts[] | select($now - .at <= $minutes * 60)]}
 rules:
   - when: .found | not

@@ -1,13 +1,19 @@
 title: WireGuard
 about: >
-  Whether the WireGuard interfaces are up, and their peers connected. Only peers with a
-  PersistentKeepalive on this host and those in the params must be connected all the time. Params:
-  wireguard_peers, a list of {name: NAME, key: PUBLIC KEY}; wireguard_minutes, how old the last
-  handshake may be (5); wireguard_interfaces, a list of interfaces that must be up.
+  Whether the WireGuard interfaces are up, and their peers connected. Only peers with a PersistentKeepalive on this host
+  and those in the params must be connected all the time.
 system: WireGuard
 list: 1
 applies: {tags: [wireguard]}
 every: 60s
+params:
+  wireguard_peers:
+    type: list
+    help: peers that must be connected
+    keys:
+      key: {type: text, required: true, help: its public key}
+  wireguard_minutes: {type: number, unit: minutes, default: 5, help: how old the last handshake may be}
+  wireguard_interfaces: {type: list, help: interfaces that must be up}
 commands:
   handshakes:
     argv: [/usr/bin/wg, show, all, latest-handshakes]
@@ -32,7 +38,7 @@ facts: |
   | {peers: $peers, interfaces: ([(.interfaces.value | list[] | words[]), $peers[].interface] | unique),
      missing: [select(.handshakes.status == "ran") | $named[] | select(.key | IN($peers[].key) | not) | .name]}
   | .down = ($params.wireguard_interfaces | list) - .interfaces
-  | .limit = 60 * ($params.wireguard_minutes // 5)
+  | .limit = 60 * $params.wireguard_minutes
 rules:
   - when: .interfaces == []
     state: crit

@@ -2,13 +2,15 @@ title: ZFS snapshots
 system: ZFS
 list: 1
 about: >
-  How old the newest snapshot of each dataset is, for datasets that have any and for those that must
-  have one. Params: zfs_snapshot_hours (26); zfs_datasets, a list of datasets that must have
-  snapshots; zfs_snapshot_ignore, a list of datasets whose old snapshots are kept on purpose, and of pools
-  that may be away.
+  How old the newest snapshot of each dataset is, for datasets that have any and for those that must have one.
 applies: {tags: [zfs-snapshots]}
 every: 15m
 pane: backups
+params:
+  zfs_snapshot_hours: {type: number, unit: hours, default: 26, help: how old the newest snapshot may be}
+  zfs_datasets: {type: list, help: datasets that must have snapshots}
+  zfs_snapshot_ignore: {type: list,
+    help: "datasets whose old snapshots are kept on purpose, and pools that may be away"}
 commands:
   snapshots:
     argv: [/usr/sbin/zfs, list, -H, -p, -t, snapshot, -o, "name,creation,used"]
@@ -33,7 +35,7 @@ facts: |
      failed: (if .snapshots.exit == 0 then null else .snapshots.stderr | lines[0] // "exit status 1" end),
      denied: (.snapshots.stderr | ascii_downcase | contains("permission denied")),
      snapshots: ($all | length), missing: (($params.zfs_datasets | list) - [$all[].dataset]),
-     limit: (($params.zfs_snapshot_hours // 26) * 3600),
+     limit: ($params.zfs_snapshot_hours * 3600),
      datasets: [$all | group_by(.dataset)[] | {name: .[0].dataset, newest: (map(.at) | max)}
        | select(.name | one_of($params.zfs_snapshot_ignore) | not)]}
 rules:

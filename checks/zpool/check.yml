@@ -1,14 +1,17 @@
 title: ZFS pools
 about: >
-  The state of each ZFS pool and its devices, error counters, damaged data, the result of the last
-  scrub, spares in use, and how full the pools are. The host's params: zpools, a list of pools that
-  must be imported; zpool_warn (80) and zpool_crit (90), how full in percent; zpool_scrub_days,
-  after how many days without a finished scrub to warn (by default never).
+  The state of each ZFS pool and its devices, error counters, damaged data, the result of the last scrub, spares in use,
+  and how full the pools are.
 system: ZFS
 list: 2
 applies: {tags: [zfs]}
 every: 5m
 detect: {paths: [/usr/sbin/zpool, /sbin/zpool]}
+params:
+  zpool_scrub_days: {type: number, unit: days, help: warn after this long without a scrub; never if not set}
+  zpools: {type: list, help: pools that must be imported}
+  zpool_warn: {type: number, unit: percent, default: 80, help: warn when a pool is this full}
+  zpool_crit: {type: number, unit: percent, default: 90, help: critical when a pool is this full}
 commands:
   text:
     argv: [/usr/sbin/zpool, status]
@@ -44,7 +47,7 @@ facts: |
    pools: ["\n" + (.text.value // [] | join("\n")) | split("\n  pool: ")[1:][] | pool],
    list: [.list.value[]? | select(.health != null) | {name, state: .health, fragmentation: (.frag | num),
      full: (try ((.alloc | num) / (.size | num)) catch null)}],
-   warn: (($params.zpool_warn // 80) / 100), crit: (($params.zpool_crit // 90) / 100)}
+   warn: ($params.zpool_warn / 100), crit: ($params.zpool_crit / 100)}
   | .missing = ($params.zpools | list) - [(.pools + .list)[].name]
 rules:
   - when: .missing != []
