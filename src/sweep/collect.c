@@ -26,9 +26,13 @@ enum place { PLACE_HOST, PLACE_BASTION, PLACE_COUNT };
 struct part {
 	struct job *job;
 	enum place place;
-	struct frame *frame; /* NULL if there is nothing to run */
-	size_t *at;	     /* index of the sample for each command in the frame */
+	struct frame *frame;		/* NULL if there is nothing to run */
+	struct frame_command *commands; /* they point into argvs and items */
+	struct strs *argvs;
+	char **items;
+	size_t *at; /* index of the sample for each command */
 	size_t count;
+	size_t first; /* the command with which the frame begins */
 	struct transport *transport;
 	struct transport_run *run;
 };
@@ -61,6 +65,13 @@ static void part_finish(struct part *p)
 	if (p->run)
 		p->transport->ops->cancel(p->run);
 	frame_free(p->frame);
+	for (size_t i = 0; i < p->count; i++) {
+		strs_finish(&p->argvs[i]);
+		free(p->items[i]);
+	}
+	free(p->commands);
+	free(p->argvs);
+	free(p->items);
 	free(p->at);
 }
 
@@ -99,6 +110,7 @@ void collect_cancel(struct collect *c)
 }
 
 static void fill(struct collect *c);
+static bool start_part(struct part *p);
 
 static void all_done(void *arg)
 {
@@ -167,29 +179,89 @@ static void judge_host(
 		out->error = r->error;
 	else if (!frame_began(f))
 		explain_no_frame(&out->error, f, r->exit_status);
+	else if (!frame_complete(f) && r->out.overflow)
+		err_set(&out->error, ERR_LIMIT, "stopped: too much output");
 	else if (!frame_complete(f))
 		err_set(&out->error, ERR_FAIL, "the script ended early with status %d",
 			r->exit_status);
+}
+
+static int64_t deadline_of(const struct host *h)
+{
+	return h->deadline_ms > 0 ? h->deadline_ms : DEADLINE_DEFAULT_MS;
+}
+
+static struct sample *sample_at(const struct part *p, size_t command)
+{
+	return &p->job->result.samples[p->at[command]];
+}
+
+static void take_samples(struct part *p, const char *why)
+{
+	size_t n;
+	struct sample *samples =
+		frame_take(p->frame, clock_wall(p->job->collect->spec.clock), why, &n);
+
+	for (size_t i = 0; i < n; i++) {
+		sample_finish(sample_at(p, p->first + i));
+		*sample_at(p, p->first + i) = samples[i];
+	}
+	free(samples);
+}
+
+static size_t next_check(const struct part *p, size_t command)
+{
+	const char *check = p->commands[command].check;
+
+	while (command < p->count && p->commands[command].check == check)
+		command++;
+	return command;
+}
+
+/* The first command that lost its result because another check used up the script's time or output;
+ * p->count if there is none. */
+static size_t first_victim(const struct part *p, bool flooded)
+{
+	const char *slow = NULL;
+
+	for (size_t i = p->first; i < p->count; i++) {
+		const struct sample *s = sample_at(p, i);
+
+		if (flooded && s->truncated)
+			return next_check(p, i);
+		if (s->status == SAMPLE_CUT)
+			return slow && slow != p->commands[i].check ? i : next_check(p, i);
+		if (s->status == SAMPLE_TIMEOUT)
+			slow = p->commands[i].check;
+	}
+	return p->count;
+}
+
+/* Return true if the rest of the commands is running in a new script. */
+static bool resume(struct part *p, const struct transport_result *r)
+{
+	const struct job *j = p->job;
+	int64_t spent = clock_mono(j->collect->spec.clock) - j->result.started_ms;
+
+	p->first = first_victim(p, r->out.overflow || r->err.overflow);
+	return p->first < p->count &&
+	       spent < (COLLECT_DEADLINES - 1) * deadline_of(j->result.host) && start_part(p);
 }
 
 static void on_run(void *arg, struct transport_result *r)
 {
 	struct part *p = arg;
 	struct job *j = p->job;
-	struct collect_result bastion = {0};
-	struct collect_result *result = p->place == PLACE_HOST ? &j->result : &bastion;
-	struct sample *samples;
-	size_t n;
+	struct collect_result other = {0};
+	struct collect_result *result = p->place == PLACE_HOST && !p->first ? &j->result : &other;
 
 	p->run = NULL;
 	frame_feed(p->frame, FRAME_OUT, buf_str(&r->out), r->out.len);
 	frame_feed(p->frame, FRAME_ERR, buf_str(&r->err), r->err.len);
 	judge_host(result, p->frame, r);
-	samples = frame_take(p->frame, clock_wall(j->collect->spec.clock),
-		result->error.code ? result->error.msg : "cut", &n);
-	for (size_t i = 0; i < n; i++)
-		j->result.samples[p->at[i]] = samples[i];
-	free(samples);
+	take_samples(p, result->error.code ? result->error.msg : "cut");
+	if (result->error.code != ERR_UNREACHABLE && resume(p, r))
+		return;
 	if (!--j->left)
 		job_done(j);
 }
@@ -261,21 +333,37 @@ static void tasks_finish(struct tasks *t)
 
 /* ---- starting ---- */
 
+static struct frame *make_frame(const struct part *p)
+{
+	const struct host *h = p->job->result.host;
+	bool here = p->place == PLACE_BASTION || h->transport == TRANSPORT_LOCAL;
+	const struct frame_options options = {.sudo = p->place == PLACE_HOST ? h->sudo : SUDO_LINES,
+		.sudo_flags = p->place == PLACE_HOST ? 0 : SUDO_FOREIGN,
+		.host = p->place == PLACE_HOST ? h->name : NULL,
+		.is_root = here ? geteuid() == 0 : str_eq(h->user[IDENTITY_LOOK], "root")};
+	char boundary[FRAME_BOUNDARY];
+
+	random_hex(boundary, 16);
+	return frame_new(p->commands + p->first, p->count - p->first, &options, boundary);
+}
+
 /* Return true if the part is running now. */
-static bool start_part(struct part *p, const struct host *h)
+static bool start_part(struct part *p)
 {
 	struct collect *c = p->job->collect;
+	const struct host *h = p->job->result.host;
+	struct frame *frame = make_frame(p);
 	const struct transport_spec spec = {.host = h,
 		.identity = IDENTITY_LOOK,
-		.script = frame_script(p->frame),
-		.out_max = frame_stream_max(p->frame, FRAME_OUT),
-		.err_max = frame_stream_max(p->frame, FRAME_ERR),
-		.deadline_ms = h->deadline_ms > 0 ? h->deadline_ms : DEADLINE_DEFAULT_MS};
+		.script = frame_script(frame),
+		.out_max = frame_stream_max(frame, FRAME_OUT),
+		.err_max = frame_stream_max(frame, FRAME_ERR),
+		.deadline_ms = deadline_of(h)};
 	enum transport_kind kind = p->place == PLACE_HOST ? h->transport : TRANSPORT_LOCAL;
 	struct err why = {0};
-	struct sample *samples;
-	size_t n;
 
+	frame_free(p->frame);
+	p->frame = frame;
 	p->transport = kind < TRANSPORT_KIND_COUNT ? c->spec.transports[kind] : NULL;
 	if (p->transport) {
 		p->run = p->transport->ops->start(p->transport, &spec, on_run, p);
@@ -284,10 +372,7 @@ static bool start_part(struct part *p, const struct host *h)
 	err_set(&why, ERR_UNREACHABLE, "transport %s is not built in", transport_kind_name(kind));
 	if (p->place == PLACE_HOST)
 		p->job->result.error = why;
-	samples = frame_take(p->frame, clock_wall(c->spec.clock), why.msg, &n);
-	for (size_t i = 0; i < n; i++)
-		p->job->result.samples[p->at[i]] = samples[i];
-	free(samples);
+	take_samples(p, why.msg);
 	return false;
 }
 
@@ -303,56 +388,26 @@ static void not_made(struct sample *s, const struct task *t, int64_t now_ms, con
 		.note = xstrdup(note)};
 }
 
-/* The commands of one part while its script is being built. */
-struct batch {
-	struct frame_command *commands;
-	struct strs *argvs;
-	size_t count;
-};
-
-static void batch_add(
-	struct batch *b, struct part *p, const struct task *t, struct strs *argv, size_t at)
+static void part_add(struct part *p, const struct task *t, struct strs *argv, size_t at)
 {
 	const struct check_command *cmd = t->command;
 
-	b->argvs[b->count] = *argv;
+	p->argvs[p->count] = *argv;
 	*argv = (struct strs){0};
-	b->commands[b->count] = (struct frame_command){.check = t->check->name,
+	p->items[p->count] = xstrdup(t->item);
+	p->commands[p->count] = (struct frame_command){.check = t->check->name,
 		.command = cmd->name,
-		.item = t->item,
-		.argv = &b->argvs[b->count],
+		.item = p->items[p->count],
+		.argv = &p->argvs[p->count],
 		.script = cmd->script,
 		.present = cmd->present,
 		.sudo = cmd->sudo,
 		.timeout_ms = cmd->timeout_ms,
 		.cap = cmd->cap};
-	p->at[b->count++] = at;
+	p->at[p->count++] = at;
 }
 
-static void make_frame(struct job *j, enum place place, struct batch *b)
-{
-	const struct host *h = j->result.host;
-	bool here = place == PLACE_BASTION || h->transport == TRANSPORT_LOCAL;
-	const struct frame_options options = {.sudo = place == PLACE_HOST ? h->sudo : SUDO_LINES,
-		.sudo_flags = place == PLACE_HOST ? 0 : SUDO_FOREIGN,
-		.host = place == PLACE_HOST ? h->name : NULL,
-		.is_root = here ? geteuid() == 0 : str_eq(h->user[IDENTITY_LOOK], "root")};
-	char boundary[FRAME_BOUNDARY];
-
-	if (place == PLACE_HOST ? j->result.asked : b->count > 0) {
-		random_hex(boundary, 16);
-		j->parts[place].frame = frame_new(b->commands, b->count, &options, boundary);
-		j->parts[place].count = b->count;
-		j->left++;
-	}
-	for (size_t i = 0; i < b->count; i++)
-		strs_finish(&b->argvs[i]);
-	free(b->argvs);
-	free(b->commands);
-}
-
-static void sort_commands(struct job *j, const struct collect_item *item, const struct tasks *tasks,
-	struct batch *batches)
+static void sort_commands(struct job *j, const struct collect_item *item, const struct tasks *tasks)
 {
 	int64_t now = clock_wall(j->collect->spec.clock);
 
@@ -369,7 +424,7 @@ static void sort_commands(struct job *j, const struct collect_item *item, const 
 		else if (check_command_argv(&argv, t->command, item->host, t->item, &e))
 			not_made(&j->result.samples[at], t, now, e.msg);
 		else
-			batch_add(&batches[place], &j->parts[place], t, &argv, at);
+			part_add(&j->parts[place], t, &argv, at);
 		strs_finish(&argv);
 	}
 }
@@ -397,24 +452,21 @@ static void replay(struct job *j, const struct collect_item *item, const struct 
 static void start_commands(
 	struct job *j, const struct collect_item *item, const struct tasks *tasks)
 {
-	struct batch batches[PLACE_COUNT] = {0};
-	size_t n = j->result.sample_count;
-	int started;
-
 	for (int i = 0; i < PLACE_COUNT; i++) {
-		j->parts[i] = (struct part){.job = j, .place = (enum place)i};
-		j->parts[i].at = xcalloc(n ? n : 1, sizeof *j->parts[i].at);
-		batches[i].commands = xcalloc(n ? n : 1, sizeof *batches[i].commands);
-		batches[i].argvs = xcalloc(n ? n : 1, sizeof *batches[i].argvs);
+		struct part *p = &j->parts[i];
+
+		*p = (struct part){.job = j,
+			.place = (enum place)i,
+			.commands = xcalloc(tasks->n + 1, sizeof *p->commands),
+			.argvs = xcalloc(tasks->n + 1, sizeof *p->argvs),
+			.items = xcalloc(tasks->n + 1, sizeof *p->items),
+			.at = xcalloc(tasks->n + 1, sizeof *p->at)};
 	}
-	sort_commands(j, item, tasks, batches);
-	for (int i = 0; i < PLACE_COUNT; i++)
-		make_frame(j, (enum place)i, &batches[i]);
-	started = j->left;
-	for (int i = 0; i < PLACE_COUNT; i++)
-		if (j->parts[i].frame && !start_part(&j->parts[i], item->host))
-			started--;
-	j->left = started;
+	sort_commands(j, item, tasks);
+	if (j->result.asked)
+		j->left += start_part(&j->parts[PLACE_HOST]);
+	if (j->parts[PLACE_BASTION].count)
+		j->left += start_part(&j->parts[PLACE_BASTION]);
 }
 
 /* Waiting for a host that is down costs nothing, so hundreds of them must not delay the others. */

@@ -1,7 +1,7 @@
 /*
  * Run the commands of due checks on their hosts and collect the output as samples. Each host gets
  * one script; several hosts run at once. If a host is cut off, the samples received so far are
- * kept.
+ * kept, and the checks after the one at fault get a new script.
  */
 #ifndef OPSDECK_SWEEP_COLLECT_H
 #define OPSDECK_SWEEP_COLLECT_H
@@ -19,6 +19,8 @@
 struct clock;
 struct collect;
 struct loop;
+
+#define COLLECT_DEADLINES 4 /* all scripts of a host end within this many of its deadlines */
 
 /* The host and its checks must stay valid until on_done; the array `checks` only during
  * collect_start. */
@@ -57,7 +59,7 @@ struct collect_spec {
 	void *arg;
 };
 
-/* host->deadline_ms limits the time of each host. */
+/* host->deadline_ms limits the time of each script. */
 struct collect *collect_start(const struct collect_spec *spec);
 /* While paused, no further host is started. */
 void collect_pause(struct collect *c, bool paused);

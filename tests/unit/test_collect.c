@@ -377,6 +377,37 @@ static void an_endless_local_command_is_cut(void **state)
 	end(&w);
 }
 
+static void other_checks_get_a_new_script(void **state)
+{
+	static const struct {
+		const char *text;
+		enum sample_status first;
+	} cases[] = {
+		{"\n%B s 1.00\n", SAMPLE_CUT},
+		{"\n%B s 1.00\n\n%B e 0 124 9.00\n", SAMPLE_TIMEOUT},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct world w;
+		struct collect_spec spec = begin(&w, 1, 1);
+		struct check slow = make_check("slow", "/bin/slow", NULL);
+		const struct check *checks[] = {&slow, &w.check};
+
+		w.items[0] = (struct collect_item){&w.hosts[0], checks, 2};
+		collect_start(&spec);
+		answer(&w.fake, 0, cases[i].text, false, ERR_TIMEOUT);
+		assert_int_equal(w.fake.count, 2);
+		assert_null(strstr(w.fake.runs[1].script, "/bin/slow"));
+		answer(&w.fake, 1, ALL_FINE, true, ERR_NONE);
+		assert_true(w.seen.done && w.seen.last.reachable);
+		assert_int_equal(w.seen.last.samples[0].status, cases[i].first);
+		assert_string_equal(w.seen.last.samples[1].out, "hello\n");
+		check_finish(&slow);
+		end(&w);
+	}
+}
+
 static void a_pause_starts_no_further_host(void **state)
 {
 	struct world w;
@@ -493,6 +524,7 @@ int main(void)
 		cmocka_unit_test(cancelling_ends_every_run),
 		cmocka_unit_test(local_and_bastion_commands_run_here),
 		cmocka_unit_test(an_endless_local_command_is_cut),
+		cmocka_unit_test(other_checks_get_a_new_script),
 		cmocka_unit_test(a_pause_starts_no_further_host),
 		cmocka_unit_test(a_silent_host_holds_up_no_other),
 		cmocka_unit_test(recorded_hosts_are_read),
