@@ -13,6 +13,7 @@
 #define NOISE_MAX 512
 #define MARK_MAX 96   /* longest marker line, without the boundary */
 #define OVERHEAD 8192 /* for output before the first marker */
+#define PID_MAX 4194304
 #define UPTIME_MAX_DIGITS 12
 #define AGE_MAX_MS 600000 /* trust a host's uptime no further than this */
 
@@ -22,6 +23,7 @@
  *   "\nBOUNDARY s [UPTIME]\n"               the script started
  *   "\nBOUNDARY e INDEX STATUS [UPTIME]\n"  a command ended
  *   "\nBOUNDARY a INDEX - [UPTIME]\n"       a command was skipped
+ *   "\nBOUNDARY h INDEX PID [UPTIME]\n"     it was skipped because an earlier run still hangs
  * The leading newline belongs to the marker, so output that does not end in a newline stays as it
  * is.
  */
@@ -32,6 +34,7 @@ struct result {
 	int64_t uptime_ms;
 	enum sample_status status;
 	int exit_status;
+	size_t hung_pid;
 };
 
 struct stream {
@@ -47,12 +50,35 @@ struct frame {
 	struct stream streams[FRAME_STREAM_COUNT];
 	struct buf script;
 	bool has_gate; /* the script defines the function that calls sudo */
+	bool has_hung; /* and the one that finds hung processes */
 	struct buf noise;
 	char needle[FRAME_BOUNDARY + 1]; /* newline and boundary */
 	int64_t begin_uptime_ms, last_uptime_ms;
 };
 
 /* ---- writing ---- */
+
+/*
+ * timeout(1) cannot end a process that is stuck in the kernel, nor one of root that ignores
+ * SIGTERM. `hung SECONDS COMMAND [UID]` sets $h to such a process: its command line ends with
+ * COMMAND, it has no terminal, and it is more than SECONDS older than this script. After a day it
+ * no longer counts, since it may outlast its cause. Ages come from /proc/PID/stat, because
+ * containers fake the uptime.
+ */
+static const char hung_function[] =
+	"h_all=$(${t:+$t 2} grep -as '' /proc/[0-9]*/cmdline 2>&1 | tr '\\0' ' '; echo .)\n"
+	"born() { read -r z <\"$1/stat\" && set -- ${z##*) } && h_tty=$5 h_at=${20} &&\n"
+	"case $h_tty$h_at in *[!0-9]*) false ;; esac; }\n"
+	"hung() {\n"
+	"case $h_all in *\"$2 \n\"*) ;; *) return 1 ;; esac\n"
+	"born /proc/$$ && h_now=$h_at &&\n"
+	"h=$(printf %s \"$h_all\" | grep -aF -e \"$2\" | while IFS= read -r z; do\n"
+	"case $z in /proc/*[:\\ ]\"$2 \") h=${z%%/cmdline:*} ;; *) continue ;; esac\n"
+	"born \"$h\" && z=$(((h_now - h_at) / 100)) &&\n"
+	"[ $((h_tty == 0 && z > $1 && z < 86400)) = 1 ] &&\n"
+	"grep -qw \"^Uid:.${3:-$(id -u)}\" \"$h/status\" && echo \"${h#/proc/}\" && break\n"
+	"done) && [ \"$h\" ]\n"
+	"} 2>/dev/null\n";
 
 static void write_prologue(struct frame *f, const char *boundary)
 {
@@ -93,12 +119,28 @@ static void write_plain(struct buf *s, const struct frame_command *c, const char
 	}
 }
 
+/* Open an `if` whose last branch is for the command. */
+static void write_unless_hung(struct frame *f, const struct frame_command *c, size_t i)
+{
+	char *line = strs_join(c->argv, " ");
+
+	buf_addf(&f->script, "if hung %lld ", (long long)f->results[i].limit_ms / 1000);
+	shell_quote(&f->script, line);
+	buf_addf(&f->script, "%s; then m \"h %zu $h\"; else\n", c->sudo ? " 0" : "", i);
+	free(line);
+}
+
 static void write_command(
 	struct frame *f, const struct frame_command *c, size_t i, const struct frame_options *o)
 {
 	struct buf *s = &f->script, limit = {0};
 	bool sudo = c->sudo && !c->script && !o->is_root;
+	bool guarded = !c->script && c->timeout_ms > 0;
 
+	if (guarded && !f->has_hung) {
+		buf_adds(s, hung_function);
+		f->has_hung = true;
+	}
 	if (sudo && !f->has_gate) {
 		sudo_gate_define(s, o->sudo, o->host);
 		f->has_gate = true;
@@ -107,6 +149,8 @@ static void write_command(
 		write_lookup(s, c->present);
 		buf_adds(s, "if [ -e \"$p\" ]; then\n");
 	}
+	if (guarded)
+		write_unless_hung(f, c, i);
 	if (c->timeout_ms > 0)
 		buf_addf(&limit, "${t:+$t %lld} ", (long long)(c->timeout_ms + 999) / 1000);
 	if (sudo)
@@ -115,6 +159,8 @@ static void write_command(
 		write_plain(s, c, buf_str(&limit));
 	buf_finish(&limit);
 	buf_addf(s, " </dev/null\nm \"e %zu $?\"\n", i);
+	if (guarded)
+		buf_adds(s, "fi\n");
 	if (c->present)
 		buf_addf(s, "else\nm 'a %zu -'\nfi\n", i);
 }
@@ -247,8 +293,7 @@ static bool mark_begin(struct frame *f, struct stream *st, const char *p, const 
 	return true;
 }
 
-static bool mark_end(
-	struct frame *f, struct stream *st, bool absent, const char *p, const char *end)
+static bool mark_end(struct frame *f, struct stream *st, char kind, const char *p, const char *end)
 {
 	struct result *r;
 	size_t index, status = 0;
@@ -257,17 +302,22 @@ static bool mark_end(
 		return false;
 	if (!read_number(&p, end, f->count, &index) || index != st->at)
 		return false;
-	if (absent) {
+	if (kind == 'a') {
 		if (p >= end || *p++ != '-' || (p < end && *p++ != ' '))
 			return false;
-	} else if (!read_number(&p, end, 255, &status)) {
+	} else if (!read_number(&p, end, kind == 'h' ? PID_MAX : 255, &status)) {
 		return false;
 	}
 	r = &f->results[st->at++];
 	if (st != &f->streams[FRAME_OUT])
 		return true;
-	r->status = absent ? SAMPLE_ABSENT : SAMPLE_RAN;
-	r->exit_status = (int)status;
+	if (kind == 'h') {
+		r->status = SAMPLE_TIMEOUT;
+		r->hung_pid = status;
+	} else {
+		r->status = kind == 'a' ? SAMPLE_ABSENT : SAMPLE_RAN;
+		r->exit_status = (int)status;
+	}
 	r->uptime_ms = read_uptime(p, end);
 	if (r->uptime_ms >= 0)
 		f->last_uptime_ms = r->uptime_ms;
@@ -287,7 +337,7 @@ static bool read_mark(struct frame *f, struct stream *st, const char *p, const c
 		return false;
 	if (kind == 's')
 		return mark_begin(f, st, p, end);
-	return (kind == 'e' || kind == 'a') && mark_end(f, st, kind == 'a', p, end);
+	return (kind == 'e' || kind == 'a' || kind == 'h') && mark_end(f, st, kind, p, end);
 }
 
 /* Consume the next marker or output from `pending`. Return false if more bytes are needed. */
@@ -413,6 +463,10 @@ static void take_sample(
 		out->status = SAMPLE_TIMEOUT;
 	if (out->status == SAMPLE_CUT || out->status == SAMPLE_NOT_MADE)
 		out->note = xstrdup(why);
+	if (r->hung_pid)
+		out->note = xasprintf(
+			"an earlier run is past its time limit and still hangs (process %zu)",
+			r->hung_pid);
 }
 
 struct sample *frame_take(struct frame *f, int64_t now_ms, const char *why, size_t *count)
