@@ -1,7 +1,7 @@
 title: Mounts
 about: >
-  File systems from /etc/fstab that are not mounted, and disks that became read-only, which the kernel does after disk
-  errors.
+  File systems from /etc/fstab that are not mounted, network and FUSE mounts that hang, and disks that became read-only,
+  which the kernel does after disk errors.
 system: Mounts
 list: 1
 applies: {tags: [linux]}
@@ -20,6 +20,11 @@ commands:
   fstab:
     argv: [/usr/bin/cat, /etc/fstab]
     optional: true
+    read: {kind: lines, empty: true}
+  probe:
+    script: probe.sh
+    optional: true
+    timeout: 20s
     read: {kind: lines, empty: true}
 facts: |
   def unescape: split("\\040") | join(" ");
@@ -51,13 +56,20 @@ facts: |
      read_only: ([$mounts[] | select(became_read_only($mounts; $required)) | .target]
        - [$fstab[] | select(has_option("ro")) | .target] - ($params.mounts_read_only | list) | unique),
      missing: [$fstab[] | select((.target | IN($mounted[])) or has_option("noauto", "x-systemd.automount") | not)
-       | {target, nofail: has_option("nofail")}]}
+       | {target, nofail: has_option("nofail")}],
+     dead: ([.probe.value | list[] | words | {target: (.[0] | unescape), why: (.[1:] | join(" "))}] | unique_by(.target)),
+     probe_failed: (.probe.exit > 0)}
   | .wanted = ($params.mounts | list) - $mounted - [.missing[].target]
 items: |
   [select(.mounts > 0)
    | (.read_only[] | {name: .} + crit("read-only, but not in fstab: look for disk errors")),
      (.missing[] | {name: .target} + if .nofail then warn("not mounted") else crit("not mounted") end),
-     (.wanted[] | {name: .} + crit("not mounted"))]
+     (.wanted[] | {name: .} + crit("not mounted")),
+     (.dead[] | {name: .target} + crit(.why))]
+rules:
+  - when: .probe_failed
+    state: unknown
+    say: '"could not test whether the network and FUSE mounts answer"'
 ok: '"\(if .fstab then "everything in fstab is mounted, " else "" end)no disk became read-only"'
 metrics:
   - {name: mounts, unit: count, value: .mounts}
