@@ -20,6 +20,7 @@
 #define RULES_MAX 500
 #define WAIT_MAX_S 3600
 #define BRIEFING_MINUTE (7 * 60 + 30)
+#define UNKNOWN_CONFIRMS 5 /* times confirm_after */
 #define TOP "the file"
 
 static const char built_in[] =
@@ -110,6 +111,13 @@ const struct notify_rule *notify_rule_for(
 			return rule;
 	}
 	return fallback;
+}
+
+int64_t notify_rule_limit_ms(const struct notify_rules *r, const struct notify_rule *rule)
+{
+	bool limited = rule >= r->v + r->own && rule->urgency == URGENCY_BRIEFING;
+
+	return limited ? UNKNOWN_CONFIRMS * r->confirm_ms : 0;
 }
 
 void notify_rule_channels(struct strs *out, const struct notify_rule *rule, const struct strs *all)

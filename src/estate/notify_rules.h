@@ -52,6 +52,9 @@ void notify_rules_free(struct notify_rules *r);
  * built-in emergency. `tags` are the host's, and `minute` is from week_minute. */
 const struct notify_rule *notify_rule_for(
 	const struct notify_rules *r, const struct finding *f, const struct strs *tags, int minute);
+/* How long a finding stays under this rule before the rule after it applies; 0 = for ever. Only the
+ * built-in rule for unknown findings has such a limit. */
+int64_t notify_rule_limit_ms(const struct notify_rules *r, const struct notify_rule *rule);
 /* Append those of `all` channels that the rule sends to. If it names none of them, append them all,
  * so that a mistyped name loses no alarm. */
 void notify_rule_channels(struct strs *out, const struct notify_rule *rule, const struct strs *all);

@@ -32,11 +32,14 @@ static void add_effect(struct doc *d, const struct explanation *x, const struct 
 	bool quiet = rule->urgency == URGENCY_NORMAL && notify_is_quiet(x->rules, x->minute);
 	struct strs channels = {0};
 	struct buf text = {0};
+	int64_t limit = notify_rule_limit_ms(x->rules, rule);
 	char wait[AGE_MAX];
 
-	age_format(wait, x->rules->confirm_ms);
+	age_format(wait, limit + x->rules->confirm_ms);
 	if (rule->urgency == URGENCY_NEVER)
 		buf_adds(&text, "not reported");
+	else if (limit)
+		buf_addf(&text, "in the briefing, and an alarm after %s", wait);
 	else if (rule->urgency == URGENCY_BRIEFING || quiet)
 		buf_addf(&text, "in the briefing%s", quiet ? " (quiet hours)" : "");
 	else if (rule->urgency == URGENCY_EMERGENCY)

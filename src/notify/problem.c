@@ -124,13 +124,26 @@ static bool is_held(const struct problem *p)
 	return f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_LOOKED;
 }
 
+/* A check that stays unknown hides whatever it would find. One without a reference has not begun to
+ * watch yet. */
+static const struct notify_rule *find_rule(
+	const struct alert_input *in, const struct snap_host *h, const struct finding *f)
+{
+	const struct notify_rule *rule = notify_rule_for(in->rules, f, &h->tags, in->minute);
+	int64_t limit = notify_rule_limit_ms(in->rules, rule);
+
+	if (limit && in->now_ms - f->since_ms >= limit && f->condition != CONDITION_NO_REFERENCE)
+		return rule + 1;
+	return rule;
+}
+
 struct problem problem_describe(const struct alert_input *in, bool reaches_nothing, struct alert *a,
 	const struct snap_host *h, const struct finding *f)
 {
 	struct problem p = {.alert = a, .finding = f, .state = f->state};
 
 	if (finding_state_stands(f->state))
-		p.rule = notify_rule_for(in->rules, f, &h->tags, in->minute);
+		p.rule = find_rule(in, h, f);
 	else
 		p.outage = a->outage;
 	p.silenced = f->state == FINDING_WAIVED || (p.rule && f->acknowledged);

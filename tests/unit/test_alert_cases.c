@@ -87,6 +87,12 @@ static struct row {
 			    "01:22:30 crit: disk on w01\n"
 			    "01:27:30 flapping: disk on w01 (silent)\n"
 			    "02:20:30 now warn: disk on w01 (silent)\n"},
+	{"a check that stays unknown is reported",
+		"01:00 w0[12] load unknown;01:09 w02 load ok;01:30 w01 load ok;02:00 end",
+		.messages = "01:12:30 unknown: load on w01\n"
+			    "01:32:30 resolved: load on w01 (silent)\n"},
+	{"a rule can leave unknown to the briefing", "01:00 w01 load unknown;02:00 end", "",
+		.rules = "rules: [{states: unknown, notify: briefing}]"},
 	{"crit and no result in turn are bad twice",
 		"01:00 w01 load crit;01:01 w01 load unknown;01:03 w01 load crit;01:04 w01 load "
 		"unknown;01:05 end",
@@ -168,7 +174,7 @@ static struct row {
 		"01:00:20 emergency: quorum on w01\n",
 		.rules = "rules: [{notify: never}, {checks: quorum, hosts: w02, notify: never}]"},
 	{"rules by tag, check and text",
-		"01:00 [hw]01 [dl]* crit;01:00 w02 disk warn;01:00 w03 disk unknown;02:00 end",
+		"01:00 [hw]01 [dl]* crit;01:00 w02 disk warn;01:55 w03 disk unknown;02:00 end",
 		"01:02:30 crit: disk on w01\n",
 		.rules = "rules: [{tags: rack, notify: never}, {checks: load, notify: briefing},"
 			 " {says: '*warn', notify: never}]"},
