@@ -50,6 +50,8 @@ static int append(struct server_core *core, struct audit_row *row, const char *s
 	row->subject = short_subject(subject);
 	row->detail = detail_text(detail);
 	rc = store_audit(core->store, row, e);
+	if (rc && e)
+		core->store_error = *e;
 	free(row->subject);
 	free(row->detail);
 	free(row->hash);

@@ -120,7 +120,8 @@ struct server_core {
 	struct outbox *outbox;
 	struct asking *asking; /* the questions that the agent is working on, or NULL */
 	struct dead_man *dead_man;
-	int64_t sweeps_stored; /* how many sweeps have ended with all their findings in the store */
+	int64_t sweeps_stored;	/* sweeps of the whole fleet that left nothing unsaved or overdue */
+	struct err store_error; /* the store's last failure; cleared when a sweep was stored */
 };
 
 /* Keep the server running: with at least one hold it neither exits by itself nor obeys `stop`. Used

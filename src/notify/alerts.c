@@ -207,6 +207,7 @@ static int64_t run(struct alerts *a)
 		wait = out.next_ms - now;
 	} else {
 		alert_list_finish(&a->list); /* what it marks as reported is not in the outbox */
+		a->core->store_error = e;
 		log_line(a->core->log, LOG_LEVEL_ERROR, "notifications: %s", e.msg);
 	}
 	alert_output_finish(&out);

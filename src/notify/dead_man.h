@@ -1,6 +1,7 @@
 /*
- * Pings a URL after each sweep that was stored, so that an outside service notices when opsdeck no
- * longer works. Only sweeps cause pings: a timer would go on while they hang.
+ * Pings a URL after each sweep of the whole fleet that was stored, so that an outside service
+ * notices when opsdeck no longer works. Only sweeps cause pings: a timer would go on while they
+ * hang.
  */
 #ifndef OPSDECK_NOTIFY_DEAD_MAN_H
 #define OPSDECK_NOTIFY_DEAD_MAN_H

@@ -3,6 +3,7 @@ libcore_a_SOURCES += \
 	src/notify/compose.c src/notify/compose.h \
 	src/notify/briefing.c src/notify/briefing.h \
 	src/notify/dead_man.c src/notify/dead_man.h \
+	src/notify/watchdog.c src/notify/watchdog.h \
 	src/notify/decide.c src/notify/decide.h \
 	src/notify/delivery.c src/notify/delivery.h \
 	src/notify/document.c src/notify/document.h \

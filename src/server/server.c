@@ -27,6 +27,7 @@
 #include "notify/hook.h"
 #include "notify/dead_man.h"
 #include "notify/outbox.h"
+#include "notify/watchdog.h"
 #include "port/local.h"
 #include "port/repo/repo.h"
 #include "port/ssh/ssh.h"
@@ -60,6 +61,7 @@
 struct server {
 	struct server_core core;
 	struct alerts *alerts;
+	struct watchdog *watchdog;
 	struct log log;
 	struct loop_timer *linger;
 	int64_t idle_ms; /* mono: when the last client left */
@@ -75,7 +77,7 @@ static void linger_over(void *arg)
 
 	s->linger = NULL;
 	if (s->core.holds || s->core.asking || dead_man_is_busy(&s->core) ||
-		alerts_busy(s->alerts) ||
+		alerts_busy(s->alerts) || watchdog_is_busy(s->watchdog) ||
 		outbox_keeps_server(&s->core, clock_mono(s->core.clock) - s->idle_ms))
 		s->linger = loop_timer_add(s->core.loop, HOLD_RETRY_MS, linger_over, s);
 	else if (!socket_client_count(s->core.socket))
@@ -317,6 +319,7 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 	sweep_on_end(core->sweep, auto_after_sweep);
 	notify_start(core);
 	s->alerts = alerts_new(core);
+	s->watchdog = watchdog_new(core);
 	return 0;
 }
 
@@ -333,6 +336,7 @@ static void stop(struct server *s)
 	gather_cancel_all(core);
 	sweep_free(core->sweep);
 	alerts_free(s->alerts);
+	watchdog_free(s->watchdog);
 	notify_free(core->notify);
 	adopt_free(core->adopt);
 	outbox_stop(core);

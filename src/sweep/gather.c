@@ -215,6 +215,7 @@ static void store_harvest(struct harvest *h)
 		store_rollback(core->store);
 	}
 	h->g.lost = true;
+	core->store_error = e;
 	log_line(core->log, LOG_LEVEL_ERROR, "%s: cannot store its findings: %s", h->g.host->name,
 		e.msg);
 }

@@ -53,11 +53,16 @@ struct sweep {
 	struct asks joined;		       /* answered by this run */
 	struct asks queue;		       /* for the next one */
 	int64_t pruned_ms;
+	int64_t next_ms;     /* mono: when the timer fires */
+	int64_t watching_ms; /* mono: when the schedule was made, or last paused */
 	void (*on_end)(struct server_core *core);
-	bool lost; /* some findings of this run could not be stored */
-	bool owed; /* the intent changed: sweep once even if no client is connected */
+	bool lost;    /* some findings of this run could not be stored */
+	bool owed;    /* sweep once even if no client is connected */
+	bool regular; /* this run covers the whole fleet */
+	bool late;    /* a regular sweep is waiting for this run to end, or for a client */
 };
 
+static void start(struct sweep *s, bool regular);
 static void start_queued(struct sweep *s);
 static void tick(void *arg);
 
@@ -89,6 +94,14 @@ static bool asked_for(const struct asks *a, const char *host)
 	return false;
 }
 
+static bool asked_for_all(const struct asks *a, const struct fleet *fleet)
+{
+	for (size_t i = 0; i < fleet->host_count; i++)
+		if (!asked_for(a, fleet->hosts[i].name))
+			return false;
+	return a->n > 0;
+}
+
 /* ---- the schedule ---- */
 
 static int64_t every(const struct sweep *s)
@@ -101,6 +114,7 @@ static int64_t every(const struct sweep *s)
 static void log_store(const struct sweep *s, const struct err *e)
 {
 	log_line(s->core->log, LOG_LEVEL_ERROR, "sweep: %s", e->msg);
+	s->core->store_error = *e;
 }
 
 static void schedule(struct sweep *s, int64_t in_ms)
@@ -110,9 +124,23 @@ static void schedule(struct sweep *s, int64_t in_ms)
 
 	loop_timer_del(s->timer);
 	s->timer = loop_timer_add(s->core->loop, in_ms, tick, s);
+	s->next_ms = clock_mono(s->core->clock) + in_ms;
 	snprintf(when, sizeof when, "%" PRId64, clock_wall(s->core->clock) + in_ms);
 	if (store_set(s->core->store, "sweep_next_ms", when, &e))
 		log_store(s, &e);
+}
+
+static void make_all_due(struct sweep *s)
+{
+	due_free(s->due);
+	s->due = due_new(s->core->intent);
+	s->watching_ms = clock_mono(s->core->clock);
+}
+
+void sweep_overdue(const struct sweep *s, struct strs *hosts)
+{
+	if (s->core->intent)
+		due_overdue(hosts, s->due, s->watching_ms, clock_mono(s->core->clock), every(s));
 }
 
 static void on_loaded(
@@ -146,8 +174,7 @@ void sweep_reload(struct sweep *s)
 	snprintf(interval, sizeof interval, "%" PRId64, every(s));
 	if (store_set(s->core->store, "sweep_every_ms", interval, &e))
 		log_store(s, &e);
-	due_free(s->due);
-	s->due = due_new(in);
+	make_all_due(s);
 	pool_load(s->core->pool, in->catalogue, on_loaded, s);
 	s->owed = s->core->socket; /* NULL while the server starts */
 	if (!s->run)
@@ -175,15 +202,23 @@ void sweep_expect_reference(struct sweep *s, const char *path, const char *summa
 
 /* ---- a run ---- */
 
+static void note_host(void *arg, struct gathered *g)
+{
+	struct sweep *s = arg;
+	const struct intent *in = s->core->intent;
+
+	if (in && fleet_host(in->fleet, g->host->name) == g->host)
+		due_again(s->due, g, clock_mono(s->core->clock), every(s));
+	s->lost = s->lost || g->lost;
+}
+
 static void on_host(void *arg, struct gathered *g)
 {
 	struct sweep *s = arg;
 	int64_t now = clock_mono(s->core->clock);
 	struct err e;
 
-	if (s->run_intent == s->core->intent)
-		due_again(s->due, g, now, every(s));
-	s->lost = s->lost || g->lost;
+	note_host(s, g);
 	s->done++;
 	if (now - s->told_ms < PROGRESS_MS && s->done < s->total)
 		return;
@@ -242,10 +277,36 @@ static void answer_joined(struct sweep *s)
 	doc_free(result);
 }
 
+/* Regular and requested sweeps take turns, so that neither can starve the other. */
+static void start_next(struct sweep *s)
+{
+	const struct intent *in = s->core->intent;
+	int64_t left = s->next_ms - clock_mono(s->core->clock);
+
+	if (in && s->late && !s->regular && !asked_for_all(&s->queue, in->fleet))
+		start(s, true);
+	else if (s->queue.n)
+		start_queued(s);
+	if (!s->run)
+		schedule(s, s->late || left < 0 ? 0 : left);
+}
+
+static void note_stored(struct sweep *s)
+{
+	struct strs overdue = {0};
+
+	if (s->total)
+		s->core->store_error = (struct err){0};
+	if (!s->regular || s->core->store_error.code)
+		return;
+	sweep_overdue(s, &overdue);
+	s->core->sweeps_stored += !overdue.n;
+	strs_finish(&overdue);
+}
+
 static void on_done(void *arg)
 {
 	struct sweep *s = arg;
-	int64_t left;
 	struct err e;
 
 	s->run = NULL;
@@ -253,59 +314,73 @@ static void on_done(void *arg)
 	if (store_sweep_end(s->core->store, &e))
 		log_store(s, &e);
 	else if (!s->lost)
-		s->core->sweeps_stored++;
+		note_stored(s);
 	incoming_refresh(s->core);
-	left = every(s) - (s->ended_ms - s->started_ms);
-	if (s->run_intent != s->core->intent || left < 0)
-		left = 0;
+	s->late |= s->run_intent != s->core->intent;
 	if (s->on_end && s->run_intent == s->core->intent)
 		s->on_end(s->core);
 	answer_joined(s);
-	if (s->queue.n && !s->run)
-		start_queued(s);
 	if (!s->run)
-		schedule(s, left);
+		start_next(s);
 }
 
-/* Run all checks of the requested hosts and, with `due`, the due checks of the others. */
-static void start(struct sweep *s, bool due)
+/* Plan all checks of the requested hosts or, without requests, the due checks of idle hosts. */
+static struct gather_spec plan(struct sweep *s, const struct asks *asks)
 {
 	const struct fleet *fleet = s->core->intent->fleet;
-	struct gather_item *items = xcalloc(fleet->host_count + 1, sizeof *items);
+	struct gather_spec spec = {.core = s->core, .store = true, .on_host = note_host, .arg = s};
 	int64_t now = clock_mono(s->core->clock);
-	size_t n = 0;
-	struct err e;
 
+	spec.items = xcalloc(fleet->host_count + 1, sizeof *spec.items);
 	for (size_t i = 0; i < fleet->host_count; i++) {
 		const struct host *h = &fleet->hosts[i];
-		bool all = asked_for(&s->joined, h->name);
+		struct gather_item *item = &spec.items[spec.item_count];
 
-		if (!all && !due)
+		if (asks->n ? !asked_for(asks, h->name) : due_is_running(s->due, h))
 			continue;
-		due_plan(s->due, h, all, now, every(s), &items[n]);
-		if (!items[n].check_count && !all)
-			continue;
-		strs_add(&s->run_hosts, h->name);
-		n++;
+		due_plan(s->due, h, asks->n > 0, now, every(s), item);
+		spec.item_count += asks->n || item->check_count;
 	}
-	s->total = n;
+	return spec;
+}
+
+/* While a run waits for a few slow hosts, check the others on time. */
+static void overtake(struct sweep *s)
+{
+	struct gather_spec spec;
+
+	if (s->run_intent != s->core->intent ||
+		due_running_count(s->due) >= (size_t)s->core->intent->fleet->width)
+		return;
+	spec = plan(s, &(struct asks){0});
+	gather_start(&spec);
+}
+
+static void start(struct sweep *s, bool regular)
+{
+	struct gather_spec spec = plan(s, &s->joined);
+	struct err e;
+
+	for (size_t i = 0; i < spec.item_count; i++)
+		strs_add(&s->run_hosts, spec.items[i].host->name);
+	s->total = spec.item_count;
 	s->done = 0;
 	s->lost = false;
-	s->started_ms = s->told_ms = now;
+	s->started_ms = s->told_ms = clock_mono(s->core->clock);
 	s->run_intent = s->core->intent;
-	loop_timer_del(s->timer);
-	s->timer = NULL;
-	if (store_sweep_start(s->core->store, (int)n, &e)) {
+	s->regular = regular;
+	s->owed = !regular; /* a client that polls one host may be gone when the others are due */
+	if (regular) {
+		s->late = false;
+		schedule(s, every(s));
+	}
+	if (store_sweep_start(s->core->store, (int)s->total, &e)) {
 		log_store(s, &e);
 		s->lost = true;
 	}
-	s->run = gather_start(&(struct gather_spec){.core = s->core,
-		.items = items,
-		.item_count = n,
-		.store = true,
-		.on_host = on_host,
-		.on_done = on_done,
-		.arg = s});
+	spec.on_host = on_host;
+	spec.on_done = on_done;
+	s->run = gather_start(&spec);
 }
 
 static void start_queued(struct sweep *s)
@@ -320,7 +395,7 @@ static void start_queued(struct sweep *s)
 	}
 	s->joined = s->queue;
 	s->queue = (struct asks){0};
-	start(s, false);
+	start(s, asked_for_all(&s->joined, s->core->intent->fleet));
 }
 
 static void tick(void *arg)
@@ -335,20 +410,23 @@ static void tick(void *arg)
 		if (store_prune(s->core->store, &e))
 			log_store(s, &e);
 	}
-	/* An on-demand server sweeps only while a client is connected. */
-	if (s->core->on_demand && !s->owed && !socket_client_count(s->core->socket)) {
-		schedule(s, every(s));
+	if (!s->core->intent)
 		return;
-	}
-	s->owed = false;
-	if (s->core->intent && !s->run)
+	s->late = true;
+	/* An on-demand server sweeps only while a client is connected. */
+	if (s->core->on_demand && !s->owed && !socket_client_count(s->core->socket))
+		s->watching_ms = now;
+	else if (s->run)
+		overtake(s);
+	else
 		start(s, true);
+	if (!s->timer)
+		schedule(s, every(s));
 }
 
 void sweep_wake(struct sweep *s)
 {
-	if (!s->run && s->core->intent && s->ended_ms &&
-		clock_mono(s->core->clock) - s->ended_ms >= every(s))
+	if (!s->run && s->late && s->ended_ms && s->next_ms > clock_mono(s->core->clock) + FIRST_MS)
 		schedule(s, FIRST_MS);
 }
 
@@ -382,8 +460,7 @@ int sweep_cancel(struct sweep *s, struct err *e)
 		return err_set(e, ERR_MISSING, "no requested sweep is running");
 	if (s->joined.n) {
 		gather_stop(s->run);
-		due_free(s->due); /* it counts the skipped checks as done */
-		s->due = due_new(s->core->intent);
+		make_all_due(s); /* the schedule counts the skipped checks as done */
 	}
 	err_set(&why, ERR_CONFLICT, "an operator cancelled the sweep");
 	answer(&s->queue, NULL, &why);

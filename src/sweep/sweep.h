@@ -33,11 +33,15 @@ void sweep_expect_reference(struct sweep *s, const char *path, const char *summa
 /* A client connected: resume sweeps that were paused for lack of clients. */
 void sweep_wake(struct sweep *s);
 
+/* Append the names of the hosts that have overdue checks. Paused sweeps make nothing overdue. */
+void sweep_overdue(const struct sweep *s, struct strs *hosts);
+
 /* Called after a requested sweep; `result` (borrowed) is {hosts, findings: {ok: N, ...}, seconds}.
  */
 typedef void sweep_done_fn(void *arg, const struct doc *result, const struct err *error);
 /* Run all checks of these hosts (NULL or empty: of all hosts) now, or after the running sweep.
- * ERR_MISSING names a host that is not in the fleet. */
+ * Only a sweep of all hosts replaces the next regular one. ERR_MISSING names a host that is not in
+ * the fleet. */
 int sweep_now(struct sweep *s, const struct strs *hosts, sweep_done_fn *fn, void *arg,
 	struct err *e) WARN_UNUSED;
 

@@ -463,10 +463,12 @@ static void an_alarm_that_cannot_be_stored_is_not_lost(void **state)
 	alter_store(n, "CREATE TRIGGER no_room BEFORE INSERT ON outbox"
 		       " BEGIN SELECT raise(ABORT, 'no room'); END");
 	run_until(n, AT(1, 4));
-	assert_string_equal(sent(n, "kind"), "");
+	for (time_t since = time(NULL); !strstr(sent(n, "text"), "no room"); n->now += 10)
+		step(n, since);
+	assert_null(strstr(sent(n, "title"), "load on web"));
 	alter_store(n, "DROP TRIGGER no_room");
-	run_until(n, AT(1, 6));
-	assert_string_equal(sent(n, "kind"), "alarm\n");
+	run_until(n, n->now + 2 * 60000);
+	assert_non_null(strstr(sent(n, "title"), "crit: load on web"));
 }
 
 static enum finding_state state_of(struct night *n, const char *host, const char *check)

@@ -1,0 +1,194 @@
+#include "config.h"
+
+#include "notify/watchdog.h"
+
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/loop.h"
+#include "base/mem.h"
+#include "codec/redact.h"
+#include "core/core.h"
+#include "estate/intent.h"
+#include "estate/notify_rules.h"
+#include "model/channel.h"
+#include "model/message.h"
+#include "notify/delivery.h"
+#include "notify/document.h"
+#include "sweep/sweep.h"
+
+#define TICK_MS 5000
+#define RETRY_MS 30000
+#define REMIND_MS ((int64_t)4 * 3600 * 1000)
+#define NO_FLEET_MS 300000 /* a new server may be waiting for its first commit */
+#define HOSTS_NAMED 10
+
+enum fault { FAULT_NONE, FAULT_OVERDUE, FAULT_NO_FLEET, FAULT_STORE };
+
+static const char *const titles[] = {
+	[FAULT_NONE] = "resolved: opsdeck is watching again",
+	[FAULT_OVERDUE] = "crit: checks are overdue",
+	[FAULT_NO_FLEET] = "crit: opsdeck is watching nothing",
+	[FAULT_STORE] = "crit: opsdeck cannot store its findings",
+};
+
+struct recipient {
+	struct server_core *core;
+	const struct notify_channel *channel;
+	struct delivery *delivery;
+	int64_t next_ms; /* no attempt before this time */
+	bool pending, tried;
+};
+
+/* Times are monotonic. */
+struct watchdog {
+	struct server_core *core;
+	struct loop_timer *timer;
+	struct recipient *recipients; /* one for each channel */
+	char *document;		      /* the latest message */
+	enum fault reported;
+	int64_t started_ms, reported_ms;
+	int64_t fault_ms;   /* when a fault was last seen */
+	int64_t overdue_ms; /* since when checks are overdue; 0 = they are not */
+};
+
+/* Return the worst fault, and describe it in `text`. */
+static enum fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
+{
+	const struct server_core *core = w->core;
+	struct strs hosts = {0};
+
+	if (core->store_error.code) {
+		buf_addf(text,
+			"%s\nProblems of hosts are not reported. On the bastion, check the disk "
+			"that holds %s.\n",
+			core->store_error.msg, core->paths.state);
+		return FAULT_STORE;
+	}
+	if (!core->intent && now - w->started_ms >= NO_FLEET_MS) {
+		buf_adds(text, "No accepted fleet.yml is in force. Run: opsdeck check-config\n");
+		return FAULT_NO_FLEET;
+	}
+	sweep_overdue(core->sweep, &hosts);
+	if (!hosts.n || !w->overdue_ms)
+		w->overdue_ms = hosts.n ? now : 0;
+	/* A bastion that was suspended gets time to catch up. */
+	if (!hosts.n || now - w->overdue_ms < core->intent->notify->confirm_ms) {
+		strs_finish(&hosts);
+		return FAULT_NONE;
+	}
+	for (size_t i = 0; i < hosts.n && i < HOSTS_NAMED; i++)
+		buf_addf(text, "%s%s", i ? ", " : "Not checked on time: ", hosts.v[i]);
+	if (hosts.n > HOSTS_NAMED)
+		buf_addf(text, " and %zu more", hosts.n - HOSTS_NAMED);
+	buf_adds(text, "\nCheck the bastion's load, and `sweep` in fleet.yml.\n");
+	strs_finish(&hosts);
+	return FAULT_OVERDUE;
+}
+
+static void report(struct watchdog *w, enum fault fault, const char *text, int64_t now)
+{
+	const struct server_core *core = w->core;
+	const struct redact redact = core_redact(core);
+	struct message m = {.kind = fault ? MESSAGE_ALARM : MESSAGE_RESOLVED,
+		.state = fault ? FINDING_CRIT : FINDING_OK,
+		.silent = !fault,
+		.at_ms = clock_wall(core->clock),
+		.title = xstrdup(titles[fault]),
+		.text = xstrdup(text)};
+
+	free(w->document);
+	w->document =
+		document_write(&m, core->intent ? core->intent->fleet->estate : NULL, &redact);
+	w->reported = fault;
+	w->reported_ms = now;
+	for (size_t i = 0; i < core->config.channel_count; i++) {
+		struct recipient *r = &w->recipients[i];
+
+		r->pending = true;
+		r->tried = false;
+	}
+	message_finish(&m);
+}
+
+static void on_result(void *arg, const struct delivery_result *result)
+{
+	struct recipient *r = arg;
+
+	r->delivery = NULL;
+	r->tried = !r->pending;
+	if (result->error)
+		log_line(r->core->log, LOG_LEVEL_WARN, "channel %s: %s", r->channel->name,
+			result->error);
+	if (result->end != DELIVERY_LATER)
+		return;
+	r->pending = true;
+	r->next_ms = clock_mono(r->core->clock) +
+		     (result->retry_after_ms ? result->retry_after_ms : RETRY_MS);
+}
+
+static void tick(void *arg)
+{
+	struct watchdog *w = arg;
+	struct server_core *core = w->core;
+	int64_t now = clock_mono(core->clock);
+	struct buf text = {0};
+	enum fault fault = find_fault(&text, w, now);
+	bool calm;
+
+	if (fault)
+		w->fault_ms = now;
+	/* On a disk that is nearly full, writes fail and succeed in turn. */
+	calm = core->intent && now - w->fault_ms >= core->intent->notify->confirm_ms;
+	if (fault > w->reported || (fault && now - w->reported_ms >= REMIND_MS) ||
+		(w->reported && calm))
+		report(w, fault, buf_str(&text), now);
+	buf_finish(&text);
+	for (size_t i = 0; i < core->config.channel_count; i++) {
+		struct recipient *r = &w->recipients[i];
+
+		if (!r->pending || r->delivery || now < r->next_ms)
+			continue;
+		r->pending = false;
+		r->delivery = delivery_start(core, r->channel, w->document, on_result, r);
+	}
+	w->timer = loop_timer_add(core->loop, TICK_MS, tick, w);
+}
+
+bool watchdog_is_busy(const struct watchdog *w)
+{
+	for (size_t i = 0; w && w->document && i < w->core->config.channel_count; i++)
+		if (!w->recipients[i].tried)
+			return true;
+	return w && w->core->store_error.code && w->reported != FAULT_STORE;
+}
+
+struct watchdog *watchdog_new(struct server_core *core)
+{
+	struct watchdog *w;
+
+	if (!core->config.channel_count)
+		return NULL;
+	w = xcalloc(1, sizeof *w);
+	*w = (struct watchdog){.core = core, .started_ms = clock_mono(core->clock)};
+	w->recipients = xcalloc(core->config.channel_count, sizeof *w->recipients);
+	for (size_t i = 0; i < core->config.channel_count; i++)
+		w->recipients[i] =
+			(struct recipient){.core = core, .channel = &core->config.channels[i]};
+	w->timer = loop_timer_add(core->loop, TICK_MS, tick, w);
+	return w;
+}
+
+void watchdog_free(struct watchdog *w)
+{
+	if (!w)
+		return;
+	for (size_t i = 0; i < w->core->config.channel_count; i++)
+		delivery_cancel(w->recipients[i].delivery);
+	loop_timer_del(w->timer);
+	free(w->recipients);
+	free(w->document);
+	free(w);
+}
