@@ -2,10 +2,16 @@
 
 #include "notify/watchdog.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/file.h"
+#include "base/hash.h"
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/mem.h"
@@ -23,6 +29,7 @@
 #define RETRY_MS 30000
 #define REMIND_MS ((int64_t)4 * 3600 * 1000)
 #define NO_FLEET_MS 300000 /* a new server may be waiting for its first commit */
+#define FULL_BYTES (1 << 20)
 #define HOSTS_NAMED 10
 
 enum fault { FAULT_NONE, FAULT_OVERDUE, FAULT_NO_FLEET, FAULT_STORE };
@@ -177,7 +184,7 @@ struct watchdog *watchdog_new(struct server_core *core)
 	for (size_t i = 0; i < core->config.channel_count; i++)
 		w->recipients[i] =
 			(struct recipient){.core = core, .channel = &core->config.channels[i]};
-	w->timer = loop_timer_add(core->loop, TICK_MS, tick, w);
+	w->timer = loop_timer_add(core->loop, 0, tick, w);
 	return w;
 }
 
@@ -191,4 +198,44 @@ void watchdog_free(struct watchdog *w)
 	free(w->recipients);
 	free(w->document);
 	free(w);
+}
+
+/* systemd and cron start the server again and again. The time of an empty file, which needs no
+ * space, limits the messages. */
+static bool claim_report(const struct server_core *core)
+{
+	char *path = path_join(core->paths.state, "full-reported");
+	struct stat st;
+	int fd = -1;
+
+	if (stat(path, &st) ||
+		llabs(clock_wall(core->clock) - (int64_t)st.st_mtime * 1000) >= REMIND_MS)
+		fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
+	free(path);
+	return fd >= 0 && !close(fd);
+}
+
+void watchdog_failed_start(const struct server_core *core, const struct err *why)
+{
+	struct server_core bare = {.clock = core->clock,
+		.log = core->log,
+		.paths = core->paths,
+		.config = core->config};
+	struct watchdog *w;
+	struct statvfs fs;
+
+	if (!core->config.channel_count || why->code == ERR_BUSY ||
+		statvfs(core->paths.state, &fs) ||
+		(uint64_t)fs.f_bavail * fs.f_frsize >= FULL_BYTES || !claim_report(core))
+		return;
+	/* The estate's key may not have been read yet. */
+	random_bytes(bare.estate_key, sizeof bare.estate_key);
+	err_set(&bare.store_error, why->code, "The disk is full, and the server cannot start: %s",
+		why->msg);
+	bare.loop = loop_new(core->clock);
+	w = watchdog_new(&bare);
+	while (watchdog_is_busy(w) && loop_step(bare.loop, -1))
+		continue;
+	watchdog_free(w);
+	loop_free(bare.loop);
 }

@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+struct err;
 struct server_core;
 struct watchdog;
 
@@ -17,5 +18,9 @@ struct watchdog *watchdog_new(struct server_core *core);
 void watchdog_free(struct watchdog *w);
 /* True until each channel has had one attempt at the latest message. */
 bool watchdog_is_busy(const struct watchdog *w);
+
+/* Report that the server could not start, if its disk is full. Waits for one attempt on each
+ * channel; failures are logged. Uses only the paths, settings, clock and log of `core`. */
+void watchdog_failed_start(const struct server_core *core, const struct err *why);
 
 #endif

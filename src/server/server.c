@@ -393,6 +393,7 @@ struct server *server_new(const struct serve_spec *spec, struct err *e)
 
 	s->tend_ms = -1;
 	if (start(s, spec, e)) {
+		watchdog_failed_start(&s->core, e);
 		server_free(s);
 		return NULL;
 	}
