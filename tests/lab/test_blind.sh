@@ -1,0 +1,105 @@
+#!/usr/bin/env bash
+# A hung mount, commands of root that hang or flood, and a full disk on the bastion each reach a channel.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+
+fleet_yml()
+{
+	cat <<-END
+		estate: lab
+		sweep: {every: 5s, deadline: 20s}
+		hosts:
+		  bastion: {transport: local}
+		  web1: {address: $("$lab" addr web1), tags: [linux]}
+	END
+}
+
+add_check() # NAME SHELL: a check that runs this as root
+{
+	local dir=/usr/local/share/opsdeck/checks/$1
+	on web1 sh -c "cat >/usr/local/bin/$1 && chmod 0755 /usr/local/bin/$1" <<<$'#!/bin/sh\n'"$2"
+	on bastion sh -c "mkdir $dir && cat >$dir/check.yml" <<-END
+		title: $1
+		about: For the test.
+		runbook: disk
+		applies: {tags: [linux]}
+		every: 5s
+		commands: {run: {argv: [/usr/local/bin/$1], sudo: true, read: lines, timeout: 2s}}
+		facts: '{line: .run.value[0]}'
+		rules: [{when: .line == null, state: unknown, say: '"no line"'}]
+		ok: .line
+	END
+}
+
+sent() { until_true 60 "the message /$1/" on bastion journalctl -q -t phone -g "$1"; }
+hung() { on web1 pgrep -x 'df|stat|deaf'; }
+
+[ -c /dev/fuse ] || skip "this kernel has no FUSE"
+all_hosts=(bastion web1) checks=(disk mounts services)
+lab_up
+install_build
+on bastion sh -c 'mkdir /var/lib/opsdeck && mount -t tmpfs -o size=32m,mode=0750 state /var/lib/opsdeck'
+add_check flood 'exec yes'
+add_check deaf 'trap "" TERM; while [ -e /run/deaf ]; do sleep 1; done; echo fine'
+estate_repo
+as max sh -ec 'echo "{confirm_after: 1s, group_wait: 0s, briefing: never}" >notify.yml; git add -A; git commit -qm notify'
+estate_setup
+on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'channels: {phone: {kind: program, run: [/usr/bin/logger, -S, "8000", -t, phone]}}'
+as max sudo opsdeck setup --yes >/dev/null
+all_hosts=(web1)
+estate_trust
+estate_sudoers
+sweep
+holds "$(finding web1 mounts)" '^ok' "a check after a flood"
+
+say "a mount hangs"
+# This file system answers FUSE_INIT, and then only reads requests. Their senders cannot be killed.
+on web1 sh -c 'cat >/root/mute.pl' <<'END'
+$^F = 99; # mount inherits the descriptor
+open(my $fuse, '+<', '/dev/fuse') or die "/dev/fuse: $!";
+my $options = 'fd=' . fileno($fuse) . ',rootmode=40000,user_id=0,group_id=0,allow_other';
+fork or exec qw(mount -i -c -n -t fuse.mute -o), $options, 'mute', '/mnt/my share';
+my $request;
+select(undef, undef, undef, 0.1) until sysread($fuse, $request, 1 << 20);
+syswrite($fuse, pack('L l a8 L6', 40, 0, substr($request, 8, 8), 7, 22, 0, 0, 0, 4096));
+1 while sysread($fuse, $request, 1 << 20);
+END
+on web1 sh -ec '[ -e /dev/fuse ] || mknod /dev/fuse c 10 229
+	mkdir "/mnt/my share"; touch /run/deaf; systemd-run -q -u mute perl /root/mute.pl'
+until_true 10 "the mount" on web1 grep -q mute /proc/mounts
+sweep
+sent '/mnt/my share: hangs'
+sent '"check":"deaf"'
+
+say "hung processes do not pile up, and the other checks go on"
+sweep
+before=$(hung)
+on web1 systemd-run -q --wait -u broken false || true
+sweep
+same "$(hung)" "$before" "the hung processes"
+holds "$(finding web1 disk)" 'still hangs' "df"
+holds "$(finding web1 deaf)" 'still hangs' "a command of root"
+sent 'broken'
+
+say "its server dies, and it is unmounted"
+on web1 sh -c 'rm /run/deaf; systemctl stop mute'
+sweep
+holds "$(finding web1 mounts)" '^crit .*my share.*not connected' "a dead mount"
+on web1 umount "/mnt/my share"
+sweep
+holds "$(finding web1 mounts)" '^ok' "the mounts"
+holds "$(finding web1 disk)" '%' "the disks"
+
+say "the bastion's disk is full"
+on bastion sh -c 'systemctl restart opsdeck' # empties the store's log, which has room to spare
+until_true 20 "the server listens" deck max info
+on bastion sh -c 'cat /dev/zero >/var/lib/opsdeck/filler 2>/dev/null || true'
+sent 'cannot store its findings.*no space'
+on bastion rm /var/lib/opsdeck/filler
+sent 'watching again'
+
+say "the server cannot start on a full disk"
+on bastion sh -c 'systemctl stop opsdeck; rm /var/lib/opsdeck/state/*.db* # or it would reuse their space
+	cat /dev/zero >/var/lib/opsdeck/filler; systemctl start opsdeck' 2>/dev/null || true
+sent 'cannot start'
+say "done"
