@@ -7,7 +7,10 @@ libcore_a_SOURCES += \
 	src/codec/markdown.c src/codec/markdown.h \
 	src/codec/pages.c src/codec/pages.h \
 	src/codec/redact.c src/codec/redact.h \
+	src/codec/redact_argument.c \
 	src/codec/redact_file.c \
+	src/codec/redact_form.c \
+	src/codec/redact_scan.c src/codec/redact_scan.h \
 	src/codec/redact_name.c src/codec/redact_name.h \
 	src/codec/secret.c src/codec/secret.h \
 	src/codec/sshtext.c src/codec/sshtext.h \

@@ -17,15 +17,27 @@ struct doc;
 /* A token is the prefix, this many hex digits, and "]". */
 #define REDACT_PREFIX "[secret-"
 #define REDACT_HEX 12
+#define REDACT_TOKEN_LEN (sizeof REDACT_PREFIX + REDACT_HEX)
 
 struct redact {
-	const void *key; /* borrowed */
+	const void *key; /* borrowed; NULL: see redact_keyless */
 	size_t key_len;
 	/* The text is about to be approved: hide single words only, and lines of base64 in a block.
 	 * Whoever wrote it could else hide commands or rules, as in "password=x; rm -r /srv". */
 	bool approval;
 	const struct doc *files; /* absolute paths of files that are secret as a whole; or NULL */
 };
+
+/* Writes every token as "[secret-xxxxxxxxxxxx]". Use it for text that a caller can choose: with the
+ * estate's key, they could compare the token of a guess with that of a real secret. */
+extern const struct redact redact_keyless;
+
+/* Append the token for n bytes. */
+void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n);
+/* True if the text begins with a token. */
+bool redact_is_token(const char *s, size_t n);
+/* The length of the access token with a vendor's prefix that begins the text, or 0. */
+size_t redact_vendor_token(const char *s, size_t n);
 
 /* Append the text, with passwords, tokens, keys, credentials in URLs, password hashes and private
  * key blocks written as "[secret-0123456789ab]". The rest stays byte for byte, and a second run

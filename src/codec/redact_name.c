@@ -7,6 +7,8 @@
 #include <strings.h>
 
 #define NAME_MAX_BYTES 128
+#define KEY_VALUE_MIN 16
+#define RANDOM_MIN 20
 
 static bool ends_with(const char *plain, size_t n, const char *suffix, size_t m)
 {
@@ -29,9 +31,12 @@ static bool ends_as_secret(const char *plain, size_t n)
 		WORD("secretkey"), WORD("privatekey"), WORD("authkey"), WORD("presharedkey"),
 		WORD("encryptionkey"), WORD("signingkey"), WORD("sharedkey"), WORD("masterkey"),
 		WORD("licensekey"), WORD("accountkey"), WORD("credential"), WORD("credentials"),
-		WORD("userpass"), WORD("dbpass"), WORD("psk")};
+		WORD("userpass"), WORD("dbpass"), WORD("psk"), WORD("requirepass"),
+		WORD("authpass"), WORD("adminpass"), WORD("rootpass"), WORD("smtppass"),
+		WORD("sshpass"), WORD("masterauth"), WORD("bindpw"), WORD("rootpw"), WORD("pwhash"),
+		WORD("passwordhash"), WORD("keybase"), WORD("appkey"), WORD("clientkeydata")};
 
-	if (!n || !strchr("detnylsk", plain[n - 1]))
+	if (!n || !strchr("detnylskhwa", plain[n - 1]))
 		return false;
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
 		if (ends_with(plain, n, words[i].s, words[i].n))
@@ -39,31 +44,144 @@ static bool ends_as_secret(const char *plain, size_t n)
 	return false;
 }
 
-bool redact_is_word(const char *s, size_t n, const char *const *words)
+static bool is_word(const char *s, size_t n, const char *const *words)
 {
 	for (size_t i = 0; words[i]; i++)
-		if (n == strlen(words[i]) && !strncasecmp(s, words[i], n))
+		if (n && (*s | 0x20) == (*words[i] | 0x20) && n == strlen(words[i]) &&
+			!strncasecmp(s, words[i], n))
 			return true;
 	return false;
 }
 
+static bool has_suffix(const char *s, size_t n, const char *suffix)
+{
+	return n >= strlen(suffix) && !strncasecmp(s + n - strlen(suffix), suffix, strlen(suffix));
+}
+
+static bool has_prefix(const char *s, size_t n, const char *const *prefixes)
+{
+	for (; *prefixes; prefixes++)
+		if (n && *s == **prefixes && n >= strlen(*prefixes) &&
+			!memcmp(s, *prefixes, strlen(*prefixes)))
+			return true;
+	return false;
+}
+
+/* True if `word` is the name or its last part: "smtp_pass", but not "bypass". */
+static bool ends_with_part(const char *name, size_t n, const char *word)
+{
+	return has_suffix(name, n, word) &&
+	       (n == strlen(word) || strchr("_-.", name[n - strlen(word) - 1]));
+}
+
 bool redact_is_secret_name(const char *name, size_t n)
 {
-	static const char *const others[] = {"NOPASSWD", "PWD", "OLDPWD", NULL};
+	static const char *const others[] = {"NOPASSWD", "PWD", "OLDPWD", "proxy_pass",
+		"fastcgi_pass", "uwsgi_pass", "scgi_pass", "grpc_pass", "memcached_pass",
+		"LoadCredential", "ImportCredential", "challengePassword", "existingSecret", NULL};
+	static const char *const common[] = {"key", "auth", NULL};
 	char plain[NAME_MAX_BYTES + 1];
 	size_t len = 0;
 
-	if (n > NAME_MAX_BYTES)
+	while (n && (isdigit((unsigned char)name[n - 1]) || name[n - 1] == '_'))
+		n--;
+	if (!n || n > NAME_MAX_BYTES || name[n - 1] == '.' || name[n - 1] == '-')
 		return false;
 	for (size_t i = 0; i < n; i++)
 		if (name[i] != '_' && name[i] != '-' && name[i] != '.')
 			plain[len++] = (char)tolower((unsigned char)name[i]);
 	plain[len] = '\0';
 	if (ends_as_secret(plain, len))
-		return !redact_is_word(name, n, others);
-	/* Environment variables: WG_KEY, BACKUP_PASS; not SSH_PUBLIC_KEY or HOST_KEY_PATH. */
-	if (n <= 4 || (name[n - 1] != 'Y' && name[n - 1] != 'S') ||
-		ends_with(plain, len, "publickey", 9) || ends_with(plain, len, "pubkey", 6))
+		return !is_word(name, n, others);
+	if (ends_with_part(name, n, "pass") || ends_with_part(name, n, "pw") ||
+		ends_with_part(name, n, "salt"))
+		return !is_word(name, n, others);
+	/* Environment variables: WG_KEY; not SSH_PUBLIC_KEY or HOST_KEY_PATH. */
+	if (ends_with(name, n, "_KEY", 4))
+		return !has_suffix(plain, len, "publickey") && !has_suffix(plain, len, "pubkey");
+	return n <= 4 && is_word(name, n, common);
+}
+
+static size_t count(const char *s, size_t n, int (*is)(int))
+{
+	size_t found = 0;
+
+	for (size_t i = 0; i < n && i < NAME_MAX_BYTES; i++)
+		found += is((unsigned char)s[i]) != 0;
+	return found;
+}
+
+bool redact_is_mixed(const char *s, size_t n)
+{
+	return count(s, n, isalpha) && count(s, n, isdigit);
+}
+
+bool redact_is_random(const char *s, size_t n)
+{
+	if ((n == 32 || (n == 36 && s[8] == '-')) && count(s, n, isxdigit) == 32)
+		return true;
+	return n >= RANDOM_MIN && !memchr(s, '.', n) && count(s, n, ispunct) <= n / 10 &&
+	       count(s, n, isupper) > 3 && count(s, n, islower) > 3 && count(s, n, isdigit) > 1;
+}
+
+bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t n)
+{
+	static const char *const sources[] = {"files", "compat", "db", "sss", "ldap", "nis",
+		"systemd", "winbind", "password", NULL};
+	size_t word = 0;
+
+	while (word < n && word < NAME_MAX_BYTES && !isspace((unsigned char)s[word]))
+		word++;
+	/* A call in a program: lookup($name) */
+	if (memmem(s, word, "($", 2) || memmem(s, word, "(\"", 2) || (*s == '(' && word < n))
 		return false;
-	return !memcmp(name + n - 4, "_KEY", 4) || (n > 5 && !memcmp(name + n - 5, "_PASS", 5));
+	/* "key" and "auth" are common names. */
+	if (!strncasecmp(name, "key", name_len < 3 ? name_len : 3) && name_len <= 4)
+		return word >= KEY_VALUE_MIN && (redact_is_mixed(s, n) || !count(s, n, ispunct));
+	if (name_len == 4 && has_suffix(name, name_len, "auth"))
+		return word >= KEY_VALUE_MIN && (redact_is_random(s, n) || s[n - 1] == '=');
+	/* nsswitch.conf(5), and what passwd(1) prints */
+	if (name_len == 6 && has_suffix(name, name_len, "passwd"))
+		return !is_word(s, word, sources);
+	/* corosync's timeout, or the number of a pass */
+	if ((ends_with_part(name, name_len, "token") && name[name_len] != '"' && n <= 5) ||
+		(has_suffix(name, name_len, "pass") && n <= 3))
+		return count(s, n, isdigit) != n;
+	return true;
+}
+
+/* $NAME, $name/file or $1; a compose file doubles the $. */
+static bool is_variable(const char *s, size_t n)
+{
+	const char *slash = memchr(s, '/', n < NAME_MAX_BYTES ? n : NAME_MAX_BYTES);
+
+	if (slash)
+		n = (size_t)(slash - s);
+	if (n < 2 || s[0] != '$' || (count(s, n, isupper) && count(s, n, islower)))
+		return false;
+	for (size_t i = 1 + (s[1] == '$'); i < n; i++)
+		if (!isalpha((unsigned char)s[i]) && s[i] != '_' &&
+			!(isdigit((unsigned char)s[i]) && !count(s, n, islower)))
+			return false;
+	return true;
+}
+
+bool redact_value_is_plain(const char *s, size_t n)
+{
+	static const char *const words[] = {"true", "false", "yes", "no", "on", "off", "null",
+		"none", "ask", "prompt", "required", "optional", "enabled", "disabled", "always",
+		"never", "auto", "read", "write", "0", "1", "...", "TOKEN", "ALL", "NOPASSWD",
+		NULL};
+	static const char *const prefixes[] = {"${", "$${", "$(", "`", "{{", "{ ", "{\"", "{\\",
+		"[\"", "[\\", "[{", "['", "[ ", "[secret-", "/media/", "!secret ", "!vault ", "<%",
+		"# ", "%(", "/run/", "/etc/", "/var/", "/home/", "/opt/", "/srv/", "/usr/",
+		"/root/", "/bin/", "/sbin/", "/dev/", "/mnt/", "/tmp/", "/config/", "/data/",
+		"/certs/", "/secrets/", "./", "../", "~/", NULL};
+
+	if (!n || (n == 1 && ispunct((unsigned char)*s)) ||
+		(strchr("<[{", *s) && strchr(">]}:,", s[n - 1])))
+		return true;
+	if (has_suffix(s, n, ".pem") || has_suffix(s, n, ".key"))
+		return true;
+	return is_variable(s, n) || is_word(s, n, words) || has_prefix(s, n, prefixes);
 }

@@ -1,5 +1,5 @@
 /*
- * Tells from the name of a setting whether its value is a secret. For redact.c only.
+ * Tells from its name and value whether a setting is a secret. For the redact*.c files only.
  */
 #ifndef OPSDECK_CODEC_REDACT_NAME_H
 #define OPSDECK_CODEC_REDACT_NAME_H
@@ -9,7 +9,13 @@
 
 /* True for "db_password", "API-KEY", "clientSecret"; false for "NOPASSWD". */
 bool redact_is_secret_name(const char *name, size_t n);
-/* True if s is one of the words, in any case. */
-bool redact_is_word(const char *s, size_t n, const char *const *words);
+/* False if the value shows that such a name means something else, as in "passwd: files". */
+bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t n);
+/* True for values that are never secret: switches, paths, references to variables, tokens. */
+bool redact_value_is_plain(const char *s, size_t n);
+/* True if s has both letters and digits. */
+bool redact_is_mixed(const char *s, size_t n);
+/* True for a UUID, and for a long word that looks generated. */
+bool redact_is_random(const char *s, size_t n);
 
 #endif

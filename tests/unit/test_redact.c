@@ -40,6 +40,8 @@ static const struct {
 	{"tool --password hunter2 --user max", " --user max"},
 	{"curl -H 'Authorization: Bearer hunter2hunter2'", "Authorization: Bearer "},
 	{"root:$6$saltsalt$hunter2hunter2hunter2:19000:0:", ":19000:0:"},
+	{"users=max:$$apr1$$salt$$hunter2hunter2", "users=max:"},
+	{"password='{hunter2'", "password="},
 	{"clientSecret: hunter2", "clientSecret: "},
 	{"x\n-----BEGIN OPENSSH PRIVATE KEY-----\nhunter2\nhunter2\n-----END OPENSSH PRIVATE "
 	 "KEY-----\ny",
@@ -70,7 +72,82 @@ static void takes_secrets_out(void **state)
 	}
 }
 
+static const char *const exact[] = {
+	"requirepass hunter2",
+	"  auth_pass hunter2 # vrrp",
+	"# password hunter2",
+	"machine nas login max password hunter2",
+	"rwcommunity hunter2 192.0.2.1",
+	"com2sec local default hunter2",
+	"dns cloudflare hunter2",
+	"createUser max SHA hunter2 AES \"hunter2\"",
+	"MONITOR ups@nas 1 max hunter2 secondary",
+	"db:5432:*:app:hunter2",
+	"TOKEN: \"${T-hunter2}\"",
+	"url: db://app:${DB_PASS:-hunter2}@db",
+	"mariadb-dump -u max -p'hunter2' shop",
+	"curl -s \\\n --user \"max:hunter2\" nas",
+	"sshpass -p hunter2 ssh -p 22 nas",
+	"smbclient -U max%hunter2 //nas/a",
+	"[\"redis-server\", \"--requirepass\", \"hunter2\"]",
+	"[\"redis-cli\", \"-a\", \"hunter2\", \"ping\"]",
+	"[mail.example]:587 max@example.org:hunter2",
+	"//nas/a /a cifs user=max,password=hunter2,noauto 0 0",
+	"smtp_pass = hunter2",
+	"PASSWORD_2=hunter2",
+	"secret_key_base: hunter2",
+	"<ApiKey>hunter2</ApiKey>",
+	"'dbpassword' => 'hunter2',",
+	"define('DB_PASSWORD', 'hunter2');",
+	"https://api.telegram.org/bothunter2?chat=1",
+	"https://up.example/api/push/hunter2?status=up",
+	"f:# -----BEGIN PRIVATE KEY-----\nf:# hunter2\nf:0 1 * * * root job\nf:# -----END",
+	"1 a: -----BEGIN PRIVATE KEY-----\n2 a: hunter2\n3 a: -----END",
+	"{\"a\": \"-----BEGIN PRIVATE KEY-----\\nhunter2\\n-----END\", \"b\": 1}",
+	"{\"m\": \"password='hunter2\", \"b\": 1}",
+	"{\"m\": \"say \\\"token=hunter2\\\"\", \"b\": 1}",
+	"luna ALL=NOPASSWD: /bin/echo token=hunter2,ALL",
+	"password: |\n  hunter2\n  luna ALL=(ALL) ALL",
+};
+
+static void hides_only_the_secret(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < sizeof exact / sizeof *exact; i++) {
+		char *out = redact_str(&redact_keyless, exact[i]);
+		const char *at = exact[i], *hit;
+		struct buf want = {0};
+
+		for (; (hit = strstr(at, "hunter2")); at = hit + strlen("hunter2"))
+			buf_addf(&want, "%.*s[secret-xxxxxxxxxxxx]", (int)(hit - at), at);
+		buf_adds(&want, at);
+		assert_string_equal(out, buf_str(&want));
+		buf_finish(&want);
+		free(out);
+	}
+}
+
 static const char *const harmless[] = {
+	"# Basic Configuration",
+	"passwd:         compat systemd",
+	"password required pam_unix.so",
+	"  token: 3000",
+	"use_token: true # since May",
+	"proxy_pass http://app1;",
+	"- /etc/passwd:/etc/passwd:ro",
+	"- secret:/keys",
+	"TOKEN: ${TOKEN:?is missing}",
+	"url: db://app:${DB_PASS}@db",
+	"mysql -p shop; mkdir -pv a",
+	"psql --no-password shop",
+	"Log in without a password: use a key.",
+	"https://example.org/dists/v1.2/Release",
+	"token:x:0:0::/root:/bin/sh",
+	"/etc/cron.d/token:5 * * * * root job",
+	"Cmnd_Alias SECRET = SHELLS",
+	"{\"prompt\":\"Password:\",\"tries\":3}",
+	"{\"m\":\"-----BEGIN PRIVATE KEY-----\",\"failed\":3}",
+	"# -----BEGIN PRIVATE KEY----- \nluna ALL=(ALL) ALL\n@reboot root job\n# -----END",
 	"",
 	"luna ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH",
 	"luna ALL=(root) PASSWD: ALL",
@@ -210,7 +287,8 @@ static void an_approval_sees_commands_and_rules(void **state)
 static void a_long_line_is_quick(void **state)
 {
 	static const char *const parts[] = {"-----BEGIN ", "x pw=${", "x pw=/etc/", "'pw':${",
-		"{pw: ${,", "{pw:/etc/,", "{a: b, password: $X, ", "Basic a ", "- password= "};
+		"{pw: ${,", "{pw:/etc/,", "{a: b, password: $X, ", "Basic a ",
+		"- password= ", "<pw>", "curl -u\\'", "://a/", "\"pw\" ", "pw=/etc/", "pw=${a:-"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
@@ -231,6 +309,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_long_chain_comes_to_rest),
+		cmocka_unit_test(hides_only_the_secret),
 		cmocka_unit_test(takes_secrets_out),
 		cmocka_unit_test(a_long_line_is_quick),
 		cmocka_unit_test(an_approval_sees_commands_and_rules),
