@@ -16,6 +16,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/pages.h"
+#include "codec/secret.h"
 #include "core/incoming.h"
 #include "core/refs.h"
 #include "estate/intent.h"
@@ -45,6 +46,7 @@ struct adopt {
 	struct strs hosts;
 	char *only; /* the one path to take, as in a MANIFEST; NULL = all */
 	bool only_seen;
+	size_t refused;		     /* problems that concern only one file */
 	struct doc *head, *problems; /* until all hosts are read; problems is in head */
 	struct pages *pages;
 	char *parent; /* the accepted commit at that time */
@@ -151,6 +153,7 @@ static void add_file(
 {
 	const struct judge_file *old = current_reference(a, host, below);
 	char before[SHA256_HEX] = "", after[SHA256_HEX] = "";
+	struct err e;
 
 	if (old)
 		sha256_hex(before, old->data, old->len);
@@ -158,6 +161,12 @@ static void add_file(
 		sha256_hex(after, data, len);
 	if (str_eq(before, after))
 		return;
+	if (secret_scan("its name", below, strlen(below), &e) ||
+		secret_scan("left out", data, len, &e)) {
+		add_problem(a, host, below, e.msg);
+		a->refused++;
+		return;
+	}
 	*ARR_ADD(a->files, a->file_count, a->file_cap) = (struct adopted){.host = xstrdup(host),
 		.change = xasprintf("%s %s %s", below, before, after),
 		.path = xasprintf("refs/%s/%s", host, below),
@@ -286,7 +295,7 @@ static void give_steps(struct adopt *a)
 	struct doc *steps = doc_new_list();
 	struct err e = {0};
 
-	if (doc_len(a->problems))
+	if (doc_len(a->problems) > (a->file_count ? a->refused : 0))
 		err_set(&e, ERR_CONFLICT, "cannot adopt on %s: %s",
 			doc_get_str(doc_at(a->problems, 0), "host", ""),
 			doc_get_str(doc_at(a->problems, 0), "problem", ""));

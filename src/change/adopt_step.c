@@ -23,19 +23,25 @@ static void on_steps(void *arg, const struct doc *steps, const struct err *error
 {
 	struct adopt_step *s = arg;
 	struct err e = error ? *error : (struct err){0};
+	struct doc *open = doc_new_list();
+	const char *secret = NULL;
 
 	if (!e.code && !doc_len(steps))
 		err_set(&e, ERR_INPUT, "the reference is up to date: there is nothing to adopt");
 	for (size_t i = 0; !e.code && i < doc_len(steps); i++) {
 		const char *path = doc_get_str(doc_at(steps, i), "reference", "");
 
-		/* Everybody can read a proposal. */
 		if (fleet_reference_is_secret(s->core->intent->fleet, path))
-			err_set(&e, ERR_REFUSED, "%.300s is secret: only `opsdeck adopt` takes it",
-				path);
+			secret = path;
+		else
+			doc_push(open, doc_copy(doc_at(steps, i)));
 	}
-	if (!e.code)
-		doc_set(s->proposal, "steps", doc_copy(steps));
+	if (secret && !doc_len(open))
+		err_set(&e, ERR_REFUSED, "%.300s is secret: only `opsdeck adopt` takes it", secret);
+	if (e.code)
+		doc_free(open);
+	else
+		doc_set(s->proposal, "steps", open);
 	s->fn(s->arg, s->proposal, e.code ? &e : NULL);
 	doc_free(s->proposal);
 	free(s);

@@ -13,14 +13,12 @@
 
 /* ---- why is it judged like this? ---- */
 
-static struct doc *explained(
-	struct server_core *core, const struct change *c, const struct verdict *v)
+static struct doc *explained(const struct change *c, const struct verdict *v)
 {
-	const struct redact redact = core_redact(core);
 	struct doc *d = doc_new_map(), *lines = doc_new_list();
 
 	for (size_t i = 0; i < v->explain.n; i++) {
-		char *plain = redact_str(&redact, v->explain.v[i]);
+		char *plain = redact_str(&redact_keyless, v->explain.v[i]);
 
 		doc_push_str(lines, plain);
 		free(plain);
@@ -73,7 +71,7 @@ void change_explain(struct server_core *core, struct req *r)
 		(v.auto_rule && auto_explain(&v.explain, core, c.p.hosts.v[0], &e)))
 		req_fail(r, &e);
 	else
-		req_answer(r, explained(core, &c, &v));
+		req_answer(r, explained(&c, &v));
 	verdict_finish(&v);
 	change_finish(&c);
 }

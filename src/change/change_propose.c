@@ -96,8 +96,8 @@ static int check_secrets(const struct proposal *p, struct err *e)
 			secret_has_placeholder(s->content, s->content_len))
 			rc = err_set(e, ERR_INPUT,
 				"%.300s: the content has a [secret-...] placeholder, which would "
-				"overwrite the real value: manage the file as secret, and give its "
-				"real content",
+				"overwrite the real value: edit the file on the host, or manage it "
+				"as secret and give its real content",
 				s->path);
 		else if (s->content && !s->secret)
 			rc = secret_scan(s->path, s->content, s->content_len, e);

@@ -294,8 +294,7 @@ static void audit_refusal(const struct review *v, const struct err *why)
 	if (v->by_operator || (why->code != ERR_REFUSED && why->code != ERR_CONFLICT))
 		return;
 	proposer.user = login = user_name((uid_t)proposer.uid);
-	if (audit_append(v->core, &proposer, "propose", row->p.id, false,
-		    audit_why(v->core, why->msg), &e))
+	if (audit_append(v->core, &proposer, "propose", row->p.id, false, audit_why(why->msg), &e))
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, e.msg);
 	free(login);
 }

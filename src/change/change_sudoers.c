@@ -228,7 +228,7 @@ static void end_host(struct trial *t, struct err *e)
 	if (e->code) {
 		if (!str_starts(e->msg, t->host))
 			err_prefix(e, "%s", t->host);
-		redact_err(&t->env.redact, e); /* it may quote a line of the host */
+		redact_err(&redact_keyless, e); /* it may quote a line of the host */
 		end_trial(t, e);
 		return;
 	}

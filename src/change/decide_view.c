@@ -13,6 +13,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
+#include "codec/secret.h"
 #include "estate/proposal.h"
 #include "model/agent_files.h"
 
@@ -117,7 +118,7 @@ static void add_diff(struct view *v, const struct redact *redact, const char *ol
 	struct buf plain = {.max = (size_t)-1};
 	char *before, *after = escape_nul(new, new_len, &new_len);
 
-	redact_text(&plain, redact, old ? old : "", old ? old_len : 0);
+	secret_hide(&plain, redact, old ? old : "", old ? old_len : 0);
 	before = escape_nul(old ? buf_str(&plain) : NULL, plain.len, &old_len);
 	buf_finish(&plain);
 

@@ -9,6 +9,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/redact.h"
+#include "codec/secret.h"
 #include "core/core.h"
 #include "core/refs.h"
 #include "estate/intent.h"
@@ -218,7 +219,7 @@ static int put_references(
 		if (fleet_reference_is_secret(fleet, path))
 			redact_whole(&text, &redact, f->data, f->len);
 		else
-			redact_text(&text, &redact, f->data, f->len);
+			secret_hide(&text, &redact, f->data, f->len);
 		free(path);
 		strs_add(&seen, f->path);
 		rc = store_put_doc(
@@ -279,7 +280,6 @@ static int list_agent_files(const struct intake *in, struct strs *paths)
 
 static int put_agent_files(const struct intake *in)
 {
-	const struct redact no_secrets = core_redact(in->core);
 	struct strs paths = {0}, seen = {0};
 	int rc = list_agent_files(in, &paths);
 
@@ -288,7 +288,7 @@ static int put_agent_files(const struct intake *in)
 		struct err unread;
 
 		if (!repo_read(in->core->repo, in->commit, paths.v[i], DOC_MAX, &raw, &unread)) {
-			redact_text(&text, &no_secrets, buf_str(&raw), raw.len);
+			redact_text(&text, &redact_keyless, buf_str(&raw), raw.len);
 			strs_add(&seen, paths.v[i]);
 			rc = store_put_doc(in->core->store, "file", paths.v[i], buf_str(&text),
 				text.len, in->e);
@@ -348,9 +348,8 @@ int intake_docs(struct server_core *core, const struct intent *intent, const str
 static int put_note(
 	struct server_core *core, const struct note *n, const struct strs *on, struct err *e)
 {
-	const struct redact hide = core_redact(core);
 	char *hosts = strs_join(on, " "), *checks = strs_join(&n->checks, " ");
-	char *text = redact_str(&hide, n->text);
+	char *text = redact_str(&redact_keyless, n->text);
 	const struct note_row row = {.name = n->name,
 		.text = text,
 		.hosts = hosts,

@@ -54,7 +54,7 @@ static void read_next(void *arg);
 static void end_read(struct programs_read *r, struct err *e)
 {
 	if (e) {
-		redact_err(&r->env.redact, e);
+		redact_err(&redact_keyless, e);
 		doc_free(r->programs);
 	}
 	r->fn(r->arg, e ? NULL : r->programs, e);

@@ -147,25 +147,15 @@ static void add_trailer(struct buf *out, const char *key, const char *value)
 	buf_addc(out, '\n');
 }
 
-/* Replace secrets in a command's output, which must not prevent the commit. The token is made
- * useless as well: a reader of the repo could test passwords against it. */
+/* Replace secrets in a command's output, which must not prevent the commit. */
 static char *without_secrets(const char *s, size_t n)
 {
-	static const char mark[] = "[secret-";
-	const struct redact r = {.key = "", .key_len = 0};
 	struct buf b = {0};
-	char *p;
 
-	redact_text(&b, &r, s, n);
+	redact_text(&b, &redact_keyless, s, n);
 	if (b.data == NULL || secret_scan("", b.data, b.len, NULL) != 0) {
 		buf_finish(&b);
 		return xstrdup(n == 0 ? "" : "(left out: it looks like a secret)");
-	}
-	for (p = strstr(b.data, mark); p != NULL; p = strstr(p + 1, mark)) {
-		char *digit;
-
-		for (digit = p + strlen(mark); isxdigit((unsigned char)*digit); digit++)
-			*digit = 'x';
 	}
 	return buf_take(&b);
 }

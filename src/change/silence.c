@@ -41,9 +41,7 @@ typedef int asked_fn(struct asked *a, struct err *e);
 
 static int read_reason(struct asked *a, struct err *e)
 {
-	const struct redact redact = core_redact(a->core);
-
-	a->reason = redact_str(&redact, doc_get_str(a->r->args, "reason", ""));
+	a->reason = redact_str(&redact_keyless, doc_get_str(a->r->args, "reason", ""));
 	for (char *at = a->reason; *at; at++)
 		if ((unsigned char)*at < ' ')
 			*at = ' ';

@@ -427,7 +427,7 @@ static void on_read(void *arg, struct transport_result *res)
 		}
 		return;
 	}
-	redact_err(&r->env.redact, &e);
+	redact_err(&redact_keyless, &e);
 	fail_read(r, &e);
 }
 
@@ -446,7 +446,7 @@ static void on_simulated(void *arg, struct transport_result *res)
 		loop_timer_add(r->env.loop, 0, read_next, r);
 		return;
 	}
-	redact_err(&r->env.redact, &e);
+	redact_err(&redact_keyless, &e);
 	fail_read(r, &e);
 }
 

@@ -14,23 +14,18 @@
 #include "base/mem.h"
 #include "codec/redact.h"
 
-/* A fixed key, so that a value has the same hash in every repository. */
-static const char token_key[] = "opsdeck-allow";
-static const char token_mark[] = "[secret-";
-#define TOKEN_HEX 12
-
 #define BASE64_MIN 24  /* shorter text holds no usable secret */
 #define BASE64_DEPTH 2 /* base64 in base64 */
 #define RANDOM_MIN 20
 #define RANDOM_BITS 4.0 /* entropy of a byte; hex never reaches this, words hardly ever */
 
 /* A text, or the decoded base64 from within another one. */
-struct scan {
+struct search {
 	const char *where;
-	const char *text; /* with its allowances */
+	const char *text;
 	size_t len;
-	const struct scan *outer; /* the text that holds it; or NULL */
 	int depth;
+	char *hidden; /* if not NULL, mark the bytes of secrets here instead of refusing them */
 	struct err *e;
 };
 
@@ -43,67 +38,38 @@ static size_t line_of(const char *s, size_t at)
 	return line;
 }
 
-static bool is_allowed(const struct scan *c, const char *hex)
+/* Copy the text, but empty the lines that have an allowance. */
+static void remove_allowed(struct buf *out, const char *s, size_t n)
 {
-	char *mark = xasprintf(SECRET_ALLOW "%.*s", TOKEN_HEX, hex);
-	bool allowed = false;
+	for (size_t at = 0, len; at < n; at += len + 1) {
+		const char *nl = memchr(s + at, '\n', n - at);
 
-	for (; c && !allowed; c = c->outer)
-		allowed = memmem(c->text, c->len, mark, strlen(mark));
-	free(mark);
-	return allowed;
-}
-
-/* Copy the text without its allowances and the comment signs before them, which would count as part
- * of a value that takes the rest of its line. */
-static void remove_allowances(struct buf *out, const char *s, size_t n)
-{
-	const size_t mark = strlen(SECRET_ALLOW);
-	const char *hit;
-	size_t at = 0;
-
-	while ((hit = memmem(s + at, n - at, SECRET_ALLOW, mark))) {
-		buf_add(out, s + at, (size_t)(hit - (s + at)));
-		while (out->len && strchr(" \t#/;-", out->data[out->len - 1]))
-			out->data[--out->len] = '\0';
-		at = (size_t)(hit - s) + mark;
-		while (at < n && isxdigit((unsigned char)s[at]))
-			at++;
+		len = nl ? (size_t)(nl - s) - at : n - at;
+		if (!memmem(s + at, len, SECRET_ALLOW, strlen(SECRET_ALLOW)))
+			buf_add(out, s + at, len);
+		buf_addc(out, '\n');
 	}
-	buf_add(out, s + at, n - at);
 }
 
-static int refuse(const struct scan *c, size_t line, const char *what, const char *hex)
+static int refuse(const struct search *c, size_t line, const char *what)
 {
 	return err_set(c->e, ERR_REFUSED,
 		"%s, line %zu: looks like a secret (%s) and will not be committed. If it is not "
-		"one, put this into the text: " SECRET_ALLOW "%.*s",
-		c->where, line, what, TOKEN_HEX, hex);
+		"one, add the word " SECRET_ALLOW " to that line",
+		c->where, line, what);
 }
 
 /* Refuse what redact_text would replace. */
-static int scan_plain(const struct scan *c, const char *s, size_t n, const char *what)
+static int scan_plain(const struct search *c, const char *s, size_t n)
 {
-	const struct redact r = {.key = token_key, .key_len = sizeof token_key - 1};
-	const size_t mark = strlen(token_mark);
 	struct buf out = {0};
+	bool found = redact_text(&out, &redact_keyless, s, n);
 	size_t at = 0;
-	int rc = 0;
 
-	if (!redact_text(&out, &r, s, n))
-		at = out.len;
-	while (!rc && at < out.len) {
-		const char *p = memmem(out.data + at, out.len - at, token_mark, mark);
-
-		if (!p || (size_t)(out.data + out.len - p) < mark + TOKEN_HEX)
-			break;
-		at = (size_t)(p - out.data) + mark;
-		/* A token may already have been in the text. */
-		if (!memmem(s, n, p, mark + TOKEN_HEX) && !is_allowed(c, p + mark))
-			rc = refuse(c, line_of(out.data, at), what, p + mark);
-	}
+	while (found && at < n && at < out.len && s[at] == out.data[at])
+		at++;
 	buf_finish(&out);
-	return rc;
+	return found ? refuse(c, line_of(s, at), "a password, token or key") : 0;
 }
 
 /* ---- split over lines ---- */
@@ -121,8 +87,7 @@ static size_t skip_seam(const char *s, size_t n, size_t at)
 	return at;
 }
 
-/* Copy the text and rejoin words that were split over lines. Drop = and :, so that only tokens with
- * a known form are found, not the values of names. */
+/* Copy the text and rejoin words that were split over lines. */
 static void join_lines(struct buf *out, const char *s, size_t n)
 {
 	size_t i = 0;
@@ -137,25 +102,29 @@ static void join_lines(struct buf *out, const char *s, size_t n)
 			i = next;
 			continue;
 		}
-		buf_addc(out, s[i] == '=' || s[i] == ':' ? ' ' : s[i]);
+		buf_addc(out, s[i]);
 		i++;
 	}
 }
 
-static int scan_joined(const struct scan *c, const char *s, size_t n)
+static int scan_joined(const struct search *c, const char *s, size_t n)
 {
 	struct buf joined = {0};
-	int rc;
+	int rc = 0;
 
 	join_lines(&joined, s, n);
-	rc = scan_plain(c, buf_str(&joined), joined.len, "a token split over lines");
+	for (size_t i = 0; !rc && i < joined.len; i++)
+		if ((!i || (!isalnum((unsigned char)joined.data[i - 1]) &&
+				   !strchr("_-.", joined.data[i - 1]))) &&
+			redact_vendor_token(joined.data + i, joined.len - i))
+			rc = refuse(c, line_of(joined.data, i), "a token split over lines");
 	buf_finish(&joined);
 	return rc;
 }
 
 /* ---- base64 ---- */
 
-static int scan_text(const struct scan *c);
+static int scan_text(const struct search *c);
 
 static bool is_base64(char c)
 {
@@ -171,9 +140,9 @@ static bool is_readable(const struct buf *b)
 	return b->len > 0 && odd * 10 <= b->len;
 }
 
-static int scan_decoded(const struct scan *c, const char *run, size_t n, size_t line)
+static int scan_decoded(const struct search *c, const char *run, size_t n, size_t line)
 {
-	struct scan inner = {.outer = c, .depth = c->depth + 1, .e = c->e};
+	struct search inner = {.depth = c->depth + 1, .e = c->e};
 	struct buf out = {0};
 	int rc = 0;
 
@@ -212,24 +181,30 @@ static void take_run(struct buf *run, const char *s, size_t n, size_t *at)
 	}
 }
 
-static int scan_base64(const struct scan *c, const char *s, size_t n)
+static int scan_base64(const struct search *c, const char *s, size_t n)
 {
 	struct buf run = {0};
-	size_t i = 0;
+	size_t i = 0, line = 1;
 	int rc = 0;
 
 	while (!rc && i < n && c->depth < BASE64_DEPTH) {
 		size_t line_at = i;
 
 		if (!is_base64(s[i])) {
-			i++;
+			line += s[i++] == '\n';
 			continue;
 		}
 		buf_reset(&run);
 		take_run(&run, s, n, &i);
 		/* A path or name right before the base64 shifts its start. */
 		for (size_t skip = 0; !rc && skip < 4 && run.len >= BASE64_MIN + skip; skip++)
-			rc = scan_decoded(c, run.data + skip, run.len - skip, line_of(s, line_at));
+			rc = scan_decoded(c, run.data + skip, run.len - skip, line);
+		line += line_of(s + line_at, i - line_at) - 1;
+		if (rc && c->hidden) {
+			for (size_t k = line_at; k < i; k++)
+				c->hidden[k] = is_base64(s[k]);
+			rc = 0;
+		}
 	}
 	buf_finish(&run);
 	return rc;
@@ -252,50 +227,52 @@ static double bits_a_byte(const char *s, size_t n)
 
 static bool is_random(const char *s, size_t n)
 {
-	size_t upper = 0, lower = 0, digit = 0, slash = 0;
+	size_t upper = 0, lower = 0, digit = 0, slash = 0, turns = 0;
 
 	for (size_t i = 0; i < n; i++) {
 		upper += isupper((unsigned char)s[i]) != 0;
 		lower += islower((unsigned char)s[i]) != 0;
 		digit += isdigit((unsigned char)s[i]) != 0;
 		slash += s[i] == '/';
+		/* In ASCII, these bits tell digits, capitals and small letters apart. */
+		turns += i && isalnum((unsigned char)s[i]) && isalnum((unsigned char)s[i - 1]) &&
+			 ((s[i] ^ s[i - 1]) & 0x60);
 	}
 	/* Public SSH keys begin with AAAA (RFC 4253, 6.6). Paths are not random either. */
 	if (n < RANDOM_MIN || strncmp(s, "AAAA", 4) == 0 || s[0] == '/' || slash * 8 > n)
 		return false;
-	return upper > 1 && lower > 1 && digit > 1 && bits_a_byte(s, n) >= RANDOM_BITS;
+	return upper > 1 && lower > 1 && digit > 1 && turns * 4 > n &&
+	       bits_a_byte(s, n) >= RANDOM_BITS;
 }
 
-static bool has_key_word(const char *s, size_t n)
+static bool has_word(const char *s, size_t n, const char *const *words)
 {
-	static const char *const words[] = {
-		"secret", "token", "passw", "credential", "auth", "key", NULL};
-
-	for (size_t i = 0; i < n; i++)
+	for (size_t i = 0; i < n;
+		i += s[i] == '[' && redact_is_token(s + i, n - i) ? REDACT_TOKEN_LEN : 1)
 		for (size_t k = 0; words[k]; k++)
-			if (strlen(words[k]) <= n - i &&
+			if ((s[i] | 0x20) == *words[k] && strlen(words[k]) <= n - i &&
 				!strncasecmp(s + i, words[k], strlen(words[k])))
 				return true;
 	return false;
 }
 
-static int scan_words(const struct scan *c, const char *s, size_t from, size_t to)
+static int scan_words(const struct search *c, const char *s, size_t from, size_t to)
 {
-	char hex[SHA256_HEX];
 	size_t i = from;
 	int rc = 0;
 
 	while (!rc && i < to) {
 		size_t start = i;
 
-		while (i < to && (is_base64(s[i]) || (s[i] == '=' && i > start)))
+		while (i < to && is_base64(s[i]))
 			i++;
 		if (is_random(s + start, i - start) &&
 			(start < 7 || memcmp(s + start - 7, "SHA256:", 7) != 0)) {
-			hmac_sha256_hex(hex, token_key, sizeof token_key - 1, s + start, i - start);
-			if (!is_allowed(c, hex))
+			if (c->hidden)
+				memset(c->hidden + start, 1, i - start);
+			else
 				rc = refuse(c, line_of(s, start),
-					"a random word near a word like key or secret", hex);
+					"a random word near a word like key or secret");
 		}
 		if (i == start)
 			i++;
@@ -303,9 +280,25 @@ static int scan_words(const struct scan *c, const char *s, size_t from, size_t t
 	return rc;
 }
 
-/* Look for random words in lines with a word like "secret", and in the lines after them. */
-static int scan_random(const struct scan *c, const char *s, size_t n)
+static bool is_base64_line(const char *s, size_t n)
 {
+	size_t i = 0;
+
+	while (i < n && isspace((unsigned char)s[i]))
+		i++;
+	while (n > i && strchr("=\r", s[n - 1]))
+		n--;
+	while (i < n && is_base64(s[i]))
+		i++;
+	return i == n && n >= BASE64_MIN;
+}
+
+/* Look for random words in lines with a word like "secret", and in the lines after them. */
+static int scan_random(const struct search *c, const char *s, size_t n)
+{
+	static const char *const secret[] = {
+		"secret", "token", "passw", "credential", "auth", "key", NULL};
+	static const char *const public[] = {"public", "pubkey", "fingerprint", NULL};
 	bool near_before = false, near;
 	size_t from = 0, to;
 	int rc = 0;
@@ -314,8 +307,11 @@ static int scan_random(const struct scan *c, const char *s, size_t n)
 		const char *nl = memchr(s + from, '\n', n - from);
 
 		to = nl ? (size_t)(nl - s) : n;
-		near = has_key_word(s + from, to - from) &&
-		       !memmem(s + from, to - from, "PUBLIC KEY", 10);
+		/* A line of a certificate may contain "key" by chance. */
+		near = has_word(s + from, to - from, secret) &&
+		       !is_base64_line(s + from, to - from);
+		if ((near || near_before) && has_word(s + from, to - from, public))
+			near = near_before = false;
 		if (near || near_before)
 			rc = scan_words(c, s, from, to);
 		near_before = near;
@@ -324,15 +320,15 @@ static int scan_random(const struct scan *c, const char *s, size_t n)
 	return rc;
 }
 
-static int scan_text(const struct scan *c)
+static int scan_text(const struct search *c)
 {
 	struct buf clean = {0};
 	const char *s;
 	int rc;
 
-	remove_allowances(&clean, c->text, c->len);
+	remove_allowed(&clean, c->text, c->len);
 	s = buf_str(&clean);
-	rc = scan_plain(c, s, clean.len, "a password, token or key");
+	rc = scan_plain(c, s, clean.len);
 	if (!rc)
 		rc = scan_joined(c, s, clean.len);
 	if (!rc)
@@ -345,18 +341,41 @@ static int scan_text(const struct scan *c)
 
 int secret_scan(const char *where, const char *s, size_t n, struct err *e)
 {
-	const struct scan c = {.where = where, .text = s, .len = n, .e = e};
+	const struct search c = {.where = where, .text = s, .len = n, .e = e};
 
 	return n ? scan_text(&c) : 0;
 }
 
+void secret_hide(struct buf *out, const struct redact *r, const char *s, size_t n)
+{
+	struct buf text = {.max = out->max};
+	struct search c = {.where = ""};
+
+	redact_text(&text, r, s, n);
+	s = buf_str(&text);
+	n = text.len;
+	c.hidden = xcalloc(n + 1, 1);
+	if (r) {
+		scan_random(&c, s, n);
+		scan_base64(&c, s, n);
+	}
+	for (size_t at = 0, end = 0; at < n; at = end) {
+		while (end < n && c.hidden[end] == c.hidden[at])
+			end++;
+		/* A run of base64 takes in the short word that begins the next line. */
+		if (c.hidden[at] && (end - at >= RANDOM_MIN || strchr("=\n", s[end])))
+			redact_token(out, r, s + at, end - at);
+		else
+			buf_add(out, s + at, end - at);
+	}
+	free(c.hidden);
+	buf_finish(&text);
+}
+
 bool secret_has_placeholder(const char *s, size_t n)
 {
-	const size_t mark = strlen(token_mark);
-
-	for (size_t i = 0; i + mark + TOKEN_HEX < n; i++)
-		if (!memcmp(s + i, token_mark, mark) && s[i + mark + TOKEN_HEX] == ']' &&
-			strspn(s + i + mark, "0123456789abcdef") == TOKEN_HEX)
+	for (size_t i = 0; i < n; i++)
+		if (redact_is_token(s + i, n - i))
 			return true;
 	return false;
 }

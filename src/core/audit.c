@@ -71,11 +71,10 @@ int audit_append(struct server_core *core, const struct req *r, const char *what
 	return append(core, &row, subject, detail, e);
 }
 
-struct doc *audit_why(const struct server_core *core, const char *text)
+struct doc *audit_why(const char *text)
 {
-	const struct redact redact = core_redact(core);
 	struct doc *detail = doc_new_map();
-	char *plain = redact_str(&redact, text);
+	char *plain = redact_str(&redact_keyless, text);
 
 	doc_set_str(detail, "why", plain);
 	free(plain);

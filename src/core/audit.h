@@ -14,6 +14,6 @@ int audit_append(struct server_core *core, const struct req *r, const char *what
 	const char *subject, bool allowed, struct doc *detail, struct err *e) WARN_UNUSED;
 
 /* The detail of a refusal: {"why":TEXT}, without secrets. Caller frees. */
-struct doc *audit_why(const struct server_core *core, const char *text);
+struct doc *audit_why(const char *text);
 
 #endif

@@ -174,7 +174,7 @@ int fair_audit(struct fair *f, const struct req *r, const char *what, const char
 		t->more++;
 		return 0;
 	}
-	if (f->audit(f->core, r, what, subject, allowed, why ? audit_why(f->core, why) : NULL, e))
+	if (f->audit(f->core, r, what, subject, allowed, why ? audit_why(why) : NULL, e))
 		return -1;
 	if (t)
 		t->rows++;

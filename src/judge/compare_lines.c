@@ -12,6 +12,7 @@
 #include "base/strs.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
+#include "codec/secret.h"
 
 /* A line reference has one entry per line. A line that starts with "#" is a comment. " # except:
  * why" after an entry makes the entry a pattern (fnmatch(3)) for lines that may or may not be
@@ -52,10 +53,7 @@ static char *normalise(const struct redact *redact, const char *s, size_t n)
 {
 	struct buf plain = {0}, safe = {0};
 
-	if (redact)
-		redact_text(&plain, redact, s, n);
-	else
-		buf_add(&plain, s, n);
+	secret_hide(&plain, redact, s, n);
 	safe_text(&safe, buf_str(&plain), plain.len, SAFE_TEXT);
 	buf_finish(&plain);
 	return buf_take(&safe);

@@ -10,6 +10,7 @@
 #include "base/strs.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
+#include "codec/secret.h"
 #include "estate/manifest.h"
 #include "estate/sudoers.h"
 #include "judge/compare_except.h"
@@ -24,6 +25,7 @@ struct side {
 	const struct manifest_entry *entry; /* NULL if the file does not exist */
 	const char *data; /* NULL for a folder or link, or if contents were not kept */
 	size_t len;
+	bool token; /* a reference that is one token for the whole file */
 };
 
 struct tree {
@@ -87,13 +89,13 @@ static char *normalise(
 	*len = 0;
 	if (!side->data)
 		return NULL;
-	if (memchr(side->data, '\0', side->len))
+	if (t->secret || memchr(side->data, '\0', side->len))
 		buf_add(&redacted, side->data, side->len);
 	else
-		redact_text(&redacted, t->in->redact, side->data, side->len);
+		secret_hide(&redacted, t->in->redact, side->data, side->len);
 	except_filter(&out, except, buf_str(&redacted), redacted.len);
 	buf_finish(&redacted);
-	if (t->secret) {
+	if (t->secret && !side->token) {
 		redact_whole(&redacted, t->in->redact, buf_str(&out), out.len);
 		buf_finish(&out);
 		out = redacted;
@@ -182,9 +184,9 @@ static struct side own_side(struct tree *t, const struct compare_file *own, cons
 
 	if (!live->data || same_data(live, own->data, own->len) ||
 		!sudoers_is_older(&surplus, live->data, live->len, own->data, own->len))
-		return (struct side){&entry, own->data, own->len};
+		return (struct side){&entry, own->data, own->len, false};
 	ask_renewal(t, surplus ? "they allow more than is needed" : "they are out of date");
-	return (struct side){&entry, live->data, live->len};
+	return (struct side){&entry, live->data, live->len, false};
 }
 
 static bool is_secret(const struct tree *t, const char *path)
@@ -238,6 +240,8 @@ static struct side ref_side(const struct tree *t, const struct manifest_entry *e
 	if (file) {
 		side.data = file->data;
 		side.len = file->len;
+		side.token =
+			side.len == REDACT_TOKEN_LEN + 1 && redact_is_token(side.data, side.len);
 	}
 	return side;
 }
@@ -246,7 +250,8 @@ static struct side live_side(const struct tree *t, size_t i)
 {
 	const struct doc *content = t->live.content[i];
 
-	return (struct side){&t->live.entries.entries[i], doc_str(content), doc_str_len(content)};
+	return (struct side){
+		&t->live.entries.entries[i], doc_str(content), doc_str_len(content), false};
 }
 
 static void compare_all(struct tree *t)
@@ -370,6 +375,20 @@ static void emit_file(const struct tree *t, const char *below, const char *data,
 	free(path);
 }
 
+/* A reference keeps the lines that an exception ignores, but the token of a whole file must not
+ * depend on them. */
+static void emit_redacted(struct tree *t, const struct side *side, compare_file_fn *fn, void *arg)
+{
+	const char *path = side->entry->path;
+	size_t n;
+	char *text;
+
+	t->secret = is_secret(t, path);
+	text = normalise(t, side, t->secret ? excepts_find(&t->excepts, path) : NULL, &n);
+	emit_file(t, path, text ? text : "", n, fn, arg);
+	free(text);
+}
+
 /* git rejects paths with a component ".git", and a file must not replace our own MANIFEST. */
 static bool is_valid_in_git(const char *path)
 {
@@ -422,7 +441,7 @@ int compare_tree_adopt(
 		}
 		manifest_put(&kept, side.entry);
 		if (str_eq(side.entry->type, "file"))
-			emit_file(&t, path, side.data ? side.data : "", side.len, fn, arg);
+			emit_redacted(&t, &side, fn, arg);
 	}
 	if (!rc) {
 		buf_adds(&text, MANIFEST_HEAD);

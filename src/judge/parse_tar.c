@@ -12,6 +12,7 @@
 #include "base/safe.h"
 #include "base/strs.h"
 #include "codec/doc.h"
+#include "codec/secret.h"
 #include "estate/manifest.h"
 #include "codec/tar.h"
 #include "codec/yaml.h"
@@ -79,12 +80,16 @@ static void add_content(
 		redact_text(&shown, redact, t->data, t->size);
 		sha256_hex(hex, buf_str(&shown), shown.len);
 		doc_set(value, "text", doc_new_strn(buf_str(&shown), shown.len));
-		buf_add(text, buf_str(&shown), shown.len);
+		secret_hide(text, redact, t->data, t->size);
 		if (shown.len && shown.data[shown.len - 1] != '\n')
 			buf_addc(text, '\n');
 	} else {
-		sha256_hex(hex, t->data, t->size);
-		buf_addf(text, "(no text, sha256 %s)\n", hex);
+		/* A plain hash would confirm a guess of a password in the file. */
+		if (redact)
+			hmac_sha256_hex(hex, redact->key, redact->key_len, t->data, t->size);
+		else
+			sha256_hex(hex, t->data, t->size);
+		buf_addf(text, "(no text, keyed hash %s)\n", hex);
 	}
 	doc_set_str(value, "sha256", hex);
 	buf_finish(&shown);

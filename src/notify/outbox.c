@@ -58,8 +58,8 @@ static void wake(struct sender *s, int64_t in_ms)
 
 static char *make_document(const struct server_core *core, const struct message *m)
 {
-	const struct redact redact = core_redact(core);
-	char *estate = store_get(core->store, "estate"), *json = document_write(m, estate, &redact);
+	char *estate = store_get(core->store, "estate"),
+	     *json = document_write(m, estate, &redact_keyless);
 
 	free(estate);
 	return json;

@@ -148,10 +148,9 @@ static void end_asking(struct asking *a)
 }
 
 /* Redacted, without trailing newlines. Heap. */
-static char *clean(const struct server_core *core, const char *text)
+static char *clean(const char *text)
 {
-	const struct redact secrets = core_redact(core);
-	char *out = redact_str(&secrets, text);
+	char *out = redact_str(&redact_keyless, text);
 
 	for (size_t n = strlen(out); n && strchr("\r\n", out[n - 1]); n--)
 		out[n - 1] = '\0';
@@ -161,7 +160,7 @@ static char *clean(const struct server_core *core, const char *text)
 static void find_problem(const struct asking *a, const struct child_result *r, struct err *e)
 {
 	const struct ask_config *c = &a->core->config.ask;
-	char *said = clean(a->core, buf_str(r->err.len ? &r->err : &r->out));
+	char *said = clean(buf_str(r->err.len ? &r->err : &r->out));
 	const char *last = strrchr(said, '\n');
 
 	if (r->timed_out || (c->user && r->exit_status == TIMEOUT_STATUS))
@@ -183,7 +182,7 @@ static void on_end(void *arg, struct child_result *r)
 	struct asking *a = arg;
 	struct err problem = {0}, e;
 
-	a->answer.text = clean(a->core, buf_str(&r->out));
+	a->answer.text = clean(buf_str(&r->out));
 	a->answer.at_ms = clock_wall(a->core->clock);
 	find_problem(a, r, &problem);
 	a->answer.problem = problem.code ? xstrdup(problem.msg) : NULL;
@@ -302,7 +301,7 @@ void ask_request(struct server_core *core, struct req *r)
 		.answer = {.host = xstrdup(host),
 			.check = xstrdup(check),
 			.who = xstrdup(r->user),
-			.question = clean(core, question),
+			.question = clean(question),
 			.at_ms = clock_wall(core->clock)}};
 	core->asking = a;
 	if (start(a, &e)) {

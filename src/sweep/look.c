@@ -146,12 +146,11 @@ static bool *pick(struct look *l, const struct strs *lines, const struct check_c
 /* ---- the answer ---- */
 
 /* Secrets are replaced before lines are picked, so that a caller cannot search for one. */
-static void add_lines(struct strs *lines, const struct look *l, const char *text, size_t n)
+static void add_lines(struct strs *lines, const char *text, size_t n)
 {
-	const struct redact redact = core_redact(l->r->core);
 	struct buf clean = {0};
 
-	redact_text(&clean, &redact, text ? text : "", n);
+	redact_text(&clean, &redact_keyless, text ? text : "", n);
 	for (size_t at = 0, len; at < clean.len; at += len + 1) {
 		len = strcspn(buf_str(&clean) + at, "\n");
 		if (len > LINE_BYTES)
@@ -213,8 +212,8 @@ static struct doc *part_of(struct look *l, const struct host *h, const struct ch
 	char *problem;
 	bool *picked;
 
-	add_lines(&lines, l, s->out, s->out_len);
-	add_lines(&lines, l, s->err, s->err_len);
+	add_lines(&lines, s->out, s->out_len);
+	add_lines(&lines, s->err, s->err_len);
 	problem = problem_of(h, s, &lines);
 	picked = pick(l, output, cmd, s);
 	if (!check_command_argv(&argv, cmd, h, s->item, NULL))

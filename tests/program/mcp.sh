@@ -94,7 +94,7 @@ refused 1 "is secret" trial "$file/copy\", \"from_reference\": \"$pin\""
 refused 1 "is secret" trial "\"reference\": \"$pin\", \"remove\": true"
 refused 1 "not shown to agents" trial '"reference": "vault", "content": ""'
 refused 0 "+ | new" trial '"reference": "other", "content": "new"'
-refused 0 "secret, 8 bytes" trial "$file/pin\", \"secret\": true, \"from_reference\": \"$pin\""
+refused 1 placeholder trial "$file/pin\", \"secret\": true, \"from_reference\": \"$pin\""
 lacks "$said" hunter
 
 step="it is not separated, although it has proposed nothing"

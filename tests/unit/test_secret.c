@@ -133,29 +133,15 @@ static void never_names_the_secret(void **state)
 	assert_non_null(strstr(e.msg, "line 3"));
 }
 
-static void an_allowance_is_for_one_value(void **state)
+static void an_allowance_is_for_one_line(void **state)
 {
-	struct err e;
-	char *mark, *text;
+	struct err e, other;
 
 	(void)state;
-	assert_int_equal(scan("password=example1\n", &e), -1);
-	mark = xstrdup(strstr(e.msg, SECRET_ALLOW));
-	assert_non_null(mark);
-	text = xasprintf("password=example1 # %s\n", mark);
-	assert_int_equal(scan(text, &e), 0);
-	free(text);
-	/* The text may end in what looks like the start of a token. */
-	text = xasprintf("password=example1 # %s\n[secret-", mark);
-	assert_int_equal(scan(text, &e), 0);
-	free(text);
-	/* Another one on the same line is still stopped. */
-	text = xasprintf("password=example1 token=example2 # %s\n", mark);
-	assert_int_equal(scan(text, &e), -1);
-	free(text);
-	free(mark);
-	assert_int_equal(scan("password=example1 # " SECRET_ALLOW "\n", &e), -1);
-	assert_int_equal(scan("password=example1 # " SECRET_ALLOW "000000000000\n", &e), -1);
+	assert_int_equal(scan("password=example1 # " SECRET_ALLOW "\n", &e), 0);
+	assert_int_equal(scan("# " SECRET_ALLOW "\npassword=example1\n", &e), -1);
+	assert_int_equal(scan("# " SECRET_ALLOW "\npassword=example2\n", &other), -1);
+	assert_string_equal(e.msg, other.msg);
 }
 
 /* Nothing here may take time that grows with the square of the text. */
@@ -182,7 +168,7 @@ int main(void)
 		cmocka_unit_test(leaves_ordinary_text),
 		cmocka_unit_test(finds_them_in_base64),
 		cmocka_unit_test(never_names_the_secret),
-		cmocka_unit_test(an_allowance_is_for_one_value),
+		cmocka_unit_test(an_allowance_is_for_one_line),
 		cmocka_unit_test(hostile_text_is_no_trouble),
 	};
 

@@ -1,0 +1,66 @@
+#!/bin/sh
+# Files with secrets are adopted as tokens, which confirm no guess and never reach a host.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+propose() { echo "$1" | "$opsdeck" propose -; }
+tool() { "$src/tests/tools/mcp-call" "$1" "$2" "$opsdeck" mcp; }
+drift() { "$opsdeck" sweep >/dev/null; "$opsdeck" diff a files || true; }
+
+umask 022
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir checks "$tmp/box"
+cp -r "$src/checks/files" "$src/checks/reachable" checks
+cat >fleet.yml <<END
+estate: secrets
+hosts:
+  a:
+    transport: local
+    tags: [sandbox]
+    sandbox: $tmp/box
+    managed: [{path: $tmp/box/pin, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
+END
+git add -A && git commit -qm "an estate"
+echo hunter2 >"$tmp/box/pin"
+echo password=hunter2 >"$tmp/box/known"
+echo "the key is hunter2Xq7LmZ4vB9KdW3" >"$tmp/box/random"
+echo "data: $(echo db_password=hunter2-too | base64)" >"$tmp/box/encoded"
+printf '\0\npassword=hunter2\n' >"$tmp/box/binary"
+drift >/dev/null
+
+step="a trial adoption shows tokens"
+refused 0 "password=[secret-" tool propose '{"try": true, "rationale": "r", "steps": [{"adopt": "files", "host": "a"}]}'
+lacks "$said" hunter
+
+step="a refused file stops no other"
+view=$("$opsdeck" adopt </dev/null)
+has "$view" "binary: left out"
+"$opsdeck" adopt --shown "$(printf '%s\n' "$view" | field shown)" --rationale right >/dev/null
+said=$(drift)
+has "$said" box/binary
+for f in known random encoded pin; do
+	has "$(cat "refs/a/files$tmp/box/$f")" "[secret-"
+	lacks "$said" "box/$f"
+done
+rm "$tmp/box/binary"
+"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+
+step="a changed secret is drift, and its token is not put back"
+for f in known pin; do
+	sed -i s/hunter2/hunter3/ "$tmp/box/$f"
+	has "$(drift)" "box/$f"
+	refused 2 placeholder propose '{put_back: files, host: a}'
+	sed -i s/hunter3/hunter2/ "$tmp/box/$f"
+done
+
+step="the secret is nowhere"
+lacks "$(git log -p --text -- refs)" hunter
+is "$(grep -rl hunter "$tmp/.local/state")" ""
+
+step="the audit log confirms no guess"
+refused 3 "looks like a secret" propose "{title: t, rationale: r,
+  steps: [{file: $tmp/box/password=hunter2, host: a, content: token=guess}]}"
+has "$("$opsdeck" audit list --json)" "password=[secret-xxxxxxxxxxxx]"
+echo "secrets: passed"
