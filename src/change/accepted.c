@@ -278,6 +278,8 @@ static int refuse_mistakes(struct server_core *core, const char *commit, struct 
 		return -1;
 	if (l.intent->misfit.code && !str_eq(commit, core->accepted))
 		rc = err_set(e, ERR_INPUT, "%s", l.intent->misfit.msg);
+	else if (l.intent->problem.code && !str_eq(commit, core->accepted))
+		rc = err_set(e, ERR_INPUT, "%s", l.intent->problem.msg);
 	commit_data_finish(&l);
 	return rc;
 }

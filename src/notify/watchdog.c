@@ -32,10 +32,11 @@
 #define FULL_BYTES (1 << 20)
 #define HOSTS_NAMED 10
 
-enum fault { FAULT_NONE, FAULT_OVERDUE, FAULT_NO_FLEET, FAULT_STORE };
+enum fault { FAULT_NONE, FAULT_CHECK, FAULT_OVERDUE, FAULT_NO_FLEET, FAULT_STORE };
 
 static const char *const titles[] = {
 	[FAULT_NONE] = "resolved: opsdeck is watching again",
+	[FAULT_CHECK] = "crit: a check cannot be loaded, and does not run",
 	[FAULT_OVERDUE] = "crit: checks are overdue",
 	[FAULT_NO_FLEET] = "crit: opsdeck is watching nothing",
 	[FAULT_STORE] = "crit: opsdeck cannot store its findings",
@@ -84,7 +85,10 @@ static enum fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 	/* A bastion that was suspended gets time to catch up. */
 	if (!hosts.n || now - w->overdue_ms < core->intent->notify->confirm_ms) {
 		strs_finish(&hosts);
-		return FAULT_NONE;
+		if (!core->intent || !core->intent->problem.code)
+			return FAULT_NONE;
+		buf_addf(text, "%s\n", core->intent->problem.msg);
+		return FAULT_CHECK;
 	}
 	for (size_t i = 0; i < hosts.n && i < HOSTS_NAMED; i++)
 		buf_addf(text, "%s%s", i ? ", " : "Not checked on time: ", hosts.v[i]);

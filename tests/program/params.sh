@@ -110,6 +110,13 @@ git commit -qam "a mistake"
 refused 2 'did you mean "whom"?' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
 git reset -q --hard HEAD^
 
+step="a broken check is not accepted"
+mkdir -p checks/greet
+echo 'evry: 5s' >checks/greet/check.yml
+git add -A && git commit -qm "a mistake"
+refused 2 'did you mean "every"?' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+git reset -q --hard HEAD^
+
 step="an upgrade drops the param"
 "$opsdeck" stop >/dev/null
 greeter 'other: {type: text, help: h}'
@@ -117,3 +124,12 @@ sed -i s/hello/welcome/ "$tmp/data/checks/greet/check.yml"
 "$opsdeck" sweep >/dev/null
 has "$("$opsdeck" findings)" "welcome welcome"
 has "$("$opsdeck" status 2>&1 || true)" 'unknown param "whom"'
+
+step="a check that breaks all the same is reported"
+"$opsdeck" stop >/dev/null
+echo 'evry: 5s' >>"$tmp/data/checks/greet/check.yml"
+for state in "$tmp"/.local/state/opsdeck/*/; do
+	echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$state/serve.yml"
+done
+"$opsdeck" sweep >/dev/null
+until grep -qs 'cannot be loaded' "$tmp/sent"; do sleep 0.1; done
