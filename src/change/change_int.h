@@ -260,7 +260,7 @@ struct login_spec {
 	const struct host *host;
 	bool look_only;
 	bool may_reboot;    /* if it does, wait until it is back or the estate is frozen */
-	int64_t applied_ms; /* monotonic: when the first step began; 0 if that is not known */
+	int64_t applied_ms; /* monotonic: a reboot counts if it came after this time */
 	/* Called once, from the loop. `failed` (borrowed) is NULL on success. */
 	void (*on_end)(void *arg, const char *failed);
 	void *arg;

@@ -33,23 +33,27 @@ struct login_run {
 	bool rebooting;	  /* the same, or the host was seen shutting down */
 };
 
-/* True if the command reboots its own host within minutes. */
+/* True if the command reboots its own host within ten minutes. */
 static bool is_reboot(const struct strs *argv)
 {
-	const char *program = path_base(argv->v[0]), *last = "";
+	const char *program = path_base(argv->v[0]), *first = "", *last = "";
 
 	for (size_t i = 1; i < argv->n; i++) {
 		const char *word = argv->v[i];
 
-		if (strchr(word, ':') || (*word == '+' && strlen(word) > 2))
-			return false; /* at a time of day, or in ten minutes or more */
-		if (*word != '-')
-			last = path_base(word);
+		if (str_starts(word, "--on-calendar") || str_starts(word, "--when"))
+			return false;
+		if (*word == '-')
+			continue;
+		last = path_base(word);
+		first = *first ? first : word;
 	}
 	if (str_eq(program, "systemctl") || str_eq(program, "systemd-run"))
-		return str_eq(last, "reboot");
-	if (str_eq(program, "shutdown"))
-		return strs_has(argv, "-r") || strs_has(argv, "--reboot");
+		return str_eq(last, "reboot") || str_eq(last, "reboot.target") ||
+		       str_eq(last, "kexec");
+	if (str_eq(program, "shutdown")) /* its first operand is "now", "+MINUTES" or "HH:MM" */
+		return (strs_has(argv, "-r") || strs_has(argv, "--reboot")) &&
+		       !strchr(first, ':') && strtol(first, NULL, 10) <= 10;
 	return str_eq(program, "reboot");
 }
 
@@ -163,7 +167,7 @@ void login_start(const struct login_spec *spec)
 	*l = (struct login_run){
 		.spec = *spec, .identity = IDENTITY_LOOK, .began_ms = clock_mono(spec->env.clock)};
 	l->rebooting = spec->may_reboot && change_reboots(spec->env.plan, spec->host->name);
-	l->must_reboot = l->rebooting && spec->applied_ms;
+	l->must_reboot = l->rebooting;
 	/* A script can reboot too. Then only the connection that is still open can tell us. */
 	if (spec->may_reboot && !l->rebooting)
 		ask(l, false, on_state);

@@ -562,6 +562,8 @@ void change_run_resume(struct server_core *core, struct change *c)
 	} else if (waves_passed(run->c.row.p.state)) {
 		apply_clean(run->apply, on_cleaned);
 	} else {
+		run->applied_ms =
+			clock_mono(core->clock) - (clock_wall(core->clock) - run->c.row.p.moved_ms);
 		apply_assume_done(run->apply);
 		start_verify(run);
 	}

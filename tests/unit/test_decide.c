@@ -490,6 +490,8 @@ static void reboots_are_recognized(void **state)
 		{"/usr/bin/systemctl reboot --no-wall", true},
 		{"/usr/bin/systemd-run --on-active=5 /usr/sbin/reboot", true},
 		{"/usr/sbin/shutdown -r +1", true},
+		{"/usr/sbin/shutdown -r +10 note:kernel", true},
+		{"/usr/bin/systemctl start reboot.target", true},
 		{"/usr/sbin/shutdown -r +90", false},
 		{"/usr/sbin/shutdown -r 03:00", false},
 		{"/usr/sbin/shutdown -c", false},
