@@ -35,7 +35,7 @@ struct probe {
 };
 
 /* Log in to each changed host, then run the probes in rounds until each has been ok for long
- * enough. If that took more than one round, log in once more. */
+ * enough. If that took more than one round, run the checks and log in once more. */
 struct verify_run {
 	struct verify_spec spec;
 	struct doc *checks;
@@ -51,6 +51,7 @@ struct verify_run {
 	size_t probe_count, next;
 	bool blocked; /* a probe of this round is not ok, so later ones do not begin yet */
 	bool waited;
+	bool confirming; /* the last round, which repeats the checks that have passed */
 };
 
 static void verify_next(void *arg);
@@ -159,9 +160,11 @@ static void on_result(struct verify_run *v, bool ok, int exit_status, const char
 	p->was_ok = p->was_ok || ok;
 	p->step.exit_status = exit_status;
 	v->blocked = v->blocked || !ok;
-	if (ok && now - p->ok_since_ms >= p->patience.stays_ms)
+	if (ok && v->confirming)
+		p->done = true;
+	else if (ok && now - p->ok_since_ms >= p->patience.stays_ms)
 		end_probe(v, p, text);
-	if (!ok && now - p->began_ms >= p->patience.within_ms)
+	else if (!ok && (v->confirming || now - p->began_ms >= p->patience.within_ms))
 		end_probe(v, p, text);
 	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
 }
@@ -283,6 +286,18 @@ static bool start_next_round(struct verify_run *v)
 	return false;
 }
 
+/* A check may have failed while we waited for another. Return false if no such round is needed. */
+static bool start_last_round(struct verify_run *v)
+{
+	if (!v->waited || v->confirming || v->probe_count < 2)
+		return false;
+	v->confirming = true;
+	v->next = 0;
+	for (struct probe *p = v->probes; p < v->probes + v->probe_count; p++)
+		p->done = p->entry->kind != VERIFY_CHECK;
+	return start_next_probe(v);
+}
+
 /* ---- the whole verification ---- */
 
 static void finish(struct verify_run *v)
@@ -306,7 +321,8 @@ static bool start_next(struct verify_run *v)
 {
 	if (!v->waited && start_next_login(v))
 		return true;
-	return start_next_probe(v) || start_next_round(v) || start_next_login(v);
+	return start_next_probe(v) || start_next_round(v) || start_last_round(v) ||
+	       start_next_login(v);
 }
 
 static void verify_next(void *arg)

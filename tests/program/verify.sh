@@ -78,3 +78,7 @@ has "$said" "$id rolled-back"
 step="a command without times runs once"
 change once "{command: [/usr/bin/mkdir, $tmp/later], host: a}, {check: alive, host: a}"
 has "$said" "$id committed"
+
+step="a check that has passed must still be ok at the end"
+change new "{check: text, host: a}, {command: [/usr/bin/sed, -i, s/new/bad/, $tmp/a/f], host: a, stays: 1s}"
+has "$said" 'check text on a: did not stay ok'
