@@ -318,6 +318,11 @@ static bool was_spared(const struct proposal *plan, const struct progress *steps
 
 void acts_rollback(struct acts *a, const struct apply_env *s, const struct progress *steps)
 {
+	for (size_t i = 0; i < s->plan->step_count; i++)
+		if (steps[i].begun && proposal_undo_repeats(s->plan, &s->plan->steps[i])) {
+			add_command_step(a, s, &s->plan->steps[i], i);
+			a->v[a->n - 1].rollback = true;
+		}
 	for (size_t i = 0; i < s->plan->rollback_count; i++) {
 		const struct step *step = &s->plan->rollback[i];
 

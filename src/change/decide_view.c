@@ -293,6 +293,10 @@ static void add_undo(struct view *v, const struct decide_view *in)
 		else
 			add_key(v, "undo", SAFE_ASCII, "%s:%s is removed", t->host, t->path);
 	}
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (proposal_undo_repeats(p, s))
+			add_key(v, "undo", SAFE_ASCII, "on %s: %s %s again", s->host, s->argv.v[1],
+				s->argv.v[0]);
 	for (size_t i = 0; i < p->rollback_count; i++) {
 		char *command = argv_text(&p->rollback[i].argv);
 

@@ -178,6 +178,19 @@ bool proposal_is_unchecked(const struct proposal *p, const char *host)
 	return false;
 }
 
+bool proposal_undo_repeats(const struct proposal *p, const struct step *s)
+{
+	if (s->kind != STEP_SERVICE)
+		return false;
+	for (size_t i = 0; i < p->rollback_count; i++)
+		if (str_eq(p->rollback[i].host, s->host))
+			return false;
+	for (const struct step *before = p->steps; before < s; before++)
+		if (before->kind == STEP_FILE && str_eq(before->host, s->host))
+			return true;
+	return false;
+}
+
 bool proposal_may_move(enum proposal_state from, enum proposal_state to)
 {
 	if (from >= PROPOSAL_STATE_COUNT || to >= PROPOSAL_STATE_COUNT)

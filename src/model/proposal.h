@@ -183,6 +183,10 @@ void verdict_finish(struct verdict *v);
  * the sender chose it. */
 bool proposer_has_login(const char *proposer, const char *login);
 
+/* True if a rollback runs this step again: it makes a service read files that are then restored,
+ * and the plan has no rollback steps of its own for that host. */
+bool proposal_undo_repeats(const struct proposal *p, const struct step *s);
+
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);
 /* True if a proposal may go from one state to the other. A person closes a held or interrupted

@@ -24,7 +24,7 @@ fleet_yml()
 prepare() # HOST
 {
 	on "$1" sh -e <<-'END'
-		echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/systemctl reboot' >/etc/sudoers.d/reboot
+		echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/systemctl reboot, /usr/bin/sync /etc' >/etc/sudoers.d/reboot
 		chmod 0440 /etc/sudoers.d/reboot
 		cd /etc/systemd/system
 		printf '%s\n' '[Service]' Type=oneshot KillMode=process \
@@ -103,17 +103,15 @@ holds "$(finding node1 sshd)" '^ok' "sshd after the fix"
 
 for login in opsdeck-look opsdeck-apply; do
 	say "a lock-out of $login"
-	start '2 hosts' <<-END
-		$(sshd_change "DenyUsers $login" 'node1, node2')
-		rollback: [{service: ssh.service, do: reload, hosts: [node1, node2]}]
-	END
+	start '2 hosts' <<<"$(sshd_change "DenyUsers $login" 'node1, node2')"
 	ends rolled-back
 	holds "$said" "new login on node1: as $login" "the reason"
 	holds "$said" 'node2: not touched' "the second host"
 done
 
 say "a lock-out that the undo does not end"
-start '2 hosts' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')"
+start '2 hosts' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
+rollback: [{command: [/usr/bin/sync, /etc], host: node1}]"
 ends held
 holds "$said" 'undo failed: new login on node1' "the reason"
 on node2 test ! -e $conf || fail "node2 was changed"
