@@ -139,6 +139,9 @@ static void plan_logins(
 	if (!h->host->personal && !str_eq(h->login, en->me) &&
 		(!doc_len(en->server_keys) || !own_ssh_alias(en->ssh, h->name)))
 		doc_set_str(h->changes, "personal", h->login);
+	/* `sudo: all` described the operator's login. The server's accounts need their lines. */
+	if (make && (!named || !h->machine) && h->host->sudo == SUDO_ALL)
+		doc_set_str(h->changes, "sudo", NULL);
 	if (!h->machine || (named && (make || (chosen && h->has_accounts))))
 		return;
 	for (int i = 0; i < IDENTITY_COUNT; i++)

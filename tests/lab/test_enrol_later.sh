@@ -1,0 +1,21 @@
+#!/usr/bin/env bash
+# The README's order: enrol with one's own login, which may use all of sudo; then `opsdeck setup`, and enrol again.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+
+all_hosts=(bastion web1) checks=(disk sudoers)
+lab_up
+install_build
+for h in "${all_hosts[@]}"; do on "$h" sh -ec 'userdel -r opsdeck-look; userdel -r opsdeck-apply' 2>/dev/null; done
+"$lab" put bastion "$("$lab" dir)/keys/max" /home/max/.ssh/id_ed25519 max:max 0600
+as max tee .ssh/known_hosts <"$known_hosts" >/dev/null
+as max install -m 0600 /dev/stdin .ssh/config <<<'Host web1'
+deck max init ops --from-ssh-config >/dev/null
+deck max enrol --all --yes </dev/null
+holds "$(as max cat fleet.yml)" 'sudo: all' "the fleet with max's login"
+
+as max sudo opsdeck setup --yes >/dev/null
+deck max enrol --all --yes </dev/null
+lacks "$(as max cat fleet.yml)" 'sudo: all' "the fleet with the server's accounts"
+sweep
+for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck enrol|sudo line|^none' "sudoers on $h"; done
