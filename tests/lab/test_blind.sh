@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A hung mount, commands of root that hang or flood, and a full disk on the bastion each reach a channel.
+# A hung mount, commands of root that hang or flood, a lost backup and a full disk on the bastion each reach a channel.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 
@@ -11,6 +11,8 @@ fleet_yml()
 		hosts:
 		  bastion: {transport: local}
 		  web1: {address: $("$lab" addr web1), tags: [linux]}
+		  store1: {address: $("$lab" addr store1), tags: [linux, restic], without: [flood, deaf],
+		    params: {restic_repo: /srv/restic, restic_password_file: /etc/restic/password}}
 	END
 }
 
@@ -35,18 +37,19 @@ sent() { until_true 60 "the message /$1/" on bastion journalctl -q -t phone -g "
 hung() { on web1 pgrep -x 'df|stat|deaf'; }
 
 [ -c /dev/fuse ] || skip "this kernel has no FUSE"
-all_hosts=(bastion web1) checks=(disk mounts services)
+all_hosts=(bastion web1 store1) checks=(disk mounts services restic)
 lab_up
 install_build
 on bastion sh -c 'mkdir /var/lib/opsdeck && mount -t tmpfs -o size=32m,mode=0750 state /var/lib/opsdeck'
 add_check flood 'exec yes'
 add_check deaf 'trap "" TERM; while [ -e /run/deaf ]; do sleep 1; done; echo fine'
 estate_repo
-as max sh -ec 'echo "{confirm_after: 1s, group_wait: 0s, briefing: never}" >notify.yml; git add -A; git commit -qm notify'
+as max sh -ec 'echo "{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}" >notify.yml
+	git add -A; git commit -qm notify'
 estate_setup
 on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'channels: {phone: {kind: program, run: [/usr/bin/logger, -S, "8000", -t, phone]}}'
 as max sudo opsdeck setup --yes >/dev/null
-all_hosts=(web1)
+all_hosts=(web1 store1)
 estate_trust
 estate_sudoers
 sweep
@@ -81,7 +84,15 @@ holds "$(finding web1 disk)" 'still hangs' "df"
 holds "$(finding web1 deaf)" 'still hangs' "a command of root"
 sent 'broken'
 
-say "its server dies, and it is unmounted"
+say "meanwhile, another host loses a unit and its backups"
+on store1 systemd-run -q --wait -u elsewhere false || true
+on store1 mv /srv/restic /srv/moved
+sweep
+holds "$(finding store1 restic)" '^crit' "the lost repository"
+sent 'elsewhere'
+sent '"check":"restic"'
+
+say "the mount's server dies, and it is unmounted"
 on web1 sh -c 'rm /run/deaf; systemctl stop mute'
 sweep
 holds "$(finding web1 mounts)" '^crit .*my share.*not connected' "a dead mount"
