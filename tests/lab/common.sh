@@ -154,6 +154,9 @@ until_true()
 # json CODE...: of JSON on stdin (as d) the value of a Python expression
 json() { /usr/bin/python3 -c "import json,sys; d=json.load(sys.stdin); print($1)"; }
 
+# `opsdeck info` also succeeds without a server.
+server_answers() { deck max info --json | json "d['role']"; }
+
 sweep() { deck max sweep >/dev/null || fail "sweep"; }
 
 finding() # HOST CHECK: "STATE SUMMARY"

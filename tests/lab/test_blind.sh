@@ -103,7 +103,7 @@ holds "$(finding web1 disk)" '%' "the disks"
 
 say "the bastion's disk is full"
 on bastion sh -c 'systemctl restart opsdeck' # empties the store's log, which has room to spare
-until_true 20 "the server listens" deck max info
+until_true 20 "the server listens" server_answers
 on bastion sh -c 'cat /dev/zero >/var/lib/opsdeck/filler 2>/dev/null || true'
 sent 'cannot store its findings.*no space'
 on bastion rm /var/lib/opsdeck/filler

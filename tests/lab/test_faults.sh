@@ -117,7 +117,7 @@ proposal_is "$id" applying || fail "$id is $(proposal_state "$id")"
 on bastion systemctl kill --kill-whom=main --signal=KILL opsdeck.service
 wait $waiting
 [ "$(cat "$tmp/killed.rc")" != 0 ] || fail "the client of a killed server ended well"
-until_true 30 "the unit comes back by itself" deck max info
+until_true 30 "the unit comes back by itself" server_answers
 interrupted "$id" "killed" 1
 
 say "the link is cut in the middle of a step"
@@ -134,7 +134,7 @@ interrupted "$id" "cut" 2
 say "the unit restarts"
 before=$(deck max proposals --all --json)
 on bastion systemctl restart opsdeck.service
-until_true 20 "the server listens" deck max info
+until_true 20 "the server listens" server_answers
 same "$(deck max proposals --all --json)" "$before" "proposals after a restart"
 same "$(on bastion systemctl show -p NRestarts --value opsdeck.service)" 0 "restarts by failure since"
 sweep

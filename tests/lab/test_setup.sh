@@ -125,6 +125,6 @@ on bastion unshare -m sh -c 'mount -t tmpfs none /run/systemd && opsdeck setup -
 	fail "setup without systemd: $(cat "$tmp/setup")"
 command=$(sed -n 's/^systemd does not run here; start the server with: //p' "$tmp/setup")
 on bastion sh -c "setsid $command >/dev/null 2>&1 &"
-until_true 20 "a server without systemd" deck max info --json
+until_true 20 "a server without systemd" server_answers
 same "$(deck luna info --json | json "d['role']")" agent "luna's role"
 on bastion pkill -u opsdeck
