@@ -219,20 +219,16 @@ static size_t next_check(const struct part *p, size_t command)
 }
 
 /* The first command that lost its result because another check used up the script's time or output;
- * p->count if there is none. */
+ * p->count if there is none. Only the first check of a script has had all the time. */
 static size_t first_victim(const struct part *p, bool flooded)
 {
-	const char *slow = NULL;
-
 	for (size_t i = p->first; i < p->count; i++) {
 		const struct sample *s = sample_at(p, i);
 
 		if (flooded && s->truncated)
 			return next_check(p, i);
 		if (s->status == SAMPLE_CUT)
-			return slow && slow != p->commands[i].check ? i : next_check(p, i);
-		if (s->status == SAMPLE_TIMEOUT)
-			slow = p->commands[i].check;
+			return i < next_check(p, p->first) ? next_check(p, i) : i;
 	}
 	return p->count;
 }

@@ -408,6 +408,27 @@ static void other_checks_get_a_new_script(void **state)
 	}
 }
 
+/* Slow checks that end normally can leave too little time for the next one. */
+static void a_check_is_cut_only_after_a_full_deadline(void **state)
+{
+	struct world w;
+	struct collect_spec spec = begin(&w, 1, 1);
+	struct check slow = make_check("slow", "/bin/slow", NULL);
+	const struct check *checks[] = {&slow, &w.check};
+
+	(void)state;
+	w.items[0] = (struct collect_item){&w.hosts[0], checks, 2};
+	collect_start(&spec);
+	answer(&w.fake, 0, "\n%B s 1.00\n\n%B e 0 0 9.90\n", false, ERR_TIMEOUT);
+	assert_int_equal(w.fake.count, 2);
+	answer(&w.fake, 1, "\n%B s 10.00\n", false, ERR_TIMEOUT);
+	assert_true(w.seen.done);
+	assert_int_equal(w.seen.last.samples[0].status, SAMPLE_RAN);
+	assert_int_equal(w.seen.last.samples[1].status, SAMPLE_CUT);
+	check_finish(&slow);
+	end(&w);
+}
+
 static void a_pause_starts_no_further_host(void **state)
 {
 	struct world w;
@@ -525,6 +546,7 @@ int main(void)
 		cmocka_unit_test(local_and_bastion_commands_run_here),
 		cmocka_unit_test(an_endless_local_command_is_cut),
 		cmocka_unit_test(other_checks_get_a_new_script),
+		cmocka_unit_test(a_check_is_cut_only_after_a_full_deadline),
 		cmocka_unit_test(a_pause_starts_no_further_host),
 		cmocka_unit_test(a_silent_host_holds_up_no_other),
 		cmocka_unit_test(recorded_hosts_are_read),
