@@ -215,6 +215,6 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 	}
 	r = xcalloc(1, sizeof *r);
 	*r = (struct recount){core, wave, c->row.p.proposer, fn, arg};
-	if (sweep_run_check(core->sweep, host, "quorum", true, NULL, on_recounted, r, &e))
+	if (sweep_run_check(core->sweep, host, "quorum", true, on_recounted, r, &e))
 		on_recounted(r, NULL, NULL, 0, &e);
 }

@@ -259,7 +259,7 @@ void check_run_request(struct server_core *core, struct req *r)
 	else if (host && doc_get_bool(r->args, "explain", false))
 		rc = explain_accepted(core, r, host, check, &e);
 	else if (host)
-		rc = sweep_run_check(core->sweep, host, check, false, NULL, on_checked, r, &e);
+		rc = sweep_run_check(core->sweep, host, check, false, on_checked, r, &e);
 	if (rc)
 		req_fail(r, &e);
 }

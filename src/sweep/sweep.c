@@ -536,7 +536,7 @@ static void on_check_done(void *arg)
 }
 
 int sweep_run_check(struct sweep *s, const char *host, const char *check, bool store,
-	const char *cause, check_done_fn *fn, void *arg, struct err *e)
+	check_done_fn *fn, void *arg, struct err *e)
 {
 	struct server_core *core = s->core;
 	const struct host *h;
@@ -554,7 +554,6 @@ int sweep_run_check(struct sweep *s, const char *host, const char *check, bool s
 		.item_count = 1,
 		.fresh = true,
 		.store = store,
-		.cause = cause,
 		.on_host = on_check_host,
 		.on_done = on_check_done,
 		.arg = one});

@@ -58,6 +58,6 @@ void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_
 typedef void check_done_fn(void *arg, const struct finding *f, const struct sample *samples,
 	size_t sample_count, const struct err *error);
 int sweep_run_check(struct sweep *s, const char *host, const char *check, bool store,
-	const char *cause, check_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+	check_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 
 #endif
