@@ -323,7 +323,7 @@ estate_adopt()
 estate_make()
 {
 	lab_up
-	on web1 install -o root -g root -m 0440 /root/luna.sudoers /etc/sudoers.d/luna
+	prepare_hosts
 	install_build
 	estate_repo
 	estate_setup
@@ -333,6 +333,9 @@ estate_make()
 	estate_adopt
 	sweep
 }
+
+# Runs before opsdeck first sees the hosts. A test may replace it.
+prepare_hosts() { on web1 install -o root -g root -m 0440 /root/luna.sudoers /etc/sudoers.d/luna; }
 
 # ---- signatures and the remote
 

@@ -36,6 +36,7 @@ prepare() # HOST
 		systemctl start guest.service
 	END
 }
+prepare_hosts() { for h in node1 node2 store1; do prepare $h; done; }
 
 start() # TYPED <steps: propose, and approve in the background
 {
@@ -79,16 +80,7 @@ reboot_ends() # HOST OTHER
 	"$lab" up "$1"
 }
 
-lab_up
-for h in node1 node2 store1; do prepare $h; done
-install_build
-estate_repo
-estate_setup
-estate_trust
-estate_sudoers
-sweep
-estate_adopt
-sweep
+estate_make
 
 say "an sshd fix with its reference"
 reference=$(ops_git show main:refs/node1/sshd | sed 's/^allowtcpforwarding yes/allowtcpforwarding no/' | base64 -w 0)
