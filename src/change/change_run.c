@@ -323,12 +323,13 @@ static void on_verified(void *arg, const char *failed, bool lost_login, const st
 {
 	struct change_run *run = arg;
 	struct doc *all = outcome_list(run, "verify");
+	size_t total = waves_verify_count(&run->c.p, run->waves);
 	char *result;
 
 	for (size_t i = 0; i < doc_len(checks); i++)
 		doc_push(all, doc_copy(doc_at(checks, i)));
-	result = failed ? xasprintf("no: %s", failed)
-			: xasprintf("%zu of %zu", doc_len(all), run->c.p.verify_count);
+	result =
+		failed ? xasprintf("no: %s", failed) : xasprintf("%zu of %zu", doc_len(all), total);
 	doc_set_str(run->outcome, "verified", result);
 	free(result);
 	run->lost_login = lost_login;
@@ -340,9 +341,8 @@ static void on_verified(void *arg, const char *failed, bool lost_login, const st
 		start_undo(run, failed, PROPOSAL_ROLLED_BACK);
 	} else if (left_out(run)) {
 		hold_unverified(run, left_out(run));
-	} else {
-		if (set_state(run, waves_state(run->waves, ++run->done), NULL))
-			apply_clean(run->apply, on_cleaned);
+	} else if (set_state(run, waves_state(run->waves, ++run->done), NULL)) {
+		apply_clean(run->apply, on_cleaned);
 	}
 }
 

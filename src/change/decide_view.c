@@ -238,6 +238,8 @@ static void add_verify_entry(struct view *v, const struct decide_view *in, const
 {
 	struct patience patience = verify_patience(c, in->fleet, in->catalogue);
 	char *command = argv_text(&c->argv);
+	bool each_wave = doc_len(in->waves) > 1 && !proposal_has_step_on(in->p, c->host);
+	const char *when = each_wave ? "after each wave, " : "";
 	struct buf times = {0};
 
 	if (patience.within_ms)
@@ -245,10 +247,10 @@ static void add_verify_entry(struct view *v, const struct decide_view *in, const
 	if (patience.stays_ms)
 		buf_addf(&times, " and stays so for %lld s", (long long)patience.stays_ms / 1000);
 	if (c->kind == VERIFY_CHECK)
-		add_key(v, "verify", SAFE_ASCII, "check %s on %s is ok%s", c->check, c->host,
-			buf_str(&times));
+		add_key(v, "verify", SAFE_ASCII, "%scheck %s on %s is ok%s", when, c->check,
+			c->host, buf_str(&times));
 	else
-		add_key(v, "verify", SAFE_ASCII, "on %s%s%s: %s", c->host,
+		add_key(v, "verify", SAFE_ASCII, "%son %s%s%s: %s", when, c->host,
 			times.len ? ", repeated until it is ok" : "", buf_str(&times), command);
 	buf_finish(&times);
 	free(command);

@@ -128,7 +128,9 @@ static bool in_part(const struct doc *waves, const char *host, size_t from, size
 {
 	size_t i = waves_find(waves, host);
 
-	return i >= from && (i < to || to >= doc_len(waves));
+	if (!host)
+		return to >= doc_len(waves);
+	return i == doc_len(waves) || (i >= from && i < to);
 }
 
 void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
@@ -152,8 +154,7 @@ void plan_part_init(struct plan_part *out, const struct proposal *p, const struc
 		if (in_part(waves, p->verify[i].host, from, to))
 			part->verify[part->verify_count++] = p->verify[i];
 	for (size_t i = 0; i < p->rollback_count; i++)
-		if (in_part(waves, p->rollback[i].host, from, to) ||
-			waves_find(waves, p->rollback[i].host) == doc_len(waves))
+		if (in_part(waves, p->rollback[i].host, from, to))
 			part->rollback[part->rollback_count++] = p->rollback[i];
 	proposal_collect_hosts(part);
 }
@@ -166,6 +167,16 @@ void plan_part_finish(struct plan_part *part)
 	free(part->plan.rollback);
 	free(part->targets);
 	*part = (struct plan_part){0};
+}
+
+size_t waves_verify_count(const struct proposal *p, const struct doc *waves)
+{
+	size_t n = p->verify_count;
+
+	for (size_t i = 0; doc_len(waves) > 1 && i < p->verify_count; i++)
+		if (!proposal_has_step_on(p, p->verify[i].host))
+			n += doc_len(waves) - 1;
+	return n;
 }
 
 /* ---- what became of each host ---- */
@@ -189,6 +200,14 @@ static bool has_step(const struct doc *steps, const char *host, const char *key,
 	return false;
 }
 
+/* Describe a host whose wave has passed. */
+static const char *changed(const struct proposal *p, const char *host)
+{
+	if (proposal_verifies(p, host))
+		return "changed and verified";
+	return proposal_is_unchecked(p, host) ? "changed; not verified" : "changed and read back";
+}
+
 /* Describe a host in the first unverified wave. The text must stay true after a crash. */
 static const char *unverified(enum proposal_state state, const struct doc *steps, const char *host)
 {
@@ -209,12 +228,9 @@ struct doc *waves_report(const struct proposal *p, const struct doc *waves, size
 	for (size_t i = 0; i < doc_len(waves); i++)
 		for (size_t k = 0; k < doc_len(doc_at(waves, i)); k++) {
 			const char *host = doc_str(doc_at(doc_at(waves, i), k));
-			const char *changed = proposal_is_unchecked(p, host)
-						      ? "changed; not verified"
-						      : "changed and verified";
 
 			doc_set_str(report, host,
-				i < done    ? changed
+				i < done    ? changed(p, host)
 				: i == done ? unverified(state, steps, host)
 					    : "not touched");
 		}

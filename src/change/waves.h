@@ -35,11 +35,13 @@ struct plan_part {
 	struct target *targets; /* one for each step */
 };
 
-/* The part that waves `from` to `to` - 1 carry out. Reference steps, and the verification of hosts
- * that are not changed, belong to the last wave; the rollback steps of such hosts to every wave. */
+/* The part that waves `from` to `to` - 1 carry out. Reference steps belong to the last wave. The
+ * verify entries and rollback steps of hosts that are not changed belong to every wave. */
 void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
 	const struct doc *waves, size_t from, size_t to);
 void plan_part_finish(struct plan_part *part);
+/* The number of verify entries in all waves together. */
+size_t waves_verify_count(const struct proposal *p, const struct doc *waves);
 
 /* The state of a change once `done` waves have passed their verification. */
 enum proposal_state waves_state(const struct doc *waves, size_t done);

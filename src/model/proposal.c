@@ -166,11 +166,26 @@ bool proposer_has_login(const char *proposer, const char *login)
 	return has;
 }
 
-bool proposal_is_unchecked(const struct proposal *p, const char *host)
+bool proposal_has_step_on(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (str_eq(p->steps[i].host, host))
+			return true;
+	return false;
+}
+
+bool proposal_verifies(const struct proposal *p, const char *host)
 {
 	for (size_t i = 0; i < p->verify_count; i++)
-		if (str_eq(p->verify[i].host, host))
-			return false;
+		if (str_eq(p->verify[i].host, host) || !proposal_has_step_on(p, p->verify[i].host))
+			return true;
+	return false;
+}
+
+bool proposal_is_unchecked(const struct proposal *p, const char *host)
+{
+	if (proposal_verifies(p, host))
+		return false;
 	for (size_t i = 0; i < p->step_count; i++)
 		if ((p->steps[i].kind == STEP_COMMAND || p->steps[i].kind == STEP_SERVICE) &&
 			str_eq(p->steps[i].host, host))

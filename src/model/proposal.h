@@ -197,6 +197,10 @@ bool proposal_may_move(enum proposal_state from, enum proposal_state to);
 /* True if the proposal waits for a person. */
 bool proposal_state_waits(enum proposal_state s);
 bool proposal_state_is_final(enum proposal_state s);
+/* Rollback steps do not count. */
+bool proposal_has_step_on(const struct proposal *p, const char *host);
+/* True if a verify entry runs on the host, or on one without steps, such as a load balancer. */
+bool proposal_verifies(const struct proposal *p, const char *host);
 /* True if a command or service step runs on the host and nothing verifies that host. Other steps
  * read back what they have changed. */
 bool proposal_is_unchecked(const struct proposal *p, const char *host);

@@ -167,6 +167,29 @@ if [ "$(id -u)" = 0 ]; then # anybody else would need sudo
 	has "$(cat changes/*/"$id.yml")" "state: applied"
 fi
 
+step="a host that is not changed verifies every wave"
+watched() # TEXT COMMAND HOST
+{
+	"$opsdeck" propose - <<-END | sed 's/ .*//'
+		title: put $1
+		rationale: the test wants it
+		steps: [{file: $tmp/a/g, host: a, content: $1, mode: '0644'}, {file: $tmp/b/g, host: b, content: $1, mode: '0644'}]
+		verify: [{command: [$2], host: $3}]
+	END
+}
+id=$(watched one /usr/bin/false c)
+has "$(approve "$id" 3)" "b: not touched"
+[ ! -e "$tmp/a/g" ] || fail "a stays changed"
+id=$(watched two /usr/bin/true c)
+has "$("$opsdeck" review "$id")" "after each wave, on c"
+has "$(approve "$id" 3)" "a: changed and verified"
+has "$(git log -1)" "Verified: 2 of 2"
+lacks "$(echo '{title: run, rationale: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}],
+  verify: [{command: [/usr/bin/true], host: c}]}' | waves_of)" "nothing but the exit status"
+
+step="a host of a later wave verifies no earlier one"
+has "$(approve "$(watched three /usr/bin/false b)" 2)" "a: changed and read back"
+
 step="a freeze stops the waves"
 hold five "$opsdeck" freeze
 has "$said" "b: not touched"
