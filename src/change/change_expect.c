@@ -72,6 +72,8 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 	}
 	free(window.approver);
 	doc_free(decision);
+	if (!acts && c->row.p.state != PROPOSAL_FAILED) /* a failed change is still being undone */
+		rc = store_end_expected(core->store, c->row.p.id, e);
 	return rc;
 }
 

@@ -294,8 +294,8 @@ void verify_start(const struct verify_spec *spec);
 /* ---- change_expect.c ---- */
 
 struct plan_part;
-/* If the wave is being applied or just was, expect changes of state on the hosts and checks that it
- * concerns. */
+/* If the wave is being applied or verified, expect changes of state on the hosts and checks that it
+ * concerns. Once it has ended, in any way, stop expecting them. */
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e) WARN_UNUSED;
 /* Name the copies that lie beside each target until the change is verified, so that no check

@@ -136,6 +136,19 @@ int store_expect(struct store *s, const struct expected_change *c, struct err *e
 	return write_begin(s, e) != 0 ? -1 : write_end(s, put_expected(s, c, e), e);
 }
 
+int store_end_expected(struct store *s, const char *id, struct err *e)
+{
+	int rc;
+
+	if (write_begin(s, e) != 0)
+		return -1;
+	rc = db_run(s->db,
+		"UPDATE expected SET until_ms=?2"
+		" WHERE until_ms>?2 AND (cause=?1 OR cause LIKE ?1 || ',%')",
+		DB_ARGS(db_text(id), db_int(clock_wall(s->clock))), e);
+	return write_end(s, rc, e);
+}
+
 int store_get_expected(struct store *s, struct expected_change **out, size_t *n, struct err *e)
 {
 	struct db_rows *q;

@@ -23,6 +23,23 @@ static int64_t time_of(const struct doc *seconds, int64_t now_ms)
 	return ms > 0 ? (int64_t)ms : 0;
 }
 
+/* An upgrade by a proposal has its own window, which ends with the verification. */
+static int expect_unless_proposed(
+	struct store *s, const struct expected_change *window, struct err *e)
+{
+	int64_t last_ms = window->until_ms - EXPECTED_MS; /* dpkg logs whole seconds */
+	struct expected_change *v;
+	bool proposed = false;
+	size_t n;
+	int rc = store_get_expected(s, &v, &n, e);
+
+	for (size_t i = 0; !proposed && i < n; i++)
+		proposed = v[i].approver && !v[i].check && str_eq(v[i].host, window->host) &&
+			   v[i].from_ms < last_ms + 1000 && last_ms <= v[i].until_ms;
+	expected_changes_free(v, n);
+	return rc || proposed ? rc : store_expect(s, window, e);
+}
+
 int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 {
 	struct expected_change window = {.host = f->host};
@@ -43,7 +60,7 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 	if (window.from_ms && window.from_ms < window.until_ms - 2 * EXPECTED_MS)
 		window.from_ms = window.until_ms - 2 * EXPECTED_MS;
 	if (cause.len && window.from_ms)
-		rc = store_expect(s, &window, e);
+		rc = expect_unless_proposed(s, &window, e);
 	buf_finish(&cause);
 	doc_free(facts);
 	return rc;

@@ -69,7 +69,7 @@ has "$said" "serve.yml has no channel pager"
 has "$("$opsdeck" notify explain web quorum --json)" '"notify": "emergency"'
 has "$("$opsdeck" notify explain wbe quorum 2>&1 || true)" "no host wbe"
 
-step="a change of state after a proposal carries its cause"
+step="a change of state after a proposal is not blamed on it"
 echo right >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
 "$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
@@ -81,4 +81,15 @@ has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field p
 	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a)" committed
 echo wrong >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" log)" "(P-1)"
+lacks "$("$opsdeck" log)" "(P-1)"
+
+step="a change of state during a proposal carries its cause"
+mkfifo "$tmp/hold"
+echo "{steps: [{put_back: files, host: a}], rationale: again, verify: [{command: [/usr/bin/cat, $tmp/hold], host: a}]}" |
+	"$opsdeck" propose - >/dev/null
+view=$("$opsdeck" review P-2)
+"$opsdeck" review P-2 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a >/dev/null 2>&1 &
+"$opsdeck" sweep >/dev/null 3>"$tmp/hold"
+wait $!
+has "$("$opsdeck" log)" "(P-2)"

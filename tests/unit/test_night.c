@@ -25,6 +25,7 @@
 #include "judge/worker.h"
 #include "port/db/db.h"
 #include "server/server.h"
+#include "store/alert.h"
 #include "store/outbox.h"
 #include "store/read.h"
 #include "store/silence.h"
@@ -433,6 +434,25 @@ static void an_upgrade_is_an_expected_change(void **state)
 	transitions_free(t, count);
 }
 
+static void an_upgrade_by_a_proposal_delays_nothing_after_its_end(void **state)
+{
+	struct night *n = *state;
+	char host[] = "web", cause[] = "P-1, openssh-server", approver[] = "max";
+	struct expected_change window = {.host = host,
+		.cause = cause,
+		.approver = approver,
+		.from_ms = AT(0, 59),
+		.until_ms = AT(1, 9)};
+
+	show(n, "web", "load", "crit");
+	show(n, "web", "package-log", "upgraded");
+	START(n, "web: tags: [linux, package-log]");
+	OK(n, store_expect(n->core->store, &window, &n->e));
+	OK(n, store_end_expected(n->core->store, "P-1", &n->e));
+	run_until(n, AT(1, 8));
+	assert_string_equal(sent(n, "kind"), "alarm\n");
+}
+
 static void an_upgrade_in_the_future_counts_from_now(void **state)
 {
 	struct night *n = *state;
@@ -556,6 +576,7 @@ int main(int argc, char **argv)
 		T(a_blip_below_fail_after_is_in_the_briefing),
 		T(each_failed_job_is_reported_soon_and_once),
 		T(an_upgrade_is_an_expected_change),
+		T(an_upgrade_by_a_proposal_delays_nothing_after_its_end),
 		T(an_upgrade_in_the_future_counts_from_now),
 		T(an_alarm_that_cannot_be_stored_is_not_lost),
 		T(a_slow_sweep_keeps_a_newer_finding),
