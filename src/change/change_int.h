@@ -271,9 +271,9 @@ void login_start(const struct login_spec *spec);
 /* ---- change_verify.c ---- */
 
 /* Verify a wave: the changed hosts must admit new logins, checks must be ok, and commands must exit
- * with 0, each in time and for long enough (struct patience). Checks see the references that the
- * change brings. Checks and commands use the look login. A freeze fails the verification. All
- * pointers are borrowed until on_end. */
+ * with 0, each in time and for long enough (struct patience). Checks see the references and params
+ * that the change brings. Checks and commands use the look login. A freeze fails the verification.
+ * All pointers are borrowed until on_end. */
 struct verify_spec {
 	struct server_core *core;
 	const struct change *change;

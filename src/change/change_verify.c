@@ -13,6 +13,7 @@
 #include "codec/doc.h"
 #include "codec/redact.h"
 #include "core/core.h"
+#include "estate/fleet.h"
 #include "estate/intent.h"
 #include "estate/proposal.h"
 #include "port/transport.h"
@@ -47,6 +48,9 @@ struct verify_run {
 	size_t next_host;
 	struct step_run login;
 
+	struct fleet *new_fleet; /* if the change replaces fleet.yml */
+	struct host checked;	 /* a shallow copy of the host, with its params from new_fleet */
+
 	struct probe *probes;
 	size_t probe_count, next;
 	bool blocked; /* a probe of this round is not ok, so later ones do not begin yet */
@@ -55,6 +59,13 @@ struct verify_run {
 };
 
 static void verify_next(void *arg);
+
+static void schedule_next(void *arg)
+{
+	struct verify_run *v = arg;
+
+	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
+}
 
 /* ---- steps ---- */
 
@@ -102,7 +113,7 @@ static void on_login(void *arg, const char *failed)
 
 	v->lost_login = failed;
 	end_step(v, &v->login, failed ? "failed" : "ok", failed ? failed : "");
-	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
+	schedule_next(v);
 }
 
 /* Return false if no host is left. */
@@ -166,7 +177,6 @@ static void on_result(struct verify_run *v, bool ok, int exit_status, const char
 		end_probe(v, p, text);
 	else if (!ok && (v->confirming || now - p->began_ms >= p->patience.within_ms))
 		end_probe(v, p, text);
-	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
 }
 
 static void on_checked(void *arg, struct gathered *g)
@@ -180,6 +190,18 @@ static void on_checked(void *arg, struct gathered *g)
 			f->summary ? f->summary : finding_state_name(f->state));
 }
 
+/* Give the host the params that the change brings. It is still reached as the approval bound it. */
+static const struct host *with_new_params(struct verify_run *v, const struct host *host)
+{
+	const struct host *proposed = v->new_fleet ? fleet_host(v->new_fleet, host->name) : NULL;
+
+	if (!proposed)
+		return host;
+	v->checked = *host;
+	v->checked.params = proposed->params;
+	return &v->checked;
+}
+
 static void run_check(struct verify_run *v, const struct verify *c)
 {
 	const struct host *host;
@@ -189,17 +211,19 @@ static void run_check(struct verify_run *v, const struct verify *c)
 
 	if (gather_find(&host, &check, v->spec.core, c->host, c->check, &e)) {
 		on_result(v, false, 0, e.msg);
+		schedule_next(v);
 		return;
 	}
 	cause = xasprintf("%s applied", v->spec.change->row.p.id);
 	gather_start(&(struct gather_spec){.core = v->spec.core,
-		.items = gather_one(host, check),
+		.items = gather_one(with_new_params(v, host), check),
 		.item_count = 1,
 		.proposed = &v->spec.change->p,
 		.fresh = true,
 		.store = true,
 		.cause = cause,
 		.on_host = on_checked,
+		.on_done = schedule_next, /* the gather borrows v->checked until then */
 		.arg = v});
 	free(cause);
 }
@@ -213,6 +237,7 @@ static void on_command(void *arg, struct transport_result *r)
 	else
 		on_result(v, r->exit_status == 0, r->exit_status,
 			r->err.len && r->exit_status ? buf_str(&r->err) : buf_str(&r->out));
+	schedule_next(v);
 }
 
 static void run_command(struct verify_run *v, const struct verify *c)
@@ -225,6 +250,7 @@ static void run_command(struct verify_run *v, const struct verify *c)
 	if (!t) {
 		on_result(v, false, 0,
 			"the host is not in fleet.yml, or its transport is not built in");
+		schedule_next(v);
 		return;
 	}
 	buf_adds(&script, "export LC_ALL=C TZ=UTC; exec ");
@@ -311,6 +337,7 @@ static void finish(struct verify_run *v)
 	step_run_finish(&v->login);
 	strs_finish(&v->hosts);
 	doc_free(v->checks);
+	fleet_free(v->new_fleet);
 	free(v->probes);
 	free(v->failed);
 	free(v);
@@ -335,6 +362,19 @@ static void verify_next(void *arg)
 		finish(v);
 }
 
+static void read_new_fleet(struct verify_run *v)
+{
+	const struct proposal *p = &v->spec.change->p;
+	struct err e = {0};
+
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (s->kind == STEP_REFERENCE && s->content && str_eq(s->path, "fleet.yml")) {
+			if (fleet_read(&v->new_fleet, s->content, s->content_len, s->path, &e))
+				v->failed = xstrdup(e.msg);
+			return;
+		}
+}
+
 void verify_start(const struct verify_spec *spec)
 {
 	const struct proposal *plan = spec->env.plan;
@@ -353,5 +393,7 @@ void verify_start(const struct verify_spec *spec)
 				.patience = verify_patience(
 					c, spec->env.fleet, spec->core->intent->catalogue)};
 	}
-	loop_timer_add(spec->core->loop, 0, verify_next, v);
+	if (v->probe_count)
+		read_new_fleet(v);
+	schedule_next(v);
 }

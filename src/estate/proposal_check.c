@@ -1,9 +1,11 @@
 #include "config.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/file.h"
+#include "base/mem.h"
 #include "estate/fleet_fit.h"
 #include "estate/note.h"
 #include "estate/proposal.h"
@@ -128,14 +130,32 @@ static int check_step(const struct step *s, const struct fleet *f, const char *w
 	return 0;
 }
 
-static int check_verify(const struct verify *v, const struct fleet *f, const struct catalogue *c,
-	const char *what, struct err *e)
+/* A check runs only once it is accepted, so its old version would verify the change. */
+static int check_not_replaced(const struct proposal *p, const char *check, struct err *e)
+{
+	char *folder = xasprintf("checks/%s/", check);
+	int rc = 0;
+
+	for (size_t i = 0; !rc && i < p->step_count; i++)
+		if (p->steps[i].kind == STEP_REFERENCE && str_starts(p->steps[i].path, folder))
+			rc = err_set(e, ERR_INPUT,
+				"the check %s cannot verify a proposal that changes it: "
+				"propose step %zu by itself first",
+				check, i + 1);
+	free(folder);
+	return rc;
+}
+
+static int check_verify(const struct proposal *p, const struct verify *v, const struct fleet *f,
+	const struct catalogue *c, const char *what, struct err *e)
 {
 	const struct host *h = fleet_host(f, v->host);
 
 	if (!h)
 		return no_host(what, v->host ? v->host : "", e);
-	if (v->kind != VERIFY_CHECK || !c || !fleet_fit_verify(h, c, v->check, e))
+	if (v->kind != VERIFY_CHECK || !c)
+		return 0;
+	if (!check_not_replaced(p, v->check, e) && !fleet_fit_verify(h, c, v->check, e))
 		return 0;
 	return v->place ? err_prefix(e, "%s: %s", v->place, what) : err_prefix(e, "%s", what);
 }
@@ -185,7 +205,7 @@ int proposal_check(
 	}
 	for (size_t i = 0; i < p->verify_count; i++) {
 		snprintf(what, sizeof what, "verify %zu", i + 1);
-		if (check_verify(&p->verify[i], f, c, what, e))
+		if (check_verify(p, &p->verify[i], f, c, what, e))
 			return -1;
 	}
 	for (size_t i = 0; i < p->rollback_count; i++) {

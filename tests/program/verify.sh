@@ -42,6 +42,17 @@ facts: '{text: .f.value[0], seen: (\$previous.text == .f.value[0])}'
 rules: [{when: '.text == "slow" and (.seen | not)', state: crit, say: '"starting"'}]
 ok: '"alive"'
 END
+mkdir checks/word
+cat >checks/word/check.yml <<END
+title: Word
+about: A file has the word that a param names.
+applies: everywhere
+params: {word: {type: text, default: old, help: The right word.}}
+commands: {f: {argv: [/usr/bin/cat, $tmp/a/f], read: lines}}
+facts: '{text: .f.value[0]}'
+rules: [{when: '.text != \$params.word', state: crit, say: '"the wrong word"'}]
+ok: '"the right word"'
+END
 printf 'estate: verify\nhosts:\n  a: {transport: local, sandbox: %s}\n' "$tmp/a" >fleet.yml
 git add -A
 git commit -qm 'fleet: one host'
@@ -82,3 +93,18 @@ has "$said" "$id committed"
 step="a check that has passed must still be ok at the end"
 change new "{check: text, host: a}, {command: [/usr/bin/sed, -i, s/new/bad/, $tmp/a/f], host: a, stays: 1s}"
 has "$said" 'check text on a: did not stay ok'
+
+step="a check has the params that the change brings"
+fleet() { echo "{reference: fleet.yml, content: '{estate: verify, hosts: {a: {transport: local, sandbox: $tmp/a, params: {word: $1}}}}'}"; }
+change old '{check: word, host: a, within: 0s}' "$(fleet other)"
+has "$said" "$id rolled-back"
+change other '{check: word, host: a, stays: 0s}' "$(fleet other)"
+has "$said" "$id committed"
+
+step="a check does not verify its own replacement"
+refused 2 'propose step 1 by itself first' "$opsdeck" propose - <<END
+title: a stricter check
+rationale: the test wants it
+steps: [{reference: checks/word/check.yml, content_base64: "$(sed s/!=/==/ checks/word/check.yml | base64 -w 0)"}]
+verify: [{check: word, host: a}]
+END
