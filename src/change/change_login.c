@@ -19,17 +19,22 @@
 #define OUTPUT_MAX ((size_t)64 << 10)
 
 /* Print systemd's state, and the age of process 1 in seconds. A container's /proc/uptime may be its
- * host's, so the age comes from start times: field 22 of proc_pid_stat(5), in 1/100 s. */
+ * host's, so the age comes from start times: field 22 of proc_pid_stat(5), in 1/100 s. Also say if
+ * systemd-logind will shut the host down within ten minutes. */
 static const char script[] =
 	"started() { set -- $(cat /proc/$1/stat 2>/dev/null); echo \"${22:-0}\"; }\n"
 	"echo \"system-state=$(systemctl is-system-running 2>/dev/null)\"\n"
+	"f=/run/systemd/shutdown/scheduled\n"
+	"at=$(sed -n 's/^USEC=\\([0-9]*\\)[0-9]\\{6\\}$/\\1/p' $f 2>/dev/null)\n"
+	"[ -n \"$at\" ] && [ $((at - $(date +%s))) -le 600 ] && ! grep -q ^MODE=dry- $f &&\n"
+	"  echo shutdown=scheduled\n"
 	"echo \"system-age=$((($(started self) - $(started 1)) / 100))\"\n";
 
 struct login_run {
 	struct login_spec spec;
 	enum identity identity;
 	int64_t began_ms; /* monotonic */
-	bool must_reboot; /* the plan reboots the host */
+	bool must_reboot; /* the plan reboots the host, or a shutdown was scheduled */
 	bool rebooting;	  /* the same, or the host was seen shutting down */
 };
 
@@ -85,6 +90,19 @@ static bool is_stopping(const struct transport_result *r)
 	return strstr(buf_str(&r->out), "system-state=stopping\n");
 }
 
+static bool is_scheduled(const struct transport_result *r)
+{
+	return strstr(buf_str(&r->out), "shutdown=scheduled\n");
+}
+
+static void notice_reboot(struct login_run *l, const struct transport_result *r)
+{
+	if (!l->spec.may_reboot)
+		return;
+	l->must_reboot = l->must_reboot || is_scheduled(r);
+	l->rebooting = l->rebooting || l->must_reboot || is_stopping(r);
+}
+
 /* Why the host is not ready, or NULL. */
 static const char *obstacle(const struct login_run *l, const struct transport_result *r)
 {
@@ -97,6 +115,8 @@ static const char *obstacle(const struct login_run *l, const struct transport_re
 		return "the login cannot run commands";
 	if (is_stopping(r))
 		return "the host is shutting down";
+	if (is_scheduled(r))
+		return "the host is about to shut down";
 	if (l->must_reboot && strtoll(strchr(age, '=') + 1, NULL, 10) > since_apply_s)
 		return "the host has not rebooted";
 	if (l->rebooting && (strstr(out, "system-state=starting\n") ||
@@ -132,7 +152,7 @@ static void on_attempt(void *arg, struct transport_result *r)
 		finish(l, NULL);
 		return;
 	}
-	l->rebooting = l->rebooting || (l->spec.may_reboot && is_stopping(r));
+	notice_reboot(l, r);
 	/* Repeated refusals would get us banned, but pam_nologin refuses all during a reboot. */
 	retry = l->rebooting ? waited < REBOOT_MS : waited < WITHIN_MS && !refused && !r->ended;
 	if (retry)
@@ -156,7 +176,7 @@ static void on_state(void *arg, struct transport_result *r)
 {
 	struct login_run *l = arg;
 
-	l->rebooting = is_stopping(r);
+	notice_reboot(l, r);
 	attempt(l);
 }
 

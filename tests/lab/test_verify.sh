@@ -24,8 +24,10 @@ fleet_yml()
 prepare() # HOST
 {
 	on "$1" sh -e <<-'END'
-		echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/systemctl reboot, /usr/bin/sync /etc' >/etc/sudoers.d/reboot
+		echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/systemctl reboot, /usr/local/sbin/patch-day "", /usr/bin/sync /etc' >/etc/sudoers.d/reboot
 		chmod 0440 /etc/sudoers.d/reboot
+		printf '%s\n' '#!/bin/sh' '/usr/sbin/shutdown -r +9' >/usr/local/sbin/patch-day
+		chmod 0755 /usr/local/sbin/patch-day
 		cd /etc/systemd/system
 		printf '%s\n' '[Service]' Type=oneshot KillMode=process \
 			'ExecStart=/usr/bin/podman run -d --name app localhost/lab/busybox:1 /bin/sh -c "sleep 8; exit 1"' >app.service
@@ -120,12 +122,23 @@ ends rolled-back
 holds "$said" 'app: exited with status 1' "the reason"
 holds "$said" 'node2: not touched' "the second host"
 
-say "a rolling reboot"
+say "a rolling reboot, which a script only schedules on the first node"
 start '2 hosts' <<END
-steps: [{command: [/usr/bin/systemctl, reboot], hosts: [node1, node2]}]
+steps: [{command: [/usr/local/sbin/patch-day], host: node1}, {command: [/usr/bin/systemctl, reboot], host: node2}]
 verify: [{check: quorum, hosts: [node1, node2], stays: 2s}]
 END
+until_true 30 "the reboot is scheduled" on node1 test -e /run/systemd/shutdown/scheduled
+until_true 60 "the server waits for it" logins_reach node1 $(($(logins node1) + 3))
+! system_is node2 stopping || fail "node2 shuts down before node1 has rebooted"
+on node1 systemctl reboot
 reboot_ends node1 node2
+
+say "the server crashes while it waits for the second node"
+until_true 90 "node2 shuts down" system_is node2 stopping
+until_true 30 "the step has ended" proposal_is "$id" applied
+on bastion systemctl kill --kill-whom=main --signal=KILL opsdeck.service
+until_true 30 "the server is back" server_answers
 reboot_ends node2 node1
+until_true 90 "the new server commits" proposal_is "$id" committed
 ends committed
 say "verify: as it should be"
