@@ -133,12 +133,8 @@ static struct doc *decision_doc(
 	if (doc_get(r->args, "ticked"))
 		doc_set(d, "ticked", doc_copy(doc_get(r->args, "ticked")));
 	doc_set_str(d, "typed", a->typed);
-	if (c->personal) {
-		char *identity = personal_describe(c->personal);
-
-		doc_set_str(d, "identity", identity);
-		free(identity);
-	}
+	if (c->personal)
+		personal_record(c->personal, d);
 	return d;
 }
 

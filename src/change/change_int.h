@@ -251,14 +251,15 @@ int change_record(struct server_core *core, struct change *c, struct req *r, str
 /* True if a step is a command that is known to reboot this host. */
 bool change_reboots(const struct proposal *p, const char *host);
 
-/* Show that an SSH host is up, is not shutting down, and admits new logins of both identities. A
+/* Show that an SSH host is up, is not shutting down, and admits new logins, the look login first. A
  * connection that is already open would outlive a lock-out. All pointers are borrowed until on_end.
  */
 struct login_spec {
 	struct server_core *core;
 	struct apply_env env;
 	const struct host *host;
-	bool look_only;
+	bool personal;	    /* try the approver's login, which `env` and `host` then have */
+	bool apply;	    /* try the apply login of fleet.yml */
 	bool may_reboot;    /* if it does, wait until it is back or the estate is frozen */
 	int64_t applied_ms; /* monotonic: a reboot counts if it came after this time */
 	/* Called once, from the loop. `failed` (borrowed) is NULL on success. */

@@ -9,6 +9,7 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "change/change_int.h"
+#include "estate/intent.h"
 #include "port/transport.h"
 
 #define ATTEMPT_MS 60000 /* the operator may have to confirm the use of a key */
@@ -133,6 +134,24 @@ static void finish(struct login_run *l, char *failed)
 	free(l);
 }
 
+/* Return false if all logins have been tried. */
+static bool select_next_login(struct login_run *l)
+{
+	struct login_spec *spec = &l->spec;
+
+	l->identity = IDENTITY_APPLY;
+	if (spec->personal) {
+		spec->personal = false;
+		return true;
+	}
+	if (!spec->apply)
+		return false;
+	spec->apply = false;
+	spec->host = fleet_host(spec->core->intent->fleet, spec->host->name);
+	spec->env.transports = spec->core->transports;
+	return true;
+}
+
 static void attempt(void *arg);
 
 static void on_attempt(void *arg, struct transport_result *r)
@@ -143,8 +162,7 @@ static void on_attempt(void *arg, struct transport_result *r)
 	int64_t waited = clock_mono(l->spec.env.clock) - l->began_ms;
 	bool retry;
 
-	if (!why && l->identity == IDENTITY_LOOK && !l->spec.look_only) {
-		l->identity = IDENTITY_APPLY;
+	if (!why && select_next_login(l)) {
 		attempt(l);
 		return;
 	}

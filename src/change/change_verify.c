@@ -10,6 +10,7 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
+#include "change/personal.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
 #include "core/core.h"
@@ -116,6 +117,15 @@ static void on_login(void *arg, const char *failed)
 	schedule_next(v);
 }
 
+static bool needs_apply_login(const struct change *c, const char *host)
+{
+	struct doc *decision = change_json(c->row.decision);
+	bool needed = !c->p.personal || personal_apply_worked(decision, host);
+
+	doc_free(decision);
+	return needed;
+}
+
 /* Return false if no host is left. */
 static bool start_next_login(struct verify_run *v)
 {
@@ -135,7 +145,8 @@ static bool start_next_login(struct verify_run *v)
 	login_start(&(struct login_spec){.core = spec->core,
 		.env = spec->env,
 		.host = h,
-		.look_only = spec->resumed && spec->env.plan->personal,
+		.personal = spec->change->personal,
+		.apply = needs_apply_login(spec->change, h->name),
 		.may_reboot = may_reboot,
 		.applied_ms = spec->applied_ms,
 		.on_end = on_login,

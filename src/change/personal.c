@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "change/targets.h"
+#include "codec/doc.h"
 #include "core/core.h"
 #include "estate/intent.h"
 #include "estate/proposal.h"
@@ -26,8 +27,9 @@ struct personal {
 	char *user;
 	struct relay *relay;
 	struct strs hosts;
-	struct strs logins; /* "max@web1", for each of `hosts` that was tried */
-	struct req *req;    /* until `fn` is called */
+	struct strs logins;	 /* "max@web1", for each of `hosts` that was tried */
+	struct strs apply_works; /* those of `hosts` that also admit the apply login */
+	struct req *req;	 /* until `fn` is called */
 	personal_fn *fn;
 };
 
@@ -81,6 +83,7 @@ void personal_free(struct personal *p)
 	core_release(p->core);
 	strs_finish(&p->hosts);
 	strs_finish(&p->logins);
+	strs_finish(&p->apply_works);
 	free(p->fleet.by_name);
 	free(p->fleet.hosts);
 	free(p->user);
@@ -108,25 +111,40 @@ static void on_login(void *arg, struct transport_result *result)
 	req_fail(r, &e);
 }
 
-/* One host at a time, so that a wrong key is refused only once. */
-static void log_in_next(struct personal *p)
+static void try_login(
+	struct personal *p, struct transport *t, const struct host *h, transport_done_fn *fn)
 {
-	const struct host *h;
-
-	if (p->logins.n == p->hosts.n) {
-		p->fn(p->req, p);
-		return;
-	}
-	h = fleet_host(&p->fleet, p->hosts.v[p->logins.n]);
-	strs_addf(&p->logins, "%s@%s", h->user[IDENTITY_APPLY], h->name);
-	start(&p->base,
+	t->ops->start(t,
 		&(struct transport_spec){.host = h,
 			.identity = IDENTITY_APPLY,
+			.new_login = !h->own_login,
 			.script = "true",
 			.out_max = GREETING_MAX,
 			.err_max = GREETING_MAX,
 			.deadline_ms = LOGIN_MS},
-		on_login, p);
+		fn, p);
+}
+
+/* The apply login may fail: the plan may be meant to repair it. */
+static void on_apply_login(void *arg, struct transport_result *result)
+{
+	struct personal *p = arg;
+	const struct host *h = fleet_host(&p->fleet, p->hosts.v[p->logins.n]);
+
+	if (result->ended && !result->exit_status)
+		strs_add(&p->apply_works, h->name);
+	strs_addf(&p->logins, "%s@%s", h->user[IDENTITY_APPLY], h->name);
+	try_login(p, &p->base, h, on_login);
+}
+
+/* One host at a time, so that a wrong key is refused only once. */
+static void log_in_next(struct personal *p)
+{
+	if (p->logins.n == p->hosts.n)
+		p->fn(p->req, p);
+	else
+		try_login(p, p->core->transports[TRANSPORT_SSH],
+			fleet_host(p->intent->fleet, p->hosts.v[p->logins.n]), on_apply_login);
 }
 
 void personal_log_in(struct req *r, const struct proposal *plan, personal_fn *fn)
@@ -158,11 +176,23 @@ void personal_use(const struct personal *p, struct apply_env *env)
 	env->transports = p->transports;
 }
 
-char *personal_describe(const struct personal *p)
+void personal_record(const struct personal *p, struct doc *decision)
 {
 	char *logins = strs_join(&p->logins, ", ");
 	char *text = xasprintf("personal (%s)", logins);
 
+	doc_set_str(decision, "identity", text);
+	doc_set_strs(decision, "apply_works", &p->apply_works);
 	free(logins);
-	return text;
+	free(text);
+}
+
+bool personal_apply_worked(const struct doc *decision, const char *host)
+{
+	const struct doc *hosts = doc_get(decision, "apply_works");
+
+	for (size_t i = 0; i < doc_len(hosts); i++)
+		if (str_eq(doc_str(doc_at(hosts, i)), host))
+			return true;
+	return false;
 }

@@ -5,7 +5,10 @@
 #ifndef OPSDECK_CHANGE_PERSONAL_H
 #define OPSDECK_CHANGE_PERSONAL_H
 
+#include <stdbool.h>
+
 struct apply_env;
+struct doc;
 struct personal;
 struct proposal;
 struct req;
@@ -21,7 +24,10 @@ void personal_free(struct personal *p);
 
 /* Make `env` use these logins. It borrows from `p`. */
 void personal_use(const struct personal *p, struct apply_env *env);
-/* For the commit: "personal (max@web1, root@pve1)". Caller frees. */
-char *personal_describe(const struct personal *p);
+/* Add to the approval its identity for the commit, "personal (max@web1, root@pve1)", and the hosts
+ * on which the apply login works. */
+void personal_record(const struct personal *p, struct doc *decision);
+/* True if personal_record has listed the host. */
+bool personal_apply_worked(const struct doc *decision, const char *host);
 
 #endif

@@ -103,6 +103,15 @@ for login in opsdeck-look opsdeck-apply; do
 	holds "$said" 'node2: not touched' "the second host"
 done
 
+say "a lock-out of opsdeck-apply under a personal login"
+on bastion sed -i '1i export SSH_AUTH_SOCK=/home/max/agent' /home/max/.bashrc
+as max ssh-agent -a /home/max/agent >/dev/null
+as max ssh-add -q - <"$("$lab" dir)/keys/max"
+start 'node1 as myself' <<<"$(sshd_change 'DenyUsers opsdeck-apply' node1)
+identity: personal"
+ends rolled-back
+holds "$said" 'new login on node1: as opsdeck-apply' "the reason"
+
 say "a lock-out that the undo does not end"
 start '2 hosts' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
 rollback: [{command: [/usr/bin/sync, /etc], host: node1}]"
