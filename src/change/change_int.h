@@ -213,6 +213,14 @@ void change_check_quorum(struct server_core *core, const struct change *c,
  * Caller frees. */
 bool *change_restores(const struct server_core *core, const struct proposal *p);
 
+/* ---- change_drift.c ---- */
+
+/* Add a warning for each verify entry that may see the plan's own files as drift. */
+void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p);
+/* The summary of a finding that verifies a change; for drift, also what to propose instead. Heap.
+ */
+char *drift_explain(const struct finding *f, const char *host, const struct check *check);
+
 /* ---- change_review.c ---- */
 
 /* Judge the plan by the policy and sudoers references of the accepted commit. */

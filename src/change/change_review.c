@@ -180,16 +180,19 @@ struct doc *change_verdict_doc(const struct verdict *v)
 
 /* Fill in the row's view, shown, verdict and binding. */
 static int make_view(struct server_core *core, struct change *c, const struct target *targets,
-	const struct strs *warnings, struct err *e)
+	const struct strs *sudoers_warnings, struct err *e)
 {
 	struct verdict verdict = {0};
-	struct strs references = {0}, radius = {0}, notes = {0}, refusals = {0};
+	struct strs references = {0}, radius = {0}, notes = {0}, refusals = {0}, warnings = {0};
 	struct view view = {0};
 	const struct redact redact = core_redact(core);
 	struct doc *binding;
 	char hash[SHA256_HEX];
 	int rc = -1;
 
+	if (sudoers_warnings)
+		strs_copy(&warnings, sudoers_warnings);
+	drift_warn(&warnings, core, &c->p);
 	if (change_verdict(&verdict, core, c, e) == 0 &&
 		read_references(&references, core, &c->p, e) == 0 &&
 		change_radius(&radius, core, &c->p, e) == 0 &&
@@ -212,7 +215,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 					   .radius = &radius,
 					   .notes = &notes,
 					   .refusals = &refusals,
-					   .warnings = warnings});
+					   .warnings = &warnings});
 		view_hash(hash, &view);
 		free(c->row.shown);
 		c->row.shown = xstrdup(hash);
@@ -226,6 +229,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 	strs_finish(&radius);
 	strs_finish(&notes);
 	strs_finish(&refusals);
+	strs_finish(&warnings);
 	verdict_finish(&verdict);
 	return rc;
 }

@@ -193,12 +193,15 @@ static void on_result(struct verify_run *v, bool ok, int exit_status, const char
 static void on_checked(void *arg, struct gathered *g)
 {
 	const struct finding *f = &g->checks[0].answer.finding;
+	char *text;
 
-	if (!g->checks[0].judged)
+	if (!g->checks[0].judged) {
 		on_result(arg, false, 0, g->error.msg);
-	else
-		on_result(arg, f->state == FINDING_OK, 0,
-			f->summary ? f->summary : finding_state_name(f->state));
+		return;
+	}
+	text = drift_explain(f, g->host->name, g->checks[0].check);
+	on_result(arg, f->state == FINDING_OK, 0, text);
+	free(text);
 }
 
 /* Give the host the params that the change brings. It is still reached as the approval bound it. */

@@ -22,6 +22,7 @@ libcore_a_SOURCES += \
 	src/change/change_archives.c \
 	src/change/change_binding.c \
 	src/change/change_commit.c \
+	src/change/change_drift.c \
 	src/change/change_expect.c \
 	src/change/change_explain.c \
 	src/change/change_facts.c \

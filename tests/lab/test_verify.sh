@@ -84,6 +84,12 @@ reboot_ends() # HOST OTHER
 
 estate_make
 
+say "an sshd fix without its reference"
+start node1 <<<"$(sshd_change 'AllowTcpForwarding no' node1)
+verify: [{check: sshd, host: node1, within: 0s}]"
+ends rolled-back
+holds "$said" 'reference: refs/node1/sshd.*add .allowtcpforwarding no' "the way forward"
+
 say "an sshd fix with its reference"
 reference=$(ops_git show main:refs/node1/sshd | sed 's/^allowtcpforwarding yes/allowtcpforwarding no/' | base64 -w 0)
 start node1 <<END

@@ -45,6 +45,7 @@ view=$("$opsdeck" review P-1)
 has "$view" "my words"
 has "$view" "check files on a is ok"
 lacks "$view" box/fine
+lacks "$view" "no step updates"
 has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
 	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a)" committed
 is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,lost 644,open 600"
