@@ -297,7 +297,7 @@ static void note_stored(struct sweep *s)
 
 	if (s->total)
 		s->core->store_error = (struct err){0};
-	if (!s->regular || s->core->store_error.code)
+	if (!s->regular || s->core->store_error.code || s->run_intent->problem.code)
 		return;
 	sweep_overdue(s, &overdue);
 	s->core->sweeps_stored += !overdue.n;
@@ -349,8 +349,7 @@ static void overtake(struct sweep *s)
 {
 	struct gather_spec spec;
 
-	if (s->run_intent != s->core->intent ||
-		due_running_count(s->due) >= (size_t)s->core->intent->fleet->width)
+	if (due_running_count(s->due) >= (size_t)s->core->intent->fleet->width)
 		return;
 	spec = plan(s, &(struct asks){0});
 	gather_start(&spec);

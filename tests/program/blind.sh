@@ -52,6 +52,11 @@ mkfifo "$tmp/fifo" "$tmp/slow"
 wait_for() { until "$@"; do sleep 0.2; done; }
 sent() { grep -q "$1" "$tmp/sent"; }
 says() { "$opsdeck" findings --host "$1" --check "$2" --json | grep -qF "$3"; }
+commit_and_accept()
+{
+	git commit -qam "a change"
+	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+}
 
 setsid /bin/cat "$tmp/fifo" &
 stuck=$! client=''
@@ -75,6 +80,12 @@ exec 3>"$tmp/slow"
 echo bad >"$tmp/c"
 wait_for says c word bad
 
+step="not even if a commit is accepted meanwhile"
+echo '# a comment' >>fleet.yml
+commit_and_accept
+echo worse >"$tmp/c"
+wait_for says c word worse
+
 step="a command is not started while its last run hangs"
 wait_for says c stuck "still hangs (process $stuck)"
 
@@ -83,8 +94,7 @@ wait_for sent '"check": *"stuck"'
 
 step="overdue checks are reported"
 sed -i 's/every: 5s/&, width: 1/' fleet.yml # now all hosts wait for the slow one
-git commit -qam narrow
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+commit_and_accept
 wait_for sent "checks are overdue.*on time: d"
 rm "$tmp/ping"
 
