@@ -24,9 +24,12 @@ struct setting {
 	bool flow;	/* it stands in a YAML flow mapping { } */
 };
 
-static bool follows(const struct scan *t, size_t at, const char *s)
+/* Go back from `at` over the bytes in `set`. */
+static size_t skip_back(const struct scan *t, size_t at, const char *set)
 {
-	return at >= strlen(s) && scan_starts_with(t, at - strlen(s), s);
+	while (at > t->line.start && strchr(set, t->s[at - 1]))
+		at--;
+	return at;
 }
 
 /* True if only a semicolon or a comment follows. */
@@ -34,7 +37,8 @@ static bool is_last(struct scan *t, size_t at)
 {
 	size_t next = scan_skip(t, at, "; \t\r");
 
-	return next == scan_line_end(t, at) || (next > at && scan_starts_with(t, next, "# "));
+	return next == scan_line_end(t, at) || (next > at && scan_starts_with(t, next, "# ")) ||
+	       scan_starts_with(t, scan_skip(t, at, " \t"), "; ");
 }
 
 /* Replace the lines of a YAML block (`password: |`), except those that could be rules or jobs. */
@@ -67,6 +71,36 @@ static bool is_block_indicator(const char *s, size_t n)
 	return (n == 1 || (n == 2 && strchr("+-", s[1]))) && (s[0] == '|' || s[0] == '>');
 }
 
+/* True if what follows NAME=WORD at `at` is a command, and not the rest of a passphrase. */
+static bool command_follows(struct scan *t, const struct setting *p, size_t at)
+{
+	static const char *const programs[] = {"psql", "mysql", "mariadb", "restic", "borg",
+		"rclone", "rsync", "ssh", "sudo", "docker", "curl", "proxmox-", "redis-", NULL};
+	static const char *const signs[] = {
+		" -", " /", " ./", " $", " \"", " &&", " |", " >", " \\", "_", "=", NULL};
+
+	if (p->separator != '=' || p->value != p->name_end + 1 || scan_follows(t, p->name, "- "))
+		return false;
+	if (scan_follows(t, p->name, "export ") ||
+		(scan_starts_with(t, 0, "#!") && isupper((unsigned char)t->s[p->name])))
+		return true;
+	if (scan_skip(t, at, " \t") == at)
+		return false;
+	for (size_t i = at; i < scan_line_end(t, at); i++)
+		if (scan_any(t, i, signs))
+			return true;
+	return scan_starts_with(t, p->name, "PGPASSWORD") ||
+	       scan_any(t, scan_skip(t, at, " \t"), programs);
+}
+
+/* True if the name begins a quoted "NAME=value" in a unit, or in a list with one item a line. */
+static bool is_environment_item(const struct scan *t, size_t name)
+{
+	return (scan_follows(t, name, "\"") || scan_follows(t, name, "'")) &&
+	       (scan_starts_with(t, t->line.text, "Environment=") ||
+		       skip_back(t, name - 1, " \t-") == t->line.start);
+}
+
 static size_t plain_end(struct scan *t, const struct setting *p)
 {
 	size_t at = p->value, end;
@@ -79,10 +113,13 @@ static size_t plain_end(struct scan *t, const struct setting *p)
 	if (p->separator == '>')
 		return scan_quoted_end(t, at, '<', 0);
 	/* Among mount options, those that follow matter to a check. */
-	if (follows(t, p->name, ","))
+	if (scan_follows(t, p->name, ",") || scan_follows(t, p->name, "-o ") ||
+		scan_follows(t, skip_back(t, p->name, " \t"), "cifs"))
 		return scan_value_end(t, REACH_JSON, at);
+	if (p->separator == '=' && is_environment_item(t, p->name))
+		return scan_quoted_end(t, at, t->s[p->name - 1], 0);
 	end = scan_value_end(t, REACH_WORD, at);
-	if (!p->first || is_last(t, end))
+	if (!p->first || is_last(t, end) || command_follows(t, p, end))
 		return end;
 	for (end = scan_line_end(t, at); end > at && isspace((unsigned char)t->s[end - 1]); end--)
 		;
@@ -104,20 +141,38 @@ static void replace_default(struct scan *t, size_t at)
 			"");
 }
 
+/* True for "# password = secret". */
+static bool is_example(const struct scan *t, size_t from, size_t to)
+{
+	static const char *const words[] = {"secret", "password", "changeme", NULL};
+
+	return strchr("#;", t->s[t->line.text]) && scan_any(t, from, words) == to - from;
+}
+
 static void replace_value(struct scan *t, const struct setting *p)
 {
 	size_t at = p->value, from = scan_skip(t, at, "\\"), to;
 	bool in_quotes = scan_skip(t, from, "\"'") > from;
 
+	if (p->first && (scan_starts_with(t, at, "\"\"\"") || scan_starts_with(t, at, "'''")))
+		from = at += 2;
 	to = in_quotes ? scan_quoted_end(t, from + 1, t->s[from], from - at) : plain_end(t, p);
 	from = in_quotes ? from + 1 : at;
+	/* YAML and SQL double a quote to escape it. */
+	while (in_quotes && p->first && scan_starts_with(t, to, "''") &&
+		scan_run_end(t, to + 2, "") > to + 2)
+		to = scan_quoted_end(t, to + 2, '\'', 0);
+	/* A stray quote, as in a user name in a log, must not hide the rest of the line. */
+	if (in_quotes && !p->first && !p->quoted && to == scan_line_end(t, from))
+		to = scan_value_end(t, REACH_WORD, from);
 	/* A value ends with the string that holds it, as in {"prompt": "Password:", "tries": 3}. */
 	scan_advance(t, at);
 	if (t->line.in_string &&
 		(strchr("{[\"", t->s[t->line.text]) || scan_skip(t, from, " ,;)") > from) &&
 		to > scan_value_end(t, REACH_STRING, at))
 		to = scan_value_end(t, REACH_STRING, at);
-	if (to <= from || (!in_quotes && p->separator == ':' && strchr("[{", t->s[from])))
+	if (to <= from || is_example(t, from, to) ||
+		(!in_quotes && p->separator == ':' && strchr("[{", t->s[from])))
 		return;
 	if (p->first && is_block_indicator(t->s + from, to - from))
 		replace_block(t, scan_line_end(t, to));
@@ -128,21 +183,13 @@ static void replace_value(struct scan *t, const struct setting *p)
 			(p->quoted || p->flow) && !in_quotes && !t->line.in_string ? "\"" : "");
 }
 
-/* Go back from `at` over the bytes in `set`. */
-static size_t skip_back(const struct scan *t, size_t at, const char *set)
-{
-	while (at > t->line.start && strchr(set, t->s[at - 1]))
-		at--;
-	return at;
-}
-
 /* True for "{NAME" and "{a: b, NAME": a brace is open in this line. */
 static bool is_in_flow(struct scan *t, size_t at)
 {
 	size_t before = skip_back(t, at, " \t");
 
 	scan_advance(t, at);
-	return t->line.depth && (follows(t, before, "{") || follows(t, before, ","));
+	return t->line.depth && (scan_follows(t, before, "{") || scan_follows(t, before, ","));
 }
 
 /* True for "password= user=max". */
@@ -150,6 +197,8 @@ static bool is_empty(const struct scan *t, const struct setting *p)
 {
 	size_t end = scan_run_end(t, p->value, "_-");
 
+	if (t->line.job)
+		return p->value > p->name_end + 1 && t->s[p->name_end] == '=';
 	return scan_starts_with(t, p->name_end, "= ") && scan_starts_with(t, end, "=") &&
 	       !redact_is_mixed(t->s + p->value, end - p->value) &&
 	       scan_skip(t, end, "=\r\n") == end + 1 && end + 1 < t->n;
@@ -162,29 +211,59 @@ static bool colon_assigns(struct scan *t, const struct setting *p)
 	size_t letters = scan_skip(t, p->value + (word > p->value), "abcdefghijklmnopqrstuvwxyz");
 
 	/* "/etc/passwd:/etc/passwd:ro", or grep's "/etc/cron.d/token:0 1 * * *" */
-	if (follows(t, before, "/") && !follows(t, before, "//") && !follows(t, before, " /"))
+	if (scan_follows(t, before, "/") && !scan_follows(t, before, "//") &&
+		!scan_follows(t, before, " /"))
 		return false;
 	/* In sudoers(5), "luna ALL=(root) PASSWD: /bin/ls" holds a tag. */
 	if (!p->first && scan_starts_with(t, p->name, "PASSWD"))
 		return false;
-	/* The volume "secret:/data", or the account "token:x:0:0" */
+	/* The volume "secret:/data", the account "token:x:0:0", or an image and its tag */
 	if (p->value == p->name_end + 1)
 		return !scan_starts_with(t, p->value, "/") && !scan_starts_with(t, p->value, "!") &&
-		       !scan_starts_with(t, word, ":");
+		       !scan_starts_with(t, scan_run_end(t, word, "@!._-"), ":") &&
+		       !scan_follows(t, p->name, "image: ");
 	/* "without a password: see below" */
 	return p->first || p->flow || scan_run_end(t, p->name, "") != p->name_end ||
 	       letters != word || !scan_starts_with(t, scan_skip(t, word, ",."), " ") ||
 	       is_last(t, word);
 }
 
+/* Mail providers issue passwords as four groups of four letters. */
+static bool is_app_password(const struct scan *t, size_t at)
+{
+	for (int group = 0; group < 4; group++, at += 5)
+		if (scan_run_end(t, at, "") != at + 4)
+			return false;
+	return true;
+}
+
+/* True for the end of a directive: `option password 'VALUE'`, `{ api_key VALUE }`. */
+static bool ends_directive(struct scan *t, const struct setting *p, size_t end, bool mixed)
+{
+	static const char *const setters[] = {"ENV ", "SetEnv ", "fastcgi_param ", "header_up ",
+		"proxy_set_header ", "option ", NULL};
+
+	if (p->name == t->line.text + scan_any(t, t->line.text, setters))
+		return true;
+	scan_advance(t, p->name);
+	if (t->line.job || t->line.in_string || !scan_follows(t, p->name, " ") ||
+		strchr("#;/*", t->s[t->line.text]))
+		return false;
+	if (scan_follows(t, p->name, "{ "))
+		return true;
+	return (is_last(t, end) || scan_starts_with(t, end, " }")) &&
+	       (strchr("\"'", t->s[p->value]) ||
+		       (mixed && scan_follows(t, p->name_end, "password")));
+}
+
 /* True for "--password VALUE", and for a line that is "password VALUE". */
 static bool blank_assigns(struct scan *t, const struct setting *p)
 {
-	size_t end = scan_run_end(t, p->value, "!\"#$%&'()*+,-./:<=>?@[\\]^_{|}~");
+	size_t end = scan_run_end(t, p->value, "!\"#$%&'()*+,-./:;<=>?@[\\]^_{|}~");
 	bool quoted = scan_skip(t, p->value, "\"'") > p->value;
 	bool mixed = redact_is_mixed(t->s + p->value, end - p->value);
 
-	if (follows(t, p->name, "--"))
+	if (scan_follows(t, p->name, "--"))
 		return !scan_starts_with(t, p->value, "-") &&
 		       !scan_starts_with(t, p->name, "no-") &&
 		       !scan_starts_with(t, p->name, "ask-") &&
@@ -192,12 +271,17 @@ static bool blank_assigns(struct scan *t, const struct setting *p)
 	if (scan_starts_with(t, p->name, "PSK \""))
 		return true;
 	/* passwd is also a command and a package. */
-	if (follows(t, p->name_end, "passwd") || scan_in_rule(t))
+	if (scan_follows(t, p->name_end, "passwd") || scan_in_rule(t))
 		return false;
 	if (p->name == t->line.text)
-		return quoted || (mixed && scan_starts_with(t, p->name, "password ")) ||
+		return quoted ||
+		       (scan_starts_with(t, p->name, "password ") &&
+			       !scan_starts_with(t, p->value, "[") &&
+			       (mixed || is_app_password(t, p->value))) ||
 		       (is_last(t, end) && (mixed || t->s[end - 1] != '.'));
-	return skip_back(t, p->name, "#; \t") == t->line.start && mixed && is_last(t, end);
+	if (skip_back(t, p->name, "#; \t") == t->line.start)
+		return mixed && is_last(t, end);
+	return ends_directive(t, p, end, mixed);
 }
 
 /* Find the value in NAME=value, NAME: value, "NAME": value, ['NAME'] => value,
@@ -208,24 +292,27 @@ static bool find_value(struct scan *t, struct setting *p)
 
 	p->quoted = scan_skip(t, at, "\"'") > at;
 	at = scan_skip(t, p->quoted ? scan_skip(t, at + 1, "]") : p->name_end, " \t");
+	if (scan_follows(t, p->name, "- name: ") && scan_starts_with(t, at, "\n"))
+		t->value_line = at + 1;
 	if (at == t->n || scan_starts_with(t, at, "== "))
 		return false;
 	p->separator = t->s[at];
 	p->value = scan_skip(t, at + 1 + scan_starts_with(t, at, "=>"), " \t");
-	p->first = !p->quoted && skip_back(t, p->name - (follows(t, p->name, "export ") ? 7 : 0),
-					 " \t-") == t->line.start;
+	p->first =
+		!p->quoted && skip_back(t, p->name - (scan_follows(t, p->name, "export ") ? 7 : 0),
+				      p->separator == '=' ? " \t-#;" : " \t-") == t->line.body;
 	p->flow = p->separator == ':' && !p->quoted && is_in_flow(t, p->name);
 	if (p->separator == '=')
-		return !follows(t, before, "_Alias") && !is_empty(t, p);
+		return !scan_follows(t, before, "_Alias") && !is_empty(t, p);
 	if (p->separator == ':')
-		return p->quoted ? !follows(t, p->name, "/etc/")
-				 : !follows(t, p->name, "def ") && colon_assigns(t, p);
+		return p->quoted ? !scan_follows(t, p->name, "/etc/")
+				 : !scan_follows(t, p->name, "def ") && colon_assigns(t, p);
 	if (p->separator == '>')
-		return follows(t, p->name, "<") && scan_starts_with(t, plain_end(t, p), "</");
+		return scan_follows(t, p->name, "<") && scan_starts_with(t, plain_end(t, p), "</");
 	if (p->quoted)
 		return p->separator == ',' && !scan_starts_with(t, p->value, "\"-") &&
-		       (follows(t, p->name, "--") ||
-			       follows(t, skip_back(t, p->name, "(\"' "), "define"));
+		       (scan_follows(t, p->name, "--") ||
+			       scan_follows(t, skip_back(t, p->name, "(\"' "), "define"));
 	p->separator = ' ';
 	p->value = at;
 	p->first = p->name == t->line.text;
@@ -236,10 +323,12 @@ static bool find_value(struct scan *t, struct setting *p)
 static void replace_assigned(struct scan *t)
 {
 	struct setting p = {.name = t->at};
-	bool variable = follows(t, p.name, "${");
+	bool variable = scan_follows(t, p.name, "${");
 
 	t->at = p.name_end = scan_run_end(t, p.name, variable ? "_" : "_-.");
-	if (!redact_is_secret_name(t->s + p.name, p.name_end - p.name))
+	if (!redact_is_secret_name(t->s + p.name, p.name_end - p.name) &&
+		!(t->value_line && t->value_line == t->line.start &&
+			scan_starts_with(t, p.name, "value:")))
 		return;
 	if (variable)
 		replace_default(t, p.name_end);
@@ -254,9 +343,8 @@ static void step(struct scan *t)
 	bool word = isalnum((unsigned char)c) || c == '_';
 
 	if (!t->at || t->s[t->at - 1] == '\n') {
-		t->line = (struct scan_line){
-			.start = t->at, .seen = t->at, .text = scan_skip(t, t->at, " \t")};
-		if (!follows(t, t->at, "\\\n"))
+		scan_begin_line(t);
+		if (!scan_follows(t, t->at, "\\\n"))
 			t->program = NULL;
 		if (scan_line_form(t))
 			return;

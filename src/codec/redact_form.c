@@ -9,6 +9,7 @@
 
 #define KEY_LINE_MIN 40
 #define HASH_MIN 20
+#define UUID_LEN 36
 
 /* ---- private keys (RFC 7468) ----
  * Anybody can write BEGIN and END into comments, so only the base64 between them is replaced. */
@@ -25,6 +26,14 @@ static size_t skip_key_gap(const struct scan *t, size_t at)
 	}
 }
 
+/* True for "/sbin/halt" and "reboot", which have only bytes of base64. */
+static bool is_command(const struct scan *t, size_t at, size_t end)
+{
+	return redact_is_path(t->s + at, end - at) ||
+	       (end - at < KEY_LINE_MIN && (end - at) % 4 &&
+		       scan_skip(t, at, "abcdefghijklmnopqrstuvwxyz") == end);
+}
+
 static void replace_key_text(struct scan *t, size_t at)
 {
 	size_t line = scan_line_end(t, at);
@@ -35,7 +44,7 @@ static void replace_key_text(struct scan *t, size_t at)
 		bool full = end - at >= KEY_LINE_MIN;
 		bool last = next == line || scan_starts_with(t, next, "-----END");
 
-		if (end == at || !(full || (last && t->key.short_ok))) {
+		if (end == at || is_command(t, at, end) || !(full || (last && t->key.short_ok))) {
 			t->key.short_ok = false;
 			return;
 		}
@@ -90,6 +99,11 @@ static bool replace_url_password(struct scan *t, size_t host)
 			colon = i;
 		else if (t->s[i] == '@')
 			sign = i;
+	/* A password in base64 may hold a slash. A port would be a number. */
+	if (colon && !sign &&
+		scan_skip(t, colon + 1, "0123456789") < scan_run_end(t, colon + 1, "+") &&
+		scan_starts_with(t, scan_run_end(t, colon + 1, "+/="), "@"))
+		sign = scan_run_end(t, colon + 1, "+/=");
 	if (!colon && sign && redact_is_random(t->s + host, sign - host))
 		return scan_replace(t, host, sign, "");
 	return colon && scan_replace(t, colon + 1, sign, "");
@@ -101,15 +115,16 @@ static bool replace_url_path(struct scan *t, size_t host)
 	static const char *const marks[] = {"hc-ping.com/", "hchk.io/", "ntfy.sh/", "nosnch.in/",
 		"cronitor.link/", "heartbeat.uptimerobot.com/", "hooks.slack.com/services/",
 		"api.telegram.org/bot", "api/push/", "ping/", "heartbeat/", "hooks/", "webhook/",
-		"webhooks/", "webhookb2/", "with/key/", NULL};
+		"webhooks/", "webhookb2/", "with/key/", "sync.afraid.org/u/", NULL};
 	size_t at = host, end;
 
 	do {
-		for (size_t i = 0; marks[i]; i++) {
-			size_t from = at + strlen(marks[i]);
+		size_t from = at + scan_any(t, at, marks);
 
-			if (scan_starts_with(t, at, marks[i]))
-				return scan_replace(t, from, scan_run_end(t, from, "/:@_-"), "");
+		if (from > at) {
+			end = scan_run_end(t, from, "/:@_-");
+			return !scan_starts_with(t, from, "docs/") &&
+			       !scan_starts_with(t, end, ".sh") && scan_replace(t, from, end, "");
 		}
 		end = scan_run_end(t, at, ".:@_-%~");
 		if (at > host && redact_is_random(t->s + at, end - at))
@@ -121,7 +136,43 @@ static bool replace_url_path(struct scan *t, size_t host)
 	return false;
 }
 
+/* All that follows these is secret: the URLs of Apprise and Shoutrrr, and some keys and hashes. */
+static bool replace_prefixed(struct scan *t)
+{
+	static const char *const prefixes[] = {"discord://", "slack://", "tgram://", "gotify://",
+		"gotifys://", "pover://", "pbul://", "pushbullet://", "teams://", "msteams://",
+		"ifttt://", "privkey:", "nlpriv:", "grub.pbkdf2.", "SCRAM-SHA-256$", NULL};
+	size_t from = t->at + scan_any(t, t->at, prefixes), end;
+
+	if (from == t->at)
+		return false;
+	end = scan_run_end(t, from, "/@._-");
+	if (scan_starts_with(t, end, ":"))
+		end = scan_run_end(t, end + 1, "/@._-+=");
+	return scan_replace(t, from, end, "");
+}
+
 /* ---- single words ---- */
+
+/* ":SECRET@tcp(HOST)", as Go programs name a MySQL server. */
+static bool replace_dsn_password(struct scan *t)
+{
+	size_t end = scan_run_end(t, t->at + 1, "!#%*+./=^_~-");
+
+	return scan_starts_with(t, end, "@tcp(") && scan_replace(t, t->at + 1, end, "");
+}
+
+/* Proxmox writes an API token as USER@REALM!NAME, a separator and a UUID. */
+static bool replace_proxmox_token(struct scan *t)
+{
+	size_t realm = scan_run_end(t, t->at + 1, "_-"), from, end;
+
+	if (!scan_starts_with(t, realm, "!"))
+		return false;
+	from = scan_skip(t, scan_run_end(t, realm + 1, "._-"), " =:");
+	end = scan_run_end(t, from, "-");
+	return end - from == UUID_LEN && t->s[from + 8] == '-' && scan_replace(t, from, end, "");
+}
 
 /* crypt(5) and its relatives. Compose files double each $. */
 static bool replace_password_hash(struct scan *t)
@@ -155,7 +206,7 @@ size_t redact_vendor_token(const char *s, size_t n)
 		{"github_pat_", 30}, {"glpat-", 20}, {"xoxb-", 20}, {"xoxp-", 20}, {"xoxa-", 20},
 		{"xoxs-", 20}, {"AKIA", 20}, {"ASIA", 20}, {"AIza", 30}, {"sk_live_", 24},
 		{"sk-", 32}, {"eyJ", 60}, {"AGE-SECRET-KEY-", 30}, {"hvs.", 24}, {"tskey-", 20},
-		{"tk_", 32}, {"glsa_", 30}, {"dckr_pat_", 30}};
+		{"tk_", 32}, {"glsa_", 30}, {"dckr_pat_", 30}, {"JDJhJD", 40}, {"cHJpdmtleT", 40}};
 	const struct scan t = {.s = s, .n = n};
 
 	for (size_t i = 0; n && i < sizeof forms / sizeof *forms; i++) {
@@ -173,8 +224,8 @@ size_t redact_vendor_token(const char *s, size_t n)
 /* "Authorization: Bearer SECRET" (RFC 9110, 11.4), but not "Basic Settings". */
 static bool replace_authorization(struct scan *t)
 {
-	static const char *const kinds[] = {
-		"Bearer ", "bearer ", "Basic ", "Token ", "token ", NULL};
+	static const char *const kinds[] = {"Bearer ", "bearer ", "Basic ", "Token ", "token ",
+		"ApiKey ", "Authorization: ", NULL};
 	size_t back = t->at - t->line.start < 20 ? t->at - t->line.start : 20;
 
 	for (size_t i = 0; kinds[i]; i++) {
@@ -183,9 +234,12 @@ static bool replace_authorization(struct scan *t)
 		if (!scan_starts_with(t, t->at, kinds[i]))
 			continue;
 		to = scan_run_end(t, from, "-._~+/=");
+		if (*kinds[i] == 'A' && scan_starts_with(t, to, "@"))
+			return false; /* a user of Proxmox */
 		if (memmem(t->s + t->at - back, back, "uthorization", 12) ||
-			(tolower(*kinds[i]) == 'b' && to - from >= 8 &&
-				(t->s[to - 1] == '=' || redact_is_mixed(t->s + from, to - from))))
+			(tolower(*kinds[i]) != 't' && to - from >= 8 &&
+				((*kinds[i] != 'A' && t->s[to - 1] == '=') ||
+					redact_is_mixed(t->s + from, to - from))))
 			return scan_replace(t, from, to, "");
 	}
 	return false;
@@ -199,8 +253,11 @@ bool scan_form(struct scan *t)
 	if (c == '-')
 		return open_key(t);
 	if (c == ':')
-		return scan_starts_with(t, t->at, "://") &&
-		       (replace_url_password(t, t->at + 3) || replace_url_path(t, t->at + 3));
+		return scan_starts_with(t, t->at, "://") ? replace_url_password(t, t->at + 3) ||
+								   replace_url_path(t, t->at + 3)
+							 : replace_dsn_password(t);
+	if (c == '@')
+		return replace_proxmox_token(t);
 	if (c == '$' || c == '{')
 		return replace_password_hash(t);
 	if (!isalpha((unsigned char)c) || (t->at && scan_is_name_byte(t->s[t->at - 1])))
@@ -208,7 +265,7 @@ bool scan_form(struct scan *t)
 	n = redact_vendor_token(t->s + t->at, t->n - t->at);
 	if (n)
 		scan_put_token(t, t->at, t->at + n, "");
-	return n || (strchr("BbTt", c) && replace_authorization(t));
+	return n || replace_prefixed(t) || (strchr("ABbTt", c) && replace_authorization(t));
 }
 
 /* HOST:PORT:DATABASE:USER:SECRET, as in .pgpass. */
@@ -229,25 +286,57 @@ static void replace_pgpass(struct scan *t)
 	scan_replace(t, at + 1, scan_line_end(t, at), "");
 }
 
-/* "[HOST]:PORT USER:SECRET", as in Postfix's sasl_passwd. */
+/* True if only digits, or nothing, stand between `at` and the end of the word. */
+static bool is_port(const struct scan *t, size_t at)
+{
+	at = scan_skip(t, at, "0123456789");
+	return at == t->n || strchr(" \t\r\n;,/", t->s[at]);
+}
+
+/* "[HOST]:PORT USER:SECRET" in Postfix's sasl_passwd; "HOST:USER:SECRET" in Exim's passwd.client.
+ */
 static void replace_relay_login(struct scan *t)
 {
-	size_t at = scan_run_end(t, t->at + 1, ".-");
+	static const char *const ports[] = {":587", ":465", ":2525", ":25", NULL};
+	static const char *const hosts[] = {"[", "smtp.", "smtp-", "mail.", "*.", NULL};
+	static const char *const transports[] = {
+		"smtp:", "relay:", "lmtp:", "local:", "error:", "http", "@", NULL};
+	size_t at = scan_run_end(t, t->at, "[]*.-"), user;
 
-	if (!scan_starts_with(t, at, "]:587") && !scan_starts_with(t, at, "]:465"))
+	if (!scan_any(t, t->at, hosts) && !scan_any(t, at, ports))
 		return;
-	at = scan_run_end(t, scan_skip(t, at + strlen("]:587"), " \t"), "@._+-");
-	if (scan_starts_with(t, at, ":"))
+	at += scan_any(t, at, ports);
+	user = scan_starts_with(t, at, ":") ? at + 1 : scan_skip(t, at, " \t");
+	if (user == at || scan_skip(t, t->at, "[0123456789.]") == at ||
+		scan_any(t, user, transports) || !memchr(t->s + t->at, '.', at - t->at))
+		return;
+	at = scan_run_end(t, user, "@._+-");
+	if (scan_starts_with(t, at, ":") && scan_skip(t, user, "0123456789abcdef.") < at &&
+		!is_port(t, at + 1))
 		scan_replace(t, at + 1, scan_line_end(t, at), "");
+}
+
+/* "MAILBOX => PIN,NAME" in Asterisk's voicemail.conf. */
+static void replace_mailbox_pin(struct scan *t)
+{
+	size_t at = scan_skip(t, t->at, "0123456789"), end;
+
+	if (at == t->at || !scan_starts_with(t, at, " => "))
+		return;
+	at += strlen(" => ");
+	end = scan_run_end(t, at, "-");
+	if (scan_starts_with(t, end, ",") && scan_line_end(t, end) > end + 1)
+		scan_replace(t, at, end, "");
 }
 
 bool scan_line_form(struct scan *t)
 {
+	static void (*const forms[])(struct scan *) = {
+		replace_pgpass, replace_relay_login, replace_mailbox_pin};
+
 	if (t->key.open)
 		replace_key_text(t, skip_key_prefix(t));
-	if (t->at == t->line.start && t->s[t->at] == '[')
-		replace_relay_login(t);
-	else if (t->at == t->line.start)
-		replace_pgpass(t);
+	for (size_t i = 0; i < sizeof forms / sizeof *forms && t->at == t->line.start; i++)
+		forms[i](t);
 	return t->at != t->line.start;
 }

@@ -13,6 +13,8 @@ bool redact_is_secret_name(const char *name, size_t n);
 bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t n);
 /* True for values that are never secret: switches, paths, references to variables, tokens. */
 bool redact_value_is_plain(const char *s, size_t n);
+/* True for an absolute path, but not for base64 that begins with a slash. */
+bool redact_is_path(const char *s, size_t n);
 /* True if s has both letters and digits. */
 bool redact_is_mixed(const char *s, size_t n);
 /* True for a UUID, and for a long word that looks generated. */

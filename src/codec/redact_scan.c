@@ -14,6 +14,19 @@ bool scan_starts_with(const struct scan *t, size_t at, const char *s)
 	return !*s;
 }
 
+bool scan_follows(const struct scan *t, size_t at, const char *s)
+{
+	return at >= strlen(s) && scan_starts_with(t, at - strlen(s), s);
+}
+
+size_t scan_any(const struct scan *t, size_t at, const char *const *words)
+{
+	for (; at < t->n && *words; words++)
+		if (**words == t->s[at] && scan_starts_with(t, at, *words))
+			return strlen(*words);
+	return 0;
+}
+
 size_t scan_skip(const struct scan *t, size_t at, const char *set)
 {
 	while (at < t->n && t->s[at] && strchr(set, t->s[at]))
@@ -26,6 +39,34 @@ size_t scan_run_end(const struct scan *t, size_t at, const char *set)
 	while (at < t->n && t->s[at] && (isalnum((unsigned char)t->s[at]) || strchr(set, t->s[at])))
 		at++;
 	return at;
+}
+
+/* A line of crontab(5) begins with @WORD, or with minute, hour and day. */
+static bool is_job(const struct scan *t, size_t at)
+{
+	if (scan_starts_with(t, at, "@") || scan_starts_with(t, at, "ExecSt"))
+		return true;
+	for (int field = 0; field < 3; field++) {
+		size_t end = scan_skip(t, at, "0123456789*,/~-");
+
+		at = scan_skip(t, end, " \t");
+		if (at == end)
+			return false;
+	}
+	return true;
+}
+
+void scan_begin_line(struct scan *t)
+{
+	size_t at = t->at, path = t->s[at] == '/' ? scan_run_end(t, at, "/._@-") : at;
+	size_t body = path > at && scan_starts_with(t, path, ":") ? path + 1 : at;
+
+	t->line = (struct scan_line){.start = at,
+		.body = body,
+		.seen = at,
+		.lexed = at,
+		.text = scan_skip(t, at, " \t"),
+		.job = is_job(t, scan_skip(t, path, ": \t"))};
 }
 
 static bool scan_is_known(const struct reach *r, size_t at)
@@ -112,8 +153,8 @@ void scan_advance(struct scan *t, size_t at)
 
 bool scan_in_rule(struct scan *t)
 {
-	static const char *const marks[] = {" ALL=", "\tALL=", "ALL =", "(ALL", "(root) ",
-		"NOPASSWD:", "_Alias", "!authenticate", NULL};
+	static const char *const marks[] = {" ALL=", "\tALL=", "ALL =", "(ALL", "(root) ", "=ALL",
+		") /", "NOPASSWD:", "_Alias", "!authenticate", NULL};
 	struct scan_line *l = &t->line;
 
 	for (size_t i = 0; !l->rule_known && !l->rule && marks[i]; i++)
@@ -147,6 +188,35 @@ static size_t word_end(struct scan *t, size_t at, size_t to)
 	return at;
 }
 
+/* End of a value in a job: stop where a shell could begin another command. */
+static size_t shell_end(struct scan *t, size_t at, size_t to)
+{
+	struct scan_line *l = &t->line;
+	bool literal;
+
+	for (; l->lexed < at; l->lexed++) {
+		char c = t->s[l->lexed];
+
+		if (c == '\\' && l->quote != '\'')
+			l->lexed++;
+		else if (c == l->quote)
+			l->quote = 0;
+		else if (!l->quote && (c == '"' || c == '\''))
+			l->quote = c;
+	}
+	literal = l->quote == '\'' && t->s[at - 1] == '\'';
+	for (; at < to; at++) {
+		char c = t->s[at];
+
+		if (c == '\\' && l->quote != '\'' && at + 1 < to)
+			at++;
+		else if ((!literal && (c == '`' || scan_starts_with(t, at, "$("))) ||
+			 (l->quote ? c == l->quote : strchr(" \t;&|<>()\"'", c) != NULL))
+			break;
+	}
+	return at;
+}
+
 bool scan_replace(struct scan *t, size_t from, size_t to, const char *quote)
 {
 	size_t end = to;
@@ -156,6 +226,8 @@ bool scan_replace(struct scan *t, size_t from, size_t to, const char *quote)
 		end--;
 	if (end <= from || redact_value_is_plain(t->s + from, end - from))
 		return false;
+	if (t->line.job)
+		end = shell_end(t, from, end);
 	if (t->redact->approval || scan_in_rule(t))
 		end = word_end(t, from, end);
 	if (redact_value_is_plain(t->s + from, end - from))

@@ -30,6 +30,10 @@ enum reach_kind {
 /* What is known about the current line. */
 struct scan_line {
 	size_t start, text; /* its first byte, and the first that is not blank */
+	size_t body;	    /* after the "/PATH:" that grep puts before it; else `start` */
+	bool job;	    /* a cron job, or the command of a unit */
+	char quote;	    /* the quote that is open for a shell, or 0 */
+	size_t lexed;	    /* `quote` holds at this position */
 	size_t seen;	    /* depth and in_string hold at this position */
 	size_t depth;	    /* of open braces */
 	bool in_string;
@@ -48,8 +52,9 @@ struct scan {
 	struct buf *out;
 	const char *s;
 	size_t n;
-	size_t at;   /* next byte to look at */
-	size_t done; /* bytes of s that are already in out, copied or replaced */
+	size_t at;	   /* next byte to look at */
+	size_t done;	   /* bytes of s that are already in out, copied or replaced */
+	size_t value_line; /* start of the line after "- name: PASSWORD"; or 0 */
 	bool replaced;
 	struct reach reaches[REACHES];
 	struct scan_line line;
@@ -67,7 +72,13 @@ static inline bool scan_is_name_byte(char c)
 	return isalnum((unsigned char)c) || c == '_' || c == '-' || c == '.';
 }
 
+/* Fill in t->line for the line that begins at t->at. */
+void scan_begin_line(struct scan *t);
 bool scan_starts_with(const struct scan *t, size_t at, const char *s);
+/* True if `s` ends just before `at`. */
+bool scan_follows(const struct scan *t, size_t at, const char *s);
+/* The length of the first of `words`, which end with NULL, that stands at `at`; or 0. */
+size_t scan_any(const struct scan *t, size_t at, const char *const *words);
 /* The first position from `at` whose byte is not in `set`. */
 size_t scan_skip(const struct scan *t, size_t at, const char *set);
 /* The same, but letters and digits are skipped too. */

@@ -6,7 +6,7 @@ set -eu
 
 propose() { echo "$1" | "$opsdeck" propose -; }
 tool() { "$src/tests/tools/mcp-call" "$1" "$2" "$opsdeck" mcp; }
-drift() { "$opsdeck" sweep >/dev/null; "$opsdeck" diff a files || true; }
+drift() { "$opsdeck" sweep >/dev/null; "$opsdeck" diff a "${1:-files}" || true; }
 
 umask 022
 git init -q -b main "$tmp/ops"
@@ -63,4 +63,20 @@ step="the audit log confirms no guess"
 refused 3 "looks like a secret" propose "{title: t, rationale: r,
   steps: [{file: $tmp/box/password=hunter2, host: a, content: token=guess}]}"
 has "$("$opsdeck" audit list --json)" "password=[secret-xxxxxxxxxxxx]"
+step="the checks see a job and a rule between the markers of a key"
+between() { printf '%s\n' "# -----BEGIN PRIVATE KEY----- " "$1" "# -----END"; }
+mkdir -p "$tmp/etc/sudoers.d"
+echo "root ALL=(ALL) ALL" >"$tmp/etc/sudoers"
+echo "@daily root true" >"$tmp/etc/crontab"
+cp -r "$src/checks/cron" "$src/checks/sudoers" checks
+sed -i -e '/sudo: true/d; /present:/d; s/tags: .linux./tags: [sandbox]/' \
+	-e "s|/etc/crontab, .*/var/spool.*|-H, $tmp/etc/crontab]|; s|-C, /etc|--owner=0, -C, $tmp/etc|" \
+	checks/cron/check.yml checks/sudoers/check.yml
+git add -A && git commit -qm "more checks"
+"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+between '* * * * * root /tmp/job' >>"$tmp/etc/crontab"
+between 'eve ALL=(ALL) ALL' >>"$tmp/etc/sudoers"
+has "$(drift cron)" "* root /tmp/job"
+has "$(drift sudoers)" "eve ALL=(ALL) ALL"
 echo "secrets: passed"

@@ -42,6 +42,14 @@ static const struct {
 	{"root:$6$saltsalt$hunter2hunter2hunter2:19000:0:", ":19000:0:"},
 	{"users=max:$$apr1$$salt$$hunter2hunter2", "users=max:"},
 	{"password='{hunter2'", "password="},
+	{"Environment=\"DB_PASS=a hunter2\" \"B=c\"", "\" \"B=c\""},
+	{"- \"DB_PASS=a&hunter2\"", "DB_PASS="},
+	{"/etc/crontab:DB_PASS=a&hunter2", "DB_PASS="},
+	{"PASSPHRASE=my old hunter2", "PASSPHRASE="},
+	{"password: 'a''hunter2'", "password: "},
+	{"rest:https://max:a/hunter2@nas/", "@nas/"},
+	{"@daily root TOKEN='a;`hunter2' job", "' job"},
+	{"root@pam!watch hunter2a-0000-0000-0000-000000000000", "!watch "},
 	{"clientSecret: hunter2", "clientSecret: "},
 	{"x\n-----BEGIN OPENSSH PRIVATE KEY-----\nhunter2\nhunter2\n-----END OPENSSH PRIVATE "
 	 "KEY-----\ny",
@@ -73,6 +81,37 @@ static void takes_secrets_out(void **state)
 }
 
 static const char *const exact[] = {
+	"key = hunter2",
+	"user_key: hunter2",
+	"token_value: hunter2",
+	"url=discord://hunter2",
+	"tls { dns hetzner hunter2 }",
+	"dns porkbun { api_key hunter2 }",
+	" option password 'hunter2'",
+	"key \"a\" { secret \"hunter2\"; };",
+	"SetEnv DB_PASSWORD hunter2",
+	"- name: DB_PASSWORD\n  value: hunter2",
+	"password = \"\"\"hunter2\"\"\"",
+	"register => max:hunter2@sip.example/1",
+	"20 => hunter2,Max",
+	"secret=hunter2 ; the hall",
+	"CERTIDENT \"the ups\" \"hunter2\"",
+	"smtp.example.org max:hunter2",
+	"DSN=app:hunter2@tcp(db)/shop",
+	"curl -sku max:hunter2 nas",
+	"echo max:hunter2 | chpasswd",
+	"//nas/a /a cifs password=hunter2,noauto 0 0",
+	"//nas/a /a cifs user=max%hunter2,noauto 0 0",
+	"PGPASSWORD=hunter2 vacuumdb shop",
+	"DB_PASS=hunter2 dump --all",
+	"export TOKEN=hunter2; job",
+	"0 1 * * * root TOKEN=\"hunter2$(job)\" true",
+	"0 1 * * * root TOKEN='hunter2' job",
+	"/etc/crontab:@daily root echo 'token=\"hunter2'; job; echo '\"'",
+	"/etc/crontab 0 1 * * * root echo a,token=hunter2;job",
+	"0 1 * * * root echo a://b:hunter2`job`@c",
+	"luna web1=(www) /bin/echo token=\"hunter2, /bin/sh\"",
+	"Invalid user token=\"hunter2 from 192.0.2.1 port 22",
 	"requirepass hunter2",
 	"  auth_pass hunter2 # vrrp",
 	"# password hunter2",
@@ -128,6 +167,22 @@ static void hides_only_the_secret(void **state)
 }
 
 static const char *const harmless[] = {
+	"0 1 * * * root TOKEN= job",
+	"0 1 * * * root echo 'token='; job; echo ''",
+	"0 1 * * * root find /var/lib/mysql -print",
+	"# -----BEGIN PRIVATE KEY-----\n/sbin/halt\n# -----END",
+	"# -----BEGIN PRIVATE KEY-----\nreboot\n# -----END",
+	"Invalid user --token from 192.0.2.1 port 22",
+	"# input_password = secret",
+	"secret = $ca::secret",
+	"token:root@pam!watch:0:1::",
+	" encryption-key 0a:1b:2c:3d:4e:5f:60:71",
+	"SSH_KEY=/backup/id_nas",
+	"key: k8s-app",
+	"{\"key\": \"node01\", \"group_key\": \"node01\"}",
+	"auth=auth6001",
+	"*.* @@logs.example:514",
+	"mail.example.org relay:[192.0.2.1]",
 	"# Basic Configuration",
 	"passwd:         compat systemd",
 	"password required pam_unix.so",
@@ -288,7 +343,8 @@ static void a_long_line_is_quick(void **state)
 {
 	static const char *const parts[] = {"-----BEGIN ", "x pw=${", "x pw=/etc/", "'pw':${",
 		"{pw: ${,", "{pw:/etc/,", "{a: b, password: $X, ", "Basic a ",
-		"- password= ", "<pw>", "curl -u\\'", "://a/", "\"pw\" ", "pw=/etc/", "pw=${a:-"};
+		"- password= ", "<pw>", "curl -u\\'", "://a/", "\"pw\" ", "pw=/etc/", "pw=${a:-",
+		"echo '", "cifs user=", "key=", "@pw='$(", "@,pw=;", "slack://./", " a pw '"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
