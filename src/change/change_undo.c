@@ -27,14 +27,15 @@ static char *kept_path(const struct server_core *core, const struct change *c, s
 }
 
 /* The content would become part of a proposal, which everybody can read. */
-static bool may_keep(const struct server_core *core, const struct target *t)
+static bool may_keep(const char *path, const struct target *t)
 {
-	const struct redact redact = core_redact(core);
+	struct redact redact;
 	struct buf text = {0};
 	bool has_secret;
 
 	if (!t->content || t->content_len > PROPOSAL_CONTENT_MAX)
 		return false;
+	redact_in_file(&redact, &redact_keyless, path);
 	has_secret = redact_text(&text, &redact, t->content, t->content_len) ||
 		     secret_scan("", t->content, t->content_len, NULL);
 	buf_finish(&text);
@@ -49,7 +50,7 @@ int undo_keep(const struct server_core *core, const struct change *c, const stru
 	for (size_t i = 0; rc == 0 && i < c->p.step_count; i++) {
 		char *path = kept_path(core, c, i);
 
-		if (may_keep(core, &targets[i]))
+		if (may_keep(c->p.steps[i].path, &targets[i]))
 			rc = file_write(path, targets[i].content, targets[i].content_len, 0400, e);
 		else
 			unlink(path); /* from an attempt that became outdated */

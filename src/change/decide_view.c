@@ -160,6 +160,7 @@ static void add_file_step(struct view *v, const struct redact *redact, size_t i,
 	const char *owner = s->owner ? s->owner : "-", *group = s->group ? s->group : "-";
 	const char *content = s->content ? s->content : "";
 	size_t lines = count_lines(s->content, s->content_len);
+	struct redact of_file;
 
 	if (s->remove) {
 		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  is removed", i + 1, s->host,
@@ -184,8 +185,8 @@ static void add_file_step(struct view *v, const struct redact *redact, size_t i,
 	if (exists)
 		add_attributes(v, was, s->remove ? "has" : "keeps");
 	if (!s->secret)
-		add_diff(v, redact, exists ? was->content : NULL, exists ? was->content_len : 0,
-			s->remove ? NULL : content, s->content_len);
+		add_diff(v, redact_in_file(&of_file, redact, s->path), exists ? was->content : NULL,
+			exists ? was->content_len : 0, s->remove ? NULL : content, s->content_len);
 }
 
 static char *argv_text(const struct strs *argv)

@@ -372,10 +372,22 @@ static bool redact_once(struct buf *out, const struct redact *r, const char *s, 
 	return t.replaced;
 }
 
+static bool is_binary(const char *s, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (iscntrl((unsigned char)s[i]) && !isspace((unsigned char)s[i]))
+			return true;
+	return false;
+}
+
 bool redact_text(struct buf *out, const struct redact *r, const char *s, size_t n)
 {
 	struct buf last = {.max = out->max}, next = {.max = out->max};
 
+	if (r && r->bare && is_binary(s, n)) {
+		redact_whole(out, r, s, n);
+		return true;
+	}
 	if (!r || !redact_once(&last, r, s, n)) {
 		buf_finish(&last);
 		buf_add(out, s, n);

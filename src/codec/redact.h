@@ -1,7 +1,7 @@
 /*
  * Replaces secrets in text by tokens, before anything is compared, shown or stored. It recognizes a
- * secret by its name or its form. A token is an HMAC with the estate's key: equal secrets give
- * equal tokens, so a changed secret still shows as a difference.
+ * secret by its name or its form. A token is an HMAC with the estate's key: equal secrets in the
+ * same place give equal tokens, so a changed secret still shows as a difference.
  */
 #ifndef OPSDECK_CODEC_REDACT_H
 #define OPSDECK_CODEC_REDACT_H
@@ -10,6 +10,7 @@
 #include <stddef.h>
 
 #include "base/err.h"
+#include "base/hash.h"
 
 struct buf;
 struct doc;
@@ -26,11 +27,21 @@ struct redact {
 	 * Whoever wrote it could else hide commands or rules, as in "password=x; rm -r /srv". */
 	bool approval;
 	const struct doc *files; /* absolute paths of files that are secret as a whole; or NULL */
+	char place[SHA256_HEX];	 /* the key that redact_within derived; or empty */
+	bool bare;		 /* see redact_in_file */
 };
 
 /* Writes every token as "[secret-xxxxxxxxxxxx]". Use it for text that a caller can choose: with the
  * estate's key, they could compare the token of a guess with that of a real secret. */
 extern const struct redact redact_keyless;
+
+/* Copy r to *out, so that tokens also depend on `place`. Whoever can write a guess into one place
+ * then learns nothing about the secrets of another. Returns out, or NULL if r is NULL. */
+const struct redact *redact_within(
+	struct redact *out, const struct redact *r, const char *place, size_t n);
+/* The same for a file. If it has a name like "restic-password" or "secrets/db", a line that is only
+ * a value is secret, and so is binary content. */
+const struct redact *redact_in_file(struct redact *out, const struct redact *r, const char *path);
 
 /* Append the token for n bytes. */
 void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n);

@@ -4,10 +4,12 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/hash.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
+#include "codec/redact_name.h"
 
 bool redact_is_secret_file(const struct doc *files, const char *path)
 {
@@ -23,13 +25,57 @@ bool redact_is_secret_file(const struct doc *files, const char *path)
 
 const struct redact redact_keyless = {0};
 
+static void keyed_hash(char out[SHA256_HEX], const struct redact *r, const char *s, size_t n)
+{
+	if (*r->place)
+		hmac_sha256_hex(out, r->place, SHA256_HEX - 1, s, n);
+	else
+		hmac_sha256_hex(out, r->key, r->key_len, s, n);
+}
+
+const struct redact *redact_within(
+	struct redact *out, const struct redact *r, const char *place, size_t n)
+{
+	if (!r)
+		return NULL;
+	*out = *r;
+	if (r->key) {
+		char hex[SHA256_HEX];
+
+		/* A second round, since the keyed hash of a binary file is shown in full. */
+		keyed_hash(hex, r, place, n);
+		hmac_sha256_hex(out->place, hex, SHA256_HEX - 1, r->key, r->key_len);
+	}
+	return out;
+}
+
+static bool is_named_as_secret(const char *path)
+{
+	const char *name = path_base(path);
+	size_t n = strlen(name) - (str_ends(name, ".txt") ? strlen(".txt") : 0);
+
+	if (str_eq(name, "passwd") || str_eq(name, "auth") || strstr(path, "pam.d/") ||
+		strstr(path, "sudoers"))
+		return false;
+	return redact_is_secret_name(name, n) || str_ends(name, "secrets") ||
+	       str_ends(name, "keyfile") || strstr(path, "secrets/");
+}
+
+const struct redact *redact_in_file(struct redact *out, const struct redact *r, const char *path)
+{
+	if (!redact_within(out, r, path, strlen(path)))
+		return NULL;
+	out->bare = is_named_as_secret(path);
+	return out;
+}
+
 void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n)
 {
 	char hex[SHA256_HEX];
 
 	memset(hex, 'x', sizeof hex);
 	if (r->key)
-		hmac_sha256_hex(hex, r->key, r->key_len, s, n);
+		keyed_hash(hex, r, s, n);
 	buf_addf(out, REDACT_PREFIX "%.*s]", REDACT_HEX, hex);
 }
 

@@ -329,10 +329,32 @@ static void replace_mailbox_pin(struct scan *t)
 		scan_replace(t, at, end, "");
 }
 
+/* In a file that is named like a secret: one word that is no setting, or a phrase in the first
+ * line. */
+static void replace_bare(struct scan *t)
+{
+	static const char *const other_files[] = {"#!", "-----BEGIN", "{", "<", "ssh-", NULL};
+	size_t end, name;
+
+	if (!t->redact->bare || t->line.job || scan_any(t, 0, other_files) ||
+		strchr("#[ \t", t->s[t->at]) || scan_starts_with(t, t->at, "---"))
+		return;
+	end = scan_line_end(t, t->at);
+	name = scan_run_end(t, t->at, "_.-");
+	if (end == t->at ||
+		memmem(t->s + t->at, end - t->at, REDACT_PREFIX, strlen(REDACT_PREFIX)) ||
+		t->s[end - 1] == ':' ||
+		(scan_starts_with(t, name, "=") && scan_skip(t, name, "=\r") < end))
+		return;
+	if (!memchr(t->s + t->at, ' ', end - t->at) ||
+		(!t->at && scan_run_end(t, 0, " ,!?'-\r") == end))
+		scan_replace(t, t->at, end, "");
+}
+
 bool scan_line_form(struct scan *t)
 {
 	static void (*const forms[])(struct scan *) = {
-		replace_pgpass, replace_relay_login, replace_mailbox_pin};
+		replace_pgpass, replace_relay_login, replace_mailbox_pin, replace_bare};
 
 	if (t->key.open)
 		replace_key_text(t, skip_key_prefix(t));

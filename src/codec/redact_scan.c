@@ -2,6 +2,7 @@
 
 #include "codec/redact_scan.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -62,6 +63,8 @@ void scan_begin_line(struct scan *t)
 	size_t body = path > at && scan_starts_with(t, path, ":") ? path + 1 : at;
 
 	t->line = (struct scan_line){.start = at,
+		.path_len =
+			path - at <= PATH_MAX && scan_skip(t, path, ": ") > path ? path - at : 0,
 		.body = body,
 		.seen = at,
 		.lexed = at,
@@ -166,12 +169,18 @@ bool scan_in_rule(struct scan *t)
 
 void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote)
 {
+	const struct redact *r = t->redact;
+	struct redact of_line;
+
 	t->at = to;
 	if (to - from == REDACT_TOKEN_LEN && redact_is_token(t->s + from, to - from))
 		return;
 	buf_add(t->out, t->s + t->done, from - t->done);
 	buf_adds(t->out, quote);
-	redact_token(t->out, t->redact, t->s + from, to - from);
+	/* One output may hold the crontabs of all users. */
+	if (t->line.path_len)
+		r = redact_within(&of_line, r, t->s + t->line.start, t->line.path_len);
+	redact_token(t->out, r, t->s + from, to - from);
 	buf_adds(t->out, quote);
 	t->done = to;
 	t->replaced = true;

@@ -30,6 +30,7 @@ enum reach_kind {
 /* What is known about the current line. */
 struct scan_line {
 	size_t start, text; /* its first byte, and the first that is not blank */
+	size_t path_len;    /* of the "/PATH" that begins it, or 0 */
 	size_t body;	    /* after the "/PATH:" that grep puts before it; else `start` */
 	bool job;	    /* a cron job, or the command of a unit */
 	char quote;	    /* the quote that is open for a shell, or 0 */

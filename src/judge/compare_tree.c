@@ -85,18 +85,21 @@ static char *normalise(
 	const struct tree *t, const struct side *side, const struct except *except, size_t *len)
 {
 	struct buf redacted = {0}, out = {0};
+	struct redact of_file = {0};
+	const struct redact *redact;
 
 	*len = 0;
 	if (!side->data)
 		return NULL;
-	if (t->secret || memchr(side->data, '\0', side->len))
+	redact = redact_in_file(&of_file, t->in->redact, side->entry->path);
+	if (t->secret || (!of_file.bare && memchr(side->data, '\0', side->len)))
 		buf_add(&redacted, side->data, side->len);
 	else
-		secret_hide(&redacted, t->in->redact, side->data, side->len);
+		secret_hide(&redacted, redact, side->data, side->len);
 	except_filter(&out, except, buf_str(&redacted), redacted.len);
 	buf_finish(&redacted);
 	if (t->secret && !side->token) {
-		redact_whole(&redacted, t->in->redact, buf_str(&out), out.len);
+		redact_whole(&redacted, redact, buf_str(&out), out.len);
 		buf_finish(&out);
 		out = redacted;
 	}
@@ -178,8 +181,8 @@ static void ask_renewal(struct tree *t, const char *why)
 /* The file changes with fleet.yml and with new versions, so an older one is no drift. */
 static struct side own_side(struct tree *t, const struct compare_file *own, const struct side *live)
 {
-	static char type[] = "file";
-	static const struct manifest_entry entry = {.mode = 0440, .type = type};
+	static char type[] = "file", path[] = SUDOERS_FILE;
+	static const struct manifest_entry entry = {.path = path, .mode = 0440, .type = type};
 	size_t surplus;
 
 	if (!live->data || same_data(live, own->data, own->len) ||

@@ -259,10 +259,12 @@ static char *explain(const struct compare_input *in)
 static void judge_samples(struct judge *j, const struct judge_check *c,
 	const struct judge_request *r, struct compare_input *in, struct judge_answer *out)
 {
-	const struct redact redact = {.key = j->key, .key_len = j->key_len};
+	const struct redact estate = {.key = j->key, .key_len = j->key_len};
+	struct redact redact;
 	struct compare_file *refs = refs_of(r);
 	struct judge_reading g;
 
+	redact_within(&redact, &estate, in->name, strlen(in->name));
 	judge_read(&g, c->body, r, &redact, in->params);
 	in->redact = &redact;
 	in->reads = g.reads;

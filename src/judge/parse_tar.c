@@ -86,7 +86,7 @@ static void add_content(
 	} else {
 		/* A plain hash would confirm a guess of a password in the file. */
 		if (redact)
-			hmac_sha256_hex(hex, redact->key, redact->key_len, t->data, t->size);
+			hmac_sha256_hex(hex, redact->place, SHA256_HEX - 1, t->data, t->size);
 		else
 			sha256_hex(hex, t->data, t->size);
 		buf_addf(text, "(no text, keyed hash %s)\n", hex);
@@ -128,14 +128,16 @@ static int add_entry(const struct opened *o, const struct tar_entry *t, struct e
 	add_header(o->text, path, t);
 	if (t->type == TAR_FILE) {
 		bool secret = o->redact && redact_is_secret_file(o->redact->files, path);
+		struct redact of_file;
+		const struct redact *redact = redact_in_file(&of_file, o->redact, path);
 		struct buf hidden = {0};
 
 		doc_set(raw, "data", doc_new_strn(t->size ? t->data : "", t->size));
-		add_content(value, secret ? &hidden : o->text, t, o->redact);
+		add_content(value, secret ? &hidden : o->text, t, redact);
 		buf_finish(&hidden);
 		if (secret) {
 			doc_set_bool(value, "secret", true);
-			redact_whole(o->text, o->redact, t->size ? t->data : "", t->size);
+			redact_whole(o->text, redact, t->size ? t->data : "", t->size);
 		}
 		if (o->yaml)
 			add_yaml(value, path);

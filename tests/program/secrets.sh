@@ -25,6 +25,9 @@ END
 git add -A && git commit -qm "an estate"
 echo hunter2 >"$tmp/box/pin"
 echo password=hunter2 >"$tmp/box/known"
+cp "$tmp/box/known" "$tmp/box/guess"
+printf 'hunter2\n# since May\n' >"$tmp/box/restic-pass"
+printf '\0hunter2' >"$tmp/box/disk.key"
 echo "the key is hunter2Xq7LmZ4vB9KdW3" >"$tmp/box/random"
 echo "data: $(echo db_password=hunter2-too | base64)" >"$tmp/box/encoded"
 printf '\0\npassword=hunter2\n' >"$tmp/box/binary"
@@ -40,12 +43,15 @@ has "$view" "binary: left out"
 "$opsdeck" adopt --shown "$(printf '%s\n' "$view" | field shown)" --rationale right >/dev/null
 said=$(drift)
 has "$said" box/binary
-for f in known random encoded pin; do
+for f in known random encoded pin restic-pass disk.key; do
 	has "$(cat "refs/a/files$tmp/box/$f")" "[secret-"
 	lacks "$said" "box/$f"
 done
 rm "$tmp/box/binary"
 "$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+
+step="a guess in one file says nothing about another"
+lacks "$(cat "refs/a/files$tmp/box/guess")" "$(cat "refs/a/files$tmp/box/known")"
 
 step="a changed secret is drift, and its token is not put back"
 for f in known pin; do

@@ -257,6 +257,16 @@ static void another_estate_gives_other_tokens(void **state)
 	free(ours);
 }
 
+static void another_crontab_gives_other_tokens(void **state)
+{
+	char *max = redacted("/cron/max:pw=one"), *eve = redacted("/cron/eve:pw=one");
+
+	(void)state;
+	assert_string_not_equal(strchr(max, '='), strchr(eve, '='));
+	free(max);
+	free(eve);
+}
+
 static void json_stays_json(void **state)
 {
 	char *out = redacted("{\"token\": 12345, \"a\": {\"secret\": {\"b\": 1}}}");
@@ -372,6 +382,7 @@ int main(void)
 		cmocka_unit_test(leaves_the_rest_byte_for_byte),
 		cmocka_unit_test(a_changed_secret_shows_as_changed),
 		cmocka_unit_test(another_estate_gives_other_tokens),
+		cmocka_unit_test(another_crontab_gives_other_tokens),
 		cmocka_unit_test(json_stays_json),
 		cmocka_unit_test(without_a_key_nothing_is_done),
 	};
