@@ -46,7 +46,7 @@ struct adopt {
 	struct strs hosts;
 	char *only; /* the one path to take, as in a MANIFEST; NULL = all */
 	bool only_seen;
-	size_t refused;		     /* problems that concern only one file */
+	struct strs refused;	     /* paths; each also has a problem */
 	struct doc *head, *problems; /* until all hosts are read; problems is in head */
 	struct pages *pages;
 	char *parent; /* the accepted commit at that time */
@@ -64,6 +64,7 @@ void adopt_free(struct adopt *a)
 	}
 	free(a->files);
 	strs_finish(&a->hosts);
+	strs_finish(&a->refused);
 	doc_free(a->head);
 	pages_free(a->pages);
 	free(a->parent);
@@ -164,7 +165,7 @@ static void add_file(
 	if (secret_scan("its name", below, strlen(below), &e) ||
 		secret_scan("left out", data, len, &e)) {
 		add_problem(a, host, below, e.msg);
-		a->refused++;
+		strs_take(&a->refused, xasprintf("refs/%s/%s", host, below));
 		return;
 	}
 	*ARR_ADD(a->files, a->file_count, a->file_cap) = (struct adopted){.host = xstrdup(host),
@@ -292,10 +293,10 @@ static void answer_page(struct server_core *core, struct req *r)
 
 static void give_steps(struct adopt *a)
 {
-	struct doc *steps = doc_new_list();
+	struct doc *result = doc_new_map(), *steps = doc_new_list();
 	struct err e = {0};
 
-	if (doc_len(a->problems) > (a->file_count ? a->refused : 0))
+	if (doc_len(a->problems) > (a->file_count ? a->refused.n : 0))
 		err_set(&e, ERR_CONFLICT, "cannot adopt on %s: %s",
 			doc_get_str(doc_at(a->problems, 0), "host", ""),
 			doc_get_str(doc_at(a->problems, 0), "problem", ""));
@@ -310,8 +311,10 @@ static void give_steps(struct adopt *a)
 			doc_set_bool(step, "remove", true);
 		doc_push(steps, step);
 	}
-	a->fn(a->arg, steps, e.code ? &e : NULL);
-	doc_free(steps);
+	doc_set(result, "steps", steps);
+	doc_set_strs(result, "left_out", &a->refused);
+	a->fn(a->arg, result, e.code ? &e : NULL);
+	doc_free(result);
 	adopt_free(a);
 }
 

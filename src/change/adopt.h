@@ -16,7 +16,7 @@ void adopt_free(struct adopt *a);
 /* `result` is borrowed, and valid only if `e` is NULL. */
 typedef void adopt_fn(void *arg, const struct doc *result, const struct err *e);
 /* Read the hosts as for a preview with these arguments. Unless this fails, the loop calls `fn` with
- * the list of `reference` steps that adopt what was read. */
+ * {steps, left_out}: the `reference` steps that adopt what was read, and the refused paths. */
 int adopt_steps(struct server_core *core, const struct doc *args, adopt_fn *fn, void *arg,
 	struct err *e) WARN_UNUSED;
 /* Call `fn` once, now or later, with the title and steps for {adopt: CHECK, host or hosts, path?}.

@@ -19,11 +19,13 @@ struct adopt_step {
 	void *arg;
 };
 
-static void on_steps(void *arg, const struct doc *steps, const struct err *error)
+static void on_steps(void *arg, const struct doc *result, const struct err *error)
 {
 	struct adopt_step *s = arg;
 	struct err e = error ? *error : (struct err){0};
-	struct doc *open = doc_new_list();
+	const struct doc *steps = doc_get(result, "steps");
+	struct doc *open = doc_new_list(),
+		   *left_out = error ? NULL : doc_copy(doc_get(result, "left_out"));
 	const char *secret = NULL;
 
 	if (!e.code && !doc_len(steps))
@@ -32,12 +34,14 @@ static void on_steps(void *arg, const struct doc *steps, const struct err *error
 		const char *path = doc_get_str(doc_at(steps, i), "reference", "");
 
 		if (fleet_reference_is_secret(s->core->intent->fleet, path))
-			secret = path;
+			doc_push(left_out, doc_new_str(secret = path));
 		else
 			doc_push(open, doc_copy(doc_at(steps, i)));
 	}
 	if (secret && !doc_len(open))
 		err_set(&e, ERR_REFUSED, "%.300s is secret: only `opsdeck adopt` takes it", secret);
+	if (left_out)
+		doc_set(s->proposal, "left_out", left_out);
 	if (e.code)
 		doc_free(open);
 	else

@@ -179,7 +179,7 @@ static int make_proposal(struct proposal *p, const struct job *j, struct err *e)
 	if (file) {
 		doc_set_str(d, "put_back", c->name);
 		doc_set_str(d, "host", host);
-		rc = change_put_back(p, j->a->core, d, "the proposal", e);
+		rc = change_put_back(p, NULL, j->a->core, d, "the proposal", e);
 	} else {
 		doc_set_str(set_entry(d, "steps", "service", object, host), "do", "restart");
 		set_entry(d, "verify", "check", c->name, host);

@@ -146,9 +146,11 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 
 /* Make a whole proposal from the short form {put_back: CHECK, host: HOST}: one step for each file
  * that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
- * missing. `name` is for messages. The caller finishes *out, also after a failure. */
-int change_put_back(struct proposal *out, struct server_core *core, const struct doc *given,
-	const char *name, struct err *e) WARN_UNUSED;
+ * missing. `name` is for messages. The caller finishes *out, also after a failure.
+ * Files whose reference lacks their secrets are skipped, and added to `left_out` unless that is
+ * NULL. */
+int change_put_back(struct proposal *out, struct strs *left_out, struct server_core *core,
+	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
 
 /* True if a path that is managed like this (`m` may be NULL) can have this owner and mode. */
 bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, unsigned mode);

@@ -138,7 +138,7 @@ static void add_put_back(struct options *o)
 	struct proposal p;
 	struct err e = {0};
 
-	if (change_put_back(&p, o->core, step, "the step", &e) == 0)
+	if (change_put_back(&p, NULL, o->core, step, "the step", &e) == 0)
 		e.code = ERR_NONE;
 	add_option(o, step, &p, &e);
 }

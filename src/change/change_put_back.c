@@ -11,6 +11,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/load.h"
+#include "codec/secret.h"
 #include "core/refs.h"
 #include "estate/intent.h"
 #include "estate/manifest.h"
@@ -27,7 +28,8 @@ struct obstacle {
 struct put_back {
 	struct server_core *core;
 	const struct check *check;
-	struct doc *steps; /* of the full proposal */
+	struct doc *steps, *verify; /* of the full proposal */
+	struct strs left_out;	    /* HOST:PATH */
 	struct obstacle *obstacles;
 	size_t obstacle_count, obstacle_cap;
 	struct strs need_lines; /* hosts that lack sudoers lines, or will once a path is managed */
@@ -123,8 +125,11 @@ static void add_restore(struct put_back *b, const struct host *h, const char *pa
 	bool managed = change_is_managed_as(m, ref->uid, ref->gid, ref->mode);
 	char *owner = id_text(ref->uid), *group = id_text(ref->gid);
 	char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
+	const struct judge_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
 
-	if (managed || host_in_sandbox(h, path)) {
+	if (f && secret_has_placeholder(f->data, f->len)) {
+		strs_take(&b->left_out, xasprintf("%s:%s", h->name, path));
+	} else if (managed || host_in_sandbox(h, path)) {
 		struct doc *step = add_step(b, h, path);
 
 		doc_set_str(step, "from_reference", copy);
@@ -170,7 +175,7 @@ static void add_host(struct put_back *b, const char *host)
 	const struct host *h = fleet_host(b->core->intent->fleet, host);
 	struct diff *diff = change_read_drift(b->core, host, b->check->name);
 	struct manifest m = {0};
-	size_t files = 0;
+	size_t files = 0, left_out = b->left_out.n;
 
 	if (!h)
 		add_obstacle(b, host, xstrdup("not in fleet.yml"));
@@ -184,20 +189,27 @@ static void add_host(struct put_back *b, const char *host)
 				add_file(b, h, &m, diff->lines[i].text);
 				files++;
 			}
+	/* A file that is left out stays drift, so the check cannot verify the others. */
+	if (b->left_out.n == left_out) {
+		struct doc *verify = doc_new_map();
+
+		doc_set_str(verify, "check", b->check->name);
+		doc_set_str(verify, "host", host);
+		doc_push(b->verify, verify);
+	}
 	manifest_finish(&m);
 	diff_free(diff);
 }
 
 /* ---- the whole proposal ---- */
 
-static struct doc *new_proposal(
-	struct put_back *b, const struct doc *given, const struct strs *hosts)
+static struct doc *new_proposal(struct put_back *b, const struct doc *given)
 {
 	const char *check = b->check->name;
 	char *title = xasprintf("Put %s back to the reference", check);
 	char *why =
 		xasprintf("The check %s found files that differ from the reference in git.", check);
-	struct doc *d = doc_new_map(), *list = doc_new_list(), *verify = doc_new_map();
+	struct doc *d = doc_new_map();
 
 	doc_set_str(d, "title", title);
 	doc_set_str(d, "rationale", why);
@@ -208,10 +220,7 @@ static struct doc *new_proposal(
 			doc_set(d, doc_key(given, i), doc_copy(doc_value(given, i)));
 	b->steps = doc_new_list();
 	doc_set(d, "steps", b->steps);
-	doc_set_str(verify, "check", check);
-	doc_set_strs(verify, "hosts", hosts);
-	doc_push(list, verify);
-	doc_set(d, "verify", list);
+	doc_set(d, "verify", b->verify = doc_new_list());
 	free(title);
 	free(why);
 	return d;
@@ -275,17 +284,25 @@ static int read_short(
 	return 0;
 }
 
-int change_put_back(struct proposal *out, struct server_core *core, const struct doc *given,
-	const char *name, struct err *e)
+int change_put_back(struct proposal *out, struct strs *left_out, struct server_core *core,
+	const struct doc *given, const char *name, struct err *e)
 {
 	struct put_back b = {.core = core};
 	struct strs hosts = {0};
 	int rc = read_short(&b, &hosts, &(struct load){.name = name, .e = e}, given);
-	struct doc *full = rc ? NULL : new_proposal(&b, given, &hosts);
+	struct doc *full = rc ? NULL : new_proposal(&b, given);
 
 	*out = (struct proposal){0};
 	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
 		add_host(&b, hosts.v[i]);
+	if (b.left_out.n && !doc_len(b.steps) && !b.obstacle_count)
+		rc = err_set(e, ERR_INPUT,
+			"cannot put %.300s back, because its reference has a placeholder for a "
+			"secret: edit the file on the host, or adopt it",
+			b.left_out.v[0]);
+	for (size_t i = 0; left_out && i < b.left_out.n; i++)
+		strs_add(left_out, b.left_out.v[i]);
+	strs_finish(&b.left_out);
 	if (rc == 0 && (doc_len(b.steps) || !b.obstacle_count) &&
 		(proposal_from_doc(out, full, name, false, e) || check_sudoers(&b, out, e)))
 		rc = -1;

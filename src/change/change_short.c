@@ -5,14 +5,22 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
+#include "base/safe.h"
 #include "change/adopt.h"
 #include "change/change_int.h"
 #include "codec/doc.h"
 #include "codec/load.h"
+#include "codec/redact.h"
+#include "codec/secret.h"
 #include "estate/note.h"
 #include "estate/proposal.h"
+
+#define LEFT_OUT_NAMED 5
+#define LEFT_OUT_BYTES 200
 
 struct expansion {
 	struct req *r;
@@ -24,7 +32,8 @@ struct expansion {
 	expanded_fn *fn;
 };
 
-/* Call `fn` once, now or later, with a proposal that does what `step` says. */
+/* Call `fn` once, now or later, with a proposal that does what `step` says. Its `left_out` may list
+ * the files that it skips. */
 typedef void expand_fn(struct server_core *core, const struct doc *step, const char *name,
 	adopt_fn *fn, void *arg);
 
@@ -32,10 +41,15 @@ static void expand_put_back(
 	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
 {
 	struct proposal p;
+	struct strs left_out = {0};
 	struct err e = {0};
-	struct doc *d =
-		change_put_back(&p, core, step, name, &e) ? NULL : proposal_to_doc(&p, false);
+	struct doc *d = change_put_back(&p, &left_out, core, step, name, &e)
+				? NULL
+				: proposal_to_doc(&p, false);
 
+	if (d)
+		doc_set_strs(d, "left_out", &left_out);
+	strs_finish(&left_out);
 	fn(arg, d, d ? NULL : &e);
 	doc_free(d);
 	proposal_finish(&p);
@@ -123,6 +137,28 @@ static void append(struct doc *list, const struct doc *more)
 		doc_push(list, doc_copy(doc_at(more, i)));
 }
 
+/* Name the files that a short step skipped, so that the approver reads it. */
+static void add_left_out(struct doc *full, const struct doc *paths)
+{
+	struct buf names = {0}, text = {0};
+
+	if (!doc_len(paths) || str_empty(doc_get_str(full, "rationale", NULL)))
+		return;
+	for (size_t i = 0; i < doc_len(paths) && i < LEFT_OUT_NAMED; i++) {
+		const char *path = doc_str(doc_at(paths, i));
+
+		buf_adds(&names, i ? ", " : "Left out because of secrets: ");
+		safe_text(&names, path, strnlen(path, LEFT_OUT_BYTES), SAFE_ASCII);
+	}
+	buf_addf(&text, "%s\n\n", doc_get_str(full, "rationale", ""));
+	secret_hide(&text, &redact_keyless, names.data, names.len);
+	if (doc_len(paths) > LEFT_OUT_NAMED)
+		buf_addf(&text, " and %zu more", doc_len(paths) - LEFT_OUT_NAMED);
+	doc_set_str(full, "rationale", buf_str(&text));
+	buf_finish(&names);
+	buf_finish(&text);
+}
+
 static void expand_next(struct expansion *x);
 
 static void on_expanded(void *arg, const struct doc *part, const struct err *e)
@@ -140,6 +176,7 @@ static void on_expanded(void *arg, const struct doc *part, const struct err *e)
 		i < sizeof default_keys / sizeof *default_keys; i++)
 		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))
 			doc_set(x->full, default_keys[i], doc_copy(doc_get(part, default_keys[i])));
+	add_left_out(x->full, doc_get(part, "left_out"));
 	expand_next(x);
 }
 

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/file.h"
 #include "base/mem.h"
@@ -146,12 +147,28 @@ static void compare_both(struct tree *t, struct buf *said, const struct side *re
 		diff_contents(t, said, ref, live, except);
 }
 
+/* git rejects paths with a component ".git", and a file must not replace our own MANIFEST. */
+static bool is_valid_in_git(const char *path)
+{
+	const char *at = path;
+
+	for (size_t n; *at; at += n + (at[n] == '/')) {
+		n = strcspn(at, "/");
+		if (n == 4 && !strncasecmp(at, ".git", 4))
+			return false;
+	}
+	return path_is_clean_relative(path) && !str_eq(path, "MANIFEST");
+}
+
 static void compare_one_side(struct tree *t, struct buf *said, const struct side *ref,
 	const struct side *live, const struct except *except)
 {
 	const struct manifest_entry *e = live->entry ? live->entry : ref->entry;
 
-	if (live->entry)
+	if (live->entry && !is_valid_in_git(e->path))
+		add_notef(t, said, "git cannot keep this name: list it in %s.except.yml",
+			t->in->name);
+	else if (live->entry)
 		add_note(t, said, "not in the reference");
 	else
 		add_note(t, said, "missing on the host");
@@ -392,19 +409,6 @@ static void emit_redacted(struct tree *t, const struct side *side, compare_file_
 	free(text);
 }
 
-/* git rejects paths with a component ".git", and a file must not replace our own MANIFEST. */
-static bool is_valid_in_git(const char *path)
-{
-	const char *at = path;
-
-	for (size_t n; *at; at += n + (at[n] == '/')) {
-		n = strcspn(at, "/");
-		if (n == 4 && (!memcmp(at, ".git", 4) || !memcmp(at, ".GIT", 4)))
-			return false;
-	}
-	return path_is_clean_relative(path) && !str_eq(path, "MANIFEST");
-}
-
 /* Files that the new reference drops are passed with data == NULL. */
 static void drop_old(
 	const struct tree *t, const struct manifest *kept, compare_file_fn *fn, void *arg)
@@ -436,12 +440,8 @@ int compare_tree_adopt(
 		struct side side = live_side(&t, i);
 		const char *path = side.entry->path;
 
-		if (ignored_whole(&t, path) || own_sudoers(&t, path))
+		if (ignored_whole(&t, path) || own_sudoers(&t, path) || !is_valid_in_git(path))
 			continue;
-		if (!is_valid_in_git(path)) {
-			rc = err_set(e, ERR_INPUT, "%s cannot be kept in git", path);
-			break;
-		}
 		manifest_put(&kept, side.entry);
 		if (str_eq(side.entry->type, "file"))
 			emit_redacted(&t, &side, fn, arg);

@@ -31,11 +31,14 @@ printf '\0hunter2' >"$tmp/box/disk.key"
 echo "the key is hunter2Xq7LmZ4vB9KdW3" >"$tmp/box/random"
 echo "data: $(echo db_password=hunter2-too | base64)" >"$tmp/box/encoded"
 printf '\0\npassword=hunter2\n' >"$tmp/box/binary"
+echo right >"$tmp/box/plain"
+mkdir "$tmp/box/.git"
 drift >/dev/null
 
 step="a trial adoption shows tokens"
 refused 0 "password=[secret-" tool propose '{"try": true, "rationale": "r", "steps": [{"adopt": "files", "host": "a"}]}'
 lacks "$said" hunter
+has "$said" "Left out because of secrets: refs/a/files$tmp/box/binary, refs/a/files$tmp/box/pin"
 
 step="a refused file stops no other"
 view=$("$opsdeck" adopt </dev/null)
@@ -43,11 +46,12 @@ has "$view" "binary: left out"
 "$opsdeck" adopt --shown "$(printf '%s\n' "$view" | field shown)" --rationale right >/dev/null
 said=$(drift)
 has "$said" box/binary
+has "$said" "list it in files.except.yml"
 for f in known random encoded pin restic-pass disk.key; do
 	has "$(cat "refs/a/files$tmp/box/$f")" "[secret-"
 	lacks "$said" "box/$f"
 done
-rm "$tmp/box/binary"
+rm -r "$tmp/box/binary" "$tmp/box/.git"
 "$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
 
 step="a guess in one file says nothing about another"
@@ -60,6 +64,17 @@ for f in known pin; do
 	refused 2 placeholder propose '{put_back: files, host: a}'
 	sed -i s/hunter3/hunter2/ "$tmp/box/$f"
 done
+
+step="the other files are put back"
+echo "# wrong" | tee -a "$tmp/box/plain" >>"$tmp/box/known"
+drift >/dev/null
+id=$(propose '{put_back: files, host: a}' | sed 's/ .*//; q')
+view=$("$opsdeck" review "$id" </dev/null)
+has "$view" "a:$tmp/box/known"
+"$opsdeck" review "$id" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+	--shown "$(printf '%s\n' "$view" | field shown)" --rationale right --typed a >/dev/null
+is "$(cat "$tmp/box/plain")" right
+has "$(cat "$tmp/box/known")" hunter2
 
 step="the secret is nowhere"
 lacks "$(git log -p --text -- refs)" hunter
