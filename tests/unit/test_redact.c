@@ -319,6 +319,7 @@ static void an_approval_sees_commands_and_rules(void **state)
 		const char *text, *hidden, *seen;
 	} cases[] = {
 		{"password=hunter2; rm -r /srv", "hunter2", "; rm -r /srv"},
+		{"password=hunter2;reboot", "hunter2", ";reboot"},
 		{"token=$(evil)", NULL, "$(evil)"},
 		{"{password: hunter2, action: approve}", "hunter2", ", action: approve}"},
 		{"password: |\n  luna ALL=(ALL) ALL\nx", NULL, "luna ALL=(ALL) ALL"},
