@@ -189,6 +189,7 @@ static int fit_param(const struct fit *t, const struct doc *given, size_t i)
 		if (!check_is_for(c, t->h))
 			other = other ? other : c;
 		else if (params_check_value(&t->l, declaration, value, what) ||
+			 params_check_order(&t->l, t->declared[k], given, name, what) ||
 			 fit_each(t, c, name, value))
 			return -1;
 		else

@@ -73,6 +73,13 @@ static int wrong_value(const struct load *l, const struct doc *declaration, cons
 		unit ? ": " : "", doc_get_str(declaration, "help", ""));
 }
 
+static bool may_be_negative(const struct doc *declaration)
+{
+	const char *unit = doc_get_str(declaration, "unit", NULL);
+
+	return unit ? str_eq(unit, "celsius") : doc_real(doc_get(declaration, "default")) <= 0;
+}
+
 static int check_single(const struct load *l, const struct doc *declaration,
 	const struct param_type *type, const struct doc *value, const char *what)
 {
@@ -81,8 +88,10 @@ static int check_single(const struct load *l, const struct doc *declaration,
 
 	if (!(type->kinds & KIND(doc_kind(value))))
 		return wrong_value(l, declaration, value, what, type->want);
-	if (doc_real(value) < 0 && !str_eq(doc_get_str(declaration, "unit", "celsius"), "celsius"))
+	if (doc_real(value) < 0 && !may_be_negative(declaration))
 		return wrong_value(l, declaration, value, what, "0 or more");
+	if (doc_real(value) > 100 && str_eq(doc_get_str(declaration, "unit", ""), "percent"))
+		return wrong_value(l, declaration, value, what, "100 or less");
 	if (!choices)
 		return 0;
 	for (size_t i = 0; i < doc_len(choices); i++)
@@ -153,6 +162,30 @@ int params_check_value(const struct load *l, const struct doc *declaration, cons
 			return -1;
 	}
 	return 0;
+}
+
+int params_check_order(const struct load *l, const struct doc *declared, const struct doc *given,
+	const char *name, const char *what)
+{
+	const char *word = strstr(name, "warn");
+	const struct doc *warn = doc_get(given, name), *crit, *usual_warn, *usual_crit;
+	char other[WHAT_MAX];
+	bool rising;
+
+	if (!word)
+		return 0;
+	snprintf(
+		other, sizeof other, "%.*scrit%s", (int)(word - name), name, word + strlen("warn"));
+	usual_warn = doc_get(doc_get(declared, name), "default");
+	usual_crit = doc_get(doc_get(declared, other), "default");
+	crit = doc_get(given, other) ? doc_get(given, other) : usual_crit;
+	if (!usual_warn || !usual_crit || doc_real(crit) <= 0) /* 0 can mean "never critical" */
+		return 0;
+	rising = doc_real(usual_crit) <= 0 || doc_real(usual_crit) >= doc_real(usual_warn);
+	if (rising ? doc_real(warn) <= doc_real(crit) : doc_real(warn) >= doc_real(crit))
+		return 0;
+	return load_err(l, warn, "%s is %s %s (%g), so it would never warn: change one of them",
+		what, rising ? "above" : "below", other, doc_real(crit));
 }
 
 /* ---- declarations ---- */

@@ -22,6 +22,10 @@ bool params_is_builtin(const char *name);
 /* Refuse a value that does not fit its declaration. `what` is "disk_warn of host web1". */
 int params_check_value(const struct load *l, const struct doc *declaration, const struct doc *value,
 	const char *what) WARN_UNUSED;
+/* Refuse a given param like "disk_warn" that lies beyond its "disk_crit", with the error in l->e.
+ * Their defaults show which direction is worse. */
+int params_check_order(const struct load *l, const struct doc *declared, const struct doc *given,
+	const char *name, const char *what) WARN_UNUSED;
 /* Add the names of the required params that are not given. */
 void params_missing(struct strs *out, const struct doc *declared, const struct doc *given);
 

@@ -5,7 +5,7 @@ set -eu
 . "$(dirname "$0")/../tools/program.sh"
 
 mkdir "$tmp/data/checks"
-for name in reachable disk firewall http restic smart sudoers tls-endpoints tls-files zpool; do
+for name in reachable disk firewall http load restic smart sudoers tls-endpoints tls-files zpool; do
 	cp -r "$src/checks/$name" "$tmp/data/checks"
 done
 chmod -R u+w "$tmp/data"
@@ -26,6 +26,13 @@ tags: [linux], params: {disk_warn: 70.5, disk_limits: {/srv: 99}, firewall: off}
 tags: [linux], params: {disk_wran: 10}|4:29: unknown param "disk_wran" of host a: did you mean "disk_warn"?
 tags: [linux], params: {disk_warn: 80%}|disk_warn of host a must be a number (percent:
 tags: [linux], params: {disk_warn: -1}|must be 0 or more
+tags: [linux], params: {load_warn: -1}|must be 0 or more
+tags: [linux], params: {disk_warn: 900}|must be 100 or less
+tags: [linux], params: {disk_limits: {/srv: 101}}|must be 100 or less
+tags: [linux], params: {disk_warn: 97}|is above disk_crit (95)
+tags: [linux], params: {load_warn: 3, load_crit: 2.5}|is above load_crit (2.5)
+tags: [linux], params: {disk_warn: 100, disk_crit: 100, load_crit: 1}|
+tags: [tls], params: {tls_files: [/a.pem], tls_warn_days: 3}|is below tls_crit_days (7)
 tags: [linux], params: {disk_warn: null}|must be a number
 tags: [linux], params: {disk_limits: /srv}|must be a map
 tags: [linux], params: {disk_limits: {/srv: full}}|an entry of disk_limits of host a must be a number

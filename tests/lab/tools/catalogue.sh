@@ -5,7 +5,8 @@
 
 tool_catalogue=whole
 tool_hosts='bare plain store'
-quiet='load_warn: 1000, load_crit: 1000, pressure_cpu_warn: 101, pressure_memory_warn: 101, pressure_io_warn: 101'
+quiet='load_warn: 1000, load_crit: 1000, pressure_cpu_warn: 100, pressure_memory_warn: 100, pressure_io_warn: 100'
+quiet+=', pressure_memory_crit: 100, pressure_io_crit: 100'
 tool_fleet="tags: $(catalogue_tags)
 params:
   $(tr -s ', ' '\n' <<<"$quiet" | paste -sd' \n' | sed '2,$s/^/  /')
