@@ -68,25 +68,13 @@ static void list_changes(const struct tree *t, const char *path, struct strs *na
 	}
 }
 
-/* List the files and folders directly in `path`. repo_list gives all files below it, sorted. */
+/* List the files and folders directly in `path`. */
 static int tree_list(void *arg, const char *path, struct strs *names, struct err *e)
 {
 	const struct tree *t = arg;
-	struct repo_entry *entries;
-	size_t n, skip = strlen(path) + 1;
 
-	if (repo_list(t->repo, t->commit, path, ENTRIES_MAX, &entries, &n, e))
+	if (repo_names(t->repo, t->commit, path, ENTRIES_MAX, names, e))
 		return -1;
-	for (size_t i = 0; i < n; i++) {
-		const char *below = entries[i].path + skip;
-		size_t len = strcspn(below, "/");
-
-		if (names->n && strlen(names->v[names->n - 1]) == len &&
-			!strncmp(names->v[names->n - 1], below, len))
-			continue;
-		strs_addn(names, below, len);
-	}
-	repo_entries_free(entries, n);
 	list_changes(t, path, names);
 	return 0;
 }

@@ -3,11 +3,13 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "base/file.h"
 #include "base/strs.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "estate/intent.h"
+#include "server/serve_file.h"
 
 static void print_json(const struct strs *problems, const struct intent *in)
 {
@@ -30,6 +32,40 @@ static void print(const struct strs *problems, const struct intent *in)
 			in->fleet->host_count, in->catalogue->check_count, in->policy->rule_count);
 }
 
+/* Check the serve.yml beside the store of a server that runs on demand. */
+static void check_state(struct strs *problems, const char *state)
+{
+	char *path = path_join(state, "serve.yml");
+	struct serve_file file = {0};
+	struct strs names = {0};
+	struct err e;
+
+	if (!dir_list(&names, state, &e) && intent_check_name(state, &names, "serve.yml", &e))
+		strs_add(problems, e.msg);
+	if (file_exists(path) && serve_file_load(&file, path, &e))
+		strs_add(problems, e.msg);
+	serve_file_finish(&file);
+	strs_finish(&names);
+	free(path);
+}
+
+/* place_find reads the serve.yml of the system or of --config. */
+static void check_server(struct strs *problems, const struct cmd *c, const char *dir)
+{
+	const struct place_hints hints = {
+		.repo = dir, .state = c->option[OPTION_STATE], .config = c->option[OPTION_CONFIG]};
+	struct place place;
+	struct err e;
+
+	if (place_find(&place, &hints, &e)) {
+		if (e.code != ERR_MISSING || hints.config)
+			strs_add(problems, e.msg);
+	} else if (!place.config) {
+		check_state(problems, place.state);
+	}
+	place_finish(&place);
+}
+
 static int run_check_config(struct cmd *c, struct err *e)
 {
 	const char *dir = c->arg_count ? c->args[0] : c->option[OPTION_REPO];
@@ -47,6 +83,7 @@ static int run_check_config(struct cmd *c, struct err *e)
 	if (in)
 		planned_mistakes(&problems, &in->planned, in->fleet, in->catalogue,
 			clock_wall(clock_system()));
+	check_server(&problems, c, dir);
 	c->check_settings(&problems);
 	if (cmd_json(c))
 		print_json(&problems, in);

@@ -5,11 +5,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/buf.h"
 #include "base/child.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "codec/doc.h"
 #include "estate/check.h"
 #include "estate/fleet.h"
 #include "estate/fleet_fit.h"
@@ -94,6 +96,50 @@ static int load_windows(struct loading *l, struct err *e)
 	return load_planned(l, SILENCE_MAINTENANCE, MAINTENANCE_FILE, e);
 }
 
+/* Other YAML files may live in the ops repo, so a name must be very close to count. */
+static bool is_misspelling(const char *name, const char *right, bool right_exists)
+{
+	size_t n = strcspn(name, "."), m = strcspn(right, ".");
+	char *stem = xstrndup(name, n), *right_stem = xstrndup(right, m);
+	bool yaml = !strcasecmp(name + n, ".yml") || !strcasecmp(name + n, ".yaml");
+	bool near = !right_exists && !strncasecmp(name, right, 1) && n <= m + 2 && m <= n + 2 &&
+		    doc_nearest(stem, (const char *[]){right_stem, NULL});
+	bool is = yaml && !str_eq(name, right) && (near || !strcasecmp(stem, right_stem));
+
+	free(stem);
+	free(right_stem);
+	return is;
+}
+
+int intent_check_name(
+	const char *folder, const struct strs *names, const char *right, struct err *e)
+{
+	bool exists = strs_has(names, right);
+
+	for (size_t i = 0; i < names->n; i++)
+		if (is_misspelling(names->v[i], right, exists))
+			return err_set(e, ERR_INPUT,
+				"%s%s%s is not read: did you mean \"%s\"? Rename or move it",
+				folder, *folder ? "/" : "", names->v[i], right);
+	return 0;
+}
+
+static void find_misnamed(struct loading *l, const char *folder, const char *const *files)
+{
+	struct strs names = {0};
+	struct err e = {0};
+	bool listed = !l->src->list(l->src->arg, folder, &names, &e);
+
+	for (; listed && *files; files++) {
+		if (!intent_check_name(folder, &names, *files, &e))
+			continue;
+		report(l, &e);
+		if (!l->i->misfit.code)
+			l->i->misfit = e;
+	}
+	strs_finish(&names);
+}
+
 /* The folder of one check, in the ops repo or in the shipped data. */
 struct check_folder {
 	const struct intent_source *src;
@@ -149,6 +195,8 @@ static int add_checks(struct loading *l, const struct intent_source *src, struct
 			strs_add(&l->checks, name);
 			add_check(l, name, &folder, &text);
 		}
+		if (src == l->src)
+			find_misnamed(l, folder.path, (const char *[]){"check.yml", NULL});
 		buf_finish(&text);
 		free(folder.path);
 	}
@@ -255,6 +303,9 @@ static int load_all(struct loading *l, struct err *first)
 		report(l, first);
 		return -1;
 	}
+	find_misnamed(l, "",
+		(const char *[]){"fleet.yml", "policy.yml", "notify.yml", WAIVERS_FILE,
+			MAINTENANCE_FILE, NULL});
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
 		struct err e = {0};
 

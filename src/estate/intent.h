@@ -44,10 +44,14 @@ struct intent {
 	char *commit;		 /* set by the caller, or NULL */
 	struct err problem;	 /* the first broken check; ERR_NONE if there is none */
 	struct err note_problem; /* the same for notes */
-	/* The first mistake that fleet_fit found. A new commit is refused for it. An accepted one
-	 * stays in force, because an upgrade can change the shipped checks. */
+	/* The first mistake that fleet_fit or intent_check_name found. A new commit is refused for
+	 * it. An accepted one stays in force, because an upgrade can change the shipped checks. */
 	struct err misfit;
 };
+
+/* ERR_INPUT if one of the names in a folder looks like a misspelling of the YAML file `right`. */
+int intent_check_name(
+	const char *folder, const struct strs *names, const char *right, struct err *e) WARN_UNUSED;
 
 /* Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken
  * checks and notes out. Add the message of every mistake to `problems`, unless it is NULL. A check

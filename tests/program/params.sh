@@ -124,6 +124,29 @@ git add -A && git commit -qm "a mistake"
 refused 2 'did you mean "every"?' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
 git reset -q --hard HEAD^
 
+for step in notify.yaml notfy.yml Policy.yml waiver.yml fleet.yaml checks/greet/check.yaml; do
+	mkdir -p checks/greet
+	touch "$step"
+	git add -A && git commit -qm "a mistake"
+	refused 2 "$step is not read: did you mean" "$opsdeck" check-config
+	refused 2 "$step is not read" "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+	git reset -q --hard HEAD^
+done
+
+step="other files are left alone"
+touch notes.yml notify.sh servers.yml main.yml fleet2.yml fleet.yml.bak
+has "$("$opsdeck" check-config)" "all good"
+git clean -qf
+
+step=serve.yml
+state=$(echo "$tmp"/.local/state/opsdeck/*/)
+(umask 077 && echo 'chanels: {}' >"$state/serve.yml")
+refused 2 'did you mean "channels"?' "$opsdeck" check-config
+mv "$state/serve.yml" "$state/serve.yaml"
+refused 2 'did you mean "serve.yml"?' "$opsdeck" check-config
+refused 2 'did you mean "channels"?' "$opsdeck" check-config --config "$state/serve.yaml"
+rm "$state/serve.yaml"
+
 step="an upgrade drops the param"
 "$opsdeck" stop >/dev/null
 greeter 'other: {type: text, help: h}'

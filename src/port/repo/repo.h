@@ -81,6 +81,10 @@ struct repo_entry {
  * than `max`. */
 int repo_list(struct repo *r, const char *commit, const char *under, size_t max,
 	struct repo_entry **out, size_t *n, struct err *e) WARN_UNUSED;
+/* Add the names of the files and folders directly in `folder` ("" = the top). A missing folder is
+ * empty. ERR_LIMIT if there are more than `max`. */
+int repo_names(struct repo *r, const char *commit, const char *folder, size_t max, struct strs *out,
+	struct err *e) WARN_UNUSED;
 void repo_entries_free(struct repo_entry *v, size_t n);
 
 struct repo_commit {

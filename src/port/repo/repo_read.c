@@ -6,6 +6,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/strs.h"
 #include "port/repo/repo_git.h"
 
 static int object_size(struct repo *r, const git_oid *id, size_t *size, struct err *e)
@@ -166,6 +167,21 @@ int repo_list(struct repo *r, const char *commit, const char *under, size_t max,
 	*out = l.v;
 	*n = l.n;
 	return 0;
+}
+
+int repo_names(struct repo *r, const char *commit, const char *folder, size_t max, struct strs *out,
+	struct err *e)
+{
+	git_tree *tree;
+	size_t n;
+
+	if (find_folder(&tree, r, commit, folder, e) != 0)
+		return -1;
+	n = tree == NULL ? 0 : git_tree_entrycount(tree);
+	for (size_t i = 0; n <= max && i < n; i++)
+		strs_add(out, git_tree_entry_name(git_tree_entry_byindex(tree, i)));
+	git_tree_free(tree);
+	return n > max ? err_set(e, ERR_LIMIT, "more than %zu files in %s/", max, folder) : 0;
 }
 
 void repo_entries_free(struct repo_entry *v, size_t n)
