@@ -8,11 +8,9 @@
 #include "base/loop.h"
 #include "client/client.h"
 #include "codec/doc.h"
-#include "model/outage.h"
+#include "estate/known.h"
 #include "model/summary.h"
 #include "store/read.h"
-
-#define NAMES_SHOWN 30
 
 static void disconnect(struct call *c)
 {
@@ -49,48 +47,12 @@ int call_open_store(struct call *c, struct err *e)
 	return -1;
 }
 
-/* Fail unless `name` is NULL or among the known ones, which are freed. */
-static int check_name(const char *what, const char *name, struct strs *known, struct err *e)
-{
-	struct buf list = {0};
-	const char *near;
-
-	if (!name || strs_has(known, name)) {
-		strs_finish(known);
-		return 0;
-	}
-	near = known->n ? doc_nearest(name, (const char *const *)known->v) : NULL;
-	for (size_t i = 0; i < known->n && i < NAMES_SHOWN; i++)
-		buf_addf(&list, " %s", known->v[i]);
-	if (near)
-		err_set(e, ERR_MISSING, "there is no %s %.64s: did you mean %s?", what, name, near);
-	else
-		err_set(e, ERR_MISSING, "there is no %s %.64s; there are %zu:%s%s", what, name,
-			known->n, buf_str(&list), known->n > NAMES_SHOWN ? " ..." : "");
-	buf_finish(&list);
-	strs_finish(known);
-	return -1;
-}
-
 int call_read_estate(struct call *c, struct err *e)
 {
-	const char *host = call_text(c, "host");
-	struct strs hosts = {0}, checks = {0};
-	const struct snapshot *s;
-	const struct snap_host *h;
-
 	if (call_open_store(c, e) || reader_snapshot(c->reader, &c->snapshot, e))
 		return -1;
 	summary_update(c->snapshot, clock_wall(c->env->clock));
-	s = c->snapshot;
-	for (size_t i = 0; i < s->host_count; i++)
-		strs_add(&hosts, s->hosts[i].name);
-	if (check_name("host", host && outage_named(s, host) ? NULL : host, &hosts, e))
-		return -1;
-	h = host ? snapshot_host(s, host) : NULL;
-	for (size_t i = 0; i < (h ? h->finding_count : s->check_count); i++)
-		strs_add(&checks, h ? s->findings[h->first_finding + i].check : s->checks[i].name);
-	return check_name("check", call_text(c, "check"), &checks, e);
+	return known_names(c->snapshot, call_text(c, "host"), call_text(c, "check"), e);
 }
 
 /* ---- the server ---- */

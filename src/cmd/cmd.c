@@ -8,6 +8,7 @@
 #include "client/client.h"
 #include "client/sign.h"
 #include "codec/doc.h"
+#include "estate/known.h"
 #include "model/summary.h"
 #include "store/read.h"
 
@@ -102,6 +103,20 @@ int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e)
 	if (rc == 0)
 		summary_update(*out, clock_wall(clock_system()));
 	reader_close(r);
+	return rc;
+}
+
+int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e)
+{
+	struct snapshot *s;
+	int rc;
+
+	if (!host && !check)
+		return 0;
+	if (cmd_snapshot(c, &s, e))
+		return -1;
+	rc = known_names(s, host, check, e);
+	snapshot_free(s);
 	return rc;
 }
 

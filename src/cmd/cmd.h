@@ -178,6 +178,8 @@ int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result,
 int cmd_reader(struct cmd *c, struct reader **out, struct err *e) WARN_UNUSED;
 /* Read the whole state at once. Free it with snapshot_free. */
 int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e) WARN_UNUSED;
+/* Call known_names with the present state. */
+int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e) WARN_UNUSED;
 bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;

@@ -9,6 +9,7 @@
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "estate/finding.h"
+#include "estate/known.h"
 #include "model/outage.h"
 
 static bool wanted(const struct cmd *c, const struct finding *f, enum finding_state state)
@@ -114,6 +115,7 @@ static int run_findings(struct cmd *c, struct err *e)
 	const char *only = c->option[OPTION_STATE_IS];
 	enum finding_state state = FINDING_STATE_COUNT;
 	struct snapshot *s;
+	int rc;
 
 	if (only && !finding_state_parse(only, &state))
 		return err_set(e, ERR_INPUT,
@@ -122,9 +124,11 @@ static int run_findings(struct cmd *c, struct err *e)
 			only);
 	if (cmd_snapshot(c, &s, e))
 		return -1;
-	show(c, s, state);
+	rc = known_names(s, c->option[OPTION_HOST], c->option[OPTION_CHECK], e);
+	if (!rc)
+		show(c, s, state);
 	snapshot_free(s);
-	return 0;
+	return rc;
 }
 
 const struct cmd_row cmd_findings = {

@@ -55,7 +55,8 @@ static int run_log(struct cmd *c, struct err *e)
 	rc = reader_transitions(
 		r, c->option[OPTION_HOST], c->option[OPTION_CHECK], limit, &t, &n, e);
 	reader_close(r);
-	if (rc)
+	/* A host that has left the fleet may still have a history. */
+	if (rc || (!n && cmd_known(c, c->option[OPTION_HOST], c->option[OPTION_CHECK], e)))
 		return -1;
 	if (cmd_json(c))
 		print_json(t, n);

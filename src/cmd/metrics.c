@@ -86,7 +86,7 @@ static int run_metrics(struct cmd *c, struct err *e)
 		return -1;
 	rc = reader_series(r, host, check, &list, &n, e);
 	reader_close(r);
-	if (rc)
+	if (rc || (!n && cmd_known(c, host, check, e)))
 		return -1;
 	if (cmd_json(c)) {
 		struct doc *d = doc_new_map(), *all = doc_new_list();

@@ -114,7 +114,7 @@ static int run_silences(struct cmd *c, struct err *e)
 	size_t n;
 	int rc;
 
-	if (cmd_reader(c, &r, e))
+	if (cmd_known(c, c->option[OPTION_HOST], NULL, e) || cmd_reader(c, &r, e))
 		return -1;
 	rc = reader_silences(r, c->option[OPTION_HOST], NULL, &list, &n, e);
 	reader_close(r);

@@ -12,7 +12,9 @@ libcore_a_SOURCES += \
 	src/estate/fleet_fit.c src/estate/fleet_fit.h \
 	src/estate/fleet_jump.c src/estate/fleet_jump.h \
 	src/estate/intent.c \
+	src/estate/known.c \
 	src/estate/intent.h \
+	src/estate/known.h \
 	src/estate/manifest.c \
 	src/estate/manifest.h \
 	src/estate/note.c src/estate/note.h \

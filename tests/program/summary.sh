@@ -59,6 +59,16 @@ estate_is crit
 has "$home" "a  cannot be restored"
 lacks "$home" "all fresh"
 
+step="a misspelt name gets no empty answer"
+for command in findings log silences; do
+	refused 4 "did you mean a?" "$opsdeck" $command --host aa
+done
+for command in findings log; do
+	refused 4 "did you mean dump?" "$opsdeck" $command --check dmup
+done
+refused 4 "did you mean dump?" "$opsdeck" metrics a dmup
+has "$(agent findings '{"check": "dmup"}' 2>&1 || true)" "did you mean dump?"
+
 step="the results of a host that does not answer"
 echo good >"$tmp/a/dump.log.out"
 sweeps() { for _ in 1 2 3; do "$opsdeck" sweep >/dev/null; done; }
