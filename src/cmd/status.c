@@ -154,9 +154,28 @@ static void print_counts(const struct snapshot *s)
 		out_age(age, sizeof age, oldest(s)));
 }
 
+/* Name the check of `f`, and count the other problems of its host. True if there are any. */
+static bool name_checks(char *out, size_t size, const struct snapshot *s, const struct snap_host *h,
+	const struct finding *f)
+{
+	size_t more = 0;
+
+	for (size_t i = 0; !h->error && i < h->finding_count; i++) {
+		const struct finding *other = &s->findings[h->first_finding + i];
+
+		more += other != f && finding_state_stands(other->state);
+	}
+	if (more)
+		snprintf(out, size, "%s +%zu more", f->check, more);
+	else
+		snprintf(out, size, "%s", f->check);
+	return more;
+}
+
 static void print_hosts(const struct snapshot *s)
 {
 	struct out_table t = {.columns = 5, .data_from = 4};
+	bool more = false;
 	char age[16];
 
 	for (size_t i = 0; i < s->outage_count; i++) {
@@ -170,13 +189,15 @@ static void print_hosts(const struct snapshot *s)
 		const struct finding *f = snapshot_reason(s, h);
 		const struct finding *unseen = snapshot_condition(s, h, CONDITION_NO_SUDO);
 		bool fine = h->looked && h->state == FINDING_OK;
+		char checks[128] = "";
 
 		if (h->outage)
 			continue;
+		if (f && !fine && h->looked)
+			more |= name_checks(checks, sizeof checks, s, h, f);
 		out_row(&t,
 			(const char *[]){h->name, h->looked ? finding_state_name(h->state) : "?",
-				out_age(age, sizeof age, h->at_ms),
-				f && !fine && h->looked ? f->check : "",
+				out_age(age, sizeof age, h->at_ms), checks,
 				h->error     ? h->error
 				: !h->looked ? "not looked at yet"
 				: f && !fine ? f->summary
@@ -184,6 +205,8 @@ static void print_hosts(const struct snapshot *s)
 					     : ""});
 	}
 	out_table_end(&t);
+	if (more)
+		out_note("to see all problems: opsdeck findings");
 }
 
 static int run_status(struct cmd *c, struct err *e)
