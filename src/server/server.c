@@ -323,10 +323,23 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 	return 0;
 }
 
+/* Readers would otherwise take the last results for current ones. The next start clears this. */
+static void record_stop(struct server_core *core)
+{
+	struct err e;
+
+	if (store_set(core->store, "server_error",
+		    "the server was stopped, so nothing is watched: sudo systemctl start opsdeck",
+		    &e))
+		log_line(core->log, LOG_LEVEL_WARN, "%s", e.msg);
+}
+
 static void stop(struct server *s)
 {
 	struct server_core *core = &s->core;
 
+	if (s->listening && !core->on_demand)
+		record_stop(core);
 	if (s->listening)
 		unlink(core->paths.socket);
 	socket_server_close(core->socket);

@@ -82,6 +82,16 @@ rm "$tmp/a/unreachable"
 sweeps
 "$opsdeck" stop >/dev/null
 
+step="a permanent server is stopped"
+mkfifo "$tmp/ready"
+"$opsdeck" serve --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
+read -r _ <"$tmp/ready"
+kill $! && wait $!
+estate_is unknown
+has "$("$opsdeck" status)" "nothing is watched"
+"$opsdeck" sweep >/dev/null
+"$opsdeck" stop >/dev/null
+
 step="a result is not stale between two sweeps"
 move_clock 80000
 estate_is ok
