@@ -29,6 +29,7 @@ static void enrol_finish(struct enrol *en)
 		doc_free(h->route);
 		doc_free(h->changes);
 		strs_finish(&h->notes);
+		strs_finish(&h->former_tags);
 		free(h);
 	}
 	free(en->hosts);

@@ -28,6 +28,7 @@ struct enrol_host {
 	struct doc *route;	 /* the changes to fleet.yml that lead to the host */
 	struct doc *changes;	 /* all changes to its entry; NULL until they are planned */
 	const struct host *host; /* its entry in `fleet`; valid until enrol_make_fleet */
+	struct strs former_tags; /* in any commit since it joined the fleet */
 	struct strs notes;
 	struct err error;
 };

@@ -8,11 +8,14 @@
 #include "cmd/enrol_int.h"
 #include "cmd/setup_text.h"
 #include "codec/yaml.h"
+#include "estate/fleet.h"
 #include "estate/sudoers.h"
 #include "import/scan_plan.h"
 #include "port/local.h"
 
 #define SUDOERS_FOLDER "/etc/sudoers.d/*"
+#define HISTORY_MAX 10000 /* commits */
+#define FLEET_MAX ((size_t)8 << 20)
 
 /* ---- what the hosts run ---- */
 
@@ -68,6 +71,10 @@ static void note_gaps(struct strs *notes, const struct scan_plan *p)
 		if (p->tags[i].verdict == SCAN_NEEDS)
 			strs_addf(notes, "has %s: add the tag %s once its params are set",
 				p->tags[i].paths.v[0], p->tags[i].tag);
+		else if (p->tags[i].verdict == SCAN_REMOVED)
+			strs_addf(notes,
+				"the tag %s fits, but was removed from fleet.yml and stays out",
+				p->tags[i].tag);
 	for (size_t i = 0; i < p->gap_count; i++) {
 		const struct scan_gap *g = &p->gaps[i];
 		const char *more = g->why ? g->why : g->about;
@@ -75,6 +82,54 @@ static void note_gaps(struct strs *notes, const struct scan_plan *p)
 		strs_addf(notes, "param %s of check %s is not set%s%s", g->param, g->check,
 			more ? ": " : "", more ? more : "");
 	}
+}
+
+/* Add the tags that the hosts had in a commit. Hosts that it lacks are added to `done`. */
+static void add_former_tags(const struct enrol *en, const char *commit, struct strs *done)
+{
+	struct buf text = {0};
+	struct enrol_host *h;
+	struct fleet *fleet;
+	struct err e;
+
+	if (!repo_read(en->repo, commit, "fleet.yml", FLEET_MAX, &text, &e) &&
+		!fleet_read(&fleet, buf_str(&text), text.len, "fleet.yml", &e)) {
+		for (size_t i = 0; (h = enrol_next(en, &i));) {
+			const struct host *then = fleet_host(fleet, h->name);
+
+			if (strs_has(done, h->name))
+				continue;
+			if (then)
+				host_check_tags(&h->former_tags, then);
+			else
+				strs_add(done, h->name);
+		}
+		fleet_free(fleet);
+	}
+	buf_finish(&text);
+}
+
+static int find_former_tags(const struct enrol *en, struct err *e)
+{
+	struct strs versions = {0}, done = {0};
+	struct repo_commit *log;
+	size_t n;
+
+	if (repo_log(en->repo, en->head.tip, HISTORY_MAX, &log, &n, e))
+		return -1;
+	for (size_t i = 0; i < n && done.n < en->host_count; i++) {
+		char id[REPO_ID_HEX];
+
+		if (repo_blob(en->repo, log[i].id, "fleet.yml", id, NULL) ||
+			strs_has(&versions, id))
+			continue;
+		strs_add(&versions, id);
+		add_former_tags(en, log[i].id, &done);
+	}
+	repo_commits_free(log, n);
+	strs_finish(&versions);
+	strs_finish(&done);
+	return 0;
 }
 
 static void plan_checks(const struct enrol *en, struct enrol_host *h)
@@ -85,7 +140,7 @@ static void plan_checks(const struct enrol *en, struct enrol_host *h)
 
 	doc_set_strs(answer, "paths", &h->scan.paths);
 	doc_set(answer, "checks", doc_copy(h->scan.checks));
-	scan_plan_make(&p, en->accepted->catalogue, h->host, answer);
+	scan_plan_make(&p, en->accepted->catalogue, h->host, answer, &h->former_tags);
 	host_check_tags(&tags, h->host);
 	extend(h->changes, "tags", &tags, &p.add_tags);
 	strs_finish(&tags);
@@ -207,7 +262,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 	struct doc *top;
 	int rc;
 
-	if (scan(en, e) ||
+	if (scan(en, e) || find_former_tags(en, e) ||
 		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
 		return -1;
 	for (size_t i = 0; (h = enrol_next(en, &i));) {

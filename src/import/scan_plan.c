@@ -223,7 +223,7 @@ static bool can_add(struct planner *t, struct scan_tag *tag)
 	return !tag->why && work && !missing;
 }
 
-static void judge_tags(struct planner *t)
+static void judge_tags(struct planner *t, const struct strs *former)
 {
 	for (size_t i = 0; i < t->p->tag_count; i++) {
 		struct scan_tag *tag = &t->p->tags[i];
@@ -233,6 +233,8 @@ static void judge_tags(struct planner *t)
 		else if (!tag->checks.n ||
 			 (tag->checks.n * 2 < tag->check_count && !str_eq(tag->tag, BASE_TAG)))
 			tag->verdict = SCAN_FEW;
+		else if (strs_has(former, tag->tag))
+			tag->verdict = SCAN_REMOVED;
 		else
 			tag->verdict = can_add(t, tag) ? SCAN_ADD : SCAN_NEEDS;
 		if (tag->verdict == SCAN_ADD)
@@ -337,7 +339,7 @@ static void find_gaps(struct planner *t)
 }
 
 void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const struct host *h,
-	const struct doc *answer)
+	const struct doc *answer, const struct strs *former)
 {
 	struct planner t = {.c = c, .h = h, .answer = answer, .p = out};
 	const struct doc *paths = doc_get(answer, "paths");
@@ -350,7 +352,7 @@ void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const stru
 	count_tags(&t);
 	for (size_t i = 0; i < c->check_count; i++)
 		propose_params(&t, &c->checks[i]);
-	judge_tags(&t);
+	judge_tags(&t, former);
 	find_unfit(&t);
 	drop_unused_params(&t);
 	find_gaps(&t);

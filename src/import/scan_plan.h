@@ -15,10 +15,11 @@
 struct doc;
 
 enum scan_verdict {
-	SCAN_HAS,   /* the host has the tag already */
-	SCAN_ADD,   /* add it */
-	SCAN_FEW,   /* less than half of the tag's checks find one of their paths */
-	SCAN_NEEDS, /* a parameter is missing: the user must add tag and parameter */
+	SCAN_HAS,     /* the host has the tag already */
+	SCAN_ADD,     /* add it */
+	SCAN_REMOVED, /* the user has taken it away */
+	SCAN_FEW,     /* less than half of the tag's checks find one of their paths */
+	SCAN_NEEDS,   /* a parameter is missing: the user must add tag and parameter */
 };
 
 /* A tag whose checks look for paths. */
@@ -49,9 +50,10 @@ struct scan_plan {
 	size_t path_count;	 /* paths that exist on the host */
 };
 
-/* `answer` is {paths, checks}, as scan_hosts returns it. */
+/* `answer` is {paths, checks}, as scan_hosts returns it. The tags in `former`, which the host has
+ * had before, are not added again. */
 void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const struct host *h,
-	const struct doc *answer);
+	const struct doc *answer, const struct strs *former);
 void scan_plan_finish(struct scan_plan *p);
 
 #endif

@@ -143,4 +143,11 @@ printf '  far: {address: 127.0.0.1, port: %s, jump: h001%s} # by hand\n' "$(cat 
 refused 0 'far: enrolled, 2 ok' enrol far --yes
 has "$(git show HEAD:fleet.yml)" 'found: []} # by hand'
 
+step='a tag that was removed stays out, and a new one is added'
+sed -i '/^  far:/{s/tags: \[here\]/tags: []/; s/, params: {[^}]*}//}' fleet.yml
+refused 0 'the tag here fits, but was removed' enrol far --yes
+touch ../nothing
+refused 0 'far: enrolled' enrol far --yes
+has "$(grep '^  far:' fleet.yml)" 'tags: [absent]'
+
 echo "enrol: all of it"

@@ -90,7 +90,7 @@ static void plan(struct fixture *f, const char *answer)
 
 	scan_plan_finish(&f->p);
 	assert_int_equal(json_read(&d, answer, strlen(answer), "answer", NULL), 0);
-	scan_plan_make(&f->p, &f->c, &f->h, d);
+	scan_plan_make(&f->p, &f->c, &f->h, d, &(struct strs){0});
 	doc_free(d);
 }
 
