@@ -282,8 +282,16 @@ static void draw_row(
 			r->name);
 		x += w->name + 2;
 	}
+	if (r->head) {
+		char *head = xstrndup(r->text, r->head);
+		int end = limit - (int)r->keep;
+
+		if (end > x)
+			x = canvas_fit(c, x, y, end, role, head);
+		free(head);
+	}
 	if (r->text)
-		canvas_fit(c, x, y, limit, r->key ? role : AS_DIM, r->text);
+		canvas_fit(c, x, y, limit, r->key ? role : AS_DIM, r->text + r->head);
 }
 
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)

@@ -58,6 +58,8 @@ struct row {
 	bool sign; /* show the state's sign */
 	bool dim;
 	char *name, *text, *right;
+	size_t head,
+		keep;	/* shorten the first `head` bytes of text to show the next `keep` cells */
 	int64_t age_ms; /* wall-clock time whose age is shown on the right; 0: none */
 	bool stale;
 	char *status; /* shown below the page while the cursor is on this row */

@@ -91,6 +91,10 @@ static void describe_finding(struct row *r, const struct rows_input *in)
 		summary = item->text;
 	r->status = xasprintf("%s on %s: %s", item ? item->name : f->check, f->host, summary);
 	rows_show_silence(r, f, in);
+	if (item && str_starts(summary, "newest is from ") && str_starts(r->text, item->name)) {
+		r->head = strlen(item->name);
+		r->keep = strnlen(r->text + r->head, strlen("  last 32h ago,"));
+	}
 }
 
 /* Add a complete row, which the caller may change. */

@@ -21,7 +21,7 @@ END { exit bad || keys > 15 }' "$here/demo-drift.script" ||
 	fail "demo-drift.script has more than 15 keys, or one that the screen does not name"
 
 cd "$tmp"
-cat "$here/demo-drift.script" "$here/demo-morning.script" >script
+echo "wait-for last 32h ago" | cat - "$here/demo-drift.script" "$here/demo-morning.script" >script
 mkdir home tmp
 printf '[commit]\ngpgsign = true\n[gpg]\nprogram = false\n' >home/.gitconfig
 before=$(find . | sort)
