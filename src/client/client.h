@@ -15,6 +15,9 @@ struct client;
 struct doc;
 struct loop;
 
+/* `opsdeck setup` creates this file, next to the state folder, when it takes over a store. */
+#define CLIENT_MOVED_FORMAT "%s.moved"
+
 /* How to start the server. All strings are borrowed, all paths absolute. */
 struct client_start {
 	const char *program; /* opsdeck itself, see self_path */

@@ -237,11 +237,26 @@ static int start_server(const struct client_start *how, struct err *e)
 	return rc;
 }
 
+static int check_not_moved(const char *state, struct err *e)
+{
+	char *mark = xasprintf(CLIENT_MOVED_FORMAT, state);
+	int rc = 0;
+
+	if (file_exists(mark))
+		rc = err_set(e, ERR_REFUSED,
+			"restart opsdeck once `opsdeck setup` has finished; to work without its "
+			"server, remove %s",
+			mark);
+	free(mark);
+	return rc;
+}
+
 static int start_locked(struct client **out, const struct client_start *how, struct err *e)
 {
 	int lock, rc;
 
-	if (dir_make(how->state, 0750, e) || lock_start(&lock, how->state, e))
+	if (check_not_moved(how->state, e) || dir_make(how->state, 0750, e) ||
+		lock_start(&lock, how->state, e))
 		return -1;
 	/* Another client may have started it while we waited for the lock. */
 	rc = client_open(out, how->socket, e);

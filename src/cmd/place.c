@@ -14,6 +14,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "client/client.h"
 #include "server/serve_file.h"
 
 #define REPO_ID_DIGITS 12
@@ -160,6 +161,16 @@ static void take(char **field, const char *hint)
 	*field = absolute(hint);
 }
 
+/* True if the system's server has taken over the store of this place. */
+static bool has_moved(const struct place *p)
+{
+	char *mark = xasprintf(CLIENT_MOVED_FORMAT, p->state);
+	bool moved = !p->config && file_exists(mark) && file_exists(SERVE_FILE_SYSTEM);
+
+	free(mark);
+	return moved;
+}
+
 int place_find(struct place *out, const struct place_hints *hints, struct err *e)
 {
 	const char *env_state = getenv("OPSDECK_STATE");
@@ -183,6 +194,12 @@ int place_find(struct place *out, const struct place_hints *hints, struct err *e
 		take(&out->state, env_state);
 	if (!out->state)
 		out->state = place_state(out->repo);
+	if (!hints->state && has_moved(out)) {
+		place_finish(out);
+		if (place_find(out, &(struct place_hints){.config = SERVE_FILE_SYSTEM}, e))
+			return -1;
+		out->system = true;
+	}
 	take(&out->socket, hints->socket);
 	if (!out->socket)
 		out->socket = path_join(out->state, "sock");

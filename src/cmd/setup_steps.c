@@ -14,6 +14,7 @@
 #include "base/child.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "client/client.h"
 #include "cmd/setup_roles.h"
 #include "core/roles.h"
 #include "estate/sudoers.h"
@@ -336,6 +337,16 @@ static bool takes_store(const struct setup *w)
 	       !setup_has_store(w->roles->file.state);
 }
 
+/* The mark comes first, because an open cockpit would start the server again at once. */
+static void stop_old_server(struct setup_steps *s, const struct setup *w)
+{
+	char *mark = xasprintf(CLIENT_MOVED_FORMAT, w->old_state);
+
+	run(s, "runuser", "-u", w->old_user, "--", "touch", mark, NULL);
+	run(s, "runuser", "-u", w->old_user, "--", w->self, "stop", "--state", w->old_state, NULL);
+	free(mark);
+}
+
 static void store(struct setup_steps *s, const struct setup *w)
 {
 	const char *state = w->roles->file.state;
@@ -475,8 +486,7 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	secret(out, f->config.dead_man);
 	copy_secrets(out, s);
 	if (takes_store(s))
-		run(out, "runuser", "-u", s->old_user, "--", s->self, "stop", "--repo", s->old_repo,
-			NULL);
+		stop_old_server(out, s);
 	repo(out, s);
 	store(out, s);
 	out->title = "who may do what";

@@ -215,7 +215,7 @@ stage_tree()
 estate_wipe()
 {
 	on bastion sh -c 'systemctl stop opsdeck.service 2>/dev/null
-		rm -rf /etc/opsdeck /var/lib/opsdeck /srv/ops.git* /home/*/ops'
+		rm -rf /etc/opsdeck /var/lib/opsdeck /srv/ops.git* /home/*/ops /home/*/.local/state/opsdeck/*.moved'
 }
 
 install_build()

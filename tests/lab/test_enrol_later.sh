@@ -2,6 +2,8 @@
 # The README's order: enrol with one's own login, which may use all of sudo; then `opsdeck setup`, and enrol again.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
 
 all_hosts=(bastion web1) checks=(disk sudoers)
 lab_up
@@ -14,7 +16,12 @@ deck max init ops --from-ssh-config >/dev/null
 deck max enrol --all --yes </dev/null
 holds "$(as max cat fleet.yml)" 'sudo: all' "the fleet with max's login"
 
-as max sudo opsdeck setup --yes >/dev/null
+screen_open early max
+screen_wait 'operator max'
+as max sudo opsdeck setup --yes >"$tmp/setup"
+screen_wait 'restart opsdeck' 120
+same "$(deck max info --repo /home/max/ops --json | json "d['system']")" True "the server of the old folder"
+refused 1 "a second server" on bastion pgrep -u max -f 'serve --on-demand'
 deck max enrol --all --yes </dev/null
 lacks "$(as max cat fleet.yml)" 'sudo: all' "the fleet with the server's accounts"
 sweep
