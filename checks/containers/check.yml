@@ -81,12 +81,16 @@ facts: |
   | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"),
      containers: [
        (.podman.value[]? | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
-         restarts: .Restarts}),
+         restarts: .Restarts, listens: ((.Ports | length) > 0)}),
        (.docker.value[]? | {id: .["CONTAINER ID"], name: .NAMES, state: (.STATUS | docker_state), status: .STATUS,
-         code: (.STATUS | split("(")[1] // "" | split(")")[0] | num)})
+         code: (.STATUS | split("(")[1] // "" | split(")")[0] | num), listens: ((.PORTS | length) > 0)})
        | .id as $id | $inspected[.name] as $details | $before[$id] as $before
        | .deaths = ([$deaths[] | select(. == $id)] | length)
        | .out_of_memory = ($details.State.OOMKilled == true or ($id | one_of($out_of_memory)))
+       # A job may end, a service may not. A service has run with a port, with a health check, or for days.
+       | .ran = ($before.ran or .state == "running")
+       | .service = ($before.service or (.state == "running"
+           and (.listens or any(.status | contains("health", "day", "week", "month", "year"); .))))
        | .error = $details.State.Error
        | .powers = [if $details.HostConfig.Privileged then "privileged" else empty end,
            ($details.HostConfig.Binds[]? | split(":")[0] | select(endswith("docker.sock") or endswith("podman.sock"))
@@ -104,6 +108,10 @@ rules:
   - when: .containers == [] and (.unread | not)
     state: warn
     say: '"found no containers: do they belong to another user?"'
+  - when: >
+      .containers != [] and .missing == [] and (.unread | not) and all(.containers[].state; IN("exited", "stopped"))
+    state: warn
+    say: '"no container is running"'
   - when: .missing != []
     state: crit
     say: '"not running: \(.missing | join(", "))"'
@@ -124,6 +132,7 @@ items: |
     elif in_swarm and (.state == "exited" or .state == "created") then ok("finished swarm task")
     elif .state == "exited" or .state == "stopped" then
       if .out_of_memory then crit("killed: out of memory")
+      elif (.code == 0 and .service) or (.code == 143 and .ran) then warn("has stopped: start it or remove it")
       elif .code == 0 then ok("exited (0)")
       elif .code == 143 then ok("stopped")
       else warn("exited with status \(.code)") end
