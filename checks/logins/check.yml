@@ -28,10 +28,14 @@ facts: |
   def place: if IN(null, "0.0.0.0", "::", "-", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun") then "local"
     elif split(".") | length == 4 and $params.logins_network < 4
     then (split(".")[:$params.logins_network] | join(".")) + ".*" else . end;
+  # tmux, screen and terminal emulators record each window of a user who is already logged in.
+  def is_window: (.[1] // "" | startswith("pts/")) and (.[2] | place
+    | . == "local" or startswith("tmux(") or contains(":S.") or (startswith(":") and (startswith("::") | not)));
   # The last line is "wtmp begins ..." or "btmp begins ...".
   def entries: .value | list[] | select(contains(" begins ") | not) | words;
   {no_last: (.last.status == "absent"), who_lines: (.who.value | length), failed: ([.failed | entries] | length),
-   places: [.last | entries | select(IN(.[0]; "reboot", "shutdown", "runlevel") | not) | "\(.[0]) \(.[2] | place)"],
+   places: [.last | entries | select(IN(.[0]; "reboot", "shutdown", "runlevel") or is_window | not)
+     | "\(.[0]) \(.[2] | place)"],
    known: [.reference | list[] | select(.reason == null) | .entry],
    # NAME MARK LINE DATE TIME IDLE PID (FROM). Only logins have a mark.
    users: [.who.value | list[] | words | select(IN(.[1]; "+", "-", "?"))
