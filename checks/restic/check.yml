@@ -4,7 +4,8 @@ list: 1
 about: >
   How old the newest restic snapshot (restic 0.14 or later) of each host and set of paths is, and, from restic 0.17 on,
   whether it is empty or far smaller than those before, as when a disk was not mounted. The check runs on the host that
-  has the repository's password. Whether a snapshot can be restored is a matter of restic-check and restore-drill.
+  has the repository's password. It notices when a local repository has lost all its data; use restic-check and
+  restore-drill to find other damage.
 applies: {tags: [backup, restic]}
 every: 15m
 pane: backups
@@ -24,6 +25,14 @@ commands:
     read: {kind: json, empty: true}
     cap: 8M
     timeout: 60s
+  # Snapshots can be listed without their data. `restic list packs` would print megabytes.
+  data:
+    argv: [/usr/bin/find, "{restic_repo}/data/", -not, -type, d, -print, -quit]
+    sudo: true
+    optional: true
+    present: /usr/bin/restic
+    exits: [0, 1]
+    read: {kind: lines, empty: true}
 look:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
@@ -40,6 +49,8 @@ facts: |
   | {failed: (if .snapshots.exit == 0 then null
        else [$errors[] | select(contains("Fatal:"))][0] // $errors[0] // "exit status \(.snapshots.exit)" end),
      bad_password: any($errors[]; contains("wrong password", "Resolving password", "empty password")),
+     no_data: (($params.restic_repo // "" | startswith("/"))
+       and (.data | .value == [] and (.exit == 0 or (.stderr | contains("No such file"))))),
      unreadable: ($errors | map(select(startswith("could not load snapshot"))) | length),
      snapshots: ($all | length), missing: (($params.backup_hosts | list) - [$all[].host]),
      limit: ($params.backup_hours * 3600),
@@ -47,6 +58,9 @@ facts: |
          bytes: last.bytes, before: (.[-11:-1] | map(.bytes // 0) | max)}
        | select(.name | one_of($params.backup_ignore) | not)]}
 rules:
+  - when: .snapshots > 0 and .no_data
+    state: crit
+    say: '"nothing can be restored: the folder data/ of the repository is missing or empty"'
   - when: .unreadable > 0
     state: crit
     say: '"\(.unreadable | count_text("snapshot"; "snapshots")) cannot be read: run restic check"'

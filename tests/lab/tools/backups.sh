@@ -63,6 +63,7 @@ turns restic 'repo backup --host web1 /srv/data; repo forget --host nas --keep-l
 	repo forget "$(repo snapshots --host nas --json | python3 -c "import json, sys; print(json.load(sys.stdin)[0][\"short_id\"])")"' \
 	'put_back restic' crit 'no snapshot of nas'
 turns restic 'mv /srv/restic /srv/away' 'mv /srv/away /srv/restic' crit 'the repository is missing'
+turns restic 'rm -r /srv/restic/data' 'put_back restic' crit 'nothing can be restored'
 turns restic 'echo wrong >/etc/restic/password' 'echo lab-only >/etc/restic/password' unknown 'wrong password'
 turns restic-check damage 'put_back restic' crit 'the repository is damaged'
 turns borg vault_old 'vault create "$(archive nas)" /srv/data' crit 'nas: newest is from .* more than 26 h ago'
