@@ -61,6 +61,9 @@ facts: |
    push_failed: (.push | (.status | one_of(["failed", "sudo"])) and (.stderr | contains("parameter verification") | not)),
    jobs: [jobs("gc"; "garbage collection"), jobs("verify"; "verify"), jobs("prune"; "prune"), jobs("sync"; "sync"),
      jobs("push"; "push")]}
+  # The last result holds until the new run has ended.
+  | .jobs |= map(.name as $name
+      | if .started then .result = [$previous.jobs[]? | select(.name == $name)][0].result else . end)
 rules:
   - when: .read.verify and all(.jobs[]; .kind != "verify" or .off)
     state: warn
@@ -76,17 +79,18 @@ items: |
   | [.jobs[] | {name} + if .off then ok("disabled")
      elif .bad_chunks > 0 then
        crit("\(.bad_chunks | count_text("chunk is"; "chunks are")) bad: backups that use them are damaged")
+     elif .result // "OK" | . == "OK" or startswith("WARNINGS") or startswith("unknown") | not then
+       crit("last run failed: \(.result)")
      elif .started != null and $now - .started > (if .kind == "gc" then $limit else 7 * 86400 end) then
        warn("running, and no run has finished since \(.started | todate[0:10])")
-     elif .started != null then ok("running")
+     elif .started != null and (.result // "OK") == "OK" then ok("running")
      elif .result == null and .kind == "gc" and .schedule == null then warn("never run, and has no schedule")
      elif .result == null then warn("never run")
      elif .result == "OK" and $now - .ended > $limit then warn("last run \(.ended | todate[0:10])")
      elif .result == "OK" and $now - (.due // $now) > 86400 then warn("was due \(.due | todate[0:10]) and has not run")
      elif .result == "OK" then ok("last run OK")
      elif .result | startswith("WARNINGS") then warn("last run ended with warnings")
-     elif .result | startswith("unknown") then unknown("result of the last run unknown")
-     else crit("last run failed: \(.result)") end]
+     else unknown("result of the last run unknown") end]
 ok: >
   [.jobs[] | select(.off | not)] | (map(select(.started)) | length) as $running
   | (length | count_text("job"; "jobs"))
