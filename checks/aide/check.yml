@@ -11,7 +11,7 @@ params:
   aide_days: {type: number, unit: days, default: 2, help: how old the last run may be}
   aide_configs: {type: list,
     help: "configuration files to check each time, for hosts without a daily run; keep them small"}
-  aide_user: {type: text, default: nobody, help: the user as whom the log is read}
+  aide_user: {type: text, default: nobody, help: the account that reads the log}
   aide_group: {type: text, default: adm, help: the group with which the log is read}
 commands:
   log:

@@ -11,7 +11,7 @@ params:
   clamav_paths: {type: list, help: "paths to scan each time, if neither clamd nor a timer scans them"}
   clamav_warn_days: {type: number, unit: days, default: 3, help: warn when the signatures are this old}
   clamav_crit_days: {type: number, unit: days, default: 7, help: critical when the signatures are this old}
-  clamav_user: {type: text, default: clamav, help: the user as whom the log is read}
+  clamav_user: {type: text, default: clamav, help: the account that reads the log}
   clamav_group: {type: text, default: clamav, help: the group with which the log is read}
 commands:
   version:

@@ -16,9 +16,9 @@ params:
   honeypot_public: {type: bool, default: false, help: "true for a honeypot on the internet, whose hits are only listed"}
   honeypot_ignore: {type: list, help: "addresses to ignore, such as your own scanners"}
   honeypot_quiet: {type: bool, default: false, help: true if an empty log is normal}
-  cowrie_user: {type: text, default: cowrie, help: the user as whom the log is read}
+  cowrie_user: {type: text, default: cowrie, help: the account that reads the log}
   cowrie_group: {type: text, default: cowrie, help: the group with which the log is read}
-  opencanary_user: {type: text, default: nobody, help: the user as whom the log is read}
+  opencanary_user: {type: text, default: nobody, help: the account that reads the log}
   opencanary_group: {type: text, default: "65534", help: the group with which the log is read}
 commands:
   cowrie:

@@ -7,7 +7,7 @@ list: 1
 applies: {tags: [linux]}
 every: 5m
 params:
-  mounts: {type: list, help: "mount points that must exist, besides those in fstab"}
+  mounts: {type: list, help: "mount points that must exist in addition to those in fstab"}
   mounts_read_only: {type: list, help: mount points that are read-only on purpose}
 commands:
   findmnt:

@@ -9,7 +9,7 @@ every: 60s
 params:
   nagios_status: {type: text, default: /var/lib/nagios4/status.dat,
     help: the status file; Nagios from source uses /usr/local/nagios/var/status.dat}
-  nagios_user: {type: text, default: nagios, help: the user as whom the status file is read}
+  nagios_user: {type: text, default: nagios, help: the account that reads the status file}
   nagios_group: {type: text, default: nagios, help: the group with which the status file is read}
 commands:
   status:

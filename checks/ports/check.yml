@@ -29,7 +29,7 @@ facts: |
   def is_random: (.port | num) as $port
     | if .net == "udp" then $port >= 32768
         or ($port >= 512 and $port < 1024 and any(.program | startswith("rpc.statd", "rpcbind"); .))
-      # These programs listen where they are told to.
+      # These programs listen on configured ports, never on random ones.
       else $port >= 32768 and $port <= 60999 and (.program | split(",") | . == . - ["sshd", "sshd-session", "systemd",
         "docker-proxy", "conmon", "rootlessport", "nginx", "apache2", "httpd", "caddy", "haproxy"]) end;
   def name_random: map(select(is_random | not))

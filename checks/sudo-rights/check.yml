@@ -1,6 +1,6 @@
 title: sudo rights
 about: >
-  Who may run what as whom with sudo, compared with refs/HOST/sudo-rights, and errors that visudo finds. Warns about
+  The sudo rights of each user, compared with refs/HOST/sudo-rights, and errors that visudo finds. Warns about
   rights that make a user root without a password, such as ALL, a shell, an editor or a wildcard, until the reference
   gives a reason: "max (ALL) NOPASSWD ALL  # except: REASON".
 system: sudo

@@ -13,7 +13,7 @@ params:
   suricata_drop_crit: {type: number, unit: percent, default: 10, help: critical when this many packets are dropped}
   suricata_silence: {type: number, unit: seconds, default: 600,
     help: the log counts as dead after this long without an event}
-  suricata_user: {type: text, default: nobody, help: the user as whom the log is read}
+  suricata_user: {type: text, default: nobody, help: the account that reads the log}
   suricata_group: {type: text, default: "65534", help: the group with which the log is read}
 commands:
   unit:

@@ -10,7 +10,7 @@ params:
   wazuh_alerts: {type: text, default: /var/ossec/logs/alerts/alerts.log, help: the log of alerts; alerts.json works too}
   wazuh_warn: {type: number, default: 7, help: warn from this rule level}
   wazuh_crit: {type: number, default: 12, help: critical from this rule level}
-  wazuh_user: {type: text, default: wazuh, help: the user as whom the log is read}
+  wazuh_user: {type: text, default: wazuh, help: the account that reads the log}
   wazuh_group: {type: text, default: wazuh, help: the group with which the log is read}
 commands:
   alerts:
