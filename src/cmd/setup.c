@@ -355,6 +355,23 @@ static void tell_tests(const struct setup *s)
 			config->deploy, s->roles->file.repo, config->deploy);
 }
 
+static void tell_next(const struct setup *s)
+{
+	char *host = this_host(s->roles->file.state);
+
+	out_printf(
+		"\nNext, log in again and run this in %s:\n"
+		"  opsdeck enrol --all\n"
+		"Until then, your hosts are not watched: they do not know the server's SSH keys.\n",
+		s->old_repo);
+	if (host)
+		out_printf(
+			"The new unit and sudoers file show as drift. To review and accept them:\n"
+			"  opsdeck adopt --host %s\n",
+			host);
+	free(host);
+}
+
 static int finish(const struct cmd *c, const struct setup *s, size_t changes, struct err *e)
 {
 	if (!setup_has_systemd())
@@ -364,7 +381,7 @@ static int finish(const struct cmd *c, const struct setup *s, size_t changes, st
 			s->self, s->serve_yml);
 	else if (wait_for_server(s->roles->file.socket, e) || allow_checks(c, s, &changes, e))
 		return -1;
-	out_printf(changes ? "The server is set up. Who was added to a group must log in again.\n"
+	out_printf(changes ? "The server is set up. New members of its groups must log in again.\n"
 			   : "Nothing to do: the server is set up.\n");
 	tell_remotes(s);
 	tell_tests(s);
@@ -373,6 +390,7 @@ static int finish(const struct cmd *c, const struct setup *s, size_t changes, st
 
 static int setup(struct cmd *c, struct setup *s, struct err *e)
 {
+	bool takes_over = s->old_repo && !setup_has_store(s->roles->file.state);
 	struct setup_steps steps;
 	int rc;
 
@@ -380,9 +398,14 @@ static int setup(struct cmd *c, struct setup *s, struct err *e)
 		return err_set(e, ERR_MISSING, "git is not installed");
 	if (setup_steps_find(&steps, s, e))
 		return -1;
+	if (takes_over)
+		out_printf("! The server gets its own SSH keys, so all hosts must be enrolled "
+			   "again.\n");
 	rc = make(c, &steps, e);
 	if (!rc)
 		rc = finish(c, s, steps.n, e);
+	if (!rc && takes_over)
+		tell_next(s);
 	setup_steps_finish(&steps);
 	return rc;
 }

@@ -5,7 +5,7 @@
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
 
-all_hosts=(bastion web1) checks=(disk sudoers)
+all_hosts=(bastion web1) checks=(disk sudoers sudo-rights)
 lab_up
 install_build
 for h in "${all_hosts[@]}"; do on "$h" sh -ec 'userdel -r opsdeck-look; userdel -r opsdeck-apply' 2>/dev/null; done
@@ -26,3 +26,11 @@ deck max enrol --all --yes </dev/null
 lacks "$(as max cat fleet.yml)" 'sudo: all' "the fleet with the server's accounts"
 sweep
 for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck enrol|sudo line|^none' "sudoers on $h"; done
+
+holds "$(cat "$tmp/setup")" 'opsdeck enrol --all' "what setup asks for"
+holds "$(cat "$tmp/setup")" 'opsdeck adopt --host bastion' "what setup asks for"
+shown=$(deck max adopt --host bastion --json | json "d['shown']")
+deck max adopt --host bastion --shown "$shown" --rationale "opsdeck setup"
+sweep
+holds "$(finding bastion sudoers)" '^ok' "setup's sudoers file"
+lacks "$(finding bastion sudo-rights)" 'opsdeck' "setup's sudo rights"
