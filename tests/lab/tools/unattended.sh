@@ -47,11 +47,11 @@ locked_run()
 {
 	systemd-run -q --unit=holder python3 -c "import apt_pkg, time
 apt_pkg.init(); apt_pkg.get_lock('/var/lib/dpkg/lock-frontend', True); time.sleep(100000)"
-	until_true 10 no flocked
+	until_true 10 locked
 	/usr/bin/unattended-upgrade || true
 	grep ERROR /var/log/unattended-upgrades/unattended-upgrades.log
 }
-flocked() { python3 -c "import apt_pkg; apt_pkg.init(); exit(apt_pkg.get_lock('/var/lib/dpkg/lock-frontend') < 0)"; }
+locked() { lslocks -u | grep -q lock-frontend; }
 let_run()
 {
 	systemctl stop holder.service
