@@ -36,7 +36,7 @@ printf 'estate: crash\nhosts:\n' >"$t/ops/fleet.yml"
 cat >"$t/proposal.yml" <<'Y'
 title: a new f
 rationale: the old one is old
-verify: [{check: reachable, hosts: [a, b, c]}]
+verify: [{check: reachable, hosts: [a, b, c], stays: 0s}]
 steps:
 Y
 for h in a b c; do
