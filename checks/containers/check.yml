@@ -3,9 +3,9 @@ system: Podman, Docker
 list: 1
 about: >
   Finds containers of podman and docker that are unhealthy, keep restarting, ran out of memory or exited with an error,
-  and those that should run but do not. It also says which of them are privileged or can use the docker or podman
-  socket. Root's containers are checked, not those of other users. The logs of other containers can be shown only if
-  they go to the journal.
+  and those that should run but do not. A service that disappears is a warning for one day. It also says which
+  containers are privileged or can use the docker or podman socket. Root's containers are checked, not those of other
+  users. The logs of other containers can be shown only if they go to the journal.
 applies: {tags: [containers]}
 every: 60s
 verify: {within: 60s, stays: 30s}
@@ -81,7 +81,7 @@ facts: |
   | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"),
      containers: [
        (.podman.value[]? | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
-         restarts: .Restarts, listens: ((.Ports | length) > 0)}),
+         restarts: .Restarts, kept: (.AutoRemove == false), listens: ((.Ports | length) > 0)}),
        (.docker.value[]? | {id: .["CONTAINER ID"], name: .NAMES, state: (.STATUS | docker_state), status: .STATUS,
          code: (.STATUS | split("(")[1] // "" | split(")")[0] | num), listens: ((.PORTS | length) > 0)})
        | .id as $id | $inspected[.name] as $details | $before[$id] as $before
@@ -91,6 +91,7 @@ facts: |
        | .ran = ($before.ran or .state == "running")
        | .service = ($before.service or (.state == "running"
            and (.listens or any(.status | contains("health", "day", "week", "month", "year"); .))))
+       | .in_swarm = (.name | split(".") | length >= 3 and (last | length) == 25)
        | .error = $details.State.Error
        | .powers = [if $details.HostConfig.Privileged then "privileged" else empty end,
            ($details.HostConfig.Binds[]? | split(":")[0] | select(endswith("docker.sock") or endswith("podman.sock"))
@@ -102,6 +103,13 @@ facts: |
                    then $now - (.status | words[1] | num // 0) else null end)
        | .young = (if .began == null or $before == null then 0
                    elif .began > ($before.began // 0) + 5 then $before.young + 1 else $before.young end)]}
+  # Orchestrators and CI runners remove their containers all the time.
+  | . as {$unread, $containers}
+  | .lasting = [($containers[] | select(.state == "running" and (.service or .kept or (.status | contains("hours"))))
+       | select(.in_swarm or (.name | test("^(k8s_|runner-|wp_|drone-|[A-Z]+-ACTIONS-|[0-9a-f]{12,}[_-]|$)")) | not)
+       | {name}),
+     ($previous.lasting[]? | select(.name | IN($containers[].name) | not)
+       | if $unread then . else .gone //= $now | select(.gone > $now - 86400) end)]
   | .missing = (if .unread then [] else
       ($params.containers | list) - [.containers[] | select(.state == "running") | .name] end)
 rules:
@@ -116,7 +124,6 @@ rules:
     state: crit
     say: '"not running: \(.missing | join(", "))"'
 items: |
-  def in_swarm: .name | split(".") | length >= 3 and (last | length) == 25;
   [.containers[] | .powers as $powers | {name} +
     if .name == "" then {name: "?"} + unknown("its line was cut off")
     elif .deaths >= 3 and (.state != "running" or .began != null or (.status | contains("About a minute"))) then
@@ -129,7 +136,7 @@ items: |
       elif .status | contains("(healthy)") then ok("running, healthy")
       elif .status | contains("starting)") then ok("running, starting")
       else ok("running") end
-    elif in_swarm and (.state == "exited" or .state == "created") then ok("finished swarm task")
+    elif .in_swarm and (.state == "exited" or .state == "created") then ok("finished swarm task")
     elif .state == "exited" or .state == "stopped" then
       if .out_of_memory then crit("killed: out of memory")
       elif (.code == 0 and .service) or (.code == 143 and .ran) then warn("has stopped: start it or remove it")
@@ -141,8 +148,9 @@ items: |
     elif .state == "paused" then warn("paused")
     else crit(.state) end
     | .text = ([.text] + $powers | join(", "))]
+  + [.lasting[] | select(.gone) | {name} + warn("was running, and has been removed")]
 ok: '"\(.containers | length | count_text("container"; "containers")), none unhealthy or restarting"'
-valid_until: 'if any(.containers[]; .began != null) then $now else null end'
+valid_until: 'if any(.containers[]; .began != null) then $now else [.lasting[].gone | values + 86400] | min end'
 metrics:
   - {name: containers, unit: count, value: 'select(.unread | not) | .containers | length'}
   - name: running

@@ -48,6 +48,10 @@ turns containers 'rm /srv/web/ready; podman healthcheck run web || true' \
 turns containers 'podman stop -t 0 web' 'podman start web; podman healthcheck run web' crit 'not running: web'
 turns containers 'podman run --name job localhost/lab/busybox:1 /bin/sh -c "exit 4" || true' 'podman rm job' \
 	warn 'job: exited with status 4'
+cache() { podman run -d --name cache localhost/lab/busybox:1 /bin/sleep 100000; }
+turns containers 'podman create --name cache localhost/lab/busybox:1 /bin/true' 'podman rm cache; cache' \
+	warn 'cache: created, but never started'
+turns containers 'podman rm -f -t 0 cache' cache warn 'cache: was running, and has been removed'
 turns image-age 'podman tag localhost/lab/busybox:1 localhost/lab/busybox:keep
 	podman tag localhost/lab/busybox:next localhost/lab/busybox:1' \
 	'podman tag localhost/lab/busybox:keep localhost/lab/busybox:1' warn 'web: runs an older image than its tag'
