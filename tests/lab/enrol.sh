@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What the stories of `opsdeck enrol` share. Sourced in place of common.sh.
 # shellcheck source=tests/lab/common.sh
-. "$(dirname -- "$0")/common.sh" "${1:-.}" # tests/guards/run names no folder
+. "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
 # shellcheck source=tests/lab/small.sh
