@@ -37,7 +37,7 @@ hosts:
     transport: local
     tags: [sandbox]
     sandbox: $tmp/box
-    managed: [{path: $tmp/box/pin, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
+    managed: [{path: $tmp/box/safe, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
     without: [vault]
     params:
       password: hunter2-in-the-fleet
@@ -46,7 +46,7 @@ mkdir -p "$tmp/data/checks/vault"
 echo 'params: {password: {type: text, help: a secret}}' | cat checks/files/check.yml - >"$tmp/data/checks/vault/check.yml"
 echo 'rules: [{name: box, kinds: [file], action: approve}]' >policy.yml
 printf 'Ask before you adopt.\npassword=hunter2-in-a-runbook\n' >runbooks/files.md
-echo hunter2 | tee vault >"$tmp/box/pin"
+echo hunter2 | tee vault >"$tmp/box/safe"
 git add -A && git commit -qm "an estate"
 echo Welcome >"$tmp/box/motd"
 seq -f 'line %g' 2000 >"$tmp/box/long"
@@ -72,29 +72,29 @@ refused 1 "nothing to adopt" tool propose "{$adopt}"
 step="secrets stay hidden"
 says "no line of" grep '{"text": "hunter2"}'
 says "password: [secret-" read '{"path": "fleet.yml"}'
-refused 1 "managed as secret" tool read "{\"path\": \"refs/a/files$tmp/box/pin\"}"
+refused 1 "managed as secret" tool read "{\"path\": \"refs/a/files$tmp/box/safe\"}"
 for path in vault .git/config ../ops/vault /etc/passwd; do
 	refused 1 "there is no" tool read "{\"path\": \"$path\"}"
 done
-echo hunter3 >"$tmp/box/pin"
+echo hunter3 >"$tmp/box/safe"
 found "the content is secret"
 lacks "$said" hunter
 has "$("$opsdeck" diff a files)" "+ | [secret-"
 lacks "$("$opsdeck" check run files a --explain --json)" hunter
 is "$(grep -l 'hunter[23]$' "$tmp"/.local/state/opsdeck/*/store.db*)" ""
 refused 1 "is secret" tool propose "{$adopt, \"try\": true}"
-echo hunter2 >"$tmp/box/pin"
+echo hunter2 >"$tmp/box/safe"
 
 step="a trial shows no secret"
 trial() { tool propose "{\"try\": true, \"title\": \"t\", \"rationale\": \"r\", \"steps\": [{$1}]}"; }
-pin=refs/a/files$tmp/box/pin
+safe=refs/a/files$tmp/box/safe
 file="\"host\": \"a\", \"owner\": \"$(id -u)\", \"group\": \"$(id -g)\", \"file\": \"$tmp/box"
-refused 1 "is secret" trial "$file/pin\", \"content\": \"\""
-refused 1 "is secret" trial "$file/copy\", \"from_reference\": \"$pin\""
-refused 1 "is secret" trial "\"reference\": \"$pin\", \"remove\": true"
+refused 1 "is secret" trial "$file/safe\", \"content\": \"\""
+refused 1 "is secret" trial "$file/copy\", \"from_reference\": \"$safe\""
+refused 1 "is secret" trial "\"reference\": \"$safe\", \"remove\": true"
 refused 1 "not shown to agents" trial '"reference": "vault", "content": ""'
 refused 0 "+ | new" trial '"reference": "other", "content": "new"'
-refused 1 placeholder trial "$file/pin\", \"secret\": true, \"from_reference\": \"$pin\""
+refused 1 placeholder trial "$file/safe\", \"secret\": true, \"from_reference\": \"$safe\""
 lacks "$said" hunter
 
 step="it is not separated, although it has proposed nothing"
@@ -202,16 +202,16 @@ says "files | files: 3" metrics '{"host": "a"}'
 
 step="a verdict does not confirm a guess"
 mkdir -p "$tmp/b" refs/b/files/root
-echo "  b: {transport: replay, replay: $tmp/b, managed: [{path: /root/pin, secret: true}]}" >>fleet.yml
-echo hunter2 >refs/b/files/root/pin
-echo "root/pin 0644 0 0 file -" >refs/b/files/MANIFEST
+echo "  b: {transport: replay, replay: $tmp/b, managed: [{path: /root/safe, secret: true}]}" >>fleet.yml
+echo hunter2 >refs/b/files/root/safe
+echo "root/safe 0644 0 0 file -" >refs/b/files/MANIFEST
 git add -A && git commit -qm "a second host"
 "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
 verdict()
 {
-	id=$(printf '{title: t, rationale: r, steps: [{file: /root/pin, host: b, secret: true, %s}]}' "$1" | "$opsdeck" propose -)
+	id=$(printf '{title: t, rationale: r, steps: [{file: /root/safe, host: b, secret: true, %s}]}' "$1" | "$opsdeck" propose -)
 	"$opsdeck" policy explain "${id%% *}"
 }
-lacks "$(verdict 'from_reference: refs/b/files/root/pin')" "root runs"
+lacks "$(verdict 'from_reference: refs/b/files/root/safe')" "root runs"
 has "$(verdict 'content: "hunter2\n"')" "root runs"
 echo "mcp: passed"

@@ -20,10 +20,10 @@ hosts:
     transport: local
     tags: [sandbox]
     sandbox: $tmp/box
-    managed: [{path: $tmp/box/pin, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
+    managed: [{path: $tmp/box/safe, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
 END
 git add -A && git commit -qm "an estate"
-echo hunter2 >"$tmp/box/pin"
+echo hunter2 >"$tmp/box/safe"
 echo password=hunter2 >"$tmp/box/known"
 cp "$tmp/box/known" "$tmp/box/guess"
 printf 'hunter2\n# since May\n' >"$tmp/box/restic-pass"
@@ -38,7 +38,7 @@ drift >/dev/null
 step="a trial adoption shows tokens"
 refused 0 "password=[secret-" tool propose '{"try": true, "rationale": "r", "steps": [{"adopt": "files", "host": "a"}]}'
 lacks "$said" hunter
-has "$said" "Left out because of secrets: refs/a/files$tmp/box/binary, refs/a/files$tmp/box/pin"
+has "$said" "Left out because of secrets: refs/a/files$tmp/box/binary, refs/a/files$tmp/box/safe"
 
 step="a refused file stops no other"
 view=$("$opsdeck" adopt </dev/null)
@@ -47,7 +47,7 @@ has "$view" "binary: left out"
 said=$(drift)
 has "$said" box/binary
 has "$said" "list it in files.except.yml"
-for f in known random encoded pin restic-pass disk.key; do
+for f in known random encoded safe restic-pass disk.key; do
 	has "$(cat "refs/a/files$tmp/box/$f")" "[secret-"
 	lacks "$said" "box/$f"
 done
@@ -58,7 +58,7 @@ step="a guess in one file says nothing about another"
 lacks "$(cat "refs/a/files$tmp/box/guess")" "$(cat "refs/a/files$tmp/box/known")"
 
 step="a changed secret is drift, and its token is not put back"
-for f in known pin; do
+for f in known safe; do
 	sed -i s/hunter2/hunter3/ "$tmp/box/$f"
 	has "$(drift)" "box/$f"
 	refused 2 placeholder propose '{put_back: files, host: a}'
