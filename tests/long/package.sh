@@ -79,6 +79,7 @@ for shell in bash zsh fish; do
 done
 
 say "an upgrade waits for a change, and keeps history and acknowledgements"
+on systemd-run -q --wait -u broken false || true # a healthy host has no history
 # The first sweep may come before the sudo lines, and a new problem would end the acknowledgement.
 max opsdeck sweep >/dev/null
 must_say 'no reference' max opsdeck findings --check sudoers
