@@ -326,7 +326,8 @@ static bool start_next_round(struct verify_run *v)
 	return false;
 }
 
-/* A check may have failed while we waited for another. Return false if no such round is needed. */
+/* A probe may have failed while we waited for another. Repeat all but the commands that may run
+ * only once. Return false if no such round is needed. */
 static bool start_last_round(struct verify_run *v)
 {
 	if (!v->waited || v->confirming || v->probe_count < 2)
@@ -334,7 +335,8 @@ static bool start_last_round(struct verify_run *v)
 	v->confirming = true;
 	v->next = 0;
 	for (struct probe *p = v->probes; p < v->probes + v->probe_count; p++)
-		p->done = p->entry->kind != VERIFY_CHECK;
+		p->done = p->entry->kind != VERIFY_CHECK && !p->patience.within_ms &&
+			  !p->patience.stays_ms;
 	return start_next_probe(v);
 }
 

@@ -97,6 +97,11 @@ step="a check that has passed must still be ok at the end"
 change new "{check: text, host: a}, {command: [/usr/bin/sed, -i, s/new/bad/, $tmp/a/f], host: a, stays: 1s}"
 has "$said" 'check text on a: did not stay ok'
 
+step="and so must a command that may be repeated"
+change up "{command: [/usr/bin/grep, up, $tmp/a/f], host: a, within: 5m},
+  {command: [/usr/bin/sed, -i, s/up/down/, $tmp/a/f], host: a, stays: 1s}"
+has "$said" 'did not stay ok'
+
 step="a check has the params that the change brings"
 fleet() { echo "{reference: fleet.yml, content: '{estate: verify, hosts: {a: {transport: local, sandbox: $tmp/a, params: {word: $1}}}}'}"; }
 change old '{check: word, host: a, within: 0s}' "$(fleet other)"
