@@ -8,6 +8,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "core/refs.h"
+#include "estate/intent.h"
 #include "model/check.h"
 
 #define QUOTED_MAX 6 /* lines of a diff */
@@ -22,6 +23,14 @@ static bool keeps_reference(
 	refs_overlay(&files, &proposed, p, v->host, v->check);
 	free(files);
 	return accepted && !proposed;
+}
+
+/* A check that waits for a result to last compares what is running, not what files say. */
+static bool compares_files(const struct server_core *core, const struct verify *v)
+{
+	const struct check *c = catalogue_check(core->intent->catalogue, v->check);
+
+	return c && !c->verify.stays_ms;
 }
 
 static bool writes_new_content(const struct proposal *p, const bool *restores, const char *host)
@@ -41,8 +50,8 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 	bool *restores = change_restores(core, p);
 
 	for (const struct verify *v = p->verify; v < p->verify + p->verify_count; v++)
-		if (v->kind == VERIFY_CHECK && writes_new_content(p, restores, v->host) &&
-			keeps_reference(core, p, v))
+		if (v->kind == VERIFY_CHECK && compares_files(core, v) &&
+			writes_new_content(p, restores, v->host) && keeps_reference(core, p, v))
 			strs_addf(warnings,
 				"no step updates refs/%s/%s: if the result differs from it, "
 				"the change is rolled back as drift",
