@@ -9,6 +9,8 @@
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "estate/intent.h"
+#include "estate/notify_rules.h"
+#include "model/channel.h"
 #include "server/serve_file.h"
 
 static void print_json(const struct strs *problems, const struct intent *in)
@@ -32,37 +34,61 @@ static void print(const struct strs *problems, const struct intent *in)
 			in->fleet->host_count, in->catalogue->check_count, in->policy->rule_count);
 }
 
-/* Check the serve.yml beside the store of a server that runs on demand. */
-static void check_state(struct strs *problems, const char *state)
+/* Without any channel, this is probably a clone away from the server. */
+static void check_channels(
+	struct strs *problems, const struct notify_rules *rules, const struct server_config *config)
 {
-	char *path = path_join(state, "serve.yml");
+	struct strs names = {0};
+	char *list;
+
+	for (size_t i = 0; i < config->channel_count; i++)
+		strs_add(&names, config->channels[i].name);
+	list = strs_join(&names, ", ");
+	for (const struct notify_rule *r = rules->v; names.n && r < rules->v + rules->own; r++)
+		for (size_t i = 0; i < r->channels.n; i++)
+			if (!strs_has(&names, r->channels.v[i]))
+				strs_addf(problems,
+					"notify.yml: %s names the channel %s, but serve.yml has "
+					"only %s",
+					r->label, r->channels.v[i], list);
+	free(list);
+	strs_finish(&names);
+}
+
+/* `in` is NULL if the ops repo could not be read. */
+static void check_serve_file(
+	struct strs *problems, const struct place *place, const struct intent *in)
+{
+	char *beside = path_join(place->state, "serve.yml");
+	const char *path = place->config ? place->config : beside;
 	struct serve_file file = {0};
 	struct strs names = {0};
 	struct err e;
 
-	if (!dir_list(&names, state, &e) && intent_check_name(state, &names, "serve.yml", &e))
+	if (!place->config && !dir_list(&names, place->state, &e) &&
+		intent_check_name(place->state, &names, "serve.yml", &e))
 		strs_add(problems, e.msg);
 	if (file_exists(path) && serve_file_load(&file, path, &e))
 		strs_add(problems, e.msg);
+	else if (in)
+		check_channels(problems, in->notify, &file.config);
 	serve_file_finish(&file);
 	strs_finish(&names);
-	free(path);
+	free(beside);
 }
 
-/* place_find reads the serve.yml of the system or of --config. */
-static void check_server(struct strs *problems, const struct cmd *c, const char *dir)
+static void check_server(
+	struct strs *problems, const struct cmd *c, const char *dir, const struct intent *in)
 {
 	const struct place_hints hints = {
 		.repo = dir, .state = c->option[OPTION_STATE], .config = c->option[OPTION_CONFIG]};
 	struct place place;
 	struct err e;
 
-	if (place_find(&place, &hints, &e)) {
-		if (e.code != ERR_MISSING || hints.config)
-			strs_add(problems, e.msg);
-	} else if (!place.config) {
-		check_state(problems, place.state);
-	}
+	if (!place_find(&place, &hints, &e))
+		check_serve_file(problems, &place, in);
+	else if (e.code != ERR_MISSING || hints.config)
+		strs_add(problems, e.msg);
 	place_finish(&place);
 }
 
@@ -83,7 +109,7 @@ static int run_check_config(struct cmd *c, struct err *e)
 	if (in)
 		planned_mistakes(&problems, &in->planned, in->fleet, in->catalogue,
 			clock_wall(clock_system()));
-	check_server(&problems, c, dir);
+	check_server(&problems, c, dir, in);
 	c->check_settings(&problems);
 	if (cmd_json(c))
 		print_json(&problems, in);

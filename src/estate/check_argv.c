@@ -177,8 +177,8 @@ static int expand_word(struct buf *out, const char *word, const struct scope *sc
 		else if (scope->cmd->sudo && *text && !sudo_word_ok(text))
 			rc = err_set(e, ERR_INPUT,
 				"the parameter \"%s\" of host %s cannot stand in an exact sudoers "
-				"line, as command %s needs it",
-				p.name, scope->h->name, scope->cmd->name);
+				"line: use no blanks, globs, quotes or other specials",
+				p.name, scope->h->name);
 		else
 			buf_adds(out, text);
 		s = p.end;

@@ -220,6 +220,27 @@ static void fit_required(struct fit *t, const struct check *c, const struct doc 
 	strs_finish(&missing);
 }
 
+/* Refuse values that a sudoers line cannot hold. Other errors are reported elsewhere. */
+static void fit_sudo(struct fit *t, const struct check_command *cmd)
+{
+	struct strs items = {0};
+	struct err e = {0};
+
+	if (!cmd->sudo || (cmd->each && check_command_items(&items, cmd, t->h, &e))) {
+		strs_finish(&items);
+		return;
+	}
+	for (size_t i = 0; i < (cmd->each ? items.n : 1); i++) {
+		struct strs argv = {0};
+
+		if (check_command_argv(&argv, cmd, t->h, cmd->each ? items.v[i] : NULL, &e) &&
+			e.code == ERR_INPUT)
+			collect(t, load_err(&t->l, load_place(t->entry, "params"), "%s", e.msg));
+		strs_finish(&argv);
+	}
+	strs_finish(&items);
+}
+
 /* ---- the whole fleet ---- */
 
 static void fit_host(struct fit *t)
@@ -230,9 +251,15 @@ static void fit_host(struct fit *t)
 		collect(t, fit_tag(t, i));
 	for (size_t i = 0; i < doc_len(given); i++)
 		collect(t, fit_param(t, given, i));
-	for (size_t i = 0; i < t->c->check_count; i++)
-		if (t->declared[i] && check_applies(&t->c->checks[i], t->h))
-			fit_required(t, &t->c->checks[i], t->declared[i]);
+	for (size_t i = 0; i < t->c->check_count; i++) {
+		const struct check *c = &t->c->checks[i];
+
+		if (!t->declared[i] || !check_applies(c, t->h))
+			continue;
+		fit_required(t, c, t->declared[i]);
+		for (size_t k = 0; given && k < c->command_count; k++)
+			fit_sudo(t, &c->commands[k]);
+	}
 	fit_check_names(t);
 }
 

@@ -50,15 +50,25 @@ bool params_is_builtin(const char *name)
 
 /* ---- values ---- */
 
+/* An empty text, list or map gives a check nothing to work with. */
+static bool is_given(const struct doc *given, const char *name)
+{
+	const struct doc *d = doc_get(given, name);
+
+	if (doc_kind(d) == DOC_LIST || doc_kind(d) == DOC_MAP)
+		return doc_len(d);
+	return d && !str_eq(doc_str(d), "");
+}
+
 void params_missing(struct strs *out, const struct doc *declared, const struct doc *given)
 {
 	for (size_t i = 0; i < doc_len(declared); i++) {
 		const struct doc *d = doc_value(declared, i), *unless = doc_get(d, "unless");
-		bool missing =
-			doc_get_bool(d, "required", false) && !doc_get(given, doc_key(declared, i));
+		bool missing = doc_get_bool(d, "required", false) &&
+			       !is_given(given, doc_key(declared, i));
 
 		for (size_t k = 0; missing && k < doc_len(unless); k++)
-			missing = !doc_get(given, doc_str(doc_at(unless, k)));
+			missing = !is_given(given, doc_str(doc_at(unless, k)));
 		if (missing)
 			strs_add(out, doc_key(declared, i));
 	}

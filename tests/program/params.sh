@@ -45,6 +45,11 @@ tags: [zpool]|did you mean "zfs"?
 tags: [production]|labels: [production]
 labels: [production, restic]|
 tags: [restic], params: {restic_repo: /r}|needs the param restic_password_file
+tags: [restic], params: {restic_repo: "", restic_password_file: /p}|needs the param restic_repo
+tags: [restic], params: {restic_repo: "/my backups", restic_password_file: /p}|cannot stand in an exact sudoers line
+tags: [smart], params: {disks: ["/dev/sd*"]}|cannot stand in an exact sudoers line
+tags: [http], params: {http: []}|needs the param http
+tags: [tls], params: {tls_files: []}|or tls_files
 tags: [restic], without: [restic]|
 tags: [tls]|or tls_files
 tags: [tls], params: {tls_files: [/a.pem]}|
@@ -146,6 +151,14 @@ mv "$state/serve.yml" "$state/serve.yaml"
 refused 2 'did you mean "serve.yml"?' "$opsdeck" check-config
 refused 2 'did you mean "channels"?' "$opsdeck" check-config --config "$state/serve.yaml"
 rm "$state/serve.yaml"
+
+step="a rule names a channel that serve.yml lacks"
+(umask 077 && echo 'channels: {phone: {kind: program, run: [/bin/true]}}' >"$state/serve.yml")
+echo 'rules: [{states: crit, channels: phnoe}]' >notify.yml
+refused 2 'names the channel phnoe, but serve.yml has only phone' "$opsdeck" check-config
+sed -i s/phnoe/phone/ notify.yml
+has "$("$opsdeck" check-config)" "all good"
+rm notify.yml "$state/serve.yml"
 
 step="an upgrade drops the param"
 "$opsdeck" stop >/dev/null
