@@ -11,6 +11,7 @@ pane: backups
 params:
   vzdump_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
   vzdump_ignore: {type: list, help: ids of guests that need no backup}
+  proxmox_not_backed_up: {type: list, help: ids of guests that need no backup}
   vzdump_guests: {type: list, help: ids of guests that must have a backup here}
   vzdump_dir: {type: text, default: /var/lib/vz/dump, help: the folder with the dumps}
 commands:
@@ -59,7 +60,8 @@ facts: |
   def no_folder: .stderr | contains("No such file");
   ($params.vzdump_dir | rtrimstr("/") + "/") as $dir
   | (if .machines.value and .containers.value then .machines.value + .containers.value
-       | map({key: (.vmid | tostring), value: {template: (.template == 1), unlocked: (.lock == null)}}) | from_entries
+       | map({key: (.vmid | tostring), value: {template: (.template == 1), unlocked: (.lock == null), uptime}})
+       | from_entries
      else null end) as $here
   | (if .dumps | .status == "ran" or no_folder then [$dir + .dumps.value[]?.name] else null end) as $files
   # "/var/log/vzdump/qemu-101.log:2026-11-22 02:00:03 INFO: creating vzdump archive '/var/lib/vz/dump/...'"
@@ -68,27 +70,41 @@ facts: |
       | if contains(" Backup of VM ") then
           {result: (split(" Backup of VM ")[0] | words[-1]), why: (split(" failed - ")[1:] | join(" failed - "))}
         elif $files != null and contains("archive '\($dir)") then {lost: (split("'")[1] | one_of($files) | not)}
+        elif contains("archive '") then {elsewhere: true}
         else {} end))) as $runs
   | [.logs.value[]? | select(.name | endswith(".log"))
      | {id: (.name[:-4] | split("-")[-1]), logged: (.at | num)} + $runs[.name]] as $logs
   | [.dumps.value[]? | select(.name | startswith("vzdump-") and (contains(".vma") or contains(".tar") or endswith(".tgz")))
      | select(.name | endswith(".notes") or endswith(".protected") or endswith(".dat") | not)
      | {id: (.name | split("-")[2]), at: (.at | num), size: (.size | num)}] as $archives
-  | {limit: ($params.vzdump_hours * 3600), read: (.log.status == "ran" and .logs.status == "ran"),
+  | ($params.vzdump_hours * 3600) as $limit
+  # After a long pause, the previous facts may have missed a backup.
+  | [$previous | select($now - (.judged // 0) < $limit / 2) | .guests[]] as $known
+  | {limit: $limit, judged: $now, read: (.log.status == "ran" and .logs.status == "ran"),
      # The first backup creates the folder of the logs.
      error: ([.log, .logs | select(.exit == 2 and ($here == null or (no_folder | not))) | last_error] | first),
      lost_dir: (is_set($params; "vzdump_dir") and (.dumps | no_folder)),
-     here: (if $here then ($here | with_entries(select(.value.template | not)) | keys) - ($params.vzdump_ignore | ids)
+     here: (if $here then ($here | with_entries(select(.value.template | not)) | keys)
+              - ($params.vzdump_ignore | ids) - ($params.proxmox_not_backed_up | ids)
             else null end),
      archives: ($archives | length), bytes: ($archives | map(.size) | add),
      guests: [($logs + $archives | map(.id) | unique) - ($params.vzdump_ignore | ids) | .[] | . as $id
        | select($here == null or $here[$id] != null or one_of($params.vzdump_guests | ids))
        # An id has two logs if it was used for both a container and a virtual machine.
-       | {id: $id} + ($logs | map(select(.id == $id)) | max_by(.logged)) + $here[$id]
+       | {id: $id} + ($logs | map(select(.id == $id)) | max_by(.logged)) + $here[$id] | del(.uptime)
+       | .failed = (.result == "ERROR:")
        | .at = ([(select(.result == "Finished" and (.lost | not)) | .logged), ($archives[] | select(.id == $id) | .at)]
-           | max)]}
+           | max)
+       # A new run overwrites the log, so remember the last result. An old archive in the dump folder says nothing
+       # about backups to another storage.
+       | if .result != "Starting" then . else ($known | map(select(.id == $id))[0]) as $last
+           | . + ($last | {failed, why}) | .at = ([$last.at, (select(.elsewhere | not) | .at)] | max) end]}
   | .read = (.read and .error == null)
   | .missing = ($params.vzdump_guests | ids) - [.guests[].id]
+  # Guests without a log or an archive, each with the earliest time at which it is known to have been on this node.
+  | .waiting = if .read and .here then [(.here - [.guests[].id] - .missing)[]
+      | {key: ., value: ($previous.waiting[.] // ($now - ($here[.].uptime // 0)))}] | from_entries
+    else $previous.waiting // {} end
 rules:
   - when: .error != null
     state: unknown
@@ -104,17 +120,20 @@ rules:
     say: '"no backup of guest \(.missing | join(", "))"'
 items: |
   .limit as $limit
-  | [select(.read) | .guests[] | {name: "guest \(.id)"} + if .result == "ERROR:" then crit("failed: \(.why[:160])")
+  | [select(.read) | .guests[] | {name: "guest \(.id)"} + if .failed then crit("failed: \(.why[:160])")
        # A running backup locks its guest, except at its very start and end.
        elif .result == "Starting" and $now - .logged > (if .unlocked then 3600 else $limit end) then
          crit("the last backup did not finish")
-       elif .result == "Starting" then ok("being backed up")
+       elif .result == "Starting" and (.at == null or .template or $now - .at <= $limit) then ok("being backed up")
        elif .at == null then crit(if .lost then "its archive is missing" else "its log shows no finished backup" end)
        elif .template then ok("template, backed up \(.at | todate)")
        else backup_age(.at; $limit; $now) end]
+  + [select(.read and .guests != []) | .waiting | to_entries[] | {name: "guest \(.key)"}
+     + if $now - .value > $limit then warn("never backed up on this node") else ok("waits for its first backup") end]
 ok: >
   if .guests == [] then "no guest on this node needs a backup"
-  else "\(.guests | length | count_text("guest"; "guests")) backed up" end
+  else "\(.guests | length | count_text("guest"; "guests")) backed up"
+    + if .waiting == {} then "" else ", \(.waiting | length) waiting for a first backup" end end
 metrics:
   - {name: archives, unit: count, value: 'if .archives > 0 then .archives else null end'}
   - {name: archives_size, unit: bytes, value: .bytes}
