@@ -30,10 +30,18 @@ commands:
     exits: [0, 3]
     read: lines
 facts: |
-  {read: (.jobs.status == "ran"), scheduler: .scheduler.value[0],
+  def ids: [. // "" | tostring | scan("[0-9]+")];
+  # The members of a pool are not known here.
+  def may_include($id): .pool != null or (.vmid | ids | holds($id)) or (.all == 1 and (.exclude | ids | holds($id) | not));
+  [.jobs.value[]? | select(.enabled != 0)] as $on
+  # Proxmox counts the guests of a disabled job as backed up.
+  | [.jobs.value[]? | select(.enabled == 0 and .pool == null)] as $off
+  | [[.jobs.value[]? | .vmid, .exclude | ids[]] | unique[] | . as $id
+     | select(any($off[]; may_include($id)) and (any($on[]; may_include($id)) | not)) | {vmid: .}] as $dropped
+  | {read: (.jobs.status == "ran"), scheduler: .scheduler.value[0],
    jobs: [.jobs.value[]? | {name: .id, on: (.enabled != 0), schedule, storage}
      | .may_be_off = (.name | one_of($params.proxmox_jobs_off))],
-   uncovered: [.uncovered.value[]? | {id: (.vmid | tostring), name}
+   uncovered: [.uncovered.value + $dropped | unique_by(.vmid | tonumber)[] | {id: (.vmid | tostring), name}
      | select(.id | one_of($params.proxmox_not_backed_up | list | map(tostring)) | not)]}
 rules:
   - when: .scheduler | one_of(["inactive", "failed"])
@@ -51,7 +59,9 @@ items: |
   [.jobs[] | {name} + if .on then ok("\(.schedule) to \(.storage)")
      elif .may_be_off then ok("disabled, as allowed")
      else warn("disabled") end]
-ok: '"\([.jobs[] | select(.on)] | length | count_text("job"; "jobs")) enabled, every guest has one"'
+ok: >
+  "\([.jobs[] | select(.on)] | length | count_text("job"; "jobs")) enabled, "
+  + if all(.jobs[]; .on) then "every guest has one" else "\([.jobs[] | select(.on | not)] | length) disabled as allowed" end
 metrics:
   - {name: jobs, unit: count, value: '[.jobs[] | select(.on)] | length'}
   - {name: uncovered, unit: count, value: .uncovered | length}

@@ -1,0 +1,2 @@
+state: ok
+summary: "1 job enabled, 1 disabled as allowed"
