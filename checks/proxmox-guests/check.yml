@@ -14,6 +14,7 @@ detect: {paths: [/usr/bin/pvesh]}
 params:
   proxmox_guests: {type: list, help: ids or names of guests that must run}
   proxmox_guests_ignore: {type: list, help: ids or names of guests to leave out}
+  proxmox_lock_hours: {type: number, unit: hours, default: 3, help: how long a task such as a backup may keep a guest down}
 commands:
   machines:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/qemu, --full, "1", --output-format, json]
@@ -39,6 +40,9 @@ facts: |
    | map({key: .[0].id, value: (map(.line) | join("\n") | split("memory:")[:2] | join("") | contains("onboot: 1"))})
    | from_entries) as $onboot
   | def listed_in($names): [.id, .name] | any(one_of($names | list | map(tostring)));
+  # Any task may pause a guest, but only these stop it. The lock "suspended" marks a hibernated guest, not a task.
+  def held_by_task: if .status == "stopped" then .lock | one_of(["backup", "migrate", "rollback", "create", "clone"])
+    else .status != "running" and .lock != null and .lock != "suspended" end;
   # `status` only says that the process exists; `qmpstatus` is the state of the virtual machine.
   [(.machines, .containers) | .value[]?
    | {id: (.vmid | tostring), name, status: (.qmpstatus // .status), lock, template}] as $all
@@ -46,24 +50,32 @@ facts: |
      missing: (($params.proxmox_guests | list | map(tostring)) - [$all[] | .id, .name]),
      guests: [$all[] | select(.template != 1 and (listed_in($params.proxmox_guests_ignore) | not))
        | .expected = listed_in($params.proxmox_guests) | .onboot = $onboot[.id]]}
+  # A lock has no date, and a task that dies leaves it behind.
+  | .held_since = (if .read then {} else $previous.held_since end)
+      + ([.guests[] | select(held_by_task) | {key: .id, value: ($previous.held_since[.id] // $now)}] | from_entries)
+  | .held_since as $since
+  | .guests |= map(.busy = (held_by_task and $now - $since[.id] < $params.proxmox_lock_hours * 3600))
 rules:
   - when: .read and .missing != []
     state: crit
     say: '"must run, but not on this node: \(.missing | join(", "))"'
 items: |
-  [.guests[] | {name: "\(.id) \(.name)"} + if .status == "running" then ok("running")
+  [.guests[] | (.status + if .lock | . == null or . == "suspended" then "" else ", locked (\(.lock))" end) as $status
+   | {name: "\(.id) \(.name)"} + if .status == "running" then ok("running")
      elif .status == "io-error" then crit("frozen by an I/O error: is its storage full or missing?")
      elif .status | one_of(["internal-error", "guest-panicked", "watchdog"]) then crit("crashed (\(.status))")
-     elif .expected and (.status == "stopped" or .lock == null) then crit("\(.status), but must run")
-     # The lock "suspended" marks a hibernated guest, not a task at work.
-     elif .lock != null and .lock != "suspended" then ok("\(.status), locked (\(.lock))")
-     elif .onboot then warn("\(.status), but starts at boot")
-     elif .status == "stopped" or .status == "suspended" then ok(.status)
+     elif .busy then ok($status)
+     elif .expected then crit("\($status), but must run")
+     elif .onboot then warn("\($status), but starts at boot")
+     elif .status == "stopped" or .status == "suspended" then ok($status)
+     # The backup of a stopped virtual machine starts its process.
+     elif .status == "prelaunch" and .lock == "backup" then ok($status)
      else warn("started, but not running (\(.status))") end]
 ok: >
   if .guests == [] then "no guests on this node" else
   "\([.guests[] | select(.status == "running")] | length) of \(.guests | length
-    | count_text("guest"; "guests")) running, all that must run" end
+    | count_text("guest"; "guests")) running, "
+  + ([.guests[] | select(.busy)] | if . == [] then "all that must run" else "\(length) held by a task" end) end
 metrics:
   - {name: running, unit: count, value: '[.guests[] | select(.status == "running")] | length'}
   - {name: guests, unit: count, value: .guests | length}

@@ -1,5 +1,5 @@
 state: ok
-summary: "0 of 2 guests running, all that must run"
+summary: "0 of 2 guests running, 2 held by a task"
 items:
   - name: "101 app101"
     state: ok
