@@ -1,7 +1,8 @@
 title: Proxmox tasks
 about: >
   Failed tasks of this node. Only the newest task of each type and object counts, so a backup that failed and then
-  succeeded is fine. Closed consoles do not count.
+  succeeded is fine. A backup of several guests counts until the run at the same time of a later day.
+  Closed consoles do not count.
 system: Proxmox VE
 source: "pve-manager 9.2.11: PVE/API2/Tasks.pm"
 list: 2
@@ -22,9 +23,14 @@ facts: |
   # A closed console ends with an error.
   (["vncproxy", "vncshell", "spiceproxy", "spiceshell", "termproxy"] + ($params.proxmox_task_ignore | list)) as $ignored
   | def failed: .status | . != null and . != "OK";
+  # A backup of several guests names neither them nor its job. Only the time of day tells the jobs apart.
+  def repeats($task): (.starttime - $task.starttime + 120) | . >= 86400 and . % 86400 <= 240;
+  def decisive: if .[0] | .type == "vzdump" and (.id // "") == "" then . as $runs
+      | map(select(failed) | . as $task | select(any($runs[]; repeats($task)) | not)) else . end
+    | max_by(.endtime);
   {listed: (.tasks.value | length), limit: ($params.proxmox_task_hours * 3600),
    failed: ([.tasks.value[] | select(failed and (.status | startswith("WARNINGS") | not))] | length),
-   last_failures: [.tasks.value | group_by([.node, .type, .id])[] | max_by(.endtime // .starttime)
+   last_failures: [.tasks.value | map(select(.endtime)) | group_by([.node, .type, .id])[] | decisive
      | select(failed and (.type | one_of($ignored) | not)) | {name: "\(.type) \(.id)", status, ended: .endtime}]}
 rules:
   - when: .listed == 0

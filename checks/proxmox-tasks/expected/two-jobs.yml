@@ -1,0 +1,2 @@
+state: warn
+summary: "vzdump: failed: job errors"
