@@ -12,6 +12,7 @@ pane: backups
 detect: {paths: [/usr/sbin/proxmox-backup-manager]}
 params:
   pbs_job_days: {type: number, unit: days, default: 60, help: warn after this long without a run}
+  pbs_not_verified: {type: list, help: datastores that need no verification job}
 commands:
   gc:
     argv: [/usr/sbin/proxmox-backup-manager, garbage-collection, list, --output-format, json]
@@ -53,7 +54,7 @@ facts: |
     . * 16 + $c - (if $c > 57 then 55 else 48 end));
   # A running job has a task but no result. Garbage collection names the task of its last complete run instead.
   def jobs($command; $kind): .[$command].value[]?
-    | {kind: $command, name: "\($kind) \(.id // .store)", id: (.id // .store), schedule, off: (.disable == true),
+    | {kind: $command, name: "\($kind) \(.id // .store)", id: (.id // .store), store, schedule, off: (.disable == true),
        result: .["last-run-state"], ended: .["last-run-endtime"], bad_chunks: .["still-bad"],
        pending: .["pending-bytes"], due: .["next-run"],
        started: (if .["last-run-state"] then null else (.["last-run-upid"] // .upid | values | start_time) // null end)};
@@ -63,11 +64,13 @@ facts: |
      jobs("push"; "push")]}
   # The last result holds until the new run has ended.
   | .jobs |= map(.name as $name
-      | if .started then .result = [$previous.jobs[]? | select(.name == $name)][0].result else . end)
+      | if .started then . + ([$previous.jobs[]? | select(.name == $name)][0] | {result, ended}) else . end)
+  | .unverified = [.jobs[] | select(.kind == "gc") | .store] - ($params.pbs_not_verified | list | map(tostring))
+      - [.jobs[] | select(.kind == "verify" and (.off | not)) | .store]
 rules:
-  - when: .read.verify and all(.jobs[]; .kind != "verify" or .off)
+  - when: .read.verify and .unverified != []
     state: warn
-    say: '"no verification job: nothing checks that backups can be read"'
+    say: '"no verification job for \(.unverified | join(", ")): nothing checks that backups can be read"'
   - when: .read.gc and all(.jobs[]; .kind != "gc")
     state: crit
     say: '"the server has no datastore that it can open"'
@@ -83,7 +86,7 @@ items: |
        crit("last run failed: \(.result)")
      elif .started != null and $now - .started > (if .kind == "gc" then $limit else 7 * 86400 end) then
        warn("running, and no run has finished since \(.started | todate[0:10])")
-     elif .started != null and (.result // "OK") == "OK" then ok("running")
+     elif .started != null and (.result // "OK") == "OK" and $now - (.ended // $now) <= $limit then ok("running")
      elif .result == null and .kind == "gc" and .schedule == null then warn("never run, and has no schedule")
      elif .result == null then warn("never run")
      elif .result == "OK" and $now - .ended > $limit then warn("last run \(.ended | todate[0:10])")

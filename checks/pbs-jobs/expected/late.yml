@@ -1,5 +1,5 @@
 state: warn
-summary: "no verification job: nothing checks that backups can be read; garbage collection tank: last run 2026-07-28"
+summary: "no verification job for tank: nothing checks that backups can be read; garbage collection tank: last run 2026-07-28"
 items:
   - name: garbage collection tank
     state: warn

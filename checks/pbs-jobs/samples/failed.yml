@@ -1,6 +1,7 @@
 about: a failed verification, bad chunks, a disabled prune job, a sync with warnings, a datastore never collected
 origin: written
 now: '2026-11-22T01:00:00Z'
+params: {pbs_not_verified: [new]}
 samples:
   gc:
     exit: 0

@@ -1,0 +1,2 @@
+state: warn
+summary: "no verification job for usb: nothing checks that backups can be read"
