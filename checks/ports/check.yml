@@ -4,6 +4,7 @@ about: >
   loopback (only this host), link (only this network), any (all addresses), or a single address. The
   program is "-" if ss cannot name it, as for ports of the kernel. Ports that the kernel picks at random
   are called "ephemeral"; a program's second such TCP port is "ephemeral-2", so a new one is still drift.
+  The loopback ports of Proxmox VE consoles and migrations are left out.
 system: Open ports
 list: 1
 applies: {tags: [linux]}
@@ -32,12 +33,19 @@ facts: |
       # These programs listen on configured ports, never on random ones.
       else $port >= 32768 and $port <= 60999 and (.program | split(",") | . == . - ["sshd", "sshd-session", "systemd",
         "docker-proxy", "conmon", "rootlessport", "nginx", "apache2", "httpd", "caddy", "haproxy"]) end;
+  # Proxmox VE's ranges for consoles, migration and SPICE. Any program can take these names, so only loopback is exempt.
+  def is_proxmox_session: .net == "tcp" and .scope == "loopback" and ((.port | num) as $port
+    | any(.program | split(",")[];
+        if $port >= 5900 and $port <= 5999 then IN("termproxy", "vncterm") or startswith("task UPID:")
+        elif $port >= 60000 and $port <= 60050 then . == "kvm"
+        else $port >= 61000 and $port <= 61999 and IN("kvm", "spiceterm") end));
   def name_random: map(select(is_random | not))
     + [map(select(is_random)) | group_by([.net, .scope, .program])[] | to_entries[]
        | .value + {port: (if .key == 0 or .value.net == "udp" then "ephemeral" else "ephemeral-\(.key + 1)" end)}];
   {open: [.ss.value // .sbin.value | list[] | (.local | split(":")) as $local
      | {net, scope: ($local[:-1] | join(":") | split("%")[0] | ltrimstr("[") | rtrimstr("]") | scope),
-        port: ($local | last), program: (.process // "" | programs)}] | unique | name_random | unique}
+        port: ($local | last), program: (.process // "" | programs)} | select(is_proxmox_session | not)]
+     | unique | name_random | unique}
 ok: >
   "\(.open | length | count_text("open port"; "open ports")) as in the reference, "
   + "\([.open[] | select(.scope != "loopback")] | length) open to the network"
