@@ -1,7 +1,8 @@
 title: Modes and owners
 about: >
   Files and folders with too many rights or the wrong owner: secrets that others can read (private keys, .pm2, .aws,
-  .kube), files below /etc that everybody can write, and system files such as /etc/shadow.
+  .kube), files below /etc that everybody can write, and system files such as /etc/shadow. If a system file is a link,
+  its target is judged, provided that the look user can reach it.
 system: File modes
 list: 1
 applies: {tags: [linux]}
@@ -9,7 +10,7 @@ every: 15m
 params:
   paths:
     type: list
-    help: your own paths that others may not open
+    help: your own paths that others may not open; for a link, name its target
     keys:
       mode: {type: text, help: 'the most that is allowed, such as "0700"'}
       owner: {type: text, help: the user who must own it}
@@ -24,6 +25,15 @@ commands:
     sudo: true
     exits: [0, 1]
     read: lines
+  # Links are followed without sudo, because they may lead through a folder of another account.
+  targets:
+    argv: [/usr/bin/stat, -L, -c, "%a:%U:%G:%n", /etc/passwd, /etc/group, /etc/shadow, /etc/gshadow, /etc/sudoers,
+      /etc/sudoers.d, /etc/ssh/sshd_config, /etc/ssh/ssh_host_rsa_key, /etc/ssh/ssh_host_ecdsa_key,
+      /etc/ssh/ssh_host_ed25519_key, /etc/ssl/private, /etc/crontab, /etc/cron.d, /var/spool/cron/crontabs,
+      /root, /boot/grub/grub.cfg, /tmp, /var/tmp, /dev/shm]
+    exits: [0, 1]
+    optional: true
+    read: {kind: lines, empty: true}
   paths:
     each: paths
     argv: [/usr/bin/stat, -c, "%a:%U:%G:%n", "{each}"]
@@ -72,12 +82,16 @@ facts: |
     elif .mode != "1777" and (.mode | endswith("7") or endswith("3")) then
       "users can delete each other's files (mode \(.mode)): run chmod 1777"
     else null end;
+  # Every link has the mode 0777. Below /etc and /root, `writable` lists whatever else has it.
+  def resolved($targets; $writable): if .mode != "0777" then .
+    else $targets[.name] // select(.name | one_of($writable) or (startswith("/etc/") or startswith("/root/") | not)) end;
   def own_item: ((.item | objects) // {}) as $want | ([entries] | first) as $is
     | {name} + if $is == null then unknown(.stderr | lines | first)
       else $is | problem($want) as $problem
         | if $problem then crit($problem) else ok("\(.mode) \(.owner):\(.group)") end end;
   ($params.paths_ignore | list) as $ignored
-  | [.system | entries] as $system | [.paths.each | list[] | own_item] as $own
+  | ([.targets | entries] | by_name(.)) as $targets | .writable.value as $writable
+  | [.system | entries | resolved($targets; $writable)] as $system | [.paths.each | list[] | own_item] as $own
   | {paths: ($system + $own | length),
      items: ([$system[] | {name} + crit(system_problem) | select(.text)]
        + [(.open.value | list) - $ignored - [$own[].name] | .[]
