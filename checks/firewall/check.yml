@@ -1,7 +1,7 @@
 title: Firewall
 about: >
   Whether a firewall filters incoming traffic: ufw, firewalld, or nftables or iptables rules that drop or reject it.
-  Also warns if iptables filters only IPv4.
+  Also warns if only IPv4 or only IPv6 is filtered. The zones of firewalld are not checked.
 system: Firewall
 list: 1
 applies: {tags: [linux]}
@@ -52,7 +52,7 @@ facts: |
     | split("\"") | [.[range(0; length; 2)]] | join("TEXT") | words;
   def is_new: ascii_downcase | split(",") | holds("new");
   # Both skip the words that exclude no new connection from outside.
-  def iptables_rule: if .[0] == "-m" or .[0] == "--comment"
+  def iptables_rule: if .[0] == "-m" or .[0] == "--comment" or .[:2] == ["--dst-type", "LOCAL"]
       or ((.[0] == "--ctstate" or .[0] == "--state") and (.[1] | is_new)) then .[2:] | iptables_rule
     elif .[:3] == ["!", "-i", "lo"] then .[3:] | iptables_rule
     elif .[0] == "-g" then {action: "goto", to: .[1]}
@@ -62,6 +62,7 @@ facts: |
   def nft_rule: if .[0] | IN("counter", "log") then .[1:] | nft_rule
     elif .[0] | IN("packets", "bytes", "name", "prefix", "level", "group", "flags") then .[2:] | nft_rule
     elif (.[:2] == ["ct", "state"] and (.[2] | is_new)) or .[1:3] == ["!=", "lo"] then .[3:] | nft_rule
+    elif .[:4] == ["fib", "daddr", "type", "local"] then .[4:] | nft_rule
     elif .[0] == "reject" then {action: "drop"}
     else select(.[0] | IN("accept", "drop", "return", "jump", "goto")) | {action: .[0], to: .[1]} end;
   def iptables_filters: holds("-P INPUT DROP") as $by_policy
@@ -77,24 +78,29 @@ facts: |
     | $family | select(IN("ip", "ip6", "inet"))];
   def is_nft_rule: . != "}" and (any(startswith("table ", "chain ", "type filter hook"); .) | not);
   [.nft.value | list[] | trim] as $nft | ($nft | nft_families) as $families
+  | (.iptables.value | if . then iptables_filters else null end) as $iptables
   | {off: ($params.firewall | . == "off" or . == false),
      ufw: (.ufw.value | list | field("Status")),
      firewalld: (.firewalld | if .status == "ran" then .value[0] // (.stderr | lines | first) else null end),
-     ipv6: (.ip6tables.value | if $families - ["ip"] != [] then true elif . then iptables_filters else null end),
-     iptables: (.iptables.value | list | iptables_filters), nftables: ($families != []),
+     ipv4: ($iptables or $families - ["ip6"] != []),
+     ipv6: (.ip6tables | if $families - ["ip"] != [] then true elif .value then .value | iptables_filters
+            elif .status == "absent" and $families != [] then false else null end),
+     iptables: ($iptables == true), nftables: ($families != []),
      rules: (if .iptables.value then [.iptables.value[] | select(startswith("-A "))] | length
              elif .nft.value then [$nft[] | select(is_nft_rule)] | length else null end)}
-  | .by = [if .ufw == "active" then "ufw" else empty end, if .firewalld == "running" then "firewalld" else empty end,
+  | .by = [if .ufw == "active" and $iptables != false then "ufw" else empty end,
+           if .firewalld == "running" then "firewalld" else empty end,
            if .nftables then "nftables" else empty end, if .iptables then "iptables" else empty end]
 rules:
   - when: (.off | not) and .by == []
     state: warn
     say: >
-      if .ufw then "no firewall: ufw is off" elif .firewalld then "no firewall: firewalld is \(.firewalld)"
+      if .ufw == "active" then "no firewall: ufw is on, but allows incoming traffic by default"
+      elif .ufw then "no firewall: ufw is off" elif .firewalld then "no firewall: firewalld is \(.firewalld)"
       else "no firewall: no rule drops or rejects incoming traffic" end
-  - when: (.off | not) and .by - ["nftables"] == ["iptables"] and .ipv6 == false
+  - when: (.off | not) and .by != [] and .firewalld != "running" and .ipv6 == (.ipv4 | not)
     state: warn
-    say: '"iptables filters only IPv4, not IPv6"'
+    say: '"\(.by | last) filters only \(if .ipv4 then "IPv4, not IPv6" else "IPv6, not IPv4" end)"'
 ok: 'if .by == [] then "no firewall needed" else "incoming traffic is filtered by \(.by | join(" and "))" end'
 metrics:
   - {name: rules, unit: count, value: .rules}

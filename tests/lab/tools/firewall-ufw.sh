@@ -12,3 +12,4 @@ tool_ready()
 }
 
 turns firewall 'ufw disable' 'ufw --force enable' warn 'no firewall: ufw is off'
+turns firewall 'ufw default allow incoming' 'ufw default deny incoming' warn 'ufw is on, but allows'

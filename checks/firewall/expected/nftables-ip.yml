@@ -1,0 +1,2 @@
+state: warn
+summary: nftables filters only IPv4, not IPv6

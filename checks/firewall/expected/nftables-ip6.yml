@@ -1,0 +1,2 @@
+state: warn
+summary: nftables filters only IPv6, not IPv4

@@ -1,0 +1,2 @@
+state: warn
+summary: 'no firewall: ufw is on, but allows incoming traffic by default'
