@@ -2,7 +2,8 @@ title: Cron jobs
 about: >
   The cron jobs of the system and its users, compared with refs/HOST/cron: /etc/crontab, /etc/cron.d,
   /etc/anacrontab, the users' crontabs, and the names of the scripts in /etc/cron.daily and the like
-  (/etc/periodic on Alpine). Warns about files in /etc/cron.d that cron ignores because of their name.
+  (/etc/periodic on Alpine). For a link, the name of its target is compared, but not the content.
+  Warns about files in /etc/cron.d that cron ignores because of their name.
 system: cron
 list: 1
 applies: {tags: [linux]}
@@ -20,6 +21,10 @@ commands:
     exits: [0, 1]
     optional: true
     read: {kind: lines, empty: true}
+  links:
+    script: links.sh
+    optional: true
+    read: {kind: lines, empty: true}
 facts: |
   # A job starts with its minute or with "@daily"; other lines are comments and variables.
   def is_job: .[:1] as $first | $first != "" and ("0123456789*@~-" | contains($first));
@@ -27,9 +32,10 @@ facts: |
    | select(.file | (endswith("/.placeholder") or contains("/.SEQ")) | not)] as $lines
   | {jobs: [$lines[] | select(.line | is_job)],
      scripts: [.scripts.value // [] | .[] | select(endswith("/.placeholder") | not)],
-     ignored: [$lines[].file | select(startswith("/etc/cron.d/"))
+     links: (.links.value | list),
+     ignored: [$lines[].file, (.links.value | list[] | split(" -> ")[0]) | select(startswith("/etc/cron.d/"))
                | select(.[12:] | contains(".") or endswith("~"))] | unique,
-     unread: [.tables.stderr, .scripts.stderr | lines[] | select(contains("ermission denied"))]}
+     unread: [.tables.stderr, .scripts.stderr, .links.stderr | lines[] | select(contains("ermission denied"))]}
 rules:
   - when: .unread != []
     state: unknown
@@ -44,5 +50,5 @@ metrics:
   - {name: jobs, unit: count, value: .jobs | length}
 baseline:
   kind: lines
-  from: '[(.jobs[] | "\(.file) \(.line)"), (.scripts[] | "script \(.)")] | unique'
+  from: '[(.jobs[] | "\(.file) \(.line)"), (.scripts[] | "script \(.)"), (.links[] | "link \(.)")] | unique'
 detect: {paths: [/etc/crontab, /etc/cron.d, /etc/crontabs]}
