@@ -52,7 +52,7 @@ rules:
     say: '"df skipped a file system: \(.errors[0])"'
 items: |
   def state($warn; $crit): if .used >= $crit / 100 then "crit" elif .used >= $warn / 100 then "warn" else "ok" end;
-  def disk_state: ($params.disk_limits // {})[.mount] as $crit
+  def disk_state: ($params.disk_limits[.mount] // $params.disk_limits[.mount + "/"]) as $crit
     # A few percent of a large disk are a lot.
     | def gib_left($n): .free < $n * 1048576;
     if $crit then state($crit - 10; $crit)
