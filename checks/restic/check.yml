@@ -4,8 +4,9 @@ list: 1
 about: >
   How old the newest restic snapshot (restic 0.14 or later) of each host and set of paths is, and, from restic 0.17 on,
   whether it is empty or far smaller than those before, as when a disk was not mounted. The check runs on the host that
-  has the repository's password. It notices when a local repository has lost all its data; use restic-check and
-  restore-drill to find other damage.
+  has the repository's password. An empty snapshot made by an older restic, such as Debian 12's, counts as fresh. The
+  check notices when a local repository has lost all its pack files, but not when it has lost only some: for that, give
+  the host the tag restic-check.
 applies: {tags: [backup, restic]}
 every: 15m
 pane: backups
