@@ -28,20 +28,23 @@ commands:
     read: {kind: lines, empty: true}
 facts: |
   def unescape: split("\\040") | join(" ");
+  def no_slash: if . == "/" then . else rtrimstr("/") end;
   def mounted: if .findmnt.status == "absent"
     then .proc.value | list[] | words | {target: (.[1] | unescape), source: .[0], fstype: .[2], options: .[3]}
     else .findmnt.value | .. | objects | select(.target) end;
   def fstab: .fstab.value | list[] | trim | select(startswith("#") | not) | words
     | select(.[1] // "" | startswith("/"))
-    | {target: (.[1] | unescape | if . == "/" then . else rtrimstr("/") end), options: (.[3] // "")};
+    | {target: (.[1] | unescape | no_slash), options: (.[3] // "")};
   def has_option(names): IN(.options | split(",") | .[]; names);
   # SOURCE[FOLDER] is a bind mount, or a btrfs subvolume.
   def device: .source // "" | split("[")[0];
   def is_local: .fstype | IN("ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "jfs", "bcachefs", "vfat", "exfat");
   # After errors, the kernel makes a local file system read-only in all its mounts, and leaves their own (VFS) options
-  # as they were. It never does so with ZFS or a share, which count only where they are $required.
+  # as they were. It never does so with ZFS, tmpfs or a share, which count only where they are $required.
   def became_read_only($mounts; $required): device as $device
     | if has_option("emergency_ro") then true
+      # The source of these is only a label, which unrelated mounts share.
+      elif .fstype | IN("tmpfs", "ramfs") then has_option("ro") and (.target | IN($required[]))
       elif has_option("ro") and (is_local or (.fstype | IN("zfs", "nfs", "nfs4", "cifs"))) | not then false
       elif any($mounts[]; device == $device and has_option("rw")) or (.fstype == "zfs" and ($device | contains("@")))
       then false
@@ -54,12 +57,13 @@ facts: |
   | ["/", ($fstab[] | select(has_option("bind", "rbind") | not) | .target)] as $required
   | {mounts: ($mounts | length), fstab: (.fstab.status == "ran"),
      read_only: ([$mounts[] | select(became_read_only($mounts; $required)) | .target]
-       - [$fstab[] | select(has_option("ro")) | .target] - ($params.mounts_read_only | list) | unique),
+       - [$fstab[] | select(has_option("ro")) | .target] - ($params.mounts_read_only | list | map(no_slash))
+       | unique),
      missing: [$fstab[] | select((.target | IN($mounted[])) or has_option("noauto", "x-systemd.automount") | not)
        | {target, nofail: has_option("nofail")}],
      dead: ([.probe.value | list[] | words | {target: (.[0] | unescape), why: (.[1:] | join(" "))}] | unique_by(.target)),
      probe_failed: (.probe.exit > 0)}
-  | .wanted = ($params.mounts | list) - $mounted - [.missing[].target]
+  | .wanted = ($params.mounts | list | map(no_slash)) - $mounted - [.missing[].target]
 items: |
   [select(.mounts > 0)
    | (.read_only[] | {name: .} + crit("read-only, but not in fstab: look for disk errors")),
