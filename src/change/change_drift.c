@@ -49,13 +49,16 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 {
 	bool *restores = change_restores(core, p);
 
-	for (const struct verify *v = p->verify; v < p->verify + p->verify_count; v++)
+	for (size_t i = 0; i < p->verify_count; i++) {
+		const struct verify *v = &p->verify[i];
+
 		if (v->kind == VERIFY_CHECK && compares_files(core, v) &&
 			writes_new_content(p, restores, v->host) && keeps_reference(core, p, v))
 			strs_addf(warnings,
 				"no step updates refs/%s/%s: if the result differs from it, "
 				"the change is rolled back as drift",
 				v->host, v->check);
+	}
 	free(restores);
 }
 
@@ -64,10 +67,13 @@ static void quote_diff(struct buf *out, const struct diff *d)
 {
 	size_t n = 0;
 
-	for (const struct diff_line *l = d->lines; l < d->lines + d->line_count; l++)
+	for (size_t i = 0; i < d->line_count; i++) {
+		const struct diff_line *l = &d->lines[i];
+
 		if ((l->kind == DIFF_ADDED || l->kind == DIFF_REMOVED) && n++ < QUOTED_MAX)
 			buf_addf(out, "%s %s `%s`", n > 1 ? "," : ":",
 				l->kind == DIFF_ADDED ? "add" : "remove", l->text);
+	}
 	if (n > QUOTED_MAX)
 		buf_addf(out, ", and %zu more", n - QUOTED_MAX);
 }
