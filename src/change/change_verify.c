@@ -326,17 +326,20 @@ static bool start_next_round(struct verify_run *v)
 	return false;
 }
 
-/* A probe may have failed while we waited for another. Repeat all but the commands that may run
- * only once. Return false if no such round is needed. */
+/* A probe may have failed while we waited for another, or while a later command ran. Repeat all but
+ * the commands that may run only once. Return false if no such round is needed. */
 static bool start_last_round(struct verify_run *v)
 {
-	if (!v->waited || v->confirming || v->probe_count < 2)
+	bool needed = false;
+
+	for (size_t i = 1; i < v->probe_count; i++)
+		needed = needed || v->waited || v->probes[i].entry->kind == VERIFY_COMMAND;
+	if (!needed || v->confirming)
 		return false;
 	v->confirming = true;
 	v->next = 0;
 	for (struct probe *p = v->probes; p < v->probes + v->probe_count; p++)
-		p->done = p->entry->kind != VERIFY_CHECK && !p->patience.within_ms &&
-			  !p->patience.stays_ms;
+		p->done = !verify_may_repeat(p->entry);
 	return start_next_probe(v);
 }
 

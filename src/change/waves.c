@@ -133,6 +133,12 @@ static bool in_part(const struct doc *waves, const char *host, size_t from, size
 	return i == doc_len(waves) || (i >= from && i < to);
 }
 
+/* A wave can break a host of an earlier one, as a database breaks its application. */
+static bool verifies_part(const struct doc *waves, const struct verify *v, size_t from, size_t to)
+{
+	return in_part(waves, v->host, verify_may_repeat(v) ? 0 : from, to);
+}
+
 void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
 	const struct doc *waves, size_t from, size_t to)
 {
@@ -151,7 +157,7 @@ void plan_part_init(struct plan_part *out, const struct proposal *p, const struc
 			part->steps[part->step_count++] = p->steps[i];
 		}
 	for (size_t i = 0; i < p->verify_count; i++)
-		if (in_part(waves, p->verify[i].host, from, to))
+		if (verifies_part(waves, &p->verify[i], from, to))
 			part->verify[part->verify_count++] = p->verify[i];
 	for (size_t i = 0; i < p->rollback_count; i++)
 		if (in_part(waves, p->rollback[i].host, from, to))
@@ -171,11 +177,13 @@ void plan_part_finish(struct plan_part *part)
 
 size_t waves_verify_count(const struct proposal *p, const struct doc *waves)
 {
-	size_t n = p->verify_count;
+	size_t n = 0;
 
-	for (size_t i = 0; doc_len(waves) > 1 && i < p->verify_count; i++)
-		if (!proposal_has_step_on(p, p->verify[i].host))
-			n += doc_len(waves) - 1;
+	if (!doc_len(waves))
+		return p->verify_count;
+	for (size_t wave = 0; wave < doc_len(waves); wave++)
+		for (size_t i = 0; i < p->verify_count; i++)
+			n += verifies_part(waves, &p->verify[i], wave, wave + 1);
 	return n;
 }
 

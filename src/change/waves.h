@@ -36,7 +36,8 @@ struct plan_part {
 };
 
 /* The part that waves `from` to `to` - 1 carry out. Reference steps belong to the last wave. The
- * verify entries and rollback steps of hosts that are not changed belong to every wave. */
+ * verify entries and rollback steps of hosts that are not changed belong to every wave. An entry
+ * that may be repeated also belongs to the waves after its host's. */
 void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
 	const struct doc *waves, size_t from, size_t to);
 void plan_part_finish(struct plan_part *part);

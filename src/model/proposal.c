@@ -86,6 +86,11 @@ struct patience verify_patience(
 	return p;
 }
 
+bool verify_may_repeat(const struct verify *v)
+{
+	return v->kind == VERIFY_CHECK || v->given.within_ms > 0 || v->given.stays_ms > 0;
+}
+
 static void verify_finish(struct verify *v)
 {
 	free(v->host);

@@ -54,6 +54,8 @@ struct verify {
 /* The entry's own times, or else its check's. By default a command runs once. `c` may be NULL. */
 struct patience verify_patience(
 	const struct verify *v, const struct fleet *f, const struct catalogue *c);
+/* True for a check, and for a command whose entry gives a time. Other commands run only once. */
+bool verify_may_repeat(const struct verify *v);
 
 #define PROPOSAL_STATES(X)                                                                         \
 	X(PROPOSED, "proposed")                                                                    \

@@ -97,6 +97,10 @@ step="a check that has passed must still be ok at the end"
 change new "{check: text, host: a}, {command: [/usr/bin/sed, -i, s/new/bad/, $tmp/a/f], host: a, stays: 1s}"
 has "$said" 'check text on a: did not stay ok'
 
+step="even if nothing had to be waited for"
+change new "{check: text, host: a}, {command: [/usr/bin/sed, -i, s/new/bad/, $tmp/a/f], host: a}"
+has "$said" 'check text on a: did not stay ok'
+
 step="and so must a command that may be repeated"
 change up "{command: [/usr/bin/grep, up, $tmp/a/f], host: a, within: 5m},
   {command: [/usr/bin/sed, -i, s/up/down/, $tmp/a/f], host: a, stays: 1s}"

@@ -111,6 +111,11 @@ is "$(files)" "four mine three three"
 has "$(git log -1)" "Verified: no: partial"
 has "$(git log -1 --format=%s)" "Partly applied: "
 
+step="a later wave must not break an earlier host"
+said=$(approve "$(hosts='a b' propose five "  - {command: [/usr/bin/grep, mine, $tmp/b/f], host: a, within: 1s}")" 2)
+has "$said" "b: rolled back"
+is "$(files)" "five mine three three"
+
 step="a script that changes during an earlier wave is not run"
 printf '#!/bin/sh\necho >>%s\n' "$tmp/grows" >"$tmp/grows"
 chmod 0755 "$tmp/grows"
