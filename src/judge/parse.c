@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
+#include "codec/secret.h"
 #include "codec/xml.h"
 #include "codec/yaml.h"
 #include "estate/sudo_gate.h"
@@ -251,6 +252,40 @@ static void redact_into(char **out, size_t *len, const struct redact *r, const c
 	*out = buf_take(&b);
 }
 
+static bool has_aligned_columns(const struct doc *command, enum read_kind kind)
+{
+	return kind == READ_TABLE &&
+	       str_eq(doc_get_str(parse_options(command), "separator", ""), "columns");
+}
+
+/* A token is rarely as wide as its secret, so cut the columns first and redact each cell. */
+static void read_aligned_columns(struct parsed *out, const struct doc *options,
+	const struct redact *redact, const struct sample *s)
+{
+	struct doc *rows;
+	struct err e = {0};
+
+	if (parse_table(&rows, s->out, s->out_len, options, &e))
+		return;
+	doc_free(out->value);
+	out->value = doc_new_list();
+	for (size_t i = 0; i < doc_len(rows); i++) {
+		const struct doc *raw = doc_at(rows, i);
+		struct doc *row = doc_new_map();
+
+		for (size_t k = 0; k < doc_len(raw); k++) {
+			char *name = redact_str(redact, doc_key(raw, k));
+			char *cell = redact_str(redact, doc_str(doc_value(raw, k)));
+
+			doc_set_str(row, name, cell);
+			free(name);
+			free(cell);
+		}
+		doc_push(out->value, row);
+	}
+	doc_free(rows);
+}
+
 /* Parse a tar archive before redaction: only the text of its files can be redacted. */
 static void open_tar(struct parsed *out, const struct doc *options, const struct redact *redact,
 	const struct sample *s)
@@ -294,6 +329,9 @@ void parse_sample(struct parsed *out, const struct doc *command, const struct sa
 		redact_into(&out->out, &out->out_len, redact, s->out, s->out_len);
 	if (out->state == PARSE_READ && !not_ended(out, s) && !unusable(out, command, s, kind))
 		read_value(out, command, kind, s);
+	if (out->state == PARSE_READ && has_aligned_columns(command, kind) &&
+		secret_has_placeholder(out->out, out->out_len))
+		read_aligned_columns(out, parse_options(command), redact, s);
 	if (out->state != PARSE_READ) {
 		doc_free(out->value);
 		doc_free(out->raw);

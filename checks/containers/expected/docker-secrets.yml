@@ -1,0 +1,2 @@
+state: crit
+summary: "tunnel: unhealthy"
