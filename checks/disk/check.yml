@@ -41,6 +41,7 @@ facts: |
     | {mount, size, free, used: (.used / (.used + .free))}];
   {disks: (.df | usage(.type != "tmpfs")), inodes: (.inodes | usage(.type != "tmpfs")),
    tmpfs: (.df | usage(.type == "tmpfs")), tmpfs_inodes: (.inodes | usage(.type == "tmpfs")),
+   unread: [.df.value // [] | .[1:][] | select([row] == [])],
    errors: [.df.stderr, .inodes.stderr | lines[] | select(contains("df: "))
      | select(any(contains("/run/user/", "/gvfs", "/doc: "); .) | not)]}
 rules:
@@ -50,6 +51,9 @@ rules:
   - when: .errors != []
     state: unknown
     say: '"df skipped a file system: \(.errors[0])"'
+  - when: .unread != []
+    state: unknown
+    say: '"cannot read this line of df: \(.unread[0])"'
 items: |
   def state($warn; $crit): if .used >= $crit / 100 then "crit" elif .used >= $warn / 100 then "warn" else "ok" end;
   def disk_state: ($params.disk_limits[.mount] // $params.disk_limits[.mount + "/"]) as $crit

@@ -204,6 +204,19 @@ static bool is_empty(const struct scan *t, const struct setting *p)
 	       scan_skip(t, end, "=\r\n") == end + 1 && end + 1 < t->n;
 }
 
+/* True if the line is a row of fstab(5) or df(1) whose source ends at `at`. rclone's manual names
+ * an encrypted remote "secret:". */
+static bool is_mount_row(struct scan *t, size_t at)
+{
+	size_t end = scan_line_end(t, at), second = scan_skip(t, at, " \t"), words = 0;
+
+	for (size_t i = at; i + 1 < end; i++)
+		words += scan_is_blank(t->s[i]) && !scan_is_blank(t->s[i + 1]);
+	return words >= 3 && (scan_starts_with(t, second, "/") ||
+				     memmem(t->s + at, end - at, "% /", 3) ||
+				     memmem(t->s + at, end - at, " - /", 4));
+}
+
 /* False if the colon belongs to a path, a record or a sentence. */
 static bool colon_assigns(struct scan *t, const struct setting *p)
 {
@@ -213,6 +226,8 @@ static bool colon_assigns(struct scan *t, const struct setting *p)
 	/* "/etc/passwd:/etc/passwd:ro", or grep's "/etc/cron.d/token:0 1 * * *" */
 	if (scan_follows(t, before, "/") && !scan_follows(t, before, "//") &&
 		!scan_follows(t, before, " /"))
+		return false;
+	if (p->name == t->line.start && is_mount_row(t, scan_run_end(t, p->name_end, ":/._-")))
 		return false;
 	/* In sudoers(5), "luna ALL=(root) PASSWD: /bin/ls" holds a tag. */
 	if (!p->first && scan_starts_with(t, p->name, "PASSWD"))

@@ -167,6 +167,9 @@ static void hides_only_the_secret(void **state)
 }
 
 static const char *const harmless[] = {
+	"secret:backup /cloud rclone rw 0 0",
+	"secret:        fuse.rclone 1024 1024 0 100% /cloud",
+	"secret:        fuse.rclone 0 0 0 - /cloud",
 	"0 1 * * * root TOKEN= job",
 	"0 1 * * * root echo 'token='; job; echo ''",
 	"0 1 * * * root find /var/lib/mysql -print",

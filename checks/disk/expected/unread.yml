@@ -1,0 +1,2 @@
+state: unknown
+summary: "cannot read this line of df: nas:/share nfs4"
