@@ -42,6 +42,7 @@ facts: |
   {disks: (.df | usage(.type != "tmpfs")), inodes: (.inodes | usage(.type != "tmpfs")),
    tmpfs: (.df | usage(.type == "tmpfs")), tmpfs_inodes: (.inodes | usage(.type == "tmpfs")),
    unread: [.df.value // [] | .[1:][] | select([row] == [])],
+   no_mount: ([$params.disk_limits // {} | keys[]] - [.df.value // [] | .[] | row | .mount | ., . + "/"]),
    errors: [.df.stderr, .inodes.stderr | lines[] | select(contains("df: "))
      | select(any(contains("/run/user/", "/gvfs", "/doc: "); .) | not)]}
 rules:
@@ -54,6 +55,9 @@ rules:
   - when: .unread != []
     state: unknown
     say: '"cannot read this line of df: \(.unread[0])"'
+  - when: .disks != [] and .no_mount != []
+    state: warn
+    say: '"disk_limits names \(.no_mount | join(", ")), where nothing is mounted"'
 items: |
   def state($warn; $crit): if .used >= $crit / 100 then "crit" elif .used >= $warn / 100 then "warn" else "ok" end;
   def disk_state: ($params.disk_limits[.mount] // $params.disk_limits[.mount + "/"]) as $crit

@@ -1,0 +1,2 @@
+state: warn
+summary: "disk_limits names /dta, where nothing is mounted"
