@@ -294,7 +294,8 @@ static void add_escaped(struct buf *out, const char *s)
 
 /* Copy the lines of the old reference that stay: comments, exceptions and entries that still
  * exist. */
-static void keep_old(struct buf *out, const struct compare_file *file, const struct strs *live)
+static void keep_old(struct buf *out, const struct redact *redact, const struct compare_file *file,
+	const struct strs *live)
 {
 	char *text = xstrndup(file->data, file->len);
 	struct strs lines = {0};
@@ -302,7 +303,7 @@ static void keep_old(struct buf *out, const struct compare_file *file, const str
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; i < lines.n; i++) {
 		struct ref_line line = {0};
-		bool entry = read_ref_line(&line, NULL, lines.v[i], 0);
+		bool entry = read_ref_line(&line, redact, lines.v[i], 0);
 
 		if ((!entry && (lines.v[i][0] || i + 1 < lines.n)) ||
 			(entry && (line.except || strs_has(live, line.text))))
@@ -320,14 +321,14 @@ int compare_lines_adopt(
 	struct ref_lines ref = {0};
 	struct strs now = {0};
 
-	if (!read_live(&now, NULL, live)) {
+	if (!read_live(&now, in->redact, live)) {
 		strs_finish(&now);
 		return err_set(e, ERR_FAIL, "the check's baseline is not a list of strings");
 	}
 	if (file) {
-		read_ref(&ref, NULL, file);
+		read_ref(&ref, in->redact, file);
 		sort_ref(&ref);
-		keep_old(out, file, &now);
+		keep_old(out, in->redact, file, &now);
 	} else {
 		buf_addf(out,
 			"# %s: one entry a line. \"ENTRY  # except: why\" may be there or not, * "

@@ -190,15 +190,10 @@ static void add_adopted(void *arg, const char *path, const char *data, size_t n)
 	*f = (struct judge_file){xstrdup(path), xmemdup(data, n), n};
 }
 
-static void adopt(struct judge_answer *out, struct compare_input *in, const struct judge_check *c,
-	const struct judge_request *r)
+static void adopt(struct judge_answer *out, const struct compare_input *in)
 {
-	struct judge_reading raw;
 	struct err e = {0};
 
-	judge_read(&raw, c->body, r, NULL, in->params);
-	in->reads = raw.reads;
-	in->read_count = raw.n;
 	if (compare_adopt(in, add_adopted, out, &e)) {
 		judge_files_free(out->adopted, out->adopted_count);
 		out->adopted = NULL;
@@ -206,7 +201,6 @@ static void adopt(struct judge_answer *out, struct compare_input *in, const stru
 		strs_finish(&out->drop);
 		out->adopt_error = xstrdup(e.msg);
 	}
-	judge_reading_finish(&raw);
 }
 
 static struct judge_check *find_check(struct judge *j, const char *name)
@@ -276,7 +270,7 @@ static void judge_samples(struct judge *j, const struct judge_check *c,
 	if (r->explain)
 		out->explained = explain(in);
 	if (r->adopt)
-		adopt(out, in, c, r);
+		adopt(out, in);
 	judge_reading_finish(&g);
 	free(refs);
 }

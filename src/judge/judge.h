@@ -60,8 +60,8 @@ struct judge_answer {
 	struct finding finding; /* the caller sets since_ms and every_ms */
 	struct sample *samples; /* redacted; a tar archive is converted to readable text */
 	size_t sample_count;
-	/* With `adopt`: a new reference made from the live state. It is RAW and may hold secrets:
-	 * pass it only to the record stage's secret scan and to git, never to the store or a log.
+	/* With `adopt`: a new reference made from the live state. Secrets are tokens, except in
+	 * binary files: pass it only to the secret scan and to git, never to the store or a log.
 	 * `drop` lists files of the old reference that the new one no longer has. */
 	struct judge_file *adopted;
 	size_t adopted_count, adopted_cap;

@@ -136,16 +136,13 @@ void judge_read(struct judge_reading *g, const struct doc *body, const struct ju
 {
 	const struct doc *commands = doc_get(body, "commands");
 	size_t most = doc_len(commands) + r->sample_count;
-	struct redact with_files;
+	struct redact with_files = *redact;
 
-	if (redact) {
-		with_files = *redact;
-		with_files.files = doc_get(params, "opsdeck_secret");
-		/* Only a comparison needs keyed tokens, and anybody can get a guess into a log. */
-		if (!doc_get(body, "baseline"))
-			with_files.key = NULL;
-		redact = &with_files;
-	}
+	with_files.files = doc_get(params, "opsdeck_secret");
+	/* Only a comparison needs keyed tokens, and anybody can get a guess into a log. */
+	if (!doc_get(body, "baseline"))
+		with_files.key = NULL;
+	redact = &with_files;
 	*g = (struct judge_reading){.parsed = xcalloc(most + 1, sizeof *g->parsed),
 		.reads = xcalloc(most + 1, sizeof *g->reads),
 		.samples = xcalloc(most + 1, sizeof *g->samples)};

@@ -17,7 +17,7 @@ struct judge_reading {
 	size_t n;
 };
 
-/* Parse the samples. `body` is check.yml. Without `redact` nothing is redacted. Files that a
+/* Parse the samples. `body` is check.yml. Files that a
  * running change keeps on the host (listed in `params`) are left out. */
 void judge_read(struct judge_reading *g, const struct doc *body, const struct judge_request *r,
 	const struct redact *redact, const struct doc *params);

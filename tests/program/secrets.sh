@@ -88,7 +88,7 @@ step="the checks see a job and a rule between the markers of a key"
 between() { printf '%s\n' "# -----BEGIN PRIVATE KEY----- " "$1" "# -----END"; }
 mkdir -p "$tmp/etc/sudoers.d"
 echo "root ALL=(ALL) ALL" >"$tmp/etc/sudoers"
-echo "@daily root true" >"$tmp/etc/crontab"
+echo "@daily root job --password hunter2" >"$tmp/etc/crontab"
 cp -r "$src/checks/cron" "$src/checks/sudoers" checks
 sed -i -e '/sudo: true/d; /present:/d; s/tags: .linux./tags: [sandbox]/' \
 	-e "s|/etc/crontab, .*/var/spool.*|-H, $tmp/etc/crontab]|; s|-C, /etc|--owner=0, -C, $tmp/etc|" \
@@ -96,6 +96,8 @@ sed -i -e '/sudo: true/d; /present:/d; s/tags: .linux./tags: [sandbox]/' \
 git add -A && git commit -qm "more checks"
 "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
 "$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+has "$(cat refs/a/cron)" "job --password [secret-"
+lacks "$(drift cron)" password
 between '* * * * * root /tmp/job' >>"$tmp/etc/crontab"
 between 'eve ALL=(ALL) ALL' >>"$tmp/etc/sudoers"
 has "$(drift cron)" "* root /tmp/job"

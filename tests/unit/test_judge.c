@@ -244,12 +244,12 @@ static void adopting_lines_keeps_what_people_wrote(void **state)
 	judge_answer_finish(&b);
 }
 
-static void adopting_takes_secrets_as_they_are(void **state)
+static void adopting_takes_secrets_as_tokens(void **state)
 {
-	struct judge_answer a = judged(SET, "pw password=one\n", NULL, 0, true);
+	struct judge_answer a = judged(SET, "job password=one\n", NULL, 0, true);
 
 	(void)state;
-	assert_non_null(strstr(a.adopted[0].data, "password=one"));
+	assert_non_null(strstr(a.adopted[0].data, "password=[secret-"));
 	assert_null(strstr(a.samples[0].out, "password=one"));
 	judge_answer_finish(&a);
 }
@@ -491,7 +491,7 @@ int main(void)
 		cmocka_unit_test(lines_are_a_set_with_exceptions),
 		cmocka_unit_test(without_a_reference_it_is_a_condition),
 		cmocka_unit_test(adopting_lines_keeps_what_people_wrote),
-		cmocka_unit_test(adopting_takes_secrets_as_they_are),
+		cmocka_unit_test(adopting_takes_secrets_as_tokens),
 		cmocka_unit_test(what_is_unread_is_not_adopted),
 		cmocka_unit_test(the_reference_is_there_for_programs),
 		cmocka_unit_test(what_a_change_keeps_is_seen_by_no_program),
