@@ -47,6 +47,9 @@ const struct redact *redact_in_file(struct redact *out, const struct redact *r, 
 void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n);
 /* True if the text begins with a token. */
 bool redact_is_token(const char *s, size_t n);
+/* Append a host's text, with whatever already looks like a token hashed again. Otherwise a host
+ * whose password is literally its token would match the reference. With r == NULL, just copy. */
+void redact_forged_tokens(struct buf *out, const struct redact *r, const char *s, size_t n);
 /* The length of the access token with a vendor's prefix that begins the text, or 0. */
 size_t redact_vendor_token(const char *s, size_t n);
 

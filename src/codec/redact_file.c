@@ -91,6 +91,19 @@ bool redact_is_token(const char *s, size_t n)
 	return s[prefix + REDACT_HEX] == ']';
 }
 
+void redact_forged_tokens(struct buf *out, const struct redact *r, const char *s, size_t n)
+{
+	size_t done = 0;
+
+	for (size_t at = 0; r && at < n; at++)
+		if (s[at] == '[' && redact_is_token(s + at, n - at)) {
+			buf_add(out, s + done, at - done);
+			redact_token(out, r, s + at, REDACT_TOKEN_LEN);
+			done = at + REDACT_TOKEN_LEN;
+		}
+	buf_add(out, s + done, n - done);
+}
+
 void redact_whole(struct buf *out, const struct redact *r, const char *s, size_t n)
 {
 	if (!r) {

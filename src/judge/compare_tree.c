@@ -27,6 +27,7 @@ struct side {
 	const char *data; /* NULL for a folder or link, or if contents were not kept */
 	size_t len;
 	bool token; /* a reference that is one token for the whole file */
+	bool live;
 };
 
 struct tree {
@@ -85,7 +86,7 @@ static void diff_metadata(struct tree *t, struct buf *said, const struct manifes
 static char *normalise(
 	const struct tree *t, const struct side *side, const struct except *except, size_t *len)
 {
-	struct buf redacted = {0}, out = {0};
+	struct buf text = {0}, redacted = {0}, out = {0};
 	struct redact of_file = {0};
 	const struct redact *redact;
 
@@ -93,10 +94,13 @@ static char *normalise(
 	if (!side->data)
 		return NULL;
 	redact = redact_in_file(&of_file, t->in->redact, side->entry->path);
-	if (t->secret || (!of_file.bare && memchr(side->data, '\0', side->len)))
+	if (t->secret || (!of_file.bare && memchr(side->data, '\0', side->len))) {
 		buf_add(&redacted, side->data, side->len);
-	else
-		secret_hide(&redacted, redact, side->data, side->len);
+	} else {
+		redact_forged_tokens(&text, side->live ? redact : NULL, side->data, side->len);
+		secret_hide(&redacted, redact, buf_str(&text), text.len);
+		buf_finish(&text);
+	}
 	except_filter(&out, except, buf_str(&redacted), redacted.len);
 	buf_finish(&redacted);
 	if (t->secret && !side->token) {
@@ -204,9 +208,9 @@ static struct side own_side(struct tree *t, const struct compare_file *own, cons
 
 	if (!live->data || same_data(live, own->data, own->len) ||
 		!sudoers_is_older(&surplus, live->data, live->len, own->data, own->len))
-		return (struct side){&entry, own->data, own->len, false};
+		return (struct side){.entry = &entry, .data = own->data, .len = own->len};
 	ask_renewal(t, surplus ? "they allow more than is needed" : "they are out of date");
-	return (struct side){&entry, live->data, live->len, false};
+	return (struct side){.entry = &entry, .data = live->data, .len = live->len};
 }
 
 static bool is_secret(const struct tree *t, const char *path)
@@ -270,8 +274,10 @@ static struct side live_side(const struct tree *t, size_t i)
 {
 	const struct doc *content = t->live.content[i];
 
-	return (struct side){
-		&t->live.entries.entries[i], doc_str(content), doc_str_len(content), false};
+	return (struct side){.entry = &t->live.entries.entries[i],
+		.data = doc_str(content),
+		.len = doc_str_len(content),
+		.live = true};
 }
 
 static void compare_all(struct tree *t)

@@ -240,14 +240,16 @@ static void read_value(
 
 static void redact_into(char **out, size_t *len, const struct redact *r, const char *s, size_t n)
 {
-	struct buf b = {0};
+	struct buf b = {0}, text = {0};
 
 	/* Skip a byte order mark; it would hide the first word. */
 	if (n >= 3 && !memcmp(s, "\xEF\xBB\xBF", 3)) {
 		s += 3;
 		n -= 3;
 	}
-	redact_text(&b, r, s ? s : "", s ? n : 0);
+	redact_forged_tokens(&text, r, s ? s : "", s ? n : 0);
+	redact_text(&b, r, buf_str(&text), text.len);
+	buf_finish(&text);
 	*len = b.len;
 	*out = buf_take(&b);
 }

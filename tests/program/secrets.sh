@@ -65,6 +65,14 @@ for f in known safe; do
 	sed -i s/hunter3/hunter2/ "$tmp/box/$f"
 done
 
+step="a token in place of the secret is drift"
+for f in known restic-pass; do
+	cp "$tmp/box/$f" "$tmp/right"
+	cat "refs/a/files$tmp/box/$f" >"$tmp/box/$f"
+	has "$(drift)" "box/$f"
+	cat "$tmp/right" >"$tmp/box/$f"
+done
+
 step="the other files are put back"
 echo "# wrong" | tee -a "$tmp/box/plain" >>"$tmp/box/known"
 drift >/dev/null
@@ -102,4 +110,8 @@ between '* * * * * root /tmp/job' >>"$tmp/etc/crontab"
 between 'eve ALL=(ALL) ALL' >>"$tmp/etc/sudoers"
 has "$(drift cron)" "* root /tmp/job"
 has "$(drift sudoers)" "eve ALL=(ALL) ALL"
+
+step="a token in place of a job's secret is drift"
+echo "@daily root job --password $(grep -o '\[secret-.*]' refs/a/cron)" >"$tmp/etc/crontab"
+has "$(drift cron)" "root job --password"
 echo "secrets: passed"
