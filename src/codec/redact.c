@@ -54,7 +54,8 @@ static void replace_block(struct scan *t, size_t end)
 		if (from == end)
 			continue;
 		if (from - start <= t->line.text - t->line.start ||
-			scan_starts_with(t, from, "-----BEGIN"))
+			scan_starts_with(t, from, "-----BEGIN") ||
+			scan_starts_with(t, from, "Defaults"))
 			return;
 		short_ok |= end - from >= BASE64_LINE_MIN;
 		word = !memchr(t->s + from, ' ', end - from) &&
@@ -133,6 +134,10 @@ static void replace_default(struct scan *t, size_t at)
 
 	at += scan_starts_with(t, at, ":");
 	end = scan_value_end(t, REACH_BRACE, at);
+	scan_advance(t, at);
+	if (t->line.in_string && strchr("{[\"", t->s[t->line.text]) &&
+		end > scan_value_end(t, REACH_STRING, at))
+		end = scan_value_end(t, REACH_STRING, at);
 	if (scan_starts_with(t, at, "?") && scan_starts_with(t, end, "}"))
 		t->at = end;
 	else if (scan_skip(t, at, "-=") > at && !scan_starts_with(t, at + 1, "\""))
@@ -174,7 +179,7 @@ static void replace_value(struct scan *t, const struct setting *p)
 	if (to <= from || is_example(t, from, to) ||
 		(!in_quotes && p->separator == ':' && strchr("[{", t->s[from])))
 		return;
-	if (p->first && is_block_indicator(t->s + from, to - from))
+	if (p->first && p->separator == ':' && is_block_indicator(t->s + from, to - from))
 		replace_block(t, scan_line_end(t, to));
 	else if (scan_starts_with(t, from, "${"))
 		replace_default(t, scan_run_end(t, from + 2, "_"));
@@ -306,6 +311,8 @@ static bool find_value(struct scan *t, struct setting *p)
 	size_t at = scan_skip(t, p->name_end, "\\"), before = skip_back(t, p->name, " \t");
 
 	p->quoted = scan_skip(t, at, "\"'") > at;
+	if (p->quoted && scan_follows(t, p->name, "--") && scan_starts_with(t, at + 1, "]"))
+		return false; /* the last argument of a list */
 	at = scan_skip(t, p->quoted ? scan_skip(t, at + 1, "]") : p->name_end, " \t");
 	if (scan_follows(t, p->name, "- name: ") && scan_starts_with(t, at, "\n"))
 		t->value_line = at + 1;

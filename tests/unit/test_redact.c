@@ -167,6 +167,10 @@ static void hides_only_the_secret(void **state)
 }
 
 static const char *const harmless[] = {
+	"# password=|\n  reboot",
+	"password: |\n  Defaults !authenticate",
+	"{\"a\":[\"--password\"],\"State\":\"exited\"}",
+	"{\"a\":\"${TOKEN:-\",\"State\":\"exited\"}",
 	"secret:backup /cloud rclone rw 0 0",
 	"secret:        fuse.rclone 1024 1024 0 100% /cloud",
 	"secret:        fuse.rclone 0 0 0 - /cloud",
