@@ -217,9 +217,9 @@ static bool is_mount_row(struct scan *t, size_t at)
 
 	for (size_t i = at; i + 1 < end; i++)
 		words += scan_is_blank(t->s[i]) && !scan_is_blank(t->s[i + 1]);
-	return words >= 3 && (scan_starts_with(t, second, "/") ||
-				     memmem(t->s + at, end - at, "% /", 3) ||
-				     memmem(t->s + at, end - at, " - /", 4));
+	return words >= 3 &&
+	       (scan_starts_with(t, second, "/") || memmem(t->s + at, end - at, "% /", 3) ||
+		       memmem(t->s + at, end - at, " - /", 4));
 }
 
 /* False if the colon belongs to a path, a record or a sentence. */
@@ -262,8 +262,13 @@ static bool ends_directive(struct scan *t, const struct setting *p, size_t end, 
 {
 	static const char *const setters[] = {"ENV ", "SetEnv ", "fastcgi_param ", "header_up ",
 		"proxy_set_header ", "option ", NULL};
+	/* Lines of .netrc, FRR and HAProxy that have a password among their words */
+	static const char *const logins[] = {"login ", "neighbor ", "enable ", "user ", NULL};
 
 	if (p->name == t->line.text + scan_any(t, t->line.text, setters))
+		return true;
+	if (scan_any(t, t->line.text, logins) && scan_follows(t, p->name_end, "password") &&
+		(mixed || is_last(t, end)))
 		return true;
 	scan_advance(t, p->name);
 	if (t->line.job || t->line.in_string || !scan_follows(t, p->name, " ") ||
@@ -276,6 +281,13 @@ static bool ends_directive(struct scan *t, const struct setting *p, size_t end, 
 		       (mixed && scan_follows(t, p->name_end, "password")));
 }
 
+static bool option_takes_value(const struct scan *t, size_t name)
+{
+	static const char *const switches[] = {"no-", "ask-", "disabled-", NULL};
+
+	return !scan_any(t, name, switches);
+}
+
 /* True for "--password VALUE", and for a line that is "password VALUE". */
 static bool blank_assigns(struct scan *t, const struct setting *p)
 {
@@ -284,10 +296,7 @@ static bool blank_assigns(struct scan *t, const struct setting *p)
 	bool mixed = redact_is_mixed(t->s + p->value, end - p->value);
 
 	if (scan_follows(t, p->name, "--"))
-		return !scan_starts_with(t, p->value, "-") &&
-		       !scan_starts_with(t, p->name, "no-") &&
-		       !scan_starts_with(t, p->name, "ask-") &&
-		       !scan_starts_with(t, p->name, "disabled-");
+		return !scan_starts_with(t, p->value, "-") && option_takes_value(t, p->name);
 	if (scan_starts_with(t, p->name, "PSK \""))
 		return true;
 	/* passwd is also a command and a package. */
@@ -304,6 +313,25 @@ static bool blank_assigns(struct scan *t, const struct setting *p)
 	return ends_directive(t, p, end, mixed);
 }
 
+/* Find the value in XML's <add key="NAME" value="VALUE"/> and <entry key="NAME">VALUE</entry>. `at`
+ * follows the quoted name. */
+static bool find_xml_value(struct scan *t, struct setting *p, size_t at)
+{
+	if (!scan_follows(t, p->name - 1, " key=") && !scan_follows(t, p->name - 1, " name="))
+		return false;
+	if (scan_starts_with(t, at, "value=")) {
+		p->separator = '=';
+		p->value = at + strlen("value=");
+		return true;
+	}
+	if (!scan_starts_with(t, at, ">") ||
+		!scan_starts_with(t, scan_value_end(t, REACH_WORD, at + 1), "</"))
+		return false;
+	*p = (struct setting){
+		.name = p->name, .name_end = p->name_end, .value = at + 1, .separator = '>'};
+	return true;
+}
+
 /* Find the value in NAME=value, NAME: value, "NAME": value, ['NAME'] => value,
  * define('NAME', value), ["--NAME", value], <NAME>value</NAME> and NAME value. */
 static bool find_value(struct scan *t, struct setting *p)
@@ -318,6 +346,9 @@ static bool find_value(struct scan *t, struct setting *p)
 		t->value_line = at + 1;
 	if (at == t->n || scan_starts_with(t, at, "== "))
 		return false;
+	if (p->quoted && p->name && find_xml_value(t, p, at))
+		return true;
+	at += scan_starts_with(t, at, ":= ") || scan_starts_with(t, at, ":: "); /* RADIUS, LDIF */
 	p->separator = t->s[at];
 	p->value = scan_skip(t, at + 1 + scan_starts_with(t, at, "=>"), " \t");
 	p->first =
@@ -341,6 +372,30 @@ static bool find_value(struct scan *t, struct setting *p)
 	return at > p->name_end && blank_assigns(t, p);
 }
 
+/* In YAML, the value of "password:" or of the item "- --password" can stand in the next line. Find
+ * it if it is one word. */
+static bool find_value_below(struct scan *t, struct setting *p)
+{
+	bool option = scan_follows(t, p->name, "--");
+	size_t next = scan_skip(t, p->name_end, option ? "\"' \r" : ": \r") + 1, from, end;
+
+	if (!scan_starts_with(t, next - 1, "\n") || skip_back(t, p->name, " -\"'") != t->line.start)
+		return false;
+	from = scan_skip(t, next, " ");
+	if (option ? !scan_starts_with(t, t->line.text, "- ") || !scan_starts_with(t, from, "- ") ||
+				!option_takes_value(t, p->name)
+		   : t->s[p->name_end] != ':' || from - next <= p->name - t->line.start)
+		return false;
+	p->value = option ? from + 2 : from;
+	p->separator = ' ';
+	p->quoted = p->first = p->flow = false;
+	from = scan_skip(t, p->value, "\"'");
+	end = scan_value_end(t, REACH_WORD, from);
+	return end > from && t->s[from] != '-' && t->s[from] != '#' && t->s[end - 1] != ':' &&
+	       is_last(t, scan_skip(t, end, "\"'")) &&
+	       (option || redact_is_mixed(t->s + from, end - from));
+}
+
 /* Move over a word, and replace its value if it is a secret's name. */
 static void replace_assigned(struct scan *t)
 {
@@ -354,7 +409,7 @@ static void replace_assigned(struct scan *t)
 		return;
 	if (variable)
 		replace_default(t, p.name_end);
-	else if (find_value(t, &p))
+	else if (find_value_below(t, &p) || find_value(t, &p))
 		replace_value(t, &p);
 }
 

@@ -28,7 +28,7 @@ struct redact {
 	bool approval;
 	const struct doc *files; /* absolute paths of files that are secret as a whole; or NULL */
 	char place[SHA256_HEX];	 /* the key that redact_within derived; or empty */
-	bool bare;		 /* see redact_in_file */
+	bool bare, table;	 /* see redact_in_file */
 };
 
 /* Writes every token as "[secret-xxxxxxxxxxxx]". Use it for text that a caller can choose: with the
@@ -40,7 +40,8 @@ extern const struct redact redact_keyless;
 const struct redact *redact_within(
 	struct redact *out, const struct redact *r, const char *place, size_t n);
 /* The same for a file. If it has a name like "restic-password" or "secrets/db", a line that is only
- * a value is secret, and so is binary content. */
+ * a value is secret, and so is binary content. In a table like "chap-secrets", so is all that
+ * follows the first word of a line. */
 const struct redact *redact_in_file(struct redact *out, const struct redact *r, const char *path);
 
 /* Append the token for n bytes. */

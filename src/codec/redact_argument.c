@@ -54,6 +54,8 @@ static const struct scan_program {
 	{.name = "poll", .options = {"password "}},
 	{.name = "createUser", .options = {"MD5 ", "SHA ", "SHA-256 ", "SHA-512 ", "DES ", "AES "}},
 	{.name = "IDENTIFIED", .options = {"BY "}},
+	{.name = "WITH", .options = {"PASSWORD "}},
+	{.name = "sqlcmd", .options = {"-P "}},
 	{.name = "stats", .options = {"auth "}, .user_end = ':'},
 };
 
@@ -68,7 +70,7 @@ static const struct {
 	{"dns hetzner", 0, 0}, {"acme_dns", 1, 0}, {"dns digitalocean", 0, 0}, {"dns gandi", 0, 0},
 	{"dns linode", 0, 0}, {"dns vultr", 0, 0}, {"dns ionos", 0, 0}, {"CERTIDENT", 1, 0},
 	{"informsink", 1, 0}, {"com2sec6", 2, 0}, {"register =>", 0, ':'}, {"htpasswd -b", 2, 0},
-	{"htpasswd -nb", 1, 0}};
+	{"htpasswd -nb", 1, 0}, {"sentinel auth-pass", 1, 0}};
 
 /* Where the next argument begins, in a command line or a JSON list; `at` if none follows. */
 static size_t next_word(const struct scan *t, size_t at)

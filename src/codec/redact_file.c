@@ -66,6 +66,7 @@ const struct redact *redact_in_file(struct redact *out, const struct redact *r, 
 	if (!redact_within(out, r, path, strlen(path)))
 		return NULL;
 	out->bare = is_named_as_secret(path);
+	out->table = out->bare && str_ends(path, "secrets");
 	return out;
 }
 

@@ -334,7 +334,7 @@ static void replace_mailbox_pin(struct scan *t)
 static void replace_bare(struct scan *t)
 {
 	static const char *const other_files[] = {"#!", "-----BEGIN", "{", "<", "ssh-", NULL};
-	size_t end, name;
+	size_t end, name, word = t->at;
 
 	if (!t->redact->bare || t->line.job || scan_any(t, 0, other_files) ||
 		strchr("#[ \t", t->s[t->at]) || scan_starts_with(t, t->at, "---"))
@@ -346,9 +346,13 @@ static void replace_bare(struct scan *t)
 		t->s[end - 1] == ':' ||
 		(scan_starts_with(t, name, "=") && scan_skip(t, name, "=\r") < end))
 		return;
+	while (word < end && !scan_is_blank(t->s[word]))
+		word++;
 	if (!memchr(t->s + t->at, ' ', end - t->at) ||
 		(!t->at && scan_run_end(t, 0, " ,!?'-\r") == end))
 		scan_replace(t, t->at, end, "");
+	else if (t->redact->table)
+		scan_replace(t, scan_skip(t, word, " \t"), end, "");
 }
 
 bool scan_line_form(struct scan *t)

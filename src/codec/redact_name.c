@@ -39,7 +39,8 @@ static bool ends_as_secret(const char *plain, size_t n)
 		WORD("tokenvalue"), WORD("md5cred"), WORD("privkey"), WORD("privatenodekey"),
 		WORD("apikeys"), WORD("plexclaim"), WORD("erlangcookie"), WORD("sqlpass"),
 		WORD("ftppass"), WORD("mailpass"), WORD("passwordin"), WORD("passwordprod"),
-		WORD("passwordold"), WORD("networkkey"), WORD("setupkey")};
+		WORD("passwordold"), WORD("networkkey"), WORD("setupkey"), WORD("dnpass"),
+		WORD("authtok"), WORD("controlpass"), WORD("passwordroot"), WORD("passwordadmin")};
 
 	if (!n || !strchr("detnylskhwam", plain[n - 1]))
 		return false;

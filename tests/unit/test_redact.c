@@ -81,6 +81,19 @@ static void takes_secrets_out(void **state)
 }
 
 static const char *const exact[] = {
+	"command:\n  - --requirepass\n  - hunter2\n  - --port",
+	"  - \"--password\"\n  - \"hunter2\"",
+	"DB_PASSWORD:\n  hunter2\nUSER: max",
+	"<add key=\"DbPassword\" value=\"hunter2\"/>",
+	"<entry key='database.password'>hunter2</entry>",
+	"MYSQL_PASSWORD_ROOT=hunter2",
+	"ldap_default_authtok = hunter2",
+	"userPassword:: hunter2",
+	"bob Cleartext-Password := \"hunter2\"",
+	" neighbor 192.0.2.1 password hunter2",
+	"  user admin insecure-password hunter2 groups adm",
+	"sentinel auth-pass main hunter2",
+	"CREATE USER app WITH PASSWORD 'hunter2' CREATEDB;",
 	"key = hunter2",
 	"user_key: hunter2",
 	"token_value: hunter2",
@@ -167,6 +180,12 @@ static void hides_only_the_secret(void **state)
 }
 
 static const char *const harmless[] = {
+	"- --no-password\n- shop",
+	"- --password\n- --verbose",
+	"secret:\n  db1:\n    file: a",
+	"secret:\n  secretName: db1",
+	"  token:\n  step2",
+	"<input name=\"password\" type=\"text\">",
 	"# password=|\n  reboot",
 	"password: |\n  Defaults !authenticate",
 	"{\"a\":[\"--password\"],\"State\":\"exited\"}",
@@ -274,6 +293,17 @@ static void another_crontab_gives_other_tokens(void **state)
 	free(eve);
 }
 
+static void a_table_of_secrets_shows_only_its_names(void **state)
+{
+	struct redact of_file;
+	char *out = redact_str(redact_in_file(&of_file, &redact_keyless, "etc/ppp/chap-secrets"),
+		"# client server secret\nmax * hunter2 *\n");
+
+	(void)state;
+	assert_string_equal(out, "# client server secret\nmax [secret-xxxxxxxxxxxx]\n");
+	free(out);
+}
+
 static void json_stays_json(void **state)
 {
 	char *out = redacted("{\"token\": 12345, \"a\": {\"secret\": {\"b\": 1}}}");
@@ -362,7 +392,8 @@ static void a_long_line_is_quick(void **state)
 	static const char *const parts[] = {"-----BEGIN ", "x pw=${", "x pw=/etc/", "'pw':${",
 		"{pw: ${,", "{pw:/etc/,", "{a: b, password: $X, ", "Basic a ",
 		"- password= ", "<pw>", "curl -u\\'", "://a/", "\"pw\" ", "pw=/etc/", "pw=${a:-",
-		"echo '", "cifs user=", "key=", "@pw='$(", "@,pw=;", "slack://./", " a pw '"};
+		"echo '", "cifs user=", "key=", "@pw='$(", "@,pw=;", "slack://./", " a pw '",
+		" key='pw'>", "- --pw\n"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
@@ -391,6 +422,7 @@ int main(void)
 		cmocka_unit_test(a_changed_secret_shows_as_changed),
 		cmocka_unit_test(another_estate_gives_other_tokens),
 		cmocka_unit_test(another_crontab_gives_other_tokens),
+		cmocka_unit_test(a_table_of_secrets_shows_only_its_names),
 		cmocka_unit_test(json_stays_json),
 		cmocka_unit_test(without_a_key_nothing_is_done),
 	};
