@@ -204,8 +204,10 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 	/* nsswitch.conf(5), and what passwd(1) prints */
 	if (name_len == 6 && has_suffix(name, name_len, "passwd"))
 		return !is_word(s, word, sources);
-	/* corosync's timeout, or the number of a pass */
-	if ((ends_with_part(name, name_len, "token") && !json && n <= 5) ||
+	/* A limit, corosync's timeout, or the number of a pass */
+	if ((name_len > 4 && !strncasecmp(name, "max_", 4) &&
+		    has_suffix(name, name_len, "token")) ||
+		(ends_with_part(name, name_len, "token") && !json && n <= 5) ||
 		(has_suffix(name, name_len, "pass") && n <= 3))
 		return count(s, n, isdigit) != n;
 	return true;

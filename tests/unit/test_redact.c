@@ -95,6 +95,7 @@ static const char *const exact[] = {
 	"sentinel auth-pass main hunter2",
 	"CREATE USER app WITH PASSWORD 'hunter2' CREATEDB;",
 	"key = hunter2",
+	"MAX_TOKEN: hunter2",
 	"user_key: hunter2",
 	"token_value: hunter2",
 	"url=discord://hunter2",
@@ -180,6 +181,9 @@ static void hides_only_the_secret(void **state)
 }
 
 static const char *const harmless[] = {
+	"MAX_TOKEN: 128000",
+	"HEALTH_URL: http://localhost:8080/ping/healthy",
+	"proxy_pass http://app/hooks/deploy;",
 	"- --no-password\n- shop",
 	"- --password\n- --verbose",
 	"secret:\n  db1:\n    file: a",
