@@ -105,9 +105,8 @@ int intake_try(struct repo *repo, const char *commit, const struct repo_change *
 		*e = intent->problem;
 		rc = err_prefix(e, "a check would be broken by this change");
 	}
-	for (; !rc && intent->misfit.code && i < n; i++)
-		if (str_eq(changes[i].path, "fleet.yml") || str_starts(changes[i].path, "checks/"))
-			rc = err_set(e, ERR_INPUT, "after this change: %s", intent->misfit.msg);
+	if (!rc && intent->misfit.code)
+		rc = err_set(e, ERR_INPUT, "after this change: %s", intent->misfit.msg);
 	intent_free(intent);
 	return rc;
 }

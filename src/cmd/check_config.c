@@ -34,6 +34,22 @@ static void print(const struct strs *problems, const struct intent *in)
 			in->fleet->host_count, in->catalogue->check_count, in->policy->rule_count);
 }
 
+/* This is no mistake while a check is being written, but its tag may be misspelt. */
+static void print_idle_checks(const char *dir, const struct intent *in)
+{
+	for (size_t i = 0; i < in->catalogue->check_count; i++) {
+		const struct check *c = &in->catalogue->checks[i];
+		char *path = path_join(dir, c->source);
+		bool idle = file_exists(path);
+
+		for (size_t k = 0; idle && k < in->fleet->host_count; k++)
+			idle = !check_is_for(c, &in->fleet->hosts[k]);
+		if (idle)
+			out_printf("note: %s applies to no host of fleet.yml\n", c->source);
+		free(path);
+	}
+}
+
 /* Without any channel, this is probably a clone away from the server. */
 static void check_channels(
 	struct strs *problems, const struct notify_rules *rules, const struct server_config *config)
@@ -111,6 +127,8 @@ static int run_check_config(struct cmd *c, struct err *e)
 			clock_wall(clock_system()));
 	check_server(&problems, c, dir, in);
 	c->check_settings(&problems);
+	if (in && !cmd_json(c))
+		print_idle_checks(dir ? dir : ".", in);
 	if (cmd_json(c))
 		print_json(&problems, in);
 	else

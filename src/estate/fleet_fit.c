@@ -275,13 +275,28 @@ static void read_catalogue(struct fit *t)
 	}
 }
 
+/* Report the mistakes, as fleet_fit does. */
+static int fit_finish(struct fit *t, struct strs *all, struct err *e)
+{
+	int rc = t->mistakes.n ? err_set(e, ERR_INPUT, "%s", t->mistakes.v[0]) : 0;
+
+	if (all)
+		strs_copy(all, &t->mistakes);
+	for (size_t i = 0; i < t->c->check_count; i++)
+		doc_free(t->declared[i]);
+	free(t->declared);
+	strs_finish(&t->tags);
+	strs_finish(&t->params);
+	strs_finish(&t->mistakes);
+	return rc;
+}
+
 int fleet_fit(const struct fleet *f, const char *text, size_t n, const struct catalogue *c,
 	struct strs *all, struct err *e)
 {
 	struct err last = {0};
 	struct fit t = {.l = {.name = "fleet.yml", .e = &last}, .c = c};
 	struct doc *top;
-	int rc;
 
 	if (yaml_read(&top, text, n, t.l.name, e))
 		return -1;
@@ -291,15 +306,51 @@ int fleet_fit(const struct fleet *f, const char *text, size_t n, const struct ca
 		t.entry = doc_value(doc_get(top, "hosts"), i);
 		fit_host(&t);
 	}
-	rc = t.mistakes.n ? err_set(e, ERR_INPUT, "%s", t.mistakes.v[0]) : 0;
-	if (all)
-		strs_copy(all, &t.mistakes);
-	for (size_t i = 0; i < c->check_count; i++)
-		doc_free(t.declared[i]);
-	free(t.declared);
-	strs_finish(&t.tags);
-	strs_finish(&t.params);
-	strs_finish(&t.mistakes);
 	doc_free(top);
-	return rc;
+	return fit_finish(&t, all, e);
+}
+
+/* ---- the tags of rules ---- */
+
+static void fit_rule_tags(struct fit *t, const struct doc *rule)
+{
+	const struct doc *tags = doc_get(rule, "tags");
+
+	for (size_t i = 0; i < (doc_str(tags) ? 1 : doc_len(tags)); i++) {
+		const struct doc *at = load_item(rule, "tags", i);
+		const char *tag = doc_str(at), *near;
+
+		if (!tag || strs_has(&t->tags, tag))
+			continue;
+		near = nearest(tag, &t->tags);
+		if (near)
+			collect(t, load_err(&t->l, at, "unknown tag \"%s\": did you mean \"%s\"?",
+					   tag, near));
+		else
+			collect(t, load_err(&t->l, at,
+					   "unknown tag \"%s\": remove it, or add it to the labels "
+					   "of a host in fleet.yml",
+					   tag));
+	}
+}
+
+int fleet_fit_rules(const struct fleet *f, const char *name, const char *text, size_t n,
+	const struct catalogue *c, struct strs *all, struct err *e)
+{
+	struct err last = {0};
+	struct fit t = {.l = {.name = name, .e = &last}, .c = c};
+	struct doc *top;
+
+	if (yaml_read(&top, text, n, name, NULL))
+		return 0; /* the file's own reader says why */
+	read_catalogue(&t);
+	strs_add(&t.tags, "cluster"); /* in the policy that `opsdeck init` writes */
+	for (size_t i = 0; i < f->host_count; i++)
+		strs_copy(&t.tags, &f->hosts[i].labels);
+	for (size_t i = 0; i < doc_len(doc_get(top, "rules")); i++)
+		fit_rule_tags(&t, doc_at(doc_get(top, "rules"), i));
+	for (size_t i = 0; i < doc_len(doc_get(top, "limits")); i++)
+		fit_rule_tags(&t, doc_at(doc_get(top, "limits"), i));
+	doc_free(top);
+	return fit_finish(&t, all, e);
 }

@@ -17,6 +17,7 @@
 #include "estate/fleet_fit.h"
 #include "estate/note.h"
 #include "estate/notify_rules.h"
+#include "estate/params.h"
 #include "estate/policy.h"
 
 #define FILE_MAX ((size_t)8 << 20)
@@ -34,6 +35,13 @@ static void report(struct loading *l, const struct err *e)
 {
 	if (l->problems)
 		strs_add(l->problems, e->msg);
+}
+
+static void report_misfit(struct loading *l, const struct err *e)
+{
+	report(l, e);
+	if (!l->i->misfit.code)
+		l->i->misfit = *e;
 }
 
 static int read_text(struct loading *l, const char *path, struct buf *out, struct err *e)
@@ -130,12 +138,32 @@ static void find_misnamed(struct loading *l, const char *folder, const char *con
 	struct err e = {0};
 	bool listed = !l->src->list(l->src->arg, folder, &names, &e);
 
-	for (; listed && *files; files++) {
-		if (!intent_check_name(folder, &names, *files, &e))
-			continue;
-		report(l, &e);
-		if (!l->i->misfit.code)
-			l->i->misfit = e;
+	for (; listed && *files; files++)
+		if (intent_check_name(folder, &names, *files, &e))
+			report_misfit(l, &e);
+	strs_finish(&names);
+}
+
+static bool is_yaml(const char *name)
+{
+	return str_ends(name, ".yml") || str_ends(name, ".yaml");
+}
+
+/* Report YAML files in checks/NAME, which gave no check. */
+static void find_unread_check(struct loading *l, const char *path)
+{
+	struct strs names = {0};
+	struct err e = {0};
+	const char *file = is_yaml(path) ? "" : NULL;
+
+	if (!file && !l->src->list(l->src->arg, path, &names, &e))
+		for (size_t i = 0; !file && i < names.n; i++)
+			file = is_yaml(names.v[i]) ? names.v[i] : NULL;
+	if (file) {
+		err_set(&e, ERR_INPUT,
+			"%s%s%s is not read: did you mean checks/NAME/check.yml, with %s?", path,
+			*file ? "/" : "", file, NAME_WANT);
+		report_misfit(l, &e);
 	}
 	strs_finish(&names);
 }
@@ -170,6 +198,9 @@ static void add_check(
 		check_finish(&check);
 		rc = -1;
 	}
+	if (!rc && folder->src == l->src &&
+		params_check_uses(buf_str(text), source, check.params, &e))
+		report_misfit(l, &e);
 	if (!rc)
 		*ARR_ADD(c->checks, c->check_count, c->check_cap) = check;
 	else
@@ -195,8 +226,10 @@ static int add_checks(struct loading *l, const struct intent_source *src, struct
 			strs_add(&l->checks, name);
 			add_check(l, name, &folder, &text);
 		}
-		if (src == l->src)
+		if (src == l->src && strs_has(&l->checks, name))
 			find_misnamed(l, folder.path, (const char *[]){"check.yml", NULL});
+		else if (src == l->src)
+			find_unread_check(l, folder.path);
 		buf_finish(&text);
 		free(folder.path);
 	}
@@ -240,6 +273,24 @@ static int load_fleet_checks(struct loading *l, struct err *e)
 	if (!in->problem.code && fleet_fit(in->fleet, buf_str(&l->fleet_text), l->fleet_text.len,
 					 in->catalogue, l->problems, e))
 		in->misfit = *e;
+	return 0;
+}
+
+static int load_rule_tags(struct loading *l, struct err *e)
+{
+	static const char *const files[] = {"policy.yml", "notify.yml", NULL};
+	struct intent *in = l->i;
+
+	for (size_t i = 0; !in->problem.code && files[i]; i++) {
+		struct buf text;
+
+		if (!read_text(l, files[i], &text, e) &&
+			fleet_fit_rules(in->fleet, files[i], buf_str(&text), text.len,
+				in->catalogue, l->problems, e) &&
+			!in->misfit.code)
+			in->misfit = *e;
+		buf_finish(&text);
+	}
 	return 0;
 }
 
@@ -296,7 +347,8 @@ static int load_notes(struct loading *l, struct err *e)
 static int load_all(struct loading *l, struct err *first)
 {
 	static int (*const parts[])(struct loading *, struct err *) = {load_policy, load_waivers,
-		load_windows, load_catalogue, load_fleet_checks, load_notify, load_notes};
+		load_windows, load_catalogue, load_fleet_checks, load_rule_tags, load_notify,
+		load_notes};
 	int rc = 0;
 
 	if (load_fleet(l, first)) {

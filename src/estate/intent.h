@@ -44,8 +44,9 @@ struct intent {
 	char *commit;		 /* set by the caller, or NULL */
 	struct err problem;	 /* the first broken check; ERR_NONE if there is none */
 	struct err note_problem; /* the same for notes */
-	/* The first mistake that fleet_fit or intent_check_name found. A new commit is refused for
-	 * it. An accepted one stays in force, because an upgrade can change the shipped checks. */
+	/* The first name that fits nothing: of a tag, a param or a file. A new commit is refused
+	 * for it. An accepted one stays in force, because an upgrade can change the shipped checks.
+	 */
 	struct err misfit;
 };
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/mem.h"
 #include "codec/json.h"
 
 #define KIND(k) (1u << (k))
@@ -264,6 +265,50 @@ struct doc *params_declared(const char *json)
 	struct doc *d;
 
 	return !json || json_read(&d, json, strlen(json), "params", NULL) ? NULL : d;
+}
+
+static int undeclared(const struct doc *declared, const char *name, const char *source, size_t line,
+	struct err *e)
+{
+	struct strs known = {0};
+	const char *near;
+
+	for (size_t i = 0; i < doc_len(declared); i++)
+		strs_add(&known, doc_key(declared, i));
+	near = known.n ? doc_nearest(name, (const char *const *)known.v) : NULL;
+	err_set(e, ERR_INPUT, "%s:%zu: unknown param \"%.64s\": %s%s%s", source, line, name,
+		near ? "did you mean \"" : "declare it under `params`", near ? near : "",
+		near ? "\"?" : "");
+	strs_finish(&known);
+	return -1;
+}
+
+int params_check_uses(const char *text, const char *source, const char *json, struct err *e)
+{
+	struct doc *declared = params_declared(json);
+	struct strs lines = {0};
+	int rc = 0;
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; !rc && i < lines.n; i++) {
+		const char *s = lines.v[i] + strspn(lines.v[i], " ");
+
+		if (*s == '#')
+			continue;
+		while (!rc && (s = strstr(s, "$params."))) {
+			char *name;
+
+			s += strlen("$params.");
+			name = xstrndup(s, strspn(s, "abcdefghijklmnopqrstuvwxyz0123456789_"));
+			if (*name && !doc_get(declared, name) && !params_is_builtin(name) &&
+				!str_starts(name, "opsdeck_"))
+				rc = undeclared(declared, name, source, i + 1, e);
+			free(name);
+		}
+	}
+	strs_finish(&lines);
+	doc_free(declared);
+	return rc;
 }
 
 /* ---- defaults ---- */

@@ -17,6 +17,11 @@ int params_read(const struct load *l, const struct doc *declared) WARN_UNUSED;
 /* Parse the `params` of a check or command; NULL gives NULL. Caller frees. */
 struct doc *params_declared(const char *json);
 
+/* ERR_INPUT with the line if the text of a check.yml reads a $params.NAME that `json` does not
+ * declare. jq would give null for it, and a rule would never fire. */
+int params_check_uses(
+	const char *text, const char *source, const char *json, struct err *e) WARN_UNUSED;
+
 /* True for the params that opsdeck sets itself, which need no declaration. */
 bool params_is_builtin(const char *name);
 /* Refuse a value that does not fit its declaration. `what` is "disk_warn of host web1". */

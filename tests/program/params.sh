@@ -129,14 +129,43 @@ git add -A && git commit -qm "a mistake"
 refused 2 'did you mean "every"?' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
 git reset -q --hard HEAD^
 
-for step in notify.yaml notfy.yml Policy.yml waiver.yml fleet.yaml checks/greet/check.yaml; do
-	mkdir -p checks/greet
+for step in notify.yaml notfy.yml Policy.yml waiver.yml fleet.yaml checks/greet/check.yaml \
+	checks/mine.yml checks/mine/mine.yml checks/Mine/check.yml; do
+	mkdir -p "$(dirname "$step")"
 	touch "$step"
 	git add -A && git commit -qm "a mistake"
 	refused 2 "$step is not read: did you mean" "$opsdeck" check-config
 	refused 2 "$step is not read" "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
 	git reset -q --hard HEAD^
 done
+
+step="a check of the ops repo reads a misspelt param"
+mkdir -p checks/greet
+sed s/params.whom/params.whon/ "$tmp/data/checks/greet/check.yml" >checks/greet/check.yml
+refused 2 'check.yml:8: unknown param "whon": did you mean "whom"?' "$opsdeck" check-config
+
+step="a check of the ops repo runs nowhere"
+sed 's/everywhere/{tags: [linxu]}/' "$tmp/data/checks/greet/check.yml" >checks/greet/check.yml
+refused 2 'checks/greet/check.yml applies to no host' "$opsdeck" check-config
+rm -r checks
+
+step="a rule names an unknown tag"
+fleet 'labels: [production], params: {whom: vera}'
+echo 'rules: [{name: never, tags: [production, zfs], action: forbid}]' >policy.yml
+has "$("$opsdeck" check-config)" "all good"
+sed -i s/production/prodution/ policy.yml
+echo 'rules: [{tags: attic, notify: emergency}]' >notify.yml
+refused 2 'policy.yml:1:30: unknown tag "prodution": did you mean "production"?' "$opsdeck" check-config
+has "$said" 'notify.yml:1:16: unknown tag "attic"'
+git add -A && git commit -qm "a mistake"
+refused 2 'unknown tag' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+git reset -q --hard HEAD^
+"$opsdeck" propose - >/dev/null <<END
+{title: t, rationale: r, steps: [{reference: policy.yml, content: "limits: [{name: n, tags: [linxu], keep_quorum: 0}]"}]}
+END
+view=$("$opsdeck" review P-1)
+refused 2 'did you mean "linux"?' "$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
+	--shown "$(printf '%s\n' "$view" | field shown)" --rationale r --typed references
 
 step="other files are left alone"
 touch notes.yml notify.sh servers.yml main.yml fleet2.yml fleet.yml.bak
