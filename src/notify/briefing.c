@@ -89,6 +89,9 @@ static int add_notices(struct briefing *b, struct err *e)
 		marks_own(&b->entry, "no sweep for %s: all of this may be out of date", age);
 		end_entry(b, 1);
 	}
+	for (size_t i = 0; !silent && i < s->host_count; i++)
+		if (!s->hosts[i].finding_count)
+			add_notice(b, "not checked", s->hosts[i].name);
 	if (s->frozen) {
 		marks_operator(&b->entry, quote(b, s->frozen), "frozen");
 		end_entry(b, 1);
