@@ -412,7 +412,8 @@ static void send_group(struct round *r, struct group *g)
 			.note = p->rule ? p->alert->note : NULL,
 			.new_item = p->new_item,
 			.change = p->change,
-			.began_ms = p->alert->began_ms};
+			.began_ms = p->state == FINDING_UNKNOWN ? p->finding->since_ms
+								: p->alert->began_ms};
 	}
 	compose_message(&g->message, topics, g->n);
 	free(topics);

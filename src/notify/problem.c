@@ -177,6 +177,9 @@ enum trend problem_trend(const struct problem *p)
 		return TREND_NONE;
 	if (!p->rule)
 		return a->reported != FINDING_OK ? TREND_OK : TREND_NONE;
+	/* Losing sight of a problem is no improvement. It is reported like any other unknown. */
+	if (step < 0 && p->state == FINDING_UNKNOWN && !problem_is_emergency(p))
+		return problem_may_alarm(p) ? TREND_AGAIN : TREND_NONE;
 	if (problem_may_alarm(p)) {
 		if (problem_is_emergency(p) && (!a->emergency || a->silenced || step > 0))
 			return TREND_EMERGENCY;

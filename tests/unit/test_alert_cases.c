@@ -91,6 +91,11 @@ static struct row {
 		"01:00 w0[12] load unknown;01:09 w02 load ok;01:30 w01 load ok;02:00 end",
 		.messages = "01:12:30 unknown: load on w01\n"
 			    "01:32:30 resolved: load on w01 (silent)\n"},
+	{"losing sight of a problem is no improvement",
+		"01:00 w0[12] load crit;01:10 w0[12] load unknown;01:15 w02 load crit;02:00 end",
+		"01:02:30 crit: load on 2 hosts\n"
+		"01:22:30 unknown: load on w01\n",
+		.text = "unknown for 12m"},
 	{"a rule can leave unknown to the briefing", "01:00 w01 load unknown;02:00 end", "",
 		.rules = "rules: [{states: unknown, notify: briefing}]"},
 	{"crit and no result in turn are bad twice",
