@@ -36,7 +36,7 @@ struct alert {
 	char *outage;		       /* the one that it was reported with; or NULL */
 	int64_t alarm_ms[FLAP_ALARMS]; /* the latest alarms, newest first */
 	int64_t remind_ms;
-	struct strs items; /* that were reported as crit */
+	struct strs items; /* that were reported as crit or drifted */
 	int64_t items_ms;  /* the latest alarm for a further item */
 
 	enum trend trend;

@@ -61,7 +61,7 @@ struct finding {
 	char *diff;		/* from diff_to_doc as JSON, redacted; NULL = no drift */
 	int added, removed;	/* lines of the diff */
 	char *fingerprint;	/* stable id of the problem */
-	char *causes;		/* see cause.h; set only together with facts and diff */
+	char *causes;		/* see cause.h; set together with facts, and if it differs */
 	int64_t at_ms;		/* when the sample was taken */
 	int64_t since_ms;	/* start of this state */
 	int64_t valid_until_ms; /* judge again then, even if nothing changed; 0 = never */

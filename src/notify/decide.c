@@ -410,7 +410,7 @@ static void send_group(struct round *r, struct group *g)
 			.state = p->state,
 			.outage = p->outage,
 			.note = p->rule ? p->alert->note : NULL,
-			.new_item = p->new_item,
+			.new_item = *p->new_item ? p->new_item : NULL,
 			.change = p->change,
 			.began_ms = p->state == FINDING_UNKNOWN ? p->finding->since_ms
 								: p->alert->began_ms};

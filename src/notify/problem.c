@@ -2,40 +2,57 @@
 
 #include "notify/problem.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/mem.h"
 #include "estate/notify_rules.h"
 #include "model/outage.h"
 
-#define ITEMS_MAX 100	       /* crit items of a finding that are compared */
+#define ITEMS_MAX 100	       /* items of a finding that are compared */
 #define ITEMS_EVERY_MS 3600000 /* the names of items can change all the time */
 
 /* ---- items ---- */
 
-static const char *unreported_item(const struct alert *a, const struct finding *f)
+/* Add the names of the crit items, and of the files and lines that have drifted. */
+static void list_items(struct strs *names, const struct finding *f)
 {
-	for (size_t i = 0, seen = 0; i < f->item_count && seen < ITEMS_MAX; i++) {
-		if (f->items[i].state != FINDING_CRIT)
-			continue;
-		if (!strs_has(&a->items, f->items[i].name))
-			return f->items[i].name;
-		seen++;
-	}
-	return NULL;
+	const char *at = f->causes;
+	struct cause c;
+
+	for (size_t i = 0; i < f->item_count && names->n < ITEMS_MAX; i++)
+		if (f->items[i].state == FINDING_CRIT)
+			strs_add(names, f->items[i].name);
+	while (names->n < ITEMS_MAX && cause_next(&at, &c))
+		if (c.state == FINDING_DRIFT)
+			strs_add(names, c.name);
+}
+
+static void find_new_item(struct problem *p)
+{
+	struct strs names = {0};
+
+	list_items(&names, p->finding);
+	for (size_t i = 0; !*p->new_item && i < names.n; i++)
+		if (!strs_has(&p->alert->items, names.v[i]))
+			snprintf(p->new_item, sizeof p->new_item, "%s", names.v[i]);
+	strs_finish(&names);
 }
 
 void problem_note_items(const struct problem *p, int64_t now_ms)
 {
 	struct alert *a = p->alert;
-	const char *name;
+	struct strs names = {0};
 
-	if (a->reported != FINDING_CRIT || a->items.n > ITEMS_MAX)
+	if (a->reported != p->state || a->items.n > ITEMS_MAX)
 		strs_finish(&a->items);
-	if (p->new_item)
+	if (*p->new_item)
 		a->items_ms = now_ms;
-	while ((name = unreported_item(a, p->finding)))
-		strs_add(&a->items, name);
+	list_items(&names, p->finding);
+	for (size_t i = 0; i < names.n; i++)
+		if (!strs_has(&a->items, names.v[i]))
+			strs_add(&a->items, names.v[i]);
+	strs_finish(&names);
 }
 
 /* ---- emergencies ---- */
@@ -157,9 +174,8 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	p.held = is_held(&p);
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
-	if (a->reported == FINDING_CRIT && !a->emergency &&
-		in->now_ms >= a->items_ms + ITEMS_EVERY_MS)
-		p.new_item = unreported_item(a, f);
+	if (a->reported == p.state && !a->emergency && in->now_ms >= a->items_ms + ITEMS_EVERY_MS)
+		find_new_item(&p);
 	return p;
 }
 
@@ -189,7 +205,7 @@ enum trend problem_trend(const struct problem *p)
 			return TREND_BETTER;
 		if (a->silenced || a->flapping)
 			return TREND_AGAIN;
-		if (p->new_item)
+		if (*p->new_item)
 			return TREND_WORSE;
 	}
 	return step < 0 || (!step && a->emergency && !problem_is_emergency(p)) ? TREND_BETTER

@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "model/alert.h"
+#include "model/cause.h"
 
 struct notify_rules;
 struct snap_host;
@@ -33,8 +34,9 @@ struct problem {
 	const struct expected_change *change;
 	enum finding_state state; /* to report */
 	const char *outage;
-	const char *new_item; /* that became crit after the finding was reported as crit; or NULL */
-	bool host_lost;	      /* it cannot be checked again */
+	/* An item that became crit, or has drifted, since the finding was reported; or empty. */
+	char new_item[CAUSE_NAME_MAX];
+	bool host_lost; /* it cannot be checked again */
 	bool silenced, held, remind;
 };
 

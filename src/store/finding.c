@@ -57,6 +57,8 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.rule_fired = has_rule(db_col_text(q, 17)),
 		.differs = db_col_int(q, 18) != 0,
 	};
+	if (out->differs)
+		out->causes = db_col_dup(q, 17);
 	if (!finding_condition_parse(db_col_text(q, 3), &out->condition))
 		out->condition = CONDITION_NONE;
 	unpack_metrics(out, db_col_text(q, 5));
@@ -83,6 +85,7 @@ static int read_finding(struct db *d, const char *host, const char *check, enum 
 		row_finding(q, out);
 		out->facts = db_col_dup(q, FINDING_COL_COUNT);
 		out->diff = db_col_dup(q, FINDING_COL_COUNT + 1);
+		free(out->causes);
 		out->causes = db_col_dup(q, FINDING_COL_COUNT + 2);
 		if (cause != NULL)
 			*cause = db_col_dup(q, FINDING_COL_COUNT + 3);

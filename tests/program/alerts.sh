@@ -44,6 +44,7 @@ mistake '{briefing: never, quiet_hours: sun}' 'need a briefing'
 cat >notify.yml <<END
 confirm_after: 1s
 group_wait: 0s
+group_every: 0s
 briefing: never
 rules:
   - {name: noise, states: warn, notify: never}
@@ -93,3 +94,10 @@ view=$("$opsdeck" review P-2)
 "$opsdeck" sweep >/dev/null 3>"$tmp/hold"
 wait $!
 has "$("$opsdeck" log)" "(P-2)"
+
+step="a further drift is reported while the first is open"
+for file in first second; do
+	touch "$tmp/box/$file"
+	"$opsdeck" sweep >/dev/null
+	sent "box/$file"
+done

@@ -272,6 +272,11 @@ static struct row {
 		"01:12:30 crit: disk on w01\n"
 		"02:15:30 crit: disk on w01\n",
 		.text = "(new: /c)"},
+	{"a further drift is reported too",
+		"01:00 w01 disk warn;01:00 w01 disk +eve;01:10 w01 disk +mallory;03:00 end",
+		"01:02:30 warn: disk on w01\n"
+		"01:12:30 warn: disk on w01\n",
+		.text = "(new: +mallory)"},
 	{"an item that returns is not reported again",
 		"01:00 w01 disk crit;01:00 w01 disk /a;01:10 w01 disk /b;01:20 w01 disk /a;04:00 "
 		"end",
@@ -358,8 +363,17 @@ static void set_item(struct finding *f, const char *name)
 	f->items->name = xstrdup(name);
 }
 
-/* `what` is a state, "lost" for a lost quorum, the path of the item that is crit, or one of the
- * words here. */
+static void set_drift(struct finding *f, const char *line)
+{
+	struct buf causes = {0};
+
+	cause_add(&causes, FINDING_DRIFT, CAUSE_ITEM, line);
+	free(f->causes);
+	f->causes = buf_take(&causes);
+}
+
+/* `what` is a state, "lost" for a lost quorum, the path of the item that is crit, "+" and a line
+ * that has drifted, or one of the words here. */
 static void apply(struct world *w, size_t i, const char *what)
 {
 	struct finding *f = &w->snap->findings[i];
@@ -372,6 +386,8 @@ static void apply(struct world *w, size_t i, const char *what)
 		look(w, i);
 	else if (*what == '/')
 		set_item(f, what);
+	else if (*what == '+')
+		set_drift(f, what);
 	else if (str_eq(what, "extend"))
 		w->expected->until_ms += 86400000;
 	else if (str_eq(what, "clock"))
