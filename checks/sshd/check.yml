@@ -3,7 +3,7 @@ about: >
   The SSH server's effective settings (sshd -T) and those in Match blocks, compared with refs/HOST/sshd.
   Insecure settings, such as password logins without a key, are reported until the reference gives a reason for them:
   "passwordauthentication yes  # except: the old scanner". Also detects a faulty configuration, with
-  which sshd would not start again.
+  which sshd would not start again, and an edit that the running sshd has not read.
 system: OpenSSH
 list: 1
 applies: {tags: [linux]}
@@ -22,6 +22,13 @@ commands:
     present: /etc/ssh/sshd_config
     exits: [0, 2]
     read: lines
+  # sshd writes its PID file again at each reload.
+  newer:
+    argv: [/usr/bin/find, /etc/ssh, -maxdepth, "2", -type, f, -newer, /run/sshd.pid]
+    optional: true
+    present: /run/sshd.pid
+    exits: [0, 1]
+    read: {kind: lines, empty: true}
 facts: |
   def compared: "permitrootlogin", "passwordauthentication", "kbdinteractiveauthentication",
     "challengeresponseauthentication", "permitemptypasswords", "pubkeyauthentication", "hostbasedauthentication",
@@ -64,6 +71,8 @@ facts: |
               | select(is_broken) | "\($key) \(.)"],
      excepted: [.reference | list[] | select(.reason != null) | .entry],
      adopted: [.reference | list[] | select(.reason == null) | .entry],
+     unloaded: [.newer.value | list[]
+       | select(. == "/etc/ssh/sshd_config" or (startswith("/etc/ssh/sshd_config.d/") and endswith(".conf")))] | sort,
      exit: .sshd.exit, has_sshd: (.sshd.status != "absent"),
      # sshd looks for this folder after it has accepted the configuration. Its unit creates the folder at each start.
      no_folder: (.sshd.stderr | lines | list | field("Missing privilege separation directory")
@@ -72,11 +81,14 @@ facts: |
 rules:
   - when: .no_folder != null
     state: unknown
-    say: '"sshd cannot show its settings without \(.no_folder): create it, or use ssh.service instead of ssh.socket"'
+    say: '"sshd cannot show its settings without \(.no_folder): start ssh.service, or create the folder"'
   - when: .exit == 255 and .no_folder == null
     state: crit
     say: >
       "faulty configuration, sshd will not start again: \(.error // "exit status 255")"
+  - when: .exit == 0 and .unloaded != []
+    state: warn
+    say: '"sshd has not read \(.unloaded | join(", ")) since the last edit: reload ssh.service"'
   - when: .has_sshd | not
     state: unknown
     say: '"/usr/sbin/sshd is missing"'

@@ -90,8 +90,18 @@ verify: [{check: sshd, host: node1, within: 0s}]"
 ends rolled-back
 holds "$said" 'reference: refs/node1/sshd.*add .allowtcpforwarding no' "the way forward"
 
-say "an sshd fix with its reference"
+say "an sshd fix without a reload"
 reference=$(ops_git show main:refs/node1/sshd | sed 's/^allowtcpforwarding yes/allowtcpforwarding no/' | base64 -w 0)
+start node1 <<END
+steps:
+  - {file: $conf, host: node1, content: "AllowTcpForwarding no\n"}
+  - {reference: refs/node1/sshd, content_base64: "$reference"}
+verify: [{check: sshd, host: node1, within: 0s}]
+END
+ends rolled-back
+holds "$said" 'reload ssh.service' "the way forward"
+
+say "an sshd fix with its reference"
 start node1 <<END
 $(sshd_change 'AllowTcpForwarding no' node1)
   - {reference: refs/node1/sshd, content_base64: "$reference"}

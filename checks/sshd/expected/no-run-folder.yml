@@ -1,2 +1,2 @@
 state: unknown
-summary: 'sshd cannot show its settings without /run/sshd: create it, or use ssh.service instead of ssh.socket'
+summary: 'sshd cannot show its settings without /run/sshd: start ssh.service, or create the folder'
