@@ -58,24 +58,6 @@ static int load(
 	return rc;
 }
 
-/* Show the first mistake that does not keep the commit from being accepted. */
-static int put_problem(struct server_core *core, const struct intent *in, struct err *e)
-{
-	struct strs problems = {0};
-	int rc;
-
-	if (in->problem.code)
-		strs_add(&problems, in->problem.msg);
-	if (in->misfit.code)
-		strs_add(&problems, in->misfit.msg);
-	if (in->note_problem.code)
-		strs_add(&problems, in->note_problem.msg);
-	planned_too_long(&problems, &in->planned, clock_wall(core->clock));
-	rc = store_set(core->store, "server_error", problems.n ? problems.v[0] : NULL, e);
-	strs_finish(&problems);
-	return rc;
-}
-
 static int put_into_store(
 	struct server_core *core, const struct commit_data *l, const char *commit, struct err *e)
 {
@@ -83,7 +65,7 @@ static int put_into_store(
 		return -1;
 	if (store_set(core->store, "accepted", commit, e) ||
 		store_set(core->store, "estate", l->intent->fleet->estate, e) ||
-		put_problem(core, l->intent, e) ||
+		incoming_show_problem(core, l->intent, e) ||
 		store_put_fleet(core->store, l->intent->fleet, l->intent->catalogue, e) ||
 		intake_notes(core, l->intent, e) ||
 		intake_docs(core, l->intent, l->refs, commit, e)) {
@@ -211,18 +193,6 @@ int accepted_commit_file(struct req *r, const struct own_file *f, struct doc **o
 	return rc;
 }
 
-/* Show everybody the mistake. The next commit that is accepted clears it. */
-static void store_mistake(struct server_core *core, const char *tip, const struct err *why)
-{
-	char *text = xasprintf(
-		"%.12s was not accepted, the previous commit stays in force: %s", tip, why->msg);
-	struct err e;
-
-	if (store_set(core->store, "server_error", text, &e))
-		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
-	free(text);
-}
-
 static int set_confirmed(struct server_core *core, struct err *e)
 {
 	if (!core->unconfirmed)
@@ -330,7 +300,7 @@ static int accept_tip(struct server_core *core, struct req *r, struct doc **offe
 	if (rc == 0)
 		rc = accepted_advance(core, r, commit, e);
 	if (rc && e->code == ERR_INPUT)
-		store_mistake(core, commit, e);
+		incoming_show_refusal(core, commit, e);
 	return rc ? rc : set_confirmed(core, e);
 }
 
@@ -464,6 +434,8 @@ void accepted_finish(struct server_core *core)
 	refs_free(core->refs);
 	intent_free(core->intent);
 	free(core->accepted);
+	free(core->refused);
+	core->refused = NULL;
 	core->incoming = NULL;
 	core->refs = NULL;
 	core->intent = NULL;

@@ -96,6 +96,7 @@ struct server_core {
 	struct server_paths paths;
 	struct server_config config;
 	char *accepted;	  /* hex id of the accepted commit; NULL before the first */
+	char *refused;	  /* hex id of the commit whose mistake is shown; or NULL */
 	bool unconfirmed; /* the store was lost: `accepted` is from refs/opsdeck/accepted, and
 			   * an operator must confirm it before anything is approved */
 	struct incoming *incoming;    /* the last answer of incoming_read, or NULL */

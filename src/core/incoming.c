@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/safe.h"
@@ -15,6 +16,7 @@
 #include "codec/pages.h"
 #include "codec/redact.h"
 #include "core/core.h"
+#include "estate/intent.h"
 #include "model/agent_files.h"
 #include "store/write.h"
 
@@ -249,7 +251,39 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	return rc;
 }
 
-/* ---- counts for the header ---- */
+/* ---- mistakes and counts for the header ---- */
+
+int incoming_show_problem(struct server_core *core, const struct intent *in, struct err *e)
+{
+	struct strs problems = {0};
+	int rc;
+
+	free(core->refused);
+	core->refused = NULL;
+	if (in->problem.code)
+		strs_add(&problems, in->problem.msg);
+	if (in->misfit.code)
+		strs_add(&problems, in->misfit.msg);
+	if (in->note_problem.code)
+		strs_add(&problems, in->note_problem.msg);
+	planned_too_long(&problems, &in->planned, clock_wall(core->clock));
+	rc = store_set(core->store, "server_error", problems.n ? problems.v[0] : NULL, e);
+	strs_finish(&problems);
+	return rc;
+}
+
+void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why)
+{
+	char *text = xasprintf(
+		"%.12s was not accepted, the previous commit stays in force: %s", tip, why->msg);
+	struct err e;
+
+	free(core->refused);
+	core->refused = xstrdup(tip);
+	if (store_set(core->store, "server_error", text, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+	free(text);
+}
 
 static int count_incoming(
 	struct server_core *core, const char *tip, size_t *n, bool *rewritten, struct err *e)
@@ -279,6 +313,8 @@ static int refresh(struct server_core *core, struct err *e)
 	if (incoming_find_tip(&t, core, e))
 		return -1;
 	rc = store_set(core->store, "branch", t.head.branch, e);
+	if (!rc && core->refused && core->intent && !str_eq(t.tip, core->refused))
+		rc = incoming_show_problem(core, core->intent, e);
 	if (!rc)
 		rc = count_incoming(core, t.tip, &incoming, &rewritten, e);
 	if (!rc) {

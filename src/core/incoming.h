@@ -12,6 +12,7 @@
 
 struct doc;
 struct pages;
+struct intent;
 struct server_core;
 
 /* Where the branch leads: its own tip; or the remote's, if that is ahead; or a merge of both. */
@@ -47,6 +48,12 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
  * programs. NUL bytes are spelt out. Heap; NULL for NULL. */
 char *shown_text(
 	const struct server_core *core, const char *path, const char *text, size_t n, size_t *len);
+
+/* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none. */
+int incoming_show_problem(
+	struct server_core *core, const struct intent *in, struct err *e) WARN_UNUSED;
+/* Show everybody why `tip` was not accepted, until the branch moves on or back. */
+void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why);
 
 /* Update the counts of incoming paths and uncommitted edits in the store. Called at each sweep. */
 void incoming_refresh(struct server_core *core);

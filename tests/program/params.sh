@@ -120,7 +120,10 @@ step=accept
 fleet 'params: {whon: max}'
 git commit -qam "a mistake"
 refused 2 'did you mean "whom"?' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+has "$("$opsdeck" status 2>&1)" "was not accepted"
 git reset -q --hard HEAD^
+"$opsdeck" sweep >/dev/null
+lacks "$("$opsdeck" status 2>&1)" "was not accepted"
 
 step="a broken check is not accepted"
 mkdir -p checks/greet
