@@ -213,13 +213,19 @@ static bool is_empty(const struct scan *t, const struct setting *p)
  * an encrypted remote "secret:". */
 static bool is_mount_row(struct scan *t, size_t at)
 {
-	size_t end = scan_line_end(t, at), second = scan_skip(t, at, " \t"), words = 0;
+	static const char *const types[] = {"rclone", "fuse.", "nfs ", "nfs4 ", NULL};
+	size_t word[5], numbers = 0;
 
-	for (size_t i = at; i + 1 < end; i++)
-		words += scan_is_blank(t->s[i]) && !scan_is_blank(t->s[i + 1]);
-	return words >= 3 &&
-	       (scan_starts_with(t, second, "/") || memmem(t->s + at, end - at, "% /", 3) ||
-		       memmem(t->s + at, end - at, " - /", 4));
+	for (size_t i = 0; i < 5; i++) {
+		word[i] = scan_skip(t, at, " \t");
+		at = scan_run_end(t, word[i], "/\\.,:=@_-");
+		numbers =
+			at > word[i] && scan_skip(t, word[i], "0123456789") == at ? numbers + 1 : 0;
+		if (i == 3 && numbers == 3) /* TYPE SIZE USED FREE */
+			return true;
+	}
+	/* FOLDER TYPE OPTIONS [DUMP PASS] */
+	return scan_starts_with(t, word[0], "/") && (numbers == 2 || scan_any(t, word[1], types));
 }
 
 /* False if the colon belongs to a path, a record or a sentence. */

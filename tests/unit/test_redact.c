@@ -28,6 +28,8 @@ static const struct {
 	const char *text, *rest;
 } secrets[] = {
 	{"password=hunter2", "password="},
+	{"password: /hunter2== # rotated in May", "password: "},
+	{"token: hunter2 # see wiki - /ops/tokens", "token: "},
 	{"password: hunter2 and more\n", "password: "},
 	{"DB_PASSWORD = \"hunter2\"\n", "DB_PASSWORD = \""},
 	{"  - MYSQL_ROOT_PASSWORD=hunter2,x\nnext", "next"},
