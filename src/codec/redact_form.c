@@ -10,7 +10,6 @@
 #define KEY_LINE_MIN 40
 #define HASH_MIN 20
 #define UUID_LEN 36
-#define ROUTE_MAX 16
 
 /* ---- private keys (RFC 7468) ----
  * Anybody can write BEGIN and END into comments, so only the base64 between them is replaced. */
@@ -110,13 +109,14 @@ static bool replace_url_password(struct scan *t, size_t host)
 	return colon && scan_replace(t, colon + 1, sign, "");
 }
 
-/* True for "healthy" in http://app/ping/healthy. Only a service's own name makes such a word
- * secret.
- */
-static bool is_route(const struct scan *t, size_t host, size_t mark, size_t from, size_t end)
+/* True for "healthy" in http://app/ping/healthy. Any other word may be a secret that was chosen by
+ * hand. */
+static bool is_route(const struct scan *t, size_t from, size_t end)
 {
-	return mark > host && end - from < ROUTE_MAX &&
-	       scan_skip(t, from, "abcdefghijklmnopqrstuvwxyz/_-") == end;
+	static const char *const words[] = {
+		"healthy", "healthz", "health", "ready", "live", "alive", "status", NULL};
+
+	return end > from && scan_any(t, from, words) == end - from;
 }
 
 /* Whoever knows the URL of a ping or a webhook can use it. */
@@ -133,8 +133,7 @@ static bool replace_url_path(struct scan *t, size_t host)
 
 		if (from > at) {
 			end = scan_run_end(t, from, "/:@_-");
-			return !scan_starts_with(t, from, "docs/") &&
-			       !is_route(t, host, at, from, end) &&
+			return !scan_starts_with(t, from, "docs/") && !is_route(t, from, end) &&
 			       !scan_starts_with(t, end, ".sh") && scan_replace(t, from, end, "");
 		}
 		end = scan_run_end(t, at, ".:@_-%~");

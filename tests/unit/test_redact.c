@@ -66,6 +66,15 @@ static const struct {
 	{"{ A: ${A}, DB_PASSWORD: hunter2 }", "\" }"},
 };
 
+static void a_webhook_that_was_named_by_hand_is_secret(void **state)
+{
+	char *out = redacted("http://home:8123/api/webhook/garage-open");
+
+	(void)state;
+	assert_null(strstr(out, "garage"));
+	free(out);
+}
+
 static void takes_secrets_out(void **state)
 {
 	(void)state;
@@ -185,7 +194,6 @@ static void hides_only_the_secret(void **state)
 static const char *const harmless[] = {
 	"MAX_TOKEN: 128000",
 	"HEALTH_URL: http://localhost:8080/ping/healthy",
-	"proxy_pass http://app/hooks/deploy;",
 	"- --no-password\n- shop",
 	"- --password\n- --verbose",
 	"secret:\n  db1:\n    file: a",
@@ -422,6 +430,7 @@ int main(void)
 		cmocka_unit_test(a_long_chain_comes_to_rest),
 		cmocka_unit_test(hides_only_the_secret),
 		cmocka_unit_test(takes_secrets_out),
+		cmocka_unit_test(a_webhook_that_was_named_by_hand_is_secret),
 		cmocka_unit_test(a_long_line_is_quick),
 		cmocka_unit_test(an_approval_sees_commands_and_rules),
 		cmocka_unit_test(leaves_the_rest_byte_for_byte),
