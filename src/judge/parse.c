@@ -15,6 +15,7 @@
 #include "codec/yaml.h"
 #include "estate/sudo_gate.h"
 #include "judge/parse_kinds.h"
+#include "judge/parse_line.h"
 #include "estate/sudoers_read.h"
 #include "model/check.h"
 
@@ -260,24 +261,53 @@ static bool has_aligned_columns(const struct doc *command, enum read_kind kind)
 	       str_eq(doc_get_str(parse_options(command), "separator", ""), "columns");
 }
 
+/* `line` is the redacted row. If it lacks the cell's text, a name in another cell made that secret.
+ * Caller frees. */
+static char *redact_cell(const struct redact *redact, const char *raw, struct line line)
+{
+	struct buf token = {0};
+	char *cell = redact_str(redact, raw);
+
+	if (!*cell || memmem(line.s, line.n, cell, strlen(cell)))
+		return cell;
+	free(cell);
+	redact_token(&token, redact, raw, strlen(raw));
+	return buf_take(&token);
+}
+
+/* The next line that is not empty, or else an empty one. */
+static struct line next_row(const char **s, size_t *n)
+{
+	struct line line;
+
+	while (line_next(s, n, &line))
+		if (line.n)
+			return line;
+	return (struct line){"", 0};
+}
+
 /* A token is rarely as wide as its secret, so cut the columns first and redact each cell. */
 static void read_aligned_columns(struct parsed *out, const struct doc *options,
 	const struct redact *redact, const struct sample *s)
 {
+	const char *text = out->out;
+	size_t left = out->out_len;
+	struct line header = next_row(&text, &left);
 	struct doc *rows;
 	struct err e = {0};
 
-	if (parse_table(&rows, s->out, s->out_len, options, &e))
+	if (!redact || parse_table(&rows, s->out, s->out_len, options, &e))
 		return;
 	doc_free(out->value);
 	out->value = doc_new_list();
 	for (size_t i = 0; i < doc_len(rows); i++) {
 		const struct doc *raw = doc_at(rows, i);
+		struct line line = next_row(&text, &left);
 		struct doc *row = doc_new_map();
 
 		for (size_t k = 0; k < doc_len(raw); k++) {
-			char *name = redact_str(redact, doc_key(raw, k));
-			char *cell = redact_str(redact, doc_str(doc_value(raw, k)));
+			char *name = redact_cell(redact, doc_key(raw, k), header);
+			char *cell = redact_cell(redact, doc_str(doc_value(raw, k)), line);
 
 			doc_set_str(row, name, cell);
 			free(name);

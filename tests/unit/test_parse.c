@@ -207,6 +207,16 @@ static void keeps_no_secret(void **state)
 	parsed_finish(&p);
 }
 
+static void keeps_no_secret_that_another_column_names(void **state)
+{
+	struct sample s = sample(0, "NAME        VALUE\npassword:   hunter2\n", "");
+	struct parsed p = parse("read: {kind: table, separator: columns}", &s);
+
+	(void)state;
+	assert_null(strstr(doc_get_str(doc_at(p.value, 0), "VALUE", "hunter2"), "hunter2"));
+	parsed_finish(&p);
+}
+
 static void bounds_rows_and_fields(void **state)
 {
 	struct buf lines = {0}, fields = {0};
@@ -238,6 +248,7 @@ int main(void)
 		cmocka_unit_test(what_did_not_end_is_not_read),
 		cmocka_unit_test(what_was_truncated_is_not_read),
 		cmocka_unit_test(keeps_no_secret),
+		cmocka_unit_test(keeps_no_secret_that_another_column_names),
 		cmocka_unit_test(bounds_rows_and_fields),
 	};
 
