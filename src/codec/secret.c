@@ -314,7 +314,9 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 			near = near_before = false;
 		if (near || near_before)
 			rc = scan_words(c, s, from, to);
-		near_before = near;
+		/* A token is the secret that its line names. Lines of a reference are hidden one by
+		 * one. */
+		near_before = near && (c->hidden || !secret_has_placeholder(s + from, to - from));
 		from = to + 1;
 	}
 	return rc;

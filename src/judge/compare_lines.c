@@ -158,10 +158,26 @@ static struct ref_line *find_line(const struct ref_lines *r, const char *text)
 	return r->n ? bsearch(&key, r->v, r->n, sizeof *r->v, by_text) : NULL;
 }
 
+/* A token stands for itself, although it looks like a bracket expression. */
+static bool matches(const char *pattern, const char *text)
+{
+	struct buf escaped = {0};
+	bool match;
+
+	for (const char *s = pattern; *s; s++) {
+		if (redact_is_token(s, strnlen(s, REDACT_TOKEN_LEN)))
+			buf_addc(&escaped, '\\');
+		buf_addc(&escaped, *s);
+	}
+	match = !fnmatch(buf_str(&escaped), text, 0);
+	buf_finish(&escaped);
+	return match;
+}
+
 static bool matches_exception(const struct ref_lines *r, const char *text)
 {
 	for (size_t i = 0; i < r->n; i++)
-		if (r->v[i].except && !fnmatch(r->v[i].text, text, 0))
+		if (r->v[i].except && matches(r->v[i].text, text))
 			return true;
 	return false;
 }

@@ -96,7 +96,7 @@ step="the checks see a job and a rule between the markers of a key"
 between() { printf '%s\n' "# -----BEGIN PRIVATE KEY----- " "$1" "# -----END"; }
 mkdir -p "$tmp/etc/sudoers.d"
 echo "root ALL=(ALL) ALL" >"$tmp/etc/sudoers"
-echo "@daily root job --password hunter2" >"$tmp/etc/crontab"
+printf '@daily root %s\n' "job --password hunter2" "other Yx8vQ2mZp7LwR4tN9sB1cAa3Kx9vQ2" >"$tmp/etc/crontab"
 cp -r "$src/checks/cron" "$src/checks/sudoers" checks
 sed -i -e '/sudo: true/d; /present:/d; s/tags: .linux./tags: [sandbox]/' \
 	-e "s|/etc/crontab, .*/var/spool.*|-H, $tmp/etc/crontab]|; s|-C, /etc|--owner=0, -C, $tmp/etc|" \

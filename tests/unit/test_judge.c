@@ -190,6 +190,7 @@ static void lines_are_a_set_with_exceptions(void **state)
 		int added, removed;
 	} cases[] = {
 		{"a\nb\n", "b\na\na\n", FINDING_OK, 0, 0},
+		{"a --token x1 * # except: why\n", "a --token x1 b\n", FINDING_OK, 0, 0},
 		{"# c\n\na\nb  # note: why\n", "a\nb\n", FINDING_OK, 0, 0},
 		{"a\n", "a\nb\n", FINDING_DRIFT, 1, 0},
 		{"a\nb\n", "a\n", FINDING_DRIFT, 0, 1},
