@@ -209,8 +209,10 @@ static bool has_step(const struct doc *steps, const char *host, const char *key,
 }
 
 /* Describe a host whose wave has passed. */
-static const char *changed(const struct proposal *p, const char *host)
+static const char *changed(const struct proposal *p, const struct doc *steps, const char *host)
 {
+	if (has_step(steps, host, "state", "failed"))
+		return "changed; failed after a later wave";
 	if (proposal_verifies(p, host))
 		return "changed and verified";
 	return proposal_is_unchecked(p, host) ? "changed; not verified" : "changed and read back";
@@ -238,7 +240,7 @@ struct doc *waves_report(const struct proposal *p, const struct doc *waves, size
 			const char *host = doc_str(doc_at(doc_at(waves, i), k));
 
 			doc_set_str(report, host,
-				i < done    ? changed(p, host)
+				i < done    ? changed(p, steps, host)
 				: i == done ? unverified(state, steps, host)
 					    : "not touched");
 		}

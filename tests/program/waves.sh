@@ -113,6 +113,7 @@ has "$(git log -1 --format=%s)" "Partly applied: "
 
 step="a later wave must not break an earlier host"
 said=$(approve "$(hosts='a b' propose five "  - {command: [/usr/bin/grep, mine, $tmp/b/f], host: a, within: 1s}")" 2)
+has "$said" "a: changed; failed after a later wave"
 has "$said" "b: rolled back"
 is "$(files)" "five mine three three"
 
