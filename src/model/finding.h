@@ -57,11 +57,13 @@ struct finding {
 	size_t metric_count, metric_cap;
 	struct finding_item *items;
 	size_t item_count, item_cap;
-	char *facts;		/* JSON, redacted */
-	char *diff;		/* from diff_to_doc as JSON, redacted; NULL = no drift */
-	int added, removed;	/* lines of the diff */
-	char *fingerprint;	/* stable id of the problem */
-	char *causes;		/* see cause.h; set together with facts, and if it differs */
+	char *facts;	    /* JSON, redacted */
+	char *diff;	    /* from diff_to_doc as JSON, redacted; NULL = no drift */
+	int added, removed; /* lines of the diff */
+	char *fingerprint;  /* stable id of the problem */
+	/* See cause.h. Without facts and diff, only those that are not waived, and only if it
+	 * differs. */
+	char *causes;
 	int64_t at_ms;		/* when the sample was taken */
 	int64_t since_ms;	/* start of this state */
 	int64_t valid_until_ms; /* judge again then, even if nothing changed; 0 = never */

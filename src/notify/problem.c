@@ -33,7 +33,8 @@ static void find_new_item(struct problem *p)
 	struct strs names = {0};
 
 	list_items(&names, p->finding);
-	for (size_t i = 0; !*p->new_item && i < names.n; i++)
+	/* In a list that was cut, an old item moves up when another one is gone. */
+	for (size_t i = 0; names.n < ITEMS_MAX && !*p->new_item && i < names.n; i++)
 		if (!strs_has(&p->alert->items, names.v[i]))
 			snprintf(p->new_item, sizeof p->new_item, "%s", names.v[i]);
 	strs_finish(&names);

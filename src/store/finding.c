@@ -38,6 +38,22 @@ static bool has_rule(const char *causes)
 	return false;
 }
 
+/* The causes that no waiver covers. Caller frees. */
+static char *open_causes(const char *causes, const char *covered)
+{
+	struct buf open = {0};
+	struct cause c, waived = {0};
+	bool more = cause_next(&covered, &waived);
+
+	/* silence_waive keeps their order. */
+	while (cause_next(&causes, &c))
+		if (more && c.state == waived.state && str_eq(c.name, waived.name))
+			more = cause_next(&covered, &waived);
+		else
+			cause_add(&open, c.state, c.mark, c.name);
+	return buf_take(&open);
+}
+
 void row_finding(struct db_rows *q, struct finding *out)
 {
 	*out = (struct finding){
@@ -58,7 +74,7 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.differs = db_col_int(q, 18) != 0,
 	};
 	if (out->differs)
-		out->causes = db_col_dup(q, 17);
+		out->causes = open_causes(db_col_text(q, 17), db_col_text(q, 14));
 	if (!finding_condition_parse(db_col_text(q, 3), &out->condition))
 		out->condition = CONDITION_NONE;
 	unpack_metrics(out, db_col_text(q, 5));

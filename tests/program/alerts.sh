@@ -96,8 +96,13 @@ wait $!
 has "$("$opsdeck" log)" "(P-2)"
 
 step="a further drift is reported while the first is open"
-for file in first second; do
-	touch "$tmp/box/$file"
-	"$opsdeck" sweep >/dev/null
-	sent "box/$file"
-done
+echo "[{check: files, hosts: [a], items: [$tmp/box/noisy], state: drift, until: $(date -d '9 days' +%F), reason: r}]" >waivers.yml
+git add -A && git commit -qm "a waiver"
+"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+touch "$tmp/box/first"
+"$opsdeck" sweep >/dev/null
+sent box/first
+touch "$tmp/box/noisy" "$tmp/box/second"
+"$opsdeck" sweep >/dev/null
+sent "(new: "
+has "$(cat "$tmp/sent")" "(new: $tmp/box/second)"
