@@ -146,7 +146,7 @@ static void find_misnamed(struct loading *l, const char *folder, const char *con
 
 static bool is_yaml(const char *name)
 {
-	return str_ends(name, ".yml") || str_ends(name, ".yaml");
+	return *path_base(name) != '.' && (str_ends(name, ".yml") || str_ends(name, ".yaml"));
 }
 
 /* Report YAML files in checks/NAME, which gave no check. */

@@ -291,10 +291,11 @@ int params_check_uses(const char *text, const char *source, const char *json, st
 
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; !rc && i < lines.n; i++) {
-		const char *s = lines.v[i] + strspn(lines.v[i], " ");
+		const char *s = lines.v[i];
+		char *comment = *s == '#' ? lines.v[i] : strstr(lines.v[i], " #");
 
-		if (*s == '#')
-			continue;
+		if (comment)
+			*comment = '\0';
 		while (!rc && (s = strstr(s, "$params."))) {
 			char *name;
 

@@ -147,6 +147,10 @@ mkdir -p checks/greet
 sed s/params.whom/params.whon/ "$tmp/data/checks/greet/check.yml" >checks/greet/check.yml
 refused 2 'check.yml:8: unknown param "whon": did you mean "whom"?' "$opsdeck" check-config
 
+step="but not in a comment"
+sed "s/^facts: .*/& # was \$params.old/" "$tmp/data/checks/greet/check.yml" >checks/greet/check.yml
+has "$("$opsdeck" check-config)" "all good"
+
 step="a check of the ops repo runs nowhere"
 sed 's/everywhere/{tags: [linxu]}/' "$tmp/data/checks/greet/check.yml" >checks/greet/check.yml
 refused 2 'checks/greet/check.yml applies to no host' "$opsdeck" check-config
@@ -171,7 +175,8 @@ refused 2 'did you mean "linux"?' "$opsdeck" review P-1 --approve --plan "$(prin
 	--shown "$(printf '%s\n' "$view" | field shown)" --rationale r --typed references
 
 step="other files are left alone"
-touch notes.yml notify.sh servers.yml main.yml fleet2.yml fleet.yml.bak
+mkdir -p checks
+touch checks/.yamllint.yml notes.yml notify.sh servers.yml main.yml fleet2.yml fleet.yml.bak
 has "$("$opsdeck" check-config)" "all good"
 git clean -qf
 
