@@ -7,10 +7,12 @@ tool_catalogue=whole
 tool_hosts='bare plain store'
 quiet='load_warn: 1000, load_crit: 1000, pressure_cpu_warn: 100, pressure_memory_warn: 100, pressure_io_warn: 100'
 quiet+=', pressure_memory_crit: 100, pressure_io_crit: 100'
+# The checks under `without` need a list of things to ask.
 tool_fleet="tags: $(catalogue_tags)
+without: [btrfs, dns-resolvers, dns-zones, git-behind, http, mcp, mcp-http, monitoring-plugins, nvme, oidc, pdu-snmp, s3,
+  smart, tls-endpoints, tls-files, ups]
 params:
   $(tr -s ', ' '\n' <<<"$quiet" | paste -sd' \n' | sed '2,$s/^/  /')
-$(printf '  %s: []\n' btrfs disks dns git_repos http mcp mcp_http nvme oidc pdus plugins s3_endpoints tls_endpoints ups zones)
   borg_repo: /srv/none
   compose_dir: /srv/none
   harbor_url: http://127.0.0.1:9
