@@ -23,6 +23,11 @@ commands:
     exits: [0, 2]
     read: lines
   # sshd writes its PID file again at each reload.
+  started:
+    argv: [/usr/bin/stat, -c, "%y", /run/sshd.pid]
+    optional: true
+    present: /run/sshd.pid
+    read: lines
   newer:
     argv: [/usr/bin/find, /etc/ssh, -maxdepth, "2", -type, f, -newer, /run/sshd.pid]
     optional: true
@@ -56,7 +61,17 @@ facts: |
     | if $key == "match" then .match = ($words[1:] | join(" ") | if ascii_downcase == "all" then null else . end)
       elif .match == null or ($key | startswith("#")) then .
       else .found += [{match, key: $key, value: ($words[1:] | join(" "))}] end) | .found;
+  def is_config: . == "/etc/ssh/sshd_config" or (startswith("/etc/ssh/sshd_config.d/") and endswith(".conf"));
+  def settings_by_file: reduce (.[] | split(":") | {file: .[0], line: (.[1:] | join(":") | trim)}
+    | select((.file | is_config) and .line != "" and (.line | startswith("#") | not))) as $at ({};
+      .[$at.file] += [$at.line]);
   (.sshd.value // {}) as $sshd
+  | (.started.value // [])[0] as $started
+  | ([.newer.value | list[] | select(is_config)] | sort) as $newer
+  | (.config.value | if . then settings_by_file else null end) as $files
+  # What the running sshd has read. Times alone would miss a file that is removed, or restored with its old time.
+  | (if $started == null then null elif $started == $previous.started and $previous.loaded then $previous.loaded
+     elif $newer == [] then $files else null end) as $loaded
   | below_match as $lines
   # For each block its own settings over those of the rest; the first of the same name counts.
   | [$lines | group_by(.match)[] | {match: .[0].match,
@@ -71,8 +86,8 @@ facts: |
               | select(is_broken) | "\($key) \(.)"],
      excepted: [.reference | list[] | select(.reason != null) | .entry],
      adopted: [.reference | list[] | select(.reason == null) | .entry],
-     unloaded: [.newer.value | list[]
-       | select(. == "/etc/ssh/sshd_config" or (startswith("/etc/ssh/sshd_config.d/") and endswith(".conf")))] | sort,
+     $started, $loaded,
+     unloaded: (if $loaded and $files then [$loaded + $files | keys[] | select($loaded[.] != $files[.])] else $newer end),
      exit: .sshd.exit, has_sshd: (.sshd.status != "absent"),
      # sshd looks for this folder after it has accepted the configuration. Its unit creates the folder at each start.
      no_folder: (.sshd.stderr | lines | list | field("Missing privilege separation directory")
@@ -88,7 +103,7 @@ rules:
       "faulty configuration, sshd will not start again: \(.error // "exit status 255")"
   - when: .exit == 0 and .unloaded != []
     state: warn
-    say: '"sshd has not read \(.unloaded | join(", ")) since the last edit: reload ssh.service"'
+    say: '"sshd still runs with the old \(.unloaded | join(", ")): reload ssh.service"'
   - when: .has_sshd | not
     state: unknown
     say: '"/usr/sbin/sshd is missing"'

@@ -1,2 +1,2 @@
 state: warn
-summary: 'sshd has not read /etc/ssh/sshd_config.d/10-local.conf since the last edit: reload ssh.service'
+summary: 'sshd still runs with the old /etc/ssh/sshd_config.d/10-local.conf: reload ssh.service'

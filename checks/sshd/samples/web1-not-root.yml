@@ -2,6 +2,7 @@ about: run without sudo
 origin: made
 now: "2026-11-22T02:53:32Z"
 samples:
+  started: {status: absent}
   newer: {status: absent}
   sshd:
     exit: 1

@@ -97,11 +97,11 @@ turns sshd 'printf "%s yes\n" PermitRootLogin PasswordAuthentication >/etc/ssh/s
 	sshd_says "permitrootlogin yes"' 'rm /etc/ssh/sshd_config.d/00-hand.conf' crit 'root can log in'
 turns sshd 'echo "KbdInteractiveAuthentication yes" >/etc/ssh/sshd_config.d/00-hand.conf' \
 	'rm /etc/ssh/sshd_config.d/00-hand.conf' warn 'asks for the same password'
-reload_sshd() { systemctl reload ssh; until_true 10 loaded; }
-loaded() { [ -e /run/sshd.pid ] && [ ! /etc/ssh/sshd_config.d/00-hand.conf -nt /run/sshd.pid ]; }
-turns sshd 'echo "# an edit" >/etc/ssh/sshd_config.d/00-hand.conf' reload_sshd warn 'has not read .*00-hand.conf'
+reload_sshd() { rm /run/sshd.pid; systemctl reload ssh; until_true 10 test -s /run/sshd.pid; }
+turns sshd 'echo "MaxAuthTries 5" >/etc/ssh/sshd_config.d/00-hand.conf' reload_sshd warn 'with the old .*00-hand.conf'
+turns sshd 'rm /etc/ssh/sshd_config.d/00-hand.conf' reload_sshd warn 'with the old .*00-hand.conf'
 turns sshd 'echo "X11Forwarding no" >/etc/ssh/sshd_config.d/00-hand.conf; reload_sshd' \
-	'rm /etc/ssh/sshd_config.d/00-hand.conf' drift 'x11forwarding no'
+	'rm /etc/ssh/sshd_config.d/00-hand.conf; reload_sshd' drift 'x11forwarding no'
 
 # ---- ports
 
