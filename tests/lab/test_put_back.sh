@@ -57,7 +57,8 @@ for h in "${all_hosts[@]}"; do
 done
 order=$(ops_git show main -- changes | awk '$2 == "phase:" { phase = $3 } $2 == "host:" && phase { print phase, $3; phase = "" }')
 same "$(uniq <<<"$order" | tr -d '"' | paste -sd,)" \
-	"apply bastion,verify bastion,apply node1,apply web1,verify node1,verify web1,verify node1,verify web1" "the order in the record"
+	"apply bastion,verify bastion,apply node1,apply web1,verify node1,verify web1,verify bastion,verify node1,verify web1" \
+	"the order in the record"
 signed_and_pushed P-1
 same "$(ops_git rev-parse main~)" "$theirs" "the commit before it"
 say "done"
