@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/base/buf.c src/base/buf.h \
 	src/base/child.c src/base/child.h \
+	src/base/cleanup.h \
 	src/base/clock.c src/base/clock.h \
 	src/base/err.c src/base/err.h \
 	src/base/file.c src/base/file.h \
