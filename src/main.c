@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
@@ -44,10 +42,9 @@ static void own_command(struct strs *out, const struct cmd *c)
 /* One file for each user and store, which may belong to somebody else. Heap. */
 static char *visit_path(const struct place *place)
 {
-	char *own = place_state(place->state), *path = xasprintf("%s.visit", own);
+	CLEANUP_FREE char *own = place_state(place->state);
 
-	free(own);
-	return path;
+	return xasprintf("%s.visit", own);
 }
 
 static int show_demo(struct ui_spec *spec, const struct demo *demo, struct err *e)
@@ -67,7 +64,7 @@ static int cockpit(struct cmd *c, struct err *e)
 {
 	const char *const *o = (const char *const *)c->option;
 	const struct client_start start = cmd_start(c);
-	struct strs command = {0};
+	CLEANUP(strs_finish) struct strs command = {0};
 	struct ui_spec spec = {.state = c->place.state,
 		.socket = c->place.socket,
 		.start = c->place.system ? NULL : &start,
@@ -75,8 +72,7 @@ static int cockpit(struct cmd *c, struct err *e)
 		.read_only = o[OPTION_READ_ONLY],
 		.theme = o[OPTION_THEME],
 		.script = o[OPTION_SCRIPT]};
-	char *visit;
-	int rc;
+	CLEANUP_FREE char *visit = NULL;
 
 	if (o[OPTION_SIZE] && read_size(&spec, o[OPTION_SIZE], e))
 		return -1;
@@ -90,10 +86,7 @@ static int cockpit(struct cmd *c, struct err *e)
 		return -1;
 	own_command(&command, c);
 	spec.visit = visit = spec.script ? NULL : visit_path(&c->place);
-	rc = ui_main(&spec, e);
-	free(visit);
-	strs_finish(&command);
-	return rc;
+	return ui_main(&spec, e);
 }
 
 int main(int argc, char **argv)

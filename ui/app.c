@@ -270,11 +270,8 @@ void app_resize(struct app *a)
 
 int app_save_screen(struct app *a, const char *path, struct err *e)
 {
-	struct buf text = {0};
-	int rc;
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	canvas_dump(&a->shown, &text);
-	rc = file_write(path, buf_str(&text), text.len, 0600, e);
-	buf_finish(&text);
-	return rc;
+	return file_write(path, buf_str(&text), text.len, 0600, e);
 }

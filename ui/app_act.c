@@ -137,7 +137,7 @@ static void open_runbook(struct app *a, const struct subject *s)
 	struct targets t = {0};
 	const struct snap_check *c;
 	const char *name;
-	char *hosts;
+	CLEANUP_FREE char *hosts = NULL;
 
 	if (!p && s->host && !app_targets(a, s, &t))
 		return;
@@ -154,7 +154,6 @@ static void open_runbook(struct app *a, const struct subject *s)
 				.name = name,
 				.hosts = hosts,
 				.proposal = s->proposal});
-	free(hosts);
 	strs_finish(&t.hosts);
 }
 
@@ -205,7 +204,8 @@ static void sweep(struct app *a, const struct subject *s)
 {
 	struct targets t = {0};
 	struct doc *args;
-	char *names, key[32];
+	CLEANUP_FREE char *names = NULL;
+	char key[32];
 
 	if (s && !app_targets(a, s, &t))
 		return;
@@ -215,7 +215,6 @@ static void sweep(struct app *a, const struct subject *s)
 	names = strs_join(&t.hosts, " ");
 	keymap_key(&a->keymap, DO_CANCEL, key, sizeof key);
 	app_info(a, "checking %s ... (%s cancels)", s ? names : "all hosts", key);
-	free(names);
 	strs_finish(&t.hosts);
 	app_request(a, REQUEST_SWEEP, args, NULL, sweep_done);
 }
@@ -231,7 +230,7 @@ static void cancelled(struct app *a, void *state, const struct doc *result, cons
 static void mend(struct app *a, const struct page_class *page, const struct subject *s)
 {
 	struct targets t;
-	char *hosts;
+	CLEANUP_FREE char *hosts = NULL;
 
 	if (!app_targets(a, s, &t))
 		return;
@@ -240,7 +239,6 @@ static void mend(struct app *a, const struct page_class *page, const struct subj
 		app_error(a, "%s: select findings of one check", page->name);
 	else
 		app_open(a, page, &(struct subject){.hosts = hosts, .check = t.check});
-	free(hosts);
 	strs_finish(&t.hosts);
 }
 
@@ -300,21 +298,19 @@ static void act_on_progress(struct app *a, enum action_id action, const struct s
 /* A host or finding leads to the enrol page first, since other hosts are likely to need it too. */
 static void enrol(struct app *a, const struct subject *s)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	struct list *l;
 
 	if (s->kind && rows_enrol_hosts(&hosts, a->snap, s)) {
 		app_enrol(a, &hosts);
 	} else {
-		char *host = xstrdup(s->host);
+		CLEANUP_FREE char *host = xstrdup(s->host);
 
 		app_open(a, &page_list, &(struct subject){.kind = rows_enrol.name});
 		l = app_top(a)->class == &page_list ? page_list.list(app_top(a)->state) : NULL;
 		if (l && host && list_find(l, host) < l->row_count)
 			list_move(l, (long)list_find(l, host));
-		free(host);
 	}
-	strs_finish(&hosts);
 }
 
 /* The dialog opens on the finding's page, where the answer will appear. */

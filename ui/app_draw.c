@@ -210,7 +210,7 @@ static void shorten_crumbs(const struct canvas *c, struct buf *crumbs, int room)
 static void draw_header(struct app *a, struct draw *d)
 {
 	struct canvas *c = &a->now;
-	struct buf left = {0}, news = {0}, right = {0};
+	CLEANUP(buf_finish) struct buf left = {0}, news = {0}, right = {0};
 	int x, limit;
 
 	draw_repo(a, 1, draw_counts(a, 0, c->w / 2 - 8) - 1);
@@ -246,9 +246,6 @@ static void draw_header(struct app *a, struct draw *d)
 		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&news)) + 2;
 	add_sweep_details(a, d, &right, c->w - 1 - x);
 	canvas_right(c, x < limit ? x : limit + 1, 1, c->w - 1, AS_DIM, buf_str(&right));
-	buf_finish(&news);
-	buf_finish(&left);
-	buf_finish(&right);
 }
 
 /* Draw a key with its word: from x on, or ending at `limit` if x < 0. Return the columns used; 0 if
@@ -329,7 +326,7 @@ static void draw_prompt(struct app *a, int y)
 static void draw_prompt_hint(struct app *a, int y)
 {
 	struct canvas *c = &a->now;
-	struct buf offers = {0};
+	CLEANUP(buf_finish) struct buf offers = {0};
 	const char *hint =
 		app_list(a) ? "⏎ keep   !WORD all others   -f WORD fuzzy   -t TAG   esc cancel"
 			    : "⏎ keep   esc cancel";
@@ -341,14 +338,13 @@ static void draw_prompt_hint(struct app *a, int y)
 	}
 	canvas_fit(c, 1, y, c->w - 1, a->message && a->message_bad ? AS_CRIT : AS_HINT,
 		a->message ? a->message : hint);
-	buf_finish(&offers);
 }
 
 static void draw_footer(struct app *a)
 {
 	struct canvas *c = &a->now;
 	struct open_page *top = app_top(a);
-	struct buf status = {0};
+	CLEANUP(buf_finish) struct buf status = {0};
 	int y = c->h - 2;
 
 	if (a->prompt != PROMPT_NONE) {
@@ -374,7 +370,6 @@ static void draw_footer(struct app *a)
 		draw_hints(a, y + 1);
 	else
 		draw_prompt_hint(a, y + 1);
-	buf_finish(&status);
 }
 
 static void draw_too_small(struct canvas *c)

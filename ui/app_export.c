@@ -14,7 +14,7 @@ const char *const app_formats[] = {"text", "csv", "json", "screen", NULL};
 void app_copy(struct app *a)
 {
 	const struct text *t = app_top(a)->text;
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	size_t n = 0;
 
 	if (app_list(a))
@@ -36,7 +36,6 @@ void app_copy(struct app *a)
 		else
 			app_info(a, "copied %zu lines", n);
 	}
-	buf_finish(&text);
 }
 
 static void write_new(struct app *a, const struct buf *data, const char *suffix)
@@ -66,7 +65,7 @@ void app_save(struct app *a, const char *format)
 	const struct text *t = app_top(a)->text;
 	const struct list *l = app_list(a);
 	bool screen = str_eq(format, "screen");
-	struct buf data = {0};
+	CLEANUP(buf_finish) struct buf data = {0};
 
 	if (as == EXPORT_TEXT ? *format && !screen && !str_eq(format, "text") : !l) {
 		app_error(a, "save this view as text%s or screen", l ? ", csv, json" : "");
@@ -83,5 +82,4 @@ void app_save(struct app *a, const char *format)
 	else
 		canvas_dump(&a->shown, &data);
 	write_new(a, &data, as == EXPORT_TEXT ? "txt" : format);
-	buf_finish(&data);
 }

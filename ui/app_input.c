@@ -23,7 +23,7 @@ static void end_prompt(struct app *a)
 
 static void run_command(struct app *a)
 {
-	char *line = xstrdup(field_text(&a->input));
+	CLEANUP_FREE char *line = xstrdup(field_text(&a->input));
 
 	end_prompt(a);
 	if (line[0]) {
@@ -31,7 +31,6 @@ static void run_command(struct app *a)
 		app_draw(a); /* without the prompt, in case the screen is saved */
 		command_run(a, line);
 	}
-	free(line);
 }
 
 /* Put an older or newer command into the prompt. */

@@ -72,7 +72,7 @@ static void become_foreground(int fd)
 int app_run(struct app *a, const char *what, const struct strs *argv, int pause_from)
 {
 	const char *refusal = app_may_not_run(a);
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	struct err e;
 	int status;
 
@@ -89,13 +89,12 @@ int app_run(struct app *a, const char *what, const struct strs *argv, int pause_
 	take_back(a, status >= pause_from);
 	if (status < 0)
 		app_error(a, "%s: %s", what, e.msg);
-	strs_finish(&all);
 	return status;
 }
 
 void app_enrol(struct app *a, const struct strs *hosts)
 {
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 
 	if (a->spec->demo_clock) {
 		app_error(a, "the hosts of the demo cannot be enrolled");
@@ -111,5 +110,4 @@ void app_enrol(struct app *a, const struct strs *hosts)
 	strs_add(&argv, "--");
 	strs_copy(&argv, hosts);
 	app_run(a, "enrol", &argv, 0);
-	strs_finish(&argv);
 }

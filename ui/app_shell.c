@@ -25,15 +25,12 @@ static bool ssh_knows(const char *name)
 	const char *const argv[] = {"/usr/bin/env", "ssh", "-TG", "--", name, NULL};
 	const struct child_spec spec = {
 		.argv = argv, .env = (const char *const *)environ, .deadline_ms = SETTINGS_MS};
-	struct child_result r = {0};
+	CLEANUP(child_result_finish) struct child_result r = {0};
 	struct err e;
-	char *address =
+	CLEANUP_FREE char *address =
 		child_run(&r, &spec, &e) ? NULL : ssh_config_value(buf_str(&r.out), "hostname");
-	bool known = address && !str_eq(address, name);
 
-	free(address);
-	child_result_finish(&r);
-	return known;
+	return address && !str_eq(address, name);
 }
 
 static void add_jump(struct buf *out, const struct fleet *fleet, const struct hop *hop)
@@ -77,7 +74,7 @@ static void ssh_argv(struct strs *out, const struct fleet *fleet, const struct h
 
 static void run_shell(struct app *a, const struct fleet *fleet, const struct host *h)
 {
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	int status;
 
 	if (h->transport == TRANSPORT_SSH)
@@ -89,14 +86,13 @@ static void run_shell(struct app *a, const struct fleet *fleet, const struct hos
 		app_info(a, "back from %s: %s exited with %d", h->name, argv.v[0], status);
 	else if (status == 0)
 		app_info(a, "back from %s", h->name);
-	strs_finish(&argv);
 }
 
 void app_shell(struct app *a, const struct subject *s)
 {
-	struct fleet *fleet = NULL;
+	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
 	const struct host *h;
-	char *text = NULL;
+	CLEANUP_FREE char *text = NULL;
 	struct err e;
 
 	if (!s->host || s->alike || !a->reader)
@@ -110,8 +106,6 @@ void app_shell(struct app *a, const struct subject *s)
 		app_error(a, "shell: %s is a recording, not a host", s->host);
 	else
 		run_shell(a, fleet, h);
-	fleet_free(fleet);
-	free(text);
 }
 
 /* ---- the user's own commands ---- */
@@ -132,7 +126,7 @@ static void add_environment(struct strs *argv, struct app *a, const struct targe
 	const struct snap_host *h = t->hosts.n == 1 ? snapshot_host(a->snap, t->hosts.v[0]) : NULL;
 	const char *check = t->mixed ? NULL : t->check;
 	const struct finding *f = h && check ? snapshot_finding(a->snap, h->name, check) : NULL;
-	char *hosts = strs_join(&t->hosts, " ");
+	CLEANUP_FREE char *hosts = strs_join(&t->hosts, " ");
 
 	strs_add(argv, "/usr/bin/env");
 	add_variable(argv, "HOSTS", hosts);
@@ -142,13 +136,12 @@ static void add_environment(struct strs *argv, struct app *a, const struct targe
 	add_variable(argv, "FINDING", f ? f->summary : NULL);
 	add_variable(argv, "FINDING_STATE", f ? finding_state_name(f->state) : NULL);
 	add_variable(argv, "PROPOSAL", app_subject(a)->proposal);
-	free(hosts);
 }
 
 void app_run_own(struct app *a, const struct own_command *c)
 {
 	struct targets t = {0};
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	int status;
 
 	if ((app_subject(a)->host || app_has_marks(a)) && !app_targets(a, app_subject(a), &t))
@@ -160,6 +153,5 @@ void app_run_own(struct app *a, const struct own_command *c)
 		app_error(a, "%s exited with %d", c->name, status);
 	else if (status == 0)
 		app_info(a, "%s is done", c->name);
-	strs_finish(&argv);
 	strs_finish(&t.hosts);
 }

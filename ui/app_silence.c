@@ -35,7 +35,7 @@ static void add_subject(struct selection *s, const struct subject *about)
 	const struct snapshot *snap = s->snap;
 	const struct finding *f = snapshot_finding(snap, about->host, about->check);
 	const struct snap_host *h = snapshot_host(snap, about->host);
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	if (str_eq(about->kind, rows_fleet.name)) {
 		for (h = snap->hosts; h < snap->hosts + snap->host_count; h++)
@@ -54,7 +54,6 @@ static void add_subject(struct selection *s, const struct subject *about)
 	} else if (h) {
 		add_host(s, h);
 	}
-	strs_finish(&hosts);
 }
 
 /* `row` is NULL outside of lists. */
@@ -76,7 +75,7 @@ static void start(struct app *a, enum action_id action, const struct subject *ab
 {
 	struct selection s = {.snap = a->snap, .action = action};
 	struct list *l = app_list(a);
-	struct buf lines = {0};
+	CLEANUP(buf_finish) struct buf lines = {0};
 
 	if (!app_has_marks(a))
 		add_row(&s, about, l ? list_row(l) : NULL);
@@ -98,7 +97,6 @@ static void start(struct app *a, enum action_id action, const struct subject *ab
 		app_error(a, "%s: select %s", action_table[action].name,
 			action == DO_MAINTENANCE ? "a host"
 						 : "a problem; :silences lists what is waived");
-	buf_finish(&lines);
 	strs_finish(&s.targets);
 }
 

@@ -357,7 +357,7 @@ void canvas_dump(const struct canvas *c, struct buf *out)
 
 bool canvas_has(const struct canvas *c, const char *text)
 {
-	struct buf row = {0};
+	CLEANUP(buf_finish) struct buf row = {0};
 	bool found = false;
 
 	for (int y = 0; y < c->h && !found; y++) {
@@ -365,6 +365,5 @@ bool canvas_has(const struct canvas *c, const char *text)
 		dump_row(c, y, &row);
 		found = strstr(buf_str(&row), text) != NULL;
 	}
-	buf_finish(&row);
 	return found;
 }

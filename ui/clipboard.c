@@ -22,19 +22,17 @@ static bool give_to_tmux(const char *text)
 		.input = text,
 		.input_len = strlen(text),
 		.deadline_ms = TMUX_MS};
-	struct child_result r = {0};
+	CLEANUP(child_result_finish) struct child_result r = {0};
 	struct err e;
-	bool taken = child_run(&r, &spec, &e) == 0 && r.exit_status == 0;
 
-	child_result_finish(&r);
-	return taken;
+	return child_run(&r, &spec, &e) == 0 && r.exit_status == 0;
 }
 
 void clipboard_set(struct buf *out, const char *text)
 {
 	const char *term = getenv("TERM") ? getenv("TERM") : "";
 	bool in_screen = !str_empty(getenv("STY"));
-	struct buf osc = {0};
+	CLEANUP(buf_finish) struct buf osc = {0};
 
 	if (!str_empty(getenv("TMUX")) && give_to_tmux(text))
 		return;
@@ -49,5 +47,4 @@ void clipboard_set(struct buf *out, const char *text)
 		buf_addf(out, "\033Ptmux;\033%s\033\\", osc.data);
 	if (!in_screen)
 		buf_adds(out, osc.data);
-	buf_finish(&osc);
 }

@@ -123,7 +123,8 @@ static char *expand(const struct keymap *m, const char *line)
 
 void command_run(struct app *a, const char *line)
 {
-	char *full = expand(&a->keymap, line + strspn(line, " :")), *filter;
+	CLEANUP_FREE char *full = expand(&a->keymap, line + strspn(line, " :"));
+	char *filter;
 	int64_t before = a->last_serial;
 
 	trim(full);
@@ -131,7 +132,6 @@ void command_run(struct app *a, const char *line)
 	run_word(a, full);
 	if (str_starts(filter, " /") && a->last_serial != before && app_list(a))
 		app_set_filter(a, filter + 2);
-	free(full);
 }
 
 #define OFFERS_MAX 100 /* more than a line can show */
@@ -187,7 +187,7 @@ void command_complete(struct app *a, struct field *f)
 {
 	const char *line = field_text(f);
 	struct completions o = {0};
-	char *whole;
+	CLEANUP_FREE char *whole = NULL;
 
 	collect(a, &o, line);
 	if (!o.count)
@@ -195,7 +195,6 @@ void command_complete(struct app *a, struct field *f)
 	whole = xasprintf("%.*s%s%s", (int)(o.typed - line), line, o.prefix,
 		o.count == 1 && o.typed == line ? " " : "");
 	field_set(f, whole);
-	free(whole);
 	free(o.prefix);
 }
 

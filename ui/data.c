@@ -322,11 +322,10 @@ void app_disconnect(struct app *a)
 	if (a->start_fd >= 0)
 		close(a->start_fd); /* the child ends on its own */
 	while (a->waits) {
-		struct request_wait *w = a->waits;
+		CLEANUP_FREE struct request_wait *w = a->waits;
 
 		a->waits = w->next;
 		doc_free(w->args);
-		free(w);
 	}
 	loop_io_del(a->watch_io);
 	a->watch_io = NULL;

@@ -3,7 +3,6 @@
 #include "ui/detail.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/strs.h"
@@ -62,10 +61,9 @@ static void add_silences(struct app *a, struct text *t, const char *host, const 
 	if (!a->reader || reader_silences(a->reader, host, check, &list, &n, NULL))
 		return;
 	for (size_t i = 0; i < n; i++) {
-		char *text = rows_silence_text(&list[i]);
+		CLEANUP_FREE char *text = rows_silence_text(&list[i]);
 
 		detail_pair(t, i ? "" : "silence", AS_STRONG, text);
-		free(text);
 	}
 	silences_free(list, n);
 }
@@ -73,22 +71,20 @@ static void add_silences(struct app *a, struct text *t, const char *host, const 
 /* Every line is indented, so that none can imitate a name and its value. */
 static void add_lines(struct text *t, const char *name, enum role_id role, const char *text)
 {
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		detail_pair(t, i ? "" : name, role, lines.v[i]);
-	strs_finish(&lines);
 }
 
 void detail_notes(struct app *a, struct text *t, const char *host, const char *check)
 {
-	struct strs notes = {0};
+	CLEANUP(strs_finish) struct strs notes = {0};
 
 	if (a->reader && reader_notes(a->reader, host, check, app_now(a), &notes, NULL) == 0)
 		for (size_t i = 0; i < notes.n; i++)
 			add_lines(t, "note", AS_STRONG, notes.v[i]);
-	strs_finish(&notes);
 }
 
 /* An answer is shown until the finding becomes ok. */
@@ -260,7 +256,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 
 static void add_host(struct app *a, struct text *t, struct draw *d, const struct snap_host *h)
 {
-	char *tags = strs_join(&h->tags, " "), *groups = strs_join(&h->groups, " ");
+	CLEANUP_FREE char *tags = strs_join(&h->tags, " "), *groups = strs_join(&h->groups, " ");
 
 	add_state(t, h->looked ? h->state : FINDING_UNKNOWN,
 		h->error    ? h->error
@@ -287,13 +283,12 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 		text_add(t, f->state == FINDING_OK ? AS_TEXT : AS_STRONG, f->check);
 		text_column(t, 18, AS_TEXT, f->summary ? f->summary : "");
 	}
-	free(tags);
-	free(groups);
 }
 
 void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal *p)
 {
-	char *hosts = strs_join(&p->hosts, " "), age[16], expires[24];
+	CLEANUP_FREE char *hosts = strs_join(&p->hosts, " ");
+	char age[16], expires[24];
 
 	text_addf(t, AS_STRONG, " %s", p->id);
 	text_addf(t, AS_TEXT, "   %s\n\n", proposal_state_name(p->state));
@@ -314,7 +309,6 @@ void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal 
 		detail_pair(t, "note", AS_WARN, p->note);
 	if (p->commit)
 		detail_pair(t, "commit", AS_TEXT, p->commit);
-	free(hosts);
 }
 
 static void add_subject(struct app *a, struct text *t, struct draw *d, const struct subject *about)

@@ -2,7 +2,6 @@
 
 #include "ui/difftext.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -111,13 +110,12 @@ static size_t trimmed_length(const char *s)
 /* Wrapping between words reads better in a narrow column, but may drop blanks. */
 static void add_run(struct text *t, enum role_id role, const char *s, size_t n, bool between_words)
 {
-	char *run = xstrndup(s, n);
+	CLEANUP_FREE char *run = xstrndup(s, n);
 
 	if (between_words)
 		text_words(t, role, run);
 	else
 		text_add(t, role, run);
-	free(run);
 }
 
 /* Add the line itself: tabs reach to the next multiple of 8 columns, visible spaces are dots. */
@@ -125,7 +123,7 @@ static void add_content(struct text *t, const struct diff_row *l, const struct d
 {
 	size_t trimmed =
 		how->spaces ? 0 : trimmed_length(l->s); /* spaces from here on are visible */
-	bool *changed = l->partner ? diffwords_mark(l->s, l->partner) : NULL;
+	CLEANUP_FREE bool *changed = l->partner ? diffwords_mark(l->s, l->partner) : NULL;
 	int start = t->column;
 
 	for (size_t i = 0, end; l->s[i]; i = end) {
@@ -149,7 +147,6 @@ static void add_content(struct text *t, const struct diff_row *l, const struct d
 				text_add(t, AS_SPACE, " ");
 		}
 	}
-	free(changed);
 }
 
 static void add_number(struct text *t, int width, int no)
@@ -191,7 +188,7 @@ static void add_sides(struct text *t, const struct diff_row *old, const struct d
 	int width, const struct difftext *how)
 {
 	int half = (t->wrap - 2) / 2;
-	struct text left, right;
+	CLEANUP(text_finish) struct text left = {0}, right = {0};
 
 	text_init(&left, t->measure, half);
 	text_init(&right, t->measure, half);
@@ -210,8 +207,6 @@ static void add_sides(struct text *t, const struct diff_row *old, const struct d
 		copy_line(t, &right, i);
 		text_break(t);
 	}
-	text_finish(&left);
-	text_finish(&right);
 }
 
 /* Return the number of lines in the hunk. */
@@ -290,7 +285,7 @@ static void add_rows(struct text *t, struct diff_row *lines, size_t n, const str
 
 void difftext_add(struct text *t, const struct diff *d, const struct difftext *how)
 {
-	struct diff_row *lines = xcalloc(d->line_count + 1, sizeof *lines);
+	CLEANUP_FREE struct diff_row *lines = xcalloc(d->line_count + 1, sizeof *lines);
 
 	for (size_t i = 0; i < d->line_count; i++) {
 		const struct diff_line *from = &d->lines[i];
@@ -301,12 +296,11 @@ void difftext_add(struct text *t, const struct diff *d, const struct difftext *h
 			.s = from->text ? from->text : ""};
 	}
 	add_rows(t, lines, d->line_count, how);
-	free(lines);
 }
 
 void difftext_view(struct text *t, const struct view_line *from, size_t n, bool sides)
 {
-	struct diff_row *lines = xcalloc(n + 1, sizeof *lines);
+	CLEANUP_FREE struct diff_row *lines = xcalloc(n + 1, sizeof *lines);
 	struct difftext how = {.context = -1, .sides = sides};
 
 	for (size_t i = 0; i < n; i++)
@@ -317,7 +311,6 @@ void difftext_view(struct text *t, const struct view_line *from, size_t n, bool 
 			.new_no = from[i].new_no,
 			.s = from[i].text ? from[i].text : ""};
 	add_rows(t, lines, n, &how);
-	free(lines);
 }
 
 struct diff *difftext_read(const struct finding *f)

@@ -3,7 +3,6 @@
 #include "ui/doctext.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -15,15 +14,14 @@
 
 static void add_words(struct text *t, const char *line, size_t n)
 {
-	char *words = xstrndup(line, n);
+	CLEANUP_FREE char *words = xstrndup(line, n);
 
 	text_words(t, AS_TEXT, words);
-	free(words);
 }
 
 static void add_lines(struct text *t, const char *s, size_t n, bool prose)
 {
-	struct buf safe = {0};
+	CLEANUP(buf_finish) struct buf safe = {0};
 
 	safe_lines(&safe, s, n, SAFE_TEXT);
 	for (const char *line = buf_str(&safe); *line;) {
@@ -37,7 +35,6 @@ static void add_lines(struct text *t, const char *s, size_t n, bool prose)
 		text_break(t);
 		line += len + (line[len] == '\n');
 	}
-	buf_finish(&safe);
 }
 
 void doctext_plain(struct text *t, const char *s, size_t n)

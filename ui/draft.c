@@ -46,7 +46,9 @@ int draft_init(struct draft *d, const char *kind, const char *name, const char *
 {
 	const struct place *p = place_of(kind);
 	const char *tmp = getenv("TMPDIR");
-	char *dir = xasprintf("%s/opsdeck-edit.XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp"), *plain;
+	CLEANUP_FREE char *dir = xasprintf(
+				  "%s/opsdeck-edit.XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp"),
+			  *plain = NULL;
 	int rc;
 
 	*d = (struct draft){
@@ -58,28 +60,23 @@ int draft_init(struct draft *d, const char *kind, const char *name, const char *
 	} else {
 		rc = err_sys(e, errno, "%s", dir);
 	}
-	free(plain);
-	free(dir);
 	return rc;
 }
 
 void draft_finish(struct draft *d)
 {
-	char *dir = d->file && !d->keep ? path_dir(d->file) : NULL;
-	struct strs names = {0};
+	CLEANUP_FREE char *dir = d->file && !d->keep ? path_dir(d->file) : NULL;
+	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e;
 
 	if (dir && dir_list(&names, dir, &e) == 0) { /* editors leave backups */
 		for (size_t i = 0; i < names.n; i++) {
-			char *file = path_join(dir, names.v[i]);
+			CLEANUP_FREE char *file = path_join(dir, names.v[i]);
 
 			unlink(file);
-			free(file);
 		}
 		rmdir(dir);
 	}
-	strs_finish(&names);
-	free(dir);
 	free(d->path);
 	free(d->file);
 	free(d->base);
@@ -101,8 +98,8 @@ void draft_editor(struct strs *argv, const struct draft *d)
 static struct doc *new_proposal(const char *path, const struct buf *text)
 {
 	struct doc *proposal = doc_new_map(), *steps = doc_new_list(), *step = doc_new_map();
-	char *title = xasprintf("Edit %.*s", PROPOSAL_TITLE_MAX - 5, path);
-	struct buf encoded = {0};
+	CLEANUP_FREE char *title = xasprintf("Edit %.*s", PROPOSAL_TITLE_MAX - 5, path);
+	CLEANUP(buf_finish) struct buf encoded = {0};
 
 	base64_encode(&encoded, buf_str(text), text->len);
 	doc_set_str(step, "reference", path);
@@ -111,18 +108,15 @@ static struct doc *new_proposal(const char *path, const struct buf *text)
 	doc_set_str(proposal, "title", title);
 	doc_set_str(proposal, "rationale", "Edited by hand in the cockpit.");
 	doc_set(proposal, "steps", steps);
-	buf_finish(&encoded);
-	free(title);
 	return proposal;
 }
 
 int draft_proposal(struct doc **out, struct draft *d, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc = file_read(&text, d->file, PROPOSAL_CONTENT_MAX, e);
 
 	d->keep = rc || text.len != strlen(d->base) || !str_eq(buf_str(&text), d->base);
 	*out = rc == 0 && d->keep ? new_proposal(d->path, &text) : NULL;
-	buf_finish(&text);
 	return rc;
 }

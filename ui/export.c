@@ -35,7 +35,7 @@ static void add_csv(struct buf *out, const char *cell)
 
 static void add_cells(struct buf *out, const char *const *cells, enum export_format format)
 {
-	struct buf safe = {0};
+	CLEANUP(buf_finish) struct buf safe = {0};
 	size_t start = out->len;
 
 	for (size_t i = 0; i < CELL_COUNT; i++) {
@@ -53,7 +53,6 @@ static void add_cells(struct buf *out, const char *const *cells, enum export_for
 		}
 	}
 	buf_adds(out, format == EXPORT_JSON ? "}" : format == EXPORT_CSV ? "\r\n" : "\n");
-	buf_finish(&safe);
 }
 
 static void add_row(struct buf *out, const struct list *l, size_t i, enum export_format format)
@@ -97,7 +96,7 @@ size_t export_list(struct buf *out, const struct list *l, enum export_format for
 
 size_t export_text(struct buf *out, const struct text *t, size_t first, size_t end)
 {
-	struct buf line = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 	size_t n = 0;
 
 	for (size_t i = first; i < end && i < t->line_count; n++) {
@@ -106,6 +105,5 @@ size_t export_text(struct buf *out, const struct text *t, size_t first, size_t e
 		safe_text(out, buf_str(&line), line.len, SAFE_TEXT);
 		buf_addc(out, '\n');
 	}
-	buf_finish(&line);
 	return n;
 }

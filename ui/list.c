@@ -39,17 +39,14 @@ static char *key_of(const struct row_ref *ref)
 
 static bool has_key(const struct row *r, const char *key)
 {
-	char *own;
-	bool same;
+	CLEANUP_FREE char *own = NULL;
 
 	if (!row_is_bare(r))
 		return str_eq(r->key, key);
 	if (!str_starts(key, r->ref.host ? r->ref.host->name : r->ref.finding->host))
 		return false;
 	own = key_of(&r->ref);
-	same = str_eq(own, key);
-	free(own);
-	return same;
+	return str_eq(own, key);
 }
 
 struct row *list_at(struct list *l, size_t i)
@@ -173,7 +170,7 @@ static int by_rank(const void *a, const void *b)
 /* Most rows are ok: those only move to the end. A row without a key stays below its owner. */
 void list_sort_worst(struct list *l)
 {
-	struct ranked *bad = NULL;
+	CLEANUP_FREE struct ranked *bad = NULL;
 	size_t n = 0, cap = 0;
 
 	for (size_t i = l->row_count; i-- > 0;) {
@@ -194,7 +191,6 @@ void list_sort_worst(struct list *l)
 		qsort(bad, n, sizeof *bad, by_rank);
 	for (size_t i = 0; i < n; i++)
 		l->rows[i] = bad[i].row;
-	free(bad);
 }
 
 const struct row *list_row(const struct list *l)
@@ -283,12 +279,11 @@ static void draw_row(
 		x += w->name + 2;
 	}
 	if (r->head) {
-		char *head = xstrndup(r->text, r->head);
+		CLEANUP_FREE char *head = xstrndup(r->text, r->head);
 		int end = limit - (int)r->keep;
 
 		if (end > x)
 			x = canvas_fit(c, x, y, end, role, head);
-		free(head);
 	}
 	if (r->text)
 		canvas_fit(c, x, y, limit, r->key ? role : AS_DIM, r->text + r->head);
@@ -334,16 +329,14 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 
 bool list_is_marked(const struct list *l, size_t i)
 {
-	char *key = list_key(l, i);
-	bool marked = marks_has(&l->marks, key);
+	CLEANUP_FREE char *key = list_key(l, i);
 
-	free(key);
-	return marked;
+	return marks_has(&l->marks, key);
 }
 
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f)
 {
-	struct buf title = {0};
+	CLEANUP(buf_finish) struct buf title = {0};
 	char count[48];
 
 	buf_adds(&title, f.title);
@@ -359,7 +352,6 @@ struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, s
 	}
 	f.title = buf_str(&title);
 	at = frame_draw(c, at, &f);
-	buf_finish(&title);
 	return at;
 }
 

@@ -72,7 +72,7 @@ static bool host_has_tag(const struct list *l, const char *name)
 
 static bool has_tag(const struct list *l, const struct row *r)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	bool found = host_has_tag(l, r->ref.host      ? r->ref.host->name
 				     : r->ref.finding ? r->ref.finding->host
 						      : r->subject.host);
@@ -80,7 +80,6 @@ static bool has_tag(const struct list *l, const struct row *r)
 	strs_split(&hosts, r->hosts ? r->hosts : "", '\n');
 	for (size_t i = 0; i < hosts.n && !found; i++)
 		found = host_has_tag(l, hosts.v[i]);
-	strs_finish(&hosts);
 	return found;
 }
 
@@ -122,7 +121,7 @@ static bool passes(struct list *l, const struct row *r, struct buf *text)
 
 void list_filter(struct list *l)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	size_t kept = 0;
 	bool keep = true;
 
@@ -143,5 +142,4 @@ void list_filter(struct list *l)
 			row_finish(r);
 	}
 	l->row_count = kept;
-	buf_finish(&text);
 }

@@ -140,7 +140,7 @@ static int compare(const void *a, const void *b)
 
 void list_sort(struct list *l)
 {
-	struct entry *entries;
+	CLEANUP_FREE struct entry *entries = NULL;
 	struct row *sorted;
 	size_t n = 0;
 
@@ -163,7 +163,6 @@ void list_sort(struct list *l)
 		to += e->count;
 		free(e->own);
 	}
-	free(entries);
 	free(l->rows);
 	l->rows = sorted;
 	l->row_cap = l->row_count;

@@ -89,7 +89,7 @@ static void *open_alike(struct app *a, const struct subject *s)
 
 static void close_alike(void *state)
 {
-	struct alike *p = state;
+	CLEANUP_FREE struct alike *p = state;
 
 	free(p->check);
 	finding_finish(&p->drift);
@@ -97,7 +97,6 @@ static void close_alike(void *state)
 	marks_finish(&p->seen);
 	list_finish(&p->list);
 	text_finish(&p->text);
-	free(p);
 }
 
 /* Take as much off the top of *at as the diff needs, but leave the hosts up to half of it. */

@@ -43,7 +43,7 @@ static void *open_approve(struct app *a, const struct subject *subject)
 
 static void close_approve(void *state)
 {
-	struct approve *p = state;
+	CLEANUP_FREE struct approve *p = state;
 
 	subject_finish(&p->about);
 	free(p->plan);
@@ -51,7 +51,6 @@ static void close_approve(void *state)
 	free(p->confirm);
 	field_finish(&p->why);
 	field_finish(&p->typed);
-	free(p);
 }
 
 static const char outdated[] = "the change is outdated: press esc, then a to read it again";
@@ -92,14 +91,13 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 static void add_radius(struct text *t, const struct view *v)
 {
 	static const char name[] = "radius\t";
-	struct buf line = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 
 	for (size_t i = 0; i < v->line_count; i++)
 		if (v->lines[i].kind == VIEW_KEY && str_starts(v->lines[i].text, name))
 			buf_addf(&line, "%s%s", line.len ? " · " : "",
 				v->lines[i].text + strlen(name));
 	text_column(t, 1, AS_TEXT, buf_str(&line));
-	buf_finish(&line);
 }
 
 /* Draw the change, and below it the frame of the dialog. Return the room for the fields. */
@@ -109,7 +107,7 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
 	int fields = at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
 	char title[96], right[64] = "";
-	struct text radius;
+	CLEANUP(text_finish) struct text radius = {0};
 	struct rect panel, room;
 
 	text_init(&radius, d->c, text_wrap_in(at));
@@ -131,7 +129,6 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 		d->c, panel, &(struct frame){.title = title, .right = right, .focus = true});
 	room = rect_cut_bottom(&panel, fields);
 	text_draw(&radius, d->c, panel);
-	text_finish(&radius);
 	return room;
 }
 
@@ -173,7 +170,7 @@ static void approve(struct app *a, struct approve *p)
 {
 	const char *why = is_outdated(a) ? outdated : missing(p);
 	const struct runbook_pane *runbook;
-	struct subject about;
+	CLEANUP(subject_finish) struct subject about = {0};
 	struct doc *args;
 
 	if (why) {
@@ -197,7 +194,6 @@ static void approve(struct app *a, struct approve *p)
 	app_back(a); /* this dialog */
 	app_back(a); /* the review: "back" from the progress leads to where it was opened */
 	app_open(a, &page_progress, &about);
-	subject_finish(&about);
 }
 
 static void take_reason(struct app *a, struct approve *p)

@@ -36,12 +36,11 @@ static void *open_class(struct app *a, const struct subject *s)
 
 static void close_class(void *state)
 {
-	struct class_page *p = state;
+	CLEANUP_FREE struct class_page *p = state;
 
 	free(p->name);
 	strs_finish(&p->lines);
 	text_finish(&p->text);
-	free(p);
 }
 
 static void draw_class(struct app *a, void *state, struct draw *d, struct rect at)

@@ -78,7 +78,7 @@ static void *open_page(
 
 static void close_page(void *state)
 {
-	struct changes_page *p = state;
+	CLEANUP_FREE struct changes_page *p = state;
 
 	subject_finish(&p->about);
 	doc_free(p->args);
@@ -86,7 +86,6 @@ static void close_page(void *state)
 	doc_free(p->result);
 	free(p->error);
 	text_finish(&p->text);
-	free(p);
 }
 
 static void add_problem(struct text *t, const struct doc *p)

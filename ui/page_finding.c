@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -70,7 +69,7 @@ static void *open_finding(struct app *a, const struct subject *subject)
 
 static void close_finding(void *state)
 {
-	struct finding_page *p = state;
+	CLEANUP_FREE struct finding_page *p = state;
 
 	subject_finish(&p->about);
 	finding_finish(&p->finding);
@@ -79,7 +78,6 @@ static void close_finding(void *state)
 	text_finish(&p->text);
 	text_finish(&p->beside);
 	runbook_pane_finish(&p->runbook);
-	free(p);
 }
 
 static const struct subject *subject_of(void *state)

@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -34,11 +33,10 @@ static void *open_help(struct app *a, const struct subject *subject)
 
 static void close_help(void *state)
 {
-	struct help *h = state;
+	CLEANUP_FREE struct help *h = state;
 
 	text_finish(&h->text);
 	filter_finish(&h->filter);
-	free(h);
 }
 
 static void heading(struct text *t, const char *s)
@@ -54,7 +52,7 @@ static void add_entry(
 	struct help *h, const char *keys, const char *name, const char *help, const char *why)
 {
 	struct text *t = &h->text;
-	char *line = xasprintf("%s %s %s", keys, name, help);
+	CLEANUP_FREE char *line = xasprintf("%s %s %s", keys, name, help);
 
 	if (filter_matches(&h->filter, line)) {
 		text_to(t, KEYS_COLUMN);
@@ -72,15 +70,13 @@ static void add_entry(
 		text_break(t);
 		t->indent = 0;
 	}
-	free(line);
 }
 
 static void add_command(struct help *h, const char *name, const char *aliases, const char *help)
 {
-	char *command = xasprintf(":%s", name);
+	CLEANUP_FREE char *command = xasprintf(":%s", name);
 
 	add_entry(h, command, aliases, help, NULL);
-	free(command);
 }
 
 static void add_actions(struct app *a, struct help *h, bool here)
@@ -104,8 +100,8 @@ static void add_own(struct app *a, struct help *h)
 		heading(&h->text, "Your own commands");
 	for (size_t i = 0; i < m->command_count; i++) {
 		const struct own_command *c = &m->commands[i];
-		struct strs argv = {0};
-		struct buf line = {0};
+		CLEANUP(strs_finish) struct strs argv = {0};
+		CLEANUP(buf_finish) struct buf line = {0};
 		char key[KEY_NAME_MAX] = "";
 
 		if (keymap_command(m, c->key) == c)
@@ -113,8 +109,6 @@ static void add_own(struct app *a, struct help *h)
 		own_command_argv(&argv, c);
 		shell_quote_argv(&line, &argv);
 		add_entry(h, key, c->name, buf_str(&line), app_may_not_run(a));
-		buf_finish(&line);
-		strs_finish(&argv);
 	}
 	for (size_t i = 0; i < m->alias_count; i++)
 		add_command(h, m->aliases[i].name, "", m->aliases[i].line);
@@ -122,14 +116,13 @@ static void add_own(struct app *a, struct help *h)
 
 static void add_conflicts(struct app *a, struct text *t)
 {
-	struct strs conflicts = {0};
+	CLEANUP(strs_finish) struct strs conflicts = {0};
 
 	keymap_conflicts(&a->keymap, &conflicts);
 	if (conflicts.n)
 		heading(t, "Keys bound to two actions");
 	for (size_t i = 0; i < conflicts.n; i++)
 		text_addf(t, AS_WARN, "   %s\n", conflicts.v[i]);
-	strs_finish(&conflicts);
 }
 
 static void draw_help(struct app *a, void *state, struct draw *d, struct rect at)

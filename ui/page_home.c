@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -45,12 +44,11 @@ static void *open_home(struct app *a, const struct subject *subject)
 
 static void close_home(void *state)
 {
-	struct home *h = state;
+	CLEANUP_FREE struct home *h = state;
 
 	for (size_t i = 0; i < PANES; i++)
 		list_finish(&h->panes[i]);
 	text_finish(&h->detail);
-	free(h);
 }
 
 static void draw_pane(struct home *h, struct draw *d, size_t i, struct rect at)

@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -44,12 +43,11 @@ static void *open_list(struct app *a, const struct subject *subject)
 
 static void close_list(void *state)
 {
-	struct list_page *p = state;
+	CLEANUP_FREE struct list_page *p = state;
 
 	subject_finish(&p->about);
 	list_finish(&p->list);
 	text_finish(&p->detail);
-	free(p);
 }
 
 /* True for the page of one host: its findings, below some facts about it. */
@@ -74,7 +72,8 @@ static const char *title_of(const struct list_page *p)
 static void draw_host(struct app *a, const struct list_page *p, struct draw *d, struct rect *at)
 {
 	const struct snap_host *h = snapshot_host(a->snap, p->about.host);
-	char *tags, age[16], line[256];
+	CLEANUP_FREE char *tags = NULL;
+	char age[16], line[256];
 
 	if (!h || at->h < 5)
 		return;
@@ -88,14 +87,13 @@ static void draw_host(struct app *a, const struct list_page *p, struct draw *d, 
 		canvas_fit(d->c, at->x + 1, at->y + 1, at->x + at->w, AS_CRIT, h->error);
 	at->y += 2;
 	at->h -= 2;
-	free(tags);
 }
 
 /* Draw the notes on the host, and take at most a third off *at. */
 static void draw_notes(struct app *a, const char *host, struct draw *d, struct rect *at)
 {
 	int most = at->h / 3, rows;
-	struct text t;
+	CLEANUP(text_finish) struct text t = {0};
 
 	text_init(&t, d->c, text_wrap_in(*at));
 	detail_notes(a, &t, host, NULL);
@@ -104,7 +102,6 @@ static void draw_notes(struct app *a, const char *host, struct draw *d, struct r
 		text_draw_framed(&t, d, rect_cut_bottom(at, rows < most ? rows : most),
 			&(struct frame){
 				.title = rows > most ? "Notes  (all are in :memory)" : "Notes"});
-	text_finish(&t);
 }
 
 static void draw_list(struct app *a, void *state, struct draw *d, struct rect at)

@@ -57,14 +57,13 @@ static void *open_page(struct app *a, const struct subject *s)
 
 static void close_page(void *state)
 {
-	struct looking *l = state;
+	CLEANUP_FREE struct looking *l = state;
 
 	subject_finish(&l->about);
 	free(l->title);
 	doc_free(l->parts);
 	free(l->error);
 	text_finish(&l->text);
-	free(l);
 }
 
 static void add_part(struct text *t, const struct doc *part)

@@ -94,7 +94,7 @@ static void *open_progress(struct app *a, const struct subject *subject)
 
 static void close_progress(void *state)
 {
-	struct progress *p = state;
+	CLEANUP_FREE struct progress *p = state;
 
 	subject_finish(&p->about);
 	step_runs_free(p->runs, p->run_count);
@@ -102,7 +102,6 @@ static void close_progress(void *state)
 	doc_free(p->outcome);
 	free(p->error);
 	text_finish(&p->text);
-	free(p);
 }
 
 static enum finding_state run_state(const struct step_run *r)
@@ -180,10 +179,9 @@ static void add_hosts(struct text *t, const struct doc *hosts)
 {
 	for (size_t i = 0; i < doc_len(hosts); i++) {
 		const char *host = doc_key(hosts, i);
-		char *line = xasprintf("%s: %s", host, doc_get_str(hosts, host, "?"));
+		CLEANUP_FREE char *line = xasprintf("%s: %s", host, doc_get_str(hosts, host, "?"));
 
 		detail_pair(t, i ? "" : "hosts", AS_TEXT, line);
-		free(line);
 	}
 }
 

@@ -54,7 +54,7 @@ static char *id_of(const struct doc *result, const struct err *error)
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct proposing *p = state;
-	char *id = id_of(result, error);
+	CLEANUP_FREE char *id = id_of(result, error);
 
 	if (!id) {
 		refuse(p, error->msg);
@@ -69,7 +69,6 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		app_close(a, p);
 		app_info(a, "proposed as %s", id);
 	}
-	free(id);
 }
 
 /* Takes `proposal`. */
@@ -97,12 +96,11 @@ static void *propose(struct app *a, const char *title, struct doc *proposal)
 static void *open_put_back(struct app *a, const struct subject *s)
 {
 	struct doc *proposal = doc_new_map();
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	strs_split(&hosts, s->hosts, ' ');
 	doc_set_str(proposal, "put_back", s->check);
 	doc_set_strs(proposal, "hosts", &hosts);
-	strs_finish(&hosts);
 	return propose(a, "Put back", proposal);
 }
 
@@ -116,12 +114,11 @@ static void *open_undo(struct app *a, const struct subject *s)
 
 static void close_page(void *state)
 {
-	struct proposing *p = state;
+	CLEANUP_FREE struct proposing *p = state;
 
 	free(p->refusal);
 	draft_finish(&p->draft);
 	text_finish(&p->text);
-	free(p);
 }
 
 static void draw_page(struct app *a, void *state, struct draw *d, struct rect at)
@@ -195,7 +192,7 @@ const struct subject *app_document(struct app *a)
 static int read_base(struct app *a, struct draft *d, struct err *e)
 {
 	const struct subject *s = &app_top(a)->about;
-	char *text = NULL;
+	CLEANUP_FREE char *text = NULL;
 	int rc = reader_doc(a->reader, s->kind, s->name, &text, e);
 
 	if (rc == 0 && !d->base) {
@@ -209,14 +206,13 @@ static int read_base(struct app *a, struct draft *d, struct err *e)
 			"%s has changed in the meantime; edit again to propose your version anyway",
 			d->path);
 	}
-	free(text);
 	return rc;
 }
 
 static void run_editor(struct app *a, struct proposing *p)
 {
 	struct doc *proposal = NULL;
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	struct err e;
 	int status, rc;
 
@@ -226,7 +222,6 @@ static void run_editor(struct app *a, struct proposing *p)
 	}
 	draft_editor(&argv, &p->draft);
 	status = app_run(a, "edit", &argv, 1);
-	strs_finish(&argv);
 	rc = draft_proposal(&proposal, &p->draft, &e);
 	if (rc == 0 && !proposal) {
 		if (status >= 0)
@@ -247,7 +242,7 @@ static void open_reference(struct app *a, const struct finding *f)
 {
 	struct subject list = {.kind = rows_references.name, .host = f->host, .check = f->check};
 	struct rows_input in = app_rows_input(a, &list);
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	rows_documents(&names, "reference", &in);
 	if (names.n == 1)
@@ -256,7 +251,6 @@ static void open_reference(struct app *a, const struct finding *f)
 		app_open(a, &page_list, &list);
 	else
 		app_error(a, "edit: %s on %s has no reference", f->check, f->host);
-	strs_finish(&names);
 }
 
 void app_edit(struct app *a)

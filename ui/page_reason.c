@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -72,24 +71,22 @@ static void *open_reason(struct app *a, const struct subject *subject)
 
 static void close_reason(void *state)
 {
-	struct reason *p = state;
+	CLEANUP_FREE struct reason *p = state;
 
 	subject_finish(&p->about);
 	field_finish(&p->why);
 	runbook_pane_finish(&p->runbook);
-	free(p);
 }
 
 /* Name the hosts above the dialog, and take those lines off *at. */
 static void draw_hosts(const char *hosts, struct draw *d, struct rect *at)
 {
-	struct text t;
+	CLEANUP(text_finish) struct text t = {0};
 
 	text_init(&t, d->c, text_wrap_in(*at));
 	detail_hosts(&t, hosts);
 	text_draw_framed(&t, d, rect_cut_bottom(at, (int)t.line_count + 2),
 		&(struct frame){.title = "Targets"});
-	text_finish(&t);
 }
 
 static void draw_reason(struct app *a, void *state, struct draw *d, struct rect at)

@@ -43,13 +43,12 @@ static void *open_record(struct app *a, const struct subject *subject)
 
 static void close_record(void *state)
 {
-	struct record_page *p = state;
+	CLEANUP_FREE struct record_page *p = state;
 
 	subject_finish(&p->about);
 	text_finish(&p->text);
 	doc_free(p->patch);
 	free(p->error);
-	free(p);
 }
 
 static void refresh(struct app *a, void *state)
@@ -294,7 +293,7 @@ static void add_sample(struct text *t, const struct sample *s)
 static void add_facts(struct text *t, const char *facts)
 {
 	struct doc *d = NULL;
-	struct buf pretty = {0};
+	CLEANUP(buf_finish) struct buf pretty = {0};
 	struct err e;
 
 	if (!facts || json_read(&d, facts, strlen(facts), "facts", &e) < 0)
@@ -304,7 +303,6 @@ static void add_facts(struct text *t, const char *facts)
 	text_add(t, AS_HEAD, "── facts\n");
 	t->indent = 1;
 	doctext_plain(t, buf_str(&pretty), pretty.len);
-	buf_finish(&pretty);
 	doc_free(d);
 }
 

@@ -60,7 +60,7 @@ static void load_runbook(struct app *a, struct review *r)
 static void show_stored(struct app *a, struct review *r, const char *why)
 {
 	struct proposal_row row = {0};
-	struct doc *view = NULL, *verdict = NULL;
+	CLEANUP(doc_freep) struct doc *view = NULL, *verdict = NULL;
 	struct err e = {0};
 
 	clear(r);
@@ -80,8 +80,6 @@ static void show_stored(struct app *a, struct review *r, const char *why)
 	if (row.verdict &&
 		json_read(&verdict, row.verdict, strlen(row.verdict), "verdict", &e) == 0)
 		read_verdict(r, verdict);
-	doc_free(view);
-	doc_free(verdict);
 	load_runbook(a, r);
 	proposal_row_finish(&row);
 }
@@ -149,14 +147,13 @@ static void *open_review(struct app *a, const struct subject *subject)
 
 static void close_review(void *state)
 {
-	struct review *r = state;
+	CLEANUP_FREE struct review *r = state;
 
 	clear(r);
 	subject_finish(&r->about);
 	text_finish(&r->text);
 	text_finish(&r->split);
 	runbook_pane_finish(&r->beside);
-	free(r);
 }
 
 static void refresh(struct app *a, void *state)

@@ -1,8 +1,6 @@
 /* A runbook: tick its steps, propose their commands, and follow its links. */
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/mem.h"
 #include "ui/app.h"
 #include "ui/runbook_pane.h"
@@ -32,11 +30,10 @@ static void *open_runbook(struct app *a, const struct subject *subject)
 
 static void close_runbook(void *state)
 {
-	struct runbook_page *p = state;
+	CLEANUP_FREE struct runbook_page *p = state;
 
 	subject_finish(&p->about);
 	runbook_pane_finish(&p->pane);
-	free(p);
 }
 
 static void draw_runbook(struct app *a, void *state, struct draw *d, struct rect at)

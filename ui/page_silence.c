@@ -40,9 +40,9 @@ struct silence_page {
 
 static void describe_finding(struct app *a, struct silence_page *p, const char *target)
 {
-	struct strs words = {0};
+	CLEANUP(strs_finish) struct strs words = {0};
 	struct buf line = {0};
-	struct finding f = {0};
+	CLEANUP(finding_finish) struct finding f = {0};
 	struct cause c;
 
 	strs_split(&words, target, ' ');
@@ -54,8 +54,6 @@ static void describe_finding(struct app *a, struct silence_page *p, const char *
 	strs_take(&p->lines, buf_take(&line));
 	for (const char *at = f.causes; p->form->action == DO_WAIVE && cause_next(&at, &c);)
 		strs_addf(&p->lines, "  %s %s", finding_state_sign(c.state, false), c.name);
-	finding_finish(&f);
-	strs_finish(&words);
 }
 
 static void *open_silence(struct app *a, const struct subject *subject)
@@ -80,14 +78,13 @@ static void *open_silence(struct app *a, const struct subject *subject)
 
 static void close_silence(void *state)
 {
-	struct silence_page *p = state;
+	CLEANUP_FREE struct silence_page *p = state;
 
 	free(p->name);
 	strs_finish(&p->targets);
 	strs_finish(&p->lines);
 	field_finish(&p->why);
 	field_finish(&p->lasts);
-	free(p);
 }
 
 static struct rect frame_over(struct canvas *c, struct rect at, const struct frame *f)
@@ -102,7 +99,7 @@ static struct rect frame_over(struct canvas *c, struct rect at, const struct fra
 /* Draw at the bottom of *at, and shrink it by the lines used. */
 static void draw_targets(const struct silence_page *p, struct canvas *c, struct rect *at)
 {
-	char *count = xasprintf("%zu", p->targets.n);
+	CLEANUP_FREE char *count = xasprintf("%zu", p->targets.n);
 	size_t room = (size_t)at->h - 2, n = p->lines.n < room ? p->lines.n : room;
 	bool cut = n < p->lines.n || p->targets.n > LISTED_MAX;
 	struct rect in = frame_over(c, rect_cut_bottom(at, (int)n + 2),
@@ -111,7 +108,6 @@ static void draw_targets(const struct silence_page *p, struct canvas *c, struct 
 	for (size_t i = 0; i < n; i++)
 		canvas_fit(c, in.x + 1, in.y + (int)i, in.x + in.w - 1, AS_TEXT,
 			cut && i == n - 1 ? "and more" : p->lines.v[i]);
-	free(count);
 }
 
 static void draw_form(struct silence_page *p, struct canvas *c, struct rect at)

@@ -30,7 +30,7 @@ static void *open_dialog(struct app *a, const struct subject *subject)
 
 static void close_dialog(void *state)
 {
-	struct step_dialog *p = state;
+	CLEANUP_FREE struct step_dialog *p = state;
 
 	free(p->runbook);
 	free(p->step);
@@ -39,15 +39,14 @@ static void close_dialog(void *state)
 	free(p->refusal);
 	strs_finish(&p->hosts);
 	field_finish(&p->commands);
-	free(p);
 }
 
 static void draw_dialog(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct step_dialog *p = state;
 	struct rect in = rect_cut_bottom(&at, at.h > 16 ? 8 : at.h / 2);
-	char *hosts = strs_join(&p->hosts, " ");
-	struct text t;
+	CLEANUP_FREE char *hosts = strs_join(&p->hosts, " ");
+	CLEANUP(text_finish) struct text t = {0};
 
 	(void)a;
 	text_init(&t, d->c, text_wrap_in(at));
@@ -57,8 +56,6 @@ static void draw_dialog(struct app *a, void *state, struct draw *d, struct rect 
 	if (p->refusal)
 		detail_pair(&t, "refused", AS_CRIT, p->refusal);
 	text_draw_framed(&t, d, at, &(struct frame){.title = "Propose a step"});
-	text_finish(&t);
-	free(hosts);
 	in = frame_draw(d->c, in, &(struct frame){.title = "Commands", .focus = true});
 	d->c->cursor_x = -1;
 	if (in.h > 0)
@@ -83,14 +80,14 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 static int check_filled(struct step_dialog *p, struct err *e)
 {
 	const char *text = field_text(&p->commands);
-	char *word = str_eq(text, p->doubted) ? NULL : runbook_placeholder(text, p->original);
+	CLEANUP_FREE char *word =
+		str_eq(text, p->doubted) ? NULL : runbook_placeholder(text, p->original);
 
 	if (!word)
 		return 0;
 	free(p->doubted);
 	p->doubted = xstrdup(text);
 	err_set(e, ERR_INPUT, "fill in %s, or confirm again if it is meant literally", word);
-	free(word);
 	return -1;
 }
 
@@ -181,16 +178,14 @@ static const char *folder_of(const char *command)
 
 static void suggest(struct field *f, const char *commands)
 {
-	struct strs lines = {0};
-	struct buf text = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	strs_split(&lines, commands, '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		buf_addf(&text, "%s%s%s", i ? "\n" : "", folder_of(lines.v[i]), lines.v[i]);
 	f->many = true;
 	field_set(f, buf_str(&text));
-	buf_finish(&text);
-	strs_finish(&lines);
 }
 
 void step_open(struct app *a, const struct runbook_pane *pane)

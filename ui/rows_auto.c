@@ -27,14 +27,14 @@ const char *auto_value(const char *line)
 static void class_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e;
 
 	if (in->reader && reader_docs(in->reader, source->name, &names, &e))
 		list_add(l, NULL)->name = xstrdup(e.msg);
 	for (size_t i = 0; i < names.n; i++) {
 		struct row *r = list_add(l, names.v[i]);
-		struct strs lines = {0};
+		CLEANUP(strs_finish) struct strs lines = {0};
 
 		auto_read_page(&lines, in->reader, names.v[i]);
 		r->name = xstrdup(names.v[i]);
@@ -44,9 +44,7 @@ static void class_rows(
 		r->dim = str_starts(r->text, "not earned");
 		r->state = r->sign ? FINDING_WARN : r->dim ? FINDING_OK : FINDING_DRIFT;
 		subject_copy(&r->subject, &(struct subject){.kind = source->name, .name = r->name});
-		strs_finish(&lines);
 	}
-	strs_finish(&names);
 	list_sort_worst(l);
 }
 

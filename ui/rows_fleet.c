@@ -44,7 +44,7 @@ static void add_spark(struct buf *out, struct reader *reader, const struct snap_
 	const struct metric *disk)
 {
 	char spark[4 * SPARK + 1];
-	struct series s = {0};
+	CLEANUP(series_finish) struct series s = {0};
 
 	if (reader && reader_day(reader, h->name, "disk", disk->name, &s, NULL) == 0 &&
 		s.point_count > 1) {
@@ -52,7 +52,6 @@ static void add_spark(struct buf *out, struct reader *reader, const struct snap_
 		forecast_spark(spark, SPARK, &s, forecast_spark_seconds(&s));
 		buf_addf(out, " %s", spark);
 	}
-	series_finish(&s);
 }
 
 /* "load 0.4  mem 61%  / 71% ▂▃▅", with the fullest file system. Heap. */

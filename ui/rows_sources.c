@@ -13,13 +13,10 @@ const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &row
 
 bool rows_is_named(const char *name, const char *aliases, const char *word)
 {
-	struct strs all = {0};
-	bool named;
+	CLEANUP(strs_finish) struct strs all = {0};
 
 	strs_split(&all, aliases, ' ');
-	named = str_eq(name, word) || strs_has(&all, word);
-	strs_finish(&all);
-	return named;
+	return str_eq(name, word) || strs_has(&all, word);
 }
 
 const struct rows_source *rows_source_find(const char *word)

@@ -58,9 +58,9 @@ static bool is_stuck(enum proposal_state s)
 static void add_proposal(struct list *l, const struct snap_proposal *p)
 {
 	struct row *r = list_add(l, p->id);
-	char *hosts = p->hosts.n == 1 ? xstrdup(p->hosts.v[0])
-		      : p->hosts.n    ? xasprintf("%zu hosts", p->hosts.n)
-				      : xstrdup("ops repo");
+	CLEANUP_FREE char *hosts = p->hosts.n == 1 ? xstrdup(p->hosts.v[0])
+				   : p->hosts.n	   ? xasprintf("%zu hosts", p->hosts.n)
+						   : xstrdup("ops repo");
 
 	r->state = severity(p->state);
 	r->sign = r->state == FINDING_CRIT || r->state == FINDING_WARN;
@@ -75,7 +75,6 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	r->status = str_empty(p->note)
 			    ? xasprintf("%s by %s: %s", p->id, p->proposer, p->title)
 			    : xasprintf("%s %s: %s", p->id, proposal_state_name(p->state), p->note);
-	free(hosts);
 }
 
 /* The order of the inbox. Within each rank, the newest comes first. */
@@ -89,14 +88,13 @@ static bool is_urgent(const struct snapshot *s, const struct snap_proposal *p)
 	bool urgent = false;
 
 	for (size_t i = 0; !urgent && i < p->findings.n; i++) {
-		struct strs words = {0};
+		CLEANUP(strs_finish) struct strs words = {0};
 		const struct finding *f;
 
 		strs_split(&words, p->findings.v[i], ' ');
 		f = words.n == 2 ? snapshot_finding(s, words.v[0], words.v[1]) : NULL;
 		urgent = f && !finding_is_silenced(f) &&
 			 (f->state == FINDING_CRIT || f->state == FINDING_UNREACHABLE);
-		strs_finish(&words);
 	}
 	return urgent;
 }
@@ -117,7 +115,7 @@ static enum rank rank_of(const struct snapshot *s, const struct snap_proposal *p
 static void add_fold(struct list *l, const struct snap_proposal *newest, bool waiting, size_t count)
 {
 	const char *what = waiting ? "waiting" : "withdrawn or expired";
-	char *key = xasprintf("%s %s", newest->agent, what);
+	CLEANUP_FREE char *key = xasprintf("%s %s", newest->agent, what);
 	struct row *r = list_add(l, key);
 
 	r->state = waiting ? FINDING_DRIFT : FINDING_OK;
@@ -130,7 +128,6 @@ static void add_fold(struct list *l, const struct snap_proposal *newest, bool wa
 	r->status =
 		xasprintf("%zu proposals by agents under the login %s: open the row to list them",
 			count, newest->agent);
-	free(key);
 }
 
 /* The row with the cursor is never folded away. */
@@ -167,7 +164,7 @@ static void proposal_rows(
 {
 	const struct snapshot *s = in->snap;
 	const char *agent = in->about ? in->about->name : NULL;
-	enum rank *ranks = xcalloc(s->proposal_count + 1, sizeof *ranks);
+	CLEANUP_FREE enum rank *ranks = xcalloc(s->proposal_count + 1, sizeof *ranks);
 
 	(void)source;
 	for (size_t i = 0; i < s->proposal_count; i++)
@@ -181,7 +178,6 @@ static void proposal_rows(
 			if (ranks[i] == rank && (agent || l->filter.text || !fold(l, s, ranks, i)))
 				add_proposal(l, &s->proposals[i]);
 	}
-	free(ranks);
 }
 
 static void proposal_summary(
@@ -261,8 +257,8 @@ const struct rows_source rows_checks = {
 void rows_documents(struct strs *out, const char *kind, const struct rows_input *in)
 {
 	const struct subject *s = in->about;
-	char *own = s->host && s->check ? xasprintf("%s/%s", s->host, s->check) : NULL;
-	struct strs all = {0};
+	CLEANUP_FREE char *own = s->host && s->check ? xasprintf("%s/%s", s->host, s->check) : NULL;
+	CLEANUP(strs_finish) struct strs all = {0};
 	struct err e;
 
 	if (in->reader && reader_docs(in->reader, kind, &all, &e) == 0)
@@ -270,14 +266,12 @@ void rows_documents(struct strs *out, const char *kind, const struct rows_input 
 			if (!own ||
 				(str_starts(all.v[i], own) && strchr("/.", all.v[i][strlen(own)])))
 				strs_add(out, all.v[i]);
-	strs_finish(&all);
-	free(own);
 }
 
 static void document_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	rows_documents(&names, source->document, in);
 	for (size_t i = 0; i < names.n; i++) {
@@ -291,7 +285,6 @@ static void document_rows(
 		r->subject.name = xstrdup(names.v[i]);
 		r->status = xasprintf("%s %s", source->document, names.v[i]);
 	}
-	strs_finish(&names);
 }
 
 const struct rows_source rows_runbooks = {

@@ -29,7 +29,7 @@ static void set_scope(struct runbook_pane *p, struct app *a, const struct subjec
 void runbook_pane_load(
 	struct runbook_pane *p, struct app *a, const char *name, const struct subject *about)
 {
-	char *source;
+	CLEANUP_FREE char *source = NULL;
 	struct err e;
 
 	if (!name || !a->reader || reader_doc(a->reader, "runbook", name, &source, &e) < 0)
@@ -41,7 +41,6 @@ void runbook_pane_load(
 		if (source && runbook_read(&p->book, source, &e) == 0)
 			p->source = xstrdup(source);
 	}
-	free(source);
 	set_scope(p, a, about);
 }
 
@@ -59,7 +58,7 @@ void runbook_pane_finish(struct runbook_pane *p)
 
 size_t runbook_pane_ticked(const struct runbook_pane *p, struct app *a, struct doc *args)
 {
-	struct strs steps = {0};
+	CLEANUP(strs_finish) struct strs steps = {0};
 	size_t n;
 
 	for (size_t i = 0; i < p->book.entry_count; i++)
@@ -70,7 +69,6 @@ size_t runbook_pane_ticked(const struct runbook_pane *p, struct app *a, struct d
 		doc_set_str(args, "runbook", p->name);
 		doc_set_strs(args, "ticked", &steps);
 	}
-	strs_finish(&steps);
 	return n;
 }
 

@@ -28,11 +28,10 @@ static void run_pending(struct app *a)
 
 static void print_screen(const struct app *a)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	canvas_dump(&a->shown, &text);
 	fputs(buf_str(&text), stderr);
-	buf_finish(&text);
 }
 
 static int wait_for(struct app *a, const char *text, struct err *e)
@@ -57,7 +56,7 @@ static int wait_for(struct app *a, const char *text, struct err *e)
 
 static int resize(struct app *a, const char *size, struct err *e)
 {
-	struct strs parts = {0};
+	CLEANUP(strs_finish) struct strs parts = {0};
 	long long w, h;
 	int rc = 0;
 
@@ -66,7 +65,6 @@ static int resize(struct app *a, const char *size, struct err *e)
 		rc = err_set(e, ERR_INPUT, "\"%s\" is not a size like 80x24", size);
 	else
 		term_memory_resize(a->term, (int)w, (int)h);
-	strs_finish(&parts);
 	if (rc == 0)
 		app_resize(a);
 	return rc;
@@ -134,13 +132,10 @@ static int act_named(struct app *a, const char *name, struct err *e)
 
 static int save_picture(struct app *a, const char *path, struct err *e)
 {
-	struct buf svg = {0};
-	int rc;
+	CLEANUP(buf_finish) struct buf svg = {0};
 
 	picture_svg(&a->shown, &a->theme, &svg);
-	rc = file_write(path, svg.data, svg.len, 0644, e);
-	buf_finish(&svg);
-	return rc;
+	return file_write(path, svg.data, svg.len, 0644, e);
 }
 
 static int skip(struct app *a, const char *time, struct err *e)
@@ -185,8 +180,8 @@ static int run_line(struct app *a, char *line, struct err *e)
 
 int script_run(struct app *a, const char *path, struct err *e)
 {
-	struct buf text = {0};
-	struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	int rc = file_read(&text, path, SCRIPT_MAX, e);
 
 	strs_split(&lines, buf_str(&text), '\n');
@@ -200,7 +195,5 @@ int script_run(struct app *a, const char *path, struct err *e)
 		else
 			run_pending(a);
 	}
-	strs_finish(&lines);
-	buf_finish(&text);
 	return rc;
 }

@@ -33,20 +33,19 @@ static char *config_path(const char *name)
 static void watch_folder_of(int watch, const char *path)
 {
 	const uint32_t names = IN_CREATE | IN_DELETE | IN_MOVE | IN_MOVE_SELF | IN_ONLYDIR;
-	char *folder = path_dir(path);
+	CLEANUP_FREE char *folder = path_dir(path);
 
 	if (inotify_add_watch(watch, folder, names) < 0 && !str_eq(folder, path)) {
 		watch_folder_of(watch, folder);
 		inotify_add_watch(watch, folder, names); /* it may have been created meanwhile */
 	}
-	free(folder);
 }
 
 /* Call this before reading the file, so that no change is missed. It may be missing, or a link into
  * a repository of dotfiles. */
 static void watch_file(int watch, const char *path)
 {
-	char *target;
+	CLEANUP_FREE char *target = NULL;
 
 	if (watch < 0 || !path)
 		return;
@@ -54,7 +53,6 @@ static void watch_file(int watch, const char *path)
 	target = realpath(path, NULL);
 	if (target)
 		watch_folder_of(watch, target);
-	free(target);
 	inotify_add_watch(watch, path, IN_CLOSE_WRITE | IN_ATTRIB);
 }
 
@@ -67,8 +65,8 @@ static int read_optional(struct buf *text, const char *path, int watch, struct e
 
 static int load_keys(struct keymap *m, int watch, struct err *e)
 {
-	char *path = config_path("keys.yml");
-	struct buf text = {0};
+	CLEANUP_FREE char *path = config_path("keys.yml");
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct keymap keys;
 	int rc = read_optional(&text, path, watch, e);
 
@@ -77,16 +75,14 @@ static int load_keys(struct keymap *m, int watch, struct err *e)
 		rc = keymap_read(&keys, buf_str(&text), text.len, path, e);
 	if (rc == 0)
 		memcpy(m, &keys, sizeof keys);
-	buf_finish(&text);
-	free(path);
 	return rc;
 }
 
 /* Load a theme from the user's folder, or the one that ships with opsdeck. */
 static int load_theme(struct theme *t, const char *name, int watch, struct err *e)
 {
-	struct buf text = {0};
-	char *file, *path;
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP_FREE char *file = NULL, *path = NULL;
 	int rc;
 
 	if (!name_is_valid(name))
@@ -104,9 +100,6 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 	else if (e->code == ERR_MISSING)
 		err_set(e, ERR_MISSING, "there is no theme \"%s\"; see THEMES in man opsdeck",
 			name);
-	buf_finish(&text);
-	free(file);
-	free(path);
 	return rc;
 }
 
@@ -114,9 +107,9 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 static int load_config(struct theme *t, const char *otherwise, int watch, struct err *e)
 {
 	static const char *const keys[] = {"theme", NULL};
-	char *path = config_path("config.yml");
-	struct buf text = {0};
-	struct doc *d = NULL;
+	CLEANUP_FREE char *path = config_path("config.yml");
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(doc_freep) struct doc *d = NULL;
 	const struct doc *theme;
 	int rc = read_optional(&text, path, watch, e);
 
@@ -129,9 +122,6 @@ static int load_config(struct theme *t, const char *otherwise, int watch, struct
 		rc = doc_err(e, path, theme, "theme must be a name, such as dark or light");
 	if (rc == 0 && (theme || otherwise))
 		rc = load_theme(t, theme ? doc_str(theme) : otherwise, watch, e);
-	doc_free(d);
-	buf_finish(&text);
-	free(path);
 	return rc;
 }
 
@@ -162,20 +152,18 @@ struct settings {
 /* The footer has one line: leave out the folder, so that there is room for the mistake. */
 static void add_problem(struct strs *problems, const char *what, const struct err *e)
 {
-	char *folder = config_path("");
+	CLEANUP_FREE char *folder = config_path("");
 	size_t skip = folder && str_starts(e->msg, folder) ? strlen(folder) : 0;
 
 	strs_addf(problems, "%s not changed: %s", what, e->msg + skip);
-	free(folder);
 }
 
 /* Read all files into the app. Return their problems in one line; the caller frees it. */
 static char *load(struct app *a, int watch)
 {
 	const char *name = a->spec->theme;
-	struct strs problems = {0};
+	CLEANUP(strs_finish) struct strs problems = {0};
 	struct err e;
-	char *line;
 
 	if (str_empty(name) ? load_config(&a->theme, "dark", watch, &e)
 			    : load_theme(&a->theme, name, watch, &e))
@@ -183,9 +171,7 @@ static char *load(struct app *a, int watch)
 	if (!a->spec->script && load_keys(&a->keymap, watch, &e) < 0)
 		add_problem(&problems, "keys", &e);
 	keymap_conflicts(&a->keymap, &problems);
-	line = strs_join(&problems, "; ");
-	strs_finish(&problems);
-	return line;
+	return strs_join(&problems, "; ");
 }
 
 static void apply(struct settings *s)
@@ -205,7 +191,7 @@ static void reload(void *arg)
 	struct app *a = s->app;
 	struct theme theme = a->theme;
 	struct keymap keys;
-	char *problems = s->problems;
+	CLEANUP_FREE char *problems = s->problems;
 
 	s->timer = NULL;
 	memcpy(&keys, &a->keymap, sizeof keys);
@@ -215,7 +201,6 @@ static void reload(void *arg)
 		app_info(a, "the new settings are in use");
 		apply(s);
 	}
-	free(problems);
 }
 
 static void on_change(void *arg, int fd, short revents)

@@ -260,21 +260,19 @@ static void resume(struct terminal *t)
 
 static void copy(struct terminal *t, const char *text)
 {
-	struct buf bytes = {0};
+	CLEANUP(buf_finish) struct buf bytes = {0};
 
 	clipboard_set(&bytes, text);
 	send(buf_str(&bytes));
-	buf_finish(&bytes);
 	redraw(t); /* a terminal that does not know the sequence may have printed it */
 }
 
 static void end(struct terminal *t)
 {
-	struct real *r = real_of(t);
+	CLEANUP_FREE struct real *r = real_of(t);
 
 	suspend(t);
 	delscreen(r->screen);
-	free(r);
 }
 
 static void set_theme(struct terminal *t, const struct theme *theme)

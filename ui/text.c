@@ -137,13 +137,12 @@ void text_add(struct text *t, enum role_id role, const char *s)
 void text_addf(struct text *t, enum role_id role, const char *fmt, ...)
 {
 	va_list ap;
-	char *s;
+	CLEANUP_FREE char *s = NULL;
 
 	va_start(ap, fmt);
 	s = xvasprintf(fmt, ap);
 	va_end(ap);
 	text_add(t, role, s);
-	free(s);
 }
 
 void text_words(struct text *t, enum role_id role, const char *s)

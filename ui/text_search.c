@@ -73,7 +73,7 @@ static void mark_words(
 void text_draw_matches(
 	const struct text *t, const struct filter *f, struct canvas *c, struct rect at)
 {
-	struct buf line = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 
 	for (size_t i = t->top; f->text && at.h > 0 && i < t->line_count; i++, at.y++, at.h--) {
 		if (i + 1 == t->match) {
@@ -85,5 +85,4 @@ void text_draw_matches(
 		if (f->compiled && !f->invert)
 			mark_words(f, buf_str(&line), c, at, at.x - t->left);
 	}
-	buf_finish(&line);
 }

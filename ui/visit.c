@@ -66,8 +66,8 @@ void news_finish(struct news *n)
 void visit_begin(struct visit *v, const char *path, int64_t now_ms)
 {
 	struct moment last = {now_ms, INT64_MAX};
-	struct buf text = {0};
-	struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	long long at, id;
 
 	if (path && file_read(&text, path, 64, NULL) == 0)
@@ -77,20 +77,16 @@ void visit_begin(struct visit *v, const char *path, int64_t now_ms)
 		last = (struct moment){at, id};
 	*v = (struct visit){
 		.since = last, .listed = last, .active = last, .news.last_id = last.last_id};
-	strs_finish(&lines);
-	buf_finish(&text);
 }
 
 void visit_end(struct visit *v, const char *path)
 {
-	char *text =
+	CLEANUP_FREE char *text =
 		xasprintf("%lld\n%lld\n", (long long)v->active.at_ms, (long long)v->active.last_id);
-	char *dir = path ? path_dir(path) : NULL;
+	CLEANUP_FREE char *dir = path ? path_dir(path) : NULL;
 
 	if (dir && dir_make(dir, 0700, NULL) == 0)
 		(void)!file_write(path, text, strlen(text), 0600, NULL);
-	free(dir);
-	free(text);
 	news_finish(&v->news);
 }
 

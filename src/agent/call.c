@@ -2,8 +2,6 @@
 
 #include "agent/call.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/loop.h"
 #include "client/client.h"
@@ -60,7 +58,7 @@ int call_read_estate(struct call *c, struct err *e)
 struct doc *call_pass(const struct call *c, const char *names)
 {
 	struct doc *d = doc_new_map();
-	struct strs list = {0};
+	CLEANUP(strs_finish) struct strs list = {0};
 
 	strs_split(&list, names, ' ');
 	for (size_t i = 0; i < list.n; i++) {
@@ -69,7 +67,6 @@ struct doc *call_pass(const struct call *c, const char *names)
 		if (doc_kind(value) != DOC_NULL && !str_eq(doc_str(value), ""))
 			doc_set(d, list.v[i], doc_copy(value));
 	}
-	strs_finish(&list);
 	return d;
 }
 

@@ -76,14 +76,13 @@ static bool has_valid_id(const struct doc *request)
 /* Takes `value`. */
 static void respond(struct buf *out, const struct doc *request, const char *key, struct doc *value)
 {
-	struct doc *d = doc_new_map();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
 	doc_set_str(d, "jsonrpc", "2.0");
 	doc_set(d, "id", has_valid_id(request) ? doc_copy(doc_get(request, "id")) : doc_new_null());
 	doc_set(d, key, value);
 	json_write(out, d);
 	buf_addc(out, '\n');
-	doc_free(d);
 }
 
 static struct doc *map_of(const char *key, struct doc *value)
@@ -190,7 +189,7 @@ static void on_list(struct mcp *m, const struct doc *request, struct buf *out)
 /* Run the tool and respond, unless it wants to wait longer: then return false. */
 static bool try_call(struct mcp *m, const struct doc *request, int64_t waited_ms, struct buf *out)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct doc *block, *result;
 	enum tool_end end = tools_call(&text, tools_find(doc_str(param(request, "name"))), m->env,
 		param(request, "arguments"), waited_ms);
@@ -203,7 +202,6 @@ static bool try_call(struct mcp *m, const struct doc *request, int64_t waited_ms
 			doc_set_bool(result, "isError", true);
 		succeed(out, request, result, false);
 	}
-	buf_finish(&text);
 	return end != TOOL_WAITS;
 }
 

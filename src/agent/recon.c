@@ -100,7 +100,7 @@ void recon_options(struct buf *out, const struct doc *options)
 {
 	for (size_t i = 0; i < doc_len(options); i++) {
 		const struct doc *o = doc_at(options, i);
-		struct buf step = {0};
+		CLEANUP(buf_finish) struct buf step = {0};
 
 		json_write(&step, doc_get(o, "step"));
 		if (doc_get(o, "problem"))
@@ -110,7 +110,6 @@ void recon_options(struct buf *out, const struct doc *options)
 			marks_own(out, "may propose %s", buf_str(&step));
 		if (doc_get(o, "verdict"))
 			recon_verdict(out, doc_get(o, "verdict"));
-		buf_finish(&step);
 	}
 }
 
@@ -127,7 +126,7 @@ static bool in_own_words(const struct doc *approval, const char *proposed)
 void recon_proposal(struct buf *out, const struct proposal_row *row)
 {
 	const struct snap_proposal *p = &row->p;
-	struct doc *decision = recon_json(row->decision);
+	CLEANUP(doc_freep) struct doc *decision = recon_json(row->decision);
 	const char *by = doc_get_str(decision, "by", NULL);
 	const char *words = doc_get_str(decision, "rationale", NULL);
 	const char *login = strstr(p->proposer, " (by "); /* an agent chose the name before it */
@@ -142,7 +141,6 @@ void recon_proposal(struct buf *out, const struct proposal_row *row)
 		marks_data(out, words, "%s approved by %s", p->id, by);
 	if (!str_empty(p->note) && !str_eq(p->note, words))
 		marks_data(out, p->note, "%s status", p->id);
-	doc_free(decision);
 }
 
 static int add_proposals(struct buf *out, const struct recon *r, const struct finding *f,
@@ -154,7 +152,7 @@ static int add_proposals(struct buf *out, const struct recon *r, const struct fi
 		const struct snap_proposal *p = &r->snapshot->proposals[i];
 		size_t *shown = p->state == PROPOSAL_REJECTED ? &refused : &others;
 		struct proposal_row row = {0};
-		struct doc *source;
+		CLEANUP(doc_freep) struct doc *source = NULL;
 
 		if (*shown == PROPOSALS_SHOWN || p->state == PROPOSAL_WITHDRAWN ||
 			(p->hosts.n && !strs_has(&p->hosts, f->host)))
@@ -166,7 +164,6 @@ static int add_proposals(struct buf *out, const struct recon *r, const struct fi
 			recon_proposal(out, &row);
 			++*shown;
 		}
-		doc_free(source);
 		proposal_row_finish(&row);
 	}
 	return 0;
@@ -188,7 +185,7 @@ static void add_items(struct buf *out, const struct finding *f)
 
 	for (size_t i = 0; i < f->item_count; i++) {
 		const struct finding_item *item = &f->items[i];
-		char *text;
+		CLEANUP_FREE char *text = NULL;
 
 		if (item->state == FINDING_OK && f->state != FINDING_OK &&
 			f->item_count > OK_ITEMS_SHOWN) {
@@ -197,7 +194,6 @@ static void add_items(struct buf *out, const struct finding *f)
 		}
 		text = xasprintf("%s: %s", item->name, item->text ? item->text : "");
 		marks_data(out, text, "item %s", finding_state_name(item->state));
-		free(text);
 	}
 	if (hidden)
 		marks_own(out, "%zu other items are ok", hidden);
@@ -213,7 +209,7 @@ static int add_diff(struct buf *out, const struct recon *r, const struct diff *d
 	marks_own(out, "diff: - is the reference refs/%s/%s, + is the host", r->host, r->check);
 	for (size_t i = 0; i < d->line_count; i++) {
 		const struct diff_line *l = &d->lines[i];
-		char *path;
+		CLEANUP_FREE char *path = NULL;
 
 		if (l->kind == DIFF_FILE || !secret)
 			diff_line_marked(out, l);
@@ -223,7 +219,6 @@ static int add_diff(struct buf *out, const struct recon *r, const struct diff *d
 		secret = fleet_reference_is_secret(fleet, path);
 		if (secret)
 			marks_own(out, "the content is secret");
-		free(path);
 	}
 	fleet_free(fleet);
 	return 0;
@@ -262,7 +257,7 @@ static int add_silences(struct buf *out, const struct recon *r, struct err *e)
 
 static int add_notes(struct buf *out, const struct recon *r, struct err *e)
 {
-	struct strs notes = {0};
+	CLEANUP(strs_finish) struct strs notes = {0};
 	int rc = reader_notes(r->reader, r->host, r->check, r->now_ms, &notes, e);
 
 	for (size_t i = 0; i < notes.n; i++) {
@@ -271,7 +266,6 @@ static int add_notes(struct buf *out, const struct recon *r, struct err *e)
 		marks_operator(
 			out, notes.v[i] + name + strlen(": "), "note %.*s", name, notes.v[i]);
 	}
-	strs_finish(&notes);
 	return rc;
 }
 
@@ -301,7 +295,7 @@ static int add_finding(
 	struct buf *out, const struct recon *r, const struct finding *f, struct err *e)
 {
 	struct doc *stored = recon_json(f->diff);
-	struct buf evidence = {0};
+	CLEANUP(buf_finish) struct buf evidence = {0};
 	struct diff *d = NULL;
 	int rc = stored ? diff_from_doc(&d, stored, e) : 0;
 
@@ -319,7 +313,6 @@ static int add_finding(
 	if (rc == 0)
 		rc = add_context(out, r, f, d, e);
 	buf_adds(out, buf_str(&evidence));
-	buf_finish(&evidence);
 	diff_free(d);
 	return rc;
 }

@@ -3,8 +3,6 @@
  */
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "agent/call.h"
 #include "agent/recon.h"
 #include "base/clock.h"
@@ -38,7 +36,7 @@ static void add_series(struct buf *out, const struct series *s)
 {
 	struct forecast f = forecast_of(s);
 	char now[48], before[48], full[96];
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	metric_text(now, sizeof now, s->unit, series_at(s, s->seen_s));
 	metric_text(before, sizeof before, s->unit, series_at(s, s->seen_s - DAY_S));
@@ -49,7 +47,6 @@ static void add_series(struct buf *out, const struct series *s)
 	if (*full)
 		buf_addf(&text, ", %s", full);
 	marks_data(out, buf_str(&text), "%s", s->check);
-	buf_finish(&text);
 }
 
 static int run_metrics(struct call *c, struct err *e)

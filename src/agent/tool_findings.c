@@ -116,7 +116,7 @@ const struct agent_tool tool_findings = {
 
 static int run_finding(struct call *c, struct err *e)
 {
-	struct doc *result;
+	CLEANUP(doc_freep) struct doc *result = NULL;
 	struct err unknown;
 	bool known;
 	int rc;
@@ -134,7 +134,6 @@ static int run_finding(struct call *c, struct err *e)
 		e);
 	if (!known)
 		marks_data(&c->out, unknown.msg, "cannot tell what may be proposed");
-	doc_free(result);
 	return rc;
 }
 

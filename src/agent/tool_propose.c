@@ -3,7 +3,6 @@
  */
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "agent/call.h"
@@ -47,7 +46,8 @@ static int add_view(struct buf *out, const struct doc *d, struct err *e)
 /* The proposal exists, so a failure to explain it must not fail the call. */
 static void add_proposed(struct call *c, const char *id)
 {
-	struct doc *args = doc_new_map(), *verdict;
+	struct doc *args = doc_new_map();
+	CLEANUP(doc_freep) struct doc *verdict = NULL;
 	struct err e;
 
 	marks_own(&c->out, "%s proposed", id);
@@ -56,22 +56,19 @@ static void add_proposed(struct call *c, const char *id)
 		recon_verdict(&c->out, verdict);
 	marks_own(&c->out, "call proposals with id: %s and wait: %d for the outcome", id,
 		CALL_SECONDS_MAX);
-	doc_free(verdict);
 }
 
 /* A conflict begins with the id of the earlier proposal. An error message is marked as data, so
  * quote the operator from the store. */
 static void add_obstacle(struct call *c, const struct err *why)
 {
-	char *id = xstrndup(why->msg, strcspn(why->msg, " "));
-	struct proposal_row row = {0};
+	CLEANUP_FREE char *id = xstrndup(why->msg, strcspn(why->msg, " "));
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	struct err e;
 
 	if (why->code == ERR_CONFLICT && !call_open_store(c, &e) &&
 		!reader_proposal(c->reader, id, &row, &e))
 		recon_proposal(&c->after_error, &row);
-	proposal_row_finish(&row);
-	free(id);
 }
 
 static int run_propose(struct call *c, struct err *e)
@@ -179,7 +176,7 @@ static bool is_pending(const struct proposal_row *row)
 static int add_one(struct call *c, const char *id, struct err *e)
 {
 	struct proposal_row row = {0};
-	struct doc *view;
+	CLEANUP(doc_freep) struct doc *view = NULL;
 	int rc;
 
 	if (call_open_store(c, e) || reader_proposal(c->reader, id, &row, e))
@@ -195,7 +192,6 @@ static int add_one(struct call *c, const char *id, struct err *e)
 	view = doc_get_bool(c->args, "view", false) ? recon_json(row.view) : NULL;
 	if (rc == 0 && view)
 		rc = add_view(&c->out, view, e);
-	doc_free(view);
 	proposal_row_finish(&row);
 	return rc;
 }

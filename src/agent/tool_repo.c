@@ -5,7 +5,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "agent/call.h"
@@ -42,12 +41,11 @@ static int list_all(struct strs *paths, struct reader *r, struct err *e)
 	int rc = 0;
 
 	for (const struct source *s = sources; rc == 0 && s < sources + SOURCE_COUNT; s++) {
-		struct strs names = {0};
+		CLEANUP(strs_finish) struct strs names = {0};
 
 		rc = reader_docs(r, s->kind, &names, e);
 		for (size_t i = 0; i < names.n; i++)
 			strs_addf(paths, "%s%s%s", s->prefix, names.v[i], s->suffix);
-		strs_finish(&names);
 	}
 	strs_sort(paths);
 	return rc;
@@ -58,7 +56,7 @@ static int select_files(struct selection *out, struct call *c, struct err *e)
 {
 	const char *path = call_text(c, "path");
 	size_t n = path && !str_eq(path, ".") ? strlen(path) - str_ends(path, "/") : 0;
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	int rc;
 
 	*out = (struct selection){.prefix_len = n};
@@ -69,7 +67,6 @@ static int select_files(struct selection *out, struct call *c, struct err *e)
 		if ((!n || (strncmp(all.v[i], path, n) == 0 && strchr("/", all.v[i][n]))) &&
 			!(i && str_eq(all.v[i], all.v[i - 1])))
 			strs_add(&out->paths, all.v[i]);
-	strs_finish(&all);
 	if (rc == 0 && !out->paths.n)
 		return err_set(e, ERR_MISSING,
 			"there is no %.200s to read in the ops repo: read without a path lists "
@@ -88,14 +85,13 @@ static int read_file(
 		return err_set(e, ERR_REFUSED, "%.200s is managed as secret", path);
 	for (const struct source *s = sources; s < sources + SOURCE_COUNT; s++) {
 		const char *rest;
-		char *name;
+		CLEANUP_FREE char *name = NULL;
 
 		if (!str_starts(path, s->prefix) || !str_ends(path, s->suffix))
 			continue;
 		rest = path + strlen(s->prefix);
 		name = xstrndup(rest, strlen(rest) - strlen(s->suffix));
 		rc = reader_doc(c->reader, s->kind, name, out, e);
-		free(name);
 		if (rc == 0 || e->code != ERR_MISSING)
 			break;
 	}
@@ -121,7 +117,7 @@ static void add_folder(struct buf *out, const struct selection *s)
 	for (size_t i = 0, end = 0; i < s->paths.n; i = end) {
 		const char *path = s->paths.v[i];
 		size_t n = skip + strcspn(path + skip, "/") + 1;
-		char *folder = xstrndup(path, n - 1);
+		CLEANUP_FREE char *folder = xstrndup(path, n - 1);
 
 		while (end < s->paths.n && strncmp(path, s->paths.v[end], n) == 0)
 			end++;
@@ -129,22 +125,19 @@ static void add_folder(struct buf *out, const struct selection *s)
 			marks_data(out, folder, "folder of %zu files", end - i);
 		else
 			marks_data(out, path, "file");
-		free(folder);
 	}
 }
 
 static int run_read(struct call *c, struct err *e)
 {
-	struct selection s;
-	char *text = NULL;
+	CLEANUP(selection_finish) struct selection s = {0};
+	CLEANUP_FREE char *text = NULL;
 	int rc = select_files(&s, c, e);
 
 	if (rc == 0 && strlen(s.paths.v[0]) > s.prefix_len)
 		add_folder(&c->out, &s);
 	else if (rc == 0 && (rc = read_file(&text, c, s.fleet, s.paths.v[0], e)) == 0)
 		add_text(&c->out, s.paths.v[0], "", text);
-	free(text);
-	selection_finish(&s);
 	return rc;
 }
 
@@ -182,7 +175,7 @@ static void grep_file(struct call *c, const char *path, char *rest, size_t *matc
 
 static int run_grep(struct call *c, struct err *e)
 {
-	struct selection s;
+	CLEANUP(selection_finish) struct selection s = {0};
 	size_t matches = 0;
 	int rc;
 
@@ -190,19 +183,17 @@ static int run_grep(struct call *c, struct err *e)
 		return err_set(e, ERR_INPUT, "text can have at most %d bytes", GREP_TEXT_MAX);
 	rc = select_files(&s, c, e);
 	for (size_t i = 0; rc == 0 && i < s.paths.n && matches < MATCHES_MAX; i++) {
-		char *text = NULL;
+		CLEANUP_FREE char *text = NULL;
 
 		if (read_file(&text, c, s.fleet, s.paths.v[i], e) == 0)
 			grep_file(c, s.paths.v[i], text, &matches);
 		else if (e->code != ERR_REFUSED)
 			rc = -1;
-		free(text);
 	}
 	if (!matches)
 		marks_own(&c->out, "no line of %zu files contains this literal text", s.paths.n);
 	if (matches == MATCHES_MAX)
 		marks_own(&c->out, "stopped after %d matches: narrow the path", MATCHES_MAX);
-	selection_finish(&s);
 	return rc;
 }
 

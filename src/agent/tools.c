@@ -56,7 +56,7 @@ static struct doc *schema_of_type(const char *type)
 static struct doc *input_schema(const struct agent_tool *t)
 {
 	struct doc *d = schema_of_type("object"), *properties = doc_new_map();
-	struct strs required = {0};
+	CLEANUP(strs_finish) struct strs required = {0};
 
 	for (size_t i = 0; i < count_args(t); i++) {
 		const struct tool_arg *a = &t->args[i];
@@ -73,7 +73,6 @@ static struct doc *input_schema(const struct agent_tool *t)
 	doc_set(d, "properties", properties);
 	if (required.n)
 		doc_set_strs(d, "required", &required);
-	strs_finish(&required);
 	return d;
 }
 
@@ -129,13 +128,12 @@ static int check_args(const struct agent_tool *t, const struct doc *args, struct
 
 static void add_usage(struct buf *out, const struct agent_tool *t)
 {
-	struct buf list = {0};
+	CLEANUP(buf_finish) struct buf list = {0};
 
 	for (size_t i = 0; i < count_args(t); i++)
 		buf_addf(&list, "%s%s%s: %s", i ? ", " : "", t->args[i].name,
 			t->args[i].required ? "" : "?", types[t->args[i].type].schema);
 	marks_own(out, "usage: %s(%s)", t->name, buf_str(&list));
-	buf_finish(&list);
 }
 
 /* Append the lines that fit on a page, after skipping `from` of them. Since the handle is only a

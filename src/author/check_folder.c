@@ -2,8 +2,6 @@
 
 #include "author/check_folder.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -14,17 +12,15 @@
 
 static int read_file_beside(void *arg, const char *file, struct buf *out, struct err *e)
 {
-	char *path = path_join(arg, file);
-	int rc = file_read(out, path, FILE_MAX, e);
+	CLEANUP_FREE char *path = path_join(arg, file);
 
-	free(path);
-	return rc;
+	return file_read(out, path, FILE_MAX, e);
 }
 
 int check_folder_read(struct check *out, const char *dir, const char *name, struct err *e)
 {
-	char *folder = path_join(dir, name), *path = path_join(folder, "check.yml");
-	struct buf text = {0};
+	CLEANUP_FREE char *folder = path_join(dir, name), *path = path_join(folder, "check.yml");
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc;
 
 	*out = (struct check){0};
@@ -32,24 +28,19 @@ int check_folder_read(struct check *out, const char *dir, const char *name, stru
 	if (!rc)
 		rc = check_read(
 			out, name, buf_str(&text), text.len, path, read_file_beside, folder, e);
-	buf_finish(&text);
-	free(path);
-	free(folder);
 	return rc;
 }
 
 static bool is_check(const char *dir, const char *name)
 {
-	char *path = xasprintf("%s/%s/check.yml", dir, name);
-	bool is = file_exists(path);
+	CLEANUP_FREE char *path = xasprintf("%s/%s/check.yml", dir, name);
 
-	free(path);
-	return is;
+	return file_exists(path);
 }
 
 int check_folder_names(struct strs *out, const char *dir, const struct strs *names, struct err *e)
 {
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 
 	if (names && names->n) {
 		strs_copy(out, names);
@@ -60,18 +51,16 @@ int check_folder_names(struct strs *out, const char *dir, const struct strs *nam
 	for (size_t i = 0; i < all.n; i++)
 		if (is_check(dir, all.v[i]))
 			strs_add(out, all.v[i]);
-	strs_finish(&all);
 	strs_sort(out);
 	return 0;
 }
 
 int check_folder_yaml(struct doc **out, const char *path, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc = file_read(&text, path, FILE_MAX, e);
 
 	if (!rc)
 		rc = yaml_read(out, buf_str(&text), text.len, path, e);
-	buf_finish(&text);
 	return rc;
 }

@@ -3,7 +3,6 @@
 #include "author/check_lint.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -34,14 +33,13 @@ static void fault(struct lint *l, const char *fmt, ...) __attribute__((format(pr
 
 static void fault(struct lint *l, const char *fmt, ...)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	va_list ap;
 
 	va_start(ap, fmt);
 	buf_vaddf(&text, fmt, ap);
 	va_end(ap);
 	fprintf(l->out, "%s: %s\n", l->check.name, buf_str(&text));
-	buf_finish(&text);
 	l->faulty = true;
 }
 
@@ -54,7 +52,7 @@ static const char *const headings[] = {"## What it means", "## How bad", "## Loo
 static void lint_headings(struct lint *l, const char *text)
 {
 	const size_t count = sizeof headings / sizeof *headings;
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	size_t next = 0;
 
 	strs_split(&lines, text, '\n');
@@ -73,20 +71,17 @@ static void lint_headings(struct lint *l, const char *text)
 	}
 	if (next < count)
 		fault(l, "the runbook has no \"%s\"", headings[next]);
-	strs_finish(&lines);
 }
 
 static void lint_runbook(struct lint *l)
 {
-	char *path = xasprintf("%s/%s.md", l->spec->runbooks, l->check.runbook);
-	struct buf text = {0};
+	CLEANUP_FREE char *path = xasprintf("%s/%s.md", l->spec->runbooks, l->check.runbook);
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (file_read(&text, path, FILE_MAX, NULL))
 		fault(l, "there is no runbook %s", path);
 	else
 		lint_headings(l, buf_str(&text));
-	buf_finish(&text);
-	free(path);
 }
 
 /* ---- commands ---- */
@@ -196,7 +191,7 @@ static void lint_commands(struct lint *l)
 static void word_params(struct lint *l, struct strs *used, const char *word, const char *each)
 {
 	const struct doc *list = each ? doc_get(doc_get(l->body, "params"), each) : NULL;
-	struct strs names = {0}, with_fallback = {0};
+	CLEANUP(strs_finish) struct strs names = {0}, with_fallback = {0};
 
 	check_argv_params(&names, &with_fallback, word);
 	for (size_t i = 0; i < names.n; i++) {
@@ -211,8 +206,6 @@ static void word_params(struct lint *l, struct strs *used, const char *word, con
 		else if (!doc_get(doc_get(list, "keys"), name + strlen("each.")))
 			fault(l, "{%s} is not declared under the keys of its list", name);
 	}
-	strs_finish(&names);
-	strs_finish(&with_fallback);
 }
 
 static void command_params(struct lint *l, struct strs *used, const struct check *c)
@@ -231,7 +224,7 @@ static void command_params(struct lint *l, struct strs *used, const struct check
 static void program_params(struct lint *l, struct strs *used, const char *before)
 {
 	for (const char *s = l->check.body; (s = strstr(s, before));) {
-		char *name;
+		CLEANUP_FREE char *name = NULL;
 
 		s += strlen(before);
 		name = xstrndup(s, strspn(s, "abcdefghijklmnopqrstuvwxyz0123456789_"));
@@ -240,7 +233,6 @@ static void program_params(struct lint *l, struct strs *used, const char *before
 			fault(l, "the param %s has a default: remove the // after it", name);
 		if (*name && !params_is_builtin(name) && !str_starts(name, "opsdeck_"))
 			strs_add(used, name);
-		free(name);
 	}
 }
 
@@ -248,7 +240,7 @@ static void lint_params(struct lint *l)
 {
 	const struct doc *declared = doc_get(l->body, "params");
 	const struct doc *detected = doc_get(doc_get(l->body, "detect"), "params");
-	struct strs used = {0};
+	CLEANUP(strs_finish) struct strs used = {0};
 
 	command_params(l, &used, &l->check);
 	command_params(l, &used, l->check.look);
@@ -265,19 +257,17 @@ static void lint_params(struct lint *l)
 	for (size_t i = 0; i < used.n; i++)
 		if (!doc_get(declared, used.v[i]) && (!i || !str_eq(used.v[i - 1], used.v[i])))
 			fault(l, "the param %s is used but not declared under params", used.v[i]);
-	strs_finish(&used);
 }
 
 /* ---- sudo lines for the hosts of the ops repo ---- */
 
 static void lint_host(struct lint *l, const struct host *h)
 {
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	struct err e;
 
 	if (sudo_lines_for_check(&lines, &l->check, h, &e))
 		fault(l, "host %s: %s", h->name, e.msg);
-	strs_finish(&lines);
 }
 
 static void lint_sudo(struct lint *l)
@@ -326,30 +316,26 @@ static void lint_metrics(struct lint *l)
 /* The states that its samples are expected to give. */
 static void expected_states(struct lint *l, struct strs *states)
 {
-	char *folder = xasprintf("%s/%s/expected", l->spec->dir, l->check.name);
-	struct strs names = {0};
+	CLEANUP_FREE char *folder = xasprintf("%s/%s/expected", l->spec->dir, l->check.name);
+	CLEANUP(strs_finish) struct strs names = {0};
 	bool listed = !dir_list(&names, folder, NULL);
 
 	for (size_t i = 0; listed && i < names.n; i++) {
-		char *path = path_join(folder, names.v[i]);
-		struct doc *d = NULL;
+		CLEANUP_FREE char *path = path_join(folder, names.v[i]);
+		CLEANUP(doc_freep) struct doc *d = NULL;
 		struct err e = {0};
 
 		if (str_ends(path, ".yml") && check_folder_yaml(&d, path, &e))
 			fault(l, "%s", e.msg);
 		if (doc_get_str(d, "state", NULL))
 			strs_add(states, doc_get_str(d, "state", NULL));
-		doc_free(d);
-		free(path);
 	}
-	strs_finish(&names);
-	free(folder);
 }
 
 static void lint_samples(struct lint *l)
 {
 	const struct doc *rules = doc_get(l->body, "rules");
-	struct strs wanted = {0}, states = {0};
+	CLEANUP(strs_finish) struct strs wanted = {0}, states = {0};
 
 	strs_add(&wanted, "ok");
 	strs_add(&wanted, "unknown");
@@ -365,8 +351,6 @@ static void lint_samples(struct lint *l)
 	for (size_t i = 0; i < wanted.n; i++)
 		if (!strs_has(&states, wanted.v[i]))
 			fault(l, "no sample has the state %s", wanted.v[i]);
-	strs_finish(&wanted);
-	strs_finish(&states);
 }
 
 /* ---- one check, and all of them ---- */
@@ -423,7 +407,7 @@ static int lint_check(const struct check_lint_spec *spec, const char *name, FILE
 
 int check_lint_main(const struct strs *names, const struct check_lint_spec *spec, FILE *out)
 {
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	struct err e = {0};
 	int status = 0;
 
@@ -438,6 +422,5 @@ int check_lint_main(const struct strs *names, const struct check_lint_spec *spec
 	}
 	if (!status)
 		fprintf(out, "%zu %s: no fault\n", all.n, all.n == 1 ? "check" : "checks");
-	strs_finish(&all);
 	return status;
 }

@@ -28,7 +28,8 @@ static char *json_text(const struct doc *d)
 /* Unlike base64_decode, allows line breaks. */
 static int decode(struct sample *s, const char *text, const char *name, struct err *e)
 {
-	struct buf plain = {0}, bytes = {0};
+	CLEANUP(buf_finish) struct buf plain = {0};
+	struct buf bytes = {0};
 	int rc;
 
 	for (; *text; text++)
@@ -39,7 +40,6 @@ static int decode(struct sample *s, const char *text, const char *name, struct e
 		err_prefix(e, "%s", name);
 	s->out_len = bytes.len;
 	s->out = buf_take(&bytes);
-	buf_finish(&plain);
 	return rc;
 }
 

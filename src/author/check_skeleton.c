@@ -2,7 +2,6 @@
 
 #include "author/check_skeleton.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -38,7 +37,7 @@ static const char *fill_in(struct buf *out, const char *text, const char *name)
 
 static int put(struct strs *made, const char *path, const struct buf *text, struct err *e)
 {
-	char *folder = path_dir(path);
+	CLEANUP_FREE char *folder = path_dir(path);
 	int rc = dir_make(folder, 0755, e);
 
 	if (!rc && file_exists(path))
@@ -47,14 +46,13 @@ static int put(struct strs *made, const char *path, const struct buf *text, stru
 		rc = file_write(path, text->data, text->len, 0644, e);
 	if (!rc)
 		strs_add(made, path);
-	free(folder);
 	return rc;
 }
 
 int check_skeleton(
 	struct strs *made, const char *dir, const char *runbooks, const char *name, struct err *e)
 {
-	char *folder = path_join(dir, name);
+	CLEANUP_FREE char *folder = path_join(dir, name);
 	const char *at = skeleton;
 	int rc = 0;
 
@@ -65,17 +63,14 @@ int check_skeleton(
 		rc = err_set(e, ERR_CONFLICT, "%s is there already", folder);
 	while (!rc && *at) {
 		const char *end = strchr(at, '\n'), *file = at + strlen(FILE_MARK);
-		char *base = xstrndup(file, (size_t)(end - file));
-		char *path = str_eq(base, "runbook") ? xasprintf("%s/%s.md", runbooks, name)
-						     : path_join(folder, base);
-		struct buf text = {0};
+		CLEANUP_FREE char *base = xstrndup(file, (size_t)(end - file));
+		CLEANUP_FREE char *path = str_eq(base, "runbook")
+						  ? xasprintf("%s/%s.md", runbooks, name)
+						  : path_join(folder, base);
+		CLEANUP(buf_finish) struct buf text = {0};
 
 		at = fill_in(&text, end + 1, name);
 		rc = put(made, path, &text, e);
-		buf_finish(&text);
-		free(path);
-		free(base);
 	}
-	free(folder);
 	return rc;
 }

@@ -21,8 +21,8 @@
 
 static void add_turns(struct strs *out, const char *path)
 {
-	struct strs lines = {0};
-	struct buf text = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (file_read(&text, path, FILE_MAX, NULL))
 		buf_reset(&text);
@@ -37,24 +37,20 @@ static void add_turns(struct strs *out, const char *path)
 		if (blanks)
 			strs_addn(out, s + n + blanks, strcspn(s + n + blanks, " \t"));
 	}
-	strs_finish(&lines);
-	buf_finish(&text);
 }
 
 static void read_lab(struct strs *out, const char *folder)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	if (!folder || dir_list(&names, folder, NULL))
 		return;
 	for (size_t i = 0; i < names.n; i++) {
-		char *path = path_join(folder, names.v[i]);
+		CLEANUP_FREE char *path = path_join(folder, names.v[i]);
 
 		if (str_ends(path, ".sh"))
 			add_turns(out, path);
-		free(path);
 	}
-	strs_finish(&names);
 }
 
 /* ---- samples ---- */
@@ -65,17 +61,15 @@ struct samples {
 
 static void count_samples(struct samples *out, const char *dir, const char *name)
 {
-	char *folder = xasprintf("%s/%s/samples", dir, name);
-	struct strs names = {0};
+	CLEANUP_FREE char *folder = xasprintf("%s/%s/samples", dir, name);
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	*out = (struct samples){0};
-	if (!file_is_dir(folder) || dir_list(&names, folder, NULL)) {
-		free(folder);
+	if (!file_is_dir(folder) || dir_list(&names, folder, NULL))
 		return;
-	}
 	for (size_t i = 0; i < names.n; i++) {
-		char *path = path_join(folder, names.v[i]);
-		struct doc *d = NULL;
+		CLEANUP_FREE char *path = path_join(folder, names.v[i]);
+		CLEANUP(doc_freep) struct doc *d = NULL;
 
 		if (str_ends(path, ".yml") && !check_folder_yaml(&d, path, NULL)) {
 			if (str_eq(doc_get_str(d, "origin", "made"), "written"))
@@ -83,11 +77,7 @@ static void count_samples(struct samples *out, const char *dir, const char *name
 			else
 				out->made++;
 		}
-		doc_free(d);
-		free(path);
 	}
-	strs_finish(&names);
-	free(folder);
 }
 
 /* ---- cells ---- */
@@ -113,14 +103,12 @@ static void add_code(struct buf *out, const char *text)
 
 static void add_command(struct buf *out, const struct check_command *cmd)
 {
-	char *argv = strs_join(&cmd->argv, " ");
-	char *text = cmd->script ? xasprintf("(script) %s", argv) : xstrdup(argv);
+	CLEANUP_FREE char *argv = strs_join(&cmd->argv, " ");
+	CLEANUP_FREE char *text = cmd->script ? xasprintf("(script) %s", argv) : xstrdup(argv);
 
 	if (out->len)
 		buf_adds(out, "<br>");
 	add_code(out, text);
-	free(text);
-	free(argv);
 }
 
 static void add_kind(struct buf *out, const struct check *c, size_t at)
@@ -141,7 +129,7 @@ static const char *evidence(const struct check *c, bool ran)
 
 static void print_row(FILE *out, const struct check *c, const char *dir, const struct strs *broken)
 {
-	struct buf plain = {0}, sudo = {0}, kinds = {0};
+	CLEANUP(buf_finish) struct buf plain = {0}, sudo = {0}, kinds = {0};
 	struct samples n;
 
 	for (size_t i = 0; i < c->command_count; i++) {
@@ -159,9 +147,6 @@ static void print_row(FILE *out, const struct check *c, const char *dir, const s
 		sudo.len ? buf_str(&sudo) : "", buf_str(&kinds), c->runbook, c->runbook, n.made,
 		n.written, strs_has(broken, c->name) ? "yes" : "",
 		evidence(c, n.made || strs_has(broken, c->name)));
-	buf_finish(&plain);
-	buf_finish(&sudo);
-	buf_finish(&kinds);
 }
 
 /* ---- the table ---- */
@@ -180,7 +165,7 @@ static int by_system(const void *a, const void *b)
 static int read_checks(
 	struct check **out, size_t *n, const struct strs *names, const char *dir, struct err *e)
 {
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	int rc = check_folder_names(&all, dir, names, e);
 
 	*n = 0;
@@ -189,15 +174,14 @@ static int read_checks(
 		rc = check_folder_read(&(*out)[*n], dir, all.v[i], e);
 		*n += !rc;
 	}
-	strs_finish(&all);
 	return rc;
 }
 
 int check_table(
 	FILE *out, const struct strs *names, const char *dir, const char *lab, struct err *e)
 {
-	struct strs broken = {0};
-	struct check *checks;
+	CLEANUP(strs_finish) struct strs broken = {0};
+	CLEANUP_FREE struct check *checks = NULL;
 	size_t n;
 	int rc = read_checks(&checks, &n, names, dir, e);
 
@@ -213,7 +197,5 @@ int check_table(
 			print_row(out, &checks[i], dir, &broken);
 		check_finish(&checks[i]);
 	}
-	free(checks);
-	strs_finish(&broken);
 	return rc;
 }

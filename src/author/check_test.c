@@ -53,7 +53,7 @@ static bool compare(
 
 	for (size_t i = 0; i < doc_len(expected); i++) {
 		const char *key = doc_key(expected, i);
-		struct buf text = {0};
+		CLEANUP(buf_finish) struct buf text = {0};
 
 		if (fits(doc_value(expected, i), doc_get(got, key)))
 			continue;
@@ -63,7 +63,6 @@ static bool compare(
 		buf_adds(&text, "\n  got      ");
 		json_write(&text, doc_get(got, key));
 		complain(t, sample, buf_str(&text));
-		buf_finish(&text);
 	}
 	return same;
 }
@@ -79,10 +78,11 @@ static struct doc *metrics_of(const struct finding *f)
 
 static struct doc *diff_of(const struct finding *f)
 {
-	struct doc *list = doc_new_list(), *d = NULL;
-	struct diff *diff = NULL;
-	struct buf text = {0};
-	struct strs lines = {0};
+	struct doc *list = doc_new_list();
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	CLEANUP(diff_freep) struct diff *diff = NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 
 	if (f->diff && !json_read(&d, f->diff, strlen(f->diff), "diff", NULL) &&
 		!diff_from_doc(&diff, d, NULL))
@@ -90,10 +90,6 @@ static struct doc *diff_of(const struct finding *f)
 	strs_split(&lines, buf_str(&text), '\n');
 	for (size_t i = 0; i + 1 < lines.n; i++)
 		doc_push_str(list, lines.v[i]);
-	strs_finish(&lines);
-	buf_finish(&text);
-	diff_free(diff);
-	doc_free(d);
 	return list;
 }
 
@@ -156,8 +152,8 @@ static bool adopts(struct tester *t, const char *name, const struct check_sample
 	const struct judge_answer *first)
 {
 	struct judge_request again = s->request;
-	struct judge_answer second = {0};
-	struct judge_file *refs;
+	CLEANUP(judge_answer_finish) struct judge_answer second = {0};
+	CLEANUP_FREE struct judge_file *refs = NULL;
 	bool good;
 
 	if (!first->adopted_count)
@@ -169,20 +165,18 @@ static bool adopts(struct tester *t, const char *name, const struct check_sample
 		if (str_eq(s->request.refs[i].path, JUDGE_OWN_SUDOERS))
 			refs[again.ref_count++] = s->request.refs[i];
 	judge_worker_run(t->worker, &again, &second);
-	free(refs);
 	good = second.finding.state != FINDING_DRIFT &&
 	       second.finding.condition != CONDITION_NO_REFERENCE;
 	if (!good)
 		complain(t, name, second.finding.summary);
-	judge_answer_finish(&second);
 	return good;
 }
 
 static bool is_stable(
 	struct tester *t, const char *name, const struct check_sample *s, const struct doc *got)
 {
-	struct judge_answer answer;
-	struct doc *again;
+	CLEANUP(judge_answer_finish) struct judge_answer answer = {0};
+	CLEANUP(doc_freep) struct doc *again = NULL;
 	bool good;
 
 	judge_worker_run(t->worker, &s->request, &answer);
@@ -190,8 +184,6 @@ static bool is_stable(
 	good = doc_equal(again, got);
 	if (!good)
 		complain(t, name, "judged a second time it comes out otherwise");
-	doc_free(again);
-	judge_answer_finish(&answer);
 	return good;
 }
 
@@ -200,10 +192,10 @@ static bool is_stable(
 /* Prints the finding when there is no expected/NAME, for the author to check and save there. */
 static bool against_expected(struct tester *t, const char *name, const struct doc *got)
 {
-	char *path = xasprintf("%s/expected/%s", t->dir, name);
-	struct doc *expected = NULL;
+	CLEANUP_FREE char *path = xasprintf("%s/expected/%s", t->dir, name);
+	CLEANUP(doc_freep) struct doc *expected = NULL;
 	struct err e = {0};
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	bool good = false;
 
 	if (!file_exists(path)) {
@@ -217,18 +209,15 @@ static bool against_expected(struct tester *t, const char *name, const struct do
 	} else {
 		good = compare(t, name, expected, got);
 	}
-	buf_finish(&text);
-	doc_free(expected);
-	free(path);
 	return good;
 }
 
 static void run_sample(struct tester *t, const char *name)
 {
-	char *path = xasprintf("%s/samples/%s", t->dir, name);
-	struct judge_answer answer = {0};
+	CLEANUP_FREE char *path = xasprintf("%s/samples/%s", t->dir, name);
+	CLEANUP(judge_answer_finish) struct judge_answer answer = {0};
 	struct check_sample sample = {0};
-	struct doc *got = NULL, *yaml = NULL;
+	CLEANUP(doc_freep) struct doc *got = NULL, *yaml = NULL;
 	struct err e = {0};
 
 	if (check_folder_yaml(&yaml, path, &e) ||
@@ -248,19 +237,15 @@ static void run_sample(struct tester *t, const char *name)
 		t->good += good;
 		t->bad += !good;
 	}
-	doc_free(got);
-	doc_free(yaml);
-	judge_answer_finish(&answer);
 	check_sample_finish(&sample);
-	free(path);
 }
 
 /* ---- one check ---- */
 
 static void run_samples(struct tester *t)
 {
-	char *path = path_join(t->dir, "samples");
-	struct strs names = {0};
+	CLEANUP_FREE char *path = path_join(t->dir, "samples");
+	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e = {0};
 
 	if (dir_list(&names, path, &e) || !names.n) {
@@ -270,8 +255,6 @@ static void run_samples(struct tester *t)
 	for (size_t i = 0; i < names.n; i++)
 		if (str_ends(names.v[i], ".yml"))
 			run_sample(t, names.v[i]);
-	strs_finish(&names);
-	free(path);
 }
 
 static int run_check(const char *dir, const char *name, FILE *out)
@@ -298,7 +281,7 @@ static int run_check(const char *dir, const char *name, FILE *out)
 
 int check_test_main(const struct strs *names, const char *dir, FILE *out)
 {
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	struct err e = {0};
 	int status = 0;
 
@@ -310,6 +293,5 @@ int check_test_main(const struct strs *names, const char *dir, FILE *out)
 		int one = run_check(dir, all.v[i], out);
 		status = one > status ? one : status;
 	}
-	strs_finish(&all);
 	return status;
 }

@@ -11,6 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/cleanup.h"
+
 struct buf {
 	char *data; /* NULL while nothing was added */
 	size_t len;

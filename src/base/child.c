@@ -508,7 +508,7 @@ char *self_path(void)
 char *tool_find(const char *name)
 {
 	const char *path = getenv("PATH");
-	struct strs dirs = {0};
+	CLEANUP(strs_finish) struct strs dirs = {0};
 	char *found = NULL;
 
 	strs_split(&dirs, path ? path : "/usr/bin:/bin", ':');
@@ -520,6 +520,5 @@ char *tool_find(const char *name)
 		else
 			free(at);
 	}
-	strs_finish(&dirs);
 	return found;
 }

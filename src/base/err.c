@@ -28,13 +28,12 @@ static const struct {
 __attribute__((format(printf, 2, 0))) static void set_message(
 	struct err *e, const char *fmt, va_list ap, const char *between, const char *end)
 {
-	struct buf msg = {.max = ERR_MSG_MAX - 1};
+	CLEANUP(buf_finish) struct buf msg = {.max = ERR_MSG_MAX - 1};
 
 	buf_vaddf(&msg, fmt, ap);
 	buf_adds(&msg, between);
 	buf_adds(&msg, end);
 	memcpy(e->msg, buf_str(&msg), msg.len + 1);
-	buf_finish(&msg);
 }
 
 int err_set(struct err *e, enum err_code code, const char *fmt, ...)

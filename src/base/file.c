@@ -20,7 +20,7 @@
 
 static int read_all(struct buf *out, int fd, const char *path, size_t max, struct err *e)
 {
-	char *chunk = xmalloc(READ_CHUNK);
+	CLEANUP_FREE char *chunk = xmalloc(READ_CHUNK);
 	size_t total = 0;
 	ssize_t got;
 	int rc = 0;
@@ -38,7 +38,6 @@ static int read_all(struct buf *out, int fd, const char *path, size_t max, struc
 		if (total > max || out->overflow)
 			rc = err_set(e, ERR_LIMIT, "%s is larger than %zu bytes", path, max);
 	}
-	free(chunk);
 	return rc;
 }
 
@@ -113,9 +112,9 @@ static int sync_dir(const char *dir, struct err *e)
 
 int file_write(const char *path, const void *p, size_t n, mode_t mode, struct err *e)
 {
-	char *dir = path_dir(path);
+	CLEANUP_FREE char *dir = path_dir(path);
 	char random[17];
-	char *temp;
+	CLEANUP_FREE char *temp = NULL;
 	int rc;
 
 	random_hex(random, 8);
@@ -127,8 +126,6 @@ int file_write(const char *path, const void *p, size_t n, mode_t mode, struct er
 	}
 	if (!rc)
 		rc = sync_dir(dir, e);
-	free(temp);
-	free(dir);
 	return rc;
 }
 
@@ -160,7 +157,7 @@ static int make_one(const char *path, mode_t mode, struct err *e)
 
 int dir_make(const char *path, mode_t mode, struct err *e)
 {
-	char *copy = xstrdup(path);
+	CLEANUP_FREE char *copy = xstrdup(path);
 	int rc = 0;
 
 	for (char *at = copy; !rc && *at; at++) {
@@ -172,7 +169,6 @@ int dir_make(const char *path, mode_t mode, struct err *e)
 	}
 	if (!rc)
 		rc = make_one(copy, mode, e);
-	free(copy);
 	return rc;
 }
 

@@ -77,16 +77,15 @@ void hmac_sha1(
 
 void base64_encode(struct buf *out, const void *p, size_t n)
 {
-	unsigned char *text = xmalloc(n / 3 * 4 + 5);
+	CLEANUP_FREE unsigned char *text = xmalloc(n / 3 * 4 + 5);
 
 	buf_add(out, text, (size_t)EVP_EncodeBlock(text, p, (int)n));
-	free(text);
 }
 
 int base64_decode(struct buf *out, const char *s, size_t n, struct err *e)
 {
-	unsigned char *bytes = xmalloc(n / 4 * 3 + 1);
-	struct buf again = {.max = n + 1};
+	CLEANUP_FREE unsigned char *bytes = xmalloc(n / 4 * 3 + 1);
+	CLEANUP(buf_finish) struct buf again = {.max = n + 1};
 	int len = n % 4 || n > INT_MAX ? -1 : EVP_DecodeBlock(bytes, (const void *)s, (int)n);
 	bool valid;
 
@@ -98,8 +97,6 @@ int base64_decode(struct buf *out, const char *s, size_t n, struct err *e)
 	valid = len >= 0 && again.len == n && !memcmp(buf_str(&again), s, n);
 	if (valid)
 		buf_add(out, bytes, (size_t)len);
-	buf_finish(&again);
-	free(bytes);
 	return valid ? 0 : err_set(e, ERR_INPUT, "not valid base64");
 }
 

@@ -26,9 +26,9 @@ static const struct {
 
 void log_line(const struct log *l, enum log_level level, const char *fmt, ...)
 {
-	struct buf line = {.max = LINE_MAX_BYTES};
+	CLEANUP(buf_finish) struct buf line = {.max = LINE_MAX_BYTES};
 	va_list ap;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 
 	if (!l || level > l->level)
 		return;
@@ -46,6 +46,4 @@ void log_line(const struct log *l, enum log_level level, const char *fmt, ...)
 	 * failure. */
 	if (write(l->fd, line.data, line.len) < 0)
 		line.len = 0;
-	buf_finish(&line);
-	free(text);
 }

@@ -421,8 +421,8 @@ static void dispatch(struct loop *l, const struct pollfd *fds, struct loop_io **
 
 bool loop_step(struct loop *l, int64_t max_ms)
 {
-	struct pollfd *fds;
-	struct loop_io **ios;
+	CLEANUP_FREE struct pollfd *fds = NULL;
+	CLEANUP_FREE struct loop_io **ios = NULL;
 	nfds_t n;
 	int ready;
 
@@ -438,8 +438,6 @@ bool loop_step(struct loop *l, int64_t max_ms)
 	if (ready > 0)
 		dispatch(l, fds, ios, n);
 	run_timers(l);
-	free(fds);
-	free(ios);
 	if (!--l->depth)
 		free_dead(l);
 	return has_work(l);

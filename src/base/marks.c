@@ -3,7 +3,6 @@
 #include "base/marks.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -102,23 +101,21 @@ static void quote(struct buf *out, char mark, const char *text, size_t n, const 
 __attribute__((format(printf, 4, 0))) static void vquote(
 	struct buf *out, char mark, const char *text, const char *fmt, va_list ap)
 {
-	char *label = fmt ? xvasprintf(fmt, ap) : NULL;
+	CLEANUP_FREE char *label = fmt ? xvasprintf(fmt, ap) : NULL;
 
 	quote(out, mark, text, text ? strlen(text) : 0, label);
-	free(label);
 }
 
 void marks_own(struct buf *out, const char *fmt, ...)
 {
 	va_list ap;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
 	add_own(out, text);
 	buf_addc(out, '\n');
-	free(text);
 }
 
 void marks_data(struct buf *out, const char *text, const char *label, ...)

@@ -28,7 +28,7 @@
  * closes *dirfd unless it is -1. */
 static int address(struct sockaddr_un *a, int *dirfd, const char *path, struct err *e)
 {
-	char *dir;
+	CLEANUP_FREE char *dir = NULL;
 	int n;
 
 	*dirfd = -1;
@@ -41,10 +41,8 @@ static int address(struct sockaddr_un *a, int *dirfd, const char *path, struct e
 	*dirfd = open(dir, O_PATH | O_DIRECTORY | O_CLOEXEC);
 	if (*dirfd < 0) {
 		err_sys(e, errno, "%s", dir);
-		free(dir);
 		return -1;
 	}
-	free(dir);
 	n = snprintf(
 		a->sun_path, sizeof a->sun_path, "/proc/self/fd/%d/%s", *dirfd, path_base(path));
 	if (n < 0 || (size_t)n >= sizeof a->sun_path) {

@@ -42,7 +42,7 @@ static void commit_data_finish(struct commit_data *l)
 static int load(
 	struct commit_data *out, struct server_core *core, const char *commit, struct err *e)
 {
-	struct strs left_out = {0};
+	CLEANUP(strs_finish) struct strs left_out = {0};
 	int rc = -1;
 
 	*out = (struct commit_data){0};
@@ -50,7 +50,6 @@ static int load(
 		rc = refs_load(&out->refs, core->repo, commit, &left_out, e);
 	for (size_t i = 0; i < left_out.n && !rc; i++)
 		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
-	strs_finish(&left_out);
 	if (rc)
 		commit_data_finish(out);
 	else
@@ -178,7 +177,7 @@ int accepted_commit_file(struct req *r, const struct own_file *f, struct doc **o
 		.parent = core->accepted,
 		.paths = &change,
 		.path_count = 1};
-	struct record_result result = {0};
+	CLEANUP(record_result_finish) struct record_result result = {0};
 	int rc;
 
 	*offer = NULL;
@@ -189,7 +188,6 @@ int accepted_commit_file(struct req *r, const struct own_file *f, struct doc **o
 	rc = record_by_operator(core, r, spec, &result, offer, e);
 	if (!rc && !*offer && accepted_advance(core, r, result.commit, e))
 		rc = err_prefix(e, "commit %.12s was made, but", result.commit);
-	record_result_finish(&result);
 	return rc;
 }
 
@@ -209,8 +207,8 @@ static int take_remote(struct server_core *core, struct req *r, const struct inc
 	char commit[REPO_ID_HEX], struct doc **offer, struct err *e)
 {
 	struct repo_delta *deltas;
-	struct repo_change *changes;
-	struct strs skipped = {0};
+	CLEANUP_FREE struct repo_change *changes = NULL;
+	CLEANUP(strs_finish) struct strs skipped = {0};
 	size_t n;
 	int rc;
 
@@ -233,8 +231,6 @@ static int take_remote(struct server_core *core, struct req *r, const struct inc
 		commit, &skipped, offer, e);
 	for (size_t i = 0; i < skipped.n; i++)
 		log_line(core->log, LOG_LEVEL_WARN, "%s", skipped.v[i]);
-	strs_finish(&skipped);
-	free(changes);
 	repo_deltas_free(deltas, n);
 	return rc;
 }
@@ -325,7 +321,7 @@ void accepted_accept(struct server_core *core, struct req *r)
 void accepted_incoming(struct server_core *core, struct req *r)
 {
 	const struct incoming *in;
-	struct strs edits = {0};
+	CLEANUP(strs_finish) struct strs edits = {0};
 	struct doc *result, *page;
 	struct err e;
 
@@ -339,7 +335,6 @@ void accepted_incoming(struct server_core *core, struct req *r)
 	if (repo_edits(core->repo, &edits, &e))
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e.msg);
 	doc_set_strs(result, "edits", &edits);
-	strs_finish(&edits);
 	req_answer(r, result);
 }
 

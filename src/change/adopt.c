@@ -77,11 +77,9 @@ void adopt_free(struct adopt *a)
 static const struct judge_file *current_reference(
 	const struct adopt *a, const char *host, const char *below)
 {
-	char *path = path_join(host, below);
-	const struct judge_file *f = refs_find(a->core->refs, path);
+	CLEANUP_FREE char *path = path_join(host, below);
 
-	free(path);
-	return f;
+	return refs_find(a->core->refs, path);
 }
 
 static void add_problem(struct adopt *a, const char *host, const char *check, const char *what)
@@ -98,12 +96,13 @@ static void add_problem(struct adopt *a, const char *host, const char *check, co
 static void add_path(struct adopt *a, const struct adopted *f, size_t n)
 {
 	const struct judge_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
-	struct strs also = {0};
+	CLEANUP(strs_finish) struct strs also = {0};
 	struct doc *d = doc_new_map();
-	struct diff *diff = diff_new();
+	CLEANUP(diff_freep) struct diff *diff = diff_new();
 	size_t old_len = 0, new_len = 0;
-	char *before = old ? shown_text(a->core, f->path, old->data, old->len, &old_len) : NULL;
-	char *after = shown_text(a->core, f->path, f->data, f->len, &new_len);
+	CLEANUP_FREE char *before =
+		old ? shown_text(a->core, f->path, old->data, old->len, &old_len) : NULL;
+	CLEANUP_FREE char *after = shown_text(a->core, f->path, f->data, f->len, &new_len);
 	char hex[SHA256_HEX];
 
 	doc_set_str(d, "path", f->path);
@@ -116,13 +115,9 @@ static void add_path(struct adopt *a, const struct adopted *f, size_t n)
 		strs_add(&also, f[i].host);
 	if (also.n)
 		doc_set_strs(d, "also", &also);
-	strs_finish(&also);
 	diff_lines(diff, before, old_len, after, new_len, NULL);
 	diff_trim(diff, 3);
 	pages_add(a->pages, d, diff);
-	diff_free(diff);
-	free(before);
-	free(after);
 }
 
 static int by_change(const void *a, const void *b)
@@ -201,7 +196,7 @@ static bool is_below(const char *path, const char *folder)
 static int merge_manifests(struct buf *out, const struct manifest *old, const struct manifest *live,
 	const char *path, struct err *e)
 {
-	struct manifest merged = {0};
+	CLEANUP(manifest_finish) struct manifest merged = {0};
 	const struct manifest_entry *taken = manifest_get(live, path);
 	int rc = 0;
 
@@ -219,17 +214,16 @@ static int merge_manifests(struct buf *out, const struct manifest *old, const st
 	}
 	buf_adds(out, MANIFEST_HEAD);
 	manifest_write(out, &merged);
-	manifest_finish(&merged);
 	return rc;
 }
 
 static void add_only(struct adopt *a, const char *host, const struct gathered_check *c)
 {
-	char *name = path_join(c->check->name, "MANIFEST");
-	char *file = path_join(c->check->name, a->only);
+	CLEANUP_FREE char *name = path_join(c->check->name, "MANIFEST");
+	CLEANUP_FREE char *file = path_join(c->check->name, a->only);
 	const struct judge_file *was = current_reference(a, host, name), *is = NULL;
-	struct manifest old = {0}, live = {0};
-	struct buf text = {0};
+	CLEANUP(manifest_finish) struct manifest old = {0}, live = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e;
 
 	for (size_t i = 0; i < c->answer.adopted_count; i++)
@@ -245,11 +239,6 @@ static void add_only(struct adopt *a, const char *host, const struct gathered_ch
 		add_file(a, host, name, buf_str(&text), text.len);
 		add_answer(a, host, &c->answer, file);
 	}
-	manifest_finish(&old);
-	manifest_finish(&live);
-	buf_finish(&text);
-	free(name);
-	free(file);
 }
 
 static void on_host(void *arg, struct gathered *g)
@@ -293,7 +282,8 @@ static void answer_page(struct server_core *core, struct req *r)
 
 static void give_steps(struct adopt *a)
 {
-	struct doc *result = doc_new_map(), *steps = doc_new_list();
+	CLEANUP(doc_freep) struct doc *result = doc_new_map();
+	struct doc *steps = doc_new_list();
 	struct err e = {0};
 
 	if (doc_len(a->problems) > (a->file_count ? a->refused.n : 0))
@@ -314,7 +304,6 @@ static void give_steps(struct adopt *a)
 	doc_set(result, "steps", steps);
 	doc_set_strs(result, "left_out", &a->refused);
 	a->fn(a->arg, result, e.code ? &e : NULL);
-	doc_free(result);
 	adopt_free(a);
 }
 
@@ -356,12 +345,10 @@ static void on_done(void *arg)
 
 static bool has_reference(const struct refs *refs, const struct host *h, const struct check *c)
 {
-	char *path = xasprintf(
+	CLEANUP_FREE char *path = xasprintf(
 		"%s/%s%s", h->name, c->name, c->baseline == BASELINE_TREE ? "/MANIFEST" : "");
-	bool has = refs_find(refs, path);
 
-	free(path);
-	return has;
+	return refs_find(refs, path);
 }
 
 static bool wants_check(const struct server_core *core, const struct doc *args,
@@ -472,8 +459,8 @@ static char *title_of(const struct adopt *a)
 static int commit(struct server_core *core, const struct adopt *a, struct req *r,
 	const char *rationale, struct record_result *out, struct doc **offer, struct err *e)
 {
-	struct repo_change *changes = xcalloc(a->file_count + 1, sizeof *changes);
-	char *title = title_of(a);
+	CLEANUP_FREE struct repo_change *changes = xcalloc(a->file_count + 1, sizeof *changes);
+	CLEANUP_FREE char *title = title_of(a);
 	struct record_spec spec = {.title = title,
 		.rationale = rationale,
 		.runbook = doc_get_str(r->args, "runbook", NULL),
@@ -492,8 +479,6 @@ static int commit(struct server_core *core, const struct adopt *a, struct req *r
 	rc = ticked_check(core, spec.runbook, spec.ticked, e);
 	if (!rc)
 		rc = record_by_operator(core, r, spec, out, offer, e);
-	free(changes);
-	free(title);
 	return rc;
 }
 

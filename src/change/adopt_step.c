@@ -3,8 +3,6 @@
  */
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/mem.h"
 #include "change/adopt.h"
 #include "codec/doc.h"
@@ -21,7 +19,7 @@ struct adopt_step {
 
 static void on_steps(void *arg, const struct doc *result, const struct err *error)
 {
-	struct adopt_step *s = arg;
+	CLEANUP_FREE struct adopt_step *s = arg;
 	struct err e = error ? *error : (struct err){0};
 	const struct doc *steps = doc_get(result, "steps");
 	struct doc *open = doc_new_list(),
@@ -48,7 +46,6 @@ static void on_steps(void *arg, const struct doc *result, const struct err *erro
 		doc_set(s->proposal, "steps", open);
 	s->fn(s->arg, s->proposal, e.code ? &e : NULL);
 	doc_free(s->proposal);
-	free(s);
 }
 
 /* Fill in the arguments of adopt_steps. */
@@ -60,8 +57,8 @@ static int read_step(
 	static const struct load_text path_rule = {
 		.key = "path", .max = 1024, .want = "the path of one file"};
 	static const char what[] = "the adoption";
-	struct strs hosts = {0};
-	char *check = NULL, *path = NULL;
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *check = NULL, *path = NULL;
 	int rc = 0;
 
 	if (doc_only_keys(step, l->name, what, keys, l->e) ||
@@ -78,21 +75,18 @@ static int read_step(
 	doc_set_str(args, "check", check);
 	if (path)
 		doc_set_str(args, "path", path);
-	strs_finish(&hosts);
-	free(check);
-	free(path);
 	return rc;
 }
 
 static struct doc *new_proposal(const struct doc *step, const struct doc *hosts)
 {
 	struct doc *d = doc_copy(step);
-	char *title = xasprintf("Adopt %s as it is on %s%s", doc_get_str(step, "adopt", ""),
-		doc_str(doc_at(hosts, 0)), doc_len(hosts) > 1 ? " and other hosts" : "");
+	CLEANUP_FREE char *title =
+		xasprintf("Adopt %s as it is on %s%s", doc_get_str(step, "adopt", ""),
+			doc_str(doc_at(hosts, 0)), doc_len(hosts) > 1 ? " and other hosts" : "");
 
 	if (!doc_get(d, "title"))
 		doc_set_str(d, "title", title);
-	free(title);
 	return d;
 }
 
@@ -100,7 +94,7 @@ void adopt_as_proposal(
 	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
 {
 	struct adopt_step *s = xcalloc(1, sizeof *s);
-	struct doc *args = doc_new_map();
+	CLEANUP(doc_freep) struct doc *args = doc_new_map();
 	struct err e = {0};
 
 	*s = (struct adopt_step){.core = core, .fn = fn, .arg = arg};
@@ -109,5 +103,4 @@ void adopt_as_proposal(
 		on_steps(s, NULL, &e);
 	else
 		s->proposal = new_proposal(step, doc_get(args, "hosts"));
-	doc_free(args);
 }

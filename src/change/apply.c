@@ -103,14 +103,13 @@ static void finish(struct apply *a)
 /* Take secrets out before the text is cut, since a half one is not recognized. */
 static void add_output(const struct apply *a, struct buf *shown, const struct buf *out)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	redact_text(&text, &a->spec.env.redact, buf_str(out), out->len);
 	if (shown->len)
 		buf_addc(shown, '\n');
 	safe_lines(shown, buf_str(&text), text.len < SHOWN_OUTPUT_MAX ? text.len : SHOWN_OUTPUT_MAX,
 		SAFE_TEXT);
-	buf_finish(&text);
 }
 
 static int report_step(struct apply *a, const struct act *act, const char *state,
@@ -130,11 +129,10 @@ static int report_step(struct apply *a, const struct act *act, const char *state
 		if (act->kind == ACT_COMMAND || act->kind == ACT_SERVICE)
 			add_output(a, &shown, &r->out);
 		if (act->kind == ACT_UPGRADE && !str_eq(state, "no")) {
-			struct buf report = {0};
+			CLEANUP(buf_finish) struct buf report = {0};
 
 			upgrade_report(&report, &act->upgrade, buf_str(&r->out));
 			add_output(a, &shown, &report);
-			buf_finish(&report);
 		}
 		free(s->output);
 		s->output = buf_take(&shown);
@@ -213,7 +211,7 @@ static void on_result(void *arg, struct transport_result *r)
 static void send_act(struct apply *a, const struct act *act)
 {
 	struct transport *t = a->spec.env.transports[act->host->transport];
-	struct buf script = {0};
+	CLEANUP(buf_finish) struct buf script = {0};
 
 	act_script(&script, act);
 	t->ops->start(t,
@@ -228,7 +226,6 @@ static void send_act(struct apply *a, const struct act *act)
 			.deadline_ms = act->timeout_ms,
 		},
 		on_result, a);
-	buf_finish(&script);
 }
 
 static bool is_skipped(const struct apply *a, const struct act *act)

@@ -129,7 +129,7 @@ static int check_server(const struct autonomy *a, struct err *e)
 static int check_policy(const struct job *j, const struct proposal *p, struct err *e)
 {
 	struct server_core *core = j->a->core;
-	struct verdict v = {0};
+	CLEANUP(verdict_finish) struct verdict v = {0};
 	int rc = change_verdict(
 		&v, core, &(struct change){.p = *p, .row.p.proposer = (char *)PROPOSER_POLICY}, e);
 
@@ -140,7 +140,6 @@ static int check_policy(const struct job *j, const struct proposal *p, struct er
 		rc = obstacle(e, "an earlier rule decides, or it is outside of the rule's hours");
 	if (rc == 0 && !v.boundary_ok)
 		rc = err_set(e, ERR_REFUSED, "sudoers: %s", v.boundary);
-	verdict_finish(&v);
 	return rc;
 }
 
@@ -165,11 +164,11 @@ static int make_proposal(struct proposal *p, const struct job *j, struct err *e)
 	const char *object = j->k->object, *host = j->h->name;
 	const struct check *c = auto_check(j->a->core, j->h, object);
 	bool file = *object == '/';
-	char *title = xasprintf(
+	CLEANUP_FREE char *title = xasprintf(
 		"%s %.100s on %s", file ? "Put back" : "Restart", path_base(object), host);
-	char *why = xasprintf("The check %s found that %s %s.", c->name, object,
+	CLEANUP_FREE char *why = xasprintf("The check %s found that %s %s.", c->name, object,
 		file ? "differs from its reference" : "does not run");
-	struct doc *d = doc_new_map();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	int rc;
 
 	doc_set_str(d, "title", title);
@@ -187,9 +186,6 @@ static int make_proposal(struct proposal *p, const struct job *j, struct err *e)
 	}
 	if (rc == 0 && (p->step_count != 1 || p->steps[0].remove))
 		rc = obstacle(e, "it would take more than writing the reference");
-	doc_free(d);
-	free(title);
-	free(why);
 	return rc || check_policy(j, p, e) || change_check_own(j->a->core, p, PROPOSER_SERVER, e)
 		       ? -1
 		       : 0;
@@ -221,7 +217,7 @@ static struct doc *decision_doc(const struct job *j, const struct change *c)
 
 static int check_view(const struct change *c, struct err *e)
 {
-	struct doc *view = change_json(c->row.view);
+	CLEANUP(doc_freep) struct doc *view = change_json(c->row.view);
 	int rc = 0;
 
 	for (size_t i = 0; i < doc_len(view); i++)
@@ -229,7 +225,6 @@ static int check_view(const struct change *c, struct err *e)
 			rc = obstacle(e, "its review has a warning that a person must read");
 	if (secret_has_placeholder(c->row.view, strlen(c->row.view)))
 		rc = obstacle(e, no_way_back);
-	doc_free(view);
 	return rc;
 }
 
@@ -293,11 +288,11 @@ static void withdraw(
 
 static void on_reviewed(void *arg, struct change *reviewed, const struct err *error)
 {
-	struct attempt *t = arg;
+	CLEANUP_FREE struct attempt *t = arg;
 	struct server_core *core = t->core;
 	struct err e = error ? *error : (struct err){0};
-	struct change c = {0};
-	struct autonomy a;
+	CLEANUP(change_finish) struct change c = {0};
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
 
 	changes_of(core)->attempting = false;
 	if (autonomy_update(&a, core, &e) || (reviewed && change_load(core, t->id, &c, &e)) ||
@@ -307,11 +302,8 @@ static void on_reviewed(void *arg, struct change *reviewed, const struct err *er
 		changes_of(core)->by_policy = true;
 		change_run_start(core, &c, NULL);
 	}
-	change_finish(&c);
-	autonomy_finish(&a);
 	free(t->id);
 	free(t->class_name);
-	free(t);
 	core_release(core);
 }
 
@@ -340,7 +332,7 @@ static int start(const struct job *j, struct proposal *p, struct err *e)
 {
 	struct server_core *core = j->a->core;
 	char *over = auto_stopped(j->k) ? NULL : auto_over_budget(j->a, j->k, j->h->name);
-	struct proposal_row row = {0};
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	int rc = over ? auto_stop(j->a, j->k, over, e) : 0;
 	bool ask = auto_stopped(j->k) || is_sample(j);
 
@@ -359,7 +351,6 @@ static int start(const struct job *j, struct proposal *p, struct err *e)
 		core_hold(core);
 		remote_fetch(core, 0, on_fetched, t);
 	}
-	proposal_row_finish(&row);
 	return rc;
 }
 
@@ -370,7 +361,7 @@ static int tend_class(struct autonomy *a, struct auto_class *k, struct err *e)
 
 	for (size_t i = 0; rc == 0 && i < fleet->host_count && plans < PLANS_MAX; i++) {
 		const struct job j = {a, k, &fleet->hosts[i]};
-		struct proposal p = {0};
+		CLEANUP(proposal_finish) struct proposal p = {0};
 		struct err why; /* `policy explain` finds it again */
 
 		if (changes_of(a->core)->attempting)
@@ -381,7 +372,6 @@ static int tend_class(struct autonomy *a, struct auto_class *k, struct err *e)
 		plans++;
 		if (check_server(a, &why) == 0 && make_proposal(&p, &j, &why) == 0)
 			rc = start(&j, &p, e);
-		proposal_finish(&p);
 	}
 	return rc;
 }
@@ -400,7 +390,7 @@ static void withdraw_leftovers(const struct autonomy *a)
 
 void auto_after_sweep(struct server_core *core)
 {
-	struct autonomy a;
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	struct err e = {0};
 	int rc = autonomy_update(&a, core, &e);
 
@@ -411,14 +401,13 @@ void auto_after_sweep(struct server_core *core)
 			rc = tend_class(&a, &a.classes[i], &e);
 	if (rc || auto_publish(&a, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "auto: %s", e.msg);
-	autonomy_finish(&a);
 }
 
 /* ---- explaining why a rule does not act ---- */
 
 static char *explain_job(const struct job *j)
 {
-	struct proposal p = {0};
+	CLEANUP(proposal_finish) struct proposal p = {0};
 	struct err e;
 	char *why;
 
@@ -433,26 +422,23 @@ static char *explain_job(const struct job *j)
 		why = xstrdup(e.msg);
 	else
 		why = auto_over_budget(j->a, j->k, j->h->name);
-	proposal_finish(&p);
 	return why ? why : xstrdup("it acts when the check has run again");
 }
 
 int auto_explain(struct strs *out, struct server_core *core, const char *host, struct err *e)
 {
-	struct autonomy a;
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	int rc = autonomy_load(&a, core, e);
 
 	for (size_t i = 0; rc == 0 && i < a.class_count; i++) {
 		const struct job j = {&a, &a.classes[i], fleet_host(core->intent->fleet, host)};
-		char *why = j.k->rule ? explain_job(&j) : auto_not_earned(&a, j.k);
+		CLEANUP_FREE char *why = j.k->rule ? explain_job(&j) : auto_not_earned(&a, j.k);
 
 		if (j.k->rule)
 			strs_addf(out, "auto on %s: %s: %s", host, j.k->rule->name, why);
 		else if (auto_class_has(j.k, j.h))
 			strs_addf(out, "auto on %s: %s has no rule: %s", host, j.k->name,
 				why ? why : "it can be promoted");
-		free(why);
 	}
-	autonomy_finish(&a);
 	return rc;
 }

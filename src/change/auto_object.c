@@ -21,11 +21,9 @@
 static const struct judge_file *reference_of(const struct server_core *core, const struct host *h,
 	const struct check *c, const char *path)
 {
-	char *name = xasprintf("%s/%s%s", h->name, c->name, path);
-	const struct judge_file *f = refs_find(core->refs, name);
+	CLEANUP_FREE char *name = xasprintf("%s/%s%s", h->name, c->name, path);
 
-	free(name);
-	return f;
+	return refs_find(core->refs, name);
 }
 
 const struct check *auto_check(
@@ -49,7 +47,7 @@ const struct check *auto_check(
 static struct manifest_entry attributes_of(const struct server_core *core, const struct host *h,
 	const struct check *c, const char *path)
 {
-	struct manifest m = {0};
+	CLEANUP(manifest_finish) struct manifest m = {0};
 	struct manifest_entry out = {0};
 	const struct manifest_entry *entry =
 		refs_manifest(&m, core->refs, h->name, c->name) ? manifest_get(&m, path + 1) : NULL;
@@ -57,7 +55,6 @@ static struct manifest_entry attributes_of(const struct server_core *core, const
 	if (entry)
 		out = (struct manifest_entry){
 			.mode = entry->mode, .uid = entry->uid, .gid = entry->gid};
-	manifest_finish(&m);
 	return out;
 }
 
@@ -66,9 +63,9 @@ static struct manifest_entry attributes_of(const struct server_core *core, const
 /* True if a word of a configuration file could mean the path, or a folder above it. */
 static bool may_mean(char *word, const char *path)
 {
-	char *token = strchr(word, '%'), *pattern; /* such as sshd's %u */
+	char *token = strchr(word, '%');
+	CLEANUP_FREE char *pattern = NULL; /* such as sshd's %u */
 	size_t n;
-	bool match;
 
 	if (token)
 		*token = '\0';
@@ -79,9 +76,7 @@ static bool may_mean(char *word, const char *path)
 	while (str_starts(word, "../") || str_starts(word, "./"))
 		word = strchr(word, '/') + 1;
 	pattern = xasprintf("%s%s%s", *word == '/' ? "" : "*/", word, token ? "*" : "");
-	match = !fnmatch(pattern, path, FNM_LEADING_DIR);
-	free(pattern);
-	return match;
+	return !fnmatch(pattern, path, FNM_LEADING_DIR);
 }
 
 /* sudoers is read for its includes only, since its rules name every file that opsdeck manages. */
@@ -98,7 +93,8 @@ static bool is_login_line(const char *file, const char *line)
 static bool refers_to(const struct judge_file *f, const char *path)
 {
 	static const char blanks[] = " \t\r=\"',";
-	char *text, *lines, *words;
+	CLEANUP_FREE char *text = NULL;
+	char *lines, *words;
 	bool found = false;
 
 	if (!names_logins(f->path) && !str_ends(f->path, "/MANIFEST"))
@@ -111,7 +107,6 @@ static bool refers_to(const struct judge_file *f, const char *path)
 			w = strtok_r(NULL, blanks, &words))
 			found = found || may_mean(w, path);
 	}
-	free(text);
 	return found;
 }
 
@@ -122,11 +117,11 @@ static bool logins_refer_to(const struct server_core *core, const struct host *h
 
 	for (size_t i = 0; !found && i < all->check_count; i++) {
 		size_t n;
-		struct judge_file *files = refs_of(core->refs, h->name, all->checks[i].name, &n);
+		CLEANUP_FREE struct judge_file *files =
+			refs_of(core->refs, h->name, all->checks[i].name, &n);
 
 		for (size_t k = 0; !found && k < n; k++)
 			found = refers_to(&files[k], path);
-		free(files);
 	}
 	return found;
 }
@@ -174,8 +169,8 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 
 static enum fault file_fault(const struct finding *f, const char *path)
 {
-	struct doc *d = change_json(f->diff);
-	struct diff *diff = NULL;
+	CLEANUP(doc_freep) struct doc *d = change_json(f->diff);
+	CLEANUP(diff_freep) struct diff *diff = NULL;
 	struct err e;
 	size_t files = 0;
 	bool found = false;
@@ -188,8 +183,6 @@ static enum fault file_fault(const struct finding *f, const char *path)
 		files++;
 		found = found || str_eq(diff->lines[i].text, path + 1);
 	}
-	diff_free(diff);
-	doc_free(d);
 	if (!found)
 		return FAULT_NONE;
 	if (files > 1)
@@ -249,14 +242,13 @@ static void add_file(struct buf *part, const struct judge_file *f)
 static void add_boundary(struct buf *part, const struct server_core *core, const struct host *h)
 {
 	size_t n;
-	struct judge_file *files = refs_of(core->refs, h->name, "sudoers", &n);
+	CLEANUP_FREE struct judge_file *files = refs_of(core->refs, h->name, "sudoers", &n);
 	struct err e;
 
 	if (sudoers_render(part, core->intent->catalogue, h, &e))
 		buf_adds(part, e.msg);
 	for (size_t i = 0; i < n; i++)
 		add_file(part, &files[i]);
-	free(files);
 	buf_addf(part, "%s %s %d %s %d %s\n", h->name, h->address ? h->address : "", h->port,
 		h->user[IDENTITY_APPLY], (int)h->sudo, h->sandbox ? h->sandbox : "");
 }
@@ -264,8 +256,9 @@ static void add_boundary(struct buf *part, const struct server_core *core, const
 static char *make_basis(struct server_core *core, const struct host *h, const char *object)
 {
 	const struct check *c = auto_check(core, h, object);
-	struct buf out = {0}, part = {0};
-	char *runbook = NULL;
+	struct buf out = {0};
+	CLEANUP(buf_finish) struct buf part = {0};
+	CLEANUP_FREE char *runbook = NULL;
 	struct err e;
 
 	if (c && *object == '/') {
@@ -286,15 +279,13 @@ static char *make_basis(struct server_core *core, const struct host *h, const ch
 	add_hash(&out, &part);
 	add_boundary(&part, core, h);
 	add_hash(&out, &part);
-	free(runbook);
-	buf_finish(&part);
 	return buf_take(&out);
 }
 
 const char *auto_basis(struct server_core *core, const struct host *h, const char *object)
 {
 	struct doc **cache = &changes_of(core)->bases;
-	char *key = xasprintf("%s %s", h->name, object);
+	CLEANUP_FREE char *key = xasprintf("%s %s", h->name, object);
 	const char *basis;
 
 	if (!str_eq(doc_get_str(*cache, "commit", ""), core->accepted)) {
@@ -303,12 +294,10 @@ const char *auto_basis(struct server_core *core, const struct host *h, const cha
 		doc_set_str(*cache, "commit", core->accepted);
 	}
 	if (!doc_get(*cache, key)) {
-		char *made = make_basis(core, h, object);
+		CLEANUP_FREE char *made = make_basis(core, h, object);
 
 		doc_set_str(*cache, key, made);
-		free(made);
 	}
 	basis = doc_get_str(*cache, key, "");
-	free(key);
 	return basis;
 }

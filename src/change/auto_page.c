@@ -2,8 +2,6 @@
  * "not earned", which lists show. */
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
@@ -41,9 +39,9 @@ static void write_bound(struct buf *out, const struct auto_record *r)
 
 static void write_would(struct buf *out, const struct autonomy *a, const struct auto_class *k)
 {
-	int64_t *times = xcalloc(a->history.case_count + 1, sizeof *times);
+	CLEANUP_FREE int64_t *times = xcalloc(a->history.case_count + 1, sizeof *times);
 	size_t n = 0, from = 0, most = 0;
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	for (size_t i = 0; i < a->history.case_count; i++) {
 		const struct auto_case *c = &a->history.cases[i];
@@ -62,8 +60,6 @@ static void write_would(struct buf *out, const struct autonomy *a, const struct 
 	}
 	buf_addf(out, "would    have acted %zu time%s, %zu a day at most, on %zu host%s\n", n,
 		n == 1 ? "" : "s", most, hosts.n, hosts.n == 1 ? "" : "s");
-	strs_finish(&hosts);
-	free(times);
 }
 
 void auto_write_record(struct buf *out, const struct autonomy *a, const struct auto_class *k)
@@ -125,24 +121,23 @@ static void write_page(
 /* Store the first line, and how many follow. */
 static int publish_line(struct store *s, const char *key, const struct strs *lines, struct err *e)
 {
-	char *text = lines->n > 1 ? xasprintf("%s and %zu more", lines->v[0], lines->n - 1)
-				  : xstrdup(lines->n ? lines->v[0] : NULL);
-	int rc = store_set(s, key, text, e);
+	CLEANUP_FREE char *text = lines->n > 1
+					  ? xasprintf("%s and %zu more", lines->v[0], lines->n - 1)
+					  : xstrdup(lines->n ? lines->v[0] : NULL);
 
-	free(text);
-	return rc;
+	return store_set(s, key, text, e);
 }
 
 int auto_publish(const struct autonomy *a, struct err *e)
 {
 	struct store *s = a->core->store;
-	struct strs names = {0}, stopped = {0}, offered = {0};
+	CLEANUP(strs_finish) struct strs names = {0}, stopped = {0}, offered = {0};
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < a->class_count; i++) {
 		const struct auto_class *k = &a->classes[i];
-		char *missing = auto_not_earned(a, k);
-		struct buf page = {0};
+		CLEANUP_FREE char *missing = auto_not_earned(a, k);
+		CLEANUP(buf_finish) struct buf page = {0};
 
 		write_page(&page, a, k, missing);
 		rc = store_put_doc(s, "auto", k->name, buf_str(&page), page.len, e);
@@ -151,15 +146,10 @@ int auto_publish(const struct autonomy *a, struct err *e)
 			strs_addf(&stopped, "%s (%s)", auto_stopped(k), k->rule->name);
 		else if (!k->rule && !k->grant && !missing)
 			strs_add(&offered, k->name);
-		buf_finish(&page);
-		free(missing);
 	}
 	if (rc || store_keep_docs(s, "auto", &names, e) ||
 		publish_line(s, "auto_stopped", &stopped, e) ||
 		publish_line(s, "auto_offered", &offered, e))
 		rc = -1;
-	strs_finish(&names);
-	strs_finish(&stopped);
-	strs_finish(&offered);
 	return rc;
 }

@@ -67,7 +67,8 @@ static bool is_evidence(struct server_core *core, const struct proposal *p, cons
 static int note_steps(
 	struct server_core *core, const struct change *c, enum case_kind kind, struct err *e)
 {
-	bool *restores = change_restores(core, &c->p), alone = has_one_object(&c->p);
+	CLEANUP_FREE bool *restores = change_restores(core, &c->p);
+	bool alone = has_one_object(&c->p);
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < c->p.step_count; i++) {
@@ -88,14 +89,13 @@ static int note_steps(
 					: CASE_UNCOUNTED,
 				e);
 	}
-	free(restores);
 	return rc;
 }
 
 int auto_note_approval(const struct req *r, const struct change *c, struct err *e)
 {
 	struct server_core *core = r->core;
-	char *separated = store_get(core->store, "agent_separated");
+	CLEANUP_FREE char *separated = store_get(core->store, "agent_separated");
 	int64_t opened = store_first_review(core->store, c->row.p.id, r->uid);
 	enum case_kind kind = CASE_APPROVED;
 
@@ -103,7 +103,6 @@ int auto_note_approval(const struct req *r, const struct change *c, struct err *
 		kind = CASE_HASTY;
 	if (!str_eq(separated, "1"))
 		kind = CASE_UNCOUNTED;
-	free(separated);
 	return note_steps(core, c, kind, e);
 }
 
@@ -190,7 +189,8 @@ static void find_classes(struct autonomy *a)
 char *auto_class_basis(const struct autonomy *a, const struct auto_class *k)
 {
 	const struct fleet *f = a->core->intent->fleet;
-	struct buf out = {0}, all = {0};
+	struct buf out = {0};
+	CLEANUP(buf_finish) struct buf all = {0};
 	char hash[SHA256_HEX];
 
 	for (size_t part = 0; part < BASIS_PARTS; part++) {
@@ -204,7 +204,6 @@ char *auto_class_basis(const struct autonomy *a, const struct auto_class *k)
 		sha256_hex(hash, buf_str(&all), all.len);
 		buf_add(&out, hash, BASIS_DIGITS);
 	}
-	buf_finish(&all);
 	return buf_take(&out);
 }
 
@@ -286,7 +285,7 @@ static void count(const struct autonomy *a, struct auto_class *k)
 {
 	struct auto_record *r = &k->record;
 	const char *previous = NULL;
-	struct strs bad = {0};
+	CLEANUP(strs_finish) struct strs bad = {0};
 	int64_t first = 0;
 
 	count_mishaps(a, k, &bad);
@@ -312,7 +311,6 @@ static void count(const struct autonomy *a, struct auto_class *k)
 			first = c->at_ms;
 		r->streak_ms = c->at_ms - first;
 	}
-	strs_finish(&bad);
 }
 
 int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e)

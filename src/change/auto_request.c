@@ -1,8 +1,6 @@
 /* What operators ask for: to promote a class, and to stop all rules. */
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
@@ -21,20 +19,19 @@
 
 static void add_list(struct buf *out, const char *key, const char *word)
 {
-	struct doc *list = doc_new_list();
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
 
 	doc_push_str(list, word);
 	buf_addf(out, "%s: ", key);
 	yaml_write_flow(out, list);
 	buf_addc(out, '\n');
-	doc_free(list);
 }
 
 static char *rule_text(const struct auto_class *k, const char *date)
 {
 	bool file = *k->object == '/';
-	char *name = xasprintf("%.36s %s on %.30s", path_base(k->object), file ? "back" : "restart",
-		k->group ? k->group : k->host);
+	CLEANUP_FREE char *name = xasprintf("%.36s %s on %.30s", path_base(k->object),
+		file ? "back" : "restart", k->group ? k->group : k->host);
 	struct buf out = {0};
 
 	buf_adds(&out, "name: ");
@@ -44,7 +41,6 @@ static char *rule_text(const struct auto_class *k, const char *date)
 	add_list(&out, k->group ? "groups" : "hosts", k->group ? k->group : k->host);
 	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: 5/1d}\nsample: 1/10\nexpires: %s",
 		date);
-	free(name);
 	return buf_take(&out);
 }
 
@@ -53,8 +49,9 @@ static int new_policy(
 	struct buf *out, const struct autonomy *a, const struct auto_class *k, struct err *e)
 {
 	const struct server_core *core = a->core;
-	char date[TIME_RFC3339], *rule;
-	struct buf old = {0};
+	char date[TIME_RFC3339];
+	CLEANUP_FREE char *rule = NULL;
+	CLEANUP(buf_finish) struct buf old = {0};
 	int rc;
 
 	time_format(date, a->now_ms + AUTO_TERM_MS);
@@ -68,17 +65,16 @@ static int new_policy(
 			(size_t)(k->rule - core->intent->policy->rules), date, e);
 	else
 		rc = policy_add_rule(out, buf_str(&old), rule, e);
-	buf_finish(&old);
-	free(rule);
 	return rc;
 }
 
 static int make_promotion(
 	struct proposal *p, const struct autonomy *a, const struct auto_class *k, struct err *e)
 {
-	struct doc *d = doc_new_map(), *steps = doc_new_list(), *step = doc_new_map();
-	char *title = xasprintf("Promote %.180s to auto", k->name);
-	struct buf policy = {0}, why = {0};
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *steps = doc_new_list(), *step = doc_new_map();
+	CLEANUP_FREE char *title = xasprintf("Promote %.180s to auto", k->name);
+	CLEANUP(buf_finish) struct buf policy = {0}, why = {0};
 	int rc = new_policy(&policy, a, k, e);
 
 	buf_adds(&why, "The server will do this without asking.\n\n");
@@ -91,10 +87,6 @@ static int make_promotion(
 	doc_set(d, "steps", steps);
 	if (rc == 0)
 		rc = proposal_from_doc(p, d, "the promotion", false, e);
-	doc_free(d);
-	buf_finish(&policy);
-	buf_finish(&why);
-	free(title);
 	return rc;
 }
 
@@ -102,8 +94,8 @@ static int promote(struct proposal_row *row, const struct autonomy *a, const str
 	const char *name, struct err *e)
 {
 	const struct auto_class *k = auto_class_find(a, name);
-	char *missing, *basis;
-	struct proposal p = {0};
+	CLEANUP_FREE char *missing = NULL, *basis = NULL;
+	CLEANUP(proposal_finish) struct proposal p = {0};
 	int rc;
 
 	if (!k)
@@ -122,16 +114,13 @@ static int promote(struct proposal_row *row, const struct autonomy *a, const str
 				.basis = basis,
 				.at_ms = a->now_ms},
 			e);
-	proposal_finish(&p);
-	free(missing);
-	free(basis);
 	return rc;
 }
 
 void auto_promote(struct server_core *core, struct req *r)
 {
-	struct proposal_row row = {0};
-	struct autonomy a = {0};
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	struct err e = {0};
 	const char *name = req_str(r, "id", &e);
 
@@ -141,16 +130,14 @@ void auto_promote(struct server_core *core, struct req *r)
 		change_review_start(core, row.p.id, true, NULL, NULL);
 		change_answer(r, &row);
 	}
-	proposal_row_finish(&row);
-	autonomy_finish(&a);
 }
 
 void auto_stop_all(struct server_core *core, struct req *r)
 {
 	const char *reason = doc_get_str(r->args, "reason", "");
-	char *why = xasprintf("ended by %s%s%s", r->user, *reason ? ": " : "", reason);
+	CLEANUP_FREE char *why = xasprintf("ended by %s%s%s", r->user, *reason ? ": " : "", reason);
 	struct changes *changes = changes_of(core);
-	struct autonomy a = {0};
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	struct err e = {0};
 
 	if (changes->by_policy) {
@@ -162,8 +149,6 @@ void auto_stop_all(struct server_core *core, struct req *r)
 		req_fail(r, &e);
 	else
 		req_answer(r, NULL);
-	autonomy_finish(&a);
-	free(why);
 }
 
 void auto_note_visit(const struct req *r)

@@ -52,8 +52,8 @@ static char *estate_stop(const struct autonomy *a)
 static char *basis_stop(const struct autonomy *a, const struct auto_class *k, const char *earned)
 {
 	static const char *const parts[BASIS_PARTS] = {"reference", "check", "runbook", "boundary"};
-	char *now = auto_class_basis(a, k), *names, *why;
-	struct strs changed = {0};
+	CLEANUP_FREE char *now = auto_class_basis(a, k), *names = NULL;
+	CLEANUP(strs_finish) struct strs changed = {0};
 
 	for (size_t i = 0; i < BASIS_PARTS; i++)
 		if (strlen(earned) != strlen(now) ||
@@ -61,13 +61,9 @@ static char *basis_stop(const struct autonomy *a, const struct auto_class *k, co
 			strs_add(&changed, parts[i]);
 	names = strs_join(&changed, ", ");
 	/* All parts differ when a host joins or leaves the group. */
-	why = changed.n ? xasprintf("%s changed since it was earned",
-				  changed.n == BASIS_PARTS ? "hosts" : names)
-			: NULL;
-	strs_finish(&changed);
-	free(names);
-	free(now);
-	return why;
+	return changed.n ? xasprintf("%s changed since it was earned",
+				   changed.n == BASIS_PARTS ? "hosts" : names)
+			 : NULL;
 }
 
 static char *grant_stop(const struct autonomy *a, const struct auto_class *k)
@@ -172,10 +168,10 @@ char *auto_not_earned(const struct autonomy *a, const struct auto_class *k)
 static int judge_grant(
 	struct verdict *v, struct server_core *core, const struct auto_grant *g, struct err *e)
 {
-	struct autonomy a;
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	int rc = autonomy_load(&a, core, e);
 	const struct auto_class *k = rc ? NULL : auto_class_find(&a, g->class_name);
-	char *why = xstrdup(k ? g->stop : "its class no longer exists");
+	CLEANUP_FREE char *why = xstrdup(k ? g->stop : "its class no longer exists");
 
 	if (!why)
 		why = basis_stop(&a, k, g->basis);
@@ -185,8 +181,6 @@ static int judge_grant(
 		raise_action(v, ACTION_FORBID, "no longer earned", why);
 	free(v->confirm);
 	v->confirm = xstrdup("auto");
-	free(why);
-	autonomy_finish(&a);
 	return rc;
 }
 

@@ -33,7 +33,7 @@ static int store_rejection(const struct req *r, const char *id, const char *reas
 {
 	struct proposal_row row = {0};
 	struct buf json = {0};
-	struct doc *d;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 	int rc;
 
 	if (store_get_proposal(r->core->store, id, &row, e))
@@ -44,7 +44,6 @@ static int store_rejection(const struct req *r, const char *id, const char *reas
 	doc_set_int(d, "at_ms", clock_wall(r->core->clock));
 	doc_set_str(d, "rationale", reason);
 	json_write(&json, d);
-	doc_free(d);
 	free(row.decision);
 	row.decision = buf_take(&json);
 	rc = store_put_proposal(r->core->store, &row, e);
@@ -217,7 +216,7 @@ static void set_state(struct server_core *core, const struct snap_proposal *p,
 /* Retry the commit, or continue after the last step that is known to be done. */
 static void resume(struct server_core *core, const struct snap_proposal *p)
 {
-	struct change c = {0};
+	CLEANUP(change_finish) struct change c = {0};
 	struct err e = {0};
 	int rc;
 
@@ -231,7 +230,6 @@ static void resume(struct server_core *core, const struct snap_proposal *p)
 	else if (rc == 0)
 		change_run_resume(core, &c);
 	log_failure(core, p->id, rc, &e);
-	change_finish(&c);
 }
 
 /* A proposal can be in a state of a running change although none runs: the server was killed, or a
@@ -264,14 +262,13 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 static void upkeep(void *arg)
 {
 	struct server_core *core = arg;
-	struct snapshot *snap = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	struct err e = {0};
 
 	if (reader_update(core->reader, &snap, 0, &e)) /* without findings */
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 	for (size_t i = 0; snap && i < snap->proposal_count; i++)
 		check_proposal(core, &snap->proposals[i]);
-	snapshot_free(snap);
 	if (change_drop_plans(core, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 	remote_upkeep(core);

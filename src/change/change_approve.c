@@ -99,16 +99,14 @@ static char *visible(const char *text)
 static char *written_by(const struct approval *a, const struct change *c, const struct req *r)
 {
 	const char *proposer = c->row.p.proposer;
-	char *theirs = visible(c->p.rationale ? c->p.rationale : ""),
-	     *given = visible(a->rationale);
+	CLEANUP_FREE char *theirs = visible(c->p.rationale ? c->p.rationale : ""),
+			  *given = visible(a->rationale);
 	bool holds_theirs = a->taken || (*theirs && strstr(given, theirs));
 	char *who = NULL;
 
 	if (holds_theirs && !str_eq(proposer, r->user))
 		who = str_eq(given, theirs) ? xstrdup(proposer)
 					    : xasprintf("%s, %s", proposer, r->user);
-	free(theirs);
-	free(given);
 	return who;
 }
 
@@ -145,10 +143,9 @@ static struct doc *decision_doc(
 static bool proposed_by_operator(const struct server_core *core, const struct change *c)
 {
 	uid_t uid = (uid_t)c->row.proposer_uid;
-	char *user = user_name(uid);
+	CLEANUP_FREE char *user = user_name(uid);
 	bool is_person = str_eq(user, c->row.p.proposer);
 
-	free(user);
 	return is_person &&
 	       role_of_uid(&core->config, core->on_demand, getuid(), uid) == ROLE_OPERATOR;
 }
@@ -204,9 +201,9 @@ static void approve(struct req *r, struct personal *logins)
 {
 	struct server_core *core = r->core;
 	struct approval a;
-	struct change c = {0};
-	struct verdict v = {0};
-	struct doc *decision = NULL;
+	CLEANUP(change_finish) struct change c = {0};
+	CLEANUP(verdict_finish) struct verdict v = {0};
+	CLEANUP(doc_freep) struct doc *decision = NULL;
 	struct err e = {0};
 	bool wait = false, log_in = false;
 	int rc = read_approval(&a, r, &e);
@@ -241,9 +238,6 @@ static void approve(struct req *r, struct personal *logins)
 		change_answer(r, &c.row);
 	else
 		change_run_start(core, &c, r);
-	doc_free(decision);
-	verdict_finish(&v);
-	change_finish(&c);
 }
 
 void change_approve(struct server_core *core, struct req *r)

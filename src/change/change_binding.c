@@ -70,9 +70,9 @@ static int add_blob(struct doc *blobs, struct server_core *core, const char *pat
 /* One hash over the names and blob ids of a host's sudoers reference. */
 static int add_sudoers(struct doc *blobs, struct server_core *core, const char *host, struct err *e)
 {
-	char *under = xasprintf("refs/%s/sudoers", host);
+	CLEANUP_FREE char *under = xasprintf("refs/%s/sudoers", host);
 	struct repo_entry *v = NULL;
-	struct buf all = {0};
+	CLEANUP(buf_finish) struct buf all = {0};
 	char hash[SHA256_HEX];
 	size_t n = 0;
 	int rc = repo_list(core->repo, core->accepted, under, SUDOERS_FILES_MAX, &v, &n, e);
@@ -83,8 +83,6 @@ static int add_sudoers(struct doc *blobs, struct server_core *core, const char *
 	if (rc == 0)
 		doc_set_str(blobs, under, hash);
 	repo_entries_free(v, n);
-	buf_finish(&all);
-	free(under);
 	return rc;
 }
 
@@ -102,11 +100,9 @@ static int add_branch(struct doc *blobs, struct server_core *core, struct err *e
 static int add_named(struct doc *blobs, struct server_core *core, const char *folder,
 	const char *name, const char *end, struct err *e)
 {
-	char *path = xasprintf("%s/%s%s", folder, name, end);
-	int rc = add_blob(blobs, core, path, e);
+	CLEANUP_FREE char *path = xasprintf("%s/%s%s", folder, name, end);
 
-	free(path);
-	return rc;
+	return add_blob(blobs, core, path, e);
 }
 
 /* The branch, and every file of the ops repo that the plan reads or writes, or was judged by. */
@@ -140,8 +136,8 @@ static int add_blobs(
 static int add_hostkeys(
 	struct doc *keys, struct server_core *core, const struct proposal *p, struct err *e)
 {
-	struct known_hosts *known = known_hosts_new();
-	struct buf text = {0}, lines = {0};
+	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
+	CLEANUP(buf_finish) struct buf text = {0}, lines = {0};
 	char hash[SHA256_HEX];
 	int rc = 0;
 
@@ -174,9 +170,6 @@ static int add_hostkeys(
 		sha256_hex(hash, buf_str(&lines), lines.len);
 		doc_set_str(keys, h->name, hash);
 	}
-	buf_finish(&text);
-	buf_finish(&lines);
-	known_hosts_free(known);
 	return rc;
 }
 
@@ -266,7 +259,7 @@ static int read_stored(
 
 int binding_check_programs(const struct change *c, const struct doc *now, struct err *e)
 {
-	struct doc *stored = change_json(c->row.binding);
+	CLEANUP(doc_freep) struct doc *stored = change_json(c->row.binding);
 	const struct doc *bound = doc_get(stored, "programs");
 	int rc = 0;
 
@@ -274,14 +267,14 @@ int binding_check_programs(const struct change *c, const struct doc *now, struct
 		if (!doc_equal(doc_value(now, i), doc_get(bound, doc_key(now, i))))
 			rc = err_set(e, ERR_CONFLICT, "%s is not the program that was reviewed",
 				doc_key(now, i));
-	doc_free(stored);
 	return rc;
 }
 
 int binding_check(struct server_core *core, const struct change *c, const struct target *targets,
 	struct err *e)
 {
-	struct doc *stored, *now = NULL;
+	struct doc *stored;
+	CLEANUP(doc_freep) struct doc *now = NULL;
 	struct target *bound;
 	int rc;
 
@@ -301,7 +294,6 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 			"the hosts would be changed in other waves than were shown");
 	targets_free(bound, c->p.step_count);
 	doc_free(stored);
-	doc_free(now);
 	return rc;
 }
 

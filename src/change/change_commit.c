@@ -167,16 +167,14 @@ static void note_unchecked(struct commit_input *m, const struct proposal *p)
 static int make_commit(struct server_core *core, struct change *c, struct req *r,
 	struct record_result *result, struct doc **offer, struct err *e)
 {
-	struct doc *decision = change_json(c->row.decision);
+	CLEANUP(doc_freep) struct doc *decision = change_json(c->row.decision);
 	enum proposal_state state = c->row.p.state;
 	bool succeeded = state == PROPOSAL_VERIFIED || state == PROPOSAL_UNCOMMITTED;
 	struct commit_input m;
 	int rc;
 
-	if (check_remote(core, e)) {
-		doc_free(decision);
+	if (check_remote(core, e))
 		return -1;
-	}
 	commit_input_make(&m, core, c, decision, succeeded);
 	m.outcome = change_json(c->row.outcome);
 	m.spec.outcome = m.outcome;
@@ -200,21 +198,18 @@ static int make_commit(struct server_core *core, struct change *c, struct req *r
 				m.spec.approved_by, m.spec.proposal);
 	}
 	commit_input_finish(&m);
-	doc_free(decision);
 	return rc;
 }
 
 /* Files that the operator must update by hand. */
 static char *left_note(const struct strs *left)
 {
-	char *all, *note;
+	CLEANUP_FREE char *all = NULL;
 
 	if (!left->n)
 		return NULL;
 	all = strs_join(left, "; ");
-	note = xasprintf("committed, but the work tree was not updated: %s", all);
-	free(all);
-	return note;
+	return xasprintf("committed, but the work tree was not updated: %s", all);
 }
 
 #define NOT_YET "not in git yet: "
@@ -223,19 +218,18 @@ static char *left_note(const struct strs *left)
  * other change has only the latter. */
 static void set_note(struct proposal_row *row, char *note)
 {
-	char *why = row->p.note, *end = why ? strstr(why, "; " NOT_YET) : NULL;
+	CLEANUP_FREE char *why = row->p.note;
+	char *end = why ? strstr(why, "; " NOT_YET) : NULL;
 
 	if (row->p.state == PROPOSAL_COMMITTED || row->p.state == PROPOSAL_UNCOMMITTED || !why ||
 		str_starts(why, NOT_YET)) {
 		row->p.note = note;
-		free(why);
 		return;
 	}
 	if (end)
 		*end = '\0';
 	row->p.note = note ? xasprintf("%s; %s", why, note) : xstrdup(why);
 	free(note);
-	free(why);
 }
 
 static int on_committed(struct server_core *core, struct change *c, struct req *r,
@@ -261,7 +255,7 @@ static void on_commit_failed(struct server_core *core, struct change *c, const s
 {
 	struct proposal_row *row = &c->row;
 	enum proposal_state was = row->p.state;
-	char *note = xstrdup(row->p.note);
+	CLEANUP_FREE char *note = xstrdup(row->p.note);
 	struct err e = {0};
 	bool same;
 
@@ -269,7 +263,6 @@ static void on_commit_failed(struct server_core *core, struct change *c, const s
 		row->p.state = PROPOSAL_UNCOMMITTED;
 	set_note(row, xasprintf(NOT_YET "%s", why->msg));
 	same = row->p.state == was && str_eq(note, row->p.note);
-	free(note);
 	if (same) /* tried again in vain: that is no news */
 		return;
 	if (store_put_proposal(core->store, row, &e))
@@ -279,13 +272,12 @@ static void on_commit_failed(struct server_core *core, struct change *c, const s
 int change_record(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e)
 {
-	struct record_result result = {0};
+	CLEANUP(record_result_finish) struct record_result result = {0};
 	int rc = make_commit(core, c, r, &result, offer, e);
 
 	if (rc)
 		on_commit_failed(core, c, e);
 	else if (!offer || !*offer)
 		rc = on_committed(core, c, r, &result, e);
-	record_result_finish(&result);
 	return rc;
 }

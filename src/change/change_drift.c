@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "base/mem.h"
 #include "change/change_int.h"
@@ -18,10 +16,9 @@ static bool keeps_reference(
 	const struct server_core *core, const struct proposal *p, const struct verify *v)
 {
 	size_t accepted, proposed = 0;
-	struct judge_file *files = refs_of(core->refs, v->host, v->check, &accepted);
+	CLEANUP_FREE struct judge_file *files = refs_of(core->refs, v->host, v->check, &accepted);
 
 	refs_overlay(&files, &proposed, p, v->host, v->check);
-	free(files);
 	return accepted && !proposed;
 }
 
@@ -47,7 +44,7 @@ static bool writes_new_content(const struct proposal *p, const bool *restores, c
 
 void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p)
 {
-	bool *restores = change_restores(core, p);
+	CLEANUP_FREE bool *restores = change_restores(core, p);
 
 	for (size_t i = 0; i < p->verify_count; i++) {
 		const struct verify *v = &p->verify[i];
@@ -59,7 +56,6 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 				"the change is rolled back as drift",
 				v->host, v->check);
 	}
-	free(restores);
 }
 
 /* The undo removes the difference, so this is the only place where it can be read later. */
@@ -80,7 +76,7 @@ static void quote_diff(struct buf *out, const struct diff *d)
 
 char *drift_explain(const struct finding *f, const char *host, const struct check *check)
 {
-	struct doc *doc = change_json(f->diff);
+	CLEANUP(doc_freep) struct doc *doc = change_json(f->diff);
 	bool is_tree = check->baseline == BASELINE_TREE;
 	struct diff *diff;
 	struct buf text = {0};
@@ -100,6 +96,5 @@ char *drift_explain(const struct finding *f, const char *host, const struct chec
 			diff_free(diff);
 		}
 	}
-	doc_free(doc);
 	return buf_take(&text);
 }

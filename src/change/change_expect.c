@@ -57,7 +57,7 @@ static int expect_on(struct store *store, const struct proposal *plan,
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e)
 {
-	struct doc *decision = change_json(c->row.decision);
+	CLEANUP(doc_freep) struct doc *decision = change_json(c->row.decision);
 	struct expected_change window = {.approver = xstrdup(doc_get_str(decision, "by", NULL)),
 		.from_ms = clock_wall(core->clock)};
 	bool acts = c->row.p.state == PROPOSAL_APPLYING || c->row.p.state == PROPOSAL_APPLIED;
@@ -71,7 +71,6 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 		free(window.cause);
 	}
 	free(window.approver);
-	doc_free(decision);
 	if (!acts && c->row.p.state != PROPOSAL_FAILED) /* a failed change is still being undone */
 		rc = store_end_expected(core->store, c->row.p.id, e);
 	return rc;

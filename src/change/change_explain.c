@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/mem.h"
 #include "change/auto_int.h"
 #include "change/change.h"
@@ -18,10 +16,9 @@ static struct doc *explained(const struct change *c, const struct verdict *v)
 	struct doc *d = doc_new_map(), *lines = doc_new_list();
 
 	for (size_t i = 0; i < v->explain.n; i++) {
-		char *plain = redact_str(&redact_keyless, v->explain.v[i]);
+		CLEANUP_FREE char *plain = redact_str(&redact_keyless, v->explain.v[i]);
 
 		doc_push_str(lines, plain);
-		free(plain);
 	}
 	doc_set_str(d, "id", c->row.p.id);
 	doc_set_str(d, "state", proposal_state_name(c->row.p.state));
@@ -34,7 +31,7 @@ static struct doc *explained(const struct change *c, const struct verdict *v)
 
 static int explain_host(struct server_core *core, struct req *r, const char *host, struct err *e)
 {
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	struct doc *d;
 
 	if (change_needs_fleet(core, e))
@@ -48,7 +45,6 @@ static int explain_host(struct server_core *core, struct req *r, const char *hos
 	d = doc_new_map();
 	doc_set_str(d, "host", host);
 	doc_set_strs(d, "explain", &lines);
-	strs_finish(&lines);
 	req_answer(r, d);
 	return 0;
 }
@@ -56,8 +52,8 @@ static int explain_host(struct server_core *core, struct req *r, const char *hos
 /* Judge the proposal as it would be judged now. */
 void change_explain(struct server_core *core, struct req *r)
 {
-	struct change c = {0};
-	struct verdict v = {0};
+	CLEANUP(change_finish) struct change c = {0};
+	CLEANUP(verdict_finish) struct verdict v = {0};
 	struct err e = {0};
 	const char *id = req_str(r, "id", &e);
 
@@ -72,19 +68,15 @@ void change_explain(struct server_core *core, struct req *r)
 		req_fail(r, &e);
 	else
 		req_answer(r, explained(&c, &v));
-	verdict_finish(&v);
-	change_finish(&c);
 }
 
 /* ---- freeze ---- */
 
 int change_restore_freeze(struct server_core *core, struct err *e)
 {
-	char *why = repo_frozen(core->repo);
-	int rc = why ? store_set(core->store, "frozen", why, e) : 0;
+	CLEANUP_FREE char *why = repo_frozen(core->repo);
 
-	free(why);
-	return rc;
+	return why ? store_set(core->store, "frozen", why, e) : 0;
 }
 
 /* Write to both the store and the ops repo, even if one of them fails. */
@@ -111,10 +103,10 @@ void change_freeze(struct server_core *core, struct req *r)
 {
 	const char *reason = doc_get_str(r->args, "reason", NULL);
 	bool off = doc_get_bool(r->args, "off", false);
-	char *text = off ? NULL
-			 : xasprintf("%s stopped all changes%s%s", r->user, reason ? ": " : "",
-				   reason ? reason : "");
-	struct doc *detail = doc_new_map();
+	CLEANUP_FREE char *text = off ? NULL
+				      : xasprintf("%s stopped all changes%s%s", r->user,
+						reason ? ": " : "", reason ? reason : "");
+	CLEANUP(doc_freep) struct doc *detail = doc_new_map();
 	struct err e = {0};
 
 	doc_set_str(detail, "reason", reason);
@@ -123,6 +115,4 @@ void change_freeze(struct server_core *core, struct req *r)
 		req_fail(r, &e);
 	else
 		req_answer(r, NULL);
-	doc_free(detail);
-	free(text);
 }

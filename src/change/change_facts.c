@@ -157,7 +157,7 @@ struct recount {
 static int judge_quorum(const struct recount *r, struct err *e)
 {
 	struct change_facts facts;
-	char *why;
+	CLEANUP_FREE char *why = NULL;
 	int rc;
 
 	if (change_facts_read(&facts, r->core, r->wave, e))
@@ -171,14 +171,13 @@ static int judge_quorum(const struct recount *r, struct err *e)
 		.host_count = facts.host_count});
 	rc = why ? err_set(e, ERR_REFUSED, "keep_quorum: %s", why) : 0;
 	change_facts_finish(&facts);
-	free(why);
 	return rc;
 }
 
 static void on_recounted(void *arg, const struct finding *f, const struct sample *samples, size_t n,
 	const struct err *error)
 {
-	struct recount *r = arg;
+	CLEANUP_FREE struct recount *r = arg;
 	struct err e = {0};
 
 	(void)f;
@@ -187,7 +186,6 @@ static void on_recounted(void *arg, const struct finding *f, const struct sample
 	if (!error && judge_quorum(r, &e))
 		error = &e;
 	r->fn(r->arg, error);
-	free(r);
 }
 
 static bool needs_recount(const struct intent *in, const char *host)

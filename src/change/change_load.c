@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -54,28 +53,24 @@ void change_finish(struct change *c)
 int change_put_plan(
 	struct server_core *core, const void *bytes, size_t n, const char *hash, struct err *e)
 {
-	char *path = path_join(core->paths.plans, hash);
-	int rc = file_exists(path) ? 0 : file_write(path, bytes, n, 0400, e);
+	CLEANUP_FREE char *path = path_join(core->paths.plans, hash);
 
-	free(path);
-	return rc;
+	return file_exists(path) ? 0 : file_write(path, bytes, n, 0400, e);
 }
 
 int change_check_room(struct server_core *core, long uid, bool by_agent, size_t more, struct err *e)
 {
 	int64_t bytes, since = clock_wall(core->clock) - ROOM_CLOSED_MS;
-	struct strs plans = {0};
+	CLEANUP(strs_finish) struct strs plans = {0};
 	int rc = store_undecided(core->store, uid, by_agent, since, &bytes, &plans, e);
 
 	for (size_t i = 0; i < plans.n; i++) {
-		char *path = path_join(core->paths.plans, plans.v[i]);
+		CLEANUP_FREE char *path = path_join(core->paths.plans, plans.v[i]);
 		struct stat st;
 
 		if (stat(path, &st) == 0)
 			bytes += st.st_size;
-		free(path);
 	}
-	strs_finish(&plans);
 	if (rc == 0 && bytes + (int64_t)more > ROOM_MIB << 20)
 		rc = err_set(e, ERR_LIMIT,
 			"the proposals of one login may take up %d MiB: ask an operator to "
@@ -86,7 +81,7 @@ int change_check_room(struct server_core *core, long uid, bool by_agent, size_t 
 
 int change_drop_plans(struct server_core *core, struct err *e)
 {
-	struct strs needed = {0}, files = {0};
+	CLEANUP(strs_finish) struct strs needed = {0}, files = {0};
 	int rc = store_drop_closed_texts(core->store, CLOSED_TEXTS_MAX, e);
 
 	if (rc == 0)
@@ -95,7 +90,7 @@ int change_drop_plans(struct server_core *core, struct err *e)
 		rc = dir_list(&files, core->paths.plans, e);
 	/* Both lists are sorted. What undo_keep wrote starts with the name of its plan. */
 	for (size_t i = 0, k = 0; rc == 0 && i < files.n; i++) {
-		char *path;
+		CLEANUP_FREE char *path = NULL;
 
 		while (k < needed.n && strncmp(needed.v[k], files.v[i], SHA256_HEX - 1) < 0)
 			k++;
@@ -104,19 +99,16 @@ int change_drop_plans(struct server_core *core, struct err *e)
 		path = path_join(core->paths.plans, files.v[i]);
 		if (unlink(path))
 			rc = err_sys(e, errno, "%s", path);
-		free(path);
 	}
-	strs_finish(&needed);
-	strs_finish(&files);
 	return rc;
 }
 
 static int read_plan(
 	struct server_core *core, const char *hash, struct proposal *out, struct err *e)
 {
-	char *path = path_join(core->paths.plans, hash);
+	CLEANUP_FREE char *path = path_join(core->paths.plans, hash);
 	char actual[SHA256_HEX];
-	struct buf bytes = {0};
+	CLEANUP(buf_finish) struct buf bytes = {0};
 	int rc = file_read(&bytes, path, PLAN_MAX, e);
 
 	if (rc == 0) {
@@ -129,8 +121,6 @@ static int read_plan(
 		else
 			rc = plan_decode(out, buf_str(&bytes), bytes.len, e);
 	}
-	buf_finish(&bytes);
-	free(path);
 	return rc;
 }
 
@@ -138,8 +128,8 @@ static int read_plan(
 static int add_prose(struct change *c, struct err *e)
 {
 	const char *text = c->row.source;
-	struct doc *source = NULL;
-	struct proposal prose = {0};
+	CLEANUP(doc_freep) struct doc *source = NULL;
+	CLEANUP(proposal_finish) struct proposal prose = {0};
 	int rc = json_read(&source, text, strlen(text), "the stored proposal", e);
 
 	if (rc == 0)
@@ -152,8 +142,6 @@ static int add_prose(struct change *c, struct err *e)
 		c->p.what_changed = prose.what_changed;
 		prose.title = prose.rationale = prose.what_changed = prose.runbook = NULL;
 	}
-	proposal_finish(&prose);
-	doc_free(source);
 	return rc;
 }
 
@@ -190,7 +178,7 @@ struct diff *change_read_drift(struct server_core *core, const char *host, const
 {
 	struct diff *diff = NULL;
 	struct finding f = {0};
-	struct doc *d;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 	struct err e;
 
 	if (reader_finding(core->reader, host, check, &f, &e))
@@ -198,7 +186,6 @@ struct diff *change_read_drift(struct server_core *core, const char *host, const
 	d = change_json(f.diff);
 	if (f.diff && diff_from_doc(&diff, d, &e))
 		diff = NULL;
-	doc_free(d);
 	finding_finish(&f);
 	return diff;
 }
@@ -228,12 +215,10 @@ bool change_signs(const struct doc *decision)
 
 bool change_is_unsigned(const struct proposal_row *row)
 {
-	struct doc *decision = change_json(row->decision);
-	bool waits = row->outcome && str_empty(row->p.commit) && change_signs(decision) &&
-		     proposal_state_needs_record(row->p.state);
+	CLEANUP(doc_freep) struct doc *decision = change_json(row->decision);
 
-	doc_free(decision);
-	return waits;
+	return row->outcome && str_empty(row->p.commit) && change_signs(decision) &&
+	       proposal_state_needs_record(row->p.state);
 }
 
 struct apply_env change_env(
@@ -283,7 +268,8 @@ int change_not_expired(struct server_core *core, const struct snap_proposal *p, 
 void change_answer(struct req *r, const struct proposal_row *row)
 {
 	const struct snap_proposal *p = &row->p;
-	struct doc *result = doc_new_map(), *outcome = change_json(row->outcome);
+	struct doc *result = doc_new_map();
+	CLEANUP(doc_freep) struct doc *outcome = change_json(row->outcome);
 
 	doc_set_str(result, "id", p->id);
 	doc_set_str(result, "plan", p->plan);
@@ -292,7 +278,6 @@ void change_answer(struct req *r, const struct proposal_row *row)
 	doc_set_str(result, "note", p->note);
 	if (doc_get(outcome, "hosts"))
 		doc_set(result, "hosts", doc_copy(doc_get(outcome, "hosts")));
-	doc_free(outcome);
 	if (change_is_unsigned(row))
 		doc_set_bool(result, "unsigned", true);
 	req_answer(r, result);

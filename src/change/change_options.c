@@ -39,7 +39,7 @@ static void add_option(struct options *o, struct doc *step, struct proposal *p, 
 {
 	struct change c = {.p = *p, .row.p.proposer = o->proposer};
 	struct doc *option = doc_new_map();
-	struct verdict v = {0};
+	CLEANUP(verdict_finish) struct verdict v = {0};
 
 	doc_set(option, "step", step);
 	if (!e->code && doc_len(o->list) < VERDICTS_MAX &&
@@ -49,14 +49,14 @@ static void add_option(struct options *o, struct doc *step, struct proposal *p, 
 	else if (e->code)
 		doc_set_str(option, "problem", e->msg);
 	doc_push(o->list, option);
-	verdict_finish(&v);
 	proposal_finish(p);
 }
 
 /* Add `step`, which stands for the full `steps`. Takes both. */
 static void add_steps(struct options *o, struct doc *step, struct doc *steps)
 {
-	struct doc *d = doc_new_map(), *verify = doc_new_list();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *verify = doc_new_list();
 	struct proposal p;
 	struct err e = {0};
 
@@ -69,7 +69,6 @@ static void add_steps(struct options *o, struct doc *step, struct doc *steps)
 	if (proposal_from_doc(&p, d, "the step", false, &e) == 0)
 		e.code = ERR_NONE;
 	add_option(o, step, &p, &e);
-	doc_free(d);
 }
 
 static void add_step(struct options *o, struct doc *step)
@@ -110,13 +109,12 @@ static void add_host(struct options *o)
 	const struct host *h = o->host;
 
 	if (h->sandbox) {
-		char *path = xasprintf("%s/NAME", h->sandbox);
+		CLEANUP_FREE char *path = xasprintf("%s/NAME", h->sandbox);
 		struct doc *step = new_step(o, "file", path);
 
 		doc_set_str(step, "mode", "0644");
 		doc_set_str(step, "content", "...");
 		add_step(o, step);
-		free(path);
 	}
 	for (size_t i = 0; i < h->service_count; i++) {
 		if (h->services[i].restart)
@@ -146,14 +144,13 @@ static void add_put_back(struct options *o)
 /* `file` is NULL if the check's reference is a single file. */
 static void push_reference(struct doc *steps, const struct options *o, const char *file)
 {
-	char *path = xasprintf(
+	CLEANUP_FREE char *path = xasprintf(
 		"refs/%s/%s%s%s", o->host->name, o->check->name, file ? "/" : "", file ? file : "");
 	struct doc *step = doc_new_map();
 
 	doc_set_str(step, "reference", path);
 	doc_set_str(step, "content", "");
 	doc_push(steps, step);
-	free(path);
 }
 
 /* A note reports a new or missing file, an owner or a mode, unless it counts unchanged lines. */
@@ -169,6 +166,7 @@ static bool changes_manifest(const struct diff *d)
 static void add_adopt(struct options *o)
 {
 	bool is_tree = o->check->baseline == BASELINE_TREE;
+	CLEANUP(diff_freep)
 	struct diff *d = is_tree ? change_read_drift(o->core, o->host->name, o->check->name) : NULL;
 	struct doc *steps = doc_new_list();
 
@@ -178,19 +176,17 @@ static void add_adopt(struct options *o)
 		if (d->lines[i].kind == DIFF_FILE)
 			push_reference(steps, o, d->lines[i].text);
 	add_steps(o, new_step(o, "adopt", o->check->name), steps);
-	diff_free(d);
 }
 
 static void add_item(struct options *o, const struct finding_item *item)
 {
-	char *unit = xasprintf("%s.service", item->name);
+	CLEANUP_FREE char *unit = xasprintf("%s.service", item->name);
 	const struct managed_service *s = host_service(o->host, item->name);
 
 	if (!s)
 		s = host_service(o->host, unit);
 	if (s && s->restart)
 		add_service(o, s->unit, "restart");
-	free(unit);
 }
 
 static int add_finding(struct options *o, struct err *e)
@@ -245,7 +241,7 @@ void change_options_request(struct server_core *core, struct req *r)
 	struct err e = {0};
 	const char *host = req_str(r, "host", &e), *agent;
 	struct doc *list, *result;
-	char *proposer;
+	CLEANUP_FREE char *proposer = NULL;
 
 	if (!host || agent_named(r, &agent, &e)) {
 		req_fail(r, &e);
@@ -258,5 +254,4 @@ void change_options_request(struct server_core *core, struct req *r)
 		doc_set(result = doc_new_map(), "options", list);
 		req_answer(r, result);
 	}
-	free(proposer);
 }

@@ -109,7 +109,7 @@ static int check_secrets(const struct proposal *p, struct err *e)
 static int check_foreign_files(struct server_core *core, const struct proposal *p, struct err *e)
 {
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
-		struct buf text = {0};
+		CLEANUP(buf_finish) struct buf text = {0};
 		struct err why;
 		bool is_new;
 
@@ -119,7 +119,6 @@ static int check_foreign_files(struct server_core *core, const struct proposal *
 		is_new = repo_read(core->repo, core->accepted, s->path, PROPOSAL_CONTENT_MAX, &text,
 				 &why) &&
 			 why.code == ERR_MISSING;
-		buf_finish(&text);
 		if (!is_new)
 			return err_set(e, ERR_REFUSED,
 				"%.300s is not shown to agents: ask an operator to change it",
@@ -181,11 +180,10 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 	int64_t now = clock_wall(core->clock);
 	int64_t lifetime =
 		p->expires_in_ms > 0 ? p->expires_in_ms : core->intent->policy->expires_default_ms;
-	struct doc *source = proposal_to_doc(p, true);
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
 	struct buf json = {0};
 
 	json_write(&json, source);
-	doc_free(source);
 	*row = (struct proposal_row){
 		.p = {.title = xstrdup(p->title),
 			.runbook = xstrdup(p->runbook),
@@ -202,15 +200,13 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 
 static int withdraw_replaced(const struct req *r, const char *id, const char *by, struct err *e)
 {
-	char *why = xasprintf("replaced by %s", by);
-	struct proposal_row old;
+	CLEANUP_FREE char *why = xasprintf("replaced by %s", by);
+	CLEANUP(proposal_row_finish) struct proposal_row old = {0};
 	int rc = store_get_proposal(r->core->store, id, &old, e);
 
 	if (rc == 0)
 		rc = store_set_proposal_state(
 			r->core->store, id, old.p.state, PROPOSAL_WITHDRAWN, why, e);
-	proposal_row_finish(&old);
-	free(why);
 	return rc ? -1 : req_audit(r, "replaced", id, NULL, e);
 }
 
@@ -235,9 +231,9 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	struct proposal_row *row, struct proposal *p, struct err *e)
 {
 	char plan[SHA256_HEX];
-	struct buf bytes = {0};
-	struct topic topic = {0};
-	struct strs replaced = {0};
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	CLEANUP(topic_finish) struct topic topic = {0};
+	CLEANUP(strs_finish) struct strs replaced = {0};
 	const char *agent;
 	bool by_agent;
 	int rc;
@@ -278,17 +274,14 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 		(change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
 			agent_proposed(r, agent, e) || store_new(r, row, &topic, &replaced, e)))
 		rc = -1;
-	buf_finish(&bytes);
-	topic_finish(&topic);
-	strs_finish(&replaced);
 	return rc;
 }
 
 static int store_own(struct proposal_row *row, struct server_core *core, const struct proposal *p,
 	const char *proposer, long uid, struct err *e)
 {
-	struct buf bytes = {0};
-	struct topic topic;
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	CLEANUP(topic_finish) struct topic topic = {0};
 	char plan[SHA256_HEX];
 	int rc = -1;
 
@@ -302,15 +295,13 @@ static int store_own(struct proposal_row *row, struct server_core *core, const s
 		store_put_proposal(core->store, row, e) == 0 &&
 		store_put_topic(core->store, row->p.id, &topic, e) == 0)
 		rc = core_audit(core, "proposed", row->p.id, NULL, e);
-	topic_finish(&topic);
-	buf_finish(&bytes);
 	return rc;
 }
 
 int change_check_own(
 	struct server_core *core, struct proposal *p, const char *proposer, struct err *e)
 {
-	struct buf bytes = {0};
+	CLEANUP(buf_finish) struct buf bytes = {0};
 	char plan[SHA256_HEX];
 
 	if (change_fill_references(core, p, e) ||
@@ -319,7 +310,6 @@ int change_check_own(
 		return -1;
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
-	buf_finish(&bytes);
 	return check_waiting(core, plan, proposer, false, e);
 }
 
@@ -333,18 +323,16 @@ int change_propose_own(struct proposal_row *row, struct server_core *core, struc
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,
 	const struct proposal *rest, struct err *e)
 {
-	char *title = xasprintf("Rest of %s: %s", c->row.p.id, rest->title);
+	CLEANUP_FREE char *title = xasprintf("Rest of %s: %s", c->row.p.id, rest->title);
 	struct proposal titled = *rest;
-	struct proposal_row row;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	int rc;
 
 	titled.title = strlen(title) <= PROPOSAL_TITLE_MAX ? title : rest->title;
 	rc = store_own(&row, core, &titled, c->row.p.proposer, c->row.proposer_uid, e);
-	free(title);
 	if (rc == 0)
 		change_review_start(core, row.p.id, false, NULL, NULL);
 	*id = rc ? NULL : xstrdup(row.p.id);
-	proposal_row_finish(&row);
 	return rc;
 }
 

@@ -75,7 +75,7 @@ static struct doc *add_step(struct put_back *b, const struct host *h, const char
 
 static void add_removal(struct put_back *b, const struct host *h, const char *path)
 {
-	char *dir = path_dir(path);
+	CLEANUP_FREE char *dir = path_dir(path);
 
 	if (host_in_sandbox(h, path) || host_managed(h, path) || host_managed_folder(h, path)) {
 		doc_set_bool(add_step(b, h, path), "absent", true);
@@ -84,7 +84,6 @@ static void add_removal(struct put_back *b, const struct host *h, const char *pa
 			xasprintf("`managed` in fleet.yml needs {path: \"%.200s/*\"}", dir));
 		need_lines(b, h->name);
 	}
-	free(dir);
 }
 
 static char *id_text(int64_t id)
@@ -108,14 +107,13 @@ bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, uns
 void change_set_owner(
 	struct doc *step, const struct managed *m, int64_t uid, int64_t gid, unsigned mode)
 {
-	char *owner = id_text(uid), *group = id_text(gid), octal[16];
+	CLEANUP_FREE char *owner = id_text(uid), *group = id_text(gid);
+	char octal[16];
 
 	snprintf(octal, sizeof octal, "%04o", m ? m->mode : mode);
 	doc_set_str(step, "owner", m ? m->owner : owner);
 	doc_set_str(step, "group", m ? m->group : group);
 	doc_set_str(step, "mode", octal);
-	free(owner);
-	free(group);
 }
 
 static void add_restore(struct put_back *b, const struct host *h, const char *path,
@@ -123,8 +121,8 @@ static void add_restore(struct put_back *b, const struct host *h, const char *pa
 {
 	const struct managed *m = host_managed(h, path);
 	bool managed = change_is_managed_as(m, ref->uid, ref->gid, ref->mode);
-	char *owner = id_text(ref->uid), *group = id_text(ref->gid);
-	char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
+	CLEANUP_FREE char *owner = id_text(ref->uid), *group = id_text(ref->gid);
+	CLEANUP_FREE char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
 	const struct judge_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
 
 	if (f && secret_has_placeholder(f->data, f->len)) {
@@ -141,9 +139,6 @@ static void add_restore(struct put_back *b, const struct host *h, const char *pa
 				path, owner, group, ref->mode));
 		need_lines(b, h->name);
 	}
-	free(owner);
-	free(group);
-	free(copy);
 }
 
 /* `name` is the path without its first slash, as the host reported it. */
@@ -151,7 +146,7 @@ static void add_file(
 	struct put_back *b, const struct host *h, const struct manifest *m, const char *name)
 {
 	const struct manifest_entry *ref = manifest_get(m, name);
-	char *path = xasprintf("/%s", name);
+	CLEANUP_FREE char *path = xasprintf("/%s", name);
 
 	if (!proposal_path_ok(path))
 		add_obstacle(b, h->name,
@@ -167,14 +162,13 @@ static void add_file(
 	else
 		add_obstacle(b, h->name,
 			xasprintf("mend %.200s by hand, because it is not a plain file", path));
-	free(path);
 }
 
 static void add_host(struct put_back *b, const char *host)
 {
 	const struct host *h = fleet_host(b->core->intent->fleet, host);
-	struct diff *diff = change_read_drift(b->core, host, b->check->name);
-	struct manifest m = {0};
+	CLEANUP(diff_freep) struct diff *diff = change_read_drift(b->core, host, b->check->name);
+	CLEANUP(manifest_finish) struct manifest m = {0};
 	size_t files = 0, left_out = b->left_out.n;
 
 	if (!h)
@@ -197,8 +191,6 @@ static void add_host(struct put_back *b, const char *host)
 		doc_set_str(verify, "host", host);
 		doc_push(b->verify, verify);
 	}
-	manifest_finish(&m);
-	diff_free(diff);
 }
 
 /* ---- the whole proposal ---- */
@@ -206,8 +198,8 @@ static void add_host(struct put_back *b, const char *host)
 static struct doc *new_proposal(struct put_back *b, const struct doc *given)
 {
 	const char *check = b->check->name;
-	char *title = xasprintf("Put %s back to the reference", check);
-	char *why =
+	CLEANUP_FREE char *title = xasprintf("Put %s back to the reference", check);
+	CLEANUP_FREE char *why =
 		xasprintf("The check %s found files that differ from the reference in git.", check);
 	struct doc *d = doc_new_map();
 
@@ -221,8 +213,6 @@ static struct doc *new_proposal(struct put_back *b, const struct doc *given)
 	b->steps = doc_new_list();
 	doc_set(d, "steps", b->steps);
 	doc_set(d, "verify", b->verify = doc_new_list());
-	free(title);
-	free(why);
 	return d;
 }
 
@@ -240,7 +230,7 @@ static int check_sudoers(struct put_back *b, const struct proposal *p, struct er
 
 static int report_obstacles(struct put_back *b, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	for (size_t i = 0; i < b->need_lines.n; i++)
 		add_obstacle(b, b->need_lines.v[i],
@@ -248,13 +238,11 @@ static int report_obstacles(struct put_back *b, struct err *e)
 	if (!b->obstacle_count)
 		return 0;
 	for (size_t i = 0; i < b->obstacle_count; i++) {
-		char *hosts = strs_join(&b->obstacles[i].hosts, ", ");
+		CLEANUP_FREE char *hosts = strs_join(&b->obstacles[i].hosts, ", ");
 
 		buf_addf(&text, "%s%s: %s", i ? "; " : "", hosts, b->obstacles[i].text);
-		free(hosts);
 	}
 	err_set(e, ERR_INPUT, "cannot put %s back. %s", b->check->name, buf_str(&text));
-	buf_finish(&text);
 	return -1;
 }
 
@@ -288,9 +276,9 @@ int change_put_back(struct proposal *out, struct strs *left_out, struct server_c
 	const struct doc *given, const char *name, struct err *e)
 {
 	struct put_back b = {.core = core};
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = read_short(&b, &hosts, &(struct load){.name = name, .e = e}, given);
-	struct doc *full = rc ? NULL : new_proposal(&b, given);
+	CLEANUP(doc_freep) struct doc *full = rc ? NULL : new_proposal(&b, given);
 
 	*out = (struct proposal){0};
 	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
@@ -314,8 +302,6 @@ int change_put_back(struct proposal *out, struct strs *left_out, struct server_c
 	}
 	free(b.obstacles);
 	strs_finish(&b.need_lines);
-	strs_finish(&hosts);
-	doc_free(full);
 	return rc;
 }
 
@@ -323,6 +309,7 @@ int change_put_back(struct proposal *out, struct strs *left_out, struct server_c
 
 static bool is_in_drift(struct server_core *core, const struct step *s, const struct check *c)
 {
+	CLEANUP(diff_freep)
 	struct diff *diff =
 		c->baseline == BASELINE_TREE ? change_read_drift(core, s->host, c->name) : NULL;
 	bool found = false;
@@ -330,7 +317,6 @@ static bool is_in_drift(struct server_core *core, const struct step *s, const st
 	for (size_t i = 0; diff && !found && i < diff->line_count; i++)
 		found = diff->lines[i].kind == DIFF_FILE &&
 			str_eq(diff->lines[i].text, s->path + 1);
-	diff_free(diff);
 	return found;
 }
 

@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -23,7 +22,7 @@ static bool same_id(const char *name, int64_t id)
 
 static bool same_owner_and_mode(const struct refs *refs, const struct step *s, const char *check)
 {
-	struct manifest m = {0};
+	CLEANUP(manifest_finish) struct manifest m = {0};
 	const struct manifest_entry *entry;
 	bool same = false;
 
@@ -32,17 +31,15 @@ static bool same_owner_and_mode(const struct refs *refs, const struct step *s, c
 		same = entry && str_eq(entry->type, "file") && entry->mode == s->mode &&
 		       same_id(s->owner, entry->uid) && same_id(s->group, entry->gid);
 	}
-	manifest_finish(&m);
 	return same;
 }
 
 /* The reference copy of /etc/x is refs/HOST/CHECK/etc/x, beside refs/HOST/CHECK/MANIFEST. */
 static bool restores(const struct refs *refs, const struct step *s, const char *check)
 {
-	char *path = xasprintf("%s/%s%s", s->host, check, s->path);
+	CLEANUP_FREE char *path = xasprintf("%s/%s%s", s->host, check, s->path);
 	const struct judge_file *copy = refs_find(refs, path);
 
-	free(path);
 	return copy && copy->len == s->content_len &&
 	       !memcmp(copy->data, s->content, s->content_len) &&
 	       same_owner_and_mode(refs, s, check);

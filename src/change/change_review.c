@@ -37,7 +37,7 @@ static int add_sudoers_file(struct decide_sudoers *s, struct server_core *core, 
 	const char *path, struct err *e)
 {
 	const char *name = path + strlen(under) + 1, *dropin = strstr(name, "sudoers.d/");
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc;
 
 	if (dropin ? strpbrk(dropin + strlen("sudoers.d/"), ".~") != NULL
@@ -48,7 +48,6 @@ static int add_sudoers_file(struct decide_sudoers *s, struct server_core *core, 
 		strs_add(&s->names, name);
 		sudoers_add_text(&s->texts, &text);
 	}
-	buf_finish(&text);
 	return rc;
 }
 
@@ -56,7 +55,7 @@ static int add_sudoers_file(struct decide_sudoers *s, struct server_core *core, 
 static bool add_own_sudoers(struct decide_sudoers *s, const struct intent *in)
 {
 	const struct host *h = fleet_host(in->fleet, s->host);
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e;
 	bool has = h && !sudoers_render(&text, in->catalogue, h, &e) && text.len;
 
@@ -64,7 +63,6 @@ static bool add_own_sudoers(struct decide_sudoers *s, const struct intent *in)
 		strs_add(&s->names, &SUDOERS_FILE[1]);
 		sudoers_add_text(&s->texts, &text);
 	}
-	buf_finish(&text);
 	return has;
 }
 
@@ -73,10 +71,10 @@ static bool add_own_sudoers(struct decide_sudoers *s, const struct intent *in)
 static int read_sudoers(
 	struct decide_sudoers *s, struct server_core *core, const char *host, struct err *e)
 {
-	char *under = xasprintf("refs/%s/sudoers", host);
+	CLEANUP_FREE char *under = xasprintf("refs/%s/sudoers", host);
 	struct repo_entry *v = NULL;
 	size_t n = 0, i = 0;
-	char *own = xasprintf("%s" SUDOERS_FILE, under);
+	CLEANUP_FREE char *own = xasprintf("%s" SUDOERS_FILE, under);
 	int rc = repo_list(core->repo, core->accepted, under, SUDOERS_FILES_MAX, &v, &n, e);
 
 	*s = (struct decide_sudoers){.host = host};
@@ -86,16 +84,14 @@ static int read_sudoers(
 		i++; /* an older version adopted it */
 	for (; rc == 0 && i < n; i++)
 		rc = add_sudoers_file(s, core, under, v[i].path, e);
-	free(own);
 	repo_entries_free(v, n);
-	free(under);
 	return rc;
 }
 
 int change_verdict(
 	struct verdict *out, struct server_core *core, const struct change *c, struct err *e)
 {
-	struct decide_sudoers *v = xcalloc(c->p.hosts.n + 1, sizeof *v);
+	CLEANUP_FREE struct decide_sudoers *v = xcalloc(c->p.hosts.n + 1, sizeof *v);
 	bool *restores = change_restores(core, &c->p);
 	char *frozen = change_frozen(core);
 	int64_t now = clock_wall(core->clock);
@@ -129,7 +125,6 @@ int change_verdict(
 		strs_finish(&v[i].names);
 		strs_finish(&v[i].texts);
 	}
-	free(v);
 	return rc;
 }
 
@@ -182,9 +177,10 @@ struct doc *change_verdict_doc(const struct verdict *v)
 static int make_view(struct server_core *core, struct change *c, const struct target *targets,
 	const struct strs *sudoers_warnings, struct err *e)
 {
-	struct verdict verdict = {0};
+	CLEANUP(verdict_finish) struct verdict verdict = {0};
+	CLEANUP(strs_finish)
 	struct strs references = {0}, radius = {0}, notes = {0}, refusals = {0}, warnings = {0};
-	struct view view = {0};
+	CLEANUP(view_finish) struct view view = {0};
 	const struct redact redact = core_redact(core);
 	struct doc *binding;
 	char hash[SHA256_HEX];
@@ -224,13 +220,6 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 		set_json(&c->row.binding, binding);
 		rc = 0;
 	}
-	view_finish(&view);
-	strs_finish(&references);
-	strs_finish(&radius);
-	strs_finish(&notes);
-	strs_finish(&refusals);
-	strs_finish(&warnings);
-	verdict_finish(&verdict);
 	return rc;
 }
 
@@ -293,14 +282,13 @@ static void audit_refusal(const struct review *v, const struct err *why)
 	const struct proposal_row *row = &v->c.row;
 	struct req proposer = {.uid = row->proposer_uid, .role = ROLE_AGENT};
 	struct err e = {0};
-	char *login;
+	CLEANUP_FREE char *login = NULL;
 
 	if (v->by_operator || (why->code != ERR_REFUSED && why->code != ERR_CONFLICT))
 		return;
 	proposer.user = login = user_name((uid_t)proposer.uid);
 	if (audit_append(v->core, &proposer, "propose", row->p.id, false, audit_why(why->msg), &e))
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, e.msg);
-	free(login);
 }
 
 static void end_review(struct review *v, const struct err *e)

@@ -242,7 +242,7 @@ static void on_cleaned(void *arg, enum apply_end end, const char *why)
 static void end_undo(struct change_run *run, bool done, const char *why)
 {
 	enum proposal_state to = done ? run->undo_to : PROPOSAL_HELD;
-	char *note;
+	CLEANUP_FREE char *note = NULL;
 
 	doc_set_str(run->outcome, "undo", done ? "done" : why);
 	/* An outdated change is still `applying`, and reaches `held` by way of `failed` only. */
@@ -256,7 +256,6 @@ static void end_undo(struct change_run *run, bool done, const char *why)
 		else /* a held change is recorded after a person has reconciled it */
 			end_run(run, NULL);
 	}
-	free(note);
 }
 
 static void on_undo_verified(
@@ -311,12 +310,11 @@ static void hold(struct change_run *run, char *why)
 
 static void hold_unverified(struct change_run *run, const struct verify *v)
 {
-	char *command = strs_join(&v->argv, " ");
+	CLEANUP_FREE char *command = strs_join(&v->argv, " ");
 
 	hold(run, xasprintf("the server stopped while verifying, and does not run `%s` on %s "
 			    "again: check the host, then reconcile",
 			  command, v->host));
-	free(command);
 }
 
 static void on_verified(void *arg, const char *failed, bool lost_login, const struct doc *checks)
@@ -324,26 +322,24 @@ static void on_verified(void *arg, const char *failed, bool lost_login, const st
 	struct change_run *run = arg;
 	struct doc *all = outcome_list(run, "verify");
 	size_t total = waves_verify_count(&run->c.p, run->waves);
-	char *result;
+	CLEANUP_FREE char *result = NULL;
 
 	for (size_t i = 0; i < doc_len(checks); i++)
 		doc_push(all, doc_copy(doc_at(checks, i)));
 	result =
 		failed ? xasprintf("no: %s", failed) : xasprintf("%zu of %zu", doc_len(all), total);
 	doc_set_str(run->outcome, "verified", result);
-	free(result);
 	run->lost_login = lost_login;
-	if (failed && run->c.p.personal && !run->c.personal) {
+	if (failed && run->c.p.personal && !run->c.personal)
 		hold(run, xasprintf("%s; the personal login ended with the server, so nothing was "
 				    "undone: check the host, then reconcile",
 				  failed));
-	} else if (failed) {
+	else if (failed)
 		start_undo(run, failed, PROPOSAL_ROLLED_BACK);
-	} else if (left_out(run)) {
+	else if (left_out(run))
 		hold_unverified(run, left_out(run));
-	} else if (set_state(run, waves_state(run->waves, ++run->done), NULL)) {
+	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
 		apply_clean(run->apply, on_cleaned);
-	}
 }
 
 static void start_verify(struct change_run *run)
@@ -407,13 +403,12 @@ static void start_apply(struct change_run *run)
 
 static void end_outdated(struct change_run *run, const struct err *why)
 {
-	char *note = xasprintf("%s: review it again", why->msg);
+	CLEANUP_FREE char *note = xasprintf("%s: review it again", why->msg);
 
 	if (run->done)
 		end_partial(run, why->msg);
 	else if (set_state(run, PROPOSAL_OUTDATED, note))
 		end_run(run, why);
-	free(note);
 }
 
 /* The warnings were part of the view. */

@@ -40,26 +40,25 @@ typedef void expand_fn(struct server_core *core, const struct doc *step, const c
 static void expand_put_back(
 	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
 {
-	struct proposal p;
-	struct strs left_out = {0};
+	CLEANUP(proposal_finish) struct proposal p = {0};
+	CLEANUP(strs_finish) struct strs left_out = {0};
 	struct err e = {0};
+	CLEANUP(doc_freep)
 	struct doc *d = change_put_back(&p, &left_out, core, step, name, &e)
 				? NULL
 				: proposal_to_doc(&p, false);
 
 	if (d)
 		doc_set_strs(d, "left_out", &left_out);
-	strs_finish(&left_out);
 	fn(arg, d, d ? NULL : &e);
-	doc_free(d);
-	proposal_finish(&p);
 }
 
 static struct doc *note_proposal(const struct doc *step, const char *note, const char *text)
 {
 	struct doc *d = doc_copy(step), *steps = doc_new_list(), *full = doc_new_map();
-	char *path = xasprintf("memory/%s.md", note), *title = xasprintf("note %s", note);
-	char *content = note_write(step, text);
+	CLEANUP_FREE char *path = xasprintf("memory/%s.md", note),
+			  *title = xasprintf("note %s", note);
+	CLEANUP_FREE char *content = note_write(step, text);
 
 	doc_set_str(full, "reference", path);
 	doc_set_str(full, "content", content);
@@ -67,9 +66,6 @@ static struct doc *note_proposal(const struct doc *step, const char *note, const
 	doc_set(d, "steps", steps);
 	doc_set_str(d, "title", doc_get_str(step, "title", title));
 	doc_set_str(d, "rationale", doc_get_str(step, "rationale", text));
-	free(path);
-	free(title);
-	free(content);
 	return d;
 }
 
@@ -85,8 +81,8 @@ static void expand_note(
 		.want = "what was learned"};
 	struct err e = {0};
 	const struct load l = {.name = name, .e = &e};
-	char *note = NULL, *text = NULL;
-	struct doc *d = NULL;
+	CLEANUP_FREE char *note = NULL, *text = NULL;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	(void)core;
 	if (!doc_only_keys(step, name, "the note", keys, &e) &&
@@ -94,9 +90,6 @@ static void expand_note(
 		!load_text(&l, step, "the note", &rule, &text))
 		d = note_proposal(step, note, text);
 	fn(arg, d, d ? NULL : &e);
-	doc_free(d);
-	free(note);
-	free(text);
 }
 
 static const struct {
@@ -140,7 +133,7 @@ static void append(struct doc *list, const struct doc *more)
 /* Name the files that a short step skipped, so that the approver reads it. */
 static void add_left_out(struct doc *full, const struct doc *paths)
 {
-	struct buf names = {0}, text = {0};
+	CLEANUP(buf_finish) struct buf names = {0}, text = {0};
 
 	if (!doc_len(paths) || str_empty(doc_get_str(full, "rationale", NULL)))
 		return;
@@ -155,8 +148,6 @@ static void add_left_out(struct doc *full, const struct doc *paths)
 	if (doc_len(paths) > LEFT_OUT_NAMED)
 		buf_addf(&text, " and %zu more", doc_len(paths) - LEFT_OUT_NAMED);
 	doc_set_str(full, "rationale", buf_str(&text));
-	buf_finish(&names);
-	buf_finish(&text);
 }
 
 static void expand_next(struct expansion *x);

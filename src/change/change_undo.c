@@ -30,7 +30,7 @@ static char *kept_path(const struct server_core *core, const struct change *c, s
 static bool may_keep(const char *path, const struct target *t)
 {
 	struct redact redact;
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	bool has_secret;
 
 	if (!t->content || t->content_len > PROPOSAL_CONTENT_MAX)
@@ -38,7 +38,6 @@ static bool may_keep(const char *path, const struct target *t)
 	redact_in_file(&redact, &redact_keyless, path);
 	has_secret = redact_text(&text, &redact, t->content, t->content_len) ||
 		     secret_scan("", t->content, t->content_len, NULL);
-	buf_finish(&text);
 	return !has_secret;
 }
 
@@ -73,11 +72,10 @@ struct undo {
 
 static void set_content(struct doc *step, const char *bytes, size_t n)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	base64_encode(&text, bytes, n);
 	doc_set_str(step, "content_base64", buf_str(&text));
-	buf_finish(&text);
 }
 
 static void set_owner(struct undo *u, struct doc *step, const struct target *old)
@@ -96,8 +94,8 @@ static int add_file(struct undo *u, size_t i, const struct target *old, struct e
 {
 	const struct step *s = &u->c.p.steps[i];
 	struct doc *step = doc_new_map();
-	char *path = kept_path(u->core, &u->c, i);
-	struct buf bytes = {0};
+	CLEANUP_FREE char *path = kept_path(u->core, &u->c, i);
+	CLEANUP(buf_finish) struct buf bytes = {0};
 	int rc = 0;
 
 	doc_push(u->steps, step);
@@ -116,8 +114,6 @@ static int add_file(struct undo *u, size_t i, const struct target *old, struct e
 		set_content(step, buf_str(&bytes), bytes.len);
 		set_owner(u, step, old);
 	}
-	buf_finish(&bytes);
-	free(path);
 	return rc;
 }
 
@@ -132,7 +128,7 @@ static bool has_step(const struct doc *steps, const struct doc *step)
 /* Add the change's own rollback steps, then let its services read the old files again. */
 static void add_commands(struct undo *u)
 {
-	struct doc *old = proposal_to_doc(&u->c.p, true);
+	CLEANUP(doc_freep) struct doc *old = proposal_to_doc(&u->c.p, true);
 	const struct doc *steps = doc_get(old, "steps"), *rollback = doc_get(old, "rollback");
 
 	for (size_t i = 0; i < doc_len(rollback); i++)
@@ -148,7 +144,6 @@ static void add_commands(struct undo *u)
 				step_kind_name(s->kind), s->argv.v[0], s->host,
 				doc_len(rollback) ? ", except by the rollback steps" : "");
 	}
-	doc_free(old);
 }
 
 static int add_host_steps(struct undo *u, struct err *e)
@@ -238,15 +233,13 @@ static void note_shared_files(struct undo *u, const struct change *later)
 static void note_later_changes(struct undo *u)
 {
 	for (size_t i = 0; i < u->at; i++) {
-		char *id = record_trailer(u->log[i].body, "Proposal");
-		struct change later = {0};
+		CLEANUP_FREE char *id = record_trailer(u->log[i].body, "Proposal");
+		CLEANUP(change_finish) struct change later = {0};
 		struct err e;
 
 		if (id && change_load(u->core, id, &later, &e) == 0 &&
 			later.row.p.state != PROPOSAL_ROLLED_BACK)
 			note_shared_files(u, &later);
-		change_finish(&later);
-		free(id);
 	}
 }
 
@@ -274,7 +267,7 @@ static int find_commit(struct undo *u, const char *id, struct err *e)
 
 static int find_change(struct undo *u, struct err *e)
 {
-	char *id, *host;
+	CLEANUP_FREE char *id = NULL, *host = NULL;
 	int rc = 0;
 
 	if (str_starts(u->name, "P-"))
@@ -289,17 +282,15 @@ static int find_change(struct undo *u, struct err *e)
 	if (rc == 0 && (id ? !str_eq(u->c.row.p.commit, u->log[u->at].id) : !host))
 		rc = err_set(
 			e, ERR_INPUT, "it is neither a proposal nor an adoption: use `git revert`");
-	free(id);
-	free(host);
 	return rc;
 }
 
 static void add_prose(struct doc *full, const struct undo *u)
 {
 	const struct repo_commit *commit = &u->log[u->at];
-	char *name = u->c.p.id ? xstrdup(u->c.p.id) : xstrndup(commit->id, 7);
-	char *title = xasprintf("Undo %s: %s", name, commit->subject);
-	struct buf why = {0};
+	CLEANUP_FREE char *name = u->c.p.id ? xstrdup(u->c.p.id) : xstrndup(commit->id, 7);
+	CLEANUP_FREE char *title = xasprintf("Undo %s: %s", name, commit->subject);
+	CLEANUP(buf_finish) struct buf why = {0};
 
 	buf_addf(&why, "Restore what commit %.7s changed.", commit->id);
 	for (size_t i = 0; i < u->notes.n && i < NOTES_MAX; i++)
@@ -311,9 +302,6 @@ static void add_prose(struct doc *full, const struct undo *u)
 	doc_set_str(full, "identity", proposal_identity(&u->c.p));
 	if (u->c.p.runbook)
 		doc_set_str(full, "runbook", u->c.p.runbook);
-	buf_finish(&why);
-	free(title);
-	free(name);
 }
 
 static int make_proposal(struct doc *full, struct undo *u, struct err *e)
@@ -338,7 +326,7 @@ int change_undo(struct proposal *out, const struct req *r, const struct doc *giv
 	static const char *const keys[] = {"undo", NULL};
 	struct undo u = {.core = r->core, .name = doc_get_str(given, "undo", NULL)};
 	bool may_undo = r->role == ROLE_OPERATOR;
-	struct doc *full;
+	CLEANUP(doc_freep) struct doc *full = NULL;
 	int rc = 0;
 
 	*out = (struct proposal){0};
@@ -353,7 +341,6 @@ int change_undo(struct proposal *out, const struct req *r, const struct doc *giv
 	full = doc_new_map();
 	if (make_proposal(full, &u, e) || proposal_from_doc(out, full, name, false, e))
 		rc = err_prefix(e, "cannot undo %.12s", u.name);
-	doc_free(full);
 	repo_commits_free(u.log, u.log_count);
 	change_finish(&u.c);
 	strs_finish(&u.notes);

@@ -119,11 +119,9 @@ static void on_login(void *arg, const char *failed)
 
 static bool needs_apply_login(const struct change *c, const char *host)
 {
-	struct doc *decision = change_json(c->row.decision);
-	bool needed = !c->p.personal || personal_apply_worked(decision, host);
+	CLEANUP(doc_freep) struct doc *decision = change_json(c->row.decision);
 
-	doc_free(decision);
-	return needed;
+	return !c->p.personal || personal_apply_worked(decision, host);
 }
 
 /* Return false if no host is left. */
@@ -193,7 +191,7 @@ static void on_result(struct verify_run *v, bool ok, int exit_status, const char
 static void on_checked(void *arg, struct gathered *g)
 {
 	const struct finding *f = &g->checks[0].answer.finding;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 
 	if (!g->checks[0].judged) {
 		on_result(arg, false, 0, g->error.msg);
@@ -201,7 +199,6 @@ static void on_checked(void *arg, struct gathered *g)
 	}
 	text = drift_explain(f, g->host->name, g->checks[0].check);
 	on_result(arg, f->state == FINDING_OK, 0, text);
-	free(text);
 }
 
 /* Give the host the params that the change brings. It is still reached as the approval bound it. */
@@ -221,7 +218,7 @@ static void run_check(struct verify_run *v, const struct verify *c)
 	const struct host *host;
 	const struct check *check;
 	struct err e = {0};
-	char *cause;
+	CLEANUP_FREE char *cause = NULL;
 
 	if (gather_find(&host, &check, v->spec.core, c->host, c->check, &e)) {
 		on_result(v, false, 0, e.msg);
@@ -239,7 +236,6 @@ static void run_check(struct verify_run *v, const struct verify *c)
 		.on_host = on_checked,
 		.on_done = schedule_next, /* the gather borrows v->checked until then */
 		.arg = v});
-	free(cause);
 }
 
 static void on_command(void *arg, struct transport_result *r)
@@ -259,7 +255,7 @@ static void run_command(struct verify_run *v, const struct verify *c)
 	struct server_core *core = v->spec.core;
 	const struct host *h = fleet_host(core->intent->fleet, c->host);
 	struct transport *t = h ? core->transports[h->transport] : NULL;
-	struct buf script = {0};
+	CLEANUP(buf_finish) struct buf script = {0};
 
 	if (!t) {
 		on_result(v, false, 0,
@@ -277,20 +273,18 @@ static void run_command(struct verify_run *v, const struct verify *c)
 			.err_max = OUTPUT_MAX,
 			.deadline_ms = c->timeout_ms > 0 ? c->timeout_ms : COMMAND_TIMEOUT_MS},
 		on_command, v);
-	buf_finish(&script);
 }
 
 static void begin_probe(struct verify_run *v, struct probe *p)
 {
 	const struct verify *c = p->entry;
-	char *argv = strs_join(&c->argv, " ");
+	CLEANUP_FREE char *argv = strs_join(&c->argv, " ");
 
 	p->begun = true;
 	p->began_ms = clock_mono(v->spec.core->clock);
 	begin_step(v, &p->step, c->host,
 		c->kind == VERIFY_CHECK ? xasprintf("check %s", c->check)
 					: xasprintf("run %s", argv));
-	free(argv);
 }
 
 /* Return false at the end of the round. */

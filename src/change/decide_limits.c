@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/mem.h"
 #include "change/decide_int.h"
@@ -18,7 +16,7 @@ static bool hosts_in_scope(
 
 	for (size_t i = 0; i < act_count(in->p); i++) {
 		struct step s;
-		char *why;
+		CLEANUP_FREE char *why = NULL;
 
 		if (!act_at(in->p, i, &s))
 			continue;
@@ -26,7 +24,6 @@ static bool hosts_in_scope(
 		if (!why && s.host && !strs_has(hosts, s.host))
 			strs_add(hosts, s.host);
 		any = any || !why;
-		free(why);
 	}
 	return any;
 }
@@ -35,7 +32,7 @@ static bool hosts_in_scope(
 
 static char *check_window(const struct policy_limit *l, const struct decide_input *in)
 {
-	char *hours, *why;
+	CLEANUP_FREE char *hours = NULL;
 
 	for (size_t i = 0; i < l->window.n; i++)
 		if (hours_contain(l->window.v[i], in->week_minute))
@@ -43,9 +40,7 @@ static char *check_window(const struct policy_limit *l, const struct decide_inpu
 	if (!l->window.n)
 		return NULL;
 	hours = strs_join(&l->window, ", ");
-	why = xasprintf("changes are made %s only", hours);
-	free(hours);
-	return why;
+	return xasprintf("changes are made %s only", hours);
 }
 
 /* `host` NULL counts the changes of all hosts. */
@@ -154,10 +149,10 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 {
 	for (size_t i = 0; in->policy && i < in->policy->limit_count; i++) {
 		const struct policy_limit *l = &in->policy->limits[i];
-		char *name = xasprintf("limit %zu: %s", i + 1, l->name);
-		struct strs hosts = {0};
+		CLEANUP_FREE char *name = xasprintf("limit %zu: %s", i + 1, l->name);
+		CLEANUP(strs_finish) struct strs hosts = {0};
 		bool concerned = hosts_in_scope(&hosts, l, in);
-		char *why = concerned ? check_limit(l, in, &hosts) : NULL;
+		CLEANUP_FREE char *why = concerned ? check_limit(l, in, &hosts) : NULL;
 
 		strs_addf(&v->explain, "%s: %s%s", name,
 			!concerned ? "not about this change"
@@ -166,9 +161,6 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 			why ? why : "");
 		if (why)
 			raise_action(v, ACTION_FORBID, name, why);
-		strs_finish(&hosts);
-		free(why);
-		free(name);
 	}
 }
 
@@ -178,12 +170,11 @@ char *decide_quorum(const struct decide_input *in)
 
 	for (size_t i = 0; i < in->policy->limit_count; i++) {
 		const struct policy_limit *l = &in->policy->limits[i];
-		struct strs hosts = {0};
+		CLEANUP(strs_finish) struct strs hosts = {0};
 
 		hosts_in_scope(&hosts, l, in);
 		for (size_t k = 0; !why && k < hosts.n; k++)
 			why = check_quorum(l->keep_quorum, in, &hosts, hosts.v[k]);
-		strs_finish(&hosts);
 	}
 	return why;
 }
@@ -192,11 +183,11 @@ char *decide_quorum(const struct decide_input *in)
 
 static void add_services(struct strs *out, const struct proposal *p)
 {
-	struct strs effects = {0};
+	CLEANUP(strs_finish) struct strs effects = {0};
 
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
-		char *effect = NULL;
+		CLEANUP_FREE char *effect = NULL;
 
 		if (s->kind == STEP_SERVICE)
 			effect = xasprintf("%ss %s", s->argv.v[1], s->argv.v[0]);
@@ -206,10 +197,8 @@ static void add_services(struct strs *out, const struct proposal *p)
 			effect = xstrdup("commands may affect services");
 		if (effect && !strs_has(&effects, effect))
 			strs_add(&effects, effect);
-		free(effect);
 	}
 	strs_take(out, effects.n ? strs_join(&effects, ", ") : xstrdup("no service restarts"));
-	strs_finish(&effects);
 }
 
 /* The smallest margin at any time of the change; nothing if no host is in a cluster. */
@@ -274,11 +263,10 @@ static void add_backup(struct strs *out, const struct decide_input *in, const st
 
 void decide_radius(struct strs *out, const struct decide_input *in)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	proposal_changed_hosts(&hosts, in->p);
 	add_services(out, in->p);
 	add_margin(out, in, &hosts);
 	add_backup(out, in, &hosts);
-	strs_finish(&hosts);
 }

@@ -143,11 +143,9 @@ static bool is_on_host(
 
 static char *not_among(const char *what, const struct strs *list)
 {
-	char *all = strs_join(list, ", ");
-	char *text = xasprintf("%s %s", what, all);
+	CLEANUP_FREE char *all = strs_join(list, ", ");
 
-	free(all);
-	return text;
+	return xasprintf("%s %s", what, all);
 }
 
 char *scope_mismatch(
@@ -229,12 +227,10 @@ static const char *demands_typed(const struct step *s, const struct fleet *f, bo
 
 static char *step_title(const struct step *s)
 {
-	char *argv = strs_join(&s->argv, " ");
-	char *title = xasprintf("%s %s%s%s", step_kind_name(s->kind), s->path ? s->path : argv,
-		s->host ? " on " : "", s->host ? s->host : "");
+	CLEANUP_FREE char *argv = strs_join(&s->argv, " ");
 
-	free(argv);
-	return title;
+	return xasprintf("%s %s%s%s", step_kind_name(s->kind), s->path ? s->path : argv,
+		s->host ? " on " : "", s->host ? s->host : "");
 }
 
 /* Return the first rule that is about the step, or NULL. Explains why those before it are not. */
@@ -244,7 +240,7 @@ static const struct policy_rule *find_rule(
 	const struct policy *p = in->policy;
 
 	for (size_t i = 0; p && i < p->rule_count; i++) {
-		char *why = scope_mismatch(&p->rules[i].scope, in, s);
+		CLEANUP_FREE char *why = scope_mismatch(&p->rules[i].scope, in, s);
 
 		if (!why && p->rules[i].automatic) {
 			why = xstrdup("auto is only for what the server does by itself");
@@ -254,7 +250,6 @@ static const struct policy_rule *find_rule(
 			why ? "no, " : "decides, ", why ? why : action_name(p->rules[i].action));
 		if (!why)
 			return &p->rules[i];
-		free(why);
 	}
 	strs_add(&v->explain, "  no rule matches: typed");
 	return NULL;

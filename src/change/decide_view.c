@@ -24,7 +24,7 @@ static void add_key(struct view *v, const char *name, enum safe_mode mode, const
 	__attribute__((format(printf, 4, 5)));
 static void add_key(struct view *v, const char *name, enum safe_mode mode, const char *fmt, ...)
 {
-	struct buf value = {0}, line = {0};
+	CLEANUP(buf_finish) struct buf value = {0}, line = {0};
 	va_list ap;
 
 	va_start(ap, fmt);
@@ -33,26 +33,24 @@ static void add_key(struct view *v, const char *name, enum safe_mode mode, const
 	buf_addf(&line, "%s\t", name);
 	safe_text(&line, buf_str(&value), value.len, mode);
 	view_add(v, VIEW_KEY, buf_str(&line));
-	buf_finish(&value);
-	buf_finish(&line);
 }
 
 static void add_prose(struct view *v, const char *text)
 {
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, text ? text : "", '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (i + 1 < lines.n || *lines.v[i])
 			view_addf(v, VIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
-	strs_finish(&lines);
 }
 
 /* Make white space visible: a tab becomes an arrow and blanks up to the next tab stop, a blank at
  * the end of the line a middle dot. */
 static char *content_text(const char *s)
 {
-	struct buf out = {0}, word = {0};
+	struct buf out = {0};
+	CLEANUP(buf_finish) struct buf word = {0};
 	size_t n = strlen(s), end = n, from = 0, column = 0;
 
 	while (end > 0 && (s[end - 1] == ' ' || s[end - 1] == '\t'))
@@ -75,7 +73,6 @@ static char *content_text(const char *s)
 		}
 		from = i + 1;
 	}
-	buf_finish(&word);
 	return buf_take(&out);
 }
 
@@ -88,12 +85,11 @@ static void add_content(struct view *v, const struct diff_line *l)
 		[DIFF_ADDED] = VIEW_ADDED,
 		[DIFF_NOTE] = VIEW_NOTE,
 	};
-	char *text = content_text(l->text);
+	CLEANUP_FREE char *text = content_text(l->text);
 
 	view_add(v, kinds[l->kind], text);
 	v->lines[v->line_count - 1].old_no = l->old_no;
 	v->lines[v->line_count - 1].new_no = l->new_no;
-	free(text);
 }
 
 /* diff_lines takes text with NUL bytes for binary, but an approval must show everything. Heap; NULL
@@ -114,9 +110,9 @@ static char *escape_nul(const char *s, size_t n, size_t *len)
 static void add_diff(struct view *v, const struct redact *redact, const char *old, size_t old_len,
 	const char *new, size_t new_len)
 {
-	struct diff *d = diff_new();
+	CLEANUP(diff_freep) struct diff *d = diff_new();
 	struct buf plain = {.max = (size_t)-1};
-	char *before, *after = escape_nul(new, new_len, &new_len);
+	CLEANUP_FREE char *before = NULL, *after = escape_nul(new, new_len, &new_len);
 
 	secret_hide(&plain, redact, old ? old : "", old ? old_len : 0);
 	before = escape_nul(old ? buf_str(&plain) : NULL, plain.len, &old_len);
@@ -125,9 +121,6 @@ static void add_diff(struct view *v, const struct redact *redact, const char *ol
 	diff_lines(d, before, old_len, after, new_len, NULL);
 	for (size_t i = 0; i < d->line_count; i++)
 		add_content(v, &d->lines[i]);
-	diff_free(d);
-	free(before);
-	free(after);
 }
 
 static size_t count_lines(const char *s, size_t n)
@@ -141,13 +134,12 @@ static size_t count_lines(const char *s, size_t n)
 
 static void add_attributes(struct view *v, const struct target *was, const char *verb)
 {
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, was->attrs, '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (*lines.v[i])
 			view_addf(v, VIEW_NOTE, SAFE_ASCII, "%s %s", verb, lines.v[i]);
-	strs_finish(&lines);
 	if (was->by_owner)
 		view_addf(v, VIEW_WARN, SAFE_ASCII,
 			"its owner could lead the change to another file, and so become root");
@@ -238,10 +230,10 @@ static void add_step(struct view *v, const struct decide_view *in, size_t i)
 static void add_verify_entry(struct view *v, const struct decide_view *in, const struct verify *c)
 {
 	struct patience patience = verify_patience(c, in->fleet, in->catalogue);
-	char *command = argv_text(&c->argv);
+	CLEANUP_FREE char *command = argv_text(&c->argv);
 	bool each_wave = doc_len(in->waves) > 1 && !proposal_has_step_on(in->p, c->host);
 	const char *when = each_wave ? "after each wave, " : "";
-	struct buf times = {0};
+	CLEANUP(buf_finish) struct buf times = {0};
 
 	if (patience.within_ms)
 		buf_addf(&times, " within %lld s", (long long)patience.within_ms / 1000);
@@ -253,15 +245,13 @@ static void add_verify_entry(struct view *v, const struct decide_view *in, const
 	else
 		add_key(v, "verify", SAFE_ASCII, "%son %s%s%s: %s", when, c->host,
 			times.len ? ", repeated until it is ok" : "", buf_str(&times), command);
-	buf_finish(&times);
-	free(command);
 }
 
 static void add_verify(struct view *v, const struct decide_view *in)
 {
 	const struct proposal *p = in->p;
 	const char *read_back = NULL;
-	struct buf unchecked = {0};
+	CLEANUP(buf_finish) struct buf unchecked = {0};
 
 	for (size_t i = 0; i < p->step_count; i++)
 		if (p->steps[i].kind == STEP_PACKAGE)
@@ -278,7 +268,6 @@ static void add_verify(struct view *v, const struct decide_view *in)
 	if (unchecked.len)
 		add_key(v, "verify", SAFE_ASCII, "nothing but the exit status of the commands on%s",
 			unchecked.data);
-	buf_finish(&unchecked);
 }
 
 static void add_undo(struct view *v, const struct decide_view *in)
@@ -301,16 +290,15 @@ static void add_undo(struct view *v, const struct decide_view *in)
 			add_key(v, "undo", SAFE_ASCII, "on %s: %s %s again", s->host, s->argv.v[1],
 				s->argv.v[0]);
 	for (size_t i = 0; i < p->rollback_count; i++) {
-		char *command = argv_text(&p->rollback[i].argv);
+		CLEANUP_FREE char *command = argv_text(&p->rollback[i].argv);
 
 		add_key(v, "undo", SAFE_ASCII, "on %s: %s", p->rollback[i].host, command);
-		free(command);
 	}
 }
 
 static void add_waves(struct view *v, const struct doc *waves)
 {
-	char *order = waves_text(waves);
+	CLEANUP_FREE char *order = waves_text(waves);
 
 	if (doc_len(waves) > 1)
 		add_key(v, "waves", SAFE_ASCII,
@@ -319,7 +307,6 @@ static void add_waves(struct view *v, const struct doc *waves)
 		add_key(v, "waves", SAFE_ASCII,
 			"none: the steps go back and forth between hosts, so all run in this order "
 			"before any host is verified");
-	free(order);
 }
 
 static void add_facts(struct view *v, const struct decide_view *in)
@@ -346,12 +333,11 @@ static void add_facts(struct view *v, const struct decide_view *in)
 static void add_quotes(struct view *v, const char *name, const struct strs *texts)
 {
 	for (size_t i = 0; texts && i < texts->n; i++) {
-		char *line = xstrdup(texts->v[i]);
+		CLEANUP_FREE char *line = xstrdup(texts->v[i]);
 
 		for (char *at = line; (at = strpbrk(at, "\r\n"));)
 			*at = ' ';
 		add_key(v, name, SAFE_TEXT, "%s", line);
-		free(line);
 	}
 }
 

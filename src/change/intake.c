@@ -2,7 +2,6 @@
 
 #include "change/intake.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -57,14 +56,13 @@ static void list_changes(const struct tree *t, const char *path, struct strs *na
 
 	for (size_t i = 0; i < t->change_count; i++) {
 		const char *p = t->changes[i].path;
-		char *name;
+		CLEANUP_FREE char *name = NULL;
 
 		if (t->changes[i].remove || !str_starts(p, path) || p[skip] != '/')
 			continue;
 		name = xstrndup(p + skip + 1, strcspn(p + skip + 1, "/"));
 		if (!strs_has(names, name))
 			strs_add(names, name);
-		free(name);
 	}
 }
 
@@ -143,23 +141,20 @@ static int put_markdown(const struct intake *in, const char *kind, const char *f
 
 static int put_shipped_runbooks(const struct intake *in, struct strs *seen)
 {
-	char *dir = in->core->paths.data ? path_join(in->core->paths.data, "runbooks") : NULL;
-	struct strs names = {0};
+	CLEANUP_FREE char *dir =
+		in->core->paths.data ? path_join(in->core->paths.data, "runbooks") : NULL;
+	CLEANUP(strs_finish) struct strs names = {0};
 	int rc = 0;
 
 	if (dir && file_is_dir(dir))
 		rc = dir_list(&names, dir, in->e);
 	for (size_t i = 0; i < names.n && !rc; i++) {
-		char *path = path_join(dir, names.v[i]);
-		struct buf text = {.max = DOC_MAX};
+		CLEANUP_FREE char *path = path_join(dir, names.v[i]);
+		CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
 
 		if (str_ends(path, ".md") && !(rc = file_read(&text, path, DOC_MAX, in->e)))
 			rc = put_markdown(in, "runbook", names.v[i], &text, seen);
-		buf_finish(&text);
-		free(path);
 	}
-	strs_finish(&names);
-	free(dir);
 	return rc;
 }
 
@@ -176,13 +171,12 @@ static int put_notes(
 		return -1;
 	for (size_t i = 0; i < n && !rc; i++) {
 		const char *path = entries[i].path;
-		struct buf text = {.max = DOC_MAX};
+		CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
 		struct err unread;
 
 		if (str_ends(path, ".md") &&
 			!repo_read(repo, in->commit, path, DOC_MAX, &text, &unread))
 			rc = put_markdown(in, kind, path + skip, &text, seen);
-		buf_finish(&text);
 	}
 	repo_entries_free(entries, n);
 	return rc;
@@ -192,13 +186,13 @@ static int put_references(
 	const struct intake *in, const struct fleet *fleet, const struct refs *refs)
 {
 	const struct redact redact = core_redact(in->core);
-	struct strs seen = {0};
+	CLEANUP(strs_finish) struct strs seen = {0};
 	int rc = 0;
 
 	for (size_t i = 0; i < refs_count(refs) && !rc; i++) {
 		const struct judge_file *f = refs_at(refs, i);
-		struct buf text = {0};
-		char *path;
+		CLEANUP(buf_finish) struct buf text = {0};
+		CLEANUP_FREE char *path = NULL;
 
 		if (f->len > DOC_MAX)
 			continue;
@@ -207,28 +201,23 @@ static int put_references(
 			redact_whole(&text, &redact, f->data, f->len);
 		else
 			secret_hide(&text, &redact, f->data, f->len);
-		free(path);
 		strs_add(&seen, f->path);
 		rc = store_put_doc(
 			in->core->store, "reference", f->path, buf_str(&text), text.len, in->e);
-		buf_finish(&text);
 	}
 	if (!rc)
 		rc = store_keep_docs(in->core->store, "reference", &seen, in->e);
-	strs_finish(&seen);
 	return rc;
 }
 
 static int put_file(const struct intake *in, const char *kind, const char *path)
 {
-	struct buf text = {.max = DOC_MAX};
+	CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
 	struct err unread;
 	bool exists = !repo_read(in->core->repo, in->commit, path, DOC_MAX, &text, &unread);
-	int rc = store_put_doc(
-		in->core->store, kind, path, exists ? buf_str(&text) : NULL, text.len, in->e);
 
-	buf_finish(&text);
-	return rc;
+	return store_put_doc(
+		in->core->store, kind, path, exists ? buf_str(&text) : NULL, text.len, in->e);
 }
 
 static const char *const shared_files[] = {"AGENTS.md", "README.md", "fleet.yml", "maintenance.yml",
@@ -267,11 +256,11 @@ static int list_agent_files(const struct intake *in, struct strs *paths)
 
 static int put_agent_files(const struct intake *in)
 {
-	struct strs paths = {0}, seen = {0};
+	CLEANUP(strs_finish) struct strs paths = {0}, seen = {0};
 	int rc = list_agent_files(in, &paths);
 
 	for (size_t i = 0; i < paths.n && !rc; i++) {
-		struct buf raw = {0}, text = {0};
+		CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
 		struct err unread;
 
 		if (!repo_read(in->core->repo, in->commit, paths.v[i], DOC_MAX, &raw, &unread)) {
@@ -280,20 +269,16 @@ static int put_agent_files(const struct intake *in)
 			rc = store_put_doc(in->core->store, "file", paths.v[i], buf_str(&text),
 				text.len, in->e);
 		}
-		buf_finish(&raw);
-		buf_finish(&text);
 	}
 	if (!rc)
 		rc = store_keep_docs(in->core->store, "file", &seen, in->e);
-	strs_finish(&paths);
-	strs_finish(&seen);
 	return rc;
 }
 
 static int put_log(const struct intake *in)
 {
 	struct repo_commit *commits;
-	struct commit_row *rows;
+	CLEANUP_FREE struct commit_row *rows = NULL;
 	size_t n;
 	int rc;
 
@@ -307,7 +292,6 @@ static int put_log(const struct intake *in)
 			.body = commits[i].body,
 			.at_ms = commits[i].at_ms};
 	rc = store_put_log(in->core->store, rows, n, in->e);
-	free(rows);
 	repo_commits_free(commits, n);
 	return rc;
 }
@@ -316,7 +300,7 @@ int intake_docs(struct server_core *core, const struct intent *intent, const str
 	const char *commit, struct err *e)
 {
 	const struct intake in = {.core = core, .commit = commit, .e = e};
-	struct strs runbooks = {0}, memory = {0};
+	CLEANUP(strs_finish) struct strs runbooks = {0}, memory = {0};
 	int rc = -1;
 
 	if (!put_shipped_runbooks(&in, &runbooks) &&
@@ -327,27 +311,21 @@ int intake_docs(struct server_core *core, const struct intent *intent, const str
 		!put_references(&in, intent->fleet, refs) &&
 		!put_file(&in, "policy", "policy.yml") && !put_file(&in, "fleet", "fleet.yml"))
 		rc = put_agent_files(&in) ? -1 : put_log(&in);
-	strs_finish(&runbooks);
-	strs_finish(&memory);
 	return rc;
 }
 
 static int put_note(
 	struct server_core *core, const struct note *n, const struct strs *on, struct err *e)
 {
-	char *hosts = strs_join(on, " "), *checks = strs_join(&n->checks, " ");
-	char *text = redact_str(&redact_keyless, n->text);
+	CLEANUP_FREE char *hosts = strs_join(on, " "), *checks = strs_join(&n->checks, " ");
+	CLEANUP_FREE char *text = redact_str(&redact_keyless, n->text);
 	const struct note_row row = {.name = n->name,
 		.text = text,
 		.hosts = hosts,
 		.checks = checks,
 		.until_ms = n->until_ms};
-	int rc = store_add_note(core->store, &row, e);
 
-	free(hosts);
-	free(checks);
-	free(text);
-	return rc;
+	return store_add_note(core->store, &row, e);
 }
 
 int intake_notes(struct server_core *core, const struct intent *in, struct err *e)
@@ -357,12 +335,11 @@ int intake_notes(struct server_core *core, const struct intent *in, struct err *
 	for (size_t i = 0; !rc && i < in->note_count; i++) {
 		const struct note *n = &in->notes[i];
 		bool on_all_hosts = n->checks.n && !n->hosts.n && !n->groups.n;
-		struct strs hosts = {0};
+		CLEANUP(strs_finish) struct strs hosts = {0};
 
 		note_hosts(&hosts, n, in->fleet);
 		if (hosts.n || on_all_hosts)
 			rc = put_note(core, n, &hosts, e);
-		strs_finish(&hosts);
 	}
 	return rc;
 }

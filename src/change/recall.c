@@ -28,7 +28,7 @@ static char *hash_steps(const struct proposal *p)
 {
 	struct proposal bare = {
 		.steps = xcalloc(p->step_count + 1, sizeof *p->steps), .step_count = p->step_count};
-	struct buf bytes = {0};
+	CLEANUP(buf_finish) struct buf bytes = {0};
 	char hash[SHA256_HEX];
 
 	for (size_t i = 0; i < p->step_count; i++) {
@@ -43,7 +43,6 @@ static char *hash_steps(const struct proposal *p)
 	}
 	plan_encode(&bytes, &bare);
 	sha256_hex(hash, buf_str(&bytes), bytes.len);
-	buf_finish(&bytes);
 	free(bare.steps);
 	return xstrdup(hash);
 }
@@ -51,11 +50,10 @@ static char *hash_steps(const struct proposal *p)
 /* Add the text up to the first of the characters `stop`, unless the list has it. */
 static void add_once(struct strs *list, const char *text, const char *stop)
 {
-	char *part = xstrndup(text, strcspn(text, stop));
+	CLEANUP_FREE char *part = xstrndup(text, strcspn(text, stop));
 
 	if (!strs_has(list, part))
 		strs_add(list, part);
-	free(part);
 }
 
 /* The hosts of the plan, and those whose references it changes. */
@@ -70,37 +68,32 @@ static void add_hosts(struct strs *hosts, const struct proposal *p)
 static int add_findings(struct strs *out, struct server_core *core, const struct doc *source,
 	const char *host, struct err *e)
 {
-	struct strs checks = {0};
+	CLEANUP(strs_finish) struct strs checks = {0};
 	int rc = reader_failing(core->reader, host, &checks, e);
 
 	for (size_t i = 0; !rc && i < checks.n; i++) {
-		struct diff *drift = change_read_drift(core, host, checks.v[i]);
-		struct finding f = {0};
+		CLEANUP(diff_freep) struct diff *drift = change_read_drift(core, host, checks.v[i]);
+		CLEANUP(finding_finish) struct finding f = {0};
 
 		rc = reader_finding(core->reader, host, checks.v[i], &f, e);
 		if (!rc && f.condition != CONDITION_NOT_LOOKED &&
 			f.condition != CONDITION_CHECKING && proposal_concerns(source, &f, drift))
 			strs_addf(out, "%s %s", host, checks.v[i]);
-		finding_finish(&f);
-		diff_free(drift);
 	}
-	strs_finish(&checks);
 	return rc;
 }
 
 int recall_topic(
 	struct topic *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
-	struct doc *source = proposal_to_doc(p, true);
-	struct strs hosts = {0};
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = 0;
 
 	*out = (struct topic){.steps = hash_steps(p)};
 	add_hosts(&hosts, p);
 	for (size_t i = 0; !rc && i < hosts.n; i++)
 		rc = add_findings(&out->findings, core, source, hosts.v[i], e);
-	strs_finish(&hosts);
-	doc_free(source);
 	return rc;
 }
 
@@ -111,12 +104,12 @@ int recall_topic(
 static int read_refusals(struct strs *lines, struct strs *tried, struct server_core *core,
 	const struct topic *t, struct err *e)
 {
-	struct strs ids = {0};
+	CLEANUP(strs_finish) struct strs ids = {0};
 	int rc = reader_refusals(core->reader, t, &ids, e);
 
 	for (size_t i = 0; !rc && i < ids.n; i++) {
 		struct proposal_row row;
-		struct doc *decision, *source;
+		CLEANUP(doc_freep) struct doc *decision = NULL, *source = NULL;
 		char when[TIME_RFC3339];
 
 		if ((rc = reader_proposal(core->reader, ids.v[i], &row, e)))
@@ -129,11 +122,8 @@ static int read_refusals(struct strs *lines, struct strs *tried, struct server_c
 			doc_get_str(decision, "rationale", ""));
 		if (tried)
 			strs_add(tried, doc_get_str(source, "what_changed", ""));
-		doc_free(decision);
-		doc_free(source);
 		proposal_row_finish(&row);
 	}
-	strs_finish(&ids);
 	return rc;
 }
 
@@ -141,7 +131,7 @@ static int check_refusals(
 	struct server_core *core, const char *changed, const struct topic *t, struct err *e)
 {
 	bool silent = !changed || !changed[strspn(changed, " \t\n")];
-	struct strs lines = {0}, tried = {0};
+	CLEANUP(strs_finish) struct strs lines = {0}, tried = {0};
 	int rc = read_refusals(&lines, &tried, core, t, e);
 
 	for (size_t i = 0; !rc && i < lines.n; i++)
@@ -149,8 +139,6 @@ static int check_refusals(
 			rc = err_set(e, ERR_CONFLICT, "%.600s (%s)", lines.v[i],
 				silent ? "if this is right now, say why in what_changed"
 				       : "it had the same what_changed");
-	strs_finish(&lines);
-	strs_finish(&tried);
 	return rc;
 }
 
@@ -200,7 +188,7 @@ static int add_notes(
 	int rc = 0;
 
 	for (size_t i = 0; !rc && i < places->n; i++) {
-		struct strs words = {0}, notes = {0};
+		CLEANUP(strs_finish) struct strs words = {0}, notes = {0};
 
 		strs_split(&words, places->v[i], ' ');
 		if (words.n)
@@ -208,8 +196,6 @@ static int add_notes(
 				clock_wall(core->clock), &notes, e);
 		for (size_t k = 0; k < notes.n; k++)
 			add_once(out, notes.v[k], "");
-		strs_finish(&words);
-		strs_finish(&notes);
 	}
 	return rc;
 }
@@ -217,25 +203,22 @@ static int add_notes(
 int recall_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
 	const struct proposal *p, struct err *e)
 {
-	struct strs hosts = {0};
-	struct topic t;
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP(topic_finish) struct topic t = {0};
 	int rc = -1;
 
 	add_hosts(&hosts, p);
 	if (!recall_topic(&t, core, p, e) && !add_notes(notes, core, &hosts, e) &&
 		!add_notes(notes, core, &t.findings, e))
 		rc = read_refusals(refusals, NULL, core, &t, e);
-	strs_finish(&hosts);
-	topic_finish(&t);
 	return rc;
 }
 
 /* A note counts as the operator's words, so it must not quote the proposer. Heap. */
 static char *reason_as_note(const struct snap_proposal *p, const char *reason)
 {
-	struct strs hosts = {0}, checks = {0};
-	struct doc *scope = doc_new_map();
-	char *content;
+	CLEANUP(strs_finish) struct strs hosts = {0}, checks = {0};
+	CLEANUP(doc_freep) struct doc *scope = doc_new_map();
 
 	strs_copy(&hosts, &p->hosts);
 	for (size_t i = 0; i < p->findings.n; i++) {
@@ -249,29 +232,20 @@ static char *reason_as_note(const struct snap_proposal *p, const char *reason)
 		doc_set_strs(scope, "hosts", &hosts);
 	if (checks.n)
 		doc_set_strs(scope, "checks", &checks);
-	content = note_write(scope, reason);
-	doc_free(scope);
-	strs_finish(&hosts);
-	strs_finish(&checks);
-	return content;
+	return note_write(scope, reason);
 }
 
 static int commit_reason(struct req *r, const struct snap_proposal *p, const char *reason,
 	struct doc **offer, struct err *e)
 {
-	char *path = xasprintf("memory/refused-%s.md", p->id + strlen("P-"));
-	char *title = xasprintf("note why %s was refused", p->id);
-	char *content = reason_as_note(p, reason);
+	CLEANUP_FREE char *path = xasprintf("memory/refused-%s.md", p->id + strlen("P-"));
+	CLEANUP_FREE char *title = xasprintf("note why %s was refused", p->id);
+	CLEANUP_FREE char *content = reason_as_note(p, reason);
 	const struct own_file file = {
 		.path = path, .content = content, .title = title, .rationale = reason};
-	struct note n;
-	int rc = note_read(&n, content, path, e) ? -1 : accepted_commit_file(r, &file, offer, e);
+	CLEANUP(note_finish) struct note n = {0};
 
-	note_finish(&n);
-	free(path);
-	free(title);
-	free(content);
-	return rc;
+	return note_read(&n, content, path, e) ? -1 : accepted_commit_file(r, &file, offer, e);
 }
 
 int recall_keep_reason(

@@ -111,7 +111,7 @@ static int make_draft(
  * `--password hunter2`. */
 int record_scan_commands(const struct doc *d, struct err *e)
 {
-	struct buf line = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 	int rc = 0;
 
 	if (doc_kind(d) == DOC_MAP) {
@@ -127,7 +127,6 @@ int record_scan_commands(const struct doc *d, struct err *e)
 	}
 	if (rc == 0)
 		rc = secret_scan("a command", buf_str(&line), line.len, e);
-	buf_finish(&line);
 	return rc;
 }
 
@@ -136,7 +135,7 @@ int record_scan_commands(const struct doc *d, struct err *e)
 static int scan_record(const struct draft *m, struct err *e)
 {
 	struct record_spec approved = *m->spec;
-	struct buf yaml = {0}, message = {0};
+	CLEANUP(buf_finish) struct buf yaml = {0}, message = {0};
 	int rc = 0;
 
 	approved.outcome = NULL;
@@ -148,8 +147,6 @@ static int scan_record(const struct draft *m, struct err *e)
 	}
 	if (rc == 0)
 		rc = secret_scan("the commit message", message.data, message.len, e);
-	buf_finish(&yaml);
-	buf_finish(&message);
 	return rc;
 }
 
@@ -194,7 +191,7 @@ static int has_change(
 	struct repo *r, const char *commit, const struct repo_change *c, bool *same, struct err *e)
 {
 	struct err why = {0};
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 	int rc = repo_read(r, commit, c->path, c->len + 1, &b, &why);
 
 	if (rc == 0)
@@ -202,7 +199,6 @@ static int has_change(
 			(c->len == 0 || memcmp(b.data, c->bytes, c->len) == 0);
 	else
 		*same = c->remove && why.code == ERR_MISSING;
-	buf_finish(&b);
 	/* Other errors mean another size or kind of file. */
 	return why.code == ERR_FAIL ? err_set(e, why.code, "%s", why.msg) : 0;
 }
@@ -241,8 +237,8 @@ static int find_commit(
 	if (repo_log(r, m->head.tip, HISTORY, &log, &n, e))
 		return -1;
 	for (size_t i = 0; rc == 0 && !id[0] && i < n; i++) {
-		char *proposal = record_trailer(log[i].body, "Proposal");
-		char *plan = record_trailer(log[i].body, "Plan");
+		CLEANUP_FREE char *proposal = record_trailer(log[i].body, "Proposal");
+		CLEANUP_FREE char *plan = record_trailer(log[i].body, "Plan");
 		bool ours = false;
 
 		if (str_eq(proposal, m->spec->proposal)) {
@@ -260,8 +256,6 @@ static int find_commit(
 					"commit %.12s claims to be %s, but contains another change",
 					log[i].id, m->spec->proposal);
 		}
-		free(proposal);
-		free(plan);
 	}
 	repo_commits_free(log, n);
 	return rc;
@@ -269,7 +263,7 @@ static int find_commit(
 
 int record_preflight(struct repo *r, const struct record_spec *spec, struct err *e)
 {
-	struct draft m;
+	CLEANUP(draft_finish) struct draft m = {0};
 	char id[REPO_ID_HEX], tree[REPO_ID_HEX];
 	int rc = make_draft(&m, r, spec, e);
 
@@ -279,7 +273,6 @@ int record_preflight(struct repo *r, const struct record_spec *spec, struct err 
 		rc = check_content(r, &m, e);
 	if (rc == 0)
 		rc = repo_check_commit(r, &m.commit, tree, e);
-	draft_finish(&m);
 	return rc;
 }
 
@@ -330,14 +323,13 @@ static int commit(struct repo *r, struct draft *m, struct record_result *out, st
 int record_commit(
 	struct repo *r, const struct record_spec *spec, struct record_result *out, struct err *e)
 {
-	struct draft m;
+	CLEANUP(draft_finish) struct draft m = {0};
 	int rc;
 
 	*out = (struct record_result){0};
 	rc = make_draft(&m, r, spec, e);
 	if (rc == 0)
 		rc = commit(r, &m, out, e);
-	draft_finish(&m);
 	if (rc)
 		record_result_finish(out);
 	return rc;
@@ -346,7 +338,7 @@ int record_commit(
 int record_unsigned(
 	struct repo *r, const struct record_spec *spec, struct repo_unsigned *out, struct err *e)
 {
-	struct draft m;
+	CLEANUP(draft_finish) struct draft m = {0};
 	char id[REPO_ID_HEX];
 	int rc = make_draft(&m, r, spec, e);
 
@@ -358,7 +350,6 @@ int record_unsigned(
 		rc = check_content(r, &m, e);
 	if (rc == 0)
 		rc = repo_unsigned(r, &m.commit, out, e);
-	draft_finish(&m);
 	return rc;
 }
 

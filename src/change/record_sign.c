@@ -2,8 +2,6 @@
 
 #include "change/record_sign.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/mem.h"
 #include "codec/doc.h"
@@ -15,7 +13,7 @@
 int record_signed(struct server_core *core, struct req *r, struct record_spec *spec,
 	struct record_result *result, struct doc **offer, struct err *e)
 {
-	struct sign_returned back;
+	CLEANUP(sign_returned_finish) struct sign_returned back = {0};
 	struct repo_unsigned u;
 	const char *audit = spec->audit;
 	int64_t at_ms = spec->at_ms;
@@ -39,15 +37,14 @@ int record_signed(struct server_core *core, struct req *r, struct record_spec *s
 			repo_unsigned_finish(&u);
 		}
 	}
-	sign_returned_finish(&back);
 	return rc;
 }
 
 int record_by_operator(struct server_core *core, struct req *r, struct record_spec spec,
 	struct record_result *result, struct doc **offer, struct err *e)
 {
-	char *head = store_audit_head(core->store);
-	struct repo_person author;
+	CLEANUP_FREE char *head = store_audit_head(core->store);
+	CLEANUP(repo_person_finish) struct repo_person author = {0};
 	int rc;
 
 	if (sign_person(&author, doc_get(r->args, "git")) || user_person(&author, r->user, r->uid))
@@ -59,8 +56,6 @@ int record_by_operator(struct server_core *core, struct req *r, struct record_sp
 	rc = record_preflight(core->repo, &spec, e);
 	if (!rc)
 		rc = record_signed(core, r, &spec, result, offer, e);
-	repo_person_finish(&author);
-	free(head);
 	return rc;
 }
 
@@ -79,10 +74,10 @@ static int offer_merge(struct server_core *core, const struct repo_commit_spec *
 int record_take(struct server_core *core, struct req *r, const struct repo_commit_spec *spec,
 	char commit[REPO_ID_HEX], struct strs *skipped, struct doc **offer, struct err *e)
 {
-	char *message = xasprintf("%s\nApproved-by: %s\n", spec->message, r->user);
+	CLEANUP_FREE char *message = xasprintf("%s\nApproved-by: %s\n", spec->message, r->user);
 	struct repo_commit_spec s = *spec;
-	struct repo_person who;
-	struct sign_returned back;
+	CLEANUP(repo_person_finish) struct repo_person who = {0};
+	CLEANUP(sign_returned_finish) struct sign_returned back = {0};
 	char tree[REPO_ID_HEX];
 	int rc = 0;
 
@@ -101,8 +96,5 @@ int record_take(struct server_core *core, struct req *r, const struct repo_commi
 		rc = s.merge && sign_wanted(r) && !s.signed_commit
 			     ? offer_merge(core, &s, offer, e)
 			     : repo_commit(core->repo, &s, commit, skipped, e);
-	sign_returned_finish(&back);
-	repo_person_finish(&who);
-	free(message);
 	return rc;
 }

@@ -85,7 +85,7 @@ static char *safe_prose(const char *text)
 
 static void add_prose(struct buf *out, const char *text)
 {
-	char *prose = safe_prose(text);
+	CLEANUP_FREE char *prose = safe_prose(text);
 	const char *line = prose;
 
 	while (*line != '\0') {
@@ -97,7 +97,6 @@ static void add_prose(struct buf *out, const char *text)
 		buf_addc(out, '\n');
 		line += n + (line[n] == '\n');
 	}
-	free(prose);
 }
 
 /* In a list of subjects, a change that failed must not look like one that was made. */
@@ -119,7 +118,7 @@ static const char *subject_prefix(const struct record_spec *spec)
 
 static void add_subject(struct buf *out, const char *prefix, const char *title)
 {
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 	size_t n;
 
 	buf_adds(&b, prefix);
@@ -135,7 +134,6 @@ static void add_subject(struct buf *out, const char *prefix, const char *title)
 		buf_adds(out, "> ");
 	buf_add(out, buf_str(&b), n);
 	buf_adds(out, "\n\n");
-	buf_finish(&b);
 }
 
 static void add_trailer(struct buf *out, const char *key, const char *value)
@@ -167,7 +165,7 @@ static char *clean_verified(const struct record_spec *spec)
 
 void record_message(struct buf *out, const struct record_spec *spec)
 {
-	char *verified = clean_verified(spec);
+	CLEANUP_FREE char *verified = clean_verified(spec);
 
 	add_subject(out, subject_prefix(spec), spec->title);
 	add_prose(out, spec->rationale);
@@ -186,14 +184,12 @@ void record_message(struct buf *out, const struct record_spec *spec)
 	add_trailer(out, "Runbook", spec->runbook);
 	for (size_t i = 0; i < doc_len(spec->ticked); i++) {
 		const struct doc *step = doc_at(spec->ticked, i);
-		char *text = without_secrets(doc_str(step), doc_str_len(step));
+		CLEANUP_FREE char *text = without_secrets(doc_str(step), doc_str_len(step));
 
 		add_trailer(out, "Runbook-step", text);
-		free(text);
 	}
 	add_trailer(out, "Verified", verified);
 	add_trailer(out, "Audit", spec->audit);
-	free(verified);
 }
 
 char *record_trailer(const char *message, const char *key)
@@ -280,7 +276,7 @@ static void set_ticked(struct doc *d, const struct doc *ticked)
 static void set_first(struct doc *d, const struct doc *first)
 {
 	struct doc *one = doc_new_map();
-	char *rationale = safe_prose(doc_get_str(first, "rationale", ""));
+	CLEANUP_FREE char *rationale = safe_prose(doc_get_str(first, "rationale", ""));
 
 	set_text(one, "by", doc_get_str(first, "by", NULL));
 	set_time(one, "at", doc_get_int(first, "at_ms", 0));
@@ -288,13 +284,13 @@ static void set_first(struct doc *d, const struct doc *first)
 	set_text(one, "rationale_by", doc_get_str(first, "rationale_by", NULL));
 	set_ticked(one, doc_get(first, "ticked"));
 	doc_set(d, "first_approval", one);
-	free(rationale);
 }
 
 void record_yaml(struct buf *out, const struct record_spec *spec)
 {
-	struct doc *d = doc_new_map();
-	char *rationale = safe_prose(spec->rationale), *verified = clean_verified(spec);
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	CLEANUP_FREE char *rationale = safe_prose(spec->rationale),
+			  *verified = clean_verified(spec);
 
 	set_text(d, "proposal", spec->proposal);
 	set_text(d, "title", spec->title);
@@ -321,9 +317,6 @@ void record_yaml(struct buf *out, const struct record_spec *spec)
 	if (spec->outcome)
 		doc_set(d, "outcome", copy_without_secrets(spec->outcome));
 	yaml_write(out, d);
-	doc_free(d);
-	free(rationale);
-	free(verified);
 }
 
 char *record_path(const struct record_spec *spec)

@@ -83,10 +83,9 @@ static struct silence *add_silence(struct asked *a, const char *check)
 
 static int check_target(const struct finding *f, const char *seen, struct err *e)
 {
-	char *now = silence_target(f);
+	CLEANUP_FREE char *now = silence_target(f);
 	bool changed = seen && !str_eq(seen, now);
 
-	free(now);
 	if (changed)
 		return err_set(e, ERR_CONFLICT, "%s on %s has changed: look at it again", f->check,
 			f->host);
@@ -104,8 +103,8 @@ static int each_finding(struct asked *a, finding_fn *fn, struct err *e)
 
 	for (size_t i = 0; !rc && i < doc_len(targets); i++) {
 		const char *target = doc_str(doc_at(targets, i));
-		struct strs words = {0};
-		struct finding f = {0};
+		CLEANUP(strs_finish) struct strs words = {0};
+		CLEANUP(finding_finish) struct finding f = {0};
 
 		strs_split(&words, target ? target : "", ' ');
 		if (words.n < 2)
@@ -113,8 +112,6 @@ static int each_finding(struct asked *a, finding_fn *fn, struct err *e)
 		else if (reader_finding(a->core->reader, words.v[0], words.v[1], &f, e) ||
 			 check_target(&f, words.n > 2 ? target : NULL, e) || fn(a, &f, e))
 			rc = -1;
-		finding_finish(&f);
-		strs_finish(&words);
 	}
 	return rc;
 }
@@ -124,14 +121,11 @@ static int each_finding(struct asked *a, finding_fn *fn, struct err *e)
 static int audit(struct asked *a, const char *what, const struct silence *s, struct err *e)
 {
 	struct doc *detail = silence_to_doc(s);
-	struct buf scope = {0};
-	int rc;
+	CLEANUP(buf_finish) struct buf scope = {0};
 
 	doc_set_str(detail, "reason", a->reason);
 	silence_scope(&scope, s);
-	rc = req_audit(a->r, what, buf_str(&scope), detail, e);
-	buf_finish(&scope);
-	return rc;
+	return req_audit(a->r, what, buf_str(&scope), detail, e);
 }
 
 static int store_all(struct asked *a, struct err *e)
@@ -213,7 +207,7 @@ static int commit_waivers(struct asked *a, const struct silence *remove, struct 
 		.remove = remove ? remove->key : NULL,
 		.now_ms = a->now_ms};
 	struct server_core *core = a->core;
-	struct buf old = {0}, text = {0}, title = {0};
+	CLEANUP(buf_finish) struct buf old = {0}, text = {0}, title = {0};
 	int rc = -1;
 
 	buf_adds(&title, remove ? "end the waiver for " : "waive ");
@@ -225,9 +219,6 @@ static int commit_waivers(struct asked *a, const struct silence *remove, struct 
 		rc = waivers_edit(&text, buf_str(&old), &edit, e);
 	if (!rc)
 		rc = commit_text(a, title.data, &text, e);
-	buf_finish(&old);
-	buf_finish(&text);
-	buf_finish(&title);
 	return rc;
 }
 
@@ -261,7 +252,7 @@ static int add_waivers(struct asked *a, const struct finding *f, struct err *e)
 	bool found = false;
 
 	for (enum finding_state state = 0; state < FINDING_WAIVED; state++) {
-		struct strs items = {0};
+		CLEANUP(strs_finish) struct strs items = {0};
 		struct silence *s;
 		struct cause c;
 
@@ -273,7 +264,6 @@ static int add_waivers(struct asked *a, const struct finding *f, struct err *e)
 		s = waiver_for(a, f->check, state, &items);
 		if (!strs_has(tag ? &s->tags : &s->hosts, tag ? tag : f->host))
 			strs_add(tag ? &s->tags : &s->hosts, tag ? tag : f->host);
-		strs_finish(&items);
 		found = true;
 	}
 	if (!found)

@@ -39,7 +39,7 @@ bool target_readable_by(const struct target *t, long uid)
 {
 	bool readable =
 		lets_in(uid, t->uid, t->mode, S_IRUSR, S_IROTH) && (uid == t->uid || !t->attrs);
-	char *path = xstrdup(t->path);
+	CLEANUP_FREE char *path = xstrdup(t->path);
 
 	for (char *slash = strrchr(path, '/'); readable && slash > path;
 		slash = strrchr(path, '/')) {
@@ -49,20 +49,18 @@ bool target_readable_by(const struct target *t, long uid)
 		readable = stat(path, &st) == 0 &&
 			   lets_in(uid, st.st_uid, st.st_mode, S_IXUSR, S_IXOTH);
 	}
-	free(path);
 	return readable || uid == 0;
 }
 
 void target_enter_script(struct buf *script, const char *path)
 {
-	char *dir = path_dir(path);
+	CLEANUP_FREE char *dir = path_dir(path);
 
 	buf_adds(script, "cd -P -- ");
 	shell_quote(script, dir);
 	buf_adds(script, " && [ \"$(pwd -P)\" = ");
 	shell_quote(script, dir);
 	buf_addf(script, " ] || { echo '" ENTER_REFUSAL "' >&2; exit %d; }; ", ENTER_STATUS);
-	free(dir);
 }
 
 /* True if opsdeck may only remove the path, as any file of its folder. */
@@ -81,8 +79,8 @@ char *target_argv_path(const struct host *h, const char *path)
 void target_read_script(struct buf *script, const struct host *h, enum identity id,
 	const char *path, bool sudo, unsigned sudo_flags)
 {
-	struct strs argv = {0};
-	char *name = target_argv_path(h, path);
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP_FREE char *name = target_argv_path(h, path);
 	struct managed m = {.path = name};
 
 	buf_adds(script, "export LC_ALL=C TZ=UTC; ");
@@ -93,13 +91,11 @@ void target_read_script(struct buf *script, const struct host *h, enum identity 
 		sudo_gate_command(script, h, id, &argv, sudo_flags);
 	else
 		shell_quote_argv(script, &argv);
-	strs_finish(&argv);
-	free(name);
 }
 
 static char *attributes(const struct tar_entry *entry)
 {
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 
 	if (entry->acl)
 		buf_addf(&b, "ACL %s\n", entry->acl);
@@ -107,7 +103,6 @@ static char *attributes(const struct tar_entry *entry)
 		buf_addf(&b, "attribute %s\n", entry->xattrs->v[i]);
 	if (b.len)
 		return buf_take(&b);
-	buf_finish(&b);
 	return NULL;
 }
 
@@ -149,9 +144,9 @@ static void read_file(
 static int read_folder(struct folders *folders, const struct target *t,
 	const struct tar_entry *entry, bool sandbox, struct err *e)
 {
-	char *path = !str_eq(entry->path, ".") ? xasprintf("/%s", entry->path)
-		     : sandbox		       ? path_dir(t->path)
-					       : xstrdup("/");
+	CLEANUP_FREE char *path = !str_eq(entry->path, ".") ? xasprintf("/%s", entry->path)
+				  : sandbox		    ? path_dir(t->path)
+							    : xstrdup("/");
 	struct folder *f;
 	int rc = 0;
 
@@ -168,7 +163,6 @@ static int read_folder(struct folders *folders, const struct target *t,
 			.gid = (long)entry->gid,
 			.acl = xstrdup(entry->acl)};
 	}
-	free(path);
 	return rc;
 }
 
@@ -188,8 +182,9 @@ static int read_archive(struct target *t, struct folders *folders, const struct 
 	const struct host *h, bool secret, const char *out, size_t out_len, struct err *e)
 {
 	bool sandbox = host_in_sandbox(h, t->path), all = in_managed_folder(h, t->path);
-	char *name = sandbox || all ? xasprintf("./%s", path_base(t->path)) : xstrdup(t->path + 1);
-	struct tar tar;
+	CLEANUP_FREE char *name =
+		sandbox || all ? xasprintf("./%s", path_base(t->path)) : xstrdup(t->path + 1);
+	CLEANUP(tar_finish) struct tar tar = {0};
 	struct tar_entry entry;
 	size_t seen = 0;
 	int rc;
@@ -207,15 +202,13 @@ static int read_archive(struct target *t, struct folders *folders, const struct 
 			break;
 		}
 	}
-	tar_finish(&tar);
-	free(name);
 	return rc;
 }
 
 int target_parse_taken(struct target *t, const struct redact *redact, const struct host *host,
 	const char *path, const char *out, size_t out_len, struct err *e)
 {
-	struct tar tar;
+	CLEANUP(tar_finish) struct tar tar = {0};
 	struct tar_entry entry;
 	int rc;
 
@@ -225,7 +218,6 @@ int target_parse_taken(struct target *t, const struct redact *redact, const stru
 	rc = tar_next(&tar, &entry, e);
 	if (rc > 0 && str_eq(entry.path, path_base(path)))
 		read_file(t, redact, &entry, true);
-	tar_finish(&tar);
 	if (rc < 0)
 		target_release(t);
 	return rc < 0 ? -1 : 0;
@@ -235,11 +227,10 @@ int target_parse_taken(struct target *t, const struct redact *redact, const stru
  * while it is read. In folders like /etc that can happen at any time. */
 static bool is_other_change(const char *line, const char *path)
 {
-	char *own = xasprintf("/%s: ", path_base(path)), *top = xasprintf("tar: %s: ", path + 1);
+	CLEANUP_FREE char *own = xasprintf("/%s: ", path_base(path)),
+			  *top = xasprintf("tar: %s: ", path + 1);
 	bool other = !strstr(line, own) && !str_starts(line, top);
 
-	free(own);
-	free(top);
 	return other && (str_ends(line, ": file changed as we read it") ||
 				str_ends(line, ": File removed before we read it"));
 }
@@ -254,12 +245,11 @@ static const char *real_error(const char *errtext, const char *path)
 
 	while (*errtext) {
 		size_t n = strcspn(errtext, "\n");
-		char *line = xstrndup(errtext, n);
+		CLEANUP_FREE char *line = xstrndup(errtext, n);
 		bool known = !n || is_other_change(line, path);
 
 		for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++)
 			known = known || strstr(line, harmless[i]);
-		free(line);
 		if (!known)
 			return errtext;
 		errtext += n + (errtext[n] == '\n');

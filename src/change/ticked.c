@@ -12,7 +12,7 @@
 int ticked_check(
 	struct server_core *core, const char *runbook, const struct doc *ticked, struct err *e)
 {
-	struct runbook book;
+	CLEANUP(runbook_finish) struct runbook book = {0};
 	size_t found = 0;
 	char *text;
 	int rc;
@@ -30,7 +30,6 @@ int ticked_check(
 	if (rc == 0 && found < doc_len(ticked))
 		rc = err_set(e, ERR_CONFLICT,
 			"a ticked step is not in the runbook %s: read it again", runbook);
-	runbook_finish(&book);
 	free(text);
 	return rc;
 }

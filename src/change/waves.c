@@ -30,16 +30,14 @@ static char *outline(const struct proposal *p, const char *host)
 
 static bool same_on_all(const struct proposal *p, const struct strs *hosts)
 {
-	char *first = outline(p, hosts->v[0]);
+	CLEANUP_FREE char *first = outline(p, hosts->v[0]);
 	bool same = true;
 
 	for (size_t i = 1; same && i < hosts->n; i++) {
-		char *other = outline(p, hosts->v[i]);
+		CLEANUP_FREE char *other = outline(p, hosts->v[i]);
 
 		same = str_eq(first, other);
-		free(other);
 	}
-	free(first);
 	return same;
 }
 
@@ -61,11 +59,9 @@ static bool list_hosts(struct strs *hosts, const struct proposal *p)
 
 bool waves_keep_order(const struct proposal *p)
 {
-	struct strs hosts = {0};
-	bool keep_order = list_hosts(&hosts, p) && !same_on_all(p, &hosts);
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
-	strs_finish(&hosts);
-	return keep_order;
+	return list_hosts(&hosts, p) && !same_on_all(p, &hosts);
 }
 
 static bool has_quorum_check(const struct host *h, const struct catalogue *c)
@@ -79,7 +75,7 @@ static bool has_quorum_check(const struct host *h, const struct catalogue *c)
 struct doc *waves_make(const struct proposal *p, const struct fleet *f, const struct catalogue *c)
 {
 	struct doc *waves = doc_new_list(), *wave = NULL;
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	bool keep_order = waves_keep_order(p);
 	size_t room = 0;
 
@@ -95,7 +91,6 @@ struct doc *waves_make(const struct proposal *p, const struct fleet *f, const st
 		}
 		doc_push_str(wave, hosts.v[i]);
 	}
-	strs_finish(&hosts);
 	return waves;
 }
 

@@ -363,7 +363,7 @@ int client_call(struct client *c, enum request request, struct doc *args,
 int client_read_pages(
 	struct client *c, enum request request, struct doc *args, struct doc **all, struct err *e)
 {
-	struct paging pages = {0};
+	CLEANUP(paging_finish) struct paging pages = {0};
 	struct doc *result;
 	bool more = true;
 	int rc = 0;
@@ -387,7 +387,6 @@ int client_read_pages(
 		doc_free(*all);
 		*all = NULL;
 	}
-	paging_finish(&pages);
 	return rc;
 }
 

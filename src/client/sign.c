@@ -38,7 +38,7 @@ static void git_env(struct strs *env)
 static int git(const struct strs *arguments, const struct strs *env, const struct buf *input,
 	bool terminal, struct buf *out)
 {
-	struct strs argv = {0}, all = {0};
+	CLEANUP(strs_finish) struct strs argv = {0}, all = {0};
 	struct child_result r;
 	int status = -1;
 
@@ -62,8 +62,6 @@ static int git(const struct strs *arguments, const struct strs *env, const struc
 			buf_add(out, r.out.data, r.out.len);
 		child_result_finish(&r);
 	}
-	strs_finish(&argv);
-	strs_finish(&all);
 	return status;
 }
 
@@ -88,7 +86,7 @@ static void read_setting(struct doc *git, const char *key, const char *value)
 /* The settings that count in this repo, for next_setting. */
 static void read_config(struct buf *out, const char *repo)
 {
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 
 	strs_add(&argv, "-C");
 	strs_add(&argv, repo ? repo : "/");
@@ -96,7 +94,6 @@ static void read_config(struct buf *out, const char *repo)
 	strs_add(&argv, "--list");
 	strs_add(&argv, "--null");
 	git(&argv, NULL, NULL, false, out);
-	strs_finish(&argv);
 }
 
 /* Step to the next "key\nvalue\0". Of equal keys the last one counts. *value may be NULL. */
@@ -123,14 +120,13 @@ bool sign_may_commit(enum request request)
 void sign_add_identity(struct doc *args, const char *repo)
 {
 	struct doc *git = doc_new_map();
-	struct buf config = {0};
+	CLEANUP(buf_finish) struct buf config = {0};
 	size_t at = 0;
 	char *key, *value;
 
 	read_config(&config, repo);
 	while (next_setting(&config, &at, &key, &value))
 		read_setting(git, key, value);
-	buf_finish(&config);
 	if (repo)
 		doc_set_str(git, "repo", repo);
 	doc_set(args, "git", git);
@@ -153,8 +149,8 @@ static void add_git_dir(struct strs *argv, const struct scratch *s)
 static int put_object(
 	const struct scratch *s, const char *type, const char *base64, char id[65], struct err *e)
 {
-	struct strs argv = {0};
-	struct buf bytes = {0}, out = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf bytes = {0}, out = {0};
 	int rc = base64_decode(&bytes, base64, strlen(base64), e);
 
 	add_git_dir(&argv, s);
@@ -167,9 +163,6 @@ static int put_object(
 		rc = err_set(e, ERR_FAIL, "git cannot store the %s to sign", type);
 	if (!rc)
 		snprintf(id, 65, "%.*s", (int)strcspn(buf_str(&out), "\n"), buf_str(&out));
-	strs_finish(&argv);
-	buf_finish(&bytes);
-	buf_finish(&out);
 	return rc;
 }
 
@@ -192,8 +185,8 @@ static int commit_tree(
 {
 	const char *commit = doc_get_str(offer, "commit", ""), *text = strstr(commit, "\n\n");
 	const struct doc *parents = doc_get(offer, "parents");
-	struct strs argv = {0}, env = {0};
-	struct buf message = {0};
+	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
+	CLEANUP(buf_finish) struct buf message = {0};
 	char tree[65], parent[65];
 	int rc = put_object(s, "tree", doc_get_str(offer, "tree", ""), tree, e);
 
@@ -216,16 +209,13 @@ static int commit_tree(
 	if (!rc && git(&argv, &env, &message, true, out))
 		rc = err_set(e, ERR_FAIL,
 			"git did not sign the commit; try again with `opsdeck commit`");
-	strs_finish(&argv);
-	strs_finish(&env);
-	buf_finish(&message);
 	return rc;
 }
 
 static int read_commit(
 	const struct scratch *s, const struct buf *id, struct buf *out, struct err *e)
 {
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	int rc;
 
 	add_git_dir(&argv, s);
@@ -233,14 +223,13 @@ static int read_commit(
 	strs_add(&argv, "commit");
 	strs_addn(&argv, id->data, strcspn(buf_str(id), "\n"));
 	rc = git(&argv, NULL, NULL, false, out);
-	strs_finish(&argv);
 	return rc ? err_set(e, ERR_FAIL, "git cannot read the signed commit") : 0;
 }
 
 static int sign(const struct scratch *s, const struct doc *offer, struct buf *out, struct err *e)
 {
-	struct strs argv = {0};
-	struct buf id = {0}, none = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf id = {0}, none = {0};
 	int rc = 0;
 
 	strs_add(&argv, "init");
@@ -254,16 +243,13 @@ static int sign(const struct scratch *s, const struct doc *offer, struct buf *ou
 		rc = commit_tree(s, offer, &id, e);
 	if (!rc)
 		rc = read_commit(s, &id, out, e);
-	strs_finish(&argv);
-	buf_finish(&id);
-	buf_finish(&none);
 	return rc;
 }
 
 /* Which key to use may stand in the config of the operator's clone; programs may not. */
 static void add_key(struct strs *options, const char *repo)
 {
-	struct buf config = {0};
+	CLEANUP(buf_finish) struct buf config = {0};
 	size_t at = 0;
 	char *key, *value;
 
@@ -275,7 +261,6 @@ static void add_key(struct strs *options, const char *repo)
 		strs_add(options, "-c");
 		strs_addf(options, "%s=%s", key, value);
 	}
-	buf_finish(&config);
 }
 
 bool sign_is_asked(const struct doc *answer)
@@ -287,7 +272,7 @@ int sign_answer_to(enum request *request, struct doc *args, const struct doc *an
 {
 	const struct doc *offer = doc_get(answer, "sign");
 	struct scratch s = {.dir = "/tmp/opsdeck-sign-XXXXXX"};
-	struct buf commit = {0}, base64 = {0};
+	CLEANUP(buf_finish) struct buf commit = {0}, base64 = {0};
 	int rc;
 
 	if (!offer) {
@@ -304,8 +289,6 @@ int sign_answer_to(enum request *request, struct doc *args, const struct doc *an
 	}
 	dir_remove(s.dir);
 	strs_finish(&s.key);
-	buf_finish(&commit);
-	buf_finish(&base64);
 	return rc;
 }
 

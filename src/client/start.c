@@ -38,13 +38,12 @@
 static int lock_start(int *fd, const char *state, struct err *e)
 {
 	int64_t until = clock_mono(clock_system()) + START_MS;
-	char *path = path_join(state, "start.lock");
+	CLEANUP_FREE char *path = path_join(state, "start.lock");
 	struct timespec nap = {.tv_nsec = LOCK_POLL_MS * 1000000L};
 
 	*fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (*fd < 0) {
 		err_sys(e, errno, "cannot open %s", path);
-		free(path);
 		return -1;
 	}
 	while (flock(*fd, LOCK_EX | LOCK_NB)) {
@@ -59,10 +58,8 @@ static int lock_start(int *fd, const char *state, struct err *e)
 		else
 			err_sys(e, errno, "cannot lock %s", path);
 		close(*fd);
-		free(path);
 		return -1;
 	}
-	free(path);
 	return 0;
 }
 
@@ -145,7 +142,7 @@ static void rotate_log(const char *path)
 
 static int open_log(const char *state, struct err *e)
 {
-	char *path = path_join(state, "serve.log");
+	CLEANUP_FREE char *path = path_join(state, "serve.log");
 	int fd;
 
 	rotate_log(path);
@@ -159,7 +156,6 @@ static int open_log(const char *state, struct err *e)
 	}
 	if (fd < 0)
 		err_sys(e, errno, "cannot open %s", path);
-	free(path);
 	return fd;
 }
 
@@ -239,7 +235,7 @@ static int start_server(const struct client_start *how, struct err *e)
 
 static int check_not_moved(const char *state, struct err *e)
 {
-	char *mark = xasprintf(CLIENT_MOVED_FORMAT, state);
+	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, state);
 	int rc = 0;
 
 	if (file_exists(mark))
@@ -247,7 +243,6 @@ static int check_not_moved(const char *state, struct err *e)
 			"restart opsdeck once `opsdeck setup` has finished; to work without its "
 			"server, remove %s",
 			mark);
-	free(mark);
 	return rc;
 }
 

@@ -28,7 +28,7 @@ static int accept_tip(
 
 static int show_and_ask(struct cmd *c, struct client *client, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct doc *in;
 	bool read = false;
 	int rc = 0;
@@ -37,7 +37,6 @@ static int show_and_ask(struct cmd *c, struct client *client, struct err *e)
 		return -1;
 	incoming_text(&text, in);
 	read = ask_read(buf_str(&text), text.len);
-	buf_finish(&text);
 	if (!incoming_waits(in))
 		out_printf("nothing to accept\n");
 	else if (!read)

@@ -2,7 +2,6 @@
 
 #include "cmd/adopt.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -62,7 +61,7 @@ static int adopt(struct cmd *c, struct client *client, const char *shown, const 
 
 static int ask(struct cmd *c, struct client *client, const char *shown, struct err *e)
 {
-	char *words = ask_line("\nwhy, in your own words (nothing leaves it):");
+	CLEANUP_FREE char *words = ask_line("\nwhy, in your own words (nothing leaves it):");
 	int rc = 0;
 
 	if (words && words[strspn(words, " \t")] &&
@@ -70,7 +69,6 @@ static int ask(struct cmd *c, struct client *client, const char *shown, struct e
 		rc = adopt(c, client, shown, words, e);
 	else
 		out_printf("left as it is\n");
-	free(words);
 	return rc;
 }
 

@@ -24,10 +24,9 @@ bool ask_possible(void)
 /* The rows that a line takes on a terminal of this width. */
 static size_t rows_of(const char *line, size_t n, size_t width)
 {
-	char *text = xstrndup(line, n);
+	CLEANUP_FREE char *text = xstrndup(line, n);
 	size_t cells = safe_cells(text);
 
-	free(text);
 	return cells ? (cells + width - 1) / width : 1;
 }
 
@@ -51,7 +50,7 @@ static size_t screenful(const char *s, size_t n, size_t width, size_t height)
 static bool page(const char *s, size_t n, bool offer_rest)
 {
 	struct winsize size = {0};
-	struct buf safe = {0};
+	CLEANUP(buf_finish) struct buf safe = {0};
 	size_t at = 0;
 	bool stopped = false, rest = false;
 
@@ -69,17 +68,15 @@ static bool page(const char *s, size_t n, bool offer_rest)
 		out_text(safe.data + at, len);
 		at += len;
 		if (at < safe.len) {
-			char *question = xasprintf("-- %zu%%; enter: go on, %sq: stop reading --",
-				at * 100 / safe.len, offer_rest ? "a: print the rest, " : "");
-			char *answer = ask_line(question);
+			CLEANUP_FREE char *question = xasprintf(
+				"-- %zu%%; enter: go on, %sq: stop reading --", at * 100 / safe.len,
+				offer_rest ? "a: print the rest, " : "");
+			CLEANUP_FREE char *answer = ask_line(question);
 
 			rest = offer_rest && str_eq(answer, "a");
 			stopped = !rest && (!answer || *answer);
-			free(question);
-			free(answer);
 		}
 	}
-	buf_finish(&safe);
 	return !stopped;
 }
 
@@ -115,11 +112,9 @@ char *ask_line(const char *question)
 
 bool ask_word(const char *question, const char *word)
 {
-	char *line = ask_line(question);
-	bool same = str_eq(line, word);
+	CLEANUP_FREE char *line = ask_line(question);
 
-	free(line);
-	return same;
+	return str_eq(line, word);
 }
 
 bool ask_secret(const char *question, char *out, size_t size)

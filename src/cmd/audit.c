@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/clock.h"
@@ -45,14 +44,14 @@ static void print_rows(const struct doc *list)
 		const struct doc *d = doc_at(list, i);
 		const char *subject = doc_get_str(d, "subject", "");
 		const char *why = doc_get_str(doc_get(d, "detail"), "why", "");
-		char at[TIME_RFC3339],
-			*text = xasprintf("%s%s%s", subject, *subject && *why ? ": " : "", why);
+		char at[TIME_RFC3339];
+		CLEANUP_FREE char *text =
+			xasprintf("%s%s%s", subject, *subject && *why ? ": " : "", why);
 
 		time_format(at, doc_get_int(d, "at_ms", 0));
 		out_row(&table, (const char *[]){at, doc_get_str(d, "who", "-"),
 					doc_get_str(d, "role", "-"), doc_get_str(d, "request", "-"),
 					doc_get_bool(d, "allowed", false) ? "-" : "refused", text});
-		free(text);
 	}
 	out_table_end(&table);
 }
@@ -61,7 +60,8 @@ static int run_audit_list(struct cmd *c, struct err *e)
 {
 	size_t limit = LIMIT_DEFAULT, n;
 	struct audit_row *rows;
-	struct doc *d, *list;
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	struct doc *list;
 	struct reader *r;
 	int rc;
 
@@ -81,7 +81,6 @@ static int run_audit_list(struct cmd *c, struct err *e)
 		out_json(d);
 	else
 		print_rows(list);
-	doc_free(d);
 	return 0;
 }
 
@@ -107,7 +106,7 @@ static int hold_against_commits(struct reader *r, int64_t *commits, struct err *
 	if (reader_log(r, 1000, &rows, &n, e))
 		return -1;
 	for (size_t i = 0; i < n && !rc; i++) {
-		char *head = record_trailer(rows[i].body, "Audit");
+		CLEANUP_FREE char *head = record_trailer(rows[i].body, "Audit");
 		int64_t seq = 0;
 
 		if (!head)
@@ -119,7 +118,6 @@ static int hold_against_commits(struct reader *r, int64_t *commits, struct err *
 				"commit %.12s carries an audit head that is not in the chain: rows "
 				"were cut off, or an older store was put back",
 				rows[i].id);
-		free(head);
 	}
 	commit_rows_free(rows, n);
 	return rc;
@@ -129,7 +127,7 @@ static int run_audit_verify(struct cmd *c, struct err *e)
 {
 	struct reader *r;
 	int64_t rows = 0, commits = 0;
-	char *head = NULL;
+	CLEANUP_FREE char *head = NULL;
 	int rc;
 
 	if (cmd_reader(c, &r, e))
@@ -139,18 +137,16 @@ static int run_audit_verify(struct cmd *c, struct err *e)
 		rc = hold_against_commits(r, &commits, e);
 	reader_close(r);
 	if (!rc && cmd_json(c)) {
-		struct doc *d = doc_new_map();
+		CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
 		doc_set_int(d, "rows", rows);
 		doc_set_int(d, "commits", commits);
 		doc_set_str(d, "head", head);
 		out_json(d);
-		doc_free(d);
 	} else if (!rc) {
 		out_printf("%" PRId64 " rows fit together, %" PRId64 " commits fit them, head %s\n",
 			rows, commits, head);
 	}
-	free(head);
 	return rc;
 }
 

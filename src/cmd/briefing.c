@@ -9,7 +9,7 @@
 
 static int run_briefing(struct cmd *c, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct reader *r;
 	int rc;
 
@@ -18,7 +18,6 @@ static int run_briefing(struct cmd *c, struct err *e)
 	rc = briefing_write(&text, r, clock_wall(clock_system()), e);
 	reader_close(r);
 	out_text(buf_str(&text), text.len);
-	buf_finish(&text);
 	return rc;
 }
 

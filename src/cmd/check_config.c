@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/strs.h"
@@ -15,14 +13,13 @@
 
 static void print_json(const struct strs *problems, const struct intent *in)
 {
-	struct doc *d = doc_new_map();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
 	doc_set_bool(d, "ok", !problems->n);
 	doc_set_strs(d, "problems", problems);
 	doc_set_int(d, "hosts", in ? (int64_t)in->fleet->host_count : 0);
 	doc_set_int(d, "checks", in ? (int64_t)in->catalogue->check_count : 0);
 	out_json(d);
-	doc_free(d);
 }
 
 static void print(const struct strs *problems, const struct intent *in)
@@ -39,14 +36,13 @@ static void print_idle_checks(const char *dir, const struct intent *in)
 {
 	for (size_t i = 0; i < in->catalogue->check_count; i++) {
 		const struct check *c = &in->catalogue->checks[i];
-		char *path = path_join(dir, c->source);
+		CLEANUP_FREE char *path = path_join(dir, c->source);
 		bool idle = file_exists(path);
 
 		for (size_t k = 0; idle && k < in->fleet->host_count; k++)
 			idle = !check_is_for(c, &in->fleet->hosts[k]);
 		if (idle)
 			out_printf("note: %s applies to no host of fleet.yml\n", c->source);
-		free(path);
 	}
 }
 
@@ -54,8 +50,8 @@ static void print_idle_checks(const char *dir, const struct intent *in)
 static void check_channels(
 	struct strs *problems, const struct notify_rules *rules, const struct server_config *config)
 {
-	struct strs names = {0};
-	char *list;
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *list = NULL;
 
 	for (size_t i = 0; i < config->channel_count; i++)
 		strs_add(&names, config->channels[i].name);
@@ -67,18 +63,16 @@ static void check_channels(
 					"notify.yml: %s names the channel %s, but serve.yml has "
 					"only %s",
 					r->label, r->channels.v[i], list);
-	free(list);
-	strs_finish(&names);
 }
 
 /* `in` is NULL if the ops repo could not be read. */
 static void check_serve_file(
 	struct strs *problems, const struct place *place, const struct intent *in)
 {
-	char *beside = path_join(place->state, "serve.yml");
+	CLEANUP_FREE char *beside = path_join(place->state, "serve.yml");
 	const char *path = place->config ? place->config : beside;
-	struct serve_file file = {0};
-	struct strs names = {0};
+	CLEANUP(serve_file_finish) struct serve_file file = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e;
 
 	if (!place->config && !dir_list(&names, place->state, &e) &&
@@ -88,9 +82,6 @@ static void check_serve_file(
 		strs_add(problems, e.msg);
 	else if (in)
 		check_channels(problems, in->notify, &file.config);
-	serve_file_finish(&file);
-	strs_finish(&names);
-	free(beside);
 }
 
 static void check_server(
@@ -111,9 +102,8 @@ static void check_server(
 static int run_check_config(struct cmd *c, struct err *e)
 {
 	const char *dir = c->arg_count ? c->args[0] : c->option[OPTION_REPO];
-	struct strs problems = {0};
-	struct intent *in = NULL;
-	int rc;
+	CLEANUP(strs_finish) struct strs problems = {0};
+	CLEANUP(intent_freep) struct intent *in = NULL;
 
 	if (intent_load_dir(&in, dir ? dir : ".", intent_datadir(), &problems, e)) {
 		in = NULL;
@@ -133,10 +123,7 @@ static int run_check_config(struct cmd *c, struct err *e)
 		print_json(&problems, in);
 	else
 		print(&problems, in);
-	rc = problems.n ? err_exit_status(ERR_INPUT) : 0;
-	intent_free(in);
-	strs_finish(&problems);
-	return rc;
+	return problems.n ? err_exit_status(ERR_INPUT) : 0;
 }
 
 const struct cmd_row cmd_check_config = {

@@ -2,8 +2,6 @@
 
 #include "cmd/check_dir.h"
 
-#include <stdlib.h>
-
 #include "base/file.h"
 #include "base/mem.h"
 #include "cmd/cmd.h"
@@ -19,14 +17,12 @@ char *check_dir_repo(const struct cmd *c)
 
 char *check_dir_own(const struct cmd *c)
 {
-	char *repo, *dir;
+	CLEANUP_FREE char *repo = NULL;
 
 	if (c->option[OPTION_DIR])
 		return xstrdup(c->option[OPTION_DIR]);
 	repo = check_dir_repo(c);
-	dir = repo ? path_join(repo, CHECKS) : xstrdup(CHECKS);
-	free(repo);
-	return dir;
+	return repo ? path_join(repo, CHECKS) : xstrdup(CHECKS);
 }
 
 char *check_dir_shipped(const struct cmd *c)
@@ -37,8 +33,7 @@ char *check_dir_shipped(const struct cmd *c)
 
 char *check_dir_runbooks(const char *dir)
 {
-	char *above = path_dir(dir), *runbooks = path_join(above, "runbooks");
+	CLEANUP_FREE char *above = path_dir(dir);
 
-	free(above);
-	return runbooks;
+	return path_join(above, "runbooks");
 }

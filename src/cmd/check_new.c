@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "base/buf.h"
 #include "base/file.h"
@@ -19,8 +18,9 @@
 /* Install the schema that editors use for check.yml, replacing an older version. */
 static int put_schema(struct strs *made, const char *dir, struct err *e)
 {
-	char *from = xasprintf("%s/checks/" SCHEMA, intent_datadir()), *to = path_join(dir, SCHEMA);
-	struct buf new = {0}, old = {0};
+	CLEANUP_FREE char *from = xasprintf("%s/checks/" SCHEMA, intent_datadir()),
+			  *to = path_join(dir, SCHEMA);
+	CLEANUP(buf_finish) struct buf new = {0}, old = {0};
 	int rc = 0;
 
 	if (!file_read(&new, from, SCHEMA_MAX, NULL) &&
@@ -29,16 +29,13 @@ static int put_schema(struct strs *made, const char *dir, struct err *e)
 		if (!rc)
 			strs_add(made, to);
 	}
-	buf_finish(&new);
-	buf_finish(&old);
-	free(from);
-	free(to);
 	return rc;
 }
 
 static void tell(const struct cmd *c, const char *dir)
 {
-	char *option = c->option[OPTION_DIR] ? xasprintf("--dir %s ", dir) : xstrdup("");
+	CLEANUP_FREE char *option =
+		c->option[OPTION_DIR] ? xasprintf("--dir %s ", dir) : xstrdup("");
 	const char *name = c->args[0];
 
 	out_printf("It passes as it stands:\n"
@@ -47,13 +44,12 @@ static void tell(const struct cmd *c, const char *dir)
 		   "Change it to what you want to know, and try it on a host:\n"
 		   "  opsdeck check run --worktree --explain %s HOST\n",
 		option, name, option, name, name);
-	free(option);
 }
 
 static int run_check_new(struct cmd *c, struct err *e)
 {
-	char *dir = check_dir_own(c), *runbooks = check_dir_runbooks(dir);
-	struct strs made = {0};
+	CLEANUP_FREE char *dir = check_dir_own(c), *runbooks = check_dir_runbooks(dir);
+	CLEANUP(strs_finish) struct strs made = {0};
 	int rc = check_skeleton(&made, dir, runbooks, c->args[0], e);
 
 	if (!rc)
@@ -62,9 +58,6 @@ static int run_check_new(struct cmd *c, struct err *e)
 		out_printf("%s\n", made.v[i]);
 	if (!rc)
 		tell(c, dir);
-	strs_finish(&made);
-	free(runbooks);
-	free(dir);
 	return rc;
 }
 

@@ -3,7 +3,6 @@
 #include "cmd/check_record.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -63,10 +62,9 @@ static size_t items_of(struct doc *items, const struct doc *list, size_t i, cons
 	size_t n = 0;
 
 	for (; i + n < doc_len(list) && has_item(doc_at(list, i + n)); n++) {
-		char *own = command_of(doc_at(list, i + n));
+		CLEANUP_FREE char *own = command_of(doc_at(list, i + n));
 		bool same = str_eq(own, command);
 
-		free(own);
 		if (!same)
 			break;
 		doc_push(items, sample(doc_at(list, i + n)));
@@ -80,7 +78,7 @@ static struct doc *samples(const struct doc *list)
 	struct doc *map = doc_new_map();
 
 	for (size_t i = 0; i < doc_len(list);) {
-		char *command = command_of(doc_at(list, i));
+		CLEANUP_FREE char *command = command_of(doc_at(list, i));
 
 		if (has_item(doc_at(list, i))) {
 			struct doc *each = doc_new_map(), *items = doc_new_list();
@@ -91,7 +89,6 @@ static struct doc *samples(const struct doc *list)
 		} else {
 			doc_set(map, command, sample(doc_at(list, i++)));
 		}
-		free(command);
 	}
 	return map;
 }

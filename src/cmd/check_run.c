@@ -14,7 +14,7 @@
 static void print_sample(const struct doc *s)
 {
 	const struct doc *output = doc_get(s, "stdout");
-	struct buf lines = {0};
+	CLEANUP(buf_finish) struct buf lines = {0};
 
 	out_printf("== %s: %s, exit %lld, %lld ms%s\n", doc_get_str(s, "command", "?"),
 		doc_get_str(s, "status", "?"), (long long)doc_get_int(s, "exit", 0),
@@ -23,7 +23,6 @@ static void print_sample(const struct doc *s)
 	if (doc_str_len(output))
 		marks_bytes(&lines, doc_str(output), doc_str_len(output), NULL);
 	out_text(buf_str(&lines), lines.len);
-	buf_finish(&lines);
 	if (!str_empty(doc_get_str(s, "stderr", "")))
 		out_data("stderr", "%s", doc_get_str(s, "stderr", ""));
 	if (doc_get_str(s, "note", NULL))
@@ -32,12 +31,11 @@ static void print_sample(const struct doc *s)
 
 static void print_value(const char *title, const struct doc *value)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	json_write_pretty(&text, value);
 	out_printf("== %s\n", title);
 	out_data(NULL, "%s", buf_str(&text));
-	buf_finish(&text);
 }
 
 static void print(const struct doc *result)
@@ -76,26 +74,23 @@ static void print_explained(const struct doc *result)
 		print_value("read", doc_get(how, "read"));
 	for (size_t i = 0; i < doc_len(rules); i++) {
 		const struct doc *d = doc_at(rules, i);
-		struct buf value = {0};
+		CLEANUP(buf_finish) struct buf value = {0};
 
 		json_write(&value, doc_get(d, "value"));
 		out_printf("== rule %zu, %s ", i + 1, doc_get_str(d, "state", "?"));
 		out_data(NULL, "%s", doc_get_str(d, "when", ""));
 		out_data("   is", "%s%s%s", buf_str(&value), doc_get(d, "say") ? ": " : "",
 			doc_get_str(d, "say", ""));
-		buf_finish(&value);
 	}
 }
 
 static void print_record(const struct doc *result, const char *host)
 {
-	struct doc *record = check_record(result, host);
-	struct buf text = {0};
+	CLEANUP(doc_freep) struct doc *record = check_record(result, host);
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	yaml_write(&text, record);
 	out_text(buf_str(&text), text.len);
-	buf_finish(&text);
-	doc_free(record);
 }
 
 static int run_check_run(struct cmd *c, struct err *e)

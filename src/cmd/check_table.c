@@ -3,7 +3,6 @@
 #include "author/check_table.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "base/file.h"
 #include "base/mem.h"
@@ -13,19 +12,13 @@
 
 static int run_check_table(struct cmd *c, struct err *e)
 {
-	char *dir = check_dir_shipped(c), *above = path_dir(dir);
-	char *lab = path_join(above, "tests/lab/tools");
-	struct strs names = {0};
-	int rc;
+	CLEANUP_FREE char *dir = check_dir_shipped(c), *above = path_dir(dir);
+	CLEANUP_FREE char *lab = path_join(above, "tests/lab/tools");
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	for (int i = 0; i < c->arg_count; i++)
 		strs_add(&names, c->args[i]);
-	rc = check_table(stdout, &names, dir, lab, e);
-	strs_finish(&names);
-	free(lab);
-	free(above);
-	free(dir);
-	return rc;
+	return check_table(stdout, &names, dir, lab, e);
 }
 
 const struct cmd_row cmd_check_table = {

@@ -13,12 +13,11 @@
 /* True if dir has all named checks or, without names, any check. */
 static bool holds(const char *dir, const struct strs *names)
 {
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	bool good = !check_folder_names(&all, dir, NULL, NULL) && all.n;
 
 	for (size_t i = 0; good && i < names->n; i++)
 		good = strs_has(&all, names->v[i]);
-	strs_finish(&all);
 	return good;
 }
 
@@ -35,18 +34,14 @@ static char *folder(const struct cmd *c, const struct strs *names)
 
 static int run_check_test(struct cmd *c, struct err *e)
 {
-	struct strs names = {0};
-	char *dir;
-	int rc;
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *dir = NULL;
 
 	(void)e;
 	for (int i = 0; i < c->arg_count; i++)
 		strs_add(&names, c->args[i]);
 	dir = folder(c, &names);
-	rc = check_test_main(&names, dir, stdout);
-	strs_finish(&names);
-	free(dir);
-	return rc;
+	return check_test_main(&names, dir, stdout);
 }
 
 const struct cmd_row cmd_check_test = {

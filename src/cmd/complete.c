@@ -6,7 +6,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -32,11 +31,11 @@ static void offer(struct completion *c, const char *word, const char *help)
 /* Offer the first words of commands, or the second words of those that begin with `first`. */
 static void offer_commands(struct completion *c, const char *first)
 {
-	struct strs seen = {0};
+	CLEANUP(strs_finish) struct strs seen = {0};
 
 	for (int i = 0; i < cmd_count; i++) {
 		const struct cmd_row *row = cmd_table[i];
-		struct strs words = {0};
+		CLEANUP(strs_finish) struct strs words = {0};
 
 		if (row->group == GROUP_HIDDEN)
 			continue;
@@ -46,19 +45,16 @@ static void offer_commands(struct completion *c, const char *first)
 		else if (words.n == 2 && str_eq(words.v[0], first))
 			offer(c, words.v[1], row->help);
 		strs_add(&seen, words.v[0]);
-		strs_finish(&words);
 	}
-	strs_finish(&seen);
 }
 
 static void offer_options(struct completion *c)
 {
 	for (int i = 0; i < OPTION_COUNT; i++) {
-		char *word = xasprintf("--%s", option_table[i].name);
+		CLEANUP_FREE char *word = xasprintf("--%s", option_table[i].name);
 
 		if (cmd_options(c->line.row) >> i & 1 && !c->line.option[i])
 			offer(c, word, option_table[i].help);
-		free(word);
 	}
 }
 
@@ -66,7 +62,7 @@ static void offer_options(struct completion *c)
  * them unquoted. */
 static void offer_values(struct completion *c, const char *kind)
 {
-	struct snapshot *s = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	struct reader *r;
 	struct err e;
 
@@ -82,13 +78,12 @@ static void offer_values(struct completion *c, const char *kind)
 		for (size_t i = 0; str_eq(kind, "ID") && i < s->proposal_count; i++)
 			offer(c, s->proposals[i].id, proposal_state_name(s->proposals[i].state));
 	}
-	snapshot_free(s);
 	reader_close(r);
 }
 
 static void offer_argument(struct completion *c)
 {
-	struct strs usage = {0};
+	CLEANUP(strs_finish) struct strs usage = {0};
 
 	strs_split(&usage, c->line.row->args, ' ');
 	for (size_t i = 0; i < usage.n; i++)
@@ -96,18 +91,16 @@ static void offer_argument(struct completion *c)
 			offer_values(c, usage.v[i]);
 			break;
 		}
-	strs_finish(&usage);
 }
 
 static bool parses(struct completion *c, const struct cmd *given, int n)
 {
-	char **argv = xcalloc((size_t)n + 2, sizeof *argv);
+	CLEANUP_FREE char **argv = xcalloc((size_t)n + 2, sizeof *argv);
 	struct err e;
 	int rc;
 
 	memcpy(argv + 1, given->args, (size_t)n * sizeof *argv);
 	rc = cmd_parse_unfinished(&c->line, n + 1, argv, &e);
-	free(argv);
 	return !rc;
 }
 

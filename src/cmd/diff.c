@@ -48,10 +48,9 @@ static int run_diff(struct cmd *c, struct err *e)
 	if (rc)
 		return -1;
 	if (cmd_json(c)) {
-		struct doc *d = finding_to_doc(&f, true);
+		CLEANUP(doc_freep) struct doc *d = finding_to_doc(&f, true);
 
 		out_json(d);
-		doc_free(d);
 	} else {
 		rc = print(&f, e);
 	}

@@ -21,7 +21,7 @@
 static void enrol_finish(struct enrol *en)
 {
 	for (size_t i = 0; i < en->host_count; i++) {
-		struct enrol_host *h = en->hosts[i];
+		CLEANUP_FREE struct enrol_host *h = en->hosts[i];
 
 		free(h->name);
 		strs_finish(&h->scan.paths);
@@ -30,7 +30,6 @@ static void enrol_finish(struct enrol *en)
 		doc_free(h->changes);
 		strs_finish(&h->notes);
 		strs_finish(&h->former_tags);
-		free(h);
 	}
 	free(en->hosts);
 	fleet_free(en->fleet);
@@ -89,8 +88,8 @@ static int look(struct enrol *en, struct err *e)
 /* Show the difference to the accepted file, so that edits by hand are seen too. */
 static bool show_fleet(struct buf *out, const struct enrol *en)
 {
-	struct diff *d = diff_new();
-	struct buf text = {0};
+	CLEANUP(diff_freep) struct diff *d = diff_new();
+	CLEANUP(buf_finish) struct buf text = {0};
 	bool differs = !str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text));
 
 	diff_lines(d, buf_str(&en->accepted_text), en->accepted_text.len, buf_str(&en->new_text),
@@ -99,14 +98,12 @@ static bool show_fleet(struct buf *out, const struct enrol *en)
 	diff_unified(&text, d);
 	if (differs)
 		buf_addf(out, "\n%s", buf_str(&text));
-	buf_finish(&text);
-	diff_free(d);
 	return differs;
 }
 
 static void show_notes(struct buf *out, const struct enrol *en)
 {
-	struct doc *notes = doc_new_map();
+	CLEANUP(doc_freep) struct doc *notes = doc_new_map();
 	const struct enrol_host *h;
 	const char *last = NULL;
 
@@ -121,7 +118,6 @@ static void show_notes(struct buf *out, const struct enrol *en)
 		buf_addf(out, "* %s\n", doc_key(notes, i));
 		last = hosts;
 	}
-	doc_free(notes);
 }
 
 static void show_hosts(struct buf *out, const struct enrol *en)
@@ -129,20 +125,19 @@ static void show_hosts(struct buf *out, const struct enrol *en)
 	buf_addc(out, '\n');
 	for (size_t i = 0; i < en->host_count; i++) {
 		const struct enrol_host *h = en->hosts[i];
-		char *tags = h->error.code ? NULL : strs_join(&h->host->tags, ", ");
+		CLEANUP_FREE char *tags = h->error.code ? NULL : strs_join(&h->host->tags, ", ");
 
 		if (tags)
 			buf_addf(out, "%s: as %s; tags: %s\n", h->name,
 				h->host->user[IDENTITY_LOOK], *tags ? tags : "none");
 		else
 			buf_addf(out, "%s: left out: %s\n", h->name, h->error.msg);
-		free(tags);
 	}
 }
 
 static int confirm(struct enrol *en, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	bool edits = show_fleet(&text, en), installs = enrol_show_install(&text, en), yes = true;
 
 	show_notes(&text, en);
@@ -151,7 +146,6 @@ static int confirm(struct enrol *en, struct err *e)
 		yes = agreed(en, &text, "\nType yes to make the changes above:", "yes");
 	else
 		out_text(buf_str(&text), text.len);
-	buf_finish(&text);
 	if (yes)
 		return 0;
 	if (!ask_possible())
@@ -180,8 +174,9 @@ static int sweep(const struct enrol *en, struct err *e)
 /* Adopt only where there is no reference yet: a second run must not hide drift. */
 static int adopt(struct enrol *en, struct err *e)
 {
-	struct doc *args = host_args(en), *preview, *result = NULL;
-	struct buf text = {0};
+	struct doc *args = host_args(en), *preview;
+	CLEANUP(doc_freep) struct doc *result = NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc = 0;
 
 	doc_set_bool(args, "preview", true);
@@ -206,9 +201,7 @@ static int adopt(struct enrol *en, struct err *e)
 		out_printf(
 			"Nothing was adopted. `opsdeck adopt` can take single hosts and checks.\n");
 	}
-	doc_free(result);
 	doc_free(preview);
-	buf_finish(&text);
 	return rc;
 }
 
@@ -291,7 +284,7 @@ static int report(struct doc **out, struct enrol *en, struct err *e)
 static int run_enrol(struct cmd *c, struct err *e)
 {
 	struct enrol en = {.cmd = c};
-	struct doc *result = NULL;
+	CLEANUP(doc_freep) struct doc *result = NULL;
 	int json = -1, rc;
 
 	if (!c->option[OPTION_ALL] == !c->arg_count)
@@ -310,7 +303,6 @@ static int run_enrol(struct cmd *c, struct err *e)
 		if (result)
 			out_json(result);
 	}
-	doc_free(result);
 	return rc;
 }
 

@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -18,8 +17,8 @@
 /* git prints its own errors, and may ask for the passphrase of a signing key. */
 static int git(const struct enrol *en, const char *const *words, const char *input, struct err *e)
 {
-	struct child_result r = {0};
-	struct strs argv = {0};
+	CLEANUP(child_result_finish) struct child_result r = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	int rc;
 
 	strs_split(&argv, "/usr/bin/env -uGIT_DIR -uGIT_WORK_TREE -uGIT_INDEX_FILE git", ' ');
@@ -36,8 +35,6 @@ static int git(const struct enrol *en, const char *const *words, const char *inp
 	if (!rc && r.exit_status)
 		rc = err_set(e, ERR_FAIL, "`git %s` failed in %s: fix that, and enrol again",
 			words[0], en->dir);
-	child_result_finish(&r);
-	strs_finish(&argv);
 	return rc;
 }
 
@@ -45,17 +42,14 @@ static int git(const struct enrol *en, const char *const *words, const char *inp
 static int transfer(const struct enrol *en, bool push, struct err *e)
 {
 	const char *repo = doc_get_str(en->server, "repo", ""), *side = push ? "receive" : "upload";
-	char *url = xasprintf("file://%s", repo);
-	char *program = xasprintf("--%s-pack=%sgit-%s-pack", side,
+	CLEANUP_FREE char *url = xasprintf("file://%s", repo);
+	CLEANUP_FREE char *program = xasprintf("--%s-pack=%sgit-%s-pack", side,
 		en->cmd->place.system ? "sudo -n -u " SETUP_SERVER " " : "", side);
 	const char *const pushing[] = {"push", "-q", program, url, "HEAD", NULL};
 	const char *const pulling[] = {
 		"pull", "-q", "--no-rebase", "--ff-only", program, url, NULL};
-	int rc = str_eq(repo, en->dir) ? 0 : git(en, push ? pushing : pulling, "", e);
 
-	free(url);
-	free(program);
-	return rc;
+	return str_eq(repo, en->dir) ? 0 : git(en, push ? pushing : pulling, "", e);
 }
 
 int enrol_pull(const struct enrol *en, struct err *e)
@@ -89,11 +83,9 @@ static int check_accepted(struct enrol *en, struct err *e)
 /* Find this out before any host is changed. */
 static int check_author(const struct enrol *en, struct err *e)
 {
-	struct repo_person who = {0};
-	int rc = repo_author(en->repo, &who, e);
+	CLEANUP(repo_person_finish) struct repo_person who = {0};
 
-	repo_person_finish(&who);
-	return rc;
+	return repo_author(en->repo, &who, e);
 }
 
 int enrol_read_repo(struct enrol *en, struct err *e)
@@ -115,8 +107,8 @@ int enrol_read_repo(struct enrol *en, struct err *e)
 static int commit(struct enrol *en, struct err *e)
 {
 	static const char *const words[] = {"commit", "-q", "-F-", "--", "fleet.yml", NULL};
-	struct buf message = {0};
-	struct strs names = {0};
+	CLEANUP(buf_finish) struct buf message = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	const struct enrol_host *h;
 	int rc;
 
@@ -129,8 +121,6 @@ static int commit(struct enrol *en, struct err *e)
 	for (size_t i = 0; names.n > 1 && i < names.n; i++)
 		buf_addf(&message, "%s\n", names.v[i]);
 	rc = git(en, words, buf_str(&message), e);
-	strs_finish(&names);
-	buf_finish(&message);
 	repo_head_finish(&en->head);
 	return rc ? -1 : repo_head(en->repo, &en->head, e);
 }

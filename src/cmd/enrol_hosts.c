@@ -161,7 +161,7 @@ static void plan_route(struct enrol *en, struct enrol_host *h)
 {
 	const struct machine *m = h->machine;
 	const struct host *was = h->host;
-	struct strs hops = {0};
+	CLEANUP(strs_finish) struct strs hops = {0};
 	const char *via = m->via ? add_hops(&hops, en, m->via) : NULL;
 
 	h->login = m->at.user;
@@ -177,7 +177,6 @@ static void plan_route(struct enrol *en, struct enrol_host *h)
 		(was->hop_count && str_eq(was->behind, was->hops[was->hop_count - 1].name)))
 		doc_set_str(h->route, "behind",
 			via && name_is_valid(via) && !str_eq(via, h->name) ? via : NULL);
-	strs_finish(&hops);
 }
 
 /* ---- the new fleet.yml ---- */
@@ -256,9 +255,8 @@ int enrol_choose(struct enrol *en, struct err *e)
 void enrol_group(struct doc *texts, const char *text, const char *host)
 {
 	const char *others = doc_get_str(texts, text, "");
-	char *names = xasprintf("%s%s%s", others, *others ? ", " : "", host);
+	CLEANUP_FREE char *names = xasprintf("%s%s%s", others, *others ? ", " : "", host);
 
 	if (*text)
 		doc_set_str(texts, text, names);
-	free(names);
 }

@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -99,7 +98,7 @@ static void add_key(
 	const char *login = h->host->user[id];
 	bool look = id == IDENTITY_LOOK, own = str_eq(login, h->login);
 	const char *options = "restrict";
-	char *line;
+	CLEANUP_FREE char *line = NULL;
 
 	if (!key || (h->host->sudo == SUDO_NONE && !(look && own)))
 		return;
@@ -115,7 +114,6 @@ static void add_key(
 	if (!j->there.len)
 		buf_adds(&j->there, let_in);
 	add_call(&j->there, (const char *const[]){"let_in", login, key, line, NULL});
-	free(line);
 }
 
 /* For a login that needs no lines, leave only the mark and end the script. */
@@ -206,7 +204,7 @@ void enrol_install(struct enrol *en)
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
 		struct job j;
-		struct buf said = {0};
+		CLEANUP(buf_finish) struct buf said = {0};
 		bool all;
 		int rc = job_init(&j, en, h, &h->error);
 
@@ -224,7 +222,6 @@ void enrol_install(struct enrol *en)
 				rc    ? "failed"
 				: all ? "needs no sudoers file (sudo: all)"
 				      : "installed");
-		buf_finish(&said);
 		job_finish(&j);
 	}
 	own_sudo_finish(&sudo);

@@ -100,16 +100,14 @@ static const char *first_key(const struct machine *m)
 static void add_own_keys(struct machine *m)
 {
 	bool has_key = first_key(m);
-	struct strs lines = {0};
-	struct buf own = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf own = {0};
 
 	own_ssh_known_keys(&own, m);
 	strs_split(&lines, buf_str(&own), '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (*lines.v[i] && (!has_key || *lines.v[i] == '@'))
 			buf_addf(&m->keys, "%s\n", lines.v[i]);
-	strs_finish(&lines);
-	buf_finish(&own);
 }
 
 static void prepare_fetch(void *arg, size_t i, struct strs *argv, struct buf *input)
@@ -130,8 +128,8 @@ static int on_fetched(void *arg, size_t i, struct child_result *r, struct err *e
 
 static void show_key(const struct machine *m)
 {
-	struct buf key = {0}, fingerprint = {0};
-	struct strs words = {0};
+	CLEANUP(buf_finish) struct buf key = {0}, fingerprint = {0};
+	CLEANUP(strs_finish) struct strs words = {0};
 
 	strs_split(&words, first_key(m), ' ');
 	if (words.n > 2 && !base64_decode(&key, words.v[2], strcspn(words.v[2], "\n"), NULL)) {
@@ -139,9 +137,6 @@ static void show_key(const struct machine *m)
 		out_printf("  %s (%s port %d)\n    %s %s\n", m->at.name, m->at.address, m->at.port,
 			words.v[1], buf_str(&fingerprint));
 	}
-	strs_finish(&words);
-	buf_finish(&key);
-	buf_finish(&fingerprint);
 }
 
 /* --yes does not answer this question. */
@@ -206,13 +201,13 @@ static int settle_keys(struct enrol *en, size_t depth, struct err *e)
 static void login_command(
 	struct strs *argv, struct buf *input, const struct enrol_host *h, enum own_ssh_mode mode)
 {
-	char *script = xasprintf("command -v sudo >/dev/null && echo opsdeck:sudo\n"
-				 "{ id %s && id %s; } >/dev/null 2>&1 && echo opsdeck:accounts\n"
-				 "echo opsdeck:in",
-		h->host->user[IDENTITY_LOOK], h->host->user[IDENTITY_APPLY]);
+	CLEANUP_FREE char *script =
+		xasprintf("command -v sudo >/dev/null && echo opsdeck:sudo\n"
+			  "{ id %s && id %s; } >/dev/null 2>&1 && echo opsdeck:accounts\n"
+			  "echo opsdeck:in",
+			h->host->user[IDENTITY_LOOK], h->host->user[IDENTITY_APPLY]);
 
 	own_ssh_command(argv, input, h->machine, mode, script);
-	free(script);
 }
 
 static void take_login(struct enrol_host *h, const struct child_result *r)
@@ -239,9 +234,9 @@ static int on_login(void *arg, size_t i, struct child_result *r, struct err *e)
 /* A login by password helps only a server that has keys of its own. */
 static void after_refusal(const struct enrol *en, struct enrol_host *h)
 {
-	struct child_result r = {0};
-	struct strs argv = {0};
-	struct buf input = {0};
+	CLEANUP(child_result_finish) struct child_result r = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf input = {0};
 
 	err_prefix(&h->error, "no key lets you in (see ssh-add and ssh-copy-id)");
 	if (!doc_len(en->server_keys) || !ask_possible())
@@ -258,9 +253,6 @@ static void after_refusal(const struct enrol *en, struct enrol_host *h)
 		    NULL) &&
 		!r.exit_status)
 		take_login(h, &r);
-	child_result_finish(&r);
-	strs_finish(&argv);
-	buf_finish(&input);
 }
 
 static int try_logins(struct enrol *en, size_t depth, struct err *e)

@@ -56,13 +56,12 @@ static int scan(struct enrol *en, struct err *e)
 static void extend(
 	struct doc *changes, const char *key, const struct strs *old, const struct strs *more)
 {
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 
 	strs_copy(&all, old);
 	strs_copy(&all, more);
 	if (more->n)
 		doc_set_strs(changes, key, &all);
-	strs_finish(&all);
 }
 
 static void note_gaps(struct strs *notes, const struct scan_plan *p)
@@ -87,7 +86,7 @@ static void note_gaps(struct strs *notes, const struct scan_plan *p)
 /* Add the tags that the hosts had in a commit. Hosts that it lacks are added to `done`. */
 static void add_former_tags(const struct enrol *en, const char *commit, struct strs *done)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct enrol_host *h;
 	struct fleet *fleet;
 	struct err e;
@@ -106,12 +105,11 @@ static void add_former_tags(const struct enrol *en, const char *commit, struct s
 		}
 		fleet_free(fleet);
 	}
-	buf_finish(&text);
 }
 
 static int find_former_tags(const struct enrol *en, struct err *e)
 {
-	struct strs versions = {0}, done = {0};
+	CLEANUP(strs_finish) struct strs versions = {0}, done = {0};
 	struct repo_commit *log;
 	size_t n;
 
@@ -127,15 +125,13 @@ static int find_former_tags(const struct enrol *en, struct err *e)
 		add_former_tags(en, log[i].id, &done);
 	}
 	repo_commits_free(log, n);
-	strs_finish(&versions);
-	strs_finish(&done);
 	return 0;
 }
 
 static void plan_checks(const struct enrol *en, struct enrol_host *h)
 {
-	struct doc *answer = doc_new_map();
-	struct strs tags = {0};
+	CLEANUP(doc_freep) struct doc *answer = doc_new_map();
+	CLEANUP(strs_finish) struct strs tags = {0};
 	struct scan_plan p;
 
 	doc_set_strs(answer, "paths", &h->scan.paths);
@@ -143,13 +139,11 @@ static void plan_checks(const struct enrol *en, struct enrol_host *h)
 	scan_plan_make(&p, en->accepted->catalogue, h->host, answer, &h->former_tags);
 	host_check_tags(&tags, h->host);
 	extend(h->changes, "tags", &tags, &p.add_tags);
-	strs_finish(&tags);
 	extend(h->changes, "without", &h->host->without, &p.add_without);
 	if (doc_len(p.add_params))
 		doc_set(h->changes, "params", doc_copy(p.add_params));
 	note_gaps(&h->notes, &p);
 	scan_plan_finish(&p);
-	doc_free(answer);
 }
 
 /* ---- logins and sudo ---- */
@@ -246,14 +240,13 @@ static void plan_all(struct enrol_host *h, const struct doc *entry)
 static void plan_found(const struct enrol *en, struct enrol_host *h)
 {
 	struct doc *found = doc_new_list();
-	struct strs paths = {0};
+	CLEANUP(strs_finish) struct strs paths = {0};
 
 	sudoers_paths(&paths, en->accepted->catalogue, h->host);
 	for (size_t i = 0; i < paths.n; i++)
 		if (strs_has(&h->scan.paths, paths.v[i]))
 			doc_push_str(found, paths.v[i]);
 	doc_set(h->changes, "found", found);
-	strs_finish(&paths);
 }
 
 int enrol_plan(struct enrol *en, struct err *e)

@@ -18,7 +18,7 @@ static void add_family(struct buf *out, const char *name, const char *help)
 /* One invalid byte would make node_exporter drop the whole file. */
 static void add_label(struct buf *out, const char *name, const char *value)
 {
-	struct buf safe = {0};
+	CLEANUP(buf_finish) struct buf safe = {0};
 
 	safe_text(&safe, value, strlen(value), SAFE_TEXT);
 	buf_addf(out, ",%s=\"", name);
@@ -28,7 +28,6 @@ static void add_label(struct buf *out, const char *name, const char *value)
 		buf_addc(out, *s == '\n' ? 'n' : *s);
 	}
 	buf_addc(out, '"');
-	buf_finish(&safe);
 }
 
 /* The caller closes the brace. */
@@ -77,7 +76,7 @@ static void add_findings(struct buf *out, const struct snapshot *s)
 
 static void add_metrics(struct buf *out, const struct finding *f)
 {
-	struct strs written = {0};
+	CLEANUP(strs_finish) struct strs written = {0};
 
 	for (size_t i = 0; i < f->metric_count; i++) {
 		const struct metric *m = &f->metrics[i];
@@ -92,11 +91,11 @@ static void add_metrics(struct buf *out, const struct finding *f)
 		}
 		strs_take(&written, buf_take(&labels));
 	}
-	strs_finish(&written);
 }
 
 static int run_export(struct cmd *c, struct err *e)
 {
+	CLEANUP(buf_finish)
 	struct buf text = {.max = SIZE_MAX / 4}; /* node_exporter drops a file that is cut off */
 	struct snapshot *s;
 	int rc = 0;
@@ -112,7 +111,6 @@ static int run_export(struct cmd *c, struct err *e)
 		rc = file_write(c->args[0], text.data, text.len, 0644, e);
 	else
 		fputs(buf_str(&text), stdout);
-	buf_finish(&text);
 	snapshot_free(s);
 	return rc;
 }

@@ -79,13 +79,13 @@ static void print(const struct finding **list, size_t n)
 
 static void print_json(const struct finding **list, size_t n)
 {
-	struct doc *d = doc_new_map(), *findings = doc_new_list();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *findings = doc_new_list();
 
 	for (size_t i = 0; i < n; i++)
 		doc_push(findings, finding_to_doc(list[i], false));
 	doc_set(d, "findings", findings);
 	out_json(d);
-	doc_free(d);
 }
 
 static void show(const struct cmd *c, const struct snapshot *s, enum finding_state state)

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/file.h"
 #include "client/client.h"
 #include "cmd/cmd.h"
@@ -12,7 +10,7 @@
 static struct doc *local_info(const struct cmd *c)
 {
 	struct doc *d = doc_new_map();
-	char *beside = path_join(c->place.state, "serve.yml");
+	CLEANUP_FREE char *beside = path_join(c->place.state, "serve.yml");
 
 	doc_set_str(d, "version", PACKAGE_VERSION);
 	doc_set_str(d, "program", c->self);
@@ -22,7 +20,6 @@ static struct doc *local_info(const struct cmd *c)
 	doc_set_str(d, "socket", c->place.socket);
 	doc_set_str(
 		d, "config", c->place.config || !file_exists(beside) ? c->place.config : beside);
-	free(beside);
 	doc_set_bool(d, "system", c->place.system);
 	return d;
 }
@@ -85,7 +82,7 @@ static void print_map(const struct doc *d, const char *indent)
 
 static int run_info(struct cmd *c, struct err *e)
 {
-	struct doc *d = local_info(c);
+	CLEANUP(doc_freep) struct doc *d = local_info(c);
 
 	(void)e;
 	ask(c, d);
@@ -93,7 +90,6 @@ static int run_info(struct cmd *c, struct err *e)
 		out_json(d);
 	else
 		print_map(d, "");
-	doc_free(d);
 	return 0;
 }
 

@@ -43,25 +43,21 @@ static char *machine_name(void)
 
 static int make_sandbox(const char *dir, const char *name, struct err *e)
 {
-	char *sandbox = path_join(dir, INIT_SANDBOX), *motd = path_join(sandbox, "motd");
-	char *text = xasprintf("Welcome to %s.\n", name);
+	CLEANUP_FREE char *sandbox = path_join(dir, INIT_SANDBOX),
+			  *motd = path_join(sandbox, "motd");
+	CLEANUP_FREE char *text = xasprintf("Welcome to %s.\n", name);
 	int rc = dir_make(sandbox, 0755, e);
 
 	if (!rc && !file_exists(motd))
 		rc = file_write(motd, text, strlen(text), 0644, e);
-	free(text);
-	free(motd);
-	free(sandbox);
 	return rc;
 }
 
 static bool has_file(const char *dir, const char *name)
 {
-	char *path = path_join(dir, name);
-	bool has = file_exists(path);
+	CLEANUP_FREE char *path = path_join(dir, name);
 
-	free(path);
-	return has;
+	return file_exists(path);
 }
 
 static int make_repo(
@@ -116,11 +112,9 @@ static void plan_finish(struct plan *p)
 
 static bool is_empty(const char *dir)
 {
-	struct strs names = {0};
-	bool empty = !dir_list(&names, dir, NULL) && !names.n;
+	CLEANUP(strs_finish) struct strs names = {0};
 
-	strs_finish(&names);
-	return empty;
+	return !dir_list(&names, dir, NULL) && !names.n;
 }
 
 /* True if the argument is FILE, not DIR. An Ansible inventory can be a folder too. */
@@ -214,12 +208,11 @@ static void tell_hosts(const struct import_hosts *f)
 
 	for (size_t i = 0; i < f->n; i++) {
 		const struct import_host *h = &f->v[i];
-		char *tags = strs_join(&h->tags, ", ");
+		CLEANUP_FREE char *tags = strs_join(&h->tags, ", ");
 
 		out_row(&table, (const char *const[]){h->name, h->address, tags});
 		for (size_t k = 0; k < h->notes.n; k++)
 			out_note("%s: %s", h->name, h->notes.v[k]);
-		free(tags);
 	}
 	out_table_end(&table);
 }
@@ -246,9 +239,9 @@ static void tell(const struct plan *p, const char *dir, bool made)
 /* Add the hosts that the fleet.yml of an existing ops repo lacks. */
 static int add_hosts(struct plan *p, char *dir, struct err *e)
 {
-	struct buf before = {0}, after = {0};
-	struct doc *changes = doc_new_map();
-	struct fleet *fleet = NULL;
+	CLEANUP(buf_finish) struct buf before = {0}, after = {0};
+	CLEANUP(doc_freep) struct doc *changes = doc_new_map();
+	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
 	int rc = intent_dir_read(dir, "fleet.yml", &before, e);
 
 	if (!rc)
@@ -268,17 +261,13 @@ static int add_hosts(struct plan *p, char *dir, struct err *e)
 	} else {
 		out_printf("%s has all of these hosts already: nothing was changed\n", dir);
 	}
-	fleet_free(fleet);
-	doc_free(changes);
-	buf_finish(&before);
-	buf_finish(&after);
 	return rc;
 }
 
 static int make(struct cmd *c, struct plan *p, struct err *e)
 {
 	bool made;
-	char *dir;
+	CLEANUP_FREE char *dir = NULL;
 	int rc;
 
 	if (refuse_others(p->dir, e) || find_hosts(c, p, e) || dir_make(p->dir, 0755, e))
@@ -292,7 +281,6 @@ static int make(struct cmd *c, struct plan *p, struct err *e)
 		tell(p, dir, made);
 	if (!rc && c->option[OPTION_KNOWN_HOSTS])
 		rc = init_take_keys(c, dir, e);
-	free(dir);
 	return rc;
 }
 

@@ -42,14 +42,13 @@ static int keep_result(void *arg, size_t item, struct child_result *r, struct er
  * inventory. */
 static int ask(struct asking *a, bool with_vars, struct err *e)
 {
-	struct strs argv = {0}, items = {0}, env = {0};
+	CLEANUP(strs_finish) struct strs argv = {0}, items = {0}, env = {0};
 	const struct tool_spec spec = {.argv = &argv,
 		.items = &items,
 		.env = &env,
 		.dir = a->dir,
 		.out_max = LIST_MAX,
 		.deadline_ms = DEADLINE_MS};
-	int rc;
 
 	strs_add(&argv, a->program);
 	if (a->inventory) {
@@ -67,11 +66,7 @@ static int ask(struct asking *a, bool with_vars, struct err *e)
 		strs_add(&env, "ANSIBLE_VARS_ENABLED=");
 	child_result_finish(&a->result);
 	a->result = (struct child_result){0};
-	rc = tool_run(&spec, keep_result, a, e);
-	strs_finish(&argv);
-	strs_finish(&items);
-	strs_finish(&env);
-	return rc;
+	return tool_run(&spec, keep_result, a, e);
 }
 
 static bool answered(const struct asking *a)
@@ -100,7 +95,7 @@ static char *complaint(const struct asking *a)
 
 static int ask_twice(struct asking *a, struct strs *left_out, struct err *e)
 {
-	char *why;
+	CLEANUP_FREE char *why = NULL;
 	int rc;
 
 	if (ask(a, true, e))
@@ -116,16 +111,13 @@ static int ask_twice(struct asking *a, struct strs *left_out, struct err *e)
 				"logins there: %s. To have them: ansible-inventory%s%s --list "
 				"--ask-vault-pass | opsdeck init DIR --from-ansible -",
 				why, a->inventory ? " -i " : "", a->inventory ? a->inventory : "");
-			free(why);
 			return 0;
 		}
 	}
-	rc = err_set(e, ERR_INPUT, "ansible-inventory: %s%s", why,
+	return err_set(e, ERR_INPUT, "ansible-inventory: %s%s", why,
 		!a->run && strstr(why, "parse")
 			? " (scripts and the settings of plugins need --run)"
 			: "");
-	free(why);
-	return rc;
 }
 
 /* ---- scripts and plugins ---- */
@@ -144,7 +136,7 @@ static bool is_script(const char *path)
 /* The first script in an inventory. Heap, or NULL. */
 static char *find_script(const char *path, int depth)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	char *found = NULL;
 
 	if (!file_is_dir(path))
@@ -152,14 +144,12 @@ static char *find_script(const char *path, int depth)
 	if (depth < DEPTH_MAX && dir_list(&names, path, NULL))
 		strs_finish(&names);
 	for (size_t i = 0; i < names.n && !found; i++) {
-		char *inner = path_join(path, names.v[i]);
+		CLEANUP_FREE char *inner = path_join(path, names.v[i]);
 
 		if (*names.v[i] != '.' && !str_eq(names.v[i], "group_vars") &&
 			!str_eq(names.v[i], "host_vars"))
 			found = find_script(inner, depth + 1);
-		free(inner);
 	}
-	strs_finish(&names);
 	return found;
 }
 
@@ -187,14 +177,12 @@ static const char *choose_dir(void)
 
 static char *absolute(const char *path)
 {
-	char *here, *out;
+	CLEANUP_FREE char *here = NULL;
 
 	if (!path || *path == '/')
 		return path ? xstrdup(path) : NULL;
 	here = getcwd(NULL, 0);
-	out = path_join(here ? here : "/", path);
-	free(here);
-	return out;
+	return path_join(here ? here : "/", path);
 }
 
 static int list(
@@ -234,7 +222,7 @@ static int list(
 int init_from_ansible(struct import_hosts *out, const char *inventory, bool run, struct err *e)
 {
 	bool from_stdin = str_eq(inventory, "-");
-	struct buf text = {.max = LIST_MAX};
+	CLEANUP(buf_finish) struct buf text = {.max = LIST_MAX};
 	int rc = 0;
 
 	if (from_stdin)
@@ -251,6 +239,5 @@ int init_from_ansible(struct import_hosts *out, const char *inventory, bool run,
 			: inventory ? inventory
 				    : "Ansible's inventory",
 			e);
-	buf_finish(&text);
 	return rc;
 }

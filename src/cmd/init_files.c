@@ -105,33 +105,30 @@ static void add(struct init_file *out, size_t *n, const char *path, char *text)
 
 static void add_sandbox(struct buf *out, const char *dir)
 {
-	char *path = xasprintf("%s/" INIT_SANDBOX, dir);
+	CLEANUP_FREE char *path = xasprintf("%s/" INIT_SANDBOX, dir);
 
 	buf_adds(out, "    sandbox: ");
 	json_write_str(out, path, strlen(path));
 	buf_adds(out, "          # files in here may be changed without sudo\n");
-	free(path);
 }
 
 static void add_without(struct buf *out, const struct strs *tags)
 {
-	struct strs unfit = {0};
-	char *names;
+	CLEANUP(strs_finish) struct strs unfit = {0};
+	CLEANUP_FREE char *names = NULL;
 
 	init_unfit(&unfit, tags);
 	names = strs_join(&unfit, ", ");
 	if (unfit.n)
 		buf_addf(out, "    without: [%s]          # nothing here for them to check\n",
 			names);
-	free(names);
-	strs_finish(&unfit);
 }
 
 static char *fleet_text(const char *dir, const char *name, const char *hosts)
 {
-	struct strs tags = {0};
-	struct buf more = {0};
-	char *list, *text;
+	CLEANUP(strs_finish) struct strs tags = {0};
+	CLEANUP(buf_finish) struct buf more = {0};
+	CLEANUP_FREE char *list = NULL;
 
 	strs_add(&tags, "linux");
 	if (dir) {
@@ -140,24 +137,18 @@ static char *fleet_text(const char *dir, const char *name, const char *hosts)
 	}
 	add_without(&more, &tags);
 	list = strs_join(&tags, ", ");
-	text = xasprintf(fleet_yml, name, list, buf_str(&more), hosts ? hosts : example);
-	free(list);
-	buf_finish(&more);
-	strs_finish(&tags);
-	return text;
+	return xasprintf(fleet_yml, name, list, buf_str(&more), hosts ? hosts : example);
 }
 
 static char *policy_text(const char *dir, const char *name)
 {
-	char *rule = dir ? xasprintf("  # The sandbox is there to play in.\n"
-				     "  - {name: sandbox, hosts: [%s], kinds: [file], "
-				     "action: approve}\n",
-				   name)
-			 : xstrdup(""),
-	     *text = xasprintf(policy_yml, rule);
+	CLEANUP_FREE char *rule = dir ? xasprintf("  # The sandbox is there to play in.\n"
+						  "  - {name: sandbox, hosts: [%s], kinds: [file], "
+						  "action: approve}\n",
+						name)
+				      : xstrdup("");
 
-	free(rule);
-	return text;
+	return xasprintf(policy_yml, rule);
 }
 
 size_t init_files(struct init_file *out, const char *dir, const char *name, const char *hosts)

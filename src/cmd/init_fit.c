@@ -2,8 +2,6 @@
 
 #include "cmd/init_fit.h"
 
-#include <stdlib.h>
-
 #include "base/file.h"
 #include "base/mem.h"
 #include "import/detect.h"
@@ -13,16 +11,14 @@
 
 static bool fits(const struct check *c)
 {
-	struct doc *detect = detect_of(c);
-	struct strs paths = {0};
+	CLEANUP(doc_freep) struct doc *detect = detect_of(c);
+	CLEANUP(strs_finish) struct strs paths = {0};
 	bool found;
 
 	detect_paths(&paths, detect);
 	found = !paths.n;
 	for (size_t i = 0; i < paths.n && !found; i++)
 		found = file_exists(paths.v[i]);
-	strs_finish(&paths);
-	doc_free(detect);
 	return found;
 }
 
@@ -36,8 +32,8 @@ static bool has_tag(const struct check *c, const struct strs *tags)
 
 void init_unfit(struct strs *out, const struct strs *tags)
 {
-	char *dir = path_join(intent_datadir(), "checks");
-	struct strs names = {0};
+	CLEANUP_FREE char *dir = path_join(intent_datadir(), "checks");
+	CLEANUP(strs_finish) struct strs names = {0};
 	struct check c;
 
 	if (check_folder_names(&names, dir, NULL, NULL))
@@ -47,6 +43,4 @@ void init_unfit(struct strs *out, const struct strs *tags)
 			strs_add(out, c.name);
 		check_finish(&c);
 	}
-	strs_finish(&names);
-	free(dir);
 }

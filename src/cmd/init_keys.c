@@ -2,7 +2,6 @@
 
 #include "cmd/init_keys.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -19,8 +18,8 @@
 
 static int load(struct known_hosts **out, const char *path, struct err *e)
 {
-	struct buf text = {.max = FILE_MAX};
-	struct strs complaints = {0};
+	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
+	CLEANUP(strs_finish) struct strs complaints = {0};
 	int rc = file_read(&text, path, FILE_MAX, e);
 
 	if (!rc) {
@@ -29,8 +28,6 @@ static int load(struct known_hosts **out, const char *path, struct err *e)
 	}
 	for (size_t i = 0; i < complaints.n; i++)
 		out_note("left out: %s", complaints.v[i]);
-	strs_finish(&complaints);
-	buf_finish(&text);
 	return rc;
 }
 
@@ -41,13 +38,12 @@ static int load(struct known_hosts **out, const char *path, struct err *e)
 static bool copy_keys(struct buf *out, struct known_hosts *own, const struct known_hosts *from,
 	const char *address, const char *key_name, int port)
 {
-	struct strs known = {0};
+	CLEANUP(strs_finish) struct strs known = {0};
 	size_t before = out->len;
 
 	known_hosts_algorithms(&known, own, key_name, port);
 	if (!known.n)
 		known_hosts_export_as(out, from, address, port, key_name, port);
-	strs_finish(&known);
 	known_hosts_read(own, buf_str(out) + before, out->len - before, "known_hosts", NULL);
 	return out->len > before;
 }
@@ -56,7 +52,7 @@ static bool copy_keys(struct buf *out, struct known_hosts *own, const struct kno
 static size_t collect(struct buf *out, const struct fleet *fleet, const struct known_hosts *from,
 	const struct buf *ours)
 {
-	struct known_hosts *own = known_hosts_new();
+	CLEANUP(known_hosts_freep) struct known_hosts *own = known_hosts_new();
 	size_t hosts = 0;
 
 	known_hosts_read(own, buf_str(ours), ours->len, "known_hosts", NULL);
@@ -70,7 +66,6 @@ static size_t collect(struct buf *out, const struct fleet *fleet, const struct k
 				h->hops[k].port);
 		hosts += copy_keys(out, own, from, h->address, host_key_name(h), h->port);
 	}
-	known_hosts_free(own);
 	return hosts;
 }
 
@@ -91,7 +86,7 @@ static int agreed(struct cmd *c, const struct buf *lines, size_t hosts, struct e
 static int take(struct cmd *c, const struct fleet *fleet, const struct known_hosts *from,
 	const char *path, struct err *e)
 {
-	struct buf ours = {.max = FILE_MAX}, lines = {.max = FILE_MAX};
+	CLEANUP(buf_finish) struct buf ours = {.max = FILE_MAX}, lines = {.max = FILE_MAX};
 	size_t hosts;
 	int rc = file_exists(path) ? file_read(&ours, path, FILE_MAX, e) : 0;
 
@@ -104,26 +99,20 @@ static int take(struct cmd *c, const struct fleet *fleet, const struct known_hos
 			rc = file_write(path, ours.data, ours.len, 0600, e);
 		}
 	}
-	buf_finish(&ours);
-	buf_finish(&lines);
 	return rc;
 }
 
 int init_take_keys(struct cmd *c, const char *repo, struct err *e)
 {
-	char *state =
+	CLEANUP_FREE char *state =
 		c->option[OPTION_STATE] ? xstrdup(c->option[OPTION_STATE]) : place_state(repo);
-	char *path = path_join(state, "known_hosts");
-	struct known_hosts *from = NULL;
-	struct intent *in = NULL;
+	CLEANUP_FREE char *path = path_join(state, "known_hosts");
+	CLEANUP(known_hosts_freep) struct known_hosts *from = NULL;
+	CLEANUP(intent_freep) struct intent *in = NULL;
 	int rc = -1;
 
 	if (!intent_load_dir(&in, repo, intent_datadir(), NULL, e) &&
 		!load(&from, c->option[OPTION_KNOWN_HOSTS], e) && !dir_make(state, 0750, e))
 		rc = take(c, in->fleet, from, path, e);
-	known_hosts_free(from);
-	intent_free(in);
-	free(path);
-	free(state);
 	return rc;
 }

@@ -42,8 +42,8 @@ static int include(
 	void *arg, const char *pattern, struct strs *names, struct strs *texts, struct err *e)
 {
 	size_t *bytes = arg;
-	char *full = *pattern == '/' || *pattern == '~' ? xstrdup(pattern)
-							: path_join("~/.ssh", pattern);
+	CLEANUP_FREE char *full = *pattern == '/' || *pattern == '~' ? xstrdup(pattern)
+								     : path_join("~/.ssh", pattern);
 	glob_t found = {0};
 	int rc = 0;
 
@@ -63,16 +63,15 @@ static int include(
 		strs_take(texts, buf_take(&text));
 	}
 	globfree(&found);
-	free(full);
 	return rc;
 }
 
 int init_ssh_names(struct strs *names, struct strs *places, const char *file, struct err *e)
 {
 	const struct passwd *me = getpwuid(getuid()); /* ssh ignores $HOME too */
-	struct buf text;
+	CLEANUP(buf_finish) struct buf text = {0};
 	size_t bytes = 0;
-	char *path;
+	CLEANUP_FREE char *path = NULL;
 	int rc;
 
 	if (!me)
@@ -82,8 +81,6 @@ int init_ssh_names(struct strs *names, struct strs *places, const char *file, st
 	rc = read_file(&text, path, e);
 	if (!rc)
 		rc = ssh_config_names(names, places, buf_str(&text), path, include, &bytes, e);
-	buf_finish(&text);
-	free(path);
 	return rc;
 }
 
@@ -136,12 +133,11 @@ static int on_answer(void *arg, size_t i, struct child_result *r, struct err *e)
 
 static int ask(struct asking *a, struct err *e)
 {
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	const struct tool_spec spec = {.argv = &argv,
 		.items = &a->asked,
 		.out_max = ANSWER_MAX,
 		.deadline_ms = DEADLINE_MS};
-	int rc;
 
 	strs_add(&argv, a->ssh);
 	strs_add(&argv, "-TG");
@@ -149,9 +145,7 @@ static int ask(struct asking *a, struct err *e)
 	if (a->file)
 		strs_addf(&argv, "-F%s", a->file);
 	strs_add(&argv, "--");
-	rc = tool_run(&spec, on_answer, a, e);
-	strs_finish(&argv);
-	return rc;
+	return tool_run(&spec, on_answer, a, e);
 }
 
 /* ---- hosts ---- */
@@ -162,11 +156,10 @@ static void take(struct import_hosts *out, const struct asking *a)
 		const char *name = a->names.v[i];
 		bool asked = at < a->asked.n && str_eq(a->asked.v[at], name);
 		const char *answer = asked ? a->answers[at++] : "";
-		char *user = answer ? ssh_config_value(answer, "user") : NULL;
+		CLEANUP_FREE char *user = answer ? ssh_config_value(answer, "user") : NULL;
 
 		if (answer)
 			ssh_config_take(out, name, a->places.v[i], answer, user);
-		free(user);
 	}
 	strs_copy(&out->left_out, &a->failures);
 }
@@ -176,11 +169,10 @@ static int read_hosts(struct import_hosts *out, struct asking *a, struct err *e)
 	if (init_ssh_names(&a->names, &a->places, a->file, e))
 		return -1;
 	for (size_t i = 0; i < a->names.n; i++) {
-		char *name = import_name(a->names.v[i]);
+		CLEANUP_FREE char *name = import_name(a->names.v[i]);
 
 		if (name_is_valid(name))
 			strs_add(&a->asked, a->names.v[i]);
-		free(name);
 	}
 	a->answers = xcalloc(a->asked.n + 1, sizeof *a->answers);
 	if (ask(a, e))

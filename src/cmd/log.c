@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/mem.h"
 #include "cmd/cmd.h"
@@ -19,27 +17,26 @@ static void print(const struct transition *t, size_t n)
 
 	for (size_t i = 0; i < n; i++) {
 		const char *summary = t[i].summary ? t[i].summary : "";
-		char *text =
+		CLEANUP_FREE char *text =
 			t[i].cause ? xasprintf("%s (%s)", summary, t[i].cause) : xstrdup(summary);
 		char at[TIME_RFC3339];
 
 		time_format(at, t[i].at_ms);
 		out_row(&table, (const char *[]){at, t[i].host, t[i].check,
 					finding_state_name(t[i].to), text});
-		free(text);
 	}
 	out_table_end(&table);
 }
 
 static void print_json(const struct transition *t, size_t n)
 {
-	struct doc *d = doc_new_map(), *list = doc_new_list();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *list = doc_new_list();
 
 	for (size_t i = 0; i < n; i++)
 		doc_push(list, transition_to_doc(&t[i]));
 	doc_set(d, "transitions", list);
 	out_json(d);
-	doc_free(d);
 }
 
 static int run_log(struct cmd *c, struct err *e)

@@ -14,7 +14,7 @@ typedef void print_fn(struct buf *out, const struct doc *result);
 static int call(struct cmd *c, enum request request, struct doc *args, const char *key,
 	print_fn *print, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct doc *result;
 
 	doc_set_str(args, "host", c->args[0]);
@@ -28,7 +28,6 @@ static int call(struct cmd *c, enum request request, struct doc *args, const cha
 		out_json(result);
 	else
 		out_text(buf_str(&text), text.len);
-	buf_finish(&text);
 	doc_free(result);
 	return 0;
 }

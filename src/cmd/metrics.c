@@ -89,13 +89,13 @@ static int run_metrics(struct cmd *c, struct err *e)
 	if (rc || (!n && cmd_known(c, host, check, e)))
 		return -1;
 	if (cmd_json(c)) {
-		struct doc *d = doc_new_map(), *all = doc_new_list();
+		CLEANUP(doc_freep) struct doc *d = doc_new_map();
+		struct doc *all = doc_new_list();
 
 		for (size_t i = 0; i < n; i++)
 			doc_push(all, series_doc(&list[i]));
 		doc_set(d, "metrics", all);
 		out_json(d);
-		doc_free(d);
 	} else {
 		print(list, n);
 		if (!n)

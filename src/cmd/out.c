@@ -20,11 +20,10 @@
 
 static void put(FILE *to, const char *s, size_t n)
 {
-	struct buf safe = {0};
+	CLEANUP(buf_finish) struct buf safe = {0};
 
 	safe_lines(&safe, s, n, SAFE_TEXT);
 	fwrite(buf_str(&safe), 1, safe.len, to);
-	buf_finish(&safe);
 }
 
 void out_text(const char *s, size_t n)
@@ -35,25 +34,23 @@ void out_text(const char *s, size_t n)
 void out_printf(const char *fmt, ...)
 {
 	va_list ap;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
 	put(stdout, text, strlen(text));
-	free(text);
 }
 
 __attribute__((format(printf, 2, 0))) static void put_err(
 	const char *prefix, const char *fmt, va_list ap)
 {
-	char *text = xvasprintf(fmt, ap);
+	CLEANUP_FREE char *text = xvasprintf(fmt, ap);
 
 	fflush(stdout);
 	fputs(prefix, stderr);
 	put(stderr, text, strlen(text));
 	fputc('\n', stderr);
-	free(text);
 }
 
 void out_error(const char *fmt, ...)
@@ -90,7 +87,7 @@ static void put_escaped(struct buf *out, int32_t cp)
 /* JSON has non-ASCII characters only in strings, so they can be escaped without parsing it. */
 void out_json(const struct doc *d)
 {
-	struct buf json = {0}, out = {0};
+	CLEANUP(buf_finish) struct buf json = {0}, out = {0};
 	size_t at = 0;
 
 	json_write_pretty(&json, d);
@@ -107,8 +104,6 @@ void out_json(const struct doc *d)
 		at += n;
 	}
 	fwrite(buf_str(&out), 1, out.len, stdout);
-	buf_finish(&json);
-	buf_finish(&out);
 }
 
 /* ---- diffs and views ---- */
@@ -152,7 +147,7 @@ void out_add_diff(struct buf *out, const struct doc *doc)
 
 void out_data(const char *label, const char *fmt, ...)
 {
-	struct buf text = {0}, lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, lines = {0};
 	va_list ap;
 
 	va_start(ap, fmt);
@@ -160,13 +155,11 @@ void out_data(const char *label, const char *fmt, ...)
 	va_end(ap);
 	marks_bytes(&lines, buf_str(&text), text.len, label);
 	out_text(buf_str(&lines), lines.len);
-	buf_finish(&text);
-	buf_finish(&lines);
 }
 
 void out_diff_doc(const struct doc *doc)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct diff *d;
 	struct err e;
 
@@ -177,7 +170,6 @@ void out_diff_doc(const struct doc *doc)
 	for (size_t i = 0; i < d->line_count; i++)
 		diff_line_marked(&text, &d->lines[i]);
 	out_text(buf_str(&text), text.len);
-	buf_finish(&text);
 	diff_free(d);
 }
 
@@ -244,7 +236,7 @@ void out_row(struct out_table *t, const char *const *cells)
 
 void out_table_end(struct out_table *t)
 {
-	size_t *width = xcalloc(t->columns + 1, sizeof *width);
+	CLEANUP_FREE size_t *width = xcalloc(t->columns + 1, sizeof *width);
 
 	for (size_t i = 0; i < t->count; i++) {
 		size_t cells = safe_cells(t->cells[i]);
@@ -263,7 +255,6 @@ void out_table_end(struct out_table *t)
 		free(t->cells[i]);
 	}
 	free(t->cells);
-	free(width);
 	*t = (struct out_table){.columns = t->columns, .data_from = t->data_from};
 }
 

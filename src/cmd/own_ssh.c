@@ -65,7 +65,7 @@ static int make_folder(struct own_ssh *s, struct err *e)
 int own_ssh_new(struct own_ssh **out, const char *file, struct err *e)
 {
 	struct own_ssh *s = xcalloc(1, sizeof *s);
-	struct strs places = {0};
+	CLEANUP(strs_finish) struct strs places = {0};
 	int rc;
 
 	*s = (struct own_ssh){.dir = DIR_PATTERN, .end = &s->first};
@@ -75,7 +75,6 @@ int own_ssh_new(struct own_ssh **out, const char *file, struct err *e)
 		rc = -1;
 	else
 		rc = make_folder(s, e);
-	strs_finish(&places);
 	*out = rc ? NULL : s;
 	if (rc)
 		own_ssh_free(s);
@@ -110,11 +109,9 @@ void own_ssh_free(struct own_ssh *s)
 static int write_file(
 	const struct machine *m, const char *suffix, const struct buf *text, struct err *e)
 {
-	char *path = xasprintf("%s.%s", m->files, suffix);
-	int rc = file_write(path, buf_str(text), text->len, 0600, e);
+	CLEANUP_FREE char *path = xasprintf("%s.%s", m->files, suffix);
 
-	free(path);
-	return rc;
+	return file_write(path, buf_str(text), text->len, 0600, e);
 }
 
 /* The first value of an option counts, so ours come before the user's. */
@@ -131,8 +128,7 @@ static int write_config(const struct own_ssh *s, const struct machine *m, struct
 		"PermitLocalCommand no\nRemoteCommand none\nRequestTTY no\n"
 		"ForkAfterAuthentication no\nStdinNull no\nSessionType default\n"
 		"GSSAPIDelegateCredentials no\nTunnel no\nConnectTimeout 30\n";
-	struct buf text = {0};
-	int rc;
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	buf_addf(&text, "%sUser %s\nPort %d\nUserKnownHostsFile %s.keys\nControlPath %s.sock\n",
 		fixed, m->at.user, m->at.port, m->files, m->files);
@@ -143,9 +139,7 @@ static int write_config(const struct own_ssh *s, const struct machine *m, struct
 		buf_addf(&text, "Include \"%s\"\n", s->file);
 	else
 		buf_adds(&text, "Include ~/.ssh/config\nMatch all\nInclude /etc/ssh/ssh_config\n");
-	rc = write_file(m, "conf", &text, e);
-	buf_finish(&text);
-	return rc;
+	return write_file(m, "conf", &text, e);
 }
 
 /* ---- what ssh knows ---- */
@@ -162,8 +156,8 @@ int own_ssh_error(struct err *e, enum err_code code, const char *printed)
 /* Heap, or NULL with an error. */
 static char *settings_of(const char *file, const struct hop *to, struct err *e)
 {
-	struct child_result r = {0};
-	struct strs argv = {0};
+	CLEANUP(child_result_finish) struct child_result r = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	char *settings = NULL;
 
 	strs_split(&argv, "/usr/bin/env ssh -TG -oIgnoreUnknown=*", ' ');
@@ -185,8 +179,6 @@ static char *settings_of(const char *file, const struct hop *to, struct err *e)
 		else
 			settings = buf_take(&r.out);
 	}
-	child_result_finish(&r);
-	strs_finish(&argv);
 	return settings;
 }
 
@@ -213,13 +205,13 @@ static struct machine *find(
 
 static int read_jumps(struct own_ssh *s, struct machine *m, int level, struct err *e)
 {
-	char *jumps = ssh_config_value(m->settings, "proxyjump");
-	struct strs texts = {0};
+	CLEANUP_FREE char *jumps = ssh_config_value(m->settings, "proxyjump");
+	CLEANUP(strs_finish) struct strs texts = {0};
 	int rc = 0;
 
 	strs_split(&texts, jumps ? jumps : "", ',');
 	for (size_t i = 0; !rc && i < texts.n; i++) {
-		struct hop hop;
+		CLEANUP(hop_finish) struct hop hop = {0};
 
 		if (!hop_parse(&hop, texts.v[i]))
 			rc = err_set(e, ERR_INPUT, "ProxyJump %.80s is not [USER@]HOST[:PORT]",
@@ -228,10 +220,7 @@ static int read_jumps(struct own_ssh *s, struct machine *m, int level, struct er
 			rc = err_set(e, ERR_INPUT, "its jump hosts lead in a circle");
 		else if (!(m->via = find(s, &hop, m->via, level + 1, e)))
 			rc = -1;
-		hop_finish(&hop);
 	}
-	strs_finish(&texts);
-	free(jumps);
 	return rc;
 }
 
@@ -289,13 +278,12 @@ void own_ssh_extras(struct buf *out, struct own_ssh *s, const struct machine *m)
 		s->defaults = settings_of(s->file ? "/dev/null" : "/etc/ssh/ssh_config",
 			&(struct hop){.name = name}, NULL);
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-		char *value = ssh_config_value(m->settings, keys[i]);
-		char *usual = ssh_config_value(s->defaults ? s->defaults : "", keys[i]);
+		CLEANUP_FREE char *value = ssh_config_value(m->settings, keys[i]);
+		CLEANUP_FREE char *usual =
+			ssh_config_value(s->defaults ? s->defaults : "", keys[i]);
 
 		if (value && !str_eq(value, usual))
 			buf_addf(out, "\t%s %s\n", keys[i], value);
-		free(value);
-		free(usual);
 	}
 }
 
@@ -303,25 +291,23 @@ void own_ssh_extras(struct buf *out, struct own_ssh *s, const struct machine *m)
 
 static void keys_in_file(struct buf *out, const char *path, const char *host, int port)
 {
-	struct known_hosts *known = known_hosts_new();
-	struct buf text = {0};
+	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
+	CLEANUP(buf_finish) struct buf text = {0};
 	glob_t found = {0};
 
 	if (!glob(path, GLOB_TILDE, NULL, &found) &&
 		!file_read(&text, found.gl_pathv[0], FILE_MAX, NULL))
 		known_hosts_read(known, buf_str(&text), text.len, path, NULL);
 	known_hosts_export_as(out, known, host, port, KEYS_ALIAS, KEYS_PORT);
-	known_hosts_free(known);
 	globfree(&found);
-	buf_finish(&text);
 }
 
 void own_ssh_known_keys(struct buf *out, const struct machine *m)
 {
-	char *own = ssh_config_value(m->settings, "userknownhostsfile");
-	char *global = ssh_config_value(m->settings, "globalknownhostsfile");
-	char *alias = ssh_config_value(m->settings, "hostkeyalias");
-	struct strs files = {0};
+	CLEANUP_FREE char *own = ssh_config_value(m->settings, "userknownhostsfile");
+	CLEANUP_FREE char *global = ssh_config_value(m->settings, "globalknownhostsfile");
+	CLEANUP_FREE char *alias = ssh_config_value(m->settings, "hostkeyalias");
+	CLEANUP(strs_finish) struct strs files = {0};
 
 	strs_split(&files, own ? own : "", ' ');
 	strs_split(&files, global ? global : "", ' ');
@@ -329,10 +315,6 @@ void own_ssh_known_keys(struct buf *out, const struct machine *m)
 		if (!str_eq(files.v[i], "none"))
 			keys_in_file(out, files.v[i], alias ? alias : m->at.address,
 				alias ? KEYS_PORT : m->at.port);
-	strs_finish(&files);
-	free(own);
-	free(global);
-	free(alias);
 }
 
 int own_ssh_trust(const struct machine *m, struct err *e)
@@ -342,10 +324,9 @@ int own_ssh_trust(const struct machine *m, struct err *e)
 
 void own_ssh_fetched_key(struct buf *out, const struct machine *m)
 {
-	char *path = xasprintf("%s.fetched", m->files);
+	CLEANUP_FREE char *path = xasprintf("%s.fetched", m->files);
 
 	keys_in_file(out, path, KEYS_ALIAS, KEYS_PORT);
-	free(path);
 }
 
 /* ---- commands ---- */

@@ -4,7 +4,6 @@
 
 #include <poll.h>
 #include <signal.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -54,7 +53,7 @@ static int answer_prompt(struct dialogue *d, struct err *e)
 	bool first = !d->prompts++, given;
 	char own[PASSWORD_MAX] = "";
 	char *password = first ? d->shared->password : own;
-	char *question =
+	CLEANUP_FREE char *question =
 		first ? xasprintf("sudo password (for %s, and offered once to each further host):",
 				d->name)
 		      : xasprintf("%s refused that. sudo password for this host only:", d->name);
@@ -65,7 +64,6 @@ static int answer_prompt(struct dialogue *d, struct err *e)
 	given = *password || ask_secret(question, password, PASSWORD_MAX);
 	send_text(d, password);
 	explicit_bzero(own, sizeof own);
-	free(question);
 	buf_reset(&d->output);
 	return given ? 0
 		     : err_set(e, ERR_REFUSED,
@@ -92,12 +90,11 @@ static int converse(struct dialogue *d, bool as_root, struct err *e)
 
 static void write_call(struct buf *out, const char *script, bool as_root)
 {
-	char *inner = xasprintf("exec </dev/null; echo '" STARTED "'\n%s", script);
+	CLEANUP_FREE char *inner = xasprintf("exec </dev/null; echo '" STARTED "'\n%s", script);
 
 	buf_addf(out, "exec %s/bin/sh -c ", as_root ? "sudo -S -p '" PROMPT "' -- " : "");
 	shell_quote(out, inner);
 	buf_adds(out, " 2>&1");
-	free(inner);
 }
 
 static int judge_end(const struct dialogue *d, int status, struct err *e)
@@ -117,8 +114,8 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	bool as_root, struct buf *output, struct err *e)
 {
 	struct dialogue d = {.shared = s, .name = name, .output.max = OUTPUT_MAX};
-	struct buf call = {0}, input = {0};
-	struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf call = {0}, input = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	int rc, status = -1;
 	pid_t pid;
 
@@ -143,9 +140,6 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 		rc = judge_end(&d, status, e);
 	if (output)
 		buf_adds(output, buf_str(&d.output));
-	strs_finish(&argv);
-	buf_finish(&call);
-	buf_finish(&input);
 	buf_finish(&d.output);
 	return rc;
 }

@@ -34,7 +34,7 @@ static const struct cmd_row *find_row(int argc, char **argv, int *words)
 /* If `word` begins commands of two words, the error lists their second words. */
 static void refuse_command(const char *word, struct err *e)
 {
-	struct buf next = {0};
+	CLEANUP(buf_finish) struct buf next = {0};
 	size_t n = strlen(word);
 
 	for (int i = 0; i < cmd_count; i++) {
@@ -47,7 +47,6 @@ static void refuse_command(const char *word, struct err *e)
 		err_set(e, ERR_INPUT, "usage: opsdeck %s %s ...", word, buf_str(&next));
 	else
 		err_set(e, ERR_INPUT, "there is no command `%s`; see `opsdeck --help`", word);
-	buf_finish(&next);
 }
 
 /* Find an option among those in `mask`: the same name can mean different things in two commands. */

@@ -41,35 +41,30 @@ static char *home(void)
 
 static char *state_below(const char *base, const char *repo)
 {
-	char *real = realpath(repo, NULL), *out;
+	CLEANUP_FREE char *real = realpath(repo, NULL);
 	char hex[SHA256_HEX];
 
 	sha256_hex(hex, real ? real : repo, strlen(real ? real : repo));
 	hex[REPO_ID_DIGITS] = '\0';
-	out = xasprintf("%s/opsdeck/%s", base, hex);
-	free(real);
-	return out;
+	return xasprintf("%s/opsdeck/%s", base, hex);
 }
 
 char *place_state_of(const char *home, const char *repo)
 {
-	char *base = path_join(home, ".local/state"), *out = state_below(base, repo);
+	CLEANUP_FREE char *base = path_join(home, ".local/state");
 
-	free(base);
-	return out;
+	return state_below(base, repo);
 }
 
 char *place_state(const char *repo)
 {
 	const char *base = getenv("XDG_STATE_HOME");
-	char *of_home, *out;
+	CLEANUP_FREE char *of_home = NULL;
 
 	if (!str_empty(base) && *base == '/')
 		return state_below(base, repo);
 	of_home = home();
-	out = place_state_of(of_home, repo);
-	free(of_home);
-	return out;
+	return place_state_of(of_home, repo);
 }
 
 char *place_around(void)
@@ -100,16 +95,15 @@ char *place_around(void)
 /* Like realpath, but also accepts a path that does not exist yet. Heap. */
 static char *absolute(const char *path)
 {
-	char *real = realpath(path, NULL), *dir, *out;
+	char *real = realpath(path, NULL);
+	CLEANUP_FREE char *dir = NULL;
 
 	if (real)
 		return real;
 	if (*path == '/')
 		return xstrdup(path);
 	dir = getcwd(NULL, 0);
-	out = path_join(dir ? dir : "/", path);
-	free(dir);
-	return out;
+	return path_join(dir ? dir : "/", path);
 }
 
 static int from_file(struct place *out, const char *path, struct err *e)
@@ -164,11 +158,9 @@ static void take(char **field, const char *hint)
 /* True if the system's server has taken over the store of this place. */
 static bool has_moved(const struct place *p)
 {
-	char *mark = xasprintf(CLIENT_MOVED_FORMAT, p->state);
-	bool moved = !p->config && file_exists(mark) && file_exists(SERVE_FILE_SYSTEM);
+	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, p->state);
 
-	free(mark);
-	return moved;
+	return !p->config && file_exists(mark) && file_exists(SERVE_FILE_SYSTEM);
 }
 
 int place_find(struct place *out, const struct place_hints *hints, struct err *e)

@@ -36,7 +36,7 @@ static int run_explain(struct cmd *c, struct err *e)
 
 static int print_class(struct reader *r, const char *name, struct err *e)
 {
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	char *page;
 
 	if (reader_doc(r, "auto", name, &page, e))
@@ -45,14 +45,13 @@ static int print_class(struct reader *r, const char *name, struct err *e)
 	strs_split(&lines, page, '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		out_printf("%s\n", lines.v[i]);
-	strs_finish(&lines);
 	free(page);
 	return 0;
 }
 
 static int run_auto(struct cmd *c, struct err *e)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	struct reader *r;
 	int rc;
 
@@ -64,7 +63,6 @@ static int run_auto(struct cmd *c, struct err *e)
 	if (rc == 0 && !names.n)
 		out_printf("no change counts towards automation yet; see AUTOMATIC CHANGES in "
 			   "opsdeck(1)\n");
-	strs_finish(&names);
 	reader_close(r);
 	return rc;
 }

@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sysexits.h>
 #include <unistd.h>
@@ -123,25 +122,21 @@ static int post_mail(
 	const char *recipients, const char *from, const struct doc *message, struct err *e)
 {
 	bool valid = *recipients && (!from || mail_address_is_valid(from));
-	struct strs to = {0};
-	char *text;
-	int rc;
+	CLEANUP(strs_finish) struct strs to = {0};
+	CLEANUP_FREE char *text = NULL;
 
 	strs_split(&to, recipients, ',');
 	for (size_t i = 0; i < to.n; i++)
 		valid = valid && mail_address_is_valid(to.v[i]);
 	text = valid ? payload_mail(message, &to, from) : NULL;
-	rc = text ? run_sendmail(text, from, e)
-		  : err_set(e, ERR_INPUT,
-			    "write mail addresses plainly, like max@example.org,root");
-	free(text);
-	strs_finish(&to);
-	return rc;
+	return text ? run_sendmail(text, from, e)
+		    : err_set(e, ERR_INPUT,
+			      "write mail addresses plainly, like max@example.org,root");
 }
 
 static struct doc *read_message(struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct doc *d;
 
 	if (file_read_stdin(&text, BUF_MAX_DEFAULT, e) ||
@@ -152,7 +147,6 @@ static struct doc *read_message(struct err *e)
 		doc_free(d);
 		d = NULL;
 	}
-	buf_finish(&text);
 	return d;
 }
 
@@ -160,8 +154,7 @@ static int post(const struct cmd *c, struct err *e)
 {
 	const char *target = c->args[1], *from = c->arg_count > 2 ? c->args[2] : NULL;
 	enum channel_kind kind = 0;
-	struct doc *message;
-	int rc;
+	CLEANUP(doc_freep) struct doc *message = NULL;
 
 	while (kind < CHANNEL_PROGRAM && !str_eq(channel_kinds[kind], c->args[0]))
 		kind++;
@@ -177,10 +170,8 @@ static int post(const struct cmd *c, struct err *e)
 	message = read_message(e);
 	if (!message)
 		return -1;
-	rc = kind == CHANNEL_MAIL ? post_mail(target, from, message, e)
-				  : post_http(kind, target, message, e);
-	doc_free(message);
-	return rc;
+	return kind == CHANNEL_MAIL ? post_mail(target, from, message, e)
+				    : post_http(kind, target, message, e);
 }
 
 static int run_post(struct cmd *c, struct err *e)

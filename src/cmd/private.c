@@ -15,8 +15,8 @@
 static int check_folder(const char *state, struct err *e)
 {
 	const char *named = getenv("TMPDIR");
-	char *temporary = realpath(str_empty(named) ? "/tmp" : named, NULL);
-	char *real = realpath(state, NULL);
+	CLEANUP_FREE char *temporary = realpath(str_empty(named) ? "/tmp" : named, NULL);
+	CLEANUP_FREE char *real = realpath(state, NULL);
 	size_t n = temporary ? strlen(temporary) : 0;
 	int rc = 0;
 
@@ -25,8 +25,6 @@ static int check_folder(const char *state, struct err *e)
 	else if (!n || strncmp(real, temporary, n) != 0 || real[n] != '/')
 		rc = err_set(e, ERR_REFUSED, REFUSED "%s is not below %s", real,
 			temporary ? temporary : "a temporary folder");
-	free(temporary);
-	free(real);
 	return rc;
 }
 
@@ -44,7 +42,7 @@ static int check_hosts(const struct snapshot *s, struct err *e)
 int private_check(const struct place *place, struct err *e)
 {
 	struct reader *reader;
-	struct snapshot *s = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	char *own = xasprintf("%s/sock", place->state);
 	bool is_own = !place->system && str_eq(own, place->socket);
 	int rc;
@@ -60,7 +58,6 @@ int private_check(const struct place *place, struct err *e)
 	rc = reader_snapshot(reader, &s, e);
 	if (rc == 0)
 		rc = check_hosts(s, e);
-	snapshot_free(s);
 	reader_close(reader);
 	return rc;
 }

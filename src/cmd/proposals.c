@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -36,14 +35,14 @@ static bool wanted(const struct cmd *c, const struct snap_proposal *p)
 
 static void print_json(const struct cmd *c, const struct snapshot *s)
 {
-	struct doc *d = doc_new_map(), *list = doc_new_list();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *list = doc_new_list();
 
 	for (size_t i = 0; i < s->proposal_count; i++)
 		if (wanted(c, &s->proposals[i]))
 			doc_push(list, proposal_doc(&s->proposals[i]));
 	doc_set(d, "proposals", list);
 	out_json(d);
-	doc_free(d);
 }
 
 static void print(const struct cmd *c, const struct snapshot *s)
@@ -53,17 +52,16 @@ static void print(const struct cmd *c, const struct snapshot *s)
 
 	for (size_t i = 0; i < s->proposal_count; i++) {
 		const struct snap_proposal *p = &s->proposals[i];
-		char *hosts = strs_join(&p->hosts, ",");
+		CLEANUP_FREE char *hosts = strs_join(&p->hosts, ",");
 		/* An agent chooses its own name, so that is data. */
 		bool named = strstr(p->proposer, " (by ");
-		char *text = named ? xasprintf("%s: %s", p->proposer, p->title) : xstrdup(p->title);
+		CLEANUP_FREE char *text =
+			named ? xasprintf("%s: %s", p->proposer, p->title) : xstrdup(p->title);
 
 		if (wanted(c, p))
 			out_row(&t, (const char *[]){p->id, proposal_state_name(p->state),
 					    out_age(age, sizeof age, p->moved_ms),
 					    named ? "agent" : p->proposer, hosts, text});
-		free(text);
-		free(hosts);
 	}
 	out_table_end(&t);
 }

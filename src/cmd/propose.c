@@ -14,20 +14,17 @@ static int run_propose(struct cmd *c, struct err *e)
 {
 	bool from_stdin = str_eq(c->args[0], "-");
 	struct doc *args, *result;
-	struct buf text = {.max = FILE_MAX};
+	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 	int rc = from_stdin ? file_read_stdin(&text, FILE_MAX, e)
 			    : file_read(&text, c->args[0], FILE_MAX, e);
 
-	if (rc) {
-		buf_finish(&text);
+	if (rc)
 		return -1;
-	}
 	args = doc_new_map();
 	doc_set(args, "proposal", doc_new_strn(buf_str(&text), text.len));
 	doc_set_str(args, "name", from_stdin ? "-" : path_base(c->args[0]));
 	if (c->option[OPTION_AGENT])
 		doc_set_str(args, "agent", c->option[OPTION_AGENT]);
-	buf_finish(&text);
 	if (cmd_call(c, REQUEST_PROPOSE, args, &result, e))
 		return -1;
 	if (cmd_json(c))

@@ -28,7 +28,7 @@ struct review {
 /* *read: all of it was shown. */
 static int show(const struct review *r, bool *read, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct view v;
 	char hash[SHA256_HEX];
 
@@ -43,7 +43,6 @@ static int show(const struct review *r, bool *read, struct err *e)
 	out_add_view(&text, &v);
 	view_finish(&v);
 	*read = ask_read(buf_str(&text), text.len);
-	buf_finish(&text);
 	out_printf("\nstate %s\nplan  %s\nshown %s\n", doc_get_str(r->shown, "state", "?"),
 		doc_get_str(r->shown, "plan", ""), hash);
 	return 0;
@@ -144,7 +143,7 @@ static int ask_approval(const struct review *r, struct err *e)
 {
 	const struct doc *verdict = doc_get(r->shown, "verdict");
 	const char *confirm = doc_get_str(verdict, "confirm", NULL);
-	char *rationale = ask_rationale();
+	CLEANUP_FREE char *rationale = ask_rationale();
 	const char *word = confirm ? confirm : "approve";
 	int rc = 0;
 
@@ -159,26 +158,25 @@ static int ask_approval(const struct review *r, struct err *e)
 			doc_get_str(r->shown, "shown", ""), rationale, confirm, e);
 	else
 		out_printf("left as it is\n");
-	free(rationale);
 	return rc;
 }
 
 static int ask_reject(const struct review *r, struct err *e)
 {
-	char *reason = ask_line("reason (goes back to the proposer; nothing leaves it):");
+	CLEANUP_FREE char *reason =
+		ask_line("reason (goes back to the proposer; nothing leaves it):");
 	int rc = 0;
 
 	if (reason && reason[strspn(reason, " \t")])
 		rc = reject(r, reason, e);
 	else
 		out_printf("left as it is\n");
-	free(reason);
 	return rc;
 }
 
 static int ask(const struct review *r, bool read, struct err *e)
 {
-	char *choice;
+	CLEANUP_FREE char *choice = NULL;
 	int rc = 0;
 
 	if (!str_eq(doc_get_str(r->shown, "state", ""), "proposed"))
@@ -192,7 +190,6 @@ static int ask(const struct review *r, bool read, struct err *e)
 		rc = ask_reject(r, e);
 	else
 		out_printf("left as it is\n");
-	free(choice);
 	return rc;
 }
 

@@ -64,14 +64,11 @@ static void old_finish(struct old *o)
 static bool is_operator(const struct setup_roles *roles, const char *login)
 {
 	const struct strs *names = &roles->file.config.roles[ROLE_OPERATOR];
-	struct strs logins = {0};
-	bool is;
+	CLEANUP(strs_finish) struct strs logins = {0};
 
 	for (size_t i = 0; i < names->n; i++)
 		role_logins(&logins, names->v[i]);
-	is = str_eq(login, "root") || strs_has(&logins, login);
-	strs_finish(&logins);
-	return is;
+	return str_eq(login, "root") || strs_has(&logins, login);
 }
 
 /* Only an operator's: the new server accepts what is in there. */
@@ -127,7 +124,7 @@ static int find_remote(struct old *o, const char *own, struct err *e)
 	static const char script[] = "cd \"$1\"; branch=$(git branch --show-current)\n"
 				     "name=$(git config \"branch.$branch.remote\") || name=origin\n"
 				     "git remote get-url -- \"$name\" || true";
-	char *url = ask_owner(o, script, o->repo, e);
+	CLEANUP_FREE char *url = ask_owner(o, script, o->repo, e);
 
 	if (!url)
 		return -1;
@@ -135,14 +132,13 @@ static int find_remote(struct old *o, const char *own, struct err *e)
 	if (*url && !str_eq(url + (str_starts(url, "file://") ? strlen("file://") : 0), own))
 		o->remote =
 			*url == '/' || strchr(url, ':') ? xstrdup(url) : path_join(o->repo, url);
-	free(url);
 	return 0;
 }
 
 /* Only until the new server has a store: what is removed from its settings later stays removed. */
 static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 {
-	char *path, *text;
+	CLEANUP_FREE char *path = NULL, *text = NULL;
 	int rc;
 
 	if (!o->repo || setup_has_store(roles->file.state))
@@ -154,8 +150,6 @@ static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 	rc = text ? setup_roles_take_over(roles, text, path, o->remote, e) : -1;
 	for (size_t i = 0; !rc && i < roles->left_out.n; i++)
 		out_printf("! `%s` in %s is not taken over\n", roles->left_out.v[i], path);
-	free(text);
-	free(path);
 	return rc;
 }
 
@@ -165,8 +159,8 @@ static void show(const struct setup_steps *steps)
 {
 	for (size_t i = 0; i < steps->n; i++) {
 		const struct setup_step *step = &steps->v[i];
-		struct buf line = {0};
-		struct strs input = {0};
+		CLEANUP(buf_finish) struct buf line = {0};
+		CLEANUP(strs_finish) struct strs input = {0};
 
 		if (step->title)
 			out_printf("%s%s\n", i ? "\n" : "", step->title);
@@ -176,8 +170,6 @@ static void show(const struct setup_steps *steps)
 		for (size_t k = 0; k < input.n; k++)
 			if (k + 1 < input.n || *input.v[k])
 				out_printf("      %s\n", input.v[k]);
-		strs_finish(&input);
-		buf_finish(&line);
 	}
 }
 
@@ -194,8 +186,8 @@ static int agreed(const struct cmd *c, struct err *e)
 
 static int do_step(const struct setup_step *step, struct err *e)
 {
-	struct strs argv = {0};
-	struct child_result r = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(child_result_finish) struct child_result r = {0};
 	const char *input = step->input ? step->input : "";
 	int rc;
 
@@ -208,17 +200,14 @@ static int do_step(const struct setup_step *step, struct err *e)
 			.input_len = strlen(input)},
 		e);
 	if (!rc && r.exit_status) {
-		char *command = strs_join(&step->argv, " ");
+		CLEANUP_FREE char *command = strs_join(&step->argv, " ");
 		const char *said = buf_str(r.err.len ? &r.err : &r.out);
 
 		rc = err_set(e, ERR_FAIL,
 			"`%.200s` failed: %.*s; mend it and run setup again, which goes on from "
 			"there",
 			command, (int)strcspn(said, "\n"), said);
-		free(command);
 	}
-	child_result_finish(&r);
-	strs_finish(&argv);
 	return rc;
 }
 
@@ -291,8 +280,8 @@ static int ask_sudoers(struct child_result *r, const struct setup *s, const char
 /* Only the server knows which fleet is accepted, so this comes after its start. */
 static int allow_checks(const struct cmd *c, const struct setup *s, size_t *changes, struct err *e)
 {
-	char *host = this_host(s->roles->file.state);
-	struct child_result text = {0}, script = {0};
+	CLEANUP_FREE char *host = this_host(s->roles->file.state);
+	CLEANUP(child_result_finish) struct child_result text = {0}, script = {0};
 	struct setup_steps steps;
 	int rc = host ? ask_sudoers(&text, s, host, NULL, e) : 0;
 
@@ -304,9 +293,6 @@ static int allow_checks(const struct cmd *c, const struct setup *s, size_t *chan
 		rc = make(c, &steps, e);
 		setup_steps_finish(&steps);
 	}
-	child_result_finish(&text);
-	child_result_finish(&script);
-	free(host);
 	return rc;
 }
 
@@ -357,7 +343,7 @@ static void tell_tests(const struct setup *s)
 
 static void tell_next(const struct setup *s)
 {
-	char *host = this_host(s->roles->file.state);
+	CLEANUP_FREE char *host = this_host(s->roles->file.state);
 
 	out_printf(
 		"\nNext, log in again and run this in %s:\n"
@@ -369,7 +355,6 @@ static void tell_next(const struct setup *s)
 			"The new unit and sudoers file show as drift. To review and accept them:\n"
 			"  opsdeck adopt --host %s\n",
 			host);
-	free(host);
 }
 
 static int finish(const struct cmd *c, const struct setup *s, size_t changes, struct err *e)

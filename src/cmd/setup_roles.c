@@ -175,7 +175,7 @@ int setup_roles_read(struct setup_roles *out, const char *path, const struct str
 	const char *caller, struct err *e)
 {
 	struct strs *operators = &out->file.config.roles[ROLE_OPERATOR];
-	struct buf text = {.max = FILE_MAX};
+	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 	bool changed = false;
 	int rc = 0;
 
@@ -198,7 +198,6 @@ int setup_roles_read(struct setup_roles *out, const char *path, const struct str
 		rc = change_text(out, path, e);
 	if (!rc)
 		rc = check_file(out, path, e);
-	buf_finish(&text);
 	if (rc)
 		setup_roles_finish(out);
 	return rc;
@@ -233,7 +232,7 @@ static struct doc *move_channels(struct setup_roles *r, const struct doc *old)
 static void add_settings(
 	struct buf *text, struct setup_roles *r, const struct doc *old, const struct doc *now)
 {
-	struct doc *taken = doc_new_map();
+	CLEANUP(doc_freep) struct doc *taken = doc_new_map();
 
 	for (size_t i = 0; i < doc_len(old); i++) {
 		const char *key = doc_key(old, i);
@@ -253,7 +252,6 @@ static void add_settings(
 		buf_adds(text, str_ends(buf_str(text), "\n") ? "" : "\n");
 		yaml_write(text, taken);
 	}
-	doc_free(taken);
 }
 
 int setup_roles_take_over(struct setup_roles *r, const char *old_text, const char *old_path,
@@ -261,7 +259,8 @@ int setup_roles_take_over(struct setup_roles *r, const char *old_text, const cha
 {
 	static const char keys[] = "\nkeys: {";
 	const char *at = deploy && !r->file.config.deploy ? strstr(r->text, keys) : NULL;
-	struct doc *old = NULL, *now = NULL;
+	CLEANUP(doc_freep) struct doc *old = NULL;
+	struct doc *now = NULL;
 	struct serve_file valid;
 	struct buf text = {0};
 
@@ -269,16 +268,13 @@ int setup_roles_take_over(struct setup_roles *r, const char *old_text, const cha
 		return -1;
 	serve_file_finish(&valid);
 	if (yaml_read(&old, old_text, strlen(old_text), old_path, e) ||
-		yaml_read(&now, r->text, strlen(r->text), "serve.yml", e)) {
-		doc_free(old);
+		yaml_read(&now, r->text, strlen(r->text), "serve.yml", e))
 		return -1;
-	}
 	if (at)
 		buf_addf(&text, "%.*s%sdeploy: " SETUP_DEPLOY_KEY ", ", (int)(at - r->text),
 			r->text, keys);
 	buf_adds(&text, at ? at + strlen(keys) : r->text);
 	add_settings(&text, r, old, now);
-	doc_free(old);
 	doc_free(now);
 	free(r->text);
 	r->text = buf_take(&text);

@@ -115,11 +115,9 @@ static void folder(struct setup_steps *s, const char *path, const char *owner, c
 
 static bool has_text(const char *path, const char *text)
 {
-	struct buf now = {.max = TEXT_MAX};
-	bool same = !file_read(&now, path, TEXT_MAX, NULL) && str_eq(buf_str(&now), text);
+	CLEANUP(buf_finish) struct buf now = {.max = TEXT_MAX};
 
-	buf_finish(&now);
-	return same;
+	return !file_read(&now, path, TEXT_MAX, NULL) && str_eq(buf_str(&now), text);
 }
 
 /* Write a file unless it is so already. Returns whether it has to be written. */
@@ -146,19 +144,18 @@ static bool has_sudoers(const char *path, const char *text)
 /* sudo ignores a name with a dot, so a broken file does no harm before visudo has seen it. */
 static void sudoers(struct setup_steps *s, const char *path, const char *text)
 {
-	char *new = xasprintf("%s.new", path);
+	CLEANUP_FREE char *new = xasprintf("%s.new", path);
 
 	if (!has_sudoers(path, text)) {
 		file(s, new, "root", "0440", text);
 		run(s, "visudo", "-cqf", new, NULL);
 		run(s, "mv", "-T", new, path, NULL);
 	}
-	free(new);
 }
 
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer)
 {
-	struct buf test = {0};
+	CLEANUP(buf_finish) struct buf test = {0};
 
 	*out = (struct setup_steps){.title = "sudo for the checks of this machine"};
 	sudoers_installed_test(&test, text);
@@ -167,21 +164,17 @@ void setup_steps_checks(struct setup_steps *out, const char *text, const char *i
 		run(out, "sh", NULL);
 		out->v[out->n - 1].input = xstrdup(installer);
 	}
-	buf_finish(&test);
 }
 
 static void authorized_keys(struct setup_steps *s, const struct setup *w)
 {
 	const struct passwd *pw = getpwnam(SETUP_SERVER);
-	char *dir = path_join(pw ? pw->pw_dir : SERVER_HOME, ".ssh");
-	char *path = path_join(dir, "authorized_keys");
-	char *text = setup_authorized_keys(&w->roles->file, &w->git);
+	CLEANUP_FREE char *dir = path_join(pw ? pw->pw_dir : SERVER_HOME, ".ssh");
+	CLEANUP_FREE char *path = path_join(dir, "authorized_keys");
+	CLEANUP_FREE char *text = setup_authorized_keys(&w->roles->file, &w->git);
 
 	folder(s, dir, SETUP_SERVER, SETUP_SERVER, "2700"); /* inherits the setgid bit */
 	file(s, path, SETUP_SERVER, "0600", text);
-	free(path);
-	free(dir);
-	free(text);
 }
 
 /* ---- accounts ---- */
@@ -211,7 +204,7 @@ static bool is_member(const char *login, const char *group)
 static int people(struct setup_steps *s, const struct setup *w, struct err *e)
 {
 	const struct strs *roles = w->roles->file.config.roles;
-	struct strs logins = {0};
+	CLEANUP(strs_finish) struct strs logins = {0};
 	int rc = 0;
 
 	for (int role = 0; role < ROLE_COUNT; role++)
@@ -228,7 +221,6 @@ static int people(struct setup_steps *s, const struct setup *w, struct err *e)
 		if (!rc && !is_member(login, SETUP_VIEWERS))
 			run(s, "gpasswd", "--add", login, SETUP_VIEWERS, NULL);
 	}
-	strs_finish(&logins);
 	return rc;
 }
 
@@ -248,24 +240,21 @@ static int accounts(struct setup_steps *s, const struct setup *w, struct err *e)
 /* The branch that is checked out in a repository, as a full name. Heap. */
 static char *branch_of(const char *repo)
 {
-	char *git = path_join(repo, ".git"),
-	     *head = path_join(file_is_dir(git) ? git : repo, "HEAD");
-	struct buf text = {.max = 1024};
+	CLEANUP_FREE char *git = path_join(repo, ".git"),
+			  *head = path_join(file_is_dir(git) ? git : repo, "HEAD");
+	CLEANUP(buf_finish) struct buf text = {.max = 1024};
 	char *ref = NULL;
 
 	if (!file_read(&text, head, 1024, NULL) && str_starts(buf_str(&text), "ref: refs/heads/"))
 		ref = xstrndup(text.data + 5, strcspn(text.data + 5, "\n"));
-	buf_finish(&text);
-	free(head);
-	free(git);
 	return ref ? ref : xstrdup("refs/heads/main");
 }
 
 /* Copy the commits as the old repo's owner, so that nothing from its configuration runs as root. */
 static void copy_commits(struct setup_steps *s, const char *from, const char *user, const char *to)
 {
-	char *branch = branch_of(from);
-	struct buf upload = {0};
+	CLEANUP_FREE char *branch = branch_of(from);
+	CLEANUP(buf_finish) struct buf upload = {0};
 
 	buf_adds(&upload, "runuser -u ");
 	shell_quote(&upload, user);
@@ -275,8 +264,6 @@ static void copy_commits(struct setup_steps *s, const char *from, const char *us
 		"refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*",
 		"refs/opsdeck/*:refs/opsdeck/*", NULL);
 	run(s, "git", "-C", to, "symbolic-ref", "HEAD", branch, NULL);
-	free(branch);
-	buf_finish(&upload);
 }
 
 /* Make it under another name: once it has its own, it is complete. A repo that others could write
@@ -284,11 +271,11 @@ static void copy_commits(struct setup_steps *s, const char *from, const char *us
 static void repo(struct setup_steps *s, const struct setup *w)
 {
 	const char *path = w->roles->file.repo;
-	char *new = xasprintf("%s.new", path), *old = xasprintf("%s.old", path);
+	CLEANUP_FREE char *new = xasprintf("%s.new", path), *old = xasprintf("%s.old", path);
 	struct stat st;
 	bool exists = !stat(path, &st);
 	const struct passwd *pw = exists ? getpwuid(st.st_uid) : NULL;
-	char *owner = pw ? xstrdup(pw->pw_name) : NULL;
+	CLEANUP_FREE char *owner = pw ? xstrdup(pw->pw_name) : NULL;
 
 	s->title =
 		exists ? "a new ops repo with the same commits; add its remote again if it had one"
@@ -315,20 +302,15 @@ static void repo(struct setup_steps *s, const struct setup *w)
 			run(s, "mv", "-T", "--backup=numbered", path, old, NULL);
 		run(s, "mv", "-T", new, path, NULL);
 	}
-	free(owner);
-	free(old);
-	free(new);
 }
 
 /* ---- the store ---- */
 
 bool setup_has_store(const char *state)
 {
-	char *db = path_join(state, "store.db");
-	bool has = file_exists(db);
+	CLEANUP_FREE char *db = path_join(state, "store.db");
 
-	free(db);
-	return has;
+	return file_exists(db);
 }
 
 static bool takes_store(const struct setup *w)
@@ -340,18 +322,17 @@ static bool takes_store(const struct setup *w)
 /* The mark comes first, because an open cockpit would start the server again at once. */
 static void stop_old_server(struct setup_steps *s, const struct setup *w)
 {
-	char *mark = xasprintf(CLIENT_MOVED_FORMAT, w->old_state);
+	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, w->old_state);
 
 	run(s, "runuser", "-u", w->old_user, "--", "touch", mark, NULL);
 	run(s, "runuser", "-u", w->old_user, "--", w->self, "stop", "--state", w->old_state, NULL);
-	free(mark);
 }
 
 static void store(struct setup_steps *s, const struct setup *w)
 {
 	const char *state = w->roles->file.state;
-	char *new = xasprintf("%s.new", state), *sock = path_join(new, "sock");
-	char *old = xasprintf("%s.old", w->old_state ? w->old_state : "");
+	CLEANUP_FREE char *new = xasprintf("%s.new", state), *sock = path_join(new, "sock");
+	CLEANUP_FREE char *old = xasprintf("%s.old", w->old_state ? w->old_state : "");
 
 	if (takes_store(w)) {
 		if (file_exists(new))
@@ -363,9 +344,6 @@ static void store(struct setup_steps *s, const struct setup *w)
 		run(s, "mv", "-T", new, state, NULL);
 		run(s, "mv", "-T", "--backup=numbered", w->old_state, old, NULL);
 	}
-	free(old);
-	free(sock);
-	free(new);
 }
 
 /* ---- SSH keys ---- */
@@ -373,7 +351,7 @@ static void store(struct setup_steps *s, const struct setup *w)
 static void key(struct setup_steps *s, const char *path, const char *login)
 {
 	char host[65] = "";
-	char *comment;
+	CLEANUP_FREE char *comment = NULL;
 	struct stat st;
 
 	if (!path)
@@ -389,7 +367,6 @@ static void key(struct setup_steps *s, const char *path, const char *login)
 		run(s, "chown", SETUP_SERVER ":" SETUP_SERVER, path, NULL);
 		run(s, "chmod", "0400", path, NULL);
 	}
-	free(comment);
 }
 
 /* ---- secrets of channels ---- */
@@ -466,7 +443,7 @@ static int unit(struct setup_steps *s, bool changed, struct err *e)
 int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err *e)
 {
 	const struct serve_file *f = &s->roles->file;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 	bool changed;
 
 	*out = (struct setup_steps){0};
@@ -494,7 +471,6 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 		  !setup_repo_ready(f->repo) || was_edited(s);
 	text = setup_sudoers(f, &s->git);
 	sudoers(out, SUDOERS, text);
-	free(text);
 	authorized_keys(out, s);
 	if (!unit(out, changed, e))
 		return 0;

@@ -4,7 +4,6 @@
 
 #include <pwd.h>
 #include <grp.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -113,7 +112,7 @@ static void add_options(
 void setup_add_keys(struct buf *out, const struct serve_file *f, const struct setup_git *git,
 	enum role role, const char *login, const char *text)
 {
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; i < lines.n; i++) {
@@ -125,20 +124,18 @@ void setup_add_keys(struct buf *out, const struct serve_file *f, const struct se
 		add_options(out, f, git, role);
 		buf_addf(out, "%s %s\n", key, login);
 	}
-	strs_finish(&lines);
 }
 
 static void add_login(struct buf *out, const struct serve_file *f, const struct setup_git *git,
 	enum role role, const char *login)
 {
 	const struct passwd *pw = getpwnam(login);
-	char *path = xasprintf("%s/.ssh/authorized_keys", pw ? pw->pw_dir : "/nonexistent");
-	struct buf text = {.max = KEYS_MAX};
+	CLEANUP_FREE char *path =
+		xasprintf("%s/.ssh/authorized_keys", pw ? pw->pw_dir : "/nonexistent");
+	CLEANUP(buf_finish) struct buf text = {.max = KEYS_MAX};
 
 	if (!file_read(&text, path, KEYS_MAX, NULL))
 		setup_add_keys(out, f, git, role, login, buf_str(&text));
-	buf_finish(&text);
-	free(path);
 }
 
 char *setup_authorized_keys(const struct serve_file *f, const struct setup_git *git)
@@ -149,13 +146,12 @@ char *setup_authorized_keys(const struct serve_file *f, const struct setup_git *
 		"# Written by `opsdeck setup`, from the keys with which people log in here.\n");
 	for (size_t i = 0; i < RANK_COUNT; i++) {
 		const struct strs *names = &f->config.roles[by_rank[i]];
-		struct strs logins = {0};
+		CLEANUP(strs_finish) struct strs logins = {0};
 
 		for (size_t k = 0; k < names->n; k++)
 			role_logins(&logins, names->v[k]);
 		for (size_t k = 0; k < logins.n; k++)
 			add_login(&out, f, git, by_rank[i], logins.v[k]);
-		strs_finish(&logins);
 	}
 	return buf_take(&out);
 }

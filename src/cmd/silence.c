@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "cmd/cmd.h"
 #include "cmd/out.h"
@@ -38,9 +36,9 @@ static int send_request(
 /* The finding of an outage stands for all the hosts that are down. */
 static int send_finding(struct cmd *c, enum request request, enum silence_kind kind, struct err *e)
 {
-	struct strs targets = {0};
+	CLEANUP(strs_finish) struct strs targets = {0};
 	const struct finding *outage = NULL;
-	struct snapshot *s = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	struct doc *args;
 
 	if (str_eq(c->args[1], "reachable") && !cmd_snapshot(c, &s, e))
@@ -52,8 +50,6 @@ static int send_finding(struct cmd *c, enum request request, enum silence_kind k
 		strs_addf(&targets, "%s %s", c->args[0], c->args[1]);
 	args = doc_new_map();
 	doc_set_strs(args, "findings", &targets);
-	strs_finish(&targets);
-	snapshot_free(s);
 	return send_request(c, request, args, silence_table[kind].done, e);
 }
 
@@ -92,14 +88,13 @@ static void print(const struct silence *list, const struct doc *docs)
 
 	for (size_t i = 0; i < doc_len(docs); i++) {
 		const struct doc *d = doc_at(docs, i);
-		struct buf scope = {0};
+		CLEANUP(buf_finish) struct buf scope = {0};
 
 		silence_scope(&scope, &list[i]);
 		out_row(&t,
 			(const char *[]){doc_get_str(d, "id", ""), doc_get_str(d, "kind", ""),
 				buf_str(&scope), doc_get_str(d, "until", ""),
 				doc_get_str(d, "by", doc_get_str(d, "file", "")), list[i].reason});
-		buf_finish(&scope);
 	}
 	out_table_end(&t);
 	if (!doc_len(docs))
@@ -108,7 +103,8 @@ static void print(const struct silence *list, const struct doc *docs)
 
 static int run_silences(struct cmd *c, struct err *e)
 {
-	struct doc *d, *docs;
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	struct doc *docs;
 	struct silence *list;
 	struct reader *r;
 	size_t n;
@@ -128,7 +124,6 @@ static int run_silences(struct cmd *c, struct err *e)
 		out_json(d);
 	else
 		print(list, docs);
-	doc_free(d);
 	silences_free(list, n);
 	return 0;
 }

@@ -216,10 +216,9 @@ static int run_status(struct cmd *c, struct err *e)
 	if (cmd_snapshot(c, &s, e))
 		return -1;
 	if (cmd_json(c)) {
-		struct doc *d = status_doc(s);
+		CLEANUP(doc_freep) struct doc *d = status_doc(s);
 
 		out_json(d);
-		doc_free(d);
 	} else {
 		print_head(s);
 		print_counts(s);

@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -51,7 +50,7 @@ static int load_commit(const char *dir, const char *commit, struct intent **out,
 
 static int load(struct cmd *c, struct intent **out, struct err *e)
 {
-	char *dir = worktree_dir(c), *commit = NULL;
+	CLEANUP_FREE char *dir = worktree_dir(c), *commit = NULL;
 	int rc = -1;
 
 	if (!dir && c->place.repo && !c->place.system)
@@ -66,8 +65,6 @@ static int load(struct cmd *c, struct intent **out, struct err *e)
 		rc = load_commit(dir, commit, out, e);
 	if (rc && dir && !commit && !c->option[OPTION_WORKTREE])
 		rc = err_prefix(e, "no accepted commit (--worktree reads what is there)");
-	free(commit);
-	free(dir);
 	return rc;
 }
 
@@ -88,7 +85,7 @@ static int render(struct cmd *c, const struct intent *in, struct buf *out, struc
 static int run_sudoers(struct cmd *c, struct err *e)
 {
 	bool all = c->option[OPTION_ALL], script = c->option[OPTION_SCRIPT_FORM];
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct intent *in;
 	int rc;
 
@@ -104,7 +101,6 @@ static int run_sudoers(struct cmd *c, struct err *e)
 		out_note("%s needs no " SUDOERS_FILE, c->args[0]);
 	else if (!rc)
 		out_text(buf_str(&text), text.len);
-	buf_finish(&text);
 	intent_free(in);
 	return rc;
 }

@@ -44,14 +44,11 @@ static void print(const struct doc *result)
  */
 static char *cursor_path(const struct cmd *c, const struct strs *hosts)
 {
-	char *own = place_state(c->place.state), *list = strs_join(hosts, " "), *path;
+	CLEANUP_FREE char *own = place_state(c->place.state), *list = strs_join(hosts, " ");
 	char hex[SHA256_HEX];
 
 	sha256_hex(hex, list, strlen(list));
-	path = xasprintf("%s.changes-%.8s", own, hex);
-	free(list);
-	free(own);
-	return path;
+	return xasprintf("%s.changes-%.8s", own, hex);
 }
 
 static int read_transitions(
@@ -71,7 +68,7 @@ static int read_transitions(
 static int64_t read_cursor(struct cmd *c, const char *path)
 {
 	long long newest = 0, seen;
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct transition *t;
 	struct err e;
 	size_t n;
@@ -82,25 +79,21 @@ static int64_t read_cursor(struct cmd *c, const char *path)
 	}
 	if (file_read(&text, path, 32, NULL) || !str_int(buf_str(&text), 0, newest, &seen))
 		seen = newest;
-	buf_finish(&text);
 	return seen;
 }
 
 static int write_cursor(const char *path, int64_t seen, struct err *e)
 {
-	char *dir = path_dir(path), *text = xasprintf("%lld", (long long)seen);
-	int rc = dir_make(dir, 0700, e) ? -1 : file_write(path, text, strlen(text), 0600, e);
+	CLEANUP_FREE char *dir = path_dir(path), *text = xasprintf("%lld", (long long)seen);
 
-	free(text);
-	free(dir);
-	return rc;
+	return dir_make(dir, 0700, e) ? -1 : file_write(path, text, strlen(text), 0600, e);
 }
 
 /* Print the transitions after *seen, oldest first, or add them to `result` for --json. */
 static int report_changes(
 	struct cmd *c, const struct strs *hosts, int64_t *seen, struct doc *result, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct transition *t;
 	struct doc *list;
 	size_t n;
@@ -123,7 +116,6 @@ static int report_changes(
 	doc_set(result, "transitions", list);
 	if (!cmd_json(c))
 		out_text(buf_str(&text), text.len);
-	buf_finish(&text);
 	transitions_free(t, n);
 	return 0;
 }
@@ -144,8 +136,9 @@ static int run_sweep(struct cmd *c, struct err *e)
 	const struct strs hosts = {.v = c->args, .n = (size_t)c->arg_count};
 	const char *fail_on = c->option[OPTION_FAIL_ON];
 	enum finding_state limit = FINDING_CRIT;
-	struct doc *args, *result = NULL;
-	char *cursor;
+	struct doc *args;
+	CLEANUP(doc_freep) struct doc *result = NULL;
+	CLEANUP_FREE char *cursor = NULL;
 	int64_t seen;
 	int rc;
 
@@ -167,8 +160,6 @@ static int run_sweep(struct cmd *c, struct err *e)
 		print(result);
 	if (!rc && fail_on && has_as_bad(doc_get(result, "findings"), limit))
 		rc = EXIT_FOUND;
-	doc_free(result);
-	free(cursor);
 	return rc;
 }
 

@@ -3,7 +3,6 @@
 #include "cmd/tool.h"
 
 #include <signal.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -86,8 +85,8 @@ static void start_next(struct run *r)
 {
 	struct tools *t = r->all;
 	const struct tool_spec *s = t->spec;
-	struct strs argv = {0};
-	struct buf input = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf input = {0};
 
 	if (t->next == s->items->n)
 		return;
@@ -110,8 +109,6 @@ static void start_next(struct run *r)
 			    .deadline_ms = s->deadline_ms},
 		    on_done, r, t->e))
 		stop(t);
-	buf_finish(&input);
-	strs_finish(&argv);
 }
 
 int tool_run(const struct tool_spec *spec, tool_done_fn *fn, void *arg, struct err *e)

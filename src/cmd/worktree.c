@@ -2,7 +2,6 @@
 
 #include "cmd/worktree.h"
 
-#include <stdlib.h>
 #include <sys/stat.h>
 
 #include "base/file.h"
@@ -12,21 +11,19 @@
 
 char *worktree_dir(const struct cmd *c)
 {
-	char *fleet, *dir = NULL;
+	CLEANUP_FREE char *fleet = NULL;
 
 	if (!c->place.repo)
 		return place_around();
 	fleet = path_join(c->place.repo, "fleet.yml");
-	dir = file_exists(fleet) ? xstrdup(c->place.repo) : place_around();
-	free(fleet);
-	return dir;
+	return file_exists(fleet) ? xstrdup(c->place.repo) : place_around();
 }
 
 int worktree_write_fleet(
 	const char *dir, const struct buf *before, const struct buf *after, struct err *e)
 {
-	char *path = path_join(dir, "fleet.yml");
-	struct buf now = {0};
+	CLEANUP_FREE char *path = path_join(dir, "fleet.yml");
+	CLEANUP(buf_finish) struct buf now = {0};
 	struct stat st;
 	int rc = file_read(&now, path, BUF_MAX_DEFAULT, e);
 
@@ -35,7 +32,5 @@ int worktree_write_fleet(
 	if (!rc && !str_eq(buf_str(&now), buf_str(after)))
 		rc = file_write(path, after->data, after->len,
 			stat(path, &st) ? 0644 : st.st_mode & 07777, e);
-	buf_finish(&now);
-	free(path);
 	return rc;
 }

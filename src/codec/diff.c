@@ -60,13 +60,12 @@ void diff_add(
 __attribute__((format(printf, 2, 3))) static void note(struct diff *d, const char *fmt, ...)
 {
 	va_list ap;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
 	diff_add(d, DIFF_NOTE, 0, 0, text, strlen(text));
-	free(text);
 }
 
 /* ---- comparing two texts ---- */
@@ -249,11 +248,10 @@ static void diff_range(struct differ *df, struct range r)
 	if (d < 0) {
 		emit_whole(df, r);
 	} else {
-		struct edit *edits = xcalloc((size_t)d + 1, sizeof *edits);
+		CLEANUP_FREE struct edit *edits = xcalloc((size_t)d + 1, sizeof *edits);
 
 		trace(&rounds, r, edits, d);
 		emit_edits(df, r, edits, d);
-		free(edits);
 	}
 	free(rounds.points);
 	free(rounds.starts);
@@ -332,7 +330,7 @@ static void note_gap(struct diff *d, size_t lines)
 void diff_trim(struct diff *d, int context)
 {
 	struct diff out = {.added = d->added, .removed = d->removed};
-	bool *keep = xcalloc(d->line_count + 1, sizeof *keep);
+	CLEANUP_FREE bool *keep = xcalloc(d->line_count + 1, sizeof *keep);
 	size_t gap = 0;
 	int near = 0;
 
@@ -352,7 +350,6 @@ void diff_trim(struct diff *d, int context)
 		*ARR_ADD(out.lines, out.line_count, out.line_cap) = d->lines[i];
 	}
 	note_gap(&out, gap);
-	free(keep);
 	free(d->lines);
 	*d = out;
 }

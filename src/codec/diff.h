@@ -7,6 +7,7 @@
 
 #include <stddef.h>
 
+#include "base/cleanup.h"
 #include "base/err.h"
 
 struct buf;
@@ -35,6 +36,7 @@ struct diff {
 
 struct diff *diff_new(void);
 void diff_free(struct diff *d);
+DEFINE_CLEANUP(struct diff, diff_free)
 void diff_add(
 	struct diff *d, enum diff_kind kind, int old_no, int new_no, const char *text, size_t n);
 

@@ -10,6 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/cleanup.h"
 #include "base/err.h"
 #include "base/strs.h"
 
@@ -27,6 +28,7 @@ struct doc *doc_new_strn(const char *s, size_t n);
 struct doc *doc_new_list(void);
 struct doc *doc_new_map(void);
 void doc_free(struct doc *d);
+DEFINE_CLEANUP(struct doc, doc_free)
 struct doc *doc_copy(const struct doc *d);
 /* Return another reference to d. Every owner calls doc_free; none may change it any more. */
 struct doc *doc_share(const struct doc *d);

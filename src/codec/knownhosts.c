@@ -34,7 +34,7 @@ void key_type(char *type, size_t size, const void *key, size_t n)
 void key_fingerprint(struct buf *out, const void *key, size_t n)
 {
 	unsigned char sum[SHA256_BYTES];
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	sha256(sum, key, n);
 	base64_encode(&text, sum, sizeof sum);
@@ -42,7 +42,6 @@ void key_fingerprint(struct buf *out, const void *key, size_t n)
 		text.len--;
 	buf_adds(out, "SHA256:");
 	buf_add(out, text.data, text.len);
-	buf_finish(&text);
 }
 
 #define LINE_MAX_BYTES 16384
@@ -125,12 +124,11 @@ static char lower(char c)
 
 static bool decode_sha1(unsigned char out[SHA1_BYTES], const char *p, size_t n)
 {
-	struct buf bytes = {0};
+	CLEANUP(buf_finish) struct buf bytes = {0};
 	bool ok = !base64_decode(&bytes, p, n, NULL) && bytes.len == SHA1_BYTES;
 
 	if (ok)
 		memcpy(out, bytes.data, SHA1_BYTES);
-	buf_finish(&bytes);
 	return ok;
 }
 
@@ -154,7 +152,7 @@ static const char *read_hashed(struct entry *e, struct span names)
 
 static const char *read_names(struct entry *e, struct span names)
 {
-	struct buf name = {0};
+	CLEANUP(buf_finish) struct buf name = {0};
 	const char *why = NULL;
 
 	if (!names.n)
@@ -172,7 +170,6 @@ static const char *read_names(struct entry *e, struct span names)
 			strs_addn(&e->patterns, name.data, name.len);
 		buf_reset(&name);
 	}
-	buf_finish(&name);
 	return why;
 }
 
@@ -330,7 +327,7 @@ enum known_verdict known_hosts_check(const struct known_hosts *k, const char *ho
 {
 	const struct entry *first[KNOWN_VERDICT_COUNT] = {NULL};
 	enum known_verdict verdict = KNOWN_UNKNOWN;
-	struct buf name = {0};
+	CLEANUP(buf_finish) struct buf name = {0};
 
 	known_hosts_name(&name, host, port);
 	for (size_t i = 0; i < k->count; i++) {
@@ -358,7 +355,6 @@ enum known_verdict known_hosts_check(const struct known_hosts *k, const char *ho
 		*source = (struct known_source){0};
 	if (source && first[verdict])
 		*source = (struct known_source){first[verdict]->source, first[verdict]->line};
-	buf_finish(&name);
 	return verdict;
 }
 
@@ -376,8 +372,8 @@ void known_hosts_algorithms(
 		{"ssh-rsa", "rsa-sha2-256"},
 		{"ssh-rsa", "ssh-rsa"},
 	};
-	struct strs types = {0};
-	struct buf name = {0};
+	CLEANUP(strs_finish) struct strs types = {0};
+	CLEANUP(buf_finish) struct buf name = {0};
 	char type[64];
 
 	known_hosts_name(&name, host, port);
@@ -394,8 +390,6 @@ void known_hosts_algorithms(
 	for (size_t i = 0; i < sizeof table / sizeof *table; i++)
 		if (strs_has(&types, table[i].type))
 			strs_add(out, table[i].algorithm);
-	strs_finish(&types);
-	buf_finish(&name);
 }
 
 /* ---- writing ---- */
@@ -419,7 +413,7 @@ size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const ch
 size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const char *host,
 	int port, const char *new_host, int new_port)
 {
-	struct buf name = {0};
+	CLEANUP(buf_finish) struct buf name = {0};
 	size_t count = 0;
 
 	known_hosts_name(&name, host, port);
@@ -433,7 +427,6 @@ size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const
 		known_hosts_line(out, new_host, new_port, e->key.data, e->key.len);
 		count++;
 	}
-	buf_finish(&name);
 	return count;
 }
 

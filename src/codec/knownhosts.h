@@ -7,6 +7,7 @@
 
 #include <stddef.h>
 
+#include "base/cleanup.h"
 #include "base/strs.h"
 
 struct buf;
@@ -28,6 +29,7 @@ struct known_source {
 
 struct known_hosts *known_hosts_new(void);
 void known_hosts_free(struct known_hosts *k);
+DEFINE_CLEANUP(struct known_hosts, known_hosts_free)
 
 /* Add the lines of a text. Skip invalid lines and report them in `complaints` (may be NULL) as
  * "NAME:LINE: why". */

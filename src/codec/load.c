@@ -303,7 +303,7 @@ int load_choice(const struct load *l, const struct doc *map, const char *what, c
 {
 	const struct doc *v = doc_get(map, key);
 	const char *s = doc_str(v), *near;
-	struct buf all = {0};
+	CLEANUP(buf_finish) struct buf all = {0};
 
 	if (!v)
 		return 0;
@@ -321,7 +321,6 @@ int load_choice(const struct load *l, const struct doc *map, const char *what, c
 			s, near, buf_str(&all));
 	else
 		load_err(l, v, "%s in %s must be one of %s", key, what, buf_str(&all));
-	buf_finish(&all);
 	return -1;
 }
 

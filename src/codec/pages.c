@@ -36,12 +36,11 @@ struct pages {
 /* The hash of a page and all before it. */
 static void hash_page(char out[SHA256_HEX], const char *before, const char *json, size_t len)
 {
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 
 	buf_adds(&b, before);
 	buf_add(&b, json, len);
 	sha256_hex(out, b.data, b.len);
-	buf_finish(&b);
 }
 
 /* ---- the server's side ---- */
@@ -158,7 +157,7 @@ static void add_line(
 
 void pages_add(struct pages *p, struct doc *about, const struct diff *d)
 {
-	struct diff *part = diff_new();
+	CLEANUP(diff_freep) struct diff *part = diff_new();
 	struct buf json = {0};
 
 	json_write_canonical(&json, about);
@@ -167,7 +166,6 @@ void pages_add(struct pages *p, struct doc *about, const struct diff *d)
 	for (size_t i = 0; i < d->line_count; i++)
 		add_line(p, about, &part, &d->lines[i]);
 	put_part(p, about, &part);
-	diff_free(part);
 	doc_free(about);
 }
 

@@ -4,7 +4,6 @@
 
 #include <ctype.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -503,8 +502,7 @@ char *redact_str(const struct redact *r, const char *s)
 
 void redact_err(const struct redact *r, struct err *e)
 {
-	char *msg = redact_str(r, e->msg);
+	CLEANUP_FREE char *msg = redact_str(r, e->msg);
 
 	snprintf(e->msg, sizeof e->msg, "%s", msg);
-	free(msg);
 }

@@ -62,13 +62,12 @@ static int refuse(const struct search *c, size_t line, const char *what)
 /* Refuse what redact_text would replace. */
 static int scan_plain(const struct search *c, const char *s, size_t n)
 {
-	struct buf out = {0};
+	CLEANUP(buf_finish) struct buf out = {0};
 	bool found = redact_text(&out, &redact_keyless, s, n);
 	size_t at = 0;
 
 	while (found && at < n && at < out.len && s[at] == out.data[at])
 		at++;
-	buf_finish(&out);
 	return found ? refuse(c, line_of(s, at), "a password, token or key") : 0;
 }
 
@@ -109,7 +108,7 @@ static void join_lines(struct buf *out, const char *s, size_t n)
 
 static int scan_joined(const struct search *c, const char *s, size_t n)
 {
-	struct buf joined = {0};
+	CLEANUP(buf_finish) struct buf joined = {0};
 	int rc = 0;
 
 	join_lines(&joined, s, n);
@@ -118,7 +117,6 @@ static int scan_joined(const struct search *c, const char *s, size_t n)
 				   !strchr("_-.", joined.data[i - 1]))) &&
 			redact_vendor_token(joined.data + i, joined.len - i))
 			rc = refuse(c, line_of(joined.data, i), "a token split over lines");
-	buf_finish(&joined);
 	return rc;
 }
 
@@ -143,19 +141,17 @@ static bool is_readable(const struct buf *b)
 static int scan_decoded(const struct search *c, const char *run, size_t n, size_t line)
 {
 	struct search inner = {.depth = c->depth + 1, .e = c->e};
-	struct buf out = {0};
+	CLEANUP(buf_finish) struct buf out = {0};
 	int rc = 0;
 
 	if (!base64_decode(&out, run, n - n % 4, NULL) && is_readable(&out)) {
-		char *where = xasprintf("%s, line %zu, in base64", c->where, line);
+		CLEANUP_FREE char *where = xasprintf("%s, line %zu, in base64", c->where, line);
 
 		inner.where = where;
 		inner.text = out.data;
 		inner.len = out.len;
 		rc = scan_text(&inner);
-		free(where);
 	}
-	buf_finish(&out);
 	return rc;
 }
 
@@ -183,7 +179,7 @@ static void take_run(struct buf *run, const char *s, size_t n, size_t *at)
 
 static int scan_base64(const struct search *c, const char *s, size_t n)
 {
-	struct buf run = {0};
+	CLEANUP(buf_finish) struct buf run = {0};
 	size_t i = 0, line = 1;
 	int rc = 0;
 
@@ -206,7 +202,6 @@ static int scan_base64(const struct search *c, const char *s, size_t n)
 			rc = 0;
 		}
 	}
-	buf_finish(&run);
 	return rc;
 }
 
@@ -324,7 +319,7 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 
 static int scan_text(const struct search *c)
 {
-	struct buf clean = {0};
+	CLEANUP(buf_finish) struct buf clean = {0};
 	const char *s;
 	int rc;
 
@@ -337,7 +332,6 @@ static int scan_text(const struct search *c)
 		rc = scan_random(c, s, clean.len);
 	if (!rc)
 		rc = scan_base64(c, s, clean.len);
-	buf_finish(&clean);
 	return rc;
 }
 
@@ -350,7 +344,7 @@ int secret_scan(const char *where, const char *s, size_t n, struct err *e)
 
 void secret_hide(struct buf *out, const struct redact *r, const char *s, size_t n)
 {
-	struct buf text = {.max = out->max};
+	CLEANUP(buf_finish) struct buf text = {.max = out->max};
 	struct search c = {.where = ""};
 
 	redact_text(&text, r, s, n);
@@ -371,7 +365,6 @@ void secret_hide(struct buf *out, const struct redact *r, const char *s, size_t 
 			buf_add(out, s + at, end - at);
 	}
 	free(c.hidden);
-	buf_finish(&text);
 }
 
 bool secret_has_placeholder(const char *s, size_t n)

@@ -344,7 +344,7 @@ static int read_value(struct reader *r, struct doc **out, int depth)
 	const yaml_event_type_t type = r->event.type;
 	const yaml_mark_t at = r->event.start_mark;
 	const char *anchor, *tag;
-	char *name;
+	CLEANUP_FREE char *name = NULL;
 	int rc = 0;
 
 	*out = NULL;
@@ -370,7 +370,6 @@ static int read_value(struct reader *r, struct doc **out, int depth)
 	doc_set_position(*out, (int)at.line + 1, (int)at.column + 1);
 	if (!rc)
 		rc = keep_anchor(r, name, *out);
-	free(name);
 	if (rc) {
 		doc_free(*out);
 		*out = NULL;
@@ -381,7 +380,7 @@ static int read_value(struct reader *r, struct doc **out, int depth)
 /* All documents: one as it is, several as a list, none as null. */
 static int read_stream(struct reader *r, struct doc **out)
 {
-	struct doc *all = doc_new_list();
+	CLEANUP(doc_freep) struct doc *all = doc_new_list();
 	int rc = next(r) || next(r) ? -1 : 0; /* STREAM-START, then DOCUMENT-START or STREAM-END */
 
 	while (!rc && r->event.type != YAML_STREAM_END_EVENT) {
@@ -401,7 +400,6 @@ static int read_stream(struct reader *r, struct doc **out)
 	} else if (!rc) {
 		*out = doc_share(doc_len(all) > 1 ? all : doc_at(all, 0));
 	}
-	doc_free(all);
 	return rc;
 }
 

@@ -31,7 +31,7 @@ static bool configured(const struct server_core *core)
 int agent_start(struct server_core *core, struct err *e)
 {
 	const struct strs *agents = &core->config.roles[ROLE_AGENT];
-	char *shared = store_get(core->store, SHARED);
+	CLEANUP_FREE char *shared = store_get(core->store, SHARED);
 	bool separated = configured(core);
 	int rc = 0;
 
@@ -41,7 +41,6 @@ int agent_start(struct server_core *core, struct err *e)
 		rc = store_set(core->store, SHARED, NULL, e); /* has its own uid now */
 	else if (shared)
 		separated = false;
-	free(shared);
 	return rc ? -1 : put(core, agents->n > 0, separated, e);
 }
 
@@ -73,11 +72,9 @@ static int put_shared(struct server_core *core, const char *agent, struct err *e
 
 int agent_runs_as_operator(struct server_core *core, struct err *e)
 {
-	char *shared = store_get(core->store, SHARED);
-	int rc = shared ? 0 : put_shared(core, UNNAMED, e);
+	CLEANUP_FREE char *shared = store_get(core->store, SHARED);
 
-	free(shared);
-	return rc;
+	return shared ? 0 : put_shared(core, UNNAMED, e);
 }
 
 int agent_proposed(const struct req *r, const char *agent, struct err *e)

@@ -74,10 +74,9 @@ int audit_append(struct server_core *core, const struct req *r, const char *what
 struct doc *audit_why(const char *text)
 {
 	struct doc *detail = doc_new_map();
-	char *plain = redact_str(&redact_keyless, text);
+	CLEANUP_FREE char *plain = redact_str(&redact_keyless, text);
 
 	doc_set_str(detail, "why", plain);
-	free(plain);
 	return detail;
 }
 

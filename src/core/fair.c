@@ -86,13 +86,10 @@ static int write_sum(struct fair *f, const struct tally *t, struct err *e)
 {
 	const struct req r = {.core = f->core, .role = t->role, .uid = t->uid, .user = t->user};
 	struct doc *detail = doc_new_map();
-	char *text = xasprintf("and %" PRId64 " more like this", t->more);
-	int rc;
+	CLEANUP_FREE char *text = xasprintf("and %" PRId64 " more like this", t->more);
 
 	doc_set_int(detail, "more", t->more);
-	rc = f->audit(f->core, &r, t->what, text, t->allowed, detail, e);
-	free(text);
-	return rc;
+	return f->audit(f->core, &r, t->what, text, t->allowed, detail, e);
 }
 
 /* Write the sums and start counting afresh. Keep a sum that cannot be written for the next time. */

@@ -97,12 +97,11 @@ void gate_failed(struct fair *f, const struct req *r, const struct err *why)
 static int refuse(const struct req *r, struct err *e)
 {
 	const struct request_row *row = &request_table[r->request];
-	struct buf who = {0};
+	CLEANUP(buf_finish) struct buf who = {0};
 
 	roles_text(&who, row->roles);
 	err_set(e, ERR_REFUSED, "%s may not send `%s`: that is for %s", role_name(r->role),
 		row->name, buf_str(&who));
-	buf_finish(&who);
 	return -1;
 }
 

@@ -30,7 +30,8 @@ static char *text_for(enum purpose purpose, const struct server_core *core, cons
 	const char *text, size_t n, size_t *len)
 {
 	struct redact redact = core_redact(core);
-	struct buf spelt = {0}, out = {0};
+	CLEANUP(buf_finish) struct buf spelt = {0};
+	struct buf out = {0};
 
 	if (!text)
 		return NULL;
@@ -38,7 +39,6 @@ static char *text_for(enum purpose purpose, const struct server_core *core, cons
 	safe_raw(&spelt, text, n);
 	redact_text(&out, redact.approval && str_starts(path, "checks/") ? NULL : &redact,
 		buf_str(&spelt), spelt.len);
-	buf_finish(&spelt);
 	*len = out.len;
 	return buf_take(&out);
 }
@@ -59,8 +59,8 @@ static struct diff *diff_of(
 {
 	struct diff *diff = diff_new();
 	size_t old_len = 0, new_len = 0;
-	char *old = text_for(purpose, core, d->path, d->old, d->old_len, &old_len);
-	char *new = text_for(purpose, core, d->path, d->new, d->new_len, &new_len);
+	CLEANUP_FREE char *old = text_for(purpose, core, d->path, d->old, d->old_len, &old_len);
+	CLEANUP_FREE char *new = text_for(purpose, core, d->path, d->new, d->new_len, &new_len);
 
 	if (d->old_left_out)
 		note(diff, "the old text is too large to compare: all of the new one follows");
@@ -70,8 +70,6 @@ static struct diff *diff_of(
 		note(diff, "not shown: opsdeck does not read files of this size");
 	else
 		diff_lines(diff, old, old_len, new, new_len, NULL);
-	free(old);
-	free(new);
 	return diff;
 }
 
@@ -80,7 +78,7 @@ static void add_path(struct pages *pages, const struct server_core *core,
 {
 	struct doc *about = doc_new_map();
 	char status[2] = {d->status, '\0'};
-	struct diff *diff = diff_of(core, d, purpose);
+	CLEANUP(diff_freep) struct diff *diff = diff_of(core, d, purpose);
 
 	doc_set_str(about, "path", d->path);
 	doc_set_str(about, "status", status);
@@ -92,7 +90,6 @@ static void add_path(struct pages *pages, const struct server_core *core,
 	}
 	diff_trim(diff, purpose == FOR_PATCH ? PATCH_CONTEXT : CONTEXT);
 	pages_add(pages, about, diff);
-	diff_free(diff);
 }
 
 /* The commit that was accepted last, for an operator who must confirm it. */
@@ -164,7 +161,7 @@ static int merge_tips(struct incoming_tip *t, struct server_core *core, struct e
 
 int incoming_find_tip(struct incoming_tip *out, struct server_core *core, struct err *e)
 {
-	char *remote;
+	CLEANUP_FREE char *remote = NULL;
 	int rc = 0;
 
 	*out = (struct incoming_tip){0};
@@ -174,7 +171,6 @@ int incoming_find_tip(struct incoming_tip *out, struct server_core *core, struct
 	remote = repo_remote(core->repo, out->head.branch);
 	if (remote)
 		repo_remote_tip(core->repo, remote, out->head.branch, out->theirs);
-	free(remote);
 	if (*out->theirs && *out->tip)
 		rc = merge_tips(out, core, e);
 	if (rc)
@@ -255,8 +251,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 
 int incoming_show_problem(struct server_core *core, const struct intent *in, struct err *e)
 {
-	struct strs problems = {0};
-	int rc;
+	CLEANUP(strs_finish) struct strs problems = {0};
 
 	free(core->refused);
 	core->refused = NULL;
@@ -267,14 +262,12 @@ int incoming_show_problem(struct server_core *core, const struct intent *in, str
 	if (in->note_problem.code)
 		strs_add(&problems, in->note_problem.msg);
 	planned_too_long(&problems, &in->planned, clock_wall(core->clock));
-	rc = store_set(core->store, "server_error", problems.n ? problems.v[0] : NULL, e);
-	strs_finish(&problems);
-	return rc;
+	return store_set(core->store, "server_error", problems.n ? problems.v[0] : NULL, e);
 }
 
 void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why)
 {
-	char *text = xasprintf(
+	CLEANUP_FREE char *text = xasprintf(
 		"%.12s was not accepted, the previous commit stays in force: %s", tip, why->msg);
 	struct err e;
 
@@ -282,7 +275,6 @@ void incoming_show_refusal(struct server_core *core, const char *tip, const stru
 	core->refused = xstrdup(tip);
 	if (store_set(core->store, "server_error", text, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
-	free(text);
 }
 
 static int count_incoming(
@@ -304,7 +296,7 @@ static int count_incoming(
 static int refresh(struct server_core *core, struct err *e)
 {
 	struct incoming_tip t;
-	struct strs edits = {0};
+	CLEANUP(strs_finish) struct strs edits = {0};
 	char number[24];
 	size_t incoming;
 	bool rewritten;
@@ -332,7 +324,6 @@ static int refresh(struct server_core *core, struct err *e)
 		snprintf(number, sizeof number, "%zu", edits.n);
 		rc = store_set(core->store, "edits", number, e);
 	}
-	strs_finish(&edits);
 	repo_head_finish(&t.head);
 	return rc;
 }

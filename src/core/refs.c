@@ -92,7 +92,7 @@ static bool belongs(const char *below_host, const char *check)
 
 struct judge_file *refs_of(const struct refs *r, const char *host, const char *check, size_t *n)
 {
-	char *prefix = xasprintf("%s/", host);
+	CLEANUP_FREE char *prefix = xasprintf("%s/", host);
 	size_t skip = strlen(prefix), cap = 0;
 	struct judge_file *files = NULL;
 
@@ -106,7 +106,6 @@ struct judge_file *refs_of(const struct refs *r, const char *host, const char *c
 			*ARR_ADD(files, *n, cap) = (struct judge_file){
 				.path = f->path + skip, .data = f->data, .len = f->len};
 	}
-	free(prefix);
 	return files;
 }
 
@@ -120,7 +119,7 @@ static int by_path(const void *a, const void *b)
 void refs_overlay(struct judge_file **files, size_t *n, const struct proposal *p, const char *host,
 	const char *check)
 {
-	char *prefix = xasprintf(FOLDER "%s/", host);
+	CLEANUP_FREE char *prefix = xasprintf(FOLDER "%s/", host);
 	struct judge_file *v = xreallocarray(*files, *n + p->step_count + 1, sizeof *v);
 	size_t skip = strlen(prefix);
 
@@ -137,7 +136,6 @@ void refs_overlay(struct judge_file **files, size_t *n, const struct proposal *p
 	}
 	qsort(v, *n, sizeof *v, by_path);
 	*files = v;
-	free(prefix);
 }
 
 const struct judge_file *refs_find(const struct refs *r, const char *path)
@@ -149,10 +147,9 @@ const struct judge_file *refs_find(const struct refs *r, const char *path)
 
 bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check)
 {
-	char *path = xasprintf("%s/%s/MANIFEST", host, check);
+	CLEANUP_FREE char *path = xasprintf("%s/%s/MANIFEST", host, check);
 	const struct judge_file *file = refs_find(r, path);
 
-	free(path);
 	return file && manifest_read(out, file->data, file->len, "MANIFEST", NULL) == 0;
 }
 

@@ -104,19 +104,16 @@ static int start_git(struct remote *m, const char *verb, const char *option, con
 	const char *const argv[] = {GIT, "-C", m->core->paths.repo, "-c",
 		"core.hooksPath=/dev/null", "-c", "gc.auto=0", verb, "--quiet", option, "--",
 		m->name, refs, NULL};
-	struct strs env = {0};
-	int rc;
+	CLEANUP(strs_finish) struct strs env = {0};
 
 	git_env(&env, m->core);
-	rc = child_start(&m->child, m->core->loop,
+	return child_start(&m->child, m->core->loop,
 		&(struct child_spec){.argv = argv,
 			.env = (const char *const *)env.v,
 			.out_max = 65536,
 			.err_max = 65536,
 			.deadline_ms = deadline_ms},
 		fn, m, e);
-	strs_finish(&env);
-	return rc;
 }
 
 /* ---- what the store says ---- */
@@ -140,7 +137,8 @@ static bool may_push(struct remote *m, bool *lacks)
 static void store_state(struct remote *m, const char *why)
 {
 	struct store *store = m->core->store;
-	char *since = store_get(store, "unpushed_ms"), *was = store_get(store, "remote_error");
+	CLEANUP_FREE char *since = store_get(store, "unpushed_ms"),
+			  *was = store_get(store, "remote_error");
 	char now[24];
 	struct err e = {0};
 
@@ -154,8 +152,6 @@ static void store_state(struct remote *m, const char *why)
 					  &e) ||
 					 store_set(store, "remote_error", why, &e)))
 		log_line(m->core->log, LOG_LEVEL_ERROR, "%s", e.msg);
-	free(since);
-	free(was);
 }
 
 /* Git's own words: the last line that says what failed. Heap. */
@@ -174,14 +170,13 @@ static char *reason(const struct remote *m, const char *verb, const struct child
 
 static void call_waiters(struct remote *m)
 {
-	struct waiter *v = m->waiters;
+	CLEANUP_FREE struct waiter *v = m->waiters;
 	size_t n = m->waiter_count;
 
 	m->waiters = NULL;
 	m->waiter_count = m->waiter_cap = 0;
 	for (size_t i = 0; i < n; i++)
 		v[i].fn(v[i].arg);
-	free(v);
 }
 
 /* ---- push ---- */
@@ -216,7 +211,7 @@ void remote_push(struct server_core *core)
 {
 	struct remote *m = remote_of(core);
 	struct err e = {0};
-	char *refs;
+	CLEANUP_FREE char *refs = NULL;
 	bool lacks;
 
 	if (m->child || !core->accepted || core->unconfirmed || !find_remote(m))
@@ -232,7 +227,6 @@ void remote_push(struct server_core *core)
 		m->pushing = false;
 		store_state(m, e.msg);
 	}
-	free(refs);
 }
 
 /* ---- fetch ---- */
@@ -258,11 +252,10 @@ static void end_fetch(struct remote *m, const char *why)
 static void on_fetched(void *arg, struct child_result *r)
 {
 	struct remote *m = arg;
-	char *why = r->exit_status || r->timed_out ? reason(m, "fetch", r) : NULL;
+	CLEANUP_FREE char *why = r->exit_status || r->timed_out ? reason(m, "fetch", r) : NULL;
 
 	m->child = NULL;
 	end_fetch(m, why);
-	free(why);
 }
 
 static bool is_fresh(const struct remote *m, int64_t max_age_ms)
@@ -276,7 +269,7 @@ void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, v
 {
 	struct remote *m = remote_of(core);
 	struct err e = {0};
-	char *refs;
+	CLEANUP_FREE char *refs = NULL;
 
 	if (!m->child && (!core->accepted || is_fresh(m, max_age_ms) || !find_remote(m))) {
 		if (fn)
@@ -292,7 +285,6 @@ void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, v
 	refs = xasprintf("+refs/heads/*:refs/remotes/%s/*", m->name);
 	if (start_git(m, "fetch", "--no-tags", refs, FETCH_MS, on_fetched, &e))
 		end_fetch(m, e.msg);
-	free(refs);
 }
 
 /* ---- upkeep ---- */
@@ -300,16 +292,15 @@ void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, v
 void remote_upkeep(struct server_core *core)
 {
 	struct remote *m = remote_of(core);
-	char *unpushed = store_get(core->store, "unpushed_ms");
+	CLEANUP_FREE char *unpushed = store_get(core->store, "unpushed_ms");
 
 	if (!m->fetched || unpushed || clock_mono(core->clock) - m->fetched_ms >= EVERY_MS)
 		remote_fetch(core, 0, NULL, NULL);
-	free(unpushed);
 }
 
 void remote_free(struct server_core *core)
 {
-	struct remote *m = core->remote;
+	CLEANUP_FREE struct remote *m = core->remote;
 
 	if (!m)
 		return;
@@ -317,6 +308,5 @@ void remote_free(struct server_core *core)
 	free(m->waiters);
 	free(m->name);
 	free(m->branch);
-	free(m);
 	core->remote = NULL;
 }

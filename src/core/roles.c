@@ -105,13 +105,12 @@ static bool as_peer(struct sock_peer *out, const char *entry)
 
 enum role role_of_uid(const struct server_config *config, bool on_demand, uid_t self, uid_t uid)
 {
-	char *entry = xasprintf("%lu", (unsigned long)uid);
+	CLEANUP_FREE char *entry = xasprintf("%lu", (unsigned long)uid);
 	struct sock_peer peer;
 	enum role role =
 		as_peer(&peer, entry) ? role_of_peer(config, on_demand, self, &peer) : ROLE_NONE;
 
 	free(peer.groups);
-	free(entry);
 	return role;
 }
 
@@ -171,7 +170,7 @@ static bool may_become_root(const struct sock_peer *peer)
 bool roles_agent_separated(const struct server_config *config, bool on_demand, uid_t self)
 {
 	const struct strs *agents = &config->roles[ROLE_AGENT];
-	struct strs logins = {0};
+	CLEANUP(strs_finish) struct strs logins = {0};
 	bool separated = true;
 
 	for (size_t i = 0; i < agents->n; i++) {
@@ -189,7 +188,6 @@ bool roles_agent_separated(const struct server_config *config, bool on_demand, u
 			separated = false;
 		free(peer.groups);
 	}
-	strs_finish(&logins);
 	return separated;
 }
 
@@ -214,8 +212,7 @@ bool user_person(struct repo_person *out, const char *user, uid_t uid)
 
 void user_for_local_hosts(struct fleet *f, bool on_demand)
 {
-	char *me = on_demand ? user_name(geteuid()) : NULL;
+	CLEANUP_FREE char *me = on_demand ? user_name(geteuid()) : NULL;
 
 	fleet_set_local_logins(f, me);
-	free(me);
 }

@@ -51,7 +51,7 @@ void sign_take(struct sign_returned *out, struct req *r)
 {
 	const char *text = doc_get_str(r->args, "signed", NULL);
 	const struct offers *offers = r->core->offers;
-	struct buf commit = {0}, plain = {0};
+	CLEANUP(buf_finish) struct buf commit = {0}, plain = {0};
 	char hash[SHA256_HEX] = "";
 
 	*out = (struct sign_returned){0};
@@ -67,8 +67,6 @@ void sign_take(struct sign_returned *out, struct req *r)
 			commit = (struct buf){0};
 			break;
 		}
-	buf_finish(&plain);
-	buf_finish(&commit);
 }
 
 void sign_returned_finish(struct sign_returned *s)
@@ -80,13 +78,10 @@ void sign_returned_finish(struct sign_returned *s)
 
 static struct doc *base64(const struct buf *b)
 {
-	struct buf text = {0};
-	struct doc *d;
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	base64_encode(&text, b->data, b->len);
-	d = doc_new_str(buf_str(&text));
-	buf_finish(&text);
-	return d;
+	return doc_new_str(buf_str(&text));
 }
 
 struct doc *sign_answer(

@@ -291,11 +291,10 @@ static void handle_line(struct server_conn *c, const char *line, size_t n)
 	if (wire_read_request(&w, line, n, &e)) {
 		bad_request(c, w.id, &e);
 	} else if (w.request == REQUEST_COUNT) {
-		struct buf name = {0};
+		CLEANUP(buf_finish) struct buf name = {0};
 
 		safe_text(&name, w.name, strlen(w.name), SAFE_ASCII);
 		err_set(&e, ERR_MISSING, "there is no request `%s`", buf_str(&name));
-		buf_finish(&name);
 		bad_request(c, w.id, &e);
 	} else {
 		handle(c, &w);
@@ -446,7 +445,7 @@ static void accept_conn(struct socket_server *s, int fd, const struct sock_peer 
 	struct server_core *core = s->spec.core;
 	enum role role = role_of_peer(&core->config, core->on_demand, getuid(), peer);
 	size_t before = count_of_uid(s, (long)peer->uid);
-	char *user = user_name(peer->uid);
+	CLEANUP_FREE char *user = user_name(peer->uid);
 	struct server_conn *c = conn_new(s, fd, role, (long)peer->uid, user);
 	struct err e;
 
@@ -459,7 +458,6 @@ static void accept_conn(struct socket_server *s, int fd, const struct sock_peer 
 			user);
 		reject_conn(c, "connect", &e);
 	}
-	free(user);
 }
 
 static void on_listen(void *arg, int fd, short revents)

@@ -91,12 +91,11 @@ static void on_keys(void *arg, const struct buf *answer, const struct err *e)
 
 static void ask(struct ssh_agents *a)
 {
-	struct buf request = {0};
+	CLEANUP(buf_finish) struct buf request = {0};
 
 	set_timer(a, ANSWER_MS, ask_next);
 	agent_write_list(&request);
 	a->call = agent_ask(a->core->loop, a->sockets.v[a->asking], &request, on_keys, a);
-	buf_finish(&request);
 }
 
 static void refresh(void *arg)
@@ -110,7 +109,7 @@ static void refresh(void *arg)
 /* Put a socket first, and forget those that are gone. Return false if it was first already. */
 static bool learn(struct ssh_agents *a, const char *socket)
 {
-	struct strs old = a->sockets;
+	CLEANUP(strs_finish) struct strs old = a->sockets;
 
 	if (!str_starts(socket, "/") || strlen(socket) >= PATH_MAX ||
 		(old.n && str_eq(old.v[0], socket)))
@@ -120,7 +119,6 @@ static bool learn(struct ssh_agents *a, const char *socket)
 	for (size_t i = 0; i < old.n && a->sockets.n < AGENTS_MAX; i++)
 		if (!str_eq(old.v[i], socket) && !access(old.v[i], F_OK))
 			strs_add(&a->sockets, old.v[i]);
-	strs_finish(&old);
 	return true;
 }
 
@@ -158,7 +156,7 @@ void ssh_agents_start(struct server_core *core)
 
 void ssh_agents_stop(struct server_core *core)
 {
-	struct ssh_agents *a = core->ssh_agents;
+	CLEANUP_FREE struct ssh_agents *a = core->ssh_agents;
 
 	if (!a)
 		return;
@@ -167,6 +165,5 @@ void ssh_agents_stop(struct server_core *core)
 	strs_finish(&a->sockets);
 	free(a->current);
 	free(a->waiters);
-	free(a);
 	core->ssh_agents = NULL;
 }

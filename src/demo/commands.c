@@ -31,15 +31,12 @@ struct transport_run {
 /* True if the script ends by calling this command through the gate of estate/sudo_gate.h. */
 static bool asks_for(const struct transport_spec *spec, const struct strs *argv)
 {
-	struct buf end = {0};
-	bool asks;
+	CLEANUP(buf_finish) struct buf end = {0};
 
 	buf_adds(&end, "\"\" ");
 	shell_quote_argv(&end, argv);
 	buf_adds(&end, "; }");
-	asks = argv->n && str_ends(spec->script, buf_str(&end));
-	buf_finish(&end);
-	return asks;
+	return argv->n && str_ends(spec->script, buf_str(&end));
 }
 
 /* Set argv to the command for a managed file that the script asks for; false if there is none. */
@@ -65,12 +62,11 @@ static const char *find_unit(const struct transport_spec *spec)
 
 	for (size_t i = 0; i < 2 * spec->host->service_count; i++) {
 		const char *unit = spec->host->services[i / 2].unit;
-		struct strs argv = {0};
+		CLEANUP(strs_finish) struct strs argv = {0};
 
 		service_argv(&argv, unit, i % 2 ? "reload" : "restart");
 		if (asks_for(spec, &argv))
 			found = unit;
-		strs_finish(&argv);
 	}
 	return found;
 }
@@ -121,7 +117,7 @@ static int run_file_command(
 static int run(struct transport_result *r, struct world *w, const struct transport_spec *spec)
 {
 	const char *unit = find_unit(spec);
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	int rc;
 
 	if (replay_reach(spec->host->replay, &r->error))
@@ -133,7 +129,6 @@ static int run(struct transport_result *r, struct world *w, const struct transpo
 	else
 		rc = err_set(&r->error, ERR_REFUSED,
 			"the demo runs no commands: it only changes managed files and services");
-	strs_finish(&argv);
 	return rc;
 }
 
@@ -180,11 +175,10 @@ static void forget(struct transport *t, const char *host)
 
 static void free_commands(struct transport *t)
 {
-	struct commands *c = (struct commands *)t;
+	CLEANUP_FREE struct commands *c = (struct commands *)t;
 
 	while (c->runs)
 		cancel(c->runs);
-	free(c);
 }
 
 struct transport *commands_transport_new(struct loop *loop, struct world *w)

@@ -23,7 +23,7 @@
 static int make_folder(struct demo *d, struct err *e)
 {
 	const char *parent = getenv("TMPDIR");
-	char *name;
+	CLEANUP_FREE char *name = NULL;
 	int rc = 0;
 
 	if (str_empty(parent))
@@ -31,7 +31,6 @@ static int make_folder(struct demo *d, struct err *e)
 	name = path_join(parent, "opsdeck-demo.XXXXXX");
 	if (!mkdtemp(name) || !(d->folder = realpath(name, NULL)))
 		rc = err_sys(e, errno, "cannot create a folder in %s (see $TMPDIR)", parent);
-	free(name);
 	return rc;
 }
 
@@ -49,7 +48,7 @@ static void leave_home(const char *folder)
 /* In a session of its own, it outlives a cockpit that is killed, and can clean up after it. */
 static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
 {
-	char *data = realpath(intent_datadir(), NULL);
+	CLEANUP_FREE char *data = realpath(intent_datadir(), NULL);
 	struct err e = {0};
 	int rc;
 
@@ -68,7 +67,6 @@ static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
 	if (rc)
 		fprintf(stderr, "opsdeck: %s\n", e.msg);
 	dir_remove(d->folder);
-	free(data);
 	exit(rc ? 1 : 0);
 }
 

@@ -18,13 +18,10 @@ static const char git_config[] = "[user]\nname = " FOLDER_OPERATOR "\n"
 
 static int link_data(const char *data, const char *below, const char *name, struct err *e)
 {
-	char *from = xasprintf("%s/%s%s", data, below, name);
-	char *to = xasprintf("data/%s%s", below, name);
-	int rc = symlink(from, to) ? err_sys(e, errno, "%s", to) : 0;
+	CLEANUP_FREE char *from = xasprintf("%s/%s%s", data, below, name);
+	CLEANUP_FREE char *to = xasprintf("data/%s%s", below, name);
 
-	free(from);
-	free(to);
-	return rc;
+	return symlink(from, to) ? err_sys(e, errno, "%s", to) : 0;
 }
 
 static int make_repo(const char *data, int64_t at_ms, struct err *e)
@@ -36,12 +33,11 @@ static int make_repo(const char *data, int64_t at_ms, struct err *e)
 	int rc = 0;
 
 	for (size_t i = 0; !rc && i < COUNT; i++) {
-		char *path = xasprintf("%s/demo/ops/%s", data, files[i].path);
+		CLEANUP_FREE char *path = xasprintf("%s/demo/ops/%s", data, files[i].path);
 
 		rc = file_read(&texts[i], path, BUF_MAX_DEFAULT, e);
 		files[i].bytes = buf_str(&texts[i]);
 		files[i].len = texts[i].len;
-		free(path);
 	}
 	if (!rc)
 		rc = repo_init(

@@ -3,7 +3,6 @@
 #include "demo/people.h"
 
 #include <poll.h>
-#include <stdlib.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -41,7 +40,7 @@ static void on_closed(void *arg, const struct err *why)
 int person_init(struct person *p, struct server *s, const char *name, enum role role, struct err *e)
 {
 	struct loop *loop = server_core_of(s)->loop;
-	char *path = xasprintf("%s.sock", name);
+	CLEANUP_FREE char *path = xasprintf("%s.sock", name);
 	int rc;
 
 	*p = (struct person){.name = name, .role = role, .server = s};
@@ -52,7 +51,6 @@ int person_init(struct person *p, struct server *s, const char *name, enum role 
 	}
 	if (!rc)
 		client_attach(p->client, loop, NULL, on_closed, p);
-	free(path);
 	return rc;
 }
 
@@ -114,7 +112,7 @@ int person_sweep(struct person *p, const struct strs *hosts, struct err *e)
 
 int person_adopt(struct person *p, const char *why, struct err *e)
 {
-	struct paging pages = {0};
+	CLEANUP(paging_finish) struct paging pages = {0};
 	struct doc *args;
 	bool more = true;
 	int rc = 0;
@@ -129,19 +127,15 @@ int person_adopt(struct person *p, const char *why, struct err *e)
 		doc_set_str(args, "rationale", why);
 		rc = call(p, REQUEST_ADOPT, args, e);
 	}
-	paging_finish(&pages);
 	return rc;
 }
 
 int person_propose(struct person *p, const struct doc *proposal, struct err *e)
 {
-	struct buf text = {0};
-	int rc;
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	yaml_write(&text, proposal);
-	rc = call(p, REQUEST_PROPOSE, args_with("proposal", buf_str(&text)), e);
-	buf_finish(&text);
-	return rc;
+	return call(p, REQUEST_PROPOSE, args_with("proposal", buf_str(&text)), e);
 }
 
 int person_approve(struct person *p, const char *id, const char *why, struct err *e)

@@ -67,7 +67,7 @@ static int age_all(struct story *s, struct err *e)
 /* `scenes` maps hosts to a scene or to null; without any, all hosts are swept. */
 static int sweep(struct story *s, const struct doc *scenes, struct err *e)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = doc_len(scenes) ? 0 : age_all(s, e);
 
 	for (size_t i = 0; !rc && i < doc_len(scenes); i++) {
@@ -80,7 +80,6 @@ static int sweep(struct story *s, const struct doc *scenes, struct err *e)
 	}
 	if (!rc)
 		rc = person_sweep(&s->mira, &hosts, e);
-	strs_finish(&hosts);
 	return rc;
 }
 
@@ -185,11 +184,9 @@ static int start_server(struct story *s, struct err *e)
 /* As the cockpit would have left it (ui/visit.h). */
 static int write_visit(int64_t at_ms, struct err *e)
 {
-	char *text = xasprintf("%lld\n%lld\n", (long long)at_ms, (long long)INT64_MAX);
-	int rc = file_write(FOLDER_VISIT, text, strlen(text), 0600, e);
+	CLEANUP_FREE char *text = xasprintf("%lld\n%lld\n", (long long)at_ms, (long long)INT64_MAX);
 
-	free(text);
-	return rc;
+	return file_write(FOLDER_VISIT, text, strlen(text), 0600, e);
 }
 
 static int run(struct story *s, const struct doc *story, struct err *e)
@@ -213,22 +210,21 @@ static int run(struct story *s, const struct doc *story, struct err *e)
 /* NULL on error. Caller frees. */
 static struct doc *read_data(const char *data, const char *name, struct err *e)
 {
-	char *path = path_join(data, name);
-	struct buf text = {0};
+	CLEANUP_FREE char *path = path_join(data, name);
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct doc *d = NULL;
 
 	if (file_read(&text, path, BUF_MAX_DEFAULT, e) ||
 		yaml_read_foreign(&d, buf_str(&text), text.len, path, e))
 		d = NULL;
-	buf_finish(&text);
-	free(path);
 	return d;
 }
 
 int story_play(const struct story_spec *spec, struct err *e)
 {
 	const struct clock *clock = demo_clock_face(spec->clock);
-	struct doc *hosts = read_data(spec->data, "demo/hosts.yml", e);
+	CLEANUP(doc_freep) struct doc *hosts = read_data(spec->data, "demo/hosts.yml", e);
+	CLEANUP(doc_freep)
 	struct doc *story = hosts ? read_data(spec->data, "demo/story.yml", e) : NULL;
 	struct story s = {.spec = spec, .clock = clock, .world = {.data = hosts, .clock = clock}};
 	int rc = story ? run(&s, story, e) : -1;
@@ -237,7 +233,5 @@ int story_play(const struct story_spec *spec, struct err *e)
 	person_finish(&s.wren);
 	server_free(s.server);
 	world_finish(&s.world);
-	doc_free(story);
-	doc_free(hosts);
 	return rc;
 }

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -45,11 +44,10 @@ static int put(const char *path, const char *text, mode_t mode, struct err *e)
 /* A daily wave between 0 and 1, whose level and phase differ by host and figure. */
 static double wave(const char *host, const char *figure, double swing, int64_t now_ms)
 {
-	char *name = xasprintf("%s %s", host, figure);
+	CLEANUP_FREE char *name = xasprintf("%s %s", host, figure);
 	unsigned char hash[32];
 
 	sha256(hash, name, strlen(name));
-	free(name);
 	return 0.2 + hash[0] / 512.0 +
 	       swing * sin(2 * M_PI * (double)(now_ms % DAY_MS) / DAY_MS + hash[1]);
 }
@@ -88,26 +86,22 @@ static void add_value(struct buf *out, const char *name, const char *host, int64
 static int put_sample(
 	const struct world *w, const char *host, const char *path, const char *text, struct err *e)
 {
-	struct buf out = {0};
+	CLEANUP(buf_finish) struct buf out = {0};
 	const char *start, *end;
-	int rc;
 
 	for (; (start = strstr(text, "${")) && (end = strchr(start, '}')); text = end + 1) {
-		char *name = xstrndup(start + 2, (size_t)(end - start - 2));
+		CLEANUP_FREE char *name = xstrndup(start + 2, (size_t)(end - start - 2));
 
 		buf_add(&out, text, (size_t)(start - text));
 		add_value(&out, name, host, clock_wall(w->clock));
-		free(name);
 	}
 	buf_adds(&out, text);
-	rc = put(path, buf_str(&out), 0600, e);
-	buf_finish(&out);
-	return rc;
+	return put(path, buf_str(&out), 0600, e);
 }
 
 int world_age(const struct world *w, const char *host, struct err *e)
 {
-	char *folder = xasprintf("hosts/%s/", host);
+	CLEANUP_FREE char *folder = xasprintf("hosts/%s/", host);
 	int rc = 0;
 
 	for (size_t i = 0; !rc && i < doc_len(w->templates); i++) {
@@ -117,7 +111,6 @@ int world_age(const struct world *w, const char *host, struct err *e)
 		if (text && str_starts(path, folder))
 			rc = put_sample(w, host, path, text, e);
 	}
-	free(folder);
 	return rc;
 }
 
@@ -125,35 +118,31 @@ int world_age(const struct world *w, const char *host, struct err *e)
 
 int world_record_sudoers(const char *host, struct err *e)
 {
-	char *etc = world_path(host, "/etc"), *to = xasprintf("hosts/%s/sudoers.tree.out", host);
+	CLEANUP_FREE char *etc = world_path(host, "/etc"),
+			  *to = xasprintf("hosts/%s/sudoers.tree.out", host);
 	const char *argv[] = {WORLD_TAR, "-cf", to, "-C", etc, "sudoers", "sudoers.d", NULL};
-	struct child_result r = {0};
+	CLEANUP(child_result_finish) struct child_result r = {0};
 	int rc = child_run(&r, &(struct child_spec){.argv = argv}, e);
 
 	if (!rc && r.exit_status)
 		rc = err_set(e, ERR_FAIL, "%s", buf_str(&r.err));
-	child_result_finish(&r);
-	free(etc);
-	free(to);
 	return rc;
 }
 
 static int set_file(const char *host, const char *name, const char *text, struct err *e)
 {
-	char *path = world_path(host, name), *dir = path_dir(path);
+	CLEANUP_FREE char *path = world_path(host, name), *dir = path_dir(path);
 	int rc = dir_make(dir, 0755, e);
 
 	if (!rc)
 		rc = put(path, text, str_starts(name, SUDOERS) ? 0440 : 0644, e);
-	free(dir);
-	free(path);
 	return rc;
 }
 
 static int set_sample(
 	struct world *w, const char *host, const char *name, const char *text, struct err *e)
 {
-	char *path = xasprintf("hosts/%s/%s", host, name);
+	CLEANUP_FREE char *path = xasprintf("hosts/%s/%s", host, name);
 	int rc = 0;
 
 	doc_set_str(w->templates, path, text && strstr(text, "${") ? text : NULL);
@@ -161,7 +150,6 @@ static int set_sample(
 		rc = put_sample(w, host, path, text, e);
 	else
 		unlink(path);
-	free(path);
 	return rc;
 }
 
@@ -195,13 +183,10 @@ int world_show(struct world *w, const char *host, const char *scene, struct err 
 
 static bool file_has(const char *host, const char *name, const char *part)
 {
-	char *path = world_path(host, name);
-	struct buf text = {0};
-	bool has = !file_read(&text, path, BUF_MAX_DEFAULT, NULL) && strstr(buf_str(&text), part);
+	CLEANUP_FREE char *path = world_path(host, name);
+	CLEANUP(buf_finish) struct buf text = {0};
 
-	buf_finish(&text);
-	free(path);
-	return has;
+	return !file_read(&text, path, BUF_MAX_DEFAULT, NULL) && strstr(buf_str(&text), part);
 }
 
 int world_restart(struct world *w, const char *host, const char *unit, struct err *e)
@@ -226,13 +211,12 @@ static int mark_absent(const struct host *h, const struct check *c, struct err *
 	int rc = 0;
 
 	for (size_t i = 0; !rc && i < c->command_count; i++) {
-		char *out = xasprintf("hosts/%s/%s.%s.out", h->name, c->name, c->commands[i].name);
-		char *status = xasprintf("%.*s.rc", (int)strlen(out) - 4, out);
+		CLEANUP_FREE char *out =
+			xasprintf("hosts/%s/%s.%s.out", h->name, c->name, c->commands[i].name);
+		CLEANUP_FREE char *status = xasprintf("%.*s.rc", (int)strlen(out) - 4, out);
 
 		if (!file_exists(out))
 			rc = put(status, "absent", 0600, e);
-		free(status);
-		free(out);
 	}
 	return rc;
 }

@@ -241,14 +241,11 @@ static int read_program(const struct check_reader *r, const struct doc *d, const
 		.max = PROGRAM_MAX,
 		.lines = true,
 		.want = "a jq program"};
-	char *text = NULL;
-	int rc;
+	CLEANUP_FREE char *text = NULL;
 
 	if (!required && !doc_get(d, key))
 		return 0;
-	rc = load_text(&r->l, d, what, &t, &text);
-	free(text);
-	return rc;
+	return load_text(&r->l, d, what, &t, &text);
 }
 
 static int read_rules(const struct check_reader *r, const struct doc *top)
@@ -280,7 +277,7 @@ static int read_metrics(const struct check_reader *r, const struct doc *top)
 {
 	static const char *const units[] = {"bytes", "seconds", "ratio", "count", "celsius", NULL};
 	const struct doc *list;
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	int rc = load_list(&r->l, top, "the check", "metrics", &list);
 
 	for (size_t i = 0; !rc && i < doc_len(list); i++) {
@@ -302,7 +299,6 @@ static int read_metrics(const struct check_reader *r, const struct doc *top)
 		if (text)
 			strs_take(&names, text);
 	}
-	strs_finish(&names);
 	return rc;
 }
 
@@ -357,7 +353,7 @@ static int read_judgement(struct check_reader *r, const struct doc *top)
 /* A command that finds the parameter on a host, and the program that takes it from the output. */
 static int read_param(const struct check_reader *r, const char *name, const struct doc *d)
 {
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 	enum read_kind kind;
 	char what[96];
 	int rc;
@@ -366,7 +362,6 @@ static int read_param(const struct check_reader *r, const char *name, const stru
 	rc = doc_only_keys(d, r->l.name, what, check_keys_detect_param, r->l.e);
 	if (!rc)
 		rc = load_argv(&r->l, d, what, "argv", &argv);
-	strs_finish(&argv);
 	if (rc || read_kind(r, d, what, &kind))
 		return -1;
 	return read_program(r, d, what, "value", true);
@@ -545,7 +540,7 @@ int check_read_groups(
 {
 	const struct load l = {.name = source, .e = e};
 	const struct doc *applies;
-	struct strs groups = {0};
+	CLEANUP(strs_finish) struct strs groups = {0};
 	struct doc *top;
 	int rc;
 
@@ -559,7 +554,6 @@ int check_read_groups(
 				"the check applies to the group \"%.64s\", which is not in "
 				"fleet.yml",
 				groups.v[i]);
-	strs_finish(&groups);
 	doc_free(top);
 	return rc;
 }

@@ -73,11 +73,10 @@ int check_argv_word(
 	struct param p;
 
 	while (next_param(&p, word, s)) {
-		char *before = xstrndup(s, (size_t)(p.begin - s));
+		CLEANUP_FREE char *before = xstrndup(s, (size_t)(p.begin - s));
 
 		has_param = true;
 		ok = ok && literal_ok(before) && literal_ok(p.fallback ? p.fallback : "");
-		free(before);
 		s = p.end;
 		param_finish(&p);
 	}
@@ -168,7 +167,7 @@ static int expand_word(struct buf *out, const char *word, const struct scope *sc
 	int rc = 0;
 
 	while (!rc && next_param(&p, word, s)) {
-		char *value = param_value(scope, p.name);
+		CLEANUP_FREE char *value = param_value(scope, p.name);
 		const char *text = value ? value : p.fallback;
 
 		buf_add(out, s, (size_t)(p.begin - s));
@@ -182,7 +181,6 @@ static int expand_word(struct buf *out, const char *word, const struct scope *sc
 		else
 			buf_adds(out, text);
 		s = p.end;
-		free(value);
 		param_finish(&p);
 	}
 	buf_adds(out, s);
@@ -230,7 +228,7 @@ static int expand_list(struct strs *out, const struct doc *list, const char *wor
 static int expand(struct strs *out, const char *word, const struct scope *scope, struct err *e)
 {
 	const struct doc *list = list_for(word, scope);
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc;
 
 	if (list)
@@ -243,7 +241,6 @@ static int expand(struct strs *out, const char *word, const struct scope *scope,
 			word, scope->cmd->name, scope->h->name);
 	if (!rc)
 		strs_add(out, buf_str(&text));
-	buf_finish(&text);
 	return rc;
 }
 
@@ -258,18 +255,16 @@ struct doc *check_host_params(const struct host *h)
 
 static struct doc *command_params(const struct check_command *cmd, const struct host *h)
 {
+	CLEANUP(doc_freep)
 	struct doc *given = check_host_params(h), *declared = params_declared(cmd->params);
-	struct doc *params = params_with_defaults(declared, given);
 
-	doc_free(given);
-	doc_free(declared);
-	return params;
+	return params_with_defaults(declared, given);
 }
 
 int check_command_argv(struct strs *out, const struct check_command *cmd, const struct host *h,
 	const char *item, struct err *e)
 {
-	struct doc *params = command_params(cmd, h);
+	CLEANUP(doc_freep) struct doc *params = command_params(cmd, h);
 	struct scope scope = {.h = h, .cmd = cmd, .params = params, .item_name = item};
 	int rc = 0;
 
@@ -277,7 +272,6 @@ int check_command_argv(struct strs *out, const struct check_command *cmd, const 
 		scope.item = check_each_item(doc_get(params, cmd->each), item);
 	for (size_t i = 0; !rc && i < cmd->argv.n; i++)
 		rc = expand(out, cmd->argv.v[i], &scope, e);
-	doc_free(params);
 	return rc;
 }
 
@@ -291,10 +285,9 @@ static char *item_name(const struct doc *item)
 const struct doc *check_each_item(const struct doc *list, const char *name)
 {
 	for (size_t i = 0; i < doc_len(list); i++) {
-		char *text = item_name(doc_at(list, i));
+		CLEANUP_FREE char *text = item_name(doc_at(list, i));
 		bool found = str_eq(text, name);
 
-		free(text);
 		if (found)
 			return doc_at(list, i);
 	}
@@ -328,12 +321,11 @@ static int add_items(struct strs *out, const struct check_command *cmd, const st
 int check_command_items(
 	struct strs *out, const struct check_command *cmd, const struct host *h, struct err *e)
 {
-	struct doc *params = command_params(cmd, h);
+	CLEANUP(doc_freep) struct doc *params = command_params(cmd, h);
 	const struct doc *list = doc_get(params, cmd->each);
 	int rc = 0;
 
 	if (doc_kind(list) != DOC_NULL)
 		rc = add_items(out, cmd, h, list, e);
-	doc_free(params);
 	return rc;
 }

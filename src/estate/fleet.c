@@ -40,13 +40,11 @@ bool fleet_is_address(const char *s)
 static bool is_managed_path(const char *s)
 {
 	bool folder = str_ends(s, "/*");
-	char *path = xstrndup(s, strlen(s) - (folder ? strlen("/*") : 0));
+	CLEANUP_FREE char *path = xstrndup(s, strlen(s) - (folder ? strlen("/*") : 0));
 	const char *base = path_base(path);
-	bool ok = path_is_clean_absolute(path) && sudo_word_ok(path) && *base != '-' &&
-		  strlen(base) < 200;
 
-	free(path);
-	return ok;
+	return path_is_clean_absolute(path) && sudo_word_ok(path) && *base != '-' &&
+	       strlen(base) < 200;
 }
 
 static int read_managed_one(
@@ -164,7 +162,7 @@ static int read_services(
 static int read_params(const struct load *l, const struct doc *d, const char *what, struct host *h)
 {
 	const struct doc *given = doc_get(d, "params");
-	struct doc *params;
+	CLEANUP(doc_freep) struct doc *params = NULL;
 	struct buf text = {0};
 
 	if (given && doc_kind(given) != DOC_MAP)
@@ -175,7 +173,6 @@ static int read_params(const struct load *l, const struct doc *d, const char *wh
 	doc_set_str(params, "name", h->name);
 	json_write(&text, params);
 	h->params = buf_take(&text);
-	doc_free(params);
 	return 0;
 }
 
@@ -261,14 +258,13 @@ static int read_transport(
 
 static int read_labels(const struct load *l, const struct doc *d, const char *what, struct host *h)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	int rc = load_names(l, d, what, "labels", false, &names);
 
 	for (size_t i = 0; i < names.n; i++)
 		if (!strs_has(&h->tags, names.v[i]))
 			strs_add(&h->labels, names.v[i]);
 	strs_copy(&h->tags, &h->labels);
-	strs_finish(&names);
 	return rc;
 }
 
@@ -369,7 +365,7 @@ static int read_group(struct fleet_reader *r, const struct doc *top, const char 
 {
 	const struct doc *groups = doc_get(top, "groups");
 	struct load_text members = {.key = group, .max = 64, .want = "a list of host names"};
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	int rc = 0;
 
 	strs_add(&r->f->groups, group);
@@ -385,7 +381,6 @@ static int read_group(struct fleet_reader *r, const struct doc *top, const char 
 				"group %s names \"%.64s\", which is not in hosts", group,
 				names.v[i]);
 	}
-	strs_finish(&names);
 	return rc;
 }
 

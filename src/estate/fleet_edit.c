@@ -169,7 +169,7 @@ static void put_block_entry(
 	struct buf *out, const char *key, const struct doc *value, size_t indent)
 {
 	bool map = doc_kind(value) == DOC_MAP;
-	struct buf line = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 
 	put_flow_entry(&line, key, value);
 	if (!doc_len(value) || (!map && indent + line.len <= WIDTH)) {
@@ -186,7 +186,6 @@ static void put_block_entry(
 				yaml_write_flow(out, doc_at(value, i));
 		}
 	}
-	buf_finish(&line);
 }
 
 /* ---- editing ---- */
@@ -331,19 +330,18 @@ static struct doc *merged(const struct doc *old, const struct doc *patch)
 
 static bool reads_as(const struct buf *text, const struct doc *want)
 {
-	struct doc *got = NULL;
+	CLEANUP(doc_freep) struct doc *got = NULL;
 	bool same = !yaml_read(&got, buf_str(text), text->len, "new", NULL);
 
-	same = same && doc_equal(got, want);
-	doc_free(got);
-	return same;
+	return same && doc_equal(got, want);
 }
 
 int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 	const struct doc *changes, struct err *e)
 {
 	struct edit x = {.text = text, .n = n};
-	struct doc *top, *want, *patch;
+	struct doc *top;
+	CLEANUP(doc_freep) struct doc *want = NULL, *patch = NULL;
 	int rc = 0;
 
 	if (yaml_read(&top, text, n, name, e))
@@ -358,8 +356,6 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 		rc = doc_err(e, name, doc_get(top, "hosts"),
 			"cannot edit the hosts the way they are written: give each key a line of "
 			"its own");
-	doc_free(patch);
-	doc_free(want);
 	doc_free(top);
 	return rc;
 }

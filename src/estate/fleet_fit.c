@@ -39,7 +39,7 @@ static const char *nearest(const char *word, const struct strs *known)
 
 static int no_check(const struct catalogue *c, const char *name, struct err *e)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	const char *near;
 
 	for (size_t i = 0; i < c->check_count; i++)
@@ -50,7 +50,6 @@ static int no_check(const struct catalogue *c, const char *name, struct err *e)
 			near);
 	else
 		err_set(e, ERR_INPUT, "there is no check \"%.64s\"", name);
-	strs_finish(&names);
 	return -1;
 }
 
@@ -70,7 +69,7 @@ int fleet_fit_verify(
 	const struct host *h, const struct catalogue *c, const char *name, struct err *e)
 {
 	const struct check *check = catalogue_check(c, name);
-	char *how;
+	CLEANUP_FREE char *how = NULL;
 
 	if (!check)
 		return no_check(c, name, e);
@@ -79,7 +78,6 @@ int fleet_fit_verify(
 	how = how_to_run(check, h);
 	err_set(e, ERR_INPUT, "the check %s does not apply to %s: verify with another check, or %s",
 		name, h->name, how);
-	free(how);
 	return -1;
 }
 
@@ -134,7 +132,7 @@ static int unused_param(
 	const struct fit *t, const struct doc *given, size_t i, const struct check *other)
 {
 	const char *name = doc_key(given, i), *near = nearest(name, &t->params);
-	char *advice;
+	CLEANUP_FREE char *advice = NULL;
 
 	if (other) {
 		advice = how_to_run(other, t->h);
@@ -148,7 +146,6 @@ static int unused_param(
 		doc_key_err(t->l.e, t->l.name, given, i, "unknown param \"%.64s\" of host %s: %s",
 			name, t->h->name, advice);
 	}
-	free(advice);
 	return -1;
 }
 
@@ -159,13 +156,12 @@ static int fit_each(
 	int rc = 0;
 
 	for (size_t i = 0; !rc && i < c->command_count; i++) {
-		struct strs items = {0};
+		CLEANUP(strs_finish) struct strs items = {0};
 		struct err e;
 
 		if (str_eq(c->commands[i].each, name) &&
 			check_command_items(&items, &c->commands[i], t->h, &e))
 			rc = load_err(&t->l, at, "%s", e.msg);
-		strs_finish(&items);
 	}
 	return rc;
 }
@@ -200,13 +196,13 @@ static int fit_param(const struct fit *t, const struct doc *given, size_t i)
 
 static void fit_required(struct fit *t, const struct check *c, const struct doc *declared)
 {
-	struct strs missing = {0};
+	CLEANUP(strs_finish) struct strs missing = {0};
 
 	params_missing(&missing, declared, doc_get(t->entry, "params"));
 	for (size_t i = 0; i < missing.n; i++) {
 		const struct doc *d = doc_get(declared, missing.v[i]),
 				 *unless = doc_get(d, "unless");
-		struct buf names = {0};
+		CLEANUP(buf_finish) struct buf names = {0};
 
 		buf_addf(&names, "%s (%s)", missing.v[i], doc_get_str(d, "help", ""));
 		for (size_t k = 0; k < doc_len(unless); k++)
@@ -215,30 +211,24 @@ static void fit_required(struct fit *t, const struct check *c, const struct doc 
 			load_err(&t->l, load_place(t->entry, "tags"),
 				"the check %s needs the param %s: add it to the params of host %s",
 				c->name, buf_str(&names), t->h->name));
-		buf_finish(&names);
 	}
-	strs_finish(&missing);
 }
 
 /* Refuse values that a sudoers line cannot hold. Other errors are reported elsewhere. */
 static void fit_sudo(struct fit *t, const struct check_command *cmd)
 {
-	struct strs items = {0};
+	CLEANUP(strs_finish) struct strs items = {0};
 	struct err e = {0};
 
-	if (!cmd->sudo || (cmd->each && check_command_items(&items, cmd, t->h, &e))) {
-		strs_finish(&items);
+	if (!cmd->sudo || (cmd->each && check_command_items(&items, cmd, t->h, &e)))
 		return;
-	}
 	for (size_t i = 0; i < (cmd->each ? items.n : 1); i++) {
-		struct strs argv = {0};
+		CLEANUP(strs_finish) struct strs argv = {0};
 
 		if (check_command_argv(&argv, cmd, t->h, cmd->each ? items.v[i] : NULL, &e) &&
 			e.code == ERR_INPUT)
 			collect(t, load_err(&t->l, load_place(t->entry, "params"), "%s", e.msg));
-		strs_finish(&argv);
 	}
-	strs_finish(&items);
 }
 
 /* ---- the whole fleet ---- */

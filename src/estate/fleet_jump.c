@@ -16,11 +16,9 @@ struct jump_reader {
 
 static bool is_hop(const char *text)
 {
-	struct hop hop;
-	bool ok = hop_parse(&hop, text);
+	CLEANUP(hop_finish) struct hop hop = {0};
 
-	hop_finish(&hop);
-	return ok;
+	return hop_parse(&hop, text);
 }
 
 /* The name in known_hosts of an address behind the hops collected so far; caller frees. */
@@ -63,7 +61,7 @@ static int add_hops_of(const struct jump_reader *r, const char *name, int depth)
 		.max = 330,
 		.ok = is_hop,
 		.want = "a host of the fleet or [USER@]ADDRESS[:PORT], or a list of them"};
-	struct strs texts = {0};
+	CLEANUP(strs_finish) struct strs texts = {0};
 	char what[80];
 	int rc;
 
@@ -86,7 +84,6 @@ static int add_hops_of(const struct jump_reader *r, const char *name, int depth)
 		if (!rc && r->h->hop_count > HOPS_MAX)
 			rc = refuse(r, "leads through too many jump hosts");
 	}
-	strs_finish(&texts);
 	return rc;
 }
 

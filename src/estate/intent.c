@@ -67,7 +67,7 @@ static int load_fleet(struct loading *l, struct err *e)
 
 static int load_policy(struct loading *l, struct err *e)
 {
-	struct buf text;
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc = 0;
 
 	if (read_text(l, "policy.yml", &text, e)) {
@@ -77,20 +77,18 @@ static int load_policy(struct loading *l, struct err *e)
 	if (!rc)
 		rc = policy_read(
 			&l->i->policy, buf_str(&text), text.len, "policy.yml", l->i->fleet, e);
-	buf_finish(&text);
 	return rc;
 }
 
 static int load_planned(struct loading *l, enum silence_kind kind, const char *path, struct err *e)
 {
-	struct buf text;
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc;
 
 	if (read_text(l, path, &text, e))
 		rc = e->code == ERR_MISSING ? 0 : -1;
 	else
 		rc = planned_read(&l->i->planned, kind, buf_str(&text), text.len, e);
-	buf_finish(&text);
 	return rc;
 }
 
@@ -108,15 +106,12 @@ static int load_windows(struct loading *l, struct err *e)
 static bool is_misspelling(const char *name, const char *right, bool right_exists)
 {
 	size_t n = strcspn(name, "."), m = strcspn(right, ".");
-	char *stem = xstrndup(name, n), *right_stem = xstrndup(right, m);
+	CLEANUP_FREE char *stem = xstrndup(name, n), *right_stem = xstrndup(right, m);
 	bool yaml = !strcasecmp(name + n, ".yml") || !strcasecmp(name + n, ".yaml");
 	bool near = !right_exists && !strncasecmp(name, right, 1) && n <= m + 2 && m <= n + 2 &&
 		    doc_nearest(stem, (const char *[]){right_stem, NULL});
-	bool is = yaml && !str_eq(name, right) && (near || !strcasecmp(stem, right_stem));
 
-	free(stem);
-	free(right_stem);
-	return is;
+	return yaml && !str_eq(name, right) && (near || !strcasecmp(stem, right_stem));
 }
 
 int intent_check_name(
@@ -134,14 +129,13 @@ int intent_check_name(
 
 static void find_misnamed(struct loading *l, const char *folder, const char *const *files)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e = {0};
 	bool listed = !l->src->list(l->src->arg, folder, &names, &e);
 
 	for (; listed && *files; files++)
 		if (intent_check_name(folder, &names, *files, &e))
 			report_misfit(l, &e);
-	strs_finish(&names);
 }
 
 static bool is_yaml(const char *name)
@@ -152,7 +146,7 @@ static bool is_yaml(const char *name)
 /* Report YAML files in checks/NAME, which gave no check. */
 static void find_unread_check(struct loading *l, const char *path)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e = {0};
 	const char *file = is_yaml(path) ? "" : NULL;
 
@@ -165,7 +159,6 @@ static void find_unread_check(struct loading *l, const char *path)
 			*file ? "/" : "", file, NAME_WANT);
 		report_misfit(l, &e);
 	}
-	strs_finish(&names);
 }
 
 /* The folder of one check, in the ops repo or in the shipped data. */
@@ -177,18 +170,16 @@ struct check_folder {
 static int read_from_folder(void *arg, const char *file, struct buf *out, struct err *e)
 {
 	const struct check_folder *folder = arg;
-	char *path = path_join(folder->path, file);
-	int rc = folder->src->read(folder->src->arg, path, out, e);
+	CLEANUP_FREE char *path = path_join(folder->path, file);
 
-	free(path);
-	return rc;
+	return folder->src->read(folder->src->arg, path, out, e);
 }
 
 static void add_check(
 	struct loading *l, const char *name, struct check_folder *folder, const struct buf *text)
 {
 	struct catalogue *c = l->i->catalogue;
-	char *source = path_join(folder->path, "check.yml");
+	CLEANUP_FREE char *source = path_join(folder->path, "check.yml");
 	struct err e = {0};
 	struct check check;
 	int rc = check_read(
@@ -207,19 +198,18 @@ static void add_check(
 		report(l, &e);
 	if (rc && l->i->problem.code == ERR_NONE)
 		l->i->problem = e;
-	free(source);
 }
 
 /* Add the checks that were not added before. Skip names without a check.yml, like schema.json. */
 static int add_checks(struct loading *l, const struct intent_source *src, struct err *e)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	int rc = src->list(src->arg, "checks", &names, e);
 
 	for (size_t i = 0; !rc && i < names.n && l->i->catalogue->check_count < CHECKS_MAX; i++) {
 		const char *name = names.v[i];
 		struct check_folder folder = {.src = src, .path = path_join("checks", name)};
-		struct buf text = {.max = FILE_MAX};
+		CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 
 		if (name_is_valid(name) && !strs_has(&l->checks, name) &&
 			!read_from_folder(&folder, "check.yml", &text, NULL)) {
@@ -230,10 +220,8 @@ static int add_checks(struct loading *l, const struct intent_source *src, struct
 			find_misnamed(l, folder.path, (const char *[]){"check.yml", NULL});
 		else if (src == l->src)
 			find_unread_check(l, folder.path);
-		buf_finish(&text);
 		free(folder.path);
 	}
-	strs_finish(&names);
 	return rc;
 }
 
@@ -244,11 +232,9 @@ static int by_name(const void *a, const void *b)
 
 static int intent_dir_list(void *arg, const char *path, struct strs *names, struct err *e)
 {
-	char *full = path_join(arg, path);
-	int rc = file_is_dir(full) ? dir_list(names, full, e) : 0;
+	CLEANUP_FREE char *full = path_join(arg, path);
 
-	free(full);
-	return rc;
+	return file_is_dir(full) ? dir_list(names, full, e) : 0;
 }
 
 static int load_catalogue(struct loading *l, struct err *e)
@@ -282,14 +268,13 @@ static int load_rule_tags(struct loading *l, struct err *e)
 	struct intent *in = l->i;
 
 	for (size_t i = 0; !in->problem.code && files[i]; i++) {
-		struct buf text;
+		CLEANUP(buf_finish) struct buf text = {0};
 
 		if (!read_text(l, files[i], &text, e) &&
 			fleet_fit_rules(in->fleet, files[i], buf_str(&text), text.len,
 				in->catalogue, l->problems, e) &&
 			!in->misfit.code)
 			in->misfit = *e;
-		buf_finish(&text);
 	}
 	return 0;
 }
@@ -297,13 +282,12 @@ static int load_rule_tags(struct loading *l, struct err *e)
 static int load_notify(struct loading *l, struct err *e)
 {
 	const struct catalogue *known = l->i->problem.code == ERR_NONE ? l->i->catalogue : NULL;
-	struct buf text;
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc = read_text(l, "notify.yml", &text, e);
 
 	if (!rc || e->code == ERR_MISSING)
 		rc = notify_rules_read(
 			&l->i->notify, buf_str(&text), text.len, l->i->fleet, known, e);
-	buf_finish(&text);
 	return rc;
 }
 
@@ -312,11 +296,10 @@ static void add_note(struct loading *l, const char *path)
 {
 	struct intent *in = l->i;
 	struct note n;
-	struct buf text;
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e = {0};
 	int rc = read_text(l, path, &text, &e) ? -1 : note_read(&n, buf_str(&text), path, &e);
 
-	buf_finish(&text);
 	if (!rc) {
 		*ARR_ADD(in->notes, in->note_count, in->note_cap) = n;
 		rc = note_check_names(&n, in->fleet, in->problem.code ? NULL : in->catalogue, &e);
@@ -329,17 +312,15 @@ static void add_note(struct loading *l, const char *path)
 
 static int load_notes(struct loading *l, struct err *e)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	int rc = l->src->list(l->src->arg, "memory", &names, e);
 
 	for (size_t i = 0; !rc && i < names.n; i++) {
-		char *path = path_join("memory", names.v[i]);
+		CLEANUP_FREE char *path = path_join("memory", names.v[i]);
 
 		if (note_is_path(path))
 			add_note(l, path);
-		free(path);
 	}
-	strs_finish(&names);
 	return rc;
 }
 
@@ -407,11 +388,9 @@ void intent_free(struct intent *i)
 
 int intent_dir_read(void *arg, const char *path, struct buf *out, struct err *e)
 {
-	char *full = path_join(arg, path);
-	int rc = file_read(out, full, FILE_MAX, e);
+	CLEANUP_FREE char *full = path_join(arg, path);
 
-	free(full);
-	return rc;
+	return file_read(out, full, FILE_MAX, e);
 }
 
 /* Find the source tree that contains the running program: NULL if the program was installed. */

@@ -10,6 +10,7 @@
 
 #include <stddef.h>
 
+#include "base/cleanup.h"
 #include "base/err.h"
 #include "base/strs.h"
 #include "estate/silences.h"
@@ -63,6 +64,7 @@ int intent_load(struct intent **out, const struct intent_source *src, struct str
 int intent_load_dir(struct intent **out, const char *dir, const char *datadir,
 	struct strs *problems, struct err *e) WARN_UNUSED;
 void intent_free(struct intent *i);
+DEFINE_CLEANUP(struct intent, intent_free)
 
 /* An intent_read_fn that reads a folder; arg is its path (const char *). */
 int intent_dir_read(void *arg, const char *path, struct buf *out, struct err *e) WARN_UNUSED;

@@ -12,7 +12,7 @@
 /* Fail unless `name` is NULL or among the known ones, which are freed. */
 static int check_name(const char *what, const char *name, struct strs *known, struct err *e)
 {
-	struct buf list = {0};
+	CLEANUP(buf_finish) struct buf list = {0};
 	const char *near;
 
 	if (!name || strs_has(known, name)) {
@@ -27,7 +27,6 @@ static int check_name(const char *what, const char *name, struct strs *known, st
 	else
 		err_set(e, ERR_MISSING, "there is no %s %.64s; there are %zu:%s%s", what, name,
 			known->n, buf_str(&list), known->n > NAMES_SHOWN ? " ..." : "");
-	buf_finish(&list);
 	strs_finish(known);
 	return -1;
 }

@@ -207,23 +207,20 @@ static int read_line(
 
 int manifest_read(struct manifest *out, const char *text, size_t n, const char *name, struct err *e)
 {
-	char *copy = xstrndup(text, n);
-	struct strs lines = {0};
+	CLEANUP_FREE char *copy = xstrndup(text, n);
+	CLEANUP(strs_finish) struct strs lines = {0};
 	int rc = 0;
 
 	*out = (struct manifest){0};
 	strs_split(&lines, copy, '\n');
 	for (size_t i = 0; !rc && i < lines.n; i++) {
-		struct strs fields = {0};
+		CLEANUP(strs_finish) struct strs fields = {0};
 
 		if (!lines.v[i][0] || lines.v[i][0] == '#')
 			continue;
 		strs_split(&fields, lines.v[i], ' ');
 		rc = read_line(out, &fields, name, (int)i + 1, e);
-		strs_finish(&fields);
 	}
-	strs_finish(&lines);
-	free(copy);
 	if (rc)
 		manifest_finish(out);
 	return rc;

@@ -3,7 +3,6 @@
 #include "estate/params.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -95,7 +94,7 @@ static int check_single(const struct load *l, const struct doc *declaration,
 	const struct param_type *type, const struct doc *value, const char *what)
 {
 	const struct doc *choices = doc_get(declaration, "choices");
-	struct buf want = {0};
+	CLEANUP(buf_finish) struct buf want = {0};
 
 	if (!(type->kinds & KIND(doc_kind(value))))
 		return wrong_value(l, declaration, value, what, type->want);
@@ -111,7 +110,6 @@ static int check_single(const struct load *l, const struct doc *declaration,
 	buf_adds(&want, "one of ");
 	json_write(&want, choices);
 	wrong_value(l, declaration, value, what, buf_str(&want));
-	buf_finish(&want);
 	return -1;
 }
 
@@ -119,7 +117,7 @@ static int check_single(const struct load *l, const struct doc *declaration,
 static int check_entry(const struct load *l, const struct doc *keys, const struct doc *entry,
 	bool in_list, const char *what)
 {
-	struct strs known = {0}, missing = {0};
+	CLEANUP(strs_finish) struct strs known = {0}, missing = {0};
 	int rc = 0;
 
 	for (size_t i = 0; i < doc_len(keys); i++)
@@ -132,11 +130,10 @@ static int check_entry(const struct load *l, const struct doc *keys, const struc
 		strs_add(&missing, "name");
 	params_missing(&missing, keys, entry);
 	if (!rc && missing.n) {
-		char *names = strs_join(&missing, ", ");
+		CLEANUP_FREE char *names = strs_join(&missing, ", ");
 
 		rc = load_err(l, entry, "%s %s %s", what,
 			is_word(entry) ? "must be a map with name," : "needs", names);
-		free(names);
 	}
 	for (size_t i = 0; !rc && i < doc_len(keys); i++) {
 		const struct doc *value = doc_get(entry, doc_key(keys, i));
@@ -146,8 +143,6 @@ static int check_entry(const struct load *l, const struct doc *keys, const struc
 		if (value)
 			rc = params_check_value(l, doc_value(keys, i), value, inner);
 	}
-	strs_finish(&known);
-	strs_finish(&missing);
 	return rc;
 }
 
@@ -208,9 +203,9 @@ static int read_fields(const struct load *l, const struct doc *d, const char *wh
 	const struct load_text help = {
 		.key = "help", .required = true, .max = 200, .want = "one line that explains it"};
 	const char *names[TYPE_COUNT + 1] = {0};
-	struct strs unless = {0};
+	CLEANUP(strs_finish) struct strs unless = {0};
 	const struct doc *list;
-	char *text = NULL;
+	CLEANUP_FREE char *text = NULL;
 	bool required, failed;
 	int choice;
 
@@ -224,8 +219,6 @@ static int read_fields(const struct load *l, const struct doc *d, const char *wh
 		load_list(l, d, what, "choices", &list) || load_list(l, d, what, "unless", &list) ||
 		load_names(l, d, what, "unless", false, &unless) ||
 		load_bool(l, d, what, "required", &required) || load_text(l, d, what, &help, &text);
-	strs_finish(&unless);
-	free(text);
 	return failed ? -1 : 0;
 }
 
@@ -270,7 +263,7 @@ struct doc *params_declared(const char *json)
 static int undeclared(const struct doc *declared, const char *name, const char *source, size_t line,
 	struct err *e)
 {
-	struct strs known = {0};
+	CLEANUP(strs_finish) struct strs known = {0};
 	const char *near;
 
 	for (size_t i = 0; i < doc_len(declared); i++)
@@ -279,14 +272,13 @@ static int undeclared(const struct doc *declared, const char *name, const char *
 	err_set(e, ERR_INPUT, "%s:%zu: unknown param \"%.64s\": %s%s%s", source, line, name,
 		near ? "did you mean \"" : "declare it under `params`", near ? near : "",
 		near ? "\"?" : "");
-	strs_finish(&known);
 	return -1;
 }
 
 int params_check_uses(const char *text, const char *source, const char *json, struct err *e)
 {
-	struct doc *declared = params_declared(json);
-	struct strs lines = {0};
+	CLEANUP(doc_freep) struct doc *declared = params_declared(json);
+	CLEANUP(strs_finish) struct strs lines = {0};
 	int rc = 0;
 
 	strs_split(&lines, text, '\n');
@@ -297,18 +289,15 @@ int params_check_uses(const char *text, const char *source, const char *json, st
 		if (comment)
 			*comment = '\0';
 		while (!rc && (s = strstr(s, "$params."))) {
-			char *name;
+			CLEANUP_FREE char *name = NULL;
 
 			s += strlen("$params.");
 			name = xstrndup(s, strspn(s, "abcdefghijklmnopqrstuvwxyz0123456789_"));
 			if (*name && !doc_get(declared, name) && !params_is_builtin(name) &&
 				!str_starts(name, "opsdeck_"))
 				rc = undeclared(declared, name, source, i + 1, e);
-			free(name);
 		}
 	}
-	strs_finish(&lines);
-	doc_free(declared);
 	return rc;
 }
 
@@ -355,11 +344,10 @@ static void add_defaults(struct doc *map, const struct doc *declared, struct str
 struct doc *params_with_defaults(const struct doc *declared, const struct doc *given)
 {
 	struct doc *all = doc_kind(given) == DOC_MAP ? doc_copy(given) : doc_new_map();
-	struct strs added = {0};
+	CLEANUP(strs_finish) struct strs added = {0};
 
 	add_defaults(all, declared, &added);
 	if (added.n)
 		doc_set_strs(all, "opsdeck_defaults", &added);
-	strs_finish(&added);
 	return all;
 }

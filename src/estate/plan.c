@@ -17,13 +17,10 @@
 
 static struct doc *bytes_doc(const char *p, size_t n)
 {
-	struct buf b = {.max = (size_t)-1};
-	struct doc *d;
+	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
 
 	base64_encode(&b, p, n);
-	d = doc_new_strn(buf_str(&b), b.len);
-	buf_finish(&b);
-	return d;
+	return doc_new_strn(buf_str(&b), b.len);
 }
 
 static void set_content(struct doc *d, const struct step *s)
@@ -102,7 +99,7 @@ static struct doc *verify_doc(const struct proposal *p)
 
 void plan_encode(struct buf *out, const struct proposal *p)
 {
-	struct doc *d = doc_new_map();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
 	doc_set_int(d, "v", PLAN_VERSION);
 	doc_set_strs(d, "hosts", &p->hosts);
@@ -111,7 +108,6 @@ void plan_encode(struct buf *out, const struct proposal *p)
 	doc_set(d, "verify", verify_doc(p));
 	doc_set(d, "rollback", steps_doc(p->rollback, p->rollback_count));
 	json_write_canonical(out, d);
-	doc_free(d);
 }
 
 /* ---- decoding ---- */
@@ -237,7 +233,7 @@ static int take_plan(struct proposal *p, const struct doc *d, struct err *e)
 
 int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e)
 {
-	struct buf again = {.max = (size_t)-1};
+	CLEANUP(buf_finish) struct buf again = {.max = (size_t)-1};
 	struct doc *d;
 	int rc;
 
@@ -251,7 +247,6 @@ int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e
 		if (again.len != n || memcmp(buf_str(&again), bytes, n) != 0)
 			rc = err_set(e, ERR_INPUT, PLAN "'s bytes are not canonical");
 	}
-	buf_finish(&again);
 	if (rc)
 		proposal_finish(out);
 	return rc;

@@ -3,7 +3,6 @@
 #include "estate/policy.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/clock.h"
@@ -140,13 +139,12 @@ static int read_budget(const struct policy_reader *r, const struct doc *d, const
 	const char *key, struct budget *out)
 {
 	const char *text = doc_get_str(d, key, NULL), *slash = text ? strchr(text, '/') : NULL;
-	char *count = slash ? xstrndup(text, (size_t)(slash - text)) : NULL;
+	CLEANUP_FREE char *count = slash ? xstrndup(text, (size_t)(slash - text)) : NULL;
 	long long n = 0;
 	bool ok = !doc_get(d, key) || (slash && str_int(count, 1, 10000, &n) &&
 					      duration_parse(slash + 1, &out->in_ms) &&
 					      out->in_ms > 0 && out->in_ms <= BUDGET_MAX_MS);
 
-	free(count);
 	out->changes = (int)n;
 	return ok ? 0
 		  : load_err(&r->l, doc_get(d, key),

@@ -35,7 +35,7 @@ int policy_add_rule(struct buf *out, const char *text, const char *rule, struct 
 {
 	const char *rest = text + strlen(text), *end = rest;
 	const struct doc *rules;
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	struct doc *top;
 	int indent = 2;
 
@@ -59,7 +59,6 @@ int policy_add_rule(struct buf *out, const char *text, const char *rule, struct 
 	for (size_t i = 0; i < lines.n; i++)
 		buf_addf(out, "%*s%c %s\n", indent, "", i ? ' ' : '-', lines.v[i]);
 	buf_adds(out, rest);
-	strs_finish(&lines);
 	doc_free(top);
 	return check_edit(out, 0, e);
 }

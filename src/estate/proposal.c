@@ -4,7 +4,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -46,13 +45,12 @@ bool proposal_path_ok(const char *s)
 /* Refuse components that git refuses: .git in any spelling. */
 static bool is_repo_path(const char *s)
 {
-	struct strs parts = {0};
+	CLEANUP(strs_finish) struct strs parts = {0};
 	bool ok = path_is_clean_relative(s) && is_printable_ascii(s);
 
 	strs_split(&parts, s, '/');
 	for (size_t i = 0; i < parts.n; i++)
 		ok = ok && strncasecmp(parts.v[i], ".git", 4) && strncasecmp(parts.v[i], "git~", 4);
-	strs_finish(&parts);
 	return ok && !str_starts(s, "changes/");
 }
 
@@ -303,7 +301,7 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 		[STEP_PACKAGE] = read_package,
 	};
 	enum step_kind kind = STEP_FILE;
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	size_t i = 0;
 	int rc = read_kind(r, d, what, &kind);
 
@@ -326,7 +324,6 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 			s->host = xstrdup(hosts.v[i]);
 		i++;
 	}
-	strs_finish(&hosts);
 	return rc;
 }
 
@@ -356,7 +353,7 @@ static int read_verify_fields(
 static int read_verify(
 	struct proposal_reader *r, const struct doc *d, const char *what, struct proposal *p)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	size_t i = 0;
 	int rc = 0;
 
@@ -375,7 +372,6 @@ static int read_verify(
 			v->host = xstrdup(hosts.v[i]);
 		i++;
 	}
-	strs_finish(&hosts);
 	return rc;
 }
 

@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/file.h"
@@ -133,7 +132,7 @@ static int check_step(const struct step *s, const struct fleet *f, const char *w
 /* A check runs only once it is accepted, so its old version would verify the change. */
 static int check_not_replaced(const struct proposal *p, const char *check, struct err *e)
 {
-	char *folder = xasprintf("checks/%s/", check);
+	CLEANUP_FREE char *folder = xasprintf("checks/%s/", check);
 	int rc = 0;
 
 	for (size_t i = 0; !rc && i < p->step_count; i++)
@@ -142,7 +141,6 @@ static int check_not_replaced(const struct proposal *p, const char *check, struc
 				"the check %s cannot verify a proposal that changes it: "
 				"propose step %zu by itself first",
 				check, i + 1);
-	free(folder);
 	return rc;
 }
 
@@ -163,19 +161,16 @@ static int check_verify(const struct proposal *p, const struct verify *v, const 
 static int check_note(
 	const struct step *s, const struct fleet *f, const struct catalogue *c, struct err *e)
 {
-	struct note n;
-	int rc;
+	CLEANUP(note_finish) struct note n = {0};
 
 	if (s->kind != STEP_REFERENCE || !s->content || !note_is_path(s->path))
 		return 0;
-	rc = note_read(&n, s->content, s->path, e) ? -1 : note_check_names(&n, f, c, e);
-	note_finish(&n);
-	return rc;
+	return note_read(&n, s->content, s->path, e) ? -1 : note_check_names(&n, f, c, e);
 }
 
 static int check_personal(const struct proposal *p, const struct fleet *f, struct err *e)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = 0;
 
 	proposal_changed_hosts(&hosts, p);
@@ -187,7 +182,6 @@ static int check_personal(const struct proposal *p, const struct fleet *f, struc
 				"%s is not reached by SSH, so it has no personal login: leave "
 				"`identity` out",
 				hosts.v[i]);
-	strs_finish(&hosts);
 	return rc;
 }
 

@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -31,7 +30,7 @@ static bool mentions(const struct finding *f, const struct diff *d, const char *
 /* `list` holds steps or verifications, as proposal_to_doc writes them: the kind comes first. */
 static bool concerns(const struct doc *list, const struct finding *f, const struct diff *d)
 {
-	char *reference = xasprintf("refs/%s/%s", f->host, f->check);
+	CLEANUP_FREE char *reference = xasprintf("refs/%s/%s", f->host, f->check);
 	bool found = false;
 
 	for (size_t i = 0; !found && i < doc_len(list); i++) {
@@ -45,7 +44,6 @@ static bool concerns(const struct doc *list, const struct finding *f, const stru
 			found = str_starts(path, reference) &&
 				strchr("/.", path[strlen(reference)]);
 	}
-	free(reference);
 	return found;
 }
 

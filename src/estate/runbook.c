@@ -18,7 +18,7 @@ static void add_text(struct buf *out, const struct markdown_line *l)
 
 static char *commands_after(const struct markdown *m, size_t step)
 {
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 
 	for (size_t i = step + 1; i < m->line_count && m->lines[i].block == MARKDOWN_CODE_LINE;
 		i++) {
@@ -27,7 +27,6 @@ static char *commands_after(const struct markdown *m, size_t step)
 	}
 	if (b.len && !str_starts(b.data, "opsdeck "))
 		return buf_take(&b);
-	buf_finish(&b);
 	return NULL;
 }
 
@@ -55,7 +54,7 @@ static void add_entries(struct runbook *r, size_t line, int *steps)
 {
 	const struct markdown_line *l = &r->markdown.lines[line];
 	struct runbook_entry entry = {.line = line};
-	struct strs links = {0};
+	CLEANUP(strs_finish) struct strs links = {0};
 	struct buf step = {0};
 
 	if (l->box == MARKDOWN_BOX_OPEN) {
@@ -71,7 +70,6 @@ static void add_entries(struct runbook *r, size_t line, int *steps)
 		*ARR_ADD(r->entries, r->entry_count, r->entry_cap) = entry;
 		entry.step = entry.commands = NULL;
 	}
-	strs_finish(&links);
 }
 
 int runbook_read(struct runbook *out, const char *text, struct err *e)
@@ -155,12 +153,11 @@ static struct doc *make_step(const struct strs *argv, const struct strs *hosts)
 
 	if (argv->n == 3 && str_eq(path_base(argv->v[0]), "systemctl") &&
 		(str_eq(argv->v[1], "restart") || str_eq(argv->v[1], "reload"))) {
-		char *unit =
+		CLEANUP_FREE char *unit =
 			xasprintf("%s%s", argv->v[2], strchr(argv->v[2], '.') ? "" : ".service");
 
 		doc_set_str(step, "service", unit);
 		doc_set_str(step, "do", argv->v[1]);
-		free(unit);
 	} else {
 		doc_set_strs(step, "command", argv);
 	}
@@ -176,13 +173,12 @@ int runbook_steps(struct doc **out, const char *commands, const struct strs *hos
 
 	strs_split(&lines, commands, '\n');
 	for (size_t i = 0; rc == 0 && i < lines.n; i++) {
-		struct strs argv = {0};
+		CLEANUP(strs_finish) struct strs argv = {0};
 
 		if (split_words(&argv, lines.v[i], e))
 			rc = err_prefix(e, "line %zu", i + 1);
 		else if (argv.n)
 			doc_push(steps, make_step(&argv, hosts));
-		strs_finish(&argv);
 	}
 	strs_finish(&lines);
 	if (rc == 0 && !doc_len(steps))

@@ -257,14 +257,13 @@ int silence_check_names(const struct silence *s, const struct fleet *fleet,
 
 static void write_list(struct buf *out, const char *key, const struct strs *list)
 {
-	struct doc *d = doc_new_map();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
 	doc_set_strs(d, key, list);
 	if (list->n) {
 		buf_addf(out, "\n  %s: ", key);
 		yaml_write_flow(out, doc_get(d, key));
 	}
-	doc_free(d);
 }
 
 static void write_waiver(struct buf *out, const struct silence *s)
@@ -324,7 +323,7 @@ static bool is_as_meant(
 
 int waivers_edit(struct buf *out, const char *text, const struct waivers_edit *edit, struct err *e)
 {
-	struct planned old = {0}, new = {0};
+	CLEANUP(planned_finish) struct planned old = {0}, new = {0};
 	int rc = planned_read(&old, SILENCE_WAIVER, text, strlen(text), e);
 
 	if (!rc) {
@@ -336,8 +335,6 @@ int waivers_edit(struct buf *out, const char *text, const struct waivers_edit *e
 	}
 	if (!rc && !is_as_meant(&old, &new, edit))
 		rc = err_set(e, ERR_INPUT, "each entry must begin a line with \"- \"");
-	planned_finish(&old);
-	planned_finish(&new);
 	return rc ? err_prefix(e, "cannot edit " WAIVERS_FILE "; change it by hand") : 0;
 }
 

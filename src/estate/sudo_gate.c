@@ -80,7 +80,7 @@ void sudo_gate_define(struct buf *out, enum sudo_mode mode, const char *host)
 
 void sudo_gate_call(struct buf *out, const struct strs *argv, const char *wrapper, unsigned flags)
 {
-	struct buf line = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 	struct err e;
 
 	buf_adds(out, "as_root ");
@@ -92,7 +92,6 @@ void sudo_gate_call(struct buf *out, const struct strs *argv, const char *wrappe
 		sudo_rule_id(out, buf_str(&line));
 	buf_addf(out, " %d \"%s\" ", !!(flags & SUDO_FINISH), wrapper);
 	shell_quote_argv(out, argv);
-	buf_finish(&line);
 }
 
 void sudo_gate_command(struct buf *out, const struct host *h, enum identity id,

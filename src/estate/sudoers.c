@@ -60,12 +60,11 @@ int sudo_line(struct buf *out, const char *login, const struct strs *argv, struc
 /* Add the line unless it is there already, or is for root. Frees the argv. */
 static int add_line(struct strs *out, const char *login, struct strs *argv, struct err *e)
 {
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 	int rc = sudo_line(&b, login, argv, e);
 
 	if (!rc && !str_eq(login, "root") && !strs_has(out, buf_str(&b)))
 		strs_add(out, buf_str(&b));
-	buf_finish(&b);
 	strs_finish(argv);
 	*argv = (struct strs){0};
 	return rc;
@@ -75,11 +74,10 @@ static int add_line(struct strs *out, const char *login, struct strs *argv, stru
 static int add_command(struct strs *out, const struct check_command *cmd, const struct host *h,
 	const char *item, struct err *e)
 {
-	struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 
 	if (!check_command_argv(&argv, cmd, h, item, e))
 		return add_line(out, h->user[IDENTITY_LOOK], &argv, e);
-	strs_finish(&argv);
 	return -1;
 }
 
@@ -90,7 +88,7 @@ int sudo_lines_for_check(
 
 	for (size_t i = 0; !rc && i < c->command_count; i++) {
 		const struct check_command *cmd = &c->commands[i];
-		struct strs items = {0};
+		CLEANUP(strs_finish) struct strs items = {0};
 
 		if (!cmd->sudo || host_lacks(h, cmd->present))
 			continue;
@@ -98,7 +96,6 @@ int sudo_lines_for_check(
 			       : add_command(out, cmd, h, NULL, e);
 		for (size_t k = 0; !rc && k < items.n; k++)
 			rc = add_command(out, cmd, h, items.v[k], e);
-		strs_finish(&items);
 	}
 	if (rc)
 		return err_prefix(e, "check %s", c->name);
@@ -182,19 +179,16 @@ static bool is_login_line(const char *line, const char *login)
 int sudo_lines_for_host(
 	struct strs *out, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 
 	if (h->sudo != SUDO_LINES || !host_uses_sudo(h))
 		return 0;
-	if (all_lines(&all, c, h, e)) {
-		strs_finish(&all);
+	if (all_lines(&all, c, h, e))
 		return err_prefix(e, "host %s", h->name);
-	}
 	for (int look = 1; look >= 0; look--)
 		for (size_t i = 0; i < all.n; i++)
 			if (is_login_line(all.v[i], h->user[IDENTITY_LOOK]) == look)
 				strs_add(out, all.v[i]);
-	strs_finish(&all);
 	return 0;
 }
 
@@ -253,27 +247,23 @@ static void render(struct buf *out, const struct strs *lines, const struct host 
 
 int sudoers_render(struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	int rc = sudo_lines_for_host(&lines, c, h, e);
 
 	if (!rc && lines.n)
 		render(out, &lines, h);
-	strs_finish(&lines);
 	return rc;
 }
 
 bool sudoers_is_intact(const char *text, size_t n)
 {
-	struct buf line = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 	size_t len = strlen(CHECKSUM) + CHECKSUM_DIGITS + 1;
-	bool intact;
 
 	if (n < len)
 		return false;
 	add_checksum(&line, text, n - len);
-	intact = !memcmp(line.data, text + n - len, len);
-	buf_finish(&line);
-	return intact;
+	return !memcmp(line.data, text + n - len, len);
 }
 
 static bool is_harmless(const char *line, const struct strs *wanted)
@@ -298,16 +288,15 @@ static bool is_harmless(const char *line, const struct strs *wanted)
 
 static void split_lines(struct strs *out, const char *text, size_t n)
 {
-	char *copy = xstrndup(text, n);
+	CLEANUP_FREE char *copy = xstrndup(text, n);
 
 	strs_split(out, copy, '\n');
-	free(copy);
 }
 
 bool sudoers_is_older(
 	size_t *surplus, const char *text, size_t n, const char *wanted, size_t wanted_n)
 {
-	struct strs has = {0}, wants = {0};
+	CLEANUP(strs_finish) struct strs has = {0}, wants = {0};
 	bool older = sudoers_is_intact(text, n) && !memchr(text, '\0', n);
 
 	*surplus = 0;
@@ -323,8 +312,6 @@ bool sudoers_is_older(
 			(str_starts(line, "# ") || is_harmless(line, &wants));
 		*surplus += *line != '#';
 	}
-	strs_finish(&has);
-	strs_finish(&wants);
 	return older;
 }
 

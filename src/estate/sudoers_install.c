@@ -76,8 +76,8 @@ static void write_mark(struct buf *out, const struct buf *text, const struct str
 
 static int call_put(struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	struct buf text = {0}, mark = {0};
-	struct strs lines = {0}, argv = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, mark = {0};
+	CLEANUP(strs_finish) struct strs lines = {0}, argv = {0};
 	int rc = sudoers_render(&text, c, h, e) ? -1 : sudo_lines_for_host(&lines, c, h, e);
 
 	write_mark(&mark, &text, &lines);
@@ -88,10 +88,6 @@ static int call_put(struct buf *out, const struct catalogue *c, const struct hos
 		strs_add(&argv, h->user[i]);
 	if (!rc)
 		shell_quote_argv(out, &argv);
-	strs_finish(&argv);
-	strs_finish(&lines);
-	buf_finish(&text);
-	buf_finish(&mark);
 	return rc;
 }
 
@@ -108,7 +104,7 @@ int sudoers_installer(
 int sudoers_installer_all(
 	struct buf *out, const struct fleet *f, const struct catalogue *c, struct err *e)
 {
-	struct buf names = {0};
+	CLEANUP(buf_finish) struct buf names = {0};
 	int rc = 0;
 
 	buf_addf(out,
@@ -134,7 +130,6 @@ int sudoers_installer_all(
 		"*) echo \"opsdeck: no host $1 here\" >&2; exit 2 ;;\n"
 		"esac\n",
 		buf_str(&names));
-	buf_finish(&names);
 	return rc;
 }
 

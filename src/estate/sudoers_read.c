@@ -134,7 +134,7 @@ static const char *take_until(struct buf *out, const char *s, const char *stops)
 /* Read "a, b" up to one of `stops`. */
 static const char *take_list(struct doc *out, const char *s, const char *stops)
 {
-	struct buf item = {0};
+	CLEANUP(buf_finish) struct buf item = {0};
 	char both[16];
 
 	both[0] = ',';
@@ -147,7 +147,6 @@ static const char *take_list(struct doc *out, const char *s, const char *stops)
 			break;
 		s++;
 	}
-	buf_finish(&item);
 	return s;
 }
 
@@ -221,13 +220,12 @@ static const char *take_tags(struct inherited *in, const char *s)
 			strs_take(&in->tags, name);
 			s = end;
 		} else if (is_word(s, option_names, '=', &end)) {
-			struct buf value = {0};
+			CLEANUP(buf_finish) struct buf value = {0};
 
 			name = xstrndup(s, n);
 			s = take_until(&value, end, " \t,");
 			doc_set_str(in->options, name, buf_str(&value));
 			free(name);
-			buf_finish(&value);
 		} else {
 			return s;
 		}
@@ -282,7 +280,7 @@ static const char *take_word(struct buf *out, const char *s, const char *stops)
 static const char *take_command(struct doc *commands, struct inherited *in, const char *s)
 {
 	struct doc *d = doc_new_map();
-	struct buf path = {0}, args = {0};
+	CLEANUP(buf_finish) struct buf path = {0}, args = {0};
 	bool negated = false, digest = false;
 
 	s = take_digests(take_tags(in, take_runas(in, skip_blanks(s))), &digest);
@@ -307,8 +305,6 @@ static const char *take_command(struct doc *commands, struct inherited *in, cons
 		doc_push(commands, d);
 	else
 		doc_free(d);
-	buf_finish(&path);
-	buf_finish(&args);
 	return s;
 }
 
@@ -343,7 +339,7 @@ static const char *take_part(struct doc *rule, const char *s)
 /* Read "a, b" up to a word that no comma precedes: the hosts begin there. */
 static const char *take_users(struct doc *users, const char *s)
 {
-	struct buf item = {0};
+	CLEANUP(buf_finish) struct buf item = {0};
 
 	for (;;) {
 		s = skip_blanks(take_until(&item, s, " \t,="));
@@ -354,14 +350,13 @@ static const char *take_users(struct doc *users, const char *s)
 			break;
 		s++;
 	}
-	buf_finish(&item);
 	return s;
 }
 
 /* Read the parts of a rule into `rules`. Return what should not be there, or "". */
 static const char *take_rules(struct doc *rules, const char *s, int line)
 {
-	struct doc *users = doc_new_list();
+	CLEANUP(doc_freep) struct doc *users = doc_new_list();
 	const char *rest = take_users(users, s), *wrong = s;
 
 	while (doc_len(users) && strchr(rest, '=') && *rest != '=') {
@@ -372,7 +367,6 @@ static const char *take_rules(struct doc *rules, const char *s, int line)
 		if (*rest++ != ':')
 			break;
 	}
-	doc_free(users);
 	return wrong;
 }
 
@@ -390,14 +384,13 @@ static void read_listed(struct doc *out, const char *s, int line)
 /* sudo drops a whole line with a mistake in it. */
 static void read_rule(struct doc *out, const char *s, int line)
 {
-	struct doc *rules = doc_new_list();
+	CLEANUP(doc_freep) struct doc *rules = doc_new_list();
 
 	if (*take_rules(rules, s, line))
 		doc_set_str(statement(out, "unknown", line), "text", s);
 	else
 		for (size_t i = 0; i < doc_len(rules); i++)
 			doc_push(out, doc_copy(doc_at(rules, i)));
-	doc_free(rules);
 }
 
 /* ---- other statements ---- */
@@ -430,7 +423,7 @@ static void read_defaults(struct doc *out, const char *s, int line)
 {
 	struct doc *d = statement(out, "defaults", line), *settings = doc_new_list();
 	struct doc *members = doc_new_list();
-	struct buf item = {0};
+	CLEANUP(buf_finish) struct buf item = {0};
 
 	doc_set(d, "scope", doc_new_strn(s, strcspn(s, " \t") ? 1 : 0));
 	if (!strchr(" \t", *s))
@@ -442,13 +435,12 @@ static void read_defaults(struct doc *out, const char *s, int line)
 			doc_push(settings, setting_of(buf_str(&item)));
 	} while (*s++ == ',');
 	doc_set(d, "settings", settings);
-	buf_finish(&item);
 }
 
 /* Read "NAME = a, b : OTHER = c". */
 static void read_aliases(struct doc *out, const char *type, const char *s, int line)
 {
-	struct buf name = {0};
+	CLEANUP(buf_finish) struct buf name = {0};
 
 	for (;;) {
 		struct doc *d = statement(out, "alias", line), *members = doc_new_list();
@@ -467,7 +459,6 @@ static void read_aliases(struct doc *out, const char *type, const char *s, int l
 			break;
 		s++;
 	}
-	buf_finish(&name);
 }
 
 static bool read_include(struct doc *out, const char *s, int line)
@@ -521,7 +512,7 @@ static void read_statement(struct doc *out, const char *s, int line)
 int sudoers_read(struct doc **out, const char *s, size_t n, struct err *e)
 {
 	struct source t = {.p = s, .end = s + n, .line = 1};
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 	int line, rc = 0;
 
 	*out = doc_new_list();
@@ -533,7 +524,6 @@ int sudoers_read(struct doc **out, const char *s, size_t n, struct err *e)
 		if (!rc && doc_len(*out) > STATEMENTS_MAX)
 			rc = err_set(e, ERR_LIMIT, "more than %d statements", STATEMENTS_MAX);
 	}
-	buf_finish(&b);
 	if (rc) {
 		doc_free(*out);
 		*out = NULL;

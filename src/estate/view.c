@@ -68,7 +68,7 @@ void view_hash(char out[SHA256_HEX], const struct view *v)
 {
 	static const char ageing[] = "radius\t" VIEW_BACKUP;
 	/* Without a limit: two texts cut at the same place would have the same hash. */
-	struct buf b = {.max = (size_t)-1};
+	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
 
 	for (size_t i = 0; i < v->line_count; i++) {
 		const struct view_line *l = &v->lines[i];
@@ -81,5 +81,4 @@ void view_hash(char out[SHA256_HEX], const struct view *v)
 		buf_addc(&b, '\n');
 	}
 	sha256_hex(out, buf_str(&b), b.len);
-	buf_finish(&b);
 }

@@ -97,7 +97,7 @@ static void add_tags(struct import_host *h, const struct inventory *inv, size_t 
 static int find_hosts(struct inventory *inv, struct err *e)
 {
 	const struct doc *vars = doc_get(doc_get(inv->top, "_meta"), "hostvars");
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 
 	for (size_t i = 0; i < doc_len(vars); i++)
 		strs_add(&all, doc_key(vars, i));
@@ -112,7 +112,6 @@ static int find_hosts(struct inventory *inv, struct err *e)
 	for (size_t i = 0; i < all.n; i++)
 		if (!i || !str_eq(all.v[i], all.v[i - 1]))
 			strs_add(&inv->hosts, all.v[i]);
-	strs_finish(&all);
 	if (inv->hosts.n > IMPORT_HOSTS_MAX)
 		return err_set(e, ERR_LIMIT, "%s: more than %d hosts", inv->name, IMPORT_HOSTS_MAX);
 	return 0;
@@ -154,10 +153,10 @@ static void add_host(struct import_hosts *out, const struct inventory *inv, size
 	const char *name = inv->hosts.v[i];
 	const struct doc *vars = doc_get(doc_get(doc_get(inv->top, "_meta"), "hostvars"), name);
 	const char *why = why_not(name, doc_get_str(vars, "ansible_connection", NULL));
-	struct strs notes = {0};
-	char *address = take_var(vars, "ansible_host", &notes),
-	     *port = take_var(vars, "ansible_port", &notes),
-	     *user = take_var(vars, "ansible_user", &notes);
+	CLEANUP(strs_finish) struct strs notes = {0};
+	CLEANUP_FREE char *address = take_var(vars, "ansible_host", &notes),
+			  *port = take_var(vars, "ansible_port", &notes),
+			  *user = take_var(vars, "ansible_user", &notes);
 	struct import_host *h = NULL;
 
 	if (why)
@@ -175,10 +174,6 @@ static void add_host(struct import_hosts *out, const struct inventory *inv, size
 			strs_add(&h->notes, "Ansible's arguments for ssh are not taken over");
 		add_tags(h, inv, i);
 	}
-	strs_finish(&notes);
-	free(address);
-	free(port);
-	free(user);
 }
 
 /* ---- the list ---- */
@@ -194,12 +189,11 @@ static int check_groups(const struct inventory *inv, struct strs *left_out, stru
 		return err_set(e, ERR_LIMIT, "%s: more than %d groups", inv->name, GROUPS_MAX);
 	for (size_t i = 0; i < doc_len(inv->top); i++) {
 		const char *group = doc_key(inv->top, i);
-		char *tag = import_name(group);
+		CLEANUP_FREE char *tag = import_name(group);
 
 		if (!str_eq(group, "_meta") && !name_is_valid(tag))
 			strs_addf(left_out, "%s: the group \"%.64s\" cannot be a tag", inv->name,
 				group);
-		free(tag);
 		if (doc_len(doc_get(doc_value(inv->top, i), "vars")))
 			return err_set(e, ERR_INPUT,
 				"%s: the variables of the group \"%.64s\" are separate from its "

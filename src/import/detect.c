@@ -47,9 +47,9 @@ void detect_paths(struct strs *out, const struct doc *detect)
 static int make_check(
 	struct check *out, const char *name, struct doc *commands, const char *facts, struct err *e)
 {
-	struct doc *top = doc_new_map(), *rules = doc_new_list(), *rule = doc_new_map();
-	struct buf text = {0};
-	int rc;
+	CLEANUP(doc_freep) struct doc *top = doc_new_map();
+	struct doc *rules = doc_new_list(), *rule = doc_new_map();
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	/* Only the facts matter, but every check needs a rule. */
 	doc_set_str(rule, "when", "false");
@@ -64,10 +64,7 @@ static int make_check(
 	doc_set_str(top, "facts", facts);
 	doc_set_str(top, "ok", "\"\"");
 	json_write(&text, top);
-	rc = check_read(out, name, buf_str(&text), text.len, DETECT_SCAN, NULL, NULL, e);
-	buf_finish(&text);
-	doc_free(top);
-	return rc;
+	return check_read(out, name, buf_str(&text), text.len, DETECT_SCAN, NULL, NULL, e);
 }
 
 static struct doc *list_command(const struct strs *paths, size_t from)
@@ -108,7 +105,7 @@ int detect_paths_check(struct check *out, const struct strs *paths, struct err *
 
 static void add_fact(struct buf *facts, const char *param, const char *program)
 {
-	struct buf key = {0};
+	CLEANUP(buf_finish) struct buf key = {0};
 
 	json_write_str(&key, param, strlen(param));
 	buf_addf(facts,
@@ -118,15 +115,13 @@ static void add_fact(struct buf *facts, const char *param, const char *program)
 		"| if . == \"\" then . else \": \" + .[0:120] end))} "
 		"else (try {value: ($c.value | [%s\n] | first)} catch {why: \"\\(.)\"}) end)",
 		facts->len > 1 ? ", " : "", buf_str(&key), buf_str(&key), program);
-	buf_finish(&key);
 }
 
 int detect_params_check(
 	struct check *out, const char *name, const struct doc *params, struct err *e)
 {
 	struct doc *commands = doc_new_map();
-	struct buf facts = {0};
-	int rc;
+	CLEANUP(buf_finish) struct buf facts = {0};
 
 	buf_addc(&facts, '{');
 	for (size_t i = 0; i < doc_len(params); i++) {
@@ -140,9 +135,7 @@ int detect_params_check(
 		add_fact(&facts, doc_key(params, i), doc_get_str(p, "value", "null"));
 	}
 	buf_addc(&facts, '}');
-	rc = make_check(out, name, commands, buf_str(&facts), e);
-	buf_finish(&facts);
-	return rc;
+	return make_check(out, name, commands, buf_str(&facts), e);
 }
 
 /* ---- values from a host ---- */

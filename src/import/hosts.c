@@ -124,11 +124,10 @@ struct import_host *import_host_add(struct import_hosts *f, const struct import_
 /* Write a comment, as one line of ASCII. */
 static void put_note(struct buf *out, const char *note, size_t indent)
 {
-	struct buf line = {.max = NOTE_MAX};
+	CLEANUP(buf_finish) struct buf line = {.max = NOTE_MAX};
 
 	safe_text(&line, note, strlen(note), SAFE_ASCII);
 	buf_addf(out, "%*s# %s\n", (int)indent, "", buf_str(&line));
-	buf_finish(&line);
 }
 
 struct doc *import_host_entry(const struct import_host *h)
@@ -149,7 +148,7 @@ void import_hosts_write(struct buf *out, const struct import_hosts *f, size_t in
 {
 	for (size_t i = 0; i < f->n; i++) {
 		const struct import_host *h = &f->v[i];
-		struct doc *entry = import_host_entry(h);
+		CLEANUP(doc_freep) struct doc *entry = import_host_entry(h);
 
 		buf_addf(out, "%*s", (int)indent, "");
 		yaml_write_word(out, h->name);
@@ -161,6 +160,5 @@ void import_hosts_write(struct buf *out, const struct import_hosts *f, size_t in
 			yaml_write_flow(out, doc_value(entry, k));
 			buf_addc(out, '\n');
 		}
-		doc_free(entry);
 	}
 }

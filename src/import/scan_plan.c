@@ -63,7 +63,7 @@ static void planned_finish(struct planner *t)
 /* Rebuild t->planned from the proposal. `extra` is one more tag to try, or NULL. */
 static void plan_with(struct planner *t, const char *extra)
 {
-	struct doc *params = check_host_params(t->h);
+	CLEANUP(doc_freep) struct doc *params = check_host_params(t->h);
 	struct buf text = {0};
 
 	planned_finish(t);
@@ -79,7 +79,6 @@ static void plan_with(struct planner *t, const char *extra)
 			doc_copy(doc_value(t->p->add_params, i)));
 	json_write(&text, params);
 	t->planned.params = buf_take(&text);
-	doc_free(params);
 }
 
 /* The host's answer for each parameter: {value: X} or {why: TEXT}. */
@@ -92,20 +91,17 @@ static const struct doc *answers_for(const struct planner *t, const struct check
 
 static bool is_set(const struct planner *t, const char *param)
 {
-	struct doc *params = check_host_params(&t->planned);
-	bool set = doc_get(params, param);
+	CLEANUP(doc_freep) struct doc *params = check_host_params(&t->planned);
 
-	doc_free(params);
-	return set;
+	return doc_get(params, param);
 }
 
 static void find_missing(struct strs *out, const struct planner *t, const struct check *c)
 {
+	CLEANUP(doc_freep)
 	struct doc *given = check_host_params(&t->planned), *declared = params_declared(c->params);
 
 	params_missing(out, declared, given);
-	doc_free(given);
-	doc_free(declared);
 }
 
 /* ---- tags ---- */
@@ -113,8 +109,8 @@ static void find_missing(struct strs *out, const struct planner *t, const struct
 /* Return the first of the check's paths that the host has, or NULL. Caller frees. */
 static char *existing_path(const struct planner *t, const struct check *c, bool *has_paths)
 {
-	struct doc *detect = detect_of(c);
-	struct strs paths = {0};
+	CLEANUP(doc_freep) struct doc *detect = detect_of(c);
+	CLEANUP(strs_finish) struct strs paths = {0};
 	char *path = NULL;
 
 	detect_paths(&paths, detect);
@@ -122,8 +118,6 @@ static char *existing_path(const struct planner *t, const struct check *c, bool 
 	for (size_t i = 0; i < paths.n && !path; i++)
 		if (strs_has(&t->paths, paths.v[i]))
 			path = xstrdup(paths.v[i]);
-	strs_finish(&paths);
-	doc_free(detect);
 	return path;
 }
 
@@ -165,9 +159,9 @@ static void count_tags(struct planner *t)
 static void propose_param(struct planner *t, const struct check *c, const char *param)
 {
 	const struct doc *value = doc_get(doc_get(answers_for(t, c), param), "value");
-	struct doc *set = check_host_params(t->h);
+	CLEANUP(doc_freep) struct doc *set = check_host_params(t->h);
 	const char *why;
-	struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	struct err e;
 
 	if (!doc_get(set, param) && !doc_get(t->p->add_params, param) &&
@@ -184,19 +178,16 @@ static void propose_param(struct planner *t, const struct check *c, const char *
 			doc_free(before);
 		}
 	}
-	strs_finish(&lines);
-	doc_free(set);
 }
 
 static void propose_params(struct planner *t, const struct check *c)
 {
 	const struct doc *answers = answers_for(t, c);
-	struct doc *detect = detect_of(c);
+	CLEANUP(doc_freep) struct doc *detect = detect_of(c);
 	const struct doc *params = doc_get(detect, "params");
 
 	for (size_t i = 0; answers && i < doc_len(params); i++)
 		propose_param(t, c, doc_key(params, i));
-	doc_free(detect);
 }
 
 /* False when a check of the tag cannot have a sudoers line, or lacks a required parameter. */
@@ -207,7 +198,7 @@ static bool can_add(struct planner *t, struct scan_tag *tag)
 	plan_with(t, tag->tag);
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		const struct check *c = &t->c->checks[i];
-		struct strs names = {0}, lines = {0};
+		CLEANUP(strs_finish) struct strs names = {0}, lines = {0};
 		struct err e;
 
 		if (!strs_has(&c->tags, tag->tag) || !check_applies(c, &t->planned))
@@ -217,8 +208,6 @@ static bool can_add(struct planner *t, struct scan_tag *tag)
 		find_missing(&names, t, c);
 		work++;
 		missing += names.n;
-		strs_finish(&lines);
-		strs_finish(&names);
 	}
 	return !tag->why && work && !missing;
 }
@@ -249,11 +238,10 @@ static void find_unfit(struct planner *t)
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		const struct check *c = &t->c->checks[i];
 		bool has_paths;
-		char *path = existing_path(t, c, &has_paths);
+		CLEANUP_FREE char *path = existing_path(t, c, &has_paths);
 
 		if (has_paths && !path && check_applies(c, &t->planned) && !check_applies(c, t->h))
 			strs_add(&t->p->add_without, c->name);
-		free(path);
 	}
 }
 
@@ -292,7 +280,7 @@ static const char *without_name(const char *why, const char *param)
 static void add_gap(struct planner *t, const struct check *c, const char *param)
 {
 	const struct doc *answer = doc_get(answers_for(t, c), param);
-	struct doc *declared = params_declared(c->params);
+	CLEANUP(doc_freep) struct doc *declared = params_declared(c->params);
 	struct scan_gap *g;
 	const char *why = NULL;
 
@@ -304,7 +292,6 @@ static void add_gap(struct planner *t, const struct check *c, const char *param)
 		.param = xstrdup(param),
 		.why = why ? xasprintf("%.*s", ABOUT_MAX, without_name(why, param)) : NULL,
 		.about = xstrdup(doc_get_str(doc_get(declared, param), "help", NULL))};
-	doc_free(declared);
 }
 
 static bool was_found(const struct planner *t, const struct check *c, enum scan_verdict with)
@@ -323,7 +310,7 @@ static void find_gaps(struct planner *t)
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		const struct check *c = &t->c->checks[i];
 		const struct doc *answers = answers_for(t, c);
-		struct strs names = {0};
+		CLEANUP(strs_finish) struct strs names = {0};
 
 		if (!check_applies(c, &t->planned) && !was_found(t, c, SCAN_NEEDS))
 			continue;
@@ -334,7 +321,6 @@ static void find_gaps(struct planner *t)
 				strs_add(&names, doc_key(answers, k));
 		for (size_t k = 0; k < names.n; k++)
 			add_gap(t, c, names.v[k]);
-		strs_finish(&names);
 	}
 }
 

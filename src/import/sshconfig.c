@@ -3,7 +3,6 @@
 #include "import/sshconfig.h"
 
 #include <stdbool.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -52,7 +51,7 @@ static int include(struct reading *r, const struct line *l, const struct strs *p
 			"%s:%d: Include is nested deeper than %d: is it a loop?", l->file,
 			l->number, DEPTH_MAX);
 	for (size_t i = 0; !rc && r->include && i < patterns->n; i++) {
-		struct strs names = {0}, texts = {0};
+		CLEANUP(strs_finish) struct strs names = {0}, texts = {0};
 
 		rc = r->include(r->arg, patterns->v[i], &names, &texts, r->e);
 		for (size_t k = 0; !rc && k < texts.n; k++) {
@@ -63,24 +62,20 @@ static int include(struct reading *r, const struct line *l, const struct strs *p
 			else
 				rc = read_text(r, texts.v[k], names.v[k], l->depth + 1);
 		}
-		strs_finish(&names);
-		strs_finish(&texts);
 	}
 	return rc;
 }
 
 static int read_line(struct reading *r, const struct line *l, const char *s)
 {
-	struct strs words = {0};
-	char *keyword = ssh_config_split(&words, s);
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP_FREE char *keyword = ssh_config_split(&words, s);
 	int rc = 0;
 
 	if (str_eq(keyword, "host"))
 		rc = add_names(r, l, &words);
 	else if (str_eq(keyword, "include"))
 		rc = include(r, l, &words);
-	free(keyword);
-	strs_finish(&words);
 	return rc;
 }
 
@@ -91,11 +86,10 @@ static int read_text(struct reading *r, const char *text, const char *file, int 
 
 	while (!rc && *text) {
 		size_t n = strcspn(text, "\n");
-		char *s = xstrndup(text, n);
+		CLEANUP_FREE char *s = xstrndup(text, n);
 
 		l.number++;
 		rc = read_line(r, &l, s);
-		free(s);
 		text += n + (text[n] == '\n');
 	}
 	return rc;
@@ -115,8 +109,8 @@ int ssh_config_names(struct strs *names, struct strs *places, const char *text, 
 void ssh_config_take(struct import_hosts *out, const char *name, const char *place,
 	const char *answer, const char *user)
 {
-	char *address = ssh_config_value(answer, "hostname"),
-	     *port = ssh_config_value(answer, "port");
+	CLEANUP_FREE char *address = ssh_config_value(answer, "hostname"),
+			  *port = ssh_config_value(answer, "port");
 
 	if (str_eq(user, "git"))
 		strs_addf(&out->left_out,
@@ -128,6 +122,4 @@ void ssh_config_take(struct import_hosts *out, const char *name, const char *pla
 					     .address = address,
 					     .port = port,
 					     .user = user});
-	free(address);
-	free(port);
 }

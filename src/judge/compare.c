@@ -22,10 +22,9 @@ static void add_plugin_verdict(
 	struct verdict_list *l, enum finding_state state, const struct compare_read *r)
 {
 	const char *text = doc_get_str(r->value, "text", "");
-	char *id = compare_read_label(r);
+	CLEANUP_FREE char *id = compare_read_label(r);
 
 	verdict_add(l, state, id, "%s%s%s", r->item ? r->item : "", r->item ? ": " : "", text);
-	free(id);
 }
 
 /* Take over the state and the metrics of monitoring plugins. */
@@ -71,7 +70,7 @@ static void judge_rules(struct verdict_list *l, const struct doc *check, const s
 		const struct doc *rule = doc_at(rules, (size_t)number);
 		const char *say = doc_get_str(at, "say", NULL);
 		enum finding_state state;
-		char *id, *text;
+		CLEANUP_FREE char *id = NULL, *text = NULL;
 
 		if (!finding_verdict_parse(doc_get_str(rule, "state", "crit"), &state) ||
 			state == FINDING_OK)
@@ -81,8 +80,6 @@ static void judge_rules(struct verdict_list *l, const struct doc *check, const s
 						   : xasprintf("rule:%d", (int)number);
 		text = compare_one_line(str_empty(say) ? "a rule fired, and has no text" : say);
 		verdict_add(l, state, id, "%s", text);
-		free(text);
-		free(id);
 	}
 }
 
@@ -91,7 +88,7 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 	for (size_t i = 0; i < doc_len(items) && out->item_count < ITEMS_MAX; i++) {
 		const struct doc *at = doc_at(items, i);
 		struct finding_item *item = ARR_ADD(out->items, out->item_count, out->item_cap);
-		char *id;
+		CLEANUP_FREE char *id = NULL;
 
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
@@ -103,7 +100,6 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 		verdict_add(l, item->state, id, "%s%s%s", item->name, *item->text ? ": " : "",
 			item->text)
 			->told = doc_get_bool(at, "told", false);
-		free(id);
 	}
 	if (doc_len(items) > ITEMS_MAX)
 		verdict_add(l, FINDING_UNKNOWN, "items",
@@ -183,17 +179,16 @@ static struct doc *run_program(struct verdict_list *l, const struct compare_inpu
 {
 	const struct program_vars vars = {
 		.now_s = in->now_ms / 1000, .params = in->params, .previous = in->previous};
-	struct doc *input = compare_program_input(in), *result = NULL;
+	CLEANUP(doc_freep) struct doc *input = compare_program_input(in);
+	struct doc *result = NULL;
 	struct err e = {0};
 
 	if (program_run(in->program, input, &vars, &result, &e)) {
-		char *text = compare_one_line(e.msg);
+		CLEANUP_FREE char *text = compare_one_line(e.msg);
 
 		if (!l->n)
 			verdict_add(l, FINDING_UNKNOWN, "program", "could not be judged: %s", text);
-		free(text);
 	}
-	doc_free(input);
 	return result;
 }
 
@@ -232,7 +227,7 @@ static void drop_zeros(struct finding *out)
 void compare_run(struct finding *out, const struct compare_input *in)
 {
 	struct verdict_list verdicts = {0};
-	struct doc *result = NULL;
+	CLEANUP(doc_freep) struct doc *result = NULL;
 
 	if (in->problem) {
 		verdict_add(&verdicts, FINDING_UNKNOWN, "problem", "the check is broken: %s",
@@ -247,7 +242,6 @@ void compare_run(struct finding *out, const struct compare_input *in)
 	verdict_conclude(out, &verdicts, in->name);
 	if (out->state == FINDING_UNKNOWN)
 		drop_zeros(out);
-	doc_free(result);
 	verdict_list_finish(&verdicts);
 }
 
@@ -258,17 +252,14 @@ static int adopt_lines(
 {
 	const struct program_vars vars = {
 		.now_s = in->now_ms / 1000, .params = in->params, .previous = in->previous};
-	struct doc *input = compare_program_input(in), *result = NULL;
-	struct buf text = {0};
+	CLEANUP(doc_freep) struct doc *input = compare_program_input(in), *result = NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc = program_run(in->program, input, &vars, &result, e);
 
 	if (!rc)
 		rc = compare_lines_adopt(&text, in, doc_get(result, "lines"), e);
 	if (!rc)
 		fn(arg, in->name, buf_str(&text), text.len);
-	buf_finish(&text);
-	doc_free(result);
-	doc_free(input);
 	return rc;
 }
 

@@ -75,7 +75,7 @@ static int read_one(struct except *out, const struct doc *d, const char *name, s
 
 int excepts_read(struct excepts *out, const char *text, size_t n, const char *name, struct err *e)
 {
-	struct doc *d = NULL;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 	int rc = yaml_read(&d, text, n, name, e);
 
 	*out = (struct excepts){0};
@@ -86,7 +86,6 @@ int excepts_read(struct excepts *out, const char *text, size_t n, const char *na
 
 		rc = read_one(x, doc_at(d, i), name, e);
 	}
-	doc_free(d);
 	if (rc)
 		excepts_finish(out);
 	return rc;
@@ -102,12 +101,11 @@ const struct except *excepts_find(const struct excepts *x, const char *path)
 
 static bool is_ignored_line(const struct except *x, const char *s, size_t n)
 {
-	char *line = xstrndup(s, n);
+	CLEANUP_FREE char *line = xstrndup(s, n);
 	bool out = false;
 
 	for (size_t i = 0; !out && i < x->lines.n; i++)
 		out = !fnmatch(x->lines.v[i], line, 0);
-	free(line);
 	return out;
 }
 

@@ -61,13 +61,13 @@ static struct doc *without_secret_files(const struct doc *d)
 struct doc *compare_explain(const struct compare_input *in)
 {
 	const struct doc *rules = doc_get(in->check, "rules");
-	struct doc *d = doc_new_map(), *list = doc_new_list(), *input = compare_program_input(in);
+	struct doc *d = doc_new_map(), *list = doc_new_list();
+	CLEANUP(doc_freep) struct doc *input = compare_program_input(in);
 	struct doc *facts = evaluate(in, doc_get_str(in->check, "facts", "null"), input);
 
 	for (size_t i = 0; i < doc_len(rules); i++)
 		doc_push(list, explain_rule(in, doc_at(rules, i), facts));
 	doc_set(d, "read", without_secret_files(input));
-	doc_free(input);
 	doc_set(d, "facts", facts);
 	doc_set(d, "rules", list);
 	return d;

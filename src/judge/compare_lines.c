@@ -51,11 +51,11 @@ static void ref_lines_finish(struct ref_lines *r)
  * frees the result. */
 static char *normalise(const struct redact *redact, const char *s, size_t n)
 {
-	struct buf plain = {0}, safe = {0};
+	CLEANUP(buf_finish) struct buf plain = {0};
+	struct buf safe = {0};
 
 	secret_hide(&plain, redact, s, n);
 	safe_text(&safe, buf_str(&plain), plain.len, SAFE_TEXT);
-	buf_finish(&plain);
 	return buf_take(&safe);
 }
 
@@ -83,7 +83,7 @@ static bool read_ref_line(
 	const char *except = strstr(line, except_mark), *note = strstr(line, note_mark);
 	const char *end = except && (!note || except < note) ? except : note;
 	size_t n = trimmed_length(line, end ? (size_t)(end - line) : strlen(line));
-	char *plain;
+	CLEANUP_FREE char *plain = NULL;
 
 	if (!n || line[0] == '#')
 		return false;
@@ -96,15 +96,14 @@ static bool read_ref_line(
 		why += strspn(why, " \t");
 		out->reason = xstrndup(why, trimmed_length(why, strlen(why)));
 	}
-	free(plain);
 	return true;
 }
 
 static void read_ref(
 	struct ref_lines *out, const struct redact *redact, const struct compare_file *file)
 {
-	char *text = xstrndup(file->data, file->len);
-	struct strs lines = {0};
+	CLEANUP_FREE char *text = xstrndup(file->data, file->len);
+	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; i < lines.n; i++) {
@@ -113,15 +112,13 @@ static void read_ref(
 		if (read_ref_line(&line, redact, lines.v[i], (int)i + 1))
 			*ARR_ADD(out->v, out->n, out->cap) = line;
 	}
-	strs_finish(&lines);
-	free(text);
 }
 
 /* Read the live lines: normalised, sorted, without duplicates. Return false if `live` is not a list
  * of strings. */
 static bool read_live(struct strs *out, const struct redact *redact, const struct doc *live)
 {
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	bool good = doc_kind(live) == DOC_LIST;
 
 	for (size_t i = 0; good && i < doc_len(live); i++) {
@@ -135,7 +132,6 @@ static bool read_live(struct strs *out, const struct redact *redact, const struc
 	for (size_t i = 0; good && i < all.n; i++)
 		if (all.v[i][0] && (!i || !str_eq(all.v[i], all.v[i - 1])))
 			strs_add(out, all.v[i]);
-	strs_finish(&all);
 	return good;
 }
 
@@ -161,17 +157,14 @@ static struct ref_line *find_line(const struct ref_lines *r, const char *text)
 /* A token stands for itself, although it looks like a bracket expression. */
 static bool matches(const char *pattern, const char *text)
 {
-	struct buf escaped = {0};
-	bool match;
+	CLEANUP(buf_finish) struct buf escaped = {0};
 
 	for (const char *s = pattern; *s; s++) {
 		if (redact_is_token(s, strnlen(s, REDACT_TOKEN_LEN)))
 			buf_addc(&escaped, '\\');
 		buf_addc(&escaped, *s);
 	}
-	match = !fnmatch(buf_str(&escaped), text, 0);
-	buf_finish(&escaped);
-	return match;
+	return !fnmatch(buf_str(&escaped), text, 0);
 }
 
 static bool matches_exception(const struct ref_lines *r, const char *text)
@@ -223,7 +216,7 @@ static void add_diff(struct diff *d, const struct ref_lines *ref, const struct s
 
 static void add_drift_verdict(struct verdict_list *l, const struct diff *d)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	int named = 0;
 
 	if (d->added)
@@ -239,14 +232,13 @@ static void add_drift_verdict(struct verdict_list *l, const struct diff *d)
 			d->lines[i].text);
 	}
 	verdict_add(l, FINDING_DRIFT, "diff", "%s", buf_str(&text));
-	buf_finish(&text);
 }
 
 void compare_lines(struct verdict_list *l, const struct compare_input *in, const struct doc *live)
 {
 	const struct compare_file *file = compare_ref(in, in->name);
-	struct ref_lines ref = {0};
-	struct strs now = {0};
+	CLEANUP(ref_lines_finish) struct ref_lines ref = {0};
+	CLEANUP(strs_finish) struct strs now = {0};
 	struct diff *d;
 
 	if (!read_live(&now, in->redact, live)) {
@@ -255,7 +247,7 @@ void compare_lines(struct verdict_list *l, const struct compare_input *in, const
 	} else if (!file) {
 		compare_no_reference(l);
 	} else {
-		char *title = xasprintf("refs: %s", in->name);
+		CLEANUP_FREE char *title = xasprintf("refs: %s", in->name);
 
 		read_ref(&ref, in->redact, file);
 		sort_ref(&ref);
@@ -268,16 +260,13 @@ void compare_lines(struct verdict_list *l, const struct compare_input *in, const
 		} else {
 			diff_free(d);
 		}
-		free(title);
 	}
-	ref_lines_finish(&ref);
-	strs_finish(&now);
 }
 
 struct doc *compare_lines_entries(const struct compare_input *in)
 {
 	const struct compare_file *file = compare_ref(in, in->name);
-	struct ref_lines ref = {0};
+	CLEANUP(ref_lines_finish) struct ref_lines ref = {0};
 	struct doc *list;
 
 	if (!file)
@@ -292,7 +281,6 @@ struct doc *compare_lines_entries(const struct compare_input *in)
 		doc_set_str(d, "reason", ref.v[i].reason);
 		doc_push(list, d);
 	}
-	ref_lines_finish(&ref);
 	return list;
 }
 
@@ -313,8 +301,8 @@ static void add_escaped(struct buf *out, const char *s)
 static void keep_old(struct buf *out, const struct redact *redact, const struct compare_file *file,
 	const struct strs *live)
 {
-	char *text = xstrndup(file->data, file->len);
-	struct strs lines = {0};
+	CLEANUP_FREE char *text = xstrndup(file->data, file->len);
+	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; i < lines.n; i++) {
@@ -326,21 +314,17 @@ static void keep_old(struct buf *out, const struct redact *redact, const struct 
 			buf_addf(out, "%s\n", lines.v[i]);
 		ref_line_finish(&line);
 	}
-	strs_finish(&lines);
-	free(text);
 }
 
 int compare_lines_adopt(
 	struct buf *out, const struct compare_input *in, const struct doc *live, struct err *e)
 {
 	const struct compare_file *file = compare_ref(in, in->name);
-	struct ref_lines ref = {0};
-	struct strs now = {0};
+	CLEANUP(ref_lines_finish) struct ref_lines ref = {0};
+	CLEANUP(strs_finish) struct strs now = {0};
 
-	if (!read_live(&now, in->redact, live)) {
-		strs_finish(&now);
+	if (!read_live(&now, in->redact, live))
 		return err_set(e, ERR_FAIL, "the check's baseline is not a list of strings");
-	}
 	if (file) {
 		read_ref(&ref, in->redact, file);
 		sort_ref(&ref);
@@ -355,7 +339,5 @@ int compare_lines_adopt(
 	for (size_t i = 0; i < now.n; i++)
 		if (!find_line(&ref, now.v[i]) && !matches_exception(&ref, now.v[i]))
 			add_escaped(out, now.v[i]);
-	ref_lines_finish(&ref);
-	strs_finish(&now);
 	return 0;
 }

@@ -16,13 +16,12 @@ const char *live_root(const struct compare_input *in)
 	const char *root = doc_get_str(doc_get(in->check, "baseline"), "root", "/");
 	size_t n = strlen(root);
 	const char *value;
-	char *name;
+	CLEANUP_FREE char *name = NULL;
 
 	if (n < 3 || root[0] != '{' || root[n - 1] != '}')
 		return root;
 	name = xstrndup(root + 1, n - 2);
 	value = doc_get_str(in->params, name, NULL);
-	free(name);
 	return value;
 }
 
@@ -64,7 +63,7 @@ void live_read(struct live *live, const struct doc *raw, const char *root)
 	for (int pass = 0; pass < 2; pass++) {
 		for (size_t i = 0; i < doc_len(raw); i++) {
 			const struct doc *at = doc_at(raw, i);
-			char *path = host_path(root, doc_get_str(at, "path", "."));
+			CLEANUP_FREE char *path = host_path(root, doc_get_str(at, "path", "."));
 			const struct manifest_entry *entry;
 
 			if (path && pass == 0) {
@@ -73,7 +72,6 @@ void live_read(struct live *live, const struct doc *raw, const char *root)
 				entry = manifest_get(&live->entries, path);
 				live->content[entry - live->entries.entries] = doc_get(at, "data");
 			}
-			free(path);
 		}
 		if (pass == 0)
 			live->content = xcalloc(live->entries.count + 1, sizeof *live->content);

@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -116,20 +115,19 @@ static bool same_reason(const struct compare_read *a, const struct compare_read 
 static void add_unread_verdict(struct verdict_list *l, const struct compare_input *in, size_t at)
 {
 	const struct compare_read *r = &in->reads[at];
-	struct buf names = {0};
+	CLEANUP(buf_finish) struct buf names = {0};
 	size_t count = 0;
-	char *id;
+	CLEANUP_FREE char *id = NULL;
 
 	for (size_t i = 0; i < at; i++)
 		if (compare_unread(in, &in->reads[i]) && same_reason(&in->reads[i], r))
 			return;
 	for (size_t i = at; i < in->read_count; i++)
 		if (compare_unread(in, &in->reads[i]) && same_reason(&in->reads[i], r)) {
-			char *label = compare_read_label(&in->reads[i]);
+			CLEANUP_FREE char *label = compare_read_label(&in->reads[i]);
 
 			if (count++ < NAMED_MAX)
 				buf_addf(&names, "%s%s", names.len ? ", " : "", label);
-			free(label);
 		}
 	if (count > NAMED_MAX)
 		buf_addf(&names, " and %zu more", count - NAMED_MAX);
@@ -140,8 +138,6 @@ static void add_unread_verdict(struct verdict_list *l, const struct compare_inpu
 	else
 		verdict_add(l, FINDING_UNKNOWN, id, "%s: %s", buf_str(&names),
 			r->why ? r->why : "not read");
-	free(id);
-	buf_finish(&names);
 }
 
 /* Explain why all commands were skipped. Prefer a reason that the user can act on, such as a

@@ -56,13 +56,12 @@ static void add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
 static void add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
 {
 	va_list ap;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
 	add_note(t, said, text);
-	free(text);
 }
 
 static void diff_metadata(struct tree *t, struct buf *said, const struct manifest_entry *ref,
@@ -116,9 +115,9 @@ static void diff_contents(struct tree *t, struct buf *said, const struct side *r
 	const struct side *live, const struct except *except)
 {
 	size_t old_len, new_len;
-	char *old = normalise(t, ref, except, &old_len),
-	     *new = normalise(t, live, except, &new_len);
-	struct diff *d = diff_new();
+	CLEANUP_FREE char *old = normalise(t, ref, except, &old_len),
+			  *new = normalise(t, live, except, &new_len);
+	CLEANUP(diff_freep) struct diff *d = diff_new();
 
 	if ((old || new) &&
 		(!old || !new || old_len != new_len || memcmp(old, new, old_len) != 0)) {
@@ -132,9 +131,6 @@ static void diff_contents(struct tree *t, struct buf *said, const struct side *r
 		else
 			buf_addf(said, "%scontents differ", said->len ? ", " : "");
 	}
-	diff_free(d);
-	free(old);
-	free(new);
 }
 
 static void compare_both(struct tree *t, struct buf *said, const struct side *ref,
@@ -215,11 +211,9 @@ static struct side own_side(struct tree *t, const struct compare_file *own, cons
 
 static bool is_secret(const struct tree *t, const char *path)
 {
-	char *absolute = xasprintf("/%s", path);
-	bool secret = redact_is_secret_file(doc_get(t->in->params, "opsdeck_secret"), absolute);
+	CLEANUP_FREE char *absolute = xasprintf("/%s", path);
 
-	free(absolute);
-	return secret;
+	return redact_is_secret_file(doc_get(t->in->params, "opsdeck_secret"), absolute);
 }
 
 /* Add a header and the differences of one path. Remove the header again if there are none. */
@@ -228,7 +222,7 @@ static void compare_path(
 {
 	const struct except *except = excepts_find(&t->excepts, path);
 	unsigned ignore = except ? except->ignore : 0;
-	struct buf said = {0};
+	CLEANUP(buf_finish) struct buf said = {0};
 	size_t start = t->diff->line_count;
 
 	if ((!live->entry && (ignore & EXCEPT_MISSING)) || (!ref->entry && (ignore & EXCEPT_EXTRA)))
@@ -247,20 +241,18 @@ static void compare_path(
 		if (own_sudoers(t, path))
 			buf_adds(&t->summary, " (`opsdeck enrol` restores it)");
 	}
-	buf_finish(&said);
 }
 
 static struct side ref_side(const struct tree *t, const struct manifest_entry *entry)
 {
 	struct side side = {.entry = entry};
 	const struct compare_file *file;
-	char *path;
+	CLEANUP_FREE char *path = NULL;
 
 	if (!entry || !str_eq(entry->type, "file"))
 		return side;
 	path = xasprintf("%s/%s", t->in->name, entry->path);
 	file = compare_ref(t->in, path);
-	free(path);
 	if (file) {
 		side.data = file->data;
 		side.len = file->len;
@@ -324,7 +316,7 @@ static int tree_open(struct tree *t, const struct compare_input *in, struct err 
 	const struct compare_read *read = tree_read(in);
 	const char *root = live_root(in);
 	const struct compare_file *except;
-	char *path;
+	CLEANUP_FREE char *path = NULL;
 	int rc = 0;
 
 	*t = (struct tree){.in = in};
@@ -337,7 +329,6 @@ static int tree_open(struct tree *t, const struct compare_input *in, struct err 
 	except = compare_ref(in, path);
 	if (except)
 		rc = excepts_read(&t->excepts, except->data, except->len, path, e);
-	free(path);
 	return rc;
 }
 
@@ -351,7 +342,7 @@ static void tree_close(struct tree *t)
 
 void compare_tree(struct verdict_list *l, const struct compare_input *in)
 {
-	char *path = xasprintf("%s/MANIFEST", in->name);
+	CLEANUP_FREE char *path = xasprintf("%s/MANIFEST", in->name);
 	const struct compare_file *file = compare_ref(in, path);
 	struct err e = {0};
 	struct tree t;
@@ -382,7 +373,6 @@ void compare_tree(struct verdict_list *l, const struct compare_input *in)
 		}
 		tree_close(&t);
 	}
-	free(path);
 }
 
 static bool ignored_whole(const struct tree *t, const char *path)
@@ -395,10 +385,9 @@ static bool ignored_whole(const struct tree *t, const char *path)
 static void emit_file(const struct tree *t, const char *below, const char *data, size_t n,
 	compare_file_fn *fn, void *arg)
 {
-	char *path = xasprintf("%s/%s", t->in->name, below);
+	CLEANUP_FREE char *path = xasprintf("%s/%s", t->in->name, below);
 
 	fn(arg, path, data, n);
-	free(path);
 }
 
 /* A reference keeps the lines that an exception ignores, but the token of a whole file must not
@@ -407,19 +396,18 @@ static void emit_redacted(struct tree *t, const struct side *side, compare_file_
 {
 	const char *path = side->entry->path;
 	size_t n;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 
 	t->secret = is_secret(t, path);
 	text = normalise(t, side, t->secret ? excepts_find(&t->excepts, path) : NULL, &n);
 	emit_file(t, path, text ? text : "", n, fn, arg);
-	free(text);
 }
 
 /* Files that the new reference drops are passed with data == NULL. */
 static void drop_old(
 	const struct tree *t, const struct manifest *kept, compare_file_fn *fn, void *arg)
 {
-	char *prefix = xasprintf("%s/", t->in->name);
+	CLEANUP_FREE char *prefix = xasprintf("%s/", t->in->name);
 
 	for (size_t i = 0; i < t->in->ref_count; i++) {
 		const char *path = t->in->refs[i].path, *below = path + strlen(prefix);
@@ -431,14 +419,13 @@ static void drop_old(
 		if (!entry || !str_eq(entry->type, "file"))
 			fn(arg, path, NULL, 0);
 	}
-	free(prefix);
 }
 
 int compare_tree_adopt(
 	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
 {
-	struct manifest kept = {0};
-	struct buf text = {0};
+	CLEANUP(manifest_finish) struct manifest kept = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct tree t;
 	int rc = tree_open(&t, in, e);
 
@@ -458,8 +445,6 @@ int compare_tree_adopt(
 		emit_file(&t, "MANIFEST", buf_str(&text), text.len, fn, arg);
 		drop_old(&t, &kept, fn, arg);
 	}
-	buf_finish(&text);
-	manifest_finish(&kept);
 	tree_close(&t);
 	return rc;
 }

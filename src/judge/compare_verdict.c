@@ -76,7 +76,7 @@ static void bound_diff(struct diff *d)
 static void take_diff(struct finding *out, struct verdict_list *l)
 {
 	struct buf text = {0};
-	struct doc *d;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	if (!l->diff)
 		return;
@@ -86,7 +86,6 @@ static void take_diff(struct finding *out, struct verdict_list *l)
 	d = diff_to_doc(l->diff);
 	json_write(&text, d);
 	out->diff = buf_take(&text);
-	doc_free(d);
 }
 
 /* The rank of the worst state that has a text of its own; -1 if none has. */
@@ -101,7 +100,7 @@ static int explained_rank(const struct verdict_list *l)
 /* The list is sorted, the worst first. */
 static void take_summary(struct finding *out, const struct verdict_list *l)
 {
-	struct buf text = {.max = SUMMARY_MAX};
+	CLEANUP(buf_finish) struct buf text = {.max = SUMMARY_MAX};
 	int explained = explained_rank(l);
 	size_t said = 0, more = 0;
 
@@ -120,7 +119,6 @@ static void take_summary(struct finding *out, const struct verdict_list *l)
 		buf_adds(&text, "this is not ok, but the check gives no reason");
 	free(out->summary);
 	out->summary = compare_one_line(buf_str(&text));
-	buf_finish(&text);
 }
 
 static int by_id(const void *a, const void *b)
@@ -132,7 +130,7 @@ static int by_id(const void *a, const void *b)
 static void take_fingerprint(struct finding *out, const struct verdict_list *l, const char *check)
 {
 	const char **ids = xcalloc(l->n + 1, sizeof *ids);
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	char hex[SHA256_HEX];
 
 	for (size_t i = 0; i < l->n; i++)
@@ -147,14 +145,13 @@ static void take_fingerprint(struct finding *out, const struct verdict_list *l, 
 				l->diff->lines[i].text);
 	sha256_hex(hex, buf_str(&text), text.len);
 	out->fingerprint = xstrdup(hex);
-	buf_finish(&text);
 	free(ids);
 }
 
 /* The cause for the file whose header is at `at`. Its mark changes with every further edit. */
 static void add_file_cause(struct buf *causes, const struct diff *d, size_t at)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	char hex[SHA256_HEX];
 
 	for (size_t i = at + 1; i < d->line_count && d->lines[i].kind != DIFF_FILE; i++)
@@ -163,14 +160,13 @@ static void add_file_cause(struct buf *causes, const struct diff *d, size_t at)
 	buf_reset(&text);
 	buf_addf(&text, "%s%s", *d->lines[at].text == '/' ? "" : "/", d->lines[at].text);
 	cause_add(causes, FINDING_DRIFT, hex, text.data);
-	buf_finish(&text);
 }
 
 static void add_drift_causes(struct buf *causes, const struct verdict_list *l)
 {
 	for (size_t i = 0; i < l->diff->line_count; i++) {
 		const struct diff_line *line = &l->diff->lines[i];
-		char *name;
+		CLEANUP_FREE char *name = NULL;
 
 		if (l->of_files && line->kind == DIFF_FILE)
 			add_file_cause(causes, l->diff, i);
@@ -178,7 +174,6 @@ static void add_drift_causes(struct buf *causes, const struct verdict_list *l)
 			continue;
 		name = xasprintf("%c%s", line->kind == DIFF_ADDED ? '+' : '-', line->text);
 		cause_add(causes, FINDING_DRIFT, CAUSE_ITEM, name);
-		free(name);
 	}
 }
 

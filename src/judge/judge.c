@@ -60,7 +60,7 @@ static int read_body(
 	struct doc **body, struct buf *program, const char *name, const char *text, struct err *e)
 {
 	const struct doc *commands;
-	char *source = xasprintf("checks/%s/check.yml", name);
+	CLEANUP_FREE char *source = xasprintf("checks/%s/check.yml", name);
 	int rc = json_read(body, text, strlen(text), source, e);
 
 	commands = doc_get(*body, "commands");
@@ -70,14 +70,13 @@ static int read_body(
 		rc = parse_check_options(doc_value(commands, i), source, e);
 	if (!rc)
 		rc = compare_program(program, *body, source, e);
-	free(source);
 	return rc;
 }
 
 /* Replace the check's body. */
 static void load_body(struct judge_check *c, const char *text)
 {
-	struct buf program = {0};
+	CLEANUP(buf_finish) struct buf program = {0};
 	struct err e = {0};
 
 	doc_free(c->body);
@@ -90,7 +89,6 @@ static void load_body(struct judge_check *c, const char *text)
 		c->problem = xstrdup(e.msg);
 	else
 		c->program = program_new(compare_prelude, buf_str(&program));
-	buf_finish(&program);
 }
 
 /* Compile the check's program. On failure record which expression of check.yml is at fault. */
@@ -237,7 +235,7 @@ static struct compare_file *refs_of(const struct judge_request *r)
 /* Return the explanation as JSON, without the programs' input if that makes it too long. */
 static char *explain(const struct compare_input *in)
 {
-	struct doc *d = compare_explain(in);
+	CLEANUP(doc_freep) struct doc *d = compare_explain(in);
 	struct buf text = {.max = EXPLAINED_MAX};
 
 	json_write(&text, d);
@@ -246,7 +244,6 @@ static char *explain(const struct compare_input *in)
 		doc_set_str(d, "read", "more than is shown");
 		json_write(&text, d);
 	}
-	doc_free(d);
 	return buf_take(&text);
 }
 
@@ -255,7 +252,7 @@ static void judge_samples(struct judge *j, const struct judge_check *c,
 {
 	const struct redact estate = {.key = j->key, .key_len = j->key_len};
 	struct redact redact;
-	struct compare_file *refs = refs_of(r);
+	CLEANUP_FREE struct compare_file *refs = refs_of(r);
 	struct judge_reading g;
 
 	redact_within(&redact, &estate, in->name, strlen(in->name));
@@ -272,14 +269,14 @@ static void judge_samples(struct judge *j, const struct judge_check *c,
 	if (r->adopt)
 		adopt(out, in);
 	judge_reading_finish(&g);
-	free(refs);
 }
 
 int judge_run(
 	struct judge *j, const struct judge_request *r, struct judge_answer *out, struct err *e)
 {
 	struct judge_check *c = find_check(j, r->check);
-	struct doc *given = NULL, *params, *previous = NULL;
+	struct doc *given = NULL;
+	CLEANUP(doc_freep) struct doc *params = NULL, *previous = NULL;
 	struct compare_input in;
 
 	*out = (struct judge_answer){0};
@@ -304,7 +301,5 @@ int judge_run(
 	judge_samples(j, c, r, &in, out);
 	out->finding.host = xstrdup(r->host);
 	out->finding.check = xstrdup(r->check);
-	doc_free(params);
-	doc_free(previous);
 	return 0;
 }

@@ -102,12 +102,10 @@ static bool not_ended(struct parsed *out, const struct sample *s)
  * many checks expect for a missing file. */
 static char *busybox_refusal(const char *err)
 {
-	char *said = first_line(err, "");
-	char *why = xasprintf("BusyBox cannot do this: %s",
-		str_starts(said, "BusyBox v") ? "it lacks an option" : said);
+	CLEANUP_FREE char *said = first_line(err, "");
 
-	free(said);
-	return why;
+	return xasprintf("BusyBox cannot do this: %s",
+		str_starts(said, "BusyBox v") ? "it lacks an option" : said);
 }
 
 /* Handle a command that ended without usable output. */
@@ -126,7 +124,7 @@ static bool unusable(
 	} else if (s->exit_status && strstr(out->err, ") multi-call binary")) {
 		fail(out, PARSE_FAILED, busybox_refusal(out->err));
 	} else if (!exit_is_expected(command, s, kind)) {
-		char *said = first_line(out->err, "");
+		CLEANUP_FREE char *said = first_line(out->err, "");
 
 		if (!*said && kind != READ_TAR) {
 			free(said);
@@ -134,7 +132,6 @@ static bool unusable(
 		}
 		fail(out, PARSE_FAILED,
 			xasprintf("exit status %d%s%s", s->exit_status, *said ? ": " : "", said));
-		free(said);
 	} else {
 		return false;
 	}
@@ -146,11 +143,10 @@ static bool unusable(
 static struct doc *exit_value(const struct parsed *p, const struct sample *s)
 {
 	struct doc *d = doc_new_map();
-	char *text = first_line(p->out, "");
+	CLEANUP_FREE char *text = first_line(p->out, "");
 
 	doc_set_int(d, "exit", s->exit_status);
 	doc_set_str(d, "text", text);
-	free(text);
 	return d;
 }
 
@@ -241,7 +237,8 @@ static void read_value(
 
 static void redact_into(char **out, size_t *len, const struct redact *r, const char *s, size_t n)
 {
-	struct buf b = {0}, text = {0};
+	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	/* Skip a byte order mark; it would hide the first word. */
 	if (n >= 3 && !memcmp(s, "\xEF\xBB\xBF", 3)) {
@@ -250,7 +247,6 @@ static void redact_into(char **out, size_t *len, const struct redact *r, const c
 	}
 	redact_forged_tokens(&text, r, s ? s : "", s ? n : 0);
 	redact_text(&b, r, buf_str(&text), text.len);
-	buf_finish(&text);
 	*len = b.len;
 	*out = buf_take(&b);
 }
@@ -306,12 +302,11 @@ static void read_aligned_columns(struct parsed *out, const struct doc *options,
 		struct doc *row = doc_new_map();
 
 		for (size_t k = 0; k < doc_len(raw); k++) {
-			char *name = redact_cell(redact, doc_key(raw, k), header);
-			char *cell = redact_cell(redact, doc_str(doc_value(raw, k)), line);
+			CLEANUP_FREE char *name = redact_cell(redact, doc_key(raw, k), header);
+			CLEANUP_FREE char *cell =
+				redact_cell(redact, doc_str(doc_value(raw, k)), line);
 
 			doc_set_str(row, name, cell);
-			free(name);
-			free(cell);
 		}
 		doc_push(out->value, row);
 	}
@@ -335,13 +330,12 @@ static void open_tar(struct parsed *out, const struct doc *options, const struct
 
 static void open_sudoers(struct parsed *out, const struct redact *redact, const struct sample *s)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e = {0};
 
 	if (parse_sudoers(&text, s->out ? s->out : "", s->out_len, &e))
 		fail(out, PARSE_FAILED, xasprintf("cannot be read: %s", e.msg));
 	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
-	buf_finish(&text);
 }
 
 void parse_sample(struct parsed *out, const struct doc *command, const struct sample *s,

@@ -83,7 +83,8 @@ static bool in_brackets(struct reading *r, char *line)
 	n = strlen(line);
 	buf_add(&r->record, line, opens ? n - 1 : n);
 	if (!opens && strchr(line, ')')) {
-		char *whole = buf_take(&r->record), *to = whole;
+		CLEANUP_FREE char *whole = buf_take(&r->record);
+		char *to = whole;
 
 		for (char *s = whole; *s; s++)
 			if (*s != ')' &&
@@ -93,7 +94,6 @@ static bool in_brackets(struct reading *r, char *line)
 			to--;
 		*to = '\0';
 		add_record(r, whole);
-		free(whole);
 	} else if (!opens) {
 		buf_addc(&r->record, ' ');
 	}
@@ -128,14 +128,13 @@ static void set_flags(struct doc *reply, const char *s)
 {
 	struct doc *list = doc_new_list();
 	const char *w;
-	char *text = xstrndup(s, strcspn(s, ";"));
+	CLEANUP_FREE char *text = xstrndup(s, strcspn(s, ";"));
 	const char *at = text;
 	size_t n;
 
 	while ((w = dig_word(&at, &n)) && doc_len(list) < PARSE_COLUMNS_MAX)
 		doc_push(list, doc_new_strn(w, n));
 	doc_set(reply, "flags", list);
-	free(text);
 }
 
 /* "127.0.0.1#53(name) (UDP)" */
@@ -337,7 +336,8 @@ static struct doc *without_queries(struct doc *messages)
 int parse_dig(struct doc **out, const char *s, size_t n, struct err *e)
 {
 	struct reading r = {.replies = doc_new_list(), .sent_ms = -1};
-	char *text = xstrndup(s, n), *line = text, *next;
+	CLEANUP_FREE char *text = xstrndup(s, n);
+	char *line = text, *next;
 
 	*out = NULL;
 	for (; line; line = next) {
@@ -349,7 +349,6 @@ int parse_dig(struct doc **out, const char *s, size_t n, struct err *e)
 	buf_finish(&r.record);
 	r.replies = without_queries(r.replies);
 	free(r.asked);
-	free(text);
 	if (r.rows == PARSE_ROWS_MAX || !doc_len(r.replies)) {
 		doc_free(r.replies);
 		return err_set(e, ERR_INPUT,

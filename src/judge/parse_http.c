@@ -3,7 +3,6 @@
 #include "judge/parse_kinds.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/clock.h"
@@ -53,14 +52,13 @@ static int64_t take_headers(struct line *text)
 		size_t n = text->n;
 		struct line line, first = {0};
 		long long v;
-		char *digits;
+		CLEANUP_FREE char *digits = NULL;
 
 		while (line_next(&s, &n, &line) && line.n)
 			first = first.s ? first : line;
 		line_word(&first);
 		digits = line_text(line_word(&first));
 		code = str_int(digits, 100, 999, &v) ? v : -1;
-		free(digits);
 		*text = (struct line){s, n};
 	}
 	return code;
@@ -115,7 +113,7 @@ static void put_error(struct doc *out, const struct doc *trailer, struct line te
 	size_t err_len, int exit_status)
 {
 	const char *msg = doc_get_str(trailer, "errormsg", NULL);
-	char *said = NULL;
+	CLEANUP_FREE char *said = NULL;
 
 	if (exit_status)
 		said = curl_error(err, err_len);
@@ -124,7 +122,6 @@ static void put_error(struct doc *out, const struct doc *trailer, struct line te
 	if (exit_status && !said && !msg)
 		said = xasprintf("curl ended with %d", exit_status);
 	doc_set(out, "error", doc_new_str(said ? said : exit_status ? msg : NULL));
-	free(said);
 }
 
 /* `curl -f` gives the status code only in its error message. */
@@ -134,7 +131,7 @@ static void code_from_error(struct doc *d)
 	const char *error = doc_get_str(d, "error", NULL);
 	const char *at = error ? strstr(error, words) : NULL;
 	long long v;
-	char *digits;
+	CLEANUP_FREE char *digits = NULL;
 
 	if (!at || doc_kind(doc_get(d, "code")) != DOC_NULL)
 		return;
@@ -142,7 +139,6 @@ static void code_from_error(struct doc *d)
 	digits = xstrndup(at, strspn(at, "0123456789"));
 	if (str_int(digits, 100, 999, &v))
 		doc_set_int(d, "code", v);
-	free(digits);
 }
 
 /* True if curl sent no request because of a missing file or client certificate, a bad option or a
@@ -180,7 +176,8 @@ int parse_http(struct doc **out, const char *s, size_t n, const char *err, size_
 	int exit_status, struct err *e)
 {
 	struct line text = {s, n};
-	struct doc *about = take_transfer_info(&text), *d = doc_new_map();
+	CLEANUP(doc_freep) struct doc *about = take_transfer_info(&text);
+	struct doc *d = doc_new_map();
 	int64_t code = take_headers(&text);
 	const char *redirect = doc_get_str(about, "redirect_url", NULL);
 
@@ -199,7 +196,6 @@ int parse_http(struct doc **out, const char *s, size_t n, const char *err, size_
 	doc_set(d, "body", body_of(text));
 	put_error(d, about, text, err, err_len, exit_status);
 	code_from_error(d);
-	doc_free(about);
 	if (sent_no_request(exit_status))
 		return fail_unasked(d, exit_status, e);
 	*out = d;

@@ -89,9 +89,8 @@ static int json_among_noise(
  * whose beginning cannot be JSON. */
 static int json_around_noise(struct doc **out, const char *s, size_t n, const char *name)
 {
-	struct buf kept;
+	CLEANUP(buf_finish) struct buf kept = {0};
 	struct line line;
-	int rc;
 
 	buf_init(&kept, n + 1);
 	while (line_next(&s, &n, &line)) {
@@ -101,9 +100,7 @@ static int json_around_noise(struct doc **out, const char *s, size_t n, const ch
 		buf_add(&kept, line.s, line.n);
 		buf_add(&kept, "\n", 1);
 	}
-	rc = json_among_noise(out, buf_str(&kept), kept.len, name, NULL);
-	buf_finish(&kept);
-	return rc;
+	return json_among_noise(out, buf_str(&kept), kept.len, name, NULL);
 }
 
 int parse_json(struct doc **out, const char *s, size_t n, const struct doc *options,

@@ -4,7 +4,6 @@
 
 #include <ctype.h>
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -25,11 +24,10 @@ static void put(struct doc *d, const char *key, struct line value)
 
 static struct doc *number(struct line digits)
 {
-	char *text = line_text(digits);
+	CLEANUP_FREE char *text = line_text(digits);
 	long long v;
 	bool good = str_int(text, 0, INT32_MAX, &v);
 
-	free(text);
 	return good ? doc_new_int(v) : doc_new_null();
 }
 
@@ -53,7 +51,7 @@ static void put_text(struct doc *d, struct line text)
 	const struct doc *times;
 
 	if (line_starts(text, REPEATED)) {
-		struct doc *n;
+		CLEANUP(doc_freep) struct doc *n = NULL;
 
 		digits = line_word(&rest);
 		n = number(digits);
@@ -63,7 +61,6 @@ static void put_text(struct doc *d, struct line text)
 			text = line_trim(rest.s, rest.n - 1);
 			doc_set_int(d, "times", doc_int(times));
 		}
-		doc_free(n);
 	}
 	doc_set(d, "text", doc_new_strn(text.s, text.n));
 }
@@ -251,7 +248,7 @@ static struct doc *text_entry(struct line line, int64_t now_s)
 /* MESSAGE is a string, or a list of bytes if it is not UTF-8. */
 static void put_journal_text(struct doc *d, const struct doc *message)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	for (size_t i = 0; doc_kind(message) == DOC_LIST && i < doc_len(message); i++) {
 		int64_t c = doc_int(doc_at(message, i));
@@ -261,7 +258,6 @@ static void put_journal_text(struct doc *d, const struct doc *message)
 	if (doc_str(message))
 		buf_add(&text, doc_str(message), doc_str_len(message));
 	put_text(d, (struct line){buf_str(&text), text.len});
-	buf_finish(&text);
 }
 
 static const char *first_of(const struct doc *j, const char *a, const char *b)
@@ -293,7 +289,7 @@ int parse_log(struct doc **out, const char *s, size_t n, int64_t now_ms, struct 
 
 	*out = doc_new_list();
 	while (!rc && line_next(&s, &n, &line)) {
-		struct doc *j = NULL;
+		CLEANUP(doc_freep) struct doc *j = NULL;
 
 		if (doc_len(*out) == PARSE_ROWS_MAX)
 			rc = err_set(e, ERR_LIMIT, "more than %d lines", PARSE_ROWS_MAX);
@@ -301,7 +297,6 @@ int parse_log(struct doc **out, const char *s, size_t n, int64_t now_ms, struct 
 			doc_push(*out, journal_entry(j));
 		else
 			doc_push(*out, text_entry(line, now_ms / 1000));
-		doc_free(j);
 	}
 	if (rc) {
 		doc_free(*out);

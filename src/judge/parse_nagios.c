@@ -75,11 +75,10 @@ static const char *take_label(const char *s, struct buf *out)
 
 static void put_range(struct doc *map, const char *key, const char *s, size_t n)
 {
-	char *text = xstrndup(s, n);
+	CLEANUP_FREE char *text = xstrndup(s, n);
 
 	if (n)
 		doc_set(map, key, doc_new_str(text));
-	free(text);
 }
 
 /* Some plugins use the locale's decimal comma: "0,5". */
@@ -137,7 +136,8 @@ static void put_beyond(struct doc *map, double v)
 static struct doc *perf_value(const char *s, size_t n)
 {
 	static const char *const keys[] = {"warn", "crit", "min", "max"};
-	char *text = xstrndup(s, n), *unit;
+	CLEANUP_FREE char *text = xstrndup(s, n);
+	char *unit;
 	struct doc *map = doc_new_map();
 	char *rest = strchr(text, ';');
 	double v;
@@ -165,14 +165,13 @@ static struct doc *perf_value(const char *s, size_t n)
 	}
 	if (unit != text)
 		put_beyond(map, v);
-	free(text);
 	return map;
 }
 
 static void perfdata(struct doc *out, const char *s)
 {
 	for (s = skip_blank(s); *s && doc_len(out) < PERF_MAX; s = skip_blank(s)) {
-		struct buf name = {0};
+		CLEANUP(buf_finish) struct buf name = {0};
 		const char *value = take_label(s, &name);
 		size_t n = value ? strcspn(value, " \t\r\n") : strcspn(s, " \t\r\n");
 
@@ -180,13 +179,13 @@ static void perfdata(struct doc *out, const char *s)
 			doc_set(out, buf_str(&name), perf_value(value, n));
 		s = (value ? value : s) + n;
 		s += !n && *s;
-		buf_finish(&name);
 	}
 }
 
 int parse_nagios(struct doc **out, const char *s, size_t n, int exit_status, struct err *e)
 {
-	char *text = xstrndup(s, n), *long_text = strchr(text, '\n'), *bar;
+	CLEANUP_FREE char *text = xstrndup(s, n);
+	char *long_text = strchr(text, '\n'), *bar;
 	struct doc *perf = doc_new_map();
 
 	*out = NULL;
@@ -205,7 +204,6 @@ int parse_nagios(struct doc **out, const char *s, size_t n, int exit_status, str
 	}
 	if (!*skip_blank(text)) {
 		doc_free(perf);
-		free(text);
 		return err_set(e, ERR_INPUT, "the plugin printed no text");
 	}
 	*out = doc_new_map();
@@ -214,6 +212,5 @@ int parse_nagios(struct doc **out, const char *s, size_t n, int exit_status, str
 	doc_set_str(*out, "text", text);
 	doc_set_str(*out, "long", long_text ? long_text : "");
 	doc_set(*out, "perf", perf);
-	free(text);
 	return 0;
 }

@@ -64,7 +64,7 @@ static bool take_quoted(struct line *l, struct buf *out)
 
 static bool take_labels(struct line *l, struct doc *labels)
 {
-	struct buf value = {0};
+	CLEANUP(buf_finish) struct buf value = {0};
 	bool good = true;
 
 	if (!take(l, '{'))
@@ -72,7 +72,7 @@ static bool take_labels(struct line *l, struct doc *labels)
 	skip_blanks(l);
 	while (good && !take(l, '}')) {
 		struct line name = take_name(l);
-		char *key = line_text(name);
+		CLEANUP_FREE char *key = line_text(name);
 
 		skip_blanks(l);
 		good = name.n && take(l, '=') && doc_len(labels) < PARSE_COLUMNS_MAX;
@@ -83,16 +83,15 @@ static bool take_labels(struct line *l, struct doc *labels)
 		skip_blanks(l);
 		take(l, ',');
 		skip_blanks(l);
-		free(key);
 	}
-	buf_finish(&value);
 	return good;
 }
 
 /* Take a value. NaN becomes null and infinity the largest number, as in jq. */
 static bool take_value(struct line *l, struct doc **out)
 {
-	char *text = line_text(line_word(l)), *end;
+	CLEANUP_FREE char *text = line_text(line_word(l));
+	char *end;
 	double v = strtod(text, &end);
 	bool good = *text && !*end;
 
@@ -100,7 +99,6 @@ static bool take_value(struct line *l, struct doc **out)
 		*out = isnan(v)	  ? doc_new_null()
 		       : isinf(v) ? doc_new_real(v > 0 ? DBL_MAX : -DBL_MAX)
 				  : doc_new_real(v);
-	free(text);
 	return good;
 }
 

@@ -82,12 +82,11 @@ static int check_exits(const struct doc *exits, const char *source, struct err *
 static int unknown_kind(const struct doc *command, const char *source, struct err *e)
 {
 	const struct doc *read = doc_get(command, "read");
-	struct buf all = {0};
+	CLEANUP(buf_finish) struct buf all = {0};
 
 	for (int i = 0; i < READ_KIND_COUNT; i++)
 		buf_addf(&all, "%s%s", i ? ", " : "", read_kind_name((enum read_kind)i));
 	doc_err(e, source, read ? read : command, "read must be one of %s", buf_str(&all));
-	buf_finish(&all);
 	return -1;
 }
 

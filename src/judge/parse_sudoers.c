@@ -28,7 +28,7 @@ static bool is_own(const struct tar_entry *t)
 
 int parse_sudoers(struct buf *text, const char *s, size_t n, struct err *e)
 {
-	struct tar tar;
+	CLEANUP(tar_finish) struct tar tar = {0};
 	struct tar_entry t;
 	int rc;
 
@@ -44,6 +44,5 @@ int parse_sudoers(struct buf *text, const char *s, size_t n, struct err *e)
 		buf_add(text, t.data, t.size);
 		buf_addc(text, '\n');
 	}
-	tar_finish(&tar);
 	return rc;
 }

@@ -73,7 +73,7 @@ static void add_content(
 	struct doc *value, struct buf *text, const struct tar_entry *t, const struct redact *redact)
 {
 	char hex[SHA256_HEX];
-	struct buf shown = {0};
+	CLEANUP(buf_finish) struct buf shown = {0};
 
 	doc_set_int(value, "size", (int64_t)t->size);
 	if (is_text(t->data, t->size)) {
@@ -92,7 +92,6 @@ static void add_content(
 		buf_addf(text, "(no text, keyed hash %s)\n", hex);
 	}
 	doc_set_str(value, "sha256", hex);
-	buf_finish(&shown);
 }
 
 /* For `yaml: true`: add the parsed YAML as "value", or "error" if it cannot be parsed. */
@@ -130,11 +129,10 @@ static int add_entry(const struct opened *o, const struct tar_entry *t, struct e
 		bool secret = o->redact && redact_is_secret_file(o->redact->files, path);
 		struct redact of_file;
 		const struct redact *redact = redact_in_file(&of_file, o->redact, path);
-		struct buf hidden = {0};
+		CLEANUP(buf_finish) struct buf hidden = {0};
 
 		doc_set(raw, "data", doc_new_strn(t->size ? t->data : "", t->size));
 		add_content(value, secret ? &hidden : o->text, t, redact);
-		buf_finish(&hidden);
 		if (secret) {
 			doc_set_bool(value, "secret", true);
 			redact_whole(o->text, redact, t->size ? t->data : "", t->size);

@@ -3,7 +3,6 @@
 #include "judge/parse_kinds.h"
 
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -75,7 +74,7 @@ static int put_field(struct doc *map, struct line line, const char *separator, s
 {
 	size_t key_len = 0, value_at = 0;
 	struct line key, value;
-	char *name;
+	CLEANUP_FREE char *name = NULL;
 
 	line = line_trim(line.s, line.n);
 	if (!split_field(line, separator, &key_len, &value_at))
@@ -88,7 +87,6 @@ static int put_field(struct doc *map, struct line line, const char *separator, s
 		return err_set(e, ERR_LIMIT, "more than %d fields", PARSE_FIELDS_MAX);
 	name = xstrndup(key.s, key.n);
 	add_field(map, name, value);
-	free(name);
 	return 0;
 }
 

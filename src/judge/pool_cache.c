@@ -84,7 +84,7 @@ void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const c
 {
 	/* No limit here: samples are limited already, and a truncated buffer would ignore
 	 * changes. */
-	struct buf b = {.max = SIZE_MAX / 2};
+	CLEANUP(buf_finish) struct buf b = {.max = SIZE_MAX / 2};
 
 	add_str(&b, body_hash);
 	add_str(&b, r->params);
@@ -106,7 +106,6 @@ void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const c
 		add_field(&b, s->err, s->err_len);
 	}
 	sha256_hex(out, buf_str(&b), b.len);
-	buf_finish(&b);
 }
 
 bool pool_cache_stands(const struct pool_cache *c, const char *host, const char *check,

@@ -152,7 +152,7 @@ static void handle_frames(struct pool_process *p)
 static void on_readable(void *arg, int fd, short revents)
 {
 	struct pool_process *p = arg;
-	char *chunk = xmalloc(CHUNK);
+	CLEANUP_FREE char *chunk = xmalloc(CHUNK);
 	ssize_t n = read(fd, chunk, CHUNK);
 
 	(void)revents;
@@ -163,7 +163,6 @@ static void on_readable(void *arg, int fd, short revents)
 	} else if (n == 0 || (errno != EAGAIN && errno != EINTR)) {
 		end_process(p, NULL);
 	}
-	free(chunk);
 	leave_callback(p);
 }
 

@@ -72,15 +72,13 @@ static void ignore_message(void *arg, jv message)
 
 static int compile(struct program *p, struct err *e)
 {
-	struct buf text = {.max = SOURCE_MAX};
+	CLEANUP(buf_finish) struct buf text = {.max = SOURCE_MAX};
 	int rc;
 
 	/* Keep the program on the first line, so that libjq's line numbers match the author's. */
 	buf_addf(&text, "%s . as [$now, $params, $previous, $in] | $in | (", p->prelude);
-	if (program_clean(&text, p->text, e)) {
-		buf_finish(&text);
+	if (program_clean(&text, p->text, e))
 		return -1;
-	}
 	buf_adds(&text, "\n)");
 	p->jq = jq_init();
 	if (!p->jq)
@@ -90,7 +88,6 @@ static int compile(struct program *p, struct err *e)
 	jq_set_debug_cb(p->jq, ignore_message, NULL);
 	rc = jq_compile(p->jq, buf_str(&text)) ? 0 : -1;
 	jq_set_error_cb(p->jq, ignore_message, NULL);
-	buf_finish(&text);
 	if (rc)
 		jq_teardown(&p->jq);
 	if (rc && !e->code)

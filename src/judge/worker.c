@@ -70,8 +70,8 @@ static void load_catalogue(struct worker *w, struct packet_in *in)
 {
 	size_t key_len, n;
 	const char *key = packet_get(in, &key_len);
-	struct strs names = {0}, texts = {0};
-	struct judge_source *checks;
+	CLEANUP(strs_finish) struct strs names = {0}, texts = {0};
+	CLEANUP_FREE struct judge_source *checks = NULL;
 	struct err e = {0};
 
 	n = packet_get_count(in, CHECKS_MAX);
@@ -82,7 +82,6 @@ static void load_catalogue(struct worker *w, struct packet_in *in)
 		checks[i].last_good = packet_get_str(in);
 	}
 	if (packet_done(in, &e)) {
-		free(checks);
 		w->bad = true;
 		return;
 	}
@@ -93,9 +92,6 @@ static void load_catalogue(struct worker *w, struct packet_in *in)
 		w->judge = judge_new(checks, n, key ? key : "", key_len, &names, &texts);
 		answer_load(w, &names, &texts, NULL);
 	}
-	free(checks);
-	strs_finish(&names);
-	strs_finish(&texts);
 }
 
 /* Send an answer. If it is too long for a frame, send it without samples and adopted files. */
@@ -124,7 +120,7 @@ static void send_answer(struct worker *w, int64_t id, struct judge_answer *a)
 
 static void handle_request(struct worker *w, struct packet_in *in)
 {
-	struct judge_answer answer = {0};
+	CLEANUP(judge_answer_finish) struct judge_answer answer = {0};
 	struct packet_request request;
 	struct err e = {0};
 
@@ -140,7 +136,6 @@ static void handle_request(struct worker *w, struct packet_in *in)
 		answer.finding.at_ms = request.r.now_ms;
 	}
 	send_answer(w, request.id, &answer);
-	judge_answer_finish(&answer);
 	packet_request_finish(&request);
 }
 
@@ -164,7 +159,7 @@ static void handle_frame(struct worker *w, size_t len)
 
 static void serve(struct worker *w)
 {
-	char *chunk = xmalloc(CHUNK);
+	CLEANUP_FREE char *chunk = xmalloc(CHUNK);
 
 	buf_init(&w->in, PACKET_FRAME_MAX + CHUNK);
 	while (!w->bad) {
@@ -185,7 +180,6 @@ static void serve(struct worker *w)
 			handle_frame(w, len);
 		}
 	}
-	free(chunk);
 }
 
 int worker_main(void)

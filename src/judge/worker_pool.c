@@ -153,14 +153,14 @@ static void requeue_jobs(struct slot *s, const char *why)
 	if (++first->tries < TRIES) {
 		jobs_push_front(&p->waiting, first);
 	} else {
-		char *summary = xasprintf("could not be judged: the worker %s over it", why);
+		CLEANUP_FREE char *summary =
+			xasprintf("could not be judged: the worker %s over it", why);
 
 		p->stats.set_aside++;
 		log_line(p->spec.log, LOG_LEVEL_WARN, "%s of %s is set aside: the worker %s",
 			first->check, first->host, why);
 		finish_unknown(p, first, summary);
 		memcpy(first->answer.key, first->key, sizeof first->key);
-		free(summary);
 	}
 }
 
@@ -276,7 +276,7 @@ static void on_judged(struct slot *s, struct packet_in *in)
 
 static void read_loaded(struct slot *s, struct packet_in *in)
 {
-	struct strs names = {0}, texts = {0};
+	CLEANUP(strs_finish) struct strs names = {0}, texts = {0};
 	const char *error;
 	struct err e;
 
@@ -289,8 +289,6 @@ static void read_loaded(struct slot *s, struct packet_in *in)
 		on_end(s, s->process, error);
 	else
 		on_loaded(s, &names, &texts);
-	strs_finish(&names);
-	strs_finish(&texts);
 }
 
 static void on_frame(void *arg, struct pool_process *process, struct packet_in *in)

@@ -4,7 +4,6 @@
 
 #include <ctype.h>
 #include <fnmatch.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -133,7 +132,7 @@ static int find_path(const char *path)
 /* The class of the path or of the first folder above it that has one; -1 for none. */
 static int class_of(const char *path)
 {
-	char *copy = xstrdup(path);
+	CLEANUP_FREE char *copy = xstrdup(path);
 	int found = -1;
 
 	for (char *end = copy; found < 0 && *end;) {
@@ -145,7 +144,6 @@ static int class_of(const char *path)
 		found = find_path(copy);
 		*end = kept;
 	}
-	free(copy);
 	return found;
 }
 

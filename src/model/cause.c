@@ -14,7 +14,7 @@
 
 void cause_add(struct buf *list, enum finding_state state, const char *mark, const char *name)
 {
-	struct buf safe = {0};
+	CLEANUP(buf_finish) struct buf safe = {0};
 	char hex[SHA256_HEX];
 	int kept = NAME_KEPT;
 
@@ -28,7 +28,6 @@ void cause_add(struct buf *list, enum finding_state state, const char *mark, con
 		sha256_hex(hex, safe.data, safe.len);
 		buf_addf(list, "%.*s... %.32s\n", kept, safe.data, hex);
 	}
-	buf_finish(&safe);
 }
 
 static bool take_field(const char **at, char end, char *out, size_t size)

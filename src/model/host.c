@@ -126,14 +126,13 @@ bool fleet_reference_is_secret(const struct fleet *f, const char *path)
 	const char *check = strchr(host, '/'), *file = check ? strchr(check + 1, '/') : NULL;
 	const struct managed *m;
 	const struct host *h;
-	char *name;
+	CLEANUP_FREE char *name = NULL;
 
 	if (!file)
 		return false;
 	name = xstrndup(host, (size_t)(check - host));
 	h = fleet_host(f, name);
 	m = h ? host_managed(h, file) : NULL;
-	free(name);
 	return m && m->secret;
 }
 
@@ -258,8 +257,8 @@ static void file_argv(
 {
 	const char *slash = str_eq(dir, "/") ? "" : "/";
 	const char *name = path_base(m->path);
-	char *fresh = xasprintf("%s%s.%s.opsdeck", dir, slash, name);
-	char *was = xasprintf("%s%s.%s.was", dir, slash, name);
+	CLEANUP_FREE char *fresh = xasprintf("%s%s.%s.opsdeck", dir, slash, name);
+	CLEANUP_FREE char *was = xasprintf("%s%s.%s.was", dir, slash, name);
 	char mode[8];
 	const char *const words[MANAGED_ACT_COUNT][WORDS_MAX] = {
 		[MANAGED_PUT] = {"/usr/bin/install", "-o", m->owner, "-g", m->group, "-m", mode,
@@ -278,13 +277,11 @@ static void file_argv(
 
 	snprintf(mode, sizeof mode, "%04o", m->mode & 07777u);
 	add_words(out, words[act]);
-	free(fresh);
-	free(was);
 }
 
 void managed_argv(struct strs *out, const struct managed *m, enum managed_act act)
 {
-	char *dir = path_dir(m->path);
+	CLEANUP_FREE char *dir = path_dir(m->path);
 
 	if (act == MANAGED_READ)
 		read_argv(out, m, dir);
@@ -292,7 +289,6 @@ void managed_argv(struct strs *out, const struct managed *m, enum managed_act ac
 		folder_argv(out, dir, act);
 	else
 		file_argv(out, m, dir, act);
-	free(dir);
 }
 
 enum identity managed_identity(const struct managed *m, enum managed_act act)

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/cleanup.h"
 #include "base/strs.h"
 #include "model/hop.h"
 
@@ -89,6 +90,7 @@ struct fleet {
 
 void host_finish(struct host *h);
 void fleet_free(struct fleet *f);
+DEFINE_CLEANUP(struct fleet, fleet_free)
 /* Make fleet_host fast. No host may be added afterwards. */
 void fleet_index(struct fleet *f);
 /*

@@ -164,11 +164,9 @@ void verdict_finish(struct verdict *v)
 
 bool proposer_has_login(const char *proposer, const char *login)
 {
-	char *by = xasprintf(" (by %s)", login);
-	bool has = proposer && (str_eq(proposer, login) || str_ends(proposer, by));
+	CLEANUP_FREE char *by = xasprintf(" (by %s)", login);
 
-	free(by);
-	return has;
+	return proposer && (str_eq(proposer, login) || str_ends(proposer, by));
 }
 
 bool proposal_has_step_on(const struct proposal *p, const char *host)

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/cleanup.h"
 #include "base/strs.h"
 #include "model/check.h"
 #include "model/finding.h"
@@ -109,6 +110,7 @@ struct snapshot {
 };
 
 void snapshot_free(struct snapshot *s);
+DEFINE_CLEANUP(struct snapshot, snapshot_free)
 /* Move hosts, findings and checks to a snapshot that has none. Outages must be found again. */
 void snapshot_move_fleet(struct snapshot *to, struct snapshot *from);
 /* Speed up the search for hosts. Their array must not move afterwards. */

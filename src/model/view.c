@@ -47,7 +47,7 @@ void view_addn(
 
 void view_addf(struct view *v, enum view_kind kind, enum safe_mode mode, const char *fmt, ...)
 {
-	struct buf text = {0}, safe = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, safe = {0};
 	va_list ap;
 
 	va_start(ap, fmt);
@@ -55,6 +55,4 @@ void view_addf(struct view *v, enum view_kind kind, enum safe_mode mode, const c
 	va_end(ap);
 	safe_text(&safe, buf_str(&text), text.len, mode);
 	view_add(v, kind, buf_str(&safe));
-	buf_finish(&text);
-	buf_finish(&safe);
 }

@@ -67,17 +67,14 @@ static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct 
 {
 	const struct briefing_spec spec = {
 		.since_ms = since_ms, .now_ms = now, .skip = is_never_reported, .arg = a};
-	struct message m;
-	int rc;
+	CLEANUP(message_finish) struct message m = {0};
 
 	if (briefing_make(&m, a->core->reader, &spec, e)) {
 		m.title = xstrdup("The briefing could not be made");
 		m.text = xstrdup(e->msg);
 	}
 	m.silent = true;
-	rc = outbox_add(a->core, &m, e);
-	message_finish(&m);
-	return rc;
+	return outbox_add(a->core, &m, e);
 }
 
 /* A briefing that was missed waits for this server's first sweep. */

@@ -129,7 +129,7 @@ static int write_finding(
 {
 	size_t n, bad = over ? 1 : 0;
 	struct transition *last;
-	struct buf label = {0};
+	CLEANUP(buf_finish) struct buf label = {0};
 	char age[AGE_MAX];
 
 	if (reader_transitions(b->reader, f->host, f->check, bad + 1, &last, &n, e))
@@ -148,7 +148,6 @@ static int write_finding(
 	if (n > bad && last[bad].cause && (!over || last[bad].at_ms == f->since_ms))
 		marks_data(&b->entry, quote(b, last[bad].cause), "  cause");
 	transitions_free(last, n);
-	buf_finish(&label);
 	return 0;
 }
 
@@ -282,7 +281,7 @@ static int by_deadline(const void *a, const void *b)
 static int add_deadlines(struct briefing *b, struct err *e)
 {
 	struct deadlines all = {0};
-	struct strs rising = {0};
+	CLEANUP(strs_finish) struct strs rising = {0};
 	int rc = reader_rising(b->reader, b->spec->now_ms - AHEAD_MS, FORECASTS_MAX, &rising, e);
 
 	for (size_t i = 0; !rc && i < rising.n; i++)
@@ -297,7 +296,6 @@ static int add_deadlines(struct briefing *b, struct err *e)
 		free(all.v[i].line);
 	}
 	free(all.v);
-	strs_finish(&rising);
 	return rc;
 }
 
@@ -310,7 +308,7 @@ static int add_ending_waivers(struct briefing *b, struct err *e)
 		return -1;
 	for (size_t i = 0; i < n; i++) {
 		int64_t left = list[i].until_ms - b->spec->now_ms;
-		struct buf scope = {0};
+		CLEANUP(buf_finish) struct buf scope = {0};
 		char age[AGE_MAX];
 
 		if (list[i].kind != SILENCE_WAIVER || left > WAIVER_NOTICE_MS)
@@ -320,7 +318,6 @@ static int add_ending_waivers(struct briefing *b, struct err *e)
 		marks_operator(&b->entry, quote(b, list[i].reason), "%s ends %s%s", buf_str(&scope),
 			left < 1000 ? "" : "in ", age);
 		end_entry(b, 1);
-		buf_finish(&scope);
 	}
 	silences_free(list, n);
 	return 0;
@@ -358,12 +355,11 @@ static int add_automatic(struct briefing *b, struct err *e)
 	if (reader_applied(b->reader, b->spec->since_ms, &ran, &n, e))
 		return -1;
 	for (size_t i = 0; !rc && i < n; i++) {
-		struct proposal_row row = {0};
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 
 		rc = reader_proposal(b->reader, ran[i].id, &row, e);
 		if (!rc && str_eq(row.p.proposer, PROPOSER_POLICY))
 			add_proposal(b, &row.p);
-		proposal_row_finish(&row);
 	}
 	applied_changes_free(ran, n);
 	return rc;
@@ -435,7 +431,7 @@ int briefing_make(
 	struct message *out, struct reader *r, const struct briefing_spec *spec, struct err *e)
 {
 	struct briefing b = {.spec = spec, .reader = r};
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc = reader_snapshot(r, &b.snap, e);
 
 	if (!rc) {
@@ -447,7 +443,6 @@ int briefing_make(
 		write_title(out, &b);
 		out->text = buf_take(&text);
 	}
-	buf_finish(&text);
 	buf_finish(&b.entry);
 	buf_finish(&b.quote);
 	buf_finish(&b.lines);

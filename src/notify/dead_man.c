@@ -2,8 +2,6 @@
 
 #include "notify/dead_man.h"
 
-#include <stdlib.h>
-
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/mem.h"
@@ -82,13 +80,12 @@ bool dead_man_is_busy(const struct server_core *core)
 
 void dead_man_stop(struct server_core *core)
 {
-	struct dead_man *d = core->dead_man;
+	CLEANUP_FREE struct dead_man *d = core->dead_man;
 
 	if (!d)
 		return;
 	delivery_cancel(d->delivery);
 	loop_timer_del(d->pause);
 	notify_channel_finish(&d->channel);
-	free(d);
 	core->dead_man = NULL;
 }

@@ -504,7 +504,7 @@ void alerts_decide(
 		.quiet = notify_is_quiet(in->rules, in->minute),
 		.reaches_nothing = outage_is_total(in->snap),
 		.alarm_ms = xcalloc(in->snap->check_count + 1, sizeof *r.alarm_ms)};
-	struct problem *problems;
+	CLEANUP_FREE struct problem *problems = NULL;
 	size_t n = 0;
 
 	*out = (struct alert_output){.next_ms = INT64_MAX};
@@ -522,7 +522,6 @@ void alerts_decide(
 	for (int i = 0; i < TREND_COUNT; i++)
 		strs_finish(&r.confirmed[i]);
 	free(r.alarm_ms);
-	free(problems);
 }
 
 void alert_output_finish(struct alert_output *out)

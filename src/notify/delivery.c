@@ -82,7 +82,7 @@ static void set_error(struct delivery *d, const struct child_result *r)
 	static const char own[] = PACKAGE_NAME ": ";
 	const struct redact redact = core_redact(d->core);
 	const char *text = buf_str(&r->err);
-	struct buf line = {0}, safe = {0};
+	CLEANUP(buf_finish) struct buf line = {0}, safe = {0};
 
 	hide_secrets(&line, text + (str_starts(text, own) ? strlen(own) : 0), &d->secret);
 	safe_text(&safe, buf_str(&line), line.len, SAFE_TEXT);
@@ -93,8 +93,6 @@ static void set_error(struct delivery *d, const struct child_result *r)
 	else
 		err_set(&d->error, ERR_FAIL, "its program exited with %d", r->exit_status);
 	redact_err(&redact, &d->error);
-	buf_finish(&line);
-	buf_finish(&safe);
 }
 
 static int64_t read_retry_after(const char *output)
@@ -156,7 +154,7 @@ struct delivery *delivery_start(struct server_core *core, const struct notify_ch
 {
 	struct delivery *d = xcalloc(1, sizeof *d);
 	bool foreign = c->kind == CHANNEL_PROGRAM;
-	struct strs argv = {0}, env = {0};
+	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
 	struct child_spec spec = {.input = json,
 		.input_len = strlen(json),
 		.out_max = OUTPUT_MAX,
@@ -176,8 +174,6 @@ struct delivery *delivery_start(struct server_core *core, const struct notify_ch
 			foreign && d->error.code == ERR_MISSING ? DELIVERY_REFUSED : DELIVERY_LATER;
 	if (d->result.end != DELIVERY_DONE)
 		d->timer = loop_timer_add(core->loop, 0, report, d);
-	strs_finish(&argv);
-	strs_finish(&env);
 	return d;
 }
 
@@ -192,8 +188,8 @@ static void add_file_version(struct buf *out, const char *path)
 
 char *delivery_config_hash(const struct notify_channel *c)
 {
-	struct strs argv = {0};
-	struct buf text = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	char hash[SHA256_HEX];
 
 	make_argv(&argv, c, PACKAGE_STRING);
@@ -201,7 +197,5 @@ char *delivery_config_hash(const struct notify_channel *c)
 	add_file_version(&text, c->secret);
 	add_file_version(&text, c->run.n ? c->run.v[0] : NULL);
 	sha256_hex(hash, buf_str(&text), text.len);
-	buf_finish(&text);
-	strs_finish(&argv);
 	return xstrdup(hash);
 }

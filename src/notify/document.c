@@ -22,13 +22,11 @@
 static void set_text(
 	struct doc *d, const char *key, const char *text, bool lines, const struct redact *r)
 {
-	char *plain = redact_str(r, text ? text : "");
-	struct buf safe = {0};
+	CLEANUP_FREE char *plain = redact_str(r, text ? text : "");
+	CLEANUP(buf_finish) struct buf safe = {0};
 
 	(lines ? safe_lines : safe_text)(&safe, plain, strlen(plain), SAFE_TEXT);
 	doc_set_str(d, key, buf_str(&safe));
-	buf_finish(&safe);
-	free(plain);
 }
 
 static void set_time(struct doc *d, const char *key, int64_t ms)
@@ -48,7 +46,8 @@ static int64_t get_time(const struct doc *d, const char *key)
 
 char *document_write(const struct message *m, const char *estate, const struct redact *r)
 {
-	struct doc *d = doc_new_map(), *findings = doc_new_list();
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *findings = doc_new_list();
 	char id[2 * ID_BYTES + 1];
 	struct buf out = {0};
 
@@ -75,7 +74,6 @@ char *document_write(const struct message *m, const char *estate, const struct r
 	doc_set(d, "findings", findings);
 	json_write(&out, d);
 	buf_addc(&out, '\n');
-	doc_free(d);
 	return buf_take(&out);
 }
 
@@ -88,11 +86,9 @@ static struct doc *parse(const char *json)
 
 int64_t document_time(const char *json)
 {
-	struct doc *d = parse(json);
-	int64_t ms = get_time(d, "at");
+	CLEANUP(doc_freep) struct doc *d = parse(json);
 
-	doc_free(d);
-	return ms;
+	return get_time(d, "at");
 }
 
 /* ---- many in one ---- */
@@ -106,7 +102,7 @@ struct digest {
 /* The last state of a finding counts. One that is over keeps the summary of what was wrong. */
 static void add_finding(struct digest *g, const struct doc *f, const char *host, const char *check)
 {
-	char *key = xasprintf("%s %s", host, check);
+	CLEANUP_FREE char *key = xasprintf("%s %s", host, check);
 	size_t i = (size_t)doc_get_int(g->index, key, (int64_t)g->m.subject_count);
 	struct message_subject *s;
 
@@ -123,7 +119,6 @@ static void add_finding(struct digest *g, const struct doc *f, const char *host,
 		s->summary = xstrdup(doc_get_str(f, "summary", ""));
 		s->since_ms = get_time(f, doc_get(f, "since") ? "since" : "at");
 	}
-	free(key);
 }
 
 static void add_document(struct digest *g, const struct doc *d)
@@ -188,7 +183,7 @@ void documents_merge(struct strs *out, const struct strs *queue)
 	size_t count = 0;
 
 	for (size_t i = 0; i < queue->n; i++) {
-		struct doc *d = parse(queue->v[i]);
+		CLEANUP(doc_freep) struct doc *d = parse(queue->v[i]);
 
 		if (str_eq(doc_get_str(d, "kind", ""), message_kind_name(MESSAGE_BRIEFING))) {
 			briefing = queue->v[i];
@@ -197,7 +192,6 @@ void documents_merge(struct strs *out, const struct strs *queue)
 			add_document(&g, d);
 			count++;
 		}
-		doc_free(d);
 	}
 	if (count > 1) {
 		describe(&g.m);

@@ -2,8 +2,6 @@
 
 #include "notify/explain.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "base/clock.h"
 #include "codec/doc.h"
@@ -30,8 +28,8 @@ static const struct notify_rule *rule_for(const struct explanation *x, const str
 static void add_effect(struct doc *d, const struct explanation *x, const struct notify_rule *rule)
 {
 	bool quiet = rule->urgency == URGENCY_NORMAL && notify_is_quiet(x->rules, x->minute);
-	struct strs channels = {0};
-	struct buf text = {0};
+	CLEANUP(strs_finish) struct strs channels = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	int64_t limit = notify_rule_limit_ms(x->rules, rule);
 	char wait[AGE_MAX];
 
@@ -52,8 +50,6 @@ static void add_effect(struct doc *d, const struct explanation *x, const struct 
 		buf_addf(&text, "%s%s", i ? ", " : " to ", channels.v[i]);
 	doc_set_str(d, "effect", buf_str(&text));
 	doc_set_strs(d, "channels", &channels);
-	strs_finish(&channels);
-	buf_finish(&text);
 }
 
 static void add_case(

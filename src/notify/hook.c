@@ -51,17 +51,15 @@ void notify_free(struct notify *n)
 /* opsdeck.1 documents these keys. */
 static char *as_json(const struct notify *n, const struct transition *t)
 {
-	struct doc *d = transition_to_doc(t);
+	CLEANUP(doc_freep) struct doc *d = transition_to_doc(t);
 	struct buf text = {0};
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	doc_set_str(d, "estate", n->estate);
 	strs_split(&hosts, t->hosts ? t->hosts : t->host, '\n');
 	doc_set_strs(d, "hosts", &hosts);
-	strs_finish(&hosts);
 	json_write(&text, d);
 	buf_addc(&text, '\n');
-	doc_free(d);
 	return buf_take(&text);
 }
 
@@ -81,7 +79,7 @@ static void on_end(void *arg, struct child_result *r)
 
 static void run(struct notify *n, const struct transition *t)
 {
-	char *text = as_json(n, t);
+	CLEANUP_FREE char *text = as_json(n, t);
 	const struct child_spec spec = {.argv = (const char *const *)n->argv.v,
 		.input = text,
 		.input_len = strlen(text),
@@ -94,7 +92,6 @@ static void run(struct notify *n, const struct transition *t)
 		n->child = NULL;
 		log_line(n->spec.log, LOG_LEVEL_WARN, "notify: %s", e.msg);
 	}
-	free(text);
 }
 
 void notify_wake(struct notify *n)

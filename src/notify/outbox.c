@@ -58,11 +58,9 @@ static void wake(struct sender *s, int64_t in_ms)
 
 static char *make_document(const struct server_core *core, const struct message *m)
 {
-	char *estate = store_get(core->store, "estate"),
-	     *json = document_write(m, estate, &redact_keyless);
+	CLEANUP_FREE char *estate = store_get(core->store, "estate");
 
-	free(estate);
-	return json;
+	return document_write(m, estate, &redact_keyless);
 }
 
 /* An emergency waits only if the service asked for it. */
@@ -77,7 +75,7 @@ static void wake_for(struct sender *s, const struct message *m)
 
 int outbox_add(struct server_core *core, const struct message *m, struct err *e)
 {
-	char *json = make_document(core, m);
+	CLEANUP_FREE char *json = make_document(core, m);
 	int rc = 0;
 
 	for (size_t i = 0; i < core->config.channel_count && !rc; i++) {
@@ -89,7 +87,6 @@ int outbox_add(struct server_core *core, const struct message *m, struct err *e)
 		if (core->outbox)
 			wake_for(&core->outbox->senders[i], m);
 	}
-	free(json);
 	return rc;
 }
 
@@ -107,12 +104,12 @@ static int report(const struct sender *s, struct err *e)
 	const struct outbox *o = s->outbox;
 	const char *name = s->channel->name;
 	bool refused = s->status.refused;
+	CLEANUP(message_finish)
 	struct message m = {.kind = MESSAGE_CHANNEL,
 		.state = refused ? FINDING_WARN : FINDING_OK,
 		.silent = !refused,
 		.at_ms = clock_wall(o->core->clock),
 		.title = xasprintf("channel %s %s", name, refused ? "failed" : "works again")};
-	int rc;
 
 	if (refused)
 		m.text = xasprintf("%s\nIts messages are kept. After the repair, run: opsdeck "
@@ -127,15 +124,12 @@ static int report(const struct sender *s, struct err *e)
 	for (size_t i = 0; i < o->count; i++)
 		if (&o->senders[i] != s)
 			strs_add(&m.channels, o->senders[i].channel->name);
-	rc = m.channels.n ? outbox_add(o->core, &m, e) : 0;
-	message_finish(&m);
-	return rc;
+	return m.channels.n ? outbox_add(o->core, &m, e) : 0;
 }
 
 static int show_failures(const struct outbox *o, struct err *e)
 {
-	struct buf text = {0};
-	int rc;
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	for (size_t i = 0; i < o->count; i++) {
 		const struct sender *s = &o->senders[i];
@@ -144,9 +138,7 @@ static int show_failures(const struct outbox *o, struct err *e)
 			buf_addf(&text, "%schannel %s: %s", text.len ? "; " : "", s->channel->name,
 				s->status.error);
 	}
-	rc = store_set(o->core->store, "channel_error", text.data, e);
-	buf_finish(&text);
-	return rc;
+	return store_set(o->core->store, "channel_error", text.data, e);
 }
 
 static int save(struct sender *s, struct err *e)
@@ -236,7 +228,7 @@ static int replace_queue(
 static int merge_queue(const struct sender *s, struct err *e)
 {
 	const struct server_core *core = s->outbox->core;
-	struct strs queue = {0}, merged = {0};
+	CLEANUP(strs_finish) struct strs queue = {0}, merged = {0};
 	int rc = store_outbox_read(core->store, s->channel->name, -1, &queue, e);
 
 	if (!rc && queue.n > 1 &&
@@ -244,8 +236,6 @@ static int merge_queue(const struct sender *s, struct err *e)
 		documents_merge(&merged, &queue);
 	if (merged.n && merged.n < queue.n)
 		rc = replace_queue(core->store, s->channel->name, &merged, e);
-	strs_finish(&queue);
-	strs_finish(&merged);
 	return rc;
 }
 
@@ -256,13 +246,12 @@ static int64_t time_to_wait(const struct sender *s)
 {
 	int64_t left = s->next_ms - clock_mono(s->outbox->core->clock);
 	bool repaired;
-	char *hash;
+	CLEANUP_FREE char *hash = NULL;
 
 	if (str_empty(s->status.refused))
 		return left;
 	hash = delivery_config_hash(s->channel);
 	repaired = !str_eq(hash, s->status.refused);
-	free(hash);
 	return repaired || (left <= 0 && s->channel->kind != CHANNEL_DISCORD) ? 0 : RETRY_FIRST_MS;
 }
 
@@ -279,7 +268,7 @@ static int send_next(struct sender *s, struct err *e)
 {
 	struct server_core *core = s->outbox->core;
 	int64_t wait_ms = time_to_wait(s);
-	struct strs first = {0};
+	CLEANUP(strs_finish) struct strs first = {0};
 	int rc;
 
 	if (save(s, e) || (s->status.failures && merge_queue(s, e)))
@@ -289,7 +278,6 @@ static int send_next(struct sender *s, struct err *e)
 		wake(s, wait_ms);
 	else if (first.n)
 		s->delivery = delivery_start(core, s->channel, first.v[0], on_result, s);
-	strs_finish(&first);
 	return rc;
 }
 
@@ -355,16 +343,15 @@ static void on_test_result(void *arg, const struct delivery_result *r)
 
 static void start_test(struct sender *s, struct req *r)
 {
+	CLEANUP(message_finish)
 	struct message m = {.kind = MESSAGE_TEST,
 		.at_ms = clock_wall(r->core->clock),
 		.title = xstrdup("test message"),
 		.text = xasprintf("%s tested the channel %s.\n", r->user, s->channel->name)};
-	char *json = make_document(r->core, &m);
+	CLEANUP_FREE char *json = make_document(r->core, &m);
 
 	s->outbox->test = r;
 	s->test = delivery_start(r->core, s->channel, json, on_test_result, s);
-	free(json);
-	message_finish(&m);
 }
 
 void outbox_test(struct server_core *core, struct req *r)
@@ -398,24 +385,23 @@ void outbox_test(struct server_core *core, struct req *r)
 /* Its alarms count as reported, so the remaining channels must say that they were not. */
 static int report_removed(struct server_core *core, const char *name, struct err *e)
 {
+	CLEANUP(message_finish)
 	struct message m = {.kind = MESSAGE_CHANNEL,
 		.state = FINDING_WARN,
 		.at_ms = clock_wall(core->clock),
 		.title = xasprintf("channel %s was removed with undelivered messages", name),
 		.text = xstrdup("To see what stands, run: opsdeck briefing\n")};
-	struct strs first = {0};
+	CLEANUP(strs_finish) struct strs first = {0};
 	int rc = store_outbox_read(core->store, name, 1, &first, e);
 
 	if (first.n)
 		rc = outbox_add(core, &m, e);
-	strs_finish(&first);
-	message_finish(&m);
 	return rc;
 }
 
 static int drop_removed_channels(struct server_core *core, struct err *e)
 {
-	struct strs stored = {0}, listed = {0};
+	CLEANUP(strs_finish) struct strs stored = {0}, listed = {0};
 	int rc = store_outbox_channels(core->store, &stored, e);
 
 	outbox_channels(core, &listed);
@@ -431,8 +417,6 @@ static int drop_removed_channels(struct server_core *core, struct err *e)
 			rc = store_put_channel(
 				core->store, stored.v[i], &(struct channel_status){0}, e);
 	}
-	strs_finish(&stored);
-	strs_finish(&listed);
 	return rc;
 }
 
@@ -461,7 +445,7 @@ int outbox_start(struct server_core *core, struct err *e)
 
 void outbox_stop(struct server_core *core)
 {
-	struct outbox *o = core->outbox;
+	CLEANUP_FREE struct outbox *o = core->outbox;
 
 	if (!o)
 		return;
@@ -475,6 +459,5 @@ void outbox_stop(struct server_core *core)
 		free(s->test_error);
 	}
 	free(o->senders);
-	free(o);
 	core->outbox = NULL;
 }

@@ -86,14 +86,11 @@ static char *fit(const struct buf *text, size_t max, const struct escapes *escap
 static char *get_title(const struct doc *m, const struct escapes *escapes)
 {
 	const char *estate = doc_get_str(m, "estate", NULL), *own = doc_get_str(m, "title", "");
-	char *title = estate ? xasprintf("%s: %s", estate, own) : xstrdup(own), *out;
-	struct buf one_line = {0};
+	CLEANUP_FREE char *title = estate ? xasprintf("%s: %s", estate, own) : xstrdup(own);
+	CLEANUP(buf_finish) struct buf one_line = {0};
 
 	safe_text(&one_line, title, strlen(title), SAFE_TEXT);
-	out = fit(&one_line, TITLE_MAX, escapes);
-	buf_finish(&one_line);
-	free(title);
-	return out;
+	return fit(&one_line, TITLE_MAX, escapes);
 }
 
 /* Most services need a text, so the title stands in for an empty one. */
@@ -101,17 +98,14 @@ static char *get_text(const struct doc *m, bool brief, size_t max, const struct 
 {
 	const char *text = doc_get_str(m, "text", "");
 	size_t n = strlen(text);
-	struct buf safe = {0};
-	char *out;
+	CLEANUP(buf_finish) struct buf safe = {0};
 
 	while (n && text[n - 1] == '\n')
 		n--;
 	if (brief || !n)
 		return get_title(m, escapes);
 	safe_lines(&safe, text, n, SAFE_TEXT);
-	out = fit(&safe, max, escapes);
-	buf_finish(&safe);
-	return out;
+	return fit(&safe, max, escapes);
 }
 
 /* As much of the id as is safe in a header. Heap. */
@@ -154,7 +148,7 @@ static struct urgency get_urgency(const struct doc *m)
 static struct doc *discord_embeds(const struct doc *m)
 {
 	struct doc *list = doc_new_list(), *embed = doc_new_map(), *footer = doc_new_map();
-	char *text = get_text(m, false, TEXT_MAX, &discord_code), *id = get_id(m);
+	CLEANUP_FREE char *text = get_text(m, false, TEXT_MAX, &discord_code), *id = get_id(m);
 
 	set_taken(embed, "title", get_title(m, &discord_title));
 	set_taken(embed, "description", xasprintf("```\n%s\n```", text));
@@ -163,8 +157,6 @@ static struct doc *discord_embeds(const struct doc *m)
 	set_taken(footer, "text", xasprintf(PACKAGE_NAME " %s", id));
 	doc_set(embed, "footer", footer);
 	doc_push(list, embed);
-	free(text);
-	free(id);
 	return list;
 }
 
@@ -223,15 +215,13 @@ static struct doc *for_gotify(struct http_request *out, const struct payload_spe
 
 static struct doc *for_slack(const struct payload_spec *s)
 {
-	char *title = get_title(s->message, &slack),
-	     *text = get_text(s->message, false, TEXT_MAX, &slack);
+	CLEANUP_FREE char *title = get_title(s->message, &slack),
+			  *text = get_text(s->message, false, TEXT_MAX, &slack);
 	struct doc *d = doc_new_map();
 
 	set_taken(
 		d, "text", s->brief ? xstrdup(title) : xasprintf("%s\n```\n%s\n```", title, text));
 	doc_set_bool(d, "unfurl_links", false);
-	free(title);
-	free(text);
 	return d;
 }
 
@@ -268,19 +258,19 @@ static struct doc *make_body(struct http_request *out, const struct payload_spec
 
 static void sign(struct http_request *r, const char *key, int64_t now_s)
 {
-	char *text = xasprintf("%" PRId64 ".%s", now_s, r->body), mac[SHA256_HEX];
+	CLEANUP_FREE char *text = xasprintf("%" PRId64 ".%s", now_s, r->body);
+	char mac[SHA256_HEX];
 
 	hmac_sha256_hex(mac, key, strlen(key), text, strlen(text));
 	strs_addf(&r->headers, "X-Opsdeck-Timestamp: %" PRId64, now_s);
 	strs_addf(&r->headers, "X-Opsdeck-Signature: v1=%s", mac);
-	free(text);
 }
 
 void payload_http(struct http_request *out, const struct payload_spec *spec)
 {
-	char *id = get_id(spec->message);
+	CLEANUP_FREE char *id = get_id(spec->message);
 	struct buf json = {0};
-	struct doc *body;
+	CLEANUP(doc_freep) struct doc *body = NULL;
 
 	*out = (struct http_request){0};
 	strs_add(&out->headers, "Content-Type: application/json");
@@ -292,8 +282,6 @@ void payload_http(struct http_request *out, const struct payload_spec *spec)
 		out->url = xstrdup(spec->to->url);
 	if (spec->kind == CHANNEL_JSON && spec->to->token)
 		sign(out, spec->to->token, spec->now_ms / 1000);
-	doc_free(body);
-	free(id);
 }
 
 /* ---- mail ---- */
@@ -354,20 +342,19 @@ static void add_date(struct buf *out, const struct doc *m)
 /* All mails about a problem refer to the same id, which puts them into one thread. */
 static void add_thread(struct buf *out, const struct doc *finding)
 {
-	char *key = xasprintf("%s %s %s", doc_get_str(finding, "host", ""),
+	CLEANUP_FREE char *key = xasprintf("%s %s %s", doc_get_str(finding, "host", ""),
 		doc_get_str(finding, "check", ""), doc_get_str(finding, "since", ""));
 	char hash[SHA256_HEX];
 
 	sha256_hex(hash, key, strlen(key));
 	buf_addf(out, "References: <%.24s@" MAIL_DOMAIN ">\n", hash);
-	free(key);
 }
 
 char *payload_mail(const struct doc *message, const struct strs *to, const char *from)
 {
-	char *title = get_title(message, &plain),
-	     *text = get_text(message, false, MAIL_TEXT_MAX, &plain);
-	char *id = get_id(message), *recipients = strs_join(to, ",\n ");
+	CLEANUP_FREE char *title = get_title(message, &plain),
+			  *text = get_text(message, false, MAIL_TEXT_MAX, &plain);
+	CLEANUP_FREE char *id = get_id(message), *recipients = strs_join(to, ",\n ");
 	const struct doc *findings = doc_get(message, "findings");
 	struct buf out = {0};
 
@@ -385,9 +372,5 @@ char *payload_mail(const struct doc *message, const struct strs *to, const char 
 		       "Content-Type: text/plain; charset=UTF-8\n"
 		       "Content-Transfer-Encoding: quoted-printable\n\n");
 	add_quoted_printable(&out, text);
-	free(title);
-	free(text);
-	free(id);
-	free(recipients);
 	return buf_take(&out);
 }

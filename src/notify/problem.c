@@ -30,20 +30,19 @@ static void list_items(struct strs *names, const struct finding *f)
 
 static void find_new_item(struct problem *p)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	list_items(&names, p->finding);
 	/* In a list that was cut, an old item moves up when another one is gone. */
 	for (size_t i = 0; names.n < ITEMS_MAX && !*p->new_item && i < names.n; i++)
 		if (!strs_has(&p->alert->items, names.v[i]))
 			snprintf(p->new_item, sizeof p->new_item, "%s", names.v[i]);
-	strs_finish(&names);
 }
 
 void problem_note_items(const struct problem *p, int64_t now_ms)
 {
 	struct alert *a = p->alert;
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	if (a->reported != p->state || a->items.n > ITEMS_MAX)
 		strs_finish(&a->items);
@@ -53,7 +52,6 @@ void problem_note_items(const struct problem *p, int64_t now_ms)
 	for (size_t i = 0; i < names.n; i++)
 		if (!strs_has(&a->items, names.v[i]))
 			strs_add(&a->items, names.v[i]);
-	strs_finish(&names);
 }
 
 /* ---- emergencies ---- */

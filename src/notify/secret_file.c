@@ -34,7 +34,7 @@ static char *next_word(const char **s)
 
 int endpoint_read(struct endpoint *out, const char *path, struct err *e)
 {
-	struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 	int rc = secret_file_read(&text, path, e);
 	const char *s = buf_str(&text);
 
@@ -44,7 +44,6 @@ int endpoint_read(struct endpoint *out, const char *path, struct err *e)
 			   !(str_starts(out->url, "https://") || str_starts(out->url, "http://"))))
 		rc = err_set(e, ERR_INPUT,
 			"%s must hold an http(s) URL, and at most a token on a second line", path);
-	buf_finish(&text);
 	if (rc)
 		endpoint_finish(out);
 	return rc;

@@ -66,7 +66,7 @@ struct watchdog {
 static enum fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 {
 	const struct server_core *core = w->core;
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	if (core->store_error.code) {
 		buf_addf(text,
@@ -95,7 +95,6 @@ static enum fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 	if (hosts.n > HOSTS_NAMED)
 		buf_addf(text, " and %zu more", hosts.n - HOSTS_NAMED);
 	buf_adds(text, "\nCheck the bastion's load, and `sweep` in fleet.yml.\n");
-	strs_finish(&hosts);
 	return FAULT_OVERDUE;
 }
 
@@ -103,6 +102,7 @@ static void report(struct watchdog *w, enum fault fault, const char *text, int64
 {
 	const struct server_core *core = w->core;
 	const struct redact redact = core_redact(core);
+	CLEANUP(message_finish)
 	struct message m = {.kind = fault ? MESSAGE_ALARM : MESSAGE_RESOLVED,
 		.state = fault ? FINDING_CRIT : FINDING_OK,
 		.silent = !fault,
@@ -121,7 +121,6 @@ static void report(struct watchdog *w, enum fault fault, const char *text, int64
 		r->pending = true;
 		r->tried = false;
 	}
-	message_finish(&m);
 }
 
 static void on_result(void *arg, const struct delivery_result *result)
@@ -208,14 +207,13 @@ void watchdog_free(struct watchdog *w)
  * space, limits the messages. */
 static bool claim_report(const struct server_core *core)
 {
-	char *path = path_join(core->paths.state, "full-reported");
+	CLEANUP_FREE char *path = path_join(core->paths.state, "full-reported");
 	struct stat st;
 	int fd = -1;
 
 	if (stat(path, &st) ||
 		llabs(clock_wall(core->clock) - (int64_t)st.st_mtime * 1000) >= REMIND_MS)
 		fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
-	free(path);
 	return fd >= 0 && !close(fd);
 }
 

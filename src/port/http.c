@@ -48,7 +48,7 @@ static size_t on_header(char *p, size_t size, size_t n, void *arg)
 {
 	static const char name[] = "retry-after:";
 	struct http_answer *out = arg;
-	char *line = xmemdup(p, size * n);
+	CLEANUP_FREE char *line = xmemdup(p, size * n);
 
 	if (!strncasecmp(line, name, strlen(name))) {
 		double seconds = strtod(line + strlen(name), NULL);
@@ -56,14 +56,13 @@ static size_t on_header(char *p, size_t size, size_t n, void *arg)
 		if (seconds > 0 && seconds < INT32_MAX)
 			out->retry_after_s = (int64_t)ceil(seconds);
 	}
-	free(line);
 	return size * n;
 }
 
 static CURLcode perform(
 	struct http_answer *out, const struct curl *c, CURL *h, const struct http_request *r)
 {
-	struct curl_slist *headers = xcalloc(r->headers.n + 1, sizeof *headers);
+	CLEANUP_FREE struct curl_slist *headers = xcalloc(r->headers.n + 1, sizeof *headers);
 	char no_expect[] = "Expect:";
 	curl_off_t wait_s = 0;
 	CURLcode rc;
@@ -84,7 +83,6 @@ static CURLcode perform(
 	c->easy_getinfo(h, CURLINFO_RETRY_AFTER, &wait_s);
 	if (!out->retry_after_s && wait_s > 0)
 		out->retry_after_s = wait_s;
-	free(headers);
 	return rc;
 }
 

@@ -89,8 +89,8 @@ static struct transport_run *start(
 {
 	struct local *l = (struct local *)t;
 	struct transport_run *r = xcalloc(1, sizeof *r);
-	struct buf input = {0};
-	struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf input = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
 
 	*r = (struct transport_run){.local = l, .next = l->runs, .fn = fn, .arg = arg};
 	if (l->runs)
@@ -116,8 +116,6 @@ static struct transport_run *start(
 	if (l->config.refusal ||
 		child_start(&r->child, l->config.loop, &child, on_child, r, &r->error))
 		r->failed = loop_timer_add(l->config.loop, 0, on_failed, r);
-	buf_finish(&input);
-	strs_finish(&argv);
 	return r;
 }
 
@@ -136,11 +134,10 @@ static void forget(struct transport *t, const char *host)
 
 static void free_local(struct transport *t)
 {
-	struct local *l = (struct local *)t;
+	CLEANUP_FREE struct local *l = (struct local *)t;
 
 	while (l->runs)
 		cancel(l->runs);
-	free(l);
 }
 
 struct transport *local_transport_new(const struct local_config *config)

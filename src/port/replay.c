@@ -2,7 +2,6 @@
 
 #include "port/replay.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/file.h"
@@ -12,8 +11,8 @@
 
 int replay_reach(const char *folder, struct err *e)
 {
-	struct buf reason = {0};
-	char *path;
+	CLEANUP(buf_finish) struct buf reason = {0};
+	CLEANUP_FREE char *path = NULL;
 	int rc = 0;
 
 	if (!folder || !file_is_dir(folder))
@@ -26,20 +25,15 @@ int replay_reach(const char *folder, struct err *e)
 		rc = err_set(e, ERR_UNREACHABLE, "%.*s", (int)strcspn(buf_str(&reason), "\n"),
 			buf_str(&reason));
 	}
-	buf_finish(&reason);
-	free(path);
 	return rc;
 }
 
 static bool read_part(struct buf *out, const char *folder, const char *stem, const char *ending)
 {
-	char *name = xasprintf("%s.%s", stem, ending);
-	char *path = path_join(folder, name);
-	bool found = !file_read(out, path, FILE_MAX, NULL);
+	CLEANUP_FREE char *name = xasprintf("%s.%s", stem, ending);
+	CLEANUP_FREE char *path = path_join(folder, name);
 
-	free(path);
-	free(name);
-	return found;
+	return !file_read(out, path, FILE_MAX, NULL);
 }
 
 /* CHECK.COMMAND or CHECK.COMMAND@ITEM: the name of the files without their ending. */
@@ -80,8 +74,8 @@ void replay_sample(struct sample *out, const char *folder, const char *check, co
 	const char *item, size_t cap, int64_t now_ms)
 {
 	struct buf text = {0}, err = {0}, status = {0};
-	char *word;
-	char *stem = file_stem(check, command, item);
+	CLEANUP_FREE char *word = NULL;
+	CLEANUP_FREE char *stem = file_stem(check, command, item);
 	bool found = read_part(&text, folder, stem, "out");
 
 	found |= read_part(&err, folder, stem, "err");
@@ -105,6 +99,4 @@ void replay_sample(struct sample *out, const char *folder, const char *check, co
 	out->out = buf_take(&text);
 	out->err_len = err.len;
 	out->err = buf_take(&err);
-	free(word);
-	free(stem);
 }

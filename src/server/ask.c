@@ -51,11 +51,9 @@ bool ask_user_is_agent(const struct server_config *config)
 
 static bool is_own_login(const char *destination)
 {
-	char *self = user_name(getuid());
-	bool own = str_starts(destination, self) && destination[strlen(self)] == '@';
+	CLEANUP_FREE char *self = user_name(getuid());
 
-	free(self);
-	return own;
+	return str_starts(destination, self) && destination[strlen(self)] == '@';
 }
 
 static bool runs_as_server(const struct ask_config *c)
@@ -160,7 +158,7 @@ static char *clean(const char *text)
 static void find_problem(const struct asking *a, const struct child_result *r, struct err *e)
 {
 	const struct ask_config *c = &a->core->config.ask;
-	char *said = clean(buf_str(r->err.len ? &r->err : &r->out));
+	CLEANUP_FREE char *said = clean(buf_str(r->err.len ? &r->err : &r->out));
 	const char *last = strrchr(said, '\n');
 
 	if (r->timed_out || (c->user && r->exit_status == TIMEOUT_STATUS))
@@ -174,7 +172,6 @@ static void find_problem(const struct asking *a, const struct child_result *r, s
 			r->exit_status, *said ? ": " : "", last ? last + 1 : said);
 	else if (!*a->answer.text)
 		err_set(e, ERR_FAIL, "the agent printed no answer");
-	free(said);
 }
 
 static void on_end(void *arg, struct child_result *r)
@@ -206,8 +203,8 @@ static int write_input(
 	struct buf *out, struct server_core *core, const struct agent_answer *q, struct err *e)
 {
 	const char *agent = core->config.ask.user ? core->config.ask.user : "agent";
-	struct snapshot *snap = NULL;
-	struct doc *options;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	CLEANUP(doc_freep) struct doc *options = NULL;
 	int rc = -1;
 
 	marks_own(out, "The operator asks about the finding below. Answer briefly, in plain text.");
@@ -225,8 +222,6 @@ static int write_input(
 				.options = options,
 				.now_ms = q->at_ms},
 			e);
-	snapshot_free(snap);
-	doc_free(options);
 	if (out->len > INPUT_MAX) {
 		out->len = INPUT_MAX + strcspn(out->data + INPUT_MAX, "\n");
 		buf_addc(out, '\n');
@@ -238,8 +233,8 @@ static int write_input(
 static int start(struct asking *a, struct err *e)
 {
 	const struct ask_config *c = &a->core->config.ask;
-	struct strs argv = {0}, env = {0};
-	struct buf input = {0};
+	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
+	CLEANUP(buf_finish) struct buf input = {0};
 	int rc = write_input(&input, a->core, &a->answer, e);
 
 	make_argv(&argv, a->core);
@@ -261,9 +256,6 @@ static int start(struct asking *a, struct err *e)
 			on_end, a, e);
 	if (!rc && (rc = store_put_answer(a->core->store, &a->answer, e)))
 		child_kill(a->child);
-	strs_finish(&argv);
-	strs_finish(&env);
-	buf_finish(&input);
 	return rc;
 }
 

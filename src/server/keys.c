@@ -2,7 +2,6 @@
 
 #include "server/keys.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/child.h"
@@ -19,8 +18,8 @@
 static int add_public_key(struct doc *out, const char *name, const char *key, struct err *e)
 {
 	const char *const argv[] = {"/usr/bin/env", "ssh-keygen", "-y", "-P", "", "-f", key, NULL};
-	char *path = xasprintf("%s%s", key, str_ends(key, ".pub") ? "" : ".pub");
-	struct child_result r = {0};
+	CLEANUP_FREE char *path = xasprintf("%s%s", key, str_ends(key, ".pub") ? "" : ".pub");
+	CLEANUP(child_result_finish) struct child_result r = {0};
 	int rc = file_exists(path)
 			 ? file_read(&r.out, path, FILE_MAX, e)
 			 : child_run(&r,
@@ -30,8 +29,6 @@ static int add_public_key(struct doc *out, const char *name, const char *key, st
 		rc = err_set(e, ERR_MISSING, "the server's public key is missing: create %s", path);
 	if (!rc)
 		doc_set(out, name, doc_new_strn(r.out.data, strcspn(r.out.data, "\r\n")));
-	child_result_finish(&r);
-	free(path);
 	return rc;
 }
 
@@ -75,8 +72,8 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 {
 	const char *path = r->core->paths.known_hosts;
 	int64_t port = doc_get_int(r->args, "port", 0);
-	struct buf text = {.max = FILE_MAX}, trusted = {0};
-	struct known_hosts *known;
+	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX}, trusted = {0};
+	CLEANUP(known_hosts_freep) struct known_hosts *known = NULL;
 	int rc;
 
 	if (!*name || name[strspn(name, NAME_CHARS)] || port < 1 || port > 65535)
@@ -88,9 +85,6 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 	if (!rc && !known_hosts_skip_revoked(buf_str(&trusted)))
 		rc = add_keys(r, &text, name, (int)port, e);
 	doc_set_str(out, "keys", buf_str(&trusted));
-	known_hosts_free(known);
-	buf_finish(&trusted);
-	buf_finish(&text);
 	return rc;
 }
 

@@ -2,7 +2,6 @@
 
 #include "server/requests.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -121,7 +120,7 @@ static void on_cancel(struct server_core *core, struct req *r)
 static void on_sweep(struct server_core *core, struct req *r)
 {
 	const struct doc *list = doc_get(r->args, "hosts");
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	struct err e;
 	int rc = 0;
 
@@ -135,7 +134,6 @@ static void on_sweep(struct server_core *core, struct req *r)
 	}
 	if (!rc)
 		rc = sweep_now(core->sweep, &hosts, swept, r, &e);
-	strs_finish(&hosts);
 	if (rc)
 		req_fail(r, &e);
 }

@@ -295,7 +295,7 @@ static bool others_can_write(const char *path, const struct stat *st)
 
 int serve_file_load(struct serve_file *out, const char *path, struct err *e)
 {
-	struct buf text = {.max = FILE_MAX};
+	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 	struct stat st;
 	int rc;
 
@@ -311,6 +311,5 @@ int serve_file_load(struct serve_file *out, const char *path, struct err *e)
 	rc = file_read(&text, path, FILE_MAX, e);
 	if (!rc)
 		rc = serve_file_read(out, buf_str(&text), text.len, path, e);
-	buf_finish(&text);
 	return rc;
 }

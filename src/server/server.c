@@ -148,8 +148,9 @@ static int make_paths(struct server *s, const struct serve_spec *spec, struct er
 /* Read the key for redaction tokens: 32 random bytes in hex, created at the first start. */
 static int load_key(struct server_core *core, struct err *e)
 {
-	char *path = path_join(core->paths.state, "estate.key"), hex[65];
-	struct buf text = {.max = KEY_TEXT_MAX};
+	CLEANUP_FREE char *path = path_join(core->paths.state, "estate.key");
+	char hex[65];
+	CLEANUP(buf_finish) struct buf text = {.max = KEY_TEXT_MAX};
 	int rc = 0;
 
 	if (!file_exists(path)) {
@@ -162,8 +163,6 @@ static int load_key(struct server_core *core, struct err *e)
 		rc = err_set(e, ERR_INPUT, "%s must hold a key of 64 hex digits", path);
 	if (!rc)
 		sha256(core->estate_key, text.data, 64);
-	buf_finish(&text);
-	free(path);
 	return rc;
 }
 
@@ -181,8 +180,8 @@ static char *ssh_config_path(const struct server_core *core)
 
 static int make_ssh(struct server_core *core, struct err *e)
 {
-	char *user_config = ssh_config_path(core),
-	     *folder = path_join(core->paths.state, "ssh-sockets");
+	CLEANUP_FREE char *user_config = ssh_config_path(core),
+			  *folder = path_join(core->paths.state, "ssh-sockets");
 	struct ssh_config config = {.loop = core->loop,
 		.log = core->log,
 		.user_config = user_config,
@@ -192,8 +191,6 @@ static int make_ssh(struct server_core *core, struct err *e)
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		config.key[i] = core->config.key[i];
 	core->transports[TRANSPORT_SSH] = ssh_transport_new(&config, e);
-	free(user_config);
-	free(folder);
 	return core->transports[TRANSPORT_SSH] ? 0 : -1;
 }
 

@@ -59,18 +59,14 @@ static const char *verdict_text(enum known_verdict v)
 
 static enum known_verdict look_up(const struct fetch *f, const struct ssh_host_key *key)
 {
-	struct known_hosts *known = known_hosts_new();
-	struct buf text = {.max = FILE_MAX};
+	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
+	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 	struct known_source place;
-	enum known_verdict v;
 	struct err e;
 
 	if (!file_read(&text, f->core->paths.known_hosts, FILE_MAX, &e))
 		known_hosts_read(known, buf_str(&text), text.len, f->core->paths.known_hosts, NULL);
-	v = known_hosts_check(known, key->of->key_name, key->of->port, key->key, key->n, &place);
-	known_hosts_free(known);
-	buf_finish(&text);
-	return v;
+	return known_hosts_check(known, key->of->key_name, key->of->port, key->key, key->n, &place);
 }
 
 static void answer(struct fetch *f, const struct ssh_host_key *key)
@@ -99,7 +95,7 @@ static void answer(struct fetch *f, const struct ssh_host_key *key)
 
 static void on_key(void *arg, const struct ssh_host_key *key, const struct err *error)
 {
-	struct fetch *f = arg;
+	CLEANUP_FREE struct fetch *f = arg;
 
 	if (key)
 		answer(f, key);
@@ -107,7 +103,6 @@ static void on_key(void *arg, const struct ssh_host_key *key, const struct err *
 		req_fail(f->r, error);
 	core_return(f->core);
 	free(f->host);
-	free(f);
 }
 
 static void start_fetch(struct server_core *core, struct req *r, const struct host *h)
@@ -137,7 +132,7 @@ static void without_host(struct buf *out, const struct buf *text, const char *li
 
 static int remember(struct server_core *core, const struct trust *t, struct err *e)
 {
-	struct buf text = {.max = FILE_MAX}, out = {.max = FILE_MAX};
+	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX}, out = {.max = FILE_MAX};
 	const char *path = core->paths.known_hosts;
 	int rc = 0;
 
@@ -149,8 +144,6 @@ static int remember(struct server_core *core, const struct trust *t, struct err 
 		rc = out.overflow ? err_set(e, ERR_LIMIT, "%s would become too large", path)
 				  : file_write(path, out.data, out.len, 0600, e);
 	}
-	buf_finish(&text);
-	buf_finish(&out);
 	return rc;
 }
 

@@ -2,8 +2,6 @@
 
 #include "store/alert.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/mem.h"
 #include "store/internal.h"
@@ -51,8 +49,10 @@ int store_get_alerts(struct store *s, struct alert_list *out, struct err *e)
 
 static int put_alert(struct db *d, const struct alert *a, struct err *e)
 {
-	char *channels = strs_join(&a->channels, "\n"), *items = strs_join(&a->items, "\n");
-	int rc = db_run(d,
+	CLEANUP_FREE char *channels = strs_join(&a->channels, "\n"),
+			  *items = strs_join(&a->items, "\n");
+
+	return db_run(d,
 		"INSERT OR REPLACE INTO alert(" ALERT_COLS ")"
 		" VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
 		DB_ARGS(db_text(a->host), db_text(a->check), db_int(a->began_ms),
@@ -63,10 +63,6 @@ static int put_alert(struct db *d, const struct alert *a, struct err *e)
 			db_int(a->trend_ms), db_int(a->confirmed_ms), db_text(items),
 			db_int(a->items_ms)),
 		e);
-
-	free(channels);
-	free(items);
-	return rc;
 }
 
 int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e)

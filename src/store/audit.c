@@ -16,8 +16,8 @@
 
 void audit_hash(char out[SHA256_HEX], const struct audit_row *r, const char *prev)
 {
-	struct doc *d = doc_new_map();
-	struct buf b = {0};
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	CLEANUP(buf_finish) struct buf b = {0};
 
 	doc_set_str(d, "prev", prev);
 	doc_set_int(d, "seq", r->seq);
@@ -30,9 +30,7 @@ void audit_hash(char out[SHA256_HEX], const struct audit_row *r, const char *pre
 	doc_set_bool(d, "allowed", r->allowed);
 	doc_set_str(d, "detail", r->detail);
 	json_write_canonical(&b, d);
-	doc_free(d);
 	sha256_hex(out, b.data, b.len);
-	buf_finish(&b);
 }
 
 /* ---- writing ---- */
@@ -47,7 +45,7 @@ char *store_audit_head(struct store *s)
 static int append(struct store *s, struct audit_row *r, struct err *e)
 {
 	char hash[SHA256_HEX];
-	char *prev;
+	CLEANUP_FREE char *prev = NULL;
 
 	if (r->at_ms == 0)
 		r->at_ms = clock_wall(s->clock);
@@ -55,7 +53,6 @@ static int append(struct store *s, struct audit_row *r, struct err *e)
 		return -1;
 	prev = store_audit_head(s);
 	audit_hash(hash, r, prev);
-	free(prev);
 	if (db_run(s->db,
 		    "INSERT INTO audit(seq, at_ms, who, uid, role, request, subject, allowed,"
 		    " detail, hash) VALUES(?,?,?,?,?,?,?,?,?,?)",

@@ -57,35 +57,32 @@ static void empty_file(const char *path, bool is_mapped)
 /* Delete all copies but the one that the link names. */
 static void delete_others(const struct copy *c)
 {
-	char *link = path_join(c->dir, COPY_DB_NAME), used[64] = "";
+	CLEANUP_FREE char *link = path_join(c->dir, COPY_DB_NAME);
+	char used[64] = "";
 	bool has_link = readlink(link, used, sizeof used - 1) > 0;
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	(void)!dir_list(&names, c->dir, NULL);
 	for (size_t i = 0; i < names.n; i++) {
-		char *path = path_join(c->dir, names.v[i]);
+		CLEANUP_FREE char *path = path_join(c->dir, names.v[i]);
 
 		if (str_starts(names.v[i], PREFIX) && !(has_link && str_starts(names.v[i], used))) {
 			empty_file(path, str_ends(path, "-shm"));
 			unlink(path);
 		}
-		free(path);
 	}
-	strs_finish(&names);
-	free(link);
 }
 
 /* Let the link point to the new copy. Readers notice that, and open it. */
 static int put_link(const struct copy *c, struct err *e)
 {
-	char *link = path_join(c->dir, COPY_DB_NAME), *next = path_join(c->dir, PREFIX "link");
+	CLEANUP_FREE char *link = path_join(c->dir, COPY_DB_NAME),
+			  *next = path_join(c->dir, PREFIX "link");
 	int rc = 0;
 
 	unlink(next);
 	if (symlink(path_base(c->path), next) != 0 || rename(next, link) != 0)
 		rc = err_sys(e, errno, "cannot link %s", link);
-	free(link);
-	free(next);
 	return rc;
 }
 
@@ -204,14 +201,13 @@ bool copy_is_current(const struct copy *c)
 
 static void check_wal(struct copy *c)
 {
-	char *wal = xasprintf("%s-wal", c->path);
+	CLEANUP_FREE char *wal = xasprintf("%s-wal", c->path);
 	struct stat st;
 
 	if (stat(wal, &st) == 0 && st.st_size > WAL_MAX) {
 		err_set(&c->why, ERR_BUSY, "a reader keeps %s from shrinking: %s", WHAT, wal);
 		give_up(c);
 	}
-	free(wal);
 }
 
 static int take_why(struct copy *c, struct err *e)

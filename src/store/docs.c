@@ -17,7 +17,7 @@ static int delete_doc(struct store *s, const char *kind, const char *name, struc
 int store_put_doc(struct store *s, const char *kind, const char *name, const char *text, size_t n,
 	struct err *e)
 {
-	char *copy;
+	CLEANUP_FREE char *copy = NULL;
 	int rc;
 
 	if (write_begin(s, e) != 0)
@@ -29,7 +29,6 @@ int store_put_doc(struct store *s, const char *kind, const char *name, const cha
 		"INSERT INTO doc(kind, name, text) VALUES(?1, ?2, ?3)"
 		" ON CONFLICT(kind, name) DO UPDATE SET text=?3 WHERE text<>?3",
 		DB_ARGS(db_text(kind), db_text(name), db_text(copy)), e);
-	free(copy);
 	return write_end(s, rc, e);
 }
 
@@ -41,7 +40,7 @@ static int list_docs(struct db *d, const char *kind, struct strs *out, struct er
 
 int store_keep_docs(struct store *s, const char *kind, const struct strs *names, struct err *e)
 {
-	struct strs stored = {0};
+	CLEANUP(strs_finish) struct strs stored = {0};
 	int rc;
 
 	if (write_begin(s, e) != 0)
@@ -50,7 +49,6 @@ int store_keep_docs(struct store *s, const char *kind, const struct strs *names,
 	for (size_t i = 0; rc == 0 && i < stored.n; i++)
 		if (!strs_has(names, stored.v[i]))
 			rc = delete_doc(s, kind, stored.v[i], e);
-	strs_finish(&stored);
 	return write_end(s, rc, e);
 }
 

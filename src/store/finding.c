@@ -300,8 +300,8 @@ static int load_stored(struct store *s, const char *host, const char *check,
 static int put_row(struct store *s, const struct finding *f, enum held held, int64_t since_ms,
 	int streak, int need, const char *cause, struct err *e)
 {
-	struct buf metrics = {0}, items = {0};
-	char *causes = causes_of(f);
+	CLEANUP(buf_finish) struct buf metrics = {0}, items = {0};
+	CLEANUP_FREE char *causes = causes_of(f);
 	int rc;
 
 	pack_metrics(&metrics, f);
@@ -327,9 +327,6 @@ static int put_row(struct store *s, const struct finding *f, enum held held, int
 			DB_ARGS(db_text(f->host), db_text(f->check), db_int(held),
 				db_text(f->facts), db_text(f->diff), db_text(causes)),
 			e);
-	buf_finish(&metrics);
-	buf_finish(&items);
-	free(causes);
 	return rc;
 }
 
@@ -385,7 +382,7 @@ int write_waived(
 {
 	struct stored_finding old;
 	struct finding f;
-	char *covered;
+	CLEANUP_FREE char *covered = NULL;
 	int rc;
 
 	if (load_stored(s, host, check, &old, e) != 0)
@@ -406,7 +403,6 @@ int write_waived(
 		(put_waived(s, &f, old.state, covered, e) != 0 ||
 			write_host_state(s, host, f.at_ms, e) != 0 || stamp_host(s, host, e) != 0))
 		rc = -1;
-	free(covered);
 	finding_finish(&f);
 	return rc;
 }
@@ -517,8 +513,8 @@ static int touch_finding(
 	struct store *s, const char *host, const char *check, int64_t at_ms, struct err *e)
 {
 	struct stored_finding old;
-	struct finding f = {0};
-	char *cause = NULL;
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP_FREE char *cause = NULL;
 	int rc;
 
 	if (touch_current(s, host, check, at_ms, e) != 0 ||
@@ -535,8 +531,6 @@ static int touch_finding(
 		if (rc == 0)
 			rc = make_current(s, &f, &old, cause, e);
 	}
-	finding_finish(&f);
-	free(cause);
 	return rc;
 }
 
@@ -544,7 +538,7 @@ int store_touch_findings(struct store *s, const char *host, const char *const *c
 	int64_t at_ms, struct err *e)
 {
 	int64_t before = db_total_changes(s->db);
-	struct strs all = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	int rc = 0;
 
 	if (write_begin(s, e) != 0)
@@ -562,6 +556,5 @@ int store_touch_findings(struct store *s, const char *host, const char *const *c
 		rc = touch_finding(s, host, checks[i], at_ms, e);
 	if (rc == 0 && db_total_changes(s->db) != before)
 		rc = stamp_host(s, host, e);
-	strs_finish(&all);
 	return write_end(s, rc, e);
 }

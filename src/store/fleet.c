@@ -8,8 +8,9 @@
 
 static int put_host(struct store *s, const struct host *h, size_t pos, int64_t now, struct err *e)
 {
-	char *tags = strs_join(&h->tags, "\n"), *groups = strs_join(&h->groups, "\n");
-	int rc = db_run(s->db,
+	CLEANUP_FREE char *tags = strs_join(&h->tags, "\n"), *groups = strs_join(&h->groups, "\n");
+
+	return db_run(s->db,
 		"INSERT INTO host(name, pos, address, transport, tags, groups, state, looked,"
 		" since_ms, at_ms, behind) VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'unknown', 0, ?7, 0, ?8)"
 		" ON CONFLICT(name) DO UPDATE SET pos=?2, address=?3, transport=?4, tags=?5,"
@@ -19,10 +20,6 @@ static int put_host(struct store *s, const struct host *h, size_t pos, int64_t n
 			db_text(transport_kind_name(h->transport)), db_text(tags), db_text(groups),
 			db_int(now), db_text(h->behind)),
 		e);
-
-	free(tags);
-	free(groups);
-	return rc;
 }
 
 /* Add the finding "not looked at yet", or update the interval of an existing one. */
@@ -85,7 +82,7 @@ static int list_dropped(struct store *s, const struct fleet *f, const struct cat
 {
 	struct db_rows *q;
 	const struct host *h = NULL;
-	char *last = NULL;
+	CLEANUP_FREE char *last = NULL;
 	int rc;
 
 	if (db_query(&q, s->db, "SELECT host, chk FROM judgement WHERE held=0 ORDER BY host, chk",
@@ -105,38 +102,35 @@ static int list_dropped(struct store *s, const struct fleet *f, const struct cat
 		}
 	}
 	db_end(q);
-	free(last);
 	return rc;
 }
 
 static int delete_hosts(struct store *s, const struct fleet *f, struct err *e)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	int rc = read_strs(&names, s->db, "SELECT name FROM host", DB_NONE, e);
 
 	for (size_t i = 0; rc == 0 && i < names.n; i++)
 		if (fleet_host(f, names.v[i]) == NULL)
 			rc = db_run(s->db, "DELETE FROM host WHERE name=?",
 				DB_ARGS(db_text(names.v[i])), e);
-	strs_finish(&names);
 	return rc;
 }
 
 static int delete_dropped(struct store *s, const struct fleet *f, const struct catalogue *c,
 	int64_t now, struct err *e)
 {
-	struct strs pairs = {0};
+	CLEANUP(strs_finish) struct strs pairs = {0};
 	int rc = list_dropped(s, f, c, &pairs, e);
 
 	for (size_t i = 0; rc == 0 && i + 1 < pairs.n; i += 2)
 		rc = delete_finding(s, pairs.v[i], pairs.v[i + 1], now, e);
-	strs_finish(&pairs);
 	return rc == 0 ? delete_hosts(s, f, e) : rc;
 }
 
 static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < c->check_count; i++) {
@@ -161,7 +155,6 @@ static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 		if (catalogue_check(c, names.v[i]) == NULL)
 			rc = db_run(s->db, "DELETE FROM chk WHERE name=?",
 				DB_ARGS(db_text(names.v[i])), e);
-	strs_finish(&names);
 	return rc;
 }
 

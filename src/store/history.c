@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
@@ -50,17 +48,15 @@ int store_sweep_end(struct store *s, struct err *e)
 /* Run "DELETE FROM ... IN (the old finished proposals)". */
 static int delete_proposals(struct store *s, const char *delete, int64_t now, struct err *e)
 {
-	struct buf sql = {0};
-	int rc;
+	CLEANUP(buf_finish) struct buf sql = {0};
 
 	buf_addf(&sql, "%s IN (SELECT n FROM proposal WHERE state IN (''", delete);
 	for (int i = 0; i < PROPOSAL_STATE_COUNT; i++)
 		if (proposal_state_is_final(i))
 			buf_addf(&sql, ",'%s'", proposal_state_name(i));
 	buf_adds(&sql, ") AND moved_ms<? AND n<=(SELECT max(n) FROM proposal)-?)");
-	rc = db_run(s->db, sql.data, DB_ARGS(db_int(now - PROPOSALS_MS), db_int(PROPOSALS_MIN)), e);
-	buf_finish(&sql);
-	return rc;
+	return db_run(
+		s->db, sql.data, DB_ARGS(db_int(now - PROPOSALS_MS), db_int(PROPOSALS_MIN)), e);
 }
 
 static int prune(struct store *s, int64_t now, struct err *e)

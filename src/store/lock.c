@@ -38,7 +38,7 @@ int make_store_dir(const char *dir, struct err *e)
 
 static int open_file(const char *dir, const char *name, mode_t mode, struct err *e)
 {
-	char *path = path_join(dir, name);
+	CLEANUP_FREE char *path = path_join(dir, name);
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, mode);
 
 	if (fd < 0)
@@ -48,7 +48,6 @@ static int open_file(const char *dir, const char *name, mode_t mode, struct err 
 		close(fd);
 		fd = -1;
 	}
-	free(path);
 	return fd;
 }
 
@@ -69,13 +68,11 @@ static int report_holder(int fd, const char *dir, struct err *e)
 /* Return false if the lock file was deleted or replaced between open and flock. */
 static bool is_current(int fd, const char *dir)
 {
-	char *path = path_join(dir, STORE_LOCK_NAME);
+	CLEANUP_FREE char *path = path_join(dir, STORE_LOCK_NAME);
 	struct stat a, b;
-	bool same = fstat(fd, &a) == 0 && stat(path, &b) == 0 && a.st_ino == b.st_ino &&
-		    a.st_dev == b.st_dev;
 
-	free(path);
-	return same;
+	return fstat(fd, &a) == 0 && stat(path, &b) == 0 && a.st_ino == b.st_ino &&
+	       a.st_dev == b.st_dev;
 }
 
 static void write_pid(int fd)

@@ -65,7 +65,7 @@ static char *summarize(const struct move *m, const struct strs *hosts)
 /* Merge the later transitions of its group into `first`. */
 static int merge(struct db *d, const struct moves *all, struct move *first, struct err *e)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = 0;
 
 	strs_add(&hosts, first->host->name);
@@ -78,7 +78,8 @@ static int merge(struct db *d, const struct moves *all, struct move *first, stru
 			d, "UPDATE transition SET told=1 WHERE id=?", DB_ARGS(db_int(m->id)), e);
 	}
 	if (rc == 0 && (first->outage != NULL || hosts.n > 1)) {
-		char *summary = summarize(first, &hosts), *names = strs_join(&hosts, "\n");
+		CLEANUP_FREE char *summary = summarize(first, &hosts),
+				  *names = strs_join(&hosts, "\n");
 
 		rc = db_run(d,
 			"UPDATE transition SET group_name=?, group_summary=?, group_hosts=?"
@@ -86,10 +87,7 @@ static int merge(struct db *d, const struct moves *all, struct move *first, stru
 			DB_ARGS(db_text(first->outage ? first->group : NULL), db_text(summary),
 				db_text(names), db_int(first->id)),
 			e);
-		free(summary);
-		free(names);
 	}
-	strs_finish(&hosts);
 	return rc;
 }
 
@@ -133,7 +131,7 @@ static int release(struct db *d, struct snapshot *s, struct moves *all, struct e
 int write_outages(struct store *s, struct err *e)
 {
 	struct moves moves = {0};
-	struct snapshot *snap;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	int64_t held;
 	int rc = db_one_int(
 		&held, 0, s->db, "SELECT count(*) FROM transition WHERE told=2", DB_NONE, e);
@@ -142,7 +140,6 @@ int write_outages(struct store *s, struct err *e)
 		return rc;
 	snap = xcalloc(1, sizeof *snap);
 	rc = release(s->db, snap, &moves, e);
-	snapshot_free(snap);
 	free(moves.v);
 	return rc;
 }

@@ -213,8 +213,9 @@ static int check_move(
 static int write_row(struct store *s, int64_t n, const struct proposal_row *r, struct err *e)
 {
 	const struct snap_proposal *p = &r->p;
-	char *hosts = strs_join(&p->hosts, "\n");
-	int rc = db_run(s->db,
+	CLEANUP_FREE char *hosts = strs_join(&p->hosts, "\n");
+
+	return db_run(s->db,
 		"INSERT OR REPLACE INTO proposal(" PROPOSAL_COLS ")"
 		" VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
 		DB_ARGS(db_int(n), db_text(p->title), db_text(p->proposer), db_text(p->runbook),
@@ -225,9 +226,6 @@ static int write_row(struct store *s, int64_t n, const struct proposal_row *r, s
 			db_text(r->view), db_text(r->shown), db_text(r->verdict),
 			db_text(r->decision), db_text(r->outcome)),
 		e);
-
-	free(hosts);
-	return rc;
 }
 
 static int put_new(struct store *s, struct proposal_row *r, int64_t *n, struct err *e)

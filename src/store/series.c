@@ -206,7 +206,7 @@ static int read_all(struct db *d, const char *host, const char *check, struct se
 	size_t *n, struct err *e)
 {
 	struct db_rows *q;
-	int64_t *ids = NULL;
+	CLEANUP_FREE int64_t *ids = NULL;
 	size_t cap = 0, id_n = 0, id_cap = 0;
 	int rc;
 
@@ -228,7 +228,6 @@ static int read_all(struct db *d, const char *host, const char *check, struct se
 	db_end(q);
 	for (size_t i = 0; rc == 0 && i < *n; i++)
 		rc = read_points(d, &(*out)[i], ids[i], e);
-	free(ids);
 	return rc;
 }
 

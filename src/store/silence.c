@@ -2,8 +2,6 @@
 
 #include "store/silence.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/mem.h"
 #include "store/internal.h"
@@ -60,20 +58,19 @@ static int list_waived(
 static int apply_waiver(struct store *s, const struct silence *what, const struct strs *hosts,
 	const char *event, struct err *e)
 {
-	char *cause = xasprintf("%s: %s", event, what->reason);
+	CLEANUP_FREE char *cause = xasprintf("%s: %s", event, what->reason);
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < hosts->n; i++)
 		for (size_t k = 0; rc == 0 && k < what->checks.n; k++)
 			rc = write_waived(s, hosts->v[i], what->checks.v[k], cause, e);
-	free(cause);
 	return rc;
 }
 
 /* Replace what a silence covers, and update the findings that it covered or covers now. */
 static int enforce(struct store *s, const struct silence *what, struct err *e)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = -1;
 
 	if (list_waived(s, what, &hosts, e) == 0 &&
@@ -81,7 +78,6 @@ static int enforce(struct store *s, const struct silence *what, struct err *e)
 			e) == 0 &&
 		cover(s, what, e) == 0 && list_waived(s, what, &hosts, e) == 0)
 		rc = apply_waiver(s, what, &hosts, "waiver", e);
-	strs_finish(&hosts);
 	return rc;
 }
 
@@ -102,9 +98,12 @@ int write_silenced(struct store *s, struct err *e)
 
 static int insert(struct store *s, const struct silence *what, struct err *e)
 {
-	char *items = strs_join(&what->items, "\n"), *checks = strs_join(&what->checks, "\n");
-	char *tags = strs_join(&what->tags, "\n"), *hosts = strs_join(&what->hosts, "\n");
-	int rc = db_run(s->db,
+	CLEANUP_FREE char *items = strs_join(&what->items, "\n"),
+			  *checks = strs_join(&what->checks, "\n");
+	CLEANUP_FREE char *tags = strs_join(&what->tags, "\n"),
+			  *hosts = strs_join(&what->hosts, "\n");
+
+	return db_run(s->db,
 		"INSERT INTO silence(id, kind, key, state, who, reason, from_ms, until_ms, due_ms,"
 		" items, checks, tags, hosts, causes)"
 		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?8, ?9, ?10, ?11, ?12,"
@@ -115,12 +114,6 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 			db_int(what->until_ms), db_text(items), db_text(checks), db_text(tags),
 			db_text(hosts)),
 		e);
-
-	free(items);
-	free(checks);
-	free(tags);
-	free(hosts);
-	return rc;
 }
 
 static int start(struct store *s, struct silence *what, struct err *e)
@@ -143,7 +136,7 @@ int store_silence(struct store *s, struct silence *what, struct err *e)
 /* With `why` NULL, the silence is due. */
 static int end(struct store *s, int64_t id, const char *why, struct err *e)
 {
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	struct silence what;
 	int rc = -1;
 
@@ -153,7 +146,6 @@ static int end(struct store *s, int64_t id, const char *why, struct err *e)
 		why = what.until_ms <= clock_wall(s->clock) ? "expired" : "the finding stayed ok";
 	if (list_waived(s, &what, &hosts, e) == 0 && write_silence_end(s, id, why, e) == 0)
 		rc = apply_waiver(s, &what, &hosts, "waiver ended", e);
-	strs_finish(&hosts);
 	silence_finish(&what);
 	return rc;
 }
@@ -205,7 +197,7 @@ static int remove_planned(struct store *s, const char *key, struct err *e)
 /* Start the new ones first, so that a waiver that is extended has no gap. */
 int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e)
 {
-	struct strs old = {0}, keys = {0};
+	CLEANUP(strs_finish) struct strs old = {0}, keys = {0};
 	int rc;
 
 	if (write_begin(s, e) != 0)
@@ -222,7 +214,5 @@ int store_put_planned(struct store *s, struct silence *list, size_t n, struct er
 	for (size_t i = 0; rc == 0 && i < old.n; i++)
 		if (!strs_has(&keys, old.v[i]))
 			rc = remove_planned(s, old.v[i], e);
-	strs_finish(&old);
-	strs_finish(&keys);
 	return write_end(s, rc, e);
 }

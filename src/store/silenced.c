@@ -117,7 +117,7 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
 	struct buf list = {0};
 	struct silence *waivers;
 	enum finding_state left;
-	char *causes;
+	CLEANUP_FREE char *causes = NULL;
 	size_t n;
 
 	*covered = NULL;
@@ -136,7 +136,6 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
 		f->state = left;
 		*covered = buf_take(&list);
 	}
-	free(causes);
 	silences_free(waivers, n);
 	return 0;
 }
@@ -183,7 +182,8 @@ int write_ack_end(
 
 int write_ack_news(struct store *s, const struct finding *f, struct err *e)
 {
-	char *acknowledged, *causes;
+	char *acknowledged;
+	CLEANUP_FREE char *causes = NULL;
 	const char *outgrown;
 	int64_t id;
 
@@ -199,7 +199,6 @@ int write_ack_news(struct store *s, const struct finding *f, struct err *e)
 		return -1;
 	causes = causes_of(f);
 	outgrown = silence_ack_outgrown(acknowledged, causes);
-	free(causes);
 	free(acknowledged);
 	if (outgrown != NULL)
 		return write_silence_end(s, id, outgrown, e);

@@ -445,14 +445,13 @@ static int read_problems(struct db *d, struct snapshot *s, struct snapshot *old,
 	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0)
 		return -1;
 	if (follows(s, old)) {
-		bool *written = xcalloc(old->host_count, sizeof *written);
+		CLEANUP_FREE bool *written = xcalloc(old->host_count, sizeof *written);
 		int rc = replace_hosts(d, old, old->seq, written, e);
 
 		if (rc == 0) {
 			snapshot_move_fleet(s, old);
 			rc = merge_problems(d, s, written, e);
 		}
-		free(written);
 		if (rc != 1)
 			return rc;
 	}

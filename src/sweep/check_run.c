@@ -2,7 +2,6 @@
 
 #include "sweep/check_run.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -58,8 +57,8 @@ static void add_sent(
 	struct doc *list, const struct host *h, const struct check_command *cmd, const char *item)
 {
 	struct doc *d = doc_new_map();
-	struct strs argv = {0};
-	struct buf line = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 	struct err e = {0};
 
 	if (check_command_argv(&argv, cmd, h, item, &e)) {
@@ -73,20 +72,18 @@ static void add_sent(
 		doc_set_str(d, "item", item);
 	doc_set_str(d, "sent", buf_str(&line));
 	doc_push(list, d);
-	buf_finish(&line);
-	strs_finish(&argv);
 }
 
 /* The params of the host whose names occur in the check. */
 static struct doc *params_named(const struct host *h, const struct check *c)
 {
-	struct doc *all = NULL, *named = doc_new_map();
+	CLEANUP(doc_freep) struct doc *all = NULL;
+	struct doc *named = doc_new_map();
 
 	if (!json_read(&all, h->params, strlen(h->params), "params", NULL))
 		for (size_t i = 0; i < doc_len(all); i++)
 			if (strstr(c->body, doc_key(all, i)))
 				doc_set(named, doc_key(all, i), doc_copy(doc_value(all, i)));
-	doc_free(all);
 	return named;
 }
 
@@ -97,14 +94,13 @@ static void add_explained(
 
 	for (size_t i = 0; i < c->command_count; i++) {
 		const struct check_command *cmd = &c->commands[i];
-		struct strs items = {0};
+		CLEANUP(strs_finish) struct strs items = {0};
 
 		if (!cmd->each)
 			add_sent(sent, h, cmd, NULL);
 		else if (!check_command_items(&items, cmd, h, NULL))
 			for (size_t k = 0; k < items.n; k++)
 				add_sent(sent, h, cmd, items.v[k]);
-		strs_finish(&items);
 	}
 	doc_set(result, "sent", sent);
 	doc_set(result, "params", params_named(h, c));
@@ -114,11 +110,10 @@ static void add_explained(
 
 static void trial_free(void *arg)
 {
-	struct trial *t = arg;
+	CLEANUP_FREE struct trial *t = arg;
 
 	pool_free(t->pool);
 	core_retire(t->core, t->intent);
-	free(t);
 }
 
 static void trial_end(void *arg)

@@ -158,7 +158,7 @@ static void on_nothing_to_run(void *arg)
 static void explain_no_frame(struct err *e, struct frame *f, int exit_status)
 {
 	const char *noise = frame_noise(f);
-	struct buf line = {0};
+	CLEANUP(buf_finish) struct buf line = {0};
 
 	noise += strspn(noise, " \t\r\n");
 	buf_init(&line, NOISE_SHOWN);
@@ -167,7 +167,6 @@ static void explain_no_frame(struct err *e, struct frame *f, int exit_status)
 		"logged in, but could not run a script (no shell, or a forced command); "
 		"exit status %d%s%s",
 		exit_status, line.len ? ": " : "", buf_str(&line));
-	buf_finish(&line);
 }
 
 static void judge_host(
@@ -199,14 +198,13 @@ static struct sample *sample_at(const struct part *p, size_t command)
 static void take_samples(struct part *p, const char *why)
 {
 	size_t n;
-	struct sample *samples =
+	CLEANUP_FREE struct sample *samples =
 		frame_take(p->frame, clock_wall(p->job->collect->spec.clock), why, &n);
 
 	for (size_t i = 0; i < n; i++) {
 		sample_finish(sample_at(p, p->first + i));
 		*sample_at(p, p->first + i) = samples[i];
 	}
-	free(samples);
 }
 
 static size_t next_check(const struct part *p, size_t command)
@@ -288,7 +286,7 @@ static struct task *add_task(
 static void add_tasks(struct tasks *t, const struct check *check, const struct check_command *cmd,
 	const struct host *h)
 {
-	struct strs items = {0};
+	CLEANUP(strs_finish) struct strs items = {0};
 	struct err e = {0};
 
 	if (check_command_items(&items, cmd, h, &e))
@@ -296,7 +294,6 @@ static void add_tasks(struct tasks *t, const struct check *check, const struct c
 	else
 		for (size_t i = 0; i < items.n; i++)
 			add_task(t, check, cmd)->item = xstrdup(items.v[i]);
-	strs_finish(&items);
 }
 
 /* In the order of the checks and their commands. */
@@ -412,7 +409,7 @@ static void sort_commands(struct job *j, const struct collect_item *item, const 
 	for (size_t at = 0; at < tasks->n; at++) {
 		const struct task *t = &tasks->v[at];
 		enum place place = t->check->on_bastion ? PLACE_BASTION : PLACE_HOST;
-		struct strs argv = {0};
+		CLEANUP(strs_finish) struct strs argv = {0};
 		struct err e = {0};
 
 		if (t->why)
@@ -421,7 +418,6 @@ static void sort_commands(struct job *j, const struct collect_item *item, const 
 			not_made(&j->result.samples[at], t, now, e.msg);
 		else
 			part_add(&j->parts[place], t, &argv, at);
-		strs_finish(&argv);
 	}
 }
 

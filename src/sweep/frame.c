@@ -122,18 +122,18 @@ static void write_plain(struct buf *s, const struct frame_command *c, const char
 /* Open an `if` whose last branch is for the command. */
 static void write_unless_hung(struct frame *f, const struct frame_command *c, size_t i)
 {
-	char *line = strs_join(c->argv, " ");
+	CLEANUP_FREE char *line = strs_join(c->argv, " ");
 
 	buf_addf(&f->script, "if hung %lld ", (long long)f->results[i].limit_ms / 1000);
 	shell_quote(&f->script, line);
 	buf_addf(&f->script, "%s; then m \"h %zu $h\"; else\n", c->sudo ? " 0" : "", i);
-	free(line);
 }
 
 static void write_command(
 	struct frame *f, const struct frame_command *c, size_t i, const struct frame_options *o)
 {
-	struct buf *s = &f->script, limit = {0};
+	struct buf *s = &f->script;
+	CLEANUP(buf_finish) struct buf limit = {0};
 	bool sudo = c->sudo && !c->script && !o->is_root;
 	bool guarded = !c->script && c->timeout_ms > 0;
 
@@ -157,7 +157,6 @@ static void write_command(
 		sudo_gate_call(s, c->argv, buf_str(&limit), o->sudo_flags);
 	else
 		write_plain(s, c, buf_str(&limit));
-	buf_finish(&limit);
 	buf_addf(s, " </dev/null\nm \"e %zu $?\"\n", i);
 	if (guarded)
 		buf_adds(s, "fi\n");

@@ -177,7 +177,7 @@ static int put_host(struct harvest *h, struct err *e)
 {
 	struct server_core *core = h->gather->spec.core;
 	const char *name = h->g.host->name;
-	struct strs touched = {0};
+	CLEANUP(strs_finish) struct strs touched = {0};
 	int rc = put_reach(h, e);
 
 	for (size_t i = 0; i < h->g.check_count && !rc; i++)
@@ -186,7 +186,6 @@ static int put_host(struct harvest *h, struct err *e)
 	if (!rc && touched.n)
 		rc = store_touch_findings(
 			core->store, name, (const char *const *)touched.v, touched.n, h->at_ms, e);
-	strs_finish(&touched);
 	return rc;
 }
 
@@ -306,8 +305,8 @@ static char *previous_facts(struct server_core *core, const char *host, const st
  * and the temporary files of the running change. */
 static char *params_of(const struct server_core *core, const struct host *host)
 {
-	struct doc *params = check_host_params(host);
-	struct strs logins = {0}, secret = {0};
+	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
+	CLEANUP(strs_finish) struct strs logins = {0}, secret = {0};
 	struct buf out = {0};
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
@@ -323,9 +322,6 @@ static char *params_of(const struct server_core *core, const struct host *host)
 	if (core->kept.n)
 		doc_set_strs(params, "opsdeck_kept", &core->kept);
 	json_write(&out, params);
-	doc_free(params);
-	strs_finish(&logins);
-	strs_finish(&secret);
 	return buf_take(&out);
 }
 
@@ -359,10 +355,11 @@ static void judge(struct harvest *h, size_t index)
 	const struct gather_spec *spec = &h->gather->spec;
 	const struct check *c = h->g.checks[index].check;
 	const struct host *host = h->g.host;
-	char *previous = previous_facts(spec->core, host->name, c);
+	CLEANUP_FREE char *previous = previous_facts(spec->core, host->name, c);
 	size_t ref_count;
-	struct judge_file *refs = refs_of(spec->core->refs, host->name, c->name, &ref_count);
-	struct buf own_sudoers = {0};
+	CLEANUP_FREE struct judge_file *refs =
+		refs_of(spec->core->refs, host->name, c->name, &ref_count);
+	CLEANUP(buf_finish) struct buf own_sudoers = {0};
 
 	if (spec->proposed)
 		refs_overlay(&refs, &ref_count, spec->proposed, host->name, c->name);
@@ -386,16 +383,13 @@ static void judge(struct harvest *h, size_t index)
 	h->tickets[index] = (struct ticket){.harvest = h, .index = index};
 	h->waiting++;
 	pool_judge(spec->pool ? spec->pool : spec->core->pool, &r, on_judged, &h->tickets[index]);
-	buf_finish(&own_sudoers);
-	free(refs);
-	free(previous);
 }
 
 /* Say in one line what a host without sudo cannot show. */
 static void note_unseen(struct finding *f, const struct intent *in, const struct host *host)
 {
-	struct strs names = {0};
-	char *list;
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *list = NULL;
 
 	for (size_t i = 0; in && host->sudo == SUDO_NONE && i < in->catalogue->check_count; i++) {
 		const struct check *c = &in->catalogue->checks[i];
@@ -409,8 +403,6 @@ static void note_unseen(struct finding *f, const struct intent *in, const struct
 	free(f->summary);
 	f->summary = xasprintf("without sudo, not checked: %s", list);
 	f->condition = CONDITION_NO_SUDO;
-	free(list);
-	strs_finish(&names);
 }
 
 static void take_check(struct harvest *h, size_t index)
@@ -525,7 +517,7 @@ struct gather *gather_start(const struct gather_spec *spec)
 {
 	struct server_core *core = spec->core;
 	struct gather *g = xcalloc(1, sizeof *g);
-	struct collect_item *items = xcalloc(spec->item_count + 1, sizeof *items);
+	CLEANUP_FREE struct collect_item *items = xcalloc(spec->item_count + 1, sizeof *items);
 	const struct collect_spec collect = {.loop = core->loop,
 		.clock = core->clock,
 		.transports = core->transports,
@@ -550,7 +542,6 @@ struct gather *gather_start(const struct gather_spec *spec)
 		g->collect = collect_start(&collect);
 	else
 		g->later = loop_timer_add(core->loop, 0, nothing_to_do, g);
-	free(items);
 	return g;
 }
 

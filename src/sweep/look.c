@@ -3,7 +3,6 @@
 #include "sweep/look.h"
 
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -116,10 +115,10 @@ static bool pick_item(bool *picked, const struct strs *lines, const struct check
 	if (s->item)
 		return str_eq(s->item, item) && pick_word(picked, lines, NULL);
 	for (size_t i = 0; i < cmd->pick.n; i++) {
-		char *word = *cmd->pick.v[i] == '{' ? word_for(cmd->pick.v[i], item) : NULL;
+		CLEANUP_FREE char *word =
+			*cmd->pick.v[i] == '{' ? word_for(cmd->pick.v[i], item) : NULL;
 
 		any |= word && pick_word(picked, lines, word);
-		free(word);
 	}
 	return any;
 }
@@ -148,7 +147,7 @@ static bool *pick(struct look *l, const struct strs *lines, const struct check_c
 /* Secrets are replaced before lines are picked, so that a caller cannot search for one. */
 static void add_lines(struct strs *lines, const char *text, size_t n)
 {
-	struct buf clean = {0};
+	CLEANUP(buf_finish) struct buf clean = {0};
 
 	redact_text(&clean, &redact_keyless, text ? text : "", n);
 	for (size_t at = 0, len; at < clean.len; at += len + 1) {
@@ -158,7 +157,6 @@ static void add_lines(struct strs *lines, const char *text, size_t n)
 		else if (len)
 			strs_addn(lines, clean.data + at, len);
 	}
-	buf_finish(&clean);
 }
 
 static void set_last_lines(
@@ -205,12 +203,13 @@ static char *problem_of(const struct host *h, const struct sample *s, const stru
 static struct doc *part_of(struct look *l, const struct host *h, const struct check_command *cmd,
 	const struct sample *s)
 {
-	struct strs lines = {0}, argv = {0}, none = {0};
+	CLEANUP(strs_finish) struct strs lines = {0}, argv = {0};
+	struct strs none = {0};
 	const struct strs *output = has_failed(s) && !s->out_len ? &none : &lines;
 	struct doc *part = doc_new_map();
-	struct buf command = {0};
-	char *problem;
-	bool *picked;
+	CLEANUP(buf_finish) struct buf command = {0};
+	CLEANUP_FREE char *problem = NULL;
+	CLEANUP_FREE bool *picked = NULL;
 
 	add_lines(&lines, s->out, s->out_len);
 	add_lines(&lines, s->err, s->err_len);
@@ -223,11 +222,6 @@ static struct doc *part_of(struct look *l, const struct host *h, const struct ch
 	set_last_lines(part, output, picked, l->room);
 	if (problem)
 		doc_set_str(part, "problem", problem);
-	free(problem);
-	free(picked);
-	buf_finish(&command);
-	strs_finish(&argv);
-	strs_finish(&lines);
 	return part;
 }
 
@@ -271,10 +265,9 @@ static void on_host(void *arg, struct gathered *g)
 
 static void on_done(void *arg)
 {
-	struct look *l = arg;
+	CLEANUP_FREE struct look *l = arg;
 
 	strs_finish(&l->items);
-	free(l);
 }
 
 static int start(struct server_core *core, struct req *r, struct err *e)

@@ -44,7 +44,7 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 {
 	struct expected_change window = {.host = f->host};
 	const char *packages;
-	struct buf cause = {0};
+	CLEANUP(buf_finish) struct buf cause = {0};
 	struct doc *facts;
 	int rc = 0;
 
@@ -61,7 +61,6 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 		window.from_ms = window.until_ms - 2 * EXPECTED_MS;
 	if (cause.len && window.from_ms)
 		rc = expect_unless_proposed(s, &window, e);
-	buf_finish(&cause);
 	doc_free(facts);
 	return rc;
 }

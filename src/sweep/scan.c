@@ -53,7 +53,7 @@ static const char *without_usr(const char *path)
 static void take_paths(const struct ticket *t, const struct doc *facts, const char *problem)
 {
 	const struct strs *asked = &t->scan->asked;
-	struct strs listed = {0};
+	CLEANUP(strs_finish) struct strs listed = {0};
 
 	if (!facts)
 		err_set(&t->host->error, ERR_FAIL, "%s", problem);
@@ -66,7 +66,6 @@ static void take_paths(const struct ticket *t, const struct doc *facts, const ch
 		if (strs_has(&listed, asked->v[i]) || (other && strs_has(&listed, other)))
 			strs_add(&t->host->paths, asked->v[i]);
 	}
-	strs_finish(&listed);
 }
 
 /* Report the check's problem for each of its params. */
@@ -95,7 +94,7 @@ static void on_judged(void *arg, struct judge_answer *a)
 {
 	const char *text = a->finding.facts;
 	const char *problem = a->finding.summary ? a->finding.summary : "no answer";
-	struct ticket *t = arg;
+	CLEANUP_FREE struct ticket *t = arg;
 	struct doc *facts;
 
 	if (!text || json_read(&facts, text, strlen(text), "facts", NULL))
@@ -107,7 +106,6 @@ static void on_judged(void *arg, struct judge_answer *a)
 		doc_set(t->host->checks, t->look->name, facts ? facts : no_facts(t->look, problem));
 	}
 	on_done(t->scan);
-	free(t);
 }
 
 static void on_host(void *arg, struct collect_result *r)
@@ -187,7 +185,7 @@ static int make_looks(struct scan *s, struct err *e)
 	strs_add(&s->asked, "/"); /* never an empty list */
 	sudoers_paths(&s->asked, c, NULL);
 	for (size_t i = 0; !rc && i < c->check_count; i++) {
-		struct doc *detect = detect_of(&c->checks[i]);
+		CLEANUP(doc_freep) struct doc *detect = detect_of(&c->checks[i]);
 		const struct doc *params = doc_get(detect, "params");
 
 		detect_paths(&s->asked, detect);
@@ -196,7 +194,6 @@ static int make_looks(struct scan *s, struct err *e)
 			rc = detect_params_check(
 				&looks->checks[looks->check_count++], c->checks[i].name, params, e);
 		}
-		doc_free(detect);
 	}
 	for (size_t i = 0; i < s->asked.n; i++)
 		if (without_usr(s->asked.v[i]))

@@ -147,7 +147,7 @@ static void on_loaded(
 	void *arg, const struct strs *names, const struct strs *texts, const struct err *error)
 {
 	struct sweep *s = arg;
-	char *first = NULL;
+	CLEANUP_FREE char *first = NULL;
 	struct err e;
 
 	for (size_t i = 0; i < names->n && !error; i++)
@@ -162,7 +162,6 @@ static void on_loaded(
 		first = xasprintf("check %s: %s", names->v[0], texts->v[0]);
 	if (first && store_set(s->core->store, "server_error", first, &e))
 		log_store(s, &e);
-	free(first);
 }
 
 void sweep_reload(struct sweep *s)
@@ -192,12 +191,11 @@ void sweep_expect(struct sweep *s, const char *host, const char *check, const ch
 
 void sweep_expect_reference(struct sweep *s, const char *path, const char *summary)
 {
-	struct strs parts = {0};
+	CLEANUP(strs_finish) struct strs parts = {0};
 
 	strs_split(&parts, path, '/');
 	if (parts.n >= 3 && str_eq(parts.v[0], "refs"))
 		sweep_expect(s, parts.v[1], parts.v[2], summary);
-	strs_finish(&parts);
 }
 
 /* ---- a run ---- */
@@ -270,11 +268,10 @@ static struct doc *run_result(const struct sweep *s, struct err *e)
 static void answer_joined(struct sweep *s)
 {
 	struct err e;
-	struct doc *result = s->joined.n ? run_result(s, &e) : NULL;
+	CLEANUP(doc_freep) struct doc *result = s->joined.n ? run_result(s, &e) : NULL;
 
 	strs_finish(&s->run_hosts);
 	answer(&s->joined, result, result ? NULL : &e);
-	doc_free(result);
 }
 
 /* Regular and requested sweeps take turns, so that neither can starve the other. */
@@ -293,7 +290,7 @@ static void start_next(struct sweep *s)
 
 static void note_stored(struct sweep *s)
 {
-	struct strs overdue = {0};
+	CLEANUP(strs_finish) struct strs overdue = {0};
 
 	if (s->total)
 		s->core->store_error = (struct err){0};
@@ -301,7 +298,6 @@ static void note_stored(struct sweep *s)
 		return;
 	sweep_overdue(s, &overdue);
 	s->core->sweeps_stored += !overdue.n;
-	strs_finish(&overdue);
 }
 
 static void on_done(void *arg)

@@ -77,10 +77,9 @@ int db_set_mode(const char *path, mode_t mode, struct err *e)
 	static const char *const parts[] = {"-shm", "-wal", ""};
 
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
-		char *part = xasprintf("%s%s", path, parts[i]);
+		CLEANUP_FREE char *part = xasprintf("%s%s", path, parts[i]);
 		int errnum = chmod(part, mode) == 0 ? 0 : errno;
 
-		free(part);
 		if (errnum != 0 && errnum != ENOENT)
 			return err_sys(e, errnum, "cannot set the mode of %s", path);
 	}

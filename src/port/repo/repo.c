@@ -35,14 +35,13 @@ int git_fail(struct err *e, int rc, const char *fmt, ...)
 {
 	const git_error *last = git_error_last();
 	va_list ap;
-	char *text;
+	CLEANUP_FREE char *text = NULL;
 
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
 	err_set(e, code_of(rc), "%s: %s", text,
 		last != NULL && last->message != NULL ? last->message : "no reason given by git");
-	free(text);
 	return -1;
 }
 
@@ -136,14 +135,13 @@ static int open_git(struct repo *r, struct err *e)
 int repo_open(struct repo **out, const char *path, struct err *e)
 {
 	struct repo *r = xcalloc(1, sizeof *r);
-	char *real = realpath(path, NULL);
+	CLEANUP_FREE char *real = realpath(path, NULL);
 
 	*out = NULL;
 	git_libgit2_init();
 	/* A commit must survive a power cut, since the store refers to it. */
 	git_libgit2_opts(GIT_OPT_ENABLE_FSYNC_GITDIR, 1);
 	r->path = xstrdup(real);
-	free(real);
 	if (r->path == NULL)
 		err_sys(e, errno, "%s", path);
 	else if (check_owner(r->path, e) == 0 && open_git(r, e) == 0) {
@@ -167,14 +165,10 @@ void repo_close(struct repo *r)
 
 bool repo_is_at(const char *path)
 {
-	char *dot = path_join(path, ".git"), *head = path_join(path, "HEAD");
-	char *objects = path_join(path, "objects");
-	bool is = file_exists(dot) || (file_exists(head) && file_is_dir(objects));
+	CLEANUP_FREE char *dot = path_join(path, ".git"), *head = path_join(path, "HEAD");
+	CLEANUP_FREE char *objects = path_join(path, "objects");
 
-	free(dot);
-	free(head);
-	free(objects);
-	return is;
+	return file_exists(dot) || (file_exists(head) && file_is_dir(objects));
 }
 
 const char *repo_worktree(const struct repo *r)

@@ -172,7 +172,7 @@ static int check_worktree(struct making *m, struct err *e)
 int repo_check_commit(
 	struct repo *r, const struct repo_commit_spec *spec, char tree[REPO_ID_HEX], struct err *e)
 {
-	struct making m = {0};
+	CLEANUP(making_finish) struct making m = {0};
 	int rc = check_head(r, spec, e);
 
 	tree[0] = '\0';
@@ -182,7 +182,6 @@ int repo_check_commit(
 		rc = check_worktree(&m, e);
 	if (rc == 0)
 		git_hex(tree, git_tree_id(m.new_tree));
-	making_finish(&m);
 	return rc;
 }
 
@@ -273,12 +272,11 @@ static int write_commit(git_oid *out, struct making *m, struct err *e)
 static int move_branch(struct making *m, const git_oid *id, struct err *e)
 {
 	git_reference *ref = NULL;
-	char *log = xasprintf(
+	CLEANUP_FREE char *log = xasprintf(
 		"commit (opsdeck): %.*s", (int)strcspn(m->spec->message, "\n"), m->spec->message);
 	int rc = git_reference_create_matching(&ref, m->r->git, m->spec->ref, id, m->parent != NULL,
 		m->parent != NULL ? git_commit_id(m->parent) : NULL, log);
 
-	free(log);
 	git_reference_free(ref);
 	if (rc == GIT_EMODIFIED || rc == GIT_EEXISTS)
 		return err_set(e, ERR_CONFLICT,
@@ -311,7 +309,7 @@ static int commit_locked(
 int repo_commit(struct repo *r, const struct repo_commit_spec *spec, char id[REPO_ID_HEX],
 	struct strs *skipped, struct err *e)
 {
-	struct making m = {0};
+	CLEANUP(making_finish) struct making m = {0};
 	struct worktree *w = NULL;
 	git_oid oid;
 	int rc = make_tree(&m, r, spec, e);
@@ -321,7 +319,6 @@ int repo_commit(struct repo *r, const struct repo_commit_spec *spec, char id[REP
 	if (rc == 0)
 		rc = commit_locked(&m, w, &oid, skipped, e);
 	worktree_free(w);
-	making_finish(&m);
 	if (rc == 0)
 		git_hex(id, &oid);
 	return rc;
@@ -357,7 +354,7 @@ static int read_object(struct buf *out, struct repo *r, const git_oid *id, struc
 int repo_unsigned(struct repo *r, const struct repo_commit_spec *spec, struct repo_unsigned *out,
 	struct err *e)
 {
-	struct making m = {0};
+	CLEANUP(making_finish) struct making m = {0};
 	git_buf commit = {0};
 	int rc = check_head(r, spec, e);
 
@@ -375,7 +372,6 @@ int repo_unsigned(struct repo *r, const struct repo_commit_spec *spec, struct re
 	if (rc == 0 && m.merge != NULL)
 		rc = read_object(&out->merge, r, git_commit_id(m.merge), e);
 	git_buf_dispose(&commit);
-	making_finish(&m);
 	if (rc != 0)
 		repo_unsigned_finish(out);
 	return rc;

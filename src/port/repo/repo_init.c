@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/file.h"
 #include "base/mem.h"
 #include "port/repo/repo_git.h"
@@ -30,14 +28,13 @@ static int create_repository(const char *path, struct err *e)
 /* If the file exists in the work tree, let the change have its contents. `text` holds them. */
 static int keep_existing(struct repo *r, struct repo_change *c, struct buf *text, struct err *e)
 {
-	char *full;
+	CLEANUP_FREE char *full = NULL;
 	int rc;
 
 	if (r->worktree == NULL || !worktree_has_file(r, c->path))
 		return 0;
 	full = xasprintf("%s%s", r->worktree, c->path);
 	rc = file_read(text, full, FILE_MAX, e);
-	free(full);
 	c->bytes = buf_str(text);
 	c->len = text->len;
 	return rc;
@@ -47,8 +44,8 @@ static int commit_files(struct repo *r, struct repo_commit_spec *spec,
 	const struct repo_change *files, struct err *e)
 {
 	size_t n = spec->change_count;
-	struct repo_change *changes = xcalloc(n, sizeof *changes);
-	struct buf *texts = xcalloc(n, sizeof *texts);
+	CLEANUP_FREE struct repo_change *changes = xcalloc(n, sizeof *changes);
+	CLEANUP_FREE struct buf *texts = xcalloc(n, sizeof *texts);
 	struct strs skipped = {0};
 	char id[REPO_ID_HEX];
 	int rc = 0;
@@ -65,8 +62,6 @@ static int commit_files(struct repo *r, struct repo_commit_spec *spec,
 	strs_finish(&skipped);
 	for (size_t i = 0; i < n; i++)
 		buf_finish(&texts[i]);
-	free(texts);
-	free(changes);
 	return rc;
 }
 
@@ -74,8 +69,8 @@ int repo_init(const char *path, const struct repo_change *files, size_t n, const
 	int64_t at_ms, bool *committed, struct err *e)
 {
 	const struct repo_person opsdeck = {(char *)"opsdeck", (char *)"opsdeck@localhost"};
-	struct repo_person user = {0};
-	struct repo_head head = {0};
+	CLEANUP(repo_person_finish) struct repo_person user = {0};
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
 	struct repo *r;
 	int rc;
 
@@ -95,8 +90,6 @@ int repo_init(const char *path, const struct repo_change *files, size_t n, const
 		rc = commit_files(r, &spec, files, e);
 		*committed = rc == 0;
 	}
-	repo_person_finish(&user);
-	repo_head_finish(&head);
 	repo_close(r);
 	return rc;
 }

@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -9,7 +8,8 @@
 
 char *repo_remote(struct repo *r, const char *branch)
 {
-	char *key = xasprintf("branch.%s.remote", branch), *name = NULL;
+	CLEANUP_FREE char *key = xasprintf("branch.%s.remote", branch);
+	char *name = NULL;
 	git_config *config = NULL;
 	git_remote *remote = NULL;
 	const char *value;
@@ -21,25 +21,23 @@ char *repo_remote(struct repo *r, const char *branch)
 		name = xstrdup(value);
 	git_remote_free(remote);
 	git_config_free(config);
-	free(key);
 	return name;
 }
 
 void repo_remote_tip(struct repo *r, const char *remote, const char *branch, char out[REPO_ID_HEX])
 {
-	char *ref = xasprintf("refs/remotes/%s/%s", remote, branch);
+	CLEANUP_FREE char *ref = xasprintf("refs/remotes/%s/%s", remote, branch);
 	git_oid id;
 
 	out[0] = '\0';
 	if (git_reference_name_to_id(&id, r->git, ref) == 0)
 		git_hex(out, &id);
-	free(ref);
 }
 
 int repo_set_remote_tip(
 	struct repo *r, const char *remote, const char *branch, const char *commit, struct err *e)
 {
-	char *name = xasprintf("refs/remotes/%s/%s", remote, branch);
+	CLEANUP_FREE char *name = xasprintf("refs/remotes/%s/%s", remote, branch);
 	git_reference *ref = NULL;
 	git_oid id;
 	int rc = git_id(&id, commit, e);
@@ -50,7 +48,6 @@ int repo_set_remote_tip(
 			git_fail(e, rc, "cannot set %s", name);
 	}
 	git_reference_free(ref);
-	free(name);
 	return rc == 0 ? 0 : -1;
 }
 

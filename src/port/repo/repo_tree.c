@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -66,7 +65,7 @@ static int check_path(git_tree *parent, const char *path, struct err *e)
 	for (;;) {
 		size_t n = strcspn(p, "/");
 		bool last = p[n] == '\0';
-		char *part;
+		CLEANUP_FREE char *part = NULL;
 		int rc;
 
 		if (is_reserved(p, n))
@@ -75,7 +74,6 @@ static int check_path(git_tree *parent, const char *path, struct err *e)
 				path, (int)n, p);
 		part = xstrndup(path, (size_t)(p + n - path));
 		rc = check_part(parent, path, part, last, e);
-		free(part);
 		if (rc != 0 || last)
 			return rc;
 		p += n + 1;

@@ -117,10 +117,9 @@ static int write_temp(int dir, const void *bytes, size_t n, git_filemode_t mode,
 	if (unlinkat(dir, TEMP_NAME, 0) != 0 && errno != ENOENT)
 		return err_sys(e, errno, "cannot remove an old %s", TEMP_NAME);
 	if (mode == GIT_FILEMODE_LINK) {
-		char *target = xstrndup(bytes, n);
+		CLEANUP_FREE char *target = xstrndup(bytes, n);
 
 		errnum = symlinkat(target, dir, TEMP_NAME) == 0 ? 0 : errno;
-		free(target);
 		return errnum == 0 ? 0 : err_sys(e, errnum, "cannot make the link");
 	}
 	fd = openat(dir, TEMP_NAME, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC,
@@ -163,7 +162,8 @@ static int write_file(struct repo *r, const struct path_update *u, struct err *e
 /* Remove the folders above a path that are empty now, as git does. */
 static void remove_empty_folders(struct repo *r, const char *path)
 {
-	char *folder = xstrdup(path), *slash;
+	CLEANUP_FREE char *folder = xstrdup(path);
+	char *slash;
 
 	while ((slash = strrchr(folder, '/')) != NULL) {
 		struct parent p;
@@ -178,7 +178,6 @@ static void remove_empty_folders(struct repo *r, const char *path)
 		if (rc != 0)
 			break;
 	}
-	free(folder);
 }
 
 static int remove_file(struct repo *r, const char *path, struct err *e)
@@ -201,11 +200,10 @@ static int remove_file(struct repo *r, const char *path, struct err *e)
 /* Whether git would see the file as unmodified. */
 static bool is_blob(struct repo *r, const char *path, const git_oid *id)
 {
-	char *full = xasprintf("%s%s", r->worktree, path);
+	CLEANUP_FREE char *full = xasprintf("%s%s", r->worktree, path);
 	git_oid now;
 	int rc = git_repository_hashfile(&now, r->git, full, GIT_OBJECT_BLOB, path);
 
-	free(full);
 	return rc == 0 && git_oid_equal(&now, id);
 }
 
@@ -240,7 +238,8 @@ static bool is_sparse(const git_index_entry *entry)
 /* Whether something is staged below the path, or a file in place of one of its folders. */
 static bool is_blocked_in_index(git_index *index, const char *path)
 {
-	char *text = xasprintf("%s/", path), *slash = text;
+	CLEANUP_FREE char *text = xasprintf("%s/", path);
+	char *slash = text;
 	size_t at;
 	bool blocked = git_index_find_prefix(&at, index, text) == 0;
 
@@ -250,7 +249,6 @@ static bool is_blocked_in_index(git_index *index, const char *path)
 		blocked = git_index_get_bypath(index, text, 0) != NULL;
 		*slash++ = '/';
 	}
-	free(text);
 	return blocked;
 }
 
@@ -308,13 +306,12 @@ struct worktree {
 /* Remove a lock that a killed opsdeck left behind. */
 static bool remove_stale_lock(const char *lock)
 {
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 	long long pid = 0;
 	bool stale = file_read(&b, lock, 64, NULL) == 0 && str_starts(buf_str(&b), LOCK_MARK) &&
 		     str_int(buf_str(&b) + strlen(LOCK_MARK), 1, INT32_MAX, &pid) &&
 		     kill((pid_t)pid, 0) != 0 && errno == ESRCH;
 
-	buf_finish(&b);
 	return stale && unlink(lock) == 0;
 }
 
@@ -327,11 +324,9 @@ static int fail_locked(const char *lock, struct err *e)
 
 int worktree_check_lock(struct repo *r, struct err *e)
 {
-	char *lock = xasprintf("%sindex.lock", git_repository_path(r->git));
-	int rc = file_exists(lock) && !remove_stale_lock(lock) ? fail_locked(lock, e) : 0;
+	CLEANUP_FREE char *lock = xasprintf("%sindex.lock", git_repository_path(r->git));
 
-	free(lock);
-	return rc;
+	return file_exists(lock) && !remove_stale_lock(lock) ? fail_locked(lock, e) : 0;
 }
 
 static int take_lock(struct worktree *w, struct err *e)
@@ -358,7 +353,7 @@ static int take_lock(struct worktree *w, struct err *e)
 
 static int copy_index(struct worktree *w, struct err *e)
 {
-	struct buf b = {0};
+	CLEANUP(buf_finish) struct buf b = {0};
 	struct stat st;
 	int rc = 0;
 
@@ -372,7 +367,6 @@ static int copy_index(struct worktree *w, struct err *e)
 	rc = file_read(&b, w->index_path, INDEX_MAX, e);
 	if (rc == 0)
 		rc = file_write(w->copy_path, b.data, b.len, st.st_mode & 0777, e);
-	buf_finish(&b);
 	return rc;
 }
 
@@ -497,7 +491,7 @@ static bool update_file(struct worktree *w, const struct path_update *p, struct 
 /* Record size and times of the file, so that git need not read it to see that it is unmodified. */
 static void set_stat(git_index_entry *entry, struct repo *r)
 {
-	char *full = xasprintf("%s%s", r->worktree, entry->path);
+	CLEANUP_FREE char *full = xasprintf("%s%s", r->worktree, entry->path);
 	struct stat st;
 
 	if (lstat(full, &st) == 0) {
@@ -511,7 +505,6 @@ static void set_stat(git_index_entry *entry, struct repo *r)
 		entry->gid = st.st_gid;
 		entry->file_size = (uint32_t)st.st_size;
 	}
-	free(full);
 }
 
 static int update_entry(

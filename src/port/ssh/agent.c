@@ -152,7 +152,7 @@ static struct agent_call *call_new(struct loop *loop, int fd, const struct err *
 static bool is_stranger(int fd)
 {
 	struct sock_peer peer;
-	struct buf login = {0};
+	CLEANUP(buf_finish) struct buf login = {0};
 	bool stranger;
 
 	if (sock_peer(&peer, fd, NULL))
@@ -161,7 +161,6 @@ static bool is_stranger(int fd)
 		   (file_read(&login, "/proc/self/loginuid", 32, NULL) ||
 			   peer.uid != strtoul(buf_str(&login), NULL, 10));
 	free(peer.groups);
-	buf_finish(&login);
 	return stranger;
 }
 

@@ -54,7 +54,7 @@ static void report_key(struct fetch *f)
 		.of_jump_host = f->dial->target,
 		.key = (unsigned char *)f->key.data,
 		.n = f->key.len};
-	struct buf fingerprint = {0};
+	CLEANUP(buf_finish) struct buf fingerprint = {0};
 	struct err e = {0};
 
 	key_type(key.type, sizeof key.type, buf_str(&f->key), key.n);
@@ -66,7 +66,6 @@ static void report_key(struct fetch *f)
 	buf_init(&fingerprint, sizeof key.fingerprint - 1);
 	key_fingerprint(&fingerprint, key.key, key.n);
 	memcpy(key.fingerprint, buf_str(&fingerprint), fingerprint.len);
-	buf_finish(&fingerprint);
 	finish(f, &key, &e);
 }
 

@@ -44,7 +44,7 @@ struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct m
 {
 	const struct master_spec spec = {.to = to, .via = via, .key = ssh->key[IDENTITY_LOOK]};
 	const struct settings *settings = &ssh->openssh.settings;
-	char *id = xasprintf("%s %s %s %d %s %u", to->at.user ? to->at.user : "",
+	CLEANUP_FREE char *id = xasprintf("%s %s %s %d %s %u", to->at.user ? to->at.user : "",
 		settings_alias(settings, &to->at), to->at.key_name, to->at.port,
 		via ? via->socket : "", settings->version);
 	struct jump *j = ssh->jumps;
@@ -61,7 +61,6 @@ struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct m
 	loop_timer_del(j->unused);
 	j->unused = NULL;
 	j->users++;
-	free(id);
 	return j;
 }
 

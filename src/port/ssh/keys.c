@@ -19,8 +19,8 @@
 
 static int read_public(struct buf *blob, const char *path, struct err *e)
 {
-	struct buf text = {0};
-	struct strs words = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(strs_finish) struct strs words = {0};
 	int rc;
 
 	if (file_read(&text, path, KEY_FILE_MAX, e))
@@ -31,8 +31,6 @@ static int read_public(struct buf *blob, const char *path, struct err *e)
 	rc = words.n < 2 ? -1 : base64_decode(blob, words.v[1], strlen(words.v[1]), NULL);
 	if (rc)
 		err_set(e, ERR_INPUT, "%s is not a public key", path);
-	strs_finish(&words);
-	buf_finish(&text);
 	return rc;
 }
 
@@ -125,7 +123,7 @@ int key_file_check(const char *path, struct err *e)
 
 static int choose_named(struct key_choice *out, const char *key, const char *agent, struct err *e)
 {
-	char *pub = str_ends(key, ".pub") ? xstrdup(key) : xasprintf("%s.pub", key);
+	CLEANUP_FREE char *pub = str_ends(key, ".pub") ? xstrdup(key) : xasprintf("%s.pub", key);
 	bool by_agent = str_ends(key, ".pub") || !file_exists(key) ||
 			(!str_empty(agent) && file_exists(pub) && has_passphrase(key));
 	int rc = 0;
@@ -137,7 +135,6 @@ static int choose_named(struct key_choice *out, const char *key, const char *age
 	} else {
 		out->path = xstrdup(key);
 	}
-	free(pub);
 	return rc;
 }
 
@@ -147,21 +144,19 @@ void key_list_defaults(struct strs *out)
 	const char *home = getenv("HOME");
 
 	for (size_t i = 0; home && i < sizeof types / sizeof *types; i++) {
-		char *path = xasprintf("%s/.ssh/id_%s", home, types[i]);
+		CLEANUP_FREE char *path = xasprintf("%s/.ssh/id_%s", home, types[i]);
 
 		if (file_exists(path))
 			strs_add(out, path);
-		free(path);
 	}
 }
 
 static bool choose_default(struct key_choice *out)
 {
-	struct strs paths = {0};
+	CLEANUP(strs_finish) struct strs paths = {0};
 
 	key_list_defaults(&paths);
 	out->path = paths.n ? xstrdup(paths.v[0]) : NULL;
-	strs_finish(&paths);
 	return out->path;
 }
 
@@ -173,32 +168,25 @@ bool key_type_needs_client(const char *type)
 static bool file_needs_client(const char *key)
 {
 	int stem = (int)(strlen(key) - (str_ends(key, ".pub") ? strlen(".pub") : 0));
-	char *pub = xasprintf("%.*s.pub", stem, key), *cert = xasprintf("%.*s-cert.pub", stem, key);
-	struct buf blob = {0};
+	CLEANUP_FREE char *pub = xasprintf("%.*s.pub", stem, key),
+			  *cert = xasprintf("%.*s-cert.pub", stem, key);
+	CLEANUP(buf_finish) struct buf blob = {0};
 	char type[64] = "";
-	bool needs;
 
 	if (!read_public(&blob, pub, NULL))
 		key_type(type, sizeof type, blob.data, blob.len);
-	needs = file_exists(cert) ||
-		key_type_needs_client(!*type && key_file_is_rsa(key) ? "ssh-rsa" : type);
-	buf_finish(&blob);
-	free(pub);
-	free(cert);
-	return needs;
+	return file_exists(cert) ||
+	       key_type_needs_client(!*type && key_file_is_rsa(key) ? "ssh-rsa" : type);
 }
 
 bool key_needs_client(const char *key)
 {
-	struct strs paths = {0};
-	bool needs;
+	CLEANUP(strs_finish) struct strs paths = {0};
 
 	if (key)
 		return file_needs_client(key);
 	key_list_defaults(&paths);
-	needs = paths.n > 1 || (paths.n && file_needs_client(paths.v[0]));
-	strs_finish(&paths);
-	return needs;
+	return paths.n > 1 || (paths.n && file_needs_client(paths.v[0]));
 }
 
 int key_choose(struct key_choice *out, const char *key, const char *agent, struct err *e)

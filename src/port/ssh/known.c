@@ -49,8 +49,8 @@ static bool same_file(const struct stat *a, const struct stat *b)
 static int reload(struct known_cache *c, const struct stat *now, bool exists, struct err *e)
 {
 	struct known_hosts *known = known_hosts_new();
-	struct strs errors = {0};
-	struct buf text = {0};
+	CLEANUP(strs_finish) struct strs errors = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (exists && file_read(&text, c->path, FILE_MAX, e)) {
 		known_hosts_free(known);
@@ -59,8 +59,6 @@ static int reload(struct known_cache *c, const struct stat *now, bool exists, st
 	known_hosts_read(known, buf_str(&text), text.len, c->path, &errors);
 	for (size_t i = 0; i < errors.n && i < 10; i++)
 		log_line(c->log, LOG_LEVEL_WARN, "%s", errors.v[i]);
-	strs_finish(&errors);
-	buf_finish(&text);
 	known_hosts_free(c->known);
 	c->known = known;
 	c->seen = *now;

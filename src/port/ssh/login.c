@@ -77,7 +77,7 @@ bool login_refused(const struct login *l)
 static enum step_result choose_algorithms(struct login *l, struct err *e)
 {
 	const struct session *s = l->s;
-	struct strs algorithms = {0};
+	CLEANUP(strs_finish) struct strs algorithms = {0};
 
 	if (known_cache_algorithms(&algorithms, s->ssh->known, s->at, e)) {
 		if (e->code == ERR_REFUSED)
@@ -85,7 +85,6 @@ static enum step_result choose_algorithms(struct login *l, struct err *e)
 		return STEP_FAILED;
 	}
 	l->algorithms = strs_join(&algorithms, ",");
-	strs_finish(&algorithms);
 	if (negotiate_prefer(s->conn, l->algorithms, e))
 		return STEP_FAILED;
 	l->phase = PHASE_HANDSHAKE;
@@ -96,7 +95,7 @@ static enum step_result check_host_key(struct login *l, struct err *e)
 {
 	const struct session *s = l->s;
 	const struct known_hosts *known = known_cache_get(s->ssh->known, e);
-	struct buf fingerprint = {0};
+	CLEANUP(buf_finish) struct buf fingerprint = {0};
 	struct known_source source;
 	char type[64];
 	size_t n = 0;
@@ -131,7 +130,6 @@ static enum step_result check_host_key(struct login *l, struct err *e)
 			buf_str(&fingerprint), s->at->name);
 		break;
 	}
-	buf_finish(&fingerprint);
 	return verdict == KNOWN_MATCH ? STEP_DONE : STEP_FAILED;
 }
 

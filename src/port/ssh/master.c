@@ -76,12 +76,11 @@ static void on_ended(void *arg, struct child_result *r)
 
 static void add_default_keys(struct strs *args)
 {
-	struct strs paths = {0};
+	CLEANUP(strs_finish) struct strs paths = {0};
 
 	key_list_defaults(&paths);
 	for (size_t i = 0; i < paths.n; i++)
 		openssh_add_path(args, "IdentityFile", paths.v[i]);
-	strs_finish(&paths);
 }
 
 static int add_keys(struct strs *args, struct master *m, const struct master_spec *spec)
@@ -144,7 +143,7 @@ static void add_proxy(struct strs *args, const struct master *via)
 struct master *master_new(struct ssh *ssh, const struct master_spec *spec)
 {
 	struct master *m = xcalloc(1, sizeof *m);
-	struct strs args = {0};
+	CLEANUP(strs_finish) struct strs args = {0};
 
 	m->ssh = ssh;
 	m->user = xstrdup(spec->to->at.user);
@@ -160,7 +159,6 @@ struct master *master_new(struct ssh *ssh, const struct master_spec *spec)
 			    spec->agent ? spec->agent : ssh->agent, on_ended, m, &m->error))
 			m->child = NULL;
 	}
-	strs_finish(&args);
 	return m;
 }
 
@@ -170,11 +168,10 @@ void master_free(struct master *m)
 		return;
 	child_kill(m->child);
 	if (m->ssh->openssh.program) {
-		char *path = key_path(m);
+		CLEANUP_FREE char *path = key_path(m);
 
 		unlinkat(m->ssh->openssh.folder_fd, m->socket, 0);
 		unlink(path);
-		free(path);
 	}
 	free(m->user);
 	free(m);
@@ -192,16 +189,11 @@ enum step_result master_poll(struct master *m)
 
 bool master_read_key(const struct master *m, struct buf *key)
 {
-	char *path = key_path(m);
-	struct strs words = {0};
-	struct buf text = {0};
-	bool ok;
+	CLEANUP_FREE char *path = key_path(m);
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (!file_read(&text, path, KEY_LINE_MAX, NULL))
 		strs_split(&words, buf_str(&text), ' ');
-	ok = words.n > 2 && !base64_decode(key, words.v[2], strcspn(words.v[2], "\n"), NULL);
-	strs_finish(&words);
-	buf_finish(&text);
-	free(path);
-	return ok;
+	return words.n > 2 && !base64_decode(key, words.v[2], strcspn(words.v[2], "\n"), NULL);
 }

@@ -140,7 +140,7 @@ static void begin_request(struct buf *request, uint32_t type)
 /* Send our hello and the request, which is finished here. Both fit into the empty socket. */
 static bool send_request(struct mux *m, struct buf *request)
 {
-	struct buf out = {0};
+	CLEANUP(buf_finish) struct buf out = {0};
 	bool sent;
 
 	bytes_add_u32(&out, 8);
@@ -148,7 +148,6 @@ static bool send_request(struct mux *m, struct buf *request)
 	bytes_add_u32(&out, MUX_VERSION);
 	bytes_add_string(&out, request->data, request->len);
 	sent = !m->closed && send(m->fd, out.data, out.len, MSG_NOSIGNAL) == (ssize_t)out.len;
-	buf_finish(&out);
 	buf_finish(request);
 	return sent;
 }

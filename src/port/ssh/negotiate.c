@@ -4,7 +4,6 @@
 
 #include <libssh2.h>
 #include <stdint.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -55,13 +54,12 @@ bool kex_read(struct kex_offer *out, const void *bytes, size_t n)
 	end = p + 4 + len;
 	p += 6 + COOKIE;
 	for (int i = 0; i < KEX_CLASS_COUNT; i++) {
-		struct buf list = {0};
+		CLEANUP(buf_finish) struct buf list = {0};
 
 		if (end - p < 4 || (len = read_u32(p)) > (size_t)(end - p) - 4)
 			return false;
 		safe_text(&list, (const char *)p + 4, len, SAFE_ASCII);
 		strs_split(&out->lists[i], buf_str(&list), ',');
-		buf_finish(&list);
 		p += 4 + len;
 	}
 	return true;
@@ -92,7 +90,7 @@ bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_o
 		[KEX_CIPHER_IN] = "cipher",
 		[KEX_MAC_OUT] = "MAC",
 		[KEX_MAC_IN] = "MAC"};
-	char *offered, *supported;
+	CLEANUP_FREE char *offered = NULL, *supported = NULL;
 	int i = 0;
 
 	while (i < KEX_CLASS_COUNT && have_common(&host->lists[i], &ours->lists[i]))
@@ -111,8 +109,6 @@ bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_o
 			"no common %s: the host offers %.*s; %s supports %.*s "
 			"(`transport: openssh` supports more)",
 			names[i], SHOWN, offered, library, SHOWN, supported);
-	free(offered);
-	free(supported);
 	return true;
 }
 
@@ -121,7 +117,7 @@ bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_o
 /* Add the algorithms that this libssh2 supports; with `only`, just those, in that order. */
 static void add_supported(struct strs *out, LIBSSH2_SESSION *ssh, int method, const char *only)
 {
-	struct strs wanted = {0}, all = {0};
+	CLEANUP(strs_finish) struct strs wanted = {0}, all = {0};
 	const char **list = NULL;
 	int n = libssh2_session_supported_algs(ssh, method, &list);
 
@@ -135,14 +131,12 @@ static void add_supported(struct strs *out, LIBSSH2_SESSION *ssh, int method, co
 			strs_add(out, wanted.v[i]);
 	if (!only)
 		strs_copy(out, &all);
-	strs_finish(&wanted);
-	strs_finish(&all);
 }
 
 int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e)
 {
-	struct strs supported = {0};
-	char *list;
+	CLEANUP(strs_finish) struct strs supported = {0};
+	CLEANUP_FREE char *list = NULL;
 	int rc;
 
 	/* libssh2 1.10 corrupts the list if it has to drop algorithms from it itself. */
@@ -152,21 +146,16 @@ int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e)
 	if (rc)
 		err_set(e, ERR_REFUSED, "libssh2 %s does not support the known host keys (%s)",
 			libssh2_version(0), algorithms);
-	free(list);
-	strs_finish(&supported);
 	return rc ? -1 : 0;
 }
 
 /* A host that has none of the wanted host keys has changed; that is not libssh2's fault. */
 static bool has_wanted_key(const struct kex_offer *host, const char *algorithms)
 {
-	struct strs wanted = {0};
-	bool has;
+	CLEANUP(strs_finish) struct strs wanted = {0};
 
 	strs_split(&wanted, algorithms, ',');
-	has = have_common(&host->lists[KEX_HOST_KEY], &wanted);
-	strs_finish(&wanted);
-	return has;
+	return have_common(&host->lists[KEX_HOST_KEY], &wanted);
 }
 
 void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct err *e)
@@ -178,7 +167,7 @@ void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct er
 		[KEX_MAC_OUT] = LIBSSH2_METHOD_MAC_CS,
 		[KEX_MAC_IN] = LIBSSH2_METHOD_MAC_SC};
 	struct kex_offer host, ours = {0};
-	char *library = xasprintf("libssh2 %s", libssh2_version(0));
+	CLEANUP_FREE char *library = xasprintf("libssh2 %s", libssh2_version(0));
 
 	for (int i = 0; i < KEX_CLASS_COUNT; i++)
 		add_supported(
@@ -196,5 +185,4 @@ void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct er
 	}
 	kex_offer_finish(&host);
 	kex_offer_finish(&ours);
-	free(library);
 }

@@ -94,12 +94,11 @@ unsigned openssh_config_version(struct openssh *o)
 
 static void empty_folder(const struct openssh *o)
 {
-	struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0};
 
 	if (!dir_list(&names, o->folder, NULL))
 		for (size_t i = 0; i < names.n; i++)
 			unlinkat(o->folder_fd, names.v[i], 0);
-	strs_finish(&names);
 }
 
 /* Whoever can reach a control socket can run commands on its host. */
@@ -119,9 +118,8 @@ static int open_folder(struct openssh *o, struct err *e)
 
 static int write_config(const struct openssh *o, struct err *e)
 {
-	char *path = path_join(o->folder, "config");
-	struct buf text = {0};
-	int rc;
+	CLEANUP_FREE char *path = path_join(o->folder, "config");
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	buf_addf(&text, "%sUserKnownHostsFile ", forced);
 	add_quoted(&text, o->known_hosts, true);
@@ -130,10 +128,7 @@ static int write_config(const struct openssh *o, struct err *e)
 		add_quoted(&text, o->user_config, false);
 	}
 	buf_adds(&text, "\nMatch all\nInclude " SETTINGS_SYSTEM "\n");
-	rc = file_write(path, text.data, text.len, 0600, e);
-	buf_finish(&text);
-	free(path);
-	return rc;
+	return file_write(path, text.data, text.len, 0600, e);
 }
 
 static int prepare(struct openssh *o, struct err *e)
@@ -189,8 +184,7 @@ int openssh_start(struct child **out, struct openssh *o, const struct strs *args
 {
 	struct child_spec spec = {
 		.dir = o->folder, .out_max = OUTPUT_MAX, .err_max = OUTPUT_MAX, .tied = true};
-	struct strs argv = {0}, env = {0};
-	int rc;
+	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
 
 	if (!o->program && prepare(o, e))
 		return -1;
@@ -201,10 +195,7 @@ int openssh_start(struct child **out, struct openssh *o, const struct strs *args
 	make_environment(&env, agent);
 	spec.argv = (const char *const *)argv.v;
 	spec.env = (const char *const *)env.v;
-	rc = child_start(out, o->loop, &spec, fn, arg, e);
-	strs_finish(&argv);
-	strs_finish(&env);
-	return rc;
+	return child_start(out, o->loop, &spec, fn, arg, e);
 }
 
 const char *openssh_after_greeting(const char *said)
@@ -216,8 +207,8 @@ const char *openssh_after_greeting(const char *said)
 
 void openssh_explain(const struct child_result *r, struct err *e)
 {
-	struct strs lines = {0};
-	struct buf text = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
 	strs_split(&lines, buf_str(&r->err), '\n');
 	/* The cause is often two lines above the last one; the last part is empty. */
@@ -235,6 +226,4 @@ void openssh_explain(const struct child_result *r, struct err *e)
 		err_set(e, ERR_UNREACHABLE, "ssh: %s", text.data);
 	else
 		err_set(e, ERR_UNREACHABLE, "ssh ended with status %d", r->exit_status);
-	strs_finish(&lines);
-	buf_finish(&text);
 }

@@ -94,7 +94,7 @@ static void read_answer(struct resolve *r, const char *text)
 static void on_child(void *arg, struct child_result *c)
 {
 	struct resolve *r = arg;
-	struct buf name = {0};
+	CLEANUP(buf_finish) struct buf name = {0};
 
 	r->child = NULL;
 	if (!c->exit_status)
@@ -102,7 +102,6 @@ static void on_child(void *arg, struct child_result *c)
 	safe_text(&name, r->name, strlen(r->name), SAFE_ASCII);
 	err_set(&r->error, ERR_UNREACHABLE, "cannot resolve the host name %s%s", buf_str(&name),
 		c->timed_out ? " in time" : "");
-	buf_finish(&name);
 	finish(r);
 }
 

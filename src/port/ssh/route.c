@@ -87,7 +87,7 @@ static void on_answer(void *arg, struct child_result *r)
 	static const char *const options[] = {SETTINGS_CLIENT_ONLY};
 	struct answer *a = arg;
 	const char *text = buf_str(&r->out);
-	char *port = ssh_config_value(text, "port");
+	CLEANUP_FREE char *port = ssh_config_value(text, "port");
 	long long number = 0;
 	struct err e;
 
@@ -96,22 +96,20 @@ static void on_answer(void *arg, struct child_result *r)
 	a->jump = ssh_config_value(text, "proxyjump");
 	a->has_key = names_key(text);
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
-		char *value = ssh_config_value(text, options[i]);
+		CLEANUP_FREE char *value = ssh_config_value(text, options[i]);
 
 		a->needs_client |= value != NULL;
-		free(value);
 	}
 	if (r->exit_status || !a->address || !port || !str_int(port, 1, 65535, &number)) {
 		openssh_explain(r, &e);
 		a->error = xstrdup(e.msg);
 	}
 	a->port = (int)number;
-	free(port);
 }
 
 static void drop_answer(struct answer **link)
 {
-	struct answer *a = *link;
+	CLEANUP_FREE struct answer *a = *link;
 
 	*link = a->next;
 	child_kill(a->child);
@@ -119,7 +117,6 @@ static void drop_answer(struct answer **link)
 	free(a->error);
 	free(a->address);
 	free(a->jump);
-	free(a);
 }
 
 void route_forget_answers(struct ssh *ssh)
@@ -133,8 +130,8 @@ static const struct answer *ask(struct ssh *ssh, const struct hop *at, struct er
 {
 	int64_t now = now_ms(ssh);
 	struct answer **link = &ssh->answers, *a;
-	struct strs args = {0};
-	char *question;
+	CLEANUP(strs_finish) struct strs args = {0};
+	CLEANUP_FREE char *question = NULL;
 
 	strs_add(&args, "-G");
 	strs_add(&args, "-oIdentityFile=none"); /* so that it lists no defaults */
@@ -154,8 +151,6 @@ static const struct answer *ask(struct ssh *ssh, const struct hop *at, struct er
 			a = NULL;
 		}
 	}
-	free(question);
-	strs_finish(&args);
 	return a;
 }
 
@@ -163,7 +158,7 @@ static const struct answer *ask(struct ssh *ssh, const struct hop *at, struct er
 
 static int add_jumps(struct route *r, const char *list, struct err *e)
 {
-	struct strs texts = {0};
+	CLEANUP(strs_finish) struct strs texts = {0};
 	int rc = 0;
 
 	strs_split(&texts, list, ',');
@@ -180,7 +175,6 @@ static int add_jumps(struct route *r, const char *list, struct err *e)
 				"`jump:` in fleet.yml",
 				text);
 	}
-	strs_finish(&texts);
 	return rc;
 }
 

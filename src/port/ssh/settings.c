@@ -4,7 +4,6 @@
 
 #include <fnmatch.h>
 #include <glob.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
@@ -63,21 +62,21 @@ static void read_files(struct reading *r, const char *pattern, const struct strs
 
 static void read_include(struct reading *r, const char *pattern, const struct strs *block)
 {
-	char *full = strchr("/~", *pattern) ? xstrdup(pattern) : path_join("~/.ssh", pattern);
+	CLEANUP_FREE char *full =
+		strchr("/~", *pattern) ? xstrdup(pattern) : path_join("~/.ssh", pattern);
 
 	/* An Include that we cannot expand may set any option. */
 	if (strpbrk(pattern, "%$") || r->depth >= DEPTH_MAX || r->files >= FILES_MAX)
 		add_all(&r->s->special, block);
 	else
 		read_files(r, full, block);
-	free(full);
 }
 
 /* `block` has the patterns of the Host line above; it is empty if any host may be meant. */
 static void read_line(struct reading *r, const char *line, struct strs *block)
 {
-	struct strs words = {0};
-	char *keyword = ssh_config_split(&words, line);
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP_FREE char *keyword = ssh_config_split(&words, line);
 
 	if (str_eq(keyword, "host") || str_eq(keyword, "match"))
 		strs_finish(block);
@@ -104,46 +103,36 @@ static void read_line(struct reading *r, const char *line, struct strs *block)
 				add_all(&r->s->kerberos, block);
 		}
 	}
-	strs_finish(&words);
-	free(keyword);
 }
 
 static void read_files(struct reading *r, const char *pattern, const struct strs *outer)
 {
-	struct strs paths = {0};
+	CLEANUP(strs_finish) struct strs paths = {0};
 
 	strs_add(&r->s->globs, pattern);
 	find_files(&paths, &r->s->stamp, pattern);
 	r->depth++;
 	for (size_t i = 0; i < paths.n; i++, r->files++) {
-		struct strs lines = {0}, block = {0};
-		struct buf text = {0};
+		CLEANUP(strs_finish) struct strs lines = {0}, block = {0};
+		CLEANUP(buf_finish) struct buf text = {0};
 
 		add_all(&block, outer);
 		if (!file_read(&text, paths.v[i], FILE_MAX, NULL))
 			strs_split(&lines, buf_str(&text), '\n');
 		for (size_t k = 0; k < lines.n; k++)
 			read_line(r, lines.v[k], &block);
-		strs_finish(&block);
-		strs_finish(&lines);
-		buf_finish(&text);
 	}
 	r->depth--;
-	strs_finish(&paths);
 }
 
 static bool is_current(const struct settings *s)
 {
-	struct strs paths = {0};
-	struct buf stamp = {0};
-	bool same;
+	CLEANUP(strs_finish) struct strs paths = {0};
+	CLEANUP(buf_finish) struct buf stamp = {0};
 
 	for (size_t i = 0; i < s->globs.n; i++)
 		find_files(&paths, &stamp, s->globs.v[i]);
-	same = s->version && str_eq(buf_str(&stamp), buf_str(&s->stamp));
-	strs_finish(&paths);
-	buf_finish(&stamp);
-	return same;
+	return s->version && str_eq(buf_str(&stamp), buf_str(&s->stamp));
 }
 
 void settings_update(struct settings *s, const char *file)

@@ -128,7 +128,7 @@ void ssh_unblock(struct transport *t, const char *host)
 
 static void free_ssh(struct transport *t)
 {
-	struct ssh *ssh = (struct ssh *)t;
+	CLEANUP_FREE struct ssh *ssh = (struct ssh *)t;
 
 	while (ssh->sessions)
 		session_free(ssh->sessions, NULL);
@@ -144,7 +144,6 @@ static void free_ssh(struct transport *t)
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		free(ssh->key[i]);
 	free(ssh->agent);
-	free(ssh);
 	libssh2_exit();
 }
 
