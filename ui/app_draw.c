@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/buf.h"
 #include "base/file.h"
@@ -93,11 +92,11 @@ static bool lacks_server(const struct app *a)
 static void add_sweep(struct app *a, struct draw *d, struct buf *out)
 {
 	const struct snap_sweep *sw = &a->snap->sweep;
-	char age[16];
+	char ago[AGO_MAX];
 
-	draw_age_text(d, age, sizeof age, sw->ended_ms);
+	draw_ago_text(d, ago, sw->ended_ms);
 	if (sw->ended_ms)
-		buf_addf(out, "last sweep %s%s", age, strcmp(age, "now") == 0 ? "" : " ago");
+		buf_addf(out, "last sweep %s", ago);
 	else if (!sw->started_ms)
 		buf_adds(out, "no sweep yet");
 	else if (lacks_server(a))
@@ -122,13 +121,13 @@ static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, in
 		add_fitting(a, out, room, " · stops when you quit");
 	if (s->oldest_ms && !s->hosts_pending) {
 		draw_age_text(d, age, sizeof age, s->oldest_ms);
-		snprintf(piece, sizeof piece, " · oldest %s", strcmp(age, "now") == 0 ? "0s" : age);
+		snprintf(piece, sizeof piece, " · oldest %s",
+			d->now_ms - s->oldest_ms < AGE_NOW_MS ? "0s" : age);
 		add_fitting(a, out, room, piece);
 	}
 	if (s->sweep.ended_ms && s->sweep.next_ms && !lacks_server(a)) {
 		draw_until_text(d, age, sizeof age, s->sweep.next_ms);
-		snprintf(piece, sizeof piece, " · next %s%s", strcmp(age, "now") == 0 ? "" : "in ",
-			age);
+		snprintf(piece, sizeof piece, " · next %s", age);
 		add_fitting(a, out, room, piece);
 	}
 }
@@ -143,27 +142,27 @@ static int draw_badge(struct app *a, int x, int limit, enum role_id role, const 
 
 static int draw_unpushed(struct app *a, int x, int limit)
 {
-	char since[32], text[48];
+	char since[16], text[48];
 
 	if (!a->snap->unpushed_ms)
 		return x;
-	draw_since_text(since, sizeof since, a->snap->unpushed_ms, app_now(a));
-	snprintf(text, sizeof text, "not pushed %s", since);
+	draw_time_text(since, sizeof since, a->snap->unpushed_ms, app_now(a));
+	snprintf(text, sizeof text, "not pushed since %s", since);
 	return draw_badge(a, x, limit, AS_WARN, text);
 }
 
 static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 {
 	int64_t last = snapshot_silent_since(a->snap, d->now_ms);
-	char since[32], text[48];
+	char since[16], text[48];
 
 	if (!last) {
 		if (d->change_ms > 2 * AGE_LEAST_MS) /* no event reports that sweeps have stopped */
 			d->change_ms = 2 * AGE_LEAST_MS;
 		return x;
 	}
-	draw_since_text(since, sizeof since, last, d->now_ms);
-	snprintf(text, sizeof text, "NO NEWS SINCE%s", since + strcspn(since, " "));
+	draw_time_text(since, sizeof since, last, d->now_ms);
+	snprintf(text, sizeof text, "NO NEWS SINCE %s", since);
 	return draw_badge(a, x, limit, AS_ALARM, text);
 }
 
@@ -176,7 +175,8 @@ static void add_user(struct app *a, struct buf *out)
 		buf_addf(out, "%s%s", a->user[0] ? "@" : " ", a->host);
 }
 
-static void add_crumbs(struct app *a, struct buf *out)
+/* Append the breadcrumbs from the page `first` on. */
+static void add_crumbs(struct app *a, size_t first, struct buf *out)
 {
 	if (a->page_count == 1 && a->joining) {
 		buf_adds(out, "connecting to the server ...");
@@ -186,10 +186,10 @@ static void add_crumbs(struct app *a, struct buf *out)
 		add_user(a, out);
 		return;
 	}
-	for (size_t i = 1; i < a->page_count; i++) {
+	for (size_t i = first; i < a->page_count; i++) {
 		const struct open_page *p = &a->pages[i];
 
-		buf_adds(out, i > 1 ? " › " : "");
+		buf_adds(out, i > first ? " › " : i > 1 ? "› " : "");
 		if (p->class->crumb)
 			p->class->crumb(p->state, out);
 		else
@@ -198,13 +198,13 @@ static void add_crumbs(struct app *a, struct buf *out)
 }
 
 /* Drop the first breadcrumbs until the rest fits: the last one says where the user is. */
-static void shorten_crumbs(const struct canvas *c, struct buf *crumbs, int room)
+static void shorten_crumbs(struct app *a, struct buf *crumbs, int room)
 {
-	const char *next;
-
-	while (crumbs->len && canvas_cells(c, crumbs->data) > room &&
-		(next = strstr(crumbs->data, " › ")))
-		buf_consume(crumbs, (size_t)(next - crumbs->data) + 1);
+	for (size_t i = 2; i < a->page_count && canvas_cells(&a->now, buf_str(crumbs)) > room;
+		i++) {
+		buf_finish(crumbs);
+		add_crumbs(a, i, crumbs);
+	}
 }
 
 static void draw_header(struct app *a, struct draw *d)
@@ -224,7 +224,7 @@ static void draw_header(struct app *a, struct draw *d)
 		limit = c->w / 2 - 1;
 	if (a->page_count == 1)
 		visit_text(&news, &a->visit, d->now_ms);
-	add_crumbs(a, &left);
+	add_crumbs(a, 1, &left);
 	x = 1;
 	if (a->spec->read_only || (a->role == ROLE_VIEWER && !a->joining))
 		x = draw_badge(a, x, limit, AS_BADGE, "READ-ONLY");
@@ -238,7 +238,7 @@ static void draw_header(struct app *a, struct draw *d)
 	x = draw_unpushed(a, x, limit);
 	if (a->snap->channel_error)
 		x = draw_badge(a, x, limit, AS_ALARM, "CHANNEL FAILED");
-	shorten_crumbs(c, &left, limit - x);
+	shorten_crumbs(a, &left, limit - x);
 	if (a->snap->silences[SILENCE_MAINTENANCE])
 		x = draw_badge(a, x, limit, AS_BADGE, "MAINTENANCE");
 	x = canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left)) + 2;
@@ -267,11 +267,11 @@ static int draw_hint(struct app *a, enum action_id action, int x, int y, int lim
 {
 	const char *hint =
 		action == DO_FILTER && !app_list(a) ? "search" : action_table[action].hint;
-	char key[32];
+	char key[KEY_NAME_MAX];
 
 	keymap_key(&a->keymap, action, key, sizeof key);
-	if (a->term->ascii && strcmp(key, "⏎") == 0)
-		snprintf(key, sizeof key, "enter");
+	if (a->term->ascii && keymap_first(&a->keymap, action) == KEYCODE_ENTER)
+		key_name(key, KEYCODE_ENTER);
 	return draw_key(&a->now, key, hint, x, y, limit);
 }
 

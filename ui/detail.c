@@ -32,16 +32,15 @@ void detail_hosts(struct text *t, const char *hosts)
 
 void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms, const char *tail)
 {
-	char age[16], when[TIME_RFC3339], value[96];
+	char ago[AGO_MAX], when[TIME_RFC3339], value[96];
 
 	if (!at_ms) {
 		detail_pair(t, name, AS_DIM, "never");
 		return;
 	}
-	draw_age_text(d, age, sizeof age, at_ms);
+	draw_ago_text(d, ago, at_ms);
 	time_format(when, at_ms);
-	snprintf(value, sizeof value, "%s%s%s   %s", age, strcmp(age, "now") == 0 ? "" : " ago",
-		tail, when);
+	snprintf(value, sizeof value, "%s%s   %s", ago, tail, when);
 	detail_pair(t, name, AS_TEXT, value);
 }
 
@@ -288,7 +287,7 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal *p)
 {
 	CLEANUP_FREE char *hosts = strs_join(&p->hosts, " ");
-	char age[16], expires[24];
+	char expires[24];
 
 	text_addf(t, AS_STRONG, " %s", p->id);
 	text_addf(t, AS_TEXT, "   %s\n\n", proposal_state_name(p->state));
@@ -301,8 +300,7 @@ void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal 
 	if (p->plan)
 		detail_pair(t, "plan", AS_TEXT, p->plan);
 	if (p->state == PROPOSAL_PROPOSED && p->expires_ms) {
-		draw_until_text(d, age, sizeof age, p->expires_ms);
-		snprintf(expires, sizeof expires, "%s%s", strcmp(age, "now") ? "in " : "", age);
+		draw_until_text(d, expires, sizeof expires, p->expires_ms);
 		detail_pair(t, "expires", AS_TEXT, expires);
 	}
 	if (p->note)

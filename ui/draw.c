@@ -23,6 +23,21 @@ void draw_age_text(struct draw *d, char *out, size_t size, int64_t since_ms)
 		d->change_ms = next;
 }
 
+void ago_format(char out[AGO_MAX], int64_t age_ms)
+{
+	char age[AGE_MAX];
+
+	age_format(age, age_ms);
+	snprintf(out, AGO_MAX, "%s%s", age, age_ms < AGE_NOW_MS ? "" : " ago");
+}
+
+void draw_ago_text(struct draw *d, char out[AGO_MAX], int64_t since_ms)
+{
+	draw_age_text(d, out, AGO_MAX, since_ms);
+	if (since_ms > 0)
+		ago_format(out, d->now_ms - since_ms);
+}
+
 void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms)
 {
 	int64_t left = at_ms - d->now_ms;
@@ -33,19 +48,18 @@ void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms)
 		return;
 	}
 	age_format(age, left);
-	snprintf(out, size, "%s", age);
+	snprintf(out, size, "%s%s", left < AGE_NOW_MS ? "" : "in ", age);
 	if (left % 1000 + 1 < d->change_ms)
 		d->change_ms = left < 60000 ? left % 1000 + 1 : left % 60000 + 1;
 }
 
-void draw_since_text(char *out, size_t size, int64_t at_ms, int64_t now_ms)
+void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms)
 {
 	bool today = now_ms - at_ms < 20 * 3600 * 1000;
 	time_t at = (time_t)(at_ms / 1000);
 	struct tm tm;
 
-	if (!localtime_r(&at, &tm) ||
-		!strftime(out, size, today ? "since %H:%M" : "since %Y-%m-%d", &tm))
+	if (!localtime_r(&at, &tm) || !strftime(out, size, today ? "%H:%M" : "%Y-%m-%d", &tm))
 		out[0] = '\0';
 }
 

@@ -9,6 +9,9 @@
 #include "model/finding.h"
 #include "ui/canvas.h"
 
+#define AGO_MAX 16
+#define AGE_NOW_MS 1000 /* younger ages are shown as "now" */
+
 struct filter;
 struct text;
 
@@ -22,10 +25,13 @@ struct draw {
 
 /* The age of a wall-clock time, as in "12s"; "" for 0. */
 void draw_age_text(struct draw *d, char *out, size_t size, int64_t since_ms);
-/* The time left until at_ms, as in "48s", or "now". */
+/* The same as in "12s ago", or "now". */
+void draw_ago_text(struct draw *d, char out[AGO_MAX], int64_t since_ms);
+void ago_format(char out[AGO_MAX], int64_t age_ms);
+/* The time left until at_ms, as in "in 48s", or "now". */
 void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms);
-/* "since 23:10" in local time, or with the day if it is longer ago. */
-void draw_since_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
+/* "23:10" in local time, or the day if it is longer ago. */
+void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
 enum role_id state_role(enum finding_state s);
 
 struct frame {

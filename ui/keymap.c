@@ -268,14 +268,22 @@ static bool is_lost(const struct keymap *m, enum action_id a, int32_t key)
 	return false;
 }
 
+int32_t keymap_first(const struct keymap *m, enum action_id a)
+{
+	for (size_t i = 0; i < KEYMAP_KEYS_MAX && m->keys[a][i]; i++)
+		if (!is_lost(m, a, m->keys[a][i]))
+			return m->keys[a][i];
+	return 0;
+}
+
 void keymap_key(const struct keymap *m, enum action_id a, char *out, size_t size)
 {
+	int32_t key = keymap_first(m, a);
 	char word[KEY_NAME_MAX] = "";
 
-	for (size_t i = 0; !word[0] && i < KEYMAP_KEYS_MAX && m->keys[a][i]; i++)
-		if (!is_lost(m, a, m->keys[a][i]))
-			key_name(word, m->keys[a][i]);
-	snprintf(out, size, "%s", strcmp(word, "enter") == 0 ? "⏎" : word);
+	if (key)
+		key_name(word, key);
+	snprintf(out, size, "%s", key == KEYCODE_ENTER ? "⏎" : word);
 }
 
 void keymap_keys(const struct keymap *m, enum action_id a, char *out, size_t size)

@@ -48,7 +48,9 @@ void keymap_conflicts(const struct keymap *m, struct strs *out);
 /* The action of a key in these contexts, or DO_COUNT. Letters of other alphabets work like the
  * Latin ones on the same keys. */
 enum action_id keymap_find(const struct keymap *m, int32_t key, unsigned contexts);
-/* Write the first key of an action, or "". */
+/* The first key of an action, or 0. */
+int32_t keymap_first(const struct keymap *m, enum action_id a);
+/* Write the name of that key, or "". */
 void keymap_key(const struct keymap *m, enum action_id a, char *out, size_t size);
 /* Write all keys of an action, separated by blanks. */
 void keymap_keys(const struct keymap *m, enum action_id a, char *out, size_t size);

@@ -90,7 +90,7 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 /* Repeat the lines of the view that say what else the change may affect. */
 static void add_radius(struct text *t, const struct view *v)
 {
-	static const char name[] = "radius\t";
+	static const char name[] = VIEW_RADIUS "\t";
 	CLEANUP(buf_finish) struct buf line = {0};
 
 	for (size_t i = 0; i < v->line_count; i++)

@@ -73,15 +73,15 @@ static void draw_host(struct app *a, const struct list_page *p, struct draw *d, 
 {
 	const struct snap_host *h = snapshot_host(a->snap, p->about.host);
 	CLEANUP_FREE char *tags = NULL;
-	char age[16], line[256];
+	char ago[AGO_MAX], line[256];
 
 	if (!h || at->h < 5)
 		return;
 	tags = strs_join(&h->tags, " ");
-	draw_age_text(d, age, sizeof age, h->at_ms);
-	snprintf(line, sizeof line, "%s  %s  %s  %s%s%s", h->address ? h->address : "",
+	draw_ago_text(d, ago, h->at_ms);
+	snprintf(line, sizeof line, "%s  %s  %s  %s%s", h->address ? h->address : "",
 		h->transport ? h->transport : "", tags, h->at_ms ? "checked " : "not checked yet",
-		age, h->at_ms && strcmp(age, "now") != 0 ? " ago" : "");
+		ago);
 	canvas_fit(d->c, at->x + 1, at->y, at->x + at->w, AS_DIM, line + strspn(line, " "));
 	if (h->error)
 		canvas_fit(d->c, at->x + 1, at->y + 1, at->x + at->w, AS_CRIT, h->error);

@@ -3,7 +3,6 @@
 #include "config.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/mem.h"
 #include "base/strs.h"
@@ -39,24 +38,13 @@ static void refuse(struct proposing *p, const char *why)
 				   : xstrdup(why);
 }
 
-/* The id of the new proposal, or of the one that has the same plan. Heap; NULL if there is none. */
-static char *id_of(const struct doc *result, const struct err *error)
-{
-	size_t n = error ? strcspn(error->msg, " ") : 0;
-
-	if (!error)
-		return xstrdup(doc_get_str(result, "id", ""));
-	if (error->code == ERR_CONFLICT && str_starts(error->msg + n, " already proposes"))
-		return xstrndup(error->msg, n);
-	return NULL;
-}
-
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct proposing *p = state;
-	CLEANUP_FREE char *id = id_of(result, error);
+	/* The new proposal, or the one that has the same plan. */
+	const char *id = error ? error->existing : doc_get_str(result, "id", "");
 
-	if (!id) {
+	if (error && !*id) {
 		refuse(p, error->msg);
 		return;
 	}

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/outage.h"
@@ -57,20 +56,20 @@ static void refer_to(struct list *l, const struct finding *f, const struct findi
 	r->age_ms = state == FINDING_OK ? f->at_ms : f->since_ms;
 }
 
-/* Show the date of a backup (backup_age in prelude.jq) as an age, which fits. Caller frees. */
-static char *item_text(const struct finding_item *item, int64_t now_ms)
+/* Show the date of a backup as an age, which fits. */
+static void describe_item(struct row *r, const struct finding_item *item, int64_t now_ms)
 {
-	char date[TIME_RFC3339] = "", age[AGE_MAX];
-	const char *text = item->text ? item->text : "";
-	int64_t at_ms;
-	int end = 0;
+	char ago[AGO_MAX];
 
-	if (sscanf(text, "newest is from %20s%n", date, &end) != 1 || !time_parse(date, &at_ms) ||
-		at_ms > now_ms)
-		return xasprintf("%s  %s", item->name, text);
-	age_format(age, now_ms - at_ms);
-	return xasprintf("%s  last %s%s%s", item->name, age, str_eq(age, "now") ? "" : " ago",
-		str_starts(text + end, ", more than") ? "" : text + end);
+	if (item->backup_ms <= 0 || item->backup_ms > now_ms) {
+		r->text = xasprintf("%s  %s", item->name, item->text ? item->text : "");
+		return;
+	}
+	ago_format(ago, now_ms - item->backup_ms);
+	r->text = xasprintf("%s  last %s%s", item->name, ago,
+		item->verified && item->state == FINDING_OK ? ", verified" : "");
+	r->head = strlen(item->name);
+	r->keep = strnlen(r->text + r->head, strlen("  last 32h ago,"));
 }
 
 static void describe_finding(struct row *r, const struct rows_input *in)
@@ -84,17 +83,16 @@ static void describe_finding(struct row *r, const struct rows_input *in)
 	r->dim = f->condition == CONDITION_NOT_LOOKED;
 	r->name = xstrdup(f->host);
 	r->subject.item = item ? xstrdup(item->name) : NULL;
-	r->text = item ? item_text(item, in->now_ms) : xstrdup(summary);
+	if (item)
+		describe_item(r, item, in->now_ms);
+	else
+		r->text = xstrdup(summary);
 	r->subject.host = xstrdup(f->host);
 	r->subject.check = xstrdup(f->check);
 	if (item && !str_empty(item->text))
 		summary = item->text;
 	r->status = xasprintf("%s on %s: %s", item ? item->name : f->check, f->host, summary);
 	rows_show_silence(r, f, in);
-	if (item && str_starts(summary, "newest is from ") && str_starts(r->text, item->name)) {
-		r->head = strlen(item->name);
-		r->keep = strnlen(r->text + r->head, strlen("  last 32h ago,"));
-	}
 }
 
 /* Add a complete row, which the caller may change. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "model/auto_state.h"
 #include "store/read.h"
 #include "ui/auto.h"
 
@@ -24,6 +25,13 @@ const char *auto_value(const char *line)
 	return line + strnlen(line, AUTO_LABEL_WIDTH);
 }
 
+static enum auto_state read_state(struct reader *r, const char *name)
+{
+	CLEANUP_FREE char *state = NULL;
+
+	return auto_state_parse(reader_doc(r, AUTO_STATE_DOC, name, &state, NULL) ? NULL : state);
+}
+
 static void class_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -33,6 +41,7 @@ static void class_rows(
 	if (in->reader && reader_docs(in->reader, source->name, &names, &e))
 		list_add(l, NULL)->name = xstrdup(e.msg);
 	for (size_t i = 0; i < names.n; i++) {
+		enum auto_state state = read_state(in->reader, names.v[i]);
 		struct row *r = list_add(l, names.v[i]);
 		CLEANUP(strs_finish) struct strs lines = {0};
 
@@ -40,8 +49,8 @@ static void class_rows(
 		r->name = xstrdup(names.v[i]);
 		r->text = xstrdup(lines.n ? auto_value(lines.v[0]) : "");
 		r->status = xstrdup(r->text);
-		r->sign = str_starts(r->text, "stopped");
-		r->dim = str_starts(r->text, "not earned");
+		r->sign = state == AUTO_STATE_STOPPED;
+		r->dim = state == AUTO_STATE_INELIGIBLE;
 		r->state = r->sign ? FINDING_WARN : r->dim ? FINDING_OK : FINDING_DRIFT;
 		subject_copy(&r->subject, &(struct subject){.kind = source->name, .name = r->name});
 	}

@@ -451,8 +451,11 @@ static void news_rows(struct list *l, const struct rows_source *source, const st
 static void news_summary(
 	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
+	char since[16];
+
 	(void)source;
-	draw_since_text(out, size, in->visit->listed.at_ms, in->now_ms);
+	draw_time_text(since, sizeof since, in->visit->listed.at_ms, in->now_ms);
+	snprintf(out, size, "since %s", since);
 }
 
 const struct rows_source rows_news = {

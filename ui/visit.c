@@ -128,8 +128,8 @@ void visit_text(struct buf *out, const struct visit *v, int64_t now_ms)
 		if (finding_state_rank(to) > finding_state_rank(worst))
 			worst = to;
 	}
-	draw_since_text(since, sizeof since, v->since.at_ms, now_ms);
-	buf_addf(out, "%s  %s", since, v->news.cut ? "at least " : "");
+	draw_time_text(since, sizeof since, v->since.at_ms, now_ms);
+	buf_addf(out, "since %s  %s", since, v->news.cut ? "at least " : "");
 	if (worst != FINDING_OK) {
 		buf_addf(out, "%zu new %s%s", counts[worst], finding_state_sign(worst, false),
 			counts[FINDING_OK] ? ", " : "");

@@ -76,7 +76,7 @@ items: |
      + if .finished then backup_age(.newest; $limit; $now)
        elif $now - .newest > $limit then crit("no finished snapshot")
        else warn("its first backup has not finished") end
-     | if $verified then .text += ", verified" else . end]
+     | if $verified then .text += ", verified" | .verified = true else . end]
 ok: >
   "\(.kept | count_text("snapshot"; "snapshots")) of \(.groups | length
     | count_text("group"; "groups")), the newest of each less than \(.limit | age_text) old, \(.verified) verified"

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -46,6 +47,7 @@ int err_set(struct err *e, enum err_code code, const char *fmt, ...)
 	set_message(e, fmt, ap, "", "");
 	va_end(ap);
 	e->code = code;
+	e->existing[0] = '\0';
 	return -1;
 }
 
@@ -71,6 +73,14 @@ int err_sys(struct err *e, int errnum, const char *fmt, ...)
 	set_message(e, fmt, ap, ": ", strerror(errnum));
 	va_end(ap);
 	e->code = code_of_errno(errnum);
+	e->existing[0] = '\0';
+	return -1;
+}
+
+int err_existing(struct err *e, const char *id)
+{
+	if (e)
+		snprintf(e->existing, sizeof e->existing, "%s", id);
 	return -1;
 }
 

@@ -20,19 +20,24 @@ enum err_code {
 };
 
 #define ERR_MSG_MAX 768
+#define ERR_ID_MAX 24
 
 struct err {
 	enum err_code code;
 	char msg[ERR_MSG_MAX];
+	char existing[ERR_ID_MAX]; /* the id of what a request would duplicate; otherwise "" */
 };
 
-/* Set code and message and return -1. All err functions accept e == NULL. */
+/* Set code and message, clear `existing`, and return -1. All err functions accept e == NULL. */
 int err_set(struct err *e, enum err_code code, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
 
 /* Append ": strerror(errnum)" to the message. The code is ERR_MISSING for ENOENT, ERR_TIMEOUT for
  * ETIMEDOUT, otherwise ERR_FAIL. */
 int err_sys(struct err *e, int errnum, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+
+/* Set e->existing, after err_set, and return -1. */
+int err_existing(struct err *e, const char *id);
 
 /* Put text and ": " before the message and return -1. */
 int err_prefix(struct err *e, const char *fmt, ...) __attribute__((format(printf, 2, 3)));

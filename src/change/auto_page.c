@@ -1,12 +1,14 @@
-/* The page of a class. Its first line is "state    " and one of "acts", "stopped", "offered" and
- * "not earned", which lists show. */
+/* The page of a class. Lists show its first line. */
 #include "config.h"
+
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "change/auto_int.h"
 #include "estate/intent.h"
+#include "model/auto_state.h"
 
 /* The chance of at most `wrong` mistakes in n decisions, if one in `one_in` is wrong. */
 static double chance(int wrong, int n, int one_in)
@@ -118,6 +120,18 @@ static void write_page(
 	auto_write_record(out, a, k);
 }
 
+static int publish_state(
+	struct store *s, const struct auto_class *k, const char *missing, struct err *e)
+{
+	enum auto_state state = missing ? AUTO_STATE_INELIGIBLE : AUTO_STATE_OFFERED;
+	const char *name;
+
+	if (k->rule)
+		state = auto_stopped(k) ? AUTO_STATE_STOPPED : AUTO_STATE_ACTIVE;
+	name = auto_state_name(state);
+	return store_put_doc(s, AUTO_STATE_DOC, k->name, name, strlen(name), e);
+}
+
 /* Store the first line, and how many follow. */
 static int publish_line(struct store *s, const char *key, const struct strs *lines, struct err *e)
 {
@@ -140,7 +154,9 @@ int auto_publish(const struct autonomy *a, struct err *e)
 		CLEANUP(buf_finish) struct buf page = {0};
 
 		write_page(&page, a, k, missing);
-		rc = store_put_doc(s, "auto", k->name, buf_str(&page), page.len, e);
+		rc = store_put_doc(s, "auto", k->name, buf_str(&page), page.len, e)
+			     ? -1
+			     : publish_state(s, k, missing, e);
 		strs_add(&names, k->name);
 		if (k->rule && auto_stopped(k))
 			strs_addf(&stopped, "%s (%s)", auto_stopped(k), k->rule->name);
@@ -148,6 +164,7 @@ int auto_publish(const struct autonomy *a, struct err *e)
 			strs_add(&offered, k->name);
 	}
 	if (rc || store_keep_docs(s, "auto", &names, e) ||
+		store_keep_docs(s, AUTO_STATE_DOC, &names, e) ||
 		publish_line(s, "auto_stopped", &stopped, e) ||
 		publish_line(s, "auto_offered", &offered, e))
 		rc = -1;

@@ -157,9 +157,11 @@ static int check_waiting(
 			continue;
 		waiting++;
 		own += is_own;
-		if (str_eq(p->plan, plan))
-			rc = err_set(e, ERR_CONFLICT, "%s already proposes exactly this (%s)",
-				p->id, proposal_state_name(p->state));
+		if (str_eq(p->plan, plan)) {
+			err_set(e, ERR_CONFLICT, "%s already proposes exactly this (%s)", p->id,
+				proposal_state_name(p->state));
+			rc = err_existing(e, p->id);
+		}
 	}
 	if (rc == 0 && own >= WAITING_PER_USER_MAX)
 		rc = err_set(e, ERR_LIMIT, "%zu proposals by %s are waiting; withdraw some first",

@@ -324,7 +324,7 @@ static void add_facts(struct view *v, const struct decide_view *in)
 		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
 	add_key(v, "boundary", SAFE_ASCII, "%s", verdict->boundary);
 	for (size_t i = 0; in->radius && i < in->radius->n; i++)
-		add_key(v, "radius", SAFE_TEXT, "%s", in->radius->v[i]);
+		add_key(v, VIEW_RADIUS, SAFE_TEXT, "%s", in->radius->v[i]);
 	if (in->p->runbook)
 		add_key(v, "runbook", SAFE_ASCII, "%s", in->p->runbook);
 }

@@ -123,6 +123,7 @@ static int read_message(struct wire_message *out, const struct doc *d, struct er
 	out->kind = WIRE_ERROR;
 	err_set(&out->error, err_code_parse(doc_get_str(error, "code", "fail")), "%s",
 		doc_get_str(error, "message", "the server gave no reason"));
+	err_existing(&out->error, doc_get_str(error, "existing", ""));
 	return 0;
 }
 
@@ -168,6 +169,10 @@ void wire_put_error(struct buf *out, int64_t id, const struct err *error)
 		"{\"id\":%" PRId64 ",\"ok\":false,\"error\":{\"code\":\"%s\",\"message\":", id,
 		err_code_name(error->code));
 	json_write_str(out, error->msg, strlen(error->msg));
+	if (error->existing[0]) {
+		buf_adds(out, ",\"existing\":");
+		json_write_str(out, error->existing, strlen(error->existing));
+	}
 	buf_adds(out, "}}\n");
 }
 

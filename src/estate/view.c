@@ -66,7 +66,7 @@ int view_from_doc(struct view *out, const struct doc *d, struct err *e)
 
 void view_hash(char out[SHA256_HEX], const struct view *v)
 {
-	static const char ageing[] = "radius\t" VIEW_BACKUP;
+	static const char ageing[] = VIEW_RADIUS "\t" VIEW_BACKUP;
 	/* Without a limit: two texts cut at the same place would have the same hash. */
 	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
 

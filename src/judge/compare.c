@@ -83,6 +83,14 @@ static void judge_rules(struct verdict_list *l, const struct doc *check, const s
 	}
 }
 
+/* Convert seconds since the epoch to milliseconds; 0 if that is no time before the year 10000. */
+static int64_t backup_time(const struct doc *seconds)
+{
+	double at = doc_real(seconds);
+
+	return at > 0 && at < 253402300800.0 ? (int64_t)at * 1000 : 0;
+}
+
 static void take_items(struct verdict_list *l, struct finding *out, const struct doc *items)
 {
 	for (size_t i = 0; i < doc_len(items) && out->item_count < ITEMS_MAX; i++) {
@@ -92,6 +100,8 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
+		item->backup_ms = backup_time(doc_get(at, "backup_at"));
+		item->verified = doc_get_bool(at, "verified", false);
 		if (!finding_verdict_parse(doc_get_str(at, "state", "unknown"), &item->state))
 			item->state = FINDING_UNKNOWN;
 		if (item->state == FINDING_OK)

@@ -193,6 +193,8 @@ static void put_finding(struct packet_out *w, const struct finding *f)
 		packet_put_str(w, f->items[i].name);
 		packet_put_int(w, f->items[i].state);
 		packet_put_str(w, f->items[i].text);
+		packet_put_int(w, f->items[i].backup_ms);
+		packet_put_int(w, f->items[i].verified);
 	}
 	packet_put_int(w, (int64_t)f->metric_count);
 	for (size_t i = 0; i < f->metric_count; i++) {
@@ -268,6 +270,8 @@ static void get_rows(struct finding *f, struct packet_in *in)
 		f->items[i].name = take_text(in);
 		f->items[i].state = (enum finding_state)packet_get_enum(in, FINDING_WAIVED);
 		f->items[i].text = take_text(in);
+		f->items[i].backup_ms = packet_get_int(in);
+		f->items[i].verified = packet_get_int(in) != 0;
 	}
 	f->metric_count = f->metric_cap = packet_get_count(in, ROWS_MAX);
 	f->metrics = xcalloc(f->metric_count + 1, sizeof *f->metrics);

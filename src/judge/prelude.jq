@@ -60,9 +60,9 @@ def together($fine): if length == 0 then ok($fine) else {state: (map(.state) | w
 # Judge a series of backups by the time of the newest one.
 def backup_age($newest; $limit; $now):
   if $newest == null then unknown("the newest has no readable date")
-  elif $now - $newest > $limit then crit("newest is from \($newest | todate), more than \($limit | age_text) ago")
+  elif $now - $newest > $limit then crit("newest is from \($newest | todate), more than \($limit | age_text) ago") + {backup_at: $newest}
   elif $newest > $now + 3600 then warn("newest is from the future, \($newest | todate): check the clocks")
-  else ok("newest is from \($newest | todate)") end;
+  else ok("newest is from \($newest | todate)") + {backup_at: $newest} end;
 # True if fleet.yml sets the param, false if it has its default.
 def is_set($all; $name): $all[$name] != null and ($all.opsdeck_defaults | list | holds($name) | not);
 # How many seconds before its end to report a certificate {starts, ends}. The param $name gives the days.

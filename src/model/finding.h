@@ -45,6 +45,8 @@ struct finding_item {
 	char *name;
 	enum finding_state state;
 	char *text;
+	int64_t backup_ms; /* of a series of backups: when the newest was made; otherwise 0 */
+	bool verified;	   /* that backup has been verified */
 };
 
 struct finding {

@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/model/auto_state.c src/model/auto_state.h \
 	src/model/agent_files.c src/model/agent_files.h \
 	src/model/alert.c src/model/alert.h \
 	src/model/as_root.c src/model/as_root.h \

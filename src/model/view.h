@@ -24,6 +24,9 @@ enum view_kind {
 	VIEW_KIND_COUNT
 };
 
+/* The name of the VIEW_KEY lines that say what else a change may affect. */
+#define VIEW_RADIUS "radius"
+
 struct view_line {
 	enum view_kind kind;
 	int old_no, new_no;

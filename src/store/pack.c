@@ -10,7 +10,8 @@
 #include "base/buf.h"
 #include "base/mem.h"
 
-#define FIELDS 3
+#define METRIC_FIELDS 3
+#define ITEM_FIELDS 5
 
 static void add_field(struct buf *out, const char *s, char end)
 {
@@ -57,12 +58,16 @@ void pack_metrics(struct buf *out, const struct finding *f)
 
 void pack_items(struct buf *out, const struct finding *f)
 {
+	char backup[24];
 	size_t i;
 
 	for (i = 0; i < f->item_count; i++) {
+		snprintf(backup, sizeof backup, "%lld", (long long)f->items[i].backup_ms);
 		add_field(out, f->items[i].name, '\t');
 		add_field(out, finding_state_name(f->items[i].state), '\t');
-		add_field(out, f->items[i].text, '\n');
+		add_field(out, f->items[i].text, '\t');
+		add_field(out, backup, '\t');
+		add_field(out, f->items[i].verified ? "verified" : "", '\n');
 	}
 }
 
@@ -89,15 +94,15 @@ static char *take_field(const char **s, char *end)
 
 /* Split the next line of *s into its fields. Return false, and no fields, if their number is wrong.
  */
-static bool take_line(const char **s, char *fields[FIELDS])
+static bool take_line(const char **s, char **fields, size_t count)
 {
 	char end = '\t', *extra;
 	size_t n = 0;
 
-	memset(fields, 0, FIELDS * sizeof *fields);
-	while (end == '\t' && n < FIELDS)
+	memset(fields, 0, count * sizeof *fields);
+	while (end == '\t' && n < count)
 		fields[n++] = take_field(s, &end);
-	if (n == FIELDS && end != '\t')
+	if (n == count && end != '\t')
 		return true;
 	while (end == '\t') {
 		extra = take_field(s, &end);
@@ -110,11 +115,11 @@ static bool take_line(const char **s, char *fields[FIELDS])
 
 void unpack_metrics(struct finding *f, const char *s)
 {
-	char *fields[FIELDS];
+	char *fields[METRIC_FIELDS];
 	struct metric *m;
 
 	while (s != NULL && *s != '\0') {
-		if (!take_line(&s, fields))
+		if (!take_line(&s, fields, METRIC_FIELDS))
 			continue;
 		m = ARR_ADD(f->metrics, f->metric_count, f->metric_cap);
 		m->name = fields[0];
@@ -127,17 +132,21 @@ void unpack_metrics(struct finding *f, const char *s)
 
 void unpack_items(struct finding *f, const char *s)
 {
-	char *fields[FIELDS];
+	char *fields[ITEM_FIELDS];
 	struct finding_item *it;
 	enum finding_state state;
 
 	while (s != NULL && *s != '\0') {
-		if (!take_line(&s, fields))
+		if (!take_line(&s, fields, ITEM_FIELDS))
 			continue;
 		it = ARR_ADD(f->items, f->item_count, f->item_cap);
 		it->name = fields[0];
 		it->state = finding_state_parse(fields[1], &state) ? state : FINDING_UNKNOWN;
 		it->text = fields[2];
+		it->backup_ms = strtoll(fields[3], NULL, 10);
+		it->verified = *fields[4] != '\0';
 		free(fields[1]);
+		free(fields[3]);
+		free(fields[4]);
 	}
 }

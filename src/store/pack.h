@@ -11,7 +11,7 @@
 struct buf;
 
 void pack_metrics(struct buf *out, const struct finding *f); /* name, unit, value */
-void pack_items(struct buf *out, const struct finding *f);   /* name, state, text */
+void pack_items(struct buf *out, const struct finding *f);   /* struct finding_item */
 
 /* Append what was packed to f; skip broken lines. `s` may be NULL. */
 void unpack_metrics(struct finding *f, const char *s);

@@ -20,6 +20,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/wire.h"
+#include "model/auto_state.h"
 #include "store/read.h"
 #include "store/write.h"
 
@@ -200,8 +201,10 @@ static void stop_auto(struct play *p, struct err *e)
 		"         0 refused, 0 corrected, 0 rolled back, 0 back within 24 h\n"
 		"so       fewer than 1 in 10 wrong (95 %)\n"
 		"would    have acted 33 times, 3 a day at most, on 4 hosts\n";
+	const char *state = auto_state_name(AUTO_STATE_STOPPED);
 
 	must(store_put_doc(p->store, "auto", "/etc/motd@web", page, sizeof page - 1, e), e);
+	must(store_put_doc(p->store, AUTO_STATE_DOC, "/etc/motd@web", state, strlen(state), e), e);
 	must(store_set(p->store, "auto_stopped", "ended by max (motd back)", e), e);
 }
 

@@ -235,8 +235,9 @@ static void a_finding_comes_back_whole(void **state)
 	struct place *p = *state;
 	struct metric metrics[] = {{(char *)"free", (char *)"bytes", 12.25, 0},
 		{(char *)"a\tb\\n", (char *)"", -1e300, 0}};
-	struct finding_item items[] = {{(char *)"x\ty", FINDING_CRIT, (char *)"line\nline"},
-		{(char *)"", FINDING_OK, NULL}};
+	struct finding_item items[] = {
+		{(char *)"x\ty", FINDING_CRIT, (char *)"line\nline", 5000, true},
+		{(char *)"", FINDING_OK, NULL, 0, false}};
 	struct sample sample = {.check = (char *)"sudoers",
 		.command = (char *)"tree",
 		.status = SAMPLE_RAN,
@@ -271,6 +272,9 @@ static void a_finding_comes_back_whole(void **state)
 	assert_string_equal(back.items[0].name, "x\ty");
 	assert_string_equal(back.items[0].text, "line\nline");
 	assert_int_equal(back.items[0].state, FINDING_CRIT);
+	assert_int_equal(back.items[0].backup_ms, 5000);
+	assert_true(back.items[0].verified);
+	assert_false(back.items[1].verified);
 	assert_string_equal(back.items[1].text, "");
 	assert_string_equal(back.facts, "{\"a\":1}");
 	assert_int_equal(back.added, 3);

@@ -91,11 +91,13 @@ static void what_one_end_writes_the_other_reads(void **state)
 
 	buf_reset(&out);
 	err_set(&error, ERR_CONFLICT, "\"moved\"\n");
+	err_existing(&error, "P-1");
 	wire_put_error(&out, 8, &error);
 	assert_int_equal(wire_read_message(&m, out.data, out.len - 1, &e), 0);
 	assert_int_equal(m.kind, WIRE_ERROR);
 	assert_int_equal(m.error.code, ERR_CONFLICT);
 	assert_string_equal(m.error.msg, "\"moved\"\n");
+	assert_string_equal(m.error.existing, "P-1");
 	wire_message_finish(&m);
 
 	buf_reset(&out);
