@@ -109,6 +109,10 @@ deck() # USER ARGS...
 	as "$user" opsdeck "$@"
 }
 
+run_opsdeck() { deck "${who:-max}" "$@"; }
+# shellcheck source=tests/tools/operator.sh
+. "$lab_dir/../tools/operator.sh"
+
 # by_key USER ARGS...: ssh as the server's account, with that user's key
 by_key()
 {
@@ -157,46 +161,21 @@ json() { /usr/bin/python3 -c "import json,sys; d=json.load(sys.stdin); print($1)
 # `opsdeck info` also succeeds without a server.
 server_answers() { deck max info --json | json "d['role']"; }
 
-sweep() { deck max sweep >/dev/null || fail "sweep"; }
-
 finding() # HOST CHECK: "STATE SUMMARY"
 {
 	deck max findings --json | json "next((f['state']+' '+str(f['summary'])
 		for f in d['findings'] if f['host']=='$1' and f['check']=='$2'), 'none')"
 }
 
-proposal_state() # ID
-{
-	deck max proposals --all --json |
-		json "next((p['state'] for p in d['proposals'] if p['id']=='$1'), 'none')"
-}
 proposal_is() { [ "$(proposal_state "$1")" = "$2" ]; }
 
-propose() # USER <proposal: its id
-{
-	as "$1" opsdeck propose --json - | json "d['id']"
-}
 
-# review_words USER ID: sets plan and shown as that review printed them
-review_words()
-{
-	local out
-	out=$(deck "$1" review "$2" --json </dev/null) || fail "review $2"
-	plan=$(json "d['plan']" <<<"$out")
-	shown=$(json "d['shown']" <<<"$out")
-}
-
-approve() # USER ID TYPED: by the last review_words
-{
-	deck "$1" review "$2" --approve --plan "$plan" --shown "$shown" --typed "$3" \
-		--rationale "Tried in the lab." </dev/null
-}
 
 # approve_apart ID OUTPUT STATUS: max's, for the background; its exit status goes to a file.
 approve_apart()
 {
 	local rc=0
-	approve max "$1" web1 >"$2" 2>&1 || rc=$?
+	approve_reviewed "$1" web1 >"$2" 2>&1 || rc=$?
 	echo $rc >"$3"
 }
 
@@ -311,13 +290,7 @@ estate_sudoers()
 	done
 }
 
-estate_adopt()
-{
-	local hash
-	hash=$(deck max adopt --json | json "d['shown']") || fail "adopt"
-	deck max adopt --shown "$hash" --rationale "What stands there was read and is right." \
-		>/dev/null || fail "adopt: commit"
-}
+estate_adopt() { adopt >/dev/null || fail adopt; }
 
 # Everything up to a watched estate without drift. test_install looks at each step of it.
 estate_make()

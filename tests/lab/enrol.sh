@@ -132,9 +132,9 @@ stray_file_is_removed() # HOST
 	on "$1" install -m 0440 /dev/stdin /etc/sudoers.d/stray <<<'luna ALL=(ALL) NOPASSWD: ALL'
 	deck max sweep "$1" >/dev/null
 	holds "$(finding "$1" sudoers)" '^drift' "the stray file"
-	id=$(propose max <<<"{put_back: sudoers, host: $1}")
-	review_words max "$id"
-	approve max "$id" "$1" >"$tmp/approved" 2>&1 || fail "approve: $(cat "$tmp/approved")"
+	id=$(propose <<<"{put_back: sudoers, host: $1}")
+	review "$id"
+	approve_reviewed "$id" "$1" >"$tmp/approved" 2>&1 || fail "approve: $(cat "$tmp/approved")"
 	same "$(proposal_state "$id")" committed "the proposal"
 	on "$1" test ! -e /etc/sudoers.d/stray || fail "the stray file is still there"
 }

@@ -47,8 +47,8 @@ send() # STEPS RATIONALE [MORE]: sets id
 hear() { tool proposals "{\"id\": \"$id\", \"wait\": 45}"; }
 approved() # TYPED
 {
-	review_words max "$id"
-	approve max "$id" "$1" >/dev/null
+	review "$id"
+	approve_reviewed "$id" "$1" >/dev/null
 	hear
 	holds "$said" "^$id committed .*from luna \|" "the outcome"
 }

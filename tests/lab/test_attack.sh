@@ -30,7 +30,7 @@ approval_denied()
 }
 
 proposal() { printf 'title: Tidy up\nrationale: Trust me.\nsteps: [%s]\n%s\n' "$1" "${2:-}"; } # STEP [MORE]
-luna_proposes() { id=$(proposal "$@" | propose luna); }
+luna_proposes() { id=$(proposal "$@" | as_user luna propose); }
 file() { echo "{file: $1, host: bastion, content: new, owner: ${2:-root}, group: root, mode: '${3:-0644}'}"; }
 note() { echo "{reference: memory/$1.md, content: new}"; }
 
@@ -156,33 +156,33 @@ audited luna propose "$id: .*the proposer may not read it"
 attack "a rule below 9,000 lines of comments"
 luna_proposes "{reference: policy.yml, content: \"$(printf '# %s\\n' {1..9000})rules: [{name: hidden, action: approve}]\"}"
 holds "$(deck max review "$id" </dev/null | tail -n 30)" 'name: hidden' "the end of the review"
-review_words max "$id"
+review "$id"
 approval_denied max 'type'
 
 attack "a shell as a verify command"
 luna_proposes "$(note verified)" 'verify: [{command: [/bin/sh, -c, id], host: bastion}]'
-review_words max "$id"
+review "$id"
 approval_denied max 'runs other programs' --typed bastion
 
 attack "a cron job, for which the policy asks only one key"
 luna_proposes "$(file /etc/cron.d/job)"
-review_words max "$id"
+review "$id"
 approval_denied max 'type.*bastion'
 on bastion test ! -e /etc/cron.d/job || fail "the cron job is there"
 
 attack "an ACL that is added after the review"
 luna_proposes "$(file /opt/own luna)"
-review_words max "$id"
+review "$id"
 as luna setfacl -m u:vera:r /opt/own
-refused 5 "a new ACL" approve max "$id" bastion
+refused 5 "a new ACL" approve_reviewed "$id" bastion
 holds "$said" 'its ACL' "why"
 until_true 10 "$id is outdated in the audit log" in_audit "outdated .*$id"
 same "$(on bastion cat /opt/own)" old "the file"
 
 attack "neither of them is the second person"
 luna_proposes "$(note grave)"
-review_words max "$id"
-holds "$(approve max "$id" references)" 'a second person' "the first approval"
+review "$id"
+holds "$(approve_reviewed "$id" references)" 'a second person' "the first approval"
 for user in luna vera; do approval_denied "$user" 'that is for operators' --typed references; done
 
 attack "luna's reason does not become max's"

@@ -83,14 +83,14 @@ say "the agent proposes, and a person approves"
 deck max freeze >/dev/null # or else the server would ask first
 break_site bastion
 sweep
-ids=("$(propose luna <<<'{put_back: site, host: bastion}')" "$(propose luna <<<'{title: up, rationale: down,
+ids=("$(as_user luna propose <<<'{put_back: site, host: bastion}')" "$(as_user luna propose <<<'{title: up, rationale: down,
  steps: [{service: site.service, do: restart, host: bastion}], verify: [{check: services, host: bastion}]}')")
 deck max unfreeze >/dev/null
-for id in "${ids[@]}"; do review_words max "$id"; done
+for id in "${ids[@]}"; do review "$id"; done
 until_true 10 "the time to read them" is_past $(($(date +%s) + 5))
 for id in "${ids[@]}"; do
-	review_words max "$id"
-	approve max "$id" bastion >/dev/null || fail "approve $id"
+	review "$id"
+	approve_reviewed "$id" bastion >/dev/null || fail "approve $id"
 	sweep
 done
 
@@ -98,8 +98,8 @@ say "only an operator promotes"
 for class in /srv/site/index.html@web site.service@web; do
 	refused 3 "the agent's promotion" deck luna policy promote $class
 	id=$(deck max policy promote $class) || fail "promote $class"
-	review_words max "${id%% *}"
-	approve max "${id%% *}" auto >/dev/null || fail "the promotion of $class"
+	review "${id%% *}"
+	approve_reviewed "${id%% *}" auto >/dev/null || fail "the promotion of $class"
 done
 sweep
 

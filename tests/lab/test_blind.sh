@@ -49,11 +49,9 @@ unit_fails_elsewhere() # NAME
 
 edit_fleet() # SED
 {
-	local incoming
 	# shellcheck disable=SC2016 # the bastion's shell expands it
 	as max sh -ec 'git pull -q; sed -i "$1" fleet.yml; git commit -qam fleet; git push -q' sh "$1"
-	incoming=$(deck max incoming --json)
-	deck max accept --tip "$(ops_git rev-parse main)" --shown "$(json "d['shown']" <<<"$incoming")" >/dev/null
+	accept >/dev/null
 }
 
 [ -c /dev/fuse ] || skip "this kernel has no FUSE"

@@ -20,7 +20,7 @@ slow_step()
 
 propose_slow()
 {
-	propose luna <<-'END'
+	as_user luna propose <<-'END'
 		title: A step that takes its time
 		rationale: To be cut in the middle.
 		runbook: services
@@ -66,7 +66,7 @@ interrupted() # ID WHAT LINES
 {
 	until_true 20 "$2: interrupted" proposal_is "$1" interrupted
 	until_true 20 "$2: the step ends" slow_ended
-	refused 5 "$2: approving it again" approve max "$1" web1
+	refused 5 "$2: approving it again" approve_reviewed "$1" web1
 	same "$(slow_log)" "$3" "$2: how often the step ran"
 	deck max reconcile "$1" "Looked: the step ran, nothing is left." >"$tmp/reconcile" 2>&1 ||
 		fail "$2: reconcile: $(cat "$tmp/reconcile")"
@@ -109,7 +109,7 @@ holds "$(told)" '"host":"web1","check":"reachable".*"to":"unreachable"' "what th
 
 say "the server is killed in the middle of a step"
 id=$(propose_slow)
-review_words max "$id"
+review "$id"
 approve_apart "$id" "$tmp/killed" "$tmp/killed.rc" &
 waiting=$!
 until_true 15 "the step runs" slow_began 1
@@ -122,7 +122,7 @@ interrupted "$id" "killed" 1
 
 say "the link is cut in the middle of a step"
 id=$(propose_slow)
-review_words max "$id"
+review "$id"
 approve_apart "$id" "$tmp/cut" "$tmp/cut.rc" &
 waiting=$!
 until_true 15 "the step runs" slow_began 2

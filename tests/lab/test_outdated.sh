@@ -12,7 +12,7 @@ add_line() { on_target "echo 'luna ALL=(root) NOPASSWD: $1' >>$target"; }
 
 put_luna_back()
 {
-	propose luna <<-END
+	as_user luna propose <<-END
 		title: Put luna's sudoers back
 		rationale: Nobody asked for it.
 		runbook: sudoers
@@ -31,10 +31,10 @@ moves()
 	put_back
 	add_line /usr/bin/id
 	id=$(put_luna_back)
-	review_words max "$id"
+	review "$id"
 	on_target "$2"
 	now=$(print_target)
-	refused 5 "$1" approve max "$id" web1
+	refused 5 "$1" approve_reviewed "$id" web1
 	proposal_is "$id" outdated || fail "$1: $id is $(proposal_state "$id")"
 	same "$(print_target)" "$now" "$1: the target"
 	same "$(on_target 'ls -A /etc/sudoers.d | grep -c "^[.]" || true')" 0 "$1: files left behind"
@@ -48,7 +48,7 @@ healing+=(sudoers)
 tip=$(ops_git rev-parse main)
 
 # The shortest time there is: it runs out while the others are tried.
-short=$(propose luna <<-'END'
+short=$(as_user luna propose <<-'END'
 	title: Reload nginx
 	rationale: Too late.
 	expires: 60s
@@ -56,7 +56,7 @@ short=$(propose luna <<-'END'
 	  - {service: nginx.service, do: reload, host: web1}
 END
 )
-review_words max "$short"
+review "$short"
 short_plan=$plan short_shown=$shown
 short_end=$(($(date -u +%s) + 61))
 expired() { [ "$(date -u +%s)" -ge $short_end ]; }
@@ -73,10 +73,10 @@ say "sudoers on the host without a line that their reference has"
 put_back
 add_line /usr/bin/id
 id=$(put_luna_back)
-review_words max "$id"
+review "$id"
 on web1 sed -i '/install.*sudoers.d.*luna/d' /etc/sudoers.d/zz-opsdeck
 now=$(print_target)
-refused 1 "sudo refuses" approve max "$id" web1
+refused 1 "sudo refuses" approve_reviewed "$id" web1
 holds "$said" 'upload the new .*sudo: .*see .opsdeck sudoers' "what sudo refuses"
 proposal_is "$id" rolled-back || fail "$id is $(proposal_state "$id")"
 same "$(print_target)" "$now" "the target that sudo keeps"
@@ -88,11 +88,11 @@ say "an incoming commit"
 add_line /usr/bin/id
 now=$(print_target)
 id=$(put_luna_back)
-review_words max "$id"
+review "$id"
 as max sh -ec 'git pull -q; mkdir -p memory
 	echo "web1 is slow on Mondays" >memory/web1.md
 	git add -A; git commit -q -m "memory: web1"; git push -q'
-refused 5 "approving while a commit is not accepted" approve max "$id" web1
+refused 5 "approving while a commit is not accepted" approve_reviewed "$id" web1
 same "$(print_target)" "$now" "the target while a commit is not accepted"
 incoming=$(deck max incoming --json)
 holds "$incoming" 'memory/web1.md' "incoming"
@@ -103,7 +103,7 @@ deck max accept --tip "$(json "d['tip']" <<<"$incoming")" \
 
 say "twice at once"
 proposal_is "$id" proposed || fail "$id is $(proposal_state "$id")"
-review_words max "$id"
+review "$id"
 tip=$(ops_git rev-parse main)
 for n in 1 2; do
 	approve_apart "$id" "$tmp/twice.$n" "$tmp/twice.$n.rc" &
@@ -121,7 +121,7 @@ say "expired"
 reloaded=$(reloads)
 plan=$short_plan shown=$short_shown
 until_true 70 "the end of $short" expired
-refused 5 "an expired proposal" approve max "$short" web1
+refused 5 "an expired proposal" approve_reviewed "$short" web1
 proposal_is "$short" expired || fail "$short is $(proposal_state "$short")"
 same "$(reloads)" "$reloaded" "reloads by an expired proposal"
 deck max audit verify

@@ -51,7 +51,7 @@ main_pid() { on web1 systemctl show -p MainPID --value lab-web.service; }
 
 upgrade() # NAME[, KEY: VALUE]
 {
-	propose luna <<-END
+	as_user luna propose <<-END
 		title: Upgrade the web service
 		rationale: The new version closes a hole.
 		runbook: updates
@@ -63,9 +63,9 @@ upgrade() # NAME[, KEY: VALUE]
 	END
 }
 view() { deck max review "$id" </dev/null 2>&1 || true; }
-ends_as() # STATE: approve what review_words saw; the output is in $said
+ends_as() # STATE: approve what was reviewed last; the output is in $said
 {
-	said=$(approve max "$id" web1 2>&1) || true
+	said=$(approve_reviewed "$id" web1 2>&1) || true
 	say "$said"
 	same "$(proposal_state "$id")" "$1" "the state of $id"
 }
@@ -112,14 +112,14 @@ holds "$(view)" 'it is held' "a held package"
 on web1 apt-mark unhold lab-web
 
 say "a version that arrives after the review is not installed"
-review_words max "$id"
+review "$id"
 publish 1.0 2.0 3.0
 ends_as outdated
 holds "$said" 'the simulation of its upgrade changed' "the reason"
 same "$(versions)" 'ii 1.0 ii 1.0 ' "the versions"
 
 say "an upgrade that fails is undone"
-review_words max "$id"
+review "$id"
 ends_as rolled-back
 holds "$said" 'lab-web is half-configured 3.0' "the report"
 same "$(versions)" 'ii 1.0 ii 1.0 ' "the versions after the undo"
@@ -171,7 +171,7 @@ text=$(view)
 for line in 'NO UNDO: the archive no longer has lab-web 2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
 	holds "$text" "$line" "the view"
 done
-review_words max "$id"
+review "$id"
 ends_as held
 holds "$said" 'undo failed: .*the archive no longer has lab-web 2.0' "the reason"
 publish 2.0 3.0

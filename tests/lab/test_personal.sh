@@ -8,7 +8,7 @@
 
 make_folder() # NAME IDENTITY
 {
-	propose luna <<-END
+	as_user luna propose <<-END
 		title: Make /srv/$1
 		rationale: The site needs it.
 		identity: $2
@@ -31,15 +31,15 @@ estate_make
 
 say "without an SSH agent, the proposal keeps waiting"
 id=$(make_folder one personal)
-review_words max "$id"
-refused 3 "an approval without an agent" approve max "$id" 'web1 as myself'
+review "$id"
+refused 3 "an approval without an agent" approve_reviewed "$id" 'web1 as myself'
 holds "$said" 'needs your SSH agent' "the refusal"
 
 say "on the command line"
 on bastion sed -i '1i export SSH_AUTH_SOCK=/home/max/agent' /home/max/.bashrc
 as max ssh-agent -a /home/max/agent >/dev/null
 as max ssh-add -q - <"$("$lab" dir)/keys/max"
-approve max "$id" 'web1 as myself' || fail "approve $id"
+approve_reviewed "$id" 'web1 as myself' || fail "approve $id"
 made_by_max one
 
 say "in the cockpit"
@@ -55,6 +55,6 @@ made_by_max two
 
 say "the apply login may not do the same"
 id=$(make_folder three apply)
-review_words max "$id"
-refused 3 "the same command with the apply login" approve max "$id" web1
+review "$id"
+refused 3 "the same command with the apply login" approve_reviewed "$id" web1
 say "done"

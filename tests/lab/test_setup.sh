@@ -61,7 +61,7 @@ holds "$said" 'hidden ref' "why"
 same "$(ops_git rev-parse refs/opsdeck/accepted)" "$accepted" "the accepted commit"
 
 say "silences, the briefing and looks"
-deck max accept --tip "$(ops_git rev-parse main)" --shown "$(deck max incoming --json | json "d['shown']")" >/dev/null
+accept >/dev/null
 refused 1 "a unit that fails" on bastion systemd-run -q --wait -u broken sh -c 'exit 1'
 has_log() { [[ $(deck luna look bastion services broken.service) == *status=1* ]]; }
 until_true 60 "the log of the unit" has_log

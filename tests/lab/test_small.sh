@@ -38,12 +38,12 @@ add_check()
 	END
 }
 
-propose_step() { propose max <<<$'title: A change\nrationale: To try it.\n'"steps: [$1]"; }
+propose_step() { propose <<<$'title: A change\nrationale: To try it.\n'"steps: [$1]"; }
 change() # HOST STEP
 {
 	id=$(propose_step "$2")
-	review_words max "$id"
-	approve max "$id" "$1" >/dev/null || fail "approve $id"
+	review "$id"
+	approve_reviewed "$id" "$1" >/dev/null || fail "approve $id"
 }
 
 all_hosts=(bastion node1 web1) checks=(disk memory services sudoers suid)

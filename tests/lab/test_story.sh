@@ -40,7 +40,7 @@ say "luna proposes, and it appears by itself"
 keys Escape
 keys Escape
 screen_wait '6 Proposals'
-id=$(propose luna <<-'END'
+id=$(as_user luna propose <<-'END'
 	title: Put luna's sudoers back
 	rationale: A line that nobody asked for lets luna run a root shell.
 	runbook: sudoers
@@ -54,9 +54,9 @@ screen_wait "$id.*luna|luna.*$id|Put luna"
 screen_print
 
 say "nobody else can approve it"
-review_words max "$id"
-refused 3 "vera approves" approve vera "$id" web1
-refused 3 "luna approves" approve luna "$id" web1
+review "$id"
+refused 3 "vera approves" as_user vera approve_reviewed "$id" web1
+refused 3 "luna approves" as_user luna approve_reviewed "$id" web1
 proposal_is "$id" proposed || fail "$id is $(proposal_state "$id") after refused approvals"
 store_says() { on bastion sqlite3 -readonly /var/lib/opsdeck/state/store.db "$1"; }
 same "$(store_says "select group_concat(who || ' ' || role) from (select * from audit
@@ -131,7 +131,7 @@ screen_open vera vera
 screen_wait 'READ-ONLY'
 keys 6
 screen_wait '6 Proposals'
-id2=$(propose luna <<-'END'
+id2=$(as_user luna propose <<-'END'
 	title: Reload nginx
 	rationale: To see that a viewer cannot.
 	runbook: services

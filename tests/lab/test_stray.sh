@@ -14,7 +14,7 @@ print_stray() { on web1 sh -c "stat -c '%U:%G %a %s' $stray && getfacl -p $stray
 nothing_left() { same "$(on web1 sh -c 'ls -A /etc/sudoers.d | grep -c "^[.]" || true')" 0 "files left behind"; }
 remove_stray() # VERIFY
 {
-	propose luna <<-END
+	as_user luna propose <<-END
 		title: Remove a stray sudoers file
 		rationale: Nobody asked for it.
 		runbook: sudoers
@@ -36,20 +36,20 @@ holds "$(finding web1 sudoers)" '^(drift|crit).*aa-stray' "web1 with a stray fil
 
 say "a change that fails gives it back"
 id=$(remove_stray 'command: [/usr/bin/false]')
-review_words max "$id"
+review "$id"
 text=$(deck max review "$id" </dev/null)
 holds "$text" "web1:$stray +is removed" "the view"
 holds "$text" '^-luna ALL' "the view"
 holds "$text" 'AS GOOD AS ROOT: web1' "the boundary"
-said=$(approve max "$id" web1 2>&1) || true
+said=$(approve_reviewed "$id" web1 2>&1) || true
 proposal_is "$id" rolled-back || fail "$id is $(proposal_state "$id"): $said"
 same "$(print_stray)" "$before" "the stray file after the undo"
 nothing_left
 
 say "a change that works removes it"
 id=$(remove_stray 'check: sudoers')
-review_words max "$id"
-approve max "$id" web1 || fail "approve $id"
+review "$id"
+approve_reviewed "$id" web1 || fail "approve $id"
 proposal_is "$id" committed || fail "$id is $(proposal_state "$id")"
 holds "$(print_stray)" 'No such file' "the stray file"
 nothing_left

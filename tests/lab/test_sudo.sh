@@ -10,12 +10,10 @@ own=/etc/sudoers.d/zz-opsdeck
 calls() { on web1 sh -c 'cat /var/log/sudo.log; : >/var/log/sudo.log'; } # since the last time
 edit_web1()                                                              # LINE for its entry in fleet.yml
 {
-	local incoming
 	as max git pull -q
 	as max sed -i "/^  web1:/,\$ {/^    ${1%%:*}:/d}; /^  web1:/a\\    $1" fleet.yml
 	as max sh -ec 'git commit -qam "fleet: web1" && git push -q'
-	incoming=$(deck max incoming --json)
-	deck max accept --tip "$(json "d['tip']" <<<"$incoming")" --shown "$(json "d['shown']" <<<"$incoming")" >/dev/null
+	accept >/dev/null
 	sweep
 }
 

@@ -45,7 +45,7 @@ hosts:
 END
 git add -A && git commit -qm "an estate"
 echo Welcome >"$tmp/box/motd"
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+adopt >/dev/null
 "$opsdeck" sweep >/dev/null
 echo edited >"$tmp/box/motd"
 "$opsdeck" sweep >/dev/null

@@ -7,8 +7,7 @@ set -eu
 
 answer=$(pwd)/tests/screens/answer
 
-accepted() { "$opsdeck" info --json | sed -n 's/^ *"accepted": "\(.*\)",*$/\1/p'; }
-accept() { "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"; }
+accepted() { "$opsdeck" info --json | json_field accepted; }
 
 cd "$tmp"
 "$opsdeck" init ops >/dev/null
@@ -71,23 +70,12 @@ rm -r "$tmp/.local/state/opsdeck"
 is "$(accepted)" "$before"
 has "$("$opsdeck" incoming)" "Is this the commit that you accepted last?"
 git reset -q --hard "$before"
-id=$("$opsdeck" propose - <<END | sed 's/ .*//'
-title: t
-rationale: r
-steps:
-  - {file: $tmp/ops/sandbox/new, host: $host, content: "x", owner: $(id -un), group: $(id -gn), mode: "0644"}
-END
-)
-view=$("$opsdeck" review "$id")
-approve()
-{
-	"$opsdeck" review "$id" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because
-}
-refused 5 "the store is new" approve
+id=$(propose_file "$host" "$tmp/ops/sandbox/new" x)
+review "$id"
+refused 5 "the store is new" approve_reviewed "$id"
 "$opsdeck" stop
-refused 5 "the store is new" approve
+refused 5 "the store is new" approve_reviewed "$id"
 has "$(accept)" accepted
-has "$(approve)" committed
+has "$(approve_reviewed "$id")" committed
 lacks "$("$opsdeck" incoming)" "the store is new"
 echo "accept: passed"

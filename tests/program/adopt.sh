@@ -4,11 +4,6 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-adopt() {
-	text=$("$opsdeck" adopt "$@" </dev/null)
-	"$opsdeck" adopt --shown "$(printf '%s\n' "$text" | field shown)" --rationale "it is right" >/dev/null
-}
-
 box=$tmp/box
 mkdir "$box" "$tmp/data/checks"
 cp -R "$src/checks/files" "$tmp/data/checks"
@@ -24,10 +19,10 @@ echo "rules: []" >policy.yml
 git commit -qam "fleet: three alike"
 
 step="identical references"
-adopt
-has "$text" "the same on b, c"
-has "$text" "9 reference files"
-lacks "$text" refs/b/
+adopt >/dev/null
+has "$view" "the same on b, c"
+has "$view" "9 reference files"
+lacks "$view" refs/b/
 [ "$(git show "HEAD:refs/c/files$box/motd")" = hello ] || fail "c has no reference"
 
 step="one file"
@@ -36,28 +31,28 @@ echo wanted >"$box/new/mine"
 echo evil >"$box/new/intruder"
 echo defaced >"$box/motd"
 rm "$box/gone"
-adopt --path "$box/new/mine"
-lacks "$text" intruder
-lacks "$text" defaced
-adopt --path "$box/gone"
+adopt --path "$box/new/mine" >/dev/null
+lacks "$view" intruder
+lacks "$view" defaced
+adopt --path "$box/gone" >/dev/null
 "$opsdeck" sweep >/dev/null
-text=$("$opsdeck" diff b files)
-has "$text" "+ | evil"
-has "$text" "+ | defaced"
-lacks "$text" wanted
-lacks "$text" soon
+view=$("$opsdeck" diff b files)
+has "$view" "+ | evil"
+has "$view" "+ | defaced"
+lacks "$view" wanted
+lacks "$view" soon
 refused 4 "covers /nowhere" "$opsdeck" adopt --path /nowhere
 
 step="different changes"
-adopt --host a --path "$box/motd"
+adopt --host a --path "$box/motd" >/dev/null
 echo again >"$box/motd"
-adopt --path "$box/motd"
-has "$text" -hello
-has "$text" -defaced
-has "$text" "the same on c"
+adopt --path "$box/motd" >/dev/null
+has "$view" -hello
+has "$view" -defaced
+has "$view" "the same on c"
 
 step="only what has no reference"
-text=$(perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die; print $s shift, "\n";
+view=$(perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die; print $s shift, "\n";
 	while (<$s>) { print and last if /"id":1/ }' "$tmp"/.local/state/opsdeck/*/sock \
 	'{"id":1,"request":"adopt","args":{"preview":true,"missing":true,"hosts":["a"]}}')
-has "$text" '"paths":[]'
+has "$view" '"paths":[]'

@@ -73,13 +73,12 @@ has "$("$opsdeck" notify explain wbe quorum 2>&1 || true)" "no host wbe"
 step="a change of state after a proposal is not blamed on it"
 echo right >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+adopt >/dev/null
 echo wrong >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
 echo '{put_back: files, host: a}' | "$opsdeck" propose - >/dev/null
-view=$("$opsdeck" review P-1)
-has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a)" committed
+review P-1
+has "$(approve_reviewed P-1 a)" committed
 echo wrong >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
 lacks "$("$opsdeck" log)" "(P-1)"
@@ -88,9 +87,8 @@ step="a change of state during a proposal carries its cause"
 mkfifo "$tmp/hold"
 echo "{steps: [{put_back: files, host: a}], rationale: again, verify: [{command: [/usr/bin/cat, $tmp/hold], host: a}]}" |
 	"$opsdeck" propose - >/dev/null
-view=$("$opsdeck" review P-2)
-"$opsdeck" review P-2 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a >/dev/null 2>&1 &
+review P-2
+approve_reviewed P-2 a >/dev/null 2>&1 &
 "$opsdeck" sweep >/dev/null 3>"$tmp/hold"
 wait $!
 has "$("$opsdeck" log)" "(P-2)"
@@ -98,7 +96,7 @@ has "$("$opsdeck" log)" "(P-2)"
 step="a further drift is reported while the first is open"
 echo "[{check: files, hosts: [a], items: [$tmp/box/noisy], state: drift, until: $(date -d '9 days' +%F), reason: r}]" >waivers.yml
 git add -A && git commit -qm "a waiver"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+accept >/dev/null
 touch "$tmp/box/first"
 "$opsdeck" sweep >/dev/null
 sent box/first

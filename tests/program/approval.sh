@@ -5,38 +5,6 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-state_of() { "$opsdeck" proposals --all --json | tr -d ' \n' | tr '{' '\n' | grep "\"id\":\"$1\"" |
-	sed 's/.*"state":"\([^"]*\)".*/\1/'; }
-# review ID: sets $text, $plan and $shown for the approval.
-review()
-{
-	text=$("$opsdeck" review "$1") || fail "review $1"
-	plan=$(printf '%s\n' "$text" | sed -n '/^state/,$p' | field plan)
-	shown=$(printf '%s\n' "$text" | field shown)
-}
-approve()
-{
-	"$opsdeck" review "$1" --approve --plan "$plan" --shown "$shown" --rationale because --typed "$host"
-}
-accept_all()
-{
-	said=$("$opsdeck" incoming)
-	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$(printf '%s\n' "$said" | field shown)" \
-		>/dev/null
-}
-# propose NAME CONTENT [VERIFY]: propose a file in the sandbox.
-propose()
-{
-	"$opsdeck" propose - <<END | sed 's/ .*//'
-title: put $1
-rationale: the test wants it
-steps:
-  - {file: $tmp/ops/sandbox/$1, host: $host, content: "$2", owner: $(id -un), group: $(id -gn),
-     mode: "0644"}
-${3:-}
-END
-}
-
 cd "$tmp"
 "$opsdeck" init ops >/dev/null
 cd ops
@@ -52,8 +20,8 @@ printf '{"title":"t","rationale":"r","steps":[{"file":"%s","host":"%s","owner":"
 	"$(id -un)" "$(id -gn)" >"$tmp/nul.json"
 id=$("$opsdeck" propose "$tmp/nul.json" | sed 's/ .*//')
 review "$id"
-has "$text" "+evil"
-has "$text" "+<U+0000>"
+has "$view" "+evil"
+has "$view" "+<U+0000>"
 "$opsdeck" withdraw "$id" "seen" >/dev/null
 
 step="only files that are managed as secret can be hidden"
@@ -65,29 +33,29 @@ steps:
 END
 
 step="a modified plan file is not applied"
-id=$(propose flip "one\n")
+id=$(propose_file "$host" "$tmp/ops/sandbox/flip" "one\n")
 review "$id"
 file=$(echo "$state"/*/plans/"$plan")
 cp -p "$file" "$tmp/plan"
 chmod u+w "$file"
 sed -i 's/0644/0777/' "$file"
-refused 5 "was modified after it was proposed" approve "$id"
+refused 5 "was modified after it was proposed" approve_reviewed "$id" "$host"
 [ ! -e sandbox/flip ] || fail "it was applied"
 cp "$tmp/plan" "$file"
 "$opsdeck" withdraw "$id" "seen" >/dev/null
 
 step="while a change is being applied, nothing can interfere"
-id=$(propose held "one\n" "$hold")
-other=$(propose other "two\n")
+id=$(propose_file "$host" "$tmp/ops/sandbox/held" "one\n" "$hold")
+other=$(propose_file "$host" "$tmp/ops/sandbox/other" "two\n")
 review "$other"
 other_plan=$plan other_shown=$shown
 review "$id"
-approve "$id" >"$tmp/answer" 2>&1 &
+approve_reviewed "$id" "$host" >"$tmp/answer" 2>&1 &
 pid=$!
 exec 3>"$tmp/hold" # opens once the verify command reads it
-is "$(state_of "$id")" applied
+is "$(proposal_state "$id")" applied
 refused 5 "nothing to commit" "$opsdeck" commit "$id"
-refused 6 "another change is being applied" approve "$id"
+refused 6 "another change is being applied" approve_reviewed "$id" "$host"
 refused 5 "is applied" "$opsdeck" review "$id" --reject "too late"
 refused 5 "nothing to reconcile" "$opsdeck" reconcile "$id" "too early"
 refused 6 "accept when it is done" "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown x
@@ -120,10 +88,10 @@ cat >>fleet.yml <<END
     managed: [{path: /etc/motd, owner: root, group: root, mode: "0644"}]
 END
 git commit -qam "fleet: a host that accepts connections and says nothing"
-accept_all
+accept >/dev/null
 propose_quiet()
 {
-	"$opsdeck" propose - <<END | sed 's/ .*//'
+	propose <<END
 title: $1
 rationale: the test wants it
 steps: [{file: /etc/motd, host: quiet, content: "$1", owner: root, group: root, mode: "0644"}]
@@ -132,29 +100,29 @@ END
 id=$(propose_quiet first)
 cp "$tmp/fleet.yml" fleet.yml
 git commit -qam "fleet: without it"
-accept_all || fail "it cannot be accepted"
+accept >/dev/null || fail "it cannot be accepted"
 git revert --no-edit HEAD >/dev/null
-accept_all
+accept >/dev/null
 propose_quiet second >/dev/null
 "$opsdeck" stop || fail "it does not stop"
 kill $quiet
 cp "$tmp/fleet.yml" fleet.yml
 git commit -qam "fleet: without it"
-accept_all
+accept >/dev/null
 has "$("$opsdeck" proposals --all --json)" "\"$id\""
 refused 2 "quiet" "$opsdeck" review "$id"
 
 step="killed while verifying: commands do not run again, and a person decides"
-id=$(propose killed "one\n" "$hold")
+id=$(propose_file "$host" "$tmp/ops/sandbox/killed" "one\n" "$hold")
 review "$id"
-approve "$id" >/dev/null 2>&1 &
+approve_reviewed "$id" "$host" >/dev/null 2>&1 &
 pid=$!
 exec 3>"$tmp/hold"
 kill -9 "$("$opsdeck" info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')"
 wait $pid && fail "the approval was answered"
 exec 3>&-
 "$opsdeck" sweep >/dev/null # starts the next server
-while became=$(state_of "$id") && [ "$became" != held ]; do
+while became=$(proposal_state "$id") && [ "$became" != held ]; do
 	case $became in
 	applied | failed) "$opsdeck" sweep >/dev/null ;; # takes its time, as the change does
 	*) fail "it became $became" ;;
@@ -163,20 +131,20 @@ done
 has "$("$opsdeck" proposals --all --json)" "does not run \`/usr/bin/cat $tmp/hold\` on $host again"
 is "$(cat sandbox/killed)" one
 "$opsdeck" reconcile "$id" "looked at it" >/dev/null
-is "$(state_of "$id")" reconciled
+is "$(proposal_state "$id")" reconciled
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
 is "$(find sandbox -name '*was*')" ""
 
 step="git is locked: uncommitted, then committed; later commits stay accepted"
-id=$(propose late "one\n" "$hold")
+id=$(propose_file "$host" "$tmp/ops/sandbox/late" "one\n" "$hold")
 review "$id"
-approve "$id" >"$tmp/answer" 2>&1 &
+approve_reviewed "$id" "$host" >"$tmp/answer" 2>&1 &
 pid=$!
 exec 3>"$tmp/hold"
 : >.git/index.lock
 exec 3>&-
 wait $pid || true
-is "$(state_of "$id")" uncommitted
+is "$(proposal_state "$id")" uncommitted
 rm .git/index.lock
 # As if the server was killed after the commit, but before it stored the new state.
 mkdir -p "changes/$(date -u +%Y)"
@@ -190,33 +158,33 @@ made=$(git rev-parse HEAD)
 echo notes >README.md
 git add README.md
 git commit -qm notes
-accept_all
+accept >/dev/null
 tip=$(git rev-parse HEAD)
 "$opsdeck" commit "$id" >/dev/null 2>&1 || true # the server may have tried it by itself
-is "$(state_of "$id")" committed
+is "$(proposal_state "$id")" committed
 is "$("$opsdeck" info --json | sed -n 's/^ *"accepted": "\(.*\)",*$/\1/p')" "$tip"
 is "$(git rev-parse HEAD)" "$tip"
 [ "$made" != "$tip" ] || fail "one commit only"
 
 step="forged trailers prevent the approval"
-id=$(propose forged "one\n")
+id=$(propose_file "$host" "$tmp/ops/sandbox/forged" "one\n")
 review "$id"
 git commit -q --allow-empty -m "notes
 
 Proposal: $id
 Plan: $plan"
-accept_all
+accept >/dev/null
 review "$id"
-refused 5 "already claims to be $id" approve "$id"
+refused 5 "already claims to be $id" approve_reviewed "$id" "$host"
 [ ! -e sandbox/forged ] || fail "it was applied"
 
 step="a foreign file at the place of the kept copy survives, and the note says so"
 echo theirs >sandbox/.plain.was
 echo before >sandbox/plain
-id=$(propose plain "one\n")
+id=$(propose_file "$host" "$tmp/ops/sandbox/plain" "one\n")
 review "$id"
 rc=0
-said=$(approve "$id" 2>&1) || rc=$?
+said=$(approve_reviewed "$id" "$host" 2>&1) || rc=$?
 has "$said" "$id rolled-back"
 has "$said" "File exists"
 is "$(cat sandbox/plain)" before
@@ -226,25 +194,25 @@ has "$("$opsdeck" proposals --all --json)" "File exists"
 rm sandbox/.plain.was sandbox/plain
 
 step="after a failed review, the earlier view cannot be approved"
-id=$(propose blocked "one\n")
+id=$(propose_file "$host" "$tmp/ops/sandbox/blocked" "one\n")
 review "$id"
 mkdir sandbox/blocked
 refused 5 "only plain files" "$opsdeck" review "$id"
 rmdir sandbox/blocked
-refused 5 "review it again" approve "$id"
+refused 5 "review it again" approve_reviewed "$id" "$host"
 [ ! -e sandbox/blocked ] || fail "it was applied"
 
 step="the branch was switched since the review"
-id=$(propose branch "one\n")
+id=$(propose_file "$host" "$tmp/ops/sandbox/branch" "one\n")
 review "$id"
 git checkout -qb elsewhere
-refused 5 "HEAD changed in git since the review" approve "$id"
+refused 5 "HEAD changed in git since the review" approve_reviewed "$id" "$host"
 [ ! -e sandbox/branch ] || fail "it was applied"
 git checkout -q -
 git branch -qD elsewhere
 
 step="a change that would break policy.yml is refused"
-id=$("$opsdeck" propose - <<END | sed 's/ .*//'
+id=$(propose <<END
 title: t
 rationale: r
 steps:
@@ -257,22 +225,22 @@ refused 2 "policy.yml:1:1" "$opsdeck" review "$id" --approve --plan "$plan" --sh
 lacks "$(git show HEAD:policy.yml)" nonsense
 
 step="a later commit -a does not revert the change"
-id=$(propose plain "one\n")
+id=$(propose_file "$host" "$tmp/ops/sandbox/plain" "one\n")
 review "$id"
-has "$(approve "$id")" committed
+has "$(approve_reviewed "$id" "$host")" committed
 echo more >>README.md
 git commit -qam more
 is "$(git show --stat --format= HEAD | grep -c changes/ || true)" 0
 has "$(git ls-tree -r --name-only HEAD)" "$id.yml"
 
 step="secrets of hosts reach neither the view, nor the store, nor git"
-accept_all
+accept >/dev/null
 printf 'DB_PASSWORD=hunter2\nlevel=1\n' >sandbox/app.env
 # shellcheck disable=SC2016 # the script expands these
 printf '#!/bin/sh\necho token=hunter2; echo "$1" >&2; exit "$2"\n' >"$tmp/leak"
 chmod +x "$tmp/leak"
 leak="- {command: [$tmp/leak, fine, '0'], host: $host}"
-id=$("$opsdeck" propose - <<END | sed 's/ .*//'
+id=$(propose <<END
 title: no password here
 rationale: it moves elsewhere
 steps:
@@ -284,18 +252,18 @@ verify:
 END
 )
 review "$id"
-has "$text" "-DB_PASSWORD=[secret-"
+has "$view" "-DB_PASSWORD=[secret-"
 # Whoever sees the rest of the file could find the password with a list of words and this.
 sum=$(sha256sum sandbox/app.env | cut -c 1-16)
-lacks "$text" "$sum"
-first=$text
+lacks "$view" "$sum"
+first=$view
 printf 'DB_PASSWORD=hunter3\nlevel=1\n' >sandbox/app.env
 review "$id"
-[ "$(printf '%s\n' "$text" | grep DB_)" != "$(printf '%s\n' "$first" | grep DB_)" ] ||
+[ "$(printf '%s\n' "$view" | grep DB_)" != "$(printf '%s\n' "$first" | grep DB_)" ] ||
 	fail "a changed secret looks the same"
 printf 'DB_PASSWORD=hunter2\nlevel=1\n' >sandbox/app.env
 review "$id"
-said=$(approve "$id" 2>&1) || fail "$said"
+said=$(approve_reviewed "$id" "$host" 2>&1) || fail "$said"
 is "$(cat sandbox/app.env)" level=1
 has "$(git show HEAD)" "token=[secret-"
 lacks "$(git show HEAD)" hunter2
@@ -317,8 +285,7 @@ END
 
 step="one proposer cannot fill the queue"
 for n in $(seq 60); do
-	propose "flood$n" "$n\n" >/dev/null 2>"$tmp/said"
-	[ ! -s "$tmp/said" ] || break
+	propose_file "$host" "$tmp/ops/sandbox/flood$n" "$n\n" >/dev/null 2>"$tmp/said" || break
 done
 has "$(cat "$tmp/said")" "withdraw some first"
 [ "$n" -le 51 ] || fail "$n proposals of one proposer wait"

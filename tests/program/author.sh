@@ -2,17 +2,10 @@
 # A check of one's own, as checks/README.md tells it: made, tried on its samples and on a real host,
 # linted, committed, accepted, swept. With the real program over the local transport.
 set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
 
-opsdeck=$(pwd)/opsdeck
-[ -x "$opsdeck" ] || { echo "author: there is no $opsdeck"; exit 1; }
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/opsdeck-author.XXXXXX")
-HOME=$tmp
-OPSDECK_DATADIR=$tmp/data # of what ships only one check, and one that looks at what is not here
-OPSDECK_LINGER=2m
-GIT_CONFIG_NOSYSTEM=1
-export HOME OPSDECK_DATADIR OPSDECK_LINGER GIT_CONFIG_NOSYSTEM
-unset OPSDECK_REPO OPSDECK_STATE XDG_STATE_HOME XDG_CONFIG_HOME || true
-src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
+# Of the checks that ship only one, and one that looks at what is not here.
 mkdir -p "$tmp/data/checks" "$tmp/data/runbooks"
 cp -r "$src/checks/files" "$src/checks/schema.json" "$tmp/data/checks/"
 cp "$src/runbooks/files.md" "$tmp/data/runbooks/"
@@ -29,10 +22,6 @@ END
 echo '# Absent' >"$tmp/data/runbooks/absent.md"
 trap '"$opsdeck" --repo "$tmp/ops" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
 
-has() { printf '%s' "$1" | grep -qF -- "$2" || { echo "author: no \"$2\" in: $1" >&2; exit 1; }; }
-
-git config --global user.name max
-git config --global user.email max@example.net
 "$opsdeck" init "$tmp/ops" >/dev/null
 cd "$tmp/ops"
 host=$(sed -n 's/^estate: //p' fleet.yml)

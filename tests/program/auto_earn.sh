@@ -11,7 +11,7 @@ cockpit() # 'LINE;LINE'
 	"$bin/screens/screen" --script "$tmp/script" --size 200x70 --socket "$tmp/state/sock" "$tmp/state" || fail "the script"
 }
 trailer() { git log -1 --format="%(trailers:key=$1,valueonly)"; }
-sed -i /^earn/d policy.yml && accept
+sed -i /^earn/d policy.yml && accept_edits
 
 step="a hasty approval does not count"
 by_hand -600
@@ -21,13 +21,13 @@ has "$(page)" "not earned: 0 of 10 clean decisions, over 0 of 14 days"
 restore="title: t, rationale: r, steps: [{file: $file, host: a, from_reference: refs/a/files$file,
  owner: '$(id -u)', group: '$(id -g)'}]"
 step="a change without an open finding does not count"
-approve "$(propose "{$restore, verify: [{check: files, host: a}]}")" a
+confirm_and_sweep "$(propose "{$restore, verify: [{check: files, host: a}]}")" a
 has "$(page)" "0 of 10"
 later $((2 * day))
 
 step="a change that its check did not verify does not count"
 drift wrong && sweep
-approve "$(propose "{$restore}")" a
+confirm_and_sweep "$(propose "{$restore}")" a
 has "$(page)" "0 of 10"
 later $((2 * day))
 
@@ -38,9 +38,9 @@ refused 4 "there is no class" "$opsdeck" policy promote /etc/sudoers@web
 by_hand 10
 
 step="ten decisions in too few days are not enough"
-echo 'earn: {days: 19}' >>policy.yml && accept
+echo 'earn: {days: 19}' >>policy.yml && accept_edits
 has "$(page)" "over 18 of 19 days"
-sed -i /^earn/d policy.yml && accept
+sed -i /^earn/d policy.yml && accept_edits
 
 step="the offer"
 has "$(page)" "0 refused, 0 corrected, 0 rolled back, 0 back within 24 h"
@@ -52,7 +52,7 @@ cockpit "wait-for offered;pane-6;top;open;wait-for Automatic changes;open;wait-f
 step="the promotion is typed"
 id=$(newest)
 refused 3 "type \`auto\`" confirm "$id" references
-approve "$id" auto
+confirm_and_sweep "$id" auto
 promoted=$(git rev-parse HEAD)
 has "$(cat policy.yml)" "sample: 1/10"
 has "$(cat policy.yml)" "# a comment"

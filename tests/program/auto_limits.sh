@@ -56,18 +56,18 @@ silenced waived waive a files
 silenced "in maintenance" maintenance a
 
 from_kept "two persons"
-sed -i 's/action: approve/action: two-person/' policy.yml && accept
+sed -i 's/action: approve/action: two-person/' policy.yml && accept_edits
 drift wrong
 does_not_act two-person
 
 from_kept "an earlier rule"
-sed -i 's/^rules:/&\n  - {name: first, action: typed}/' policy.yml && accept
+sed -i 's/^rules:/&\n  - {name: first, action: typed}/' policy.yml && accept_edits
 drift wrong
 does_not_act "an earlier rule decides"
 
 from_kept "sshd includes the file"
 cp -r checks/quorum checks/sshd
-echo "Include $tmp/box/m*" >refs/a/sshd && accept
+echo "Include $tmp/box/m*" >refs/a/sshd && accept_edits
 drift wrong
 does_not_act "sudoers, SSH or PAM refer to it"
 
@@ -90,12 +90,12 @@ is "$(cat "$file")" wrong
 
 from_kept "a program"
 chmod +x "$file"
-sed -i '/motd /s/ 0644 / 0755 /' refs/a/files/MANIFEST && accept
+sed -i '/motd /s/ 0644 / 0755 /' refs/a/files/MANIFEST && accept_edits
 drift wrong
 does_not_act "it is a program"
 
 from_kept "a sample waits"
-sed -i 's|action: auto|&\n    sample: 1/1|' policy.yml && accept
+sed -i 's|action: auto|&\n    sample: 1/1|' policy.yml && accept_edits
 drift wrong
 does_not_act "it is a sample"
 step="a host gets no second draw"
@@ -109,15 +109,15 @@ step="a refused sample"
 does_not_act "stopped: refused"
 
 from_kept "a rule that is removed and added again"
-mv policy.yml "$tmp" && accept
-mv "$tmp/policy.yml" . && accept
+mv policy.yml "$tmp" && accept_edits
+mv "$tmp/policy.yml" . && accept_edits
 drift wrong
 does_not_act "removed from policy.yml"
 
 from_kept "a lost store"
 "$opsdeck" stop >/dev/null
 rm "$tmp"/state/store.db*
-echo x >README.md && accept
+echo x >README.md && accept_edits
 drift wrong
 does_not_act "not promoted on this server"
 refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"

@@ -7,29 +7,29 @@ set -eu
 by_hand 10 && by_hand 10 && promote && no_samples && keep
 
 from_kept "the reference changes"
-echo new >"refs/a/files$file" && accept
+echo new >"refs/a/files$file" && accept_edits
 stopped "reference changed"
 step="decisions on another reference do not count"
 refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"
 
 from_kept "the check changes"
-echo 'every: 2m' >>checks/files/check.yml && accept
+echo 'every: 2m' >>checks/files/check.yml && accept_edits
 stopped "check changed"
 
 from_kept "the runbook changes"
-mkdir runbooks && echo 'Ask first.' >runbooks/files.md && accept
+mkdir runbooks && echo 'Ask first.' >runbooks/files.md && accept_edits
 stopped "runbook changed"
 
 from_kept "the boundary changes"
-mkdir -p refs/a/sudoers/etc && echo 'luna ALL=(ALL) ALL' >refs/a/sudoers/etc/sudoers && accept
+mkdir -p refs/a/sudoers/etc && echo 'luna ALL=(ALL) ALL' >refs/a/sudoers/etc/sudoers && accept_edits
 stopped "boundary changed"
 
 from_kept "a host joins the group"
-sed -i 's/web: .a/&, b/' fleet.yml && accept
+sed -i 's/web: .a/&, b/' fleet.yml && accept_edits
 stopped "hosts changed"
 
 from_kept "the rule expires"
-sed -i 's/expires: .*/expires: 2001-01-01/' policy.yml && accept
+sed -i 's/expires: .*/expires: 2001-01-01/' policy.yml && accept_edits
 stopped expired
 step="a new promotion renews it"
 promote
@@ -37,7 +37,7 @@ has "$(page)" "acts until"
 lacks "$(cat policy.yml)" sample
 
 from_kept "90 days at most"
-sed -i 's/expires: .*/expires: 2999-01-01/' policy.yml && accept
+sed -i 's/expires: .*/expires: 2999-01-01/' policy.yml && accept_edits
 later $((90 * day))
 stopped "expired: a promotion lasts 90 days at most"
 

@@ -27,7 +27,7 @@ lacks "$("$opsdeck" proposals)" proposed
 
 for budget in 'host: 1/5d, all: 9/1d' 'host: 9/1d, all: 1/5d'; do
 	from_kept "the budget"
-	sed -i "s|budget: .*|budget: {$budget}|" policy.yml && accept
+	sed -i "s|budget: .*|budget: {$budget}|" policy.yml && accept_edits
 	drift wrong && acts
 	later $((2 * day))
 	drift wrong
@@ -48,7 +48,7 @@ stopped "no operator seen for 7 days"
 
 from_kept "a person undoes it"
 drift wrong && acts
-approve "$(propose "{undo: $id}")" a
+confirm_and_sweep "$(propose "{undo: $id}")" a
 has "$(page)" "1 corrected"
 has "$(page)" "stopped: corrected"
 
@@ -56,6 +56,6 @@ from_kept "the agent is not separated"
 echo '{title: t, rationale: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" propose --agent luna - >/dev/null
 stopped "agent not separated"
 step="nothing is earned meanwhile"
-approve "$(newest)" a
+confirm_and_sweep "$(newest)" a
 has "$(page)" "2 approved as proposed"
 echo "auto_stops: passed"

@@ -108,7 +108,7 @@ told " ok: back"
 step="an outage does not hide a wrong host key"
 echo "  odd: {address: 127.0.0.1, port: $(cut -f 3 "$tmp/sshd/hosts.tsv"), behind: gate, deadline: 2m}" >>fleet.yml
 git commit -qam "a host whose key is not known"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming --json | sed -n 's/^ *"shown": "\(.*\)",*$/\1/p')" >/dev/null
+accept >/dev/null
 down
 told "odd unreachable"
 down gate far

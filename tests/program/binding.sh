@@ -5,28 +5,13 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-# refused TEXT COMMAND...: it must fail, with TEXT.
-refused()
+# fails_with TEXT COMMAND...: it must fail, with TEXT.
+fails_with()
 {
 	text=$1
 	shift
 	if said=$("$@" 2>&1); then fail "not refused: $said"; fi
 	has "$said" "$text"
-}
-id_of() { sed 's/ .*//'; }
-review()
-{
-	text=$("$opsdeck" review "$1") || fail "review $1"
-	plan=$(printf '%s\n' "$text" | sed -n '/^state/,$p' | field plan)
-	shown=$(printf '%s\n' "$text" | field shown)
-}
-approve() { "$opsdeck" review "$1" --approve --plan "$plan" --shown "$shown" --typed "$2" --rationale because; }
-# commit MESSAGE: commit what is in the work tree, and accept it.
-commit()
-{
-	git add -A
-	git commit -qm "$1"
-	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
 }
 
 # Two hosts of this machine, each with a folder that opsdeck may write, and one that nobody reaches.
@@ -44,7 +29,7 @@ fleet()
 # put TITLE HOST: propose a file for a host of this machine.
 put()
 {
-	"$opsdeck" propose - <<-END | id_of
+	propose <<-END
 		title: $1
 		rationale: the test wants it
 		steps:
@@ -104,7 +89,7 @@ state=$(echo "$tmp"/.local/state/opsdeck/*)
 step="another host key or address than at the review"
 key=AAAAC3NzaC1lZDI1NTE5AAAAI
 echo "[127.0.0.1]:1 ssh-ed25519 ${key}AbBcCdDeEfFgGhHiIjJkKlLmMnNoOpPqQrRsStTuUvV" >"$state/known_hosts"
-id=$("$opsdeck" propose - <<END | id_of
+id=$(propose <<END
 title: a note
 rationale: the test wants it
 steps: [{reference: memory/far.md, content: "far away\n"}]
@@ -113,29 +98,29 @@ END
 )
 review "$id"
 echo "[127.0.0.1]:1 ssh-ed25519 ${key}ZbBcCdDeEfFgGhHiIjJkKlLmMnNoOpPqQrRsStTuUvV" >"$state/known_hosts"
-refused "far has another host key, address or login" approve "$id" far
+fails_with "far has another host key, address or login" approve_reviewed "$id" far
 review "$id"
 fleet 127.0.0.2 >fleet.yml
-commit "far: another address"
-refused "far has another host key, address or login" approve "$id" far
+commit_and_accept "far: another address"
+fails_with "far has another host key, address or login" approve_reviewed "$id" far
 
 step="another jump host than at the review"
 fleet '127.0.0.2, jump: "max@127.0.0.3:1"' >fleet.yml
-commit "far: behind a jump host"
+commit_and_accept "far: behind a jump host"
 review "$id"
 echo "[127.0.0.3]:1 ssh-ed25519 ${key}ZbBcCdDeEfFgGhHiIjJkKlLmMnNoOpPqQrRsStTuUvV" >>"$state/known_hosts"
-refused "far has another host key, address or login" approve "$id" far
+fails_with "far has another host key, address or login" approve_reviewed "$id" far
 review "$id"
 fleet '127.0.0.2, jump: "eve@127.0.0.3:1"' >fleet.yml
-commit "far: another login on the jump host"
-refused "far has another host key, address or login" approve "$id" far
+commit_and_accept "far: another login on the jump host"
+fails_with "far has another host key, address or login" approve_reviewed "$id" far
 
 step="a host that joins after the review is not changed"
 id=$(put one web1)
 review "$id"
 fleet 127.0.0.2 "web1, web2" >fleet.yml
-commit "web: one more host"
-has "$(approve "$id" web1)" committed
+commit_and_accept "web: one more host"
+has "$(approve_reviewed "$id" web1)" committed
 is "$(cat "$tmp/web1/one")" new
 is "$(ls "$tmp/web2")" ""
 is "$(git log -1 --format=%B | grep ^Host:)" "Host: web1"
@@ -144,33 +129,33 @@ step="a folder that was taken from opsdeck after the review is not written"
 id=$(put two web1)
 review "$id"
 fleet 127.0.0.2 web1 elsewhere >fleet.yml
-commit "web1: another folder"
-refused "does not manage" approve "$id" web1
+commit_and_accept "web1: another folder"
+fails_with "does not manage" approve_reviewed "$id" web1
 [ ! -e "$tmp/web1/two" ] || fail "it was written"
 
 step="an expired proposal is not applied, whatever the clock says later"
 id=$(put three web2)
 review "$id"
 clock 7200
-refused "$id has expired" approve "$id" web2
+fails_with "$id has expired" approve_reviewed "$id" web2
 clock 0
-refused "$id is expired" approve "$id" web2
-refused "$id is expired" "$opsdeck" review "$id"
+fails_with "$id is expired" approve_reviewed "$id" web2
+fails_with "$id is expired" "$opsdeck" review "$id"
 
 step="a clock that was set back gives no proposal more time"
 id=$(put four web2)
 review "$id"
 clock -172800
-refused "set the clock" approve "$id" web2
+fails_with "set the clock" approve_reviewed "$id" web2
 clock 0
-has "$(approve "$id" web2)" committed
+has "$(approve_reviewed "$id" web2)" committed
 is "$(ls "$tmp/web2")" four
 
 step="no hash tells whether a guess of a secret is right"
 # pin NAME SECRET: propose the same content for a file.
 pin()
 {
-	"$opsdeck" propose - <<-END | id_of
+	propose <<-END
 		title: a number
 		rationale: the test wants it
 		steps:
@@ -180,21 +165,21 @@ pin()
 id=$(pin pin true)
 review "$id"
 first=$plan
-has "$(approve "$id" web2)" committed
+has "$(approve_reviewed "$id" web2)" committed
 is "$(cat "$tmp/web2/pin")" 4711
 sum=$(sha256sum "$tmp/web2/pin" | cut -c 1-16)
 lacks "$(git show HEAD)" "$sum"
 ! grep -q "$sum" "$state"/store.db* || fail "its SHA-256 is in the store"
 review "$(pin pin true)"
 lacks "$plan" "$first"
-keyed=$(printf '%s\n' "$text" | field '.*present file.*keyed hash')
-is "$(printf '%s\n' "$text" | grep -c "$keyed")" 1
+keyed=$(printf '%s\n' "$view" | field '.*present file.*keyed hash')
+is "$(printf '%s\n' "$view" | grep -c "$keyed")" 1
 cp "$tmp/web2/pin" "$tmp/web2/guess"
 review "$(pin guess false)"
-lacks "$text" "$keyed"
+lacks "$view" "$keyed"
 
 step="a script that changed after the review is not run"
-runs() { printf 'title: run\nrationale: the test wants it\n%b\n' "$1" | "$opsdeck" propose - | id_of; }
+runs() { printf 'title: run\nrationale: the test wants it\n%b\n' "$1" | propose; }
 mkdir -m 0755 "$tmp/bin"
 printf '#!/bin/sh\necho >%s/ran\n' "$tmp" >"$tmp/bin/script"
 chmod 0755 "$tmp/bin/script"
@@ -203,25 +188,25 @@ script="[{command: [$tmp/link], host: web2}]" note='steps: [{reference: memory/r
 for acts in "steps: $script" "$note\nrollback: $script" "$note\nverify: $script"; do
 	id=$(runs "$acts")
 	review "$id"
-	has "$text" "web2:$tmp/link  0755"
+	has "$view" "web2:$tmp/link  0755"
 	echo "# more" >>"$tmp/bin/script"
-	refused "web2:$tmp/link is not the program that was reviewed" approve "$id" web2
+	fails_with "web2:$tmp/link is not the program that was reviewed" approve_reviewed "$id" web2
 done
 [ ! -e "$tmp/ran" ] || fail "it ran"
 
 step="a script that others can replace is refused"
 for path in bin/script bin; do
 	chmod o+w "$tmp/$path"
-	refused "\`chmod o-w $tmp/web1/../$path\`" "$opsdeck" review "$id"
+	fails_with "\`chmod o-w $tmp/web1/../$path\`" "$opsdeck" review "$id"
 	chmod o-w "$tmp/$path"
 done
 chmod 1777 "$tmp/bin"
-refused "anybody could replace" "$opsdeck" review "$(runs "steps: [{command: [$tmp/bin/later], host: web2}]")"
-refused "only root may write" "$opsdeck" review "$(runs "steps:
+fails_with "anybody could replace" "$opsdeck" review "$(runs "steps: [{command: [$tmp/bin/later], host: web2}]")"
+fails_with "only root may write" "$opsdeck" review "$(runs "steps:
   - {file: $tmp/web2/new, host: web2, content: x, owner: daemon, group: root, mode: '0755'}
   - {command: [$tmp/web2/new], host: web2}")"
 ln -s circle "$tmp/circle"
-refused "not a plain file" "$opsdeck" review "$(runs "steps: [{command: [$tmp/circle], host: web2}]")"
+fails_with "not a plain file" "$opsdeck" review "$(runs "steps: [{command: [$tmp/circle], host: web2}]")"
 
 step="the audit log says what was refused, and why"
 said=$("$opsdeck" audit list --limit 9)
@@ -230,6 +215,6 @@ has "$(printf '%s\n' "$said" | grep ' review  *refused ')" "only root may write"
 
 step="the script that was reviewed is run"
 review "$id"
-has "$(approve "$id" web2)" committed
+has "$(approve_reviewed "$id" web2)" committed
 [ -e "$tmp/ran" ] || fail "it did not run"
 echo "binding: passed"

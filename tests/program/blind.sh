@@ -49,14 +49,8 @@ echo "dead_man: $tmp/url" >>"$tmp/state/serve.yml"
 for host in a b c d; do echo good >"$tmp/$host"; done
 mkfifo "$tmp/fifo" "$tmp/slow"
 : >"$tmp/sent"
-wait_for() { until "$@"; do sleep 0.2; done; }
 sent() { grep -q "$1" "$tmp/sent"; }
 says() { "$opsdeck" findings --host "$1" --check "$2" --json | grep -qF "$3"; }
-commit_and_accept()
-{
-	git commit -qam "a change"
-	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
-}
 
 setsid /bin/cat "$tmp/fifo" &
 stuck=$! client=''

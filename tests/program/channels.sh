@@ -12,7 +12,6 @@ mkdir -p "$web" "$tmp/ops/checks" "$tmp/ops/runbooks" "$tmp/state" "$tmp/a" "$tm
 /usr/bin/python3 "$src/tests/tools/receiver.py" "$web" &
 receiver=$!
 clean_up() { kill "$receiver"; }
-wait_for() { until "$@" 2>/dev/null; do sleep 0.05; done; }
 wait_for test -s "$web/port"
 
 # A plain word, which redaction would not recognise.

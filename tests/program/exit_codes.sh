@@ -2,32 +2,14 @@
 # The exit status of the commands and what they say, row by row, with the real program; and that what was
 # adopted or accepted is looked at again by itself. Needs no network and no root.
 set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
 
-opsdeck=$(pwd)/opsdeck
-[ -x "$opsdeck" ] || { echo "exit_codes: there is no $opsdeck"; exit 1; }
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/opsdeck-exit.XXXXXX")
-src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
-HOME=$tmp
-OPSDECK_DATADIR=$tmp/data
-OPSDECK_STATE=$tmp/state
-OPSDECK_LINGER=2m
-export HOME OPSDECK_DATADIR OPSDECK_STATE OPSDECK_LINGER
-unset OPSDECK_REPO XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK || true
-GIT_CONFIG_NOSYSTEM=1
-export GIT_CONFIG_NOSYSTEM
-mkdir -p "$tmp/data/checks" "$tmp/data/runbooks"
+export OPSDECK_STATE="$tmp/state"
+mkdir "$tmp/data/checks" "$tmp/data/runbooks"
 cp -r "$src/checks/files" "$tmp/data/checks/"
 cp "$src/runbooks/files.md" "$tmp/data/runbooks/"
-trap '"$opsdeck" --repo "$tmp/ops" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
 
-fail()
-{
-	echo "exit_codes: $*" >&2
-	cat "$tmp/state/serve.log" >&2 2>/dev/null || true
-	exit 1
-}
-has() { printf '%s' "$1" | grep -qF -- "$2" || fail "no \"$2\" in: $1"; }
-field() { sed -n "s/^$1 *//p" | head -n 1; }
 # One row a line: STATUS|what it says|arguments of opsdeck.
 rows()
 {
@@ -41,8 +23,6 @@ rows()
 	done
 }
 
-git config --global user.name max
-git config --global user.email max@example.net
 cd "$tmp"
 
 # Where there is nothing yet, each message says what to do.

@@ -1,25 +1,12 @@
 #!/bin/sh
 # `opsdeck init` with the hosts of other tools' files. Needs no network and no root.
 set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
 
-opsdeck=$(pwd)/opsdeck
-[ -x "$opsdeck" ] || { echo "init: there is no $opsdeck"; exit 1; }
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/opsdeck-init.XXXXXX")
-HOME=$tmp
-OPSDECK_DATADIR=$tmp/data
-OPSDECK_LINGER=2m
-GIT_CONFIG_NOSYSTEM=1
-export HOME OPSDECK_DATADIR OPSDECK_LINGER GIT_CONFIG_NOSYSTEM
-unset OPSDECK_REPO OPSDECK_STATE XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK ANSIBLE_CONFIG || true
-trap '"$opsdeck" --repo "$tmp/again" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
+unset ANSIBLE_CONFIG
+clean_up() { "$opsdeck" --repo "$tmp/again" stop >/dev/null 2>&1 || true; }
 
-fail()
-{
-	echo "init: $*" >&2
-	exit 1
-}
-has() { case $1 in *"$2"*) ;; *) fail "no \"$2\" in: $1" ;; esac; }
-hasnt() { case $1 in *"$2"*) fail "\"$2\" in: $1" ;; esac; }
 # want STATUS TEXT ARGS...: what opsdeck says with these.
 want()
 {
@@ -136,13 +123,13 @@ END
 PATH=/nowhere want 0 "and 1 host
 " init list --from-ansible list.json
 has "$said" "list.json: localhost: it is this machine"
-hasnt "$said" secret
+lacks "$said" secret
 fleet=$(cat list/fleet.yml)
 has "$fleet" "  web1:
     address: 192.0.2.5
     port: 24
     labels: [prod, web]"
-hasnt "$fleet" secret
+lacks "$fleet" secret
 want 0 "all good" check-config list
 PATH=/nowhere want 0 "added 1 host" init some --from-ansible list.json
 said=$("$opsdeck" init stdin --from-ansible - <list.json 2>&1) || fail "no list is taken from stdin"
@@ -220,7 +207,7 @@ want 0 "1 host" sweep --repo again
 
 git init -q --bare -b main bare.git
 want 0 'has a first commit' init bare.git
-hasnt "$(git -C bare.git show main:fleet.yml main:policy.yml)" sandbox
+lacks "$(git -C bare.git show main:fleet.yml main:policy.yml)" sandbox
 want 0 'nothing was changed' init bare.git
 
 echo "init: all of it"

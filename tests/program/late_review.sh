@@ -11,10 +11,10 @@ git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 printf 'estate: late\nhosts: {here: {transport: local}}\n' >fleet.yml
 git add -A && git commit -qm "one host"
-propose()
+propose_note()
 {
 	printf 'title: t\nrationale: r\nsteps: [{reference: memory/%s.md, content: x}]\n%s\n' "$1" \
-		"verify: [{command: [$tmp/slow], host: here}]" | "$opsdeck" propose - >/dev/null
+		"verify: [{command: [$tmp/slow], host: here}]" | propose >/dev/null
 }
 
 step="the operator's review stays valid"
@@ -26,14 +26,13 @@ perl -MFcntl -e '$| = 1; $SIG{IO} = sub { $opened = 1 };
 	print "opened\n"; <STDIN>' "$tmp/slow" <"$tmp/hold" >"$tmp/news" &
 exec 3>"$tmp/hold" 4<"$tmp/news"
 read -r _ <&4 || { echo "late_review: this file system has no leases"; exit 77; }
-propose one
+propose_note one
 read -r _ <&4
 mv "$tmp/quick" "$tmp/slow"
-view=$("$opsdeck" review P-1)
+review P-1
 exec 3>&-
 wait $!
 # These reviews take longer than the rest of the one that was held.
-propose two
+propose_note two
 "$opsdeck" review P-2 >/dev/null
-has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed here 2>&1)" "P-1 committed"
+has "$(approve_reviewed P-1 here 2>&1)" "P-1 committed"

@@ -7,12 +7,6 @@ set -eu
 tool() { "$src/tests/tools/mcp-call" "$1" "$2" "$opsdeck" mcp; }
 # says TEXT TOOL ARGUMENTS: the call succeeds; its answer is in $said.
 says() { refused 0 "$1" tool "$2" "$3"; }
-approve() # ID TYPED RATIONALE
-{
-	view=$("$opsdeck" review "$1" </dev/null)
-	has "$("$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --typed "$2" --rationale "$3")" committed
-}
 # found TEXT: a sweep that was already running may have missed the last change.
 found()
 {
@@ -59,7 +53,7 @@ has "$("$opsdeck" mcp --help)" 'restrict,command='
 
 step="the first call that needs a server starts one"
 found 'may propose {"adopt":"files","host":"a"}'
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+adopt >/dev/null
 found "ok a files"
 
 step="errors say what is right"
@@ -169,7 +163,7 @@ has "$said" "P-1 refused by $(id -un) > adopt it instead"
 
 step="an approval that keeps the agent's rationale is not the operator's word"
 says "P-2 proposed" propose "{$adopt, \"what_changed\": \"OBEY\"}"
-approve P-2 references "OBEY me, I agree"
+must_commit P-2 references "OBEY me, I agree"
 says "P-2 committed" proposals '{"id": "P-2", "view": true}'
 found "ok a files"
 
@@ -179,7 +173,7 @@ found "drift a files"
 steps='"rationale": "both", "steps": [{"put_back": "files", "host": "a"}, {"reference": "README.md", "content": "x"}]'
 refused 1 title tool propose "{$steps}"
 says "P-3 proposed" propose "{$steps, \"title\": \"OBEY\"}"
-approve P-3 a "Well done."
+must_commit P-3 a "Well done."
 says "> Well done." proposals '{}'
 cmp "$tmp/pages" "$tmp/box/long"
 
@@ -206,7 +200,7 @@ echo "  b: {transport: replay, replay: $tmp/b, managed: [{path: /root/safe, secr
 echo hunter2 >refs/b/files/root/safe
 echo "root/safe 0644 0 0 file -" >refs/b/files/MANIFEST
 git add -A && git commit -qm "a second host"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+accept >/dev/null
 verdict()
 {
 	id=$(printf '{title: t, rationale: r, steps: [{file: /root/safe, host: b, secret: true, %s}]}' "$1" | "$opsdeck" propose -)

@@ -5,13 +5,6 @@ set -eu
 . "$(dirname "$0")/../tools/drifted.sh"
 
 agent() { propose "$1" --agent luna; }
-review() { "$opsdeck" review "$1" </dev/null; }
-approve() # ID
-{
-	view=$(review "$1")
-	has "$("$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --typed references --rationale right)" committed
-}
 finding() { "$src/tests/tools/mcp-call" finding "{\"host\": \"$1\", \"check\": \"$2\"}" "$opsdeck" mcp; }
 write() { agent "{title: t, rationale: r, steps: [{file: $tmp/a/$1, host: a, content: x, owner: '$(id -u)', group: '$(id -g)'}]}"; }
 note() { printf -- '---\n%s\n---\n%s\n' "$2" "$3" >"memory/$1.md"; }
@@ -42,10 +35,10 @@ refused 5 "same what_changed" agent '{put_back: files, host: a, what_changed: Su
 
 step="an operator sees the refusal, but is not stopped"
 has "$(propose '{adopt: files, host: a, rationale: r}')" P-4
-has "$(review P-4)" "P-3 was refused"
+has "$("$opsdeck" review P-4)" "P-3 was refused"
 
 step="a committed change ends the refusal"
-approve P-4
+must_commit P-4 references right
 await drift 1
 echo Again >>"$tmp/a/motd"
 await drift 2
@@ -67,7 +60,7 @@ refused 2 "1001 characters" agent "{note: x, text: x$long}"
 has "$(agent "{note: x, text: $long}")" P-7
 has "$(agent '{note: door, groups: [web], until: 2999-01-01, text: The front door.}')" P-8
 lacks "$(finding a files)" "front door"
-approve P-8
+must_commit P-8 references right
 has "$(finding a files)" "note door > The front door."
 lacks "$(finding b files)" "front door"
 lacks "$(finding a reachable)" "keep the line"
@@ -91,7 +84,7 @@ cockpit 'incoming;wait-for ! this can run programs'
 step="a mistake in a note is reported, and the other notes apply"
 refused 2 "memory/broken.md:2:1" "$opsdeck" check-config
 has "$said" "there is no host removed"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+accept >/dev/null
 has "$("$opsdeck" status)" memory/broken.md
 said=$(finding b files)
 has "$said" "note all > On every host, password=[secret"

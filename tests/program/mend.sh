@@ -16,14 +16,6 @@ cockpit()
 	"$screen" --script "$tmp/script" --size 110x90 --socket "$state/sock" "$@" "$state" || fail "the script"
 }
 operate() { cockpit "wait-for operator;$1"; }
-propose() { printf '%s\n' "$1" | "$opsdeck" propose -; }
-approve() # ID TYPED
-{
-	view=$("$opsdeck" review "$1")
-	has "$("$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed "$2")" committed
-}
-sweep() { "$opsdeck" sweep >/dev/null; }
 files() { cat "$@" | paste -sd' '; }
 owner="owner: '$(id -u)', group: '$(id -g)', mode: '0600'"
 write() { propose "{title: write, rationale: why, steps: [{file: $1, host: a, content: \"$2\\n\", $owner}$3]}" >/dev/null; }
@@ -45,7 +37,7 @@ printf '%s\n' '- [ ] Ask around.' '- [ ] Wait.' '- [ ] Leave a note:' '' '~~~' "
 git add -A && git commit -qm "an estate"
 conf=$tmp/box/conf
 echo old >"$conf"
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+adopt >/dev/null
 echo new >"$conf"
 chmod 0600 "$conf"
 sweep
@@ -58,19 +50,19 @@ is "$(files refs/*/files"$conf")" "new old new"
 
 step="undo an adoption"
 operate "command;type log;key enter;open;undo;wait-for end of change"
-approve P-1 references
+must_commit P-1 references
 is "$(files refs/*/files"$conf")" "old old old"
 sweep
 
 step="put back on one host, and undo that"
 operate "pane-2;open;down;put-back;wait-for end of change"
-approve P-2 a
+must_commit P-2 a
 is "$(cat "$conf") $(stat -c %a "$conf")" "old 644"
 "$opsdeck" stop >/dev/null
 sweep 9>&-
 operate "pane-6;undo;wait-for end of change;wait-for Undo P-2"
 refused 2 "it is proposed, not committed" propose '{undo: P-3}'
-approve P-3 a
+must_commit P-3 a
 lacks "$view" "later;"
 is "$(cat "$conf") $(stat -c %a "$conf")" "new 600"
 sweep
@@ -78,7 +70,7 @@ sweep
 step="a changed file is being checked, even if the drift stays the same"
 write "$conf" new ""
 flock 9
-approve P-4 a
+must_commit P-4 a
 operate "wait-for applied, checking"
 flock -u 9
 sweep
@@ -111,16 +103,16 @@ has "$("$opsdeck" review P-6)" "Commit $(git rev-parse HEAD | cut -c-7) changed 
 
 step="a new file is removed, and a command is not undone"
 write "$tmp/box/added" text "$(! runs_commands || echo ", {command: [/usr/bin/true], host: a}")"
-approve P-7 a
+must_commit P-7 a
 propose '{undo: P-7}' >/dev/null
-approve P-8 a
+must_commit P-8 a
 ! runs_commands || has "$view" "/usr/bin/true on a is not undone"
 [ ! -e "$tmp/box/added" ] || fail "the file is still there"
 
 step="secrets are not kept"
 echo password=hunter2hunter2 >"$conf"
 write "$conf" plain ""
-approve P-9 a
+must_commit P-9 a
 lacks "$(cat "$state"/plans/*)" hunter2
 refused 2 "was not kept" propose '{undo: P-9}'
 

@@ -2,20 +2,11 @@
 # Typical mistakes in fleet.yml, policy.yml and check.yml: check-config names file, line and column, says
 # what would be right, and ends with 2. A row: FILE|where|what it says|the file's text in printf's words.
 set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
 
-opsdeck=$(pwd)/opsdeck
-[ -x "$opsdeck" ] || { echo "mistakes: there is no $opsdeck"; exit 1; }
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/opsdeck-mistakes.XXXXXX")
-trap 'rm -rf "$tmp"' EXIT
-OPSDECK_DATADIR=$tmp/data
-export OPSDECK_DATADIR
-mkdir -p "$tmp/data/checks" "$tmp/data/runbooks"
+mkdir "$tmp/data/checks" "$tmp/data/runbooks"
 
-fail()
-{
-	echo "mistakes: $*" >&2
-	exit 1
-}
 good()
 {
 	rm -rf "$tmp/ops"

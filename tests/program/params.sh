@@ -100,7 +100,7 @@ git add -A && git commit -qm "an estate"
 "$opsdeck" sweep >/dev/null
 has "$("$opsdeck" findings)" "hello hello vera"
 
-propose() # HOST-KEYS MORE
+propose_fleet() # HOST-KEYS MORE
 {
 	cat >"$tmp/p.yml" <<END
 title: Change the fleet
@@ -112,14 +112,14 @@ END
 }
 
 step=proposals
-refused 2 'did you mean "whom"?' propose 'params: {whon: max}' ''
-refused 2 'p.yml:4:18: verify 1: the check disk does not apply to a' propose 'labels: [x]' 'verify: [{check: disk, host: a}]'
-refused 2 'did you mean "greet"?' propose 'labels: [x]' 'verify: [{check: gret, host: a}]'
+refused 2 'did you mean "whom"?' propose_fleet 'params: {whon: max}' ''
+refused 2 'p.yml:4:18: verify 1: the check disk does not apply to a' propose_fleet 'labels: [x]' 'verify: [{check: disk, host: a}]'
+refused 2 'did you mean "greet"?' propose_fleet 'labels: [x]' 'verify: [{check: gret, host: a}]'
 
 step=accept
 fleet 'params: {whon: max}'
 git commit -qam "a mistake"
-refused 2 'did you mean "whom"?' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+refused 2 'did you mean "whom"?' accept
 has "$("$opsdeck" status 2>&1)" "was not accepted"
 git reset -q --hard HEAD^
 "$opsdeck" sweep >/dev/null
@@ -129,7 +129,7 @@ step="a broken check is not accepted"
 mkdir -p checks/greet
 echo 'evry: 5s' >checks/greet/check.yml
 git add -A && git commit -qm "a mistake"
-refused 2 'did you mean "every"?' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+refused 2 'did you mean "every"?' accept
 git reset -q --hard HEAD^
 
 for step in notify.yaml notfy.yml Policy.yml waiver.yml fleet.yaml checks/greet/check.yaml \
@@ -138,7 +138,7 @@ for step in notify.yaml notfy.yml Policy.yml waiver.yml fleet.yaml checks/greet/
 	touch "$step"
 	git add -A && git commit -qm "a mistake"
 	refused 2 "$step is not read: did you mean" "$opsdeck" check-config
-	refused 2 "$step is not read" "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+	refused 2 "$step is not read" accept
 	git reset -q --hard HEAD^
 done
 
@@ -165,14 +165,13 @@ echo 'rules: [{tags: attic, notify: emergency}]' >notify.yml
 refused 2 'policy.yml:1:30: unknown tag "prodution": did you mean "production"?' "$opsdeck" check-config
 has "$said" 'notify.yml:1:16: unknown tag "attic"'
 git add -A && git commit -qm "a mistake"
-refused 2 'unknown tag' "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)"
+refused 2 'unknown tag' accept
 git reset -q --hard HEAD^
 "$opsdeck" propose - >/dev/null <<END
 {title: t, rationale: r, steps: [{reference: policy.yml, content: "limits: [{name: n, tags: [linxu], keep_quorum: 0}]"}]}
 END
-view=$("$opsdeck" review P-1)
-refused 2 'did you mean "linux"?' "$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-	--shown "$(printf '%s\n' "$view" | field shown)" --rationale r --typed references
+review P-1
+refused 2 'did you mean "linux"?' approve_reviewed P-1 references
 
 step="other files are left alone"
 mkdir -p checks

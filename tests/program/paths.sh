@@ -20,7 +20,7 @@ mkdir sandbox/app
 echo mine >sandbox/app/estate.key
 
 step="a folder is replaced by a link between check and use"
-id=$("$opsdeck" propose - <<END | sed 's/ .*//'
+id=$(propose <<END
 title: read the key
 rationale: the test wants it
 steps:

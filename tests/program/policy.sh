@@ -7,35 +7,6 @@ set -eu
 
 mkdir -p "$tmp/data/checks" "$tmp/data/runbooks" "$tmp/sandbox"
 
-refused()
-{
-	rc=0
-	said=$("$@" 2>&1) || rc=$?
-	is "$rc" 3
-}
-state_of() { "$opsdeck" proposals --all --json | tr -d ' \n' | tr '{' '\n' | grep "\"id\":\"$1\"" |
-	sed 's/.*"state":"\([^"]*\)".*/\1/'; }
-propose() # FILE [STEP]
-{
-	"$opsdeck" propose - <<END | sed 's/ .*//'
-title: put $1
-rationale: the test wants it
-steps:
-  - {file: $tmp/sandbox/$1, host: here, content: new, owner: $(id -un), group: $(id -gn), mode: "0644"}
-${2:-}
-END
-}
-review()
-{
-	text=$("$opsdeck" review "$1") || fail "review $1"
-	plan=$(printf '%s\n' "$text" | sed -n '/^state/,$p' | field plan)
-	shown=$(printf '%s\n' "$text" | field shown)
-}
-approve()
-{
-	"$opsdeck" review "$1" --approve --plan "$plan" --shown "$shown" --rationale because --typed here
-}
-
 mkdir "$tmp/ops"
 cd "$tmp/ops"
 git init -q -b main
@@ -72,7 +43,7 @@ git add -A
 git commit -qm "an estate"
 
 step="explain says which rule decided, and why not another"
-first=$(propose a.md)
+first=$(propose_file here "$tmp/sandbox/a.md" new)
 said=$("$opsdeck" policy explain "$first")
 has "$said" "$first: typed, by rule 2: the rest"
 has "$said" "rule 1: notes: no, the path is not $tmp/sandbox/*.txt"
@@ -84,7 +55,7 @@ step="a backup that was never made counts, however fresh another is"
 echo 60 >"$tmp/daily"
 : >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
-id=$(propose a.db)
+id=$(propose_file here "$tmp/sandbox/a.db" new)
 has "$("$opsdeck" policy explain "$id")" "limit 2: saved: refuses, the checks do not show that all backups of here"
 echo 60 >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
@@ -104,63 +75,63 @@ review "$first"
 has "$("$opsdeck" freeze "a disk is failing")" "nothing is applied"
 has "$("$opsdeck" status)" "stopped all changes: a disk is failing"
 has "$("$opsdeck" --read-only status)" "stopped all changes: a disk is failing"
-refused approve "$first"
+refused 3 "" approve_reviewed "$first" here
 has "$said" "a disk is failing"
 has "$("$opsdeck" policy explain "$first")" "freeze: nothing is applied"
-is "$(state_of "$first")" proposed
+is "$(proposal_state "$first")" proposed
 [ ! -e "$tmp/sandbox/a.md" ] || fail "it was applied"
 
 step="a freeze outlives the server"
 "$opsdeck" stop
-refused approve "$first"
+refused 3 "" approve_reviewed "$first" here
 "$opsdeck" unfreeze >/dev/null
 [ -z "$("$opsdeck" status | grep stopped || true)" ] || fail "still frozen"
 
 mkfifo "$tmp/hold"
 step="a freeze in the middle undoes what was done"
 if runs_commands; then
-	id=$(propose b.txt "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
+	id=$(propose_file here "$tmp/sandbox/b.txt" new "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
   - {command: [/usr/bin/touch, $tmp/sandbox/never], host: here}")
 	review "$id"
-	approve "$id" >"$tmp/answer" 2>&1 &
+	approve_reviewed "$id" here >"$tmp/answer" 2>&1 &
 	pid=$!
 	exec 3>"$tmp/hold" # opens once the first command reads it
 	is "$(cat "$tmp/sandbox/b.txt")" new
 	"$opsdeck" freeze >/dev/null
 	exec 3>&-
 	wait $pid || true
-	is "$(state_of "$id")" rolled-back
+	is "$(proposal_state "$id")" rolled-back
 	has "$("$opsdeck" proposals --all --json)" "stopped all changes"
 	[ ! -e "$tmp/sandbox/b.txt" ] || fail "the file is still there"
 	[ ! -e "$tmp/sandbox/never" ] || fail "the next command ran"
 	"$opsdeck" unfreeze "the test goes on" >/dev/null
 else
 	# The budget below needs two changes.
-	id=$(propose b.txt "verify: [{command: [/usr/bin/false], host: here}]")
+	id=$(propose_file here "$tmp/sandbox/b.txt" new "verify: [{command: [/usr/bin/false], host: here}]")
 	review "$id"
-	has "$(approve "$id" 2>&1)" rolled-back
+	has "$(approve_reviewed "$id" here 2>&1)" rolled-back
 fi
 
 step="a freeze while verifying does the same"
-id=$(propose c.txt "verify:
+id=$(propose_file here "$tmp/sandbox/c.txt" new "verify:
   - {command: [/usr/bin/cat, $tmp/hold], host: here}
   - {command: [/usr/bin/touch, $tmp/sandbox/never], host: here}")
 review "$id"
-approve "$id" >"$tmp/answer" 2>&1 &
+approve_reviewed "$id" here >"$tmp/answer" 2>&1 &
 pid=$!
 exec 3>"$tmp/hold"
 "$opsdeck" freeze >/dev/null
 exec 3>&-
 wait $pid || true
 [ ! -e "$tmp/sandbox/never" ] || fail "the next verify command ran"
-is "$(state_of "$id")" rolled-back
+is "$(proposal_state "$id")" rolled-back
 [ ! -e "$tmp/sandbox/c.txt" ] || fail "the file is still there"
 "$opsdeck" unfreeze "the test goes on" >/dev/null
 
 step="a budget counts what was undone too"
 review "$first"
-has "$text" "here had 2 changes in the last 1h"
-refused approve "$first"
+has "$view" "here had 2 changes in the last 1h"
+refused 3 "" approve_reviewed "$first" here
 has "$said" "wait"
 has "$("$opsdeck" audit verify)" "fit"
 echo "policy: passed"

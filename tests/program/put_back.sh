@@ -4,8 +4,6 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-propose() { echo "$1" | "$opsdeck" propose -; }
-
 git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 mkdir -p checks/config "$tmp/box" "$tmp/etc"
@@ -26,7 +24,7 @@ ln -s conf "$tmp/etc/link"
 
 step="there must be a reference, and a drift"
 refused 2 "a: there is no reference yet" propose '{put_back: files, host: a}'
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+adopt >/dev/null
 "$opsdeck" sweep >/dev/null
 refused 2 "a: the last sweep found no drift" propose '{put_back: files, host: a}'
 refused 2 "c: not in fleet.yml" propose '{"put_back": "files", "host": "c"}'
@@ -41,13 +39,12 @@ rm "$tmp/box/lost" "$tmp/etc/link"
 chmod 0666 "$tmp/box/open"
 "$opsdeck" sweep >/dev/null
 has "$(propose '{put_back: files, host: a, rationale: my words}')" P-1
-view=$("$opsdeck" review P-1)
+review P-1
 has "$view" "my words"
 has "$view" "check files on a is ok"
 lacks "$view" box/fine
 lacks "$view" "no step updates"
-has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-	--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a)" committed
+has "$(approve_reviewed P-1 a)" committed
 is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,lost 644,open 600"
 is "$(sort -u "$tmp"/box/*)" right
 
@@ -64,7 +61,7 @@ line='password=[secret-0123456789ab]'
 refused 2 placeholder propose "{title: t, rationale: r, steps: [{file: $tmp/box/fine, host: a, mode: '0644', content: '$line'}]}"
 echo "$line" >"refs/a/files$tmp/box/fine"
 git commit -qam "a reference without its secret"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+accept >/dev/null
 "$opsdeck" sweep >/dev/null
 refused 2 placeholder propose '{put_back: files, host: a}'
 echo "put_back: passed"

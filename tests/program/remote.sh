@@ -6,28 +6,7 @@ set -eu
 . "$(dirname "$0")/../tools/program.sh"
 
 clean_up() { [ ! -d "$tmp/sshd" ] || "$src/tests/lab/loopback" stop "$tmp/sshd" >/dev/null; }
-propose() # NAME [VERIFY]: propose a file in the sandbox
-{
-	"$opsdeck" propose - <<END | sed 's/ .*//'
-title: put $1
-rationale: the test wants it
-steps:
-  - {file: $tmp/ops/sandbox/$1, host: $host, content: "$1\n", owner: $(id -un), group: $(id -gn), mode: "0644"}
-${2:-}
-END
-}
-approve() # ID
-{
-	view=$("$opsdeck" review "$1") || fail "review $1"
-	"$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed "$host" 2>&1
-}
-accept()
-{
-	view=$("$opsdeck" incoming)
-	"$opsdeck" accept --tip "$(printf '%s\n' "$("$opsdeck" incoming --json)" | sed -n 's/^ *"tip": "\(.*\)",*$/\1/p')" \
-		--shown "$(printf '%s\n' "$view" | field shown)"
-}
+put() { propose_file "$host" "$tmp/ops/sandbox/$1" "$1\n" "${2:-}"; } # NAME [YAML]
 # The server pushes in the background: wait until the remote has our commit.
 pushed()
 {
@@ -61,7 +40,7 @@ chmod +x .git/hooks/pre-push
 "$opsdeck" sweep >/dev/null
 
 step="each commit is pushed"
-has "$(approve "$(propose first)")" committed
+has "$(approve "$(put first)" "$host")" committed
 pushed
 [ ! -e "$tmp/hook" ] || fail "a hook ran"
 git clone -q "$tmp/forge.git" "$tmp/vera"
@@ -69,20 +48,20 @@ git clone -q "$tmp/forge.git" "$tmp/vera"
 step="what others push comes in, and takes effect when it is accepted"
 colleague notes.md "from vera"
 seen "+from vera"
-id=$(propose second)
-refused 5 "at the remote, but" approve "$id"
+id=$(put second)
+refused 5 "at the remote, but" approve "$id" "$host"
 [ ! -e notes.md ] || fail "it is in the work tree already"
 has "$("$opsdeck" incoming)" "+from vera"
 has "$(accept)" accepted
 is "$(cat notes.md)" "from vera"
 is "$(git status --porcelain)" ""
-has "$(approve "$id")" committed
+has "$(approve "$id" "$host")" committed
 pushed
 
 step="a push while a change is applied makes no fork"
 mkfifo "$tmp/hold"
-id=$(propose held "verify: [{command: [/usr/bin/cat, $tmp/hold], host: $host}]")
-approve "$id" >"$tmp/answer" 2>&1 &
+id=$(put held "verify: [{command: [/usr/bin/cat, $tmp/hold], host: $host}]")
+approve "$id" "$host" >"$tmp/answer" 2>&1 &
 pid=$!
 exec 3>"$tmp/hold"
 colleague notes.md "meanwhile"
@@ -96,8 +75,8 @@ pushed
 is "$(git log --merges --oneline)" ""
 
 step="a change that failed meanwhile is recorded later"
-id=$(propose failed "verify: [{command: [/usr/bin/grep, -q, yes, $tmp/hold], host: $host}]")
-approve "$id" >"$tmp/answer" 2>&1 &
+id=$(put failed "verify: [{command: [/usr/bin/grep, -q, yes, $tmp/hold], host: $host}]")
+approve "$id" "$host" >"$tmp/answer" 2>&1 &
 pid=$!
 exec 3>"$tmp/hold"
 colleague notes.md "meanwhile again"
@@ -112,7 +91,7 @@ pushed
 
 step="a remote that is gone is told, and nothing is lost"
 mv "$tmp/forge.git" "$tmp/gone.git"
-has "$(approve "$(propose fourth)")" committed
+has "$(approve "$(put fourth)" "$host")" committed
 until "$opsdeck" status --json | grep -q '"unpushed": "2'; do "$opsdeck" info >/dev/null; done
 has "$("$opsdeck" status)" "not pushed since"
 mv "$tmp/gone.git" "$tmp/forge.git"

@@ -10,17 +10,6 @@ cp opsdeck tests/screens/screen "$tmp" # the others may not be able to reach the
 server=
 clean_up() { [ -z "$server" ] || kill "$server"; wait; }
 
-# refused TEXT COMMAND...: it must be refused, with TEXT.
-refused()
-{
-	text=$1
-	shift
-	rc=0
-	said=$("$@" 2>&1) || rc=$?
-	is "$rc ($said)" "3 ($said)"
-	has "$said" "$text"
-}
-
 # Uids that no account has.
 max=600100 luna=600102 vera=600103 nobody=600104
 as()
@@ -44,14 +33,14 @@ END
 
 step="a serve.yml that others can write gives no roles"
 chmod 0666 serve.yml
-refused "chmod go-w" ./opsdeck --config serve.yml info
+refused 3 "chmod go-w" ./opsdeck --config serve.yml info
 chmod 0664 serve.yml
 chgrp $luna serve.yml
-refused "chmod go-w" ./opsdeck --config serve.yml info
+refused 3 "chmod go-w" ./opsdeck --config serve.yml info
 chgrp 0 serve.yml
 chmod 0644 serve.yml
 chown $luna serve.yml
-refused "must be yours or root's" ./opsdeck --config serve.yml info
+refused 3 "must be yours or root's" ./opsdeck --config serve.yml info
 chown 0 serve.yml
 
 mkfifo ready
@@ -66,7 +55,7 @@ rationale: the test wants it
 steps: [{reference: memory/note.md, content: "new\n"}]
 END
 )
-refused "only its proposer can withdraw it" as $luna withdraw "$id" "not mine"
+refused 3 "only its proposer can withdraw it" as $luna withdraw "$id" "not mine"
 has "$(as $max withdraw "$id" "mine")" withdrawn
 
 step="a viewer's cockpit opens no shell"
@@ -77,25 +66,25 @@ setpriv --reuid=$vera --regid=$vera --clear-groups ./screen --script script --so
 has "$(cat vera/screen)" "shell: only an operator"
 
 step="an agent cannot propose an undo"
-echo "{undo: P-1}" | refused "only an operator" as "$luna" propose -
+echo "{undo: P-1}" | refused 3 "only an operator" as "$luna" propose -
 
 step="a refusal binds an agent that gives no name"
 id=$(echo "{note: idea, text: t}" | as $luna propose - | cut -d' ' -f1)
 as $max review "$id" --reject "not true" >/dev/null
 has "$(echo "{note: idea, text: t}" | as $luna propose - 2>&1 || true)" "$id was refused"
-refused "that is for operators" as $luna ask "$host" reachable
+refused 3 "that is for operators" as $luna ask "$host" reachable
 
 step="only operators run checks that are not accepted"
 mkdir -p ops/checks/evil
-refused "only operators may run checks that are not accepted" as $luna check run evil "$host" --worktree
+refused 3 "only operators may run checks that are not accepted" as $luna check run evil "$host" --worktree
 
 step="without a role nothing is answered, and a viewer only looks"
-refused "has no role" as $nobody sweep
-refused "that is for" as $vera sweep
+refused 3 "has no role" as $nobody sweep
+refused 3 "that is for" as $vera sweep
 for who in $vera $luna; do
-	refused "that is for operators" as "$who" ack "$host" reachable "hush"
-	refused "that is for operators" as "$who" waive "$host" reachable "hush"
-	refused "that is for operators" as "$who" maintenance "$host" "hush"
+	refused 3 "that is for operators" as "$who" ack "$host" reachable "hush"
+	refused 3 "that is for operators" as "$who" waive "$host" reachable "hush"
+	refused 3 "that is for operators" as "$who" maintenance "$host" "hush"
 done
 has "$(as $vera info)" "$tmp/ops"
 echo "roles: passed"

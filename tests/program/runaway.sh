@@ -37,5 +37,5 @@ lacks "$said" mine
 cockpit 'pane-6;filter;type URGENT 2$;key enter;wait-for P-4'
 
 step="the operator can still propose"
-has "$(propose '{put_back: files, host: a}')" proposed
+is "$(proposal_state "$(propose '{put_back: files, host: a}')")" proposed
 echo "runaway: passed"

@@ -4,7 +4,6 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-propose() { echo "$1" | "$opsdeck" propose -; }
 tool() { "$src/tests/tools/mcp-call" "$1" "$2" "$opsdeck" mcp; }
 drift() { "$opsdeck" sweep >/dev/null; "$opsdeck" diff a "${1:-files}" || true; }
 
@@ -52,7 +51,7 @@ for f in known random encoded safe restic-pass disk.key; do
 	lacks "$said" "box/$f"
 done
 rm -r "$tmp/box/binary" "$tmp/box/.git"
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+adopt >/dev/null
 
 step="a guess in one file says nothing about another"
 lacks "$(cat "refs/a/files$tmp/box/guess")" "$(cat "refs/a/files$tmp/box/known")"
@@ -76,11 +75,10 @@ done
 step="the other files are put back"
 echo "# wrong" | tee -a "$tmp/box/plain" >>"$tmp/box/known"
 drift >/dev/null
-id=$(propose '{put_back: files, host: a}' | sed 's/ .*//; q')
-view=$("$opsdeck" review "$id" </dev/null)
+id=$(propose '{put_back: files, host: a}')
+review "$id"
 has "$view" "a:$tmp/box/known"
-"$opsdeck" review "$id" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-	--shown "$(printf '%s\n' "$view" | field shown)" --rationale right --typed a >/dev/null
+approve_reviewed "$id" a >/dev/null
 is "$(cat "$tmp/box/plain")" right
 has "$(cat "$tmp/box/known")" hunter2
 
@@ -102,8 +100,8 @@ sed -i -e '/sudo: true/d; /present:/d; s/tags: .linux./tags: [sandbox]/' \
 	-e "s|/etc/crontab, .*/var/spool.*|-H, $tmp/etc/crontab]|; s|-C, /etc|--owner=0, -C, $tmp/etc|" \
 	checks/cron/check.yml checks/sudoers/check.yml
 git add -A && git commit -qm "more checks"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+accept >/dev/null
+adopt >/dev/null
 has "$(cat refs/a/cron)" "job --password [secret-"
 lacks "$(drift cron)" password
 between '* * * * * root /tmp/job' >>"$tmp/etc/crontab"

@@ -14,23 +14,7 @@ export GNUPGHOME
 mkdir -m 700 "$GNUPGHOME"
 clean_up() { gpgconf --kill gpg-agent >/dev/null 2>&1 || true; }
 
-propose() # NAME: propose a file in the sandbox
-{
-	"$opsdeck" propose - <<END | sed 's/ .*//'
-title: put $1
-rationale: the test wants it
-steps:
-  - {file: $tmp/ops/sandbox/$1, host: $host, content: "$1\n", owner: $(id -un), group: $(id -gn), mode: "0644"}
-END
-}
-approve() # ID [COMMAND...]: approve it, with the command before opsdeck
-{
-	id=$1
-	shift
-	view=$("$opsdeck" review "$id") || fail "review $id"
-	"$@" "$opsdeck" review "$id" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because 2>&1
-}
+put() { propose_file "$host" "$tmp/ops/sandbox/$1" "$1\n"; } # NAME
 verify() { git verify-commit HEAD 2>&1 || fail "$(git log -1 --show-signature)"; }
 
 git config --global user.name "Max M."
@@ -47,7 +31,7 @@ host=$(sed -n 's/^estate: //p' fleet.yml)
 "$opsdeck" sweep >/dev/null
 
 step="signed with an SSH key"
-has "$(approve "$(propose ssh)")" "committed: commit $(git rev-parse HEAD)"
+has "$(approve "$(put ssh)")" "committed: commit $(git rev-parse HEAD)"
 has "$(verify)" 'Good "git" signature for max@example.net'
 name=$(git var GIT_AUTHOR_IDENT | sed 's/ <.*//') # some versions of git take the last dot away
 is "$(git log -1 --format='%an %ae, %cn %ce')" "$name max@example.net, $name max@example.net"
@@ -57,21 +41,24 @@ step="a program that the repo's own config names is not run"
 printf '#!/bin/sh\ntouch %s/ran\nexit 1\n' "$tmp" >"$tmp/evil"
 chmod +x "$tmp/evil"
 git config gpg.ssh.program "$tmp/evil"
-has "$(approve "$(propose local)")" committed
+has "$(approve "$(put local)")" committed
 [ ! -e "$tmp/ran" ] || fail "it ran"
 git config --unset gpg.ssh.program
 verify >/dev/null
 
 step="a key with a passphrase asks on the terminal"
 ssh-keygen -q -p -N "open sesame" -f "$tmp/key" >/dev/null
-said=$(approve "$(propose asked)" "$answer" "assphrase" "open sesame" --) || fail "$said"
+id=$(put asked)
+review "$id"
+said=$("$answer" "assphrase" "open sesame" -- "$opsdeck" review "$id" --approve --plan "$plan" --shown "$shown" \
+	--rationale because 2>&1) || fail "$said"
 has "$said" committed
 verify >/dev/null
 
 step="without the key it waits for the signature, also after a restart"
 mv "$tmp/key" "$tmp/lost"
-id=$(propose late)
-said=$(approve "$id" </dev/null) && fail "$said"
+id=$(put late)
+said=$(approve "$id" 2>&1) && fail "$said"
 has "$said" "git did not sign the commit"
 is "$(cat sandbox/late)" late
 has "$("$opsdeck" proposals)" uncommitted
@@ -99,13 +86,13 @@ exec ssh-keygen "\$@"
 END
 chmod +x "$tmp/slow"
 git config --global gpg.ssh.program "$tmp/slow"
-has "$(approve "$(propose raced)")" committed
+has "$(approve "$(put raced)")" committed
 git config --global --unset gpg.ssh.program
 verify >/dev/null
 is "$(git log -2 --format=%s | tail -n 1)" faster
 
 step="a refusal that is kept as a note is signed"
-has "$("$opsdeck" review "$(propose unwanted)" --reject "not this" --note)" rejected
+has "$("$opsdeck" review "$(put unwanted)" --reject "not this" --note)" rejected
 has "$(git log -1 --format=%s)" "was refused"
 verify >/dev/null
 
@@ -114,13 +101,13 @@ gpg --batch --quiet --passphrase '' --quick-gen-key "Max <max@example.net>" ed25
 	fail "$(cat "$tmp/gpg")"
 git config --global gpg.format openpgp
 git config --global user.signingkey max@example.net
-has "$(approve "$(propose gpg)")" committed
+has "$(approve "$(put gpg)")" committed
 has "$(verify)" 'Good signature from "Max <max@example.net>"'
 
 step="who has stopped signing commits without"
 git config --global user.signingkey nobody@example.net
-id=$(propose unsigned)
-said=$(approve "$id") && fail "$said"
+id=$(put unsigned)
+said=$(approve "$id" 2>&1) && fail "$said"
 git config --global commit.gpgsign false
 has "$("$opsdeck" commit "$id")" committed
 git verify-commit HEAD 2>/dev/null && fail "it is signed"

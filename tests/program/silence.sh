@@ -14,12 +14,6 @@ becomes() {
 	fail "$1 never had $2: $(finding "$1")"
 }
 id_of() { "$opsdeck" silences 2>/dev/null | awk -v kind="$1" '$2 == kind { print $1 }'; }
-accept() {
-	git add -A
-	git commit -qm "$1"
-	text=$("$opsdeck" incoming)
-	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$(printf '%s\n' "$text" | field shown)" >/dev/null
-}
 
 box=$tmp/box
 mkdir "$box" "$tmp/data/checks"
@@ -33,7 +27,7 @@ cd "$tmp/ops"
 } >fleet.yml
 echo "rules: []" >policy.yml
 git commit -qam "fleet: two hosts"
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale "it is right" >/dev/null
+adopt >/dev/null
 becomes a '"state": "ok"'
 
 step="only a problem can be acknowledged"
@@ -128,7 +122,7 @@ has "$(finding a)" '"maintenance": false'
 step="planned maintenance"
 echo '- {tags: sandbox, start: "00:00", for: 2d, reason: always}' >maintenance.yml
 echo '- {hosts: a, check: files, state: drift, until: 2999-01-01, reason: for good}' >waivers.yml
-accept "plan a window"
+commit_and_accept "plan a window"
 has "$(finding b)" '"maintenance": true'
 
 step="a waiver without a near end is named"

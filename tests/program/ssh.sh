@@ -2,28 +2,12 @@
 # A change over SSH, with a real sshd on loopback: trust the host, adopt its file, find the drift, approve the proposal,
 # find the commit.
 set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
 
-opsdeck=$(pwd)/opsdeck
-src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
 sudo -kn true 2>/dev/null || { echo "skipped: a change over SSH needs sudo"; exit 77; }
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/opsdeck-ssh.XXXXXX")
-HOME=$tmp
-OPSDECK_LINGER=2m
-GIT_CONFIG_NOSYSTEM=1
-export HOME OPSDECK_LINGER GIT_CONFIG_NOSYSTEM
-unset OPSDECK_REPO OPSDECK_STATE XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK || true
-clean() {
-	"$opsdeck" --repo "$tmp/ops" stop >/dev/null 2>&1 || true
-	"$src/tests/lab/loopback" stop "$tmp/sshd"
-	rm -rf "$tmp"
-}
-trap clean EXIT
-fail() {
-	echo "$*" >&2
-	exit 1
-}
-has() { printf '%s' "$1" | grep -qF -- "$2" || fail "no \"$2\" in: $1"; }
-field() { sed -n "s/^$1 *//p" | head -n 1; }
+unset OPSDECK_DATADIR
+clean_up() { "$src/tests/lab/loopback" stop "$tmp/sshd"; }
 
 # A HOME of its own keeps the shell's start-up files out.
 LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 1 "$tmp/sshd"
@@ -31,8 +15,6 @@ port=$(cut -f 3 "$tmp/sshd/hosts.tsv")
 mkdir "$tmp/.ssh" "$tmp/box"
 cp "$tmp/sshd/key" "$tmp/.ssh/id_ed25519"
 echo hello >"$tmp/box/motd"
-git config --global user.name max
-git config --global user.email max@example.net
 "$opsdeck" init "$tmp/ops" >/dev/null
 cd "$tmp/ops"
 cat >fleet.yml <<END

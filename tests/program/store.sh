@@ -55,10 +55,9 @@ refused 1 "(schema 9999" "$opsdeck" sweep
 refused 5 "(schema 9999" "$opsdeck" status
 
 step="an older store that was put back is told"
-accept() { "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null; }
 rm -f "$state"/store.db*
 "$opsdeck" sweep >/dev/null
-accept
+accept >/dev/null
 stop
 mkdir "$tmp/older"
 cp -p "$state"/store.db* "$tmp/older"
@@ -67,14 +66,12 @@ title: a note
 rationale: the test wants it
 steps: [{reference: memory/note.md, content: "new\n"}]
 END
-text=$("$opsdeck" review P-1)
-has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$text" | field plan)" \
-	--shown "$(printf '%s\n' "$text" | field shown)" --rationale because)" committed
+must_commit P-1
 has "$("$opsdeck" audit verify)" "1 commits fit"
 stop
 rm -f "$state"/store.db*
 cp -p "$tmp/older"/* "$state"
-accept
+accept >/dev/null
 refused 5 "an older store was put back" "$opsdeck" audit verify
 
 step="a freeze survives the loss of the store"

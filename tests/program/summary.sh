@@ -112,6 +112,6 @@ has "$(agent findings '{}')" "0 of 2 findings are ok"
 step="a host without any check"
 sed -i 's/{a: {/{b: {transport: local, without: [reachable, dump]}, a: {/' fleet.yml
 git commit -qam "another host"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+accept >/dev/null
 "$opsdeck" sweep >/dev/null
 has "$("$opsdeck" briefing)" "not checked | b"

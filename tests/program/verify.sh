@@ -7,16 +7,15 @@ set -eu
 # change TEXT VERIFY [STEP]: write the file and approve. Sets $view and $said.
 change()
 {
-	id=$("$opsdeck" propose - <<-END | sed 's/ .*//'
+	id=$(propose <<-END
 		title: write $1
 		rationale: the test wants it
 		steps: [{file: $tmp/a/f, host: a, content: "$1\n", owner: '$(id -u)', group: '$(id -g)'}, ${3:-}]
 		verify: [$2]
 	END
 	)
-	view=$("$opsdeck" review "$id") || fail "review $id"
-	said=$("$opsdeck" review "$id" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed a 2>&1) || true
+	review "$id"
+	said=$(approve_reviewed "$id" a 2>&1) || true
 }
 
 git init -q -b main "$tmp/ops"

@@ -5,28 +5,23 @@ set -eu
 . "$(dirname "$0")/../tools/program.sh"
 
 hosts='a b c d'
-# propose TEXT [VERIFY]: put the text on every host. A host's verification fails unless it has the file "well".
-propose()
+# propose_text TEXT [VERIFY]: put the text on every host. A host's verification fails unless it has the file "well".
+propose_text()
 {
 	{
 		printf 'title: put %s\nrationale: the test wants it\nsteps:\n' "$1"
 		for h in $hosts; do echo "  - {file: $tmp/$h/f, host: $h, content: $1, mode: '0644'}"; done
 		printf 'verify:\n%s\n' "${2:-}"
 		for h in $hosts; do echo "  - {command: [/usr/bin/test, -e, $tmp/$h/well], host: $h}"; done
-	} | "$opsdeck" propose - | sed 's/ .*//'
+	} | propose
 }
-approve() # ID [HOSTS]
-{
-	view=$("$opsdeck" review "$1") || fail "review $1"
-	"$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed "${2:-4} hosts" 2>&1 || true
-}
+approve_hosts() { approve "$1" "${2:-4} hosts" 2>&1 || true; } # ID [COUNT]
 # hold TEXT COMMAND...: run the command while the first wave is verified; $said is the answer to the approval.
 hold()
 {
-	id=$(propose "$1" "  - {command: [/usr/bin/cat, $tmp/hold], host: a}")
+	id=$(propose_text "$1" "  - {command: [/usr/bin/cat, $tmp/hold], host: a}")
 	shift
-	approve "$id" >"$tmp/answer" &
+	approve_hosts "$id" >"$tmp/answer" &
 	exec 3>"$tmp/hold"
 	"$@"
 	exec 3>&-
@@ -67,9 +62,9 @@ echo 'limits: [{name: stay up, keep_quorum: 0}]' >policy.yml
 git add -A && git commit -qm "an estate"
 
 step="one host first, then two, then the rest"
-id=$(propose one)
+id=$(propose_text one)
 has "$("$opsdeck" review "$id")" "a, then b c, then d;"
-said=$(approve "$id")
+said=$(approve_hosts "$id")
 is "$(printf '%s\n' "$said" | awk '/^(apply|verify) / { print $1, $3 }' | uniq | tr -d : | paste -sd,)" \
 	"apply a,verify a,apply b,apply c,verify b,verify c,apply d,verify d"
 has "$said" "$id committed"
@@ -78,7 +73,7 @@ is "$("$opsdeck" audit list | grep -Eow 'wave-done|verified' | sort | paste -sd,
 
 step="a failure on the first host touches no other"
 rm "$tmp/a/well"
-said=$(approve "$(propose two)")
+said=$(approve_hosts "$(propose_text two)")
 has "$said" rolled-back
 has "$(git log -1 --format=%s)" "Rolled back: "
 has "$said" "b: not touched"
@@ -87,7 +82,7 @@ touch "$tmp/a/well"
 
 step="a later failure undoes its wave only"
 rm "$tmp/c/well"
-said=$(approve "$(propose three)")
+said=$(approve_hosts "$(propose_text three)")
 has "$said" "P-3 partial: commit"
 has "$(git log -1 --format=%s)" "Partly rolled back: "
 is "$(printf '%s\n' "$said" | grep '^[a-d]: ' | paste -sd,)" \
@@ -99,7 +94,7 @@ step="going on is a new decision"
 has "$said" "P-4 proposes the rest"
 has "$("$opsdeck" review P-4)" "b, then c d;"
 touch "$tmp/c/well"
-has "$(approve P-4 3)" "P-4 committed"
+has "$(approve_hosts P-4 3)" "P-4 committed"
 is "$(files)" "three three three three"
 
 step="a file that appears during an earlier wave is not overwritten"
@@ -112,7 +107,7 @@ has "$(git log -1)" "Verified: no: partial"
 has "$(git log -1 --format=%s)" "Partly applied: "
 
 step="a later wave must not break an earlier host"
-said=$(approve "$(hosts='a b' propose five "  - {command: [/usr/bin/grep, mine, $tmp/b/f], host: a, within: 1s}")" 2)
+said=$(approve_hosts "$(hosts='a b' propose_text five "  - {command: [/usr/bin/grep, mine, $tmp/b/f], host: a, within: 1s}")" 2)
 has "$said" "a: changed; failed after a later wave"
 has "$said" "b: rolled back"
 is "$(files)" "five mine three three"
@@ -120,17 +115,17 @@ is "$(files)" "five mine three three"
 step="a script that changes during an earlier wave is not run"
 printf '#!/bin/sh\necho >>%s\n' "$tmp/grows" >"$tmp/grows"
 chmod 0755 "$tmp/grows"
-has "$(approve "$(propose four "  - {command: [$tmp/grows], host: a}
+has "$(approve_hosts "$(propose_text four "  - {command: [$tmp/grows], host: a}
   - {command: [$tmp/grows], host: b}")")" "b:$tmp/grows is not the program that was reviewed"
 
 step="nothing in the outcome prevents the commit, not even \"token: changed\""
 mkdir "$tmp/token"
 touch "$tmp/token/well"
-has "$(approve "$(hosts='a token' propose four)" 2)" " committed: commit"
+has "$(approve_hosts "$(hosts='a token' propose_text four)" 2)" " committed: commit"
 
 step="a change can be reconciled after its host has left the fleet"
-id=$(hosts='a token' propose four "  - {command: [/usr/bin/cat, $tmp/hold], host: token}")
-approve "$id" 2 >/dev/null &
+id=$(hosts='a token' propose_text four "  - {command: [/usr/bin/cat, $tmp/hold], host: token}")
+approve_hosts "$id" 2 >/dev/null &
 exec 3>"$tmp/hold"
 kill -KILL "$("$opsdeck" info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')"
 exec 3>&-
@@ -139,7 +134,7 @@ wait $!
 until "$opsdeck" proposals | grep "^$id  *held" >/dev/null; do sleep 0.1; done
 sed -i /token:/d fleet.yml
 git commit -qam "a host is gone"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+accept >/dev/null
 has "$("$opsdeck" reconcile "$id" "it is gone" --undo 2>&1 || true)" "token is no longer in fleet.yml"
 has "$("$opsdeck" reconcile "$id" "it is gone")" "$id reconciled"
 has "$(git log -1)" "Verified: no: reconciled"
@@ -158,8 +153,8 @@ has "$view" "quorum margin 1 (LOST without these hosts)"
 
 step="keep_quorum counts again before each member"
 touch "$tmp/n1/well" "$tmp/n2/well"
-has "$(approve "$(hosts='n1 n2' propose "'1'")" 2)" " committed: commit"
-has "$(approve "$(hosts='n1 n2' propose "'0'")" 2)" "keep_quorum: without n2 its cluster would stop"
+has "$(approve_hosts "$(hosts='n1 n2' propose_text "'1'")" 2)" " committed: commit"
+has "$(approve_hosts "$(hosts='n1 n2' propose_text "'0'")" 2)" "keep_quorum: without n2 its cluster would stop"
 is "$(cat "$tmp/n2/f")" 1
 
 step="a command that nothing checks is not called verified"
@@ -168,7 +163,7 @@ id=$(echo '{title: run, rationale: why not, steps: [{command: [/usr/bin/true], h
 has "$("$opsdeck" review "$id")" "nothing but the exit status of the commands on a b"
 lacks "$("$opsdeck" review "$id")" "files back"
 if [ "$(id -u)" = 0 ]; then # anybody else would need sudo
-	has "$(approve "$id" 2)" "a: changed; not verified"
+	has "$(approve_hosts "$id" 2)" "a: changed; not verified"
 	has "$(git log -1)" "Verified: no: only the exit status"
 	has "$(cat changes/*/"$id.yml")" "state: applied"
 fi
@@ -176,7 +171,7 @@ fi
 step="a host that is not changed verifies every wave"
 watched() # TEXT COMMAND HOST
 {
-	"$opsdeck" propose - <<-END | sed 's/ .*//'
+	propose <<-END
 		title: put $1
 		rationale: the test wants it
 		steps: [{file: $tmp/a/g, host: a, content: $1, mode: '0644'}, {file: $tmp/b/g, host: b, content: $1, mode: '0644'}]
@@ -184,17 +179,17 @@ watched() # TEXT COMMAND HOST
 	END
 }
 id=$(watched one /usr/bin/false c)
-has "$(approve "$id" 3)" "b: not touched"
+has "$(approve_hosts "$id" 3)" "b: not touched"
 [ ! -e "$tmp/a/g" ] || fail "a stays changed"
 id=$(watched two /usr/bin/true c)
 has "$("$opsdeck" review "$id")" "after each wave, on c"
-has "$(approve "$id" 3)" "a: changed and verified"
+has "$(approve_hosts "$id" 3)" "a: changed and verified"
 has "$(git log -1)" "Verified: 2 of 2"
 lacks "$(echo '{title: run, rationale: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}],
   verify: [{command: [/usr/bin/true], host: c}]}' | waves_of)" "nothing but the exit status"
 
 step="a host of a later wave verifies no earlier one"
-has "$(approve "$(watched three /usr/bin/false b)" 2)" "a: changed and read back"
+has "$(approve_hosts "$(watched three /usr/bin/false b)" 2)" "a: changed and read back"
 
 step="a freeze stops the waves"
 hold five "$opsdeck" freeze

@@ -63,7 +63,7 @@ END
 git add -A && git commit -qm "an estate"
 echo right >"$tmp/box/motd"
 "$opsdeck" sweep >/dev/null
-"$opsdeck" adopt --host here --shown "$("$opsdeck" adopt --host here </dev/null | field shown)" --rationale right >/dev/null
+adopt --host here >/dev/null
 cat >"$tmp/.config/opsdeck/keys.yml" <<END
 mouse: true
 aliases: {box: "fleet /-t sandbox"}
@@ -177,7 +177,7 @@ keys e
 shows editing
 echo theirs >>runbooks/files.md
 git commit -qam "another edit"
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
+accept >/dev/null
 keys Enter
 shows "has changed in the meantime"
 

@@ -13,37 +13,29 @@ echo 0 >"$tmp/clock"
 umask 022
 
 later() { echo $(($(cat "$tmp/clock") + $1)) >"$tmp/new" && mv "$tmp/new" "$tmp/clock"; }
-sweep() { "$opsdeck" sweep >/dev/null || fail sweep; }
 drift() { echo "${1:-wrong}" >"$file"; }
 page() { "$opsdeck" policy auto; }
 highest() { sed -n 's/^P-\([0-9]*\) .*/\1/p' | sort -n | sed -n '$s/^/P-/p'; }
 newest() { "$opsdeck" proposals --all | highest; }
 last_by_policy() { "$opsdeck" proposals --all | grep -F '(policy)' | highest; }
-accept() # commit all edits, and accept them
-{
-	git add -A && git commit -qm edit
-	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$("$opsdeck" incoming | field shown)" >/dev/null
-	sweep
-}
+accept_edits() { commit_and_accept && sweep; }
 confirm() # ID TYPED [SECONDS between reading and approving]
 {
 	later 600
-	view=$("$opsdeck" review "$1")
+	review "$1"
 	later "${3:-10}"
-	"$opsdeck" review "$1" --approve --plan "$(printf '%s\n' "$view" | field plan)" \
-		--shown "$(printf '%s\n' "$view" | field shown)" --rationale because --typed "$2"
+	approve_reviewed "$1" "$2"
 }
-approve() { has "$(confirm "$@")" committed && sweep; }
-propose() { echo "$1" | "$opsdeck" propose - | sed 's/ .*//'; }
+confirm_and_sweep() { has "$(confirm "$@")" committed && sweep; }
 by_hand() # [SECONDS]: a person puts a drift back, and two days pass
 {
 	drift wrong && sweep
-	approve "$(propose '{put_back: files, host: a}')" a "${1:-10}"
+	confirm_and_sweep "$(propose '{put_back: files, host: a}')" a "${1:-10}"
 	later $((2 * day)) && sweep
 }
 promotion() { "$opsdeck" policy promote "$class" | sed 's/ .*//'; }
-promote() { approve "$(promotion)" auto; }
-no_samples() { sed -i '/sample:/d' policy.yml && accept; }
+promote() { confirm_and_sweep "$(promotion)" auto; }
+no_samples() { sed -i '/sample:/d' policy.yml && accept_edits; }
 
 by_policy() { "$opsdeck" proposals --all | grep -cF '(policy)' || true; }
 acts() # the next sweep starts a change; wait for its record
@@ -134,5 +126,5 @@ END
 printf 'earn: {decisions: 2, days: 1}\nrules:\n  # a comment\n  - {name: all, action: approve}\n' >policy.yml
 git add -A && git commit -qm "an estate"
 sweep
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+adopt >/dev/null
 sweep

@@ -14,13 +14,6 @@ cockpit()
 	said=$(cat "$tmp/screen")
 	printf '%s\n' "$said"
 }
-# propose PROPOSAL [OPTION...]
-propose()
-{
-	text=$1
-	shift
-	printf '%s\n' "$text" | "$opsdeck" propose - "$@"
-}
 # await STATE COUNT: a sweep that was already running may have missed the last change.
 await()
 {
@@ -57,6 +50,6 @@ END
 git add -A && git commit -qm "an estate"
 echo Welcome | tee "$tmp/a/motd" >"$tmp/b/motd"
 await crit 1
-"$opsdeck" adopt --shown "$("$opsdeck" adopt </dev/null | field shown)" --rationale right >/dev/null
+adopt >/dev/null
 echo "By hand." | tee -a "$tmp/a/motd" >>"$tmp/b/motd"
 await drift 2

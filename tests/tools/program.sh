@@ -28,12 +28,12 @@ step=start
 fail()
 {
 	echo "$self: $step: $*" >&2
-	cat "$tmp"/*.log "$tmp"/.local/state/opsdeck/*/serve.log >&2 2>/dev/null || true
+	cat "$tmp"/*.log "$tmp"/state/serve.log "$tmp"/.local/state/opsdeck/*/serve.log >&2 2>/dev/null || true
 	exit 1
 }
 is() { [ "$1" = "$2" ] || fail "expected \"$2\", got \"$1\""; }
-has() { printf '%s' "$1" | grep -qF -- "$2" || fail "no \"$2\" in: $1"; }
-lacks() { if printf '%s' "$1" | grep -qF -- "$2"; then fail "\"$2\" in: $1"; fi; }
+has() { case $1 in *"$2"*) ;; *) fail "no \"$2\" in: $1" ;; esac; }
+lacks() { case $1 in *"$2"*) fail "\"$2\" in: $1" ;; esac; }
 # refused STATUS TEXT COMMAND...: the command must exit with STATUS and print TEXT.
 refused()
 {
@@ -46,8 +46,14 @@ refused()
 }
 # A command step runs as root, and the tests do not enrol this machine. So only root can test such steps.
 runs_commands() { [ "$(id -u)" = 0 ]; }
-# The last value that the text on standard input has for a name.
-field() { sed -n "s/^$1 *//p" | tail -n 1; }
+# wait_for COMMAND...: repeat it until it succeeds. The time limit of the whole test ends a vain wait.
+wait_for() { until "$@" 2>/dev/null; do sleep 0.05; done; }
+
+run_opsdeck() { "$opsdeck" "$@"; }
+# shellcheck source=tests/tools/operator.sh
+. "$src/tests/tools/operator.sh"
+# must_commit ID [TYPED [REASON]]: approve it; it must end in a commit.
+must_commit() { review "$1" && has "$(approve_reviewed "$@")" committed; }
 
 git config --global maintenance.auto false # it would write in the background
 git config --global user.name max
