@@ -31,12 +31,13 @@ static int read_size(struct ui_spec *spec, const char *text, struct err *e)
 
 static void own_command(struct strs *out, const struct cmd *c)
 {
-	static const int place[] = {OPTION_REPO, OPTION_STATE, OPTION_SOCKET, OPTION_CONFIG};
+	static const struct cmd_option *const place[] = {
+		&opt_repo, &opt_state, &opt_socket, &opt_config};
 
 	strs_add(out, c->self);
 	for (size_t i = 0; i < sizeof place / sizeof *place; i++)
-		if (c->option[place[i]])
-			strs_addf(out, "--%s=%s", option_table[place[i]].name, c->option[place[i]]);
+		if (cmd_option(c, place[i]))
+			strs_addf(out, "--%s=%s", place[i]->name, cmd_option(c, place[i]));
 }
 
 /* One file for each user and store, which may belong to somebody else. Heap. */
@@ -62,27 +63,27 @@ static int show_demo(struct ui_spec *spec, const struct demo *demo, struct err *
 
 static int cockpit(struct cmd *c, struct err *e)
 {
-	const char *const *o = (const char *const *)c->option;
+	const char *size = cmd_option(c, &opt_size), *now = cmd_option(c, &opt_now);
 	const struct client_start start = cmd_start(c);
 	CLEANUP(strs_finish) struct strs command = {0};
 	struct ui_spec spec = {.state = c->place.state,
 		.socket = c->place.socket,
 		.start = c->place.system ? NULL : &start,
 		.command = &command,
-		.read_only = o[OPTION_READ_ONLY],
-		.theme = o[OPTION_THEME],
-		.script = o[OPTION_SCRIPT]};
+		.read_only = cmd_option(c, &opt_read_only),
+		.theme = cmd_option(c, &opt_theme),
+		.script = cmd_option(c, &opt_script)};
 	CLEANUP_FREE char *visit = NULL;
 
-	if (o[OPTION_SIZE] && read_size(&spec, o[OPTION_SIZE], e))
+	if (size && read_size(&spec, size, e))
 		return -1;
-	if (o[OPTION_NOW] && !time_parse(o[OPTION_NOW], &spec.now_ms))
+	if (now && !time_parse(now, &spec.now_ms))
 		return err_set(e, ERR_INPUT, "--now wants a time such as 2026-11-22T01:00:00Z");
-	if (o[OPTION_SCRIPT] && !spec.width)
+	if (spec.script && !spec.width)
 		return err_set(e, ERR_INPUT, "--script wants --size");
 	if (c->demo)
 		return show_demo(&spec, c->demo, e);
-	if (o[OPTION_SCRIPT] && private_check(&c->place, e))
+	if (spec.script && private_check(&c->place, e))
 		return -1;
 	own_command(&command, c);
 	spec.visit = visit = spec.script ? NULL : visit_path(&c->place);

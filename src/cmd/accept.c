@@ -9,6 +9,12 @@
 #include "cmd/out.h"
 #include "codec/doc.h"
 
+static const struct cmd_option opt_tip = {
+	.name = "tip",
+	.arg = "COMMIT",
+	.help = "the commit that you reviewed",
+};
+
 static int accept_tip(
 	struct cmd *c, struct client *client, const char *tip, const char *shown, struct err *e)
 {
@@ -58,7 +64,7 @@ static int show_and_ask(struct cmd *c, struct client *client, struct err *e)
 
 static int run_accept(struct cmd *c, struct err *e)
 {
-	const char *tip = c->option[OPTION_TIP], *shown = c->option[OPTION_SHOWN];
+	const char *tip = cmd_option(c, &opt_tip), *shown = cmd_option(c, &opt_shown);
 	struct client *client;
 	int rc;
 
@@ -76,7 +82,7 @@ const struct cmd_row cmd_accept = {
 	.args = "",
 	.help = "review and accept the incoming commits",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON) | OPT(TIP) | OPT(SHOWN),
+	.options = OPTIONS(&opt_json, &opt_tip, &opt_shown),
 	.needs_place = true,
 	.run = run_accept,
 };

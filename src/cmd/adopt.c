@@ -13,6 +13,12 @@
 #include "codec/doc.h"
 #include "codec/pages.h"
 
+static const struct cmd_option opt_path = {
+	.name = "path",
+	.arg = "FILE",
+	.help = "only this file of a watched folder",
+};
+
 void adopt_text(struct buf *out, const struct doc *d)
 {
 	const struct doc *paths = doc_get(d, "paths"), *problems = doc_get(d, "problems");
@@ -80,12 +86,12 @@ static int look(struct cmd *c, struct client *client, struct err *e)
 	int rc = 0;
 
 	doc_set_bool(args, "preview", true);
-	if (c->option[OPTION_HOST])
-		doc_set_str(args, "host", c->option[OPTION_HOST]);
-	if (c->option[OPTION_CHECK])
-		doc_set_str(args, "check", c->option[OPTION_CHECK]);
-	if (c->option[OPTION_PATH])
-		doc_set_str(args, "path", c->option[OPTION_PATH]);
+	if (cmd_option(c, &opt_host))
+		doc_set_str(args, "host", cmd_option(c, &opt_host));
+	if (cmd_option(c, &opt_check))
+		doc_set_str(args, "check", cmd_option(c, &opt_check));
+	if (cmd_option(c, &opt_path))
+		doc_set_str(args, "path", cmd_option(c, &opt_path));
 	if (client_read_pages(client, REQUEST_ADOPT, args, &d, e))
 		return -1;
 	if (cmd_json(c)) {
@@ -107,7 +113,7 @@ static int look(struct cmd *c, struct client *client, struct err *e)
 
 static int run_adopt(struct cmd *c, struct err *e)
 {
-	const char *shown = c->option[OPTION_SHOWN], *rationale = c->option[OPTION_RATIONALE];
+	const char *shown = cmd_option(c, &opt_shown), *rationale = cmd_option(c, &opt_rationale);
 	struct client *client;
 	int rc;
 
@@ -126,7 +132,7 @@ const struct cmd_row cmd_adopt = {
 	.args = "",
 	.help = "make the live state the new reference",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON) | OPT(HOST) | OPT(CHECK) | OPT(PATH) | OPT(SHOWN) | OPT(RATIONALE),
+	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_path, &opt_shown, &opt_rationale),
 	.needs_place = true,
 	.run = run_adopt,
 };

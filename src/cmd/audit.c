@@ -89,7 +89,7 @@ const struct cmd_row cmd_audit_list = {
 	.args = "",
 	.help = "list requests and refusals, newest first",
 	.group = GROUP_SERVER,
-	.options = OPT(JSON) | OPT(LIMIT),
+	.options = OPTIONS(&opt_json, &opt_limit),
 	.needs_place = true,
 	.run = run_audit_list,
 };
@@ -155,7 +155,7 @@ const struct cmd_row cmd_audit_verify = {
 	.args = "",
 	.help = "verify the audit chain",
 	.group = GROUP_SERVER,
-	.options = OPT(JSON),
+	.options = OPTIONS(&opt_json),
 	.needs_place = true,
 	.run = run_audit_verify,
 };

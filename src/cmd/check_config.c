@@ -87,8 +87,9 @@ static void check_serve_file(
 static void check_server(
 	struct strs *problems, const struct cmd *c, const char *dir, const struct intent *in)
 {
-	const struct place_hints hints = {
-		.repo = dir, .state = c->option[OPTION_STATE], .config = c->option[OPTION_CONFIG]};
+	const struct place_hints hints = {.repo = dir,
+		.state = cmd_option(c, &opt_state),
+		.config = cmd_option(c, &opt_config)};
 	struct place place;
 	struct err e;
 
@@ -101,7 +102,7 @@ static void check_server(
 
 static int run_check_config(struct cmd *c, struct err *e)
 {
-	const char *dir = c->arg_count ? c->args[0] : c->option[OPTION_REPO];
+	const char *dir = c->arg_count ? c->args[0] : cmd_option(c, &opt_repo);
 	CLEANUP(strs_finish) struct strs problems = {0};
 	CLEANUP(intent_freep) struct intent *in = NULL;
 
@@ -131,7 +132,7 @@ const struct cmd_row cmd_check_config = {
 	.args = "[DIR]",
 	.help = "find mistakes in fleet.yml, policy.yml and the checks",
 	.group = GROUP_ESTATE,
-	.options = OPT(JSON),
+	.options = OPTIONS(&opt_json),
 	.max_args = 1,
 	.run = run_check_config,
 };

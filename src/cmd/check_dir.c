@@ -10,25 +10,31 @@
 
 #define CHECKS "checks"
 
+const struct cmd_option opt_dir = {
+	.name = "dir",
+	.arg = "DIR",
+	.help = "folder that holds the checks",
+};
+
 char *check_dir_repo(const struct cmd *c)
 {
-	return c->option[OPTION_REPO] ? xstrdup(c->option[OPTION_REPO]) : place_around();
+	return cmd_option(c, &opt_repo) ? xstrdup(cmd_option(c, &opt_repo)) : place_around();
 }
 
 char *check_dir_own(const struct cmd *c)
 {
 	CLEANUP_FREE char *repo = NULL;
 
-	if (c->option[OPTION_DIR])
-		return xstrdup(c->option[OPTION_DIR]);
+	if (cmd_option(c, &opt_dir))
+		return xstrdup(cmd_option(c, &opt_dir));
 	repo = check_dir_repo(c);
 	return repo ? path_join(repo, CHECKS) : xstrdup(CHECKS);
 }
 
 char *check_dir_shipped(const struct cmd *c)
 {
-	return c->option[OPTION_DIR] ? xstrdup(c->option[OPTION_DIR])
-				     : path_join(intent_datadir(), CHECKS);
+	return cmd_option(c, &opt_dir) ? xstrdup(cmd_option(c, &opt_dir))
+				       : path_join(intent_datadir(), CHECKS);
 }
 
 char *check_dir_runbooks(const char *dir)

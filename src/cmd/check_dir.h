@@ -4,7 +4,11 @@
 #ifndef OPSDECK_CMD_CHECK_DIR_H
 #define OPSDECK_CMD_CHECK_DIR_H
 
+#include "cmd/options.h"
+
 struct cmd;
+
+extern const struct cmd_option opt_dir;
 
 /* --dir, else checks/ in the ops repo (see check_dir_repo), else ./checks. Heap. */
 char *check_dir_own(const struct cmd *c);

@@ -27,7 +27,7 @@ const struct cmd_row cmd_check_lint = {
 	.args = "[NAME...]",
 	.help = "find faults in checks",
 	.group = GROUP_ESTATE,
-	.options = OPT(DIR),
+	.options = OPTIONS(&opt_dir),
 	.max_args = ANY_ARGS,
 	.run = run_check_lint,
 };

@@ -35,7 +35,7 @@ static int put_schema(struct strs *made, const char *dir, struct err *e)
 static void tell(const struct cmd *c, const char *dir)
 {
 	CLEANUP_FREE char *option =
-		c->option[OPTION_DIR] ? xasprintf("--dir %s ", dir) : xstrdup("");
+		cmd_option(c, &opt_dir) ? xasprintf("--dir %s ", dir) : xstrdup("");
 	const char *name = c->args[0];
 
 	out_printf("It passes as it stands:\n"
@@ -66,7 +66,7 @@ const struct cmd_row cmd_check_new = {
 	.args = "NAME",
 	.help = "create the files of a new check",
 	.group = GROUP_ESTATE,
-	.options = OPT(DIR),
+	.options = OPTIONS(&opt_dir),
 	.min_args = 1,
 	.max_args = 1,
 	.run = run_check_new,

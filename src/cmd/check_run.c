@@ -11,6 +11,15 @@
 #include "base/strs.h"
 #include "model/request.h"
 
+static const struct cmd_option opt_explain = {
+	.name = "explain",
+	.help = "show step by step how the result came about",
+};
+static const struct cmd_option opt_record = {
+	.name = "record",
+	.help = "print the output as a sample for the check's folder",
+};
+
 static void print_sample(const struct doc *s)
 {
 	const struct doc *output = doc_get(s, "stdout");
@@ -99,11 +108,11 @@ static int run_check_run(struct cmd *c, struct err *e)
 
 	doc_set_str(args, "check", c->args[0]);
 	doc_set_str(args, "host", c->args[1]);
-	doc_set_bool(args, "worktree", c->option[OPTION_WORKTREE]);
-	doc_set_bool(args, "explain", c->option[OPTION_EXPLAIN] || c->option[OPTION_RECORD]);
+	doc_set_bool(args, "worktree", cmd_option(c, &opt_worktree));
+	doc_set_bool(args, "explain", cmd_option(c, &opt_explain) || cmd_option(c, &opt_record));
 	if (cmd_call(c, REQUEST_CHECK_RUN, args, &result, e))
 		return -1;
-	if (c->option[OPTION_RECORD]) {
+	if (cmd_option(c, &opt_record)) {
 		print_record(result, c->args[1]);
 	} else if (cmd_json(c)) {
 		out_json(result);
@@ -120,7 +129,7 @@ const struct cmd_row cmd_check_run = {
 	.args = "CHECK HOST",
 	.help = "run one check and show all of its output",
 	.group = GROUP_LOOK,
-	.options = OPT(JSON) | OPT(WORKTREE) | OPT(EXPLAIN) | OPT(RECORD),
+	.options = OPTIONS(&opt_json, &opt_worktree, &opt_explain, &opt_record),
 	.min_args = 2,
 	.max_args = 2,
 	.needs_place = true,

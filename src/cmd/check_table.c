@@ -26,7 +26,7 @@ const struct cmd_row cmd_check_table = {
 	.args = "[NAME...]",
 	.help = "list checks as a Markdown table",
 	.group = GROUP_ESTATE,
-	.options = OPT(DIR),
+	.options = OPTIONS(&opt_dir),
 	.max_args = ANY_ARGS,
 	.run = run_check_table,
 };

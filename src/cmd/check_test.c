@@ -49,7 +49,7 @@ const struct cmd_row cmd_check_test = {
 	.args = "[NAME...]",
 	.help = "test checks against their recorded samples",
 	.group = GROUP_ESTATE,
-	.options = OPT(DIR),
+	.options = OPTIONS(&opt_dir),
 	.max_args = ANY_ARGS,
 	.run = run_check_test,
 };

@@ -12,19 +12,27 @@
 #include "model/summary.h"
 #include "store/read.h"
 
+const char *cmd_option(const struct cmd *c, const struct cmd_option *option)
+{
+	for (size_t i = 0; i < c->options.n; i++)
+		if (c->options.v[i] == option)
+			return c->values[i];
+	return NULL;
+}
+
 int cmd_place(struct cmd *c, struct err *e)
 {
-	const struct place_hints hints = {.repo = c->option[OPTION_REPO],
-		.state = c->option[OPTION_STATE],
-		.socket = c->option[OPTION_SOCKET],
-		.config = c->option[OPTION_CONFIG]};
+	const struct place_hints hints = {.repo = cmd_option(c, &opt_repo),
+		.state = cmd_option(c, &opt_state),
+		.socket = cmd_option(c, &opt_socket),
+		.config = cmd_option(c, &opt_config)};
 
 	return place_find(&c->place, &hints, e);
 }
 
 bool cmd_json(const struct cmd *c)
 {
-	return c->option[OPTION_JSON];
+	return cmd_option(c, &opt_json);
 }
 
 struct client_start cmd_start(const struct cmd *c)
@@ -44,7 +52,7 @@ const char *cmd_clone(const struct cmd *c)
 
 static int may_ask(const struct cmd *c, struct err *e)
 {
-	if (c->option[OPTION_READ_ONLY])
+	if (cmd_option(c, &opt_read_only))
 		return err_set(e, ERR_REFUSED, "--read-only asks the server for nothing");
 	return 0;
 }
@@ -122,7 +130,7 @@ int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e)
 
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e)
 {
-	const char *text = c->option[OPTION_LIMIT];
+	const char *text = cmd_option(c, &opt_limit);
 	long long n;
 
 	if (!text)

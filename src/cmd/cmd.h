@@ -1,16 +1,16 @@
 /*
- * The command line: the tables of subcommands and options, the parsed arguments, and helpers for
- * subcommands. Start with cmd_main in main.c. Each subcommand has its own file, which ends with its
- * cmd_row.
+ * The command line: the table of subcommands, the parsed arguments, and helpers for
+ * subcommands. Start with cmd_main in main.c. Each subcommand has its own file, which declares its
+ * own options and ends with its cmd_row.
  */
 #ifndef OPSDECK_CMD_CMD_H
 #define OPSDECK_CMD_CMD_H
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
 
 #include "base/err.h"
+#include "cmd/options.h"
 #include "cmd/place.h"
 
 struct client;
@@ -21,77 +21,6 @@ struct reader;
 struct snapshot;
 struct strs;
 
-/* id, name, name of its value, help text. The value name is NULL for a flag and "[NAME]" for an
- * optional value, which must follow "=". `make update-man` copies them to opsdeck.1. */
-#define OPTIONS(X)                                                                                 \
-	X(REPO, "repo", "DIR", "ops repo (default: the current one, then $OPSDECK_REPO)")          \
-	X(STATE, "state", "DIR", "folder of the store (default: in $XDG_STATE_HOME/opsdeck)")      \
-	X(SOCKET, "socket", "PATH", "socket of the server (default: STATE/sock)")                  \
-	X(CONFIG, "config", "FILE", "server settings (default: STATE/serve.yml or /etc/opsdeck)")  \
-	X(READ_ONLY, "read-only", NULL, "send no requests to the server; only show data")          \
-	X(JSON, "json", NULL, "print JSON")                                                        \
-	X(HELP, "help", NULL, "show this help")                                                    \
-	X(VERSION, "version", NULL, "print the version")                                           \
-	X(THEME, "theme", "NAME", "colour theme of the cockpit")                                   \
-	X(SCRIPT, "script", "FILE", "drive the cockpit with a file of actions (for tests)")        \
-	X(SIZE, "size", "COLSxROWS", "screen size for --script")                                   \
-	X(NOW, "now", "TIME", "fixed time for --script, in RFC 3339 format")                       \
-	X(HOST, "host", "HOST", "only this host")                                                  \
-	X(CHECK, "check", "CHECK", "only this check")                                              \
-	X(PATH, "path", "FILE", "only this file of a watched folder")                              \
-	X(ITEM, "item", "NAME", "only this item of the finding")                                   \
-	X(TAG, "tag", "NAME", "for all hosts with this tag")                                       \
-	X(FOR, "for", "TIME", "how long, such as 30m, 8h or 7d")                                   \
-	X(STATE_IS, "only", "STATE", "only findings in this state")                                \
-	X(CHANGES, "changes", NULL, "print only the changes of state since the last such call")    \
-	X(FAIL_ON, "fail-on", "STATE", "exit with 8 if a finding is this bad or worse")            \
-	X(LIMIT, "limit", "N", "show at most N entries")                                           \
-	X(ALL, "all", NULL, "all hosts; for proposals, finished ones too")                         \
-	X(SCRIPT_FORM, "script", NULL, "print a script that installs it")                          \
-	X(WORKTREE, "worktree", NULL, "use the work tree instead of the accepted commit")          \
-	X(AGENT, "agent", "NAME", "submit the proposal as this agent")                             \
-	X(OPERATORS, "operator", "NAMES", "who may approve: logins or @groups, like max,@adm")     \
-	X(VIEWERS, "viewer", "NAMES", "who may only look")                                         \
-	X(AGENTS, "agent", "NAMES", "who may look and propose")                                    \
-	X(DIR, "dir", "DIR", "folder that holds the checks")                                       \
-	X(EXPLAIN, "explain", NULL, "show step by step how the result came about")                 \
-	X(RECORD, "record", NULL, "print the output as a sample for the check's folder")           \
-	X(KNOWN_HOSTS, "known-hosts", "FILE", "copy the fleet's host keys from this file")         \
-	X(NO_SUDO, "no-sudo", NULL, "only look at the hosts, and never call sudo there")           \
-	X(FROM_ANSIBLE, "from-ansible", "[FILE]", "take the hosts of an Ansible inventory")        \
-	X(RUN, "run", NULL, "let Ansible run the inventory's scripts and plugins")                 \
-	X(FROM_SSH_CONFIG, "from-ssh-config", "[FILE]", "take the hosts that ssh knows")           \
-	X(YES, "yes", NULL, "do not ask for confirmation")                                         \
-	X(SHOWN, "shown", "HASH", "hash of what you reviewed, as printed with it")                 \
-	X(PLAN, "plan", "HASH", "hash of the plan, as the review printed it")                      \
-	X(APPROVE, "approve", NULL, "approve without a terminal (needs --plan and --shown)")       \
-	X(RATIONALE, "rationale", "TEXT", "the reason, in your own words")                         \
-	X(TYPED, "typed", "TEXT", "typed confirmation, if the policy requires one")                \
-	X(REJECT, "reject", "REASON", "reject the proposal for this reason")                       \
-	X(NOTE, "note", NULL, "with --reject: also commit the reason as a note")                   \
-	X(UNDO, "undo", NULL, "restore what was there before the change")                          \
-	X(TIP, "tip", "COMMIT", "the commit that you reviewed")                                    \
-	X(FINGERPRINT, "fingerprint", "TEXT", "accept the key with this fingerprint")              \
-	X(ON_DEMAND, "on-demand", NULL, "exit some time after the last client has left")           \
-	X(LINGER, "linger", "TIME", "how long to wait after the last client (default: 10m)")       \
-	X(READY_FD, "ready-fd", "N", "write to this descriptor once the server listens")
-
-enum option {
-#define X(id, name, arg, help) OPTION_##id,
-	OPTIONS(X)
-#undef X
-		OPTION_COUNT
-};
-
-struct option_row {
-	const char *name;
-	const char *arg;
-	const char *help;
-};
-extern const struct option_row option_table[OPTION_COUNT];
-
-#define OPT(id) ((uint64_t)1 << OPTION_##id)
-
 struct cmd;
 struct cmd_row;
 
@@ -101,8 +30,9 @@ typedef void settings_check_fn(struct strs *problems);
 
 /* A parsed command line. */
 struct cmd {
-	const struct cmd_row *row;	  /* NULL: the cockpit */
-	const char *option[OPTION_COUNT]; /* NULL = not given; "" for a flag */
+	const struct cmd_row *row;  /* NULL: the cockpit */
+	struct option_list options; /* all that the command takes */
+	const char **values;	    /* one for each of them; see cmd_option */
 	char **args;
 	int arg_count;
 	struct place place;
@@ -128,12 +58,12 @@ enum cmd_group {
 #define ANY_ARGS 1000000 /* for max_args */
 
 struct cmd_row {
-	const char *name; /* one or two words */
+	const char *name; /* one word or several, such as "check run" */
 	const char *args; /* "ID", "HOST CHECK", "[HOST...]" */
 	const char *help;
 	const char *more_help; /* lines after the options; or NULL */
 	enum cmd_group group;
-	uint64_t options; /* in addition to OPTIONS_COMMON */
+	const struct cmd_option *const *options; /* OPTIONS(...), besides common_options */
 	int min_args, max_args;
 	bool needs_place;
 	bool as_agent; /* it connects as an agent, even if an operator runs it */
@@ -142,22 +72,23 @@ struct cmd_row {
 extern const struct cmd_row *const cmd_table[];
 extern const int cmd_count;
 
-/* Options that every command takes. */
-#define OPTIONS_COMMON                                                                             \
-	(OPT(REPO) | OPT(STATE) | OPT(SOCKET) | OPT(CONFIG) | OPT(HELP) | OPT(READ_ONLY))
-#define OPTIONS_COCKPIT (OPT(THEME) | OPT(SCRIPT) | OPT(SIZE) | OPT(NOW) | OPT(VERSION))
-
 /* Run the command line. The caller passes the cockpit, so that src/cmd does not depend on the UI.
  */
 int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *check_settings);
 
-/* Split argv into row, options and args. */
+/* Split argv into row, options and args. `out` borrows from argv; finish it even after a failure.
+ * Fails with ERR_INPUT. */
 int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
-/* The same, but with any number of arguments. */
+/* The same, but check only the options. If the words name no command, they all stay in `args`. */
 int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
-/* All options that a command takes; NULL is the cockpit. */
-uint64_t cmd_options(const struct cmd_row *row);
+/* If c->args are the first words of the row's name, return the rest of the name. Otherwise NULL. */
+const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row);
+/* Append the options of the cockpit and of all commands, each once. */
+void cmd_all_options(struct option_list *out);
 void cmd_finish(struct cmd *c);
+
+/* The value of an option, or "" if it has none. NULL if it was not given. */
+const char *cmd_option(const struct cmd *c, const struct cmd_option *option);
 
 /* How to start a server for c->place. The result borrows from c. */
 struct client_start cmd_start(const struct cmd *c);
@@ -183,18 +114,5 @@ int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e)
 bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
-
-/* Grouped as in cmd_table. */
-extern const struct cmd_row cmd_demo, cmd_sweep, cmd_status, cmd_briefing, cmd_findings, cmd_diff,
-	cmd_look, cmd_ask_agent, cmd_metrics, cmd_export_prometheus, cmd_log, cmd_check_run;
-extern const struct cmd_row cmd_propose, cmd_proposals, cmd_review, cmd_withdraw, cmd_reconcile,
-	cmd_commit, cmd_policy_explain, cmd_policy_auto, cmd_policy_promote, cmd_policy_stop,
-	cmd_freeze, cmd_unfreeze, cmd_adopt, cmd_incoming, cmd_accept;
-extern const struct cmd_row cmd_ack, cmd_waive, cmd_maintenance, cmd_silences, cmd_unsilence;
-extern const struct cmd_row cmd_init, cmd_enrol, cmd_trust, cmd_sudoers, cmd_check_config,
-	cmd_check_test, cmd_check_new, cmd_check_lint, cmd_check_table;
-extern const struct cmd_row cmd_setup, cmd_serve, cmd_mcp, cmd_info, cmd_notify_explain,
-	cmd_notify_test, cmd_post, cmd_audit_list, cmd_audit_verify, cmd_stop;
-extern const struct cmd_row cmd_worker, cmd_complete;
 
 #endif

@@ -28,33 +28,31 @@ static void offer(struct completion *c, const char *word, const char *help)
 	c->count++;
 }
 
-/* Offer the first words of commands, or the second words of those that begin with `first`. */
-static void offer_commands(struct completion *c, const char *first)
+/* Offer the next word of each command that begins with the words so far. */
+static void offer_commands(struct completion *c)
 {
 	CLEANUP(strs_finish) struct strs seen = {0};
 
 	for (int i = 0; i < cmd_count; i++) {
 		const struct cmd_row *row = cmd_table[i];
-		CLEANUP(strs_finish) struct strs words = {0};
+		const char *rest = cmd_name_rest(&c->line, row);
+		CLEANUP_FREE char *word = rest ? xstrndup(rest, strcspn(rest, " ")) : NULL;
 
-		if (row->group == GROUP_HIDDEN)
+		if (!word || row->group == GROUP_HIDDEN || strs_has(&seen, word))
 			continue;
-		strs_split(&words, row->name, ' ');
-		if (!first && !strs_has(&seen, words.v[0]))
-			offer(c, words.v[0], words.n == 1 ? row->help : NULL);
-		else if (words.n == 2 && str_eq(words.v[0], first))
-			offer(c, words.v[1], row->help);
-		strs_add(&seen, words.v[0]);
+		offer(c, word, str_eq(word, rest) ? row->help : NULL);
+		strs_add(&seen, word);
 	}
 }
 
 static void offer_options(struct completion *c)
 {
-	for (int i = 0; i < OPTION_COUNT; i++) {
-		CLEANUP_FREE char *word = xasprintf("--%s", option_table[i].name);
+	for (size_t i = 0; i < c->line.options.n; i++) {
+		const struct cmd_option *o = c->line.options.v[i];
+		CLEANUP_FREE char *word = xasprintf("--%s", o->name);
 
-		if (cmd_options(c->line.row) >> i & 1 && !c->line.option[i])
-			offer(c, word, option_table[i].help);
+		if (!c->line.values[i])
+			offer(c, word, o->help);
 	}
 }
 
@@ -93,15 +91,15 @@ static void offer_argument(struct completion *c)
 		}
 }
 
+/* Parse the first n words into c->line. */
 static bool parses(struct completion *c, const struct cmd *given, int n)
 {
 	CLEANUP_FREE char **argv = xcalloc((size_t)n + 2, sizeof *argv);
-	struct err e;
-	int rc;
 
+	argv[0] = given->self;
 	memcpy(argv + 1, given->args, (size_t)n * sizeof *argv);
-	rc = cmd_parse_unfinished(&c->line, n + 1, argv, &e);
-	return !rc;
+	cmd_finish(&c->line);
+	return !cmd_parse_unfinished(&c->line, n + 1, argv, NULL);
 }
 
 static int run_complete(struct cmd *given, struct err *e)
@@ -111,20 +109,18 @@ static int run_complete(struct cmd *given, struct err *e)
 
 	(void)e;
 	if (!parses(&c, given, before)) {
-		/* An option lacks its value, or a command its second word. */
+		/* An option may lack its value. */
 		if (parses(&c, given, before + 1))
-			for (int i = 0; i < OPTION_COUNT; i++)
-				if (c.line.option[i] == c.typed)
-					offer_values(&c, option_table[i].arg);
-	} else if (*c.typed == '-') {
+			for (size_t i = 0; i < c.line.options.n; i++)
+				if (c.line.values[i] == c.typed)
+					offer_values(&c, c.line.options.v[i]->arg);
+	} else if (*c.typed == '-' && (c.line.row || !c.line.arg_count)) {
 		offer_options(&c);
 	} else if (c.line.row) {
 		offer_argument(&c);
 	} else {
-		offer_commands(&c, NULL);
+		offer_commands(&c);
 	}
-	if (before && !c.line.arg_count)
-		offer_commands(&c, given->args[before - 1]);
 	cmd_finish(&c.line);
 	return !c.count;
 }

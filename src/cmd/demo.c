@@ -8,12 +8,12 @@
 
 static int run_demo(struct cmd *c, struct err *e)
 {
-	const char *const *o = c->option;
-	bool script = o[OPTION_SCRIPT];
+	bool script = cmd_option(c, &opt_script);
 	struct demo demo;
 	int rc;
 
-	if (o[OPTION_REPO] || o[OPTION_STATE] || o[OPTION_SOCKET] || o[OPTION_CONFIG])
+	if (cmd_option(c, &opt_repo) || cmd_option(c, &opt_state) || cmd_option(c, &opt_socket) ||
+		cmd_option(c, &opt_config))
 		return err_set(e, ERR_INPUT,
 			"the demo has its own estate: leave out --repo, --state, --socket and "
 			"--config");
@@ -34,6 +34,6 @@ const struct cmd_row cmd_demo = {
 	.args = "",
 	.help = "try the cockpit on 30 invented hosts",
 	.group = GROUP_LOOK,
-	.options = OPT(THEME) | OPT(SCRIPT) | OPT(SIZE),
+	.options = OPTIONS(&opt_theme, &opt_script, &opt_size),
 	.run = run_demo,
 };

@@ -18,6 +18,15 @@
 
 #define DIFF_CONTEXT 5 /* enough to show whose entry changes */
 
+static const struct cmd_option opt_all = {
+	.name = "all",
+	.help = "all hosts of the fleet",
+};
+static const struct cmd_option opt_no_sudo = {
+	.name = "no-sudo",
+	.help = "only look at the hosts, and never call sudo there",
+};
+
 static void enrol_finish(struct enrol *en)
 {
 	for (size_t i = 0; i < en->host_count; i++) {
@@ -56,7 +65,7 @@ static bool any_left(const struct enrol *en)
 static bool agreed(
 	const struct enrol *en, const struct buf *text, const char *question, const char *word)
 {
-	if (!en->cmd->option[OPTION_YES])
+	if (!cmd_option(en->cmd, &opt_yes))
 		return ask_skim(buf_str(text), text->len) && ask_possible() &&
 		       ask_word(question, word);
 	out_text(buf_str(text), text->len);
@@ -67,7 +76,7 @@ static bool agreed(
 
 static int look(struct enrol *en, struct err *e)
 {
-	const char *file = en->cmd->option[OPTION_FROM_SSH_CONFIG];
+	const char *file = cmd_option(en->cmd, &opt_from_ssh_config);
 
 	if (cmd_connect(en->cmd, &en->client, e) ||
 		client_call(en->client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
@@ -283,11 +292,12 @@ static int report(struct doc **out, struct enrol *en, struct err *e)
 
 static int run_enrol(struct cmd *c, struct err *e)
 {
-	struct enrol en = {.cmd = c};
+	struct enrol en = {
+		.cmd = c, .all = cmd_option(c, &opt_all), .no_sudo = cmd_option(c, &opt_no_sudo)};
 	CLEANUP(doc_freep) struct doc *result = NULL;
 	int json = -1, rc;
 
-	if (!c->option[OPTION_ALL] == !c->arg_count)
+	if (!cmd_option(c, &opt_all) == !c->arg_count)
 		return err_set(
 			e, ERR_INPUT, "usage: opsdeck enrol HOST..., or opsdeck enrol --all");
 	/* With --json, the review and the questions go to stderr. */
@@ -311,7 +321,7 @@ const struct cmd_row cmd_enrol = {
 	.args = "HOST... | --all",
 	.help = "bring hosts in: keys, checks, sudoers file and first references",
 	.group = GROUP_ESTATE,
-	.options = OPT(ALL) | OPT(NO_SUDO) | OPT(FROM_SSH_CONFIG) | OPT(YES) | OPT(JSON),
+	.options = OPTIONS(&opt_all, &opt_no_sudo, &opt_from_ssh_config, &opt_yes, &opt_json),
 	.max_args = ANY_ARGS,
 	.needs_place = true,
 	.run = run_enrol,

@@ -46,7 +46,7 @@ static int add_hosts(struct enrol *en, struct err *e)
 {
 	const struct cmd *c = en->cmd;
 
-	for (size_t i = 0; c->option[OPTION_ALL] && i < en->fleet->host_count; i++)
+	for (size_t i = 0; en->all && i < en->fleet->host_count; i++)
 		if (en->fleet->hosts[i].transport != TRANSPORT_REPLAY)
 			add_host(en, en->fleet->hosts[i].name);
 	for (int i = 0; i < c->arg_count; i++) {

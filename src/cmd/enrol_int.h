@@ -35,6 +35,7 @@ struct enrol_host {
 
 struct enrol {
 	struct cmd *cmd;
+	bool all, no_sudo; /* options */
 	struct client *client;
 	struct own_ssh *ssh;
 	char *me;

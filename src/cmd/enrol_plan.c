@@ -153,9 +153,9 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 {
 	bool none = h->host->sudo == SUDO_NONE;
 
-	if (en->cmd->option[OPTION_NO_SUDO] && !(h->implied && h->host->has_found))
+	if (en->no_sudo && !(h->implied && h->host->has_found))
 		none = true;
-	else if (!h->implied && !en->cmd->option[OPTION_ALL])
+	else if (!h->implied && !en->all)
 		none = false;
 	if (none && h->host->has_found && host_uses_sudo(h->host))
 		strs_add(&h->notes, SUDOERS_FILE " is no longer used: remove it there");

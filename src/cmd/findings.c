@@ -12,9 +12,15 @@
 #include "estate/known.h"
 #include "model/outage.h"
 
+static const struct cmd_option opt_only = {
+	.name = "only",
+	.arg = "STATE",
+	.help = "only findings in this state",
+};
+
 static bool wanted(const struct cmd *c, const struct finding *f, enum finding_state state)
 {
-	const char *host = c->option[OPTION_HOST], *check = c->option[OPTION_CHECK];
+	const char *host = cmd_option(c, &opt_host), *check = cmd_option(c, &opt_check);
 
 	return (!host || str_eq(host, f->host)) && (!check || str_eq(check, f->check)) &&
 	       (state == FINDING_STATE_COUNT || state == f->state);
@@ -90,7 +96,7 @@ static void print_json(const struct finding **list, size_t n)
 
 static void show(const struct cmd *c, const struct snapshot *s, enum finding_state state)
 {
-	const char *host = c->option[OPTION_HOST];
+	const char *host = cmd_option(c, &opt_host);
 	const struct finding **all = outages_and_findings(s, !host || outage_named(s, host));
 	const struct finding **list = xcalloc(s->finding_count + 1, sizeof *list);
 	size_t n = 0;
@@ -112,7 +118,7 @@ static void show(const struct cmd *c, const struct snapshot *s, enum finding_sta
 
 static int run_findings(struct cmd *c, struct err *e)
 {
-	const char *only = c->option[OPTION_STATE_IS];
+	const char *only = cmd_option(c, &opt_only);
 	enum finding_state state = FINDING_STATE_COUNT;
 	struct snapshot *s;
 	int rc;
@@ -124,7 +130,7 @@ static int run_findings(struct cmd *c, struct err *e)
 			only);
 	if (cmd_snapshot(c, &s, e))
 		return -1;
-	rc = known_names(s, c->option[OPTION_HOST], c->option[OPTION_CHECK], e);
+	rc = known_names(s, cmd_option(c, &opt_host), cmd_option(c, &opt_check), e);
 	if (!rc)
 		show(c, s, state);
 	snapshot_free(s);
@@ -136,7 +142,7 @@ const struct cmd_row cmd_findings = {
 	.args = "",
 	.help = "list all findings, worst first",
 	.group = GROUP_LOOK,
-	.options = OPT(JSON) | OPT(HOST) | OPT(CHECK) | OPT(STATE_IS),
+	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_only),
 	.needs_place = true,
 	.run = run_findings,
 };

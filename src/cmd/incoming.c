@@ -99,7 +99,7 @@ const struct cmd_row cmd_incoming = {
 	.args = "",
 	.help = "show the commits that are not accepted yet",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON),
+	.options = OPTIONS(&opt_json),
 	.needs_place = true,
 	.run = run_incoming,
 };

@@ -98,7 +98,7 @@ const struct cmd_row cmd_info = {
 	.args = "",
 	.help = "show versions, paths and your role",
 	.group = GROUP_SERVER,
-	.options = OPT(JSON),
+	.options = OPTIONS(&opt_json),
 	.needs_place = true,
 	.run = run_info,
 };

@@ -28,6 +28,21 @@
 #define NAME_MAX_LEN 63
 #define LEFT_OUT_SHOWN 40
 
+static const struct cmd_option opt_from_ansible = {
+	.name = "from-ansible",
+	.arg = "[FILE]",
+	.help = "take the hosts of an Ansible inventory",
+};
+static const struct cmd_option opt_run = {
+	.name = "run",
+	.help = "let Ansible run the inventory's scripts and plugins",
+};
+static const struct cmd_option opt_known_hosts = {
+	.name = "known-hosts",
+	.arg = "FILE",
+	.help = "copy the fleet's host keys from this file",
+};
+
 /* This machine's short host name, or "here" if it is not valid in fleet.yml. Heap. */
 static char *machine_name(void)
 {
@@ -120,7 +135,7 @@ static bool is_empty(const char *dir)
 /* True if the argument is FILE, not DIR. An Ansible inventory can be a folder too. */
 static bool is_source(const struct cmd *c, const char *word)
 {
-	bool ansible = c->option[OPTION_FROM_ANSIBLE];
+	bool ansible = cmd_option(c, &opt_from_ansible);
 
 	if (file_is_dir(word))
 		return ansible && !has_file(word, "fleet.yml") && !is_empty(word);
@@ -130,13 +145,13 @@ static bool is_source(const struct cmd *c, const char *word)
 /* Tell DIR and FILE apart; they may come in any order. */
 static int read_words(const struct cmd *c, struct plan *p, struct err *e)
 {
-	const char *ssh = c->option[OPTION_FROM_SSH_CONFIG],
-		   *ansible = c->option[OPTION_FROM_ANSIBLE], *from = ssh ? ssh : ansible;
+	const char *ssh = cmd_option(c, &opt_from_ssh_config),
+		   *ansible = cmd_option(c, &opt_from_ansible), *from = ssh ? ssh : ansible;
 	int source = -1;
 
 	if (ssh && ansible)
 		return err_set(e, ERR_INPUT, "--from-ssh-config or --from-ansible, not both");
-	if (c->option[OPTION_RUN] && !ansible)
+	if (cmd_option(c, &opt_run) && !ansible)
 		return err_set(e, ERR_INPUT, "--run goes with --from-ansible only");
 	if (from && !*from) {
 		for (int i = 0; i < c->arg_count && source < 0; i++)
@@ -173,11 +188,11 @@ static void tell_left_out(const struct strs *left_out)
 
 static int find_hosts(const struct cmd *c, struct plan *p, struct err *e)
 {
-	const char *ansible = c->option[OPTION_FROM_ANSIBLE];
+	const char *ansible = cmd_option(c, &opt_from_ansible);
 
-	if (!ansible && !c->option[OPTION_FROM_SSH_CONFIG])
+	if (!ansible && !cmd_option(c, &opt_from_ssh_config))
 		return 0;
-	if (ansible ? init_from_ansible(&p->found, p->file, c->option[OPTION_RUN], e)
+	if (ansible ? init_from_ansible(&p->found, p->file, cmd_option(c, &opt_run), e)
 		    : init_from_ssh_config(&p->found, p->file, e))
 		return -1;
 	if (!ansible && p->file)
@@ -279,8 +294,8 @@ static int make(struct cmd *c, struct plan *p, struct err *e)
 		rc = add_hosts(p, dir, e);
 	else if (!(rc = make_repo(dir, p->name, p->found.n ? buf_str(&p->hosts) : NULL, &made, e)))
 		tell(p, dir, made);
-	if (!rc && c->option[OPTION_KNOWN_HOSTS])
-		rc = init_take_keys(c, dir, e);
+	if (!rc && cmd_option(c, &opt_known_hosts))
+		rc = init_take_keys(c, cmd_option(c, &opt_known_hosts), dir, e);
 	return rc;
 }
 
@@ -298,8 +313,8 @@ const struct cmd_row cmd_init = {
 	.args = "[DIR] [FILE]",
 	.help = "create an ops repo that watches this machine",
 	.group = GROUP_ESTATE,
-	.options =
-		OPT(FROM_ANSIBLE) | OPT(RUN) | OPT(FROM_SSH_CONFIG) | OPT(KNOWN_HOSTS) | OPT(YES),
+	.options = OPTIONS(
+		&opt_from_ansible, &opt_run, &opt_from_ssh_config, &opt_known_hosts, &opt_yes),
 	.max_args = 2,
 	.run = run_init,
 };

@@ -72,7 +72,7 @@ static size_t collect(struct buf *out, const struct fleet *fleet, const struct k
 static int agreed(struct cmd *c, const struct buf *lines, size_t hosts, struct err *e)
 {
 	out_text(buf_str(lines), lines->len);
-	if (c->option[OPTION_YES])
+	if (cmd_option(c, &opt_yes))
 		return 0;
 	if (!ask_possible())
 		return err_set(
@@ -102,17 +102,17 @@ static int take(struct cmd *c, const struct fleet *fleet, const struct known_hos
 	return rc;
 }
 
-int init_take_keys(struct cmd *c, const char *repo, struct err *e)
+int init_take_keys(struct cmd *c, const char *file, const char *repo, struct err *e)
 {
 	CLEANUP_FREE char *state =
-		c->option[OPTION_STATE] ? xstrdup(c->option[OPTION_STATE]) : place_state(repo);
+		cmd_option(c, &opt_state) ? xstrdup(cmd_option(c, &opt_state)) : place_state(repo);
 	CLEANUP_FREE char *path = path_join(state, "known_hosts");
 	CLEANUP(known_hosts_freep) struct known_hosts *from = NULL;
 	CLEANUP(intent_freep) struct intent *in = NULL;
 	int rc = -1;
 
-	if (!intent_load_dir(&in, repo, intent_datadir(), NULL, e) &&
-		!load(&from, c->option[OPTION_KNOWN_HOSTS], e) && !dir_make(state, 0750, e))
+	if (!intent_load_dir(&in, repo, intent_datadir(), NULL, e) && !load(&from, file, e) &&
+		!dir_make(state, 0750, e))
 		rc = take(c, in->fleet, from, path, e);
 	return rc;
 }

@@ -10,6 +10,6 @@ struct cmd;
 
 /* Copy from the --known-hosts file to known_hosts in the repo's state folder. Keeps existing keys.
  */
-int init_take_keys(struct cmd *c, const char *repo, struct err *e) WARN_UNUSED;
+int init_take_keys(struct cmd *c, const char *file, const char *repo, struct err *e) WARN_UNUSED;
 
 #endif

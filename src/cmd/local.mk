@@ -46,6 +46,7 @@ libcore_a_SOURCES += \
 	src/cmd/log.c \
 	src/cmd/look.c \
 	src/cmd/main.c \
+	src/cmd/options.c src/cmd/options.h \
 	src/cmd/out.c \
 	src/cmd/out.h \
 	src/cmd/parse.c \

@@ -50,10 +50,10 @@ static int run_log(struct cmd *c, struct err *e)
 	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e))
 		return -1;
 	rc = reader_transitions(
-		r, c->option[OPTION_HOST], c->option[OPTION_CHECK], limit, &t, &n, e);
+		r, cmd_option(c, &opt_host), cmd_option(c, &opt_check), limit, &t, &n, e);
 	reader_close(r);
 	/* A host that has left the fleet may still have a history. */
-	if (rc || (!n && cmd_known(c, c->option[OPTION_HOST], c->option[OPTION_CHECK], e)))
+	if (rc || (!n && cmd_known(c, cmd_option(c, &opt_host), cmd_option(c, &opt_check), e)))
 		return -1;
 	if (cmd_json(c))
 		print_json(t, n);
@@ -68,7 +68,7 @@ const struct cmd_row cmd_log = {
 	.args = "",
 	.help = "list how findings changed, newest first",
 	.group = GROUP_LOOK,
-	.options = OPT(JSON) | OPT(HOST) | OPT(CHECK) | OPT(LIMIT),
+	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_limit),
 	.needs_place = true,
 	.run = run_log,
 };

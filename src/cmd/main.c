@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/child.h"
 #include "base/strs.h"
 #include "client/client.h"
@@ -49,20 +50,19 @@ static void help_group(enum cmd_group group)
 
 #define OPTION_WIDTH 18
 
-static void help_options(uint64_t mask)
+static void help_options(const struct cmd_option *const *options)
 {
-	for (int i = 0; i < OPTION_COUNT; i++) {
-		const struct option_row *o = &option_table[i];
-		char left[40];
+	for (; options && *options; options++) {
+		const struct cmd_option *o = *options;
+		CLEANUP(buf_finish) struct buf left = {0};
 
-		if (!(mask & ((uint64_t)1 << i)))
-			continue;
-		snprintf(left, sizeof left, "--%s%s%s", o->name, o->arg ? " " : "",
-			o->arg ? o->arg : "");
-		if (strlen(left) > OPTION_WIDTH)
-			printf("  %s\n  %-*s %s\n", left, OPTION_WIDTH, "", o->help);
+		if (o->letter)
+			buf_addf(&left, "-%c, ", o->letter);
+		buf_addf(&left, "--%s%s%s", o->name, o->arg ? " " : "", o->arg ? o->arg : "");
+		if (left.len > OPTION_WIDTH)
+			printf("  %s\n  %-*s %s\n", buf_str(&left), OPTION_WIDTH, "", o->help);
 		else
-			printf("  %-*s %s\n", OPTION_WIDTH, left, o->help);
+			printf("  %-*s %s\n", OPTION_WIDTH, buf_str(&left), o->help);
 	}
 }
 
@@ -72,7 +72,7 @@ static void help_all(void)
 	for (int g = 0; g < GROUP_HIDDEN; g++)
 		help_group((enum cmd_group)g);
 	putchar('\n');
-	help_options(OPT(REPO) | OPT(READ_ONLY) | OPT(THEME) | OPT(VERSION));
+	help_options(OPTIONS(&opt_repo, &opt_read_only, &opt_version, &opt_theme));
 	printf("\nFor arguments and more options, see `opsdeck COMMAND --help` and opsdeck(1).\n");
 }
 
@@ -80,31 +80,51 @@ static void help_row(const struct cmd_row *row)
 {
 	printf("usage: opsdeck %s%s%s [OPTION...]\n%s\n\n", row->name, *row->args ? " " : "",
 		row->args, row->help);
-	help_options(OPTIONS_COMMON | row->options);
+	help_options(row->options);
+	help_options(common_options);
 	if (row->more_help)
 		printf("\n%s", row->more_help);
 }
 
+/* List the commands whose names begin with c->args. */
+static void help_subcommands(const struct cmd *c)
+{
+	struct out_table table = {.columns = 3};
+
+	printf("usage: opsdeck");
+	for (int i = 0; i < c->arg_count; i++)
+		printf(" %s", c->args[i]);
+	printf(" COMMAND\n\n");
+	for (int i = 0; i < cmd_count; i++) {
+		const char *rest = cmd_name_rest(c, cmd_table[i]);
+
+		if (rest)
+			out_row(&table, (const char *const[]){"", rest, cmd_table[i]->help});
+	}
+	out_table_end(&table);
+}
+
 /* ---- running a command ---- */
 
-static int run(struct cmd *c, cockpit_fn *cockpit, struct err *e)
+static int run(struct cmd *c, struct err *e)
 {
-	if (c->option[OPTION_HELP]) {
+	if (cmd_option(c, &opt_help)) {
 		if (c->row)
 			help_row(c->row);
+		else if (c->arg_count)
+			help_subcommands(c);
 		else
 			help_all();
 		return 0;
 	}
-	if (c->option[OPTION_VERSION]) {
+	if (cmd_option(c, &opt_version)) {
 		printf("%s\n", PACKAGE_STRING);
 		return 0;
 	}
 	c->self = self_path();
-	c->cockpit = cockpit;
 	if ((!c->row || c->row->needs_place) && cmd_place(c, e))
 		return -1;
-	return c->row ? c->row->run(c, e) : cockpit(c, e);
+	return c->row ? c->row->run(c, e) : c->cockpit(c, e);
 }
 
 int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *check_settings)
@@ -114,12 +134,11 @@ int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *chec
 	int rc;
 
 	setlocale(LC_CTYPE, "");
-	if (cmd_parse(&c, argc, argv, &e)) {
-		out_error("%s", e.msg);
-		return err_exit_status(e.code);
-	}
+	rc = cmd_parse(&c, argc, argv, &e);
+	c.cockpit = cockpit;
 	c.check_settings = check_settings;
-	rc = run(&c, cockpit, &e);
+	if (!rc)
+		rc = run(&c, &e);
 	cmd_finish(&c);
 	if (rc < 0) {
 		out_error("%s", e.msg);

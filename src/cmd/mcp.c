@@ -24,7 +24,7 @@ static int connect_server(void *arg, struct client **out, struct err *e)
 static int run_mcp(struct cmd *c, struct err *e)
 {
 	const struct call_env env = {.clock = clock_system(),
-		.agent = c->option[OPTION_AGENT],
+		.agent = cmd_option(c, &opt_agent),
 		.open_store = open_store,
 		.connect = connect_server,
 		.arg = c};
@@ -49,7 +49,7 @@ const struct cmd_row cmd_mcp = {
 		     "  {\"mcpServers\": {\"opsdeck\": {\"command\": \"opsdeck\", \"args\": "
 		     "[\"mcp\"]}}}\n",
 	.group = GROUP_SERVER,
-	.options = OPT(AGENT),
+	.options = OPTIONS(&opt_agent),
 	.needs_place = true,
 	.as_agent = true,
 	.run = run_mcp,

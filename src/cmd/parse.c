@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include <getopt.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,99 +9,199 @@
 #include "base/strs.h"
 #include "cmd/cmd.h"
 
-/* Match a command name of one or two words. Returns the number of words, or 0 for no match. */
-static int match_name(const char *name, int argc, char **argv)
-{
-	const char *blank = strchr(name, ' ');
-	size_t first = blank ? (size_t)(blank - name) : strlen(name);
+/* ---- options ---- */
 
-	if (argc < 1 || strlen(argv[0]) != first || strncmp(argv[0], name, first))
-		return 0;
-	if (!blank)
-		return 1;
-	return argc > 1 && str_eq(argv[1], blank + 1) ? 2 : 0;
-}
+/* What getopt_long returns for a word that is no option, and for the first long option. */
+#define PLAIN_WORD 1
+#define FIRST_LONG 256
 
-static const struct cmd_row *find_row(int argc, char **argv, int *words)
+/* The options in getopt_long's form. Returns the long ones (heap), and appends the short ones. */
+static struct option *getopt_table(struct buf *letters, const struct option_list *list)
 {
-	for (int i = 0; i < cmd_count; i++) {
-		*words = match_name(cmd_table[i]->name, argc, argv);
-		if (*words)
-			return cmd_table[i];
+	struct option *table = xcalloc(list->n + 1, sizeof *table);
+
+	/* Keep the order of the words, print nothing, and return ':' for a missing value. */
+	buf_adds(letters, "-:");
+	for (size_t i = 0; i < list->n; i++) {
+		const struct cmd_option *o = list->v[i];
+
+		table[i] = (struct option){.name = o->name, .val = FIRST_LONG + (int)i};
+		if (o->arg)
+			table[i].has_arg = *o->arg == '[' ? optional_argument : required_argument;
+		if (o->letter)
+			buf_addf(letters, "%c%.*s", o->letter, table[i].has_arg, "::");
 	}
-	return NULL;
+	return table;
 }
 
-/* If `word` begins commands of two words, the error lists their second words. */
-static void refuse_command(const char *word, struct err *e)
+/*
+ * The index of the option that getopt_long found in `word`, or -1. It also accepts abbreviations,
+ * but we do not: a typo must never count as --yes or --approve.
+ */
+static int option_index(const struct option_list *list, int id, const char *word)
 {
-	CLEANUP(buf_finish) struct buf next = {0};
-	size_t n = strlen(word);
+	for (size_t i = 0; id && i < list->n; i++) {
+		const struct cmd_option *o = list->v[i];
 
-	for (int i = 0; i < cmd_count; i++) {
-		const char *name = cmd_table[i]->name;
-
-		if (str_starts(name, word) && name[n] == ' ')
-			buf_addf(&next, "%s%s", next.len ? "|" : "", name + n + 1);
+		if (id == o->letter ||
+			(id == FIRST_LONG + (int)i && strcspn(word + 2, "=") == strlen(o->name)))
+			return (int)i;
 	}
-	if (next.len)
-		err_set(e, ERR_INPUT, "usage: opsdeck %s %s ...", word, buf_str(&next));
-	else
-		err_set(e, ERR_INPUT, "there is no command `%s`; see `opsdeck --help`", word);
+	return -1;
 }
 
-/* Find an option among those in `mask`: the same name can mean different things in two commands. */
-static int find_option(const char *text, size_t n, uint64_t mask)
+/* Take what getopt_long returned for `word`. */
+static int take_option(struct cmd *c, int result, const char *word, struct err *e)
 {
-	for (int i = 0; i < OPTION_COUNT; i++)
-		if ((mask & ((uint64_t)1 << i)) && strlen(option_table[i].name) == n &&
-			!strncmp(option_table[i].name, text, n))
-			return i;
-	return OPTION_COUNT;
-}
+	bool refused = result == '?' || result == ':';
+	int i = option_index(&c->options, refused ? optopt : result, word);
+	const char *blank = c->row ? " " : "", *command = c->row ? c->row->name : "";
+	const struct cmd_option *o;
 
-uint64_t cmd_options(const struct cmd_row *row)
-{
-	return OPTIONS_COMMON | (row ? row->options : OPTIONS_COCKPIT);
-}
-
-/* True if the option takes the next argument as its value when there is no "=". */
-static bool wants_word(int o)
-{
-	return option_table[o].arg && *option_table[o].arg != '[';
-}
-
-/* Parse the option at argv[*at] and advance *at past it. */
-static int take_option(struct cmd *c, int argc, char **argv, int *at, struct err *e)
-{
-	const char *text = argv[*at] + 2, *equals = strchr(text, '=');
-	size_t n = equals ? (size_t)(equals - text) : strlen(text);
-	int o = find_option(text, n, cmd_options(c->row));
-	bool wants_value;
-
-	if (o == OPTION_COUNT)
+	if (i < 0)
 		return err_set(e, ERR_INPUT,
-			"%s%s takes no option --%.*s; see `opsdeck%s%s --help`",
-			c->row ? "opsdeck " : "opsdeck", c->row ? c->row->name : "", (int)n, text,
-			c->row ? " " : "", c->row ? c->row->name : "");
-	wants_value = wants_word(o);
-	if (!option_table[o].arg && equals)
-		return err_set(e, ERR_INPUT, "--%s takes no value", option_table[o].name);
-	if (wants_value && !equals && *at + 1 >= argc)
-		return err_set(e, ERR_INPUT, "--%s wants a value: %s", option_table[o].name,
-			option_table[o].arg);
-	if (c->option[o])
-		return err_set(e, ERR_INPUT, "--%s is given twice", option_table[o].name);
-	c->option[o] = equals ? equals + 1 : wants_value ? argv[++*at] : "";
-	++*at;
+			"opsdeck%s%s takes no option %.*s; see `opsdeck%s%s --help`", blank,
+			command, (int)strcspn(word, "="), word, blank, command);
+	o = c->options.v[i];
+	if (result == '?')
+		return err_set(e, ERR_INPUT, "--%s takes no value", o->name);
+	if (result == ':')
+		return err_set(e, ERR_INPUT, "--%s wants a value: %s", o->name, o->arg);
+	if (c->values[i])
+		return err_set(e, ERR_INPUT, "--%s is given twice", o->name);
+	c->values[i] = optarg ? optarg : "";
 	return 0;
+}
+
+/* Sort argv into c->args and the values of c->options. Reads on after a mistake, and reports the
+ * first. */
+static int read_words(struct cmd *c, int argc, char **argv, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf letters = {0};
+	CLEANUP_FREE struct option *table = getopt_table(&letters, &c->options);
+	bool failed = false;
+	int result;
+
+	c->args = xcalloc((size_t)argc + 1, sizeof *c->args);
+	c->values = xcalloc(c->options.n, sizeof *c->values);
+	optind = 0; /* start again */
+	for (int at = 1; (result = getopt_long(argc, argv, buf_str(&letters), table, NULL)) != -1;
+		at = optind) {
+		if (result == PLAIN_WORD)
+			c->args[c->arg_count++] = optarg;
+		else if (take_option(c, result, argv[at], failed ? NULL : e))
+			failed = true;
+	}
+	while (optind < argc) /* after "--" */
+		c->args[c->arg_count++] = argv[optind++];
+	return failed ? -1 : 0;
+}
+
+void cmd_all_options(struct option_list *out)
+{
+	option_list_add(out, common_options);
+	option_list_add(out, cockpit_options);
+	for (int i = 0; i < cmd_count; i++)
+		option_list_add(out, cmd_table[i]->options);
+}
+
+/* ---- commands ---- */
+
+/* Count the words that `name` and c->args begin with alike, and set *rest to what is left of it. */
+static int common_words(const struct cmd *c, const char *name, const char **rest)
+{
+	int count = 0;
+
+	for (; *name && count < c->arg_count; count++) {
+		size_t n = strcspn(name, " ");
+
+		if (strlen(c->args[count]) != n || strncmp(c->args[count], name, n))
+			break;
+		name += n + (name[n] == ' ');
+	}
+	*rest = name;
+	return count;
+}
+
+const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row)
+{
+	const char *rest;
+
+	return common_words(c, row->name, &rest) == c->arg_count && *rest ? rest : NULL;
+}
+
+/* The command with the longest name that c->args begin with, or NULL. */
+static const struct cmd_row *find_row(const struct cmd *c, int *words)
+{
+	const struct cmd_row *found = NULL;
+
+	*words = 0;
+	for (int i = 0; i < cmd_count; i++) {
+		const char *rest;
+		int n = common_words(c, cmd_table[i]->name, &rest);
+
+		if (!*rest && n > *words) {
+			found = cmd_table[i];
+			*words = n;
+		}
+	}
+	return found;
+}
+
+/* Remove one word of argv from c->args. */
+static void drop_arg(struct cmd *c, const char *word)
+{
+	int kept = 0;
+
+	for (int i = 0; i < c->arg_count; i++)
+		if (c->args[i] != word)
+			c->args[kept++] = c->args[i];
+	c->args[c->arg_count = kept] = NULL;
+}
+
+int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
+{
+	CLEANUP(cmd_finish) struct cmd probe = {0};
+	int words, rc;
+
+	/* Options may come before the command, so finding it takes a pass that knows them all. */
+	cmd_all_options(&probe.options);
+	read_words(&probe, argc, argv, NULL);
+	*out = (struct cmd){.row = find_row(&probe, &words)};
+	option_list_add(&out->options, common_options);
+	option_list_add(&out->options, out->row ? out->row->options : cockpit_options);
+	rc = read_words(out, argc, argv, e);
+	for (int i = 0; i < words; i++)
+		drop_arg(out, probe.args[i]);
+	return rc;
+}
+
+/* c->args name no command. That is fine only in "GROUP --help", such as "check --help". */
+static int check_group(const struct cmd *c, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf choices = {0};
+	bool is_group = false;
+
+	for (int i = 0; i < cmd_count; i++) {
+		const char *name = cmd_table[i]->name, *rest;
+
+		if (common_words(c, name, &rest))
+			buf_addf(&choices, "%s%s", choices.len ? "|" : "", strchr(name, ' ') + 1);
+		is_group = is_group || cmd_name_rest(c, cmd_table[i]);
+	}
+	if (is_group && cmd_option(c, &opt_help))
+		return 0;
+	if (choices.len)
+		return err_set(
+			e, ERR_INPUT, "usage: opsdeck %s %s ...", c->args[0], buf_str(&choices));
+	return err_set(e, ERR_INPUT, "there is no command `%s`; see `opsdeck --help`", c->args[0]);
 }
 
 static int count_args(const struct cmd *c, struct err *e)
 {
 	const struct cmd_row *row = c->row;
 
-	if (!row || c->option[OPTION_HELP])
+	if (!row || cmd_option(c, &opt_help))
 		return 0;
 	if (c->arg_count < row->min_args)
 		return err_set(e, ERR_INPUT, "usage: opsdeck %s %s", row->name, row->args);
@@ -111,65 +212,20 @@ static int count_args(const struct cmd *c, struct err *e)
 	return 0;
 }
 
-/* Find the command: the first argument that is neither an option nor the value of one. */
-static int first_word(int argc, char **argv)
-{
-	int i = 1;
-
-	while (i < argc && str_starts(argv[i], "--")) {
-		const char *text = argv[i] + 2, *equals = strchr(text, '=');
-		int o = find_option(text, equals ? (size_t)(equals - text) : strlen(text), ~0ULL);
-
-		i += o < OPTION_COUNT && wants_word(o) && !equals ? 2 : 1;
-	}
-	return i;
-}
-
-int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
-{
-	int word = first_word(argc, argv), words = 0;
-	bool plain = false; /* after "--" */
-
-	*out = (struct cmd){.args = xcalloc((size_t)argc + 1, sizeof(char *))};
-	if (word < argc) {
-		out->row = find_row(argc - word, argv + word, &words);
-		if (!out->row) {
-			refuse_command(argv[word], e);
-			cmd_finish(out);
-			return -1;
-		}
-	}
-	for (int i = 1; i < argc;) {
-		if (i == word && words) {
-			i += words;
-		} else if (!plain && str_eq(argv[i], "--")) {
-			plain = true;
-			i++;
-		} else if (!plain && str_starts(argv[i], "--")) {
-			if (take_option(out, argc, argv, &i, e)) {
-				cmd_finish(out);
-				return -1;
-			}
-		} else {
-			out->args[out->arg_count++] = argv[i++];
-		}
-	}
-	return 0;
-}
-
 int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e)
 {
-	if (cmd_parse_unfinished(out, argc, argv, e))
+	int rc = cmd_parse_unfinished(out, argc, argv, e);
+
+	/* An unknown command comes first, because it also explains unknown options. */
+	if (!out->row && out->arg_count && check_group(out, e))
 		return -1;
-	if (count_args(out, e)) {
-		cmd_finish(out);
-		return -1;
-	}
-	return 0;
+	return rc ? -1 : count_args(out, e);
 }
 
 void cmd_finish(struct cmd *c)
 {
+	option_list_finish(&c->options);
+	free(c->values);
 	free(c->args);
 	free(c->self);
 	place_finish(&c->place);

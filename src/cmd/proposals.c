@@ -9,6 +9,11 @@
 #include "estate/finding.h"
 #include "model/snapshot.h"
 
+static const struct cmd_option opt_all = {
+	.name = "all",
+	.help = "finished proposals too",
+};
+
 static struct doc *proposal_doc(const struct snap_proposal *p)
 {
 	struct doc *d = doc_new_map();
@@ -30,7 +35,7 @@ static struct doc *proposal_doc(const struct snap_proposal *p)
 
 static bool wanted(const struct cmd *c, const struct snap_proposal *p)
 {
-	return c->option[OPTION_ALL] || !proposal_state_is_final(p->state);
+	return cmd_option(c, &opt_all) || !proposal_state_is_final(p->state);
 }
 
 static void print_json(const struct cmd *c, const struct snapshot *s)
@@ -85,7 +90,7 @@ const struct cmd_row cmd_proposals = {
 	.args = "",
 	.help = "list proposed changes, waiting ones first",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON) | OPT(ALL),
+	.options = OPTIONS(&opt_json, &opt_all),
 	.needs_place = true,
 	.run = run_proposals,
 };

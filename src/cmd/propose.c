@@ -23,8 +23,8 @@ static int run_propose(struct cmd *c, struct err *e)
 	args = doc_new_map();
 	doc_set(args, "proposal", doc_new_strn(buf_str(&text), text.len));
 	doc_set_str(args, "name", from_stdin ? "-" : path_base(c->args[0]));
-	if (c->option[OPTION_AGENT])
-		doc_set_str(args, "agent", c->option[OPTION_AGENT]);
+	if (cmd_option(c, &opt_agent))
+		doc_set_str(args, "agent", cmd_option(c, &opt_agent));
 	if (cmd_call(c, REQUEST_PROPOSE, args, &result, e))
 		return -1;
 	if (cmd_json(c))
@@ -42,7 +42,7 @@ const struct cmd_row cmd_propose = {
 	.args = "FILE",
 	.help = "propose a change (- reads it from stdin)",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON) | OPT(AGENT),
+	.options = OPTIONS(&opt_json, &opt_agent),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_place = true,

@@ -15,6 +15,30 @@
 #include "codec/doc.h"
 #include "estate/view.h"
 
+static const struct cmd_option opt_approve = {
+	.name = "approve",
+	.help = "approve without a terminal (needs --plan and --shown)",
+};
+static const struct cmd_option opt_plan = {
+	.name = "plan",
+	.arg = "HASH",
+	.help = "hash of the plan, as the review printed it",
+};
+static const struct cmd_option opt_typed = {
+	.name = "typed",
+	.arg = "TEXT",
+	.help = "typed confirmation, if the policy requires one",
+};
+static const struct cmd_option opt_reject = {
+	.name = "reject",
+	.arg = "REASON",
+	.help = "reject the proposal for this reason",
+};
+static const struct cmd_option opt_note = {
+	.name = "note",
+	.help = "with --reject: also commit the reason as a note",
+};
+
 /* A review and its connection. */
 struct review {
 	struct cmd *cmd;
@@ -118,7 +142,7 @@ static int reject(const struct review *r, const char *reason, struct err *e)
 
 	doc_set_str(args, "id", r->id);
 	doc_set_str(args, "reason", reason);
-	doc_set_bool(args, "note", r->cmd->option[OPTION_NOTE]);
+	doc_set_bool(args, "note", cmd_option(r->cmd, &opt_note));
 	if (sign_call(r->client, REQUEST_REJECT, args, cmd_clone(r->cmd), NULL, NULL, &result, e))
 		return -1;
 	rc = print_result(r, result, e);
@@ -217,15 +241,16 @@ static int read_and_ask(struct review *r, struct err *e)
  * be approved. */
 static int approve_by_options(struct review *r, struct err *e)
 {
-	const char *const *o = r->cmd->option;
+	const char *plan = cmd_option(r->cmd, &opt_plan), *shown = cmd_option(r->cmd, &opt_shown);
+	const char *rationale = cmd_option(r->cmd, &opt_rationale);
 
-	if (!o[OPTION_PLAN] || !o[OPTION_SHOWN] || !o[OPTION_RATIONALE])
+	if (!plan || !shown || !rationale)
 		return err_set(e, ERR_INPUT,
 			"--approve wants --plan, --shown and --rationale; `opsdeck review %s` "
 			"prints the "
 			"first two",
 			r->id);
-	return approve(r, o[OPTION_PLAN], o[OPTION_SHOWN], o[OPTION_RATIONALE], o[OPTION_TYPED], e);
+	return approve(r, plan, shown, rationale, cmd_option(r->cmd, &opt_typed), e);
 }
 
 static int run_review(struct cmd *c, struct err *e)
@@ -233,14 +258,14 @@ static int run_review(struct cmd *c, struct err *e)
 	struct review r = {.cmd = c, .id = c->args[0]};
 	int rc;
 
-	if (c->option[OPTION_APPROVE] && c->option[OPTION_REJECT])
+	if (cmd_option(c, &opt_approve) && cmd_option(c, &opt_reject))
 		return err_set(e, ERR_INPUT, "--approve or --reject, not both");
 	if (cmd_connect(c, &r.client, e))
 		return -1;
-	if (c->option[OPTION_APPROVE])
+	if (cmd_option(c, &opt_approve))
 		rc = approve_by_options(&r, e);
-	else if (c->option[OPTION_REJECT])
-		rc = reject(&r, c->option[OPTION_REJECT], e);
+	else if (cmd_option(c, &opt_reject))
+		rc = reject(&r, cmd_option(c, &opt_reject), e);
 	else
 		rc = read_and_ask(&r, e);
 	client_close(r.client);
@@ -252,8 +277,8 @@ const struct cmd_row cmd_review = {
 	.args = "ID",
 	.help = "review a change, then approve or reject it",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON) | OPT(APPROVE) | OPT(PLAN) | OPT(SHOWN) | OPT(RATIONALE) | OPT(TYPED) |
-		   OPT(REJECT) | OPT(NOTE),
+	.options = OPTIONS(&opt_json, &opt_approve, &opt_plan, &opt_shown, &opt_rationale,
+		&opt_typed, &opt_reject, &opt_note),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_place = true,

@@ -27,21 +27,37 @@
 #define START_POLLS 400 /* 20 s */
 #define START_POLL_MS 50
 
+static const struct cmd_option opt_operators = {
+	.name = "operator",
+	.arg = "NAMES",
+	.help = "who may approve: logins or @groups, like max,@adm",
+};
+static const struct cmd_option opt_viewers = {
+	.name = "viewer",
+	.arg = "NAMES",
+	.help = "who may only look",
+};
+static const struct cmd_option opt_agents = {
+	.name = "agent",
+	.arg = "NAMES",
+	.help = "who may look and propose",
+};
+
 /* ---- what is wanted ---- */
 
 static int read_roles(const struct cmd *c, struct setup_roles *out, const char *path, struct err *e)
 {
 	static const struct {
 		enum role role;
-		enum option option;
-	} named[] = {{ROLE_OPERATOR, OPTION_OPERATORS}, {ROLE_VIEWER, OPTION_VIEWERS},
-		{ROLE_AGENT, OPTION_AGENTS}};
+		const struct cmd_option *option;
+	} named[] = {{ROLE_OPERATOR, &opt_operators}, {ROLE_VIEWER, &opt_viewers},
+		{ROLE_AGENT, &opt_agents}};
 	struct strs add[ROLE_COUNT] = {0};
 	int rc;
 
 	for (size_t i = 0; i < sizeof named / sizeof *named; i++)
-		if (c->option[named[i].option])
-			strs_split(&add[named[i].role], c->option[named[i].option], ',');
+		if (cmd_option(c, named[i].option))
+			strs_split(&add[named[i].role], cmd_option(c, named[i].option), ',');
 	rc = setup_roles_read(out, path, add, getenv("SUDO_USER"), e);
 	for (int i = 0; i < ROLE_COUNT; i++)
 		strs_finish(&add[i]);
@@ -75,7 +91,7 @@ static bool is_operator(const struct setup_roles *roles, const char *login)
 static int find_old(
 	const struct cmd *c, const struct setup_roles *roles, struct old *out, struct err *e)
 {
-	const char *named = c->option[OPTION_REPO], *state = c->option[OPTION_STATE];
+	const char *named = cmd_option(c, &opt_repo), *state = cmd_option(c, &opt_state);
 	const struct passwd *pw;
 	struct stat st;
 
@@ -175,7 +191,7 @@ static void show(const struct setup_steps *steps)
 
 static int agreed(const struct cmd *c, struct err *e)
 {
-	if (c->option[OPTION_YES])
+	if (cmd_option(c, &opt_yes))
 		return 0;
 	if (!ask_possible())
 		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
@@ -397,7 +413,7 @@ static int setup(struct cmd *c, struct setup *s, struct err *e)
 
 static int run_setup(struct cmd *c, struct err *e)
 {
-	const char *config = c->option[OPTION_CONFIG];
+	const char *config = cmd_option(c, &opt_config);
 	struct setup_roles roles;
 	struct old old = {0};
 	struct setup s = {
@@ -430,6 +446,6 @@ const struct cmd_row cmd_setup = {
 	.args = "",
 	.help = "make this machine the bastion: run the server as a service",
 	.group = GROUP_SERVER,
-	.options = OPT(OPERATORS) | OPT(VIEWERS) | OPT(AGENTS) | OPT(YES),
+	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_yes),
 	.run = run_setup,
 };

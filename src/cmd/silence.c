@@ -9,16 +9,33 @@
 #include "model/request.h"
 #include "store/read.h"
 
+static const struct cmd_option opt_for = {
+	.name = "for",
+	.arg = "TIME",
+	.help = "how long, such as 30m, 8h or 7d",
+};
+static const struct cmd_option opt_item = {
+	.name = "item",
+	.arg = "NAME",
+	.help = "only this item of the finding",
+};
+static const struct cmd_option opt_tag = {
+	.name = "tag",
+	.arg = "NAME",
+	.help = "for all hosts with this tag",
+};
+
 /* Add the options and the reason, which is the last word, and send the request. Takes args. */
 static int send_request(
 	struct cmd *c, enum request request, struct doc *args, const char *done, struct err *e)
 {
-	static const enum option options[] = {OPTION_FOR, OPTION_TAG, OPTION_ITEM, OPTION_CHECK};
+	static const struct cmd_option *const options[] = {
+		&opt_for, &opt_tag, &opt_item, &opt_check};
 	struct doc *result;
 
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
-		if (c->option[options[i]])
-			doc_set_str(args, option_table[options[i]].name, c->option[options[i]]);
+		if (cmd_option(c, options[i]))
+			doc_set_str(args, options[i]->name, cmd_option(c, options[i]));
 	doc_set_str(args, "reason", c->args[c->arg_count - 1]);
 	if (cmd_call(c, request, args, &result, e))
 		return -1;
@@ -110,9 +127,9 @@ static int run_silences(struct cmd *c, struct err *e)
 	size_t n;
 	int rc;
 
-	if (cmd_known(c, c->option[OPTION_HOST], NULL, e) || cmd_reader(c, &r, e))
+	if (cmd_known(c, cmd_option(c, &opt_host), NULL, e) || cmd_reader(c, &r, e))
 		return -1;
-	rc = reader_silences(r, c->option[OPTION_HOST], NULL, &list, &n, e);
+	rc = reader_silences(r, cmd_option(c, &opt_host), NULL, &list, &n, e);
 	reader_close(r);
 	if (rc)
 		return -1;
@@ -133,7 +150,7 @@ const struct cmd_row cmd_ack = {
 	.args = "HOST CHECK REASON",
 	.help = "acknowledge a finding, for 24 hours by default",
 	.group = GROUP_QUIET,
-	.options = OPT(JSON) | OPT(FOR),
+	.options = OPTIONS(&opt_json, &opt_for),
 	.min_args = 3,
 	.max_args = 3,
 	.needs_place = true,
@@ -145,7 +162,7 @@ const struct cmd_row cmd_waive = {
 	.args = "HOST CHECK REASON",
 	.help = "commit an exception for a finding, for 90 days by default",
 	.group = GROUP_QUIET,
-	.options = OPT(JSON) | OPT(FOR) | OPT(ITEM) | OPT(TAG),
+	.options = OPTIONS(&opt_json, &opt_for, &opt_item, &opt_tag),
 	.min_args = 3,
 	.max_args = 3,
 	.needs_place = true,
@@ -157,7 +174,7 @@ const struct cmd_row cmd_maintenance = {
 	.args = "[HOST...] REASON",
 	.help = "hold back messages about hosts, for 2 hours by default",
 	.group = GROUP_QUIET,
-	.options = OPT(JSON) | OPT(FOR) | OPT(TAG) | OPT(CHECK),
+	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_check),
 	.min_args = 1,
 	.max_args = ANY_ARGS,
 	.needs_place = true,
@@ -169,7 +186,7 @@ const struct cmd_row cmd_silences = {
 	.args = "",
 	.help = "list acknowledgements, waivers and maintenance",
 	.group = GROUP_QUIET,
-	.options = OPT(JSON) | OPT(HOST),
+	.options = OPTIONS(&opt_json, &opt_host),
 	.needs_place = true,
 	.run = run_silences,
 };
@@ -179,7 +196,7 @@ const struct cmd_row cmd_unsilence = {
 	.args = "ID REASON",
 	.help = "end an acknowledgement, a waiver or maintenance",
 	.group = GROUP_QUIET,
-	.options = OPT(JSON),
+	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 2,
 	.needs_place = true,

@@ -235,7 +235,7 @@ const struct cmd_row cmd_status = {
 	.args = "",
 	.help = "show an overview of the whole estate",
 	.group = GROUP_LOOK,
-	.options = OPT(JSON),
+	.options = OPTIONS(&opt_json),
 	.needs_place = true,
 	.run = run_status,
 };

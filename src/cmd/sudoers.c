@@ -16,6 +16,15 @@
 #include "change/intake.h"
 #include "model/snapshot.h"
 
+static const struct cmd_option opt_all = {
+	.name = "all",
+	.help = "for all hosts",
+};
+static const struct cmd_option opt_installer = {
+	.name = "script",
+	.help = "print a script that installs it",
+};
+
 /* sudoers lines must come from an accepted commit. Heap, or NULL with an error. */
 static char *accepted_commit(struct cmd *c, struct err *e)
 {
@@ -59,11 +68,11 @@ static int load(struct cmd *c, struct intent **out, struct err *e)
 		err_set(e, ERR_MISSING,
 			"there is no fleet.yml here: go to your clone of the ops repo, or "
 			"name it with --repo");
-	else if (c->option[OPTION_WORKTREE])
+	else if (cmd_option(c, &opt_worktree))
 		rc = intent_load_dir(out, dir, intent_datadir(), NULL, e);
 	else if ((commit = accepted_commit(c, e)))
 		rc = load_commit(dir, commit, out, e);
-	if (rc && dir && !commit && !c->option[OPTION_WORKTREE])
+	if (rc && dir && !commit && !cmd_option(c, &opt_worktree))
 		rc = err_prefix(e, "no accepted commit (--worktree reads what is there)");
 	return rc;
 }
@@ -72,19 +81,19 @@ static int render(struct cmd *c, const struct intent *in, struct buf *out, struc
 {
 	const struct host *h;
 
-	if (c->option[OPTION_ALL])
+	if (cmd_option(c, &opt_all))
 		return sudoers_installer_all(out, in->fleet, in->catalogue, e);
 	h = fleet_host(in->fleet, c->args[0]);
 	if (!h)
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", c->args[0]);
-	if (c->option[OPTION_SCRIPT_FORM])
+	if (cmd_option(c, &opt_installer))
 		return sudoers_installer(out, in->catalogue, h, e);
 	return sudoers_render(out, in->catalogue, h, e);
 }
 
 static int run_sudoers(struct cmd *c, struct err *e)
 {
-	bool all = c->option[OPTION_ALL], script = c->option[OPTION_SCRIPT_FORM];
+	bool all = cmd_option(c, &opt_all), script = cmd_option(c, &opt_installer);
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct intent *in;
 	int rc;
@@ -110,7 +119,7 @@ const struct cmd_row cmd_sudoers = {
 	.args = "HOST [--script] | --all --script",
 	.help = "print the sudoers file that a host needs",
 	.group = GROUP_ESTATE,
-	.options = OPT(ALL) | OPT(SCRIPT_FORM) | OPT(WORKTREE),
+	.options = OPTIONS(&opt_all, &opt_installer, &opt_worktree),
 	.max_args = 1,
 	.needs_place = true,
 	.run = run_sudoers,

@@ -18,6 +18,16 @@
 #define EXIT_FOUND 8
 #define CHANGES_MAX 100000
 
+static const struct cmd_option opt_changes = {
+	.name = "changes",
+	.help = "print only the changes of state since the last such call",
+};
+static const struct cmd_option opt_fail_on = {
+	.name = "fail-on",
+	.arg = "STATE",
+	.help = "exit with 8 if a finding is this bad or worse",
+};
+
 static void print(const struct doc *result)
 {
 	const struct doc *count = doc_get(result, "findings");
@@ -134,7 +144,7 @@ static bool has_as_bad(const struct doc *counts, enum finding_state limit)
 static int run_sweep(struct cmd *c, struct err *e)
 {
 	const struct strs hosts = {.v = c->args, .n = (size_t)c->arg_count};
-	const char *fail_on = c->option[OPTION_FAIL_ON];
+	const char *fail_on = cmd_option(c, &opt_fail_on);
 	enum finding_state limit = FINDING_CRIT;
 	struct doc *args;
 	CLEANUP(doc_freep) struct doc *result = NULL;
@@ -146,7 +156,7 @@ static int run_sweep(struct cmd *c, struct err *e)
 		return err_set(e, ERR_INPUT,
 			"--fail-on wants unknown, drift, warn, unreachable or crit, not %s",
 			fail_on);
-	cursor = c->option[OPTION_CHANGES] ? cursor_path(c, &hosts) : NULL;
+	cursor = cmd_option(c, &opt_changes) ? cursor_path(c, &hosts) : NULL;
 	seen = cursor ? read_cursor(c, cursor) : 0;
 	args = doc_new_map();
 	doc_set_strs(args, "hosts", &hosts);
@@ -168,7 +178,7 @@ const struct cmd_row cmd_sweep = {
 	.args = "[HOST...]",
 	.help = "check the hosts now",
 	.group = GROUP_LOOK,
-	.options = OPT(JSON) | OPT(CHANGES) | OPT(FAIL_ON),
+	.options = OPTIONS(&opt_json, &opt_changes, &opt_fail_on),
 	.max_args = ANY_ARGS,
 	.needs_place = true,
 	.run = run_sweep,

@@ -7,6 +7,12 @@
 #include "cmd/out.h"
 #include "codec/doc.h"
 
+static const struct cmd_option opt_fingerprint = {
+	.name = "fingerprint",
+	.arg = "TEXT",
+	.help = "accept the key with this fingerprint",
+};
+
 /* The machine whose key was fetched: the host, or one of its jump hosts. */
 static const char *owner(const struct doc *d)
 {
@@ -23,7 +29,7 @@ static int accept_key(struct cmd *c, struct client *client, const struct doc *d,
 		return -1;
 	if (cmd_json(c))
 		out_json(result);
-	else if (doc_get(d, "jump") && c->option[OPTION_FINGERPRINT])
+	else if (doc_get(d, "jump") && cmd_option(c, &opt_fingerprint))
 		out_printf("the jump host %s is trusted; run `opsdeck trust %s` for the next key\n",
 			owner(d), c->args[0]);
 	else
@@ -61,8 +67,8 @@ static int fetch(struct cmd *c, struct client *client, struct err *e)
 	if (client_call(client, REQUEST_TRUST, args, NULL, NULL, &d, e))
 		return -1;
 	known = doc_get_str(d, "known", "?");
-	if (c->option[OPTION_FINGERPRINT]) {
-		rc = str_eq(doc_get_str(d, "fingerprint", ""), c->option[OPTION_FINGERPRINT])
+	if (cmd_option(c, &opt_fingerprint)) {
+		rc = str_eq(doc_get_str(d, "fingerprint", ""), cmd_option(c, &opt_fingerprint))
 			     ? accept_key(c, client, d, e)
 			     : err_set(e, ERR_CONFLICT, "%s shows %s", owner(d),
 				       doc_get_str(d, "fingerprint", "?"));
@@ -98,7 +104,7 @@ const struct cmd_row cmd_trust = {
 	.args = "HOST",
 	.help = "review and accept a host's SSH key",
 	.group = GROUP_ESTATE,
-	.options = OPT(JSON) | OPT(FINGERPRINT),
+	.options = OPTIONS(&opt_json, &opt_fingerprint),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_place = true,

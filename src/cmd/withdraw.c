@@ -5,6 +5,11 @@
 #include "codec/doc.h"
 #include "model/request.h"
 
+static const struct cmd_option opt_undo = {
+	.name = "undo",
+	.help = "restore what was there before the change",
+};
+
 /* Send a request that changes the state of one proposal, and print the new state. */
 static int move(struct cmd *c, enum request request, struct err *e)
 {
@@ -13,7 +18,7 @@ static int move(struct cmd *c, enum request request, struct err *e)
 	doc_set_str(args, "id", c->args[0]);
 	if (c->arg_count > 1)
 		doc_set_str(args, "reason", c->args[1]);
-	if (c->option[OPTION_UNDO])
+	if (cmd_option(c, &opt_undo))
 		doc_set_bool(args, "undo", true);
 	if (cmd_call(c, request, args, &result, e))
 		return -1;
@@ -47,7 +52,7 @@ const struct cmd_row cmd_withdraw = {
 	.args = "ID REASON",
 	.help = "withdraw your own proposal",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON),
+	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 2,
 	.needs_place = true,
@@ -59,7 +64,7 @@ const struct cmd_row cmd_reconcile = {
 	.args = "ID REASON",
 	.help = "close an interrupted or held change",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON) | OPT(UNDO),
+	.options = OPTIONS(&opt_json, &opt_undo),
 	.min_args = 2,
 	.max_args = 2,
 	.needs_place = true,
@@ -71,7 +76,7 @@ const struct cmd_row cmd_commit = {
 	.args = "ID",
 	.help = "retry the commit of an applied change",
 	.group = GROUP_CHANGE,
-	.options = OPT(JSON),
+	.options = OPTIONS(&opt_json),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_place = true,

@@ -17,11 +17,16 @@ step="commands and options"
 is "$(offers swe)" sweep
 is "$(offers --read-only che)" "check check-config"
 is "$(offers check l)" lint
+is "$(offers audit '')" "list verify"
 is "$(offers work)" ""
 is "$(offers sweep --fa)" --fail-on
 is "$(offers status --fa)" ""
 is "$(offers sweep --fail-on cr)" crit
 is "$("$opsdeck" complete -- nonsense '' || echo $?)" 1
+
+step="help"
+is "$("$opsdeck" sweep -h)" "$("$opsdeck" sweep --help)"
+has "$("$opsdeck" audit -h)" "  verify  "
 
 step="no server is started"
 is "$(offers sweep '')" ""

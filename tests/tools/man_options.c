@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/cleanup.h"
 #include "cmd/cmd.h"
 
 static void print_roff(const char *text)
@@ -13,20 +14,28 @@ static void print_roff(const char *text)
 		printf(*text == '-' ? "\\%c" : "%c", *text);
 }
 
-static void print_commands(uint64_t option)
+static bool is_among(const struct cmd_option *option, const struct cmd_option *const *options)
+{
+	for (; options && *options; options++)
+		if (*options == option)
+			return true;
+	return false;
+}
+
+static void print_commands(const struct cmd_option *option)
 {
 	const char *before = "For ";
 
-	if (option & OPTIONS_COMMON) {
+	if (is_among(option, common_options)) {
 		puts("For every command.");
 		return;
 	}
-	if (option & OPTIONS_COCKPIT) {
+	if (is_among(option, cockpit_options)) {
 		printf("%sthe cockpit", before);
 		before = ", ";
 	}
 	for (int i = 0; i < cmd_count; i++)
-		if (cmd_table[i]->options & option) {
+		if (is_among(option, cmd_table[i]->options)) {
 			printf("%s\\fB", before);
 			print_roff(cmd_table[i]->name);
 			printf("\\fR");
@@ -37,11 +46,17 @@ static void print_commands(uint64_t option)
 
 int main(void)
 {
-	puts(".\\\" Written from src/cmd/cmd.h by `make update-man`.");
-	for (int i = 0; i < OPTION_COUNT; i++) {
-		const struct option_row *o = &option_table[i];
+	CLEANUP(option_list_finish) struct option_list all = {0};
 
-		printf(".TP\n.B \\-\\-");
+	cmd_all_options(&all);
+	puts(".\\\" Written from the commands' rows in src/cmd by `make update-man`.");
+	for (size_t i = 0; i < all.n; i++) {
+		const struct cmd_option *o = all.v[i];
+
+		printf(".TP\n.B ");
+		if (o->letter)
+			printf("\\-%c\\fR, \\fB", o->letter);
+		printf("\\-\\-");
 		print_roff(o->name);
 		if (o->arg && *o->arg == '[')
 			printf("\\fR[=\\fI%.*s\\fR]", (int)strlen(o->arg) - 2, o->arg + 1);
@@ -50,7 +65,7 @@ int main(void)
 		printf("\n%c", toupper((unsigned char)*o->help));
 		print_roff(o->help + 1);
 		puts(".");
-		print_commands((uint64_t)1 << i);
+		print_commands(o);
 	}
 	return 0;
 }

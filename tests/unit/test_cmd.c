@@ -54,6 +54,12 @@ static void finds_commands_of_one_and_two_words(void **state)
 		{"review P-1 --reject no", "review", 1},
 		{"withdraw -- P-1 --really", "withdraw", 2},
 		{"sudoers --all --script", "sudoers", 0},
+		{"sudoers --script web1", "sudoers", 1},
+		{"--host status findings", "findings", 0},
+		{"check --repo /x run sudoers web1", "check run", 2},
+		{"propose -", "propose", 1},
+		{"init --from-ansible hosts", "init", 1},
+		{"diff -h", "diff", 0},
 	};
 
 	(void)state;
@@ -78,10 +84,13 @@ static void no_command_is_the_cockpit(void **state)
 	(void)state;
 	assert_int_equal(parse(&c, "--read-only --theme light", &e), 0);
 	assert_null(c.row);
-	assert_non_null(c.option[OPTION_READ_ONLY]);
+	assert_non_null(cmd_option(&c, &opt_read_only));
 	cmd_finish(&c);
 	assert_int_equal(parse(&c, "--script x --size 80x24", &e), 0);
-	assert_non_null(c.option[OPTION_SCRIPT]);
+	assert_non_null(cmd_option(&c, &opt_script));
+	cmd_finish(&c);
+	assert_int_equal(parse(&c, "-h", &e), 0);
+	assert_non_null(cmd_option(&c, &opt_help));
 	cmd_finish(&c);
 }
 
@@ -100,6 +109,14 @@ static void refuses_what_it_does_not_know(void **state)
 		{"findings --host", "wants a value"},
 		{"sweep --json=1", "takes no value"},
 		{"findings --host a --host b", "twice"},
+		{"fly --approve", "no command `fly`"},
+		{"fly --help", "no command `fly`"},
+		{"audit fly --help", "usage: opsdeck audit list|verify"},
+		{"setup --ye", "takes no option --ye;"},
+		{"review P-1 --rej=no", "takes no option --rej;"},
+		{"review P-1 --r no", "takes no option --r;"},
+		{"findings --hos", "takes no option --hos;"},
+		{"setup -y", "takes no option -y;"},
 	};
 
 	(void)state;
@@ -109,6 +126,7 @@ static void refuses_what_it_does_not_know(void **state)
 
 		assert_int_equal(parse(&c, cases[i].line, &e), -1);
 		assert_int_equal(e.code, ERR_INPUT);
+		cmd_finish(&c);
 		if (!strstr(e.msg, cases[i].message))
 			fail_msg("no \"%s\" in \"%s\"", cases[i].message, e.msg);
 	}
@@ -156,12 +174,22 @@ static void the_man_page_has_every_command(void **state)
 	free(man);
 }
 
-static void every_row_is_whole_and_every_option_has_a_taker(void **state)
+static void assert_options_differ(const struct cmd_row *row)
 {
-	uint64_t taken = OPTIONS_COMMON | OPTIONS_COCKPIT;
+	CLEANUP(option_list_finish) struct option_list all = {0};
 
+	option_list_add(&all, common_options);
+	option_list_add(&all, row->options);
+	for (size_t i = 0; i < all.n; i++)
+		for (size_t j = 0; j < i; j++) {
+			assert_string_not_equal(all.v[i]->name, all.v[j]->name);
+			assert_true(!all.v[i]->letter || all.v[i]->letter != all.v[j]->letter);
+		}
+}
+
+static void every_row_is_whole(void **state)
+{
 	(void)state;
-	assert_true(OPTION_COUNT <= 64);
 	for (int i = 0; i < cmd_count; i++) {
 		const struct cmd_row *row = cmd_table[i];
 
@@ -169,12 +197,10 @@ static void every_row_is_whole_and_every_option_has_a_taker(void **state)
 		assert_non_null(row->args);
 		assert_true(strlen(row->help) > 5);
 		assert_true(row->min_args <= row->max_args);
-		taken |= row->options;
+		assert_options_differ(row);
 		for (int j = 0; j < i; j++)
 			assert_string_not_equal(row->name, cmd_table[j]->name);
 	}
-	for (int i = 0; i < OPTION_COUNT; i++)
-		assert_true(taken & ((uint64_t)1 << i));
 }
 
 int main(void)
@@ -184,7 +210,7 @@ int main(void)
 		cmocka_unit_test(no_command_is_the_cockpit),
 		cmocka_unit_test(refuses_what_it_does_not_know),
 		cmocka_unit_test(the_man_page_has_every_command),
-		cmocka_unit_test(every_row_is_whole_and_every_option_has_a_taker),
+		cmocka_unit_test(every_row_is_whole),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
