@@ -416,7 +416,7 @@ void app_request_for(struct app *a, void *state, enum request request, struct do
 		.answer = answer,
 		.request = request};
 	a->waits = w;
-	if (sign_may_commit(request)) {
+	if (request_is(request, REQ_COMMITS)) {
 		sign_add_identity(args, a->spec->start ? a->spec->start->repo : NULL);
 		w->args = doc_copy(args);
 	}

@@ -281,8 +281,6 @@ static int accept_tip(struct server_core *core, struct req *r, struct doc **offe
 
 	if (!shown)
 		return -1;
-	if (core->holds)
-		return err_set(e, ERR_BUSY, "a change is being applied; accept when it is done");
 	if (incoming_read(&in, core, e))
 		return -1;
 	if (!str_eq(in->tip, tip))
@@ -300,42 +298,40 @@ static int accept_tip(struct server_core *core, struct req *r, struct doc **offe
 	return rc ? rc : set_confirmed(core, e);
 }
 
-void accepted_accept(struct server_core *core, struct req *r)
+int handle_accept(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	struct doc *result, *offer = NULL;
-	struct err e;
 
-	if (accept_tip(core, r, &offer, &e)) {
-		req_fail(r, &e);
-		return;
-	}
+	if (accept_tip(core, r, &offer, e))
+		return -1;
 	if (offer) {
 		req_answer(r, offer);
-		return;
+		return 0;
 	}
 	result = doc_new_map();
 	doc_set_str(result, "accepted", core->accepted);
 	req_answer(r, result);
+	return 0;
 }
 
-void accepted_incoming(struct server_core *core, struct req *r)
+int handle_incoming(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	const struct incoming *in;
 	CLEANUP(strs_finish) struct strs edits = {0};
 	struct doc *result, *page;
-	struct err e;
 
-	if (incoming_read(&in, core, &e) ||
-		pages_after(&page, in->pages, doc_get_str(r->args, "after", ""), &e)) {
-		req_fail(r, &e);
-		return;
-	}
+	if (incoming_read(&in, core, e) ||
+		pages_after(&page, in->pages, doc_get_str(r->args, "after", ""), e))
+		return -1;
 	result = doc_new_map();
 	doc_set(result, "page", page);
-	if (repo_edits(core->repo, &edits, &e))
-		log_line(core->log, LOG_LEVEL_WARN, "%s", e.msg);
+	if (repo_edits(core->repo, &edits, e))
+		log_line(core->log, LOG_LEVEL_WARN, "%s", e->msg);
 	doc_set_strs(result, "edits", &edits);
 	req_answer(r, result);
+	return 0;
 }
 
 static bool is_ours(const char *path)
@@ -343,16 +339,16 @@ static bool is_ours(const char *path)
 	return str_starts(path, "refs/") || str_starts(path, "changes/") || intake_is_shared(path);
 }
 
-void accepted_patch(struct server_core *core, struct req *r)
+int handle_patch(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	struct doc *page;
-	struct err e;
-	const char *commit = req_str(r, "commit", &e);
+	const char *commit = req_str(r, "commit", e);
 
-	if (!commit || incoming_patch(&page, core, commit, is_ours, &e))
-		req_fail(r, &e);
-	else
-		req_answer(r, page);
+	if (!commit || incoming_patch(&page, core, commit, is_ours, e))
+		return -1;
+	req_answer(r, page);
+	return 0;
 }
 
 /* ---- startup ---- */

@@ -21,8 +21,6 @@ int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
 int accepted_advance(
 	struct server_core *core, struct req *r, const char *commit, struct err *e) WARN_UNUSED;
 
-req_handler accepted_incoming, accepted_patch, accepted_accept;
-
 struct own_file {
 	const char *path, *content;
 	const char *title, *rationale; /* of the commit */

@@ -404,9 +404,6 @@ static int start_reading(
 	struct adopt *a;
 	size_t n = 0;
 
-	if (!in)
-		return err_set(e, ERR_INPUT,
-			"no accepted fleet.yml is in force: `opsdeck check-config` says why");
 	if (host && !fleet_host(in->fleet, host))
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
 	if (check && !catalogue_check(in->catalogue, check))
@@ -541,14 +538,15 @@ static int commit_shown(struct server_core *core, struct req *r, struct err *e)
 	return 0;
 }
 
-void adopt_request(struct server_core *core, struct req *r)
+/* {preview:true, host? or hosts?, check?, path?, missing?, after?} -> {page} (codec/pages.h; head
+ * {problems, accepted}), then {shown, rationale} -> {commit, left}. `path` takes one file of a
+ * folder; `missing` takes only checks that have no reference yet, and therefore no drift. */
+int handle_adopt(struct req *r, struct err *e)
 {
-	struct err e;
-	bool preview = doc_get_bool(r->args, "preview", false);
-
-	if (preview && !str_empty(doc_get_str(r->args, "after", NULL)))
-		answer_page(core, r);
-	else if (preview ? start_reading(core, r->args, &(struct adopt){.r = r}, &e)
-			 : commit_shown(core, r, &e))
-		req_fail(r, &e);
+	if (!doc_get_bool(r->args, "preview", false))
+		return commit_shown(r->core, r, e);
+	if (str_empty(doc_get_str(r->args, "after", NULL)))
+		return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);
+	answer_page(r->core, r);
+	return 0;
 }

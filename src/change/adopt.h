@@ -7,10 +7,6 @@
 
 #include "core/core.h"
 
-/* {preview:true, host? or hosts?, check?, path?, missing?, after?} -> {page} (codec/pages.h; head
- * {problems, accepted}), then {shown, rationale} -> {commit, left}. `path` takes one file of a
- * folder; `missing` takes only checks that have no reference yet, and therefore no drift. */
-req_handler adopt_request;
 void adopt_free(struct adopt *a);
 
 /* `result` is borrowed, and valid only if `e` is NULL. */

@@ -14,8 +14,6 @@
 
 #include "core/core.h"
 
-req_handler auto_promote, auto_stop_all;
-
 /* Stop the rules that must stop, start at most one change, and store what clients show. */
 void auto_after_sweep(struct server_core *core);
 /* Note that a cockpit was opened. */

@@ -316,7 +316,7 @@ static void count(const struct autonomy *a, struct auto_class *k)
 int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e)
 {
 	*a = (struct autonomy){.core = core, .now_ms = clock_wall(core->clock)};
-	if (change_needs_fleet(core, e) ||
+	if (core_check_fleet(core, e) ||
 		store_auto_history(core->store, a->now_ms - RECORD_MS, &a->history, e))
 		return -1;
 	find_classes(a);

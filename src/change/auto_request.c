@@ -117,38 +117,39 @@ static int promote(struct proposal_row *row, const struct autonomy *a, const str
 	return rc;
 }
 
-void auto_promote(struct server_core *core, struct req *r)
+/* {id: CLASS} -> the new proposal, as change_answer */
+int handle_promote(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
-	struct err e = {0};
-	const char *name = req_str(r, "id", &e);
+	const char *name = req_str(r, "id", e);
 
-	if (!name || autonomy_update(&a, core, &e) || promote(&row, &a, r, name, &e)) {
-		req_fail(r, &e);
-	} else {
-		change_review_start(core, row.p.id, true, NULL, NULL);
-		change_answer(r, &row);
-	}
+	if (!name || autonomy_update(&a, core, e) || promote(&row, &a, r, name, e))
+		return -1;
+	change_review_start(core, row.p.id, true, NULL, NULL);
+	change_answer(r, &row);
+	return 0;
 }
 
-void auto_stop_all(struct server_core *core, struct req *r)
+/* {reason?}. End all automatic changes. */
+int handle_stop_auto(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	const char *reason = doc_get_str(r->args, "reason", "");
 	CLEANUP_FREE char *why = xasprintf("ended by %s%s%s", r->user, *reason ? ": " : "", reason);
 	struct changes *changes = changes_of(core);
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
-	struct err e = {0};
 
 	if (changes->by_policy) {
 		changes->halted = true;
 		change_run_stop(core, AUTO_HALTED);
 	}
-	if (store_stop_grants(core->store, NULL, why, &e) ||
-		(core->intent && (autonomy_load(&a, core, &e) || auto_publish(&a, &e))))
-		req_fail(r, &e);
-	else
-		req_answer(r, NULL);
+	if (store_stop_grants(core->store, NULL, why, e) ||
+		(core->intent && (autonomy_load(&a, core, e) || auto_publish(&a, e))))
+		return -1;
+	req_answer(r, NULL);
+	return 0;
 }
 
 void auto_note_visit(const struct req *r)

@@ -117,47 +117,33 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 	return rc;
 }
 
-void change_withdraw(struct server_core *core, struct req *r)
+/* {id, reason?} -> as change_answer */
+int handle_withdraw(struct req *r, struct err *e)
 {
-	struct err e = {0};
-
-	(void)core;
-	if (close_proposal(r, PROPOSAL_WITHDRAWN, &e))
-		req_fail(r, &e);
+	return close_proposal(r, PROPOSAL_WITHDRAWN, e);
 }
 
-void change_reject(struct server_core *core, struct req *r)
+/* {id, reason, note?} -> as change_answer. With `note`, also commit the reason as a note. */
+int handle_reject(struct req *r, struct err *e)
 {
-	struct err e = {0};
-
-	(void)core;
-	if (close_proposal(r, PROPOSAL_REJECTED, &e))
-		req_fail(r, &e);
+	return close_proposal(r, PROPOSAL_REJECTED, e);
 }
 
 /* ---- reconcile, commit ---- */
 
-void change_reconcile(struct server_core *core, struct req *r)
+/* {id, reason, undo?} -> as change_answer. Close an interrupted or held change. */
+int handle_reconcile(struct req *r, struct err *e)
 {
-	struct change c = {0};
-	struct err e = {0};
-	const char *id = req_str(r, "id", &e), *reason = id ? req_str(r, "reason", &e) : NULL;
+	CLEANUP(change_finish) struct change c = {0};
+	const char *id = req_str(r, "id", e), *reason = id ? req_str(r, "reason", e) : NULL;
 
-	if (!id || !reason || change_load(core, id, &c, &e)) {
-		req_fail(r, &e);
-		return;
-	}
+	if (!reason || change_load(r->core, id, &c, e))
+		return -1;
 	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
-		err_set(&e, ERR_CONFLICT, "%s is %s: there is nothing to reconcile", id,
+		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to reconcile", id,
 			proposal_state_name(c.row.p.state));
-	else if (changes_of(core)->run)
-		err_set(&e, ERR_BUSY, "another change is being applied; try again when it is done");
-	if (e.code || change_needs_fleet(core, &e)) {
-		change_finish(&c);
-		req_fail(r, &e);
-		return;
-	}
-	change_run_reconcile(core, &c, doc_get_bool(r->args, "undo", false), reason, r);
+	change_run_reconcile(r->core, &c, doc_get_bool(r->args, "undo", false), reason, r);
+	return 0;
 }
 
 /* Only a change that has ended is recorded: git must not hold the record of one that may still be
@@ -167,31 +153,27 @@ static bool may_commit(const struct snap_proposal *p)
 	return proposal_state_needs_record(p->state) && str_empty(p->commit);
 }
 
-void change_commit(struct server_core *core, struct req *r)
+/* {id} -> as change_answer. Try again to commit the record of a change. */
+int handle_commit(struct req *r, struct err *e)
 {
-	struct change c = {0};
+	CLEANUP(change_finish) struct change c = {0};
 	struct doc *offer = NULL;
-	struct err e = {0};
-	const char *id = req_str(r, "id", &e);
+	const char *id = req_str(r, "id", e);
 
-	if (!id || change_load(core, id, &c, &e)) {
-		req_fail(r, &e);
-		return;
-	}
+	if (!id || change_load(r->core, id, &c, e))
+		return -1;
 	if (!may_commit(&c.row.p))
-		err_set(&e, ERR_CONFLICT, "%s is %s: there is nothing to commit", id,
+		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to commit", id,
 			proposal_state_name(c.row.p.state));
-	else if (changes_of(core)->run)
-		err_set(&e, ERR_BUSY, "a change is being applied; try again when it is done");
-	else if (!c.row.outcome)
-		err_set(&e, ERR_CONFLICT, "%s was never applied", id);
-	if (e.code || change_record(core, &c, r, &offer, &e))
-		req_fail(r, &e);
-	else if (offer)
+	if (!c.row.outcome)
+		return err_set(e, ERR_CONFLICT, "%s was never applied", id);
+	if (change_record(r->core, &c, r, &offer, e))
+		return -1;
+	if (offer)
 		req_answer(r, offer);
 	else
 		change_answer(r, &c.row);
-	change_finish(&c);
+	return 0;
 }
 
 /* ---- upkeep: at startup and every minute ---- */

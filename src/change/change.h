@@ -9,11 +9,6 @@
 
 #include "core/core.h"
 
-req_handler change_propose, change_withdraw, change_review, change_approve, change_reject,
-	change_reconcile, change_commit, change_explain, change_freeze;
-
-/* {host, check?, agent?} -> {options}, as change_options lists them. */
-req_handler change_options_request;
 /* List the steps that `proposer` can propose for a finding, or with `check` NULL all that fleet.yml
  * allows on the host: [{step, verdict or problem}]. Asks no host. The caller frees *out. */
 int change_options(struct doc **out, struct server_core *core, const char *host, const char *check,

@@ -193,55 +193,57 @@ static int store_decision(struct server_core *core, struct change *c, struct req
 	return store_commit(core->store, e);
 }
 
+static void on_logged_in(struct req *r, struct personal *logins);
+
 /*
  * A personal plan comes here twice. The first time nothing is stored: logging in as the approver
  * takes time, so everything is checked again afterwards. Takes `logins`.
  */
-static void approve(struct req *r, struct personal *logins)
+static int approve(struct req *r, struct personal *logins, struct err *e)
 {
 	struct server_core *core = r->core;
-	struct approval a;
 	CLEANUP(change_finish) struct change c = {0};
 	CLEANUP(verdict_finish) struct verdict v = {0};
 	CLEANUP(doc_freep) struct doc *decision = NULL;
-	struct err e = {0};
-	bool wait = false, log_in = false;
-	int rc = read_approval(&a, r, &e);
+	struct approval a;
+	bool wait;
 
-	if (rc == 0)
-		rc = change_needs_fleet(core, &e);
-	if (rc == 0 && changes_of(core)->run)
-		rc = err_set(&e, ERR_BUSY,
-			"another change is being applied; approve this one when it is done");
-	if (rc == 0)
-		rc = change_load(core, a.id, &c, &e);
+	if (read_approval(&a, r, e) || change_load(core, a.id, &c, e)) {
+		personal_free(logins);
+		return -1;
+	}
 	c.personal = logins;
-	if (rc == 0 && !a.rationale)
+	if (logins && changes_of(core)->run)
+		return err_set(e, ERR_BUSY, "another change has begun; try again when it is done");
+	if (!a.rationale)
 		a.rationale = c.p.rationale;
-	if (rc == 0)
-		rc = check_approval(core, &a, &c, r, &v, &e);
-	if (rc == 0) {
-		decision = decision_doc(&a, &c, r);
-		rc = change_preflight(core, &c, decision, &e);
-	}
-	if (rc == 0) {
-		wait = needs_another_person(core, &c, &v, decision);
-		log_in = c.p.personal && !wait && !logins;
-		if (!log_in)
-			rc = store_decision(core, &c, r, decision, wait, &e);
-	}
-	if (rc)
-		req_fail(r, &e);
-	else if (log_in)
-		personal_log_in(r, &c.p, approve);
+	if (check_approval(core, &a, &c, r, &v, e))
+		return -1;
+	decision = decision_doc(&a, &c, r);
+	if (change_preflight(core, &c, decision, e))
+		return -1;
+	wait = needs_another_person(core, &c, &v, decision);
+	if (c.p.personal && !wait && !logins)
+		personal_log_in(r, &c.p, on_logged_in);
+	else if (store_decision(core, &c, r, decision, wait, e))
+		return -1;
 	else if (wait)
 		change_answer(r, &c.row);
 	else
 		change_run_start(core, &c, r);
+	return 0;
 }
 
-void change_approve(struct server_core *core, struct req *r)
+static void on_logged_in(struct req *r, struct personal *logins)
 {
-	(void)core;
-	approve(r, NULL);
+	struct err e = {0};
+
+	if (approve(r, logins, &e))
+		req_fail(r, &e);
+}
+
+/* {id, plan, shown, rationale or taken, typed?, ticked?} -> as change_answer, when it has ended */
+int handle_approve(struct req *r, struct err *e)
+{
+	return approve(r, NULL, e);
 }

@@ -34,8 +34,6 @@ static int explain_host(struct server_core *core, struct req *r, const char *hos
 	CLEANUP(strs_finish) struct strs lines = {0};
 	struct doc *d;
 
-	if (change_needs_fleet(core, e))
-		return -1;
 	if (!fleet_host(core->intent->fleet, host))
 		return err_set(e, ERR_MISSING, "there is no proposal or host %.64s", host);
 	if (auto_explain(&lines, core, host, e))
@@ -49,25 +47,21 @@ static int explain_host(struct server_core *core, struct req *r, const char *hos
 	return 0;
 }
 
-/* Judge the proposal as it would be judged now. */
-void change_explain(struct server_core *core, struct req *r)
+/* {id: PROPOSAL or HOST} -> {explain: [LINE], ...}. Judge it as it would be judged now. */
+int handle_explain(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	CLEANUP(change_finish) struct change c = {0};
 	CLEANUP(verdict_finish) struct verdict v = {0};
-	struct err e = {0};
-	const char *id = req_str(r, "id", &e);
+	const char *id = req_str(r, "id", e);
 
-	if (id && !str_starts(id, "P-")) {
-		if (explain_host(core, r, id, &e))
-			req_fail(r, &e);
-		return;
-	}
-	if (!id || change_needs_fleet(core, &e) || change_load(core, id, &c, &e) ||
-		change_verdict(&v, core, &c, &e) ||
-		(v.auto_rule && auto_explain(&v.explain, core, c.p.hosts.v[0], &e)))
-		req_fail(r, &e);
-	else
-		req_answer(r, explained(&c, &v));
+	if (id && !str_starts(id, "P-"))
+		return explain_host(core, r, id, e);
+	if (!id || change_load(core, id, &c, e) || change_verdict(&v, core, &c, e) ||
+		(v.auto_rule && auto_explain(&v.explain, core, c.p.hosts.v[0], e)))
+		return -1;
+	req_answer(r, explained(&c, &v));
+	return 0;
 }
 
 /* ---- freeze ---- */
@@ -98,21 +92,22 @@ static int unfreeze(struct server_core *core, struct err *e)
 						    : store_set(core->store, "frozen", NULL, e);
 }
 
-/* `off` allows changes again. The reason may be missing: stopping must be quick. */
-void change_freeze(struct server_core *core, struct req *r)
+/* {reason?, off?}. `off` allows changes again. The reason may be missing: stopping must be quick.
+ */
+int handle_freeze(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	const char *reason = doc_get_str(r->args, "reason", NULL);
 	bool off = doc_get_bool(r->args, "off", false);
 	CLEANUP_FREE char *text = off ? NULL
 				      : xasprintf("%s stopped all changes%s%s", r->user,
 						reason ? ": " : "", reason ? reason : "");
 	CLEANUP(doc_freep) struct doc *detail = doc_new_map();
-	struct err e = {0};
 
 	doc_set_str(detail, "reason", reason);
-	if ((off ? unfreeze(core, &e) : freeze(core, text, &e)) ||
-		req_audit(r, off ? "unfrozen" : "frozen", NULL, doc_copy(detail), &e))
-		req_fail(r, &e);
-	else
-		req_answer(r, NULL);
+	if ((off ? unfreeze(core, e) : freeze(core, text, e)) ||
+		req_audit(r, off ? "unfrozen" : "frozen", NULL, doc_copy(detail), e))
+		return -1;
+	req_answer(r, NULL);
+	return 0;
 }

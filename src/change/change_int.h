@@ -69,8 +69,6 @@ bool change_is_unsigned(const struct proposal_row *row);
 /* Borrows `c` and `targets`. */
 struct apply_env change_env(
 	struct server_core *core, const struct change *c, const struct target *targets);
-/* ERR_CONFLICT while no fleet.yml is in force. */
-int change_needs_fleet(const struct server_core *core, struct err *e) WARN_UNUSED;
 /* ERR_CONFLICT when a proposal that still waits is past its time; it becomes expired. */
 int change_not_expired(
 	struct server_core *core, const struct snap_proposal *p, struct err *e) WARN_UNUSED;

@@ -240,14 +240,6 @@ struct apply_env change_env(
 	return env;
 }
 
-int change_needs_fleet(const struct server_core *core, struct err *e)
-{
-	return core->intent ? 0
-			    : err_set(e, ERR_CONFLICT,
-				      "no accepted fleet.yml is in force: `opsdeck check-config` "
-				      "says why");
-}
-
 int change_not_expired(struct server_core *core, const struct snap_proposal *p, struct err *e)
 {
 	int64_t now = clock_wall(core->clock);

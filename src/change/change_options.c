@@ -214,8 +214,6 @@ int change_options(struct doc **out, struct server_core *core, const char *host,
 	int rc = 0;
 
 	*out = NULL;
-	if (change_needs_fleet(core, e))
-		return -1;
 	o.host = fleet_host(core->intent->fleet, host);
 	o.check = check ? catalogue_check(core->intent->catalogue, check) : NULL;
 	if (!o.host)
@@ -236,22 +234,20 @@ int change_options(struct doc **out, struct server_core *core, const char *host,
 	return rc;
 }
 
-void change_options_request(struct server_core *core, struct req *r)
+/* {host, check?, agent?} -> {options}, as change_options lists them. */
+int handle_options(struct req *r, struct err *e)
 {
-	struct err e = {0};
-	const char *host = req_str(r, "host", &e), *agent;
+	struct server_core *core = r->core;
+	const char *host = req_str(r, "host", e), *agent;
 	struct doc *list, *result;
 	CLEANUP_FREE char *proposer = NULL;
 
-	if (!host || agent_named(r, &agent, &e)) {
-		req_fail(r, &e);
-		return;
-	}
+	if (!host || agent_named(r, &agent, e))
+		return -1;
 	proposer = agent_proposer(r, agent);
-	if (change_options(&list, core, host, doc_get_str(r->args, "check", NULL), proposer, &e)) {
-		req_fail(r, &e);
-	} else {
-		doc_set(result = doc_new_map(), "options", list);
-		req_answer(r, result);
-	}
+	if (change_options(&list, core, host, doc_get_str(r->args, "check", NULL), proposer, e))
+		return -1;
+	doc_set(result = doc_new_map(), "options", list);
+	req_answer(r, result);
+	return 0;
 }

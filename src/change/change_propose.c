@@ -368,13 +368,14 @@ static void on_expanded(struct req *r, const struct doc *full)
 	proposal_finish(&p);
 }
 
-void change_propose(struct server_core *core, struct req *r)
+/* {proposal, name?, agent?, try?} -> as change_answer; with `try`, the review, and nothing is
+ * stored */
+int handle_propose(struct req *r, struct err *e)
 {
 	struct doc *given = NULL;
-	struct err e = {0};
 
-	if (change_needs_fleet(core, &e) || read_argument(&given, r, &e))
-		req_fail(r, &e);
-	else
-		change_expand(r, given, name_of(r), on_expanded);
+	if (read_argument(&given, r, e))
+		return -1;
+	change_expand(r, given, name_of(r), on_expanded);
+	return 0;
 }

@@ -470,7 +470,7 @@ void change_review_start(
 
 	*v = (struct review){.core = core, .by_operator = by_operator, .fn = fn, .arg = arg};
 	core_borrow(core);
-	if (change_needs_fleet(core, e) == 0 && change_load(core, id, &v->c, e) == 0 &&
+	if (core_check_fleet(core, e) == 0 && change_load(core, id, &v->c, e) == 0 &&
 		check_waiting(core, &v->c.row.p, e) == 0) {
 		read_hosts(v);
 		return;
@@ -519,13 +519,13 @@ void change_try(struct change *c, struct req *r)
 	read_hosts(v);
 }
 
-void change_review(struct server_core *core, struct req *r)
+/* {id} -> the text that an approval binds. Reads the targets again. */
+int handle_review(struct req *r, struct err *e)
 {
-	struct err e = {0};
-	const char *id = req_str(r, "id", &e);
+	const char *id = req_str(r, "id", e);
 
 	if (!id)
-		req_fail(r, &e);
-	else
-		change_review_start(core, id, r->role == ROLE_OPERATOR, on_reviewed, r);
+		return -1;
+	change_review_start(r->core, id, r->role == ROLE_OPERATOR, on_reviewed, r);
+	return 0;
 }

@@ -60,7 +60,7 @@ libcore_a_SOURCES += \
 	src/change/record_sign.h \
 	src/change/record_text.c \
 	src/change/record_text.h \
-	src/change/silence.c src/change/silence.h \
+	src/change/silence.c \
 	src/change/targets.c \
 	src/change/targets.h \
 	src/change/ticked.c src/change/ticked.h \

@@ -255,7 +255,7 @@ int recall_keep_reason(
 	struct snapshot *snap;
 	int rc;
 
-	if (change_needs_fleet(r->core, e) || reader_snapshot(r->core->reader, &snap, e))
+	if (core_check_fleet(r->core, e) || reader_snapshot(r->core->reader, &snap, e))
 		return -1;
 	p = snapshot_proposal(snap, id);
 	if (!p || !proposal_may_move(p->state, PROPOSAL_REJECTED))

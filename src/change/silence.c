@@ -1,6 +1,9 @@
+/*
+ * The requests that start and end silences (model/silence.h). `for` is a duration such as "8h".
+ * Each of `findings` is "HOST CHECK", or what silence_target gives. A request succeeds for all its
+ * targets or for none.
+ */
 #include "config.h"
-
-#include "change/silence.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +15,7 @@
 #include "change/change_int.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
+#include "core/core.h"
 #include "estate/finding.h"
 #include "estate/intent.h"
 #include "model/cause.h"
@@ -34,6 +38,13 @@ struct asked {
 	size_t count, cap;
 	struct doc *answer;
 };
+
+static void asked_finish(struct asked *a)
+{
+	silences_free(a->list, a->count);
+	free(a->reason);
+	doc_free(a->answer);
+}
 
 typedef int asked_fn(struct asked *a, struct err *e);
 
@@ -309,42 +320,45 @@ static int end_silence(struct asked *a, struct err *e)
 
 /* ---- requests ---- */
 
-static void handle(struct server_core *core, struct req *r, asked_fn *fn)
+static int handle(struct req *r, asked_fn *fn, struct err *e)
 {
-	struct asked a = {
-		.core = core, .r = r, .now_ms = clock_wall(core->clock), .answer = doc_new_map()};
-	struct err e;
+	CLEANUP(asked_finish)
+	struct asked a = {.core = r->core,
+		.r = r,
+		.now_ms = clock_wall(r->core->clock),
+		.answer = doc_new_map()};
 
-	if (change_needs_fleet(core, &e) || read_reason(&a, &e) || fn(&a, &e)) {
-		doc_free(a.answer);
-		req_fail(r, &e);
-	} else {
-		if (a.count) {
-			doc_set_int(a.answer, "count", (int64_t)a.count);
-			doc_set(a.answer, "until", time_to_doc(a.until_ms));
-		}
-		req_answer(r, a.answer);
+	if (read_reason(&a, e) || fn(&a, e))
+		return -1;
+	if (a.count) {
+		doc_set_int(a.answer, "count", (int64_t)a.count);
+		doc_set(a.answer, "until", time_to_doc(a.until_ms));
 	}
-	silences_free(a.list, a.count);
-	free(a.reason);
+	req_answer(r, TAKE(a.answer));
+	return 0;
 }
 
-void silence_ack_request(struct server_core *core, struct req *r)
+/* {findings, reason, for?} -> {count, until} */
+int handle_ack(struct req *r, struct err *e)
 {
-	handle(core, r, acknowledge);
+	return handle(r, acknowledge, e);
 }
 
-void silence_waive_request(struct server_core *core, struct req *r)
+/* {findings, reason, for?, item?, tag?} -> {count, until, commit}. The waiver covers the present
+ * causes, or only `item`; with `tag`, on all hosts that have it. */
+int handle_waive(struct req *r, struct err *e)
 {
-	handle(core, r, waive);
+	return handle(r, waive, e);
 }
 
-void silence_maintenance_request(struct server_core *core, struct req *r)
+/* {hosts?, tag?, check?, reason, for?} -> {count, until} */
+int handle_maintenance(struct req *r, struct err *e)
 {
-	handle(core, r, start_maintenance);
+	return handle(r, start_maintenance, e);
 }
 
-void silence_end_request(struct server_core *core, struct req *r)
+/* {id, reason} -> {commit?} */
+int handle_unsilence(struct req *r, struct err *e)
 {
-	handle(core, r, end_silence);
+	return handle(r, end_silence, e);
 }

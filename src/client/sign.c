@@ -109,14 +109,6 @@ static bool next_setting(struct buf *config, size_t *at, char **key, char **valu
 	return true;
 }
 
-bool sign_may_commit(enum request request)
-{
-	return request == REQUEST_APPROVE || request == REQUEST_RECONCILE ||
-	       request == REQUEST_COMMIT || request == REQUEST_ADOPT || request == REQUEST_ACCEPT ||
-	       request == REQUEST_WAIVE || request == REQUEST_UNSILENCE ||
-	       request == REQUEST_REJECT;
-}
-
 void sign_add_identity(struct doc *args, const char *repo)
 {
 	struct doc *git = doc_new_map();

@@ -13,8 +13,6 @@
 
 struct doc;
 
-/* True for a request whose answer can be a commit that wants to be signed. */
-bool sign_may_commit(enum request request);
 /* Add the operator's git identity to the arguments of a request, and whether they sign. `repo` is
  * their own clone, whose settings count too, or NULL. */
 void sign_add_identity(struct doc *args, const char *repo);

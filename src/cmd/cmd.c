@@ -84,7 +84,7 @@ int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result, 
 		doc_free(args);
 		return -1;
 	}
-	rc = sign_may_commit(request)
+	rc = request_is(request, REQ_COMMITS)
 		     ? sign_call(client, request, args, cmd_clone(c), NULL, NULL, result, e)
 		     : client_call(client, request, args, NULL, NULL, result, e);
 	client_close(client);

@@ -341,6 +341,18 @@ bool doc_get_bool(const struct doc *map, const char *key, bool otherwise)
 	return doc_kind(d) == DOC_BOOL ? d->bool_value : otherwise;
 }
 
+bool doc_strs(struct strs *out, const struct doc *list)
+{
+	if (doc_kind(list) != DOC_LIST)
+		return false;
+	for (size_t i = 0; i < doc_len(list); i++) {
+		if (!doc_str(doc_at(list, i)))
+			return false;
+		strs_add(out, doc_str(doc_at(list, i)));
+	}
+	return true;
+}
+
 int doc_line(const struct doc *d)
 {
 	return d ? d->line : 0;

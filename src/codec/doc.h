@@ -61,6 +61,9 @@ const char *doc_get_str(const struct doc *map, const char *key, const char *othe
 int64_t doc_get_int(const struct doc *map, const char *key, int64_t otherwise);
 bool doc_get_bool(const struct doc *map, const char *key, bool otherwise);
 
+/* Append the strings of a list. False if it is no list, or holds anything else. */
+bool doc_strs(struct strs *out, const struct doc *list);
+
 /* Position in the text, from 1; 0 for a value that was not parsed. */
 int doc_line(const struct doc *d);
 int doc_col(const struct doc *d);

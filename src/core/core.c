@@ -31,6 +31,21 @@ void core_release(struct server_core *core)
 	free_retired(core);
 }
 
+int core_check_idle(const struct server_core *core, struct err *e)
+{
+	if (core->holds)
+		return err_set(e, ERR_BUSY, "a change is being applied; try again when it is done");
+	return 0;
+}
+
+int core_check_fleet(const struct server_core *core, struct err *e)
+{
+	if (!core->intent)
+		return err_set(e, ERR_CONFLICT,
+			"no accepted fleet.yml is in force: `opsdeck check-config` says why");
+	return 0;
+}
+
 void core_stop(struct server_core *core)
 {
 	core->stopping = true;

@@ -130,6 +130,11 @@ struct server_core {
 void core_hold(struct server_core *core);
 void core_release(struct server_core *core);
 
+/* ERR_BUSY while there is a hold. */
+int core_check_idle(const struct server_core *core, struct err *e) WARN_UNUSED;
+/* ERR_CONFLICT while no fleet.yml is in force, so that `intent` is NULL. */
+int core_check_fleet(const struct server_core *core, struct err *e) WARN_UNUSED;
+
 /* Stop the server after the current event, or when the last hold is released. */
 void core_stop(struct server_core *core);
 
@@ -144,8 +149,7 @@ struct redact core_redact(const struct server_core *core);
 
 /* ---- requests ---- */
 
-/* A handler must call exactly one of req_answer and req_fail, now or later from a callback; that
- * frees the request. The request outlives its client's connection. */
+/* A request is freed by req_answer or req_fail. It outlives its client's connection. */
 struct req {
 	struct server_core *core;
 	enum request request;
@@ -160,7 +164,12 @@ struct req {
 	struct req *next, **link; /* the socket's list of unanswered requests */
 };
 
-typedef void req_handler(struct server_core *core, struct req *r);
+/* Return -1 to fail the request with *e. Otherwise call exactly one of req_answer and req_fail, now
+ * or later from a callback. */
+typedef int req_handler(struct req *r, struct err *e);
+#define X(id, name, handler, roles, flags) req_handler handler;
+REQUESTS(X)
+#undef X
 
 /* Takes result; NULL sends {}. */
 void req_answer(struct req *r, struct doc *result);

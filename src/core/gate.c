@@ -21,50 +21,6 @@ static const char *subject_of(const struct doc *args)
 	return NULL;
 }
 
-/* Permitted requests that only read are not audited; refused requests always are. */
-static bool is_audited(enum request request)
-{
-	switch (request) {
-	case REQUEST_HELLO:
-	case REQUEST_NEWS:
-	case REQUEST_OPTIONS:
-	case REQUEST_INCOMING:
-	case REQUEST_PATCH:
-	case REQUEST_INFO:
-	case REQUEST_KEYS: /* its handler audits the keys that it adds */
-	case REQUEST_EXPLAIN:
-	case REQUEST_NOTIFY_EXPLAIN:
-	case REQUEST_COUNT:
-		return false;
-	case REQUEST_SWEEP:
-	case REQUEST_CANCEL:
-	case REQUEST_CHECK_RUN:
-	case REQUEST_LOOK:
-	case REQUEST_ASK:
-	case REQUEST_PROPOSE:
-	case REQUEST_WITHDRAW:
-	case REQUEST_REVIEW:
-	case REQUEST_APPROVE:
-	case REQUEST_REJECT:
-	case REQUEST_RECONCILE:
-	case REQUEST_COMMIT:
-	case REQUEST_ADOPT:
-	case REQUEST_ACK:
-	case REQUEST_WAIVE:
-	case REQUEST_MAINTENANCE:
-	case REQUEST_UNSILENCE:
-	case REQUEST_TRUST:
-	case REQUEST_ACCEPT:
-	case REQUEST_NOTIFY_TEST:
-	case REQUEST_FREEZE:
-	case REQUEST_PROMOTE:
-	case REQUEST_STOP_AUTO:
-	case REQUEST_STOP:
-		return true;
-	}
-	return true;
-}
-
 static void roles_text(struct buf *out, unsigned roles)
 {
 	static const char *const plural[ROLE_COUNT] = {
@@ -87,7 +43,8 @@ void gate_failed(struct fair *f, const struct req *r, const struct err *why)
 	const char *text = why->code == ERR_INPUT ? "invalid input" : why->msg;
 	struct err e;
 
-	if (!refused || (request_allowed(r->request, r->role) && !is_audited(r->request)))
+	if (!refused ||
+		(request_allowed(r->request, r->role) && !request_is(r->request, REQ_AUDITED)))
 		return;
 	if (fair_audit(f, r, request_table[r->request].name, subject_of(r->args), false, text, &e))
 		log_line(r->core->log, LOG_LEVEL_ERROR,
@@ -112,8 +69,9 @@ int gate_check(struct fair *f, const struct req *r, size_t open, struct err *e)
 	if (open >= OPEN_REQUESTS_MAX)
 		return err_set(
 			e, ERR_BUSY, "%s already has %zu unanswered requests", r->user, open);
-	if (!is_audited(r->request) || !fair_audit(f, r, request_table[r->request].name,
-					       subject_of(r->args), true, NULL, e))
+	if (!request_is(r->request, REQ_AUDITED) ||
+		!fair_audit(
+			f, r, request_table[r->request].name, subject_of(r->args), true, NULL, e))
 		return 0;
 	/* `stop` must work even if the store is gone or the disk is full. */
 	if (r->request == REQUEST_STOP) {

@@ -273,7 +273,7 @@ static void handle(struct server_conn *c, struct wire_request *w)
 		return;
 	}
 	*ARR_ADD(c->open, c->open_count, c->open_cap) = r;
-	c->server->spec.handlers[r->request](r->core, r);
+	c->server->spec.dispatch(r);
 }
 
 static void bad_request(struct server_conn *c, int64_t id, const struct err *e)

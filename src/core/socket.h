@@ -17,10 +17,10 @@ struct sock_peer;
 struct socket_server;
 
 struct socket_spec {
-	struct server_core *core;     /* borrowed: loop, clock, log, store, config, on_demand */
-	req_handler *const *handlers; /* REQUEST_COUNT of them */
-	int listen_fd;		      /* taken; -1 if connections only come from socket_adopt */
-	audit_fn *audit;	      /* if it fails, the request is refused */
+	struct server_core *core;	 /* borrowed: loop, clock, log, store, config, on_demand */
+	void (*dispatch)(struct req *r); /* gets each request that is permitted */
+	int listen_fd;			 /* taken; -1 if connections only come from socket_adopt */
+	audit_fn *audit;		 /* if it fails, the request is refused */
 	/* Called with true when the last client left, with false when the first connected. */
 	void (*idle)(void *arg, bool idle);
 	void *arg;

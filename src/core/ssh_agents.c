@@ -20,7 +20,7 @@
 
 struct waiter {
 	struct req *req;
-	req_handler *then;
+	void (*then)(struct req *r);
 };
 
 struct ssh_agents {
@@ -62,7 +62,7 @@ static void use(struct ssh_agents *a, const char *socket, const struct buf *keys
 	ssh_use_agent(a->core->transports[TRANSPORT_SSH], socket, !str_eq(before, a->keys));
 	set_timer(a, REFRESH_MS, refresh);
 	for (size_t i = 0; i < a->waiter_count; i++)
-		a->waiters[i].then(a->core, a->waiters[i].req);
+		a->waiters[i].then(a->waiters[i].req);
 	a->waiter_count = 0;
 }
 
@@ -122,7 +122,7 @@ static bool learn(struct ssh_agents *a, const char *socket)
 	return true;
 }
 
-void ssh_agents_refresh(struct req *r, req_handler *then)
+void ssh_agents_refresh(struct req *r, void (*then)(struct req *r))
 {
 	struct server_core *core = r->core;
 	struct ssh_agents *a = core->ssh_agents;
@@ -131,7 +131,7 @@ void ssh_agents_refresh(struct req *r, req_handler *then)
 		      learn(a, doc_get_str(r->args, "ssh_agent", NULL));
 
 	if (r->role != ROLE_OPERATOR || !a->sockets.n) {
-		then(core, r);
+		then(r);
 		return;
 	}
 	*ARR_ADD(a->waiters, a->waiter_count, a->waiter_cap) = (struct waiter){r, then};

@@ -14,7 +14,7 @@ void ssh_agents_stop(struct server_core *core);
 
 /* Learn the agent that the request names as `ssh_agent`, if its sender may choose one. For an
  * operator, ask the agents for their keys. Then pass the request to `then`. */
-void ssh_agents_refresh(struct req *r, req_handler *then);
+void ssh_agents_refresh(struct req *r, void (*then)(struct req *r));
 
 /* The socket of the agent in use, or NULL. */
 const char *ssh_agents_current(const struct server_core *core);

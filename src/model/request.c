@@ -6,7 +6,7 @@
 #include "model/names.h"
 
 const struct request_row request_table[REQUEST_COUNT] = {
-#define X(id, wire, who, what) [REQUEST_##id] = {.name = wire, .roles = who, .help = what},
+#define X(id, wire, handler, who, how) [REQUEST_##id] = {.name = wire, .roles = who, .flags = how},
 	REQUESTS(X)
 #undef X
 };
@@ -32,4 +32,9 @@ bool request_allowed(enum request r, enum role role)
 	if ((int)r < 0 || r >= REQUEST_COUNT || role <= ROLE_NONE || role >= ROLE_COUNT)
 		return false;
 	return request_table[r].roles & 1u << role;
+}
+
+bool request_is(enum request r, unsigned flags)
+{
+	return request_table[r].flags & flags;
 }

@@ -1,5 +1,5 @@
 /*
- * All requests that the server accepts on its socket, and which roles may send them.
+ * All requests that the server accepts on its socket, who may send them, and when.
  */
 #ifndef OPSDECK_MODEL_REQUEST_H
 #define OPSDECK_MODEL_REQUEST_H
@@ -12,48 +12,62 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 #define ROLE_A (1u << ROLE_AGENT)
 #define ROLE_O (1u << ROLE_OPERATOR)
 
-/* id, name on the socket, roles, help */
+/* What the server does before it calls a request's handler, in this order. */
+enum request_flag {
+	REQ_AUDITED = 1 << 0,	/* write it to the audit log; a refusal is always written */
+	REQ_SSH_AGENT = 1 << 1, /* ask the SSH agents for keys that were just loaded */
+	REQ_FETCHES = 1 << 2,	/* fetch the ops repo's remote */
+	REQ_COMMITS = 1 << 3,	/* the same; and the client offers to sign a commit */
+	REQ_EXCLUSIVE = 1 << 4, /* refuse it while a change is being applied */
+	REQ_FLEET = 1 << 5,	/* refuse it while no fleet.yml is in force */
+};
+
+/*
+ * One row for each request: id, name on the socket, handler, roles, flags. To add a request, add
+ * its row and define the handler, whose comment gives the arguments and the answer.
+ */
+/* clang-format off */
 #define REQUESTS(X)                                                                                \
-	X(HELLO, "hello", ROLE_V | ROLE_A | ROLE_O, "who am I, and what is this server")           \
-	X(NEWS, "news", ROLE_V | ROLE_A | ROLE_O, "send the sequence number after each change")    \
-	X(SWEEP, "sweep", ROLE_A | ROLE_O, "look at hosts now")                                    \
-	X(CANCEL, "cancel", ROLE_O, "stop the sweeps that were requested")                         \
-	X(CHECK_RUN, "check-run", ROLE_A | ROLE_O,                                                 \
-		"run one check on one host and show everything")                                   \
-	X(LOOK, "look", ROLE_A | ROLE_O, "fetch the logs behind a finding")                        \
-	X(ASK, "ask", ROLE_O, "ask the agent about a finding")                                     \
-	X(KEYS, "keys", ROLE_O, "read the trusted keys of a host, or give it its first ones")      \
-	X(PROPOSE, "propose", ROLE_A | ROLE_O, "ask for a change")                                 \
-	X(OPTIONS, "options", ROLE_A | ROLE_O, "what can be proposed, and who would decide")       \
-	X(WITHDRAW, "withdraw", ROLE_A | ROLE_O, "take back one's own proposal")                   \
-	X(REVIEW, "review", ROLE_O,                                                                \
-		"read the targets again and give the text that an approval binds")                 \
-	X(APPROVE, "approve", ROLE_O, "approve a plan as it was shown, and apply it")              \
-	X(EXPLAIN, "explain", ROLE_V | ROLE_A | ROLE_O,                                            \
-		"which rule of the policy decides on a proposal, and why")                         \
-	X(FREEZE, "freeze", ROLE_O, "stop all applying, or allow it again")                        \
-	X(PROMOTE, "promote", ROLE_O, "propose that a class of changes runs without asking")       \
-	X(STOP_AUTO, "stop-auto", ROLE_O, "end all automatic changes")                             \
-	X(REJECT, "reject", ROLE_O, "reject a proposal with a reason")                             \
-	X(RECONCILE, "reconcile", ROLE_O, "close an interrupted or held change with a reason")     \
-	X(COMMIT, "commit", ROLE_O, "try again to commit what is uncommitted")                     \
-	X(ADOPT, "adopt", ROLE_O, "take live state as the new reference")                          \
-	X(ACK, "ack", ROLE_O, "acknowledge findings")                                              \
-	X(WAIVE, "waive", ROLE_O, "commit an exception for findings")                              \
-	X(MAINTENANCE, "maintenance", ROLE_O, "start maintenance of hosts")                        \
-	X(UNSILENCE, "unsilence", ROLE_O, "end an acknowledgement, a waiver or maintenance")       \
-	X(TRUST, "trust", ROLE_O, "fetch a host's key, or accept the one that was shown")          \
-	X(INCOMING, "incoming", ROLE_V | ROLE_A | ROLE_O,                                          \
-		"what the branch has that is not accepted")                                        \
-	X(PATCH, "patch", ROLE_V | ROLE_O, "what an accepted commit changed")                      \
-	X(ACCEPT, "accept", ROLE_O, "accept the branch's tip as it was shown")                     \
-	X(NOTIFY_EXPLAIN, "notify-explain", ROLE_V | ROLE_A | ROLE_O, "how a finding is reported") \
-	X(NOTIFY_TEST, "notify-test", ROLE_O, "send a test message to the channels")               \
-	X(INFO, "info", ROLE_V | ROLE_A | ROLE_O, "versions, paths, limits")                       \
-	X(STOP, "stop", ROLE_O, "end the server when nothing is applying")
+	X(HELLO, "hello", handle_hello, ROLE_V | ROLE_A | ROLE_O, REQ_SSH_AGENT)                   \
+	X(NEWS, "news", handle_news, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
+	X(INFO, "info", handle_info, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
+	X(STOP, "stop", handle_stop, ROLE_O, REQ_AUDITED | REQ_EXCLUSIVE)                          \
+	X(SWEEP, "sweep", handle_sweep, ROLE_A | ROLE_O, REQ_AUDITED | REQ_SSH_AGENT)              \
+	X(CANCEL, "cancel", handle_cancel, ROLE_O, REQ_AUDITED)                                    \
+	X(CHECK_RUN, "check-run", handle_check_run, ROLE_A | ROLE_O, REQ_AUDITED)                  \
+	X(LOOK, "look", handle_look, ROLE_A | ROLE_O, REQ_AUDITED)                                 \
+	X(ASK, "ask", handle_ask, ROLE_O, REQ_AUDITED)                                             \
+	X(KEYS, "keys", handle_keys, ROLE_O, 0) /* its handler audits the keys that it adds */     \
+	X(TRUST, "trust", handle_trust, ROLE_O, REQ_AUDITED)                                       \
+	X(OPTIONS, "options", handle_options, ROLE_A | ROLE_O, REQ_FLEET)                          \
+	X(PROPOSE, "propose", handle_propose, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
+	X(WITHDRAW, "withdraw", handle_withdraw, ROLE_A | ROLE_O, REQ_AUDITED)                     \
+	X(EXPLAIN, "explain", handle_explain, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET)                 \
+	X(REVIEW, "review", handle_review, ROLE_O, REQ_AUDITED | REQ_FLEET)                        \
+	X(APPROVE, "approve", handle_approve, ROLE_O,                                              \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
+	X(REJECT, "reject", handle_reject, ROLE_O, REQ_AUDITED | REQ_COMMITS)                      \
+	X(RECONCILE, "reconcile", handle_reconcile, ROLE_O,                                        \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
+	X(COMMIT, "commit", handle_commit, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE)      \
+	X(FREEZE, "freeze", handle_freeze, ROLE_O, REQ_AUDITED)                                    \
+	X(PROMOTE, "promote", handle_promote, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \
+	X(STOP_AUTO, "stop-auto", handle_stop_auto, ROLE_O, REQ_AUDITED)                           \
+	X(ADOPT, "adopt", handle_adopt, ROLE_O,                                                    \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
+	X(INCOMING, "incoming", handle_incoming, ROLE_V | ROLE_A | ROLE_O, REQ_FETCHES)            \
+	X(ACCEPT, "accept", handle_accept, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE)      \
+	X(PATCH, "patch", handle_patch, ROLE_V | ROLE_O, 0)                                        \
+	X(ACK, "ack", handle_ack, ROLE_O, REQ_AUDITED | REQ_FLEET)                                 \
+	X(WAIVE, "waive", handle_waive, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \
+	X(MAINTENANCE, "maintenance", handle_maintenance, ROLE_O, REQ_AUDITED | REQ_FLEET)         \
+	X(UNSILENCE, "unsilence", handle_unsilence, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET) \
+	X(NOTIFY_EXPLAIN, "notify-explain", handle_notify_explain, ROLE_V | ROLE_A | ROLE_O, 0)    \
+	X(NOTIFY_TEST, "notify-test", handle_notify_test, ROLE_O, REQ_AUDITED)
+/* clang-format on */
 
 enum request {
-#define X(id, name, roles, help) REQUEST_##id,
+#define X(id, name, handler, roles, flags) REQUEST_##id,
 	REQUESTS(X)
 #undef X
 		REQUEST_COUNT
@@ -62,7 +76,7 @@ enum request {
 struct request_row {
 	const char *name;
 	unsigned roles; /* bits 1 << ROLE_... */
-	const char *help;
+	unsigned flags; /* of enum request_flag */
 };
 
 extern const struct request_row request_table[REQUEST_COUNT];
@@ -70,6 +84,8 @@ extern const struct request_row request_table[REQUEST_COUNT];
 /* Return REQUEST_COUNT for an unknown name. */
 enum request request_parse(const char *name);
 bool request_allowed(enum request r, enum role role);
+/* True if the request has one of these flags. */
+bool request_is(enum request r, unsigned flags);
 const char *role_name(enum role r);
 bool role_parse(const char *s, enum role *out);
 

@@ -1,10 +1,12 @@
+/*
+ * Says what would be reported about a check of a host at this hour, where, and by which rule.
+ */
 #include "config.h"
-
-#include "notify/explain.h"
 
 #include "base/buf.h"
 #include "base/clock.h"
 #include "codec/doc.h"
+#include "core/core.h"
 #include "estate/intent.h"
 #include "estate/notify_rules.h"
 #include "model/hours.h"
@@ -112,18 +114,18 @@ static int find(struct explanation *x, const struct req *r, struct err *e)
 	return reader_finding(r->core->reader, host, check, &x->finding, e);
 }
 
-void notify_explain(struct server_core *core, struct req *r)
+/* {host, check} -> {state, notes: [TEXT], cases: [{state, says,
+ * current, notify, channels, rule, effect}]}. */
+int handle_notify_explain(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	static const enum finding_state states[] = {
 		FINDING_CRIT, FINDING_UNREACHABLE, FINDING_WARN, FINDING_DRIFT, FINDING_UNKNOWN};
 	struct explanation x = {.minute = week_minute(clock_wall(core->clock))};
 	struct doc *d;
-	struct err e;
 
-	if (find(&x, r, &e)) {
-		req_fail(r, &e);
-		return;
-	}
+	if (find(&x, r, e))
+		return -1;
 	outbox_channels(core, &x.channels);
 	x.cases = doc_new_list();
 	for (size_t i = 0; i < sizeof states / sizeof *states; i++)
@@ -138,4 +140,5 @@ void notify_explain(struct server_core *core, struct req *r)
 	strs_finish(&x.notes);
 	strs_finish(&x.channels);
 	finding_finish(&x.finding);
+	return 0;
 }

@@ -7,7 +7,7 @@ libcore_a_SOURCES += \
 	src/notify/decide.c src/notify/decide.h \
 	src/notify/delivery.c src/notify/delivery.h \
 	src/notify/document.c src/notify/document.h \
-	src/notify/explain.c src/notify/explain.h \
+	src/notify/explain.c \
 	src/notify/hook.c src/notify/hook.h \
 	src/notify/outbox.c src/notify/outbox.h \
 	src/notify/payload.c src/notify/payload.h \

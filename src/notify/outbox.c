@@ -354,16 +354,17 @@ static void start_test(struct sender *s, struct req *r)
 	s->test = delivery_start(r->core, s->channel, json, on_test_result, s);
 }
 
-void outbox_test(struct server_core *core, struct req *r)
+/* {id?: CHANNEL} -> {channels: [{name, error}]}. Bypasses the queue. */
+int handle_notify_test(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	const char *name = doc_get_str(r->args, "id", NULL);
 	struct outbox *o = core->outbox;
-	struct err e;
 
 	if (o->test) {
-		err_set(&e, ERR_BUSY, "another test is running; try again in a moment");
-		req_fail(r, &e);
-		return;
+		err_set(e, ERR_BUSY, "another test is running; try again in a moment");
+		req_fail(r, e);
+		return 0;
 	}
 	for (size_t i = 0; i < o->count; i++) {
 		o->senders[i].tested = !name || str_eq(name, o->senders[i].channel->name);
@@ -371,13 +372,12 @@ void outbox_test(struct server_core *core, struct req *r)
 			start_test(&o->senders[i], r);
 	}
 	if (o->test)
-		return;
-	err_set(&e, ERR_MISSING, "the server has no channel%s%s: add it to %s%s, then run `%s`",
-		name ? " " : "", name ? name : "",
-		core->paths.config ? core->paths.config : core->paths.state,
+		return 0;
+	return err_set(e, ERR_MISSING,
+		"the server has no channel%s%s: add it to %s%s, then run `%s`", name ? " " : "",
+		name ? name : "", core->paths.config ? core->paths.config : core->paths.state,
 		core->paths.config ? "" : "/serve.yml",
 		core->on_demand ? "opsdeck stop" : "sudo opsdeck setup");
-	req_fail(r, &e);
 }
 
 /* ---- beginning and end ---- */

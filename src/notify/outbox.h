@@ -24,7 +24,4 @@ void outbox_stop(struct server_core *core);
 /* True if an on-demand server whose last client left `idle_ms` ago still has messages to send. */
 bool outbox_keeps_server(const struct server_core *core, int64_t idle_ms);
 
-/* The request `notify-test`: {id?: CHANNEL} -> {channels: [{name, error}]}. Bypasses the queue. */
-req_handler outbox_test;
-
 #endif

@@ -275,18 +275,17 @@ static int check_question(const struct server_core *core, const char *host, cons
 	return 0;
 }
 
-void ask_request(struct server_core *core, struct req *r)
+/* {host, check, question?, wait?}. Answers at once; with `wait`, {text} when the agent exits. */
+int handle_ask(struct req *r, struct err *e)
 {
-	struct err e = {0};
-	const char *host = req_str(r, "host", &e), *check = req_str(r, "check", &e);
+	struct server_core *core = r->core;
+	const char *host = req_str(r, "host", e), *check = req_str(r, "check", e);
 	const char *question = doc_get_str(r->args, "question", "");
 	struct asking *a;
 
-	if (!host || !check || check_config(core, &e) ||
-		check_question(core, host, check, question, &e)) {
-		req_fail(r, &e);
-		return;
-	}
+	if (!host || !check || check_config(core, e) ||
+		check_question(core, host, check, question, e))
+		return -1;
 	a = xcalloc(1, sizeof *a);
 	*a = (struct asking){.core = core,
 		.next = core->asking,
@@ -296,14 +295,15 @@ void ask_request(struct server_core *core, struct req *r)
 			.question = clean(question),
 			.at_ms = clock_wall(core->clock)}};
 	core->asking = a;
-	if (start(a, &e)) {
+	if (start(a, e)) {
 		end_asking(a);
-		req_fail(r, &e);
-	} else if (doc_get_bool(r->args, "wait", false)) {
-		a->waiting = r;
-	} else {
-		req_answer(r, NULL);
+		return -1;
 	}
+	if (doc_get_bool(r->args, "wait", false))
+		a->waiting = r;
+	else
+		req_answer(r, NULL);
+	return 0;
 }
 
 void ask_stop(struct server_core *core)

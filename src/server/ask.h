@@ -10,8 +10,6 @@
 /* sudo starts the agent through this, because the server cannot kill another user's process. */
 #define ASK_TIMEOUT_PROGRAM "/usr/bin/timeout"
 
-/* {host, check, question?, wait?}. Answers at once; with `wait`, {text} when the agent exits. */
-req_handler ask_request;
 /* Cancel the open questions. */
 void ask_stop(struct server_core *core);
 /* True if `user` of `ask` is the login of an agent, and neither root nor the caller. */

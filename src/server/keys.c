@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/knownhosts.h"
+#include "core/core.h"
 #include "port/ssh/ssh.h"
 
 #define FILE_MAX ((size_t)8 << 20)
@@ -88,19 +89,22 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 	return rc;
 }
 
-void keys_request(struct server_core *core, struct req *r)
+/*
+ * {} -> {look, apply}: the server's public keys, or {} if serve.yml names none.
+ * {name, port, add?, host?} -> {keys}: the keys that were trusted for that name in known_hosts. If
+ * there were none, trust those in `add`. Only `opsdeck trust` replaces a key. With `host`, try its
+ * login again even if it was refused a moment ago.
+ */
+int handle_keys(struct req *r, struct err *e)
 {
 	const char *name = doc_get_str(r->args, "name", NULL);
 	const char *host = doc_get_str(r->args, "host", NULL);
-	struct doc *answer = doc_new_map();
-	struct err e;
+	CLEANUP(doc_freep) struct doc *answer = doc_new_map();
 
 	if (host)
-		ssh_unblock(core->transports[TRANSPORT_SSH], host);
-	if (name ? host_keys(answer, r, name, &e) : public_keys(answer, &core->config, &e)) {
-		doc_free(answer);
-		req_fail(r, &e);
-	} else {
-		req_answer(r, answer);
-	}
+		ssh_unblock(r->core->transports[TRANSPORT_SSH], host);
+	if (name ? host_keys(answer, r, name, e) : public_keys(answer, &r->core->config, e))
+		return -1;
+	req_answer(r, TAKE(answer));
+	return 0;
 }

@@ -2,43 +2,30 @@
 
 #include "server/requests.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/wire.h"
 #include "estate/intent.h"
-#include "change/accepted.h"
-#include "change/adopt.h"
 #include "change/auto.h"
-#include "change/change.h"
-#include "change/silence.h"
-#include "server/ask.h"
-#include "sweep/check_run.h"
-#include "sweep/look.h"
-#include "notify/explain.h"
-#include "notify/outbox.h"
-#include "server/keys.h"
 #include "core/agent.h"
 #include "core/remote.h"
 #include "core/socket.h"
 #include "core/ssh_agents.h"
 #include "sweep/sweep.h"
-#include "server/trust.h"
 #include "judge/worker_pool.h"
 #include "store/read.h"
 #include "store/write.h"
 
-static void on_hello(struct server_core *core, struct req *r)
+/* {as?, ssh_agent?} -> who the client is, and what this server is */
+int handle_hello(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	struct doc *d;
-	struct err e;
 
-	if (r->lowered && agent_runs_as_operator(core, &e)) {
-		req_fail(r, &e);
-		return;
-	}
+	if (r->lowered && agent_runs_as_operator(core, e))
+		return -1;
 	d = doc_new_map();
 	doc_set_str(d, "role", role_name(r->role));
 	doc_set_str(d, "user", r->user);
@@ -48,20 +35,26 @@ static void on_hello(struct server_core *core, struct req *r)
 	doc_set_str(d, "repo", core->paths.repo);
 	doc_set_str(d, "state", core->paths.state);
 	req_answer(r, d);
+	return 0;
 }
 
-static void on_news(struct server_core *core, struct req *r)
+/* {}. From now on, send the store's sequence number after each change. */
+int handle_news(struct req *r, struct err *e)
 {
-	(void)core;
+	(void)e;
 	auto_note_visit(r);
 	socket_want_news(r);
+	return 0;
 }
 
-static void on_info(struct server_core *core, struct req *r)
+/* {} -> versions, paths and counts */
+int handle_info(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	struct pool_stats stats = pool_stats(core->pool);
 	struct doc *d = doc_new_map(), *workers = doc_new_map();
 
+	(void)e;
 	doc_set_str(d, "version", PACKAGE_VERSION);
 	doc_set_int(d, "protocol", WIRE_PROTOCOL);
 	doc_set_int(d, "pid", (int64_t)getpid());
@@ -83,20 +76,19 @@ static void on_info(struct server_core *core, struct req *r)
 	doc_set_int(workers, "set_aside", (int64_t)stats.set_aside);
 	doc_set(d, "workers", workers);
 	req_answer(r, d);
+	return 0;
 }
 
-static void on_stop(struct server_core *core, struct req *r)
+/* {}. The connection stays open until the server has exited. */
+int handle_stop(struct req *r, struct err *e)
 {
-	struct err e;
+	struct server_core *core = r->core;
 
-	if (core->holds) {
-		err_set(&e, ERR_BUSY, "a change is being applied; try again when it is done");
-		req_fail(r, &e);
-		return;
-	}
+	(void)e;
 	socket_keep_until_exit(r);
 	req_answer(r, NULL);
 	core_stop(core);
+	return 0;
 }
 
 static void swept(void *arg, const struct doc *result, const struct err *error)
@@ -107,101 +99,59 @@ static void swept(void *arg, const struct doc *result, const struct err *error)
 		req_answer(arg, doc_copy(result));
 }
 
-static void on_cancel(struct server_core *core, struct req *r)
+/* {}. Stop the sweeps that were requested. */
+int handle_cancel(struct req *r, struct err *e)
 {
-	struct err e;
-
-	if (sweep_cancel(core->sweep, &e))
-		req_fail(r, &e);
-	else
-		req_answer(r, NULL);
+	if (sweep_cancel(r->core->sweep, e))
+		return -1;
+	req_answer(r, NULL);
+	return 0;
 }
 
-static void on_sweep(struct server_core *core, struct req *r)
+/* {hosts?} -> the result of sweep_now */
+int handle_sweep(struct req *r, struct err *e)
 {
 	const struct doc *list = doc_get(r->args, "hosts");
 	CLEANUP(strs_finish) struct strs hosts = {0};
-	struct err e;
-	int rc = 0;
 
-	if (list && doc_kind(list) != DOC_LIST)
-		rc = err_set(&e, ERR_INPUT, "`hosts` of sweep is a list of names");
-	for (size_t i = 0; i < doc_len(list) && !rc; i++) {
-		if (doc_str(doc_at(list, i)))
-			strs_add(&hosts, doc_str(doc_at(list, i)));
-		else
-			rc = err_set(&e, ERR_INPUT, "`hosts` of sweep is a list of names");
-	}
-	if (!rc)
-		rc = sweep_now(core->sweep, &hosts, swept, r, &e);
-	if (rc)
+	if (list && !doc_strs(&hosts, list))
+		return err_set(e, ERR_INPUT, "`hosts` of sweep is a list of names");
+	return sweep_now(r->core->sweep, &hosts, swept, r, e);
+}
+
+/* ---- dispatching ---- */
+
+#define FETCH_AGE_MS 3000 /* for requests that come in a row: pages, signatures */
+
+static req_handler *const handlers[REQUEST_COUNT] = {
+#define X(id, name, handler, roles, flags) [REQUEST_##id] = handler,
+	REQUESTS(X)
+#undef X
+};
+
+static void call_handler(void *arg)
+{
+	struct req *r = arg;
+	struct err e = {0};
+
+	if ((request_is(r->request, REQ_EXCLUSIVE) && core_check_idle(r->core, &e)) ||
+		(request_is(r->request, REQ_FLEET) && core_check_fleet(r->core, &e)) ||
+		handlers[r->request](r, &e))
 		req_fail(r, &e);
 }
 
-/* Ask the SSH agents first, so that the request can use a key that was just loaded. */
-static void agents_first(struct server_core *core, struct req *r)
+static void fetch_and_call(struct req *r)
 {
-	(void)core;
-	ssh_agents_refresh(r, r->request == REQUEST_HELLO ? on_hello : on_sweep);
+	if (request_is(r->request, REQ_FETCHES | REQ_COMMITS))
+		remote_fetch(r->core, FETCH_AGE_MS, call_handler, r);
+	else
+		call_handler(r);
 }
 
-#define FETCH_AGE_MS 3000 /* for those that come in a row: pages, signatures */
-
-/* These work with the newest commits of the remote: it is fetched first. */
-static req_handler *const after_fetch[REQUEST_COUNT] = {
-	[REQUEST_APPROVE] = change_approve,
-	[REQUEST_COMMIT] = change_commit,
-	[REQUEST_ADOPT] = adopt_request,
-	[REQUEST_WAIVE] = silence_waive_request,
-	[REQUEST_UNSILENCE] = silence_end_request,
-	[REQUEST_INCOMING] = accepted_incoming,
-	[REQUEST_ACCEPT] = accepted_accept,
-};
-
-static void on_fetched(void *arg)
+void request_dispatch(struct req *r)
 {
-	struct req *r = arg;
-
-	after_fetch[r->request](r->core, r);
+	if (request_is(r->request, REQ_SSH_AGENT))
+		ssh_agents_refresh(r, fetch_and_call);
+	else
+		fetch_and_call(r);
 }
-
-static void fetch_first(struct server_core *core, struct req *r)
-{
-	remote_fetch(core, FETCH_AGE_MS, on_fetched, r);
-}
-
-req_handler *const request_handlers[REQUEST_COUNT] = {
-	[REQUEST_HELLO] = agents_first,
-	[REQUEST_NEWS] = on_news,
-	[REQUEST_SWEEP] = agents_first,
-	[REQUEST_CANCEL] = on_cancel,
-	[REQUEST_CHECK_RUN] = check_run_request,
-	[REQUEST_ASK] = ask_request,
-	[REQUEST_LOOK] = look_request,
-	[REQUEST_KEYS] = keys_request,
-	[REQUEST_PROPOSE] = change_propose,
-	[REQUEST_OPTIONS] = change_options_request,
-	[REQUEST_WITHDRAW] = change_withdraw,
-	[REQUEST_REVIEW] = change_review,
-	[REQUEST_EXPLAIN] = change_explain,
-	[REQUEST_FREEZE] = change_freeze,
-	[REQUEST_PROMOTE] = auto_promote,
-	[REQUEST_STOP_AUTO] = auto_stop_all,
-	[REQUEST_APPROVE] = fetch_first,
-	[REQUEST_REJECT] = change_reject,
-	[REQUEST_RECONCILE] = change_reconcile,
-	[REQUEST_COMMIT] = fetch_first,
-	[REQUEST_ADOPT] = fetch_first,
-	[REQUEST_ACK] = silence_ack_request,
-	[REQUEST_WAIVE] = fetch_first,
-	[REQUEST_MAINTENANCE] = silence_maintenance_request,
-	[REQUEST_UNSILENCE] = fetch_first,
-	[REQUEST_TRUST] = trust_request,
-	[REQUEST_INCOMING] = fetch_first,
-	[REQUEST_PATCH] = accepted_patch,
-	[REQUEST_ACCEPT] = fetch_first,
-	[REQUEST_NOTIFY_EXPLAIN] = notify_explain,
-	[REQUEST_NOTIFY_TEST] = outbox_test,
-	[REQUEST_INFO] = on_info,
-	[REQUEST_STOP] = on_stop,
-};

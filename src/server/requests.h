@@ -1,11 +1,12 @@
 /*
- * The handler of each request in model/request.h.
+ * Passes a request to its handler, as its row in model/request.h says.
  */
 #ifndef OPSDECK_SERVER_REQUESTS_H
 #define OPSDECK_SERVER_REQUESTS_H
 
 #include "core/core.h"
 
-extern req_handler *const request_handlers[REQUEST_COUNT];
+/* Takes `r`, which is answered now or later. */
+void request_dispatch(struct req *r);
 
 #endif

@@ -269,7 +269,7 @@ static int listen_on(struct server *s, struct err *e)
 {
 	struct server_core *core = &s->core;
 	struct socket_spec spec = {.core = core,
-		.handlers = request_handlers,
+		.dispatch = request_dispatch,
 		.audit = audit_append,
 		.idle = on_idle,
 		.arg = s};

@@ -177,8 +177,10 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 	return 0;
 }
 
-static int trust(struct server_core *core, struct req *r, struct err *e)
+/* {host} -> {fingerprint, algorithm, line, known}; {host, fingerprint} -> {line} */
+int handle_trust(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	const char *host = req_str(r, "host", e);
 	const char *fingerprint = doc_get_str(r->args, "fingerprint", NULL);
 	const struct host *h;
@@ -195,12 +197,4 @@ static int trust(struct server_core *core, struct req *r, struct err *e)
 		return accept_key(core, r, host, fingerprint, e);
 	start_fetch(core, r, h);
 	return 0;
-}
-
-void trust_request(struct server_core *core, struct req *r)
-{
-	struct err e;
-
-	if (trust(core, r, &e))
-		req_fail(r, &e);
 }

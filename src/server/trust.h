@@ -7,8 +7,6 @@
 
 #include "core/core.h"
 
-/* {host} -> {fingerprint, algorithm, line, known}; {host, fingerprint} -> {line} */
-req_handler trust_request;
 void trust_free(struct trust *t);
 
 #endif

@@ -1,12 +1,15 @@
+/*
+ * `opsdeck check run`: run one check on one host now and return everything it produced. Can also
+ * run a check from the work tree that is not accepted yet. Stores nothing.
+ */
 #include "config.h"
-
-#include "sweep/check_run.h"
 
 #include <string.h>
 
 #include "base/buf.h"
 #include "base/loop.h"
 #include "base/mem.h"
+#include "core/core.h"
 #include "estate/check_argv.h"
 #include "codec/doc.h"
 #include "estate/finding.h"
@@ -239,22 +242,20 @@ static int explain_accepted(
 	return 0;
 }
 
-void check_run_request(struct server_core *core, struct req *r)
+/* {check, host, worktree} -> {samples, finding} */
+int handle_check_run(struct req *r, struct err *e)
 {
-	struct err e;
-	const char *check = req_str(r, "check", &e);
-	const char *host = check ? req_str(r, "host", &e) : NULL;
-	int rc = -1;
+	const char *check = req_str(r, "check", e), *host = check ? req_str(r, "host", e) : NULL;
+	bool worktree = doc_get_bool(r->args, "worktree", false);
 
-	if (host && doc_get_bool(r->args, "worktree", false))
-		rc = r->role == ROLE_OPERATOR
-			     ? try_worktree(core, r, host, check, &e)
-			     : err_set(&e, ERR_REFUSED,
-				       "only operators may run checks that are not accepted");
-	else if (host && doc_get_bool(r->args, "explain", false))
-		rc = explain_accepted(core, r, host, check, &e);
-	else if (host)
-		rc = sweep_run_check(core->sweep, host, check, false, on_checked, r, &e);
-	if (rc)
-		req_fail(r, &e);
+	if (!host)
+		return -1;
+	if (worktree && r->role != ROLE_OPERATOR)
+		return err_set(
+			e, ERR_REFUSED, "only operators may run checks that are not accepted");
+	if (worktree)
+		return try_worktree(r->core, r, host, check, e);
+	if (doc_get_bool(r->args, "explain", false))
+		return explain_accepted(r->core, r, host, check, e);
+	return sweep_run_check(r->core->sweep, host, check, false, on_checked, r, e);
 }

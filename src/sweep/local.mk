@@ -1,6 +1,5 @@
 libcore_a_SOURCES += \
 	src/sweep/check_run.c \
-	src/sweep/check_run.h \
 	src/sweep/collect.c \
 	src/sweep/collect.h \
 	src/sweep/due.c \
@@ -10,7 +9,6 @@ libcore_a_SOURCES += \
 	src/sweep/gather.c \
 	src/sweep/gather.h \
 	src/sweep/look.c \
-	src/sweep/look.h \
 	src/sweep/package_log.c \
 	src/sweep/package_log.h \
 	src/sweep/scan.c \

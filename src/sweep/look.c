@@ -1,6 +1,8 @@
+/*
+ * Looks: run the read-only commands that check.yml lists under `look:`, such as a unit's log. The
+ * caller's item never reaches the host; it only selects among the commands and their lines.
+ */
 #include "config.h"
-
-#include "sweep/look.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -11,6 +13,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact.h"
+#include "core/core.h"
 #include "estate/check_argv.h"
 #include "estate/intent.h"
 #include "estate/sudo_gate.h"
@@ -270,8 +273,17 @@ static void on_done(void *arg)
 	strs_finish(&l->items);
 }
 
-static int start(struct server_core *core, struct req *r, struct err *e)
+/*
+ * {host, check, item} -> {parts: [{name, command, lines, omitted, problem}]}
+ *
+ * Without `item`, the look is about the items that are not ok and the entries that drifted; if
+ * there are none, about everything. `lines` are the last ones, and `omitted` counts those before
+ * them. `lines` and `problem` come from the host, with secrets replaced. Nothing is stored.
+ * ERR_MISSING if there is no such host or check, or the check has no look.
+ */
+int handle_look(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	const char *host = req_str(r, "host", e), *check = host ? req_str(r, "check", e) : NULL;
 	const char *item = doc_get_str(r->args, "item", "");
 	const struct check *c;
@@ -300,12 +312,4 @@ static int start(struct server_core *core, struct req *r, struct err *e)
 		.on_done = on_done,
 		.arg = l});
 	return 0;
-}
-
-void look_request(struct server_core *core, struct req *r)
-{
-	struct err e;
-
-	if (start(core, r, &e))
-		req_fail(r, &e);
 }

@@ -54,11 +54,11 @@ approve_reviewed "$id" "$host" >"$tmp/answer" 2>&1 &
 pid=$!
 exec 3>"$tmp/hold" # opens once the verify command reads it
 is "$(proposal_state "$id")" applied
-refused 5 "nothing to commit" "$opsdeck" commit "$id"
-refused 6 "another change is being applied" approve_reviewed "$id" "$host"
+refused 6 "a change is being applied" "$opsdeck" commit "$id"
+refused 6 "a change is being applied" approve_reviewed "$id" "$host"
 refused 5 "is applied" "$opsdeck" review "$id" --reject "too late"
-refused 5 "nothing to reconcile" "$opsdeck" reconcile "$id" "too early"
-refused 6 "accept when it is done" "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown x
+refused 6 "a change is being applied" "$opsdeck" reconcile "$id" "too early"
+refused 6 "a change is being applied" "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown x
 rc=0
 "$opsdeck" review "$other" --approve --plan "$other_plan" --shown "$other_shown" --rationale x \
 	>/dev/null 2>&1 || rc=$?

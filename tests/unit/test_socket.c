@@ -73,7 +73,12 @@ static void news(struct server_core *core, struct req *r)
 	socket_want_news(r);
 }
 
-static req_handler *handlers[REQUEST_COUNT];
+static void (*handlers[REQUEST_COUNT])(struct server_core *core, struct req *r);
+
+static void dispatch(struct req *r)
+{
+	handlers[r->request](r->core, r);
+}
 
 static int audit(struct server_core *core, const struct req *r, const char *what,
 	const char *subject, bool allowed, struct doc *detail, struct err *e)
@@ -111,7 +116,7 @@ static int set_up(void **state)
 	f->core.clock = &f->clock;
 	f->core.loop = loop_new(f->core.clock);
 	f->server = socket_server_new(&(struct socket_spec){.core = &f->core,
-		.handlers = handlers,
+		.dispatch = dispatch,
 		.listen_fd = -1,
 		.audit = audit,
 		.idle = on_idle,
@@ -432,7 +437,7 @@ static void one_uid_has_few_connections(void **state)
 	assert_int_equal(sock_listen(&listener, path, 0600, &e), 0);
 	f->core.on_demand = true; /* this uid is an operator then */
 	f->server = socket_server_new(&(struct socket_spec){
-		.core = &f->core, .handlers = handlers, .listen_fd = listener, .audit = audit});
+		.core = &f->core, .dispatch = dispatch, .listen_fd = listener, .audit = audit});
 	for (int i = 0; i <= last; i++) {
 		assert_int_equal(sock_connect(&fds[i], path, &e), 0);
 		turn(f);
