@@ -109,11 +109,12 @@ static void refresh(void *arg)
 /* Put a socket first, and forget those that are gone. Return false if it was first already. */
 static bool learn(struct ssh_agents *a, const char *socket)
 {
-	CLEANUP(strs_finish) struct strs old = a->sockets;
+	CLEANUP(strs_finish) struct strs old = {0};
 
 	if (!str_starts(socket, "/") || strlen(socket) >= PATH_MAX ||
-		(old.n && str_eq(old.v[0], socket)))
+		(a->sockets.n && str_eq(a->sockets.v[0], socket)))
 		return false;
+	old = a->sockets;
 	a->sockets = (struct strs){0};
 	strs_add(&a->sockets, socket);
 	for (size_t i = 0; i < old.n && a->sockets.n < AGENTS_MAX; i++)
