@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/cleanup.h"
 #include "base/err.h"
 #include "model/request.h"
 
@@ -40,6 +41,7 @@ struct doc *client_hello(void);
 struct doc *client_hello_as_agent(void);
 /* Drops open requests without calling back. */
 void client_close(struct client *c);
+DEFINE_CLEANUP(struct client, client_close)
 
 /* result and progress are borrowed for the call. error is NULL if the request succeeded. */
 typedef void client_answer_fn(void *arg, const struct doc *result, const struct err *error);

@@ -4,9 +4,9 @@
 #include "base/strs.h"
 #include "client/client.h"
 #include "cmd/ask.h"
-#include "cmd/cmd.h"
-#include "cmd/incoming.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
+#include "cmd/preview.h"
 #include "codec/doc.h"
 
 static const struct cmd_option opt_tip = {
@@ -42,17 +42,18 @@ static int show_and_ask(struct cmd *c, struct client *client, struct err *e)
 	if (client_read_pages(client, REQUEST_INCOMING, NULL, &in, e))
 		return -1;
 	incoming_text(&text, in);
-	read = ask_read(buf_str(&text), text.len);
+	read = console_page(buf_str(&text), text.len);
 	if (!incoming_waits(in))
 		out_printf("nothing to accept\n");
 	else if (!read)
 		out_printf("left as it is: only what was shown can be accepted\n");
-	else if (!ask_possible())
+	else if (!console_is_terminal())
 		rc = err_set(e, ERR_INPUT,
 			"without a terminal accept wants --tip %s --shown %s, once you have read "
 			"it",
 			doc_get_str(in, "tip", ""), doc_get_str(in, "shown", ""));
-	else if (ask_word("\ntype accept to work from this commit; anything else leaves it:",
+	else if (console_ask_word(
+			 "\ntype accept to work from this commit; anything else leaves it:",
 			 "accept"))
 		rc = accept_tip(
 			c, client, doc_get_str(in, "tip", ""), doc_get_str(in, "shown", ""), e);

@@ -1,52 +1,21 @@
 #include "config.h"
 
-#include "cmd/adopt.h"
-
 #include <string.h>
 
 #include "base/buf.h"
 #include "client/client.h"
 #include "client/sign.h"
 #include "cmd/ask.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
+#include "cmd/preview.h"
 #include "codec/doc.h"
-#include "codec/pages.h"
 
 static const struct cmd_option opt_path = {
 	.name = "path",
 	.arg = "FILE",
 	.help = "only this file of a watched folder",
 };
-
-void adopt_text(struct buf *out, const struct doc *d)
-{
-	const struct doc *paths = doc_get(d, "paths"), *problems = doc_get(d, "problems");
-	size_t files = 0;
-
-	for (size_t i = 0; i < doc_len(paths); i++) {
-		const struct doc *p = doc_at(paths, i);
-
-		buf_addf(out, "--- %s %s%s\n", doc_get_str(p, "status", "?"),
-			doc_get_str(p, "path", "?"),
-			doc_get_bool(p, "continued", false) ? " (continued)" : "");
-		if (doc_get(p, "also")) {
-			buf_adds(out, "=== ");
-			paging_also(out, p);
-			buf_addc(out, '\n');
-		}
-		if (!doc_get_bool(p, "continued", false))
-			files += 1 + doc_len(doc_get(p, "also"));
-		out_add_diff(out, doc_get(p, "diff"));
-	}
-	for (size_t i = 0; i < doc_len(problems); i++) {
-		const struct doc *p = doc_at(problems, i);
-
-		buf_addf(out, "! %s %s: %s\n", doc_get_str(p, "host", ""),
-			doc_get_str(p, "check", ""), doc_get_str(p, "problem", ""));
-	}
-	buf_addf(out, "%zu reference files would change\n", files);
-}
 
 static int adopt(struct cmd *c, struct client *client, const char *shown, const char *rationale,
 	struct err *e)
@@ -67,11 +36,11 @@ static int adopt(struct cmd *c, struct client *client, const char *shown, const 
 
 static int ask(struct cmd *c, struct client *client, const char *shown, struct err *e)
 {
-	CLEANUP_FREE char *words = ask_line("\nwhy, in your own words (nothing leaves it):");
+	CLEANUP_FREE char *words = console_ask("\nwhy, in your own words (nothing leaves it):");
 	int rc = 0;
 
 	if (words && words[strspn(words, " \t")] &&
-		ask_word("type adopt to commit this as the reference:", "adopt"))
+		console_ask_word("type adopt to commit this as the reference:", "adopt"))
 		rc = adopt(c, client, shown, words, e);
 	else
 		out_printf("left as it is\n");
@@ -98,11 +67,11 @@ static int look(struct cmd *c, struct client *client, struct err *e)
 		out_json(d);
 	} else {
 		adopt_text(&text, d);
-		read = ask_read(buf_str(&text), text.len);
+		read = console_page(buf_str(&text), text.len);
 		buf_finish(&text);
 		if (!read)
 			out_printf("left as it is: only what was shown can be adopted\n");
-		else if (doc_len(doc_get(d, "paths")) && ask_possible())
+		else if (doc_len(doc_get(d, "paths")) && console_is_terminal())
 			rc = ask(c, client, doc_get_str(d, "shown", ""), e);
 		else if (doc_len(doc_get(d, "paths")))
 			out_printf("shown %s\n", doc_get_str(d, "shown", ""));

@@ -16,7 +16,7 @@
 #include "base/strs.h"
 #include "cmd/out.h"
 
-bool ask_possible(void)
+bool console_is_terminal(void)
 {
 	return isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
 }
@@ -54,7 +54,7 @@ static bool page(const char *s, size_t n, bool offer_rest)
 	size_t at = 0;
 	bool stopped = false, rest = false;
 
-	if (!ask_possible() || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_row < 3 ||
+	if (!console_is_terminal() || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_row < 3 ||
 		!size.ws_col) {
 		out_text(s, n);
 		return true;
@@ -71,7 +71,7 @@ static bool page(const char *s, size_t n, bool offer_rest)
 			CLEANUP_FREE char *question = xasprintf(
 				"-- %zu%%; enter: go on, %sq: stop reading --", at * 100 / safe.len,
 				offer_rest ? "a: print the rest, " : "");
-			CLEANUP_FREE char *answer = ask_line(question);
+			CLEANUP_FREE char *answer = console_ask(question);
 
 			rest = offer_rest && str_eq(answer, "a");
 			stopped = !rest && (!answer || *answer);
@@ -80,17 +80,17 @@ static bool page(const char *s, size_t n, bool offer_rest)
 	return !stopped;
 }
 
-bool ask_read(const char *s, size_t n)
+bool console_page(const char *s, size_t n)
 {
 	return page(s, n, false);
 }
 
-bool ask_skim(const char *s, size_t n)
+bool console_skim(const char *s, size_t n)
 {
 	return page(s, n, true);
 }
 
-char *ask_line(const char *question)
+char *console_ask(const char *question)
 {
 	char *line = NULL;
 	size_t cap = 0;
@@ -110,19 +110,26 @@ char *ask_line(const char *question)
 	return line;
 }
 
-bool ask_word(const char *question, const char *word)
+bool console_ask_word(const char *question, const char *word)
 {
-	CLEANUP_FREE char *line = ask_line(question);
+	CLEANUP_FREE char *line = console_ask(question);
 
 	return str_eq(line, word);
 }
 
-bool ask_secret(const char *question, char *out, size_t size)
+int console_confirm(const char *question, const char *refusal, struct err *e)
+{
+	if (!console_is_terminal())
+		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
+	return console_ask_word(question, "yes") ? 0 : err_set(e, ERR_REFUSED, "%s", refusal);
+}
+
+bool console_ask_secret(const char *question, char *out, size_t size)
 {
 	struct termios was, quiet;
 	ssize_t n;
 
-	if (!ask_possible() || tcgetattr(STDIN_FILENO, &was))
+	if (!console_is_terminal() || tcgetattr(STDIN_FILENO, &was))
 		return false;
 	/* ^C only ends the line, so that echo is on again before it ends the program. */
 	quiet = was;

@@ -4,7 +4,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/place.h"
 #include "estate/intent.h"
 

@@ -4,7 +4,7 @@
 
 #include "base/strs.h"
 #include "cmd/check_dir.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "estate/intent.h"
 #include "author/check_lint.h"
 

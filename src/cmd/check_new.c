@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "cmd/check_dir.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "estate/intent.h"
 #include "author/check_skeleton.h"

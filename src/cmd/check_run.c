@@ -1,7 +1,7 @@
 #include "config.h"
 
 #include "cmd/check_record.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "codec/json.h"

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "cmd/check_dir.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 
 static int run_check_table(struct cmd *c, struct err *e)
 {

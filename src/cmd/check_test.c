@@ -6,7 +6,7 @@
 #include "base/file.h"
 #include "base/strs.h"
 #include "cmd/check_dir.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "author/check_folder.h"
 #include "author/check_test.h"
 

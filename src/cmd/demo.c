@@ -2,7 +2,7 @@
 
 #include <unistd.h>
 
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "demo/demo.h"
 

@@ -1,31 +1,26 @@
 #include "config.h"
 
-#include <fcntl.h>
+#include "cmd/enrol.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/clock.h"
 #include "base/mem.h"
 #include "client/client.h"
 #include "client/sign.h"
-#include "cmd/adopt.h"
 #include "cmd/ask.h"
 #include "cmd/enrol_int.h"
 #include "cmd/out.h"
+#include "cmd/preview.h"
 #include "codec/diff.h"
 #include "core/roles.h"
 #include "model/snapshot.h"
+#include "model/summary.h"
+#include "store/read.h"
 
 #define DIFF_CONTEXT 5 /* enough to show whose entry changes */
-
-static const struct cmd_option opt_all = {
-	.name = "all",
-	.help = "all hosts of the fleet",
-};
-static const struct cmd_option opt_no_sudo = {
-	.name = "no-sudo",
-	.help = "only look at the hosts, and never call sudo there",
-};
 
 static void enrol_finish(struct enrol *en)
 {
@@ -53,7 +48,6 @@ static void enrol_finish(struct enrol *en)
 	doc_free(en->server_keys);
 	free(en->me);
 	own_ssh_free(en->ssh);
-	client_close(en->client);
 }
 
 static bool any_left(const struct enrol *en)
@@ -65,9 +59,9 @@ static bool any_left(const struct enrol *en)
 static bool agreed(
 	const struct enrol *en, const struct buf *text, const char *question, const char *word)
 {
-	if (!cmd_option(en->cmd, &opt_yes))
-		return ask_skim(buf_str(text), text->len) && ask_possible() &&
-		       ask_word(question, word);
+	if (!en->options->assume_yes)
+		return console_skim(buf_str(text), text->len) && console_is_terminal() &&
+		       console_ask_word(question, word);
 	out_text(buf_str(text), text->len);
 	return true;
 }
@@ -76,12 +70,9 @@ static bool agreed(
 
 static int look(struct enrol *en, struct err *e)
 {
-	const char *file = cmd_option(en->cmd, &opt_from_ssh_config);
-
-	if (cmd_connect(en->cmd, &en->client, e) ||
-		client_call(en->client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
+	if (client_call(en->client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
 		client_call(en->client, REQUEST_INFO, NULL, NULL, NULL, &en->server, e) ||
-		enrol_read_repo(en, e) || own_ssh_new(&en->ssh, str_empty(file) ? NULL : file, e) ||
+		enrol_read_repo(en, e) || own_ssh_new(&en->ssh, en->options->ssh_config, e) ||
 		enrol_choose(en, e))
 		return -1;
 	out_printf("Enrolling %zu host%s. You can leave with ^C and run this again. opsdeck will:\n"
@@ -157,7 +148,7 @@ static int confirm(struct enrol *en, struct err *e)
 		out_text(buf_str(&text), text.len);
 	if (yes)
 		return 0;
-	if (!ask_possible())
+	if (!console_is_terminal())
 		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
 	return err_set(e, ERR_REFUSED, "nothing was changed");
 }
@@ -265,14 +256,16 @@ static struct doc *report_host(struct enrol_host *h, const struct snapshot *snap
 	return d;
 }
 
-static int report(struct doc **out, struct enrol *en, struct err *e)
+static int report_hosts(struct doc **out, struct enrol *en, struct err *e)
 {
+	CLEANUP(reader_closep) struct reader *reader = NULL;
 	struct snapshot *snap;
 	struct doc *hosts;
 	size_t failed = 0;
 
-	if (cmd_snapshot(en->cmd, &snap, e))
+	if (reader_open(&reader, en->options->state, e) || reader_snapshot(reader, &snap, e))
 		return -1;
+	summary_update(snap, clock_wall(clock_system()));
 	*out = doc_new_map();
 	doc_set_str(*out, "accepted", snap->accepted);
 	doc_set(*out, "hosts", hosts = doc_new_list());
@@ -290,39 +283,14 @@ static int report(struct doc **out, struct enrol *en, struct err *e)
 	return 0;
 }
 
-static int run_enrol(struct cmd *c, struct err *e)
+int enrol_run(struct doc **report, struct client *client, const struct enrol_options *options,
+	struct err *e)
 {
-	struct enrol en = {
-		.cmd = c, .all = cmd_option(c, &opt_all), .no_sudo = cmd_option(c, &opt_no_sudo)};
-	CLEANUP(doc_freep) struct doc *result = NULL;
-	int json = -1, rc;
+	CLEANUP(enrol_finish)
+	struct enrol en = {.options = options, .client = client, .me = user_name(geteuid())};
 
-	if (!cmd_option(c, &opt_all) == !c->arg_count)
-		return err_set(
-			e, ERR_INPUT, "usage: opsdeck enrol HOST..., or opsdeck enrol --all");
-	/* With --json, the review and the questions go to stderr. */
-	if (cmd_json(c) && (json = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3)) >= 0)
-		dup2(STDERR_FILENO, STDOUT_FILENO);
-	en.me = user_name(geteuid());
-	rc = look(&en, e) || (any_left(&en) && change(&en, e)) ? -1 : report(&result, &en, e);
-	enrol_finish(&en);
-	if (json >= 0) {
-		fflush(stdout);
-		dup2(json, STDOUT_FILENO);
-		close(json);
-		if (result)
-			out_json(result);
-	}
-	return rc;
+	*report = NULL;
+	if (look(&en, e) || (any_left(&en) && change(&en, e)))
+		return -1;
+	return report_hosts(report, &en, e);
 }
-
-const struct cmd_row cmd_enrol = {
-	.name = "enrol",
-	.args = "HOST... | --all",
-	.help = "bring hosts in: keys, checks, sudoers file and first references",
-	.group = GROUP_ESTATE,
-	.options = OPTIONS(&opt_all, &opt_no_sudo, &opt_from_ssh_config, &opt_yes, &opt_json),
-	.max_args = ANY_ARGS,
-	.needs_place = true,
-	.run = run_enrol,
-};

@@ -7,10 +7,11 @@
 #include "base/mem.h"
 #include "change/intake.h"
 #include "client/client.h"
+#include "cmd/enrol.h"
 #include "cmd/enrol_int.h"
-#include "cmd/incoming.h"
-#include "cmd/setup_text.h"
-#include "cmd/worktree.h"
+#include "cmd/preview.h"
+#include "cmd/setup_accounts.h"
+#include "estate/fleet_edit.h"
 
 /* ---- the operator's git ---- */
 
@@ -44,7 +45,7 @@ static int transfer(const struct enrol *en, bool push, struct err *e)
 	const char *repo = doc_get_str(en->server, "repo", ""), *side = push ? "receive" : "upload";
 	CLEANUP_FREE char *url = xasprintf("file://%s", repo);
 	CLEANUP_FREE char *program = xasprintf("--%s-pack=%sgit-%s-pack", side,
-		en->cmd->place.system ? "sudo -n -u " SETUP_SERVER " " : "", side);
+		en->options->system ? "sudo -n -u " SETUP_SERVER " " : "", side);
 	const char *const pushing[] = {"push", "-q", program, url, "HEAD", NULL};
 	const char *const pulling[] = {
 		"pull", "-q", "--no-rebase", "--ff-only", program, url, NULL};
@@ -90,7 +91,7 @@ static int check_author(const struct enrol *en, struct err *e)
 
 int enrol_read_repo(struct enrol *en, struct err *e)
 {
-	en->dir = worktree_dir(en->cmd);
+	en->dir = xstrdup(en->options->worktree);
 	if (!en->dir)
 		return err_set(e, ERR_MISSING,
 			"there is no fleet.yml here: go to your clone of the ops repo");
@@ -148,7 +149,7 @@ int enrol_commit(struct enrol *en, struct err *e)
 	struct doc *in, *args;
 	int rc;
 
-	if (worktree_write_fleet(en->dir, &en->work_text, &en->new_text, e))
+	if (fleet_edit_save(en->dir, &en->work_text, &en->new_text, e))
 		return -1;
 	if (str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text)))
 		return 0;

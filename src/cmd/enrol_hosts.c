@@ -5,6 +5,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "cmd/enrol.h"
 #include "cmd/enrol_int.h"
 #include "codec/load.h"
 #include "core/roles.h"
@@ -44,17 +45,17 @@ static struct enrol_host *add_host(struct enrol *en, const char *word)
 
 static int add_hosts(struct enrol *en, struct err *e)
 {
-	const struct cmd *c = en->cmd;
+	const struct enrol_options *o = en->options;
 
-	for (size_t i = 0; en->all && i < en->fleet->host_count; i++)
+	for (size_t i = 0; o->all && i < en->fleet->host_count; i++)
 		if (en->fleet->hosts[i].transport != TRANSPORT_REPLAY)
 			add_host(en, en->fleet->hosts[i].name);
-	for (int i = 0; i < c->arg_count; i++) {
-		const struct enrol_host *h = add_host(en, c->args[i]);
+	for (size_t i = 0; i < o->host_count; i++) {
+		const struct enrol_host *h = add_host(en, o->hosts[i]);
 
 		if (!h)
 			return err_set(e, ERR_INPUT, "\"%.64s\" appears twice or is not " NAME_WANT,
-				c->args[i]);
+				o->hosts[i]);
 		if (h->host && h->host->transport == TRANSPORT_REPLAY)
 			return err_set(e, ERR_INPUT, "%s is a recording, not a host", h->name);
 	}

@@ -3,10 +3,11 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "cmd/enrol.h"
 #include "cmd/enrol_int.h"
 #include "cmd/out.h"
 #include "cmd/own_sudo.h"
-#include "cmd/setup_text.h"
+#include "cmd/setup_accounts.h"
 #include "estate/sudoers.h"
 #include "estate/sudoers_install.h"
 
@@ -142,7 +143,7 @@ static int job_init(
 	*j = (struct job){0};
 	for (int id = 0; h->machine && id < IDENTITY_COUNT; id++)
 		add_key(j, en, h, (enum identity)id);
-	if (h->machine && en->cmd->place.system)
+	if (h->machine && en->options->system)
 		own_ssh_extras(&j->ssh_config, en->ssh, h->machine);
 	if (j->ssh_config.len) {
 		buf_adds(&j->here, put_host);

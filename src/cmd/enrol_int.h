@@ -1,5 +1,5 @@
 /*
- * What the steps of `opsdeck enrol` share; enrol.c calls them in order. A step fails only if the
+ * What the steps of enrolment share; enrol.c calls them in order. A step fails only if the
  * whole run must stop. A host that fails gets an error, and later steps skip it.
  */
 #ifndef OPSDECK_CMD_ENROL_INT_H
@@ -10,12 +10,14 @@
 
 #include "base/buf.h"
 #include "base/err.h"
-#include "cmd/cmd.h"
 #include "cmd/own_ssh.h"
 #include "codec/doc.h"
 #include "estate/intent.h"
 #include "port/repo/repo.h"
 #include "sweep/scan.h"
+
+struct client;
+struct enrol_options;
 
 struct enrol_host {
 	char *name;
@@ -34,9 +36,8 @@ struct enrol_host {
 };
 
 struct enrol {
-	struct cmd *cmd;
-	bool all, no_sudo; /* options */
-	struct client *client;
+	const struct enrol_options *options;
+	struct client *client; /* borrowed */
 	struct own_ssh *ssh;
 	char *me;
 	struct doc *server;	 /* the answer to `info` */

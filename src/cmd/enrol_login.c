@@ -151,8 +151,9 @@ static void confirm_keys(const struct batch *unknown)
 			out_printf("\nThese host keys are not in your known_hosts:\n");
 		show_key(unknown->v[i]);
 	}
-	if (shown && ask_possible() &&
-		ask_word("Compare them with the hosts' consoles. Type yes to trust them:", "yes"))
+	if (shown && console_is_terminal() &&
+		console_ask_word(
+			"Compare them with the hosts' consoles. Type yes to trust them:", "yes"))
 		return;
 	for (size_t i = 0; i < unknown->n; i++) {
 		struct machine *m = unknown->v[i];
@@ -239,7 +240,7 @@ static void after_refusal(const struct enrol *en, struct enrol_host *h)
 	CLEANUP(buf_finish) struct buf input = {0};
 
 	err_prefix(&h->error, "no key lets you in (see ssh-add and ssh-copy-id)");
-	if (!doc_len(en->server_keys) || !ask_possible())
+	if (!doc_len(en->server_keys) || !console_is_terminal())
 		return;
 	out_printf("Logging in to %s:\n", h->name);
 	strs_split(&argv, "/bin/sh\n-c\nexec \"$@\" 2>/dev/null\nsh", '\n');

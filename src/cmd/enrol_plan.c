@@ -5,8 +5,9 @@
 #include "base/clock.h"
 #include "base/loop.h"
 #include "base/mem.h"
+#include "cmd/enrol.h"
 #include "cmd/enrol_int.h"
-#include "cmd/setup_text.h"
+#include "cmd/setup_accounts.h"
 #include "codec/yaml.h"
 #include "estate/fleet.h"
 #include "estate/sudoers.h"
@@ -33,7 +34,7 @@ static int scan(struct enrol *en, struct err *e)
 {
 	struct scan_spec spec = {.loop = loop_new(clock_system()),
 		.catalogue = en->accepted->catalogue,
-		.self = en->cmd->self,
+		.self = en->options->self,
 		.hosts = xcalloc(en->host_count + 1, sizeof *spec.hosts)};
 	struct enrol_host *h;
 	int rc;
@@ -153,9 +154,9 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 {
 	bool none = h->host->sudo == SUDO_NONE;
 
-	if (en->no_sudo && !(h->implied && h->host->has_found))
+	if (en->options->no_sudo && !(h->implied && h->host->has_found))
 		none = true;
-	else if (!h->implied && !en->all)
+	else if (!h->implied && !en->options->all)
 		none = false;
 	if (none && h->host->has_found && host_uses_sudo(h->host))
 		strs_add(&h->notes, SUDOERS_FILE " is no longer used: remove it there");

@@ -7,7 +7,7 @@
 
 #include "base/file.h"
 #include "base/safe.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "model/snapshot.h"
 
 static void add_family(struct buf *out, const char *name, const char *help)

@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "estate/finding.h"

@@ -2,7 +2,7 @@
 
 #include "base/file.h"
 #include "client/client.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "estate/intent.h"

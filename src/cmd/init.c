@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include "cmd/init.h"
+
 #include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
@@ -12,13 +14,10 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "cmd/cmd.h"
 #include "cmd/init_ansible.h"
 #include "cmd/init_files.h"
-#include "cmd/init_keys.h"
 #include "cmd/init_ssh.h"
 #include "cmd/out.h"
-#include "cmd/worktree.h"
 #include "codec/doc.h"
 #include "estate/fleet.h"
 #include "estate/fleet_edit.h"
@@ -27,21 +26,6 @@
 
 #define NAME_MAX_LEN 63
 #define LEFT_OUT_SHOWN 40
-
-static const struct cmd_option opt_from_ansible = {
-	.name = "from-ansible",
-	.arg = "[FILE]",
-	.help = "take the hosts of an Ansible inventory",
-};
-static const struct cmd_option opt_run = {
-	.name = "run",
-	.help = "let Ansible run the inventory's scripts and plugins",
-};
-static const struct cmd_option opt_known_hosts = {
-	.name = "known-hosts",
-	.arg = "FILE",
-	.help = "copy the fleet's host keys from this file",
-};
 
 /* This machine's short host name, or "here" if it is not valid in fleet.yml. Heap. */
 static char *machine_name(void)
@@ -75,6 +59,11 @@ static bool has_file(const char *dir, const char *name)
 	return file_exists(path);
 }
 
+bool init_is_ops_repo(const char *dir)
+{
+	return has_file(dir, "fleet.yml");
+}
+
 static int make_repo(
 	const char *dir, const char *name, const char *hosts, bool *made, struct err *e)
 {
@@ -98,20 +87,19 @@ static int make_repo(
 
 static int refuse_others(const char *dir, struct err *e)
 {
-	if (has_file(dir, ".git") && !has_file(dir, "fleet.yml"))
+	if (has_file(dir, ".git") && !init_is_ops_repo(dir))
 		return err_set(e, ERR_CONFLICT,
 			"%s is a repository without a fleet.yml: an ops repo wants one of its own",
 			dir);
 	return 0;
 }
 
-/* ---- arguments ---- */
+/* ---- hosts ---- */
 
-/* The arguments, and the hosts for the new fleet.yml. */
+/* The hosts for the new fleet.yml. */
 struct plan {
-	const char *dir;
-	const char *file; /* to read hosts from; NULL = the default */
-	char *ssh_config; /* `file` as an absolute path, if it is one for ssh */
+	const char *dir;  /* as the user wrote it */
+	char *ssh_config; /* the absolute path of the one that the user named, or NULL */
 	char *name;	  /* this machine's */
 	struct import_hosts found;
 	struct buf hosts;
@@ -125,59 +113,6 @@ static void plan_finish(struct plan *p)
 	buf_finish(&p->hosts);
 }
 
-static bool is_empty(const char *dir)
-{
-	CLEANUP(strs_finish) struct strs names = {0};
-
-	return !dir_list(&names, dir, NULL) && !names.n;
-}
-
-/* True if the argument is FILE, not DIR. An Ansible inventory can be a folder too. */
-static bool is_source(const struct cmd *c, const char *word)
-{
-	bool ansible = cmd_option(c, &opt_from_ansible);
-
-	if (file_is_dir(word))
-		return ansible && !has_file(word, "fleet.yml") && !is_empty(word);
-	return file_exists(word) || (ansible && str_eq(word, "-"));
-}
-
-/* Tell DIR and FILE apart; they may come in any order. */
-static int read_words(const struct cmd *c, struct plan *p, struct err *e)
-{
-	const char *ssh = cmd_option(c, &opt_from_ssh_config),
-		   *ansible = cmd_option(c, &opt_from_ansible), *from = ssh ? ssh : ansible;
-	int source = -1;
-
-	if (ssh && ansible)
-		return err_set(e, ERR_INPUT, "--from-ssh-config or --from-ansible, not both");
-	if (cmd_option(c, &opt_run) && !ansible)
-		return err_set(e, ERR_INPUT, "--run goes with --from-ansible only");
-	if (from && !*from) {
-		for (int i = 0; i < c->arg_count && source < 0; i++)
-			if (is_source(c, c->args[i]))
-				source = i;
-		if (source < 0 && c->arg_count > 1)
-			source = 1;
-	}
-	if (c->arg_count > 1 && source < 0)
-		return err_set(e, ERR_INPUT, "too many words: usage: opsdeck init DIR");
-	p->file = source >= 0 ? c->args[source] : str_empty(from) ? NULL : from;
-	for (int i = 0; i < c->arg_count; i++)
-		if (i != source)
-			p->dir = c->args[i];
-	if (p->dir)
-		return 0;
-	if (!from)
-		return err_set(e, ERR_INPUT, "usage: opsdeck init DIR");
-	p->dir = ".";
-	return is_empty(".") || has_file(".", "fleet.yml")
-		       ? 0
-		       : err_set(e, ERR_INPUT,
-				 "this folder is not empty: say which DIR the ops repo "
-				 "shall be made in");
-}
-
 static void tell_left_out(const struct strs *left_out)
 {
 	for (size_t i = 0; i < left_out->n && i < LEFT_OUT_SHOWN; i++)
@@ -186,17 +121,17 @@ static void tell_left_out(const struct strs *left_out)
 		out_note("left out: %zu more", left_out->n - LEFT_OUT_SHOWN);
 }
 
-static int find_hosts(const struct cmd *c, struct plan *p, struct err *e)
+static int find_hosts(const struct init_options *o, struct plan *p, struct err *e)
 {
-	const char *ansible = cmd_option(c, &opt_from_ansible);
+	bool ansible = o->source == INIT_FROM_ANSIBLE;
 
-	if (!ansible && !cmd_option(c, &opt_from_ssh_config))
+	if (o->source == INIT_NO_HOSTS)
 		return 0;
-	if (ansible ? init_from_ansible(&p->found, p->file, cmd_option(c, &opt_run), e)
-		    : init_from_ssh_config(&p->found, p->file, e))
+	if (ansible ? init_from_ansible(&p->found, o->file, o->run_inventory, e)
+		    : init_from_ssh_config(&p->found, o->file, e))
 		return -1;
-	if (!ansible && p->file)
-		p->ssh_config = realpath(p->file, NULL);
+	if (!ansible && o->file)
+		p->ssh_config = realpath(o->file, NULL);
 	tell_left_out(&p->found.left_out);
 	if (!p->found.n)
 		return err_set(e, ERR_MISSING, "no host was found that fleet.yml can take");
@@ -234,7 +169,7 @@ static void tell_hosts(const struct import_hosts *f)
 
 static void tell(const struct plan *p, const char *dir, bool made)
 {
-	bool bare = !has_file(dir, "fleet.yml");
+	bool bare = !init_is_ops_repo(dir);
 
 	if (!made || bare) {
 		out_printf(made	  ? "%s has a first commit, which watches this machine\n"
@@ -257,64 +192,43 @@ static int add_hosts(struct plan *p, char *dir, struct err *e)
 	CLEANUP(buf_finish) struct buf before = {0}, after = {0};
 	CLEANUP(doc_freep) struct doc *changes = doc_new_map();
 	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
-	int rc = intent_dir_read(dir, "fleet.yml", &before, e);
 
-	if (!rc)
-		rc = fleet_read(&fleet, buf_str(&before), before.len, "fleet.yml", e);
-	for (size_t i = 0; !rc && i < fleet->host_count; i++)
+	if (intent_dir_read(dir, "fleet.yml", &before, e) ||
+		fleet_read(&fleet, buf_str(&before), before.len, "fleet.yml", e))
+		return -1;
+	for (size_t i = 0; i < fleet->host_count; i++)
 		import_host_drop(&p->found, fleet->hosts[i].name);
+	if (!p->found.n) {
+		out_printf("%s has all of these hosts already: nothing was changed\n", dir);
+		return 0;
+	}
 	for (size_t i = 0; i < p->found.n; i++)
 		doc_set(changes, p->found.v[i].name, import_host_entry(&p->found.v[i]));
-	if (rc || fleet_edit(&after, buf_str(&before), before.len, "fleet.yml", changes, e) ||
-		worktree_write_fleet(dir, &before, &after, e)) {
-		rc = -1;
-	} else if (p->found.n) {
-		out_printf("added %zu host%s to %s/fleet.yml, not committed yet\n", p->found.n,
-			p->found.n == 1 ? "" : "s", dir);
-		tell_hosts(&p->found);
-		tell_next(p);
-	} else {
-		out_printf("%s has all of these hosts already: nothing was changed\n", dir);
-	}
-	return rc;
-}
-
-static int make(struct cmd *c, struct plan *p, struct err *e)
-{
-	bool made;
-	CLEANUP_FREE char *dir = NULL;
-	int rc;
-
-	if (refuse_others(p->dir, e) || find_hosts(c, p, e) || dir_make(p->dir, 0755, e))
+	if (fleet_edit(&after, buf_str(&before), before.len, "fleet.yml", changes, e) ||
+		fleet_edit_save(dir, &before, &after, e))
 		return -1;
-	dir = realpath(p->dir, NULL);
-	if (!dir)
-		return err_sys(e, errno, "%s", p->dir);
-	if (p->found.n && has_file(dir, "fleet.yml"))
-		rc = add_hosts(p, dir, e);
-	else if (!(rc = make_repo(dir, p->name, p->found.n ? buf_str(&p->hosts) : NULL, &made, e)))
-		tell(p, dir, made);
-	if (!rc && cmd_option(c, &opt_known_hosts))
-		rc = init_take_keys(c, cmd_option(c, &opt_known_hosts), dir, e);
-	return rc;
+	out_printf("added %zu host%s to %s/fleet.yml, not committed yet\n", p->found.n,
+		p->found.n == 1 ? "" : "s", dir);
+	tell_hosts(&p->found);
+	tell_next(p);
+	return 0;
 }
 
-static int run_init(struct cmd *c, struct err *e)
+int init_run(const struct init_options *options, struct err *e)
 {
-	struct plan p = {.name = machine_name()};
-	int rc = read_words(c, &p, e) ? -1 : make(c, &p, e);
+	CLEANUP(plan_finish) struct plan p = {.dir = options->dir, .name = machine_name()};
+	CLEANUP_FREE char *dir = NULL;
+	bool made;
 
-	plan_finish(&p);
-	return rc;
+	if (refuse_others(p.dir, e) || find_hosts(options, &p, e) || dir_make(p.dir, 0755, e))
+		return -1;
+	dir = realpath(p.dir, NULL);
+	if (!dir)
+		return err_sys(e, errno, "%s", p.dir);
+	if (p.found.n && init_is_ops_repo(dir))
+		return add_hosts(&p, dir, e);
+	if (make_repo(dir, p.name, p.found.n ? buf_str(&p.hosts) : NULL, &made, e))
+		return -1;
+	tell(&p, dir, made);
+	return 0;
 }
-
-const struct cmd_row cmd_init = {
-	.name = "init",
-	.args = "[DIR] [FILE]",
-	.help = "create an ops repo that watches this machine",
-	.group = GROUP_ESTATE,
-	.options = OPTIONS(
-		&opt_from_ansible, &opt_run, &opt_from_ssh_config, &opt_known_hosts, &opt_yes),
-	.max_args = 2,
-	.run = run_init,
-};

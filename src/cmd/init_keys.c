@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include "cmd/init_keys.h"
-
 #include <string.h>
 
 #include "base/buf.h"
@@ -9,7 +7,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "cmd/ask.h"
-#include "cmd/cmd.h"
+#include "cmd/init.h"
 #include "cmd/out.h"
 #include "codec/knownhosts.h"
 #include "estate/intent.h"
@@ -69,50 +67,28 @@ static size_t collect(struct buf *out, const struct fleet *fleet, const struct k
 	return hosts;
 }
 
-static int agreed(struct cmd *c, const struct buf *lines, size_t hosts, struct err *e)
-{
-	out_text(buf_str(lines), lines->len);
-	if (cmd_option(c, &opt_yes))
-		return 0;
-	if (!ask_possible())
-		return err_set(
-			e, ERR_INPUT, "without a terminal say --yes, once you have read them");
-	out_printf("keys of %zu hosts; ", hosts);
-	if (ask_word("type yes to trust them:", "yes"))
-		return 0;
-	return err_set(e, ERR_REFUSED, "no key was taken over");
-}
-
-static int take(struct cmd *c, const struct fleet *fleet, const struct known_hosts *from,
-	const char *path, struct err *e)
+int init_take_keys(
+	const char *repo, const char *file, const char *state, bool assume_yes, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf ours = {.max = FILE_MAX}, lines = {.max = FILE_MAX};
-	size_t hosts;
-	int rc = file_exists(path) ? file_read(&ours, path, FILE_MAX, e) : 0;
-
-	if (!rc) {
-		hosts = collect(&lines, fleet, from, &ours);
-		if (!hosts)
-			out_printf("no key to take over\n");
-		else if (!(rc = agreed(c, &lines, hosts, e))) {
-			buf_add(&ours, lines.data, lines.len);
-			rc = file_write(path, ours.data, ours.len, 0600, e);
-		}
-	}
-	return rc;
-}
-
-int init_take_keys(struct cmd *c, const char *file, const char *repo, struct err *e)
-{
-	CLEANUP_FREE char *state =
-		cmd_option(c, &opt_state) ? xstrdup(cmd_option(c, &opt_state)) : place_state(repo);
-	CLEANUP_FREE char *path = path_join(state, "known_hosts");
+	CLEANUP_FREE char *path = path_join(state, "known_hosts"), *question = NULL;
 	CLEANUP(known_hosts_freep) struct known_hosts *from = NULL;
 	CLEANUP(intent_freep) struct intent *in = NULL;
-	int rc = -1;
+	size_t hosts;
 
-	if (!intent_load_dir(&in, repo, intent_datadir(), NULL, e) && !load(&from, file, e) &&
-		!dir_make(state, 0750, e))
-		rc = take(c, in->fleet, from, path, e);
-	return rc;
+	if (intent_load_dir(&in, repo, intent_datadir(), NULL, e) || load(&from, file, e) ||
+		dir_make(state, 0750, e) ||
+		(file_exists(path) && file_read(&ours, path, FILE_MAX, e)))
+		return -1;
+	hosts = collect(&lines, in->fleet, from, &ours);
+	if (!hosts) {
+		out_printf("no key to take over\n");
+		return 0;
+	}
+	out_text(buf_str(&lines), lines.len);
+	question = xasprintf("keys of %zu hosts; type yes to trust them:", hosts);
+	if (!assume_yes && console_confirm(question, "no key was taken over", e))
+		return -1;
+	buf_add(&ours, lines.data, lines.len);
+	return file_write(path, ours.data, ours.len, 0600, e);
 }

@@ -3,7 +3,7 @@
 #include "agent/recon.h"
 #include "base/buf.h"
 #include "base/marks.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "model/request.h"

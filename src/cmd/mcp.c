@@ -4,7 +4,7 @@
 #include "agent/mcp.h"
 #include "base/clock.h"
 #include "base/file.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 
 static int open_store(void *arg, struct reader **out, struct err *e)
 {

@@ -3,7 +3,7 @@
 #include <math.h>
 #include <stdio.h>
 
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "model/forecast.h"

@@ -26,7 +26,7 @@ void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Print a diff from a server response in the same way. */
 void out_diff_doc(const struct doc *d);
-/* Append a diff or view for an operator to approve, not yet safe to show: for ask_read. */
+/* Append a diff or view for an operator to approve, not yet safe to show: for console_page. */
 void out_add_diff(struct buf *out, const struct doc *d);
 void out_add_view(struct buf *out, const struct view *v);
 

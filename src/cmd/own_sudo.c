@@ -61,7 +61,7 @@ static int answer_prompt(struct dialogue *d, struct err *e)
 	if (!first && !d->shared->worked) /* perhaps a typing error */
 		own_sudo_finish(d->shared);
 	prctl(PR_SET_DUMPABLE, 0); /* keep it from core files and the account's other programs */
-	given = *password || ask_secret(question, password, PASSWORD_MAX);
+	given = *password || console_ask_secret(question, password, PASSWORD_MAX);
 	send_text(d, password);
 	explicit_bzero(own, sizeof own);
 	buf_reset(&d->output);

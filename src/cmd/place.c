@@ -92,6 +92,13 @@ char *place_around(void)
 	return NULL;
 }
 
+char *place_worktree(const struct place *p)
+{
+	CLEANUP_FREE char *fleet = p->repo ? path_join(p->repo, "fleet.yml") : NULL;
+
+	return fleet && file_exists(fleet) ? xstrdup(p->repo) : place_around();
+}
+
 /* Like realpath, but also accepts a path that does not exist yet. Heap. */
 static char *absolute(const char *path)
 {

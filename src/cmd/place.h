@@ -33,5 +33,8 @@ char *place_state_of(const char *home, const char *repo);
 
 /* The current folder or its nearest parent that has both .git and fleet.yml. Heap, or NULL. */
 char *place_around(void);
+/* The folder in which an operator edits the ops repo: the repo itself if it has a work tree, or
+ * else the clone around the current folder. Heap, or NULL. */
+char *place_worktree(const struct place *p);
 
 #endif

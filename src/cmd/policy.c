@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "model/request.h"

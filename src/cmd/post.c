@@ -8,7 +8,7 @@
 #include "base/child.h"
 #include "base/clock.h"
 #include "base/file.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "codec/json.h"

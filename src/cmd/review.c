@@ -10,7 +10,7 @@
 #include "client/client.h"
 #include "client/sign.h"
 #include "cmd/ask.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "estate/view.h"
@@ -66,7 +66,7 @@ static int show(const struct review *r, bool *read, struct err *e)
 	}
 	out_add_view(&text, &v);
 	view_finish(&v);
-	*read = ask_read(buf_str(&text), text.len);
+	*read = console_page(buf_str(&text), text.len);
 	out_printf("\nstate %s\nplan  %s\nshown %s\n", doc_get_str(r->shown, "state", "?"),
 		doc_get_str(r->shown, "plan", ""), hash);
 	return 0;
@@ -153,8 +153,9 @@ static int reject(const struct review *r, const char *reason, struct err *e)
 /* Ask for the rationale. A single dot takes the proposer's, which was shown. Heap. */
 static char *ask_rationale(void)
 {
-	char *words = ask_line("\nwhy, in your own words (. takes the proposer's, and the commit "
-			       "says so; nothing leaves it):");
+	char *words =
+		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
+			    "says so; nothing leaves it):");
 
 	if (!words || !words[strspn(words, " \t")]) {
 		free(words);
@@ -177,7 +178,7 @@ static int ask_approval(const struct review *r, struct err *e)
 	}
 	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
 	out_printf("type %s to approve and apply it now;", word);
-	if (ask_word(" anything else leaves it:", word))
+	if (console_ask_word(" anything else leaves it:", word))
 		rc = approve(r, doc_get_str(r->shown, "plan", ""),
 			doc_get_str(r->shown, "shown", ""), rationale, confirm, e);
 	else
@@ -188,7 +189,7 @@ static int ask_approval(const struct review *r, struct err *e)
 static int ask_reject(const struct review *r, struct err *e)
 {
 	CLEANUP_FREE char *reason =
-		ask_line("reason (goes back to the proposer; nothing leaves it):");
+		console_ask("reason (goes back to the proposer; nothing leaves it):");
 	int rc = 0;
 
 	if (reason && reason[strspn(reason, " \t")])
@@ -205,9 +206,9 @@ static int ask(const struct review *r, bool read, struct err *e)
 
 	if (!str_eq(doc_get_str(r->shown, "state", ""), "proposed"))
 		return 0;
-	choice = ask_line(read ? "\n[a]pprove, [r]eject, or leave it (default):"
-			       : "\nonly what was shown can be approved; [r]eject, or leave it "
-				 "(default):");
+	choice = console_ask(read ? "\n[a]pprove, [r]eject, or leave it (default):"
+				  : "\nonly what was shown can be approved; [r]eject, or leave it "
+				    "(default):");
 	if (read && str_eq(choice, "a"))
 		rc = ask_approval(r, e);
 	else if (str_eq(choice, "r"))
@@ -230,7 +231,7 @@ static int read_and_ask(struct review *r, struct err *e)
 		out_json(r->shown);
 	} else {
 		rc = show(r, &read, e);
-		if (!rc && ask_possible())
+		if (!rc && console_is_terminal())
 			rc = ask(r, read, e);
 	}
 	doc_free(r->shown);

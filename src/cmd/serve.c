@@ -2,7 +2,7 @@
 
 #include "base/clock.h"
 #include "base/strs.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "server/server.h"
 
 static const struct cmd_option opt_on_demand = {

@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include "cmd/setup.h"
+
 #include <errno.h>
 #include <pwd.h>
 #include <stdlib.h>
@@ -15,8 +17,8 @@
 #include "base/sock.h"
 #include "base/strs.h"
 #include "cmd/ask.h"
-#include "cmd/cmd.h"
 #include "cmd/out.h"
+#include "cmd/setup_accounts.h"
 #include "cmd/setup_roles.h"
 #include "cmd/setup_steps.h"
 #include "cmd/tool.h"
@@ -27,37 +29,17 @@
 #define START_POLLS 400 /* 20 s */
 #define START_POLL_MS 50
 
-static const struct cmd_option opt_operators = {
-	.name = "operator",
-	.arg = "NAMES",
-	.help = "who may approve: logins or @groups, like max,@adm",
-};
-static const struct cmd_option opt_viewers = {
-	.name = "viewer",
-	.arg = "NAMES",
-	.help = "who may only look",
-};
-static const struct cmd_option opt_agents = {
-	.name = "agent",
-	.arg = "NAMES",
-	.help = "who may look and propose",
-};
-
 /* ---- what is wanted ---- */
 
-static int read_roles(const struct cmd *c, struct setup_roles *out, const char *path, struct err *e)
+static int read_roles(
+	const struct setup_options *o, struct setup_roles *out, const char *path, struct err *e)
 {
-	static const struct {
-		enum role role;
-		const struct cmd_option *option;
-	} named[] = {{ROLE_OPERATOR, &opt_operators}, {ROLE_VIEWER, &opt_viewers},
-		{ROLE_AGENT, &opt_agents}};
 	struct strs add[ROLE_COUNT] = {0};
 	int rc;
 
-	for (size_t i = 0; i < sizeof named / sizeof *named; i++)
-		if (cmd_option(c, named[i].option))
-			strs_split(&add[named[i].role], cmd_option(c, named[i].option), ',');
+	for (int i = 0; i < ROLE_COUNT; i++)
+		if (o->names[i])
+			strs_split(&add[i], o->names[i], ',');
 	rc = setup_roles_read(out, path, add, getenv("SUDO_USER"), e);
 	for (int i = 0; i < ROLE_COUNT; i++)
 		strs_finish(&add[i]);
@@ -88,25 +70,27 @@ static bool is_operator(const struct setup_roles *roles, const char *login)
 }
 
 /* Only an operator's: the new server accepts what is in there. */
-static int find_old(
-	const struct cmd *c, const struct setup_roles *roles, struct old *out, struct err *e)
+static int find_old(const struct setup_options *o, const struct setup_roles *roles, struct old *out,
+	struct err *e)
 {
-	const char *named = cmd_option(c, &opt_repo), *state = cmd_option(c, &opt_state);
 	const struct passwd *pw;
 	struct stat st;
 
-	out->repo = named ? realpath(named, NULL) : place_around();
+	if (!o->old_repo)
+		return 0;
+	out->repo = realpath(o->old_repo, NULL);
 	if (!out->repo)
-		return named ? err_sys(e, errno, "%s", named) : 0;
+		return err_sys(e, errno, "%s", o->old_repo);
 	if (stat(out->repo, &st))
 		return err_sys(e, errno, "%s", out->repo);
 	pw = getpwuid(st.st_uid);
 	if (!pw)
 		return err_set(e, ERR_INPUT, "the owner of %s has no account here", out->repo);
 	out->user = xstrdup(pw->pw_name);
-	out->state = state ? realpath(state, NULL) : place_state_of(pw->pw_dir, out->repo);
+	out->state = o->old_state ? realpath(o->old_state, NULL)
+				  : o->default_state(pw->pw_dir, out->repo);
 	if (!out->state)
-		return err_sys(e, errno, "%s", state);
+		return err_sys(e, errno, "%s", o->old_state);
 	if (!is_operator(roles, out->user))
 		return err_set(e, ERR_REFUSED,
 			"%s belongs to %s, who is no operator: run this in another folder",
@@ -189,17 +173,6 @@ static void show(const struct setup_steps *steps)
 	}
 }
 
-static int agreed(const struct cmd *c, struct err *e)
-{
-	if (cmd_option(c, &opt_yes))
-		return 0;
-	if (!ask_possible())
-		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
-	if (ask_word("\nType yes to run these commands:", "yes"))
-		return 0;
-	return err_set(e, ERR_REFUSED, "nothing was changed");
-}
-
 static int do_step(const struct setup_step *step, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -243,12 +216,13 @@ static int wait_for_server(const char *socket, struct err *e)
 	return err_prefix(e, "the server does not start; see `journalctl -u " SETUP_UNIT "`");
 }
 
-static int make(const struct cmd *c, const struct setup_steps *steps, struct err *e)
+static int make(const struct setup_options *o, const struct setup_steps *steps, struct err *e)
 {
 	if (!steps->n)
 		return 0;
 	show(steps);
-	if (agreed(c, e))
+	if (!o->assume_yes &&
+		console_confirm("\nType yes to run these commands:", "nothing was changed", e))
 		return -1;
 	for (size_t i = 0; i < steps->n; i++)
 		if (do_step(&steps->v[i], e))
@@ -294,7 +268,8 @@ static int ask_sudoers(struct child_result *r, const struct setup *s, const char
 }
 
 /* Only the server knows which fleet is accepted, so this comes after its start. */
-static int allow_checks(const struct cmd *c, const struct setup *s, size_t *changes, struct err *e)
+static int allow_checks(
+	const struct setup_options *o, const struct setup *s, size_t *changes, struct err *e)
 {
 	CLEANUP_FREE char *host = this_host(s->roles->file.state);
 	CLEANUP(child_result_finish) struct child_result text = {0}, script = {0};
@@ -306,7 +281,7 @@ static int allow_checks(const struct cmd *c, const struct setup *s, size_t *chan
 	if (!rc && text.out.len) {
 		setup_steps_checks(&steps, buf_str(&text.out), buf_str(&script.out));
 		*changes += steps.n;
-		rc = make(c, &steps, e);
+		rc = make(o, &steps, e);
 		setup_steps_finish(&steps);
 	}
 	return rc;
@@ -373,14 +348,15 @@ static void tell_next(const struct setup *s)
 			host);
 }
 
-static int finish(const struct cmd *c, const struct setup *s, size_t changes, struct err *e)
+static int finish(
+	const struct setup_options *o, const struct setup *s, size_t changes, struct err *e)
 {
 	if (!setup_has_systemd())
 		out_printf(
 			"systemd does not run here; start the server with: runuser -u " SETUP_SERVER
 			" -g " SETUP_VIEWERS " -- %s serve --config %s\n",
 			s->self, s->serve_yml);
-	else if (wait_for_server(s->roles->file.socket, e) || allow_checks(c, s, &changes, e))
+	else if (wait_for_server(s->roles->file.socket, e) || allow_checks(o, s, &changes, e))
 		return -1;
 	out_printf(changes ? "The server is set up. New members of its groups must log in again.\n"
 			   : "Nothing to do: the server is set up.\n");
@@ -389,11 +365,10 @@ static int finish(const struct cmd *c, const struct setup *s, size_t changes, st
 	return 0;
 }
 
-static int setup(struct cmd *c, struct setup *s, struct err *e)
+static int set_up(const struct setup_options *o, const struct setup *s, struct err *e)
 {
 	bool takes_over = s->old_repo && !setup_has_store(s->roles->file.state);
-	struct setup_steps steps;
-	int rc;
+	CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
 
 	if (!s->git.receive || !s->git.upload)
 		return err_set(e, ERR_MISSING, "git is not installed");
@@ -402,50 +377,34 @@ static int setup(struct cmd *c, struct setup *s, struct err *e)
 	if (takes_over)
 		out_printf("! The server gets its own SSH keys, so all hosts must be enrolled "
 			   "again.\n");
-	rc = make(c, &steps, e);
-	if (!rc)
-		rc = finish(c, s, steps.n, e);
-	if (!rc && takes_over)
+	if (make(o, &steps, e) || finish(o, s, steps.n, e))
+		return -1;
+	if (takes_over)
 		tell_next(s);
-	setup_steps_finish(&steps);
-	return rc;
+	return 0;
 }
 
-static int run_setup(struct cmd *c, struct err *e)
+int setup_run(const struct setup_options *o, struct err *e)
 {
-	const char *config = cmd_option(c, &opt_config);
-	struct setup_roles roles;
-	struct old old = {0};
-	struct setup s = {
-		.roles = &roles, .serve_yml = config ? config : SERVE_FILE_SYSTEM, .self = c->self};
-	int rc;
+	const char *serve_yml = o->serve_yml ? o->serve_yml : SERVE_FILE_SYSTEM;
+	CLEANUP_FREE char *receive = tool_find("git-receive-pack");
+	CLEANUP_FREE char *upload = tool_find("git-upload-pack");
+	CLEANUP(setup_roles_finish) struct setup_roles roles = {0};
+	CLEANUP(old_finish) struct old old = {0};
+	struct setup s;
 
 	if (geteuid())
 		return err_set(e, ERR_REFUSED, "setup makes accounts: run `sudo opsdeck setup`");
-	if (read_roles(c, &roles, s.serve_yml, e))
+	if (read_roles(o, &roles, serve_yml, e) || find_old(o, &roles, &old, e) ||
+		take_over(&roles, &old, e))
 		return -1;
-	rc = find_old(c, &roles, &old, e) ? -1 : take_over(&roles, &old, e);
-	if (!rc) {
-		s.git = (struct setup_git){
-			tool_find("git-receive-pack"), tool_find("git-upload-pack")};
-		s.old_repo = old.repo;
-		s.old_state = old.state;
-		s.old_user = old.user;
-		s.old_remote = old.remote;
-		rc = setup(c, &s, e);
-		free(s.git.receive);
-		free(s.git.upload);
-	}
-	old_finish(&old);
-	setup_roles_finish(&roles);
-	return rc;
+	s = (struct setup){.roles = &roles,
+		.serve_yml = serve_yml,
+		.self = o->self,
+		.git = {.receive = receive, .upload = upload},
+		.old_repo = old.repo,
+		.old_state = old.state,
+		.old_user = old.user,
+		.old_remote = old.remote};
+	return set_up(o, &s, e);
 }
-
-const struct cmd_row cmd_setup = {
-	.name = "setup",
-	.args = "",
-	.help = "make this machine the bastion: run the server as a service",
-	.group = GROUP_SERVER,
-	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_yes),
-	.run = run_setup,
-};

@@ -15,6 +15,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "client/client.h"
+#include "cmd/setup_accounts.h"
 #include "cmd/setup_roles.h"
 #include "core/roles.h"
 #include "estate/sudoers.h"

@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "cmd/setup_accounts.h"
 #include "cmd/setup_roles.h"
 #include "core/roles.h"
 #include "server/ask.h"

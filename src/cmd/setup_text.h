@@ -9,11 +9,6 @@
 
 struct buf;
 
-#define SETUP_SERVER "opsdeck"
-#define SETUP_LOOK "opsdeck-look"
-#define SETUP_APPLY "opsdeck-apply"
-#define SETUP_VIEWERS "opsdeck-viewers" /* the unit's group: its members can read the store */
-
 /* Where git's two server programs are: sudoers needs absolute paths. */
 struct setup_git {
 	char *receive, *upload; /* git-receive-pack, git-upload-pack */

@@ -1,7 +1,7 @@
 #include "config.h"
 
 #include "client/client.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 
 #define END_MS 30000
 

@@ -4,10 +4,9 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "cmd/place.h"
-#include "cmd/worktree.h"
 #include "core/roles.h"
 #include "estate/sudoers.h"
 #include "estate/sudoers_install.h"
@@ -59,7 +58,7 @@ static int load_commit(const char *dir, const char *commit, struct intent **out,
 
 static int load(struct cmd *c, struct intent **out, struct err *e)
 {
-	CLEANUP_FREE char *dir = worktree_dir(c), *commit = NULL;
+	CLEANUP_FREE char *dir = place_worktree(&c->place), *commit = NULL;
 	int rc = -1;
 
 	if (!dir && c->place.repo && !c->place.system)

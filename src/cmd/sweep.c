@@ -8,7 +8,7 @@
 #include "base/hash.h"
 #include "base/marks.h"
 #include "base/mem.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "estate/finding.h"

@@ -3,7 +3,7 @@
 #include "base/strs.h"
 #include "client/client.h"
 #include "cmd/ask.h"
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 
@@ -76,9 +76,10 @@ static int fetch(struct cmd *c, struct client *client, struct err *e)
 		out_json(d);
 	} else {
 		print(d);
-		if (!str_eq(known, "known") && !str_eq(known, "revoked") && ask_possible() &&
-			ask_word("compare it with what the host's console says; type its name to "
-				 "trust it:",
+		if (!str_eq(known, "known") && !str_eq(known, "revoked") && console_is_terminal() &&
+			console_ask_word(
+				"compare it with what the host's console says; type its name to "
+				"trust it:",
 				owner(d)))
 			rc = accept_key(c, client, d, e) ? -1 : doc_get(d, "jump") != NULL;
 	}

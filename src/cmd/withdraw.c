@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "cmd/out.h"
 #include "codec/doc.h"
 #include "model/request.h"

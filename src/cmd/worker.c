@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "cmd/cmd.h"
+#include "cmd/common.h"
 #include "judge/worker.h"
 
 static int run_worker(struct cmd *c, struct err *e)

@@ -4,9 +4,12 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
+#include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/yaml.h"
 
@@ -358,4 +361,21 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 			"its own");
 	doc_free(top);
 	return rc;
+}
+
+int fleet_edit_save(
+	const char *dir, const struct buf *before, const struct buf *after, struct err *e)
+{
+	CLEANUP_FREE char *path = path_join(dir, "fleet.yml");
+	CLEANUP(buf_finish) struct buf now = {0};
+	struct stat st;
+
+	if (file_read(&now, path, BUF_MAX_DEFAULT, e))
+		return -1;
+	if (!str_eq(buf_str(&now), buf_str(before)))
+		return err_set(e, ERR_CONFLICT, "%s was edited meanwhile: try again", path);
+	if (str_eq(buf_str(&now), buf_str(after)))
+		return 0;
+	return file_write(
+		path, after->data, after->len, stat(path, &st) ? 0644 : st.st_mode & 07777, e);
 }

@@ -16,5 +16,8 @@ struct doc;
  * ERR_INPUT if the new text would not read as the old one with exactly these changes. */
 int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 	const struct doc *changes, struct err *e) WARN_UNUSED;
+/* Replace the fleet.yml in `dir`. ERR_CONFLICT if its text is no longer `before`. */
+int fleet_edit_save(const char *dir, const struct buf *before, const struct buf *after,
+	struct err *e) WARN_UNUSED;
 
 #endif

@@ -11,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/cleanup.h"
 #include "base/err.h"
 #include "model/sample.h"
 #include "model/series.h"
@@ -23,6 +24,7 @@ struct reader;
  * created again later, the reader reopens it by itself. */
 int reader_open(struct reader **out, const char *dir, struct err *e) WARN_UNUSED;
 void reader_close(struct reader *r);
+DEFINE_CLEANUP(struct reader, reader_close)
 
 /* The sequence number of the last write, to see cheaply whether there is news. -1 if unreadable. */
 int64_t reader_seq(const struct reader *r);
