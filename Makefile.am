@@ -48,6 +48,10 @@ include $(top_srcdir)/src/server/local.mk
 include $(top_srcdir)/src/client/local.mk
 include $(top_srcdir)/src/demo/local.mk
 include $(top_srcdir)/src/agent/local.mk
+include $(top_srcdir)/src/console/local.mk
+include $(top_srcdir)/src/init/local.mk
+include $(top_srcdir)/src/setup/local.mk
+include $(top_srcdir)/src/enrol/local.mk
 include $(top_srcdir)/src/cmd/local.mk
 include $(top_srcdir)/ui/local.mk
 include $(top_srcdir)/tests/unit/local.mk

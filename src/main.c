@@ -5,7 +5,7 @@
 #include "base/strs.h"
 #include "client/client.h"
 #include "cmd/cmd.h"
-#include "cmd/private.h"
+#include "cmd/common/private.h"
 #include "demo/demo.h"
 #include "demo/demo_clock.h"
 #include "ui/settings.h"

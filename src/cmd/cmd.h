@@ -7,7 +7,7 @@
 #define OPSDECK_CMD_CMD_H
 
 #include "base/err.h"
-#include "cmd/common.h"
+#include "cmd/common/common.h"
 
 extern const struct cmd_row *const cmd_table[];
 extern const int cmd_count;

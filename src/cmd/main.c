@@ -10,8 +10,8 @@
 #include "base/strs.h"
 #include "client/client.h"
 #include "cmd/cmd.h"
-#include "cmd/out.h"
 #include "codec/doc.h"
+#include "console/out.h"
 #include "store/read.h"
 
 /* ---- help ---- */

@@ -20,7 +20,7 @@ for dir in checks/*/; do
 done
 
 # ---- what runbooks tell people to run: a subcommand without arguments gets none ----
-alone=$(awk -F'"' '/^\t\.name = "/ { name = $2 } /^\t\.args = "",/ { print name }' src/cmd/*.c | paste -sd'|')
+alone=$(awk -F'"' '/^\t\.name = "/ { name = $2 } /^\t\.args = "",/ { print name }' src/cmd/*/*.c | paste -sd'|')
 [ -n "$alone" ] || bad "src/cmd: no subcommands without arguments found"
 if grep -nE "\`opsdeck ($alone) +[^-\`]" runbooks/*.md; then
 	bad "runbooks: that subcommand takes no arguments"

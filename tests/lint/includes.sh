@@ -35,7 +35,11 @@ BEGIN {
 	may["server"] = may["change"] " agent author server"
 	may["client"] = "base model codec client"
 	may["demo"] = may["server"] " client demo"
-	may["cmd"] = may["server"] " client demo cmd"
+	may["console"] = "base model codec console"
+	may["init"] = may["author"] " import console init"
+	may["setup"] = may["server"] " client console setup"
+	may["enrol"] = may["setup"] " init enrol"
+	may["cmd"] = may["enrol"] " demo cmd"
 	may["ui"] = "base model codec estate client store ui"
 }
 /^[ \t]*#[ \t]*include[ \t]*"/ {

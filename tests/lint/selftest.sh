@@ -10,7 +10,7 @@ fail=0
 # A tree with nothing wrong.
 fresh() {
 	rm -rf "$tmp/t"
-	mkdir -p "$tmp/t/src/base" "$tmp/t/src/change" "$tmp/t/src/sweep" "$tmp/t/src/cmd" "$tmp/t/ui" "$tmp/t/tests/unit" \
+	mkdir -p "$tmp/t/src/base" "$tmp/t/src/change" "$tmp/t/src/sweep" "$tmp/t/src/cmd/show" "$tmp/t/ui" "$tmp/t/tests/unit" \
 		"$tmp/t/checks/disk/samples" "$tmp/t/checks/disk/expected" "$tmp/t/runbooks" "$tmp/t/themes"
 	cd "$tmp/t"
 	header src/base/err.h ERR 'struct err;'
@@ -20,7 +20,7 @@ fresh() {
 	header ui/role.h ROLE 'struct role;' '#define ROLES(X) \' '	X(TEXT, "text") \' '	X(DIM, "dim")'
 	printf '#include "change/apply.h"\n#include "base/err.h"\n' >src/change/apply.c
 	echo '#include "change/decide.h"' >src/change/decide.c
-	printf '\t.name = "sweep",\n\t.args = "",\n' >src/cmd/sweep.c
+	printf '\t.name = "sweep",\n\t.args = "",\n' >src/cmd/show/sweep.c
 	printf 'name: dark\ntext: 1\ndim: 2\n' >themes/dark.yml
 	echo 'title: Disk' >checks/disk/check.yml
 	echo x | tee checks/disk/samples/a checks/disk/expected/a >runbooks/disk.md

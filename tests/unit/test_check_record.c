@@ -8,12 +8,12 @@
 
 #include <cmocka.h>
 
+#include "author/check_sample.h"
 #include "base/buf.h"
-#include "cmd/check_record.h"
+#include "cmd/check/record.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/yaml.h"
-#include "author/check_sample.h"
 
 /* What the server answers for one check with a plain command, an `each` and one that is not there.
  */

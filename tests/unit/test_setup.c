@@ -12,10 +12,10 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/strs.h"
-#include "cmd/setup_roles.h"
-#include "cmd/setup_text.h"
 #include "model/channel.h"
 #include "scratch.h"
+#include "setup/roles.h"
+#include "setup/text.h"
 
 static const struct setup_git git = {(char *)(uintptr_t) "/usr/bin/git-receive-pack",
 	(char *)(uintptr_t) "/usr/bin/git-upload-pack"};

@@ -1,0 +1,180 @@
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "console/out.h"
+#include "model/request.h"
+#include "store/read.h"
+
+static int run_explain(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map(), *d;
+	const struct doc *lines;
+	const char *reason;
+
+	doc_set_str(args, "id", c->args[0]);
+	if (cmd_call(c, REQUEST_EXPLAIN, args, &d, e))
+		return -1;
+	lines = doc_get(d, "explain");
+	reason = doc_get_str(d, "reason", NULL);
+	if (cmd_json(c)) {
+		out_json(d);
+	} else {
+		if (doc_get(d, "action"))
+			out_printf("%s: %s, by %s%s", c->args[0], doc_get_str(d, "action", ""),
+				doc_get_str(d, "rule", ""), reason ? " " : "\n");
+		if (reason)
+			out_data(NULL, "%s", reason);
+		for (size_t i = 0; i < doc_len(lines); i++)
+			out_data(NULL, "%s", doc_str(doc_at(lines, i)));
+	}
+	doc_free(d);
+	return 0;
+}
+
+static int print_class(struct reader *r, const char *name, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	char *page;
+
+	if (reader_doc(r, "auto", name, &page, e))
+		return -1;
+	out_printf("class    %s\n", name);
+	strs_split(&lines, page, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		out_printf("%s\n", lines.v[i]);
+	free(page);
+	return 0;
+}
+
+static int run_auto(struct cmd *c, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct reader *r;
+	int rc;
+
+	if (cmd_reader(c, &r, e))
+		return -1;
+	rc = reader_docs(r, "auto", &names, e);
+	for (size_t i = 0; rc == 0 && i < names.n; i++)
+		rc = print_class(r, names.v[i], e);
+	if (rc == 0 && !names.n)
+		out_printf("no change counts towards automation yet; see AUTOMATIC CHANGES in "
+			   "opsdeck(1)\n");
+	reader_close(r);
+	return rc;
+}
+
+static int run_promote(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map(), *d;
+
+	doc_set_str(args, "id", c->args[0]);
+	if (cmd_call(c, REQUEST_PROMOTE, args, &d, e))
+		return -1;
+	out_printf("%s proposed: `opsdeck review %s`\n", doc_get_str(d, "id", ""),
+		doc_get_str(d, "id", ""));
+	doc_free(d);
+	return 0;
+}
+
+static int run_stop_auto(struct cmd *c, struct err *e)
+{
+	struct doc *d;
+
+	if (cmd_call(c, REQUEST_STOP_AUTO, doc_new_map(), &d, e))
+		return -1;
+	out_printf("nothing runs automatically until it is promoted again\n");
+	doc_free(d);
+	return 0;
+}
+
+/* Send `freeze`, and say what it means. */
+static int freeze(struct cmd *c, bool off, struct err *e)
+{
+	struct doc *args = doc_new_map(), *d;
+
+	if (off)
+		doc_set_bool(args, "off", true);
+	if (c->arg_count)
+		doc_set_str(args, "reason", c->args[0]);
+	if (cmd_call(c, REQUEST_FREEZE, args, &d, e))
+		return -1;
+	out_printf("%s\n", off ? "changes can be applied again"
+			       : "nothing is applied until `opsdeck unfreeze`");
+	doc_free(d);
+	return 0;
+}
+
+static int run_freeze(struct cmd *c, struct err *e)
+{
+	return freeze(c, false, e);
+}
+
+static int run_unfreeze(struct cmd *c, struct err *e)
+{
+	return freeze(c, true, e);
+}
+
+const struct cmd_row cmd_policy_explain = {
+	.name = "policy explain",
+	.args = "ID|HOST",
+	.help = "say which rule decides, or why none acts automatically",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_place = true,
+	.run = run_explain,
+};
+
+const struct cmd_row cmd_policy_auto = {
+	.name = "policy auto",
+	.args = "",
+	.help = "show what runs without asking, and what could",
+	.group = GROUP_CHANGE,
+	.needs_place = true,
+	.run = run_auto,
+};
+
+const struct cmd_row cmd_policy_promote = {
+	.name = "policy promote",
+	.args = "CLASS",
+	.help = "propose that a class of changes runs without asking",
+	.group = GROUP_CHANGE,
+	.min_args = 1,
+	.max_args = 1,
+	.needs_place = true,
+	.run = run_promote,
+};
+
+const struct cmd_row cmd_policy_stop = {
+	.name = "policy stop",
+	.args = "",
+	.help = "end all automatic changes at once",
+	.group = GROUP_CHANGE,
+	.needs_place = true,
+	.run = run_stop_auto,
+};
+
+const struct cmd_row cmd_freeze = {
+	.name = "freeze",
+	.args = "[REASON]",
+	.help = "stop all applying at once",
+	.group = GROUP_CHANGE,
+	.max_args = 1,
+	.needs_place = true,
+	.run = run_freeze,
+};
+
+const struct cmd_row cmd_unfreeze = {
+	.name = "unfreeze",
+	.args = "[REASON]",
+	.help = "allow changes to be applied again",
+	.group = GROUP_CHANGE,
+	.max_args = 1,
+	.needs_place = true,
+	.run = run_unfreeze,
+};

@@ -1,0 +1,287 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "client/client.h"
+#include "client/sign.h"
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "console/console.h"
+#include "console/out.h"
+#include "estate/view.h"
+
+static const struct cmd_option opt_approve = {
+	.name = "approve",
+	.help = "approve without a terminal (needs --plan and --shown)",
+};
+static const struct cmd_option opt_plan = {
+	.name = "plan",
+	.arg = "HASH",
+	.help = "hash of the plan, as the review printed it",
+};
+static const struct cmd_option opt_typed = {
+	.name = "typed",
+	.arg = "TEXT",
+	.help = "typed confirmation, if the policy requires one",
+};
+static const struct cmd_option opt_reject = {
+	.name = "reject",
+	.arg = "REASON",
+	.help = "reject the proposal for this reason",
+};
+static const struct cmd_option opt_note = {
+	.name = "note",
+	.help = "with --reject: also commit the reason as a note",
+};
+
+/* A review and its connection. */
+struct review {
+	struct cmd *cmd;
+	struct client *client;
+	const char *id;
+	struct doc *shown; /* the server's response */
+};
+
+/* ---- showing ---- */
+
+/* *read: all of it was shown. */
+static int show(const struct review *r, bool *read, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct view v;
+	char hash[SHA256_HEX];
+
+	if (view_from_doc(&v, doc_get(r->shown, "view"), e))
+		return -1;
+	view_hash(hash, &v);
+	if (!str_eq(hash, doc_get_str(r->shown, "shown", ""))) {
+		view_finish(&v);
+		return err_set(
+			e, ERR_CONFLICT, "the view is not what its hash says: nothing was shown");
+	}
+	out_add_view(&text, &v);
+	view_finish(&v);
+	*read = console_page(buf_str(&text), text.len);
+	out_printf("\nstate %s\nplan  %s\nshown %s\n", doc_get_str(r->shown, "state", "?"),
+		doc_get_str(r->shown, "plan", ""), hash);
+	return 0;
+}
+
+static void progress(void *arg, const struct doc *p)
+{
+	const char *state = doc_get_str(p, "state", ""), *output = doc_get_str(p, "output", "");
+
+	(void)arg;
+	if (str_eq(state, "running"))
+		return;
+	out_printf("%-7s %-8s %s: %s\n", doc_get_str(p, "phase", ""), state,
+		doc_get_str(p, "host", ""), doc_get_str(p, "title", ""));
+	while (*output) {
+		int n = (int)strcspn(output, "\n");
+
+		out_printf("  %.*s\n", n, output);
+		output += n + (output[n] == '\n');
+	}
+}
+
+static int print_result(const struct review *r, const struct doc *result, struct err *e)
+{
+	const char *state = doc_get_str(result, "state", "?"),
+		   *note = doc_get_str(result, "note", NULL);
+	const char *commit = doc_get_str(result, "commit", NULL);
+	const struct doc *hosts = doc_get(result, "hosts");
+
+	for (size_t i = 0; !cmd_json(r->cmd) && i < doc_len(hosts); i++)
+		out_printf(
+			"%s: %s\n", doc_key(hosts, i), doc_get_str(hosts, doc_key(hosts, i), "?"));
+	if (cmd_json(r->cmd))
+		out_json(result);
+	else
+		out_printf("%s %s%s%s%s%s\n", r->id, state, commit ? ": commit " : "",
+			commit ? commit : "", note ? ": " : "", note ? note : "");
+	if (str_eq(state, "committed") || str_eq(state, "rejected") || str_eq(state, "proposed"))
+		return 0;
+	return err_set(e, str_eq(state, "outdated") ? ERR_CONFLICT : ERR_FAIL, "%s is %s%s%s",
+		r->id, state, note ? ": " : "", note ? note : "");
+}
+
+/* ---- deciding ---- */
+
+static int approve(const struct review *r, const char *plan, const char *shown,
+	const char *rationale, const char *typed, struct err *e)
+{
+	struct doc *args = doc_new_map(), *result;
+	int rc;
+
+	doc_set_str(args, "id", r->id);
+	doc_set_str(args, "plan", plan);
+	doc_set_str(args, "shown", shown);
+	if (str_eq(rationale, "."))
+		doc_set_bool(args, "taken", true);
+	else
+		doc_set_str(args, "rationale", rationale);
+	if (typed)
+		doc_set_str(args, "typed", typed);
+	if (sign_call(r->client, REQUEST_APPROVE, args, cmd_clone(r->cmd),
+		    cmd_json(r->cmd) ? NULL : progress, NULL, &result, e))
+		return -1;
+	rc = print_result(r, result, e);
+	doc_free(result);
+	return rc;
+}
+
+static int reject(const struct review *r, const char *reason, struct err *e)
+{
+	struct doc *args = doc_new_map(), *result;
+	int rc;
+
+	doc_set_str(args, "id", r->id);
+	doc_set_str(args, "reason", reason);
+	doc_set_bool(args, "note", cmd_option(r->cmd, &opt_note));
+	if (sign_call(r->client, REQUEST_REJECT, args, cmd_clone(r->cmd), NULL, NULL, &result, e))
+		return -1;
+	rc = print_result(r, result, e);
+	doc_free(result);
+	return rc;
+}
+
+/* Ask for the rationale. A single dot takes the proposer's, which was shown. Heap. */
+static char *ask_rationale(void)
+{
+	char *words =
+		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
+			    "says so; nothing leaves it):");
+
+	if (!words || !words[strspn(words, " \t")]) {
+		free(words);
+		return NULL;
+	}
+	return words;
+}
+
+static int ask_approval(const struct review *r, struct err *e)
+{
+	const struct doc *verdict = doc_get(r->shown, "verdict");
+	const char *confirm = doc_get_str(verdict, "confirm", NULL);
+	CLEANUP_FREE char *rationale = ask_rationale();
+	const char *word = confirm ? confirm : "approve";
+	int rc = 0;
+
+	if (!rationale) {
+		out_printf("left as it is\n");
+		return 0;
+	}
+	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
+	out_printf("type %s to approve and apply it now;", word);
+	if (console_ask_word(" anything else leaves it:", word))
+		rc = approve(r, doc_get_str(r->shown, "plan", ""),
+			doc_get_str(r->shown, "shown", ""), rationale, confirm, e);
+	else
+		out_printf("left as it is\n");
+	return rc;
+}
+
+static int ask_reject(const struct review *r, struct err *e)
+{
+	CLEANUP_FREE char *reason =
+		console_ask("reason (goes back to the proposer; nothing leaves it):");
+	int rc = 0;
+
+	if (reason && reason[strspn(reason, " \t")])
+		rc = reject(r, reason, e);
+	else
+		out_printf("left as it is\n");
+	return rc;
+}
+
+static int ask(const struct review *r, bool read, struct err *e)
+{
+	CLEANUP_FREE char *choice = NULL;
+	int rc = 0;
+
+	if (!str_eq(doc_get_str(r->shown, "state", ""), "proposed"))
+		return 0;
+	choice = console_ask(read ? "\n[a]pprove, [r]eject, or leave it (default):"
+				  : "\nonly what was shown can be approved; [r]eject, or leave it "
+				    "(default):");
+	if (read && str_eq(choice, "a"))
+		rc = ask_approval(r, e);
+	else if (str_eq(choice, "r"))
+		rc = ask_reject(r, e);
+	else
+		out_printf("left as it is\n");
+	return rc;
+}
+
+static int read_and_ask(struct review *r, struct err *e)
+{
+	struct doc *args = doc_new_map();
+	bool read = false;
+	int rc = 0;
+
+	doc_set_str(args, "id", r->id);
+	if (client_call(r->client, REQUEST_REVIEW, args, NULL, NULL, &r->shown, e))
+		return -1;
+	if (cmd_json(r->cmd)) {
+		out_json(r->shown);
+	} else {
+		rc = show(r, &read, e);
+		if (!rc && console_is_terminal())
+			rc = ask(r, read, e);
+	}
+	doc_free(r->shown);
+	return rc;
+}
+
+/* Without a terminal, require the hashes from an earlier review, so that only what was reviewed can
+ * be approved. */
+static int approve_by_options(struct review *r, struct err *e)
+{
+	const char *plan = cmd_option(r->cmd, &opt_plan), *shown = cmd_option(r->cmd, &opt_shown);
+	const char *rationale = cmd_option(r->cmd, &opt_rationale);
+
+	if (!plan || !shown || !rationale)
+		return err_set(e, ERR_INPUT,
+			"--approve wants --plan, --shown and --rationale; `opsdeck review %s` "
+			"prints the "
+			"first two",
+			r->id);
+	return approve(r, plan, shown, rationale, cmd_option(r->cmd, &opt_typed), e);
+}
+
+static int run_review(struct cmd *c, struct err *e)
+{
+	struct review r = {.cmd = c, .id = c->args[0]};
+	int rc;
+
+	if (cmd_option(c, &opt_approve) && cmd_option(c, &opt_reject))
+		return err_set(e, ERR_INPUT, "--approve or --reject, not both");
+	if (cmd_connect(c, &r.client, e))
+		return -1;
+	if (cmd_option(c, &opt_approve))
+		rc = approve_by_options(&r, e);
+	else if (cmd_option(c, &opt_reject))
+		rc = reject(&r, cmd_option(c, &opt_reject), e);
+	else
+		rc = read_and_ask(&r, e);
+	client_close(r.client);
+	return rc;
+}
+
+const struct cmd_row cmd_review = {
+	.name = "review",
+	.args = "ID",
+	.help = "review a change, then approve or reject it",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json, &opt_approve, &opt_plan, &opt_shown, &opt_rationale,
+		&opt_typed, &opt_reject, &opt_note),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_place = true,
+	.run = run_review,
+};

@@ -1,0 +1,204 @@
+#include "config.h"
+
+#include "base/buf.h"
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "console/out.h"
+#include "estate/silences.h"
+#include "model/outage.h"
+#include "model/request.h"
+#include "store/read.h"
+
+static const struct cmd_option opt_for = {
+	.name = "for",
+	.arg = "TIME",
+	.help = "how long, such as 30m, 8h or 7d",
+};
+static const struct cmd_option opt_item = {
+	.name = "item",
+	.arg = "NAME",
+	.help = "only this item of the finding",
+};
+static const struct cmd_option opt_tag = {
+	.name = "tag",
+	.arg = "NAME",
+	.help = "for all hosts with this tag",
+};
+
+/* Add the options and the reason, which is the last word, and send the request. Takes args. */
+static int send_request(
+	struct cmd *c, enum request request, struct doc *args, const char *done, struct err *e)
+{
+	static const struct cmd_option *const options[] = {
+		&opt_for, &opt_tag, &opt_item, &opt_check};
+	struct doc *result;
+
+	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+		if (cmd_option(c, options[i]))
+			doc_set_str(args, options[i]->name, cmd_option(c, options[i]));
+	doc_set_str(args, "reason", c->args[c->arg_count - 1]);
+	if (cmd_call(c, request, args, &result, e))
+		return -1;
+	if (cmd_json(c))
+		out_json(result);
+	else
+		out_printf("%s%s%s%s%.12s\n", done, doc_get(result, "until") ? " until " : "",
+			doc_get_str(result, "until", ""),
+			doc_get(result, "commit") ? ": commit " : "",
+			doc_get_str(result, "commit", ""));
+	doc_free(result);
+	return 0;
+}
+
+/* The finding of an outage stands for all the hosts that are down. */
+static int send_finding(struct cmd *c, enum request request, enum silence_kind kind, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs targets = {0};
+	const struct finding *outage = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
+	struct doc *args;
+
+	if (str_eq(c->args[1], "reachable") && !cmd_snapshot(c, &s, e))
+		outage = outage_named(s, c->args[0]);
+	for (size_t i = 0; outage && i < s->host_count; i++)
+		if (s->hosts[i].outage == outage)
+			strs_addf(&targets, "%s %s", s->hosts[i].name, outage->check);
+	if (!targets.n)
+		strs_addf(&targets, "%s %s", c->args[0], c->args[1]);
+	args = doc_new_map();
+	doc_set_strs(args, "findings", &targets);
+	return send_request(c, request, args, silence_table[kind].done, e);
+}
+
+static int run_ack(struct cmd *c, struct err *e)
+{
+	return send_finding(c, REQUEST_ACK, SILENCE_ACK, e);
+}
+
+static int run_waive(struct cmd *c, struct err *e)
+{
+	return send_finding(c, REQUEST_WAIVE, SILENCE_WAIVER, e);
+}
+
+static int run_maintenance(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map(), *hosts = doc_new_list();
+
+	for (int i = 0; i < c->arg_count - 1; i++)
+		doc_push_str(hosts, c->args[i]);
+	doc_set(args, "hosts", hosts);
+	return send_request(
+		c, REQUEST_MAINTENANCE, args, silence_table[SILENCE_MAINTENANCE].done, e);
+}
+
+static int run_unsilence(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", c->args[0]);
+	return send_request(c, REQUEST_UNSILENCE, args, "ended", e);
+}
+
+static void print(const struct silence *list, const struct doc *docs)
+{
+	struct out_table t = {.columns = 6};
+
+	for (size_t i = 0; i < doc_len(docs); i++) {
+		const struct doc *d = doc_at(docs, i);
+		CLEANUP(buf_finish) struct buf scope = {0};
+
+		silence_scope(&scope, &list[i]);
+		out_row(&t,
+			(const char *[]){doc_get_str(d, "id", ""), doc_get_str(d, "kind", ""),
+				buf_str(&scope), doc_get_str(d, "until", ""),
+				doc_get_str(d, "by", doc_get_str(d, "file", "")), list[i].reason});
+	}
+	out_table_end(&t);
+	if (!doc_len(docs))
+		out_note("nothing is acknowledged, waived or in maintenance");
+}
+
+static int run_silences(struct cmd *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	struct doc *docs;
+	struct silence *list;
+	struct reader *r;
+	size_t n;
+	int rc;
+
+	if (cmd_known(c, cmd_option(c, &opt_host), NULL, e) || cmd_reader(c, &r, e))
+		return -1;
+	rc = reader_silences(r, cmd_option(c, &opt_host), NULL, &list, &n, e);
+	reader_close(r);
+	if (rc)
+		return -1;
+	d = doc_new_map();
+	doc_set(d, "silences", docs = doc_new_list());
+	for (size_t i = 0; i < n; i++)
+		doc_push(docs, silence_to_doc(&list[i]));
+	if (cmd_json(c))
+		out_json(d);
+	else
+		print(list, docs);
+	silences_free(list, n);
+	return 0;
+}
+
+const struct cmd_row cmd_ack = {
+	.name = "ack",
+	.args = "HOST CHECK REASON",
+	.help = "acknowledge a finding, for 24 hours by default",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_for),
+	.min_args = 3,
+	.max_args = 3,
+	.needs_place = true,
+	.run = run_ack,
+};
+
+const struct cmd_row cmd_waive = {
+	.name = "waive",
+	.args = "HOST CHECK REASON",
+	.help = "commit an exception for a finding, for 90 days by default",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_item, &opt_tag),
+	.min_args = 3,
+	.max_args = 3,
+	.needs_place = true,
+	.run = run_waive,
+};
+
+const struct cmd_row cmd_maintenance = {
+	.name = "maintenance",
+	.args = "[HOST...] REASON",
+	.help = "hold back messages about hosts, for 2 hours by default",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_check),
+	.min_args = 1,
+	.max_args = ANY_ARGS,
+	.needs_place = true,
+	.run = run_maintenance,
+};
+
+const struct cmd_row cmd_silences = {
+	.name = "silences",
+	.args = "",
+	.help = "list acknowledgements, waivers and maintenance",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_host),
+	.needs_place = true,
+	.run = run_silences,
+};
+
+const struct cmd_row cmd_unsilence = {
+	.name = "unsilence",
+	.args = "ID REASON",
+	.help = "end an acknowledgement, a waiver or maintenance",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json),
+	.min_args = 2,
+	.max_args = 2,
+	.needs_place = true,
+	.run = run_unsilence,
+};

@@ -1,0 +1,45 @@
+#include "config.h"
+
+#include "cmd/check/check.h"
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "cmd/common/common.h"
+#include "cmd/common/place.h"
+#include "estate/intent.h"
+
+#define CHECKS "checks"
+
+const struct cmd_option opt_dir = {
+	.name = "dir",
+	.arg = "DIR",
+	.help = "folder that holds the checks",
+};
+
+char *check_dir_repo(const struct cmd *c)
+{
+	return cmd_option(c, &opt_repo) ? xstrdup(cmd_option(c, &opt_repo)) : place_around();
+}
+
+char *check_dir_own(const struct cmd *c)
+{
+	CLEANUP_FREE char *repo = NULL;
+
+	if (cmd_option(c, &opt_dir))
+		return xstrdup(cmd_option(c, &opt_dir));
+	repo = check_dir_repo(c);
+	return repo ? path_join(repo, CHECKS) : xstrdup(CHECKS);
+}
+
+char *check_dir_shipped(const struct cmd *c)
+{
+	return cmd_option(c, &opt_dir) ? xstrdup(cmd_option(c, &opt_dir))
+				       : path_join(intent_datadir(), CHECKS);
+}
+
+char *check_dir_runbooks(const char *dir)
+{
+	CLEANUP_FREE char *above = path_dir(dir);
+
+	return path_join(above, "runbooks");
+}

@@ -1,0 +1,23 @@
+/*
+ * The `check` subcommands, for people who write checks. This folder decides which folder of checks
+ * they work on, and how their results are printed. src/author does the work.
+ */
+#ifndef OPSDECK_CMD_CHECK_CHECK_H
+#define OPSDECK_CMD_CHECK_CHECK_H
+
+#include "cmd/common/options.h"
+
+struct cmd;
+
+extern const struct cmd_option opt_dir;
+
+/* --dir, else checks/ in the ops repo (see check_dir_repo), else ./checks. Heap. */
+char *check_dir_own(const struct cmd *c);
+/* --dir, else the shipped checks. Heap. */
+char *check_dir_shipped(const struct cmd *c);
+/* The runbooks folder next to `dir`. Heap. */
+char *check_dir_runbooks(const char *dir);
+/* The ops repo from --repo or around the current folder. Heap, or NULL. */
+char *check_dir_repo(const struct cmd *c);
+
+#endif

@@ -1,0 +1,33 @@
+#include "config.h"
+
+#include <stdio.h>
+
+#include "author/check_lint.h"
+#include "base/strs.h"
+#include "cmd/check/check.h"
+#include "cmd/common/common.h"
+#include "estate/intent.h"
+
+static int run_check_lint(struct cmd *c, struct err *e)
+{
+	CLEANUP_FREE char *dir = check_dir_own(c), *runbooks = check_dir_runbooks(dir),
+			  *repo = check_dir_repo(c);
+	const struct check_lint_spec spec = {
+		.dir = dir, .runbooks = runbooks, .repo = repo, .datadir = intent_datadir()};
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	(void)e;
+	for (int i = 0; i < c->arg_count; i++)
+		strs_add(&names, c->args[i]);
+	return check_lint_main(&names, &spec, stdout);
+}
+
+const struct cmd_row cmd_check_lint = {
+	.name = "check lint",
+	.args = "[NAME...]",
+	.help = "find faults in checks",
+	.group = GROUP_ESTATE,
+	.options = OPTIONS(&opt_dir),
+	.max_args = ANY_ARGS,
+	.run = run_check_lint,
+};

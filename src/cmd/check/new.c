@@ -1,0 +1,73 @@
+#include "config.h"
+
+#include <stdio.h>
+
+#include "author/check_skeleton.h"
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "cmd/check/check.h"
+#include "cmd/common/common.h"
+#include "console/out.h"
+#include "estate/intent.h"
+
+#define SCHEMA "schema.json"
+#define SCHEMA_MAX ((size_t)1 << 20)
+
+/* Install the schema that editors use for check.yml, replacing an older version. */
+static int put_schema(struct strs *made, const char *dir, struct err *e)
+{
+	CLEANUP_FREE char *from = xasprintf("%s/checks/" SCHEMA, intent_datadir()),
+			  *to = path_join(dir, SCHEMA);
+	CLEANUP(buf_finish) struct buf new = {0}, old = {0};
+	int rc = 0;
+
+	if (!file_read(&new, from, SCHEMA_MAX, NULL) &&
+		(file_read(&old, to, SCHEMA_MAX, NULL) || !str_eq(buf_str(&new), buf_str(&old)))) {
+		rc = file_write(to, buf_str(&new), new.len, 0644, e);
+		if (!rc)
+			strs_add(made, to);
+	}
+	return rc;
+}
+
+static void tell(const struct cmd *c, const char *dir)
+{
+	CLEANUP_FREE char *option =
+		cmd_option(c, &opt_dir) ? xasprintf("--dir %s ", dir) : xstrdup("");
+	const char *name = c->args[0];
+
+	out_printf("It passes as it stands:\n"
+		   "  opsdeck check test %s%s\n"
+		   "  opsdeck check lint %s%s\n"
+		   "Change it to what you want to know, and try it on a host:\n"
+		   "  opsdeck check run --worktree --explain %s HOST\n",
+		option, name, option, name, name);
+}
+
+static int run_check_new(struct cmd *c, struct err *e)
+{
+	CLEANUP_FREE char *dir = check_dir_own(c), *runbooks = check_dir_runbooks(dir);
+	CLEANUP(strs_finish) struct strs made = {0};
+	int rc = check_skeleton(&made, dir, runbooks, c->args[0], e);
+
+	if (!rc)
+		rc = put_schema(&made, dir, e);
+	for (size_t i = 0; i < made.n; i++)
+		out_printf("%s\n", made.v[i]);
+	if (!rc)
+		tell(c, dir);
+	return rc;
+}
+
+const struct cmd_row cmd_check_new = {
+	.name = "check new",
+	.args = "NAME",
+	.help = "create the files of a new check",
+	.group = GROUP_ESTATE,
+	.options = OPTIONS(&opt_dir),
+	.min_args = 1,
+	.max_args = 1,
+	.run = run_check_new,
+};

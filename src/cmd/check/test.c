@@ -1,0 +1,55 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "author/check_folder.h"
+#include "author/check_test.h"
+#include "base/file.h"
+#include "base/strs.h"
+#include "cmd/check/check.h"
+#include "cmd/common/common.h"
+
+/* True if dir has all named checks or, without names, any check. */
+static bool holds(const char *dir, const struct strs *names)
+{
+	CLEANUP(strs_finish) struct strs all = {0};
+	bool good = !check_folder_names(&all, dir, NULL, NULL) && all.n;
+
+	for (size_t i = 0; good && i < names->n; i++)
+		good = strs_has(&all, names->v[i]);
+	return good;
+}
+
+/* The ops repo's folder if it has the checks, otherwise the shipped one. Heap. */
+static char *folder(const struct cmd *c, const struct strs *names)
+{
+	char *own = check_dir_own(c);
+
+	if (holds(own, names))
+		return own;
+	free(own);
+	return check_dir_shipped(c);
+}
+
+static int run_check_test(struct cmd *c, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *dir = NULL;
+
+	(void)e;
+	for (int i = 0; i < c->arg_count; i++)
+		strs_add(&names, c->args[i]);
+	dir = folder(c, &names);
+	return check_test_main(&names, dir, stdout);
+}
+
+const struct cmd_row cmd_check_test = {
+	.name = "check test",
+	.args = "[NAME...]",
+	.help = "test checks against their recorded samples",
+	.group = GROUP_ESTATE,
+	.options = OPTIONS(&opt_dir),
+	.max_args = ANY_ARGS,
+	.run = run_check_test,
+};

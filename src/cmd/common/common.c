@@ -1,0 +1,142 @@
+#include "config.h"
+
+#include "cmd/common/common.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "client/client.h"
+#include "client/sign.h"
+#include "codec/doc.h"
+#include "estate/known.h"
+#include "model/summary.h"
+#include "store/read.h"
+
+const char *cmd_option(const struct cmd *c, const struct cmd_option *option)
+{
+	for (size_t i = 0; i < c->options.n; i++)
+		if (c->options.v[i] == option)
+			return c->values[i];
+	return NULL;
+}
+
+int cmd_place(struct cmd *c, struct err *e)
+{
+	const struct place_hints hints = {.repo = cmd_option(c, &opt_repo),
+		.state = cmd_option(c, &opt_state),
+		.socket = cmd_option(c, &opt_socket),
+		.config = cmd_option(c, &opt_config)};
+
+	return place_find(&c->place, &hints, e);
+}
+
+bool cmd_json(const struct cmd *c)
+{
+	return cmd_option(c, &opt_json);
+}
+
+struct client_start cmd_start(const struct cmd *c)
+{
+	return (struct client_start){.program = c->self,
+		.repo = c->place.repo,
+		.state = c->place.state,
+		.socket = c->place.socket,
+		.as_agent = c->row && c->row->as_agent,
+		.linger = getenv("OPSDECK_LINGER")};
+}
+
+const char *cmd_clone(const struct cmd *c)
+{
+	return c->place.system || c->place.config ? NULL : c->place.repo;
+}
+
+static int may_ask(const struct cmd *c, struct err *e)
+{
+	if (cmd_option(c, &opt_read_only))
+		return err_set(e, ERR_REFUSED, "--read-only asks the server for nothing");
+	return 0;
+}
+
+int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e)
+{
+	return may_ask(c, e) ? -1 : client_open(out, c->place.socket, e);
+}
+
+int cmd_connect(struct cmd *c, struct client **out, struct err *e)
+{
+	const struct client_start how = cmd_start(c);
+
+	if (may_ask(c, e))
+		return -1;
+	if (!c->place.system && c->place.repo)
+		return client_open_or_start(out, &how, e);
+	if (client_open(out, c->place.socket, e))
+		return c->place.system ? err_prefix(e, "opsdeck.service") : -1;
+	return 0;
+}
+
+int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result, struct err *e)
+{
+	struct client *client;
+	int rc;
+
+	if (cmd_connect(c, &client, e)) {
+		doc_free(args);
+		return -1;
+	}
+	rc = request_is(request, REQ_COMMITS)
+		     ? sign_call(client, request, args, cmd_clone(c), NULL, NULL, result, e)
+		     : client_call(client, request, args, NULL, NULL, result, e);
+	client_close(client);
+	return rc;
+}
+
+int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
+{
+	if (!reader_open(out, c->place.state, e))
+		return 0;
+	if (e->code == ERR_MISSING)
+		err_set(e, ERR_MISSING, "nothing has been looked at yet: run `opsdeck sweep`");
+	return -1;
+}
+
+int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e)
+{
+	struct reader *r;
+	int rc;
+
+	if (cmd_reader(c, &r, e))
+		return -1;
+	rc = reader_snapshot(r, out, e);
+	if (rc == 0)
+		summary_update(*out, clock_wall(clock_system()));
+	reader_close(r);
+	return rc;
+}
+
+int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e)
+{
+	struct snapshot *s;
+	int rc;
+
+	if (!host && !check)
+		return 0;
+	if (cmd_snapshot(c, &s, e))
+		return -1;
+	rc = known_names(s, host, check, e);
+	snapshot_free(s);
+	return rc;
+}
+
+int cmd_limit(const struct cmd *c, size_t *limit, struct err *e)
+{
+	const char *text = cmd_option(c, &opt_limit);
+	long long n;
+
+	if (!text)
+		return 0;
+	if (!str_int(text, 1, 1000000, &n))
+		return err_set(e, ERR_INPUT, "--limit wants a number from 1, not %s", text);
+	*limit = (size_t)n;
+	return 0;
+}

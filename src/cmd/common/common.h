@@ -1,0 +1,101 @@
+/*
+ * What all subcommands share. This folder decides what a subcommand and an option are, which ops
+ * repo, store and server a command works on (place.h), and how it reaches them. A subcommand has
+ * its own file, which declares its own options and ends with its cmd_row.
+ */
+#ifndef OPSDECK_CMD_COMMON_COMMON_H
+#define OPSDECK_CMD_COMMON_COMMON_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "cmd/common/options.h"
+#include "cmd/common/place.h"
+
+struct client;
+struct client_start;
+struct demo;
+struct doc;
+struct reader;
+struct snapshot;
+struct strs;
+
+struct cmd;
+struct cmd_row;
+
+typedef int cockpit_fn(struct cmd *c, struct err *e);
+/* Append the mistakes in the settings of the cockpit. */
+typedef void settings_check_fn(struct strs *problems);
+
+/* A parsed command line. */
+struct cmd {
+	const struct cmd_row *row;  /* NULL: the cockpit */
+	struct option_list options; /* all that the command takes */
+	const char **values;	    /* one for each of them; see cmd_option */
+	char **args;
+	int arg_count;
+	struct place place;
+	char *self; /* path of the running program */
+	cockpit_fn *cockpit;
+	settings_check_fn *check_settings;
+	const struct demo *demo; /* if set, the cockpit shows it instead of `place` */
+};
+
+/* Return the exit status, or -1 with an error, whose code determines the exit status. */
+typedef int cmd_run_fn(struct cmd *c, struct err *e);
+
+enum cmd_group {
+	GROUP_LOOK,
+	GROUP_CHANGE,
+	GROUP_QUIET,
+	GROUP_ESTATE,
+	GROUP_SERVER,
+	GROUP_HIDDEN,
+	GROUP_COUNT
+};
+
+#define ANY_ARGS 1000000 /* for max_args */
+
+struct cmd_row {
+	const char *name; /* one word or several, such as "check run" */
+	const char *args; /* "ID", "HOST CHECK", "[HOST...]" */
+	const char *help;
+	const char *more_help; /* lines after the options; or NULL */
+	enum cmd_group group;
+	const struct cmd_option *const *options; /* OPTIONS(...), besides common_options */
+	int min_args, max_args;
+	bool needs_place;
+	bool as_agent; /* it connects as an agent, even if an operator runs it */
+	cmd_run_fn *run;
+};
+
+/* The value of an option, or "" if it has none. NULL if it was not given. */
+const char *cmd_option(const struct cmd *c, const struct cmd_option *option);
+
+/* How to start a server for c->place. The result borrows from c. */
+struct client_start cmd_start(const struct cmd *c);
+
+/* Fill in c->place. Only commands without needs_place have to call this. */
+int cmd_place(struct cmd *c, struct err *e) WARN_UNUSED;
+/* The ops repo if it is the operator's own clone; NULL for that of the system's server. */
+const char *cmd_clone(const struct cmd *c);
+/* Connect to the server. Start one if none is running, unless the server belongs to the system.
+ * Fails with ERR_REFUSED under --read-only. */
+int cmd_connect(struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
+/* The same, but start none: ERR_UNREACHABLE if no server is running. */
+int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
+/* Connect, send one request, sign its commit if asked, and disconnect. Takes ownership of args. */
+int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result,
+	struct err *e) WARN_UNUSED;
+/* Open the store for reading. */
+int cmd_reader(struct cmd *c, struct reader **out, struct err *e) WARN_UNUSED;
+/* Read the whole state at once. Free it with snapshot_free. */
+int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e) WARN_UNUSED;
+/* Call known_names with the present state. */
+int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e) WARN_UNUSED;
+bool cmd_json(const struct cmd *c);
+/* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
+int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,43 @@
+/*
+ * What an option is, and the options that several commands share. An option that only one command
+ * takes is declared in that command's file. Parser, --help, completion and the man page (`make
+ * update-man`) all read these rows.
+ */
+#ifndef OPSDECK_CMD_COMMON_OPTIONS_H
+#define OPSDECK_CMD_COMMON_OPTIONS_H
+
+#include <stddef.h>
+
+/* An option is known by its address, so two commands may use one name for different things. */
+struct cmd_option {
+	const char *name; /* without "--" */
+	char letter;	  /* of the short form, or 0 */
+	const char
+		*arg; /* NULL for a flag; "[NAME]" for an optional value, which must follow "=" */
+	const char *help;
+};
+
+/* A constant list that ends with NULL: OPTIONS(&opt_json, &opt_host). */
+#define OPTIONS(...) ((const struct cmd_option *const[]){__VA_ARGS__, NULL})
+
+/* Every command takes these. */
+extern const struct cmd_option *const common_options[];
+extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_read_only, opt_help;
+/* The cockpit also takes these. */
+extern const struct cmd_option *const cockpit_options[];
+extern const struct cmd_option opt_version, opt_theme, opt_script, opt_size, opt_now;
+/* For the commands that list them. */
+extern const struct cmd_option opt_json, opt_host, opt_check, opt_limit, opt_yes, opt_shown,
+	opt_rationale, opt_agent, opt_worktree, opt_from_ssh_config;
+
+/* Start with {0}. Owns the array, but not the options. */
+struct option_list {
+	const struct cmd_option **v;
+	size_t n, cap;
+};
+
+/* Append those of `options` that the list lacks. `options` ends with NULL, or is NULL. */
+void option_list_add(struct option_list *list, const struct cmd_option *const *options);
+void option_list_finish(struct option_list *list);
+
+#endif

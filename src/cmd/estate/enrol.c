@@ -1,0 +1,73 @@
+#include "config.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "base/strs.h"
+#include "client/client.h"
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "console/out.h"
+#include "enrol/enrol.h"
+
+static const struct cmd_option opt_all = {
+	.name = "all",
+	.help = "all hosts of the fleet",
+};
+static const struct cmd_option opt_no_sudo = {
+	.name = "no-sudo",
+	.help = "only look at the hosts, and never call sudo there",
+};
+
+static int enrol(struct doc **report, struct cmd *c, struct err *e)
+{
+	const char *ssh_config = cmd_option(c, &opt_from_ssh_config);
+	CLEANUP_FREE char *worktree = place_worktree(&c->place);
+	CLEANUP(client_closep) struct client *client = NULL;
+	const struct enrol_options options = {.hosts = c->args,
+		.host_count = (size_t)c->arg_count,
+		.all = cmd_option(c, &opt_all),
+		.no_sudo = cmd_option(c, &opt_no_sudo),
+		.assume_yes = cmd_option(c, &opt_yes),
+		.ssh_config = str_empty(ssh_config) ? NULL : ssh_config,
+		.worktree = worktree,
+		.state = c->place.state,
+		.system = c->place.system,
+		.self = c->self};
+
+	return cmd_connect(c, &client, e) ? -1 : enrol_run(report, client, &options, e);
+}
+
+static int run_enrol(struct cmd *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *report = NULL;
+	int json = -1, rc;
+
+	if (!cmd_option(c, &opt_all) == !c->arg_count)
+		return err_set(
+			e, ERR_INPUT, "usage: opsdeck enrol HOST..., or opsdeck enrol --all");
+	/* With --json, the review and the questions go to stderr. */
+	if (cmd_json(c) && (json = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3)) >= 0)
+		dup2(STDERR_FILENO, STDOUT_FILENO);
+	rc = enrol(&report, c, e);
+	if (json >= 0) {
+		fflush(stdout);
+		dup2(json, STDOUT_FILENO);
+		close(json);
+		if (report)
+			out_json(report);
+	}
+	return rc;
+}
+
+const struct cmd_row cmd_enrol = {
+	.name = "enrol",
+	.args = "HOST... | --all",
+	.help = "bring hosts in: keys, checks, sudoers file and first references",
+	.group = GROUP_ESTATE,
+	.options = OPTIONS(&opt_all, &opt_no_sudo, &opt_from_ssh_config, &opt_yes, &opt_json),
+	.max_args = ANY_ARGS,
+	.needs_place = true,
+	.run = run_enrol,
+};

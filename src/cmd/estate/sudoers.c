@@ -1,0 +1,125 @@
+#include "config.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "change/intake.h"
+#include "cmd/common/common.h"
+#include "cmd/common/place.h"
+#include "console/out.h"
+#include "core/roles.h"
+#include "estate/intent.h"
+#include "estate/sudoers.h"
+#include "estate/sudoers_install.h"
+#include "model/snapshot.h"
+#include "port/repo/repo.h"
+
+static const struct cmd_option opt_all = {
+	.name = "all",
+	.help = "for all hosts",
+};
+static const struct cmd_option opt_installer = {
+	.name = "script",
+	.help = "print a script that installs it",
+};
+
+/* sudoers lines must come from an accepted commit. Heap, or NULL with an error. */
+static char *accepted_commit(struct cmd *c, struct err *e)
+{
+	struct snapshot *snap;
+	char *commit;
+
+	if (cmd_snapshot(c, &snap, e))
+		return NULL;
+	commit = xstrdup(snap->accepted);
+	snapshot_free(snap);
+	if (!commit)
+		err_set(e, ERR_MISSING,
+			"no commit is accepted yet: run `opsdeck sweep` or `opsdeck accept`");
+	return commit;
+}
+
+static int load_commit(const char *dir, const char *commit, struct intent **out, struct err *e)
+{
+	struct repo *repo;
+	int rc = -1;
+
+	if (repo_open(&repo, dir, e))
+		return -1;
+	if (repo_has_commit(repo, commit))
+		rc = intake_intent(out, repo, commit, intent_datadir(), e);
+	else
+		err_set(e, ERR_MISSING, "the accepted commit %.12s is not in %s: pull it first",
+			commit, dir);
+	repo_close(repo);
+	return rc;
+}
+
+static int load(struct cmd *c, struct intent **out, struct err *e)
+{
+	CLEANUP_FREE char *dir = place_worktree(&c->place), *commit = NULL;
+	int rc = -1;
+
+	if (!dir && c->place.repo && !c->place.system)
+		dir = xstrdup(c->place.repo); /* our own bare repo */
+	if (!dir)
+		err_set(e, ERR_MISSING,
+			"there is no fleet.yml here: go to your clone of the ops repo, or "
+			"name it with --repo");
+	else if (cmd_option(c, &opt_worktree))
+		rc = intent_load_dir(out, dir, intent_datadir(), NULL, e);
+	else if ((commit = accepted_commit(c, e)))
+		rc = load_commit(dir, commit, out, e);
+	if (rc && dir && !commit && !cmd_option(c, &opt_worktree))
+		rc = err_prefix(e, "no accepted commit (--worktree reads what is there)");
+	return rc;
+}
+
+static int render(struct cmd *c, const struct intent *in, struct buf *out, struct err *e)
+{
+	const struct host *h;
+
+	if (cmd_option(c, &opt_all))
+		return sudoers_installer_all(out, in->fleet, in->catalogue, e);
+	h = fleet_host(in->fleet, c->args[0]);
+	if (!h)
+		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", c->args[0]);
+	if (cmd_option(c, &opt_installer))
+		return sudoers_installer(out, in->catalogue, h, e);
+	return sudoers_render(out, in->catalogue, h, e);
+}
+
+static int run_sudoers(struct cmd *c, struct err *e)
+{
+	bool all = cmd_option(c, &opt_all), script = cmd_option(c, &opt_installer);
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct intent *in;
+	int rc;
+
+	if ((all && !script) || all == (c->arg_count == 1))
+		return err_set(e, ERR_INPUT,
+			"usage: opsdeck sudoers HOST [--script], or opsdeck sudoers --all "
+			"--script");
+	if (load(c, &in, e))
+		return -1;
+	user_for_local_hosts(in->fleet, !c->place.config);
+	rc = render(c, in, &text, e);
+	if (!rc && !text.len)
+		out_note("%s needs no " SUDOERS_FILE, c->args[0]);
+	else if (!rc)
+		out_text(buf_str(&text), text.len);
+	intent_free(in);
+	return rc;
+}
+
+const struct cmd_row cmd_sudoers = {
+	.name = "sudoers",
+	.args = "HOST [--script] | --all --script",
+	.help = "print the sudoers file that a host needs",
+	.group = GROUP_ESTATE,
+	.options = OPTIONS(&opt_all, &opt_installer, &opt_worktree),
+	.max_args = 1,
+	.needs_place = true,
+	.run = run_sudoers,
+};

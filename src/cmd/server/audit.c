@@ -1,0 +1,161 @@
+#include "config.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "change/record.h"
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "console/out.h"
+#include "model/snapshot.h"
+#include "store/read.h"
+
+#define LIMIT_DEFAULT 50
+
+static struct doc *row_to_doc(const struct audit_row *r)
+{
+	struct doc *d = doc_new_map(), *detail;
+	struct err e;
+
+	if (!r->detail || json_read(&detail, r->detail, strlen(r->detail), "the audit log", &e))
+		detail = doc_new_map();
+	doc_set_int(d, "seq", r->seq);
+	doc_set_int(d, "at_ms", r->at_ms);
+	doc_set_str(d, "who", r->who);
+	doc_set_int(d, "uid", r->uid);
+	doc_set_str(d, "role", r->role);
+	doc_set_str(d, "request", r->request);
+	doc_set_str(d, "subject", r->subject);
+	doc_set_bool(d, "allowed", r->allowed);
+	doc_set(d, "detail", detail);
+	doc_set_str(d, "hash", r->hash);
+	return d;
+}
+
+/* The sender chooses the subject, so print it after the fields that it could imitate. */
+static void print_rows(const struct doc *list)
+{
+	struct out_table table = {.columns = 6, .data_from = 5};
+
+	for (size_t i = 0; i < doc_len(list); i++) {
+		const struct doc *d = doc_at(list, i);
+		const char *subject = doc_get_str(d, "subject", "");
+		const char *why = doc_get_str(doc_get(d, "detail"), "why", "");
+		char at[TIME_RFC3339];
+		CLEANUP_FREE char *text =
+			xasprintf("%s%s%s", subject, *subject && *why ? ": " : "", why);
+
+		time_format(at, doc_get_int(d, "at_ms", 0));
+		out_row(&table, (const char *[]){at, doc_get_str(d, "who", "-"),
+					doc_get_str(d, "role", "-"), doc_get_str(d, "request", "-"),
+					doc_get_bool(d, "allowed", false) ? "-" : "refused", text});
+	}
+	out_table_end(&table);
+}
+
+static int run_audit_list(struct cmd *c, struct err *e)
+{
+	size_t limit = LIMIT_DEFAULT, n;
+	struct audit_row *rows;
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	struct doc *list;
+	struct reader *r;
+	int rc;
+
+	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e))
+		return -1;
+	rc = reader_audit_last(r, limit, &rows, &n, e);
+	reader_close(r);
+	if (rc)
+		return -1;
+	d = doc_new_map();
+	list = doc_new_list();
+	doc_set(d, "rows", list);
+	for (size_t i = n; i-- > 0;)
+		doc_push(list, row_to_doc(&rows[i]));
+	audit_rows_free(rows, n);
+	if (cmd_json(c))
+		out_json(d);
+	else
+		print_rows(list);
+	return 0;
+}
+
+const struct cmd_row cmd_audit_list = {
+	.name = "audit list",
+	.args = "",
+	.help = "list requests and refusals, newest first",
+	.group = GROUP_SERVER,
+	.options = OPTIONS(&opt_json, &opt_limit),
+	.needs_place = true,
+	.run = run_audit_list,
+};
+
+/* Each opsdeck commit records the head of the audit chain. If one is missing from the chain, the
+ * chain was truncated or an older store was restored. */
+static int hold_against_commits(struct reader *r, int64_t *commits, struct err *e)
+{
+	struct commit_row *rows;
+	size_t n;
+	int rc = 0;
+
+	*commits = 0;
+	if (reader_log(r, 1000, &rows, &n, e))
+		return -1;
+	for (size_t i = 0; i < n && !rc; i++) {
+		CLEANUP_FREE char *head = record_trailer(rows[i].body, "Audit");
+		int64_t seq = 0;
+
+		if (!head)
+			continue;
+		rc = reader_audit_find(r, head, &seq, e);
+		++*commits;
+		if (!rc && !seq)
+			rc = err_set(e, ERR_CONFLICT,
+				"commit %.12s carries an audit head that is not in the chain: rows "
+				"were cut off, or an older store was put back",
+				rows[i].id);
+	}
+	commit_rows_free(rows, n);
+	return rc;
+}
+
+static int run_audit_verify(struct cmd *c, struct err *e)
+{
+	struct reader *r;
+	int64_t rows = 0, commits = 0;
+	CLEANUP_FREE char *head = NULL;
+	int rc;
+
+	if (cmd_reader(c, &r, e))
+		return -1;
+	rc = reader_audit_verify(r, &rows, &head, e);
+	if (!rc)
+		rc = hold_against_commits(r, &commits, e);
+	reader_close(r);
+	if (!rc && cmd_json(c)) {
+		CLEANUP(doc_freep) struct doc *d = doc_new_map();
+
+		doc_set_int(d, "rows", rows);
+		doc_set_int(d, "commits", commits);
+		doc_set_str(d, "head", head);
+		out_json(d);
+	} else if (!rc) {
+		out_printf("%" PRId64 " rows fit together, %" PRId64 " commits fit them, head %s\n",
+			rows, commits, head);
+	}
+	return rc;
+}
+
+const struct cmd_row cmd_audit_verify = {
+	.name = "audit verify",
+	.args = "",
+	.help = "verify the audit chain",
+	.group = GROUP_SERVER,
+	.options = OPTIONS(&opt_json),
+	.needs_place = true,
+	.run = run_audit_verify,
+};

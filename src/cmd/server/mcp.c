@@ -1,0 +1,56 @@
+#include "config.h"
+
+#include "agent/call.h"
+#include "agent/mcp.h"
+#include "base/clock.h"
+#include "base/file.h"
+#include "cmd/common/common.h"
+
+static int open_store(void *arg, struct reader **out, struct err *e)
+{
+	if (cmd_reader(arg, out, e) == 0)
+		return 0;
+	if (e->code == ERR_MISSING)
+		err_set(e, ERR_MISSING,
+			"no host was checked yet: findings with fresh: true does it");
+	return -1;
+}
+
+static int connect_server(void *arg, struct client **out, struct err *e)
+{
+	return cmd_connect(arg, out, e);
+}
+
+static int run_mcp(struct cmd *c, struct err *e)
+{
+	const struct call_env env = {.clock = clock_system(),
+		.agent = cmd_option(c, &opt_agent),
+		.open_store = open_store,
+		.connect = connect_server,
+		.arg = c};
+
+	if (env.agent && !name_is_valid(env.agent))
+		return err_set(
+			e, ERR_INPUT, "--agent wants a name such as luna, not %s", env.agent);
+	return mcp_serve(&env, e);
+}
+
+const struct cmd_row cmd_mcp = {
+	.name = "mcp",
+	.args = "",
+	.help = "serve an agent by the Model Context Protocol, on stdin and stdout",
+	.more_help = "Register it on the bastion (leave out --repo after `opsdeck setup`):\n"
+		     "  claude mcp add opsdeck -- opsdeck mcp --agent luna --repo /srv/ops\n"
+		     "Or from elsewhere, with this line in luna's authorized_keys on the bastion:\n"
+		     "  restrict,command=\"opsdeck mcp --agent luna\" ssh-ed25519 AAAA...\n"
+		     "  claude mcp add opsdeck -- ssh -T -i ~/.ssh/opsdeck-mcp \\\n"
+		     "      -o IdentitiesOnly=yes -o BatchMode=yes luna@bastion\n"
+		     "Other clients take the same command as JSON:\n"
+		     "  {\"mcpServers\": {\"opsdeck\": {\"command\": \"opsdeck\", \"args\": "
+		     "[\"mcp\"]}}}\n",
+	.group = GROUP_SERVER,
+	.options = OPTIONS(&opt_agent),
+	.needs_place = true,
+	.as_agent = true,
+	.run = run_mcp,
+};

@@ -1,0 +1,57 @@
+#include "config.h"
+
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "console/out.h"
+#include "model/request.h"
+
+static void print_case(const struct doc *d)
+{
+	const struct doc *says = doc_get(d, "says");
+
+	out_printf("%s %s", doc_get_bool(d, "current", false) ? ">" : " ",
+		doc_get_str(d, "state", ""));
+	for (size_t i = 0; i < doc_len(says); i++)
+		out_printf(" %s \"%s\"", i ? "or" : "that says", doc_str(doc_at(says, i)));
+	out_printf(": %s, by %s\n", doc_get_str(d, "effect", ""), doc_get_str(d, "rule", ""));
+}
+
+static void print(const struct cmd *c, const struct doc *d)
+{
+	const struct doc *cases = doc_get(d, "cases"), *notes = doc_get(d, "notes");
+
+	out_printf("%s on %s is %s. At this hour:\n", c->args[1], c->args[0],
+		doc_get_str(d, "state", ""));
+	for (size_t i = 0; i < doc_len(cases); i++)
+		print_case(doc_at(cases, i));
+	for (size_t i = 0; i < doc_len(notes); i++)
+		out_printf("%s\n", doc_str(doc_at(notes, i)));
+}
+
+static int run(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map(), *d;
+
+	doc_set_str(args, "host", c->args[0]);
+	doc_set_str(args, "check", c->args[1]);
+	if (cmd_call(c, REQUEST_NOTIFY_EXPLAIN, args, &d, e))
+		return -1;
+	if (cmd_json(c))
+		out_json(d);
+	else
+		print(c, d);
+	doc_free(d);
+	return 0;
+}
+
+const struct cmd_row cmd_notify_explain = {
+	.name = "notify explain",
+	.args = "HOST CHECK",
+	.help = "say what is reported where, and by which rule",
+	.group = GROUP_SERVER,
+	.options = OPTIONS(&opt_json),
+	.min_args = 2,
+	.max_args = 2,
+	.needs_place = true,
+	.run = run,
+};

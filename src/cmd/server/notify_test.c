@@ -1,0 +1,43 @@
+#include "config.h"
+
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "console/out.h"
+#include "model/request.h"
+
+static int run_notify_test(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map(), *d;
+	const struct doc *channels;
+	int rc = 0;
+
+	if (c->arg_count)
+		doc_set_str(args, "id", c->args[0]);
+	if (cmd_call(c, REQUEST_NOTIFY_TEST, args, &d, e))
+		return -1;
+	channels = doc_get(d, "channels");
+	for (size_t i = 0; i < doc_len(channels); i++) {
+		const char *error = doc_get_str(doc_at(channels, i), "error", NULL);
+
+		if (error)
+			rc = err_exit_status(ERR_FAIL);
+		if (!cmd_json(c))
+			out_printf("%s: %s%s\n", doc_get_str(doc_at(channels, i), "name", ""),
+				error ? "failed: " : "delivered", error ? error : "");
+	}
+	if (cmd_json(c))
+		out_json(d);
+	doc_free(d);
+	return rc;
+}
+
+const struct cmd_row cmd_notify_test = {
+	.name = "notify test",
+	.args = "[CHANNEL]",
+	.help = "send a test message to one channel, or to all",
+	.group = GROUP_SERVER,
+	.options = OPTIONS(&opt_json),
+	.max_args = 1,
+	.needs_place = true,
+	.run = run_notify_test,
+};

@@ -1,0 +1,49 @@
+#include "config.h"
+
+#include "base/cleanup.h"
+#include "cmd/common/common.h"
+#include "setup/setup.h"
+
+static const struct cmd_option opt_operators = {
+	.name = "operator",
+	.arg = "NAMES",
+	.help = "who may approve: logins or @groups, like max,@adm",
+};
+static const struct cmd_option opt_viewers = {
+	.name = "viewer",
+	.arg = "NAMES",
+	.help = "who may only look",
+};
+static const struct cmd_option opt_agents = {
+	.name = "agent",
+	.arg = "NAMES",
+	.help = "who may look and propose",
+};
+
+static int run_setup(struct cmd *c, struct err *e)
+{
+	const char *repo = cmd_option(c, &opt_repo);
+	CLEANUP_FREE char *around = repo ? NULL : place_around();
+	const struct setup_options options = {
+		.names[ROLE_OPERATOR] = cmd_option(c, &opt_operators),
+		.names[ROLE_VIEWER] = cmd_option(c, &opt_viewers),
+		.names[ROLE_AGENT] = cmd_option(c, &opt_agents),
+		.serve_yml = cmd_option(c, &opt_config),
+		.self = c->self,
+		.assume_yes = cmd_option(c, &opt_yes),
+		.old_repo = repo ? repo : around,
+		.old_state = cmd_option(c, &opt_state),
+		.default_state = place_state_of,
+	};
+
+	return setup_run(&options, e);
+}
+
+const struct cmd_row cmd_setup = {
+	.name = "setup",
+	.args = "",
+	.help = "make this machine the bastion: run the server as a service",
+	.group = GROUP_SERVER,
+	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_yes),
+	.run = run_setup,
+};

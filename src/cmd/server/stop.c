@@ -1,0 +1,29 @@
+#include "config.h"
+
+#include "client/client.h"
+#include "cmd/common/common.h"
+
+#define END_MS 30000
+
+static int run_stop(struct cmd *c, struct err *e)
+{
+	struct client *client;
+	int rc;
+
+	if (cmd_connect_running(c, &client, e))
+		return e->code == ERR_UNREACHABLE ? 0 : -1; /* not running */
+	rc = client_call(client, REQUEST_STOP, NULL, NULL, NULL, NULL, e);
+	if (!rc)
+		rc = client_wait_end(client, END_MS, e);
+	client_close(client);
+	return rc;
+}
+
+const struct cmd_row cmd_stop = {
+	.name = "stop",
+	.args = "",
+	.help = "stop the server, unless a change is being applied",
+	.group = GROUP_SERVER,
+	.needs_place = true,
+	.run = run_stop,
+};

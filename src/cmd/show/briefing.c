@@ -1,0 +1,31 @@
+#include "config.h"
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "cmd/common/common.h"
+#include "console/out.h"
+#include "notify/briefing.h"
+#include "store/read.h"
+
+static int run_briefing(struct cmd *c, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct reader *r;
+	int rc;
+
+	if (cmd_reader(c, &r, e))
+		return -1;
+	rc = briefing_write(&text, r, clock_wall(clock_system()), e);
+	reader_close(r);
+	out_text(buf_str(&text), text.len);
+	return rc;
+}
+
+const struct cmd_row cmd_briefing = {
+	.name = "briefing",
+	.args = "",
+	.help = "sum up the last 24 hours and what is coming",
+	.group = GROUP_LOOK,
+	.needs_place = true,
+	.run = run_briefing,
+};

@@ -1,0 +1,39 @@
+#include "config.h"
+
+#include <unistd.h>
+
+#include "cmd/common/common.h"
+#include "console/out.h"
+#include "demo/demo.h"
+
+static int run_demo(struct cmd *c, struct err *e)
+{
+	bool script = cmd_option(c, &opt_script);
+	struct demo demo;
+	int rc;
+
+	if (cmd_option(c, &opt_repo) || cmd_option(c, &opt_state) || cmd_option(c, &opt_socket) ||
+		cmd_option(c, &opt_config))
+		return err_set(e, ERR_INPUT,
+			"the demo has its own estate: leave out --repo, --state, --socket and "
+			"--config");
+	if (!script && (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)))
+		return err_set(e, ERR_INPUT, "the demo needs a terminal");
+	if (!script)
+		out_printf("Playing the last two weeks of 30 invented hosts ...\n");
+	c->demo = &demo;
+	rc = demo_start(&demo, script, e) ? -1 : c->cockpit(c, e);
+	c->demo = NULL;
+	if (!demo_stop(&demo) && !rc)
+		return err_set(e, ERR_FAIL, "the demo's server failed");
+	return rc;
+}
+
+const struct cmd_row cmd_demo = {
+	.name = "demo",
+	.args = "",
+	.help = "try the cockpit on 30 invented hosts",
+	.group = GROUP_LOOK,
+	.options = OPTIONS(&opt_theme, &opt_script, &opt_size),
+	.run = run_demo,
+};

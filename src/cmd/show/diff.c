@@ -1,0 +1,71 @@
+#include "config.h"
+
+#include <string.h>
+
+#include "base/clock.h"
+#include "cmd/common/common.h"
+#include "codec/diff.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "console/out.h"
+#include "estate/finding.h"
+#include "model/finding.h"
+#include "model/summary.h"
+#include "store/read.h"
+
+static int print(const struct finding *f, struct err *e)
+{
+	struct doc *d;
+	char age[16];
+
+	out_printf("%s %s: %s for %s ", f->host, f->check, finding_state_name(f->state),
+		out_age(age, sizeof age, f->since_ms));
+	out_data(NULL, "%s", f->summary ? f->summary : "");
+	if (!f->diff)
+		return 0;
+	if (json_read(&d, f->diff, strlen(f->diff), "diff", e))
+		return -1;
+	out_printf("- reference  + live\n");
+	out_diff_doc(d);
+	doc_free(d);
+	return 0;
+}
+
+static int run_diff(struct cmd *c, struct err *e)
+{
+	struct reader *r;
+	struct snapshot *s = NULL;
+	struct finding f;
+	int rc;
+
+	if (cmd_reader(c, &r, e))
+		return -1;
+	rc = reader_snapshot(r, &s, e) ? -1 : reader_finding(r, c->args[0], c->args[1], &f, e);
+	if (rc == 0)
+		summary_update_finding(&f, s, clock_wall(clock_system()));
+	snapshot_free(s);
+	reader_close(r);
+	if (rc)
+		return -1;
+	if (cmd_json(c)) {
+		CLEANUP(doc_freep) struct doc *d = finding_to_doc(&f, true);
+
+		out_json(d);
+	} else {
+		rc = print(&f, e);
+	}
+	finding_finish(&f);
+	return rc;
+}
+
+const struct cmd_row cmd_diff = {
+	.name = "diff",
+	.args = "HOST CHECK",
+	.help = "show how live state differs from its reference",
+	.group = GROUP_LOOK,
+	.options = OPTIONS(&opt_json),
+	.min_args = 2,
+	.max_args = 2,
+	.needs_place = true,
+	.run = run_diff,
+};

@@ -1,0 +1,74 @@
+#include "config.h"
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "console/out.h"
+#include "estate/finding.h"
+#include "model/snapshot.h"
+#include "store/read.h"
+
+#define LIMIT_DEFAULT 50
+
+static void print(const struct transition *t, size_t n)
+{
+	struct out_table table = {.columns = 5, .data_from = 4};
+
+	for (size_t i = 0; i < n; i++) {
+		const char *summary = t[i].summary ? t[i].summary : "";
+		CLEANUP_FREE char *text =
+			t[i].cause ? xasprintf("%s (%s)", summary, t[i].cause) : xstrdup(summary);
+		char at[TIME_RFC3339];
+
+		time_format(at, t[i].at_ms);
+		out_row(&table, (const char *[]){at, t[i].host, t[i].check,
+					finding_state_name(t[i].to), text});
+	}
+	out_table_end(&table);
+}
+
+static void print_json(const struct transition *t, size_t n)
+{
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *list = doc_new_list();
+
+	for (size_t i = 0; i < n; i++)
+		doc_push(list, transition_to_doc(&t[i]));
+	doc_set(d, "transitions", list);
+	out_json(d);
+}
+
+static int run_log(struct cmd *c, struct err *e)
+{
+	struct transition *t;
+	struct reader *r;
+	size_t limit = LIMIT_DEFAULT;
+	size_t n;
+	int rc;
+
+	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e))
+		return -1;
+	rc = reader_transitions(
+		r, cmd_option(c, &opt_host), cmd_option(c, &opt_check), limit, &t, &n, e);
+	reader_close(r);
+	/* A host that has left the fleet may still have a history. */
+	if (rc || (!n && cmd_known(c, cmd_option(c, &opt_host), cmd_option(c, &opt_check), e)))
+		return -1;
+	if (cmd_json(c))
+		print_json(t, n);
+	else
+		print(t, n);
+	transitions_free(t, n);
+	return 0;
+}
+
+const struct cmd_row cmd_log = {
+	.name = "log",
+	.args = "",
+	.help = "list how findings changed, newest first",
+	.group = GROUP_LOOK,
+	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_limit),
+	.needs_place = true,
+	.run = run_log,
+};

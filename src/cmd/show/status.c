@@ -1,0 +1,241 @@
+#include "config.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/clock.h"
+#include "cmd/common/common.h"
+#include "codec/doc.h"
+#include "console/out.h"
+#include "estate/finding.h"
+#include "model/snapshot.h"
+
+static void count(const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_t *not_looked)
+{
+	*not_looked = 0;
+	for (int i = 0; i < FINDING_STATE_COUNT; i++)
+		n[i] = 0;
+	for (size_t i = 0; i < s->finding_count; i++) {
+		if (s->findings[i].condition == CONDITION_NOT_LOOKED)
+			++*not_looked;
+		else
+			n[s->findings[i].state]++;
+	}
+}
+
+static size_t waiting(const struct snapshot *s)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < s->proposal_count; i++)
+		n += proposal_state_waits(s->proposals[i].state);
+	return n;
+}
+
+/* Time of the least recent check of any host; 0 if a host was never checked. */
+static int64_t oldest(const struct snapshot *s)
+{
+	int64_t at = s->host_count ? s->hosts[0].at_ms : 0;
+
+	for (size_t i = 1; i < s->host_count; i++)
+		if (s->hosts[i].at_ms < at)
+			at = s->hosts[i].at_ms;
+	return at;
+}
+
+/* ---- JSON ---- */
+
+static struct doc *host_doc(const struct snap_host *h)
+{
+	struct doc *d = doc_new_map();
+
+	doc_set_str(d, "name", h->name);
+	doc_set_str(d, "address", h->address);
+	doc_set_str(d, "transport", h->transport);
+	doc_set_str(d, "state", h->looked ? finding_state_name(h->state) : "unknown");
+	doc_set_bool(d, "looked", h->looked);
+	doc_set(d, "at", time_to_doc(h->at_ms));
+	doc_set(d, "since", time_to_doc(h->since_ms));
+	doc_set_str(d, "error", h->error);
+	doc_set_str(d, "behind", h->behind);
+	doc_set_str(d, "outage", h->outage ? h->outage->host : NULL);
+	return d;
+}
+
+static struct doc *status_doc(const struct snapshot *s)
+{
+	struct doc *d = doc_new_map(), *counts = doc_new_map(), *hosts = doc_new_list();
+	size_t n[FINDING_STATE_COUNT], not_looked;
+
+	count(s, n, &not_looked);
+	for (int i = 0; i < FINDING_STATE_COUNT; i++)
+		doc_set_int(counts, finding_state_name((enum finding_state)i), (int64_t)n[i]);
+	for (size_t i = 0; i < s->host_count; i++)
+		doc_push(hosts, host_doc(&s->hosts[i]));
+	doc_set_str(d, "estate", s->estate);
+	doc_set_str(d, "state", finding_state_name(s->state));
+	doc_set_str(d, "repo", s->repo);
+	doc_set_str(d, "branch", s->branch);
+	doc_set_str(d, "accepted", s->accepted);
+	doc_set_int(d, "incoming", s->incoming);
+	doc_set_bool(d, "incoming_rewritten", s->incoming_rewritten);
+	doc_set_int(d, "edits", s->edits);
+	doc_set_bool(d, "on_demand", s->on_demand);
+	doc_set_bool(d, "no_channel", s->no_channel);
+	doc_set_bool(d, "agent_seen", s->agent_seen);
+	doc_set_bool(d, "agent_separated", s->agent_separated);
+	doc_set_str(d, "error", s->server_error);
+	doc_set_str(d, "channel_error", s->channel_error);
+	doc_set_str(d, "frozen", s->frozen);
+	doc_set_str(d, "auto_stopped", s->auto_stopped);
+	doc_set(d, "unpushed", time_to_doc(s->unpushed_ms));
+	doc_set_str(d, "remote_error", s->remote_error);
+	doc_set(d, "findings", counts);
+	doc_set_int(d, "not_looked", (int64_t)not_looked);
+	doc_set_int(d, "proposals_waiting", (int64_t)waiting(s));
+	doc_set(d, "swept", time_to_doc(s->sweep.ended_ms));
+	doc_set(d, "hosts", hosts);
+	return d;
+}
+
+/* ---- text ---- */
+
+static void print_head(const struct snapshot *s)
+{
+	char since[TIME_RFC3339];
+
+	out_printf("%s  %s  %.12s", s->estate ? s->estate : "?", s->branch ? s->branch : "?",
+		s->accepted ? s->accepted : "nothing accepted");
+	if (s->incoming)
+		out_printf("  %d incoming%s", s->incoming,
+			s->incoming_rewritten ? " (rewritten!)" : "");
+	if (s->edits)
+		out_printf("  %d edits not in force", s->edits);
+	out_printf("\n");
+	if (s->agent_seen && !s->agent_separated)
+		out_printf(
+			"AGENT NOT SEPARATED: the agent is an operator too, or may become root\n");
+	if (s->server_error)
+		out_printf("! %s\n", s->server_error);
+	if (s->channel_error)
+		out_printf("! %s\n", s->channel_error);
+	if (s->no_channel)
+		out_printf("! no channel: nobody is told of problems; see `opsdeck notify test`\n");
+	if (s->on_demand)
+		out_printf("! watching ends with the cockpit; `sudo opsdeck setup` makes it "
+			   "permanent\n");
+	if (s->auto_stopped)
+		out_printf("! auto stopped: %s\n", s->auto_stopped);
+	if (s->frozen)
+		out_printf("! %s\n", s->frozen);
+	if (s->unpushed_ms) {
+		time_format(since, s->unpushed_ms);
+		out_printf("! not pushed since %s: %s\n", since,
+			s->remote_error ? s->remote_error : "");
+	}
+}
+
+static void print_counts(const struct snapshot *s)
+{
+	size_t n[FINDING_STATE_COUNT], not_looked;
+	char age[16];
+
+	count(s, n, &not_looked);
+	for (int i = 0; i < FINDING_STATE_COUNT; i++)
+		if (n[i])
+			out_printf("%zu %s  ", n[i], finding_state_name((enum finding_state)i));
+	if (s->silences[SILENCE_ACK])
+		out_printf("%zu acknowledged  ", s->silences[SILENCE_ACK]);
+	if (s->silences[SILENCE_MAINTENANCE])
+		out_printf("%zu maintenance  ", s->silences[SILENCE_MAINTENANCE]);
+	if (not_looked)
+		out_printf("%zu not looked at yet  ", not_looked);
+	out_printf("%zu proposals waiting  oldest look %s\n\n", waiting(s),
+		out_age(age, sizeof age, oldest(s)));
+}
+
+/* Name the check of `f`, and count the other problems of its host. True if there are any. */
+static bool name_checks(char *out, size_t size, const struct snapshot *s, const struct snap_host *h,
+	const struct finding *f)
+{
+	size_t more = 0;
+
+	for (size_t i = 0; !h->error && i < h->finding_count; i++) {
+		const struct finding *other = &s->findings[h->first_finding + i];
+
+		more += other != f && finding_state_stands(other->state);
+	}
+	if (more)
+		snprintf(out, size, "%s +%zu more", f->check, more);
+	else
+		snprintf(out, size, "%s", f->check);
+	return more;
+}
+
+static void print_hosts(const struct snapshot *s)
+{
+	struct out_table t = {.columns = 5, .data_from = 4};
+	bool more = false;
+	char age[16];
+
+	for (size_t i = 0; i < s->outage_count; i++) {
+		const struct finding *o = &s->outages[i];
+
+		out_row(&t, (const char *[]){o->host, finding_state_name(o->state),
+				    out_age(age, sizeof age, o->since_ms), o->check, o->summary});
+	}
+	for (size_t i = 0; i < s->host_count; i++) {
+		const struct snap_host *h = &s->hosts[i];
+		const struct finding *f = snapshot_reason(s, h);
+		const struct finding *unseen = snapshot_condition(s, h, CONDITION_NO_SUDO);
+		bool fine = h->looked && h->state == FINDING_OK;
+		char checks[128] = "";
+
+		if (h->outage)
+			continue;
+		if (f && !fine && h->looked)
+			more |= name_checks(checks, sizeof checks, s, h, f);
+		out_row(&t,
+			(const char *[]){h->name, h->looked ? finding_state_name(h->state) : "?",
+				out_age(age, sizeof age, h->at_ms), checks,
+				h->error     ? h->error
+				: !h->looked ? "not looked at yet"
+				: f && !fine ? f->summary
+				: unseen     ? unseen->summary
+					     : ""});
+	}
+	out_table_end(&t);
+	if (more)
+		out_note("to see all problems: opsdeck findings");
+}
+
+static int run_status(struct cmd *c, struct err *e)
+{
+	struct snapshot *s;
+
+	if (cmd_snapshot(c, &s, e))
+		return -1;
+	if (cmd_json(c)) {
+		CLEANUP(doc_freep) struct doc *d = status_doc(s);
+
+		out_json(d);
+	} else {
+		print_head(s);
+		print_counts(s);
+		print_hosts(s);
+		if (snapshot_silent_since(s, clock_wall(clock_system())))
+			out_note("these results are out of date: opsdeck sweep");
+	}
+	snapshot_free(s);
+	return 0;
+}
+
+const struct cmd_row cmd_status = {
+	.name = "status",
+	.args = "",
+	.help = "show an overview of the whole estate",
+	.group = GROUP_LOOK,
+	.options = OPTIONS(&opt_json),
+	.needs_place = true,
+	.run = run_status,
+};

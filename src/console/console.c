@@ -1,0 +1,149 @@
+#include "config.h"
+
+#include "console/console.h"
+
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <termios.h>
+#include <unistd.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "base/strs.h"
+#include "console/out.h"
+
+bool console_is_terminal(void)
+{
+	return isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
+}
+
+/* The rows that a line takes on a terminal of this width. */
+static size_t rows_of(const char *line, size_t n, size_t width)
+{
+	CLEANUP_FREE char *text = xstrndup(line, n);
+	size_t cells = safe_cells(text);
+
+	return cells ? (cells + width - 1) / width : 1;
+}
+
+/* The end of the text that fits into `height` rows: at least one line. */
+static size_t screenful(const char *s, size_t n, size_t width, size_t height)
+{
+	size_t at = 0, rows = 0;
+
+	while (at < n) {
+		const char *nl = memchr(s + at, '\n', n - at);
+		size_t end = nl ? (size_t)(nl - s) : n;
+
+		rows += rows_of(s + at, end - at, width);
+		if (at && rows > height)
+			break;
+		at = end + (nl != NULL);
+	}
+	return at;
+}
+
+static bool page(const char *s, size_t n, bool offer_rest)
+{
+	struct winsize size = {0};
+	CLEANUP(buf_finish) struct buf safe = {0};
+	size_t at = 0;
+	bool stopped = false, rest = false;
+
+	if (!console_is_terminal() || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_row < 3 ||
+		!size.ws_col) {
+		out_text(s, n);
+		return true;
+	}
+	safe_lines(&safe, s, n, SAFE_TEXT);
+	while (!stopped && at < safe.len) {
+		size_t len = rest ? safe.len - at
+				  : screenful(safe.data + at, safe.len - at, size.ws_col,
+					    size.ws_row - 2U);
+
+		out_text(safe.data + at, len);
+		at += len;
+		if (at < safe.len) {
+			CLEANUP_FREE char *question = xasprintf(
+				"-- %zu%%; enter: go on, %sq: stop reading --", at * 100 / safe.len,
+				offer_rest ? "a: print the rest, " : "");
+			CLEANUP_FREE char *answer = console_ask(question);
+
+			rest = offer_rest && str_eq(answer, "a");
+			stopped = !rest && (!answer || *answer);
+		}
+	}
+	return !stopped;
+}
+
+bool console_page(const char *s, size_t n)
+{
+	return page(s, n, false);
+}
+
+bool console_skim(const char *s, size_t n)
+{
+	return page(s, n, true);
+}
+
+char *console_ask(const char *question)
+{
+	char *line = NULL;
+	size_t cap = 0;
+	ssize_t n;
+
+	/* Drop what was typed before the question was there, and nothing that was typed after. */
+	tcflush(STDIN_FILENO, TCIFLUSH);
+	out_printf("%s ", question);
+	fflush(stdout);
+	n = getline(&line, &cap, stdin);
+	if (n < 0) {
+		free(line);
+		return NULL;
+	}
+	while (n > 0 && (line[n - 1] == '\n' || line[n - 1] == '\r'))
+		line[--n] = '\0';
+	return line;
+}
+
+bool console_ask_word(const char *question, const char *word)
+{
+	CLEANUP_FREE char *line = console_ask(question);
+
+	return str_eq(line, word);
+}
+
+int console_confirm(const char *question, const char *refusal, struct err *e)
+{
+	if (!console_is_terminal())
+		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
+	return console_ask_word(question, "yes") ? 0 : err_set(e, ERR_REFUSED, "%s", refusal);
+}
+
+bool console_ask_secret(const char *question, char *out, size_t size)
+{
+	struct termios was, quiet;
+	ssize_t n;
+
+	if (!console_is_terminal() || tcgetattr(STDIN_FILENO, &was))
+		return false;
+	/* ^C only ends the line, so that echo is on again before it ends the program. */
+	quiet = was;
+	quiet.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
+	quiet.c_cc[VEOL] = was.c_cc[VINTR];
+	if (tcsetattr(STDIN_FILENO, TCSAFLUSH, &quiet))
+		return false;
+	out_printf("%s ", question);
+	fflush(stdout);
+	n = read(STDIN_FILENO, out, size - 1);
+	tcsetattr(STDIN_FILENO, TCSAFLUSH, &was);
+	out_printf("\n");
+	if (n > 0 && (cc_t)out[n - 1] == was.c_cc[VINTR])
+		raise(SIGINT);
+	out[n > 1 && out[n - 1] == '\n' ? n : 0] = '\0';
+	return *out;
+}

@@ -1,0 +1,32 @@
+/*
+ * How a subcommand talks to the person who runs it. This folder decides when a question can be
+ * asked, what counts as having read a text, and what counts as a yes. Input typed before a question
+ * is discarded, and the default is no. To print, see out.h. Nothing here knows the command line.
+ */
+#ifndef OPSDECK_CONSOLE_CONSOLE_H
+#define OPSDECK_CONSOLE_CONSOLE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+
+/* True if standard input and output are both terminals. */
+bool console_is_terminal(void);
+/* Print a long text screen by screen, and let the user stop. Return true if all of it was shown:
+ * only then may it be approved. Without a terminal, print it at once. */
+bool console_page(const char *s, size_t n);
+/* The same for dozens of screens: the user may also have the rest printed at once. */
+bool console_skim(const char *s, size_t n);
+/* Read a line, without its newline. Heap, or NULL at end of input. */
+char *console_ask(const char *question);
+/* True only if the user types exactly `word`. */
+bool console_ask_word(const char *question, const char *word);
+/* Return 0 if the user types "yes". Otherwise fail with ERR_REFUSED and the message `refusal`, or
+ * with ERR_INPUT if there is no terminal. */
+int console_confirm(const char *question, const char *refusal, struct err *e) WARN_UNUSED;
+/* Read a line without showing it, and keep its newline. False if it is empty or does not fit. No
+ * other copy is made; the caller wipes `out`. */
+bool console_ask_secret(const char *question, char *out, size_t size);
+
+#endif

@@ -1,0 +1,46 @@
+/*
+ * Prints to the terminal. All text is made safe first: control characters are escaped.
+ */
+#ifndef OPSDECK_CONSOLE_OUT_H
+#define OPSDECK_CONSOLE_OUT_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct buf;
+struct doc;
+struct view;
+
+/* Print text of one or more lines. Escapes control characters, except newline and tab. */
+void out_text(const char *s, size_t n);
+void out_printf(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
+/* Print indented JSON. Characters that are not plainly printable are written as \uXXXX. */
+void out_json(const struct doc *d);
+
+/* Print "opsdeck: ..." on stderr. */
+void out_error(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
+void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
+
+/* Print text of a host or an agent, each line as "LABEL | LINE" (base/marks.h). `label` may be
+ * NULL. */
+void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Print a diff from a server response in the same way. */
+void out_diff_doc(const struct doc *d);
+/* Append a diff or view for an operator to approve, not yet safe to show: for console_page. */
+void out_add_diff(struct buf *out, const struct doc *d);
+void out_add_view(struct buf *out, const struct view *v);
+
+/* A table, stored row by row. Columns are as wide as their contents. */
+struct out_table {
+	size_t columns;
+	size_t data_from; /* the first column with untrusted text, after a mark; 0 = none */
+	char **cells;
+	size_t count, cap;
+};
+void out_row(struct out_table *t, const char *const *cells); /* copies t->columns cells */
+void out_table_end(struct out_table *t);		     /* prints and frees */
+
+/* Write the time since at_ms, such as "12s" or "4m", or "never" for 0. Returns text. */
+const char *out_age(char *text, size_t size, int64_t at_ms);
+
+#endif

@@ -1,0 +1,34 @@
+/*
+ * Runs external programs such as ssh or ansible-inventory, found on $PATH, with the user's
+ * environment.
+ */
+#ifndef OPSDECK_CONSOLE_TOOL_H
+#define OPSDECK_CONSOLE_TOOL_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+
+struct buf;
+struct child_result;
+
+struct tool_spec {
+	const struct strs *argv;  /* argv[0] from tool_find */
+	const struct strs *items; /* run once for each item, passed as the last argument */
+	const struct strs *env;	  /* "NAME=VALUE", added to the user's environment; or NULL */
+	const char *dir;	  /* NULL = current folder */
+	size_t out_max;		  /* a run that prints more is killed */
+	int64_t deadline_ms;	  /* of each run */
+	/* Instead of `argv`: fills in all arguments and the input of an item's run. */
+	void (*prepare)(void *arg, size_t item, struct strs *argv, struct buf *input);
+};
+
+/* Called after each run. Return -1 with an error to stop all other runs. */
+typedef int tool_done_fn(void *arg, size_t item, struct child_result *r, struct err *e);
+
+/* Run the program for all items, several at a time, and wait for them. ^C stops them too. */
+int tool_run(const struct tool_spec *spec, tool_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+
+#endif

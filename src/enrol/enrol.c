@@ -1,0 +1,296 @@
+#include "config.h"
+
+#include "enrol/enrol.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "client/client.h"
+#include "client/sign.h"
+#include "codec/diff.h"
+#include "console/console.h"
+#include "console/out.h"
+#include "console/preview.h"
+#include "core/roles.h"
+#include "enrol/steps.h"
+#include "model/snapshot.h"
+#include "model/summary.h"
+#include "store/read.h"
+
+#define DIFF_CONTEXT 5 /* enough to show whose entry changes */
+
+static void enrol_finish(struct enrol *en)
+{
+	for (size_t i = 0; i < en->host_count; i++) {
+		CLEANUP_FREE struct enrol_host *h = en->hosts[i];
+
+		free(h->name);
+		strs_finish(&h->scan.paths);
+		doc_free(h->scan.checks);
+		doc_free(h->route);
+		doc_free(h->changes);
+		strs_finish(&h->notes);
+		strs_finish(&h->former_tags);
+	}
+	free(en->hosts);
+	fleet_free(en->fleet);
+	buf_finish(&en->accepted_text);
+	buf_finish(&en->work_text);
+	buf_finish(&en->new_text);
+	intent_free(en->accepted);
+	repo_head_finish(&en->head);
+	repo_close(en->repo);
+	free(en->dir);
+	doc_free(en->server);
+	doc_free(en->server_keys);
+	free(en->me);
+	own_ssh_free(en->ssh);
+}
+
+static bool any_left(const struct enrol *en)
+{
+	return enrol_next(en, &(size_t){0});
+}
+
+/* Show the text, then ask. */
+static bool agreed(
+	const struct enrol *en, const struct buf *text, const char *question, const char *word)
+{
+	if (!en->options->assume_yes)
+		return console_skim(buf_str(text), text->len) && console_is_terminal() &&
+		       console_ask_word(question, word);
+	out_text(buf_str(text), text->len);
+	return true;
+}
+
+/* ---- looking ---- */
+
+static int look(struct enrol *en, struct err *e)
+{
+	if (client_call(en->client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
+		client_call(en->client, REQUEST_INFO, NULL, NULL, NULL, &en->server, e) ||
+		enrol_read_repo(en, e) || own_ssh_new(&en->ssh, en->options->ssh_config, e) ||
+		enrol_choose(en, e))
+		return -1;
+	out_printf("Enrolling %zu host%s. You can leave with ^C and run this again. opsdeck will:\n"
+		   "  1. log in as your own ssh does, and look at what runs there\n"
+		   "  2. show what it would write to fleet.yml and install, and ask you\n"
+		   "  3. install that, commit fleet.yml, and check the hosts\n"
+		   "  4. show what is there, and ask whether to adopt it as the reference\n",
+		en->host_count, en->host_count == 1 ? "" : "s");
+	fflush(stdout);
+	return enrol_log_in(en, e) ? -1 : enrol_plan(en, e);
+}
+
+/* Show the difference to the accepted file, so that edits by hand are seen too. */
+static bool show_fleet(struct buf *out, const struct enrol *en)
+{
+	CLEANUP(diff_freep) struct diff *d = diff_new();
+	CLEANUP(buf_finish) struct buf text = {0};
+	bool differs = !str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text));
+
+	diff_lines(d, buf_str(&en->accepted_text), en->accepted_text.len, buf_str(&en->new_text),
+		en->new_text.len, "fleet.yml");
+	diff_trim(d, DIFF_CONTEXT);
+	diff_unified(&text, d);
+	if (differs)
+		buf_addf(out, "\n%s", buf_str(&text));
+	return differs;
+}
+
+static void show_notes(struct buf *out, const struct enrol *en)
+{
+	CLEANUP(doc_freep) struct doc *notes = doc_new_map();
+	const struct enrol_host *h;
+	const char *last = NULL;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		for (size_t k = 0; k < h->notes.n; k++)
+			enrol_group(notes, h->notes.v[k], h->name);
+	for (size_t i = 0; i < doc_len(notes); i++) {
+		const char *hosts = doc_str(doc_value(notes, i));
+
+		if (!str_eq(hosts, last))
+			buf_addf(out, "\n--- notes on %s\n", hosts);
+		buf_addf(out, "* %s\n", doc_key(notes, i));
+		last = hosts;
+	}
+}
+
+static void show_hosts(struct buf *out, const struct enrol *en)
+{
+	buf_addc(out, '\n');
+	for (size_t i = 0; i < en->host_count; i++) {
+		const struct enrol_host *h = en->hosts[i];
+		CLEANUP_FREE char *tags = h->error.code ? NULL : strs_join(&h->host->tags, ", ");
+
+		if (tags)
+			buf_addf(out, "%s: as %s; tags: %s\n", h->name,
+				h->host->user[IDENTITY_LOOK], *tags ? tags : "none");
+		else
+			buf_addf(out, "%s: left out: %s\n", h->name, h->error.msg);
+	}
+}
+
+static int confirm(struct enrol *en, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	bool edits = show_fleet(&text, en), installs = enrol_show_install(&text, en), yes = true;
+
+	show_notes(&text, en);
+	show_hosts(&text, en);
+	if (edits || installs)
+		yes = agreed(en, &text, "\nType yes to make the changes above:", "yes");
+	else
+		out_text(buf_str(&text), text.len);
+	if (yes)
+		return 0;
+	if (!console_is_terminal())
+		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
+	return err_set(e, ERR_REFUSED, "nothing was changed");
+}
+
+/* ---- changing ---- */
+
+static struct doc *host_args(const struct enrol *en)
+{
+	struct doc *args = doc_new_map(), *hosts = doc_new_list();
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		doc_push_str(hosts, h->name);
+	doc_set(args, "hosts", hosts);
+	return args;
+}
+
+static int sweep(const struct enrol *en, struct err *e)
+{
+	return client_call(en->client, REQUEST_SWEEP, host_args(en), NULL, NULL, NULL, e);
+}
+
+/* Adopt only where there is no reference yet: a second run must not hide drift. */
+static int adopt(struct enrol *en, struct err *e)
+{
+	struct doc *args = host_args(en), *preview;
+	CLEANUP(doc_freep) struct doc *result = NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
+	int rc = 0;
+
+	doc_set_bool(args, "preview", true);
+	doc_set_bool(args, "missing", true);
+	if (client_read_pages(en->client, REQUEST_ADOPT, args, &preview, e))
+		return -1;
+	if (doc_len(doc_get(preview, "paths"))) {
+		buf_adds(&text, "\nThis is on the hosts now. Once you adopt it, any difference is "
+				"drift.\n");
+		adopt_text(&text, preview);
+	}
+	if (text.len &&
+		agreed(en, &text, "\nType adopt to commit this as the reference:", "adopt")) {
+		args = doc_new_map();
+		doc_set_str(args, "shown", doc_get_str(preview, "shown", ""));
+		doc_set_str(args, "rationale",
+			"Written by `opsdeck enrol`: the state in which the hosts were found.");
+		rc = sign_call(en->client, REQUEST_ADOPT, args, en->dir, NULL, NULL, &result, e);
+		if (!rc)
+			rc = sweep(en, e) ? -1 : enrol_pull(en, e);
+	} else if (text.len) {
+		out_printf(
+			"Nothing was adopted. `opsdeck adopt` can take single hosts and checks.\n");
+	}
+	doc_free(preview);
+	return rc;
+}
+
+static int change(struct enrol *en, struct err *e)
+{
+	if (confirm(en, e))
+		return -1;
+	enrol_install(en);
+	if (!any_left(en))
+		return 0;
+	/*
+	 * If a host is already in the server's fleet, send its key last. Until then the server does
+	 * not try the old login there, which would be logged as an attack.
+	 */
+	if (enrol_make_fleet(en, e) || enrol_give_keys(en, true, e) || enrol_commit(en, e) ||
+		enrol_give_keys(en, false, e))
+		return -1;
+	out_printf("fleet.yml is accepted at %.12s. Checking the hosts ...\n", en->head.tip);
+	fflush(stdout);
+	return sweep(en, e) ? -1 : adopt(en, e);
+}
+
+/* ---- the result ---- */
+
+/* Print a host's line, and return the same for --json. */
+static struct doc *report_host(struct enrol_host *h, const struct snapshot *snap)
+{
+	struct doc *d = doc_new_map(), *counts = doc_new_map();
+	int count[FINDING_STATE_COUNT] = {0};
+
+	for (size_t i = 0; i < snap->host_count; i++)
+		if (!h->error.code && str_eq(snap->hosts[i].name, h->name) && snap->hosts[i].error)
+			err_set(&h->error, ERR_UNREACHABLE,
+				"you can log in, but opsdeck cannot: %s", snap->hosts[i].error);
+	for (size_t i = 0; !h->error.code && i < snap->finding_count; i++)
+		if (str_eq(snap->findings[i].host, h->name))
+			count[snap->findings[i].state]++;
+	out_printf("%s: %s%s", h->name, h->error.code ? "failed: " : "enrolled", h->error.msg);
+	for (int i = 0; i < FINDING_STATE_COUNT; i++) {
+		const char *state = finding_state_name((enum finding_state)i);
+
+		doc_set_int(counts, state, count[i]);
+		if (count[i])
+			out_printf(", %d %s", count[i], state);
+	}
+	out_printf("\n");
+	doc_set_str(d, "host", h->name);
+	doc_set_bool(d, "enrolled", !h->error.code);
+	doc_set_str(d, "error", h->error.code ? h->error.msg : NULL);
+	doc_set_strs(d, "notes", &h->notes);
+	doc_set(d, "findings", counts);
+	return d;
+}
+
+static int report_hosts(struct doc **out, struct enrol *en, struct err *e)
+{
+	CLEANUP(reader_closep) struct reader *reader = NULL;
+	struct snapshot *snap;
+	struct doc *hosts;
+	size_t failed = 0;
+
+	if (reader_open(&reader, en->options->state, e) || reader_snapshot(reader, &snap, e))
+		return -1;
+	summary_update(snap, clock_wall(clock_system()));
+	*out = doc_new_map();
+	doc_set_str(*out, "accepted", snap->accepted);
+	doc_set(*out, "hosts", hosts = doc_new_list());
+	out_printf("\n");
+	for (size_t i = 0; i < en->host_count; i++) {
+		doc_push(hosts, report_host(en->hosts[i], snap));
+		failed += en->hosts[i]->error.code != ERR_NONE;
+	}
+	snapshot_free(snap);
+	if (failed)
+		return err_set(e, ERR_FAIL,
+			"%zu of %zu failed: fix the cause, then run `opsdeck enrol HOST`", failed,
+			en->host_count);
+	out_printf("\n`opsdeck` opens the cockpit, and `opsdeck findings` lists what was found.\n");
+	return 0;
+}
+
+int enrol_run(struct doc **report, struct client *client, const struct enrol_options *options,
+	struct err *e)
+{
+	CLEANUP(enrol_finish)
+	struct enrol en = {.options = options, .client = client, .me = user_name(geteuid())};
+
+	*report = NULL;
+	if (look(&en, e) || (any_left(&en) && change(&en, e)))
+		return -1;
+	return report_hosts(report, &en, e);
+}

@@ -1,0 +1,40 @@
+/*
+ * Enrolment brings hosts into the fleet. This folder decides how a new host is reached and its key
+ * trusted, which logins, tags and sudoers file it gets, and what is written to fleet.yml. It logs
+ * in with the operator's own ssh, and shows every change before it makes it.
+ */
+#ifndef OPSDECK_ENROL_ENROL_H
+#define OPSDECK_ENROL_ENROL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+
+struct client;
+struct doc;
+
+/* All borrowed. */
+struct enrol_options {
+	char *const *hosts; /* as the operator's ssh or fleet.yml names them */
+	size_t host_count;
+	bool all;		/* every host of the fleet instead */
+	bool no_sudo;		/* never call sudo on the hosts */
+	bool assume_yes;	/* do not ask, except about unknown host keys */
+	const char *ssh_config; /* NULL = the operator's own */
+
+	const char *worktree; /* the operator's clone of the ops repo; NULL if there is none */
+	const char *state;    /* the server's state folder */
+	bool system;	      /* the server is opsdeck.service, with an account of its own */
+	const char *self;     /* path of the running program */
+};
+
+/*
+ * Enrol the hosts, printing and asking on the console. Fails with ERR_REFUSED if the operator says
+ * no, and with ERR_FAIL if some hosts failed; the others are enrolled then. *report is the result
+ * for each host, or NULL if the run stopped early. The caller frees it in any case.
+ */
+int enrol_run(struct doc **report, struct client *client, const struct enrol_options *options,
+	struct err *e) WARN_UNUSED;
+
+#endif

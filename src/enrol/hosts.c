@@ -1,0 +1,263 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "codec/load.h"
+#include "core/roles.h"
+#include "enrol/enrol.h"
+#include "enrol/steps.h"
+#include "estate/fleet.h"
+#include "estate/fleet_edit.h"
+#include "estate/fleet_fit.h"
+#include "import/hosts.h"
+
+#define SSH_PORT 22
+
+struct enrol_host *enrol_next(const struct enrol *en, size_t *at)
+{
+	while (*at < en->host_count)
+		if (!en->hosts[(*at)++]->error.code)
+			return en->hosts[*at - 1];
+	return NULL;
+}
+
+/* ---- which hosts ---- */
+
+/* Return NULL if the name is invalid or taken. */
+static struct enrol_host *add_host(struct enrol *en, const char *word)
+{
+	struct enrol_host h = {.name = import_name(word), .login = en->me};
+	bool ok = name_is_valid(h.name);
+
+	for (size_t i = 0; ok && i < en->host_count; i++)
+		ok = !str_eq(en->hosts[i]->name, h.name);
+	if (!ok) {
+		free(h.name);
+		return NULL;
+	}
+	h.route = doc_new_map();
+	h.host = fleet_host(en->fleet, h.name);
+	return *ARR_ADD(en->hosts, en->host_count, en->host_cap) = xmemdup(&h, sizeof h);
+}
+
+static int add_hosts(struct enrol *en, struct err *e)
+{
+	const struct enrol_options *o = en->options;
+
+	for (size_t i = 0; o->all && i < en->fleet->host_count; i++)
+		if (en->fleet->hosts[i].transport != TRANSPORT_REPLAY)
+			add_host(en, en->fleet->hosts[i].name);
+	for (size_t i = 0; i < o->host_count; i++) {
+		const struct enrol_host *h = add_host(en, o->hosts[i]);
+
+		if (!h)
+			return err_set(e, ERR_INPUT, "\"%.64s\" appears twice or is not " NAME_WANT,
+				o->hosts[i]);
+		if (h->host && h->host->transport == TRANSPORT_REPLAY)
+			return err_set(e, ERR_INPUT, "%s is a recording, not a host", h->name);
+	}
+	return 0;
+}
+
+/* ---- the way to them ---- */
+
+/* Follow ssh if it knows the name, and otherwise fleet.yml. */
+static struct machine *find_machine(struct enrol *en, const char *name, struct err *e)
+{
+	const struct host *h = fleet_host(en->fleet, name);
+	const char *alias = own_ssh_alias(en->ssh, name);
+	struct hop to = {.name = xstrdup(alias ? alias : name)};
+	struct machine *m = own_ssh_find(en->ssh, &to, NULL, e), *via = NULL;
+
+	hop_finish(&to);
+	if (!m || !h || alias || (!str_eq(name, h->address) && str_eq(m->at.address, h->address)))
+		return m;
+	for (size_t i = 0; i < h->hop_count; i++) {
+		const struct hop *hop = &h->hops[i];
+		const struct host *named = fleet_host(en->fleet, hop->name);
+
+		to = (struct hop){.name = hop->address,
+			.port = hop->port,
+			.user = named ? fleet_personal_login(named) : hop->user};
+		via = named && named->hop_count == i ? find_machine(en, hop->name, e)
+						     : own_ssh_find(en->ssh, &to, via, e);
+		if (!via)
+			return NULL;
+	}
+	to = (struct hop){.name = h->address,
+		.port = h->port == SSH_PORT ? 0 : h->port,
+		.user = fleet_personal_login(h)};
+	return own_ssh_find(en->ssh, &to, via, e);
+}
+
+static bool same_place(const struct machine *a, const struct machine *b)
+{
+	return a == b || (a && b && str_eq(a->at.address, b->at.address) &&
+				 a->at.port == b->at.port && same_place(a->via, b->via));
+}
+
+static const struct enrol_host *host_at(const struct enrol *en, const struct machine *m)
+{
+	for (size_t i = 0; i < en->host_count; i++)
+		if (same_place(en->hosts[i]->machine, m))
+			return en->hosts[i];
+	return NULL;
+}
+
+static bool leads_to(const struct host *h, const struct machine *m)
+{
+	bool same = str_eq(h->address, m->at.address) && h->port == m->at.port &&
+		    h->hop_count == m->depth;
+
+	for (m = m->via; same && m; m = m->via)
+		same = str_eq(h->hops[m->depth].address, m->at.address) &&
+		       h->hops[m->depth].port == m->at.port;
+	return same;
+}
+
+static const struct host *entry_at(const struct enrol *en, const struct machine *m)
+{
+	for (size_t i = 0; i < en->fleet->host_count; i++)
+		if (leads_to(&en->fleet->hosts[i], m))
+			return &en->fleet->hosts[i];
+	return NULL;
+}
+
+/*
+ * Add the hops up to and including `m`. Return the name of `m` in the fleet, or else its name for
+ * ssh.
+ */
+static const char *add_hops(struct strs *out, struct enrol *en, struct machine *m)
+{
+	const struct enrol_host *h = host_at(en, m);
+	const struct host *entry = entry_at(en, m);
+	const char *name = h ? h->name : entry ? entry->name : NULL;
+	const char *login = h ? h->machine->at.user : entry ? entry->user[IDENTITY_LOOK] : NULL;
+	bool own_keys = doc_len(en->server_keys), ipv6 = strchr(m->at.address, ':');
+	struct enrol_host *added;
+
+	/* A server with keys of its own must be let through the jump host too. */
+	if (!h && own_keys && (added = add_host(en, name ? name : m->at.name))) {
+		added->implied = true;
+		added->machine = m;
+		name = added->name;
+	}
+	if (name && (own_keys || str_eq(login, m->at.user))) {
+		strs_add(out, name);
+	} else if (name) {
+		strs_addf(out, "%s@%s", m->at.user, name);
+	} else {
+		if (m->via)
+			add_hops(out, en, m->via);
+		strs_addf(out, "%s@%s%s%s:%d", m->at.user, ipv6 ? "[" : "", m->at.address,
+			ipv6 ? "]" : "", m->at.port);
+	}
+	return name ? name : m->at.name;
+}
+
+static void plan_route(struct enrol *en, struct enrol_host *h)
+{
+	const struct machine *m = h->machine;
+	const struct host *was = h->host;
+	CLEANUP(strs_finish) struct strs hops = {0};
+	const char *via = m->via ? add_hops(&hops, en, m->via) : NULL;
+
+	h->login = m->at.user;
+	doc_set_str(h->route, "address", m->at.address);
+	if (m->at.port != (was ? was->port : SSH_PORT))
+		doc_set_int(h->route, "port", m->at.port);
+	if (hops.n > 1)
+		doc_set_strs(h->route, "jump", &hops);
+	else
+		doc_set_str(h->route, "jump", hops.n ? hops.v[0] : NULL);
+	/* Keep a `behind` that names something other than the old jump host. */
+	if (!was || !was->behind ||
+		(was->hop_count && str_eq(was->behind, was->hops[was->hop_count - 1].name)))
+		doc_set_str(h->route, "behind",
+			via && name_is_valid(via) && !str_eq(via, h->name) ? via : NULL);
+}
+
+/* ---- the new fleet.yml ---- */
+
+static bool is_passed(const struct enrol *en, const struct enrol_host *jump)
+{
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		for (const struct machine *m = h->machine; m && m->via; m = m->via)
+			if (same_place(m->via, jump->machine))
+				return true;
+	return false;
+}
+
+int enrol_make_fleet(struct enrol *en, struct err *e)
+{
+	struct doc *changes = doc_new_map();
+	struct buf *text = &en->new_text;
+	int rc;
+
+	for (size_t i = 0; i < en->host_count; i++) {
+		const struct enrol_host *h = en->hosts[i];
+
+		if (!h->error.code && h->changes)
+			doc_set(changes, h->name, doc_copy(h->changes));
+		else if (!h->error.code || is_passed(en, h))
+			doc_set(changes, h->name, doc_copy(h->route));
+	}
+	fleet_free(en->fleet);
+	en->fleet = NULL;
+	buf_reset(text);
+	rc = fleet_edit(text, buf_str(&en->work_text), en->work_text.len, "fleet.yml", changes, e);
+	doc_free(changes);
+	if (rc || fleet_read(&en->fleet, buf_str(text), text->len, "fleet.yml", e) ||
+		fleet_fit(en->fleet, buf_str(text), text->len, en->accepted->catalogue, NULL, e))
+		return -1;
+	user_for_local_hosts(en->fleet, doc_get_bool(en->server, "on_demand", false));
+	for (size_t i = 0; i < en->host_count; i++)
+		en->hosts[i]->host = fleet_host(en->fleet, en->hosts[i]->name);
+	return 0;
+}
+
+/* Note under which names the server knows the keys on the way to a host. */
+static void name_keys(struct enrol_host *h)
+{
+	if (h->machine && !leads_to(h->host, h->machine))
+		err_set(&h->error, ERR_CONFLICT,
+			"fleet.yml and ssh disagree about its jump host: enrol both together");
+	for (struct machine *m = h->machine; m && !h->error.code; m = m->via)
+		if (!m->at.key_name)
+			m->at.key_name =
+				xstrdup(m == h->machine ? host_key_name(h->host)
+							: h->host->hops[m->depth].key_name);
+}
+
+int enrol_choose(struct enrol *en, struct err *e)
+{
+	struct enrol_host *h;
+
+	if (enrol_make_fleet(en, e) || add_hosts(en, e))
+		return -1;
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		if (!h->host || h->host->transport == TRANSPORT_SSH)
+			h->machine = find_machine(en, h->name, &h->error);
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		if (h->machine)
+			plan_route(en, h);
+	if (enrol_make_fleet(en, e))
+		return -1;
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		name_keys(h);
+	return 0;
+}
+
+void enrol_group(struct doc *texts, const char *text, const char *host)
+{
+	const char *others = doc_get_str(texts, text, "");
+	CLEANUP_FREE char *names = xasprintf("%s%s%s", others, *others ? ", " : "", host);
+
+	if (*text)
+		doc_set_str(texts, text, names);
+}

@@ -1,0 +1,229 @@
+#include "config.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "console/out.h"
+#include "enrol/enrol.h"
+#include "enrol/own_sudo.h"
+#include "enrol/steps.h"
+#include "estate/sudoers.h"
+#include "estate/sudoers_install.h"
+#include "setup/accounts.h"
+
+#define SSH_CONFIG "/etc/opsdeck/ssh_config"
+
+/* Add the line $2 for the key $1. An existing line is replaced only if opsdeck wrote it and it
+ * lacks a permission. The file is rewritten in place, because on Proxmox it is a link; appending
+ * first stops at a full disk before the other keys are at risk. */
+#define ADD_KEY                                                                                    \
+	"umask 077; f=$HOME/.ssh/authorized_keys\n"                                                \
+	"[ ! -w /etc/dropbear/authorized_keys ] || f=/etc/dropbear/authorized_keys\n"              \
+	"grep -qsxF \"$2\" \"$f\" && exit\n"                                                       \
+	"if grep -qsxF \"restrict $1\" \"$f\"; then\n"                                             \
+	"\trest=$(grep -vxF \"restrict $1\" \"$f\")\n"                                             \
+	"\tprintf \"\\n%s\\n\" \"$2\" >>\"$f\" || exit\n"                                          \
+	"\tprintf \"%s\\n\" \"$rest\" \"$2\" >\"$f\"\n"                                            \
+	"elif ! grep -qsF \"$1\" \"$f\"; then\n"                                                   \
+	"\tmkdir -p \"${f%/*}\" && printf \"\\n%s\\n\" \"$2\" >>\"$f\"\n"                          \
+	"fi"
+
+/* let_in LOGIN KEY LINE. Root does not write into another account's home, where a link could lead
+ * anywhere. The password "*" matches nothing, but unlike "!" lets sshd accept keys without PAM. */
+static const char let_in[] =
+	"PATH=/usr/sbin:/usr/bin:/sbin:/bin\n"
+	"add_key='" ADD_KEY "'\n"
+	"let_in() {\n"
+	"\tid \"$1\" >/dev/null 2>&1 || useradd -r -m -U -s /bin/sh -p '*' \"$1\" || exit\n"
+	"\tif [ \"$(id -u)\" = \"$(id -u \"$1\")\" ]; then sh -c \"$add_key\" sh \"$2\" \"$3\"\n"
+	"\telse su -s /bin/sh -c \"$add_key\" \"$1\" sh \"$2\" \"$3\"; fi || exit\n"
+	"}\n";
+
+/* put_host NAME LINES: replace the block of one host, and keep the rest of the file. */
+static const char put_host[] =
+	"put_host() {\n"
+	"\tf=" SSH_CONFIG " from=\"# enrol: $1\" to=\"# end of $1\"\n"
+	"\t(umask 027 && touch $f && printf '%s\\nHost %s\\n%sMatch all\\n%s\\n' \"$from\" \"$1\" "
+	"\"$2\" \"$to\" >$f.new) &&\n"
+	"\tawk -v a=\"$from\" -v z=\"$to\" '$0 == a, $0 == z { next } 1' $f >>$f.new &&\n"
+	"\tchown " SETUP_SERVER " $f.new && chmod 400 $f.new && mv $f.new $f || exit\n"
+	"}\n";
+
+#define HAS_ALL "<opsdeck:all>"
+
+/* has_all LOGIN. Root asks, because the login's own question could be logged as a failure, and only
+ * if root has a rule itself. The last rule wins, so no other may follow. */
+static const char has_all[] =
+	"has_all() {\n"
+	"\tgrep -Eqs '^root[[:space:]]+ALL *= *[(]ALL[^)]*[)][[:space:]]*ALL$' /etc/sudoers &&\n"
+	"\tLC_ALL=C sudo -n -l -U \"$1\" 2>/dev/null | grep . | tail -n 1 |\n"
+	"\tgrep -Eqx ' *[(](ALL|root)( : [A-Za-z]+)?[)] NOPASSWD: ALL'\n"
+	"}\n";
+
+/* What is done for one host. */
+struct job {
+	struct buf keys, sudoers, ssh_config; /* to show */
+	struct buf there, here;		      /* scripts */
+};
+
+static void job_finish(struct job *j)
+{
+	buf_finish(&j->keys);
+	buf_finish(&j->sudoers);
+	buf_finish(&j->ssh_config);
+	buf_finish(&j->there);
+	buf_finish(&j->here);
+}
+
+static void add_call(struct buf *script, const char *const *words)
+{
+	for (; *words; words++) {
+		shell_quote(script, *words);
+		buf_addc(script, words[1] ? ' ' : '\n');
+	}
+}
+
+static bool is_jump_host(const struct fleet *f, const char *name)
+{
+	for (size_t i = 0; i < f->host_count; i++)
+		for (size_t k = 0; k < f->hosts[i].hop_count; k++)
+			if (str_eq(f->hosts[i].hops[k].name, name))
+				return true;
+	return false;
+}
+
+static void add_key(
+	struct job *j, const struct enrol *en, const struct enrol_host *h, enum identity id)
+{
+	const char *key = doc_get_str(en->server_keys, identity_name(id), NULL);
+	const char *login = h->host->user[id];
+	bool look = id == IDENTITY_LOOK, own = str_eq(login, h->login);
+	const char *options = "restrict";
+	CLEANUP_FREE char *line = NULL;
+
+	if (!key || (h->host->sudo == SUDO_NONE && !(look && own)))
+		return;
+	/*
+	 * A host without opsdeck's accounts may run dropbear, which allows no exceptions to
+	 * `restrict`.
+	 */
+	if (look && is_jump_host(en->fleet, h->name))
+		options = own ? "no-pty,no-agent-forwarding,no-X11-forwarding"
+			      : "restrict,port-forwarding";
+	line = xasprintf("%s %s", options, key);
+	buf_addf(&j->keys, "%s%s: %s\n", login, own ? " (your login)" : "", line);
+	if (!j->there.len)
+		buf_adds(&j->there, let_in);
+	add_call(&j->there, (const char *const[]){"let_in", login, key, line, NULL});
+}
+
+/* For a login that needs no lines, leave only the mark and end the script. */
+static int add_all_branch(
+	struct buf *script, const struct catalogue *c, const struct enrol_host *h, struct err *e)
+{
+	struct host all = *h->host;
+
+	all.sudo = SUDO_ALL;
+	buf_addf(script, "%sif ", has_all);
+	add_call(script, (const char *const[]){"has_all", h->login, NULL});
+	buf_adds(script, "then {\n");
+	if (sudoers_installer(script, c, &all, e))
+		return -1;
+	buf_adds(script, "} && echo '" HAS_ALL "'; exit; fi\n");
+	return 0;
+}
+
+/* The caller finishes the job in any case. */
+static int job_init(
+	struct job *j, const struct enrol *en, const struct enrol_host *h, struct err *e)
+{
+	const struct catalogue *c = en->accepted->catalogue;
+	struct host host = *h->host;
+
+	*j = (struct job){0};
+	for (int id = 0; h->machine && id < IDENTITY_COUNT; id++)
+		add_key(j, en, h, (enum identity)id);
+	if (h->machine && en->options->system)
+		own_ssh_extras(&j->ssh_config, en->ssh, h->machine);
+	if (j->ssh_config.len) {
+		buf_adds(&j->here, put_host);
+		add_call(&j->here,
+			(const char *const[]){"put_host", h->name, buf_str(&j->ssh_config), NULL});
+	}
+	if (!host_uses_sudo(h->host))
+		return 0;
+	if (h->try_all)
+		host.sudo = SUDO_LINES;
+	if ((h->try_all && add_all_branch(&j->there, c, h, e)) ||
+		sudoers_render(&j->sudoers, c, &host, e))
+		return -1;
+	if (!j->sudoers.len)
+		buf_adds(&j->sudoers, "(none is needed; an older one is removed)\n");
+	return sudoers_installer(&j->there, c, &host, e);
+}
+
+/* ---- showing ---- */
+
+/* Takes `texts`. */
+static void show_groups(struct buf *out, struct doc *texts, const char *title)
+{
+	for (size_t i = 0; i < doc_len(texts); i++)
+		buf_addf(out, "\n--- %s %s\n%s", title, doc_str(doc_value(texts, i)),
+			doc_key(texts, i));
+	doc_free(texts);
+}
+
+bool enrol_show_install(struct buf *out, struct enrol *en)
+{
+	struct doc *keys = doc_new_map(), *sudoers = doc_new_map(), *configs = doc_new_map();
+	struct enrol_host *h;
+	bool any = false;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		struct job j;
+
+		if (!job_init(&j, en, h, &h->error)) {
+			enrol_group(keys, buf_str(&j.keys), h->name);
+			enrol_group(sudoers, buf_str(&j.sudoers), h->name);
+			enrol_group(configs, buf_str(&j.ssh_config), h->name);
+			any = any || j.there.len || j.here.len;
+		}
+		job_finish(&j);
+	}
+	show_groups(out, keys, "accounts (made if missing) and the server's keys on");
+	show_groups(out, configs, SSH_CONFIG " of this machine, for");
+	show_groups(out, sudoers, SUDOERS_FILE " on");
+	return any;
+}
+
+/* ---- installing ---- */
+
+void enrol_install(struct enrol *en)
+{
+	struct own_sudo sudo = {0};
+	struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		struct job j;
+		CLEANUP(buf_finish) struct buf said = {0};
+		bool all;
+		int rc = job_init(&j, en, h, &h->error);
+
+		if (!rc && j.here.len)
+			rc = own_sudo_run(&sudo, NULL, "this machine", buf_str(&j.here), true, NULL,
+				&h->error);
+		if (!rc && j.there.len)
+			rc = own_sudo_run(&sudo, h->machine, h->name, buf_str(&j.there),
+				h->host->sudo != SUDO_NONE, &said, &h->error);
+		all = h->try_all && strstr(buf_str(&said), HAS_ALL);
+		if (h->try_all)
+			doc_set_str(h->changes, "sudo", all ? "all" : NULL);
+		if (rc || j.there.len)
+			out_printf("%s: %s\n", h->name,
+				rc    ? "failed"
+				: all ? "needs no sudoers file (sudo: all)"
+				      : "installed");
+		job_finish(&j);
+	}
+	own_sudo_finish(&sudo);
+}

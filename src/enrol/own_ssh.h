@@ -1,0 +1,66 @@
+/*
+ * Reaches machines as the operator does: with the installed ssh, their ssh_config and their keys.
+ * Each machine, jump hosts too, gets a configuration that accepts only the host keys given for it
+ * and keeps one connection open.
+ */
+#ifndef OPSDECK_ENROL_OWN_SSH_H
+#define OPSDECK_ENROL_OWN_SSH_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "base/strs.h"
+#include "model/hop.h"
+
+struct own_ssh;
+
+struct machine {
+	struct hop at;	     /* name: what ssh is given; key_name is for the caller to set */
+	struct machine *via; /* its jump host, or NULL */
+	size_t depth;	     /* jump hosts before it */
+	char *settings;	     /* what `ssh -G` printed */
+	char *files;	     /* path of its files, without the suffix */
+	struct buf keys;     /* the trusted ones, as known_hosts lines for KEYS_ALIAS */
+	struct err error;    /* why it is not trusted */
+	struct machine *next;
+};
+
+/* `file` replaces the user's ssh_config, as with -F; or NULL. Connections and temporary files are
+ * removed when the program ends, in whatever way. */
+int own_ssh_new(struct own_ssh **out, const char *file, struct err *e) WARN_UNUSED;
+void own_ssh_free(struct own_ssh *s);
+
+/* The name as a Host line spells it, or NULL if there is no such line. */
+const char *own_ssh_alias(const struct own_ssh *s, const char *name);
+/* Ask ssh how it reaches to->name. A user, a port and `via` override its configuration. Connects to
+ * nothing. The result belongs to `s`; NULL with an error. */
+struct machine *own_ssh_find(
+	struct own_ssh *s, const struct hop *to, struct machine *via, struct err *e);
+/* The first of all machines found so far. */
+struct machine *own_ssh_machines(const struct own_ssh *s);
+
+/* Append the keys that the user's known_hosts files have for the machine. */
+void own_ssh_known_keys(struct buf *out, const struct machine *m);
+/* Let ssh accept m->keys, and no others. */
+int own_ssh_trust(const struct machine *m, struct err *e) WARN_UNUSED;
+/* Append the key that ssh received when it ran with OWN_SSH_FETCH. */
+void own_ssh_fetched_key(struct buf *out, const struct machine *m);
+/* Append those lines of an ssh_config that the machine needs and fleet.yml cannot express. */
+void own_ssh_extras(struct buf *out, struct own_ssh *s, const struct machine *m);
+
+enum own_ssh_mode {
+	OWN_SSH_BATCH,
+	OWN_SSH_ASK,   /* ssh may ask for a password or passphrase */
+	OWN_SSH_FETCH, /* only fetch the host key */
+};
+
+/* Make the command that runs a POSIX script on a machine, or with NULL on this one. The script gets
+ * what follows `input` on stdin. */
+void own_ssh_command(struct strs *argv, struct buf *input, const struct machine *m,
+	enum own_ssh_mode mode, const char *script);
+/* Set an error to the last line that a command printed, and return -1. */
+int own_ssh_error(struct err *e, enum err_code code, const char *printed);
+
+#endif

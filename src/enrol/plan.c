@@ -1,0 +1,280 @@
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/loop.h"
+#include "base/mem.h"
+#include "codec/yaml.h"
+#include "enrol/enrol.h"
+#include "enrol/steps.h"
+#include "estate/fleet.h"
+#include "estate/sudoers.h"
+#include "import/scan_plan.h"
+#include "port/local.h"
+#include "setup/accounts.h"
+
+#define SUDOERS_FOLDER "/etc/sudoers.d/*"
+#define HISTORY_MAX 10000 /* commits */
+#define FLEET_MAX ((size_t)8 << 20)
+
+/* ---- what the hosts run ---- */
+
+static void launch(
+	void *arg, const struct transport_spec *spec, struct strs *argv, struct buf *input)
+{
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(arg, &i));)
+		if (h->host == spec->host)
+			own_ssh_command(argv, input, h->machine, OWN_SSH_BATCH, spec->script);
+}
+
+static int scan(struct enrol *en, struct err *e)
+{
+	struct scan_spec spec = {.loop = loop_new(clock_system()),
+		.catalogue = en->accepted->catalogue,
+		.self = en->options->self,
+		.hosts = xcalloc(en->host_count + 1, sizeof *spec.hosts)};
+	struct enrol_host *h;
+	int rc;
+
+	spec.transport = local_transport_new(
+		&(struct local_config){.loop = spec.loop, .launch = launch, .arg = en});
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		h->scan.host = h->host;
+		spec.hosts[spec.host_count++] = &h->scan;
+	}
+	rc = scan_hosts(&spec, e);
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		h->error = h->scan.error;
+	spec.transport->ops->free(spec.transport);
+	loop_free(spec.loop);
+	free(spec.hosts);
+	return rc;
+}
+
+static void extend(
+	struct doc *changes, const char *key, const struct strs *old, const struct strs *more)
+{
+	CLEANUP(strs_finish) struct strs all = {0};
+
+	strs_copy(&all, old);
+	strs_copy(&all, more);
+	if (more->n)
+		doc_set_strs(changes, key, &all);
+}
+
+static void note_gaps(struct strs *notes, const struct scan_plan *p)
+{
+	for (size_t i = 0; i < p->tag_count; i++)
+		if (p->tags[i].verdict == SCAN_NEEDS)
+			strs_addf(notes, "has %s: add the tag %s once its params are set",
+				p->tags[i].paths.v[0], p->tags[i].tag);
+		else if (p->tags[i].verdict == SCAN_REMOVED)
+			strs_addf(notes,
+				"the tag %s fits, but was removed from fleet.yml and stays out",
+				p->tags[i].tag);
+	for (size_t i = 0; i < p->gap_count; i++) {
+		const struct scan_gap *g = &p->gaps[i];
+		const char *more = g->why ? g->why : g->about;
+
+		strs_addf(notes, "param %s of check %s is not set%s%s", g->param, g->check,
+			more ? ": " : "", more ? more : "");
+	}
+}
+
+/* Add the tags that the hosts had in a commit. Hosts that it lacks are added to `done`. */
+static void add_former_tags(const struct enrol *en, const char *commit, struct strs *done)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct enrol_host *h;
+	struct fleet *fleet;
+	struct err e;
+
+	if (!repo_read(en->repo, commit, "fleet.yml", FLEET_MAX, &text, &e) &&
+		!fleet_read(&fleet, buf_str(&text), text.len, "fleet.yml", &e)) {
+		for (size_t i = 0; (h = enrol_next(en, &i));) {
+			const struct host *then = fleet_host(fleet, h->name);
+
+			if (strs_has(done, h->name))
+				continue;
+			if (then)
+				host_check_tags(&h->former_tags, then);
+			else
+				strs_add(done, h->name);
+		}
+		fleet_free(fleet);
+	}
+}
+
+static int find_former_tags(const struct enrol *en, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs versions = {0}, done = {0};
+	struct repo_commit *log;
+	size_t n;
+
+	if (repo_log(en->repo, en->head.tip, HISTORY_MAX, &log, &n, e))
+		return -1;
+	for (size_t i = 0; i < n && done.n < en->host_count; i++) {
+		char id[REPO_ID_HEX];
+
+		if (repo_blob(en->repo, log[i].id, "fleet.yml", id, NULL) ||
+			strs_has(&versions, id))
+			continue;
+		strs_add(&versions, id);
+		add_former_tags(en, log[i].id, &done);
+	}
+	repo_commits_free(log, n);
+	return 0;
+}
+
+static void plan_checks(const struct enrol *en, struct enrol_host *h)
+{
+	CLEANUP(doc_freep) struct doc *answer = doc_new_map();
+	CLEANUP(strs_finish) struct strs tags = {0};
+	struct scan_plan p;
+
+	doc_set_strs(answer, "paths", &h->scan.paths);
+	doc_set(answer, "checks", doc_copy(h->scan.checks));
+	scan_plan_make(&p, en->accepted->catalogue, h->host, answer, &h->former_tags);
+	host_check_tags(&tags, h->host);
+	extend(h->changes, "tags", &tags, &p.add_tags);
+	extend(h->changes, "without", &h->host->without, &p.add_without);
+	if (doc_len(p.add_params))
+		doc_set(h->changes, "params", doc_copy(p.add_params));
+	note_gaps(&h->notes, &p);
+	scan_plan_finish(&p);
+}
+
+/* ---- logins and sudo ---- */
+
+/* A host that is enrolled for looking only stays so unless the command line names it. */
+static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
+{
+	bool none = h->host->sudo == SUDO_NONE;
+
+	if (en->options->no_sudo && !(h->implied && h->host->has_found))
+		none = true;
+	else if (!h->implied && !en->options->all)
+		none = false;
+	if (none && h->host->has_found && host_uses_sudo(h->host))
+		strs_add(&h->notes, SUDOERS_FILE " is no longer used: remove it there");
+	if (!none && !h->has_sudo && !str_eq(h->login, "root")) {
+		strs_add(&h->notes, "has no sudo: enrolled for looking only");
+		none = true;
+	}
+	if (none != (h->host->sudo == SUDO_NONE))
+		doc_set_str(h->changes, "sudo", none ? "none" : NULL);
+	return !none;
+}
+
+/*
+ * Keep accounts that were made for opsdeck. A server with its own keys gets such accounts where
+ * sudo can create them; otherwise it logs in as the operator does. `top` is the present fleet.yml.
+ */
+static void plan_logins(
+	const struct enrol *en, struct enrol_host *h, bool sudo, const struct doc *top)
+{
+	static const char *const accounts[IDENTITY_COUNT] = {SETUP_LOOK, SETUP_APPLY};
+	char *const *user = h->host->user;
+	bool named = !str_eq(user[IDENTITY_LOOK], user[IDENTITY_APPLY]) &&
+		     !str_eq(user[IDENTITY_LOOK], h->login);
+	/* Accounts on a new host that merely have the default names belong to another server. */
+	bool chosen = doc_get(top, "identities") || doc_get(doc_get(top, "hosts"), h->name);
+	bool make = doc_len(en->server_keys) && sudo && !str_eq(h->login, "root");
+
+	/* A login that came from fleet.yml is needed again for the next run. One from an ssh_config
+	 * would be wrong for colleagues, if the server has any. */
+	if (!h->host->personal && !str_eq(h->login, en->me) &&
+		(!doc_len(en->server_keys) || !own_ssh_alias(en->ssh, h->name)))
+		doc_set_str(h->changes, "personal", h->login);
+	/* `sudo: all` described the operator's login. The server's accounts need their lines. */
+	if (make && (!named || !h->machine) && h->host->sudo == SUDO_ALL)
+		doc_set_str(h->changes, "sudo", NULL);
+	if (!h->machine || (named && (make || (chosen && h->has_accounts))))
+		return;
+	for (int i = 0; i < IDENTITY_COUNT; i++)
+		doc_set_str(
+			h->changes, identity_name((enum identity)i), make ? accounts[i] : h->login);
+}
+
+/* The first time, allow proposals to remove stray sudoers files. `entry` is that in fleet.yml. */
+static void plan_managed(struct enrol_host *h, const struct doc *entry)
+{
+	const struct doc *old = doc_get(entry, "managed");
+	struct doc *list, *folder;
+
+	if ((h->host->has_found && h->host->sudo != SUDO_NONE) ||
+		!strs_has(&h->scan.paths, "/etc/sudoers"))
+		return;
+	for (size_t i = 0; i < h->host->managed_count; i++) {
+		const struct managed *m = &h->host->managed[i];
+
+		if (str_starts(m->path, "/etc/sudoers.d/") && (m->secret || managed_is_folder(m)))
+			return;
+	}
+	list = doc_len(old) ? doc_copy(old) : doc_new_list();
+	folder = doc_new_map();
+	doc_set_str(folder, "path", SUDOERS_FOLDER);
+	doc_push(list, folder);
+	doc_set(h->changes, "managed", list);
+	if (str_eq(doc_get_str(h->changes, "apply", ""), h->login) && !str_eq(h->login, "root"))
+		strs_addf(&h->notes, "%s can then change /etc/sudoers.d without a password",
+			h->login);
+}
+
+/* Only for the operator's own login. A host that has lines, or asks for them, keeps them. */
+static void plan_all(struct enrol_host *h, const struct doc *entry)
+{
+	const char *mode = doc_get_str(entry, "sudo", doc_get(entry, "found") ? "lines" : "");
+
+	h->try_all = host_uses_sudo(h->host) && !str_eq(mode, "lines") &&
+		     str_eq(h->host->user[IDENTITY_LOOK], h->login) &&
+		     str_eq(h->host->user[IDENTITY_APPLY], h->login);
+	if (h->try_all)
+		strs_add(&h->notes, "a login with NOPASSWD: ALL gets `sudo: all` in fleet.yml, and "
+				    "no sudoers file");
+}
+
+/* This depends on the checks that the host has by now. */
+static void plan_found(const struct enrol *en, struct enrol_host *h)
+{
+	struct doc *found = doc_new_list();
+	CLEANUP(strs_finish) struct strs paths = {0};
+
+	sudoers_paths(&paths, en->accepted->catalogue, h->host);
+	for (size_t i = 0; i < paths.n; i++)
+		if (strs_has(&h->scan.paths, paths.v[i]))
+			doc_push_str(found, paths.v[i]);
+	doc_set(h->changes, "found", found);
+}
+
+int enrol_plan(struct enrol *en, struct err *e)
+{
+	struct enrol_host *h;
+	struct doc *top;
+	int rc;
+
+	if (scan(en, e) || find_former_tags(en, e) ||
+		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
+		return -1;
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		bool sudo;
+
+		h->changes = doc_copy(h->route);
+		sudo = plan_sudo(en, h);
+		plan_logins(en, h, sudo, top);
+		plan_checks(en, h);
+		/* Skip our own account on this machine: any of its programs could become root. */
+		if (sudo && (h->machine || !str_eq(h->host->user[IDENTITY_APPLY], en->me)))
+			plan_managed(h, doc_get(doc_get(top, "hosts"), h->name));
+	}
+	rc = enrol_make_fleet(en, e);
+	for (size_t i = 0; !rc && (h = enrol_next(en, &i));) {
+		plan_found(en, h);
+		plan_all(h, doc_get(doc_get(top, "hosts"), h->name));
+	}
+	doc_free(top);
+	return rc ? -1 : enrol_make_fleet(en, e);
+}

@@ -1,0 +1,23 @@
+/*
+ * Generates the files of a new ops repo, in memory.
+ */
+#ifndef OPSDECK_INIT_FILES_H
+#define OPSDECK_INIT_FILES_H
+
+#include <stddef.h>
+
+#define INIT_FILES_MAX 16
+#define INIT_SANDBOX "sandbox" /* folder in the repo, ignored by git */
+
+struct init_file {
+	const char *path;
+	char *text; /* heap */
+};
+
+/* Fill `out` with files for the machine `name`, leaving out checks that do not fit it. `dir` is the
+ * repo's absolute path, or NULL for a bare repo, which has no sandbox; `hosts` more entries for
+ * hosts in fleet.yml, or NULL. Returns the count. */
+size_t init_files(struct init_file *out, const char *dir, const char *name, const char *hosts);
+void init_files_free(struct init_file *files, size_t n);
+
+#endif

@@ -1,0 +1,38 @@
+/*
+ * Makes an ops repo. This folder decides which files a new repo has, which checks fit this machine,
+ * and which hosts are taken over from ssh or Ansible.
+ */
+#ifndef OPSDECK_INIT_INIT_H
+#define OPSDECK_INIT_INIT_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+
+enum init_source {
+	INIT_NO_HOSTS,
+	INIT_FROM_SSH_CONFIG,
+	INIT_FROM_ANSIBLE,
+};
+
+/* All borrowed. */
+struct init_options {
+	const char *dir;	 /* of the ops repo; made if it is missing */
+	enum init_source source; /* of hosts besides this machine */
+	const char *file;	 /* the ssh_config or inventory; NULL = the default */
+	bool run_inventory;	 /* let Ansible run the inventory's scripts and plugins */
+};
+
+/* Make the ops repo, or add the hosts that an existing one lacks, and print what was done. Fails
+ * with ERR_CONFLICT if the folder is another repository, and ERR_MISSING if no host is found. */
+int init_run(const struct init_options *options, struct err *e) WARN_UNUSED;
+
+/* True if `dir` has a fleet.yml. */
+bool init_is_ops_repo(const char *dir);
+
+/* Copy the keys of the repo's hosts from the known_hosts `file` to that in the folder `state`.
+ * Keeps existing keys. Shows the new ones, and fails with ERR_REFUSED unless they are confirmed. */
+int init_take_keys(const char *repo, const char *file, const char *state, bool assume_yes,
+	struct err *e) WARN_UNUSED;
+
+#endif

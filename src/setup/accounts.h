@@ -1,0 +1,12 @@
+/*
+ * The accounts and the group that opsdeck has on the bastion. Enrolment uses the same on the hosts.
+ */
+#ifndef OPSDECK_SETUP_ACCOUNTS_H
+#define OPSDECK_SETUP_ACCOUNTS_H
+
+#define SETUP_SERVER "opsdeck"
+#define SETUP_LOOK "opsdeck-look"
+#define SETUP_APPLY "opsdeck-apply"
+#define SETUP_VIEWERS "opsdeck-viewers" /* the unit's group: its members can read the store */
+
+#endif

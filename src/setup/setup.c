@@ -1,0 +1,410 @@
+#include "config.h"
+
+#include "setup/setup.h"
+
+#include <errno.h>
+#include <pwd.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/buf.h"
+#include "base/child.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/sock.h"
+#include "base/strs.h"
+#include "console/console.h"
+#include "console/out.h"
+#include "console/tool.h"
+#include "core/roles.h"
+#include "model/snapshot.h"
+#include "setup/accounts.h"
+#include "setup/roles.h"
+#include "setup/steps.h"
+#include "store/read.h"
+
+#define START_POLLS 400 /* 20 s */
+#define START_POLL_MS 50
+
+/* ---- what is wanted ---- */
+
+static int read_roles(
+	const struct setup_options *o, struct setup_roles *out, const char *path, struct err *e)
+{
+	struct strs add[ROLE_COUNT] = {0};
+	int rc;
+
+	for (int i = 0; i < ROLE_COUNT; i++)
+		if (o->names[i])
+			strs_split(&add[i], o->names[i], ',');
+	rc = setup_roles_read(out, path, add, getenv("SUDO_USER"), e);
+	for (int i = 0; i < ROLE_COUNT; i++)
+		strs_finish(&add[i]);
+	return rc;
+}
+
+/* The ops repo that has been used on demand so far. All heap, or NULL. */
+struct old {
+	char *repo, *state, *user, *remote;
+};
+
+static void old_finish(struct old *o)
+{
+	free(o->repo);
+	free(o->state);
+	free(o->user);
+	free(o->remote);
+}
+
+static bool is_operator(const struct setup_roles *roles, const char *login)
+{
+	const struct strs *names = &roles->file.config.roles[ROLE_OPERATOR];
+	CLEANUP(strs_finish) struct strs logins = {0};
+
+	for (size_t i = 0; i < names->n; i++)
+		role_logins(&logins, names->v[i]);
+	return str_eq(login, "root") || strs_has(&logins, login);
+}
+
+/* Only an operator's: the new server accepts what is in there. */
+static int find_old(const struct setup_options *o, const struct setup_roles *roles, struct old *out,
+	struct err *e)
+{
+	const struct passwd *pw;
+	struct stat st;
+
+	if (!o->old_repo)
+		return 0;
+	out->repo = realpath(o->old_repo, NULL);
+	if (!out->repo)
+		return err_sys(e, errno, "%s", o->old_repo);
+	if (stat(out->repo, &st))
+		return err_sys(e, errno, "%s", out->repo);
+	pw = getpwuid(st.st_uid);
+	if (!pw)
+		return err_set(e, ERR_INPUT, "the owner of %s has no account here", out->repo);
+	out->user = xstrdup(pw->pw_name);
+	out->state = o->old_state ? realpath(o->old_state, NULL)
+				  : o->default_state(pw->pw_dir, out->repo);
+	if (!out->state)
+		return err_sys(e, errno, "%s", o->old_state);
+	if (!is_operator(roles, out->user))
+		return err_set(e, ERR_REFUSED,
+			"%s belongs to %s, who is no operator: run this in another folder",
+			out->repo, out->user);
+	return 0;
+}
+
+/* Run a script with one argument as the owner of the old repo. Returns its output (heap), or NULL.
+ */
+static char *ask_owner(const struct old *o, const char *script, const char *arg, struct err *e)
+{
+	const char *const argv[] = {"/usr/bin/env", "runuser", "-u", o->user, "--", "sh", "-ec",
+		script, "sh", arg, NULL};
+	struct child_result r;
+	char *out = NULL;
+
+	if (child_run(&r, &(struct child_spec){.argv = argv, .dir = "/"}, e))
+		return NULL;
+	if (r.exit_status)
+		err_set(e, ERR_FAIL, "cannot read %s as %s: %.*s", arg, o->user,
+			(int)strcspn(buf_str(&r.err), "\n"), buf_str(&r.err));
+	else
+		out = xstrdup(buf_str(&r.out));
+	child_result_finish(&r);
+	return out;
+}
+
+/* Find the remote that repo_remote chooses, unless it is the server's own ops repo. */
+static int find_remote(struct old *o, const char *own, struct err *e)
+{
+	static const char script[] = "cd \"$1\"; branch=$(git branch --show-current)\n"
+				     "name=$(git config \"branch.$branch.remote\") || name=origin\n"
+				     "git remote get-url -- \"$name\" || true";
+	CLEANUP_FREE char *url = ask_owner(o, script, o->repo, e);
+
+	if (!url)
+		return -1;
+	url[strcspn(url, "\n")] = '\0';
+	if (*url && !str_eq(url + (str_starts(url, "file://") ? strlen("file://") : 0), own))
+		o->remote =
+			*url == '/' || strchr(url, ':') ? xstrdup(url) : path_join(o->repo, url);
+	return 0;
+}
+
+/* Only until the new server has a store: what is removed from its settings later stays removed. */
+static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
+{
+	CLEANUP_FREE char *path = NULL, *text = NULL;
+	int rc;
+
+	if (!o->repo || setup_has_store(roles->file.state))
+		return 0;
+	if (find_remote(o, roles->file.repo, e))
+		return -1;
+	path = path_join(o->state, "serve.yml");
+	text = ask_owner(o, "test ! -e \"$1\" || cat \"$1\"", path, e);
+	rc = text ? setup_roles_take_over(roles, text, path, o->remote, e) : -1;
+	for (size_t i = 0; !rc && i < roles->left_out.n; i++)
+		out_printf("! `%s` in %s is not taken over\n", roles->left_out.v[i], path);
+	return rc;
+}
+
+/* ---- show and do ---- */
+
+static void show(const struct setup_steps *steps)
+{
+	for (size_t i = 0; i < steps->n; i++) {
+		const struct setup_step *step = &steps->v[i];
+		CLEANUP(buf_finish) struct buf line = {0};
+		CLEANUP(strs_finish) struct strs input = {0};
+
+		if (step->title)
+			out_printf("%s%s\n", i ? "\n" : "", step->title);
+		shell_quote_argv(&line, &step->argv);
+		out_printf("  %s\n", buf_str(&line));
+		strs_split(&input, step->input ? step->input : "", '\n');
+		for (size_t k = 0; k < input.n; k++)
+			if (k + 1 < input.n || *input.v[k])
+				out_printf("      %s\n", input.v[k]);
+	}
+}
+
+static int do_step(const struct setup_step *step, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(child_result_finish) struct child_result r = {0};
+	const char *input = step->input ? step->input : "";
+	int rc;
+
+	strs_add(&argv, "/usr/bin/env"); /* finds the program */
+	strs_copy(&argv, &step->argv);
+	rc = child_run(&r,
+		&(struct child_spec){.argv = (const char *const *)argv.v,
+			.dir = "/",
+			.input = input,
+			.input_len = strlen(input)},
+		e);
+	if (!rc && r.exit_status) {
+		CLEANUP_FREE char *command = strs_join(&step->argv, " ");
+		const char *said = buf_str(r.err.len ? &r.err : &r.out);
+
+		rc = err_set(e, ERR_FAIL,
+			"`%.200s` failed: %.*s; mend it and run setup again, which goes on from "
+			"there",
+			command, (int)strcspn(said, "\n"), said);
+	}
+	return rc;
+}
+
+/* The unit is started at once, but listens only when it has read the ops repo. */
+static int wait_for_server(const char *socket, struct err *e)
+{
+	const struct timespec nap = {.tv_nsec = START_POLL_MS * 1000000L};
+	int fd;
+
+	for (int i = 0; i < START_POLLS; i++) {
+		if (!sock_connect(&fd, socket, e)) {
+			close(fd);
+			return 0;
+		}
+		nanosleep(&nap, NULL);
+	}
+	return err_prefix(e, "the server does not start; see `journalctl -u " SETUP_UNIT "`");
+}
+
+static int make(const struct setup_options *o, const struct setup_steps *steps, struct err *e)
+{
+	if (!steps->n)
+		return 0;
+	show(steps);
+	if (!o->assume_yes &&
+		console_confirm("\nType yes to run these commands:", "nothing was changed", e))
+		return -1;
+	for (size_t i = 0; i < steps->n; i++)
+		if (do_step(&steps->v[i], e))
+			return -1;
+	out_printf("\n");
+	return 0;
+}
+
+/* ---- the checks of this machine ---- */
+
+/* The host in the fleet that is this machine. Heap, or NULL. */
+static char *this_host(const char *state)
+{
+	struct reader *reader;
+	struct snapshot *snap;
+	char *name = NULL;
+
+	if (reader_open(&reader, state, NULL))
+		return NULL;
+	if (!reader_snapshot(reader, &snap, NULL)) {
+		for (size_t i = 0; i < snap->host_count && !name; i++)
+			if (str_eq(snap->hosts[i].transport, "local"))
+				name = xstrdup(snap->hosts[i].name);
+		snapshot_free(snap);
+	}
+	reader_close(reader);
+	return name;
+}
+
+/* Run `opsdeck sudoers` as the server; `option` may be NULL. Caller finishes `r`. */
+static int ask_sudoers(struct child_result *r, const struct setup *s, const char *host,
+	const char *option, struct err *e)
+{
+	const char *const argv[] = {"/usr/bin/env", "runuser", "-u", SETUP_SERVER, "--", s->self,
+		"sudoers", host, "--config", s->serve_yml, option, NULL};
+
+	if (child_run(r, &(struct child_spec){.argv = argv, .dir = "/"}, e))
+		return -1;
+	if (r->exit_status)
+		return err_set(e, ERR_FAIL, "no sudoers file for the checks of %s: %.400s", host,
+			buf_str(&r->err));
+	return 0;
+}
+
+/* Only the server knows which fleet is accepted, so this comes after its start. */
+static int allow_checks(
+	const struct setup_options *o, const struct setup *s, size_t *changes, struct err *e)
+{
+	CLEANUP_FREE char *host = this_host(s->roles->file.state);
+	CLEANUP(child_result_finish) struct child_result text = {0}, script = {0};
+	struct setup_steps steps;
+	int rc = host ? ask_sudoers(&text, s, host, NULL, e) : 0;
+
+	if (!rc && text.out.len)
+		rc = ask_sudoers(&script, s, host, "--script", e);
+	if (!rc && text.out.len) {
+		setup_steps_checks(&steps, buf_str(&text.out), buf_str(&script.out));
+		*changes += steps.n;
+		rc = make(o, &steps, e);
+		setup_steps_finish(&steps);
+	}
+	return rc;
+}
+
+/* ---- what comes next ---- */
+
+#define UPLOAD "'sudo -u " SETUP_SERVER " git-upload-pack'"
+#define RECEIVE "'sudo -u " SETUP_SERVER " git-receive-pack'"
+
+static void tell_remotes(const struct setup *s)
+{
+	const char *repo = s->roles->file.repo;
+	char host[65] = "";
+
+	gethostname(host, sizeof host - 1);
+	if (s->old_repo)
+		out_printf("To push to the server's ops repo from %s:\n"
+			   "  git remote add bastion file://%s\n"
+			   "  git config remote.bastion.uploadpack " UPLOAD "\n"
+			   "  git config remote.bastion.receivepack " RECEIVE "\n",
+			s->old_repo, repo);
+	else
+		out_printf("To clone the server's ops repo on this machine:\n"
+			   "  git clone -u " UPLOAD " -c remote.origin.uploadpack=" UPLOAD " \\\n"
+			   "    -c remote.origin.receivepack=" RECEIVE " file://%s\n",
+			repo);
+	out_printf("From elsewhere, with the SSH key of your login here:\n"
+		   "  git clone " SETUP_SERVER "@%s:%s\n",
+		host, repo);
+}
+
+/* What worked under the operator's account may not work under the server's. */
+static void tell_tests(const struct setup *s)
+{
+	const struct server_config *config = &s->roles->file.config;
+
+	if (config->channel_count)
+		out_printf("To try the channels under the server's account: opsdeck notify test\n");
+	if (!s->old_remote)
+		return;
+	out_printf("The account " SETUP_SERVER " now pushes to %s, and needs write access.\n",
+		s->old_remote);
+	if (config->deploy)
+		out_printf("For SSH, add the key %s.pub there, and confirm the host key:\n"
+			   "  sudo -u " SETUP_SERVER
+			   " git -C %s -c core.sshCommand='ssh -i %s' fetch\n",
+			config->deploy, s->roles->file.repo, config->deploy);
+}
+
+static void tell_next(const struct setup *s)
+{
+	CLEANUP_FREE char *host = this_host(s->roles->file.state);
+
+	out_printf(
+		"\nNext, log in again and run this in %s:\n"
+		"  opsdeck enrol --all\n"
+		"Until then, your hosts are not watched: they do not know the server's SSH keys.\n",
+		s->old_repo);
+	if (host)
+		out_printf(
+			"The new unit and sudoers file show as drift. To review and accept them:\n"
+			"  opsdeck adopt --host %s\n",
+			host);
+}
+
+static int finish(
+	const struct setup_options *o, const struct setup *s, size_t changes, struct err *e)
+{
+	if (!setup_has_systemd())
+		out_printf(
+			"systemd does not run here; start the server with: runuser -u " SETUP_SERVER
+			" -g " SETUP_VIEWERS " -- %s serve --config %s\n",
+			s->self, s->serve_yml);
+	else if (wait_for_server(s->roles->file.socket, e) || allow_checks(o, s, &changes, e))
+		return -1;
+	out_printf(changes ? "The server is set up. New members of its groups must log in again.\n"
+			   : "Nothing to do: the server is set up.\n");
+	tell_remotes(s);
+	tell_tests(s);
+	return 0;
+}
+
+static int set_up(const struct setup_options *o, const struct setup *s, struct err *e)
+{
+	bool takes_over = s->old_repo && !setup_has_store(s->roles->file.state);
+	CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
+
+	if (!s->git.receive || !s->git.upload)
+		return err_set(e, ERR_MISSING, "git is not installed");
+	if (setup_steps_find(&steps, s, e))
+		return -1;
+	if (takes_over)
+		out_printf("! The server gets its own SSH keys, so all hosts must be enrolled "
+			   "again.\n");
+	if (make(o, &steps, e) || finish(o, s, steps.n, e))
+		return -1;
+	if (takes_over)
+		tell_next(s);
+	return 0;
+}
+
+int setup_run(const struct setup_options *o, struct err *e)
+{
+	const char *serve_yml = o->serve_yml ? o->serve_yml : SERVE_FILE_SYSTEM;
+	CLEANUP_FREE char *receive = tool_find("git-receive-pack");
+	CLEANUP_FREE char *upload = tool_find("git-upload-pack");
+	CLEANUP(setup_roles_finish) struct setup_roles roles = {0};
+	CLEANUP(old_finish) struct old old = {0};
+	struct setup s;
+
+	if (geteuid())
+		return err_set(e, ERR_REFUSED, "setup makes accounts: run `sudo opsdeck setup`");
+	if (read_roles(o, &roles, serve_yml, e) || find_old(o, &roles, &old, e) ||
+		take_over(&roles, &old, e))
+		return -1;
+	s = (struct setup){.roles = &roles,
+		.serve_yml = serve_yml,
+		.self = o->self,
+		.git = {.receive = receive, .upload = upload},
+		.old_repo = old.repo,
+		.old_state = old.state,
+		.old_user = old.user,
+		.old_remote = old.remote};
+	return set_up(o, &s, e);
+}
