@@ -27,7 +27,8 @@ int yaml_read_foreign(
 /* What an unquoted word means: null, bool, int, real or string. */
 enum doc_kind yaml_plain_kind(const char *s, size_t n);
 
-/* Block style, indented by two blanks; strings of several lines become literal blocks. */
+/* Append in block style; strings of several lines become literal blocks where YAML allows it.
+ * Invalid bytes become U+FFFD. Writing cannot fail. */
 void yaml_write(struct buf *out, const struct doc *d);
 /* Write on one line: a word, quoted if it has to be; lists in [], maps in {}. */
 void yaml_write_word(struct buf *out, const char *s);

@@ -3,67 +3,20 @@
 #include "codec/yaml.h"
 
 #include <stdint.h>
+#include <stdlib.h>
 #include <string.h>
+#include <yaml.h>
 
 #include "base/buf.h"
+#include "base/cleanup.h"
 #include "base/safe.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 
-#define INDENT 2
-/* libyaml reads "key:" only up to 1024 characters, and quoting can turn a byte into four. Write
- * longer keys as "? key". */
-#define KEY_MAX 250
-
-static void write_value(struct buf *out, const struct doc *d, int level);
-
-/* False for characters that libyaml refuses, and for the extra line breaks of YAML 1.1. */
-static bool needs_no_escape(int32_t cp)
-{
-	if (cp < 0x20 || cp == 0x7F || (cp >= 0x80 && cp < 0xA0))
-		return cp == '\t' || cp == '\n';
-	if (cp == 0x2028 || cp == 0x2029 || cp == 0xFEFF)
-		return false;
-	return cp < 0xFFFE || cp > 0xFFFF;
-}
-
-static bool text_needs_no_escape(const char *s, size_t n)
-{
-	for (size_t i = 0; i < n;) {
-		int32_t cp;
-
-		i += safe_decode(s + i, n - i, &cp);
-		if (cp < 0 || !needs_no_escape(cp))
-			return false;
-	}
-	return true;
-}
-
-static void write_quoted(struct buf *out, const char *s, size_t n)
-{
-	buf_addc(out, '"');
-	for (size_t i = 0; i < n;) {
-		int32_t cp;
-		size_t used = safe_decode(s + i, n - i, &cp);
-
-		if (cp < 0)
-			buf_adds(out, "\xEF\xBF\xBD");
-		else if (cp == '"' || cp == '\\')
-			buf_addf(out, "\\%c", (int)cp);
-		else if (cp == '\n')
-			buf_adds(out, "\\n");
-		else if (cp == '\t')
-			buf_adds(out, "\\t");
-		else if (needs_no_escape(cp))
-			buf_add(out, s + i, used);
-		else if (cp > 0xFF)
-			buf_addf(out, "\\u%04x", (unsigned)cp);
-		else
-			buf_addf(out, "\\x%02x", (unsigned)cp);
-		i += used;
-	}
-	buf_addc(out, '"');
-}
+struct writer {
+	yaml_emitter_t emitter;
+	bool flow; /* all on one line */
+};
 
 /* True if every reader takes the unquoted word for this very string, also those of YAML 1.1. */
 static bool needs_no_quotes(const char *s, size_t n)
@@ -84,109 +37,6 @@ static bool needs_no_quotes(const char *s, size_t n)
 	return yaml_plain_kind(s, n) == DOC_STRING;
 }
 
-/* A literal block must not begin with a blank: readers take its indent from the first line. */
-static bool can_be_literal(const char *s, size_t n)
-{
-	return n > 1 && memchr(s, '\n', n) && !strchr(" \t\n", *s) && text_needs_no_escape(s, n);
-}
-
-static void write_indent(struct buf *out, int level)
-{
-	for (int i = 0; i < INDENT * level; i++)
-		buf_addc(out, ' ');
-}
-
-static void write_literal(struct buf *out, const char *s, size_t n, int level)
-{
-	bool ends = s[n - 1] == '\n', blank_end = ends && n > 1 && s[n - 2] == '\n';
-
-	buf_adds(out, blank_end ? "|+\n" : ends ? "|\n" : "|-\n");
-	for (size_t i = 0; i < n;) {
-		const char *nl = memchr(s + i, '\n', n - i);
-		size_t line = nl ? (size_t)(nl - (s + i)) : n - i;
-
-		if (line)
-			write_indent(out, level);
-		buf_add(out, s + i, line);
-		buf_addc(out, '\n');
-		i += line + 1;
-	}
-}
-
-static void write_scalar(struct buf *out, const char *s, size_t n)
-{
-	if (needs_no_quotes(s, n))
-		buf_add(out, s, n);
-	else
-		write_quoted(out, s, n);
-}
-
-static void write_key(struct buf *out, const char *k, int level)
-{
-	size_t n = strlen(k);
-
-	if (n > KEY_MAX)
-		buf_adds(out, "? ");
-	write_scalar(out, k, n);
-	if (n > KEY_MAX) {
-		buf_addc(out, '\n');
-		write_indent(out, level);
-	}
-	buf_addc(out, ':');
-}
-
-/* Does not indent the first line. */
-static void write_map(struct buf *out, const struct doc *d, int level)
-{
-	for (size_t i = 0; i < doc_len(d); i++) {
-		const struct doc *v = doc_value(d, i);
-
-		if (i)
-			write_indent(out, level);
-		write_key(out, doc_key(d, i), level);
-		if (doc_len(v)) {
-			buf_addc(out, '\n');
-			write_indent(out, level + 1);
-		} else {
-			buf_addc(out, ' ');
-		}
-		write_value(out, v, level + 1);
-	}
-}
-
-static void write_list(struct buf *out, const struct doc *d, int level)
-{
-	for (size_t i = 0; i < doc_len(d); i++) {
-		if (i)
-			write_indent(out, level);
-		buf_adds(out, "- ");
-		write_value(out, doc_at(d, i), level + 1);
-	}
-}
-
-/* Writes the end of the line too. `level` is the indent of the lines below. */
-static void write_value(struct buf *out, const struct doc *d, int level)
-{
-	if (doc_kind(d) == DOC_STRING && can_be_literal(doc_str(d), doc_str_len(d))) {
-		write_literal(out, doc_str(d), doc_str_len(d), level);
-	} else if (doc_kind(d) == DOC_MAP && doc_len(d)) {
-		write_map(out, d, level);
-	} else if (doc_kind(d) == DOC_LIST && doc_len(d)) {
-		write_list(out, d, level);
-	} else {
-		if (doc_kind(d) == DOC_STRING)
-			write_scalar(out, doc_str(d), doc_str_len(d));
-		else
-			json_write(out, d); /* null, true, 1, 1.5, [] and {} look the same */
-		buf_addc(out, '\n');
-	}
-}
-
-void yaml_write(struct buf *out, const struct doc *d)
-{
-	write_value(out, d, doc_kind(d) == DOC_STRING);
-}
-
 /* Names and addresses that begin with a digit: 10.0.0.1, 3com. */
 static bool is_name(const char *s, size_t n)
 {
@@ -197,36 +47,133 @@ static bool is_name(const char *s, size_t n)
 	       yaml_plain_kind(s, n) == DOC_STRING;
 }
 
-void yaml_write_word(struct buf *out, const char *s)
+/* libyaml uses quotes by itself where a literal block is impossible. But it would write the other
+ * line breaks of YAML 1.1 (NEL, LS, PS) into a block as they are. */
+static bool suits_a_block(const char *s)
 {
-	size_t n = strlen(s);
+	return strchr(s, '\n') && !strchr(" \t\n", *s) && !strstr(s, "\xC2\x85") &&
+	       !strstr(s, "\xE2\x80\xA8") && !strstr(s, "\xE2\x80\xA9");
+}
 
-	if (is_name(s, n))
-		buf_add(out, s, n);
-	else
-		write_scalar(out, s, n);
+/* The events are valid UTF-8 and in order, so libyaml fails only if memory runs out. */
+static void must(int ok)
+{
+	if (!ok)
+		abort();
+}
+
+static void write_scalar(struct writer *w, const struct buf *text, yaml_scalar_style_t style)
+{
+	yaml_event_t event;
+
+	must(yaml_scalar_event_initialize(&event, NULL, NULL, (const yaml_char_t *)buf_str(text),
+		(int)text->len, 1, 1, style));
+	must(yaml_emitter_emit(&w->emitter, &event));
+}
+
+static void write_string(struct writer *w, const char *s, size_t n)
+{
+	CLEANUP(buf_finish) struct buf text = {.max = 3 * n + 1};
+	yaml_scalar_style_t style = YAML_DOUBLE_QUOTED_SCALAR_STYLE;
+
+	for (size_t i = 0, used; i < n; i += used) {
+		int32_t cp;
+
+		used = safe_decode(s + i, n - i, &cp);
+		if (cp < 0)
+			buf_adds(&text, "\xEF\xBF\xBD"); /* U+FFFD */
+		else
+			buf_add(&text, s + i, used);
+	}
+	if (needs_no_quotes(s, n) || (w->flow && is_name(s, n)))
+		style = YAML_PLAIN_SCALAR_STYLE;
+	else if (!w->flow && suits_a_block(s))
+		style = YAML_LITERAL_SCALAR_STYLE;
+	write_scalar(w, &text, style);
+}
+
+static void write_value(struct writer *w, const struct doc *d)
+{
+	CLEANUP(buf_finish) struct buf word = {0};
+	yaml_event_t event;
+
+	switch (doc_kind(d)) {
+	case DOC_STRING:
+		write_string(w, doc_str(d), doc_str_len(d));
+		break;
+	case DOC_LIST:
+		must(yaml_sequence_start_event_initialize(&event, NULL, NULL, 1,
+			w->flow ? YAML_FLOW_SEQUENCE_STYLE : YAML_BLOCK_SEQUENCE_STYLE));
+		must(yaml_emitter_emit(&w->emitter, &event));
+		for (size_t i = 0; i < doc_len(d); i++)
+			write_value(w, doc_at(d, i));
+		must(yaml_sequence_end_event_initialize(&event));
+		must(yaml_emitter_emit(&w->emitter, &event));
+		break;
+	case DOC_MAP:
+		must(yaml_mapping_start_event_initialize(&event, NULL, NULL, 1,
+			w->flow ? YAML_FLOW_MAPPING_STYLE : YAML_BLOCK_MAPPING_STYLE));
+		must(yaml_emitter_emit(&w->emitter, &event));
+		for (size_t i = 0; i < doc_len(d); i++) {
+			write_string(w, doc_key(d, i), strlen(doc_key(d, i)));
+			write_value(w, doc_value(d, i));
+		}
+		must(yaml_mapping_end_event_initialize(&event));
+		must(yaml_emitter_emit(&w->emitter, &event));
+		break;
+	case DOC_NULL:
+	case DOC_BOOL:
+	case DOC_INT:
+	case DOC_REAL:
+		json_write(&word, d);
+		write_scalar(w, &word, YAML_PLAIN_SCALAR_STYLE);
+		break;
+	}
+}
+
+static int append(void *out, unsigned char *bytes, size_t n)
+{
+	buf_add(out, bytes, n);
+	return 1;
+}
+
+static void write_document(struct buf *out, const struct doc *d, bool flow)
+{
+	struct writer w = {.flow = flow};
+	yaml_event_t event;
+
+	must(yaml_emitter_initialize(&w.emitter));
+	yaml_emitter_set_output(&w.emitter, append, out);
+	yaml_emitter_set_unicode(&w.emitter, 1);
+	yaml_emitter_set_width(&w.emitter, -1);
+	must(yaml_stream_start_event_initialize(&event, YAML_UTF8_ENCODING));
+	must(yaml_emitter_emit(&w.emitter, &event));
+	must(yaml_document_start_event_initialize(&event, NULL, NULL, NULL, 1));
+	must(yaml_emitter_emit(&w.emitter, &event));
+	write_value(&w, d);
+	/* Ending the document ends the line. */
+	if (!flow) {
+		must(yaml_document_end_event_initialize(&event, 1));
+		must(yaml_emitter_emit(&w.emitter, &event));
+	}
+	must(yaml_emitter_flush(&w.emitter));
+	yaml_emitter_delete(&w.emitter);
+}
+
+void yaml_write(struct buf *out, const struct doc *d)
+{
+	write_document(out, d, false);
 }
 
 void yaml_write_flow(struct buf *out, const struct doc *d)
 {
-	bool map = doc_kind(d) == DOC_MAP;
+	write_document(out, d, true);
+}
 
-	if (doc_kind(d) == DOC_STRING && strlen(doc_str(d)) == doc_str_len(d)) {
-		yaml_write_word(out, doc_str(d));
-		return;
-	}
-	if (!map && doc_kind(d) != DOC_LIST) { /* YAML reads JSON, also a string that holds a NUL */
-		json_write(out, d);
-		return;
-	}
-	buf_addc(out, map ? '{' : '[');
-	for (size_t i = 0; i < doc_len(d); i++) {
-		buf_adds(out, i ? ", " : "");
-		if (map) {
-			yaml_write_word(out, doc_key(d, i));
-			buf_adds(out, ": ");
-		}
-		yaml_write_flow(out, map ? doc_value(d, i) : doc_at(d, i));
-	}
-	buf_addc(out, map ? '}' : ']');
+void yaml_write_word(struct buf *out, const char *s)
+{
+	struct doc *word = doc_new_str(s);
+
+	yaml_write_flow(out, word);
+	doc_free(word);
 }

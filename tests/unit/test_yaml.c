@@ -219,6 +219,12 @@ static void written_text_reads_back_equal(void **state)
 		back = read_ok(buf_str(&b), b.len);
 		if (!doc_equal(d, back))
 			fail_msg("%s became:\n%s", cases[i], buf_str(&b));
+		doc_free(back);
+		buf_reset(&b);
+		yaml_write_flow(&b, d);
+		back = read_ok(buf_str(&b), b.len);
+		if (!doc_equal(d, back) || strchr(buf_str(&b), '\n'))
+			fail_msg("%s became: %s", cases[i], buf_str(&b));
 		doc_free(d);
 		doc_free(back);
 		buf_finish(&b);
@@ -253,8 +259,8 @@ static void written_text_is_for_people(void **state)
 {
 	static const char json[] = "{\"title\":\"put it back\",\"steps\":[{\"file\":\"/etc/x\","
 				   "\"content\":\"a\\nb\\n\"}],\"mode\":\"0440\",\"none\":[]}";
-	static const char yaml[] = "title: put it back\nsteps:\n  - file: /etc/x\n    content: |\n"
-				   "      a\n      b\nmode: \"0440\"\nnone: []\n";
+	static const char yaml[] = "title: put it back\nsteps:\n- file: /etc/x\n  content: |\n"
+				   "    a\n    b\nmode: \"0440\"\nnone: []\n";
 	struct err e = {0};
 	struct buf b = {0};
 	struct doc *d;
