@@ -34,6 +34,7 @@ OPSDECK_NEED([MD4C], [md4c >= 0.4], [libmd4c-dev])
 OPSDECK_NEED([CRYPTO], [libcrypto >= 3.0], [libssl-dev])
 OPSDECK_NEED([SECCOMP], [libseccomp >= 2.5], [libseccomp-dev])
 OPSDECK_NEED([EXPAT], [expat >= 2.4], [libexpat1-dev])
+OPSDECK_NEED([UTF8PROC], [libutf8proc >= 2.5], [libutf8proc-dev])
 AC_CHECK_LIB([sqlite3], [sqlite3session_create], [:], [missing="$missing
   sqlite3 with its session extension (Debian package: libsqlite3-dev)"], [-lm])
 # Only the tests need cmocka, so it may be installed after configure has run.

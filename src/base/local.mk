@@ -11,6 +11,5 @@ libcore_a_SOURCES += \
 	src/base/marks.c src/base/marks.h \
 	src/base/mem.c src/base/mem.h \
 	src/base/safe.c src/base/safe.h \
-	src/base/safe_table.c src/base/safe_table.h \
 	src/base/sock.c src/base/sock.h \
 	src/base/strs.c src/base/strs.h

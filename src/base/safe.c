@@ -3,85 +3,52 @@
 #include "base/safe.h"
 
 #include <string.h>
+#include <utf8proc.h>
 
 #include "base/buf.h"
-#include "base/safe_table.h"
 
 #define TAB_COLUMNS 8
 
-/* First byte, length and smallest code point of each kind of sequence (RFC 3629, 3). */
+/* Printable by their category, but blank, or drawn with a width that depends on the terminal. */
 static const struct {
-	unsigned char mask, lead;
-	size_t len;
-	int32_t least;
-} sequences[] = {
-	{0x80, 0x00, 1, 0},
-	{0xe0, 0xc0, 2, 0x80},
-	{0xf0, 0xe0, 3, 0x800},
-	{0xf8, 0xf0, 4, 0x10000},
+	int32_t first, last;
+} unreliable[] = {
+	{0x115f, 0x11ff},   /* Hangul fillers, vowels and finals */
+	{0x2800, 0x2800},   /* blank Braille pattern */
+	{0x3164, 0x3164},   /* Hangul filler */
+	{0x3248, 0x324f},   /* circled numbers: one cell or two */
+	{0x4dc0, 0x4dff},   /* hexagrams: one cell or two */
+	{0xd7b0, 0xd7ff},   /* more Hangul vowels and finals */
+	{0xffa0, 0xffa0},   /* half-width Hangul filler */
+	{0xfffc, 0xfffc},   /* object replacement */
+	{0x1d159, 0x1d159}, /* null notehead */
+	{0x1f1e6, 0x1f1ff}, /* regional indicators: two make one flag */
+	{0x1f3fb, 0x1f3ff}, /* skin tones */
 };
-
-/* Decode a sequence whose first byte matches row i; -1 if it is invalid. */
-static int32_t decode_row(const unsigned char *s, size_t n, size_t i)
-{
-	int32_t cp = s[0] & ~sequences[i].mask & 0xff;
-
-	if (n < sequences[i].len)
-		return -1;
-	for (size_t k = 1; k < sequences[i].len; k++) {
-		if ((s[k] & 0xc0) != 0x80)
-			return -1;
-		cp = cp << 6 | (s[k] & 0x3f);
-	}
-	if (cp < sequences[i].least || cp > 0x10ffff || (cp >= 0xd800 && cp <= 0xdfff))
-		return -1;
-	return cp;
-}
 
 size_t safe_decode(const char *s, size_t n, int32_t *cp)
 {
-	const unsigned char *bytes = (const unsigned char *)s;
+	utf8proc_ssize_t used = utf8proc_iterate((const uint8_t *)s, (utf8proc_ssize_t)n, cp);
 
-	*cp = -1;
-	for (size_t i = 0; i < sizeof sequences / sizeof *sequences; i++) {
-		if ((bytes[0] & sequences[i].mask) != sequences[i].lead)
-			continue;
-		*cp = decode_row(bytes, n, i);
-		return *cp < 0 ? 1 : sequences[i].len;
-	}
-	return 1;
+	return used > 0 ? (size_t)used : 1;
 }
 
 size_t safe_encode(char out[4], int32_t cp)
 {
-	size_t n = cp < 0x80 ? 1 : cp < 0x800 ? 2 : cp < 0x10000 ? 3 : 4;
-	static const unsigned char leads[] = {0, 0x00, 0xc0, 0xe0, 0xf0};
-
-	for (size_t i = n - 1; i > 0; i--) {
-		out[i] = (char)(0x80 | (cp & 0x3f));
-		cp >>= 6;
-	}
-	out[0] = (char)(leads[n] | cp);
-	return n;
+	return (size_t)utf8proc_encode_char(cp, (uint8_t *)out);
 }
 
 int safe_width(int32_t cp)
 {
-	size_t low = 0, high = safe_table_count;
-
 	if (cp < 0x7f)
 		return cp >= 0x20;
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-
-		if (cp < safe_table[mid].first)
-			high = mid;
-		else if (cp >= safe_table[mid].first + safe_table[mid].count)
-			low = mid + 1;
-		else
-			return safe_table[mid].cells;
-	}
-	return 0;
+	/* Controls, format characters and unassigned code points (C), marks (M), spaces (Z). */
+	if (strchr("CMZ", utf8proc_category_string(cp)[0]))
+		return 0;
+	for (size_t i = 0; i < sizeof unreliable / sizeof *unreliable; i++)
+		if (cp >= unreliable[i].first && cp <= unreliable[i].last)
+			return 0;
+	return utf8proc_charwidth(cp);
 }
 
 /* Append a decoded character, escaped if need be, and return its cells. */

@@ -24,7 +24,7 @@ size_t safe_encode(char out[4], int32_t cp);
 
 /* Return the terminal cells of a code point, 1 or 2, or 0 if it must be escaped: it is invisible,
  * changes its neighbours (controls, bidi, combining marks), or terminals disagree on its width. The
- * table comes from tests/tools/safe-table.py and ignores the locale. */
+ * answer follows the Unicode version of utf8proc and ignores the locale. */
 int safe_width(int32_t cp);
 
 /* Append one line of text. Escape unsafe characters, also newline and tab, as <U+202E> and invalid

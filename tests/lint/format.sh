@@ -4,6 +4,5 @@
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 clang-format --version 2>/dev/null | grep -q 'version 14\.' || { echo "skipped: clang-format 14 is not installed"; exit 77; }
-# The table of characters is generated.
-find src ui tests -name '*.c' -o -name '*.h' | grep -v safe_table | sort |
+find src ui tests -name '*.c' -o -name '*.h' | sort |
 	xargs clang-format --dry-run --Werror
