@@ -2,6 +2,8 @@
 
 #include "codec/diff.h"
 
+#include <git2.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -13,9 +15,10 @@
 #include "codec/doc.h"
 #include "model/names.h"
 
-/* Limits of the search for the shortest diff. Past them, remove and add the rest as a whole. */
-#define EDITS_MAX 1000
-#define WORK_MAX ((size_t)20 * 1000 * 1000)
+/* The search for the shortest diff takes quadratic time on hostile input. It is skipped if the
+ * parts of both texts from the first change to the last are larger than this together. */
+#define SEARCH_LINES_MAX 20000
+#define SEARCH_BYTES_MAX ((size_t)2 << 20)
 #define LINES_MAX 200000 /* that diff_from_doc accepts */
 
 static const char *const kinds[DIFF_KIND_COUNT] = {
@@ -60,229 +63,152 @@ void diff_add(
 __attribute__((format(printf, 2, 3))) static void note(struct diff *d, const char *fmt, ...)
 {
 	va_list ap;
-	CLEANUP_FREE char *text = NULL;
+	char *text;
 
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
 	diff_add(d, DIFF_NOTE, 0, 0, text, strlen(text));
+	free(text);
 }
 
 /* ---- comparing two texts ---- */
 
-struct text_line {
+/* The lines of a text that are not in the diff yet. */
+struct text {
 	const char *s;
 	size_t n;
-	bool newline;
-	uint32_t hash;
-};
-
-struct text {
-	struct text_line *lines;
-	size_t count, cap;
-};
-
-static void split(struct text *t, const char *s, size_t n)
-{
-	while (n) {
-		const char *nl = memchr(s, '\n', n);
-		struct text_line *l = ARR_ADD(t->lines, t->count, t->cap);
-		uint32_t h = 2166136261u; /* FNV-1a */
-
-		*l = (struct text_line){
-			.s = s, .n = nl ? (size_t)(nl - s) : n, .newline = nl != NULL};
-		for (size_t i = 0; i < l->n; i++)
-			h = (h ^ (unsigned char)s[i]) * 16777619u;
-		l->hash = h;
-		s += l->n + l->newline;
-		n -= l->n + l->newline;
-	}
-}
-
-static bool same_line(const struct text_line *a, const struct text_line *b)
-{
-	return a->hash == b->hash && a->n == b->n && a->newline == b->newline &&
-	       !memcmp(a->s, b->s, a->n);
-}
-
-/* Compare lines a[a0..a1) with b[b0..b1). */
-struct range {
-	size_t a0, a1, b0, b1;
+	int done; /* lines before s */
 };
 
 struct differ {
 	struct diff *out;
-	const struct text *a, *b;
+	struct text old, new;
+	int head; /* lines before the part that libgit2 compares */
 };
 
-static void emit(struct differ *df, enum diff_kind kind, size_t a, size_t b)
+/* Length of the next line, with its newline; 0 at the end. */
+static size_t line_len(const struct text *t)
 {
-	const struct text_line *l = kind == DIFF_ADDED ? &df->b->lines[b] : &df->a->lines[a];
+	const char *nl = memchr(t->s, '\n', t->n);
 
-	diff_add(df->out, kind, kind == DIFF_ADDED ? 0 : (int)a + 1,
-		kind == DIFF_REMOVED ? 0 : (int)b + 1, l->s, l->n);
-	if (!l->newline)
+	return nl ? (size_t)(nl - t->s) + 1 : t->n;
+}
+
+/* Move past a line of n bytes, and return its number. */
+static int skip_line(struct text *t, size_t n)
+{
+	t->s += n;
+	t->n -= n;
+	return ++t->done;
+}
+
+static void add_line(struct differ *df, enum diff_kind kind)
+{
+	const struct text from = kind == DIFF_ADDED ? df->new : df->old;
+	size_t n = line_len(&from);
+	bool newline = from.s[n - 1] == '\n';
+	int old_no = kind == DIFF_ADDED ? 0 : skip_line(&df->old, n);
+	int new_no = kind == DIFF_REMOVED ? 0 : skip_line(&df->new, n);
+
+	diff_add(df->out, kind, old_no, new_no, from.s, n - newline);
+	if (!newline)
 		note(df->out, "no newline at the end");
 }
 
-static void emit_whole(struct differ *df, struct range r)
+/* Add up to `count` lines as unchanged. The bytes are compared here, so whatever libgit2 reports,
+ * no change can be hidden. */
+static void add_same(struct differ *df, int count)
 {
-	for (size_t i = r.a0; i < r.a1; i++)
-		emit(df, DIFF_REMOVED, i, 0);
-	for (size_t i = r.b0; i < r.b1; i++)
-		emit(df, DIFF_ADDED, 0, i);
-}
+	for (; count > 0 && df->old.n; count--) {
+		size_t n = line_len(&df->old);
 
-/* Myers, "An O(ND) difference algorithm" (1986). Keep the furthest points of each round to trace
- * the path back afterwards; memory grows with the square of EDITS_MAX, not of the texts. */
-struct rounds {
-	int *points;	/* round d: diagonals -d..d */
-	size_t *starts; /* index of round d in points */
-	size_t count, cap;
-	size_t used, room;
-};
-
-static int *add_round(struct rounds *r, int d)
-{
-	size_t need = (size_t)(2 * d + 1);
-
-	while (r->used + need > r->room) {
-		r->room = r->room ? 2 * r->room : 1024;
-		r->points = xreallocarray(r->points, r->room, sizeof *r->points);
-	}
-	*ARR_ADD(r->starts, r->count, r->cap) = r->used;
-	r->used += need;
-	return r->points + r->starts[r->count - 1] + d;
-}
-
-/* Return the furthest x on diagonal k at the start of round d, before any equal lines. */
-static int begin_x(const struct rounds *r, int d, int k)
-{
-	const int *prev;
-
-	if (d == 0)
-		return 0;
-	prev = r->points + r->starts[d - 1] + (d - 1);
-	if (k == -d || (k != d && prev[k - 1] < prev[k + 1]))
-		return prev[k + 1];
-	return prev[k - 1] + 1;
-}
-
-/* Return the number of edits, or -1 if a limit was reached. */
-static int search(struct rounds *rounds, const struct differ *df, struct range r)
-{
-	int n = (int)(r.a1 - r.a0), m = (int)(r.b1 - r.b0);
-	size_t work = 0;
-
-	for (int d = 0; d <= n + m && d <= EDITS_MAX; d++) {
-		add_round(rounds, d);
-		for (int k = -d; k <= d; k += 2) {
-			int x = begin_x(rounds, d, k), y = x - k;
-
-			while (x < n && y < m && x >= 0 && y >= 0 &&
-				same_line(&df->a->lines[r.a0 + (size_t)x],
-					&df->b->lines[r.b0 + (size_t)y])) {
-				x++;
-				y++;
-				work++;
-			}
-			rounds->points[rounds->starts[d] + (size_t)(d + k)] = x;
-			if (x >= n && y >= m)
-				return d;
-		}
-		work += (size_t)d;
-		if (work > WORK_MAX)
-			return -1;
-	}
-	return -1;
-}
-
-struct edit {
-	int x, y; /* position before the edit */
-	bool removed;
-};
-
-/* Fill edits[0..d) by walking back from the end. */
-static void trace(const struct rounds *rounds, struct range r, struct edit *edits, int d)
-{
-	int x = (int)(r.a1 - r.a0), y = (int)(r.b1 - r.b0);
-
-	for (; d > 0; d--) {
-		int k = x - y, from_x = begin_x(rounds, d, k);
-		const int *prev = rounds->points + rounds->starts[d - 1] + (d - 1);
-		bool down = k == -d || (k != d && prev[k - 1] < prev[k + 1]);
-
-		x = down ? from_x : from_x - 1;
-		y = down ? from_x - k - 1 : from_x - k;
-		edits[d - 1] = (struct edit){.x = x, .y = y, .removed = !down};
+		if (n != line_len(&df->new) || memcmp(df->old.s, df->new.s, n))
+			return;
+		add_line(df, DIFF_SAME);
 	}
 }
 
-static void emit_same(struct differ *df, struct range r, int *x, int *y, int to_x)
+static void add_replaced(struct differ *df, int removed, int added)
 {
-	for (; *x < to_x; (*x)++, (*y)++)
-		emit(df, DIFF_SAME, r.a0 + (size_t)*x, r.b0 + (size_t)*y);
+	for (; removed > 0 && df->old.n; removed--)
+		add_line(df, DIFF_REMOVED);
+	for (; added > 0 && df->new.n; added--)
+		add_line(df, DIFF_ADDED);
 }
 
-static void emit_edits(struct differ *df, struct range r, const struct edit *edits, int d)
+static int add_hunk(const git_diff_delta *delta, const git_diff_hunk *hunk, void *arg)
 {
-	int x = 0, y = 0;
+	struct differ *df = arg;
+	/* A hunk that removes nothing starts at the line before it. */
+	int before = df->head + hunk->old_start - (hunk->old_lines > 0);
 
-	for (int i = 0; i < d; i++) {
-		emit_same(df, r, &x, &y, edits[i].x);
-		if (edits[i].removed)
-			emit(df, DIFF_REMOVED, r.a0 + (size_t)x++, 0);
-		else
-			emit(df, DIFF_ADDED, 0, r.b0 + (size_t)y++);
-	}
-	emit_same(df, r, &x, &y, (int)(r.a1 - r.a0));
+	(void)delta;
+	add_same(df, before - df->old.done);
+	add_replaced(df, hunk->old_lines, hunk->new_lines);
+	return 0;
 }
 
-static void diff_range(struct differ *df, struct range r)
+/* Bytes of the whole lines that both texts end with. */
+static size_t common_tail(const struct text *a, const struct text *b)
 {
-	struct rounds rounds = {0};
-	int d = -1;
+	size_t tail = 0;
 
-	if (r.a0 < r.a1 && r.b0 < r.b1)
-		d = search(&rounds, df, r);
-	if (d < 0) {
-		emit_whole(df, r);
-	} else {
-		CLEANUP_FREE struct edit *edits = xcalloc((size_t)d + 1, sizeof *edits);
+	for (size_t i = 1; i <= a->n && i <= b->n && a->s[a->n - i] == b->s[b->n - i]; i++)
+		if ((i == a->n || a->s[a->n - i - 1] == '\n') &&
+			(i == b->n || b->s[b->n - i - 1] == '\n'))
+			tail = i;
+	return tail;
+}
 
-		trace(&rounds, r, edits, d);
-		emit_edits(df, r, edits, d);
-	}
-	free(rounds.points);
-	free(rounds.starts);
+static int count_lines(const char *s, size_t n)
+{
+	struct text t = {.s = s, .n = n};
+
+	while (t.n)
+		skip_line(&t, line_len(&t));
+	return t.done;
+}
+
+/* Start libgit2 on first use, since that takes milliseconds. It is never shut down. */
+static bool start_library(void)
+{
+	static bool started;
+
+	if (!started)
+		started = git_libgit2_init() > 0;
+	return started;
 }
 
 static void diff_texts(struct differ *df)
 {
-	struct range r = {.a1 = df->a->count, .b1 = df->b->count};
-	size_t tail = 0;
+	/* Without a repository, libgit2 reads no configuration and no attributes. */
+	const git_diff_options options = {
+		.version = GIT_DIFF_OPTIONS_VERSION, .flags = GIT_DIFF_FORCE_TEXT};
+	size_t tail, old_len, new_len;
+	int old_lines, new_lines;
 
-	while (r.a0 < r.a1 && r.b0 < r.b1 && same_line(&df->a->lines[r.a0], &df->b->lines[r.b0])) {
-		emit(df, DIFF_SAME, r.a0++, r.b0);
-		r.b0++;
-	}
-	while (r.a0 < r.a1 && r.b0 < r.b1 &&
-		same_line(&df->a->lines[r.a1 - 1], &df->b->lines[r.b1 - 1])) {
-		r.a1--;
-		r.b1--;
-		tail++;
-	}
-	diff_range(df, r);
-	for (size_t i = 0; i < tail; i++)
-		emit(df, DIFF_SAME, r.a1 + i, r.b1 + i);
+	add_same(df, INT_MAX);
+	df->head = df->old.done;
+	tail = common_tail(&df->old, &df->new);
+	old_len = df->old.n - tail;
+	new_len = df->new.n - tail;
+	old_lines = count_lines(df->old.s, old_len);
+	new_lines = count_lines(df->new.s, new_len);
+	if (old_lines && new_lines && old_lines + new_lines <= SEARCH_LINES_MAX &&
+		old_len + new_len <= SEARCH_BYTES_MAX && start_library())
+		git_diff_buffers(df->old.s, old_len, NULL, df->new.s, new_len, NULL, &options, NULL,
+			NULL, add_hunk, NULL, df);
+	else
+		add_replaced(df, old_lines, new_lines);
+	add_same(df, INT_MAX);
+	/* Lines are left only if libgit2 failed. */
+	add_replaced(df, INT_MAX, INT_MAX);
 }
 
 void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char *new_text,
 	size_t new_len, const char *title)
 {
-	struct text a = {0}, b = {0};
-	struct differ df = {.out = d, .a = &a, .b = &b};
-
 	if (title)
 		diff_add(d, DIFF_FILE, 0, 0, title, strlen(title));
 	if (!old_text) {
@@ -301,11 +227,9 @@ void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char
 			note(d, "binary, %zu bytes before, %zu bytes after", old_len, new_len);
 		return;
 	}
-	split(&a, old_text, old_len);
-	split(&b, new_text, new_len);
-	diff_texts(&df);
-	free(a.lines);
-	free(b.lines);
+	diff_texts(&(struct differ){.out = d,
+		.old = {.s = old_text ? old_text : "", .n = old_len},
+		.new = {.s = new_text ? new_text : "", .n = new_len}});
 }
 
 /* ---- trimming, reading, writing ---- */
@@ -330,7 +254,7 @@ static void note_gap(struct diff *d, size_t lines)
 void diff_trim(struct diff *d, int context)
 {
 	struct diff out = {.added = d->added, .removed = d->removed};
-	CLEANUP_FREE bool *keep = xcalloc(d->line_count + 1, sizeof *keep);
+	bool *keep = xcalloc(d->line_count + 1, sizeof *keep);
 	size_t gap = 0;
 	int near = 0;
 
@@ -350,6 +274,7 @@ void diff_trim(struct diff *d, int context)
 		*ARR_ADD(out.lines, out.line_count, out.line_cap) = d->lines[i];
 	}
 	note_gap(&out, gap);
+	free(keep);
 	free(d->lines);
 	*d = out;
 }

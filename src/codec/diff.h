@@ -34,23 +34,27 @@ struct diff {
 	int added, removed;
 };
 
+/* The caller frees a diff with diff_free, which accepts NULL. */
 struct diff *diff_new(void);
 void diff_free(struct diff *d);
 DEFINE_CLEANUP(struct diff, diff_free)
+/* Append a line; the text is copied. */
 void diff_add(
 	struct diff *d, enum diff_kind kind, int old_no, int new_no, const char *text, size_t n);
 
 /* Append the diff of two texts to d, with all unchanged lines, below a DIFF_FILE line `title` (NULL
  * = none). A text is NULL if its file does not exist. Notes report that, a missing final newline,
- * and the sizes of binary texts. For large, very different texts the diff is correct but not the
- * shortest. */
+ * and the sizes of texts with a NUL byte. If the changes span more than 20,000 lines or 2 MiB of
+ * both texts together, all lines from the first change to the last are shown as replaced. Cannot
+ * fail, and works in the sandbox. */
 void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char *new_text,
 	size_t new_len, const char *title);
 
 /* Keep only `context` unchanged lines around changes; notes count the omitted lines. */
 void diff_trim(struct diff *d, int context);
 
-/* {"added":n,"removed":n,"lines":[{"kind":"added","old":0,"new":3,"text":"..."}]} */
+/* {"added":n,"removed":n,"lines":[{"kind":"added","old":0,"new":3,"text":"..."}]}
+ * The caller frees the result of both. diff_from_doc fails with ERR_INPUT and sets *out to NULL. */
 struct doc *diff_to_doc(const struct diff *d);
 int diff_from_doc(struct diff **out, const struct doc *d, struct err *e) WARN_UNUSED;
 

@@ -64,7 +64,7 @@ END { exit bad }
 awk '
 BEGIN {
 	home["curses.h"] = home["ncurses.h"] = home["term.h"] = "^ui/term_"
-	home["git2.h"] = "^src/port/repo/"
+	home["git2.h"] = "^src/(port/repo/|codec/diff)"
 	home["sqlite3.h"] = "^src/port/db/"
 	home["libssh2.h"] = home["libssh2_sftp.h"] = "^src/port/ssh/"
 	home["curl.h"] = "^src/port/http"
@@ -73,6 +73,7 @@ BEGIN {
 	home["yaml.h"] = "^src/codec/yaml"
 	home["expat.h"] = "^src/codec/xml"
 	home["md4c.h"] = "^src/codec/markdown"
+	home["utf8proc.h"] = "^src/base/safe"
 	home["seccomp.h"] = "^src/judge/sandbox"
 }
 /^[ \t]*#[ \t]*include[ \t]*</ {

@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -14,6 +16,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "estate/view.h"
+#include "judge/sandbox.h"
 #include "ui/diffwords.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
@@ -29,10 +32,16 @@ static void shows_every_line(void **state)
 		{"a\nb\nc\n", "a\nx\nc\n", "--- t\n a\n-b\n+x\n c\n"},
 		{"a\nb\nc\nd\n", "b\nc\nx\nd\n", "--- t\n-a\n b\n c\n+x\n d\n"},
 		{"a\nb\nc\na\nb\nb\na\n", "c\nb\na\nb\na\nc\n",
-			"--- t\n-a\n-b\n c\n+b\n a\n b\n-b\n a\n+c\n"},
+			"--- t\n-a\n-b\n c\n-a\n b\n+a\n b\n a\n+c\n"},
 		{"a\n", "a \n", "--- t\n-a\n+a \n"},
 		{"a\tb\n", "a b\n", "--- t\n-a\tb\n+a b\n"},
 		{"a\r\n", "a\n", "--- t\n-a\r\n+a\n"},
+		{"a\rb\nx\nc\n", "a\rB\nx\nc\r\n", "--- t\n-a\rb\n+a\rB\n x\n-c\n+c\r\n"},
+		{"ab\nc\n", "b\nc\n", "--- t\n-ab\n+b\n c\n"},
+		/* git takes these for binary */
+		{"\1\2\nx\n\3\n", "\1\4\nx\n\5\n", "--- t\n-\1\2\n+\1\4\n x\n-\3\n+\5\n"},
+		{"\xff\xfe-\nx\ny", "\xff\xfe+\nx\ny\n",
+			"--- t\n-\xff\xfe-\n+\xff\xfe+\n x\n-y\n# no newline at the end\n+y\n"},
 		{"a", "a\n", "--- t\n-a\n# no newline at the end\n+a\n"},
 		{"a\nb", "a\nb", "--- t\n a\n b\n# no newline at the end\n"},
 		{"\n\n", "\n", "--- t\n \n-\n"},
@@ -118,29 +127,62 @@ static void both_sides_stand_in_the_diff(void **state)
 	buf_finish(&got);
 }
 
-/* Thousands of lines with nothing in common: the search gives up, the diff is still right. */
-static void large_changes_are_bounded(void **state)
+/* Compare texts of `lines` lines, of which every `step`-th differs. */
+static struct diff *diff_with_changes(int lines, int step)
 {
 	struct buf a = {0}, b = {0}, got = {0};
 	struct diff *d = diff_new();
 
-	(void)state;
-	buf_adds(&a, "first\n");
-	buf_adds(&b, "first\n");
-	for (int i = 0; i < 20000; i++) {
+	for (int i = 1; i <= lines; i++) {
 		buf_addf(&a, "a%d\n", i);
-		buf_addf(&b, "b%d\n", i);
+		buf_addf(&b, "%c%d\n", i % step ? 'a' : 'b', i);
 	}
 	diff_lines(d, a.data, a.len, b.data, b.len, NULL);
-	assert_int_equal(d->removed, 20000);
-	assert_int_equal(d->added, 20000);
-	assert_int_equal(d->lines[0].kind, DIFF_SAME);
+	side(&got, d, DIFF_REMOVED);
+	assert_string_equal(buf_str(&got), buf_str(&a));
 	side(&got, d, DIFF_ADDED);
 	assert_string_equal(buf_str(&got), buf_str(&b));
-	diff_free(d);
 	buf_finish(&a);
 	buf_finish(&b);
 	buf_finish(&got);
+	return d;
+}
+
+static void large_texts_show_what_changed_up_to_a_limit(void **state)
+{
+	static const struct {
+		int lines, step, changed;
+	} cases[] = {
+		{5000, 8, 625}, {50000, 30000, 1}, /* the common start and end do not count */
+		{50003, 8, 50000 - 7}, /* too large: from the first change to the last */
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct diff *d = diff_with_changes(cases[i].lines, cases[i].step);
+
+		assert_int_equal(d->removed, cases[i].changed);
+		assert_int_equal(d->added, cases[i].changed);
+		diff_free(d);
+	}
+}
+
+/* Must run first, so that libgit2 starts inside the sandbox. */
+static void works_in_the_sandbox(void **state)
+{
+	pid_t pid = fork();
+	int status;
+
+	(void)state;
+	if (!pid) {
+		struct err e;
+
+		if (sandbox_limit(&e) || sandbox_enter(&e))
+			_exit(2);
+		_exit(diff_with_changes(100, 10)->added != 10);
+	}
+	assert_int_equal(waitpid(pid, &status, 0), pid);
+	assert_int_equal(status, 0);
 }
 
 static void trimming_says_what_it_leaves_out(void **state)
@@ -281,11 +323,12 @@ static void changed_words_are_marked(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(works_in_the_sandbox),
 		cmocka_unit_test(changed_words_are_marked),
 		cmocka_unit_test(shows_every_line),
 		cmocka_unit_test(binary_texts_give_their_sizes),
 		cmocka_unit_test(both_sides_stand_in_the_diff),
-		cmocka_unit_test(large_changes_are_bounded),
+		cmocka_unit_test(large_texts_show_what_changed_up_to_a_limit),
 		cmocka_unit_test(trimming_says_what_it_leaves_out),
 		cmocka_unit_test(goes_to_a_doc_and_back),
 		cmocka_unit_test(a_view_goes_to_a_doc_and_back),
