@@ -25,7 +25,6 @@ struct intent;
 struct log;
 struct loop;
 struct loop_timer;
-struct notify;
 struct notify_channel;
 struct offers;
 struct outbox;
@@ -67,9 +66,8 @@ struct ask_config {
 struct server_config {
 	struct strs roles[ROLE_COUNT]; /* user names, @group names, or decimal uids */
 	char *key[IDENTITY_COUNT];     /* private key file; NULL = agent or the default keys */
-	char *deploy;	    /* private key file for the ops repo's remote; NULL = as git does */
-	char *agent;	    /* socket of an SSH agent; NULL = see ssh_agents.h */
-	struct strs notify; /* command to run when a finding changes state */
+	char *deploy; /* private key file for the ops repo's remote; NULL = as git does */
+	char *agent;  /* socket of an SSH agent; NULL = see ssh_agents.h */
 	struct notify_channel *channels;
 	size_t channel_count;
 	struct ask_config ask;
@@ -111,8 +109,6 @@ struct server_core {
 	struct sweep *sweep;
 	struct loop_timer *silence_timer; /* of notify/planned.c; freed with the loop */
 	struct changes *changes;	  /* owned by src/change/; NULL before the first change */
-	struct notify *notify;		  /* NULL without a notify command */
-	int64_t told_seq;		  /* store sequence up to which transitions were reported */
 	struct remote *remote;		  /* owned by remote.c; NULL before the first use */
 	struct offers *offers;		  /* commits that wait for a signature (sign.h), or NULL */
 	struct adopt *adopt;		  /* the last adoption shown to an operator, or NULL */

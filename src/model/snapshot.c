@@ -220,7 +220,6 @@ void transition_finish(struct transition *t)
 	free(t->check);
 	free(t->summary);
 	free(t->cause);
-	free(t->hosts);
 }
 
 void transitions_free(struct transition *t, size_t n)

@@ -146,7 +146,6 @@ struct transition {
 	enum finding_state from, to;
 	char *summary;
 	char *cause; /* "P-12 applied", "dpkg", ...; or NULL */
-	char *hosts; /* if one notification is about several hosts: one name a line; else NULL */
 };
 void transition_finish(struct transition *t);
 void transitions_free(struct transition *t, size_t n);

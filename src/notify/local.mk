@@ -8,7 +8,6 @@ libcore_a_SOURCES += \
 	src/notify/delivery.c src/notify/delivery.h \
 	src/notify/document.c src/notify/document.h \
 	src/notify/explain.c \
-	src/notify/hook.c src/notify/hook.h \
 	src/notify/outbox.c src/notify/outbox.h \
 	src/notify/payload.c src/notify/payload.h \
 	src/notify/planned.c src/notify/planned.h \

@@ -31,7 +31,6 @@ void config_finish(struct server_config *c)
 		free(c->key[i]);
 	free(c->agent);
 	free(c->deploy);
-	strs_finish(&c->notify);
 	for (size_t i = 0; i < c->channel_count; i++)
 		notify_channel_finish(&c->channels[i]);
 	free(c->channels);
@@ -115,17 +114,6 @@ static int read_keys(
 		read_path(&out->deploy, d, "deploy", name, e))
 		return -1;
 	return read_path(&out->agent, d, "agent", name, e);
-}
-
-static int read_notify(
-	struct server_config *out, const struct doc *d, const char *name, struct err *e)
-{
-	if (read_list(&out->notify, d, "notify", name, e))
-		return -1;
-	if (out->notify.n && !path_is_clean_absolute(out->notify.v[0]))
-		return doc_err(e, name, doc_get(d, "notify"),
-			"notify begins with the absolute path of a program");
-	return 0;
 }
 
 /* The error does not quote the value, which may be the secret itself. */
@@ -228,7 +216,7 @@ static int read_ask(struct ask_config *out, const struct doc *d, const char *nam
 static int read_all(struct serve_file *out, const struct doc *d, const char *name, struct err *e)
 {
 	static const char *const known[] = {"repo", "state", "socket", "roles", "keys",
-		"known_hosts", "notify", "channels", "dead_man", "ask", NULL};
+		"known_hosts", "channels", "dead_man", "ask", NULL};
 
 	if (doc_kind(d) == DOC_NULL)
 		return 0;
@@ -240,10 +228,9 @@ static int read_all(struct serve_file *out, const struct doc *d, const char *nam
 		read_secret(&out->config.dead_man, d, "dead_man", name, e) ||
 		read_channels(&out->config, doc_get(d, "channels"), name, e) ||
 		read_ask(&out->config.ask, doc_get(d, "ask"), name, e) ||
-		read_roles(&out->config, doc_get(d, "roles"), name, e) ||
-		read_keys(&out->config, doc_get(d, "keys"), name, e))
+		read_roles(&out->config, doc_get(d, "roles"), name, e))
 		return -1;
-	return read_notify(&out->config, d, name, e);
+	return read_keys(&out->config, doc_get(d, "keys"), name, e);
 }
 
 int serve_file_read(

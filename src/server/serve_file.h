@@ -27,7 +27,6 @@ struct serve_file {
  * roles: {operators: [max, "@adm"], viewers: ["@viewers"], agents: [luna]}
  * keys: {look: /path, apply: /path, agent: /path/of/an/agent's/socket, deploy: /path}
  * known_hosts: /path
- * notify: [/usr/local/bin/tell, --estate]
  * channels: {chat: {kind: discord, secret: /path}, mail: {kind: mail, to: [root]}}
  * dead_man: /path
  *

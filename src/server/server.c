@@ -24,7 +24,6 @@
 #include "base/sock.h"
 #include "estate/intent.h"
 #include "notify/alerts.h"
-#include "notify/hook.h"
 #include "notify/dead_man.h"
 #include "notify/outbox.h"
 #include "notify/watchdog.h"
@@ -215,10 +214,8 @@ static void make_local(struct server_core *core)
 
 static int put_facts(struct server_core *core, struct err *e)
 {
-	bool can_notify = core->config.channel_count || core->config.notify.n;
-
 	if (store_set(core->store, "on_demand", core->on_demand ? "1" : "0", e) ||
-		store_set(core->store, "no_channel", can_notify ? "0" : "1", e) ||
+		store_set(core->store, "no_channel", core->config.channel_count ? "0" : "1", e) ||
 		store_abandon_questions(core->store, e) || change_restore_freeze(core, e))
 		return -1;
 	return agent_start(core, e);
@@ -314,7 +311,6 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 		return -1;
 	changes_start(core);
 	sweep_on_end(core->sweep, auto_after_sweep);
-	notify_start(core);
 	s->alerts = alerts_new(core);
 	s->watchdog = watchdog_new(core);
 	return 0;
@@ -347,7 +343,6 @@ static void stop(struct server *s)
 	sweep_free(core->sweep);
 	alerts_free(s->alerts);
 	watchdog_free(s->watchdog);
-	notify_free(core->notify);
 	adopt_free(core->adopt);
 	outbox_stop(core);
 	dead_man_stop(core);
@@ -426,7 +421,6 @@ bool server_step(struct server *s, int64_t max_ms)
 	if ((core->stopping && !core->holds) || !loop_step(core->loop, max_ms))
 		return false;
 	/* After each event, report what it changed in the store. */
-	notify_news(core);
 	alerts_news(s->alerts);
 	dead_man_news(core);
 	if (store_tend(core->store, &s->tend_ms, &e))

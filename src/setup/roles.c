@@ -243,8 +243,6 @@ static void add_settings(
 			doc_set(taken, key, move_channels(r, value));
 		else if (unset && str_eq(key, "dead_man"))
 			doc_set(taken, key, move_secret(r, doc_str(value), key, "url"));
-		else if (unset && str_eq(key, "notify"))
-			doc_set(taken, key, doc_copy(value));
 		else
 			strs_add(&r->left_out, key);
 	}

@@ -64,9 +64,9 @@ static int delete_finding(
 	};
 
 	if (db_run(s->db,
-		    "INSERT INTO transition(at_ms, host, chk, was, became, summary, cause, told)"
+		    "INSERT INTO transition(at_ms, host, chk, was, became, summary, cause)"
 		    " SELECT ?3, host, chk, state, 'unknown', 'no longer watched',"
-		    " 'fleet.yml or the checks changed', 1 FROM judgement"
+		    " 'fleet.yml or the checks changed' FROM judgement"
 		    " WHERE host=?1 AND chk=?2 AND held=0 AND state NOT IN ('ok', 'unknown')",
 		    DB_ARGS(db_text(host), db_text(check), db_int(now)), e) != 0)
 		return -1;

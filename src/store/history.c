@@ -23,15 +23,9 @@ int store_sweep_progress(struct store *s, int done, struct err *e)
 
 int store_sweep_end(struct store *s, struct err *e)
 {
-	int rc;
-
-	if (write_begin(s, e) != 0)
-		return -1;
-	/* max: if the clock was set back, ended_ms must still differ from 0, which means running.
-	 */
-	rc = db_run(s->db, "UPDATE sweep SET ended_ms=max(?, started_ms, 1) WHERE ended_ms=0",
+	/* max: ended_ms must not be 0, which means running, even if the clock was set back. */
+	return write_run(s, "UPDATE sweep SET ended_ms=max(?, started_ms, 1) WHERE ended_ms=0",
 		DB_ARGS(db_int(clock_wall(s->clock))), e);
-	return write_end(s, rc == 0 ? write_outages(s, e) : rc, e);
 }
 
 /* ---- deleting old rows ---- */

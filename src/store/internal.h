@@ -89,8 +89,6 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e) 
 
 /* ---- outage.c, snapshot.c ---- */
 
-/* Release the held transitions for notification, one for each cause. */
-int write_outages(struct store *s, struct err *e) WARN_UNUSED;
 /* Fill in the hosts, findings and outages of a snapshot. */
 int read_fleet(struct db *d, struct snapshot *s, struct err *e) WARN_UNUSED;
 

@@ -12,7 +12,6 @@ libcore_a_SOURCES += \
 	src/store/internal.h \
 	src/store/lock.c src/store/lock.h \
 	src/store/memory.c src/store/memory.h \
-	src/store/outage.c \
 	src/store/outbox.c src/store/outbox.h \
 	src/store/pack.c src/store/pack.h \
 	src/store/proposal.c \

@@ -104,11 +104,6 @@ int store_put_checking(struct store *s, const char *host, const char *check, con
 int store_touch_findings(struct store *s, const char *host, const char *const *checks, size_t n,
 	int64_t at_ms, struct err *e) WARN_UNUSED;
 
-/* Return the oldest transitions that nobody was notified of, at most `limit`, and mark them as
- * notified. Free them with transitions_free. */
-int store_take_unnotified(struct store *s, size_t limit, struct transition **out, size_t *n,
-	struct err *e) WARN_UNUSED;
-
 /* A proposal with everything that may be shown. The bytes of its plan are not in here: they lie in
  * dir/plans/HASH, readable by the server only. JSON fields are NULL until their stage is reached.
  */

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A host that is gone or hangs, a server killed and a link cut in the middle of a step, a hook that
-# is called once for each transition, and a unit that restarts.
+# A host that is gone or hangs, a server killed and a link cut in the middle of a step, a channel
+# that hears of it, and a unit that restarts.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 
@@ -53,6 +53,7 @@ silent() # FAULT
 	[ "$(looked_at bastion)" -ge $((began - 1)) ] || fail "$1: the bastion is not fresh"
 	holds "$(finding bastion reachable)" '^ok' "$1: the bastion"
 	same "$(looked_at web1)" "$last" "$1: the last look at web1"
+	until_true 90 "$1: the alarm" sent 'unreachable: web1'
 	heal_it "$1"
 	began=$EPOCHSECONDS
 	sweep
@@ -76,36 +77,33 @@ interrupted() # ID WHAT LINES
 	same "$(slow_log)" "$3" "$2: how often the step ran after reconciling"
 }
 
-# One line of JSON for each call.
-hook()
+# A program channel that appends each message to a file.
+add_channel()
 {
-	serve_yml='repo: /srv/ops.git
-state: /var/lib/opsdeck/state
-socket: /run/opsdeck/sock
-keys: {look: /etc/opsdeck/look, apply: /etc/opsdeck/apply}
-notify: [/usr/local/bin/tell]'
-	on bastion sh -ec 'cat >/usr/local/bin/tell; chmod 0755 /usr/local/bin/tell' <<-'END'
-		#!/bin/sh
-		cat >>/var/lib/opsdeck/told
-	END
+	on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'channels: {log: {kind: program, run: [/usr/bin/tee, -a, /var/lib/opsdeck/sent]}}'
+	on bastion systemctl restart opsdeck.service
+	until_true 20 "the server listens" server_answers
 }
+sent() { on bastion grep -qs "$1" /var/lib/opsdeck/sent; }
 
 all_hosts=(bastion web1) checks=(disk sudoers) deadline=20s
 lab_up
 slow_step
-hook
-estate_make
+prepare_hosts
+install_build
+estate_repo
+as max sh -ec 'echo "{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}" >notify.yml
+	git add -A; git commit -qm notify'
+estate_setup
+add_channel
+estate_trust
+estate_sudoers
+sweep
+estate_adopt
+sweep
 on web1 test -f /etc/sudoers.d/slow
 silent network
 silent hang
-
-say "the hook: once for each transition"
-told() { on bastion cat /var/lib/opsdeck/told; }
-transitions() { deck max log --limit 1000 --json | json "len(d['transitions'])"; }
-hook_is_even() { [ "$(told | wc -l)" = "$(transitions)" ]; }
-until_true 20 "as many calls as transitions" hook_is_even
-same "$(told | sort | uniq -d | wc -l)" 0 "transitions that were told twice"
-holds "$(told)" '"host":"web1","check":"reachable".*"to":"unreachable"' "what the hook was told"
 
 say "the server is killed in the middle of a step"
 id=$(propose_slow)
@@ -140,6 +138,5 @@ same "$(on bastion systemctl show -p NRestarts --value opsdeck.service)" 0 "rest
 sweep
 holds "$(finding web1 sudoers)" '^ok' "web1 after a restart"
 deck max audit verify
-same "$(told | sort | uniq -d | wc -l)" 0 "transitions that were told twice"
 on web1 rm -f /etc/sudoers.d/slow /usr/local/bin/slow-step
 say "faults: survived"

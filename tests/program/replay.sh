@@ -1,7 +1,6 @@
 #!/bin/sh
-# The real server over recorded hosts: what a sweep finds, what turns, and that the notify hook is run
-# once for each transition, also for those that a killed server left. Waits for answers and for the
-# hook's own words, never for time.
+# The real server over recorded hosts: what a sweep finds, and that a program channel gets alarms and
+# their end, also across a killed server. Waits for answers and messages, never for time.
 set -eu
 
 opsdeck=$(pwd)/opsdeck
@@ -27,14 +26,17 @@ fail()
 }
 is() { [ "$1" = "$2" ] || fail "expected \"$2\", got \"$1\""; }
 has() { printf '%s' "$1" | grep -qF -- "$2" || fail "no \"$2\" in: $1"; }
-# Reads a word that the hook writes once it ran; a hook that never runs must not hang the test.
-heard() { timeout 60 head -n 1 "$tmp/ran" >/dev/null || fail "the hook did not run"; }
+# sent TEXT: wait for a message with this text.
+sent()
+{
+	# shellcheck disable=SC2016 # the inner shell expands it
+	timeout 60 sh -c 'until grep -qF "$1" "$2"; do sleep 0.05; done' sh "$1" "$tmp/sent" || fail "no message \"$1\""
+}
 accept()
 {
 	shown=$("$opsdeck" incoming --json | sed -n 's/^ *"shown": "\(.*\)",*$/\1/p')
 	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$shown" >/dev/null
 }
-turned() { sed -n 's/.*"host":"\([^"]*\)".*"to":"\([^"]*\)".*/\1 \2/p' "$tmp/told" | sort | tr '\n' ','; }
 
 git config --global user.name max
 git config --global user.email max@example.net
@@ -55,6 +57,7 @@ mkdir -p checks/mood runbooks
 	done
 } >fleet.yml
 echo "rules: []" >policy.yml
+echo "{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}" >notify.yml
 echo "# Mood" >runbooks/mood.md
 cat >checks/mood/check.yml <<'END'
 title: Mood
@@ -70,17 +73,6 @@ ok: '"\(.line), seen by \($params.opsdeck_logins | join(" and "))"'
 END
 git add -A
 git commit -qm "recorded hosts"
-
-# The hook writes down what it is told, says so on one pipe, and waits for leave on another.
-mkfifo "$tmp/ran" "$tmp/go"
-cat >"$tmp/hook" <<END
-#!/bin/sh
-cat >>"$tmp/told"
-echo ran >"$tmp/ran"
-read -r word <"$tmp/go"
-END
-chmod +x "$tmp/hook"
-: >"$tmp/told"
 
 step="what was recorded is judged, and a sweep tells how many"
 has "$("$opsdeck" sweep)" "3 hosts"
@@ -118,42 +110,27 @@ accept
 has "$("$opsdeck" findings --host web3)" "ok fine"
 "$opsdeck" stop
 
-step="a hook that is named later is not told of old transitions; new ones are told once"
-echo "notify: [$tmp/hook]" >"$tmp/state/serve.yml"
-echo "warn one" >"$tmp/web1/mood.say.out"
+step="a channel that is added later gets no old problems"
+echo "channels: {log: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
+: >"$tmp/sent"
 echo "crit two" >"$tmp/web2/mood.say.out"
-echo "gone" >"$tmp/web3/unreachable"
 "$opsdeck" sweep >/dev/null
-heard
-is "$(wc -l <"$tmp/told")" 1
+sent "crit two"
+is "$(grep -c early "$tmp/sent")" 0
 
-step="a server that is killed loses no transition and tells none again"
+step="a server that is killed remembers what it has reported"
 pid=$("$opsdeck" info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')
 kill -9 "$pid"
 tail --pid="$pid" -f /dev/null
-echo go >"$tmp/go" # the hook that ran outlives its server
-"$opsdeck" sweep >/dev/null
-heard
-is "$(turned)" "web1 warn,web2 crit,"
-echo go >"$tmp/go"
-
-step="the same again turns nothing"
-"$opsdeck" sweep >/dev/null
-is "$(wc -l <"$tmp/told")" 2
-has "$("$opsdeck" status)" "gone"
-
-step="what heals is told too"
 echo "ok fine" >"$tmp/web2/mood.say.out"
-"$opsdeck" sweep web2 >/dev/null
-heard
-echo go >"$tmp/go"
-is "$(turned)" "web1 warn,web2 crit,web2 ok,"
+echo "gone" >"$tmp/web3/unreachable"
+"$opsdeck" sweep >/dev/null
+sent resolved
+has "$("$opsdeck" status)" "gone"
 
 step="an unreachable host is explained by that, not by what was wrong before"
 echo "crit two" >"$tmp/web2/mood.say.out"
 "$opsdeck" sweep web2 >/dev/null
-heard
-echo go >"$tmp/go"
 has "$("$opsdeck" status | grep web2)" "mood"
 echo "gone" >"$tmp/web2/unreachable"
 "$opsdeck" sweep web2 >/dev/null
@@ -164,8 +141,6 @@ case $row in *mood*) fail "the reason is mood in: $row" ;; esac
 step="what was not recorded is unknown, not healthy"
 rm "$tmp/web1/mood.say.out"
 "$opsdeck" sweep web1 >/dev/null
-heard
-echo go >"$tmp/go"
 has "$("$opsdeck" findings --host web1)" "unknown"
 if grep -q 'Sanitizer\|runtime error' "$tmp/state/serve.log"; then
 	fail "a sanitizer spoke"

@@ -48,7 +48,6 @@ UNIT_TESTS = \
 	tests/unit/test_mcp \
 	tests/unit/test_model \
 	tests/unit/test_night \
-	tests/unit/test_notify \
 	tests/unit/test_outbox \
 	tests/unit/test_pages \
 	tests/unit/test_parse \

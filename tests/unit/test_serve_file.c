@@ -18,8 +18,7 @@ static void reads_every_key(void **state)
 		"socket: /run/opsdeck/sock\n"
 		"known_hosts: /etc/opsdeck/known_hosts\n"
 		"roles: {operators: [max, \"@adm\"], viewers: [vera], agents: [1003]}\n"
-		"keys: {look: /k/look, apply: /k/apply, agent: /run/agent, deploy: /k/deploy}\n"
-		"notify: [/usr/bin/tell, --now]\n";
+		"keys: {look: /k/look, apply: /k/apply, agent: /run/agent, deploy: /k/deploy}\n";
 	struct serve_file f;
 	struct err e;
 
@@ -36,7 +35,6 @@ static void reads_every_key(void **state)
 	assert_string_equal(f.config.key[IDENTITY_APPLY], "/k/apply");
 	assert_string_equal(f.config.agent, "/run/agent");
 	assert_string_equal(f.config.deploy, "/k/deploy");
-	assert_int_equal(f.config.notify.n, 2);
 	serve_file_finish(&f);
 }
 
@@ -63,7 +61,6 @@ static void names_the_place_of_a_mistake(void **state)
 		{"roles:\n  operatrs: [max]\n", "serve.yml:2:3"},
 		{"roles: {agents: [[]]}\n", "serve.yml:1:18"},
 		{"keys: {look: id}\n", "serve.yml:1:14"},
-		{"notify: [tell]\n", "serve.yml:1:9"},
 		{"ask: {user: luna}\n", "run"},
 		{"ask: {run: [agent]}\n", "absolute"},
 		{"ask: {run: [/a], user: ALL}\n", "a login name"},

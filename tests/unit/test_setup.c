@@ -58,9 +58,9 @@ static void an_edit_keeps_the_rest(void **state)
 	static const struct {
 		const char *before, *after;
 	} cases[] = {
-		{"# mine\n" PATHS "roles:\n  operators: [max]\n  # why\nnotify: [/bin/x] # yes\n",
+		{"# mine\n" PATHS "roles:\n  operators: [max]\n  # why\nknown_hosts: /k/x # yes\n",
 			"# mine\n" PATHS
-			"roles: {operators: [max], agents: [bin]}\nnotify: [/bin/x] # yes\n"},
+			"roles: {operators: [max], agents: [bin]}\nknown_hosts: /k/x # yes\n"},
 		{PATHS "roles: {operators: [max]}",
 			PATHS "roles: {operators: [max], agents: [bin]}\n"},
 		{PATHS "roles: {agents: [bin], operators: [max]}",
@@ -109,7 +109,7 @@ static void takes_over_the_channels(void **state)
 				  "  pager: {kind: ntfy, secret: /home/max/url}\n"
 				  "  post: {kind: mail, to: [root]}\n"
 				  "dead_man: /home/max/ping\n"
-				  "notify: [/bin/old]\n"
+				  "known_hosts: /k/old\n"
 				  "roles: {operators: [bin]}\n";
 	struct setup_roles r;
 	const struct server_config *c = &r.file.config;
@@ -117,7 +117,7 @@ static void takes_over_the_channels(void **state)
 
 	(void)state;
 	assert_int_equal(
-		read_roles(&r, PATHS "roles: {operators: [max]}\nkeys: {}\nnotify: [/bin/new]",
+		read_roles(&r, PATHS "roles: {operators: [max]}\nkeys: {}\nknown_hosts: /k/new",
 			ROLE_AGENT, NULL, &e),
 		0);
 	assert_int_equal(setup_roles_take_over(&r, "channels: {../x: {kind: ntfy, secret: /x}}",
@@ -129,9 +129,9 @@ static void takes_over_the_channels(void **state)
 	assert_string_equal(r.secrets_from.v[1], "/home/max/ping");
 	assert_string_equal(r.secrets_to.v[1], c->dead_man);
 	assert_string_equal(c->deploy, SETUP_DEPLOY_KEY);
-	assert_string_equal(c->notify.v[0], "/bin/new");
+	assert_string_equal(r.file.known_hosts, "/k/new");
 	assert_false(strs_has(&c->roles[ROLE_OPERATOR], "bin"));
-	assert_true(strs_has(&r.left_out, "notify") && strs_has(&r.left_out, "roles"));
+	assert_true(strs_has(&r.left_out, "known_hosts") && strs_has(&r.left_out, "roles"));
 	setup_roles_finish(&r);
 }
 

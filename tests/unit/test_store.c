@@ -361,12 +361,9 @@ static void a_touch_counts_towards_the_streak(void **state)
 	assert_int_equal(f.at_ms, p->now + 2);
 	assert_int_equal(f.since_ms, p->now + 2);
 	finding_finish(&f);
-	OK(p, store_take_unnotified(p->s, 10, &t, &n, &p->e));
+	OK(p, reader_transitions(p->r, "web1", "sudoers", 10, &t, &n, &p->e));
 	assert_int_equal(n, 1);
 	assert_int_equal(t[0].to, FINDING_CRIT);
-	transitions_free(t, n);
-	OK(p, store_take_unnotified(p->s, 10, &t, &n, &p->e));
-	assert_int_equal(n, 0);
 	transitions_free(t, n);
 }
 
@@ -903,7 +900,10 @@ static void a_newer_or_foreign_store_is_refused(void **state)
 	FAILS(p, ERR_CONFLICT, store_open(&p->s, p->dir, &p->clock, &p->e));
 	assert_non_null(strstr(p->e.msg, "schema 1000"));
 	FAILS(p, ERR_CONFLICT, reader_open(&r, p->dir, &p->e));
-	exec_sql(p, "PRAGMA user_version=1; PRAGMA application_id=7");
+	exec_sql(p, "PRAGMA user_version=1");
+	FAILS(p, ERR_CONFLICT, store_open(&p->s, p->dir, &p->clock, &p->e));
+	assert_non_null(strstr(p->e.msg, "move store.db away"));
+	exec_sql(p, "PRAGMA application_id=7");
 	FAILS(p, ERR_INPUT, store_open(&p->s, p->dir, &p->clock, &p->e));
 	FAILS(p, ERR_INPUT, reader_open(&r, p->dir, &p->e));
 }
