@@ -134,7 +134,7 @@ static int open_db(struct store *s, struct err *e)
 	CLEANUP_FREE char *path = path_join(s->dir, STORE_DB_NAME);
 	int rc = db_open(&s->db, path, DB_WRITE, "the store", e);
 
-	if (rc != 0 || schema_migrate(s->db, e) != 0 || load_seq(s, e) != 0)
+	if (rc != 0 || schema_create(s->db, e) != 0 || load_seq(s, e) != 0)
 		return -1;
 	return close_sweeps(s, e);
 }

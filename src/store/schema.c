@@ -3,6 +3,7 @@
 #include "store/schema.h"
 
 #include <inttypes.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -10,45 +11,52 @@
 #include "port/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
+#define SCHEMA_VERSION 12	  /* raise it whenever a table changes */
 
 /*
  * Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
  * `held`, `streak` and `need` see finding.c. Tables that are read host by host have no rowid, so
- * that the rows of a host lie together on disk.
+ * that the rows of a host lie together on disk. A host's `seq` is the sequence number of the last
+ * write to it or its findings (snapshot.c).
  *
  *   chk        the accepted checks         judgement  findings, without their large columns
  *   detail     facts and diff of findings  sample     the latest output of each check
  *   series     metrics                     point      their values (series.c)
- *   transition changes of state; `told` is 1 once somebody was notified, 2 while held
+ *   transition changes of state
  *   counter    last numbers given out      meta       what store_set wrote
  */
-static const char tables_1[] =
+static const char tables_core[] =
 	"CREATE TABLE meta(name TEXT PRIMARY KEY, value TEXT NOT NULL);"
 	"CREATE TABLE counter(name TEXT PRIMARY KEY, n INTEGER NOT NULL);"
-	"CREATE TABLE host(name TEXT PRIMARY KEY, pos INTEGER NOT NULL, address TEXT, transport "
-	"TEXT,"
-	" tags TEXT, groups TEXT, state TEXT NOT NULL, looked INTEGER NOT NULL,"
-	" since_ms INTEGER NOT NULL, at_ms INTEGER NOT NULL, error TEXT);"
+	"CREATE TABLE host(name TEXT PRIMARY KEY, pos INTEGER NOT NULL, address TEXT,"
+	" transport TEXT, tags TEXT, groups TEXT, state TEXT NOT NULL, looked INTEGER NOT NULL,"
+	" since_ms INTEGER NOT NULL, at_ms INTEGER NOT NULL, error TEXT, behind TEXT,"
+	" seq INTEGER NOT NULL DEFAULT 0);"
 	"CREATE INDEX host_pos ON host(pos);"
-	"CREATE TABLE chk(name TEXT PRIMARY KEY, title TEXT, runbook TEXT, pane TEXT);"
+	"CREATE INDEX host_behind ON host(behind);"
+	"CREATE INDEX host_seq ON host(seq);"
+	"CREATE TABLE chk(name TEXT PRIMARY KEY, title TEXT, runbook TEXT, pane TEXT,"
+	" has_look INTEGER NOT NULL DEFAULT 0);"
 	"CREATE TABLE judgement(host TEXT NOT NULL, chk TEXT NOT NULL, held INTEGER NOT NULL,"
 	" state TEXT NOT NULL, cond TEXT NOT NULL, summary TEXT, metrics TEXT, items TEXT,"
 	" added INTEGER NOT NULL, removed INTEGER NOT NULL, fingerprint TEXT,"
 	" at_ms INTEGER NOT NULL, since_ms INTEGER NOT NULL, valid_until_ms INTEGER NOT NULL,"
 	" every_ms INTEGER NOT NULL, streak INTEGER NOT NULL DEFAULT 0,"
-	" need INTEGER NOT NULL DEFAULT 0, cause TEXT, PRIMARY KEY(host, held, chk)) WITHOUT ROWID;"
+	" need INTEGER NOT NULL DEFAULT 0, cause TEXT, judged TEXT, waived TEXT,"
+	" PRIMARY KEY(host, held, chk)) WITHOUT ROWID;"
+	"CREATE INDEX judgement_pending ON judgement(at_ms) WHERE held=1;"
 	"CREATE TABLE detail(host TEXT NOT NULL, chk TEXT NOT NULL, held INTEGER NOT NULL,"
-	" facts TEXT, diff TEXT, PRIMARY KEY(host, held, chk)) WITHOUT ROWID;"
+	" facts TEXT, diff TEXT, causes TEXT, silence_ended TEXT,"
+	" PRIMARY KEY(host, held, chk)) WITHOUT ROWID;"
 	"CREATE TABLE sample(host TEXT NOT NULL, chk TEXT NOT NULL, pos INTEGER NOT NULL,"
 	" command TEXT, status TEXT NOT NULL, exit_status INTEGER NOT NULL, out BLOB, err BLOB,"
 	" truncated INTEGER NOT NULL, at_ms INTEGER NOT NULL, duration_ms INTEGER NOT NULL,"
 	" note TEXT, PRIMARY KEY(host, chk, pos)) WITHOUT ROWID;"
 	"CREATE TABLE transition(id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL,"
 	" host TEXT NOT NULL, chk TEXT NOT NULL, was TEXT NOT NULL, became TEXT NOT NULL,"
-	" summary TEXT, cause TEXT, told INTEGER NOT NULL DEFAULT 0);"
+	" summary TEXT, cause TEXT);"
 	"CREATE INDEX transition_host ON transition(host, chk, id);"
 	"CREATE INDEX transition_chk ON transition(chk, id);"
-	"CREATE INDEX transition_untold ON transition(id) WHERE told=0;"
 	"CREATE TABLE doc(kind TEXT NOT NULL, name TEXT NOT NULL, text TEXT NOT NULL,"
 	" PRIMARY KEY(kind, name));"
 	"CREATE TABLE log(pos INTEGER PRIMARY KEY, id TEXT NOT NULL, author TEXT, subject TEXT,"
@@ -71,7 +79,7 @@ static const char tables_1[] =
 	" detail TEXT, hash TEXT NOT NULL UNIQUE);";
 
 /* History of metrics (series.c). `at` is in epoch seconds. */
-static const char tables_2[] =
+static const char tables_series[] =
 	"CREATE TABLE series(id INTEGER PRIMARY KEY, host TEXT NOT NULL, chk TEXT NOT NULL,"
 	" name TEXT NOT NULL, unit TEXT, full REAL NOT NULL, last REAL,"
 	" UNIQUE(host, chk, name));"
@@ -79,22 +87,10 @@ static const char tables_2[] =
 	" tier INTEGER NOT NULL, at INTEGER NOT NULL, low REAL, high REAL, last REAL,"
 	" PRIMARY KEY(series, tier, at)) WITHOUT ROWID;";
 
-/* What hosts are behind, and notifications about several hosts (outage.c). */
-static const char tables_3[] = "ALTER TABLE host ADD COLUMN behind TEXT;"
-			       "CREATE INDEX host_behind ON host(behind);"
-			       "ALTER TABLE transition ADD COLUMN group_name TEXT;"
-			       "ALTER TABLE transition ADD COLUMN group_summary TEXT;"
-			       "ALTER TABLE transition ADD COLUMN group_hosts TEXT;"
-			       "CREATE INDEX transition_held ON transition(host) WHERE told=2;";
-
-/* The sequence number of the last write to a host or its findings (snapshot.c). */
-static const char tables_4[] = "ALTER TABLE host ADD COLUMN seq INTEGER NOT NULL DEFAULT 0;"
-			       "CREATE INDEX host_seq ON host(seq);";
-
 /*
  * Acknowledgements, waivers and maintenance (silence.c). `silenced` lists what those in force
- * cover; an empty `chk` means all checks. Where waivers cover causes of a finding, `waived` lists
- * these, and `judged` is the state that the check gave.
+ * cover; an empty `chk` means all checks. Where waivers cover causes of a finding, the judgement's
+ * `waived` lists these, and `judged` is the state that the check gave.
  */
 static const char tables_silence[] =
 	"CREATE TABLE silence(id INTEGER PRIMARY KEY, kind TEXT NOT NULL, key TEXT UNIQUE,"
@@ -105,14 +101,7 @@ static const char tables_silence[] =
 	"CREATE INDEX silence_kind ON silence(kind) WHERE ended IS NULL;"
 	"CREATE TABLE silenced(host TEXT NOT NULL, kind TEXT NOT NULL, chk TEXT NOT NULL,"
 	" silence INTEGER NOT NULL, PRIMARY KEY(host, kind, chk, silence)) WITHOUT ROWID;"
-	"CREATE INDEX silenced_by ON silenced(silence);"
-	"ALTER TABLE judgement ADD COLUMN judged TEXT;"
-	"ALTER TABLE judgement ADD COLUMN waived TEXT;"
-	"ALTER TABLE detail ADD COLUMN causes TEXT;"
-	"ALTER TABLE detail ADD COLUMN silence_ended TEXT;";
-
-static const char tables_looks[] =
-	"ALTER TABLE chk ADD COLUMN has_look INTEGER NOT NULL DEFAULT 0;";
+	"CREATE INDEX silenced_by ON silenced(silence);";
 
 /* Messages that wait for delivery, and the channels whose last try failed (outbox.c). */
 static const char tables_outbox[] =
@@ -128,7 +117,8 @@ static const char tables_alert[] =
 	" reported TEXT, emergency INTEGER, flapping INTEGER, silenced INTEGER,"
 	" channels TEXT NOT NULL, outage TEXT, alarm1_ms INTEGER, alarm2_ms INTEGER,"
 	" alarm3_ms INTEGER, remind_ms INTEGER, trend TEXT, trend_ms INTEGER,"
-	" confirmed_ms INTEGER, PRIMARY KEY(host, chk)) WITHOUT ROWID;"
+	" confirmed_ms INTEGER, items TEXT NOT NULL DEFAULT '', items_ms INTEGER,"
+	" PRIMARY KEY(host, chk)) WITHOUT ROWID;"
 	"CREATE TABLE expected(host TEXT NOT NULL, chk TEXT NOT NULL, cause TEXT NOT NULL,"
 	" approver TEXT, from_ms INTEGER NOT NULL, until_ms INTEGER NOT NULL,"
 	" PRIMARY KEY(host, chk, cause)) WITHOUT ROWID;";
@@ -141,11 +131,8 @@ static const char tables_auto[] =
 	"CREATE TABLE auto_grant(n INTEGER PRIMARY KEY, class TEXT NOT NULL, basis TEXT NOT NULL,"
 	" at_ms INTEGER NOT NULL, stop TEXT);";
 
-/* The items that were reported, and the last bad result that `fail_after` kept off the screen. */
+/* The last bad result that `fail_after` kept off the screen. */
 static const char tables_blips[] =
-	"ALTER TABLE alert ADD COLUMN items TEXT NOT NULL DEFAULT '';"
-	"ALTER TABLE alert ADD COLUMN items_ms INTEGER;"
-	"CREATE INDEX judgement_pending ON judgement(at_ms) WHERE held=1;"
 	"CREATE TABLE blip(host TEXT NOT NULL, chk TEXT NOT NULL, state TEXT NOT NULL,"
 	" summary TEXT, from_ms INTEGER, until_ms INTEGER, PRIMARY KEY(host, chk)) WITHOUT ROWID;";
 
@@ -159,96 +146,65 @@ static const char tables_memory[] =
 	" question TEXT NOT NULL, text TEXT, problem TEXT, at_ms INTEGER NOT NULL,"
 	" PRIMARY KEY(host, chk));";
 
-/* migrations[i] upgrades version i to i+1. Never change one that was released; add a new one. */
-static const char *const migrations[] = {
-	tables_1,
-	tables_2,
-	tables_3,
-	tables_4,
-	tables_silence,
-	tables_looks,
-	tables_outbox,
-	tables_alert,
-	tables_auto,
-	tables_blips,
-	tables_memory,
-};
+static const char *const all_tables[] = {tables_core, tables_series, tables_silence, tables_outbox,
+	tables_alert, tables_auto, tables_blips, tables_memory};
 
-#define SCHEMA_VERSION ((int)(sizeof migrations / sizeof migrations[0]))
-
-static int read_versions(
-	struct db *d, int64_t *version, int64_t *app, int64_t *tables, struct err *e)
-{
-	if (db_one_int(version, 0, d, "PRAGMA user_version", DB_NONE, e) != 0 ||
-		db_one_int(app, 0, d, "PRAGMA application_id", DB_NONE, e) != 0)
-		return -1;
-	return db_one_int(tables, 0, d, "SELECT count(*) FROM sqlite_schema", DB_NONE, e);
-}
-
-static int check_owner(int64_t version, int64_t app, int64_t tables, struct err *e)
-{
-	if (tables > 0 && app != APPLICATION_ID)
-		return err_set(e, ERR_INPUT,
-			"store.db belongs to another program: move it away and start again");
-	if (version > SCHEMA_VERSION)
-		return err_set(e, ERR_CONFLICT,
-			"a newer opsdeck wrote this store (schema %" PRId64
-			", this one knows %d): run the newer one",
-			version, SCHEMA_VERSION);
-	return 0;
-}
-
-static int migrate(struct db *d, int64_t version, struct err *e)
-{
-	char sql[64];
-	int64_t v;
-
-	for (v = version; v < SCHEMA_VERSION; v++) {
-		if (db_script(d, migrations[v], e) != 0)
-			return err_prefix(e, "cannot upgrade the store to schema %" PRId64, v + 1);
-	}
-	/* Pragmas take no arguments. */
-	snprintf(sql, sizeof sql, "PRAGMA application_id=%d", APPLICATION_ID);
-	if (db_script(d, sql, e) != 0)
-		return -1;
-	snprintf(sql, sizeof sql, "PRAGMA user_version=%d", SCHEMA_VERSION);
-	return db_script(d, sql, e);
-}
-
-int schema_migrate(struct db *d, struct err *e)
+/* Fail unless the database is empty or has our schema. */
+static int inspect(bool *empty, struct db *d, struct err *e)
 {
 	int64_t version, app, tables;
 
+	if (db_one_int(&version, 0, d, "PRAGMA user_version", DB_NONE, e) != 0 ||
+		db_one_int(&app, 0, d, "PRAGMA application_id", DB_NONE, e) != 0 ||
+		db_one_int(&tables, 0, d, "SELECT count(*) FROM sqlite_schema", DB_NONE, e) != 0)
+		return -1;
+	*empty = tables == 0;
+	if (*empty)
+		return 0;
+	if (app != APPLICATION_ID)
+		return err_set(e, ERR_INPUT,
+			"store.db belongs to another program: move it away and start again");
+	if (version != SCHEMA_VERSION)
+		return err_set(e, ERR_CONFLICT,
+			"%s opsdeck wrote this store (schema %" PRId64 ", not %d): "
+			"run that version, or move store.db away and start again",
+			version > SCHEMA_VERSION ? "a newer" : "an older", version, SCHEMA_VERSION);
+	return 0;
+}
+
+static int create_tables(struct db *d, struct err *e)
+{
+	char sql[80];
+
+	for (size_t i = 0; i < sizeof all_tables / sizeof *all_tables; i++)
+		if (db_script(d, all_tables[i], e) != 0)
+			return err_prefix(e, "cannot create the store");
+	/* Pragmas take no arguments. */
+	snprintf(sql, sizeof sql, "PRAGMA application_id=%d; PRAGMA user_version=%d",
+		APPLICATION_ID, SCHEMA_VERSION);
+	return db_script(d, sql, e);
+}
+
+int schema_create(struct db *d, struct err *e)
+{
+	bool empty = false;
+
 	if (db_begin(d, e) != 0)
 		return -1;
-	if (read_versions(d, &version, &app, &tables, e) != 0 ||
-		check_owner(version, app, tables, e) != 0)
-		goto fail;
-	if (version == SCHEMA_VERSION) {
+	if (inspect(&empty, d, e) != 0 || (empty && create_tables(d, e) != 0)) {
 		db_rollback(d);
-		return 0;
+		return -1;
 	}
-	if (migrate(d, version, e) != 0)
-		goto fail;
 	return db_commit(d, e);
-fail:
-	db_rollback(d);
-	return -1;
 }
 
 int schema_check(struct db *d, struct err *e)
 {
-	int64_t version, app, tables;
+	bool empty = false;
 
-	if (read_versions(d, &version, &app, &tables, e) != 0 ||
-		check_owner(version, app, tables, e) != 0)
+	if (inspect(&empty, d, e) != 0)
 		return -1;
-	if (tables == 0)
+	if (empty)
 		return err_set(e, ERR_MISSING, "the store is empty: no server has used it yet");
-	if (version < SCHEMA_VERSION)
-		return err_set(e, ERR_MISSING,
-			"an older opsdeck wrote this store (schema %" PRId64
-			", this one reads %d): the server upgrades it when it starts",
-			version, SCHEMA_VERSION);
 	return 0;
 }
