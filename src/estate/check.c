@@ -59,7 +59,6 @@ static const char *const *const read_keys[READ_KIND_COUNT] = {
 	[READ_HTTP] = KEYS(NULL),
 	[READ_LOG] = KEYS("empty"),
 	[READ_SECTIONS] = KEYS("start", "end", "empty"),
-	[READ_INI] = KEYS("empty"),
 	[READ_XML] = KEYS(NULL),
 	[READ_YAML] = KEYS("empty"),
 	[READ_OPENMETRICS] = KEYS("names", "empty"),

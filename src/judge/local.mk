@@ -29,7 +29,6 @@ libcore_a_SOURCES += \
 	src/judge/parse_dig_record.c \
 	src/judge/parse_dig_record.h \
 	src/judge/parse_http.c \
-	src/judge/parse_ini.c \
 	src/judge/parse_json.c \
 	src/judge/parse_kinds.h \
 	src/judge/parse_line.c \

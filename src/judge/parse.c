@@ -160,8 +160,7 @@ static bool is_empty(const char *s, size_t n)
 
 static struct doc *empty_value(enum read_kind kind, const struct doc *options)
 {
-	bool map = kind == READ_INI ||
-		   (kind == READ_FIELDS && !doc_get_bool(options, "blocks", false));
+	bool map = kind == READ_FIELDS && !doc_get_bool(options, "blocks", false);
 
 	return map ? doc_new_map() : doc_new_list();
 }
@@ -195,8 +194,6 @@ static int read_text(struct parsed *out, enum read_kind kind, const struct doc *
 		return parse_log(&out->value, out->out, out->out_len, s->at_ms, e);
 	case READ_SECTIONS:
 		return parse_sections(&out->value, out->out, out->out_len, options, e);
-	case READ_INI:
-		return parse_ini(&out->value, out->out, out->out_len, e);
 	case READ_XML:
 		return xml_read(&out->value, out->out, out->out_len, s->command, e);
 	case READ_YAML:

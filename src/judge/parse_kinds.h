@@ -48,7 +48,6 @@ int parse_sections(struct doc **out, const char *s, size_t n, const struct doc *
 /* Make one text of an archive of /etc/sudoers and /etc/sudoers.d, with the files that sudo reads.
  * Other input is copied. */
 int parse_sudoers(struct buf *text, const char *s, size_t n, struct err *e) WARN_UNUSED;
-int parse_ini(struct doc **out, const char *s, size_t n, struct err *e) WARN_UNUSED;
 int parse_openmetrics(struct doc **out, const char *s, size_t n, const struct doc *options,
 	struct err *e) WARN_UNUSED;
 

@@ -20,7 +20,6 @@ static const char *const read_kinds[READ_KIND_COUNT] = {
 	[READ_HTTP] = "http",
 	[READ_LOG] = "log",
 	[READ_SECTIONS] = "sections",
-	[READ_INI] = "ini",
 	[READ_XML] = "xml",
 	[READ_YAML] = "yaml",
 	[READ_OPENMETRICS] = "openmetrics",

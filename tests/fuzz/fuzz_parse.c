@@ -28,7 +28,6 @@ static const char *const commands[] = {
 	"{read: http, exits: any}",
 	"read: log",
 	"read: sections",
-	"read: ini",
 	"read: xml",
 	"read: yaml",
 	"read: openmetrics",

@@ -357,15 +357,6 @@ static void reads_sections_and_settings(void **state)
 		{.command = "read: {kind: sections, start: '==> ', end: ' <=='}",
 			"==> /etc/crontab <==\n1 * * * * root x\n",
 			"[{\"name\":\"/etc/crontab\",\"lines\":[\"1 * * * * root x\"]}]"},
-		{.command = "read: ini",
-			"top=1\n# c\n[a b]\nx = 1 = 2\ny: z\nflag\nlong = 1\n  "
-			"2\n[p]\nk=1\nk=2\n[p]\n"
-			"\tk=3\n",
-			"{\"\":{\"top\":\"1\"},\"a b\":{\"x\":\"1 = "
-			"2\",\"y\":\"z\",\"flag\":\"\",\"long\":\"1\\n2\"},"
-			"\"p\":[{\"k\":[\"1\",\"2\"]},{\"k\":\"3\"}]}"},
-		{.command = "read: ini", "# nothing\n", NULL, "no \"key = value\""},
-		{.command = "read: {kind: ini, empty: true}", "", "{}"},
 	};
 
 	(void)state;
