@@ -297,7 +297,7 @@ int sign_call(struct client *c, enum request request, struct doc *args, const ch
 		rc = i < TRIES ? sign_answer_to(&request, args, *result, e)
 			       : err_set(e, ERR_CONFLICT,
 					 "other commits were always faster: try again");
-		doc_free(*result);
+		doc_free(TAKE(*result));
 	}
 	doc_free(args);
 	return rc;
