@@ -129,7 +129,7 @@ void recon_proposal(struct buf *out, const struct proposal_row *row)
 	CLEANUP(doc_freep) struct doc *decision = recon_json(row->decision);
 	const char *by = doc_get_str(decision, "by", NULL);
 	const char *words = doc_get_str(decision, "rationale", NULL);
-	const char *login = strstr(p->proposer, " (by "); /* an agent chose the name before it */
+	const char *login = proposer_by(p->proposer); /* an agent chose the name before it */
 	bool refused = str_eq(doc_get_str(decision, "verdict", ""), "rejected");
 
 	marks_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_state_name(p->state),

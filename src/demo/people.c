@@ -41,17 +41,15 @@ int person_init(struct person *p, struct server *s, const char *name, enum role 
 {
 	struct loop *loop = server_core_of(s)->loop;
 	CLEANUP_FREE char *path = xasprintf("%s.sock", name);
-	int rc;
 
 	*p = (struct person){.name = name, .role = role, .server = s};
-	rc = sock_listen(&p->listener, path, 0600, e);
-	if (!rc) {
-		p->io = loop_io_add(loop, p->listener, POLLIN, on_connect, p);
-		rc = client_open(&p->client, path, e);
-	}
-	if (!rc)
-		client_attach(p->client, loop, NULL, on_closed, p);
-	return rc;
+	if (sock_listen(&p->listener, path, 0600, e))
+		return -1;
+	p->io = loop_io_add(loop, p->listener, POLLIN, on_connect, p);
+	if (client_open(&p->client, path, e))
+		return -1;
+	client_attach(p->client, loop, NULL, on_closed, p);
+	return 0;
 }
 
 void person_finish(struct person *p)
@@ -115,19 +113,16 @@ int person_adopt(struct person *p, const char *why, struct err *e)
 	CLEANUP(paging_finish) struct paging pages = {0};
 	struct doc *args;
 	bool more = true;
-	int rc = 0;
 
-	while (!rc && more) {
+	while (more) {
 		args = args_with("after", pages.shown);
 		doc_set_bool(args, "preview", true);
-		rc = call(p, REQUEST_ADOPT, args, e) ? -1 : paging_add(&pages, p->result, &more, e);
+		if (call(p, REQUEST_ADOPT, args, e) || paging_add(&pages, p->result, &more, e))
+			return -1;
 	}
-	if (!rc) {
-		args = args_with("shown", pages.shown);
-		doc_set_str(args, "rationale", why);
-		rc = call(p, REQUEST_ADOPT, args, e);
-	}
-	return rc;
+	args = args_with("shown", pages.shown);
+	doc_set_str(args, "rationale", why);
+	return call(p, REQUEST_ADOPT, args, e);
 }
 
 int person_propose(struct person *p, const struct doc *proposal, struct err *e)

@@ -68,19 +68,18 @@ static int age_all(struct story *s, struct err *e)
 static int sweep(struct story *s, const struct doc *scenes, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
-	int rc = doc_len(scenes) ? 0 : age_all(s, e);
 
-	for (size_t i = 0; !rc && i < doc_len(scenes); i++) {
+	if (!doc_len(scenes) && age_all(s, e))
+		return -1;
+	for (size_t i = 0; i < doc_len(scenes); i++) {
 		const char *host = doc_key(scenes, i), *scene = doc_str(doc_value(scenes, i));
 
 		strs_add(&hosts, host);
-		rc = world_age(&s->world, host, e);
-		if (!rc && scene)
-			rc = world_show(&s->world, host, scene, e);
+		if (world_age(&s->world, host, e) ||
+			(scene && world_show(&s->world, host, scene, e)))
+			return -1;
 	}
-	if (!rc)
-		rc = person_sweep(&s->mira, &hosts, e);
-	return rc;
+	return person_sweep(&s->mira, &hosts, e);
 }
 
 static int happen(struct story *s, const struct doc *event, struct err *e)

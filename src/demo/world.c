@@ -102,16 +102,15 @@ static int put_sample(
 int world_age(const struct world *w, const char *host, struct err *e)
 {
 	CLEANUP_FREE char *folder = xasprintf("hosts/%s/", host);
-	int rc = 0;
 
-	for (size_t i = 0; !rc && i < doc_len(w->templates); i++) {
+	for (size_t i = 0; i < doc_len(w->templates); i++) {
 		const char *path = doc_key(w->templates, i);
 		const char *text = doc_str(doc_value(w->templates, i));
 
-		if (text && str_starts(path, folder))
-			rc = put_sample(w, host, path, text, e);
+		if (text && str_starts(path, folder) && put_sample(w, host, path, text, e))
+			return -1;
 	}
-	return rc;
+	return 0;
 }
 
 /* ---- scenes ---- */
@@ -122,21 +121,19 @@ int world_record_sudoers(const char *host, struct err *e)
 			  *to = xasprintf("hosts/%s/sudoers.tree.out", host);
 	const char *argv[] = {WORLD_TAR, "-cf", to, "-C", etc, "sudoers", "sudoers.d", NULL};
 	CLEANUP(child_result_finish) struct child_result r = {0};
-	int rc = child_run(&r, &(struct child_spec){.argv = argv}, e);
 
-	if (!rc && r.exit_status)
-		rc = err_set(e, ERR_FAIL, "%s", buf_str(&r.err));
-	return rc;
+	if (child_run(&r, &(struct child_spec){.argv = argv}, e))
+		return -1;
+	return r.exit_status ? err_set(e, ERR_FAIL, "%s", buf_str(&r.err)) : 0;
 }
 
 static int set_file(const char *host, const char *name, const char *text, struct err *e)
 {
 	CLEANUP_FREE char *path = world_path(host, name), *dir = path_dir(path);
-	int rc = dir_make(dir, 0755, e);
 
-	if (!rc)
-		rc = put(path, text, str_starts(name, SUDOERS) ? 0440 : 0644, e);
-	return rc;
+	if (dir_make(dir, 0755, e))
+		return -1;
+	return put(path, text, str_starts(name, SUDOERS) ? 0440 : 0644, e);
 }
 
 static int set_sample(
@@ -208,34 +205,31 @@ int world_restart(struct world *w, const char *host, const char *unit, struct er
 /* A host does not have the programs for which no scene gave it a sample. */
 static int mark_absent(const struct host *h, const struct check *c, struct err *e)
 {
-	int rc = 0;
-
-	for (size_t i = 0; !rc && i < c->command_count; i++) {
+	for (size_t i = 0; i < c->command_count; i++) {
 		CLEANUP_FREE char *out =
 			xasprintf("hosts/%s/%s.%s.out", h->name, c->name, c->commands[i].name);
 		CLEANUP_FREE char *status = xasprintf("%.*s.rc", (int)strlen(out) - 4, out);
 
-		if (!file_exists(out))
-			rc = put(status, "absent", 0600, e);
+		if (!file_exists(out) && put(status, "absent", 0600, e))
+			return -1;
 	}
-	return rc;
+	return 0;
 }
 
 static int create_host(
 	struct world *w, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	struct buf lines = {0};
-	int rc = sudoers_render(&lines, c, h, e);
+	CLEANUP(buf_finish) struct buf lines = {0};
 
-	if (!rc)
-		rc = set_file(h->name, SUDOERS_FILE, buf_str(&lines), e);
-	buf_finish(&lines);
-	for (size_t i = 0; !rc && i <= h->tags.n; i++)
-		rc = show(w, h->name, scene_named(w, i < h->tags.n ? h->tags.v[i] : h->name), e);
-	for (size_t i = 0; !rc && i < c->check_count; i++)
-		if (check_applies(&c->checks[i], h))
-			rc = mark_absent(h, &c->checks[i], e);
-	return rc;
+	if (sudoers_render(&lines, c, h, e) || set_file(h->name, SUDOERS_FILE, buf_str(&lines), e))
+		return -1;
+	for (size_t i = 0; i <= h->tags.n; i++)
+		if (show(w, h->name, scene_named(w, i < h->tags.n ? h->tags.v[i] : h->name), e))
+			return -1;
+	for (size_t i = 0; i < c->check_count; i++)
+		if (check_applies(&c->checks[i], h) && mark_absent(h, &c->checks[i], e))
+			return -1;
+	return 0;
 }
 
 int world_create(struct world *w, const struct intent *in, struct err *e)

@@ -195,9 +195,8 @@ static bool is_passed(const struct enrol *en, const struct enrol_host *jump)
 
 int enrol_make_fleet(struct enrol *en, struct err *e)
 {
-	struct doc *changes = doc_new_map();
+	CLEANUP(doc_freep) struct doc *changes = doc_new_map();
 	struct buf *text = &en->new_text;
-	int rc;
 
 	for (size_t i = 0; i < en->host_count; i++) {
 		const struct enrol_host *h = en->hosts[i];
@@ -210,9 +209,8 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 	fleet_free(en->fleet);
 	en->fleet = NULL;
 	buf_reset(text);
-	rc = fleet_edit(text, buf_str(&en->work_text), en->work_text.len, "fleet.yml", changes, e);
-	doc_free(changes);
-	if (rc || fleet_read(&en->fleet, buf_str(text), text->len, "fleet.yml", e) ||
+	if (fleet_edit(text, buf_str(&en->work_text), en->work_text.len, "fleet.yml", changes, e) ||
+		fleet_read(&en->fleet, buf_str(text), text->len, "fleet.yml", e) ||
 		fleet_fit(en->fleet, buf_str(text), text->len, en->accepted->catalogue, NULL, e))
 		return -1;
 	user_for_local_hosts(en->fleet, doc_get_bool(en->server, "on_demand", false));

@@ -198,32 +198,37 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 
 /* ---- installing ---- */
 
+/* Run the job's scripts. `said` gets what the host printed. */
+static int job_run(
+	const struct job *j, struct own_sudo *sudo, struct enrol_host *h, struct buf *said)
+{
+	if (j->here.len &&
+		own_sudo_run(sudo, NULL, "this machine", buf_str(&j->here), true, NULL, &h->error))
+		return -1;
+	if (!j->there.len)
+		return 0;
+	return own_sudo_run(sudo, h->machine, h->name, buf_str(&j->there),
+		h->host->sudo != SUDO_NONE, said, &h->error);
+}
+
 void enrol_install(struct enrol *en)
 {
 	struct own_sudo sudo = {0};
 	struct enrol_host *h;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		struct job j;
+		CLEANUP(job_finish) struct job j = {0};
 		CLEANUP(buf_finish) struct buf said = {0};
-		bool all;
-		int rc = job_init(&j, en, h, &h->error);
+		bool failed = job_init(&j, en, h, &h->error) || job_run(&j, &sudo, h, &said);
+		bool all = h->try_all && strstr(buf_str(&said), HAS_ALL);
 
-		if (!rc && j.here.len)
-			rc = own_sudo_run(&sudo, NULL, "this machine", buf_str(&j.here), true, NULL,
-				&h->error);
-		if (!rc && j.there.len)
-			rc = own_sudo_run(&sudo, h->machine, h->name, buf_str(&j.there),
-				h->host->sudo != SUDO_NONE, &said, &h->error);
-		all = h->try_all && strstr(buf_str(&said), HAS_ALL);
 		if (h->try_all)
 			doc_set_str(h->changes, "sudo", all ? "all" : NULL);
-		if (rc || j.there.len)
+		if (failed || j.there.len)
 			out_printf("%s: %s\n", h->name,
-				rc    ? "failed"
-				: all ? "needs no sudoers file (sudo: all)"
-				      : "installed");
-		job_finish(&j);
+				failed ? "failed"
+				: all  ? "needs no sudoers file (sudo: all)"
+				       : "installed");
 	}
 	own_sudo_finish(&sudo);
 }

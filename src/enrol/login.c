@@ -168,14 +168,13 @@ static void confirm_keys(const struct batch *unknown)
 /* The server's keys come first, then the operator's. Other keys are fetched and shown. */
 static int settle_keys(struct enrol *en, size_t depth, struct err *e)
 {
-	struct batch unknown = {0};
+	CLEANUP(batch_finish) struct batch unknown = {0};
 	const struct tool_spec spec = {.items = &unknown.names,
 		.prepare = prepare_fetch,
 		.out_max = OUTPUT_MAX,
 		.deadline_ms = DEADLINE_MS};
-	int rc = 0;
 
-	for (struct machine *m = own_ssh_machines(en->ssh); m && !rc; m = m->next) {
+	for (struct machine *m = own_ssh_machines(en->ssh); m; m = m->next) {
 		if (m->depth != depth || !m->at.key_name)
 			continue;
 		if (m->via && m->via->error.code) {
@@ -183,18 +182,19 @@ static int settle_keys(struct enrol *en, size_t depth, struct err *e)
 			err_prefix(&m->error, "jump host %s", m->via->at.name);
 			continue;
 		}
-		rc = exchange_keys(en, m, NULL, e);
+		if (exchange_keys(en, m, NULL, e))
+			return -1;
 		add_own_keys(m);
 		if (!first_key(m))
 			batch_add(&unknown, m->at.name, m);
 	}
-	if (!rc && !(rc = tool_run(&spec, on_fetched, &unknown, e)))
-		confirm_keys(&unknown);
-	for (struct machine *m = own_ssh_machines(en->ssh); m && !rc; m = m->next)
-		if (m->depth == depth && m->keys.len && !m->error.code)
-			rc = own_ssh_trust(m, e);
-	batch_finish(&unknown);
-	return rc;
+	if (tool_run(&spec, on_fetched, &unknown, e))
+		return -1;
+	confirm_keys(&unknown);
+	for (struct machine *m = own_ssh_machines(en->ssh); m; m = m->next)
+		if (m->depth == depth && m->keys.len && !m->error.code && own_ssh_trust(m, e))
+			return -1;
+	return 0;
 }
 
 /* ---- logins ---- */
@@ -258,21 +258,21 @@ static void after_refusal(const struct enrol *en, struct enrol_host *h)
 
 static int try_logins(struct enrol *en, size_t depth, struct err *e)
 {
-	struct batch hosts = {0};
+	CLEANUP(batch_finish) struct batch hosts = {0};
 	const struct tool_spec spec = {.items = &hosts.names,
 		.prepare = prepare_login,
 		.out_max = OUTPUT_MAX,
 		.deadline_ms = DEADLINE_MS};
 	struct enrol_host *h;
-	int rc;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));)
 		if (h->machine && h->machine->error.code)
 			h->error = h->machine->error;
 		else if (h->host->hop_count == depth)
 			batch_add(&hosts, h->name, h);
-	rc = tool_run(&spec, on_login, &hosts, e);
-	for (size_t i = 0; !rc && i < hosts.n; i++) {
+	if (tool_run(&spec, on_login, &hosts, e))
+		return -1;
+	for (size_t i = 0; i < hosts.n; i++) {
 		h = hosts.v[i];
 		if (h->error.code == ERR_REFUSED)
 			after_refusal(en, h);
@@ -280,8 +280,7 @@ static int try_logins(struct enrol *en, size_t depth, struct err *e)
 		if (h->machine && h->error.code != ERR_FAIL)
 			h->machine->error = h->error;
 	}
-	batch_finish(&hosts);
-	return rc;
+	return 0;
 }
 
 int enrol_log_in(struct enrol *en, struct err *e)

@@ -207,21 +207,21 @@ static int read_jumps(struct own_ssh *s, struct machine *m, int level, struct er
 {
 	CLEANUP_FREE char *jumps = ssh_config_value(m->settings, "proxyjump");
 	CLEANUP(strs_finish) struct strs texts = {0};
-	int rc = 0;
 
 	strs_split(&texts, jumps ? jumps : "", ',');
-	for (size_t i = 0; !rc && i < texts.n; i++) {
+	for (size_t i = 0; i < texts.n; i++) {
 		CLEANUP(hop_finish) struct hop hop = {0};
 
 		if (!hop_parse(&hop, texts.v[i]))
-			rc = err_set(e, ERR_INPUT, "ProxyJump %.80s is not [USER@]HOST[:PORT]",
+			return err_set(e, ERR_INPUT, "ProxyJump %.80s is not [USER@]HOST[:PORT]",
 				texts.v[i]);
-		else if (level > HOPS_MAX)
-			rc = err_set(e, ERR_INPUT, "its jump hosts lead in a circle");
-		else if (!(m->via = find(s, &hop, m->via, level + 1, e)))
-			rc = -1;
+		if (level > HOPS_MAX)
+			return err_set(e, ERR_INPUT, "its jump hosts lead in a circle");
+		m->via = find(s, &hop, m->via, level + 1, e);
+		if (!m->via)
+			return -1;
 	}
-	return rc;
+	return 0;
 }
 
 static struct machine *find(

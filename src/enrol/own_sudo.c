@@ -125,19 +125,17 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	/* Keep what the host and ssh print on stderr away from the terminal. */
 	strs_split(&argv, "/bin/sh\n-c\nexec \"$@\" 2>&1\nsh", '\n');
 	own_ssh_command(&argv, &input, m, OWN_SSH_BATCH, buf_str(&call));
-	rc = child_pipe(
-		&pid, &d.to, &d.from, (const char *const *)argv.v, (const char *const *)environ, e);
-	if (!rc) {
-		send_text(&d, buf_str(&input));
-		rc = converse(&d, as_root, e);
-		close(d.to);
-		close(d.from);
-		if (rc)
-			kill(pid, SIGKILL);
-		waitpid(pid, &status, 0);
-	}
-	if (!rc)
-		rc = judge_end(&d, status, e);
+	if (child_pipe(&pid, &d.to, &d.from, (const char *const *)argv.v,
+		    (const char *const *)environ, e))
+		return -1;
+	send_text(&d, buf_str(&input));
+	rc = converse(&d, as_root, e);
+	close(d.to);
+	close(d.from);
+	if (rc)
+		kill(pid, SIGKILL);
+	waitpid(pid, &status, 0);
+	rc = rc ? -1 : judge_end(&d, status, e);
 	if (output)
 		buf_adds(output, buf_str(&d.output));
 	buf_finish(&d.output);

@@ -253,8 +253,7 @@ static void plan_found(const struct enrol *en, struct enrol_host *h)
 int enrol_plan(struct enrol *en, struct err *e)
 {
 	struct enrol_host *h;
-	struct doc *top;
-	int rc;
+	CLEANUP(doc_freep) struct doc *top = NULL;
 
 	if (scan(en, e) || find_former_tags(en, e) ||
 		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
@@ -270,11 +269,11 @@ int enrol_plan(struct enrol *en, struct err *e)
 		if (sudo && (h->machine || !str_eq(h->host->user[IDENTITY_APPLY], en->me)))
 			plan_managed(h, doc_get(doc_get(top, "hosts"), h->name));
 	}
-	rc = enrol_make_fleet(en, e);
-	for (size_t i = 0; !rc && (h = enrol_next(en, &i));) {
+	if (enrol_make_fleet(en, e))
+		return -1;
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
 		plan_found(en, h);
 		plan_all(h, doc_get(doc_get(top, "hosts"), h->name));
 	}
-	doc_free(top);
-	return rc ? -1 : enrol_make_fleet(en, e);
+	return enrol_make_fleet(en, e);
 }

@@ -27,6 +27,13 @@ struct asking {
 	struct child_result result;
 };
 
+static void asking_finish(struct asking *a)
+{
+	child_result_finish(&a->result);
+	free(a->program);
+	free(a->inventory);
+}
+
 static int keep_result(void *arg, size_t item, struct child_result *r, struct err *e)
 {
 	struct asking *a = arg;
@@ -96,23 +103,19 @@ static char *complaint(const struct asking *a)
 static int ask_twice(struct asking *a, struct strs *left_out, struct err *e)
 {
 	CLEANUP_FREE char *why = NULL;
-	int rc;
 
 	if (ask(a, true, e))
 		return -1;
 	if (answered(a))
 		return 0;
 	why = complaint(a);
-	if (strcasestr(why, "vault")) {
-		rc = ask(a, false, e);
-		if (!rc && answered(a)) {
-			strs_addf(left_out,
-				"all of group_vars and host_vars, with the addresses, ports and "
-				"logins there: %s. To have them: ansible-inventory%s%s --list "
-				"--ask-vault-pass | opsdeck init DIR --from-ansible -",
-				why, a->inventory ? " -i " : "", a->inventory ? a->inventory : "");
-			return 0;
-		}
+	if (strcasestr(why, "vault") && !ask(a, false, e) && answered(a)) {
+		strs_addf(left_out,
+			"all of group_vars and host_vars, with the addresses, ports and "
+			"logins there: %s. To have them: ansible-inventory%s%s --list "
+			"--ask-vault-pass | opsdeck init DIR --from-ansible -",
+			why, a->inventory ? " -i " : "", a->inventory ? a->inventory : "");
+		return 0;
 	}
 	return err_set(e, ERR_INPUT, "ansible-inventory: %s%s", why,
 		!a->run && strstr(why, "parse")
@@ -188,18 +191,14 @@ static char *absolute(const char *path)
 static int list(
 	struct buf *out, const char *inventory, bool run, struct strs *left_out, struct err *e)
 {
-	struct asking a = {.run = run};
-	char *script = run || !inventory ? NULL : find_script(inventory, 0);
-	int rc;
+	CLEANUP(asking_finish) struct asking a = {.run = run};
+	CLEANUP_FREE char *script = run || !inventory ? NULL : find_script(inventory, 0);
 
-	if (script) {
-		rc = err_set(e, ERR_REFUSED,
+	if (script)
+		return err_set(e, ERR_REFUSED,
 			"%s is a script: with --run Ansible runs it, and takes the hosts that it "
 			"prints",
 			script);
-		free(script);
-		return rc;
-	}
 	a.program = tool_find("ansible-inventory");
 	if (!a.program)
 		return err_set(e, ERR_MISSING,
@@ -208,36 +207,29 @@ static int list(
 			inventory ? " -i " : "", inventory ? inventory : "");
 	a.inventory = absolute(inventory);
 	a.dir = choose_dir();
-	rc = ask_twice(&a, left_out, e);
-	if (!rc) {
-		*out = a.result.out;
-		a.result.out = (struct buf){0};
-	}
-	child_result_finish(&a.result);
-	free(a.program);
-	free(a.inventory);
-	return rc;
+	if (ask_twice(&a, left_out, e))
+		return -1;
+	*out = a.result.out;
+	a.result.out = (struct buf){0};
+	return 0;
 }
 
 int init_from_ansible(struct import_hosts *out, const char *inventory, bool run, struct err *e)
 {
-	bool from_stdin = str_eq(inventory, "-");
 	CLEANUP(buf_finish) struct buf text = {.max = LIST_MAX};
-	int rc = 0;
 
-	if (from_stdin)
-		rc = file_read_stdin(&text, LIST_MAX, e);
-	else if (inventory && !file_is_dir(inventory))
-		rc = file_read(&text, inventory, LIST_MAX, e);
-	if (!rc && !from_stdin && !ansible_is_list(buf_str(&text))) {
-		buf_finish(&text);
-		rc = list(&text, inventory, run, &out->left_out, e);
+	if (str_eq(inventory, "-")) {
+		if (file_read_stdin(&text, LIST_MAX, e))
+			return -1;
+		return ansible_hosts(out, buf_str(&text), text.len, "standard input", e);
 	}
-	if (!rc)
-		rc = ansible_hosts(out, buf_str(&text), text.len,
-			from_stdin  ? "standard input"
-			: inventory ? inventory
-				    : "Ansible's inventory",
-			e);
-	return rc;
+	if (inventory && !file_is_dir(inventory) && file_read(&text, inventory, LIST_MAX, e))
+		return -1;
+	if (!ansible_is_list(buf_str(&text))) {
+		buf_finish(&text);
+		if (list(&text, inventory, run, &out->left_out, e))
+			return -1;
+	}
+	return ansible_hosts(
+		out, buf_str(&text), text.len, inventory ? inventory : "Ansible's inventory", e);
 }

@@ -45,11 +45,10 @@ static int make_sandbox(const char *dir, const char *name, struct err *e)
 	CLEANUP_FREE char *sandbox = path_join(dir, INIT_SANDBOX),
 			  *motd = path_join(sandbox, "motd");
 	CLEANUP_FREE char *text = xasprintf("Welcome to %s.\n", name);
-	int rc = dir_make(sandbox, 0755, e);
 
-	if (!rc && !file_exists(motd))
-		rc = file_write(motd, text, strlen(text), 0644, e);
-	return rc;
+	if (dir_make(sandbox, 0755, e))
+		return -1;
+	return file_exists(motd) ? 0 : file_write(motd, text, strlen(text), 0644, e);
 }
 
 static bool has_file(const char *dir, const char *name)
@@ -79,10 +78,10 @@ static int make_repo(
 			.len = strlen(files[i].text)};
 	rc = repo_init(
 		dir, changes, n, "init: watch this machine\n", clock_wall(clock_system()), made, e);
-	if (!rc && *made && !bare)
-		rc = make_sandbox(dir, name, e);
 	init_files_free(files, n);
-	return rc;
+	if (rc)
+		return -1;
+	return *made && !bare ? make_sandbox(dir, name, e) : 0;
 }
 
 static int refuse_others(const char *dir, struct err *e)

@@ -18,15 +18,14 @@ static int load(struct known_hosts **out, const char *path, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 	CLEANUP(strs_finish) struct strs complaints = {0};
-	int rc = file_read(&text, path, FILE_MAX, e);
 
-	if (!rc) {
-		*out = known_hosts_new();
-		known_hosts_read(*out, buf_str(&text), text.len, path, &complaints);
-	}
+	if (file_read(&text, path, FILE_MAX, e))
+		return -1;
+	*out = known_hosts_new();
+	known_hosts_read(*out, buf_str(&text), text.len, path, &complaints);
 	for (size_t i = 0; i < complaints.n; i++)
 		out_note("left out: %s", complaints.v[i]);
-	return rc;
+	return 0;
 }
 
 /*

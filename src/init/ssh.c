@@ -44,26 +44,25 @@ static int include(
 	size_t *bytes = arg;
 	CLEANUP_FREE char *full = *pattern == '/' || *pattern == '~' ? xstrdup(pattern)
 								     : path_join("~/.ssh", pattern);
-	glob_t found = {0};
-	int rc = 0;
+	CLEANUP(globfree) glob_t found = {0};
 
 	if (glob(full, GLOB_TILDE, NULL, &found) && strpbrk(pattern, "%$"))
 		out_note("left out: Include %s: opsdeck does not expand %% and $", pattern);
-	for (size_t i = 0; !rc && i < found.gl_pathc; i++) {
-		struct buf text;
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		CLEANUP(buf_finish) struct buf text = {0};
 
 		if (file_is_dir(found.gl_pathv[i]))
 			continue;
-		rc = read_file(&text, found.gl_pathv[i], e);
+		if (read_file(&text, found.gl_pathv[i], e))
+			return -1;
 		*bytes += text.len;
-		if (!rc && *bytes > INCLUDED_MAX)
-			rc = err_set(e, ERR_LIMIT, "%s: the included files are larger than 8 MiB",
+		if (*bytes > INCLUDED_MAX)
+			return err_set(e, ERR_LIMIT, "%s: the included files are larger than 8 MiB",
 				found.gl_pathv[i]);
 		strs_add(names, found.gl_pathv[i]);
 		strs_take(texts, buf_take(&text));
 	}
-	globfree(&found);
-	return rc;
+	return 0;
 }
 
 int init_ssh_names(struct strs *names, struct strs *places, const char *file, struct err *e)
@@ -72,16 +71,14 @@ int init_ssh_names(struct strs *names, struct strs *places, const char *file, st
 	CLEANUP(buf_finish) struct buf text = {0};
 	size_t bytes = 0;
 	CLEANUP_FREE char *path = NULL;
-	int rc;
 
 	if (!me)
 		return err_set(
 			e, ERR_MISSING, "uid %ld has no login: ssh needs one", (long)getuid());
 	path = file ? xstrdup(file) : path_join(me->pw_dir, ".ssh/config");
-	rc = read_file(&text, path, e);
-	if (!rc)
-		rc = ssh_config_names(names, places, buf_str(&text), path, include, &bytes, e);
-	return rc;
+	if (read_file(&text, path, e))
+		return -1;
+	return ssh_config_names(names, places, buf_str(&text), path, include, &bytes, e);
 }
 
 /* ---- running ssh -G ---- */

@@ -3,6 +3,7 @@
 #include "model/proposal.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -167,6 +168,11 @@ bool proposer_has_login(const char *proposer, const char *login)
 	CLEANUP_FREE char *by = xasprintf(" (by %s)", login);
 
 	return proposer && (str_eq(proposer, login) || str_ends(proposer, by));
+}
+
+const char *proposer_by(const char *proposer)
+{
+	return strstr(proposer, " (by ");
 }
 
 bool proposal_has_step_on(const struct proposal *p, const char *host)

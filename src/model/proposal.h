@@ -184,6 +184,8 @@ void verdict_finish(struct verdict *v);
 /* Both "max" and "luna (by max)" have the login max. The name before a login proves nothing, since
  * the sender chose it. */
 bool proposer_has_login(const char *proposer, const char *login);
+/* The " (by max)" that follows a name which the sender chose, inside `proposer`; or NULL. */
+const char *proposer_by(const char *proposer);
 
 /* True if a rollback runs this step again: it makes a service read files that are then restored,
  * and the plan has no rollback steps of its own for that host. */

@@ -171,36 +171,45 @@ static int change_text(struct setup_roles *r, const char *path, struct err *e)
 			      "cannot edit the roles in %s: write them on one line there", path);
 }
 
+static int read_or_begin(struct setup_roles *out, const char *path, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
+
+	if (!file_exists(path)) {
+		out->text = xstrdup(first_text);
+		return serve_file_read(&out->file, first_text, strlen(first_text), path, e);
+	}
+	if (serve_file_load(&out->file, path, e) || file_read(&text, path, FILE_MAX, e))
+		return -1;
+	out->text = buf_take(&text);
+	return 0;
+}
+
+/* Return true if any name is new. */
+static bool add_roles(
+	struct strs roles[ROLE_COUNT], const struct strs add[ROLE_COUNT], const char *caller)
+{
+	bool changed = false;
+
+	for (int i = 0; i < ROLE_COUNT; i++)
+		changed = add_names(&roles[i], &add[i]) || changed;
+	if (roles[ROLE_OPERATOR].n || str_empty(caller))
+		return changed;
+	strs_add(&roles[ROLE_OPERATOR], caller);
+	return true;
+}
+
 int setup_roles_read(struct setup_roles *out, const char *path, const struct strs add[ROLE_COUNT],
 	const char *caller, struct err *e)
 {
-	struct strs *operators = &out->file.config.roles[ROLE_OPERATOR];
-	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
-	bool changed = false;
-	int rc = 0;
-
 	*out = (struct setup_roles){0};
-	if (!file_exists(path)) {
-		out->text = xstrdup(first_text);
-		rc = serve_file_read(&out->file, first_text, strlen(first_text), path, e);
-	} else if (serve_file_load(&out->file, path, e) || file_read(&text, path, FILE_MAX, e)) {
-		rc = -1;
-	} else {
-		out->text = buf_take(&text);
-	}
-	for (int i = 0; i < ROLE_COUNT && !rc; i++)
-		changed = add_names(&out->file.config.roles[i], &add[i]) || changed;
-	if (!rc && !operators->n && !str_empty(caller)) {
-		strs_add(operators, caller);
-		changed = true;
-	}
-	if (!rc && changed)
-		rc = change_text(out, path, e);
-	if (!rc)
-		rc = check_file(out, path, e);
-	if (rc)
+	if (read_or_begin(out, path, e) ||
+		(add_roles(out->file.config.roles, add, caller) && change_text(out, path, e)) ||
+		check_file(out, path, e)) {
 		setup_roles_finish(out);
-	return rc;
+		return -1;
+	}
+	return 0;
 }
 
 /* ---- the settings of a server that ran on demand ---- */

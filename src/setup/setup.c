@@ -139,7 +139,6 @@ static int find_remote(struct old *o, const char *own, struct err *e)
 static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 {
 	CLEANUP_FREE char *path = NULL, *text = NULL;
-	int rc;
 
 	if (!o->repo || setup_has_store(roles->file.state))
 		return 0;
@@ -147,10 +146,11 @@ static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 		return -1;
 	path = path_join(o->state, "serve.yml");
 	text = ask_owner(o, "test ! -e \"$1\" || cat \"$1\"", path, e);
-	rc = text ? setup_roles_take_over(roles, text, path, o->remote, e) : -1;
-	for (size_t i = 0; !rc && i < roles->left_out.n; i++)
+	if (!text || setup_roles_take_over(roles, text, path, o->remote, e))
+		return -1;
+	for (size_t i = 0; i < roles->left_out.n; i++)
 		out_printf("! `%s` in %s is not taken over\n", roles->left_out.v[i], path);
-	return rc;
+	return 0;
 }
 
 /* ---- show and do ---- */
@@ -178,26 +178,24 @@ static int do_step(const struct setup_step *step, struct err *e)
 	CLEANUP(strs_finish) struct strs argv = {0};
 	CLEANUP(child_result_finish) struct child_result r = {0};
 	const char *input = step->input ? step->input : "";
-	int rc;
+	CLEANUP_FREE char *command = strs_join(&step->argv, " ");
+	const char *said;
 
 	strs_add(&argv, "/usr/bin/env"); /* finds the program */
 	strs_copy(&argv, &step->argv);
-	rc = child_run(&r,
-		&(struct child_spec){.argv = (const char *const *)argv.v,
-			.dir = "/",
-			.input = input,
-			.input_len = strlen(input)},
-		e);
-	if (!rc && r.exit_status) {
-		CLEANUP_FREE char *command = strs_join(&step->argv, " ");
-		const char *said = buf_str(r.err.len ? &r.err : &r.out);
-
-		rc = err_set(e, ERR_FAIL,
-			"`%.200s` failed: %.*s; mend it and run setup again, which goes on from "
-			"there",
-			command, (int)strcspn(said, "\n"), said);
-	}
-	return rc;
+	if (child_run(&r,
+		    &(struct child_spec){.argv = (const char *const *)argv.v,
+			    .dir = "/",
+			    .input = input,
+			    .input_len = strlen(input)},
+		    e))
+		return -1;
+	if (!r.exit_status)
+		return 0;
+	said = buf_str(r.err.len ? &r.err : &r.out);
+	return err_set(e, ERR_FAIL,
+		"`%.200s` failed: %.*s; mend it and run setup again, which goes on from there",
+		command, (int)strcspn(said, "\n"), said);
 }
 
 /* The unit is started at once, but listens only when it has read the ops repo. */
@@ -236,20 +234,15 @@ static int make(const struct setup_options *o, const struct setup_steps *steps, 
 /* The host in the fleet that is this machine. Heap, or NULL. */
 static char *this_host(const char *state)
 {
-	struct reader *reader;
-	struct snapshot *snap;
-	char *name = NULL;
+	CLEANUP(reader_closep) struct reader *reader = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 
-	if (reader_open(&reader, state, NULL))
+	if (reader_open(&reader, state, NULL) || reader_snapshot(reader, &snap, NULL))
 		return NULL;
-	if (!reader_snapshot(reader, &snap, NULL)) {
-		for (size_t i = 0; i < snap->host_count && !name; i++)
-			if (str_eq(snap->hosts[i].transport, "local"))
-				name = xstrdup(snap->hosts[i].name);
-		snapshot_free(snap);
-	}
-	reader_close(reader);
-	return name;
+	for (size_t i = 0; i < snap->host_count; i++)
+		if (str_eq(snap->hosts[i].transport, "local"))
+			return xstrdup(snap->hosts[i].name);
+	return NULL;
 }
 
 /* Run `opsdeck sudoers` as the server; `option` may be NULL. Caller finishes `r`. */
@@ -273,18 +266,17 @@ static int allow_checks(
 {
 	CLEANUP_FREE char *host = this_host(s->roles->file.state);
 	CLEANUP(child_result_finish) struct child_result text = {0}, script = {0};
-	struct setup_steps steps;
-	int rc = host ? ask_sudoers(&text, s, host, NULL, e) : 0;
+	CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
 
-	if (!rc && text.out.len)
-		rc = ask_sudoers(&script, s, host, "--script", e);
-	if (!rc && text.out.len) {
-		setup_steps_checks(&steps, buf_str(&text.out), buf_str(&script.out));
-		*changes += steps.n;
-		rc = make(o, &steps, e);
-		setup_steps_finish(&steps);
-	}
-	return rc;
+	if (host && ask_sudoers(&text, s, host, NULL, e))
+		return -1;
+	if (!text.out.len)
+		return 0;
+	if (ask_sudoers(&script, s, host, "--script", e))
+		return -1;
+	setup_steps_checks(&steps, buf_str(&text.out), buf_str(&script.out));
+	*changes += steps.n;
+	return make(o, &steps, e);
 }
 
 /* ---- what comes next ---- */

@@ -206,23 +206,22 @@ static int people(struct setup_steps *s, const struct setup *w, struct err *e)
 {
 	const struct strs *roles = w->roles->file.config.roles;
 	CLEANUP(strs_finish) struct strs logins = {0};
-	int rc = 0;
 
 	for (int role = 0; role < ROLE_COUNT; role++)
 		for (size_t i = 0; i < roles[role].n; i++)
 			role_logins(&logins, roles[role].v[i]);
-	for (size_t i = 0; i < logins.n && !rc; i++) {
+	for (size_t i = 0; i < logins.n; i++) {
 		const char *login = logins.v[i];
 
 		if (!getpwnam(login) && strs_has(&roles[ROLE_AGENT], login))
 			run(s, "useradd", "--create-home", "--user-group", "--shell", "/bin/bash",
 				login, NULL);
 		else if (!getpwnam(login))
-			rc = err_set(e, ERR_MISSING, "there is no account %s here", login);
-		if (!rc && !is_member(login, SETUP_VIEWERS))
+			return err_set(e, ERR_MISSING, "there is no account %s here", login);
+		if (!is_member(login, SETUP_VIEWERS))
 			run(s, "gpasswd", "--add", login, SETUP_VIEWERS, NULL);
 	}
-	return rc;
+	return 0;
 }
 
 static int accounts(struct setup_steps *s, const struct setup *w, struct err *e)

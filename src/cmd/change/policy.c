@@ -8,30 +8,26 @@
 #include "model/request.h"
 #include "store/read.h"
 
+static void print_explanation(const struct cmd *c, const struct doc *d)
+{
+	const struct doc *lines = doc_get(d, "explain");
+	const char *reason = doc_get_str(d, "reason", NULL);
+
+	if (doc_get(d, "action"))
+		out_printf("%s: %s, by %s%s", c->args[0], doc_get_str(d, "action", ""),
+			doc_get_str(d, "rule", ""), reason ? " " : "\n");
+	if (reason)
+		out_data(NULL, "%s", reason);
+	for (size_t i = 0; i < doc_len(lines); i++)
+		out_data(NULL, "%s", doc_str(doc_at(lines, i)));
+}
+
 static int run_explain(struct cmd *c, struct err *e)
 {
-	struct doc *args = doc_new_map(), *d;
-	const struct doc *lines;
-	const char *reason;
+	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "id", c->args[0]);
-	if (cmd_call(c, REQUEST_EXPLAIN, args, &d, e))
-		return -1;
-	lines = doc_get(d, "explain");
-	reason = doc_get_str(d, "reason", NULL);
-	if (cmd_json(c)) {
-		out_json(d);
-	} else {
-		if (doc_get(d, "action"))
-			out_printf("%s: %s, by %s%s", c->args[0], doc_get_str(d, "action", ""),
-				doc_get_str(d, "rule", ""), reason ? " " : "\n");
-		if (reason)
-			out_data(NULL, "%s", reason);
-		for (size_t i = 0; i < doc_len(lines); i++)
-			out_data(NULL, "%s", doc_str(doc_at(lines, i)));
-	}
-	doc_free(d);
-	return 0;
+	return cmd_request(c, REQUEST_EXPLAIN, args, print_explanation, e);
 }
 
 static int print_class(struct reader *r, const char *name, struct err *e)
@@ -52,19 +48,17 @@ static int print_class(struct reader *r, const char *name, struct err *e)
 static int run_auto(struct cmd *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
-	struct reader *r;
-	int rc;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 
-	if (cmd_reader(c, &r, e))
+	if (cmd_reader(c, &r, e) || reader_docs(r, "auto", &names, e))
 		return -1;
-	rc = reader_docs(r, "auto", &names, e);
-	for (size_t i = 0; rc == 0 && i < names.n; i++)
-		rc = print_class(r, names.v[i], e);
-	if (rc == 0 && !names.n)
+	for (size_t i = 0; i < names.n; i++)
+		if (print_class(r, names.v[i], e))
+			return -1;
+	if (!names.n)
 		out_printf("no change counts towards automation yet; see AUTOMATIC CHANGES in "
 			   "opsdeck(1)\n");
-	reader_close(r);
-	return rc;
+	return 0;
 }
 
 static int run_promote(struct cmd *c, struct err *e)
@@ -82,29 +76,25 @@ static int run_promote(struct cmd *c, struct err *e)
 
 static int run_stop_auto(struct cmd *c, struct err *e)
 {
-	struct doc *d;
-
-	if (cmd_call(c, REQUEST_STOP_AUTO, doc_new_map(), &d, e))
+	if (cmd_call(c, REQUEST_STOP_AUTO, doc_new_map(), NULL, e))
 		return -1;
 	out_printf("nothing runs automatically until it is promoted again\n");
-	doc_free(d);
 	return 0;
 }
 
 /* Send `freeze`, and say what it means. */
 static int freeze(struct cmd *c, bool off, struct err *e)
 {
-	struct doc *args = doc_new_map(), *d;
+	struct doc *args = doc_new_map();
 
 	if (off)
 		doc_set_bool(args, "off", true);
 	if (c->arg_count)
 		doc_set_str(args, "reason", c->args[0]);
-	if (cmd_call(c, REQUEST_FREEZE, args, &d, e))
+	if (cmd_call(c, REQUEST_FREEZE, args, NULL, e))
 		return -1;
 	out_printf("%s\n", off ? "changes can be applied again"
 			       : "nothing is applied until `opsdeck unfreeze`");
-	doc_free(d);
 	return 0;
 }
 

@@ -59,7 +59,7 @@ static void print(const struct cmd *c, const struct snapshot *s)
 		const struct snap_proposal *p = &s->proposals[i];
 		CLEANUP_FREE char *hosts = strs_join(&p->hosts, ",");
 		/* An agent chooses its own name, so that is data. */
-		bool named = strstr(p->proposer, " (by ");
+		bool named = proposer_by(p->proposer);
 		CLEANUP_FREE char *text =
 			named ? xasprintf("%s: %s", p->proposer, p->title) : xstrdup(p->title);
 
@@ -73,7 +73,7 @@ static void print(const struct cmd *c, const struct snapshot *s)
 
 static int run_proposals(struct cmd *c, struct err *e)
 {
-	struct snapshot *s;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
 	if (cmd_snapshot(c, &s, e))
 		return -1;
@@ -81,7 +81,6 @@ static int run_proposals(struct cmd *c, struct err *e)
 		print_json(c, s);
 	else
 		print(c, s);
-	snapshot_free(s);
 	return 0;
 }
 

@@ -10,31 +10,30 @@
 
 #define FILE_MAX ((size_t)900 << 10) /* must fit into one message after quoting */
 
+static void print(const struct cmd *c, const struct doc *result)
+{
+	const char *id = doc_get_str(result, "id", "?");
+
+	(void)c;
+	out_printf("%s %s, plan %.12s: `opsdeck review %s`\n", id,
+		doc_get_str(result, "state", "?"), doc_get_str(result, "plan", ""), id);
+}
+
 static int run_propose(struct cmd *c, struct err *e)
 {
 	bool from_stdin = str_eq(c->args[0], "-");
-	struct doc *args, *result;
+	struct doc *args;
 	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
-	int rc = from_stdin ? file_read_stdin(&text, FILE_MAX, e)
-			    : file_read(&text, c->args[0], FILE_MAX, e);
 
-	if (rc)
+	if (from_stdin ? file_read_stdin(&text, FILE_MAX, e)
+		       : file_read(&text, c->args[0], FILE_MAX, e))
 		return -1;
 	args = doc_new_map();
 	doc_set(args, "proposal", doc_new_strn(buf_str(&text), text.len));
 	doc_set_str(args, "name", from_stdin ? "-" : path_base(c->args[0]));
 	if (cmd_option(c, &opt_agent))
 		doc_set_str(args, "agent", cmd_option(c, &opt_agent));
-	if (cmd_call(c, REQUEST_PROPOSE, args, &result, e))
-		return -1;
-	if (cmd_json(c))
-		out_json(result);
-	else
-		out_printf("%s %s, plan %.12s: `opsdeck review %s`\n",
-			doc_get_str(result, "id", "?"), doc_get_str(result, "state", "?"),
-			doc_get_str(result, "plan", ""), doc_get_str(result, "id", ""));
-	doc_free(result);
-	return 0;
+	return cmd_request(c, REQUEST_PROPOSE, args, print, e);
 }
 
 const struct cmd_row cmd_propose = {

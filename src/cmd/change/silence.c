@@ -120,18 +120,15 @@ static void print(const struct silence *list, const struct doc *docs)
 
 static int run_silences(struct cmd *c, struct err *e)
 {
+	const char *host = cmd_option(c, &opt_host);
 	CLEANUP(doc_freep) struct doc *d = NULL;
 	struct doc *docs;
 	struct silence *list;
-	struct reader *r;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 	size_t n;
-	int rc;
 
-	if (cmd_known(c, cmd_option(c, &opt_host), NULL, e) || cmd_reader(c, &r, e))
-		return -1;
-	rc = reader_silences(r, cmd_option(c, &opt_host), NULL, &list, &n, e);
-	reader_close(r);
-	if (rc)
+	if (cmd_known(c, host, NULL, e) || cmd_reader(c, &r, e) ||
+		reader_silences(r, host, NULL, &list, &n, e))
 		return -1;
 	d = doc_new_map();
 	doc_set(d, "silences", docs = doc_new_list());

@@ -10,26 +10,25 @@ static const struct cmd_option opt_undo = {
 	.help = "restore what was there before the change",
 };
 
+static void print_state(const struct cmd *c, const struct doc *result)
+{
+	const char *commit = doc_get_str(result, "commit", "");
+
+	out_printf("%s %s%s%.12s\n", c->args[0], doc_get_str(result, "state", "done"),
+		*commit ? ": commit " : "", commit);
+}
+
 /* Send a request that changes the state of one proposal, and print the new state. */
 static int move(struct cmd *c, enum request request, struct err *e)
 {
-	struct doc *args = doc_new_map(), *result;
+	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "id", c->args[0]);
 	if (c->arg_count > 1)
 		doc_set_str(args, "reason", c->args[1]);
 	if (cmd_option(c, &opt_undo))
 		doc_set_bool(args, "undo", true);
-	if (cmd_call(c, request, args, &result, e))
-		return -1;
-	if (cmd_json(c))
-		out_json(result);
-	else
-		out_printf("%s %s%s%.12s\n", c->args[0], doc_get_str(result, "state", "done"),
-			doc_get_str(result, "commit", NULL) ? ": commit " : "",
-			doc_get_str(result, "commit", ""));
-	doc_free(result);
-	return 0;
+	return cmd_request(c, request, args, print_state, e);
 }
 
 static int run_withdraw(struct cmd *c, struct err *e)

@@ -21,15 +21,14 @@ static int put_schema(struct strs *made, const char *dir, struct err *e)
 	CLEANUP_FREE char *from = xasprintf("%s/checks/" SCHEMA, intent_datadir()),
 			  *to = path_join(dir, SCHEMA);
 	CLEANUP(buf_finish) struct buf new = {0}, old = {0};
-	int rc = 0;
 
-	if (!file_read(&new, from, SCHEMA_MAX, NULL) &&
-		(file_read(&old, to, SCHEMA_MAX, NULL) || !str_eq(buf_str(&new), buf_str(&old)))) {
-		rc = file_write(to, buf_str(&new), new.len, 0644, e);
-		if (!rc)
-			strs_add(made, to);
-	}
-	return rc;
+	if (file_read(&new, from, SCHEMA_MAX, NULL) ||
+		(!file_read(&old, to, SCHEMA_MAX, NULL) && str_eq(buf_str(&new), buf_str(&old))))
+		return 0;
+	if (file_write(to, buf_str(&new), new.len, 0644, e))
+		return -1;
+	strs_add(made, to);
+	return 0;
 }
 
 static void tell(const struct cmd *c, const char *dir)
@@ -50,15 +49,15 @@ static int run_check_new(struct cmd *c, struct err *e)
 {
 	CLEANUP_FREE char *dir = check_dir_own(c), *runbooks = check_dir_runbooks(dir);
 	CLEANUP(strs_finish) struct strs made = {0};
-	int rc = check_skeleton(&made, dir, runbooks, c->args[0], e);
+	bool failed =
+		check_skeleton(&made, dir, runbooks, c->args[0], e) || put_schema(&made, dir, e);
 
-	if (!rc)
-		rc = put_schema(&made, dir, e);
 	for (size_t i = 0; i < made.n; i++)
 		out_printf("%s\n", made.v[i]);
-	if (!rc)
-		tell(c, dir);
-	return rc;
+	if (failed)
+		return -1;
+	tell(c, dir);
+	return 0;
 }
 
 const struct cmd_row cmd_check_new = {

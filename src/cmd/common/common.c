@@ -8,6 +8,7 @@
 #include "client/client.h"
 #include "client/sign.h"
 #include "codec/doc.h"
+#include "console/out.h"
 #include "estate/known.h"
 #include "model/summary.h"
 #include "store/read.h"
@@ -77,18 +78,28 @@ int cmd_connect(struct cmd *c, struct client **out, struct err *e)
 
 int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result, struct err *e)
 {
-	struct client *client;
-	int rc;
+	CLEANUP(client_closep) struct client *client = NULL;
 
 	if (cmd_connect(c, &client, e)) {
 		doc_free(args);
 		return -1;
 	}
-	rc = request_is(request, REQ_COMMITS)
-		     ? sign_call(client, request, args, cmd_clone(c), NULL, NULL, result, e)
-		     : client_call(client, request, args, NULL, NULL, result, e);
-	client_close(client);
-	return rc;
+	if (request_is(request, REQ_COMMITS))
+		return sign_call(client, request, args, cmd_clone(c), NULL, NULL, result, e);
+	return client_call(client, request, args, NULL, NULL, result, e);
+}
+
+int cmd_request(struct cmd *c, int request, struct doc *args, cmd_print_fn *print, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *result = NULL;
+
+	if (cmd_call(c, request, args, &result, e))
+		return -1;
+	if (cmd_json(c))
+		out_json(result);
+	else
+		print(c, result);
+	return 0;
 }
 
 int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
@@ -102,30 +113,21 @@ int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
 
 int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e)
 {
-	struct reader *r;
-	int rc;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 
-	if (cmd_reader(c, &r, e))
+	if (cmd_reader(c, &r, e) || reader_snapshot(r, out, e))
 		return -1;
-	rc = reader_snapshot(r, out, e);
-	if (rc == 0)
-		summary_update(*out, clock_wall(clock_system()));
-	reader_close(r);
-	return rc;
+	summary_update(*out, clock_wall(clock_system()));
+	return 0;
 }
 
 int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e)
 {
-	struct snapshot *s;
-	int rc;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
 	if (!host && !check)
 		return 0;
-	if (cmd_snapshot(c, &s, e))
-		return -1;
-	rc = known_names(s, host, check, e);
-	snapshot_free(s);
-	return rc;
+	return cmd_snapshot(c, &s, e) ? -1 : known_names(s, host, check, e);
 }
 
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e)

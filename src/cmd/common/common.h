@@ -81,14 +81,20 @@ int cmd_place(struct cmd *c, struct err *e) WARN_UNUSED;
 /* The ops repo if it is the operator's own clone; NULL for that of the system's server. */
 const char *cmd_clone(const struct cmd *c);
 /* Connect to the server. Start one if none is running, unless the server belongs to the system.
- * Fails with ERR_REFUSED under --read-only. */
+ * The caller closes *out. Fails with ERR_REFUSED under --read-only. */
 int cmd_connect(struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
 /* The same, but start none: ERR_UNREACHABLE if no server is running. */
 int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
-/* Connect, send one request, sign its commit if asked, and disconnect. Takes ownership of args. */
+/* Connect, send one request, sign its commit if asked, and disconnect. Takes ownership of args.
+ * The caller frees *result; `result` may be NULL if the request never commits. Fails with the
+ * server's error. */
 int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result,
 	struct err *e) WARN_UNUSED;
-/* Open the store for reading. */
+/* The same, and print the result: as JSON under --json, otherwise with `print`. */
+typedef void cmd_print_fn(const struct cmd *c, const struct doc *result);
+int cmd_request(struct cmd *c, int request, struct doc *args, cmd_print_fn *print,
+	struct err *e) WARN_UNUSED;
+/* Open the store for reading; the caller closes it. ERR_MISSING if there has been no sweep. */
 int cmd_reader(struct cmd *c, struct reader **out, struct err *e) WARN_UNUSED;
 /* Read the whole state at once. Free it with snapshot_free. */
 int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e) WARN_UNUSED;

@@ -18,14 +18,13 @@ static int check_folder(const char *state, struct err *e)
 	CLEANUP_FREE char *temporary = realpath(str_empty(named) ? "/tmp" : named, NULL);
 	CLEANUP_FREE char *real = realpath(state, NULL);
 	size_t n = temporary ? strlen(temporary) : 0;
-	int rc = 0;
 
 	if (!real)
-		rc = err_sys(e, errno, "%s", state);
-	else if (!n || strncmp(real, temporary, n) != 0 || real[n] != '/')
-		rc = err_set(e, ERR_REFUSED, REFUSED "%s is not below %s", real,
+		return err_sys(e, errno, "%s", state);
+	if (!n || strncmp(real, temporary, n) != 0 || real[n] != '/')
+		return err_set(e, ERR_REFUSED, REFUSED "%s is not below %s", real,
 			temporary ? temporary : "a temporary folder");
-	return rc;
+	return 0;
 }
 
 static int check_hosts(const struct snapshot *s, struct err *e)
@@ -41,13 +40,11 @@ static int check_hosts(const struct snapshot *s, struct err *e)
 
 int private_check(const struct place *place, struct err *e)
 {
-	struct reader *reader;
+	CLEANUP(reader_closep) struct reader *reader = NULL;
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
-	char *own = xasprintf("%s/sock", place->state);
+	CLEANUP_FREE char *own = xasprintf("%s/sock", place->state);
 	bool is_own = !place->system && str_eq(own, place->socket);
-	int rc;
 
-	free(own);
 	if (!is_own)
 		return err_set(
 			e, ERR_REFUSED, REFUSED "%s is another server's socket", place->socket);
@@ -55,9 +52,5 @@ int private_check(const struct place *place, struct err *e)
 		return -1;
 	if (reader_open(&reader, place->state, e))
 		return err_prefix(e, "what a script would drive");
-	rc = reader_snapshot(reader, &s, e);
-	if (rc == 0)
-		rc = check_hosts(s, e);
-	reader_close(reader);
-	return rc;
+	return reader_snapshot(reader, &s, e) ? -1 : check_hosts(s, e);
 }

@@ -59,21 +59,19 @@ static int load_commit(const char *dir, const char *commit, struct intent **out,
 static int load(struct cmd *c, struct intent **out, struct err *e)
 {
 	CLEANUP_FREE char *dir = place_worktree(&c->place), *commit = NULL;
-	int rc = -1;
 
 	if (!dir && c->place.repo && !c->place.system)
 		dir = xstrdup(c->place.repo); /* our own bare repo */
 	if (!dir)
-		err_set(e, ERR_MISSING,
+		return err_set(e, ERR_MISSING,
 			"there is no fleet.yml here: go to your clone of the ops repo, or "
 			"name it with --repo");
-	else if (cmd_option(c, &opt_worktree))
-		rc = intent_load_dir(out, dir, intent_datadir(), NULL, e);
-	else if ((commit = accepted_commit(c, e)))
-		rc = load_commit(dir, commit, out, e);
-	if (rc && dir && !commit && !cmd_option(c, &opt_worktree))
-		rc = err_prefix(e, "no accepted commit (--worktree reads what is there)");
-	return rc;
+	if (cmd_option(c, &opt_worktree))
+		return intent_load_dir(out, dir, intent_datadir(), NULL, e);
+	commit = accepted_commit(c, e);
+	if (!commit)
+		return err_prefix(e, "no accepted commit (--worktree reads what is there)");
+	return load_commit(dir, commit, out, e);
 }
 
 static int render(struct cmd *c, const struct intent *in, struct buf *out, struct err *e)
@@ -94,8 +92,7 @@ static int run_sudoers(struct cmd *c, struct err *e)
 {
 	bool all = cmd_option(c, &opt_all), script = cmd_option(c, &opt_installer);
 	CLEANUP(buf_finish) struct buf text = {0};
-	struct intent *in;
-	int rc;
+	CLEANUP(intent_freep) struct intent *in = NULL;
 
 	if ((all && !script) || all == (c->arg_count == 1))
 		return err_set(e, ERR_INPUT,
@@ -104,13 +101,12 @@ static int run_sudoers(struct cmd *c, struct err *e)
 	if (load(c, &in, e))
 		return -1;
 	user_for_local_hosts(in->fleet, !c->place.config);
-	rc = render(c, in, &text, e);
-	if (!rc && !text.len)
+	if (render(c, in, &text, e))
+		return -1;
+	if (!text.len)
 		out_note("%s needs no " SUDOERS_FILE, c->args[0]);
-	else if (!rc)
-		out_text(buf_str(&text), text.len);
-	intent_free(in);
-	return rc;
+	out_text(buf_str(&text), text.len);
+	return 0;
 }
 
 const struct cmd_row cmd_sudoers = {

@@ -59,44 +59,41 @@ static void print(const struct doc *d)
 /* Returns 1 if the operator has trusted a jump host, and the next key is to be shown. */
 static int fetch(struct cmd *c, struct client *client, struct err *e)
 {
-	struct doc *args = doc_new_map(), *d;
-	const char *known;
-	int rc = 0;
+	const char *fingerprint = cmd_option(c, &opt_fingerprint), *known;
+	struct doc *args = doc_new_map();
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	doc_set_str(args, "host", c->args[0]);
 	if (client_call(client, REQUEST_TRUST, args, NULL, NULL, &d, e))
 		return -1;
-	known = doc_get_str(d, "known", "?");
-	if (cmd_option(c, &opt_fingerprint)) {
-		rc = str_eq(doc_get_str(d, "fingerprint", ""), cmd_option(c, &opt_fingerprint))
-			     ? accept_key(c, client, d, e)
-			     : err_set(e, ERR_CONFLICT, "%s shows %s", owner(d),
-				       doc_get_str(d, "fingerprint", "?"));
-	} else if (cmd_json(c)) {
+	if (fingerprint && !str_eq(doc_get_str(d, "fingerprint", ""), fingerprint))
+		return err_set(e, ERR_CONFLICT, "%s shows %s", owner(d),
+			doc_get_str(d, "fingerprint", "?"));
+	if (fingerprint)
+		return accept_key(c, client, d, e);
+	if (cmd_json(c)) {
 		out_json(d);
-	} else {
-		print(d);
-		if (!str_eq(known, "known") && !str_eq(known, "revoked") && console_is_terminal() &&
-			console_ask_word(
-				"compare it with what the host's console says; type its name to "
-				"trust it:",
-				owner(d)))
-			rc = accept_key(c, client, d, e) ? -1 : doc_get(d, "jump") != NULL;
+		return 0;
 	}
-	doc_free(d);
-	return rc;
+	print(d);
+	known = doc_get_str(d, "known", "?");
+	if (str_eq(known, "known") || str_eq(known, "revoked") || !console_is_terminal() ||
+		!console_ask_word(
+			"compare it with what the host's console says; type its name to trust it:",
+			owner(d)))
+		return 0;
+	return accept_key(c, client, d, e) ? -1 : doc_get(d, "jump") != NULL;
 }
 
 static int run_trust(struct cmd *c, struct err *e)
 {
-	struct client *client;
+	CLEANUP(client_closep) struct client *client = NULL;
 	int rc;
 
 	if (cmd_connect(c, &client, e))
 		return -1;
 	while ((rc = fetch(c, client, e)) > 0)
 		continue;
-	client_close(client);
 	return rc;
 }
 

@@ -62,14 +62,10 @@ static int run_audit_list(struct cmd *c, struct err *e)
 	struct audit_row *rows;
 	CLEANUP(doc_freep) struct doc *d = NULL;
 	struct doc *list;
-	struct reader *r;
-	int rc;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 
-	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e))
-		return -1;
-	rc = reader_audit_last(r, limit, &rows, &n, e);
-	reader_close(r);
-	if (rc)
+	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e) ||
+		reader_audit_last(r, limit, &rows, &n, e))
 		return -1;
 	d = doc_new_map();
 	list = doc_new_list();
@@ -94,6 +90,25 @@ const struct cmd_row cmd_audit_list = {
 	.run = run_audit_list,
 };
 
+static int check_commit(
+	struct reader *r, const struct commit_row *row, int64_t *commits, struct err *e)
+{
+	CLEANUP_FREE char *head = record_trailer(row->body, "Audit");
+	int64_t seq = 0;
+
+	if (!head)
+		return 0;
+	++*commits;
+	if (reader_audit_find(r, head, &seq, e))
+		return -1;
+	if (!seq)
+		return err_set(e, ERR_CONFLICT,
+			"commit %.12s carries an audit head that is not in the chain: rows "
+			"were cut off, or an older store was put back",
+			row->id);
+	return 0;
+}
+
 /* Each opsdeck commit records the head of the audit chain. If one is missing from the chain, the
  * chain was truncated or an older store was restored. */
 static int hold_against_commits(struct reader *r, int64_t *commits, struct err *e)
@@ -105,49 +120,33 @@ static int hold_against_commits(struct reader *r, int64_t *commits, struct err *
 	*commits = 0;
 	if (reader_log(r, 1000, &rows, &n, e))
 		return -1;
-	for (size_t i = 0; i < n && !rc; i++) {
-		CLEANUP_FREE char *head = record_trailer(rows[i].body, "Audit");
-		int64_t seq = 0;
-
-		if (!head)
-			continue;
-		rc = reader_audit_find(r, head, &seq, e);
-		++*commits;
-		if (!rc && !seq)
-			rc = err_set(e, ERR_CONFLICT,
-				"commit %.12s carries an audit head that is not in the chain: rows "
-				"were cut off, or an older store was put back",
-				rows[i].id);
-	}
+	for (size_t i = 0; i < n && !rc; i++)
+		rc = check_commit(r, &rows[i], commits, e);
 	commit_rows_free(rows, n);
 	return rc;
 }
 
 static int run_audit_verify(struct cmd *c, struct err *e)
 {
-	struct reader *r;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 	int64_t rows = 0, commits = 0;
 	CLEANUP_FREE char *head = NULL;
-	int rc;
 
-	if (cmd_reader(c, &r, e))
+	if (cmd_reader(c, &r, e) || reader_audit_verify(r, &rows, &head, e) ||
+		hold_against_commits(r, &commits, e))
 		return -1;
-	rc = reader_audit_verify(r, &rows, &head, e);
-	if (!rc)
-		rc = hold_against_commits(r, &commits, e);
-	reader_close(r);
-	if (!rc && cmd_json(c)) {
+	if (cmd_json(c)) {
 		CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
 		doc_set_int(d, "rows", rows);
 		doc_set_int(d, "commits", commits);
 		doc_set_str(d, "head", head);
 		out_json(d);
-	} else if (!rc) {
+	} else {
 		out_printf("%" PRId64 " rows fit together, %" PRId64 " commits fit them, head %s\n",
 			rows, commits, head);
 	}
-	return rc;
+	return 0;
 }
 
 const struct cmd_row cmd_audit_verify = {

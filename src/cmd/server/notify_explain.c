@@ -30,18 +30,11 @@ static void print(const struct cmd *c, const struct doc *d)
 
 static int run(struct cmd *c, struct err *e)
 {
-	struct doc *args = doc_new_map(), *d;
+	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "host", c->args[0]);
 	doc_set_str(args, "check", c->args[1]);
-	if (cmd_call(c, REQUEST_NOTIFY_EXPLAIN, args, &d, e))
-		return -1;
-	if (cmd_json(c))
-		out_json(d);
-	else
-		print(c, d);
-	doc_free(d);
-	return 0;
+	return cmd_request(c, REQUEST_NOTIFY_EXPLAIN, args, print, e);
 }
 
 const struct cmd_row cmd_notify_explain = {

@@ -35,34 +35,29 @@ static int check_answer(const struct http_answer *a, const char *path, struct er
 
 static int send_payload(struct http_answer *out, const struct payload_spec *spec, struct err *e)
 {
-	struct http_request request;
-	int rc;
+	CLEANUP(http_request_finish) struct http_request request = {0};
 
 	payload_http(&request, spec);
-	rc = http_post(out, &request, e);
-	http_request_finish(&request);
-	return rc;
+	return http_post(out, &request, e);
 }
 
 static int post_http(
 	enum channel_kind kind, const char *path, const struct doc *message, struct err *e)
 {
-	struct endpoint to;
+	CLEANUP(endpoint_finish) struct endpoint to = {0};
 	struct payload_spec spec = {
 		.kind = kind, .to = &to, .message = message, .now_ms = clock_wall(clock_system())};
 	struct http_answer answer;
-	int rc;
 
-	if (endpoint_read(&to, path, e))
+	if (endpoint_read(&to, path, e) || send_payload(&answer, &spec, e))
 		return -1;
-	rc = send_payload(&answer, &spec, e);
 	/* 403 can come from a firewall that dislikes a text, such as /etc/passwd. */
-	if (!rc && (answer.status == 400 || answer.status == 403 || answer.status == 413)) {
+	if (answer.status == 400 || answer.status == 403 || answer.status == 413) {
 		spec.brief = true;
-		rc = send_payload(&answer, &spec, e);
+		if (send_payload(&answer, &spec, e))
+			return -1;
 	}
-	endpoint_finish(&to);
-	return rc ? -1 : check_answer(&answer, path, e);
+	return check_answer(&answer, path, e);
 }
 
 static int ping(const char *path, struct err *e)
@@ -102,8 +97,7 @@ static int run_sendmail(const char *text, const char *from, struct err *e)
 		.out_max = SENDMAIL_OUTPUT_MAX,
 		.err_max = SENDMAIL_OUTPUT_MAX,
 		.deadline_ms = SENDMAIL_MS};
-	struct child_result r;
-	int rc = 0;
+	CLEANUP(child_result_finish) struct child_result r = {0};
 
 	if (!file_exists(SENDMAIL))
 		return err_set(
@@ -111,11 +105,10 @@ static int run_sendmail(const char *text, const char *from, struct err *e)
 	if (child_run(&r, &spec, e))
 		return -1;
 	if (r.exit_status || r.timed_out)
-		rc = err_set(e, is_temporary(&r) ? ERR_UNREACHABLE : ERR_FAIL,
+		return err_set(e, is_temporary(&r) ? ERR_UNREACHABLE : ERR_FAIL,
 			"sendmail exited with %d: %.*s", r.exit_status,
 			(int)strcspn(buf_str(&r.err), "\n"), buf_str(&r.err));
-	child_result_finish(&r);
-	return rc;
+	return 0;
 }
 
 static int post_mail(

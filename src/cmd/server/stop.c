@@ -7,16 +7,13 @@
 
 static int run_stop(struct cmd *c, struct err *e)
 {
-	struct client *client;
-	int rc;
+	CLEANUP(client_closep) struct client *client = NULL;
 
 	if (cmd_connect_running(c, &client, e))
 		return e->code == ERR_UNREACHABLE ? 0 : -1; /* not running */
-	rc = client_call(client, REQUEST_STOP, NULL, NULL, NULL, NULL, e);
-	if (!rc)
-		rc = client_wait_end(client, END_MS, e);
-	client_close(client);
-	return rc;
+	if (client_call(client, REQUEST_STOP, NULL, NULL, NULL, NULL, e))
+		return -1;
+	return client_wait_end(client, END_MS, e);
 }
 
 const struct cmd_row cmd_stop = {

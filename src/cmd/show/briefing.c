@@ -10,13 +10,12 @@
 static int run_briefing(struct cmd *c, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
-	struct reader *r;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 	int rc;
 
 	if (cmd_reader(c, &r, e))
 		return -1;
 	rc = briefing_write(&text, r, clock_wall(clock_system()), e);
-	reader_close(r);
 	out_text(buf_str(&text), text.len);
 	return rc;
 }

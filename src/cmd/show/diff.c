@@ -33,29 +33,20 @@ static int print(const struct finding *f, struct err *e)
 
 static int run_diff(struct cmd *c, struct err *e)
 {
-	struct reader *r;
-	struct snapshot *s = NULL;
-	struct finding f;
-	int rc;
+	CLEANUP(reader_closep) struct reader *r = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
-	if (cmd_reader(c, &r, e))
+	if (cmd_reader(c, &r, e) || reader_snapshot(r, &s, e) ||
+		reader_finding(r, c->args[0], c->args[1], &f, e))
 		return -1;
-	rc = reader_snapshot(r, &s, e) ? -1 : reader_finding(r, c->args[0], c->args[1], &f, e);
-	if (rc == 0)
-		summary_update_finding(&f, s, clock_wall(clock_system()));
-	snapshot_free(s);
-	reader_close(r);
-	if (rc)
-		return -1;
-	if (cmd_json(c)) {
-		CLEANUP(doc_freep) struct doc *d = finding_to_doc(&f, true);
-
-		out_json(d);
-	} else {
-		rc = print(&f, e);
-	}
-	finding_finish(&f);
-	return rc;
+	summary_update_finding(&f, s, clock_wall(clock_system()));
+	if (!cmd_json(c))
+		return print(&f, e);
+	d = finding_to_doc(&f, true);
+	out_json(d);
+	return 0;
 }
 
 const struct cmd_row cmd_diff = {

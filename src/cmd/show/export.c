@@ -95,10 +95,9 @@ static void add_metrics(struct buf *out, const struct finding *f)
 
 static int run_export(struct cmd *c, struct err *e)
 {
-	CLEANUP(buf_finish)
-	struct buf text = {.max = SIZE_MAX / 4}; /* node_exporter drops a file that is cut off */
-	struct snapshot *s;
-	int rc = 0;
+	/* node_exporter drops a file that is cut off. */
+	CLEANUP(buf_finish) struct buf text = {.max = SIZE_MAX / 4};
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
 	if (cmd_snapshot(c, &s, e))
 		return -1;
@@ -108,11 +107,9 @@ static int run_export(struct cmd *c, struct err *e)
 	for (size_t i = 0; i < s->finding_count; i++)
 		add_metrics(&text, &s->findings[i]);
 	if (c->arg_count)
-		rc = file_write(c->args[0], text.data, text.len, 0644, e);
-	else
-		fputs(buf_str(&text), stdout);
-	snapshot_free(s);
-	return rc;
+		return file_write(c->args[0], text.data, text.len, 0644, e);
+	fputs(buf_str(&text), stdout);
+	return 0;
 }
 
 const struct cmd_row cmd_export_prometheus = {

@@ -120,21 +120,18 @@ static int run_findings(struct cmd *c, struct err *e)
 {
 	const char *only = cmd_option(c, &opt_only);
 	enum finding_state state = FINDING_STATE_COUNT;
-	struct snapshot *s;
-	int rc;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
 	if (only && !finding_state_parse(only, &state))
 		return err_set(e, ERR_INPUT,
 			"--only wants ok, drift, warn, crit, unknown, unreachable or waived, not "
 			"%s",
 			only);
-	if (cmd_snapshot(c, &s, e))
+	if (cmd_snapshot(c, &s, e) ||
+		known_names(s, cmd_option(c, &opt_host), cmd_option(c, &opt_check), e))
 		return -1;
-	rc = known_names(s, cmd_option(c, &opt_host), cmd_option(c, &opt_check), e);
-	if (!rc)
-		show(c, s, state);
-	snapshot_free(s);
-	return rc;
+	show(c, s, state);
+	return 0;
 }
 
 const struct cmd_row cmd_findings = {

@@ -41,19 +41,17 @@ static void print_json(const struct transition *t, size_t n)
 
 static int run_log(struct cmd *c, struct err *e)
 {
+	const char *host = cmd_option(c, &opt_host), *check = cmd_option(c, &opt_check);
 	struct transition *t;
-	struct reader *r;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 	size_t limit = LIMIT_DEFAULT;
 	size_t n;
-	int rc;
 
-	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e))
+	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e) ||
+		reader_transitions(r, host, check, limit, &t, &n, e))
 		return -1;
-	rc = reader_transitions(
-		r, cmd_option(c, &opt_host), cmd_option(c, &opt_check), limit, &t, &n, e);
-	reader_close(r);
 	/* A host that has left the fleet may still have a history. */
-	if (rc || (!n && cmd_known(c, cmd_option(c, &opt_host), cmd_option(c, &opt_check), e)))
+	if (!n && cmd_known(c, host, check, e))
 		return -1;
 	if (cmd_json(c))
 		print_json(t, n);

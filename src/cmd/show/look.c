@@ -8,33 +8,24 @@
 #include "console/out.h"
 #include "model/request.h"
 
-typedef void print_fn(struct buf *out, const struct doc *result);
-
 /* Send a request about the finding HOST CHECK, with the third argument as `key`. Takes `args`. */
 static int call(struct cmd *c, enum request request, struct doc *args, const char *key,
-	print_fn *print, struct err *e)
+	cmd_print_fn *print, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
-	struct doc *result;
-
 	doc_set_str(args, "host", c->args[0]);
 	doc_set_str(args, "check", c->args[1]);
 	if (c->arg_count > 2)
 		doc_set_str(args, key, c->args[2]);
-	if (cmd_call(c, request, args, &result, e))
-		return -1;
-	print(&text, result);
-	if (cmd_json(c))
-		out_json(result);
-	else
-		out_text(buf_str(&text), text.len);
-	doc_free(result);
-	return 0;
+	return cmd_request(c, request, args, print, e);
 }
 
-static void print_logs(struct buf *out, const struct doc *result)
+static void print_logs(const struct cmd *c, const struct doc *result)
 {
-	recon_look(out, doc_get(result, "parts"));
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	(void)c;
+	recon_look(&text, doc_get(result, "parts"));
+	out_text(buf_str(&text), text.len);
 }
 
 static int run_look(struct cmd *c, struct err *e)
@@ -42,9 +33,13 @@ static int run_look(struct cmd *c, struct err *e)
 	return call(c, REQUEST_LOOK, doc_new_map(), "item", print_logs, e);
 }
 
-static void print_answer(struct buf *out, const struct doc *result)
+static void print_answer(const struct cmd *c, const struct doc *result)
 {
-	marks_data(out, doc_get_str(result, "text", ""), NULL);
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	(void)c;
+	marks_data(&text, doc_get_str(result, "text", ""), NULL);
+	out_text(buf_str(&text), text.len);
 }
 
 static int run_ask(struct cmd *c, struct err *e)

@@ -78,15 +78,11 @@ static int run_metrics(struct cmd *c, struct err *e)
 {
 	const char *host = c->args[0], *check = c->arg_count > 1 ? c->args[1] : NULL;
 	struct series *list;
-	struct reader *r;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 	size_t n;
-	int rc;
 
-	if (cmd_reader(c, &r, e))
-		return -1;
-	rc = reader_series(r, host, check, &list, &n, e);
-	reader_close(r);
-	if (rc || (!n && cmd_known(c, host, check, e)))
+	if (cmd_reader(c, &r, e) || reader_series(r, host, check, &list, &n, e) ||
+		(!n && cmd_known(c, host, check, e)))
 		return -1;
 	if (cmd_json(c)) {
 		CLEANUP(doc_freep) struct doc *d = doc_new_map();

@@ -211,7 +211,7 @@ static void print_hosts(const struct snapshot *s)
 
 static int run_status(struct cmd *c, struct err *e)
 {
-	struct snapshot *s;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
 	if (cmd_snapshot(c, &s, e))
 		return -1;
@@ -226,7 +226,6 @@ static int run_status(struct cmd *c, struct err *e)
 		if (snapshot_silent_since(s, clock_wall(clock_system())))
 			out_note("these results are out of date: opsdeck sweep");
 	}
-	snapshot_free(s);
 	return 0;
 }
 

@@ -64,14 +64,9 @@ static char *cursor_path(const struct cmd *c, const struct strs *hosts)
 static int read_transitions(
 	struct cmd *c, size_t limit, struct transition **t, size_t *n, struct err *e)
 {
-	struct reader *r;
-	int rc;
+	CLEANUP(reader_closep) struct reader *r = NULL;
 
-	if (cmd_reader(c, &r, e))
-		return -1;
-	rc = reader_transitions(r, NULL, NULL, limit, t, n, e);
-	reader_close(r);
-	return rc;
+	return cmd_reader(c, &r, e) ? -1 : reader_transitions(r, NULL, NULL, limit, t, n, e);
 }
 
 /* Without a valid file, as after the store was replaced, begin at the newest transition. */
@@ -150,7 +145,6 @@ static int run_sweep(struct cmd *c, struct err *e)
 	CLEANUP(doc_freep) struct doc *result = NULL;
 	CLEANUP_FREE char *cursor = NULL;
 	int64_t seen;
-	int rc;
 
 	if (fail_on && !(finding_state_parse(fail_on, &limit) && finding_state_stands(limit)))
 		return err_set(e, ERR_INPUT,
@@ -160,17 +154,16 @@ static int run_sweep(struct cmd *c, struct err *e)
 	seen = cursor ? read_cursor(c, cursor) : 0;
 	args = doc_new_map();
 	doc_set_strs(args, "hosts", &hosts);
-	rc = cmd_call(c, REQUEST_SWEEP, args, &result, e);
-	if (!rc && cursor)
-		rc = report_changes(c, &hosts, &seen, result, e) ? -1
-								 : write_cursor(cursor, seen, e);
-	if (!rc && cmd_json(c))
+	if (cmd_call(c, REQUEST_SWEEP, args, &result, e))
+		return -1;
+	if (cursor &&
+		(report_changes(c, &hosts, &seen, result, e) || write_cursor(cursor, seen, e)))
+		return -1;
+	if (cmd_json(c))
 		out_json(result);
-	else if (!rc && !cursor)
+	else if (!cursor)
 		print(result);
-	if (!rc && fail_on && has_as_bad(doc_get(result, "findings"), limit))
-		rc = EXIT_FOUND;
-	return rc;
+	return fail_on && has_as_bad(doc_get(result, "findings"), limit) ? EXIT_FOUND : 0;
 }
 
 const struct cmd_row cmd_sweep = {
