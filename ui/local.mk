@@ -2,77 +2,76 @@
 noinst_LIBRARIES += libui.a
 libui_a_CPPFLAGS = $(AM_CPPFLAGS) $(NCURSESW_CFLAGS)
 libui_a_SOURCES = \
-	ui/action.c ui/action.h \
-	ui/app.c ui/app.h \
-	ui/app_act.c \
-	ui/app_lend.c \
-	ui/app_marks.c \
-	ui/app_draw.c \
-	ui/app_export.c \
-	ui/app_input.c \
-	ui/app_shell.c \
-	ui/app_silence.c \
-	ui/app_trail.c \
-	ui/app_view.c \
-	ui/canvas.c ui/canvas.h \
-	ui/clipboard.c ui/clipboard.h \
-	ui/command.c \
-	ui/data.c \
-	ui/detail.c ui/detail.h \
-	ui/difftext.c ui/difftext.h \
-	ui/diffwords.c ui/diffwords.h \
-	ui/doctext.c ui/doctext.h \
-	ui/draft.c ui/draft.h \
-	ui/draw.c ui/draw.h \
-	ui/export.c ui/export.h \
-	ui/field.c ui/field.h \
-	ui/filter.c ui/filter.h \
-	ui/key.c ui/key.h \
-	ui/keyin.c ui/keyin.h \
-	ui/keymap.c ui/keymap.h \
-	ui/list.c ui/list.h \
-	ui/list_filter.c \
-	ui/list_row.c \
-	ui/list_sort.c \
-	ui/page.h \
-	ui/marks.c ui/marks.h \
-	ui/page_alike.c \
-	ui/page_approve.c \
-	ui/page_auto.c ui/auto.h \
-	ui/page_changes.c \
-	ui/page_finding.c \
-	ui/page_help.c \
-	ui/page_home.c \
-	ui/page_list.c \
-	ui/page_look.c \
-	ui/page_progress.c \
-	ui/page_propose.c \
-	ui/page_reason.c \
-	ui/page_record.c \
-	ui/page_review.c \
-	ui/page_silence.c \
-	ui/picture.c ui/picture.h \
-	ui/page_runbook.c \
-	ui/page_step.c \
-	ui/review.h \
-	ui/role.h \
-	ui/rows.c ui/rows.h \
-	ui/rows_auto.c \
-	ui/rows_enrol.c \
-	ui/rows_fleet.c \
-	ui/rows_silence.c \
-	ui/rows_sources.c \
-	ui/rows_store.c \
-	ui/runbook_pane.c ui/runbook_pane.h \
+	ui/input.c \
+	ui/screen.c \
 	ui/script.c ui/script.h \
 	ui/settings.c ui/settings.h \
-	ui/spec.h \
-	ui/term.h \
-	ui/term_memory.c \
-	ui/term_ncurses.c \
-	ui/text.c ui/text.h \
-	ui/text_search.c \
-	ui/theme.c ui/theme.h \
-	ui/ticks.c ui/ticks.h \
 	ui/ui.c ui/ui.h \
-	ui/visit.c ui/visit.h
+	ui/app/app.c ui/app/app.h \
+	ui/app/connection.c \
+	ui/app/dispatch.c \
+	ui/app/lend.c \
+	ui/app/page_class.h \
+	ui/app/selection.c \
+	ui/app/spec.h \
+	ui/app/ticks.c ui/app/ticks.h \
+	ui/app/trail.c \
+	ui/app/view.c \
+	ui/change/approve.c \
+	ui/change/auto.c \
+	ui/change/commits.c \
+	ui/change/draft.c ui/change/draft.h \
+	ui/change/progress.c \
+	ui/change/propose.c \
+	ui/change/reason.c \
+	ui/change/review.c ui/change/review.h \
+	ui/change/silence.c \
+	ui/change/silence_targets.c \
+	ui/change/step.c \
+	ui/command/command.c \
+	ui/command/export.c \
+	ui/command/help.c \
+	ui/command/shell.c \
+	ui/keymap/action.c ui/keymap/action.h \
+	ui/keymap/key.c ui/keymap/key.h \
+	ui/keymap/keyin.c ui/keymap/keyin.h \
+	ui/keymap/keymap.c ui/keymap/keymap.h \
+	ui/list/export.c ui/list/export.h \
+	ui/list/filter.c \
+	ui/list/list.c ui/list/list.h \
+	ui/list/marks.c ui/list/marks.h \
+	ui/list/row.c \
+	ui/list/sort.c \
+	ui/page/alike.c \
+	ui/page/detail.c ui/page/detail.h \
+	ui/page/finding.c \
+	ui/page/home.c \
+	ui/page/list.c \
+	ui/page/look.c \
+	ui/page/record.c \
+	ui/page/runbook.c \
+	ui/page/runbook_pane.c ui/page/runbook_pane.h \
+	ui/rows/auto.c ui/rows/auto.h \
+	ui/rows/enrol.c \
+	ui/rows/fleet.c \
+	ui/rows/rows.c ui/rows/rows.h \
+	ui/rows/silence.c \
+	ui/rows/sources.c \
+	ui/rows/store.c \
+	ui/rows/visit.c ui/rows/visit.h \
+	ui/term/canvas.c ui/term/canvas.h \
+	ui/term/clipboard.c ui/term/clipboard.h \
+	ui/term/memory.c \
+	ui/term/ncurses.c \
+	ui/term/picture.c ui/term/picture.h \
+	ui/term/role.h \
+	ui/term/term.h \
+	ui/term/theme.c ui/term/theme.h \
+	ui/widget/difftext.c ui/widget/difftext.h \
+	ui/widget/diffwords.c ui/widget/diffwords.h \
+	ui/widget/doctext.c ui/widget/doctext.h \
+	ui/widget/field.c ui/widget/field.h \
+	ui/widget/filter.c ui/widget/filter.h \
+	ui/widget/text.c ui/widget/text.h \
+	ui/widget/text_search.c \
+	ui/widget/widget.c ui/widget/widget.h

@@ -9,9 +9,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "ui/app.h"
-#include "ui/key.h"
-#include "ui/picture.h"
+#include "ui/app/app.h"
+#include "ui/keymap/key.h"
+#include "ui/term/picture.h"
 
 #define WAIT_MS 90000
 #define SCRIPT_MAX ((size_t)1 << 20)

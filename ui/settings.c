@@ -13,7 +13,7 @@
 #include "codec/doc.h"
 #include "codec/yaml.h"
 #include "estate/intent.h"
-#include "ui/app.h"
+#include "ui/app/app.h"
 
 #define SETTINGS_MAX ((size_t)256 << 10)
 #define SETTLE_MS 100 /* an editor saves a file in several steps */

@@ -5,8 +5,8 @@
 #include <signal.h>
 #include <stdlib.h>
 
-#include "ui/app.h"
-#include "ui/key.h"
+#include "ui/app/app.h"
+#include "ui/keymap/key.h"
 #include "ui/script.h"
 #include "ui/settings.h"
 

@@ -7,7 +7,7 @@
 #define OPSDECK_UI_UI_H
 
 #include "base/err.h"
-#include "ui/spec.h"
+#include "ui/app/spec.h"
 
 /* Run the cockpit until the operator quits. With a script, -1 means that a line was wrong or a
  * wait-for timed out. */

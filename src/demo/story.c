@@ -180,7 +180,7 @@ static int start_server(struct story *s, struct err *e)
 	return s->core->intent ? 0 : err_set(e, ERR_INPUT, "demo/ops is not a valid ops repo");
 }
 
-/* As the cockpit would have left it (ui/visit.h). */
+/* As the cockpit would have left it (ui/rows/visit.h). */
 static int write_visit(int64_t at_ms, struct err *e)
 {
 	CLEANUP_FREE char *text = xasprintf("%lld\n%lld\n", (long long)at_ms, (long long)INT64_MAX);

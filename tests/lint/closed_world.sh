@@ -27,9 +27,9 @@ if grep -nE "\`opsdeck ($alone) +[^-\`]" runbooks/*.md; then
 fi
 
 # ---- themes ----
-if [ -f ui/role.h ]; then
-	roles=$(sed -n 's/^[ \t]*X([A-Z_]*, "\([a-z-]*\)".*/\1/p' ui/role.h)
-	[ -n "$roles" ] || bad "ui/role.h: no roles found"
+if [ -f ui/term/role.h ]; then
+	roles=$(sed -n 's/^[ \t]*X([A-Z_]*, "\([a-z-]*\)".*/\1/p' ui/term/role.h)
+	[ -n "$roles" ] || bad "ui/term/role.h: no roles found"
 	for theme in themes/*.yml; do
 		[ -f "$theme" ] || { bad "themes/ holds no theme"; continue; }
 		grep -qx "name: $(basename "$theme" .yml)" "$theme" || bad "$theme: its name is not that of the file"

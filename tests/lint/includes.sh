@@ -63,7 +63,7 @@ END { exit bad }
 # shellcheck disable=SC2086
 awk '
 BEGIN {
-	home["curses.h"] = home["ncurses.h"] = home["term.h"] = "^ui/term_"
+	home["curses.h"] = home["ncurses.h"] = home["term.h"] = "^ui/term/ncurses"
 	home["git2.h"] = "^src/(port/repo/|codec/diff)"
 	home["sqlite3.h"] = "^src/port/db/"
 	home["libssh2.h"] = home["libssh2_sftp.h"] = "^src/port/ssh/"

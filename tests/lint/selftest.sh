@@ -10,14 +10,14 @@ fail=0
 # A tree with nothing wrong.
 fresh() {
 	rm -rf "$tmp/t"
-	mkdir -p "$tmp/t/src/base" "$tmp/t/src/change" "$tmp/t/src/sweep" "$tmp/t/src/cmd/show" "$tmp/t/ui" "$tmp/t/tests/unit" \
+	mkdir -p "$tmp/t/src/base" "$tmp/t/src/change" "$tmp/t/src/sweep" "$tmp/t/src/cmd/show" "$tmp/t/ui/term" "$tmp/t/tests/unit" \
 		"$tmp/t/checks/disk/samples" "$tmp/t/checks/disk/expected" "$tmp/t/runbooks" "$tmp/t/themes"
 	cd "$tmp/t"
 	header src/base/err.h ERR 'struct err;'
 	header src/change/decide.h DECIDE '#include "base/err.h"'
 	header src/change/apply.h APPLY '#include "base/err.h"'
 	# shellcheck disable=SC1003 # a backslash, no quote
-	header ui/role.h ROLE 'struct role;' '#define ROLES(X) \' '	X(TEXT, "text") \' '	X(DIM, "dim")'
+	header ui/term/role.h ROLE 'struct role;' '#define ROLES(X) \' '	X(TEXT, "text") \' '	X(DIM, "dim")'
 	printf '#include "change/apply.h"\n#include "base/err.h"\n' >src/change/apply.c
 	echo '#include "change/decide.h"' >src/change/decide.c
 	printf '\t.name = "sweep",\n\t.args = "",\n' >src/cmd/show/sweep.c
@@ -80,8 +80,8 @@ echo '#include "change/decide.h"' >src/sweep/bad.c
 finds includes.sh 'src/sweep/bad.c:1: sweep may not include "change/decide.h"'
 echo '#include <sqlite3.h>' >src/change/bad.c
 finds includes.sh '<sqlite3.h> may stand in src/port/db/* only'
-echo '#include <ncursesw/curses.h>' >ui/canvas.c
-finds includes.sh '<ncursesw/curses.h> may stand in ui/term_* only'
+echo '#include <ncursesw/curses.h>' >ui/term/canvas.c
+finds includes.sh '<ncursesw/curses.h> may stand in ui/term/ncurses* only'
 header src/base/one.h ONE '#include "base/two.h"'
 header src/base/two.h TWO '#include "base/one.h"'
 finds includes.sh 'include cycle:'

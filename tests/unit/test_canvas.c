@@ -11,10 +11,10 @@
 #include "base/safe.h"
 #include "codec/doc.h"
 #include "codec/xml.h"
-#include "ui/canvas.h"
-#include "ui/picture.h"
-#include "ui/text.h"
-#include "ui/theme.h"
+#include "ui/term/canvas.h"
+#include "ui/term/picture.h"
+#include "ui/widget/text.h"
+#include "ui/term/theme.h"
 
 struct runs {
 	int count, cells;

@@ -17,7 +17,7 @@
 #include "codec/doc.h"
 #include "estate/view.h"
 #include "judge/sandbox.h"
-#include "ui/diffwords.h"
+#include "ui/widget/diffwords.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

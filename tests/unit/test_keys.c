@@ -12,9 +12,9 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "ui/key.h"
-#include "ui/keyin.h"
-#include "ui/keymap.h"
+#include "ui/keymap/key.h"
+#include "ui/keymap/keyin.h"
+#include "ui/keymap/keymap.h"
 
 struct got {
 	char keys[256]; /* names, blanks between */

@@ -8,10 +8,10 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "ui/export.h"
-#include "ui/field.h"
-#include "ui/key.h"
-#include "ui/list.h"
+#include "ui/list/export.h"
+#include "ui/widget/field.h"
+#include "ui/keymap/key.h"
+#include "ui/list/list.h"
 
 static void fill(struct list *l, const char *keys)
 {

@@ -13,7 +13,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "tests/unit/scratch.h"
-#include "ui/app.h"
+#include "ui/app/app.h"
 #include "ui/settings.h"
 
 struct fixture {

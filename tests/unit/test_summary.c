@@ -22,7 +22,7 @@
 #include "scratch.h"
 #include "store/read.h"
 #include "store/write.h"
-#include "ui/rows.h"
+#include "ui/rows/rows.h"
 
 #define T0 INT64_C(1780000000000)
 #define MONTH_MS (30 * INT64_C(86400000))

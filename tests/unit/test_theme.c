@@ -13,7 +13,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "ui/theme.h"
+#include "ui/term/theme.h"
 
 static char *themes_dir(void)
 {

@@ -1,0 +1,277 @@
+#include "config.h"
+
+#include "ui/app/app.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "model/summary.h"
+
+#define QUIET_MS 150 /* app_discard_input ends after this time without input */
+
+int64_t app_now(const struct app *a)
+{
+	return a->held_ms ? a->held_ms : clock_wall(&a->clock);
+}
+
+void app_dirty(struct app *a)
+{
+	a->dirty = true;
+}
+
+__attribute__((format(printf, 3, 0))) static void set_message(
+	struct app *a, bool bad, const char *fmt, va_list ap)
+{
+	free(a->message);
+	a->message = xvasprintf(fmt, ap);
+	a->message_bad = bad;
+	a->message_ms = app_now(a);
+	app_dirty(a);
+}
+
+void app_info(struct app *a, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	set_message(a, false, fmt, ap);
+	va_end(ap);
+}
+
+void app_error(struct app *a, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	set_message(a, true, fmt, ap);
+	va_end(ap);
+}
+
+struct rows_input app_rows_input(struct app *a, const struct subject *about)
+{
+	static const struct subject everything;
+
+	return (struct rows_input){.snap = a->snap,
+		.reader = a->reader,
+		.about = about ? about : &everything,
+		.visit = &a->visit,
+		.now_ms = app_now(a)};
+}
+
+struct open_page *app_top(struct app *a)
+{
+	return &a->pages[a->page_count - 1];
+}
+
+struct list *app_list(struct app *a)
+{
+	struct open_page *top = app_top(a);
+
+	return top->class->list ? top->class->list(top->state) : NULL;
+}
+
+const struct subject *app_subject(struct app *a)
+{
+	static const struct subject nothing;
+	struct open_page *top = app_top(a);
+	const struct subject *s = top->class->subject ? top->class->subject(top->state) : NULL;
+	const struct row *r = app_list(a) ? list_row(app_list(a)) : NULL;
+
+	return s ? s : r ? &r->subject : &nothing;
+}
+
+void stop_finish(struct stop *s)
+{
+	subject_finish(&s->about);
+	free(s->filter);
+	free(s->selected);
+}
+
+static void drop_page(struct app *a, size_t i)
+{
+	struct open_page *p = &a->pages[i];
+
+	p->class->close(p->state);
+	subject_finish(&p->about);
+	filter_finish(&p->search);
+	memmove(p, p + 1, (--a->page_count - i) * sizeof *p);
+}
+
+static void drop_top(struct app *a)
+{
+	drop_page(a, a->page_count - 1);
+}
+
+void app_open(struct app *a, const struct page_class *class, const struct subject *subject)
+{
+	struct subject about = {0};
+	struct open_page *p;
+
+	if (subject)
+		subject_copy(&about, subject);
+	if (a->page_count == PAGES_MAX) /* the oldest makes room */
+		drop_page(a, 1);
+	p = &a->pages[a->page_count++];
+	*p = (struct open_page){.class = class, .serial = ++a->last_serial, .about = about};
+	p->state = class->open(a, &about);
+	app_dirty(a);
+}
+
+void app_back(struct app *a)
+{
+	if (a->page_count > 1)
+		drop_top(a);
+	app_dirty(a);
+}
+
+void app_close(struct app *a, const void *state)
+{
+	size_t i = a->page_count - 1;
+
+	while (i && a->pages[i].state != state)
+		i--;
+	if (i)
+		drop_page(a, i);
+	app_dirty(a);
+}
+
+void app_home(struct app *a)
+{
+	while (a->page_count > 1)
+		drop_top(a);
+	app_dirty(a);
+}
+
+void *app_state_of(struct app *a, int64_t serial)
+{
+	for (size_t i = 0; i < a->page_count; i++) {
+		if (a->pages[i].serial == serial)
+			return a->pages[i].state;
+	}
+	return NULL;
+}
+
+static void discard_done(void *arg)
+{
+	struct app *a = arg;
+
+	a->discard_timer = NULL;
+	app_dirty(a);
+}
+
+void app_discard_input(struct app *a)
+{
+	if (a->term->fd < 0) /* a script types nothing ahead of time */
+		return;
+	a->term->ops->drain(a->term);
+	keyin_reset(&a->keyin);
+	loop_timer_del(a->discard_timer);
+	a->discard_timer = loop_timer_add(a->loop, QUIET_MS, discard_done, a);
+	app_dirty(a);
+}
+
+static void set_host_name(struct app *a)
+{
+	char *dot;
+
+	if (a->spec->host)
+		snprintf(a->host, sizeof a->host, "%s", a->spec->host);
+	else if (gethostname(a->host, sizeof a->host - 1) < 0)
+		a->host[0] = '\0';
+	dot = strchr(a->host, '.');
+	if (dot)
+		*dot = '\0';
+}
+
+struct app *app_new(const struct ui_spec *spec, struct terminal *term, struct loop *loop)
+{
+	struct app *a = xcalloc(1, sizeof *a);
+	int w, h;
+
+	a->spec = spec;
+	a->term = term;
+	a->loop = loop;
+	a->clock = spec->demo_clock ? *spec->demo_clock : *clock_system();
+	a->frozen_ms = spec->now_ms;
+	if (spec->now_ms)
+		a->clock = clock_frozen(&a->frozen_ms);
+	a->role = ROLE_VIEWER;
+	a->user = xstrdup("");
+	a->watch = -1;
+	a->start_fd = -1;
+	a->snap = xcalloc(1, sizeof *a->snap);
+	set_host_name(a);
+	visit_begin(&a->visit, spec->visit, app_now(a));
+	theme_plain(&a->theme);
+	keymap_defaults(&a->keymap);
+	term->ops->size(term, &w, &h);
+	canvas_init(&a->now, w, h, term->ascii);
+	canvas_init(&a->shown, 1, 1, term->ascii);
+	app_dirty(a);
+	return a;
+}
+
+void app_free(struct app *a)
+{
+	if (!a)
+		return;
+	while (a->page_count)
+		drop_top(a);
+	while (a->trail_count)
+		stop_finish(&a->trail[--a->trail_count]);
+	doc_free(a->approval);
+	ticks_finish(&a->ticks);
+	visit_end(&a->visit, a->spec->visit);
+	snapshot_free(a->snap);
+	loop_timer_del(a->age_timer);
+	loop_timer_del(a->key_timer);
+	loop_timer_del(a->discard_timer);
+	loop_io_del(a->key_io);
+	keyin_reset(&a->keyin);
+	field_finish(&a->input);
+	strs_finish(&a->history);
+	canvas_finish(&a->now);
+	canvas_finish(&a->shown);
+	free(a->old_filter);
+	free(a->message);
+	free(a->user);
+	free(a);
+}
+
+void app_refresh(struct app *a)
+{
+	a->refreshed_ms = app_now(a);
+	summary_update(a->snap, a->refreshed_ms);
+	for (size_t i = 0; i < a->page_count; i++) {
+		if (a->pages[i].class->refresh)
+			a->pages[i].class->refresh(a, a->pages[i].state);
+	}
+	app_dirty(a);
+}
+
+void app_resize(struct app *a)
+{
+	int w, h;
+
+	a->term->ops->size(a->term, &w, &h);
+	if (w == a->now.w && h == a->now.h)
+		return;
+	canvas_resize(&a->now, w, h);
+	canvas_resize(&a->shown, 1, 1);
+	a->term->ops->redraw(a->term);
+	app_refresh(a);
+}
+
+int app_save_screen(struct app *a, const char *path, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	canvas_dump(&a->shown, &text);
+	return file_write(path, buf_str(&text), text.len, 0600, e);
+}

@@ -1,0 +1,128 @@
+/* Marking rows, and the hosts that an action is for: the marked ones, or those of one row. */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "ui/app/app.h"
+
+bool app_has_marks(struct app *a)
+{
+	struct list *l = app_list(a);
+
+	return l && marks_any(&l->marks);
+}
+
+void app_unmark(struct app *a)
+{
+	if (app_has_marks(a))
+		marks_finish(&app_list(a)->marks);
+}
+
+static void report(struct app *a, struct list *l)
+{
+	char key[32];
+	size_t n = 0;
+
+	for (size_t i = 0; i < l->row_count; i++)
+		n += list_is_marked(l, i);
+	keymap_key(&a->keymap, l->marks.anchor ? DO_MARK_RANGE : DO_BACK, key, sizeof key);
+	if (n)
+		app_info(a, "%zu marked; %s %s", n, key,
+			l->marks.anchor ? "ends the range" : "removes the marks");
+}
+
+void app_extend_range(struct app *a)
+{
+	struct list *l = app_list(a);
+	size_t from;
+
+	if (!l || !l->marks.anchor)
+		return;
+	from = list_find(l, l->marks.anchor);
+	if (from == l->row_count) {
+		marks_end_range(&l->marks);
+		return;
+	}
+	strs_finish(&l->marks.range);
+	for (size_t i = from < l->at ? from : l->at; i <= from || i <= l->at; i++) {
+		char *key = list_key(l, i);
+
+		if (key)
+			strs_take(&l->marks.range, key);
+	}
+	strs_sort(&l->marks.range);
+	report(a, l);
+}
+
+bool app_mark(struct app *a, enum action_id action)
+{
+	struct list *l = app_list(a);
+
+	if (action == DO_BACK && app_has_marks(a)) {
+		app_unmark(a);
+		return true;
+	}
+	if ((action != DO_MARK && action != DO_MARK_RANGE) || !l || !list_row(l))
+		return false;
+	if (l->marks.anchor) {
+		marks_end_range(&l->marks);
+	} else if (action == DO_MARK) {
+		marks_toggle(&l->marks, list_row(l)->key);
+		list_move(l, 1);
+	} else {
+		l->marks.anchor = xstrdup(list_row(l)->key);
+		app_extend_range(a);
+	}
+	report(a, l);
+	return true;
+}
+
+const struct finding *app_finding(struct app *a, const struct subject *s)
+{
+	const struct snap_host *h;
+
+	if (s->host && s->check)
+		return snapshot_finding(a->snap, s->host, s->check);
+	h = s->host ? snapshot_host(a->snap, s->host) : NULL;
+	return h ? snapshot_reason(a->snap, h) : NULL;
+}
+
+static void add_targets(struct app *a, struct targets *t, const struct subject *s)
+{
+	const struct finding *f = app_finding(a, s);
+
+	t->mixed |= !f || (t->check && !str_eq(t->check, f->check));
+	if (f)
+		t->check = f->check;
+	if (f && s->alike)
+		rows_same_drift(&t->hosts, a->snap, f);
+	else if (s->host)
+		strs_add(&t->hosts, s->host);
+}
+
+bool app_targets(struct app *a, const struct subject *s, struct targets *out)
+{
+	struct list *l = app_has_marks(a) ? app_list(a) : NULL;
+	struct targets all = {0};
+
+	if (a->snap->hosts_pending) { /* a row for many hosts does not know all of them yet */
+		app_error(a, "the findings are still being read; try again in a moment");
+		return false;
+	}
+	if (!l)
+		add_targets(a, &all, s);
+	for (size_t i = 0; l && i < l->row_count; i++)
+		if (list_is_marked(l, i))
+			add_targets(a, &all, &list_at(l, i)->subject);
+	*out = (struct targets){.check = all.check, .mixed = all.mixed};
+	strs_sort(&all.hosts);
+	for (size_t i = 0; i < all.hosts.n; i++)
+		if (!i || !str_eq(all.hosts.v[i - 1], all.hosts.v[i]))
+			strs_add(&out->hosts, all.hosts.v[i]);
+	strs_finish(&all.hosts);
+	if (!out->hosts.n)
+		app_error(a, l ? "no marked host is shown; esc removes the marks"
+			       : "select a host or a finding first");
+	return out->hosts.n > 0;
+}

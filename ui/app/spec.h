@@ -1,0 +1,30 @@
+/* How the cockpit is started. */
+#ifndef OPSDECK_UI_APP_SPEC_H
+#define OPSDECK_UI_APP_SPEC_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct client_start;
+struct clock;
+struct strs;
+
+struct ui_spec {
+	const char *state;		  /* the store's folder */
+	const char *socket;		  /* NULL: work without a server */
+	const struct client_start *start; /* how to start a server; NULL: never start one */
+	const struct strs *command; /* opsdeck, with the options that name this estate; or NULL */
+	bool read_only;		    /* send no request that changes anything, and start no server */
+	const char *visit;	    /* file that remembers the last visit; may be NULL */
+	const char *theme;	    /* NULL: the one in config.yml, otherwise "dark" */
+	const char *script;	    /* file of actions, for tests; NULL: interactive */
+	int width, height;	    /* screen size for the script */
+	int64_t now_ms;		    /* frozen clock for the script; 0: the system's clock */
+	const char *host;	    /* this machine's name in the header; NULL: ask the system */
+
+	/* In the demo, its clock and how a script moves it; else NULL. */
+	const struct clock *demo_clock;
+	void (*skip)(const struct clock *clock, int64_t ms);
+};
+
+#endif

@@ -1,0 +1,74 @@
+#include "config.h"
+
+#include "ui/app/ticks.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+
+struct tick {
+	char *runbook, *step;
+	struct strs scope;
+};
+
+static void remove_at(struct ticks *t, size_t i)
+{
+	free(t->v[i].runbook);
+	free(t->v[i].step);
+	strs_finish(&t->v[i].scope);
+	t->v[i] = t->v[--t->n];
+}
+
+void ticks_finish(struct ticks *t)
+{
+	while (t->n)
+		remove_at(t, 0);
+	free(t->v);
+	*t = (struct ticks){0};
+}
+
+static bool counts(const struct tick *tick, const char *runbook, const struct strs *scope)
+{
+	for (size_t i = 0; str_eq(tick->runbook, runbook) && i < scope->n; i++)
+		if (strs_has(&tick->scope, scope->v[i]))
+			return true;
+	return false;
+}
+
+bool ticks_has(
+	const struct ticks *t, const char *runbook, const struct strs *scope, const char *step)
+{
+	for (size_t i = 0; i < t->n; i++)
+		if (str_eq(t->v[i].step, step) && counts(&t->v[i], runbook, scope))
+			return true;
+	return false;
+}
+
+void ticks_toggle(struct ticks *t, const char *runbook, const struct strs *scope, const char *step)
+{
+	size_t before = t->n;
+	struct tick *tick;
+
+	for (size_t i = t->n; i-- > 0;)
+		if (str_eq(t->v[i].step, step) && counts(&t->v[i], runbook, scope))
+			remove_at(t, i);
+	if (t->n < before)
+		return;
+	tick = ARR_ADD(t->v, t->n, t->cap);
+	*tick = (struct tick){.runbook = xstrdup(runbook), .step = xstrdup(step)};
+	strs_copy(&tick->scope, scope);
+}
+
+void ticks_spend(
+	struct ticks *t, const char *runbook, const struct strs *scope, const char *proposal)
+{
+	for (size_t i = t->n; i-- > 0;) {
+		if (!counts(&t->v[i], runbook, scope))
+			continue;
+		strs_finish(&t->v[i].scope);
+		if (proposal)
+			strs_add(&t->v[i].scope, proposal);
+		else
+			remove_at(t, i);
+	}
+}

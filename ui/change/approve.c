@@ -1,0 +1,290 @@
+/* The dialog that approves a change, below the text of the change. It copies the plan and the hash
+ * of the text when it opens, so that exactly what was read is approved, whatever happens meanwhile.
+ */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "ui/app/app.h"
+#include "ui/keymap/key.h"
+#include "ui/change/review.h"
+
+struct approve {
+	struct subject about;
+	char *plan, *shown;
+	char *confirm; /* what must be typed; NULL or "": only the key */
+	struct field why, typed;
+	bool taken;	 /* the reason began as the proposer's words */
+	bool placed;	 /* the change has been scrolled to its first step */
+	bool confirming; /* the cursor is in the confirmation, not in the reason */
+};
+
+static void *open_approve(struct app *a, const struct subject *subject)
+{
+	struct approve *p = xcalloc(1, sizeof *p);
+	const struct review *r = review_current(a);
+
+	subject_copy(&p->about, subject);
+	p->why.many = true;
+	if (r) {
+		p->plan = xstrdup(r->plan);
+		p->shown = xstrdup(r->shown);
+		p->confirm = xstrdup(r->confirm);
+	}
+	app_discard_input(a);
+	return p;
+}
+
+static void close_approve(void *state)
+{
+	CLEANUP_FREE struct approve *p = state;
+
+	subject_finish(&p->about);
+	free(p->plan);
+	free(p->shown);
+	free(p->confirm);
+	field_finish(&p->why);
+	field_finish(&p->typed);
+}
+
+static const char outdated[] = "the change is outdated: press esc, then a to read it again";
+
+static bool is_outdated(struct app *a)
+{
+	const struct review *r = review_current(a);
+
+	return !r || r->changed;
+}
+
+static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struct rect in, int y)
+{
+	enum role_id role = p->confirming ? AS_STRONG : AS_DIM;
+	int x = in.x + 1, limit = in.x + in.w;
+	char text[200], key[32];
+
+	if (is_outdated(a)) {
+		canvas_fit(d->c, x, y, limit, AS_CRIT, outdated);
+	} else if (a->discard_timer) {
+		canvas_fit(d->c, x, y, limit, AS_WARN, "waiting until you stop typing ...");
+	} else if (!str_empty(p->confirm)) {
+		snprintf(text, sizeof text, "Type %s to approve plan %.8s: ", p->confirm, p->plan);
+		x = canvas_fit(d->c, x, y, limit, role, text) + 1;
+		field_draw(&p->typed, d->c,
+			(struct rect){x, y, limit - x - 1 > 1 ? limit - x - 1 : 1, 1},
+			p->confirming);
+	} else {
+		keymap_key(&a->keymap, DO_CONFIRM, key, sizeof key);
+		snprintf(text, sizeof text, "Approve plan %.8s?  %s: yes   esc: no", p->plan, key);
+		canvas_fit(d->c, x, y, limit, role, text);
+		if (p->confirming)
+			canvas_cursor(d->c, x, y);
+	}
+}
+
+/* Repeat the lines of the view that say what else the change may affect. */
+static void add_radius(struct text *t, const struct view *v)
+{
+	static const char name[] = VIEW_RADIUS "\t";
+	CLEANUP(buf_finish) struct buf line = {0};
+
+	for (size_t i = 0; i < v->line_count; i++)
+		if (v->lines[i].kind == VIEW_KEY && str_starts(v->lines[i].text, name))
+			buf_addf(&line, "%s%s", line.len ? " · " : "",
+				v->lines[i].text + strlen(name));
+	text_column(t, 1, AS_TEXT, buf_str(&line));
+}
+
+/* Draw the change, and below it the frame of the dialog. Return the room for the fields. */
+static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d, struct rect at)
+{
+	struct review *r = review_current(a);
+	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
+	int fields = at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
+	char title[96], right[64] = "";
+	CLEANUP(text_finish) struct text radius = {0};
+	struct rect panel, room;
+
+	text_init(&radius, d->c, text_wrap_in(at));
+	if (r && at.h > 12)
+		add_radius(&radius, &r->view);
+	panel = rect_cut_bottom(
+		&at, fields + 2 + (radius.line_count < 3 ? (int)radius.line_count : 3));
+	if (r && at.h > 2) {
+		if (!p->placed)
+			review_show_first_step(a, r, d, at);
+		p->placed = true;
+		review_draw_change(a, r, d, at, false);
+	}
+	snprintf(title, sizeof title, "approve %s", p->about.proposal);
+	if (ticked)
+		snprintf(right, sizeof right, "%zu runbook step%s ticked", ticked,
+			ticked == 1 ? "" : "s");
+	panel = frame_draw(
+		d->c, panel, &(struct frame){.title = title, .right = right, .focus = true});
+	room = rect_cut_bottom(&panel, fields);
+	text_draw(&radius, d->c, panel);
+	return room;
+}
+
+static void draw_approve(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct approve *p = state;
+	struct rect panel = draw_frames(a, p, d, at);
+	char title[96], key[32];
+
+	d->c->cursor_x = -1;
+	keymap_key(&a->keymap, DO_TAKE_REASON, key, sizeof key);
+	snprintf(title, sizeof title,
+		p->taken ? "Why, in the proposer's words (the commit will say so):"
+			 : "Why, in your own words (%s takes the proposer's):",
+		key);
+	canvas_fit(d->c, panel.x + 1, panel.y, panel.x + panel.w,
+		p->confirming ? AS_DIM : AS_STRONG, title);
+	field_draw(&p->why, d->c,
+		(struct rect){panel.x + 1, panel.y + 1, panel.w - 2, panel.h > 4 ? panel.h - 3 : 1},
+		!p->confirming);
+	draw_confirm(a, p, d, panel, panel.y + panel.h - 1);
+}
+
+/* What the operator still has to do; NULL if the approval can be sent. */
+static const char *missing(const struct approve *p)
+{
+	const char *why = field_text(&p->why);
+
+	if (strspn(why, " \n") == strlen(why))
+		return "write a reason: it goes into the commit message";
+	if (!p->confirming)
+		return "check the reason, then press tab to confirm";
+	if (!str_empty(p->confirm) && strcmp(field_text(&p->typed), p->confirm) != 0)
+		return "type the name exactly as shown";
+	return NULL;
+}
+
+static void approve(struct app *a, struct approve *p)
+{
+	const char *why = is_outdated(a) ? outdated : missing(p);
+	const struct runbook_pane *runbook;
+	CLEANUP(subject_finish) struct subject about = {0};
+	struct doc *args;
+
+	if (why) {
+		app_error(a, "not approved: %s", why);
+		return;
+	}
+	args = doc_new_map();
+	doc_set_str(args, "id", p->about.proposal);
+	doc_set_str(args, "plan", p->plan);
+	doc_set_str(args, "shown", p->shown);
+	doc_set_str(args, "rationale", field_text(&p->why));
+	doc_set_bool(args, "taken", p->taken);
+	if (!str_empty(p->confirm))
+		doc_set_str(args, "typed", field_text(&p->typed));
+	runbook = &review_current(a)->beside;
+	runbook_pane_ticked(runbook, a, args);
+	ticks_spend(&a->ticks, runbook->name, &runbook->scope, p->about.proposal);
+	doc_free(a->approval);
+	a->approval = args;
+	subject_copy(&about, &p->about);
+	app_back(a); /* this dialog */
+	app_back(a); /* the review: "back" from the progress leads to where it was opened */
+	app_open(a, &page_progress, &about);
+}
+
+static void take_reason(struct app *a, struct approve *p)
+{
+	const struct review *r = review_current(a);
+
+	if (!r || str_empty(r->rationale)) {
+		app_error(a, "the proposer gave no reason");
+		return;
+	}
+	field_set(&p->why, r->rationale);
+	p->taken = true;
+	p->confirming = false;
+}
+
+static bool act(struct app *a, void *state, enum action_id action)
+{
+	struct approve *p = state;
+
+	switch ((int)action) {
+	case DO_TAKE_REASON:
+		take_reason(a, p);
+		return true;
+	case DO_PAGE_UP:
+	case DO_PAGE_DOWN:
+		return review_current(a) && text_act(&review_current(a)->text, action);
+	case DO_NEXT_FIELD:
+		p->confirming = !p->confirming;
+		return true;
+	case DO_CONFIRM:
+		approve(a, p);
+		return true;
+	case DO_REJECT:
+		app_back(a);
+		app_act(a, DO_REJECT);
+		return true;
+	default:
+		return false;
+	}
+}
+
+static bool key(struct app *a, void *state, int32_t k)
+{
+	struct approve *p = state;
+	char confirm[32];
+
+	if (!p->confirming) {
+		bool used = field_key(&p->why, k);
+
+		p->taken = p->taken && *field_text(&p->why);
+		return used;
+	}
+	if (k == KEYCODE_ENTER) {
+		keymap_key(&a->keymap, DO_CONFIRM, confirm, sizeof confirm);
+		app_info(a, "Enter does not approve; %s does", confirm);
+		return true;
+	}
+	return !str_empty(p->confirm) && field_key(&p->typed, k);
+}
+
+static void paste(struct app *a, void *state, const char *text, size_t n)
+{
+	struct approve *p = state;
+
+	if (p->confirming)
+		app_error(a, "type the confirmation; it cannot be pasted");
+	else
+		field_paste(&p->why, text, n);
+}
+
+static void status(struct app *a, void *state, struct buf *out)
+{
+	const struct approve *p = state;
+	const char *why = is_outdated(a) ? outdated : missing(p);
+	char k[32];
+
+	keymap_key(&a->keymap, DO_CONFIRM, k, sizeof k);
+	if (why)
+		buf_adds(out, why);
+	else
+		buf_addf(out, "%s approves plan %.8s and applies it now", k, p->plan);
+}
+
+const struct page_class page_approve = {
+	.name = "approve",
+	.contexts = IN_DIALOG | IN_APPROVE,
+	.open = open_approve,
+	.close = close_approve,
+	.draw = draw_approve,
+	.act = act,
+	.key = key,
+	.paste = paste,
+	.status = status,
+};

@@ -1,0 +1,95 @@
+/* The page on which a class is promoted, and the key that stops all automatic changes. */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "ui/app/app.h"
+#include "ui/rows/auto.h"
+#include "ui/widget/text.h"
+
+struct class_page {
+	char *name;
+	struct strs lines;
+	struct text text;
+};
+
+static void refresh(struct app *a, void *state)
+{
+	struct class_page *p = state;
+
+	strs_finish(&p->lines);
+	auto_read_page(&p->lines, a->reader, p->name);
+}
+
+static void *open_class(struct app *a, const struct subject *s)
+{
+	struct class_page *p = xcalloc(1, sizeof *p);
+
+	p->name = xstrdup(s->name);
+	text_init(&p->text, &a->now, 0);
+	refresh(a, p);
+	return p;
+}
+
+static void close_class(void *state)
+{
+	CLEANUP_FREE struct class_page *p = state;
+
+	free(p->name);
+	strs_finish(&p->lines);
+	text_finish(&p->text);
+}
+
+static void draw_class(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct class_page *p = state;
+
+	(void)a;
+	text_clear(&p->text);
+	p->text.wrap = text_wrap_in(at);
+	for (size_t i = 0; i < p->lines.n; i++) {
+		text_addf(&p->text, AS_DIM, " %.*s", AUTO_LABEL_WIDTH - 1, p->lines.v[i]);
+		text_column(&p->text, AUTO_LABEL_WIDTH + 1, i ? AS_TEXT : AS_STRONG,
+			auto_value(p->lines.v[i]));
+	}
+	text_column(&p->text, 1, AS_DIM,
+		"A promotion is a proposal to change policy.yml. If you approve it, the server "
+		"takes this step without asking, for 90 days at most.");
+	text_draw_framed(
+		&p->text, d, at, &(struct frame){.title = p->name, .right = "", .focus = true});
+}
+
+static void on_proposed(struct app *a, void *state, const struct doc *result, const struct err *e)
+{
+	if (e)
+		app_error(a, "promote: %s", e->msg);
+	else if (app_top(a)->state == state)
+		app_open(a, &page_review,
+			&(struct subject){.proposal = doc_get_str(result, "id", "")});
+}
+
+static bool act(struct app *a, void *state, enum action_id action)
+{
+	struct class_page *p = state;
+	struct doc *args;
+
+	if (action != DO_PROMOTE)
+		return text_act(&p->text, action);
+	args = doc_new_map();
+	doc_set_str(args, "id", p->name);
+	app_request(a, REQUEST_PROMOTE, args, NULL, on_proposed);
+	return true;
+}
+
+const struct page_class page_auto = {
+	.name = "promotion",
+	.contexts = IN_TEXT | IN_CLASS,
+	.open = open_class,
+	.close = close_class,
+	.draw = draw_class,
+	.act = act,
+	.refresh = refresh,
+};

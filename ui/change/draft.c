@@ -1,0 +1,122 @@
+#include "config.h"
+
+#include "ui/change/draft.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "estate/proposal.h"
+
+static const struct place {
+	const char *kind, *folder, *suffix;
+} places[] = {{"reference", "refs/", ""}, {"runbook", "runbooks/", ".md"},
+	{"memory", "memory/", ".md"}, {"policy", "", ""}, {"fleet", "", ""}};
+
+static const struct place *place_of(const char *kind)
+{
+	for (size_t i = 0; i < sizeof places / sizeof *places; i++)
+		if (str_eq(places[i].kind, kind))
+			return &places[i];
+	return NULL;
+}
+
+bool draft_is_possible(const char *kind)
+{
+	return place_of(kind);
+}
+
+/* A host may have chosen the name, and editors give a meaning to many characters in one. */
+static char *plain_name(const char *path)
+{
+	char *name = xasprintf("copy-%.200s", path_base(path));
+
+	for (char *c = name; *c; c++)
+		if (!strchr("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-", *c))
+			*c = '_';
+	return name;
+}
+
+int draft_init(struct draft *d, const char *kind, const char *name, const char *text, struct err *e)
+{
+	const struct place *p = place_of(kind);
+	const char *tmp = getenv("TMPDIR");
+	CLEANUP_FREE char *dir = xasprintf(
+				  "%s/opsdeck-edit.XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp"),
+			  *plain = NULL;
+	int rc;
+
+	*d = (struct draft){
+		.path = xasprintf("%s%s%s", p->folder, name, p->suffix), .base = xstrdup(text)};
+	plain = plain_name(d->path);
+	if (mkdtemp(dir)) {
+		d->file = path_join(dir, plain);
+		rc = file_write(d->file, text, strlen(text), 0600, e);
+	} else {
+		rc = err_sys(e, errno, "%s", dir);
+	}
+	return rc;
+}
+
+void draft_finish(struct draft *d)
+{
+	CLEANUP_FREE char *dir = d->file && !d->keep ? path_dir(d->file) : NULL;
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct err e;
+
+	if (dir && dir_list(&names, dir, &e) == 0) { /* editors leave backups */
+		for (size_t i = 0; i < names.n; i++) {
+			CLEANUP_FREE char *file = path_join(dir, names.v[i]);
+
+			unlink(file);
+		}
+		rmdir(dir);
+	}
+	free(d->path);
+	free(d->file);
+	free(d->base);
+	*d = (struct draft){0};
+}
+
+void draft_editor(struct strs *argv, const struct draft *d)
+{
+	const char *editor = getenv(str_empty(getenv("VISUAL")) ? "EDITOR" : "VISUAL");
+
+	if (str_empty(editor))
+		editor = file_exists("/usr/bin/editor") ? "/usr/bin/editor" : "vi";
+	strs_split(argv, "/bin/sh -c", ' ');
+	strs_addf(argv, "trap : INT QUIT; %s \"$1\"", editor); /* it may have options */
+	strs_add(argv, "editor");
+	strs_add(argv, d->file);
+}
+
+static struct doc *new_proposal(const char *path, const struct buf *text)
+{
+	struct doc *proposal = doc_new_map(), *steps = doc_new_list(), *step = doc_new_map();
+	CLEANUP_FREE char *title = xasprintf("Edit %.*s", PROPOSAL_TITLE_MAX - 5, path);
+	CLEANUP(buf_finish) struct buf encoded = {0};
+
+	base64_encode(&encoded, buf_str(text), text->len);
+	doc_set_str(step, "reference", path);
+	doc_set_str(step, "content_base64", buf_str(&encoded));
+	doc_push(steps, step);
+	doc_set_str(proposal, "title", title);
+	doc_set_str(proposal, "rationale", "Edited by hand in the cockpit.");
+	doc_set(proposal, "steps", steps);
+	return proposal;
+}
+
+int draft_proposal(struct doc **out, struct draft *d, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	int rc = file_read(&text, d->file, PROPOSAL_CONTENT_MAX, e);
+
+	d->keep = rc || text.len != strlen(d->base) || !str_eq(buf_str(&text), d->base);
+	*out = rc == 0 && d->keep ? new_proposal(d->path, &text) : NULL;
+	return rc;
+}

@@ -1,0 +1,33 @@
+/* A private copy of a file of the ops repo, for an editor. Knows neither the store nor git. */
+#ifndef OPSDECK_UI_CHANGE_DRAFT_H
+#define OPSDECK_UI_CHANGE_DRAFT_H
+
+#include <stdbool.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "base/strs.h"
+
+struct doc;
+
+struct draft {
+	char *path; /* in the ops repo */
+	char *file; /* the copy */
+	char *base; /* the accepted text that it is compared with */
+	bool keep;  /* the copy holds work that is stored nowhere else */
+};
+
+/* True if documents of this kind are files of the ops repo. `kind` may be NULL. */
+bool draft_is_possible(const char *kind);
+/* Write the copy into a new temporary folder. Call draft_finish, also after an error. */
+int draft_init(struct draft *d, const char *kind, const char *name, const char *text,
+	struct err *e) WARN_UNUSED;
+/* Remove the folder, unless d->keep is set. */
+void draft_finish(struct draft *d);
+/* Append the command that opens the copy in $VISUAL, $EDITOR, or the system's editor. */
+void draft_editor(struct strs *argv, const struct draft *d);
+/* Make the proposal that stores the copy; the caller frees it. *out is NULL if nothing has changed.
+ * Sets d->keep. */
+int draft_proposal(struct doc **out, struct draft *d, struct err *e) WARN_UNUSED;
+
+#endif

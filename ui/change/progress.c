@@ -1,0 +1,313 @@
+/* What became of an approved proposal: each step as it runs, the verification and the commit. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "store/read.h"
+#include "ui/app/app.h"
+#include "ui/page/detail.h"
+#include "ui/widget/doctext.h"
+
+struct progress {
+	struct subject about;
+	struct step_run *runs;
+	size_t run_count;
+	char *error;	      /* the server's answer to the last request, if it failed */
+	bool waiting;	      /* for the answer to the approval */
+	struct doc *decision; /* the store's record of the approval, or NULL */
+	struct doc *outcome;  /* and of what was done */
+	struct text text;
+};
+
+static struct doc *read_column(const char *json)
+{
+	struct doc *d;
+
+	return json && json_read(&d, json, strlen(json), "the store", NULL) == 0 ? d : NULL;
+}
+
+static void refresh(struct app *a, void *state)
+{
+	struct progress *p = state;
+	struct proposal_row row = {0};
+	struct err e;
+
+	step_runs_free(p->runs, p->run_count);
+	p->runs = NULL;
+	p->run_count = 0;
+	doc_free(p->decision);
+	doc_free(p->outcome);
+	p->decision = p->outcome = NULL;
+	if (!a->reader)
+		return;
+	if (reader_step_runs(a->reader, p->about.proposal, &p->runs, &p->run_count, &e) < 0)
+		p->run_count = 0;
+	if (reader_proposal(a->reader, p->about.proposal, &row, &e) < 0)
+		return;
+	p->decision = read_column(row.decision);
+	p->outcome = read_column(row.outcome);
+	proposal_row_finish(&row);
+}
+
+static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct progress *p = state;
+
+	(void)result;
+	p->waiting = false;
+	if (error)
+		p->error = xstrdup(error->msg);
+	else
+		refresh(a, p);
+}
+
+/* A step began or ended: it is already in the store. */
+static void on_progress(struct app *a, void *state, const struct doc *progress)
+{
+	(void)progress;
+	refresh(a, state);
+}
+
+static void *open_progress(struct app *a, const struct subject *subject)
+{
+	struct progress *p = xcalloc(1, sizeof *p);
+	struct doc *args = a->approval;
+
+	subject_copy(&p->about, subject);
+	text_init(&p->text, &a->now, 0);
+	app_top(a)->state = p; /* the answer may come at once */
+	refresh(a, p);
+	a->approval = NULL;
+	if (args) {
+		p->waiting = true;
+		app_request(a, REQUEST_APPROVE, args, on_progress, on_answer);
+	}
+	return p;
+}
+
+static void close_progress(void *state)
+{
+	CLEANUP_FREE struct progress *p = state;
+
+	subject_finish(&p->about);
+	step_runs_free(p->runs, p->run_count);
+	doc_free(p->decision);
+	doc_free(p->outcome);
+	free(p->error);
+	text_finish(&p->text);
+}
+
+static enum finding_state run_state(const struct step_run *r)
+{
+	if (str_eq(r->state, "ok"))
+		return FINDING_OK;
+	if (str_eq(r->state, "failed"))
+		return FINDING_CRIT;
+	return str_eq(r->state, "running") ? FINDING_DRIFT : FINDING_UNKNOWN;
+}
+
+static void add_run(struct text *t, const struct step_run *r)
+{
+	enum finding_state st = run_state(r);
+	char took[32] = "";
+
+	if (r->ended_ms)
+		snprintf(took, sizeof took, "%lld ms", (long long)(r->ended_ms - r->started_ms));
+	text_addf(t, state_role(st), " %s ",
+		st == FINDING_DRIFT ? "▸" : finding_state_sign(st, false));
+	text_addf(t, AS_DIM, "%-7s", r->phase ? r->phase : "");
+	t->indent = 10;
+	text_words(t, AS_TEXT, r->host ? r->host : "the ops repo");
+	text_words(t, AS_TEXT, ": ");
+	text_words(t, AS_TEXT, r->title ? r->title : "");
+	text_addf(t, AS_DIM, "  %s %s", r->state ? r->state : "", took);
+	if (st == FINDING_CRIT)
+		text_addf(t, AS_CRIT, "  exit %d", r->exit_status);
+	text_break(t);
+	t->indent = 0;
+	if (str_empty(r->output))
+		return;
+	t->indent = 10;
+	doctext_plain(t, r->output, strlen(r->output));
+	t->indent = 0;
+}
+
+static enum role_id outcome_role(enum proposal_state s)
+{
+	switch (s) {
+	case PROPOSAL_COMMITTED:
+	case PROPOSAL_VERIFIED:
+		return AS_OK;
+	case PROPOSAL_FAILED:
+	case PROPOSAL_HELD:
+	case PROPOSAL_INTERRUPTED:
+	case PROPOSAL_UNCOMMITTED:
+		return AS_CRIT;
+	case PROPOSAL_OUTDATED:
+	case PROPOSAL_ROLLED_BACK:
+	case PROPOSAL_PARTIAL:
+	case PROPOSAL_RECONCILED:
+		return AS_WARN;
+	case PROPOSAL_PROPOSED:
+	case PROPOSAL_APPROVED:
+	case PROPOSAL_APPLYING:
+	case PROPOSAL_APPLIED:
+	case PROPOSAL_WAVE_DONE:
+	case PROPOSAL_REJECTED:
+	case PROPOSAL_WITHDRAWN:
+	case PROPOSAL_EXPIRED:
+	case PROPOSAL_STATE_COUNT:
+		break;
+	}
+	return AS_STRONG;
+}
+
+/* An error counts unless there is a commit: a restarted server finishes what it was doing. */
+static bool has_failed(const struct progress *p, const struct snap_proposal *s)
+{
+	return p->error && !(s && s->commit);
+}
+
+static void add_hosts(struct text *t, const struct doc *hosts)
+{
+	for (size_t i = 0; i < doc_len(hosts); i++) {
+		const char *host = doc_key(hosts, i);
+		CLEANUP_FREE char *line = xasprintf("%s: %s", host, doc_get_str(hosts, host, "?"));
+
+		detail_pair(t, i ? "" : "hosts", AS_TEXT, line);
+	}
+}
+
+static void add_outcome(struct progress *p, const struct snap_proposal *s)
+{
+	struct text *t = &p->text;
+	const char *why = doc_get_str(p->decision, "rationale", NULL);
+	char text[128];
+
+	if (has_failed(p, s))
+		detail_pair(t, "error", AS_CRIT, p->error);
+	if (s) {
+		detail_pair(t, "state", outcome_role(s->state), proposal_state_name(s->state));
+		if (s->note)
+			detail_pair(t, "note", AS_WARN, s->note);
+	}
+	add_hosts(t, doc_get(p->outcome, "hosts"));
+	if (s && s->commit) {
+		detail_pair(t, "commit", AS_OK, s->commit);
+		detail_pair(t, "", AS_DIM, "press ⏎ to open it");
+	}
+	if (p->decision) {
+		snprintf(text, sizeof text, "%s by %s", doc_get_str(p->decision, "verdict", ""),
+			doc_get_str(p->decision, "by", "?"));
+		detail_pair(t, "decided", AS_TEXT, text);
+	}
+	if (why)
+		detail_pair(t, "why", AS_TEXT, why);
+	if (s && s->plan)
+		detail_pair(t, "plan", AS_DIM, s->plan);
+}
+
+static void draw_progress(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct progress *p = state;
+	const struct snap_proposal *s = snapshot_proposal(a->snap, p->about.proposal);
+	char title[200], right[64];
+	struct frame f = {.title = title, .right = right, .focus = true};
+	struct text *t = &p->text;
+
+	text_clear(t);
+	t->wrap = text_wrap_in(at);
+	add_outcome(p, s);
+	text_break(t);
+	for (size_t i = 0; i < p->run_count; i++)
+		add_run(t, &p->runs[i]);
+	if (!p->run_count)
+		text_add(t, AS_DIM,
+			p->waiting ? " checking that nothing has changed since the review ..."
+				   : " no step was run");
+	snprintf(title, sizeof title, "%s  %s", p->about.proposal, s && s->title ? s->title : "");
+	snprintf(right, sizeof right, "%s", s ? proposal_state_name(s->state) : "");
+	text_draw_framed(t, d, at, &f);
+}
+
+static bool act(struct app *a, void *state, enum action_id action)
+{
+	struct progress *p = state;
+	const struct snap_proposal *s = snapshot_proposal(a->snap, p->about.proposal);
+	struct doc *args;
+
+	switch ((int)action) {
+	case DO_OPEN:
+		if (s && s->commit)
+			app_open(a, &page_commit,
+				&(struct subject){.kind = "commit", .name = s->commit});
+		return true;
+	case DO_REVIEW: /* an outdated proposal must be read again */
+		app_open(a, &page_review, &p->about);
+		return true;
+	case DO_COMMIT_AGAIN:
+		if (!app_offers(a, action))
+			return false; /* the app says why */
+		args = doc_new_map();
+		doc_set_str(args, "id", p->about.proposal);
+		free(p->error);
+		p->error = NULL;
+		app_request(a, REQUEST_COMMIT, args, NULL, on_answer);
+		return true;
+	case DO_RECONCILE:
+		if (!app_offers(a, action))
+			return false;
+		app_open(a, &page_reason,
+			&(struct subject){.kind = "reconcile", .proposal = p->about.proposal});
+		return true;
+	default:
+		return text_act(&p->text, action);
+	}
+}
+
+static const struct subject *subject_of(void *state)
+{
+	return &((struct progress *)state)->about;
+}
+
+static void crumb(void *state, struct buf *out)
+{
+	buf_adds(out, ((const struct progress *)state)->about.proposal);
+}
+
+static void status(struct app *a, void *state, struct buf *out)
+{
+	const struct progress *p = state;
+	const struct snap_proposal *s = snapshot_proposal(a->snap, p->about.proposal);
+
+	if (p->waiting)
+		buf_adds(out, "running; you can leave this view");
+	else if (s && s->commit)
+		buf_addf(out, "committed as %.7s; press ⏎ to open it", s->commit);
+	else if (s && (s->state == PROPOSAL_HELD || s->state == PROPOSAL_INTERRUPTED))
+		buf_adds(out, "check the host, then press C to close this with a reason");
+	else if (s && s->unrecorded)
+		buf_adds(out, "press c to retry the commit");
+	else if (s && s->state == PROPOSAL_OUTDATED)
+		buf_adds(out, "something has changed since the review: press a to read it again");
+}
+
+const struct page_class page_progress = {
+	.name = "progress",
+	.contexts = IN_TEXT | IN_PROPOSAL,
+	.open = open_progress,
+	.close = close_progress,
+	.draw = draw_progress,
+	.act = act,
+	.refresh = refresh,
+	.subject = subject_of,
+	.crumb = crumb,
+	.status = status,
+};

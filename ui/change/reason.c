@@ -1,0 +1,217 @@
+/* A dialog that asks for a reason or a question, and sends a request with it. */
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "ui/app/app.h"
+#include "ui/page/detail.h"
+#include "ui/page/runbook_pane.h"
+
+/* subject.kind selects one of these. */
+static const struct reason_kind {
+	const char *name;
+	enum request request;
+	const char *question;
+	const char *field; /* the request's name for the reason */
+	const char *done;
+	bool optional; /* the text may be empty */
+} kinds[] = {
+	{"reject", REQUEST_REJECT, "Why not? The proposer gets this answer:", "reason", "rejected",
+		false},
+	{"ask", REQUEST_ASK,
+		"Your question for the agent (none: what is the cause, and what to do?)",
+		"question", "asked: the answer will be shown with the finding", true},
+	{"reconcile", REQUEST_RECONCILE, "What did you find on the host, and what did you do?",
+		"reason", "closed", false},
+	{"adopt", REQUEST_ADOPT, "Why is the live state right? (for the commit message)",
+		"rationale", "adopted and committed", false},
+	{"unfreeze", REQUEST_FREEZE, "Why may changes be applied again?", "reason",
+		"changes can be applied again", false},
+	{"freeze", REQUEST_FREEZE,
+		"Stop all changes, and undo one that is running? Reason (optional):", "reason",
+		"nothing is applied until you press the same key again", true},
+	{"stop-auto", REQUEST_STOP_AUTO,
+		"End all automatic changes until each is promoted again? Reason (optional):",
+		"reason", "nothing runs automatically until it is promoted again", true},
+};
+
+struct reason {
+	struct subject about; /* for adopt, name is the hash of the changes that were shown */
+	const struct reason_kind *kind;
+	struct field why;
+	struct runbook_pane runbook; /* for adopt: not drawn, but its ticks are sent */
+	bool keep;		     /* for reject: also commit the reason as a note */
+	bool sent;
+};
+
+static void *open_reason(struct app *a, const struct subject *subject)
+{
+	struct reason *p = xcalloc(1, sizeof *p);
+
+	subject_copy(&p->about, subject);
+	p->kind = &kinds[0];
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+		if (str_eq(kinds[i].name, subject->kind))
+			p->kind = &kinds[i];
+	}
+	if (p->kind->request == REQUEST_ADOPT && subject->check) {
+		const struct snap_check *c = snapshot_check(a->snap, subject->check);
+
+		runbook_pane_load(&p->runbook, a, c ? c->runbook : NULL, subject);
+	}
+	p->why.many = true;
+	app_discard_input(a);
+	return p;
+}
+
+static void close_reason(void *state)
+{
+	CLEANUP_FREE struct reason *p = state;
+
+	subject_finish(&p->about);
+	field_finish(&p->why);
+	runbook_pane_finish(&p->runbook);
+}
+
+/* Name the hosts above the dialog, and take those lines off *at. */
+static void draw_hosts(const char *hosts, struct draw *d, struct rect *at)
+{
+	CLEANUP(text_finish) struct text t = {0};
+
+	text_init(&t, d->c, text_wrap_in(*at));
+	detail_hosts(&t, hosts);
+	text_draw_framed(&t, d, rect_cut_bottom(at, (int)t.line_count + 2),
+		&(struct frame){.title = "Targets"});
+}
+
+static void draw_reason(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct reason *p = state;
+	const char *about = p->about.proposal ? p->about.proposal : p->about.check;
+	char title[128], text[96], key[32];
+	struct frame f = {.title = title, .focus = true};
+	struct rect in = rect_cut_bottom(&at, at.h > 12 ? 10 : at.h);
+	struct open_page *below = a->page_count > 1 ? &a->pages[a->page_count - 2] : NULL;
+
+	if (p->about.hosts && at.h > 2)
+		draw_hosts(p->about.hosts, d, &at);
+	if (below && at.h > 3)
+		below->class->draw(a, below->state, d, at);
+	snprintf(title, sizeof title, "%s %s", p->kind->name, about ? about : "");
+	in = frame_draw(d->c, in, &f);
+	canvas_fit(d->c, in.x + 1, in.y, in.x + in.w, AS_STRONG, p->kind->question);
+	d->c->cursor_x = -1;
+	field_draw(&p->why, d->c,
+		(struct rect){in.x + 1, in.y + 1, in.w - 2, in.h > 4 ? in.h - 3 : 1}, true);
+	if (p->kind->request == REQUEST_REJECT && in.h > 3) {
+		keymap_key(&a->keymap, DO_KEEP_NOTE, key, sizeof key);
+		snprintf(text, sizeof text, "[%c] also keep it as a note in memory/ (%s)",
+			p->keep ? 'x' : ' ', key);
+		canvas_fit(d->c, in.x + 1, in.y + in.h - 2, in.x + in.w, AS_TEXT, text);
+	}
+	keymap_key(&a->keymap, DO_CONFIRM, key, sizeof key);
+	snprintf(text, sizeof text, p->sent ? "sending ..." : "%s: send   esc: cancel", key);
+	canvas_fit(d->c, in.x + 1, in.y + in.h - 1, in.x + in.w, AS_DIM, text);
+}
+
+static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct reason *p = state;
+	bool has_page = p->kind->request != REQUEST_FREEZE && p->kind->request != REQUEST_ASK &&
+			p->kind->request != REQUEST_STOP_AUTO;
+	const char *commit;
+
+	if (error) {
+		p->sent = false;
+		app_error(a, "%s: %s", p->kind->name, error->msg);
+		return;
+	}
+	ticks_spend(&a->ticks, p->runbook.name, &p->runbook.scope, NULL);
+	commit = doc_get_str(result, "commit", NULL);
+	app_info(a, "%s%s%s%s%.7s", p->about.proposal ? p->about.proposal : "",
+		p->about.proposal ? " " : "", p->kind->done, commit ? " as " : "",
+		commit ? commit : "");
+	app_back(a); /* this dialog, and p with it */
+	if (has_page) {
+		app_back(a); /* the page that opened it */
+		app_unmark(a);
+	}
+}
+
+static void send_reason(struct app *a, struct reason *p)
+{
+	const char *why = field_text(&p->why);
+	struct doc *args;
+
+	if (p->sent)
+		return;
+	if (!p->kind->optional && strspn(why, " \n") == strlen(why)) {
+		app_error(a, "write a reason first");
+		return;
+	}
+	args = doc_new_map();
+	if (p->about.proposal)
+		doc_set_str(args, "id", p->about.proposal);
+	if (p->kind->request == REQUEST_ADOPT)
+		doc_set_str(args, "shown", p->about.name);
+	if (str_eq(p->kind->name, "unfreeze"))
+		doc_set_bool(args, "off", true);
+	if (p->kind->request == REQUEST_ASK) {
+		doc_set_str(args, "host", p->about.host);
+		doc_set_str(args, "check", p->about.check);
+	}
+	if (p->keep)
+		doc_set_bool(args, "note", true);
+	if (*why)
+		doc_set_str(args, p->kind->field, why);
+	runbook_pane_ticked(&p->runbook, a, args);
+	p->sent = true;
+	app_request(a, p->kind->request, args, NULL, on_answer);
+}
+
+static bool act(struct app *a, void *state, enum action_id action)
+{
+	struct reason *p = state;
+
+	if (action == DO_CONFIRM)
+		send_reason(a, p);
+	else if (action == DO_KEEP_NOTE && p->kind->request == REQUEST_REJECT)
+		p->keep = !p->keep;
+	else
+		return false;
+	return true;
+}
+
+static bool key(struct app *a, void *state, int32_t k)
+{
+	(void)a;
+	return field_key(&((struct reason *)state)->why, k);
+}
+
+static void paste(struct app *a, void *state, const char *text, size_t n)
+{
+	(void)a;
+	field_paste(&((struct reason *)state)->why, text, n);
+}
+
+static void crumb(void *state, struct buf *out)
+{
+	buf_adds(out, ((const struct reason *)state)->kind->name);
+}
+
+const struct page_class page_reason = {
+	.name = "reason",
+	.contexts = IN_DIALOG,
+	.open = open_reason,
+	.close = close_reason,
+	.draw = draw_reason,
+	.act = act,
+	.key = key,
+	.paste = paste,
+	.crumb = crumb,
+};

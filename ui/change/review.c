@@ -1,0 +1,466 @@
+#include "config.h"
+
+#include "ui/change/review.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "estate/view.h"
+#include "store/read.h"
+#include "ui/app/app.h"
+#include "ui/page/detail.h"
+#include "ui/widget/difftext.h"
+#include "ui/widget/doctext.h"
+
+#define WIDE 120 /* columns from which the runbook is shown beside the change */
+#define VALUE_COLUMN 11
+
+/* ---- getting the review ---- */
+
+static void clear(struct review *r)
+{
+	char **strings[] = {&r->why, &r->plan, &r->rationale, &r->runbook, &r->confirm, &r->reason};
+
+	view_finish(&r->view);
+	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++) {
+		free(*strings[i]);
+		*strings[i] = NULL;
+	}
+	r->text.end_seen = false;
+	r->fresh = r->sides = false;
+	r->split.wrap = 0;
+}
+
+static void fail(struct review *r, const char *why)
+{
+	clear(r);
+	r->state = REVIEW_FAILED;
+	r->why = xstrdup(why);
+}
+
+static void read_verdict(struct review *r, const struct doc *v)
+{
+	r->confirm = xstrdup(doc_get_str(v, "confirm", NULL));
+	r->reason = xstrdup(doc_get_str(v, "reason", NULL));
+	if (!action_parse(doc_get_str(v, "action", ""), &r->action))
+		r->action = ACTION_FORBID;
+}
+
+static void load_runbook(struct app *a, struct review *r)
+{
+	runbook_pane_load(&r->beside, a, r->runbook, &r->about);
+}
+
+/* Show the last review in the store, for reading only; `why` there is no fresh one. */
+static void show_stored(struct app *a, struct review *r, const char *why)
+{
+	struct proposal_row row = {0};
+	CLEANUP(doc_freep) struct doc *view = NULL, *verdict = NULL;
+	struct err e = {0};
+
+	clear(r);
+	if (!a->reader || reader_proposal(a->reader, r->about.proposal, &row, &e) < 0) {
+		fail(r, e.msg[0] ? e.msg : "the store does not exist yet");
+		return;
+	}
+	r->state = REVIEW_STORED;
+	r->why = xstrdup(why);
+	r->rationale = xstrdup(row.rationale);
+	r->runbook = xstrdup(row.p.runbook);
+	r->plan = xstrdup(row.p.plan);
+	r->at = row.p.state;
+	if (row.view && json_read(&view, row.view, strlen(row.view), "view", &e) == 0 &&
+		view_from_doc(&r->view, view, &e) < 0)
+		view_finish(&r->view);
+	if (row.verdict &&
+		json_read(&verdict, row.verdict, strlen(row.verdict), "verdict", &e) == 0)
+		read_verdict(r, verdict);
+	load_runbook(a, r);
+	proposal_row_finish(&row);
+}
+
+static void on_review(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct review *r = state;
+	struct err e;
+
+	if (error) {
+		show_stored(a, r, error->msg);
+		if (!r->view.line_count)
+			fail(r, error->msg);
+		return;
+	}
+	clear(r);
+	if (view_from_doc(&r->view, doc_get(result, "view"), &e) < 0) {
+		fail(r, e.msg);
+		return;
+	}
+	view_hash(r->shown, &r->view);
+	if (!str_eq(r->shown, doc_get_str(result, "shown", ""))) {
+		fail(r, "the server's text does not match its hash; it cannot be approved");
+		return;
+	}
+	r->plan = xstrdup(doc_get_str(result, "plan", ""));
+	r->rationale = xstrdup(doc_get_str(result, "rationale", ""));
+	r->runbook = xstrdup(doc_get_str(result, "runbook", NULL));
+	read_verdict(r, doc_get(result, "verdict"));
+	load_runbook(a, r);
+	r->changed = false;
+	if (!proposal_state_parse(doc_get_str(result, "state", ""), &r->at))
+		r->at = PROPOSAL_PROPOSED;
+	r->state = REVIEW_SHOWN;
+}
+
+static void request_review(struct app *a, struct review *r)
+{
+	const char *why = app_forbidden(a, DO_REVIEW);
+	struct doc *args;
+
+	r->postponed = why;
+	if (why) {
+		show_stored(a, r, why);
+		return;
+	}
+	args = doc_new_map();
+	doc_set_str(args, "id", r->about.proposal);
+	r->state = REVIEW_ASKING;
+	r->sides = false;
+	app_request(a, REQUEST_REVIEW, args, NULL, on_review);
+}
+
+static void *open_review(struct app *a, const struct subject *subject)
+{
+	struct review *r = xcalloc(1, sizeof *r);
+
+	subject_copy(&r->about, subject);
+	text_init(&r->text, &a->now, 0);
+	text_init(&r->split, &a->now, 0);
+	app_top(a)->state = r; /* the answer may come at once */
+	request_review(a, r);
+	return r;
+}
+
+static void close_review(void *state)
+{
+	CLEANUP_FREE struct review *r = state;
+
+	clear(r);
+	subject_finish(&r->about);
+	text_finish(&r->text);
+	text_finish(&r->split);
+	runbook_pane_finish(&r->beside);
+}
+
+static void refresh(struct app *a, void *state)
+{
+	struct review *r = state;
+	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
+	const char *why = app_forbidden(a, DO_REVIEW);
+
+	if (p && r->state == REVIEW_SHOWN && p->state != r->at)
+		r->changed = true;
+	if (r->state == REVIEW_STORED) {
+		bool sides = r->sides;
+
+		show_stored(a, r, why ? why : "");
+		r->sides = sides && r->view.line_count;
+	} else {
+		load_runbook(a, r);
+	}
+}
+
+/* ---- its text ---- */
+
+/* A line "policy TAB typed, rule 7": the name in one column, the value in the next. */
+static void add_pair(struct text *t, const char *line)
+{
+	const char *tab = strchr(line, '\t');
+
+	if (!tab) {
+		text_addf(t, AS_TEXT, " %s\n", line);
+		return;
+	}
+	text_add(t, AS_TEXT, " ");
+	text_addn(t, AS_DIM, line, (size_t)(tab - line));
+	text_add(t, AS_DIM, " ");
+	text_column(t, VALUE_COLUMN, AS_TEXT, tab + 1);
+}
+
+static void add_line(struct text *t, const struct view_line *l)
+{
+	static const enum role_id roles[VIEW_KIND_COUNT] = {[VIEW_TITLE] = AS_STRONG,
+		[VIEW_HEAD] = AS_HEAD,
+		[VIEW_NOTE] = AS_DIM,
+		[VIEW_TEXT] = AS_TEXT,
+		[VIEW_WARN] = AS_WARN,
+		[VIEW_END] = AS_DIM};
+	int indent = l->kind == VIEW_TEXT || l->kind == VIEW_NOTE ? 3 : 1;
+
+	if (l->kind == VIEW_HEAD) {
+		text_break(t);
+		text_last(t)->mark = true;
+		text_add(t, AS_HEAD, "── ");
+	} else {
+		text_to(t, indent);
+	}
+	t->indent = indent;
+	text_words(t, roles[l->kind], l->text ? l->text : "");
+	text_last(t)->end = l->kind == VIEW_END;
+	text_break(t);
+	t->indent = 0;
+}
+
+static bool is_diff(const struct view_line *l)
+{
+	return l->kind == VIEW_SAME || l->kind == VIEW_REMOVED || l->kind == VIEW_ADDED;
+}
+
+static void build_view(struct text *t, const struct view *v, bool sides)
+{
+	for (size_t i = 0; i < v->line_count;) {
+		size_t end = i;
+
+		while (end < v->line_count && is_diff(&v->lines[end]))
+			end++;
+		if (end > i) {
+			difftext_view(t, v->lines + i, end - i, sides);
+			i = end;
+			if (i < v->line_count && v->lines[i].kind == VIEW_KEY)
+				text_break(t);
+		} else if (v->lines[i].kind == VIEW_KEY) {
+			add_pair(t, v->lines[i++].text);
+		} else {
+			add_line(t, &v->lines[i++]);
+		}
+	}
+}
+
+/* While there is no review: say why, and show what the snapshot knows of the proposal. */
+static void build_summary(struct app *a, struct review *r, struct draw *d)
+{
+	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
+	bool asking = r->state == REVIEW_ASKING;
+
+	text_add(&r->text, AS_TEXT, " ");
+	r->text.indent = 1;
+	text_words(&r->text, asking ? AS_DIM : AS_CRIT,
+		asking ? "reading the files on the hosts ..." : r->why);
+	text_break(&r->text);
+	r->text.indent = 0;
+	text_break(&r->text);
+	if (p)
+		detail_proposal(&r->text, d, p);
+}
+
+static void build(struct app *a, struct review *r, struct draw *d, int wrap)
+{
+	bool has_view = r->state == REVIEW_SHOWN || r->state == REVIEW_STORED;
+
+	if (r->sides && r->split.wrap != wrap) {
+		text_clear(&r->split);
+		r->split.wrap = wrap;
+		build_view(&r->split, &r->view, true);
+	}
+	if (r->sides || (has_view && r->fresh && r->text.wrap == wrap))
+		return;
+	text_clear(&r->text);
+	r->text.wrap = wrap;
+	r->fresh = has_view;
+	if (r->state == REVIEW_STORED && !r->view.line_count) {
+		text_add(&r->text, AS_DIM,
+			proposal_state_is_final(r->at)
+				? " closed long ago: its text is no longer stored\n"
+				: " not reviewed yet: an operator must open it first\n");
+	} else if (has_view) {
+		build_view(&r->text, &r->view, false);
+	} else {
+		build_summary(a, r, d);
+	}
+}
+
+/* ---- the page ---- */
+
+/* True if reading it again would help. */
+static bool is_outdated(const struct review *r)
+{
+	return r->changed || r->state == REVIEW_FAILED;
+}
+
+void review_draw_change(struct app *a, struct review *r, struct draw *d, struct rect at, bool focus)
+{
+	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
+	char title[200], right[80];
+	struct frame f = {.title = title, .focus = focus};
+
+	build(a, r, d, text_wrap_in(at));
+	snprintf(title, sizeof title, "%s  %s", r->about.proposal, p && p->title ? p->title : "");
+	if (r->plan) {
+		snprintf(right, sizeof right, "plan %.8s", r->plan);
+		f.right = right;
+	}
+	text_draw_framed(r->sides ? &r->split : &r->text, d, at, &f);
+}
+
+void review_show_first_step(struct app *a, struct review *r, struct draw *d, struct rect at)
+{
+	struct text *t = &r->text;
+	size_t head = 0, change, rows = (size_t)at.h - 2;
+
+	build(a, r, d, text_wrap_in(at));
+	while (head < t->line_count && !t->lines[head].mark)
+		head++;
+	for (change = head + 1; change < t->line_count && !t->lines[change].mark;)
+		change++;
+	t->top = change < t->line_count && change - head > rows * 2 / 3 ? change - rows / 3 : head;
+}
+
+/* Ask for the review that was postponed while the cockpit was starting or had no server. Only
+ * the page on top can send a request. */
+static void catch_up(struct app *a, struct review *r)
+{
+	if (app_forbidden(a, DO_REVIEW))
+		r->postponed = r->state != REVIEW_SHOWN;
+	else if (r->postponed && app_top(a)->state == r)
+		request_review(a, r);
+}
+
+static void draw_review(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct review *r = state;
+
+	catch_up(a, r);
+	if (r->beside.source && d->c->w >= WIDE && !r->sides)
+		runbook_pane_draw(&r->beside, a, d, rect_cut_right(&at, at.w / 3), false);
+	d->c->cursor_x = -1;
+	review_draw_change(a, r, d, at, true);
+}
+
+/* Which lines still have to be read; NULL if none. */
+static const char *unread(struct review *r)
+{
+	size_t first, last;
+
+	if (r->text.end_seen)
+		return NULL;
+	if (!text_unseen(&r->text, &first, &last))
+		return "the text has no end";
+	snprintf(r->unread, sizeof r->unread,
+		"read all of it first: press space for %s %zu-%zu of %zu",
+		first == last ? "line" : "lines", first, last, r->text.line_count);
+	return r->unread;
+}
+
+/* Why the change cannot be approved now; NULL if it can. */
+static const char *blocked(struct app *a, struct review *r)
+{
+	const char *why;
+
+	if (r->state != REVIEW_SHOWN)
+		return r->state == REVIEW_ASKING ? "still reading the files on the hosts"
+						 : "this is not a fresh review";
+	if (r->changed)
+		return "it has changed: press a to read it again";
+	if (r->at != PROPOSAL_PROPOSED)
+		return "this proposal does not wait for an approval";
+	if (r->action == ACTION_FORBID)
+		return r->reason ? r->reason : "the policy forbids it";
+	if (r->sides)
+		return "only the unified form can be approved: press D";
+	why = unread(r);
+	if (!why && a->snap->incoming) /* the server would refuse */
+		why = "new commits must be accepted first: press i to see them";
+	return why;
+}
+
+struct review *review_current(struct app *a)
+{
+	for (size_t i = a->page_count; i-- > 0;) {
+		if (a->pages[i].class == &page_review)
+			return a->pages[i].state;
+	}
+	return NULL;
+}
+
+static bool act(struct app *a, void *state, enum action_id action)
+{
+	struct review *r = state;
+	const char *why;
+
+	switch ((int)action) {
+	case DO_APPROVE:
+		why = blocked(a, r);
+		if (why)
+			app_error(a, "approve: %s", why);
+		else
+			app_open(a, &page_approve, &r->about);
+		return true;
+	case DO_REJECT:
+		app_open(a, &page_reason,
+			&(struct subject){.kind = "reject", .proposal = r->about.proposal});
+		return true;
+	case DO_OPEN:
+	case DO_REVIEW:
+		if (action == DO_REVIEW || is_outdated(r))
+			request_review(a, r);
+		return true;
+	case DO_SIDES:
+		r->sides = !r->sides && r->view.line_count;
+		return true;
+	default:
+		return text_act(r->sides ? &r->split : &r->text, action);
+	}
+}
+
+static bool offers(void *state, enum action_id action)
+{
+	const struct review *r = state;
+
+	if (action == DO_APPROVE)
+		return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED &&
+		       !r->sides;
+	return action != DO_REVIEW || is_outdated(r);
+}
+
+static const struct subject *subject_of(void *state)
+{
+	return &((struct review *)state)->about;
+}
+
+static void crumb(void *state, struct buf *out)
+{
+	buf_adds(out, ((const struct review *)state)->about.proposal);
+}
+
+static void status(struct app *a, void *state, struct buf *out)
+{
+	struct review *r = state;
+	const char *why = blocked(a, r);
+
+	if (r->state == REVIEW_STORED)
+		buf_addf(out, "the last review%s%s", r->why[0] ? "; " : "", r->why);
+	else if (why)
+		buf_adds(out, why);
+	else
+		buf_addf(out, "you have read all of it; press A to approve%s",
+			r->action == ACTION_TYPED ? " and type a name to confirm" : "");
+}
+
+const struct page_class page_review = {
+	.name = "review",
+	.contexts = IN_REVIEW | IN_TEXT,
+	.open = open_review,
+	.close = close_review,
+	.draw = draw_review,
+	.act = act,
+	.offers = offers,
+	.refresh = refresh,
+	.subject = subject_of,
+	.crumb = crumb,
+	.status = status,
+};

@@ -1,0 +1,54 @@
+/*
+ * The review of a proposal: the exact text that an approval binds, and how much of it has been on
+ * the screen. The approval dialog takes what it sends from here.
+ */
+#ifndef OPSDECK_UI_CHANGE_REVIEW_H
+#define OPSDECK_UI_CHANGE_REVIEW_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/hash.h"
+#include "model/proposal.h"
+#include "model/view.h"
+#include "ui/list/list.h"
+#include "ui/page/runbook_pane.h"
+
+struct app;
+
+struct review {
+	struct subject about;
+	enum {
+		REVIEW_ASKING, /* waiting for the server */
+		REVIEW_SHOWN,  /* fresh from the server: can be approved */
+		REVIEW_STORED, /* the last review in the store: for reading only */
+		REVIEW_FAILED
+	} state;
+	char *why; /* REVIEW_FAILED: the error; REVIEW_STORED: why there is no fresh review */
+	struct view view;
+	char shown[SHA256_HEX]; /* hash of view, computed here */
+	char *plan, *rationale, *runbook;
+	enum action action;
+	char *confirm; /* ACTION_TYPED: what the operator must type */
+	char *reason;  /* ACTION_FORBID: why */
+	enum proposal_state at;
+	bool changed; /* the proposal has left that state since */
+	bool fresh;   /* text matches view */
+	char unread[80];
+	bool postponed; /* ask the server as soon as that is possible */
+	struct text text;
+	/* Side by side it is another text, so that reading it does not count for the approval. */
+	bool sides;
+	struct text split;
+	struct runbook_pane beside;
+};
+
+/* The review on top, or below a dialog; NULL if there is none. */
+struct review *review_current(struct app *a);
+/* Scroll so that a frame of this size, at least 3 rows high, shows the first changed line. */
+void review_show_first_step(struct app *a, struct review *r, struct draw *d, struct rect at);
+/* Draw the change without the runbook. */
+void review_draw_change(
+	struct app *a, struct review *r, struct draw *d, struct rect at, bool focus);
+
+#endif

@@ -1,0 +1,205 @@
+/* The dialog that proposes the commands of a runbook step, after the operator has edited them. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "ui/app/app.h"
+#include "ui/page/detail.h"
+#include "ui/page/runbook_pane.h"
+
+struct step_dialog {
+	char *runbook, *step;
+	struct strs hosts;
+	struct field commands;
+	char *original; /* the commands as the runbook has them */
+	char *doubted;	/* the commands when a placeholder was last pointed out; or NULL */
+	char *refusal;	/* or NULL */
+	bool sent;
+};
+
+static void *open_dialog(struct app *a, const struct subject *subject)
+{
+	(void)subject;
+	app_discard_input(a);
+	return xcalloc(1, sizeof(struct step_dialog));
+}
+
+static void close_dialog(void *state)
+{
+	CLEANUP_FREE struct step_dialog *p = state;
+
+	free(p->runbook);
+	free(p->step);
+	free(p->original);
+	free(p->doubted);
+	free(p->refusal);
+	strs_finish(&p->hosts);
+	field_finish(&p->commands);
+}
+
+static void draw_dialog(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct step_dialog *p = state;
+	struct rect in = rect_cut_bottom(&at, at.h > 16 ? 8 : at.h / 2);
+	CLEANUP_FREE char *hosts = strs_join(&p->hosts, " ");
+	CLEANUP(text_finish) struct text t = {0};
+
+	(void)a;
+	text_init(&t, d->c, text_wrap_in(at));
+	detail_hosts(&t, hosts);
+	detail_pair(&t, "runbook", AS_TEXT, p->runbook);
+	detail_pair(&t, "step", AS_TEXT, p->step);
+	if (p->refusal)
+		detail_pair(&t, "refused", AS_CRIT, p->refusal);
+	text_draw_framed(&t, d, at, &(struct frame){.title = "Propose a step"});
+	in = frame_draw(d->c, in, &(struct frame){.title = "Commands", .focus = true});
+	d->c->cursor_x = -1;
+	if (in.h > 0)
+		field_draw(&p->commands, d->c, (struct rect){in.x + 1, in.y, in.w - 2, in.h}, true);
+}
+
+static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct step_dialog *p = state;
+
+	if (error) {
+		p->sent = false;
+		free(p->refusal);
+		p->refusal = xstrdup(error->msg);
+		return;
+	}
+	app_back(a);
+	app_open(a, &page_review, &(struct subject){.proposal = doc_get_str(result, "id", "")});
+}
+
+/* Refuse once what seems to have a placeholder left. */
+static int check_filled(struct step_dialog *p, struct err *e)
+{
+	const char *text = field_text(&p->commands);
+	CLEANUP_FREE char *word =
+		str_eq(text, p->doubted) ? NULL : runbook_placeholder(text, p->original);
+
+	if (!word)
+		return 0;
+	free(p->doubted);
+	p->doubted = xstrdup(text);
+	err_set(e, ERR_INPUT, "fill in %s, or confirm again if it is meant literally", word);
+	return -1;
+}
+
+static void propose(struct app *a, struct step_dialog *p)
+{
+	struct doc *steps, *proposal, *args;
+	char *title, *why;
+	struct err e;
+
+	if (check_filled(p, &e) ||
+		runbook_steps(&steps, field_text(&p->commands), &p->hosts, &e) < 0) {
+		on_answer(a, p, NULL, &e);
+		return;
+	}
+	title = xasprintf(
+		"run step %.*s of the runbook %s", (int)strcspn(p->step, "."), p->step, p->runbook);
+	why = xasprintf("The runbook %s, step %s", p->runbook, p->step);
+	proposal = doc_new_map();
+	doc_set_str(proposal, "title", title);
+	doc_set_str(proposal, "rationale", why);
+	doc_set_str(proposal, "runbook", p->runbook);
+	doc_set(proposal, "steps", steps);
+	free(title);
+	free(why);
+	args = doc_new_map();
+	doc_set(args, "proposal", proposal);
+	p->sent = true;
+	app_request(a, REQUEST_PROPOSE, args, NULL, on_answer);
+}
+
+static bool act(struct app *a, void *state, enum action_id action)
+{
+	struct step_dialog *p = state;
+
+	if (action == DO_CONFIRM && !p->sent)
+		propose(a, p);
+	return action == DO_CONFIRM;
+}
+
+static bool key(struct app *a, void *state, int32_t k)
+{
+	(void)a;
+	return field_key(&((struct step_dialog *)state)->commands, k);
+}
+
+static void paste(struct app *a, void *state, const char *text, size_t n)
+{
+	(void)a;
+	field_paste(&((struct step_dialog *)state)->commands, text, n);
+}
+
+static void status(struct app *a, void *state, struct buf *out)
+{
+	const struct step_dialog *p = state;
+
+	(void)a;
+	buf_adds(out,
+		p->sent ? "proposing ..."
+			: "fill in the words in CAPITALS and check the paths; a review follows");
+}
+
+static const struct page_class page_step = {
+	.name = "propose",
+	.contexts = IN_DIALOG,
+	.open = open_dialog,
+	.close = close_dialog,
+	.draw = draw_dialog,
+	.act = act,
+	.key = key,
+	.paste = paste,
+	.status = status,
+};
+
+/* A proposal names programs by their paths. Guess where Debian has the program of a command. */
+static const char *folder_of(const char *command)
+{
+	static const char sbin[] =
+		" auditctl augenrules corosync-cfgtool cupsaccept cupsenable dnsmasq"
+		" ha-manager logrotate lpadmin lvextend mdadm nft nginx nvme pct pvesm qm rndc"
+		" smartctl sshd sysctl ufw unbound-control usermod vgextend visudo zfs zpool ";
+	char name[64];
+
+	if (*command < 'a' || *command > 'z')
+		return "";
+	snprintf(name, sizeof name, " %.*s ", (int)strcspn(command, " "), command);
+	return strstr(sbin, name) ? "/usr/sbin/" : "/usr/bin/";
+}
+
+static void suggest(struct field *f, const char *commands)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	strs_split(&lines, commands, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		buf_addf(&text, "%s%s%s", i ? "\n" : "", folder_of(lines.v[i]), lines.v[i]);
+	f->many = true;
+	field_set(f, buf_str(&text));
+}
+
+void step_open(struct app *a, const struct runbook_pane *pane)
+{
+	const struct runbook_entry *entry = runbook_pane_entry(pane);
+	struct step_dialog *p;
+
+	app_open(a, &page_step, NULL);
+	if (app_top(a)->class != &page_step)
+		return;
+	p = app_top(a)->state;
+	p->runbook = xstrdup(pane->name);
+	p->step = xstrdup(entry->step);
+	p->original = xstrdup(entry->commands);
+	strs_copy(&p->hosts, &pane->hosts);
+	suggest(&p->commands, entry->commands);
+}

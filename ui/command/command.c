@@ -1,0 +1,213 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "ui/app/app.h"
+
+static void do_home(struct app *a, const char *arg)
+{
+	(void)arg;
+	app_home(a);
+}
+
+static void do_adopt(struct app *a, const char *arg)
+{
+	if (app_forbidden(a, DO_ADOPT))
+		app_error(a, "adopt: %s", app_forbidden(a, DO_ADOPT));
+	else
+		app_open(a, &page_adopt, &(struct subject){.hosts = *arg ? arg : NULL});
+}
+
+static void do_host(struct app *a, const char *arg)
+{
+	if (!snapshot_host(a->snap, arg))
+		app_error(a, "fleet.yml has no host \"%s\"", arg);
+	else
+		app_open_host(a, arg);
+}
+
+static void do_policy(struct app *a, const char *arg)
+{
+	(void)arg;
+	app_open(a, &page_doc, &(struct subject){.kind = "policy", .name = "policy.yml"});
+}
+
+static void do_fleet_file(struct app *a, const char *arg)
+{
+	(void)arg;
+	app_open(a, &page_doc, &(struct subject){.kind = "fleet", .name = "fleet.yml"});
+}
+
+static void do_save(struct app *a, const char *arg)
+{
+	if (app_forbidden(a, DO_SAVE))
+		app_error(a, "save: %s", app_forbidden(a, DO_SAVE));
+	else
+		app_save(a, arg);
+}
+
+static const struct command {
+	struct command_row row;
+	void (*run)(struct app *a, const char *arg); /* NULL: do the action instead */
+	enum action_id action;
+} commands[] = {
+	{{"home", "h", "back to the six panes"}, do_home, DO_COUNT},
+	{{"host", "", "HOST: all findings of a host"}, do_host, DO_COUNT},
+	{{"incoming", "in", "new commits that wait to be accepted"}, NULL, DO_INCOMING},
+	{{"policy", "pol", "policy.yml: which changes need which approval"}, do_policy, DO_COUNT},
+	{{"fleet.yml", "", "fleet.yml: the hosts"}, do_fleet_file, DO_COUNT},
+	{{"sweep", "", "check all hosts now"}, NULL, DO_SWEEP},
+	{{"adopt", "", "[HOST]: make the live state the reference"}, do_adopt, DO_COUNT},
+	{{"save", "w", "[text|csv|json|screen]: write this view to a new file"}, do_save, DO_COUNT},
+	{{"help", "?", "all keys and commands"}, NULL, DO_HELP},
+	{{"quit", "q! exit", "quit opsdeck"}, NULL, DO_QUIT},
+};
+
+#define COMMAND_COUNT (sizeof commands / sizeof *commands)
+
+static void run_word(struct app *a, const char *line)
+{
+	size_t n;
+	char *word;
+	const char *arg;
+	const struct rows_source *source;
+
+	n = strcspn(line, " ");
+	word = xstrndup(line, n);
+	arg = line + n + strspn(line + n, " ");
+	for (size_t i = 0; i < COMMAND_COUNT; i++) {
+		const struct command *c = &commands[i];
+
+		if (!rows_is_named(c->row.name, c->row.aliases, word))
+			continue;
+		free(word);
+		if (c->run)
+			c->run(a, arg);
+		else
+			app_act(a, c->action);
+		return;
+	}
+	source = rows_source_find(word);
+	if (source)
+		app_open(a, &page_list, &(struct subject){.kind = source->name});
+	else if (snapshot_host(a->snap, word))
+		do_host(a, word);
+	else if (snapshot_check(a->snap, word))
+		app_open(a, &page_list,
+			&(struct subject){.kind = rows_findings.name, .check = word});
+	else if (*word)
+		app_error(a, "no view is called \"%s\"; press ? for a list", word);
+	free(word);
+}
+
+static void trim(char *s)
+{
+	for (size_t n = strlen(s); n && s[n - 1] == ' ';)
+		s[--n] = '\0';
+}
+
+/* The line with its first word replaced, if that is one of the user's aliases. Heap. */
+static char *expand(const struct keymap *m, const char *line)
+{
+	size_t n = strcspn(line, " ");
+
+	for (size_t i = 0; i < m->alias_count; i++)
+		if (strlen(m->aliases[i].name) == n && str_starts(line, m->aliases[i].name))
+			return xasprintf("%s%s", m->aliases[i].line, line + n);
+	return xstrdup(line);
+}
+
+void command_run(struct app *a, const char *line)
+{
+	CLEANUP_FREE char *full = expand(&a->keymap, line + strspn(line, " :"));
+	char *filter;
+	int64_t before = a->last_serial;
+
+	trim(full);
+	filter = full + strcspn(full, " ");
+	run_word(a, full);
+	if (str_starts(filter, " /") && a->last_serial != before && app_list(a))
+		app_set_filter(a, filter + 2);
+}
+
+#define OFFERS_MAX 100 /* more than a line can show */
+
+struct completions {
+	const char *typed;
+	char *prefix; /* common to all completions */
+	size_t count;
+	struct buf *names; /* list them here; may be NULL */
+};
+
+static void add_completion(struct completions *o, const char *name)
+{
+	size_t n = 0;
+
+	if (!str_starts(name, o->typed))
+		return;
+	if (o->names && o->count < OFFERS_MAX)
+		buf_addf(o->names, "%s%s", o->count ? "  " : "", name);
+	if (!o->count++) {
+		o->prefix = xstrdup(name);
+		return;
+	}
+	while (o->prefix[n] && o->prefix[n] == name[n])
+		n++;
+	o->prefix[n] = '\0';
+}
+
+/* Collect the completions for the end of the line. */
+static void collect(struct app *a, struct completions *o, const char *line)
+{
+	bool first = !strchr(line, ' ');
+	bool hosts = first || str_starts(line, "host ") || str_starts(line, "adopt ");
+
+	o->typed = first ? line : strchr(line, ' ') + 1;
+	for (size_t i = 0; str_starts(line, "save ") && app_formats[i]; i++)
+		add_completion(o, app_formats[i]);
+	for (size_t i = 0; first && i < a->keymap.alias_count; i++)
+		add_completion(o, a->keymap.aliases[i].name);
+	for (size_t i = 0; first && i < COMMAND_COUNT; i++)
+		add_completion(o, commands[i].row.name);
+	for (size_t i = 0; first && rows_sources[i]; i++)
+		add_completion(o, rows_sources[i]->name);
+	for (size_t i = 0; first && i < a->snap->check_count; i++) {
+		if (!rows_source_find(a->snap->checks[i].name))
+			add_completion(o, a->snap->checks[i].name);
+	}
+	for (size_t i = 0; hosts && i < a->snap->host_count; i++)
+		add_completion(o, a->snap->hosts[i].name);
+}
+
+void command_complete(struct app *a, struct field *f)
+{
+	const char *line = field_text(f);
+	struct completions o = {0};
+	CLEANUP_FREE char *whole = NULL;
+
+	collect(a, &o, line);
+	if (!o.count)
+		return;
+	whole = xasprintf("%.*s%s%s", (int)(o.typed - line), line, o.prefix,
+		o.count == 1 && o.typed == line ? " " : "");
+	field_set(f, whole);
+	free(o.prefix);
+}
+
+void command_offers(struct app *a, const struct field *f, struct buf *out)
+{
+	struct completions o = {.names = out};
+
+	if (field_text(f)[0])
+		collect(a, &o, field_text(f));
+	free(o.prefix);
+}
+
+const struct command_row *command_row_at(size_t i)
+{
+	return i < COMMAND_COUNT ? &commands[i].row : NULL;
+}

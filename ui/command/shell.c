@@ -1,0 +1,157 @@
+/* A shell on a host, and the user's own commands. Both run as the user, without the server. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/child.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "codec/sshtext.h"
+#include "estate/fleet.h"
+#include "store/read.h"
+#include "ui/app/app.h"
+
+#define SSH_PORT 22
+#define SSH_FAILED 255
+#define SETTINGS_MS 30000
+
+/* ---- the shell ---- */
+
+/* True if the user's ssh_config gives this name an address. */
+static bool ssh_knows(const char *name)
+{
+	const char *const argv[] = {"/usr/bin/env", "ssh", "-TG", "--", name, NULL};
+	const struct child_spec spec = {
+		.argv = argv, .env = (const char *const *)environ, .deadline_ms = SETTINGS_MS};
+	CLEANUP(child_result_finish) struct child_result r = {0};
+	struct err e;
+	CLEANUP_FREE char *address =
+		child_run(&r, &spec, &e) ? NULL : ssh_config_value(buf_str(&r.out), "hostname");
+
+	return address && !str_eq(address, name);
+}
+
+static void add_jump(struct buf *out, const struct fleet *fleet, const struct hop *hop)
+{
+	const struct host *named = fleet_host(fleet, hop->name);
+	const char *user = named ? fleet_personal_login(named) : hop->user;
+
+	buf_adds(out, out->len ? "," : "-J");
+	if (named && ssh_knows(hop->name)) {
+		buf_adds(out, hop->name);
+		return;
+	}
+	if (user)
+		buf_addf(out, "%s@", user);
+	buf_addf(out, strchr(hop->address, ':') ? "[%s]" : "%s", hop->address);
+	if (hop->port && hop->port != SSH_PORT)
+		buf_addf(out, ":%d", hop->port);
+}
+
+/* Follow ssh if it knows the name, and otherwise fleet.yml. */
+static void ssh_argv(struct strs *out, const struct fleet *fleet, const struct host *h)
+{
+	struct buf jumps = {0};
+
+	strs_add(out, "ssh");
+	if (ssh_knows(h->name)) {
+		strs_add(out, h->name);
+		return;
+	}
+	for (size_t i = 0; i < h->hop_count; i++)
+		add_jump(&jumps, fleet, &h->hops[i]);
+	if (jumps.len)
+		strs_take(out, buf_take(&jumps));
+	if (h->port != SSH_PORT)
+		strs_addf(out, "-p%d", h->port);
+	if (fleet_personal_login(h))
+		strs_addf(out, "-l%s", fleet_personal_login(h));
+	strs_add(out, "--");
+	strs_add(out, h->address);
+}
+
+static void run_shell(struct app *a, const struct fleet *fleet, const struct host *h)
+{
+	CLEANUP(strs_finish) struct strs argv = {0};
+	int status;
+
+	if (h->transport == TRANSPORT_SSH)
+		ssh_argv(&argv, fleet, h);
+	else
+		strs_add(&argv, str_empty(getenv("SHELL")) ? "/bin/sh" : getenv("SHELL"));
+	status = app_run(a, "shell", &argv, SSH_FAILED);
+	if (status > 0)
+		app_info(a, "back from %s: %s exited with %d", h->name, argv.v[0], status);
+	else if (status == 0)
+		app_info(a, "back from %s", h->name);
+}
+
+void app_shell(struct app *a, const struct subject *s)
+{
+	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
+	const struct host *h;
+	CLEANUP_FREE char *text = NULL;
+	struct err e;
+
+	if (!s->host || s->alike || !a->reader)
+		app_error(a, "shell: select one host");
+	else if (reader_doc(a->reader, "fleet", "fleet.yml", &text, &e) ||
+		 fleet_read(&fleet, text, strlen(text), "fleet.yml", &e))
+		app_error(a, "shell: %s", e.msg);
+	else if (!(h = fleet_host(fleet, s->host)))
+		app_error(a, "shell: fleet.yml has no host %s", s->host);
+	else if (h->transport == TRANSPORT_REPLAY)
+		app_error(a, "shell: %s is a recording, not a host", s->host);
+	else
+		run_shell(a, fleet, h);
+}
+
+/* ---- the user's own commands ---- */
+
+static void add_variable(struct strs *argv, const char *name, const char *value)
+{
+	struct buf word = {0};
+
+	buf_addf(&word, "OPSDECK_%s=", name);
+	if (value)
+		safe_text(&word, value, strlen(value), SAFE_TEXT);
+	strs_take(argv, buf_take(&word));
+}
+
+/* With several hosts, the single-host variables stay empty, so no command acts on just one. */
+static void add_environment(struct strs *argv, struct app *a, const struct targets *t)
+{
+	const struct snap_host *h = t->hosts.n == 1 ? snapshot_host(a->snap, t->hosts.v[0]) : NULL;
+	const char *check = t->mixed ? NULL : t->check;
+	const struct finding *f = h && check ? snapshot_finding(a->snap, h->name, check) : NULL;
+	CLEANUP_FREE char *hosts = strs_join(&t->hosts, " ");
+
+	strs_add(argv, "/usr/bin/env");
+	add_variable(argv, "HOSTS", hosts);
+	add_variable(argv, "HOST", h ? h->name : NULL);
+	add_variable(argv, "ADDRESS", h ? h->address : NULL);
+	add_variable(argv, "CHECK", check);
+	add_variable(argv, "FINDING", f ? f->summary : NULL);
+	add_variable(argv, "FINDING_STATE", f ? finding_state_name(f->state) : NULL);
+	add_variable(argv, "PROPOSAL", app_subject(a)->proposal);
+}
+
+void app_run_own(struct app *a, const struct own_command *c)
+{
+	struct targets t = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	int status;
+
+	if ((app_subject(a)->host || app_has_marks(a)) && !app_targets(a, app_subject(a), &t))
+		return;
+	add_environment(&argv, a, &t);
+	own_command_argv(&argv, c);
+	status = app_run(a, c->name, &argv, c->pause ? 0 : 1);
+	if (status > 0)
+		app_error(a, "%s exited with %d", c->name, status);
+	else if (status == 0)
+		app_info(a, "%s is done", c->name);
+	strs_finish(&t.hosts);
+}

@@ -1,0 +1,43 @@
+/*
+ * Decodes the bytes of a terminal into keys and pasted text. Unknown escape sequences are skipped
+ * completely, so that their letters never run as keys. The caller reads and keeps the timer.
+ */
+#ifndef OPSDECK_UI_KEYMAP_KEYIN_H
+#define OPSDECK_UI_KEYMAP_KEYIN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/buf.h"
+
+struct keyin {
+	unsigned char seq[64]; /* an unfinished sequence */
+	size_t len;
+	bool skip;	 /* the sequence is too long: ignore it */
+	bool string;	 /* inside OSC, DCS, APC, PM or SOS, until ST or BEL */
+	bool string_esc; /* ... and the last byte was ESC */
+	bool pasting;	 /* between ESC[200~ and ESC[201~ */
+	struct buf paste;
+};
+
+#define KEYIN_PASTE_MAX ((size_t)64 << 10)
+
+struct keyin_handlers {
+	void (*key)(void *arg, int32_t key);
+	void (*paste)(void *arg, const char *text, size_t n); /* raw bytes */
+	void *arg;
+	/* The left button was pressed at this cell, counted from 0. May be NULL. The wheel sends
+	 * the keys up and down. */
+	void (*click)(void *arg, int x, int y);
+};
+
+/* Drop an unfinished sequence or paste. */
+void keyin_reset(struct keyin *k);
+void keyin_bytes(struct keyin *k, const void *bytes, size_t n, const struct keyin_handlers *to);
+/* After how many milliseconds without input to call keyin_timeout; 0: never. */
+int keyin_wait_ms(const struct keyin *k);
+/* Take a lone ESC as the key; drop any other unfinished input. */
+void keyin_timeout(struct keyin *k, const struct keyin_handlers *to);
+
+#endif

@@ -1,0 +1,171 @@
+/*
+ * A list of rows with a cursor. Rows are rebuilt from each snapshot; the cursor stays on the same
+ * thing when rows move. Rows of long lists only refer to the snapshot until they are shown.
+ */
+#ifndef OPSDECK_UI_LIST_LIST_H
+#define OPSDECK_UI_LIST_LIST_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "model/snapshot.h"
+#include "ui/widget/widget.h"
+#include "ui/widget/filter.h"
+#include "ui/list/marks.h"
+
+/* What a row or a page is about; unused strings are NULL. A literal may borrow its strings; those
+ * from subject_copy belong to the copy. */
+struct subject {
+	const char *host, *check;
+	const char *item;  /* of the finding; or NULL */
+	bool alike;	   /* it also stands for the other hosts with the same drift */
+	const char *hosts; /* the targets of an action, separated by blanks */
+	const char *proposal;
+	const char *kind, *name; /* a document of the store, or a list */
+};
+
+void subject_copy(struct subject *to, const struct subject *from);
+void subject_finish(struct subject *s);
+
+struct reader;
+struct visit;
+
+struct rows_input {
+	const struct snapshot *snap;
+	struct reader *reader;	     /* NULL before the store exists */
+	const struct subject *about; /* limits the list to a host, a check or a condition */
+	const struct visit *visit;
+	int64_t now_ms;
+};
+
+struct row;
+/* Complete a row from list_add_ref. If it is only for the filter, in->reader is NULL. */
+typedef void row_describe_fn(struct row *r, const struct rows_input *in);
+
+/* A host, a finding, or a finding and one of its items; borrowed from the snapshot. */
+struct row_ref {
+	const struct snap_host *host;
+	const struct finding *finding;
+	const struct finding_item *item;
+	row_describe_fn *describe;
+};
+
+struct row {
+	struct row_ref ref; /* if set, the row has only state and age until list_at returns it */
+	char *key;	    /* identifies the row in the next snapshot; NULL: the cursor skips it */
+	enum finding_state state;
+	bool sign; /* show the state's sign */
+	bool dim;
+	char *name, *text, *right;
+	size_t head,
+		keep;	/* shorten the first `head` bytes of text to show the next `keep` cells */
+	int64_t age_ms; /* wall-clock time whose age is shown on the right; 0: none */
+	bool stale;
+	char *status; /* shown below the page while the cursor is on this row */
+	char *hosts;  /* of a row for several, one a line; needed only while a filter is set */
+	struct subject subject;
+};
+
+enum column {
+	COLUMN_NONE,
+	COLUMN_NAME,
+	COLUMN_TEXT,
+	COLUMN_DETAIL,
+	COLUMN_AGE,
+	COLUMN_STATE,
+	COLUMN_LOAD, /* from here on, only in lists of hosts */
+	COLUMN_MEMORY,
+	COLUMN_DISK,
+	COLUMN_COUNT
+};
+
+struct order {
+	enum column column; /* COLUMN_NONE: as the rows were added */
+	bool reverse;
+};
+
+struct list {
+	struct row *rows;
+	size_t row_count, row_cap;
+	char *selected; /* key of the row with the cursor */
+	size_t at;	/* its index */
+	bool chosen;	/* the user has moved the cursor or filtered */
+	size_t top;
+	int height;	  /* in the last draw */
+	struct rect area; /* of the last draw */
+	struct order order;
+	struct sort_memo *sort_memo; /* for each host; see sort.c */
+	size_t sort_memo_count;
+	/* A host's value in COLUMN_LOAD or a later one, or NULL. Not set in other lists. */
+	const struct metric *(*figure)(
+		const struct snapshot *s, const struct snap_host *h, enum column c);
+	struct filter filter;
+	bool shallow; /* the filter does not see the findings of hosts */
+	struct marks marks;
+	const char *empty;	 /* shown when there are no rows; may be NULL */
+	struct rows_input input; /* of the last filling */
+	/* Computed once after each filling: */
+	char summary[64];      /* for the title */
+	bool crit;	       /* a row is critical, even if the filter hides it */
+	bool partial;	       /* findings were still being read */
+	size_t urgent;	       /* number of rows up to the last that is not ok */
+	size_t matched, total; /* rows that pass the filter, if one is set, and all */
+	bool measured, has_text, has_age;
+	int name_cells;
+};
+
+/* Append a row. The key is copied; the caller sets the other fields, with strings from the heap. */
+struct row *list_add(struct list *l, const char *key);
+/* Append a row without text, whose name will take `name_cells` columns. The list must be filled
+ * again whenever the snapshot changes. */
+struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells);
+/* The row at an index, complete. */
+struct row *list_at(struct list *l, size_t i);
+/* The key of a row, without completing the row. Heap; NULL if it has none. */
+char *list_key(const struct list *l, size_t i);
+/* The index of the row with this key, or row_count. */
+size_t list_find(const struct list *l, const char *key);
+/* Remove the rows, but keep the cursor and the filter. */
+void list_clear(struct list *l);
+void list_finish(struct list *l);
+/* Filter, sort, and put the cursor back; call it after adding rows. */
+void list_settle(struct list *l);
+/* Sort the worst first, then the newest. Rows that are ok keep their order. */
+void list_sort_worst(struct list *l);
+/* The row with the cursor, or NULL. */
+const struct row *list_row(const struct list *l);
+void list_move(struct list *l, long by);
+/* Move the cursor to the first or last row. */
+void list_to(struct list *l, bool last);
+void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
+/* Draw the frame for a list, with its filter, order and summary, and return what is inside. */
+struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);
+/* Move the cursor to the row that was drawn at this cell; false if there is none. */
+bool list_click(struct list *l, int x, int y);
+bool list_is_marked(const struct list *l, size_t i);
+
+/* row.c */
+/* True if the row has no strings yet. */
+bool row_is_bare(const struct row *r);
+/* True if the row can be selected. Other rows belong to the one above them. */
+bool row_takes_cursor(const struct row *r);
+void row_finish(struct row *r);
+/* The row with its strings, without reading the store or keeping them in the list. `scratch` must
+ * be {0}; finish it afterwards. */
+const struct row *row_peek(const struct row *r, const struct rows_input *in, struct row *scratch);
+/* For a row from list_add_ref: a number other than 0 that changes with its host or finding. */
+uint64_t row_stamp(const struct row *r, const struct rows_input *in);
+
+/* filter.c */
+/* Drop the rows that do not pass the filter. It sees all findings of a host, and their items. */
+void list_filter(struct list *l);
+
+/* sort.c */
+/* Sort by l->order. Equal rows keep their order. */
+void list_sort(struct list *l);
+/* Free what list_sort remembers. */
+void list_sort_forget(struct list *l);
+const char *column_name(enum column c);
+
+#endif

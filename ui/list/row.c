@@ -1,0 +1,93 @@
+/* A single row, and its subject. */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "ui/list/list.h"
+
+void subject_copy(struct subject *to, const struct subject *from)
+{
+	*to = (struct subject){.host = xstrdup(from->host),
+		.check = xstrdup(from->check),
+		.item = xstrdup(from->item),
+		.alike = from->alike,
+		.hosts = xstrdup(from->hosts),
+		.proposal = xstrdup(from->proposal),
+		.kind = xstrdup(from->kind),
+		.name = xstrdup(from->name)};
+}
+
+void subject_finish(struct subject *s)
+{
+	free((char *)s->host);
+	free((char *)s->check);
+	free((char *)s->item);
+	free((char *)s->hosts);
+	free((char *)s->proposal);
+	free((char *)s->kind);
+	free((char *)s->name);
+	*s = (struct subject){0};
+}
+
+bool row_is_bare(const struct row *r)
+{
+	return !r->key && r->ref.describe;
+}
+
+bool row_takes_cursor(const struct row *r)
+{
+	return r->key || row_is_bare(r);
+}
+
+void row_finish(struct row *r)
+{
+	if (row_is_bare(r))
+		return;
+	free(r->key);
+	free(r->name);
+	free(r->text);
+	free(r->right);
+	free(r->status);
+	free(r->hosts);
+	subject_finish(&r->subject);
+}
+
+const struct row *row_peek(const struct row *r, const struct rows_input *in, struct row *scratch)
+{
+	struct rows_input quick = *in;
+
+	if (!row_is_bare(r))
+		return r;
+	quick.reader = NULL;
+	*scratch = *r;
+	r->ref.describe(scratch, &quick);
+	scratch->ref.describe = NULL;
+	return scratch;
+}
+
+static uint64_t mix(uint64_t hash, uint64_t value)
+{
+	hash = (hash ^ value) * 0x9e3779b97f4a7c15;
+	return hash ^ hash >> 32;
+}
+
+uint64_t row_stamp(const struct row *r, const struct rows_input *in)
+{
+	const struct snapshot *s = in->snap;
+	const struct snap_host *h = r->ref.host;
+	const struct finding *f = r->ref.finding;
+	uint64_t stamp =
+		mix(mix(1, (uint64_t)s->fleet_seq), h ? r->state : finding_is_stale(f, in->now_ms));
+
+	for (size_t i = 0; !h && i < f->item_count && i < 64; i++) /* a waiver changes only this */
+		stamp = mix(stamp, f->items[i].state);
+	for (size_t i = 0; i < (h ? h->finding_count : 1); i++) {
+		if (h)
+			f = &s->findings[h->first_finding + i];
+		stamp = mix(mix(stamp, (uint64_t)f->at_ms), (uintptr_t)f->summary);
+		stamp = mix(stamp, f->state << 16 | f->condition << 8 | f->acknowledged << 1 |
+					   f->in_maintenance);
+	}
+	return stamp | 1;
+}

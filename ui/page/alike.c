@@ -1,0 +1,176 @@
+/* The hosts that have the same drift, below its diff. The first row stands for all of them. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "codec/diff.h"
+#include "store/read.h"
+#include "ui/app/app.h"
+#include "ui/widget/difftext.h"
+
+struct alike {
+	char *check;
+	struct finding drift; /* as it was when the page was opened */
+	struct diff *diff;    /* or NULL */
+	struct marks seen;    /* the hosts that have had it since: a mended one keeps its row */
+	size_t count;	      /* of those that have it now */
+	struct list list;
+	struct text text;
+};
+
+static bool has_it(const struct alike *p, const struct finding *f)
+{
+	return f->fingerprint && f->condition == p->drift.condition &&
+	       finding_state_stands(f->state) && str_eq(f->fingerprint, p->drift.fingerprint);
+}
+
+static struct row *add_row(struct alike *p, const char *key, const struct finding *f)
+{
+	struct row *r = list_add(&p->list, key);
+
+	r->sign = true;
+	r->state = f->state;
+	r->name = xstrdup(key);
+	subject_copy(&r->subject, &(struct subject){.host = f->host, .check = f->check});
+	return r;
+}
+
+static void refresh(struct app *a, void *state)
+{
+	struct alike *p = state;
+	const struct finding **shown = xcalloc(a->snap->host_count + 1, sizeof *shown);
+	size_t n = 0;
+
+	list_clear(&p->list);
+	p->list.input = app_rows_input(a, NULL);
+	p->count = 0;
+	for (size_t i = 0; i < a->snap->finding_count && n < a->snap->host_count; i++) {
+		const struct finding *f = &a->snap->findings[i];
+
+		if (!str_eq(f->check, p->check) || !(has_it(p, f) || marks_has(&p->seen, f->host)))
+			continue;
+		shown[n++] = f;
+		/* Above filtered hosts, "all of them" would seem to mean only those. */
+		if (has_it(p, f) && !p->count++ && !p->list.filter.text)
+			add_row(p, "all of them", f)->subject.alike = true;
+	}
+	if (p->list.row_count)
+		p->list.rows[0].text = xasprintf("%zu host%s", p->count, p->count == 1 ? "" : "s");
+	marks_finish(&p->seen);
+	for (size_t i = 0; i < n; i++) {
+		struct row *r = add_row(p, shown[i]->host, shown[i]);
+
+		r->text = xstrdup(shown[i]->summary);
+		r->age_ms = shown[i]->since_ms;
+		r->stale = finding_is_stale(shown[i], app_now(a));
+		r->dim = !has_it(p, shown[i]);
+		strs_add(&p->seen.fixed, shown[i]->host);
+	}
+	strs_sort(&p->seen.fixed);
+	free(shown);
+	list_settle(&p->list);
+}
+
+static void *open_alike(struct app *a, const struct subject *s)
+{
+	struct alike *p = xcalloc(1, sizeof *p);
+	struct err e;
+
+	p->check = xstrdup(s->check);
+	p->list.empty = "no host has this drift any longer";
+	if (a->reader && reader_finding(a->reader, s->host, s->check, &p->drift, &e) == 0)
+		p->diff = difftext_read(&p->drift);
+	text_init(&p->text, &a->now, 0);
+	refresh(a, p);
+	return p;
+}
+
+static void close_alike(void *state)
+{
+	CLEANUP_FREE struct alike *p = state;
+
+	free(p->check);
+	finding_finish(&p->drift);
+	diff_free(p->diff);
+	marks_finish(&p->seen);
+	list_finish(&p->list);
+	text_finish(&p->text);
+}
+
+/* Take as much off the top of *at as the diff needs, but leave the hosts up to half of it. */
+static void draw_diff(struct alike *p, struct draw *d, struct rect *at)
+{
+	int rows = (int)p->list.row_count + 2, h = at->h - (rows < at->h / 2 ? rows : at->h / 2);
+	struct rect top = *at;
+	char title[128];
+
+	if (p->text.wrap != text_wrap_in(top)) {
+		text_clear(&p->text);
+		p->text.wrap = text_wrap_in(top);
+		difftext_add(&p->text, p->diff, &(struct difftext){.context = 2});
+	}
+	if (h > (int)p->text.line_count + 2)
+		h = (int)p->text.line_count + 2;
+	*at = rect_cut_bottom(&top, top.h - h);
+	snprintf(title, sizeof title, "%s  +%d −%d", p->check, p->diff->added, p->diff->removed);
+	text_draw_framed(
+		&p->text, d, top, &(struct frame){.title = title, .right = "− reference  + live"});
+}
+
+static void draw_alike(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct alike *p = state;
+
+	(void)a;
+	if (p->diff && p->count)
+		draw_diff(p, d, &at);
+	at = list_frame(&p->list, d->c, at, (struct frame){.title = "Hosts", .focus = true});
+	list_draw(&p->list, d, at, true);
+}
+
+static struct list *list_of(void *state)
+{
+	return &((struct alike *)state)->list;
+}
+
+static bool act(struct app *a, void *state, enum action_id action)
+{
+	(void)state;
+	if (action != DO_OPEN || !app_subject(a)->alike)
+		return false;
+	app_open(a, &page_diff, app_subject(a));
+	return true;
+}
+
+static void crumb(void *state, struct buf *out)
+{
+	buf_addf(out, "%s drift", ((const struct alike *)state)->check);
+}
+
+static void status(struct app *a, void *state, struct buf *out)
+{
+	const struct row *r = list_row(list_of(state));
+	char mark[32], range[32];
+
+	if (!r || app_forbidden(a, DO_ADOPT))
+		return;
+	keymap_key(&a->keymap, DO_MARK, mark, sizeof mark);
+	keymap_key(&a->keymap, DO_MARK_RANGE, range, sizeof range);
+	buf_addf(out, "put back or adopt %s; %s marks a host, %s a range",
+		app_has_marks(a) ? "the marked hosts" : r->name, mark, range);
+}
+
+const struct page_class page_alike = {
+	.name = "alike",
+	.contexts = IN_LIST,
+	.open = open_alike,
+	.close = close_alike,
+	.draw = draw_alike,
+	.act = act,
+	.refresh = refresh,
+	.list = list_of,
+	.crumb = crumb,
+	.status = status,
+};

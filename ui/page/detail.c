@@ -1,0 +1,360 @@
+#include "config.h"
+
+#include "ui/page/detail.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/strs.h"
+#include "model/outage.h"
+#include "model/forecast.h"
+#include "store/read.h"
+
+#define VALUE_COLUMN 11
+#define SPARK 24 /* characters of a metric's graph */
+#define SPARK_COLUMN 33
+
+void detail_pair(struct text *t, const char *name, enum role_id role, const char *value)
+{
+	text_addf(t, AS_DIM, " %s", name);
+	text_column(t, VALUE_COLUMN, role, value);
+}
+
+void detail_hosts(struct text *t, const char *hosts)
+{
+	size_t n = 1;
+
+	for (const char *at = hosts; *at; at++)
+		n += *at == ' ';
+	text_addf(t, AS_DIM, " on %zu host%s: ", n, n == 1 ? "" : "s");
+	text_column(t, t->column, AS_STRONG, hosts);
+}
+
+void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms, const char *tail)
+{
+	char ago[AGO_MAX], when[TIME_RFC3339], value[96];
+
+	if (!at_ms) {
+		detail_pair(t, name, AS_DIM, "never");
+		return;
+	}
+	draw_ago_text(d, ago, at_ms);
+	time_format(when, at_ms);
+	snprintf(value, sizeof value, "%s%s   %s", ago, tail, when);
+	detail_pair(t, name, AS_TEXT, value);
+}
+
+static void add_state(struct text *t, enum finding_state s, const char *summary)
+{
+	text_addf(
+		t, state_role(s), " %s %s   ", finding_state_sign(s, false), finding_state_name(s));
+	text_column(t, 3, AS_STRONG, summary ? summary : "");
+	text_break(t);
+}
+
+static void add_silences(struct app *a, struct text *t, const char *host, const char *check)
+{
+	struct silence *list;
+	size_t n;
+
+	if (!a->reader || reader_silences(a->reader, host, check, &list, &n, NULL))
+		return;
+	for (size_t i = 0; i < n; i++) {
+		CLEANUP_FREE char *text = rows_silence_text(&list[i]);
+
+		detail_pair(t, i ? "" : "silence", AS_STRONG, text);
+	}
+	silences_free(list, n);
+}
+
+/* Every line is indented, so that none can imitate a name and its value. */
+static void add_lines(struct text *t, const char *name, enum role_id role, const char *text)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		detail_pair(t, i ? "" : name, role, lines.v[i]);
+}
+
+void detail_notes(struct app *a, struct text *t, const char *host, const char *check)
+{
+	CLEANUP(strs_finish) struct strs notes = {0};
+
+	if (a->reader && reader_notes(a->reader, host, check, app_now(a), &notes, NULL) == 0)
+		for (size_t i = 0; i < notes.n; i++)
+			add_lines(t, "note", AS_STRONG, notes.v[i]);
+}
+
+/* An answer is shown until the finding becomes ok. */
+static void add_answer(struct app *a, struct text *t, struct draw *d, const struct finding *f)
+{
+	struct agent_answer answer;
+	char by[48];
+
+	if (!a->reader || reader_answer(a->reader, f->host, f->check, &answer, NULL))
+		return;
+	if (f->state != FINDING_OK || answer.at_ms >= f->since_ms) {
+		snprintf(by, sizeof by, " by %.32s", answer.who);
+		text_break(t);
+		detail_age(t, d, "asked", answer.at_ms, by);
+		add_lines(t, "", AS_STRONG, answer.question);
+		add_lines(t, "agent", answer.text ? AS_TEXT : AS_DIM,
+			answer.text ? answer.text : "is working ...");
+		if (answer.problem)
+			add_lines(t, "problem", AS_WARN, answer.problem);
+	}
+	agent_answer_finish(&answer);
+}
+
+static void add_items(struct text *t, const struct finding *f)
+{
+	int widest = 0;
+
+	for (size_t i = 0; i < f->item_count; i++) {
+		int w = canvas_cells(t->measure, f->items[i].name ? f->items[i].name : "");
+
+		widest = w > widest && w <= 28 ? w : widest;
+	}
+	if (f->item_count)
+		text_break(t);
+	for (size_t i = 0; i < f->item_count; i++) {
+		const struct finding_item *it = &f->items[i];
+
+		text_addf(t, state_role(it->state), " %s ", finding_state_sign(it->state, false));
+		text_add(
+			t, it->state == FINDING_OK ? AS_TEXT : AS_STRONG, it->name ? it->name : "");
+		text_column(t, widest + 5, AS_TEXT, it->text ? it->text : "");
+	}
+}
+
+static const struct series *series_of(
+	const struct series *past, size_t count, const struct metric *m)
+{
+	for (size_t i = 0; i < count; i++)
+		if (str_eq(past[i].name, m->name))
+			return &past[i];
+	return NULL;
+}
+
+/* Add a graph of the last hours and the forecast. */
+static void add_history(struct text *t, const struct series *s, int64_t shown)
+{
+	struct forecast f = forecast_of(s);
+	char spark[4 * SPARK + 1], when[96];
+
+	forecast_spark(spark, SPARK, s, shown);
+	forecast_text(when, sizeof when, &f);
+	if (s->point_count > 1) {
+		text_to(t, SPARK_COLUMN);
+		text_add(t, AS_DIM, spark);
+	}
+	if (*when) {
+		text_to(t, SPARK_COLUMN + SPARK + 1);
+		text_add(t, f.kind == FORECAST_FULL ? AS_STRONG : AS_DIM, when);
+	}
+}
+
+/* Add the time that the graphs cover, above them; return it in seconds, or 0 without a graph. */
+static int64_t add_time_span(
+	struct text *t, const struct finding *f, const struct series *past, size_t n)
+{
+	int64_t shown = 0;
+
+	for (size_t i = 0; i < f->metric_count; i++) {
+		const struct series *s = series_of(past, n, &f->metrics[i]);
+
+		if (s && s->point_count > 1 && forecast_spark_seconds(s) > shown)
+			shown = forecast_spark_seconds(s);
+	}
+	if (shown) {
+		text_to(t, SPARK_COLUMN);
+		text_addf(t, AS_DIM, "last %.0f %s\n", shown < 7200 ? shown / 60.0 : shown / 3600.0,
+			shown < 7200 ? "minutes" : "hours");
+	}
+	return shown;
+}
+
+static void add_metrics(
+	struct text *t, const struct finding *f, const struct series *past, size_t count)
+{
+	int64_t shown;
+
+	if (f->metric_count)
+		text_break(t);
+	shown = add_time_span(t, f, past, count);
+	for (size_t i = 0; i < f->metric_count; i++) {
+		const struct metric *m = &f->metrics[i];
+		const struct series *s = series_of(past, count, m);
+		char value[48];
+
+		metric_text(value, sizeof value, m->unit, m->value);
+		text_addf(t, AS_DIM, " %s", m->name ? m->name : "");
+		text_to(t, 22);
+		text_add(t, AS_TEXT, value);
+		if (s)
+			add_history(t, s, shown);
+		text_break(t);
+	}
+}
+
+static const char *remedy(enum finding_condition c)
+{
+	switch (c) {
+	case CONDITION_NO_REFERENCE:
+		return "There is no reference yet: press o to adopt the live state.";
+	case CONDITION_SUDO_MISSING:
+		return "The host lacks sudo lines: press E to install them.";
+	case CONDITION_SUDO_OLD:
+		return "Press E to install the new sudo lines.";
+	case CONDITION_NO_SUDO:
+		return "These checks need root, and fleet.yml says `sudo: none` for this host.";
+	case CONDITION_NOT_LOOKED:
+		return "No sweep has checked this yet.";
+	case CONDITION_CHECKING:
+		return "The next sweep shows whether the host matches its reference now.";
+	case CONDITION_NONE:
+	case CONDITION_DOWN:
+	case CONDITION_COUNT:
+		break;
+	}
+	return NULL;
+}
+
+void detail_finding(struct app *a, struct text *t, struct draw *d, const struct finding *f,
+	const struct series *past, size_t past_count)
+{
+	const struct snap_check *c = snapshot_check(a->snap, f->check);
+	char text[64];
+	bool stale = f->at_ms && finding_is_stale(f, d->now_ms);
+
+	add_state(t, f->state, f->summary);
+	add_silences(a, t, f->host, f->check);
+	detail_notes(a, t, f->host, f->check);
+	detail_pair(t, "host", AS_TEXT, f->host);
+	detail_pair(t, "check", AS_TEXT, f->check);
+	if (c && c->title)
+		detail_pair(t, "", AS_DIM, c->title);
+	detail_age(t, d, "since", f->since_ms, "");
+	snprintf(text, sizeof text, "%s", stale ? " (stale)" : "");
+	detail_age(t, d, "checked", f->at_ms, text);
+	if (c && c->runbook)
+		detail_pair(t, "runbook", AS_LINK, c->runbook);
+	if (f->added || f->removed) {
+		snprintf(text, sizeof text, "+%d −%d", f->added, f->removed);
+		detail_pair(t, "diff", AS_DRIFT, text);
+	}
+	if (remedy(f->condition)) {
+		text_break(t);
+		text_column(t, 1, AS_STRONG, remedy(f->condition));
+	}
+	add_answer(a, t, d, f);
+	add_items(t, f);
+	add_metrics(t, f, past, past_count);
+}
+
+static void add_host(struct app *a, struct text *t, struct draw *d, const struct snap_host *h)
+{
+	CLEANUP_FREE char *tags = strs_join(&h->tags, " "), *groups = strs_join(&h->groups, " ");
+
+	add_state(t, h->looked ? h->state : FINDING_UNKNOWN,
+		h->error    ? h->error
+		: h->looked ? NULL
+			    : "not checked yet");
+	add_silences(a, t, h->name, NULL);
+	detail_notes(a, t, h->name, NULL);
+	if (!str_empty(h->address))
+		detail_pair(t, "address", AS_TEXT, h->address);
+	detail_pair(t, "transport", AS_TEXT, h->transport ? h->transport : "");
+	if (h->behind)
+		detail_pair(t, "behind", AS_TEXT, h->behind);
+	if (*tags)
+		detail_pair(t, "tags", AS_TEXT, tags);
+	if (*groups)
+		detail_pair(t, "groups", AS_TEXT, groups);
+	detail_age(t, d, "checked", h->at_ms, "");
+	detail_age(t, d, "since", h->since_ms, "");
+	text_break(t);
+	for (size_t i = 0; i < h->finding_count; i++) {
+		const struct finding *f = &a->snap->findings[h->first_finding + i];
+
+		text_addf(t, state_role(f->state), " %s ", finding_state_sign(f->state, false));
+		text_add(t, f->state == FINDING_OK ? AS_TEXT : AS_STRONG, f->check);
+		text_column(t, 18, AS_TEXT, f->summary ? f->summary : "");
+	}
+}
+
+void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal *p)
+{
+	CLEANUP_FREE char *hosts = strs_join(&p->hosts, " ");
+	char expires[24];
+
+	text_addf(t, AS_STRONG, " %s", p->id);
+	text_addf(t, AS_TEXT, "   %s\n\n", proposal_state_name(p->state));
+	detail_pair(t, "title", AS_STRONG, p->title ? p->title : "");
+	detail_pair(t, "by", AS_TEXT, p->proposer ? p->proposer : "?");
+	detail_age(t, d, "proposed", p->created_ms, "");
+	detail_pair(t, "hosts", AS_TEXT, *hosts ? hosts : "none, only the ops repo");
+	if (p->runbook)
+		detail_pair(t, "runbook", AS_LINK, p->runbook);
+	if (p->plan)
+		detail_pair(t, "plan", AS_TEXT, p->plan);
+	if (p->state == PROPOSAL_PROPOSED && p->expires_ms) {
+		draw_until_text(d, expires, sizeof expires, p->expires_ms);
+		detail_pair(t, "expires", AS_TEXT, expires);
+	}
+	if (p->note)
+		detail_pair(t, "note", AS_WARN, p->note);
+	if (p->commit)
+		detail_pair(t, "commit", AS_TEXT, p->commit);
+}
+
+static void add_subject(struct app *a, struct text *t, struct draw *d, const struct subject *about)
+{
+	if (about->proposal) {
+		const struct snap_proposal *p = snapshot_proposal(a->snap, about->proposal);
+
+		if (p)
+			detail_proposal(t, d, p);
+	} else if (str_eq(about->kind, rows_fleet.name) && outage_named(a->snap, about->name)) {
+		detail_finding(a, t, d, outage_named(a->snap, about->name), NULL, 0);
+	} else if (about->host && about->check) {
+		const struct finding *f = snapshot_finding(a->snap, about->host, about->check);
+
+		if (f)
+			detail_finding(a, t, d, f, NULL, 0);
+	} else if (about->host) {
+		const struct snap_host *h = snapshot_host(a->snap, about->host);
+
+		if (h)
+			add_host(a, t, d, h);
+	}
+}
+
+void detail_title(const struct subject *about, char *out, size_t size)
+{
+	const char *name = about->proposal ? about->proposal
+			   : about->host   ? about->host
+					   : about->name;
+	bool finding = !about->proposal && about->host && about->check;
+
+	snprintf(out, size, "%s%s%s", name ? name : "", finding ? " " : "",
+		finding ? about->check : "");
+}
+
+void detail_draw(struct app *a, struct text *t, struct draw *d, struct rect at, struct list *l)
+{
+	const struct row *r = list_row(l);
+	char title[128] = "";
+	struct frame f = {.title = title};
+	struct rect inside;
+
+	if (r)
+		detail_title(&r->subject, title, sizeof title);
+	inside = frame_draw(d->c, at, &f);
+	text_clear(t);
+	t->wrap = inside.w - 1;
+	if (r)
+		add_subject(a, t, d, &r->subject);
+	text_draw(t, d->c, inside);
+}

@@ -1,0 +1,154 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "ui/app/app.h"
+#include "ui/page/detail.h"
+
+#define WIDE 160 /* columns from which details are shown beside the list */
+
+struct list_page {
+	const struct rows_source *source;
+	struct subject about;
+	struct list list;
+	struct text detail;
+};
+
+static void refresh(struct app *a, void *state)
+{
+	struct list_page *p = state;
+	struct rows_input in = app_rows_input(a, &p->about);
+
+	rows_fill(&p->list, p->source, &in);
+}
+
+static void *open_list(struct app *a, const struct subject *subject)
+{
+	struct list_page *p = xcalloc(1, sizeof *p);
+
+	subject_copy(&p->about, subject);
+	p->source = rows_source_find(subject->kind);
+	if (!p->source) /* findings with one condition */
+		p->source = &rows_findings;
+	if (p->source == &rows_news)
+		visit_list(&a->visit, app_now(a));
+	text_init(&p->detail, &a->now, 0);
+	refresh(a, p);
+	return p;
+}
+
+static void close_list(void *state)
+{
+	CLEANUP_FREE struct list_page *p = state;
+
+	subject_finish(&p->about);
+	list_finish(&p->list);
+	text_finish(&p->detail);
+}
+
+/* True for the page of one host: its findings, below some facts about it. */
+static bool is_host(const struct list_page *p)
+{
+	return p->source == &rows_findings && p->about.host && !p->about.check;
+}
+
+static const char *title_of(const struct list_page *p)
+{
+	enum finding_condition c;
+
+	if (is_host(p))
+		return "Host";
+	if (str_eq(p->about.kind, "condition") && finding_condition_parse(p->about.name, &c) &&
+		rows_condition(c))
+		return rows_condition(c);
+	return p->source->title;
+}
+
+/* Draw two lines about the host and take them off *at. */
+static void draw_host(struct app *a, const struct list_page *p, struct draw *d, struct rect *at)
+{
+	const struct snap_host *h = snapshot_host(a->snap, p->about.host);
+	CLEANUP_FREE char *tags = NULL;
+	char ago[AGO_MAX], line[256];
+
+	if (!h || at->h < 5)
+		return;
+	tags = strs_join(&h->tags, " ");
+	draw_ago_text(d, ago, h->at_ms);
+	snprintf(line, sizeof line, "%s  %s  %s  %s%s", h->address ? h->address : "",
+		h->transport ? h->transport : "", tags, h->at_ms ? "checked " : "not checked yet",
+		ago);
+	canvas_fit(d->c, at->x + 1, at->y, at->x + at->w, AS_DIM, line + strspn(line, " "));
+	if (h->error)
+		canvas_fit(d->c, at->x + 1, at->y + 1, at->x + at->w, AS_CRIT, h->error);
+	at->y += 2;
+	at->h -= 2;
+}
+
+/* Draw the notes on the host, and take at most a third off *at. */
+static void draw_notes(struct app *a, const char *host, struct draw *d, struct rect *at)
+{
+	int most = at->h / 3, rows;
+	CLEANUP(text_finish) struct text t = {0};
+
+	text_init(&t, d->c, text_wrap_in(*at));
+	detail_notes(a, &t, host, NULL);
+	rows = (int)t.line_count + 2;
+	if (t.line_count && most > 2)
+		text_draw_framed(&t, d, rect_cut_bottom(at, rows < most ? rows : most),
+			&(struct frame){
+				.title = rows > most ? "Notes  (all are in :memory)" : "Notes"});
+}
+
+static void draw_list(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct list_page *p = state;
+	const char *part =
+		p->source == &rows_fleet || p->source == &rows_proposals ? p->about.name : NULL;
+	const char *host = part ? part : p->about.host;
+	const char *check = p->about.check;
+	char title[160], right[64];
+	struct frame f = {.title = title, .right = part ? right : NULL, .focus = true};
+
+	snprintf(title, sizeof title, "%s%s%s%s%s", title_of(p), host ? "  " : "", host ? host : "",
+		check ? "  " : "", check ? check : "");
+	snprintf(right, sizeof right, "%zu", p->list.row_count);
+	f.bad = p->list.crit && p->source != &rows_history && p->source != &rows_audit;
+	if (d->c->w >= WIDE)
+		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w * 2 / 5), &p->list);
+	if (is_host(p))
+		draw_notes(a, p->about.host, d, &at);
+	at = list_frame(&p->list, d->c, at, f);
+	if (is_host(p))
+		draw_host(a, p, d, &at);
+	list_draw(&p->list, d, at, true);
+}
+
+static struct list *list_of(void *state)
+{
+	return &((struct list_page *)state)->list;
+}
+
+static void crumb(void *state, struct buf *out)
+{
+	const struct list_page *p = state;
+	const char *name = str_eq(p->about.kind, "condition") ? title_of(p) : p->source->name;
+
+	buf_addf(out, "%s%s%s", is_host(p) ? "" : name, p->about.host && !is_host(p) ? " " : "",
+		p->about.host ? p->about.host : "");
+}
+
+const struct page_class page_list = {
+	.name = "list",
+	.contexts = IN_LIST,
+	.open = open_list,
+	.close = close_list,
+	.draw = draw_list,
+	.refresh = refresh,
+	.list = list_of,
+	.crumb = crumb,
+};

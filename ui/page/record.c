@@ -1,0 +1,358 @@
+/* Pages that show one record of the store as text: a document, a commit, or the raw output behind a
+ * finding. They differ only in how they build the text. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "store/read.h"
+#include "ui/app/app.h"
+#include "ui/page/detail.h"
+#include "ui/widget/difftext.h"
+#include "ui/widget/doctext.h"
+
+#define LOG_MAX 500 /* commits to search */
+
+struct record_page {
+	struct subject about;
+	struct text text;
+	int64_t until_ms; /* build the text again at this time; 0: now */
+	/* Of a commit. */
+	struct difftext style;
+	struct doc *patch; /* NULL until the server has sent it */
+	char *error;	   /* why it has not */
+	bool asked;
+};
+
+static void *open_record(struct app *a, const struct subject *subject)
+{
+	struct record_page *p = xcalloc(1, sizeof *p);
+
+	subject_copy(&p->about, subject);
+	text_init(&p->text, &a->now, 0);
+	p->style.context = 3;
+	return p;
+}
+
+static void close_record(void *state)
+{
+	CLEANUP_FREE struct record_page *p = state;
+
+	subject_finish(&p->about);
+	text_finish(&p->text);
+	doc_free(p->patch);
+	free(p->error);
+}
+
+static void refresh(struct app *a, void *state)
+{
+	(void)a;
+	((struct record_page *)state)->until_ms = 0;
+}
+
+typedef void build_fn(struct app *a, struct record_page *p, struct draw *d);
+
+/* Draw the text; build it first if the store, the width or an age in it has changed. */
+static void draw_record(struct app *a, struct record_page *p, struct draw *d, struct rect at,
+	const char *title, build_fn *build)
+{
+	struct frame f = {.title = title, .focus = true};
+	struct draw ages = *d;
+	int wrap = difftext_wrap(&p->style, at);
+
+	if (d->now_ms >= p->until_ms || p->text.wrap != wrap) {
+		ages.change_ms = INT64_MAX;
+		text_clear(&p->text);
+		p->text.wrap = wrap;
+		build(a, p, &ages);
+		p->until_ms = ages.change_ms < INT64_MAX ? d->now_ms + ages.change_ms : INT64_MAX;
+	}
+	if (p->until_ms < INT64_MAX && p->until_ms - d->now_ms < d->change_ms)
+		d->change_ms = p->until_ms - d->now_ms;
+	text_draw_framed(&p->text, d, at, &f);
+}
+
+static bool act(struct app *a, void *state, enum action_id action)
+{
+	struct record_page *p = state;
+
+	if (!difftext_act(&p->style, action))
+		return text_act(&p->text, action);
+	p->text.left = 0;
+	refresh(a, p);
+	return true;
+}
+
+/* ---- documents ---- */
+
+static void build_document(struct app *a, struct record_page *p, struct draw *d)
+{
+	const char *kind = p->about.kind;
+	char *source = NULL;
+	struct err e;
+
+	(void)d;
+	if (!a->reader || reader_doc(a->reader, kind, p->about.name, &source, &e) < 0 || !source) {
+		text_addf(&p->text, AS_DIM, " the accepted commit has no %s \"%s\"", kind,
+			p->about.name);
+		return;
+	}
+	if (str_eq(kind, "memory")) {
+		doctext_markdown(&p->text, source, strlen(source));
+	} else {
+		p->text.indent = 1;
+		if (str_eq(kind, "reference")) /* exactly as it is */
+			doctext_plain(&p->text, source, strlen(source));
+		else
+			doctext_prose(&p->text, source, strlen(source));
+	}
+	free(source);
+}
+
+static void draw_document(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct record_page *p = state;
+	char title[160];
+
+	snprintf(title, sizeof title, "%s  %s", p->about.kind, p->about.name);
+	draw_record(a, p, d, at, title, build_document);
+}
+
+static void document_crumb(void *state, struct buf *out)
+{
+	const struct record_page *p = state;
+
+	buf_addf(out, "%s %s", p->about.kind, p->about.name);
+}
+
+const struct page_class page_doc = {
+	.name = "doc",
+	.contexts = IN_TEXT,
+	.open = open_record,
+	.close = close_record,
+	.draw = draw_document,
+	.act = act,
+	.refresh = refresh,
+	.crumb = document_crumb,
+};
+
+/* ---- commits ---- */
+
+static void add_commit(struct text *t, struct draw *d, const struct commit_row *c)
+{
+	detail_pair(t, "author", AS_TEXT, c->author ? c->author : "");
+	detail_age(t, d, "committed", c->at_ms, "");
+	text_break(t);
+	text_addf(t, AS_HEADING, " %s\n\n", c->subject ? c->subject : "");
+	t->indent = 1;
+	doctext_prose(t, c->body ? c->body : "", c->body ? strlen(c->body) : 0);
+}
+
+static void on_patch(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct record_page *p = state;
+
+	free(p->error);
+	p->error = error ? xstrdup(error->msg) : NULL;
+	p->patch = error ? NULL : doc_copy(result);
+	refresh(a, p);
+}
+
+/* Ask once on each connection, until the patch has come. */
+static void request_patch(struct app *a, struct record_page *p)
+{
+	struct doc *args;
+
+	if (!a->client)
+		p->asked = false;
+	if (p->patch || p->asked || !a->client || app_top(a)->state != p)
+		return;
+	p->asked = true;
+	args = doc_new_map();
+	doc_set_str(args, "commit", p->about.name);
+	app_request(a, REQUEST_PATCH, args, NULL, on_patch);
+}
+
+static void add_patch(struct record_page *p)
+{
+	const struct doc *paths = doc_get(p->patch, "paths");
+	struct text *t = &p->text;
+
+	t->indent = 0;
+	text_break(t);
+	if (p->error)
+		text_column(t, 1, AS_WARN, p->error);
+	else if (!p->patch)
+		text_column(t, 1, AS_DIM, "waiting for the server to send the patch ...");
+	for (size_t i = 0; i < doc_len(paths); i++)
+		difftext_path(t, doc_at(paths, i), &p->style);
+	if (doc_get_bool(p->patch, "more", false))
+		text_addf(t, AS_WARN, " the rest is too long; run `git show %.7s`", p->about.name);
+}
+
+static void commit_status(struct app *a, void *state, struct buf *out)
+{
+	const struct record_page *p = state;
+
+	(void)a;
+	if (p->patch)
+		difftext_status(out, &p->style);
+}
+
+static void build_commit(struct app *a, struct record_page *p, struct draw *d)
+{
+	struct commit_row *rows = NULL;
+	size_t count = 0, i = 0;
+	struct err e;
+
+	detail_pair(&p->text, "commit", AS_STRONG, p->about.name);
+	if (!a->reader || reader_log(a->reader, LOG_MAX, &rows, &count, &e) < 0)
+		count = 0;
+	while (i < count && !str_eq(rows[i].id, p->about.name))
+		i++;
+	if (i < count) {
+		add_commit(&p->text, d, &rows[i]);
+	} else {
+		text_break(&p->text);
+		text_addf(&p->text, AS_DIM,
+			" its message is no longer stored; run `git show %.7s`\n", p->about.name);
+	}
+	commit_rows_free(rows, count);
+	add_patch(p);
+}
+
+static void commit_crumb(void *state, struct buf *out)
+{
+	buf_addf(out, "commit %.7s", ((const struct record_page *)state)->about.name);
+}
+
+static void draw_commit(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct record_page *p = state;
+	char title[32];
+
+	snprintf(title, sizeof title, "commit %.7s", p->about.name);
+	request_patch(a, p);
+	draw_record(a, p, d, at, title, build_commit);
+}
+
+static const struct subject *commit_subject(void *state)
+{
+	return &((struct record_page *)state)->about;
+}
+
+const struct page_class page_commit = {
+	.name = "commit",
+	.contexts = IN_TEXT | IN_COMMIT | IN_PATCH,
+	.open = open_record,
+	.close = close_record,
+	.draw = draw_commit,
+	.act = act,
+	.refresh = refresh,
+	.subject = commit_subject,
+	.crumb = commit_crumb,
+	.status = commit_status,
+};
+
+/* ---- raw output ---- */
+
+static void add_stream(struct text *t, const char *name, const char *s, size_t n, bool truncated)
+{
+	if (!n)
+		return;
+	text_addf(t, AS_DIM, " %s%s\n", name, truncated ? " (cut at the check's limit)" : "");
+	t->indent = 1;
+	doctext_plain(t, s, n);
+	t->indent = 0;
+}
+
+static void add_sample(struct text *t, const struct sample *s)
+{
+	text_last(t)->mark = true;
+	text_addf(t, AS_HEAD, "── %s", s->command ? s->command : "");
+	if (s->status == SAMPLE_RAN)
+		text_addf(
+			t, AS_DIM, "  exit %d, %lld ms", s->exit_status, (long long)s->duration_ms);
+	else
+		text_addf(t, AS_WARN, "  %s%s%s", sample_status_name(s->status),
+			s->note ? ": " : "", s->note ? s->note : "");
+	text_break(t);
+	add_stream(t, "stdout", s->out ? s->out : "", s->out_len, s->truncated);
+	add_stream(t, "stderr", s->err ? s->err : "", s->err_len, false);
+	text_break(t);
+}
+
+/* Show what the check read from the output. */
+static void add_facts(struct text *t, const char *facts)
+{
+	struct doc *d = NULL;
+	CLEANUP(buf_finish) struct buf pretty = {0};
+	struct err e;
+
+	if (!facts || json_read(&d, facts, strlen(facts), "facts", &e) < 0)
+		return;
+	json_write_pretty(&pretty, d);
+	text_last(t)->mark = true;
+	text_add(t, AS_HEAD, "── facts\n");
+	t->indent = 1;
+	doctext_plain(t, buf_str(&pretty), pretty.len);
+	doc_free(d);
+}
+
+static void build_raw(struct app *a, struct record_page *p, struct draw *d)
+{
+	const char *host = p->about.host, *check = p->about.check;
+	struct finding f = {0};
+	struct sample *samples = NULL;
+	size_t count = 0;
+	struct err e;
+
+	(void)d;
+	if (a->reader && host && check) {
+		if (reader_samples(a->reader, host, check, &samples, &count, &e) < 0)
+			count = 0;
+		for (size_t i = 0; i < count; i++)
+			add_sample(&p->text, &samples[i]);
+		samples_free(samples, count);
+		if (reader_finding(a->reader, host, check, &f, &e) == 0)
+			add_facts(&p->text, f.facts);
+		finding_finish(&f);
+	}
+	if (!p->text.line_count)
+		text_add(&p->text, AS_DIM, " no output is stored for this check");
+}
+
+static void draw_raw(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct record_page *p = state;
+	char about[128], title[160];
+
+	detail_title(&p->about, about, sizeof about);
+	snprintf(title, sizeof title, "raw  %s", about);
+	draw_record(a, p, d, at, title, build_raw);
+}
+
+static void raw_crumb(void *state, struct buf *out)
+{
+	const struct record_page *p = state;
+
+	buf_addf(out, "%s raw", p->about.host ? p->about.host : "");
+}
+
+const struct page_class page_raw = {
+	.name = "raw",
+	.contexts = IN_TEXT,
+	.open = open_record,
+	.close = close_record,
+	.draw = draw_raw,
+	.act = act,
+	.refresh = refresh,
+	.crumb = raw_crumb,
+};

@@ -1,0 +1,43 @@
+/*
+ * A runbook with the operator's ticks: on its own page, or beside a finding or a review.
+ */
+#ifndef OPSDECK_UI_PAGE_RUNBOOK_PANE_H
+#define OPSDECK_UI_PAGE_RUNBOOK_PANE_H
+
+#include "estate/runbook.h"
+#include "ui/widget/doctext.h"
+#include "ui/list/list.h"
+
+struct app;
+
+/* Begin with {0}. */
+struct runbook_pane {
+	char *name;
+	char *source; /* NULL: there is no such runbook */
+	struct runbook book;
+	struct strs hosts; /* that it was opened for */
+	struct strs scope; /* of its ticks: those hosts, and the proposal if there is one */
+	struct text text;
+	struct doctext_place *places; /* of the lines of the book; NULL until it is drawn */
+	size_t cursor;		      /* index of an entry */
+};
+
+/* Read a runbook from the store, for the proposal or hosts of a subject. `name` may be NULL. Call
+ * it again after a new snapshot. */
+void runbook_pane_load(
+	struct runbook_pane *p, struct app *a, const char *name, const struct subject *about);
+void runbook_pane_finish(struct runbook_pane *p);
+/* Only with `focus` does it have a cursor, which stays on the screen when the text scrolls. */
+void runbook_pane_draw(
+	struct runbook_pane *p, struct app *a, struct draw *d, struct rect at, bool focus);
+/* The entry with the cursor; NULL if none is on the screen. */
+const struct runbook_entry *runbook_pane_entry(const struct runbook_pane *p);
+void runbook_pane_move(struct runbook_pane *p, bool forward);
+/* Count the ticked steps. If there are any, set `runbook` and `ticked` in `args` (may be NULL). */
+size_t runbook_pane_ticked(const struct runbook_pane *p, struct app *a, struct doc *args);
+
+/* page_step.c */
+/* Open the dialog that proposes the commands of the entry with the cursor, which must have some. */
+void step_open(struct app *a, const struct runbook_pane *p);
+
+#endif

@@ -1,0 +1,110 @@
+/* The hosts that `opsdeck enrol` has work for, and what each of them lacks. */
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/strs.h"
+#include "ui/rows/rows.h"
+
+/* NULL if the host lacks nothing, or has no sudo on purpose. */
+static const char *lack_of(const struct snapshot *s, const struct snap_host *h)
+{
+	static const enum finding_condition mended[] = {
+		CONDITION_SUDO_MISSING, CONDITION_SUDO_OLD, CONDITION_NO_REFERENCE};
+
+	if (!h->at_ms)
+		return h->error ? "never reached" : "never checked";
+	for (size_t i = 0; i < sizeof mended / sizeof *mended; i++)
+		if (snapshot_condition(s, h, mended[i]))
+			return rows_condition(mended[i]);
+	return NULL;
+}
+
+static bool is_meant(
+	const struct snapshot *s, const struct snap_host *h, const struct subject *about)
+{
+	enum finding_condition c;
+
+	if (about->host)
+		return str_eq(about->host, h->name) &&
+		       (lack_of(s, h) || str_eq(about->kind, rows_enrol.name));
+	if (str_eq(about->kind, "condition"))
+		return finding_condition_parse(about->name, &c) &&
+		       (c == CONDITION_SUDO_MISSING || c == CONDITION_SUDO_OLD) &&
+		       snapshot_condition(s, h, c);
+	return str_eq(about->kind, rows_enrol.name) && lack_of(s, h);
+}
+
+size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about)
+{
+	const struct snap_host *only = snapshot_host(s, about->host);
+	size_t n = 0, first = only ? (size_t)(only - s->hosts) : 0;
+
+	for (size_t i = first; i < (only ? first + 1 : s->host_count); i++) {
+		if (!is_meant(s, &s->hosts[i], about))
+			continue;
+		n++;
+		if (out)
+			strs_add(out, s->hosts[i].name);
+	}
+	return n;
+}
+
+static void describe_host(struct row *r, const struct rows_input *in)
+{
+	const struct snap_host *h = r->ref.host;
+	const struct finding *unseen = snapshot_condition(in->snap, h, CONDITION_NO_SUDO);
+	const char *lack = lack_of(in->snap, h);
+
+	r->sign = true;
+	r->dim = !lack;
+	r->name = xstrdup(h->name);
+	r->subject.kind = xstrdup(rows_enrol.name);
+	r->subject.host = xstrdup(h->name);
+	if (!h->at_ms && h->error)
+		r->text = xasprintf("%s: %s", lack, h->error);
+	else
+		r->text = xstrdup(lack ? lack : unseen ? unseen->summary : "enrolled");
+	r->status = xasprintf(
+		"runs `opsdeck enrol %s`, which asks before it changes anything", h->name);
+}
+
+static void enrol_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	const struct snapshot *s = in->snap;
+	size_t n = rows_enrol_hosts(NULL, s, &(struct subject){.kind = source->name});
+
+	l->shallow = true;
+	if (n > 1) {
+		struct row *r = list_add(l, "*");
+
+		r->sign = true;
+		r->state = FINDING_UNKNOWN;
+		r->subject.kind = xstrdup(source->name);
+		r->name = xasprintf("%zu hosts", n);
+		r->text = xstrdup("all that lack something");
+		r->status = xstrdup(
+			"runs `opsdeck enrol` for them, which asks before it changes anything");
+	}
+	for (size_t i = 0; i < s->host_count; i++) {
+		const struct snap_host *h = &s->hosts[i];
+		struct row *r = list_add_ref(
+			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
+
+		r->state = n && lack_of(s, h) ? FINDING_UNKNOWN : FINDING_OK;
+	}
+	list_sort_worst(l);
+	snprintf(l->summary, sizeof l->summary, "%zu of %zu to do", n, s->host_count);
+}
+
+const struct rows_source rows_enrol = {
+	.name = "enrol",
+	.aliases = "enroll",
+	.title = "Enrol",
+	.empty = "fleet.yml lists no hosts",
+	.help = "what hosts lack before they can be judged",
+	.rows = enrol_rows,
+};

@@ -1,0 +1,247 @@
+/* The list of hosts: what is wrong with each, or else how busy and full it is. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "model/forecast.h"
+#include "store/read.h"
+#include "ui/rows/rows.h"
+
+#define OTHERS_MAX 18 /* columns for the names of further checks */
+#define SPARK 3
+
+/* ---- a healthy host ---- */
+
+/* The highest metric of a check that has this name, or this name and an item; or NULL. */
+static const struct metric *highest(
+	const struct snapshot *s, const struct snap_host *h, const char *check, const char *name)
+{
+	const struct finding *f = snapshot_finding(s, h->name, check);
+	const struct metric *best = NULL;
+
+	for (size_t i = 0; f && i < f->metric_count; i++) {
+		const struct metric *m = &f->metrics[i];
+
+		if (str_starts(m->name, name) && strcspn(m->name, " ") == strlen(name) &&
+			(!best || m->value > best->value))
+			best = m;
+	}
+	return best;
+}
+
+static const struct metric *figure(
+	const struct snapshot *s, const struct snap_host *h, enum column c)
+{
+	return highest(s, h, column_name(c), c == COLUMN_LOAD ? "load1" : column_name(c));
+}
+
+static void add_spark(struct buf *out, struct reader *reader, const struct snap_host *h,
+	const struct metric *disk)
+{
+	char spark[4 * SPARK + 1];
+	CLEANUP(series_finish) struct series s = {0};
+
+	if (reader && reader_day(reader, h->name, "disk", disk->name, &s, NULL) == 0 &&
+		s.point_count > 1) {
+		s.seen_s = h->at_ms / 1000;
+		forecast_spark(spark, SPARK, &s, forecast_spark_seconds(&s));
+		buf_addf(out, " %s", spark);
+	}
+}
+
+/* "load 0.4  mem 61%  / 71% ▂▃▅", with the fullest file system. Heap. */
+static char *vitals(const struct snap_host *h, const struct rows_input *in)
+{
+	const struct metric *load = figure(in->snap, h, COLUMN_LOAD);
+	const struct metric *memory = figure(in->snap, h, COLUMN_MEMORY);
+	const struct metric *disk = figure(in->snap, h, COLUMN_DISK);
+	struct buf out = {0};
+
+	if (load)
+		buf_addf(&out, "load %.1f", load->value);
+	if (memory)
+		buf_addf(&out, "%smem %2.0f%%", out.len ? "  " : "", memory->value * 100);
+	if (disk) {
+		const char *mount = strchr(disk->name, ' ');
+
+		buf_addf(&out, "%s%s %2.0f%%", out.len ? "  " : "", mount ? mount + 1 : disk->name,
+			disk->value * 100);
+		add_spark(&out, in->reader, h, disk);
+	}
+	if (!out.len)
+		buf_addf(&out, "%zu check%s", h->finding_count, h->finding_count == 1 ? "" : "s");
+	return buf_take(&out);
+}
+
+static void describe_healthy(struct row *r, const struct snap_host *h, const struct rows_input *in)
+{
+	const struct finding *unseen = snapshot_condition(in->snap, h, CONDITION_NO_SUDO);
+
+	r->text = vitals(h, in);
+	r->right = unseen ? xstrdup("without sudo") : NULL;
+	if (unseen)
+		r->status = xasprintf("%s: %s", h->name, unseen->summary);
+	else if (h->state != FINDING_OK)
+		r->status = xasprintf("%s: not all checks have run yet", h->name);
+	else
+		r->status = xasprintf("%s: all %zu checks are ok", h->name, h->finding_count);
+}
+
+/* ---- a host with problems ---- */
+
+static int by_worst_then_newest(const void *a, const void *b)
+{
+	const struct finding *x = *(const struct finding *const *)a;
+	const struct finding *y = *(const struct finding *const *)b;
+
+	if (x->state != y->state)
+		return finding_state_rank(y->state) - finding_state_rank(x->state);
+	if (x->since_ms != y->since_ms)
+		return x->since_ms < y->since_ms ? 1 : -1;
+	return strcmp(x->check, y->check);
+}
+
+static const char *text_of(const struct finding *f)
+{
+	return str_empty(f->summary) ? finding_state_name(f->state) : f->summary;
+}
+
+/* The text without the check's name, if that is its first word. */
+static const char *after_name(const struct finding *f)
+{
+	const char *text = text_of(f);
+	size_t n = strlen(f->check);
+
+	return str_starts(text, f->check) && text[n] == ' ' ? text + n + 1 : text;
+}
+
+/* The first problem in full, the others by name. */
+static void describe_problems(struct row *r, const struct finding **bad, size_t n)
+{
+	struct buf others = {0}, status = {0};
+
+	qsort(bad, n, sizeof *bad, by_worst_then_newest);
+	r->text = xasprintf("%s  %s", bad[0]->check, after_name(bad[0]));
+	for (size_t i = 1; i < n; i++) {
+		if (i > 1 && others.len + 2 + strlen(bad[i]->check) > OTHERS_MAX) {
+			buf_addf(&others, " +%zu", n - i);
+			break;
+		}
+		buf_addf(&others, "%s+%s", i > 1 ? " " : "", bad[i]->check);
+	}
+	buf_addf(&status, "%s on %s: %s", bad[0]->check, bad[0]->host, text_of(bad[0]));
+	for (size_t i = 1; i < n; i++)
+		buf_addf(&status, "  %s %s: %s", finding_state_sign(bad[i]->state, false),
+			bad[i]->check, text_of(bad[i]));
+	r->right = buf_take(&others);
+	r->status = buf_take(&status);
+}
+
+/* ---- the list ---- */
+
+/* A host looks silenced only if all its problems are, or, without any, all its checks. */
+static void show_silence(struct row *r, const struct snap_host *h, const struct rows_input *in)
+{
+	const struct finding *reason = snapshot_reason(in->snap, h);
+
+	for (size_t i = 0; h->state != FINDING_UNREACHABLE && i < h->finding_count; i++) {
+		const struct finding *f = &in->snap->findings[h->first_finding + i];
+
+		if ((f->state != FINDING_OK || h->state == FINDING_OK) && !finding_is_silenced(f))
+			return;
+	}
+	if (reason)
+		rows_show_silence(r, reason, in);
+}
+
+static void describe_host(struct row *r, const struct rows_input *in)
+{
+	const struct snap_host *h = r->ref.host;
+	const struct finding **bad = xcalloc(h->finding_count + 1, sizeof *bad);
+	size_t n = 0, expired = 0;
+
+	r->sign = true;
+	r->dim = !h->looked;
+	r->name = xstrdup(h->name);
+	r->subject.host = xstrdup(h->name);
+	for (size_t i = 0; i < h->finding_count; i++) {
+		const struct finding *f = &in->snap->findings[h->first_finding + i];
+
+		r->stale |= finding_is_stale(f, in->now_ms);
+		expired += f->expired;
+		if (f->state != FINDING_OK && !f->expired && f->condition != CONDITION_NOT_LOOKED)
+			bad[n++] = f;
+	}
+	if (!h->looked) {
+		r->text = xstrdup("not checked yet");
+		r->status = xasprintf("%s: not checked yet; E enrols it", h->name);
+	} else if (h->state == FINDING_UNREACHABLE) {
+		r->text = xstrdup(h->error ? h->error : "unreachable");
+		r->status = xasprintf("%s is unreachable: %s", h->name, r->text);
+	} else if (!snapshot_has_findings(in->snap, h)) {
+		r->text = xstrdup("...");
+	} else if (n) {
+		describe_problems(r, bad, n);
+	} else if (expired) {
+		r->text = xstrdup("last seen ok");
+		r->status = xasprintf("%s: %zu of %zu results are out of date", h->name, expired,
+			h->finding_count);
+	} else {
+		describe_healthy(r, h, in);
+	}
+	show_silence(r, h, in);
+	free(bad);
+}
+
+/* True if the host is `name`, is behind it, or is down because of it; or if `name` is NULL. */
+static bool depends_on(const struct snap_host *h, const char *name)
+{
+	return !name || str_eq(h->name, name) || str_eq(h->behind, name) ||
+	       (h->outage && str_eq(h->outage->host, name));
+}
+
+static void host_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	const struct snapshot *s = in->snap;
+	const char *only = in->about ? in->about->name : NULL;
+	bool fold = !only && !l->filter.text;
+
+	(void)source;
+	l->figure = figure;
+	for (size_t i = 0; fold && i < s->outage_count; i++)
+		rows_add_outage(l, &s->outages[i], in);
+	for (size_t i = 0; i < s->host_count; i++) {
+		const struct snap_host *h = &s->hosts[i];
+		struct row *r;
+
+		if ((fold && h->outage) || !depends_on(h, only))
+			continue;
+		r = list_add_ref(
+			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
+		r->state = h->state;
+		r->age_ms = !h->looked ? 0 : h->state == FINDING_OK ? h->at_ms : h->reason_ms;
+	}
+	list_sort_worst(l);
+}
+
+static void host_summary(
+	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
+{
+	(void)source;
+	snprintf(out, size, "%zu", in->snap->host_count);
+}
+
+const struct rows_source rows_fleet = {
+	.name = "fleet",
+	.aliases = "hosts f",
+	.title = "Fleet",
+	.empty = "fleet.yml lists no hosts",
+	.help = "all hosts, worst first",
+	.rows = host_rows,
+	.summary = host_summary,
+};

@@ -1,0 +1,585 @@
+#include "config.h"
+
+#include "ui/rows/rows.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "model/outage.h"
+#include "model/summary.h"
+
+void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	if (l->partial && !l->at) { /* stay on top while worse rows arrive */
+		free(l->selected);
+		l->selected = NULL;
+	}
+	list_clear(l);
+	l->input = *in;
+	l->partial = in->snap->hosts_pending;
+	l->empty = !in->reader ? "no data" : l->partial ? "reading ..." : source->empty;
+	if (in->snap->server_error && !in->snap->host_count && source != &rows_proposals)
+		l->empty = "unknown: the ops repo has a mistake";
+	l->summary[0] = '\0';
+	source->rows(l, source, in);
+	list_settle(l);
+	if (l->partial)
+		snprintf(l->summary, sizeof l->summary, "reading");
+	else if (source->summary)
+		source->summary(source, in, l->summary, sizeof l->summary);
+	else if (!l->summary[0])
+		snprintf(l->summary, sizeof l->summary, "%zu", l->row_count);
+}
+
+/* ---- findings ---- */
+
+static const char *summary_of(const struct finding *f)
+{
+	if (f->condition == CONDITION_NOT_LOOKED)
+		return "not checked yet";
+	return str_empty(f->summary) ? finding_state_name(f->state) : f->summary;
+}
+
+/* Add a row without text for a finding, or for one item of it if item is not NULL. */
+static void refer_to(struct list *l, const struct finding *f, const struct finding_item *item,
+	size_t cells, row_describe_fn *describe)
+{
+	struct row *r = list_add_ref(
+		l, (struct row_ref){.finding = f, .item = item, .describe = describe}, cells);
+	enum finding_state state = item ? item->state : f->state;
+
+	r->state = state;
+	r->age_ms = state == FINDING_OK ? f->at_ms : f->since_ms;
+}
+
+/* Show the date of a backup as an age, which fits. */
+static void describe_item(struct row *r, const struct finding_item *item, int64_t now_ms)
+{
+	char ago[AGO_MAX];
+
+	if (item->backup_ms <= 0 || item->backup_ms > now_ms) {
+		r->text = xasprintf("%s  %s", item->name, item->text ? item->text : "");
+		return;
+	}
+	ago_format(ago, now_ms - item->backup_ms);
+	r->text = xasprintf("%s  last %s%s", item->name, ago,
+		item->verified && item->state == FINDING_OK ? ", verified" : "");
+	r->head = strlen(item->name);
+	r->keep = strnlen(r->text + r->head, strlen("  last 32h ago,"));
+}
+
+static void describe_finding(struct row *r, const struct rows_input *in)
+{
+	const struct finding *f = r->ref.finding;
+	const struct finding_item *item = r->ref.item;
+	const char *summary = summary_of(f);
+
+	r->sign = true;
+	r->stale = finding_is_stale(f, in->now_ms);
+	r->dim = f->condition == CONDITION_NOT_LOOKED;
+	r->name = xstrdup(f->host);
+	r->subject.item = item ? xstrdup(item->name) : NULL;
+	if (item)
+		describe_item(r, item, in->now_ms);
+	else
+		r->text = xstrdup(summary);
+	r->subject.host = xstrdup(f->host);
+	r->subject.check = xstrdup(f->check);
+	if (item && !str_empty(item->text))
+		summary = item->text;
+	r->status = xasprintf("%s on %s: %s", item ? item->name : f->check, f->host, summary);
+	rows_show_silence(r, f, in);
+}
+
+/* Add a complete row, which the caller may change. */
+static struct row *add_finding(struct list *l, const struct finding *f)
+{
+	refer_to(l, f, NULL, 0, describe_finding);
+	return list_at(l, l->row_count - 1);
+}
+
+struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in)
+{
+	struct row *r = add_finding(l, o);
+
+	free(r->status);
+	r->status = xasprintf("%s: %s", o->host, o->summary);
+	subject_finish(&r->subject);
+	subject_copy(
+		&r->subject, &(struct subject){.kind = rows_fleet.name,
+				     .name = o->host,
+				     .host = snapshot_host(in->snap, o->host) ? o->host : NULL});
+	return r;
+}
+
+static bool is_about(const struct subject *about, const struct finding *f)
+{
+	if (str_eq(about->kind, "condition"))
+		return str_eq(about->name, finding_condition_name(f->condition));
+	return (!about->host || str_eq(about->host, f->host)) &&
+	       (!about->check || str_eq(about->check, f->check));
+}
+
+static bool has_check(const struct rows_source *source, const char *check)
+{
+	const char *const *c = source->checks;
+
+	while (c && *c && !str_eq(*c, check))
+		c++;
+	return !c || *c;
+}
+
+/* The name leaves out what all rows of the list share. */
+static void name_finding(struct row *r, const struct subject *about)
+{
+	const struct finding *f = r->ref.finding;
+
+	if (about->check)
+		return;
+	free(r->name);
+	r->name = about->host ? xstrdup(f->check) : xasprintf("%s  %s", f->host, f->check);
+}
+
+static size_t name_cells(const struct finding *f, const struct subject *about)
+{
+	if (about->check)
+		return strlen(f->host);
+	return strlen(f->check) + (about->host ? 0 : strlen(f->host) + 2);
+}
+
+static void describe_named(struct row *r, const struct rows_input *in)
+{
+	describe_finding(r, in);
+	name_finding(r, in->about);
+}
+
+static void finding_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	const struct subject *about = in->about;
+	const struct finding **all =
+		outages_and_findings(in->snap, !about->host && !l->filter.text);
+
+	for (size_t i = 0; all[i]; i++) {
+		const struct finding *f = all[i];
+
+		if (!is_about(about, f) || !has_check(source, f->check))
+			continue;
+		if (i < in->snap->outage_count && f == &in->snap->outages[i])
+			name_finding(rows_add_outage(l, f, in), about);
+		else
+			refer_to(l, f, NULL, name_cells(f, about), describe_named);
+	}
+	free(all);
+	list_sort_worst(l);
+}
+
+const struct rows_source rows_findings = {
+	.name = "findings",
+	.aliases = "finding",
+	.title = "Findings",
+	.empty = "no findings",
+	.help = "all findings of all hosts",
+	.rows = finding_rows,
+};
+
+const struct rows_source rows_services = {
+	.name = "services",
+	.aliases = "svc units",
+	.title = "Services",
+	.empty = "no host has a check for services",
+	.help = "services and timers",
+	.rows = finding_rows,
+	.checks = (const char *const[]){"services", "timers", NULL},
+};
+
+const struct rows_source rows_certs = {
+	.name = "certs",
+	.aliases = "certificates tls",
+	.title = "Certificates",
+	.empty = "no host has a check for certificates",
+	.help = "certificates, and when they expire",
+	.rows = finding_rows,
+	.checks = (const char *const[]){"tls-files", "tls-endpoints", "cert-manager",
+		"proxmox-certificates", NULL},
+};
+
+const struct rows_source rows_updates = {
+	.name = "updates",
+	.aliases = "upgrades",
+	.title = "Updates",
+	.empty = "no host has a check for updates",
+	.help = "pending upgrades and restarts",
+	.rows = finding_rows,
+	.checks = (const char *const[]){"updates", "unattended-upgrades", "restarts", "image-age",
+		NULL},
+};
+
+const struct rows_source rows_boundary = {
+	.name = "boundary",
+	.aliases = "sudo",
+	.title = "Boundary",
+	.empty = "no host has a check for sudo",
+	.help = "what sudo permits on each host, and what it has refused",
+	.rows = finding_rows,
+	.checks = (const char *const[]){"sudoers", "sudo-rights", "sudo-failures", NULL},
+};
+
+/* ---- drift ---- */
+
+/* Conditions that prevent a comparison: they share one row each, which says what to do. */
+static const struct {
+	enum finding_condition condition;
+	const char *text, *remedy;
+} conditions[] = {
+	{CONDITION_NO_REFERENCE, "no reference yet", "o adopts the live state as the reference"},
+	{CONDITION_SUDO_MISSING, "sudo lines missing", "E installs them"},
+	{CONDITION_SUDO_OLD, "sudo lines to renew", "E installs the new ones"},
+};
+
+#define CONDITION_ROWS (sizeof conditions / sizeof *conditions)
+
+const char *rows_condition(enum finding_condition c)
+{
+	for (size_t i = 0; i < CONDITION_ROWS; i++) {
+		if (conditions[i].condition == c)
+			return conditions[i].text;
+	}
+	return NULL;
+}
+
+/* A rule that fires too makes the state worse than drift. */
+static bool is_drift(const struct finding *f)
+{
+	bool differs = f->state == FINDING_DRIFT ||
+		       (finding_state_stands(f->state) && !f->expired && f->differs);
+
+	return (differs && f->condition == CONDITION_NONE) || f->condition == CONDITION_CHECKING;
+}
+
+static bool is_waived_drift(const struct finding *f)
+{
+	return f->state == FINDING_WAIVED && (f->added || f->removed);
+}
+
+/* Order drifts by check and by the lines that differ: 0 means the same drift on two hosts. */
+static int compare_drift(const struct finding *a, const struct finding *b)
+{
+	const char *x = a->diff ? a->diff : a->fingerprint ? a->fingerprint : "";
+	const char *y = b->diff ? b->diff : b->fingerprint ? b->fingerprint : "";
+	int c = strcmp(a->check, b->check);
+
+	return c ? c : strcmp(x, y);
+}
+
+static int by_drift(const void *a, const void *b)
+{
+	const struct finding *x = *(const struct finding *const *)a;
+	const struct finding *y = *(const struct finding *const *)b;
+	int c = compare_drift(x, y);
+
+	return c ? c : x < y ? -1 : x > y; /* fleet order within a group */
+}
+
+void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f)
+{
+	for (size_t i = 0; i < s->finding_count; i++)
+		if (is_drift(&s->findings[i]) && compare_drift(f, &s->findings[i]) == 0)
+			strs_add(hosts, s->findings[i].host);
+}
+
+static void show_drift(struct row *r, const struct rows_input *in, bool silenced)
+{
+	const struct finding *f = r->ref.finding;
+
+	free(r->text);
+	r->dim = f->condition == CONDITION_CHECKING;
+	r->text = r->dim ? xasprintf("%s  %s", f->check, summary_of(f)) : xstrdup(f->check);
+	free(r->right);
+	r->right = f->added || f->removed ? xasprintf("+%d −%d", f->added, f->removed) : NULL;
+	if (silenced)
+		rows_show_silence(r, f, in);
+}
+
+static void describe_drift(struct row *r, const struct rows_input *in)
+{
+	describe_finding(r, in);
+	show_drift(r, in, finding_is_silenced(r->ref.finding));
+}
+
+/* Add one row for n hosts with the same drift. */
+static void add_drift(struct list *l, const struct finding *const *group, size_t n)
+{
+	const struct finding *f = group[0];
+	size_t silenced = 0;
+	struct buf hosts = {0};
+	struct row *r;
+
+	if (n == 1) {
+		refer_to(l, f, NULL, strlen(f->host), describe_drift);
+		return;
+	}
+	while (silenced < n && finding_is_silenced(group[silenced]))
+		silenced++;
+	r = add_finding(l, f);
+	show_drift(r, &l->input, silenced == n);
+	free(r->name);
+	r->name = xasprintf("%zu hosts", n);
+	r->subject.alike = true;
+	for (size_t i = 0; l->filter.text && i < n; i++)
+		buf_addf(&hosts, "%s%s", i ? "\n" : "", group[i]->host);
+	r->hosts = buf_take(&hosts);
+	free(r->status);
+	r->status = xasprintf("%s on %zu hosts%s: %s", f->check, n,
+		f->condition == CONDITION_CHECKING ? "" : ", the same drift on each",
+		summary_of(f));
+	for (size_t i = 1; i < n; i++) {
+		if (group[i]->since_ms < r->age_ms)
+			r->age_ms = group[i]->since_ms;
+		if (finding_state_rank(group[i]->state) > finding_state_rank(r->state))
+			r->state = group[i]->state;
+	}
+}
+
+static void add_condition(struct list *l, const struct finding *const *notable, size_t which)
+{
+	size_t hosts = 0, findings = 0;
+	const struct finding *first = NULL, *last = NULL;
+	const char *name = finding_condition_name(conditions[which].condition);
+	struct row *r;
+
+	for (size_t i = 0; notable[i]; i++) {
+		const struct finding *f = notable[i];
+
+		if (f->condition != conditions[which].condition)
+			continue;
+		findings++;
+		hosts += !last || !str_eq(f->host, last->host);
+		first = first ? first : f;
+		last = f;
+	}
+	if (!first)
+		return;
+	r = list_add(l, name);
+	r->sign = true;
+	r->state = first->state;
+	r->name = hosts == 1 ? xstrdup(first->host) : xasprintf("%zu hosts", hosts);
+	r->text = xstrdup(conditions[which].text);
+	r->right = findings > hosts ? xasprintf("%zu checks", findings) : NULL;
+	r->age_ms = first->since_ms;
+	r->status = xasprintf("%s: %s", conditions[which].text, conditions[which].remedy);
+	r->subject.kind = xstrdup("condition");
+	r->subject.name = xstrdup(name);
+}
+
+/* With `shared`, add the drifts that several hosts have; without it, those of single hosts. */
+static void add_drifts(struct list *l, const struct finding **drifts, size_t n, bool shared)
+{
+	for (size_t i = 0, end; i < n; i = end) {
+		for (end = i + 1; end < n && compare_drift(drifts[i], drifts[end]) == 0;)
+			end++;
+		if ((end - i > 1) == shared)
+			add_drift(l, drifts + i, end - i);
+	}
+}
+
+static void drift_summary(
+	const struct finding *const *notable, bool incomplete, char *out, size_t size)
+{
+	size_t hosts = 0, waived = 0;
+	const char *last = "";
+
+	for (size_t i = 0; notable[i]; i++) {
+		const struct finding *f = notable[i];
+
+		incomplete |= f->state == FINDING_UNKNOWN && rows_condition(f->condition);
+		waived += is_waived_drift(f);
+		if (!is_drift(f))
+			continue;
+		hosts += !str_eq(f->host, last);
+		last = f->host;
+	}
+	if (hosts)
+		snprintf(out, size, "%zu host%s", hosts, hosts == 1 ? "" : "s");
+	else if (waived && !incomplete)
+		snprintf(out, size, "%zu waived", waived);
+	else
+		snprintf(out, size, "%s", incomplete ? "incomplete" : "none");
+}
+
+static void drift_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	const struct snapshot *s = in->snap;
+	const struct finding **notable = NULL, **drifts;
+	size_t count = 0, cap = 0, n = 0;
+	bool incomplete = finding_state_stands(s->pane_states[PANE_DRIFT]);
+
+	for (size_t i = 0; i < s->finding_count; i++) /* the only pass over all findings */
+		if (s->findings[i].state != FINDING_OK ||
+			s->findings[i].condition != CONDITION_NONE)
+			*ARR_ADD(notable, count, cap) = &s->findings[i];
+	*ARR_ADD(notable, count, cap) = NULL;
+	drifts = xcalloc(count, sizeof *drifts);
+	for (size_t i = 0; notable[i]; i++)
+		if (is_drift(notable[i]))
+			drifts[n++] = notable[i];
+	qsort(drifts, n, sizeof *drifts, by_drift);
+	add_drifts(l, drifts, n, true);
+	add_drifts(l, drifts, n, false);
+	for (size_t i = 0; i < CONDITION_ROWS; i++)
+		add_condition(l, notable, i);
+	for (size_t i = 0; s->silences[SILENCE_WAIVER] && notable[i]; i++)
+		if (is_waived_drift(notable[i]))
+			refer_to(l, notable[i], NULL, strlen(notable[i]->host), describe_finding);
+	if (l->empty == source->empty && incomplete)
+		l->empty = "not everything could be compared";
+	else if (l->empty == source->empty && s->silences[SILENCE_WAIVER])
+		l->empty = "no drift that is not waived";
+	drift_summary(notable, incomplete, l->summary, sizeof l->summary);
+	free(drifts);
+	free(notable);
+}
+
+const struct rows_source rows_drift = {
+	.name = "drift",
+	.aliases = "diffs d",
+	.title = "Drift",
+	.empty = "everything matches its reference",
+	.help = "what differs from its reference; the same drift on several hosts is one row",
+	.rows = drift_rows,
+};
+
+/* ---- quorum, backups, containers ---- */
+
+static bool in_pane(const struct rows_source *source, const struct snapshot *s, size_t finding)
+{
+	return s->panes[finding] == source->pane;
+}
+
+/* Sort the rows of a pane, and count them for its title. */
+static void end_pane(struct list *l, const struct rows_source *source)
+{
+	size_t counts[FINDING_STATE_COUNT] = {0}, size = sizeof l->summary, wrong;
+
+	list_sort_worst(l);
+	for (size_t i = 0; i < l->row_count; i++)
+		counts[l->rows[i].state]++;
+	wrong = l->row_count - counts[FINDING_OK] - counts[FINDING_WAIVED] -
+		counts[FINDING_UNKNOWN];
+	if (wrong)
+		snprintf(l->summary, size, "%zu not ok", wrong);
+	else if (counts[FINDING_UNKNOWN])
+		snprintf(l->summary, size, "%zu unknown", counts[FINDING_UNKNOWN]);
+	else if (finding_state_stands(l->input.snap->pane_states[source->pane]))
+		snprintf(l->summary, size, "incomplete");
+	else if (counts[FINDING_WAIVED])
+		snprintf(l->summary, size, "%zu waived", counts[FINDING_WAIVED]);
+	else
+		snprintf(l->summary, size, "%s", l->row_count ? source->good : "none");
+}
+
+/* One row for each item, and one for the finding if it says more than they do. */
+static void item_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	for (size_t i = 0; i < in->snap->finding_count; i++) {
+		const struct finding *f = &in->snap->findings[i];
+
+		if (!in_pane(source, in->snap, i))
+			continue;
+		if (summary_exceeds_items(f))
+			refer_to(l, f, NULL, strlen(f->host), describe_finding);
+		for (size_t k = 0; k < f->item_count; k++)
+			refer_to(l, f, &f->items[k], strlen(f->host), describe_finding);
+	}
+	end_pane(l, source);
+}
+
+const struct rows_source rows_containers = {
+	.name = "containers",
+	.aliases = "container c ct",
+	.title = "Containers",
+	.empty = "no host has a container check",
+	.help = "all containers, worst first",
+	.rows = item_rows,
+	.pane = PANE_CONTAINERS,
+	.good = "all ok",
+};
+
+const struct rows_source rows_backups = {
+	.name = "backups",
+	.aliases = "backup b",
+	.title = "Backups",
+	.empty = "no host has a backup check",
+	.help = "all backups, worst first",
+	.rows = item_rows,
+	.pane = PANE_BACKUPS,
+	.good = "all fresh",
+};
+
+static bool is_same_cluster(const struct finding *a, const struct finding *b)
+{
+	if (!str_eq(a->check, b->check) || a->state != b->state ||
+		!str_eq(a->summary, b->summary) || a->item_count != b->item_count)
+		return false;
+	for (size_t i = 0; i < a->item_count; i++) {
+		if (!str_eq(a->items[i].name, b->items[i].name) ||
+			a->items[i].state != b->items[i].state)
+			return false;
+	}
+	return true;
+}
+
+/* Show the state of each node below the cluster's row. */
+static void add_nodes(struct list *l, const struct finding *f)
+{
+	struct buf nodes = {0};
+
+	for (size_t i = 0; i < f->item_count; i++)
+		buf_addf(&nodes, "%s%s %s", i ? "   " : "", f->items[i].name,
+			finding_state_sign(f->items[i].state, false));
+	if (f->item_count)
+		list_add(l, NULL)->text = buf_take(&nodes);
+	for (size_t i = 0; i < f->item_count; i++) {
+		if (f->items[i].state != FINDING_OK && !f->expired && !str_empty(f->items[i].text))
+			list_add(l, NULL)->text =
+				xasprintf("%s: %s", f->items[i].name, f->items[i].text);
+	}
+}
+
+/* All nodes of a cluster report the same finding: show it once. */
+static void quorum_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	const struct finding *last = NULL;
+
+	for (size_t i = 0; i < in->snap->finding_count; i++) {
+		const struct finding *f = &in->snap->findings[i];
+		struct row *r;
+
+		if (!in_pane(source, in->snap, i))
+			continue;
+		if (last && f->condition == CONDITION_NONE && is_same_cluster(last, f))
+			continue;
+		r = add_finding(l, f);
+		r->dim |= r->stale;
+		add_nodes(l, f);
+		last = f;
+	}
+	end_pane(l, source);
+}
+
+const struct rows_source rows_quorum = {
+	.name = "quorum",
+	.aliases = "cluster q",
+	.title = "Quorum",
+	.empty = "no host has a quorum check",
+	.help = "clusters, and whether they would survive the loss of a node",
+	.rows = quorum_rows,
+	.pane = PANE_QUORUM,
+	.good = "quorate",
+};

@@ -1,0 +1,59 @@
+/*
+ * What each list contains: turns the store into rows. To add a list, write a constant like those in
+ * rows.c and rows_store.c and add it to rows_sources; it then also works as a ":" command.
+ */
+#ifndef OPSDECK_UI_ROWS_ROWS_H
+#define OPSDECK_UI_ROWS_ROWS_H
+
+#include "model/check.h"
+#include "model/snapshot.h"
+#include "ui/list/list.h"
+
+struct rows_source {
+	const char *name;    /* as typed after ":" */
+	const char *aliases; /* separated by blanks */
+	const char *title;
+	const char *empty; /* shown instead of rows */
+	const char *help;
+	void (*rows)(struct list *l, const struct rows_source *source, const struct rows_input *in);
+	/* Write the text on the right of the title. NULL: what `rows` wrote to l->summary, or else
+	 * the number of rows. */
+	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
+		size_t size);
+	enum pane pane;		   /* of checks; used by the pane lists ... */
+	const char *good;	   /* ... with their summary if all is well */
+	const char *const *checks; /* limits a list of findings to these; NULL-terminated */
+	const char *document;	   /* kind of document, for lists of documents */
+};
+
+extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
+	rows_proposals, rows_findings, rows_services, rows_certs, rows_updates, rows_boundary,
+	rows_checks, rows_runbooks, rows_memory, rows_references, rows_log, rows_audit,
+	rows_history, rows_news, rows_enrol, rows_silences;
+
+/* All lists, NULL-terminated. */
+extern const struct rows_source *const rows_sources[];
+/* Find a list by name or alias; NULL if there is none. */
+const struct rows_source *rows_source_find(const char *word);
+/* True if word is the name or one of the aliases. */
+bool rows_is_named(const char *name, const char *aliases, const char *word);
+
+/* Refill a list, keeping its cursor and filter. */
+void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
+/* Add the row of an outage, which leads to the list of the hosts that are down. */
+struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in);
+/* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
+void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
+/* Append the names of the stored documents of a kind; for a finding, those of its reference. */
+void rows_documents(struct strs *out, const char *kind, const struct rows_input *in);
+/* What a condition is called in lists; NULL if it has no row of its own. */
+const char *rows_condition(enum finding_condition c);
+/* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
+size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
+
+/* Dim the complete row of a finding that is silenced, and say who did that and why. */
+void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in);
+/* "acknowledged by max until 2027-03-18 08:00: REASON", in local time. Heap. */
+char *rows_silence_text(const struct silence *s);
+
+#endif

@@ -1,0 +1,103 @@
+/* Acknowledgements, waivers and maintenance: their list, and how they show on other rows. */
+#include "config.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "store/read.h"
+#include "ui/rows/rows.h"
+
+static const char *const short_names[SILENCE_KIND_COUNT] = {
+	[SILENCE_ACK] = "ack",
+	[SILENCE_WAIVER] = "waived",
+	[SILENCE_MAINTENANCE] = "maint",
+};
+
+static void add_until(struct buf *out, const struct silence *s)
+{
+	time_t at = (time_t)(s->until_ms / 1000);
+	char text[48];
+	struct tm tm;
+
+	if (localtime_r(&at, &tm) && strftime(text, sizeof text, " until %Y-%m-%d %H:%M", &tm))
+		buf_adds(out, text);
+}
+
+char *rows_silence_text(const struct silence *s)
+{
+	struct buf text = {0};
+
+	buf_adds(&text, silence_table[s->kind].done);
+	if (s->who)
+		buf_addf(&text, " by %s", s->who);
+	add_until(&text, s);
+	buf_addf(&text, ": %s", s->reason);
+	return buf_take(&text);
+}
+
+void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in)
+{
+	enum silence_kind kind = r->state == FINDING_WAIVED ? SILENCE_WAIVER
+				 : f->in_maintenance	    ? SILENCE_MAINTENANCE
+							    : SILENCE_ACK;
+	struct silence *list;
+	char *old = r->right;
+	size_t n;
+
+	if (kind == SILENCE_ACK && (!f->acknowledged || r->state == FINDING_OK))
+		return;
+	r->dim = true;
+	r->right = str_empty(old) ? xstrdup(short_names[kind])
+				  : xasprintf("%s %s", old, short_names[kind]);
+	free(old);
+	if (!in->reader || reader_silences(in->reader, f->host, f->check, &list, &n, NULL))
+		return;
+	for (size_t i = 0; i < n; i++)
+		if (list[i].kind == kind) {
+			free(r->status);
+			r->status = rows_silence_text(&list[i]);
+		}
+	silences_free(list, n);
+}
+
+static void silence_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	struct silence *list;
+	size_t n;
+
+	(void)source;
+	if (!in->reader || reader_silences(in->reader, NULL, NULL, &list, &n, NULL))
+		return;
+	for (size_t i = 0; i < n; i++) {
+		const struct silence *s = &list[i];
+		char *id = xasprintf("S-%" PRId64, s->id);
+		struct row *r = list_add(l, id);
+		struct buf text = {0};
+
+		silence_scope(&text, s);
+		r->name = buf_take(&text);
+		r->text = xstrdup(s->reason);
+		buf_adds(&text, short_names[s->kind]);
+		add_until(&text, s);
+		r->right = buf_take(&text);
+		r->status = rows_silence_text(s);
+		r->subject = (struct subject){.kind = xstrdup("silence"),
+			.name = id,
+			.host = s->hosts.n == 1 && !s->tags.n ? xstrdup(s->hosts.v[0]) : NULL,
+			.check = s->checks.n == 1 ? xstrdup(s->checks.v[0]) : NULL};
+	}
+	silences_free(list, n);
+}
+
+const struct rows_source rows_silences = {
+	.name = "silences",
+	.aliases = "acks waivers maintenance",
+	.title = "Silences",
+	.empty = "nothing is acknowledged, waived or in maintenance",
+	.help = "acknowledgements, waivers and maintenance in force",
+	.rows = silence_rows,
+};

@@ -1,0 +1,52 @@
+/* When this user last looked at the estate, and what has changed since. */
+#ifndef OPSDECK_UI_ROWS_VISIT_H
+#define OPSDECK_UI_ROWS_VISIT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "model/snapshot.h"
+
+struct buf;
+struct reader;
+
+/*
+ * Both time and id are needed: a transition has the time of its sample, and ids restart in a new
+ * store.
+ */
+struct moment {
+	int64_t at_ms;
+	int64_t last_id; /* of the newest transition; INT64_MAX: not known yet */
+};
+
+/* The last transition of each finding that has changed its state. */
+struct news {
+	struct transition *v;
+	size_t n;
+	bool cut; /* there were too many to read all */
+	int64_t last_id;
+};
+
+struct visit {
+	struct moment since;  /* the header counts from here */
+	struct moment listed; /* the list of news starts here */
+	struct moment active; /* the last keystroke; the next visit counts from here */
+	struct news news;     /* for the header */
+};
+
+/* Empty if the store cannot be read. Free with news_finish. */
+struct news news_read(struct reader *r, const struct snapshot *s, struct moment since);
+void news_finish(struct news *n);
+
+/* `path` is the file that remembers the last visit; it may be NULL. If it cannot be read or
+ * written, news counts from the start of the program. */
+void visit_begin(struct visit *v, const char *path, int64_t now_ms);
+void visit_end(struct visit *v, const char *path);
+/* Call these after a new snapshot, after a key, and when the list of news opens. */
+void visit_update(struct visit *v, struct reader *r, const struct snapshot *s);
+void visit_touch(struct visit *v, int64_t now_ms);
+void visit_list(struct visit *v, int64_t now_ms);
+/* Append "since 23:10  2 new ✖, 1 resolved", or nothing. */
+void visit_text(struct buf *out, const struct visit *v, int64_t now_ms);
+
+#endif

@@ -1,0 +1,447 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/strs.h"
+#include "ui/app/app.h"
+#include "ui/keymap/key.h"
+
+#define SMALLEST_W 40
+#define SMALLEST_H 10
+#define AGE_LEAST_MS 30000 /* redraw for ages alone at most this often */
+
+static int draw_counts(struct app *a, int y, int least)
+{
+	static const enum finding_state order[] = {FINDING_OK, FINDING_WAIVED, FINDING_DRIFT,
+		FINDING_WARN, FINDING_CRIT, FINDING_UNREACHABLE, FINDING_UNKNOWN};
+	const size_t *counts = a->snap->states, n = a->snap->host_count;
+	struct canvas *c = &a->now;
+	char text[32];
+	int w, x, gap = c->w < 100 ? 1 : 2;
+
+	snprintf(text, sizeof text, "%zu host%s", n, n == 1 ? "" : "s");
+	w = canvas_cells(c, text) + 3 - gap;
+	for (size_t i = 0; i < FINDING_STATE_COUNT; i++) {
+		char count[24];
+
+		if (counts[order[i]])
+			w += 2 + gap + snprintf(count, sizeof count, "%zu", counts[order[i]]);
+	}
+	x = c->w - w;
+	if (x < least)
+		return c->w;
+	w = x;
+	x = canvas_text(c, x, y, c->w, AS_DIM, text) + 2 - gap;
+	for (size_t i = 0; i < FINDING_STATE_COUNT; i++) {
+		enum finding_state st = order[i];
+
+		if (!counts[st])
+			continue;
+		x = canvas_text(c, x + gap, y, c->w, state_role(st), finding_state_sign(st, false));
+		snprintf(text, sizeof text, " %zu", counts[st]);
+		x = canvas_text(c, x, y, c->w, AS_STRONG, text);
+	}
+	return w;
+}
+
+static void draw_repo(struct app *a, int x, int limit)
+{
+	const struct snapshot *s = a->snap;
+	struct canvas *c = &a->now;
+	char text[160];
+
+	x = canvas_text(c, x, 0, limit, AS_STRONG, "opsdeck") + 2;
+	if (a->spec->demo_clock)
+		x = canvas_text(c, x - 1, 0, limit, AS_BADGE, " DEMO ") + 1;
+	else if (s->no_channel)
+		x = canvas_text(c, x - 1, 0, limit, AS_WARN, " NO CHANNEL ") + 1;
+	if (!s->repo) {
+		canvas_fit(c, x, 0, limit, AS_DIM, a->reader ? "" : "no data yet");
+		return;
+	}
+	if (c->w >= 110 && s->estate)
+		x = canvas_fit(c, x, 0, limit, AS_STRONG, s->estate) + 2;
+	snprintf(text, sizeof text, "%s %s@%.7s", path_base(s->repo), s->branch ? s->branch : "?",
+		s->accepted ? s->accepted : "");
+	x = canvas_fit(c, x, 0, limit, AS_TEXT, text) + 1;
+	if (s->edits)
+		snprintf(text, sizeof text, "%d uncommitted edit%s", s->edits,
+			s->edits == 1 ? "" : "s");
+	else if (s->incoming)
+		snprintf(text, sizeof text, "%d incoming", s->incoming);
+	else
+		snprintf(text, sizeof text, "clean");
+	canvas_fit(c, x, 0, limit, s->edits || s->incoming ? AS_WARN : AS_DIM, text);
+}
+
+/* Append a piece if the whole then takes at most `room` columns. */
+static void add_fitting(struct app *a, struct buf *out, int room, const char *piece)
+{
+	if (canvas_cells(&a->now, buf_str(out)) + canvas_cells(&a->now, piece) <= room)
+		buf_adds(out, piece);
+}
+
+static bool lacks_server(const struct app *a)
+{
+	return !a->client && !a->joining && (a->snap->on_demand || a->spec->socket);
+}
+
+static void add_sweep(struct app *a, struct draw *d, struct buf *out)
+{
+	const struct snap_sweep *sw = &a->snap->sweep;
+	char ago[AGO_MAX];
+
+	draw_ago_text(d, ago, sw->ended_ms);
+	if (sw->ended_ms)
+		buf_addf(out, "last sweep %s", ago);
+	else if (!sw->started_ms)
+		buf_adds(out, "no sweep yet");
+	else if (lacks_server(a))
+		buf_adds(out, "last sweep was interrupted");
+	else
+		buf_addf(out, "checked %d of %d hosts", sw->hosts_done, sw->hosts_total);
+	if (sw->started_ms && lacks_server(a))
+		buf_adds(out, " · no server");
+}
+
+/* What the header says about sweeps if there is room, most important first. */
+static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, int room)
+{
+	const struct snapshot *s = a->snap;
+	char age[16], piece[48];
+
+	if (s->silences[SILENCE_ACK]) {
+		snprintf(piece, sizeof piece, " · %zu ack", s->silences[SILENCE_ACK]);
+		add_fitting(a, out, room, piece);
+	}
+	if (s->on_demand && a->client && a->page_count == 1 && !a->spec->demo_clock)
+		add_fitting(a, out, room, " · stops when you quit");
+	if (s->oldest_ms && !s->hosts_pending) {
+		draw_age_text(d, age, sizeof age, s->oldest_ms);
+		snprintf(piece, sizeof piece, " · oldest %s",
+			d->now_ms - s->oldest_ms < AGE_NOW_MS ? "0s" : age);
+		add_fitting(a, out, room, piece);
+	}
+	if (s->sweep.ended_ms && s->sweep.next_ms && !lacks_server(a)) {
+		draw_until_text(d, age, sizeof age, s->sweep.next_ms);
+		snprintf(piece, sizeof piece, " · next %s", age);
+		add_fitting(a, out, room, piece);
+	}
+}
+
+static int draw_badge(struct app *a, int x, int limit, enum role_id role, const char *text)
+{
+	char badge[64];
+
+	snprintf(badge, sizeof badge, " %s ", text);
+	return canvas_fit(&a->now, x, 1, limit, role, badge) + 1;
+}
+
+static int draw_unpushed(struct app *a, int x, int limit)
+{
+	char since[16], text[48];
+
+	if (!a->snap->unpushed_ms)
+		return x;
+	draw_time_text(since, sizeof since, a->snap->unpushed_ms, app_now(a));
+	snprintf(text, sizeof text, "not pushed since %s", since);
+	return draw_badge(a, x, limit, AS_WARN, text);
+}
+
+static int draw_silence(struct app *a, struct draw *d, int x, int limit)
+{
+	int64_t last = snapshot_silent_since(a->snap, d->now_ms);
+	char since[16], text[48];
+
+	if (!last) {
+		if (d->change_ms > 2 * AGE_LEAST_MS) /* no event reports that sweeps have stopped */
+			d->change_ms = 2 * AGE_LEAST_MS;
+		return x;
+	}
+	draw_time_text(since, sizeof since, last, d->now_ms);
+	snprintf(text, sizeof text, "NO NEWS SINCE %s", since);
+	return draw_badge(a, x, limit, AS_ALARM, text);
+}
+
+static void add_user(struct app *a, struct buf *out)
+{
+	buf_adds(out, a->spec->read_only ? "viewer" : role_name(a->role));
+	if (a->user[0])
+		buf_addf(out, " %s", a->user);
+	if (!a->visit.news.n || a->now.w >= 100) /* news needs the room */
+		buf_addf(out, "%s%s", a->user[0] ? "@" : " ", a->host);
+}
+
+/* Append the breadcrumbs from the page `first` on. */
+static void add_crumbs(struct app *a, size_t first, struct buf *out)
+{
+	if (a->page_count == 1 && a->joining) {
+		buf_adds(out, "connecting to the server ...");
+		return;
+	}
+	if (a->page_count == 1) {
+		add_user(a, out);
+		return;
+	}
+	for (size_t i = first; i < a->page_count; i++) {
+		const struct open_page *p = &a->pages[i];
+
+		buf_adds(out, i > first ? " › " : i > 1 ? "› " : "");
+		if (p->class->crumb)
+			p->class->crumb(p->state, out);
+		else
+			buf_adds(out, p->class->name);
+	}
+}
+
+/* Drop the first breadcrumbs until the rest fits: the last one says where the user is. */
+static void shorten_crumbs(struct app *a, struct buf *crumbs, int room)
+{
+	for (size_t i = 2; i < a->page_count && canvas_cells(&a->now, buf_str(crumbs)) > room;
+		i++) {
+		buf_finish(crumbs);
+		add_crumbs(a, i, crumbs);
+	}
+}
+
+static void draw_header(struct app *a, struct draw *d)
+{
+	struct canvas *c = &a->now;
+	CLEANUP(buf_finish) struct buf left = {0}, news = {0}, right = {0};
+	int x, limit;
+
+	draw_repo(a, 1, draw_counts(a, 0, c->w / 2 - 8) - 1);
+	if (a->page_count > 1 && c->w >= 110) {
+		add_user(a, &right);
+		buf_adds(&right, " · ");
+	}
+	add_sweep(a, d, &right);
+	limit = c->w - canvas_cells(c, buf_str(&right)) - 2;
+	if (limit < c->w / 2 - 1)
+		limit = c->w / 2 - 1;
+	if (a->page_count == 1)
+		visit_text(&news, &a->visit, d->now_ms);
+	add_crumbs(a, 1, &left);
+	x = 1;
+	if (a->spec->read_only || (a->role == ROLE_VIEWER && !a->joining))
+		x = draw_badge(a, x, limit, AS_BADGE, "READ-ONLY");
+	if (a->held_ms)
+		x = draw_badge(a, x, limit, AS_ALARM, "SCREEN HELD");
+	x = draw_silence(a, d, x, limit);
+	if (a->snap->agent_seen && !a->snap->agent_separated)
+		x = draw_badge(a, x, limit, AS_ALARM, "AGENT NOT SEPARATED");
+	if (a->snap->frozen)
+		x = draw_badge(a, x, limit, AS_ALARM, "FROZEN");
+	x = draw_unpushed(a, x, limit);
+	if (a->snap->channel_error)
+		x = draw_badge(a, x, limit, AS_ALARM, "CHANNEL FAILED");
+	shorten_crumbs(a, &left, limit - x);
+	if (a->snap->silences[SILENCE_MAINTENANCE])
+		x = draw_badge(a, x, limit, AS_BADGE, "MAINTENANCE");
+	x = canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left)) + 2;
+	if (news.len)
+		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&news)) + 2;
+	add_sweep_details(a, d, &right, c->w - 1 - x);
+	canvas_right(c, x < limit ? x : limit + 1, 1, c->w - 1, AS_DIM, buf_str(&right));
+}
+
+/* Draw a key with its word: from x on, or ending at `limit` if x < 0. Return the columns used; 0 if
+ * there is no key or it does not fit. */
+static int draw_key(struct canvas *c, const char *key, const char *hint, int x, int y, int limit)
+{
+	int w = canvas_cells(c, key) + 1 + canvas_cells(c, hint);
+
+	if (x < 0)
+		x = limit - w;
+	if (!key[0] || x < 0 || x + w > limit)
+		return 0;
+	x = canvas_text(c, x, y, limit, AS_KEY, key);
+	canvas_text(c, x + 1, y, limit, AS_HINT, hint);
+	return w + 2;
+}
+
+static int draw_hint(struct app *a, enum action_id action, int x, int y, int limit)
+{
+	const char *hint =
+		action == DO_FILTER && !app_list(a) ? "search" : action_table[action].hint;
+	char key[KEY_NAME_MAX];
+
+	keymap_key(&a->keymap, action, key, sizeof key);
+	if (a->term->ascii && keymap_first(&a->keymap, action) == KEYCODE_ENTER)
+		key_name(key, KEYCODE_ENTER);
+	return draw_key(&a->now, key, hint, x, y, limit);
+}
+
+/* Draw the user's own commands before `limit`, in about a third of the line; return the new limit.
+ */
+static int draw_own_hints(struct app *a, int y, int limit)
+{
+	const struct keymap *m = &a->keymap;
+	int least = limit - a->now.w / 4;
+
+	for (size_t i = 0; i < m->command_count && limit > least; i++) {
+		char key[KEY_NAME_MAX];
+
+		key_name(key, m->commands[i].key);
+		if (keymap_command(m, m->commands[i].key) == &m->commands[i])
+			limit -= draw_key(&a->now, key, m->commands[i].name, -1, y, limit);
+	}
+	return limit;
+}
+
+/* Draw the keys that work here; help and the way out are always on the right. */
+static void draw_hints(struct app *a, int y)
+{
+	static const enum action_id right[] = {DO_LEAVE, DO_CLOSE, DO_BACK, DO_HELP};
+	unsigned contexts = app_contexts(a);
+	int x = 1, limit = a->now.w - 1;
+
+	for (size_t i = 0; i < sizeof right / sizeof *right; i++) {
+		if ((action_table[right[i]].contexts & contexts) && app_offers(a, right[i]))
+			limit -= draw_hint(a, right[i], -1, y, limit);
+	}
+	if ((contexts & IN_ANY) && !app_may_not_run(a))
+		limit = draw_own_hints(a, y, limit);
+	for (enum action_id i = 0; i < DO_COUNT; i++) {
+		bool done = i == DO_LEAVE || i == DO_CLOSE || i == DO_BACK || i == DO_HELP;
+
+		if (!done && action_table[i].hint && (action_table[i].contexts & contexts) &&
+			!app_forbidden(a, i) && app_offers(a, i))
+			x += draw_hint(a, i, x, y, limit);
+	}
+}
+
+static void draw_prompt(struct app *a, int y)
+{
+	struct canvas *c = &a->now;
+	int x = canvas_text(c, 1, y, c->w, AS_KEY, a->prompt == PROMPT_COMMAND ? ":" : "/");
+
+	field_draw(&a->input, c, (struct rect){x, y, c->w - x - 1, 1}, true);
+}
+
+/* Draw the possible completions, or else the keys of the prompt. */
+static void draw_prompt_hint(struct app *a, int y)
+{
+	struct canvas *c = &a->now;
+	CLEANUP(buf_finish) struct buf offers = {0};
+	const char *hint =
+		app_list(a) ? "⏎ keep   !WORD all others   -f WORD fuzzy   -t TAG   esc cancel"
+			    : "⏎ keep   esc cancel";
+
+	if (a->prompt == PROMPT_COMMAND) {
+		command_offers(a, &a->input, &offers);
+		hint = offers.len ? buf_str(&offers)
+				  : "⏎ open   tab complete   ↑ ↓ history   esc cancel";
+	}
+	canvas_fit(c, 1, y, c->w - 1, a->message && a->message_bad ? AS_CRIT : AS_HINT,
+		a->message ? a->message : hint);
+}
+
+static void draw_footer(struct app *a)
+{
+	struct canvas *c = &a->now;
+	struct open_page *top = app_top(a);
+	CLEANUP(buf_finish) struct buf status = {0};
+	int y = c->h - 2;
+
+	if (a->prompt != PROMPT_NONE) {
+		draw_prompt(a, y);
+	} else if (a->message) {
+		canvas_fit(c, 1, y, c->w - 1, a->message_bad ? AS_CRIT : AS_STRONG, a->message);
+	} else if (a->snap->server_error) {
+		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->server_error);
+	} else if (a->snap->frozen && a->page_count == 1) {
+		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->frozen);
+	} else if (a->snap->channel_error && a->page_count == 1) {
+		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->channel_error);
+	} else {
+		const struct row *r = app_list(a) ? list_row(app_list(a)) : NULL;
+
+		if (top->class->status)
+			top->class->status(a, top->state, &status);
+		if (!status.len && r && r->status)
+			buf_adds(&status, r->status);
+		canvas_fit(c, 1, y, c->w - 1, AS_DIM, buf_str(&status));
+	}
+	if (a->prompt == PROMPT_NONE)
+		draw_hints(a, y + 1);
+	else
+		draw_prompt_hint(a, y + 1);
+}
+
+static void draw_too_small(struct canvas *c)
+{
+	char size[48];
+
+	canvas_fit(c, 0, 0, c->w, AS_STRONG, "opsdeck");
+	snprintf(size, sizeof size, "needs %d×%d,", SMALLEST_W, SMALLEST_H);
+	canvas_fit(c, 0, 1, c->w, AS_TEXT, size);
+	snprintf(size, sizeof size, "not %d×%d", c->w, c->h);
+	canvas_fit(c, 0, 2, c->w, AS_TEXT, size);
+}
+
+static void age_changed(void *arg)
+{
+	struct app *a = arg;
+
+	a->age_timer = NULL;
+	app_dirty(a);
+}
+
+static void plan_redraw(struct app *a, const struct draw *d)
+{
+	loop_timer_del(a->age_timer);
+	a->age_timer = NULL;
+	if (d->change_ms == INT64_MAX || a->spec->now_ms)
+		return;
+	a->age_timer = loop_timer_add(
+		a->loop, d->change_ms > AGE_LEAST_MS ? d->change_ms : AGE_LEAST_MS, age_changed, a);
+}
+
+static void draw_run(void *arg, int x, int y, const struct cell *cells, int n)
+{
+	struct terminal *t = arg;
+
+	t->ops->run(t, x, y, cells, n);
+}
+
+static void fade_message(struct app *a, struct draw *d)
+{
+	if (!a->message || a->message_bad || a->spec->script)
+		return;
+	if (d->now_ms - a->message_ms < AGE_LEAST_MS) {
+		d->change_ms = AGE_LEAST_MS;
+		return;
+	}
+	free(a->message);
+	a->message = NULL;
+}
+
+void app_draw(struct app *a)
+{
+	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
+	struct open_page *top = app_top(a);
+
+	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS) /* findings go stale without any news */
+		app_refresh(a);
+	fade_message(a, &d);
+	d.search = &top->search;
+	a->term->mouse = a->keymap.mouse;
+	a->dirty = false;
+	canvas_clear(&a->now);
+	if (a->now.w < SMALLEST_W || a->now.h < SMALLEST_H) {
+		draw_too_small(&a->now);
+	} else {
+		top->class->draw(a, top->state, &d, (struct rect){0, 2, a->now.w, a->now.h - 4});
+		top->text = top->class->contexts & IN_TEXT ? d.text : NULL;
+		draw_header(a, &d);
+		draw_footer(a);
+	}
+	canvas_diff(&a->shown, &a->now, draw_run, a->term);
+	a->term->ops->flush(a->term, a->now.cursor_x, a->now.cursor_y);
+	canvas_copy(&a->shown, &a->now);
+	plan_redraw(a, &d);
+}

@@ -1,0 +1,386 @@
+#include "config.h"
+
+#include <errno.h>
+#include <langinfo.h>
+#include <locale.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <termios.h>
+#include <unistd.h>
+#include <wchar.h>
+
+#include <curses.h>
+#include <term.h>
+#undef lines
+#undef columns
+
+#include "base/mem.h"
+#include "ui/term/clipboard.h"
+#include "ui/term/term.h"
+
+struct real {
+	struct terminal term; /* must be first */
+	SCREEN *screen;
+	struct theme theme;
+	int colours;			/* 0: none; 8, 16, 256; 1<<24: direct */
+	int fg[AS_COUNT], bg[AS_COUNT]; /* of the theme, as this terminal has them */
+	bool has_paste;			/* bracketed paste works */
+	bool mouse_on;
+	struct termios original;
+};
+
+static struct real *real_of(struct terminal *t)
+{
+	return (struct real *)t;
+}
+
+/* Write around curses, for modes that terminfo does not know. */
+static void send(const char *bytes)
+{
+	size_t n = strlen(bytes);
+
+	fflush(stdout);
+	while (n) {
+		ssize_t wrote = write(STDOUT_FILENO, bytes, n);
+
+		if (wrote < 0 && errno != EINTR)
+			return;
+		if (wrote > 0) {
+			bytes += wrote;
+			n -= (size_t)wrote;
+		}
+	}
+}
+
+/* Switch bracketed paste (xterm's mode 2004). Terminals that do not know it ignore it, if they use
+ * ECMA-48 sequences; `begin` checks that. */
+static void paste_mode(struct real *r, bool on)
+{
+	if (r->has_paste)
+		send(on ? "\033[?2004h" : "\033[?2004l");
+}
+
+/* Switch reports of mouse buttons (xterm's modes 1000 and 1006). */
+static void mouse_mode(struct real *r, bool on)
+{
+	if (r->has_paste && on != r->mouse_on)
+		send(on ? "\033[?1006h\033[?1000h" : "\033[?1000l\033[?1006l");
+	r->mouse_on = on;
+}
+
+/* Make ctrl-s, ctrl-q, ctrl-v, ctrl-z and ctrl-\\ ordinary keys; cbreak() leaves them special. */
+static void free_control_keys(void)
+{
+	struct termios now;
+
+	if (tcgetattr(STDIN_FILENO, &now) < 0)
+		return;
+	now.c_iflag &= ~(tcflag_t)(IXON | IXOFF);
+	now.c_cc[VLNEXT] = _POSIX_VDISABLE;
+	now.c_cc[VSUSP] = _POSIX_VDISABLE;
+	now.c_cc[VQUIT] = _POSIX_VDISABLE;
+	tcsetattr(STDIN_FILENO, TCSADRAIN, &now);
+	def_prog_mode();
+}
+
+static void size(struct terminal *t, int *w, int *h)
+{
+	struct winsize ws;
+
+	(void)t;
+	if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &ws) == 0 && ws.ws_col && ws.ws_row) {
+		if (ws.ws_col != COLS || ws.ws_row != LINES)
+			resizeterm(ws.ws_row, ws.ws_col);
+	}
+	*w = COLS;
+	*h = LINES;
+}
+
+#define BRIGHT_BLACK 8
+
+static int colour_of(const struct real *r, const struct colour *c)
+{
+	/* With direct colours, only the numbers below 8 stand for the palette. */
+	int palette = r->colours == 16 || r->colours == 256 ? 16 : 8;
+
+	if (c->rgb != COLOUR_DEFAULT && r->colours >= 256)
+		return r->colours > 256 ? c->rgb : colour_256(c->rgb);
+	return c->ansi < 0 ? -1 : c->ansi % palette;
+}
+
+static attr_t attrs_of(const struct real *r, const struct style *st)
+{
+	attr_t a = A_NORMAL;
+
+	a |= st->attrs & ATTR_BOLD ? A_BOLD : 0;
+	a |= st->attrs & ATTR_DIM ? A_DIM : 0;
+	a |= st->attrs & ATTR_UNDERLINE ? A_UNDERLINE : 0;
+	a |= st->attrs & ATTR_REVERSE ? A_REVERSE : 0;
+	/* Terminals with 8 colours show bright ones in bold. */
+	if (r->colours == 8 && st->fg.ansi > BRIGHT_BLACK)
+		a |= A_BOLD;
+	return a;
+}
+
+/* Use the default colour for grey if there are 8 colours: bold black is often invisible. */
+static int fg_of(const struct real *r, const struct style *st)
+{
+	return r->colours == 8 && st->fg.ansi == BRIGHT_BLACK ? -1 : colour_of(r, &st->fg);
+}
+
+struct look {
+	attr_t attrs;
+	int pair, bg;
+};
+
+static void cell_look(const struct real *r, const struct cell *c, struct look *out)
+{
+	const struct style *st = &r->theme.styles[c->role];
+	const struct style *ground = &r->theme.styles[c->background];
+	int fg = r->fg[c->role];
+
+	/* One colour for the words of the selected row: easier to read, and fewer bytes. */
+	if (c->background == AS_SELECTED &&
+		(c->role == AS_TEXT || c->role == AS_DIM || c->role == AS_AGE))
+		fg = r->fg[AS_STRONG];
+	out->bg = r->bg[c->role];
+	out->attrs = attrs_of(r, st);
+	if (c->background != AS_TEXT) {
+		out->attrs = (out->attrs & ~A_DIM) | attrs_of(r, ground);
+		out->bg = r->bg[c->background];
+		if (r->fg[c->background] >= 0 || (ground->attrs & ATTR_REVERSE))
+			fg = r->fg[c->background];
+	}
+	/* Plain text gets a pair too: around pair 0, ncurses resets everything twice. */
+	out->pair = r->colours && (fg >= 0 || out->bg >= 0 || c->cp != ' ')
+			    ? alloc_pair(fg, out->bg)
+			    : 0;
+	if (out->pair < 0)
+		out->pair = 0;
+}
+
+#define SHOWS_ON_BLANKS (A_UNDERLINE | A_REVERSE)
+
+/* True if a blank can be drawn in the look of the previous cell, which saves a change of colours.
+ */
+static bool blank_fits(const struct cell *c, const struct look *own, const struct look *before)
+{
+	return c->cp == ' ' && own->bg == before->bg &&
+	       !((own->attrs | before->attrs) & SHOWS_ON_BLANKS);
+}
+
+static void run(struct terminal *t, int x, int y, const struct cell *cells, int n)
+{
+	const struct real *r = real_of(t);
+	struct look own = {0};
+	struct look look = {.bg = -2}; /* never matches */
+	cchar_t out[256];
+	int count = 0, at = x;
+
+	if (n > 1) /* a blank at the start takes the look of what follows */
+		cell_look(r, &cells[1], &look);
+	for (int i = 0; i < n; i++) {
+		wchar_t text[2] = {(wchar_t)cells[i].cp, 0};
+
+		if (!cells[i].cp)
+			continue;
+		/* The C library may know another version of Unicode than base/safe.c. */
+		if (cells[i].cp >= 0x80 && wcwidth((wchar_t)cells[i].cp) != 1 + cells[i].wide)
+			text[0] = cells[i].wide ? 0xff1f : L'?'; /* a narrower one shifts the row */
+		if (!own.pair || cells[i].role != cells[i - 1].role ||
+			cells[i].background != cells[i - 1].background || !cells[i - 1].cp)
+			cell_look(r, &cells[i], &own);
+		if (!blank_fits(&cells[i], &own, &look))
+			look = own;
+		setcchar(&out[count++], text, look.attrs, (short)look.pair, &look.pair);
+		if (count == 250 || i == n - 1 || (i == n - 2 && !cells[n - 1].cp)) {
+			mvadd_wchnstr(y, at, out, count);
+			at = x + i + 1 + cells[i].wide;
+			count = 0;
+		}
+	}
+}
+
+static void flush(struct terminal *t, int x, int y)
+{
+	mouse_mode(real_of(t), t->mouse);
+	if (x < 0) {
+		curs_set(0);
+		move(LINES - 1, 0);
+	} else {
+		move(y, x);
+	}
+	refresh();
+	if (x >= 0)
+		curs_set(1);
+}
+
+static void redraw(struct terminal *t)
+{
+	(void)t;
+	clearok(curscr, TRUE);
+}
+
+static void drain(struct terminal *t)
+{
+	char bytes[512];
+
+	tcflush(STDIN_FILENO, TCIFLUSH);
+	for (int i = 0; i < 64; i++) {
+		int waiting = 0;
+
+		if (ioctl(t->fd, FIONREAD, &waiting) < 0 || waiting <= 0)
+			return;
+		if (read(t->fd, bytes, sizeof bytes) <= 0)
+			return;
+	}
+}
+
+static void suspend(struct terminal *t)
+{
+	struct real *r = real_of(t);
+
+	paste_mode(r, false);
+	mouse_mode(r, false);
+	curs_set(1);
+	endwin();
+	tcsetattr(STDIN_FILENO, TCSADRAIN, &r->original);
+}
+
+static void resume(struct terminal *t)
+{
+	reset_prog_mode();
+	redraw(t);
+	refresh();
+	paste_mode(real_of(t), true);
+}
+
+static void copy(struct terminal *t, const char *text)
+{
+	CLEANUP(buf_finish) struct buf bytes = {0};
+
+	clipboard_set(&bytes, text);
+	send(buf_str(&bytes));
+	redraw(t); /* a terminal that does not know the sequence may have printed it */
+}
+
+static void end(struct terminal *t)
+{
+	CLEANUP_FREE struct real *r = real_of(t);
+
+	suspend(t);
+	delscreen(r->screen);
+}
+
+static void set_theme(struct terminal *t, const struct theme *theme)
+{
+	struct real *r = real_of(t);
+
+	if (!r->colours) /* keep the plain theme: its attributes stand in for colours */
+		return;
+	r->theme = *theme;
+	for (int i = 0; i < AS_COUNT; i++) {
+		r->fg[i] = fg_of(r, &r->theme.styles[i]);
+		r->bg[i] = colour_of(r, &r->theme.styles[i].bg);
+	}
+	reset_color_pairs();
+	redraw(t);
+}
+
+static const struct term_ops real_ops = {
+	.size = size,
+	.theme = set_theme,
+	.run = run,
+	.flush = flush,
+	.redraw = redraw,
+	.drain = drain,
+	.suspend = suspend,
+	.resume = resume,
+	.copy = copy,
+	.free = end,
+};
+
+static int count_colours(void)
+{
+	const char *no_color = getenv("NO_COLOR"); /* no-color.org: set and not empty */
+
+	if ((no_color && *no_color) || !has_colors())
+		return 0;
+	start_color();
+	use_default_colors();
+	if (COLORS >= 1 << 24 && tigetflag("RGB") > 0)
+		return 1 << 24;
+	return COLORS >= 256 ? 256 : COLORS >= 16 ? 16 : COLORS >= 8 ? 8 : 0;
+}
+
+/* Until the first endwin, ncurses writes after each cursor movement instead of once per frame. Call
+ * endwin without switching screens. */
+static void buffer_frames(void)
+{
+	char *enter = enter_ca_mode, *leave = exit_ca_mode;
+
+	enter_ca_mode = exit_ca_mode = NULL;
+	endwin();
+	refresh();
+	enter_ca_mode = enter;
+	exit_ca_mode = leave;
+}
+
+static void begin(struct real *r)
+{
+	const char *cup = tigetstr("cup");
+
+	buffer_frames();
+	set_escdelay(25);
+	cbreak();
+	noecho();
+	nonl();
+	keypad(stdscr, TRUE);
+	typeahead(-1);
+	leaveok(stdscr, FALSE);
+	free_control_keys();
+	r->colours = count_colours();
+	r->has_paste = cup && strncmp(cup, "\033[", 2) == 0;
+	r->term.ascii = strcmp(nl_langinfo(CODESET), "UTF-8") != 0;
+	theme_plain(&r->theme);
+	refresh();
+	paste_mode(r, true);
+}
+
+int term_ncurses_new(struct terminal **out, struct err *e)
+{
+	const char *name = getenv("TERM"), *cup;
+	struct real *r;
+	bool can_move;
+	int bad = 0;
+
+	setlocale(LC_CTYPE, "");
+	if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO))
+		return err_set(
+			e, ERR_INPUT, "the cockpit needs a terminal; use `opsdeck status` instead");
+	if (!name || !*name || setupterm(NULL, STDOUT_FILENO, &bad) == ERR)
+		return err_set(
+			e, ERR_INPUT, "there is no terminfo entry for TERM=%s", name ? name : "");
+	cup = tigetstr("cup");
+	can_move = cup && cup != (char *)-1;
+	del_curterm(cur_term); /* newterm reads the entry again */
+	if (!can_move)
+		return err_set(e, ERR_INPUT,
+			"a terminal with TERM=%s cannot show the cockpit; use `opsdeck status` "
+			"instead",
+			name);
+	r = xcalloc(1, sizeof *r);
+	r->term = (struct terminal){.ops = &real_ops, .fd = STDIN_FILENO};
+	tcgetattr(STDIN_FILENO, &r->original);
+	r->screen = newterm(NULL, stdout, stdin);
+	if (!r->screen) {
+		free(r);
+		return err_set(e, ERR_FAIL, "cannot use the terminal (TERM=%s)", name);
+	}
+	begin(r);
+	*out = &r->term;
+	return 0;
+}

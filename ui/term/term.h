@@ -1,0 +1,49 @@
+/*
+ * A terminal draws runs of changed cells and delivers typed bytes. There is a real one
+ * (ncurses.c, the only file that uses curses) and one in memory for scripts and tests.
+ */
+#ifndef OPSDECK_UI_TERM_TERM_H
+#define OPSDECK_UI_TERM_TERM_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "ui/term/canvas.h"
+#include "ui/term/theme.h"
+
+struct terminal;
+
+struct term_ops {
+	void (*size)(struct terminal *t, int *w, int *h);
+	void (*theme)(struct terminal *t, const struct theme *theme);
+	/* Draw a run of cells; see canvas_run_fn. */
+	void (*run)(struct terminal *t, int x, int y, const struct cell *cells, int n);
+	/* Show what was drawn, and the cursor at (x, y); x < 0 hides it. */
+	void (*flush)(struct terminal *t, int x, int y);
+	/* Redraw everything on the next flush. */
+	void (*redraw)(struct terminal *t);
+	/* Discard input that was not read yet. */
+	void (*drain)(struct terminal *t);
+	/* Restore the terminal for the shell, and take it back. */
+	void (*suspend)(struct terminal *t);
+	void (*resume)(struct terminal *t);
+	/* Put a text on the clipboard. NULL if there is none. */
+	void (*copy)(struct terminal *t, const char *text);
+	void (*free)(struct terminal *t);
+};
+
+struct terminal {
+	const struct term_ops *ops;
+	int fd;	    /* for input; -1: none */
+	bool ascii; /* can show only ASCII */
+	bool mouse; /* set it to get clicks and the wheel from the next flush on */
+};
+
+/* Use the terminal on stdin and stdout. ERR_INPUT if there is none, or it cannot place the cursor.
+ */
+int term_ncurses_new(struct terminal **out, struct err *e) WARN_UNUSED;
+struct terminal *term_memory_new(int w, int h);
+void term_memory_resize(struct terminal *t, int w, int h);
+
+#endif

@@ -1,0 +1,402 @@
+#include "config.h"
+
+#include "ui/widget/difftext.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "codec/pages.h"
+#include "ui/widget/diffwords.h"
+
+#define LOOK_AHEAD 8   /* lines that are tried as the partner of one */
+#define SIDES_LEAST 48 /* columns; a narrower text stays unified */
+
+/* A line of a diff or of a canonical view. */
+struct diff_row {
+	enum diff_kind kind;
+	int old_no, new_no;
+	const char *s;
+	const char *partner; /* the other version of a changed line, or NULL */
+};
+
+/* Columns for line numbers up to n, at least 3. */
+static int number_width(int n)
+{
+	int d = 1;
+
+	while (n >= 10) {
+		n /= 10;
+		d++;
+	}
+	return d < 3 ? 3 : d;
+}
+
+static bool is_change(const struct diff_row *l)
+{
+	return l->kind == DIFF_REMOVED || l->kind == DIFF_ADDED;
+}
+
+/* Removed lines, and the added ones that follow them. */
+struct hunk {
+	struct diff_row *old, *new;
+	size_t removed, added;
+};
+
+static struct hunk hunk_at(struct diff_row *lines, size_t n)
+{
+	struct hunk h = {.old = lines};
+
+	while (h.removed < n && lines[h.removed].kind == DIFF_REMOVED)
+		h.removed++;
+	h.new = lines + h.removed;
+	while (h.removed + h.added < n && h.new[h.added].kind == DIFF_ADDED)
+		h.added++;
+	return h;
+}
+
+/* Give each line of the shorter side the most similar line of the other, keeping their order. */
+static void pair_up(const struct hunk *h)
+{
+	bool grows = h->added > h->removed;
+	struct diff_row *few = grows ? h->old : h->new, *many = grows ? h->new : h->old;
+	size_t n = grows ? h->removed : h->added, spare = h->removed + h->added - 2 * n;
+
+	for (size_t i = 0; i < n; i++) {
+		size_t best = 0;
+
+		for (size_t k = 1; k <= spare && k < LOOK_AHEAD; k++)
+			if (diffwords_likeness(few[i].s, many[k].s) >
+				diffwords_likeness(few[i].s, many[best].s))
+				best = k;
+		few[i].partner = many[best].s;
+		many[best].partner = few[i].s;
+		many += best + 1;
+		spare -= best;
+	}
+}
+
+static enum role_id line_role(enum diff_kind k, bool word)
+{
+	switch (k) {
+	case DIFF_REMOVED:
+		return word ? AS_REMOVED_WORD : AS_REMOVED;
+	case DIFF_ADDED:
+		return word ? AS_ADDED_WORD : AS_ADDED;
+	case DIFF_FILE:
+		return AS_HEAD;
+	case DIFF_NOTE:
+		return AS_DIM;
+	case DIFF_SAME:
+	case DIFF_KIND_COUNT:
+		break;
+	}
+	return AS_TEXT;
+}
+
+/* Length of a line without the white space at its end. */
+static size_t trimmed_length(const char *s)
+{
+	size_t n = strlen(s);
+
+	while (n && (s[n - 1] == ' ' || s[n - 1] == '\t'))
+		n--;
+	return n;
+}
+
+/* Wrapping between words reads better in a narrow column, but may drop blanks. */
+static void add_run(struct text *t, enum role_id role, const char *s, size_t n, bool between_words)
+{
+	CLEANUP_FREE char *run = xstrndup(s, n);
+
+	if (between_words)
+		text_words(t, role, run);
+	else
+		text_add(t, role, run);
+}
+
+/* Add the line itself: tabs reach to the next multiple of 8 columns, visible spaces are dots. */
+static void add_content(struct text *t, const struct diff_row *l, const struct difftext *how)
+{
+	size_t trimmed =
+		how->spaces ? 0 : trimmed_length(l->s); /* spaces from here on are visible */
+	CLEANUP_FREE bool *changed = l->partner ? diffwords_mark(l->s, l->partner) : NULL;
+	int start = t->column;
+
+	for (size_t i = 0, end; l->s[i]; i = end) {
+		bool word = changed && changed[i];
+		bool tab = l->s[i] == '\t', dot = l->s[i] == ' ' && i >= trimmed;
+		enum role_id role = line_role(l->kind, word);
+		int column = t->column - start;
+
+		for (end = i + 1; !tab && l->s[end] && l->s[end] != '\t'; end++) {
+			if ((changed && changed[end]) != word ||
+				(l->s[end] == ' ' && end >= trimmed) != dot)
+				break;
+		}
+		if (!tab && !dot)
+			add_run(t, role, l->s + i, end - i, how->sides && !word);
+		for (size_t k = i; dot && k < end; k++)
+			text_add(t, word ? role : AS_SPACE, "·");
+		if (tab) {
+			text_add(t, word ? role : AS_SPACE, "→");
+			while (++column % 8)
+				text_add(t, AS_SPACE, " ");
+		}
+	}
+}
+
+static void add_number(struct text *t, int width, int no)
+{
+	if (no > 0)
+		text_addf(t, AS_LINE_NO, " %*d", width, no);
+	else
+		text_addf(t, AS_LINE_NO, " %*s", width, "");
+}
+
+/* Add what follows the line numbers. */
+static void add_signed(struct text *t, const struct diff_row *l, const struct difftext *how)
+{
+	const char *sign = l->kind == DIFF_REMOVED ? "−" : l->kind == DIFF_ADDED ? "+" : " ";
+
+	text_addf(t, line_role(l->kind, false), " %s ", sign);
+	t->indent = t->column;
+	add_content(t, l, how);
+	text_break(t);
+	t->indent = 0;
+}
+
+static void add_unified(
+	struct text *t, const struct diff_row *l, int width, const struct difftext *how)
+{
+	add_number(t, width, l->kind == DIFF_ADDED ? 0 : l->old_no);
+	add_number(t, width, l->kind == DIFF_REMOVED ? 0 : l->new_no);
+	add_signed(t, l, how);
+}
+
+static void copy_line(struct text *t, const struct text *from, size_t i)
+{
+	for (size_t k = 0; i < from->line_count && k < from->lines[i].span_count; k++)
+		text_add(t, from->lines[i].spans[k].role, from->lines[i].spans[k].s);
+}
+
+/* Wrap each line in its own half. Either may be NULL. */
+static void add_sides(struct text *t, const struct diff_row *old, const struct diff_row *new,
+	int width, const struct difftext *how)
+{
+	int half = (t->wrap - 2) / 2;
+	CLEANUP(text_finish) struct text left = {0}, right = {0};
+
+	text_init(&left, t->measure, half);
+	text_init(&right, t->measure, half);
+	if (old) {
+		add_number(&left, width, old->old_no);
+		add_signed(&left, old, how);
+	}
+	if (new) {
+		add_number(&right, width, new->new_no);
+		add_signed(&right, new, how);
+	}
+	for (size_t i = 0; i < left.line_count || i < right.line_count; i++) {
+		copy_line(t, &left, i);
+		text_to(t, half + 1);
+		text_add(t, AS_FRAME, "│");
+		copy_line(t, &right, i);
+		text_break(t);
+	}
+}
+
+/* Return the number of lines in the hunk. */
+static size_t add_hunk(struct text *t, struct hunk h, int width, const struct difftext *how)
+{
+	pair_up(&h);
+	text_last(t)->mark = true;
+	for (size_t i = 0; !how->sides && i < h.removed + h.added; i++)
+		add_unified(t, &h.old[i], width, how);
+	for (size_t i = 0, k = 0; how->sides && (i < h.removed || k < h.added);) {
+		if (i < h.removed && !h.old[i].partner)
+			add_sides(t, &h.old[i++], NULL, width, how);
+		else if (!h.new[k].partner)
+			add_sides(t, NULL, &h.new[k++], width, how);
+		else
+			add_sides(t, &h.old[i++], &h.new[k++], width, how);
+	}
+	return h.removed + h.added;
+}
+
+/* True if a change is at most `context` lines away from line i. */
+static bool near_change(const struct diff_row *lines, size_t n, size_t i, int context)
+{
+	size_t distance = (size_t)context;
+
+	for (size_t k = i > distance ? i - distance : 0; k < n && k <= i + distance; k++) {
+		if (is_change(&lines[k]))
+			return true;
+	}
+	return false;
+}
+
+static void add_hidden(struct text *t, size_t *hidden, int width)
+{
+	if (!*hidden)
+		return;
+	text_addf(t, AS_DIM, " %*s  %zu unchanged line%s\n", 2 * width, "", *hidden,
+		*hidden == 1 ? "" : "s");
+	*hidden = 0;
+}
+
+static void add_rows(struct text *t, struct diff_row *lines, size_t n, const struct difftext *how)
+{
+	int most = 0, width;
+	size_t hidden = 0;
+	struct difftext fitting = *how;
+
+	fitting.sides = how->sides && t->wrap >= SIDES_LEAST;
+	how = &fitting;
+	for (size_t i = 0; i < n; i++) {
+		most = lines[i].old_no > most ? lines[i].old_no : most;
+		most = lines[i].new_no > most ? lines[i].new_no : most;
+	}
+	width = number_width(most);
+	for (size_t i = 0; i < n; i++) {
+		struct diff_row *l = &lines[i];
+
+		if (l->kind == DIFF_SAME && how->context >= 0 &&
+			!near_change(lines, n, i, how->context)) {
+			hidden++;
+			continue;
+		}
+		add_hidden(t, &hidden, width);
+		if (is_change(l))
+			i += add_hunk(t, hunk_at(l, n - i), width, how) - 1;
+		else if (l->kind != DIFF_SAME)
+			text_addf(t, line_role(l->kind, false), "%s%s\n",
+				l->kind == DIFF_FILE ? "── " : "   ", l->s);
+		else if (how->sides)
+			add_sides(t, l, l, width, how);
+		else
+			add_unified(t, l, width, how);
+	}
+	add_hidden(t, &hidden, width);
+}
+
+void difftext_add(struct text *t, const struct diff *d, const struct difftext *how)
+{
+	CLEANUP_FREE struct diff_row *lines = xcalloc(d->line_count + 1, sizeof *lines);
+
+	for (size_t i = 0; i < d->line_count; i++) {
+		const struct diff_line *from = &d->lines[i];
+
+		lines[i] = (struct diff_row){.kind = from->kind,
+			.old_no = from->old_no,
+			.new_no = from->new_no,
+			.s = from->text ? from->text : ""};
+	}
+	add_rows(t, lines, d->line_count, how);
+}
+
+void difftext_view(struct text *t, const struct view_line *from, size_t n, bool sides)
+{
+	CLEANUP_FREE struct diff_row *lines = xcalloc(n + 1, sizeof *lines);
+	struct difftext how = {.context = -1, .sides = sides};
+
+	for (size_t i = 0; i < n; i++)
+		lines[i] = (struct diff_row){.kind = from[i].kind == VIEW_REMOVED ? DIFF_REMOVED
+						     : from[i].kind == VIEW_ADDED ? DIFF_ADDED
+										  : DIFF_SAME,
+			.old_no = from[i].old_no,
+			.new_no = from[i].new_no,
+			.s = from[i].text ? from[i].text : ""};
+	add_rows(t, lines, n, &how);
+}
+
+struct diff *difftext_read(const struct finding *f)
+{
+	struct diff *diff;
+	struct doc *d;
+	struct err e;
+
+	if (!f->diff || f->condition == CONDITION_CHECKING ||
+		json_read(&d, f->diff, strlen(f->diff), "diff", &e) < 0)
+		return NULL;
+	if (diff_from_doc(&diff, d, &e) < 0)
+		diff = NULL;
+	doc_free(d);
+	return diff;
+}
+
+static const char *status_word(const char *status)
+{
+	if (str_eq(status, "A"))
+		return "new";
+	if (str_eq(status, "D"))
+		return "removed";
+	return str_eq(status, "M") ? "changed" : status;
+}
+
+void difftext_path(struct text *t, const struct doc *path, const struct difftext *how)
+{
+	struct diff *diff = NULL;
+	struct buf also = {0};
+	struct err e;
+
+	text_last(t)->mark = true;
+	text_addf(t, AS_HEAD, "── %s", doc_get_str(path, "path", "?"));
+	text_addf(t, AS_DIM, "  %s%s\n", status_word(doc_get_str(path, "status", "")),
+		doc_get_bool(path, "continued", false) ? ", continued" : "");
+	paging_also(&also, path);
+	if (also.len)
+		text_column(t, 3, AS_STRONG, buf_str(&also));
+	buf_finish(&also);
+	if (doc_get(path, "warning")) {
+		text_add(t, AS_WARN, " !");
+		text_column(t, 3, AS_WARN, doc_get_str(path, "warning", ""));
+	}
+	if (doc_get(path, "new_mode"))
+		text_addf(t, AS_WARN, "   mode %06o becomes %06o\n",
+			(unsigned)doc_get_int(path, "old_mode", 0),
+			(unsigned)doc_get_int(path, "new_mode", 0));
+	if (diff_from_doc(&diff, doc_get(path, "diff"), &e) < 0) {
+		text_addf(t, AS_WARN, "   %s\n", e.msg);
+	} else {
+		difftext_add(t, diff, how);
+		diff_free(diff);
+	}
+	text_break(t);
+}
+
+bool difftext_act(struct difftext *how, enum action_id action)
+{
+	if (action == DO_MORE)
+		how->context = how->context < 0 || how->context > 20 ? -1 : how->context * 2 + 1;
+	else if (action == DO_LESS)
+		how->context = how->context < 0 ? 31 : how->context / 2;
+	else if (action == DO_SPACES)
+		how->spaces = !how->spaces;
+	else if (action == DO_SIDES)
+		how->sides = !how->sides;
+	else if (action == DO_WRAP)
+		how->cut = !how->cut;
+	else
+		return false;
+	return true;
+}
+
+int difftext_wrap(const struct difftext *how, struct rect at)
+{
+	return how->cut && !how->sides ? 0 : text_wrap_in(at);
+}
+
+void difftext_status(struct buf *out, const struct difftext *how)
+{
+	if (how->context < 0)
+		buf_adds(out, "all lines are shown");
+	else
+		buf_addf(out, "%d line%s around each change", how->context,
+			how->context == 1 ? "" : "s");
+	buf_adds(out, how->sides ? ", side by side" : how->cut ? ", long lines cut" : "");
+	buf_adds(out, how->spaces ? ", spaces and tabs visible" : "");
+}

@@ -1,0 +1,38 @@
+/*
+ * A diff as styled text, with line numbers, changed words highlighted, and white space made visible
+ * where it matters.
+ */
+#ifndef OPSDECK_UI_WIDGET_DIFFTEXT_H
+#define OPSDECK_UI_WIDGET_DIFFTEXT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "codec/diff.h"
+#include "model/view.h"
+#include "ui/widget/text.h"
+
+struct difftext {
+	int context; /* unchanged lines around a change; -1: all */
+	bool spaces; /* make all spaces visible; tabs and those at the end of a line always are */
+	bool sides;  /* old and new side by side; the text must wrap */
+	bool cut;    /* cut long lines instead of wrapping them, unless side by side */
+};
+
+/* Handle the actions that change the form of a diff; false for others. */
+bool difftext_act(struct difftext *how, enum action_id action);
+/* The `wrap` of a text with such a diff in a frame of this size. */
+int difftext_wrap(const struct difftext *how, struct rect at);
+/* Describe the form, for the line below the page. */
+void difftext_status(struct buf *out, const struct difftext *how);
+
+void difftext_add(struct text *t, const struct diff *d, const struct difftext *how);
+/* Add one of the `paths` of codec/pages.h, with its heading. */
+void difftext_path(struct text *t, const struct doc *path, const struct difftext *how);
+/* Add a run of SAME, REMOVED and ADDED lines of a canonical view, all of them. */
+void difftext_view(struct text *t, const struct view_line *lines, size_t n, bool sides);
+/* The diff of a finding from reader_finding, or NULL if it has none that is current. Caller frees.
+ */
+struct diff *difftext_read(const struct finding *f);
+
+#endif

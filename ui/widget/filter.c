@@ -1,0 +1,91 @@
+#include "config.h"
+
+#include "ui/widget/filter.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+
+#define PATTERN_MAX 200 /* regcomp's cost grows with repetitions of repetitions */
+
+void filter_finish(struct filter *f)
+{
+	if (f->compiled)
+		regfree(&f->re);
+	free(f->text);
+	free(f->letters);
+	free(f->memo);
+	*f = (struct filter){0};
+}
+
+static bool is_literal(const char *s)
+{
+	while (*s && (unsigned char)*s < 0x80 && !strchr("\\^$.[]|()*+?{}", *s))
+		s++;
+	return !*s;
+}
+
+int filter_set(struct filter *f, const char *text, struct err *e)
+{
+	struct filter now = {0};
+	const char *s = text;
+	int rc;
+
+	if (strlen(text) > PATTERN_MAX)
+		return err_set(
+			e, ERR_INPUT, "the filter is too long (at most %d bytes)", PATTERN_MAX);
+	if (*s == '!') {
+		now.invert = true;
+		s++;
+	}
+	if (strncmp(s, "-f ", 3) == 0) {
+		now.fuzzy = true;
+		now.letters = xstrdup(s + 3);
+	} else if (*s && strncmp(s, "-t ", 3) != 0) {
+		rc = regcomp(&now.re, s, REG_EXTENDED | REG_ICASE | REG_NEWLINE);
+		if (rc) {
+			char why[80];
+
+			regerror(rc, &now.re, why, sizeof why);
+			return err_set(e, ERR_INPUT, "bad pattern: %s", why);
+		}
+		now.compiled = true;
+	}
+	if (*s)
+		now.text = xstrdup(text);
+	if (now.compiled && is_literal(s))
+		now.literal = now.text + (s - text);
+	if (strncmp(s, "-t ", 3) == 0)
+		now.tag = now.text + (s - text) + 3;
+	filter_finish(f);
+	*f = now;
+	return 0;
+}
+
+static bool fuzzy(const char *letters, const char *row)
+{
+	while (*letters && *row) {
+		if (tolower((unsigned char)*letters) == tolower((unsigned char)*row))
+			letters++;
+		row++;
+	}
+	return !*letters;
+}
+
+bool filter_occurs(const struct filter *f, const char *text)
+{
+	if (f->fuzzy)
+		return fuzzy(f->letters, text);
+	if (f->tag) /* a text has no tags: "-t nat" stands for itself */
+		return strcasestr(text, f->text + f->invert);
+	if (f->literal)
+		return strcasestr(text, f->literal);
+	return regexec(&f->re, text, 0, NULL, 0) == 0;
+}
+
+bool filter_matches(const struct filter *f, const char *row)
+{
+	return !f->text || filter_occurs(f, row) != f->invert;
+}

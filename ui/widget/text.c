@@ -1,0 +1,313 @@
+#include "config.h"
+
+#include "ui/widget/text.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+
+#define LINES_MAX 400000 /* the rest of a longer text is dropped */
+#define SIDE_STEP 8	 /* columns */
+
+void text_init(struct text *t, const struct canvas *measure, int wrap)
+{
+	*t = (struct text){.measure = measure, .wrap = wrap};
+}
+
+void text_clear(struct text *t)
+{
+	for (size_t i = 0; i < t->line_count; i++) {
+		for (size_t k = 0; k < t->lines[i].span_count; k++)
+			free(t->lines[i].spans[k].s);
+		free(t->lines[i].spans);
+	}
+	t->line_count = t->seen_count = 0;
+	t->column = 0;
+	t->indent = 0;
+	t->open = false;
+}
+
+void text_finish(struct text *t)
+{
+	text_clear(t);
+	free(t->lines);
+	*t = (struct text){0};
+}
+
+struct text_line *text_last(struct text *t)
+{
+	if (!t->open) {
+		*ARR_ADD(t->lines, t->line_count, t->line_cap) = (struct text_line){0};
+		t->open = true;
+		t->column = 0;
+	}
+	return &t->lines[t->line_count - 1];
+}
+
+void text_break(struct text *t)
+{
+	text_last(t);
+	t->open = false;
+	t->column = 0;
+}
+
+static void put(struct text *t, enum role_id role, const char *s, size_t n, int cells)
+{
+	struct text_line *line = text_last(t);
+	struct text_span *span = ARR_ADD(line->spans, line->span_count, line->span_cap);
+
+	span->role = role;
+	span->s = xstrndup(s, n);
+	t->column += cells;
+}
+
+void text_to(struct text *t, int column)
+{
+	text_last(t);
+	while (t->column < column) {
+		int n = column - t->column < 32 ? column - t->column : 32;
+
+		put(t, AS_TEXT, "                                ", (size_t)n, n);
+	}
+}
+
+/* Continue the text on a new line, indented, with the same background. */
+static void wrap_line(struct text *t)
+{
+	enum role_id background = text_last(t)->background;
+
+	text_break(t);
+	text_last(t)->background = background;
+	text_to(t, t->indent < t->wrap ? t->indent : 0);
+	text_last(t)->wrapped = true;
+	text_last(t)->indent_spans = text_last(t)->span_count;
+}
+
+static void add_row(struct text *t, enum role_id role, const char *s, size_t n)
+{
+	text_last(t);
+	if (t->line_count >= LINES_MAX)
+		return;
+	while (n) {
+		int used = 0;
+		size_t take = n;
+
+		if (t->wrap > 0) {
+			if (t->column >= t->wrap)
+				wrap_line(t);
+			take = canvas_take(t->measure, s, n, t->wrap - t->column, &used);
+			if (used > t->wrap - t->column && t->column > t->indent) {
+				wrap_line(t);
+				take = canvas_take(t->measure, s, n, t->wrap - t->column, &used);
+			}
+		} else {
+			used = canvas_cellsn(t->measure, s, n);
+		}
+		put(t, role, s, take, used);
+		s += take;
+		n -= take;
+	}
+}
+
+void text_addn(struct text *t, enum role_id role, const char *s, size_t n)
+{
+	for (;;) {
+		const char *newline = n ? memchr(s, '\n', n) : NULL;
+		size_t row = newline ? (size_t)(newline - s) : n;
+
+		add_row(t, role, s, row);
+		if (!newline)
+			return;
+		text_break(t);
+		s += row + 1;
+		n -= row + 1;
+		if (!n)
+			return;
+	}
+}
+
+void text_add(struct text *t, enum role_id role, const char *s)
+{
+	text_addn(t, role, s, strlen(s));
+}
+
+void text_addf(struct text *t, enum role_id role, const char *fmt, ...)
+{
+	va_list ap;
+	CLEANUP_FREE char *s = NULL;
+
+	va_start(ap, fmt);
+	s = xvasprintf(fmt, ap);
+	va_end(ap);
+	text_add(t, role, s);
+}
+
+void text_words(struct text *t, enum role_id role, const char *s)
+{
+	text_last(t);
+	while (*s) {
+		size_t word = strcspn(s, " \n"), blanks;
+		int cells = canvas_cellsn(t->measure, s, word);
+
+		if (t->wrap > 0 && t->column > t->indent && t->column + cells > t->wrap)
+			wrap_line(t);
+		add_row(t, role, s, word);
+		s += word;
+		blanks = strspn(s, " \n");
+		text_last(t)->lost_blank = blanks && t->wrap > 0 && t->column >= t->wrap;
+		for (size_t i = 0; i < blanks && (t->wrap <= 0 || t->column < t->wrap); i++)
+			put(t, role, " ", 1, 1);
+		s += blanks;
+	}
+}
+
+void text_column(struct text *t, int column, enum role_id role, const char *s)
+{
+	text_to(t, column);
+	t->indent = column;
+	text_words(t, role, s);
+	text_break(t);
+	t->indent = 0;
+}
+
+static void draw_line(
+	const struct text *t, const struct text_line *line, struct canvas *c, struct rect at, int y)
+{
+	int x = at.x - t->left, limit = at.x + at.w;
+
+	for (size_t i = 0; i < line->span_count && x < limit; i++) {
+		const char *s = line->spans[i].s;
+		int cells = canvas_cells(c, s);
+
+		/* Skip what is scrolled out of view on the left. */
+		while (x < at.x && *s) {
+			int used;
+
+			s += canvas_take(c, s, strlen(s), 1, &used);
+			cells -= used;
+			x += used;
+		}
+		if (cells > 0)
+			x = canvas_text(c, x, y, limit, line->spans[i].role, s);
+	}
+	if (line->background != AS_TEXT)
+		canvas_background(c, at.x, y, at.w, line->background);
+}
+
+static void scroll(struct text *t, long rows)
+{
+	long most = (long)t->line_count - t->height, top = (long)t->top + rows;
+
+	if (top > most)
+		top = most;
+	t->top = top < 0 ? 0 : (size_t)top;
+}
+
+void text_draw(struct text *t, struct canvas *c, struct rect at)
+{
+	if (t->wrap) /* it may have been scrolled before its width was known */
+		t->left = 0;
+	t->height = at.h;
+	scroll(t, 0);
+	for (int y = 0; y < at.h && t->top + (size_t)y < t->line_count; y++) {
+		struct text_line *line = &t->lines[t->top + (size_t)y];
+
+		if (at.y + y >= c->h || at.w < 1)
+			continue;
+		draw_line(t, line, c, at, at.y + y);
+		t->seen_count += !line->seen;
+		line->seen = true;
+	}
+	if (t->line_count && t->line_count < LINES_MAX && t->seen_count == t->line_count &&
+		t->lines[t->line_count - 1].end)
+		t->end_seen = true;
+}
+
+bool text_unseen(const struct text *t, size_t *first, size_t *last)
+{
+	size_t i = 0, k;
+
+	while (i < t->line_count && t->lines[i].seen)
+		i++;
+	for (k = i; k < t->line_count && !t->lines[k].seen;)
+		k++;
+	*first = i + 1;
+	*last = k;
+	return i < t->line_count;
+}
+
+/* Scroll to the next or previous marked line, if there is one. */
+static void scroll_to_mark(struct text *t, long step)
+{
+	for (long i = (long)t->top + step; i >= 0 && i < (long)t->line_count; i += step) {
+		if (t->lines[i].mark) {
+			t->top = (size_t)i;
+			scroll(t, 0);
+			return;
+		}
+	}
+}
+
+bool text_act(struct text *t, enum action_id action)
+{
+	int page = t->height > 2 ? t->height - 2 : 1;
+
+	switch ((int)action) {
+	case DO_UP:
+	case DO_DOWN:
+		scroll(t, action == DO_UP ? -1 : 1);
+		return true;
+	case DO_PAGE_UP:
+	case DO_PAGE_DOWN:
+		scroll(t, action == DO_PAGE_UP ? -page : page);
+		return true;
+	case DO_TOP:
+	case DO_BOTTOM:
+		scroll(t, action == DO_TOP ? -(long)t->line_count : (long)t->line_count);
+		return true;
+	case DO_LEFT:
+		t->left = t->left > SIDE_STEP ? t->left - SIDE_STEP : 0;
+		return true;
+	case DO_RIGHT:
+		t->left += t->wrap ? 0 : SIDE_STEP;
+		return true;
+	case DO_NEXT:
+	case DO_PREVIOUS:
+		scroll_to_mark(t, action == DO_NEXT ? 1 : -1);
+		return true;
+	default:
+		return false;
+	}
+}
+
+int text_wrap_in(struct rect at)
+{
+	return at.w > 6 ? at.w - 3 : 4;
+}
+
+void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct frame *f)
+{
+	char place[160] = "";
+	size_t shown = at.h > 2 ? (size_t)at.h - 2 : 0;
+	struct rect inside;
+
+	t->height = (int)shown;
+	scroll(t, 0);
+	if (t->line_count > shown)
+		snprintf(place, sizeof place, "%zu-%zu of %zu%s%s", t->top + 1,
+			t->top + shown < t->line_count ? t->top + shown : t->line_count,
+			t->line_count, f->right ? " · " : "", f->right ? f->right : "");
+	if (place[0] || !f->right)
+		f->right = place;
+	inside = frame_draw(d->c, at, f);
+	text_draw(t, d->c, inside);
+	if (f->focus)
+		d->text = t;
+	if (f->focus && d->search)
+		text_draw_matches(t, d->search, d->c, inside);
+	if (d->c->cursor_x < 0)
+		canvas_cursor(d->c, inside.x, inside.y);
+}

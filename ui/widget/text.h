@@ -1,0 +1,91 @@
+/*
+ * Styled text that scrolls: diffs, runbooks, findings, reviews, help. It is wrapped while it is
+ * built, and knows which of its lines have been on the screen.
+ */
+#ifndef OPSDECK_UI_WIDGET_TEXT_H
+#define OPSDECK_UI_WIDGET_TEXT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/buf.h"
+#include "ui/keymap/action.h"
+#include "ui/widget/widget.h"
+
+struct text_span {
+	enum role_id role;
+	char *s;
+};
+
+struct text_line {
+	struct text_span *spans;
+	size_t span_count, span_cap;
+	bool mark;	     /* a change or a heading: `next` stops here */
+	bool end;	     /* the end of a change that must be read completely */
+	bool seen;	     /* has been on the screen */
+	bool wrapped;	     /* it continues the line above ... */
+	size_t indent_spans; /* ... after this many spans of blanks */
+	bool lost_blank;     /* a blank at its end did not fit */
+	enum role_id background;
+};
+
+struct text {
+	const struct canvas *measure; /* borrowed; tells how wide characters are */
+	int wrap;		      /* columns; 0: do not wrap */
+	int indent;		      /* of continued lines */
+	struct text_line *lines;
+	size_t line_count, line_cap;
+	int column;	   /* on the last line */
+	bool open;	   /* the last line is not finished */
+	size_t top;	   /* first line shown */
+	int left;	   /* columns scrolled to the right */
+	int height;	   /* in the last draw */
+	size_t match;	   /* the line that the search is at, counted from 1; 0: none */
+	size_t seen_count; /* lines that have been on the screen since they were built */
+	bool end_seen;	   /* all lines were on the screen, including one marked as end */
+};
+
+void text_init(struct text *t, const struct canvas *measure, int wrap);
+/* Remove the lines, but keep the scroll position. */
+void text_clear(struct text *t);
+void text_finish(struct text *t);
+
+/* Append text; newlines in it end the line. */
+void text_add(struct text *t, enum role_id role, const char *s);
+void text_addn(struct text *t, enum role_id role, const char *s, size_t n);
+void text_addf(struct text *t, enum role_id role, const char *fmt, ...)
+	__attribute__((format(printf, 3, 4)));
+/* Append blanks up to a column. */
+void text_to(struct text *t, int column);
+/* Append prose, wrapped between words. */
+void text_words(struct text *t, enum role_id role, const char *s);
+/* Append prose from a column on, with continued lines aligned, and end the line. */
+void text_column(struct text *t, int column, enum role_id role, const char *s);
+/* End the line, or add an empty one. */
+void text_break(struct text *t);
+/* The last line, to set its flags; a new one if the last is finished. */
+struct text_line *text_last(struct text *t);
+
+/* Handle the actions that scroll; false for others. */
+bool text_act(struct text *t, enum action_id action);
+/* The first run of lines that have not been on the screen, counted from 1; false if there is none.
+ */
+bool text_unseen(const struct text *t, size_t *first, size_t *last);
+
+void text_draw(struct text *t, struct canvas *c, struct rect at);
+/* Draw the text in a frame that shows the scroll position if not everything fits. */
+void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct frame *f);
+/* The columns for text in a frame of this size. */
+int text_wrap_in(struct rect at);
+
+/* text_search.c */
+/* Append line i as it was before wrapping, and return the index of the next such line. */
+size_t text_unwrap(const struct text *t, size_t i, struct buf *out);
+/* Go to the next (step 1) or previous (-1) line that matches, or with 0 to the first from the top
+ * of the screen on; the search wraps around. Return how many lines match; *nth counts from 1. */
+size_t text_search(struct text *t, const struct filter *f, int step, size_t *nth);
+/* Mark the matches in a text that was just drawn there. */
+void text_draw_matches(
+	const struct text *t, const struct filter *f, struct canvas *c, struct rect at);
+
+#endif

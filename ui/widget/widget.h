@@ -1,0 +1,51 @@
+/*
+ * Helpers for drawing a page: ages that know when they change, frames, and splitting the screen.
+ */
+#ifndef OPSDECK_UI_WIDGET_WIDGET_H
+#define OPSDECK_UI_WIDGET_WIDGET_H
+
+#include <stdint.h>
+
+#include "model/finding.h"
+#include "ui/term/canvas.h"
+
+#define AGO_MAX 16
+#define AGE_NOW_MS 1000 /* younger ages are shown as "now" */
+
+struct filter;
+struct text;
+
+struct draw {
+	struct canvas *c;
+	int64_t now_ms;
+	int64_t change_ms; /* milliseconds until an age on the screen changes; INT64_MAX: never */
+	const struct filter *search; /* marked in the text that has the focus; may be NULL */
+	struct text *text;	     /* set to that text */
+};
+
+/* The age of a wall-clock time, as in "12s"; "" for 0. */
+void draw_age_text(struct draw *d, char *out, size_t size, int64_t since_ms);
+/* The same as in "12s ago", or "now". */
+void draw_ago_text(struct draw *d, char out[AGO_MAX], int64_t since_ms);
+void ago_format(char out[AGO_MAX], int64_t age_ms);
+/* The time left until at_ms, as in "in 48s", or "now". */
+void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms);
+/* "23:10" in local time, or the day if it is longer ago. */
+void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
+enum role_id state_role(enum finding_state s);
+
+struct frame {
+	const char *title;
+	const char *right; /* on the right of the upper edge; may be NULL */
+	bool focus;	   /* heavy lines */
+	bool bad;	   /* in the colour of a problem */
+};
+
+/* Draw a frame along the edge of the rectangle and return what is inside (may be empty). */
+struct rect frame_draw(struct canvas *c, struct rect at, const struct frame *f);
+/* Split off and return the lowest h rows, or the rightmost w columns, of *at. */
+struct rect rect_cut_bottom(struct rect *at, int h);
+struct rect rect_cut_right(struct rect *at, int w);
+bool rect_has(struct rect r, int x, int y);
+
+#endif
