@@ -2,23 +2,27 @@
 noinst_LIBRARIES += libui.a
 libui_a_CPPFLAGS = $(AM_CPPFLAGS) $(NCURSESW_CFLAGS)
 libui_a_SOURCES = \
-	ui/input.c \
-	ui/screen.c \
+	ui/input.c ui/input.h \
+	ui/screen.c ui/screen.h \
 	ui/script.c ui/script.h \
 	ui/settings.c ui/settings.h \
 	ui/ui.c ui/ui.h \
 	ui/app/app.c ui/app/app.h \
-	ui/app/connection.c \
-	ui/app/dispatch.c \
-	ui/app/lend.c \
+	ui/app/connection.c ui/app/connection.h \
+	ui/app/dispatch.c ui/app/dispatch.h \
+	ui/app/handler.h \
+	ui/app/keyboard.c ui/app/keyboard.h \
+	ui/app/lend.c ui/app/lend.h \
 	ui/app/page_class.h \
-	ui/app/selection.c \
+	ui/app/selection.c ui/app/selection.h \
 	ui/app/spec.h \
 	ui/app/ticks.c ui/app/ticks.h \
-	ui/app/trail.c \
-	ui/app/view.c \
+	ui/app/trail.c ui/app/trail.h \
+	ui/app/view.c ui/app/view.h \
+	ui/app/watch.c ui/app/watch.h \
 	ui/change/approve.c \
 	ui/change/auto.c \
+	ui/change/change.h \
 	ui/change/commits.c \
 	ui/change/draft.c ui/change/draft.h \
 	ui/change/progress.c \
@@ -26,12 +30,15 @@ libui_a_SOURCES = \
 	ui/change/reason.c \
 	ui/change/review.c ui/change/review.h \
 	ui/change/silence.c \
-	ui/change/silence_targets.c \
 	ui/change/step.c \
-	ui/command/command.c \
+	ui/command/command.c ui/command/command.h \
+	ui/command/enrol.c \
 	ui/command/export.c \
 	ui/command/help.c \
+	ui/command/open.c \
+	ui/command/prompt.c ui/command/prompt.h \
 	ui/command/shell.c \
+	ui/command/sweep.c \
 	ui/keymap/action.c ui/keymap/action.h \
 	ui/keymap/key.c ui/keymap/key.h \
 	ui/keymap/keyin.c ui/keymap/keyin.h \
@@ -42,16 +49,18 @@ libui_a_SOURCES = \
 	ui/list/marks.c ui/list/marks.h \
 	ui/list/row.c \
 	ui/list/sort.c \
+	ui/list/subject.c ui/list/subject.h \
 	ui/page/alike.c \
 	ui/page/detail.c ui/page/detail.h \
 	ui/page/finding.c \
 	ui/page/home.c \
 	ui/page/list.c \
 	ui/page/look.c \
+	ui/page/page.h \
 	ui/page/record.c \
 	ui/page/runbook.c \
 	ui/page/runbook_pane.c ui/page/runbook_pane.h \
-	ui/rows/auto.c ui/rows/auto.h \
+	ui/rows/auto.c \
 	ui/rows/enrol.c \
 	ui/rows/fleet.c \
 	ui/rows/rows.c ui/rows/rows.h \

@@ -1,12 +1,16 @@
 #include "config.h"
 
+#include "ui/screen.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/strs.h"
-#include "ui/app/app.h"
+#include "ui/app/dispatch.h"
+#include "ui/app/lend.h"
+#include "ui/command/prompt.h"
 #include "ui/keymap/key.h"
 
 #define SMALLEST_W 40
@@ -86,7 +90,8 @@ static void add_fitting(struct app *a, struct buf *out, int room, const char *pi
 
 static bool lacks_server(const struct app *a)
 {
-	return !a->client && !a->joining && (a->snap->on_demand || a->spec->socket);
+	return !a->server.connected && !a->server.joining &&
+	       (a->snap->on_demand || a->spec->socket);
 }
 
 static void add_sweep(struct app *a, struct draw *d, struct buf *out)
@@ -117,7 +122,7 @@ static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, in
 		snprintf(piece, sizeof piece, " · %zu ack", s->silences[SILENCE_ACK]);
 		add_fitting(a, out, room, piece);
 	}
-	if (s->on_demand && a->client && a->page_count == 1 && !a->spec->demo_clock)
+	if (s->on_demand && a->server.connected && a->page_count == 1 && !a->spec->demo_clock)
 		add_fitting(a, out, room, " · stops when you quit");
 	if (s->oldest_ms && !s->hosts_pending) {
 		draw_age_text(d, age, sizeof age, s->oldest_ms);
@@ -168,17 +173,17 @@ static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 
 static void add_user(struct app *a, struct buf *out)
 {
-	buf_adds(out, a->spec->read_only ? "viewer" : role_name(a->role));
-	if (a->user[0])
-		buf_addf(out, " %s", a->user);
+	buf_adds(out, a->spec->read_only ? "viewer" : role_name(a->server.role));
+	if (a->server.user)
+		buf_addf(out, " %s", a->server.user);
 	if (!a->visit.news.n || a->now.w >= 100) /* news needs the room */
-		buf_addf(out, "%s%s", a->user[0] ? "@" : " ", a->host);
+		buf_addf(out, "%s%s", a->server.user ? "@" : " ", a->host);
 }
 
 /* Append the breadcrumbs from the page `first` on. */
 static void add_crumbs(struct app *a, size_t first, struct buf *out)
 {
-	if (a->page_count == 1 && a->joining) {
+	if (a->page_count == 1 && a->server.joining) {
 		buf_adds(out, "connecting to the server ...");
 		return;
 	}
@@ -226,7 +231,7 @@ static void draw_header(struct app *a, struct draw *d)
 		visit_text(&news, &a->visit, d->now_ms);
 	add_crumbs(a, 1, &left);
 	x = 1;
-	if (a->spec->read_only || (a->role == ROLE_VIEWER && !a->joining))
+	if (a->spec->read_only || (a->server.role == ROLE_VIEWER && !a->server.joining))
 		x = draw_badge(a, x, limit, AS_BADGE, "READ-ONLY");
 	if (a->held_ms)
 		x = draw_badge(a, x, limit, AS_ALARM, "SCREEN HELD");
@@ -314,32 +319,6 @@ static void draw_hints(struct app *a, int y)
 	}
 }
 
-static void draw_prompt(struct app *a, int y)
-{
-	struct canvas *c = &a->now;
-	int x = canvas_text(c, 1, y, c->w, AS_KEY, a->prompt == PROMPT_COMMAND ? ":" : "/");
-
-	field_draw(&a->input, c, (struct rect){x, y, c->w - x - 1, 1}, true);
-}
-
-/* Draw the possible completions, or else the keys of the prompt. */
-static void draw_prompt_hint(struct app *a, int y)
-{
-	struct canvas *c = &a->now;
-	CLEANUP(buf_finish) struct buf offers = {0};
-	const char *hint =
-		app_list(a) ? "⏎ keep   !WORD all others   -f WORD fuzzy   -t TAG   esc cancel"
-			    : "⏎ keep   esc cancel";
-
-	if (a->prompt == PROMPT_COMMAND) {
-		command_offers(a, &a->input, &offers);
-		hint = offers.len ? buf_str(&offers)
-				  : "⏎ open   tab complete   ↑ ↓ history   esc cancel";
-	}
-	canvas_fit(c, 1, y, c->w - 1, a->message && a->message_bad ? AS_CRIT : AS_HINT,
-		a->message ? a->message : hint);
-}
-
 static void draw_footer(struct app *a)
 {
 	struct canvas *c = &a->now;
@@ -347,9 +326,11 @@ static void draw_footer(struct app *a)
 	CLEANUP(buf_finish) struct buf status = {0};
 	int y = c->h - 2;
 
-	if (a->prompt != PROMPT_NONE) {
-		draw_prompt(a, y);
-	} else if (a->message) {
+	if (prompt_is_open(a->prompt)) {
+		prompt_draw(a, y);
+		return;
+	}
+	if (a->message) {
 		canvas_fit(c, 1, y, c->w - 1, a->message_bad ? AS_CRIT : AS_STRONG, a->message);
 	} else if (a->snap->server_error) {
 		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->server_error);
@@ -366,10 +347,7 @@ static void draw_footer(struct app *a)
 			buf_adds(&status, r->status);
 		canvas_fit(c, 1, y, c->w - 1, AS_DIM, buf_str(&status));
 	}
-	if (a->prompt == PROMPT_NONE)
-		draw_hints(a, y + 1);
-	else
-		draw_prompt_hint(a, y + 1);
+	draw_hints(a, y + 1);
 }
 
 static void draw_too_small(struct canvas *c)
@@ -381,24 +359,6 @@ static void draw_too_small(struct canvas *c)
 	canvas_fit(c, 0, 1, c->w, AS_TEXT, size);
 	snprintf(size, sizeof size, "not %d×%d", c->w, c->h);
 	canvas_fit(c, 0, 2, c->w, AS_TEXT, size);
-}
-
-static void age_changed(void *arg)
-{
-	struct app *a = arg;
-
-	a->age_timer = NULL;
-	app_dirty(a);
-}
-
-static void plan_redraw(struct app *a, const struct draw *d)
-{
-	loop_timer_del(a->age_timer);
-	a->age_timer = NULL;
-	if (d->change_ms == INT64_MAX || a->spec->now_ms)
-		return;
-	a->age_timer = loop_timer_add(
-		a->loop, d->change_ms > AGE_LEAST_MS ? d->change_ms : AGE_LEAST_MS, age_changed, a);
 }
 
 static void draw_run(void *arg, int x, int y, const struct cell *cells, int n)
@@ -416,11 +376,10 @@ static void fade_message(struct app *a, struct draw *d)
 		d->change_ms = AGE_LEAST_MS;
 		return;
 	}
-	free(a->message);
-	a->message = NULL;
+	app_clear_message(a);
 }
 
-void app_draw(struct app *a)
+void screen_draw(struct app *a)
 {
 	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
 	struct open_page *top = app_top(a);
@@ -443,5 +402,6 @@ void app_draw(struct app *a)
 	canvas_diff(&a->shown, &a->now, draw_run, a->term);
 	a->term->ops->flush(a->term, a->now.cursor_x, a->now.cursor_y);
 	canvas_copy(&a->shown, &a->now);
-	plan_redraw(a, &d);
+	if (!a->spec->now_ms)
+		app_dirty_in(a, d.change_ms > AGE_LEAST_MS ? d.change_ms : AGE_LEAST_MS);
 }

@@ -9,8 +9,11 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "ui/app/app.h"
+#include "ui/app/dispatch.h"
+#include "ui/app/watch.h"
+#include "ui/input.h"
 #include "ui/keymap/key.h"
+#include "ui/screen.h"
 #include "ui/term/picture.h"
 
 #define WAIT_MS 90000
@@ -21,7 +24,7 @@ static void run_pending(struct app *a)
 {
 	do {
 		if (a->dirty)
-			app_draw(a);
+			screen_draw(a);
 		loop_step(a->loop, 0);
 	} while (a->dirty);
 }
@@ -42,12 +45,12 @@ static int wait_for(struct app *a, const char *text, struct err *e)
 		int64_t left = end - clock_mono(clock_system());
 
 		if (a->dirty)
-			app_draw(a);
+			screen_draw(a);
 		if (canvas_has(&a->shown, text))
 			return 0;
 		if (left <= 0)
 			break;
-		if (!loop_step(a->loop, left) && !a->client && a->watch < 0)
+		if (!loop_step(a->loop, left) && !a->server.connected && !watch_is_active(a))
 			break; /* nothing can change the screen any more */
 	}
 	print_screen(a);
@@ -76,7 +79,7 @@ static int press(struct app *a, const char *word, struct err *e)
 
 	if (!key_parse(word, strlen(word), &key))
 		return err_set(e, ERR_INPUT, "\"%s\" is not a key", word);
-	app_key(a, key);
+	input_key(a, key);
 	return 0;
 }
 
@@ -124,8 +127,7 @@ static int act_named(struct app *a, const char *name, struct err *e)
 
 	if (action == DO_COUNT)
 		return err_set(e, ERR_INPUT, "no action is called \"%s\"", name);
-	free(a->message);
-	a->message = NULL;
+	app_clear_message(a);
 	app_act(a, action);
 	return 0;
 }
@@ -166,12 +168,12 @@ static int run_line(struct app *a, char *line, struct err *e)
 	if (strcmp(line, "key") == 0)
 		return press_all(a, arg, e);
 	if (strcmp(line, "type") == 0)
-		app_text(a, arg);
+		input_text(a, arg);
 	else if (strcmp(line, "paste") == 0)
-		app_paste(a, arg, strlen(arg));
+		input_paste(a, arg, strlen(arg));
 	else if (strcmp(line, "save-screen") == 0) {
 		if (a->dirty)
-			app_draw(a);
+			screen_draw(a);
 		return app_save_screen(a, arg, e);
 	} else
 		return act_named(a, line, e);
@@ -185,7 +187,7 @@ int script_run(struct app *a, const char *path, struct err *e)
 	int rc = file_read(&text, path, SCRIPT_MAX, e);
 
 	strs_split(&lines, buf_str(&text), '\n');
-	app_draw(a);
+	screen_draw(a);
 	for (size_t i = 0; rc == 0 && i < lines.n && !a->quit; i++) {
 		if (!lines.v[i][0] || lines.v[i][0] == '#')
 			continue;

@@ -5,8 +5,16 @@
 #include <signal.h>
 #include <stdlib.h>
 
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
+#include "ui/app/dispatch.h"
+#include "ui/app/keyboard.h"
+#include "ui/app/trail.h"
+#include "ui/app/watch.h"
+#include "ui/command/prompt.h"
+#include "ui/input.h"
 #include "ui/keymap/key.h"
+#include "ui/page/page.h"
+#include "ui/screen.h"
 #include "ui/script.h"
 #include "ui/settings.h"
 
@@ -19,14 +27,14 @@ static void on_signal(void *arg, int signo)
 		app_resize(a);
 		break;
 	case SIGTSTP:
-		app_suspend(a);
+		app_act(a, DO_SUSPEND);
 		break;
 	case SIGCONT: /* after SIGSTOP the terminal may be in any state */
 		a->term->ops->resume(a->term);
 		app_act(a, DO_REDRAW);
 		break;
 	case SIGINT:
-		app_key(a, KEY_MOD_CTRL | 'c');
+		input_key(a, KEY_MOD_CTRL | 'c');
 		break;
 	default:
 		a->quit = true;
@@ -41,18 +49,66 @@ static void run_interactive(struct app *a)
 	for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)
 		loop_signal(a->loop, signals[i], on_signal, a);
 	signal(SIGPIPE, SIG_IGN); /* writing to a dead server returns an error instead */
-	app_listen(a);
-	a->joining = a->spec->socket;
-	app_draw(a); /* show the stored state before waiting for a server */
-	a->joining = false;
-	app_dirty(a);
-	app_join_server(a);
+	screen_draw(a);		  /* show the stored state before waiting for a server */
+	connection_join(a);
 	while (!a->quit) {
 		if (a->dirty)
-			app_draw(a);
+			screen_draw(a);
 		if (!a->quit && !loop_step(a->loop, -1))
 			break;
 	}
+}
+
+static void on_key(void *arg, int32_t key)
+{
+	input_key(arg, key);
+}
+
+static void on_paste(void *arg, const char *text, size_t n)
+{
+	input_paste(arg, text, n);
+}
+
+static void on_click(void *arg, int x, int y)
+{
+	input_click(arg, x, y);
+}
+
+static void on_quiet(void *arg)
+{
+	app_dirty(arg);
+}
+
+static void on_closed(void *arg)
+{
+	((struct app *)arg)->quit = true;
+}
+
+struct app *ui_new(const struct ui_spec *spec, struct terminal *term, struct loop *loop)
+{
+	struct app *a = app_new(spec, term, loop);
+	const struct keyboard_handlers handlers = {
+		.input = {.key = on_key, .paste = on_paste, .click = on_click, .arg = a},
+		.quiet = on_quiet,
+		.closed = on_closed,
+	};
+
+	a->keyboard = keyboard_new(term, loop, &handlers);
+	a->prompt = prompt_new();
+	a->trail = trail_new();
+	connection_init(a);
+	watch_init(a);
+	return a;
+}
+
+void ui_free(struct app *a)
+{
+	connection_finish(a);
+	watch_finish(a);
+	trail_free(a->trail);
+	prompt_free(a->prompt);
+	keyboard_free(a->keyboard);
+	app_free(a);
 }
 
 int ui_main(const struct ui_spec *spec, struct err *e)
@@ -68,19 +124,17 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 	else if (term_ncurses_new(&term, e) < 0)
 		return -1;
 	loop = loop_new(clock_system());
-	a = app_new(spec, term, loop);
-	app_open_store(a);
+	a = ui_new(spec, term, loop);
 	settings = settings_new(a);
 	app_open(a, &page_home, NULL);
 	if (spec->script) {
-		app_join_server(a);
+		connection_join(a);
 		rc = script_run(a, spec->script, e);
 	} else {
 		run_interactive(a);
 	}
 	settings_free(settings);
-	app_disconnect(a);
-	app_free(a);
+	ui_free(a);
 	loop_free(loop);
 	term->ops->free(term);
 	return rc;

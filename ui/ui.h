@@ -1,7 +1,8 @@
 /*
  * The cockpit. It reads the store and asks the server for everything else; it never touches a host
- * or git. Start reading in app.h (the state that all pages share) and page.h (what a page is); each
- * page is one constant in page_*.c, and what its lists contain comes from rows*.c.
+ * or git. The files here put it together, draw header and footer (screen.h) and route the input.
+ * Each folder uses only those before it: term, keymap, widget, list, rows, app, page, change,
+ * command. Start reading in app/app.h.
  */
 #ifndef OPSDECK_UI_UI_H
 #define OPSDECK_UI_UI_H
@@ -12,5 +13,14 @@
 /* Run the cockpit until the operator quits. With a script, -1 means that a line was wrong or a
  * wait-for timed out. */
 int ui_main(const struct ui_spec *spec, struct err *e) WARN_UNUSED;
+
+struct app;
+struct loop;
+struct terminal;
+
+/* Put a cockpit together, with no page open and not yet connected. The arguments are borrowed, and
+ * must outlive it. Free it with ui_free. */
+struct app *ui_new(const struct ui_spec *spec, struct terminal *term, struct loop *loop);
+void ui_free(struct app *a);
 
 #endif

@@ -14,7 +14,10 @@
 #include "base/mem.h"
 #include "tests/unit/scratch.h"
 #include "ui/app/app.h"
+#include "ui/page/page.h"
+#include "ui/screen.h"
 #include "ui/settings.h"
+#include "ui/ui.h"
 
 struct fixture {
 	char *home;
@@ -30,7 +33,7 @@ static int start(void **state)
 	f->home = scratch_new();
 	assert_int_equal(chdir(f->home), 0);
 	setenv("XDG_CONFIG_HOME", f->home, 1);
-	f->app = app_new(&spec, term_memory_new(80, 24), loop_new(clock_system()));
+	f->app = ui_new(&spec, term_memory_new(80, 24), loop_new(clock_system()));
 	f->settings = settings_new(f->app);
 	assert_null(f->app->message);
 	return 0;
@@ -43,7 +46,7 @@ static int stop(void **state)
 	struct loop *loop = f->app->loop;
 
 	settings_free(f->settings);
-	app_free(f->app);
+	ui_free(f->app);
 	loop_free(loop);
 	term->ops->free(term);
 	assert_int_equal(chdir("/"), 0);
@@ -140,14 +143,14 @@ static void only_good_news_fades(void **state)
 
 	app_open(a, &page_home, NULL);
 	app_info(a, "good");
-	app_draw(a);
+	screen_draw(a);
 	assert_true(canvas_has(&a->shown, "good"));
 	a->frozen_ms += 60000;
-	app_draw(a);
+	screen_draw(a);
 	assert_false(canvas_has(&a->shown, "good"));
 	app_error(a, "mistake");
 	a->frozen_ms += 60000;
-	app_draw(a);
+	screen_draw(a);
 	assert_true(canvas_has(&a->shown, "mistake"));
 }
 

@@ -10,10 +10,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
 #include "model/summary.h"
-
-#define QUIET_MS 150 /* app_discard_input ends after this time without input */
+#include "ui/app/keyboard.h"
 
 int64_t app_now(const struct app *a)
 {
@@ -23,6 +21,26 @@ int64_t app_now(const struct app *a)
 void app_dirty(struct app *a)
 {
 	a->dirty = true;
+}
+
+static void on_dirty_due(void *arg)
+{
+	struct app *a = arg;
+
+	a->dirty_timer = NULL;
+	app_dirty(a);
+}
+
+void app_dirty_in(struct app *a, int64_t ms)
+{
+	loop_timer_del(a->dirty_timer);
+	a->dirty_timer = ms < INT64_MAX ? loop_timer_add(a->loop, ms, on_dirty_due, a) : NULL;
+}
+
+void app_clear_message(struct app *a)
+{
+	free(a->message);
+	a->message = NULL;
 }
 
 __attribute__((format(printf, 3, 0))) static void set_message(
@@ -80,17 +98,9 @@ const struct subject *app_subject(struct app *a)
 {
 	static const struct subject nothing;
 	struct open_page *top = app_top(a);
-	const struct subject *s = top->class->subject ? top->class->subject(top->state) : NULL;
 	const struct row *r = app_list(a) ? list_row(app_list(a)) : NULL;
 
-	return s ? s : r ? &r->subject : &nothing;
-}
-
-void stop_finish(struct stop *s)
-{
-	subject_finish(&s->about);
-	free(s->filter);
-	free(s->selected);
+	return top->class->acts_on_subject ? &top->about : r ? &r->subject : &nothing;
 }
 
 static void drop_page(struct app *a, size_t i)
@@ -98,6 +108,7 @@ static void drop_page(struct app *a, size_t i)
 	struct open_page *p = &a->pages[i];
 
 	p->class->close(p->state);
+	free(p->state);
 	subject_finish(&p->about);
 	filter_finish(&p->search);
 	memmove(p, p + 1, (--a->page_count - i) * sizeof *p);
@@ -108,19 +119,23 @@ static void drop_top(struct app *a)
 	drop_page(a, a->page_count - 1);
 }
 
-void app_open(struct app *a, const struct page_class *class, const struct subject *subject)
+void *app_open(struct app *a, const struct page_class *class, const struct subject *subject)
 {
+	void *state = xcalloc(1, class->size);
 	struct subject about = {0};
-	struct open_page *p;
 
 	if (subject)
 		subject_copy(&about, subject);
 	if (a->page_count == PAGES_MAX) /* the oldest makes room */
 		drop_page(a, 1);
-	p = &a->pages[a->page_count++];
-	*p = (struct open_page){.class = class, .serial = ++a->last_serial, .about = about};
-	p->state = class->open(a, &about);
+	a->pages[a->page_count++] = (struct open_page){
+		.class = class, .state = state, .serial = ++a->last_serial, .about = about};
+	if (class->open)
+		class->open(a, state, &about);
+	if (class->contexts & IN_DIALOG)
+		keyboard_discard(a->keyboard);
 	app_dirty(a);
+	return state;
 }
 
 void app_back(struct app *a)
@@ -157,25 +172,6 @@ void *app_state_of(struct app *a, int64_t serial)
 	return NULL;
 }
 
-static void discard_done(void *arg)
-{
-	struct app *a = arg;
-
-	a->discard_timer = NULL;
-	app_dirty(a);
-}
-
-void app_discard_input(struct app *a)
-{
-	if (a->term->fd < 0) /* a script types nothing ahead of time */
-		return;
-	a->term->ops->drain(a->term);
-	keyin_reset(&a->keyin);
-	loop_timer_del(a->discard_timer);
-	a->discard_timer = loop_timer_add(a->loop, QUIET_MS, discard_done, a);
-	app_dirty(a);
-}
-
 static void set_host_name(struct app *a)
 {
 	char *dot;
@@ -201,10 +197,6 @@ struct app *app_new(const struct ui_spec *spec, struct terminal *term, struct lo
 	a->frozen_ms = spec->now_ms;
 	if (spec->now_ms)
 		a->clock = clock_frozen(&a->frozen_ms);
-	a->role = ROLE_VIEWER;
-	a->user = xstrdup("");
-	a->watch = -1;
-	a->start_fd = -1;
 	a->snap = xcalloc(1, sizeof *a->snap);
 	set_host_name(a);
 	visit_begin(&a->visit, spec->visit, app_now(a));
@@ -223,24 +215,13 @@ void app_free(struct app *a)
 		return;
 	while (a->page_count)
 		drop_top(a);
-	while (a->trail_count)
-		stop_finish(&a->trail[--a->trail_count]);
-	doc_free(a->approval);
 	ticks_finish(&a->ticks);
 	visit_end(&a->visit, a->spec->visit);
 	snapshot_free(a->snap);
-	loop_timer_del(a->age_timer);
-	loop_timer_del(a->key_timer);
-	loop_timer_del(a->discard_timer);
-	loop_io_del(a->key_io);
-	keyin_reset(&a->keyin);
-	field_finish(&a->input);
-	strs_finish(&a->history);
+	loop_timer_del(a->dirty_timer);
 	canvas_finish(&a->now);
 	canvas_finish(&a->shown);
-	free(a->old_filter);
 	free(a->message);
-	free(a->user);
 	free(a);
 }
 

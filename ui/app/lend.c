@@ -1,5 +1,6 @@
-/* Lending the terminal to other programs. */
 #include "config.h"
+
+#include "ui/app/lend.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -8,7 +9,6 @@
 #include "base/child.h"
 #include "client/sign.h"
 #include "codec/doc.h"
-#include "ui/app/app.h"
 
 /* With `pause`, let the operator read what the program said first. */
 static void take_back(struct app *a, bool pause)
@@ -54,10 +54,10 @@ const char *app_may_not_run(struct app *a)
 {
 	if (a->spec->read_only)
 		return "a read-only cockpit starts no programs";
-	if (a->is_operator)
+	if (a->server.is_operator)
 		return NULL;
-	return a->client && !a->joining ? "only an operator may do that"
-					: "not connected to a server";
+	return a->server.connected && !a->server.joining ? "only an operator may do that"
+							 : "not connected to a server";
 }
 
 /* A shell that is killed does not give the terminal back. */
@@ -92,22 +92,34 @@ int app_run(struct app *a, const char *what, const struct strs *argv, int pause_
 	return status;
 }
 
-void app_enrol(struct app *a, const struct strs *hosts)
+static void redraw(const struct call *c)
 {
-	CLEANUP(strs_finish) struct strs argv = {0};
+	struct app *a = c->app;
 
-	if (a->spec->demo_clock) {
-		app_error(a, "the hosts of the demo cannot be enrolled");
-		return;
-	}
-	if (a->term->fd < 0 || !a->spec->command) {
-		app_error(a, "enrolling %zu host%s needs a terminal", hosts->n,
-			hosts->n == 1 ? "" : "s");
-		return;
-	}
-	strs_copy(&argv, a->spec->command);
-	strs_add(&argv, "enrol");
-	strs_add(&argv, "--");
-	strs_copy(&argv, hosts);
-	app_run(a, "enrol", &argv, 0);
+	a->term->ops->redraw(a->term);
+	canvas_resize(&a->shown, 1, 1);
+	app_dirty(a);
 }
+
+const struct handler do_redraw = {.run = redraw};
+
+static void suspend(const struct call *c)
+{
+	struct app *a = c->app;
+	sigset_t stop, old;
+
+	if (a->term->fd < 0)
+		return;
+	a->term->ops->suspend(a->term);
+	/* Let the default action stop us: the kernel ignores it if no shell could continue us. */
+	sigemptyset(&stop);
+	sigaddset(&stop, SIGTSTP);
+	kill(0, SIGTSTP);
+	sigprocmask(SIG_UNBLOCK, &stop, &old);
+	sigprocmask(SIG_SETMASK, &old, NULL);
+	a->term->ops->resume(a->term);
+	app_resize(a);
+	redraw(c);
+}
+
+const struct handler do_suspend = {.run = suspend};

@@ -1,6 +1,6 @@
 /*
- * A page of the cockpit: one constant of functions, defined in page_*.c. The app keeps the open
- * pages on a stack and calls the one on top.
+ * A page of the cockpit is one constant of functions. The app keeps the open pages on a stack and
+ * calls the one on top.
  */
 #ifndef OPSDECK_UI_APP_PAGE_CLASS_H
 #define OPSDECK_UI_APP_PAGE_CLASS_H
@@ -8,27 +8,30 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "ui/keymap/action.h"
+#include "ui/app/handler.h"
 #include "ui/widget/widget.h"
 #include "ui/list/list.h"
 
 struct app;
 struct buf;
+struct field;
 
-/* Every function may be NULL, except open, close and draw. */
+/* Every function may be NULL, except close and draw. */
 struct page_class {
 	const char *name;  /* also its word in the breadcrumbs, unless crumb is set */
 	unsigned contexts; /* actions that work here; dialogs: IN_DIALOG, others get IN_ANY too */
-	/* Return the page's state. The subject is borrowed for the call. */
-	void *(*open)(struct app *a, const struct subject *subject);
+	const struct page_action *actions; /* ends with {0}; may be NULL */
+	bool acts_on_subject; /* actions apply to what it was opened with, not to a row */
+	bool can_reopen;      /* opening it changes nothing, so the trail may lead back to it */
+	size_t size;	      /* of its state, which the app allocates, zeroes and frees */
+	/* The strings of the subject last until the page closes. */
+	void (*open)(struct app *a, void *state, const struct subject *subject);
 	void (*close)(void *state);
 	void (*draw)(struct app *a, void *state, struct draw *d, struct rect at);
-	/* Handle an action; return false to leave it to the app. */
-	bool (*act)(struct app *a, void *state, enum action_id action);
-	/* Whether the action would do anything now; decides which keys the footer shows. */
-	bool (*offers)(void *state, enum action_id action);
-	/* Handle a key that is bound to no action, and pasted text: for dialogs. */
-	bool (*key)(struct app *a, void *state, int32_t key);
+	/* For dialogs: the field that takes pasted text, and keys that are bound to no action. */
+	struct field *(*field)(void *state);
+	/* For a dialog that decides by itself what to do with those. */
+	void (*key)(struct app *a, void *state, int32_t key);
 	void (*paste)(struct app *a, void *state, const char *text, size_t n);
 	/* Take over a new snapshot, size or filter. */
 	void (*refresh)(struct app *a, void *state);
@@ -38,19 +41,10 @@ struct page_class {
 	struct filter *(*filter)(void *state);
 	/* Give the focus to the list that was drawn at this cell. */
 	void (*focus)(void *state, int x, int y);
-	/* What a page without a list is about; may return NULL. */
-	const struct subject *(*subject)(void *state);
 	void (*crumb)(void *state, struct buf *out);
 	/* Write the line below the page: what to do next. By default, the status of the selected
 	 * row. */
 	void (*status)(struct app *a, void *state, struct buf *out);
 };
-
-extern const struct page_class page_home, page_list, page_finding, page_diff, page_look, page_doc,
-	page_runbook, page_raw, page_review, page_approve, page_reason, page_progress, page_commit,
-	page_incoming, page_adopt, page_alike, page_put_back, page_undo, page_edit, page_help;
-/* subject.kind is the action's name. `hosts` has one target a line, as its request names them;
- * `name` is the item to waive, or the id of the silence to end. */
-extern const struct page_class page_silence;
 
 #endif

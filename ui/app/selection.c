@@ -1,10 +1,10 @@
-/* Marking rows, and the hosts that an action is for: the marked ones, or those of one row. */
 #include "config.h"
+
+#include "ui/app/selection.h"
 
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "ui/app/app.h"
 
 bool app_has_marks(struct app *a)
 {
@@ -55,28 +55,25 @@ void app_extend_range(struct app *a)
 	report(a, l);
 }
 
-bool app_mark(struct app *a, enum action_id action)
+static void mark(const struct call *c)
 {
-	struct list *l = app_list(a);
+	struct list *l = app_list(c->app);
 
-	if (action == DO_BACK && app_has_marks(a)) {
-		app_unmark(a);
-		return true;
-	}
-	if ((action != DO_MARK && action != DO_MARK_RANGE) || !l || !list_row(l))
-		return false;
+	if (!l || !list_row(l))
+		return;
 	if (l->marks.anchor) {
 		marks_end_range(&l->marks);
-	} else if (action == DO_MARK) {
+	} else if (c->action == DO_MARK) {
 		marks_toggle(&l->marks, list_row(l)->key);
 		list_move(l, 1);
 	} else {
 		l->marks.anchor = xstrdup(list_row(l)->key);
-		app_extend_range(a);
+		app_extend_range(c->app);
 	}
-	report(a, l);
-	return true;
+	report(c->app, l);
 }
+
+const struct handler do_mark = {.run = mark};
 
 const struct finding *app_finding(struct app *a, const struct subject *s)
 {
@@ -86,6 +83,19 @@ const struct finding *app_finding(struct app *a, const struct subject *s)
 		return snapshot_finding(a->snap, s->host, s->check);
 	h = s->host ? snapshot_host(a->snap, s->host) : NULL;
 	return h ? snapshot_reason(a->snap, h) : NULL;
+}
+
+bool call_has_drift(const struct call *c)
+{
+	const struct finding *f = c->finding;
+
+	return f && f->condition != CONDITION_CHECKING &&
+	       (f->state == FINDING_DRIFT || f->differs || f->added || f->removed);
+}
+
+void targets_finish(struct targets *t)
+{
+	strs_finish(&t->hosts);
 }
 
 static void add_targets(struct app *a, struct targets *t, const struct subject *s)
@@ -104,7 +114,7 @@ static void add_targets(struct app *a, struct targets *t, const struct subject *
 bool app_targets(struct app *a, const struct subject *s, struct targets *out)
 {
 	struct list *l = app_has_marks(a) ? app_list(a) : NULL;
-	struct targets all = {0};
+	CLEANUP(targets_finish) struct targets all = {0};
 
 	if (a->snap->hosts_pending) { /* a row for many hosts does not know all of them yet */
 		app_error(a, "the findings are still being read; try again in a moment");
@@ -120,9 +130,22 @@ bool app_targets(struct app *a, const struct subject *s, struct targets *out)
 	for (size_t i = 0; i < all.hosts.n; i++)
 		if (!i || !str_eq(all.hosts.v[i - 1], all.hosts.v[i]))
 			strs_add(&out->hosts, all.hosts.v[i]);
-	strs_finish(&all.hosts);
 	if (!out->hosts.n)
 		app_error(a, l ? "no marked host is shown; esc removes the marks"
 			       : "select a host or a finding first");
 	return out->hosts.n > 0;
+}
+
+void app_open_for_targets(const struct call *c, const struct page_class *page)
+{
+	CLEANUP(targets_finish) struct targets t = {0};
+	CLEANUP_FREE char *hosts = NULL;
+
+	if (!app_targets(c->app, &c->narrowed, &t))
+		return;
+	hosts = strs_join(&t.hosts, " ");
+	if (t.mixed)
+		app_error(c->app, "%s: select findings of one check", page->name);
+	else
+		app_open(c->app, page, &(struct subject){.hosts = hosts, .check = t.check});
 }

@@ -1,53 +1,79 @@
-/* Back and forward through the views that were visited. */
 #include "config.h"
+
+#include "ui/app/trail.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
-#include "ui/app/app.h"
+#include "ui/app/view.h"
 
-/* Opening one of these again changes nothing. Others propose, ask or apply when they open. */
-static bool is_view(const struct page_class *class)
+#define TRAIL_MAX 64
+
+/* A view where the user has been, with enough to open it again. */
+struct stop {
+	const struct page_class *class;
+	struct subject about;
+	int64_t serial, parent;
+	char *filter, *selected; /* of its list; or NULL */
+	struct order order;
+};
+
+struct trail {
+	struct stop stops[TRAIL_MAX];
+	size_t count, at;
+};
+
+static void stop_finish(struct stop *s)
 {
-	static const struct page_class *const views[] = {&page_home, &page_list, &page_alike,
-		&page_finding, &page_diff, &page_doc, &page_runbook, &page_raw, &page_commit,
-		&page_review, &page_incoming};
+	subject_finish(&s->about);
+	free(s->filter);
+	free(s->selected);
+}
 
-	for (size_t i = 0; i < sizeof views / sizeof *views; i++)
-		if (views[i] == class)
-			return true;
-	return false;
+struct trail *trail_new(void)
+{
+	return xcalloc(1, sizeof(struct trail));
+}
+
+void trail_free(struct trail *t)
+{
+	while (t->count)
+		stop_finish(&t->stops[--t->count]);
+	free(t);
 }
 
 static void add_stop(struct app *a, const struct open_page *top)
 {
-	while (a->trail_count > a->trail_at + 1)
-		stop_finish(&a->trail[--a->trail_count]);
-	if (a->trail_count == TRAIL_MAX) {
-		stop_finish(&a->trail[0]);
-		memmove(a->trail, a->trail + 1, --a->trail_count * sizeof *a->trail);
+	struct trail *t = a->trail;
+
+	while (t->count > t->at + 1)
+		stop_finish(&t->stops[--t->count]);
+	if (t->count == TRAIL_MAX) {
+		stop_finish(&t->stops[0]);
+		memmove(t->stops, t->stops + 1, --t->count * sizeof *t->stops);
 	}
-	a->trail_at = a->trail_count++;
-	a->trail[a->trail_at] = (struct stop){.class = top->class,
+	t->at = t->count++;
+	t->stops[t->at] = (struct stop){.class = top->class,
 		.serial = top->serial,
 		.parent = a->page_count > 1 ? top[-1].serial : 0};
-	subject_copy(&a->trail[a->trail_at].about, &top->about);
+	subject_copy(&t->stops[t->at].about, &top->about);
 }
 
-void app_note_view(struct app *a)
+void trail_note(struct app *a)
 {
+	struct trail *t = a->trail;
 	const struct open_page *top = app_top(a);
 	const struct list *l = app_list(a);
 	struct stop *s;
 
-	if (!is_view(top->class))
+	if (!top->class->can_reopen)
 		return;
-	if (a->trail[a->trail_at].serial != top->serial)
+	if (t->stops[t->at].serial != top->serial)
 		add_stop(a, top);
 	if (!l)
 		return;
-	s = &a->trail[a->trail_at];
+	s = &t->stops[t->at];
 	free(s->filter);
 	free(s->selected);
 	s->filter = xstrdup(l->filter.text);
@@ -57,15 +83,16 @@ void app_note_view(struct app *a)
 
 static void reopen(struct app *a, const struct stop *s)
 {
+	struct trail *t = a->trail;
 	int64_t old = s->serial;
 	struct list *l;
 
 	app_open(a, s->class, &s->about);
-	for (size_t i = 0; i < a->trail_count; i++) {
-		if (a->trail[i].serial == old)
-			a->trail[i].serial = app_top(a)->serial;
-		if (a->trail[i].parent == old)
-			a->trail[i].parent = app_top(a)->serial;
+	for (size_t i = 0; i < t->count; i++) {
+		if (t->stops[i].serial == old)
+			t->stops[i].serial = app_top(a)->serial;
+		if (t->stops[i].parent == old)
+			t->stops[i].parent = app_top(a)->serial;
 	}
 	l = app_list(a);
 	if (!l)
@@ -78,20 +105,25 @@ static void reopen(struct app *a, const struct stop *s)
 	s->class->refresh(a, app_top(a)->state);
 }
 
-void app_travel(struct app *a, bool later)
+static void travel(const struct call *c)
 {
-	size_t to = later ? a->trail_at + 1 : a->trail_at - is_view(app_top(a)->class);
+	struct app *a = c->app;
+	struct trail *t = a->trail;
+	bool later = c->action == DO_LATER;
+	size_t to = later ? t->at + 1 : t->at - app_top(a)->class->can_reopen;
 	const struct stop *s;
 
-	if (to >= a->trail_count) {
+	if (to >= t->count) {
 		app_info(a, "there is no %s view", later ? "later" : "earlier");
 		return;
 	}
-	a->trail_at = to;
-	s = &a->trail[to];
+	t->at = to;
+	s = &t->stops[to];
 	while (a->page_count > 1 && app_top(a)->serial != s->serial &&
 		app_top(a)->serial != s->parent)
 		app_back(a);
 	if (app_top(a)->serial != s->serial)
 		reopen(a, s);
 }
+
+const struct handler do_travel = {.run = travel};

@@ -1,9 +1,10 @@
-/* Filtering and sorting the list on top, and searching in the text on top. */
 #include "config.h"
+
+#include "ui/app/view.h"
 
 #include <stdlib.h>
 
-#include "ui/app/app.h"
+#include "ui/app/selection.h"
 #include "ui/widget/text.h"
 
 struct filter *app_filter(struct app *a)
@@ -52,12 +53,15 @@ bool app_set_filter(struct app *a, const char *text)
 	return true;
 }
 
-static void sort(struct app *a, struct list *l, enum action_id action)
+static void sort(const struct call *c)
 {
-	unsigned count = l->figure ? COLUMN_COUNT : COLUMN_LOAD;
-	unsigned step = action == DO_SORT_NEXT ? 1 : count - 1;
+	struct list *l = app_list(c->app);
+	unsigned count = l && l->figure ? COLUMN_COUNT : COLUMN_LOAD;
+	unsigned step = c->action == DO_SORT_NEXT ? 1 : count - 1;
 
-	if (action == DO_SORT_REVERSE)
+	if (!l)
+		return;
+	if (c->action == DO_SORT_REVERSE)
 		l->order.reverse = !l->order.reverse;
 	else
 		l->order = (struct order){.column = (l->order.column + step) % count};
@@ -66,25 +70,97 @@ static void sort(struct app *a, struct list *l, enum action_id action)
 		l->selected = NULL;
 	}
 	marks_end_range(&l->marks);
-	refresh_top(a);
+	refresh_top(c->app);
 }
 
-bool app_arrange(struct app *a, enum action_id action)
+const struct handler do_sort = {.run = sort};
+
+/* ---- moving ---- */
+
+static void move(const struct call *c)
 {
-	switch ((int)action) {
-	case DO_SORT_NEXT:
-	case DO_SORT_PREVIOUS:
-	case DO_SORT_REVERSE:
-		if (app_list(a))
-			sort(a, app_list(a), action);
-		return true;
-	case DO_NEXT:
-	case DO_PREVIOUS:
-		search(a, action == DO_NEXT ? 1 : -1);
-		return app_top(a)->search.text;
-	case DO_BACK:
-		return app_filter(a) && app_filter(a)->text && app_set_filter(a, "");
-	default:
-		return false;
-	}
+	int step = c->action == DO_UP || c->action == DO_PAGE_UP ? -1 : 1;
+	bool whole_page = c->action != DO_UP && c->action != DO_DOWN;
+	struct text *t = app_top(c->app)->text;
+	struct list *l = app_list(c->app);
+
+	if (l)
+		list_move(l, whole_page && l->height > 1 ? step * (l->height - 1) : step);
+	else if (t)
+		text_scroll(t, whole_page ? step * text_page(t) : step);
+	app_extend_range(c->app);
 }
+
+static void jump(const struct call *c)
+{
+	struct text *t = app_top(c->app)->text;
+
+	if (app_list(c->app))
+		list_to(app_list(c->app), c->action == DO_BOTTOM);
+	else if (t)
+		text_scroll(t, (c->action == DO_BOTTOM ? 1 : -1) * (long)t->line_count);
+	app_extend_range(c->app);
+}
+
+static void pan(const struct call *c)
+{
+	if (app_top(c->app)->text)
+		text_pan(app_top(c->app)->text, c->action == DO_RIGHT);
+}
+
+/* Go to the next match, or without a search to the next change or heading. */
+static void next(const struct call *c)
+{
+	struct open_page *top = app_top(c->app);
+	int step = c->action == DO_NEXT ? 1 : -1;
+
+	search(c->app, step);
+	if (!top->search.text && top->text)
+		text_scroll_to_mark(top->text, step);
+}
+
+const struct handler do_move = {.run = move};
+const struct handler do_jump = {.run = jump};
+const struct handler do_pan = {.run = pan};
+const struct handler do_next = {.run = next};
+
+/* ---- leaving ---- */
+
+bool app_clear_view(struct app *a)
+{
+	if (!app_has_marks(a))
+		return app_filter(a) && app_filter(a)->text && app_set_filter(a, "");
+	app_unmark(a);
+	return true;
+}
+
+static bool is_home(const struct call *c)
+{
+	return c->app->page_count == 1;
+}
+
+static bool has_way_back(const struct call *c)
+{
+	return !is_home(c);
+}
+
+static void back(const struct call *c)
+{
+	if (!app_clear_view(c->app))
+		app_back(c->app);
+}
+
+static void close_view(const struct call *c)
+{
+	c->app->quit |= is_home(c);
+	app_back(c->app);
+}
+
+static void quit(const struct call *c)
+{
+	c->app->quit = true;
+}
+
+const struct handler do_back = {.run = back, .offered = has_way_back};
+const struct handler do_close = {.run = close_view, .offered = is_home};
+const struct handler do_quit = {.run = quit};

@@ -11,9 +11,11 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "ui/app/app.h"
-#include "ui/keymap/key.h"
+#include "ui/app/dispatch.h"
+#include "ui/app/keyboard.h"
+#include "ui/change/change.h"
 #include "ui/change/review.h"
+#include "ui/keymap/key.h"
 
 struct approve {
 	struct subject about;
@@ -25,27 +27,24 @@ struct approve {
 	bool confirming; /* the cursor is in the confirmation, not in the reason */
 };
 
-static void *open_approve(struct app *a, const struct subject *subject)
+static void open_approve(struct app *a, void *state, const struct subject *subject)
 {
-	struct approve *p = xcalloc(1, sizeof *p);
+	struct approve *p = state;
 	const struct review *r = review_current(a);
 
-	subject_copy(&p->about, subject);
+	p->about = *subject;
 	p->why.many = true;
 	if (r) {
 		p->plan = xstrdup(r->plan);
 		p->shown = xstrdup(r->shown);
 		p->confirm = xstrdup(r->confirm);
 	}
-	app_discard_input(a);
-	return p;
 }
 
 static void close_approve(void *state)
 {
-	CLEANUP_FREE struct approve *p = state;
+	struct approve *p = state;
 
-	subject_finish(&p->about);
 	free(p->plan);
 	free(p->shown);
 	free(p->confirm);
@@ -70,7 +69,7 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 
 	if (is_outdated(a)) {
 		canvas_fit(d->c, x, y, limit, AS_CRIT, outdated);
-	} else if (a->discard_timer) {
+	} else if (keyboard_is_discarding(a->keyboard)) {
 		canvas_fit(d->c, x, y, limit, AS_WARN, "waiting until you stop typing ...");
 	} else if (!str_empty(p->confirm)) {
 		snprintf(text, sizeof text, "Type %s to approve plan %.8s: ", p->confirm, p->plan);
@@ -188,20 +187,19 @@ static void approve(struct app *a, struct approve *p)
 	runbook = &review_current(a)->beside;
 	runbook_pane_ticked(runbook, a, args);
 	ticks_spend(&a->ticks, runbook->name, &runbook->scope, p->about.proposal);
-	doc_free(a->approval);
-	a->approval = args;
 	subject_copy(&about, &p->about);
 	app_back(a); /* this dialog */
 	app_back(a); /* the review: "back" from the progress leads to where it was opened */
-	app_open(a, &page_progress, &about);
+	change_approve(a, &about, args);
 }
 
-static void take_reason(struct app *a, struct approve *p)
+static void take_reason(const struct call *c)
 {
-	const struct review *r = review_current(a);
+	struct approve *p = c->state;
+	const struct review *r = review_current(c->app);
 
 	if (!r || str_empty(r->rationale)) {
-		app_error(a, "the proposer gave no reason");
+		app_error(c->app, "the proposer gave no reason");
 		return;
 	}
 	field_set(&p->why, r->rationale);
@@ -209,49 +207,59 @@ static void take_reason(struct app *a, struct approve *p)
 	p->confirming = false;
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void turn_page(const struct call *c)
 {
-	struct approve *p = state;
+	struct review *r = review_current(c->app);
 
-	switch ((int)action) {
-	case DO_TAKE_REASON:
-		take_reason(a, p);
-		return true;
-	case DO_PAGE_UP:
-	case DO_PAGE_DOWN:
-		return review_current(a) && text_act(&review_current(a)->text, action);
-	case DO_NEXT_FIELD:
-		p->confirming = !p->confirming;
-		return true;
-	case DO_CONFIRM:
-		approve(a, p);
-		return true;
-	case DO_REJECT:
-		app_back(a);
-		app_act(a, DO_REJECT);
-		return true;
-	default:
-		return false;
-	}
+	if (r)
+		text_scroll(&r->text, (c->action == DO_PAGE_UP ? -1 : 1) * text_page(&r->text));
 }
 
-static bool key(struct app *a, void *state, int32_t k)
+static void next_field(const struct call *c)
+{
+	struct approve *p = c->state;
+
+	p->confirming = !p->confirming;
+}
+
+static void confirm_approval(const struct call *c)
+{
+	approve(c->app, c->state);
+}
+
+/* The review below handles it. */
+static void reject(const struct call *c)
+{
+	app_back(c->app);
+	app_act(c->app, DO_REJECT);
+}
+
+static const struct page_action actions[] = {
+	{DO_TAKE_REASON, take_reason, NULL},
+	{DO_PAGE_UP, turn_page, NULL},
+	{DO_PAGE_DOWN, turn_page, NULL},
+	{DO_NEXT_FIELD, next_field, NULL},
+	{DO_CONFIRM, confirm_approval, NULL},
+	{DO_REJECT, reject, NULL},
+	{0},
+};
+
+static void key(struct app *a, void *state, int32_t k)
 {
 	struct approve *p = state;
 	char confirm[32];
 
 	if (!p->confirming) {
-		bool used = field_key(&p->why, k);
-
+		field_key(&p->why, k);
 		p->taken = p->taken && *field_text(&p->why);
-		return used;
+		return;
 	}
 	if (k == KEYCODE_ENTER) {
 		keymap_key(&a->keymap, DO_CONFIRM, confirm, sizeof confirm);
 		app_info(a, "Enter does not approve; %s does", confirm);
-		return true;
+	} else if (!str_empty(p->confirm)) {
+		field_key(&p->typed, k);
 	}
-	return !str_empty(p->confirm) && field_key(&p->typed, k);
 }
 
 static void paste(struct app *a, void *state, const char *text, size_t n)
@@ -280,10 +288,11 @@ static void status(struct app *a, void *state, struct buf *out)
 const struct page_class page_approve = {
 	.name = "approve",
 	.contexts = IN_DIALOG | IN_APPROVE,
+	.actions = actions,
+	.size = sizeof(struct approve),
 	.open = open_approve,
 	.close = close_approve,
 	.draw = draw_approve,
-	.act = act,
 	.key = key,
 	.paste = paste,
 	.status = status,

@@ -1,4 +1,4 @@
-/* The page on which a class is promoted, and the key that stops all automatic changes. */
+/* The page on which a class of automatic changes is promoted. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -6,12 +6,12 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "ui/app/app.h"
-#include "ui/rows/auto.h"
+#include "ui/app/connection.h"
+#include "ui/change/change.h"
 #include "ui/widget/text.h"
 
 struct class_page {
-	char *name;
+	const char *name;
 	struct strs lines;
 	struct text text;
 };
@@ -24,21 +24,19 @@ static void refresh(struct app *a, void *state)
 	auto_read_page(&p->lines, a->reader, p->name);
 }
 
-static void *open_class(struct app *a, const struct subject *s)
+static void open_class(struct app *a, void *state, const struct subject *s)
 {
-	struct class_page *p = xcalloc(1, sizeof *p);
+	struct class_page *p = state;
 
-	p->name = xstrdup(s->name);
+	p->name = s->name;
 	text_init(&p->text, &a->now, 0);
 	refresh(a, p);
-	return p;
 }
 
 static void close_class(void *state)
 {
-	CLEANUP_FREE struct class_page *p = state;
+	struct class_page *p = state;
 
-	free(p->name);
 	strs_finish(&p->lines);
 	text_finish(&p->text);
 }
@@ -71,25 +69,27 @@ static void on_proposed(struct app *a, void *state, const struct doc *result, co
 			&(struct subject){.proposal = doc_get_str(result, "id", "")});
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void promote(const struct call *c)
 {
-	struct class_page *p = state;
-	struct doc *args;
+	const struct class_page *p = c->state;
+	struct doc *args = doc_new_map();
 
-	if (action != DO_PROMOTE)
-		return text_act(&p->text, action);
-	args = doc_new_map();
 	doc_set_str(args, "id", p->name);
-	app_request(a, REQUEST_PROMOTE, args, NULL, on_proposed);
-	return true;
+	app_request(c->app, REQUEST_PROMOTE, args, NULL, on_proposed);
 }
+
+static const struct page_action actions[] = {
+	{DO_PROMOTE, promote, NULL},
+	{0},
+};
 
 const struct page_class page_auto = {
 	.name = "promotion",
 	.contexts = IN_TEXT | IN_CLASS,
+	.actions = actions,
+	.size = sizeof(struct class_page),
 	.open = open_class,
 	.close = close_class,
 	.draw = draw_class,
-	.act = act,
 	.refresh = refresh,
 };

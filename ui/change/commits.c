@@ -11,7 +11,9 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/pages.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
+#include "ui/app/selection.h"
+#include "ui/change/change.h"
 #include "ui/page/detail.h"
 #include "ui/widget/difftext.h"
 
@@ -62,25 +64,22 @@ static void on_page(struct app *a, void *state, const struct doc *answer, const 
 }
 
 /* Open a page that shows the answer to a request; takes args. */
-static void *open_page(
-	struct app *a, const struct subject *subject, enum request request, struct doc *args)
+static void open_page(struct app *a, void *state, const struct subject *subject,
+	enum request request, struct doc *args)
 {
-	struct changes_page *p = xcalloc(1, sizeof *p);
+	struct changes_page *p = state;
 
-	subject_copy(&p->about, subject);
+	p->about = *subject;
 	p->request = request;
 	p->args = args;
 	text_init(&p->text, &a->now, 0);
-	app_top(a)->state = p; /* the answer may come at once */
 	read_page(a, p);
-	return p;
 }
 
 static void close_page(void *state)
 {
-	CLEANUP_FREE struct changes_page *p = state;
+	struct changes_page *p = state;
 
-	subject_finish(&p->about);
 	doc_free(p->args);
 	paging_finish(&p->pages);
 	doc_free(p->result);
@@ -136,7 +135,7 @@ static const char read_first[] = "read all of it first: press space";
 
 /* ---- adopt ---- */
 
-static void *open_adopt(struct app *a, const struct subject *subject)
+static void open_adopt(struct app *a, void *state, const struct subject *subject)
 {
 	struct doc *args = doc_new_map();
 	struct strs hosts = {0};
@@ -148,10 +147,10 @@ static void *open_adopt(struct app *a, const struct subject *subject)
 	}
 	if (subject->check)
 		doc_set_str(args, "check", subject->check);
-	if (str_eq(subject->kind, "condition"))
+	if (subject->kind == SUBJECT_CONDITION)
 		doc_set_bool(args, "missing", true);
 	doc_set_bool(args, "preview", true);
-	return open_page(a, subject, REQUEST_ADOPT, args);
+	open_page(a, state, subject, REQUEST_ADOPT, args);
 }
 
 static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect at)
@@ -174,22 +173,24 @@ static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect a
 	text_draw_framed(t, d, at, &f);
 }
 
-static bool act_on_adopt(struct app *a, void *state, enum action_id action)
+static void ask_why(const struct call *c)
 {
-	struct changes_page *p = state;
+	struct changes_page *p = c->state;
 
-	if (action != DO_ADOPT && action != DO_APPROVE)
-		return text_act(&p->text, action);
 	if (p->result && !p->text.end_seen)
-		app_error(a, "adopt: %s", read_first);
+		app_error(c->app, "adopt: %s", read_first);
 	else if (p->result)
-		app_open(a, &page_reason,
-			&(struct subject){.kind = "adopt",
-				.hosts = p->about.hosts,
+		change_ask_reason(c->app, REASON_ADOPT,
+			&(struct subject){.hosts = p->about.hosts,
 				.check = p->about.check,
 				.name = doc_get_str(p->result, "shown", "")});
-	return true;
 }
+
+static const struct page_action adopt_actions[] = {
+	{DO_ADOPT, ask_why, NULL},
+	{DO_APPROVE, ask_why, NULL},
+	{0},
+};
 
 static void adopt_status(struct app *a, void *state, struct buf *out)
 {
@@ -206,18 +207,35 @@ static void adopt_status(struct app *a, void *state, struct buf *out)
 const struct page_class page_adopt = {
 	.name = "adopt",
 	.contexts = IN_TEXT | IN_ADOPT,
+	.actions = adopt_actions,
+	.size = sizeof(struct changes_page),
 	.open = open_adopt,
 	.close = close_page,
 	.draw = draw_adopt,
-	.act = act_on_adopt,
 	.status = adopt_status,
 };
 
+static void adopt(const struct call *c)
+{
+	if (c->subject.kind == SUBJECT_CONDITION && !app_has_marks(c->app))
+		app_open(c->app, &page_adopt, &c->subject);
+	else
+		app_open_for_targets(c, &page_adopt);
+}
+
+static bool can_adopt(const struct call *c)
+{
+	return app_has_marks(c->app) || !c->finding || call_has_drift(c) ||
+	       c->finding->condition == CONDITION_NO_REFERENCE;
+}
+
+const struct handler do_adopt = {.run = adopt, .offered = can_adopt};
+
 /* ---- incoming ---- */
 
-static void *open_incoming(struct app *a, const struct subject *subject)
+static void open_incoming(struct app *a, void *state, const struct subject *subject)
 {
-	return open_page(a, subject, REQUEST_INCOMING, NULL);
+	open_page(a, state, subject, REQUEST_INCOMING, NULL);
 }
 
 static void build_incoming(struct app *a, struct changes_page *p, struct rect at)
@@ -307,8 +325,10 @@ static bool has_commits(const struct changes_page *p)
 	       !str_eq(doc_get_str(p->result, "tip", ""), doc_get_str(p->result, "accepted", ""));
 }
 
-static void accept_commits(struct app *a, struct changes_page *p)
+static void accept_commits(const struct call *c)
 {
+	struct app *a = c->app;
+	struct changes_page *p = c->state;
 	struct doc *args;
 
 	if (!p->result || p->sent)
@@ -328,18 +348,19 @@ static void accept_commits(struct app *a, struct changes_page *p)
 	app_request(a, REQUEST_ACCEPT, args, NULL, on_accepted);
 }
 
-static bool act_on_incoming(struct app *a, void *state, enum action_id action)
+static void read_again(const struct call *c)
 {
-	struct changes_page *p = state;
+	struct changes_page *p = c->state;
 
-	if (action == DO_ACCEPT)
-		accept_commits(a, p);
-	else if (action != DO_INCOMING)
-		return text_act(&p->text, action);
-	else if (!p->reading) /* read it again */
-		read_page(a, p);
-	return true;
+	if (!p->reading)
+		read_page(c->app, p);
 }
+
+static const struct page_action incoming_actions[] = {
+	{DO_ACCEPT, accept_commits, NULL},
+	{DO_INCOMING, read_again, NULL},
+	{0},
+};
 
 static void incoming_status(struct app *a, void *state, struct buf *out)
 {
@@ -355,12 +376,21 @@ static void incoming_status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, read_first);
 }
 
-const struct page_class page_incoming = {
+static const struct page_class page_incoming = {
 	.name = "incoming",
 	.contexts = IN_INCOMING | IN_TEXT,
+	.actions = incoming_actions,
+	.can_reopen = true,
+	.size = sizeof(struct changes_page),
 	.open = open_incoming,
 	.close = close_page,
 	.draw = draw_incoming,
-	.act = act_on_incoming,
 	.status = incoming_status,
 };
+
+static void show_incoming(const struct call *c)
+{
+	app_open(c->app, &page_incoming, NULL);
+}
+
+const struct handler do_incoming = {.run = show_incoming};

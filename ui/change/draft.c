@@ -13,24 +13,6 @@
 #include "codec/doc.h"
 #include "estate/proposal.h"
 
-static const struct place {
-	const char *kind, *folder, *suffix;
-} places[] = {{"reference", "refs/", ""}, {"runbook", "runbooks/", ".md"},
-	{"memory", "memory/", ".md"}, {"policy", "", ""}, {"fleet", "", ""}};
-
-static const struct place *place_of(const char *kind)
-{
-	for (size_t i = 0; i < sizeof places / sizeof *places; i++)
-		if (str_eq(places[i].kind, kind))
-			return &places[i];
-	return NULL;
-}
-
-bool draft_is_possible(const char *kind)
-{
-	return place_of(kind);
-}
-
 /* A host may have chosen the name, and editors give a meaning to many characters in one. */
 static char *plain_name(const char *path)
 {
@@ -42,9 +24,9 @@ static char *plain_name(const char *path)
 	return name;
 }
 
-int draft_init(struct draft *d, const char *kind, const char *name, const char *text, struct err *e)
+int draft_init(struct draft *d, const struct subject *s, const char *text, struct err *e)
 {
-	const struct place *p = place_of(kind);
+	const struct subject_row *p = &subject_table[s->kind];
 	const char *tmp = getenv("TMPDIR");
 	CLEANUP_FREE char *dir = xasprintf(
 				  "%s/opsdeck-edit.XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp"),
@@ -52,7 +34,7 @@ int draft_init(struct draft *d, const char *kind, const char *name, const char *
 	int rc;
 
 	*d = (struct draft){
-		.path = xasprintf("%s%s%s", p->folder, name, p->suffix), .base = xstrdup(text)};
+		.path = xasprintf("%s%s%s", p->folder, s->name, p->suffix), .base = xstrdup(text)};
 	plain = plain_name(d->path);
 	if (mkdtemp(dir)) {
 		d->file = path_join(dir, plain);

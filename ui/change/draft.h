@@ -7,6 +7,7 @@
 #include "base/buf.h"
 #include "base/err.h"
 #include "base/strs.h"
+#include "ui/list/subject.h"
 
 struct doc;
 
@@ -17,11 +18,10 @@ struct draft {
 	bool keep;  /* the copy holds work that is stored nowhere else */
 };
 
-/* True if documents of this kind are files of the ops repo. `kind` may be NULL. */
-bool draft_is_possible(const char *kind);
-/* Write the copy into a new temporary folder. Call draft_finish, also after an error. */
-int draft_init(struct draft *d, const char *kind, const char *name, const char *text,
-	struct err *e) WARN_UNUSED;
+/* Write the copy of a document into a new temporary folder. Call draft_finish, also after an error.
+ */
+int draft_init(
+	struct draft *d, const struct subject *s, const char *text, struct err *e) WARN_UNUSED;
 /* Remove the folder, unless d->keep is set. */
 void draft_finish(struct draft *d);
 /* Append the command that opens the copy in $VISUAL, $EDITOR, or the system's editor. */

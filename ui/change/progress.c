@@ -11,8 +11,10 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "store/read.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
+#include "ui/change/change.h"
 #include "ui/page/detail.h"
+#include "ui/page/page.h"
 #include "ui/widget/doctext.h"
 
 struct progress {
@@ -75,28 +77,19 @@ static void on_progress(struct app *a, void *state, const struct doc *progress)
 	refresh(a, state);
 }
 
-static void *open_progress(struct app *a, const struct subject *subject)
+static void open_progress(struct app *a, void *state, const struct subject *subject)
 {
-	struct progress *p = xcalloc(1, sizeof *p);
-	struct doc *args = a->approval;
+	struct progress *p = state;
 
-	subject_copy(&p->about, subject);
+	p->about = *subject;
 	text_init(&p->text, &a->now, 0);
-	app_top(a)->state = p; /* the answer may come at once */
 	refresh(a, p);
-	a->approval = NULL;
-	if (args) {
-		p->waiting = true;
-		app_request(a, REQUEST_APPROVE, args, on_progress, on_answer);
-	}
-	return p;
 }
 
 static void close_progress(void *state)
 {
-	CLEANUP_FREE struct progress *p = state;
+	struct progress *p = state;
 
-	subject_finish(&p->about);
 	step_runs_free(p->runs, p->run_count);
 	doc_free(p->decision);
 	doc_free(p->outcome);
@@ -237,45 +230,17 @@ static void draw_progress(struct app *a, void *state, struct draw *d, struct rec
 	text_draw_framed(t, d, at, &f);
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void open_commit(const struct call *c)
 {
-	struct progress *p = state;
-	const struct snap_proposal *s = snapshot_proposal(a->snap, p->about.proposal);
-	struct doc *args;
-
-	switch ((int)action) {
-	case DO_OPEN:
-		if (s && s->commit)
-			app_open(a, &page_commit,
-				&(struct subject){.kind = "commit", .name = s->commit});
-		return true;
-	case DO_REVIEW: /* an outdated proposal must be read again */
-		app_open(a, &page_review, &p->about);
-		return true;
-	case DO_COMMIT_AGAIN:
-		if (!app_offers(a, action))
-			return false; /* the app says why */
-		args = doc_new_map();
-		doc_set_str(args, "id", p->about.proposal);
-		free(p->error);
-		p->error = NULL;
-		app_request(a, REQUEST_COMMIT, args, NULL, on_answer);
-		return true;
-	case DO_RECONCILE:
-		if (!app_offers(a, action))
-			return false;
-		app_open(a, &page_reason,
-			&(struct subject){.kind = "reconcile", .proposal = p->about.proposal});
-		return true;
-	default:
-		return text_act(&p->text, action);
-	}
+	if (c->proposal && c->proposal->commit)
+		app_open(c->app, &page_commit,
+			&(struct subject){.kind = SUBJECT_COMMIT, .name = c->proposal->commit});
 }
 
-static const struct subject *subject_of(void *state)
-{
-	return &((struct progress *)state)->about;
-}
+static const struct page_action actions[] = {
+	{DO_OPEN, open_commit, NULL},
+	{0},
+};
 
 static void crumb(void *state, struct buf *out)
 {
@@ -299,15 +264,87 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, "something has changed since the review: press a to read it again");
 }
 
-const struct page_class page_progress = {
+static const struct page_class page_progress = {
 	.name = "progress",
 	.contexts = IN_TEXT | IN_PROPOSAL,
+	.actions = actions,
+	.acts_on_subject = true,
+	.size = sizeof(struct progress),
 	.open = open_progress,
 	.close = close_progress,
 	.draw = draw_progress,
-	.act = act,
 	.refresh = refresh,
-	.subject = subject_of,
 	.crumb = crumb,
 	.status = status,
+};
+
+void change_open_proposal(struct app *a, const struct subject *s)
+{
+	const struct snap_proposal *p = snapshot_proposal(a->snap, s->proposal);
+	/* One that the snapshot lacks was proposed a moment ago. */
+	bool review =
+		!p || (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||
+			      p->state == PROPOSAL_EXPIRED || p->state == PROPOSAL_WITHDRAWN ||
+			      p->state == PROPOSAL_REJECTED);
+
+	app_open(a, review ? &page_review : &page_progress, s);
+}
+
+void change_approve(struct app *a, const struct subject *s, struct doc *args)
+{
+	struct progress *p = app_open(a, &page_progress, s);
+
+	p->waiting = true;
+	app_request(a, REQUEST_APPROVE, args, on_progress, on_answer);
+}
+
+/* ---- changes that are stuck: mended on the page that shows what was done ---- */
+
+static struct progress *show_progress(const struct call *c)
+{
+	if (app_top(c->app)->class == &page_progress)
+		return c->state;
+	return app_open(c->app, &page_progress, &c->subject);
+}
+
+static void commit_again(const struct call *c)
+{
+	struct progress *p = show_progress(c);
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", p->about.proposal);
+	free(TAKE(p->error));
+	app_request(c->app, REQUEST_COMMIT, args, NULL, on_answer);
+}
+
+static bool lacks_commit(const struct call *c)
+{
+	return c->proposal && c->proposal->unrecorded;
+}
+
+const struct handler do_commit_again = {
+	.run = commit_again,
+	.offered = lacks_commit,
+	.refusal = "only a change that is not in git yet can be committed again",
+};
+
+static void reconcile(const struct call *c)
+{
+	const struct progress *p = show_progress(c);
+
+	change_ask_reason(
+		c->app, REASON_RECONCILE, &(struct subject){.proposal = p->about.proposal});
+}
+
+static bool is_stuck(const struct call *c)
+{
+	const struct snap_proposal *p = c->proposal;
+
+	return p && (p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED);
+}
+
+const struct handler do_reconcile = {
+	.run = reconcile,
+	.offered = is_stuck,
+	.refusal = "only a held or interrupted change can be closed",
 };

@@ -8,8 +8,12 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "store/read.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
+#include "ui/app/lend.h"
+#include "ui/app/selection.h"
+#include "ui/change/change.h"
 #include "ui/change/draft.h"
+#include "ui/page/page.h"
 #include "ui/widget/text.h"
 
 struct proposing {
@@ -18,18 +22,6 @@ struct proposing {
 	struct draft draft; /* of an edit */
 	struct text text;
 };
-
-void app_open_proposal(struct app *a, const struct subject *s)
-{
-	const struct snap_proposal *p = snapshot_proposal(a->snap, s->proposal);
-	/* One that the snapshot lacks was proposed a moment ago. */
-	bool review =
-		!p || (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||
-			      p->state == PROPOSAL_EXPIRED || p->state == PROPOSAL_WITHDRAWN ||
-			      p->state == PROPOSAL_REJECTED);
-
-	app_open(a, review ? &page_review : &page_progress, s);
-}
 
 static void refuse(struct proposing *p, const char *why)
 {
@@ -52,7 +44,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	if (app_top(a)->state == p) {
 		app_back(a);
 		app_unmark(a);
-		app_open_proposal(a, &(struct subject){.proposal = id});
+		change_open_proposal(a, &(struct subject){.proposal = id});
 	} else { /* keys that are meant for another page must not reach the review */
 		app_close(a, p);
 		app_info(a, "proposed as %s", id);
@@ -69,19 +61,17 @@ static void send_proposal(struct app *a, struct doc *proposal)
 }
 
 /* Takes `proposal`, which is NULL if it is sent later. */
-static void *propose(struct app *a, const char *title, struct doc *proposal)
+static void propose(struct app *a, void *state, const char *title, struct doc *proposal)
 {
-	struct proposing *p = xcalloc(1, sizeof *p);
+	struct proposing *p = state;
 
 	p->title = title;
 	text_init(&p->text, &a->now, 0);
-	app_top(a)->state = p; /* an error may come at once */
 	if (proposal)
 		send_proposal(a, proposal);
-	return p;
 }
 
-static void *open_put_back(struct app *a, const struct subject *s)
+static void open_put_back(struct app *a, void *state, const struct subject *s)
 {
 	struct doc *proposal = doc_new_map();
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -89,20 +79,20 @@ static void *open_put_back(struct app *a, const struct subject *s)
 	strs_split(&hosts, s->hosts, ' ');
 	doc_set_str(proposal, "put_back", s->check);
 	doc_set_strs(proposal, "hosts", &hosts);
-	return propose(a, "Put back", proposal);
+	propose(a, state, "Put back", proposal);
 }
 
-static void *open_undo(struct app *a, const struct subject *s)
+static void open_undo(struct app *a, void *state, const struct subject *s)
 {
 	struct doc *proposal = doc_new_map();
 
 	doc_set_str(proposal, "undo", s->proposal ? s->proposal : s->name);
-	return propose(a, "Undo", proposal);
+	propose(a, state, "Undo", proposal);
 }
 
 static void close_page(void *state)
 {
-	CLEANUP_FREE struct proposing *p = state;
+	struct proposing *p = state;
 
 	free(p->refusal);
 	draft_finish(&p->draft);
@@ -126,54 +116,80 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 			.focus = true});
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
-{
-	(void)a;
-	return text_act(&((struct proposing *)state)->text, action);
-}
-
-const struct page_class page_put_back = {
+static const struct page_class page_put_back = {
 	.name = "put back",
 	.contexts = IN_TEXT,
+	.size = sizeof(struct proposing),
 	.open = open_put_back,
 	.close = close_page,
 	.draw = draw_page,
-	.act = act,
 };
 
-const struct page_class page_undo = {
+static const struct page_class page_undo = {
 	.name = "undo",
 	.contexts = IN_TEXT,
+	.size = sizeof(struct proposing),
 	.open = open_undo,
 	.close = close_page,
 	.draw = draw_page,
-	.act = act,
+};
+
+static void put_back(const struct call *c)
+{
+	app_open_for_targets(c, &page_put_back);
+}
+
+static bool can_put_back(const struct call *c)
+{
+	return app_has_marks(c->app) || call_has_drift(c);
+}
+
+const struct handler do_put_back = {
+	.run = put_back,
+	.offered = can_put_back,
+	.refusal = "put back: select a finding that has drift",
+};
+
+static void undo(const struct call *c)
+{
+	app_open(c->app, &page_undo, &c->subject);
+}
+
+static bool can_undo(const struct call *c)
+{
+	return c->proposal ? c->proposal->state == PROPOSAL_COMMITTED
+			   : c->subject.kind == SUBJECT_COMMIT;
+}
+
+const struct handler do_undo = {
+	.run = undo,
+	.offered = can_undo,
+	.refusal = "undo: select a committed change",
 };
 
 /* ---- editing ---- */
 
-static void *open_edit(struct app *a, const struct subject *s)
+static void open_edit(struct app *a, void *state, const struct subject *s)
 {
 	(void)s;
-	return propose(a, "Edit", NULL);
+	propose(a, state, "Edit", NULL);
 }
 
-const struct page_class page_edit = {
+static const struct page_class page_edit = {
 	.name = "edit",
 	.contexts = IN_TEXT,
+	.size = sizeof(struct proposing),
 	.open = open_edit,
 	.close = close_page,
 	.draw = draw_page,
-	.act = act,
 };
 
-const struct subject *app_document(struct app *a)
+/* The document that is selected or shown, if it can be edited; otherwise NULL. */
+static const struct subject *document(struct app *a)
 {
 	const struct subject *s = app_list(a) ? app_subject(a) : &app_top(a)->about;
 
-	if (app_list(a) && str_eq(s->kind, rows_fleet.name)) /* an outage, not fleet.yml */
-		return NULL;
-	return s->name && draft_is_possible(s->kind) ? s : NULL;
+	return subject_table[s->kind].document ? s : NULL;
 }
 
 /* Make the draft, or refuse once if the accepted text has changed since it was made. */
@@ -181,20 +197,20 @@ static int read_base(struct app *a, struct draft *d, struct err *e)
 {
 	const struct subject *s = &app_top(a)->about;
 	CLEANUP_FREE char *text = NULL;
-	int rc = reader_doc(a->reader, s->kind, s->name, &text, e);
 
-	if (rc == 0 && !d->base) {
-		rc = draft_init(d, s->kind, s->name, text, e);
-		if (rc)
-			draft_finish(d);
-	} else if (rc == 0 && !str_eq(text, d->base)) {
-		free(d->base);
-		d->base = xstrdup(text);
-		rc = err_set(e, ERR_CONFLICT,
-			"%s has changed in the meantime; edit again to propose your version anyway",
-			d->path);
+	if (reader_doc(a->reader, subject_table[s->kind].document, s->name, &text, e))
+		return -1;
+	if (!d->base && draft_init(d, s, text, e)) {
+		draft_finish(d);
+		return -1;
 	}
-	return rc;
+	if (str_eq(text, d->base))
+		return 0;
+	free(d->base);
+	d->base = TAKE(text);
+	return err_set(e, ERR_CONFLICT,
+		"%s has changed in the meantime; edit again to propose your version anyway",
+		d->path);
 }
 
 static void run_editor(struct app *a, struct proposing *p)
@@ -228,33 +244,43 @@ static void run_editor(struct app *a, struct proposing *p)
 /* Open the page that edits the finding's reference, or the list of its files. */
 static void open_reference(struct app *a, const struct finding *f)
 {
-	struct subject list = {.kind = rows_references.name, .host = f->host, .check = f->check};
+	struct subject list = {.list = &rows_references, .host = f->host, .check = f->check};
 	struct rows_input in = app_rows_input(a, &list);
 	CLEANUP(strs_finish) struct strs names = {0};
 
-	rows_documents(&names, "reference", &in);
+	rows_documents(&names, SUBJECT_REFERENCE, &in);
 	if (names.n == 1)
-		app_open(a, &page_edit, &(struct subject){.kind = "reference", .name = names.v[0]});
+		app_open(a, &page_edit,
+			&(struct subject){.kind = SUBJECT_REFERENCE, .name = names.v[0]});
 	else if (names.n)
 		app_open(a, &page_list, &list);
 	else
 		app_error(a, "edit: %s on %s has no reference", f->check, f->host);
 }
 
-void app_edit(struct app *a)
+/* Edit the document, or the reference of the selected finding, and propose the result. */
+static void edit(const struct call *c)
 {
-	const struct finding *f = app_subject(a)->alike ? NULL : app_finding(a, app_subject(a));
+	struct app *a = c->app;
+	const struct finding *f = c->subject.alike ? NULL : c->finding;
 
-	if (!a->reader || (!app_document(a) && !f)) {
+	if (!a->reader || (!document(a) && !f)) {
 		app_error(a, "edit: select a document, or a finding of one host");
 		return;
 	}
-	if (!app_document(a))
+	if (!document(a))
 		open_reference(a, f);
 	else if (app_top(a)->class != &page_edit)
-		app_open(a, &page_edit, app_document(a));
+		app_open(a, &page_edit, document(a));
 	else if (!((struct proposing *)app_top(a)->state)->refusal)
 		return; /* the answer is still to come */
 	if (app_top(a)->class == &page_edit)
 		run_editor(a, app_top(a)->state);
 }
+
+static bool can_edit(const struct call *c)
+{
+	return document(c->app) || (!app_list(c->app) && call_has_drift(c));
+}
+
+const struct handler do_edit = {.run = edit, .offered = can_edit};

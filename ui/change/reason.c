@@ -8,11 +8,13 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
+#include "ui/app/selection.h"
+#include "ui/change/change.h"
 #include "ui/page/detail.h"
+#include "ui/page/page.h"
 #include "ui/page/runbook_pane.h"
 
-/* subject.kind selects one of these. */
 static const struct reason_kind {
 	const char *name;
 	enum request request;
@@ -20,22 +22,23 @@ static const struct reason_kind {
 	const char *field; /* the request's name for the reason */
 	const char *done;
 	bool optional; /* the text may be empty */
-} kinds[] = {
-	{"reject", REQUEST_REJECT, "Why not? The proposer gets this answer:", "reason", "rejected",
-		false},
-	{"ask", REQUEST_ASK,
+} kinds[REASON_COUNT] = {
+	[REASON_REJECT] = {"reject", REQUEST_REJECT,
+		"Why not? The proposer gets this answer:", "reason", "rejected", false},
+	[REASON_ASK] = {"ask", REQUEST_ASK,
 		"Your question for the agent (none: what is the cause, and what to do?)",
 		"question", "asked: the answer will be shown with the finding", true},
-	{"reconcile", REQUEST_RECONCILE, "What did you find on the host, and what did you do?",
-		"reason", "closed", false},
-	{"adopt", REQUEST_ADOPT, "Why is the live state right? (for the commit message)",
-		"rationale", "adopted and committed", false},
-	{"unfreeze", REQUEST_FREEZE, "Why may changes be applied again?", "reason",
-		"changes can be applied again", false},
-	{"freeze", REQUEST_FREEZE,
+	[REASON_RECONCILE] = {"reconcile", REQUEST_RECONCILE,
+		"What did you find on the host, and what did you do?", "reason", "closed", false},
+	[REASON_ADOPT] = {"adopt", REQUEST_ADOPT,
+		"Why is the live state right? (for the commit message)", "rationale",
+		"adopted and committed", false},
+	[REASON_UNFREEZE] = {"unfreeze", REQUEST_FREEZE, "Why may changes be applied again?",
+		"reason", "changes can be applied again", false},
+	[REASON_FREEZE] = {"freeze", REQUEST_FREEZE,
 		"Stop all changes, and undo one that is running? Reason (optional):", "reason",
 		"nothing is applied until you press the same key again", true},
-	{"stop-auto", REQUEST_STOP_AUTO,
+	[REASON_STOP_AUTO] = {"stop-auto", REQUEST_STOP_AUTO,
 		"End all automatic changes until each is promoted again? Reason (optional):",
 		"reason", "nothing runs automatically until it is promoted again", true},
 };
@@ -49,31 +52,19 @@ struct reason {
 	bool sent;
 };
 
-static void *open_reason(struct app *a, const struct subject *subject)
+static void open_reason(struct app *a, void *state, const struct subject *subject)
 {
-	struct reason *p = xcalloc(1, sizeof *p);
+	struct reason *p = state;
 
-	subject_copy(&p->about, subject);
-	p->kind = &kinds[0];
-	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
-		if (str_eq(kinds[i].name, subject->kind))
-			p->kind = &kinds[i];
-	}
-	if (p->kind->request == REQUEST_ADOPT && subject->check) {
-		const struct snap_check *c = snapshot_check(a->snap, subject->check);
-
-		runbook_pane_load(&p->runbook, a, c ? c->runbook : NULL, subject);
-	}
+	(void)a;
+	p->about = *subject;
 	p->why.many = true;
-	app_discard_input(a);
-	return p;
 }
 
 static void close_reason(void *state)
 {
-	CLEANUP_FREE struct reason *p = state;
+	struct reason *p = state;
 
-	subject_finish(&p->about);
 	field_finish(&p->why);
 	runbook_pane_finish(&p->runbook);
 }
@@ -143,8 +134,10 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	}
 }
 
-static void send_reason(struct app *a, struct reason *p)
+static void send_reason(const struct call *c)
 {
+	struct app *a = c->app;
+	struct reason *p = c->state;
 	const char *why = field_text(&p->why);
 	struct doc *args;
 
@@ -159,7 +152,7 @@ static void send_reason(struct app *a, struct reason *p)
 		doc_set_str(args, "id", p->about.proposal);
 	if (p->kind->request == REQUEST_ADOPT)
 		doc_set_str(args, "shown", p->about.name);
-	if (str_eq(p->kind->name, "unfreeze"))
+	if (p->kind == &kinds[REASON_UNFREEZE])
 		doc_set_bool(args, "off", true);
 	if (p->kind->request == REQUEST_ASK) {
 		doc_set_str(args, "host", p->about.host);
@@ -174,29 +167,22 @@ static void send_reason(struct app *a, struct reason *p)
 	app_request(a, p->kind->request, args, NULL, on_answer);
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void toggle_note(const struct call *c)
 {
-	struct reason *p = state;
+	struct reason *p = c->state;
 
-	if (action == DO_CONFIRM)
-		send_reason(a, p);
-	else if (action == DO_KEEP_NOTE && p->kind->request == REQUEST_REJECT)
-		p->keep = !p->keep;
-	else
-		return false;
-	return true;
+	p->keep = !p->keep && p->kind->request == REQUEST_REJECT;
 }
 
-static bool key(struct app *a, void *state, int32_t k)
-{
-	(void)a;
-	return field_key(&((struct reason *)state)->why, k);
-}
+static const struct page_action actions[] = {
+	{DO_CONFIRM, send_reason, NULL},
+	{DO_KEEP_NOTE, toggle_note, NULL},
+	{0},
+};
 
-static void paste(struct app *a, void *state, const char *text, size_t n)
+static struct field *focused(void *state)
 {
-	(void)a;
-	field_paste(&((struct reason *)state)->why, text, n);
+	return &((struct reason *)state)->why;
 }
 
 static void crumb(void *state, struct buf *out)
@@ -204,14 +190,55 @@ static void crumb(void *state, struct buf *out)
 	buf_adds(out, ((const struct reason *)state)->kind->name);
 }
 
-const struct page_class page_reason = {
+static const struct page_class page_reason = {
 	.name = "reason",
 	.contexts = IN_DIALOG,
+	.actions = actions,
+	.size = sizeof(struct reason),
 	.open = open_reason,
 	.close = close_reason,
 	.draw = draw_reason,
-	.act = act,
-	.key = key,
-	.paste = paste,
+	.field = focused,
 	.crumb = crumb,
 };
+
+void change_ask_reason(struct app *a, enum reason_for what, const struct subject *s)
+{
+	struct reason *p = app_open(a, &page_reason, s);
+
+	p->kind = &kinds[what];
+	if (what == REASON_ADOPT && p->about.check) {
+		const struct snap_check *c = snapshot_check(a->snap, p->about.check);
+
+		runbook_pane_load(&p->runbook, a, c ? c->runbook : NULL, &p->about);
+	}
+}
+
+/* The dialog opens on the finding's page, where the answer will appear. */
+static void ask_agent(const struct call *c)
+{
+	struct subject about;
+
+	if (!c->finding) {
+		app_error(c->app, "ask: select a finding");
+		return;
+	}
+	about = (struct subject){.host = c->finding->host, .check = c->finding->check};
+	if (app_top(c->app)->class != &page_finding)
+		app_open(c->app, &page_finding, &about);
+	change_ask_reason(c->app, REASON_ASK, &about);
+}
+
+static void freeze(const struct call *c)
+{
+	change_ask_reason(c->app, c->app->snap->frozen ? REASON_UNFREEZE : REASON_FREEZE, NULL);
+}
+
+static void stop_auto(const struct call *c)
+{
+	change_ask_reason(c->app, REASON_STOP_AUTO, NULL);
+}
+
+const struct handler do_ask = {.run = ask_agent};
+const struct handler do_freeze = {.run = freeze};
+const struct handler do_stop_auto = {.run = stop_auto};

@@ -13,7 +13,9 @@
 #include "codec/json.h"
 #include "estate/view.h"
 #include "store/read.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
+#include "ui/app/dispatch.h"
+#include "ui/change/change.h"
 #include "ui/page/detail.h"
 #include "ui/widget/difftext.h"
 #include "ui/widget/doctext.h"
@@ -134,24 +136,21 @@ static void request_review(struct app *a, struct review *r)
 	app_request(a, REQUEST_REVIEW, args, NULL, on_review);
 }
 
-static void *open_review(struct app *a, const struct subject *subject)
+static void open_review(struct app *a, void *state, const struct subject *subject)
 {
-	struct review *r = xcalloc(1, sizeof *r);
+	struct review *r = state;
 
-	subject_copy(&r->about, subject);
+	r->about = *subject;
 	text_init(&r->text, &a->now, 0);
 	text_init(&r->split, &a->now, 0);
-	app_top(a)->state = r; /* the answer may come at once */
 	request_review(a, r);
-	return r;
 }
 
 static void close_review(void *state)
 {
-	CLEANUP_FREE struct review *r = state;
+	struct review *r = state;
 
 	clear(r);
-	subject_finish(&r->about);
 	text_finish(&r->text);
 	text_finish(&r->split);
 	runbook_pane_finish(&r->beside);
@@ -286,12 +285,6 @@ static void build(struct app *a, struct review *r, struct draw *d, int wrap)
 
 /* ---- the page ---- */
 
-/* True if reading it again would help. */
-static bool is_outdated(const struct review *r)
-{
-	return r->changed || r->state == REVIEW_FAILED;
-}
-
 void review_draw_change(struct app *a, struct review *r, struct draw *d, struct rect at, bool focus)
 {
 	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
@@ -387,50 +380,66 @@ struct review *review_current(struct app *a)
 	return NULL;
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void approve(const struct call *c)
 {
-	struct review *r = state;
-	const char *why;
+	const char *why = blocked(c->app, c->state);
 
-	switch ((int)action) {
-	case DO_APPROVE:
-		why = blocked(a, r);
-		if (why)
-			app_error(a, "approve: %s", why);
-		else
-			app_open(a, &page_approve, &r->about);
-		return true;
-	case DO_REJECT:
-		app_open(a, &page_reason,
-			&(struct subject){.kind = "reject", .proposal = r->about.proposal});
-		return true;
-	case DO_OPEN:
-	case DO_REVIEW:
-		if (action == DO_REVIEW || is_outdated(r))
-			request_review(a, r);
-		return true;
-	case DO_SIDES:
-		r->sides = !r->sides && r->view.line_count;
-		return true;
-	default:
-		return text_act(r->sides ? &r->split : &r->text, action);
-	}
+	if (why)
+		app_error(c->app, "approve: %s", why);
+	else
+		app_open(c->app, &page_approve, &c->subject);
 }
 
-static bool offers(void *state, enum action_id action)
+static bool can_approve(const struct call *c)
 {
-	const struct review *r = state;
+	const struct review *r = c->state;
 
-	if (action == DO_APPROVE)
-		return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED &&
-		       !r->sides;
-	return action != DO_REVIEW || is_outdated(r);
+	return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED && !r->sides;
 }
 
-static const struct subject *subject_of(void *state)
+static void reject(const struct call *c)
 {
-	return &((struct review *)state)->about;
+	change_ask_reason(
+		c->app, REASON_REJECT, &(struct subject){.proposal = c->subject.proposal});
 }
+
+static bool can_reject(const struct call *c)
+{
+	const struct snap_proposal *p = c->proposal;
+
+	return !p || p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED;
+}
+
+/* True if reading it again would help. */
+static bool is_outdated(const struct call *c)
+{
+	const struct review *r = c->state;
+
+	return r->changed || r->state == REVIEW_FAILED;
+}
+
+static void read_again(const struct call *c)
+{
+	if (c->action == DO_REVIEW || is_outdated(c))
+		request_review(c->app, c->state);
+}
+
+static void toggle_sides(const struct call *c)
+{
+	struct review *r = c->state;
+
+	r->sides = !r->sides && r->view.line_count;
+	app_top(c->app)->text = r->sides ? &r->split : &r->text; /* for keys before the next draw */
+}
+
+static const struct page_action actions[] = {
+	{DO_APPROVE, approve, can_approve},
+	{DO_REJECT, reject, can_reject},
+	{DO_REVIEW, read_again, is_outdated},
+	{DO_OPEN, read_again, NULL},
+	{DO_SIDES, toggle_sides, NULL},
+	{0},
+};
 
 static void crumb(void *state, struct buf *out)
 {
@@ -454,13 +463,27 @@ static void status(struct app *a, void *state, struct buf *out)
 const struct page_class page_review = {
 	.name = "review",
 	.contexts = IN_REVIEW | IN_TEXT,
+	.actions = actions,
+	.acts_on_subject = true,
+	.can_reopen = true,
+	.size = sizeof(struct review),
 	.open = open_review,
 	.close = close_review,
 	.draw = draw_review,
-	.act = act,
-	.offers = offers,
 	.refresh = refresh,
-	.subject = subject_of,
 	.crumb = crumb,
 	.status = status,
 };
+
+static void review_selected(const struct call *c)
+{
+	if (c->subject.proposal)
+		app_open(c->app, &page_review, &c->subject);
+}
+
+static bool has_proposal(const struct call *c)
+{
+	return c->proposal;
+}
+
+const struct handler do_review = {.run = review_selected, .offered = has_proposal};

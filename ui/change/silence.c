@@ -7,7 +7,8 @@
 #include "codec/doc.h"
 #include "model/cause.h"
 #include "store/read.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
+#include "ui/app/selection.h"
 
 #define FORM_LINES 8
 #define LISTED_MAX 100 /* findings whose items are read */
@@ -56,29 +57,9 @@ static void describe_finding(struct app *a, struct silence_page *p, const char *
 		strs_addf(&p->lines, "  %s %s", finding_state_sign(c.state, false), c.name);
 }
 
-static void *open_silence(struct app *a, const struct subject *subject)
-{
-	struct silence_page *p = xcalloc(1, sizeof *p);
-
-	p->form = forms;
-	while (p->form->starts && p->form->action != action_parse_name(subject->kind))
-		p->form++;
-	p->name = xstrdup(subject->name);
-	strs_split(&p->targets, subject->hosts, '\n');
-	for (size_t i = 0; i < p->targets.n && i < LISTED_MAX; i++)
-		if (str_eq(p->form->targets, "findings"))
-			describe_finding(a, p, p->targets.v[i]);
-		else
-			strs_add(&p->lines, p->targets.v[i]);
-	field_set(&p->lasts, p->form->starts ? p->form->starts->usual : "");
-	p->focus = &p->why;
-	app_discard_input(a);
-	return p;
-}
-
 static void close_silence(void *state)
 {
-	CLEANUP_FREE struct silence_page *p = state;
+	struct silence_page *p = state;
 
 	free(p->name);
 	strs_finish(&p->targets);
@@ -161,10 +142,14 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	app_unmark(a);
 }
 
-static void send_form(struct app *a, struct silence_page *p)
+static void send_form(const struct call *c)
 {
-	struct doc *args = doc_new_map();
+	struct silence_page *p = c->state;
+	struct doc *args;
 
+	if (p->sent)
+		return;
+	args = doc_new_map();
 	doc_set_str(args, "reason", field_text(&p->why));
 	if (p->form->starts) {
 		doc_set_str(args, "for", field_text(&p->lasts));
@@ -173,35 +158,31 @@ static void send_form(struct app *a, struct silence_page *p)
 	if (p->name)
 		doc_set_str(args, p->form->starts ? "item" : "id", p->name);
 	p->sent = true;
-	app_request(a, p->form->request, args, NULL, on_answer);
+	app_request(c->app, p->form->request, args, NULL, on_answer);
 }
 
-static bool offers(void *state, enum action_id action)
+static bool has_duration(const struct call *c)
 {
-	return action != DO_NEXT_FIELD || ((struct silence_page *)state)->form->starts;
+	return ((struct silence_page *)c->state)->form->starts;
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void next_field(const struct call *c)
 {
-	struct silence_page *p = state;
+	struct silence_page *p = c->state;
 
-	if (action == DO_NEXT_FIELD && offers(p, action))
+	if (has_duration(c))
 		p->focus = p->focus == &p->why ? &p->lasts : &p->why;
-	else if (action == DO_CONFIRM && !p->sent)
-		send_form(a, p);
-	return action == DO_NEXT_FIELD || action == DO_CONFIRM;
 }
 
-static bool key(struct app *a, void *state, int32_t k)
-{
-	(void)a;
-	return field_key(((struct silence_page *)state)->focus, k);
-}
+static const struct page_action actions[] = {
+	{DO_NEXT_FIELD, next_field, has_duration},
+	{DO_CONFIRM, send_form, NULL},
+	{0},
+};
 
-static void paste(struct app *a, void *state, const char *text, size_t n)
+static struct field *focused(void *state)
 {
-	(void)a;
-	field_paste(((struct silence_page *)state)->focus, text, n);
+	return ((struct silence_page *)state)->focus;
 }
 
 static void crumb(void *state, struct buf *out)
@@ -209,15 +190,152 @@ static void crumb(void *state, struct buf *out)
 	buf_adds(out, action_table[((struct silence_page *)state)->form->action].name);
 }
 
-const struct page_class page_silence = {
+static const struct page_class page_silence = {
 	.name = "silence",
 	.contexts = IN_DIALOG | IN_FORM,
-	.open = open_silence,
+	.actions = actions,
+	.size = sizeof(struct silence_page),
 	.close = close_silence,
 	.draw = draw_silence,
-	.act = act,
-	.offers = offers,
-	.key = key,
-	.paste = paste,
+	.field = focused,
 	.crumb = crumb,
 };
+
+/* Takes `targets`, which are named as the request names them. `name` is the item to waive, or the
+ * id of the silence to end. */
+static void open_dialog(const struct call *c, struct strs targets, const char *name)
+{
+	struct silence_page *p = app_open(c->app, &page_silence, NULL);
+
+	p->form = forms;
+	while (p->form->action != c->action)
+		p->form++;
+	p->name = xstrdup(name);
+	p->targets = targets;
+	for (size_t i = 0; i < targets.n && i < LISTED_MAX; i++)
+		if (c->action == DO_ACK || c->action == DO_WAIVE)
+			describe_finding(c->app, p, targets.v[i]);
+		else
+			strs_add(&p->lines, targets.v[i]);
+	field_set(&p->lasts, p->form->starts ? p->form->starts->usual : "");
+	p->focus = &p->why;
+}
+
+/* ---- what the keys apply to ---- */
+
+struct selection {
+	const struct snapshot *snap;
+	enum action_id action;
+	struct strs targets;
+	const char *item; /* a waiver is for this one, or for all if it is NULL */
+	bool mixed;	  /* the rows are about different items */
+};
+
+static void add_finding(struct selection *s, const struct finding *f)
+{
+	if (f && s->action == DO_MAINTENANCE)
+		strs_add(&s->targets, f->host);
+	else if (f && finding_state_stands(f->state) && !f->expired &&
+		 f->condition != CONDITION_NOT_LOOKED)
+		strs_take(&s->targets, silence_target(f));
+}
+
+/* The row of a host names all its problems, so all are acknowledged. Only the worst is waived. */
+static void add_host(struct selection *s, const struct snap_host *h)
+{
+	if (s->action == DO_WAIVE || h->state == FINDING_UNREACHABLE)
+		add_finding(s, snapshot_reason(s->snap, h));
+	else
+		for (size_t i = 0; i < h->finding_count; i++)
+			add_finding(s, &s->snap->findings[h->first_finding + i]);
+}
+
+static void add_subject(struct selection *s, const struct subject *about)
+{
+	const struct snapshot *snap = s->snap;
+	const struct finding *f = snapshot_finding(snap, about->host, about->check);
+	const struct snap_host *h = snapshot_host(snap, about->host);
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	if (about->kind == SUBJECT_OUTAGE) {
+		for (h = snap->hosts; h < snap->hosts + snap->host_count; h++)
+			if (h->outage && str_eq(h->outage->host, about->name))
+				add_finding(s, h->down);
+	} else if (about->kind == SUBJECT_CONDITION) {
+		for (f = snap->findings; f < snap->findings + snap->finding_count; f++)
+			if (str_eq(about->name, finding_condition_name(f->condition)))
+				add_finding(s, f);
+	} else if (f && about->alike) {
+		rows_same_drift(&hosts, snap, f);
+		for (size_t i = 0; i < hosts.n; i++)
+			add_finding(s, snapshot_finding(snap, hosts.v[i], f->check));
+	} else if (about->check) {
+		add_finding(s, f);
+	} else if (h) {
+		add_host(s, h);
+	}
+}
+
+/* `row` is NULL outside of lists. */
+static void add_row(struct selection *s, const struct subject *about, const struct row *row)
+{
+	const struct finding_item *item = row && s->action == DO_WAIVE ? row->ref.item : NULL;
+	const char *name = item ? item->name : NULL;
+	size_t before = s->targets.n;
+
+	if (!item || finding_state_stands(item->state))
+		add_subject(s, about);
+	if (s->targets.n == before)
+		return;
+	s->mixed |= before && name != s->item && !str_eq(name, s->item);
+	s->item = name;
+}
+
+static void start(const struct call *c)
+{
+	struct app *a = c->app;
+	struct selection s = {.snap = a->snap, .action = c->action};
+	struct list *l = app_list(a);
+	struct strs unique = {0};
+
+	if (!app_has_marks(a))
+		add_row(&s, &c->subject, l ? list_row(l) : NULL);
+	for (size_t i = 0; l && app_has_marks(a) && i < l->row_count; i++)
+		if (list_is_marked(l, i))
+			add_row(&s, &list_at(l, i)->subject, list_at(l, i));
+	strs_sort(&s.targets);
+	for (size_t i = 0; !s.mixed && i < s.targets.n; i++)
+		if (!i || !str_eq(s.targets.v[i - 1], s.targets.v[i]))
+			strs_add(&unique, s.targets.v[i]);
+	strs_finish(&s.targets);
+	if (s.mixed)
+		app_error(a, "waive: a waiver is for one item; mark rows with the same name");
+	else if (unique.n)
+		open_dialog(c, unique, s.item);
+	else
+		app_error(a, "%s: select %s", action_table[c->action].name,
+			c->action == DO_MAINTENANCE ? "a host"
+						    : "a problem; :silences lists what is waived");
+}
+
+static bool can_acknowledge(const struct call *c)
+{
+	const struct finding *f = c->finding;
+
+	return app_has_marks(c->app) || !f || (finding_state_stands(f->state) && !f->expired);
+}
+
+static void end(const struct call *c)
+{
+	const struct row *row = app_list(c->app) ? list_row(app_list(c->app)) : NULL;
+	struct strs scope = {0};
+
+	if (!row || c->subject.kind != SUBJECT_SILENCE)
+		return;
+	strs_split(&scope, row->name, '\n');
+	open_dialog(c, scope, c->subject.name);
+}
+
+const struct handler do_ack = {.run = start, .offered = can_acknowledge};
+const struct handler do_silence = {.run = start};
+const struct handler do_unsilence = {.run = end};

@@ -7,8 +7,10 @@
 
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
+#include "ui/change/change.h"
 #include "ui/page/detail.h"
+#include "ui/page/page.h"
 #include "ui/page/runbook_pane.h"
 
 struct step_dialog {
@@ -21,16 +23,9 @@ struct step_dialog {
 	bool sent;
 };
 
-static void *open_dialog(struct app *a, const struct subject *subject)
-{
-	(void)subject;
-	app_discard_input(a);
-	return xcalloc(1, sizeof(struct step_dialog));
-}
-
 static void close_dialog(void *state)
 {
-	CLEANUP_FREE struct step_dialog *p = state;
+	struct step_dialog *p = state;
 
 	free(p->runbook);
 	free(p->step);
@@ -91,12 +86,16 @@ static int check_filled(struct step_dialog *p, struct err *e)
 	return -1;
 }
 
-static void propose(struct app *a, struct step_dialog *p)
+static void propose(const struct call *c)
 {
+	struct app *a = c->app;
+	struct step_dialog *p = c->state;
 	struct doc *steps, *proposal, *args;
 	char *title, *why;
 	struct err e;
 
+	if (p->sent)
+		return;
 	if (check_filled(p, &e) ||
 		runbook_steps(&steps, field_text(&p->commands), &p->hosts, &e) < 0) {
 		on_answer(a, p, NULL, &e);
@@ -118,25 +117,14 @@ static void propose(struct app *a, struct step_dialog *p)
 	app_request(a, REQUEST_PROPOSE, args, NULL, on_answer);
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
-{
-	struct step_dialog *p = state;
+static const struct page_action actions[] = {
+	{DO_CONFIRM, propose, NULL},
+	{0},
+};
 
-	if (action == DO_CONFIRM && !p->sent)
-		propose(a, p);
-	return action == DO_CONFIRM;
-}
-
-static bool key(struct app *a, void *state, int32_t k)
+static struct field *focused(void *state)
 {
-	(void)a;
-	return field_key(&((struct step_dialog *)state)->commands, k);
-}
-
-static void paste(struct app *a, void *state, const char *text, size_t n)
-{
-	(void)a;
-	field_paste(&((struct step_dialog *)state)->commands, text, n);
+	return &((struct step_dialog *)state)->commands;
 }
 
 static void status(struct app *a, void *state, struct buf *out)
@@ -152,12 +140,11 @@ static void status(struct app *a, void *state, struct buf *out)
 static const struct page_class page_step = {
 	.name = "propose",
 	.contexts = IN_DIALOG,
-	.open = open_dialog,
+	.actions = actions,
+	.size = sizeof(struct step_dialog),
 	.close = close_dialog,
 	.draw = draw_dialog,
-	.act = act,
-	.key = key,
-	.paste = paste,
+	.field = focused,
 	.status = status,
 };
 
@@ -188,18 +175,20 @@ static void suggest(struct field *f, const char *commands)
 	field_set(f, buf_str(&text));
 }
 
-void step_open(struct app *a, const struct runbook_pane *pane)
+static void open_step(const struct call *c)
 {
-	const struct runbook_entry *entry = runbook_pane_entry(pane);
+	const struct runbook_pane *pane = page_runbook_for(c);
+	const struct runbook_entry *entry = pane ? runbook_pane_entry(pane) : NULL;
 	struct step_dialog *p;
 
-	app_open(a, &page_step, NULL);
-	if (app_top(a)->class != &page_step)
+	if (!entry)
 		return;
-	p = app_top(a)->state;
+	p = app_open(c->app, &page_step, NULL);
 	p->runbook = xstrdup(pane->name);
 	p->step = xstrdup(entry->step);
 	p->original = xstrdup(entry->commands);
 	strs_copy(&p->hosts, &pane->hosts);
 	suggest(&p->commands, entry->commands);
 }
+
+const struct handler do_propose_step = {.run = open_step};

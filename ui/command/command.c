@@ -1,20 +1,25 @@
 #include "config.h"
 
+#include "ui/command/command.h"
+
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "ui/app/app.h"
+#include "ui/app/dispatch.h"
+#include "ui/app/view.h"
+#include "ui/change/change.h"
+#include "ui/page/page.h"
 
-static void do_home(struct app *a, const char *arg)
+static void run_home(struct app *a, const char *arg)
 {
 	(void)arg;
 	app_home(a);
 }
 
-static void do_adopt(struct app *a, const char *arg)
+static void run_adopt(struct app *a, const char *arg)
 {
 	if (app_forbidden(a, DO_ADOPT))
 		app_error(a, "adopt: %s", app_forbidden(a, DO_ADOPT));
@@ -22,32 +27,33 @@ static void do_adopt(struct app *a, const char *arg)
 		app_open(a, &page_adopt, &(struct subject){.hosts = *arg ? arg : NULL});
 }
 
-static void do_host(struct app *a, const char *arg)
+static void run_host(struct app *a, const char *arg)
 {
 	if (!snapshot_host(a->snap, arg))
 		app_error(a, "fleet.yml has no host \"%s\"", arg);
 	else
-		app_open_host(a, arg);
+		page_open_list(a, &rows_findings, arg, NULL);
 }
 
-static void do_policy(struct app *a, const char *arg)
+static void run_policy(struct app *a, const char *arg)
 {
 	(void)arg;
-	app_open(a, &page_doc, &(struct subject){.kind = "policy", .name = "policy.yml"});
+	app_open(
+		a, &page_doc, &(struct subject){.kind = SUBJECT_POLICY_FILE, .name = "policy.yml"});
 }
 
-static void do_fleet_file(struct app *a, const char *arg)
+static void run_fleet_file(struct app *a, const char *arg)
 {
 	(void)arg;
-	app_open(a, &page_doc, &(struct subject){.kind = "fleet", .name = "fleet.yml"});
+	app_open(a, &page_doc, &(struct subject){.kind = SUBJECT_FLEET_FILE, .name = "fleet.yml"});
 }
 
-static void do_save(struct app *a, const char *arg)
+static void run_save(struct app *a, const char *arg)
 {
 	if (app_forbidden(a, DO_SAVE))
 		app_error(a, "save: %s", app_forbidden(a, DO_SAVE));
 	else
-		app_save(a, arg);
+		command_save(a, arg);
 }
 
 static const struct command {
@@ -55,14 +61,15 @@ static const struct command {
 	void (*run)(struct app *a, const char *arg); /* NULL: do the action instead */
 	enum action_id action;
 } commands[] = {
-	{{"home", "h", "back to the six panes"}, do_home, DO_COUNT},
-	{{"host", "", "HOST: all findings of a host"}, do_host, DO_COUNT},
+	{{"home", "h", "back to the six panes"}, run_home, DO_COUNT},
+	{{"host", "", "HOST: all findings of a host"}, run_host, DO_COUNT},
 	{{"incoming", "in", "new commits that wait to be accepted"}, NULL, DO_INCOMING},
-	{{"policy", "pol", "policy.yml: which changes need which approval"}, do_policy, DO_COUNT},
-	{{"fleet.yml", "", "fleet.yml: the hosts"}, do_fleet_file, DO_COUNT},
+	{{"policy", "pol", "policy.yml: which changes need which approval"}, run_policy, DO_COUNT},
+	{{"fleet.yml", "", "fleet.yml: the hosts"}, run_fleet_file, DO_COUNT},
 	{{"sweep", "", "check all hosts now"}, NULL, DO_SWEEP},
-	{{"adopt", "", "[HOST]: make the live state the reference"}, do_adopt, DO_COUNT},
-	{{"save", "w", "[text|csv|json|screen]: write this view to a new file"}, do_save, DO_COUNT},
+	{{"adopt", "", "[HOST]: make the live state the reference"}, run_adopt, DO_COUNT},
+	{{"save", "w", "[text|csv|json|screen]: write this view to a new file"}, run_save,
+		DO_COUNT},
 	{{"help", "?", "all keys and commands"}, NULL, DO_HELP},
 	{{"quit", "q! exit", "quit opsdeck"}, NULL, DO_QUIT},
 };
@@ -71,20 +78,16 @@ static const struct command {
 
 static void run_word(struct app *a, const char *line)
 {
-	size_t n;
-	char *word;
-	const char *arg;
+	size_t n = strcspn(line, " ");
+	CLEANUP_FREE char *word = xstrndup(line, n);
+	const char *arg = line + n + strspn(line + n, " ");
 	const struct rows_source *source;
 
-	n = strcspn(line, " ");
-	word = xstrndup(line, n);
-	arg = line + n + strspn(line + n, " ");
 	for (size_t i = 0; i < COMMAND_COUNT; i++) {
 		const struct command *c = &commands[i];
 
 		if (!rows_is_named(c->row.name, c->row.aliases, word))
 			continue;
-		free(word);
 		if (c->run)
 			c->run(a, arg);
 		else
@@ -93,15 +96,13 @@ static void run_word(struct app *a, const char *line)
 	}
 	source = rows_source_find(word);
 	if (source)
-		app_open(a, &page_list, &(struct subject){.kind = source->name});
+		page_open_list(a, source, NULL, NULL);
 	else if (snapshot_host(a->snap, word))
-		do_host(a, word);
+		run_host(a, word);
 	else if (snapshot_check(a->snap, word))
-		app_open(a, &page_list,
-			&(struct subject){.kind = rows_findings.name, .check = word});
+		page_open_list(a, &rows_findings, NULL, word);
 	else if (*word)
 		app_error(a, "no view is called \"%s\"; press ? for a list", word);
-	free(word);
 }
 
 static void trim(char *s)
@@ -167,8 +168,8 @@ static void collect(struct app *a, struct completions *o, const char *line)
 	bool hosts = first || str_starts(line, "host ") || str_starts(line, "adopt ");
 
 	o->typed = first ? line : strchr(line, ' ') + 1;
-	for (size_t i = 0; str_starts(line, "save ") && app_formats[i]; i++)
-		add_completion(o, app_formats[i]);
+	for (size_t i = 0; str_starts(line, "save ") && command_formats[i]; i++)
+		add_completion(o, command_formats[i]);
 	for (size_t i = 0; first && i < a->keymap.alias_count; i++)
 		add_completion(o, a->keymap.aliases[i].name);
 	for (size_t i = 0; first && i < COMMAND_COUNT; i++)

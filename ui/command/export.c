@@ -5,14 +5,15 @@
 #include <time.h>
 
 #include "base/file.h"
-#include "ui/app/app.h"
-#include "ui/term/clipboard.h"
+#include "ui/command/command.h"
 #include "ui/list/export.h"
+#include "ui/term/clipboard.h"
 
-const char *const app_formats[] = {"text", "csv", "json", "screen", NULL};
+const char *const command_formats[] = {"text", "csv", "json", "screen", NULL};
 
-void app_copy(struct app *a)
+static void copy(const struct call *c)
 {
+	struct app *a = c->app;
 	const struct text *t = app_top(a)->text;
 	CLEANUP(buf_finish) struct buf text = {0};
 	size_t n = 0;
@@ -38,6 +39,8 @@ void app_copy(struct app *a)
 	}
 }
 
+const struct handler do_copy = {.run = copy};
+
 static void write_new(struct app *a, const struct buf *data, const char *suffix)
 {
 	time_t now = (time_t)(app_now(a) / 1000);
@@ -57,7 +60,7 @@ static void write_new(struct app *a, const struct buf *data, const char *suffix)
 		app_info(a, "saved as %s", name);
 }
 
-void app_save(struct app *a, const char *format)
+void command_save(struct app *a, const char *format)
 {
 	enum export_format as = str_eq(format, "csv")	 ? EXPORT_CSV
 				: str_eq(format, "json") ? EXPORT_JSON

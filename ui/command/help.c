@@ -1,10 +1,13 @@
+/* The page that lists all keys and commands, from their tables. */
 #include "config.h"
 
 #include <stdio.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "ui/app/app.h"
+#include "ui/app/dispatch.h"
+#include "ui/app/lend.h"
+#include "ui/command/command.h"
 #include "ui/keymap/key.h"
 #include "ui/widget/text.h"
 
@@ -19,21 +22,17 @@ struct help {
 	struct text text;
 };
 
-static void *open_help(struct app *a, const struct subject *subject)
+static void open_help(struct app *a, void *state, const struct subject *subject)
 {
-	struct help *h = xcalloc(1, sizeof *h);
+	struct help *h = state;
 
 	(void)subject;
 	text_init(&h->text, &a->now, 0);
-	a->page_count--; /* list what works in the page below, not in this one */
-	h->contexts = app_contexts(a);
-	a->page_count++;
-	return h;
 }
 
 static void close_help(void *state)
 {
-	CLEANUP_FREE struct help *h = state;
+	struct help *h = state;
 
 	text_finish(&h->text);
 	filter_finish(&h->filter);
@@ -152,16 +151,15 @@ static void draw_help(struct app *a, void *state, struct draw *d, struct rect at
 	text_draw_framed(t, d, at, &f);
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void leave(const struct call *c)
 {
-	struct help *h = state;
-
-	if (action == DO_HELP) {
-		app_back(a);
-		return true;
-	}
-	return text_act(&h->text, action);
+	app_back(c->app);
 }
+
+static const struct page_action actions[] = {
+	{DO_HELP, leave, NULL},
+	{0},
+};
 
 static struct filter *filter(void *state)
 {
@@ -175,13 +173,24 @@ static void status(struct app *a, void *state, struct buf *out)
 	buf_adds(out, "change keys in ~/.config/opsdeck/keys.yml: `zoom: f` or `zoom: [z, f]`");
 }
 
-const struct page_class page_help = {
+static const struct page_class page_help = {
 	.name = "help",
 	.contexts = IN_TEXT | IN_HELP,
+	.actions = actions,
+	.size = sizeof(struct help),
 	.open = open_help,
 	.close = close_help,
 	.draw = draw_help,
-	.act = act,
 	.filter = filter,
 	.status = status,
 };
+
+static void show_help(const struct call *c)
+{
+	unsigned contexts = app_contexts(c->app);
+	struct help *h = app_open(c->app, &page_help, NULL);
+
+	h->contexts = contexts;
+}
+
+const struct handler do_help = {.run = show_help};

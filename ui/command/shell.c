@@ -11,7 +11,9 @@
 #include "codec/sshtext.h"
 #include "estate/fleet.h"
 #include "store/read.h"
-#include "ui/app/app.h"
+#include "ui/app/lend.h"
+#include "ui/app/selection.h"
+#include "ui/command/command.h"
 
 #define SSH_PORT 22
 #define SSH_FAILED 255
@@ -88,14 +90,21 @@ static void run_shell(struct app *a, const struct fleet *fleet, const struct hos
 		app_info(a, "back from %s", h->name);
 }
 
-void app_shell(struct app *a, const struct subject *s)
+static bool is_one_host(const struct call *c)
 {
+	return c->subject.host && !c->subject.alike;
+}
+
+static void shell(const struct call *c)
+{
+	struct app *a = c->app;
+	const struct subject *s = &c->subject;
 	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
 	const struct host *h;
 	CLEANUP_FREE char *text = NULL;
 	struct err e;
 
-	if (!s->host || s->alike || !a->reader)
+	if (!is_one_host(c) || !a->reader)
 		app_error(a, "shell: select one host");
 	else if (reader_doc(a->reader, "fleet", "fleet.yml", &text, &e) ||
 		 fleet_read(&fleet, text, strlen(text), "fleet.yml", &e))
@@ -107,6 +116,8 @@ void app_shell(struct app *a, const struct subject *s)
 	else
 		run_shell(a, fleet, h);
 }
+
+const struct handler do_shell = {.run = shell, .offered = is_one_host};
 
 /* ---- the user's own commands ---- */
 
@@ -138,9 +149,9 @@ static void add_environment(struct strs *argv, struct app *a, const struct targe
 	add_variable(argv, "PROPOSAL", app_subject(a)->proposal);
 }
 
-void app_run_own(struct app *a, const struct own_command *c)
+void command_run_own(struct app *a, const struct own_command *c)
 {
-	struct targets t = {0};
+	CLEANUP(targets_finish) struct targets t = {0};
 	CLEANUP(strs_finish) struct strs argv = {0};
 	int status;
 
@@ -153,5 +164,4 @@ void app_run_own(struct app *a, const struct own_command *c)
 		app_error(a, "%s exited with %d", c->name, status);
 	else if (status == 0)
 		app_info(a, "%s is done", c->name);
-	strs_finish(&t.hosts);
 }

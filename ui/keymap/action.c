@@ -5,11 +5,11 @@
 #include <string.h>
 
 const struct action_row action_table[DO_COUNT] = {
-#define X(id, name_, keys_, contexts_, role_, hint_, help_)                                        \
+#define X(id, name_, keys_, contexts_, access_, handler, hint_, help_)                             \
 	[DO_##id] = {.name = name_,                                                                \
 		.keys = keys_,                                                                     \
 		.contexts = contexts_,                                                             \
-		.role = ROLE_##role_,                                                              \
+		.access = ACCESS_##access_,                                                        \
 		.hint = hint_,                                                                     \
 		.help = help_},
 	ACTIONS(X)

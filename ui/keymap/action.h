@@ -1,13 +1,10 @@
 /*
- * All actions of the cockpit, in one table: script name, default keys, where it works, who may use
- * it, and its help. To add a key, add a row here and handle DO_... in app_act.c or in a page.
+ * All actions of the cockpit, in one table. The keys, the footer, the help and the refusals of a
+ * read-only cockpit come from it. To add a key, add a row here and define its handler in any file
+ * (ui/app/handler.h).
  */
 #ifndef OPSDECK_UI_KEYMAP_ACTION_H
 #define OPSDECK_UI_KEYMAP_ACTION_H
-
-#include <stdbool.h>
-
-#include "model/request.h"
 
 /* Where an action works; a page names the contexts it offers. */
 enum context {
@@ -34,135 +31,163 @@ enum context {
 	IN_ANY = 1 << 20,     /* everywhere but in dialogs */
 };
 
-/* id, script name, default keys, contexts, required role, word in the footer (or NULL), help */
+/* What an action needs. app_forbidden decides whether this cockpit has it. */
+enum access {
+	ACCESS_VIEW,   /* nothing */
+	ACCESS_SAVE,   /* a cockpit that may write files */
+	ACCESS_RUN,    /* an operator, even while the server is down */
+	ACCESS_URGENT, /* an operator and a server */
+	ACCESS_CHANGE, /* those, and all findings */
+};
+
+/*
+ * id, script name, default keys, contexts, access, handler, word in the footer (or NULL), help.
+ * The handler by_page does nothing: the action works only on pages that have a row for it.
+ */
 #define ACTIONS(X)                                                                                 \
-	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK, VIEWER, "open",  \
-		"open the selected row")                                                           \
-	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, OPERATOR, "enrol",                           \
+	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK, VIEW, do_open,   \
+		"open", "open the selected row")                                                   \
+	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
 		"enrol hosts, or renew their sudo lines")                                          \
-	X(NEWS, "news", "u", IN_HOME, VIEWER, "news",                                              \
+	X(NEWS, "news", "u", IN_HOME, VIEW, do_news, "news",                                       \
 		"list what has changed since you last looked")                                     \
-	X(DIFF, "diff", "d", IN_FINDING, VIEWER, "diff", "show what differs from the reference")   \
-	X(PUT_BACK, "put-back", "p", IN_FINDING | IN_DIFF, OPERATOR, "put back",                   \
+	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
+		"show what differs from the reference")                                            \
+	X(PUT_BACK, "put-back", "p", IN_FINDING | IN_DIFF, CHANGE, do_put_back, "put back",        \
 		"propose to put drifted files back to the reference")                              \
-	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, OPERATOR, "adopt",                 \
+	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, CHANGE, do_adopt, "adopt",         \
 		"make the live state the new reference")                                           \
-	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEWER,         \
-		"runbook", "read the runbook: what to do about it")                                \
-	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW, OPERATOR, "review",                      \
+	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEW,           \
+		do_runbook, "runbook", "read the runbook: what to do about it")                    \
+	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW, CHANGE, do_review, "review",             \
 		"read exactly what a proposed change would do")                                    \
-	X(APPROVE, "approve", "A", IN_REVIEW, OPERATOR, "approve",                                 \
+	X(APPROVE, "approve", "A", IN_REVIEW, CHANGE, by_page, "approve",                          \
 		"approve the change, after reading all of it")                                     \
-	X(REJECT, "reject", "ctrl-x", IN_REVIEW | IN_APPROVE, OPERATOR, "reject",                  \
+	X(REJECT, "reject", "ctrl-x", IN_REVIEW | IN_APPROVE, CHANGE, by_page, "reject",           \
 		"reject the proposal, with a reason")                                              \
-	X(COMMIT_AGAIN, "commit-again", "c", IN_PROPOSAL, OPERATOR, "commit again",                \
+	X(COMMIT_AGAIN, "commit-again", "c", IN_PROPOSAL, CHANGE, do_commit_again, "commit again", \
 		"retry the git commit of an applied change")                                       \
-	X(RECONCILE, "reconcile", "C", IN_PROPOSAL, OPERATOR, "close",                             \
+	X(RECONCILE, "reconcile", "C", IN_PROPOSAL, CHANGE, do_reconcile, "close",                 \
 		"close a held or interrupted change, with a reason")                               \
-	X(UNDO, "undo", "U", IN_PROPOSAL | IN_COMMIT, OPERATOR, "undo",                            \
+	X(UNDO, "undo", "U", IN_PROPOSAL | IN_COMMIT, CHANGE, do_undo, "undo",                     \
 		"propose to undo a committed change")                                              \
-	X(LOOK, "look", "l", IN_FINDING, OPERATOR, "logs", "fetch the logs behind this finding")   \
-	X(ASK, "ask", "t", IN_FINDING, OPERATOR, NULL, "ask the agent about this finding")         \
-	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEWER, "split",                       \
+	X(LOOK, "look", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
+		"fetch the logs behind this finding")                                              \
+	X(ASK, "ask", "t", IN_FINDING, CHANGE, do_ask, NULL, "ask the agent about this finding")   \
+	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEW, by_page, "split",                \
 		"show a diff side by side, or unified again")                                      \
-	X(TICK, "tick", "x", IN_RUNBOOK, OPERATOR, "tick",                                         \
+	X(TICK, "tick", "x", IN_RUNBOOK, CHANGE, by_page, "tick",                                  \
 		"tick this step; the commit of the change records it")                             \
-	X(PROPOSE_STEP, "propose-step", "p", IN_RUNBOOK, OPERATOR, "propose",                      \
+	X(PROPOSE_STEP, "propose-step", "p", IN_RUNBOOK, CHANGE, do_propose_step, "propose",       \
 		"propose the commands of this step")                                               \
-	X(NEXT_STEP, "next-step", "tab", IN_RUNBOOK, VIEWER, "next step",                          \
+	X(NEXT_STEP, "next-step", "tab", IN_RUNBOOK, VIEW, by_page, "next step",                   \
 		"go to the next step or link of a runbook")                                        \
-	X(PREVIOUS_STEP, "previous-step", "shift-tab", IN_RUNBOOK, VIEWER, NULL,                   \
+	X(PREVIOUS_STEP, "previous-step", "shift-tab", IN_RUNBOOK, VIEW, by_page, NULL,            \
 		"go to the previous step or link")                                                 \
-	X(ACK, "acknowledge", "m", IN_OUTAGE | IN_FINDING | IN_DIFF, OPERATOR, "ack",              \
+	X(ACK, "acknowledge", "m", IN_OUTAGE | IN_FINDING | IN_DIFF, CHANGE, do_ack, "ack",        \
 		"acknowledge: no reminders unless it gets worse")                                  \
-	X(WAIVE, "waive", "X", IN_FINDING | IN_DIFF, OPERATOR, NULL,                               \
+	X(WAIVE, "waive", "X", IN_FINDING | IN_DIFF, CHANGE, do_silence, NULL,                     \
 		"waive: commit an exception that has an end")                                      \
-	X(MAINTENANCE, "maintenance", "M", IN_OUTAGE | IN_FINDING, OPERATOR, NULL,                 \
+	X(MAINTENANCE, "maintenance", "M", IN_OUTAGE | IN_FINDING, CHANGE, do_silence, NULL,       \
 		"start maintenance of this host")                                                  \
-	X(UNSILENCE, "unsilence", "ctrl-x", IN_SILENCE, OPERATOR, "end",                           \
+	X(UNSILENCE, "unsilence", "ctrl-x", IN_SILENCE, CHANGE, do_unsilence, "end",               \
 		"end this acknowledgement, waiver or maintenance")                                 \
-	X(PROMOTE, "promote", "P", IN_CLASS, OPERATOR, "promote",                                  \
+	X(PROMOTE, "promote", "P", IN_CLASS, CHANGE, by_page, "promote",                           \
 		"propose that this step runs without asking")                                      \
-	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEWER, "raw",                                    \
+	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEW, do_raw, "raw",                              \
 		"show the output of the commands on the host")                                     \
-	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEWER, "history",                        \
+	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEW, do_history, "history",              \
 		"show when the state of this finding changed")                                     \
-	X(SWEEP, "sweep", "S", IN_ANY, OPERATOR, NULL, "check all hosts now")                      \
-	X(SWEEP_HOST, "sweep-host", "R", IN_FINDING, OPERATOR, NULL, "check this host now")        \
-	X(CANCEL, "cancel", "ctrl-g", IN_ANY, OPERATOR, NULL,                                      \
+	X(SWEEP, "sweep", "S", IN_ANY, CHANGE, do_sweep, NULL, "check all hosts now")              \
+	X(SWEEP_HOST, "sweep-host", "R", IN_FINDING, CHANGE, do_sweep_host, NULL,                  \
+		"check this host now")                                                             \
+	X(CANCEL, "cancel", "ctrl-g", IN_ANY, CHANGE, do_cancel, NULL,                             \
 		"cancel the sweeps that were requested")                                           \
-	X(ACCEPT, "accept", "ctrl-y", IN_INCOMING, OPERATOR, "accept",                             \
+	X(ACCEPT, "accept", "ctrl-y", IN_INCOMING, CHANGE, by_page, "accept",                      \
 		"accept the commits shown here")                                                   \
-	X(CONFIRM, "confirm", "ctrl-y", IN_DIALOG, OPERATOR, "confirm", "confirm the dialog")      \
-	X(KEEP_NOTE, "keep-note", "ctrl-n", IN_DIALOG, OPERATOR, NULL,                             \
+	X(CONFIRM, "confirm", "ctrl-y", IN_DIALOG, URGENT, by_page, "confirm",                     \
+		"confirm the dialog")                                                              \
+	X(KEEP_NOTE, "keep-note", "ctrl-n", IN_DIALOG, CHANGE, by_page, NULL,                      \
 		"when rejecting: also keep the reason as a note")                                  \
-	X(NEXT_FIELD, "next-field", "tab", IN_APPROVE | IN_FORM, VIEWER, "next field",             \
+	X(NEXT_FIELD, "next-field", "tab", IN_APPROVE | IN_FORM, VIEW, by_page, "next field",      \
 		"go to the next field")                                                            \
-	X(TAKE_REASON, "take-reason", "ctrl-t", IN_APPROVE, OPERATOR, "proposer's reason",         \
+	X(TAKE_REASON, "take-reason", "ctrl-t", IN_APPROVE, CHANGE, by_page, "proposer's reason",  \
 		"take the proposer's reason; the commit says whose words it has")                  \
-	X(MARK, "mark", "space", IN_LIST, VIEWER, NULL,                                            \
+	X(MARK, "mark", "space", IN_LIST, VIEW, do_mark, NULL,                                     \
 		"mark this row, to put back, adopt or check several")                              \
-	X(MARK_RANGE, "mark-range", "v", IN_LIST, VIEWER, NULL, "begin or end a range of marks")   \
-	X(SORT_NEXT, "sort-next", ">", IN_LIST, VIEWER, NULL, "sort by the next column")           \
-	X(SORT_PREVIOUS, "sort-previous", "<", IN_LIST, VIEWER, NULL,                              \
+	X(MARK_RANGE, "mark-range", "v", IN_LIST, VIEW, do_mark, NULL,                             \
+		"begin or end a range of marks")                                                   \
+	X(SORT_NEXT, "sort-next", ">", IN_LIST, VIEW, do_sort, NULL, "sort by the next column")    \
+	X(SORT_PREVIOUS, "sort-previous", "<", IN_LIST, VIEW, do_sort, NULL,                       \
 		"sort by the previous column")                                                     \
-	X(SORT_REVERSE, "sort-reverse", "I", IN_LIST, VIEWER, NULL, "reverse the order")           \
-	X(COPY, "copy", "y", IN_LIST | IN_TEXT, VIEWER, NULL,                                      \
+	X(SORT_REVERSE, "sort-reverse", "I", IN_LIST, VIEW, do_sort, NULL, "reverse the order")    \
+	X(COPY, "copy", "y", IN_LIST | IN_TEXT, VIEW, do_copy, NULL,                               \
 		"copy the selected or marked rows, the text, or the line found")                   \
-	X(READ_ON, "read-on", "space", IN_TEXT, VIEWER, NULL, "show the next page of a text")      \
-	X(UP, "up", "up k", IN_LIST | IN_TEXT, VIEWER, NULL, "move up")                            \
-	X(DOWN, "down", "down j", IN_LIST | IN_TEXT, VIEWER, NULL, "move down")                    \
-	X(PAGE_UP, "page-up", "page-up ctrl-b", IN_LIST | IN_TEXT | IN_APPROVE, VIEWER, NULL,      \
-		"one page up")                                                                     \
-	X(PAGE_DOWN, "page-down", "page-down ctrl-f", IN_LIST | IN_TEXT | IN_APPROVE, VIEWER,      \
-		NULL, "one page down")                                                             \
-	X(TOP, "top", "home g", IN_LIST | IN_TEXT, VIEWER, NULL, "go to the top")                  \
-	X(BOTTOM, "bottom", "end G", IN_LIST | IN_TEXT, VIEWER, NULL, "go to the bottom")          \
-	X(LEFT, "left", "left", IN_TEXT, VIEWER, NULL, "scroll left")                              \
-	X(RIGHT, "right", "right", IN_TEXT, VIEWER, NULL, "scroll right")                          \
-	X(NEXT, "next", "n", IN_TEXT | IN_LIST, VIEWER, NULL,                                      \
+	X(READ_ON, "read-on", "space", IN_TEXT, VIEW, do_move, NULL,                               \
+		"show the next page of a text")                                                    \
+	X(UP, "up", "up k", IN_LIST | IN_TEXT, VIEW, do_move, NULL, "move up")                     \
+	X(DOWN, "down", "down j", IN_LIST | IN_TEXT, VIEW, do_move, NULL, "move down")             \
+	X(PAGE_UP, "page-up", "page-up ctrl-b", IN_LIST | IN_TEXT | IN_APPROVE, VIEW, do_move,     \
+		NULL, "one page up")                                                               \
+	X(PAGE_DOWN, "page-down", "page-down ctrl-f", IN_LIST | IN_TEXT | IN_APPROVE, VIEW,        \
+		do_move, NULL, "one page down")                                                    \
+	X(TOP, "top", "home g", IN_LIST | IN_TEXT, VIEW, do_jump, NULL, "go to the top")           \
+	X(BOTTOM, "bottom", "end G", IN_LIST | IN_TEXT, VIEW, do_jump, NULL, "go to the bottom")   \
+	X(LEFT, "left", "left", IN_TEXT, VIEW, do_pan, NULL, "scroll left")                        \
+	X(RIGHT, "right", "right", IN_TEXT, VIEW, do_pan, NULL, "scroll right")                    \
+	X(NEXT, "next", "n", IN_TEXT | IN_LIST, VIEW, do_next, NULL,                               \
 		"go to the next match, change or heading")                                         \
-	X(PREVIOUS, "previous", "N", IN_TEXT | IN_LIST, VIEWER, NULL,                              \
+	X(PREVIOUS, "previous", "N", IN_TEXT | IN_LIST, VIEW, do_next, NULL,                       \
 		"go to the previous match, change or heading")                                     \
-	X(MORE, "more-context", "+", IN_PATCH, VIEWER, "context",                                  \
+	X(MORE, "more-context", "+", IN_PATCH, VIEW, by_page, "context",                           \
 		"show more lines around changes")                                                  \
-	X(LESS, "less-context", "-", IN_PATCH, VIEWER, NULL, "show fewer lines around changes")    \
-	X(SPACES, "white-space", "b", IN_PATCH, VIEWER, "spaces", "make spaces and tabs visible")  \
-	X(WRAP, "wrap", "W", IN_PATCH, VIEWER, NULL, "wrap or cut long lines")                     \
-	X(NEXT_PANE, "next-pane", "tab", IN_HOME, VIEWER, "pane", "go to the next pane")           \
-	X(PREVIOUS_PANE, "previous-pane", "shift-tab", IN_HOME, VIEWER, NULL,                      \
+	X(LESS, "less-context", "-", IN_PATCH, VIEW, by_page, NULL,                                \
+		"show fewer lines around changes")                                                 \
+	X(SPACES, "white-space", "b", IN_PATCH, VIEW, by_page, "spaces",                           \
+		"make spaces and tabs visible")                                                    \
+	X(WRAP, "wrap", "W", IN_PATCH, VIEW, by_page, NULL, "wrap or cut long lines")              \
+	X(NEXT_PANE, "next-pane", "tab", IN_HOME, VIEW, by_page, "pane", "go to the next pane")    \
+	X(PREVIOUS_PANE, "previous-pane", "shift-tab", IN_HOME, VIEW, by_page, NULL,               \
 		"go to the previous pane")                                                         \
-	X(PANE_1, "pane-1", "1", IN_HOME, VIEWER, NULL, "go to Fleet")                             \
-	X(PANE_2, "pane-2", "2", IN_HOME, VIEWER, NULL, "go to Drift")                             \
-	X(PANE_3, "pane-3", "3", IN_HOME, VIEWER, NULL, "go to Quorum")                            \
-	X(PANE_4, "pane-4", "4", IN_HOME, VIEWER, NULL, "go to Backups")                           \
-	X(PANE_5, "pane-5", "5", IN_HOME, VIEWER, NULL, "go to Containers")                        \
-	X(PANE_6, "pane-6", "6", IN_HOME, VIEWER, NULL, "go to Proposals")                         \
-	X(ZOOM, "zoom", "z", IN_HOME, VIEWER, "zoom", "enlarge this pane, or show all again")      \
-	X(FREEZE, "freeze", "F", IN_ANY, OPERATOR, NULL, "stop all applying; again: allow it")     \
-	X(STOP_AUTO, "stop-auto", "K", IN_ANY, OPERATOR, NULL, "end all automatic changes")        \
-	X(INCOMING, "incoming", "i", IN_ANY, VIEWER, NULL,                                         \
+	X(PANE_1, "pane-1", "1", IN_HOME, VIEW, by_page, NULL, "go to Fleet")                      \
+	X(PANE_2, "pane-2", "2", IN_HOME, VIEW, by_page, NULL, "go to Drift")                      \
+	X(PANE_3, "pane-3", "3", IN_HOME, VIEW, by_page, NULL, "go to Quorum")                     \
+	X(PANE_4, "pane-4", "4", IN_HOME, VIEW, by_page, NULL, "go to Backups")                    \
+	X(PANE_5, "pane-5", "5", IN_HOME, VIEW, by_page, NULL, "go to Containers")                 \
+	X(PANE_6, "pane-6", "6", IN_HOME, VIEW, by_page, NULL, "go to Proposals")                  \
+	X(ZOOM, "zoom", "z", IN_HOME, VIEW, by_page, "zoom",                                       \
+		"enlarge this pane, or show all again")                                            \
+	X(FREEZE, "freeze", "F", IN_ANY, URGENT, do_freeze, NULL,                                  \
+		"stop all applying; again: allow it")                                              \
+	X(STOP_AUTO, "stop-auto", "K", IN_ANY, URGENT, do_stop_auto, NULL,                         \
+		"end all automatic changes")                                                       \
+	X(INCOMING, "incoming", "i", IN_ANY, VIEW, do_incoming, NULL,                              \
 		"show new commits that wait to be accepted")                                       \
-	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEWER, "filter",                              \
+	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEW, do_filter, "filter",                     \
 		"search a text, or filter rows (!WORD: all others, -f WORD: fuzzy, -t TAG)")       \
-	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, OPERATOR, "shell",                 \
+	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, RUN, do_shell, "shell",            \
 		"open a shell on the host, with your own ssh and keys")                            \
-	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, OPERATOR, "edit",                                  \
+	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
 		"edit a copy of the reference or document, and propose it")                        \
-	X(COMMAND, "command", ":", IN_ANY, VIEWER, "command", "open a view by its name")           \
-	X(HELP, "help", "?", IN_ANY, VIEWER, "help", "show all keys and commands")                 \
-	X(SAVE, "save", "ctrl-s", IN_ANY, VIEWER, NULL,                                            \
+	X(COMMAND, "command", ":", IN_ANY, VIEW, do_command, "command", "open a view by its name") \
+	X(HELP, "help", "?", IN_ANY, VIEW, do_help, "help", "show all keys and commands")          \
+	X(SAVE, "save", "ctrl-s", IN_ANY, SAVE, do_command, NULL,                                  \
 		"save the screen or view as text, CSV or JSON")                                    \
-	X(HOLD, "hold", "Z", IN_ANY, VIEWER, NULL, "hold the screen still; again: update it")      \
-	X(EARLIER, "earlier", ", [", IN_ANY, VIEWER, NULL, "go to the view where you were before") \
-	X(LATER, "later", ". ]", IN_ANY, VIEWER, NULL, "go forward again")                         \
-	X(REDRAW, "redraw", "ctrl-l", IN_ANY | IN_DIALOG, VIEWER, NULL, "redraw the screen")       \
-	X(SUSPEND, "suspend", "ctrl-z", IN_ANY | IN_DIALOG, VIEWER, NULL,                          \
+	X(HOLD, "hold", "Z", IN_ANY, VIEW, do_hold, NULL,                                          \
+		"hold the screen still; again: update it")                                         \
+	X(EARLIER, "earlier", ", [", IN_ANY, VIEW, do_travel, NULL,                                \
+		"go to the view where you were before")                                            \
+	X(LATER, "later", ". ]", IN_ANY, VIEW, do_travel, NULL, "go forward again")                \
+	X(REDRAW, "redraw", "ctrl-l", IN_ANY | IN_DIALOG, VIEW, do_redraw, NULL,                   \
+		"redraw the screen")                                                               \
+	X(SUSPEND, "suspend", "ctrl-z", IN_ANY | IN_DIALOG, VIEW, do_suspend, NULL,                \
 		"suspend opsdeck and go to the shell; fg comes back")                              \
-	X(BACK, "back", "esc backspace", IN_ANY, VIEWER, "back", "go back")                        \
-	X(LEAVE, "leave", "esc", IN_DIALOG, VIEWER, "cancel", "close the dialog; nothing is done") \
-	X(CLOSE, "close", "q", IN_ANY, VIEWER, "quit", "leave this view; at home, quit opsdeck")   \
-	X(QUIT, "quit", "ctrl-q", IN_ANY, VIEWER, NULL, "quit opsdeck")
+	X(BACK, "back", "esc backspace", IN_ANY, VIEW, do_back, "back", "go back")                 \
+	X(LEAVE, "leave", "esc", IN_DIALOG, VIEW, do_back, "cancel",                               \
+		"close the dialog; nothing is done")                                               \
+	X(CLOSE, "close", "q", IN_ANY, VIEW, do_close, "quit",                                     \
+		"leave this view; at home, quit opsdeck")                                          \
+	X(QUIT, "quit", "ctrl-q", IN_ANY, VIEW, do_quit, NULL, "quit opsdeck")
 
 enum action_id {
 #define X(id, ...) DO_##id,
@@ -175,7 +200,7 @@ struct action_row {
 	const char *name;
 	const char *keys; /* words that key_parse reads, separated by blanks */
 	unsigned contexts;
-	enum role role;
+	enum access access;
 	const char *hint;
 	const char *help;
 };

@@ -1,5 +1,7 @@
 /*
  * Which key runs which action: the defaults of the action table, changed by keys.yml.
+ *
+ * Read on in action.h (that table), key.h (the names of keys) and keyin.h (from bytes to keys).
  */
 #ifndef OPSDECK_UI_KEYMAP_KEYMAP_H
 #define OPSDECK_UI_KEYMAP_KEYMAP_H

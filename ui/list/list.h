@@ -1,6 +1,9 @@
 /*
- * A list of rows with a cursor. Rows are rebuilt from each snapshot; the cursor stays on the same
- * thing when rows move. Rows of long lists only refer to the snapshot until they are shown.
+ * A list of rows with a cursor: how any list is drawn, filtered, sorted, marked and exported. Rows
+ * are rebuilt from each snapshot; the cursor stays on the same thing when rows move. Rows of long
+ * lists only refer to the snapshot until they are shown.
+ *
+ * Read on in subject.h (what a row is about). What each list contains is decided in ui/rows.
  */
 #ifndef OPSDECK_UI_LIST_LIST_H
 #define OPSDECK_UI_LIST_LIST_H
@@ -13,20 +16,7 @@
 #include "ui/widget/widget.h"
 #include "ui/widget/filter.h"
 #include "ui/list/marks.h"
-
-/* What a row or a page is about; unused strings are NULL. A literal may borrow its strings; those
- * from subject_copy belong to the copy. */
-struct subject {
-	const char *host, *check;
-	const char *item;  /* of the finding; or NULL */
-	bool alike;	   /* it also stands for the other hosts with the same drift */
-	const char *hosts; /* the targets of an action, separated by blanks */
-	const char *proposal;
-	const char *kind, *name; /* a document of the store, or a list */
-};
-
-void subject_copy(struct subject *to, const struct subject *from);
-void subject_finish(struct subject *s);
+#include "ui/list/subject.h"
 
 struct reader;
 struct visit;

@@ -1,34 +1,10 @@
-/* A single row, and its subject. */
+/* A single row. */
 #include "config.h"
 
 #include <stdlib.h>
 
 #include "base/mem.h"
 #include "ui/list/list.h"
-
-void subject_copy(struct subject *to, const struct subject *from)
-{
-	*to = (struct subject){.host = xstrdup(from->host),
-		.check = xstrdup(from->check),
-		.item = xstrdup(from->item),
-		.alike = from->alike,
-		.hosts = xstrdup(from->hosts),
-		.proposal = xstrdup(from->proposal),
-		.kind = xstrdup(from->kind),
-		.name = xstrdup(from->name)};
-}
-
-void subject_finish(struct subject *s)
-{
-	free((char *)s->host);
-	free((char *)s->check);
-	free((char *)s->item);
-	free((char *)s->hosts);
-	free((char *)s->proposal);
-	free((char *)s->kind);
-	free((char *)s->name);
-	*s = (struct subject){0};
-}
 
 bool row_is_bare(const struct row *r)
 {

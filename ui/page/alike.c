@@ -7,7 +7,9 @@
 #include "base/mem.h"
 #include "codec/diff.h"
 #include "store/read.h"
-#include "ui/app/app.h"
+#include "ui/app/dispatch.h"
+#include "ui/app/selection.h"
+#include "ui/page/page.h"
 #include "ui/widget/difftext.h"
 
 struct alike {
@@ -73,9 +75,9 @@ static void refresh(struct app *a, void *state)
 	list_settle(&p->list);
 }
 
-static void *open_alike(struct app *a, const struct subject *s)
+static void open_alike(struct app *a, void *state, const struct subject *s)
 {
-	struct alike *p = xcalloc(1, sizeof *p);
+	struct alike *p = state;
 	struct err e;
 
 	p->check = xstrdup(s->check);
@@ -84,12 +86,11 @@ static void *open_alike(struct app *a, const struct subject *s)
 		p->diff = difftext_read(&p->drift);
 	text_init(&p->text, &a->now, 0);
 	refresh(a, p);
-	return p;
 }
 
 static void close_alike(void *state)
 {
-	CLEANUP_FREE struct alike *p = state;
+	struct alike *p = state;
 
 	free(p->check);
 	finding_finish(&p->drift);
@@ -135,14 +136,16 @@ static struct list *list_of(void *state)
 	return &((struct alike *)state)->list;
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void open_row(const struct call *c)
 {
-	(void)state;
-	if (action != DO_OPEN || !app_subject(a)->alike)
-		return false;
-	app_open(a, &page_diff, app_subject(a));
-	return true;
+	if (c->subject.host)
+		app_open(c->app, c->subject.alike ? &page_diff : &page_finding, &c->subject);
 }
+
+static const struct page_action actions[] = {
+	{DO_OPEN, open_row, NULL},
+	{0},
+};
 
 static void crumb(void *state, struct buf *out)
 {
@@ -165,10 +168,12 @@ static void status(struct app *a, void *state, struct buf *out)
 const struct page_class page_alike = {
 	.name = "alike",
 	.contexts = IN_LIST,
+	.actions = actions,
+	.can_reopen = true,
+	.size = sizeof(struct alike),
 	.open = open_alike,
 	.close = close_alike,
 	.draw = draw_alike,
-	.act = act,
 	.refresh = refresh,
 	.list = list_of,
 	.crumb = crumb,

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/strs.h"
-#include "model/outage.h"
 #include "model/forecast.h"
+#include "model/outage.h"
 #include "store/read.h"
 
 #define VALUE_COLUMN 11
@@ -316,7 +316,7 @@ static void add_subject(struct app *a, struct text *t, struct draw *d, const str
 
 		if (p)
 			detail_proposal(t, d, p);
-	} else if (str_eq(about->kind, rows_fleet.name) && outage_named(a->snap, about->name)) {
+	} else if (about->kind == SUBJECT_OUTAGE && outage_named(a->snap, about->name)) {
 		detail_finding(a, t, d, outage_named(a->snap, about->name), NULL, 0);
 	} else if (about->host && about->check) {
 		const struct finding *f = snapshot_finding(a->snap, about->host, about->check);

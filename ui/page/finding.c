@@ -9,10 +9,11 @@
 #include "codec/diff.h"
 #include "model/summary.h"
 #include "store/read.h"
-#include "ui/app/app.h"
+#include "ui/app/selection.h"
 #include "ui/page/detail.h"
-#include "ui/widget/difftext.h"
+#include "ui/page/page.h"
 #include "ui/page/runbook_pane.h"
+#include "ui/widget/difftext.h"
 
 #define WIDE 120 /* columns from which diff and runbook are shown beside the finding */
 
@@ -55,34 +56,27 @@ static void refresh(struct app *a, void *state)
 	p->diff = difftext_read(&p->finding);
 }
 
-static void *open_finding(struct app *a, const struct subject *subject)
+static void open_finding(struct app *a, void *state, const struct subject *subject)
 {
-	struct finding_page *p = xcalloc(1, sizeof *p);
+	struct finding_page *p = state;
 
-	subject_copy(&p->about, subject);
+	p->about = *subject;
 	p->style = (struct difftext){.context = 3};
 	text_init(&p->text, &a->now, 0);
 	text_init(&p->beside, &a->now, 0);
 	refresh(a, p);
-	return p;
 }
 
 static void close_finding(void *state)
 {
-	CLEANUP_FREE struct finding_page *p = state;
+	struct finding_page *p = state;
 
-	subject_finish(&p->about);
 	finding_finish(&p->finding);
 	diff_free(p->diff);
 	series_list_free(p->past, p->past_count);
 	text_finish(&p->text);
 	text_finish(&p->beside);
 	runbook_pane_finish(&p->runbook);
-}
-
-static const struct subject *subject_of(void *state)
-{
-	return &((struct finding_page *)state)->about;
 }
 
 /* ---- the finding ---- */
@@ -129,18 +123,27 @@ static void draw_finding(struct app *a, void *state, struct draw *d, struct rect
 	text_draw_framed(&p->text, d, at, &f);
 }
 
-static bool act_on_finding(struct app *a, void *state, enum action_id action)
+static void open_diff(const struct call *c)
 {
-	struct finding_page *p = state;
-
-	if (action != DO_OPEN)
-		return text_act(&p->text, action);
-	if (p->diff)
-		app_act(a, DO_DIFF);
-	else
-		app_info(a, "there is no diff; w shows the raw output");
-	return true;
+	app_open(c->app, &page_diff, &c->narrowed);
 }
+
+const struct handler do_diff = {.run = open_diff, .offered = call_has_drift};
+
+static void open_below(const struct call *c)
+{
+	const struct finding_page *p = c->state;
+
+	if (p->diff)
+		open_diff(c);
+	else
+		app_info(c->app, "there is no diff; w shows the raw output");
+}
+
+static const struct page_action finding_actions[] = {
+	{DO_OPEN, open_below, NULL},
+	{0},
+};
 
 static void finding_crumb(void *state, struct buf *out)
 {
@@ -162,12 +165,14 @@ static void finding_status(struct app *a, void *state, struct buf *out)
 const struct page_class page_finding = {
 	.name = "finding",
 	.contexts = IN_FINDING | IN_TEXT,
+	.actions = finding_actions,
+	.acts_on_subject = true,
+	.can_reopen = true,
+	.size = sizeof(struct finding_page),
 	.open = open_finding,
 	.close = close_finding,
 	.draw = draw_finding,
-	.act = act_on_finding,
 	.refresh = refresh,
-	.subject = subject_of,
 	.crumb = finding_crumb,
 	.status = finding_status,
 };
@@ -210,19 +215,23 @@ static void draw_diff(struct app *a, void *state, struct draw *d, struct rect at
 	text_draw_framed(&p->text, d, at, &f);
 }
 
-static bool act_on_diff(struct app *a, void *state, enum action_id action)
+static void restyle(const struct call *c)
 {
-	struct finding_page *p = state;
+	struct finding_page *p = c->state;
 
-	(void)a;
-	if (action == DO_OPEN) /* there is nothing below a diff */
-		return true;
-	if (!difftext_act(&p->style, action))
-		return text_act(&p->text, action);
+	difftext_act(&p->style, c->action);
 	p->text.left = 0;
 	p->fresh = false;
-	return true;
 }
+
+static const struct page_action diff_actions[] = {
+	{DO_MORE, restyle, NULL},
+	{DO_LESS, restyle, NULL},
+	{DO_SPACES, restyle, NULL},
+	{DO_SIDES, restyle, NULL},
+	{DO_WRAP, restyle, NULL},
+	{0},
+};
 
 static void diff_status(struct app *a, void *state, struct buf *out)
 {
@@ -235,11 +244,13 @@ static void diff_status(struct app *a, void *state, struct buf *out)
 const struct page_class page_diff = {
 	.name = "diff",
 	.contexts = IN_DIFF | IN_PATCH | IN_TEXT,
+	.actions = diff_actions,
+	.acts_on_subject = true,
+	.can_reopen = true,
+	.size = sizeof(struct finding_page),
 	.open = open_finding,
 	.close = close_finding,
 	.draw = draw_diff,
-	.act = act_on_diff,
 	.refresh = refresh,
-	.subject = subject_of,
 	.status = diff_status,
 };

@@ -4,8 +4,10 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "ui/app/app.h"
+#include "ui/app/view.h"
+#include "ui/app/watch.h"
 #include "ui/page/detail.h"
+#include "ui/page/page.h"
 
 #define PANES 6
 #define FRAME 2	     /* rows */
@@ -32,19 +34,18 @@ static void refresh(struct app *a, void *state)
 		rows_fill(&h->panes[i], sources[i], &in);
 }
 
-static void *open_home(struct app *a, const struct subject *subject)
+static void open_home(struct app *a, void *state, const struct subject *subject)
 {
-	struct home *h = xcalloc(1, sizeof *h);
+	struct home *h = state;
 
 	(void)subject;
 	text_init(&h->detail, &a->now, 0);
 	refresh(a, h);
-	return h;
 }
 
 static void close_home(void *state)
 {
-	CLEANUP_FREE struct home *h = state;
+	struct home *h = state;
 
 	for (size_t i = 0; i < PANES; i++)
 		list_finish(&h->panes[i]);
@@ -138,36 +139,48 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	}
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void cycle_pane(const struct call *c)
 {
-	struct home *h = state;
+	struct home *h = c->state;
 
-	(void)a;
-	switch ((int)action) {
-	case DO_NEXT_PANE:
-		h->focus = (h->focus + 1) % PANES;
-		return true;
-	case DO_PREVIOUS_PANE:
-		h->focus = (h->focus + PANES - 1) % PANES;
-		return true;
-	case DO_PANE_1:
-	case DO_PANE_2:
-	case DO_PANE_3:
-	case DO_PANE_4:
-	case DO_PANE_5:
-	case DO_PANE_6:
-		h->focus = (size_t)(action - DO_PANE_1);
-		return true;
-	case DO_ZOOM:
-		h->zoom = !h->zoom;
-		return true;
-	case DO_BACK:
-		h->zoom = false;
-		return true;
-	default:
-		return false;
-	}
+	h->focus = (h->focus + (c->action == DO_NEXT_PANE ? 1 : PANES - 1)) % PANES;
 }
+
+static void go_to_pane(const struct call *c)
+{
+	struct home *h = c->state;
+
+	h->focus = (size_t)(c->action - DO_PANE_1);
+}
+
+static void zoom(const struct call *c)
+{
+	struct home *h = c->state;
+
+	h->zoom = !h->zoom;
+}
+
+static void back(const struct call *c)
+{
+	struct home *h = c->state;
+
+	if (!app_clear_view(c->app))
+		h->zoom = false;
+}
+
+static const struct page_action actions[] = {
+	{DO_NEXT_PANE, cycle_pane, NULL},
+	{DO_PREVIOUS_PANE, cycle_pane, NULL},
+	{DO_PANE_1, go_to_pane, NULL},
+	{DO_PANE_2, go_to_pane, NULL},
+	{DO_PANE_3, go_to_pane, NULL},
+	{DO_PANE_4, go_to_pane, NULL},
+	{DO_PANE_5, go_to_pane, NULL},
+	{DO_PANE_6, go_to_pane, NULL},
+	{DO_ZOOM, zoom, NULL},
+	{DO_BACK, back, NULL},
+	{0},
+};
 
 static struct list *focused(void *state)
 {
@@ -189,16 +202,18 @@ static void status(struct app *a, void *state, struct buf *out)
 {
 	(void)state;
 	if (!a->reader)
-		buf_adds(out, a->no_reader.msg);
+		buf_adds(out, watch_problem(a));
 }
 
 const struct page_class page_home = {
 	.name = "home",
 	.contexts = IN_HOME | IN_LIST,
+	.actions = actions,
+	.can_reopen = true,
+	.size = sizeof(struct home),
 	.open = open_home,
 	.close = close_home,
 	.draw = draw_home,
-	.act = act,
 	.refresh = refresh,
 	.list = focused,
 	.focus = focus_at,

@@ -6,8 +6,8 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "ui/app/app.h"
 #include "ui/page/detail.h"
+#include "ui/page/page.h"
 
 #define WIDE 160 /* columns from which details are shown beside the list */
 
@@ -26,26 +26,22 @@ static void refresh(struct app *a, void *state)
 	rows_fill(&p->list, p->source, &in);
 }
 
-static void *open_list(struct app *a, const struct subject *subject)
+static void open_list(struct app *a, void *state, const struct subject *subject)
 {
-	struct list_page *p = xcalloc(1, sizeof *p);
+	struct list_page *p = state;
 
-	subject_copy(&p->about, subject);
-	p->source = rows_source_find(subject->kind);
-	if (!p->source) /* findings with one condition */
-		p->source = &rows_findings;
+	p->about = *subject;
+	p->source = subject->list ? subject->list : &rows_findings;
 	if (p->source == &rows_news)
 		visit_list(&a->visit, app_now(a));
 	text_init(&p->detail, &a->now, 0);
 	refresh(a, p);
-	return p;
 }
 
 static void close_list(void *state)
 {
-	CLEANUP_FREE struct list_page *p = state;
+	struct list_page *p = state;
 
-	subject_finish(&p->about);
 	list_finish(&p->list);
 	text_finish(&p->detail);
 }
@@ -62,7 +58,7 @@ static const char *title_of(const struct list_page *p)
 
 	if (is_host(p))
 		return "Host";
-	if (str_eq(p->about.kind, "condition") && finding_condition_parse(p->about.name, &c) &&
+	if (p->about.kind == SUBJECT_CONDITION && finding_condition_parse(p->about.name, &c) &&
 		rows_condition(c))
 		return rows_condition(c);
 	return p->source->title;
@@ -136,7 +132,7 @@ static struct list *list_of(void *state)
 static void crumb(void *state, struct buf *out)
 {
 	const struct list_page *p = state;
-	const char *name = str_eq(p->about.kind, "condition") ? title_of(p) : p->source->name;
+	const char *name = p->about.kind == SUBJECT_CONDITION ? title_of(p) : p->source->name;
 
 	buf_addf(out, "%s%s%s", is_host(p) ? "" : name, p->about.host && !is_host(p) ? " " : "",
 		p->about.host ? p->about.host : "");
@@ -145,6 +141,8 @@ static void crumb(void *state, struct buf *out)
 const struct page_class page_list = {
 	.name = "list",
 	.contexts = IN_LIST,
+	.can_reopen = true,
+	.size = sizeof(struct list_page),
 	.open = open_list,
 	.close = close_list,
 	.draw = draw_list,
@@ -152,3 +150,27 @@ const struct page_class page_list = {
 	.list = list_of,
 	.crumb = crumb,
 };
+
+void page_open_list(
+	struct app *a, const struct rows_source *source, const char *host, const char *check)
+{
+	app_open(a, &page_list, &(struct subject){.list = source, .host = host, .check = check});
+}
+
+static void open_history(const struct call *c)
+{
+	page_open_list(c->app, &rows_history, c->narrowed.host, c->narrowed.check);
+}
+
+static void open_news(const struct call *c)
+{
+	page_open_list(c->app, &rows_news, NULL, NULL);
+}
+
+static bool has_news(const struct call *c)
+{
+	return c->app->visit.news.n;
+}
+
+const struct handler do_history = {.run = open_history};
+const struct handler do_news = {.run = open_news, .offered = has_news};

@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
 #include "ui/widget/text.h"
 
 struct looking {
@@ -43,23 +43,20 @@ static void ask(struct app *a, struct looking *l)
 	app_request(a, REQUEST_LOOK, args, NULL, on_answer);
 }
 
-static void *open_page(struct app *a, const struct subject *s)
+static void open_page(struct app *a, void *state, const struct subject *s)
 {
-	struct looking *l = xcalloc(1, sizeof *l);
+	struct looking *l = state;
 
-	subject_copy(&l->about, s);
+	l->about = *s;
 	l->title = xasprintf("Logs of %s on %s", s->item ? s->item : s->check, s->host);
 	text_init(&l->text, &a->now, 0);
-	app_top(a)->state = l; /* an error may come at once */
 	ask(a, l);
-	return l;
 }
 
 static void close_page(void *state)
 {
-	CLEANUP_FREE struct looking *l = state;
+	struct looking *l = state;
 
-	subject_finish(&l->about);
 	free(l->title);
 	doc_free(l->parts);
 	free(l->error);
@@ -115,26 +112,41 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 			.focus = true});
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+static void ask_again(const struct call *c)
 {
-	struct looking *l = state;
+	struct looking *l = c->state;
 
-	if (action == DO_LOOK && !l->waiting)
-		ask(a, l);
-	return action == DO_LOOK || text_act(&l->text, action);
+	if (!l->waiting)
+		ask(c->app, l);
 }
 
-static const struct subject *subject(void *state)
-{
-	return &((struct looking *)state)->about;
-}
+static const struct page_action actions[] = {
+	{DO_LOOK, ask_again, NULL},
+	{0},
+};
 
-const struct page_class page_look = {
+static const struct page_class page_look = {
 	.name = "logs",
 	.contexts = IN_TEXT | IN_FINDING,
+	.actions = actions,
+	.acts_on_subject = true,
+	.size = sizeof(struct looking),
 	.open = open_page,
 	.close = close_page,
 	.draw = draw_page,
-	.act = act,
-	.subject = subject,
 };
+
+static void open_logs(const struct call *c)
+{
+	app_open(c->app, &page_look, &c->narrowed);
+}
+
+static bool has_logs(const struct call *c)
+{
+	const struct snap_check *check =
+		c->finding ? snapshot_check(c->app->snap, c->finding->check) : NULL;
+
+	return check && check->has_look;
+}
+
+const struct handler do_logs = {.run = open_logs, .offered = has_logs};

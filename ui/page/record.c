@@ -13,8 +13,9 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "store/read.h"
-#include "ui/app/app.h"
+#include "ui/app/connection.h"
 #include "ui/page/detail.h"
+#include "ui/page/page.h"
 #include "ui/widget/difftext.h"
 #include "ui/widget/doctext.h"
 
@@ -31,21 +32,19 @@ struct record_page {
 	bool asked;
 };
 
-static void *open_record(struct app *a, const struct subject *subject)
+static void open_record(struct app *a, void *state, const struct subject *subject)
 {
-	struct record_page *p = xcalloc(1, sizeof *p);
+	struct record_page *p = state;
 
-	subject_copy(&p->about, subject);
+	p->about = *subject;
 	text_init(&p->text, &a->now, 0);
 	p->style.context = 3;
-	return p;
 }
 
 static void close_record(void *state)
 {
-	CLEANUP_FREE struct record_page *p = state;
+	struct record_page *p = state;
 
-	subject_finish(&p->about);
 	text_finish(&p->text);
 	doc_free(p->patch);
 	free(p->error);
@@ -79,22 +78,11 @@ static void draw_record(struct app *a, struct record_page *p, struct draw *d, st
 	text_draw_framed(&p->text, d, at, &f);
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
-{
-	struct record_page *p = state;
-
-	if (!difftext_act(&p->style, action))
-		return text_act(&p->text, action);
-	p->text.left = 0;
-	refresh(a, p);
-	return true;
-}
-
 /* ---- documents ---- */
 
 static void build_document(struct app *a, struct record_page *p, struct draw *d)
 {
-	const char *kind = p->about.kind;
+	const char *kind = subject_table[p->about.kind].document;
 	char *source = NULL;
 	struct err e;
 
@@ -104,11 +92,11 @@ static void build_document(struct app *a, struct record_page *p, struct draw *d)
 			p->about.name);
 		return;
 	}
-	if (str_eq(kind, "memory")) {
+	if (p->about.kind == SUBJECT_NOTE) {
 		doctext_markdown(&p->text, source, strlen(source));
 	} else {
 		p->text.indent = 1;
-		if (str_eq(kind, "reference")) /* exactly as it is */
+		if (p->about.kind == SUBJECT_REFERENCE) /* exactly as it is */
 			doctext_plain(&p->text, source, strlen(source));
 		else
 			doctext_prose(&p->text, source, strlen(source));
@@ -121,7 +109,8 @@ static void draw_document(struct app *a, void *state, struct draw *d, struct rec
 	struct record_page *p = state;
 	char title[160];
 
-	snprintf(title, sizeof title, "%s  %s", p->about.kind, p->about.name);
+	snprintf(title, sizeof title, "%s  %s", subject_table[p->about.kind].document,
+		p->about.name);
 	draw_record(a, p, d, at, title, build_document);
 }
 
@@ -129,16 +118,17 @@ static void document_crumb(void *state, struct buf *out)
 {
 	const struct record_page *p = state;
 
-	buf_addf(out, "%s %s", p->about.kind, p->about.name);
+	buf_addf(out, "%s %s", subject_table[p->about.kind].document, p->about.name);
 }
 
 const struct page_class page_doc = {
 	.name = "doc",
 	.contexts = IN_TEXT,
+	.can_reopen = true,
+	.size = sizeof(struct record_page),
 	.open = open_record,
 	.close = close_record,
 	.draw = draw_document,
-	.act = act,
 	.refresh = refresh,
 	.crumb = document_crumb,
 };
@@ -170,9 +160,9 @@ static void request_patch(struct app *a, struct record_page *p)
 {
 	struct doc *args;
 
-	if (!a->client)
+	if (!a->server.connected)
 		p->asked = false;
-	if (p->patch || p->asked || !a->client || app_top(a)->state != p)
+	if (p->patch || p->asked || !a->server.connected || app_top(a)->state != p)
 		return;
 	p->asked = true;
 	args = doc_new_map();
@@ -196,6 +186,24 @@ static void add_patch(struct record_page *p)
 	if (doc_get_bool(p->patch, "more", false))
 		text_addf(t, AS_WARN, " the rest is too long; run `git show %.7s`", p->about.name);
 }
+
+static void restyle(const struct call *c)
+{
+	struct record_page *p = c->state;
+
+	difftext_act(&p->style, c->action);
+	p->text.left = 0;
+	refresh(c->app, p);
+}
+
+static const struct page_action commit_actions[] = {
+	{DO_MORE, restyle, NULL},
+	{DO_LESS, restyle, NULL},
+	{DO_SPACES, restyle, NULL},
+	{DO_SIDES, restyle, NULL},
+	{DO_WRAP, restyle, NULL},
+	{0},
+};
 
 static void commit_status(struct app *a, void *state, struct buf *out)
 {
@@ -243,20 +251,17 @@ static void draw_commit(struct app *a, void *state, struct draw *d, struct rect 
 	draw_record(a, p, d, at, title, build_commit);
 }
 
-static const struct subject *commit_subject(void *state)
-{
-	return &((struct record_page *)state)->about;
-}
-
 const struct page_class page_commit = {
 	.name = "commit",
 	.contexts = IN_TEXT | IN_COMMIT | IN_PATCH,
+	.actions = commit_actions,
+	.acts_on_subject = true,
+	.can_reopen = true,
+	.size = sizeof(struct record_page),
 	.open = open_record,
 	.close = close_record,
 	.draw = draw_commit,
-	.act = act,
 	.refresh = refresh,
-	.subject = commit_subject,
 	.crumb = commit_crumb,
 	.status = commit_status,
 };
@@ -346,13 +351,21 @@ static void raw_crumb(void *state, struct buf *out)
 	buf_addf(out, "%s raw", p->about.host ? p->about.host : "");
 }
 
-const struct page_class page_raw = {
+static const struct page_class page_raw = {
 	.name = "raw",
 	.contexts = IN_TEXT,
+	.can_reopen = true,
+	.size = sizeof(struct record_page),
 	.open = open_record,
 	.close = close_record,
 	.draw = draw_raw,
-	.act = act,
 	.refresh = refresh,
 	.crumb = raw_crumb,
 };
+
+static void open_raw(const struct call *c)
+{
+	app_open(c->app, &page_raw, &c->narrowed);
+}
+
+const struct handler do_raw = {.run = open_raw};

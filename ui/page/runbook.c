@@ -2,12 +2,12 @@
 #include "config.h"
 
 #include "base/mem.h"
-#include "ui/app/app.h"
+#include "ui/app/selection.h"
+#include "ui/page/page.h"
 #include "ui/page/runbook_pane.h"
 
 struct runbook_page {
-	struct subject about;	 /* with the hosts or the proposal that it was opened for */
-	struct subject document; /* without them; borrows from `about` */
+	struct subject about; /* with the hosts or the proposal that it was opened for */
 	struct runbook_pane pane;
 };
 
@@ -18,21 +18,18 @@ static void refresh(struct app *a, void *state)
 	runbook_pane_load(&p->pane, a, p->about.name, &p->about);
 }
 
-static void *open_runbook(struct app *a, const struct subject *subject)
+static void open_runbook(struct app *a, void *state, const struct subject *subject)
 {
-	struct runbook_page *p = xcalloc(1, sizeof *p);
+	struct runbook_page *p = state;
 
-	subject_copy(&p->about, subject);
-	p->document = (struct subject){.kind = "runbook", .name = p->about.name};
+	p->about = *subject;
 	refresh(a, p);
-	return p;
 }
 
 static void close_runbook(void *state)
 {
-	CLEANUP_FREE struct runbook_page *p = state;
+	struct runbook_page *p = state;
 
-	subject_finish(&p->about);
 	runbook_pane_finish(&p->pane);
 }
 
@@ -59,39 +56,60 @@ static const char *obstacle(const struct runbook_pane *pane, enum action_id acti
 	return action == DO_TICK || entry->commands ? NULL : "this step has no commands for a host";
 }
 
-static bool offers(void *state, enum action_id action)
+static bool is_possible(const struct call *c)
 {
-	return !obstacle(&((struct runbook_page *)state)->pane, action);
+	return !obstacle(&((struct runbook_page *)c->state)->pane, c->action);
 }
 
-static bool act(struct app *a, void *state, enum action_id action)
+struct runbook_pane *page_runbook_for(const struct call *c)
 {
-	struct runbook_page *p = state;
+	struct runbook_page *p = c->state;
+
+	if (app_top(c->app)->class != &page_runbook)
+		return NULL;
+	if (is_possible(c))
+		return &p->pane;
+	app_info(c->app, "%s", obstacle(&p->pane, c->action));
+	return NULL;
+}
+
+static void move(const struct call *c)
+{
+	struct runbook_pane *pane = page_runbook_for(c);
+
+	if (pane)
+		runbook_pane_move(pane, c->action == DO_NEXT_STEP);
+}
+
+static void tick(const struct call *c)
+{
+	struct runbook_pane *pane = page_runbook_for(c);
+	const struct runbook_entry *entry = pane ? runbook_pane_entry(pane) : NULL;
+
+	if (entry)
+		ticks_toggle(&c->app->ticks, pane->name, &pane->scope, entry->step);
+}
+
+static void follow_link(const struct call *c)
+{
+	struct runbook_page *p = c->state;
 	const struct runbook_entry *entry = runbook_pane_entry(&p->pane);
-	const char *why = obstacle(&p->pane, action);
 	struct subject next = p->about;
 
-	if (why) {
-		app_info(a, "%s", why);
-	} else if (action == DO_NEXT_STEP || action == DO_PREVIOUS_STEP) {
-		runbook_pane_move(&p->pane, action == DO_NEXT_STEP);
-	} else if (action == DO_TICK) {
-		ticks_toggle(&a->ticks, p->pane.name, &p->pane.scope, entry->step);
-	} else if (action == DO_PROPOSE_STEP) {
-		step_open(a, &p->pane);
-	} else if (action == DO_OPEN) {
-		next.name = entry->link;
-		app_open(a, &page_runbook, &next);
-	} else {
-		return text_act(&p->pane.text, action);
-	}
-	return true;
+	if (!page_runbook_for(c))
+		return;
+	next.name = entry->link;
+	app_open(c->app, &page_runbook, &next);
 }
 
-static const struct subject *subject_of(void *state)
-{
-	return &((struct runbook_page *)state)->document;
-}
+static const struct page_action actions[] = {
+	{DO_NEXT_STEP, move, is_possible},
+	{DO_PREVIOUS_STEP, move, NULL},
+	{DO_TICK, tick, is_possible},
+	{DO_PROPOSE_STEP, NULL, is_possible},
+	{DO_OPEN, follow_link, is_possible},
+	{0},
+};
 
 static void crumb(void *state, struct buf *out)
 {
@@ -114,13 +132,42 @@ static void status(struct app *a, void *state, struct buf *out)
 const struct page_class page_runbook = {
 	.name = "runbook",
 	.contexts = IN_TEXT | IN_RUNBOOK,
+	.actions = actions,
+	.can_reopen = true,
+	.size = sizeof(struct runbook_page),
 	.open = open_runbook,
 	.close = close_runbook,
 	.draw = draw_runbook,
-	.act = act,
-	.offers = offers,
 	.refresh = refresh,
-	.subject = subject_of,
 	.crumb = crumb,
 	.status = status,
 };
+
+static void open_for_selection(const struct call *call)
+{
+	struct app *a = call->app;
+	const struct subject *s = &call->narrowed;
+	const struct snap_proposal *p = call->proposal;
+	CLEANUP(targets_finish) struct targets t = {0};
+	CLEANUP_FREE char *hosts = NULL;
+	const struct snap_check *c;
+	const char *name;
+
+	if (!p && s->host && !app_targets(a, s, &t))
+		return;
+	c = t.check || s->check ? snapshot_check(a->snap, t.check ? t.check : s->check) : NULL;
+	name = p ? p->runbook : c ? c->runbook : NULL;
+	hosts = strs_join(&t.hosts, " ");
+	if (t.mixed && app_has_marks(a))
+		app_error(a, "runbook: select findings of one check");
+	else if (str_empty(name))
+		app_info(a, "there is no runbook for this");
+	else
+		app_open(a, &page_runbook,
+			&(struct subject){.kind = SUBJECT_RUNBOOK,
+				.name = name,
+				.hosts = hosts,
+				.proposal = s->proposal});
+}
+
+const struct handler do_runbook = {.run = open_for_selection};

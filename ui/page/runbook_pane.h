@@ -36,8 +36,4 @@ void runbook_pane_move(struct runbook_pane *p, bool forward);
 /* Count the ticked steps. If there are any, set `runbook` and `ticked` in `args` (may be NULL). */
 size_t runbook_pane_ticked(const struct runbook_pane *p, struct app *a, struct doc *args);
 
-/* page_step.c */
-/* Open the dialog that proposes the commands of the entry with the cursor, which must have some. */
-void step_open(struct app *a, const struct runbook_pane *p);
-
 #endif

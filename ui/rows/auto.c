@@ -1,14 +1,13 @@
 /* The list of classes, and their rows on the home page. */
 #include "config.h"
 
-#include "ui/rows/auto.h"
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
 #include "model/auto_state.h"
 #include "store/read.h"
+#include "ui/rows/rows.h"
 
 void auto_read_page(struct strs *lines, struct reader *r, const char *name)
 {
@@ -53,7 +52,8 @@ static void class_rows(
 		r->sign = state == AUTO_STATE_STOPPED;
 		r->dim = state == AUTO_STATE_INELIGIBLE;
 		r->state = r->sign ? FINDING_WARN : r->dim ? FINDING_OK : FINDING_DRIFT;
-		subject_copy(&r->subject, &(struct subject){.kind = source->name, .name = r->name});
+		subject_copy(&r->subject,
+			&(struct subject){.kind = SUBJECT_AUTO_CLASS, .name = r->name});
 	}
 	list_sort_worst(l);
 }
@@ -79,7 +79,8 @@ static void add_notice(struct list *l, const char *what, const char *text, enum 
 	r->name = xstrdup("auto");
 	r->text = xasprintf("%s: %s", what, text);
 	r->status = xasprintf("auto %s", r->text);
-	r->subject.kind = xstrdup(rows_auto.name);
+	r->subject.kind = SUBJECT_LIST;
+	r->subject.list = &rows_auto;
 }
 
 void rows_add_auto(struct list *l, const struct snapshot *s)

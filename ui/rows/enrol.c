@@ -29,12 +29,12 @@ static bool is_meant(
 
 	if (about->host)
 		return str_eq(about->host, h->name) &&
-		       (lack_of(s, h) || str_eq(about->kind, rows_enrol.name));
-	if (str_eq(about->kind, "condition"))
+		       (lack_of(s, h) || about->kind == SUBJECT_ENROL);
+	if (about->kind == SUBJECT_CONDITION)
 		return finding_condition_parse(about->name, &c) &&
 		       (c == CONDITION_SUDO_MISSING || c == CONDITION_SUDO_OLD) &&
 		       snapshot_condition(s, h, c);
-	return str_eq(about->kind, rows_enrol.name) && lack_of(s, h);
+	return about->kind == SUBJECT_ENROL && lack_of(s, h);
 }
 
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about)
@@ -61,7 +61,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	r->sign = true;
 	r->dim = !lack;
 	r->name = xstrdup(h->name);
-	r->subject.kind = xstrdup(rows_enrol.name);
+	r->subject.kind = SUBJECT_ENROL;
 	r->subject.host = xstrdup(h->name);
 	if (!h->at_ms && h->error)
 		r->text = xasprintf("%s: %s", lack, h->error);
@@ -75,15 +75,16 @@ static void enrol_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	const struct snapshot *s = in->snap;
-	size_t n = rows_enrol_hosts(NULL, s, &(struct subject){.kind = source->name});
+	size_t n = rows_enrol_hosts(NULL, s, &(struct subject){.kind = SUBJECT_ENROL});
 
+	(void)source;
 	l->shallow = true;
 	if (n > 1) {
 		struct row *r = list_add(l, "*");
 
 		r->sign = true;
 		r->state = FINDING_UNKNOWN;
-		r->subject.kind = xstrdup(source->name);
+		r->subject.kind = SUBJECT_ENROL;
 		r->name = xasprintf("%zu hosts", n);
 		r->text = xstrdup("all that lack something");
 		r->status = xstrdup(

@@ -110,7 +110,8 @@ struct row *rows_add_outage(struct list *l, const struct finding *o, const struc
 	r->status = xasprintf("%s: %s", o->host, o->summary);
 	subject_finish(&r->subject);
 	subject_copy(
-		&r->subject, &(struct subject){.kind = rows_fleet.name,
+		&r->subject, &(struct subject){.kind = SUBJECT_OUTAGE,
+				     .list = &rows_fleet,
 				     .name = o->host,
 				     .host = snapshot_host(in->snap, o->host) ? o->host : NULL});
 	return r;
@@ -118,7 +119,7 @@ struct row *rows_add_outage(struct list *l, const struct finding *o, const struc
 
 static bool is_about(const struct subject *about, const struct finding *f)
 {
-	if (str_eq(about->kind, "condition"))
+	if (about->kind == SUBJECT_CONDITION)
 		return str_eq(about->name, finding_condition_name(f->condition));
 	return (!about->host || str_eq(about->host, f->host)) &&
 	       (!about->check || str_eq(about->check, f->check));
@@ -372,7 +373,7 @@ static void add_condition(struct list *l, const struct finding *const *notable, 
 	r->right = findings > hosts ? xasprintf("%zu checks", findings) : NULL;
 	r->age_ms = first->since_ms;
 	r->status = xasprintf("%s: %s", conditions[which].text, conditions[which].remedy);
-	r->subject.kind = xstrdup("condition");
+	r->subject.kind = SUBJECT_CONDITION;
 	r->subject.name = xstrdup(name);
 }
 

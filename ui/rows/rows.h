@@ -1,6 +1,9 @@
 /*
- * What each list contains: turns the store into rows. To add a list, write a constant like those in
- * rows.c and rows_store.c and add it to rows_sources; it then also works as a ":" command.
+ * What each list contains, and what its rows say: turns the store into rows. To add a list, write a
+ * constant and add it to sources.c; it then also works as a ":" command.
+ *
+ * Read on in fleet.c (hosts), rows.c (findings, drift and the other panes), store.c (proposals,
+ * documents, logs) and visit.h (what is new since the last visit).
  */
 #ifndef OPSDECK_UI_ROWS_ROWS_H
 #define OPSDECK_UI_ROWS_ROWS_H
@@ -20,16 +23,16 @@ struct rows_source {
 	 * the number of rows. */
 	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
 		size_t size);
-	enum pane pane;		   /* of checks; used by the pane lists ... */
-	const char *good;	   /* ... with their summary if all is well */
-	const char *const *checks; /* limits a list of findings to these; NULL-terminated */
-	const char *document;	   /* kind of document, for lists of documents */
+	enum pane pane;		    /* of checks; used by the pane lists ... */
+	const char *good;	    /* ... with their summary if all is well */
+	const char *const *checks;  /* limits a list of findings to these; NULL-terminated */
+	enum subject_kind document; /* for lists of documents */
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
 	rows_proposals, rows_findings, rows_services, rows_certs, rows_updates, rows_boundary,
 	rows_checks, rows_runbooks, rows_memory, rows_references, rows_log, rows_audit,
-	rows_history, rows_news, rows_enrol, rows_silences;
+	rows_history, rows_news, rows_enrol, rows_auto, rows_silences;
 
 /* All lists, NULL-terminated. */
 extern const struct rows_source *const rows_sources[];
@@ -45,7 +48,7 @@ struct row *rows_add_outage(struct list *l, const struct finding *o, const struc
 /* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
 /* Append the names of the stored documents of a kind; for a finding, those of its reference. */
-void rows_documents(struct strs *out, const char *kind, const struct rows_input *in);
+void rows_documents(struct strs *out, enum subject_kind kind, const struct rows_input *in);
 /* What a condition is called in lists; NULL if it has no row of its own. */
 const char *rows_condition(enum finding_condition c);
 /* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
@@ -55,5 +58,14 @@ size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct
 void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in);
 /* "acknowledged by max until 2027-03-18 08:00: REASON", in local time. Heap. */
 char *rows_silence_text(const struct silence *s);
+
+/* Automatic changes. The server writes the texts (src/change/auto_page.c). */
+#define AUTO_LABEL_WIDTH 9
+/* Append the lines of a class's page; none if it cannot be read. `r` may be NULL. */
+void auto_read_page(struct strs *lines, struct reader *r, const char *name);
+/* What follows the label of such a line; borrowed from it. */
+const char *auto_value(const char *line);
+/* Add a row for stopped rules and one for offers, if there are any. */
+void rows_add_auto(struct list *l, const struct snapshot *s);
 
 #endif

@@ -85,7 +85,7 @@ static void silence_rows(
 		add_until(&text, s);
 		r->right = buf_take(&text);
 		r->status = rows_silence_text(s);
-		r->subject = (struct subject){.kind = xstrdup("silence"),
+		r->subject = (struct subject){.kind = SUBJECT_SILENCE,
 			.name = id,
 			.host = s->hosts.n == 1 && !s->tags.n ? xstrdup(s->hosts.v[0]) : NULL,
 			.check = s->checks.n == 1 ? xstrdup(s->checks.v[0]) : NULL};

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include "base/strs.h"
-#include "ui/rows/auto.h"
 #include "ui/rows/rows.h"
 
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,

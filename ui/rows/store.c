@@ -10,7 +10,6 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "store/read.h"
-#include "ui/rows/auto.h"
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"
 
@@ -123,7 +122,8 @@ static void add_fold(struct list *l, const struct snap_proposal *newest, bool wa
 	r->name = xasprintf("+%zu", count);
 	r->text = xasprintf("%s, by %s", what, newest->agent);
 	r->age_ms = newest->moved_ms;
-	r->subject.kind = xstrdup(rows_proposals.name);
+	r->subject.kind = SUBJECT_LIST;
+	r->subject.list = &rows_proposals;
 	r->subject.name = xstrdup(newest->agent);
 	r->status =
 		xasprintf("%zu proposals by agents under the login %s: open the row to list them",
@@ -237,7 +237,7 @@ static void check_rows(
 		r->text = xstrdup(s->checks[i].title);
 		r->right = bad ? xasprintf("%zu of %zu hosts not ok", bad, hosts)
 			       : xasprintf("%zu host%s", hosts, hosts == 1 ? "" : "s");
-		r->subject.kind = xstrdup("check");
+		r->subject.kind = SUBJECT_CHECK;
 		r->subject.name = xstrdup(s->checks[i].name);
 		r->status = xasprintf("check %s: %s", s->checks[i].name, s->checks[i].title);
 	}
@@ -254,14 +254,14 @@ const struct rows_source rows_checks = {
 
 /* ---- documents ---- */
 
-void rows_documents(struct strs *out, const char *kind, const struct rows_input *in)
+void rows_documents(struct strs *out, enum subject_kind kind, const struct rows_input *in)
 {
 	const struct subject *s = in->about;
 	CLEANUP_FREE char *own = s->host && s->check ? xasprintf("%s/%s", s->host, s->check) : NULL;
 	CLEANUP(strs_finish) struct strs all = {0};
 	struct err e;
 
-	if (in->reader && reader_docs(in->reader, kind, &all, &e) == 0)
+	if (in->reader && reader_docs(in->reader, subject_table[kind].document, &all, &e) == 0)
 		for (size_t i = 0; i < all.n; i++)
 			if (!own ||
 				(str_starts(all.v[i], own) && strchr("/.", all.v[i][strlen(own)])))
@@ -281,9 +281,10 @@ static void document_rows(
 			continue;
 		r = list_add(l, names.v[i]);
 		r->name = xstrdup(names.v[i]);
-		r->subject.kind = xstrdup(source->document);
+		r->subject.kind = source->document;
 		r->subject.name = xstrdup(names.v[i]);
-		r->status = xasprintf("%s %s", source->document, names.v[i]);
+		r->status =
+			xasprintf("%s %s", subject_table[source->document].document, names.v[i]);
 	}
 }
 
@@ -294,7 +295,7 @@ const struct rows_source rows_runbooks = {
 	.empty = "the ops repo has no runbooks",
 	.help = "what to do when a check fails",
 	.rows = document_rows,
-	.document = "runbook",
+	.document = SUBJECT_RUNBOOK,
 };
 
 const struct rows_source rows_memory = {
@@ -304,7 +305,7 @@ const struct rows_source rows_memory = {
 	.empty = "the ops repo has no notes in memory/",
 	.help = "notes that operator and agent keep for each other",
 	.rows = document_rows,
-	.document = "memory",
+	.document = SUBJECT_NOTE,
 };
 
 const struct rows_source rows_references = {
@@ -314,7 +315,7 @@ const struct rows_source rows_references = {
 	.empty = "no references yet: `:adopt` makes them from the live state",
 	.help = "the files and settings that hosts are compared with",
 	.rows = document_rows,
-	.document = "reference",
+	.document = SUBJECT_REFERENCE,
 };
 
 /* ---- logs ---- */
@@ -335,7 +336,7 @@ static void log_rows(struct list *l, const struct rows_source *source, const str
 		r->text = xstrdup(rows[i].subject);
 		r->right = xstrdup(rows[i].author);
 		r->age_ms = rows[i].at_ms;
-		r->subject.kind = xstrdup("commit");
+		r->subject.kind = SUBJECT_COMMIT;
 		r->subject.name = xstrdup(rows[i].id);
 		r->status = xasprintf("%.7s by %s", rows[i].id, rows[i].author);
 	}

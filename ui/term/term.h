@@ -1,6 +1,9 @@
 /*
- * A terminal draws runs of changed cells and delivers typed bytes. There is a real one
+ * What reaches the terminal: which characters, in which colours, and how little of the screen is
+ * sent. A terminal draws runs of changed cells and delivers typed bytes. There is a real one
  * (ncurses.c, the only file that uses curses) and one in memory for scripts and tests.
+ *
+ * Read on in canvas.h (the grid of cells), role.h and theme.h (colours) and clipboard.h.
  */
 #ifndef OPSDECK_UI_TERM_TERM_H
 #define OPSDECK_UI_TERM_TERM_H

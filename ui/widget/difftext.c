@@ -368,7 +368,7 @@ void difftext_path(struct text *t, const struct doc *path, const struct difftext
 	text_break(t);
 }
 
-bool difftext_act(struct difftext *how, enum action_id action)
+void difftext_act(struct difftext *how, enum action_id action)
 {
 	if (action == DO_MORE)
 		how->context = how->context < 0 || how->context > 20 ? -1 : how->context * 2 + 1;
@@ -380,9 +380,6 @@ bool difftext_act(struct difftext *how, enum action_id action)
 		how->sides = !how->sides;
 	else if (action == DO_WRAP)
 		how->cut = !how->cut;
-	else
-		return false;
-	return true;
 }
 
 int difftext_wrap(const struct difftext *how, struct rect at)

@@ -10,6 +10,7 @@
 
 #include "codec/diff.h"
 #include "model/view.h"
+#include "ui/keymap/action.h"
 #include "ui/widget/text.h"
 
 struct difftext {
@@ -19,8 +20,8 @@ struct difftext {
 	bool cut;    /* cut long lines instead of wrapping them, unless side by side */
 };
 
-/* Handle the actions that change the form of a diff; false for others. */
-bool difftext_act(struct difftext *how, enum action_id action);
+/* Apply one of the actions that change the form of a diff. */
+void difftext_act(struct difftext *how, enum action_id action);
 /* The `wrap` of a text with such a diff in a frame of this size. */
 int difftext_wrap(const struct difftext *how, struct rect at);
 /* Describe the form, for the line below the page. */

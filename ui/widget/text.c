@@ -197,7 +197,7 @@ static void draw_line(
 		canvas_background(c, at.x, y, at.w, line->background);
 }
 
-static void scroll(struct text *t, long rows)
+void text_scroll(struct text *t, long rows)
 {
 	long most = (long)t->line_count - t->height, top = (long)t->top + rows;
 
@@ -211,7 +211,7 @@ void text_draw(struct text *t, struct canvas *c, struct rect at)
 	if (t->wrap) /* it may have been scrolled before its width was known */
 		t->left = 0;
 	t->height = at.h;
-	scroll(t, 0);
+	text_scroll(t, 0);
 	for (int y = 0; y < at.h && t->top + (size_t)y < t->line_count; y++) {
 		struct text_line *line = &t->lines[t->top + (size_t)y];
 
@@ -239,48 +239,28 @@ bool text_unseen(const struct text *t, size_t *first, size_t *last)
 	return i < t->line_count;
 }
 
-/* Scroll to the next or previous marked line, if there is one. */
-static void scroll_to_mark(struct text *t, long step)
+void text_scroll_to_mark(struct text *t, long step)
 {
 	for (long i = (long)t->top + step; i >= 0 && i < (long)t->line_count; i += step) {
 		if (t->lines[i].mark) {
 			t->top = (size_t)i;
-			scroll(t, 0);
+			text_scroll(t, 0);
 			return;
 		}
 	}
 }
 
-bool text_act(struct text *t, enum action_id action)
+int text_page(const struct text *t)
 {
-	int page = t->height > 2 ? t->height - 2 : 1;
+	return t->height > 2 ? t->height - 2 : 1;
+}
 
-	switch ((int)action) {
-	case DO_UP:
-	case DO_DOWN:
-		scroll(t, action == DO_UP ? -1 : 1);
-		return true;
-	case DO_PAGE_UP:
-	case DO_PAGE_DOWN:
-		scroll(t, action == DO_PAGE_UP ? -page : page);
-		return true;
-	case DO_TOP:
-	case DO_BOTTOM:
-		scroll(t, action == DO_TOP ? -(long)t->line_count : (long)t->line_count);
-		return true;
-	case DO_LEFT:
-		t->left = t->left > SIDE_STEP ? t->left - SIDE_STEP : 0;
-		return true;
-	case DO_RIGHT:
+void text_pan(struct text *t, bool right)
+{
+	if (right)
 		t->left += t->wrap ? 0 : SIDE_STEP;
-		return true;
-	case DO_NEXT:
-	case DO_PREVIOUS:
-		scroll_to_mark(t, action == DO_NEXT ? 1 : -1);
-		return true;
-	default:
-		return false;
-	}
+	else
+		t->left = t->left > SIDE_STEP ? t->left - SIDE_STEP : 0;
 }
 
 int text_wrap_in(struct rect at)
@@ -295,7 +275,7 @@ void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct fra
 	struct rect inside;
 
 	t->height = (int)shown;
-	scroll(t, 0);
+	text_scroll(t, 0);
 	if (t->line_count > shown)
 		snprintf(place, sizeof place, "%zu-%zu of %zu%s%s", t->top + 1,
 			t->top + shown < t->line_count ? t->top + shown : t->line_count,

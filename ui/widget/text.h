@@ -9,7 +9,6 @@
 #include <stddef.h>
 
 #include "base/buf.h"
-#include "ui/keymap/action.h"
 #include "ui/widget/widget.h"
 
 struct text_span {
@@ -66,8 +65,14 @@ void text_break(struct text *t);
 /* The last line, to set its flags; a new one if the last is finished. */
 struct text_line *text_last(struct text *t);
 
-/* Handle the actions that scroll; false for others. */
-bool text_act(struct text *t, enum action_id action);
+/* Scroll down by some lines, or up if they are negative; it stops at both ends. */
+void text_scroll(struct text *t, long by);
+/* The lines by which a page key scrolls. */
+int text_page(const struct text *t);
+/* Scroll to the next (step 1) or previous (-1) marked line, if there is one. */
+void text_scroll_to_mark(struct text *t, long step);
+/* Scroll sideways, unless the text wraps. */
+void text_pan(struct text *t, bool right);
 /* The first run of lines that have not been on the screen, counted from 1; false if there is none.
  */
 bool text_unseen(const struct text *t, size_t *first, size_t *last);

@@ -1,5 +1,9 @@
 /*
- * Helpers for drawing a page: ages that know when they change, frames, and splitting the screen.
+ * The parts that pages are drawn from, which know nothing of the app or the store. This header has
+ * what they share: ages that know when they change, frames, and splitting the screen.
+ *
+ * Read on in text.h (text that scrolls), difftext.h and doctext.h (how diffs and documents look),
+ * field.h (typing) and filter.h (what a pattern matches).
  */
 #ifndef OPSDECK_UI_WIDGET_WIDGET_H
 #define OPSDECK_UI_WIDGET_WIDGET_H

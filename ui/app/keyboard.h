@@ -1,0 +1,26 @@
+/* Reads the terminal, and passes keys, clicks and pasted text on. Knows nothing of their meaning.
+ */
+#ifndef OPSDECK_UI_APP_KEYBOARD_H
+#define OPSDECK_UI_APP_KEYBOARD_H
+
+#include "base/loop.h"
+#include "ui/keymap/keyin.h"
+#include "ui/term/term.h"
+
+struct keyboard_handlers {
+	struct keyin_handlers input; /* its `arg` is also passed to the others */
+	void (*quiet)(void *arg);    /* keyboard_discard has ended */
+	void (*closed)(void *arg);   /* the terminal was closed */
+};
+
+/* Start to listen, if the terminal is a real one. The handlers are copied. Free the result with
+ * keyboard_free. */
+struct keyboard *keyboard_new(
+	struct terminal *term, struct loop *loop, const struct keyboard_handlers *to);
+void keyboard_free(struct keyboard *k);
+/* Discard typed input until none has come for a moment, so that keys typed ahead cannot answer a
+ * dialog that the operator has not seen yet. */
+void keyboard_discard(struct keyboard *k);
+bool keyboard_is_discarding(const struct keyboard *k);
+
+#endif

@@ -1,0 +1,34 @@
+/*
+ * The marked rows of the list on top, if there is one, and the hosts that an action is for: the
+ * marked ones, or those of one row.
+ */
+#ifndef OPSDECK_UI_APP_SELECTION_H
+#define OPSDECK_UI_APP_SELECTION_H
+
+#include "ui/app/app.h"
+
+/* Let an open range follow the cursor. */
+void app_extend_range(struct app *a);
+bool app_has_marks(struct app *a);
+void app_unmark(struct app *a);
+/* The finding that a subject is about, borrowed from the snapshot; a host stands for its worst one.
+ * NULL if there is none. */
+const struct finding *app_finding(struct app *a, const struct subject *s);
+/* True if the selected finding differs from its reference. */
+bool call_has_drift(const struct call *c);
+
+struct targets {
+	struct strs hosts; /* sorted */
+	const char *check; /* borrowed from the snapshot */
+	bool mixed;	   /* the rows are not all about that check */
+};
+
+/* Find the hosts of the marked rows that are shown; without marks, those of `s`. If there are none,
+ * show an error and return false. Free the result with targets_finish. */
+bool app_targets(struct app *a, const struct subject *s, struct targets *out);
+void targets_finish(struct targets *t);
+/* Open a page for the targets of a call, which must be about one check; otherwise show an error.
+ * Its hosts are fixed from here on. */
+void app_open_for_targets(const struct call *c, const struct page_class *page);
+
+#endif

@@ -1,0 +1,13 @@
+/* Back and forward through the views that were visited. */
+#ifndef OPSDECK_UI_APP_TRAIL_H
+#define OPSDECK_UI_APP_TRAIL_H
+
+#include "ui/app/app.h"
+
+/* Free the result with trail_free. */
+struct trail *trail_new(void);
+void trail_free(struct trail *t);
+/* Remember the view on top. Call it before each action. */
+void trail_note(struct app *a);
+
+#endif

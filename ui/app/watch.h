@@ -1,0 +1,22 @@
+/* Keeps the reader and the snapshot of the app up to date with the store. */
+#ifndef OPSDECK_UI_APP_WATCH_H
+#define OPSDECK_UI_APP_WATCH_H
+
+#include "ui/app/app.h"
+
+/* Create a->watch, read the store and watch it for changes. The app shows any error. */
+void watch_init(struct app *a);
+/* Free a->watch and close the store. */
+void watch_finish(struct app *a);
+/* Read the store now, and watch its folder if that did not exist before. */
+void watch_resume(struct app *a);
+/* Read what has changed: at once, or in a large fleet a little later. */
+void watch_reload_soon(struct app *a);
+/* Stop the clock and ignore news, or catch up. Any request ends the hold. */
+void watch_hold(struct app *a, bool on);
+/* True if a change of the store would be noticed without a server. */
+bool watch_is_active(const struct app *a);
+/* Why a->reader is NULL; borrowed. */
+const char *watch_problem(const struct app *a);
+
+#endif

@@ -1,0 +1,38 @@
+/*
+ * The pages and dialogs from which an operator changes something: propose, review, approve, adopt,
+ * accept, silence. This folder decides what must have been read or typed before a request is sent;
+ * the server decides whether it is granted.
+ *
+ * Read on in review.h, then in approve.c and progress.c, which follow a review.
+ */
+#ifndef OPSDECK_UI_CHANGE_CHANGE_H
+#define OPSDECK_UI_CHANGE_CHANGE_H
+
+#include "ui/app/app.h"
+
+struct doc;
+
+extern const struct page_class page_review, page_approve, page_adopt, page_auto;
+
+/* Subjects are copied. Errors of the server are shown on the page that opens. */
+
+/* A proposal opens as a review until it is approved, and as a progress report afterwards. */
+void change_open_proposal(struct app *a, const struct subject *s);
+/* Send an approval, and open the report of its progress. Takes `args`. */
+void change_approve(struct app *a, const struct subject *s, struct doc *args);
+
+enum reason_for {
+	REASON_REJECT,
+	REASON_ASK,
+	REASON_RECONCILE,
+	REASON_ADOPT,
+	REASON_UNFREEZE,
+	REASON_FREEZE,
+	REASON_STOP_AUTO,
+	REASON_COUNT
+};
+
+/* Open the dialog that asks for a reason and then sends the request. `s` may be NULL. */
+void change_ask_reason(struct app *a, enum reason_for what, const struct subject *s);
+
+#endif

@@ -1,0 +1,36 @@
+/*
+ * What the user can ask for on any page: the commands after ":" (command.c, prompt.h), the help,
+ * what Enter opens (open.c), a sweep, a shell, enrolment, copying and saving. A key that belongs to
+ * one page is handled in that page's file.
+ */
+#ifndef OPSDECK_UI_COMMAND_COMMAND_H
+#define OPSDECK_UI_COMMAND_COMMAND_H
+
+#include "ui/app/app.h"
+
+/* All of these show their errors on the screen. */
+
+/* Run what was typed after ":". */
+void command_run(struct app *a, const char *line);
+/* Complete the word at the end of the field. */
+void command_complete(struct app *a, struct field *f);
+/* List the possible completions; nothing while the field is empty. */
+void command_offers(struct app *a, const struct field *f, struct buf *out);
+
+struct command_row {
+	const char *name, *aliases, *help;
+};
+
+/* Commands other than the lists in rows_sources, for the help: a constant, or NULL after the last.
+ */
+const struct command_row *command_row_at(size_t i);
+
+/* Write a new file in the current folder. `format` is one of command_formats, or "" for the first.
+ */
+void command_save(struct app *a, const char *format);
+extern const char *const command_formats[]; /* NULL-terminated */
+
+/* Run a command of keys.yml for the selected hosts, and wait for it. */
+void command_run_own(struct app *a, const struct own_command *c);
+
+#endif

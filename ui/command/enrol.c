@@ -1,0 +1,50 @@
+/* The key that runs `opsdeck enrol` on the terminal. */
+#include "config.h"
+
+#include "base/mem.h"
+#include "ui/app/lend.h"
+#include "ui/page/page.h"
+
+static void run_enrol(struct app *a, const struct strs *hosts)
+{
+	CLEANUP(strs_finish) struct strs argv = {0};
+
+	if (a->spec->demo_clock) {
+		app_error(a, "the hosts of the demo cannot be enrolled");
+		return;
+	}
+	if (a->term->fd < 0 || !a->spec->command) {
+		app_error(a, "enrolling %zu host%s needs a terminal", hosts->n,
+			hosts->n == 1 ? "" : "s");
+		return;
+	}
+	strs_copy(&argv, a->spec->command);
+	strs_add(&argv, "enrol");
+	strs_add(&argv, "--");
+	strs_copy(&argv, hosts);
+	app_run(a, "enrol", &argv, 0);
+}
+
+/* A host or finding leads to the enrol page first, since other hosts are likely to need it too. */
+static void enrol(const struct call *c)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *host = xstrdup(c->subject.host);
+	struct list *l;
+
+	if (c->subject.kind != SUBJECT_PLAIN &&
+		rows_enrol_hosts(&hosts, c->app->snap, &c->subject)) {
+		run_enrol(c->app, &hosts);
+		return;
+	}
+	l = page_list.list(app_open(c->app, &page_list, &(struct subject){.list = &rows_enrol}));
+	if (host && list_find(l, host) < l->row_count)
+		list_move(l, (long)list_find(l, host));
+}
+
+static bool lacks_something(const struct call *c)
+{
+	return rows_enrol_hosts(NULL, c->app->snap, &c->subject) > 0;
+}
+
+const struct handler do_enrol = {.run = enrol, .offered = lacks_something};

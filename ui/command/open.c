@@ -1,0 +1,46 @@
+/* What Enter opens for each kind of row. */
+#include "config.h"
+
+#include "ui/change/change.h"
+#include "ui/page/page.h"
+
+/* Kinds without a page lead to the findings that they are about. */
+static const struct page_class *const pages[SUBJECT_KIND_COUNT] = {
+	[SUBJECT_LIST] = &page_list,
+	[SUBJECT_OUTAGE] = &page_list,
+	[SUBJECT_CONDITION] = &page_list,
+	[SUBJECT_COMMIT] = &page_commit,
+	[SUBJECT_AUTO_CLASS] = &page_auto,
+	[SUBJECT_REFERENCE] = &page_doc,
+	[SUBJECT_RUNBOOK] = &page_runbook,
+	[SUBJECT_NOTE] = &page_doc,
+	[SUBJECT_POLICY_FILE] = &page_doc,
+	[SUBJECT_FLEET_FILE] = &page_doc,
+};
+
+static bool has_subject(const struct subject *s)
+{
+	return s->host || s->proposal || s->kind != SUBJECT_PLAIN;
+}
+
+static void open_subject(const struct call *c)
+{
+	const struct subject *s = &c->subject;
+
+	if (s->proposal)
+		change_open_proposal(c->app, s);
+	else if (pages[s->kind])
+		app_open(c->app, pages[s->kind], s);
+	else if (s->kind == SUBJECT_PLAIN && s->host && s->check)
+		app_open(c->app, s->alike ? &page_alike : &page_finding, s);
+	else if (has_subject(s))
+		page_open_list(c->app, &rows_findings, s->host,
+			s->kind == SUBJECT_CHECK ? s->name : s->check);
+}
+
+static bool can_open(const struct call *c)
+{
+	return !app_list(c->app) || has_subject(&c->subject);
+}
+
+const struct handler do_open = {.run = open_subject, .offered = can_open};

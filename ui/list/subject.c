@@ -1,0 +1,45 @@
+#include "config.h"
+
+#include "ui/list/subject.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "ui/keymap/action.h"
+
+const struct subject_row subject_table[SUBJECT_KIND_COUNT] = {
+	[SUBJECT_OUTAGE] = {.contexts = IN_OUTAGE},
+	[SUBJECT_CONDITION] = {.contexts = IN_FINDING},
+	[SUBJECT_COMMIT] = {.contexts = IN_COMMIT},
+	[SUBJECT_SILENCE] = {.contexts = IN_SILENCE, .exclusive = true},
+	[SUBJECT_ENROL] = {.contexts = IN_ENROL, .exclusive = true},
+	[SUBJECT_REFERENCE] = {.document = "reference", .folder = "refs/", .suffix = ""},
+	[SUBJECT_RUNBOOK] = {.document = "runbook", .folder = "runbooks/", .suffix = ".md"},
+	[SUBJECT_NOTE] = {.document = "memory", .folder = "memory/", .suffix = ".md"},
+	[SUBJECT_POLICY_FILE] = {.document = "policy", .folder = "", .suffix = ""},
+	[SUBJECT_FLEET_FILE] = {.document = "fleet", .folder = "", .suffix = ""},
+};
+
+void subject_copy(struct subject *to, const struct subject *from)
+{
+	*to = (struct subject){.host = xstrdup(from->host),
+		.check = xstrdup(from->check),
+		.item = xstrdup(from->item),
+		.alike = from->alike,
+		.hosts = xstrdup(from->hosts),
+		.proposal = xstrdup(from->proposal),
+		.kind = from->kind,
+		.list = from->list,
+		.name = xstrdup(from->name)};
+}
+
+void subject_finish(struct subject *s)
+{
+	free((char *)s->host);
+	free((char *)s->check);
+	free((char *)s->item);
+	free((char *)s->hosts);
+	free((char *)s->proposal);
+	free((char *)s->name);
+	*s = (struct subject){0};
+}

@@ -1,0 +1,53 @@
+/* What a row or a page is about, and the table of what follows from each kind of subject. */
+#ifndef OPSDECK_UI_LIST_SUBJECT_H
+#define OPSDECK_UI_LIST_SUBJECT_H
+
+#include <stdbool.h>
+
+struct rows_source;
+
+enum subject_kind {
+	SUBJECT_PLAIN,	   /* a proposal, a finding or a host; or nothing */
+	SUBJECT_LIST,	   /* a row that stands for `list`, or for its part `name` */
+	SUBJECT_OUTAGE,	   /* `name` is the switch or host that is down */
+	SUBJECT_CONDITION, /* all findings with the condition `name` */
+	SUBJECT_CHECK,
+	SUBJECT_COMMIT,
+	SUBJECT_SILENCE,
+	SUBJECT_ENROL, /* a host to enrol; without `host`, all that lack something */
+	SUBJECT_AUTO_CLASS,
+	SUBJECT_REFERENCE,
+	SUBJECT_RUNBOOK,
+	SUBJECT_NOTE,
+	SUBJECT_POLICY_FILE,
+	SUBJECT_FLEET_FILE,
+	SUBJECT_KIND_COUNT
+};
+
+struct subject_row {
+	unsigned contexts;    /* enum context: the actions that work on such a row */
+	bool exclusive;	      /* not those for its host or proposal as well */
+	const char *document; /* its kind in the store, if it is a file of the ops repo; or NULL */
+	const char *folder, *suffix; /* around its name, they give the path of that file */
+};
+
+extern const struct subject_row subject_table[SUBJECT_KIND_COUNT];
+
+/* Unused strings are NULL. A literal may borrow its strings; those from subject_copy belong to the
+ * copy. */
+struct subject {
+	enum subject_kind kind;
+	const char *name;
+	const struct rows_source *list; /* for the page that shows it as a list; NULL: findings */
+	const char *host, *check;
+	const char *item;  /* of the finding; or NULL */
+	bool alike;	   /* it also stands for the other hosts with the same drift */
+	const char *hosts; /* the targets of an action, separated by blanks */
+	const char *proposal;
+};
+
+/* The caller frees the copy with subject_finish. */
+void subject_copy(struct subject *to, const struct subject *from);
+void subject_finish(struct subject *s);
+
+#endif

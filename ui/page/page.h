@@ -1,0 +1,26 @@
+/*
+ * The pages that show the estate: one file for each, which decides its layout and holds the handler
+ * of the key that opens it. The rows of lists come from ui/rows; pages that change something are in
+ * ui/change.
+ *
+ * Read on in ui/app/page_class.h. look.c is a short example of a page. A page is named here only if
+ * another file opens it.
+ */
+#ifndef OPSDECK_UI_PAGE_PAGE_H
+#define OPSDECK_UI_PAGE_PAGE_H
+
+#include "ui/app/app.h"
+
+struct runbook_pane;
+
+extern const struct page_class page_home, page_list, page_finding, page_diff, page_alike, page_doc,
+	page_commit, page_runbook;
+
+/* Open a list. `host` and `check` limit it; they are copied, and may be NULL. */
+void page_open_list(
+	struct app *a, const struct rows_source *source, const char *host, const char *check);
+/* The runbook on top, if the action can be done at its cursor; borrowed from the page. Otherwise
+ * show why not, and return NULL. */
+struct runbook_pane *page_runbook_for(const struct call *c);
+
+#endif
