@@ -61,16 +61,13 @@ static int resize(struct app *a, const char *size, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs parts = {0};
 	long long w, h;
-	int rc = 0;
 
 	strs_split(&parts, size, 'x');
 	if (parts.n != 2 || !str_int(parts.v[0], 1, 1000, &w) || !str_int(parts.v[1], 1, 1000, &h))
-		rc = err_set(e, ERR_INPUT, "\"%s\" is not a size like 80x24", size);
-	else
-		term_memory_resize(a->term, (int)w, (int)h);
-	if (rc == 0)
-		app_resize(a);
-	return rc;
+		return err_set(e, ERR_INPUT, "\"%s\" is not a size like 80x24", size);
+	term_memory_resize(a->term, (int)w, (int)h);
+	app_resize(a);
+	return 0;
 }
 
 static int press(struct app *a, const char *word, struct err *e)
@@ -184,18 +181,17 @@ int script_run(struct app *a, const char *path, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(strs_finish) struct strs lines = {0};
-	int rc = file_read(&text, path, SCRIPT_MAX, e);
 
+	if (file_read(&text, path, SCRIPT_MAX, e))
+		return -1;
 	strs_split(&lines, buf_str(&text), '\n');
 	screen_draw(a);
-	for (size_t i = 0; rc == 0 && i < lines.n && !a->quit; i++) {
+	for (size_t i = 0; i < lines.n && !a->quit; i++) {
 		if (!lines.v[i][0] || lines.v[i][0] == '#')
 			continue;
-		rc = run_line(a, lines.v[i], e);
-		if (rc < 0)
-			err_prefix(e, "%s:%zu", path, i + 1);
-		else
-			run_pending(a);
+		if (run_line(a, lines.v[i], e))
+			return err_prefix(e, "%s:%zu", path, i + 1);
+		run_pending(a);
 	}
-	return rc;
+	return 0;
 }

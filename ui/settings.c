@@ -68,14 +68,14 @@ static int load_keys(struct keymap *m, int watch, struct err *e)
 	CLEANUP_FREE char *path = config_path("keys.yml");
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct keymap keys;
-	int rc = read_optional(&text, path, watch, e);
 
+	if (read_optional(&text, path, watch, e))
+		return -1;
 	keymap_defaults(&keys);
-	if (rc == 0 && text.len)
-		rc = keymap_read(&keys, buf_str(&text), text.len, path, e);
-	if (rc == 0)
-		memcpy(m, &keys, sizeof keys);
-	return rc;
+	if (text.len && keymap_read(&keys, buf_str(&text), text.len, path, e))
+		return -1;
+	memcpy(m, &keys, sizeof keys);
+	return 0;
 }
 
 /* Load a theme from the user's folder, or the one that ships with opsdeck. */
@@ -83,7 +83,6 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP_FREE char *file = NULL, *path = NULL;
-	int rc;
 
 	if (!name_is_valid(name))
 		return err_set(e, ERR_INPUT, "\"%s\" is not a valid theme name", name);
@@ -94,13 +93,12 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 		free(path);
 		path = path_join(intent_datadir(), file);
 	}
-	rc = file_read(&text, path, SETTINGS_MAX, e);
-	if (rc == 0)
-		rc = theme_read(t, buf_str(&text), text.len, path, e);
-	else if (e->code == ERR_MISSING)
+	if (file_read(&text, path, SETTINGS_MAX, e) == 0)
+		return theme_read(t, buf_str(&text), text.len, path, e);
+	if (e->code == ERR_MISSING)
 		err_set(e, ERR_MISSING, "there is no theme \"%s\"; see THEMES in man opsdeck",
 			name);
-	return rc;
+	return -1;
 }
 
 /* Load the theme that config.yml names; if it names none, the theme `otherwise`, unless NULL. */
@@ -111,18 +109,19 @@ static int load_config(struct theme *t, const char *otherwise, int watch, struct
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(doc_freep) struct doc *d = NULL;
 	const struct doc *theme;
-	int rc = read_optional(&text, path, watch, e);
 
-	if (rc == 0 && text.len)
-		rc = yaml_read(&d, buf_str(&text), text.len, path, e);
-	if (rc == 0 && d && doc_kind(d) != DOC_NULL)
-		rc = doc_only_keys(d, path, "the configuration", keys, e);
+	if (read_optional(&text, path, watch, e))
+		return -1;
+	if (text.len && yaml_read(&d, buf_str(&text), text.len, path, e))
+		return -1;
+	if (d && doc_kind(d) != DOC_NULL && doc_only_keys(d, path, "the configuration", keys, e))
+		return -1;
 	theme = doc_get(d, "theme");
-	if (rc == 0 && theme && !doc_str(theme))
-		rc = doc_err(e, path, theme, "theme must be a name, such as dark or light");
-	if (rc == 0 && (theme || otherwise))
-		rc = load_theme(t, theme ? doc_str(theme) : otherwise, watch, e);
-	return rc;
+	if (!theme)
+		return otherwise ? load_theme(t, otherwise, watch, e) : 0;
+	if (!doc_str(theme))
+		return doc_err(e, path, theme, "theme must be a name, such as dark or light");
+	return load_theme(t, doc_str(theme), watch, e);
 }
 
 void settings_check(struct strs *problems)

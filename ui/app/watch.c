@@ -43,13 +43,30 @@ static size_t hosts_to_read(const struct app *a)
 	return !a->snap->host_count ? FIRST_HOSTS : a->snap->hosts_pending ? NEXT_HOSTS : SIZE_MAX;
 }
 
+/* Bring the snapshot up to date; false if the store cannot be read. */
+static bool update(struct app *a, int64_t announced)
+{
+	struct err e;
+
+	if (reader_update(a->reader, &a->snap, hosts_to_read(a), &e) == 0 &&
+		a->snap->seq >= announced)
+		return true;
+	/* Unreadable, or older than announced: the store was deleted and created again. */
+	reader_close(TAKE(a->reader));
+	open_reader(a);
+	if (!a->reader)
+		return false;
+	if (reader_update(a->reader, &a->snap, hosts_to_read(a), &e) == 0)
+		return true;
+	app_error(a, "cannot read the store: %s", e.msg);
+	return false;
+}
+
 static void on_reload_due(void *arg);
 
 static void reload(struct app *a)
 {
 	int64_t announced;
-	struct err e;
-	int rc;
 
 	open_reader(a);
 	if (!a->reader || a->held_ms)
@@ -57,17 +74,7 @@ static void reload(struct app *a)
 	announced = reader_seq(a->reader); /* first, since the server may commit at any time */
 	if (a->snap->seq && announced == a->snap->seq && !a->snap->hosts_pending)
 		return;
-	rc = reader_update(a->reader, &a->snap, hosts_to_read(a), &e);
-	if (rc < 0 || a->snap->seq < announced) {
-		/* Unreadable, or older than announced: the store was deleted and created again. */
-		reader_close(a->reader);
-		a->reader = NULL;
-		open_reader(a);
-		rc = a->reader ? reader_update(a->reader, &a->snap, hosts_to_read(a), &e) : -1;
-		if (rc < 0 && a->reader)
-			app_error(a, "cannot read the store: %s", e.msg);
-	}
-	if (rc == 0 && a->snap->hosts_pending) {
+	if (update(a, announced) && a->snap->hosts_pending) {
 		loop_timer_del(a->watch->timer);
 		a->watch->timer = loop_timer_add(a->loop, 1, on_reload_due, a);
 	}

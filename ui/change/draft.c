@@ -96,9 +96,13 @@ static struct doc *new_proposal(const char *path, const struct buf *text)
 int draft_proposal(struct doc **out, struct draft *d, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc = file_read(&text, d->file, PROPOSAL_CONTENT_MAX, e);
 
-	d->keep = rc || text.len != strlen(d->base) || !str_eq(buf_str(&text), d->base);
-	*out = rc == 0 && d->keep ? new_proposal(d->path, &text) : NULL;
-	return rc;
+	*out = NULL;
+	d->keep = true;
+	if (file_read(&text, d->file, PROPOSAL_CONTENT_MAX, e))
+		return -1;
+	d->keep = text.len != strlen(d->base) || !str_eq(buf_str(&text), d->base);
+	if (d->keep)
+		*out = new_proposal(d->path, &text);
+	return 0;
 }

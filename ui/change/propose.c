@@ -215,10 +215,10 @@ static int read_base(struct app *a, struct draft *d, struct err *e)
 
 static void run_editor(struct app *a, struct proposing *p)
 {
-	struct doc *proposal = NULL;
+	CLEANUP(doc_freep) struct doc *proposal = NULL;
 	CLEANUP(strs_finish) struct strs argv = {0};
 	struct err e;
-	int status, rc;
+	int status;
 
 	if (!p->draft.base && read_base(a, &p->draft, &e)) {
 		refuse(p, e.msg);
@@ -226,18 +226,15 @@ static void run_editor(struct app *a, struct proposing *p)
 	}
 	draft_editor(&argv, &p->draft);
 	status = app_run(a, "edit", &argv, 1);
-	rc = draft_proposal(&proposal, &p->draft, &e);
-	if (rc == 0 && !proposal) {
+	if (draft_proposal(&proposal, &p->draft, &e) == 0 && !proposal) {
 		if (status >= 0)
 			app_info(a, "%s is unchanged", p->draft.path);
 		app_back(a);
-	} else if (rc || status || read_base(a, &p->draft, &e)) {
+	} else if (!proposal || status || read_base(a, &p->draft, &e)) {
 		refuse(p, status ? "The editor failed" : e.msg);
-		doc_free(proposal);
 	} else {
-		free(p->refusal);
-		p->refusal = NULL;
-		send_proposal(a, proposal);
+		free(TAKE(p->refusal));
+		send_proposal(a, TAKE(proposal));
 	}
 }
 

@@ -148,19 +148,17 @@ static int read_entry(struct keymap *m, const struct doc *map, size_t i, const s
 int keymap_read(struct keymap *m, const char *text, size_t n, const char *name, struct err *e)
 {
 	struct keymap now = *m;
-	struct doc *d = NULL;
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	if (yaml_read(&d, text, n, name, e) < 0)
 		return -1;
 	if (doc_kind(d) != DOC_MAP && doc_kind(d) != DOC_NULL)
-		rc = doc_err(e, name, d, "must be a map of actions to keys");
-	for (size_t i = 0; rc == 0 && i < doc_len(d); i++)
-		rc = read_entry(&now, d, i, &(struct load){.name = name, .e = e});
-	if (rc == 0)
-		*m = now;
-	doc_free(d);
-	return rc;
+		return doc_err(e, name, d, "must be a map of actions to keys");
+	for (size_t i = 0; i < doc_len(d); i++)
+		if (read_entry(&now, d, i, &(struct load){.name = name, .e = e}))
+			return -1;
+	*m = now;
+	return 0;
 }
 
 static bool has_key(const int32_t *keys, int32_t key)

@@ -175,14 +175,10 @@ static int read_theme(struct theme *t, const struct doc *d, const char *name, st
 int theme_read(struct theme *t, const char *text, size_t n, const char *name, struct err *e)
 {
 	struct theme now = {0};
-	struct doc *d = NULL;
-	int rc;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
-	if (yaml_read(&d, text, n, name, e) < 0)
+	if (yaml_read(&d, text, n, name, e) < 0 || read_theme(&now, d, name, e) < 0)
 		return -1;
-	rc = read_theme(&now, d, name, e);
-	if (rc == 0)
-		*t = now;
-	doc_free(d);
-	return rc;
+	*t = now;
+	return 0;
 }
