@@ -72,7 +72,6 @@ libui_a_SOURCES = \
 	ui/term/clipboard.c ui/term/clipboard.h \
 	ui/term/memory.c \
 	ui/term/ncurses.c \
-	ui/term/picture.c ui/term/picture.h \
 	ui/term/role.h \
 	ui/term/term.h \
 	ui/term/theme.c ui/term/theme.h \

@@ -14,7 +14,6 @@
 #include "ui/input.h"
 #include "ui/keymap/key.h"
 #include "ui/screen.h"
-#include "ui/term/picture.h"
 
 #define WAIT_MS 90000
 #define SCRIPT_MAX ((size_t)1 << 20)
@@ -129,14 +128,6 @@ static int act_named(struct app *a, const char *name, struct err *e)
 	return 0;
 }
 
-static int save_picture(struct app *a, const char *path, struct err *e)
-{
-	CLEANUP(buf_finish) struct buf svg = {0};
-
-	picture_svg(&a->shown, &a->theme, &svg);
-	return file_write(path, svg.data, svg.len, 0644, e);
-}
-
 static int skip(struct app *a, const char *time, struct err *e)
 {
 	int64_t ms;
@@ -156,8 +147,6 @@ static int run_line(struct app *a, char *line, struct err *e)
 		return wait_for(a, arg, e);
 	if (strcmp(line, "resize") == 0)
 		return resize(a, arg, e);
-	if (strcmp(line, "save-picture") == 0)
-		return save_picture(a, arg, e);
 	if (strcmp(line, "skip") == 0)
 		return skip(a, arg, e);
 	if (strcmp(line, "repeat") == 0)

@@ -20,7 +20,6 @@ struct app;
  *   skip TIME         move the clock of the demo, which stands still otherwise
  *   wait-for TEXT     fails if the text is not on the screen within 90 seconds
  *   save-screen FILE  save the screen as text
- *   save-picture FILE save it as SVG, in the colours of the theme
  * The error names the line.
  */
 int script_run(struct app *a, const char *path, struct err *e) WARN_UNUSED;

@@ -8,11 +8,12 @@ libcore_a_SOURCES += \
 	src/demo/world.c src/demo/world.h
 
 # The pictures at the top of README.md.
-picture: opsdeck
+picture: tests/screens/with_pictures
 	for theme in dark light; do \
 		printf '%s\n' 'wait-for operator mira' \
-			"save-picture $(srcdir)/data/cockpit-$$theme.svg" >picture.script && \
-		./opsdeck demo --theme $$theme --size 120x34 --script picture.script || exit 1; done
+			"save-screen $(srcdir)/data/cockpit-$$theme.svg" >picture.script && \
+		OPSDECK_DATADIR=$(abs_top_srcdir) tests/screens/with_pictures demo --theme $$theme \
+			--size 120x34 --script picture.script || exit 1; done
 CLEANFILES += picture.script
 EXTRA_DIST += data/cockpit-dark.svg data/cockpit-light.svg
 .PHONY: picture

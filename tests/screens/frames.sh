@@ -13,9 +13,9 @@ frame() # red|plain 'LINE;LINE'
 	dir=$(mktemp -d "$tmp/XXXXXX") seen=plain
 	"$bin/fill_store" "$dir/store"
 	"$bin/play_server" "$dir/store" "$dir/sock" tampered
-	echo "wait-for operator;$2;save-picture $dir/svg" | tr ';' '\n' >"$dir/script"
+	echo "wait-for operator;$2;save-screen $dir/screen.svg" | tr ';' '\n' >"$dir/script"
 	"$bin/screen" --script "$dir/script" --size 80x24 --now 2026-11-22T12:02:00Z --socket "$dir/sock" --theme dark "$dir/store"
-	if grep -qF "$red" "$dir/svg"; then seen=red; fi
+	if grep -qF "$red" "$dir/screen.svg"; then seen=red; fi
 	[ $seen = "$1" ] || { echo "FAIL: the frame is $seen after $2" && exit 1; }
 }
 

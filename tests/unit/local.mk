@@ -89,6 +89,6 @@ UNIT_TESTS = \
 check_PROGRAMS += $(UNIT_TESTS)
 check_LIBRARIES = tests/unit/libunit.a
 tests_unit_libunit_a_SOURCES = tests/unit/schema.c tests/unit/schema.h tests/unit/scratch.c tests/unit/scratch.h \
-	tests/unit/sshd.c tests/unit/sshd.h
+	tests/unit/sshd.c tests/unit/sshd.h tests/screens/picture.c
 UNIT_LIBS = tests/unit/libunit.a libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS) $(CMOCKA_LIBS)
 LDADD = $(UNIT_LIBS)

@@ -11,8 +11,8 @@
 #include "base/safe.h"
 #include "codec/doc.h"
 #include "codec/xml.h"
+#include "tests/screens/picture.h"
 #include "ui/term/canvas.h"
-#include "ui/term/picture.h"
 #include "ui/widget/text.h"
 #include "ui/term/theme.h"
 

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "ui/term/picture.h"
+#include "tests/screens/picture.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /*
  * The screen as an SVG picture, for the README and for looking at themes.
  */
-#ifndef OPSDECK_UI_TERM_PICTURE_H
-#define OPSDECK_UI_TERM_PICTURE_H
+#ifndef OPSDECK_TESTS_SCREENS_PICTURE_H
+#define OPSDECK_TESTS_SCREENS_PICTURE_H
 
 struct buf;
 struct canvas;
