@@ -60,6 +60,17 @@ include $(top_srcdir)/tests/lint/local.mk
 include $(top_srcdir)/tests/fuzz/local.mk
 include $(top_srcdir)/tests/bench/local.mk
 
+# Every .sh file below src/ becomes a C string, for #include "FOLDER/NAME.sh.inc". Comment lines and
+# indentation are left out, except below a line "# embed: verbatim".
+EMBEDDED_SH := $(shell cd $(srcdir) && find src -name '*.sh')
+src/%.sh.inc: src/%.sh
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e '/^[[:blank:]]*# shellcheck /d' \
+		-e '/^# embed: verbatim$$/,$$!{s/^[[:blank:]]*//;/^#/d;/^$$/d;}' -e '/^# embed: /d' \
+		-e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
+$(libcore_a_OBJECTS): | $(EMBEDDED_SH:=.inc)
+CLEANFILES += $(EMBEDDED_SH:=.inc)
+EXTRA_DIST += $(EMBEDDED_SH)
+
 tmpfilesdir = $(prefix)/lib/tmpfiles.d
 dist_tmpfiles_DATA = data/opsdeck.conf
 bashcompletiondir = $(datadir)/bash-completion/completions

@@ -124,6 +124,13 @@ void shell_quote(struct buf *out, const char *text)
 	buf_addc(out, '\'');
 }
 
+void shell_assign(struct buf *out, const char *name, const char *value)
+{
+	buf_addf(out, "%s=", name);
+	shell_quote(out, value);
+	buf_addc(out, '\n');
+}
+
 void shell_quote_argv(struct buf *out, const struct strs *argv)
 {
 	for (size_t i = 0; i < argv->n; i++) {

@@ -33,6 +33,8 @@ char *strs_join(const struct strs *s, const char *sep);
 /* Append text as one word for a POSIX shell, quoted if it has to be. */
 void shell_quote(struct buf *out, const char *text);
 void shell_quote_argv(struct buf *out, const struct strs *argv);
+/* Append a line that sets a shell variable. This is how an embedded .sh file gets its values. */
+void shell_assign(struct buf *out, const char *name, const char *value);
 
 bool str_eq(const char *a, const char *b); /* both may be NULL */
 bool str_starts(const char *s, const char *prefix);

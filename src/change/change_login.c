@@ -19,17 +19,9 @@
 #define REFUSED_PAUSE_MS 10000
 #define OUTPUT_MAX ((size_t)64 << 10)
 
-/* Print systemd's state, and the age of process 1 in seconds. A container's /proc/uptime may be its
- * host's, so the age comes from start times: field 22 of proc_pid_stat(5), in 1/100 s. Also say if
- * systemd-logind will shut the host down within ten minutes. */
 static const char script[] =
-	"started() { set -- $(cat /proc/$1/stat 2>/dev/null); echo \"${22:-0}\"; }\n"
-	"echo \"system-state=$(systemctl is-system-running 2>/dev/null)\"\n"
-	"f=/run/systemd/shutdown/scheduled\n"
-	"at=$(sed -n 's/^USEC=\\([0-9]*\\)[0-9]\\{6\\}$/\\1/p' $f 2>/dev/null)\n"
-	"[ -n \"$at\" ] && [ $((at - $(date +%s))) -le 600 ] && ! grep -q ^MODE=dry- $f &&\n"
-	"  echo shutdown=scheduled\n"
-	"echo \"system-age=$((($(started self) - $(started 1)) / 100))\"\n";
+#include "change/change_login.sh.inc"
+	;
 
 struct login_run {
 	struct login_spec spec;

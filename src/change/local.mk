@@ -71,10 +71,3 @@ libcore_a_SOURCES += \
 	src/change/upgrade_text.c \
 	src/change/waves.c \
 	src/change/waves.h
-
-# Without comments and indentation, one C string for each line.
-src/change/upgrade.inc: src/change/upgrade.sh
-	$(AM_V_GEN)$(MKDIR_P) src/change && sed -e 's/^[[:blank:]]*//' -e '/^#/d' -e '/^$$/d' -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $(srcdir)/src/change/upgrade.sh >$@.tmp && mv $@.tmp $@
-src/change/upgrade.$(OBJEXT): src/change/upgrade.inc
-CLEANFILES += src/change/upgrade.inc
-EXTRA_DIST += src/change/upgrade.sh

@@ -54,13 +54,14 @@ bool target_readable_by(const struct target *t, long uid)
 
 void target_enter_script(struct buf *script, const char *path)
 {
+	static const char enter[] =
+#include "change/targets_enter.sh.inc"
+		;
 	CLEANUP_FREE char *dir = path_dir(path);
 
-	buf_adds(script, "cd -P -- ");
-	shell_quote(script, dir);
-	buf_adds(script, " && [ \"$(pwd -P)\" = ");
-	shell_quote(script, dir);
-	buf_addf(script, " ] || { echo '" ENTER_REFUSAL "' >&2; exit %d; }; ", ENTER_STATUS);
+	shell_assign(script, "folder", dir);
+	shell_assign(script, "refusal", ENTER_REFUSAL);
+	buf_addf(script, "refusal_status=%d\n%s", ENTER_STATUS, enter);
 }
 
 /* True if opsdeck may only remove the path, as any file of its folder. */

@@ -20,13 +20,12 @@
 static void add_script(struct buf *script, const struct step *s, enum package_act act,
 	const struct host *sudo, unsigned flags, const char *function, const struct strs *args)
 {
-	static const char *const lines[] = {
-#include "change/upgrade.inc"
-	};
+	static const char functions[] =
+#include "change/upgrade.sh.inc"
+		;
 	struct strs argv = {0};
 
-	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
-		buf_adds(script, lines[i]);
+	buf_adds(script, functions);
 	package_argv(&argv, s->argv.v[0], act);
 	buf_adds(script, "privileged() ( set +f; "); /* the gate uses a glob */
 	if (sudo)

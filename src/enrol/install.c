@@ -12,53 +12,23 @@
 #include "setup/accounts.h"
 
 #define SSH_CONFIG "/etc/opsdeck/ssh_config"
-
-/* Add the line $2 for the key $1. An existing line is replaced only if opsdeck wrote it and it
- * lacks a permission. The file is rewritten in place, because on Proxmox it is a link; appending
- * first stops at a full disk before the other keys are at risk. */
-#define ADD_KEY                                                                                    \
-	"umask 077; f=$HOME/.ssh/authorized_keys\n"                                                \
-	"[ ! -w /etc/dropbear/authorized_keys ] || f=/etc/dropbear/authorized_keys\n"              \
-	"grep -qsxF \"$2\" \"$f\" && exit\n"                                                       \
-	"if grep -qsxF \"restrict $1\" \"$f\"; then\n"                                             \
-	"\trest=$(grep -vxF \"restrict $1\" \"$f\")\n"                                             \
-	"\tprintf \"\\n%s\\n\" \"$2\" >>\"$f\" || exit\n"                                          \
-	"\tprintf \"%s\\n\" \"$rest\" \"$2\" >\"$f\"\n"                                            \
-	"elif ! grep -qsF \"$1\" \"$f\"; then\n"                                                   \
-	"\tmkdir -p \"${f%/*}\" && printf \"\\n%s\\n\" \"$2\" >>\"$f\"\n"                          \
-	"fi"
-
-/* let_in LOGIN KEY LINE. Root does not write into another account's home, where a link could lead
- * anywhere. The password "*" matches nothing, but unlike "!" lets sshd accept keys without PAM. */
-static const char let_in[] =
-	"PATH=/usr/sbin:/usr/bin:/sbin:/bin\n"
-	"add_key='" ADD_KEY "'\n"
-	"let_in() {\n"
-	"\tid \"$1\" >/dev/null 2>&1 || useradd -r -m -U -s /bin/sh -p '*' \"$1\" || exit\n"
-	"\tif [ \"$(id -u)\" = \"$(id -u \"$1\")\" ]; then sh -c \"$add_key\" sh \"$2\" \"$3\"\n"
-	"\telse su -s /bin/sh -c \"$add_key\" \"$1\" sh \"$2\" \"$3\"; fi || exit\n"
-	"}\n";
-
-/* put_host NAME LINES: replace the block of one host, and keep the rest of the file. */
-static const char put_host[] =
-	"put_host() {\n"
-	"\tf=" SSH_CONFIG " from=\"# enrol: $1\" to=\"# end of $1\"\n"
-	"\t(umask 027 && touch $f && printf '%s\\nHost %s\\n%sMatch all\\n%s\\n' \"$from\" \"$1\" "
-	"\"$2\" \"$to\" >$f.new) &&\n"
-	"\tawk -v a=\"$from\" -v z=\"$to\" '$0 == a, $0 == z { next } 1' $f >>$f.new &&\n"
-	"\tchown " SETUP_SERVER " $f.new && chmod 400 $f.new && mv $f.new $f || exit\n"
-	"}\n";
-
 #define HAS_ALL "<opsdeck:all>"
 
-/* has_all LOGIN. Root asks, because the login's own question could be logged as a failure, and only
- * if root has a rule itself. The last rule wins, so no other may follow. */
+static const char add_key_script[] =
+#include "enrol/add_key.sh.inc"
+	;
+
+static const char let_in[] =
+#include "enrol/let_in.sh.inc"
+	;
+
+static const char put_host[] =
+#include "enrol/put_host.sh.inc"
+	;
+
 static const char has_all[] =
-	"has_all() {\n"
-	"\tgrep -Eqs '^root[[:space:]]+ALL *= *[(]ALL[^)]*[)][[:space:]]*ALL$' /etc/sudoers &&\n"
-	"\tLC_ALL=C sudo -n -l -U \"$1\" 2>/dev/null | grep . | tail -n 1 |\n"
-	"\tgrep -Eqx ' *[(](ALL|root)( : [A-Za-z]+)?[)] NOPASSWD: ALL'\n"
-	"}\n";
+#include "enrol/has_all.sh.inc"
+	;
 
 /* What is done for one host. */
 struct job {
@@ -112,8 +82,10 @@ static void add_key(
 			      : "restrict,port-forwarding";
 	line = xasprintf("%s %s", options, key);
 	buf_addf(&j->keys, "%s%s: %s\n", login, own ? " (your login)" : "", line);
-	if (!j->there.len)
+	if (!j->there.len) {
+		shell_assign(&j->there, "add_key", add_key_script);
 		buf_adds(&j->there, let_in);
+	}
 	add_call(&j->there, (const char *const[]){"let_in", login, key, line, NULL});
 }
 
@@ -147,8 +119,8 @@ static int job_init(
 		own_ssh_extras(&j->ssh_config, en->ssh, h->machine);
 	if (j->ssh_config.len) {
 		buf_adds(&j->here, put_host);
-		add_call(&j->here,
-			(const char *const[]){"put_host", h->name, buf_str(&j->ssh_config), NULL});
+		add_call(&j->here, (const char *const[]){"put_host", SSH_CONFIG, SETUP_SERVER,
+					   h->name, buf_str(&j->ssh_config), NULL});
 	}
 	if (!host_uses_sudo(h->host))
 		return 0;

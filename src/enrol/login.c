@@ -202,13 +202,15 @@ static int settle_keys(struct enrol *en, size_t depth, struct err *e)
 static void login_command(
 	struct strs *argv, struct buf *input, const struct enrol_host *h, enum own_ssh_mode mode)
 {
-	CLEANUP_FREE char *script =
-		xasprintf("command -v sudo >/dev/null && echo opsdeck:sudo\n"
-			  "{ id %s && id %s; } >/dev/null 2>&1 && echo opsdeck:accounts\n"
-			  "echo opsdeck:in",
-			h->host->user[IDENTITY_LOOK], h->host->user[IDENTITY_APPLY]);
+	static const char probe[] =
+#include "enrol/login.sh.inc"
+		;
+	CLEANUP(buf_finish) struct buf script = {0};
 
-	own_ssh_command(argv, input, h->machine, mode, script);
+	shell_assign(&script, "look", h->host->user[IDENTITY_LOOK]);
+	shell_assign(&script, "apply", h->host->user[IDENTITY_APPLY]);
+	buf_adds(&script, probe);
+	own_ssh_command(argv, input, h->machine, mode, buf_str(&script));
 }
 
 static void take_login(struct enrol_host *h, const struct child_result *r)

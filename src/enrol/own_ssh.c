@@ -45,9 +45,9 @@ struct own_ssh {
 static int make_folder(struct own_ssh *s, struct err *e)
 {
 	static const char script[] =
-		"read -r _; for s in \"$0\"/*.sock; do "
-		"ssh -F /dev/null -O exit -S \"$s\" x; done 2>/dev/null; rm -rf \"$0\"";
-	const char *const argv[] = {"/bin/sh", "-c", script, s->dir, NULL};
+#include "enrol/own_ssh_clean.sh.inc"
+		;
+	const char *const argv[] = {"/bin/sh", "-c", script, "sh", s->dir, NULL};
 	int output;
 
 	if (!mkdtemp(s->dir))

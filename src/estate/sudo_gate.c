@@ -16,66 +16,25 @@ static const char *const refusals[] = {"a password is required", "a terminal is 
 	"may not run sudo", "is not allowed to run sudo", "I'm afraid I can't do that",
 	"interactive authentication is required", NULL};
 
-/*
- * A login that was never enrolled, as with a handwritten `sudo: all`, notes a refusal in its home
- * folder.
- */
-static const char state[] =
-	"s_nl='\n' s_seen= s_me=$(id -un)\n"
-	"s_note=" SUDO_REFUSED "$s_me\n"
-	"[ -e \"$s_note\" ] || s_note=${HOME:-/nonexistent}/.opsdeck-sudo-refused\n";
-
-static const char need_mark[] = "[ \"${s_mark:=$(cat " SUDO_MARK " 2>/dev/null)}\" ] ||\n"
-				"{ s_no 'not enrolled, or set up by an older version'; return; }\n"
-				"case -$s_nl$s_mark in \"$s_id\"* | *\"$s_nl$s_me:$s_id\"*) ;;\n"
-				"*) s_no 'the installed lines lack this command'; return ;; esac\n";
-
-static const char need_no_refusal[] =
-	"for s_f in \"$s_note\" " SUDO_REFUSED "*; do [ ! -s \"$s_f\" ] || s_seen=y; done\n"
-	"[ \"$s_seen$s_finish\" != y0 ] || { s_no 'it has refused a command'; return; }\n";
-
-/* sudo treats a missing program as a failed attempt too. In a folder that is closed to the login,
- * assume that the program is there. */
-static const char need_program[] =
-	"s_f=$1\n"
-	"while [ ! -e \"$s_f\" ] && [ \"$s_f\" != \"${s_f%/*}\" ]; do s_f=${s_f%/*}; done\n"
-	"if [ \"$s_f\" != \"$1\" ] && [ -x \"$s_f/\" ] && [ ! -h \"$1\" ]; then\n"
-	"printf '%s: command not found\\n' \"$1\" >&2; return 127; fi\n";
-
-/* Only the first line counts, and only if it begins like one of sudo's: a tool's errors can quote
- * text that any user of the host has chosen. */
-static const char call[] =
-	"{ s_err=$($s_wrap sudo -n \"$@\" 2>&1 >&3 3>&-); s_rc=$?; } 3>&1\n"
-	"[ -z \"$s_err\" ] || printf '%s\\n' \"$s_err\" >&2\n"
-	"case $s_err in 'sudo: unable to resolve'*) s_err=${s_err#*\"$s_nl\"} ;; esac\n"
-	"case $s_rc$s_err in 1sudo:* | 1sudo-rs:* | '1Sorry, user '* | \"1$s_me is not \"*)\n"
-	"case ${s_err%%\"$s_nl\"*} in ";
-
-static const char note_refusal[] = ")\ns_seen=y; (echo refused >\"$s_note\") 2>/dev/null ;;\n"
-				   "esac ;; esac\n"
-				   "return $s_rc\n}\n";
+static const char functions[] =
+#include "estate/sudo_gate.sh.inc"
+	;
 
 void sudo_gate_define(struct buf *out, enum sudo_mode mode, const char *host)
 {
-	buf_addf(out,
-		"%ss_mark=\n"
-		"s_no() { echo \"" NOT_CALLED "$1: run \\`opsdeck enrol %s\\`\" >&2; return 1; }\n"
-		"as_root() {\n"
-		"s_id=$1 s_finish=$2 s_wrap=$3; shift 3\n"
-		"[ \"$s_me\" != root ] || { $s_wrap \"$@\"; return; }\n",
-		state, host ? host : "HOST");
-	if (mode == SUDO_NONE) {
-		buf_adds(out, "s_no 'enrolled without sudo'\n}\n");
-		return;
-	}
-	buf_adds(out, need_program);
-	if (mode == SUDO_LINES)
-		buf_adds(out, need_mark);
-	buf_adds(out, need_no_refusal);
-	buf_adds(out, call);
+	static const char *const modes[] = {
+		[SUDO_LINES] = "lines", [SUDO_ALL] = "all", [SUDO_NONE] = "none"};
+	CLEANUP(buf_finish) struct buf list = {0};
+
 	for (size_t i = 0; refusals[i]; i++)
-		buf_addf(out, "%s*\"%s\"*", i ? "|" : "", refusals[i]);
-	buf_adds(out, note_refusal);
+		buf_addf(&list, "%s%s", i ? "|" : "", refusals[i]);
+	shell_assign(out, "s_mode", modes[mode]);
+	shell_assign(out, "s_host", host ? host : "HOST");
+	shell_assign(out, "s_mark_file", SUDO_MARK);
+	shell_assign(out, "s_refused", SUDO_REFUSED);
+	shell_assign(out, "s_refusals", buf_str(&list));
+	shell_assign(out, "s_not_called", NOT_CALLED);
+	buf_adds(out, functions);
 }
 
 void sudo_gate_call(struct buf *out, const struct strs *argv, const char *wrapper, unsigned flags)

@@ -121,9 +121,9 @@ static char *ask_owner(const struct old *o, const char *script, const char *arg,
 /* Find the remote that repo_remote chooses, unless it is the server's own ops repo. */
 static int find_remote(struct old *o, const char *own, struct err *e)
 {
-	static const char script[] = "cd \"$1\"; branch=$(git branch --show-current)\n"
-				     "name=$(git config \"branch.$branch.remote\") || name=origin\n"
-				     "git remote get-url -- \"$name\" || true";
+	static const char script[] =
+#include "setup/find_remote.sh.inc"
+		;
 	CLEANUP_FREE char *url = ask_owner(o, script, o->repo, e);
 
 	if (!url)

@@ -58,43 +58,15 @@ struct frame {
 
 /* ---- writing ---- */
 
-/*
- * timeout(1) cannot end a process that is stuck in the kernel, nor one of root that ignores
- * SIGTERM. `hung SECONDS COMMAND [UID]` sets $h to such a process: its command line ends with
- * COMMAND, it has no terminal, and it is more than SECONDS older than this script. After a day it
- * no longer counts, since it may outlast its cause. Ages come from /proc/PID/stat, because
- * containers fake the uptime.
- */
+static const char prologue[] =
+#include "sweep/frame.sh.inc"
+	;
+
 static const char hung_function[] =
-	"h_all=$(${t:+$t 2} grep -as '' /proc/[0-9]*/cmdline 2>&1 | tr '\\0' ' '; echo .)\n"
-	"born() { read -r z <\"$1/stat\" && set -- ${z##*) } && h_tty=$5 h_at=${20} &&\n"
-	"case $h_tty$h_at in *[!0-9]*) false ;; esac; }\n"
-	"hung() {\n"
-	"case $h_all in *\"$2 \n\"*) ;; *) return 1 ;; esac\n"
-	"born /proc/$$ && h_now=$h_at &&\n"
-	"h=$(printf %s \"$h_all\" | grep -aF -e \"$2\" | while IFS= read -r z; do\n"
-	"case $z in /proc/*[:\\ ]\"$2 \") h=${z%%/cmdline:*} ;; *) continue ;; esac\n"
-	"born \"$h\" && z=$(((h_now - h_at) / 100)) &&\n"
-	"[ $((h_tty == 0 && z > $1 && z < 86400)) = 1 ] &&\n"
-	"grep -qw \"^Uid:.${3:-$(id -u)}\" \"$h/status\" && echo \"${h#/proc/}\" && break\n"
-	"done) && [ \"$h\" ]\n"
-	"} 2>/dev/null\n";
+#include "sweep/frame_hung.sh.inc"
+	;
 
-static void write_prologue(struct frame *f, const char *boundary)
-{
-	/* Shell start-up files may have changed these. */
-	buf_adds(&f->script,
-		"LC_ALL=C TZ=UTC PATH=/usr/sbin:/usr/bin:/sbin:/bin\n"
-		"export LC_ALL TZ PATH\n"
-		/* BusyBox's timeout may be missing, or may not know -k. */
-		"for t in 'timeout -k 2' timeout ''; do $t 60 true 2>/dev/null && break; done\n"
-		"w() { p=$1; [ ! -e \"$p\" ] && [ -e \"${p#/usr}\" ] && p=${p#/usr}; }\n"
-		"m() {\nu=\n{ read -r u z </proc/uptime; } 2>/dev/null\n");
-	buf_addf(&f->script, "printf '\\n%s %%s %%s\\n' \"$1\" \"$u\"\n", boundary);
-	buf_addf(&f->script, "printf '\\n%s %%s\\n' \"$1\" >&2\n}\nm s\n", boundary);
-}
-
-/* Set $p to the path. Systems without a merged /usr have /bin/cat where Debian has /usr/bin/cat. */
+/* Set $p to the path, or to where the program is without a merged /usr. */
 static void write_lookup(struct buf *s, const char *path)
 {
 	buf_adds(s, str_starts(path, "/usr/bin/") || str_starts(path, "/usr/sbin/") ? "w " : "p=");
@@ -174,7 +146,8 @@ struct frame *frame_new(const struct frame_command *commands, size_t n,
 	f->needle[0] = '\n';
 	memcpy(f->needle + 1, boundary, FRAME_BOUNDARY);
 	f->begin_uptime_ms = f->last_uptime_ms = -1;
-	write_prologue(f, boundary);
+	shell_assign(&f->script, "boundary", boundary);
+	buf_adds(&f->script, prologue);
 	for (size_t i = 0; i < n; i++) {
 		const struct frame_command *c = &commands[i];
 		struct result *r = &f->results[i];

@@ -79,10 +79,10 @@ static void fake_finish(struct fake *f)
 static void answer(struct fake *f, size_t i, const char *text, bool ended, enum err_code code)
 {
 	struct transport_result r = {.ended = ended, .started = true};
-	const char *boundary = strstr(f->runs[i].script, "printf '\\n");
+	const char *boundary = strstr(f->runs[i].script, "boundary=");
 
 	assert_non_null(boundary);
-	boundary += strlen("printf '\\n");
+	boundary += strlen("boundary=");
 	for (; *text; text++) {
 		if (text[0] == '%' && text[1] == 'B') {
 			buf_add(&r.out, boundary, 32);

@@ -1,0 +1,8 @@
+#!/bin/sh
+# Waits for the end of its input. Then ends the ssh masters whose sockets are in the folder $1, and
+# removes it.
+read -r _
+for socket in "${1:?}"/*.sock; do
+	ssh -F /dev/null -O exit -S "$socket" x
+done 2>/dev/null
+rm -rf "$1"
