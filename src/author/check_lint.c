@@ -355,28 +355,11 @@ static void lint_samples(struct lint *l)
 
 /* ---- one check, and all of them ---- */
 
-/* Only advice: the check works as it is. */
-static void lint_unused_keys(const struct lint *l)
-{
-	const struct doc *commands = doc_get(l->body, "commands");
-
-	for (const char *const *key = check_keys_unused; *key; key++) {
-		bool found = doc_get(l->body, *key);
-
-		for (size_t i = 0; i < doc_len(commands); i++)
-			found = found || doc_get(doc_value(commands, i), *key);
-		if (found)
-			fprintf(l->out, "%s: the key \"%s\" is no longer used: you can remove it\n",
-				l->check.name, *key);
-	}
-}
-
 static void lint_one(struct lint *l)
 {
 	if (!l->check.system)
 		fault(l, "it has no system: name what it watches");
 	lint_runbook(l);
-	lint_unused_keys(l);
 	if (l->check.builtin)
 		return;
 	lint_programs(l);

@@ -31,13 +31,12 @@ struct check_reader {
 const char *const check_keys_top[] = {"title", "about", "system", "source", "list", "applies",
 	"from", "every", "pane", "commands", "look", "facts", "rules", "ok", "items", "metrics",
 	"baseline", "valid_until", "fail_after", "recover_after", "verify", "runbook", "builtin",
-	"detect", "needs", "facts_as", "params", NULL};
+	"detect", "params", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
-	"exits", "optional", "timeout", "cap", "reads", NULL};
+	"exits", "optional", "timeout", "cap", NULL};
 const char *const check_keys_look[] = {
 	"argv", "sudo", "present", "each", "pick", "timeout", "cap", NULL};
-const char *const check_keys_unused[] = {"needs", "facts_as", "reads", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
 const char *const check_keys_baseline[] = {"kind", "from", "root", NULL};

@@ -34,8 +34,6 @@ extern const char *const check_keys_metric[];
 extern const char *const check_keys_baseline[];
 extern const char *const check_keys_detect[];
 extern const char *const check_keys_detect_param[];
-/* Keys from older versions: accepted and ignored. */
-extern const char *const check_keys_unused[];
 /* The keys of `read` for this kind. */
 const char *const *check_keys_read(enum read_kind k);
 

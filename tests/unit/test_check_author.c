@@ -192,38 +192,6 @@ static void each_fault_is_told(void **state)
 	}
 }
 
-static void unused_keys_are_no_fault(void **state)
-{
-	static const char advice[] =
-		"files: the key \"needs\" is no longer used: you can remove it\n"
-		"files: the key \"reads\" is no longer used: you can remove it\n"
-		"1 check: no fault\n";
-	struct buf old = {0}, new = {0};
-	const char *timeout;
-	struct world w;
-	char *path, *text;
-	struct err e;
-	int status;
-
-	(void)state;
-	begin(&w);
-	path = path_join(w.checks, "files/check.yml");
-	assert_int_equal(file_read(&old, path, 1 << 16, &e), 0);
-	timeout = strstr(buf_str(&old), "    timeout:");
-	assert_non_null(timeout);
-	buf_add(&new, old.data, (size_t)(timeout - old.data));
-	buf_addf(&new, "    reads: [cat*, {}]\n%sneeds: some\n", timeout);
-	put(w.checks, "files/check.yml", buf_str(&new));
-	text = lint(&w, &status);
-	assert_string_equal(text, advice);
-	assert_int_equal(status, 0);
-	free(text);
-	free(path);
-	buf_finish(&old);
-	buf_finish(&new);
-	end(&w);
-}
-
 static void sudo_that_only_lists_is_no_fault(void **state)
 {
 	static const char *const argv[] = {
@@ -307,7 +275,6 @@ int main(int argc, char **argv)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_new_check_passes_as_it_stands),
 		cmocka_unit_test(each_fault_is_told),
-		cmocka_unit_test(unused_keys_are_no_fault),
 		cmocka_unit_test(sudo_that_only_lists_is_no_fault),
 		cmocka_unit_test(sudo_lines_are_exact_for_each_host),
 		cmocka_unit_test(the_table_lists_every_check),

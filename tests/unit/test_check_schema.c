@@ -180,8 +180,6 @@ static void both_refuse_the_same(void **state)
 			true},
 		{HEAD "commands: {x: {argv: [/b], read: lines, exits: any}}\n" TAIL, true},
 		{HEAD "commands: {x: {argv: [/b], read: lines, timeout: 5}}\n" TAIL, true},
-		/* Ignored, whatever they hold. */
-		{HEAD "commands: {x: {argv: [/b], read: lines, reads: {}}}\nneeds: 1\n" TAIL, true},
 		{HEAD "commands: {x: {argv: [/b], read: tabel}}\n" TAIL, false},
 		{HEAD "commands: {x: {argv: [/b]}}\n" TAIL, false},
 		{HEAD "commands: {X: {argv: [/b], read: lines}}\n" TAIL, false},
