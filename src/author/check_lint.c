@@ -223,16 +223,14 @@ static void command_params(struct lint *l, struct strs *used, const struct check
 /* Add each name that follows `before` in the check, which is searched as JSON. */
 static void program_params(struct lint *l, struct strs *used, const char *before)
 {
-	for (const char *s = l->check.body; (s = strstr(s, before));) {
-		CLEANUP_FREE char *name = NULL;
+	const char *s = l->check.body;
+	char *name;
 
-		s += strlen(before);
-		name = xstrndup(s, strspn(s, "abcdefghijklmnopqrstuvwxyz0123456789_"));
+	while ((name = params_next_use(&s, before))) {
 		if (doc_get(doc_get(doc_get(l->body, "params"), name), "default") &&
-			str_starts(s + strlen(name), " //"))
+			str_starts(s, " //"))
 			fault(l, "the param %s has a default: remove the // after it", name);
-		if (*name && !params_is_builtin(name) && !str_starts(name, "opsdeck_"))
-			strs_add(used, name);
+		strs_take(used, name);
 	}
 }
 

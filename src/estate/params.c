@@ -275,30 +275,40 @@ static int undeclared(const struct doc *declared, const char *name, const char *
 	return -1;
 }
 
+char *params_next_use(const char **at, const char *before)
+{
+	while ((*at = strstr(*at, before))) {
+		CLEANUP_FREE char *name = NULL;
+
+		*at += strlen(before);
+		name = xstrndup(*at, strspn(*at, "abcdefghijklmnopqrstuvwxyz0123456789_"));
+		*at += strlen(name);
+		if (*name && !params_is_builtin(name) && !str_starts(name, "opsdeck_"))
+			return TAKE(name);
+	}
+	return NULL;
+}
+
 int params_check_uses(const char *text, const char *source, const char *json, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *declared = params_declared(json);
 	CLEANUP(strs_finish) struct strs lines = {0};
-	int rc = 0;
 
 	strs_split(&lines, text, '\n');
-	for (size_t i = 0; !rc && i < lines.n; i++) {
+	for (size_t i = 0; i < lines.n; i++) {
 		const char *s = lines.v[i];
 		char *comment = *s == '#' ? lines.v[i] : strstr(lines.v[i], " #");
 
 		if (comment)
 			*comment = '\0';
-		while (!rc && (s = strstr(s, "$params."))) {
-			CLEANUP_FREE char *name = NULL;
+		while (s) {
+			CLEANUP_FREE char *name = params_next_use(&s, "$params.");
 
-			s += strlen("$params.");
-			name = xstrndup(s, strspn(s, "abcdefghijklmnopqrstuvwxyz0123456789_"));
-			if (*name && !doc_get(declared, name) && !params_is_builtin(name) &&
-				!str_starts(name, "opsdeck_"))
-				rc = undeclared(declared, name, source, i + 1, e);
+			if (name && !doc_get(declared, name))
+				return undeclared(declared, name, source, i + 1, e);
 		}
 	}
-	return rc;
+	return 0;
 }
 
 /* ---- defaults ---- */

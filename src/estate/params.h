@@ -17,6 +17,11 @@ int params_read(const struct load *l, const struct doc *declared) WARN_UNUSED;
 /* Parse the `params` of a check or command; NULL gives NULL. Caller frees. */
 struct doc *params_declared(const char *json);
 
+/* Return the next name that follows `before`, such as "$params.", in a program's text, and move *at
+ * past it. Built-in names are skipped. The caller frees it. At the end, the result and *at are
+ * NULL. */
+char *params_next_use(const char **at, const char *before);
+
 /* ERR_INPUT with the line if the text of a check.yml reads a $params.NAME that `json` does not
  * declare. jq would give null for it, and a rule would never fire. */
 int params_check_uses(
