@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "author/check_folder.h"
+#include "author/check_sample.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
@@ -14,11 +16,10 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/yaml.h"
-#include "model/check.h"
 #include "estate/finding.h"
-#include "author/check_folder.h"
-#include "author/check_sample.h"
+#include "judge/compare_types.h"
 #include "judge/judge_worker.h"
+#include "model/check.h"
 
 struct tester {
 	FILE *out;

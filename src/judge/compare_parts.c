@@ -3,7 +3,6 @@
 #include "judge/compare_parts.h"
 
 #include "base/strs.h"
-#include "judge/compare.h"
 
 const struct compare_file *compare_ref(const struct compare_input *in, const char *path)
 {

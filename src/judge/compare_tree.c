@@ -16,7 +16,6 @@
 #include "estate/sudoers.h"
 #include "judge/compare_except.h"
 #include "judge/compare_live.h"
-#include "judge/judge.h"
 
 #define CONTEXT_LINES 5
 #define SUMMARY_FILES 3

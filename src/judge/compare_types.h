@@ -37,6 +37,10 @@ struct compare_file {
 	size_t len;
 };
 
+/* One such file is not in git, since it follows from fleet.yml and the checks: the sudoers file
+ * that opsdeck itself needs on the host now. */
+#define JUDGE_OWN_SUDOERS "sudoers.own"
+
 struct compare_input {
 	const char *name;	 /* name of the check */
 	const struct doc *check; /* check.yml */

@@ -256,7 +256,10 @@ static void judge_samples(struct judge *j, const struct judge_check *c,
 	struct judge_reading g;
 
 	redact_within(&redact, &estate, in->name, strlen(in->name));
-	judge_read(&g, c->body, r, &redact, in->params);
+	judge_read(&g, c->body,
+		&(struct judge_samples){
+			.check = r->check, .samples = r->samples, .sample_count = r->sample_count},
+		&redact, in->params);
 	in->redact = &redact;
 	in->reads = g.reads;
 	in->read_count = g.n;

@@ -25,10 +25,6 @@
 
 struct judge;
 
-/* One of them is not in git, since it follows from fleet.yml and the checks: the sudoers file that
- * opsdeck itself needs on the host now. */
-#define JUDGE_OWN_SUDOERS "sudoers.own"
-
 /* A file of the reference. The path is relative to refs/HOST/: "ports", "sudoers/MANIFEST",
  * "sudoers/etc/sudoers.d/luna", "sudoers.except.yml". */
 struct judge_file {

@@ -11,7 +11,7 @@
 #include "estate/check_argv.h"
 #include "codec/doc.h"
 
-static const struct sample *sample_of(const struct judge_request *r, const char *command)
+static const struct sample *sample_of(const struct judge_samples *r, const char *command)
 {
 	for (size_t i = 0; i < r->sample_count; i++)
 		if (str_eq(r->samples[i].check, r->check) && str_eq(r->samples[i].command, command))
@@ -112,7 +112,7 @@ static void read_no_items(struct judge_reading *g, const char *name, const struc
 	g->samples[g->n++] = NULL;
 }
 
-static void read_each(struct judge_reading *g, const struct judge_request *r, const char *name,
+static void read_each(struct judge_reading *g, const struct judge_samples *r, const char *name,
 	const struct doc *command, const struct redact *redact, const struct doc *params)
 {
 	const struct doc *list = doc_get(params, doc_get_str(command, "each", ""));
@@ -131,7 +131,7 @@ static void read_each(struct judge_reading *g, const struct judge_request *r, co
 		read_no_items(g, name, command, list);
 }
 
-void judge_read(struct judge_reading *g, const struct doc *body, const struct judge_request *r,
+void judge_read(struct judge_reading *g, const struct doc *body, const struct judge_samples *r,
 	const struct redact *redact, const struct doc *params)
 {
 	const struct doc *commands = doc_get(body, "commands");

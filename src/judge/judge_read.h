@@ -6,9 +6,16 @@
 
 #include "judge/compare_types.h"
 #include "judge/parse.h"
-#include "judge/judge.h"
+#include "model/sample.h"
 
 #define JUDGE_COMMANDS_MAX 32
+
+/* The samples of a request. Those of other checks are ignored. */
+struct judge_samples {
+	const char *check;
+	const struct sample *samples;
+	size_t sample_count;
+};
 
 struct judge_reading {
 	struct parsed *parsed;
@@ -18,8 +25,9 @@ struct judge_reading {
 };
 
 /* Parse the samples. `body` is check.yml. Files that a
- * running change keeps on the host (listed in `params`) are left out. */
-void judge_read(struct judge_reading *g, const struct doc *body, const struct judge_request *r,
+ * running change keeps on the host (listed in `params`) are left out. Cannot fail: a read says why
+ * it has no value. `g` borrows from the arguments; the caller finishes it. */
+void judge_read(struct judge_reading *g, const struct doc *body, const struct judge_samples *r,
 	const struct redact *redact, const struct doc *params);
 void judge_reading_finish(struct judge_reading *g);
 

@@ -6,24 +6,25 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/hash.h"
 #include "base/buf.h"
+#include "base/hash.h"
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "sweep/collect.h"
-#include "sweep/package_log.h"
-#include "estate/check_argv.h"
-#include "estate/intent.h"
-#include "estate/sudoers.h"
 #include "core/core.h"
 #include "core/refs.h"
 #include "core/roles.h"
+#include "estate/check_argv.h"
+#include "estate/intent.h"
+#include "estate/sudoers.h"
+#include "judge/compare_types.h"
 #include "judge/worker_pool.h"
 #include "store/read.h"
 #include "store/write.h"
+#include "sweep/collect.h"
+#include "sweep/package_log.h"
 
 #define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
 
