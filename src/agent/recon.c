@@ -294,27 +294,24 @@ static int add_context(struct buf *out, const struct recon *r, const struct find
 static int add_finding(
 	struct buf *out, const struct recon *r, const struct finding *f, struct err *e)
 {
-	struct doc *stored = recon_json(f->diff);
+	CLEANUP(doc_freep) struct doc *stored = recon_json(f->diff);
 	CLEANUP(buf_finish) struct buf evidence = {0};
-	struct diff *d = NULL;
-	int rc = stored ? diff_from_doc(&d, stored, e) : 0;
+	CLEANUP(diff_freep) struct diff *d = NULL;
 
-	doc_free(stored);
-	if (rc)
+	if (stored && diff_from_doc(&d, stored, e))
 		return -1;
 	add_head(out, f, r->now_ms);
 	add_items(&evidence, f);
-	if (d)
-		rc = add_diff(&evidence, r, d, e);
+	if (d && add_diff(&evidence, r, d, e))
+		return -1;
 	if (evidence.len <= EVIDENCE_SHORT) {
 		buf_adds(out, buf_str(&evidence));
 		buf_reset(&evidence);
 	}
-	if (rc == 0)
-		rc = add_context(out, r, f, d, e);
+	if (add_context(out, r, f, d, e))
+		return -1;
 	buf_adds(out, buf_str(&evidence));
-	diff_free(d);
-	return rc;
+	return 0;
 }
 
 int recon_write(struct buf *out, const struct recon *r, struct err *e)

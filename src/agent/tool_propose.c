@@ -175,9 +175,8 @@ static bool is_pending(const struct proposal_row *row)
 
 static int add_one(struct call *c, const char *id, struct err *e)
 {
-	struct proposal_row row = {0};
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	CLEANUP(doc_freep) struct doc *view = NULL;
-	int rc;
 
 	if (call_open_store(c, e) || reader_proposal(c->reader, id, &row, e))
 		return -1;
@@ -188,12 +187,10 @@ static int add_one(struct call *c, const char *id, struct err *e)
 	if (row.p.state == PROPOSAL_PROPOSED)
 		marks_own(&c->out, "not decided yet; it expires %s",
 			recon_time(row.p.expires_ms).text);
-	rc = add_step_runs(c, id, e);
+	if (add_step_runs(c, id, e))
+		return -1;
 	view = doc_get_bool(c->args, "view", false) ? recon_json(row.view) : NULL;
-	if (rc == 0 && view)
-		rc = add_view(&c->out, view, e);
-	proposal_row_finish(&row);
-	return rc;
+	return view ? add_view(&c->out, view, e) : 0;
 }
 
 static int add_list(struct call *c, struct err *e)

@@ -38,17 +38,16 @@ static void selection_finish(struct selection *s)
 
 static int list_all(struct strs *paths, struct reader *r, struct err *e)
 {
-	int rc = 0;
-
-	for (const struct source *s = sources; rc == 0 && s < sources + SOURCE_COUNT; s++) {
+	for (const struct source *s = sources; s < sources + SOURCE_COUNT; s++) {
 		CLEANUP(strs_finish) struct strs names = {0};
 
-		rc = reader_docs(r, s->kind, &names, e);
+		if (reader_docs(r, s->kind, &names, e))
+			return -1;
 		for (size_t i = 0; i < names.n; i++)
 			strs_addf(paths, "%s%s%s", s->prefix, names.v[i], s->suffix);
 	}
 	strs_sort(paths);
-	return rc;
+	return 0;
 }
 
 /* The caller finishes *out, also after a failure. */
@@ -57,23 +56,23 @@ static int select_files(struct selection *out, struct call *c, struct err *e)
 	const char *path = call_text(c, "path");
 	size_t n = path && !str_eq(path, ".") ? strlen(path) - str_ends(path, "/") : 0;
 	CLEANUP(strs_finish) struct strs all = {0};
-	int rc;
 
 	*out = (struct selection){.prefix_len = n};
 	if (call_open_store(c, e) || recon_fleet(&out->fleet, c->reader, e))
 		return -1;
-	rc = list_all(&all, c->reader, e);
+	if (list_all(&all, c->reader, e))
+		return -1;
 	for (size_t i = 0; i < all.n; i++)
 		if ((!n || (strncmp(all.v[i], path, n) == 0 && strchr("/", all.v[i][n]))) &&
 			!(i && str_eq(all.v[i], all.v[i - 1])))
 			strs_add(&out->paths, all.v[i]);
-	if (rc == 0 && !out->paths.n)
+	if (!out->paths.n)
 		return err_set(e, ERR_MISSING,
 			"there is no %.200s to read in the ops repo: read without a path lists "
 			"what "
 			"there is; the reference of a host's file is refs/HOST/CHECK/PATH",
 			n ? path : "file");
-	return rc;
+	return 0;
 }
 
 static int read_file(
@@ -132,13 +131,17 @@ static int run_read(struct call *c, struct err *e)
 {
 	CLEANUP(selection_finish) struct selection s = {0};
 	CLEANUP_FREE char *text = NULL;
-	int rc = select_files(&s, c, e);
 
-	if (rc == 0 && strlen(s.paths.v[0]) > s.prefix_len)
+	if (select_files(&s, c, e))
+		return -1;
+	if (strlen(s.paths.v[0]) > s.prefix_len) {
 		add_folder(&c->out, &s);
-	else if (rc == 0 && (rc = read_file(&text, c, s.fleet, s.paths.v[0], e)) == 0)
-		add_text(&c->out, s.paths.v[0], "", text);
-	return rc;
+		return 0;
+	}
+	if (read_file(&text, c, s.fleet, s.paths.v[0], e))
+		return -1;
+	add_text(&c->out, s.paths.v[0], "", text);
+	return 0;
 }
 
 const struct agent_tool tool_read = {
@@ -177,24 +180,24 @@ static int run_grep(struct call *c, struct err *e)
 {
 	CLEANUP(selection_finish) struct selection s = {0};
 	size_t matches = 0;
-	int rc;
 
 	if (strlen(call_text(c, "text")) > GREP_TEXT_MAX)
 		return err_set(e, ERR_INPUT, "text can have at most %d bytes", GREP_TEXT_MAX);
-	rc = select_files(&s, c, e);
-	for (size_t i = 0; rc == 0 && i < s.paths.n && matches < MATCHES_MAX; i++) {
+	if (select_files(&s, c, e))
+		return -1;
+	for (size_t i = 0; i < s.paths.n && matches < MATCHES_MAX; i++) {
 		CLEANUP_FREE char *text = NULL;
 
 		if (read_file(&text, c, s.fleet, s.paths.v[i], e) == 0)
 			grep_file(c, s.paths.v[i], text, &matches);
 		else if (e->code != ERR_REFUSED)
-			rc = -1;
+			return -1;
 	}
 	if (!matches)
 		marks_own(&c->out, "no line of %zu files contains this literal text", s.paths.n);
 	if (matches == MATCHES_MAX)
 		marks_own(&c->out, "stopped after %d matches: narrow the path", MATCHES_MAX);
-	return rc;
+	return 0;
 }
 
 const struct agent_tool tool_grep = {

@@ -21,14 +21,11 @@ int check_folder_read(struct check *out, const char *dir, const char *name, stru
 {
 	CLEANUP_FREE char *folder = path_join(dir, name), *path = path_join(folder, "check.yml");
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc;
 
 	*out = (struct check){0};
-	rc = file_read(&text, path, FILE_MAX, e);
-	if (!rc)
-		rc = check_read(
-			out, name, buf_str(&text), text.len, path, read_file_beside, folder, e);
-	return rc;
+	if (file_read(&text, path, FILE_MAX, e))
+		return -1;
+	return check_read(out, name, buf_str(&text), text.len, path, read_file_beside, folder, e);
 }
 
 static bool is_check(const char *dir, const char *name)
@@ -58,9 +55,8 @@ int check_folder_names(struct strs *out, const char *dir, const struct strs *nam
 int check_folder_yaml(struct doc **out, const char *path, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc = file_read(&text, path, FILE_MAX, e);
 
-	if (!rc)
-		rc = yaml_read(out, buf_str(&text), text.len, path, e);
-	return rc;
+	if (file_read(&text, path, FILE_MAX, e))
+		return -1;
+	return yaml_read(out, buf_str(&text), text.len, path, e);
 }

@@ -38,15 +38,15 @@ static const char *fill_in(struct buf *out, const char *text, const char *name)
 static int put(struct strs *made, const char *path, const struct buf *text, struct err *e)
 {
 	CLEANUP_FREE char *folder = path_dir(path);
-	int rc = dir_make(folder, 0755, e);
 
-	if (!rc && file_exists(path))
-		rc = err_set(e, ERR_CONFLICT, "%s is there already", path);
-	if (!rc)
-		rc = file_write(path, text->data, text->len, 0644, e);
-	if (!rc)
-		strs_add(made, path);
-	return rc;
+	if (dir_make(folder, 0755, e))
+		return -1;
+	if (file_exists(path))
+		return err_set(e, ERR_CONFLICT, "%s is there already", path);
+	if (file_write(path, text->data, text->len, 0644, e))
+		return -1;
+	strs_add(made, path);
+	return 0;
 }
 
 int check_skeleton(
@@ -54,14 +54,13 @@ int check_skeleton(
 {
 	CLEANUP_FREE char *folder = path_join(dir, name);
 	const char *at = skeleton;
-	int rc = 0;
 
 	if (!name_is_valid(name))
-		rc = err_set(e, ERR_INPUT,
+		return err_set(e, ERR_INPUT,
 			"\"%.64s\" cannot be a check's name: use a-z, 0-9, '.', '_' and '-'", name);
-	else if (file_exists(folder))
-		rc = err_set(e, ERR_CONFLICT, "%s is there already", folder);
-	while (!rc && *at) {
+	if (file_exists(folder))
+		return err_set(e, ERR_CONFLICT, "%s is there already", folder);
+	while (*at) {
 		const char *end = strchr(at, '\n'), *file = at + strlen(FILE_MARK);
 		CLEANUP_FREE char *base = xstrndup(file, (size_t)(end - file));
 		CLEANUP_FREE char *path = str_eq(base, "runbook")
@@ -70,7 +69,8 @@ int check_skeleton(
 		CLEANUP(buf_finish) struct buf text = {0};
 
 		at = fill_in(&text, end + 1, name);
-		rc = put(made, path, &text, e);
+		if (put(made, path, &text, e))
+			return -1;
 	}
-	return rc;
+	return 0;
 }

@@ -166,15 +166,17 @@ static int read_checks(
 	struct check **out, size_t *n, const struct strs *names, const char *dir, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs all = {0};
-	int rc = check_folder_names(&all, dir, names, e);
 
 	*n = 0;
+	if (check_folder_names(&all, dir, names, e))
+		return -1;
 	*out = xcalloc(all.n + 1, sizeof **out);
-	for (size_t i = 0; !rc && i < all.n; i++) {
-		rc = check_folder_read(&(*out)[*n], dir, all.v[i], e);
-		*n += !rc;
+	for (size_t i = 0; i < all.n; i++) {
+		if (check_folder_read(&(*out)[*n], dir, all.v[i], e))
+			return -1;
+		++*n;
 	}
-	return rc;
+	return 0;
 }
 
 int check_table(

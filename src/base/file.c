@@ -23,22 +23,19 @@ static int read_all(struct buf *out, int fd, const char *path, size_t max, struc
 	CLEANUP_FREE char *chunk = xmalloc(READ_CHUNK);
 	size_t total = 0;
 	ssize_t got;
-	int rc = 0;
 
-	while (!rc && (got = read(fd, chunk, READ_CHUNK)) != 0) {
+	while ((got = read(fd, chunk, READ_CHUNK)) != 0) {
 		if (got < 0 && errno == EINTR)
 			continue;
-		if (got < 0) {
-			rc = err_sys(e, errno, "cannot read %s", path);
-			break;
-		}
+		if (got < 0)
+			return err_sys(e, errno, "cannot read %s", path);
 		total += (size_t)got;
 		if (total <= max)
 			buf_add(out, chunk, (size_t)got);
 		if (total > max || out->overflow)
-			rc = err_set(e, ERR_LIMIT, "%s is larger than %zu bytes", path, max);
+			return err_set(e, ERR_LIMIT, "%s is larger than %zu bytes", path, max);
 	}
-	return rc;
+	return 0;
 }
 
 int file_read_stdin(struct buf *out, size_t max, struct err *e)
@@ -115,18 +112,17 @@ int file_write(const char *path, const void *p, size_t n, mode_t mode, struct er
 	CLEANUP_FREE char *dir = path_dir(path);
 	char random[17];
 	CLEANUP_FREE char *temp = NULL;
-	int rc;
 
 	random_hex(random, 8);
 	temp = xasprintf("%s/.%s.tmp", dir, random);
-	rc = write_new(temp, p, n, mode, e);
-	if (!rc && rename(temp, path)) {
-		rc = err_sys(e, errno, "cannot replace %s", path);
+	if (write_new(temp, p, n, mode, e))
+		return -1;
+	if (rename(temp, path)) {
+		err_sys(e, errno, "cannot replace %s", path);
 		unlink(temp);
+		return -1;
 	}
-	if (!rc)
-		rc = sync_dir(dir, e);
-	return rc;
+	return sync_dir(dir, e);
 }
 
 bool file_exists(const char *path)
@@ -158,18 +154,16 @@ static int make_one(const char *path, mode_t mode, struct err *e)
 int dir_make(const char *path, mode_t mode, struct err *e)
 {
 	CLEANUP_FREE char *copy = xstrdup(path);
-	int rc = 0;
 
-	for (char *at = copy; !rc && *at; at++) {
+	for (char *at = copy; *at; at++) {
 		if (*at != '/' || at == copy)
 			continue;
 		*at = '\0';
-		rc = make_one(copy, mode, e);
+		if (make_one(copy, mode, e))
+			return -1;
 		*at = '/';
 	}
-	if (!rc)
-		rc = make_one(copy, mode, e);
-	return rc;
+	return make_one(copy, mode, e);
 }
 
 static int remove_one(const char *path, const struct stat *st, int type, struct FTW *at)

@@ -109,15 +109,14 @@ static void join_lines(struct buf *out, const char *s, size_t n)
 static int scan_joined(const struct search *c, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf joined = {0};
-	int rc = 0;
 
 	join_lines(&joined, s, n);
-	for (size_t i = 0; !rc && i < joined.len; i++)
+	for (size_t i = 0; i < joined.len; i++)
 		if ((!i || (!isalnum((unsigned char)joined.data[i - 1]) &&
 				   !strchr("_-.", joined.data[i - 1]))) &&
 			redact_vendor_token(joined.data + i, joined.len - i))
-			rc = refuse(c, line_of(joined.data, i), "a token split over lines");
-	return rc;
+			return refuse(c, line_of(joined.data, i), "a token split over lines");
+	return 0;
 }
 
 /* ---- base64 ---- */
@@ -254,9 +253,8 @@ static bool has_word(const char *s, size_t n, const char *const *words)
 static int scan_words(const struct search *c, const char *s, size_t from, size_t to)
 {
 	size_t i = from;
-	int rc = 0;
 
-	while (!rc && i < to) {
+	while (i < to) {
 		size_t start = i;
 
 		while (i < to && is_base64(s[i]))
@@ -266,13 +264,13 @@ static int scan_words(const struct search *c, const char *s, size_t from, size_t
 			if (c->hidden)
 				memset(c->hidden + start, 1, i - start);
 			else
-				rc = refuse(c, line_of(s, start),
+				return refuse(c, line_of(s, start),
 					"a random word near a word like key or secret");
 		}
 		if (i == start)
 			i++;
 	}
-	return rc;
+	return 0;
 }
 
 static bool is_base64_line(const char *s, size_t n)
@@ -296,9 +294,8 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 	static const char *const public[] = {"public", "pubkey", "fingerprint", NULL};
 	bool near_before = false, near;
 	size_t from = 0, to;
-	int rc = 0;
 
-	while (!rc && from < n) {
+	while (from < n) {
 		const char *nl = memchr(s + from, '\n', n - from);
 
 		to = nl ? (size_t)(nl - s) : n;
@@ -307,32 +304,27 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 		       !is_base64_line(s + from, to - from);
 		if ((near || near_before) && has_word(s + from, to - from, public))
 			near = near_before = false;
-		if (near || near_before)
-			rc = scan_words(c, s, from, to);
+		if ((near || near_before) && scan_words(c, s, from, to))
+			return -1;
 		/* A token is the secret that its line names. Lines of a reference are hidden one by
 		 * one. */
 		near_before = near && (c->hidden || !secret_has_placeholder(s + from, to - from));
 		from = to + 1;
 	}
-	return rc;
+	return 0;
 }
 
 static int scan_text(const struct search *c)
 {
 	CLEANUP(buf_finish) struct buf clean = {0};
 	const char *s;
-	int rc;
 
 	remove_allowed(&clean, c->text, c->len);
 	s = buf_str(&clean);
-	rc = scan_plain(c, s, clean.len);
-	if (!rc)
-		rc = scan_joined(c, s, clean.len);
-	if (!rc)
-		rc = scan_random(c, s, clean.len);
-	if (!rc)
-		rc = scan_base64(c, s, clean.len);
-	return rc;
+	if (scan_plain(c, s, clean.len) || scan_joined(c, s, clean.len) ||
+		scan_random(c, s, clean.len))
+		return -1;
+	return scan_base64(c, s, clean.len);
 }
 
 int secret_scan(const char *where, const char *s, size_t n, struct err *e)

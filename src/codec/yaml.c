@@ -345,7 +345,7 @@ static int read_value(struct reader *r, struct doc **out, int depth)
 	const yaml_mark_t at = r->event.start_mark;
 	const char *anchor, *tag;
 	CLEANUP_FREE char *name = NULL;
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *value = NULL;
 
 	*out = NULL;
 	if (refuse_extras(r))
@@ -359,48 +359,49 @@ static int read_value(struct reader *r, struct doc **out, int depth)
 	get_extras(&r->event, &anchor, &tag);
 	name = xstrdup(anchor); /* the next event frees the anchor */
 	if (type == YAML_SCALAR_EVENT) {
-		*out = read_scalar(r);
+		value = read_scalar(r);
 	} else if (type == YAML_SEQUENCE_START_EVENT) {
-		*out = doc_new_list();
-		rc = read_list(r, *out, depth + 1);
+		value = doc_new_list();
+		if (read_list(r, value, depth + 1))
+			return -1;
 	} else {
-		*out = doc_new_map();
-		rc = read_map(r, *out, depth + 1);
+		value = doc_new_map();
+		if (read_map(r, value, depth + 1))
+			return -1;
 	}
-	doc_set_position(*out, (int)at.line + 1, (int)at.column + 1);
-	if (!rc)
-		rc = keep_anchor(r, name, *out);
-	if (rc) {
-		doc_free(*out);
-		*out = NULL;
-	}
-	return rc;
+	doc_set_position(value, (int)at.line + 1, (int)at.column + 1);
+	if (keep_anchor(r, name, value))
+		return -1;
+	*out = TAKE(value);
+	return 0;
 }
 
 /* All documents: one as it is, several as a list, none as null. */
 static int read_stream(struct reader *r, struct doc **out)
 {
 	CLEANUP(doc_freep) struct doc *all = doc_new_list();
-	int rc = next(r) || next(r) ? -1 : 0; /* STREAM-START, then DOCUMENT-START or STREAM-END */
 
-	while (!rc && r->event.type != YAML_STREAM_END_EVENT) {
-		struct doc *one = NULL;
+	if (next(r) || next(r)) /* STREAM-START, then DOCUMENT-START or STREAM-END */
+		return -1;
+	while (r->event.type != YAML_STREAM_END_EVENT) {
+		struct doc *one;
 
 		if (doc_len(all) && !r->foreign)
-			rc = here_err(
+			return here_err(
 				r, "a second document begins here: a file must hold only one");
-		else /* DOCUMENT-END follows the value */
-			rc = next(r) || read_value(r, &one, 0) || next(r) || next(r) ? -1 : 0;
-		if (one)
-			doc_push(all, one);
+		if (next(r) || read_value(r, &one, 0))
+			return -1;
+		doc_push(all, one);
+		if (next(r) || next(r)) /* DOCUMENT-END, then as above */
+			return -1;
 	}
-	if (!rc && !doc_len(all)) {
-		*out = doc_new_null();
-		doc_set_position(*out, 1, 1);
-	} else if (!rc) {
+	if (doc_len(all)) {
 		*out = doc_share(doc_len(all) > 1 ? all : doc_at(all, 0));
+		return 0;
 	}
-	return rc;
+	*out = doc_new_null();
+	doc_set_position(*out, 1, 1);
+	return 0;
 }
 
 static int read_text(

@@ -104,30 +104,23 @@ static int read_script(
 		.ok = is_file_name,
 		.want = "the name of a file beside check.yml"};
 	struct load_text word = {.key = "argv", .max = 4096};
-	struct buf bytes = {.max = SCRIPT_MAX};
-	char *file = NULL;
-	int rc = -1;
+	CLEANUP(buf_finish) struct buf bytes = {.max = SCRIPT_MAX};
+	CLEANUP_FREE char *file = NULL;
 
 	if (load_text(&r->l, d, what, &script, &file) ||
 		load_texts(&r->l, d, what, &word, false, &cmd->argv))
-		goto out;
-	if (cmd->sudo) {
-		load_err(&r->l, doc_get(d, "sudo"), "%s: a bundled script runs without sudo only",
-			what);
-	} else if (!r->file || r->file(r->arg, file, &bytes, NULL)) {
-		load_err(&r->l, doc_get(d, "script"), "%s: there is no file %s", what, file);
-	} else if (bytes.overflow || !bytes.len || strlen(buf_str(&bytes)) != bytes.len) {
-		load_err(&r->l, doc_get(d, "script"), "%s: %s must be a text of 1 to %zu bytes",
-			what, file, SCRIPT_MAX);
-	} else {
-		buf_add(&r->hashed, bytes.data, bytes.len);
-		cmd->script = buf_take(&bytes);
-		rc = 0;
-	}
-out:
-	free(file);
-	buf_finish(&bytes);
-	return rc;
+		return -1;
+	if (cmd->sudo)
+		return load_err(&r->l, doc_get(d, "sudo"),
+			"%s: a bundled script runs without sudo only", what);
+	if (!r->file || r->file(r->arg, file, &bytes, NULL))
+		return load_err(&r->l, doc_get(d, "script"), "%s: there is no file %s", what, file);
+	if (bytes.overflow || !bytes.len || strlen(buf_str(&bytes)) != bytes.len)
+		return load_err(&r->l, doc_get(d, "script"),
+			"%s: %s must be a text of 1 to %zu bytes", what, file, SCRIPT_MAX);
+	buf_add(&r->hashed, bytes.data, bytes.len);
+	cmd->script = buf_take(&bytes);
+	return 0;
 }
 
 /* Read `read: KIND` or `read: {kind: KIND, OPTION: ...}`. */
@@ -276,11 +269,13 @@ static int read_metrics(const struct check_reader *r, const struct doc *top)
 	static const char *const units[] = {"bytes", "seconds", "ratio", "count", "celsius", NULL};
 	const struct doc *list;
 	CLEANUP(strs_finish) struct strs names = {0};
-	int rc = load_list(&r->l, top, "the check", "metrics", &list);
 
-	for (size_t i = 0; !rc && i < doc_len(list); i++) {
+	if (load_list(&r->l, top, "the check", "metrics", &list))
+		return -1;
+	for (size_t i = 0; i < doc_len(list); i++) {
 		const struct doc *d = doc_at(list, i);
-		char *text = NULL, what[32];
+		CLEANUP_FREE char *text = NULL;
+		char what[32];
 		int unit = 0;
 
 		snprintf(what, sizeof what, "metric %zu", i + 1);
@@ -288,16 +283,15 @@ static int read_metrics(const struct check_reader *r, const struct doc *top)
 			load_name(&r->l, d, what, "name", true, &text) ||
 			load_choice(&r->l, d, what, "unit", units, &unit) ||
 			read_program(r, d, what, "value", true))
-			rc = -1;
-		else if (doc_get(d, "full") && !(doc_real(doc_get(d, "full")) > 0))
-			rc = load_err(&r->l, doc_get(d, "full"),
+			return -1;
+		if (doc_get(d, "full") && !(doc_real(doc_get(d, "full")) > 0))
+			return load_err(&r->l, doc_get(d, "full"),
 				"full in %s must be a number above 0", what);
-		else if (strs_has(&names, text))
-			rc = load_err(&r->l, d, "metric %s appears twice: remove one", text);
-		if (text)
-			strs_take(&names, text);
+		if (strs_has(&names, text))
+			return load_err(&r->l, d, "metric %s appears twice: remove one", text);
+		strs_take(&names, TAKE(text));
 	}
-	return rc;
+	return 0;
 }
 
 static int read_baseline(struct check_reader *r, const struct doc *top)
@@ -354,13 +348,10 @@ static int read_param(const struct check_reader *r, const char *name, const stru
 	CLEANUP(strs_finish) struct strs argv = {0};
 	enum read_kind kind;
 	char what[96];
-	int rc;
 
 	snprintf(what, sizeof what, "detect of %.64s", name);
-	rc = doc_only_keys(d, r->l.name, what, check_keys_detect_param, r->l.e);
-	if (!rc)
-		rc = load_argv(&r->l, d, what, "argv", &argv);
-	if (rc || read_kind(r, d, what, &kind))
+	if (doc_only_keys(d, r->l.name, what, check_keys_detect_param, r->l.e) ||
+		load_argv(&r->l, d, what, "argv", &argv) || read_kind(r, d, what, &kind))
 		return -1;
 	return read_program(r, d, what, "value", true);
 }
@@ -373,26 +364,24 @@ static int read_detect(const struct check_reader *r, const struct doc *top)
 		.max = 1024,
 		.ok = path_is_clean_absolute,
 		.want = "a clean absolute path"};
-	struct strs paths = {0};
-	int rc;
+	CLEANUP(strs_finish) struct strs paths = {0};
 
 	if (!d)
 		return 0;
 	if (doc_only_keys(d, r->l.name, "detect", check_keys_detect, r->l.e))
 		return -1;
-	rc = load_texts(&r->l, d, "detect", &path, true, &paths);
-	if (!rc && paths.n > PATHS_MAX)
-		rc = load_err(&r->l, d, "detect has more than %d paths", PATHS_MAX);
-	strs_finish(&paths);
-	if (!rc && params && (doc_kind(params) != DOC_MAP || doc_len(params) > PARAMS_MAX))
-		rc = load_err(&r->l, params,
+	if (load_texts(&r->l, d, "detect", &path, true, &paths))
+		return -1;
+	if (paths.n > PATHS_MAX)
+		return load_err(&r->l, d, "detect has more than %d paths", PATHS_MAX);
+	if (params && (doc_kind(params) != DOC_MAP || doc_len(params) > PARAMS_MAX))
+		return load_err(&r->l, params,
 			"params in detect must be a map of at most %d parameters", PARAMS_MAX);
-	for (size_t i = 0; !rc && i < doc_len(params); i++) {
-		rc = load_key(&r->l, params, i, "a parameter's name");
-		if (!rc)
-			rc = read_param(r, doc_key(params, i), doc_value(params, i));
-	}
-	return rc;
+	for (size_t i = 0; i < doc_len(params); i++)
+		if (load_key(&r->l, params, i, "a parameter's name") ||
+			read_param(r, doc_key(params, i), doc_value(params, i)))
+			return -1;
+	return 0;
 }
 
 /* ---- the whole check ---- */
@@ -539,19 +528,18 @@ int check_read_groups(
 	const struct load l = {.name = source, .e = e};
 	const struct doc *applies;
 	CLEANUP(strs_finish) struct strs groups = {0};
-	struct doc *top;
-	int rc;
+	CLEANUP(doc_freep) struct doc *top = NULL;
 
 	if (yaml_read(&top, text, n, source, e))
 		return -1;
 	applies = doc_get(top, "applies");
-	rc = load_names(&l, applies, "applies", "groups", false, &groups);
-	for (size_t i = 0; !rc && i < groups.n; i++)
+	if (load_names(&l, applies, "applies", "groups", false, &groups))
+		return -1;
+	for (size_t i = 0; i < groups.n; i++)
 		if (!strs_has(&f->groups, groups.v[i]))
-			rc = load_err(&l, load_item(applies, "groups", i),
+			return load_err(&l, load_item(applies, "groups", i),
 				"the check applies to the group \"%.64s\", which is not in "
 				"fleet.yml",
 				groups.v[i]);
-	doc_free(top);
-	return rc;
+	return 0;
 }

@@ -229,19 +229,18 @@ static int expand(struct strs *out, const char *word, const struct scope *scope,
 {
 	const struct doc *list = list_for(word, scope);
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc;
 
 	if (list)
 		return expand_list(out, list, word, scope, e);
-	rc = expand_word(&text, word, scope, e);
-	if (!rc && scope->cmd->sudo && !text.len)
-		rc = err_set(e, ERR_INPUT,
+	if (expand_word(&text, word, scope, e))
+		return -1;
+	if (scope->cmd->sudo && !text.len)
+		return err_set(e, ERR_INPUT,
 			"the word \"%s\" of command %s is empty on host %s and cannot stand in a "
 			"sudoers line",
 			word, scope->cmd->name, scope->h->name);
-	if (!rc)
-		strs_add(out, buf_str(&text));
-	return rc;
+	strs_add(out, buf_str(&text));
+	return 0;
 }
 
 struct doc *check_host_params(const struct host *h)
@@ -266,13 +265,13 @@ int check_command_argv(struct strs *out, const struct check_command *cmd, const 
 {
 	CLEANUP(doc_freep) struct doc *params = command_params(cmd, h);
 	struct scope scope = {.h = h, .cmd = cmd, .params = params, .item_name = item};
-	int rc = 0;
 
 	if (item)
 		scope.item = check_each_item(doc_get(params, cmd->each), item);
-	for (size_t i = 0; !rc && i < cmd->argv.n; i++)
-		rc = expand(out, cmd->argv.v[i], &scope, e);
-	return rc;
+	for (size_t i = 0; i < cmd->argv.n; i++)
+		if (expand(out, cmd->argv.v[i], &scope, e))
+			return -1;
+	return 0;
 }
 
 /* ---- each ---- */

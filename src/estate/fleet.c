@@ -112,34 +112,28 @@ static int read_service_one(
 	static const char *const keys[] = {"unit", "may", NULL};
 	struct load_text may = {
 		.key = "may", .required = true, .max = 16, .want = "a list of restart, reload"};
-	struct strs verbs = {0};
+	CLEANUP(strs_finish) struct strs verbs = {0};
 	struct managed_service *s;
-	int rc = -1;
 
 	if (doc_only_keys(d, l->name, what, keys, l->e))
 		return -1;
 	s = ARR_ADD(h->services, h->service_count, h->service_cap);
 	if (load_unit(l, d, what, "unit", &s->unit) || load_texts(l, d, what, &may, true, &verbs))
-		goto out;
+		return -1;
 	for (size_t i = 0; i < verbs.n; i++) {
-		if (!str_eq(verbs.v[i], "restart") && !str_eq(verbs.v[i], "reload")) {
-			load_err(l, doc_get(d, "may"),
+		if (!str_eq(verbs.v[i], "restart") && !str_eq(verbs.v[i], "reload"))
+			return load_err(l, doc_get(d, "may"),
 				"may in %s can hold restart and reload, not \"%.32s\"", what,
 				verbs.v[i]);
-			goto out;
-		}
 	}
 	s->restart = strs_has(&verbs, "restart");
 	s->reload = strs_has(&verbs, "reload");
-	rc = 0;
 	for (size_t i = 0; i + 1 < h->service_count; i++) {
 		if (str_eq(h->services[i].unit, s->unit))
-			rc = load_err(l, load_place(d, "unit"),
+			return load_err(l, load_place(d, "unit"),
 				"%.100s appears twice in %s: remove one", s->unit, what);
 	}
-out:
-	strs_finish(&verbs);
-	return rc;
+	return 0;
 }
 
 static int read_services(
@@ -366,22 +360,20 @@ static int read_group(struct fleet_reader *r, const struct doc *top, const char 
 	const struct doc *groups = doc_get(top, "groups");
 	struct load_text members = {.key = group, .max = 64, .want = "a list of host names"};
 	CLEANUP(strs_finish) struct strs names = {0};
-	int rc = 0;
 
 	strs_add(&r->f->groups, group);
 	if (load_texts(&r->l, groups, "groups", &members, true, &names))
-		rc = -1;
-	for (size_t i = 0; !rc && i < names.n; i++) {
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
 		const struct host *h = fleet_host(r->f, names.v[i]);
 
-		if (h)
-			strs_add(&r->f->hosts[h - r->f->hosts].groups, group);
-		else
-			rc = load_err(&r->l, load_item(groups, group, i),
+		if (!h)
+			return load_err(&r->l, load_item(groups, group, i),
 				"group %s names \"%.64s\", which is not in hosts", group,
 				names.v[i]);
+		strs_add(&r->f->hosts[h - r->f->hosts].groups, group);
 	}
-	return rc;
+	return 0;
 }
 
 static int read_groups(struct fleet_reader *r, const struct doc *top)

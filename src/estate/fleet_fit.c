@@ -153,17 +153,15 @@ static int unused_param(
 static int fit_each(
 	const struct fit *t, const struct check *c, const char *name, const struct doc *at)
 {
-	int rc = 0;
-
-	for (size_t i = 0; !rc && i < c->command_count; i++) {
+	for (size_t i = 0; i < c->command_count; i++) {
 		CLEANUP(strs_finish) struct strs items = {0};
 		struct err e;
 
 		if (str_eq(c->commands[i].each, name) &&
 			check_command_items(&items, &c->commands[i], t->h, &e))
-			rc = load_err(&t->l, at, "%s", e.msg);
+			return load_err(&t->l, at, "%s", e.msg);
 	}
-	return rc;
+	return 0;
 }
 
 /* A check that is left out with `without` may keep its params. */

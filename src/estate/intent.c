@@ -68,16 +68,13 @@ static int load_fleet(struct loading *l, struct err *e)
 static int load_policy(struct loading *l, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc = 0;
 
 	if (read_text(l, "policy.yml", &text, e)) {
-		rc = e->code == ERR_MISSING ? 0 : -1;
+		if (e->code != ERR_MISSING)
+			return -1;
 		buf_reset(&text);
 	}
-	if (!rc)
-		rc = policy_read(
-			&l->i->policy, buf_str(&text), text.len, "policy.yml", l->i->fleet, e);
-	return rc;
+	return policy_read(&l->i->policy, buf_str(&text), text.len, "policy.yml", l->i->fleet, e);
 }
 
 static int load_planned(struct loading *l, enum silence_kind kind, const char *path, struct err *e)
@@ -204,9 +201,10 @@ static void add_check(
 static int add_checks(struct loading *l, const struct intent_source *src, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
-	int rc = src->list(src->arg, "checks", &names, e);
 
-	for (size_t i = 0; !rc && i < names.n && l->i->catalogue->check_count < CHECKS_MAX; i++) {
+	if (src->list(src->arg, "checks", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n && l->i->catalogue->check_count < CHECKS_MAX; i++) {
 		const char *name = names.v[i];
 		struct check_folder folder = {.src = src, .path = path_join("checks", name)};
 		CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
@@ -222,7 +220,7 @@ static int add_checks(struct loading *l, const struct intent_source *src, struct
 			find_unread_check(l, folder.path);
 		free(folder.path);
 	}
-	return rc;
+	return 0;
 }
 
 static int by_name(const void *a, const void *b)
@@ -283,12 +281,10 @@ static int load_notify(struct loading *l, struct err *e)
 {
 	const struct catalogue *known = l->i->problem.code == ERR_NONE ? l->i->catalogue : NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc = read_text(l, "notify.yml", &text, e);
 
-	if (!rc || e->code == ERR_MISSING)
-		rc = notify_rules_read(
-			&l->i->notify, buf_str(&text), text.len, l->i->fleet, known, e);
-	return rc;
+	if (read_text(l, "notify.yml", &text, e) && e->code != ERR_MISSING)
+		return -1;
+	return notify_rules_read(&l->i->notify, buf_str(&text), text.len, l->i->fleet, known, e);
 }
 
 /* A note that names a removed host is reported, but stays in force for the others. */
@@ -313,15 +309,16 @@ static void add_note(struct loading *l, const char *path)
 static int load_notes(struct loading *l, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
-	int rc = l->src->list(l->src->arg, "memory", &names, e);
 
-	for (size_t i = 0; !rc && i < names.n; i++) {
+	if (l->src->list(l->src->arg, "memory", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
 		CLEANUP_FREE char *path = path_join("memory", names.v[i]);
 
 		if (note_is_path(path))
 			add_note(l, path);
 	}
-	return rc;
+	return 0;
 }
 
 /* Go on after a failure, so that check-config reports all mistakes at once. */

@@ -209,19 +209,19 @@ int manifest_read(struct manifest *out, const char *text, size_t n, const char *
 {
 	CLEANUP_FREE char *copy = xstrndup(text, n);
 	CLEANUP(strs_finish) struct strs lines = {0};
-	int rc = 0;
 
 	*out = (struct manifest){0};
 	strs_split(&lines, copy, '\n');
-	for (size_t i = 0; !rc && i < lines.n; i++) {
+	for (size_t i = 0; i < lines.n; i++) {
 		CLEANUP(strs_finish) struct strs fields = {0};
 
 		if (!lines.v[i][0] || lines.v[i][0] == '#')
 			continue;
 		strs_split(&fields, lines.v[i], ' ');
-		rc = read_line(out, &fields, name, (int)i + 1, e);
+		if (read_line(out, &fields, name, (int)i + 1, e)) {
+			manifest_finish(out);
+			return -1;
+		}
 	}
-	if (rc)
-		manifest_finish(out);
-	return rc;
+	return 0;
 }

@@ -118,32 +118,32 @@ static int check_entry(const struct load *l, const struct doc *keys, const struc
 	bool in_list, const char *what)
 {
 	CLEANUP(strs_finish) struct strs known = {0}, missing = {0};
-	int rc = 0;
 
 	for (size_t i = 0; i < doc_len(keys); i++)
 		strs_add(&known, doc_key(keys, i));
 	if (in_list)
 		strs_add(&known, "name");
-	if (!in_list || !is_word(entry))
-		rc = doc_only_keys(entry, l->name, what, (const char *const *)known.v, l->e);
+	if ((!in_list || !is_word(entry)) &&
+		doc_only_keys(entry, l->name, what, (const char *const *)known.v, l->e))
+		return -1;
 	if (in_list && !is_word(doc_get(entry, "name")) && !is_word(entry))
 		strs_add(&missing, "name");
 	params_missing(&missing, keys, entry);
-	if (!rc && missing.n) {
+	if (missing.n) {
 		CLEANUP_FREE char *names = strs_join(&missing, ", ");
 
-		rc = load_err(l, entry, "%s %s %s", what,
+		return load_err(l, entry, "%s %s %s", what,
 			is_word(entry) ? "must be a map with name," : "needs", names);
 	}
-	for (size_t i = 0; !rc && i < doc_len(keys); i++) {
+	for (size_t i = 0; i < doc_len(keys); i++) {
 		const struct doc *value = doc_get(entry, doc_key(keys, i));
 		char inner[WHAT_MAX];
 
 		snprintf(inner, sizeof inner, "%.64s in %.180s", doc_key(keys, i), what);
-		if (value)
-			rc = params_check_value(l, doc_value(keys, i), value, inner);
+		if (value && params_check_value(l, doc_value(keys, i), value, inner))
+			return -1;
 	}
-	return rc;
+	return 0;
 }
 
 int params_check_value(const struct load *l, const struct doc *declaration, const struct doc *value,

@@ -303,28 +303,28 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 	enum step_kind kind = STEP_FILE;
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	size_t i = 0;
-	int rc = read_kind(r, d, what, &kind);
 
-	while (!rc && (!i || i < hosts.n)) {
+	if (read_kind(r, d, what, &kind))
+		return -1;
+	while (!i || i < hosts.n) {
 		struct step *s;
 
-		if (*count >= PROPOSAL_STEPS_MAX) {
-			rc = too_many(r, d);
-			break;
-		}
+		if (*count >= PROPOSAL_STEPS_MAX)
+			return too_many(r, d);
 		s = ARR_ADD(*steps, *count, *cap);
 		s->kind = kind;
 		s->timeout_ms = PROPOSAL_TIMEOUT_MS;
-		rc = readers[kind](r, d, what, s);
-		if (!rc && !i && kind != STEP_REFERENCE)
-			rc = proposal_read_hosts(&r->l, d, what, &hosts);
-		if (!rc)
-			rc = count_content(r, d, s->content_len);
-		if (!rc && hosts.n)
+		if (readers[kind](r, d, what, s))
+			return -1;
+		if (!i && kind != STEP_REFERENCE && proposal_read_hosts(&r->l, d, what, &hosts))
+			return -1;
+		if (count_content(r, d, s->content_len))
+			return -1;
+		if (hosts.n)
 			s->host = xstrdup(hosts.v[i]);
 		i++;
 	}
-	return rc;
+	return 0;
 }
 
 static int read_verify_fields(
@@ -355,24 +355,21 @@ static int read_verify(
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	size_t i = 0;
-	int rc = 0;
 
-	while (!rc && (!i || i < hosts.n)) {
+	while (!i || i < hosts.n) {
 		struct verify *v;
 
-		if (p->verify_count >= PROPOSAL_STEPS_MAX) {
-			rc = too_many(r, d);
-			break;
-		}
+		if (p->verify_count >= PROPOSAL_STEPS_MAX)
+			return too_many(r, d);
 		v = ARR_ADD(p->verify, p->verify_count, p->verify_cap);
-		rc = read_verify_fields(r, d, what, v);
-		if (!rc && !i)
-			rc = proposal_read_hosts(&r->l, d, what, &hosts);
-		if (!rc)
-			v->host = xstrdup(hosts.v[i]);
+		if (read_verify_fields(r, d, what, v))
+			return -1;
+		if (!i && proposal_read_hosts(&r->l, d, what, &hosts))
+			return -1;
+		v->host = xstrdup(hosts.v[i]);
 		i++;
 	}
-	return rc;
+	return 0;
 }
 
 /* ---- the whole proposal ---- */

@@ -133,15 +133,14 @@ static int check_step(const struct step *s, const struct fleet *f, const char *w
 static int check_not_replaced(const struct proposal *p, const char *check, struct err *e)
 {
 	CLEANUP_FREE char *folder = xasprintf("checks/%s/", check);
-	int rc = 0;
 
-	for (size_t i = 0; !rc && i < p->step_count; i++)
+	for (size_t i = 0; i < p->step_count; i++)
 		if (p->steps[i].kind == STEP_REFERENCE && str_starts(p->steps[i].path, folder))
-			rc = err_set(e, ERR_INPUT,
+			return err_set(e, ERR_INPUT,
 				"the check %s cannot verify a proposal that changes it: "
 				"propose step %zu by itself first",
 				check, i + 1);
-	return rc;
+	return 0;
 }
 
 static int check_verify(const struct proposal *p, const struct verify *v, const struct fleet *f,
@@ -171,18 +170,17 @@ static int check_note(
 static int check_personal(const struct proposal *p, const struct fleet *f, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
-	int rc = 0;
 
 	proposal_changed_hosts(&hosts, p);
 	if (!hosts.n)
-		rc = err_set(e, ERR_INPUT, "no step runs on a host: leave `identity` out");
-	for (size_t i = 0; !rc && i < hosts.n; i++)
+		return err_set(e, ERR_INPUT, "no step runs on a host: leave `identity` out");
+	for (size_t i = 0; i < hosts.n; i++)
 		if (fleet_host(f, hosts.v[i])->transport != TRANSPORT_SSH)
-			rc = err_set(e, ERR_INPUT,
+			return err_set(e, ERR_INPUT,
 				"%s is not reached by SSH, so it has no personal login: leave "
 				"`identity` out",
 				hosts.v[i]);
-	return rc;
+	return 0;
 }
 
 int proposal_check(

@@ -167,24 +167,21 @@ static struct doc *make_step(const struct strs *argv, const struct strs *hosts)
 
 int runbook_steps(struct doc **out, const char *commands, const struct strs *hosts, struct err *e)
 {
-	struct doc *steps = doc_new_list();
-	struct strs lines = {0};
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *steps = doc_new_list();
+	CLEANUP(strs_finish) struct strs lines = {0};
 
+	*out = NULL;
 	strs_split(&lines, commands, '\n');
-	for (size_t i = 0; rc == 0 && i < lines.n; i++) {
+	for (size_t i = 0; i < lines.n; i++) {
 		CLEANUP(strs_finish) struct strs argv = {0};
 
 		if (split_words(&argv, lines.v[i], e))
-			rc = err_prefix(e, "line %zu", i + 1);
-		else if (argv.n)
+			return err_prefix(e, "line %zu", i + 1);
+		if (argv.n)
 			doc_push(steps, make_step(&argv, hosts));
 	}
-	strs_finish(&lines);
-	if (rc == 0 && !doc_len(steps))
-		rc = err_set(e, ERR_INPUT, "write a command first");
-	if (rc)
-		doc_free(steps);
-	*out = rc ? NULL : steps;
-	return rc;
+	if (!doc_len(steps))
+		return err_set(e, ERR_INPUT, "write a command first");
+	*out = TAKE(steps);
+	return 0;
 }

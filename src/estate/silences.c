@@ -112,26 +112,25 @@ int planned_read(
 	struct planned *out, enum silence_kind kind, const char *text, size_t n, struct err *e)
 {
 	const struct load l = {.name = file_of(kind), .e = e};
-	struct doc *top;
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *top = NULL;
 
 	if (yaml_read(&top, text, n, l.name, e))
 		return -1;
 	if (doc_kind(top) != DOC_NULL && doc_kind(top) != DOC_LIST)
-		rc = load_err(&l, top, "the file must be a list: begin each entry with \"- \"");
-	else if (doc_len(top) > PLANNED_MAX)
-		rc = load_err(&l, top, "more than %d entries: use tags", PLANNED_MAX);
-	for (size_t i = 0; !rc && i < doc_len(top); i++) {
+		return load_err(&l, top, "the file must be a list: begin each entry with \"- \"");
+	if (doc_len(top) > PLANNED_MAX)
+		return load_err(&l, top, "more than %d entries: use tags", PLANNED_MAX);
+	for (size_t i = 0; i < doc_len(top); i++) {
 		struct planned_entry *entry = ARR_ADD(out->entries, out->count, out->cap);
 		const struct doc *d = doc_at(top, i);
 
 		*entry = (struct planned_entry){
 			.silence.kind = kind, .line = doc_line(d), .col = doc_col(d)};
-		rc = kind == SILENCE_WAIVER ? read_waiver(&l, d, &entry->silence)
-					    : read_window(&l, d, entry);
+		if (kind == SILENCE_WAIVER ? read_waiver(&l, d, &entry->silence)
+					   : read_window(&l, d, entry))
+			return -1;
 	}
-	doc_free(top);
-	return rc;
+	return 0;
 }
 
 void planned_finish(struct planned *p)

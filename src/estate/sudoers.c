@@ -248,11 +248,12 @@ static void render(struct buf *out, const struct strs *lines, const struct host 
 int sudoers_render(struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
-	int rc = sudo_lines_for_host(&lines, c, h, e);
 
-	if (!rc && lines.n)
+	if (sudo_lines_for_host(&lines, c, h, e))
+		return -1;
+	if (lines.n)
 		render(out, &lines, h);
-	return rc;
+	return 0;
 }
 
 bool sudoers_is_intact(const char *text, size_t n)

@@ -511,22 +511,19 @@ static void read_statement(struct doc *out, const char *s, int line)
 
 int sudoers_read(struct doc **out, const char *s, size_t n, struct err *e)
 {
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
 	struct source t = {.p = s, .end = s + n, .line = 1};
 	CLEANUP(buf_finish) struct buf b = {0};
-	int line, rc = 0;
+	int line;
 
-	*out = doc_new_list();
-	while (!rc && next_line(&t, &b, &line)) {
+	*out = NULL;
+	while (next_line(&t, &b, &line)) {
 		if (strlen(buf_str(&b)) != b.len)
-			rc = err_set(e, ERR_INPUT, "line %d holds a NUL", line);
-		else
-			read_statement(*out, buf_str(&b), line);
-		if (!rc && doc_len(*out) > STATEMENTS_MAX)
-			rc = err_set(e, ERR_LIMIT, "more than %d statements", STATEMENTS_MAX);
+			return err_set(e, ERR_INPUT, "line %d holds a NUL", line);
+		read_statement(list, buf_str(&b), line);
+		if (doc_len(list) > STATEMENTS_MAX)
+			return err_set(e, ERR_LIMIT, "more than %d statements", STATEMENTS_MAX);
 	}
-	if (rc) {
-		doc_free(*out);
-		*out = NULL;
-	}
-	return rc;
+	*out = TAKE(list);
+	return 0;
 }

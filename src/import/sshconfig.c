@@ -44,26 +44,25 @@ static int read_text(struct reading *r, const char *text, const char *file, int 
 
 static int include(struct reading *r, const struct line *l, const struct strs *patterns)
 {
-	int rc = 0;
-
 	if (l->depth >= DEPTH_MAX)
 		return err_set(r->e, ERR_INPUT,
 			"%s:%d: Include is nested deeper than %d: is it a loop?", l->file,
 			l->number, DEPTH_MAX);
-	for (size_t i = 0; !rc && r->include && i < patterns->n; i++) {
+	for (size_t i = 0; r->include && i < patterns->n; i++) {
 		CLEANUP(strs_finish) struct strs names = {0}, texts = {0};
 
-		rc = r->include(r->arg, patterns->v[i], &names, &texts, r->e);
-		for (size_t k = 0; !rc && k < texts.n; k++) {
+		if (r->include(r->arg, patterns->v[i], &names, &texts, r->e))
+			return -1;
+		for (size_t k = 0; k < texts.n; k++) {
 			if (++r->files > FILES_MAX)
-				rc = err_set(r->e, ERR_LIMIT,
+				return err_set(r->e, ERR_LIMIT,
 					"%s:%d: more than %d files are included", l->file,
 					l->number, FILES_MAX);
-			else
-				rc = read_text(r, texts.v[k], names.v[k], l->depth + 1);
+			if (read_text(r, texts.v[k], names.v[k], l->depth + 1))
+				return -1;
 		}
 	}
-	return rc;
+	return 0;
 }
 
 static int read_line(struct reading *r, const struct line *l, const char *s)
@@ -82,17 +81,17 @@ static int read_line(struct reading *r, const struct line *l, const char *s)
 static int read_text(struct reading *r, const char *text, const char *file, int depth)
 {
 	struct line l = {.file = file, .depth = depth};
-	int rc = 0;
 
-	while (!rc && *text) {
+	while (*text) {
 		size_t n = strcspn(text, "\n");
 		CLEANUP_FREE char *s = xstrndup(text, n);
 
 		l.number++;
-		rc = read_line(r, &l, s);
+		if (read_line(r, &l, s))
+			return -1;
 		text += n + (text[n] == '\n');
 	}
-	return rc;
+	return 0;
 }
 
 int ssh_config_names(struct strs *names, struct strs *places, const char *text, const char *file,

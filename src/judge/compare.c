@@ -264,13 +264,13 @@ static int adopt_lines(
 		.now_s = in->now_ms / 1000, .params = in->params, .previous = in->previous};
 	CLEANUP(doc_freep) struct doc *input = compare_program_input(in), *result = NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc = program_run(in->program, input, &vars, &result, e);
 
-	if (!rc)
-		rc = compare_lines_adopt(&text, in, doc_get(result, "lines"), e);
-	if (!rc)
-		fn(arg, in->name, buf_str(&text), text.len);
-	return rc;
+	if (program_run(in->program, input, &vars, &result, e))
+		return -1;
+	if (compare_lines_adopt(&text, in, doc_get(result, "lines"), e))
+		return -1;
+	fn(arg, in->name, buf_str(&text), text.len);
+	return 0;
 }
 
 int compare_adopt(const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)

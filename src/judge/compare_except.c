@@ -76,19 +76,19 @@ static int read_one(struct except *out, const struct doc *d, const char *name, s
 int excepts_read(struct excepts *out, const char *text, size_t n, const char *name, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *d = NULL;
-	int rc = yaml_read(&d, text, n, name, e);
 
 	*out = (struct excepts){0};
-	if (!rc && doc_kind(d) != DOC_NULL && doc_kind(d) != DOC_LIST)
-		rc = doc_err(e, name, d, "must be a list of exceptions");
-	for (size_t i = 0; !rc && i < doc_len(d); i++) {
-		struct except *x = ARR_ADD(out->v, out->n, out->cap);
-
-		rc = read_one(x, doc_at(d, i), name, e);
+	if (yaml_read(&d, text, n, name, e))
+		return -1;
+	if (doc_kind(d) != DOC_NULL && doc_kind(d) != DOC_LIST)
+		return doc_err(e, name, d, "must be a list of exceptions");
+	for (size_t i = 0; i < doc_len(d); i++) {
+		if (read_one(ARR_ADD(out->v, out->n, out->cap), doc_at(d, i), name, e)) {
+			excepts_finish(out);
+			return -1;
+		}
 	}
-	if (rc)
-		excepts_finish(out);
-	return rc;
+	return 0;
 }
 
 const struct except *excepts_find(const struct excepts *x, const char *path)

@@ -425,10 +425,11 @@ int compare_tree_adopt(
 {
 	CLEANUP(manifest_finish) struct manifest kept = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
-	struct tree t;
-	int rc = tree_open(&t, in, e);
+	CLEANUP(tree_close) struct tree t = {0};
 
-	for (size_t i = 0; !rc && i < t.live.entries.count; i++) {
+	if (tree_open(&t, in, e))
+		return -1;
+	for (size_t i = 0; i < t.live.entries.count; i++) {
 		struct side side = live_side(&t, i);
 		const char *path = side.entry->path;
 
@@ -438,12 +439,9 @@ int compare_tree_adopt(
 		if (str_eq(side.entry->type, "file"))
 			emit_redacted(&t, &side, fn, arg);
 	}
-	if (!rc) {
-		buf_adds(&text, MANIFEST_HEAD);
-		manifest_write(&text, &kept);
-		emit_file(&t, "MANIFEST", buf_str(&text), text.len, fn, arg);
-		drop_old(&t, &kept, fn, arg);
-	}
-	tree_close(&t);
-	return rc;
+	buf_adds(&text, MANIFEST_HEAD);
+	manifest_write(&text, &kept);
+	emit_file(&t, "MANIFEST", buf_str(&text), text.len, fn, arg);
+	drop_old(&t, &kept, fn, arg);
+	return 0;
 }

@@ -61,16 +61,17 @@ static int read_body(
 {
 	const struct doc *commands;
 	CLEANUP_FREE char *source = xasprintf("checks/%s/check.yml", name);
-	int rc = json_read(body, text, strlen(text), source, e);
 
+	if (json_read(body, text, strlen(text), source, e))
+		return -1;
 	commands = doc_get(*body, "commands");
-	if (!rc && doc_len(commands) > JUDGE_COMMANDS_MAX)
-		rc = err_set(e, ERR_LIMIT, "%s: more than %d commands", source, JUDGE_COMMANDS_MAX);
-	for (size_t i = 0; !rc && i < doc_len(commands); i++)
-		rc = parse_check_options(doc_value(commands, i), source, e);
-	if (!rc)
-		rc = compare_program(program, *body, source, e);
-	return rc;
+	if (doc_len(commands) > JUDGE_COMMANDS_MAX)
+		return err_set(
+			e, ERR_LIMIT, "%s: more than %d commands", source, JUDGE_COMMANDS_MAX);
+	for (size_t i = 0; i < doc_len(commands); i++)
+		if (parse_check_options(doc_value(commands, i), source, e))
+			return -1;
+	return compare_program(program, *body, source, e);
 }
 
 /* Replace the check's body. */

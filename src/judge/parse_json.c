@@ -162,16 +162,14 @@ static int add_values(
 int parse_json_lines(struct doc **out, const char *s, size_t n, const struct doc *options,
 	const char *name, struct err *e)
 {
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
 	bool noise = doc_get_bool(options, "noise", false);
-	int rc;
 
-	*out = doc_new_list();
-	rc = add_values(*out, s, n, noise, name, e);
-	if (!rc && noise && !doc_len(*out))
-		rc = not_json_error(s, n, e);
-	if (rc) {
-		doc_free(*out);
-		*out = NULL;
-	}
-	return rc;
+	*out = NULL;
+	if (add_values(list, s, n, noise, name, e))
+		return -1;
+	if (noise && !doc_len(list))
+		return not_json_error(s, n, e);
+	*out = TAKE(list);
+	return 0;
 }

@@ -284,23 +284,20 @@ static struct doc *journal_entry(const struct doc *j)
 
 int parse_log(struct doc **out, const char *s, size_t n, int64_t now_ms, struct err *e)
 {
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
 	struct line line;
-	int rc = 0;
 
-	*out = doc_new_list();
-	while (!rc && line_next(&s, &n, &line)) {
+	*out = NULL;
+	while (line_next(&s, &n, &line)) {
 		CLEANUP(doc_freep) struct doc *j = NULL;
 
-		if (doc_len(*out) == PARSE_ROWS_MAX)
-			rc = err_set(e, ERR_LIMIT, "more than %d lines", PARSE_ROWS_MAX);
-		else if (*line.s == '{' && !json_read_foreign(&j, line.s, line.n, "journal", NULL))
-			doc_push(*out, journal_entry(j));
+		if (doc_len(list) == PARSE_ROWS_MAX)
+			return err_set(e, ERR_LIMIT, "more than %d lines", PARSE_ROWS_MAX);
+		if (*line.s == '{' && !json_read_foreign(&j, line.s, line.n, "journal", NULL))
+			doc_push(list, journal_entry(j));
 		else
-			doc_push(*out, text_entry(line, now_ms / 1000));
+			doc_push(list, text_entry(line, now_ms / 1000));
 	}
-	if (rc) {
-		doc_free(*out);
-		*out = NULL;
-	}
-	return rc;
+	*out = TAKE(list);
+	return 0;
 }

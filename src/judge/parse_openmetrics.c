@@ -133,14 +133,14 @@ static bool is_wanted(const struct doc *names, const struct doc *metric)
 int parse_openmetrics(
 	struct doc **out, const char *s, size_t n, const struct doc *options, struct err *e)
 {
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
 	const struct doc *names = doc_get(options, "names");
 	size_t number = 0;
 	bool seen = false;
 	struct line line;
-	int rc = 0;
 
-	*out = doc_new_list();
-	while (!rc && line_next(&s, &n, &line)) {
+	*out = NULL;
+	while (line_next(&s, &n, &line)) {
 		struct doc *d = NULL;
 
 		number++;
@@ -148,20 +148,18 @@ int parse_openmetrics(
 		if (!line.n || *line.s == '#')
 			continue;
 		seen = true;
-		if (doc_len(*out) == PARSE_ROWS_MAX)
-			rc = err_set(e, ERR_LIMIT, "more than %d samples", PARSE_ROWS_MAX);
-		else if (!(d = sample(line)))
-			rc = err_set(e, ERR_INPUT, "line %zu is no metric", number);
-		else if (!is_wanted(names, d))
+		if (doc_len(list) == PARSE_ROWS_MAX)
+			return err_set(e, ERR_LIMIT, "more than %d samples", PARSE_ROWS_MAX);
+		d = sample(line);
+		if (!d)
+			return err_set(e, ERR_INPUT, "line %zu is no metric", number);
+		if (!is_wanted(names, d))
 			doc_free(d);
 		else
-			doc_push(*out, d);
+			doc_push(list, d);
 	}
-	if (!rc && !seen)
-		rc = err_set(e, ERR_INPUT, "no metric in the output");
-	if (rc) {
-		doc_free(*out);
-		*out = NULL;
-	}
-	return rc;
+	if (!seen)
+		return err_set(e, ERR_INPUT, "no metric in the output");
+	*out = TAKE(list);
+	return 0;
 }

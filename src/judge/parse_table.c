@@ -235,27 +235,24 @@ static int parse_cells(struct doc *out, const char *s, size_t n, const char *sep
 {
 	const struct doc *names = doc_get(options, "columns");
 	bool header = doc_get_bool(options, "header", names == NULL);
-	struct columns columns = {0};
+	CLEANUP(columns_finish) struct columns columns = {0};
 	struct line line;
-	int rc = 0;
 
 	named_columns(&columns, names);
-	while (!rc && line_next(&s, &n, &line)) {
+	while (line_next(&s, &n, &line)) {
 		if (!line.n)
 			continue;
 		if (header) {
 			header = false;
-			if (!names)
-				rc = header_columns(&columns, line, separator, e);
+			if (!names && header_columns(&columns, line, separator, e))
+				return -1;
 			continue;
 		}
 		if (doc_len(out) == PARSE_ROWS_MAX)
-			rc = err_set(e, ERR_LIMIT, "more than %d rows", PARSE_ROWS_MAX);
-		else
-			doc_push(out, row(&columns, line, separator));
+			return err_set(e, ERR_LIMIT, "more than %d rows", PARSE_ROWS_MAX);
+		doc_push(out, row(&columns, line, separator));
 	}
-	columns_finish(&columns);
-	return rc;
+	return 0;
 }
 
 /* Parse a table into a list of maps. The first line names the columns, unless `columns:` does; then

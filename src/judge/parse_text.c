@@ -97,32 +97,27 @@ int parse_fields(
 {
 	const char *separator = doc_get_str(options, "separator", ":");
 	bool blocks = doc_get_bool(options, "blocks", false);
-	struct doc *map = doc_new_map(), *list = doc_new_list();
+	CLEANUP(doc_freep) struct doc *map = doc_new_map(), *list = doc_new_list();
 	size_t fields = 0;
 	struct line line;
-	int rc = 0;
 
-	while (!rc && line_next(&s, &n, &line)) {
+	*out = NULL;
+	while (line_next(&s, &n, &line)) {
 		if (blocks && !line.n && doc_len(map)) {
 			doc_push(list, map);
 			map = doc_new_map();
 		}
 		if (!line.n)
 			continue;
-		rc = put_field(map, line, separator, e);
-		if (!rc && ++fields > PARSE_ROWS_MAX)
-			rc = err_set(e, ERR_LIMIT, "more than %d lines", PARSE_ROWS_MAX);
+		if (put_field(map, line, separator, e))
+			return -1;
+		if (++fields > PARSE_ROWS_MAX)
+			return err_set(e, ERR_LIMIT, "more than %d lines", PARSE_ROWS_MAX);
 	}
-	if (!rc && !doc_len(map) && !doc_len(list))
-		rc = err_set(e, ERR_INPUT, "no field with \"%s\" in the output", separator);
-	if (!rc && blocks && doc_len(map)) {
-		doc_push(list, map);
-		map = NULL;
-	}
-	*out = rc ? NULL : blocks ? list : map;
-	if (rc || blocks)
-		doc_free(map);
-	if (rc || !blocks)
-		doc_free(list);
-	return rc;
+	if (!doc_len(map) && !doc_len(list))
+		return err_set(e, ERR_INPUT, "no field with \"%s\" in the output", separator);
+	if (blocks && doc_len(map))
+		doc_push(list, TAKE(map));
+	*out = blocks ? TAKE(list) : TAKE(map);
+	return 0;
 }

@@ -120,24 +120,30 @@ static int end_acknowledgements(struct server_core *core, const struct message *
 }
 
 /* One transaction: after a crash, a problem has both its message and its mark, or neither. */
+static int write_output(
+	struct alerts *a, const struct alert_output *out, int64_t now, struct err *e)
+{
+	if (store_put_alerts(a->core->store, &a->list, e))
+		return -1;
+	for (size_t i = 0; i < out->message_count; i++)
+		if (outbox_add(a->core, &out->messages[i], e))
+			return -1;
+	for (size_t i = 0; i < out->message_count; i++)
+		if (end_acknowledgements(a->core, &out->messages[i], e))
+			return -1;
+	return brief_if_due(a, now, e);
+}
+
 static int store_output(
 	struct alerts *a, const struct alert_output *out, int64_t now, struct err *e)
 {
-	struct store *store = a->core->store;
-	int rc;
-
-	if (store_begin(store, e))
+	if (store_begin(a->core->store, e))
 		return -1;
-	rc = store_put_alerts(store, &a->list, e);
-	for (size_t i = 0; !rc && i < out->message_count; i++)
-		rc = outbox_add(a->core, &out->messages[i], e);
-	for (size_t i = 0; !rc && i < out->message_count; i++)
-		rc = end_acknowledgements(a->core, &out->messages[i], e);
-	if (!rc)
-		rc = brief_if_due(a, now, e);
-	if (rc)
-		store_rollback(store);
-	return rc ? -1 : store_commit(store, e);
+	if (write_output(a, out, now, e)) {
+		store_rollback(a->core->store);
+		return -1;
+	}
+	return store_commit(a->core->store, e);
 }
 
 static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t now, struct err *e)

@@ -427,27 +427,29 @@ static void write_title(struct message *m, const struct briefing *b)
 	m->title = buf_take(&title);
 }
 
+static void briefing_finish(struct briefing *b)
+{
+	buf_finish(&b->entry);
+	buf_finish(&b->quote);
+	buf_finish(&b->lines);
+	snapshot_free(b->snap);
+}
+
 int briefing_make(
 	struct message *out, struct reader *r, const struct briefing_spec *spec, struct err *e)
 {
-	struct briefing b = {.spec = spec, .reader = r};
+	CLEANUP(briefing_finish) struct briefing b = {.spec = spec, .reader = r};
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc = reader_snapshot(r, &b.snap, e);
 
-	if (!rc) {
-		summary_update(b.snap, spec->now_ms);
-		rc = write_sections(&text, &b, e);
-	}
 	*out = (struct message){.kind = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
-	if (!rc) {
-		write_title(out, &b);
-		out->text = buf_take(&text);
-	}
-	buf_finish(&b.entry);
-	buf_finish(&b.quote);
-	buf_finish(&b.lines);
-	snapshot_free(b.snap);
-	return rc;
+	if (reader_snapshot(r, &b.snap, e))
+		return -1;
+	summary_update(b.snap, spec->now_ms);
+	if (write_sections(&text, &b, e))
+		return -1;
+	write_title(out, &b);
+	out->text = buf_take(&text);
+	return 0;
 }
 
 int briefing_write(struct buf *out, struct reader *r, int64_t now_ms, struct err *e)

@@ -76,18 +76,18 @@ static void wake_for(struct sender *s, const struct message *m)
 int outbox_add(struct server_core *core, const struct message *m, struct err *e)
 {
 	CLEANUP_FREE char *json = make_document(core, m);
-	int rc = 0;
 
-	for (size_t i = 0; i < core->config.channel_count && !rc; i++) {
+	for (size_t i = 0; i < core->config.channel_count; i++) {
 		const char *name = core->config.channels[i].name;
 
 		if (m->channels.n && !strs_has(&m->channels, name))
 			continue;
-		rc = store_outbox_add(core->store, name, json, e);
+		if (store_outbox_add(core->store, name, json, e))
+			return -1;
 		if (core->outbox)
 			wake_for(&core->outbox->senders[i], m);
 	}
-	return rc;
+	return 0;
 }
 
 void outbox_channels(const struct server_core *core, struct strs *names)
@@ -229,14 +229,14 @@ static int merge_queue(const struct sender *s, struct err *e)
 {
 	const struct server_core *core = s->outbox->core;
 	CLEANUP(strs_finish) struct strs queue = {0}, merged = {0};
-	int rc = store_outbox_read(core->store, s->channel->name, -1, &queue, e);
 
-	if (!rc && queue.n > 1 &&
-		clock_wall(core->clock) - document_time(queue.v[0]) >= MERGE_AFTER_MS)
+	if (store_outbox_read(core->store, s->channel->name, -1, &queue, e))
+		return -1;
+	if (queue.n > 1 && clock_wall(core->clock) - document_time(queue.v[0]) >= MERGE_AFTER_MS)
 		documents_merge(&merged, &queue);
 	if (merged.n && merged.n < queue.n)
-		rc = replace_queue(core->store, s->channel->name, &merged, e);
-	return rc;
+		return replace_queue(core->store, s->channel->name, &merged, e);
+	return 0;
 }
 
 /* The time until the next try, or until the next look at the files of a channel that refuses.
@@ -402,22 +402,21 @@ static int report_removed(struct server_core *core, const char *name, struct err
 static int drop_removed_channels(struct server_core *core, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs stored = {0}, listed = {0};
-	int rc = store_outbox_channels(core->store, &stored, e);
 
+	if (store_outbox_channels(core->store, &stored, e))
+		return -1;
 	outbox_channels(core, &listed);
-	for (size_t i = 0; i < stored.n && !rc; i++) {
+	for (size_t i = 0; i < stored.n; i++) {
 		if (strs_has(&listed, stored.v[i]))
 			continue;
 		log_line(core->log, LOG_LEVEL_WARN,
 			"channel %s is no longer in serve.yml: dropping its messages", stored.v[i]);
-		rc = report_removed(core, stored.v[i], e);
-		if (!rc)
-			rc = store_outbox_remove(core->store, stored.v[i], -1, e);
-		if (!rc)
-			rc = store_put_channel(
-				core->store, stored.v[i], &(struct channel_status){0}, e);
+		if (report_removed(core, stored.v[i], e) ||
+			store_outbox_remove(core->store, stored.v[i], -1, e) ||
+			store_put_channel(core->store, stored.v[i], &(struct channel_status){0}, e))
+			return -1;
 	}
-	return rc;
+	return 0;
 }
 
 int outbox_start(struct server_core *core, struct err *e)

@@ -230,21 +230,17 @@ int write_host_state(struct store *s, const char *host, int64_t at_ms, struct er
 int store_put_host(
 	struct store *s, const char *host, int64_t at_ms, const char *error, struct err *e)
 {
-	int rc;
+	bool failed;
 
 	if (write_begin(s, e) != 0)
 		return -1;
-	rc = check_host(s, host, e);
-	if (rc == 0)
-		rc = db_run(s->db,
-			"UPDATE host SET looked=1, error=?3, at_ms=CASE WHEN ?3 IS NULL THEN ?2"
-			" ELSE at_ms END WHERE name=?1",
-			DB_ARGS(db_text(host), db_int(at_ms), db_text(error)), e);
-	if (rc == 0)
-		rc = write_host_state(s, host, at_ms, e);
-	if (rc == 0)
-		rc = stamp_host(s, host, e);
-	return write_end(s, rc, e);
+	failed = check_host(s, host, e) != 0 ||
+		 db_run(s->db,
+			 "UPDATE host SET looked=1, error=?3, at_ms=CASE WHEN ?3 IS NULL THEN ?2"
+			 " ELSE at_ms END WHERE name=?1",
+			 DB_ARGS(db_text(host), db_int(at_ms), db_text(error)), e) != 0 ||
+		 write_host_state(s, host, at_ms, e) != 0 || stamp_host(s, host, e) != 0;
+	return write_end(s, failed ? -1 : 0, e);
 }
 
 /* ---- writing a finding ---- */
@@ -302,32 +298,31 @@ static int put_row(struct store *s, const struct finding *f, enum held held, int
 {
 	CLEANUP(buf_finish) struct buf metrics = {0}, items = {0};
 	CLEANUP_FREE char *causes = causes_of(f);
-	int rc;
 
 	pack_metrics(&metrics, f);
 	pack_items(&items, f);
-	rc = db_run(s->db,
-		"INSERT OR REPLACE INTO judgement(host, chk, held, state, cond, summary, metrics,"
-		" items, added, removed, fingerprint, at_ms, since_ms, valid_until_ms, every_ms,"
-		" streak, need, cause) VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
-		DB_ARGS(db_text(f->host), db_text(f->check), db_int(held),
-			db_text(finding_state_name(f->state)),
-			db_text(finding_condition_name(f->condition)), db_text(f->summary),
-			db_text(metrics.data), db_text(items.data), db_int(f->added),
-			db_int(f->removed), db_text(f->fingerprint), db_int(f->at_ms),
-			db_int(since_ms), db_int(f->valid_until_ms), db_int(f->every_ms),
-			db_int(streak), db_int(need), db_text(cause)),
+	if (db_run(s->db,
+		    "INSERT OR REPLACE INTO judgement(host, chk, held, state, cond, summary,"
+		    " metrics, items, added, removed, fingerprint, at_ms, since_ms,"
+		    " valid_until_ms, every_ms, streak, need, cause)"
+		    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+		    DB_ARGS(db_text(f->host), db_text(f->check), db_int(held),
+			    db_text(finding_state_name(f->state)),
+			    db_text(finding_condition_name(f->condition)), db_text(f->summary),
+			    db_text(metrics.data), db_text(items.data), db_int(f->added),
+			    db_int(f->removed), db_text(f->fingerprint), db_int(f->at_ms),
+			    db_int(since_ms), db_int(f->valid_until_ms), db_int(f->every_ms),
+			    db_int(streak), db_int(need), db_text(cause)),
+		    e) != 0)
+		return -1;
+	return db_run(s->db,
+		"INSERT INTO detail(host, chk, held, facts, diff, causes)"
+		" VALUES(?1,?2,?3,?4,?5,?6)"
+		" ON CONFLICT(host, held, chk) DO UPDATE SET facts=?4, diff=?5, causes=?6"
+		" WHERE facts IS NOT ?4 OR diff IS NOT ?5 OR causes IS NOT ?6",
+		DB_ARGS(db_text(f->host), db_text(f->check), db_int(held), db_text(f->facts),
+			db_text(f->diff), db_text(causes)),
 		e);
-	if (rc == 0)
-		rc = db_run(s->db,
-			"INSERT INTO detail(host, chk, held, facts, diff, causes)"
-			" VALUES(?1,?2,?3,?4,?5,?6)"
-			" ON CONFLICT(host, held, chk) DO UPDATE SET facts=?4, diff=?5, causes=?6"
-			" WHERE facts IS NOT ?4 OR diff IS NOT ?5 OR causes IS NOT ?6",
-			DB_ARGS(db_text(f->host), db_text(f->check), db_int(held),
-				db_text(f->facts), db_text(f->diff), db_text(causes)),
-			e);
-	return rc;
 }
 
 static int delete_pending(struct store *s, const char *host, const char *check, struct err *e)
@@ -357,19 +352,16 @@ static int make_current(struct store *s, struct finding *f, const struct stored_
 {
 	bool first = !old->exists || old->condition == CONDITION_NOT_LOOKED, same;
 	struct finding shown = *f;
-	char *covered;
-	int rc;
+	CLEANUP_FREE char *covered = NULL;
 
 	if (delete_pending(s, f->host, f->check, e) != 0 ||
 		read_waived(s->db, &shown, &covered, e) != 0)
 		return -1;
 	same = shown.state == old->shown;
 	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;
-	rc = put_row(s, f, CURRENT, f->since_ms, 0, 0, NULL, e);
-	if (rc == 0 && covered != NULL)
-		rc = put_waived(s, &shown, f->state, covered, e);
-	free(covered);
-	if (rc != 0 || write_ack_news(s, f, e) != 0)
+	if (put_row(s, f, CURRENT, f->since_ms, 0, 0, NULL, e) != 0 ||
+		(covered != NULL && put_waived(s, &shown, f->state, covered, e) != 0) ||
+		write_ack_news(s, f, e) != 0)
 		return -1;
 	if (!same && !(first && f->state == FINDING_OK) &&
 		write_transition(s, &shown, old->shown, cause, e) != 0)
@@ -381,7 +373,7 @@ int write_waived(
 	struct store *s, const char *host, const char *check, const char *cause, struct err *e)
 {
 	struct stored_finding old;
-	struct finding f;
+	CLEANUP(finding_finish) struct finding f = {0};
 	CLEANUP_FREE char *covered = NULL;
 	int rc;
 
@@ -392,19 +384,20 @@ int write_waived(
 		return rc;
 	f.state = old.state;
 	f.at_ms = clock_wall(s->clock);
-	rc = read_waived(s->db, &f, &covered, e);
-	if (rc == 0 && finding_state_rank(f.state) > finding_state_rank(old.shown))
-		rc = write_ack_end(s, host, check, "a waiver ended", e);
-	if (rc == 0 && f.state != old.shown) {
+	if (read_waived(s->db, &f, &covered, e) != 0)
+		return -1;
+	if (finding_state_rank(f.state) > finding_state_rank(old.shown) &&
+		write_ack_end(s, host, check, "a waiver ended", e) != 0)
+		return -1;
+	if (f.state != old.shown) {
 		f.since_ms = f.at_ms;
-		rc = write_transition(s, &f, old.shown, cause, e);
+		if (write_transition(s, &f, old.shown, cause, e) != 0)
+			return -1;
 	}
-	if (rc == 0 &&
-		(put_waived(s, &f, old.state, covered, e) != 0 ||
-			write_host_state(s, host, f.at_ms, e) != 0 || stamp_host(s, host, e) != 0))
-		rc = -1;
-	finding_finish(&f);
-	return rc;
+	if (put_waived(s, &f, old.state, covered, e) != 0 ||
+		write_host_state(s, host, f.at_ms, e) != 0)
+		return -1;
+	return stamp_host(s, host, e);
 }
 
 /* Set the time of the current finding. */
@@ -474,18 +467,14 @@ static int put_samples(struct store *s, const struct finding *f, const struct sa
 int store_put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
 	const char *cause, const struct sample *samples, size_t sample_count, struct err *e)
 {
-	int rc;
+	bool failed;
 
 	if (write_begin(s, e) != 0)
 		return -1;
-	rc = put_finding(s, f, fail_after, recover_after, cause, e);
-	if (rc == 0)
-		rc = put_samples(s, f, samples, sample_count, e);
-	if (rc == 0)
-		rc = write_series(s, f, e);
-	if (rc == 0)
-		rc = stamp_host(s, f->host, e);
-	return write_end(s, rc, e);
+	failed = put_finding(s, f, fail_after, recover_after, cause, e) != 0 ||
+		 put_samples(s, f, samples, sample_count, e) != 0 || write_series(s, f, e) != 0 ||
+		 stamp_host(s, f->host, e) != 0;
+	return write_end(s, failed ? -1 : 0, e);
 }
 
 int store_put_checking(
@@ -526,35 +515,39 @@ static int touch_finding(
 	if (db_changes(s->db) == 0)
 		return 0;
 	rc = read_finding(s->db, host, check, PENDING, &f, &cause, e);
-	if (rc == 1) {
-		rc = load_stored(s, host, check, &old, e);
-		if (rc == 0)
-			rc = make_current(s, &f, &old, cause, e);
+	if (rc != 1)
+		return rc;
+	if (load_stored(s, host, check, &old, e) != 0)
+		return -1;
+	return make_current(s, &f, &old, cause, e);
+}
+
+static int touch_findings(struct store *s, const char *host, const char *const *checks, size_t n,
+	int64_t at_ms, struct err *e)
+{
+	int64_t before = db_total_changes(s->db);
+	CLEANUP(strs_finish) struct strs all = {0};
+
+	if (checks == NULL) {
+		if (read_strs(&all, s->db,
+			    "SELECT chk FROM judgement WHERE host=? AND held=0 AND cond<>?",
+			    DB_ARGS(db_text(host),
+				    db_text(finding_condition_name(CONDITION_NOT_LOOKED))),
+			    e) != 0)
+			return -1;
+		checks = (const char *const *)all.v;
+		n = all.n;
 	}
-	return rc;
+	for (size_t i = 0; i < n; i++)
+		if (touch_finding(s, host, checks[i], at_ms, e) != 0)
+			return -1;
+	return db_total_changes(s->db) == before ? 0 : stamp_host(s, host, e);
 }
 
 int store_touch_findings(struct store *s, const char *host, const char *const *checks, size_t n,
 	int64_t at_ms, struct err *e)
 {
-	int64_t before = db_total_changes(s->db);
-	CLEANUP(strs_finish) struct strs all = {0};
-	int rc = 0;
-
 	if (write_begin(s, e) != 0)
 		return -1;
-	if (checks == NULL) {
-		rc = read_strs(&all, s->db,
-			"SELECT chk FROM judgement WHERE host=? AND held=0 AND cond<>?",
-			DB_ARGS(db_text(host),
-				db_text(finding_condition_name(CONDITION_NOT_LOOKED))),
-			e);
-		checks = (const char *const *)all.v;
-		n = all.n;
-	}
-	for (size_t i = 0; rc == 0 && i < n; i++)
-		rc = touch_finding(s, host, checks[i], at_ms, e);
-	if (rc == 0 && db_total_changes(s->db) != before)
-		rc = stamp_host(s, host, e);
-	return write_end(s, rc, e);
+	return write_end(s, touch_findings(s, host, checks, n, at_ms, e), e);
 }

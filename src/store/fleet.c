@@ -108,77 +108,86 @@ static int list_dropped(struct store *s, const struct fleet *f, const struct cat
 static int delete_hosts(struct store *s, const struct fleet *f, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
-	int rc = read_strs(&names, s->db, "SELECT name FROM host", DB_NONE, e);
 
-	for (size_t i = 0; rc == 0 && i < names.n; i++)
-		if (fleet_host(f, names.v[i]) == NULL)
-			rc = db_run(s->db, "DELETE FROM host WHERE name=?",
-				DB_ARGS(db_text(names.v[i])), e);
-	return rc;
+	if (read_strs(&names, s->db, "SELECT name FROM host", DB_NONE, e) != 0)
+		return -1;
+	for (size_t i = 0; i < names.n; i++)
+		if (fleet_host(f, names.v[i]) == NULL &&
+			db_run(s->db, "DELETE FROM host WHERE name=?", DB_ARGS(db_text(names.v[i])),
+				e) != 0)
+			return -1;
+	return 0;
 }
 
 static int delete_dropped(struct store *s, const struct fleet *f, const struct catalogue *c,
 	int64_t now, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs pairs = {0};
-	int rc = list_dropped(s, f, c, &pairs, e);
 
-	for (size_t i = 0; rc == 0 && i + 1 < pairs.n; i += 2)
-		rc = delete_finding(s, pairs.v[i], pairs.v[i + 1], now, e);
-	return rc == 0 ? delete_hosts(s, f, e) : rc;
+	if (list_dropped(s, f, c, &pairs, e) != 0)
+		return -1;
+	for (size_t i = 0; i + 1 < pairs.n; i += 2)
+		if (delete_finding(s, pairs.v[i], pairs.v[i + 1], now, e) != 0)
+			return -1;
+	return delete_hosts(s, f, e);
 }
 
 static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
-	int rc = 0;
 
-	for (size_t i = 0; rc == 0 && i < c->check_count; i++) {
+	for (size_t i = 0; i < c->check_count; i++) {
 		const struct check *k = &c->checks[i];
 		enum pane pane =
 			k->pane == PANE_NONE && k->baseline != BASELINE_NONE ? PANE_DRIFT : k->pane;
 
-		rc = db_run(s->db,
-			"INSERT INTO chk(name, title, runbook, pane, has_look)"
-			" VALUES(?1, ?2, ?3, ?4, ?5)"
-			" ON CONFLICT(name) DO UPDATE SET title=?2, runbook=?3, pane=?4, "
-			"has_look=?5"
-			" WHERE title IS NOT ?2 OR runbook IS NOT ?3 OR pane IS NOT ?4"
-			" OR has_look IS NOT ?5",
-			DB_ARGS(db_text(k->name), db_text(k->title), db_text(k->runbook),
-				db_text(pane_name(pane)), db_int(k->look != NULL)),
-			e);
+		if (db_run(s->db,
+			    "INSERT INTO chk(name, title, runbook, pane, has_look)"
+			    " VALUES(?1, ?2, ?3, ?4, ?5)"
+			    " ON CONFLICT(name) DO UPDATE SET title=?2, runbook=?3, pane=?4, "
+			    "has_look=?5"
+			    " WHERE title IS NOT ?2 OR runbook IS NOT ?3 OR pane IS NOT ?4"
+			    " OR has_look IS NOT ?5",
+			    DB_ARGS(db_text(k->name), db_text(k->title), db_text(k->runbook),
+				    db_text(pane_name(pane)), db_int(k->look != NULL)),
+			    e) != 0)
+			return -1;
 	}
-	if (rc == 0)
-		rc = read_strs(&names, s->db, "SELECT name FROM chk", DB_NONE, e);
-	for (size_t i = 0; rc == 0 && i < names.n; i++)
-		if (catalogue_check(c, names.v[i]) == NULL)
-			rc = db_run(s->db, "DELETE FROM chk WHERE name=?",
-				DB_ARGS(db_text(names.v[i])), e);
-	return rc;
+	if (read_strs(&names, s->db, "SELECT name FROM chk", DB_NONE, e) != 0)
+		return -1;
+	for (size_t i = 0; i < names.n; i++)
+		if (catalogue_check(c, names.v[i]) == NULL &&
+			db_run(s->db, "DELETE FROM chk WHERE name=?", DB_ARGS(db_text(names.v[i])),
+				e) != 0)
+			return -1;
+	return 0;
+}
+
+static int put_fleet(
+	struct store *s, const struct fleet *f, const struct catalogue *c, struct err *e)
+{
+	int64_t now = clock_wall(s->clock), before = db_total_changes(s->db);
+
+	if (put_checks(s, c, e) != 0 || delete_dropped(s, f, c, now, e) != 0 ||
+		put_hosts(s, f, c, now, e) != 0)
+		return -1;
+	if (f->estate != NULL && write_value(s, "estate", f->estate, e) != 0)
+		return -1;
+	if (db_total_changes(s->db) == before)
+		return 0;
+	if (write_silenced(s, e) != 0)
+		return -1;
+	for (size_t i = 0; i < f->host_count; i++)
+		if (write_host_state(s, f->hosts[i].name, now, e) != 0)
+			return -1;
+	return db_run(s->db, "INSERT OR REPLACE INTO counter(name, n) VALUES('fleet', ?)",
+		DB_ARGS(db_int(s->seq + 1)), e);
 }
 
 int store_put_fleet(
 	struct store *s, const struct fleet *f, const struct catalogue *c, struct err *e)
 {
-	int64_t now = clock_wall(s->clock), before = db_total_changes(s->db);
-	int rc;
-
 	if (write_begin(s, e) != 0)
 		return -1;
-	rc = put_checks(s, c, e);
-	if (rc == 0)
-		rc = delete_dropped(s, f, c, now, e);
-	if (rc == 0)
-		rc = put_hosts(s, f, c, now, e);
-	if (rc == 0 && f->estate != NULL)
-		rc = write_value(s, "estate", f->estate, e);
-	if (rc == 0 && db_total_changes(s->db) != before)
-		rc = write_silenced(s, e);
-	for (size_t i = 0; rc == 0 && db_total_changes(s->db) != before && i < f->host_count; i++)
-		rc = write_host_state(s, f->hosts[i].name, now, e);
-	if (rc == 0 && db_total_changes(s->db) != before)
-		rc = db_run(s->db, "INSERT OR REPLACE INTO counter(name, n) VALUES('fleet', ?)",
-			DB_ARGS(db_int(s->seq + 1)), e);
-	return write_end(s, rc, e);
+	return write_end(s, put_fleet(s, f, c, e), e);
 }

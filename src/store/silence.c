@@ -59,12 +59,12 @@ static int apply_waiver(struct store *s, const struct silence *what, const struc
 	const char *event, struct err *e)
 {
 	CLEANUP_FREE char *cause = xasprintf("%s: %s", event, what->reason);
-	int rc = 0;
 
-	for (size_t i = 0; rc == 0 && i < hosts->n; i++)
-		for (size_t k = 0; rc == 0 && k < what->checks.n; k++)
-			rc = write_waived(s, hosts->v[i], what->checks.v[k], cause, e);
-	return rc;
+	for (size_t i = 0; i < hosts->n; i++)
+		for (size_t k = 0; k < what->checks.n; k++)
+			if (write_waived(s, hosts->v[i], what->checks.v[k], cause, e) != 0)
+				return -1;
+	return 0;
 }
 
 /* Replace what a silence covers, and update the findings that it covered or covers now. */
@@ -195,24 +195,30 @@ static int remove_planned(struct store *s, const char *key, struct err *e)
 }
 
 /* Start the new ones first, so that a waiver that is extended has no gap. */
-int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e)
+static int put_planned(struct store *s, struct silence *list, size_t n, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs old = {0}, keys = {0};
-	int rc;
 
+	if (read_strs(&old, s->db,
+		    "SELECT key FROM silence WHERE key>'' AND +ended IS NULL AND until_ms>?",
+		    DB_ARGS(db_int(clock_wall(s->clock))), e) != 0)
+		return -1;
+	for (size_t i = 0; i < n; i++) {
+		strs_add(&keys, list[i].key);
+		if (find_key(s, list[i].key, &list[i].id, e) != 0)
+			return -1;
+		if (list[i].id == 0 && start(s, &list[i], e) != 0)
+			return -1;
+	}
+	for (size_t i = 0; i < old.n; i++)
+		if (!strs_has(&keys, old.v[i]) && remove_planned(s, old.v[i], e) != 0)
+			return -1;
+	return 0;
+}
+
+int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e)
+{
 	if (write_begin(s, e) != 0)
 		return -1;
-	rc = read_strs(&old, s->db,
-		"SELECT key FROM silence WHERE key>'' AND +ended IS NULL AND until_ms>?",
-		DB_ARGS(db_int(clock_wall(s->clock))), e);
-	for (size_t i = 0; rc == 0 && i < n; i++) {
-		strs_add(&keys, list[i].key);
-		rc = find_key(s, list[i].key, &list[i].id, e);
-		if (rc == 0 && list[i].id == 0)
-			rc = start(s, &list[i], e);
-	}
-	for (size_t i = 0; rc == 0 && i < old.n; i++)
-		if (!strs_has(&keys, old.v[i]))
-			rc = remove_planned(s, old.v[i], e);
-	return write_end(s, rc, e);
+	return write_end(s, put_planned(s, list, n, e), e);
 }

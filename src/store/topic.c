@@ -20,18 +20,23 @@ static int put(struct store *s, const char *id, const char *kind, const char *na
 		DB_ARGS(db_int(proposal_number(id)), db_text(kind), db_text(name)), e);
 }
 
+static int put_topic(struct store *s, const char *id, const struct topic *t, struct err *e)
+{
+	if (put(s, id, "steps", t->steps, e) != 0)
+		return -1;
+	if (t->agent && put(s, id, "agent", t->agent, e) != 0)
+		return -1;
+	for (size_t i = 0; i < t->findings.n; i++)
+		if (put(s, id, "finding", t->findings.v[i], e) != 0)
+			return -1;
+	return 0;
+}
+
 int store_put_topic(struct store *s, const char *id, const struct topic *t, struct err *e)
 {
-	int rc;
-
-	if (write_begin(s, e))
+	if (write_begin(s, e) != 0)
 		return -1;
-	rc = put(s, id, "steps", t->steps, e);
-	if (!rc && t->agent)
-		rc = put(s, id, "agent", t->agent, e);
-	for (size_t i = 0; !rc && i < t->findings.n; i++)
-		rc = put(s, id, "finding", t->findings.v[i], e);
-	return write_end(s, rc, e);
+	return write_end(s, put_topic(s, id, t, e), e);
 }
 
 static int add_refusal(
@@ -55,11 +60,13 @@ static int add_refusal(
 int reader_refusals(struct reader *r, const struct topic *t, struct strs *ids, struct err *e)
 {
 	struct db *d = reader_db(r, e);
-	int rc = d ? add_refusal(ids, d, "steps", t->steps, e) : -1;
 
-	for (size_t i = 0; !rc && i < t->findings.n; i++)
-		rc = add_refusal(ids, d, "finding", t->findings.v[i], e);
-	return rc;
+	if (!d || add_refusal(ids, d, "steps", t->steps, e) != 0)
+		return -1;
+	for (size_t i = 0; i < t->findings.n; i++)
+		if (add_refusal(ids, d, "finding", t->findings.v[i], e) != 0)
+			return -1;
+	return 0;
 }
 
 int reader_failing(struct reader *r, const char *host, struct strs *checks, struct err *e)

@@ -179,15 +179,16 @@ static int put_host(struct harvest *h, struct err *e)
 	struct server_core *core = h->gather->spec.core;
 	const char *name = h->g.host->name;
 	CLEANUP(strs_finish) struct strs touched = {0};
-	int rc = put_reach(h, e);
 
-	for (size_t i = 0; i < h->g.check_count && !rc; i++)
-		if (!h->tickets[i].overtaken)
-			rc = put_answer(h, &h->g.checks[i], &touched, e);
-	if (!rc && touched.n)
-		rc = store_touch_findings(
+	if (put_reach(h, e))
+		return -1;
+	for (size_t i = 0; i < h->g.check_count; i++)
+		if (!h->tickets[i].overtaken && put_answer(h, &h->g.checks[i], &touched, e))
+			return -1;
+	if (touched.n)
+		return store_touch_findings(
 			core->store, name, (const char *const *)touched.v, touched.n, h->at_ms, e);
-	return rc;
+	return 0;
 }
 
 static void remember(struct worker_pool *pool, const struct harvest *h)

@@ -180,25 +180,25 @@ static int make_looks(struct scan *s, struct err *e)
 {
 	const struct catalogue *c = s->spec->catalogue;
 	struct catalogue *looks = &s->looks;
-	int rc = 0;
 
 	strs_add(&s->asked, "/"); /* never an empty list */
 	sudoers_paths(&s->asked, c, NULL);
-	for (size_t i = 0; !rc && i < c->check_count; i++) {
+	for (size_t i = 0; i < c->check_count; i++) {
 		CLEANUP(doc_freep) struct doc *detect = detect_of(&c->checks[i]);
 		const struct doc *params = doc_get(detect, "params");
 
 		detect_paths(&s->asked, detect);
 		if (doc_len(params)) {
 			detect_paths(&s->paths[looks->check_count], detect);
-			rc = detect_params_check(
-				&looks->checks[looks->check_count++], c->checks[i].name, params, e);
+			if (detect_params_check(&looks->checks[looks->check_count++],
+				    c->checks[i].name, params, e))
+				return -1;
 		}
 	}
 	for (size_t i = 0; i < s->asked.n; i++)
 		if (without_usr(s->asked.v[i]))
 			strs_add(&s->asked, without_usr(s->asked.v[i]));
-	return rc ? -1 : detect_paths_check(&looks->checks[looks->check_count++], &s->asked, e);
+	return detect_paths_check(&looks->checks[looks->check_count++], &s->asked, e);
 }
 
 int scan_hosts(const struct scan_spec *spec, struct err *e)

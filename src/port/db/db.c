@@ -11,6 +11,7 @@
 
 #include <sqlite3.h>
 
+#include "base/cleanup.h"
 #include "base/mem.h"
 #include "port/db/db_busy.h"
 #include "port/db/db_handle.h"
@@ -141,9 +142,11 @@ static int set_up(struct db *d, struct err *e)
 		e);
 }
 
+DEFINE_CLEANUP(struct db, db_close)
+
 int db_open(struct db **out, const char *path, enum db_mode mode, const char *what, struct err *e)
 {
-	struct db *d = xcalloc(1, sizeof *d);
+	CLEANUP(db_closep) struct db *d = xcalloc(1, sizeof *d);
 	int flags = mode == DB_READ ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE;
 	int rc;
 
@@ -152,19 +155,14 @@ int db_open(struct db **out, const char *path, enum db_mode mode, const char *wh
 	d->what = xstrdup(what);
 	d->mode = mode;
 	if ((mode == DB_WRITE && create_file(d, e) != 0) || remember_file(d, e) != 0)
-		goto fail;
+		return -1;
 	rc = sqlite3_open_v2(path, &d->handle, flags | SQLITE_OPEN_NOMUTEX, NULL);
-	if (rc != SQLITE_OK) {
-		db_fail(e, d, rc, "open the database");
-		goto fail;
-	}
+	if (rc != SQLITE_OK)
+		return db_fail(e, d, rc, "open the database");
 	if (set_up(d, e) != 0)
-		goto fail;
-	*out = d;
+		return -1;
+	*out = TAKE(d);
 	return 0;
-fail:
-	db_close(d);
-	return -1;
 }
 
 static void db_rows_free(struct db_rows *q)

@@ -56,11 +56,11 @@ static int check_head(struct repo *r, const struct repo_commit_spec *spec, struc
 static int fill_update(struct path_update *u, const char *path, git_tree *old_tree,
 	git_tree *new_tree, struct err *e)
 {
-	git_tree_entry *old, *new = NULL;
-	int rc = git_entry_of(&old, old_tree, path, e);
+	CLEANUP(git_tree_entry_freep) git_tree_entry *old = NULL, *new = NULL;
 
-	if (rc == 0)
-		rc = git_entry_of(&new, new_tree, path, e);
+	if (git_entry_of(&old, old_tree, path, e) != 0 ||
+		git_entry_of(&new, new_tree, path, e) != 0)
+		return -1;
 	*u = (struct path_update){.path = path, .existed = old != NULL, .exists = new != NULL};
 	if (old != NULL)
 		u->old = *git_tree_entry_id(old);
@@ -68,9 +68,7 @@ static int fill_update(struct path_update *u, const char *path, git_tree *old_tr
 		u->new = *git_tree_entry_id(new);
 		u->mode = git_tree_entry_filemode(new);
 	}
-	git_tree_entry_free(old);
-	git_tree_entry_free(new);
-	return rc;
+	return 0;
 }
 
 /* The tree of `take`, or that of the parent with the changes. */
@@ -119,10 +117,9 @@ static int make_tree(
 static int check_attributes(struct repo *r, const struct repo_change *c, struct err *e)
 {
 	static const char *const refused[] = {"filter", "working-tree-encoding"};
-	git_filter_list *filters = NULL;
-	git_buf out = {0};
+	CLEANUP(git_filter_list_freep) git_filter_list *filters = NULL;
+	CLEANUP(git_buf_dispose) git_buf out = {0};
 	const char *value;
-	bool same;
 	int rc;
 
 	for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++)
@@ -132,24 +129,24 @@ static int check_attributes(struct repo *r, const struct repo_change *c, struct 
 				"%s has the git attribute %s, which opsdeck does not support",
 				c->path, refused[i]);
 	rc = git_filter_list_load(&filters, r->git, NULL, c->path, GIT_FILTER_TO_ODB, 0);
-	if (rc == 0 && filters != NULL && c->len > 0)
-		rc = git_filter_list_apply_to_buffer(&out, filters, c->bytes, c->len);
-	same = filters == NULL || c->len == 0 ||
-	       (rc == 0 && out.size == c->len && memcmp(out.ptr, c->bytes, c->len) == 0);
-	git_buf_dispose(&out);
-	git_filter_list_free(filters);
 	if (rc != 0)
 		return git_fail(e, rc, "%s", c->path);
-	return same ? 0
-		    : err_set(e, ERR_INPUT,
-			      "git would store %s with other bytes, because .gitattributes changes "
-			      "its line ends or contents",
-			      c->path);
+	if (filters == NULL || c->len == 0)
+		return 0;
+	rc = git_filter_list_apply_to_buffer(&out, filters, c->bytes, c->len);
+	if (rc != 0)
+		return git_fail(e, rc, "%s", c->path);
+	if (out.size != c->len || memcmp(out.ptr, c->bytes, c->len) != 0)
+		return err_set(e, ERR_INPUT,
+			"git would store %s with other bytes, because .gitattributes changes "
+			"its line ends or contents",
+			c->path);
+	return 0;
 }
 
 static int check_worktree(struct making *m, struct err *e)
 {
-	git_index *index;
+	CLEANUP(git_index_freep) git_index *index = NULL;
 	int rc;
 
 	if (m->r->worktree == NULL)
@@ -159,30 +156,27 @@ static int check_worktree(struct making *m, struct err *e)
 		rc = git_index_read(index, 0);
 	if (rc != 0)
 		return git_fail(e, rc, "cannot read the index of %s", m->r->path);
-	for (size_t i = 0; rc == 0 && i < m->spec->change_count; i++) {
-		if (!m->spec->changes[i].remove && m->spec->take == NULL)
-			rc = check_attributes(m->r, &m->spec->changes[i], e);
-		if (rc == 0)
-			rc = worktree_check_clean(m->r, index, &m->updates[i], e);
+	for (size_t i = 0; i < m->spec->change_count; i++) {
+		if (!m->spec->changes[i].remove && m->spec->take == NULL &&
+			check_attributes(m->r, &m->spec->changes[i], e) != 0)
+			return -1;
+		if (worktree_check_clean(m->r, index, &m->updates[i], e) != 0)
+			return -1;
 	}
-	git_index_free(index);
-	return rc == 0 ? worktree_check_lock(m->r, e) : rc;
+	return worktree_check_lock(m->r, e);
 }
 
 int repo_check_commit(
 	struct repo *r, const struct repo_commit_spec *spec, char tree[REPO_ID_HEX], struct err *e)
 {
 	CLEANUP(making_finish) struct making m = {0};
-	int rc = check_head(r, spec, e);
 
 	tree[0] = '\0';
-	if (rc == 0)
-		rc = make_tree(&m, r, spec, e);
-	if (rc == 0)
-		rc = check_worktree(&m, e);
-	if (rc == 0)
-		git_hex(tree, git_tree_id(m.new_tree));
-	return rc;
+	if (check_head(r, spec, e) != 0 || make_tree(&m, r, spec, e) != 0 ||
+		check_worktree(&m, e) != 0)
+		return -1;
+	git_hex(tree, git_tree_id(m.new_tree));
+	return 0;
 }
 
 /* ---- the commit ---- */
@@ -240,31 +234,26 @@ void repo_strip_signature(struct buf *out, const char *commit, size_t n)
 static int write_commit(git_oid *out, struct making *m, struct err *e)
 {
 	const struct repo_commit_spec *spec = m->spec;
-	struct buf stripped = {0};
-	git_buf own = {0};
-	git_odb *odb = NULL;
-	int rc = write_buffer(&own, m, e);
+	CLEANUP(buf_finish) struct buf stripped = {0};
+	CLEANUP(git_buf_dispose) git_buf own = {0};
+	CLEANUP(git_odb_freep) git_odb *odb = NULL;
+	int rc;
 
-	if (rc == 0 && spec->signed_commit != NULL) {
+	if (write_buffer(&own, m, e) != 0)
+		return -1;
+	if (spec->signed_commit != NULL) {
 		repo_strip_signature(&stripped, spec->signed_commit, spec->signed_len);
 		if (stripped.len != own.size || memcmp(stripped.data, own.ptr, own.size) != 0 ||
 			stripped.len == spec->signed_len)
-			rc = err_set(e, ERR_CONFLICT, "another commit was signed than this one");
-		buf_finish(&stripped);
+			return err_set(e, ERR_CONFLICT, "another commit was signed than this one");
 	}
-	if (rc == 0) {
-		rc = git_repository_odb(&odb, m->r->git);
-		if (rc == 0)
-			rc = git_odb_write(out, odb,
-				spec->signed_commit != NULL ? spec->signed_commit : own.ptr,
-				spec->signed_commit != NULL ? spec->signed_len : own.size,
-				GIT_OBJECT_COMMIT);
-		if (rc != 0)
-			git_fail(e, rc, "cannot write the commit");
-	}
-	git_odb_free(odb);
-	git_buf_dispose(&own);
-	return rc == 0 ? 0 : -1;
+	rc = git_repository_odb(&odb, m->r->git);
+	if (rc == 0)
+		rc = git_odb_write(out, odb,
+			spec->signed_commit != NULL ? spec->signed_commit : own.ptr,
+			spec->signed_commit != NULL ? spec->signed_len : own.size,
+			GIT_OBJECT_COMMIT);
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot write the commit");
 }
 
 /* Move the branch from the parent to the new commit, unless somebody else has moved it. The first
@@ -310,18 +299,17 @@ int repo_commit(struct repo *r, const struct repo_commit_spec *spec, char id[REP
 	struct strs *skipped, struct err *e)
 {
 	CLEANUP(making_finish) struct making m = {0};
-	struct worktree *w = NULL;
+	CLEANUP(worktree_freep) struct worktree *w = NULL;
 	git_oid oid;
-	int rc = make_tree(&m, r, spec, e);
 
-	if (rc == 0 && r->worktree != NULL)
-		rc = worktree_begin(&w, r, e);
-	if (rc == 0)
-		rc = commit_locked(&m, w, &oid, skipped, e);
-	worktree_free(w);
-	if (rc == 0)
-		git_hex(id, &oid);
-	return rc;
+	if (make_tree(&m, r, spec, e) != 0)
+		return -1;
+	if (r->worktree != NULL && worktree_begin(&w, r, e) != 0)
+		return -1;
+	if (commit_locked(&m, w, &oid, skipped, e) != 0)
+		return -1;
+	git_hex(id, &oid);
+	return 0;
 }
 
 /* ---- signing ---- */
@@ -336,45 +324,37 @@ void repo_unsigned_finish(struct repo_unsigned *u)
 
 static int read_object(struct buf *out, struct repo *r, const git_oid *id, struct err *e)
 {
-	git_odb *odb = NULL;
-	git_odb_object *object = NULL;
+	CLEANUP(git_odb_freep) git_odb *odb = NULL;
+	CLEANUP(git_odb_object_freep) git_odb_object *object = NULL;
 	int rc = git_repository_odb(&odb, r->git);
 
 	if (rc == 0)
 		rc = git_odb_read(&object, odb, id);
-	if (rc == 0)
-		buf_add(out, git_odb_object_data(object), git_odb_object_size(object));
-	else
-		git_fail(e, rc, "cannot read an object of %s", r->path);
-	git_odb_object_free(object);
-	git_odb_free(odb);
-	return rc == 0 ? 0 : -1;
+	if (rc != 0)
+		return git_fail(e, rc, "cannot read an object of %s", r->path);
+	buf_add(out, git_odb_object_data(object), git_odb_object_size(object));
+	return 0;
 }
 
 int repo_unsigned(struct repo *r, const struct repo_commit_spec *spec, struct repo_unsigned *out,
 	struct err *e)
 {
 	CLEANUP(making_finish) struct making m = {0};
-	git_buf commit = {0};
-	int rc = check_head(r, spec, e);
+	CLEANUP(git_buf_dispose) git_buf commit = {0};
 
 	*out = (struct repo_unsigned){0};
-	if (rc == 0)
-		rc = make_tree(&m, r, spec, e);
-	if (rc == 0)
-		rc = write_buffer(&commit, &m, e);
-	if (rc == 0) {
-		buf_add(&out->commit, commit.ptr, commit.size);
-		rc = read_object(&out->tree, r, git_tree_id(m.new_tree), e);
-	}
-	if (rc == 0 && m.parent != NULL)
-		rc = read_object(&out->parent, r, git_commit_id(m.parent), e);
-	if (rc == 0 && m.merge != NULL)
-		rc = read_object(&out->merge, r, git_commit_id(m.merge), e);
-	git_buf_dispose(&commit);
-	if (rc != 0)
+	if (check_head(r, spec, e) != 0 || make_tree(&m, r, spec, e) != 0 ||
+		write_buffer(&commit, &m, e) != 0)
+		return -1;
+	buf_add(&out->commit, commit.ptr, commit.size);
+	if (read_object(&out->tree, r, git_tree_id(m.new_tree), e) != 0 ||
+		(m.parent != NULL &&
+			read_object(&out->parent, r, git_commit_id(m.parent), e) != 0) ||
+		(m.merge != NULL && read_object(&out->merge, r, git_commit_id(m.merge), e) != 0)) {
 		repo_unsigned_finish(out);
-	return rc;
+		return -1;
+	}
+	return 0;
 }
 
 /* ---- after an interrupted commit ---- */
@@ -382,33 +362,28 @@ int repo_unsigned(struct repo *r, const struct repo_commit_spec *spec, struct re
 static int update_all(
 	struct repo *r, const char *from, const char *to, struct strs *skipped, struct err *e)
 {
-	git_tree *old_tree = NULL, *new_tree = NULL;
+	CLEANUP(git_tree_freep) git_tree *old_tree = NULL, *new_tree = NULL;
+	CLEANUP(worktree_freep) struct worktree *w = NULL;
+	CLEANUP(strs_finish) struct strs paths = {0};
 	struct repo_delta *v;
-	struct worktree *w = NULL;
 	size_t n;
-	int rc;
 
 	if (repo_diff(r, from, to, &v, &n, e) != 0)
 		return -1;
-	rc = git_tree_of(&old_tree, r, from, e);
-	if (rc == 0)
-		rc = git_tree_of(&new_tree, r, to, e);
-	if (rc == 0)
-		rc = worktree_begin(&w, r, e);
-	for (size_t i = 0; rc == 0 && i < n; i++) {
+	for (size_t i = 0; i < n; i++)
+		strs_add(&paths, v[i].path);
+	repo_deltas_free(v, n);
+	if (git_tree_of(&old_tree, r, from, e) != 0 || git_tree_of(&new_tree, r, to, e) != 0 ||
+		worktree_begin(&w, r, e) != 0)
+		return -1;
+	for (size_t i = 0; i < paths.n; i++) {
 		struct path_update u;
 
-		rc = fill_update(&u, v[i].path, old_tree, new_tree, e);
-		if (rc == 0)
-			worktree_update(w, &u, skipped);
+		if (fill_update(&u, paths.v[i], old_tree, new_tree, e) != 0)
+			return -1;
+		worktree_update(w, &u, skipped);
 	}
-	if (rc == 0)
-		rc = worktree_commit(w, e);
-	worktree_free(w);
-	git_tree_free(old_tree);
-	git_tree_free(new_tree);
-	repo_deltas_free(v, n);
-	return rc;
+	return worktree_commit(w, e);
 }
 
 int repo_update_worktree(struct repo *r, const char *commit, struct strs *skipped, struct err *e)

@@ -10,8 +10,20 @@
 
 #include <git2.h>
 
+#include "base/cleanup.h"
 #include "base/err.h"
 #include "port/repo/repo.h"
+
+DEFINE_CLEANUP(git_commit, git_commit_free)
+DEFINE_CLEANUP(git_diff, git_diff_free)
+DEFINE_CLEANUP(git_filter_list, git_filter_list_free)
+DEFINE_CLEANUP(git_index, git_index_free)
+DEFINE_CLEANUP(git_odb, git_odb_free)
+DEFINE_CLEANUP(git_odb_object, git_odb_object_free)
+DEFINE_CLEANUP(git_reference, git_reference_free)
+DEFINE_CLEANUP(git_signature, git_signature_free)
+DEFINE_CLEANUP(git_tree, git_tree_free)
+DEFINE_CLEANUP(git_tree_entry, git_tree_entry_free)
 
 struct repo {
 	git_repository *git;
@@ -68,5 +80,6 @@ void worktree_update(struct worktree *w, const struct path_update *p, struct str
 int worktree_commit(struct worktree *w, struct err *e) WARN_UNUSED;
 /* Release the lock. Without worktree_commit the index stays as it was. */
 void worktree_free(struct worktree *w);
+DEFINE_CLEANUP(struct worktree, worktree_free)
 
 #endif

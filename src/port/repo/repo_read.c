@@ -370,29 +370,23 @@ int repo_count_changes(struct repo *r, const char *from, const char *to, size_t 
 int repo_diff(struct repo *r, const char *from, const char *to, struct repo_delta **out, size_t *n,
 	struct err *e)
 {
-	git_diff *diff;
+	CLEANUP(git_diff_freep) git_diff *diff = NULL;
 	size_t i, cap = 0, total = 0;
-	int rc = 0;
 
 	*out = NULL;
 	*n = 0;
 	if (compare(&diff, r, from, to, e) != 0)
 		return -1;
 	if (git_diff_num_deltas(diff) > DELTAS_MAX)
-		rc = err_set(e, ERR_LIMIT, "more than %d paths differ", DELTAS_MAX);
-	for (i = 0; rc == 0 && i < git_diff_num_deltas(diff); i++)
+		return err_set(e, ERR_LIMIT, "more than %d paths differ", DELTAS_MAX);
+	for (i = 0; i < git_diff_num_deltas(diff); i++)
 		fill_delta(ARR_ADD(*out, *n, cap), r, git_diff_get_delta(diff, i), &total);
-	git_diff_free(diff);
-	if (rc == 0 && total > TEXTS_MAX)
-		rc = err_set(e, ERR_LIMIT,
-			"%zu MiB of files differ, which is too much to compare at once",
-			total >> 20);
-	if (rc != 0) {
-		repo_deltas_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
+	if (total <= TEXTS_MAX)
+		return 0;
+	repo_deltas_free(TAKE(*out), *n);
+	*n = 0;
+	return err_set(e, ERR_LIMIT,
+		"%zu MiB of files differ, which is too much to compare at once", total >> 20);
 }
 
 void repo_deltas_free(struct repo_delta *v, size_t n)

@@ -38,17 +38,14 @@ int repo_set_remote_tip(
 	struct repo *r, const char *remote, const char *branch, const char *commit, struct err *e)
 {
 	CLEANUP_FREE char *name = xasprintf("refs/remotes/%s/%s", remote, branch);
-	git_reference *ref = NULL;
+	CLEANUP(git_reference_freep) git_reference *ref = NULL;
 	git_oid id;
-	int rc = git_id(&id, commit, e);
+	int rc;
 
-	if (rc == 0) {
-		rc = git_reference_create(&ref, r->git, name, &id, 1, "opsdeck: push");
-		if (rc != 0)
-			git_fail(e, rc, "cannot set %s", name);
-	}
-	git_reference_free(ref);
-	return rc == 0 ? 0 : -1;
+	if (git_id(&id, commit, e) != 0)
+		return -1;
+	rc = git_reference_create(&ref, r->git, name, &id, 1, "opsdeck: push");
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot set %s", name);
 }
 
 static int refuse_conflict(git_index *index, struct err *e)
@@ -71,47 +68,41 @@ static int refuse_conflict(git_index *index, struct err *e)
 static int write_merge(
 	git_oid *out, struct repo *r, git_index *index, git_commit *ours, git_commit *theirs)
 {
-	git_signature *who = NULL;
-	git_tree *tree = NULL;
+	CLEANUP(git_signature_freep) git_signature *who = NULL;
+	CLEANUP(git_tree_freep) git_tree *tree = NULL;
 	git_oid id;
 	int rc = git_index_write_tree_to(&id, index, r->git);
 
-	if (rc == 0)
-		rc = git_tree_lookup(&tree, r->git, &id);
-	if (rc == 0)
-		rc = git_signature_new(
-			&who, "opsdeck", "opsdeck@localhost", git_commit_time(theirs), 0);
-	if (rc == 0)
-		rc = git_commit_create_v(
-			out, r->git, NULL, who, who, NULL, "merge\n", tree, 2, ours, theirs);
-	git_signature_free(who);
-	git_tree_free(tree);
-	return rc;
+	if (rc != 0)
+		return rc;
+	rc = git_tree_lookup(&tree, r->git, &id);
+	if (rc != 0)
+		return rc;
+	rc = git_signature_new(&who, "opsdeck", "opsdeck@localhost", git_commit_time(theirs), 0);
+	if (rc != 0)
+		return rc;
+	return git_commit_create_v(
+		out, r->git, NULL, who, who, NULL, "merge\n", tree, 2, ours, theirs);
 }
 
 int repo_merge(
 	struct repo *r, const char *ours, const char *theirs, char out[REPO_ID_HEX], struct err *e)
 {
-	git_commit *a = NULL, *b = NULL;
-	git_index *index = NULL;
+	CLEANUP(git_commit_freep) git_commit *a = NULL, *b = NULL;
+	CLEANUP(git_index_freep) git_index *index = NULL;
 	git_oid id;
-	int rc = -1;
+	int rc;
 
-	if (git_commit_of(&a, r, ours, e) == 0 && git_commit_of(&b, r, theirs, e) == 0) {
-		rc = git_merge_commits(&index, r->git, a, b, NULL);
-		if (rc == 0 && git_index_has_conflicts(index)) {
-			rc = refuse_conflict(index, e);
-		} else {
-			if (rc == 0)
-				rc = write_merge(&id, r, index, a, b);
-			if (rc != 0)
-				git_fail(e, rc, "cannot merge %.12s", theirs);
-		}
-	}
-	if (rc == 0)
-		git_hex(out, &id);
-	git_index_free(index);
-	git_commit_free(a);
-	git_commit_free(b);
-	return rc == 0 ? 0 : -1;
+	if (git_commit_of(&a, r, ours, e) != 0 || git_commit_of(&b, r, theirs, e) != 0)
+		return -1;
+	rc = git_merge_commits(&index, r->git, a, b, NULL);
+	if (rc != 0)
+		return git_fail(e, rc, "cannot merge %.12s", theirs);
+	if (git_index_has_conflicts(index))
+		return refuse_conflict(index, e);
+	rc = write_merge(&id, r, index, a, b);
+	if (rc != 0)
+		return git_fail(e, rc, "cannot merge %.12s", theirs);
+	git_hex(out, &id);
+	return 0;
 }

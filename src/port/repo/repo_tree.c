@@ -122,7 +122,7 @@ static int check_distinct(const struct repo_change *changes, size_t n, struct er
 int git_build_tree(git_oid *out, struct repo *r, git_tree *parent,
 	const struct repo_change *changes, size_t n, struct err *e)
 {
-	git_index *index = NULL;
+	CLEANUP(git_index_freep) git_index *index = NULL;
 	int rc;
 
 	if (check_distinct(changes, n, e) != 0)
@@ -131,14 +131,10 @@ int git_build_tree(git_oid *out, struct repo *r, git_tree *parent,
 	if (rc == 0 && parent != NULL)
 		rc = git_index_read_tree(index, parent);
 	if (rc != 0)
-		git_fail(e, rc, "cannot read the tree of the parent commit");
-	for (size_t i = 0; rc == 0 && i < n; i++)
-		rc = put_change(index, r, parent, &changes[i], e);
-	if (rc == 0) {
-		rc = git_index_write_tree_to(out, index, r->git);
-		if (rc != 0)
-			git_fail(e, rc, "cannot write the tree");
-	}
-	git_index_free(index);
-	return rc == 0 ? 0 : -1;
+		return git_fail(e, rc, "cannot read the tree of the parent commit");
+	for (size_t i = 0; i < n; i++)
+		if (put_change(index, r, parent, &changes[i], e) != 0)
+			return -1;
+	rc = git_index_write_tree_to(out, index, r->git);
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot write the tree");
 }

@@ -355,7 +355,6 @@ static int copy_index(struct worktree *w, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf b = {0};
 	struct stat st;
-	int rc = 0;
 
 	if (unlink(w->copy_path) != 0 && errno != ENOENT)
 		return err_sys(e, errno, "cannot remove %s", w->copy_path);
@@ -364,10 +363,9 @@ static int copy_index(struct worktree *w, struct err *e)
 	w->mtime.seconds = (int32_t)st.st_mtim.tv_sec;
 	w->mtime.nanoseconds = (uint32_t)st.st_mtim.tv_nsec;
 	buf_init(&b, INDEX_MAX);
-	rc = file_read(&b, w->index_path, INDEX_MAX, e);
-	if (rc == 0)
-		rc = file_write(w->copy_path, b.data, b.len, st.st_mode & 0777, e);
-	return rc;
+	if (file_read(&b, w->index_path, INDEX_MAX, e) != 0)
+		return -1;
+	return file_write(w->copy_path, b.data, b.len, st.st_mode & 0777, e);
 }
 
 /*
@@ -398,7 +396,7 @@ static int clear_racy_sizes(struct worktree *w)
 
 int worktree_begin(struct worktree **out, struct repo *r, struct err *e)
 {
-	struct worktree *w = xcalloc(1, sizeof *w);
+	CLEANUP(worktree_freep) struct worktree *w = xcalloc(1, sizeof *w);
 	const char *git = git_repository_path(r->git);
 	int rc;
 
@@ -408,19 +406,14 @@ int worktree_begin(struct worktree **out, struct repo *r, struct err *e)
 	w->lock_path = xasprintf("%sindex.lock", git);
 	w->copy_path = xasprintf("%sindex.opsdeck", git);
 	if (take_lock(w, e) != 0 || copy_index(w, e) != 0)
-		goto fail;
+		return -1;
 	rc = git_index_open(&w->index, w->copy_path);
 	if (rc == 0)
 		rc = clear_racy_sizes(w);
-	if (rc != 0) {
-		git_fail(e, rc, "cannot read the index of %s", r->path);
-		goto fail;
-	}
-	*out = w;
+	if (rc != 0)
+		return git_fail(e, rc, "cannot read the index of %s", r->path);
+	*out = TAKE(w);
 	return 0;
-fail:
-	worktree_free(w);
-	return -1;
 }
 
 int worktree_commit(struct worktree *w, struct err *e)

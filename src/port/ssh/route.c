@@ -159,23 +159,22 @@ static const struct answer *ask(struct ssh *ssh, const struct hop *at, struct er
 static int add_jumps(struct route *r, const char *list, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs texts = {0};
-	int rc = 0;
 
 	strs_split(&texts, list, ',');
-	for (size_t i = texts.n; !rc && i--;) {
+	for (size_t i = texts.n; i--;) {
 		const char *text = texts.v[i] + (str_starts(texts.v[i], "ssh://") ? 6 : 0);
 
 		if (r->count > HOPS_MAX)
-			rc = err_set(e, ERR_INPUT,
+			return err_set(e, ERR_INPUT,
 				"ProxyJump in ssh_config leads in a circle: give the outermost "
 				"jump host `ProxyJump none`");
-		else if (!hop_parse(&r->stops[r->count++].at, text))
-			rc = err_set(e, ERR_INPUT,
+		if (!hop_parse(&r->stops[r->count++].at, text))
+			return err_set(e, ERR_INPUT,
 				"ProxyJump %.100s in ssh_config is not [USER@]HOST[:PORT]: set "
 				"`jump:` in fleet.yml",
 				text);
 	}
-	return rc;
+	return 0;
 }
 
 static int take_answer(struct route *r, struct stop *s, const struct answer *a, struct err *e)
