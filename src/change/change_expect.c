@@ -59,6 +59,7 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 {
 	CLEANUP(doc_freep) struct doc *decision = change_json(c->row.decision);
 	struct expected_change window = {.approver = xstrdup(doc_get_str(decision, "by", NULL)),
+		.proposal = c->row.p.id,
 		.from_ms = clock_wall(core->clock)};
 	bool acts = c->row.p.state == PROPOSAL_APPLYING || c->row.p.state == PROPOSAL_APPLIED;
 	int rc = 0;

@@ -269,14 +269,6 @@ static void drop_unused_params(struct planner *t)
 
 /* ---- what the user has to fill in ---- */
 
-/* Drops "PARAM: " from the beginning. */
-static const char *without_name(const char *why, const char *param)
-{
-	size_t n = strlen(param);
-
-	return str_starts(why, param) && !strncmp(why + n, ": ", 2) ? why + n + 2 : why;
-}
-
 static void add_gap(struct planner *t, const struct check *c, const char *param)
 {
 	const struct doc *answer = doc_get(answers_for(t, c), param);
@@ -290,7 +282,7 @@ static void add_gap(struct planner *t, const struct check *c, const char *param)
 	g = ARR_ADD(t->p->gaps, t->p->gap_count, t->p->gap_cap);
 	*g = (struct scan_gap){.check = xstrdup(c->name),
 		.param = xstrdup(param),
-		.why = why ? xasprintf("%.*s", ABOUT_MAX, without_name(why, param)) : NULL,
+		.why = why ? xasprintf("%.*s", ABOUT_MAX, why) : NULL,
 		.about = xstrdup(doc_get_str(doc_get(declared, param), "help", NULL))};
 }
 

@@ -66,9 +66,10 @@ bool trend_parse(const char *s, enum trend *out);
 
 struct expected_change {
 	char *host;
-	char *check;	/* NULL = all */
-	char *cause;	/* "P-12", "openssh-server 9.2 → 9.3" */
-	char *approver; /* or NULL */
+	char *check;	      /* NULL = all */
+	char *cause;	      /* "P-12", "openssh-server 9.2 → 9.3" */
+	char *approver;	      /* or NULL */
+	const char *proposal; /* its id, or NULL. Borrowed; the store does not return it. */
 	int64_t from_ms, until_ms;
 };
 

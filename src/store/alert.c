@@ -112,11 +112,12 @@ static int put_expected(struct store *s, const struct expected_change *c, struct
 	if (db_run(s->db, "DELETE FROM expected WHERE host=? AND until_ms<?",
 		    DB_ARGS(db_text(c->host), db_int(c->from_ms - EXPECTED_KEEP_MS)), e) != 0 ||
 		db_run(s->db,
-			"INSERT INTO expected(host, chk, cause, approver, from_ms, until_ms)"
-			" VALUES(?1, ?2, ?3, ?4, ?5, ?6)"
+			"INSERT INTO expected(host, chk, cause, approver, from_ms, until_ms,"
+			" proposal) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)"
 			" ON CONFLICT(host, chk, cause) DO UPDATE SET until_ms=?6",
 			DB_ARGS(db_text(c->host), db_text(check), db_text(c->cause),
-				db_text(c->approver), db_int(c->from_ms), db_int(c->until_ms)),
+				db_text(c->approver), db_int(c->from_ms), db_int(c->until_ms),
+				db_text(c->proposal)),
 			e) != 0)
 		return -1;
 	return db_run(s->db,
@@ -134,15 +135,8 @@ int store_expect(struct store *s, const struct expected_change *c, struct err *e
 
 int store_end_expected(struct store *s, const char *id, struct err *e)
 {
-	int rc;
-
-	if (write_begin(s, e) != 0)
-		return -1;
-	rc = db_run(s->db,
-		"UPDATE expected SET until_ms=?2"
-		" WHERE until_ms>?2 AND (cause=?1 OR cause LIKE ?1 || ',%')",
+	return write_run(s, "UPDATE expected SET until_ms=?2 WHERE until_ms>?2 AND proposal=?1",
 		DB_ARGS(db_text(id), db_int(clock_wall(s->clock))), e);
-	return write_end(s, rc, e);
 }
 
 int store_get_expected(struct store *s, struct expected_change **out, size_t *n, struct err *e)

@@ -25,7 +25,7 @@ int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e)
 /* Open a window, or move the end of the one with the same host, check and cause. Transitions in it
  * that have no cause get this one, even if they are stored already. */
 int store_expect(struct store *s, const struct expected_change *c, struct err *e) WARN_UNUSED;
-/* Close the open windows of a proposal: those whose cause is `id`, up to the first comma. */
+/* Close the open windows of a proposal. */
 int store_end_expected(struct store *s, const char *id, struct err *e) WARN_UNUSED;
 /* The windows that are open or ended in the last hour, sorted by host, then by their end. Call
  * expected_changes_free, also after an error. */

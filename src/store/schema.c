@@ -11,7 +11,7 @@
 #include "port/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
-#define SCHEMA_VERSION 12	  /* raise it whenever a table changes */
+#define SCHEMA_VERSION 13	  /* raise it whenever a table changes */
 
 /*
  * Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
@@ -120,7 +120,7 @@ static const char tables_alert[] =
 	" confirmed_ms INTEGER, items TEXT NOT NULL DEFAULT '', items_ms INTEGER,"
 	" PRIMARY KEY(host, chk)) WITHOUT ROWID;"
 	"CREATE TABLE expected(host TEXT NOT NULL, chk TEXT NOT NULL, cause TEXT NOT NULL,"
-	" approver TEXT, from_ms INTEGER NOT NULL, until_ms INTEGER NOT NULL,"
+	" approver TEXT, proposal TEXT, from_ms INTEGER NOT NULL, until_ms INTEGER NOT NULL,"
 	" PRIMARY KEY(host, chk, cause)) WITHOUT ROWID;";
 
 /* Automatic changes (auto.h). `n` is the number of the proposal. */

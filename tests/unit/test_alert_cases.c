@@ -395,7 +395,7 @@ static void apply(struct world *w, size_t i, const char *what)
 	else if (str_starts(what, "P-"))
 		*ARR_ADD(w->expected, w->in.expected_count, w->expected_cap) =
 			(struct expected_change){xstrdup(f->host), xstrdup(f->check), xstrdup(what),
-				xstrdup("max"), w->in.now_ms, w->in.now_ms + EXPECTED_MS};
+				xstrdup("max"), NULL, w->in.now_ms, w->in.now_ms + EXPECTED_MS};
 	else
 		snprintf(w->truth[i], sizeof w->truth[i], "%s", what);
 	w->in.expected = w->expected;

@@ -441,6 +441,7 @@ static void an_upgrade_by_a_proposal_delays_nothing_after_its_end(void **state)
 	struct expected_change window = {.host = host,
 		.cause = cause,
 		.approver = approver,
+		.proposal = "P-1",
 		.from_ms = AT(0, 59),
 		.until_ms = AT(1, 9)};
 

@@ -141,7 +141,7 @@ static void names_what_a_person_fills_in(void **state)
 	expect(f, "{\"paths\": [\"/b\"]}", "", "{}", "repo,pass");
 	assert_string_equal(f->p.gaps[0].about, "the repo");
 	assert_null(f->p.gaps[0].why);
-	expect(f, SMART("{\"why\": \"disks: no such tool\"}"), "", "{}", "disks");
+	expect(f, SMART("{\"why\": \"no such tool\"}"), "", "{}", "disks");
 	assert_string_equal(f->p.gaps[0].why, "no such tool");
 	assert_string_equal(f->p.gaps[0].about, "the disks");
 	expect(f, SMART("{\"value\": []}"), "", "{}", "disks");
