@@ -66,7 +66,6 @@ rm -r checks/other-thing runbooks/other-thing.md
 git add checks runbooks
 git commit -qm "checks: watch my thing"
 "$opsdeck" check-config >/dev/null
-shown=$("$opsdeck" incoming --json | sed -n 's/^ *"shown": "\([0-9a-f]*\)".*/\1/p')
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$shown" >/dev/null
+accept >/dev/null
 "$opsdeck" sweep "$host" >/dev/null
 has "$("$opsdeck" findings)" "my-thing"

@@ -5,11 +5,7 @@ set -eu
 . "$(dirname "$0")/../tools/auto.sh"
 
 cp -r "$src/themes" "$tmp/data"
-cockpit() # 'LINE;LINE'
-{
-	echo "wait-for operator;$1" | tr ';' '\n' | sed 's/^[[:blank:]]*//' >"$tmp/script"
-	"$bin/screens/screen" --script "$tmp/script" --size 200x70 --socket "$tmp/state/sock" "$tmp/state" || fail "the script"
-}
+cockpit() { run_cockpit 200x70 "wait-for operator;$1"; }
 trailer() { git log -1 --format="%(trailers:key=$1,valueonly)"; }
 sed -i /^earn/d policy.yml && accept_edits
 

@@ -5,38 +5,24 @@ set -eu
 . "$(dirname "$0")/../tools/hostile.sh"
 
 [ "$(id -u)" = 0 ] || { echo "flood: becoming another user needs root"; exit 77; }
-[ "${OPSDECK_BOUNDED:-}" ] || OPSDECK_BOUNDED=1 exec timeout 300 "$0"
-opsdeck=$(pwd)/opsdeck
-[ -x "$opsdeck" ] || { echo "flood: there is no $opsdeck"; exit 1; }
-agent=54323 viewers=54321
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/opsdeck-flood.XXXXXX")
-chmod 755 "$tmp"
-HOME=$tmp
-OPSDECK_DATADIR=$tmp/data
-OPSDECK_STATE=$tmp/state
-GIT_CONFIG_NOSYSTEM=1
-export HOME OPSDECK_DATADIR OPSDECK_STATE GIT_CONFIG_NOSYSTEM
-unset OPSDECK_REPO XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK || true
-mkdir "$tmp/data" "$tmp/state"
-hostile=
-trap '[ -z "$hostile" ] || kill -- -$hostile 2>/dev/null || true
-	"$opsdeck" --repo "$tmp/ops" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
 
-step=start
-fail()
-{
-	echo "flood: $step: $*" >&2
-	cat "$tmp/serve.log" >&2
-	exit 1
-}
+agent=54323 viewers=54321
+chmod 755 "$tmp"
+export OPSDECK_STATE="$tmp/state"
+mkdir "$tmp/state"
+hostile=
+clean_up() { [ -z "$hostile" ] || kill -- -$hostile 2>/dev/null || true; }
+
 # Call these in a subshell. With &, $! is the process group of the program and its children.
-as_user() # UID COMMAND...
+as_uid() # UID COMMAND...
 {
 	uid=$1
 	shift
 	exec setsid setpriv --reuid="$uid" --regid=$viewers --clear-groups "$@"
 }
-as_viewer() { as_user 54322 "$@"; }
+as_viewer() { as_uid 54322 "$@"; }
 ms() { echo $(($(date +%s%N) / 1000000)); }
 # Milliseconds that ten requests of the operator take.
 ten_requests()
@@ -50,8 +36,6 @@ ten_requests()
 # Wait until a hostile process says that it is at work.
 at_work() { [ "$(timeout 60 cat "$tmp/work")" = yes ] || fail "the viewer did nothing"; }
 
-git config --global user.name max
-git config --global user.email max@example.net
 cd "$tmp"
 "$opsdeck" init ops >/dev/null
 cd ops
@@ -98,7 +82,7 @@ step="viewers who hold many connections do not keep the operator out"
 groups=
 for uid in 54322 54324 54325; do
 	# shellcheck disable=SC2016 # Perl expands it
-	as_user $uid perl -MIO::Socket::UNIX -e '
+	as_uid $uid perl -MIO::Socket::UNIX -e '
 		my ($socket, $work) = @ARGV;
 		my @all = map { IO::Socket::UNIX->new($socket) or die "connect: $!" } 1 .. 48;
 		print { $all[-1] } "{\"id\":1,\"request\":\"hello\"}\n";
@@ -116,7 +100,7 @@ done
 kill -- $groups
 
 step="an agent cannot fill the disk with proposals that it withdraws"
-said=$(as_user $agent perl -e "$flood_proposals" "$tmp/state/sock")
+said=$(as_uid $agent perl -e "$flood_proposals" "$tmp/state/sock")
 case $said in 101:*"within an hour"*) ;; *) fail "$said" ;; esac
 
 step="a viewer's lock does not hold up the operator"

@@ -4,17 +4,10 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-screen=$(pwd)/tests/screens/screen
 state=$tmp/state
 export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$state"
 cp -r "$src/themes" "$tmp/data"
-# cockpit 'LINE;LINE' OPTION...: run a script; its last screen is in $tmp/screen.
-cockpit()
-{
-	echo "$1;save-screen $tmp/screen" | tr ';' '\n' | sed 's/^[[:blank:]]*//' >"$tmp/script"
-	shift
-	"$screen" --script "$tmp/script" --size 110x90 --socket "$state/sock" "$@" "$state" || fail "the script"
-}
+cockpit() { run_cockpit 110x90 "$@"; }
 operate() { cockpit "wait-for operator;$1"; }
 files() { cat "$@" | paste -sd' '; }
 owner="owner: '$(id -u)', group: '$(id -g)', mode: '0600'"

@@ -2,44 +2,19 @@
 # The real server over recorded hosts: what a sweep finds, and that a program channel gets alarms and
 # their end, also across a killed server. Waits for answers and messages, never for time.
 set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
 
-opsdeck=$(pwd)/opsdeck
-[ -x "$opsdeck" ] || { echo "replay: there is no $opsdeck"; exit 1; }
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/opsdeck-replay.XXXXXX")
-HOME=$tmp
-OPSDECK_DATADIR=$tmp/data
-OPSDECK_LINGER=2m
-OPSDECK_STATE=$tmp/state
-export HOME OPSDECK_DATADIR OPSDECK_LINGER OPSDECK_STATE
-unset OPSDECK_REPO XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK || true
-GIT_CONFIG_NOSYSTEM=1
-export GIT_CONFIG_NOSYSTEM
-mkdir "$tmp/data" "$tmp/state" "$tmp/ops"
-trap '"$opsdeck" --repo "$tmp/ops" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
+export OPSDECK_STATE="$tmp/state"
+mkdir "$tmp/state" "$tmp/ops"
 
-step=start
-fail()
-{
-	echo "replay: $step: $*" >&2
-	cat "$tmp/state/serve.log" >&2 2>/dev/null || true
-	exit 1
-}
-is() { [ "$1" = "$2" ] || fail "expected \"$2\", got \"$1\""; }
-has() { printf '%s' "$1" | grep -qF -- "$2" || fail "no \"$2\" in: $1"; }
 # sent TEXT: wait for a message with this text.
 sent()
 {
 	# shellcheck disable=SC2016 # the inner shell expands it
 	timeout 60 sh -c 'until grep -qF "$1" "$2"; do sleep 0.05; done' sh "$1" "$tmp/sent" || fail "no message \"$1\""
 }
-accept()
-{
-	shown=$("$opsdeck" incoming --json | sed -n 's/^ *"shown": "\(.*\)",*$/\1/p')
-	"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$shown" >/dev/null
-}
 
-git config --global user.name max
-git config --global user.email max@example.net
 git config --global init.defaultBranch main
 
 # Three recorded hosts and one check: the first line of a file says how it is.
@@ -101,11 +76,11 @@ step="a host that leaves fleet.yml and comes back is looked at again"
 cp fleet.yml "$tmp/fleet.yml"
 sed -i /web3/d fleet.yml
 git commit -qam "without web3"
-accept
+accept >/dev/null
 "$opsdeck" sweep >/dev/null
 cp "$tmp/fleet.yml" fleet.yml
 git commit -qam "with web3 again"
-accept
+accept >/dev/null
 "$opsdeck" sweep >/dev/null
 has "$("$opsdeck" findings --host web3)" "ok fine"
 "$opsdeck" stop

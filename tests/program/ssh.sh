@@ -41,8 +41,7 @@ has "$(perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die; pri
 	'{"id":1,"request":"trust","args":{"host":"web1","fingerprint":"SHA256:other"}}')" "not the key that web1 showed last"
 "$opsdeck" trust web1 --fingerprint "$(ssh-keygen -lf "$tmp/sshd/h000/key.pub" | cut -d ' ' -f 2)" >/dev/null
 "$opsdeck" sweep >/dev/null
-shown=$("$opsdeck" adopt | field shown)
-"$opsdeck" adopt --shown "$shown" --rationale "as it was made" >/dev/null
+adopt >/dev/null
 echo bye >"$tmp/box/motd"
 "$opsdeck" sweep >/dev/null
 has "$("$opsdeck" diff web1 files)" "+ | bye"
@@ -56,10 +55,9 @@ steps:
      mode: "0644"}
 verify: [{check: files, host: web1}]
 END
-review=$("$opsdeck" review P-1)
-has "$review" "+hello"
-has "$("$opsdeck" review P-1 --approve --plan "$(printf '%s\n' "$review" | sed -n '/^state/,$p' | field plan)" \
-	--shown "$(printf '%s\n' "$review" | field shown)" --typed web1 --rationale "hello is right")" "P-1 committed"
+review P-1
+has "$view" "+hello"
+has "$(approve_reviewed P-1 web1)" "P-1 committed"
 [ "$(cat "$tmp/box/motd")" = hello ] || fail "the file was not changed"
 has "$(git log -1 --format=%B)" "Verified: 1 of 1"
 has "$("$opsdeck" findings)" "1 file as in the reference"
@@ -71,9 +69,7 @@ title: change motd
 rationale: to be locked out
 steps: [{file: $tmp/box/motd, host: web1, content: new, owner: $(id -un), group: $(id -gn), mode: "0644"}]
 END
-review=$("$opsdeck" review P-2)
-said=$("$opsdeck" review P-2 --approve --plan "$(printf '%s\n' "$review" | sed -n '/^state/,$p' | field plan)" \
-	--shown "$(printf '%s\n' "$review" | field shown)" --typed web1 --rationale "try it" 2>&1) || true
+said=$(approve P-2 web1 2>&1) || true
 has "$said" "refuses the login"
 has "$said" "P-2 held"
 [ "$(cat "$tmp/box/motd")" = hello ] || fail "the change was not undone"

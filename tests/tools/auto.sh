@@ -4,8 +4,7 @@
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-bin=$(pwd)/tests
-opsdeck=$bin/tools/moved_clock
+opsdeck=$(pwd)/tests/tools/moved_clock
 export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$tmp/state"
 day=86400 file=$tmp/box/motd
 class=$file@web

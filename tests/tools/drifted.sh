@@ -3,14 +3,12 @@
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-screen=$(pwd)/tests/screens/screen
 state=$tmp/state
 export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$state"
 # cockpit 'LINE;LINE' [SIZE]: run a script; its last screen is in $said.
 cockpit()
 {
-	echo "wait-for operator;$1;save-screen $tmp/screen" | tr ';' '\n' >"$tmp/script"
-	"$screen" --script "$tmp/script" --size "${2:-80x24}" --socket "$state/sock" "$state" || fail "the script"
+	run_cockpit "${2:-80x24}" "wait-for operator;$1"
 	said=$(cat "$tmp/screen")
 	printf '%s\n' "$said"
 }

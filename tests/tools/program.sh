@@ -8,6 +8,7 @@
 
 self=$(basename "$0" .sh)
 opsdeck=$(pwd)/opsdeck
+screen_driver=$(pwd)/tests/screens/screen
 [ -x "$opsdeck" ] || { echo "$self: there is no $opsdeck"; exit 1; }
 src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
 # Short, because sockets lie below it.
@@ -48,6 +49,15 @@ refused()
 runs_commands() { [ "$(id -u)" = 0 ]; }
 # wait_for COMMAND...: repeat it until it succeeds. The time limit of the whole test ends a vain wait.
 wait_for() { until "$@" 2>/dev/null; do sleep 0.05; done; }
+# run_cockpit SIZE 'LINE;LINE' [OPTION...]: run a script on $OPSDECK_STATE. Its last screen is in $tmp/screen.
+run_cockpit()
+{
+	echo "$2;save-screen $tmp/screen" | tr ';' '\n' | sed 's/^[[:blank:]]*//' >"$tmp/script"
+	cockpit_size=$1
+	shift 2
+	"$screen_driver" --script "$tmp/script" --size "$cockpit_size" --socket "$OPSDECK_STATE/sock" "$@" \
+		"$OPSDECK_STATE" || fail "the script"
+}
 
 run_opsdeck() { "$opsdeck" "$@"; }
 # shellcheck source=tests/tools/operator.sh
