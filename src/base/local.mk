@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/base/fields.c src/base/fields.h \
 	src/base/buf.c src/base/buf.h \
 	src/base/child.c src/base/child.h \
 	src/base/cleanup.h \

@@ -163,6 +163,19 @@ bool str_empty(const char *s)
 	return !s || !*s;
 }
 
+bool str_blank(const char *s)
+{
+	return !s || !s[strspn(s, " \t\r\n")];
+}
+
+void str_set(char **s, const char *text)
+{
+	char *copy = xstrdup(text);
+
+	free(*s);
+	*s = copy;
+}
+
 bool str_int(const char *s, long long min, long long max, long long *out)
 {
 	const char *digits = s;
@@ -181,4 +194,38 @@ bool str_int(const char *s, long long min, long long max, long long *out)
 		return false;
 	*out = value;
 	return true;
+}
+
+void strmap_finish(struct strmap *m)
+{
+	strs_finish(&m->keys);
+	strs_finish(&m->values);
+}
+
+static char **value_of(const struct strmap *m, const char *key)
+{
+	for (size_t i = 0; i < m->keys.n; i++)
+		if (str_eq(m->keys.v[i], key))
+			return &m->values.v[i];
+	return NULL;
+}
+
+void strmap_set(struct strmap *m, const char *key, const char *value)
+{
+	char **old = value_of(m, key), *copy = xstrdup(value);
+
+	if (old) {
+		free(*old);
+		*old = copy;
+		return;
+	}
+	strs_add(&m->keys, key);
+	strs_take(&m->values, copy);
+}
+
+const char *strmap_get(const struct strmap *m, const char *key)
+{
+	char **value = value_of(m, key);
+
+	return value ? *value : NULL;
 }

@@ -30,6 +30,16 @@ void strs_split(struct strs *s, const char *text, char sep);
 /* Return the elements with `sep` between them; caller frees. */
 char *strs_join(const struct strs *s, const char *sep);
 
+/* A few pairs of strings, in the order in which they were added. Start with {0}. */
+struct strmap {
+	struct strs keys, values;
+};
+
+void strmap_finish(struct strmap *m);
+/* Copy the pair. The value of an existing key is replaced. */
+void strmap_set(struct strmap *m, const char *key, const char *value);
+const char *strmap_get(const struct strmap *m, const char *key); /* borrowed; NULL if absent */
+
 /* Append text as one word for a POSIX shell, quoted if it has to be. */
 void shell_quote(struct buf *out, const char *text);
 void shell_quote_argv(struct buf *out, const struct strs *argv);
@@ -40,6 +50,9 @@ bool str_eq(const char *a, const char *b); /* both may be NULL */
 bool str_starts(const char *s, const char *prefix);
 bool str_ends(const char *s, const char *suffix);
 bool str_empty(const char *s); /* NULL or "" */
+bool str_blank(const char *s); /* NULL, or nothing but white space */
+/* Free *s, and replace it by a copy of `text`, which may be NULL. */
+void str_set(char **s, const char *text);
 
 /* Parse a decimal integer within [min, max]; false if s holds anything else. */
 bool str_int(const char *s, long long min, long long max, long long *out);

@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/codec/fields.c src/codec/fields.h \
 	src/codec/diff.c src/codec/diff.h \
 	src/codec/doc.c src/codec/doc.h \
 	src/codec/json.c src/codec/json.h \

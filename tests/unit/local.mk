@@ -27,6 +27,7 @@ UNIT_TESTS = \
 	tests/unit/test_doc \
 	tests/unit/test_due \
 	tests/unit/test_err \
+	tests/unit/test_fields \
 	tests/unit/test_file \
 	tests/unit/test_fleet \
 	tests/unit/test_fleet_edit \

@@ -1,0 +1,50 @@
+/*
+ * A table that describes the members of a struct, so that one list serves to free the struct and to
+ * turn it into JSON and back (codec/fields.h).
+ */
+#ifndef OPSDECK_BASE_FIELDS_H
+#define OPSDECK_BASE_FIELDS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+enum field_type {
+	FIELD_BOOL,
+	FIELD_INT,     /* int or int64_t, or another type of such a size */
+	FIELD_ENUM,    /* with `names` */
+	FIELD_STR,     /* char *, on the heap; may be NULL */
+	FIELD_CHARS,   /* char[N] */
+	FIELD_STRS,    /* struct strs */
+	FIELD_STRMAP,  /* struct strmap */
+	FIELD_POINTER, /* to a struct on the heap, which `of` describes; may be NULL */
+	FIELD_ARRAY,   /* of such structs, followed by two size_t: their count and the capacity */
+};
+
+/* A table ends with {0}. */
+struct field_info {
+	const char *key;
+	enum field_type type;
+	size_t offset, size;
+	bool always;		  /* write it even if it is 0, false or empty */
+	const char *const *names; /* of each value, and NULL */
+	const struct field_info *of;
+	size_t of_size;
+};
+
+/* The first members of a row: {FIELD(host, port, INT), .always = true} */
+#define FIELD(tag, member, kind) FIELD_AS(#member, tag, member, kind)
+#define FIELD_AS(name, tag, member, kind)                                                          \
+	.key = name, .type = FIELD_##kind, .offset = offsetof(struct tag, member),                 \
+	.size = sizeof((struct tag *)0)->member
+#define FIELD_OF(tag, table) .of = table, .of_size = sizeof(struct tag)
+
+/* The layout of a FIELD_ARRAY. Copy it with memcpy, since the pointer has another type. */
+struct field_array {
+	char *v;
+	size_t n, cap;
+};
+
+/* Free what the members own, and set them to zero. */
+void fields_finish(const struct field_info *table, void *object);
+
+#endif
