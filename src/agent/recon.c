@@ -117,20 +117,19 @@ void recon_options(struct buf *out, const struct doc *options)
 
 /* An approval may keep the proposer's rationale, which must not come back as the operator's words.
  * An approval by the policy has no uid. */
-static bool in_own_words(const struct doc *approval, const char *proposed)
+static bool in_own_words(const struct decision *approval, const char *proposed)
 {
-	return doc_get_int(approval, "uid", -1) >= 0 && !doc_get(approval, "rationale_by") &&
-	       proposed && !strstr(doc_get_str(approval, "rationale", ""), proposed);
+	return approval->uid >= 0 && !approval->rationale_by && proposed && approval->rationale &&
+	       !strstr(approval->rationale, proposed);
 }
 
 void recon_proposal(struct buf *out, const struct proposal_row *row)
 {
 	const struct snap_proposal *p = &row->p;
-	CLEANUP(doc_freep) struct doc *decision = recon_json(row->decision);
-	const char *by = doc_get_str(decision, "by", NULL);
-	const char *words = doc_get_str(decision, "rationale", NULL);
+	const struct decision *decision = &row->decision;
+	const char *by = decision->by, *words = decision->rationale;
 	const char *login = proposer_by(p->proposer); /* an agent chose the name before it */
-	bool refused = str_eq(doc_get_str(decision, "verdict", ""), "rejected");
+	bool refused = decision->rejected;
 
 	marks_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_state_name(p->state),
 		recon_time(p->moved_ms).text, login ? "agent" : "", login ? login : p->proposer);

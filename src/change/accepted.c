@@ -2,18 +2,13 @@
 
 #include "change/accepted.h"
 
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "change/intake.h"
 #include "change/record.h"
-#include "change/record_sign.h"
 #include "codec/doc.h"
-#include "codec/pages.h"
 #include "core/incoming.h"
 #include "core/refs.h"
 #include "core/remote.h"
@@ -39,22 +34,19 @@ static void commit_data_finish(struct commit_data *l)
 	refs_free(l->refs);
 }
 
+/* The caller finishes *out, also after an error. */
 static int load(
 	struct commit_data *out, struct server_core *core, const char *commit, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs left_out = {0};
-	int rc = -1;
 
-	*out = (struct commit_data){0};
-	if (!intake_intent(&out->intent, core->repo, commit, core->paths.data, e))
-		rc = refs_load(&out->refs, core->repo, commit, &left_out, e);
-	for (size_t i = 0; i < left_out.n && !rc; i++)
+	if (intake_intent(&out->intent, core->repo, commit, core->paths.data, e) ||
+		refs_load(&out->refs, core->repo, commit, &left_out, e))
+		return -1;
+	for (size_t i = 0; i < left_out.n; i++)
 		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
-	if (rc)
-		commit_data_finish(out);
-	else
-		user_for_local_hosts(out->intent->fleet, core->on_demand);
-	return rc;
+	user_for_local_hosts(out->intent->fleet, core->on_demand);
+	return 0;
 }
 
 static int put_into_store(
@@ -119,8 +111,7 @@ static int enforce(
 
 int accepted_is_tip(struct server_core *core, struct err *e)
 {
-	struct incoming_tip t;
-	int rc = 0;
+	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
 
 	if (core->unconfirmed)
 		return err_set(e, ERR_CONFLICT,
@@ -130,14 +121,13 @@ int accepted_is_tip(struct server_core *core, struct err *e)
 	if (incoming_find_tip(&t, core, e))
 		return -1;
 	if (!str_eq(t.tip, core->accepted))
-		rc = err_set(e, ERR_CONFLICT,
+		return err_set(e, ERR_CONFLICT,
 			"%s is at %.12s%s, but %.12s is accepted: review `opsdeck incoming`, then "
 			"accept it",
 			t.head.branch, *t.theirs ? t.theirs : t.tip,
 			*t.theirs ? " at the remote" : "",
 			core->accepted ? core->accepted : "nothing");
-	repo_head_finish(&t.head);
-	return rc;
+	return 0;
 }
 
 /* ---- accept another commit ---- */
@@ -155,43 +145,16 @@ static int audit_accepted(
 
 int accepted_advance(struct server_core *core, struct req *r, const char *commit, struct err *e)
 {
-	struct commit_data l;
+	CLEANUP(commit_data_finish) struct commit_data l = {0};
 
-	if (load(&l, core, commit, e))
+	if (load(&l, core, commit, e) || audit_accepted(core, r, commit, e) ||
+		enforce(core, &l, commit, e))
 		return -1;
-	if (audit_accepted(core, r, commit, e) || enforce(core, &l, commit, e)) {
-		commit_data_finish(&l);
-		return -1;
-	}
 	remote_push(core);
 	return 0;
 }
 
-int accepted_commit_file(struct req *r, const struct own_file *f, struct doc **offer, struct err *e)
-{
-	struct server_core *core = r->core;
-	const struct repo_change change = {
-		.path = f->path, .bytes = f->content, .len = strlen(f->content)};
-	const struct record_spec spec = {.title = f->title,
-		.rationale = f->rationale,
-		.parent = core->accepted,
-		.paths = &change,
-		.path_count = 1};
-	CLEANUP(record_result_finish) struct record_result result = {0};
-	int rc;
-
-	*offer = NULL;
-	if (core->holds)
-		return err_set(e, ERR_BUSY, "a change is being applied; try again when it is done");
-	if (accepted_is_tip(core, e))
-		return -1;
-	rc = record_by_operator(core, r, spec, &result, offer, e);
-	if (!rc && !*offer && accepted_advance(core, r, result.commit, e))
-		rc = err_prefix(e, "commit %.12s was made, but", result.commit);
-	return rc;
-}
-
-static int set_confirmed(struct server_core *core, struct err *e)
+int accepted_confirm(struct server_core *core, struct err *e)
 {
 	if (!core->unconfirmed)
 		return 0;
@@ -201,153 +164,16 @@ static int set_confirmed(struct server_core *core, struct err *e)
 	return store_set(core->store, "unconfirmed", NULL, e);
 }
 
-/* Make the branch lead to what was shown: move it to the remote's tip, or merge both. With a fork
- * and an operator who signs, *offer may become the answer that asks for the signature. */
-static int take_remote(struct server_core *core, struct req *r, const struct incoming_tip *t,
-	char commit[REPO_ID_HEX], struct doc **offer, struct err *e)
+int accepted_validate(struct server_core *core, const char *commit, struct err *e)
 {
-	struct repo_delta *deltas;
-	CLEANUP_FREE struct repo_change *changes = NULL;
-	CLEANUP(strs_finish) struct strs skipped = {0};
-	size_t n;
-	int rc;
-
-	if (repo_diff(core->repo, t->head.tip, t->tip, &deltas, &n, e))
-		return -1;
-	changes = xcalloc(n + 1, sizeof *changes);
-	for (size_t i = 0; i < n; i++)
-		changes[i] = (struct repo_change){.path = deltas[i].path,
-			.bytes = deltas[i].new,
-			.len = deltas[i].new_len,
-			.remove = deltas[i].status == 'D'};
-	rc = record_take(core, r,
-		&(struct repo_commit_spec){.ref = t->head.ref,
-			.parent = t->head.tip,
-			.changes = changes,
-			.change_count = n,
-			.take = t->tip,
-			.merge = t->fork ? t->theirs : NULL,
-			.message = "Merge the commits of the remote\n"},
-		commit, &skipped, offer, e);
-	for (size_t i = 0; i < skipped.n; i++)
-		log_line(core->log, LOG_LEVEL_WARN, "%s", skipped.v[i]);
-	repo_deltas_free(deltas, n);
-	return rc;
-}
-
-static int refuse_mistakes(struct server_core *core, const char *commit, struct err *e)
-{
-	struct commit_data l;
-	int rc = 0;
+	CLEANUP(commit_data_finish) struct commit_data l = {0};
 
 	if (load(&l, core, commit, e))
 		return -1;
 	if (l.intent->misfit.code && !str_eq(commit, core->accepted))
-		rc = err_set(e, ERR_INPUT, "%s", l.intent->misfit.msg);
-	else if (l.intent->problem.code && !str_eq(commit, core->accepted))
-		rc = err_set(e, ERR_INPUT, "%s", l.intent->problem.msg);
-	commit_data_finish(&l);
-	return rc;
-}
-
-/* The commit to accept: what was shown, once the branch leads there. */
-static int take_tip(struct server_core *core, struct req *r, const char *shown,
-	char commit[REPO_ID_HEX], struct doc **offer, struct err *e)
-{
-	struct incoming_tip t;
-	int rc = 0;
-
-	if (incoming_find_tip(&t, core, e))
-		return -1;
-	memcpy(commit, t.tip, REPO_ID_HEX);
-	if (!str_eq(t.tip, shown)) {
-		rc = err_set(e, ERR_CONFLICT, "%s has moved: review it again", t.head.branch);
-	} else if (refuse_mistakes(core, t.tip, e)) {
-		rc = -1;
-	} else if (*t.theirs) {
-		rc = take_remote(core, r, &t, commit, offer, e);
-	}
-	repo_head_finish(&t.head);
-	return rc;
-}
-
-static int accept_tip(struct server_core *core, struct req *r, struct doc **offer, struct err *e)
-{
-	const char *tip = req_str(r, "tip", e);
-	const char *shown = tip ? req_str(r, "shown", e) : NULL;
-	const struct incoming *in;
-	char commit[REPO_ID_HEX];
-	int rc = -1;
-
-	if (!shown)
-		return -1;
-	if (incoming_read(&in, core, e))
-		return -1;
-	if (!str_eq(in->tip, tip))
-		return err_set(e, ERR_CONFLICT, "%s has moved to %.12s: review it again",
-			in->branch, in->tip);
-	if (!str_eq(pages_shown(in->pages), shown))
-		return err_set(e, ERR_CONFLICT, "this is not what was shown: review it again");
-	rc = take_tip(core, r, in->tip, commit, offer, e);
-	if (rc == 0 && *offer)
-		return 0;
-	if (rc == 0)
-		rc = accepted_advance(core, r, commit, e);
-	if (rc && e->code == ERR_INPUT)
-		incoming_show_refusal(core, commit, e);
-	return rc ? rc : set_confirmed(core, e);
-}
-
-int handle_accept(struct req *r, struct err *e)
-{
-	struct server_core *core = r->core;
-	struct doc *result, *offer = NULL;
-
-	if (accept_tip(core, r, &offer, e))
-		return -1;
-	if (offer) {
-		req_answer(r, offer);
-		return 0;
-	}
-	result = doc_new_map();
-	doc_set_str(result, "accepted", core->accepted);
-	req_answer(r, result);
-	return 0;
-}
-
-int handle_incoming(struct req *r, struct err *e)
-{
-	struct server_core *core = r->core;
-	const struct incoming *in;
-	CLEANUP(strs_finish) struct strs edits = {0};
-	struct doc *result, *page;
-
-	if (incoming_read(&in, core, e) ||
-		pages_after(&page, in->pages, doc_get_str(r->args, "after", ""), e))
-		return -1;
-	result = doc_new_map();
-	doc_set(result, "page", page);
-	if (repo_edits(core->repo, &edits, e))
-		log_line(core->log, LOG_LEVEL_WARN, "%s", e->msg);
-	doc_set_strs(result, "edits", &edits);
-	req_answer(r, result);
-	return 0;
-}
-
-static bool is_ours(const char *path)
-{
-	return str_starts(path, "refs/") || str_starts(path, "changes/") || intake_is_shared(path);
-}
-
-int handle_patch(struct req *r, struct err *e)
-{
-	struct server_core *core = r->core;
-	struct doc *page;
-	const char *commit = req_str(r, "commit", e);
-
-	if (!commit || incoming_patch(&page, core, commit, is_ours, e))
-		return -1;
-	req_answer(r, page);
+		return err_set(e, ERR_INPUT, "%s", l.intent->misfit.msg);
+	if (l.intent->problem.code && !str_eq(commit, core->accepted))
+		return err_set(e, ERR_INPUT, "%s", l.intent->problem.msg);
 	return 0;
 }
 
@@ -358,9 +184,8 @@ int handle_patch(struct req *r, struct err *e)
  * reviewed. */
 static int first_accepted(struct server_core *core, struct err *e)
 {
-	struct repo_head head;
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
 	char pinned[REPO_ID_HEX];
-	int rc;
 
 	repo_pinned(core->repo, pinned);
 	if (*pinned && repo_has_commit(core->repo, pinned)) {
@@ -372,21 +197,18 @@ static int first_accepted(struct server_core *core, struct err *e)
 	}
 	if (repo_head(core->repo, &head, e))
 		return -1;
-	if (!*head.tip) {
-		repo_head_finish(&head);
+	if (!*head.tip)
 		return err_set(e, ERR_MISSING, "%s has no commit yet: run `opsdeck init %s`",
 			core->paths.repo, core->paths.repo);
-	}
-	rc = audit_accepted(core, NULL, head.tip, e);
-	if (!rc)
-		core->accepted = xstrdup(head.tip);
-	repo_head_finish(&head);
-	return rc;
+	if (audit_accepted(core, NULL, head.tip, e))
+		return -1;
+	core->accepted = xstrdup(head.tip);
+	return 0;
 }
 
 int accepted_start(struct server_core *core, struct err *e)
 {
-	struct commit_data l;
+	CLEANUP(commit_data_finish) struct commit_data l = {0};
 	struct err broken;
 	int64_t highest;
 	char *unconfirmed;
@@ -407,13 +229,8 @@ int accepted_start(struct server_core *core, struct err *e)
 		record_highest_id(core->repo, core->accepted, &highest, e) ||
 		store_reserve_proposal_ids(core->store, highest, e))
 		return -1;
-	if (!load(&l, core, core->accepted, &broken)) {
-		if (enforce(core, &l, core->accepted, e)) {
-			commit_data_finish(&l);
-			return -1;
-		}
-		return 0;
-	}
+	if (!load(&l, core, core->accepted, &broken))
+		return enforce(core, &l, core->accepted, e);
 	log_line(core->log, LOG_LEVEL_ERROR, "%s", broken.msg);
 	incoming_refresh(core);
 	return store_set(core->store, "server_error", broken.msg, e);

@@ -21,13 +21,9 @@ int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
 int accepted_advance(
 	struct server_core *core, struct req *r, const char *commit, struct err *e) WARN_UNUSED;
 
-struct own_file {
-	const char *path, *content;
-	const char *title, *rationale; /* of the commit */
-};
-/* Commit one file in the name of the operator who sent the request, and accept that commit. If they
- * have to sign first, nothing is committed and *offer becomes the answer that asks for it. */
-int accepted_commit_file(
-	struct req *r, const struct own_file *f, struct doc **offer, struct err *e) WARN_UNUSED;
+/* ERR_INPUT if a commit has a mistake that the accepted one does not have. */
+int accepted_validate(struct server_core *core, const char *commit, struct err *e) WARN_UNUSED;
+/* Note that an operator has confirmed the accepted commit after the loss of the store. */
+int accepted_confirm(struct server_core *core, struct err *e) WARN_UNUSED;
 
 #endif

@@ -9,10 +9,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/accepted.h"
-#include "change/record.h"
-#include "change/record_sign.h"
-#include "change/ticked.h"
+#include "change/commit.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/pages.h"
@@ -49,7 +46,8 @@ struct adopt {
 	struct strs refused;	     /* paths; each also has a problem */
 	struct doc *head, *problems; /* until all hosts are read; problems is in head */
 	struct pages *pages;
-	char *parent; /* the accepted commit at that time */
+	char *parent;	     /* the accepted commit at that time */
+	int64_t holds_taken; /* when the reading began */
 };
 
 void adopt_free(struct adopt *a)
@@ -307,19 +305,27 @@ static void give_steps(struct adopt *a)
 	adopt_free(a);
 }
 
+static int check_reading(const struct adopt *a, struct err *e)
+{
+	if (a->holds_taken != a->core->holds_taken)
+		return err_set(e, ERR_BUSY,
+			"a change began while the hosts were read; try again when it is done");
+	if (a->only && !a->only_seen && !doc_len(a->problems))
+		return err_set(e, ERR_MISSING,
+			"no reference of a folder covers /%.200s: name a file as `opsdeck diff` "
+			"does",
+			a->only);
+	return 0;
+}
+
 static void on_done(void *arg)
 {
 	struct adopt *a = arg;
 	struct server_core *core = a->core;
 	struct req *r = a->r;
+	struct err e;
 
-	if (a->only && !a->only_seen && !doc_len(a->problems)) {
-		struct err e;
-
-		err_set(&e, ERR_MISSING,
-			"no reference of a folder covers /%.200s: name a file as `opsdeck diff` "
-			"does",
-			a->only);
+	if (check_reading(a, &e)) {
 		if (r)
 			req_fail(r, &e);
 		else
@@ -404,6 +410,9 @@ static int start_reading(
 	struct adopt *a;
 	size_t n = 0;
 
+	/* A change that is being applied may still fail, and be rolled back. */
+	if (core_check_idle(core, e))
+		return -1;
 	if (host && !fleet_host(in->fleet, host))
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
 	if (check && !catalogue_check(in->catalogue, check))
@@ -423,7 +432,8 @@ static int start_reading(
 		.fn = to->fn,
 		.arg = to->arg,
 		.head = doc_new_map(),
-		.parent = xstrdup(core->accepted)};
+		.parent = xstrdup(core->accepted),
+		.holds_taken = core->holds_taken};
 	a->only = path ? xstrdup(path + (*path == '/')) : NULL;
 	doc_set(a->head, "problems", a->problems = doc_new_list());
 	doc_set_str(a->head, "accepted", core->accepted);
@@ -453,30 +463,28 @@ static char *title_of(const struct adopt *a)
 	return xasprintf("adopt what is on %zu hosts as their references", a->hosts.n);
 }
 
-static int commit(struct server_core *core, const struct adopt *a, struct req *r,
-	const char *rationale, struct record_result *out, struct doc **offer, struct err *e)
+static int commit(struct commit_result *out, const struct adopt *a, struct req *r, struct err *e)
 {
 	CLEANUP_FREE struct repo_change *changes = xcalloc(a->file_count + 1, sizeof *changes);
 	CLEANUP_FREE char *title = title_of(a);
-	struct record_spec spec = {.title = title,
-		.rationale = rationale,
-		.runbook = doc_get_str(r->args, "runbook", NULL),
-		.ticked = doc_get(r->args, "ticked"),
-		.hosts = &a->hosts,
-		.parent = a->parent,
-		.paths = changes,
-		.path_count = a->file_count};
-	int rc;
+	CLEANUP(decision_finish) struct decision decision = {0};
 
 	for (size_t i = 0; i < a->file_count; i++)
 		changes[i] = (struct repo_change){.path = a->files[i].path,
 			.bytes = a->files[i].data,
 			.len = a->files[i].len,
 			.remove = !a->files[i].data};
-	rc = ticked_check(core, spec.runbook, spec.ticked, e);
-	if (!rc)
-		rc = record_by_operator(core, r, spec, out, offer, e);
-	return rc;
+	if (decision_from_request(&decision, r, e))
+		return -1;
+	return commit_make(out, r->core, r,
+		(struct record_spec){.title = title,
+			.decision = &decision,
+			.runbook = doc_get_str(r->args, "runbook", NULL),
+			.hosts = &a->hosts,
+			.parent = a->parent,
+			.paths = changes,
+			.path_count = a->file_count},
+		e);
 }
 
 /*
@@ -498,13 +506,10 @@ static void expect_mended(const struct adopt *a)
 static int commit_shown(struct server_core *core, struct req *r, struct err *e)
 {
 	const char *shown = req_str(r, "shown", e);
-	const char *rationale = shown ? req_str(r, "rationale", e) : NULL;
+	CLEANUP(commit_result_finish) struct commit_result result = {0};
 	struct adopt *a = core->adopt;
-	struct record_result result = {0};
-	struct doc *d, *offer = NULL;
-	int rc;
 
-	if (!rationale)
+	if (!shown)
 		return -1;
 	if (!a || !str_eq(pages_shown(a->pages), shown))
 		return err_set(e, ERR_CONFLICT, "this is not what was shown last: review it again");
@@ -514,27 +519,13 @@ static int commit_shown(struct server_core *core, struct req *r, struct err *e)
 	if (!str_eq(a->parent, core->accepted))
 		return err_set(e, ERR_CONFLICT,
 			"another commit was accepted since this was shown: review it again");
-	if (accepted_is_tip(core, e) || commit(core, a, r, rationale, &result, &offer, e))
+	if (commit(&result, a, r, e))
 		return -1;
-	if (offer) {
-		req_answer(r, offer);
-		return 0;
-	}
-	core->adopt = NULL;
-	rc = accepted_advance(core, r, result.commit, e);
-	if (rc == 0)
+	if (!result.offer) {
 		expect_mended(a);
-	adopt_free(a);
-	if (rc) {
-		err_prefix(e, "commit %.12s was made, but", result.commit);
-		record_result_finish(&result);
-		return -1;
+		adopt_free(TAKE(core->adopt));
 	}
-	d = doc_new_map();
-	doc_set_str(d, "commit", result.commit);
-	doc_set_strs(d, "left", &result.left);
-	record_result_finish(&result);
-	req_answer(r, d);
+	commit_answer(r, &result);
 	return 0;
 }
 

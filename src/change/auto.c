@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/log.h"
@@ -14,7 +13,6 @@
 #include "change/accepted.h"
 #include "change/auto_int.h"
 #include "codec/doc.h"
-#include "codec/json.h"
 #include "codec/secret.h"
 #include "core/remote.h"
 #include "estate/intent.h"
@@ -199,22 +197,6 @@ struct attempt {
 	char *id, *class_name;
 };
 
-static struct doc *decision_doc(const struct job *j, const struct change *c)
-{
-	struct doc *d = doc_new_map();
-
-	doc_set_str(d, "verdict", "approved");
-	doc_set_str(d, "by", "policy");
-	doc_set_int(d, "uid", -1);
-	doc_set_int(d, "at_ms", j->a->now_ms);
-	doc_set_str(d, "plan", c->row.p.plan);
-	doc_set_str(d, "shown", c->row.shown);
-	doc_set_str(d, "rationale", c->p.rationale);
-	doc_set_str(d, "rule", j->k->rule->name);
-	doc_set_str(d, "rule_commit", j->k->grant->commit);
-	return d;
-}
-
 static int check_view(const struct change *c, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *view = change_json(c->row.view);
@@ -228,29 +210,21 @@ static int check_view(const struct change *c, struct err *e)
 	return rc;
 }
 
-/* The approval, its audit row and its share of the budget are stored together. */
+/* As a person's approval, but in the name of the rule. */
 static int approve(const struct job *j, struct change *c, struct err *e)
 {
-	struct server_core *core = j->a->core;
-	struct doc *decision = decision_doc(j, c);
-	struct buf json = {0};
-
-	json_write(&json, decision);
-	free(c->row.decision);
-	c->row.decision = buf_take(&json);
-	c->row.p.state = PROPOSAL_APPROVED;
-	if (check_view(c, e) || change_preflight(core, c, decision, e) ||
-		store_begin(core->store, e)) {
-		doc_free(decision);
+	decision_finish(&c->row.decision);
+	c->row.decision = (struct decision){.by = xstrdup("policy"),
+		.uid = -1,
+		.at_ms = j->a->now_ms,
+		.plan = xstrdup(c->row.p.plan),
+		.shown = xstrdup(c->row.shown),
+		.rationale = xstrdup(c->p.rationale),
+		.rule = xstrdup(j->k->rule->name),
+		.rule_commit = xstrdup(j->k->grant->commit)};
+	if (check_view(c, e) || change_preflight(j->a->core, c, e))
 		return -1;
-	}
-	if (core_audit(core, "approved", c->row.p.id, decision, e) ||
-		store_put_proposal(core->store, &c->row, e) ||
-		auto_note(core, c->row.p.id, &c->p.steps[0], CASE_AUTOMATIC, e)) {
-		store_rollback(core->store);
-		return -1;
-	}
-	return store_commit(core->store, e);
+	return change_store_approval(j->a->core, c, NULL, e);
 }
 
 /* Reading the host took time, so everything is checked again. `c` is NULL if the review failed with

@@ -5,16 +5,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/mem.h"
 #include "change/auto_int.h"
 #include "change/change_int.h"
+#include "change/commit.h"
 #include "change/recall.h"
 #include "codec/doc.h"
-#include "codec/json.h"
 #include "core/remote.h"
 
 #define UPKEEP_MS 60000
@@ -28,93 +27,71 @@ static bool is_own(const struct proposal_row *row, const struct req *r)
 	return row->proposer_uid == r->uid && !(r->lowered && str_eq(row->p.proposer, r->user));
 }
 
-/* Keep who rejected the proposal and why, for its proposer to read. */
-static int store_rejection(const struct req *r, const char *id, const char *reason, struct err *e)
-{
-	struct proposal_row row = {0};
-	struct buf json = {0};
-	CLEANUP(doc_freep) struct doc *d = NULL;
-	int rc;
-
-	if (store_get_proposal(r->core->store, id, &row, e))
-		return -1;
-	d = doc_new_map();
-	doc_set_str(d, "verdict", "rejected");
-	doc_set_str(d, "by", r->user);
-	doc_set_int(d, "at_ms", clock_wall(r->core->clock));
-	doc_set_str(d, "rationale", reason);
-	json_write(&json, d);
-	free(row.decision);
-	row.decision = buf_take(&json);
-	rc = store_put_proposal(r->core->store, &row, e);
-	proposal_row_finish(&row);
-	return rc;
-}
-
 /* Set the state and the decision in one transaction, because the proposer may be watching. */
-static int store_closed(const struct req *r, const struct snap_proposal *p, enum proposal_state to,
+static int store_closed(const struct req *r, struct proposal_row *row, enum proposal_state to,
 	const char *reason, struct err *e)
 {
 	struct store *store = r->core->store;
 
 	if (store_begin(store, e))
 		return -1;
-	if (store_set_proposal_state(store, p->id, p->state, to, reason, e) ||
-		(to == PROPOSAL_REJECTED && (store_rejection(r, p->id, reason, e) ||
-						    auto_note_refusal(r->core, p->id, e)))) {
+	if (to == PROPOSAL_REJECTED) {
+		decision_finish(&row->decision);
+		row->decision = (struct decision){.by = xstrdup(r->user),
+			.uid = r->uid,
+			.at_ms = clock_wall(r->core->clock),
+			.rejected = true,
+			.rationale = xstrdup(reason)};
+	}
+	if (store_put_proposal(store, row, e) ||
+		store_set_proposal_state(store, row->p.id, row->p.state, to, reason, e) ||
+		(to == PROPOSAL_REJECTED && auto_note_refusal(r->core, row->p.id, e))) {
 		store_rollback(store);
 		return -1;
 	}
+	row->p.state = to;
+	str_set(&row->p.note, reason);
 	return store_commit(store, e);
 }
 
 /* Close a proposal that has not been applied. */
 static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 {
-	struct store *store = r->core->store;
-	struct proposal_row row = {0};
-	struct snap_proposal *p = &row.p;
-	const char *id = req_str(r, "id", e), *reason;
-	struct doc *detail, *offer = NULL;
-	int rc = 0;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP(commit_result_finish) struct commit_result note = {0};
+	const char *id = req_str(r, "id", e), *reason = doc_get_str(r->args, "reason", NULL);
+	const struct snap_proposal *p = &row.p;
+	struct doc *detail;
 
 	if (!id)
 		return -1;
-	reason = doc_get_str(r->args, "reason", NULL);
 	if (to == PROPOSAL_REJECTED && str_empty(reason))
 		return err_set(
 			e, ERR_INPUT, "give a reason for the rejection: the proposer reads it");
 	if (reason && strlen(reason) > REASON_MAX)
 		return err_set(e, ERR_LIMIT, "a reason may have at most %d bytes", REASON_MAX);
-	if (store_get_proposal(store, id, &row, e))
+	if (store_get_proposal(r->core->store, id, &row, e))
 		return -1;
 	if (to == PROPOSAL_WITHDRAWN && !is_own(&row, r))
-		rc = err_set(e, ERR_REFUSED, "%s is %s's; only its proposer can withdraw it", id,
+		return err_set(e, ERR_REFUSED, "%s is %s's; only its proposer can withdraw it", id,
 			p->proposer);
-	else if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_APPROVED)
-		rc = err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_state_name(p->state));
-	else if (to == PROPOSAL_REJECTED && doc_get_bool(r->args, "note", false))
-		rc = recall_keep_reason(r, id, reason, &offer, e);
-	if (offer) {
-		proposal_row_finish(&row);
-		req_answer(r, offer);
+	if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_APPROVED)
+		return err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_state_name(p->state));
+	if (to == PROPOSAL_REJECTED && doc_get_bool(r->args, "note", false) &&
+		recall_keep_reason(&note, r, id, reason, e))
+		return -1;
+	if (note.offer) {
+		commit_answer(r, &note);
 		return 0;
 	}
-	if (rc == 0)
-		rc = store_closed(r, p, to, reason, e);
-	if (rc == 0) {
-		detail = doc_new_map();
-		doc_set_str(detail, "reason", reason);
-		rc = req_audit(r, proposal_state_name(to), id, detail, e);
-	}
-	if (rc == 0) {
-		p->state = to;
-		free(p->note);
-		p->note = xstrdup(reason);
-		change_answer(r, &row);
-	}
-	proposal_row_finish(&row);
-	return rc;
+	if (store_closed(r, &row, to, reason, e))
+		return -1;
+	detail = doc_new_map();
+	doc_set_str(detail, "reason", reason);
+	if (req_audit(r, proposal_state_name(to), id, detail, e))
+		return -1;
+	change_answer(r, &row);
+	return 0;
 }
 
 /* {id, reason?} -> as change_answer */
@@ -165,8 +142,6 @@ int handle_commit(struct req *r, struct err *e)
 	if (!may_commit(&c.row.p))
 		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to commit", id,
 			proposal_state_name(c.row.p.state));
-	if (!c.row.outcome)
-		return err_set(e, ERR_CONFLICT, "%s was never applied", id);
 	if (change_record(r->core, &c, r, &offer, e))
 		return -1;
 	if (offer)

@@ -1,51 +1,41 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/buf.h"
-#include "base/clock.h"
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/accepted.h"
 #include "change/auto_int.h"
 #include "change/change.h"
 #include "change/change_int.h"
+#include "change/commit.h"
 #include "change/personal.h"
-#include "change/ticked.h"
 #include "codec/doc.h"
-#include "codec/json.h"
+#include "codec/fields.h"
 #include "core/roles.h"
 #include "estate/intent.h"
 #include "estate/proposal.h"
 
-/* What the operator sent. `plan` and `shown` are the hashes of what they read. */
-struct approval {
-	const char *id, *plan, *shown, *typed;
-	const char *rationale; /* NULL: the proposer's words, as they are */
-	bool taken; /* the operator took over the proposer's words, and may have edited them */
-};
-
-static int read_approval(struct approval *a, const struct req *r, struct err *e)
+/* The approval that the operator sent. With `taken` and no rationale, it has the proposer's. */
+static int read_approval(
+	struct decision *d, const struct change *c, const struct req *r, struct err *e)
 {
-	*a = (struct approval){.typed = doc_get_str(r->args, "typed", NULL),
-		.taken = doc_get_bool(r->args, "taken", false)};
-	if (!(a->id = req_str(r, "id", e)) || !(a->plan = req_str(r, "plan", e)) ||
-		!(a->shown = req_str(r, "shown", e)))
+	if (decision_from_request(d, r, e) || !(d->plan = xstrdup(req_str(r, "plan", e))) ||
+		!(d->shown = xstrdup(req_str(r, "shown", e))))
 		return -1;
-	if (a->taken && !doc_get(r->args, "rationale"))
-		return 0;
-	if (!(a->rationale = req_str(r, "rationale", e)))
-		return -1;
-	if (strspn(a->rationale, " \t\n") == strlen(a->rationale))
+	d->typed = xstrdup(doc_get_str(r->args, "typed", NULL));
+	if (!d->rationale && doc_get_bool(r->args, "taken", false))
+		d->rationale = xstrdup(c->p.rationale);
+	if (str_blank(d->rationale))
 		return err_set(
 			e, ERR_INPUT, "give a reason for the approval: it goes into the commit");
 	return 0;
 }
 
 /* Every check that needs no host. change_run_start compares the hosts. */
-static int check_approval(struct server_core *core, const struct approval *a,
+static int check_approval(struct server_core *core, const struct decision *a,
 	const struct change *c, const struct req *r, struct verdict *v, struct err *e)
 {
 	const struct snap_proposal *p = &c->row.p;
@@ -60,8 +50,6 @@ static int check_approval(struct server_core *core, const struct approval *a,
 	if (!c->row.shown || !str_eq(a->shown, c->row.shown))
 		return err_set(e, ERR_CONFLICT,
 			"%s was reviewed again since this was shown: review it again", p->id);
-	if (ticked_check(core, c->p.runbook, doc_get(r->args, "ticked"), e))
-		return -1;
 	/* An accepted fleet.yml may have taken the path or service away since the review. */
 	if (accepted_is_tip(core, e) ||
 		proposal_check(&c->p, core->intent->fleet, core->intent->catalogue, e) ||
@@ -96,44 +84,18 @@ static char *visible(const char *text)
 
 /* Who wrote the reason, unless that is the approver alone: "luna", or "luna, max" if max added to
  * it. Heap. */
-static char *written_by(const struct approval *a, const struct change *c, const struct req *r)
+static char *written_by(const struct decision *a, const struct change *c, const struct req *r)
 {
 	const char *proposer = c->row.p.proposer;
 	CLEANUP_FREE char *theirs = visible(c->p.rationale ? c->p.rationale : ""),
 			  *given = visible(a->rationale);
-	bool holds_theirs = a->taken || (*theirs && strstr(given, theirs));
-	char *who = NULL;
+	/* With `taken`, the operator took over the proposer's words, and may have edited them. */
+	bool holds_theirs =
+		doc_get_bool(r->args, "taken", false) || (*theirs && strstr(given, theirs));
 
-	if (holds_theirs && !str_eq(proposer, r->user))
-		who = str_eq(given, theirs) ? xstrdup(proposer)
-					    : xasprintf("%s, %s", proposer, r->user);
-	return who;
-}
-
-static struct doc *decision_doc(
-	const struct approval *a, const struct change *c, const struct req *r)
-{
-	struct doc *d = doc_new_map();
-	char *who = written_by(a, c, r);
-
-	doc_set_str(d, "verdict", "approved");
-	doc_set_str(d, "by", r->user);
-	doc_set_int(d, "uid", r->uid);
-	doc_set_int(d, "at_ms", clock_wall(r->core->clock));
-	doc_set_str(d, "plan", a->plan);
-	doc_set_str(d, "shown", a->shown);
-	doc_set_str(d, "rationale", a->rationale);
-	if (who)
-		doc_set_str(d, "rationale_by", who);
-	free(who);
-	if (doc_get(r->args, "git"))
-		doc_set(d, "git", doc_copy(doc_get(r->args, "git")));
-	if (doc_get(r->args, "ticked"))
-		doc_set(d, "ticked", doc_copy(doc_get(r->args, "ticked")));
-	doc_set_str(d, "typed", a->typed);
-	if (c->personal)
-		personal_record(c->personal, d);
-	return d;
+	if (!holds_theirs || str_eq(proposer, r->user))
+		return NULL;
+	return str_eq(given, theirs) ? xstrdup(proposer) : xasprintf("%s, %s", proposer, r->user);
 }
 
 /* ---- two persons ---- */
@@ -150,43 +112,53 @@ static bool proposed_by_operator(const struct server_core *core, const struct ch
 	       role_of_uid(&core->config, core->on_demand, getuid(), uid) == ROLE_OPERATOR;
 }
 
-/* True if the policy requires one more person after this one. The decision of the second approver
- * holds that of the first. */
-static bool needs_another_person(const struct server_core *core, const struct change *c,
-	const struct verdict *v, struct doc *decision)
+/* Make `d` the decision of the change, and leave it empty. If the policy requires two persons, it
+ * waits for the second, or holds the decision of the first. */
+static void set_decision(const struct server_core *core, struct change *c, const struct verdict *v,
+	struct decision *d)
 {
-	struct doc *first;
+	struct decision *old = &c->row.decision;
 
-	if (v->action != ACTION_TWO_PERSON || proposed_by_operator(core, c))
-		return false;
-	first = change_first_approval(c);
-	if (first && doc_get_int(first, "uid", -1) != doc_get_int(decision, "uid", -1)) {
-		doc_set(decision, "first", first);
-		return false;
+	if (v->action == ACTION_TWO_PERSON && !proposed_by_operator(core, c)) {
+		d->waits = !change_has_first_approval(c) || old->uid == d->uid;
+		if (!d->waits) {
+			d->first = xmemdup(old, sizeof *old);
+			*old = (struct decision){0};
+		}
 	}
-	doc_free(first);
-	doc_set_bool(decision, "waits", true);
-	return true;
+	decision_finish(old);
+	*old = *d;
+	*d = (struct decision){0};
 }
 
-static int store_decision(struct server_core *core, struct change *c, struct req *r,
-	struct doc *decision, bool wait, struct err *e)
+static int write_approval(
+	struct server_core *core, struct change *c, const struct req *r, struct err *e)
 {
-	struct buf json = {0};
+	const struct decision *d = &c->row.decision;
+	const char *id = c->row.p.id;
 
-	json_write(&json, decision);
-	free(c->row.decision);
-	c->row.decision = buf_take(&json);
-	free(c->row.p.note);
-	c->row.p.note = wait ? change_first_note(decision) : NULL;
-	if (!wait)
+	if (store_put_proposal(core->store, &c->row, e))
+		return -1;
+	if (!r && auto_note(core, id, &c->p.steps[0], CASE_AUTOMATIC, e))
+		return -1;
+	if (!r)
+		return core_audit(core, "approved", id, fields_to_doc(decision_fields, d), e);
+	if (!d->waits && auto_note_approval(r, c, e))
+		return -1;
+	return req_audit(r, d->waits ? "approved-first" : "approved", id,
+		fields_to_doc(decision_fields, d), e);
+}
+
+int change_store_approval(
+	struct server_core *core, struct change *c, const struct req *r, struct err *e)
+{
+	if (!c->row.decision.waits)
 		c->row.p.state = PROPOSAL_APPROVED;
-	/* Both or neither: the audit log must name the approver of every approved change. */
+	change_note_approvals(c);
+	/* All or nothing: the audit log must name the approver of every approved change. */
 	if (store_begin(core->store, e))
 		return -1;
-	if (store_put_proposal(core->store, &c->row, e) || (!wait && auto_note_approval(r, c, e)) ||
-		req_audit(r, wait ? "approved-first" : "approved", c->row.p.id, doc_copy(decision),
-			e)) {
+	if (write_approval(core, c, r, e)) {
 		store_rollback(core->store);
 		return -1;
 	}
@@ -204,30 +176,29 @@ static int approve(struct req *r, struct personal *logins, struct err *e)
 	struct server_core *core = r->core;
 	CLEANUP(change_finish) struct change c = {0};
 	CLEANUP(verdict_finish) struct verdict v = {0};
-	CLEANUP(doc_freep) struct doc *decision = NULL;
-	struct approval a;
-	bool wait;
+	CLEANUP(decision_finish) struct decision d = {0};
+	const char *id = req_str(r, "id", e);
 
-	if (read_approval(&a, r, e) || change_load(core, a.id, &c, e)) {
+	if (!id || change_load(core, id, &c, e)) {
 		personal_free(logins);
 		return -1;
 	}
 	c.personal = logins;
 	if (logins && changes_of(core)->run)
 		return err_set(e, ERR_BUSY, "another change has begun; try again when it is done");
-	if (!a.rationale)
-		a.rationale = c.p.rationale;
-	if (check_approval(core, &a, &c, r, &v, e))
+	if (read_approval(&d, &c, r, e) || check_approval(core, &d, &c, r, &v, e))
 		return -1;
-	decision = decision_doc(&a, &c, r);
-	if (change_preflight(core, &c, decision, e))
+	d.rationale_by = written_by(&d, &c, r);
+	if (logins)
+		personal_record(logins, &d);
+	set_decision(core, &c, &v, &d);
+	if (change_preflight(core, &c, e))
 		return -1;
-	wait = needs_another_person(core, &c, &v, decision);
-	if (c.p.personal && !wait && !logins)
+	if (c.p.personal && !c.row.decision.waits && !logins)
 		personal_log_in(r, &c.p, on_logged_in);
-	else if (store_decision(core, &c, r, decision, wait, e))
+	else if (change_store_approval(core, &c, r, e))
 		return -1;
-	else if (wait)
+	else if (c.row.decision.waits)
 		change_answer(r, &c.row);
 	else
 		change_run_start(core, &c, r);

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -11,7 +9,7 @@
 #include "change/change_int.h"
 #include "change/waves.h"
 #include "codec/doc.h"
-#include "codec/json.h"
+#include "codec/fields.h"
 #include "codec/knownhosts.h"
 #include "estate/intent.h"
 #include "port/repo/repo.h"
@@ -19,85 +17,59 @@
 #define KNOWN_HOSTS_MAX ((size_t)4 << 20)
 #define SUDOERS_FILES_MAX 1000
 
-static const char *const target_kinds[] = {
-	[TARGET_NONE] = "none",
-	[TARGET_ABSENT] = "absent",
-	[TARGET_FILE] = "file",
-	[TARGET_OTHER] = "other",
-	[TARGET_PACKAGE] = "package",
-};
-
-static struct doc *targets_to_doc(const struct change *c, const struct target *targets)
+/* Copy what is bound of a target. change_run.c keeps the archive itself. */
+static struct target *copy_targets(const struct target *targets, size_t n)
 {
-	struct doc *list = doc_new_list();
+	struct target *copy = xcalloc(n + 1, sizeof *copy);
 
-	for (size_t i = 0; i < c->p.step_count; i++) {
+	for (size_t i = 0; i < n; i++) {
 		const struct target *t = &targets[i];
-		struct doc *one = doc_new_map();
 
-		doc_set_str(one, "kind", target_kinds[t->kind]);
-		if (t->kind != TARGET_NONE) {
-			doc_set_str(one, "host", t->host);
-			doc_set_str(one, "path", t->path);
-		}
-		if (t->kind == TARGET_PACKAGE) {
-			doc_set_str(one, "hash", t->hash);
-			doc_set_str(one, "upgrade", t->upgrade);
-		}
-		if (t->kind == TARGET_FILE) {
-			doc_set_str(one, "hash", t->hash);
-			doc_set_int(one, "mode", t->mode);
-			doc_set_int(one, "uid", t->uid);
-			doc_set_int(one, "gid", t->gid);
-			doc_set_str(one, "attrs", t->attrs);
-			doc_set_bool(one, "from_folder", t->archive != NULL);
-		}
-		doc_push(list, one);
+		copy[i] = (struct target){.kind = t->kind,
+			.host = xstrdup(t->host ? t->host : ""),
+			.path = xstrdup(t->path ? t->path : ""),
+			.mode = t->mode,
+			.uid = t->kind == TARGET_FILE ? t->uid : -1,
+			.gid = t->kind == TARGET_FILE ? t->gid : -1,
+			.attrs = xstrdup(t->attrs),
+			.upgrade = xstrdup(t->upgrade),
+			.archive = t->kind == TARGET_FILE && t->archive ? xstrdup("") : NULL};
+		memcpy(copy[i].hash, t->hash, sizeof t->hash);
 	}
-	return list;
+	return copy;
 }
 
-static int add_blob(struct doc *blobs, struct server_core *core, const char *path, struct err *e)
+static int add_blob(struct strmap *blobs, struct server_core *core, const char *path, struct err *e)
 {
 	char id[REPO_ID_HEX];
 
 	if (repo_blob(core->repo, core->accepted, path, id, e))
 		return -1;
-	doc_set_str(blobs, path, id);
+	strmap_set(blobs, path, id);
 	return 0;
 }
 
 /* One hash over the names and blob ids of a host's sudoers reference. */
-static int add_sudoers(struct doc *blobs, struct server_core *core, const char *host, struct err *e)
+static int add_sudoers(
+	struct strmap *blobs, struct server_core *core, const char *host, struct err *e)
 {
 	CLEANUP_FREE char *under = xasprintf("refs/%s/sudoers", host);
-	struct repo_entry *v = NULL;
 	CLEANUP(buf_finish) struct buf all = {0};
+	struct repo_entry *v;
 	char hash[SHA256_HEX];
-	size_t n = 0;
-	int rc = repo_list(core->repo, core->accepted, under, SUDOERS_FILES_MAX, &v, &n, e);
+	size_t n;
 
+	if (repo_list(core->repo, core->accepted, under, SUDOERS_FILES_MAX, &v, &n, e))
+		return -1;
 	for (size_t i = 0; i < n; i++)
 		buf_addf(&all, "%s %s\n", v[i].path, v[i].id);
-	sha256_hex(hash, buf_str(&all), all.len);
-	if (rc == 0)
-		doc_set_str(blobs, under, hash);
 	repo_entries_free(v, n);
-	return rc;
-}
-
-static int add_branch(struct doc *blobs, struct server_core *core, struct err *e)
-{
-	struct repo_head head;
-
-	if (repo_head(core->repo, &head, e))
-		return -1;
-	doc_set_str(blobs, "HEAD", head.ref);
-	repo_head_finish(&head);
+	sha256_hex(hash, buf_str(&all), all.len);
+	strmap_set(blobs, under, hash);
 	return 0;
 }
 
-static int add_named(struct doc *blobs, struct server_core *core, const char *folder,
+static int add_named(struct strmap *blobs, struct server_core *core, const char *folder,
 	const char *name, const char *end, struct err *e)
 {
 	CLEANUP_FREE char *path = xasprintf("%s/%s%s", folder, name, end);
@@ -107,52 +79,48 @@ static int add_named(struct doc *blobs, struct server_core *core, const char *fo
 
 /* The branch, and every file of the ops repo that the plan reads or writes, or was judged by. */
 static int add_blobs(
-	struct doc *blobs, struct server_core *core, const struct proposal *p, struct err *e)
+	struct strmap *blobs, struct server_core *core, const struct proposal *p, struct err *e)
 {
-	int rc = add_branch(blobs, core, e);
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
 
-	if (rc == 0)
-		rc = add_blob(blobs, core, "policy.yml", e);
-	for (size_t i = 0; rc == 0 && i < p->verify_count; i++)
-		if (p->verify[i].kind == VERIFY_CHECK)
-			rc = add_named(blobs, core, "checks", p->verify[i].check, "/check.yml", e);
-
-	for (size_t i = 0; rc == 0 && i < p->step_count; i++) {
+	if (repo_head(core->repo, &head, e) || add_blob(blobs, core, "policy.yml", e))
+		return -1;
+	strmap_set(blobs, "HEAD", head.ref);
+	for (size_t i = 0; i < p->verify_count; i++)
+		if (p->verify[i].kind == VERIFY_CHECK &&
+			add_named(blobs, core, "checks", p->verify[i].check, "/check.yml", e))
+			return -1;
+	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
+		const char *path = s->kind == STEP_REFERENCE ? s->path : s->from_reference;
 
-		if (s->kind == STEP_REFERENCE)
-			rc = add_blob(blobs, core, s->path, e);
-		else if (s->from_reference)
-			rc = add_blob(blobs, core, s->from_reference, e);
+		if (path && add_blob(blobs, core, path, e))
+			return -1;
 	}
-	for (size_t i = 0; rc == 0 && i < p->hosts.n; i++)
-		rc = add_sudoers(blobs, core, p->hosts.v[i], e);
-	if (rc == 0 && p->runbook)
-		rc = add_named(blobs, core, "runbooks", p->runbook, ".md", e);
-	return rc;
+	for (size_t i = 0; i < p->hosts.n; i++)
+		if (add_sudoers(blobs, core, p->hosts.v[i], e))
+			return -1;
+	return p->runbook ? add_named(blobs, core, "runbooks", p->runbook, ".md", e) : 0;
 }
 
 /* For each host, hash its trusted keys, address and login, and those of its jump hosts. */
 static int add_hostkeys(
-	struct doc *keys, struct server_core *core, const struct proposal *p, struct err *e)
+	struct strmap *keys, struct server_core *core, const struct proposal *p, struct err *e)
 {
 	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
 	CLEANUP(buf_finish) struct buf text = {0}, lines = {0};
 	char hash[SHA256_HEX];
-	int rc = 0;
 
-	if (file_exists(core->paths.known_hosts))
-		rc = file_read(&text, core->paths.known_hosts, KNOWN_HOSTS_MAX, e);
-	if (rc == 0)
-		known_hosts_read(known, buf_str(&text), text.len, "known_hosts", NULL);
-	for (size_t i = 0; rc == 0 && i < p->hosts.n; i++) {
+	if (file_exists(core->paths.known_hosts) &&
+		file_read(&text, core->paths.known_hosts, KNOWN_HOSTS_MAX, e))
+		return -1;
+	known_hosts_read(known, buf_str(&text), text.len, "known_hosts", NULL);
+	for (size_t i = 0; i < p->hosts.n; i++) {
 		const struct host *h = fleet_host(core->intent->fleet, p->hosts.v[i]);
 
-		if (!h) {
-			rc = err_set(
+		if (!h)
+			return err_set(
 				e, ERR_CONFLICT, "%s is no longer in the fleet", p->hosts.v[i]);
-			break;
-		}
 		buf_reset(&lines);
 		buf_addf(&lines, "%s %s %d %s\n", transport_kind_name(h->transport),
 			h->address ? h->address : "", h->port, h->user[IDENTITY_APPLY]);
@@ -168,141 +136,86 @@ static int add_hostkeys(
 			known_hosts_export(&lines, known, hop->key_name, hop->port);
 		}
 		sha256_hex(hash, buf_str(&lines), lines.len);
-		doc_set_str(keys, h->name, hash);
+		strmap_set(keys, h->name, hash);
 	}
-	return rc;
-}
-
-int binding_make(struct doc **out, struct server_core *core, const struct change *c,
-	const struct target *targets, struct err *e)
-{
-	struct doc *binding = doc_new_map(), *blobs = doc_new_map(), *keys = doc_new_map();
-
-	doc_set(binding, "targets", targets_to_doc(c, targets));
-	if (c->programs)
-		doc_set(binding, "programs", doc_copy(c->programs));
-	doc_set(binding, "blobs", blobs);
-	doc_set(binding, "hostkeys", keys);
-	doc_set(binding, "waves", waves_make(&c->p, core->intent->fleet, core->intent->catalogue));
-	if (add_blobs(blobs, core, &c->p, e) || add_hostkeys(keys, core, &c->p, e)) {
-		doc_free(binding);
-		return -1;
-	}
-	*out = binding;
 	return 0;
 }
 
-static int compare_maps(
-	const struct doc *bound, const struct doc *now, const char *what, struct err *e)
+int binding_make(struct binding *out, struct server_core *core, const struct change *c,
+	const struct target *targets, struct err *e)
 {
-	for (size_t i = 0; i < doc_len(bound); i++)
-		if (!doc_equal(doc_value(bound, i), doc_get(now, doc_key(bound, i))))
-			return err_set(e, ERR_CONFLICT, "%s %s", doc_key(bound, i), what);
-	if (doc_len(bound) != doc_len(now))
+	*out = (struct binding){.targets = copy_targets(targets, c->p.step_count),
+		.target_count = c->p.step_count,
+		.target_cap = c->p.step_count};
+	strmap_from_doc(&out->programs, c->programs);
+	waves_make(&out->waves, &c->p, core->intent->fleet, core->intent->catalogue);
+	if (add_blobs(&out->blobs, core, &c->p, e))
+		return -1;
+	return add_hostkeys(&out->hostkeys, core, &c->p, e);
+}
+
+static int compare_maps(
+	const struct strmap *bound, const struct strmap *now, const char *what, struct err *e)
+{
+	for (size_t i = 0; i < bound->keys.n; i++)
+		if (!str_eq(bound->values.v[i], strmap_get(now, bound->keys.v[i])))
+			return err_set(e, ERR_CONFLICT, "%s %s", bound->keys.v[i], what);
+	if (bound->keys.n != now->keys.n)
 		return err_set(e, ERR_CONFLICT, "the change involves more than was reviewed");
 	return 0;
 }
 
-static void target_from_doc(struct target *t, const struct doc *d)
+static int compare_waves(const struct waves *bound, const struct waves *now, struct err *e)
 {
-	const char *kind = doc_get_str(d, "kind", "none");
+	CLEANUP_FREE char *was = waves_text(bound), *is = waves_text(now);
 
-	*t = (struct target){
-		.host = xstrdup(doc_get_str(d, "host", "")),
-		.path = xstrdup(doc_get_str(d, "path", "")),
-		.mode = (unsigned)doc_get_int(d, "mode", 0),
-		.uid = (long)doc_get_int(d, "uid", -1),
-		.gid = (long)doc_get_int(d, "gid", -1),
-		.upgrade = xstrdup(doc_get_str(d, "upgrade", NULL)),
-		.attrs = xstrdup(doc_get_str(d, "attrs", NULL)),
-		/* change_run.c keeps the archive itself. */
-		.archive = doc_get_bool(d, "from_folder", false) ? xstrdup("") : NULL,
-	};
-	for (size_t k = 0; k < sizeof target_kinds / sizeof *target_kinds; k++)
-		if (str_eq(kind, target_kinds[k]))
-			t->kind = (enum target_kind)k;
-	snprintf(t->hash, sizeof t->hash, "%s", doc_get_str(d, "hash", ""));
+	if (!str_eq(was, is))
+		return err_set(e, ERR_CONFLICT,
+			"the hosts would be changed in other waves than were shown");
+	return 0;
 }
 
 int binding_compare_targets(
 	const struct target *bound, const struct target *now, size_t n, struct err *e)
 {
-	char *why = NULL;
+	CLEANUP_FREE char *why = NULL;
 
 	for (size_t i = 0; i < n; i++)
-		if (!target_same(&bound[i], &now[i], &why)) {
-			err_set(e, ERR_CONFLICT, "%s:%s", bound[i].host, why);
-			free(why);
-			return -1;
-		}
-	return 0;
-}
-
-static int read_stored(
-	struct doc **binding, struct target **targets, const struct change *c, struct err *e)
-{
-	const char *text = c->row.binding ? c->row.binding : "{}";
-	const struct doc *list;
-
-	if (json_read(binding, text, strlen(text), "the stored binding", e))
-		return -1;
-	list = doc_get(*binding, "targets");
-	if (doc_len(list) != c->p.step_count) {
-		doc_free(*binding);
-		return err_set(e, ERR_CONFLICT, "the stored binding does not match the plan");
-	}
-	*targets = xcalloc(c->p.step_count + 1, sizeof **targets);
-	for (size_t i = 0; i < c->p.step_count; i++)
-		target_from_doc(&(*targets)[i], doc_at(list, i));
+		if (!target_same(&bound[i], &now[i], &why))
+			return err_set(e, ERR_CONFLICT, "%s:%s", bound[i].host, why);
 	return 0;
 }
 
 int binding_check_programs(const struct change *c, const struct doc *now, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *stored = change_json(c->row.binding);
-	const struct doc *bound = doc_get(stored, "programs");
-	int rc = 0;
+	const struct strmap *bound = &c->row.binding.programs;
 
-	for (size_t i = 0; rc == 0 && i < doc_len(now); i++)
-		if (!doc_equal(doc_value(now, i), doc_get(bound, doc_key(now, i))))
-			rc = err_set(e, ERR_CONFLICT, "%s is not the program that was reviewed",
+	for (size_t i = 0; i < doc_len(now); i++)
+		if (!str_eq(doc_str(doc_value(now, i)), strmap_get(bound, doc_key(now, i))))
+			return err_set(e, ERR_CONFLICT, "%s is not the program that was reviewed",
 				doc_key(now, i));
-	return rc;
+	return 0;
 }
 
 int binding_check(struct server_core *core, const struct change *c, const struct target *targets,
 	struct err *e)
 {
-	struct doc *stored;
-	CLEANUP(doc_freep) struct doc *now = NULL;
-	struct target *bound;
-	int rc;
+	const struct binding *bound = &c->row.binding;
+	CLEANUP(binding_finish) struct binding now = {0};
 
-	if (read_stored(&stored, &bound, c, e))
+	if (binding_compare_targets(bound->targets, targets, bound->target_count, e) ||
+		binding_make(&now, core, c, targets, e) ||
+		compare_maps(&bound->blobs, &now.blobs, "changed in git since the review", e) ||
+		compare_maps(&bound->hostkeys, &now.hostkeys,
+			"has another host key, address or login than at the review", e))
 		return -1;
-	rc = binding_compare_targets(bound, targets, c->p.step_count, e);
-	if (rc == 0)
-		rc = binding_make(&now, core, c, targets, e);
-	if (rc == 0)
-		rc = compare_maps(doc_get(stored, "blobs"), doc_get(now, "blobs"),
-			"changed in git since the review", e);
-	if (rc == 0)
-		rc = compare_maps(doc_get(stored, "hostkeys"), doc_get(now, "hostkeys"),
-			"has another host key, address or login than at the review", e);
-	if (rc == 0 && !doc_equal(doc_get(stored, "waves"), doc_get(now, "waves")))
-		rc = err_set(e, ERR_CONFLICT,
-			"the hosts would be changed in other waves than were shown");
-	targets_free(bound, c->p.step_count);
-	doc_free(stored);
-	return rc;
+	return compare_waves(&bound->waves, &now.waves, e);
 }
 
 int binding_targets(struct target **out, const struct change *c, struct err *e)
 {
-	struct doc *binding;
-
-	if (read_stored(&binding, out, c, e))
-		return -1;
-	doc_free(binding);
+	if (c->row.binding.target_count != c->p.step_count)
+		return err_set(e, ERR_CONFLICT, "the stored binding does not match the plan");
+	*out = copy_targets(c->row.binding.targets, c->p.step_count);
 	return 0;
 }

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
@@ -9,7 +7,6 @@
 #include "change/change_int.h"
 #include "change/upgrade.h"
 #include "change/waves.h"
-#include "codec/doc.h"
 #include "store/alert.h"
 
 /* "P-12", followed by the packages that it upgrades on the host. Caller frees. */
@@ -57,24 +54,24 @@ static int expect_on(struct store *store, const struct proposal *plan,
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *decision = change_json(c->row.decision);
-	struct expected_change window = {.approver = xstrdup(doc_get_str(decision, "by", NULL)),
+	struct expected_change window = {.approver = c->row.decision.by,
 		.proposal = c->row.p.id,
 		.from_ms = clock_wall(core->clock)};
-	bool acts = c->row.p.state == PROPOSAL_APPLYING || c->row.p.state == PROPOSAL_APPLIED;
-	int rc = 0;
 
+	if (c->row.p.state == PROPOSAL_FAILED) /* it is still being undone */
+		return 0;
+	if (c->row.p.state != PROPOSAL_APPLYING && c->row.p.state != PROPOSAL_APPLIED)
+		return store_end_expected(core->store, c->row.p.id, e);
 	window.until_ms = window.from_ms + EXPECTED_MS;
-	for (size_t i = 0; acts && !rc && i < c->p.hosts.n; i++) {
+	for (size_t i = 0; i < c->p.hosts.n; i++) {
+		CLEANUP_FREE char *cause = cause_on(c->row.p.id, wave, c->p.hosts.v[i]);
+
 		window.host = c->p.hosts.v[i];
-		window.cause = cause_on(c->row.p.id, wave, window.host);
-		rc = expect_on(core->store, &wave->plan, window, e);
-		free(window.cause);
+		window.cause = cause;
+		if (expect_on(core->store, &wave->plan, window, e))
+			return -1;
 	}
-	free(window.approver);
-	if (!acts && c->row.p.state != PROPOSAL_FAILED) /* a failed change is still being undone */
-		rc = store_end_expected(core->store, c->row.p.id, e);
-	return rc;
+	return 0;
 }
 
 void change_expect_copies(struct server_core *core, const struct proposal *p)

@@ -56,13 +56,10 @@ struct doc *change_json(const char *text);
 /* The diff of the last sweep, or NULL. The caller frees it. */
 struct diff *change_read_drift(struct server_core *core, const char *host, const char *check);
 
-/* The approval by the first of two persons, if it is still valid for this plan and view; else NULL.
- * The caller frees it. */
-struct doc *change_first_approval(const struct change *c);
-/* The proposal's note while it waits for the second person. Heap. */
-char *change_first_note(const struct doc *first);
-/* Whether the approver signs commits. */
-bool change_signs(const struct doc *decision);
+/* True if the first of two persons has approved this plan and view. */
+bool change_has_first_approval(const struct change *c);
+/* Set the note of a proposal that waits: it names that person, or is empty. */
+void change_note_approvals(struct change *c);
 /* True if the record waits for the approver's signature. */
 bool change_is_unsigned(const struct proposal_row *row);
 
@@ -74,14 +71,11 @@ int change_not_expired(
 	struct server_core *core, const struct snap_proposal *p, struct err *e) WARN_UNUSED;
 /* Answer {id, plan, state, commit, note, unsigned}. */
 void change_answer(struct req *r, const struct proposal_row *row);
-/* A step as the outcome and the progress messages have it. The caller frees it. */
-struct doc *change_step_doc(const struct step_run *s);
 
 /* ---- change_binding.c ---- */
 
-/* What an approval binds in addition to the plan: {"targets":[..],"blobs":{..},"hostkeys":{..},
- * "waves":[..]}. */
-int binding_make(struct doc **out, struct server_core *core, const struct change *c,
+/* Bind the present state. The caller finishes *out, also after an error. */
+int binding_make(struct binding *out, struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e) WARN_UNUSED;
 /* Compare the stored binding with the present: ERR_CONFLICT names the first difference. */
 int binding_check(struct server_core *core, const struct change *c, const struct target *targets,
@@ -241,11 +235,18 @@ typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
 void change_review_start(
 	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);
 
+/* ---- change_approve.c ---- */
+
+/* Store the approval in c->row.decision, together with its audit row and its case for the automatic
+ * rules. `r` is NULL if the policy approves. Unless the decision waits for a second person, the
+ * change becomes approved. */
+int change_store_approval(
+	struct server_core *core, struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
+
 /* ---- change_commit.c ---- */
 
-/* Fail if the commit could not be made, without making it. `decision` is the approval. */
-int change_preflight(struct server_core *core, const struct change *c, const struct doc *decision,
-	struct err *e) WARN_UNUSED;
+/* Fail if the record of a change with this decision could not be committed. */
+int change_preflight(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
 /* If the proposal replaces fleet.yml, fail for the mistakes that the ops repo would then have. */
 int change_try_fleet(struct server_core *core, const struct proposal *p, struct err *e) WARN_UNUSED;
 /* Commit the record, and accept that commit. A verified or uncommitted change becomes committed; if
@@ -290,11 +291,11 @@ struct verify_spec {
 	int64_t applied_ms;   /* as in struct login_spec */
 	bool resumed;	 /* after a restart: leave out the commands, which may have run already */
 	bool after_undo; /* only try the logins */
+	struct outcome *outcome; /* gets the result of each entry that has ended */
 	int (*on_step)(void *arg, const struct step_run *r);
 	/* Called once, from the loop. `failed` says what went wrong, or is NULL; `lost_login` is
-	 * true if that was a login. `checks` (borrowed) has {what, host, ok, said} for each
-	 * finished entry. */
-	void (*on_end)(void *arg, const char *failed, bool lost_login, const struct doc *checks);
+	 * true if that was a login. */
+	void (*on_end)(void *arg, const char *failed, bool lost_login);
 	void *arg;
 };
 

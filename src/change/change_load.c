@@ -14,6 +14,7 @@
 #include "change/personal.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
+#include "codec/fields.h"
 #include "codec/json.h"
 #include "estate/intent.h"
 #include "estate/plan.h"
@@ -190,34 +191,25 @@ struct diff *change_read_drift(struct server_core *core, const char *host, const
 	return diff;
 }
 
-struct doc *change_first_approval(const struct change *c)
+bool change_has_first_approval(const struct change *c)
 {
-	struct doc *first = change_json(c->row.decision);
+	const struct decision *first = &c->row.decision;
 
-	if (c->row.p.state == PROPOSAL_PROPOSED && doc_get_bool(first, "waits", false) &&
-		str_eq(doc_get_str(first, "plan", ""), c->row.p.plan) &&
-		str_eq(doc_get_str(first, "shown", ""), c->row.shown))
-		return first;
-	doc_free(first);
-	return NULL;
+	return c->row.p.state == PROPOSAL_PROPOSED && first->waits &&
+	       str_eq(first->plan, c->row.p.plan) && str_eq(first->shown, c->row.shown);
 }
 
-char *change_first_note(const struct doc *first)
+void change_note_approvals(struct change *c)
 {
-	return xasprintf("approved by %s; a second person must approve it too",
-		doc_get_str(first, "by", "?"));
-}
-
-bool change_signs(const struct doc *decision)
-{
-	return doc_get_bool(doc_get(decision, "git"), "sign", false);
+	str_set(&c->row.p.note, NULL);
+	if (change_has_first_approval(c))
+		c->row.p.note = xasprintf(
+			"approved by %s; a second person must approve it too", c->row.decision.by);
 }
 
 bool change_is_unsigned(const struct proposal_row *row)
 {
-	CLEANUP(doc_freep) struct doc *decision = change_json(row->decision);
-
-	return row->outcome && str_empty(row->p.commit) && change_signs(decision) &&
+	return row->decision.signs && str_empty(row->p.commit) &&
 	       proposal_state_needs_record(row->p.state);
 }
 
@@ -261,34 +253,15 @@ void change_answer(struct req *r, const struct proposal_row *row)
 {
 	const struct snap_proposal *p = &row->p;
 	struct doc *result = doc_new_map();
-	CLEANUP(doc_freep) struct doc *outcome = change_json(row->outcome);
 
 	doc_set_str(result, "id", p->id);
 	doc_set_str(result, "plan", p->plan);
 	doc_set_str(result, "state", proposal_state_name(p->state));
 	doc_set_str(result, "commit", p->commit);
 	doc_set_str(result, "note", p->note);
-	if (doc_get(outcome, "hosts"))
-		doc_set(result, "hosts", doc_copy(doc_get(outcome, "hosts")));
+	if (row->outcome.hosts.keys.n)
+		doc_set(result, "hosts", strmap_to_doc(&row->outcome.hosts));
 	if (change_is_unsigned(row))
 		doc_set_bool(result, "unsigned", true);
 	req_answer(r, result);
-}
-
-struct doc *change_step_doc(const struct step_run *s)
-{
-	struct doc *d = doc_new_map();
-
-	doc_set_int(d, "index", s->index);
-	doc_set_str(d, "phase", s->phase);
-	doc_set_str(d, "host", s->host);
-	doc_set_str(d, "title", s->title);
-	doc_set_str(d, "state", s->state);
-	if (!str_eq(s->state, "running")) {
-		doc_set_int(d, "exit", s->exit_status);
-		doc_set_int(d, "ms", s->ended_ms - s->started_ms);
-		if (!str_empty(s->output))
-			doc_set_str(d, "output", s->output);
-	}
-	return d;
 }

@@ -182,45 +182,40 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 	struct strs references = {0}, radius = {0}, notes = {0}, refusals = {0}, warnings = {0};
 	CLEANUP(view_finish) struct view view = {0};
 	const struct redact redact = core_redact(core);
-	struct doc *binding;
 	char hash[SHA256_HEX];
-	int rc = -1;
 
 	if (sudoers_warnings)
 		strs_copy(&warnings, sudoers_warnings);
 	drift_warn(&warnings, core, &c->p);
-	if (change_verdict(&verdict, core, c, e) == 0 &&
-		read_references(&references, core, &c->p, e) == 0 &&
-		change_radius(&radius, core, &c->p, e) == 0 &&
-		recall_for_review(&notes, &refusals, core, &c->p, e) == 0 &&
-		binding_make(&binding, core, c, targets, e) == 0) {
-		decide_view(&view, &(struct decide_view){.p = &c->p,
-					   .redact = &redact,
-					   .plan = c->row.p.plan,
-					   .proposer = c->row.p.proposer,
-					   .created_ms = c->row.p.created_ms,
-					   .expires_ms = c->row.p.expires_ms,
-					   .verdict = &verdict,
-					   .targets = targets,
-					   .programs = c->programs,
-					   .references = &references,
-					   .fleet_size = core->intent->fleet->host_count,
-					   .fleet = core->intent->fleet,
-					   .catalogue = core->intent->catalogue,
-					   .waves = doc_get(binding, "waves"),
-					   .radius = &radius,
-					   .notes = &notes,
-					   .refusals = &refusals,
-					   .warnings = &warnings});
-		view_hash(hash, &view);
-		free(c->row.shown);
-		c->row.shown = xstrdup(hash);
-		set_json(&c->row.view, view_to_doc(&view));
-		set_json(&c->row.verdict, change_verdict_doc(&verdict));
-		set_json(&c->row.binding, binding);
-		rc = 0;
-	}
-	return rc;
+	binding_finish(&c->row.binding);
+	if (change_verdict(&verdict, core, c, e) || read_references(&references, core, &c->p, e) ||
+		change_radius(&radius, core, &c->p, e) ||
+		recall_for_review(&notes, &refusals, core, &c->p, e) ||
+		binding_make(&c->row.binding, core, c, targets, e))
+		return -1;
+	decide_view(&view, &(struct decide_view){.p = &c->p,
+				   .redact = &redact,
+				   .plan = c->row.p.plan,
+				   .proposer = c->row.p.proposer,
+				   .created_ms = c->row.p.created_ms,
+				   .expires_ms = c->row.p.expires_ms,
+				   .verdict = &verdict,
+				   .targets = targets,
+				   .programs = c->programs,
+				   .references = &references,
+				   .fleet_size = core->intent->fleet->host_count,
+				   .fleet = core->intent->fleet,
+				   .catalogue = core->intent->catalogue,
+				   .waves = &c->row.binding.waves,
+				   .radius = &radius,
+				   .notes = &notes,
+				   .refusals = &refusals,
+				   .warnings = &warnings});
+	view_hash(hash, &view);
+	str_set(&c->row.shown, hash);
+	set_json(&c->row.view, view_to_doc(&view));
+	set_json(&c->row.verdict, change_verdict_doc(&verdict));
+	return 0;
 }
 
 /* ---- a review: read the hosts, then make the view ---- */
@@ -268,10 +263,8 @@ static void store_error(struct review *v, const struct err *e)
 	if ((row->p.state != PROPOSAL_PROPOSED && row->p.state != PROPOSAL_OUTDATED) ||
 		(!row->shown && str_eq(row->p.note, e->msg)))
 		return;
-	free(row->p.note);
-	row->p.note = xstrdup(e->msg);
-	free(row->shown);
-	row->shown = NULL;
+	str_set(&row->p.note, e->msg);
+	str_set(&row->shown, NULL);
 	if (store_put_proposal(v->core->store, row, &failed))
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, failed.msg);
 }
@@ -377,7 +370,6 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 {
 	struct review *v = arg;
 	struct proposal_row *row = &v->c.row;
-	struct doc *first;
 	struct err e = {0};
 
 	if (began_again(v))
@@ -390,10 +382,7 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 		make_view(v->core, &v->c, v->targets, warnings, &e) == 0 &&
 		check_view_size(v, &e) == 0) {
 		row->p.state = PROPOSAL_PROPOSED;
-		free(row->p.note);
-		first = change_first_approval(&v->c);
-		row->p.note = first ? change_first_note(first) : NULL;
-		doc_free(first);
+		change_note_approvals(&v->c);
 		if (v->trial || store_put_proposal(v->core->store, row, &e) == 0) {
 			end_review(v, NULL);
 			return;

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -12,7 +11,7 @@
 #include "change/programs.h"
 #include "change/waves.h"
 #include "codec/doc.h"
-#include "codec/json.h"
+#include "codec/fields.h"
 #include "core/remote.h"
 
 /* After a restart step runs are numbered from here, to keep those of the server before. */
@@ -30,14 +29,13 @@
 struct change_run {
 	struct server_core *core;
 	struct change c;
-	struct req *req;       /* answered at the end; NULL after a restart */
-	struct doc *waves;     /* as approved */
-	size_t done;	       /* number of waves that are verified */
-	struct plan_part wave; /* the present one */
-	struct apply *apply;   /* of that wave */
-	struct target *bound;  /* the targets as approved, without content */
-	struct doc *outcome;
-	struct doc *steps;	     /* inside outcome */
+	struct req *req;	     /* answered at the end; NULL after a restart */
+	const struct waves *waves;   /* in `c`, as approved */
+	struct outcome *outcome;     /* in `c` */
+	size_t done;		     /* number of waves that are verified */
+	struct plan_part wave;	     /* the present one */
+	struct apply *apply;	     /* of that wave */
+	struct target *bound;	     /* the targets as approved, without content */
 	bool resumed;		     /* an earlier run has started the change */
 	int64_t applied_ms;	     /* monotonic: when this run began to apply the wave */
 	bool lost_login;	     /* the verification could not log in */
@@ -65,9 +63,7 @@ static void end_run(struct change_run *run, const struct err *e)
 		change_answer(run->req, &run->c.row);
 	apply_free(run->apply);
 	plan_part_finish(&run->wave);
-	doc_free(run->waves);
 	targets_free(run->bound, run->c.p.step_count);
-	doc_free(run->outcome);
 	change_finish(&run->c);
 	free(run->why);
 	free(run);
@@ -83,50 +79,29 @@ static void abort_run(struct change_run *run, const struct err *e)
 	end_run(run, e);
 }
 
-/* A list in the outcome, to append to. */
-static struct doc *outcome_list(struct change_run *run, const char *key)
-{
-	const struct doc *old = doc_get(run->outcome, key);
-	struct doc *list = doc_kind(old) == DOC_LIST ? doc_copy(old) : doc_new_list();
-
-	doc_set(run->outcome, key, list);
-	return list;
-}
-
 /* Continuing needs a new approval: propose the remaining waves, and say so in the note. */
 static int propose_rest(struct change_run *run, struct err *e)
 {
-	char *why = run->c.row.p.note, *id;
-	struct plan_part rest;
-	int rc;
+	CLEANUP(plan_part_finish) struct plan_part rest = {0};
 
-	plan_part_init(&rest, &run->c.p, run->bound, run->waves, run->done, doc_len(run->waves));
-	rc = change_propose_rest(&id, run->core, &run->c, &rest.plan, e);
-	plan_part_finish(&rest);
-	if (rc)
+	plan_part_init(&rest, &run->c.p, run->bound, run->waves, run->done, run->waves->n);
+	if (change_propose_rest(&run->outcome->rest, run->core, &run->c, &rest.plan, e))
 		return -1;
-	run->c.row.p.note = xasprintf("%s; %s proposes the rest", why, id);
-	doc_set_str(run->outcome, "rest", id);
-	free(why);
-	free(id);
+	free(run->c.row.p.note);
+	run->c.row.p.note = outcome_note(run->outcome, PROPOSAL_PARTIAL);
 	return 0;
 }
 
 static int store_run(struct change_run *run, struct err *e)
 {
 	struct proposal_row *row = &run->c.row;
-	struct buf json = {0};
 
 	if (row->p.state == PROPOSAL_PARTIAL && propose_rest(run, e))
 		return -1;
 	if (run->c.p.hosts.n > 1) {
-		doc_set_int(run->outcome, "waves_done", (int64_t)run->done);
-		doc_set(run->outcome, "hosts",
-			waves_report(&run->c.p, run->waves, run->done, row->p.state, run->steps));
+		run->outcome->waves_done = (int64_t)run->done;
+		waves_report(run->outcome, &run->c.p, run->waves, row->p.state);
 	}
-	json_write(&json, run->outcome);
-	free(row->outcome);
-	row->outcome = buf_take(&json);
 	if (store_put_proposal(run->core->store, row, e) ||
 		change_expect(run->core, &run->c, &run->wave, e))
 		return -1;
@@ -143,8 +118,7 @@ static bool set_state(struct change_run *run, enum proposal_state to, const char
 
 	row->p.state = to;
 	row->p.moved_ms = clock_wall(run->core->clock);
-	free(row->p.note);
-	row->p.note = xstrdup(note);
+	str_set(&row->p.note, note);
 	if (store_begin(store, &e) == 0) {
 		if (store_run(run, &e) == 0 && store_commit(store, &e) == 0)
 			return true;
@@ -159,14 +133,20 @@ static int on_step(void *arg, const struct step_run *s)
 {
 	struct change_run *run = arg;
 	struct err e = {0};
-	struct doc *d = change_step_doc(s);
+	struct outcome *o = run->outcome;
 
 	if (!str_eq(s->state, "running"))
-		doc_push(run->steps, doc_copy(d));
-	if (run->req)
-		req_progress(run->req, d);
-	else
-		doc_free(d);
+		*ARR_ADD(o->steps, o->step_count, o->step_cap) =
+			(struct step_result){.index = s->index,
+				.phase = xstrdup(s->phase),
+				.host = xstrdup(s->host),
+				.title = xstrdup(s->title),
+				.state = xstrdup(s->state),
+				.exit_status = s->exit_status,
+				.ms = s->ended_ms - s->started_ms,
+				.output = str_empty(s->output) ? NULL : xstrdup(s->output)};
+	if (run->req && !str_eq(s->state, "running"))
+		req_progress(run->req, fields_to_doc(step_fields, &o->steps[o->step_count - 1]));
 	if (store_put_step_run(run->core->store, run->c.row.p.id, s, &e)) {
 		log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e.msg);
 		return -1;
@@ -215,7 +195,7 @@ static void commit_and_end(struct change_run *run)
 /* End between two waves. */
 static void end_partial(struct change_run *run, const char *why)
 {
-	doc_set_str(run->outcome, "failed", why);
+	str_set(&run->outcome->failed, why);
 	if (set_state(run, PROPOSAL_PARTIAL, why))
 		commit_and_end(run);
 }
@@ -229,7 +209,7 @@ static void on_cleaned(void *arg, enum apply_end end, const char *why)
 	if (end != APPLY_DONE)
 		log_line(run->core->log, LOG_LEVEL_WARN, "%s: cannot remove the kept copy: %s",
 			run->c.row.p.id, why);
-	if (doc_len(run->waves) <= 1 || run->done == doc_len(run->waves))
+	if (run->waves->n <= 1 || run->done == run->waves->n)
 		commit_and_end(run);
 	else if (run->resumed)
 		end_partial(run, "the server stopped before the next wave");
@@ -244,7 +224,7 @@ static void end_undo(struct change_run *run, bool done, const char *why)
 	enum proposal_state to = done ? run->undo_to : PROPOSAL_HELD;
 	CLEANUP_FREE char *note = NULL;
 
-	doc_set_str(run->outcome, "undo", done ? "done" : why);
+	str_set(&run->outcome->undo, done ? "done" : why);
 	/* An outdated change is still `applying`, and reaches `held` by way of `failed` only. */
 	if (to == PROPOSAL_HELD && run->c.row.p.state == PROPOSAL_APPLYING &&
 		!set_state(run, PROPOSAL_FAILED, run->why))
@@ -258,10 +238,8 @@ static void end_undo(struct change_run *run, bool done, const char *why)
 	}
 }
 
-static void on_undo_verified(
-	void *arg, const char *failed, bool lost_login, const struct doc *checks)
+static void on_undo_verified(void *arg, const char *failed, bool lost_login)
 {
-	(void)checks;
 	end_undo(arg, !lost_login, failed);
 }
 
@@ -280,10 +258,9 @@ static void on_undone(void *arg, enum apply_end end, const char *why)
 
 static void start_undo(struct change_run *run, const char *why, enum proposal_state to)
 {
-	free(run->why);
-	run->why = xstrdup(why);
+	str_set(&run->why, why);
 	run->undo_to = run->done ? PROPOSAL_PARTIAL : to;
-	doc_set_str(run->outcome, "failed", why);
+	str_set(&run->outcome->failed, why);
 	if (run->undo_to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
 		return;
 	apply_undo(run->apply, on_undone);
@@ -317,18 +294,12 @@ static void hold_unverified(struct change_run *run, const struct verify *v)
 			  command, v->host));
 }
 
-static void on_verified(void *arg, const char *failed, bool lost_login, const struct doc *checks)
+static void on_verified(void *arg, const char *failed, bool lost_login)
 {
 	struct change_run *run = arg;
-	struct doc *all = outcome_list(run, "verify");
-	size_t total = waves_verify_count(&run->c.p, run->waves);
-	CLEANUP_FREE char *result = NULL;
 
-	for (size_t i = 0; i < doc_len(checks); i++)
-		doc_push(all, doc_copy(doc_at(checks, i)));
-	result =
-		failed ? xasprintf("no: %s", failed) : xasprintf("%zu of %zu", doc_len(all), total);
-	doc_set_str(run->outcome, "verified", result);
+	run->outcome->checks_planned = (int64_t)waves_verify_count(&run->c.p, run->waves);
+	str_set(&run->outcome->unverified, failed);
 	run->lost_login = lost_login;
 	if (failed && run->c.p.personal && !run->c.personal)
 		hold(run, xasprintf("%s; the personal login ended with the server, so nothing was "
@@ -350,6 +321,7 @@ static void start_verify(struct change_run *run)
 		.applied_ms = run->applied_ms,
 		.resumed = run->resumed,
 		.after_undo = run->lost_login,
+		.outcome = run->outcome,
 		.on_step = on_step,
 		.on_end = run->lost_login ? on_undo_verified : on_verified,
 		.arg = run});
@@ -373,7 +345,7 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 		start_undo(run, why, PROPOSAL_OUTDATED);
 		break;
 	case APPLY_INTERRUPTED:
-		doc_set_str(run->outcome, "interrupted", why);
+		str_set(&run->outcome->interrupted, why);
 		if (set_state(run, PROPOSAL_INTERRUPTED, why))
 			end_run(run, NULL);
 		break;
@@ -498,14 +470,11 @@ static void start_next_wave(struct change_run *run)
 static struct change_run *new_run(struct server_core *core, struct change *c, struct req *r)
 {
 	struct change_run *run = xcalloc(1, sizeof *run);
-	struct doc *binding = change_json(c->row.binding);
-	const struct doc *waves = doc_get(binding, "waves");
 
-	*run = (struct change_run){.core = core, .c = *c, .req = r, .outcome = doc_new_map()};
+	*run = (struct change_run){.core = core, .c = *c, .req = r};
 	*c = (struct change){0};
-	run->steps = outcome_list(run, "steps");
-	run->waves = waves ? doc_copy(waves) : doc_new_list();
-	doc_free(binding);
+	run->waves = &run->c.row.binding.waves;
+	run->outcome = &run->c.row.outcome;
 	changes_of(core)->run = run;
 	change_expect_copies(core, &run->c.p);
 	core_hold(core);
@@ -515,10 +484,7 @@ static struct change_run *new_run(struct server_core *core, struct change *c, st
 /* Continue the outcome that an earlier run has stored. */
 static int load_run(struct change_run *run, struct err *e)
 {
-	doc_free(run->outcome);
-	run->outcome = change_json(run->c.row.outcome);
-	run->steps = outcome_list(run, "steps");
-	run->done = (size_t)doc_get_int(run->outcome, "waves_done", 0);
+	run->done = (size_t)run->outcome->waves_done;
 	run->resumed = true;
 	if (binding_targets(&run->bound, &run->c, e))
 		return -1;
@@ -533,6 +499,7 @@ void change_run_start(struct server_core *core, struct change *c, struct req *r)
 	struct apply_env env = change_env(core, &run->c, NULL);
 	struct err e = {0};
 
+	outcome_finish(run->outcome); /* of an attempt that was outdated */
 	if (binding_targets(&run->bound, &run->c, &e))
 		end_outdated(run, &e);
 	else
@@ -569,7 +536,7 @@ static void on_reconciled(void *arg, enum apply_end end, const char *why)
 	struct change_run *run = arg;
 	struct err e = {0};
 
-	doc_set_str(run->outcome, "reconciled", run->why);
+	str_set(&run->outcome->reconciled, run->why);
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
 		return;
 	if (end != APPLY_DONE && run->undo_to == PROPOSAL_ROLLED_BACK) {

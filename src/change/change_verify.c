@@ -40,7 +40,6 @@ struct probe {
  * enough. If that took more than one round, run the checks and log in once more. */
 struct verify_run {
 	struct verify_spec spec;
-	struct doc *checks;
 	char *failed;
 	bool lost_login;
 	int next_index;
@@ -119,9 +118,7 @@ static void on_login(void *arg, const char *failed)
 
 static bool needs_apply_login(const struct change *c, const char *host)
 {
-	CLEANUP(doc_freep) struct doc *decision = change_json(c->row.decision);
-
-	return !c->p.personal || personal_apply_worked(decision, host);
+	return !c->p.personal || strs_has(&c->row.decision.apply_works, host);
 }
 
 /* Return false if no host is left. */
@@ -156,17 +153,17 @@ static bool start_next_login(struct verify_run *v)
 
 static void end_probe(struct verify_run *v, struct probe *p, const char *text)
 {
-	char *said = xasprintf("%s%s", !p->ok && p->was_ok ? "did not stay ok: " : "", text);
-	struct doc *one = doc_new_map();
+	CLEANUP_FREE char *said =
+		xasprintf("%s%s", !p->ok && p->was_ok ? "did not stay ok: " : "", text);
+	struct outcome *o = v->spec.outcome;
 
 	p->done = true;
 	end_step(v, &p->step, p->ok ? "ok" : "failed", said);
-	free(said);
-	doc_set_str(one, "what", p->step.title);
-	doc_set_str(one, "host", p->step.host);
-	doc_set_bool(one, "ok", p->ok);
-	doc_set_str(one, "said", p->step.output);
-	doc_push(v->checks, one);
+	*ARR_ADD(o->checks, o->check_count, o->check_cap) =
+		(struct verify_result){.what = xstrdup(p->step.title),
+			.host = xstrdup(p->step.host),
+			.ok = p->ok,
+			.said = xstrdup(p->step.output)};
 }
 
 static void on_result(struct verify_run *v, bool ok, int exit_status, const char *text)
@@ -346,10 +343,9 @@ static void finish(struct verify_run *v)
 			end_step(v, &p->step, "unknown", "not completed");
 		step_run_finish(&p->step);
 	}
-	v->spec.on_end(v->spec.arg, v->failed, v->lost_login, v->checks);
+	v->spec.on_end(v->spec.arg, v->failed, v->lost_login);
 	step_run_finish(&v->login);
 	strs_finish(&v->hosts);
-	doc_free(v->checks);
 	fleet_free(v->new_fleet);
 	free(v->probes);
 	free(v->failed);
@@ -394,7 +390,6 @@ void verify_start(const struct verify_spec *spec)
 	struct verify_run *v = xcalloc(1, sizeof *v);
 
 	v->spec = *spec;
-	v->checks = doc_new_list();
 	v->next_index = spec->after_undo ? AFTER_UNDO_INDEX : FIRST_INDEX;
 	proposal_changed_hosts(&v->hosts, plan);
 	v->probes = xcalloc(plan->verify_count + 1, sizeof *v->probes);

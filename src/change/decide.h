@@ -11,6 +11,7 @@
 
 #include "base/err.h"
 #include "base/strs.h"
+#include "model/change.h"
 #include "model/host.h"
 #include "model/proposal.h"
 #include "model/snapshot.h"
@@ -79,7 +80,7 @@ struct decide_view {
 	size_t fleet_size;
 	const struct fleet *fleet;	   /* with the catalogue, for the times of verify entries */
 	const struct catalogue *catalogue; /* may be NULL */
-	const struct doc *waves;	   /* from waves_make; may be NULL */
+	const struct waves *waves;	   /* from waves_make; may be NULL */
 	const struct strs *radius;	   /* what else the change may affect; may be NULL */
 	const struct strs *notes;	   /* from memory/; may be NULL */
 	const struct strs *refusals;	   /* of the same steps or findings; may be NULL */

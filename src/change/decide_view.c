@@ -231,7 +231,7 @@ static void add_verify_entry(struct view *v, const struct decide_view *in, const
 {
 	struct patience patience = verify_patience(c, in->fleet, in->catalogue);
 	CLEANUP_FREE char *command = argv_text(&c->argv);
-	bool each_wave = doc_len(in->waves) > 1 && !proposal_has_step_on(in->p, c->host);
+	bool each_wave = in->waves && in->waves->n > 1 && !proposal_has_step_on(in->p, c->host);
 	const char *when = each_wave ? "after each wave, " : "";
 	CLEANUP(buf_finish) struct buf times = {0};
 
@@ -296,14 +296,14 @@ static void add_undo(struct view *v, const struct decide_view *in)
 	}
 }
 
-static void add_waves(struct view *v, const struct doc *waves)
+static void add_waves(struct view *v, const struct waves *waves)
 {
 	CLEANUP_FREE char *order = waves_text(waves);
 
-	if (doc_len(waves) > 1)
+	if (waves->n > 1)
 		add_key(v, "waves", SAFE_ASCII,
 			"%s; a failure stops the change and undoes that wave only", order);
-	else if (doc_len(doc_at(waves, 0)) > 1)
+	else if (waves->n && waves->v[0].n > 1)
 		add_key(v, "waves", SAFE_ASCII,
 			"none: the steps go back and forth between hosts, so all run in this order "
 			"before any host is verified");
@@ -317,7 +317,8 @@ static void add_facts(struct view *v, const struct decide_view *in)
 	add_key(v, "hosts", SAFE_ASCII, "%s  (%zu of %zu)", in->p->hosts.n ? hosts : "none",
 		in->p->hosts.n, in->fleet_size);
 	free(hosts);
-	add_waves(v, in->waves);
+	if (in->waves)
+		add_waves(v, in->waves);
 	add_key(v, "identity", SAFE_ASCII, "%s%s", proposal_identity(in->p),
 		in->p->personal ? ": your SSH agent is used for this plan only" : "");
 	add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action_name(verdict->action), verdict->rule,

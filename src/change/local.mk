@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/change/commit.c src/change/commit.h src/change/signature.c src/change/signature.h src/change/accept.c \
 	src/change/accepted.c \
 	src/change/accepted.h \
 	src/change/adopt.c \
@@ -56,14 +57,10 @@ libcore_a_SOURCES += \
 	src/change/recall.c src/change/recall.h \
 	src/change/record.c \
 	src/change/record.h \
-	src/change/record_sign.c \
-	src/change/record_sign.h \
 	src/change/record_text.c \
-	src/change/record_text.h \
 	src/change/silence.c \
 	src/change/targets.c \
 	src/change/targets.h \
-	src/change/ticked.c src/change/ticked.h \
 	src/change/upgrade.c \
 	src/change/upgrade.h \
 	src/change/upgrade_facts.c \

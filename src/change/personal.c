@@ -7,10 +7,10 @@
 
 #include "base/mem.h"
 #include "change/targets.h"
-#include "codec/doc.h"
 #include "core/core.h"
 #include "estate/intent.h"
 #include "estate/proposal.h"
+#include "model/change.h"
 #include "port/ssh/relay.h"
 #include "port/ssh/ssh.h"
 
@@ -176,23 +176,10 @@ void personal_use(const struct personal *p, struct apply_env *env)
 	env->transports = p->transports;
 }
 
-void personal_record(const struct personal *p, struct doc *decision)
+void personal_record(const struct personal *p, struct decision *d)
 {
-	char *logins = strs_join(&p->logins, ", ");
-	char *text = xasprintf("personal (%s)", logins);
+	CLEANUP_FREE char *logins = strs_join(&p->logins, ", ");
 
-	doc_set_str(decision, "identity", text);
-	doc_set_strs(decision, "apply_works", &p->apply_works);
-	free(logins);
-	free(text);
-}
-
-bool personal_apply_worked(const struct doc *decision, const char *host)
-{
-	const struct doc *hosts = doc_get(decision, "apply_works");
-
-	for (size_t i = 0; i < doc_len(hosts); i++)
-		if (str_eq(doc_str(doc_at(hosts, i)), host))
-			return true;
-	return false;
+	d->identity = xasprintf("personal (%s)", logins);
+	strs_copy(&d->apply_works, &p->apply_works);
 }

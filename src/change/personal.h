@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 struct apply_env;
-struct doc;
+struct decision;
 struct personal;
 struct proposal;
 struct req;
@@ -26,8 +26,6 @@ void personal_free(struct personal *p);
 void personal_use(const struct personal *p, struct apply_env *env);
 /* Add to the approval its identity for the commit, "personal (max@web1, root@pve1)", and the hosts
  * on which the apply login works. */
-void personal_record(const struct personal *p, struct doc *decision);
-/* True if personal_record has listed the host. */
-bool personal_apply_worked(const struct doc *decision, const char *host);
+void personal_record(const struct personal *p, struct decision *d);
 
 #endif

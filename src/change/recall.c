@@ -9,8 +9,8 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/accepted.h"
 #include "change/change_int.h"
+#include "change/commit.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "estate/note.h"
@@ -109,17 +109,16 @@ static int read_refusals(struct strs *lines, struct strs *tried, struct server_c
 
 	for (size_t i = 0; !rc && i < ids.n; i++) {
 		struct proposal_row row;
-		CLEANUP(doc_freep) struct doc *decision = NULL, *source = NULL;
+		CLEANUP(doc_freep) struct doc *source = NULL;
 		char when[TIME_RFC3339];
 
 		if ((rc = reader_proposal(core->reader, ids.v[i], &row, e)))
 			break;
-		decision = change_json(row.decision);
 		source = change_json(row.source);
 		time_format(when, row.p.moved_ms);
 		strs_addf(lines, "%s was refused by %s on %.10s: %s", row.p.id,
-			doc_get_str(decision, "by", "?"), when,
-			doc_get_str(decision, "rationale", ""));
+			row.decision.by ? row.decision.by : "?", when,
+			row.decision.rationale ? row.decision.rationale : "");
 		if (tried)
 			strs_add(tried, doc_get_str(source, "what_changed", ""));
 		proposal_row_finish(&row);
@@ -235,33 +234,29 @@ static char *reason_as_note(const struct snap_proposal *p, const char *reason)
 	return note_write(scope, reason);
 }
 
-static int commit_reason(struct req *r, const struct snap_proposal *p, const char *reason,
-	struct doc **offer, struct err *e)
+static int commit_reason(struct commit_result *out, struct req *r, const struct snap_proposal *p,
+	const char *reason, struct err *e)
 {
 	CLEANUP_FREE char *path = xasprintf("memory/refused-%s.md", p->id + strlen("P-"));
 	CLEANUP_FREE char *title = xasprintf("note why %s was refused", p->id);
 	CLEANUP_FREE char *content = reason_as_note(p, reason);
-	const struct own_file file = {
-		.path = path, .content = content, .title = title, .rationale = reason};
 	CLEANUP(note_finish) struct note n = {0};
 
-	return note_read(&n, content, path, e) ? -1 : accepted_commit_file(r, &file, offer, e);
+	if (note_read(&n, content, path, e) || commit_file(out, r, path, content, title, reason, e))
+		return err_prefix(e, "%s still waits, because the note failed", p->id);
+	return 0;
 }
 
 int recall_keep_reason(
-	struct req *r, const char *id, const char *reason, struct doc **offer, struct err *e)
+	struct commit_result *out, struct req *r, const char *id, const char *reason, struct err *e)
 {
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	const struct snap_proposal *p;
-	struct snapshot *snap;
-	int rc;
 
 	if (core_check_fleet(r->core, e) || reader_snapshot(r->core->reader, &snap, e))
 		return -1;
 	p = snapshot_proposal(snap, id);
 	if (!p || !proposal_may_move(p->state, PROPOSAL_REJECTED))
-		rc = err_set(e, ERR_CONFLICT, "%s is not waiting for a decision", id);
-	else if ((rc = commit_reason(r, p, reason, offer, e)))
-		err_prefix(e, "%s still waits, because the note failed", id);
-	snapshot_free(snap);
-	return rc;
+		return err_set(e, ERR_CONFLICT, "%s is not waiting for a decision", id);
+	return commit_reason(out, r, p, reason, e);
 }

@@ -8,7 +8,7 @@
 #include "base/err.h"
 #include "store/topic.h"
 
-struct doc;
+struct commit_result;
 struct proposal;
 struct req;
 struct server_core;
@@ -24,9 +24,9 @@ int recall_admit(struct strs *replaced, struct server_core *core, const struct p
 /* Append the notes and the refusals that a review shows. */
 int recall_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
 	const struct proposal *p, struct err *e) WARN_UNUSED;
-/* Commit the reason for rejecting a proposal as a note on its hosts and findings. If the operator
- * has to sign first, *offer becomes the answer that asks for it. */
-int recall_keep_reason(struct req *r, const char *id, const char *reason, struct doc **offer,
+/* Commit the reason for rejecting a proposal as a note about its hosts and checks. Results and
+ * errors are those of commit_make. */
+int recall_keep_reason(struct commit_result *out, struct req *r, const char *id, const char *reason,
 	struct err *e) WARN_UNUSED;
 
 #endif

@@ -9,7 +9,6 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "change/record_text.h"
 #include "codec/doc.h"
 #include "codec/secret.h"
 
@@ -38,11 +37,6 @@ static void draft_finish(struct draft *m)
 	repo_person_finish(&m->author);
 }
 
-static bool is_blank(const char *s)
-{
-	return !s || s[strspn(s, " \t\r\n")] == '\0';
-}
-
 /* "P-12". Strict, because it becomes a file name. */
 static bool is_proposal_id(const char *id)
 {
@@ -56,9 +50,9 @@ static bool is_proposal_id(const char *id)
 
 static int check_spec(const struct record_spec *spec, struct err *e)
 {
-	if (is_blank(spec->title))
+	if (str_blank(spec->title))
 		return err_set(e, ERR_INPUT, "a change needs a title");
-	if (is_blank(spec->rationale))
+	if (!spec->take && str_blank(spec->decision->rationale))
 		return err_set(e, ERR_INPUT,
 			"the rationale is missing: give the reason in your own words");
 	if (spec->proposal && !is_proposal_id(spec->proposal))
@@ -95,6 +89,8 @@ static int make_draft(
 	fill_changes(m);
 	m->commit = (struct repo_commit_spec){.ref = m->head.ref,
 		.parent = spec->parent,
+		.take = spec->take,
+		.merge = spec->merge,
 		.changes = m->changes,
 		.change_count = m->change_count,
 		.author = spec->author ? spec->author : &m->author,
@@ -112,22 +108,16 @@ static int make_draft(
 int record_scan_commands(const struct doc *d, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf line = {0};
-	int rc = 0;
 
-	if (doc_kind(d) == DOC_MAP) {
-		for (size_t i = 0; rc == 0 && i < doc_len(d); i++)
-			rc = record_scan_commands(doc_value(d, i), e);
-		return rc;
+	for (size_t i = 0; i < doc_len(d); i++) {
+		const struct doc *part = doc_kind(d) == DOC_MAP ? doc_value(d, i) : doc_at(d, i);
+
+		if (doc_kind(d) == DOC_LIST && doc_str(part))
+			buf_addf(&line, "%s ", doc_str(part));
+		else if (record_scan_commands(part, e))
+			return -1;
 	}
-	for (size_t i = 0; rc == 0 && i < doc_len(d); i++) {
-		if (doc_str(doc_at(d, i)))
-			buf_addf(&line, "%s ", doc_str(doc_at(d, i)));
-		else
-			rc = record_scan_commands(doc_at(d, i), e);
-	}
-	if (rc == 0)
-		rc = secret_scan("a command", buf_str(&line), line.len, e);
-	return rc;
+	return secret_scan("a command", buf_str(&line), line.len, e);
 }
 
 /* Leave out what happened on the hosts: its secrets are already replaced, and after a false alarm
@@ -136,22 +126,23 @@ static int scan_record(const struct draft *m, struct err *e)
 {
 	struct record_spec approved = *m->spec;
 	CLEANUP(buf_finish) struct buf yaml = {0}, message = {0};
-	int rc = 0;
 
 	approved.outcome = NULL;
 	approved.verified = NULL;
 	record_message(&message, &approved);
-	if (m->path) {
+	if (m->path)
 		record_yaml(&yaml, &approved);
-		rc = secret_scan(m->path, yaml.data, yaml.len, e);
-	}
-	if (rc == 0)
-		rc = secret_scan("the commit message", message.data, message.len, e);
-	return rc;
+	if (m->path && secret_scan(m->path, yaml.data, yaml.len, e))
+		return -1;
+	return secret_scan("the commit message", message.data, message.len, e);
 }
 
 static int scan_secrets(const struct draft *m, struct err *e)
 {
+	const char *rationale = m->spec->decision->rationale;
+
+	if (m->spec->take) /* it is in git already */
+		return 0;
 	for (size_t i = 0; i < m->spec->path_count; i++) {
 		const struct repo_change *c = &m->spec->paths[i];
 
@@ -160,8 +151,7 @@ static int scan_secrets(const struct draft *m, struct err *e)
 			return -1;
 	}
 	if (secret_scan("the title", m->spec->title, strlen(m->spec->title), e) ||
-		secret_scan("the rationale", m->spec->rationale, strlen(m->spec->rationale), e) ||
-		scan_record(m, e))
+		secret_scan("the rationale", rationale, strlen(rationale), e) || scan_record(m, e))
 		return -1;
 	return record_scan_commands(m->spec->proposal_doc, e);
 }
@@ -265,15 +255,11 @@ int record_preflight(struct repo *r, const struct record_spec *spec, struct err 
 {
 	CLEANUP(draft_finish) struct draft m = {0};
 	char id[REPO_ID_HEX], tree[REPO_ID_HEX];
-	int rc = make_draft(&m, r, spec, e);
 
-	if (rc == 0)
-		rc = find_commit(r, &m, true, id, e);
-	if (rc == 0)
-		rc = check_content(r, &m, e);
-	if (rc == 0)
-		rc = repo_check_commit(r, &m.commit, tree, e);
-	return rc;
+	if (make_draft(&m, r, spec, e) || find_commit(r, &m, true, id, e) ||
+		check_content(r, &m, e))
+		return -1;
+	return repo_check_commit(r, &m.commit, tree, e);
 }
 
 /* True if an existing commit follows the parent directly and changes only the draft's files. */
@@ -316,23 +302,21 @@ static int commit(struct repo *r, struct draft *m, struct record_result *out, st
 		return 0;
 	}
 	out->alone = true;
-	return check_content(r, m, e) || repo_commit(r, &m->commit, out->commit, &out->left, e) ? -1
-												: 0;
+	if (check_content(r, m, e))
+		return -1;
+	return repo_commit(r, &m->commit, out->commit, &out->left, e);
 }
 
 int record_commit(
 	struct repo *r, const struct record_spec *spec, struct record_result *out, struct err *e)
 {
 	CLEANUP(draft_finish) struct draft m = {0};
-	int rc;
 
 	*out = (struct record_result){0};
-	rc = make_draft(&m, r, spec, e);
-	if (rc == 0)
-		rc = commit(r, &m, out, e);
-	if (rc)
-		record_result_finish(out);
-	return rc;
+	if (!make_draft(&m, r, spec, e) && !commit(r, &m, out, e))
+		return 0;
+	record_result_finish(out);
+	return -1;
 }
 
 int record_unsigned(
@@ -340,17 +324,12 @@ int record_unsigned(
 {
 	CLEANUP(draft_finish) struct draft m = {0};
 	char id[REPO_ID_HEX];
-	int rc = make_draft(&m, r, spec, e);
 
-	if (rc == 0)
-		rc = find_commit(r, &m, false, id, e);
-	if (rc == 0 && id[0] != '\0')
-		rc = err_set(e, ERR_CONFLICT, "commit %.12s has it already", id);
-	if (rc == 0)
-		rc = check_content(r, &m, e);
-	if (rc == 0)
-		rc = repo_unsigned(r, &m.commit, out, e);
-	return rc;
+	if (make_draft(&m, r, spec, e) || find_commit(r, &m, false, id, e))
+		return -1;
+	if (id[0] != '\0')
+		return err_set(e, ERR_CONFLICT, "commit %.12s has it already", id);
+	return check_content(r, &m, e) ? -1 : repo_unsigned(r, &m.commit, out, e);
 }
 
 void record_result_finish(struct record_result *r)

@@ -1,6 +1,7 @@
 /*
- * Commit a change to the ops repo: the files it changes, its record changes/YYYY/ID.yml, and a
- * message with trailers.
+ * Write a commit to the ops repo: the files it changes, the record changes/YYYY/ID.yml, and a
+ * message with trailers. The server calls this only through commit.h, which decides whether it may
+ * commit.
  */
 #ifndef OPSDECK_CHANGE_RECORD_H
 #define OPSDECK_CHANGE_RECORD_H
@@ -11,33 +12,35 @@
 
 #include "base/err.h"
 #include "base/strs.h"
+#include "model/change.h"
 #include "port/repo/repo.h"
 
 struct doc;
 
 /* All borrowed. A trailer is left out where its value is NULL. */
 struct record_spec {
-	const char *proposal;	  /* "P-12"; NULL: no proposal (adopt), so no record file */
-	const char *title;	  /* the subject of the commit */
-	const char *rationale;	  /* why the operator wants it; not blank */
-	const char *rationale_by; /* who wrote that, if not the approver alone; or NULL */
+	const char *title;		 /* the subject of the commit */
+	const struct decision *decision; /* its rationale must not be blank, except in a merge */
 	const char *runbook;
-	const struct doc *ticked; /* a list of its steps that the approver ticked; or NULL */
-	const char *plan;	  /* sha256 hex; required with a proposal */
-	const char *proposed_by, *approved_by;
-	const char *identity;	 /* the logins, if they were personal; or NULL */
-	const struct doc *first; /* the first of two approvals: {by, at_ms, rationale}; or NULL */
-	const char *rule, *rule_commit; /* if the policy approved: its rule, and the promotion */
 	const struct strs *hosts;
-	const char *verified;			/* "3 of 3", "no: ..." */
-	const char *audit;			/* head of the audit chain */
-	const char *state;			/* for the record: "verified", "rolled-back", ... */
-	const struct doc *proposal_doc;		/* steps, verify, rollback, without secrets */
-	const struct doc *outcome;		/* NULL if not applied yet */
-	int64_t proposed_ms, decided_ms, at_ms; /* at_ms is the time of the commit */
-	const char *parent;			/* the accepted commit; the branch must be there */
+	const char *parent; /* the branch must be at this commit */
 	const struct repo_change *paths;
 	size_t path_count;
+	const char *take, *merge; /* commits of others, as in struct repo_commit_spec; or NULL */
+
+	/* Only for the record of a proposal. */
+	const char *proposal; /* "P-12" */
+	const char *plan;     /* sha256 hex */
+	const char *proposed_by;
+	int64_t proposed_ms;
+	const struct doc *proposal_doc; /* steps, verify, rollback, without secrets */
+	enum proposal_state state;
+	const char *verified;	       /* "3 of 3", "no: ..." */
+	const struct outcome *outcome; /* NULL if not applied yet */
+
+	/* commit_make sets these. */
+	const char *audit; /* head of the audit chain */
+	int64_t at_ms;
 	const struct repo_person *author; /* NULL: user.name and user.email of the git config */
 	bool must_sign;			  /* the author signs: record_commit needs signed_commit */
 	const char *signed_commit;	  /* what the author made of record_unsigned; or NULL */
@@ -74,6 +77,15 @@ int record_unsigned(struct repo *r, const struct record_spec *spec, struct repo_
 /* The highest N of changes/YYYY/P-N.yml, or 0. After the loss of the store it keeps ids unique. */
 int record_highest_id(struct repo *r, const char *commit, int64_t *out, struct err *e) WARN_UNUSED;
 
+/* ---- record_text.c ---- */
+
+/* Append subject, rationale and trailers. A line of the rationale that could pass for one of our
+ * trailers, or end the message early, is quoted with "> ". */
+void record_message(struct buf *out, const struct record_spec *spec);
+/* Append the record. The same change always gives the same bytes: record_commit compares them. */
+void record_yaml(struct buf *out, const struct record_spec *spec);
+/* "changes/2026/P-12.yml", with the year of the decision in UTC; heap. */
+char *record_path(const struct record_spec *spec);
 /* The value of a trailer in the last paragraph of a commit message; heap, NULL if missing. */
 char *record_trailer(const char *message, const char *key);
 

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include "change/record_text.h"
-
 #include <ctype.h>
 #include <stdbool.h>
 #include <stdlib.h>
@@ -15,6 +13,7 @@
 #include "base/strs.h"
 #include "change/record.h"
 #include "codec/doc.h"
+#include "codec/fields.h"
 #include "codec/redact.h"
 #include "codec/secret.h"
 #include "codec/yaml.h"
@@ -74,6 +73,8 @@ static char *safe_prose(const char *text)
 	struct buf b = {0};
 	size_t n;
 
+	if (!text)
+		text = "";
 	while (*text == '\n' || *text == '\r' || *text == ' ')
 		text++;
 	n = strlen(text);
@@ -102,18 +103,14 @@ static void add_prose(struct buf *out, const char *text)
 /* In a list of subjects, a change that failed must not look like one that was made. */
 static const char *subject_prefix(const struct record_spec *spec)
 {
-	const struct doc *hosts = doc_get(spec->outcome, "hosts");
-
-	if (str_eq(spec->state, "rolled-back"))
+	if (spec->state == PROPOSAL_ROLLED_BACK)
 		return "Rolled back: ";
-	if (str_eq(spec->state, "reconciled"))
+	if (spec->state == PROPOSAL_RECONCILED)
 		return "Reconciled: ";
-	if (!str_eq(spec->state, "partial"))
+	if (spec->state != PROPOSAL_PARTIAL)
 		return "";
-	for (size_t i = 0; i < doc_len(hosts); i++)
-		if (str_ends(doc_get_str(hosts, doc_key(hosts, i), ""), "rolled back"))
-			return "Partly rolled back: ";
-	return "Partly applied: ";
+	return spec->outcome && spec->outcome->rolled_back ? "Partly rolled back: "
+							   : "Partly applied: ";
 }
 
 static void add_subject(struct buf *out, const char *prefix, const char *title)
@@ -165,26 +162,28 @@ static char *clean_verified(const struct record_spec *spec)
 
 void record_message(struct buf *out, const struct record_spec *spec)
 {
+	const struct decision *by = spec->decision;
 	CLEANUP_FREE char *verified = clean_verified(spec);
 
 	add_subject(out, subject_prefix(spec), spec->title);
-	add_prose(out, spec->rationale);
-	buf_addc(out, '\n');
+	if (!str_blank(by->rationale)) {
+		add_prose(out, by->rationale);
+		buf_addc(out, '\n');
+	}
 	add_trailer(out, "Proposal", spec->proposal);
 	add_trailer(out, "Plan", spec->plan);
 	add_trailer(out, "Proposed-by", spec->proposed_by);
-	add_trailer(out, "Approved-by", doc_get_str(spec->first, "by", NULL));
-	add_trailer(out, "Approved-by", spec->approved_by);
-	add_trailer(out, "Rule", spec->rule);
-	add_trailer(out, "Rule-commit", spec->rule_commit);
-	add_trailer(out, "Rationale-by", spec->rationale_by);
-	add_trailer(out, "Identity", spec->identity);
+	add_trailer(out, "Approved-by", by->first ? by->first->by : NULL);
+	add_trailer(out, "Approved-by", by->by);
+	add_trailer(out, "Rule", by->rule);
+	add_trailer(out, "Rule-commit", by->rule_commit);
+	add_trailer(out, "Rationale-by", by->rationale_by);
+	add_trailer(out, "Identity", by->identity);
 	for (size_t i = 0; spec->hosts && i < spec->hosts->n; i++)
 		add_trailer(out, "Host", spec->hosts->v[i]);
 	add_trailer(out, "Runbook", spec->runbook);
-	for (size_t i = 0; i < doc_len(spec->ticked); i++) {
-		const struct doc *step = doc_at(spec->ticked, i);
-		CLEANUP_FREE char *text = without_secrets(doc_str(step), doc_str_len(step));
+	for (size_t i = 0; i < by->ticked.n; i++) {
+		CLEANUP_FREE char *text = without_secrets(by->ticked.v[i], strlen(by->ticked.v[i]));
 
 		add_trailer(out, "Runbook-step", text);
 	}
@@ -267,55 +266,61 @@ static void set_text(struct doc *d, const char *key, const char *value)
 		doc_set_str(d, key, value);
 }
 
-static void set_ticked(struct doc *d, const struct doc *ticked)
+static void set_ticked(struct doc *d, const struct strs *ticked)
 {
-	if (doc_len(ticked))
-		doc_set(d, "runbook_steps", copy_without_secrets(ticked));
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
+
+	for (size_t i = 0; i < ticked->n; i++)
+		doc_push_str(list, ticked->v[i]);
+	if (ticked->n)
+		doc_set(d, "runbook_steps", copy_without_secrets(list));
 }
 
-static void set_first(struct doc *d, const struct doc *first)
+static void set_first(struct doc *d, const struct decision *first)
 {
 	struct doc *one = doc_new_map();
-	CLEANUP_FREE char *rationale = safe_prose(doc_get_str(first, "rationale", ""));
+	CLEANUP_FREE char *rationale = safe_prose(first->rationale);
 
-	set_text(one, "by", doc_get_str(first, "by", NULL));
-	set_time(one, "at", doc_get_int(first, "at_ms", 0));
+	set_text(one, "by", first->by);
+	set_time(one, "at", first->at_ms);
 	doc_set_str(one, "rationale", rationale);
-	set_text(one, "rationale_by", doc_get_str(first, "rationale_by", NULL));
-	set_ticked(one, doc_get(first, "ticked"));
+	set_text(one, "rationale_by", first->rationale_by);
+	set_ticked(one, &first->ticked);
 	doc_set(d, "first_approval", one);
 }
 
 void record_yaml(struct buf *out, const struct record_spec *spec)
 {
+	const struct decision *by = spec->decision;
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
-	CLEANUP_FREE char *rationale = safe_prose(spec->rationale),
-			  *verified = clean_verified(spec);
+	CLEANUP(doc_freep)
+	struct doc *outcome = spec->outcome ? fields_to_doc(outcome_fields, spec->outcome) : NULL;
+	CLEANUP_FREE char *rationale = safe_prose(by->rationale), *verified = clean_verified(spec);
 
 	set_text(d, "proposal", spec->proposal);
 	set_text(d, "title", spec->title);
-	set_text(d, "state", spec->state);
+	set_text(d, "state", proposal_state_name(spec->state));
 	set_text(d, "plan", spec->plan);
 	set_text(d, "proposed_by", spec->proposed_by);
 	set_time(d, "proposed", spec->proposed_ms);
-	if (spec->first)
-		set_first(d, spec->first);
-	set_text(d, "approved_by", spec->approved_by);
-	set_time(d, "approved", spec->decided_ms);
-	set_text(d, "rule", spec->rule);
-	set_text(d, "rule_commit", spec->rule_commit);
-	set_text(d, "identity", spec->identity);
+	if (by->first)
+		set_first(d, by->first);
+	set_text(d, "approved_by", by->by);
+	set_time(d, "approved", by->at_ms);
+	set_text(d, "rule", by->rule);
+	set_text(d, "rule_commit", by->rule_commit);
+	set_text(d, "identity", by->identity);
 	if (spec->hosts)
 		doc_set_strs(d, "hosts", spec->hosts);
 	set_text(d, "runbook", spec->runbook);
-	set_ticked(d, spec->ticked);
+	set_ticked(d, &by->ticked);
 	doc_set_str(d, "rationale", rationale);
-	set_text(d, "rationale_by", spec->rationale_by);
+	set_text(d, "rationale_by", by->rationale_by);
 	set_text(d, "verified", verified);
 	if (spec->proposal_doc)
 		doc_set(d, "change", doc_copy(spec->proposal_doc));
-	if (spec->outcome)
-		doc_set(d, "outcome", copy_without_secrets(spec->outcome));
+	if (outcome)
+		doc_set(d, "outcome", copy_without_secrets(outcome));
 	yaml_write(out, d);
 }
 
@@ -323,6 +328,6 @@ char *record_path(const struct record_spec *spec)
 {
 	char text[TIME_RFC3339];
 
-	time_format(text, spec->decided_ms > 0 ? spec->decided_ms : spec->at_ms);
+	time_format(text, spec->decision->at_ms > 0 ? spec->decision->at_ms : spec->at_ms);
 	return xasprintf("changes/%.4s/%s.yml", text, spec->proposal);
 }

@@ -11,8 +11,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "change/accepted.h"
-#include "change/change_int.h"
+#include "change/commit.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
 #include "core/core.h"
@@ -23,6 +22,7 @@
 #include "port/repo/repo.h"
 #include "store/read.h"
 #include "store/silence.h"
+#include "store/write.h"
 
 #define DAY_MS ((int64_t)86400000)
 #define WAIVERS_BYTES_MAX ((size_t)8 << 20)
@@ -194,20 +194,17 @@ static int start_maintenance(struct asked *a, struct err *e)
 
 static int commit_text(struct asked *a, const char *title, const struct buf *text, struct err *e)
 {
-	const struct own_file file = {.path = WAIVERS_FILE,
-		.content = buf_str(text),
-		.title = title,
-		.rationale = a->reason};
-	struct doc *offer;
-	int rc = accepted_commit_file(a->r, &file, &offer, e);
+	CLEANUP(commit_result_finish) struct commit_result result = {0};
 
-	if (offer) {
+	if (commit_file(&result, a->r, WAIVERS_FILE, buf_str(text), title, a->reason, e))
+		return -1;
+	if (result.offer) {
 		doc_free(a->answer);
-		a->answer = offer;
-	} else if (!rc) {
-		doc_set_str(a->answer, "commit", a->core->accepted);
+		a->answer = TAKE(result.offer);
+	} else {
+		doc_set_str(a->answer, "commit", result.made.commit);
 	}
-	return rc;
+	return 0;
 }
 
 /* Add the waivers of the request, or remove one. */
@@ -219,18 +216,17 @@ static int commit_waivers(struct asked *a, const struct silence *remove, struct 
 		.now_ms = a->now_ms};
 	struct server_core *core = a->core;
 	CLEANUP(buf_finish) struct buf old = {0}, text = {0}, title = {0};
-	int rc = -1;
 
 	buf_adds(&title, remove ? "end the waiver for " : "waive ");
 	silence_scope(&title, remove ? remove : a->list);
 	if (a->count > 1)
 		buf_addf(&title, ", and %zu more", a->count - 1);
-	if (!repo_read(core->repo, core->accepted, WAIVERS_FILE, WAIVERS_BYTES_MAX, &old, e) ||
-		e->code == ERR_MISSING)
-		rc = waivers_edit(&text, buf_str(&old), &edit, e);
-	if (!rc)
-		rc = commit_text(a, title.data, &text, e);
-	return rc;
+	if (repo_read(core->repo, core->accepted, WAIVERS_FILE, WAIVERS_BYTES_MAX, &old, e) &&
+		e->code != ERR_MISSING)
+		return -1;
+	if (waivers_edit(&text, buf_str(&old), &edit, e))
+		return -1;
+	return commit_text(a, title.data, &text, e);
 }
 
 /* Hosts with the same causes share an entry. */

@@ -6,7 +6,6 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "codec/doc.h"
 #include "estate/proposal.h"
 #include "model/check.h"
 
@@ -72,9 +71,10 @@ static bool has_quorum_check(const struct host *h, const struct catalogue *c)
 	return false;
 }
 
-struct doc *waves_make(const struct proposal *p, const struct fleet *f, const struct catalogue *c)
+void waves_make(struct waves *out, const struct proposal *p, const struct fleet *f,
+	const struct catalogue *c)
 {
-	struct doc *waves = doc_new_list(), *wave = NULL;
+	struct strs *wave = NULL;
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	bool keep_order = waves_keep_order(p);
 	size_t room = 0;
@@ -84,58 +84,55 @@ struct doc *waves_make(const struct proposal *p, const struct fleet *f, const st
 		/* keep_quorum assumes the loss of one member at a time. */
 		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c);
 
-		if (!wave || (!keep_order && (alone || doc_len(wave) == room))) {
-			room = alone || !wave ? 1 : 2 * doc_len(wave);
-			wave = doc_new_list();
-			doc_push(waves, wave);
+		if (!wave || (!keep_order && (alone || wave->n == room))) {
+			room = alone || !wave ? 1 : 2 * wave->n;
+			wave = ARR_ADD(out->v, out->n, out->cap);
 		}
-		doc_push_str(wave, hosts.v[i]);
+		strs_add(wave, hosts.v[i]);
 	}
-	return waves;
 }
 
-size_t waves_find(const struct doc *waves, const char *host)
+size_t waves_find(const struct waves *waves, const char *host)
 {
-	for (size_t i = 0; i < doc_len(waves); i++)
-		for (size_t k = 0; k < doc_len(doc_at(waves, i)); k++)
-			if (str_eq(doc_str(doc_at(doc_at(waves, i), k)), host))
-				return i;
-	return doc_len(waves);
+	size_t i = 0;
+
+	while (i < waves->n && !strs_has(&waves->v[i], host))
+		i++;
+	return i;
 }
 
-char *waves_text(const struct doc *waves)
+char *waves_text(const struct waves *waves)
 {
 	struct buf b = {0};
 
-	for (size_t i = 0; i < doc_len(waves); i++) {
-		const struct doc *wave = doc_at(waves, i);
+	for (size_t i = 0; i < waves->n; i++) {
+		CLEANUP_FREE char *hosts = strs_join(&waves->v[i], " ");
 
-		buf_adds(&b, i ? ", then " : "");
-		for (size_t k = 0; k < doc_len(wave); k++)
-			buf_addf(&b, "%s%s", k ? " " : "", doc_str(doc_at(wave, k)));
+		buf_addf(&b, "%s%s", i ? ", then " : "", hosts);
 	}
 	return buf_take(&b);
 }
 
 /* ---- a part of the plan ---- */
 
-static bool in_part(const struct doc *waves, const char *host, size_t from, size_t to)
+static bool in_part(const struct waves *waves, const char *host, size_t from, size_t to)
 {
-	size_t i = waves_find(waves, host);
+	size_t i;
 
 	if (!host)
-		return to >= doc_len(waves);
-	return i == doc_len(waves) || (i >= from && i < to);
+		return to >= waves->n;
+	i = waves_find(waves, host);
+	return i == waves->n || (i >= from && i < to);
 }
 
 /* A wave can break a host of an earlier one, as a database breaks its application. */
-static bool verifies_part(const struct doc *waves, const struct verify *v, size_t from, size_t to)
+static bool verifies_part(const struct waves *waves, const struct verify *v, size_t from, size_t to)
 {
 	return in_part(waves, v->host, verify_may_repeat(v) ? 0 : from, to);
 }
 
 void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
-	const struct doc *waves, size_t from, size_t to)
+	const struct waves *waves, size_t from, size_t to)
 {
 	struct proposal *part = &out->plan;
 
@@ -170,13 +167,13 @@ void plan_part_finish(struct plan_part *part)
 	*part = (struct plan_part){0};
 }
 
-size_t waves_verify_count(const struct proposal *p, const struct doc *waves)
+size_t waves_verify_count(const struct proposal *p, const struct waves *waves)
 {
 	size_t n = 0;
 
-	if (!doc_len(waves))
+	if (!waves->n)
 		return p->verify_count;
-	for (size_t wave = 0; wave < doc_len(waves); wave++)
+	for (size_t wave = 0; wave < waves->n; wave++)
 		for (size_t i = 0; i < p->verify_count; i++)
 			n += verifies_part(waves, &p->verify[i], wave, wave + 1);
 	return n;
@@ -184,9 +181,9 @@ size_t waves_verify_count(const struct proposal *p, const struct doc *waves)
 
 /* ---- what became of each host ---- */
 
-enum proposal_state waves_state(const struct doc *waves, size_t done)
+enum proposal_state waves_state(const struct waves *waves, size_t done)
 {
-	return done < doc_len(waves) ? PROPOSAL_WAVE_DONE : PROPOSAL_VERIFIED;
+	return done < waves->n ? PROPOSAL_WAVE_DONE : PROPOSAL_VERIFIED;
 }
 
 bool waves_passed(enum proposal_state state)
@@ -194,19 +191,22 @@ bool waves_passed(enum proposal_state state)
 	return state == PROPOSAL_WAVE_DONE || state == PROPOSAL_VERIFIED;
 }
 
-static bool has_step(const struct doc *steps, const char *host, const char *key, const char *value)
+/* True if a command on the host has this phase, or this state. */
+static bool has_step(
+	const struct outcome *o, const char *host, const char *phase, const char *state)
 {
-	for (size_t i = 0; i < doc_len(steps); i++)
-		if (str_eq(doc_get_str(doc_at(steps, i), "host", NULL), host) &&
-			str_eq(doc_get_str(doc_at(steps, i), key, NULL), value))
+	for (size_t i = 0; i < o->step_count; i++)
+		if (str_eq(o->steps[i].host, host) &&
+			str_eq(phase ? o->steps[i].phase : o->steps[i].state,
+				phase ? phase : state))
 			return true;
 	return false;
 }
 
 /* Describe a host whose wave has passed. */
-static const char *changed(const struct proposal *p, const struct doc *steps, const char *host)
+static const char *changed(const struct proposal *p, const struct outcome *o, const char *host)
 {
-	if (has_step(steps, host, "state", "failed"))
+	if (has_step(o, host, NULL, "failed"))
 		return "changed; failed after a later wave";
 	if (proposal_verifies(p, host))
 		return "changed and verified";
@@ -214,30 +214,31 @@ static const char *changed(const struct proposal *p, const struct doc *steps, co
 }
 
 /* Describe a host in the first unverified wave. The text must stay true after a crash. */
-static const char *unverified(enum proposal_state state, const struct doc *steps, const char *host)
+static const char *unverified(enum proposal_state state, struct outcome *o, const char *host)
 {
 	if (state == PROPOSAL_RECONCILED)
 		return "not verified; reconciled by an operator";
 	if (!waves_passed(state) && state != PROPOSAL_OUTDATED && !proposal_state_is_final(state))
 		return "may be changed; not verified";
-	if (!has_step(steps, host, "phase", "apply"))
+	if (!has_step(o, host, "apply", NULL))
 		return "not touched";
-	return has_step(steps, host, "state", "failed") ? "failed; rolled back" : "rolled back";
+	o->rolled_back = true;
+	return has_step(o, host, NULL, "failed") ? "failed; rolled back" : "rolled back";
 }
 
-struct doc *waves_report(const struct proposal *p, const struct doc *waves, size_t done,
-	enum proposal_state state, const struct doc *steps)
+void waves_report(struct outcome *o, const struct proposal *p, const struct waves *waves,
+	enum proposal_state state)
 {
-	struct doc *report = doc_new_map();
+	size_t done = (size_t)o->waves_done;
 
-	for (size_t i = 0; i < doc_len(waves); i++)
-		for (size_t k = 0; k < doc_len(doc_at(waves, i)); k++) {
-			const char *host = doc_str(doc_at(doc_at(waves, i), k));
+	o->rolled_back = false;
+	for (size_t i = 0; i < waves->n; i++)
+		for (size_t k = 0; k < waves->v[i].n; k++) {
+			const char *host = waves->v[i].v[k];
 
-			doc_set_str(report, host,
-				i < done    ? changed(p, steps, host)
-				: i == done ? unverified(state, steps, host)
+			strmap_set(&o->hosts, host,
+				i < done    ? changed(p, o, host)
+				: i == done ? unverified(state, o, host)
 					    : "not touched");
 		}
-	return report;
 }

@@ -9,6 +9,41 @@
 #include "codec/redact.h"
 #include "estate/intent.h"
 
+/* ---- the private state of modules ---- */
+
+struct core_state {
+	const struct core_part *part;
+	void *state;
+	struct core_state *next;
+};
+
+void *core_part(struct server_core *core, const struct core_part *part)
+{
+	struct core_state *s = core->parts;
+
+	while (s && s->part != part)
+		s = s->next;
+	if (!s) {
+		s = xmalloc(sizeof *s);
+		*s = (struct core_state){part, xcalloc(1, part->size), core->parts};
+		core->parts = s;
+	}
+	return s->state;
+}
+
+void core_free_parts(struct server_core *core)
+{
+	/* A module may use its own state, or that of another, while it finishes. */
+	for (struct core_state *s = core->parts; s; s = s->next)
+		s->part->finish(s->state);
+	while (core->parts) {
+		CLEANUP_FREE struct core_state *s = core->parts;
+
+		core->parts = s->next;
+		free(s->state);
+	}
+}
+
 /* ---- holds ---- */
 
 static void free_retired(struct server_core *core)
@@ -23,6 +58,7 @@ static void free_retired(struct server_core *core)
 void core_hold(struct server_core *core)
 {
 	core->holds++;
+	core->holds_taken++;
 }
 
 void core_release(struct server_core *core)

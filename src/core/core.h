@@ -26,7 +26,6 @@ struct log;
 struct loop;
 struct loop_timer;
 struct notify_channel;
-struct offers;
 struct outbox;
 struct reader;
 struct redact;
@@ -100,17 +99,18 @@ struct server_core {
 	struct incoming *incoming;    /* the last answer of incoming_read, or NULL */
 	unsigned char estate_key[32]; /* for redaction tokens */
 	bool on_demand;
-	int64_t linger_ms; /* on demand: exit this long after the last client left */
-	struct strs kept;  /* temporary files that the running change keeps next to its targets:
-			    * not drift */
-	int holds;	   /* see core_hold */
+	int64_t linger_ms;   /* on demand: exit this long after the last client left */
+	struct strs kept;    /* temporary files that the running change keeps next to its targets:
+			      * not drift */
+	int holds;	     /* see core_hold */
+	int64_t holds_taken; /* since the start, to notice a change that came and went */
 	bool stopping;
 	struct gather *gathers; /* running collections */
 	struct sweep *sweep;
 	struct loop_timer *silence_timer; /* of notify/planned.c; freed with the loop */
 	struct changes *changes;	  /* owned by src/change/; NULL before the first change */
 	struct remote *remote;		  /* owned by remote.c; NULL before the first use */
-	struct offers *offers;		  /* commits that wait for a signature (sign.h), or NULL */
+	struct core_state *parts;	  /* see core_part */
 	struct adopt *adopt;		  /* the last adoption shown to an operator, or NULL */
 	struct trust *trust;		  /* the last host key shown to an operator, or NULL */
 	struct socket_server *socket;
@@ -120,6 +120,17 @@ struct server_core {
 	int64_t sweeps_stored;	/* sweeps of the whole fleet that left nothing unsaved or overdue */
 	struct err store_error; /* the store's last failure; cleared when a sweep was stored */
 };
+
+/* A module keeps its private state in the server by defining one constant of this type. */
+struct core_part {
+	size_t size;
+	void (*finish)(void *state); /* free what the state owns, when the server stops */
+};
+
+/* The state of a module: zeroed at the first call, and valid until the server stops. */
+void *core_part(struct server_core *core, const struct core_part *part);
+/* Finish and free the state of all modules, the newest first. */
+void core_free_parts(struct server_core *core);
 
 /* Keep the server running: with at least one hold it neither exits by itself nor obeys `stop`. Used
  * while a change is applied or committed. */

@@ -162,7 +162,6 @@ static int merge_tips(struct incoming_tip *t, struct server_core *core, struct e
 int incoming_find_tip(struct incoming_tip *out, struct server_core *core, struct err *e)
 {
 	CLEANUP_FREE char *remote = NULL;
-	int rc = 0;
 
 	*out = (struct incoming_tip){0};
 	if (repo_head(core->repo, &out->head, e))
@@ -171,17 +170,18 @@ int incoming_find_tip(struct incoming_tip *out, struct server_core *core, struct
 	remote = repo_remote(core->repo, out->head.branch);
 	if (remote)
 		repo_remote_tip(core->repo, remote, out->head.branch, out->theirs);
-	if (*out->theirs && *out->tip)
-		rc = merge_tips(out, core, e);
-	if (rc)
-		repo_head_finish(&out->head);
-	return rc;
+	return *out->theirs && *out->tip ? merge_tips(out, core, e) : 0;
+}
+
+void incoming_tip_finish(struct incoming_tip *t)
+{
+	repo_head_finish(&t->head);
 }
 
 int incoming_read(const struct incoming **out, struct server_core *core, struct err *e)
 {
 	struct incoming *in = core->incoming;
-	struct incoming_tip t;
+	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
 
 	if (incoming_find_tip(&t, core, e))
 		return -1;
@@ -200,7 +200,6 @@ int incoming_read(const struct incoming **out, struct server_core *core, struct 
 			in = NULL;
 		}
 	}
-	repo_head_finish(&t.head);
 	*out = in;
 	return in ? 0 : -1;
 }
@@ -293,39 +292,35 @@ static int count_incoming(
 	return 0;
 }
 
+static int set_count(struct server_core *core, const char *key, size_t n, struct err *e)
+{
+	CLEANUP_FREE char *text = xasprintf("%zu", n);
+
+	return store_set(core->store, key, text, e);
+}
+
 static int refresh(struct server_core *core, struct err *e)
 {
-	struct incoming_tip t;
+	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
 	CLEANUP(strs_finish) struct strs edits = {0};
-	char number[24];
 	size_t incoming;
 	bool rewritten;
-	int rc;
 
-	if (incoming_find_tip(&t, core, e))
+	if (incoming_find_tip(&t, core, e) || store_set(core->store, "branch", t.head.branch, e))
 		return -1;
-	rc = store_set(core->store, "branch", t.head.branch, e);
-	if (!rc && core->refused && core->intent && !str_eq(t.tip, core->refused))
-		rc = incoming_show_problem(core, core->intent, e);
-	if (!rc)
-		rc = count_incoming(core, t.tip, &incoming, &rewritten, e);
-	if (!rc) {
-		/* A new commit that changes no file must be accepted as well. */
-		if (!incoming && (core->unconfirmed || !str_eq(t.tip, core->accepted)))
-			incoming = 1;
-		snprintf(number, sizeof number, "%zu", incoming);
-		rc = store_set(core->store, "incoming", number, e);
-	}
-	if (!rc)
-		rc = store_set(core->store, "incoming_rewritten", rewritten ? "1" : "0", e);
-	if (!rc)
-		rc = repo_edits(core->repo, &edits, e);
-	if (!rc) {
-		snprintf(number, sizeof number, "%zu", edits.n);
-		rc = store_set(core->store, "edits", number, e);
-	}
-	repo_head_finish(&t.head);
-	return rc;
+	if (core->refused && core->intent && !str_eq(t.tip, core->refused) &&
+		incoming_show_problem(core, core->intent, e))
+		return -1;
+	if (count_incoming(core, t.tip, &incoming, &rewritten, e))
+		return -1;
+	/* A new commit that changes no file must be accepted as well. */
+	if (!incoming && (core->unconfirmed || !str_eq(t.tip, core->accepted)))
+		incoming = 1;
+	if (set_count(core, "incoming", incoming, e) ||
+		set_count(core, "incoming_rewritten", rewritten, e) ||
+		repo_edits(core->repo, &edits, e))
+		return -1;
+	return set_count(core, "edits", edits.n, e);
 }
 
 void incoming_refresh(struct server_core *core)

@@ -22,8 +22,11 @@ struct incoming_tip {
 	bool fork;		  /* both have commits that the other lacks: `tip` is their merge */
 	char tip[REPO_ID_HEX];
 };
+/* ERR_CONFLICT if both have changed a file. The caller finishes *out, also after an error. */
 int incoming_find_tip(
 	struct incoming_tip *out, struct server_core *core, struct err *e) WARN_UNUSED;
+
+void incoming_tip_finish(struct incoming_tip *t);
 
 struct incoming {
 	char tip[REPO_ID_HEX];

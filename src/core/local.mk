@@ -17,8 +17,6 @@ libcore_a_SOURCES += \
 	src/core/remote.h \
 	src/core/roles.c \
 	src/core/roles.h \
-	src/core/sign.c \
-	src/core/sign.h \
 	src/core/socket.c \
 	src/core/socket.h \
 	src/core/ssh_agents.c \

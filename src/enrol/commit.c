@@ -1,12 +1,13 @@
 #include "config.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #include "base/child.h"
 #include "base/mem.h"
 #include "change/intake.h"
 #include "client/client.h"
+#include "client/sign.h"
+#include "codec/secret.h"
 #include "console/preview.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
@@ -15,8 +16,8 @@
 
 /* ---- the operator's git ---- */
 
-/* git prints its own errors, and may ask for the passphrase of a signing key. */
-static int git(const struct enrol *en, const char *const *words, const char *input, struct err *e)
+/* git prints its own errors. */
+static int git(const struct enrol *en, const char *const *words, struct err *e)
 {
 	CLEANUP(child_result_finish) struct child_result r = {0};
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -29,8 +30,6 @@ static int git(const struct enrol *en, const char *const *words, const char *inp
 		&(struct child_spec){.argv = (const char *const *)argv.v,
 			.env = (const char *const *)environ,
 			.dir = en->dir,
-			.input = input,
-			.input_len = strlen(input),
 			.terminal = true},
 		e);
 	if (!rc && r.exit_status)
@@ -39,23 +38,17 @@ static int git(const struct enrol *en, const char *const *words, const char *inp
 	return rc;
 }
 
-/* Push to the server's repo, or pull from it, in the way that `opsdeck setup` allows. */
-static int transfer(const struct enrol *en, bool push, struct err *e)
-{
-	const char *repo = doc_get_str(en->server, "repo", ""), *side = push ? "receive" : "upload";
-	CLEANUP_FREE char *url = xasprintf("file://%s", repo);
-	CLEANUP_FREE char *program = xasprintf("--%s-pack=%sgit-%s-pack", side,
-		en->options->system ? "sudo -n -u " SETUP_SERVER " " : "", side);
-	const char *const pushing[] = {"push", "-q", program, url, "HEAD", NULL};
-	const char *const pulling[] = {
-		"pull", "-q", "--no-rebase", "--ff-only", program, url, NULL};
-
-	return str_eq(repo, en->dir) ? 0 : git(en, push ? pushing : pulling, "", e);
-}
-
+/* Pull in the way that `opsdeck setup` allows. */
 int enrol_pull(const struct enrol *en, struct err *e)
 {
-	return transfer(en, false, e);
+	const char *repo = doc_get_str(en->server, "repo", "");
+	CLEANUP_FREE char *url = xasprintf("file://%s", repo);
+	const char *program = en->options->system ? "--upload-pack=sudo -n -u " SETUP_SERVER
+						    " git-upload-pack"
+						  : "--upload-pack=git-upload-pack";
+	const char *const words[] = {"pull", "-q", "--no-rebase", "--ff-only", program, url, NULL};
+
+	return str_eq(repo, en->dir) ? 0 : git(en, words, e);
 }
 
 /* ---- before ---- */
@@ -105,66 +98,55 @@ int enrol_read_repo(struct enrol *en, struct err *e)
 
 /* ---- after ---- */
 
-static int commit(struct enrol *en, struct err *e)
+int enrol_check_commit(const struct enrol *en, struct err *e)
 {
-	static const char *const words[] = {"commit", "-q", "-F-", "--", "fleet.yml", NULL};
-	CLEANUP(buf_finish) struct buf message = {0};
-	CLEANUP(strs_finish) struct strs names = {0};
-	const struct enrol_host *h;
-	int rc;
+	const struct repo_change file = {
+		.path = "fleet.yml", .bytes = buf_str(&en->new_text), .len = en->new_text.len};
 
-	for (size_t i = 0; (h = enrol_next(en, &i));)
-		strs_add(&names, h->name);
-	if (names.n == 1)
-		buf_addf(&message, "fleet: enrol %s\n", names.v[0]);
+	if (str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text)))
+		return 0;
+	if (secret_scan(file.path, file.bytes, file.len, e))
+		return -1;
+	return intake_try(en->repo, en->head.tip, &file, 1, intent_datadir(), e);
+}
+
+static struct doc *edit_args(const struct enrol *en)
+{
+	struct doc *args = doc_new_map();
+	CLEANUP(buf_finish) struct buf title = {0}, why = {0};
+	const struct enrol_host *h, *last = NULL;
+	size_t n = 0;
+
+	buf_adds(&why, "Written by `opsdeck enrol` for:\n");
+	for (size_t i = 0; (h = enrol_next(en, &i)); last = h, n++)
+		buf_addf(&why, "%s\n", h->name);
+	if (n == 1)
+		buf_addf(&title, "fleet: enrol %s", last->name);
 	else
-		buf_addf(&message, "fleet: enrol %zu hosts\n\n", names.n);
-	for (size_t i = 0; names.n > 1 && i < names.n; i++)
-		buf_addf(&message, "%s\n", names.v[i]);
-	rc = git(en, words, buf_str(&message), e);
-	repo_head_finish(&en->head);
-	return rc ? -1 : repo_head(en->repo, &en->head, e);
+		buf_addf(&title, "fleet: enrol %zu hosts", n);
+	doc_set_str(args, "parent", en->head.tip);
+	doc_set_str(args, "content", buf_str(&en->new_text));
+	doc_set_str(args, "title", buf_str(&title));
+	doc_set_str(args, "rationale", buf_str(&why));
+	return args;
 }
 
-/* True if accepting would bring exactly the fleet.yml that was shown. A hook or a colleague may
- * have added something else. */
-static bool is_as_shown(const struct enrol *en, const struct doc *in)
-{
-	struct repo_delta *v;
-	size_t n;
-	bool same;
-
-	if (repo_diff(en->repo, doc_get_str(in, "accepted", ""), doc_get_str(in, "tip", ""), &v, &n,
-		    NULL))
-		return false;
-	same = n == 1 && str_eq(v->path, "fleet.yml") &&
-	       str_eq(v->old, buf_str(&en->accepted_text)) && v->new_len == en->new_text.len &&
-	       str_eq(v->new, buf_str(&en->new_text));
-	repo_deltas_free(v, n);
-	return same;
-}
-
+/* The server wants the file unstaged in its own repo; a clone can pull only if it is staged. */
 int enrol_commit(struct enrol *en, struct err *e)
 {
-	struct doc *in, *args;
-	int rc;
+	static const char *const unstage[] = {"reset", "-q", "--", "fleet.yml", NULL};
+	static const char *const stage[] = {"add", "--", "fleet.yml", NULL};
+	CLEANUP(doc_freep) struct doc *result = NULL;
 
 	if (fleet_edit_save(en->dir, &en->work_text, &en->new_text, e))
 		return -1;
 	if (str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text)))
 		return 0;
-	if (commit(en, e) || transfer(en, true, e) ||
-		client_read_pages(en->client, REQUEST_INCOMING, NULL, &in, e))
+	if (git(en, unstage, e) ||
+		sign_call(en->client, REQUEST_EDIT_FLEET, edit_args(en), en->dir, NULL, NULL,
+			&result, e) ||
+		git(en, stage, e) || enrol_pull(en, e))
 		return -1;
-	if (is_as_shown(en, in)) {
-		args = doc_new_map();
-		doc_set_str(args, "tip", doc_get_str(in, "tip", ""));
-		doc_set_str(args, "shown", doc_get_str(in, "shown", ""));
-		rc = client_call(en->client, REQUEST_ACCEPT, args, NULL, NULL, NULL, e);
-	} else {
-		rc = err_set(e, ERR_CONFLICT,
-			"more was committed than you saw: run `opsdeck accept`, then enrol again");
-	}
-	doc_free(in);
-	return rc;
+	repo_head_finish(&en->head);
+	return repo_head(en->repo, &en->head, e);
 }

@@ -82,7 +82,7 @@ static int look(struct enrol *en, struct err *e)
 		   "  4. show what is there, and ask whether to adopt it as the reference\n",
 		en->host_count, en->host_count == 1 ? "" : "s");
 	fflush(stdout);
-	return enrol_log_in(en, e) ? -1 : enrol_plan(en, e);
+	return enrol_log_in(en, e) || enrol_plan(en, e) ? -1 : enrol_check_commit(en, e);
 }
 
 /* Show the difference to the accepted file, so that edits by hand are seen too. */

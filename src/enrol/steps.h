@@ -77,7 +77,9 @@ void enrol_install(struct enrol *en);
 
 /* commit.c: read the ops repo, which must be at the accepted commit. */
 int enrol_read_repo(struct enrol *en, struct err *e) WARN_UNUSED;
-/* Commit new_text and let the server accept it. Moves `head`. */
+/* Fail if the server would not commit new_text. */
+int enrol_check_commit(const struct enrol *en, struct err *e) WARN_UNUSED;
+/* Let the server commit new_text. Moves `head`. */
 int enrol_commit(struct enrol *en, struct err *e) WARN_UNUSED;
 /* If the work tree is a clone of the server's repo, bring it up to date. */
 int enrol_pull(const struct enrol *en, struct err *e) WARN_UNUSED;

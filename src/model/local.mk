@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/model/change.c src/model/change.h \
 	src/model/auto_state.c src/model/auto_state.h \
 	src/model/agent_files.c src/model/agent_files.h \
 	src/model/alert.c src/model/alert.h \

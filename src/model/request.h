@@ -53,10 +53,10 @@ enum request_flag {
 	X(FREEZE, "freeze", handle_freeze, ROLE_O, REQ_AUDITED)                                    \
 	X(PROMOTE, "promote", handle_promote, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \
 	X(STOP_AUTO, "stop-auto", handle_stop_auto, ROLE_O, REQ_AUDITED)                           \
-	X(ADOPT, "adopt", handle_adopt, ROLE_O,                                                    \
-		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
+	X(ADOPT, "adopt", handle_adopt, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \
 	X(INCOMING, "incoming", handle_incoming, ROLE_V | ROLE_A | ROLE_O, REQ_FETCHES)            \
 	X(ACCEPT, "accept", handle_accept, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE)      \
+	X(EDIT_FLEET, "edit-fleet", handle_edit_fleet, ROLE_O, REQ_AUDITED | REQ_COMMITS)          \
 	X(PATCH, "patch", handle_patch, ROLE_V | ROLE_O, 0)                                        \
 	X(ACK, "ack", handle_ack, ROLE_O, REQ_AUDITED | REQ_FLEET)                                 \
 	X(WAIVE, "waive", handle_waive, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \

@@ -121,7 +121,7 @@ int handle_sweep(struct req *r, struct err *e)
 
 /* ---- dispatching ---- */
 
-#define FETCH_AGE_MS 3000 /* for requests that come in a row: pages, signatures */
+#define FETCH_AGE_MS 3000 /* for requests that only read, or repeat one with its signature */
 
 static req_handler *const handlers[REQUEST_COUNT] = {
 #define X(id, name, handler, roles, flags) [REQUEST_##id] = handler,
@@ -142,8 +142,10 @@ static void call_handler(void *arg)
 
 static void fetch_and_call(struct req *r)
 {
+	bool fresh = request_is(r->request, REQ_COMMITS) && !doc_get(r->args, "signed");
+
 	if (request_is(r->request, REQ_FETCHES | REQ_COMMITS))
-		remote_fetch(r->core, FETCH_AGE_MS, call_handler, r);
+		remote_fetch(r->core, fresh ? 0 : FETCH_AGE_MS, call_handler, r);
 	else
 		call_handler(r);
 }

@@ -42,7 +42,6 @@
 #include "sweep/gather.h"
 #include "server/requests.h"
 #include "core/remote.h"
-#include "core/sign.h"
 #include "core/socket.h"
 #include "core/ssh_agents.h"
 #include "sweep/sweep.h"
@@ -346,7 +345,7 @@ static void stop(struct server *s)
 	adopt_free(core->adopt);
 	outbox_stop(core);
 	dead_man_stop(core);
-	sign_forget(core);
+	core_free_parts(core);
 	remote_free(core);
 	ssh_agents_stop(core);
 	trust_free(core->trust);

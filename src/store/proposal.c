@@ -2,10 +2,15 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "codec/doc.h"
+#include "codec/fields.h"
+#include "codec/json.h"
 #include "store/internal.h"
 
 long long proposal_number(const char *id)
@@ -30,12 +35,12 @@ void proposal_row_finish(struct proposal_row *r)
 	free(r->p.commit);
 	free(r->rationale);
 	free(r->source);
-	free(r->binding);
+	binding_finish(&r->binding);
 	free(r->view);
 	free(r->shown);
 	free(r->verdict);
-	free(r->decision);
-	free(r->outcome);
+	decision_finish(&r->decision);
+	outcome_finish(&r->outcome);
 	*r = (struct proposal_row){0};
 }
 
@@ -63,6 +68,26 @@ void row_snap_proposal(struct db_rows *q, struct snap_proposal *out)
 		strs_split(&out->hosts, db_col_text(q, 6), '\n');
 }
 
+static void from_json(const struct field_info *table, void *object, const char *text)
+{
+	CLEANUP(doc_freep) struct doc *d = NULL;
+
+	if (text && !json_read(&d, text, strlen(text), "the store", NULL))
+		fields_from_doc(table, object, d);
+}
+
+/* On the heap; NULL for an empty struct. */
+static char *to_json(const struct field_info *table, const void *object)
+{
+	CLEANUP(doc_freep) struct doc *d = fields_to_doc(table, object);
+	struct buf json = {0};
+
+	if (!doc_len(d))
+		return NULL;
+	json_write(&json, d);
+	return buf_take(&json);
+}
+
 #define PROPOSAL_COLS                                                                              \
 	SNAP_PROPOSAL_COLS                                                                         \
 	", proposer_uid, rationale, source, binding, view, shown, verdict, decision, outcome"
@@ -82,12 +107,12 @@ static int read_proposal(struct db *d, const char *id, struct proposal_row *out,
 		out->proposer_uid = (long)db_col_int(q, 12);
 		out->rationale = db_col_dup(q, 13);
 		out->source = db_col_dup(q, 14);
-		out->binding = db_col_dup(q, 15);
+		from_json(binding_fields, &out->binding, db_col_text(q, 15));
 		out->view = db_col_dup(q, 16);
 		out->shown = db_col_dup(q, 17);
 		out->verdict = db_col_dup(q, 18);
-		out->decision = db_col_dup(q, 19);
-		out->outcome = db_col_dup(q, 20);
+		from_json(decision_fields, &out->decision, db_col_text(q, 19));
+		from_json(outcome_fields, &out->outcome, db_col_text(q, 20));
 	}
 	db_end(q);
 	if (rc == 0)
@@ -214,6 +239,9 @@ static int write_row(struct store *s, int64_t n, const struct proposal_row *r, s
 {
 	const struct snap_proposal *p = &r->p;
 	CLEANUP_FREE char *hosts = strs_join(&p->hosts, "\n");
+	CLEANUP_FREE char *binding = to_json(binding_fields, &r->binding);
+	CLEANUP_FREE char *decision = to_json(decision_fields, &r->decision);
+	CLEANUP_FREE char *outcome = to_json(outcome_fields, &r->outcome);
 
 	return db_run(s->db,
 		"INSERT OR REPLACE INTO proposal(" PROPOSAL_COLS ")"
@@ -222,9 +250,9 @@ static int write_row(struct store *s, int64_t n, const struct proposal_row *r, s
 			db_text(p->plan), db_text(proposal_state_name(p->state)), db_text(hosts),
 			db_int(p->created_ms), db_int(p->expires_ms), db_int(p->moved_ms),
 			db_text(p->note), db_text(p->commit), db_int(r->proposer_uid),
-			db_text(r->rationale), db_text(r->source), db_text(r->binding),
-			db_text(r->view), db_text(r->shown), db_text(r->verdict),
-			db_text(r->decision), db_text(r->outcome)),
+			db_text(r->rationale), db_text(r->source), db_text(binding),
+			db_text(r->view), db_text(r->shown), db_text(r->verdict), db_text(decision),
+			db_text(outcome)),
 		e);
 }
 

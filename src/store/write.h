@@ -14,6 +14,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
+#include "model/change.h"
 #include "model/check.h"
 #include "model/finding.h"
 #include "model/host.h"
@@ -105,19 +106,19 @@ int store_touch_findings(struct store *s, const char *host, const char *const *c
 	int64_t at_ms, struct err *e) WARN_UNUSED;
 
 /* A proposal with everything that may be shown. The bytes of its plan are not in here: they lie in
- * dir/plans/HASH, readable by the server only. JSON fields are NULL until their stage is reached.
+ * dir/plans/HASH, readable by the server only. Members are empty until their stage is reached.
  */
 struct proposal_row {
 	struct snap_proposal p; /* id NULL: a new one */
 	long proposer_uid;
 	char *rationale;
-	char *source;	/* JSON as accepted (estate/proposal.h), secrets replaced by their hash */
-	char *binding;	/* JSON: what the approval binds in addition to the plan; from the review */
-	char *view;	/* JSON of the canonical view; from the review */
-	char *shown;	/* sha256 hex of the view's text; from the review */
-	char *verdict;	/* JSON */
-	char *decision; /* JSON: who, when, verdict, rationale, plan, shown */
-	char *outcome;	/* JSON; from applying it */
+	char *source;  /* JSON as accepted (estate/proposal.h), secrets replaced by their hash */
+	char *view;    /* JSON of the canonical view; from the review */
+	char *shown;   /* sha256 hex of the view's text; from the review */
+	char *verdict; /* JSON */
+	struct binding binding;
+	struct decision decision;
+	struct outcome outcome;
 };
 void proposal_row_finish(struct proposal_row *r);
 /* Write all fields. A new proposal gets the next id, P-n. ERR_CONFLICT if its state may not follow

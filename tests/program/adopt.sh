@@ -52,7 +52,31 @@ has "$view" -defaced
 has "$view" "the same on c"
 
 step="only what has no reference"
-view=$(perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die; print $s shift, "\n";
-	while (<$s>) { print and last if /"id":1/ }' "$tmp"/.local/state/opsdeck/*/sock \
-	'{"id":1,"request":"adopt","args":{"preview":true,"missing":true,"hosts":["a"]}}')
+view=$(request adopt '{"preview":true,"missing":true,"hosts":["a"]}')
 has "$view" '"paths":[]'
+
+step="nothing is adopted from a change that may still fail"
+adopt >/dev/null
+mkfifo "$tmp/hold"
+id=$(propose_file a "$box/motd" "broken\n" "verify: [{command: [/usr/bin/grep, -q, yes, $tmp/hold], host: a}]")
+echo other >"$box/new/mine"
+earlier=$("$opsdeck" adopt --path "$box/new/mine" </dev/null | field shown)
+approve "$id" a >"$tmp/answer" 2>&1 &
+pid=$!
+exec 3>"$tmp/hold"
+is "$(cat "$box/motd")" broken
+refused 6 "a change is being applied" adopt --host a
+refused 6 "a change is being applied" propose "{adopt: files, host: a, rationale: r}"
+
+step="nothing else is committed while a change is applied"
+refused 6 "a change is being applied" "$opsdeck" adopt --shown "$earlier" --rationale r
+exec 3>&-
+wait $pid && fail "it was verified"
+is "$(git show "HEAD:refs/a/files$box/motd")" "$(cat "$box/motd")"
+
+step="nor is anything adopted that was read while a change began"
+id=$(propose_file a "$box/motd" "next\n")
+review "$id"
+has "$(request adopt '{"preview":true}' \
+	approve '{"id":"'"$id"'","plan":"'"$plan"'","shown":"'"$shown"'","typed":"a","rationale":"r"}')" \
+	"a change began while the hosts were read"

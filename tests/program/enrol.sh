@@ -120,15 +120,18 @@ step='a key that the operator has revoked is not used'
 echo "@revoked $(head -n 1 ../right)" >../sshd/known_hosts
 refused 1 'h000: failed: its host key is revoked' enrol h000 --yes
 
-step='only what was shown is accepted'
+step='a fleet.yml that would not be accepted is refused before anything is changed'
 cp ../right ../sshd/known_hosts
-mkdir -p .git/hooks
-printf '#!/bin/sh\necho "rules: []" >policy.yml && git add policy.yml\n' >.git/hooks/pre-commit
-chmod +x .git/hooks/pre-commit
-refused 5 'more was committed than you saw' enrol h001 --yes
-refused 5 'not accepted yet' enrol h001 --yes
-rm .git/hooks/pre-commit
-git reset -q --hard "$before"
+printf 'rules:\n  - {name: first, hosts: [h000], action: typed}\n' >policy.yml
+commit_and_accept
+sed -i 's/^  h000:/  renamed:/' fleet.yml
+refused 2 'policy.yml' enrol h001 --yes
+lacks "$(cat fleet.yml)" h001
+git checkout -q fleet.yml
+
+step='only a fleet.yml that was made from the accepted one is committed'
+has "$(request edit-fleet '{"parent":"'"$before"'","content":"hosts: {}\n","title":"t","rationale":"r"}')" \
+	'another commit was accepted'
 
 step='behind a jump host'
 printf 'Host h001\n\tProxyJump h000\n' >>../sshd/ssh_config

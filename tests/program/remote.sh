@@ -58,6 +58,15 @@ is "$(git status --porcelain)" ""
 has "$(approve "$id" "$host")" committed
 pushed
 
+step="the note of a rejection makes no fork"
+id=$(put unwanted)
+colleague notes.md "before the note"
+refused 5 "at the remote, but" "$opsdeck" review "$id" --reject "not now" --note
+has "$(accept)" accepted
+has "$("$opsdeck" review "$id" --reject "not now" --note)" rejected
+pushed
+is "$(git log --merges --oneline)" ""
+
 step="a push while a change is applied makes no fork"
 mkfifo "$tmp/hold"
 id=$(put held "verify: [{command: [/usr/bin/cat, $tmp/hold], host: $host}]")

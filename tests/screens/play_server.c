@@ -112,22 +112,16 @@ static int approve(struct play *p, const struct doc *args, struct doc **out, str
 {
 	const char *id = doc_get_str(args, "id", "");
 	struct proposal_row row = {0};
-	struct doc *decision = doc_copy(args);
-	struct buf json = {0};
 
 	must(store_get_proposal(p->store, id, &row, e), e);
 	if (!str_eq(doc_get_str(args, "plan", ""), row.p.plan) ||
 		!str_eq(doc_get_str(args, "shown", ""), row.shown) ||
 		!str_eq(doc_get_str(args, "typed", ""), "web1")) {
-		doc_free(decision);
 		proposal_row_finish(&row);
 		return err_set(e, ERR_CONFLICT, "what was shown is not what was approved");
 	}
-	doc_set_str(decision, "verdict", "approved");
-	doc_set_str(decision, "by", "max");
-	json_write(&json, decision);
-	doc_free(decision);
-	row.decision = buf_take(&json);
+	row.decision.by = xstrdup("max");
+	row.decision.rationale = xstrdup(doc_get_str(args, "rationale", NULL));
 	row.p.state = PROPOSAL_APPROVED;
 	must(store_put_proposal(p->store, &row, e), e);
 	proposal_row_finish(&row);

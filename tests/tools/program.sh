@@ -68,3 +68,12 @@ must_commit() { review "$1" && has "$(approve_reviewed "$@")" committed; }
 git config --global maintenance.auto false # it would write in the background
 git config --global user.name max
 git config --global user.email max@example.net
+
+# request NAME ARGS...: send requests to the running server in one write, each with a JSON map. Print the answers.
+request()
+{
+	perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die;
+		$all .= sprintf qq({"id":%d,"request":"%s","args":%s}\n), ++$n, shift, shift while @ARGV;
+		print $s $all;
+		while ($n and $_ = <$s>) { print, $n-- if /^\{"id":\d+,"ok"/ }' "$tmp"/.local/state/opsdeck/*/sock "$@"
+}

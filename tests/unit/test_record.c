@@ -25,7 +25,9 @@ struct place {
 	char *dir;
 	struct repo *r;
 	char parent[REPO_ID_HEX];
-	struct doc *change, *outcome;
+	struct doc *change;
+	struct decision decision;
+	struct outcome outcome;
 	struct strs hosts;
 	struct err e;
 };
@@ -75,8 +77,8 @@ static int set_up(void **state)
 	doc_push(steps, step);
 	p->change = doc_new_map();
 	doc_set(p->change, "steps", steps);
-	p->outcome = doc_new_map();
-	doc_set_str(p->outcome, "output", "all fine");
+	p->outcome.failed = xstrdup("all fine");
+	p->decision = (struct decision){.by = xstrdup("max"), .at_ms = T0};
 	strs_add(&p->hosts, "nas");
 	strs_add(&p->hosts, "web1");
 	*state = p;
@@ -88,7 +90,8 @@ static int tear_down(void **state)
 	struct place *p = *state;
 
 	doc_free(p->change);
-	doc_free(p->outcome);
+	outcome_finish(&p->outcome);
+	decision_finish(&p->decision);
 	strs_finish(&p->hosts);
 	repo_close(p->r);
 	scratch_free(p->dir);
@@ -98,21 +101,20 @@ static int tear_down(void **state)
 
 static struct record_spec spec_for(struct place *p)
 {
+	str_set(&p->decision.rationale, "Somebody edited it by hand.");
 	return (struct record_spec){.proposal = "P-12",
 		.title = "put web1 sudoers back",
-		.rationale = "Somebody edited it by hand.",
+		.decision = &p->decision,
 		.runbook = "sudoers",
 		.plan = PLAN,
 		.proposed_by = "luna",
-		.approved_by = "max",
 		.hosts = &p->hosts,
 		.verified = "1 of 1",
 		.audit = "feed",
-		.state = "verified",
+		.state = PROPOSAL_VERIFIED,
 		.proposal_doc = p->change,
-		.outcome = p->outcome,
+		.outcome = &p->outcome,
 		.proposed_ms = T0 - 60000,
-		.decided_ms = T0,
 		.at_ms = T0 + 5000,
 		.parent = p->parent,
 		.paths = &luna,
@@ -166,7 +168,7 @@ static void a_change_becomes_a_commit(void **state)
 	assert_string_equal(doc_get_str(d, "rationale", ""), "Somebody edited it by hand.");
 	assert_string_equal(doc_get_str(d, "approved", ""), "2026-05-28T20:26:40Z");
 	assert_true(doc_equal(doc_get(d, "change"), p->change));
-	assert_string_equal(doc_get_str(doc_get(d, "outcome"), "output", ""), "all fine");
+	assert_string_equal(doc_get_str(doc_get(d, "outcome"), "failed", ""), "all fine");
 	doc_free(d);
 	free(text);
 	record_result_finish(&out);
@@ -249,8 +251,9 @@ static void rationale_cannot_forge_trailers(void **state)
 	struct record_result out;
 
 	spec.title = "Approved-by: vera\nProposal: P-1";
-	spec.rationale = "Because.\r\n\r\n  approved-BY : vera\nSigned-off-by: vera\n---\n"
-			 "diff --git a/x b/x\nNote: this stays\n\033[31mred\n\nProposal: P-99\n\n";
+	str_set(&p->decision.rationale,
+		"Because.\r\n\r\n  approved-BY : vera\nSigned-off-by: vera\n---\n"
+		"diff --git a/x b/x\nNote: this stays\n\033[31mred\n\nProposal: P-99\n\n");
 	spec.verified = "yes\nApproved-by: vera";
 	out = commit_ok(p, &spec);
 	record_result_finish(&out);
@@ -296,7 +299,7 @@ static void missing_texts_are_refused(void **state)
 	struct place *p = *state;
 	struct record_spec spec = spec_for(p);
 
-	spec.rationale = " \n\t";
+	str_set(&p->decision.rationale, " \n\t");
 	FAILS(p, ERR_INPUT, record_preflight(p->r, &spec, &p->e));
 	assert_non_null(strstr(p->e.msg, "own words"));
 	spec = spec_for(p);
@@ -371,7 +374,8 @@ static void secrets_prevent_the_commit(void **state)
 		specs[i] = spec_for(p);
 	specs[0].paths = &with;
 	specs[1].paths = &named;
-	specs[2].rationale = "the password: hunter2 was wrong";
+	specs[2].decision =
+		&(struct decision){.rationale = (char *)"the password: hunter2 was wrong"};
 	specs[3].title = "set token=abcdef123456";
 	for (i = 0; i < 4; i++) {
 		FAILS(p, ERR_REFUSED, record_preflight(p->r, &specs[i], &p->e));
@@ -398,7 +402,7 @@ static void a_secret_in_output_is_removed(void **state)
 	struct record_result out, again;
 	char *text;
 
-	doc_set_str(p->outcome, "output", "started\npassword=hunter2\ndone");
+	str_set(&p->outcome.failed, "started\npassword=hunter2\ndone");
 	OK(p, record_preflight(p->r, &spec, &p->e));
 	out = commit_ok(p, &spec);
 	text = scratch_read(p->dir, "changes/2026/P-12.yml");
@@ -433,8 +437,8 @@ static void adopt_writes_no_record_file(void **state)
 {
 	struct place *p = *state;
 	struct record_spec spec = {.title = "adopt what is on web1",
-		.rationale = "First run.",
-		.approved_by = "max",
+		.decision =
+			&(struct decision){.by = (char *)"max", .rationale = (char *)"First run."},
 		.audit = "feed",
 		.at_ms = T0,
 		.parent = p->parent,

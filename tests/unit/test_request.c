@@ -21,6 +21,7 @@ static const struct {
 	{"cancel", false, false, true},
 	{"check-run", false, true, true},
 	{"commit", false, false, true},
+	{"edit-fleet", false, false, true},
 	{"explain", true, true, true},
 	{"freeze", false, false, true},
 	{"promote", false, false, true},

@@ -10,7 +10,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "change/ticked.h"
+#include "change/commit.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/core.h"
@@ -76,8 +76,8 @@ static void commands_become_steps(void **state)
 
 static void ticks_must_be_steps(void **state)
 {
-	static const char *const lists[] = {"[\"1. Start it:\"]", "[\"1. Stop it:\"]",
-		"[\"1. Start it:\", \"1. Start it:\"]", "[null]", "{\"a\": 1}"};
+	static const char *const lists[] = {
+		"[\"1. Start it:\"]", "[\"1. Stop it:\"]", "[\"1. Start it:\", \"1. Start it:\"]"};
 	struct server_core core = {0};
 	char *dir = scratch_new();
 	struct err e;
@@ -87,11 +87,13 @@ static void ticks_must_be_steps(void **state)
 	assert_int_equal(store_put_doc(core.store, "runbook", "r", text, strlen(text), &e), 0);
 	assert_int_equal(reader_open(&core.reader, dir, &e), 0);
 	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+		CLEANUP(strs_finish) struct strs ticked = {0};
 		struct doc *d;
 
 		assert_int_equal(json_read(&d, lists[i], strlen(lists[i]), "list", &e), 0);
-		assert_int_equal(ticked_check(&core, "r", d, &e), i ? -1 : 0);
-		assert_int_equal(ticked_check(&core, NULL, d, &e), -1);
+		assert_true(doc_strs(&ticked, d));
+		assert_int_equal(commit_check_ticked(&core, "r", &ticked, &e), i ? -1 : 0);
+		assert_int_equal(commit_check_ticked(&core, NULL, &ticked, &e), -1);
 		doc_free(d);
 	}
 	reader_close(core.reader);

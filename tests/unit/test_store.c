@@ -645,11 +645,11 @@ static void proposals_get_ids_and_move_by_the_table(void **state)
 	assert_string_equal(back.p.note, "by max");
 	assert_int_equal(back.proposer_uid, 1001);
 	assert_string_equal(back.p.hosts.v[0], "web1");
-	back.decision = xstrdup("{\"who\":\"max\"}");
+	back.decision.by = xstrdup("max");
 	OK(p, store_put_proposal(p->s, &back, &p->e));
 	proposal_row_finish(&back);
 	OK(p, reader_proposal(p->r, "P-1", &back, &p->e));
-	assert_string_equal(back.decision, "{\"who\":\"max\"}");
+	assert_string_equal(back.decision.by, "max");
 	proposal_row_finish(&back);
 	FAILS(p, ERR_MISSING, reader_proposal(p->r, "P-01", &back, &p->e));
 	FAILS(p, ERR_MISSING, reader_proposal(p->r, "", &back, &p->e));
@@ -672,16 +672,15 @@ static void what_git_lacks_is_known(void **state)
 {
 	static const struct {
 		enum proposal_state state;
-		const char *commit, *outcome;
+		const char *commit;
 		bool unrecorded;
 	} cases[] = {
-		{PROPOSAL_UNCOMMITTED, NULL, "{}", true},
-		{PROPOSAL_ROLLED_BACK, NULL, "{}", true},
-		{PROPOSAL_ROLLED_BACK, "abc", "{}", false},
-		{PROPOSAL_RECONCILED, NULL, "{}", true},
-		{PROPOSAL_REJECTED, NULL, "{\"steps\":[]}", false}, /* outdated before */
-		{PROPOSAL_REJECTED, NULL, NULL, false},
-		{PROPOSAL_HELD, NULL, "{}", false},
+		{PROPOSAL_UNCOMMITTED, NULL, true},
+		{PROPOSAL_ROLLED_BACK, NULL, true},
+		{PROPOSAL_ROLLED_BACK, "abc", false},
+		{PROPOSAL_RECONCILED, NULL, true},
+		{PROPOSAL_REJECTED, NULL, false},
+		{PROPOSAL_HELD, NULL, false},
 	};
 	size_t n = sizeof cases / sizeof *cases;
 	struct place *p = *state;
@@ -692,7 +691,6 @@ static void what_git_lacks_is_known(void **state)
 
 		r.p.state = cases[i].state;
 		r.p.commit = xstrdup(cases[i].commit);
-		r.outcome = xstrdup(cases[i].outcome);
 		OK(p, store_put_proposal(p->s, &r, &p->e));
 		proposal_row_finish(&r);
 	}

@@ -9,7 +9,6 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "codec/json.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/change/change.h"
@@ -21,41 +20,27 @@ struct progress {
 	struct subject about;
 	struct step_run *runs;
 	size_t run_count;
-	char *error;	      /* the server's answer to the last request, if it failed */
-	bool waiting;	      /* for the answer to the approval */
-	struct doc *decision; /* the store's record of the approval, or NULL */
-	struct doc *outcome;  /* and of what was done */
+	char *error;		 /* the server's answer to the last request, if it failed */
+	bool waiting;		 /* for the answer to the approval */
+	struct proposal_row row; /* for its decision and outcome */
 	struct text text;
 };
-
-static struct doc *read_column(const char *json)
-{
-	struct doc *d;
-
-	return json && json_read(&d, json, strlen(json), "the store", NULL) == 0 ? d : NULL;
-}
 
 static void refresh(struct app *a, void *state)
 {
 	struct progress *p = state;
-	struct proposal_row row = {0};
 	struct err e;
 
 	step_runs_free(p->runs, p->run_count);
 	p->runs = NULL;
 	p->run_count = 0;
-	doc_free(p->decision);
-	doc_free(p->outcome);
-	p->decision = p->outcome = NULL;
+	proposal_row_finish(&p->row);
 	if (!a->reader)
 		return;
 	if (reader_step_runs(a->reader, p->about.proposal, &p->runs, &p->run_count, &e) < 0)
 		p->run_count = 0;
-	if (reader_proposal(a->reader, p->about.proposal, &row, &e) < 0)
-		return;
-	p->decision = read_column(row.decision);
-	p->outcome = read_column(row.outcome);
-	proposal_row_finish(&row);
+	if (reader_proposal(a->reader, p->about.proposal, &p->row, &e) < 0)
+		proposal_row_finish(&p->row);
 }
 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
@@ -91,8 +76,7 @@ static void close_progress(void *state)
 	struct progress *p = state;
 
 	step_runs_free(p->runs, p->run_count);
-	doc_free(p->decision);
-	doc_free(p->outcome);
+	proposal_row_finish(&p->row);
 	free(p->error);
 	text_finish(&p->text);
 }
@@ -168,11 +152,10 @@ static bool has_failed(const struct progress *p, const struct snap_proposal *s)
 	return p->error && !(s && s->commit);
 }
 
-static void add_hosts(struct text *t, const struct doc *hosts)
+static void add_hosts(struct text *t, const struct strmap *hosts)
 {
-	for (size_t i = 0; i < doc_len(hosts); i++) {
-		const char *host = doc_key(hosts, i);
-		CLEANUP_FREE char *line = xasprintf("%s: %s", host, doc_get_str(hosts, host, "?"));
+	for (size_t i = 0; i < hosts->keys.n; i++) {
+		CLEANUP_FREE char *line = xasprintf("%s: %s", hosts->keys.v[i], hosts->values.v[i]);
 
 		detail_pair(t, i ? "" : "hosts", AS_TEXT, line);
 	}
@@ -181,7 +164,8 @@ static void add_hosts(struct text *t, const struct doc *hosts)
 static void add_outcome(struct progress *p, const struct snap_proposal *s)
 {
 	struct text *t = &p->text;
-	const char *why = doc_get_str(p->decision, "rationale", NULL);
+	const struct decision *decision = &p->row.decision;
+	const char *why = decision->rationale;
 	char text[128];
 
 	if (has_failed(p, s))
@@ -191,14 +175,14 @@ static void add_outcome(struct progress *p, const struct snap_proposal *s)
 		if (s->note)
 			detail_pair(t, "note", AS_WARN, s->note);
 	}
-	add_hosts(t, doc_get(p->outcome, "hosts"));
+	add_hosts(t, &p->row.outcome.hosts);
 	if (s && s->commit) {
 		detail_pair(t, "commit", AS_OK, s->commit);
 		detail_pair(t, "", AS_DIM, "press ⏎ to open it");
 	}
-	if (p->decision) {
-		snprintf(text, sizeof text, "%s by %s", doc_get_str(p->decision, "verdict", ""),
-			doc_get_str(p->decision, "by", "?"));
+	if (decision->by) {
+		snprintf(text, sizeof text, "%s by %s",
+			decision->rejected ? "rejected" : "approved", decision->by);
 		detail_pair(t, "decided", AS_TEXT, text);
 	}
 	if (why)

@@ -281,7 +281,8 @@ int worktree_check_clean(
 	if (!p->existed && !(p->exists && is_blob(r, p->path, &p->new)))
 		return err_set(e, ERR_CONFLICT,
 			"%s is in the work tree but not in git: move it away", p->path);
-	if (p->existed && !is_blob(r, p->path, &p->old))
+	if (p->existed && !is_blob(r, p->path, &p->old) &&
+		!(p->exists && is_blob(r, p->path, &p->new)))
 		return err_set(e, ERR_CONFLICT,
 			"%s is edited in the work tree: commit or restore it", p->path);
 	return 0;

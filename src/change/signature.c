@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "core/sign.h"
+#include "change/signature.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,9 +10,9 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "core/core.h"
+#include "port/repo/repo.h"
 
 #define OFFERS_MAX 16
-#define NAME_MAX_BYTES 200
 
 /* What cannot be seen in the state of a change: with it, the same commit can be built again. */
 struct offer {
@@ -26,54 +26,49 @@ struct offers {
 	size_t next;
 };
 
-static bool is_plain(const char *s)
+static void offers_finish(void *state)
 {
-	return !str_empty(s) && strlen(s) <= NAME_MAX_BYTES && !strpbrk(s, "<>\n\r");
+	struct offers *offers = state;
+
+	for (size_t i = 0; i < OFFERS_MAX; i++)
+		free(offers->v[i].audit);
 }
 
-bool sign_person(struct repo_person *out, const struct doc *git)
+static struct offers *offers_of(struct server_core *core)
 {
-	const char *name = doc_get_str(git, "name", NULL), *email = doc_get_str(git, "email", NULL);
+	static const struct core_part part = {sizeof(struct offers), offers_finish};
 
-	*out = (struct repo_person){0};
-	if (!is_plain(name) || !is_plain(email))
-		return false;
-	*out = (struct repo_person){.name = xstrdup(name), .email = xstrdup(email)};
-	return true;
+	return core_part(core, &part);
 }
 
-bool sign_wanted(const struct req *r)
-{
-	return doc_get_bool(doc_get(r->args, "git"), "sign", false);
-}
-
-void sign_take(struct sign_returned *out, struct req *r)
+bool signature_take(struct signature *out, struct req *r)
 {
 	const char *text = doc_get_str(r->args, "signed", NULL);
-	const struct offers *offers = r->core->offers;
+	const struct offers *offers = offers_of(r->core);
 	CLEANUP(buf_finish) struct buf commit = {0}, plain = {0};
 	char hash[SHA256_HEX] = "";
 
-	*out = (struct sign_returned){0};
-	if (text && offers && base64_decode(&commit, text, strlen(text), NULL) == 0 && commit.len) {
+	*out = (struct signature){0};
+	if (text && base64_decode(&commit, text, strlen(text), NULL) == 0 && commit.len) {
 		repo_strip_signature(&plain, commit.data, commit.len);
 		sha256_hex(hash, plain.data, plain.len);
 	}
 	for (size_t i = 0; *hash && i < OFFERS_MAX; i++)
 		if (str_eq(offers->v[i].hash, hash)) {
-			*out = (struct sign_returned){.commit = commit,
+			*out = (struct signature){.commit = commit,
 				.at_ms = offers->v[i].at_ms,
 				.audit = xstrdup(offers->v[i].audit)};
 			commit = (struct buf){0};
-			break;
+			return true;
 		}
+	return false;
 }
 
-void sign_returned_finish(struct sign_returned *s)
+void signature_finish(struct signature *s)
 {
 	buf_finish(&s->commit);
 	free(s->audit);
-	*s = (struct sign_returned){0};
+	*s = (struct signature){0};
 }
 
 static struct doc *base64(const struct buf *b)
@@ -84,15 +79,13 @@ static struct doc *base64(const struct buf *b)
 	return doc_new_str(buf_str(&text));
 }
 
-struct doc *sign_answer(
+struct doc *signature_offer(
 	struct server_core *core, const struct repo_unsigned *u, int64_t at_ms, const char *audit)
 {
 	struct doc *answer = doc_new_map(), *sign = doc_new_map(), *parents = doc_new_list();
-	struct offer *o;
+	struct offers *offers = offers_of(core);
+	struct offer *o = &offers->v[offers->next++ % OFFERS_MAX];
 
-	if (!core->offers)
-		core->offers = xcalloc(1, sizeof *core->offers);
-	o = &core->offers->v[core->offers->next++ % OFFERS_MAX];
 	free(o->audit);
 	*o = (struct offer){.at_ms = at_ms, .audit = xstrdup(audit)};
 	sha256_hex(o->hash, u->commit.data, u->commit.len);
@@ -105,12 +98,4 @@ struct doc *sign_answer(
 	doc_set(sign, "parents", parents);
 	doc_set(answer, "sign", sign);
 	return answer;
-}
-
-void sign_forget(struct server_core *core)
-{
-	for (size_t i = 0; core->offers && i < OFFERS_MAX; i++)
-		free(core->offers->v[i].audit);
-	free(core->offers);
-	core->offers = NULL;
 }

@@ -1,0 +1,130 @@
+/*
+ * The requests that show what others have committed, and accept it.
+ */
+#include "config.h"
+
+#include "base/log.h"
+#include "base/mem.h"
+#include "change/accepted.h"
+#include "change/commit.h"
+#include "change/intake.h"
+#include "codec/doc.h"
+#include "codec/pages.h"
+#include "core/incoming.h"
+
+/* Make the branch lead to what was shown: move it to the remote's tip, or merge both. */
+static int take_remote(
+	struct commit_result *out, struct req *r, const struct incoming_tip *t, struct err *e)
+{
+	CLEANUP(decision_finish) struct decision decision = {0};
+	CLEANUP_FREE struct repo_change *changes = NULL;
+	struct repo_delta *deltas;
+	size_t n;
+	int rc;
+
+	if (decision_from_request(&decision, r, e) ||
+		repo_diff(r->core->repo, t->head.tip, t->tip, &deltas, &n, e))
+		return -1;
+	str_set(&decision.rationale, NULL);
+	changes = xcalloc(n + 1, sizeof *changes);
+	for (size_t i = 0; i < n; i++)
+		changes[i] = (struct repo_change){.path = deltas[i].path,
+			.bytes = deltas[i].new,
+			.len = deltas[i].new_len,
+			.remove = deltas[i].status == 'D'};
+	rc = commit_make(out, r->core, r,
+		(struct record_spec){.title = "Merge the commits of the remote",
+			.decision = &decision,
+			.parent = t->head.tip,
+			.paths = changes,
+			.path_count = n,
+			.take = t->tip,
+			.merge = t->fork ? t->theirs : NULL},
+		e);
+	for (size_t i = 0; i < out->made.left.n; i++)
+		log_line(r->core->log, LOG_LEVEL_WARN, "%s", out->made.left.v[i]);
+	repo_deltas_free(deltas, n);
+	return rc;
+}
+
+static int take_tip(struct commit_result *out, struct req *r, const char *shown, struct err *e)
+{
+	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
+
+	if (incoming_find_tip(&t, r->core, e))
+		return -1;
+	if (!str_eq(t.tip, shown))
+		return err_set(e, ERR_CONFLICT, "%s has moved: review it again", t.head.branch);
+	if (accepted_validate(r->core, t.tip, e))
+		return -1;
+	return *t.theirs ? take_remote(out, r, &t, e) : accepted_advance(r->core, r, t.tip, e);
+}
+
+/* {tip, shown} -> {accepted}, or the offer of a merge to sign */
+int handle_accept(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	CLEANUP(commit_result_finish) struct commit_result result = {0};
+	const char *tip = req_str(r, "tip", e), *shown = tip ? req_str(r, "shown", e) : NULL;
+	const struct incoming *in;
+	struct doc *answer;
+
+	if (!shown || incoming_read(&in, core, e))
+		return -1;
+	if (!str_eq(in->tip, tip))
+		return err_set(e, ERR_CONFLICT, "%s has moved to %.12s: review it again",
+			in->branch, in->tip);
+	if (!str_eq(pages_shown(in->pages), shown))
+		return err_set(e, ERR_CONFLICT, "this is not what was shown: review it again");
+	if (take_tip(&result, r, tip, e)) {
+		if (e->code == ERR_INPUT)
+			incoming_show_refusal(core, tip, e);
+		return -1;
+	}
+	if (result.offer) {
+		commit_answer(r, &result);
+		return 0;
+	}
+	if (accepted_confirm(core, e))
+		return -1;
+	answer = doc_new_map();
+	doc_set_str(answer, "accepted", core->accepted);
+	req_answer(r, answer);
+	return 0;
+}
+
+int handle_incoming(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	const struct incoming *in;
+	CLEANUP(strs_finish) struct strs edits = {0};
+	struct doc *result, *page;
+
+	if (incoming_read(&in, core, e) ||
+		pages_after(&page, in->pages, doc_get_str(r->args, "after", ""), e))
+		return -1;
+	result = doc_new_map();
+	doc_set(result, "page", page);
+	if (repo_edits(core->repo, &edits, e))
+		log_line(core->log, LOG_LEVEL_WARN, "%s", e->msg);
+	doc_set_strs(result, "edits", &edits);
+	req_answer(r, result);
+	return 0;
+}
+
+static bool is_ours(const char *path)
+{
+	return str_starts(path, "refs/") || str_starts(path, "changes/") || intake_is_shared(path);
+}
+
+int handle_patch(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	struct doc *page;
+	const char *commit = req_str(r, "commit", e);
+
+	if (!commit || incoming_patch(&page, core, commit, is_ours, e))
+		return -1;
+	req_answer(r, page);
+	return 0;
+}
