@@ -76,5 +76,5 @@ step="one key ends it"
 cockpit "stop-auto;confirm;wait-for nothing runs automatically"
 drift wrong
 does_not_act "stopped: ended by"
-cockpit "wait-for stopped: ended by"
+cockpit "wait-for stopped: ended by;type :auto;key enter;wait-for ▲ $class"
 echo "auto_earn: passed"
