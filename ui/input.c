@@ -2,12 +2,10 @@
 
 #include "ui/input.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
 #include "base/safe.h"
-#include "base/strs.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/selection.h"
 #include "ui/command/command.h"

@@ -3,11 +3,9 @@
 #include "ui/screen.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "base/buf.h"
 #include "base/file.h"
-#include "base/strs.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/lend.h"
 #include "ui/command/prompt.h"

@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "base/mem.h"
-#include "base/strs.h"
 #include "client/client.h"
 #include "client/sign.h"
 #include "codec/doc.h"

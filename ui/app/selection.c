@@ -2,8 +2,6 @@
 
 #include "ui/app/selection.h"
 
-#include <stdlib.h>
-
 #include "base/mem.h"
 
 bool app_has_marks(struct app *a)

@@ -1,9 +1,6 @@
 /* The page on which a class of automatic changes is promoted. */
 #include "config.h"
 
-#include <stdlib.h>
-
-#include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "ui/app/connection.h"

@@ -8,7 +8,6 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/pages.h"
 #include "ui/app/connection.h"

@@ -6,7 +6,6 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "codec/doc.h"
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"

@@ -18,7 +18,6 @@
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
 #include "ui/widget/difftext.h"
-#include "ui/widget/doctext.h"
 
 #define WIDE 120 /* columns from which the runbook is shown beside the change */
 #define VALUE_COLUMN 11

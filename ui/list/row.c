@@ -3,7 +3,6 @@
 
 #include <stdlib.h>
 
-#include "base/mem.h"
 #include "ui/list/list.h"
 
 bool row_is_bare(const struct row *r)

@@ -3,7 +3,6 @@
 #include "ui/page/detail.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "base/strs.h"
 #include "model/forecast.h"

@@ -2,10 +2,8 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "base/buf.h"
-#include "base/mem.h"
 #include "codec/diff.h"
 #include "model/summary.h"
 #include "store/read.h"

@@ -3,7 +3,6 @@
 #include <stdio.h>
 
 #include "base/buf.h"
-#include "base/mem.h"
 #include "ui/app/view.h"
 #include "ui/app/watch.h"
 #include "ui/page/detail.h"
