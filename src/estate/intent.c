@@ -179,22 +179,22 @@ static void add_check(
 	CLEANUP_FREE char *source = path_join(folder->path, "check.yml");
 	struct err e = {0};
 	struct check check;
-	int rc = check_read(
+	bool failed = check_read(
 		&check, name, buf_str(text), text->len, source, read_from_folder, folder, &e);
 
-	if (!rc && check_read_groups(buf_str(text), text->len, source, l->i->fleet, &e)) {
+	if (!failed && check_read_groups(buf_str(text), text->len, source, l->i->fleet, &e)) {
 		check_finish(&check);
-		rc = -1;
+		failed = true;
 	}
-	if (!rc && folder->src == l->src &&
-		params_check_uses(buf_str(text), source, check.params, &e))
-		report_misfit(l, &e);
-	if (!rc)
-		*ARR_ADD(c->checks, c->check_count, c->check_cap) = check;
-	else
+	if (failed) {
 		report(l, &e);
-	if (rc && l->i->problem.code == ERR_NONE)
-		l->i->problem = e;
+		if (l->i->problem.code == ERR_NONE)
+			l->i->problem = e;
+		return;
+	}
+	if (folder->src == l->src && params_check_uses(buf_str(text), source, check.params, &e))
+		report_misfit(l, &e);
+	*ARR_ADD(c->checks, c->check_count, c->check_cap) = check;
 }
 
 /* Add the checks that were not added before. Skip names without a check.yml, like schema.json. */

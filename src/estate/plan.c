@@ -234,20 +234,16 @@ static int take_plan(struct proposal *p, const struct doc *d, struct err *e)
 int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf again = {.max = (size_t)-1};
-	struct doc *d;
-	int rc;
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	CLEANUP(proposal_finish) struct proposal plan = {0};
 
 	*out = (struct proposal){0};
-	if (json_read(&d, bytes, n, PLAN, e))
+	if (json_read(&d, bytes, n, PLAN, e) || take_plan(&plan, d, e))
 		return -1;
-	rc = take_plan(out, d, e);
-	doc_free(d);
-	if (!rc) {
-		plan_encode(&again, out);
-		if (again.len != n || memcmp(buf_str(&again), bytes, n) != 0)
-			rc = err_set(e, ERR_INPUT, PLAN "'s bytes are not canonical");
-	}
-	if (rc)
-		proposal_finish(out);
-	return rc;
+	plan_encode(&again, &plan);
+	if (again.len != n || memcmp(buf_str(&again), bytes, n) != 0)
+		return err_set(e, ERR_INPUT, PLAN "'s bytes are not canonical");
+	*out = plan;
+	plan = (struct proposal){0};
+	return 0;
 }

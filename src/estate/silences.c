@@ -320,21 +320,27 @@ static bool is_as_meant(
 	return new->count == kept + edit->add_count;
 }
 
+static int cannot_edit(struct err *e)
+{
+	return err_prefix(e, "cannot edit " WAIVERS_FILE "; change it by hand");
+}
+
 int waivers_edit(struct buf *out, const char *text, const struct waivers_edit *edit, struct err *e)
 {
 	CLEANUP(planned_finish) struct planned old = {0}, new = {0};
-	int rc = planned_read(&old, SILENCE_WAIVER, text, strlen(text), e);
 
-	if (!rc) {
-		write_kept(out, *text ? text : "# Accepted exceptions: see SILENCES in opsdeck(1).",
-			&old, edit);
-		for (size_t i = 0; i < edit->add_count; i++)
-			write_waiver(out, &edit->add[i]);
-		rc = planned_read(&new, SILENCE_WAIVER, buf_str(out), out->len, e);
-	}
-	if (!rc && !is_as_meant(&old, &new, edit))
-		rc = err_set(e, ERR_INPUT, "each entry must begin a line with \"- \"");
-	return rc ? err_prefix(e, "cannot edit " WAIVERS_FILE "; change it by hand") : 0;
+	if (planned_read(&old, SILENCE_WAIVER, text, strlen(text), e))
+		return cannot_edit(e);
+	write_kept(out, *text ? text : "# Accepted exceptions: see SILENCES in opsdeck(1).", &old,
+		edit);
+	for (size_t i = 0; i < edit->add_count; i++)
+		write_waiver(out, &edit->add[i]);
+	if (planned_read(&new, SILENCE_WAIVER, buf_str(out), out->len, e))
+		return cannot_edit(e);
+	if (is_as_meant(&old, &new, edit))
+		return 0;
+	err_set(e, ERR_INPUT, "each entry must begin a line with \"- \"");
+	return cannot_edit(e);
 }
 
 struct doc *silence_to_doc(const struct silence *s)

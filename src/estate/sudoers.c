@@ -84,21 +84,19 @@ static int add_command(struct strs *out, const struct check_command *cmd, const 
 int sudo_lines_for_check(
 	struct strs *out, const struct check *c, const struct host *h, struct err *e)
 {
-	int rc = 0;
-
-	for (size_t i = 0; !rc && i < c->command_count; i++) {
+	for (size_t i = 0; i < c->command_count; i++) {
 		const struct check_command *cmd = &c->commands[i];
 		CLEANUP(strs_finish) struct strs items = {0};
 
 		if (!cmd->sudo || host_lacks(h, cmd->present))
 			continue;
-		rc = cmd->each ? check_command_items(&items, cmd, h, e)
-			       : add_command(out, cmd, h, NULL, e);
-		for (size_t k = 0; !rc && k < items.n; k++)
-			rc = add_command(out, cmd, h, items.v[k], e);
+		if (cmd->each ? check_command_items(&items, cmd, h, e)
+			      : add_command(out, cmd, h, NULL, e))
+			return err_prefix(e, "check %s", c->name);
+		for (size_t k = 0; k < items.n; k++)
+			if (add_command(out, cmd, h, items.v[k], e))
+				return err_prefix(e, "check %s", c->name);
 	}
-	if (rc)
-		return err_prefix(e, "check %s", c->name);
 	return c->look ? sudo_lines_for_check(out, c->look, h, e) : 0;
 }
 

@@ -35,18 +35,20 @@ static char *next_word(const char **s)
 int endpoint_read(struct endpoint *out, const char *path, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc = secret_file_read(&text, path, e);
-	const char *s = buf_str(&text);
+	const char *s;
 
+	*out = (struct endpoint){0};
+	if (secret_file_read(&text, path, e))
+		return -1;
+	s = buf_str(&text);
 	out->url = next_word(&s);
 	out->token = next_word(&s);
-	if (!rc && (*s || !out->url ||
-			   !(str_starts(out->url, "https://") || str_starts(out->url, "http://"))))
-		rc = err_set(e, ERR_INPUT,
-			"%s must hold an http(s) URL, and at most a token on a second line", path);
-	if (rc)
-		endpoint_finish(out);
-	return rc;
+	if (!*s && out->url &&
+		(str_starts(out->url, "https://") || str_starts(out->url, "http://")))
+		return 0;
+	endpoint_finish(out);
+	return err_set(e, ERR_INPUT,
+		"%s must hold an http(s) URL, and at most a token on a second line", path);
 }
 
 void endpoint_finish(struct endpoint *p)

@@ -139,20 +139,27 @@ static int end_series(
 	return db_run(s->db, "UPDATE series SET last=NULL WHERE id=?", DB_ARGS(db_int(old->id)), e);
 }
 
+static void series_list_finish(struct series_list *list)
+{
+	for (size_t i = 0; i < list->n; i++)
+		free(list->v[i].name);
+	free(list->v);
+}
+
 int write_series(struct store *s, const struct finding *f, struct err *e)
 {
-	struct series_list list = {0};
-	int rc = load(&list, s, f, e);
+	CLEANUP(series_list_finish) struct series_list list = {0};
 
-	for (size_t i = 0; rc == 0 && i < f->metric_count; i++)
-		rc = put_metric(s, f, &f->metrics[i], &list, e);
-	for (size_t i = 0; rc == 0 && i < list.n; i++)
-		if (!list.v[i].seen && !isnan(list.v[i].last))
-			rc = end_series(s, &list.v[i], f->at_ms / 1000, e);
+	if (load(&list, s, f, e) != 0)
+		return -1;
+	for (size_t i = 0; i < f->metric_count; i++)
+		if (put_metric(s, f, &f->metrics[i], &list, e) != 0)
+			return -1;
 	for (size_t i = 0; i < list.n; i++)
-		free(list.v[i].name);
-	free(list.v);
-	return rc;
+		if (!list.v[i].seen && !isnan(list.v[i].last) &&
+			end_series(s, &list.v[i], f->at_ms / 1000, e) != 0)
+			return -1;
+	return 0;
 }
 
 /* ---- reading ---- */

@@ -178,12 +178,11 @@ static int append_findings(
 /* Read the findings of up to `hosts` hosts that have none yet. */
 static int read_pending(struct db *d, struct snapshot *s, size_t hosts, struct err *e)
 {
-	int rc = 0;
-
-	for (; rc == 0 && hosts > 0 && s->hosts_pending > 0; hosts--, s->hosts_pending--)
-		rc = append_findings(
-			d, s, &s->hosts[s->host_count - s->hosts_pending], all_findings, e);
-	return rc;
+	for (; hosts > 0 && s->hosts_pending > 0; hosts--, s->hosts_pending--)
+		if (append_findings(d, s, &s->hosts[s->host_count - s->hosts_pending], all_findings,
+			    e) != 0)
+			return -1;
+	return 0;
 }
 
 static void derive(struct snapshot *s)
@@ -363,20 +362,22 @@ static int reuse_fleet(
 	if (!follows(s, old))
 		return 1;
 	rc = replace_hosts(d, old, old->seq, NULL, e);
-	if (rc == 0)
-		rc = read_pending(d, old, hosts, e);
-	if (rc == 0)
-		snapshot_move_fleet(s, old);
-	return rc;
+	if (rc != 0)
+		return rc;
+	if (read_pending(d, old, hosts, e) != 0)
+		return -1;
+	snapshot_move_fleet(s, old);
+	return 0;
 }
 
 static int read_all(
 	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
 {
-	int rc = read_server(d, s, e);
+	int rc;
 
-	if (rc == 0)
-		rc = reuse_fleet(d, s, old, hosts, e);
+	if (read_server(d, s, e) != 0)
+		return -1;
+	rc = reuse_fleet(d, s, old, hosts, e);
 	if (rc != 1)
 		return rc;
 	if (read_checks(d, s, e) != 0 || read_hosts(d, s, e) != 0)

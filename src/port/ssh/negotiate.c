@@ -137,16 +137,15 @@ int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs supported = {0};
 	CLEANUP_FREE char *list = NULL;
-	int rc;
 
 	/* libssh2 1.10 corrupts the list if it has to drop algorithms from it itself. */
 	add_supported(&supported, c->ssh, LIBSSH2_METHOD_HOSTKEY, algorithms);
 	list = strs_join(&supported, ",");
-	rc = supported.n ? libssh2_session_method_pref(c->ssh, LIBSSH2_METHOD_HOSTKEY, list) : -1;
-	if (rc)
-		err_set(e, ERR_REFUSED, "libssh2 %s does not support the known host keys (%s)",
-			libssh2_version(0), algorithms);
-	return rc ? -1 : 0;
+	if (!supported.n || libssh2_session_method_pref(c->ssh, LIBSSH2_METHOD_HOSTKEY, list))
+		return err_set(e, ERR_REFUSED,
+			"libssh2 %s does not support the known host keys (%s)", libssh2_version(0),
+			algorithms);
+	return 0;
 }
 
 /* A host that has none of the wanted host keys has changed; that is not libssh2's fault. */
