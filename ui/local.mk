@@ -80,6 +80,7 @@ libui_a_SOURCES = \
 	ui/widget/doctext.c ui/widget/doctext.h \
 	ui/widget/field.c ui/widget/field.h \
 	ui/widget/filter.c ui/widget/filter.h \
+	ui/widget/reviewtext.c ui/widget/reviewtext.h \
 	ui/widget/text.c ui/widget/text.h \
 	ui/widget/text_search.c \
 	ui/widget/widget.c ui/widget/widget.h

@@ -58,16 +58,14 @@ static void add_proposed(struct call *c, const char *id)
 		CALL_SECONDS_MAX);
 }
 
-/* A conflict begins with the id of the earlier proposal. An error message is marked as data, so
- * quote the operator from the store. */
+/* An error message is marked as data, so quote the operator from the store. */
 static void add_obstacle(struct call *c, const struct err *why)
 {
-	CLEANUP_FREE char *id = xstrndup(why->msg, strcspn(why->msg, " "));
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	struct err e;
 
-	if (why->code == ERR_CONFLICT && !call_open_store(c, &e) &&
-		!reader_proposal(c->reader, id, &row, &e))
+	if (*why->existing && !call_open_store(c, &e) &&
+		!reader_proposal(c->reader, why->existing, &row, &e))
 		recon_proposal(&c->after_error, &row);
 }
 

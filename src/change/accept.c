@@ -9,8 +9,8 @@
 #include "change/commit.h"
 #include "change/intake.h"
 #include "codec/doc.h"
-#include "codec/pages.h"
 #include "core/incoming.h"
+#include "estate/view.h"
 
 /* Make the branch lead to what was shown: move it to the remote's tip, or merge both. */
 static int take_remote(
@@ -47,38 +47,36 @@ static int take_remote(
 	return rc;
 }
 
-static int take_tip(struct commit_result *out, struct req *r, const char *shown, struct err *e)
+static int take_tip(
+	struct commit_result *out, struct req *r, const struct incoming_tip *t, struct err *e)
 {
-	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
-
-	if (incoming_find_tip(&t, r->core, e))
+	if (accepted_validate(r->core, t->tip, e))
 		return -1;
-	if (!str_eq(t.tip, shown))
-		return err_set(e, ERR_CONFLICT, "%s has moved: review it again", t.head.branch);
-	if (accepted_validate(r->core, t.tip, e))
-		return -1;
-	return *t.theirs ? take_remote(out, r, &t, e) : accepted_advance(r->core, r, t.tip, e);
+	return *t->theirs ? take_remote(out, r, t, e) : accepted_advance(r->core, r, t->tip, e);
 }
 
-/* {tip, shown} -> {accepted}, or the offer of a merge to sign */
+/* {shown} -> {accepted}, or the offer of a merge to sign */
 int handle_accept(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
-	const char *tip = req_str(r, "tip", e), *shown = tip ? req_str(r, "shown", e) : NULL;
-	const struct incoming *in;
+	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
+	CLEANUP(view_finish) struct view view = {0};
+	const char *shown = req_str(r, "shown", e);
+	char hash[SHA256_HEX];
 	struct doc *answer;
+	size_t files;
 
-	if (!shown || incoming_read(&in, core, e))
+	if (!shown || incoming_find_tip(&t, core, e) || incoming_view(&view, &files, core, &t, e))
 		return -1;
-	if (!str_eq(in->tip, tip))
-		return err_set(e, ERR_CONFLICT, "%s has moved to %.12s: review it again",
-			in->branch, in->tip);
-	if (!str_eq(pages_shown(in->pages), shown))
-		return err_set(e, ERR_CONFLICT, "this is not what was shown: review it again");
-	if (take_tip(&result, r, tip, e)) {
+	view_hash(hash, &view);
+	if (!str_eq(hash, shown))
+		return err_set(e, ERR_CONFLICT,
+			"this is not what was shown; %s is at %.12s: review it again",
+			t.head.branch, t.tip);
+	if (take_tip(&result, r, &t, e)) {
 		if (e->code == ERR_INPUT)
-			incoming_show_refusal(core, tip, e);
+			incoming_show_refusal(core, t.tip, e);
 		return -1;
 	}
 	if (result.offer) {
@@ -93,22 +91,31 @@ int handle_accept(struct req *r, struct err *e)
 	return 0;
 }
 
+/* {} -> the review, with {tip, accepted, branch, files, waits, edits}. `waits` says that there is
+ * something to accept; `edits` lists the files that are changed but not committed. */
 int handle_incoming(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
-	const struct incoming *in;
+	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
+	CLEANUP(view_finish) struct view view = {0};
 	CLEANUP(strs_finish) struct strs edits = {0};
-	struct doc *result, *page;
+	char hash[SHA256_HEX];
+	struct doc *answer;
+	size_t files;
 
-	if (incoming_read(&in, core, e) ||
-		pages_after(&page, in->pages, doc_get_str(r->args, "after", ""), e))
+	if (incoming_find_tip(&t, core, e) || incoming_view(&view, &files, core, &t, e))
 		return -1;
-	result = doc_new_map();
-	doc_set(result, "page", page);
 	if (repo_edits(core->repo, &edits, e))
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e->msg);
-	doc_set_strs(result, "edits", &edits);
-	req_answer(r, result);
+	answer = view_answer(&view, hash);
+	doc_set_str(answer, "tip", t.tip);
+	doc_set_str(answer, "accepted", core->accepted);
+	doc_set_str(answer, "branch", t.head.branch);
+	doc_set_int(answer, "files", (int64_t)files);
+	/* A new commit must be accepted even if it changes no file. */
+	doc_set_bool(answer, "waits", core->unconfirmed || !str_eq(t.tip, core->accepted));
+	doc_set_strs(answer, "edits", &edits);
+	req_answer(r, answer);
 	return 0;
 }
 
@@ -117,6 +124,7 @@ static bool is_ours(const char *path)
 	return str_starts(path, "refs/") || str_starts(path, "changes/") || intake_is_shared(path);
 }
 
+/* {commit} -> as incoming_patch */
 int handle_patch(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -238,13 +238,11 @@ int accepted_start(struct server_core *core, struct err *e)
 
 void accepted_finish(struct server_core *core)
 {
-	incoming_free(core->incoming);
 	refs_free(core->refs);
 	intent_free(core->intent);
 	free(core->accepted);
 	free(core->refused);
 	core->refused = NULL;
-	core->incoming = NULL;
 	core->refs = NULL;
 	core->intent = NULL;
 	core->accepted = NULL;

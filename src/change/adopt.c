@@ -10,20 +10,17 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/commit.h"
-#include "codec/diff.h"
 #include "codec/doc.h"
-#include "codec/pages.h"
 #include "codec/secret.h"
 #include "core/incoming.h"
 #include "core/refs.h"
 #include "estate/intent.h"
 #include "estate/manifest.h"
+#include "estate/view.h"
 #include "port/repo/repo.h"
 #include "store/write.h"
 #include "sweep/gather.h"
 #include "sweep/sweep.h"
-
-#define GROUP_MAX 1000 /* hosts that share an entry of the review, which must fit on a page */
 
 struct adopted {
 	char *host;
@@ -43,14 +40,14 @@ struct adopt {
 	struct strs hosts;
 	char *only; /* the one path to take, as in a MANIFEST; NULL = all */
 	bool only_seen;
-	struct strs refused;	     /* paths; each also has a problem */
-	struct doc *head, *problems; /* until all hosts are read; problems is in head */
-	struct pages *pages;
-	char *parent;	     /* the accepted commit at that time */
-	int64_t holds_taken; /* when the reading began */
+	struct strs refused;	/* paths; each also has a problem */
+	struct strs problems;	/* "HOST CHECK: what" */
+	char shown[SHA256_HEX]; /* the hash of its review */
+	char *parent;		/* the accepted commit at that time */
+	int64_t holds_taken;	/* when the reading began */
 };
 
-void adopt_free(struct adopt *a)
+static void adopt_free(struct adopt *a)
 {
 	if (!a)
 		return;
@@ -63,11 +60,23 @@ void adopt_free(struct adopt *a)
 	free(a->files);
 	strs_finish(&a->hosts);
 	strs_finish(&a->refused);
-	doc_free(a->head);
-	pages_free(a->pages);
+	strs_finish(&a->problems);
 	free(a->parent);
 	free(a->only);
 	free(a);
+}
+
+static void forget_shown(void *state)
+{
+	adopt_free(*(struct adopt **)state);
+}
+
+/* The adoption that was shown to an operator last, or NULL. Only that one can be committed. */
+static struct adopt **last_shown(struct server_core *core)
+{
+	static const struct core_part part = {sizeof(struct adopt *), forget_shown};
+
+	return core_part(core, &part);
 }
 
 /* ---- what would change ---- */
@@ -82,40 +91,27 @@ static const struct judge_file *current_reference(
 
 static void add_problem(struct adopt *a, const char *host, const char *check, const char *what)
 {
-	struct doc *d = doc_new_map();
-
-	doc_set_str(d, "host", host);
-	doc_set_str(d, "check", check);
-	doc_set_str(d, "problem", what);
-	doc_push(a->problems, d);
+	strs_addf(&a->problems, "%s%s%s: %s", host, check ? " " : "", check ? check : "", what);
 }
 
 /* Show the change that n files have in common, without secrets. */
-static void add_path(struct adopt *a, const struct adopted *f, size_t n)
+static void add_path(struct view *v, const struct adopt *a, const struct adopted *f, size_t n)
 {
 	const struct judge_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
-	CLEANUP(strs_finish) struct strs also = {0};
-	struct doc *d = doc_new_map();
-	CLEANUP(diff_freep) struct diff *diff = diff_new();
-	size_t old_len = 0, new_len = 0;
-	CLEANUP_FREE char *before =
-		old ? shown_text(a->core, f->path, old->data, old->len, &old_len) : NULL;
-	CLEANUP_FREE char *after = shown_text(a->core, f->path, f->data, f->len, &new_len);
-	char hex[SHA256_HEX];
+	CLEANUP(buf_finish) struct buf also = {0};
 
-	doc_set_str(d, "path", f->path);
-	doc_set_str(d, "status", !old ? "A" : f->data ? "M" : "D");
-	if (f->data) {
-		sha256_hex(hex, f->data, f->len);
-		doc_set_str(d, "sha256", hex);
-	}
 	for (size_t i = 1; i < n; i++)
-		strs_add(&also, f[i].host);
-	if (also.n)
-		doc_set_strs(d, "also", &also);
-	diff_lines(diff, before, old_len, after, new_len, NULL);
-	diff_trim(diff, 3);
-	pages_add(a->pages, d, diff);
+		buf_addf(&also, "%s%s", i > 1 ? ", " : "", f[i].host);
+	incoming_add_file(v, a->core,
+		&(struct repo_delta){.path = f->path,
+			.status = !old	    ? 'A'
+				  : f->data ? 'M'
+					    : 'D',
+			.old = old ? (char *)old->data : NULL,
+			.old_len = old ? old->len : 0,
+			.new = f->data,
+			.new_len = f->len},
+		also.data);
 }
 
 static int by_change(const void *a, const void *b)
@@ -127,17 +123,17 @@ static int by_change(const void *a, const void *b)
 }
 
 /* The order puts a file that differs on one host next to the same file of the others. */
-static void add_paths(struct adopt *a)
+static void add_paths(struct view *v, struct adopt *a)
 {
 	if (a->file_count)
 		qsort(a->files, a->file_count, sizeof *a->files, by_change);
 	for (size_t i = 0, n; i < a->file_count; i += n) {
 		const struct adopted *f = &a->files[i];
 
-		for (n = 1; i + n < a->file_count && n < GROUP_MAX; n++)
+		for (n = 1; i + n < a->file_count; n++)
 			if (!str_eq(f->change, f[n].change))
 				break;
-		add_path(a, f, n);
+		add_path(v, a, f, n);
 	}
 }
 
@@ -260,22 +256,23 @@ static void on_host(void *arg, struct gathered *g)
 	}
 }
 
-/* The page of the last preview that the client asks for. */
-static void answer_page(struct server_core *core, struct req *r)
+/* Takes `a`. */
+static void answer_review(struct adopt *a)
 {
-	const struct adopt *a = core->adopt;
-	struct doc *page = NULL, *result;
-	struct err e;
+	CLEANUP(view_finish) struct view v = {0};
+	struct doc *answer;
 
-	if (!a)
-		err_set(&e, ERR_CONFLICT, "nothing was shown yet: begin again");
-	if (!a || pages_after(&page, a->pages, doc_get_str(r->args, "after", ""), &e)) {
-		req_fail(r, &e);
-		return;
-	}
-	result = doc_new_map();
-	doc_set(result, "page", page);
-	req_answer(r, result);
+	view_add_key(&v, "accepted", SAFE_ASCII, "%s", a->parent);
+	for (size_t i = 0; i < a->problems.n; i++)
+		view_addf(&v, VIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
+	add_paths(&v, a);
+	view_addf(&v, VIEW_END, SAFE_ASCII, "(end of change: %zu reference file%s)", a->file_count,
+		a->file_count == 1 ? "" : "s");
+	answer = view_answer(&v, a->shown);
+	doc_set_int(answer, "files", (int64_t)a->file_count);
+	adopt_free(*last_shown(a->core));
+	*last_shown(a->core) = a;
+	req_answer(TAKE(a->r), answer);
 }
 
 static void give_steps(struct adopt *a)
@@ -284,10 +281,8 @@ static void give_steps(struct adopt *a)
 	struct doc *steps = doc_new_list();
 	struct err e = {0};
 
-	if (doc_len(a->problems) > (a->file_count ? a->refused.n : 0))
-		err_set(&e, ERR_CONFLICT, "cannot adopt on %s: %s",
-			doc_get_str(doc_at(a->problems, 0), "host", ""),
-			doc_get_str(doc_at(a->problems, 0), "problem", ""));
+	if (a->problems.n > (a->file_count ? a->refused.n : 0))
+		err_set(&e, ERR_CONFLICT, "cannot adopt on %s", a->problems.v[0]);
 	for (size_t i = 0; i < a->file_count; i++) {
 		const struct adopted *f = &a->files[i];
 		struct doc *step = doc_new_map();
@@ -310,7 +305,7 @@ static int check_reading(const struct adopt *a, struct err *e)
 	if (a->holds_taken != a->core->holds_taken)
 		return err_set(e, ERR_BUSY,
 			"a change began while the hosts were read; try again when it is done");
-	if (a->only && !a->only_seen && !doc_len(a->problems))
+	if (a->only && !a->only_seen && !a->problems.n)
 		return err_set(e, ERR_MISSING,
 			"no reference of a folder covers /%.200s: name a file as `opsdeck diff` "
 			"does",
@@ -321,7 +316,6 @@ static int check_reading(const struct adopt *a, struct err *e)
 static void on_done(void *arg)
 {
 	struct adopt *a = arg;
-	struct server_core *core = a->core;
 	struct req *r = a->r;
 	struct err e;
 
@@ -333,18 +327,10 @@ static void on_done(void *arg)
 		adopt_free(a);
 		return;
 	}
-	if (!r) {
+	if (r)
+		answer_review(a);
+	else
 		give_steps(a);
-		return;
-	}
-	a->pages = pages_new(a->head);
-	a->head = NULL;
-	add_paths(a);
-	pages_end(a->pages);
-	a->r = NULL;
-	adopt_free(core->adopt);
-	core->adopt = a;
-	answer_page(core, r);
 }
 
 /* ---- reading the hosts ---- */
@@ -431,12 +417,9 @@ static int start_reading(
 		.r = to->r,
 		.fn = to->fn,
 		.arg = to->arg,
-		.head = doc_new_map(),
 		.parent = xstrdup(core->accepted),
 		.holds_taken = core->holds_taken};
 	a->only = path ? xstrdup(path + (*path == '/')) : NULL;
-	doc_set(a->head, "problems", a->problems = doc_new_list());
-	doc_set_str(a->head, "accepted", core->accepted);
 	gather_start(&(struct gather_spec){.core = core,
 		.items = items,
 		.item_count = n,
@@ -503,15 +486,17 @@ static void expect_mended(const struct adopt *a)
 		store_rollback(a->core->store);
 }
 
-static int commit_shown(struct server_core *core, struct req *r, struct err *e)
+/* {shown, rationale, runbook?, ticked?} -> as commit_answer */
+int handle_adopt(struct req *r, struct err *e)
 {
+	struct server_core *core = r->core;
 	const char *shown = req_str(r, "shown", e);
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
-	struct adopt *a = core->adopt;
+	struct adopt *a = *last_shown(core);
 
 	if (!shown)
 		return -1;
-	if (!a || !str_eq(pages_shown(a->pages), shown))
+	if (!a || !str_eq(a->shown, shown))
 		return err_set(e, ERR_CONFLICT, "this is not what was shown last: review it again");
 	if (!a->file_count)
 		return err_set(
@@ -523,21 +508,16 @@ static int commit_shown(struct server_core *core, struct req *r, struct err *e)
 		return -1;
 	if (!result.offer) {
 		expect_mended(a);
-		adopt_free(TAKE(core->adopt));
+		adopt_free(a);
+		*last_shown(core) = NULL;
 	}
 	commit_answer(r, &result);
 	return 0;
 }
 
-/* {preview:true, host? or hosts?, check?, path?, missing?, after?} -> {page} (codec/pages.h; head
- * {problems, accepted}), then {shown, rationale} -> {commit, left}. `path` takes one file of a
- * folder; `missing` takes only checks that have no reference yet, and therefore no drift. */
-int handle_adopt(struct req *r, struct err *e)
+/* {host? or hosts?, check?, path?, missing?} -> the review, with {files}. `path` takes one file of
+ * a folder; `missing` takes only checks that have no reference yet, and therefore no drift. */
+int handle_review_adopt(struct req *r, struct err *e)
 {
-	if (!doc_get_bool(r->args, "preview", false))
-		return commit_shown(r->core, r, e);
-	if (str_empty(doc_get_str(r->args, "after", NULL)))
-		return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);
-	answer_page(r->core, r);
-	return 0;
+	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);
 }

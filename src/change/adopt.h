@@ -7,8 +7,6 @@
 
 #include "core/core.h"
 
-void adopt_free(struct adopt *a);
-
 /* `result` is borrowed, and valid only if `e` is NULL. */
 typedef void adopt_fn(void *arg, const struct doc *result, const struct err *e);
 /* Read the hosts as for a preview with these arguments. Unless this fails, the loop calls `fn` with

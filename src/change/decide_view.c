@@ -15,25 +15,8 @@
 #include "codec/redact.h"
 #include "codec/secret.h"
 #include "estate/proposal.h"
+#include "estate/view.h"
 #include "model/agent_files.h"
-
-#define TAB_COLUMNS 8
-
-/* Add a line NAME TAB VALUE. */
-static void add_key(struct view *v, const char *name, enum safe_mode mode, const char *fmt, ...)
-	__attribute__((format(printf, 4, 5)));
-static void add_key(struct view *v, const char *name, enum safe_mode mode, const char *fmt, ...)
-{
-	CLEANUP(buf_finish) struct buf value = {0}, line = {0};
-	va_list ap;
-
-	va_start(ap, fmt);
-	buf_vaddf(&value, fmt, ap);
-	va_end(ap);
-	buf_addf(&line, "%s\t", name);
-	safe_text(&line, buf_str(&value), value.len, mode);
-	view_add(v, VIEW_KEY, buf_str(&line));
-}
 
 static void add_prose(struct view *v, const char *text)
 {
@@ -43,53 +26,6 @@ static void add_prose(struct view *v, const char *text)
 	for (size_t i = 0; i < lines.n; i++)
 		if (i + 1 < lines.n || *lines.v[i])
 			view_addf(v, VIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
-}
-
-/* Make white space visible: a tab becomes an arrow and blanks up to the next tab stop, a blank at
- * the end of the line a middle dot. */
-static char *content_text(const char *s)
-{
-	struct buf out = {0};
-	CLEANUP(buf_finish) struct buf word = {0};
-	size_t n = strlen(s), end = n, from = 0, column = 0;
-
-	while (end > 0 && (s[end - 1] == ' ' || s[end - 1] == '\t'))
-		end--;
-	for (size_t i = 0; i <= n; i++) {
-		if (i < n && s[i] != '\t' && i < end)
-			continue;
-		buf_reset(&word);
-		safe_text(&word, s + from, i - from, SAFE_TEXT);
-		buf_adds(&out, buf_str(&word));
-		if (i == n)
-			break;
-		column += safe_cells(buf_str(&word)) + 1; /* with the arrow or dot */
-		if (s[i] == '\t') {
-			buf_adds(&out, "→");
-			for (; column % TAB_COLUMNS; column++)
-				buf_addc(&out, ' ');
-		} else {
-			buf_adds(&out, "·");
-		}
-		from = i + 1;
-	}
-	return buf_take(&out);
-}
-
-static void add_content(struct view *v, const struct diff_line *l)
-{
-	static const enum view_kind kinds[DIFF_KIND_COUNT] = {
-		[DIFF_FILE] = VIEW_HEAD,
-		[DIFF_SAME] = VIEW_SAME,
-		[DIFF_REMOVED] = VIEW_REMOVED,
-		[DIFF_ADDED] = VIEW_ADDED,
-		[DIFF_NOTE] = VIEW_NOTE,
-	};
-	CLEANUP_FREE char *text = content_text(l->text);
-
-	view_add(v, kinds[l->kind], text);
-	v->lines[v->line_count - 1].old_no = l->old_no;
-	v->lines[v->line_count - 1].new_no = l->new_no;
 }
 
 /* diff_lines takes text with NUL bytes for binary, but an approval must show everything. Heap; NULL
@@ -119,8 +55,7 @@ static void add_diff(struct view *v, const struct redact *redact, const char *ol
 	buf_finish(&plain);
 
 	diff_lines(d, before, old_len, after, new_len, NULL);
-	for (size_t i = 0; i < d->line_count; i++)
-		add_content(v, &d->lines[i]);
+	view_add_diff(v, d);
 }
 
 static size_t count_lines(const char *s, size_t n)
@@ -240,10 +175,10 @@ static void add_verify_entry(struct view *v, const struct decide_view *in, const
 	if (patience.stays_ms)
 		buf_addf(&times, " and stays so for %lld s", (long long)patience.stays_ms / 1000);
 	if (c->kind == VERIFY_CHECK)
-		add_key(v, "verify", SAFE_ASCII, "%scheck %s on %s is ok%s", when, c->check,
+		view_add_key(v, "verify", SAFE_ASCII, "%scheck %s on %s is ok%s", when, c->check,
 			c->host, buf_str(&times));
 	else
-		add_key(v, "verify", SAFE_ASCII, "%son %s%s%s: %s", when, c->host,
+		view_add_key(v, "verify", SAFE_ASCII, "%son %s%s%s: %s", when, c->host,
 			times.len ? ", repeated until it is ok" : "", buf_str(&times), command);
 }
 
@@ -261,13 +196,13 @@ static void add_verify(struct view *v, const struct decide_view *in)
 	for (size_t i = 0; i < p->verify_count; i++)
 		add_verify_entry(v, in, &p->verify[i]);
 	if (!p->verify_count && read_back)
-		add_key(v, "verify", SAFE_ASCII, "only by reading the %s back", read_back);
+		view_add_key(v, "verify", SAFE_ASCII, "only by reading the %s back", read_back);
 	for (size_t i = 0; i < p->hosts.n; i++)
 		if (proposal_is_unchecked(p, p->hosts.v[i]))
 			buf_addf(&unchecked, " %s", p->hosts.v[i]);
 	if (unchecked.len)
-		add_key(v, "verify", SAFE_ASCII, "nothing but the exit status of the commands on%s",
-			unchecked.data);
+		view_add_key(v, "verify", SAFE_ASCII,
+			"nothing but the exit status of the commands on%s", unchecked.data);
 }
 
 static void add_undo(struct view *v, const struct decide_view *in)
@@ -280,19 +215,20 @@ static void add_undo(struct view *v, const struct decide_view *in)
 		if (p->steps[i].kind != STEP_FILE)
 			continue;
 		if (t->kind == TARGET_FILE)
-			add_key(v, "undo", SAFE_ASCII, "%s:%s: the present content, %04o %ld:%ld",
-				t->host, t->path, t->mode, t->uid, t->gid);
+			view_add_key(v, "undo", SAFE_ASCII,
+				"%s:%s: the present content, %04o %ld:%ld", t->host, t->path,
+				t->mode, t->uid, t->gid);
 		else
-			add_key(v, "undo", SAFE_ASCII, "%s:%s is removed", t->host, t->path);
+			view_add_key(v, "undo", SAFE_ASCII, "%s:%s is removed", t->host, t->path);
 	}
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
 		if (proposal_undo_repeats(p, s))
-			add_key(v, "undo", SAFE_ASCII, "on %s: %s %s again", s->host, s->argv.v[1],
-				s->argv.v[0]);
+			view_add_key(v, "undo", SAFE_ASCII, "on %s: %s %s again", s->host,
+				s->argv.v[1], s->argv.v[0]);
 	for (size_t i = 0; i < p->rollback_count; i++) {
 		CLEANUP_FREE char *command = argv_text(&p->rollback[i].argv);
 
-		add_key(v, "undo", SAFE_ASCII, "on %s: %s", p->rollback[i].host, command);
+		view_add_key(v, "undo", SAFE_ASCII, "on %s: %s", p->rollback[i].host, command);
 	}
 }
 
@@ -301,10 +237,10 @@ static void add_waves(struct view *v, const struct waves *waves)
 	CLEANUP_FREE char *order = waves_text(waves);
 
 	if (waves->n > 1)
-		add_key(v, "waves", SAFE_ASCII,
+		view_add_key(v, "waves", SAFE_ASCII,
 			"%s; a failure stops the change and undoes that wave only", order);
 	else if (waves->n && waves->v[0].n > 1)
-		add_key(v, "waves", SAFE_ASCII,
+		view_add_key(v, "waves", SAFE_ASCII,
 			"none: the steps go back and forth between hosts, so all run in this order "
 			"before any host is verified");
 }
@@ -314,20 +250,20 @@ static void add_facts(struct view *v, const struct decide_view *in)
 	const struct verdict *verdict = in->verdict;
 	char *hosts = strs_join(&in->p->hosts, " ");
 
-	add_key(v, "hosts", SAFE_ASCII, "%s  (%zu of %zu)", in->p->hosts.n ? hosts : "none",
+	view_add_key(v, "hosts", SAFE_ASCII, "%s  (%zu of %zu)", in->p->hosts.n ? hosts : "none",
 		in->p->hosts.n, in->fleet_size);
 	free(hosts);
 	if (in->waves)
 		add_waves(v, in->waves);
-	add_key(v, "identity", SAFE_ASCII, "%s%s", proposal_identity(in->p),
+	view_add_key(v, "identity", SAFE_ASCII, "%s%s", proposal_identity(in->p),
 		in->p->personal ? ": your SSH agent is used for this plan only" : "");
-	add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action_name(verdict->action), verdict->rule,
-		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
-	add_key(v, "boundary", SAFE_ASCII, "%s", verdict->boundary);
+	view_add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action_name(verdict->action),
+		verdict->rule, verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
+	view_add_key(v, "boundary", SAFE_ASCII, "%s", verdict->boundary);
 	for (size_t i = 0; in->radius && i < in->radius->n; i++)
-		add_key(v, VIEW_RADIUS, SAFE_TEXT, "%s", in->radius->v[i]);
+		view_add_key(v, VIEW_RADIUS, SAFE_TEXT, "%s", in->radius->v[i]);
 	if (in->p->runbook)
-		add_key(v, "runbook", SAFE_ASCII, "%s", in->p->runbook);
+		view_add_key(v, "runbook", SAFE_ASCII, "%s", in->p->runbook);
 }
 
 /* One line for each of the texts, which may be NULL. */
@@ -338,7 +274,7 @@ static void add_quotes(struct view *v, const char *name, const struct strs *text
 
 		for (char *at = line; (at = strpbrk(at, "\r\n"));)
 			*at = ' ';
-		add_key(v, name, SAFE_TEXT, "%s", line);
+		view_add_key(v, name, SAFE_TEXT, "%s", line);
 	}
 }
 
@@ -349,25 +285,27 @@ void decide_view(struct view *v, const struct decide_view *in)
 	time_format(created, in->created_ms);
 	time_format(expires, in->expires_ms);
 	view_addf(v, VIEW_TITLE, SAFE_TEXT, "%s  %s", in->p->id ? in->p->id : "", in->p->title);
-	add_key(v, "plan", SAFE_ASCII, "%s", in->plan);
-	add_key(v, "proposer", SAFE_TEXT, "%s at %s, expires %s", in->proposer, created, expires);
+	view_add_key(v, "plan", SAFE_ASCII, "%s", in->plan);
+	view_add_key(
+		v, "proposer", SAFE_TEXT, "%s at %s, expires %s", in->proposer, created, expires);
 	add_facts(v, in);
 	for (size_t i = 0; in->warnings && i < in->warnings->n; i++)
 		view_addf(v, VIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
 	add_quotes(v, "note", in->notes);
 	add_quotes(v, "earlier", in->refusals);
 	if (in->p->what_changed) {
-		add_key(v, "changed", SAFE_ASCII, "(since the refusal, in the proposer's words)");
+		view_add_key(
+			v, "changed", SAFE_ASCII, "(since the refusal, in the proposer's words)");
 		add_prose(v, in->p->what_changed);
 	}
-	add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");
+	view_add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");
 	add_prose(v, in->p->rationale);
 	for (size_t i = 0; i < in->p->step_count; i++)
 		add_step(v, in, i);
 	add_verify(v, in);
 	add_undo(v, in);
 	for (size_t i = 0; i < doc_len(in->programs); i++)
-		add_key(v, "program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
+		view_add_key(v, "program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
 			doc_str(doc_value(in->programs, i)));
 	view_add(v, VIEW_END, "(end of change)");
 }

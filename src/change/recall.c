@@ -99,46 +99,59 @@ int recall_topic(
 
 /* ---- refusals ---- */
 
-/* Append each refusal as a sentence to `lines`, and the what_changed that it refused to `tried`,
- * unless that is NULL. */
-static int read_refusals(struct strs *lines, struct strs *tried, struct server_core *core,
-	const struct topic *t, struct err *e)
+/* Append a rejection as a sentence. */
+static void add_refusal(struct strs *lines, const struct proposal_row *row)
 {
-	CLEANUP(strs_finish) struct strs ids = {0};
-	int rc = reader_refusals(core->reader, t, &ids, e);
+	char when[TIME_RFC3339];
 
-	for (size_t i = 0; !rc && i < ids.n; i++) {
-		struct proposal_row row;
-		CLEANUP(doc_freep) struct doc *source = NULL;
-		char when[TIME_RFC3339];
-
-		if ((rc = reader_proposal(core->reader, ids.v[i], &row, e)))
-			break;
-		source = change_json(row.source);
-		time_format(when, row.p.moved_ms);
-		strs_addf(lines, "%s was refused by %s on %.10s: %s", row.p.id,
-			row.decision.by ? row.decision.by : "?", when,
-			row.decision.rationale ? row.decision.rationale : "");
-		if (tried)
-			strs_add(tried, doc_get_str(source, "what_changed", ""));
-		proposal_row_finish(&row);
-	}
-	return rc;
+	time_format(when, row->p.moved_ms);
+	strs_addf(lines, "%s was refused by %s on %.10s: %s", row->p.id,
+		row->decision.by ? row->decision.by : "?", when,
+		row->decision.rationale ? row->decision.rationale : "");
 }
 
+static int read_refusals(
+	struct strs *lines, struct server_core *core, const struct topic *t, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs ids = {0};
+
+	if (reader_refusals(core->reader, t, &ids, e))
+		return -1;
+	for (size_t i = 0; i < ids.n; i++) {
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+
+		if (reader_proposal(core->reader, ids.v[i], &row, e))
+			return -1;
+		add_refusal(lines, &row);
+	}
+	return 0;
+}
+
+/* What was rejected may be proposed again only with a new what_changed. */
 static int check_refusals(
 	struct server_core *core, const char *changed, const struct topic *t, struct err *e)
 {
-	bool silent = !changed || !changed[strspn(changed, " \t\n")];
-	CLEANUP(strs_finish) struct strs lines = {0}, tried = {0};
-	int rc = read_refusals(&lines, &tried, core, t, e);
+	CLEANUP(strs_finish) struct strs ids = {0}, line = {0};
 
-	for (size_t i = 0; !rc && i < lines.n; i++)
-		if (silent || str_eq(changed, tried.v[i]))
-			rc = err_set(e, ERR_CONFLICT, "%.600s (%s)", lines.v[i],
-				silent ? "if this is right now, say why in what_changed"
-				       : "it had the same what_changed");
-	return rc;
+	if (reader_refusals(core->reader, t, &ids, e))
+		return -1;
+	for (size_t i = 0; i < ids.n; i++) {
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+		CLEANUP(doc_freep) struct doc *source = NULL;
+
+		if (reader_proposal(core->reader, ids.v[i], &row, e))
+			return -1;
+		source = change_json(row.source);
+		if (!str_blank(changed) &&
+			!str_eq(changed, doc_get_str(source, "what_changed", "")))
+			continue;
+		add_refusal(&line, &row);
+		err_set(e, ERR_CONFLICT, "%.600s (%s)", line.v[0],
+			str_blank(changed) ? "if this is right now, say why in what_changed"
+					   : "it had the same what_changed");
+		return err_existing(e, row.p.id);
+	}
+	return 0;
 }
 
 /* ---- the limits of an agent ---- */
@@ -209,7 +222,7 @@ int recall_for_review(struct strs *notes, struct strs *refusals, struct server_c
 	add_hosts(&hosts, p);
 	if (!recall_topic(&t, core, p, e) && !add_notes(notes, core, &hosts, e) &&
 		!add_notes(notes, core, &t.findings, e))
-		rc = read_refusals(refusals, NULL, core, &t, e);
+		rc = read_refusals(refusals, core, &t, e);
 	return rc;
 }
 

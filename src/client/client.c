@@ -14,7 +14,6 @@
 #include "base/mem.h"
 #include "base/sock.h"
 #include "codec/doc.h"
-#include "codec/pages.h"
 #include "codec/wire.h"
 #include "model/proposal.h"
 
@@ -138,6 +137,7 @@ static void receive(struct client *c)
 	char chunk[READ_CHUNK];
 	ssize_t n = recv(c->fd, chunk, sizeof chunk, 0);
 
+	c->in.max = WIRE_ANSWER_MAX;
 	if (n > 0)
 		wire_feed(&c->in, chunk, (size_t)n);
 	else if (n == 0)
@@ -358,36 +358,6 @@ int client_call(struct client *c, enum request request, struct doc *args,
 	else
 		doc_free(w.result);
 	return 0;
-}
-
-int client_read_pages(
-	struct client *c, enum request request, struct doc *args, struct doc **all, struct err *e)
-{
-	CLEANUP(paging_finish) struct paging pages = {0};
-	struct doc *result;
-	bool more = true;
-	int rc = 0;
-
-	if (!args)
-		args = doc_new_map();
-	while (!rc && more) {
-		struct doc *one = doc_copy(args);
-
-		doc_set_str(one, "after", pages.shown);
-		rc = client_call(c, request, one, NULL, NULL, &result, e);
-		if (rc)
-			break;
-		rc = paging_add(&pages, result, &more, e);
-		doc_free(result);
-	}
-	doc_free(args);
-	*all = pages.all;
-	pages.all = NULL;
-	if (rc) {
-		doc_free(*all);
-		*all = NULL;
-	}
-	return rc;
 }
 
 int client_wait_end(struct client *c, int64_t ms, struct err *e)

@@ -65,11 +65,6 @@ void client_send(struct client *c, enum request request, struct doc *args,
 int client_call(struct client *c, enum request request, struct doc *args,
 	client_progress_fn *progress, void *arg, struct doc **result, struct err *e) WARN_UNUSED;
 
-/* Read all pages of `incoming` or of an `adopt` preview (codec/pages.h), and the hash that approves
- * them. Takes ownership of args; the caller frees *all. */
-int client_read_pages(struct client *c, enum request request, struct doc *args, struct doc **all,
-	struct err *e) WARN_UNUSED;
-
 /* After a `stop` request, wait until the server has exited; ERR_TIMEOUT after `ms`. */
 int client_wait_end(struct client *c, int64_t ms, struct err *e) WARN_UNUSED;
 

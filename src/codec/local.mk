@@ -6,7 +6,6 @@ libcore_a_SOURCES += \
 	src/codec/knownhosts.c src/codec/knownhosts.h \
 	src/codec/load.c src/codec/load.h \
 	src/codec/markdown.c src/codec/markdown.h \
-	src/codec/pages.c src/codec/pages.h \
 	src/codec/redact.c src/codec/redact.h \
 	src/codec/redact_argument.c \
 	src/codec/redact_file.c \

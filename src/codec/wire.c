@@ -24,19 +24,20 @@ void wire_feed(struct wire_in *in, const void *p, size_t n)
 		in->scanned -= in->start;
 		in->start = 0;
 	}
+	in->buf.max = 2 * in->max;
 	buf_add(&in->buf, p, n);
 }
 
 int wire_line(struct wire_in *in, const char **line, size_t *n, struct err *e)
 {
 	const char *nl = NULL;
-	size_t end;
+	size_t end, max = in->max ? in->max : WIRE_MAX;
 
 	if (in->buf.len > in->scanned)
 		nl = memchr(in->buf.data + in->scanned, '\n', in->buf.len - in->scanned);
 	end = nl ? (size_t)(nl - in->buf.data) : in->buf.len;
-	if (end - in->start >= WIRE_MAX || in->buf.overflow)
-		return err_set(e, ERR_LIMIT, "a message may have at most %zu bytes", WIRE_MAX);
+	if (end - in->start >= max || in->buf.overflow)
+		return err_set(e, ERR_LIMIT, "a message may have at most %zu bytes", max);
 	in->scanned = end;
 	if (!nl)
 		return 0;

@@ -17,10 +17,13 @@ struct doc;
 
 #define WIRE_PROTOCOL 1
 #define WIRE_MAX ((size_t)1 << 20) /* bytes of a line, newline included */
+/* The answer to an operator may be longer: it can hold a review, which must be read as a whole. */
+#define WIRE_ANSWER_MAX ((size_t)256 << 20)
 
 /* Splits received bytes into lines. Begin with {0}. */
 struct wire_in {
 	struct buf buf;
+	size_t max;	/* bytes of a line; 0 = WIRE_MAX */
 	size_t start;	/* of the incomplete line */
 	size_t scanned; /* there is no newline between start and here */
 };
@@ -28,7 +31,7 @@ struct wire_in {
 void wire_in_finish(struct wire_in *in);
 void wire_feed(struct wire_in *in, const void *p, size_t n);
 /* Return 1 with a line, borrowed until the next wire_feed; 0 if none is complete; -1 (ERR_LIMIT) if
- * it is longer than WIRE_MAX: then close the connection. */
+ * it is longer than `max`: then close the connection. */
 int wire_line(struct wire_in *in, const char **line, size_t *n, struct err *e) WARN_UNUSED;
 
 struct wire_request {

@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "base/strs.h"
+#include "codec/doc.h"
 #include "console/out.h"
 
 bool console_is_terminal(void)
@@ -50,7 +51,7 @@ static size_t screenful(const char *s, size_t n, size_t width, size_t height)
 static bool page(const char *s, size_t n, bool offer_rest)
 {
 	struct winsize size = {0};
-	CLEANUP(buf_finish) struct buf safe = {0};
+	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
 	size_t at = 0;
 	bool stopped = false, rest = false;
 
@@ -146,4 +147,15 @@ bool console_ask_secret(const char *question, char *out, size_t size)
 		raise(SIGINT);
 	out[n > 1 && out[n - 1] == '\n' ? n : 0] = '\0';
 	return *out;
+}
+
+int console_review(const struct doc *answer, bool *read, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (out_add_review(&text, answer, e))
+		return -1;
+	*read = console_page(buf_str(&text), text.len);
+	out_printf("\nshown %s\n", doc_get_str(answer, "shown", ""));
+	return 0;
 }

@@ -3,7 +3,5 @@ libcore_a_SOURCES += \
 	src/console/console.h \
 	src/console/out.c \
 	src/console/out.h \
-	src/console/preview.c \
-	src/console/preview.h \
 	src/console/tool.c \
 	src/console/tool.h

@@ -16,11 +16,11 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "model/view.h"
+#include "estate/view.h"
 
 static void put(FILE *to, const char *s, size_t n)
 {
-	CLEANUP(buf_finish) struct buf safe = {0};
+	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
 
 	safe_lines(&safe, s, n, SAFE_TEXT);
 	fwrite(buf_str(&safe), 1, safe.len, to);
@@ -108,43 +108,6 @@ void out_json(const struct doc *d)
 
 /* ---- diffs and views ---- */
 
-static char sign_of(enum diff_kind k)
-{
-	switch (k) {
-	case DIFF_SAME:
-		return ' ';
-	case DIFF_REMOVED:
-		return '-';
-	case DIFF_ADDED:
-		return '+';
-	case DIFF_FILE:
-	case DIFF_NOTE:
-	case DIFF_KIND_COUNT:
-		break;
-	}
-	return '#';
-}
-
-void out_add_diff(struct buf *out, const struct doc *doc)
-{
-	struct diff *d;
-	struct err e;
-
-	if (doc_kind(doc) == DOC_NULL || diff_from_doc(&d, doc, &e)) {
-		buf_addf(out, "# %s\n", doc ? e.msg : "there is no diff");
-		return;
-	}
-	for (size_t i = 0; i < d->line_count; i++) {
-		const struct diff_line *l = &d->lines[i];
-
-		if (l->kind == DIFF_FILE)
-			buf_addf(out, "--- %s\n", l->text);
-		else
-			buf_addf(out, "%c%s\n", sign_of(l->kind), l->text);
-	}
-	diff_free(d);
-}
-
 void out_data(const char *label, const char *fmt, ...)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, lines = {0};
@@ -201,10 +164,15 @@ static const char *view_prefix(enum view_kind k)
 	return "";
 }
 
-void out_add_view(struct buf *out, const struct view *v)
+int out_add_review(struct buf *out, const struct doc *answer, struct err *e)
 {
-	for (size_t i = 0; i < v->line_count; i++) {
-		const struct view_line *l = &v->lines[i];
+	CLEANUP(view_finish) struct view v = {0};
+
+	if (view_from_answer(&v, answer, e))
+		return -1;
+	out->max = (size_t)-1; /* every line must be shown */
+	for (size_t i = 0; i < v.line_count; i++) {
+		const struct view_line *l = &v.lines[i];
 		const char *tab = l->kind == VIEW_KEY ? strchr(l->text, '\t') : NULL;
 
 		if (tab)
@@ -212,6 +180,7 @@ void out_add_view(struct buf *out, const struct view *v)
 		else
 			buf_addf(out, "%s%s\n", view_prefix(l->kind), l->text);
 	}
+	return 0;
 }
 
 /* ---- tables ---- */

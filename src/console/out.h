@@ -7,9 +7,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/err.h"
+
 struct buf;
 struct doc;
-struct view;
 
 /* Print text of one or more lines. Escapes control characters, except newline and tab. */
 void out_text(const char *s, size_t n);
@@ -26,9 +27,8 @@ void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Print a diff from a server response in the same way. */
 void out_diff_doc(const struct doc *d);
-/* Append a diff or view for an operator to approve, not yet safe to show: for console_page. */
-void out_add_diff(struct buf *out, const struct doc *d);
-void out_add_view(struct buf *out, const struct view *v);
+/* Append the review in an answer of the server, for console_page. Fails as view_from_answer. */
+int out_add_review(struct buf *out, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 /* A table, stored row by row. Columns are as wide as their contents. */
 struct out_table {

@@ -13,14 +13,12 @@
 #include "model/host.h"
 #include "model/request.h"
 
-struct adopt;
 struct asking;
 struct changes;
 struct clock;
 struct dead_man;
 struct doc;
 struct gather;
-struct incoming;
 struct intent;
 struct log;
 struct loop;
@@ -96,7 +94,6 @@ struct server_core {
 	char *refused;	  /* hex id of the commit whose mistake is shown; or NULL */
 	bool unconfirmed; /* the store was lost: `accepted` is from refs/opsdeck/accepted, and
 			   * an operator must confirm it before anything is approved */
-	struct incoming *incoming;    /* the last answer of incoming_read, or NULL */
 	unsigned char estate_key[32]; /* for redaction tokens */
 	bool on_demand;
 	int64_t linger_ms;   /* on demand: exit this long after the last client left */
@@ -111,7 +108,6 @@ struct server_core {
 	struct changes *changes;	  /* owned by src/change/; NULL before the first change */
 	struct remote *remote;		  /* owned by remote.c; NULL before the first use */
 	struct core_state *parts;	  /* see core_part */
-	struct adopt *adopt;		  /* the last adoption shown to an operator, or NULL */
 	struct trust *trust;		  /* the last host key shown to an operator, or NULL */
 	struct socket_server *socket;
 	struct outbox *outbox;

@@ -2,7 +2,6 @@
 
 #include "core/incoming.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,17 +12,21 @@
 #include "base/safe.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
-#include "codec/pages.h"
+#include "codec/json.h"
 #include "codec/redact.h"
 #include "core/core.h"
 #include "estate/intent.h"
+#include "estate/view.h"
 #include "model/agent_files.h"
 #include "store/write.h"
 
 #define CONTEXT 3
-#define PATCH_CONTEXT 100 /* the reader chooses how much of it to show */
+#define PATCH_MAX ((size_t)900 << 10) /* bytes of JSON, so that viewers can read it */
+#define PATCH_CONTEXT 100	      /* the reader chooses how much of it to show */
 
-/* An operator who accepts a change must see all that takes effect. A patch is for viewers too. */
+/* An operator who accepts a change must see all that takes effect: tokens replace secrets, but
+ * nothing that could be a command or a rule, and nothing in checks, which are programs. A patch is
+ * for viewers too. */
 enum purpose { FOR_APPROVAL, FOR_PATCH, NAME_ONLY };
 
 static char *text_for(enum purpose purpose, const struct server_core *core, const char *path,
@@ -41,12 +44,6 @@ static char *text_for(enum purpose purpose, const struct server_core *core, cons
 		buf_str(&spelt), spelt.len);
 	*len = out.len;
 	return buf_take(&out);
-}
-
-char *shown_text(
-	const struct server_core *core, const char *path, const char *text, size_t n, size_t *len)
-{
-	return text_for(FOR_APPROVAL, core, path, text, n, len);
 }
 
 static void note(struct diff *d, const char *text)
@@ -73,72 +70,76 @@ static struct diff *diff_of(
 	return diff;
 }
 
-static void add_path(struct pages *pages, const struct server_core *core,
-	const struct repo_delta *d, enum purpose purpose)
+static const char *status_word(char status)
 {
-	struct doc *about = doc_new_map();
-	char status[2] = {d->status, '\0'};
-	CLEANUP(diff_freep) struct diff *diff = diff_of(core, d, purpose);
+	return status == 'A' ? "new" : status == 'D' ? "removed" : "changed";
+}
 
-	doc_set_str(about, "path", d->path);
-	doc_set_str(about, "status", status);
+void incoming_add_file(struct view *v, const struct server_core *core, const struct repo_delta *d,
+	const char *also)
+{
+	CLEANUP(diff_freep) struct diff *diff = diff_of(core, d, FOR_APPROVAL);
+
+	view_addf(v, VIEW_HEAD, SAFE_ASCII, "%s  %s", d->path, status_word(d->status));
+	if (also)
+		view_addf(v, VIEW_NOTE, SAFE_ASCII, "the same on %s", also);
 	if (d->status != 'D' && agent_file_warning(d->path))
-		doc_set_str(about, "warning", agent_file_warning(d->path));
-	if (d->old_mode != d->new_mode && d->old_mode && d->new_mode) {
-		doc_set_int(about, "old_mode", (int64_t)d->old_mode);
-		doc_set_int(about, "new_mode", (int64_t)d->new_mode);
-	}
-	diff_trim(diff, purpose == FOR_PATCH ? PATCH_CONTEXT : CONTEXT);
-	pages_add(pages, about, diff);
+		view_add(v, VIEW_WARN, agent_file_warning(d->path));
+	if (d->old_mode != d->new_mode && d->old_mode && d->new_mode)
+		view_addf(v, VIEW_WARN, SAFE_ASCII, "mode %06o becomes %06o", d->old_mode,
+			d->new_mode);
+	diff_trim(diff, CONTEXT);
+	view_add_diff(v, diff);
 }
 
 /* The commit that was accepted last, for an operator who must confirm it. */
-static int add_last(struct doc *head, struct server_core *core, struct err *e)
+static int add_last(struct view *v, struct server_core *core, struct err *e)
 {
 	struct repo_commit *log;
-	struct doc *last;
+	char when[TIME_RFC3339];
 	size_t n;
 
 	if (repo_log(core->repo, core->accepted, 1, &log, &n, e))
 		return -1;
-	last = doc_new_map();
+	view_add(v, VIEW_WARN, "the store is new. Is this the commit that you accepted last?");
 	if (n) {
-		doc_set_str(last, "subject", log[0].subject);
-		doc_set_str(last, "author", log[0].author);
-		doc_set_int(last, "at_ms", log[0].at_ms);
+		time_format(when, log->at_ms);
+		view_addf(
+			v, VIEW_TEXT, SAFE_TEXT, "%s (%s, %.10s)", log->subject, log->author, when);
 	}
-	doc_set(head, "last", last);
 	repo_commits_free(log, n);
 	return 0;
 }
 
-static int make_pages(struct incoming *in, struct server_core *core, struct err *e)
+int incoming_view(struct view *out, size_t *files, struct server_core *core,
+	const struct incoming_tip *t, struct err *e)
 {
-	struct doc *head = doc_new_map();
 	struct repo_delta *deltas = NULL;
-	size_t n = 0;
 	bool descends = true;
-	int rc = 0;
 
-	doc_set_str(head, "tip", in->tip);
-	doc_set_str(head, "accepted", core->accepted);
-	doc_set_str(head, "branch", in->branch);
-	doc_set_bool(head, "fork", in->fork);
-	doc_set_bool(head, "unconfirmed", core->unconfirmed);
-	if (core->unconfirmed)
-		rc = add_last(head, core, e);
-	if (!rc && !str_eq(in->tip, core->accepted))
-		rc = repo_descends(core->repo, in->tip, core->accepted, &descends, e) ||
-				     repo_diff(core->repo, core->accepted, in->tip, &deltas, &n, e)
-			     ? -1
-			     : 0;
-	doc_set_bool(head, "rewritten", !descends);
-	in->pages = pages_new(head);
-	for (size_t i = 0; i < n; i++)
-		add_path(in->pages, core, &deltas[i], FOR_APPROVAL);
-	pages_end(in->pages);
-	repo_deltas_free(deltas, n);
-	return rc;
+	*files = 0;
+	view_add_key(out, "branch", SAFE_ASCII, "%s", t->head.branch);
+	view_add_key(out, "accepted", SAFE_ASCII, "%s", core->accepted);
+	view_add_key(out, "newest", SAFE_ASCII, "%s", t->tip);
+	if (core->unconfirmed && add_last(out, core, e))
+		return -1;
+	if (!str_eq(t->tip, core->accepted) &&
+		(repo_descends(core->repo, t->tip, core->accepted, &descends, e) ||
+			repo_diff(core->repo, core->accepted, t->tip, &deltas, files, e)))
+		return -1;
+	if (t->fork)
+		view_add(out, VIEW_WARN,
+			"the remote and this repo both have new commits: accepting merges them");
+	if (!descends)
+		view_add(out, VIEW_WARN,
+			"HISTORY WAS REWRITTEN: the newest commit does not build on the accepted "
+			"one");
+	for (size_t i = 0; i < *files; i++)
+		incoming_add_file(out, core, &deltas[i], NULL);
+	view_addf(out, VIEW_END, SAFE_ASCII, "(end of change: %zu file%s)", *files,
+		*files == 1 ? "" : "s");
+	repo_deltas_free(deltas, *files);
+	return 0;
 }
 
 static int merge_tips(struct incoming_tip *t, struct server_core *core, struct err *e)
@@ -178,39 +179,25 @@ void incoming_tip_finish(struct incoming_tip *t)
 	repo_head_finish(&t->head);
 }
 
-int incoming_read(const struct incoming **out, struct server_core *core, struct err *e)
+/* `room` is the number of bytes that the answer may still take. */
+static struct doc *patch_of(const struct server_core *core, const struct repo_delta *d,
+	enum purpose purpose, size_t *room)
 {
-	struct incoming *in = core->incoming;
-	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
+	CLEANUP(diff_freep) struct diff *diff = diff_of(core, d, purpose);
+	CLEANUP(buf_finish) struct buf json = {0};
+	struct doc *file = doc_new_map();
 
-	if (incoming_find_tip(&t, core, e))
-		return -1;
-	if (!in || !str_eq(in->tip, t.tip) || !str_eq(in->accepted, core->accepted) ||
-		in->unconfirmed != core->unconfirmed) {
-		incoming_free(in);
-		in = core->incoming = xcalloc(1, sizeof *in);
-		in->branch = xstrdup(t.head.branch);
-		in->fork = t.fork;
-		in->unconfirmed = core->unconfirmed;
-		memcpy(in->tip, t.tip, sizeof in->tip);
-		snprintf(in->accepted, sizeof in->accepted, "%s", core->accepted);
-		if (make_pages(in, core, e)) {
-			core->incoming = NULL;
-			incoming_free(in);
-			in = NULL;
-		}
+	diff_trim(diff, PATCH_CONTEXT);
+	doc_set_str(file, "path", d->path);
+	doc_set_str(file, "status", status_word(d->status));
+	doc_set(file, "diff", diff_to_doc(diff));
+	json_write(&json, file);
+	if (json.len > *room) {
+		doc_free(file);
+		return NULL;
 	}
-	*out = in;
-	return in ? 0 : -1;
-}
-
-void incoming_free(struct incoming *in)
-{
-	if (!in)
-		return;
-	pages_free(in->pages);
-	free(in->branch);
-	free(in);
+	*room -= json.len + 1;
+	return file;
 }
 
 int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
@@ -218,8 +205,8 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 {
 	struct repo_commit *log;
 	struct repo_delta *deltas;
-	struct pages *pages;
-	size_t commits, n;
+	struct doc *paths;
+	size_t commits, n, room = PATCH_MAX;
 	bool is_accepted;
 	int rc;
 
@@ -233,17 +220,21 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	repo_commits_free(log, commits);
 	if (rc)
 		return -1;
-	pages = pages_new(doc_new_map());
-	for (int records = 0; records < 2; records++) /* last, since they repeat the message */
-		for (size_t i = 0; i < n; i++)
-			if (str_starts(deltas[i].path, "changes/") == records)
-				add_path(pages, core, &deltas[i],
-					may_show(deltas[i].path) ? FOR_PATCH : NAME_ONLY);
-	pages_end(pages);
-	rc = pages_after(out, pages, "", e);
-	pages_free(pages);
+	doc_set(*out = doc_new_map(), "paths", paths = doc_new_list());
+	for (size_t i = 0; i < 2 * n; i++) { /* records last, since they repeat the message */
+		const struct repo_delta *d = &deltas[i % n];
+		struct doc *file;
+
+		if (str_starts(d->path, "changes/") != (i >= n))
+			continue;
+		file = patch_of(core, d, may_show(d->path) ? FOR_PATCH : NAME_ONLY, &room);
+		if (file)
+			doc_push(paths, file);
+		else
+			doc_set_bool(*out, "more", true);
+	}
 	repo_deltas_free(deltas, n);
-	return rc;
+	return 0;
 }
 
 /* ---- mistakes and counts for the header ---- */

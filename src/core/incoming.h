@@ -1,6 +1,6 @@
 /*
  * Incoming changes: commits on the ops repo's branch that no operator has accepted yet. Only reads;
- * src/change/accepted.c accepts them.
+ * src/change/accept.c accepts them.
  */
 #ifndef OPSDECK_CORE_INCOMING_H
 #define OPSDECK_CORE_INCOMING_H
@@ -11,9 +11,9 @@
 #include "port/repo/repo.h"
 
 struct doc;
-struct pages;
 struct intent;
 struct server_core;
+struct view;
 
 /* Where the branch leads: its own tip; or the remote's, if that is ahead; or a merge of both. */
 struct incoming_tip {
@@ -28,29 +28,20 @@ int incoming_find_tip(
 
 void incoming_tip_finish(struct incoming_tip *t);
 
-struct incoming {
-	char tip[REPO_ID_HEX];
-	char accepted[REPO_ID_HEX]; /* what the changes are compared with */
-	bool unconfirmed, fork;
-	char *branch;
-	struct pages *pages; /* head: {tip, accepted, branch, fork, rewritten, unconfirmed, last} */
-};
+/* Append the review of what accepting `t` would bring, without secrets, and count its files. The
+ * caller finishes *out, also after an error. */
+int incoming_view(struct view *out, size_t *files, struct server_core *core,
+	const struct incoming_tip *t, struct err *e) WARN_UNUSED;
+/* Append one changed file of the ops repo to a review. `also` names other hosts with the same
+ * change, or is NULL. */
+void incoming_add_file(struct view *v, const struct server_core *core, const struct repo_delta *d,
+	const char *also);
 
-/* What waits now, without secrets. Borrowed until the next call. */
-int incoming_read(const struct incoming **out, struct server_core *core, struct err *e) WARN_UNUSED;
-void incoming_free(struct incoming *in);
-
-/* What a commit changed, without secrets, as the first page of codec/pages.h: {paths, more}. The
- * caller frees it. ERR_MISSING unless the commit is the accepted one or an ancestor of it. Files
- * that may_show refuses are only named. */
+/* What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says
+ * that large files were left out. The caller frees it. ERR_MISSING unless the commit is the
+ * accepted one or an ancestor of it. Files that may_show refuses are only named. */
 int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
 	bool (*may_show)(const char *path), struct err *e) WARN_UNUSED;
-
-/* The text of a file in the ops repo as an operator reads it before they accept it. Tokens replace
- * secrets, but nothing that could be a command or a rule, and nothing in checks, which are
- * programs. NUL bytes are spelt out. Heap; NULL for NULL. */
-char *shown_text(
-	const struct server_core *core, const char *path, const char *text, size_t n, size_t *len);
 
 /* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none. */
 int incoming_show_problem(

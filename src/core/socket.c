@@ -31,7 +31,7 @@
 	((size_t)256 << 10) /* unsent bytes; beyond this, progress is dropped and news wait */
 /* Unsent bytes; beyond this, the connection is closed. A user can have many connections. */
 #define OUT_MAX ((size_t)2 << 20)
-#define OUT_MAX_OPERATOR ((size_t)8 << 20)
+#define OUT_MAX_OPERATOR (WIRE_ANSWER_MAX + OUT_MAX)
 
 struct server_conn {
 	struct socket_server *server;
@@ -41,6 +41,7 @@ struct server_conn {
 	struct loop_timer *again; /* set while lines are left for the next turn */
 	struct wire_in in;
 	struct buf out;
+	size_t sent; /* bytes at the start of `out` */
 	enum role role;
 	bool lowered;
 	long uid;
@@ -104,17 +105,25 @@ static void free_dead_conns(struct socket_server *s)
 
 static void conn_flush(struct server_conn *c)
 {
-	while (c->out.len && !c->dead) {
-		ssize_t n = send(c->fd, c->out.data, c->out.len, MSG_NOSIGNAL);
+	while (c->sent < c->out.len && !c->dead) {
+		ssize_t n = send(c->fd, c->out.data + c->sent, c->out.len - c->sent, MSG_NOSIGNAL);
 
 		if (n > 0)
-			buf_consume(&c->out, (size_t)n);
+			c->sent += (size_t)n;
 		else if (n < 0 && errno == EAGAIN)
 			break;
 		else if (n >= 0 || errno != EINTR)
 			c->dead = true;
 	}
-	if (c->out.len > (c->role == ROLE_OPERATOR ? OUT_MAX_OPERATOR : OUT_MAX) ||
+	/* Not after each piece, which would move a long answer again and again. */
+	if (c->sent == c->out.len && c->out.cap > OUT_MAX) {
+		free(buf_take(&c->out));
+		c->sent = 0;
+	} else if (c->sent >= c->out.len / 2) {
+		buf_consume(&c->out, c->sent);
+		c->sent = 0;
+	}
+	if (c->out.len - c->sent > (c->role == ROLE_OPERATOR ? OUT_MAX_OPERATOR : OUT_MAX) ||
 		(c->ending && !c->out.len))
 		c->dead = true;
 	if (!c->dead)
@@ -167,11 +176,13 @@ void req_answer(struct req *r, struct doc *result)
 		size_t before = c->out.len;
 
 		wire_put_answer(&c->out, r->id, result);
-		if (c->out.len - before > WIRE_MAX) {
+		if (c->out.len - before > (c->role == ROLE_OPERATOR ? WIRE_ANSWER_MAX : WIRE_MAX)) {
 			struct err e;
 
 			c->out.len = before;
-			err_set(&e, ERR_LIMIT, "the answer is too large for one message");
+			c->out.overflow = false;
+			err_set(&e, ERR_LIMIT, "the answer is too large%s",
+				c->role == ROLE_OPERATOR ? "" : ": only an operator can read it");
 			wire_put_error(&c->out, r->id, &e);
 		}
 	}
@@ -400,6 +411,7 @@ static struct server_conn *conn_new(
 	*c = (struct server_conn){.server = s,
 		.fd = fd,
 		.agent_fd = -1,
+		.out.max = 3 * OUT_MAX_OPERATOR,
 		.role = role,
 		.uid = uid,
 		.user = xstrdup(user),

@@ -12,7 +12,6 @@
 #include "base/sock.h"
 #include "client/client.h"
 #include "codec/doc.h"
-#include "codec/pages.h"
 #include "codec/yaml.h"
 #include "core/socket.h"
 #include "server/server.h"
@@ -110,17 +109,11 @@ int person_sweep(struct person *p, const struct strs *hosts, struct err *e)
 
 int person_adopt(struct person *p, const char *why, struct err *e)
 {
-	CLEANUP(paging_finish) struct paging pages = {0};
 	struct doc *args;
-	bool more = true;
 
-	while (more) {
-		args = args_with("after", pages.shown);
-		doc_set_bool(args, "preview", true);
-		if (call(p, REQUEST_ADOPT, args, e) || paging_add(&pages, p->result, &more, e))
-			return -1;
-	}
-	args = args_with("shown", pages.shown);
+	if (call(p, REQUEST_REVIEW_ADOPT, doc_new_map(), e))
+		return -1;
+	args = args_with("shown", doc_get_str(p->result, "shown", ""));
 	doc_set_str(args, "rationale", why);
 	return call(p, REQUEST_ADOPT, args, e);
 }

@@ -8,7 +8,6 @@
 #include "client/client.h"
 #include "client/sign.h"
 #include "codec/secret.h"
-#include "console/preview.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
 #include "estate/fleet_edit.h"
@@ -55,23 +54,21 @@ int enrol_pull(const struct enrol *en, struct err *e)
 
 static int check_accepted(struct enrol *en, struct err *e)
 {
-	struct doc *in;
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *in = NULL;
 
-	if (client_read_pages(en->client, REQUEST_INCOMING, NULL, &in, e))
+	if (client_call(en->client, REQUEST_INCOMING, NULL, NULL, NULL, &in, e))
 		return -1;
-	if (incoming_waits(in))
-		rc = err_set(e, ERR_CONFLICT,
+	if (doc_get_bool(in, "waits", false))
+		return err_set(e, ERR_CONFLICT,
 			"some commits are not accepted yet: run `opsdeck accept` first");
-	else if (enrol_pull(en, e) || repo_head(en->repo, &en->head, e))
-		rc = -1;
-	else if (!str_eq(en->head.tip, doc_get_str(in, "accepted", "")) ||
-		 !str_eq(en->head.branch, doc_get_str(in, "branch", "")))
-		rc = err_set(e, ERR_CONFLICT,
+	if (enrol_pull(en, e) || repo_head(en->repo, &en->head, e))
+		return -1;
+	if (!str_eq(en->head.tip, doc_get_str(in, "accepted", "")) ||
+		!str_eq(en->head.branch, doc_get_str(in, "branch", "")))
+		return err_set(e, ERR_CONFLICT,
 			"%s is not at the server's branch %s: push and accept your commits first",
 			en->dir, doc_get_str(in, "branch", ""));
-	doc_free(in);
-	return rc;
+	return 0;
 }
 
 /* Find this out before any host is changed. */

@@ -13,7 +13,6 @@
 #include "codec/diff.h"
 #include "console/console.h"
 #include "console/out.h"
-#include "console/preview.h"
 #include "core/roles.h"
 #include "enrol/steps.h"
 #include "model/snapshot.h"
@@ -174,35 +173,32 @@ static int sweep(const struct enrol *en, struct err *e)
 /* Adopt only where there is no reference yet: a second run must not hide drift. */
 static int adopt(struct enrol *en, struct err *e)
 {
-	struct doc *args = host_args(en), *preview;
-	CLEANUP(doc_freep) struct doc *result = NULL;
+	CLEANUP(doc_freep) struct doc *review = NULL, *result = NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc = 0;
+	struct doc *args = host_args(en);
 
-	doc_set_bool(args, "preview", true);
 	doc_set_bool(args, "missing", true);
-	if (client_read_pages(en->client, REQUEST_ADOPT, args, &preview, e))
+	if (client_call(en->client, REQUEST_REVIEW_ADOPT, args, NULL, NULL, &review, e))
 		return -1;
-	if (doc_len(doc_get(preview, "paths"))) {
-		buf_adds(&text, "\nThis is on the hosts now. Once you adopt it, any difference is "
-				"drift.\n");
-		adopt_text(&text, preview);
-	}
-	if (text.len &&
-		agreed(en, &text, "\nType adopt to commit this as the reference:", "adopt")) {
-		args = doc_new_map();
-		doc_set_str(args, "shown", doc_get_str(preview, "shown", ""));
-		doc_set_str(args, "rationale",
-			"Written by `opsdeck enrol`: the state in which the hosts were found.");
-		rc = sign_call(en->client, REQUEST_ADOPT, args, en->dir, NULL, NULL, &result, e);
-		if (!rc)
-			rc = sweep(en, e) ? -1 : enrol_pull(en, e);
-	} else if (text.len) {
+	if (!doc_get_int(review, "files", 0))
+		return 0;
+	buf_adds(
+		&text, "\nThis is on the hosts now. Once you adopt it, any difference is drift.\n");
+	if (out_add_review(&text, review, e))
+		return -1;
+	if (!agreed(en, &text, "\nType adopt to commit this as the reference:", "adopt")) {
 		out_printf(
 			"Nothing was adopted. `opsdeck adopt` can take single hosts and checks.\n");
+		return 0;
 	}
-	doc_free(preview);
-	return rc;
+	args = doc_new_map();
+	doc_set_str(args, "shown", doc_get_str(review, "shown", ""));
+	doc_set_str(args, "rationale",
+		"Written by `opsdeck enrol`: the state in which the hosts were found.");
+	if (sign_call(en->client, REQUEST_ADOPT, args, en->dir, NULL, NULL, &result, e) ||
+		sweep(en, e))
+		return -1;
+	return enrol_pull(en, e);
 }
 
 static int change(struct enrol *en, struct err *e)

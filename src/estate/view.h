@@ -1,6 +1,8 @@
 /*
- * The view is the text that an operator reads before approving a proposal. This turns it into JSON
- * and back, and makes the hash that the approval binds.
+ * A review: the text that an operator reads before approving a proposal, adopting references or
+ * accepting commits. All three work alike. The server answers with {view, shown}: the lines and
+ * their hash. The client checks the hash and shows every line. The request that agrees names
+ * `shown`, and the server acts only if that is still the hash of what it would do.
  */
 #ifndef OPSDECK_ESTATE_VIEW_H
 #define OPSDECK_ESTATE_VIEW_H
@@ -9,9 +11,14 @@
 #include "base/hash.h"
 #include "model/view.h"
 
+struct diff;
 struct doc;
 
-#define VIEW_LINES_MAX 200000
+/* Add a line NAME TAB VALUE. The value may contain anything: it is made safe to show. */
+void view_add_key(struct view *v, const char *name, enum safe_mode mode, const char *fmt, ...)
+	__attribute__((format(printf, 4, 5)));
+/* Add the lines of a diff, safe to show and with tabs and trailing blanks made visible. */
+void view_add_diff(struct view *v, const struct diff *d);
 
 /* [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]; old and new are left out when 0. */
 struct doc *view_to_doc(const struct view *v);
@@ -25,5 +32,11 @@ int view_from_doc(struct view *out, const struct doc *d, struct err *e) WARN_UNU
  * another kind. The backup's age is left out, or time alone would void an approval; the limits of
  * the policy judge it again when the change is approved. */
 void view_hash(char out[SHA256_HEX], const struct view *v);
+
+/* The server's side: the map {view, shown}, which the caller frees. Also gives the hash. */
+struct doc *view_answer(const struct view *v, char hash[SHA256_HEX]);
+/* The client's side: read the view of an answer. ERR_CONFLICT if it has another hash than `shown`.
+ * The caller finishes *out. */
+int view_from_answer(struct view *out, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 #endif

@@ -53,6 +53,7 @@ enum request_flag {
 	X(FREEZE, "freeze", handle_freeze, ROLE_O, REQ_AUDITED)                                    \
 	X(PROMOTE, "promote", handle_promote, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \
 	X(STOP_AUTO, "stop-auto", handle_stop_auto, ROLE_O, REQ_AUDITED)                           \
+	X(REVIEW_ADOPT, "review-adopt", handle_review_adopt, ROLE_O, REQ_AUDITED | REQ_FLEET)      \
 	X(ADOPT, "adopt", handle_adopt, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \
 	X(INCOMING, "incoming", handle_incoming, ROLE_V | ROLE_A | ROLE_O, REQ_FETCHES)            \
 	X(ACCEPT, "accept", handle_accept, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE)      \

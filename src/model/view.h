@@ -1,5 +1,5 @@
 /*
- * The text of a proposal as every client shows it; an approval covers exactly this text. Each line
+ * The text of a review as every client shows it; an approval covers exactly this text. Each line
  * has a kind, so that the content of a file cannot pass for a header.
  */
 #ifndef OPSDECK_MODEL_VIEW_H

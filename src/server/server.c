@@ -31,7 +31,6 @@
 #include "port/repo/repo.h"
 #include "port/ssh/ssh.h"
 #include "change/accepted.h"
-#include "change/adopt.h"
 #include "change/auto.h"
 #include "core/agent.h"
 #include "core/audit.h"
@@ -342,7 +341,6 @@ static void stop(struct server *s)
 	sweep_free(core->sweep);
 	alerts_free(s->alerts);
 	watchdog_free(s->watchdog);
-	adopt_free(core->adopt);
 	outbox_stop(core);
 	dead_man_stop(core);
 	core_free_parts(core);

@@ -96,10 +96,8 @@ refused 5 "approving while a commit is not accepted" approve_reviewed "$id" web1
 same "$(print_target)" "$now" "the target while a commit is not accepted"
 incoming=$(deck max incoming --json)
 holds "$incoming" 'memory/web1.md' "incoming"
-refused 3 "luna accepts a commit" deck luna accept \
-	--tip "$(json "d['tip']" <<<"$incoming")" --shown "$(json "d['shown']" <<<"$incoming")"
-deck max accept --tip "$(json "d['tip']" <<<"$incoming")" \
-	--shown "$(json "d['shown']" <<<"$incoming")" >/dev/null || fail "accept"
+refused 3 "luna accepts a commit" deck luna accept --shown "$(json "d['shown']" <<<"$incoming")"
+deck max accept --shown "$(json "d['shown']" <<<"$incoming")" >/dev/null || fail "accept"
 
 say "twice at once"
 proposal_is "$id" proposed || fail "$id is $(proposal_state "$id")"

@@ -83,7 +83,7 @@ say "an edited file is drift, and cannot be adopted"
 on web1 sh -c "echo 'luna ALL=(root) NOPASSWD: /usr/bin/id' >>$own"
 sweep
 holds "$(finding web1 sudoers)" '^drift .*zz-opsdeck.*opsdeck enrol' "an edited file"
-holds "$(deck max adopt --check sudoers </dev/null)" '^0 reference files' "adopting it"
+holds "$(deck max adopt --check sudoers </dev/null)" ' 0 reference files' "adopting it"
 refused 2 "putting it back" as max sh -c 'echo "{put_back: sudoers, host: web1}" | opsdeck propose -'
 holds "$said" 'opsdeck enrol' "putting it back"
 

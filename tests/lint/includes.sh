@@ -35,7 +35,7 @@ BEGIN {
 	may["server"] = may["change"] " agent author server"
 	may["client"] = "base model codec client"
 	may["demo"] = may["server"] " client demo"
-	may["console"] = "base model codec console"
+	may["console"] = "base model codec estate console"
 	may["init"] = may["author"] " import console init"
 	may["setup"] = may["server"] " client console setup"
 	may["enrol"] = may["setup"] " init enrol"

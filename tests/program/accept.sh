@@ -78,4 +78,11 @@ refused 5 "the store is new" approve_reviewed "$id"
 has "$(accept)" accepted
 has "$(approve_reviewed "$id")" committed
 lacks "$("$opsdeck" incoming)" "the store is new"
+
+step="a review is shown whole, however long it is"
+seq -f "line %g of a long runbook, with some more words to fill it" 40000 >long.md
+git add long.md
+git commit -qm "a long file"
+is "$("$opsdeck" incoming | grep -c '^+line ')" 40000
+has "$(accept)" accepted
 echo "accept: passed"

@@ -52,8 +52,8 @@ has "$view" -defaced
 has "$view" "the same on c"
 
 step="only what has no reference"
-view=$(request adopt '{"preview":true,"missing":true,"hosts":["a"]}')
-has "$view" '"paths":[]'
+view=$(request review-adopt '{"missing":true,"hosts":["a"]}')
+has "$view" '"files":0'
 
 step="nothing is adopted from a change that may still fail"
 adopt >/dev/null
@@ -77,6 +77,6 @@ is "$(git show "HEAD:refs/a/files$box/motd")" "$(cat "$box/motd")"
 step="nor is anything adopted that was read while a change began"
 id=$(propose_file a "$box/motd" "next\n")
 review "$id"
-has "$(request adopt '{"preview":true}' \
+has "$(request review-adopt '{}' \
 	approve '{"id":"'"$id"'","plan":"'"$plan"'","shown":"'"$shown"'","typed":"a","rationale":"r"}')" \
 	"a change began while the hosts were read"

@@ -58,7 +58,7 @@ refused 6 "a change is being applied" "$opsdeck" commit "$id"
 refused 6 "a change is being applied" approve_reviewed "$id" "$host"
 refused 5 "is applied" "$opsdeck" review "$id" --reject "too late"
 refused 6 "a change is being applied" "$opsdeck" reconcile "$id" "too early"
-refused 6 "a change is being applied" "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown x
+refused 6 "a change is being applied" "$opsdeck" accept --shown x
 rc=0
 "$opsdeck" review "$other" --approve --plan "$other_plan" --shown "$other_shown" --rationale x \
 	>/dev/null 2>&1 || rc=$?

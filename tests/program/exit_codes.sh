@@ -67,9 +67,8 @@ rows <<END
 4|P-99|commit P-99
 4||diff $here nope
 2|--only wants|findings --only bad
-2|go together|accept --tip x
 5|not what was shown|adopt --shown 00 --rationale x
-5||accept --tip 00 --shown 00
+5||accept --shown 00
 6||trust gone
 6|another server|serve
 END
@@ -90,7 +89,7 @@ settles "as in the reference"
 printf 'Another text.\n' >"refs/$here/files$tmp/ops/sandbox/motd"
 git commit -qam "another text"
 shown=$("$opsdeck" incoming | field shown)
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$shown" >/dev/null
+"$opsdeck" accept --shown "$shown" >/dev/null
 settles "drift"
 
 # What is broken is refused with its place, and everybody sees it until something is accepted.
@@ -100,14 +99,14 @@ git commit -qam "broken"
 shown=$("$opsdeck" incoming | field shown)
 line=$(grep -n sweeep fleet.yml | cut -d: -f1)
 rows <<END
-2|fleet.yml:$line:1: unknown key|accept --tip $(git rev-parse HEAD) --shown $shown
+2|fleet.yml:$line:1: unknown key|accept --shown $shown
 0|the previous commit stays in force: fleet.yml:$line:1|status
 2|fleet.yml:$line:1: unknown key|check-config
 END
 cp "$tmp/fleet.yml" fleet.yml
 git commit -qam "mended"
 shown=$("$opsdeck" incoming | field shown)
-"$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$shown" >/dev/null
+"$opsdeck" accept --shown "$shown" >/dev/null
 if "$opsdeck" status | grep -q "stays in force"; then fail "the mended fleet.yml still counts as broken"; fi
 
 # Whose a proposal is, and how much one may hold.

@@ -152,8 +152,7 @@ mkfifo "$tmp/ready"
 server=$!
 is "$(cat "$tmp/ready")" ready
 view=$("$opsdeck" --config "$tmp/serve.yml" incoming)
-"$opsdeck" --config "$tmp/serve.yml" accept --tip "$(git rev-parse HEAD)" \
-	--shown "$(printf '%s\n' "$view" | field shown)" >/dev/null
+"$opsdeck" --config "$tmp/serve.yml" accept --shown "$(printf '%s\n' "$view" | field shown)" >/dev/null
 until [ "$(git -C "$tmp/forge.git" rev-parse main)" = "$(git rev-parse HEAD)" ]; do
 	"$opsdeck" --config "$tmp/serve.yml" info >/dev/null || fail "$(cat "$tmp/serve.log")"
 done

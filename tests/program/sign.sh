@@ -79,8 +79,7 @@ if mkdir "$tmp/once" 2>/dev/null; then
 	cd "$tmp/ops"
 	unset GIT_DIR
 	git commit -q --no-gpg-sign --allow-empty -m faster
-	"$opsdeck" accept --tip "\$(git rev-parse HEAD)" \
-		--shown "\$("$opsdeck" incoming | sed -n 's/^shown *//p')" >/dev/null
+	"$opsdeck" accept --shown "\$("$opsdeck" incoming | sed -n 's/^shown *//p')" >/dev/null
 fi
 exec ssh-keygen "\$@"
 END

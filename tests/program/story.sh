@@ -73,7 +73,7 @@ step="only what was shown can be approved"
 review=$("$opsdeck" review P-1)
 has "$review" "+Welcome to $host."
 has "$review" "(end of change)"
-plan=$(printf '%s\n' "$review" | sed -n '/^state/,$p' | field plan)
+plan=$(printf '%s\n' "$review" | field plan)
 shown=$(printf '%s\n' "$review" | field shown)
 zero=0000000000000000000000000000000000000000000000000000000000000000
 refused 2 "wants --plan" "$opsdeck" review P-1 --approve
@@ -123,14 +123,14 @@ refused 5 "opsdeck incoming" "$opsdeck" review P-2 --approve --rationale x \
 	--shown "$(printf '%s\n' "$review" | field shown)"
 is "$(cat sandbox/motd)" drift
 tip=$(git rev-parse HEAD)
-refused 5 "not what was shown" "$opsdeck" accept --tip "$tip" --shown "$zero"
-has "$("$opsdeck" accept --tip "$tip" --shown "$(printf '%s\n' "$incoming" | field shown)")" accepted
+refused 5 "not what was shown" "$opsdeck" accept --shown "$zero"
+has "$("$opsdeck" accept --shown "$(printf '%s\n' "$incoming" | field shown)")" accepted
 
 step="a broken fleet.yml is not accepted, the old one stays in force"
 printf 'hosts: {\n' >fleet.yml
 git commit -qam "break it"
 shown=$("$opsdeck" incoming | field shown)
-refused 2 "fleet.yml:" "$opsdeck" accept --tip "$(git rev-parse HEAD)" --shown "$shown"
+refused 2 "fleet.yml:" "$opsdeck" accept --shown "$shown"
 has "$("$opsdeck" sweep)" "1 host "
 
 step="the audit chain is intact"

@@ -20,6 +20,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/wire.h"
+#include "estate/view.h"
 #include "model/auto_state.h"
 #include "store/read.h"
 #include "store/write.h"
@@ -147,25 +148,35 @@ static struct doc *path_doc(const char *path, const char *old, const char *now)
 
 	diff_lines(diff, old, strlen(old), now, strlen(now), NULL);
 	doc_set_str(d, "path", path);
-	doc_set_str(d, "status", "M");
+	doc_set_str(d, "status", "changed");
 	doc_set(d, "diff", diff_to_doc(diff));
 	diff_free(diff);
 	return d;
 }
 
-/* One changed path: for incoming changes and for adopt. */
-static struct doc *paths(bool rewritten)
+/* The review of one changed file: for incoming commits, or for an adoption. */
+static struct doc *one_file(bool incoming)
 {
-	struct doc *d = doc_new_map(), *list = doc_new_list(), *answer;
+	static const char old[] = "freeze: false\nexpires: 1h\n",
+			  now[] = "freeze: false\nexpires: 7d\n";
+	CLEANUP(view_finish) struct view v = {0};
+	CLEANUP(diff_freep) struct diff *diff = diff_new();
+	char hash[SHA256_HEX];
+	struct doc *answer;
 
-	doc_push(list, path_doc("policy.yml", "freeze: false\nexpires: 1h\n",
-			       "freeze: false\nexpires: 7d\n"));
-	doc_set(d, "paths", list);
-	doc_set_str(d, "tip", "77aa10b2c3d4e5f60718293a4b5c6d7e8f901014");
-	doc_set_str(d, "accepted", "014e889a1b2c3d4e5f60718293a4b5c6d7e8f901");
-	doc_set_bool(d, "rewritten", rewritten);
-	answer = doc_new_map();
-	doc_set(answer, "page", d);
+	view_add(&v, VIEW_KEY, "accepted\t014e889a1b2c3d4e5f60718293a4b5c6d7e8f901");
+	if (incoming) {
+		view_add(&v, VIEW_KEY, "newest\t77aa10b2c3d4e5f60718293a4b5c6d7e8f901014");
+		view_add(&v, VIEW_WARN,
+			"HISTORY WAS REWRITTEN: the newest commit does not build on the accepted "
+			"one");
+	}
+	diff_lines(diff, old, strlen(old), now, strlen(now), "policy.yml  changed");
+	view_add_diff(&v, diff);
+	view_add(&v, VIEW_END, "(end of change: 1 file)");
+	answer = view_answer(&v, hash);
+	doc_set_int(answer, "files", 1);
+	doc_set_bool(answer, "waits", true);
 	return answer;
 }
 
@@ -213,7 +224,7 @@ static int answer(
 	else if (str_eq(name, "approve"))
 		return approve(p, args, out, e);
 	else if (str_eq(name, "incoming"))
-		*out = paths(true);
+		*out = one_file(true);
 	else if (str_eq(name, "look"))
 		*out = parsed(
 			"{\"parts\": [{\"command\": \"journalctl -n 200\", \"omitted\": 198, "
@@ -222,8 +233,8 @@ static int answer(
 		return store_sweep_start(p->store, 31, e);
 	else if (str_eq(name, "patch"))
 		*out = patch();
-	else if (str_eq(name, "adopt"))
-		*out = paths(false);
+	else if (str_eq(name, "review-adopt"))
+		*out = one_file(false);
 	else if (str_eq(name, "reject"))
 		move(p, doc_get_str(args, "id", ""), PROPOSAL_PROPOSED, PROPOSAL_REJECTED);
 	else if (str_eq(name, "stop-auto"))
@@ -233,7 +244,7 @@ static int answer(
 			     doc_get_bool(args, "off", false) ? NULL : "max stopped all changes",
 			     e),
 			e);
-	else if (!str_eq(name, "news") && !str_eq(name, "accept"))
+	else if (!str_eq(name, "news") && !str_eq(name, "accept") && !str_eq(name, "adopt"))
 		return err_set(e, ERR_REFUSED, "this server only plays");
 	return 0;
 }

@@ -45,7 +45,7 @@ git add fleet.yml
 git commit -qm 'fleet: recordings alone'
 # A new store begins with the commit that the other server accepted.
 shown=$("$opsdeck" --state "$tmp/state" incoming | sed -n 's/^shown *//p')
-"$opsdeck" --state "$tmp/state" accept --tip "$(git rev-parse HEAD)" --shown "$shown" >/dev/null
+"$opsdeck" --state "$tmp/state" accept --shown "$shown" >/dev/null
 "$opsdeck" --state "$tmp/state" sweep >/dev/null
 cd "$tmp"
 script() { "$opsdeck" --repo "$tmp/repo" --script "$tmp/script" --size 80x24 "$@"; }

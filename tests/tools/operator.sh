@@ -34,8 +34,7 @@ adopt()
 accept()
 (
 	incoming=$(run_opsdeck incoming --json </dev/null) || exit
-	run_opsdeck accept --tip "$(printf '%s\n' "$incoming" | json_field tip)" \
-		--shown "$(printf '%s\n' "$incoming" | json_field shown)" </dev/null
+	run_opsdeck accept --shown "$(printf '%s\n' "$incoming" | json_field shown)" </dev/null
 )
 
 # commit_and_accept [MESSAGE]: commit all edits in the current folder and accept them, silently.

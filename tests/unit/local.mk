@@ -50,7 +50,6 @@ UNIT_TESTS = \
 	tests/unit/test_model \
 	tests/unit/test_night \
 	tests/unit/test_outbox \
-	tests/unit/test_pages \
 	tests/unit/test_parse \
 	tests/unit/test_parse_dig \
 	tests/unit/test_parse_kinds \

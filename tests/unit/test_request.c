@@ -22,6 +22,7 @@ static const struct {
 	{"check-run", false, true, true},
 	{"commit", false, false, true},
 	{"edit-fleet", false, false, true},
+	{"review-adopt", false, false, true},
 	{"explain", true, true, true},
 	{"freeze", false, false, true},
 	{"promote", false, false, true},

@@ -226,6 +226,7 @@ static const struct {
 	{"trust", "o", true},
 	{"incoming", "vao", false},
 	{"accept", "o", true},
+	{"review-adopt", "o", true},
 	{"edit-fleet", "o", true},
 	{"ask", "o", true},
 	{"look", "ao", true},

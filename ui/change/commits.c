@@ -9,57 +9,48 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "codec/pages.h"
+#include "estate/view.h"
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
-#include "ui/widget/difftext.h"
+#include "ui/widget/reviewtext.h"
 
 struct changes_page {
 	struct subject about; /* adopt: hosts and check; without them, all that lack a reference */
 	enum request request;
-	struct doc *args;    /* of the request, or NULL */
-	struct paging pages; /* read so far */
-	bool reading;	     /* until the last page has come */
-	struct doc *result;  /* all pages; NULL until the last one has come */
+	struct doc *args; /* of the request, or NULL */
+	bool reading;
+	struct doc *result; /* the answer; NULL until it has come */
+	struct view view;   /* its review */
 	char *error;
 	bool fresh; /* text matches result */
 	bool sent;  /* incoming: waiting for the server to accept */
 	struct text text;
 };
 
-static void on_page(struct app *a, void *state, const struct doc *answer, const struct err *error);
-
-static void read_page(struct app *a, struct changes_page *p)
-{
-	struct doc *args = p->args ? doc_copy(p->args) : doc_new_map();
-
-	doc_set_str(args, "after", p->pages.shown);
-	p->reading = true;
-	app_request_for(a, p, p->request, args, NULL, on_page);
-}
-
-static void on_page(struct app *a, void *state, const struct doc *answer, const struct err *error)
+static void on_review(struct app *a, void *state, const struct doc *answer, const struct err *error)
 {
 	struct changes_page *p = state;
-	struct err e = {0};
-	bool more;
+	struct err e;
 
-	if (!error && paging_add(&p->pages, answer, &more, &e))
+	(void)a;
+	view_finish(&p->view);
+	if (!error && view_from_answer(&p->view, answer, &e))
 		error = &e;
-	if (!error && more) {
-		read_page(a, p);
-		return;
-	}
 	p->reading = false;
 	doc_free(p->result);
-	free(p->error);
-	p->result = error ? NULL : doc_copy(p->pages.all);
-	p->error = error ? xstrdup(error->msg) : NULL;
+	p->result = error ? NULL : doc_share(answer);
+	str_set(&p->error, error ? error->msg : NULL);
 	p->fresh = false;
 	p->text.end_seen = false;
-	paging_finish(&p->pages);
+}
+
+static void request_review(struct app *a, struct changes_page *p)
+{
+	p->reading = true;
+	app_request_for(
+		a, p, p->request, p->args ? doc_copy(p->args) : doc_new_map(), NULL, on_review);
 }
 
 /* Open a page that shows the answer to a request; takes args. */
@@ -72,7 +63,7 @@ static void open_page(struct app *a, void *state, const struct subject *subject,
 	p->request = request;
 	p->args = args;
 	text_init(&p->text, &a->now, 0);
-	read_page(a, p);
+	request_review(a, p);
 }
 
 static void close_page(void *state)
@@ -80,41 +71,10 @@ static void close_page(void *state)
 	struct changes_page *p = state;
 
 	doc_free(p->args);
-	paging_finish(&p->pages);
+	view_finish(&p->view);
 	doc_free(p->result);
 	free(p->error);
 	text_finish(&p->text);
-}
-
-static void add_problem(struct text *t, const struct doc *p)
-{
-	text_add(t, AS_WARN, " ");
-	t->indent = 3;
-	text_words(t, AS_WARN, doc_str(p) ? doc_str(p) : doc_get_str(p, "problem", ""));
-	if (doc_get_str(p, "host", NULL))
-		text_addf(t, AS_DIM, " (%s %s)", doc_get_str(p, "host", ""),
-			doc_get_str(p, "check", ""));
-	text_break(t);
-	t->indent = 0;
-}
-
-/* Add {paths: [{path, status, diff}], problems: [...]}, and mark the end. */
-static void add_changes(struct text *t, const struct doc *result)
-{
-	const struct doc *paths = doc_get(result, "paths"), *problems = doc_get(result, "problems");
-
-	for (size_t i = 0; i < doc_len(problems); i++)
-		add_problem(t, doc_at(problems, i));
-	if (doc_len(problems))
-		text_break(t);
-	for (size_t i = 0; i < doc_len(paths); i++)
-		difftext_path(t, doc_at(paths, i), &(struct difftext){.context = 3});
-	if (!doc_len(paths)) {
-		text_add(t, AS_DIM, " no changes\n");
-	}
-	text_add(t, AS_DIM, " (end of change)");
-	text_last(t)->end = true;
-	text_break(t);
 }
 
 /* Start a new text and return true once there are changes to show. */
@@ -148,8 +108,7 @@ static void open_adopt(struct app *a, void *state, const struct subject *subject
 		doc_set_str(args, "check", subject->check);
 	if (subject->kind == SUBJECT_CONDITION)
 		doc_set_bool(args, "missing", true);
-	doc_set_bool(args, "preview", true);
-	open_page(a, state, subject, REQUEST_ADOPT, args);
+	open_page(a, state, subject, REQUEST_REVIEW_ADOPT, args);
 }
 
 static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect at)
@@ -164,8 +123,8 @@ static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect a
 		begin_text(p, at, " reading the live state ...")) {
 		if (p->about.hosts)
 			detail_hosts(t, p->about.hosts);
-		text_add(t, AS_DIM, " − reference now   + live state, the new reference\n\n");
-		add_changes(t, p->result);
+		text_add(t, AS_DIM, " − reference now   + live state, the new reference\n");
+		reviewtext_add(t, &p->view, false);
 	}
 	snprintf(title, sizeof title, "Adopt  %s",
 		p->about.check ? p->about.check : "all that have no reference");
@@ -250,47 +209,13 @@ static void build_incoming(struct app *a, struct changes_page *p, struct rect at
 			waiting == 1 ? "" : "s", waiting == 1 ? "s" : "");
 		return;
 	}
-	text_addf(t, AS_TEXT, " in force: %.12s   newest commit: %.12s\n",
-		doc_get_str(p->result, "accepted", ""), doc_get_str(p->result, "tip", ""));
-	if (doc_get_bool(p->result, "unconfirmed", false)) {
-		const struct doc *last = doc_get(p->result, "last");
-
-		text_add(t, AS_WARN, " ");
-		text_words(t, AS_WARN,
-			"The store is new. Is the commit in force the one that you accepted last?");
-		text_break(t);
-		text_addf(t, AS_TEXT, " %s (%s)\n", doc_get_str(last, "subject", ""),
-			doc_get_str(last, "author", ""));
-	}
-	if (doc_get_bool(p->result, "fork", false)) {
-		text_add(t, AS_WARN, " ");
-		text_words(t, AS_WARN,
-			"The remote and this repo both have new commits: accepting merges them.");
-		text_break(t);
-	}
-	if (doc_get_bool(p->result, "rewritten", false)) {
-		text_add(t, AS_ALARM,
-			" history was rewritten: the newest commit does not build on the one in "
-			"force ");
-		text_break(t);
-	}
-	text_break(t);
-	add_changes(t, p->result);
-}
-
-static size_t count_files(const struct doc *paths)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < doc_len(paths); i++)
-		n += !doc_get_bool(doc_at(paths, i), "continued", false);
-	return n;
+	reviewtext_add(t, &p->view, false);
 }
 
 static void draw_incoming(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct changes_page *p = state;
-	size_t files = count_files(doc_get(p->result, "paths"));
+	size_t files = (size_t)doc_get_int(p->result, "files", 0);
 	char title[64];
 	struct frame f = {.title = title, .focus = true};
 
@@ -317,13 +242,6 @@ static void on_accepted(
 
 static const char no_commits[] = "there are no new commits";
 
-static bool has_commits(const struct changes_page *p)
-{
-	return doc_len(doc_get(p->result, "paths")) ||
-	       doc_get_bool(p->result, "unconfirmed", false) ||
-	       !str_eq(doc_get_str(p->result, "tip", ""), doc_get_str(p->result, "accepted", ""));
-}
-
 static void accept_commits(const struct call *c)
 {
 	struct app *a = c->app;
@@ -332,7 +250,7 @@ static void accept_commits(const struct call *c)
 
 	if (!p->result || p->sent)
 		return;
-	if (!has_commits(p)) {
+	if (!doc_get_bool(p->result, "waits", false)) {
 		app_info(a, "%s", no_commits);
 		return;
 	}
@@ -341,7 +259,6 @@ static void accept_commits(const struct call *c)
 		return;
 	}
 	args = doc_new_map();
-	doc_set_str(args, "tip", doc_get_str(p->result, "tip", ""));
 	doc_set_str(args, "shown", doc_get_str(p->result, "shown", ""));
 	p->sent = true;
 	app_request(a, REQUEST_ACCEPT, args, NULL, on_accepted);
@@ -352,7 +269,7 @@ static void read_again(const struct call *c)
 	struct changes_page *p = c->state;
 
 	if (!p->reading)
-		read_page(c->app, p);
+		request_review(c->app, p);
 }
 
 static const struct page_action incoming_actions[] = {
@@ -367,7 +284,7 @@ static void incoming_status(struct app *a, void *state, struct buf *out)
 	char key[32];
 
 	keymap_key(&a->keymap, DO_ACCEPT, key, sizeof key);
-	if (p->result && !has_commits(p))
+	if (p->result && !doc_get_bool(p->result, "waits", false))
 		buf_adds(out, no_commits);
 	else if (p->result && p->text.end_seen)
 		buf_addf(out, "%s accepts these commits: opsdeck then works from them", key);

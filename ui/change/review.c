@@ -17,10 +17,9 @@
 #include "ui/app/dispatch.h"
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
-#include "ui/widget/difftext.h"
+#include "ui/widget/reviewtext.h"
 
 #define WIDE 120 /* columns from which the runbook is shown beside the change */
-#define VALUE_COLUMN 11
 
 /* ---- getting the review ---- */
 
@@ -98,15 +97,11 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 		return;
 	}
 	clear(r);
-	if (view_from_doc(&r->view, doc_get(result, "view"), &e) < 0) {
+	if (view_from_answer(&r->view, result, &e) < 0) {
 		fail(r, e.msg);
 		return;
 	}
-	view_hash(r->shown, &r->view);
-	if (!str_eq(r->shown, doc_get_str(result, "shown", ""))) {
-		fail(r, "the server's text does not match its hash; it cannot be approved");
-		return;
-	}
+	snprintf(r->shown, sizeof r->shown, "%s", doc_get_str(result, "shown", ""));
 	r->plan = xstrdup(doc_get_str(result, "plan", ""));
 	r->rationale = xstrdup(doc_get_str(result, "rationale", ""));
 	r->runbook = xstrdup(doc_get_str(result, "runbook", NULL));
@@ -175,70 +170,6 @@ static void refresh(struct app *a, void *state)
 
 /* ---- its text ---- */
 
-/* A line "policy TAB typed, rule 7": the name in one column, the value in the next. */
-static void add_pair(struct text *t, const char *line)
-{
-	const char *tab = strchr(line, '\t');
-
-	if (!tab) {
-		text_addf(t, AS_TEXT, " %s\n", line);
-		return;
-	}
-	text_add(t, AS_TEXT, " ");
-	text_addn(t, AS_DIM, line, (size_t)(tab - line));
-	text_add(t, AS_DIM, " ");
-	text_column(t, VALUE_COLUMN, AS_TEXT, tab + 1);
-}
-
-static void add_line(struct text *t, const struct view_line *l)
-{
-	static const enum role_id roles[VIEW_KIND_COUNT] = {[VIEW_TITLE] = AS_STRONG,
-		[VIEW_HEAD] = AS_HEAD,
-		[VIEW_NOTE] = AS_DIM,
-		[VIEW_TEXT] = AS_TEXT,
-		[VIEW_WARN] = AS_WARN,
-		[VIEW_END] = AS_DIM};
-	int indent = l->kind == VIEW_TEXT || l->kind == VIEW_NOTE ? 3 : 1;
-
-	if (l->kind == VIEW_HEAD) {
-		text_break(t);
-		text_last(t)->mark = true;
-		text_add(t, AS_HEAD, "── ");
-	} else {
-		text_to(t, indent);
-	}
-	t->indent = indent;
-	text_words(t, roles[l->kind], l->text ? l->text : "");
-	text_last(t)->end = l->kind == VIEW_END;
-	text_break(t);
-	t->indent = 0;
-}
-
-static bool is_diff(const struct view_line *l)
-{
-	return l->kind == VIEW_SAME || l->kind == VIEW_REMOVED || l->kind == VIEW_ADDED;
-}
-
-static void build_view(struct text *t, const struct view *v, bool sides)
-{
-	for (size_t i = 0; i < v->line_count;) {
-		size_t end = i;
-
-		while (end < v->line_count && is_diff(&v->lines[end]))
-			end++;
-		if (end > i) {
-			difftext_view(t, v->lines + i, end - i, sides);
-			i = end;
-			if (i < v->line_count && v->lines[i].kind == VIEW_KEY)
-				text_break(t);
-		} else if (v->lines[i].kind == VIEW_KEY) {
-			add_pair(t, v->lines[i++].text);
-		} else {
-			add_line(t, &v->lines[i++]);
-		}
-	}
-}
-
 /* While there is no review: say why, and show what the snapshot knows of the proposal. */
 static void build_summary(struct app *a, struct review *r, struct draw *d)
 {
@@ -263,7 +194,7 @@ static void build(struct app *a, struct review *r, struct draw *d, int wrap)
 	if (r->sides && r->split.wrap != wrap) {
 		text_clear(&r->split);
 		r->split.wrap = wrap;
-		build_view(&r->split, &r->view, true);
+		reviewtext_add(&r->split, &r->view, true);
 	}
 	if (r->sides || (has_view && r->fresh && r->text.wrap == wrap))
 		return;
@@ -276,7 +207,7 @@ static void build(struct app *a, struct review *r, struct draw *d, int wrap)
 				? " closed long ago: its text is no longer stored\n"
 				: " not reviewed yet: an operator must open it first\n");
 	} else if (has_view) {
-		build_view(&r->text, &r->view, false);
+		reviewtext_add(&r->text, &r->view, false);
 	} else {
 		build_summary(a, r, d);
 	}

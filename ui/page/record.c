@@ -183,7 +183,8 @@ static void add_patch(struct record_page *p)
 	for (size_t i = 0; i < doc_len(paths); i++)
 		difftext_path(t, doc_at(paths, i), &p->style);
 	if (doc_get_bool(p->patch, "more", false))
-		text_addf(t, AS_WARN, " the rest is too long; run `git show %.7s`", p->about.name);
+		text_addf(t, AS_WARN, " large files were left out; run `git show %.7s`",
+			p->about.name);
 }
 
 static void restyle(const struct call *c)

@@ -9,7 +9,6 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "codec/pages.h"
 #include "ui/widget/diffwords.h"
 
 #define LOOK_AHEAD 8   /* lines that are tried as the partner of one */
@@ -328,37 +327,14 @@ struct diff *difftext_read(const struct finding *f)
 	return diff;
 }
 
-static const char *status_word(const char *status)
-{
-	if (str_eq(status, "A"))
-		return "new";
-	if (str_eq(status, "D"))
-		return "removed";
-	return str_eq(status, "M") ? "changed" : status;
-}
-
 void difftext_path(struct text *t, const struct doc *path, const struct difftext *how)
 {
 	struct diff *diff = NULL;
-	struct buf also = {0};
 	struct err e;
 
 	text_last(t)->mark = true;
 	text_addf(t, AS_HEAD, "── %s", doc_get_str(path, "path", "?"));
-	text_addf(t, AS_DIM, "  %s%s\n", status_word(doc_get_str(path, "status", "")),
-		doc_get_bool(path, "continued", false) ? ", continued" : "");
-	paging_also(&also, path);
-	if (also.len)
-		text_column(t, 3, AS_STRONG, buf_str(&also));
-	buf_finish(&also);
-	if (doc_get(path, "warning")) {
-		text_add(t, AS_WARN, " !");
-		text_column(t, 3, AS_WARN, doc_get_str(path, "warning", ""));
-	}
-	if (doc_get(path, "new_mode"))
-		text_addf(t, AS_WARN, "   mode %06o becomes %06o\n",
-			(unsigned)doc_get_int(path, "old_mode", 0),
-			(unsigned)doc_get_int(path, "new_mode", 0));
+	text_addf(t, AS_DIM, "  %s\n", doc_get_str(path, "status", ""));
 	if (diff_from_doc(&diff, doc_get(path, "diff"), &e) < 0) {
 		text_addf(t, AS_WARN, "   %s\n", e.msg);
 	} else {

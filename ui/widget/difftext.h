@@ -28,7 +28,7 @@ int difftext_wrap(const struct difftext *how, struct rect at);
 void difftext_status(struct buf *out, const struct difftext *how);
 
 void difftext_add(struct text *t, const struct diff *d, const struct difftext *how);
-/* Add one of the `paths` of codec/pages.h, with its heading. */
+/* Add one file of a patch, {path, status, diff}, with its heading. */
 void difftext_path(struct text *t, const struct doc *path, const struct difftext *how);
 /* Add a run of SAME, REMOVED and ADDED lines of a canonical view, all of them. */
 void difftext_view(struct text *t, const struct view_line *lines, size_t n, bool sides);

@@ -5,32 +5,27 @@
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "console/preview.h"
 
 static int run_incoming(struct cmd *c, struct err *e)
 {
-	struct client *client;
-	struct buf text = {0};
-	struct doc *in;
-	int rc;
+	CLEANUP(doc_freep) struct doc *in = NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
+	const struct doc *edits;
 
-	if (cmd_connect(c, &client, e))
-		return -1;
-	rc = client_read_pages(client, REQUEST_INCOMING, NULL, &in, e);
-	client_close(client);
-	if (rc)
+	if (cmd_call(c, REQUEST_INCOMING, NULL, &in, e) || out_add_review(&text, in, e))
 		return -1;
 	if (cmd_json(c)) {
 		out_json(in);
-	} else {
-		incoming_text(&text, in);
-		out_text(buf_str(&text), text.len);
-		buf_finish(&text);
-		if (incoming_waits(in))
-			out_printf("\nshown %s\n`opsdeck accept` shows it again and asks\n",
-				doc_get_str(in, "shown", ""));
+		return 0;
 	}
-	doc_free(in);
+	out_text(buf_str(&text), text.len);
+	edits = doc_get(in, "edits");
+	for (size_t i = 0; i < doc_len(edits); i++)
+		out_printf(
+			"%sedited, not in force: %s\n", i ? "" : "\n", doc_str(doc_at(edits, i)));
+	if (doc_get_bool(in, "waits", false))
+		out_printf("\nshown %s\n`opsdeck accept` shows it again and asks\n",
+			doc_get_str(in, "shown", ""));
 	return 0;
 }
 

@@ -1,10 +1,7 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/buf.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "client/client.h"
@@ -13,7 +10,6 @@
 #include "codec/doc.h"
 #include "console/console.h"
 #include "console/out.h"
-#include "estate/view.h"
 
 static const struct cmd_option opt_approve = {
 	.name = "approve",
@@ -48,29 +44,6 @@ struct review {
 };
 
 /* ---- showing ---- */
-
-/* *read: all of it was shown. */
-static int show(const struct review *r, bool *read, struct err *e)
-{
-	CLEANUP(buf_finish) struct buf text = {0};
-	struct view v;
-	char hash[SHA256_HEX];
-
-	if (view_from_doc(&v, doc_get(r->shown, "view"), e))
-		return -1;
-	view_hash(hash, &v);
-	if (!str_eq(hash, doc_get_str(r->shown, "shown", ""))) {
-		view_finish(&v);
-		return err_set(
-			e, ERR_CONFLICT, "the view is not what its hash says: nothing was shown");
-	}
-	out_add_view(&text, &v);
-	view_finish(&v);
-	*read = console_page(buf_str(&text), text.len);
-	out_printf("\nstate %s\nplan  %s\nshown %s\n", doc_get_str(r->shown, "state", "?"),
-		doc_get_str(r->shown, "plan", ""), hash);
-	return 0;
-}
 
 static void progress(void *arg, const struct doc *p)
 {
@@ -222,20 +195,21 @@ static int read_and_ask(struct review *r, struct err *e)
 {
 	struct doc *args = doc_new_map();
 	bool read = false;
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *answer = NULL;
 
 	doc_set_str(args, "id", r->id);
-	if (client_call(r->client, REQUEST_REVIEW, args, NULL, NULL, &r->shown, e))
+	if (client_call(r->client, REQUEST_REVIEW, args, NULL, NULL, &answer, e))
 		return -1;
+	r->shown = answer;
 	if (cmd_json(r->cmd)) {
-		out_json(r->shown);
-	} else {
-		rc = show(r, &read, e);
-		if (!rc && console_is_terminal())
-			rc = ask(r, read, e);
+		out_json(answer);
+		return 0;
 	}
-	doc_free(r->shown);
-	return rc;
+	if (console_review(answer, &read, e))
+		return -1;
+	out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
+		doc_get_str(answer, "state", "?"));
+	return console_is_terminal() ? ask(r, read, e) : 0;
 }
 
 /* Without a terminal, require the hashes from an earlier review, so that only what was reviewed can
