@@ -44,7 +44,7 @@ seen=0 refused=0
 while [ $((seen + refused)) -lt 25 ] || [ $seen = 0 ] || [ $refused = 0 ]; do
 	if text=$("$opsdeck" review "$id" 2>&1); then
 		seen=$((seen + 1))
-		plan=$(printf '%s\n' "$text" | sed -n '/^state/,$p' | field plan)
+		plan=$(printf '%s\n' "$text" | field plan)
 		shown=$(printf '%s\n' "$text" | field shown)
 	else
 		refused=$((refused + 1))
@@ -58,7 +58,7 @@ for _ in $(seq 10); do
 		>/dev/null 2>&1 || true
 	[ "$(cat "$state/estate.key")" = "$key" ] || fail "the server's key was replaced"
 	text=$("$opsdeck" review "$id" 2>/dev/null) || continue
-	plan=$(printf '%s\n' "$text" | sed -n '/^state/,$p' | field plan)
+	plan=$(printf '%s\n' "$text" | field plan)
 	shown=$(printf '%s\n' "$text" | field shown)
 done
 kill "$swapper"

@@ -91,7 +91,7 @@ has "$("$opsdeck" proposals)" "outdated"
 step="after another review it is applied, verified and committed"
 review=$("$opsdeck" review P-1)
 has "$review" "-changed again"
-plan=$(printf '%s\n' "$review" | sed -n '/^state/,$p' | field plan)
+plan=$(printf '%s\n' "$review" | field plan)
 shown=$(printf '%s\n' "$review" | field shown)
 echo mine >README.md
 git add README.md
@@ -119,7 +119,7 @@ echo drift >sandbox/motd
 "$opsdeck" propose "$tmp/second.yml" >/dev/null
 review=$("$opsdeck" review P-2)
 refused 5 "opsdeck incoming" "$opsdeck" review P-2 --approve --rationale x \
-	--plan "$(printf '%s\n' "$review" | sed -n '/^state/,$p' | field plan)" \
+	--plan "$(printf '%s\n' "$review" | field plan)" \
 	--shown "$(printf '%s\n' "$review" | field shown)"
 is "$(cat sandbox/motd)" drift
 tip=$(git rev-parse HEAD)

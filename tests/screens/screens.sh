@@ -64,7 +64,7 @@ run late 80x24
 "$bin/fill_store" "$tmp/store"
 "$bin/play_server" "$tmp/store" "$tmp/sock" tampered
 if said=$("$bin/../../opsdeck" --state "$tmp/store" --socket "$tmp/sock" review P-3 2>&1) ||
-	! printf '%s' "$said" | grep -q 'not what its hash says'; then
+	! printf '%s' "$said" | grep -q 'does not match its hash'; then
 	echo "FAIL tampered, with opsdeck review: $said"
 	fails=1
 fi
