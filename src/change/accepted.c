@@ -241,8 +241,6 @@ void accepted_finish(struct server_core *core)
 	refs_free(core->refs);
 	intent_free(core->intent);
 	free(core->accepted);
-	free(core->refused);
-	core->refused = NULL;
 	core->refs = NULL;
 	core->intent = NULL;
 	core->accepted = NULL;

@@ -72,12 +72,7 @@ static void forget_shown(void *state)
 }
 
 /* The adoption that was shown to an operator last, or NULL. Only that one can be committed. */
-static struct adopt **last_shown(struct server_core *core)
-{
-	static const struct core_part part = {sizeof(struct adopt *), forget_shown};
-
-	return core_part(core, &part);
-}
+CORE_PART(last_shown, struct adopt *, forget_shown)
 
 /* ---- what would change ---- */
 

@@ -236,13 +236,3 @@ void changes_start(struct server_core *core)
 {
 	upkeep(core);
 }
-
-void changes_stop(struct server_core *core)
-{
-	if (!core->changes)
-		return;
-	loop_timer_del(core->changes->upkeep);
-	doc_free(core->changes->bases);
-	free(core->changes);
-	core->changes = NULL;
-}

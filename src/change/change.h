@@ -21,7 +21,5 @@ int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;
 /* Call once at startup, when store, repo and intent are open: picks up what the last server left
  * unfinished, expires old proposals, and repeats both every minute. */
 void changes_start(struct server_core *core);
-/* Call at shutdown, when no change is applying. */
-void changes_stop(struct server_core *core);
 
 #endif

@@ -27,11 +27,19 @@
 #define ROOM_MIB 8	       /* for the undecided proposals of one user */
 #define ROOM_CLOSED_MS 3600000 /* until a withdrawn proposal no longer counts */
 
+static void changes_finish(void *state)
+{
+	struct changes *changes = state;
+
+	loop_timer_del(changes->upkeep);
+	doc_free(changes->bases);
+}
+
 struct changes *changes_of(struct server_core *core)
 {
-	if (!core->changes)
-		core->changes = xcalloc(1, sizeof *core->changes);
-	return core->changes;
+	static const struct core_part part = {sizeof(struct changes), changes_finish};
+
+	return core_part(core, &part);
 }
 
 char *change_frozen(struct server_core *core)

@@ -34,12 +34,7 @@ static void offers_finish(void *state)
 		free(offers->v[i].audit);
 }
 
-static struct offers *offers_of(struct server_core *core)
-{
-	static const struct core_part part = {sizeof(struct offers), offers_finish};
-
-	return core_part(core, &part);
-}
+CORE_PART(offers_of, struct offers, offers_finish)
 
 bool signature_take(struct signature *out, struct req *r)
 {

@@ -17,8 +17,9 @@ struct core_state {
 	struct core_state *next;
 };
 
-void *core_part(struct server_core *core, const struct core_part *part)
+void *core_part(const struct server_core *shared, const struct core_part *part)
 {
+	struct server_core *core = (struct server_core *)(uintptr_t)shared;
 	struct core_state *s = core->parts;
 
 	while (s && s->part != part)
@@ -35,7 +36,8 @@ void core_free_parts(struct server_core *core)
 {
 	/* A module may use its own state, or that of another, while it finishes. */
 	for (struct core_state *s = core->parts; s; s = s->next)
-		s->part->finish(s->state);
+		if (s->part->finish)
+			s->part->finish(s->state);
 	while (core->parts) {
 		CLEANUP_FREE struct core_state *s = core->parts;
 

@@ -13,29 +13,20 @@
 #include "model/host.h"
 #include "model/request.h"
 
-struct asking;
-struct changes;
 struct clock;
-struct dead_man;
 struct doc;
-struct gather;
 struct intent;
 struct log;
 struct loop;
-struct loop_timer;
 struct notify_channel;
-struct outbox;
 struct reader;
 struct redact;
 struct refs;
-struct remote;
 struct repo;
 struct socket_server;
-struct ssh_agents;
 struct store;
 struct sweep;
 struct transport;
-struct trust;
 struct worker_pool;
 
 /* Absolute paths, owned. */
@@ -86,45 +77,42 @@ struct server_core {
 	int borrows;
 	struct refs *refs; /* the references of the accepted commit */
 	struct transport *transports[TRANSPORT_KIND_COUNT];
-	struct ssh_agents *ssh_agents;
 	struct worker_pool *pool;
 	struct server_paths paths;
 	struct server_config config;
 	char *accepted;	  /* hex id of the accepted commit; NULL before the first */
-	char *refused;	  /* hex id of the commit whose mistake is shown; or NULL */
 	bool unconfirmed; /* the store was lost: `accepted` is from refs/opsdeck/accepted, and
 			   * an operator must confirm it before anything is approved */
 	unsigned char estate_key[32]; /* for redaction tokens */
 	bool on_demand;
-	int64_t linger_ms;   /* on demand: exit this long after the last client left */
 	struct strs kept;    /* temporary files that the running change keeps next to its targets:
 			      * not drift */
 	int holds;	     /* see core_hold */
 	int64_t holds_taken; /* since the start, to notice a change that came and went */
 	bool stopping;
-	struct gather *gathers; /* running collections */
 	struct sweep *sweep;
-	struct loop_timer *silence_timer; /* of notify/planned.c; freed with the loop */
-	struct changes *changes;	  /* owned by src/change/; NULL before the first change */
-	struct remote *remote;		  /* owned by remote.c; NULL before the first use */
-	struct core_state *parts;	  /* see core_part */
-	struct trust *trust;		  /* the last host key shown to an operator, or NULL */
+	struct core_state *parts; /* see core_part */
 	struct socket_server *socket;
-	struct outbox *outbox;
-	struct asking *asking; /* the questions that the agent is working on, or NULL */
-	struct dead_man *dead_man;
 	int64_t sweeps_stored;	/* sweeps of the whole fleet that left nothing unsaved or overdue */
 	struct err store_error; /* the store's last failure; cleared when a sweep was stored */
 };
 
-/* A module keeps its private state in the server by defining one constant of this type. */
+/* A module's private state in the server. `finish` frees what it owns, and may be NULL. */
 struct core_part {
 	size_t size;
-	void (*finish)(void *state); /* free what the state owns, when the server stops */
+	void (*finish)(void *state);
 };
 
 /* The state of a module: zeroed at the first call, and valid until the server stops. */
-void *core_part(struct server_core *core, const struct core_part *part);
+void *core_part(const struct server_core *core, const struct core_part *part);
+/* Define `static TYPE *NAME(core)`, which returns that state. */
+#define CORE_PART(name, type, finish)                                                              \
+	static type *name(const struct server_core *core)                                          \
+	{                                                                                          \
+		static const struct core_part part = {sizeof(type), finish};                       \
+                                                                                                   \
+		return core_part(core, &part);                                                     \
+	}
 /* Finish and free the state of all modules, the newest first. */
 void core_free_parts(struct server_core *core);
 

@@ -239,12 +239,14 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 
 /* ---- mistakes and counts for the header ---- */
 
+/* The id of the commit whose mistake is shown, or NULL. */
+CORE_PART(refused_of, char *, freep)
+
 int incoming_show_problem(struct server_core *core, const struct intent *in, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs problems = {0};
 
-	free(core->refused);
-	core->refused = NULL;
+	str_set(refused_of(core), NULL);
 	if (in->problem.code)
 		strs_add(&problems, in->problem.msg);
 	if (in->misfit.code)
@@ -261,8 +263,7 @@ void incoming_show_refusal(struct server_core *core, const char *tip, const stru
 		"%.12s was not accepted, the previous commit stays in force: %s", tip, why->msg);
 	struct err e;
 
-	free(core->refused);
-	core->refused = xstrdup(tip);
+	str_set(refused_of(core), tip);
 	if (store_set(core->store, "server_error", text, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 }
@@ -299,7 +300,7 @@ static int refresh(struct server_core *core, struct err *e)
 
 	if (incoming_find_tip(&t, core, e) || store_set(core->store, "branch", t.head.branch, e))
 		return -1;
-	if (core->refused && core->intent && !str_eq(t.tip, core->refused) &&
+	if (*refused_of(core) && core->intent && !str_eq(t.tip, *refused_of(core)) &&
 		incoming_show_problem(core, core->intent, e))
 		return -1;
 	if (count_incoming(core, t.tip, &incoming, &rewritten, e))

@@ -42,13 +42,23 @@ struct remote {
 	int64_t fetched_ms; /* monotonic: the end of the last fetch */
 };
 
+/* Stop git; nobody who waits is called any more. */
+static void remote_finish(void *state)
+{
+	struct remote *m = state;
+
+	child_kill(m->child);
+	free(m->waiters);
+	free(m->name);
+	free(m->branch);
+}
+
+CORE_PART(state_of, struct remote, remote_finish)
+
 static struct remote *remote_of(struct server_core *core)
 {
-	if (!core->remote) {
-		core->remote = xcalloc(1, sizeof *core->remote);
-		core->remote->core = core;
-	}
-	return core->remote;
+	state_of(core)->core = core;
+	return state_of(core);
 }
 
 /* Find the branch and its remote; false if there is none. */
@@ -296,17 +306,4 @@ void remote_upkeep(struct server_core *core)
 
 	if (!m->fetched || unpushed || clock_mono(core->clock) - m->fetched_ms >= EVERY_MS)
 		remote_fetch(core, 0, NULL, NULL);
-}
-
-void remote_free(struct server_core *core)
-{
-	CLEANUP_FREE struct remote *m = core->remote;
-
-	if (!m)
-		return;
-	child_kill(m->child);
-	free(m->waiters);
-	free(m->name);
-	free(m->branch);
-	core->remote = NULL;
 }

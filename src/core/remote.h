@@ -18,7 +18,5 @@ void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, v
 void remote_push(struct server_core *core);
 /* Fetch now and then, and push what could not be pushed. Call it every minute. */
 void remote_upkeep(struct server_core *core);
-/* Stop git; nobody who waits is called any more. */
-void remote_free(struct server_core *core);
 
 #endif

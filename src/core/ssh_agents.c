@@ -36,6 +36,9 @@ struct ssh_agents {
 	size_t waiter_count, waiter_cap;
 };
 
+/* NULL unless they were started. */
+CORE_PART(agents_of, struct ssh_agents *, NULL)
+
 static void refresh(void *arg);
 static void ask(struct ssh_agents *a);
 
@@ -126,7 +129,7 @@ static bool learn(struct ssh_agents *a, const char *socket)
 void ssh_agents_refresh(struct req *r, void (*then)(struct req *r))
 {
 	struct server_core *core = r->core;
-	struct ssh_agents *a = core->ssh_agents;
+	struct ssh_agents *a = *agents_of(core);
 	bool may_choose = core->on_demand && r->uid == (long)getuid() && !core->config.agent;
 	bool is_new = r->role == ROLE_OPERATOR && may_choose &&
 		      learn(a, doc_get_str(r->args, "ssh_agent", NULL));
@@ -142,7 +145,7 @@ void ssh_agents_refresh(struct req *r, void (*then)(struct req *r))
 
 const char *ssh_agents_current(const struct server_core *core)
 {
-	return core->ssh_agents ? core->ssh_agents->current : NULL;
+	return *agents_of(core) ? (*agents_of(core))->current : NULL;
 }
 
 void ssh_agents_start(struct server_core *core)
@@ -150,14 +153,14 @@ void ssh_agents_start(struct server_core *core)
 	struct ssh_agents *a = xcalloc(1, sizeof *a);
 
 	a->core = core;
-	core->ssh_agents = a;
+	*agents_of(core) = a;
 	if (learn(a, core->config.agent ? core->config.agent : getenv("SSH_AUTH_SOCK")))
 		use(a, a->sockets.v[0], NULL);
 }
 
 void ssh_agents_stop(struct server_core *core)
 {
-	CLEANUP_FREE struct ssh_agents *a = core->ssh_agents;
+	CLEANUP_FREE struct ssh_agents *a = *agents_of(core);
 
 	if (!a)
 		return;
@@ -166,5 +169,5 @@ void ssh_agents_stop(struct server_core *core)
 	strs_finish(&a->sockets);
 	free(a->current);
 	free(a->waiters);
-	core->ssh_agents = NULL;
+	*agents_of(core) = NULL;
 }

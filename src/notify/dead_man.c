@@ -23,6 +23,9 @@ struct dead_man {
 	bool failing;
 };
 
+/* NULL before the first ping. */
+CORE_PART(dead_man_of, struct dead_man *, NULL)
+
 static void on_pause_over(void *arg)
 {
 	struct dead_man *d = arg;
@@ -58,12 +61,12 @@ static struct dead_man *dead_man_new(struct server_core *core)
 
 void dead_man_news(struct server_core *core)
 {
-	struct dead_man *d = core->dead_man;
+	struct dead_man *d = *dead_man_of(core);
 
 	if (!core->config.dead_man)
 		return;
 	if (!d)
-		d = core->dead_man = dead_man_new(core);
+		d = *dead_man_of(core) = dead_man_new(core);
 	if (d->sweeps_seen != core->sweeps_stored)
 		d->tries_left = TRIES;
 	d->sweeps_seen = core->sweeps_stored;
@@ -75,17 +78,17 @@ void dead_man_news(struct server_core *core)
 
 bool dead_man_is_busy(const struct server_core *core)
 {
-	return core->dead_man && core->dead_man->tries_left;
+	return *dead_man_of(core) && (*dead_man_of(core))->tries_left;
 }
 
 void dead_man_stop(struct server_core *core)
 {
-	CLEANUP_FREE struct dead_man *d = core->dead_man;
+	CLEANUP_FREE struct dead_man *d = *dead_man_of(core);
 
 	if (!d)
 		return;
 	delivery_cancel(d->delivery);
 	loop_timer_del(d->pause);
 	notify_channel_finish(&d->channel);
-	core->dead_man = NULL;
+	*dead_man_of(core) = NULL;
 }

@@ -46,6 +46,9 @@ struct outbox {
 	struct req *test; /* waits for the senders' tests; or NULL */
 };
 
+/* NULL unless it was started. */
+CORE_PART(outbox_of, struct outbox *, NULL)
+
 static void on_timer(void *arg);
 
 static void wake(struct sender *s, int64_t in_ms)
@@ -84,8 +87,8 @@ int outbox_add(struct server_core *core, const struct message *m, struct err *e)
 			continue;
 		if (store_outbox_add(core->store, name, json, e))
 			return -1;
-		if (core->outbox)
-			wake_for(&core->outbox->senders[i], m);
+		if (*outbox_of(core))
+			wake_for(&(*outbox_of(core))->senders[i], m);
 	}
 	return 0;
 }
@@ -295,7 +298,7 @@ static void on_timer(void *arg)
 
 bool outbox_keeps_server(const struct server_core *core, int64_t idle_ms)
 {
-	const struct outbox *o = core->outbox;
+	const struct outbox *o = *outbox_of(core);
 
 	/* A sender has a timer or a delivery for as long as its queue is not empty. */
 	for (size_t i = 0; o && i < o->count && idle_ms < DAY_MS; i++)
@@ -359,7 +362,7 @@ int handle_notify_test(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	const char *name = doc_get_str(r->args, "id", NULL);
-	struct outbox *o = core->outbox;
+	struct outbox *o = *outbox_of(core);
 
 	if (o->test) {
 		err_set(e, ERR_BUSY, "another test is running; try again in a moment");
@@ -421,7 +424,7 @@ static int drop_removed_channels(struct server_core *core, struct err *e)
 
 int outbox_start(struct server_core *core, struct err *e)
 {
-	struct outbox *o = core->outbox = xcalloc(1, sizeof *o);
+	struct outbox *o = *outbox_of(core) = xcalloc(1, sizeof *o);
 
 	o->core = core;
 	o->count = core->config.channel_count;
@@ -444,7 +447,7 @@ int outbox_start(struct server_core *core, struct err *e)
 
 void outbox_stop(struct server_core *core)
 {
-	CLEANUP_FREE struct outbox *o = core->outbox;
+	CLEANUP_FREE struct outbox *o = *outbox_of(core);
 
 	if (!o)
 		return;
@@ -458,5 +461,5 @@ void outbox_stop(struct server_core *core)
 		free(s->test_error);
 	}
 	free(o->senders);
-	core->outbox = NULL;
+	*outbox_of(core) = NULL;
 }

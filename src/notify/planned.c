@@ -12,11 +12,14 @@
 /* The wall clock can jump, and a recovery brings the end of an acknowledgement forward. */
 #define LONGEST_WAIT_MS 60000
 
+/* The loop frees it. */
+CORE_PART(timer_of, struct loop_timer *, NULL)
+
 static void on_due(void *arg)
 {
 	struct server_core *core = arg;
 
-	core->silence_timer = NULL;
+	*timer_of(core) = NULL;
 	planned_enforce(core);
 }
 
@@ -38,6 +41,6 @@ void planned_enforce(struct server_core *core)
 		due = opens;
 	if (ends > now && ends < due)
 		due = ends;
-	loop_timer_del(core->silence_timer);
-	core->silence_timer = loop_timer_add(core->loop, due - now, on_due, core);
+	loop_timer_del(*timer_of(core));
+	*timer_of(core) = loop_timer_add(core->loop, due - now, on_due, core);
 }

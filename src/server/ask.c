@@ -49,6 +49,9 @@ bool ask_user_is_agent(const struct server_config *config)
 	return uid && uid != getuid() && role_of_uid(config, false, getuid(), uid) == ROLE_AGENT;
 }
 
+/* The questions that the agent is working on. */
+CORE_PART(questions, struct asking *, NULL)
+
 static bool is_own_login(const char *destination)
 {
 	CLEANUP_FREE char *self = user_name(getuid());
@@ -136,7 +139,7 @@ static void make_env(struct strs *env, const struct server_core *core)
 
 static void end_asking(struct asking *a)
 {
-	struct asking **link = &a->core->asking;
+	struct asking **link = questions(a->core);
 
 	while (*link != a)
 		link = &(*link)->next;
@@ -266,7 +269,7 @@ static int check_question(const struct server_core *core, const char *host, cons
 
 	if (strlen(question) > QUESTION_MAX)
 		return err_set(e, ERR_INPUT, "shorten the question to %d bytes", QUESTION_MAX);
-	for (const struct asking *a = core->asking; a; a = a->next, open++)
+	for (const struct asking *a = *questions(core); a; a = a->next, open++)
 		if (str_eq(a->answer.host, host) && str_eq(a->answer.check, check))
 			return err_set(e, ERR_BUSY, "the agent is still working on this finding");
 	if (open >= AT_ONCE_MAX)
@@ -288,13 +291,13 @@ int handle_ask(struct req *r, struct err *e)
 		return -1;
 	a = xcalloc(1, sizeof *a);
 	*a = (struct asking){.core = core,
-		.next = core->asking,
+		.next = *questions(core),
 		.answer = {.host = xstrdup(host),
 			.check = xstrdup(check),
 			.who = xstrdup(r->user),
 			.question = clean(question),
 			.at_ms = clock_wall(core->clock)}};
-	core->asking = a;
+	*questions(core) = a;
 	if (start(a, e)) {
 		end_asking(a);
 		return -1;
@@ -310,10 +313,15 @@ void ask_stop(struct server_core *core)
 {
 	struct err e;
 
-	if (core->asking && store_abandon_questions(core->store, &e))
+	if (*questions(core) && store_abandon_questions(core->store, &e))
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e.msg);
-	while (core->asking) {
-		child_kill(core->asking->child);
-		end_asking(core->asking);
+	while (*questions(core)) {
+		child_kill((*questions(core))->child);
+		end_asking(*questions(core));
 	}
+}
+
+bool ask_is_busy(const struct server_core *core)
+{
+	return *questions(core);
 }

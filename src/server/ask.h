@@ -10,6 +10,8 @@
 /* sudo starts the agent through this, because the server cannot kill another user's process. */
 #define ASK_TIMEOUT_PROGRAM "/usr/bin/timeout"
 
+/* True while the agent works on a question. */
+bool ask_is_busy(const struct server_core *core);
 /* Cancel the open questions. */
 void ask_stop(struct server_core *core);
 /* True if `user` of `ask` is the login of an agent, and neither root nor the caller. */

@@ -7,8 +7,7 @@ libcore_a_SOURCES += \
 	src/server/serve_file.h \
 	src/server/server.c \
 	src/server/server.h \
-	src/server/trust.c \
-	src/server/trust.h
+	src/server/trust.c
 
 # `opsdeck setup` makes what the unit needs, and starts it.
 systemdunitdir = $(prefix)/lib/systemd/system

@@ -22,6 +22,7 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "base/sock.h"
+#include "core/incoming.h"
 #include "estate/intent.h"
 #include "notify/alerts.h"
 #include "notify/dead_man.h"
@@ -40,11 +41,9 @@
 #include "store/memory.h"
 #include "sweep/gather.h"
 #include "server/requests.h"
-#include "core/remote.h"
 #include "core/socket.h"
 #include "core/ssh_agents.h"
 #include "sweep/sweep.h"
-#include "server/trust.h"
 #include "judge/worker_pool.h"
 #include "store/read.h"
 #include "store/write.h"
@@ -61,8 +60,9 @@ struct server {
 	struct watchdog *watchdog;
 	struct log log;
 	struct loop_timer *linger;
-	int64_t idle_ms; /* mono: when the last client left */
-	int64_t tend_ms; /* until the store needs attention; -1 = after the next event */
+	int64_t linger_ms; /* on demand: exit this long after the last client left */
+	int64_t idle_ms;   /* mono: when the last client left */
+	int64_t tend_ms;   /* until the store needs attention; -1 = after the next event */
 	bool listening;
 };
 
@@ -73,7 +73,7 @@ static void linger_over(void *arg)
 	struct server *s = arg;
 
 	s->linger = NULL;
-	if (s->core.holds || s->core.asking || dead_man_is_busy(&s->core) ||
+	if (s->core.holds || ask_is_busy(&s->core) || dead_man_is_busy(&s->core) ||
 		alerts_busy(s->alerts) || watchdog_is_busy(s->watchdog) ||
 		outbox_keeps_server(&s->core, clock_mono(s->core.clock) - s->idle_ms))
 		s->linger = loop_timer_add(s->core.loop, HOLD_RETRY_MS, linger_over, s);
@@ -89,7 +89,7 @@ static void on_idle(void *arg, bool idle)
 	s->linger = NULL;
 	s->idle_ms = clock_mono(s->core.clock);
 	if (idle && s->core.on_demand)
-		s->linger = loop_timer_add(s->core.loop, s->core.linger_ms, linger_over, s);
+		s->linger = loop_timer_add(s->core.loop, s->linger_ms, linger_over, s);
 	if (!idle && s->core.sweep)
 		sweep_wake(s->core.sweep);
 }
@@ -290,6 +290,13 @@ static void allow_many_files(void)
 	setrlimit(RLIMIT_NOFILE, &limit);
 }
 
+static void after_sweep(struct server_core *core, bool current)
+{
+	incoming_refresh(core);
+	if (current)
+		auto_after_sweep(core);
+}
+
 static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 {
 	struct server_core *core = &s->core;
@@ -301,14 +308,14 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 	core->log = &s->log;
 	core->clock = spec->clock ? spec->clock : clock_system();
 	core->on_demand = spec->on_demand;
-	core->linger_ms = spec->linger_ms > 0 ? spec->linger_ms : SERVER_LINGER_MS;
+	s->linger_ms = spec->linger_ms > 0 ? spec->linger_ms : SERVER_LINGER_MS;
 	if (make_paths(s, spec, e) || open_ports(s, e) || put_facts(core, e) ||
 		accepted_start(core, e))
 		return -1;
 	if (outbox_start(core, e) || listen_on(s, e))
 		return -1;
 	changes_start(core);
-	sweep_on_end(core->sweep, auto_after_sweep);
+	sweep_on_end(core->sweep, after_sweep);
 	s->alerts = alerts_new(core);
 	s->watchdog = watchdog_new(core);
 	return 0;
@@ -335,7 +342,6 @@ static void stop(struct server *s)
 		unlink(core->paths.socket);
 	socket_server_close(core->socket);
 	ask_stop(core);
-	changes_stop(core);
 	pool_free(core->pool);
 	gather_cancel_all(core);
 	sweep_free(core->sweep);
@@ -343,13 +349,11 @@ static void stop(struct server *s)
 	watchdog_free(s->watchdog);
 	outbox_stop(core);
 	dead_man_stop(core);
-	core_free_parts(core);
-	remote_free(core);
 	ssh_agents_stop(core);
-	trust_free(core->trust);
 	for (int i = 0; i < TRANSPORT_KIND_COUNT; i++)
 		if (core->transports[i])
 			core->transports[i]->ops->free(core->transports[i]);
+	core_free_parts(core);
 	accepted_finish(core);
 	repo_close(core->repo);
 	reader_close(core->reader);

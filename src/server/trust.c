@@ -1,6 +1,8 @@
+/*
+ * `opsdeck trust`: fetch a host's SSH key and, after an operator has seen it, add it to the
+ * server's own known_hosts.
+ */
 #include "config.h"
-
-#include "server/trust.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +12,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/knownhosts.h"
+#include "core/core.h"
 #include "estate/intent.h"
 #include "port/ssh/fetch.h"
 
@@ -28,15 +31,17 @@ struct fetch {
 	char *host;
 };
 
-void trust_free(struct trust *t)
+static void trust_finish(void *state)
 {
-	if (!t)
-		return;
+	struct trust *t = state;
+
 	free(t->host);
 	free(t->fingerprint);
 	free(t->line);
-	free(t);
+	*t = (struct trust){0};
 }
+
+CORE_PART(last_shown, struct trust, trust_finish)
 
 /* ---- fetching ---- */
 
@@ -71,11 +76,12 @@ static enum known_verdict look_up(const struct fetch *f, const struct ssh_host_k
 
 static void answer(struct fetch *f, const struct ssh_host_key *key)
 {
-	struct trust *t = xcalloc(1, sizeof *t);
+	struct trust *t = last_shown(f->core);
 	struct doc *d = doc_new_map();
 	struct buf line = {0};
 
 	known_hosts_line(&line, key->of->key_name, key->of->port, key->key, key->n);
+	trust_finish(t);
 	*t = (struct trust){.host = xstrdup(f->host),
 		.fingerprint = xstrdup(key->fingerprint),
 		.line = buf_take(&line)};
@@ -88,8 +94,6 @@ static void answer(struct fetch *f, const struct ssh_host_key *key)
 	doc_set_str(d, "algorithm", key->type);
 	doc_set_str(d, "line", t->line);
 	doc_set_str(d, "known", verdict_text(look_up(f, key)));
-	trust_free(f->core->trust);
-	f->core->trust = t;
 	req_answer(f->r, d);
 }
 
@@ -157,10 +161,10 @@ static void forget_sessions(struct server_core *core, const char *host)
 static int accept_key(struct server_core *core, struct req *r, const char *host,
 	const char *fingerprint, struct err *e)
 {
-	struct trust *t = core->trust;
+	struct trust *t = last_shown(core);
 	struct doc *d;
 
-	if (!t || !str_eq(t->host, host) || !str_eq(t->fingerprint, fingerprint))
+	if (!str_eq(t->host, host) || !str_eq(t->fingerprint, fingerprint))
 		return err_set(e, ERR_CONFLICT,
 			"this is not the key that %s showed last: fetch it again", host);
 	d = doc_new_map();
@@ -171,8 +175,7 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 	forget_sessions(core, host);
 	d = doc_new_map();
 	doc_set_str(d, "line", t->line);
-	core->trust = NULL;
-	trust_free(t);
+	trust_finish(t);
 	req_answer(r, d);
 	return 0;
 }

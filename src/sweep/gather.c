@@ -53,7 +53,7 @@ struct stored {
 };
 
 struct gather {
-	struct gather *next, **link; /* of core->gathers */
+	struct gather *next, **link; /* in the list of those that run */
 	struct gather_spec spec;
 	char *cause; /* the spec's, owned */
 	struct collect *collect;
@@ -64,6 +64,8 @@ struct gather {
 	struct stored *others; /* since this one started */
 	size_t other_count, other_cap;
 };
+
+CORE_PART(running, struct gather *, NULL)
 
 /* ---- freeing ---- */
 
@@ -134,7 +136,7 @@ static bool has_host(const struct gather *g, const char *name)
 
 static void tell_other_gathers(const struct harvest *h)
 {
-	for (struct gather *g = h->gather->spec.core->gathers; g; g = g->next) {
+	for (struct gather *g = *running(h->gather->spec.core); g; g = g->next) {
 		struct stored *s;
 
 		if (g == h->gather || !g->spec.store || !has_host(g, h->g.host->name))
@@ -530,11 +532,11 @@ struct gather *gather_start(const struct gather_spec *spec)
 		.on_done = on_collected,
 		.arg = g};
 
-	*g = (struct gather){.spec = *spec, .next = core->gathers, .link = &core->gathers};
+	*g = (struct gather){.spec = *spec, .next = *running(core), .link = running(core)};
 	if (g->next)
 		g->next->link = &g->next;
 	g->cause = xstrdup(spec->cause);
-	core->gathers = g;
+	*running(core) = g;
 	core_borrow(core);
 	for (size_t i = 0; i < spec->item_count; i++)
 		items[i] = (struct collect_item){.host = spec->items[i].host,
@@ -568,6 +570,11 @@ static void cancel(struct gather *g)
 
 void gather_cancel_all(struct server_core *core)
 {
-	while (core->gathers)
-		cancel(core->gathers);
+	while (*running(core))
+		cancel(*running(core));
+}
+
+bool gather_is_busy(const struct server_core *core)
+{
+	return *running(core);
 }

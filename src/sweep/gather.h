@@ -82,4 +82,7 @@ void gather_cancel_all(struct server_core *core);
 void gather_reachable(struct finding *f, const struct host *host, const struct check *check,
 	const struct err *error, int64_t at_ms, int64_t connect_ms);
 
+/* True while any hosts are being asked. */
+bool gather_is_busy(const struct server_core *core);
+
 #endif

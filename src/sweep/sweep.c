@@ -17,7 +17,6 @@
 #include "core/core.h"
 #include "sweep/due.h"
 #include "sweep/gather.h"
-#include "core/incoming.h"
 #include "core/socket.h"
 #include "judge/worker_pool.h"
 #include "model/summary.h"
@@ -55,7 +54,7 @@ struct sweep {
 	int64_t pruned_ms;
 	int64_t next_ms;     /* mono: when the timer fires */
 	int64_t watching_ms; /* mono: when the schedule was made, or last paused */
-	void (*on_end)(struct server_core *core);
+	void (*on_end)(struct server_core *core, bool current);
 	bool lost;    /* some findings of this run could not be stored */
 	bool owed;    /* sweep once even if no client is connected */
 	bool regular; /* this run covers the whole fleet */
@@ -311,10 +310,9 @@ static void on_done(void *arg)
 		log_store(s, &e);
 	else if (!s->lost)
 		note_stored(s);
-	incoming_refresh(s->core);
 	s->late |= s->run_intent != s->core->intent;
-	if (s->on_end && s->run_intent == s->core->intent)
-		s->on_end(s->core);
+	if (s->on_end)
+		s->on_end(s->core, s->run_intent == s->core->intent);
 	answer_joined(s);
 	if (!s->run)
 		start_next(s);
@@ -566,7 +564,7 @@ struct sweep *sweep_new(struct server_core *core)
 	return s;
 }
 
-void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core))
+void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core, bool current))
 {
 	s->on_end = fn;
 }

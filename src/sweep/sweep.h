@@ -17,8 +17,9 @@ struct sweep;
 struct strs;
 
 struct sweep *sweep_new(struct server_core *core);
-/* Call `fn` after each sweep of the accepted intent, before those who wait for it get an answer. */
-void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core));
+/* Call `fn` after each sweep, before those who wait for it get an answer. `current` is false if
+ * another commit was accepted meanwhile. */
+void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core, bool current));
 void sweep_free(struct sweep *s);
 /* The accepted intent changed: load its checks into the workers and make everything due. */
 void sweep_reload(struct sweep *s);

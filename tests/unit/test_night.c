@@ -29,6 +29,7 @@
 #include "store/outbox.h"
 #include "store/read.h"
 #include "store/silence.h"
+#include "sweep/gather.h"
 #include "sweep/sweep.h"
 #include "tests/unit/scratch.h"
 
@@ -114,7 +115,7 @@ static void settle(struct night *n)
 		struct strs queue = {0};
 
 		OK(n, store_outbox_read(n->core->store, "phone", 1, &queue, &n->e));
-		if (!queue.n && !n->core->gathers)
+		if (!queue.n && !gather_is_busy(n->core))
 			return;
 		strs_finish(&queue);
 		step(n, since);
