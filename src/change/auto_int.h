@@ -4,7 +4,7 @@
 #ifndef OPSDECK_CHANGE_AUTO_INT_H
 #define OPSDECK_CHANGE_AUTO_INT_H
 
-#include "change/change_int.h"
+#include "change/change_load.h"
 #include "store/auto.h"
 
 struct buf;

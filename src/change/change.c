@@ -10,7 +10,7 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "change/auto_int.h"
-#include "change/change_int.h"
+#include "change/change_run.h"
 #include "change/commit.h"
 #include "change/recall.h"
 #include "codec/doc.h"

@@ -9,11 +9,6 @@
 
 #include "core/core.h"
 
-/* List the steps that `proposer` can propose for a finding, or with `check` NULL all that fleet.yml
- * allows on the host: [{step, verdict or problem}]. Asks no host. The caller frees *out. */
-int change_options(struct doc **out, struct server_core *core, const char *host, const char *check,
-	const char *proposer, struct err *e) WARN_UNUSED;
-
 /* Copy a freeze from the ops repo to the store, which may be new or an older copy. Fails if the
  * store cannot be written. */
 int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;

@@ -6,7 +6,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_load.h"
 
 #define ARCHIVE_MAX ((size_t)4 << 20)
 

@@ -6,7 +6,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_load.h"
 #include "change/waves.h"
 #include "codec/doc.h"
 #include "codec/fields.h"

@@ -3,9 +3,9 @@
 #include "base/buf.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_propose.h"
+#include "change/change_run.h"
 #include "change/commit.h"
-#include "change/intake.h"
 #include "codec/doc.h"
 #include "estate/proposal.h"
 
@@ -24,22 +24,6 @@ static void commit_input_finish(struct commit_input *m)
 	free(m->verified);
 }
 
-/* The references that the plan changes. */
-static void set_paths(struct commit_input *m, const struct proposal *p)
-{
-	m->paths = xcalloc(p->step_count + 1, sizeof *m->paths);
-	for (size_t i = 0; i < p->step_count; i++) {
-		const struct step *s = &p->steps[i];
-
-		if (s->kind == STEP_REFERENCE)
-			m->paths[m->spec.path_count++] = (struct repo_change){.path = s->path,
-				.bytes = s->content ? s->content : "",
-				.len = s->content_len,
-				.remove = s->remove};
-	}
-	m->spec.paths = m->paths;
-}
-
 static void commit_input_make(struct commit_input *m, struct server_core *core,
 	const struct change *c, bool with_references)
 {
@@ -56,7 +40,7 @@ static void commit_input_make(struct commit_input *m, struct server_core *core,
 		.proposal_doc = m->proposal,
 		.state = PROPOSAL_VERIFIED};
 	if (with_references)
-		set_paths(m, &c->p);
+		m->spec.paths = m->paths = change_references(&c->p, &m->spec.path_count);
 }
 
 int change_preflight(struct server_core *core, const struct change *c, struct err *e)
@@ -65,20 +49,6 @@ int change_preflight(struct server_core *core, const struct change *c, struct er
 
 	commit_input_make(&m, core, c, true);
 	return commit_check(core, m.spec, e);
-}
-
-/* Other files are tried only at approval: a proposed check could be used to guess the values of the
- * accepted params. */
-int change_try_fleet(struct server_core *core, const struct proposal *p, struct err *e)
-{
-	CLEANUP(commit_input_finish) struct commit_input m = {0};
-
-	set_paths(&m, p);
-	for (size_t i = 0; i < m.spec.path_count; i++)
-		if (str_eq(m.paths[i].path, "fleet.yml"))
-			return intake_try(core->repo, core->accepted, m.paths, m.spec.path_count,
-				core->paths.data, e);
-	return 0;
 }
 
 static bool has_succeeded(enum proposal_state state)

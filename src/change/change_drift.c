@@ -2,7 +2,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_review.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "core/refs.h"

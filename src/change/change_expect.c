@@ -4,7 +4,7 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_run.h"
 #include "change/upgrade.h"
 #include "change/waves.h"
 #include "store/alert.h"

@@ -5,7 +5,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_load.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/intent.h"

@@ -9,8 +9,9 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/hash.h"
+#include "base/loop.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_load.h"
 #include "change/personal.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
@@ -272,4 +273,21 @@ void change_answer(struct req *r, const struct proposal_row *row)
 	if (change_is_unsigned(row))
 		doc_set_bool(result, "unsigned", true);
 	req_answer(r, result);
+}
+
+struct repo_change *change_references(const struct proposal *p, size_t *n)
+{
+	struct repo_change *files = xcalloc(p->step_count + 1, sizeof *files);
+
+	*n = 0;
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+
+		if (s->kind == STEP_REFERENCE)
+			files[(*n)++] = (struct repo_change){.path = s->path,
+				.bytes = s->content ? s->content : "",
+				.len = s->content_len,
+				.remove = s->remove};
+	}
+	return files;
 }

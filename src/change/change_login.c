@@ -8,7 +8,7 @@
 #include "base/file.h"
 #include "base/loop.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_run.h"
 #include "estate/intent.h"
 #include "port/transport.h"
 

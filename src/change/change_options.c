@@ -6,8 +6,8 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "change/change.h"
-#include "change/change_int.h"
+#include "change/change_propose.h"
+#include "change/change_review.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "core/agent.h"

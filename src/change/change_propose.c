@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include "change/change.h"
-
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -10,7 +8,8 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_propose.h"
+#include "change/change_review.h"
 #include "change/intake.h"
 #include "change/recall.h"
 #include "change/record.h"
@@ -124,6 +123,21 @@ static int check_foreign_files(struct server_core *core, const struct proposal *
 				"%.300s is not shown to agents: ask an operator to change it",
 				s->path);
 	}
+	return 0;
+}
+
+/* If the proposal replaces fleet.yml, fail for the mistakes that the ops repo would then have.
+ * Other files are tried only at approval: a proposed check could be used to guess the values of the
+ * accepted params. */
+static int try_fleet(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	size_t n;
+	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (str_eq(files[i].path, "fleet.yml"))
+			return intake_try(
+				core->repo, core->accepted, files, n, core->paths.data, e);
 	return 0;
 }
 
@@ -253,7 +267,7 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	if (rc == 0 && r->role != ROLE_OPERATOR)
 		rc = check_foreign_files(core, p, e);
 	if (rc == 0)
-		rc = change_try_fleet(core, p, e);
+		rc = try_fleet(core, p, e);
 	if (rc)
 		return rc;
 	salt_secrets(p);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_load.h"
 #include "codec/secret.h"
 #include "core/refs.h"
 #include "estate/intent.h"

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/adopt.h"
-#include "change/change_int.h"
+#include "change/change_propose.h"
 #include "codec/doc.h"
 #include "codec/load.h"
 #include "codec/redact.h"

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include "change/change_int.h"
-
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -11,6 +9,7 @@
 #include "base/file.h"
 #include "base/loop.h"
 #include "base/mem.h"
+#include "change/change_review.h"
 #include "codec/tar.h"
 #include "estate/sudo_gate.h"
 #include "estate/sudoers.h"

@@ -8,7 +8,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_propose.h"
 #include "change/record.h"
 #include "codec/doc.h"
 #include "codec/secret.h"

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include "change/change_int.h"
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,6 +8,8 @@
 #include "base/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
+#include "change/change_review.h"
+#include "change/change_run.h"
 #include "change/personal.h"
 #include "codec/doc.h"
 #include "codec/redact.h"

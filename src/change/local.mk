@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/change/approval.c src/change/change_load.h src/change/change_review.h src/change/change_propose.h src/change/change_run.h \
 	src/change/commit.c src/change/commit.h src/change/signature.c src/change/signature.h src/change/accept.c \
 	src/change/accepted.c \
 	src/change/accepted.h \
@@ -27,7 +28,6 @@ libcore_a_SOURCES += \
 	src/change/change_expect.c \
 	src/change/change_explain.c \
 	src/change/change_facts.c \
-	src/change/change_int.h \
 	src/change/change_load.c src/change/change_login.c \
 	src/change/change_options.c \
 	src/change/change_propose.c \

@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_load.h"
 #include "change/commit.h"
 #include "codec/diff.h"
 #include "codec/doc.h"

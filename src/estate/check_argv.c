@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "codec/json.h"
 #include "estate/params.h"
-#include "estate/sudoers_read.h"
+#include "model/as_root.h"
 
 #define EACH "each"
 #define WORDS_MAX 32 /* from one list */

@@ -14,7 +14,7 @@
 #include "codec/load.h"
 #include "codec/yaml.h"
 #include "estate/fleet_jump.h"
-#include "estate/sudoers_read.h"
+#include "model/as_root.h"
 #include "model/package.h"
 
 #define HOSTS_MAX 20000

@@ -12,6 +12,7 @@
 #include "codec/doc.h"
 #include "estate/check_argv.h"
 #include "estate/sudoers_read.h"
+#include "model/as_root.h"
 #include "model/package.h"
 
 #define RULE " ALL=(root) NOPASSWD: "

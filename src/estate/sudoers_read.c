@@ -14,20 +14,6 @@
 
 #define STATEMENTS_MAX 10000
 
-bool sudo_word_ok(const char *word)
-{
-	/* Globs, comments, quotes, regular expressions, negation. */
-	static const char specials[] = "*?[]!\\\"'`$&;|<>(){}#~^";
-
-	if (!*word)
-		return false;
-	for (; *word; word++) {
-		if (*word <= ' ' || *word > '~' || strchr(specials, *word))
-			return false;
-	}
-	return true;
-}
-
 /* ---- lines ---- */
 
 struct source {

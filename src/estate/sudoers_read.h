@@ -30,8 +30,4 @@ struct doc;
  * ERR_INPUT for a NUL, ERR_LIMIT for more than 10,000 statements. Caller frees. */
 int sudoers_read(struct doc **out, const char *s, size_t n, struct err *e) WARN_UNUSED;
 
-/* True if sudo and sudo-rs take the word literally as an argument in a rule: printable ASCII
- * without blanks, globs, quotes, backslashes and other specials. */
-bool sudo_word_ok(const char *word);
-
 #endif

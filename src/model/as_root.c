@@ -402,3 +402,17 @@ bool group_leads_to_root(const char *group)
 			return true;
 	return false;
 }
+
+bool sudo_word_ok(const char *word)
+{
+	/* Globs, comments, quotes, regular expressions, negation. */
+	static const char specials[] = "*?[]!\\\"'`$&;|<>(){}#~^";
+
+	if (!*word)
+		return false;
+	for (; *word; word++) {
+		if (*word <= ' ' || *word > '~' || strchr(specials, *word))
+			return false;
+	}
+	return true;
+}

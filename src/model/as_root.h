@@ -31,4 +31,8 @@ bool runs_its_arguments(const char *program);
 /* True if members of the group may become root, on the distributions that have it. */
 bool group_leads_to_root(const char *group);
 
+/* True if sudo and sudo-rs take the word literally as an argument in a rule: printable ASCII
+ * without blanks, globs, quotes, backslashes and other specials. */
+bool sudo_word_ok(const char *word);
+
 #endif

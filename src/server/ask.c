@@ -15,6 +15,7 @@
 #include "base/marks.h"
 #include "base/mem.h"
 #include "change/change.h"
+#include "change/change_propose.h"
 #include "codec/doc.h"
 #include "codec/redact.h"
 #include "core/agent.h"

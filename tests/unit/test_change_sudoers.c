@@ -18,7 +18,7 @@
 #include "base/clock.h"
 #include "base/loop.h"
 #include "base/mem.h"
-#include "change/change_int.h"
+#include "change/change_review.h"
 #include "port/transport.h"
 #include "scratch.h"
 

@@ -13,12 +13,12 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "change/change_run.h"
 #include "estate/fleet.h"
 #include "estate/policy.h"
 #include "estate/proposal.h"
 #include "estate/sudoers.h"
 #include "estate/view.h"
-#include "change/change_int.h"
 #include "change/decide.h"
 #include "codec/redact.h"
 
