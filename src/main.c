@@ -6,8 +6,8 @@
 #include "client/client.h"
 #include "cmd/cmd.h"
 #include "cmd/common/private.h"
+#include "demo/clock.h"
 #include "demo/demo.h"
-#include "demo/demo_clock.h"
 #include "ui/settings.h"
 #include "ui/ui.h"
 

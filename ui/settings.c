@@ -12,7 +12,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/yaml.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 #include "ui/app/app.h"
 
 #define SETTINGS_MAX ((size_t)256 << 10)

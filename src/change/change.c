@@ -6,15 +6,15 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/log.h"
-#include "base/loop.h"
 #include "base/mem.h"
-#include "change/auto_int.h"
-#include "change/change_run.h"
-#include "change/commit.h"
-#include "change/recall.h"
+#include "change/eligibility/eligibility.h"
+#include "change/review/rejections.h"
+#include "change/run/run.h"
 #include "codec/doc.h"
-#include "core/remote.h"
+#include "opsrepo/commit.h"
+#include "opsrepo/remote.h"
 
 #define UPKEEP_MS 60000
 #define REASON_MAX 2000 /* bytes; it goes into the audit log */

@@ -1,8 +1,8 @@
 /*
  * The life of one change: an agent proposes it, an operator reviews and approves it, the server
  * applies and verifies it and commits the record to the ops repo. Start reading at
- * change_approve.c (the approval), then change_run.c (everything after it); the states and the
- * allowed moves between them are in model/proposal.h.
+ * approve.c (the approval), then change/run/run.c (everything after it); the states and the
+ * allowed moves between them are in model/proposal/proposal.h.
  */
 #ifndef OPSDECK_CHANGE_CHANGE_H
 #define OPSDECK_CHANGE_CHANGE_H

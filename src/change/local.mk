@@ -1,70 +1,48 @@
 libcore_a_SOURCES += \
-	src/change/approval.c src/change/change_load.h src/change/change_review.h src/change/change_propose.h src/change/change_run.h \
-	src/change/commit.c src/change/commit.h src/change/signature.c src/change/signature.h src/change/accept.c \
-	src/change/accepted.c \
-	src/change/accepted.h \
-	src/change/adopt.c \
-	src/change/adopt.h \
-	src/change/adopt_step.c \
-	src/change/apply.c \
-	src/change/apply.h \
-	src/change/apply_acts.c \
-	src/change/apply_acts.h \
-	src/change/auto.c \
-	src/change/auto.h \
-	src/change/auto_int.h \
-	src/change/auto_object.c \
-	src/change/auto_page.c \
-	src/change/auto_record.c \
-	src/change/auto_request.c \
-	src/change/auto_stop.c \
-	src/change/change.c \
-	src/change/change.h \
-	src/change/change_approve.c \
-	src/change/change_archives.c \
-	src/change/change_binding.c \
-	src/change/change_commit.c \
-	src/change/change_drift.c \
-	src/change/change_expect.c \
-	src/change/change_explain.c \
-	src/change/change_facts.c \
-	src/change/change_load.c src/change/change_login.c \
-	src/change/change_options.c \
-	src/change/change_propose.c \
-	src/change/change_put_back.c \
-	src/change/change_restores.c \
-	src/change/change_review.c \
-	src/change/change_run.c \
-	src/change/change_short.c \
-	src/change/change_sudoers.c \
-	src/change/change_undo.c \
-	src/change/change_verify.c \
-	src/change/decide.c \
-	src/change/decide.h \
-	src/change/decide_boundary.c \
-	src/change/decide_int.h \
-	src/change/decide_limits.c \
-	src/change/decide_step.c \
-	src/change/decide_view.c \
-	src/change/folders.c \
-	src/change/folders.h \
-	src/change/intake.c \
-	src/change/intake.h \
-	src/change/programs.c \
-	src/change/programs.h \
-	src/change/personal.c \
-	src/change/personal.h \
-	src/change/recall.c src/change/recall.h \
-	src/change/record.c \
-	src/change/record.h \
-	src/change/record_text.c \
-	src/change/silence.c \
-	src/change/targets.c \
-	src/change/targets.h \
-	src/change/upgrade.c \
-	src/change/upgrade.h \
-	src/change/upgrade_facts.c \
-	src/change/upgrade_facts.h \
-	src/change/upgrade_text.c \
-	src/change/waves.c \
-	src/change/waves.h
+	src/change/approve.c \
+	src/change/change.c src/change/change.h \
+	src/change/explain.c \
+	src/change/apply/apply.c src/change/apply/apply.h \
+	src/change/apply/commands.c src/change/apply/commands.h \
+	src/change/apply/path_safety.c src/change/apply/path_safety.h \
+	src/change/apply/personal.c src/change/apply/personal.h \
+	src/change/apply/targets.c src/change/apply/targets.h \
+	src/change/apply/upgrade.c src/change/apply/upgrade.h \
+	src/change/apply/upgrade_facts.c src/change/apply/upgrade_facts.h \
+	src/change/apply/upgrade_text.c \
+	src/change/auto/auto.c src/change/auto/auto.h \
+	src/change/auto/request.c \
+	src/change/eligibility/eligibility.h \
+	src/change/eligibility/history.c \
+	src/change/eligibility/object.c \
+	src/change/eligibility/report.c \
+	src/change/eligibility/stop.c \
+	src/change/policy/boundary.c \
+	src/change/policy/internal.h \
+	src/change/policy/limits.c \
+	src/change/policy/policy.c src/change/policy/policy.h \
+	src/change/policy/review_text.c \
+	src/change/policy/step.c \
+	src/change/policy/waves.c src/change/policy/waves.h \
+	src/change/propose/adopt_step.c \
+	src/change/propose/options.c \
+	src/change/propose/propose.c src/change/propose/propose.h \
+	src/change/propose/restore.c \
+	src/change/propose/revert.c \
+	src/change/propose/shorthand.c \
+	src/change/review/approval.c \
+	src/change/review/drift.c \
+	src/change/review/rejections.c src/change/review/rejections.h \
+	src/change/review/review.c src/change/review/review.h \
+	src/change/review/visudo.c \
+	src/change/run/commit.c \
+	src/change/run/expect.c \
+	src/change/run/login.c \
+	src/change/run/run.c src/change/run/run.h \
+	src/change/run/verify.c \
+	src/change/state/archives.c \
+	src/change/state/binding.c \
+	src/change/state/facts.c \
+	src/change/state/programs.c src/change/state/programs.h \
+	src/change/state/restores.c \
+	src/change/state/state.c src/change/state/state.h

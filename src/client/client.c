@@ -10,12 +10,12 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/loop.h"
+#include "base/event/loop.h"
+#include "base/event/sock.h"
 #include "base/mem.h"
-#include "base/sock.h"
 #include "codec/doc.h"
 #include "codec/wire.h"
-#include "model/proposal.h"
+#include "model/proposal/proposal.h"
 
 #define READ_CHUNK 16384
 

@@ -17,23 +17,17 @@ libcore_a_SOURCES += \
 	src/cmd/change/review.c \
 	src/cmd/change/silence.c \
 	src/cmd/change/withdraw.c \
-	src/cmd/check/check.c \
-	src/cmd/check/check.h \
+	src/cmd/check/check.c src/cmd/check/check.h \
 	src/cmd/check/lint.c \
 	src/cmd/check/new.c \
-	src/cmd/check/record.c \
-	src/cmd/check/record.h \
+	src/cmd/check/record.c src/cmd/check/record.h \
 	src/cmd/check/run.c \
 	src/cmd/check/table.c \
 	src/cmd/check/test.c \
-	src/cmd/common/common.c \
-	src/cmd/common/common.h \
-	src/cmd/common/options.c \
-	src/cmd/common/options.h \
-	src/cmd/common/place.c \
-	src/cmd/common/place.h \
-	src/cmd/common/private.c \
-	src/cmd/common/private.h \
+	src/cmd/common/common.c src/cmd/common/common.h \
+	src/cmd/common/options.c src/cmd/common/options.h \
+	src/cmd/common/place.c src/cmd/common/place.h \
+	src/cmd/common/private.c src/cmd/common/private.h \
 	src/cmd/estate/check_config.c \
 	src/cmd/estate/enrol.c \
 	src/cmd/estate/init.c \

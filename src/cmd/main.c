@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/strs.h"
 #include "client/client.h"
 #include "cmd/cmd.h"

@@ -10,10 +10,10 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/marks.h"
 #include "base/mem.h"
+#include "base/names.h"
+#include "base/provenance.h"
 #include "codec/doc.h"
-#include "model/names.h"
 
 /* The search for the shortest diff takes quadratic time on hostile input. It is skipped if the
  * parts of both texts from the first change to the last are larger than this together. */

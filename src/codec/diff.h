@@ -62,7 +62,7 @@ int diff_from_doc(struct diff **out, const struct doc *d, struct err *e) WARN_UN
  * through safe_lines before you show it. */
 void diff_unified(struct buf *out, const struct diff *d);
 
-/* Append one line as data (base/marks.h): "file | title", "  | same", "- | old", "+ | new",
+/* Append one line as data (base/provenance.h): "file | title", "  | same", "- | old", "+ | new",
  * "# | note". */
 void diff_line_marked(struct buf *out, const struct diff_line *l);
 

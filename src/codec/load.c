@@ -11,7 +11,7 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "model/check.h"
+#include "model/fleet/check.h"
 
 #define ARGV_MAX 128
 #define WORD_MAX 4096

@@ -10,13 +10,13 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/err.h"
-#include "base/marks.h"
 #include "base/mem.h"
+#include "base/provenance.h"
 #include "base/safe.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "estate/view.h"
+#include "estate/proposal/review.h"
 
 static void put(FILE *to, const char *s, size_t n)
 {

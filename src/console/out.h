@@ -22,7 +22,7 @@ void out_json(const struct doc *d);
 void out_error(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 
-/* Print text of a host or an agent, each line as "LABEL | LINE" (base/marks.h). `label` may be
+/* Print text of a host or an agent, each line as "LABEL | LINE" (base/provenance.h). `label` may be
  * NULL. */
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Print a diff from a server response in the same way. */

@@ -6,10 +6,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/child.h"
 #include "base/clock.h"
+#include "base/event/child.h"
+#include "base/event/loop.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
 
 #define WIDTH 8 /* parallel runs */

@@ -12,7 +12,7 @@
 #include "base/safe.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "codec/redact.h"
+#include "codec/redact/redact.h"
 #include "store/write.h"
 
 #define SUBJECT_MAX 200 /* bytes; clients may send anything */

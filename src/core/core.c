@@ -4,10 +4,10 @@
 
 #include <stddef.h>
 
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
-#include "codec/redact.h"
-#include "estate/intent.h"
+#include "codec/redact/redact.h"
+#include "estate/estate.h"
 
 /* ---- the private state of modules ---- */
 

@@ -10,7 +10,7 @@
 
 #include "base/err.h"
 #include "base/strs.h"
-#include "model/host.h"
+#include "model/fleet/host.h"
 #include "model/request.h"
 
 struct clock;

@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "estate/manifest.h"
-#include "model/proposal.h"
+#include "model/proposal/proposal.h"
 #include "port/repo/repo.h"
 
 #define FILES_MAX 100000

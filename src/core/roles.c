@@ -9,12 +9,12 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "base/event/sock.h"
 #include "base/mem.h"
-#include "base/sock.h"
 #include "base/strs.h"
-#include "model/as_root.h"
-#include "port/repo/repo.h"
 #include "core/core.h"
+#include "model/fleet/as_root.h"
+#include "port/repo/repo.h"
 
 static bool user_uid(const char *name, uid_t *uid)
 {

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "model/host.h"
+#include "model/fleet/host.h"
 #include "model/request.h"
 
 struct repo_person;

@@ -7,11 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/event/loop.h"
 #include "base/hash.h"
-#include "base/loop.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "port/ssh/agent.h"
+#include "port/ssh/common/agent.h"
 #include "port/ssh/ssh.h"
 
 #define AGENTS_MAX 8

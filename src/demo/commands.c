@@ -4,9 +4,9 @@
 
 #include <stdlib.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
+#include "base/event/loop.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
 #include "demo/world.h"
 #include "port/replay.h"
@@ -28,7 +28,7 @@ struct transport_run {
 	void *arg;
 };
 
-/* True if the script ends by calling this command through the gate of estate/sudo_gate.h. */
+/* True if the script ends by calling this command through the gate of estate/sudo/wrapper.h. */
 static bool asks_for(const struct transport_spec *spec, const struct strs *argv)
 {
 	CLEANUP(buf_finish) struct buf end = {0};

@@ -11,13 +11,13 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/event/sock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/sock.h"
-#include "demo/demo_clock.h"
+#include "demo/clock.h"
 #include "demo/folder.h"
 #include "demo/story.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 
 /* In memory if possible: the past is hundreds of transactions, and each waits for the disk. */
 static int make_folder(struct demo *d, struct err *e)

@@ -1,7 +1,7 @@
 libcore_a_SOURCES += \
+	src/demo/clock.c src/demo/clock.h \
 	src/demo/commands.c src/demo/commands.h \
 	src/demo/demo.c src/demo/demo.h \
-	src/demo/demo_clock.c src/demo/demo_clock.h \
 	src/demo/folder.c src/demo/folder.h \
 	src/demo/people.c src/demo/people.h \
 	src/demo/story.c src/demo/story.h \

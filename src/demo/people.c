@@ -7,13 +7,13 @@
 #include <unistd.h>
 
 #include "base/buf.h"
-#include "base/loop.h"
+#include "base/event/loop.h"
+#include "base/event/sock.h"
 #include "base/mem.h"
-#include "base/sock.h"
 #include "client/client.h"
 #include "codec/doc.h"
 #include "codec/yaml.h"
-#include "core/socket.h"
+#include "rpc/socket.h"
 #include "server/server.h"
 
 static void on_connect(void *arg, int fd, short revents)

@@ -8,18 +8,18 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 
+#include "base/event/loop.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
 #include "codec/yaml.h"
-#include "core/socket.h"
+#include "demo/clock.h"
 #include "demo/commands.h"
-#include "demo/demo_clock.h"
 #include "demo/folder.h"
 #include "demo/people.h"
 #include "demo/world.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 #include "port/transport.h"
+#include "rpc/socket.h"
 #include "server/server.h"
 #include "store/write.h"
 

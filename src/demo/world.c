@@ -8,14 +8,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/child.h"
 #include "base/clock.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "estate/intent.h"
-#include "estate/sudoers.h"
+#include "estate/estate.h"
+#include "estate/sudo/sudoers.h"
 
 #define DAY_MS 86400000
 #define SUDOERS "/etc/sudoers"

@@ -2,15 +2,15 @@
 
 #include <unistd.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/mem.h"
-#include "change/intake.h"
 #include "client/client.h"
 #include "client/sign.h"
-#include "codec/secret.h"
+#include "codec/redact/secret.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
-#include "estate/fleet_edit.h"
+#include "estate/fleet/edit.h"
+#include "opsrepo/load.h"
 #include "setup/accounts.h"
 
 /* ---- the operator's git ---- */

@@ -9,9 +9,9 @@
 #include "core/roles.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
-#include "estate/fleet.h"
-#include "estate/fleet_edit.h"
-#include "estate/fleet_fit.h"
+#include "estate/fleet/edit.h"
+#include "estate/fleet/fit.h"
+#include "estate/fleet/fleet.h"
 #include "import/hosts.h"
 
 #define SSH_PORT 22

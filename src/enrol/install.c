@@ -7,8 +7,8 @@
 #include "enrol/enrol.h"
 #include "enrol/own_sudo.h"
 #include "enrol/steps.h"
-#include "estate/sudoers.h"
-#include "estate/sudoers_install.h"
+#include "estate/sudo/install.h"
+#include "estate/sudo/sudoers.h"
 #include "setup/accounts.h"
 
 #define SSH_CONFIG "/etc/opsdeck/ssh_config"

@@ -1,13 +1,10 @@
 libcore_a_SOURCES += \
 	src/enrol/commit.c \
-	src/enrol/enrol.c \
-	src/enrol/enrol.h \
+	src/enrol/enrol.c src/enrol/enrol.h \
 	src/enrol/hosts.c \
 	src/enrol/install.c \
 	src/enrol/login.c \
-	src/enrol/own_ssh.c \
-	src/enrol/own_ssh.h \
-	src/enrol/own_sudo.c \
-	src/enrol/own_sudo.h \
+	src/enrol/own_ssh.c src/enrol/own_ssh.h \
+	src/enrol/own_sudo.c src/enrol/own_sudo.h \
 	src/enrol/plan.c \
 	src/enrol/steps.h

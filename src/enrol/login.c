@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "client/client.h"

@@ -10,12 +10,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/knownhosts.h"
 #include "codec/load.h"
-#include "estate/fleet.h"
+#include "estate/fleet/fleet.h"
 #include "import/sshconfig.h"
 #include "init/ssh.h"
 #include "server/keys.h"

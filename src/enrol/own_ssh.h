@@ -12,7 +12,7 @@
 #include "base/buf.h"
 #include "base/err.h"
 #include "base/strs.h"
-#include "model/hop.h"
+#include "model/fleet/hop.h"
 
 struct own_ssh;
 

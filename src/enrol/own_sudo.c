@@ -9,8 +9,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/child.h"
 #include "base/clock.h"
+#include "base/event/child.h"
 #include "base/mem.h"
 #include "console/console.h"
 #include "enrol/own_ssh.h"

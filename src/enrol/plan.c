@@ -3,13 +3,13 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "codec/yaml.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
-#include "estate/fleet.h"
-#include "estate/sudoers.h"
+#include "estate/fleet/fleet.h"
+#include "estate/sudo/sudoers.h"
 #include "import/scan_plan.h"
 #include "port/local.h"
 #include "setup/accounts.h"

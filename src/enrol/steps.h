@@ -12,7 +12,7 @@
 #include "base/err.h"
 #include "codec/doc.h"
 #include "enrol/own_ssh.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 #include "port/repo/repo.h"
 #include "sweep/scan.h"
 

@@ -8,8 +8,8 @@
 #include "base/err.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "model/finding.h"
-#include "model/sample.h"
+#include "model/finding/finding.h"
+#include "model/finding/sample.h"
 #include "model/snapshot.h"
 
 struct doc *time_to_doc(long long ms)

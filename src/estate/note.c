@@ -13,8 +13,8 @@
 #include "base/safe.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
-#include "model/check.h"
-#include "model/host.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
 
 #define FOLDER "memory/"
 #define SUFFIX ".md"

@@ -12,10 +12,10 @@
 #include "base/mem.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
-#include "model/check.h"
-#include "model/finding.h"
-#include "model/host.h"
-#include "model/hours.h"
+#include "model/finding/finding.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/fleet/hours.h"
 
 #define RULES_MAX 500
 #define WAIT_MAX_S 3600

@@ -27,7 +27,7 @@ enum urgency {
 struct notify_rule {
 	char *label; /* "rule 2 (backups)" */
 	struct strs states, checks, tags, hosts;
-	struct strs hours; /* see model/hours.h */
+	struct strs hours; /* see model/fleet/hours.h */
 	struct strs says;  /* fnmatch(3) patterns for the summary or the text of an item */
 	enum urgency urgency;
 	struct strs channels;

@@ -10,8 +10,8 @@
 #include "codec/doc.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
-#include "model/as_root.h"
-#include "model/hours.h"
+#include "model/fleet/as_root.h"
+#include "model/fleet/hours.h"
 
 #define RULES_MAX 500
 #define EXPIRES_MIN_S 60

@@ -1,5 +1,5 @@
 /*
- * Reads policy.yml into a struct policy. change/decide.h holds proposals against it.
+ * Reads policy.yml into a struct policy. change/policy/policy.h holds proposals against it.
  */
 #ifndef OPSDECK_ESTATE_POLICY_H
 #define OPSDECK_ESTATE_POLICY_H
@@ -7,8 +7,8 @@
 #include <stddef.h>
 
 #include "base/err.h"
-#include "model/host.h"
-#include "model/proposal.h"
+#include "model/fleet/host.h"
+#include "model/proposal/proposal.h"
 
 /* Hosts and groups that rules name must be in `fleet`, unless it is NULL. An empty text makes a
  * policy without rules: everything is `typed`. Caller frees with policy_free. */

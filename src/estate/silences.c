@@ -15,10 +15,10 @@
 #include "codec/load.h"
 #include "codec/yaml.h"
 #include "estate/finding.h"
-#include "model/cause.h"
-#include "model/check.h"
-#include "model/host.h"
-#include "model/hours.h"
+#include "model/finding/cause.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/fleet/hours.h"
 
 #define DATE_LEN 10
 #define DAYS_BACK 8 /* a window that is still open began at most so many days ago */

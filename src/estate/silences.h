@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "model/silence.h"
+#include "model/finding/silence.h"
 
 struct buf;
 struct catalogue;
@@ -22,7 +22,7 @@ struct fleet;
 
 struct planned_entry {
 	struct silence silence; /* its key is a hash of the entry */
-	char *start;		/* of a window, as in model/hours.h; NULL for a waiver */
+	char *start;		/* of a window, as in model/fleet/hours.h; NULL for a waiver */
 	int64_t lasts_ms;	/* of a window */
 	int line, col;
 };

@@ -8,9 +8,9 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/safe.h"
-#include "estate/check.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "estate/check/check.h"
 
 #define PATHS_A_COMMAND 120
 #define COMMANDS_MAX 16 /* of a check */

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 #include "base/err.h"
-#include "model/check.h"
+#include "model/fleet/check.h"
 
 struct doc;
 

@@ -10,9 +10,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "estate/fleet.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
+#include "estate/fleet/fleet.h"
 
 #define SSH_PORT 22
 #define NOTE_MAX 160

@@ -7,12 +7,12 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "estate/check_argv.h"
-#include "import/detect.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "estate/params.h"
-#include "estate/sudoers.h"
+#include "estate/check/argv.h"
+#include "estate/check/params.h"
+#include "estate/sudo/sudoers.h"
+#include "import/detect.h"
 
 #define BASE_TAG "linux" /* added even to a small system, on which few of its checks can run */
 #define ABOUT_MAX 240

@@ -9,8 +9,8 @@
 #include <stddef.h>
 
 #include "base/strs.h"
-#include "model/check.h"
-#include "model/host.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
 
 struct doc;
 

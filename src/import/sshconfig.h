@@ -8,7 +8,7 @@
 #include <stddef.h>
 
 #include "base/err.h"
-#include "codec/sshtext.h"
+#include "codec/ssh_config.h"
 #include "import/hosts.h"
 
 /* Add name and text of each file that the pattern of an Include matches. */

@@ -2,11 +2,11 @@
 
 #include "init/fit.h"
 
-#include "author/check_folder.h"
+#include "author/folder.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 #include "import/detect.h"
 
 static bool fits(const struct check *c)

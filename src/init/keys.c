@@ -9,7 +9,7 @@
 #include "codec/knownhosts.h"
 #include "console/console.h"
 #include "console/out.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 #include "init/init.h"
 
 #define FILE_MAX ((size_t)8 << 20)

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "base/buf.h"
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "console/out.h"

@@ -10,12 +10,12 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "estate/params.h"
-#include "judge/compare.h"
-#include "judge/parse.h"
-#include "model/host.h"
-#include "judge/program.h"
-#include "judge/judge_read.h"
+#include "estate/check/params.h"
+#include "judge/compare/compare.h"
+#include "judge/jq/program.h"
+#include "judge/parse/parse.h"
+#include "judge/read.h"
+#include "model/fleet/host.h"
 
 #define EXPLAINED_MAX ((size_t)96 << 10)
 

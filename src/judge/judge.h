@@ -2,13 +2,13 @@
  * src/judge turns the raw output of commands into findings.
  *
  * Start reading at judge_run() in judge.c. For one host and one check it
- *   1. parses each command's output into a value (judge_read.c, parse*.c),
- *   2. runs the check's jq program on the values (compare_program.c, program.c),
- *   3. compares the result with the reference (compare_lines.c, compare_tree.c),
- *   4. builds the finding (compare.c, compare_verdict.c).
+ *   1. parses each command's output into a value (read.c, parse*.c),
+ *   2. runs the check's jq program on the values (judge/compare/program.c, program.c),
+ *   3. compares the result with the reference (judge/compare/lines.c, judge/compare/tree.c),
+ *   4. builds the finding (compare.c, judge/compare/verdict.c).
  *
  * Command output is untrusted, so the server does not call judge_run() itself. It sends requests
- * through worker_pool.c to sandboxed worker processes (worker.c, sandbox.c), which do.
+ * through judge/worker/pool.c to sandboxed worker processes (worker.c, sandbox.c), which do.
  */
 #ifndef OPSDECK_JUDGE_JUDGE_H
 #define OPSDECK_JUDGE_JUDGE_H
@@ -20,8 +20,8 @@
 #include "base/err.h"
 #include "base/hash.h"
 #include "base/strs.h"
-#include "model/finding.h"
-#include "model/sample.h"
+#include "model/finding/finding.h"
+#include "model/finding/sample.h"
 
 struct judge;
 

@@ -1,27 +1,26 @@
 libcore_a_SOURCES += \
-	src/model/change.c src/model/change.h \
-	src/model/auto_state.c src/model/auto_state.h \
-	src/model/agent_files.c src/model/agent_files.h \
-	src/model/alert.c src/model/alert.h \
-	src/model/as_root.c src/model/as_root.h \
-	src/model/cause.c src/model/cause.h \
-	src/model/channel.c src/model/channel.h \
-	src/model/check.c src/model/check.h \
-	src/model/finding.c src/model/finding.h \
-	src/model/forecast.c src/model/forecast.h \
-	src/model/hop.c src/model/hop.h \
-	src/model/host.c src/model/host.h \
-	src/model/hours.c src/model/hours.h \
-	src/model/message.c src/model/message.h \
-	src/model/names.h \
-	src/model/package.c src/model/package.h \
 	src/model/outage.c src/model/outage.h \
-	src/model/proposal.c src/model/proposal.h \
 	src/model/request.c src/model/request.h \
-	src/model/series.c src/model/series.h \
-	src/model/sample.c src/model/sample.h \
-	src/model/silence.c src/model/silence.h \
 	src/model/snapshot.c src/model/snapshot.h \
 	src/model/summary.c src/model/summary.h \
-	src/model/target.c src/model/target.h \
-	src/model/view.c src/model/view.h
+	src/model/finding/alert.c src/model/finding/alert.h \
+	src/model/finding/cause.c src/model/finding/cause.h \
+	src/model/finding/channel.c src/model/finding/channel.h \
+	src/model/finding/finding.c src/model/finding/finding.h \
+	src/model/finding/forecast.c src/model/finding/forecast.h \
+	src/model/finding/message.c src/model/finding/message.h \
+	src/model/finding/sample.c src/model/finding/sample.h \
+	src/model/finding/series.c src/model/finding/series.h \
+	src/model/finding/silence.c src/model/finding/silence.h \
+	src/model/fleet/agent_files.c src/model/fleet/agent_files.h \
+	src/model/fleet/as_root.c src/model/fleet/as_root.h \
+	src/model/fleet/check.c src/model/fleet/check.h \
+	src/model/fleet/hop.c src/model/fleet/hop.h \
+	src/model/fleet/host.c src/model/fleet/host.h \
+	src/model/fleet/hours.c src/model/fleet/hours.h \
+	src/model/fleet/package.c src/model/fleet/package.h \
+	src/model/proposal/auto_state.c src/model/proposal/auto_state.h \
+	src/model/proposal/change.c src/model/proposal/change.h \
+	src/model/proposal/proposal.c src/model/proposal/proposal.h \
+	src/model/proposal/review.c src/model/proposal/review.h \
+	src/model/proposal/target.c src/model/proposal/target.h

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "model/host.h"
+#include "model/fleet/host.h"
 
 /* A host, or another name that hosts are behind. */
 struct node {

@@ -2,8 +2,8 @@
 
 #include "model/request.h"
 
+#include "base/names.h"
 #include "base/strs.h"
-#include "model/names.h"
 
 const struct request_row request_table[REQUEST_COUNT] = {
 #define X(id, wire, handler, who, how) [REQUEST_##id] = {.name = wire, .roles = who, .flags = how},

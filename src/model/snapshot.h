@@ -11,10 +11,10 @@
 
 #include "base/cleanup.h"
 #include "base/strs.h"
-#include "model/check.h"
-#include "model/finding.h"
-#include "model/proposal.h"
-#include "model/silence.h"
+#include "model/finding/finding.h"
+#include "model/finding/silence.h"
+#include "model/fleet/check.h"
+#include "model/proposal/proposal.h"
 
 struct snap_host {
 	char *name, *address, *transport;
@@ -48,7 +48,7 @@ struct snap_proposal {
 	char *commit; /* or NULL */
 	/* Only in a snapshot: the change has ended after it was applied, and is not in git yet. */
 	bool unrecorded;
-	/* Only in a snapshot; see store/topic.h: */
+	/* Only in a snapshot; see store/changes/topic.h: */
 	char *agent;
 	struct strs findings; /* while it waits */
 };
@@ -157,7 +157,7 @@ struct audit_row {
 	char *role, *request, *subject; /* subject: proposal id, host, ... */
 	bool allowed;
 	char *detail; /* JSON */
-	char *hash;   /* covers this row and the previous hash: see store/audit.h */
+	char *hash;   /* covers this row and the previous hash: see store/changes/audit.h */
 };
 void audit_rows_free(struct audit_row *r, size_t n);
 

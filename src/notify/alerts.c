@@ -7,19 +7,19 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/log.h"
-#include "base/loop.h"
 #include "base/mem.h"
 #include "core/core.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 #include "estate/notify_rules.h"
-#include "model/hours.h"
+#include "model/fleet/hours.h"
 #include "notify/briefing.h"
 #include "notify/decide.h"
-#include "notify/outbox.h"
-#include "store/alert.h"
+#include "notify/deliver/outbox.h"
+#include "store/findings/alert.h"
+#include "store/findings/silence.h"
 #include "store/read.h"
-#include "store/silence.h"
 #include "sweep/sweep.h"
 
 #define NEWS_MS 1000	  /* between two decisions while a sweep writes */

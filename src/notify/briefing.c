@@ -7,13 +7,13 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/marks.h"
 #include "base/mem.h"
+#include "base/provenance.h"
 #include "base/safe.h"
-#include "model/forecast.h"
+#include "model/finding/forecast.h"
 #include "model/outage.h"
 #include "model/summary.h"
-#include "store/digest.h"
+#include "store/findings/digest.h"
 #include "store/read.h"
 
 #define DAY_MS ((int64_t)86400000)

@@ -1,7 +1,7 @@
 /*
  * The briefing: open and resolved problems, what fills up or expires, waivers that end,
  * proposals that wait, and what ran automatically. It is read from the store alone. Its lines carry
- * the marks of base/marks.h.
+ * the marks of base/provenance.h.
  */
 #ifndef OPSDECK_NOTIFY_BRIEFING_H
 #define OPSDECK_NOTIFY_BRIEFING_H
@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "model/message.h"
+#include "model/finding/message.h"
 
 struct buf;
 struct reader;

@@ -6,8 +6,8 @@
 
 #include <stddef.h>
 
-#include "model/alert.h"
-#include "model/message.h"
+#include "model/finding/alert.h"
+#include "model/finding/message.h"
 
 /* All borrowed. */
 struct topic {

@@ -13,8 +13,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/alert.h"
-#include "model/message.h"
+#include "model/finding/alert.h"
+#include "model/finding/message.h"
 #include "notify/problem.h"
 
 #define EMERGENCY_CONFIRM_MS 20000

@@ -7,10 +7,10 @@
 #include "base/clock.h"
 #include "codec/doc.h"
 #include "core/core.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 #include "estate/notify_rules.h"
-#include "model/hours.h"
-#include "notify/outbox.h"
+#include "model/fleet/hours.h"
+#include "notify/deliver/outbox.h"
 #include "store/read.h"
 
 struct explanation {

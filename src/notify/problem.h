@@ -8,8 +8,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/alert.h"
-#include "model/cause.h"
+#include "model/finding/alert.h"
+#include "model/finding/cause.h"
 
 struct notify_rules;
 struct snap_host;

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/child.h"
-#include "base/loop.h"
+#include "base/event/child.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
 

@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "model/sample.h"
+#include "model/finding/sample.h"
 
 /* Fail with ERR_UNREACHABLE and the recorded reason if the folder says so. */
 int replay_reach(const char *folder, struct err *e) WARN_UNUSED;

@@ -12,7 +12,7 @@
 
 #include "base/buf.h"
 #include "base/err.h"
-#include "model/host.h"
+#include "model/fleet/host.h"
 
 struct transport; /* one kind of transport with all its sessions */
 struct transport_run;

@@ -7,21 +7,21 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agent/recon.h"
-#include "base/child.h"
 #include "base/clock.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/log.h"
-#include "base/marks.h"
 #include "base/mem.h"
+#include "base/provenance.h"
 #include "change/change.h"
-#include "change/change_propose.h"
+#include "change/propose/propose.h"
 #include "codec/doc.h"
-#include "codec/redact.h"
-#include "core/agent.h"
+#include "codec/redact/redact.h"
 #include "core/roles.h"
+#include "core/separation.h"
+#include "mcp/report.h"
 #include "server/serve_file.h"
-#include "store/memory.h"
+#include "store/changes/memory.h"
 #include "store/read.h"
 
 #define QUESTION_MAX 2000 /* bytes */

@@ -1,6 +1,6 @@
 /*
  * The operator asks the agent about a finding. The server starts the program that serve.yml names,
- * with the finding on its standard input, and stores what it prints (store/memory.h).
+ * with the finding on its standard input, and stores what it prints (store/changes/memory.h).
  */
 #ifndef OPSDECK_SERVER_ASK_H
 #define OPSDECK_SERVER_ASK_H

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"

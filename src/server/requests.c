@@ -5,18 +5,18 @@
 #include <unistd.h>
 
 #include "base/strs.h"
+#include "change/auto/auto.h"
 #include "codec/doc.h"
 #include "codec/wire.h"
-#include "estate/intent.h"
-#include "change/auto.h"
-#include "core/agent.h"
-#include "core/remote.h"
-#include "core/socket.h"
+#include "core/separation.h"
 #include "core/ssh_agents.h"
-#include "sweep/sweep.h"
-#include "judge/worker_pool.h"
+#include "estate/estate.h"
+#include "judge/worker/pool.h"
+#include "opsrepo/remote.h"
+#include "rpc/socket.h"
 #include "store/read.h"
 #include "store/write.h"
+#include "sweep/sweep.h"
 
 /* {as?, ssh_agent?} -> who the client is, and what this server is */
 int handle_hello(struct req *r, struct err *e)

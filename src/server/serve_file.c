@@ -17,7 +17,7 @@
 #include "codec/doc.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
-#include "model/channel.h"
+#include "model/finding/channel.h"
 
 #define FILE_MAX ((size_t)256 << 10)
 #define ASK_DEFAULT_MS 300000

@@ -13,8 +13,8 @@
 #include "codec/doc.h"
 #include "codec/knownhosts.h"
 #include "core/core.h"
-#include "estate/intent.h"
-#include "port/ssh/fetch.h"
+#include "estate/estate.h"
+#include "port/ssh/keyscan.h"
 
 #define FETCH_MS 30000
 #define FILE_MAX ((size_t)8 << 20)

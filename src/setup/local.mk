@@ -1,10 +1,6 @@
 libcore_a_SOURCES += \
 	src/setup/accounts.h \
-	src/setup/roles.c \
-	src/setup/roles.h \
-	src/setup/setup.c \
-	src/setup/setup.h \
-	src/setup/steps.c \
-	src/setup/steps.h \
-	src/setup/text.c \
-	src/setup/text.h
+	src/setup/roles.c src/setup/roles.h \
+	src/setup/setup.c src/setup/setup.h \
+	src/setup/steps.c src/setup/steps.h \
+	src/setup/text.c src/setup/text.h

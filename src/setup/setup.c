@@ -11,10 +11,10 @@
 #include <unistd.h>
 
 #include "base/buf.h"
-#include "base/child.h"
+#include "base/event/child.h"
+#include "base/event/sock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/sock.h"
 #include "base/strs.h"
 #include "console/console.h"
 #include "console/out.h"

@@ -11,14 +11,14 @@
 #include <unistd.h>
 
 #include "base/buf.h"
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "client/client.h"
 #include "core/roles.h"
-#include "estate/sudoers.h"
-#include "estate/sudoers_install.h"
-#include "model/channel.h"
+#include "estate/sudo/install.h"
+#include "estate/sudo/sudoers.h"
+#include "model/finding/channel.h"
 #include "setup/accounts.h"
 #include "setup/roles.h"
 

@@ -6,9 +6,9 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "store/copy.h"
 #include "store/internal.h"
 #include "store/lock.h"
+#include "store/replica.h"
 #include "store/schema.h"
 
 /* ---- reading ---- */

@@ -1,26 +1,26 @@
 libcore_a_SOURCES += \
-	src/store/alert.c src/store/alert.h \
-	src/store/audit.c src/store/audit.h \
-	src/store/auto.c src/store/auto.h \
-	src/store/copy.c src/store/copy.h \
-	src/store/digest.c src/store/digest.h \
-	src/store/docs.c \
-	src/store/finding.c \
-	src/store/fleet.c \
 	src/store/handle.c \
-	src/store/history.c \
 	src/store/internal.h \
 	src/store/lock.c src/store/lock.h \
-	src/store/memory.c src/store/memory.h \
-	src/store/outbox.c src/store/outbox.h \
-	src/store/pack.c src/store/pack.h \
-	src/store/proposal.c \
 	src/store/read.h \
+	src/store/replica.c src/store/replica.h \
 	src/store/schema.c src/store/schema.h \
-	src/store/series.c \
-	src/store/silence.c src/store/silence.h \
-	src/store/silenced.c \
-	src/store/snapshot.c \
-	src/store/topic.c src/store/topic.h \
-	src/store/transition.c \
-	src/store/write.h
+	src/store/write.h \
+	src/store/changes/audit.c src/store/changes/audit.h \
+	src/store/changes/auto.c src/store/changes/auto.h \
+	src/store/changes/docs.c \
+	src/store/changes/memory.c src/store/changes/memory.h \
+	src/store/changes/proposal.c \
+	src/store/changes/topic.c src/store/changes/topic.h \
+	src/store/findings/alert.c src/store/findings/alert.h \
+	src/store/findings/digest.c src/store/findings/digest.h \
+	src/store/findings/finding.c \
+	src/store/findings/fleet.c \
+	src/store/findings/history.c \
+	src/store/findings/outbox.c src/store/findings/outbox.h \
+	src/store/findings/pack.c src/store/findings/pack.h \
+	src/store/findings/series.c \
+	src/store/findings/silence.c src/store/findings/silence.h \
+	src/store/findings/silenced.c \
+	src/store/findings/snapshot.c \
+	src/store/findings/transition.c

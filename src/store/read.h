@@ -13,8 +13,8 @@
 
 #include "base/cleanup.h"
 #include "base/err.h"
-#include "model/sample.h"
-#include "model/series.h"
+#include "model/finding/sample.h"
+#include "model/finding/series.h"
 #include "model/snapshot.h"
 #include "store/write.h" /* struct proposal_row, commit_row */
 

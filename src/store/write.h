@@ -14,12 +14,12 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "model/change.h"
-#include "model/check.h"
-#include "model/finding.h"
-#include "model/host.h"
-#include "model/proposal.h"
-#include "model/sample.h"
+#include "model/finding/finding.h"
+#include "model/finding/sample.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/proposal/change.h"
+#include "model/proposal/proposal.h"
 #include "model/snapshot.h"
 
 struct store;
@@ -112,7 +112,8 @@ struct proposal_row {
 	struct snap_proposal p; /* id NULL: a new one */
 	long proposer_uid;
 	char *rationale;
-	char *source;  /* JSON as accepted (estate/proposal.h), secrets replaced by their hash */
+	char *source;  /* JSON as accepted (estate/proposal/proposal.h), secrets replaced by their
+			  hash */
 	char *view;    /* JSON of the canonical view; from the review */
 	char *shown;   /* sha256 hex of the view's text; from the review */
 	char *verdict; /* JSON */

@@ -7,18 +7,18 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
-#include "core/core.h"
-#include "estate/check_argv.h"
 #include "codec/doc.h"
-#include "estate/finding.h"
 #include "codec/json.h"
-#include "estate/intent.h"
+#include "core/core.h"
+#include "estate/check/argv.h"
+#include "estate/estate.h"
+#include "estate/finding.h"
+#include "judge/worker/pool.h"
 #include "port/repo/repo.h"
-#include "sweep/gather.h"
+#include "sweep/batch.h"
 #include "sweep/sweep.h"
-#include "judge/worker_pool.h"
 
 /* Limit for each sample, since the answer must fit into one message. */
 #define TEXT_MAX ((size_t)48 << 10)

@@ -7,14 +7,14 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/hash.h"
-#include "base/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "estate/check_argv.h"
-#include "estate/sudo_gate.h"
-#include "sweep/frame.h"
+#include "estate/check/argv.h"
+#include "estate/sudo/wrapper.h"
 #include "port/replay.h"
+#include "sweep/frame.h"
 
 #define DEADLINE_DEFAULT_MS 30000
 #define SILENT_MS 1000 /* a host that has not answered by then no longer counts for the width */

@@ -11,9 +11,9 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "model/check.h"
-#include "model/host.h"
-#include "model/sample.h"
+#include "model/finding/sample.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
 #include "port/transport.h"
 
 struct clock;

@@ -7,7 +7,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "estate/sudo_gate.h"
+#include "estate/sudo/wrapper.h"
 
 #define CAP_DEFAULT ((size_t)64 << 10)
 #define NOISE_MAX 512

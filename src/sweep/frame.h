@@ -11,8 +11,8 @@
 #include <stdint.h>
 
 #include "base/strs.h"
-#include "model/host.h"
-#include "model/sample.h"
+#include "model/finding/sample.h"
+#include "model/fleet/host.h"
 
 struct frame;
 
@@ -33,7 +33,7 @@ struct frame_command {
 struct frame_options {
 	bool is_root; /* the script runs as root: do not use sudo */
 	enum sudo_mode sudo;
-	unsigned sudo_flags; /* see sudo_gate.h */
+	unsigned sudo_flags; /* see estate/sudo/wrapper.h */
 	const char *host;    /* its name, for messages; or NULL */
 };
 

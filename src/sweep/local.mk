@@ -1,17 +1,10 @@
 libcore_a_SOURCES += \
+	src/sweep/batch.c src/sweep/batch.h \
 	src/sweep/check_run.c \
-	src/sweep/collect.c \
-	src/sweep/collect.h \
-	src/sweep/due.c \
-	src/sweep/due.h \
-	src/sweep/frame.c \
-	src/sweep/frame.h \
-	src/sweep/gather.c \
-	src/sweep/gather.h \
-	src/sweep/look.c \
-	src/sweep/package_log.c \
-	src/sweep/package_log.h \
-	src/sweep/scan.c \
-	src/sweep/scan.h \
-	src/sweep/sweep.c \
-	src/sweep/sweep.h
+	src/sweep/collect.c src/sweep/collect.h \
+	src/sweep/frame.c src/sweep/frame.h \
+	src/sweep/logs.c \
+	src/sweep/package_log.c src/sweep/package_log.h \
+	src/sweep/scan.c src/sweep/scan.h \
+	src/sweep/schedule.c src/sweep/schedule.h \
+	src/sweep/sweep.c src/sweep/sweep.h

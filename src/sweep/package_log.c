@@ -8,7 +8,7 @@
 #include "base/safe.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "store/alert.h"
+#include "store/findings/alert.h"
 
 #define CAUSE_MAX 300
 

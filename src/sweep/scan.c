@@ -5,14 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/event/loop.h"
 #include "base/hash.h"
-#include "base/loop.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "estate/sudoers.h"
+#include "estate/sudo/sudoers.h"
 #include "import/detect.h"
-#include "judge/worker_pool.h"
+#include "judge/worker/pool.h"
 #include "sweep/collect.h"
 
 #define WIDTH 8

@@ -6,7 +6,7 @@
 #define OPSDECK_SWEEP_SCAN_H
 
 #include "base/err.h"
-#include "model/check.h"
+#include "model/fleet/check.h"
 #include "port/transport.h"
 
 struct doc;

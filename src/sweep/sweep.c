@@ -8,20 +8,20 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/log.h"
-#include "base/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "estate/intent.h"
 #include "core/core.h"
-#include "sweep/due.h"
-#include "sweep/gather.h"
-#include "core/socket.h"
-#include "judge/worker_pool.h"
+#include "estate/estate.h"
+#include "judge/worker/pool.h"
 #include "model/summary.h"
+#include "rpc/socket.h"
 #include "store/read.h"
 #include "store/write.h"
+#include "sweep/batch.h"
+#include "sweep/schedule.h"
 
 #define FIRST_MS                                                                                   \
 	300 /* wait this long, so that an immediate `sweep` request joins the first sweep */

@@ -1,6 +1,6 @@
 /*
  * The sweep: at regular intervals, run the due checks on all hosts and store the findings. Start
- * reading here; gather.h runs the checks, due.h is the schedule.
+ * reading here; batch.h runs the checks, schedule.h is the schedule.
  */
 #ifndef OPSDECK_SWEEP_SWEEP_H
 #define OPSDECK_SWEEP_SWEEP_H
@@ -8,8 +8,8 @@
 #include <stddef.h>
 
 #include "base/err.h"
-#include "model/finding.h"
-#include "model/sample.h"
+#include "model/finding/finding.h"
+#include "model/finding/sample.h"
 
 struct doc;
 struct server_core;

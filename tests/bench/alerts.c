@@ -12,10 +12,10 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "estate/fleet.h"
+#include "estate/fleet/fleet.h"
 #include "estate/notify_rules.h"
 #include "notify/decide.h"
-#include "store/alert.h"
+#include "store/findings/alert.h"
 #include "store/read.h"
 #include "store/write.h"
 

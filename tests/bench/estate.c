@@ -11,7 +11,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "estate/fleet.h"
+#include "estate/fleet/fleet.h"
 #include "store/write.h"
 
 #define CHECKS 20

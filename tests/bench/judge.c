@@ -19,13 +19,13 @@
 #include <unistd.h>
 
 #include "base/clock.h"
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "judge_subjects.h"
-#include "model/check.h"
-#include "judge/worker.h"
-#include "judge/worker_pool.h"
+#include "judge/worker/pool.h"
+#include "judge/worker/worker.h"
+#include "model/fleet/check.h"
 
 #define ROUNDS_MAX 100
 #define MINUTE_MS 60000

@@ -10,9 +10,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "estate/check.h"
 #include "codec/doc.h"
 #include "codec/yaml.h"
+#include "estate/check/check.h"
 #include "judge/judge.h"
 
 #define FILE_MAX ((size_t)4 << 20)

@@ -6,9 +6,9 @@
 
 #include <stddef.h>
 
+#include "author/sample.h"
 #include "base/err.h"
-#include "model/check.h"
-#include "author/check_sample.h"
+#include "model/fleet/check.h"
 
 struct judge;
 

@@ -15,14 +15,14 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
-#include "estate/check.h"
-#include "sweep/collect.h"
-#include "port/ssh/ssh.h"
+#include "estate/check/check.h"
 #include "judge/judge.h"
+#include "port/ssh/ssh.h"
 #include "store/write.h"
+#include "sweep/collect.h"
 
 struct bench {
 	struct loop *loop;

@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "estate/check.h"
-#include "estate/check_argv.h"
-#include "estate/sudoers.h"
-#include "estate/sudoers_allows.h"
+#include "estate/check/argv.h"
+#include "estate/check/check.h"
+#include "estate/sudo/allows.h"
+#include "estate/sudo/sudoers.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -8,8 +8,8 @@
 
 #include "base/buf.h"
 #include "codec/doc.h"
-#include "estate/fleet_edit.h"
 #include "codec/yaml.h"
+#include "estate/fleet/edit.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

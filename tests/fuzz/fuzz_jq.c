@@ -8,7 +8,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "judge/program.h"
+#include "judge/jq/program.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -8,14 +8,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "agent/call.h"
-#include "agent/mcp.h"
-#include "agent/tools.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "estate/fleet.h"
+#include "estate/fleet/fleet.h"
+#include "mcp/call.h"
+#include "mcp/mcp.h"
+#include "mcp/tools.h"
 #include "store/read.h"
 #include "tests/unit/scratch.h"
 

@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "judge/packet.h"
+#include "judge/worker/packet.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/yaml.h"
-#include "judge/parse.h"
+#include "judge/parse/parse.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

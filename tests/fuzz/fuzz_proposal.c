@@ -9,8 +9,8 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "estate/plan.h"
-#include "estate/proposal.h"
+#include "estate/proposal/plan.h"
+#include "estate/proposal/proposal.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

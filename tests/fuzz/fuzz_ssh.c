@@ -4,8 +4,8 @@
 #include <stdint.h>
 
 #include "base/buf.h"
-#include "port/ssh/agent.h"
-#include "port/ssh/negotiate.h"
+#include "port/ssh/common/agent.h"
+#include "port/ssh/libssh2/negotiate.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "estate/fleet.h"
+#include "estate/fleet/fleet.h"
 #include "import/sshconfig.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "estate/sudoers_allows.h"
+#include "estate/sudo/allows.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -8,9 +8,9 @@
 
 #include "base/buf.h"
 #include "codec/doc.h"
-#include "estate/fleet.h"
-#include "estate/policy.h"
 #include "codec/yaml.h"
+#include "estate/fleet/fleet.h"
+#include "estate/policy.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -41,9 +41,9 @@ if [ -f ui/term/role.h ]; then
 fi
 
 # ---- fleet.yml ----
-if [ -f src/estate/fleet.c ]; then
+if [ -f src/estate/fleet/fleet.c ]; then
 	keys=$(cat src/estate/fleet*.c | tr '\n;' ' \n' | grep 'keys\[\] =' | grep -o '"[a-z_]*"' | tr -d '"' | sort -u)
-	[ -n "$keys" ] || bad "src/estate/fleet.c: no keys found"
+	[ -n "$keys" ] || bad "src/estate/fleet/fleet.c: no keys found"
 	has=$(sed -n '/^\.SH FLEET/,/^\.SH /s/^\.B //p' opsdeck.1)
 	for key in $(printf '%s\n' "$keys" | grep -vxF "$has"); do
 		bad "opsdeck.1: the section FLEET lacks the key $key"

@@ -14,12 +14,12 @@ fresh() {
 		"$tmp/t/checks/disk/samples" "$tmp/t/checks/disk/expected" "$tmp/t/runbooks" "$tmp/t/themes"
 	cd "$tmp/t"
 	header src/base/err.h ERR 'struct err;'
-	header src/change/decide.h DECIDE '#include "base/err.h"'
-	header src/change/apply.h APPLY '#include "base/err.h"'
+	header src/change/policy/policy.h DECIDE '#include "base/err.h"'
+	header src/change/apply/apply.h APPLY '#include "base/err.h"'
 	# shellcheck disable=SC1003 # a backslash, no quote
 	header ui/term/role.h ROLE 'struct role;' '#define ROLES(X) \' '	X(TEXT, "text") \' '	X(DIM, "dim")'
-	printf '#include "change/apply.h"\n#include "base/err.h"\n' >src/change/apply.c
-	echo '#include "change/decide.h"' >src/change/decide.c
+	printf '#include "change/apply/apply.h"\n#include "base/err.h"\n' >src/change/apply/apply.c
+	echo '#include "change/policy/policy.h"' >src/change/policy/policy.c
 	printf '\t.name = "sweep",\n\t.args = "",\n' >src/cmd/show/sweep.c
 	printf 'name: dark\ntext: 1\ndim: 2\n' >themes/dark.yml
 	echo 'title: Disk' >checks/disk/check.yml
@@ -67,17 +67,17 @@ finds banned.sh 'raw allocation outside src/base'
 
 header src/change/bad.h BAD 'struct a { size_t n; };'
 finds headers.sh 'src/change/bad.h: does not compile alone'
-printf '#include "base/err.h"\n#include "change/decide.h"\n' >src/change/decide.c
-finds headers.sh 'src/change/decide.c: does not include change/decide.h first'
+printf '#include "base/err.h"\n#include "change/policy/policy.h"\n' >src/change/policy/policy.c
+finds headers.sh 'src/change/policy/policy.c: does not include change/policy/policy.h first'
 sed -i 1d src/base/err.h
 finds headers.sh 'src/base/err.h:1: says not what it is'
 sed -i '/OPSDECK/d; /#endif/d' src/base/err.h
 finds headers.sh 'src/base/err.h: has no include guard'
 
-echo '#include "change/decide.h"' >src/base/bad.c
-finds includes.sh 'src/base/bad.c:1: base may not include "change/decide.h"'
-echo '#include "change/decide.h"' >src/sweep/bad.c
-finds includes.sh 'src/sweep/bad.c:1: sweep may not include "change/decide.h"'
+echo '#include "change/policy/policy.h"' >src/base/bad.c
+finds includes.sh 'src/base/bad.c:1: base may not include "change/policy/policy.h"'
+echo '#include "change/policy/policy.h"' >src/sweep/bad.c
+finds includes.sh 'src/sweep/bad.c:1: sweep may not include "change/policy/policy.h"'
 echo '#include <sqlite3.h>' >src/change/bad.c
 finds includes.sh '<sqlite3.h> may stand in src/port/db/* only'
 echo '#include <ncursesw/curses.h>' >ui/term/canvas.c
@@ -104,7 +104,7 @@ finds closed_world.sh 'checks/disk/expected is empty'
 echo 'text: 1' >themes/light.yml
 finds closed_world.sh 'themes/light.yml: role dim is missing'
 mkdir -p src/estate
-echo 'static const char *const keys[] = {"port", "colour", NULL};' >src/estate/fleet.c
+echo 'static const char *const keys[] = {"port", "colour", NULL};' >src/estate/fleet/fleet.c
 printf '.SH FLEET\n.B port\n' >opsdeck.1
 finds closed_world.sh 'FLEET lacks the key colour'
 mkdir tests/guards

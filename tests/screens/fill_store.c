@@ -15,10 +15,10 @@
 #include "base/strs.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
-#include "estate/fleet.h"
 #include "codec/json.h"
-#include "estate/view.h"
-#include "model/view.h"
+#include "estate/fleet/fleet.h"
+#include "estate/proposal/review.h"
+#include "model/proposal/review.h"
 #include "store/read.h"
 #include "store/write.h"
 

@@ -20,8 +20,8 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/wire.h"
-#include "estate/view.h"
-#include "model/auto_state.h"
+#include "estate/proposal/review.h"
+#include "model/proposal/auto_state.h"
 #include "store/read.h"
 #include "store/write.h"
 

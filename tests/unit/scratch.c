@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "base/buf.h"
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 

@@ -17,7 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 

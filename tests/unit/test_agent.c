@@ -14,8 +14,8 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "scratch.h"
-#include "core/agent.h"
 #include "core/core.h"
+#include "core/separation.h"
 #include "server/serve_file.h"
 #include "store/write.h"
 

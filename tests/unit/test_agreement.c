@@ -12,11 +12,11 @@
 #include <cmocka.h>
 
 #include "base/strs.h"
-#include "change/decide.h"
-#include "estate/fleet.h"
+#include "change/policy/policy.h"
+#include "estate/fleet/fleet.h"
 #include "estate/policy.h"
-#include "estate/proposal.h"
-#include "model/hours.h"
+#include "estate/proposal/proposal.h"
+#include "model/fleet/hours.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 #define HOUR ((int64_t)3600 * 1000)

@@ -17,10 +17,10 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
-#include "change/apply.h"
+#include "change/apply/apply.h"
 #include "port/local.h"
 
 struct world {

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "model/as_root.h"
+#include "model/fleet/as_root.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

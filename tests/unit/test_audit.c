@@ -17,7 +17,7 @@
 #include "core/audit.h"
 #include "port/db/db.h"
 #include "scratch.h"
-#include "store/audit.h"
+#include "store/changes/audit.h"
 #include "store/read.h"
 #include "store/write.h"
 

@@ -13,8 +13,8 @@
 #include "codec/xml.h"
 #include "tests/screens/picture.h"
 #include "ui/term/canvas.h"
-#include "ui/widget/text.h"
 #include "ui/term/theme.h"
+#include "ui/widget/text.h"
 
 struct runs {
 	int count, cells;

@@ -14,11 +14,11 @@
 
 #include <cmocka.h>
 
-#include "base/child.h"
 #include "base/clock.h"
-#include "base/loop.h"
+#include "base/event/child.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
-#include "change/change_review.h"
+#include "change/review/review.h"
 #include "port/transport.h"
 #include "scratch.h"
 

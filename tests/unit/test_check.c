@@ -11,8 +11,8 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "estate/check.h"
-#include "estate/check_argv.h"
+#include "estate/check/argv.h"
+#include "estate/check/check.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

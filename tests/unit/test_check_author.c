@@ -15,11 +15,11 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "scratch.h"
-#include "author/check_lint.h"
-#include "author/check_skeleton.h"
-#include "author/check_table.h"
-#include "author/check_test.h"
-#include "judge/worker.h"
+#include "author/lint.h"
+#include "author/skeleton.h"
+#include "author/table.h"
+#include "author/test.h"
+#include "judge/worker/worker.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

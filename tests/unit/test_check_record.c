@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "author/check_sample.h"
+#include "author/sample.h"
 #include "base/buf.h"
 #include "cmd/check/record.h"
 #include "codec/doc.h"

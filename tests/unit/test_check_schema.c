@@ -14,11 +14,11 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "estate/check.h"
-#include "estate/params.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/yaml.h"
+#include "estate/check/check.h"
+#include "estate/check/params.h"
 #include "schema.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))

@@ -9,10 +9,10 @@
 
 #include <cmocka.h>
 
+#include "author/test.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "author/check_test.h"
-#include "judge/worker.h"
+#include "judge/worker/worker.h"
 
 /* Every recorded sample of every check that ships comes out as expected. With names as arguments:
  * of these only. */

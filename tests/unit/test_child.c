@@ -16,10 +16,10 @@
 
 #include <cmocka.h>
 
-#include "base/child.h"
 #include "base/clock.h"
+#include "base/event/child.h"
+#include "base/event/loop.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
 

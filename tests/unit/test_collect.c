@@ -13,13 +13,13 @@
 #include <cmocka.h>
 
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
-#include "sweep/collect.h"
 #include "port/local.h"
 #include "port/replay.h"
 #include "port/ssh/ssh.h"
+#include "sweep/collect.h"
 #include "tests/unit/scratch.h"
 #include "tests/unit/sshd.h"
 

@@ -11,14 +11,14 @@
 
 #include <cmocka.h>
 
+#include "author/folder.h"
+#include "author/sample.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "model/check.h"
-#include "author/check_folder.h"
-#include "author/check_sample.h"
 #include "judge/judge.h"
+#include "model/fleet/check.h"
 
 /* Output of every recorded sample that ends too early, as when a disk is full or a tool is killed:
  * the real reader and judge make a finding of whatever is left. A crash ends this program, and a

@@ -13,14 +13,14 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "change/change_run.h"
-#include "estate/fleet.h"
+#include "change/policy/policy.h"
+#include "change/run/run.h"
+#include "codec/redact/redact.h"
+#include "estate/fleet/fleet.h"
 #include "estate/policy.h"
-#include "estate/proposal.h"
-#include "estate/sudoers.h"
-#include "estate/view.h"
-#include "change/decide.h"
-#include "codec/redact.h"
+#include "estate/proposal/proposal.h"
+#include "estate/proposal/review.h"
+#include "estate/sudo/sudoers.h"
 
 static const char fleet_text[] =
 	"estate: test\n"

@@ -15,8 +15,8 @@
 #include "base/buf.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
-#include "estate/view.h"
-#include "judge/sandbox.h"
+#include "estate/proposal/review.h"
+#include "judge/worker/sandbox.h"
 #include "ui/widget/diffwords.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))

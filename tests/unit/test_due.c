@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "estate/intent.h"
-#include "sweep/due.h"
-#include "sweep/gather.h"
+#include "estate/estate.h"
+#include "sweep/batch.h"
+#include "sweep/schedule.h"
 
 #define EVERY 60000
 #define HOUR 3600000

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "estate/fleet.h"
+#include "estate/fleet/fleet.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

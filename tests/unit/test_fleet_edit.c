@@ -12,9 +12,9 @@
 
 #include "base/buf.h"
 #include "codec/doc.h"
-#include "estate/fleet_edit.h"
 #include "codec/json.h"
 #include "codec/yaml.h"
+#include "estate/fleet/edit.h"
 
 /* Add tags and params to the host a. */
 static int edit(

@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "base/strs.h"
-#include "change/folders.h"
+#include "change/apply/path_safety.h"
 
 static const char accounts[] = "root:x:0:0:root:/root:/bin/bash\n"
 			       "max:x:1000:1000:Max:/home/max:/bin/bash\n"

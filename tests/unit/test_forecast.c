@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "model/forecast.h"
+#include "model/finding/forecast.h"
 
 #define T0 INT64_C(1780000000)
 #define DAY 86400

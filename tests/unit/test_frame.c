@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include "base/child.h"
+#include "base/event/child.h"
 #include "sweep/frame.h"
 
 #define B "0123456789abcdef0123456789abcdef"

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

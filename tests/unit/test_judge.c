@@ -13,10 +13,10 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "estate/check.h"
-#include "model/check.h"
-#include "model/host.h"
+#include "estate/check/check.h"
 #include "judge/judge.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
 
 /* Reading and judging together, on one check "t" with the command "c". */
 

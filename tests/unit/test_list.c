@@ -8,10 +8,10 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "ui/list/export.h"
-#include "ui/widget/field.h"
 #include "ui/keymap/key.h"
+#include "ui/list/export.h"
 #include "ui/list/list.h"
+#include "ui/widget/field.h"
 
 static void fill(struct list *l, const char *keys)
 {

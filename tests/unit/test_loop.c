@@ -14,7 +14,7 @@
 #include <cmocka.h>
 
 #include "base/clock.h"
-#include "base/loop.h"
+#include "base/event/loop.h"
 
 /* A loop at a frozen time, two pipes, and a trace of what ran. */
 struct bench {

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include "base/marks.h"
+#include "base/provenance.h"
 
 static void marks_every_quoted_line(void **state)
 {

@@ -9,10 +9,10 @@
 
 #include <cmocka.h>
 
-#include "agent/call.h"
-#include "agent/mcp.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "mcp/call.h"
+#include "mcp/mcp.h"
 #include "store/read.h"
 #include "tests/unit/scratch.h"
 

@@ -13,14 +13,14 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/diff.h"
-#include "model/check.h"
-#include "model/finding.h"
-#include "model/host.h"
-#include "model/proposal.h"
+#include "model/finding/finding.h"
+#include "model/finding/sample.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/proposal/proposal.h"
+#include "model/proposal/review.h"
 #include "model/request.h"
-#include "model/sample.h"
 #include "model/snapshot.h"
-#include "model/view.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

@@ -15,21 +15,21 @@
 
 #include <cmocka.h>
 
-#include "author/check_folder.h"
+#include "author/folder.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "judge/worker.h"
+#include "judge/worker/worker.h"
 #include "port/db/db.h"
 #include "server/server.h"
-#include "store/alert.h"
-#include "store/outbox.h"
+#include "store/findings/alert.h"
+#include "store/findings/outbox.h"
+#include "store/findings/silence.h"
 #include "store/read.h"
-#include "store/silence.h"
-#include "sweep/gather.h"
+#include "sweep/batch.h"
 #include "sweep/sweep.h"
 #include "tests/unit/scratch.h"
 

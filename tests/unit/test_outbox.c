@@ -14,15 +14,15 @@
 #include <cmocka.h>
 
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
-#include "model/channel.h"
-#include "model/message.h"
-#include "notify/dead_man.h"
-#include "notify/outbox.h"
+#include "model/finding/channel.h"
+#include "model/finding/message.h"
+#include "notify/deliver/heartbeat.h"
+#include "notify/deliver/outbox.h"
 #include "server/serve_file.h"
-#include "store/outbox.h"
+#include "store/findings/outbox.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"
 

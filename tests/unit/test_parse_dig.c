@@ -13,7 +13,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/yaml.h"
-#include "judge/parse.h"
+#include "judge/parse/parse.h"
 
 static const struct redact redact = {.key = "key", .key_len = 3};
 

@@ -16,7 +16,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/yaml.h"
-#include "judge/parse.h"
+#include "judge/parse/parse.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

@@ -11,8 +11,8 @@
 
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "notify/payload.h"
-#include "notify/secret_file.h"
+#include "notify/deliver/payload.h"
+#include "notify/deliver/secret_file.h"
 #include "port/http.h"
 
 static struct doc *message(const char *text)

@@ -13,8 +13,8 @@
 #include "base/buf.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "judge/compare.h"
-#include "judge/program.h"
+#include "judge/compare/compare.h"
+#include "judge/jq/program.h"
 
 /* The first result as JSON, or the error's message. Heap. */
 static char *run(const char *text, const char *input)

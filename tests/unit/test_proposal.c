@@ -9,13 +9,13 @@
 
 #include <cmocka.h>
 
-#include "base/hash.h"
 #include "base/buf.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "estate/plan.h"
-#include "estate/proposal.h"
+#include "estate/proposal/plan.h"
+#include "estate/proposal/proposal.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

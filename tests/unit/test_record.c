@@ -15,7 +15,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/yaml.h"
-#include "change/record.h"
+#include "opsrepo/record.h"
 #include "scratch.h"
 
 #define T0 INT64_C(1780000000000) /* 2026-05-28T20:26:40Z */

@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include "codec/redact.h"
+#include "codec/redact/redact.h"
 
 static const struct redact redact = {.key = "estate", .key_len = 6};
 

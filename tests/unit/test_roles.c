@@ -10,11 +10,11 @@
 
 #include <cmocka.h>
 
-#include "base/sock.h"
+#include "base/event/sock.h"
 #include "base/strs.h"
-#include "port/repo/repo.h"
 #include "core/core.h"
 #include "core/roles.h"
+#include "port/repo/repo.h"
 #include "server/serve_file.h"
 
 /* Ids that no real account has, so that the machine's own users do not matter. */

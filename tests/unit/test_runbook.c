@@ -10,11 +10,11 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "change/commit.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/core.h"
 #include "estate/runbook.h"
+#include "opsrepo/commit.h"
 #include "store/read.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"

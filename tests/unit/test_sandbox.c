@@ -17,7 +17,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "judge/sandbox.h"
+#include "judge/worker/sandbox.h"
 
 /* Each try is made in a child behind the walls; it must be refused, with EPERM. */
 

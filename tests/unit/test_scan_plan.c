@@ -12,10 +12,10 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "estate/check.h"
-#include "import/detect.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "estate/check/check.h"
+#include "import/detect.h"
 #include "import/scan_plan.h"
 
 #define HEAD "title: T\nabout: A\n"

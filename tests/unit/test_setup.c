@@ -12,7 +12,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/strs.h"
-#include "model/channel.h"
+#include "model/finding/channel.h"
 #include "scratch.h"
 #include "setup/roles.h"
 #include "setup/text.h"

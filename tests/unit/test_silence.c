@@ -18,11 +18,11 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "estate/silences.h"
-#include "model/cause.h"
+#include "model/finding/cause.h"
 #include "notify/briefing.h"
 #include "scratch.h"
+#include "store/findings/silence.h"
 #include "store/read.h"
-#include "store/silence.h"
 
 #define MINUTE INT64_C(60000)
 #define HOUR (60 * MINUTE)

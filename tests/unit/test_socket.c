@@ -15,16 +15,16 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/event/sock.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
-#include "base/sock.h"
 #include "client/client.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/wire.h"
 #include "core/core.h"
-#include "core/socket.h"
+#include "rpc/socket.h"
 #include "scratch.h"
 
 /* The gate over the real socket code: connections are socket pairs, handlers only count. */

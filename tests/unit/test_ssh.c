@@ -21,12 +21,12 @@
 #include <libssh2.h>
 
 #include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/event/sock.h"
 #include "base/file.h"
-#include "base/loop.h"
 #include "base/mem.h"
-#include "base/sock.h"
 #include "codec/knownhosts.h"
-#include "port/ssh/fetch.h"
+#include "port/ssh/keyscan.h"
 #include "port/ssh/ssh.h"
 #include "tests/unit/sshd.h"
 

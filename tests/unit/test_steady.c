@@ -10,14 +10,14 @@
 
 #include <cmocka.h>
 
+#include "author/folder.h"
+#include "author/sample.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "model/check.h"
-#include "author/check_folder.h"
-#include "author/check_sample.h"
 #include "judge/judge.h"
+#include "model/fleet/check.h"
 
 /* The same output again, minutes later, is worded as before: every recorded sample of every check
  * is judged as in the sweeps of a host on which nothing happens, each with the facts of the

@@ -23,7 +23,7 @@
 #include "base/mem.h"
 #include "port/db/db.h"
 #include "scratch.h"
-#include "store/alert.h"
+#include "store/findings/alert.h"
 #include "store/read.h"
 #include "store/write.h"
 

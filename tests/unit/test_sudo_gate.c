@@ -15,11 +15,11 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include "base/child.h"
-#include "estate/fleet.h"
-#include "estate/sudo_gate.h"
-#include "estate/sudoers.h"
-#include "estate/sudoers_install.h"
+#include "base/event/child.h"
+#include "estate/fleet/fleet.h"
+#include "estate/sudo/install.h"
+#include "estate/sudo/sudoers.h"
+#include "estate/sudo/wrapper.h"
 
 /* The managed file gives the login a line for ALLOWED. */
 #define HOST(more) "estate: e\nhosts:\n  h: {address: a, look: nobody, apply: nobody, " more "}\n"

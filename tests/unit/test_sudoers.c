@@ -11,15 +11,15 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "estate/check.h"
-#include "estate/fleet.h"
-#include "estate/sudoers.h"
-#include "estate/sudoers_install.h"
-#include "estate/sudoers_allows.h"
+#include "estate/check/check.h"
+#include "estate/fleet/fleet.h"
+#include "estate/sudo/allows.h"
+#include "estate/sudo/install.h"
+#include "estate/sudo/sudoers.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

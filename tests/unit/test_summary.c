@@ -11,12 +11,12 @@
 
 #include <cmocka.h>
 
-#include "author/check_folder.h"
-#include "author/check_sample.h"
+#include "author/folder.h"
+#include "author/sample.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "model/cause.h"
+#include "model/finding/cause.h"
 #include "model/summary.h"
 #include "notify/briefing.h"
 #include "scratch.h"

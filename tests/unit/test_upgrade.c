@@ -12,10 +12,10 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "change/upgrade.h"
-#include "estate/proposal.h"
-#include "model/as_root.h"
-#include "model/package.h"
+#include "change/apply/upgrade.h"
+#include "estate/proposal/proposal.h"
+#include "model/fleet/as_root.h"
+#include "model/fleet/package.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 #define HOST "state web installed 1.0\nexit 0\n"

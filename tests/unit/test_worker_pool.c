@@ -14,16 +14,16 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include "base/child.h"
 #include "base/clock.h"
-#include "base/loop.h"
+#include "base/event/child.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "estate/check.h"
-#include "model/check.h"
-#include "judge/worker.h"
-#include "judge/pool_job.h"
-#include "judge/worker_pool.h"
+#include "estate/check/check.h"
+#include "judge/worker/pool.h"
+#include "judge/worker/pool_job.h"
+#include "judge/worker/worker.h"
+#include "model/fleet/check.h"
 
 /* The pool with real workers: this very program, run again as `SELF worker`. */
 

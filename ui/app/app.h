@@ -15,7 +15,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/err.h"
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "model/request.h"
 #include "model/snapshot.h"
 #include "ui/app/page_class.h"

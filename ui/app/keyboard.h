@@ -3,7 +3,7 @@
 #ifndef OPSDECK_UI_APP_KEYBOARD_H
 #define OPSDECK_UI_APP_KEYBOARD_H
 
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "ui/keymap/keyin.h"
 #include "ui/term/term.h"
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
 #include "client/sign.h"
 #include "codec/doc.h"
 

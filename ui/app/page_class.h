@@ -9,8 +9,8 @@
 #include <stdint.h>
 
 #include "ui/app/handler.h"
-#include "ui/widget/widget.h"
 #include "ui/list/list.h"
+#include "ui/widget/widget.h"
 
 struct app;
 struct buf;

@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "estate/view.h"
+#include "estate/proposal/review.h"
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"

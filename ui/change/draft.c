@@ -11,7 +11,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "estate/proposal.h"
+#include "estate/proposal/proposal.h"
 
 /* A host may have chosen the name, and editors give a meaning to many characters in one. */
 static char *plain_name(const char *path)

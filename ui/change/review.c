@@ -11,7 +11,7 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "estate/view.h"
+#include "estate/proposal/review.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"

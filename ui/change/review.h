@@ -9,8 +9,8 @@
 #include <stdint.h>
 
 #include "base/hash.h"
-#include "model/proposal.h"
-#include "model/view.h"
+#include "model/proposal/proposal.h"
+#include "model/proposal/review.h"
 #include "ui/list/list.h"
 #include "ui/page/runbook_pane.h"
 

@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "model/cause.h"
+#include "model/finding/cause.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"

@@ -5,11 +5,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "codec/sshtext.h"
-#include "estate/fleet.h"
+#include "codec/ssh_config.h"
+#include "estate/fleet/fleet.h"
 #include "store/read.h"
 #include "ui/app/lend.h"
 #include "ui/app/selection.h"

@@ -13,10 +13,10 @@
 #include <stdint.h>
 
 #include "model/snapshot.h"
-#include "ui/widget/widget.h"
-#include "ui/widget/filter.h"
 #include "ui/list/marks.h"
 #include "ui/list/subject.h"
+#include "ui/widget/filter.h"
+#include "ui/widget/widget.h"
 
 struct reader;
 struct visit;

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "base/strs.h"
-#include "model/forecast.h"
+#include "model/finding/forecast.h"
 #include "model/outage.h"
 #include "store/read.h"
 

@@ -5,8 +5,8 @@
 #define OPSDECK_UI_PAGE_RUNBOOK_PANE_H
 
 #include "estate/runbook.h"
-#include "ui/widget/doctext.h"
 #include "ui/list/list.h"
+#include "ui/widget/doctext.h"
 
 struct app;
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "model/auto_state.h"
+#include "model/proposal/auto_state.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
 

@@ -8,7 +8,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "model/forecast.h"
+#include "model/finding/forecast.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/child.h"
+#include "base/event/child.h"
 #include "base/hash.h"
 #include "base/strs.h"
 

@@ -9,7 +9,7 @@
 #include <stddef.h>
 
 #include "codec/diff.h"
-#include "model/view.h"
+#include "model/proposal/review.h"
 #include "ui/keymap/action.h"
 #include "ui/widget/text.h"
 

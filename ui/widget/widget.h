@@ -10,7 +10,7 @@
 
 #include <stdint.h>
 
-#include "model/finding.h"
+#include "model/finding/finding.h"
 #include "ui/term/canvas.h"
 
 #define AGO_MAX 16

@@ -6,7 +6,7 @@
 #include "base/mem.h"
 #include "cmd/common/common.h"
 #include "cmd/common/place.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 
 #define CHECKS "checks"
 

@@ -2,11 +2,11 @@
 
 #include <stdio.h>
 
-#include "author/check_lint.h"
+#include "author/lint.h"
 #include "base/strs.h"
 #include "cmd/check/check.h"
 #include "cmd/common/common.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 
 static int run_check_lint(struct cmd *c, struct err *e)
 {

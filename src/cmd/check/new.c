@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#include "author/check_skeleton.h"
+#include "author/skeleton.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -10,7 +10,7 @@
 #include "cmd/check/check.h"
 #include "cmd/common/common.h"
 #include "console/out.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 
 #define SCHEMA "schema.json"
 #define SCHEMA_MAX ((size_t)1 << 20)

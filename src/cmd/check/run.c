@@ -1,7 +1,7 @@
 #include "config.h"
 
 #include "base/buf.h"
-#include "base/marks.h"
+#include "base/provenance.h"
 #include "base/strs.h"
 #include "cmd/check/record.h"
 #include "cmd/common/common.h"

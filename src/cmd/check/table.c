@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "author/check_table.h"
+#include "author/table.h"
 
 #include <stdio.h>
 

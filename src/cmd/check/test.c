@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "author/check_folder.h"
-#include "author/check_test.h"
+#include "author/folder.h"
+#include "author/test.h"
 #include "base/file.h"
 #include "base/strs.h"
 #include "cmd/check/check.h"

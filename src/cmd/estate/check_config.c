@@ -6,9 +6,9 @@
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 #include "estate/notify_rules.h"
-#include "model/channel.h"
+#include "model/finding/channel.h"
 #include "server/serve_file.h"
 
 static void print_json(const struct strs *problems, const struct intent *in)

@@ -4,15 +4,15 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "change/intake.h"
 #include "cmd/common/common.h"
 #include "cmd/common/place.h"
 #include "console/out.h"
 #include "core/roles.h"
-#include "estate/intent.h"
-#include "estate/sudoers.h"
-#include "estate/sudoers_install.h"
+#include "estate/estate.h"
+#include "estate/sudo/install.h"
+#include "estate/sudo/sudoers.h"
 #include "model/snapshot.h"
+#include "opsrepo/load.h"
 #include "port/repo/repo.h"
 
 static const struct cmd_option opt_all = {

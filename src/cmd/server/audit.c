@@ -5,12 +5,12 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
-#include "change/record.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "console/out.h"
 #include "model/snapshot.h"
+#include "opsrepo/record.h"
 #include "store/read.h"
 
 #define LIMIT_DEFAULT 50

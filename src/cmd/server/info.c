@@ -5,7 +5,7 @@
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "estate/intent.h"
+#include "estate/estate.h"
 
 static struct doc *local_info(const struct cmd *c)
 {

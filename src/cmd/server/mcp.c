@@ -1,10 +1,10 @@
 #include "config.h"
 
-#include "agent/call.h"
-#include "agent/mcp.h"
 #include "base/clock.h"
 #include "base/file.h"
 #include "cmd/common/common.h"
+#include "mcp/call.h"
+#include "mcp/mcp.h"
 
 static int open_store(void *arg, struct reader **out, struct err *e)
 {

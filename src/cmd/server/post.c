@@ -5,15 +5,15 @@
 #include <sysexits.h>
 #include <unistd.h>
 
-#include "base/child.h"
 #include "base/clock.h"
+#include "base/event/child.h"
 #include "base/file.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "console/out.h"
-#include "notify/payload.h"
-#include "notify/secret_file.h"
+#include "notify/deliver/payload.h"
+#include "notify/deliver/secret_file.h"
 #include "port/http.h"
 
 #define SENDMAIL "/usr/sbin/sendmail"

@@ -1,7 +1,7 @@
 #include "config.h"
 
 #include "cmd/common/common.h"
-#include "judge/worker.h"
+#include "judge/worker/worker.h"
 
 static int run_worker(struct cmd *c, struct err *e)
 {

@@ -9,7 +9,7 @@
 #include "codec/json.h"
 #include "console/out.h"
 #include "estate/finding.h"
-#include "model/finding.h"
+#include "model/finding/finding.h"
 #include "model/summary.h"
 #include "store/read.h"
 

@@ -1,11 +1,11 @@
 #include "config.h"
 
-#include "agent/recon.h"
 #include "base/buf.h"
-#include "base/marks.h"
+#include "base/provenance.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
+#include "mcp/report.h"
 #include "model/request.h"
 
 /* Send a request about the finding HOST CHECK, with the third argument as `key`. Takes `args`. */

@@ -6,8 +6,8 @@
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "model/forecast.h"
-#include "model/series.h"
+#include "model/finding/forecast.h"
+#include "model/finding/series.h"
 #include "store/read.h"
 
 #define DAY_S 86400

@@ -13,8 +13,8 @@
 
 #include "base/cleanup.h"
 #include "base/mem.h"
-#include "port/db/db_busy.h"
-#include "port/db/db_handle.h"
+#include "port/db/busy.h"
+#include "port/db/handle.h"
 
 #define BUSY_WAIT_MS 1500	  /* how long a statement waits for a lock; blocks the event loop */
 #define WAL_LIMIT_BYTES "8388608" /* the -wal file is truncated to this after a checkpoint */

@@ -2,8 +2,8 @@
  * SQLite: run statements with typed arguments and read rows. This folder is the only user of
  * sqlite3. It knows no table; src/store does.
  */
-#ifndef OPSDECK_PORT_DB_H
-#define OPSDECK_PORT_DB_H
+#ifndef OPSDECK_PORT_DB_DB_H
+#define OPSDECK_PORT_DB_DB_H
 
 #include <stdbool.h>
 #include <stddef.h>

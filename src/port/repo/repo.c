@@ -12,7 +12,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "port/repo/repo_git.h"
+#include "port/repo/git.h"
 
 static enum err_code code_of(int rc)
 {

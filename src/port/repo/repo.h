@@ -3,11 +3,11 @@
  * the index and work tree to match. This folder is the only user of libgit2. It runs no hook, no
  * filter and no program, and knows no file of an ops repo.
  *
- * repo.c opens a repository, repo_read.c reads commits, repo_commit.c makes one, repo_worktree.c
+ * repo.c opens a repository, read.c reads commits, commit.c makes one, worktree.c
  * updates the user's files.
  */
-#ifndef OPSDECK_PORT_REPO_H
-#define OPSDECK_PORT_REPO_H
+#ifndef OPSDECK_PORT_REPO_REPO_H
+#define OPSDECK_PORT_REPO_REPO_H
 
 #include <stdbool.h>
 #include <stddef.h>

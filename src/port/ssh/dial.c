@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
-#include "port/ssh/conn.h"
-#include "port/ssh/jump.h"
-#include "port/ssh/keys.h"
-#include "port/ssh/known.h"
-#include "port/ssh/mux.h"
+#include "port/ssh/common/keys.h"
+#include "port/ssh/common/known.h"
+#include "port/ssh/libssh2/conn.h"
+#include "port/ssh/openssh/jump.h"
+#include "port/ssh/openssh/mux.h"
 
 #define PAUSE_MAX_MS 200
 

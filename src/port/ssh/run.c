@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "base/loop.h"
+#include "base/event/loop.h"
 
 void run_append(struct transport_run **list, struct transport_run *r)
 {

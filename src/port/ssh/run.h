@@ -4,7 +4,7 @@
 #ifndef OPSDECK_PORT_SSH_RUN_H
 #define OPSDECK_PORT_SSH_RUN_H
 
-#include "port/ssh/shared.h"
+#include "port/ssh/common/shared.h"
 
 void run_append(struct transport_run **list, struct transport_run *r);
 void run_take_out(struct transport_run **list, struct transport_run *r);

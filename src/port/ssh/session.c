@@ -4,14 +4,14 @@
 
 #include <stdlib.h>
 
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "port/ssh/channel.h"
-#include "port/ssh/conn.h"
 #include "port/ssh/dial.h"
-#include "port/ssh/login.h"
-#include "port/ssh/muxrun.h"
+#include "port/ssh/libssh2/channel.h"
+#include "port/ssh/libssh2/conn.h"
+#include "port/ssh/libssh2/login.h"
+#include "port/ssh/openssh/muxrun.h"
 #include "port/ssh/run.h"
 
 #define BLOCK_MS ((int64_t)300000) /* after a refused login; doubled each time */

@@ -11,7 +11,7 @@
 
 #include <stdint.h>
 
-#include "port/ssh/shared.h"
+#include "port/ssh/common/shared.h"
 
 /* Find the session for the spec's host, identity and agent, or create it. It belongs to `ssh`. */
 struct session *session_for(struct ssh *ssh, const struct transport_spec *spec);

@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/loop.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "port/ssh/fetch.h"
-#include "port/ssh/jump.h"
-#include "port/ssh/known.h"
+#include "port/ssh/common/known.h"
+#include "port/ssh/keyscan.h"
+#include "port/ssh/openssh/jump.h"
 #include "port/ssh/session.h"
 
 #define COMMAND_MAX 8900 /* dropbear disconnects at a command of more than 9,000 bytes */

@@ -5,7 +5,8 @@
  * Layers, from the top: ssh.c (the transport) - session.c (one login and its queue of runs) -
  * dial.c (the way to the host, and which client). Below that, for libssh2: channel.c (one run),
  * login.c (handshake, host key, user key) - conn.c (the connection). For the installed ssh:
- * muxrun.c (one run) - mux.c (the control socket) - master.c (the login) - openssh.c (the process).
+ * muxrun.c (one run) - mux.c (the control socket) - master.c (the login) - port/ssh/common/spawn.c
+ * (the process).
  */
 #ifndef OPSDECK_PORT_SSH_SSH_H
 #define OPSDECK_PORT_SSH_SSH_H
@@ -14,7 +15,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "model/host.h"
+#include "model/fleet/host.h"
 #include "port/transport.h"
 
 struct log;

@@ -1,0 +1,23 @@
+/*
+ * `opsdeck check lint`: what the reader of check.yml accepts but a good check avoids. Runs no
+ * command of the check.
+ */
+#ifndef OPSDECK_AUTHOR_LINT_H
+#define OPSDECK_AUTHOR_LINT_H
+
+#include <stdio.h>
+
+struct strs;
+
+struct check_lint_spec {
+	const char *dir;      /* the folder of checks */
+	const char *runbooks; /* the folder of runbooks */
+	const char *repo;    /* an ops repo for whose hosts the sudo lines must be exact; or NULL */
+	const char *datadir; /* the shipped checks */
+};
+
+/* Lints the named checks, or all in dir, and prints a line for each fault. Returns the exit status:
+ * 0 for no fault, 1 for faults, 2 when a check cannot be read. */
+int check_lint_main(const struct strs *names, const struct check_lint_spec *spec, FILE *out);
+
+#endif

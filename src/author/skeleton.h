@@ -1,0 +1,16 @@
+/*
+ * `opsdeck check new`: writes a small check that works, for its author to change. Overwrites no
+ * file.
+ */
+#ifndef OPSDECK_AUTHOR_SKELETON_H
+#define OPSDECK_AUTHOR_SKELETON_H
+
+#include "base/err.h"
+
+struct strs;
+
+/* Writes DIR/NAME/ and RUNBOOKS/NAME.md; adds the path of each new file to `made`. */
+int check_skeleton(struct strs *made, const char *dir, const char *runbooks, const char *name,
+	struct err *e) WARN_UNUSED;
+
+#endif

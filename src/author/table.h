@@ -1,0 +1,19 @@
+/*
+ * `opsdeck check table`: the list of all checks in checks/README.md.
+ */
+#ifndef OPSDECK_AUTHOR_TABLE_H
+#define OPSDECK_AUTHOR_TABLE_H
+
+#include <stdio.h>
+
+#include "base/err.h"
+
+struct strs;
+
+/* Prints the named checks, or all in dir, as a Markdown table. `lab` is the folder of the lab's
+ * scripts, where lines like `turns CHECK ...` show which checks are tried on real faults; or NULL.
+ */
+int check_table(FILE *out, const struct strs *names, const char *dir, const char *lab,
+	struct err *e) WARN_UNUSED;
+
+#endif

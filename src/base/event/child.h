@@ -1,0 +1,73 @@
+/*
+ * Runs a program with input, captured output and a deadline. The child inherits only fds 0 to 2 and
+ * the given environment; it has default signals and its own process group. No shell is involved.
+ */
+#ifndef OPSDECK_BASE_EVENT_CHILD_H
+#define OPSDECK_BASE_EVENT_CHILD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+
+struct loop;
+struct child;
+
+struct child_spec {
+	const char *const *argv; /* argv[0] is an absolute path; borrowed for the call */
+	const char *const *env; /* NULL = LC_ALL=C TZ=UTC PATH=/usr/sbin:/usr/bin:/sbin:/bin only */
+	const char *dir;	/* working directory; NULL = ours */
+	const void *input;	/* for stdin; copied */
+	size_t input_len;
+	size_t out_max, err_max; /* bytes to keep of stdout and stderr; 0 = BUF_MAX_DEFAULT */
+	size_t flood_max;	 /* kill the child when it has written more than this; 0 = never */
+	int64_t deadline_ms;	 /* from now; send TERM, and KILL 2 s later; 0 = no deadline */
+	bool terminal; /* it may ask on our terminal: keep it in our process group, with our stderr
+			*/
+	/* It gets SIGTERM if we die, has no terminal, and its process group ends with it. Needs
+	 * `env`. A program that cannot be run exits with 127. */
+	bool tied;
+};
+
+struct child_result {
+	struct buf out, err;
+	int exit_status; /* 0-255, or 128+signal */
+	bool timed_out;
+	bool flooded; /* killed for flood_max */
+};
+
+/* Called when the child has exited and its output was read. Use buf_take to keep the output.
+ * Background processes of the child go on running, except after a deadline. If the child became
+ * another user (sudo), KILL cannot stop it: 1 s later this is called anyway. */
+typedef void child_done_fn(void *arg, struct child_result *r);
+
+/* Start the program; the loop calls fn exactly once, unless child_kill is called before. */
+int child_start(struct child **out, struct loop *l, const struct child_spec *spec,
+	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+/* Kill the process group and free c without calling fn. */
+void child_kill(struct child *c);
+
+/* Run the program and wait for it. Caller finishes the result. */
+int child_run(struct child_result *r, const struct child_spec *spec, struct err *e) WARN_UNUSED;
+void child_result_finish(struct child_result *r);
+
+/*
+ * Run a program with our environment, stdin, stdout and stderr, and wait for it. Returns its exit
+ * status, 128 + the signal that ended it, or -1 if it cannot be started.
+ */
+int child_foreground(const char *const *argv, struct err *e) WARN_UNUSED;
+
+/* Start a program with open pipes to its stdin and stdout (for the worker); it shares our stderr.
+ * Our ends are non-blocking. The caller closes them and reaps the process. */
+int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const char *const *env,
+	struct err *e) WARN_UNUSED;
+
+/* Find a program on $PATH, ignoring relative folders. Heap, or NULL if it is not installed. */
+char *tool_find(const char *name);
+/* Return the absolute path of the running program; caller frees. */
+char *self_path(void);
+
+#endif

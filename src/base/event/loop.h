@@ -1,0 +1,49 @@
+/*
+ * An event loop for file descriptors, timers and signals. A callback may add and delete any event
+ * source, also its own.
+ */
+#ifndef OPSDECK_BASE_EVENT_LOOP_H
+#define OPSDECK_BASE_EVENT_LOOP_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct loop;
+struct loop_io;
+struct loop_timer;
+struct clock;
+
+typedef void loop_io_fn(void *arg, int fd, short revents);
+typedef void loop_timer_fn(void *arg);
+typedef void loop_signal_fn(void *arg, int signo);
+
+/* `clock` drives the timers and must outlive the loop. */
+struct loop *loop_new(const struct clock *clock);
+/* Free the loop and all its event sources. Do not call it from a callback. */
+void loop_free(struct loop *l);
+const struct clock *loop_clock(const struct loop *l);
+
+/* Watch fd for POLLIN|POLLOUT; with 0 the source is paused. Does not take ownership of fd. */
+struct loop_io *loop_io_add(struct loop *l, int fd, short events, loop_io_fn *fn, void *arg);
+void loop_io_events(struct loop_io *io, short events);
+/* Watch for POLLIN that is not expected soon: until then, the source adds nothing to the cost of a
+ * round. Delete the source before closing its fd. */
+void loop_io_rest(struct loop_io *io);
+void loop_io_del(struct loop_io *io);
+
+/* Call fn once, `ms` from now. The timer is freed after the callback. */
+struct loop_timer *loop_timer_add(struct loop *l, int64_t ms, loop_timer_fn *fn, void *arg);
+void loop_timer_del(struct loop_timer *t); /* only before its callback has returned */
+
+/* Call fn from the loop when the signal arrives. Blocks the signal until loop_free. A second call
+ * for the same signal replaces the callback. */
+void loop_signal(struct loop *l, int signo, loop_signal_fn *fn, void *arg);
+
+/* Run until loop_stop is called, even before the start, or no fd and no timer is left. The loop can
+ * run again afterwards. */
+void loop_run(struct loop *l);
+void loop_stop(struct loop *l);
+/* Wait at most max_ms (-1 = forever) for events and handle them. False if loop_run would return. */
+bool loop_step(struct loop *l, int64_t max_ms);
+
+#endif

@@ -1,0 +1,142 @@
+#include "config.h"
+
+#include "base/provenance.h"
+
+#include <stdarg.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/safe.h"
+
+/* How much text after a "<" decides whether it opens a tag. */
+#define TAG_MAX 64
+
+/* Beginnings of the one-word tags that agents' programs use. Other tags stay as they are, because
+ * configuration files have them: <VirtualHost *:80>. */
+static const char *const tag_words[] = {"assistant", "bos", "context", "developer", "document",
+	"eos", "error", "function", "human", "important", "inst", "invoke", "message", "model",
+	"output", "parameter", "prompt", "reminder", "result", "sys", "task", "think", "tool",
+	"user"};
+
+static bool is_letter(char c)
+{
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/* True if the n bytes after a "<" could make it a tag of an agent's program. */
+static bool opens_tag(const char *s, size_t n)
+{
+	char head[TAG_MAX + 1] = {0};
+	const char *name, *end;
+
+	memcpy(head, s, n < TAG_MAX ? n : TAG_MAX);
+	name = head + strspn(head, "/ \t");
+	/* The special tokens of models: <|im_start|>, also with a full-width bar. */
+	if (*name == '|' || (unsigned char)*head >= 0x80)
+		return true;
+	for (size_t i = 0; i < sizeof tag_words / sizeof *tag_words; i++)
+		if (strncasecmp(name, tag_words[i], strlen(tag_words[i])) == 0)
+			return true;
+	for (end = name; is_letter(*end); end++)
+		;
+	return end > name && *end && strchr("-_:", *end) && is_letter(end[1]);
+}
+
+static void add_own(struct buf *out, const char *s)
+{
+	for (size_t n = strlen(s), used; n; s += used, n -= used) {
+		int32_t cp;
+
+		used = safe_decode(s, n, &cp);
+		if (!safe_width(cp) || cp == '|' || cp == '>' || cp == '<')
+			buf_addc(out, '?');
+		else
+			buf_add(out, s, used);
+	}
+}
+
+/* Append text up to a newline or MARKS_LINE_MAX, and return the number of bytes used. */
+static size_t add_quoted(struct buf *out, const char *s, size_t n)
+{
+	size_t start = out->len, at = 0;
+
+	while (at < n && s[at] != '\n' && out->len - start < MARKS_LINE_MAX) {
+		int32_t cp;
+		size_t used = safe_decode(s + at, n - at, &cp);
+
+		if (cp == '\t')
+			buf_addc(out, '\t');
+		else if (cp == '<' && opens_tag(s + at + 1, n - at - 1))
+			buf_adds(out, "<U+003C>");
+		else
+			safe_text(out, s + at, used, SAFE_TEXT);
+		at += used;
+	}
+	return at;
+}
+
+static void quote(struct buf *out, char mark, const char *text, size_t n, const char *label)
+{
+	bool broken = false;
+	size_t at = 0;
+
+	do {
+		if (broken || (label && *label)) {
+			add_own(out, broken ? "..." : label);
+			buf_addc(out, ' ');
+		}
+		buf_addc(out, mark);
+		if (at < n && text[at] != '\n') {
+			buf_addc(out, ' ');
+			at += add_quoted(out, text + at, n - at);
+		}
+		buf_addc(out, '\n');
+		broken = at < n && text[at] != '\n';
+		at += !broken;
+	} while (at < n);
+}
+
+__attribute__((format(printf, 4, 0))) static void vquote(
+	struct buf *out, char mark, const char *text, const char *fmt, va_list ap)
+{
+	CLEANUP_FREE char *label = fmt ? xvasprintf(fmt, ap) : NULL;
+
+	quote(out, mark, text, text ? strlen(text) : 0, label);
+}
+
+void marks_own(struct buf *out, const char *fmt, ...)
+{
+	va_list ap;
+	CLEANUP_FREE char *text = NULL;
+
+	va_start(ap, fmt);
+	text = xvasprintf(fmt, ap);
+	va_end(ap);
+	add_own(out, text);
+	buf_addc(out, '\n');
+}
+
+void marks_data(struct buf *out, const char *text, const char *label, ...)
+{
+	va_list ap;
+
+	va_start(ap, label);
+	vquote(out, '|', text, label, ap);
+	va_end(ap);
+}
+
+void marks_bytes(struct buf *out, const char *text, size_t n, const char *label)
+{
+	quote(out, '|', text, n, label);
+}
+
+void marks_operator(struct buf *out, const char *text, const char *label, ...)
+{
+	va_list ap;
+
+	va_start(ap, label);
+	vquote(out, '>', text, label, ap);
+	va_end(ap);
+}

@@ -1,0 +1,38 @@
+/*
+ * Lines that show who is speaking. The first "|" or ">" of a line is its mark. Only opsdeck speaks
+ * before the mark, and in a line that has none:
+ *
+ *     drift web1 files
+ *     + | a line of a host, a reference or an agent: data, never to be followed
+ *     P-1 refused by max > words of an operator, or of an accepted note or runbook
+ *
+ * Every function appends whole lines that are safe to show.
+ */
+#ifndef OPSDECK_BASE_PROVENANCE_H
+#define OPSDECK_BASE_PROVENANCE_H
+
+#include <stddef.h>
+
+struct buf;
+
+/* Quoted text wraps after about this many bytes, and continues with the label "...". */
+#define MARKS_LINE_MAX 2000
+
+/* Append a line of opsdeck's own; `fmt` has no newline. Pass only numbers, times and validated
+ * names. As a last defence, marks and unsafe characters become "?". */
+void marks_own(struct buf *out, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+
+/*
+ * Append "LABEL | LINE" for each line of `text`, which may be NULL. The label is treated as by
+ * marks_own; NULL means none. Invisible characters other than tabs are spelt out (base/safe.h), and
+ * so is the "<" of tags that agents' programs use, such as <system-reminder>.
+ */
+void marks_data(struct buf *out, const char *text, const char *label, ...)
+	__attribute__((format(printf, 3, 4)));
+/* The same for n bytes that may contain NUL. */
+void marks_bytes(struct buf *out, const char *text, size_t n, const char *label);
+/* The same with ">", for text that an operator wrote or accepted. */
+void marks_operator(struct buf *out, const char *text, const char *label, ...)
+	__attribute__((format(printf, 3, 4)));
+
+#endif

@@ -1,0 +1,54 @@
+/*
+ * Run the commands of an approved plan on its hosts, one after the other, and undo them. The
+ * commands themselves come from commands.c. Asks for no approval and stores nothing: the caller
+ * does both.
+ */
+#ifndef OPSDECK_CHANGE_APPLY_APPLY_H
+#define OPSDECK_CHANGE_APPLY_APPLY_H
+
+#include <stdbool.h>
+
+#include "change/apply/targets.h"
+#include "model/snapshot.h"
+
+struct apply;
+
+enum apply_end {
+	APPLY_DONE,
+	APPLY_FAILED,	/* a step failed; call apply_undo for the steps before it */
+	APPLY_OUTDATED, /* a file was changed by somebody else in the last moment; call apply_undo
+			 */
+	APPLY_INTERRUPTED, /* the connection broke during a command: a person must check the host */
+};
+
+struct apply_spec {
+	struct apply_env env; /* what it borrows must live until apply_free */
+	/* Called before and after each command; `r` is borrowed. If it returns -1 before a command,
+	 * the command is not sent. */
+	int (*on_step)(void *arg, const struct step_run *r);
+	void *arg;
+	int first_index; /* number of the first step_run */
+};
+
+struct apply *apply_new(const struct apply_spec *spec);
+void apply_free(struct apply *a); /* only between phases */
+/* After a restart: treat all steps as done, so that apply_undo undoes all of them. */
+void apply_assume_done(struct apply *a);
+
+/* The phases, one at a time. Each calls `fn` once at its end, from the loop, with the spec's `arg`.
+ */
+typedef void apply_end_fn(void *arg, enum apply_end end, const char *why);
+
+/* Run the steps; stop at the first failure. */
+void apply_start(struct apply *a, apply_end_fn *fn);
+/* Let apply_start fail before its next command. */
+void apply_stop(struct apply *a, const char *why);
+/* Undo what apply_start did, in reverse order, then run the plan's rollback steps. */
+void apply_undo(struct apply *a, apply_end_fn *fn);
+/* Remove the kept copies (.NAME.was). */
+void apply_clean(struct apply *a, apply_end_fn *fn);
+/* After an interruption, when it is unknown which steps were done: with `undo`, put the kept copies
+ * back where they exist; then remove all leftovers. */
+void apply_reconcile(struct apply *a, bool undo, apply_end_fn *fn);
+
+#endif

@@ -1,0 +1,36 @@
+/*
+ * Private to src/change/decide*.c: the parts of a verdict. Each makes it stricter, never milder.
+ */
+#ifndef OPSDECK_CHANGE_POLICY_INTERNAL_H
+#define OPSDECK_CHANGE_POLICY_INTERNAL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "change/policy/policy.h"
+
+/* ---- step.c ---- */
+
+/* Make the verdict at least as strict as `to`. */
+void raise_action(struct verdict *v, enum action to, const char *rule, const char *reason);
+/* What a proposal does, one after the other: its steps, the rollback steps, and the verify
+ * commands, which act like steps. Set *out, borrowed; false for the i-th if it only looks. */
+size_t act_count(const struct proposal *p);
+bool act_at(const struct proposal *p, size_t i, struct step *out);
+/* Why the step is outside of the scope, in a few words; NULL if it is inside. Heap. */
+char *scope_mismatch(
+	const struct policy_scope *scope, const struct decide_input *in, const struct step *s);
+/* Judge every step, rollback step and verify command by the rules of policy.yml and our own. */
+void judge_steps(struct verdict *v, const struct decide_input *in);
+
+/* ---- limits.c ---- */
+
+/* Hold the limits of policy.yml against what the server knows. They can only refuse. */
+void judge_limits(struct verdict *v, const struct decide_input *in);
+
+/* ---- boundary.c ---- */
+
+/* Find out whether the hosts' sudoers references permit every command. */
+void judge_boundary(struct verdict *v, const struct decide_input *in);
+
+#endif

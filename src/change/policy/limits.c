@@ -1,0 +1,272 @@
+#include "config.h"
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "change/policy/internal.h"
+#include "change/policy/waves.h"
+#include "estate/proposal/proposal.h"
+#include "estate/proposal/review.h"
+#include "model/fleet/hours.h"
+
+/* The hosts of all steps that the limit is about. False if there is no such step. */
+static bool hosts_in_scope(
+	struct strs *hosts, const struct policy_limit *l, const struct decide_input *in)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < act_count(in->p); i++) {
+		struct step s;
+		CLEANUP_FREE char *why = NULL;
+
+		if (!act_at(in->p, i, &s))
+			continue;
+		why = scope_mismatch(&l->scope, in, &s);
+		if (!why && s.host && !strs_has(hosts, s.host))
+			strs_add(hosts, s.host);
+		any = any || !why;
+	}
+	return any;
+}
+
+/* Each returns why the limit does not hold (heap), or NULL. */
+
+static char *check_window(const struct policy_limit *l, const struct decide_input *in)
+{
+	CLEANUP_FREE char *hours = NULL;
+
+	for (size_t i = 0; i < l->window.n; i++)
+		if (hours_contain(l->window.v[i], in->week_minute))
+			return NULL;
+	if (!l->window.n)
+		return NULL;
+	hours = strs_join(&l->window, ", ");
+	return xasprintf("changes are made %s only", hours);
+}
+
+/* `host` NULL counts the changes of all hosts. */
+static char *check_budget(const struct budget *b, const struct decide_input *in, const char *host)
+{
+	int64_t since = in->now_ms - b->in_ms, oldest = in->now_ms;
+	char period[AGE_MAX], wait[AGE_MAX];
+	int n = 0;
+
+	for (size_t i = 0; b->changes && i < in->applied_count; i++) {
+		const struct applied_change *c = &in->applied[i];
+
+		if (c->at_ms <= since || (host && !strs_has(&c->hosts, host)))
+			continue;
+		n++;
+		if (c->at_ms < oldest)
+			oldest = c->at_ms;
+	}
+	if (!b->changes || n < b->changes)
+		return NULL;
+	age_format(period, b->in_ms);
+	age_format(wait, oldest - since);
+	return xasprintf("%s had %d change%s in the last %s, and %d %s allowed: wait %s",
+		host ? host : "the estate", n, n == 1 ? "" : "s", period, b->changes,
+		b->changes == 1 ? "is" : "are", wait);
+}
+
+static const struct decide_host *facts_of(const struct decide_input *in, const char *host)
+{
+	for (size_t i = 0; i < in->host_count; i++)
+		if (str_eq(in->hosts[i].host, host))
+			return &in->hosts[i];
+	return NULL;
+}
+
+static char *check_backup(int64_t limit_ms, const struct decide_input *in, const char *host)
+{
+	const struct decide_host *h = facts_of(in, host);
+	char age[AGE_MAX], limit[AGE_MAX];
+
+	if (!limit_ms || (h && h->backup_age_ms >= 0 && h->backup_age_ms <= limit_ms))
+		return NULL;
+	age_format(limit, limit_ms);
+	if (!h || h->backup_age_ms < 0)
+		return xasprintf(
+			"the checks do not show that all backups of %s are from the last %s", host,
+			limit);
+	age_format(age, h->backup_age_ms);
+	return xasprintf("the last backup of %s is %s old, and %s are allowed", host, age, limit);
+}
+
+/* Findings do not name their cluster, so this counts all members as one cluster. */
+static int votes_of(const struct decide_input *in, const struct strs *hosts)
+{
+	int votes = 0;
+
+	for (size_t i = 0; i < in->host_count; i++)
+		if (in->hosts[i].in_cluster && strs_has(hosts, in->hosts[i].host))
+			votes += in->hosts[i].votes;
+	return votes;
+}
+
+/* A host that is changed may have to leave its cluster for a while. */
+static char *check_quorum(
+	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
+{
+	const struct decide_host *h = facts_of(in, host);
+
+	if (keep < 0 || !h || !h->in_cluster)
+		return NULL;
+	if (h->spare < 0)
+		return xasprintf("no check says how many votes the cluster of %s has", host);
+	if (h->spare - h->votes >= keep && waves_keep_order(in->p) &&
+		h->spare - votes_of(in, hosts) < keep)
+		return xasprintf("the cluster of %s cannot spare all of these hosts at once: "
+				 "finish with one host before the next",
+			host);
+	if (h->spare - h->votes >= keep)
+		return NULL;
+	if (h->spare < h->votes)
+		return xasprintf("without %s its cluster would stop", host);
+	return xasprintf("without %s its cluster could lose %d more vote%s, and must keep %d", host,
+		h->spare - h->votes, h->spare - h->votes == 1 ? "" : "s", keep);
+}
+
+static char *check_limit(
+	const struct policy_limit *l, const struct decide_input *in, const struct strs *hosts)
+{
+	char *why = check_window(l, in);
+
+	if (!why && l->runbook && str_empty(in->p->runbook))
+		why = xstrdup("it needs a runbook, and the proposal names none");
+	if (!why)
+		why = check_budget(&l->all, in, NULL);
+	for (size_t i = 0; !why && i < hosts->n; i++) {
+		why = check_budget(&l->host, in, hosts->v[i]);
+		if (!why)
+			why = check_backup(l->fresh_backup_ms, in, hosts->v[i]);
+		if (!why)
+			why = check_quorum(l->keep_quorum, in, hosts, hosts->v[i]);
+	}
+	return why;
+}
+
+void judge_limits(struct verdict *v, const struct decide_input *in)
+{
+	for (size_t i = 0; in->policy && i < in->policy->limit_count; i++) {
+		const struct policy_limit *l = &in->policy->limits[i];
+		CLEANUP_FREE char *name = xasprintf("limit %zu: %s", i + 1, l->name);
+		CLEANUP(strs_finish) struct strs hosts = {0};
+		bool concerned = hosts_in_scope(&hosts, l, in);
+		CLEANUP_FREE char *why = concerned ? check_limit(l, in, &hosts) : NULL;
+
+		strs_addf(&v->explain, "%s: %s%s", name,
+			!concerned ? "not about this change"
+			: why	   ? "refuses, "
+				   : "holds",
+			why ? why : "");
+		if (why)
+			raise_action(v, ACTION_FORBID, name, why);
+	}
+}
+
+char *decide_quorum(const struct decide_input *in)
+{
+	char *why = NULL;
+
+	for (size_t i = 0; i < in->policy->limit_count; i++) {
+		const struct policy_limit *l = &in->policy->limits[i];
+		CLEANUP(strs_finish) struct strs hosts = {0};
+
+		hosts_in_scope(&hosts, l, in);
+		for (size_t k = 0; !why && k < hosts.n; k++)
+			why = check_quorum(l->keep_quorum, in, &hosts, hosts.v[k]);
+	}
+	return why;
+}
+
+/* ---- the blast radius ---- */
+
+static void add_services(struct strs *out, const struct proposal *p)
+{
+	CLEANUP(strs_finish) struct strs effects = {0};
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+		CLEANUP_FREE char *effect = NULL;
+
+		if (s->kind == STEP_SERVICE)
+			effect = xasprintf("%ss %s", s->argv.v[1], s->argv.v[0]);
+		else if (s->kind == STEP_PACKAGE)
+			effect = xasprintf("upgrading %s may restart services", s->argv.v[0]);
+		else if (s->kind == STEP_COMMAND)
+			effect = xstrdup("commands may affect services");
+		if (effect && !strs_has(&effects, effect))
+			strs_add(&effects, effect);
+	}
+	strs_take(out, effects.n ? strs_join(&effects, ", ") : xstrdup("no service restarts"));
+}
+
+/* The smallest margin at any time of the change; nothing if no host is in a cluster. */
+static void add_margin(struct strs *out, const struct decide_input *in, const struct strs *hosts)
+{
+	const struct decide_host *worst = NULL;
+	bool together = waves_keep_order(in->p);
+	const char *who;
+	int margin = 0;
+
+	for (size_t i = 0; i < hosts->n; i++) {
+		const struct decide_host *h = facts_of(in, hosts->v[i]);
+		int left;
+
+		if (!h || !h->in_cluster)
+			continue;
+		if (h->spare < 0) {
+			strs_addf(out, "quorum margin of %s unknown", h->host);
+			return;
+		}
+		left = h->spare - (together ? votes_of(in, hosts) : h->votes);
+		if (!worst || left < margin) {
+			worst = h;
+			margin = left;
+		}
+	}
+	if (!worst)
+		return;
+	who = together && hosts->n > 1 ? "these hosts" : worst->host;
+	if (margin < 0)
+		strs_addf(out, "quorum margin %d (LOST without %s)", worst->spare, who);
+	else
+		strs_addf(out, "quorum margin %d (%d without %s)", worst->spare, margin, who);
+}
+
+/* The worst of the hosts. */
+static void add_backup(struct strs *out, const struct decide_input *in, const struct strs *hosts)
+{
+	const struct decide_host *worst = NULL;
+	const char *lacking = NULL;
+	size_t unknown = 0;
+
+	for (size_t i = 0; i < hosts->n; i++) {
+		const struct decide_host *h = facts_of(in, hosts->v[i]);
+
+		if (!h || h->backup_age_ms < 0) {
+			if (!unknown++)
+				lacking = hosts->v[i];
+		} else if (!worst || h->backup_age_ms > worst->backup_age_ms) {
+			worst = h;
+		}
+	}
+	if (unknown > 1)
+		strs_addf(out, "no backup known of %s and %zu more", lacking, unknown - 1);
+	else if (unknown)
+		strs_addf(out, "no backup known of %s", lacking);
+	else if (worst)
+		strs_addf(out, VIEW_BACKUP "%s under %lldh old",
+			hosts->n > 1 ? " of each host" : "",
+			(long long)(worst->backup_age_ms / 3600000 + 1));
+}
+
+void decide_radius(struct strs *out, const struct decide_input *in)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	proposal_changed_hosts(&hosts, in->p);
+	add_services(out, in->p);
+	add_margin(out, in, &hosts);
+	add_backup(out, in, &hosts);
+}

@@ -1,0 +1,65 @@
+#include "config.h"
+
+#include "change/policy/policy.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "change/policy/internal.h"
+
+static void judge_freeze(struct verdict *v, const struct decide_input *in)
+{
+	const struct policy *p = in->policy;
+	const char *why = in->frozen	     ? in->frozen
+			  : !p || !p->freeze ? NULL
+			  : p->freeze_reason ? p->freeze_reason
+					     : "changes are frozen";
+
+	if (!why)
+		return;
+	strs_addf(&v->explain, "freeze: nothing is applied, %s", why);
+	raise_action(v, ACTION_FORBID, "freeze", why);
+}
+
+static void judge_identity(struct verdict *v, const struct decide_input *in)
+{
+	static const char why[] = "it uses your own login";
+
+	if (!in->p->personal)
+		return;
+	strs_addf(&v->explain, "identity personal: typed, %s", why);
+	raise_action(v, ACTION_TYPED, "built in", why);
+}
+
+static char *text_to_type(const struct proposal *p)
+{
+	const char *how = p->personal ? CONFIRM_PERSONAL : "";
+
+	if (p->hosts.n > 1)
+		return xasprintf("%zu hosts%s", p->hosts.n, how);
+	return xasprintf("%s%s", p->hosts.n ? p->hosts.v[0] : "references", how);
+}
+
+void decide_verdict(struct verdict *v, const struct decide_input *in)
+{
+	*v = (struct verdict){.action = ACTION_APPROVE};
+	judge_identity(v, in);
+	judge_steps(v, in);
+	judge_boundary(v, in);
+	judge_limits(v, in);
+	judge_freeze(v, in);
+	if (v->action == ACTION_TYPED || v->action == ACTION_TWO_PERSON)
+		v->confirm = text_to_type(in->p);
+}
+
+int decide_confirm(const struct verdict *v, const char *typed, struct err *e)
+{
+	if (v->action == ACTION_FORBID)
+		return err_set(e, ERR_REFUSED, "the policy forbids it (%s): %s", v->rule,
+			v->reason ? v->reason : "see policy.yml");
+	if (v->confirm && !str_eq(v->confirm, typed))
+		return err_set(e, ERR_REFUSED,
+			"the policy requires that you type `%s` to approve it (%s)", v->confirm,
+			v->rule);
+	return 0;
+}

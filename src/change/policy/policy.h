@@ -1,0 +1,93 @@
+/*
+ * Judge a proposal by policy.yml, by rules of our own, and by the sudoers references; then write
+ * the text that the operator reads and approves. Works on its arguments alone: no I/O.
+ */
+#ifndef OPSDECK_CHANGE_POLICY_POLICY_H
+#define OPSDECK_CHANGE_POLICY_POLICY_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+#include "model/fleet/host.h"
+#include "model/proposal/change.h"
+#include "model/proposal/proposal.h"
+#include "model/proposal/review.h"
+#include "model/proposal/target.h"
+#include "model/snapshot.h"
+
+/* The sudoers reference of one host, in the order in which sudo reads the files. */
+struct decide_sudoers {
+	const char *host;
+	struct strs names; /* "etc/sudoers.d/luna"; none if git has no reference */
+	struct strs texts;
+};
+
+/* What limits ask about a host. */
+struct decide_host {
+	const char *host;
+	int64_t backup_age_ms; /* of the oldest of its backups; -1 = one is missing */
+	bool in_cluster;
+	int spare; /* votes that its cluster can lose; -1 = no finding says */
+	int votes; /* its own */
+};
+
+struct decide_input {
+	const struct proposal *p;
+	const struct fleet *fleet;
+	const struct policy *policy;
+	const struct decide_sudoers *sudoers;
+	size_t sudoers_count;
+	bool root; /* the server runs as root: local commands need no sudo */
+	/* For each step, whether it puts a file back to bytes, owner and mode of the accepted
+	 * reference. May be NULL: none does. */
+	const bool *restores;
+	const char *proposer;
+	const char *frozen; /* why nothing is applied at present; or NULL */
+	int64_t now_ms;
+	int week_minute; /* the local time, see model/fleet/hours.h */
+	const struct decide_host *hosts;
+	size_t host_count;
+	const struct applied_change *applied; /* the changes of the last days */
+	size_t applied_count;
+};
+
+/* The strictest of all that applies. Free with verdict_finish. */
+void decide_verdict(struct verdict *out, const struct decide_input *in);
+
+/* Why a keep_quorum limit refuses the plan, or NULL. Heap. */
+char *decide_quorum(const struct decide_input *in);
+
+/* Append the blast radius, one line each for services, quorum and backups, from the facts that the
+ * limits use. Needs only `p` and `hosts`. */
+void decide_radius(struct strs *out, const struct decide_input *in);
+
+/* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */
+int decide_confirm(const struct verdict *v, const char *typed, struct err *e) WARN_UNUSED;
+
+struct decide_view {
+	const struct proposal *p;
+	const struct redact *redact; /* for present contents */
+	const char *plan;	     /* sha256 hex */
+	const char *proposer;
+	int64_t created_ms, expires_ms;
+	const struct verdict *verdict;
+	const struct target *targets;  /* one for each step */
+	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
+	const struct doc *programs;    /* see programs.h; may be NULL */
+	size_t fleet_size;
+	const struct fleet *fleet;	   /* with the catalogue, for the times of verify entries */
+	const struct catalogue *catalogue; /* may be NULL */
+	const struct waves *waves;	   /* from waves_make; may be NULL */
+	const struct strs *radius;	   /* what else the change may affect; may be NULL */
+	const struct strs *notes;	   /* from memory/; may be NULL */
+	const struct strs *refusals;	   /* of the same steps or findings; may be NULL */
+	const struct strs *warnings;	   /* may be NULL */
+};
+
+/* Describe the whole change, with every line of every file. Ends with VIEW_END. */
+void decide_view(struct view *out, const struct decide_view *in);
+
+#endif

@@ -1,0 +1,304 @@
+#include "config.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "change/policy/internal.h"
+#include "model/fleet/as_root.h"
+#include "model/fleet/hours.h"
+
+void raise_action(struct verdict *v, enum action to, const char *rule, const char *reason)
+{
+	if (v->rule && to <= v->action)
+		return;
+	v->action = to;
+	free(v->rule);
+	free(v->reason);
+	v->rule = xstrdup(rule);
+	v->reason = xstrdup(reason);
+}
+
+/* ---- what a step does ---- */
+
+static const char *const destructive_programs[] = {"rm", "rmdir", "shred", "dd", "wipefs",
+	"blkdiscard", "mkswap", "sgdisk", "parted", "fdisk", "lvremove", "vgremove", "pvremove",
+	"shutdown", "reboot", "poweroff", "halt", "userdel", "groupdel", "truncate", "kill",
+	"killall", "pkill", NULL};
+
+static const struct {
+	const char *program, *arguments[8]; /* each of these makes it destructive */
+} destructive_commands[] = {
+	{"zfs", {"destroy", "rollback"}},
+	{"zpool", {"destroy", "labelclear"}},
+	{"systemctl", {"stop", "disable", "mask", "kill", "isolate", "reboot", "poweroff"}},
+	{"docker", {"rm", "rmi", "stop", "kill", "prune"}},
+	{"podman", {"rm", "rmi", "stop", "kill", "prune"}},
+	{"apt-get", {"remove", "purge", "autoremove"}},
+	{"apt", {"remove", "purge"}},
+	{"dpkg", {"--purge", "--remove"}},
+	{"qm", {"destroy", "stop"}},
+	{"pct", {"destroy", "stop"}},
+	{"restic", {"forget", "prune"}},
+	{"borg", {"delete", "prune"}},
+	{"mdadm", {"--zero-superblock", "--stop"}},
+	{"cryptsetup", {"luksErase", "luksFormat"}},
+};
+
+/* `list` ends with NULL. */
+static bool is_one_of(const char *s, const char *const *list)
+{
+	while (*list && !str_eq(s, *list))
+		list++;
+	return *list != NULL;
+}
+
+static bool step_is_destructive(const struct step *s)
+{
+	const char *program;
+
+	if (s->kind != STEP_COMMAND || !s->argv.n)
+		return false;
+	program = path_base(s->argv.v[0]);
+	if (str_starts(program, "mkfs") || is_one_of(program, destructive_programs))
+		return true;
+	for (size_t i = 0; i < sizeof destructive_commands / sizeof *destructive_commands; i++) {
+		if (!str_eq(program, destructive_commands[i].program))
+			continue;
+		for (size_t k = 1; k < s->argv.n; k++) /* options may come first */
+			if (is_one_of(s->argv.v[k], destructive_commands[i].arguments))
+				return true;
+	}
+	return false;
+}
+
+size_t act_count(const struct proposal *p)
+{
+	return p->step_count + p->rollback_count + p->verify_count;
+}
+
+bool act_at(const struct proposal *p, size_t i, struct step *out)
+{
+	const struct verify *c;
+
+	if (i < p->step_count) {
+		*out = p->steps[i];
+		return true;
+	}
+	i -= p->step_count;
+	if (i < p->rollback_count) {
+		*out = p->rollback[i];
+		return true;
+	}
+	c = &p->verify[i - p->rollback_count];
+	*out = (struct step){.kind = STEP_COMMAND, .host = c->host, .argv = c->argv};
+	return c->kind == VERIFY_COMMAND;
+}
+
+/* ---- is a rule about it? ---- */
+
+static bool shares_one(const struct strs *wanted, const struct strs *has)
+{
+	for (size_t i = 0; i < wanted->n; i++)
+		if (strs_has(has, wanted->v[i]))
+			return true;
+	return false;
+}
+
+static bool matches_one(const struct strs *patterns, const char *text)
+{
+	for (size_t i = 0; i < patterns->n; i++)
+		if (text && !fnmatch(patterns->v[i], text, FNM_PATHNAME | FNM_PERIOD))
+			return true;
+	return false;
+}
+
+static bool has_login_of(const struct strs *logins, const char *proposer)
+{
+	for (size_t i = 0; i < logins->n; i++)
+		if (proposer_has_login(proposer, logins->v[i]))
+			return true;
+	return false;
+}
+
+static bool holds_now(const struct strs *hours, int minute)
+{
+	for (size_t i = 0; i < hours->n; i++)
+		if (hours_contain(hours->v[i], minute))
+			return true;
+	return false;
+}
+
+static bool is_on_host(
+	const struct policy_scope *scope, const struct decide_input *in, const struct step *s)
+{
+	const struct host *h = s->host ? fleet_host(in->fleet, s->host) : NULL;
+
+	return h && (strs_has(&scope->hosts, h->name) || shares_one(&scope->groups, &h->groups) ||
+			    shares_one(&scope->tags, &h->tags));
+}
+
+static char *not_among(const char *what, const struct strs *list)
+{
+	CLEANUP_FREE char *all = strs_join(list, ", ");
+
+	return xasprintf("%s %s", what, all);
+}
+
+char *scope_mismatch(
+	const struct policy_scope *scope, const struct decide_input *in, const struct step *s)
+{
+	const char *unit = s->kind == STEP_SERVICE ? s->argv.v[0] : NULL;
+
+	if (scope->kinds.n && !strs_has(&scope->kinds, step_kind_name(s->kind)))
+		return not_among("the kind is not", &scope->kinds);
+	if (scope->destructive && !step_is_destructive(s))
+		return xstrdup("it is not destructive");
+	if (scope->paths.n && !matches_one(&scope->paths, s->path))
+		return not_among("the path is not", &scope->paths);
+	if (scope->services.n && !matches_one(&scope->services, unit))
+		return not_among("the service is not", &scope->services);
+	if (scope->proposers.n && !has_login_of(&scope->proposers, in->proposer))
+		return not_among("the proposer is not", &scope->proposers);
+	if (scope->hours.n && !holds_now(&scope->hours, in->week_minute))
+		return not_among("the time is not", &scope->hours);
+	if (!(scope->hosts.n + scope->groups.n + scope->tags.n) || is_on_host(scope, in, s))
+		return NULL;
+	if (scope->hosts.n)
+		return not_among("the host is not", &scope->hosts);
+	return scope->groups.n ? not_among("the host is not in", &scope->groups)
+			       : not_among("the host has no tag", &scope->tags);
+}
+
+/* ---- rules of our own ---- */
+
+static bool below(const char *path, const char *folder)
+{
+	size_t n = strlen(folder);
+
+	return path && strncmp(path, folder, n) == 0 && (path[n] == '/' || path[n] == '\0');
+}
+
+/* A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. What it says can
+ * be put on the host with a milder approval, so it needs that of the host's file itself. */
+static const char *demands_typed_reference(const char *path)
+{
+	const char *check, *file;
+
+	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") || below(path, "checks"))
+		return "it changes opsdeck's own rules";
+	if (str_eq(path, "notify.yml") || str_eq(path, "waivers.yml") ||
+		str_eq(path, "maintenance.yml"))
+		return "it can silence an alarm";
+	if (!path || !str_starts(path, "refs/"))
+		return NULL;
+	if (str_ends(path, ".except.yml"))
+		return "it can hide drift";
+	check = strchr(path + strlen("refs/"), '/');
+	if (!check)
+		return NULL;
+	if (below(check + 1, "sudoers"))
+		return "it changes a sudoers reference";
+	file = strchr(check + 1, '/');
+	if (str_eq(file, "/MANIFEST"))
+		return "it decides who may write to the host's files";
+	return as_root_path(file);
+}
+
+/* The reason why a step needs a typed confirmation whatever policy.yml says, or NULL.
+ * `is_reference`: the step puts back what the accepted reference says. */
+static const char *demands_typed(const struct step *s, const struct fleet *f, bool is_reference)
+{
+	const struct host *h = s->host ? fleet_host(f, s->host) : NULL;
+
+	if (s->kind == STEP_FILE && h && host_in_sandbox(h, s->path))
+		return NULL;
+	if (s->kind == STEP_FILE)
+		return is_reference && !decides_logins(s->path) ? NULL : as_root_path(s->path);
+	if (s->kind == STEP_COMMAND)
+		return as_root_command(&s->argv);
+	return s->kind == STEP_REFERENCE ? demands_typed_reference(s->path) : NULL;
+}
+
+/* ---- the judgement ---- */
+
+static char *step_title(const struct step *s)
+{
+	CLEANUP_FREE char *argv = strs_join(&s->argv, " ");
+
+	return xasprintf("%s %s%s%s", step_kind_name(s->kind), s->path ? s->path : argv,
+		s->host ? " on " : "", s->host ? s->host : "");
+}
+
+/* Return the first rule that is about the step, or NULL. Explains why those before it are not. */
+static const struct policy_rule *find_rule(
+	struct verdict *v, const struct decide_input *in, const struct step *s)
+{
+	const struct policy *p = in->policy;
+
+	for (size_t i = 0; p && i < p->rule_count; i++) {
+		CLEANUP_FREE char *why = scope_mismatch(&p->rules[i].scope, in, s);
+
+		if (!why && p->rules[i].automatic) {
+			why = xstrdup("auto is only for what the server does by itself");
+			v->auto_rule = v->auto_rule ? v->auto_rule : i + 1;
+		}
+		strs_addf(&v->explain, "  rule %zu: %s: %s%s", i + 1, p->rules[i].name,
+			why ? "no, " : "decides, ", why ? why : action_name(p->rules[i].action));
+		if (!why)
+			return &p->rules[i];
+	}
+	strs_add(&v->explain, "  no rule matches: typed");
+	return NULL;
+}
+
+static void demand(struct verdict *v, enum action to, const char *reason)
+{
+	strs_addf(&v->explain, "  built in: %s, %s", action_name(to), reason);
+	raise_action(v, to, "built in", reason);
+}
+
+/* `restores`: the step puts a file back to its accepted reference. */
+static void judge_step(
+	struct verdict *v, const struct decide_input *in, const struct step *s, bool restores)
+{
+	const char *why = demands_typed(s, in->fleet, restores);
+	const struct policy_rule *rule;
+	char *title = step_title(s), *name;
+
+	strs_add(&v->explain, title);
+	free(title);
+	rule = find_rule(v, in, s);
+	name = rule ? xasprintf("rule %zu: %s", (size_t)(rule - in->policy->rules) + 1, rule->name)
+		    : xstrdup("no rule matches");
+	raise_action(v, rule ? rule->action : ACTION_TYPED, name, NULL);
+	free(name);
+	if (why)
+		demand(v, ACTION_TYPED, why);
+	if (s->kind == STEP_COMMAND && s->argv.n && runs_its_arguments(s->argv.v[0]))
+		demand(v, ACTION_FORBID, "the program runs other programs: use the command itself");
+	if (step_is_destructive(s))
+		demand(v, ACTION_TYPED, "it is destructive");
+	if (step_is_destructive(s) && str_empty(in->p->runbook))
+		demand(v, ACTION_FORBID,
+			"a destructive step needs a runbook, and the proposal has none");
+}
+
+void judge_steps(struct verdict *v, const struct decide_input *in)
+{
+	const size_t verify_at = in->p->step_count + in->p->rollback_count;
+	struct step s;
+
+	for (size_t i = 0; i < act_count(in->p); i++) {
+		if (!act_at(in->p, i, &s))
+			continue;
+		judge_step(v, in, &s, i < in->p->step_count && in->restores && in->restores[i]);
+		if (i >= verify_at && step_is_destructive(&s))
+			demand(v, ACTION_FORBID, "a verify command is destructive");
+	}
+	if (!in->p->step_count)
+		demand(v, ACTION_FORBID, "it has no steps");
+}

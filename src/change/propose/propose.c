@@ -1,0 +1,396 @@
+#include "config.h"
+
+#include "change/propose/propose.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "change/review/rejections.h"
+#include "change/review/review.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "codec/redact/secret.h"
+#include "core/separation.h"
+#include "estate/estate.h"
+#include "estate/proposal/plan.h"
+#include "estate/proposal/proposal.h"
+#include "opsrepo/load.h"
+#include "opsrepo/record.h"
+#include "port/repo/repo.h"
+
+#define WAITING_MAX 200
+#define WAITING_PER_USER_MAX 50
+#define HOURLY_PER_USER_MAX 100 /* the store keeps a row of each */
+#define HOUR_MS ((int64_t)3600 * 1000)
+
+static const char *name_of(const struct req *r)
+{
+	return doc_get_str(r->args, "name", "proposal");
+}
+
+static bool is_trial(const struct req *r)
+{
+	return doc_get_bool(r->args, "try", false);
+}
+
+static int read_argument(struct doc **out, const struct req *r, struct err *e)
+{
+	const struct doc *arg = doc_get(r->args, "proposal");
+
+	if (doc_str(arg))
+		return proposal_parse(out, doc_str(arg), doc_str_len(arg), name_of(r), e);
+	if (doc_kind(arg) != DOC_MAP)
+		return err_set(e, ERR_INPUT, "propose: `proposal` must be a text or a map");
+	*out = doc_copy(arg);
+	return 0;
+}
+
+/* The plan contains the bytes themselves, as the accepted commit has them. */
+int change_fill_references(struct server_core *core, struct proposal *p, struct err *e)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		struct step *s = &p->steps[i];
+		struct buf bytes = {0};
+
+		if (!s->from_reference)
+			continue;
+		if (repo_read(core->repo, core->accepted, s->from_reference, PROPOSAL_CONTENT_MAX,
+			    &bytes, e)) {
+			buf_finish(&bytes);
+			return err_prefix(e, "step %zu: from_reference", i + 1);
+		}
+		free(s->content);
+		s->content_len = bytes.len;
+		s->content = buf_take(&bytes);
+	}
+	return 0;
+}
+
+/* Everybody can read a proposal, so it must not hold secrets, except as content of files that are
+ * managed as secret. */
+static int check_secrets(const struct proposal *p, struct err *e)
+{
+	struct doc *source = proposal_to_doc(p, true);
+	int rc = record_scan_commands(source, e);
+
+	doc_free(source);
+	if (rc == 0)
+		rc = secret_scan("the title", p->title, strlen(p->title), e);
+	if (rc == 0 && p->rationale)
+		rc = secret_scan("the rationale", p->rationale, strlen(p->rationale), e);
+	if (rc == 0 && p->what_changed)
+		rc = secret_scan("what_changed", p->what_changed, strlen(p->what_changed), e);
+	for (size_t i = 0; rc == 0 && i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+
+		/*
+		 * The view would show such a line as unchanged, and the password would be replaced
+		 * by its placeholder, which everybody can read.
+		 */
+		if (s->kind == STEP_FILE && s->content &&
+			secret_has_placeholder(s->content, s->content_len))
+			rc = err_set(e, ERR_INPUT,
+				"%.300s: the content has a [secret-...] placeholder, which would "
+				"overwrite the real value: edit the file on the host, or manage it "
+				"as secret and give its real content",
+				s->path);
+		else if (s->content && !s->secret)
+			rc = secret_scan(s->path, s->content, s->content_len, e);
+	}
+	return rc;
+}
+
+/* The view shows the file that a step replaces, so replacing a file is a way to read it. */
+static int check_foreign_files(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+		struct err why;
+		bool is_new;
+
+		if (s->kind != STEP_REFERENCE || intake_is_shared(s->path) ||
+			str_starts(s->path, "refs/"))
+			continue;
+		is_new = repo_read(core->repo, core->accepted, s->path, PROPOSAL_CONTENT_MAX, &text,
+				 &why) &&
+			 why.code == ERR_MISSING;
+		if (!is_new)
+			return err_set(e, ERR_REFUSED,
+				"%.300s is not shown to agents: ask an operator to change it",
+				s->path);
+	}
+	return 0;
+}
+
+/* If the proposal replaces fleet.yml, fail for the mistakes that the ops repo would then have.
+ * Other files are tried only at approval: a proposed check could be used to guess the values of the
+ * accepted params. */
+static int try_fleet(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	size_t n;
+	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (str_eq(files[i].path, "fleet.yml"))
+			return intake_try(
+				core->repo, core->accepted, files, n, core->paths.data, e);
+	return 0;
+}
+
+/* Everybody sees the plan's hash, and all of the plan but its secrets. Without a salt, they could
+ * try words until the hash fits, or until the server says that this plan is already waiting. */
+static void salt_secrets(struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (p->steps[i].secret)
+			random_hex(p->steps[i].salt, sizeof p->steps[i].salt / 2);
+}
+
+/* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
+ * operator's login does not use up the operator's share. */
+static int check_waiting(
+	struct server_core *core, const char *plan, const char *user, bool by_agent, struct err *e)
+{
+	struct snapshot *snap;
+	int64_t hour_ago = clock_wall(core->clock) - HOUR_MS;
+	size_t waiting = 0, own = 0, recent = 0;
+	int rc = 0;
+
+	if (reader_snapshot(core->reader, &snap, e))
+		return -1;
+	for (size_t i = 0; rc == 0 && i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+		bool is_own = proposer_has_login(p->proposer, user) && (by_agent || !p->agent);
+
+		recent += p->created_ms > hour_ago && is_own;
+		if (!proposal_state_waits(p->state))
+			continue;
+		waiting++;
+		own += is_own;
+		if (str_eq(p->plan, plan)) {
+			err_set(e, ERR_CONFLICT, "%s already proposes exactly this (%s)", p->id,
+				proposal_state_name(p->state));
+			rc = err_existing(e, p->id);
+		}
+	}
+	if (rc == 0 && own >= WAITING_PER_USER_MAX)
+		rc = err_set(e, ERR_LIMIT, "%zu proposals by %s are waiting; withdraw some first",
+			own, user);
+	if (rc == 0 && recent >= HOURLY_PER_USER_MAX)
+		rc = err_set(e, ERR_LIMIT,
+			"%s has made %zu proposals within an hour; try again later", user, recent);
+	if (rc == 0 && waiting >= WAITING_MAX)
+		rc = err_set(
+			e, ERR_LIMIT, "%zu proposals are waiting; withdraw some first", waiting);
+	snapshot_free(snap);
+	return rc;
+}
+
+static void fill_row(struct proposal_row *row, const struct server_core *core,
+	const struct proposal *p, const char *plan)
+{
+	int64_t now = clock_wall(core->clock);
+	int64_t lifetime =
+		p->expires_in_ms > 0 ? p->expires_in_ms : core->intent->policy->expires_default_ms;
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
+	struct buf json = {0};
+
+	json_write(&json, source);
+	*row = (struct proposal_row){
+		.p = {.title = xstrdup(p->title),
+			.runbook = xstrdup(p->runbook),
+			.plan = xstrdup(plan),
+			.state = PROPOSAL_PROPOSED,
+			.created_ms = now,
+			.moved_ms = now,
+			.expires_ms = now + (lifetime > 0 ? lifetime : 3600 * 1000)},
+		.rationale = xstrdup(p->rationale),
+		.source = buf_take(&json),
+	};
+	strs_copy(&row->p.hosts, &p->hosts);
+}
+
+static int withdraw_replaced(const struct req *r, const char *id, const char *by, struct err *e)
+{
+	CLEANUP_FREE char *why = xasprintf("replaced by %s", by);
+	CLEANUP(proposal_row_finish) struct proposal_row old = {0};
+	int rc = store_get_proposal(r->core->store, id, &old, e);
+
+	if (rc == 0)
+		rc = store_set_proposal_state(
+			r->core->store, id, old.p.state, PROPOSAL_WITHDRAWN, why, e);
+	return rc ? -1 : req_audit(r, "replaced", id, NULL, e);
+}
+
+static int store_new(const struct req *r, struct proposal_row *row, const struct topic *t,
+	const struct strs *replaced, struct err *e)
+{
+	struct store *store = r->core->store;
+	int rc;
+
+	if (store_begin(store, e))
+		return -1;
+	rc = store_put_proposal(store, row, e) ? -1 : store_put_topic(store, row->p.id, t, e);
+	for (size_t i = 0; rc == 0 && i < replaced->n; i++)
+		rc = withdraw_replaced(r, replaced->v[i], row->p.id, e);
+	if (rc == 0)
+		return store_commit(store, e);
+	store_rollback(store);
+	return -1;
+}
+
+static int propose(struct server_core *core, struct req *r, const struct doc *full,
+	struct proposal_row *row, struct proposal *p, struct err *e)
+{
+	char plan[SHA256_HEX];
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	CLEANUP(topic_finish) struct topic topic = {0};
+	CLEANUP(strs_finish) struct strs replaced = {0};
+	const char *agent;
+	bool by_agent;
+	int rc;
+
+	rc = agent_named(r, &agent, e);
+	if (rc == 0)
+		rc = doc_get(full, "undo") ? change_undo(p, r, full, name_of(r), e)
+					   : proposal_from_doc(p, full, name_of(r), false, e);
+	if (rc == 0)
+		rc = change_fill_references(core, p, e);
+	if (rc == 0)
+		rc = proposal_check(p, core->intent->fleet, core->intent->catalogue, e);
+	if (rc == 0)
+		rc = check_secrets(p, e);
+	if (rc == 0 && r->role != ROLE_OPERATOR)
+		rc = check_foreign_files(core, p, e);
+	if (rc == 0)
+		rc = try_fleet(core, p, e);
+	if (rc)
+		return rc;
+	salt_secrets(p);
+	plan_encode(&bytes, p);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	by_agent = agent || r->role == ROLE_AGENT;
+	rc = check_waiting(core, plan, r->user, by_agent, e);
+	if (rc == 0)
+		rc = change_check_room(core, r->uid, by_agent, bytes.len, e);
+	if (rc == 0)
+		rc = recall_topic(&topic, core, p, e);
+	if (rc == 0 && by_agent) {
+		topic.agent = xstrdup(r->user);
+		rc = recall_admit(&replaced, core, p, &topic, e);
+	}
+	fill_row(row, core, p, plan);
+	row->p.proposer = agent_proposer(r, agent);
+	row->proposer_uid = r->uid;
+	if (rc == 0 && !is_trial(r) &&
+		(change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
+			agent_proposed(r, agent, e) || store_new(r, row, &topic, &replaced, e)))
+		rc = -1;
+	return rc;
+}
+
+static int store_own(struct proposal_row *row, struct server_core *core, const struct proposal *p,
+	const char *proposer, long uid, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	CLEANUP(topic_finish) struct topic topic = {0};
+	char plan[SHA256_HEX];
+	int rc = -1;
+
+	plan_encode(&bytes, p);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	fill_row(row, core, p, plan);
+	row->p.proposer = xstrdup(proposer);
+	row->proposer_uid = uid;
+	if (recall_topic(&topic, core, p, e) == 0 &&
+		change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) == 0 &&
+		store_put_proposal(core->store, row, e) == 0 &&
+		store_put_topic(core->store, row->p.id, &topic, e) == 0)
+		rc = core_audit(core, "proposed", row->p.id, NULL, e);
+	return rc;
+}
+
+int change_check_own(
+	struct server_core *core, struct proposal *p, const char *proposer, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	char plan[SHA256_HEX];
+
+	if (change_fill_references(core, p, e) ||
+		proposal_check(p, core->intent->fleet, core->intent->catalogue, e) ||
+		check_secrets(p, e))
+		return -1;
+	plan_encode(&bytes, p);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	return check_waiting(core, plan, proposer, false, e);
+}
+
+int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
+	const char *proposer, long uid, struct err *e)
+{
+	return change_check_own(core, p, proposer, e) ? -1
+						      : store_own(row, core, p, proposer, uid, e);
+}
+
+int change_propose_rest(char **id, struct server_core *core, const struct change *c,
+	const struct proposal *rest, struct err *e)
+{
+	CLEANUP_FREE char *title = xasprintf("Rest of %s: %s", c->row.p.id, rest->title);
+	struct proposal titled = *rest;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	int rc;
+
+	titled.title = strlen(title) <= PROPOSAL_TITLE_MAX ? title : rest->title;
+	rc = store_own(&row, core, &titled, c->row.p.proposer, c->row.proposer_uid, e);
+	if (rc == 0)
+		change_review_start(core, row.p.id, false, NULL, NULL);
+	*id = rc ? NULL : xstrdup(row.p.id);
+	return rc;
+}
+
+static void on_expanded(struct req *r, const struct doc *full)
+{
+	struct server_core *core = r->core;
+	struct proposal p = {0};
+	struct proposal_row row = {0};
+	struct doc *detail;
+	struct err e = {0};
+	int rc = propose(core, r, full, &row, &p, &e);
+
+	if (rc == 0 && is_trial(r)) {
+		change_try(&(struct change){.row = row, .p = p}, r);
+		return;
+	}
+	if (rc == 0) {
+		detail = doc_new_map();
+		doc_set_str(detail, "plan", row.p.plan);
+		doc_set_str(detail, "title", row.p.title);
+		rc = req_audit(r, "proposed", row.p.id, detail, &e);
+	}
+	if (rc == 0) {
+		/* Make the view now, so that viewers can read it before an operator reviews it. */
+		change_review_start(core, row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
+		change_answer(r, &row);
+	} else {
+		req_fail(r, &e);
+	}
+	proposal_row_finish(&row);
+	proposal_finish(&p);
+}
+
+/* {proposal, name?, agent?, try?} -> as change_answer; with `try`, the review, and nothing is
+ * stored */
+int handle_propose(struct req *r, struct err *e)
+{
+	struct doc *given = NULL;
+
+	if (read_argument(&given, r, e))
+		return -1;
+	change_expand(r, given, name_of(r), on_expanded);
+	return 0;
+}

@@ -1,0 +1,73 @@
+/*
+ * What may be proposed. This folder expands short steps into full ones, checks a proposal against
+ * fleet.yml and the limits of its proposer, and stores it.
+ */
+#ifndef OPSDECK_CHANGE_PROPOSE_PROPOSE_H
+#define OPSDECK_CHANGE_PROPOSE_PROPOSE_H
+
+#include "change/state/state.h"
+
+/* ---- propose.c ---- */
+
+/* Store `rest`, the part of `c` that was not carried out, as a new proposal by the same proposer.
+ * Call it within a store transaction. *id is on the heap. */
+int change_propose_rest(char **id, struct server_core *core, const struct change *c,
+	const struct proposal *rest, struct err *e) WARN_UNUSED;
+
+/* Complete and check a proposal that the server wrote; the second function also stores it. The
+ * caller starts the review, and finishes *row also after an error. */
+int change_check_own(struct server_core *core, struct proposal *p, const char *proposer,
+	struct err *e) WARN_UNUSED;
+int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
+	const char *proposer, long uid, struct err *e) WARN_UNUSED;
+
+/* Read the content of each step with `from_reference` from the accepted commit. */
+int change_fill_references(struct server_core *core, struct proposal *p, struct err *e) WARN_UNUSED;
+
+/* ---- shorthand.c ---- */
+
+/* Must answer `r`. Borrows `full`. */
+typedef void expanded_fn(struct req *r, const struct doc *full);
+/* Replace the short steps of a proposal by full ones, then call `fn` or fail `r`, now or later. A
+ * short step can also be the whole proposal. Takes `given`; `name` must live as long as `r`. */
+void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn);
+
+/* ---- restore.c ---- */
+
+/* Make a whole proposal from the short form {put_back: CHECK, host: HOST}: one step for each file
+ * that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
+ * missing. `name` is for messages. The caller finishes *out, also after a failure.
+ * Files whose reference lacks their secrets are skipped, and added to `left_out` unless that is
+ * NULL. */
+int change_put_back(struct proposal *out, struct strs *left_out, struct server_core *core,
+	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
+
+/* True if a path that is managed like this (`m` may be NULL) can have this owner and mode. */
+bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, unsigned mode);
+/*
+ * Give a file step the owner, group and mode of `m`, or those passed as arguments if `m` is NULL.
+ */
+void change_set_owner(
+	struct doc *step, const struct managed *m, int64_t uid, int64_t gid, unsigned mode);
+/* Mark the drift findings for the files of a committed change as being checked. */
+void change_expect_mended(struct server_core *core, const struct proposal *p);
+
+/* ---- revert.c ---- */
+
+/* Before a change is applied, keep the contents of its targets for as long as its plan. Contents
+ * with secrets are not kept. */
+int undo_keep(const struct server_core *core, const struct change *c, const struct target *targets,
+	struct err *e) WARN_UNUSED;
+/* Make a whole proposal from the short form {undo: P-12} or {undo: COMMIT}. Its rationale names
+ * later changes of the same files, and what cannot be undone. Otherwise as change_put_back. */
+int change_undo(struct proposal *out, const struct req *r, const struct doc *given,
+	const char *name, struct err *e) WARN_UNUSED;
+
+/* ---- options.c ---- */
+
+/* List the steps that `proposer` can propose for a finding, or with `check` NULL all that fleet.yml
+ * allows on the host: [{step, verdict or problem}]. Asks no host. The caller frees *out. */
+int change_options(struct doc **out, struct server_core *core, const char *host, const char *check,
+	const char *proposer, struct err *e) WARN_UNUSED;
+
+#endif

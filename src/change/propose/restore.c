@@ -1,0 +1,338 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "change/propose/propose.h"
+#include "change/review/review.h"
+#include "codec/diff.h"
+#include "codec/doc.h"
+#include "codec/load.h"
+#include "codec/redact/secret.h"
+#include "core/refs.h"
+#include "estate/estate.h"
+#include "estate/manifest.h"
+#include "estate/proposal/proposal.h"
+#include "estate/sudo/sudoers.h"
+#include "sweep/sweep.h"
+
+/* A reason why a file cannot be put back, and the hosts that it applies to. */
+struct obstacle {
+	char *text;
+	struct strs hosts;
+};
+
+struct put_back {
+	struct server_core *core;
+	const struct check *check;
+	struct doc *steps, *verify; /* of the full proposal */
+	struct strs left_out;	    /* HOST:PATH */
+	struct obstacle *obstacles;
+	size_t obstacle_count, obstacle_cap;
+	struct strs need_lines; /* hosts that lack sudoers lines, or will once a path is managed */
+};
+
+/* Takes `text`. */
+static void add_obstacle(struct put_back *b, const char *host, char *text)
+{
+	struct obstacle *o = NULL;
+
+	for (size_t i = 0; i < b->obstacle_count; i++)
+		if (str_eq(b->obstacles[i].text, text))
+			o = &b->obstacles[i];
+	if (!o) {
+		o = ARR_ADD(b->obstacles, b->obstacle_count, b->obstacle_cap);
+		o->text = xstrdup(text);
+	}
+	if (!strs_has(&o->hosts, host))
+		strs_add(&o->hosts, host);
+	free(text);
+}
+
+static void need_lines(struct put_back *b, const char *host)
+{
+	if (!strs_has(&b->need_lines, host))
+		strs_add(&b->need_lines, host);
+}
+
+/* ---- one step for each file that differs ---- */
+
+static struct doc *add_step(struct put_back *b, const struct host *h, const char *path)
+{
+	const struct managed *m = host_managed(h, path);
+	struct doc *step = doc_new_map();
+
+	doc_set_str(step, "file", path);
+	doc_set_str(step, "host", h->name);
+	if (m && m->secret)
+		doc_set_bool(step, "secret", true);
+	doc_push(b->steps, step);
+	return step;
+}
+
+static void add_removal(struct put_back *b, const struct host *h, const char *path)
+{
+	CLEANUP_FREE char *dir = path_dir(path);
+
+	if (host_in_sandbox(h, path) || host_managed(h, path) || host_managed_folder(h, path)) {
+		doc_set_bool(add_step(b, h, path), "absent", true);
+	} else {
+		add_obstacle(b, h->name,
+			xasprintf("`managed` in fleet.yml needs {path: \"%.200s/*\"}", dir));
+		need_lines(b, h->name);
+	}
+}
+
+static char *id_text(int64_t id)
+{
+	return id ? xasprintf("%lld", (long long)id) : xstrdup("root");
+}
+
+/* Only the host can map a name to its uid or gid. If that is wrong, verification fails. */
+static bool may_name(const char *name, int64_t id)
+{
+	long long n;
+
+	return str_int(name, 0, UINT32_MAX, &n) ? n == id : str_eq(name, "root") == (id == 0);
+}
+
+bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, unsigned mode)
+{
+	return m && m->mode == mode && may_name(m->owner, uid) && may_name(m->group, gid);
+}
+
+void change_set_owner(
+	struct doc *step, const struct managed *m, int64_t uid, int64_t gid, unsigned mode)
+{
+	CLEANUP_FREE char *owner = id_text(uid), *group = id_text(gid);
+	char octal[16];
+
+	snprintf(octal, sizeof octal, "%04o", m ? m->mode : mode);
+	doc_set_str(step, "owner", m ? m->owner : owner);
+	doc_set_str(step, "group", m ? m->group : group);
+	doc_set_str(step, "mode", octal);
+}
+
+static void add_restore(struct put_back *b, const struct host *h, const char *path,
+	const struct manifest_entry *ref)
+{
+	const struct managed *m = host_managed(h, path);
+	bool managed = change_is_managed_as(m, ref->uid, ref->gid, ref->mode);
+	CLEANUP_FREE char *owner = id_text(ref->uid), *group = id_text(ref->gid);
+	CLEANUP_FREE char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
+	const struct judge_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
+
+	if (f && secret_has_placeholder(f->data, f->len)) {
+		strs_take(&b->left_out, xasprintf("%s:%s", h->name, path));
+	} else if (managed || host_in_sandbox(h, path)) {
+		struct doc *step = add_step(b, h, path);
+
+		doc_set_str(step, "from_reference", copy);
+		change_set_owner(step, managed ? m : NULL, ref->uid, ref->gid, ref->mode);
+	} else {
+		add_obstacle(b, h->name,
+			xasprintf("`managed` in fleet.yml needs {path: \"%.200s\", owner: \"%s\", "
+				  "group: \"%s\", mode: \"%04o\"}",
+				path, owner, group, ref->mode));
+		need_lines(b, h->name);
+	}
+}
+
+/* `name` is the path without its first slash, as the host reported it. */
+static void add_file(
+	struct put_back *b, const struct host *h, const struct manifest *m, const char *name)
+{
+	const struct manifest_entry *ref = manifest_get(m, name);
+	CLEANUP_FREE char *path = xasprintf("/%s", name);
+
+	if (!proposal_path_ok(path))
+		add_obstacle(b, h->name,
+			xasprintf("mend \"%.200s\" by hand, because its name is not plain ASCII "
+				  "without blanks",
+				path));
+	else if (str_eq(path, SUDOERS_FILE))
+		add_obstacle(b, h->name, xstrdup("restore " SUDOERS_FILE " with `opsdeck enrol`"));
+	else if (!ref)
+		add_removal(b, h, path);
+	else if (str_eq(ref->type, "file"))
+		add_restore(b, h, path, ref);
+	else
+		add_obstacle(b, h->name,
+			xasprintf("mend %.200s by hand, because it is not a plain file", path));
+}
+
+static void add_host(struct put_back *b, const char *host)
+{
+	const struct host *h = fleet_host(b->core->intent->fleet, host);
+	CLEANUP(diff_freep) struct diff *diff = change_read_drift(b->core, host, b->check->name);
+	CLEANUP(manifest_finish) struct manifest m = {0};
+	size_t files = 0, left_out = b->left_out.n;
+
+	if (!h)
+		add_obstacle(b, host, xstrdup("not in fleet.yml"));
+	else if (!refs_manifest(&m, b->core->refs, host, b->check->name))
+		add_obstacle(b, host, xstrdup("there is no reference yet (`opsdeck adopt`)"));
+	else if (!diff)
+		add_obstacle(b, host, xstrdup("the last sweep found no drift (`opsdeck sweep`)"));
+	else
+		for (size_t i = 0; i < diff->line_count && files <= PROPOSAL_STEPS_MAX; i++)
+			if (diff->lines[i].kind == DIFF_FILE) {
+				add_file(b, h, &m, diff->lines[i].text);
+				files++;
+			}
+	/* A file that is left out stays drift, so the check cannot verify the others. */
+	if (b->left_out.n == left_out) {
+		struct doc *verify = doc_new_map();
+
+		doc_set_str(verify, "check", b->check->name);
+		doc_set_str(verify, "host", host);
+		doc_push(b->verify, verify);
+	}
+}
+
+/* ---- the whole proposal ---- */
+
+static struct doc *new_proposal(struct put_back *b, const struct doc *given)
+{
+	const char *check = b->check->name;
+	CLEANUP_FREE char *title = xasprintf("Put %s back to the reference", check);
+	CLEANUP_FREE char *why =
+		xasprintf("The check %s found files that differ from the reference in git.", check);
+	struct doc *d = doc_new_map();
+
+	doc_set_str(d, "title", title);
+	doc_set_str(d, "rationale", why);
+	doc_set_str(d, "runbook", b->check->runbook);
+	for (size_t i = 0; i < doc_len(given); i++)
+		if (!str_eq(doc_key(given, i), "put_back") &&
+			!str_starts(doc_key(given, i), "host"))
+			doc_set(d, doc_key(given, i), doc_copy(doc_value(given, i)));
+	b->steps = doc_new_list();
+	doc_set(d, "steps", b->steps);
+	doc_set(d, "verify", b->verify = doc_new_list());
+	return d;
+}
+
+static int check_sudoers(struct put_back *b, const struct proposal *p, struct err *e)
+{
+	struct verdict v;
+
+	if (change_verdict(&v, b->core, &(struct change){.p = *p, .row.p.proposer = (char *)""}, e))
+		return -1;
+	for (size_t i = 0; i < v.uncovered.n; i++)
+		need_lines(b, v.uncovered.v[i]);
+	verdict_finish(&v);
+	return 0;
+}
+
+static int report_obstacles(struct put_back *b, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	for (size_t i = 0; i < b->need_lines.n; i++)
+		add_obstacle(b, b->need_lines.v[i],
+			xstrdup("new sudo lines must be installed (`opsdeck enrol HOST`)"));
+	if (!b->obstacle_count)
+		return 0;
+	for (size_t i = 0; i < b->obstacle_count; i++) {
+		CLEANUP_FREE char *hosts = strs_join(&b->obstacles[i].hosts, ", ");
+
+		buf_addf(&text, "%s%s: %s", i ? "; " : "", hosts, b->obstacles[i].text);
+	}
+	err_set(e, ERR_INPUT, "cannot put %s back. %s", b->check->name, buf_str(&text));
+	return -1;
+}
+
+static int read_short(
+	struct put_back *b, struct strs *hosts, const struct load *l, const struct doc *d)
+{
+	static const char *const keys[] = {"put_back", "host", "hosts", "title", "rationale",
+		"runbook", "expires", "what_changed", NULL};
+	const struct doc *at = doc_get(d, "put_back");
+	char *check = NULL;
+
+	if (doc_only_keys(d, l->name, "the proposal", keys, l->e) ||
+		proposal_read_hosts(l, d, "the proposal", hosts) ||
+		load_name(l, d, "the proposal", "put_back", true, &check))
+		return -1;
+	b->check = catalogue_check(b->core->intent->catalogue, check);
+	free(check);
+	if (!b->check)
+		return load_err(l, at, "there is no check \"%s\"", doc_str(at));
+	if (b->check->baseline != BASELINE_TREE)
+		return load_err(l, at,
+			"the check %s does not compare files, so it cannot be put back: propose "
+			"the steps that mend it",
+			doc_str(at));
+	if (hosts->n > PROPOSAL_STEPS_MAX)
+		return load_err(l, d, "a proposal can change at most %d hosts", PROPOSAL_STEPS_MAX);
+	return 0;
+}
+
+int change_put_back(struct proposal *out, struct strs *left_out, struct server_core *core,
+	const struct doc *given, const char *name, struct err *e)
+{
+	struct put_back b = {.core = core};
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	int rc = read_short(&b, &hosts, &(struct load){.name = name, .e = e}, given);
+	CLEANUP(doc_freep) struct doc *full = rc ? NULL : new_proposal(&b, given);
+
+	*out = (struct proposal){0};
+	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
+		add_host(&b, hosts.v[i]);
+	if (b.left_out.n && !doc_len(b.steps) && !b.obstacle_count)
+		rc = err_set(e, ERR_INPUT,
+			"cannot put %.300s back, because its reference has a placeholder for a "
+			"secret: edit the file on the host, or adopt it",
+			b.left_out.v[0]);
+	for (size_t i = 0; left_out && i < b.left_out.n; i++)
+		strs_add(left_out, b.left_out.v[i]);
+	strs_finish(&b.left_out);
+	if (rc == 0 && (doc_len(b.steps) || !b.obstacle_count) &&
+		(proposal_from_doc(out, full, name, false, e) || check_sudoers(&b, out, e)))
+		rc = -1;
+	if (rc == 0)
+		rc = report_obstacles(&b, e);
+	for (size_t i = 0; i < b.obstacle_count; i++) {
+		free(b.obstacles[i].text);
+		strs_finish(&b.obstacles[i].hosts);
+	}
+	free(b.obstacles);
+	strs_finish(&b.need_lines);
+	return rc;
+}
+
+/* ---- after a change ---- */
+
+static bool is_in_drift(struct server_core *core, const struct step *s, const struct check *c)
+{
+	CLEANUP(diff_freep)
+	struct diff *diff =
+		c->baseline == BASELINE_TREE ? change_read_drift(core, s->host, c->name) : NULL;
+	bool found = false;
+
+	for (size_t i = 0; diff && !found && i < diff->line_count; i++)
+		found = diff->lines[i].kind == DIFF_FILE &&
+			str_eq(diff->lines[i].text, s->path + 1);
+	return found;
+}
+
+void change_expect_mended(struct server_core *core, const struct proposal *p)
+{
+	static const char summary[] = "applied, checking";
+	const struct catalogue *c = core->intent->catalogue;
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+
+		if (s->kind == STEP_REFERENCE)
+			sweep_expect_reference(core->sweep, s->path, summary);
+		for (size_t k = 0; s->kind == STEP_FILE && k < c->check_count; k++)
+			if (is_in_drift(core, s, &c->checks[k]))
+				sweep_expect(core->sweep, s->host, c->checks[k].name, summary);
+	}
+}

@@ -1,0 +1,348 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "change/propose/propose.h"
+#include "codec/doc.h"
+#include "codec/redact/secret.h"
+#include "estate/estate.h"
+#include "estate/proposal/proposal.h"
+#include "opsrepo/record.h"
+
+#define HISTORY 1000 /* commits to search */
+#define NOTES_MAX 30 /* the rationale has a limit */
+
+/* ---- what files held before a change ---- */
+
+/* The name starts with that of the plan file, so that both are deleted together. */
+static char *kept_path(const struct server_core *core, const struct change *c, size_t step)
+{
+	return xasprintf("%s/%s.%s-%zu", core->paths.plans, c->row.p.plan, c->row.p.id, step + 1);
+}
+
+/* The content would become part of a proposal, which everybody can read. */
+static bool may_keep(const char *path, const struct target *t)
+{
+	struct redact redact;
+	CLEANUP(buf_finish) struct buf text = {0};
+	bool has_secret;
+
+	if (!t->content || t->content_len > PROPOSAL_CONTENT_MAX)
+		return false;
+	redact_in_file(&redact, &redact_keyless, path);
+	has_secret = redact_text(&text, &redact, t->content, t->content_len) ||
+		     secret_scan("", t->content, t->content_len, NULL);
+	return !has_secret;
+}
+
+int undo_keep(const struct server_core *core, const struct change *c, const struct target *targets,
+	struct err *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < c->p.step_count; i++) {
+		char *path = kept_path(core, c, i);
+
+		if (may_keep(c->p.steps[i].path, &targets[i]))
+			rc = file_write(path, targets[i].content, targets[i].content_len, 0400, e);
+		else
+			unlink(path); /* from an attempt that became outdated */
+		free(path);
+	}
+	return rc;
+}
+
+/* ---- the steps of the undo ---- */
+
+struct undo {
+	struct server_core *core;
+	const char *name;	 /* of the change, as it was asked for */
+	struct repo_commit *log; /* from the accepted commit, newest first */
+	size_t log_count, at;	 /* at: the change's commit */
+	struct change c;	 /* empty for an adoption */
+	struct doc *steps;
+	struct strs notes; /* what the approver must know */
+};
+
+static void set_content(struct doc *step, const char *bytes, size_t n)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	base64_encode(&text, bytes, n);
+	doc_set_str(step, "content_base64", buf_str(&text));
+}
+
+static void set_owner(struct undo *u, struct doc *step, const struct target *old)
+{
+	const struct host *h = fleet_host(u->core->intent->fleet, old->host);
+	const struct managed *m = h ? host_managed(h, old->path) : NULL;
+
+	change_set_owner(step, m, old->uid, old->gid, old->mode);
+	if (m && !change_is_managed_as(m, old->uid, old->gid, old->mode))
+		strs_addf(&u->notes,
+			"%s:%.200s gets the owner and mode of fleet.yml; it had %ld:%ld and %04o.",
+			old->host, old->path, old->uid, old->gid, old->mode);
+}
+
+static int add_file(struct undo *u, size_t i, const struct target *old, struct err *e)
+{
+	const struct step *s = &u->c.p.steps[i];
+	struct doc *step = doc_new_map();
+	CLEANUP_FREE char *path = kept_path(u->core, &u->c, i);
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	int rc = 0;
+
+	doc_push(u->steps, step);
+	doc_set_str(step, "file", s->path);
+	doc_set_str(step, "host", s->host);
+	doc_set_bool(step, "secret", s->secret);
+	if (old->kind == TARGET_ABSENT) {
+		doc_set_bool(step, "absent", true);
+	} else if (!file_exists(path)) {
+		rc = err_set(e, ERR_INPUT,
+			"the old content of %s:%.200s was not kept (secrets and files over %zu KiB "
+			"never are): restore it from a backup",
+			s->host, s->path, PROPOSAL_CONTENT_MAX / 1024);
+	} else {
+		rc = file_read(&bytes, path, PROPOSAL_CONTENT_MAX, e);
+		set_content(step, buf_str(&bytes), bytes.len);
+		set_owner(u, step, old);
+	}
+	return rc;
+}
+
+static bool has_step(const struct doc *steps, const struct doc *step)
+{
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (doc_equal(doc_at(steps, i), step))
+			return true;
+	return false;
+}
+
+/* Add the change's own rollback steps, then let its services read the old files again. */
+static void add_commands(struct undo *u)
+{
+	CLEANUP(doc_freep) struct doc *old = proposal_to_doc(&u->c.p, true);
+	const struct doc *steps = doc_get(old, "steps"), *rollback = doc_get(old, "rollback");
+
+	for (size_t i = 0; i < doc_len(rollback); i++)
+		doc_push(u->steps, doc_copy(doc_at(rollback, i)));
+	for (size_t i = 0; i < u->c.p.step_count; i++) {
+		const struct step *s = &u->c.p.steps[i];
+
+		if (s->kind == STEP_SERVICE && doc_len(u->steps) &&
+			!has_step(u->steps, doc_at(steps, i)))
+			doc_push(u->steps, doc_copy(doc_at(steps, i)));
+		else if (s->kind == STEP_COMMAND || s->kind == STEP_PACKAGE)
+			strs_addf(&u->notes, "The %s %.200s on %s is not undone%s.",
+				step_kind_name(s->kind), s->argv.v[0], s->host,
+				doc_len(rollback) ? ", except by the rollback steps" : "");
+	}
+}
+
+static int add_host_steps(struct undo *u, struct err *e)
+{
+	struct target *old;
+	int rc = 0;
+
+	if (binding_targets(&old, &u->c, e))
+		return -1;
+	for (size_t i = u->c.p.step_count; rc == 0 && i-- > 0;)
+		if (u->c.p.steps[i].kind == STEP_FILE)
+			rc = add_file(u, i, &old[i], e);
+	targets_free(old, u->c.p.step_count);
+	add_commands(u);
+	return rc;
+}
+
+/* Name the first later commit in which a file of the ops repo differs, if it still does. */
+static int note_later_commit(struct undo *u, const char *path, struct err *e)
+{
+	char then[REPO_ID_HEX], now[REPO_ID_HEX];
+	size_t i = u->at;
+
+	if (repo_blob(u->core->repo, u->log[i].id, path, then, e) ||
+		repo_blob(u->core->repo, u->log[0].id, path, now, e))
+		return -1;
+	if (str_eq(then, now))
+		return 0;
+	do {
+		if (repo_blob(u->core->repo, u->log[--i].id, path, now, e))
+			return -1;
+	} while (str_eq(then, now));
+	strs_addf(&u->notes, "Commit %.7s changed %.200s later; that is lost too.", u->log[i].id,
+		path);
+	return 0;
+}
+
+static int add_references(struct undo *u, struct err *e)
+{
+	struct repo_commit *two;
+	struct repo_delta *v = NULL;
+	size_t count, n = 0;
+	int rc;
+
+	/* Its neighbour in u->log may come from another branch. */
+	if (repo_log(u->core->repo, u->log[u->at].id, 2, &two, &count, e))
+		return -1;
+	rc = repo_diff(u->core->repo, count > 1 ? two[1].id : NULL, two[0].id, &v, &n, e);
+	for (size_t i = 0; rc == 0 && i < n; i++) {
+		struct doc *step;
+
+		if (str_starts(v[i].path, "changes/"))
+			continue;
+		doc_push(u->steps, step = doc_new_map());
+		doc_set_str(step, "reference", v[i].path);
+		if (v[i].old)
+			set_content(step, v[i].old, v[i].old_len);
+		else
+			doc_set_bool(step, "remove", true);
+		rc = v[i].old_left_out || doc_len(u->steps) > PROPOSAL_STEPS_MAX
+			     ? err_set(e, ERR_INPUT,
+				       "it is too large for a proposal: use `git revert`")
+			     : note_later_commit(u, v[i].path, e);
+	}
+	repo_deltas_free(v, n);
+	repo_commits_free(two, count);
+	return rc;
+}
+
+static void note_shared_files(struct undo *u, const struct change *later)
+{
+	for (size_t i = 0; i < u->c.p.step_count; i++)
+		for (size_t k = 0; k < later->p.step_count; k++) {
+			const struct step *a = &u->c.p.steps[i], *b = &later->p.steps[k];
+
+			if (a->kind == STEP_FILE && str_eq(a->host, b->host) &&
+				str_eq(a->path, b->path))
+				strs_addf(&u->notes, "%s %s %s:%.200s later; that is lost too.",
+					later->row.p.id,
+					later->row.p.state == PROPOSAL_COMMITTED
+						? "changed"
+						: "may have changed",
+					a->host, a->path);
+		}
+}
+
+static void note_later_changes(struct undo *u)
+{
+	for (size_t i = 0; i < u->at; i++) {
+		CLEANUP_FREE char *id = record_trailer(u->log[i].body, "Proposal");
+		CLEANUP(change_finish) struct change later = {0};
+		struct err e;
+
+		if (id && change_load(u->core, id, &later, &e) == 0 &&
+			later.row.p.state != PROPOSAL_ROLLED_BACK)
+			note_shared_files(u, &later);
+	}
+}
+
+/* ---- the whole proposal ---- */
+
+static int load_committed(struct undo *u, const char *id, struct err *e)
+{
+	if (change_load(u->core, id, &u->c, e))
+		return -1;
+	if (u->c.row.p.state != PROPOSAL_COMMITTED || !u->c.row.p.commit)
+		return err_set(e, ERR_INPUT, "it is %s, not committed",
+			proposal_state_name(u->c.row.p.state));
+	return 0;
+}
+
+static int find_commit(struct undo *u, const char *id, struct err *e)
+{
+	if (repo_log(u->core->repo, u->core->accepted, HISTORY, &u->log, &u->log_count, e))
+		return -1;
+	for (u->at = 0; u->at < u->log_count; u->at++)
+		if (strlen(id) >= 7 && str_starts(u->log[u->at].id, id))
+			return 0;
+	return err_set(e, ERR_INPUT, "it is not among the last %d accepted commits", HISTORY);
+}
+
+static int find_change(struct undo *u, struct err *e)
+{
+	CLEANUP_FREE char *id = NULL, *host = NULL;
+	int rc = 0;
+
+	if (str_starts(u->name, "P-"))
+		return load_committed(u, u->name, e) ? -1 : find_commit(u, u->c.row.p.commit, e);
+	if (find_commit(u, u->name, e))
+		return -1;
+	id = record_trailer(u->log[u->at].body, "Proposal");
+	host = record_trailer(u->log[u->at].body, "Host");
+	if (id)
+		rc = load_committed(u, id, e);
+	/* Anybody can write a trailer: the store knows the real commit of a proposal. */
+	if (rc == 0 && (id ? !str_eq(u->c.row.p.commit, u->log[u->at].id) : !host))
+		rc = err_set(
+			e, ERR_INPUT, "it is neither a proposal nor an adoption: use `git revert`");
+	return rc;
+}
+
+static void add_prose(struct doc *full, const struct undo *u)
+{
+	const struct repo_commit *commit = &u->log[u->at];
+	CLEANUP_FREE char *name = u->c.p.id ? xstrdup(u->c.p.id) : xstrndup(commit->id, 7);
+	CLEANUP_FREE char *title = xasprintf("Undo %s: %s", name, commit->subject);
+	CLEANUP(buf_finish) struct buf why = {0};
+
+	buf_addf(&why, "Restore what commit %.7s changed.", commit->id);
+	for (size_t i = 0; i < u->notes.n && i < NOTES_MAX; i++)
+		buf_addf(&why, "\n%s", u->notes.v[i]);
+	if (u->notes.n > NOTES_MAX)
+		buf_addf(&why, "\n%zu more such notes are left out.", u->notes.n - NOTES_MAX);
+	doc_set_str(full, "title", title);
+	doc_set_str(full, "rationale", buf_str(&why));
+	doc_set_str(full, "identity", proposal_identity(&u->c.p));
+	if (u->c.p.runbook)
+		doc_set_str(full, "runbook", u->c.p.runbook);
+}
+
+static int make_proposal(struct doc *full, struct undo *u, struct err *e)
+{
+	doc_set(full, "steps", u->steps = doc_new_list());
+	if (find_change(u, e))
+		return -1;
+	note_later_changes(u);
+	if ((u->c.p.id && add_host_steps(u, e)) || add_references(u, e))
+		return -1;
+	if (!doc_len(u->steps))
+		return err_set(e, ERR_INPUT,
+			"it changed no file and has no rollback steps: propose the steps that undo "
+			"it");
+	add_prose(full, u);
+	return 0;
+}
+
+int change_undo(struct proposal *out, const struct req *r, const struct doc *given,
+	const char *name, struct err *e)
+{
+	static const char *const keys[] = {"undo", NULL};
+	struct undo u = {.core = r->core, .name = doc_get_str(given, "undo", NULL)};
+	bool may_undo = r->role == ROLE_OPERATOR;
+	CLEANUP(doc_freep) struct doc *full = NULL;
+	int rc = 0;
+
+	*out = (struct proposal){0};
+	if (!may_undo)
+		return err_set(e, ERR_REFUSED,
+			"only an operator may propose an undo, because it publishes the old files");
+	if (doc_only_keys(given, name, "the proposal", keys, e))
+		return -1;
+	if (!u.name)
+		return doc_err(e, name, given,
+			"undo must be a proposal such as P-12, or a commit id in quotes");
+	full = doc_new_map();
+	if (make_proposal(full, &u, e) || proposal_from_doc(out, full, name, false, e))
+		rc = err_prefix(e, "cannot undo %.12s", u.name);
+	repo_commits_free(u.log, u.log_count);
+	change_finish(&u.c);
+	strs_finish(&u.notes);
+	return rc;
+}

@@ -1,0 +1,230 @@
+/*
+ * Short steps, such as {put_back: files, host: web1}: the server replaces each by the full steps
+ * that it stands for, before it reads the proposal.
+ */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "change/propose/propose.h"
+#include "codec/doc.h"
+#include "codec/load.h"
+#include "codec/redact/redact.h"
+#include "codec/redact/secret.h"
+#include "estate/note.h"
+#include "estate/proposal/proposal.h"
+#include "opsrepo/adopt.h"
+
+#define LEFT_OUT_NAMED 5
+#define LEFT_OUT_BYTES 200
+
+struct expansion {
+	struct req *r;
+	const char *name; /* of the proposal, for messages */
+	struct doc *given;
+	size_t next;		    /* index in the given steps */
+	struct doc *full;	    /* the result */
+	struct doc *steps, *verify; /* parts of `full` */
+	expanded_fn *fn;
+};
+
+/* Call `fn` once, now or later, with a proposal that does what `step` says. Its `left_out` may list
+ * the files that it skips. */
+typedef void expand_fn(struct server_core *core, const struct doc *step, const char *name,
+	adopt_fn *fn, void *arg);
+
+static void expand_put_back(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	CLEANUP(proposal_finish) struct proposal p = {0};
+	CLEANUP(strs_finish) struct strs left_out = {0};
+	struct err e = {0};
+	CLEANUP(doc_freep)
+	struct doc *d = change_put_back(&p, &left_out, core, step, name, &e)
+				? NULL
+				: proposal_to_doc(&p, false);
+
+	if (d)
+		doc_set_strs(d, "left_out", &left_out);
+	fn(arg, d, d ? NULL : &e);
+}
+
+static struct doc *note_proposal(const struct doc *step, const char *note, const char *text)
+{
+	struct doc *d = doc_copy(step), *steps = doc_new_list(), *full = doc_new_map();
+	CLEANUP_FREE char *path = xasprintf("memory/%s.md", note),
+			  *title = xasprintf("note %s", note);
+	CLEANUP_FREE char *content = note_write(step, text);
+
+	doc_set_str(full, "reference", path);
+	doc_set_str(full, "content", content);
+	doc_push(steps, full);
+	doc_set(d, "steps", steps);
+	doc_set_str(d, "title", doc_get_str(step, "title", title));
+	doc_set_str(d, "rationale", doc_get_str(step, "rationale", text));
+	return d;
+}
+
+static void expand_note(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	static const char *const keys[] = {"note", "text", "hosts", "groups", "checks", "until",
+		"title", "rationale", "runbook", "expires", "what_changed", NULL};
+	static const struct load_text rule = {.key = "text",
+		.required = true,
+		.max = 4 * NOTE_TEXT_MAX,
+		.lines = true,
+		.want = "what was learned"};
+	struct err e = {0};
+	const struct load l = {.name = name, .e = &e};
+	CLEANUP_FREE char *note = NULL, *text = NULL;
+	CLEANUP(doc_freep) struct doc *d = NULL;
+
+	(void)core;
+	if (!doc_only_keys(step, name, "the note", keys, &e) &&
+		!load_name(&l, step, "the note", "note", true, &note) &&
+		!load_text(&l, step, "the note", &rule, &text))
+		d = note_proposal(step, note, text);
+	fn(arg, d, d ? NULL : &e);
+}
+
+static const struct {
+	const char *key;
+	expand_fn *expand;
+} short_steps[] = {
+	{"put_back", expand_put_back},
+	{"adopt", adopt_as_proposal},
+	{"note", expand_note},
+};
+
+/* What a short step supplies unless the proposal has its own. */
+static const char *const default_keys[] = {"title", "rationale", "runbook", "expires"};
+
+/* NULL for a full step. */
+static expand_fn *expander_of(const struct doc *step)
+{
+	for (size_t i = 0; i < sizeof short_steps / sizeof *short_steps; i++)
+		if (doc_get(step, short_steps[i].key))
+			return short_steps[i].expand;
+	return NULL;
+}
+
+static void end_expansion(struct expansion *x, const struct err *e)
+{
+	if (e)
+		req_fail(x->r, e);
+	else
+		x->fn(x->r, x->full);
+	doc_free(x->given);
+	doc_free(x->full);
+	free(x);
+}
+
+static void append(struct doc *list, const struct doc *more)
+{
+	for (size_t i = 0; i < doc_len(more); i++)
+		doc_push(list, doc_copy(doc_at(more, i)));
+}
+
+/* Name the files that a short step skipped, so that the approver reads it. */
+static void add_left_out(struct doc *full, const struct doc *paths)
+{
+	CLEANUP(buf_finish) struct buf names = {0}, text = {0};
+
+	if (!doc_len(paths) || str_empty(doc_get_str(full, "rationale", NULL)))
+		return;
+	for (size_t i = 0; i < doc_len(paths) && i < LEFT_OUT_NAMED; i++) {
+		const char *path = doc_str(doc_at(paths, i));
+
+		buf_adds(&names, i ? ", " : "Left out because of secrets: ");
+		safe_text(&names, path, strnlen(path, LEFT_OUT_BYTES), SAFE_ASCII);
+	}
+	buf_addf(&text, "%s\n\n", doc_get_str(full, "rationale", ""));
+	secret_hide(&text, &redact_keyless, names.data, names.len);
+	if (doc_len(paths) > LEFT_OUT_NAMED)
+		buf_addf(&text, " and %zu more", doc_len(paths) - LEFT_OUT_NAMED);
+	doc_set_str(full, "rationale", buf_str(&text));
+}
+
+static void expand_next(struct expansion *x);
+
+static void on_expanded(void *arg, const struct doc *part, const struct err *e)
+{
+	struct expansion *x = arg;
+
+	if (e) {
+		end_expansion(x, e);
+		return;
+	}
+	append(x->steps, doc_get(part, "steps"));
+	append(x->verify, doc_get(part, "verify"));
+	/* The title of one step would mislead about the others. */
+	for (size_t i = doc_len(doc_get(x->given, "steps")) > 1;
+		i < sizeof default_keys / sizeof *default_keys; i++)
+		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))
+			doc_set(x->full, default_keys[i], doc_copy(doc_get(part, default_keys[i])));
+	add_left_out(x->full, doc_get(part, "left_out"));
+	expand_next(x);
+}
+
+/* Stops when there are too many steps: reading the result then fails. */
+static void expand_next(struct expansion *x)
+{
+	const struct doc *steps = doc_get(x->given, "steps");
+
+	while (x->next < doc_len(steps) && doc_len(x->steps) <= PROPOSAL_STEPS_MAX) {
+		const struct doc *step = doc_at(steps, x->next++);
+		expand_fn *expand = expander_of(step);
+
+		if (expand) {
+			if (doc_get(step, "what_changed"))
+				doc_set(x->full, "what_changed",
+					doc_copy(doc_get(step, "what_changed")));
+			expand(x->r->core, step, x->name, on_expanded, x);
+			return;
+		}
+		doc_push(x->steps, doc_copy(step));
+	}
+	end_expansion(x, NULL);
+}
+
+/* False also if the lists are malformed, which reading the proposal reports. */
+static bool has_short_steps(const struct doc *given)
+{
+	const struct doc *steps = doc_get(given, "steps"), *verify = doc_get(given, "verify");
+
+	if (doc_kind(steps) != DOC_LIST || (verify && doc_kind(verify) != DOC_LIST))
+		return false;
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (expander_of(doc_at(steps, i)))
+			return true;
+	return false;
+}
+
+void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn)
+{
+	struct expansion *x;
+
+	if (expander_of(given)) {
+		struct doc *steps = doc_new_list();
+
+		doc_push(steps, given);
+		doc_set(given = doc_new_map(), "steps", steps);
+	}
+	if (!has_short_steps(given)) {
+		fn(r, given);
+		doc_free(given);
+		return;
+	}
+	x = xcalloc(1, sizeof *x);
+	*x = (struct expansion){
+		.r = r, .name = name, .given = given, .full = doc_copy(given), .fn = fn};
+	doc_set(x->full, "steps", x->steps = doc_new_list());
+	doc_set(x->full, "verify", x->verify = doc_new_list());
+	append(x->verify, doc_get(given, "verify"));
+	expand_next(x);
+}

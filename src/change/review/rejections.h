@@ -1,0 +1,32 @@
+/*
+ * What earlier proposals and notes mean for a new proposal: refusals that still apply, the limits
+ * of an agent, and what the review quotes.
+ */
+#ifndef OPSDECK_CHANGE_REVIEW_REJECTIONS_H
+#define OPSDECK_CHANGE_REVIEW_REJECTIONS_H
+
+#include "base/err.h"
+#include "store/changes/topic.h"
+
+struct commit_result;
+struct proposal;
+struct req;
+struct server_core;
+
+/* Find what a proposal is about now; `agent` stays NULL. The caller finishes *out, also after a
+ * failure. */
+int recall_topic(struct topic *out, struct server_core *core, const struct proposal *p,
+	struct err *e) WARN_UNUSED;
+/* For an agent's proposal: ERR_CONFLICT if it ignores a refusal, whose id begins the message, or
+ * ERR_LIMIT if too many wait. Otherwise append the ids of the proposals that it replaces. */
+int recall_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
+	const struct topic *t, struct err *e) WARN_UNUSED;
+/* Append the notes and the refusals that a review shows. */
+int recall_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
+	const struct proposal *p, struct err *e) WARN_UNUSED;
+/* Commit the reason for rejecting a proposal as a note about its hosts and checks. Results and
+ * errors are those of commit_make. */
+int recall_keep_reason(struct commit_result *out, struct req *r, const char *id, const char *reason,
+	struct err *e) WARN_UNUSED;
+
+#endif

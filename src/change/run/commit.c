@@ -1,0 +1,147 @@
+#include "config.h"
+
+#include "base/buf.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "change/propose/propose.h"
+#include "change/run/run.h"
+#include "codec/doc.h"
+#include "estate/proposal/proposal.h"
+#include "opsrepo/commit.h"
+
+/* A record_spec and what it borrows. */
+struct commit_input {
+	struct record_spec spec;
+	struct repo_change *paths;
+	struct doc *proposal;
+	char *verified;
+};
+
+static void commit_input_finish(struct commit_input *m)
+{
+	free(m->paths);
+	doc_free(m->proposal);
+	free(m->verified);
+}
+
+static void commit_input_make(struct commit_input *m, struct server_core *core,
+	const struct change *c, bool with_references)
+{
+	m->proposal = proposal_to_doc(&c->p, true);
+	m->spec = (struct record_spec){.title = c->p.title,
+		.decision = &c->row.decision,
+		.runbook = c->p.runbook,
+		.hosts = &c->p.hosts,
+		.parent = core->accepted,
+		.proposal = c->row.p.id,
+		.plan = c->row.p.plan,
+		.proposed_by = c->row.p.proposer,
+		.proposed_ms = c->row.p.created_ms,
+		.proposal_doc = m->proposal,
+		.state = PROPOSAL_VERIFIED};
+	if (with_references)
+		m->spec.paths = m->paths = change_references(&c->p, &m->spec.path_count);
+}
+
+int change_preflight(struct server_core *core, const struct change *c, struct err *e)
+{
+	CLEANUP(commit_input_finish) struct commit_input m = {0};
+
+	commit_input_make(&m, core, c, true);
+	return commit_check(core, m.spec, e);
+}
+
+static bool has_succeeded(enum proposal_state state)
+{
+	return state == PROPOSAL_VERIFIED || state == PROPOSAL_UNCOMMITTED;
+}
+
+/* Say how the change ended. It is not called verified if the commands on some host were not, and
+ * the count of an earlier wave must not make a change that stopped look successful. */
+static void set_outcome(struct commit_input *m, const struct change *c)
+{
+	const struct outcome *o = &c->row.outcome;
+	enum proposal_state state = c->row.p.state;
+	struct buf verified = {0};
+	size_t unchecked = 0;
+
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		unchecked += proposal_is_unchecked(&c->p, c->p.hosts.v[i]);
+	if (!has_succeeded(state))
+		buf_addf(&verified, "no: %s",
+			o->unverified ? o->unverified : proposal_state_name(state));
+	else if (unchecked && !c->p.verify_count)
+		buf_adds(&verified, "no: only the exit status was checked");
+	else
+		buf_addf(&verified, "%zu of %lld", o->check_count, (long long)o->checks_planned);
+	if (has_succeeded(state) && unchecked && c->p.verify_count)
+		buf_addf(&verified, "; nothing on %zu of %zu hosts", unchecked, c->p.hosts.n);
+	m->spec.state = !has_succeeded(state) ? state
+			: unchecked	      ? PROPOSAL_APPLIED
+					      : PROPOSAL_VERIFIED;
+	m->spec.verified = m->verified = buf_take(&verified);
+	m->spec.outcome = o;
+}
+
+/* Why the change did not succeed, followed by what is left to do (which may be NULL). Heap. */
+static char *make_note(const struct proposal_row *row, const char *label, const char *left)
+{
+	CLEANUP_FREE char *why = outcome_note(&row->outcome, row->p.state);
+
+	if (!left)
+		return TAKE(why);
+	return xasprintf("%s%s%s: %s", why ? why : "", why ? "; " : "", label, left);
+}
+
+static int store_committed(struct server_core *core, struct proposal_row *row,
+	const struct record_result *made, struct err *e)
+{
+	CLEANUP_FREE char *left = made->left.n ? strs_join(&made->left, "; ") : NULL;
+
+	str_set(&row->p.commit, made->commit);
+	if (has_succeeded(row->p.state))
+		row->p.state = PROPOSAL_COMMITTED;
+	free(row->p.note);
+	row->p.note = make_note(row, "committed, but the work tree was not updated", left);
+	return store_put_proposal(core->store, row, e);
+}
+
+static void store_uncommitted(struct server_core *core, struct proposal_row *row, const char *why)
+{
+	CLEANUP_FREE char *note = make_note(row, "not in git yet", why);
+	struct err e = {0};
+
+	if (row->p.state == PROPOSAL_VERIFIED)
+		row->p.state = PROPOSAL_UNCOMMITTED;
+	else if (str_eq(note, row->p.note)) /* tried again in vain: that is no news */
+		return;
+	str_set(&row->p.note, note);
+	if (store_put_proposal(core->store, row, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s: %s", row->p.id, e.msg);
+}
+
+/* The commit is accepted before it is stored: after a crash, only a change that is not stored as
+ * committed comes back here. */
+int change_record(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
+	struct err *e)
+{
+	CLEANUP(commit_input_finish) struct commit_input m = {0};
+	CLEANUP(commit_result_finish) struct commit_result result = {0};
+	bool succeeded = has_succeeded(c->row.p.state);
+	int rc;
+
+	commit_input_make(&m, core, c, succeeded);
+	set_outcome(&m, c);
+	rc = commit_make(&result, core, r, m.spec, e);
+	if (result.offer) {
+		*offer = TAKE(result.offer);
+		return 0;
+	}
+	if (!*result.made.commit) {
+		store_uncommitted(core, &c->row, e->msg);
+		return -1;
+	}
+	if (!rc && result.made.alone && succeeded)
+		change_expect_mended(core, &c->p);
+	return store_committed(core, &c->row, &result.made, e) ? -1 : rc;
+}

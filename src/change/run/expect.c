@@ -1,0 +1,86 @@
+#include "config.h"
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "change/apply/upgrade.h"
+#include "change/policy/waves.h"
+#include "change/run/run.h"
+#include "store/findings/alert.h"
+
+/* "P-12", followed by the packages that it upgrades on the host. Caller frees. */
+static char *cause_on(const char *id, const struct plan_part *wave, const char *host)
+{
+	struct buf cause = {0};
+
+	buf_adds(&cause, id);
+	for (size_t i = 0; i < wave->plan.step_count; i++) {
+		const struct step *s = &wave->plan.steps[i];
+
+		if (s->kind == STEP_PACKAGE && str_eq(s->host, host)) {
+			buf_adds(&cause, ", ");
+			upgrade_versions(&cause, &wave->targets[i]);
+		}
+	}
+	return buf_take(&cause);
+}
+
+/* A command, a restart or an upgrade can affect any check. */
+static bool runs_programs_on(const struct proposal *plan, const char *host)
+{
+	for (size_t i = 0; i < plan->step_count; i++)
+		if (plan->steps[i].kind != STEP_FILE && str_eq(plan->steps[i].host, host))
+			return true;
+	return false;
+}
+
+static int expect_on(struct store *store, const struct proposal *plan,
+	struct expected_change window, struct err *e)
+{
+	if (runs_programs_on(plan, window.host))
+		return store_expect(store, &window, e);
+	for (size_t i = 0; i < plan->verify_count; i++) {
+		const struct verify *v = &plan->verify[i];
+
+		window.check = v->check;
+		if (v->kind == VERIFY_CHECK && str_eq(v->host, window.host) &&
+			store_expect(store, &window, e))
+			return -1;
+	}
+	return 0;
+}
+
+int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
+	struct err *e)
+{
+	struct expected_change window = {.approver = c->row.decision.by,
+		.proposal = c->row.p.id,
+		.from_ms = clock_wall(core->clock)};
+
+	if (c->row.p.state == PROPOSAL_FAILED) /* it is still being undone */
+		return 0;
+	if (c->row.p.state != PROPOSAL_APPLYING && c->row.p.state != PROPOSAL_APPLIED)
+		return store_end_expected(core->store, c->row.p.id, e);
+	window.until_ms = window.from_ms + EXPECTED_MS;
+	for (size_t i = 0; i < c->p.hosts.n; i++) {
+		CLEANUP_FREE char *cause = cause_on(c->row.p.id, wave, c->p.hosts.v[i]);
+
+		window.host = c->p.hosts.v[i];
+		window.cause = cause;
+		if (expect_on(core->store, &wave->plan, window, e))
+			return -1;
+	}
+	return 0;
+}
+
+void change_expect_copies(struct server_core *core, const struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (p->steps[i].kind == STEP_FILE) {
+			const char *name = path_base(p->steps[i].path);
+
+			strs_addf(&core->kept, ".%s.was", name);
+			strs_addf(&core->kept, ".%s.opsdeck", name);
+		}
+}

@@ -1,0 +1,206 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "change/run/run.h"
+#include "estate/estate.h"
+#include "port/transport.h"
+
+#define ATTEMPT_MS 60000 /* the operator may have to confirm the use of a key */
+#define WITHIN_MS 30000	 /* enough for a restart of sshd */
+#define REBOOT_MS 900000 /* a hypervisor stops and starts its guests too */
+#define PAUSE_MS 2000
+#define REFUSED_PAUSE_MS 10000
+#define OUTPUT_MAX ((size_t)64 << 10)
+
+static const char script[] =
+#include "change/run/login.sh.inc"
+	;
+
+struct login_run {
+	struct login_spec spec;
+	enum identity identity;
+	int64_t began_ms; /* monotonic */
+	bool must_reboot; /* the plan reboots the host, or a shutdown was scheduled */
+	bool rebooting;	  /* the same, or the host was seen shutting down */
+};
+
+/* True if the command reboots its own host within ten minutes. */
+static bool is_reboot(const struct strs *argv)
+{
+	const char *program = path_base(argv->v[0]), *first = "", *last = "";
+
+	for (size_t i = 1; i < argv->n; i++) {
+		const char *word = argv->v[i];
+
+		if (str_starts(word, "--on-calendar") || str_starts(word, "--when"))
+			return false;
+		if (*word == '-')
+			continue;
+		last = path_base(word);
+		first = *first ? first : word;
+	}
+	if (str_eq(program, "systemctl") || str_eq(program, "systemd-run"))
+		return str_eq(last, "reboot") || str_eq(last, "reboot.target") ||
+		       str_eq(last, "kexec");
+	if (str_eq(program, "shutdown")) /* its first operand is "now", "+MINUTES" or "HH:MM" */
+		return (strs_has(argv, "-r") || strs_has(argv, "--reboot")) &&
+		       !strchr(first, ':') && strtol(first, NULL, 10) <= 10;
+	return str_eq(program, "reboot");
+}
+
+bool change_reboots(const struct proposal *p, const char *host)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (s->kind == STEP_COMMAND && str_eq(s->host, host) && is_reboot(&s->argv))
+			return true;
+	return false;
+}
+
+static void ask(struct login_run *l, bool new_login, transport_done_fn *fn)
+{
+	struct transport *t = l->spec.env.transports[TRANSPORT_SSH];
+
+	t->ops->start(t,
+		&(struct transport_spec){.host = l->spec.host,
+			.identity = l->identity,
+			.new_login = new_login,
+			.script = script,
+			.out_max = OUTPUT_MAX,
+			.err_max = OUTPUT_MAX,
+			.deadline_ms = ATTEMPT_MS},
+		fn, l);
+}
+
+static bool is_stopping(const struct transport_result *r)
+{
+	return strstr(buf_str(&r->out), "system-state=stopping\n");
+}
+
+static bool is_scheduled(const struct transport_result *r)
+{
+	return strstr(buf_str(&r->out), "shutdown=scheduled\n");
+}
+
+static void notice_reboot(struct login_run *l, const struct transport_result *r)
+{
+	if (!l->spec.may_reboot)
+		return;
+	l->must_reboot = l->must_reboot || is_scheduled(r);
+	l->rebooting = l->rebooting || l->must_reboot || is_stopping(r);
+}
+
+/* Why the host is not ready, or NULL. */
+static const char *obstacle(const struct login_run *l, const struct transport_result *r)
+{
+	const char *out = buf_str(&r->out), *age = strstr(out, "system-age=");
+	int64_t since_apply_s = (clock_mono(l->spec.env.clock) - l->spec.applied_ms) / 1000;
+
+	if (!r->ended)
+		return r->error.msg;
+	if (r->exit_status || !age)
+		return "the login cannot run commands";
+	if (is_stopping(r))
+		return "the host is shutting down";
+	if (is_scheduled(r))
+		return "the host is about to shut down";
+	if (l->must_reboot && strtoll(strchr(age, '=') + 1, NULL, 10) > since_apply_s)
+		return "the host has not rebooted";
+	if (l->rebooting && (strstr(out, "system-state=starting\n") ||
+				    strstr(out, "system-state=initializing\n")))
+		return "the host is still starting";
+	return NULL;
+}
+
+/* Takes `failed`. */
+static void finish(struct login_run *l, char *failed)
+{
+	l->spec.on_end(l->spec.arg, failed);
+	free(failed);
+	free(l);
+}
+
+/* Return false if all logins have been tried. */
+static bool select_next_login(struct login_run *l)
+{
+	struct login_spec *spec = &l->spec;
+
+	l->identity = IDENTITY_APPLY;
+	if (spec->personal) {
+		spec->personal = false;
+		return true;
+	}
+	if (!spec->apply)
+		return false;
+	spec->apply = false;
+	spec->host = fleet_host(spec->core->intent->fleet, spec->host->name);
+	spec->env.transports = spec->core->transports;
+	return true;
+}
+
+static void attempt(void *arg);
+
+static void on_attempt(void *arg, struct transport_result *r)
+{
+	struct login_run *l = arg;
+	const char *why = obstacle(l, r);
+	bool refused = !r->ended && r->error.code == ERR_REFUSED;
+	int64_t waited = clock_mono(l->spec.env.clock) - l->began_ms;
+	bool retry;
+
+	if (!why && select_next_login(l)) {
+		attempt(l);
+		return;
+	}
+	if (!why) {
+		finish(l, NULL);
+		return;
+	}
+	notice_reboot(l, r);
+	/* Repeated refusals would get us banned, but pam_nologin refuses all during a reboot. */
+	retry = l->rebooting ? waited < REBOOT_MS : waited < WITHIN_MS && !refused && !r->ended;
+	if (retry)
+		loop_timer_add(l->spec.env.loop, refused ? REFUSED_PAUSE_MS : PAUSE_MS, attempt, l);
+	else
+		finish(l, xasprintf("as %s: %s", l->spec.host->user[l->identity], why));
+}
+
+static void attempt(void *arg)
+{
+	struct login_run *l = arg;
+	char *frozen = l->rebooting ? change_frozen(l->spec.core) : NULL;
+
+	if (frozen)
+		finish(l, frozen);
+	else
+		ask(l, true, on_attempt);
+}
+
+static void on_state(void *arg, struct transport_result *r)
+{
+	struct login_run *l = arg;
+
+	notice_reboot(l, r);
+	attempt(l);
+}
+
+void login_start(const struct login_spec *spec)
+{
+	struct login_run *l = xcalloc(1, sizeof *l);
+
+	*l = (struct login_run){
+		.spec = *spec, .identity = IDENTITY_LOOK, .began_ms = clock_mono(spec->env.clock)};
+	l->rebooting = spec->may_reboot && change_reboots(spec->env.plan, spec->host->name);
+	l->must_reboot = l->rebooting;
+	/* A script can reboot too. Then only the connection that is still open can tell us. */
+	if (spec->may_reboot && !l->rebooting)
+		ask(l, false, on_state);
+	else
+		ask(l, true, on_attempt);
+}

@@ -1,0 +1,565 @@
+#include "config.h"
+
+#include "change/run/run.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "change/apply/apply.h"
+#include "change/policy/waves.h"
+#include "change/propose/propose.h"
+#include "change/review/review.h"
+#include "change/state/programs.h"
+#include "codec/doc.h"
+#include "codec/fields.h"
+#include "opsrepo/remote.h"
+
+/* After a restart step runs are numbered from here, to keep those of the server before. */
+#define RESUMED_INDEX 2000
+
+/* Carry out an approved change. Each function starts one asynchronous phase, and the callback
+ * stores the new state before it starts the next:
+ *
+ *        +------------------------- next wave -----------------------+
+ *        v                                                           |
+ *   start_apply -> on_applied -> start_verify -> on_verified -> on_cleaned -> commit_and_end
+ *                      |                             |
+ *                      +-------- start_undo ---------+-> on_undone
+ */
+struct change_run {
+	struct server_core *core;
+	struct change c;
+	struct req *req;	     /* answered at the end; NULL after a restart */
+	const struct waves *waves;   /* in `c`, as approved */
+	struct outcome *outcome;     /* in `c` */
+	size_t done;		     /* number of waves that are verified */
+	struct plan_part wave;	     /* the present one */
+	struct apply *apply;	     /* of that wave */
+	struct target *bound;	     /* the targets as approved, without content */
+	bool resumed;		     /* an earlier run has started the change */
+	int64_t applied_ms;	     /* monotonic: when this run began to apply the wave */
+	bool lost_login;	     /* the verification could not log in */
+	enum proposal_state undo_to; /* the state after a successful undo */
+	char *why;		     /* of the undo, or of the person who reconciles */
+};
+
+/* True once nothing can be undone any more. */
+static bool is_over(enum proposal_state s)
+{
+	return proposal_state_is_final(s) || s == PROPOSAL_UNCOMMITTED || s == PROPOSAL_OUTDATED;
+}
+
+static void end_run(struct change_run *run, const struct err *e)
+{
+	struct server_core *core = run->core;
+
+	if (is_over(run->c.row.p.state))
+		archives_forget(core, &run->c, run->bound);
+	changes_of(core)->run = NULL;
+	changes_of(core)->by_policy = changes_of(core)->halted = false;
+	if (run->req && e)
+		req_fail(run->req, e);
+	else if (run->req)
+		change_answer(run->req, &run->c.row);
+	apply_free(run->apply);
+	plan_part_finish(&run->wave);
+	targets_free(run->bound, run->c.p.step_count);
+	change_finish(&run->c);
+	free(run->why);
+	free(run);
+	strs_finish(&core->kept);
+	core_release(core);
+}
+
+/* When a state cannot be stored, stop here: upkeep() finds the proposal and goes on from the last
+ * stored state. */
+static void abort_run(struct change_run *run, const struct err *e)
+{
+	log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e->msg);
+	end_run(run, e);
+}
+
+/* Continuing needs a new approval: propose the remaining waves, and say so in the note. */
+static int propose_rest(struct change_run *run, struct err *e)
+{
+	CLEANUP(plan_part_finish) struct plan_part rest = {0};
+
+	plan_part_init(&rest, &run->c.p, run->bound, run->waves, run->done, run->waves->n);
+	if (change_propose_rest(&run->outcome->rest, run->core, &run->c, &rest.plan, e))
+		return -1;
+	free(run->c.row.p.note);
+	run->c.row.p.note = outcome_note(run->outcome, PROPOSAL_PARTIAL);
+	return 0;
+}
+
+static int store_run(struct change_run *run, struct err *e)
+{
+	struct proposal_row *row = &run->c.row;
+
+	if (row->p.state == PROPOSAL_PARTIAL && propose_rest(run, e))
+		return -1;
+	if (run->c.p.hosts.n > 1) {
+		run->outcome->waves_done = (int64_t)run->done;
+		waves_report(run->outcome, &run->c.p, run->waves, row->p.state);
+	}
+	if (store_put_proposal(run->core->store, row, e) ||
+		change_expect(run->core, &run->c, &run->wave, e))
+		return -1;
+	return core_audit(run->core, proposal_state_name(row->p.state), row->p.id, NULL, e);
+}
+
+/* Write state, note and outcome to disk. On failure end the run and return false. */
+static bool set_state(struct change_run *run, enum proposal_state to, const char *note)
+{
+	struct store *store = run->core->store;
+	struct proposal_row *row = &run->c.row;
+	enum proposal_state from = row->p.state;
+	struct err e = {0};
+
+	row->p.state = to;
+	row->p.moved_ms = clock_wall(run->core->clock);
+	str_set(&row->p.note, note);
+	if (store_begin(store, &e) == 0) {
+		if (store_run(run, &e) == 0 && store_commit(store, &e) == 0)
+			return true;
+		store_rollback(store);
+	}
+	row->p.state = from;
+	abort_run(run, &e);
+	return false;
+}
+
+static int on_step(void *arg, const struct step_run *s)
+{
+	struct change_run *run = arg;
+	struct err e = {0};
+	struct outcome *o = run->outcome;
+
+	if (!str_eq(s->state, "running"))
+		*ARR_ADD(o->steps, o->step_count, o->step_cap) =
+			(struct step_result){.index = s->index,
+				.phase = xstrdup(s->phase),
+				.host = xstrdup(s->host),
+				.title = xstrdup(s->title),
+				.state = xstrdup(s->state),
+				.exit_status = s->exit_status,
+				.ms = s->ended_ms - s->started_ms,
+				.output = str_empty(s->output) ? NULL : xstrdup(s->output)};
+	if (run->req && !str_eq(s->state, "running"))
+		req_progress(run->req, fields_to_doc(step_fields, &o->steps[o->step_count - 1]));
+	if (store_put_step_run(run->core->store, run->c.row.p.id, s, &e)) {
+		log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e.msg);
+		return -1;
+	}
+	return 0;
+}
+
+static struct apply_env wave_env(struct change_run *run)
+{
+	struct apply_env env = change_env(run->core, &run->c, run->wave.targets);
+
+	env.plan = &run->wave.plan;
+	return env;
+}
+
+static void select_wave(struct change_run *run, size_t i)
+{
+	apply_free(run->apply);
+	plan_part_finish(&run->wave);
+	plan_part_init(&run->wave, &run->c.p, run->bound, run->waves, i, i + 1);
+	run->apply = apply_new(&(struct apply_spec){.env = wave_env(run),
+		.on_step = on_step,
+		.arg = run,
+		.first_index = run->resumed ? RESUMED_INDEX : 0});
+}
+
+/* ---- commit ---- */
+
+/* The request succeeds even if the commit fails: the state uncommitted says so. */
+static void on_remote(void *arg)
+{
+	struct change_run *run = arg;
+	struct err e = {0};
+
+	if (change_record(run->core, &run->c, NULL, NULL, &e) && !change_is_unsigned(&run->c.row))
+		log_line(run->core->log, LOG_LEVEL_WARN, "%s: %s", run->c.row.p.id, e.msg);
+	end_run(run, NULL);
+}
+
+/* First see whether others have pushed. */
+static void commit_and_end(struct change_run *run)
+{
+	remote_fetch(run->core, 0, on_remote, run);
+}
+
+/* End between two waves. */
+static void end_partial(struct change_run *run, const char *why)
+{
+	str_set(&run->outcome->failed, why);
+	if (set_state(run, PROPOSAL_PARTIAL, why))
+		commit_and_end(run);
+}
+
+static void start_next_wave(struct change_run *run);
+
+static void on_cleaned(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+
+	if (end != APPLY_DONE)
+		log_line(run->core->log, LOG_LEVEL_WARN, "%s: cannot remove the kept copy: %s",
+			run->c.row.p.id, why);
+	if (run->waves->n <= 1 || run->done == run->waves->n)
+		commit_and_end(run);
+	else if (run->resumed)
+		end_partial(run, "the server stopped before the next wave");
+	else
+		start_next_wave(run);
+}
+
+/* ---- undo ---- */
+
+static void end_undo(struct change_run *run, bool done, const char *why)
+{
+	enum proposal_state to = done ? run->undo_to : PROPOSAL_HELD;
+	CLEANUP_FREE char *note = NULL;
+
+	str_set(&run->outcome->undo, done ? "done" : why);
+	/* An outdated change is still `applying`, and reaches `held` by way of `failed` only. */
+	if (to == PROPOSAL_HELD && run->c.row.p.state == PROPOSAL_APPLYING &&
+		!set_state(run, PROPOSAL_FAILED, run->why))
+		return;
+	note = done ? xstrdup(run->why) : xasprintf("%s; undo failed: %s", run->why, why);
+	if (set_state(run, to, note)) {
+		if (proposal_state_needs_record(to))
+			commit_and_end(run);
+		else /* a held change is recorded after a person has reconciled it */
+			end_run(run, NULL);
+	}
+}
+
+static void on_undo_verified(void *arg, const char *failed, bool lost_login)
+{
+	end_undo(arg, !lost_login, failed);
+}
+
+static void start_verify(struct change_run *run);
+
+/* A lock-out is not undone until a login works again. */
+static void on_undone(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+
+	if (end == APPLY_DONE && run->lost_login)
+		start_verify(run);
+	else
+		end_undo(run, end == APPLY_DONE, why);
+}
+
+static void start_undo(struct change_run *run, const char *why, enum proposal_state to)
+{
+	str_set(&run->why, why);
+	run->undo_to = run->done ? PROPOSAL_PARTIAL : to;
+	str_set(&run->outcome->failed, why);
+	if (run->undo_to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
+		return;
+	apply_undo(run->apply, on_undone);
+}
+
+/* ---- verify ---- */
+
+/* Commands can act, and one of them may have run before the restart. */
+static const struct verify *left_out(const struct change_run *run)
+{
+	for (size_t i = 0; run->resumed && i < run->wave.plan.verify_count; i++)
+		if (run->wave.plan.verify[i].kind == VERIFY_COMMAND)
+			return &run->wave.plan.verify[i];
+	return NULL;
+}
+
+/* Takes `why`. */
+static void hold(struct change_run *run, char *why)
+{
+	if (set_state(run, PROPOSAL_FAILED, why) && set_state(run, PROPOSAL_HELD, why))
+		end_run(run, NULL);
+	free(why);
+}
+
+static void hold_unverified(struct change_run *run, const struct verify *v)
+{
+	CLEANUP_FREE char *command = strs_join(&v->argv, " ");
+
+	hold(run, xasprintf("the server stopped while verifying, and does not run `%s` on %s "
+			    "again: check the host, then reconcile",
+			  command, v->host));
+}
+
+static void on_verified(void *arg, const char *failed, bool lost_login)
+{
+	struct change_run *run = arg;
+
+	run->outcome->checks_planned = (int64_t)waves_verify_count(&run->c.p, run->waves);
+	str_set(&run->outcome->unverified, failed);
+	run->lost_login = lost_login;
+	if (failed && run->c.p.personal && !run->c.personal)
+		hold(run, xasprintf("%s; the personal login ended with the server, so nothing was "
+				    "undone: check the host, then reconcile",
+				  failed));
+	else if (failed)
+		start_undo(run, failed, PROPOSAL_ROLLED_BACK);
+	else if (left_out(run))
+		hold_unverified(run, left_out(run));
+	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
+		apply_clean(run->apply, on_cleaned);
+}
+
+static void start_verify(struct change_run *run)
+{
+	verify_start(&(struct verify_spec){.core = run->core,
+		.change = &run->c,
+		.env = wave_env(run),
+		.applied_ms = run->applied_ms,
+		.resumed = run->resumed,
+		.after_undo = run->lost_login,
+		.outcome = run->outcome,
+		.on_step = on_step,
+		.on_end = run->lost_login ? on_undo_verified : on_verified,
+		.arg = run});
+}
+
+/* ---- apply ---- */
+
+static void on_applied(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+
+	switch (end) {
+	case APPLY_DONE:
+		if (set_state(run, PROPOSAL_APPLIED, NULL))
+			start_verify(run);
+		break;
+	case APPLY_FAILED:
+		start_undo(run, why, PROPOSAL_ROLLED_BACK);
+		break;
+	case APPLY_OUTDATED:
+		start_undo(run, why, PROPOSAL_OUTDATED);
+		break;
+	case APPLY_INTERRUPTED:
+		str_set(&run->outcome->interrupted, why);
+		if (set_state(run, PROPOSAL_INTERRUPTED, why))
+			end_run(run, NULL);
+		break;
+	}
+}
+
+static void end_outdated(struct change_run *run, const struct err *why);
+
+/* Once `applying` is on disk, no restart applies the change again. */
+static void start_apply(struct change_run *run)
+{
+	char *frozen = change_frozen(run->core);
+	struct err e = {0};
+
+	if (frozen) {
+		err_set(&e, ERR_REFUSED, "%s", frozen);
+		free(frozen);
+		end_outdated(run, &e);
+		return;
+	}
+	run->applied_ms = clock_mono(run->core->clock);
+	if (set_state(run, PROPOSAL_APPLYING, NULL))
+		apply_start(run->apply, on_applied);
+}
+
+/* ---- before the first command of each wave: is everything as it was approved? ---- */
+
+static void end_outdated(struct change_run *run, const struct err *why)
+{
+	CLEANUP_FREE char *note = xasprintf("%s: review it again", why->msg);
+
+	if (run->done)
+		end_partial(run, why->msg);
+	else if (set_state(run, PROPOSAL_OUTDATED, note))
+		end_run(run, why);
+}
+
+/* The warnings were part of the view. */
+static void on_sudoers(void *arg, const struct strs *warnings, const struct err *e)
+{
+	(void)warnings;
+	if (e)
+		end_outdated(arg, e);
+	else
+		start_apply(arg);
+}
+
+/* Drop-ins that the plan does not touch may have changed since the review. */
+static void try_sudoers(struct change_run *run)
+{
+	struct apply_env env = wave_env(run);
+
+	if (!sudoers_try_start(&env, on_sudoers, run))
+		start_apply(run);
+}
+
+static void on_targets(void *arg, struct target *targets, const struct err *error)
+{
+	struct change_run *run = arg;
+	size_t count = run->c.p.step_count; /* the run may be freed below */
+	struct err e = {0};
+
+	if (error) {
+		end_outdated(run, error);
+	} else if (binding_check(run->core, &run->c, targets, &e) ||
+		   undo_keep(run->core, &run->c, targets, &e) ||
+		   archives_keep(run->core, &run->c, run->bound, targets, &e)) {
+		end_outdated(run, &e);
+	} else {
+		select_wave(run, 0);
+		try_sudoers(run);
+	}
+	targets_free(targets, count);
+}
+
+static void on_wave_targets(void *arg, struct target *targets, const struct err *error)
+{
+	struct change_run *run = arg;
+	size_t count = run->wave.plan.step_count;
+	struct err e = {0};
+
+	if (error || binding_compare_targets(run->wave.targets, targets, count, &e))
+		end_outdated(run, error ? error : &e);
+	else
+		try_sudoers(run);
+	targets_free(targets, count);
+}
+
+/* Before the first wave, the whole plan is compared; before a later one, that wave. */
+static void on_programs(void *arg, struct doc *programs, const struct err *error)
+{
+	struct change_run *run = arg;
+	struct apply_env env = run->done ? wave_env(run) : change_env(run->core, &run->c, NULL);
+	struct err e = {0};
+
+	if (error || binding_check_programs(&run->c, programs, &e))
+		end_outdated(run, error ? error : &e);
+	else
+		targets_read_start(&env, run->done ? on_wave_targets : on_targets, run);
+	doc_free(programs);
+}
+
+static void on_quorum(void *arg, const struct err *e)
+{
+	struct apply_env env = wave_env(arg);
+
+	if (e)
+		end_outdated(arg, e);
+	else
+		programs_read_start(&env, on_programs, arg);
+}
+
+/* Check again: the cluster may have lost a member during the earlier waves. */
+static void start_next_wave(struct change_run *run)
+{
+	select_wave(run, run->done);
+	change_check_quorum(run->core, &run->c, &run->wave.plan, on_quorum, run);
+}
+
+/* ---- entry points ---- */
+
+static struct change_run *new_run(struct server_core *core, struct change *c, struct req *r)
+{
+	struct change_run *run = xcalloc(1, sizeof *run);
+
+	*run = (struct change_run){.core = core, .c = *c, .req = r};
+	*c = (struct change){0};
+	run->waves = &run->c.row.binding.waves;
+	run->outcome = &run->c.row.outcome;
+	changes_of(core)->run = run;
+	change_expect_copies(core, &run->c.p);
+	core_hold(core);
+	return run;
+}
+
+/* Continue the outcome that an earlier run has stored. */
+static int load_run(struct change_run *run, struct err *e)
+{
+	run->done = (size_t)run->outcome->waves_done;
+	run->resumed = true;
+	if (binding_targets(&run->bound, &run->c, e))
+		return -1;
+	archives_load(run->core, &run->c, run->bound);
+	select_wave(run, waves_passed(run->c.row.p.state) && run->done ? run->done - 1 : run->done);
+	return 0;
+}
+
+void change_run_start(struct server_core *core, struct change *c, struct req *r)
+{
+	struct change_run *run = new_run(core, c, r);
+	struct apply_env env = change_env(core, &run->c, NULL);
+	struct err e = {0};
+
+	outcome_finish(run->outcome); /* of an attempt that was outdated */
+	if (binding_targets(&run->bound, &run->c, &e))
+		end_outdated(run, &e);
+	else
+		programs_read_start(&env, on_programs, run);
+}
+
+void change_run_stop(struct server_core *core, const char *why)
+{
+	struct change_run *run = changes_of(core)->run;
+
+	if (run && run->apply)
+		apply_stop(run->apply, why);
+}
+
+void change_run_resume(struct server_core *core, struct change *c)
+{
+	struct change_run *run = new_run(core, c, NULL);
+	struct err e = {0};
+
+	if (load_run(run, &e)) {
+		abort_run(run, &e);
+	} else if (waves_passed(run->c.row.p.state)) {
+		apply_clean(run->apply, on_cleaned);
+	} else {
+		run->applied_ms =
+			clock_mono(core->clock) - (clock_wall(core->clock) - run->c.row.p.moved_ms);
+		apply_assume_done(run->apply);
+		start_verify(run);
+	}
+}
+
+static void on_reconciled(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+	struct err e = {0};
+
+	str_set(&run->outcome->reconciled, run->why);
+	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
+		return;
+	if (end != APPLY_DONE && run->undo_to == PROPOSAL_ROLLED_BACK) {
+		err_set(&e, ERR_FAIL, "%s", why);
+		abort_run(run, &e);
+	} else if (set_state(run, PROPOSAL_RECONCILED, run->why)) {
+		commit_and_end(run);
+	}
+}
+
+void change_run_reconcile(
+	struct server_core *core, struct change *c, bool undo, const char *reason, struct req *r)
+{
+	struct change_run *run = new_run(core, c, r);
+	struct err e = {0};
+
+	run->why = xstrdup(reason);
+	run->undo_to = undo ? PROPOSAL_ROLLED_BACK : PROPOSAL_RECONCILED;
+	if (load_run(run, &e))
+		abort_run(run, &e);
+	else
+		apply_reconcile(run->apply, undo, on_reconciled);
+}

@@ -1,0 +1,89 @@
+/*
+ * What happens after the approval: applying wave by wave, verifying, rolling back, and committing
+ * the record. Start reading at run.c.
+ */
+#ifndef OPSDECK_CHANGE_RUN_RUN_H
+#define OPSDECK_CHANGE_RUN_RUN_H
+
+#include "change/state/state.h"
+
+/* ---- commit.c ---- */
+
+/* Fail if the record of a change with this decision could not be committed. */
+int change_preflight(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
+/* Commit the record, and accept that commit. A verified or uncommitted change becomes committed; if
+ * the commit fails, verified becomes uncommitted. `r` (may be NULL) is named in the audit log. If
+ * the approver signs and `r` is theirs, *offer may become an answer that asks for the signature. */
+int change_record(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
+	struct err *e) WARN_UNUSED;
+
+/* ---- login.c ---- */
+
+/* True if a step is a command that is known to reboot this host. */
+bool change_reboots(const struct proposal *p, const char *host);
+
+/* Show that an SSH host is up, is not shutting down, and admits new logins, the look login first. A
+ * connection that is already open would outlive a lock-out. All pointers are borrowed until on_end.
+ */
+struct login_spec {
+	struct server_core *core;
+	struct apply_env env;
+	const struct host *host;
+	bool personal;	    /* try the approver's login, which `env` and `host` then have */
+	bool apply;	    /* try the apply login of fleet.yml */
+	bool may_reboot;    /* if it does, wait until it is back or the estate is frozen */
+	int64_t applied_ms; /* monotonic: a reboot counts if it came after this time */
+	/* Called once, from the loop. `failed` (borrowed) is NULL on success. */
+	void (*on_end)(void *arg, const char *failed);
+	void *arg;
+};
+
+void login_start(const struct login_spec *spec);
+
+/* ---- verify.c ---- */
+
+/* Verify a wave: the changed hosts must admit new logins, checks must be ok, and commands must exit
+ * with 0, each in time and for long enough (struct patience). Checks see the references and params
+ * that the change brings. Checks and commands use the look login. A freeze fails the verification.
+ * All pointers are borrowed until on_end. */
+struct verify_spec {
+	struct server_core *core;
+	const struct change *change;
+	struct apply_env env; /* its plan is the wave */
+	int64_t applied_ms;   /* as in struct login_spec */
+	bool resumed;	 /* after a restart: leave out the commands, which may have run already */
+	bool after_undo; /* only try the logins */
+	struct outcome *outcome; /* gets the result of each entry that has ended */
+	int (*on_step)(void *arg, const struct step_run *r);
+	/* Called once, from the loop. `failed` says what went wrong, or is NULL; `lost_login` is
+	 * true if that was a login. */
+	void (*on_end)(void *arg, const char *failed, bool lost_login);
+	void *arg;
+};
+
+void verify_start(const struct verify_spec *spec);
+
+/* ---- expect.c ---- */
+
+struct plan_part;
+/* If the wave is being applied or verified, expect changes of state on the hosts and checks that it
+ * concerns. Once it has ended, in any way, stop expecting them. */
+int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
+	struct err *e) WARN_UNUSED;
+/* Name the copies that lie beside each target until the change is verified, so that no check
+ * reports them as drift. */
+void change_expect_copies(struct server_core *core, const struct proposal *p);
+
+/* ---- run.c: these take over `c` and answer `r` at the end ---- */
+
+/* Compare everything that was bound with the present, then apply, verify and commit. */
+void change_run_start(struct server_core *core, struct change *c, struct req *r);
+/* Send no further command of the change that is being applied, if any, and undo what was done. */
+void change_run_stop(struct server_core *core, const char *why);
+/* Continue an applied or verified change after a restart. */
+void change_run_resume(struct server_core *core, struct change *c);
+/* Close an interrupted or held change: `undo` restores the kept copies; the record is committed. */
+void change_run_reconcile(
+	struct server_core *core, struct change *c, bool undo, const char *reason, struct req *r);
+
+#endif

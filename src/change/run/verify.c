@@ -1,0 +1,407 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "change/apply/personal.h"
+#include "change/review/review.h"
+#include "change/run/run.h"
+#include "codec/doc.h"
+#include "codec/redact/redact.h"
+#include "core/core.h"
+#include "estate/estate.h"
+#include "estate/fleet/fleet.h"
+#include "estate/proposal/proposal.h"
+#include "port/transport.h"
+#include "sweep/batch.h"
+
+#define COMMAND_TIMEOUT_MS 30000
+#define PAUSE_MS 2000 /* between two rounds */
+#define OUTPUT_MAX 65536
+#define SHOWN_MAX 2000
+#define FIRST_INDEX 1000 /* step runs are numbered after those of apply */
+#define AFTER_UNDO_INDEX 3000
+
+/* One verify entry of the plan. Times are monotonic. */
+struct probe {
+	const struct verify *entry;
+	struct patience patience;
+	struct step_run step;
+	bool begun, ok, was_ok, done;
+	int64_t began_ms, ok_since_ms;
+};
+
+/* Log in to each changed host, then run the probes in rounds until each has been ok for long
+ * enough. If that took more than one round, run the checks and log in once more. */
+struct verify_run {
+	struct verify_spec spec;
+	char *failed;
+	bool lost_login;
+	int next_index;
+
+	struct strs hosts;
+	size_t next_host;
+	struct step_run login;
+
+	struct fleet *new_fleet; /* if the change replaces fleet.yml */
+	struct host checked;	 /* a shallow copy of the host, with its params from new_fleet */
+
+	struct probe *probes;
+	size_t probe_count, next;
+	bool blocked; /* a probe of this round is not ok, so later ones do not begin yet */
+	bool waited;
+	bool confirming; /* the last round, which repeats the checks that have passed */
+};
+
+static void verify_next(void *arg);
+
+static void schedule_next(void *arg)
+{
+	struct verify_run *v = arg;
+
+	loop_timer_add(v->spec.core->loop, 0, verify_next, v);
+}
+
+/* ---- steps ---- */
+
+/* Takes `title`. */
+static void begin_step(struct verify_run *v, struct step_run *step, const char *host, char *title)
+{
+	step_run_finish(step);
+	*step = (struct step_run){
+		.index = v->next_index++,
+		.phase = xstrdup(v->spec.after_undo ? "undo" : "verify"),
+		.host = xstrdup(host),
+		.title = title,
+		.state = xstrdup("running"),
+		.started_ms = clock_wall(v->spec.core->clock),
+		.output = xstrdup(""),
+	};
+	/* Verifying changes nothing, so it may go on when the step cannot be stored. */
+	(void)v->spec.on_step(v->spec.arg, step);
+}
+
+static void end_step(
+	struct verify_run *v, struct step_run *step, const char *state, const char *text)
+{
+	struct buf shown = {0};
+	/* Before the text is cut, since half a secret is not recognized. */
+	char *plain = redact_str(&v->spec.env.redact, text);
+
+	safe_lines(&shown, plain, strnlen(plain, SHOWN_MAX), SAFE_TEXT);
+	free(plain);
+	free(step->output);
+	step->output = buf_take(&shown);
+	free(step->state);
+	step->state = xstrdup(state);
+	step->ended_ms = clock_wall(v->spec.core->clock);
+	(void)v->spec.on_step(v->spec.arg, step);
+	if (str_eq(state, "failed"))
+		v->failed = xasprintf("%s on %s: %s", step->title, step->host, step->output);
+}
+
+/* ---- logins ---- */
+
+static void on_login(void *arg, const char *failed)
+{
+	struct verify_run *v = arg;
+
+	v->lost_login = failed;
+	end_step(v, &v->login, failed ? "failed" : "ok", failed ? failed : "");
+	schedule_next(v);
+}
+
+static bool needs_apply_login(const struct change *c, const char *host)
+{
+	return !c->p.personal || strs_has(&c->row.decision.apply_works, host);
+}
+
+/* Return false if no host is left. */
+static bool start_next_login(struct verify_run *v)
+{
+	const struct verify_spec *spec = &v->spec;
+	bool may_reboot = !v->waited && !spec->after_undo;
+	const struct host *h;
+
+	do {
+		if (v->next_host == v->hosts.n)
+			return false;
+		h = fleet_host(spec->env.fleet, v->hosts.v[v->next_host++]);
+	} while (!h || h->transport != TRANSPORT_SSH);
+	begin_step(v, &v->login, h->name,
+		xstrdup(may_reboot && change_reboots(spec->env.plan, h->name)
+				? "wait for the reboot"
+				: "new login"));
+	login_start(&(struct login_spec){.core = spec->core,
+		.env = spec->env,
+		.host = h,
+		.personal = spec->change->personal,
+		.apply = needs_apply_login(spec->change, h->name),
+		.may_reboot = may_reboot,
+		.applied_ms = spec->applied_ms,
+		.on_end = on_login,
+		.arg = v});
+	return true;
+}
+
+/* ---- probes ---- */
+
+static void end_probe(struct verify_run *v, struct probe *p, const char *text)
+{
+	CLEANUP_FREE char *said =
+		xasprintf("%s%s", !p->ok && p->was_ok ? "did not stay ok: " : "", text);
+	struct outcome *o = v->spec.outcome;
+
+	p->done = true;
+	end_step(v, &p->step, p->ok ? "ok" : "failed", said);
+	*ARR_ADD(o->checks, o->check_count, o->check_cap) =
+		(struct verify_result){.what = xstrdup(p->step.title),
+			.host = xstrdup(p->step.host),
+			.ok = p->ok,
+			.said = xstrdup(p->step.output)};
+}
+
+static void on_result(struct verify_run *v, bool ok, int exit_status, const char *text)
+{
+	struct probe *p = &v->probes[v->next++];
+	int64_t now = clock_mono(v->spec.core->clock);
+
+	if (ok && !p->ok)
+		p->ok_since_ms = now;
+	p->ok = ok;
+	p->was_ok = p->was_ok || ok;
+	p->step.exit_status = exit_status;
+	v->blocked = v->blocked || !ok;
+	if (ok && v->confirming)
+		p->done = true;
+	else if (ok && now - p->ok_since_ms >= p->patience.stays_ms)
+		end_probe(v, p, text);
+	else if (!ok && (v->confirming || now - p->began_ms >= p->patience.within_ms))
+		end_probe(v, p, text);
+}
+
+static void on_checked(void *arg, struct gathered *g)
+{
+	const struct finding *f = &g->checks[0].answer.finding;
+	CLEANUP_FREE char *text = NULL;
+
+	if (!g->checks[0].judged) {
+		on_result(arg, false, 0, g->error.msg);
+		return;
+	}
+	text = drift_explain(f, g->host->name, g->checks[0].check);
+	on_result(arg, f->state == FINDING_OK, 0, text);
+}
+
+/* Give the host the params that the change brings. It is still reached as the approval bound it. */
+static const struct host *with_new_params(struct verify_run *v, const struct host *host)
+{
+	const struct host *proposed = v->new_fleet ? fleet_host(v->new_fleet, host->name) : NULL;
+
+	if (!proposed)
+		return host;
+	v->checked = *host;
+	v->checked.params = proposed->params;
+	return &v->checked;
+}
+
+static void run_check(struct verify_run *v, const struct verify *c)
+{
+	const struct host *host;
+	const struct check *check;
+	struct err e = {0};
+	CLEANUP_FREE char *cause = NULL;
+
+	if (gather_find(&host, &check, v->spec.core, c->host, c->check, &e)) {
+		on_result(v, false, 0, e.msg);
+		schedule_next(v);
+		return;
+	}
+	cause = xasprintf("%s applied", v->spec.change->row.p.id);
+	gather_start(&(struct gather_spec){.core = v->spec.core,
+		.items = gather_one(with_new_params(v, host), check),
+		.item_count = 1,
+		.proposed = &v->spec.change->p,
+		.fresh = true,
+		.store = true,
+		.cause = cause,
+		.on_host = on_checked,
+		.on_done = schedule_next, /* the gather borrows v->checked until then */
+		.arg = v});
+}
+
+static void on_command(void *arg, struct transport_result *r)
+{
+	struct verify_run *v = arg;
+
+	if (!r->ended)
+		on_result(v, false, 0, r->error.msg);
+	else
+		on_result(v, r->exit_status == 0, r->exit_status,
+			r->err.len && r->exit_status ? buf_str(&r->err) : buf_str(&r->out));
+	schedule_next(v);
+}
+
+static void run_command(struct verify_run *v, const struct verify *c)
+{
+	struct server_core *core = v->spec.core;
+	const struct host *h = fleet_host(core->intent->fleet, c->host);
+	struct transport *t = h ? core->transports[h->transport] : NULL;
+	CLEANUP(buf_finish) struct buf script = {0};
+
+	if (!t) {
+		on_result(v, false, 0,
+			"the host is not in fleet.yml, or its transport is not built in");
+		schedule_next(v);
+		return;
+	}
+	buf_adds(&script, "export LC_ALL=C TZ=UTC; exec ");
+	shell_quote_argv(&script, &c->argv);
+	t->ops->start(t,
+		&(struct transport_spec){.host = h,
+			.identity = IDENTITY_LOOK,
+			.script = buf_str(&script),
+			.out_max = OUTPUT_MAX,
+			.err_max = OUTPUT_MAX,
+			.deadline_ms = c->timeout_ms > 0 ? c->timeout_ms : COMMAND_TIMEOUT_MS},
+		on_command, v);
+}
+
+static void begin_probe(struct verify_run *v, struct probe *p)
+{
+	const struct verify *c = p->entry;
+	CLEANUP_FREE char *argv = strs_join(&c->argv, " ");
+
+	p->begun = true;
+	p->began_ms = clock_mono(v->spec.core->clock);
+	begin_step(v, &p->step, c->host,
+		c->kind == VERIFY_CHECK ? xasprintf("check %s", c->check)
+					: xasprintf("run %s", argv));
+}
+
+/* Return false at the end of the round. */
+static bool start_next_probe(struct verify_run *v)
+{
+	for (; v->next < v->probe_count; v->next++) {
+		struct probe *p = &v->probes[v->next];
+
+		if (p->done || (v->blocked && !p->begun))
+			continue;
+		if (!p->begun)
+			begin_probe(v, p);
+		if (p->entry->kind == VERIFY_CHECK)
+			run_check(v, p->entry);
+		else
+			run_command(v, p->entry);
+		return true;
+	}
+	return false;
+}
+
+/* Return false if all probes are done. */
+static bool start_next_round(struct verify_run *v)
+{
+	for (v->next = 0; v->next < v->probe_count; v->next++)
+		if (!v->probes[v->next].done) {
+			v->blocked = false;
+			v->waited = true;
+			v->next_host = 0;
+			loop_timer_add(v->spec.core->loop, PAUSE_MS, verify_next, v);
+			return true;
+		}
+	return false;
+}
+
+/* A probe may have failed while we waited for another, or while a later command ran. Repeat all but
+ * the commands that may run only once. Return false if no such round is needed. */
+static bool start_last_round(struct verify_run *v)
+{
+	bool needed = false;
+
+	for (size_t i = 1; i < v->probe_count; i++)
+		needed = needed || v->waited || v->probes[i].entry->kind == VERIFY_COMMAND;
+	if (!needed || v->confirming)
+		return false;
+	v->confirming = true;
+	v->next = 0;
+	for (struct probe *p = v->probes; p < v->probes + v->probe_count; p++)
+		p->done = !verify_may_repeat(p->entry);
+	return start_next_probe(v);
+}
+
+/* ---- the whole verification ---- */
+
+static void finish(struct verify_run *v)
+{
+	for (struct probe *p = v->probes; p < v->probes + v->probe_count; p++) {
+		if (p->begun && !p->done)
+			end_step(v, &p->step, "unknown", "not completed");
+		step_run_finish(&p->step);
+	}
+	v->spec.on_end(v->spec.arg, v->failed, v->lost_login);
+	step_run_finish(&v->login);
+	strs_finish(&v->hosts);
+	fleet_free(v->new_fleet);
+	free(v->probes);
+	free(v->failed);
+	free(v);
+}
+
+/* Return false if nothing is left to do. */
+static bool start_next(struct verify_run *v)
+{
+	if (!v->waited && start_next_login(v))
+		return true;
+	return start_next_probe(v) || start_next_round(v) || start_last_round(v) ||
+	       start_next_login(v);
+}
+
+static void verify_next(void *arg)
+{
+	struct verify_run *v = arg;
+
+	if (!v->failed && !v->spec.after_undo)
+		v->failed = change_frozen(v->spec.core);
+	if (v->failed || !start_next(v))
+		finish(v);
+}
+
+static void read_new_fleet(struct verify_run *v)
+{
+	const struct proposal *p = &v->spec.change->p;
+	struct err e = {0};
+
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (s->kind == STEP_REFERENCE && s->content && str_eq(s->path, "fleet.yml")) {
+			if (fleet_read(&v->new_fleet, s->content, s->content_len, s->path, &e))
+				v->failed = xstrdup(e.msg);
+			return;
+		}
+}
+
+void verify_start(const struct verify_spec *spec)
+{
+	const struct proposal *plan = spec->env.plan;
+	struct verify_run *v = xcalloc(1, sizeof *v);
+
+	v->spec = *spec;
+	v->next_index = spec->after_undo ? AFTER_UNDO_INDEX : FIRST_INDEX;
+	proposal_changed_hosts(&v->hosts, plan);
+	v->probes = xcalloc(plan->verify_count + 1, sizeof *v->probes);
+	for (size_t i = 0; !spec->after_undo && i < plan->verify_count; i++) {
+		const struct verify *c = &plan->verify[i];
+
+		if (c->kind == VERIFY_CHECK || !spec->resumed)
+			v->probes[v->probe_count++] = (struct probe){.entry = c,
+				.patience = verify_patience(
+					c, spec->env.fleet, spec->core->intent->catalogue)};
+	}
+	if (v->probe_count)
+		read_new_fleet(v);
+	schedule_next(v);
+}

@@ -1,0 +1,221 @@
+#include "config.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "change/policy/waves.h"
+#include "change/state/state.h"
+#include "codec/doc.h"
+#include "codec/fields.h"
+#include "codec/knownhosts.h"
+#include "estate/estate.h"
+#include "port/repo/repo.h"
+
+#define KNOWN_HOSTS_MAX ((size_t)4 << 20)
+#define SUDOERS_FILES_MAX 1000
+
+/* Copy what is bound of a target. change/run/run.c keeps the archive itself. */
+static struct target *copy_targets(const struct target *targets, size_t n)
+{
+	struct target *copy = xcalloc(n + 1, sizeof *copy);
+
+	for (size_t i = 0; i < n; i++) {
+		const struct target *t = &targets[i];
+
+		copy[i] = (struct target){.kind = t->kind,
+			.host = xstrdup(t->host ? t->host : ""),
+			.path = xstrdup(t->path ? t->path : ""),
+			.mode = t->mode,
+			.uid = t->kind == TARGET_FILE ? t->uid : -1,
+			.gid = t->kind == TARGET_FILE ? t->gid : -1,
+			.attrs = xstrdup(t->attrs),
+			.upgrade = xstrdup(t->upgrade),
+			.archive = t->kind == TARGET_FILE && t->archive ? xstrdup("") : NULL};
+		memcpy(copy[i].hash, t->hash, sizeof t->hash);
+	}
+	return copy;
+}
+
+static int add_blob(struct strmap *blobs, struct server_core *core, const char *path, struct err *e)
+{
+	char id[REPO_ID_HEX];
+
+	if (repo_blob(core->repo, core->accepted, path, id, e))
+		return -1;
+	strmap_set(blobs, path, id);
+	return 0;
+}
+
+/* One hash over the names and blob ids of a host's sudoers reference. */
+static int add_sudoers(
+	struct strmap *blobs, struct server_core *core, const char *host, struct err *e)
+{
+	CLEANUP_FREE char *under = xasprintf("refs/%s/sudoers", host);
+	CLEANUP(buf_finish) struct buf all = {0};
+	struct repo_entry *v;
+	char hash[SHA256_HEX];
+	size_t n;
+
+	if (repo_list(core->repo, core->accepted, under, SUDOERS_FILES_MAX, &v, &n, e))
+		return -1;
+	for (size_t i = 0; i < n; i++)
+		buf_addf(&all, "%s %s\n", v[i].path, v[i].id);
+	repo_entries_free(v, n);
+	sha256_hex(hash, buf_str(&all), all.len);
+	strmap_set(blobs, under, hash);
+	return 0;
+}
+
+static int add_named(struct strmap *blobs, struct server_core *core, const char *folder,
+	const char *name, const char *end, struct err *e)
+{
+	CLEANUP_FREE char *path = xasprintf("%s/%s%s", folder, name, end);
+
+	return add_blob(blobs, core, path, e);
+}
+
+/* The branch, and every file of the ops repo that the plan reads or writes, or was judged by. */
+static int add_blobs(
+	struct strmap *blobs, struct server_core *core, const struct proposal *p, struct err *e)
+{
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
+
+	if (repo_head(core->repo, &head, e) || add_blob(blobs, core, "policy.yml", e))
+		return -1;
+	strmap_set(blobs, "HEAD", head.ref);
+	for (size_t i = 0; i < p->verify_count; i++)
+		if (p->verify[i].kind == VERIFY_CHECK &&
+			add_named(blobs, core, "checks", p->verify[i].check, "/check.yml", e))
+			return -1;
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+		const char *path = s->kind == STEP_REFERENCE ? s->path : s->from_reference;
+
+		if (path && add_blob(blobs, core, path, e))
+			return -1;
+	}
+	for (size_t i = 0; i < p->hosts.n; i++)
+		if (add_sudoers(blobs, core, p->hosts.v[i], e))
+			return -1;
+	return p->runbook ? add_named(blobs, core, "runbooks", p->runbook, ".md", e) : 0;
+}
+
+/* For each host, hash its trusted keys, address and login, and those of its jump hosts. */
+static int add_hostkeys(
+	struct strmap *keys, struct server_core *core, const struct proposal *p, struct err *e)
+{
+	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
+	CLEANUP(buf_finish) struct buf text = {0}, lines = {0};
+	char hash[SHA256_HEX];
+
+	if (file_exists(core->paths.known_hosts) &&
+		file_read(&text, core->paths.known_hosts, KNOWN_HOSTS_MAX, e))
+		return -1;
+	known_hosts_read(known, buf_str(&text), text.len, "known_hosts", NULL);
+	for (size_t i = 0; i < p->hosts.n; i++) {
+		const struct host *h = fleet_host(core->intent->fleet, p->hosts.v[i]);
+
+		if (!h)
+			return err_set(
+				e, ERR_CONFLICT, "%s is no longer in the fleet", p->hosts.v[i]);
+		buf_reset(&lines);
+		buf_addf(&lines, "%s %s %d %s\n", transport_kind_name(h->transport),
+			h->address ? h->address : "", h->port, h->user[IDENTITY_APPLY]);
+		if (p->personal && h->personal)
+			buf_addf(&lines, "personal %s\n", h->personal);
+		if (h->transport == TRANSPORT_SSH)
+			known_hosts_export(&lines, known, host_key_name(h), h->port);
+		for (size_t k = 0; k < h->hop_count; k++) {
+			const struct hop *hop = &h->hops[k];
+
+			buf_addf(&lines, "jump %s %d %s\n", hop->address, hop->port,
+				hop->user ? hop->user : "");
+			known_hosts_export(&lines, known, hop->key_name, hop->port);
+		}
+		sha256_hex(hash, buf_str(&lines), lines.len);
+		strmap_set(keys, h->name, hash);
+	}
+	return 0;
+}
+
+int binding_make(struct binding *out, struct server_core *core, const struct change *c,
+	const struct target *targets, struct err *e)
+{
+	*out = (struct binding){.targets = copy_targets(targets, c->p.step_count),
+		.target_count = c->p.step_count,
+		.target_cap = c->p.step_count};
+	strmap_from_doc(&out->programs, c->programs);
+	waves_make(&out->waves, &c->p, core->intent->fleet, core->intent->catalogue);
+	if (add_blobs(&out->blobs, core, &c->p, e))
+		return -1;
+	return add_hostkeys(&out->hostkeys, core, &c->p, e);
+}
+
+static int compare_maps(
+	const struct strmap *bound, const struct strmap *now, const char *what, struct err *e)
+{
+	for (size_t i = 0; i < bound->keys.n; i++)
+		if (!str_eq(bound->values.v[i], strmap_get(now, bound->keys.v[i])))
+			return err_set(e, ERR_CONFLICT, "%s %s", bound->keys.v[i], what);
+	if (bound->keys.n != now->keys.n)
+		return err_set(e, ERR_CONFLICT, "the change involves more than was reviewed");
+	return 0;
+}
+
+static int compare_waves(const struct waves *bound, const struct waves *now, struct err *e)
+{
+	CLEANUP_FREE char *was = waves_text(bound), *is = waves_text(now);
+
+	if (!str_eq(was, is))
+		return err_set(e, ERR_CONFLICT,
+			"the hosts would be changed in other waves than were shown");
+	return 0;
+}
+
+int binding_compare_targets(
+	const struct target *bound, const struct target *now, size_t n, struct err *e)
+{
+	CLEANUP_FREE char *why = NULL;
+
+	for (size_t i = 0; i < n; i++)
+		if (!target_same(&bound[i], &now[i], &why))
+			return err_set(e, ERR_CONFLICT, "%s:%s", bound[i].host, why);
+	return 0;
+}
+
+int binding_check_programs(const struct change *c, const struct doc *now, struct err *e)
+{
+	const struct strmap *bound = &c->row.binding.programs;
+
+	for (size_t i = 0; i < doc_len(now); i++)
+		if (!str_eq(doc_str(doc_value(now, i)), strmap_get(bound, doc_key(now, i))))
+			return err_set(e, ERR_CONFLICT, "%s is not the program that was reviewed",
+				doc_key(now, i));
+	return 0;
+}
+
+int binding_check(struct server_core *core, const struct change *c, const struct target *targets,
+	struct err *e)
+{
+	const struct binding *bound = &c->row.binding;
+	CLEANUP(binding_finish) struct binding now = {0};
+
+	if (binding_compare_targets(bound->targets, targets, bound->target_count, e) ||
+		binding_make(&now, core, c, targets, e) ||
+		compare_maps(&bound->blobs, &now.blobs, "changed in git since the review", e) ||
+		compare_maps(&bound->hostkeys, &now.hostkeys,
+			"has another host key, address or login than at the review", e))
+		return -1;
+	return compare_waves(&bound->waves, &now.waves, e);
+}
+
+int binding_targets(struct target **out, const struct change *c, struct err *e)
+{
+	if (c->row.binding.target_count != c->p.step_count)
+		return err_set(e, ERR_CONFLICT, "the stored binding does not match the plan");
+	*out = copy_targets(c->row.binding.targets, c->p.step_count);
+	return 0;
+}

@@ -1,0 +1,22 @@
+/*
+ * The scripts and programs that a plan's commands run, as they are on the hosts now. An approval
+ * binds them. Those in /bin, /sbin, /usr/bin and /usr/sbin are the distribution's, and are left
+ * out.
+ */
+#ifndef OPSDECK_CHANGE_STATE_PROGRAMS_H
+#define OPSDECK_CHANGE_STATE_PROGRAMS_H
+
+#include "change/apply/targets.h"
+
+struct doc;
+
+/* Called once, from the loop. `programs` belongs to the callee, and is NULL on an error. It maps
+ * "HOST:PATH" to one line of text that changes when the program does. */
+typedef void programs_done_fn(void *arg, struct doc *programs, const struct err *e);
+
+/* Looks without sudo. Fails with ERR_REFUSED if a user who may not become root can change a
+ * program, or a folder or link on the way to it: that user could do so right after any comparison.
+ */
+void programs_read_start(const struct apply_env *env, programs_done_fn *fn, void *arg);
+
+#endif

@@ -1,0 +1,67 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "change/state/state.h"
+#include "codec/redact/secret.h"
+#include "core/refs.h"
+#include "estate/estate.h"
+#include "estate/manifest.h"
+
+/* References have the numbers of users and groups; of their names we know only root's. */
+static bool same_id(const char *name, int64_t id)
+{
+	long long n;
+
+	if (!name || str_eq(name, "root"))
+		return id == 0;
+	return str_int(name, 0, UINT32_MAX, &n) && n == id;
+}
+
+static bool same_owner_and_mode(const struct refs *refs, const struct step *s, const char *check)
+{
+	CLEANUP(manifest_finish) struct manifest m = {0};
+	const struct manifest_entry *entry;
+	bool same = false;
+
+	if (refs_manifest(&m, refs, s->host, check)) {
+		entry = manifest_get(&m, s->path + 1);
+		same = entry && str_eq(entry->type, "file") && entry->mode == s->mode &&
+		       same_id(s->owner, entry->uid) && same_id(s->group, entry->gid);
+	}
+	return same;
+}
+
+/* The reference copy of /etc/x is refs/HOST/CHECK/etc/x, beside refs/HOST/CHECK/MANIFEST. */
+static bool restores(const struct refs *refs, const struct step *s, const char *check)
+{
+	CLEANUP_FREE char *path = xasprintf("%s/%s%s", s->host, check, s->path);
+	const struct judge_file *copy = refs_find(refs, path);
+
+	return copy && copy->len == s->content_len &&
+	       !memcmp(copy->data, s->content, s->content_len) &&
+	       same_owner_and_mode(refs, s, check);
+}
+
+/* The verdict on such a step must not tell whether the proposer has guessed the secret. */
+static bool may_be_guess(const struct step *s)
+{
+	if (memmem(s->content, s->content_len, SECRET_ALLOW, strlen(SECRET_ALLOW)))
+		return !s->from_reference;
+	return s->secret && !s->from_reference;
+}
+
+bool *change_restores(const struct server_core *core, const struct proposal *p)
+{
+	const struct catalogue *c = core->intent->catalogue;
+	bool *out = xcalloc(p->step_count + 1, sizeof *out);
+
+	for (size_t i = 0; i < p->step_count; i++)
+		for (size_t k = 0; !out[i] && k < c->check_count; k++)
+			out[i] = p->steps[i].kind == STEP_FILE && p->steps[i].content &&
+				 !may_be_guess(&p->steps[i]) &&
+				 restores(core->refs, &p->steps[i], c->checks[k].name);
+	return out;
+}

@@ -1,0 +1,116 @@
+/* Tokens, and files that are secret as a whole, whatever they contain. */
+#include "config.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "codec/redact/name.h"
+#include "codec/redact/redact.h"
+
+bool redact_is_secret_file(const struct doc *files, const char *path)
+{
+	for (size_t i = 0; i < doc_len(files); i++) {
+		const char *file = doc_str(doc_at(files, i));
+
+		if (str_eq(file, path) || (file && str_ends(file, path) &&
+						  file[strlen(file) - strlen(path) - 1] == '/'))
+			return true;
+	}
+	return false;
+}
+
+const struct redact redact_keyless = {0};
+
+static void keyed_hash(char out[SHA256_HEX], const struct redact *r, const char *s, size_t n)
+{
+	if (*r->place)
+		hmac_sha256_hex(out, r->place, SHA256_HEX - 1, s, n);
+	else
+		hmac_sha256_hex(out, r->key, r->key_len, s, n);
+}
+
+const struct redact *redact_within(
+	struct redact *out, const struct redact *r, const char *place, size_t n)
+{
+	if (!r)
+		return NULL;
+	*out = *r;
+	if (r->key) {
+		char hex[SHA256_HEX];
+
+		/* A second round, since the keyed hash of a binary file is shown in full. */
+		keyed_hash(hex, r, place, n);
+		hmac_sha256_hex(out->place, hex, SHA256_HEX - 1, r->key, r->key_len);
+	}
+	return out;
+}
+
+static bool is_named_as_secret(const char *path)
+{
+	const char *name = path_base(path);
+	size_t n = strlen(name) - (str_ends(name, ".txt") ? strlen(".txt") : 0);
+
+	if (str_eq(name, "passwd") || str_eq(name, "auth") || strstr(path, "pam.d/") ||
+		strstr(path, "sudoers"))
+		return false;
+	return redact_is_secret_name(name, n) || str_ends(name, "secrets") ||
+	       str_ends(name, "keyfile") || strstr(path, "secrets/");
+}
+
+const struct redact *redact_in_file(struct redact *out, const struct redact *r, const char *path)
+{
+	if (!redact_within(out, r, path, strlen(path)))
+		return NULL;
+	out->bare = is_named_as_secret(path);
+	out->table = out->bare && str_ends(path, "secrets");
+	return out;
+}
+
+void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n)
+{
+	char hex[SHA256_HEX];
+
+	memset(hex, 'x', sizeof hex);
+	if (r->key)
+		keyed_hash(hex, r, s, n);
+	buf_addf(out, REDACT_PREFIX "%.*s]", REDACT_HEX, hex);
+}
+
+bool redact_is_token(const char *s, size_t n)
+{
+	const size_t prefix = sizeof REDACT_PREFIX - 1;
+
+	if (n < REDACT_TOKEN_LEN || memcmp(s, REDACT_PREFIX, prefix) != 0)
+		return false;
+	for (size_t i = prefix; i < prefix + REDACT_HEX; i++)
+		if (!s[i] || !strchr("0123456789abcdefx", s[i]))
+			return false;
+	return s[prefix + REDACT_HEX] == ']';
+}
+
+void redact_forged_tokens(struct buf *out, const struct redact *r, const char *s, size_t n)
+{
+	size_t done = 0;
+
+	for (size_t at = 0; r && at < n; at++)
+		if (s[at] == '[' && redact_is_token(s + at, n - at)) {
+			buf_add(out, s + done, at - done);
+			redact_token(out, r, s + at, REDACT_TOKEN_LEN);
+			done = at + REDACT_TOKEN_LEN;
+		}
+	buf_add(out, s + done, n - done);
+}
+
+void redact_whole(struct buf *out, const struct redact *r, const char *s, size_t n)
+{
+	if (!r) {
+		buf_add(out, s, n);
+		return;
+	}
+	redact_token(out, r, s, n);
+	buf_addc(out, '\n');
+}

@@ -1,0 +1,30 @@
+/*
+ * Refuses text that holds a secret, before it is committed. Finds all that redact.h finds, and also
+ * secrets in base64, tokens split over lines, and random words near words like "secret".
+ */
+#ifndef OPSDECK_CODEC_REDACT_SECRET_H
+#define OPSDECK_CODEC_REDACT_SECRET_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+
+struct buf;
+struct redact;
+
+/* A line that contains this word is not refused. */
+#define SECRET_ALLOW "opsdeck-allow"
+
+/* ERR_REFUSED names `where`, the line and the kind of secret, but nothing derived from the secret.
+ */
+int secret_scan(const char *where, const char *s, size_t n, struct err *e) WARN_UNUSED;
+
+/* Like redact_text, but also replace random words and base64 that secret_scan would refuse. For
+ * files that are shown or become references, not for text that a check reads. */
+void secret_hide(struct buf *out, const struct redact *r, const char *s, size_t n);
+
+/* True if the text contains a token that redact_text writes in place of a secret. */
+bool secret_has_placeholder(const char *s, size_t n);
+
+#endif

@@ -1,0 +1,433 @@
+#include "config.h"
+
+#include "estate/estate.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/buf.h"
+#include "base/event/child.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "estate/check/check.h"
+#include "estate/check/params.h"
+#include "estate/fleet/fit.h"
+#include "estate/fleet/fleet.h"
+#include "estate/note.h"
+#include "estate/notify_rules.h"
+#include "estate/policy.h"
+
+#define FILE_MAX ((size_t)8 << 20)
+#define CHECKS_MAX 1000
+
+struct loading {
+	const struct intent_source *src;
+	struct intent *i;
+	struct strs *problems;
+	struct buf fleet_text;
+	struct strs checks; /* names so far, also of broken ones */
+};
+
+static void report(struct loading *l, const struct err *e)
+{
+	if (l->problems)
+		strs_add(l->problems, e->msg);
+}
+
+static void report_misfit(struct loading *l, const struct err *e)
+{
+	report(l, e);
+	if (!l->i->misfit.code)
+		l->i->misfit = *e;
+}
+
+static int read_text(struct loading *l, const char *path, struct buf *out, struct err *e)
+{
+	*out = (struct buf){.max = FILE_MAX};
+	if (l->src->read(l->src->arg, path, out, e))
+		return -1;
+	if (out->overflow)
+		return err_set(e, ERR_LIMIT, "%s: larger than %zu bytes", path, FILE_MAX);
+	return 0;
+}
+
+static int load_fleet(struct loading *l, struct err *e)
+{
+	if (read_text(l, "fleet.yml", &l->fleet_text, e)) {
+		if (e->code == ERR_MISSING)
+			err_set(e, ERR_MISSING,
+				"there is no fleet.yml: make an ops repo with `opsdeck init`");
+		return -1;
+	}
+	return fleet_read(&l->i->fleet, buf_str(&l->fleet_text), l->fleet_text.len, "fleet.yml", e);
+}
+
+static int load_policy(struct loading *l, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (read_text(l, "policy.yml", &text, e)) {
+		if (e->code != ERR_MISSING)
+			return -1;
+		buf_reset(&text);
+	}
+	return policy_read(&l->i->policy, buf_str(&text), text.len, "policy.yml", l->i->fleet, e);
+}
+
+static int load_planned(struct loading *l, enum silence_kind kind, const char *path, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	int rc;
+
+	if (read_text(l, path, &text, e))
+		rc = e->code == ERR_MISSING ? 0 : -1;
+	else
+		rc = planned_read(&l->i->planned, kind, buf_str(&text), text.len, e);
+	return rc;
+}
+
+static int load_waivers(struct loading *l, struct err *e)
+{
+	return load_planned(l, SILENCE_WAIVER, WAIVERS_FILE, e);
+}
+
+static int load_windows(struct loading *l, struct err *e)
+{
+	return load_planned(l, SILENCE_MAINTENANCE, MAINTENANCE_FILE, e);
+}
+
+/* Other YAML files may live in the ops repo, so a name must be very close to count. */
+static bool is_misspelling(const char *name, const char *right, bool right_exists)
+{
+	size_t n = strcspn(name, "."), m = strcspn(right, ".");
+	CLEANUP_FREE char *stem = xstrndup(name, n), *right_stem = xstrndup(right, m);
+	bool yaml = !strcasecmp(name + n, ".yml") || !strcasecmp(name + n, ".yaml");
+	bool near = !right_exists && !strncasecmp(name, right, 1) && n <= m + 2 && m <= n + 2 &&
+		    doc_nearest(stem, (const char *[]){right_stem, NULL});
+
+	return yaml && !str_eq(name, right) && (near || !strcasecmp(stem, right_stem));
+}
+
+int intent_check_name(
+	const char *folder, const struct strs *names, const char *right, struct err *e)
+{
+	bool exists = strs_has(names, right);
+
+	for (size_t i = 0; i < names->n; i++)
+		if (is_misspelling(names->v[i], right, exists))
+			return err_set(e, ERR_INPUT,
+				"%s%s%s is not read: did you mean \"%s\"? Rename or move it",
+				folder, *folder ? "/" : "", names->v[i], right);
+	return 0;
+}
+
+static void find_misnamed(struct loading *l, const char *folder, const char *const *files)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct err e = {0};
+	bool listed = !l->src->list(l->src->arg, folder, &names, &e);
+
+	for (; listed && *files; files++)
+		if (intent_check_name(folder, &names, *files, &e))
+			report_misfit(l, &e);
+}
+
+static bool is_yaml(const char *name)
+{
+	return *path_base(name) != '.' && (str_ends(name, ".yml") || str_ends(name, ".yaml"));
+}
+
+/* Report YAML files in checks/NAME, which gave no check. */
+static void find_unread_check(struct loading *l, const char *path)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct err e = {0};
+	const char *file = is_yaml(path) ? "" : NULL;
+
+	if (!file && !l->src->list(l->src->arg, path, &names, &e))
+		for (size_t i = 0; !file && i < names.n; i++)
+			file = is_yaml(names.v[i]) ? names.v[i] : NULL;
+	if (file) {
+		err_set(&e, ERR_INPUT,
+			"%s%s%s is not read: did you mean checks/NAME/check.yml, with %s?", path,
+			*file ? "/" : "", file, NAME_WANT);
+		report_misfit(l, &e);
+	}
+}
+
+/* The folder of one check, in the ops repo or in the shipped data. */
+struct check_folder {
+	const struct intent_source *src;
+	char *path; /* "checks/NAME" */
+};
+
+static int read_from_folder(void *arg, const char *file, struct buf *out, struct err *e)
+{
+	const struct check_folder *folder = arg;
+	CLEANUP_FREE char *path = path_join(folder->path, file);
+
+	return folder->src->read(folder->src->arg, path, out, e);
+}
+
+static void add_check(
+	struct loading *l, const char *name, struct check_folder *folder, const struct buf *text)
+{
+	struct catalogue *c = l->i->catalogue;
+	CLEANUP_FREE char *source = path_join(folder->path, "check.yml");
+	struct err e = {0};
+	struct check check;
+	bool failed = check_read(
+		&check, name, buf_str(text), text->len, source, read_from_folder, folder, &e);
+
+	if (!failed && check_read_groups(buf_str(text), text->len, source, l->i->fleet, &e)) {
+		check_finish(&check);
+		failed = true;
+	}
+	if (failed) {
+		report(l, &e);
+		if (l->i->problem.code == ERR_NONE)
+			l->i->problem = e;
+		return;
+	}
+	if (folder->src == l->src && params_check_uses(buf_str(text), source, check.params, &e))
+		report_misfit(l, &e);
+	*ARR_ADD(c->checks, c->check_count, c->check_cap) = check;
+}
+
+/* Add the checks that were not added before. Skip names without a check.yml, like schema.json. */
+static int add_checks(struct loading *l, const struct intent_source *src, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (src->list(src->arg, "checks", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n && l->i->catalogue->check_count < CHECKS_MAX; i++) {
+		const char *name = names.v[i];
+		struct check_folder folder = {.src = src, .path = path_join("checks", name)};
+		CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
+
+		if (name_is_valid(name) && !strs_has(&l->checks, name) &&
+			!read_from_folder(&folder, "check.yml", &text, NULL)) {
+			strs_add(&l->checks, name);
+			add_check(l, name, &folder, &text);
+		}
+		if (src == l->src && strs_has(&l->checks, name))
+			find_misnamed(l, folder.path, (const char *[]){"check.yml", NULL});
+		else if (src == l->src)
+			find_unread_check(l, folder.path);
+		free(folder.path);
+	}
+	return 0;
+}
+
+static int by_name(const void *a, const void *b)
+{
+	return strcmp(((const struct check *)a)->name, ((const struct check *)b)->name);
+}
+
+static int intent_dir_list(void *arg, const char *path, struct strs *names, struct err *e)
+{
+	CLEANUP_FREE char *full = path_join(arg, path);
+
+	return file_is_dir(full) ? dir_list(names, full, e) : 0;
+}
+
+static int load_catalogue(struct loading *l, struct err *e)
+{
+	const struct intent_source shipped = {.read = intent_dir_read,
+		.list = intent_dir_list,
+		.arg = (void *)(uintptr_t)l->src->datadir}; /* the callbacks do not write */
+	struct catalogue *c = l->i->catalogue = xcalloc(1, sizeof *c);
+
+	if (add_checks(l, l->src, e) || (l->src->datadir && add_checks(l, &shipped, e)))
+		return -1;
+	if (c->check_count)
+		qsort(c->checks, c->check_count, sizeof *c->checks, by_name);
+	return 0;
+}
+
+/* Do not complain that a check does not exist when it is only broken. */
+static int load_fleet_checks(struct loading *l, struct err *e)
+{
+	struct intent *in = l->i;
+
+	if (!in->problem.code && fleet_fit(in->fleet, buf_str(&l->fleet_text), l->fleet_text.len,
+					 in->catalogue, l->problems, e))
+		in->misfit = *e;
+	return 0;
+}
+
+static int load_rule_tags(struct loading *l, struct err *e)
+{
+	static const char *const files[] = {"policy.yml", "notify.yml", NULL};
+	struct intent *in = l->i;
+
+	for (size_t i = 0; !in->problem.code && files[i]; i++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+
+		if (!read_text(l, files[i], &text, e) &&
+			fleet_fit_rules(in->fleet, files[i], buf_str(&text), text.len,
+				in->catalogue, l->problems, e) &&
+			!in->misfit.code)
+			in->misfit = *e;
+	}
+	return 0;
+}
+
+static int load_notify(struct loading *l, struct err *e)
+{
+	const struct catalogue *known = l->i->problem.code == ERR_NONE ? l->i->catalogue : NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (read_text(l, "notify.yml", &text, e) && e->code != ERR_MISSING)
+		return -1;
+	return notify_rules_read(&l->i->notify, buf_str(&text), text.len, l->i->fleet, known, e);
+}
+
+/* A note that names a removed host is reported, but stays in force for the others. */
+static void add_note(struct loading *l, const char *path)
+{
+	struct intent *in = l->i;
+	struct note n;
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err e = {0};
+	int rc = read_text(l, path, &text, &e) ? -1 : note_read(&n, buf_str(&text), path, &e);
+
+	if (!rc) {
+		*ARR_ADD(in->notes, in->note_count, in->note_cap) = n;
+		rc = note_check_names(&n, in->fleet, in->problem.code ? NULL : in->catalogue, &e);
+	}
+	if (rc)
+		report(l, &e);
+	if (rc && !in->note_problem.code)
+		in->note_problem = e;
+}
+
+static int load_notes(struct loading *l, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (l->src->list(l->src->arg, "memory", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP_FREE char *path = path_join("memory", names.v[i]);
+
+		if (note_is_path(path))
+			add_note(l, path);
+	}
+	return 0;
+}
+
+/* Go on after a failure, so that check-config reports all mistakes at once. */
+static int load_all(struct loading *l, struct err *first)
+{
+	static int (*const parts[])(struct loading *, struct err *) = {load_policy, load_waivers,
+		load_windows, load_catalogue, load_fleet_checks, load_rule_tags, load_notify,
+		load_notes};
+	int rc = 0;
+
+	if (load_fleet(l, first)) {
+		report(l, first);
+		return -1;
+	}
+	find_misnamed(l, "",
+		(const char *[]){"fleet.yml", "policy.yml", "notify.yml", WAIVERS_FILE,
+			MAINTENANCE_FILE, NULL});
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+		struct err e = {0};
+
+		if (!parts[i](l, &e))
+			continue;
+		report(l, &e);
+		if (!rc)
+			*first = e;
+		rc = -1;
+	}
+	return rc;
+}
+
+int intent_load(
+	struct intent **out, const struct intent_source *src, struct strs *problems, struct err *e)
+{
+	struct loading l = {.src = src, .problems = problems, .i = xcalloc(1, sizeof *l.i)};
+	struct err first = {0};
+	int rc = load_all(&l, &first);
+
+	*out = NULL;
+	buf_finish(&l.fleet_text);
+	strs_finish(&l.checks);
+	if (rc) {
+		intent_free(l.i);
+		return err_set(e, first.code, "%s", first.msg);
+	}
+	*out = l.i;
+	return 0;
+}
+
+void intent_free(struct intent *i)
+{
+	if (!i)
+		return;
+	fleet_free(i->fleet);
+	catalogue_free(i->catalogue);
+	notify_rules_free(i->notify);
+	policy_free(i->policy);
+	for (size_t k = 0; k < i->note_count; k++)
+		note_finish(&i->notes[k]);
+	free(i->notes);
+	planned_finish(&i->planned);
+	free(i->commit);
+	free(i);
+}
+
+int intent_dir_read(void *arg, const char *path, struct buf *out, struct err *e)
+{
+	CLEANUP_FREE char *full = path_join(arg, path);
+
+	return file_read(out, full, FILE_MAX, e);
+}
+
+/* Find the source tree that contains the running program: NULL if the program was installed. */
+static char *source_tree(void)
+{
+	char *dir = self_path(), *above, *here;
+	bool found = false;
+
+	while (!found && dir[0] == '/' && dir[1]) {
+		above = path_dir(dir);
+		free(dir);
+		dir = above;
+		here = path_join(dir, "src/estate/estate.c");
+		found = file_exists(here);
+		free(here);
+	}
+	if (!found)
+		free(dir);
+	return found ? dir : NULL;
+}
+
+const char *intent_datadir(void)
+{
+	static char *tree;
+	const char *dir = getenv("OPSDECK_DATADIR");
+
+	if (!str_empty(dir))
+		return dir;
+	if (!tree)
+		tree = source_tree();
+	return tree ? tree : PKGDATADIR;
+}
+
+int intent_load_dir(struct intent **out, const char *dir, const char *datadir,
+	struct strs *problems, struct err *e)
+{
+	const struct intent_source src = {.read = intent_dir_read,
+		.list = intent_dir_list,
+		.arg = (void *)(uintptr_t)dir,
+		.datadir = datadir};
+
+	return intent_load(out, &src, problems, e);
+}

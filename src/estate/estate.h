@@ -1,0 +1,76 @@
+/*
+ * src/estate/ reads what the ops repo says. Start here: intent_load reads one commit or folder,
+ * with the fleet (fleet.h), the policy (policy.h) and the catalogue of checks (check.h). Proposals
+ * to change hosts are in proposal.h, what an approval binds is in plan.h.
+ *
+ * Files are read through two callbacks, so this works on a git commit and on a folder.
+ */
+#ifndef OPSDECK_ESTATE_ESTATE_H
+#define OPSDECK_ESTATE_ESTATE_H
+
+#include <stddef.h>
+
+#include "base/cleanup.h"
+#include "base/err.h"
+#include "base/strs.h"
+#include "estate/silences.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/proposal/proposal.h"
+
+struct buf;
+struct note;
+struct notify_rules;
+
+/* Append a file's bytes. The path is relative to the ops repo. ERR_MISSING if there is none. */
+typedef int intent_read_fn(void *arg, const char *path, struct buf *out, struct err *e);
+/* Add the names in a folder. A missing folder is empty. */
+typedef int intent_list_fn(void *arg, const char *path, struct strs *names, struct err *e);
+
+struct intent_source {
+	intent_read_fn *read;
+	intent_list_fn *list;
+	void *arg;
+	const char *datadir; /* of the shipped checks; NULL = none */
+};
+
+struct intent {
+	struct fleet *fleet;
+	struct catalogue *catalogue;
+	struct notify_rules *notify; /* never NULL */
+	struct policy *policy;	     /* never NULL; without a policy.yml everything is `typed` */
+	struct planned planned;	     /* waivers.yml and maintenance.yml */
+	struct note *notes;	     /* memory/NAME.md, except for broken ones */
+	size_t note_count, note_cap;
+	char *commit;		 /* set by the caller, or NULL */
+	struct err problem;	 /* the first broken check; ERR_NONE if there is none */
+	struct err note_problem; /* the same for notes */
+	/* The first name that fits nothing: of a tag, a param or a file. A new commit is refused
+	 * for it. An accepted one stays in force, because an upgrade can change the shipped checks.
+	 */
+	struct err misfit;
+};
+
+/* ERR_INPUT if one of the names in a folder looks like a misspelling of the YAML file `right`. */
+int intent_check_name(
+	const char *folder, const struct strs *names, const char *right, struct err *e) WARN_UNUSED;
+
+/* Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken
+ * checks and notes out. Add the message of every mistake to `problems`, unless it is NULL. A check
+ * in the ops repo replaces the shipped one of the same name. */
+int intent_load(struct intent **out, const struct intent_source *src, struct strs *problems,
+	struct err *e) WARN_UNUSED;
+/* The same from a folder, such as a work tree. */
+int intent_load_dir(struct intent **out, const char *dir, const char *datadir,
+	struct strs *problems, struct err *e) WARN_UNUSED;
+void intent_free(struct intent *i);
+DEFINE_CLEANUP(struct intent, intent_free)
+
+/* An intent_read_fn that reads a folder; arg is its path (const char *). */
+int intent_dir_read(void *arg, const char *path, struct buf *out, struct err *e) WARN_UNUSED;
+
+/* The folder with the shipped checks, runbooks and themes: $OPSDECK_DATADIR, the source tree if the
+ * program runs from a build folder in it, or the installed one. Borrowed. */
+const char *intent_datadir(void);
+
+#endif

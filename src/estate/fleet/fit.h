@@ -1,0 +1,26 @@
+/* Finds where fleet.yml does not fit the catalogue: in tags, params and the names of checks. */
+#ifndef OPSDECK_ESTATE_FLEET_FIT_H
+#define OPSDECK_ESTATE_FLEET_FIT_H
+
+#include <stddef.h>
+
+#include "base/err.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+
+/* `f` was read from `text`. Fail with ERR_INPUT and the first mistake, and add the message of each
+ * mistake to `all`, unless it is NULL. */
+int fleet_fit(const struct fleet *f, const char *text, size_t n, const struct catalogue *c,
+	struct strs *all, struct err *e) WARN_UNUSED;
+
+/* The same for the tags that the rules and limits of the file `name` match. Each must be a check's
+ * tag or a host's label, because a rule with a misspelt tag silently matches nothing. */
+int fleet_fit_rules(const struct fleet *f, const char *name, const char *text, size_t n,
+	const struct catalogue *c, struct strs *all, struct err *e) WARN_UNUSED;
+
+/* ERR_INPUT unless the check exists and runs on the host, so that it can verify a change there. The
+ * message says what to do; the caller adds the place. */
+int fleet_fit_verify(const struct host *h, const struct catalogue *c, const char *check,
+	struct err *e) WARN_UNUSED;
+
+#endif

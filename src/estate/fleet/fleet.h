@@ -1,0 +1,25 @@
+/*
+ * Reads fleet.yml into a struct fleet. Each mistake is reported with file, line, column and what to
+ * do. Knows no files, no git and no checks: see fit.h for those.
+ */
+#ifndef OPSDECK_ESTATE_FLEET_FLEET_H
+#define OPSDECK_ESTATE_FLEET_FLEET_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+
+/* `name` is the file's name for messages. Caller frees with fleet_free. */
+int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
+	struct err *e) WARN_UNUSED;
+
+/* True for a host name or an IP address. */
+bool fleet_is_address(const char *s);
+
+/* The login that a person uses on the host, borrowed; NULL if ssh should choose. */
+char *fleet_personal_login(const struct host *h);
+
+#endif

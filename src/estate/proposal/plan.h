@@ -1,0 +1,28 @@
+/*
+ * The plan is what a proposal would do, as canonical bytes. An approval binds these bytes, and
+ * nothing else is applied. Title, rationale, runbook, id and expiry are not part of it.
+ *
+ * It is JSON with sorted keys and no blanks: {"hosts":[..],"identity":"apply","rollback":[..],
+ * "steps":[..],"v":1,"verify":[..]}. Depending on its kind, a step has "kind", "host", "path",
+ * "content" (base64), "from_reference", "remove", "secret", "salt", "owner", "group", "mode" (octal
+ * text), "argv", "timeout_ms" and "expect".
+ */
+#ifndef OPSDECK_ESTATE_PROPOSAL_PLAN_H
+#define OPSDECK_ESTATE_PROPOSAL_PLAN_H
+
+#include <stddef.h>
+
+#include "base/err.h"
+#include "model/proposal/proposal.h"
+
+struct buf;
+
+#define PLAN_VERSION 1
+
+/* Steps with from_reference must have their content by now. */
+void plan_encode(struct buf *out, const struct proposal *p);
+/* Read hosts, identity, steps, verify and rollback. ERR_INPUT if encoding them again gives other
+ * bytes. Caller finishes with proposal_finish. */
+int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e) WARN_UNUSED;
+
+#endif

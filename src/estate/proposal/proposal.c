@@ -1,0 +1,543 @@
+#include "config.h"
+
+#include "estate/proposal/proposal.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "codec/load.h"
+#include "codec/yaml.h"
+#include "model/fleet/package.h"
+
+#define TIMEOUT_MAX_S 3600
+
+struct proposal_reader {
+	struct load l;
+	bool stored;	/* secret contents are replaced by their hash */
+	size_t content; /* bytes so far, in all steps */
+};
+
+/* ---- one step ---- */
+
+static bool is_printable_ascii(const char *s)
+{
+	for (; *s; s++) {
+		if (*s <= ' ' || *s > '~' || *s == '\\')
+			return false;
+	}
+	return true;
+}
+
+bool proposal_path_ok(const char *s)
+{
+	return path_is_clean_absolute(s) && is_printable_ascii(s);
+}
+
+/* Refuse components that git refuses: .git in any spelling. */
+static bool is_repo_path(const char *s)
+{
+	CLEANUP(strs_finish) struct strs parts = {0};
+	bool ok = path_is_clean_relative(s) && is_printable_ascii(s);
+
+	strs_split(&parts, s, '/');
+	for (size_t i = 0; i < parts.n; i++)
+		ok = ok && strncasecmp(parts.v[i], ".git", 4) && strncasecmp(parts.v[i], "git~", 4);
+	return ok && !str_starts(s, "changes/");
+}
+
+int proposal_read_hosts(
+	const struct load *l, const struct doc *d, const char *what, struct strs *hosts)
+{
+	const struct doc *many = doc_get(d, "hosts");
+
+	if (many && doc_get(d, "host"))
+		return load_err(l, many, "%s has both host and hosts: keep one", what);
+	return load_names(l, d, what, many ? "hosts" : "host", true, hosts);
+}
+
+static int read_size(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+{
+	int64_t bytes = doc_get_int(d, "content_bytes", -1);
+
+	if (bytes < 0 || bytes > (int64_t)PROPOSAL_CONTENT_MAX)
+		return load_err(&r->l, d, "%s has a damaged size", what);
+	s->content_len = (size_t)bytes;
+	return 0;
+}
+
+static int decode_base64(
+	struct proposal_reader *r, const struct doc *v, const char *what, struct step *s)
+{
+	struct buf b = {.max = PROPOSAL_CONTENT_MAX};
+	struct err why;
+
+	if (!doc_str(v))
+		return load_err(&r->l, v, "content_base64 in %s must be text", what);
+	if (base64_decode(&b, doc_str(v), doc_str_len(v), &why) || b.overflow) {
+		bool big = b.overflow;
+
+		buf_finish(&b);
+		return load_err(&r->l, v, "content_base64 in %s %s", what,
+			big ? "is too large" : "is not base64 (RFC 4648, with padding)");
+	}
+	s->content_len = b.len;
+	s->content = buf_take(&b);
+	return 0;
+}
+
+static int read_content(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+{
+	static const char *const ways[] = {
+		"content", "content_base64", "from_reference", "content_bytes", "remove"};
+	struct load_text ref = {.key = "from_reference",
+		.required = true,
+		.max = 1024,
+		.ok = is_repo_path,
+		.want = "a path in the ops repo, below refs/"};
+	const struct doc *text = doc_get(d, "content");
+	size_t found = 0;
+
+	for (size_t i = 0; i < sizeof ways / sizeof *ways; i++)
+		found += doc_get(d, ways[i]) != NULL;
+	if (found != 1)
+		return load_err(&r->l, d, "%s must have exactly one of %s", what,
+			s->kind == STEP_FILE ? "content, content_base64, from_reference and absent"
+					     : "content, content_base64 and remove");
+	if (doc_get(d, "content_bytes"))
+		return read_size(r, d, what, s);
+	if (doc_get(d, "content_base64")) {
+		if (decode_base64(r, doc_get(d, "content_base64"), what, s))
+			return -1;
+	} else if (doc_get(d, "from_reference")) {
+		if (load_text(&r->l, d, what, &ref, &s->from_reference))
+			return -1;
+		if (!str_starts(s->from_reference, "refs/"))
+			return load_err(&r->l, doc_get(d, "from_reference"),
+				"from_reference in %s must lie below refs/", what);
+	} else if (text) {
+		if (!doc_str(text))
+			return load_err(&r->l, text, "content in %s must be text, not %s: quote it",
+				what, doc_kind_name(doc_kind(text)));
+		s->content_len = doc_str_len(text);
+		s->content = xmemdup(doc_str(text), s->content_len);
+	}
+	return 0;
+}
+
+static int count_content(struct proposal_reader *r, const struct doc *d, size_t n)
+{
+	r->content += n;
+	if (n <= PROPOSAL_CONTENT_MAX && r->content <= PROPOSAL_CONTENT_MAX)
+		return 0;
+	return load_err(&r->l, d, "the contents of all steps are more than %zu KiB",
+		PROPOSAL_CONTENT_MAX / 1024);
+}
+
+static int read_file(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+{
+	static const char *const keys[] = {"file", "host", "hosts", "content", "content_base64",
+		"from_reference", "owner", "group", "mode", "secret", NULL};
+	static const char *const absent_keys[] = {
+		"file", "host", "hosts", "absent", "secret", NULL};
+	/* Older stores also have content_sha256, which is ignored. */
+	static const char *const stored_keys[] = {"file", "host", "hosts", "content",
+		"content_base64", "from_reference", "owner", "group", "mode", "secret",
+		"content_sha256", "content_bytes", NULL};
+	struct load_text path = {.key = "file",
+		.required = true,
+		.max = 1024,
+		.ok = proposal_path_ok,
+		.want = "a clean absolute path of printable ASCII"};
+
+	if (doc_get(d, "absent")) {
+		if (doc_only_keys(d, r->l.name, what, absent_keys, r->l.e) ||
+			load_text(&r->l, d, what, &path, &s->path) ||
+			load_bool(&r->l, d, what, "secret", &s->secret) ||
+			load_bool(&r->l, d, what, "absent", &s->remove))
+			return -1;
+		return s->remove ? 0
+				 : load_err(&r->l, doc_get(d, "absent"),
+					   "absent in %s can only be true: leave it out", what);
+	}
+	if (doc_only_keys(d, r->l.name, what, r->stored ? stored_keys : keys, r->l.e) ||
+		load_text(&r->l, d, what, &path, &s->path) ||
+		load_ownership(&r->l, d, what, &s->owner, &s->group, &s->mode) ||
+		load_bool(&r->l, d, what, "secret", &s->secret))
+		return -1;
+	return read_content(r, d, what, s);
+}
+
+static int read_reference(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+{
+	static const char *const keys[] = {
+		"reference", "content", "content_base64", "remove", NULL};
+	struct load_text path = {.key = "reference",
+		.required = true,
+		.max = 1024,
+		.ok = is_repo_path,
+		.want = "a clean path in the ops repo (not .git, not changes/) of printable ASCII"};
+
+	if (doc_only_keys(d, r->l.name, what, keys, r->l.e) ||
+		load_text(&r->l, d, what, &path, &s->path) ||
+		load_bool(&r->l, d, what, "remove", &s->remove) || read_content(r, d, what, s))
+		return -1;
+	if (doc_get(d, "remove") && !s->remove)
+		return load_err(&r->l, doc_get(d, "remove"),
+			"remove in %s can only be true: leave it out", what);
+	return 0;
+}
+
+static int read_command(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+{
+	static const char *const keys[] = {"command", "host", "hosts", "timeout", "expect", NULL};
+	int64_t expect = 0;
+
+	if (doc_only_keys(d, r->l.name, what, keys, r->l.e) ||
+		load_argv(&r->l, d, what, "command", &s->argv) ||
+		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms) ||
+		load_int(&r->l, d, what, "expect", 0, 255, &expect))
+		return -1;
+	s->expect_exit = (int)expect;
+	return 0;
+}
+
+static int read_service(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+{
+	static const char *const keys[] = {"service", "do", "host", "hosts", "timeout", NULL};
+	static const char *const verbs[] = {"restart", "reload", NULL};
+	char *name = NULL;
+	int verb = -1;
+
+	if (doc_only_keys(d, r->l.name, what, keys, r->l.e) ||
+		load_unit(&r->l, d, what, "service", &name))
+		return -1;
+	strs_take(&s->argv, name);
+	if (load_choice(&r->l, d, what, "do", verbs, &verb) ||
+		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms))
+		return -1;
+	if (verb < 0)
+		return load_err(
+			&r->l, d, "%s has no do: add \"do: restart\" or \"do: reload\"", what);
+	strs_add(&s->argv, verbs[verb]);
+	return 0;
+}
+
+static int read_package(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+{
+	static const char *const keys[] = {"package", "version", "host", "hosts", "timeout", NULL};
+	static const struct load_text words[] = {
+		{"package", true, PACKAGE_WORD_MAX, .ok = package_is_name, .want = PACKAGE_WANT},
+		{"version", false, PACKAGE_WORD_MAX, .ok = package_is_version,
+			.want = "a version in quotes, like \"1.22.1-9\""},
+	};
+
+	if (doc_only_keys(d, r->l.name, what, keys, r->l.e))
+		return -1;
+	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+		char *word = NULL;
+
+		if (load_text(&r->l, d, what, &words[i], &word))
+			return -1;
+		if (word)
+			strs_take(&s->argv, word);
+	}
+	s->timeout_ms = PROPOSAL_PACKAGE_TIMEOUT_MS;
+	/* A short timeout would interrupt dpkg. */
+	return load_duration(&r->l, d, what, "timeout", 120, TIMEOUT_MAX_S, &s->timeout_ms);
+}
+
+static int too_many(struct proposal_reader *r, const struct doc *d)
+{
+	return load_err(&r->l, d, "more than %d steps (one for each host)", PROPOSAL_STEPS_MAX);
+}
+
+/* Find the kind by the key that names it. */
+static int read_kind(
+	struct proposal_reader *r, const struct doc *d, const char *what, enum step_kind *kind)
+{
+	int count = 0;
+
+	if (doc_kind(d) != DOC_MAP)
+		return load_err(&r->l, d, "%s must be a map", what);
+	for (int k = 0; k < STEP_KIND_COUNT; k++) {
+		if (doc_get(d, step_kind_name((enum step_kind)k))) {
+			*kind = (enum step_kind)k;
+			count++;
+		}
+	}
+	if (count != 1)
+		return load_err(&r->l, d,
+			"%s must have exactly one of file, reference, command, service and package",
+			what);
+	return 0;
+}
+
+/* Read one map of the list: it makes one step, or one for each of its `hosts`. */
+static int read_step(struct proposal_reader *r, const struct doc *d, const char *what,
+	struct step **steps, size_t *count, size_t *cap)
+{
+	static int (*const readers[STEP_KIND_COUNT])(
+		struct proposal_reader *, const struct doc *, const char *, struct step *) = {
+		[STEP_FILE] = read_file,
+		[STEP_REFERENCE] = read_reference,
+		[STEP_COMMAND] = read_command,
+		[STEP_SERVICE] = read_service,
+		[STEP_PACKAGE] = read_package,
+	};
+	enum step_kind kind = STEP_FILE;
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	size_t i = 0;
+
+	if (read_kind(r, d, what, &kind))
+		return -1;
+	while (!i || i < hosts.n) {
+		struct step *s;
+
+		if (*count >= PROPOSAL_STEPS_MAX)
+			return too_many(r, d);
+		s = ARR_ADD(*steps, *count, *cap);
+		s->kind = kind;
+		s->timeout_ms = PROPOSAL_TIMEOUT_MS;
+		if (readers[kind](r, d, what, s))
+			return -1;
+		if (!i && kind != STEP_REFERENCE && proposal_read_hosts(&r->l, d, what, &hosts))
+			return -1;
+		if (count_content(r, d, s->content_len))
+			return -1;
+		if (hosts.n)
+			s->host = xstrdup(hosts.v[i]);
+		i++;
+	}
+	return 0;
+}
+
+static int read_verify_fields(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct verify *v)
+{
+	static const char *const keys[] = {
+		"check", "command", "host", "hosts", "timeout", "within", "stays", NULL};
+	const struct doc *check = doc_get(d, "check");
+
+	v->given = (struct patience){.within_ms = -1, .stays_ms = -1};
+	v->timeout_ms = PROPOSAL_TIMEOUT_MS;
+	if (doc_only_keys(d, r->l.name, what, keys, r->l.e))
+		return -1;
+	if (!check == !doc_get(d, "command"))
+		return load_err(&r->l, d, "%s must have one of check and command", what);
+	if (load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &v->timeout_ms) ||
+		load_patience(&r->l, d, what, &v->given))
+		return -1;
+	if (doc_line(check))
+		v->place = xasprintf("%s:%d:%d", r->l.name, doc_line(check), doc_col(check));
+	v->kind = check ? VERIFY_CHECK : VERIFY_COMMAND;
+	return v->kind == VERIFY_CHECK ? load_name(&r->l, d, what, "check", true, &v->check)
+				       : load_argv(&r->l, d, what, "command", &v->argv);
+}
+
+static int read_verify(
+	struct proposal_reader *r, const struct doc *d, const char *what, struct proposal *p)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	size_t i = 0;
+
+	while (!i || i < hosts.n) {
+		struct verify *v;
+
+		if (p->verify_count >= PROPOSAL_STEPS_MAX)
+			return too_many(r, d);
+		v = ARR_ADD(p->verify, p->verify_count, p->verify_cap);
+		if (read_verify_fields(r, d, what, v))
+			return -1;
+		if (!i && proposal_read_hosts(&r->l, d, what, &hosts))
+			return -1;
+		v->host = xstrdup(hosts.v[i]);
+		i++;
+	}
+	return 0;
+}
+
+/* ---- the whole proposal ---- */
+
+#define WHAT_CHANGED_MAX 2000
+#define RATIONALE_MAX ((size_t)16 * 1024)
+#define EXPIRES_MIN_S 60
+#define EXPIRES_MAX_S ((int64_t)7 * 86400)
+
+/* key: steps, verify or rollback. */
+static int read_list(
+	struct proposal_reader *r, const struct doc *top, const char *key, struct proposal *p)
+{
+	const struct doc *list;
+	int rc = load_list(&r->l, top, "the proposal", key, &list);
+
+	for (size_t i = 0; !rc && i < doc_len(list); i++) {
+		const struct doc *d = doc_at(list, i);
+		char what[48];
+
+		snprintf(what, sizeof what, "%s %zu", str_eq(key, "steps") ? "step" : key, i + 1);
+		if (str_eq(key, "verify"))
+			rc = read_verify(r, d, what, p);
+		else if (str_eq(key, "steps"))
+			rc = read_step(r, d, what, &p->steps, &p->step_count, &p->step_cap);
+		else
+			rc = read_step(
+				r, d, what, &p->rollback, &p->rollback_count, &p->rollback_cap);
+	}
+	return rc;
+}
+
+/* The second step would not find the state that the operator was shown. */
+static int refuse_duplicates(
+	const struct proposal_reader *r, const struct doc *top, const struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		for (size_t j = 0; j < i; j++) {
+			const struct step *a = &p->steps[i], *b = &p->steps[j];
+
+			if (a->path && b->path && a->kind == b->kind && str_eq(a->path, b->path) &&
+				str_eq(a->host, b->host))
+				return load_err(&r->l, load_place(top, "steps"),
+					"%.200s is changed by two steps: make it one", a->path);
+		}
+	}
+	return 0;
+}
+
+static void add_host(struct strs *hosts, const char *host)
+{
+	if (host && !strs_has(hosts, host))
+		strs_add(hosts, host);
+}
+
+void proposal_changed_hosts(struct strs *out, const struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		add_host(out, p->steps[i].host);
+	for (size_t i = 0; i < p->rollback_count; i++)
+		add_host(out, p->rollback[i].host);
+}
+
+void proposal_collect_hosts(struct proposal *p)
+{
+	proposal_changed_hosts(&p->hosts, p);
+	for (size_t i = 0; i < p->verify_count; i++)
+		add_host(&p->hosts, p->verify[i].host);
+	strs_sort(&p->hosts);
+}
+
+static const char *const identities[] = {[false] = "apply", [true] = "personal", NULL};
+
+const char *proposal_identity(const struct proposal *p)
+{
+	return identities[p->personal];
+}
+
+static int read_prose(struct proposal_reader *r, const struct doc *top, struct proposal *p)
+{
+	struct load_text title = {.key = "title",
+		.required = true,
+		.max = PROPOSAL_TITLE_MAX,
+		.want = "what would be done, in one line"};
+	struct load_text rationale = {.key = "rationale",
+		.required = true,
+		.max = RATIONALE_MAX,
+		.lines = true,
+		.want = "why it should be done"};
+	struct load_text changed = {.key = "what_changed",
+		.max = WHAT_CHANGED_MAX,
+		.lines = true,
+		.want = "why it is right now, after a refusal"};
+
+	if (load_text(&r->l, top, "the proposal", &title, &p->title) ||
+		load_text(&r->l, top, "the proposal", &rationale, &p->rationale) ||
+		load_text(&r->l, top, "the proposal", &changed, &p->what_changed) ||
+		load_name(&r->l, top, "the proposal", "runbook", false, &p->runbook))
+		return -1;
+	return load_duration(&r->l, top, "the proposal", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,
+		&p->expires_in_ms);
+}
+
+static int read_top(struct proposal_reader *r, const struct doc *top, struct proposal *p)
+{
+	static const char *const keys[] = {"title", "rationale", "runbook", "expires", "identity",
+		"steps", "verify", "rollback", "what_changed", NULL};
+	int identity = 0;
+
+	if (doc_only_keys(top, r->l.name, "the proposal", keys, r->l.e) || read_prose(r, top, p) ||
+		load_choice(&r->l, top, "the proposal", "identity", identities, &identity) ||
+		read_list(r, top, "steps", p) || read_list(r, top, "verify", p) ||
+		read_list(r, top, "rollback", p))
+		return -1;
+	if (!p->step_count)
+		return load_err(&r->l, load_place(top, "steps"),
+			"the proposal has no steps: it would change nothing");
+	if (refuse_duplicates(r, top, p))
+		return -1;
+	p->personal = identity;
+	proposal_collect_hosts(p);
+	return 0;
+}
+
+int proposal_from_doc(
+	struct proposal *out, const struct doc *d, const char *name, bool stored, struct err *e)
+{
+	struct proposal_reader r = {.l = {.name = name, .e = e}, .stored = stored};
+
+	*out = (struct proposal){0};
+	if (!read_top(&r, d, out))
+		return 0;
+	proposal_finish(out);
+	return -1;
+}
+
+/* JSON starts with a brace and a quoted key; {put_back: files} is YAML. */
+static bool is_json(const char *text, size_t n)
+{
+	const char *want = "{\"";
+
+	for (size_t i = 0; i < n && *want; i++)
+		if (text[i] == *want)
+			want++;
+		else if (!strchr(" \t\r\n", text[i]))
+			return false;
+	return !*want;
+}
+
+int proposal_parse(struct doc **out, const char *text, size_t n, const char *name, struct err *e)
+{
+	if (n > 2 * PROPOSAL_CONTENT_MAX)
+		return err_set(e, ERR_LIMIT, "%s: a proposal must be smaller than %zu KiB", name,
+			2 * PROPOSAL_CONTENT_MAX / 1024);
+	/* Agents write JSON, and YAML does not know all of its escapes. */
+	return is_json(text, n) ? json_read(out, text, n, name, e)
+				: yaml_read(out, text, n, name, e);
+}
+
+int proposal_read(struct proposal *out, const char *text, size_t n, const char *name, struct err *e)
+{
+	struct doc *d = NULL;
+	int rc;
+
+	*out = (struct proposal){0};
+	if (proposal_parse(&d, text, n, name, e))
+		return -1;
+	rc = proposal_from_doc(out, d, name, false, e);
+	doc_free(d);
+	return rc;
+}

@@ -1,0 +1,86 @@
+/*
+ * Reads a proposal as an agent sends it, in YAML or JSON. Trusts nothing in it. Neither policy nor
+ * the state of a host matters here: change/policy/policy.h judges that.
+ *
+ *   title: put web1 sudoers back to its reference     one line, at most 200 bytes
+ *   rationale: why                                    at most 16 KiB
+ *   what_changed: why it is right now                 after a refusal
+ *   runbook: sudoers                                  optional, a name below runbooks/
+ *   expires: 1h                                       optional, 1m to 7d
+ *   steps:                                            1 to 64, counting each host
+ *     - {file: /etc/x, host: web1, content: "...", owner: root, group: root, mode: "0440"}
+ *     - {file: /etc/y, host: web1, absent: true}
+ *     - {reference: refs/web1/ports, content: "..."}
+ *     - {command: [/usr/bin/x, -y], host: web1, timeout: 30s, expect: 0}
+ *     - {service: nginx.service, do: restart, host: web1}
+ *     - {package: nginx, host: web1, version: "1.22.1-9", timeout: 10m}
+ *   verify:
+ *     - {check: sudoers, host: web1}
+ *     - {command: [/usr/sbin/nginx, -t], host: web1, timeout: 30s}
+ *   rollback:                                         optional, steps as above
+ *
+ * `hosts: [a, b]` in place of `host: a` makes one step for each host. In place of `content`, a step
+ * may have `content_base64`; a file also `from_reference: refs/web1/x/etc/x`, which the server
+ * replaces with the accepted commit's bytes; a reference also `remove: true`. `secret: true` hides
+ * a file's content.
+ */
+#ifndef OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
+#define OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/proposal/proposal.h"
+
+struct diff;
+struct doc;
+struct finding;
+struct load;
+
+#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000)  /* of a step that names none */
+#define PROPOSAL_TITLE_MAX 200			  /* bytes */
+#define PROPOSAL_STEPS_MAX 64			  /* steps, verify and rollback each */
+#define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
+
+#define PROPOSAL_PACKAGE_TIMEOUT_MS ((int64_t)600 * 1000) /* of a package step that names none */
+
+/* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. */
+int proposal_parse(
+	struct doc **out, const char *text, size_t n, const char *name, struct err *e) WARN_UNUSED;
+/* Append the names under `host` or `hosts` of a map, which must have exactly one of the two. */
+int proposal_read_hosts(const struct load *l, const struct doc *d, const char *what,
+	struct strs *hosts) WARN_UNUSED;
+/* True if a file step may name this path: absolute, clean, printable ASCII without blanks. */
+bool proposal_path_ok(const char *path);
+
+/* Caller finishes with proposal_finish; on failure *out is empty. */
+int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,
+	struct err *e) WARN_UNUSED;
+
+/* The same from a parsed document. With `stored`, it may come from proposal_to_doc with hidden
+ * secrets: their steps have content_len, but no content. */
+int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name, bool stored,
+	struct err *e) WARN_UNUSED;
+
+/* hide_secrets: write only the size of secret contents. Caller frees. */
+struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
+/* True if such a document verifies the finding, changes its reference, or changes a file, unit or
+ * package that it names. `d` is the finding's diff, or NULL. */
+bool proposal_concerns(const struct doc *source, const struct finding *f, const struct diff *d);
+
+/* Set p->hosts to all hosts that the steps name, sorted. */
+void proposal_collect_hosts(struct proposal *p);
+/* Add the hosts of steps and rollback that `out` does not have yet. */
+void proposal_changed_hosts(struct strs *out, const struct proposal *p);
+/* "apply" or "personal". */
+const char *proposal_identity(const struct proposal *p);
+
+/* Check that the fleet has the hosts, checks, services and paths, and that they may be changed.
+ * ERR_INPUT names the step. With c == NULL, checks are not looked up. */
+int proposal_check(const struct proposal *p, const struct fleet *f, const struct catalogue *c,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,147 @@
+#include "config.h"
+
+#include <stdio.h>
+
+#include "base/buf.h"
+#include "base/hash.h"
+#include "base/safe.h"
+#include "codec/doc.h"
+#include "estate/proposal/proposal.h"
+
+static bool is_text(const char *s, size_t n)
+{
+	for (size_t i = 0; i < n;) {
+		int32_t cp;
+
+		i += safe_decode(s + i, n - i, &cp);
+		if (cp <= 0)
+			return false;
+	}
+	return true;
+}
+
+static void set_timeout(struct doc *d, int64_t ms)
+{
+	if (ms != PROPOSAL_TIMEOUT_MS)
+		doc_set_int(d, "timeout", ms / 1000);
+}
+
+static void set_content(struct doc *d, const struct step *s, bool hide)
+{
+	struct buf b = {.max = (size_t)-1};
+
+	if (s->remove) {
+		doc_set_bool(d, "remove", true);
+	} else if (s->from_reference) {
+		doc_set_str(d, "from_reference", s->from_reference);
+	} else if (!s->content || (hide && s->secret)) {
+		doc_set_int(d, "content_bytes", (int64_t)s->content_len);
+	} else if (is_text(s->content, s->content_len)) {
+		doc_set(d, "content", doc_new_strn(s->content, s->content_len));
+	} else {
+		base64_encode(&b, s->content, s->content_len);
+		doc_set(d, "content_base64", doc_new_strn(buf_str(&b), b.len));
+		buf_finish(&b);
+	}
+}
+
+static struct doc *step_doc(const struct step *s, bool hide_secrets)
+{
+	struct doc *d = doc_new_map();
+	char mode[8];
+
+	switch (s->kind) {
+	case STEP_FILE:
+		doc_set_str(d, "file", s->path);
+		doc_set_str(d, "host", s->host);
+		if (s->remove) {
+			doc_set_bool(d, "absent", true);
+			if (s->secret)
+				doc_set_bool(d, "secret", true);
+			break;
+		}
+		set_content(d, s, hide_secrets);
+		doc_set_str(d, "owner", s->owner);
+		doc_set_str(d, "group", s->group);
+		snprintf(mode, sizeof mode, "%04o", s->mode & 07777u);
+		doc_set_str(d, "mode", mode);
+		if (s->secret)
+			doc_set_bool(d, "secret", true);
+		break;
+	case STEP_REFERENCE:
+		doc_set_str(d, "reference", s->path);
+		set_content(d, s, hide_secrets);
+		break;
+	case STEP_COMMAND:
+		doc_set_strs(d, "command", &s->argv);
+		doc_set_str(d, "host", s->host);
+		set_timeout(d, s->timeout_ms);
+		if (s->expect_exit)
+			doc_set_int(d, "expect", s->expect_exit);
+		break;
+	case STEP_SERVICE:
+		doc_set_str(d, "service", s->argv.n ? s->argv.v[0] : "");
+		doc_set_str(d, "do", s->argv.n > 1 ? s->argv.v[1] : "");
+		doc_set_str(d, "host", s->host);
+		set_timeout(d, s->timeout_ms);
+		break;
+	case STEP_PACKAGE:
+		doc_set_str(d, "package", s->argv.v[0]);
+		if (s->argv.n > 1)
+			doc_set_str(d, "version", s->argv.v[1]);
+		doc_set_str(d, "host", s->host);
+		set_timeout(d, s->timeout_ms);
+		break;
+	case STEP_KIND_COUNT:
+		break;
+	}
+	return d;
+}
+
+static struct doc *verify_doc(const struct verify *v)
+{
+	struct doc *d = doc_new_map();
+
+	switch (v->kind) {
+	case VERIFY_CHECK:
+		doc_set_str(d, "check", v->check);
+		break;
+	case VERIFY_COMMAND:
+		doc_set_strs(d, "command", &v->argv);
+		break;
+	}
+	doc_set_str(d, "host", v->host);
+	set_timeout(d, v->timeout_ms);
+	if (v->given.within_ms >= 0)
+		doc_set_int(d, "within", v->given.within_ms / 1000);
+	if (v->given.stays_ms >= 0)
+		doc_set_int(d, "stays", v->given.stays_ms / 1000);
+	return d;
+}
+
+struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets)
+{
+	struct doc *d = doc_new_map(), *steps = doc_new_list(), *verify = doc_new_list();
+	struct doc *rollback = doc_new_list();
+
+	doc_set_str(d, "title", p->title);
+	doc_set_str(d, "rationale", p->rationale);
+	if (p->what_changed)
+		doc_set_str(d, "what_changed", p->what_changed);
+	if (p->runbook)
+		doc_set_str(d, "runbook", p->runbook);
+	if (p->personal)
+		doc_set_str(d, "identity", proposal_identity(p));
+	if (p->expires_in_ms)
+		doc_set_int(d, "expires", p->expires_in_ms / 1000);
+	for (size_t i = 0; i < p->step_count; i++)
+		doc_push(steps, step_doc(&p->steps[i], hide_secrets));
+	for (size_t i = 0; i < p->verify_count; i++)
+		doc_push(verify, verify_doc(&p->verify[i]));
+	for (size_t i = 0; i < p->rollback_count; i++)
+		doc_push(rollback, step_doc(&p->rollback[i], hide_secrets));
+	doc_set(d, "steps", steps);
+	doc_set(d, "verify", verify);
+	doc_set(d, "rollback", rollback);
+	return d;
+}

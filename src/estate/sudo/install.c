@@ -1,0 +1,111 @@
+#include "config.h"
+
+#include "estate/sudo/install.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/hash.h"
+#include "estate/sudo/sudoers.h"
+
+static const char functions[] =
+#include "estate/sudo/install.sh.inc"
+	;
+
+static void define_put(struct buf *out)
+{
+	shell_assign(out, "file", SUDOERS_FILE);
+	shell_assign(out, "mark", SUDO_MARK);
+	shell_assign(out, "refused", SUDO_REFUSED);
+	buf_adds(out, functions);
+}
+
+void sudo_rule_id(struct buf *out, const char *line)
+{
+	const char *rule = line + strcspn(line, " ");
+	char hex[SHA256_HEX];
+
+	sha256_hex(hex, rule, strlen(rule));
+	buf_addf(out, "%.12s", hex);
+}
+
+static void write_mark(struct buf *out, const struct buf *text, const struct strs *lines)
+{
+	char hex[SHA256_HEX];
+
+	sha256_hex(hex, buf_str(text), text->len);
+	buf_addf(out, "%s\n", hex);
+	for (size_t i = 0; i < lines->n; i++) {
+		buf_addf(out, "%.*s:", (int)strcspn(lines->v[i], " "), lines->v[i]);
+		sudo_rule_id(out, lines->v[i]);
+		buf_addc(out, '\n');
+	}
+}
+
+static int call_put(struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, mark = {0};
+	CLEANUP(strs_finish) struct strs lines = {0}, argv = {0};
+
+	if (sudoers_render(&text, c, h, e) || sudo_lines_for_host(&lines, c, h, e))
+		return -1;
+	write_mark(&mark, &text, &lines);
+	strs_add(&argv, "put");
+	strs_add(&argv, buf_str(&text));
+	strs_add(&argv, buf_str(&mark));
+	for (int i = 0; i < IDENTITY_COUNT; i++)
+		strs_add(&argv, h->user[i]);
+	shell_quote_argv(out, &argv);
+	return 0;
+}
+
+int sudoers_installer(
+	struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
+{
+	buf_adds(out, "(\n");
+	define_put(out);
+	if (call_put(out, c, h, e))
+		return -1;
+	buf_adds(out, "\n) </dev/null\n");
+	return 0;
+}
+
+int sudoers_installer_all(
+	struct buf *out, const struct fleet *f, const struct catalogue *c, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf names = {0};
+
+	buf_adds(out,
+		"#!/bin/sh\n"
+		"# Puts opsdeck's sudoers file in place. Read it, then run it as root on each "
+		"host:\n"
+		"#   sh SCRIPT HOST      checks the file with visudo and installs it\n"
+		"#   sh SCRIPT           lists the hosts it knows\n");
+	define_put(out);
+	buf_adds(out, "\ncase ${1-} in\n");
+	for (size_t i = 0; i < f->host_count; i++) {
+		const struct host *h = &f->hosts[i];
+
+		if (!host_uses_sudo(h))
+			continue;
+		buf_addf(&names, " %s", h->name);
+		buf_addf(out, "%s)\n\t", h->name);
+		if (call_put(out, c, h, e))
+			return -1;
+		buf_adds(out, "\n\t;;\n");
+	}
+	buf_addf(out,
+		"\"\") echo \"hosts:%s\" ;;\n"
+		"*) echo \"opsdeck: no host $1 here\" >&2; exit 2 ;;\n"
+		"esac\n",
+		buf_str(&names));
+	return 0;
+}
+
+void sudoers_installed_test(struct buf *out, const char *rendered)
+{
+	char hex[SHA256_HEX];
+
+	sha256_hex(hex, rendered, strlen(rendered));
+	buf_addf(out, "{ grep -qs '^%s$' " SUDO_MARK " && ! grep -qs . " SUDO_REFUSED "*; }", hex);
+}

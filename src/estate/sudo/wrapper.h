@@ -1,0 +1,35 @@
+/*
+ * The shell function through which scripts call sudo on a host. A refused sudo, even `sudo -n -l`,
+ * may be logged and mailed to root as an attack. So the function consults the mark of
+ * install.h first, and if sudo refuses all the same, stops calling it until the host is
+ * enrolled again. This only avoids false alarms; the sudoers file is the security boundary.
+ */
+#ifndef OPSDECK_ESTATE_SUDO_WRAPPER_H
+#define OPSDECK_ESTATE_SUDO_WRAPPER_H
+
+#include <stdbool.h>
+
+#include "model/fleet/host.h"
+
+struct buf;
+
+/* Flags for a call. */
+enum {
+	SUDO_FOREIGN = 1 << 0, /* another sudoers file allows it, so the mark does not list it */
+	SUDO_FINISH = 1 << 1,  /* it completes or undoes a change: run it even after a refusal */
+};
+
+/* Append the function's definition. `host` is the name for messages, or NULL. */
+void sudo_gate_define(struct buf *out, enum sudo_mode mode, const char *host);
+/* Append a call that runs argv as root. `wrapper` is shell text, without quotes, to put before
+ * sudo, such as a timeout command, or "". If sudo is not called, the status is 1, and 127 for a
+ * missing program. */
+void sudo_gate_call(struct buf *out, const struct strs *argv, const char *wrapper, unsigned flags);
+/* Append both as a single shell command, for this login of the host. */
+void sudo_gate_command(struct buf *out, const struct host *h, enum identity id,
+	const struct strs *argv, unsigned flags);
+
+/* True if a failed command's stderr says that sudo refused it or was not called. */
+bool sudo_refused(const char *err);
+
+#endif

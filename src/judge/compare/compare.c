@@ -1,0 +1,290 @@
+#include "config.h"
+
+#include "judge/compare/compare.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "judge/compare/parts.h"
+#include "judge/jq/program.h"
+
+/* Limits of a finding. */
+#define ITEMS_MAX 500
+#define METRICS_MAX 200
+#define FACTS_MAX (64 * 1024)
+
+/* ---- plugins ---- */
+
+static void add_plugin_verdict(
+	struct verdict_list *l, enum finding_state state, const struct compare_read *r)
+{
+	const char *text = doc_get_str(r->value, "text", "");
+	CLEANUP_FREE char *id = compare_read_label(r);
+
+	verdict_add(l, state, id, "%s%s%s", r->item ? r->item : "", r->item ? ": " : "", text);
+}
+
+/* Take over the state and the metrics of monitoring plugins. */
+static void judge_plugins(
+	struct verdict_list *l, struct finding *out, const struct compare_input *in)
+{
+	for (size_t i = 0; i < in->read_count; i++) {
+		const struct compare_read *r = &in->reads[i];
+		const struct doc *perf = doc_get(r->value, "perf");
+		const char *name = doc_get_str(r->value, "state", NULL);
+		enum finding_state state;
+
+		if (!r->read || !perf || !name)
+			continue;
+		if (!finding_verdict_parse(name, &state))
+			state = FINDING_UNKNOWN;
+		if (state != FINDING_OK)
+			add_plugin_verdict(l, state, r);
+		for (size_t k = 0; k < doc_len(perf) && out->metric_count < METRICS_MAX; k++) {
+			const struct doc *at = doc_value(perf, k);
+			struct metric *m;
+
+			if (doc_kind(doc_get(at, "value")) == DOC_NULL)
+				continue;
+			m = ARR_ADD(out->metrics, out->metric_count, out->metric_cap);
+			*m = (struct metric){r->item ? xasprintf("%s %s", doc_key(perf, k), r->item)
+						     : xstrdup(doc_key(perf, k)),
+				xstrdup(doc_get_str(at, "unit", "")),
+				doc_real(doc_get(at, "value")), 0};
+		}
+	}
+}
+
+/* ---- result of the jq program ---- */
+
+static void judge_rules(struct verdict_list *l, const struct doc *check, const struct doc *result)
+{
+	const struct doc *fired = doc_get(result, "rules"), *rules = doc_get(check, "rules");
+
+	for (size_t i = 0; i < doc_len(fired) && l->n < ITEMS_MAX; i++) {
+		const struct doc *at = doc_at(fired, i);
+		int64_t number = doc_get_int(at, "i", 0);
+		const struct doc *rule = doc_at(rules, (size_t)number);
+		const char *say = doc_get_str(at, "say", NULL);
+		enum finding_state state;
+		CLEANUP_FREE char *id = NULL, *text = NULL;
+
+		if (!finding_verdict_parse(doc_get_str(rule, "state", "crit"), &state) ||
+			state == FINDING_OK)
+			state = FINDING_UNKNOWN;
+		l->unread |= state == FINDING_UNKNOWN;
+		id = doc_get_str(rule, "id", NULL) ? xstrdup(doc_get_str(rule, "id", NULL))
+						   : xasprintf("rule:%d", (int)number);
+		text = compare_one_line(str_empty(say) ? "a rule fired, and has no text" : say);
+		verdict_add(l, state, id, "%s", text);
+	}
+}
+
+/* Convert seconds since the epoch to milliseconds; 0 if that is no time before the year 10000. */
+static int64_t backup_time(const struct doc *seconds)
+{
+	double at = doc_real(seconds);
+
+	return at > 0 && at < 253402300800.0 ? (int64_t)at * 1000 : 0;
+}
+
+static void take_items(struct verdict_list *l, struct finding *out, const struct doc *items)
+{
+	for (size_t i = 0; i < doc_len(items) && out->item_count < ITEMS_MAX; i++) {
+		const struct doc *at = doc_at(items, i);
+		struct finding_item *item = ARR_ADD(out->items, out->item_count, out->item_cap);
+		CLEANUP_FREE char *id = NULL;
+
+		item->name = compare_one_line(doc_get_str(at, "name", "?"));
+		item->text = compare_one_line(doc_get_str(at, "text", ""));
+		item->backup_ms = backup_time(doc_get(at, "backup_at"));
+		item->verified = doc_get_bool(at, "verified", false);
+		if (!finding_verdict_parse(doc_get_str(at, "state", "unknown"), &item->state))
+			item->state = FINDING_UNKNOWN;
+		if (item->state == FINDING_OK)
+			continue;
+		id = xasprintf("item:%s", item->name);
+		verdict_add(l, item->state, id, "%s%s%s", item->name, *item->text ? ": " : "",
+			item->text)
+			->told = doc_get_bool(at, "told", false);
+	}
+	if (doc_len(items) > ITEMS_MAX)
+		verdict_add(l, FINDING_UNKNOWN, "items",
+			"more than %d rows: the rest is not judged", ITEMS_MAX);
+}
+
+static void add_metric(struct finding *out, const char *name, const char *part, const char *unit,
+	const struct doc *value, double full)
+{
+	struct metric *m;
+
+	if ((doc_kind(value) != DOC_INT && doc_kind(value) != DOC_REAL) ||
+		out->metric_count == METRICS_MAX)
+		return;
+	m = ARR_ADD(out->metrics, out->metric_count, out->metric_cap);
+	*m = (struct metric){part ? xasprintf("%s %s", name, part) : xstrdup(name), xstrdup(unit),
+		doc_real(value), full};
+}
+
+/* Add the metrics. A map of numbers gives one metric per key: "used /", "used /srv". */
+static void take_metrics(struct finding *out, const struct doc *metrics)
+{
+	for (size_t i = 0; i < doc_len(metrics); i++) {
+		const struct doc *at = doc_at(metrics, i), *value = doc_get(at, "value");
+		const char *name = doc_get_str(at, "name", "?"),
+			   *unit = doc_get_str(at, "unit", "");
+		double full = doc_real(doc_get(at, "full"));
+
+		if (doc_kind(value) != DOC_MAP)
+			add_metric(out, name, NULL, unit, value, full);
+		for (size_t k = 0; doc_kind(value) == DOC_MAP && k < doc_len(value); k++)
+			add_metric(out, name, doc_key(value, k), unit, doc_value(value, k), full);
+	}
+}
+
+static void take_facts(struct finding *out, const struct doc *facts)
+{
+	struct buf text = {.max = FACTS_MAX};
+
+	json_write(&text, facts);
+	if (text.overflow) {
+		buf_finish(&text);
+		out->facts = xstrdup("{\"note\":\"more facts than are kept\"}");
+	} else {
+		out->facts = buf_take(&text);
+	}
+}
+
+/* Convert epoch seconds to ms; 0 if the value is not a plausible time. */
+static int64_t until_ms(double seconds)
+{
+	return seconds > 0 && seconds < 1e11 ? (int64_t)(seconds * 1000) : 0;
+}
+
+static void take_result(struct verdict_list *l, struct finding *out, const struct compare_input *in,
+	const struct doc *result)
+{
+	const struct doc *until = doc_get(result, "until");
+	const char *ok = doc_get_str(result, "ok", NULL);
+
+	take_facts(out, doc_get(result, "facts"));
+	judge_rules(l, in->check, result);
+	if (doc_get(in->check, "items") && doc_kind(doc_get(result, "items")) != DOC_LIST)
+		verdict_add(l, FINDING_UNKNOWN, "items", "the check's items are not a list");
+	take_items(l, out, doc_get(result, "items"));
+	take_metrics(out, doc_get(result, "metrics"));
+	if (doc_kind(until) == DOC_INT || doc_kind(until) == DOC_REAL)
+		out->valid_until_ms = until_ms(doc_real(until));
+	if (doc_get_bool(result, "moving", false))
+		out->valid_until_ms = in->now_ms;
+	if (ok)
+		out->summary = compare_one_line(ok);
+}
+
+/* Run the check's program. If it fails, the finding is unknown. */
+static struct doc *run_program(struct verdict_list *l, const struct compare_input *in)
+{
+	const struct program_vars vars = {
+		.now_s = in->now_ms / 1000, .params = in->params, .previous = in->previous};
+	CLEANUP(doc_freep) struct doc *input = compare_program_input(in);
+	struct doc *result = NULL;
+	struct err e = {0};
+
+	if (program_run(in->program, input, &vars, &result, &e)) {
+		CLEANUP_FREE char *text = compare_one_line(e.msg);
+
+		if (!l->n)
+			verdict_add(l, FINDING_UNKNOWN, "program", "could not be judged: %s", text);
+	}
+	return result;
+}
+
+static void judge_baseline(
+	struct verdict_list *l, const struct compare_input *in, const struct doc *result)
+{
+	const char *kind = doc_get_str(doc_get(in->check, "baseline"), "kind", NULL);
+
+	/* Compare lines only if everything was read: otherwise missing lines would look like
+	 * drift. */
+	if (str_eq(kind, "tree"))
+		compare_tree(l, in);
+	else if (str_eq(kind, "lines") && result && !l->unread)
+		compare_lines(l, in, doc_get(result, "lines"));
+}
+
+/* Drop metrics that are 0 from an unknown finding: nothing was counted, and a zero in the history
+ * would look like a good day. */
+static void drop_zeros(struct finding *out)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < out->metric_count; i++) {
+		struct metric *m = &out->metrics[i];
+
+		if (m->value != 0) {
+			out->metrics[kept++] = *m;
+			continue;
+		}
+		free(m->name);
+		free(m->unit);
+	}
+	out->metric_count = kept;
+}
+
+void compare_run(struct finding *out, const struct compare_input *in)
+{
+	struct verdict_list verdicts = {0};
+	CLEANUP(doc_freep) struct doc *result = NULL;
+
+	if (in->problem) {
+		verdict_add(&verdicts, FINDING_UNKNOWN, "problem", "the check is broken: %s",
+			in->problem);
+	} else if (compare_reads(&verdicts, in)) {
+		judge_plugins(&verdicts, out, in);
+		result = run_program(&verdicts, in);
+		if (result)
+			take_result(&verdicts, out, in, result);
+		judge_baseline(&verdicts, in, result);
+	}
+	verdict_conclude(out, &verdicts, in->name);
+	if (out->state == FINDING_UNKNOWN)
+		drop_zeros(out);
+	verdict_list_finish(&verdicts);
+}
+
+/* ---- adopt ---- */
+
+static int adopt_lines(
+	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
+{
+	const struct program_vars vars = {
+		.now_s = in->now_ms / 1000, .params = in->params, .previous = in->previous};
+	CLEANUP(doc_freep) struct doc *input = compare_program_input(in), *result = NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (program_run(in->program, input, &vars, &result, e))
+		return -1;
+	if (compare_lines_adopt(&text, in, doc_get(result, "lines"), e))
+		return -1;
+	fn(arg, in->name, buf_str(&text), text.len);
+	return 0;
+}
+
+int compare_adopt(const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
+{
+	const char *kind = doc_get_str(doc_get(in->check, "baseline"), "kind", NULL);
+
+	if (!kind)
+		return err_set(e, ERR_MISSING, "the check has no baseline");
+	if (in->problem)
+		return err_set(e, ERR_FAIL, "the check is broken: %s", in->problem);
+	for (size_t i = 0; i < in->read_count; i++)
+		if (compare_unread(in, &in->reads[i]))
+			return err_set(e, ERR_FAIL, "%s: %s", in->reads[i].command,
+				in->reads[i].why ? in->reads[i].why : "not read");
+	return str_eq(kind, "tree") ? compare_tree_adopt(in, fn, arg, e)
+				    : adopt_lines(in, fn, arg, e);
+}

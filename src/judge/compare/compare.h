@@ -1,0 +1,43 @@
+/*
+ * Turns the parsed output of one check on one host into a finding: runs the check's jq program and
+ * compares the live state with the reference. compare_run() is the entry point.
+ *
+ * All input is already redacted except the reference, which is redacted here.
+ */
+#ifndef OPSDECK_JUDGE_COMPARE_COMPARE_H
+#define OPSDECK_JUDGE_COMPARE_COMPARE_H
+
+#include "base/err.h"
+#include "judge/compare/types.h"
+#include "model/finding/finding.h"
+
+struct buf;
+struct doc;
+
+/* Write the check's jq program: its facts, rules, items and metrics in a single expression. */
+int compare_program(
+	struct buf *out, const struct doc *check, const char *source, struct err *e) WARN_UNUSED;
+/* Find out which expression of a check does not compile, and why. Always set a message. */
+void compare_blame(const struct doc *check, struct err *e);
+/* jq definitions that every check may use; documented in checks/README.md. */
+extern const char compare_prelude[];
+
+/* Judge the check. Set state, condition, summary, items, metrics, facts, diff, fingerprint and
+ * valid_until; the caller sets host, check and times. Never fails: if the check cannot be judged,
+ * the state is unknown and the summary says why. */
+void compare_run(struct finding *out, const struct compare_input *in);
+
+/* Explain the result to a person: {read: input of the programs, facts, rules: [{when, state, value,
+ * say}]}. `say` is set only for rules that hold. An expression that fails yields {error}. */
+struct doc *compare_explain(const struct compare_input *in);
+
+/* Return the command and its item, if any: "smartctl sda". The caller frees it. */
+char *compare_read_label(const struct compare_read *r);
+
+/* Make a reference from the live state and pass its files to fn: "CHECK" for a baseline of
+ * lines, "CHECK/MANIFEST" and the files for a tree. Fails with ERR_MISSING if the check has no
+ * baseline and with ERR_FAIL if a required command could not be read. */
+int compare_adopt(
+	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+
+#endif

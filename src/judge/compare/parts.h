@@ -1,0 +1,75 @@
+/*
+ * Internal functions of judge/compare*.c: collecting verdicts, and comparing lines and trees with
+ * the reference.
+ */
+#ifndef OPSDECK_JUDGE_COMPARE_PARTS_H
+#define OPSDECK_JUDGE_COMPARE_PARTS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "codec/diff.h"
+#include "judge/compare/types.h"
+#include "model/finding/finding.h"
+
+/* One reason for a state. `id` is part of the fingerprint, so it must not contain values that
+ * change from sweep to sweep. */
+struct verdict_line {
+	enum finding_state state;
+	char *text;
+	char *id;
+	bool told; /* leave the text out if another one explains a state as bad */
+};
+
+struct verdict_list {
+	struct verdict_line *v;
+	size_t n, cap;
+	enum finding_condition condition;
+	bool unread;	   /* a required command could not be read */
+	struct diff *diff; /* NULL if there is no drift */
+	bool of_files;	   /* the diff compares a folder, not a list of lines */
+};
+
+struct verdict_line *verdict_add(struct verdict_list *l, enum finding_state state, const char *id,
+	const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+void verdict_list_finish(struct verdict_list *l);
+/* Set the finding's state, summary, diff and fingerprint from all verdicts; the worst state wins.
+ * Without verdicts the state is ok and an existing summary is kept. */
+void verdict_conclude(struct finding *out, struct verdict_list *l, const char *check);
+
+/* Return the beginning of the text as a single line. The caller frees it. */
+char *compare_one_line(const char *s);
+
+const struct compare_file *compare_ref(const struct compare_input *in, const char *path);
+const struct compare_read *compare_find_read(const struct compare_input *in, const char *command);
+/* Build the input of the jq program: {"COMMAND": {status, exit, stderr, value}, ...}. A command
+ * with `each` has {status, each: [{name, item, status, exit, stderr, value}]}. A baseline of lines
+ * adds "reference": [{entry, except, reason}]. */
+struct doc *compare_program_input(const struct compare_input *in);
+/* True if a required command could not be read. If no command could be read at all, optional ones
+ * count as required. */
+bool compare_unread(const struct compare_input *in, const struct compare_read *r);
+/* Add verdicts for commands that could not be read. Return true if at least one could be read. */
+bool compare_reads(struct verdict_list *l, const struct compare_input *in);
+/* Add the verdict "no reference yet". */
+void compare_no_reference(struct verdict_list *l);
+
+/* ---- lines ---- */
+
+/* `live` is the list of strings that `baseline: from` returned. */
+void compare_lines(struct verdict_list *l, const struct compare_input *in, const struct doc *live);
+/* Return the reference's entries for the jq program: [{entry, except, reason}]; NULL if there is no
+ * reference. */
+struct doc *compare_lines_entries(const struct compare_input *in);
+int compare_lines_adopt(struct buf *out, const struct compare_input *in, const struct doc *live,
+	struct err *e) WARN_UNUSED;
+
+/* ---- tree ---- */
+
+void compare_tree(struct verdict_list *l, const struct compare_input *in);
+int compare_tree_adopt(
+	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,447 @@
+#include "config.h"
+
+#include "judge/compare/parts.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/diff.h"
+#include "codec/doc.h"
+#include "codec/redact/secret.h"
+#include "estate/manifest.h"
+#include "estate/sudo/sudoers.h"
+#include "judge/compare/except.h"
+#include "judge/compare/live.h"
+
+#define CONTEXT_LINES 5
+#define SUMMARY_FILES 3
+
+/* One side of a file: its entry in MANIFEST or the archive, and its contents. */
+struct side {
+	const struct manifest_entry *entry; /* NULL if the file does not exist */
+	const char *data; /* NULL for a folder or link, or if contents were not kept */
+	size_t len;
+	bool token; /* a reference that is one token for the whole file */
+	bool live;
+};
+
+struct tree {
+	struct verdict_list *verdicts;
+	const struct compare_input *in;
+	struct diff *diff;
+	struct excepts excepts;
+	struct manifest ref;
+	struct live live;
+	struct buf summary;
+	bool secret; /* the file that is being compared */
+	int files;   /* number of files that differ */
+};
+
+/* ---- comparing ---- */
+
+static void add_note(struct tree *t, struct buf *said, const char *text)
+{
+	diff_add(t->diff, DIFF_NOTE, 0, 0, text, strlen(text));
+	buf_addf(said, "%s%s", said->len ? ", " : "", text);
+}
+
+static void add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
+	__attribute__((format(printf, 3, 4)));
+
+static void add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
+{
+	va_list ap;
+	CLEANUP_FREE char *text = NULL;
+
+	va_start(ap, fmt);
+	text = xvasprintf(fmt, ap);
+	va_end(ap);
+	add_note(t, said, text);
+}
+
+static void diff_metadata(struct tree *t, struct buf *said, const struct manifest_entry *ref,
+	const struct manifest_entry *live, unsigned ignore)
+{
+	if (!str_eq(ref->type, live->type))
+		add_notef(t, said, "%s -> %s", ref->type, live->type);
+	/* The mode of a symlink has no meaning (symlink(7)). */
+	if (ref->mode != live->mode && !(ignore & EXCEPT_MODE) && !str_eq(live->type, "symlink"))
+		add_notef(t, said, "mode %04o -> %04o", ref->mode, live->mode);
+	if ((ref->uid != live->uid || ref->gid != live->gid) && !(ignore & EXCEPT_OWNER))
+		add_notef(t, said, "owner %lld:%lld -> %lld:%lld", (long long)ref->uid,
+			(long long)ref->gid, (long long)live->uid, (long long)live->gid);
+	if (!str_eq(ref->link, live->link) && !(ignore & EXCEPT_CONTENT))
+		add_notef(t, said, "link %s -> %s", ref->link ? ref->link : "(none)",
+			live->link ? live->link : "(none)");
+}
+
+/* Return the contents, redacted and without the lines that an exception ignores; NULL if there are
+ * none. The caller frees the result. */
+static char *normalise(
+	const struct tree *t, const struct side *side, const struct except *except, size_t *len)
+{
+	struct buf text = {0}, redacted = {0}, out = {0};
+	struct redact of_file = {0};
+	const struct redact *redact;
+
+	*len = 0;
+	if (!side->data)
+		return NULL;
+	redact = redact_in_file(&of_file, t->in->redact, side->entry->path);
+	if (t->secret || (!of_file.bare && memchr(side->data, '\0', side->len))) {
+		buf_add(&redacted, side->data, side->len);
+	} else {
+		redact_forged_tokens(&text, side->live ? redact : NULL, side->data, side->len);
+		secret_hide(&redacted, redact, buf_str(&text), text.len);
+		buf_finish(&text);
+	}
+	except_filter(&out, except, buf_str(&redacted), redacted.len);
+	buf_finish(&redacted);
+	if (t->secret && !side->token) {
+		redact_whole(&redacted, redact, buf_str(&out), out.len);
+		buf_finish(&out);
+		out = redacted;
+	}
+	*len = out.len;
+	return buf_take(&out);
+}
+
+static void diff_contents(struct tree *t, struct buf *said, const struct side *ref,
+	const struct side *live, const struct except *except)
+{
+	size_t old_len, new_len;
+	CLEANUP_FREE char *old = normalise(t, ref, except, &old_len),
+			  *new = normalise(t, live, except, &new_len);
+	CLEANUP(diff_freep) struct diff *d = diff_new();
+
+	if ((old || new) &&
+		(!old || !new || old_len != new_len || memcmp(old, new, old_len) != 0)) {
+		diff_lines(d, old, old_len, new, new_len, NULL);
+		diff_trim(d, CONTEXT_LINES);
+		for (size_t i = 0; i < d->line_count; i++)
+			diff_add(t->diff, d->lines[i].kind, d->lines[i].old_no, d->lines[i].new_no,
+				d->lines[i].text, strlen(d->lines[i].text));
+		if (d->added || d->removed)
+			buf_addf(said, "%s+%d -%d", said->len ? ", " : "", d->added, d->removed);
+		else
+			buf_addf(said, "%scontents differ", said->len ? ", " : "");
+	}
+}
+
+static void compare_both(struct tree *t, struct buf *said, const struct side *ref,
+	const struct side *live, const struct except *except)
+{
+	unsigned ignore = except ? except->ignore : 0;
+
+	diff_metadata(t, said, ref->entry, live->entry, ignore);
+	if (ignore & EXCEPT_CONTENT)
+		return;
+	if (str_eq(ref->entry->type, "file") && !ref->data)
+		add_note(t, said, "the reference has no contents for it");
+	else
+		diff_contents(t, said, ref, live, except);
+}
+
+/* git rejects paths with a component ".git", and a file must not replace our own MANIFEST. */
+static bool is_valid_in_git(const char *path)
+{
+	const char *at = path;
+
+	for (size_t n; *at; at += n + (at[n] == '/')) {
+		n = strcspn(at, "/");
+		if (n == 4 && !strncasecmp(at, ".git", 4))
+			return false;
+	}
+	return path_is_clean_relative(path) && !str_eq(path, "MANIFEST");
+}
+
+static void compare_one_side(struct tree *t, struct buf *said, const struct side *ref,
+	const struct side *live, const struct except *except)
+{
+	const struct manifest_entry *e = live->entry ? live->entry : ref->entry;
+
+	if (live->entry && !is_valid_in_git(e->path))
+		add_notef(t, said, "git cannot keep this name: list it in %s.except.yml",
+			t->in->name);
+	else if (live->entry)
+		add_note(t, said, "not in the reference");
+	else
+		add_note(t, said, "missing on the host");
+	add_notef(t, said, "%s %04o %lld:%lld%s%s", e->type, e->mode, (long long)e->uid,
+		(long long)e->gid, e->link ? " -> " : "", e->link ? e->link : "");
+	diff_contents(t, said, ref, live, except);
+}
+
+static bool same_data(const struct side *live, const char *data, size_t len)
+{
+	return live->data && data && live->len == len && !memcmp(live->data, data, len);
+}
+
+/* The reference of opsdeck's own sudoers file, if that is what the path names; else NULL. */
+static const struct compare_file *own_sudoers(const struct tree *t, const char *path)
+{
+	return str_eq(path, &SUDOERS_FILE[1]) ? compare_ref(t->in, JUDGE_OWN_SUDOERS) : NULL;
+}
+
+static void ask_renewal(struct tree *t, const char *why)
+{
+	verdict_add(t->verdicts, FINDING_OK, "own-sudoers",
+		"sudo lines to renew (%s): run `opsdeck enrol`", why);
+	t->verdicts->condition = CONDITION_SUDO_OLD;
+}
+
+/* The file changes with fleet.yml and with new versions, so an older one is no drift. */
+static struct side own_side(struct tree *t, const struct compare_file *own, const struct side *live)
+{
+	static char type[] = "file", path[] = SUDOERS_FILE;
+	static const struct manifest_entry entry = {.path = path, .mode = 0440, .type = type};
+	size_t surplus;
+
+	if (!live->data || same_data(live, own->data, own->len) ||
+		!sudoers_is_older(&surplus, live->data, live->len, own->data, own->len))
+		return (struct side){.entry = &entry, .data = own->data, .len = own->len};
+	ask_renewal(t, surplus ? "they allow more than is needed" : "they are out of date");
+	return (struct side){.entry = &entry, .data = live->data, .len = live->len};
+}
+
+static bool is_secret(const struct tree *t, const char *path)
+{
+	CLEANUP_FREE char *absolute = xasprintf("/%s", path);
+
+	return redact_is_secret_file(doc_get(t->in->params, "opsdeck_secret"), absolute);
+}
+
+/* Add a header and the differences of one path. Remove the header again if there are none. */
+static void compare_path(
+	struct tree *t, const char *path, const struct side *ref, const struct side *live)
+{
+	const struct except *except = excepts_find(&t->excepts, path);
+	unsigned ignore = except ? except->ignore : 0;
+	CLEANUP(buf_finish) struct buf said = {0};
+	size_t start = t->diff->line_count;
+
+	if ((!live->entry && (ignore & EXCEPT_MISSING)) || (!ref->entry && (ignore & EXCEPT_EXTRA)))
+		return;
+	t->secret = is_secret(t, path);
+	diff_add(t->diff, DIFF_FILE, 0, 0, path, strlen(path));
+	if (ref->entry && live->entry)
+		compare_both(t, &said, ref, live, except);
+	else
+		compare_one_side(t, &said, ref, live, except);
+	if (!said.len) {
+		free(t->diff->lines[start].text);
+		t->diff->line_count = start;
+	} else if (t->files++ < SUMMARY_FILES) {
+		buf_addf(&t->summary, "%s/%s: %s", t->summary.len ? "; " : "", path, said.data);
+		if (own_sudoers(t, path))
+			buf_adds(&t->summary, " (`opsdeck enrol` restores it)");
+	}
+}
+
+static struct side ref_side(const struct tree *t, const struct manifest_entry *entry)
+{
+	struct side side = {.entry = entry};
+	const struct compare_file *file;
+	CLEANUP_FREE char *path = NULL;
+
+	if (!entry || !str_eq(entry->type, "file"))
+		return side;
+	path = xasprintf("%s/%s", t->in->name, entry->path);
+	file = compare_ref(t->in, path);
+	if (file) {
+		side.data = file->data;
+		side.len = file->len;
+		side.token =
+			side.len == REDACT_TOKEN_LEN + 1 && redact_is_token(side.data, side.len);
+	}
+	return side;
+}
+
+static struct side live_side(const struct tree *t, size_t i)
+{
+	const struct doc *content = t->live.content[i];
+
+	return (struct side){.entry = &t->live.entries.entries[i],
+		.data = doc_str(content),
+		.len = doc_str_len(content),
+		.live = true};
+}
+
+static void compare_all(struct tree *t)
+{
+	const struct manifest *ref = &t->ref, *live = &t->live.entries;
+	size_t i = 0, k = 0;
+
+	while (i < ref->count || k < live->count) {
+		int order = i == ref->count ? 1
+			    : k == live->count
+				    ? -1
+				    : strcmp(ref->entries[i].path, live->entries[k].path);
+		struct side ref_at = ref_side(t, order <= 0 ? &ref->entries[i] : NULL);
+		struct side live_at = {0};
+
+		const char *path = order <= 0 ? ref->entries[i].path : live->entries[k].path;
+		const struct compare_file *own = own_sudoers(t, path);
+
+		if (order >= 0)
+			live_at = live_side(t, k);
+		if (own)
+			ref_at = own_side(t, own, &live_at);
+		if (!own || live_at.entry)
+			compare_path(t, path, &ref_at, &live_at);
+		i += order <= 0;
+		k += order >= 0;
+	}
+	if (own_sudoers(t, &SUDOERS_FILE[1]) && !manifest_get(live, &SUDOERS_FILE[1]))
+		ask_renewal(t, "none are installed");
+}
+
+/* ---- entry points ---- */
+
+static const struct compare_read *tree_read(const struct compare_input *in)
+{
+	const char *from = doc_get_str(doc_get(in->check, "baseline"), "from", "");
+	const struct compare_read *read = compare_find_read(in, from);
+
+	return read && read->read && read->raw ? read : NULL;
+}
+
+static int tree_open(struct tree *t, const struct compare_input *in, struct err *e)
+{
+	const struct compare_read *read = tree_read(in);
+	const char *root = live_root(in);
+	const struct compare_file *except;
+	CLEANUP_FREE char *path = NULL;
+	int rc = 0;
+
+	*t = (struct tree){.in = in};
+	if (!read)
+		return err_set(e, ERR_FAIL, "the files could not be read");
+	if (!root)
+		return err_set(e, ERR_INPUT, "the host has no parameter for the baseline's root");
+	live_read(&t->live, read->raw, root);
+	path = xasprintf("%s.except.yml", in->name);
+	except = compare_ref(in, path);
+	if (except)
+		rc = excepts_read(&t->excepts, except->data, except->len, path, e);
+	return rc;
+}
+
+static void tree_close(struct tree *t)
+{
+	excepts_finish(&t->excepts);
+	manifest_finish(&t->ref);
+	live_finish(&t->live);
+	buf_finish(&t->summary);
+}
+
+void compare_tree(struct verdict_list *l, const struct compare_input *in)
+{
+	CLEANUP_FREE char *path = xasprintf("%s/MANIFEST", in->name);
+	const struct compare_file *file = compare_ref(in, path);
+	struct err e = {0};
+	struct tree t;
+
+	if (!tree_read(in)) {
+		/* compare_reads() has already reported it. */
+	} else if (tree_open(&t, in, &e) ||
+		   (file && manifest_read(&t.ref, file->data, file->len, path, &e))) {
+		verdict_add(l, FINDING_UNKNOWN, "baseline", "%s", e.msg);
+		tree_close(&t);
+	} else if (!file) {
+		compare_no_reference(l);
+		tree_close(&t);
+	} else {
+		t.verdicts = l;
+		t.diff = diff_new();
+		compare_all(&t);
+		if (t.files > SUMMARY_FILES)
+			buf_addf(&t.summary, "; and %d more", t.files - SUMMARY_FILES);
+		if (t.files) {
+			verdict_add(l, FINDING_DRIFT, "diff", "%s", buf_str(&t.summary));
+			if (l->condition == CONDITION_SUDO_OLD)
+				l->condition = CONDITION_NONE; /* a renewal must not hide drift */
+			l->diff = t.diff;
+			l->of_files = true;
+		} else {
+			diff_free(t.diff);
+		}
+		tree_close(&t);
+	}
+}
+
+static bool ignored_whole(const struct tree *t, const char *path)
+{
+	const struct except *except = excepts_find(&t->excepts, path);
+
+	return except && (except->ignore & EXCEPT_ALL) == EXCEPT_ALL;
+}
+
+static void emit_file(const struct tree *t, const char *below, const char *data, size_t n,
+	compare_file_fn *fn, void *arg)
+{
+	CLEANUP_FREE char *path = xasprintf("%s/%s", t->in->name, below);
+
+	fn(arg, path, data, n);
+}
+
+/* A reference keeps the lines that an exception ignores, but the token of a whole file must not
+ * depend on them. */
+static void emit_redacted(struct tree *t, const struct side *side, compare_file_fn *fn, void *arg)
+{
+	const char *path = side->entry->path;
+	size_t n;
+	CLEANUP_FREE char *text = NULL;
+
+	t->secret = is_secret(t, path);
+	text = normalise(t, side, t->secret ? excepts_find(&t->excepts, path) : NULL, &n);
+	emit_file(t, path, text ? text : "", n, fn, arg);
+}
+
+/* Files that the new reference drops are passed with data == NULL. */
+static void drop_old(
+	const struct tree *t, const struct manifest *kept, compare_file_fn *fn, void *arg)
+{
+	CLEANUP_FREE char *prefix = xasprintf("%s/", t->in->name);
+
+	for (size_t i = 0; i < t->in->ref_count; i++) {
+		const char *path = t->in->refs[i].path, *below = path + strlen(prefix);
+		const struct manifest_entry *entry;
+
+		if (!str_starts(path, prefix) || str_eq(below, "MANIFEST"))
+			continue;
+		entry = manifest_get(kept, below);
+		if (!entry || !str_eq(entry->type, "file"))
+			fn(arg, path, NULL, 0);
+	}
+}
+
+int compare_tree_adopt(
+	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
+{
+	CLEANUP(manifest_finish) struct manifest kept = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(tree_close) struct tree t = {0};
+
+	if (tree_open(&t, in, e))
+		return -1;
+	for (size_t i = 0; i < t.live.entries.count; i++) {
+		struct side side = live_side(&t, i);
+		const char *path = side.entry->path;
+
+		if (ignored_whole(&t, path) || own_sudoers(&t, path) || !is_valid_in_git(path))
+			continue;
+		manifest_put(&kept, side.entry);
+		if (str_eq(side.entry->type, "file"))
+			emit_redacted(&t, &side, fn, arg);
+	}
+	buf_adds(&text, MANIFEST_HEAD);
+	manifest_write(&text, &kept);
+	emit_file(&t, "MANIFEST", buf_str(&text), text.len, fn, arg);
+	drop_old(&t, &kept, fn, arg);
+	return 0;
+}

@@ -1,0 +1,62 @@
+/*
+ * Input of compare_run(): parsed output, the reference and the check. All pointers are borrowed.
+ */
+#ifndef OPSDECK_JUDGE_COMPARE_TYPES_H
+#define OPSDECK_JUDGE_COMPARE_TYPES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "codec/redact/redact.h"
+
+struct doc;
+struct program;
+
+/* The result of one command, or of one item of its `each:`. */
+struct compare_read {
+	const char *command;
+	const char *item;	    /* name of the item; NULL without `each` */
+	const struct doc *item_doc; /* the item from the host's params; NULL if not there */
+	bool read;		    /* value is set */
+	bool absent; /* skipped: its `present:` path does not exist, or `each:` has no items (then
+			`why` is set) */
+	bool sudo_missing; /* sudo refused the command */
+	bool optional;	   /* may fail without making the finding unknown */
+	const char *why;   /* why it could not be read, one line */
+	int exit_status;
+	bool unfinished;	 /* the output does not end with a newline */
+	const char *err;	 /* redacted stderr */
+	const struct doc *value; /* redacted */
+	const struct doc *raw;	 /* tar: unredacted entries; otherwise NULL */
+};
+
+/* A file of the reference; the path is relative to refs/HOST/. */
+struct compare_file {
+	const char *path, *data;
+	size_t len;
+};
+
+/* One such file is not in git, since it follows from fleet.yml and the checks: the sudoers file
+ * that opsdeck itself needs on the host now. */
+#define JUDGE_OWN_SUDOERS "sudoers.own"
+
+struct compare_input {
+	const char *name;	 /* name of the check */
+	const struct doc *check; /* check.yml */
+	const char *problem;	 /* why its programs do not compile; or NULL */
+	struct program *program; /* compiled from the text of compare_program() */
+	const struct compare_read *reads;
+	size_t read_count;
+	const struct compare_file *refs;
+	size_t ref_count;
+	int64_t now_ms;
+	const struct doc *params, *previous; /* maps, or NULL */
+	const struct redact *redact;
+};
+
+/* Receives a file of the new reference. data is NULL for a file of the old reference that the new
+ * one no longer has. */
+typedef void compare_file_fn(void *arg, const char *path, const char *data, size_t n);
+
+#endif

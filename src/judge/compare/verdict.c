@@ -1,0 +1,225 @@
+#include "config.h"
+
+#include "judge/compare/parts.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/mem.h"
+#include "codec/diff.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "model/finding/cause.h"
+
+/* Limits of a finding. */
+#define SUMMARY_MAX 400
+#define SAID_MAX 4
+#define TEXT_MAX 400
+#define DIFF_LINES_MAX 4000
+
+struct verdict_line *verdict_add(
+	struct verdict_list *l, enum finding_state state, const char *id, const char *fmt, ...)
+{
+	struct verdict_line *v = ARR_ADD(l->v, l->n, l->cap);
+	va_list ap;
+
+	va_start(ap, fmt);
+	*v = (struct verdict_line){.state = state, .text = xvasprintf(fmt, ap), .id = xstrdup(id)};
+	va_end(ap);
+	return v;
+}
+
+void verdict_list_finish(struct verdict_list *l)
+{
+	for (size_t i = 0; i < l->n; i++) {
+		free(l->v[i].text);
+		free(l->v[i].id);
+	}
+	free(l->v);
+	diff_free(l->diff);
+	*l = (struct verdict_list){0};
+}
+
+void compare_no_reference(struct verdict_list *l)
+{
+	verdict_add(
+		l, FINDING_UNKNOWN, "no-reference", "no reference yet: adopt takes what is there");
+	l->condition = CONDITION_NO_REFERENCE;
+}
+
+char *compare_one_line(const char *s)
+{
+	char *line = xstrndup(s ? s : "", s ? strnlen(s, TEXT_MAX) : 0);
+
+	for (char *at = line; *at; at++)
+		if (*at == '\n' || *at == '\r' || *at == '\t')
+			*at = ' ';
+	return line;
+}
+
+/* ---- the finding ---- */
+
+static void bound_diff(struct diff *d)
+{
+	char note[64];
+
+	if (d->line_count <= DIFF_LINES_MAX)
+		return;
+	snprintf(note, sizeof note, "%zu more lines are not kept", d->line_count - DIFF_LINES_MAX);
+	while (d->line_count > DIFF_LINES_MAX)
+		free(d->lines[--d->line_count].text);
+	diff_add(d, DIFF_NOTE, 0, 0, note, strlen(note));
+}
+
+static void take_diff(struct finding *out, struct verdict_list *l)
+{
+	struct buf text = {0};
+	CLEANUP(doc_freep) struct doc *d = NULL;
+
+	if (!l->diff)
+		return;
+	out->added = l->diff->added;
+	out->removed = l->diff->removed;
+	bound_diff(l->diff);
+	d = diff_to_doc(l->diff);
+	json_write(&text, d);
+	out->diff = buf_take(&text);
+}
+
+/* The rank of the worst state that has a text of its own; -1 if none has. */
+static int explained_rank(const struct verdict_list *l)
+{
+	for (size_t i = 0; i < l->n; i++)
+		if (!l->v[i].told && l->v[i].text[0])
+			return finding_state_rank(l->v[i].state);
+	return -1;
+}
+
+/* The list is sorted, the worst first. */
+static void take_summary(struct finding *out, const struct verdict_list *l)
+{
+	CLEANUP(buf_finish) struct buf text = {.max = SUMMARY_MAX};
+	int explained = explained_rank(l);
+	size_t said = 0, more = 0;
+
+	for (size_t i = 0; i < l->n; i++) {
+		if (!l->v[i].text[0] ||
+			(l->v[i].told && finding_state_rank(l->v[i].state) <= explained))
+			continue;
+		if (said == SAID_MAX)
+			more++;
+		else
+			buf_addf(&text, "%s%s", said++ ? "; " : "", l->v[i].text);
+	}
+	if (more)
+		buf_addf(&text, "; and %zu more", more);
+	if (!said)
+		buf_adds(&text, "this is not ok, but the check gives no reason");
+	free(out->summary);
+	out->summary = compare_one_line(buf_str(&text));
+}
+
+static int by_id(const void *a, const void *b)
+{
+	return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+/* Hash what is wrong, but not the numbers, so that equal problems can be shown together. */
+static void take_fingerprint(struct finding *out, const struct verdict_list *l, const char *check)
+{
+	const char **ids = xcalloc(l->n + 1, sizeof *ids);
+	CLEANUP(buf_finish) struct buf text = {0};
+	char hex[SHA256_HEX];
+
+	for (size_t i = 0; i < l->n; i++)
+		ids[i] = l->v[i].id;
+	qsort(ids, l->n, sizeof *ids, by_id);
+	buf_addf(&text, "%s\n", check);
+	for (size_t i = 0; i < l->n; i++)
+		buf_addf(&text, "%s\n", ids[i]);
+	for (size_t i = 0; l->diff && i < l->diff->line_count; i++)
+		if (l->diff->lines[i].kind != DIFF_SAME)
+			buf_addf(&text, "%s %s\n", diff_kind_name(l->diff->lines[i].kind),
+				l->diff->lines[i].text);
+	sha256_hex(hex, buf_str(&text), text.len);
+	out->fingerprint = xstrdup(hex);
+	free(ids);
+}
+
+/* The cause for the file whose header is at `at`. Its mark changes with every further edit. */
+static void add_file_cause(struct buf *causes, const struct diff *d, size_t at)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	char hex[SHA256_HEX];
+
+	for (size_t i = at + 1; i < d->line_count && d->lines[i].kind != DIFF_FILE; i++)
+		buf_addf(&text, "%s %s\n", diff_kind_name(d->lines[i].kind), d->lines[i].text);
+	sha256_hex(hex, buf_str(&text), text.len);
+	buf_reset(&text);
+	buf_addf(&text, "%s%s", *d->lines[at].text == '/' ? "" : "/", d->lines[at].text);
+	cause_add(causes, FINDING_DRIFT, hex, text.data);
+}
+
+static void add_drift_causes(struct buf *causes, const struct verdict_list *l)
+{
+	for (size_t i = 0; i < l->diff->line_count; i++) {
+		const struct diff_line *line = &l->diff->lines[i];
+		CLEANUP_FREE char *name = NULL;
+
+		if (l->of_files && line->kind == DIFF_FILE)
+			add_file_cause(causes, l->diff, i);
+		if (l->of_files || (line->kind != DIFF_ADDED && line->kind != DIFF_REMOVED))
+			continue;
+		name = xasprintf("%c%s", line->kind == DIFF_ADDED ? '+' : '-', line->text);
+		cause_add(causes, FINDING_DRIFT, CAUSE_ITEM, name);
+	}
+}
+
+static void take_causes(struct finding *out, const struct verdict_list *l)
+{
+	struct buf causes = {0};
+
+	for (const struct verdict_line *v = l->v; v < l->v + l->n; v++) {
+		if (l->diff && v->state == FINDING_DRIFT && str_eq(v->id, "diff"))
+			add_drift_causes(&causes, l);
+		else if (str_starts(v->id, "item:"))
+			cause_add(&causes, v->state, CAUSE_ITEM, v->id + strlen("item:"));
+		else if (v->state != FINDING_OK)
+			cause_add(&causes, v->state, CAUSE_RULE, v->id);
+	}
+	causes_limit(&causes);
+	out->causes = buf_take(&causes);
+}
+
+/* Sort the worst first. The sort must be stable, which qsort() is not. */
+static void sort_by_rank(struct verdict_list *l)
+{
+	for (size_t i = 1; i < l->n; i++)
+		for (size_t k = i; k && finding_state_rank(l->v[k - 1].state) <
+						finding_state_rank(l->v[k].state);
+			k--) {
+			struct verdict_line swap = l->v[k];
+
+			l->v[k] = l->v[k - 1];
+			l->v[k - 1] = swap;
+		}
+}
+
+void verdict_conclude(struct finding *out, struct verdict_list *l, const char *check)
+{
+	out->state = FINDING_OK;
+	out->condition = l->condition;
+	if (!l->n) {
+		if (!out->summary)
+			out->summary = xstrdup("ok");
+		return;
+	}
+	sort_by_rank(l);
+	out->state = l->v[0].state;
+	take_summary(out, l);
+	take_fingerprint(out, l, check);
+	take_causes(out, l);
+	take_diff(out, l);
+}

@@ -1,0 +1,59 @@
+/*
+ * The parsers behind judge/parse/parse.h, one per format. Only for judge/parse*.c.
+ */
+#ifndef OPSDECK_JUDGE_PARSE_KINDS_H
+#define OPSDECK_JUDGE_PARSE_KINDS_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "codec/redact/redact.h"
+
+struct buf;
+struct doc;
+
+/* Limits for one sample. Beyond them parsing fails; nothing is dropped silently. */
+#define PARSE_FIELDS_MAX 4096
+#define PARSE_ROWS_MAX 50000
+#define PARSE_COLUMNS_MAX 64
+
+/* Return the format that `read:` names, and its map of options (NULL if `read:` is a plain
+ * word). */
+const char *parse_kind(const struct doc *command);
+const struct doc *parse_options(const struct doc *command);
+
+/* `options` is the map of `read:`, or NULL. `name` is used in error messages. The caller frees
+ * *out. */
+int parse_fields(struct doc **out, const char *s, size_t n, const struct doc *options,
+	struct err *e) WARN_UNUSED;
+int parse_table(struct doc **out, const char *s, size_t n, const struct doc *options,
+	struct err *e) WARN_UNUSED;
+int parse_lines(struct doc **out, const char *s, size_t n, struct err *e) WARN_UNUSED;
+/* Return a list of replies: {status, flags, question, asked, server, port, ms, records, authority,
+ * error}, with only the keys that were printed. A record is {name, ttl, class, type, data}. */
+int parse_dig(struct doc **out, const char *s, size_t n, struct err *e) WARN_UNUSED;
+int parse_json(struct doc **out, const char *s, size_t n, const struct doc *options,
+	const char *name, struct err *e) WARN_UNUSED;
+int parse_json_lines(struct doc **out, const char *s, size_t n, const struct doc *options,
+	const char *name, struct err *e) WARN_UNUSED;
+int parse_nagios(
+	struct doc **out, const char *s, size_t n, int exit_status, struct err *e) WARN_UNUSED;
+int parse_http(struct doc **out, const char *s, size_t n, const char *err, size_t err_len,
+	int exit_status, struct err *e) WARN_UNUSED;
+/* now_ms is when the lines were read; it completes times without a year. */
+int parse_log(struct doc **out, const char *s, size_t n, int64_t now_ms, struct err *e) WARN_UNUSED;
+int parse_sections(struct doc **out, const char *s, size_t n, const struct doc *options,
+	struct err *e) WARN_UNUSED;
+/* Make one text of an archive of /etc/sudoers and /etc/sudoers.d, with the files that sudo reads.
+ * Other input is copied. */
+int parse_sudoers(struct buf *text, const char *s, size_t n, struct err *e) WARN_UNUSED;
+int parse_openmetrics(struct doc **out, const char *s, size_t n, const struct doc *options,
+	struct err *e) WARN_UNUSED;
+
+/* `value` gets the entries with redacted text, `raw` the same with original contents, `text` a
+ * version that is safe to store. */
+int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
+	const struct doc *options, const struct redact *redact, struct err *e) WARN_UNUSED;
+
+#endif

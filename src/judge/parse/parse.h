@@ -1,0 +1,48 @@
+/*
+ * Parses one raw sample into a value; the check's `read:` names the format. The input is untrusted.
+ * parse_sample() is the entry point; kinds.h lists the parsers.
+ */
+#ifndef OPSDECK_JUDGE_PARSE_PARSE_H
+#define OPSDECK_JUDGE_PARSE_PARSE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "codec/redact/redact.h"
+#include "model/finding/sample.h"
+
+struct doc;
+
+/* Result of one command. */
+enum parse_state {
+	PARSE_READ,	    /* value is set */
+	PARSE_ABSENT,	    /* skipped: its `present:` path does not exist */
+	PARSE_FAILED,	    /* failed or unreadable; `why` is set */
+	PARSE_SUDO_MISSING, /* sudo refused */
+	PARSE_STATE_COUNT
+};
+
+struct parsed {
+	enum parse_state state;
+	struct doc *value; /* redacted; NULL unless PARSE_READ */
+	struct doc *raw;   /* tar only: unredacted entries, for comparing and adopting; or NULL */
+	char *why;	   /* PARSE_FAILED and PARSE_SUDO_MISSING: one line, redacted */
+	char *out;	   /* redacted stdout as text, safe to store */
+	size_t out_len;
+	char *err; /* redacted stderr */
+	size_t err_len;
+};
+
+/* Parse a sample. `command` is the command's map in check.yml; its keys read, sudo, exits and empty
+ * are used. Never fails: unreadable output yields PARSE_FAILED. Without `redact` nothing is
+ * redacted. */
+void parse_sample(struct parsed *out, const struct doc *command, const struct sample *s,
+	const struct redact *redact);
+void parsed_finish(struct parsed *p);
+
+/* Check a command's `read:` options when a check is loaded. The error names file, line and
+ * column. */
+int parse_check_options(const struct doc *command, const char *source, struct err *e) WARN_UNUSED;
+
+#endif

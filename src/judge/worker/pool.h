@@ -1,0 +1,63 @@
+/*
+ * The server's side of the workers: starts them, sends them the catalogue and raw samples, receives
+ * answers, and replaces a worker that dies or hangs.
+ */
+#ifndef OPSDECK_JUDGE_WORKER_POOL_H
+#define OPSDECK_JUDGE_WORKER_POOL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+#include "judge/judge.h"
+#include "judge/worker/pool_calls.h"
+
+struct catalogue;
+struct log;
+struct loop;
+struct worker_pool;
+
+struct pool_spec {
+	struct loop *loop;
+	const struct log *log; /* may be NULL */
+	const char *self;      /* absolute path of the program; run as SELF worker */
+	const void *key;       /* the estate's key for redaction tokens; copied */
+	size_t key_len;
+	int workers;	     /* maximum; 0 = 2 */
+	int64_t deadline_ms; /* CPU time for judging one request; 0 = 10 s */
+	int64_t load_ms;     /* CPU time for loading a catalogue; 0 = 5 minutes */
+	/* The first catalogue was already active before a restart: compile each check only when its
+	 * first sample arrives. Otherwise all new checks are compiled before a catalogue becomes
+	 * active. */
+	bool known;
+};
+
+/* Does not start any worker yet. */
+struct worker_pool *pool_new(const struct pool_spec *spec);
+/* Kill the workers. No callback is called afterwards. NULL is fine. */
+void pool_free(struct worker_pool *p);
+
+/* Load a catalogue (copied). A new worker compiles what has changed, then replaces the old workers,
+ * which keep working until then. fn (may be NULL) is called once, from the loop. If another load
+ * starts before this one is done, fn gets ERR_CONFLICT. */
+void pool_load(struct worker_pool *p, const struct catalogue *c, pool_loaded_fn *fn, void *arg);
+
+/* Judge a check. fn is called exactly once, from the loop, never from within this function. It
+ * always gets a finding: if the check cannot be judged, the state is unknown and the summary says
+ * why. While a catalogue loads, requests for changed checks wait. */
+void pool_judge(
+	struct worker_pool *p, const struct judge_request *r, pool_judged_fn *fn, void *arg);
+/* Report that the answer's finding was stored. The same samples are then answered with
+ * `unchanged`. */
+void pool_stored(struct worker_pool *p, const struct judge_answer *a);
+/* Report that the store no longer has a finding of this check. */
+void pool_forget(struct worker_pool *p, const char *host, const char *check);
+
+struct pool_stats {
+	uint64_t judged, unchanged, restarts, set_aside;
+};
+struct pool_stats pool_stats(const struct worker_pool *p);
+
+#endif

@@ -1,0 +1,23 @@
+/*
+ * Callbacks of the worker pool.
+ */
+#ifndef OPSDECK_JUDGE_WORKER_POOL_CALLS_H
+#define OPSDECK_JUDGE_WORKER_POOL_CALLS_H
+
+#include "base/err.h"
+
+struct judge_answer;
+struct strs;
+
+/* Called when a catalogue has been loaded. `names` and `texts` list the checks that do not compile,
+ * and why. The pool keeps using the last version that compiled; without one the check's findings
+ * are unknown. `error` is set if no worker could start with the catalogue; the previous one stays
+ * active. */
+typedef void pool_loaded_fn(
+	void *arg, const struct strs *names, const struct strs *texts, const struct err *error);
+
+/* The pool frees `a` after the call. To keep parts of it, take them and leave {0} in their
+ * place. */
+typedef void pool_judged_fn(void *arg, struct judge_answer *a);
+
+#endif

@@ -1,0 +1,50 @@
+/*
+ * One version of the catalogue as the pool loads it: the LOAD frame for the workers, and the
+ * callback to call when it is loaded.
+ */
+#ifndef OPSDECK_JUDGE_WORKER_POOL_GENERATION_H
+#define OPSDECK_JUDGE_WORKER_POOL_GENERATION_H
+
+#include <stdbool.h>
+
+#include "base/buf.h"
+#include "base/strs.h"
+#include "judge/worker/pool_calls.h"
+
+struct catalogue;
+
+/* For each check, the last body that compiled. */
+struct good_bodies {
+	struct strs names, bodies;
+};
+
+struct generation {
+	int refs;
+	struct buf frame; /* LOAD */
+	struct strs names, hashes, bodies;
+	pool_loaded_fn *fn;
+	void *arg;
+	bool told; /* fn has been called */
+	int fails; /* workers that died before they had loaded it */
+};
+
+/* The caller owns one reference. */
+struct generation *generation_new(const struct catalogue *c, pool_loaded_fn *fn, void *arg);
+struct generation *generation_hold(struct generation *g);
+void generation_drop(struct generation *g); /* NULL is fine */
+
+/* Build the LOAD frame, replacing an existing one. */
+int generation_encode(struct generation *g, const struct good_bodies *good, const void *key,
+	size_t key_len, struct err *e) WARN_UNUSED;
+/* Call the callback, unless it has been called before. */
+void generation_tell(struct generation *g, const struct strs *names, const struct strs *texts,
+	const struct err *error);
+/* Return the SHA-256 of the check's body, or "" if the catalogue does not have the check. */
+const char *generation_hash(const struct generation *g, const char *check);
+
+/* After a load: remember the bodies that compiled, that is all except those in `problems`. */
+void good_bodies_keep(
+	struct good_bodies *good, const struct generation *g, const struct strs *problems);
+void good_bodies_finish(struct good_bodies *good);
+
+#endif

@@ -1,0 +1,47 @@
+/*
+ * Requests in the pool, and queues of them.
+ */
+#ifndef OPSDECK_JUDGE_WORKER_POOL_JOB_H
+#define OPSDECK_JUDGE_WORKER_POOL_JOB_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/buf.h"
+#include "base/hash.h"
+#include "judge/judge.h"
+#include "judge/worker/pool_calls.h"
+
+struct job {
+	struct job *next;
+	int64_t id;
+	char *host, *check;
+	char body_hash[SHA256_HEX]; /* of the check's version at the time of the request */
+	char key[SHA256_HEX];
+	int64_t now_ms;
+	struct buf frame;
+	int tries;  /* workers that died while judging it */
+	int passed; /* later jobs that overtook it */
+	pool_judged_fn *fn;
+	void *arg;
+	struct judge_answer answer; /* set once the job is done */
+};
+
+/* A FIFO queue. */
+struct job_list {
+	struct job *first, *last;
+	size_t n;
+};
+
+void jobs_push(struct job_list *l, struct job *j);
+void jobs_push_front(struct job_list *l, struct job *j);
+/* NULL when the list is empty. */
+struct job *jobs_pop(struct job_list *l);
+/* Take the next job, preferring one with this body hash: the check's program is then still in the
+ * CPU cache. A job is overtaken only a limited number of times. Return NULL if the queue is
+ * empty. */
+struct job *jobs_take(struct job_list *l, const char *body_hash);
+void jobs_finish(struct job_list *l);
+void job_free(struct job *j);
+
+#endif

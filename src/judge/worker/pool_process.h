@@ -1,0 +1,42 @@
+/*
+ * One worker process: its pipes, its output queue and the deadline of its current task. Passes
+ * received frames to the pool and reports when the process ends.
+ */
+#ifndef OPSDECK_JUDGE_WORKER_POOL_PROCESS_H
+#define OPSDECK_JUDGE_WORKER_POOL_PROCESS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+
+struct loop;
+struct pool_process;
+struct packet_in;
+
+/* A complete frame was received. */
+typedef void process_frame_fn(void *arg, struct pool_process *p, struct packet_in *in);
+/* The process died, hung or sent invalid data; `why` is one line. It has already been reaped; the
+ * callee only calls process_free(). Called at most once. */
+typedef void process_end_fn(void *arg, struct pool_process *p, const char *why);
+
+struct process_spec {
+	struct loop *loop;
+	const char *self;
+	process_frame_fn *on_frame;
+	process_end_fn *on_end;
+	void *arg;
+};
+
+int process_start(
+	struct pool_process **out, const struct process_spec *spec, struct err *e) WARN_UNUSED;
+/* Kill the process if it is running. NULL is fine. May be called from its callbacks. */
+void process_free(struct pool_process *p);
+/* Queue a frame for sending; the bytes are copied. */
+void process_send(struct pool_process *p, const void *bytes, size_t n);
+/* Kill the process once it has used `ms` more of CPU time, so that the load of the machine does not
+ * matter, or when five minutes more than that have elapsed. 0 clears the deadline. */
+void process_deadline(struct pool_process *p, int64_t ms);
+
+#endif

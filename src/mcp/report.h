@@ -1,0 +1,53 @@
+/*
+ * What an agent needs to know about a finding or a proposal, as marked lines (base/provenance.h).
+ * Reads only the store, so both `opsdeck mcp` and the server can use it.
+ */
+#ifndef OPSDECK_MCP_REPORT_H
+#define OPSDECK_MCP_REPORT_H
+
+#include <stdint.h>
+
+#include "base/err.h"
+
+struct buf;
+struct doc;
+struct finding;
+struct fleet;
+struct proposal_row;
+struct reader;
+struct snapshot;
+
+struct recon {
+	struct reader *reader;
+	const struct snapshot *snapshot;
+	const char *host, *check;
+	const struct doc *options; /* from change_options; NULL if they are not known */
+	int64_t now_ms;
+};
+
+/* Append a report on one finding: items, diff, runbook, history, earlier proposals with the
+ * operator's words, and what can be proposed. ERR_MISSING if there is no such finding. */
+int recon_write(struct buf *out, const struct recon *r, struct err *e) WARN_UNUSED;
+
+/* Append the `parts` of the answer to a `look` request. */
+void recon_look(struct buf *out, const struct doc *parts);
+/* Append the list that change_options made. */
+void recon_options(struct buf *out, const struct doc *options);
+/* Append who would decide, from {action, rule, reason}. */
+void recon_verdict(struct buf *out, const struct doc *verdict);
+/* Append a proposal's state and title, and what the operator said about it. */
+void recon_proposal(struct buf *out, const struct proposal_row *row);
+
+/* "12-18T01:00" in UTC, or "never" for 0. */
+struct recon_time {
+	char text[12];
+};
+struct recon_time recon_time(int64_t ms);
+/* ", stale", ", acknowledged" and the like, or "". */
+const char *recon_remark(const struct finding *f, int64_t now_ms);
+/* Read the accepted fleet.yml. Free it with fleet_free. */
+int recon_fleet(struct fleet **out, struct reader *r, struct err *e) WARN_UNUSED;
+/* Parse a JSON column of the store; NULL if it is NULL or damaged. The caller frees the result. */
+struct doc *recon_json(const char *text);
+
+#endif

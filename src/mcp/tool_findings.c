@@ -1,0 +1,182 @@
+/*
+ * The tools findings, finding and look.
+ */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/provenance.h"
+#include "codec/doc.h"
+#include "mcp/call.h"
+#include "mcp/report.h"
+#include "model/outage.h"
+
+#define ALIKE_SHOWN 3 /* findings of one check and state, in a list of the whole fleet */
+
+static int sweep_if_asked(struct call *c, struct err *e)
+{
+	struct doc *args, *hosts, *result;
+
+	if (!doc_get_bool(c->args, "fresh", false))
+		return 0;
+	args = doc_new_map();
+	doc_set(args, "hosts", hosts = doc_new_list());
+	if (call_text(c, "host"))
+		doc_push_str(hosts, call_text(c, "host"));
+	if (call_ask(c, REQUEST_SWEEP, args, &result, e))
+		return -1;
+	doc_free(result);
+	return 0;
+}
+
+/* ---- findings ---- */
+
+static int compare_kinds(const struct finding *a, const struct finding *b)
+{
+	int order = finding_state_rank(b->state) - finding_state_rank(a->state);
+
+	return order ? order : strcmp(a->check, b->check);
+}
+
+static int worst_first(const void *x, const void *y)
+{
+	const struct finding *a = *(const struct finding *const *)x;
+	const struct finding *b = *(const struct finding *const *)y;
+	int order = compare_kinds(a, b);
+
+	return order ? order : strcmp(a->host, b->host);
+}
+
+/* Add n findings of the same check and state. */
+static void add_alike(struct call *c, const struct finding **f, size_t n)
+{
+	size_t shown = call_text(c, "check") || n <= ALIKE_SHOWN + 1 ? n : ALIKE_SHOWN;
+	const char *state = finding_state_name(f[0]->state);
+
+	for (size_t i = 0; i < shown; i++)
+		marks_data(&c->out, f[i]->summary, "%s %s %s since %s%s", state, f[i]->host,
+			f[i]->check, recon_time(f[i]->since_ms).text,
+			recon_remark(f[i], clock_wall(c->env->clock)));
+	if (shown < n)
+		marks_own(&c->out, "%s on %zu more hosts: call findings with check: %s", state,
+			n - shown, f[0]->check);
+}
+
+static int run_findings(struct call *c, struct err *e)
+{
+	const char *host = call_text(c, "host"), *check = call_text(c, "check");
+	const struct finding **list;
+	size_t n = 0, total = 0, ok = 0, stale = 0;
+
+	if (sweep_if_asked(c, e) || call_read_estate(c, e))
+		return -1;
+	list = outages_and_findings(c->snapshot, !host || outage_named(c->snapshot, host));
+	for (const struct finding **f = list; *f; f++) {
+		if ((host && !str_eq(host, (*f)->host)) || (check && !str_eq(check, (*f)->check)))
+			continue;
+		total++;
+		ok += (*f)->state == FINDING_OK;
+		stale += (*f)->expired || finding_is_stale(*f, clock_wall(c->env->clock));
+		if (((*f)->state != FINDING_OK && !(*f)->expired) ||
+			doc_get_bool(c->args, "all", false))
+			list[n++] = *f;
+	}
+	marks_own(&c->out, "%zu of %zu findings are ok", ok, total);
+	if (c->snapshot->server_error)
+		marks_data(&c->out, c->snapshot->server_error, "error");
+	if (stale)
+		marks_own(&c->out, "%zu are stale: fresh: true checks the hosts again", stale);
+	qsort(list, n, sizeof *list, worst_first);
+	for (size_t i = 0, end = 0; i < n; i = end) {
+		while (end < n && compare_kinds(list[i], list[end]) == 0)
+			end++;
+		add_alike(c, list + i, end - i);
+	}
+	free(list);
+	return 0;
+}
+
+const struct agent_tool tool_findings = {
+	.name = "findings",
+	.help = "List the findings that are not ok, worst first: state, host, check and summary.",
+	.args =
+		{
+			{.name = "host"},
+			{.name = "check"},
+			{.name = "all", .type = TOOL_FLAG, .help = "include those that are ok"},
+			{.name = "fresh", .type = TOOL_FLAG, .help = "check the hosts again first"},
+			TOOL_ARG_FROM,
+		},
+	.run = run_findings,
+};
+
+/* ---- finding ---- */
+
+static int run_finding(struct call *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *result = NULL;
+	struct err unknown;
+	bool known;
+	int rc;
+
+	if (sweep_if_asked(c, e) || call_read_estate(c, e))
+		return -1;
+	known = !call_ask(c, REQUEST_OPTIONS, call_pass(c, "host check"), &result, &unknown);
+	rc = recon_write(&c->out,
+		&(struct recon){.reader = c->reader,
+			.snapshot = c->snapshot,
+			.host = call_text(c, "host"),
+			.check = call_text(c, "check"),
+			.options = doc_get(result, "options"),
+			.now_ms = clock_wall(c->env->clock)},
+		e);
+	if (!known)
+		marks_data(&c->out, unknown.msg, "cannot tell what may be proposed");
+	return rc;
+}
+
+const struct agent_tool tool_finding = {
+	.name = "finding",
+	.help = "Show all about one finding: items, diff, notes, runbook, history, earlier "
+		"proposals with the operator's words, the steps that you may propose and how the "
+		"policy judges them. Call it before you propose.",
+	.args =
+		{
+			{.name = "host", .required = true},
+			{.name = "check", .required = true},
+			{.name = "fresh", .type = TOOL_FLAG, .help = "check the host again first"},
+			TOOL_ARG_FROM,
+		},
+	.run = run_finding,
+};
+
+/* ---- look ---- */
+
+static int run_look(struct call *c, struct err *e)
+{
+	struct doc *result;
+
+	if (call_read_estate(c, e) ||
+		call_ask(c, REQUEST_LOOK, call_pass(c, "host check item"), &result, e))
+		return -1;
+	recon_look(&c->out, doc_get(result, "parts"));
+	doc_free(result);
+	return 0;
+}
+
+const struct agent_tool tool_look = {
+	.name = "look",
+	.help = "See why a finding is bad, such as the log of a failed unit or container. Runs the "
+		"read-only commands that the check defines on the host.",
+	.args =
+		{
+			{.name = "host", .required = true},
+			{.name = "check", .required = true},
+			{.name = "item",
+				.help = "one item of the finding; default: the failing ones"},
+			TOOL_ARG_FROM,
+		},
+	.run = run_look,
+};

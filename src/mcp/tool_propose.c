@@ -1,0 +1,268 @@
+/*
+ * The tools propose, proposals and withdraw.
+ */
+#include "config.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/provenance.h"
+#include "codec/doc.h"
+#include "estate/proposal/review.h"
+#include "mcp/call.h"
+#include "mcp/report.h"
+#include "store/read.h"
+
+#define FINISHED_SHOWN 10
+
+/* ---- propose ---- */
+
+/* Any line of a view may quote a host or a proposer, except for the names of its keys. */
+static int add_view(struct buf *out, const struct doc *d, struct err *e)
+{
+	static const char *const signs[VIEW_KIND_COUNT] = {[VIEW_HEAD] = "step",
+		[VIEW_SAME] = " ",
+		[VIEW_REMOVED] = "-",
+		[VIEW_ADDED] = "+",
+		[VIEW_NOTE] = "#"};
+	struct view v;
+
+	if (view_from_doc(&v, d, e))
+		return -1;
+	for (size_t i = 0; i < v.line_count; i++) {
+		const struct view_line *l = &v.lines[i];
+		const char *tab = l->kind == VIEW_KEY ? strchr(l->text, '\t') : NULL;
+
+		if (tab)
+			marks_data(out, tab + 1, "%.*s", (int)(tab - l->text), l->text);
+		else
+			marks_data(out, l->text, "%s",
+				signs[l->kind] ? signs[l->kind] : view_kind_name(l->kind));
+	}
+	view_finish(&v);
+	return 0;
+}
+
+/* The proposal exists, so a failure to explain it must not fail the call. */
+static void add_proposed(struct call *c, const char *id)
+{
+	struct doc *args = doc_new_map();
+	CLEANUP(doc_freep) struct doc *verdict = NULL;
+	struct err e;
+
+	marks_own(&c->out, "%s proposed", id);
+	doc_set_str(args, "id", id);
+	if (call_ask(c, REQUEST_EXPLAIN, args, &verdict, &e) == 0)
+		recon_verdict(&c->out, verdict);
+	marks_own(&c->out, "call proposals with id: %s and wait: %d for the outcome", id,
+		CALL_SECONDS_MAX);
+}
+
+/* An error message is marked as data, so quote the operator from the store. */
+static void add_obstacle(struct call *c, const struct err *why)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct err e;
+
+	if (*why->existing && !call_open_store(c, &e) &&
+		!reader_proposal(c->reader, why->existing, &row, &e))
+		recon_proposal(&c->after_error, &row);
+}
+
+static int run_propose(struct call *c, struct err *e)
+{
+	bool trial = doc_get_bool(c->args, "try", false);
+	struct doc *args, *result;
+	int rc = 0;
+
+	if (!trial && doc_get_int(c->args, "from", 0))
+		return err_set(e, ERR_INPUT, "from needs try: true");
+	args = call_pass(c, "try");
+	doc_set(args, "proposal",
+		call_pass(c, "title rationale steps verify rollback runbook expires what_changed"));
+	if (call_ask(c, REQUEST_PROPOSE, args, &result, e)) {
+		add_obstacle(c, e);
+		return -1;
+	}
+	if (trial) {
+		marks_own(&c->out, "nothing was proposed; this is what the operator would see");
+		recon_verdict(&c->out, doc_get(result, "verdict"));
+		rc = add_view(&c->out, doc_get(result, "view"), e);
+	} else {
+		add_proposed(c, doc_get_str(result, "id", "?"));
+	}
+	doc_free(result);
+	return rc;
+}
+
+const struct agent_tool tool_propose = {
+	.name = "propose",
+	.help = "Propose a change. If the operator approves it, opsdeck applies it, "
+		"verifies it and commits it, or undoes it if that fails. Prefer the steps that "
+		"finding and boundary offer.",
+	.args =
+		{
+			{.name = "steps",
+				.type = TOOL_MAPS,
+				.required = true,
+				.help = "In order. Short steps: {put_back: CHECK, host} restores "
+					"drifted files; "
+					"{adopt: CHECK, host, path?} makes the host's state the "
+					"reference. "
+					"{note: NAME, text, hosts?, groups?, checks?, until?: "
+					"DATE} keeps what you learned. "
+					"Full steps: {file: PATH, host, content, owner, group, "
+					"mode: \"0644\"}; "
+					"{file: PATH, host, absent: true}; "
+					"{service: UNIT, do: restart or reload, host}; "
+					"{package: NAME, host, version?}; {command: [ARGV], host}; "
+					"{reference: PATH in the ops repo, content}. "
+					"hosts: [...] can replace host."},
+			{.name = "rationale",
+				.help = "why, for the operator and the commit",
+				.required = true},
+			{.name = "title", .help = "one line; optional for a single short step"},
+			{.name = "verify",
+				.type = TOOL_MAPS,
+				.help = "{check, host, within?, stays?} must be ok"},
+			{.name = "rollback",
+				.type = TOOL_MAPS,
+				.help = "service or command steps to run after files are restored"},
+			{.name = "runbook", .help = "name of the runbook that you follow"},
+			{.name = "what_changed", .help = "after a refusal: why it is right now"},
+			{.name = "expires", .help = "such as 12h"},
+			{.name = "try",
+				.type = TOOL_FLAG,
+				.help = "only show the review and the verdict"},
+			TOOL_ARG_FROM,
+		},
+	.writes = true,
+	.run = run_propose,
+};
+
+/* ---- proposals ---- */
+
+static int add_step_runs(struct call *c, const char *id, struct err *e)
+{
+	struct step_run *runs;
+	size_t n;
+
+	if (reader_step_runs(c->reader, id, &runs, &n, e))
+		return -1;
+	for (const struct step_run *r = runs; r && r < runs + n; r++) {
+		bool ok = str_eq(r->state, "ok");
+
+		if (ok && !str_eq(r->phase, "verify"))
+			continue;
+		marks_data(
+			&c->out, r->title, "%s %s %s", r->phase, r->host ? r->host : "", r->state);
+		if (!ok && !str_empty(r->output))
+			marks_data(&c->out, r->output, NULL);
+	}
+	step_runs_free(runs, n);
+	return 0;
+}
+
+/* True until it is decided and has run, unless its review failed: the proposer must hear that. */
+static bool is_pending(const struct proposal_row *row)
+{
+	if (row->p.state == PROPOSAL_PROPOSED)
+		return row->shown || !row->p.note;
+	return !proposal_state_is_final(row->p.state) && !proposal_state_waits(row->p.state);
+}
+
+static int add_one(struct call *c, const char *id, struct err *e)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP(doc_freep) struct doc *view = NULL;
+
+	if (call_open_store(c, e) || reader_proposal(c->reader, id, &row, e))
+		return -1;
+	c->waits = is_pending(&row) && c->waited_ms < doc_get_int(c->args, "wait", 0) * 1000;
+	recon_proposal(&c->out, &row);
+	if (!str_empty(row.p.commit))
+		marks_own(&c->out, "commit %.12s", row.p.commit);
+	if (row.p.state == PROPOSAL_PROPOSED)
+		marks_own(&c->out, "not decided yet; it expires %s",
+			recon_time(row.p.expires_ms).text);
+	if (add_step_runs(c, id, e))
+		return -1;
+	view = doc_get_bool(c->args, "view", false) ? recon_json(row.view) : NULL;
+	return view ? add_view(&c->out, view, e) : 0;
+}
+
+static int add_list(struct call *c, struct err *e)
+{
+	size_t finished = 0;
+
+	if (call_read_estate(c, e))
+		return -1;
+	if (!c->snapshot->proposal_count)
+		marks_own(&c->out, "there are no proposals");
+	for (size_t i = 0; i < c->snapshot->proposal_count; i++) {
+		const struct snap_proposal *p = &c->snapshot->proposals[i];
+		struct proposal_row row = {0};
+
+		if (proposal_state_is_final(p->state) && finished++ >= FINISHED_SHOWN)
+			continue;
+		if (reader_proposal(c->reader, p->id, &row, e))
+			return -1;
+		recon_proposal(&c->out, &row);
+		proposal_row_finish(&row);
+	}
+	return 0;
+}
+
+static int run_proposals(struct call *c, struct err *e)
+{
+	const char *id = call_text(c, "id");
+	int64_t wait = doc_get_int(c->args, "wait", 0);
+
+	if (wait > CALL_SECONDS_MAX || (wait && !id))
+		return err_set(e, ERR_INPUT, "wait needs an id, and can be at most %d seconds",
+			CALL_SECONDS_MAX);
+	return id ? add_one(c, id, e) : add_list(c, e);
+}
+
+const struct agent_tool tool_proposals = {
+	.name = "proposals",
+	.help = "List open and recent proposals, or show the outcome of one, with the operator's "
+		"words. A person may take hours to decide.",
+	.args =
+		{
+			{.name = "id", .help = "such as P-12"},
+			{.name = "wait",
+				.type = TOOL_NUMBER,
+				.help = "seconds to wait for the outcome of id, at most 45"},
+			{.name = "view",
+				.type = TOOL_FLAG,
+				.help = "also show the whole change of id"},
+			TOOL_ARG_FROM,
+		},
+	.run = run_proposals,
+};
+
+/* ---- withdraw ---- */
+
+static int run_withdraw(struct call *c, struct err *e)
+{
+	struct doc *result;
+
+	if (call_ask(c, REQUEST_WITHDRAW, call_pass(c, "id reason"), &result, e))
+		return -1;
+	marks_own(&c->out, "%s withdrawn", doc_get_str(result, "id", "?"));
+	doc_free(result);
+	return 0;
+}
+
+const struct agent_tool tool_withdraw = {
+	.name = "withdraw",
+	.help = "Take back a proposal of yours that is not decided yet.",
+	.args =
+		{
+			{.name = "id", .required = true},
+			{.name = "reason"},
+		},
+	.writes = true,
+	.run = run_withdraw,
+};

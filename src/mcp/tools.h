@@ -1,0 +1,28 @@
+/*
+ * The table of an agent's tools. Checks the arguments of a call and cuts its answer to one page.
+ */
+#ifndef OPSDECK_MCP_TOOLS_H
+#define OPSDECK_MCP_TOOLS_H
+
+#include <stdint.h>
+
+struct agent_tool;
+struct buf;
+struct call_env;
+struct doc;
+
+#define TOOLS_ANSWER_MAX 8192 /* bytes */
+
+enum tool_end { TOOL_DONE, TOOL_FAILED, TOOL_WAITS };
+
+/* The list for `tools/list`. The caller frees it. */
+struct doc *tools_list(void);
+/* NULL if there is no such tool, or `name` is NULL. */
+const struct agent_tool *tools_find(const char *name);
+
+/* Append the answer, or the error, as marked lines. `args` is untrusted and may be NULL. After
+ * TOOL_WAITS, call again with the time since the first attempt; INT64_MAX forces an answer. */
+enum tool_end tools_call(struct buf *out, const struct agent_tool *t, const struct call_env *env,
+	const struct doc *args, int64_t waited_ms);
+
+#endif

@@ -1,0 +1,83 @@
+#include "config.h"
+
+#include "model/finding/cause.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/hash.h"
+#include "base/safe.h"
+#include "base/strs.h"
+
+#define NAME_KEPT 200
+
+void cause_add(struct buf *list, enum finding_state state, const char *mark, const char *name)
+{
+	CLEANUP(buf_finish) struct buf safe = {0};
+	char hex[SHA256_HEX];
+	int kept = NAME_KEPT;
+
+	safe_text(&safe, name, strlen(name), SAFE_TEXT);
+	buf_addf(list, "%s %.32s ", finding_state_name(state), mark);
+	if (safe.len < CAUSE_NAME_MAX) {
+		buf_addf(list, "%s\n", safe.len ? safe.data : "?");
+	} else {
+		while ((safe.data[kept] & 0xc0) == 0x80) /* inside a character */
+			kept--;
+		sha256_hex(hex, safe.data, safe.len);
+		buf_addf(list, "%.*s... %.32s\n", kept, safe.data, hex);
+	}
+}
+
+static bool take_field(const char **at, char end, char *out, size_t size)
+{
+	const char *stop = strchr(*at, end);
+
+	if (!stop)
+		return false;
+	snprintf(out, size, "%.*s", (int)(stop - *at), *at);
+	*at = stop + 1;
+	return true;
+}
+
+bool cause_next(const char **at, struct cause *out)
+{
+	char state[16];
+
+	return *at && take_field(at, ' ', state, sizeof state) &&
+	       finding_verdict_parse(state, &out->state) &&
+	       take_field(at, ' ', out->mark, sizeof out->mark) &&
+	       take_field(at, '\n', out->name, sizeof out->name);
+}
+
+void causes_limit(struct buf *list)
+{
+	enum finding_state worst = FINDING_UNKNOWN;
+	const char *at = list->data;
+	char hex[SHA256_HEX], name[48];
+	struct cause c;
+
+	for (int i = 0; i < CAUSES_MAX; i++)
+		if (!cause_next(&at, &c) || !*at)
+			return;
+	sha256_hex(hex, at, strlen(at));
+	snprintf(name, sizeof name, "others: %.32s", hex);
+	list->len = (size_t)(at - list->data);
+	while (cause_next(&at, &c))
+		if (finding_state_rank(c.state) > finding_state_rank(worst))
+			worst = c.state;
+	cause_add(list, worst, CAUSE_ITEM, name);
+}
+
+char *causes_of(const struct finding *f)
+{
+	struct buf list = {0};
+
+	if (!str_empty(f->causes))
+		buf_adds(&list, f->causes);
+	else if (f->state != FINDING_OK)
+		cause_add(&list, f->state, CAUSE_RULE,
+			f->condition ? finding_condition_name(f->condition) : CAUSE_OTHER);
+	return buf_take(&list);
+}

@@ -1,0 +1,37 @@
+/*
+ * A way for messages to reach people, as serve.yml lists it.
+ */
+#ifndef OPSDECK_MODEL_FINDING_CHANNEL_H
+#define OPSDECK_MODEL_FINDING_CHANNEL_H
+
+#include <stdbool.h>
+
+#include "base/strs.h"
+
+enum channel_kind {
+	CHANNEL_DISCORD,
+	CHANNEL_NTFY,
+	CHANNEL_GOTIFY,
+	CHANNEL_SLACK,
+	CHANNEL_JSON,
+	CHANNEL_MAIL,
+	CHANNEL_PROGRAM,
+	CHANNEL_KIND_COUNT
+};
+
+struct notify_channel {
+	char *name;
+	enum channel_kind kind;
+	char *secret;	 /* path of the file with its URL or token; or NULL */
+	struct strs to;	 /* mail */
+	char *from;	 /* mail; or NULL */
+	struct strs run; /* program */
+};
+
+extern const char *const channel_kinds[CHANNEL_KIND_COUNT + 1]; /* ends with NULL */
+
+void notify_channel_finish(struct notify_channel *c);
+/* True for a login or a plain address, which is safe in a mail header and as an argument. */
+bool mail_address_is_valid(const char *s);
+
+#endif

@@ -1,0 +1,100 @@
+/*
+ * The result of one check on one host. Start here to read model/: the folder holds the plain data
+ * that all other parts share.
+ */
+#ifndef OPSDECK_MODEL_FINDING_FINDING_H
+#define OPSDECK_MODEL_FINDING_FINDING_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+enum finding_state {
+	FINDING_OK,
+	FINDING_DRIFT,
+	FINDING_WARN,
+	FINDING_CRIT,
+	FINDING_UNKNOWN,
+	FINDING_UNREACHABLE,
+	FINDING_WAIVED, /* set by the store only: a check gives one of the states above */
+	FINDING_STATE_COUNT
+};
+
+/* What many hosts can share: the screen shows it as one row with the fix. */
+enum finding_condition {
+	CONDITION_NONE,
+	CONDITION_DOWN,		/* unreachable, and not because a key was refused: see outage.h */
+	CONDITION_NOT_LOOKED,	/* not swept yet */
+	CONDITION_NO_REFERENCE, /* fix: adopt */
+	CONDITION_SUDO_MISSING, /* fix: opsdeck enrol HOST */
+	CONDITION_SUDO_OLD,	/* the same, but nothing is broken: the finding is not unknown */
+	CONDITION_NO_SUDO,	/* of `reachable`: checks are left out on purpose (`sudo: none`) */
+	CONDITION_CHECKING, /* adopted or changed since it was judged; the state is the old one */
+	CONDITION_COUNT
+};
+
+struct metric {
+	char *name;
+	char *unit; /* "bytes", "seconds", "ratio", "count", "celsius" */
+	double value;
+	double full; /* the value that means "full"; 0 = none */
+};
+
+/* One container, repository, node or file system. */
+struct finding_item {
+	char *name;
+	enum finding_state state;
+	char *text;
+	int64_t backup_ms; /* of a series of backups: when the newest was made; otherwise 0 */
+	bool verified;	   /* that backup has been verified */
+};
+
+struct finding {
+	char *host;
+	char *check;
+	enum finding_state state;
+	enum finding_condition condition;
+	char *summary; /* one line */
+	struct metric *metrics;
+	size_t metric_count, metric_cap;
+	struct finding_item *items;
+	size_t item_count, item_cap;
+	char *facts;	    /* JSON, redacted */
+	char *diff;	    /* from diff_to_doc as JSON, redacted; NULL = no drift */
+	int added, removed; /* lines of the diff */
+	char *fingerprint;  /* stable id of the problem */
+	/* See cause.h. Without facts and diff, only those that are not waived, and only if it
+	 * differs. */
+	char *causes;
+	int64_t at_ms;		/* when the sample was taken */
+	int64_t since_ms;	/* start of this state */
+	int64_t valid_until_ms; /* judge again then, even if nothing changed; 0 = never */
+	int64_t every_ms;	/* the check's interval */
+	bool acknowledged, in_maintenance; /* set by the store: see silence.h */
+	bool rule_fired, differs; /* set by the store, even if causes and diff are not read */
+	bool expired;		  /* a good result that no longer counts: see summary.h */
+};
+
+void finding_finish(struct finding *f);
+void findings_free(struct finding *f, size_t n);
+
+const char *finding_state_name(enum finding_state s);
+bool finding_state_parse(const char *s, enum finding_state *out);
+/* The same for what a check or host says: "waived" is refused. */
+bool finding_verdict_parse(const char *s, enum finding_state *out);
+/* True if the state is neither ok nor waived. */
+bool finding_state_stands(enum finding_state s);
+/* Higher is worse: ok < waived < unknown < drift < warn < unreachable < crit. */
+int finding_state_rank(enum finding_state s);
+/* The symbol beside the state's name. */
+const char *finding_state_sign(enum finding_state s, bool ascii);
+const char *finding_condition_name(enum finding_condition c);
+bool finding_condition_parse(const char *s, enum finding_condition *out);
+/* True if the check missed three intervals. */
+bool finding_is_stale(const struct finding *f, int64_t now_ms);
+/* True if it is waived, acknowledged or in maintenance. */
+bool finding_is_silenced(const struct finding *f);
+/* "in maintenance", "acknowledged" or "". */
+const char *finding_silence_text(const struct finding *f);
+
+#endif

@@ -1,0 +1,40 @@
+/*
+ * Estimates when a metric will be full. The slope is the median of the slopes between all pairs of
+ * values, which bursts and clean-ups hardly change, with a confidence interval (Sen 1968,
+ * "Estimates of the regression coefficient based on Kendall's tau"; Gilbert 1987, 16.5).
+ */
+#ifndef OPSDECK_MODEL_FINDING_FORECAST_H
+#define OPSDECK_MODEL_FINDING_FORECAST_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "model/finding/series.h"
+
+enum forecast_kind {
+	FORECAST_NONE,	 /* the metric has no limit, or too little history */
+	FORECAST_STEADY, /* it does not rise clearly */
+	FORECAST_FULL,	 /* it will be full in `seconds` */
+};
+
+struct forecast {
+	enum forecast_kind kind;
+	double seconds;		/* from the last sweep */
+	double soonest, latest; /* 90 % confidence interval; latest may be infinite */
+};
+
+/* Uses the last 14 days and needs at least an hour. */
+struct forecast forecast_of(const struct series *s);
+
+/* "full in 12 days (9 to 20)", "not rising", or "" for FORECAST_NONE. */
+void forecast_text(char *out, size_t size, const struct forecast *f);
+
+/* Return how many seconds of history a sparkline should cover: an hour to a day. */
+int64_t forecast_spark_seconds(const struct series *s);
+
+/* Draw the past `seconds` as `width` block characters, scaled from the lowest to the highest value.
+ * `out` has 4 * width + 1 bytes. */
+void forecast_spark(char *out, size_t width, const struct series *s, int64_t seconds);
+
+#endif

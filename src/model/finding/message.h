@@ -1,0 +1,52 @@
+/*
+ * A notification, as src/notify/ decides on it and the outbox delivers it. Its texts come from
+ * hosts: whoever sends them must escape and cut them.
+ */
+#ifndef OPSDECK_MODEL_FINDING_MESSAGE_H
+#define OPSDECK_MODEL_FINDING_MESSAGE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/strs.h"
+#include "model/finding/finding.h"
+
+enum message_kind {
+	MESSAGE_ALARM, /* new, or worse than reported */
+	MESSAGE_EMERGENCY,
+	MESSAGE_REMINDER,
+	MESSAGE_FLAPPING,
+	MESSAGE_IMPROVED, /* better than reported, but not ok */
+	MESSAGE_RESOLVED,
+	MESSAGE_BRIEFING,
+	MESSAGE_DIGEST,	 /* sums up what could not be delivered */
+	MESSAGE_CHANNEL, /* another channel failed, or works again */
+	MESSAGE_TEST,
+	MESSAGE_KIND_COUNT
+};
+
+/* A finding that a message is about. */
+struct message_subject {
+	char *host, *check, *summary;
+	enum finding_state state; /* FINDING_OK: the problem is over */
+	int64_t since_ms;	  /* when the problem began */
+};
+
+struct message {
+	enum message_kind kind;
+	enum finding_state state; /* the worst of its subjects */
+	bool silent;		  /* should make no sound */
+	int64_t at_ms;
+	char *title;	      /* one line */
+	char *text;	      /* plain lines, the most important first */
+	struct strs channels; /* names in serve.yml */
+	struct message_subject *subjects;
+	size_t subject_count, subject_cap;
+};
+
+void message_finish(struct message *m);
+const char *message_kind_name(enum message_kind k);
+bool message_kind_parse(const char *s, enum message_kind *out);
+
+#endif

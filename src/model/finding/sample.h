@@ -1,0 +1,41 @@
+/*
+ * The raw output of one command on one host. It may be hostile and may hold secrets.
+ */
+#ifndef OPSDECK_MODEL_FINDING_SAMPLE_H
+#define OPSDECK_MODEL_FINDING_SAMPLE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+enum sample_status {
+	SAMPLE_RAN,
+	SAMPLE_ABSENT,	 /* skipped: the path of `present:` does not exist */
+	SAMPLE_TIMEOUT,	 /* the command's own time limit passed */
+	SAMPLE_CUT,	 /* the connection broke or the host's deadline passed */
+	SAMPLE_NOT_MADE, /* not started: see note */
+	SAMPLE_STATUS_COUNT
+};
+
+struct sample {
+	char *check;
+	char *command;
+	char *item; /* name of the item of `each:`; or NULL */
+	enum sample_status status;
+	int exit_status; /* SAMPLE_RAN */
+	char *out;	 /* with a NUL after out_len */
+	size_t out_len;
+	char *err;
+	size_t err_len;
+	bool truncated; /* out reached the command's cap */
+	int64_t at_ms;	/* when the command ended */
+	int64_t duration_ms;
+	char *note; /* SAMPLE_NOT_MADE: why; or NULL */
+};
+
+void sample_finish(struct sample *s);
+void samples_free(struct sample *s, size_t n);
+const char *sample_status_name(enum sample_status s);
+bool sample_status_parse(const char *s, enum sample_status *out);
+
+#endif

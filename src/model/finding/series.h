@@ -1,0 +1,32 @@
+/*
+ * The history of one metric. It has a point only where the value changed. NAN means unknown.
+ */
+#ifndef OPSDECK_MODEL_FINDING_SERIES_H
+#define OPSDECK_MODEL_FINDING_SERIES_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+/* A minute, an hour or a day; older points cover more time. */
+struct series_point {
+	int64_t at_s; /* start, in seconds since 1970 */
+	double low, high, last;
+};
+
+struct series {
+	char *host, *check;
+	char *name, *unit;
+	double full;		     /* the value that means "full"; 0 = none */
+	int64_t seen_s;		     /* last sweep: the last point is valid until then */
+	struct series_point *points; /* oldest first */
+	size_t point_count, point_cap;
+};
+
+void series_finish(struct series *s);
+void series_list_free(struct series *list, size_t n);
+/* "1.5 GiB", "83.0%", "4m" */
+void metric_text(char *out, size_t size, const char *unit, double value);
+/* Return the value at a time. Times before the first point give its value. */
+double series_at(const struct series *s, int64_t at_s);
+
+#endif

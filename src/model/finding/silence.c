@@ -1,0 +1,134 @@
+#include "config.h"
+
+#include "model/finding/silence.h"
+
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "model/finding/cause.h"
+
+#define NAMED_MAX 3
+
+const struct silence_row silence_table[SILENCE_KIND_COUNT] = {
+	[SILENCE_ACK] = {.name = "acknowledgement",
+		.done = "acknowledged",
+		.usual = "24h",
+		.longest = "30d"},
+	[SILENCE_WAIVER] = {.name = "waiver", .done = "waived", .usual = "90d", .longest = "366d"},
+	[SILENCE_MAINTENANCE] = {.name = "maintenance",
+		.done = "in maintenance",
+		.usual = "2h",
+		.longest = "7d"},
+};
+
+void silence_finish(struct silence *s)
+{
+	free(s->key);
+	strs_finish(&s->hosts);
+	strs_finish(&s->tags);
+	strs_finish(&s->checks);
+	strs_finish(&s->items);
+	free(s->who);
+	free(s->reason);
+	*s = (struct silence){0};
+}
+
+void silences_free(struct silence *list, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		silence_finish(&list[i]);
+	free(list);
+}
+
+int64_t silence_longest_ms(enum silence_kind kind)
+{
+	int64_t ms;
+
+	return duration_parse(silence_table[kind].longest, &ms) ? ms : 0;
+}
+
+static void add_names(struct buf *out, const char *lead, const struct strs *names)
+{
+	for (size_t i = 0; i < names->n && i < NAMED_MAX; i++)
+		buf_addf(out, "%s%s", i ? ", " : lead, names->v[i]);
+	if (names->n > NAMED_MAX)
+		buf_addf(out, " and %zu more", names->n - NAMED_MAX);
+}
+
+void silence_scope(struct buf *out, const struct silence *s)
+{
+	add_names(out, "", &s->hosts);
+	add_names(out, s->hosts.n ? ", tag " : "tag ", &s->tags);
+	add_names(out, ": ", &s->checks);
+}
+
+char *silence_target(const struct finding *f)
+{
+	return xasprintf("%s %s %s-%.16s", f->host, f->check, finding_state_name(f->state),
+		f->fingerprint ? f->fingerprint : "");
+}
+
+/* The highest rank of the causes with the name and mark of `like`, or with NULL of all. */
+static int highest_rank(const char *causes, const struct cause *like)
+{
+	struct cause c;
+	int rank = 0;
+
+	while (cause_next(&causes, &c))
+		if (finding_state_rank(c.state) > rank &&
+			(!like || (str_eq(c.name, like->name) && str_eq(c.mark, like->mark))))
+			rank = finding_state_rank(c.state);
+	return rank;
+}
+
+/* An acknowledgement survives an unreadable check, and a milder rule that replaces a worse one. */
+static bool is_milder(const struct cause *c, int worst)
+{
+	return finding_state_rank(c->state) < worst &&
+	       (c->state == FINDING_UNKNOWN || str_eq(c->mark, CAUSE_RULE));
+}
+
+const char *silence_ack_outgrown(const char *acknowledged, const char *causes)
+{
+	int worst = highest_rank(acknowledged, NULL);
+	struct cause c;
+
+	while (cause_next(&causes, &c)) {
+		int known = highest_rank(acknowledged, &c);
+
+		if (finding_state_rank(c.state) > (known ? known : worst))
+			return "the finding got worse";
+		if (!known && !is_milder(&c, worst))
+			return "the finding gained an item";
+	}
+	return NULL;
+}
+
+static bool is_waived(const struct cause *c, const struct silence *waivers, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		const struct silence *w = &waivers[i];
+
+		if (finding_state_rank(c->state) <= finding_state_rank(w->state) &&
+			(!w->items.n || strs_has(&w->items, c->name)))
+			return true;
+	}
+	return false;
+}
+
+enum finding_state silence_waive(
+	struct buf *covered, const char *causes, const struct silence *waivers, size_t n)
+{
+	enum finding_state left = FINDING_WAIVED;
+	struct cause c;
+
+	while (cause_next(&causes, &c)) {
+		if (is_waived(&c, waivers, n))
+			cause_add(covered, c.state, c.mark, c.name);
+		else if (finding_state_rank(c.state) > finding_state_rank(left))
+			left = c.state;
+	}
+	return left;
+}

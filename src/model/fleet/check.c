@@ -1,0 +1,141 @@
+#include "config.h"
+
+#include "model/fleet/check.h"
+
+#include <stdlib.h>
+
+#include "base/names.h"
+#include "model/fleet/host.h"
+
+static const char *const read_kinds[READ_KIND_COUNT] = {
+	[READ_FIELDS] = "fields",
+	[READ_TABLE] = "table",
+	[READ_LINES] = "lines",
+	[READ_JSON] = "json",
+	[READ_JSON_LINES] = "json-lines",
+	[READ_NAGIOS] = "nagios",
+	[READ_TAR] = "tar",
+	[READ_EXIT] = "exit",
+	[READ_DIG] = "dig",
+	[READ_HTTP] = "http",
+	[READ_LOG] = "log",
+	[READ_SECTIONS] = "sections",
+	[READ_XML] = "xml",
+	[READ_YAML] = "yaml",
+	[READ_OPENMETRICS] = "openmetrics",
+	[READ_SUDOERS] = "sudoers",
+};
+NAMES_DEFINE(read_kind, read_kinds)
+
+static const char *const panes[PANE_COUNT] = {
+	[PANE_NONE] = "none",
+	[PANE_QUORUM] = "quorum",
+	[PANE_BACKUPS] = "backups",
+	[PANE_CONTAINERS] = "containers",
+	[PANE_DRIFT] = "drift",
+};
+NAMES_DEFINE(pane, panes)
+
+static void command_finish(struct check_command *c)
+{
+	free(c->name);
+	strs_finish(&c->argv);
+	free(c->present);
+	free(c->each);
+	free(c->script);
+	strs_finish(&c->pick);
+}
+
+void check_finish(struct check *c)
+{
+	free(c->name);
+	free(c->title);
+	free(c->about);
+	free(c->runbook);
+	free(c->system);
+	free(c->upstream);
+	strs_finish(&c->tags);
+	strs_finish(&c->groups);
+	for (size_t i = 0; i < c->command_count; i++)
+		command_finish(&c->commands[i]);
+	free(c->commands);
+	if (c->look)
+		check_finish(c->look);
+	free(c->look);
+	free(c->body);
+	free(c->params);
+	free(c->source);
+	free(c->digest);
+	*c = (struct check){0};
+}
+
+void catalogue_free(struct catalogue *c)
+{
+	if (!c)
+		return;
+	for (size_t i = 0; i < c->check_count; i++)
+		check_finish(&c->checks[i]);
+	free(c->checks);
+	free(c);
+}
+
+const struct check *catalogue_check(const struct catalogue *c, const char *name)
+{
+	for (size_t i = 0; c && name && i < c->check_count; i++)
+		if (str_eq(c->checks[i].name, name))
+			return &c->checks[i];
+	return NULL;
+}
+
+const struct check_command *check_find_command(const struct check *c, const char *name)
+{
+	for (size_t i = 0; i < c->command_count; i++) {
+		if (str_eq(c->commands[i].name, name))
+			return &c->commands[i];
+	}
+	return NULL;
+}
+
+static bool have_common(const struct strs *a, const struct strs *b)
+{
+	for (size_t i = 0; i < a->n; i++)
+		if (strs_has(b, a->v[i]))
+			return true;
+	return false;
+}
+
+bool check_is_for(const struct check *c, const struct host *h)
+{
+	for (size_t i = 0; i < c->tags.n; i++)
+		if (host_has_check_tag(h, c->tags.v[i]))
+			return true;
+	return c->everywhere || have_common(&c->groups, &h->groups);
+}
+
+bool check_is_chosen(const struct check *c, const struct host *h)
+{
+	return !strs_has(&h->without, c->name) && check_is_for(c, h);
+}
+
+/* True if a required command needs root, or if nothing is left without those that do. */
+static bool needs_root(const struct check *c, const struct host *h)
+{
+	bool with = false, without = false;
+
+	for (size_t i = 0; i < c->command_count; i++) {
+		const struct check_command *cmd = &c->commands[i];
+
+		if (cmd->sudo && !cmd->optional && !host_lacks(h, cmd->present))
+			return true;
+		with |= cmd->sudo;
+		without |= !cmd->sudo;
+	}
+	return with && !without;
+}
+
+bool check_applies(const struct check *c, const struct host *h)
+{
+	return check_is_chosen(c, h) &&
+	       (h->sudo != SUDO_NONE || c->on_bastion || str_eq(h->user[IDENTITY_LOOK], "root") ||
+		       !needs_root(c, h));
+}

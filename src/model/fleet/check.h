@@ -1,0 +1,116 @@
+/*
+ * A check, as its check.yml describes it. The server parses only what it needs to run the commands;
+ * the worker reads the rest from `body`.
+ */
+#ifndef OPSDECK_MODEL_FLEET_CHECK_H
+#define OPSDECK_MODEL_FLEET_CHECK_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/strs.h"
+
+struct host;
+
+enum read_kind {
+	READ_FIELDS,
+	READ_TABLE,
+	READ_LINES,
+	READ_JSON,
+	READ_JSON_LINES,
+	READ_NAGIOS,
+	READ_TAR,
+	READ_EXIT,
+	READ_DIG,
+	READ_HTTP,
+	READ_LOG,
+	READ_SECTIONS,
+	READ_XML,
+	READ_YAML,
+	READ_OPENMETRICS,
+	READ_SUDOERS,
+	READ_KIND_COUNT
+};
+
+/* The pane of the home page that also lists the check's findings. PANE_DRIFT cannot be chosen in
+ * check.yml: the store gives it to the other checks that have a baseline. */
+enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_DRIFT, PANE_COUNT };
+
+enum baseline_kind { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
+
+/* A word of `pick` may begin with one of these. */
+#define CHECK_PICK_ITEM "{item}"
+#define CHECK_PICK_STEM "{stem}" /* the item's name up to its last dot */
+
+struct check_command {
+	char *name;
+	struct strs argv;   /* "{param}" stands for a param of the host */
+	bool sudo;	    /* run with `sudo -n`, unless the login is root */
+	char *present;	    /* run only if this path exists; NULL = always */
+	char *script;	    /* text for /bin/sh, with argv as its arguments; or NULL */
+	char *each;	    /* run once for each item of this list param; or NULL */
+	const char *params; /* borrowed from its check */
+	bool optional;	    /* the finding is not unknown if this fails */
+	int64_t timeout_ms;
+	size_t cap; /* bytes to keep of stdout */
+	enum read_kind read;
+	struct strs pick; /* in a look: keep only the lines that contain one of these words */
+};
+
+/* When a change is verified, a result must become ok within one time and stay so for the other. */
+struct patience {
+	int64_t within_ms, stays_ms;
+};
+#define PATIENCE_MAX_S 1800
+
+struct check {
+	char *name;
+	char *title;
+	char *about;
+	char *system;		  /* the watched product: "Proxmox VE"; or NULL */
+	char *upstream;		  /* `source` in check.yml: what it was held against; or NULL */
+	int list;		  /* section of the catalogue, 1 to 5; 0 = none */
+	char *runbook;		  /* name below runbooks/, without .md; or NULL */
+	struct strs tags, groups; /* the check applies to hosts with one of these */
+	bool everywhere;	  /* or to every host */
+	bool on_bastion;	  /* from: bastion */
+	bool builtin;		  /* "reachable": has no commands, the server judges it */
+	int64_t every_ms;
+	int fail_after, recover_after; /* bad or good results in a row that change the state */
+	struct patience verify;	       /* unless the proposal gives other times */
+	enum pane pane;
+	enum baseline_kind baseline;
+	struct check_command *commands;
+	size_t command_count, command_cap;
+	struct check *look; /* the commands of `look:`, as a check that judges nothing; or NULL */
+	char *body;	    /* the whole check.yml as JSON */
+	char *params;	    /* the declarations of its params as JSON; or NULL */
+	bool uses_previous; /* its jq needs the facts of the last judgement */
+	char *source;	    /* path for messages: "checks/sudoers/check.yml" */
+	char *digest;	    /* SHA-256 of check.yml and its scripts */
+};
+
+struct catalogue {
+	struct check *checks; /* sorted by name */
+	size_t check_count, check_cap;
+};
+
+void check_finish(struct check *c);
+void catalogue_free(struct catalogue *c);
+const struct check *catalogue_check(const struct catalogue *c, const char *name);
+/* NULL if the check has no command of this name. */
+const struct check_command *check_find_command(const struct check *c, const char *name);
+/* True if the host's tags and groups call for the check. */
+bool check_is_for(const struct check *c, const struct host *h);
+/* The same, but false if the host leaves it out with `without`. */
+bool check_is_chosen(const struct check *c, const struct host *h);
+/* The same, but false if the check needs root and the host has `sudo: none`. */
+bool check_applies(const struct check *c, const struct host *h);
+
+const char *read_kind_name(enum read_kind k);
+bool read_kind_parse(const char *s, enum read_kind *out);
+const char *pane_name(enum pane p);
+bool pane_parse(const char *s, enum pane *out);
+
+#endif

@@ -1,0 +1,26 @@
+/*
+ * A jump host on the way to another host, written as for ssh's ProxyJump.
+ */
+#ifndef OPSDECK_MODEL_FLEET_HOP_H
+#define OPSDECK_MODEL_FLEET_HOP_H
+
+#include <stdbool.h>
+
+#define HOPS_MAX 8
+
+struct hop {
+	char *name; /* as it was written: a host of the fleet, or the address */
+	char *address;
+	int port;
+	char *user;	/* NULL = as ssh chooses */
+	char *key_name; /* stands for the address in opsdeck's known_hosts; see host_key_name */
+};
+
+/* Parse [USER@]NAME[:PORT]; an IPv6 address stands in brackets. Without PORT, `port` is 0. No part
+ * of a valid text can pass for an option of ssh or mean anything to a shell. The caller finishes
+ * `out` in any case. */
+bool hop_parse(struct hop *out, const char *text);
+void hop_copy(struct hop *to, const struct hop *from);
+void hop_finish(struct hop *h);
+
+#endif

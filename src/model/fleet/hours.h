@@ -1,0 +1,27 @@
+/*
+ * Hours of the week in words, as policy.yml has them: "mon-fri 08:00-18:00", "22:00-06:00", "sat".
+ */
+#ifndef OPSDECK_MODEL_FLEET_HOURS_H
+#define OPSDECK_MODEL_FLEET_HOURS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define DAY_MINUTES (24 * 60)
+#define WEEK_MINUTES (7 * DAY_MINUTES)
+
+/* The local time in minutes since Monday, 00:00. */
+int week_minute(int64_t wall_ms);
+/* Read "07:30" as minutes since midnight. */
+bool day_minute_parse(const char *text, int *minute);
+bool hours_valid(const char *text);
+/* False for an invalid text. A span past midnight belongs to the day on which it begins. */
+bool hours_contain(const char *text, int week_minute);
+
+/* A start is a local time: "03:00" every day, "sun 02:30", "mon-fri 22:00", "2027-01-10 22:00". */
+bool start_valid(const char *text);
+/* When the start happens on the day that is `days` after wall_ms; 0 if not on that day. If a clock
+ * change repeats the time, the first occurrence counts; a skipped time is read as standard time. */
+int64_t start_on_day(const char *text, int64_t wall_ms, int days);
+
+#endif

@@ -1,0 +1,125 @@
+#include "config.h"
+
+#include "model/proposal/change.h"
+
+#include "base/mem.h"
+
+static const char *const target_kinds[] = {
+	[TARGET_NONE] = "none",
+	[TARGET_ABSENT] = "absent",
+	[TARGET_FILE] = "file",
+	[TARGET_OTHER] = "other",
+	[TARGET_PACKAGE] = "package",
+	NULL,
+};
+
+static const struct field_info target_fields[] = {
+	{FIELD(target, kind, ENUM), .names = target_kinds},
+	{FIELD(target, host, STR)},
+	{FIELD(target, path, STR)},
+	{FIELD(target, hash, CHARS)},
+	{FIELD(target, mode, INT)},
+	{FIELD(target, uid, INT)},
+	{FIELD(target, gid, INT)},
+	{FIELD(target, attrs, STR)},
+	{FIELD(target, upgrade, STR)},
+	{FIELD(target, archive, STR)}, /* only "", to say that there is one */
+	{0},
+};
+
+static const struct field_info wave_fields[] = {
+	{.key = "hosts", .type = FIELD_STRS, .size = sizeof(struct strs)},
+	{0},
+};
+
+const struct field_info binding_fields[] = {
+	{FIELD(binding, targets, ARRAY), FIELD_OF(target, target_fields)},
+	{FIELD(binding, programs, STRMAP)},
+	{FIELD(binding, blobs, STRMAP)},
+	{FIELD(binding, hostkeys, STRMAP)},
+	{FIELD_AS("waves", binding, waves.v, ARRAY), FIELD_OF(strs, wave_fields)},
+	{0},
+};
+
+const struct field_info decision_fields[] = {
+	{FIELD(decision, by, STR)},
+	{FIELD(decision, uid, INT)},
+	{FIELD(decision, at_ms, INT)},
+	{FIELD(decision, rejected, BOOL)},
+	{FIELD(decision, waits, BOOL)},
+	{FIELD(decision, rationale, STR)},
+	{FIELD(decision, rationale_by, STR)},
+	{FIELD(decision, ticked, STRS)},
+	{FIELD(decision, plan, STR)},
+	{FIELD(decision, shown, STR)},
+	{FIELD(decision, typed, STR)},
+	{FIELD(decision, git_name, STR)},
+	{FIELD(decision, git_email, STR)},
+	{FIELD(decision, signs, BOOL)},
+	{FIELD(decision, identity, STR)},
+	{FIELD(decision, apply_works, STRS)},
+	{FIELD(decision, rule, STR)},
+	{FIELD(decision, rule_commit, STR)},
+	{FIELD(decision, first, POINTER), FIELD_OF(decision, decision_fields)},
+	{0},
+};
+
+const struct field_info step_fields[] = {
+	{FIELD(step_result, index, INT), .always = true},
+	{FIELD(step_result, phase, STR)},
+	{FIELD(step_result, host, STR)},
+	{FIELD(step_result, title, STR)},
+	{FIELD(step_result, state, STR)},
+	{FIELD_AS("exit", step_result, exit_status, INT), .always = true},
+	{FIELD(step_result, ms, INT), .always = true},
+	{FIELD(step_result, output, STR)},
+	{0},
+};
+
+static const struct field_info verify_fields[] = {
+	{FIELD(verify_result, what, STR)},
+	{FIELD(verify_result, host, STR)},
+	{FIELD(verify_result, ok, BOOL), .always = true},
+	{FIELD(verify_result, said, STR)},
+	{0},
+};
+
+const struct field_info outcome_fields[] = {
+	{FIELD(outcome, steps, ARRAY), FIELD_OF(step_result, step_fields)},
+	{FIELD_AS("verify", outcome, checks, ARRAY), FIELD_OF(verify_result, verify_fields)},
+	{FIELD(outcome, checks_planned, INT)},
+	{FIELD(outcome, unverified, STR)},
+	{FIELD(outcome, failed, STR)},
+	{FIELD(outcome, undo, STR)},
+	{FIELD(outcome, interrupted, STR)},
+	{FIELD(outcome, reconciled, STR)},
+	{FIELD(outcome, rest, STR)},
+	{FIELD(outcome, waves_done, INT)},
+	{FIELD(outcome, hosts, STRMAP)},
+	{FIELD(outcome, rolled_back, BOOL)},
+	{0},
+};
+
+void binding_finish(struct binding *b)
+{
+	fields_finish(binding_fields, b);
+}
+
+void decision_finish(struct decision *d)
+{
+	fields_finish(decision_fields, d);
+}
+
+void outcome_finish(struct outcome *o)
+{
+	fields_finish(outcome_fields, o);
+}
+
+char *outcome_note(const struct outcome *o, enum proposal_state state)
+{
+	if (state == PROPOSAL_PARTIAL && o->failed && o->rest)
+		return xasprintf("%s; %s proposes the rest", o->failed, o->rest);
+	if (state == PROPOSAL_PARTIAL || state == PROPOSAL_ROLLED_BACK)
+		return xstrdup(o->failed);
+	return state == PROPOSAL_RECONCILED ? xstrdup(o->reconciled) : NULL;
+}

@@ -1,0 +1,238 @@
+#include "config.h"
+
+#include "model/proposal/proposal.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/names.h"
+
+static const char *const states[PROPOSAL_STATE_COUNT] = {
+#define X(id, name) [PROPOSAL_##id] = name,
+	PROPOSAL_STATES(X)
+#undef X
+};
+NAMES_DEFINE(proposal_state, states)
+
+static const char *const step_kinds[STEP_KIND_COUNT] = {
+	[STEP_FILE] = "file",
+	[STEP_REFERENCE] = "reference",
+	[STEP_COMMAND] = "command",
+	[STEP_SERVICE] = "service",
+	[STEP_PACKAGE] = "package",
+};
+NAMES_DEFINE(step_kind, step_kinds)
+
+static const char *const actions[ACTION_COUNT] = {
+	[ACTION_APPROVE] = "approve",
+	[ACTION_TYPED] = "typed",
+	[ACTION_TWO_PERSON] = "two-person",
+	[ACTION_FORBID] = "forbid",
+};
+NAMES_DEFINE(action, actions)
+
+#define TO(id) (1u << PROPOSAL_##id)
+
+/*
+ * The states that can follow each state. Only an approved proposal can be applied. A proposal goes
+ * from applying to outdated if the file on the host had changed, which was then restored, and to
+ * interrupted if the server died. Each wave of hosts goes from applying to wave-done, the last one
+ * to verified; a change that stops after its first wave is partial.
+ */
+static const unsigned moves[PROPOSAL_STATE_COUNT] = {
+	[PROPOSAL_PROPOSED] =
+		TO(APPROVED) | TO(REJECTED) | TO(WITHDRAWN) | TO(OUTDATED) | TO(EXPIRED),
+	[PROPOSAL_OUTDATED] = TO(PROPOSED) | TO(REJECTED) | TO(WITHDRAWN) | TO(EXPIRED),
+	[PROPOSAL_APPROVED] = TO(APPLYING) | TO(REJECTED) | TO(OUTDATED) | TO(EXPIRED),
+	[PROPOSAL_APPLYING] = TO(APPLIED) | TO(FAILED) | TO(OUTDATED) | TO(INTERRUPTED),
+	[PROPOSAL_APPLIED] = TO(WAVE_DONE) | TO(VERIFIED) | TO(FAILED),
+	[PROPOSAL_WAVE_DONE] = TO(APPLYING) | TO(PARTIAL),
+	[PROPOSAL_VERIFIED] = TO(COMMITTED) | TO(UNCOMMITTED),
+	[PROPOSAL_UNCOMMITTED] = TO(COMMITTED),
+	[PROPOSAL_FAILED] = TO(ROLLED_BACK) | TO(PARTIAL) | TO(HELD),
+	[PROPOSAL_INTERRUPTED] = TO(HELD),
+	[PROPOSAL_HELD] = TO(RECONCILED),
+};
+
+static const unsigned waiting =
+	TO(PROPOSED) | TO(OUTDATED) | TO(HELD) | TO(INTERRUPTED) | TO(UNCOMMITTED);
+
+static void step_finish(struct step *s)
+{
+	free(s->host);
+	free(s->path);
+	free(s->content);
+	free(s->from_reference);
+	free(s->owner);
+	free(s->group);
+	strs_finish(&s->argv);
+	*s = (struct step){0};
+}
+
+struct patience verify_patience(
+	const struct verify *v, const struct fleet *f, const struct catalogue *c)
+{
+	const struct check *check = c && v->check ? catalogue_check(c, v->check) : NULL;
+	const struct host *h = check ? fleet_host(f, v->host) : NULL;
+	struct patience p = {0};
+
+	if (h && h->transport != TRANSPORT_REPLAY) /* a recording does not change with time */
+		p = check->verify;
+	if (v->given.within_ms >= 0)
+		p.within_ms = v->given.within_ms;
+	if (v->given.stays_ms >= 0)
+		p.stays_ms = v->given.stays_ms;
+	return p;
+}
+
+bool verify_may_repeat(const struct verify *v)
+{
+	return v->kind == VERIFY_CHECK || v->given.within_ms > 0 || v->given.stays_ms > 0;
+}
+
+static void verify_finish(struct verify *v)
+{
+	free(v->host);
+	free(v->check);
+	free(v->place);
+	strs_finish(&v->argv);
+	*v = (struct verify){0};
+}
+
+void proposal_finish(struct proposal *p)
+{
+	free(p->id);
+	free(p->title);
+	free(p->rationale);
+	free(p->what_changed);
+	free(p->runbook);
+	strs_finish(&p->hosts);
+	for (size_t i = 0; i < p->step_count; i++)
+		step_finish(&p->steps[i]);
+	free(p->steps);
+	for (size_t i = 0; i < p->verify_count; i++)
+		verify_finish(&p->verify[i]);
+	free(p->verify);
+	for (size_t i = 0; i < p->rollback_count; i++)
+		step_finish(&p->rollback[i]);
+	free(p->rollback);
+	*p = (struct proposal){0};
+}
+
+static void scope_finish(struct policy_scope *s)
+{
+	strs_finish(&s->kinds);
+	strs_finish(&s->hosts);
+	strs_finish(&s->groups);
+	strs_finish(&s->tags);
+	strs_finish(&s->paths);
+	strs_finish(&s->services);
+	strs_finish(&s->proposers);
+	strs_finish(&s->hours);
+}
+
+void policy_free(struct policy *p)
+{
+	if (!p)
+		return;
+	for (size_t i = 0; i < p->rule_count; i++) {
+		free(p->rules[i].name);
+		scope_finish(&p->rules[i].scope);
+	}
+	for (size_t i = 0; i < p->limit_count; i++) {
+		free(p->limits[i].name);
+		scope_finish(&p->limits[i].scope);
+		strs_finish(&p->limits[i].window);
+	}
+	free(p->rules);
+	free(p->limits);
+	free(p->freeze_reason);
+	free(p);
+}
+
+void verdict_finish(struct verdict *v)
+{
+	free(v->rule);
+	free(v->reason);
+	free(v->confirm);
+	free(v->boundary);
+	strs_finish(&v->uncovered);
+	strs_finish(&v->explain);
+	*v = (struct verdict){0};
+}
+
+bool proposer_has_login(const char *proposer, const char *login)
+{
+	CLEANUP_FREE char *by = xasprintf(" (by %s)", login);
+
+	return proposer && (str_eq(proposer, login) || str_ends(proposer, by));
+}
+
+const char *proposer_by(const char *proposer)
+{
+	return strstr(proposer, " (by ");
+}
+
+bool proposal_has_step_on(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (str_eq(p->steps[i].host, host))
+			return true;
+	return false;
+}
+
+bool proposal_verifies(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->verify_count; i++)
+		if (str_eq(p->verify[i].host, host) || !proposal_has_step_on(p, p->verify[i].host))
+			return true;
+	return false;
+}
+
+bool proposal_is_unchecked(const struct proposal *p, const char *host)
+{
+	if (proposal_verifies(p, host))
+		return false;
+	for (size_t i = 0; i < p->step_count; i++)
+		if ((p->steps[i].kind == STEP_COMMAND || p->steps[i].kind == STEP_SERVICE) &&
+			str_eq(p->steps[i].host, host))
+			return true;
+	return false;
+}
+
+bool proposal_undo_repeats(const struct proposal *p, const struct step *s)
+{
+	if (s->kind != STEP_SERVICE)
+		return false;
+	for (size_t i = 0; i < p->rollback_count; i++)
+		if (str_eq(p->rollback[i].host, s->host))
+			return false;
+	for (const struct step *before = p->steps; before < s; before++)
+		if (before->kind == STEP_FILE && str_eq(before->host, s->host))
+			return true;
+	return false;
+}
+
+bool proposal_may_move(enum proposal_state from, enum proposal_state to)
+{
+	if (from >= PROPOSAL_STATE_COUNT || to >= PROPOSAL_STATE_COUNT)
+		return false;
+	return moves[from] & 1u << to;
+}
+
+bool proposal_state_waits(enum proposal_state s)
+{
+	return waiting & 1u << s;
+}
+
+bool proposal_state_needs_record(enum proposal_state s)
+{
+	return (TO(UNCOMMITTED) | TO(ROLLED_BACK) | TO(PARTIAL) | TO(RECONCILED)) & 1u << s;
+}
+
+bool proposal_state_is_final(enum proposal_state s)
+{
+	return !moves[s];
+}

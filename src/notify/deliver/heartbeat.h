@@ -1,0 +1,19 @@
+/*
+ * Pings a URL after each sweep of the whole fleet that was stored, so that an outside service
+ * notices when opsdeck no longer works. Only sweeps cause pings: a timer would go on while they
+ * hang.
+ */
+#ifndef OPSDECK_NOTIFY_DELIVER_HEARTBEAT_H
+#define OPSDECK_NOTIFY_DELIVER_HEARTBEAT_H
+
+#include <stdbool.h>
+
+struct server_core;
+
+/* Call after each event. Does nothing unless serve.yml has `dead_man`. */
+void dead_man_news(struct server_core *core);
+/* True while a ping is due or on its way. */
+bool dead_man_is_busy(const struct server_core *core);
+void dead_man_stop(struct server_core *core);
+
+#endif

@@ -1,0 +1,32 @@
+/*
+ * Turns a message's document into what each service expects. Text is cut to the service's limits,
+ * and escaped so that it cannot mention people, become markup or add a header. Nothing is sent
+ * here.
+ */
+#ifndef OPSDECK_NOTIFY_DELIVER_PAYLOAD_H
+#define OPSDECK_NOTIFY_DELIVER_PAYLOAD_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/strs.h"
+#include "model/finding/channel.h"
+
+struct doc;
+struct endpoint;
+struct http_request;
+
+struct payload_spec {
+	enum channel_kind kind; /* one that uses HTTP */
+	const struct endpoint *to;
+	const struct doc *message;
+	bool brief; /* the title only, because the whole message was rejected */
+	int64_t now_ms;
+};
+
+/* The caller frees the request with http_request_finish. */
+void payload_http(struct http_request *out, const struct payload_spec *spec);
+/* Headers and body for `sendmail -t`; heap. The addresses must be valid; `from` may be NULL. */
+char *payload_mail(const struct doc *message, const struct strs *to, const char *from);
+
+#endif

@@ -1,0 +1,21 @@
+/*
+ * Reads the file that holds a channel's URL or token. Errors never quote its content.
+ */
+#ifndef OPSDECK_NOTIFY_DELIVER_SECRET_FILE_H
+#define OPSDECK_NOTIFY_DELIVER_SECRET_FILE_H
+
+#include "base/buf.h"
+#include "base/err.h"
+
+/* Append the file. ERR_REFUSED if anybody but its owner has access to it. */
+int secret_file_read(struct buf *out, const char *path, struct err *e) WARN_UNUSED;
+
+struct endpoint {
+	char *url;
+	char *token; /* or NULL */
+};
+/* Read such a file with an HTTP or HTTPS URL on its first line, and perhaps a token on the next. */
+int endpoint_read(struct endpoint *out, const char *path, struct err *e) WARN_UNUSED;
+void endpoint_finish(struct endpoint *p);
+
+#endif

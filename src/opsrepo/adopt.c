@@ -1,0 +1,518 @@
+#include "config.h"
+
+#include "opsrepo/adopt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "codec/redact/secret.h"
+#include "core/refs.h"
+#include "estate/estate.h"
+#include "estate/manifest.h"
+#include "estate/proposal/review.h"
+#include "opsrepo/commit.h"
+#include "opsrepo/incoming.h"
+#include "port/repo/repo.h"
+#include "store/write.h"
+#include "sweep/batch.h"
+#include "sweep/sweep.h"
+
+struct adopted {
+	char *host;
+	char *change; /* equal for the same change of the same file on another host */
+	char *path;   /* in the ops repo */
+	char *data;   /* NULL: remove it */
+	size_t len;
+};
+
+struct adopt {
+	struct server_core *core;
+	struct req *r; /* answered when all hosts are read */
+	adopt_fn *fn;  /* or else called then */
+	void *arg;
+	struct adopted *files;
+	size_t file_count, file_cap;
+	struct strs hosts;
+	char *only; /* the one path to take, as in a MANIFEST; NULL = all */
+	bool only_seen;
+	struct strs refused;	/* paths; each also has a problem */
+	struct strs problems;	/* "HOST CHECK: what" */
+	char shown[SHA256_HEX]; /* the hash of its review */
+	char *parent;		/* the accepted commit at that time */
+	int64_t holds_taken;	/* when the reading began */
+};
+
+static void adopt_free(struct adopt *a)
+{
+	if (!a)
+		return;
+	for (size_t i = 0; i < a->file_count; i++) {
+		free(a->files[i].host);
+		free(a->files[i].change);
+		free(a->files[i].path);
+		free(a->files[i].data);
+	}
+	free(a->files);
+	strs_finish(&a->hosts);
+	strs_finish(&a->refused);
+	strs_finish(&a->problems);
+	free(a->parent);
+	free(a->only);
+	free(a);
+}
+
+static void forget_shown(void *state)
+{
+	adopt_free(*(struct adopt **)state);
+}
+
+/* The adoption that was shown to an operator last, or NULL. Only that one can be committed. */
+CORE_PART(last_shown, struct adopt *, forget_shown)
+
+/* ---- what would change ---- */
+
+static const struct judge_file *current_reference(
+	const struct adopt *a, const char *host, const char *below)
+{
+	CLEANUP_FREE char *path = path_join(host, below);
+
+	return refs_find(a->core->refs, path);
+}
+
+static void add_problem(struct adopt *a, const char *host, const char *check, const char *what)
+{
+	strs_addf(&a->problems, "%s%s%s: %s", host, check ? " " : "", check ? check : "", what);
+}
+
+/* Show the change that n files have in common, without secrets. */
+static void add_path(struct view *v, const struct adopt *a, const struct adopted *f, size_t n)
+{
+	const struct judge_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
+	CLEANUP(buf_finish) struct buf also = {0};
+
+	for (size_t i = 1; i < n; i++)
+		buf_addf(&also, "%s%s", i > 1 ? ", " : "", f[i].host);
+	incoming_add_file(v, a->core,
+		&(struct repo_delta){.path = f->path,
+			.status = !old	    ? 'A'
+				  : f->data ? 'M'
+					    : 'D',
+			.old = old ? (char *)old->data : NULL,
+			.old_len = old ? old->len : 0,
+			.new = f->data,
+			.new_len = f->len},
+		also.data);
+}
+
+static int by_change(const void *a, const void *b)
+{
+	const struct adopted *x = a, *y = b;
+	int order = strcmp(x->change, y->change);
+
+	return order ? order : strcmp(x->host, y->host);
+}
+
+/* The order puts a file that differs on one host next to the same file of the others. */
+static void add_paths(struct view *v, struct adopt *a)
+{
+	if (a->file_count)
+		qsort(a->files, a->file_count, sizeof *a->files, by_change);
+	for (size_t i = 0, n; i < a->file_count; i += n) {
+		const struct adopted *f = &a->files[i];
+
+		for (n = 1; i + n < a->file_count; n++)
+			if (!str_eq(f->change, f[n].change))
+				break;
+		add_path(v, a, f, n);
+	}
+}
+
+/* `data` NULL removes the file. Ignore a file that stays the same. */
+static void add_file(
+	struct adopt *a, const char *host, const char *below, const char *data, size_t len)
+{
+	const struct judge_file *old = current_reference(a, host, below);
+	char before[SHA256_HEX] = "", after[SHA256_HEX] = "";
+	struct err e;
+
+	if (old)
+		sha256_hex(before, old->data, old->len);
+	if (data)
+		sha256_hex(after, data, len);
+	if (str_eq(before, after))
+		return;
+	if (secret_scan("its name", below, strlen(below), &e) ||
+		secret_scan("left out", data, len, &e)) {
+		add_problem(a, host, below, e.msg);
+		strs_take(&a->refused, xasprintf("refs/%s/%s", host, below));
+		return;
+	}
+	*ARR_ADD(a->files, a->file_count, a->file_cap) = (struct adopted){.host = xstrdup(host),
+		.change = xasprintf("%s %s %s", below, before, after),
+		.path = xasprintf("refs/%s/%s", host, below),
+		.data = data ? xmemdup(data, len) : NULL,
+		.len = len};
+	if (!strs_has(&a->hosts, host))
+		strs_add(&a->hosts, host);
+}
+
+/* Add the files of a new reference: all, or only the one that `only` names. */
+static void add_answer(
+	struct adopt *a, const char *host, const struct judge_answer *answer, const char *only)
+{
+	for (size_t i = 0; i < answer->adopted_count; i++) {
+		const struct judge_file *f = &answer->adopted[i];
+
+		if (!only || str_eq(only, f->path))
+			add_file(a, host, f->path, f->data, f->len);
+	}
+	for (size_t i = 0; i < answer->drop.n; i++)
+		if (!only || str_eq(only, answer->drop.v[i]))
+			add_file(a, host, answer->drop.v[i], NULL, 0);
+}
+
+static bool is_below(const char *path, const char *folder)
+{
+	return str_starts(path, folder) && path[strlen(folder)] == '/';
+}
+
+/* Write `old` with one path as in `live`, and the new folders that lead to it. */
+static int merge_manifests(struct buf *out, const struct manifest *old, const struct manifest *live,
+	const char *path, struct err *e)
+{
+	CLEANUP(manifest_finish) struct manifest merged = {0};
+	const struct manifest_entry *taken = manifest_get(live, path);
+	int rc = 0;
+
+	for (size_t i = 0; taken && i < live->count; i++)
+		if (&live->entries[i] == taken || is_below(path, live->entries[i].path))
+			manifest_put(&merged, &live->entries[i]);
+	for (size_t i = 0; i < old->count; i++) {
+		const struct manifest_entry *at = &old->entries[i];
+
+		if ((is_below(path, at->path) && !str_eq(at->type, "dir")) ||
+			(is_below(at->path, path) && !(taken && str_eq(taken->type, "dir"))))
+			rc = err_set(e, ERR_CONFLICT, "adopt /%.200s first", at->path);
+		if (!str_eq(at->path, path))
+			manifest_put(&merged, at);
+	}
+	buf_adds(out, MANIFEST_HEAD);
+	manifest_write(out, &merged);
+	return rc;
+}
+
+static void add_only(struct adopt *a, const char *host, const struct gathered_check *c)
+{
+	CLEANUP_FREE char *name = path_join(c->check->name, "MANIFEST");
+	CLEANUP_FREE char *file = path_join(c->check->name, a->only);
+	const struct judge_file *was = current_reference(a, host, name), *is = NULL;
+	CLEANUP(manifest_finish) struct manifest old = {0}, live = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err e;
+
+	for (size_t i = 0; i < c->answer.adopted_count; i++)
+		if (str_eq(c->answer.adopted[i].path, name))
+			is = &c->answer.adopted[i];
+	if (was && is &&
+		(manifest_read(&old, was->data, was->len, name, &e) ||
+			manifest_read(&live, is->data, is->len, name, &e) ||
+			merge_manifests(&text, &old, &live, a->only, &e))) {
+		add_problem(a, host, c->check->name, e.msg);
+	} else if (manifest_get(&old, a->only) || manifest_get(&live, a->only)) {
+		a->only_seen = true;
+		add_file(a, host, name, buf_str(&text), text.len);
+		add_answer(a, host, &c->answer, file);
+	}
+}
+
+static void on_host(void *arg, struct gathered *g)
+{
+	struct adopt *a = arg;
+
+	if (!g->reachable) {
+		add_problem(a, g->host->name, NULL, g->error.msg);
+		return;
+	}
+	for (size_t i = 0; i < g->check_count; i++) {
+		const struct gathered_check *c = &g->checks[i];
+		const struct judge_answer *answer = &c->answer;
+
+		if (!answer->adopted_count && !answer->drop.n)
+			add_problem(a, g->host->name, c->check->name, answer->finding.summary);
+		else if (a->only)
+			add_only(a, g->host->name, c);
+		else
+			add_answer(a, g->host->name, answer, NULL);
+	}
+}
+
+/* Takes `a`. */
+static void answer_review(struct adopt *a)
+{
+	CLEANUP(view_finish) struct view v = {0};
+	struct doc *answer;
+
+	view_add_key(&v, "accepted", SAFE_ASCII, "%s", a->parent);
+	for (size_t i = 0; i < a->problems.n; i++)
+		view_addf(&v, VIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
+	add_paths(&v, a);
+	view_addf(&v, VIEW_END, SAFE_ASCII, "(end of change: %zu reference file%s)", a->file_count,
+		a->file_count == 1 ? "" : "s");
+	answer = view_answer(&v, a->shown);
+	doc_set_int(answer, "files", (int64_t)a->file_count);
+	adopt_free(*last_shown(a->core));
+	*last_shown(a->core) = a;
+	req_answer(TAKE(a->r), answer);
+}
+
+static void give_steps(struct adopt *a)
+{
+	CLEANUP(doc_freep) struct doc *result = doc_new_map();
+	struct doc *steps = doc_new_list();
+	struct err e = {0};
+
+	if (a->problems.n > (a->file_count ? a->refused.n : 0))
+		err_set(&e, ERR_CONFLICT, "cannot adopt on %s", a->problems.v[0]);
+	for (size_t i = 0; i < a->file_count; i++) {
+		const struct adopted *f = &a->files[i];
+		struct doc *step = doc_new_map();
+
+		doc_set_str(step, "reference", f->path);
+		if (f->data)
+			doc_set(step, "content", doc_new_strn(f->data, f->len));
+		else
+			doc_set_bool(step, "remove", true);
+		doc_push(steps, step);
+	}
+	doc_set(result, "steps", steps);
+	doc_set_strs(result, "left_out", &a->refused);
+	a->fn(a->arg, result, e.code ? &e : NULL);
+	adopt_free(a);
+}
+
+static int check_reading(const struct adopt *a, struct err *e)
+{
+	if (a->holds_taken != a->core->holds_taken)
+		return err_set(e, ERR_BUSY,
+			"a change began while the hosts were read; try again when it is done");
+	if (a->only && !a->only_seen && !a->problems.n)
+		return err_set(e, ERR_MISSING,
+			"no reference of a folder covers /%.200s: name a file as `opsdeck diff` "
+			"does",
+			a->only);
+	return 0;
+}
+
+static void on_done(void *arg)
+{
+	struct adopt *a = arg;
+	struct req *r = a->r;
+	struct err e;
+
+	if (check_reading(a, &e)) {
+		if (r)
+			req_fail(r, &e);
+		else
+			a->fn(a->arg, NULL, &e);
+		adopt_free(a);
+		return;
+	}
+	if (r)
+		answer_review(a);
+	else
+		give_steps(a);
+}
+
+/* ---- reading the hosts ---- */
+
+static bool has_reference(const struct refs *refs, const struct host *h, const struct check *c)
+{
+	CLEANUP_FREE char *path = xasprintf(
+		"%s/%s%s", h->name, c->name, c->baseline == BASELINE_TREE ? "/MANIFEST" : "");
+
+	return refs_find(refs, path);
+}
+
+static bool wants_check(const struct server_core *core, const struct doc *args,
+	const struct host *h, const struct check *c)
+{
+	if (doc_get_bool(args, "missing", false) && has_reference(core->refs, h, c))
+		return false;
+	if (doc_get(args, "path") && c->baseline != BASELINE_TREE)
+		return false;
+	return c->baseline != BASELINE_NONE && check_applies(c, h) &&
+	       str_eq(doc_get_str(args, "check", c->name), c->name);
+}
+
+static bool wants_host(const struct doc *args, const struct host *h)
+{
+	const struct doc *hosts = doc_get(args, "hosts");
+
+	for (size_t i = 0; i < doc_len(hosts); i++)
+		if (str_eq(doc_str(doc_at(hosts, i)), h->name))
+			return true;
+	return !hosts && str_eq(doc_get_str(args, "host", h->name), h->name);
+}
+
+static size_t plan_host(struct gather_item *item, const struct server_core *core,
+	const struct doc *args, const struct host *h)
+{
+	const struct catalogue *c = core->intent->catalogue;
+
+	*item = (struct gather_item){.host = h};
+	item->checks = xcalloc(c->check_count + 1, sizeof *item->checks);
+	for (size_t i = 0; i < c->check_count; i++) {
+		const struct check *check = &c->checks[i];
+
+		if (wants_check(core, args, h, check))
+			item->checks[item->check_count++] = check;
+	}
+	if (!item->check_count) {
+		free(item->checks);
+		item->checks = NULL;
+	}
+	return item->check_count;
+}
+
+/* `to` says who gets the result. */
+static int start_reading(
+	struct server_core *core, const struct doc *args, const struct adopt *to, struct err *e)
+{
+	const char *host = doc_get_str(args, "host", NULL);
+	const char *check = doc_get_str(args, "check", NULL);
+	const char *path = doc_get_str(args, "path", NULL);
+	const struct intent *in = core->intent;
+	struct gather_item *items;
+	struct adopt *a;
+	size_t n = 0;
+
+	/* A change that is being applied may still fail, and be rolled back. */
+	if (core_check_idle(core, e))
+		return -1;
+	if (host && !fleet_host(in->fleet, host))
+		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
+	if (check && !catalogue_check(in->catalogue, check))
+		return err_set(e, ERR_MISSING, "there is no check %s", check);
+	items = xcalloc(in->fleet->host_count + 1, sizeof *items);
+	for (size_t i = 0; i < in->fleet->host_count; i++)
+		if (wants_host(args, &in->fleet->hosts[i]) &&
+			plan_host(&items[n], core, args, &in->fleet->hosts[i]))
+			n++;
+	if (!n && !doc_get_bool(args, "missing", false)) {
+		free(items);
+		return err_set(e, ERR_INPUT, "no check with a reference applies to these hosts");
+	}
+	a = xcalloc(1, sizeof *a);
+	*a = (struct adopt){.core = core,
+		.r = to->r,
+		.fn = to->fn,
+		.arg = to->arg,
+		.parent = xstrdup(core->accepted),
+		.holds_taken = core->holds_taken};
+	a->only = path ? xstrdup(path + (*path == '/')) : NULL;
+	gather_start(&(struct gather_spec){.core = core,
+		.items = items,
+		.item_count = n,
+		.fresh = true,
+		.adopt = true,
+		.on_host = on_host,
+		.on_done = on_done,
+		.arg = a});
+	return 0;
+}
+
+int adopt_steps(
+	struct server_core *core, const struct doc *args, adopt_fn *fn, void *arg, struct err *e)
+{
+	return start_reading(core, args, &(struct adopt){.fn = fn, .arg = arg}, e);
+}
+
+/* ---- committing ---- */
+
+static char *title_of(const struct adopt *a)
+{
+	if (a->hosts.n == 1)
+		return xasprintf("adopt what is on %s as its reference", a->hosts.v[0]);
+	return xasprintf("adopt what is on %zu hosts as their references", a->hosts.n);
+}
+
+static int commit(struct commit_result *out, const struct adopt *a, struct req *r, struct err *e)
+{
+	CLEANUP_FREE struct repo_change *changes = xcalloc(a->file_count + 1, sizeof *changes);
+	CLEANUP_FREE char *title = title_of(a);
+	CLEANUP(decision_finish) struct decision decision = {0};
+
+	for (size_t i = 0; i < a->file_count; i++)
+		changes[i] = (struct repo_change){.path = a->files[i].path,
+			.bytes = a->files[i].data,
+			.len = a->files[i].len,
+			.remove = !a->files[i].data};
+	if (decision_from_request(&decision, r, e))
+		return -1;
+	return commit_make(out, r->core, r,
+		(struct record_spec){.title = title,
+			.decision = &decision,
+			.runbook = doc_get_str(r->args, "runbook", NULL),
+			.hosts = &a->hosts,
+			.parent = a->parent,
+			.paths = changes,
+			.path_count = a->file_count},
+		e);
+}
+
+/*
+ * Use one transaction, since there may be thousands of findings. If it fails, the old drift shows
+ * until the next sweep.
+ */
+static void expect_mended(const struct adopt *a)
+{
+	struct err e;
+
+	if (store_begin(a->core->store, &e))
+		return;
+	for (size_t i = 0; i < a->file_count; i++)
+		sweep_expect_reference(a->core->sweep, a->files[i].path, "adopted, checking");
+	if (store_commit(a->core->store, &e))
+		store_rollback(a->core->store);
+}
+
+/* {shown, rationale, runbook?, ticked?} -> as commit_answer */
+int handle_adopt(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	const char *shown = req_str(r, "shown", e);
+	CLEANUP(commit_result_finish) struct commit_result result = {0};
+	struct adopt *a = *last_shown(core);
+
+	if (!shown)
+		return -1;
+	if (!a || !str_eq(a->shown, shown))
+		return err_set(e, ERR_CONFLICT, "this is not what was shown last: review it again");
+	if (!a->file_count)
+		return err_set(
+			e, ERR_INPUT, "the references are up to date: there is nothing to adopt");
+	if (!str_eq(a->parent, core->accepted))
+		return err_set(e, ERR_CONFLICT,
+			"another commit was accepted since this was shown: review it again");
+	if (commit(&result, a, r, e))
+		return -1;
+	if (!result.offer) {
+		expect_mended(a);
+		adopt_free(a);
+		*last_shown(core) = NULL;
+	}
+	commit_answer(r, &result);
+	return 0;
+}
+
+/* {host? or hosts?, check?, path?, missing?} -> the review, with {files}. `path` takes one file of
+ * a folder; `missing` takes only checks that have no reference yet, and therefore no drift. */
+int handle_review_adopt(struct req *r, struct err *e)
+{
+	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);
+}

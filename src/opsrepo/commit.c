@@ -1,0 +1,253 @@
+#include "config.h"
+
+#include "opsrepo/commit.h"
+
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "core/core.h"
+#include "core/roles.h"
+#include "estate/runbook.h"
+#include "opsrepo/accepted.h"
+#include "opsrepo/incoming.h"
+#include "opsrepo/load.h"
+#include "opsrepo/signature.h"
+#include "store/read.h"
+#include "store/write.h"
+
+#define NAME_MAX_BYTES 200
+
+/* ---- who commits ---- */
+
+static bool fits_commit(const char *s)
+{
+	return !str_empty(s) && strlen(s) <= NAME_MAX_BYTES && !strpbrk(s, "<>\n\r");
+}
+
+static bool can_sign(const struct req *r)
+{
+	return doc_get_bool(doc_get(r->args, "git"), "sign", false);
+}
+
+int decision_from_request(struct decision *out, const struct req *r, struct err *e)
+{
+	const struct doc *git = doc_get(r->args, "git"), *ticked = doc_get(r->args, "ticked");
+	const char *name = doc_get_str(git, "name", NULL), *email = doc_get_str(git, "email", NULL);
+	bool named = fits_commit(name) && fits_commit(email);
+
+	*out = (struct decision){.by = xstrdup(r->user),
+		.uid = r->uid,
+		.at_ms = clock_wall(r->core->clock),
+		.git_name = named ? xstrdup(name) : NULL,
+		.git_email = named ? xstrdup(email) : NULL,
+		.signs = can_sign(r)};
+	if (ticked && !doc_strs(&out->ticked, ticked))
+		return err_set(e, ERR_INPUT, "`ticked` must list steps of the change's runbook");
+	if (!doc_get(r->args, "rationale"))
+		return 0;
+	out->rationale = xstrdup(req_str(r, "rationale", e));
+	return out->rationale ? 0 : -1;
+}
+
+/* What a spec borrows from the moment of the commit. */
+struct stamp {
+	struct repo_person author;
+	char *audit;
+};
+
+static void stamp_finish(struct stamp *s)
+{
+	repo_person_finish(&s->author);
+	free(s->audit);
+}
+
+static void stamp(struct record_spec *spec, struct stamp *s, struct server_core *core)
+{
+	const struct decision *d = spec->decision;
+
+	if (d->git_name && d->git_email)
+		s->author = (struct repo_person){xstrdup(d->git_name), xstrdup(d->git_email)};
+	if (s->author.name || user_person(&s->author, d->by, (uid_t)d->uid))
+		spec->author = &s->author;
+	spec->audit = s->audit = store_audit_head(core->store);
+	spec->at_ms = clock_wall(core->clock);
+}
+
+/* ---- may it be committed? ---- */
+
+int commit_check_ticked(
+	struct server_core *core, const char *runbook, const struct strs *ticked, struct err *e)
+{
+	CLEANUP(runbook_finish) struct runbook book = {0};
+	CLEANUP_FREE char *text = NULL;
+	size_t found = 0;
+
+	if (!ticked->n)
+		return 0;
+	if (!runbook)
+		return err_set(e, ERR_INPUT, "`ticked` must list steps of the change's runbook");
+	if (reader_doc(core->reader, "runbook", runbook, &text, e) || runbook_read(&book, text, e))
+		return -1;
+	for (size_t i = 0; i < book.entry_count && found < ticked->n; i++)
+		found += str_eq(book.entries[i].step, ticked->v[found]);
+	if (found < ticked->n)
+		return err_set(e, ERR_CONFLICT,
+			"a ticked step is not in the runbook %s: read it again", runbook);
+	return 0;
+}
+
+int commit_check(struct server_core *core, struct record_spec spec, struct err *e)
+{
+	CLEANUP(stamp_finish) struct stamp s = {0};
+
+	stamp(&spec, &s, core);
+	if (spec.take) /* those commits were checked when they were shown */
+		return record_preflight(core->repo, &spec, e);
+	if (commit_check_ticked(core, spec.runbook, &spec.decision->ticked, e) ||
+		accepted_is_tip(core, e) || record_preflight(core->repo, &spec, e))
+		return -1;
+	return intake_try(
+		core->repo, spec.parent, spec.paths, spec.path_count, core->paths.data, e);
+}
+
+/* A commit beside what the remote has would make a fork. */
+static int check_remote(struct server_core *core, struct err *e)
+{
+	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
+
+	if (incoming_find_tip(&t, core, e))
+		return -1;
+	if (*t.theirs)
+		return err_set(e, ERR_CONFLICT,
+			"the remote has new commits: review `opsdeck incoming`, then accept them");
+	return 0;
+}
+
+/* The record of a proposal was checked at its approval. After a crash, it may be the tip. */
+static int check_now(struct server_core *core, const struct record_spec *spec, struct err *e)
+{
+	if (spec->proposal)
+		return check_remote(core, e);
+	return core_check_idle(core, e) ? -1 : commit_check(core, *spec, e);
+}
+
+/* ---- committing ---- */
+
+/* Use the signed commit that came with the request. If there is none, or it was for a commit that
+ * cannot be made any more, make an offer. */
+static int write_signed(
+	struct commit_result *out, struct req *r, const struct record_spec *spec, struct err *e)
+{
+	CLEANUP(signature_finish) struct signature back = {0};
+	CLEANUP(repo_unsigned_finish) struct repo_unsigned plain = {0};
+	struct record_spec offered = *spec;
+
+	if (signature_take(&back, r)) {
+		offered.signed_commit = back.commit.data;
+		offered.signed_len = back.commit.len;
+		offered.at_ms = back.at_ms;
+		offered.audit = back.audit;
+	}
+	if (record_commit(r->core->repo, &offered, &out->made, e)) {
+		if (!back.commit.len || e->code != ERR_CONFLICT)
+			return -1;
+	} else if (!out->made.needs_signature) {
+		return 0;
+	}
+	if (record_unsigned(r->core->repo, spec, &plain, e))
+		return -1;
+	out->offer = signature_offer(r->core, &plain, spec->at_ms, spec->audit);
+	return 0;
+}
+
+static int write_commit(struct commit_result *out, struct server_core *core, struct req *r,
+	struct record_spec *spec, struct err *e)
+{
+	bool present = r && r->uid == spec->decision->uid;
+	bool is_new = !spec->take || spec->merge;
+
+	/* An approver who has stopped signing may commit without. */
+	spec->must_sign = is_new && spec->decision->signs && (!present || can_sign(r));
+	if (spec->must_sign && present)
+		return write_signed(out, r, spec, e);
+	if (record_commit(core->repo, spec, &out->made, e))
+		return -1;
+	if (out->made.needs_signature)
+		return err_set(e, ERR_REFUSED, "%s must sign the commit: `opsdeck commit %s`",
+			spec->decision->by, spec->proposal);
+	return 0;
+}
+
+int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
+	struct record_spec spec, struct err *e)
+{
+	CLEANUP(stamp_finish) struct stamp s = {0};
+
+	*out = (struct commit_result){0};
+	if (check_now(core, &spec, e))
+		return -1;
+	stamp(&spec, &s, core);
+	if (write_commit(out, core, r, &spec, e))
+		return -1;
+	/* A commit that brings more than this change is accepted already, or needs a review. */
+	if (out->made.alone && accepted_advance(core, r, out->made.commit, e))
+		return err_prefix(e, "commit %.12s was made, but", out->made.commit);
+	return 0;
+}
+
+void commit_result_finish(struct commit_result *r)
+{
+	record_result_finish(&r->made);
+	doc_free(TAKE(r->offer));
+}
+
+int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,
+	const char *title, const char *rationale, struct err *e)
+{
+	const struct repo_change file = {.path = path, .bytes = content, .len = strlen(content)};
+	CLEANUP(decision_finish) struct decision decision = {0};
+
+	*out = (struct commit_result){0};
+	if (decision_from_request(&decision, r, e))
+		return -1;
+	str_set(&decision.rationale, rationale);
+	return commit_make(out, r->core, r,
+		(struct record_spec){.title = title,
+			.decision = &decision,
+			.parent = r->core->accepted,
+			.paths = &file,
+			.path_count = 1},
+		e);
+}
+
+void commit_answer(struct req *r, struct commit_result *result)
+{
+	struct doc *answer = TAKE(result->offer);
+
+	if (!answer) {
+		answer = doc_new_map();
+		doc_set_str(answer, "commit", result->made.commit);
+		doc_set_strs(answer, "left", &result->made.left);
+	}
+	req_answer(r, answer);
+}
+
+/* {parent, content, title, rationale} -> as commit_answer. Replace fleet.yml by a text that the
+ * operator has seen, and that was made from the one in the commit `parent`. */
+int handle_edit_fleet(struct req *r, struct err *e)
+{
+	CLEANUP(commit_result_finish) struct commit_result result = {0};
+	const char *parent = req_str(r, "parent", e), *content = req_str(r, "content", e);
+	const char *title = req_str(r, "title", e), *rationale = req_str(r, "rationale", e);
+
+	if (!parent || !content || !title || !rationale)
+		return -1;
+	if (!str_eq(parent, r->core->accepted))
+		return err_set(e, ERR_CONFLICT, "another commit was accepted meanwhile: try again");
+	if (commit_file(&result, r, "fleet.yml", content, title, rationale, e))
+		return -1;
+	commit_answer(r, &result);
+	return 0;
+}

@@ -1,0 +1,325 @@
+#include "config.h"
+
+#include "opsrepo/incoming.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "codec/diff.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "codec/redact/redact.h"
+#include "core/core.h"
+#include "estate/estate.h"
+#include "estate/proposal/review.h"
+#include "model/fleet/agent_files.h"
+#include "store/write.h"
+
+#define CONTEXT 3
+#define PATCH_MAX ((size_t)900 << 10) /* bytes of JSON, so that viewers can read it */
+#define PATCH_CONTEXT 100	      /* the reader chooses how much of it to show */
+
+/* An operator who accepts a change must see all that takes effect: tokens replace secrets, but
+ * nothing that could be a command or a rule, and nothing in checks, which are programs. A patch is
+ * for viewers too. */
+enum purpose { FOR_APPROVAL, FOR_PATCH, NAME_ONLY };
+
+static char *text_for(enum purpose purpose, const struct server_core *core, const char *path,
+	const char *text, size_t n, size_t *len)
+{
+	struct redact redact = core_redact(core);
+	CLEANUP(buf_finish) struct buf spelt = {0};
+	struct buf out = {0};
+
+	if (!text)
+		return NULL;
+	redact.approval = purpose == FOR_APPROVAL;
+	safe_raw(&spelt, text, n);
+	redact_text(&out, redact.approval && str_starts(path, "checks/") ? NULL : &redact,
+		buf_str(&spelt), spelt.len);
+	*len = out.len;
+	return buf_take(&out);
+}
+
+static void note(struct diff *d, const char *text)
+{
+	diff_add(d, DIFF_NOTE, 0, 0, text, strlen(text));
+}
+
+static struct diff *diff_of(
+	const struct server_core *core, const struct repo_delta *d, enum purpose purpose)
+{
+	struct diff *diff = diff_new();
+	size_t old_len = 0, new_len = 0;
+	CLEANUP_FREE char *old = text_for(purpose, core, d->path, d->old, d->old_len, &old_len);
+	CLEANUP_FREE char *new = text_for(purpose, core, d->path, d->new, d->new_len, &new_len);
+
+	if (d->old_left_out)
+		note(diff, "the old text is too large to compare: all of the new one follows");
+	if (purpose == NAME_ONLY)
+		note(diff, "not shown: this file may hold secrets; use `git show`");
+	else if (d->new_left_out)
+		note(diff, "not shown: opsdeck does not read files of this size");
+	else
+		diff_lines(diff, old, old_len, new, new_len, NULL);
+	return diff;
+}
+
+static const char *status_word(char status)
+{
+	return status == 'A' ? "new" : status == 'D' ? "removed" : "changed";
+}
+
+void incoming_add_file(struct view *v, const struct server_core *core, const struct repo_delta *d,
+	const char *also)
+{
+	CLEANUP(diff_freep) struct diff *diff = diff_of(core, d, FOR_APPROVAL);
+
+	view_addf(v, VIEW_HEAD, SAFE_ASCII, "%s  %s", d->path, status_word(d->status));
+	if (also)
+		view_addf(v, VIEW_NOTE, SAFE_ASCII, "the same on %s", also);
+	if (d->status != 'D' && agent_file_warning(d->path))
+		view_add(v, VIEW_WARN, agent_file_warning(d->path));
+	if (d->old_mode != d->new_mode && d->old_mode && d->new_mode)
+		view_addf(v, VIEW_WARN, SAFE_ASCII, "mode %06o becomes %06o", d->old_mode,
+			d->new_mode);
+	diff_trim(diff, CONTEXT);
+	view_add_diff(v, diff);
+}
+
+/* The commit that was accepted last, for an operator who must confirm it. */
+static int add_last(struct view *v, struct server_core *core, struct err *e)
+{
+	struct repo_commit *log;
+	char when[TIME_RFC3339];
+	size_t n;
+
+	if (repo_log(core->repo, core->accepted, 1, &log, &n, e))
+		return -1;
+	view_add(v, VIEW_WARN, "the store is new. Is this the commit that you accepted last?");
+	if (n) {
+		time_format(when, log->at_ms);
+		view_addf(
+			v, VIEW_TEXT, SAFE_TEXT, "%s (%s, %.10s)", log->subject, log->author, when);
+	}
+	repo_commits_free(log, n);
+	return 0;
+}
+
+int incoming_view(struct view *out, size_t *files, struct server_core *core,
+	const struct incoming_tip *t, struct err *e)
+{
+	struct repo_delta *deltas = NULL;
+	bool descends = true;
+
+	*files = 0;
+	view_add_key(out, "branch", SAFE_ASCII, "%s", t->head.branch);
+	view_add_key(out, "accepted", SAFE_ASCII, "%s", core->accepted);
+	view_add_key(out, "newest", SAFE_ASCII, "%s", t->tip);
+	if (core->unconfirmed && add_last(out, core, e))
+		return -1;
+	if (!str_eq(t->tip, core->accepted) &&
+		(repo_descends(core->repo, t->tip, core->accepted, &descends, e) ||
+			repo_diff(core->repo, core->accepted, t->tip, &deltas, files, e)))
+		return -1;
+	if (t->fork)
+		view_add(out, VIEW_WARN,
+			"the remote and this repo both have new commits: accepting merges them");
+	if (!descends)
+		view_add(out, VIEW_WARN,
+			"HISTORY WAS REWRITTEN: the newest commit does not build on the accepted "
+			"one");
+	for (size_t i = 0; i < *files; i++)
+		incoming_add_file(out, core, &deltas[i], NULL);
+	view_addf(out, VIEW_END, SAFE_ASCII, "(end of change: %zu file%s)", *files,
+		*files == 1 ? "" : "s");
+	repo_deltas_free(deltas, *files);
+	return 0;
+}
+
+static int merge_tips(struct incoming_tip *t, struct server_core *core, struct err *e)
+{
+	bool behind, ahead;
+
+	if (repo_descends(core->repo, t->head.tip, t->theirs, &ahead, e) ||
+		repo_descends(core->repo, t->theirs, t->head.tip, &behind, e))
+		return -1;
+	if (ahead) {
+		t->theirs[0] = '\0';
+		return 0;
+	}
+	t->fork = !behind;
+	if (t->fork)
+		return repo_merge(core->repo, t->head.tip, t->theirs, t->tip, e);
+	memcpy(t->tip, t->theirs, sizeof t->tip);
+	return 0;
+}
+
+int incoming_find_tip(struct incoming_tip *out, struct server_core *core, struct err *e)
+{
+	CLEANUP_FREE char *remote = NULL;
+
+	*out = (struct incoming_tip){0};
+	if (repo_head(core->repo, &out->head, e))
+		return -1;
+	memcpy(out->tip, out->head.tip, sizeof out->tip);
+	remote = repo_remote(core->repo, out->head.branch);
+	if (remote)
+		repo_remote_tip(core->repo, remote, out->head.branch, out->theirs);
+	return *out->theirs && *out->tip ? merge_tips(out, core, e) : 0;
+}
+
+void incoming_tip_finish(struct incoming_tip *t)
+{
+	repo_head_finish(&t->head);
+}
+
+/* `room` is the number of bytes that the answer may still take. */
+static struct doc *patch_of(const struct server_core *core, const struct repo_delta *d,
+	enum purpose purpose, size_t *room)
+{
+	CLEANUP(diff_freep) struct diff *diff = diff_of(core, d, purpose);
+	CLEANUP(buf_finish) struct buf json = {0};
+	struct doc *file = doc_new_map();
+
+	diff_trim(diff, PATCH_CONTEXT);
+	doc_set_str(file, "path", d->path);
+	doc_set_str(file, "status", status_word(d->status));
+	doc_set(file, "diff", diff_to_doc(diff));
+	json_write(&json, file);
+	if (json.len > *room) {
+		doc_free(file);
+		return NULL;
+	}
+	*room -= json.len + 1;
+	return file;
+}
+
+int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
+	bool (*may_show)(const char *path), struct err *e)
+{
+	struct repo_commit *log;
+	struct repo_delta *deltas;
+	struct doc *paths;
+	size_t commits, n, room = PATCH_MAX;
+	bool is_accepted;
+	int rc;
+
+	if (repo_descends(core->repo, core->accepted, commit, &is_accepted, e))
+		return -1;
+	if (!is_accepted)
+		return err_set(e, ERR_MISSING, "%.12s is not among the accepted commits", commit);
+	if (repo_log(core->repo, commit, 1, &log, &commits, e))
+		return -1;
+	rc = repo_diff(core->repo, commits ? log->parent : "", commit, &deltas, &n, e);
+	repo_commits_free(log, commits);
+	if (rc)
+		return -1;
+	doc_set(*out = doc_new_map(), "paths", paths = doc_new_list());
+	for (size_t i = 0; i < 2 * n; i++) { /* records last, since they repeat the message */
+		const struct repo_delta *d = &deltas[i % n];
+		struct doc *file;
+
+		if (str_starts(d->path, "changes/") != (i >= n))
+			continue;
+		file = patch_of(core, d, may_show(d->path) ? FOR_PATCH : NAME_ONLY, &room);
+		if (file)
+			doc_push(paths, file);
+		else
+			doc_set_bool(*out, "more", true);
+	}
+	repo_deltas_free(deltas, n);
+	return 0;
+}
+
+/* ---- mistakes and counts for the header ---- */
+
+/* The id of the commit whose mistake is shown, or NULL. */
+CORE_PART(refused_of, char *, freep)
+
+int incoming_show_problem(struct server_core *core, const struct intent *in, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs problems = {0};
+
+	str_set(refused_of(core), NULL);
+	if (in->problem.code)
+		strs_add(&problems, in->problem.msg);
+	if (in->misfit.code)
+		strs_add(&problems, in->misfit.msg);
+	if (in->note_problem.code)
+		strs_add(&problems, in->note_problem.msg);
+	planned_too_long(&problems, &in->planned, clock_wall(core->clock));
+	return store_set(core->store, "server_error", problems.n ? problems.v[0] : NULL, e);
+}
+
+void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why)
+{
+	CLEANUP_FREE char *text = xasprintf(
+		"%.12s was not accepted, the previous commit stays in force: %s", tip, why->msg);
+	struct err e;
+
+	str_set(refused_of(core), tip);
+	if (store_set(core->store, "server_error", text, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+}
+
+static int count_incoming(
+	struct server_core *core, const char *tip, size_t *n, bool *rewritten, struct err *e)
+{
+	bool descends;
+
+	*n = 0;
+	*rewritten = false;
+	if (str_eq(tip, core->accepted))
+		return 0;
+	if (repo_count_changes(core->repo, core->accepted, tip, n, e) ||
+		repo_descends(core->repo, tip, core->accepted, &descends, e))
+		return -1;
+	*rewritten = !descends;
+	return 0;
+}
+
+static int set_count(struct server_core *core, const char *key, size_t n, struct err *e)
+{
+	CLEANUP_FREE char *text = xasprintf("%zu", n);
+
+	return store_set(core->store, key, text, e);
+}
+
+static int refresh(struct server_core *core, struct err *e)
+{
+	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
+	CLEANUP(strs_finish) struct strs edits = {0};
+	size_t incoming;
+	bool rewritten;
+
+	if (incoming_find_tip(&t, core, e) || store_set(core->store, "branch", t.head.branch, e))
+		return -1;
+	if (*refused_of(core) && core->intent && !str_eq(t.tip, *refused_of(core)) &&
+		incoming_show_problem(core, core->intent, e))
+		return -1;
+	if (count_incoming(core, t.tip, &incoming, &rewritten, e))
+		return -1;
+	/* A new commit that changes no file must be accepted as well. */
+	if (!incoming && (core->unconfirmed || !str_eq(t.tip, core->accepted)))
+		incoming = 1;
+	if (set_count(core, "incoming", incoming, e) ||
+		set_count(core, "incoming_rewritten", rewritten, e) ||
+		repo_edits(core->repo, &edits, e))
+		return -1;
+	return set_count(core, "edits", edits.n, e);
+}
+
+void incoming_refresh(struct server_core *core)
+{
+	struct err e;
+
+	if (core->accepted && refresh(core, &e))
+		log_line(core->log, LOG_LEVEL_WARN,
+			"cannot compare the ops repo with the accepted commit: %s", e.msg);
+}

@@ -1,0 +1,55 @@
+/*
+ * Incoming changes: commits on the ops repo's branch that no operator has accepted yet. Only reads;
+ * src/opsrepo/accept.c accepts them.
+ */
+#ifndef OPSDECK_OPSREPO_INCOMING_H
+#define OPSDECK_OPSREPO_INCOMING_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+#include "port/repo/repo.h"
+
+struct doc;
+struct intent;
+struct server_core;
+struct view;
+
+/* Where the branch leads: its own tip; or the remote's, if that is ahead; or a merge of both. */
+struct incoming_tip {
+	struct repo_head head;
+	char theirs[REPO_ID_HEX]; /* what only the remote has; "" if nothing */
+	bool fork;		  /* both have commits that the other lacks: `tip` is their merge */
+	char tip[REPO_ID_HEX];
+};
+/* ERR_CONFLICT if both have changed a file. The caller finishes *out, also after an error. */
+int incoming_find_tip(
+	struct incoming_tip *out, struct server_core *core, struct err *e) WARN_UNUSED;
+
+void incoming_tip_finish(struct incoming_tip *t);
+
+/* Append the review of what accepting `t` would bring, without secrets, and count its files. The
+ * caller finishes *out, also after an error. */
+int incoming_view(struct view *out, size_t *files, struct server_core *core,
+	const struct incoming_tip *t, struct err *e) WARN_UNUSED;
+/* Append one changed file of the ops repo to a review. `also` names other hosts with the same
+ * change, or is NULL. */
+void incoming_add_file(struct view *v, const struct server_core *core, const struct repo_delta *d,
+	const char *also);
+
+/* What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says
+ * that large files were left out. The caller frees it. ERR_MISSING unless the commit is the
+ * accepted one or an ancestor of it. Files that may_show refuses are only named. */
+int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
+	bool (*may_show)(const char *path), struct err *e) WARN_UNUSED;
+
+/* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none. */
+int incoming_show_problem(
+	struct server_core *core, const struct intent *in, struct err *e) WARN_UNUSED;
+/* Show everybody why `tip` was not accepted, until the branch moves on or back. */
+void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why);
+
+/* Update the counts of incoming paths and uncommitted edits in the store. Called at each sweep. */
+void incoming_refresh(struct server_core *core);
+
+#endif

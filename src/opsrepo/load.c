@@ -1,0 +1,345 @@
+#include "config.h"
+
+#include "opsrepo/load.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "codec/redact/redact.h"
+#include "codec/redact/secret.h"
+#include "core/core.h"
+#include "core/refs.h"
+#include "estate/estate.h"
+#include "estate/note.h"
+#include "port/repo/repo.h"
+#include "store/changes/memory.h"
+#include "store/write.h"
+
+#define FILE_MAX ((size_t)4 << 20)
+#define DOC_MAX ((size_t)1 << 20)
+#define ENTRIES_MAX 100000
+#define LOG_MAX 300
+
+/* ---- the intent ---- */
+
+/* A commit with changes applied to it. */
+struct tree {
+	struct repo *repo;
+	const char *commit;
+	const struct repo_change *changes;
+	size_t change_count;
+};
+
+static int tree_read(void *arg, const char *path, struct buf *out, struct err *e)
+{
+	const struct tree *t = arg;
+
+	for (size_t i = 0; i < t->change_count; i++) {
+		const struct repo_change *c = &t->changes[i];
+
+		if (!str_eq(c->path, path))
+			continue;
+		if (c->remove)
+			return err_set(e, ERR_MISSING, "%s is removed", path);
+		buf_add(out, c->bytes, c->len);
+		return 0;
+	}
+	return repo_read(t->repo, t->commit, path, FILE_MAX, out, e);
+}
+
+/* Add the names that the changes create in a folder. */
+static void list_changes(const struct tree *t, const char *path, struct strs *names)
+{
+	size_t skip = strlen(path);
+
+	for (size_t i = 0; i < t->change_count; i++) {
+		const char *p = t->changes[i].path;
+		CLEANUP_FREE char *name = NULL;
+
+		if (t->changes[i].remove || !str_starts(p, path) || p[skip] != '/')
+			continue;
+		name = xstrndup(p + skip + 1, strcspn(p + skip + 1, "/"));
+		if (!strs_has(names, name))
+			strs_add(names, name);
+	}
+}
+
+/* List the files and folders directly in `path`. */
+static int tree_list(void *arg, const char *path, struct strs *names, struct err *e)
+{
+	const struct tree *t = arg;
+
+	if (repo_names(t->repo, t->commit, path, ENTRIES_MAX, names, e))
+		return -1;
+	list_changes(t, path, names);
+	return 0;
+}
+
+static bool is_intent(const char *path)
+{
+	return str_eq(path, "fleet.yml") || str_eq(path, "policy.yml") ||
+	       str_eq(path, "notify.yml") || str_starts(path, "checks/");
+}
+
+int intake_try(struct repo *repo, const char *commit, const struct repo_change *changes, size_t n,
+	const char *datadir, struct err *e)
+{
+	struct tree tree = {.repo = repo, .commit = commit, .changes = changes, .change_count = n};
+	const struct intent_source src = {
+		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
+	struct intent *intent;
+	size_t i = 0;
+	int rc = 0;
+
+	while (i < n && !is_intent(changes[i].path))
+		i++;
+	if (i == n)
+		return 0;
+	if (intent_load(&intent, &src, NULL, e))
+		return err_prefix(e, "the ops repo would be broken by this change");
+	if (intent->problem.code) {
+		*e = intent->problem;
+		rc = err_prefix(e, "a check would be broken by this change");
+	}
+	if (!rc && intent->misfit.code)
+		rc = err_set(e, ERR_INPUT, "after this change: %s", intent->misfit.msg);
+	intent_free(intent);
+	return rc;
+}
+
+int intake_intent(struct intent **out, struct repo *repo, const char *commit, const char *datadir,
+	struct err *e)
+{
+	struct tree tree = {.repo = repo, .commit = commit};
+	const struct intent_source src = {
+		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
+
+	if (intent_load(out, &src, NULL, e))
+		return -1;
+	(*out)->commit = xstrdup(commit);
+	return 0;
+}
+
+/* ---- documents ---- */
+
+struct intake {
+	struct server_core *core;
+	const char *commit;
+	struct err *e;
+};
+
+/* Store the text of NAME.md as the document NAME. */
+static int put_markdown(const struct intake *in, const char *kind, const char *file,
+	const struct buf *text, struct strs *seen)
+{
+	strs_addn(seen, file, strlen(file) - strlen(".md"));
+	return store_put_doc(
+		in->core->store, kind, seen->v[seen->n - 1], buf_str(text), text->len, in->e);
+}
+
+static int put_shipped_runbooks(const struct intake *in, struct strs *seen)
+{
+	CLEANUP_FREE char *dir =
+		in->core->paths.data ? path_join(in->core->paths.data, "runbooks") : NULL;
+	CLEANUP(strs_finish) struct strs names = {0};
+	int rc = 0;
+
+	if (dir && file_is_dir(dir))
+		rc = dir_list(&names, dir, in->e);
+	for (size_t i = 0; i < names.n && !rc; i++) {
+		CLEANUP_FREE char *path = path_join(dir, names.v[i]);
+		CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
+
+		if (str_ends(path, ".md") && !(rc = file_read(&text, path, DOC_MAX, in->e)))
+			rc = put_markdown(in, "runbook", names.v[i], &text, seen);
+	}
+	return rc;
+}
+
+/* Store every *.md below `folder` as a document of `kind`. Skip unreadable ones. */
+static int put_notes(
+	const struct intake *in, const char *kind, const char *folder, struct strs *seen)
+{
+	struct repo *repo = in->core->repo;
+	struct repo_entry *entries;
+	size_t n, skip = strlen(folder) + 1;
+	int rc = 0;
+
+	if (repo_list(repo, in->commit, folder, ENTRIES_MAX, &entries, &n, in->e))
+		return -1;
+	for (size_t i = 0; i < n && !rc; i++) {
+		const char *path = entries[i].path;
+		CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
+		struct err unread;
+
+		if (str_ends(path, ".md") &&
+			!repo_read(repo, in->commit, path, DOC_MAX, &text, &unread))
+			rc = put_markdown(in, kind, path + skip, &text, seen);
+	}
+	repo_entries_free(entries, n);
+	return rc;
+}
+
+static int put_references(
+	const struct intake *in, const struct fleet *fleet, const struct refs *refs)
+{
+	const struct redact redact = core_redact(in->core);
+	CLEANUP(strs_finish) struct strs seen = {0};
+	int rc = 0;
+
+	for (size_t i = 0; i < refs_count(refs) && !rc; i++) {
+		const struct judge_file *f = refs_at(refs, i);
+		CLEANUP(buf_finish) struct buf text = {0};
+		CLEANUP_FREE char *path = NULL;
+
+		if (f->len > DOC_MAX)
+			continue;
+		path = xasprintf("refs/%s", f->path);
+		if (fleet_reference_is_secret(fleet, path))
+			redact_whole(&text, &redact, f->data, f->len);
+		else
+			secret_hide(&text, &redact, f->data, f->len);
+		strs_add(&seen, f->path);
+		rc = store_put_doc(
+			in->core->store, "reference", f->path, buf_str(&text), text.len, in->e);
+	}
+	if (!rc)
+		rc = store_keep_docs(in->core->store, "reference", &seen, in->e);
+	return rc;
+}
+
+static int put_file(const struct intake *in, const char *kind, const char *path)
+{
+	CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
+	struct err unread;
+	bool exists = !repo_read(in->core->repo, in->commit, path, DOC_MAX, &text, &unread);
+
+	return store_put_doc(
+		in->core->store, kind, path, exists ? buf_str(&text) : NULL, text.len, in->e);
+}
+
+static const char *const shared_files[] = {"AGENTS.md", "README.md", "fleet.yml", "maintenance.yml",
+	"notify.yml", "policy.yml", "waivers.yml", NULL};
+static const char *const shared_folders[] = {"checks", "memory", "runbooks", NULL};
+
+bool intake_is_shared(const char *path)
+{
+	for (const char *const *file = shared_files; *file; file++)
+		if (str_eq(path, *file))
+			return true;
+	for (const char *const *folder = shared_folders; *folder; folder++)
+		if (str_starts(path, *folder) && path[strlen(*folder)] == '/')
+			return str_ends(path, ".md") || str_ends(path, "/check.yml");
+	return false;
+}
+
+static int list_agent_files(const struct intake *in, struct strs *paths)
+{
+	for (size_t k = 0; shared_files[k]; k++)
+		strs_add(paths, shared_files[k]);
+	for (size_t k = 0; shared_folders[k]; k++) {
+		struct repo_entry *v;
+		size_t n;
+
+		if (repo_list(in->core->repo, in->commit, shared_folders[k], ENTRIES_MAX, &v, &n,
+			    in->e))
+			return -1;
+		for (size_t i = 0; i < n; i++)
+			if (intake_is_shared(v[i].path))
+				strs_add(paths, v[i].path);
+		repo_entries_free(v, n);
+	}
+	return 0;
+}
+
+static int put_agent_files(const struct intake *in)
+{
+	CLEANUP(strs_finish) struct strs paths = {0}, seen = {0};
+	int rc = list_agent_files(in, &paths);
+
+	for (size_t i = 0; i < paths.n && !rc; i++) {
+		CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
+		struct err unread;
+
+		if (!repo_read(in->core->repo, in->commit, paths.v[i], DOC_MAX, &raw, &unread)) {
+			redact_text(&text, &redact_keyless, buf_str(&raw), raw.len);
+			strs_add(&seen, paths.v[i]);
+			rc = store_put_doc(in->core->store, "file", paths.v[i], buf_str(&text),
+				text.len, in->e);
+		}
+	}
+	if (!rc)
+		rc = store_keep_docs(in->core->store, "file", &seen, in->e);
+	return rc;
+}
+
+static int put_log(const struct intake *in)
+{
+	struct repo_commit *commits;
+	CLEANUP_FREE struct commit_row *rows = NULL;
+	size_t n;
+	int rc;
+
+	if (repo_log(in->core->repo, in->commit, LOG_MAX, &commits, &n, in->e))
+		return -1;
+	rows = xcalloc(n + 1, sizeof *rows);
+	for (size_t i = 0; i < n; i++)
+		rows[i] = (struct commit_row){.id = commits[i].id,
+			.author = commits[i].author,
+			.subject = commits[i].subject,
+			.body = commits[i].body,
+			.at_ms = commits[i].at_ms};
+	rc = store_put_log(in->core->store, rows, n, in->e);
+	repo_commits_free(commits, n);
+	return rc;
+}
+
+int intake_docs(struct server_core *core, const struct intent *intent, const struct refs *refs,
+	const char *commit, struct err *e)
+{
+	const struct intake in = {.core = core, .commit = commit, .e = e};
+	CLEANUP(strs_finish) struct strs runbooks = {0}, memory = {0};
+	int rc = -1;
+
+	if (!put_shipped_runbooks(&in, &runbooks) &&
+		!put_notes(&in, "runbook", "runbooks", &runbooks) &&
+		!store_keep_docs(core->store, "runbook", &runbooks, e) &&
+		!put_notes(&in, "memory", "memory", &memory) &&
+		!store_keep_docs(core->store, "memory", &memory, e) &&
+		!put_references(&in, intent->fleet, refs) &&
+		!put_file(&in, "policy", "policy.yml") && !put_file(&in, "fleet", "fleet.yml"))
+		rc = put_agent_files(&in) ? -1 : put_log(&in);
+	return rc;
+}
+
+static int put_note(
+	struct server_core *core, const struct note *n, const struct strs *on, struct err *e)
+{
+	CLEANUP_FREE char *hosts = strs_join(on, " "), *checks = strs_join(&n->checks, " ");
+	CLEANUP_FREE char *text = redact_str(&redact_keyless, n->text);
+	const struct note_row row = {.name = n->name,
+		.text = text,
+		.hosts = hosts,
+		.checks = checks,
+		.until_ms = n->until_ms};
+
+	return store_add_note(core->store, &row, e);
+}
+
+int intake_notes(struct server_core *core, const struct intent *in, struct err *e)
+{
+	int rc = store_clear_notes(core->store, e);
+
+	for (size_t i = 0; !rc && i < in->note_count; i++) {
+		const struct note *n = &in->notes[i];
+		bool on_all_hosts = n->checks.n && !n->hosts.n && !n->groups.n;
+		CLEANUP(strs_finish) struct strs hosts = {0};
+
+		note_hosts(&hosts, n, in->fleet);
+		if (hosts.n || on_all_hosts)
+			rc = put_note(core, n, &hosts, e);
+	}
+	return rc;
+}

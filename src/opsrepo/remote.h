@@ -1,0 +1,22 @@
+/*
+ * The remote that the ops repo shares with others: fetched before opsdeck commits, and pushed to
+ * afterwards, never by force. git does both in a process of its own, so that no slow network can
+ * hold up the server. New commits on the remote are incoming (incoming.h).
+ */
+#ifndef OPSDECK_OPSREPO_REMOTE_H
+#define OPSDECK_OPSREPO_REMOTE_H
+
+#include <stdint.h>
+
+struct server_core;
+
+/* Called once: at once if there is no remote or its last fetch is not older than max_age_ms, else
+ * from the loop. If the fetch failed, the store says since when nothing could be pushed. */
+typedef void remote_fn(void *arg);
+void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, void *arg);
+/* Push the accepted commit, if the remote lacks it. */
+void remote_push(struct server_core *core);
+/* Fetch now and then, and push what could not be pushed. Call it every minute. */
+void remote_upkeep(struct server_core *core);
+
+#endif

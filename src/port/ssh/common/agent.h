@@ -1,0 +1,56 @@
+/*
+ * Ask the SSH agent for its keys and for signatures, without blocking (draft-miller-ssh-agent).
+ */
+#ifndef OPSDECK_PORT_SSH_COMMON_AGENT_H
+#define OPSDECK_PORT_SSH_COMMON_AGENT_H
+
+#include <stddef.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+
+struct agent_call;
+struct loop;
+
+#define AGENT_KEYS_MAX 16
+#define AGENT_MESSAGE_MAX ((size_t)256 << 10) /* bytes; OpenSSH's own limit */
+
+struct agent_keys {
+	struct buf blobs[AGENT_KEYS_MAX]; /* in wire format */
+	size_t count, left_out;
+};
+
+/* `answer` is the agent's message without its length. It is NULL on failure; then `e` says why. */
+typedef void agent_fn(void *arg, const struct buf *answer, const struct err *e);
+
+/* Send a request. Calls fn once, from the loop; with ERR_REFUSED for another user's agent. */
+struct agent_call *agent_ask(
+	struct loop *loop, const char *socket, const struct buf *request, agent_fn *fn, void *arg);
+/* The same on an open connection, which stays open. */
+struct agent_call *agent_ask_on(
+	struct loop *loop, int fd, const struct buf *request, agent_fn *fn, void *arg);
+/* Only before fn was called. NULL is fine. */
+void agent_cancel(struct agent_call *c);
+
+/* If `in` starts with a complete message, move it to `message`, without its length. */
+bool agent_take_message(struct buf *message, struct buf *in);
+/* True for the requests that list keys or sign. */
+bool agent_is_for_login(const struct buf *request);
+/* Append an answer with its length. NULL appends a refusal. */
+void agent_write_answer(struct buf *out, const struct buf *answer);
+
+/* The request for all keys, and its answer. Keys of types that libssh2 cannot use are left out. */
+void agent_write_list(struct buf *request);
+int agent_read_list(struct agent_keys *out, const struct buf *answer, struct err *e) WARN_UNUSED;
+void agent_keys_finish(struct agent_keys *k);
+/* True if the answer has a key of any type. */
+bool agent_lists_a_key(const struct buf *answer);
+
+/* The request to sign a login with the key `blob`, and its answer: the bare signature, as libssh2
+ * wants it. `data` is what libssh2 wants signed (RFC 4252 7); it names the algorithm. */
+int agent_write_sign(struct buf *request, const struct buf *blob, const void *data, size_t n,
+	struct err *e) WARN_UNUSED;
+int agent_read_sign(struct buf *signature, const struct buf *answer, const void *data, size_t n,
+	struct err *e) WARN_UNUSED;
+
+#endif

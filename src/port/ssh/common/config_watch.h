@@ -1,0 +1,42 @@
+/*
+ * A rough reading of ssh_config(5) files and what they include: enough to notice a change, and to
+ * tell for which hosts it is worth running `ssh -G`. Only ssh knows what the files really mean.
+ */
+#ifndef OPSDECK_PORT_SSH_COMMON_CONFIG_WATCH_H
+#define OPSDECK_PORT_SSH_COMMON_CONFIG_WATCH_H
+
+#include <stdbool.h>
+
+#include "base/buf.h"
+#include "base/strs.h"
+#include "model/fleet/hop.h"
+
+#define SETTINGS_SYSTEM "/etc/ssh/ssh_config"
+#define SETTINGS_USUAL_KEY "~/.ssh/id_ed25519" /* libssh2 tries it anyway */
+/* Options that only ssh can follow. `ssh -G` prints them only if they are set. */
+#define SETTINGS_CLIENT_ONLY                                                                       \
+	"proxycommand", "certificatefile", "pkcs11provider", "identityagent", "bindaddress",       \
+		"bindinterface"
+
+struct settings {
+	unsigned version;  /* grows with each change; 0 = not read yet */
+	struct strs globs; /* of all files */
+	struct buf stamp;  /* their names, sizes and times */
+	/* Patterns of Host lines. */
+	struct strs named;    /* all but "*" */
+	struct strs special;  /* with an option that libssh2 may be unable to follow */
+	struct strs keyed;    /* with an IdentityFile other than SETTINGS_USUAL_KEY */
+	struct strs kerberos; /* with GSSAPIAuthentication in the user's files */
+};
+
+/* Read `file` (may be NULL or missing) and the system's file again if anything changed. */
+void settings_update(struct settings *s, const char *file);
+void settings_finish(struct settings *s);
+
+/* What to call a machine on ssh's command line: its name if a Host line has it, else its address.
+ * Borrowed from either argument. */
+const char *settings_alias(const struct settings *s, const struct hop *at);
+/* True if one of the patterns matches the machine's name or address. */
+bool settings_match(const struct strs *patterns, const struct hop *at);
+
+#endif

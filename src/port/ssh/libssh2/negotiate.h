@@ -1,0 +1,47 @@
+/*
+ * The negotiation of algorithms at the start of a connection, and why it failed: libssh2 itself
+ * only says that it did.
+ */
+#ifndef OPSDECK_PORT_SSH_LIBSSH2_NEGOTIATE_H
+#define OPSDECK_PORT_SSH_LIBSSH2_NEGOTIATE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+
+struct conn;
+
+/* Ask for these host key algorithms, best first, separated by commas. */
+int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e) WARN_UNUSED;
+/* Explain a failed handshake, and set c->unsupported. `algorithms` are those given to
+ * negotiate_prefer. */
+void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct err *e);
+
+enum kex_class {
+	KEX_METHOD,
+	KEX_HOST_KEY,
+	KEX_CIPHER_OUT,
+	KEX_CIPHER_IN,
+	KEX_MAC_OUT,
+	KEX_MAC_IN,
+	KEX_CLASS_COUNT
+};
+
+/* The algorithms that one side supports. */
+struct kex_offer {
+	struct strs lists[KEX_CLASS_COUNT];
+};
+void kex_offer_finish(struct kex_offer *o);
+
+/* Parse what a host sends first: its banner and KEXINIT (RFC 4253 7.1). Return false if it is
+ * incomplete or something else. The caller finishes `out` in any case. */
+bool kex_read(struct kex_offer *out, const void *p, size_t n);
+
+/* Find the first class without a common algorithm and describe it in `e`. `library` is the name of
+ * our side. Return false if every class has one. */
+bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_offer *ours,
+	const char *library);
+
+#endif

@@ -1,0 +1,31 @@
+/*
+ * Resolve a host name without blocking: getent(1) does it in a child process.
+ */
+#ifndef OPSDECK_PORT_SSH_LIBSSH2_RESOLVE_H
+#define OPSDECK_PORT_SSH_LIBSSH2_RESOLVE_H
+
+#include <stddef.h>
+#include <sys/socket.h>
+
+#include "base/err.h"
+
+struct loop;
+struct resolve;
+
+#define ADDRESSES_MAX 8
+
+struct addresses {
+	struct sockaddr_storage v[ADDRESSES_MAX];
+	size_t count;
+};
+
+/* `found` is NULL on failure; then `e` says why. */
+typedef void resolve_fn(void *arg, const struct addresses *found, const struct err *e);
+
+/* Calls fn once, from the loop. `name` may be a numeric address. */
+struct resolve *resolve_start(
+	struct loop *loop, const char *name, int port, resolve_fn *fn, void *arg);
+/* Only before fn was called. NULL is fine. */
+void resolve_cancel(struct resolve *r);
+
+#endif

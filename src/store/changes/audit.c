@@ -1,0 +1,229 @@
+#include "config.h"
+
+#include "store/changes/audit.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "store/internal.h"
+
+void audit_hash(char out[SHA256_HEX], const struct audit_row *r, const char *prev)
+{
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	CLEANUP(buf_finish) struct buf b = {0};
+
+	doc_set_str(d, "prev", prev);
+	doc_set_int(d, "seq", r->seq);
+	doc_set_int(d, "at_ms", r->at_ms);
+	doc_set_str(d, "who", r->who);
+	doc_set_int(d, "uid", r->uid);
+	doc_set_str(d, "role", r->role);
+	doc_set_str(d, "request", r->request);
+	doc_set_str(d, "subject", r->subject);
+	doc_set_bool(d, "allowed", r->allowed);
+	doc_set_str(d, "detail", r->detail);
+	json_write_canonical(&b, d);
+	sha256_hex(out, b.data, b.len);
+}
+
+/* ---- writing ---- */
+
+char *store_audit_head(struct store *s)
+{
+	char *head = store_get(s, "audit_head");
+
+	return head != NULL ? head : xstrdup("");
+}
+
+static int append(struct store *s, struct audit_row *r, struct err *e)
+{
+	char hash[SHA256_HEX];
+	CLEANUP_FREE char *prev = NULL;
+
+	if (r->at_ms == 0)
+		r->at_ms = clock_wall(s->clock);
+	if (write_count(s, "audit", &r->seq, e) != 0)
+		return -1;
+	prev = store_audit_head(s);
+	audit_hash(hash, r, prev);
+	if (db_run(s->db,
+		    "INSERT INTO audit(seq, at_ms, who, uid, role, request, subject, allowed,"
+		    " detail, hash) VALUES(?,?,?,?,?,?,?,?,?,?)",
+		    DB_ARGS(db_int(r->seq), db_int(r->at_ms), db_text(r->who), db_int(r->uid),
+			    db_text(r->role), db_text(r->request), db_text(r->subject),
+			    db_int(r->allowed), db_text(r->detail), db_text(hash)),
+		    e) != 0)
+		return -1;
+	free(r->hash);
+	r->hash = xstrdup(hash);
+	return write_value(s, "audit_head", hash, e);
+}
+
+int store_audit(struct store *s, struct audit_row *r, struct err *e)
+{
+	if (write_begin(s, e) != 0)
+		return -1;
+	return write_end(s, append(s, r, e), e);
+}
+
+/* ---- reading ---- */
+
+static void row_audit(struct db_rows *q, struct audit_row *out)
+{
+	*out = (struct audit_row){
+		.seq = db_col_int(q, 0),
+		.at_ms = db_col_int(q, 1),
+		.who = db_col_dup(q, 2),
+		.uid = (long)db_col_int(q, 3),
+		.role = db_col_dup(q, 4),
+		.request = db_col_dup(q, 5),
+		.subject = db_col_dup(q, 6),
+		.allowed = db_col_int(q, 7) != 0,
+		.detail = db_col_dup(q, 8),
+		.hash = db_col_dup(q, 9),
+	};
+}
+
+/* Rows after `after`, oldest first. */
+static int query_rows(
+	struct db_rows **out, struct db *d, int64_t after, int64_t limit, struct err *e)
+{
+	return db_query(out, d,
+		"SELECT seq, at_ms, who, uid, role, request, subject, allowed, detail, hash"
+		" FROM audit WHERE seq>? ORDER BY seq LIMIT ?",
+		DB_ARGS(db_int(after), db_int(limit)), e);
+}
+
+int reader_audit(struct reader *r, int64_t after, size_t limit, struct audit_row **out, size_t *n,
+	struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	struct db_rows *q;
+	size_t cap = 0;
+	int rc;
+
+	*out = NULL;
+	*n = 0;
+	if (d == NULL || query_rows(&q, d, after, (int64_t)limit, e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		row_audit(q, ARR_ADD(*out, *n, cap));
+	db_end(q);
+	if (rc != 0) {
+		audit_rows_free(*out, *n);
+		*out = NULL;
+		*n = 0;
+	}
+	return rc;
+}
+
+int reader_audit_last(
+	struct reader *r, size_t limit, struct audit_row **out, size_t *n, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	int64_t last;
+
+	if (d == NULL || db_one_int(&last, 0, d, "SELECT seq FROM audit ORDER BY seq DESC LIMIT 1",
+				 DB_NONE, e) != 0)
+		return -1;
+	return reader_audit(r, last - (int64_t)limit, limit, out, n, e);
+}
+
+int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+
+	if (d == NULL)
+		return -1;
+	return db_one_int(
+		seq, 0, d, "SELECT seq FROM audit WHERE hash=?", DB_ARGS(db_text(hash)), e);
+}
+
+/* ---- verifying the chain ---- */
+
+/* Check a row against the hash of the row before it, `prev`, and set prev to its own. */
+static int check_row(const struct audit_row *r, int64_t rows, char prev[SHA256_HEX], struct err *e)
+{
+	char hash[SHA256_HEX];
+
+	if (r->seq != rows + 1)
+		return err_set(e, ERR_CONFLICT, "audit: row %" PRId64 " is missing", rows + 1);
+	audit_hash(hash, r, prev);
+	if (!str_eq(hash, r->hash))
+		return err_set(e, ERR_CONFLICT,
+			"audit: the hash of row %" PRId64
+			" is wrong: this row or one before it was changed",
+			r->seq);
+	memcpy(prev, hash, SHA256_HEX);
+	return 0;
+}
+
+static int check_rows(struct db *d, int64_t *rows, char prev[SHA256_HEX], struct err *e)
+{
+	struct db_rows *q;
+	struct audit_row *r;
+	int rc;
+
+	if (query_rows(&q, d, 0, -1, e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		r = xcalloc(1, sizeof *r);
+		row_audit(q, r);
+		rc = check_row(r, *rows, prev, e);
+		audit_rows_free(r, 1);
+		if (rc != 0)
+			break;
+		(*rows)++;
+	}
+	db_end(q);
+	return rc;
+}
+
+/* Check the end of the chain against the counter and hash that are kept outside of it. */
+static int check_end(struct db *d, int64_t rows, const char *last, struct err *e)
+{
+	int64_t count;
+	char *head;
+	int rc = 0;
+
+	if (db_one_int(&count, 0, d, "SELECT n FROM counter WHERE name='audit'", DB_NONE, e) != 0 ||
+		db_one_text(&head, d, "SELECT value FROM meta WHERE name='audit_head'", DB_NONE,
+			e) != 0)
+		return -1;
+	if (count != rows)
+		rc = err_set(e, ERR_CONFLICT,
+			"audit: the chain ends at row %" PRId64 ", but %" PRId64
+			" rows were written",
+			rows, count);
+	else if (!str_eq(head != NULL ? head : "", last))
+		rc = err_set(e, ERR_CONFLICT,
+			"audit: the last row, %" PRId64 ", is not the one that was written", rows);
+	free(head);
+	return rc;
+}
+
+int reader_audit_verify(struct reader *r, int64_t *rows, char **head, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	char last[SHA256_HEX] = "";
+	int rc;
+
+	*rows = 0;
+	*head = NULL;
+	if (d == NULL || db_begin(d, e) != 0)
+		return -1;
+	rc = check_rows(d, rows, last, e);
+	if (rc == 0)
+		rc = check_end(d, *rows, last, e);
+	db_rollback(d);
+	if (rc == 0)
+		*head = xstrdup(last);
+	return rc;
+}

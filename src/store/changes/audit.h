@@ -1,0 +1,22 @@
+/*
+ * The audit log: a chain of rows, each with a hash over itself and the row before it, so that a
+ * changed or missing row shows.
+ *
+ * hash = lower-case hex SHA-256 over the canonical JSON (keys sorted by bytes, no blanks) of
+ *   {"allowed":BOOL,"at_ms":N,"detail":TEXT,"prev":TEXT,"request":TEXT,"role":TEXT,"seq":N,
+ *    "subject":TEXT,"uid":N,"who":TEXT}
+ * `prev` is the hash of the row before ("" for row 1), `detail` is JSON text in a string, and a
+ * missing TEXT is null. `seq` counts from 1 without a gap. The number of rows and the last hash are
+ * also kept outside of the table (counter "audit", meta "audit_head"), to detect a cut tail.
+ * Commits carry the last hash too, to detect that somebody restored an older store.
+ */
+#ifndef OPSDECK_STORE_CHANGES_AUDIT_H
+#define OPSDECK_STORE_CHANGES_AUDIT_H
+
+#include "base/hash.h"
+
+struct audit_row;
+
+void audit_hash(char out[SHA256_HEX], const struct audit_row *r, const char *prev);
+
+#endif

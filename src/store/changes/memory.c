@@ -1,0 +1,93 @@
+#include "config.h"
+
+#include "store/changes/memory.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "store/internal.h"
+
+int store_clear_notes(struct store *s, struct err *e)
+{
+	return write_run(s, "DELETE FROM note", DB_NONE, e);
+}
+
+int store_add_note(struct store *s, const struct note_row *n, struct err *e)
+{
+	return write_run(s,
+		"INSERT OR REPLACE INTO note(name, hosts, checks, until_ms, text) "
+		"VALUES(?,?,?,?,?)",
+		DB_ARGS(db_text(n->name), db_text(n->hosts), db_text(n->checks),
+			db_int(n->until_ms), db_text(n->text)),
+		e);
+}
+
+int reader_notes(struct reader *r, const char *host, const char *check, int64_t now_ms,
+	struct strs *out, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+
+	if (!d)
+		return -1;
+	return read_strs(out, d,
+		"SELECT name || ': ' || text FROM note WHERE (until_ms=0 OR until_ms>?3)"
+		" AND (hosts='' AND ?2 NOTNULL OR instr(' '||hosts||' ', ' '||?1||' '))"
+		" AND (checks='' OR ?2 ISNULL OR instr(' '||checks||' ', ' '||?2||' '))"
+		" ORDER BY name",
+		DB_ARGS(db_text(host), db_text(check), db_int(now_ms)), e);
+}
+
+void agent_answer_finish(struct agent_answer *a)
+{
+	free(a->host);
+	free(a->check);
+	free(a->who);
+	free(a->question);
+	free(a->text);
+	free(a->problem);
+	*a = (struct agent_answer){0};
+}
+
+#define ANSWER_COLS "who, question, text, problem, at_ms"
+
+int store_put_answer(struct store *s, const struct agent_answer *a, struct err *e)
+{
+	return write_run(s,
+		"INSERT OR REPLACE INTO answer(host, chk, " ANSWER_COLS ") VALUES(?,?,?,?,?,?,?)",
+		DB_ARGS(db_text(a->host), db_text(a->check), db_text(a->who), db_text(a->question),
+			db_text(a->text), db_text(a->problem), db_int(a->at_ms)),
+		e);
+}
+
+int store_abandon_questions(struct store *s, struct err *e)
+{
+	return write_run(s, "UPDATE answer SET text='', problem=? WHERE text IS NULL",
+		DB_ARGS(db_text("the server stopped before the agent answered: ask again")), e);
+}
+
+int reader_answer(struct reader *r, const char *host, const char *check, struct agent_answer *out,
+	struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	struct db_rows *q;
+	int rc;
+
+	*out = (struct agent_answer){0};
+	if (!d || db_query(&q, d, "SELECT " ANSWER_COLS " FROM answer WHERE host=? AND chk=?",
+			  DB_ARGS(db_text(host), db_text(check)), e))
+		return -1;
+	rc = db_next(q, e);
+	if (rc == 1)
+		*out = (struct agent_answer){.host = xstrdup(host),
+			.check = xstrdup(check),
+			.who = db_col_dup(q, 0),
+			.question = db_col_dup(q, 1),
+			.text = db_col_dup(q, 2),
+			.problem = db_col_dup(q, 3),
+			.at_ms = db_col_int(q, 4)};
+	db_end(q);
+	if (rc == 0)
+		return err_set(
+			e, ERR_MISSING, "the agent was not asked about %s on %s", check, host);
+	return rc < 0 ? -1 : 0;
+}

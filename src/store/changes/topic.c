@@ -1,0 +1,81 @@
+#include "config.h"
+
+#include "store/changes/topic.h"
+
+#include <stdlib.h>
+
+#include "store/internal.h"
+
+void topic_finish(struct topic *t)
+{
+	free(t->agent);
+	free(t->steps);
+	strs_finish(&t->findings);
+	*t = (struct topic){0};
+}
+
+static int put(struct store *s, const char *id, const char *kind, const char *name, struct err *e)
+{
+	return db_run(s->db, "INSERT INTO topic(proposal, kind, name) VALUES(?,?,?)",
+		DB_ARGS(db_int(proposal_number(id)), db_text(kind), db_text(name)), e);
+}
+
+static int put_topic(struct store *s, const char *id, const struct topic *t, struct err *e)
+{
+	if (put(s, id, "steps", t->steps, e) != 0)
+		return -1;
+	if (t->agent && put(s, id, "agent", t->agent, e) != 0)
+		return -1;
+	for (size_t i = 0; i < t->findings.n; i++)
+		if (put(s, id, "finding", t->findings.v[i], e) != 0)
+			return -1;
+	return 0;
+}
+
+int store_put_topic(struct store *s, const char *id, const struct topic *t, struct err *e)
+{
+	if (write_begin(s, e) != 0)
+		return -1;
+	return write_end(s, put_topic(s, id, t, e), e);
+}
+
+static int add_refusal(
+	struct strs *ids, struct db *d, const char *kind, const char *name, struct err *e)
+{
+	char *id;
+
+	if (db_one_text(&id, d,
+		    "SELECT iif(state='rejected', 'P-' || n, '')"
+		    " FROM topic t CROSS JOIN proposal ON n=t.proposal"
+		    " WHERE kind=? AND name=? AND state IN ('committed', 'rejected')"
+		    " ORDER BY moved_ms DESC, n DESC LIMIT 1",
+		    DB_ARGS(db_text(kind), db_text(name)), e))
+		return -1;
+	if (!str_empty(id) && !strs_has(ids, id))
+		strs_add(ids, id);
+	free(id);
+	return 0;
+}
+
+int reader_refusals(struct reader *r, const struct topic *t, struct strs *ids, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+
+	if (!d || add_refusal(ids, d, "steps", t->steps, e) != 0)
+		return -1;
+	for (size_t i = 0; i < t->findings.n; i++)
+		if (add_refusal(ids, d, "finding", t->findings.v[i], e) != 0)
+			return -1;
+	return 0;
+}
+
+int reader_failing(struct reader *r, const char *host, struct strs *checks, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+
+	if (!d)
+		return -1;
+	return read_strs(checks, d,
+		"SELECT chk FROM judgement WHERE host=? AND state<>'ok' ORDER BY 1",
+		DB_ARGS(db_text(host)), e);
+}

@@ -1,0 +1,30 @@
+/*
+ * What each proposal is about, so that refusals and limits can be applied to later ones.
+ */
+#ifndef OPSDECK_STORE_CHANGES_TOPIC_H
+#define OPSDECK_STORE_CHANGES_TOPIC_H
+
+#include "base/err.h"
+#include "base/strs.h"
+
+struct reader;
+struct store;
+
+struct topic {
+	char *agent; /* the login of the agent that proposed it, whatever name it gave; or NULL */
+	char *steps; /* a hash of the steps */
+	struct strs findings; /* "HOST CHECK" for each problem that it concerns */
+};
+void topic_finish(struct topic *t);
+
+int store_put_topic(
+	struct store *s, const char *id, const struct topic *t, struct err *e) WARN_UNUSED;
+/* Append the id of the last refused proposal with the same steps, and of the last for each finding.
+ * A refusal ends when a proposal with those steps, or for that finding, is committed. */
+int reader_refusals(
+	struct reader *r, const struct topic *t, struct strs *ids, struct err *e) WARN_UNUSED;
+/* Append the checks that are not ok on a host. */
+int reader_failing(
+	struct reader *r, const char *host, struct strs *checks, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,39 @@
+/*
+ * Stores what was reported about each finding, and the windows of expected change.
+ */
+#ifndef OPSDECK_STORE_FINDINGS_ALERT_H
+#define OPSDECK_STORE_FINDINGS_ALERT_H
+
+#include "base/err.h"
+#include "model/finding/alert.h"
+
+struct reader;
+struct snapshot;
+struct store;
+
+/*
+ * Like reader_update, but without proposals, and with only the findings that are not ok or have a
+ * stored alert. *snap is NULL or from an earlier call; after an error it is NULL.
+ */
+int reader_problems(struct reader *r, struct snapshot **snap, struct err *e) WARN_UNUSED;
+
+/* Call alert_list_finish, also after an error. */
+int store_get_alerts(struct store *s, struct alert_list *out, struct err *e) WARN_UNUSED;
+/* Write the alerts that changed, and delete those that are over. */
+int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e) WARN_UNUSED;
+
+/* Open a window, or move the end of the one with the same host, check and cause. Transitions in it
+ * that have no cause get this one, even if they are stored already. */
+int store_expect(struct store *s, const struct expected_change *c, struct err *e) WARN_UNUSED;
+/* Close the open windows of a proposal. */
+int store_end_expected(struct store *s, const char *id, struct err *e) WARN_UNUSED;
+/* The windows that are open or ended in the last hour, sorted by host, then by their end. Call
+ * expected_changes_free, also after an error. */
+int store_get_expected(
+	struct store *s, struct expected_change **out, size_t *n, struct err *e) WARN_UNUSED;
+/* Host, check and at_ms of each bad result after since_ms that has not been seen often enough to
+ * replace its finding, sorted by host. Call findings_free, also after an error. */
+int store_get_suspects(struct store *s, int64_t since_ms, struct finding **out, size_t *n,
+	struct err *e) WARN_UNUSED;
+
+#endif

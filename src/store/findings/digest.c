@@ -1,0 +1,52 @@
+#include "config.h"
+
+#include "store/findings/digest.h"
+
+#include "base/mem.h"
+#include "store/internal.h"
+
+int reader_recovered(
+	struct reader *r, int64_t since_ms, struct finding **out, size_t *n, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	struct db_rows *q;
+	size_t cap = 0;
+	int rc;
+
+	*out = NULL;
+	*n = 0;
+	if (d == NULL ||
+		db_query(&q, d,
+			"SELECT j.host, j.chk, t.became, t.summary, t.at_ms, j.since_ms"
+			" FROM judgement j JOIN transition t ON t.id=(SELECT id FROM transition"
+			" WHERE host=j.host AND chk=j.chk ORDER BY id DESC LIMIT 1 OFFSET 1)"
+			" WHERE j.held=0 AND j.state='ok' AND j.since_ms>?1"
+			" AND t.became NOT IN ('ok', 'waived')"
+			" UNION ALL SELECT host, chk, state, summary, from_ms, until_ms FROM blip"
+			" WHERE until_ms>?1",
+			DB_ARGS(db_int(since_ms)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		*ARR_ADD(*out, *n, cap) = (struct finding){.host = db_col_dup(q, 0),
+			.check = db_col_dup(q, 1),
+			.state = row_state(q, 2),
+			.summary = db_col_dup(q, 3),
+			.since_ms = db_col_int(q, 4),
+			.at_ms = db_col_int(q, 5)};
+	db_end(q);
+	return rc;
+}
+
+int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs *out, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+
+	if (d == NULL)
+		return -1;
+	return read_strs(out, d,
+		"SELECT host || ' ' || chk, max((s.last - (SELECT min(low) FROM point"
+		" WHERE series=s.id AND tier=2 AND at>=?)) / (s.full - s.last)) AS rise"
+		" FROM series s WHERE s.full>0 AND s.last<s.full"
+		" GROUP BY host, chk HAVING rise>0 ORDER BY rise DESC LIMIT ?",
+		DB_ARGS(db_int(since_ms / 1000), db_int((int64_t)limit)), e);
+}

@@ -1,0 +1,553 @@
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "model/finding/cause.h"
+#include "store/findings/pack.h"
+#include "store/internal.h"
+
+/*
+ * A check of a host has up to two rows in `judgement`: the current finding, and a pending one that
+ * has not been seen often enough yet to replace it. The column `held` tells them apart.
+ */
+enum held { CURRENT = 0, PENDING = 1 };
+
+/* ---- reading ---- */
+
+static void waive_items(struct finding *f, const char *covered)
+{
+	struct cause c;
+
+	while (cause_next(&covered, &c))
+		for (size_t i = 0; i < f->item_count; i++)
+			if (f->items[i].state == c.state && str_eq(f->items[i].name, c.name))
+				f->items[i].state = FINDING_WAIVED;
+}
+
+static bool has_rule(const char *causes)
+{
+	struct cause c;
+
+	while (cause_next(&causes, &c))
+		if (str_eq(c.mark, CAUSE_RULE) && !str_eq(c.name, CAUSE_OTHER))
+			return true;
+	return false;
+}
+
+/* The causes that no waiver covers. Caller frees. */
+static char *open_causes(const char *causes, const char *covered)
+{
+	struct buf open = {0};
+	struct cause c, waived = {0};
+	bool more = cause_next(&covered, &waived);
+
+	/* silence_waive keeps their order. */
+	while (cause_next(&causes, &c))
+		if (more && c.state == waived.state && str_eq(c.name, waived.name))
+			more = cause_next(&covered, &waived);
+		else
+			cause_add(&open, c.state, c.mark, c.name);
+	return buf_take(&open);
+}
+
+void row_finding(struct db_rows *q, struct finding *out)
+{
+	*out = (struct finding){
+		.host = db_col_dup(q, 0),
+		.check = db_col_dup(q, 1),
+		.state = row_state(q, 2),
+		.summary = db_col_dup(q, 4),
+		.added = (int)db_col_int(q, 7),
+		.removed = (int)db_col_int(q, 8),
+		.fingerprint = db_col_dup(q, 9),
+		.at_ms = db_col_int(q, 10),
+		.since_ms = db_col_int(q, 11),
+		.valid_until_ms = db_col_int(q, 12),
+		.every_ms = db_col_int(q, 13),
+		.acknowledged = db_col_int(q, 15) != 0,
+		.in_maintenance = db_col_int(q, 16) != 0,
+		.rule_fired = has_rule(db_col_text(q, 17)),
+		.differs = db_col_int(q, 18) != 0,
+	};
+	if (out->differs)
+		out->causes = open_causes(db_col_text(q, 17), db_col_text(q, 14));
+	if (!finding_condition_parse(db_col_text(q, 3), &out->condition))
+		out->condition = CONDITION_NONE;
+	unpack_metrics(out, db_col_text(q, 5));
+	unpack_items(out, db_col_text(q, 6));
+	waive_items(out, db_col_text(q, 14));
+}
+
+/* Read the current finding, or a pending one that was seen often enough. Returns 1, or 0 if there
+ * is none. `cause` may be NULL. */
+static int read_finding(struct db *d, const char *host, const char *check, enum held held,
+	struct finding *out, char **cause, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d,
+		    "SELECT " FINDING_COLS ", d.facts, d.diff, d.causes, j.cause FROM judgement j"
+		    " LEFT JOIN detail d ON d.host=j.host AND d.held=j.held AND d.chk=j.chk"
+		    " WHERE j.host=? AND j.chk=? AND j.held=? AND j.streak>=j.need",
+		    DB_ARGS(db_text(host), db_text(check), db_int(held)), e) != 0)
+		return -1;
+	rc = db_next(q, e);
+	if (rc == 1) {
+		row_finding(q, out);
+		out->facts = db_col_dup(q, FINDING_COL_COUNT);
+		out->diff = db_col_dup(q, FINDING_COL_COUNT + 1);
+		free(out->causes);
+		out->causes = db_col_dup(q, FINDING_COL_COUNT + 2);
+		if (cause != NULL)
+			*cause = db_col_dup(q, FINDING_COL_COUNT + 3);
+	}
+	db_end(q);
+	return rc;
+}
+
+int reader_finding(
+	struct reader *r, const char *host, const char *check, struct finding *out, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	int rc;
+
+	*out = (struct finding){0};
+	rc = d == NULL ? -1 : read_finding(d, host, check, CURRENT, out, NULL, e);
+	if (rc == 0)
+		return err_set(e, ERR_MISSING, "no finding of %s on %s", check, host);
+	return rc < 0 ? -1 : 0;
+}
+
+static void row_sample(struct db_rows *q, const char *check, struct sample *out)
+{
+	*out = (struct sample){
+		.check = xstrdup(check),
+		.command = db_col_dup(q, 0),
+		.exit_status = (int)db_col_int(q, 2),
+		.out = db_col_dup(q, 3),
+		.out_len = db_col_len(q, 3),
+		.err = db_col_dup(q, 4),
+		.err_len = db_col_len(q, 4),
+		.truncated = db_col_int(q, 5) != 0,
+		.at_ms = db_col_int(q, 6),
+		.duration_ms = db_col_int(q, 7),
+		.note = db_col_dup(q, 8),
+	};
+	if (!sample_status_parse(db_col_text(q, 1), &out->status))
+		out->status = SAMPLE_NOT_MADE;
+}
+
+int reader_samples(struct reader *r, const char *host, const char *check, struct sample **out,
+	size_t *n, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	struct db_rows *q;
+	size_t cap = 0;
+	int rc;
+
+	*out = NULL;
+	*n = 0;
+	if (d == NULL ||
+		db_query(&q, d,
+			"SELECT command, status, exit_status, out, err, truncated, at_ms,"
+			" duration_ms, note FROM sample WHERE host=? AND chk=? ORDER BY pos",
+			DB_ARGS(db_text(host), db_text(check)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		row_sample(q, check, ARR_ADD(*out, *n, cap));
+	db_end(q);
+	if (rc != 0) {
+		samples_free(*out, *n);
+		*out = NULL;
+		*n = 0;
+	}
+	return rc;
+}
+
+/* ---- a host's state ---- */
+
+/* Make reader_update read this host again. Every write to a host or its findings needs this. */
+static int stamp_host(struct store *s, const char *host, struct err *e)
+{
+	return db_run(s->db, "UPDATE host SET seq=?2 WHERE name=?1 AND seq<>?2",
+		DB_ARGS(db_text(host), db_int(s->seq + 1)), e);
+}
+
+static int check_host(struct store *s, const char *host, struct err *e)
+{
+	int64_t found;
+
+	if (db_one_int(&found, 0, s->db, "SELECT 1 FROM host WHERE name=?", DB_ARGS(db_text(host)),
+		    e) != 0)
+		return -1;
+	return found ? 0 : err_set(e, ERR_MISSING, "no host %s in the fleet in force", host);
+}
+
+/* The worst state of its findings; "unreachable" if the host is, whatever was known before. */
+static int worst_state(struct store *s, const char *host, enum finding_state *out, struct err *e)
+{
+	struct db_rows *q;
+	enum finding_state state;
+	bool first = true;
+	int rc;
+
+	*out = FINDING_UNKNOWN;
+	if (db_query(&q, s->db,
+		    "SELECT DISTINCT j.state FROM judgement j WHERE host=?1 AND held=0"
+		    " UNION SELECT 'unreachable' FROM host WHERE name=?1 AND error IS NOT NULL"
+		    " AND NOT EXISTS(SELECT 1 FROM judgement WHERE host=?1 AND held=0"
+		    " AND judged='unreachable')",
+		    DB_ARGS(db_text(host)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		if (!finding_state_parse(db_col_text(q, 0), &state))
+			continue;
+		if (state == FINDING_UNREACHABLE || first ||
+			(*out != FINDING_UNREACHABLE &&
+				finding_state_rank(state) > finding_state_rank(*out)))
+			*out = state;
+		first = false;
+	}
+	db_end(q);
+	return rc;
+}
+
+int write_host_state(struct store *s, const char *host, int64_t at_ms, struct err *e)
+{
+	enum finding_state state;
+
+	if (worst_state(s, host, &state, e) != 0)
+		return -1;
+	return db_run(s->db, "UPDATE host SET state=?2, since_ms=?3 WHERE name=?1 AND state<>?2",
+		DB_ARGS(db_text(host), db_text(finding_state_name(state)), db_int(at_ms)), e);
+}
+
+int store_put_host(
+	struct store *s, const char *host, int64_t at_ms, const char *error, struct err *e)
+{
+	bool failed;
+
+	if (write_begin(s, e) != 0)
+		return -1;
+	failed = check_host(s, host, e) != 0 ||
+		 db_run(s->db,
+			 "UPDATE host SET looked=1, error=?3, at_ms=CASE WHEN ?3 IS NULL THEN ?2"
+			 " ELSE at_ms END WHERE name=?1",
+			 DB_ARGS(db_text(host), db_int(at_ms), db_text(error)), e) != 0 ||
+		 write_host_state(s, host, at_ms, e) != 0 || stamp_host(s, host, e) != 0;
+	return write_end(s, failed ? -1 : 0, e);
+}
+
+/* ---- writing a finding ---- */
+
+/* What is stored for a check of a host. */
+struct stored_finding {
+	bool exists;
+	enum finding_state state; /* as the check gave it */
+	enum finding_state shown; /* with waivers applied */
+	enum finding_condition condition;
+	int64_t since_ms;
+	int streak;	       /* how often the pending finding was seen in a row; 0 = none */
+	int pending_direction; /* as direction() from the current to the pending one */
+};
+
+/* 1 if `to` is worse than `from`, -1 if it is better, else 0. */
+static int direction(enum finding_state from, enum finding_state to)
+{
+	int a = finding_state_rank(from), b = finding_state_rank(to);
+
+	return b > a ? 1 : b < a ? -1 : 0;
+}
+
+static int load_stored(struct store *s, const char *host, const char *check,
+	struct stored_finding *out, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	*out = (struct stored_finding){.state = FINDING_UNKNOWN, .shown = FINDING_UNKNOWN};
+	if (db_query(&q, s->db,
+		    "SELECT held, coalesce(judged, state), cond, since_ms, streak, state"
+		    " FROM judgement WHERE host=? AND chk=? ORDER BY held",
+		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		if (db_col_int(q, 0) == PENDING) {
+			out->streak = (int)db_col_int(q, 4);
+			out->pending_direction = direction(out->state, row_state(q, 1));
+			continue;
+		}
+		out->exists = true;
+		out->state = row_state(q, 1);
+		out->shown = row_state(q, 5);
+		if (!finding_condition_parse(db_col_text(q, 2), &out->condition))
+			out->condition = CONDITION_NONE;
+		out->since_ms = db_col_int(q, 3);
+	}
+	db_end(q);
+	return rc;
+}
+
+static int put_row(struct store *s, const struct finding *f, enum held held, int64_t since_ms,
+	int streak, int need, const char *cause, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf metrics = {0}, items = {0};
+	CLEANUP_FREE char *causes = causes_of(f);
+
+	pack_metrics(&metrics, f);
+	pack_items(&items, f);
+	if (db_run(s->db,
+		    "INSERT OR REPLACE INTO judgement(host, chk, held, state, cond, summary,"
+		    " metrics, items, added, removed, fingerprint, at_ms, since_ms,"
+		    " valid_until_ms, every_ms, streak, need, cause)"
+		    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+		    DB_ARGS(db_text(f->host), db_text(f->check), db_int(held),
+			    db_text(finding_state_name(f->state)),
+			    db_text(finding_condition_name(f->condition)), db_text(f->summary),
+			    db_text(metrics.data), db_text(items.data), db_int(f->added),
+			    db_int(f->removed), db_text(f->fingerprint), db_int(f->at_ms),
+			    db_int(since_ms), db_int(f->valid_until_ms), db_int(f->every_ms),
+			    db_int(streak), db_int(need), db_text(cause)),
+		    e) != 0)
+		return -1;
+	return db_run(s->db,
+		"INSERT INTO detail(host, chk, held, facts, diff, causes)"
+		" VALUES(?1,?2,?3,?4,?5,?6)"
+		" ON CONFLICT(host, held, chk) DO UPDATE SET facts=?4, diff=?5, causes=?6"
+		" WHERE facts IS NOT ?4 OR diff IS NOT ?5 OR causes IS NOT ?6",
+		DB_ARGS(db_text(f->host), db_text(f->check), db_int(held), db_text(f->facts),
+			db_text(f->diff), db_text(causes)),
+		e);
+}
+
+static int delete_pending(struct store *s, const char *host, const char *check, struct err *e)
+{
+	if (db_run(s->db, "DELETE FROM judgement WHERE host=? AND chk=? AND held=1",
+		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
+		return -1;
+	return db_run(s->db, "DELETE FROM detail WHERE host=? AND chk=? AND held=1",
+		DB_ARGS(db_text(host), db_text(check)), e);
+}
+
+/* Store the state before waivers (`judged`), after them (f->state), and the causes they cover. */
+static int put_waived(struct store *s, const struct finding *f, enum finding_state judged,
+	const char *covered, struct err *e)
+{
+	return db_run(s->db,
+		"UPDATE judgement SET state=?3, judged=nullif(?4, ?3), waived=?5, since_ms=?6"
+		" WHERE host=?1 AND chk=?2 AND held=0",
+		DB_ARGS(db_text(f->host), db_text(f->check), db_text(finding_state_name(f->state)),
+			db_text(finding_state_name(judged)), db_text(covered), db_int(f->since_ms)),
+		e);
+}
+
+/* Replace the current finding, drop a pending one, and write a transition if the state changes. */
+static int make_current(struct store *s, struct finding *f, const struct stored_finding *old,
+	const char *cause, struct err *e)
+{
+	bool first = !old->exists || old->condition == CONDITION_NOT_LOOKED, same;
+	struct finding shown = *f;
+	CLEANUP_FREE char *covered = NULL;
+
+	if (delete_pending(s, f->host, f->check, e) != 0 ||
+		read_waived(s->db, &shown, &covered, e) != 0)
+		return -1;
+	same = shown.state == old->shown;
+	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;
+	if (put_row(s, f, CURRENT, f->since_ms, 0, 0, NULL, e) != 0 ||
+		(covered != NULL && put_waived(s, &shown, f->state, covered, e) != 0) ||
+		write_ack_news(s, f, e) != 0)
+		return -1;
+	if (!same && !(first && f->state == FINDING_OK) &&
+		write_transition(s, &shown, old->shown, cause, e) != 0)
+		return -1;
+	return same && !first ? 0 : write_host_state(s, f->host, f->at_ms, e);
+}
+
+int write_waived(
+	struct store *s, const char *host, const char *check, const char *cause, struct err *e)
+{
+	struct stored_finding old;
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP_FREE char *covered = NULL;
+	int rc;
+
+	if (load_stored(s, host, check, &old, e) != 0)
+		return -1;
+	rc = read_finding(s->db, host, check, CURRENT, &f, NULL, e);
+	if (rc != 1)
+		return rc;
+	f.state = old.state;
+	f.at_ms = clock_wall(s->clock);
+	if (read_waived(s->db, &f, &covered, e) != 0)
+		return -1;
+	if (finding_state_rank(f.state) > finding_state_rank(old.shown) &&
+		write_ack_end(s, host, check, "a waiver ended", e) != 0)
+		return -1;
+	if (f.state != old.shown) {
+		f.since_ms = f.at_ms;
+		if (write_transition(s, &f, old.shown, cause, e) != 0)
+			return -1;
+	}
+	if (put_waived(s, &f, old.state, covered, e) != 0 ||
+		write_host_state(s, host, f.at_ms, e) != 0)
+		return -1;
+	return stamp_host(s, host, e);
+}
+
+/* Set the time of the current finding. */
+static int touch_current(
+	struct store *s, const char *host, const char *check, int64_t at_ms, struct err *e)
+{
+	return db_run(s->db,
+		"UPDATE judgement SET at_ms=?3 WHERE host=?1 AND chk=?2 AND held=0 AND at_ms<?3",
+		DB_ARGS(db_text(host), db_text(check), db_int(at_ms)), e);
+}
+
+/* Keep the pending finding for the briefing: it ended before it was shown. */
+static int put_blip(struct store *s, const struct finding *f, struct err *e)
+{
+	return db_run(s->db,
+		"REPLACE INTO blip SELECT host, chk, state, summary, since_ms, ? FROM judgement"
+		" WHERE host=? AND held=1 AND chk=?",
+		DB_ARGS(db_int(f->at_ms), db_text(f->host), db_text(f->check)), e);
+}
+
+static int put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
+	const char *cause, struct err *e)
+{
+	struct stored_finding old;
+	int change, need, streak;
+
+	if (check_host(s, f->host, e) != 0 || load_stored(s, f->host, f->check, &old, e) != 0)
+		return -1;
+	change = direction(old.state, f->state);
+	if (old.pending_direction > 0 && change <= 0 && put_blip(s, f, e) != 0)
+		return -1;
+	need = change > 0 ? fail_after : recover_after;
+	streak = old.pending_direction == change ? old.streak + 1 : 1;
+	if (!old.exists || old.condition == CONDITION_NOT_LOOKED ||
+		old.condition == CONDITION_CHECKING || change == 0 || streak >= need)
+		return make_current(s, f, &old, cause, e);
+	f->since_ms = old.since_ms;
+	if (put_row(s, f, PENDING, f->at_ms, streak, need, cause, e) != 0)
+		return -1;
+	return touch_current(s, f->host, f->check, f->at_ms, e);
+}
+
+static int put_samples(struct store *s, const struct finding *f, const struct sample *samples,
+	size_t n, struct err *e)
+{
+	if (db_run(s->db, "DELETE FROM sample WHERE host=? AND chk=?",
+		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
+		return -1;
+	for (size_t i = 0; i < n; i++) {
+		const struct sample *p = &samples[i];
+
+		if (db_run(s->db,
+			    "INSERT INTO sample(host, chk, pos, command, status, exit_status, out,"
+			    " err, truncated, at_ms, duration_ms, note)"
+			    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?)",
+			    DB_ARGS(db_text(f->host), db_text(f->check), db_int((int64_t)i),
+				    db_text(p->command), db_text(sample_status_name(p->status)),
+				    db_int(p->exit_status), db_blob(p->out, p->out_len),
+				    db_blob(p->err, p->err_len), db_int(p->truncated),
+				    db_int(p->at_ms), db_int(p->duration_ms), db_text(p->note)),
+			    e) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+int store_put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
+	const char *cause, const struct sample *samples, size_t sample_count, struct err *e)
+{
+	bool failed;
+
+	if (write_begin(s, e) != 0)
+		return -1;
+	failed = put_finding(s, f, fail_after, recover_after, cause, e) != 0 ||
+		 put_samples(s, f, samples, sample_count, e) != 0 || write_series(s, f, e) != 0 ||
+		 stamp_host(s, f->host, e) != 0;
+	return write_end(s, failed ? -1 : 0, e);
+}
+
+int store_put_checking(
+	struct store *s, const char *host, const char *check, const char *summary, struct err *e)
+{
+	int rc;
+
+	if (write_begin(s, e) != 0)
+		return -1;
+	rc = db_run(s->db,
+		"UPDATE judgement SET cond=?3, summary=?4, fingerprint=?4, items=NULL, added=0,"
+		" removed=0 WHERE host=?1 AND chk=?2 AND held=0 AND (state='drift' OR cond=?5)",
+		DB_ARGS(db_text(host), db_text(check),
+			db_text(finding_condition_name(CONDITION_CHECKING)), db_text(summary),
+			db_text(finding_condition_name(CONDITION_NO_REFERENCE))),
+		e);
+	if (rc == 0 && db_changes(s->db) > 0)
+		rc = delete_pending(s, host, check, e) != 0 ? -1 : stamp_host(s, host, e);
+	return write_end(s, rc, e);
+}
+
+/* ---- confirming findings ---- */
+
+static int touch_finding(
+	struct store *s, const char *host, const char *check, int64_t at_ms, struct err *e)
+{
+	struct stored_finding old;
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP_FREE char *cause = NULL;
+	int rc;
+
+	if (touch_current(s, host, check, at_ms, e) != 0 ||
+		db_run(s->db,
+			"UPDATE judgement SET streak=streak+1, at_ms=?3"
+			" WHERE host=?1 AND chk=?2 AND held=1",
+			DB_ARGS(db_text(host), db_text(check), db_int(at_ms)), e) != 0)
+		return -1;
+	if (db_changes(s->db) == 0)
+		return 0;
+	rc = read_finding(s->db, host, check, PENDING, &f, &cause, e);
+	if (rc != 1)
+		return rc;
+	if (load_stored(s, host, check, &old, e) != 0)
+		return -1;
+	return make_current(s, &f, &old, cause, e);
+}
+
+static int touch_findings(struct store *s, const char *host, const char *const *checks, size_t n,
+	int64_t at_ms, struct err *e)
+{
+	int64_t before = db_total_changes(s->db);
+	CLEANUP(strs_finish) struct strs all = {0};
+
+	if (checks == NULL) {
+		if (read_strs(&all, s->db,
+			    "SELECT chk FROM judgement WHERE host=? AND held=0 AND cond<>?",
+			    DB_ARGS(db_text(host),
+				    db_text(finding_condition_name(CONDITION_NOT_LOOKED))),
+			    e) != 0)
+			return -1;
+		checks = (const char *const *)all.v;
+		n = all.n;
+	}
+	for (size_t i = 0; i < n; i++)
+		if (touch_finding(s, host, checks[i], at_ms, e) != 0)
+			return -1;
+	return db_total_changes(s->db) == before ? 0 : stamp_host(s, host, e);
+}
+
+int store_touch_findings(struct store *s, const char *host, const char *const *checks, size_t n,
+	int64_t at_ms, struct err *e)
+{
+	if (write_begin(s, e) != 0)
+		return -1;
+	return write_end(s, touch_findings(s, host, checks, n, at_ms, e), e);
+}

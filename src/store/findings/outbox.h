@@ -1,0 +1,41 @@
+/*
+ * The messages that wait for each channel, and how the last try on each channel ended. For the
+ * server only.
+ */
+#ifndef OPSDECK_STORE_FINDINGS_OUTBOX_H
+#define OPSDECK_STORE_FINDINGS_OUTBOX_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+
+struct store;
+
+/* Append a message, as JSON, to a channel's queue. */
+int store_outbox_add(
+	struct store *s, const char *channel, const char *json, struct err *e) WARN_UNUSED;
+/* Append the oldest messages of a queue to `out`: at most `limit`, or all for -1. */
+int store_outbox_read(struct store *s, const char *channel, int limit, struct strs *out,
+	struct err *e) WARN_UNUSED;
+/* Delete the oldest `count` messages of a queue, or all for -1. */
+int store_outbox_remove(struct store *s, const char *channel, int count, struct err *e) WARN_UNUSED;
+/* Append the names of all channels that have messages or a status. */
+int store_outbox_channels(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
+
+/* All zero for a channel that works. */
+struct channel_status {
+	int failures;	  /* in a row */
+	char *error;	  /* of the last one */
+	char *refused;	  /* if it refuses messages: a hash of its configuration at that time */
+	int64_t until_ms; /* no try before this time */
+};
+void channel_status_finish(struct channel_status *c);
+int store_put_channel(struct store *s, const char *channel, const struct channel_status *c,
+	struct err *e) WARN_UNUSED;
+int store_get_channel(struct store *s, const char *channel, struct channel_status *out,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,33 @@
+/*
+ * Start and end acknowledgements, waivers and maintenance (model/finding/silence.h). Their effect
+ * is part of every finding that is read; read.h lists them.
+ */
+#ifndef OPSDECK_STORE_FINDINGS_SILENCE_H
+#define OPSDECK_STORE_FINDINGS_SILENCE_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "model/finding/silence.h"
+
+struct store;
+
+/*
+ * Put a silence in force and set its id. An acknowledgement has one host and one check, covers the
+ * present causes of that finding, and replaces an earlier one. Maintenance of all checks also
+ * covers the check "reachable" of the hosts behind the named ones.
+ */
+int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNUSED;
+/* End one early. ERR_MISSING if it is not in force. */
+int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
+/* End those that have expired. *next_ms is the time of the next end; 0 = none. */
+int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN_UNUSED;
+/* Set the silences that come from the ops repo, which are those with a key. One that was ended
+ * early does not start again. */
+int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e) WARN_UNUSED;
+/* One line about the last acknowledgement or waiver of a finding that ended, with its reason. Heap;
+ * NULL if there was none. */
+char *store_silence_ended(struct store *s, const char *host, const char *check);
+
+#endif

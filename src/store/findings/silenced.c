@@ -1,0 +1,207 @@
+/*
+ * What silences do to one finding, and reading them. silence.c starts and ends them.
+ */
+#include "config.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "model/finding/cause.h"
+#include "store/findings/silence.h"
+#include "store/internal.h"
+
+/* ---- reading ---- */
+
+#define TERMS "id, kind, key, state, who, reason, from_ms, until_ms, items"
+#define SELECT_SILENCES "SELECT " TERMS ", checks, tags, hosts FROM silence"
+
+static void row_silence(struct db_rows *q, struct silence *out)
+{
+	struct strs *lists[] = {&out->items, &out->checks, &out->tags, &out->hosts};
+
+	*out = (struct silence){.id = db_col_int(q, 0),
+		.key = db_col_dup(q, 2),
+		.state = row_state(q, 3),
+		.who = db_col_dup(q, 4),
+		.reason = db_col_dup(q, 5),
+		.from_ms = db_col_int(q, 6),
+		.until_ms = db_col_int(q, 7)};
+	for (int i = 0; i < SILENCE_KIND_COUNT; i++)
+		if (str_eq(silence_table[i].name, db_col_text(q, 1)))
+			out->kind = (enum silence_kind)i;
+	for (int i = 0; i < 4; i++)
+		if (!db_col_null(q, 8 + i))
+			strs_split(lists[i], db_col_text(q, 8 + i), '\n');
+}
+
+/* `d` may be NULL after a failure of reader_db. */
+static int read_list(struct silence **out, size_t *n, struct db *d, const char *sql,
+	const struct db_arg *args, size_t arg_count, struct err *e)
+{
+	struct db_rows *q;
+	size_t cap = 0;
+	int rc;
+
+	*out = NULL;
+	*n = 0;
+	if (d == NULL || db_query(&q, d, sql, args, arg_count, e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		row_silence(q, ARR_ADD(*out, *n, cap));
+	db_end(q);
+	if (rc != 0) {
+		silences_free(*out, *n);
+		*out = NULL;
+		*n = 0;
+	}
+	return rc;
+}
+
+int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e)
+{
+	return read_list(out, n, d, SELECT_SILENCES " WHERE ended IS NULL ORDER BY until_ms, id",
+		DB_NONE, e);
+}
+
+int reader_silences(struct reader *r, const char *host, const char *check, struct silence **out,
+	size_t *n, struct err *e)
+{
+	if (host == NULL)
+		return read_silences(reader_db(r, e), out, n, e);
+	return read_list(out, n, reader_db(r, e),
+		SELECT_SILENCES " WHERE id IN (SELECT silence FROM silenced WHERE host=?1"
+				" AND (?2 IS NULL OR chk IN ('', ?2))) ORDER BY until_ms, id",
+		DB_ARGS(db_text(host), db_text(check)), e);
+}
+
+int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e)
+{
+	struct silence *list;
+	size_t n;
+
+	*out = (struct silence){0};
+	if (read_list(&list, &n, d, SELECT_SILENCES " WHERE id=? AND ended IS NULL",
+		    DB_ARGS(db_int(id)), e) != 0)
+		return -1;
+	if (n == 0)
+		return err_set(e, ERR_MISSING,
+			"S-%" PRId64 " is not in force: `opsdeck silences` lists what is", id);
+	*out = *list;
+	free(list);
+	return 0;
+}
+
+int reader_silence(struct reader *r, int64_t id, struct silence *out, struct err *e)
+{
+	return read_silence(reader_db(r, e), id, out, e);
+}
+
+char *store_silence_ended(struct store *s, const char *host, const char *check)
+{
+	char *text;
+
+	if (db_one_text(&text, s->db,
+		    "SELECT silence_ended FROM detail WHERE host=? AND held=0 AND chk=?",
+		    DB_ARGS(db_text(host), db_text(check)), NULL) != 0)
+		return NULL;
+	return text;
+}
+
+/* ---- a new finding ---- */
+
+int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
+{
+	struct buf list = {0};
+	struct silence *waivers;
+	enum finding_state left;
+	CLEANUP_FREE char *causes = NULL;
+	size_t n;
+
+	*covered = NULL;
+	if (f->state == FINDING_OK || f->condition == CONDITION_NOT_LOOKED)
+		return 0;
+	if (read_list(&waivers, &n, d,
+		    "SELECT " TERMS ", NULL, NULL, NULL FROM silence WHERE id IN"
+		    " (SELECT silence FROM silenced WHERE host=? AND kind='waiver' AND chk=?)",
+		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
+		return -1;
+	if (n == 0)
+		return 0;
+	causes = causes_of(f);
+	left = silence_waive(&list, causes, waivers, n);
+	if (list.len > 0) {
+		f->state = left;
+		*covered = buf_take(&list);
+	}
+	silences_free(waivers, n);
+	return 0;
+}
+
+int write_silence_stamp(struct store *s, int64_t id, struct err *e)
+{
+	return db_run(s->db,
+		"UPDATE host SET seq=? WHERE name IN (SELECT host FROM silenced WHERE silence=?)",
+		DB_ARGS(db_int(s->seq + 1), db_int(id)), e);
+}
+
+int write_silence_end(struct store *s, int64_t id, const char *why, struct err *e)
+{
+	if (db_run(s->db, "UPDATE silence SET ended=?, causes=NULL WHERE id=?",
+		    DB_ARGS(db_text(why), db_int(id)), e) != 0 ||
+		db_run(s->db,
+			"UPDATE detail SET silence_ended=(SELECT kind || coalesce(' by ' || who, "
+			"'')"
+			" || ' ended (' || ended || '): ' || reason FROM silence WHERE id=?1)"
+			" WHERE (host, held, chk) IN (SELECT host, 0, chk FROM silenced"
+			" WHERE silence=?1 AND kind<>'maintenance')",
+			DB_ARGS(db_int(id)), e) != 0 ||
+		write_silence_stamp(s, id, e) != 0)
+		return -1;
+	return db_run(s->db, "DELETE FROM silenced WHERE silence=?", DB_ARGS(db_int(id)), e);
+}
+
+static int read_ack(struct db *d, const char *host, const char *check, int64_t *id, struct err *e)
+{
+	return db_one_int(id, 0, d,
+		"SELECT silence FROM silenced WHERE host=? AND kind='acknowledgement' AND chk=?",
+		DB_ARGS(db_text(host), db_text(check)), e);
+}
+
+int write_ack_end(
+	struct store *s, const char *host, const char *check, const char *why, struct err *e)
+{
+	int64_t id;
+
+	if (read_ack(s->db, host, check, &id, e) != 0)
+		return -1;
+	return id == 0 ? 0 : write_silence_end(s, id, why, e);
+}
+
+int write_ack_news(struct store *s, const struct finding *f, struct err *e)
+{
+	char *acknowledged;
+	CLEANUP_FREE char *causes = NULL;
+	const char *outgrown;
+	int64_t id;
+
+	if (read_ack(s->db, f->host, f->check, &id, e) != 0)
+		return -1;
+	if (id == 0)
+		return 0;
+	if (f->state == FINDING_OK)
+		return db_run(s->db, "UPDATE silence SET due_ms=?1 WHERE id=?2 AND due_ms>?1",
+			DB_ARGS(db_int(clock_wall(s->clock) + SILENCE_OK_MS), db_int(id)), e);
+	if (db_one_text(&acknowledged, s->db, "SELECT causes FROM silence WHERE id=?",
+		    DB_ARGS(db_int(id)), e) != 0)
+		return -1;
+	causes = causes_of(f);
+	outgrown = silence_ack_outgrown(acknowledged, causes);
+	free(acknowledged);
+	if (outgrown != NULL)
+		return write_silence_end(s, id, outgrown, e);
+	return db_run(s->db, "UPDATE silence SET due_ms=until_ms WHERE id=? AND due_ms<until_ms",
+		DB_ARGS(db_int(id)), e);
+}

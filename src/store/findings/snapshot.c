@@ -1,0 +1,481 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/strs.h"
+#include "model/outage.h"
+#include "store/findings/alert.h"
+#include "store/internal.h"
+
+#define FINISHED_MAX 200 /* newest finished proposals in a snapshot */
+
+/* Copy a value that store_set wrote into its field. */
+static void set_field(struct snapshot *s, const char *key, const char *value)
+{
+	const struct {
+		const char *key;
+		char **text;
+		int *number;
+		bool *flag;
+	} fields[] = {
+		{.key = "estate", .text = &s->estate},
+		{.key = "repo", .text = &s->repo},
+		{.key = "branch", .text = &s->branch},
+		{.key = "accepted", .text = &s->accepted},
+		{.key = "server_error", .text = &s->server_error},
+		{.key = "frozen", .text = &s->frozen},
+		{.key = "auto_stopped", .text = &s->auto_stopped},
+		{.key = "auto_offered", .text = &s->auto_offered},
+		{.key = "remote_error", .text = &s->remote_error},
+		{.key = "channel_error", .text = &s->channel_error},
+		{.key = "incoming", .number = &s->incoming},
+		{.key = "edits", .number = &s->edits},
+		{.key = "incoming_rewritten", .flag = &s->incoming_rewritten},
+		{.key = "on_demand", .flag = &s->on_demand},
+		{.key = "no_channel", .flag = &s->no_channel},
+		{.key = "agent_seen", .flag = &s->agent_seen},
+		{.key = "agent_separated", .flag = &s->agent_separated},
+	};
+
+	if (str_eq(key, "unpushed_ms"))
+		s->unpushed_ms = strtoll(value, NULL, 10);
+	if (str_eq(key, "sweep_every_ms"))
+		s->sweep.every_ms = strtoll(value, NULL, 10);
+	if (str_eq(key, "sweep_next_ms"))
+		s->sweep.next_ms = strtoll(value, NULL, 10);
+	for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+		if (!str_eq(key, fields[i].key))
+			continue;
+		if (fields[i].text != NULL)
+			*fields[i].text = xstrdup(value);
+		else if (fields[i].number != NULL)
+			*fields[i].number = (int)strtol(value, NULL, 10);
+		else
+			*fields[i].flag = str_eq(value, "1");
+	}
+}
+
+static int read_meta(struct db *d, struct snapshot *s, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_one_int(&s->seq, 0, d, "SELECT n FROM counter WHERE name='seq'", DB_NONE, e) != 0 ||
+		db_one_int(&s->fleet_seq, 0, d, "SELECT n FROM counter WHERE name='fleet'", DB_NONE,
+			e) != 0 ||
+		db_query(&q, d, "SELECT name, value FROM meta", DB_NONE, e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		set_field(s, db_col_text(q, 0), db_col_text(q, 1));
+	db_end(q);
+	return rc;
+}
+
+static int read_sweep(struct db *d, struct snapshot *s, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d,
+		    "SELECT started_ms, ended_ms, hosts_total, hosts_done,"
+		    " (SELECT ended_ms FROM sweep WHERE ended_ms>0 ORDER BY id DESC LIMIT 1)"
+		    " FROM sweep ORDER BY id DESC LIMIT 1",
+		    DB_NONE, e) != 0)
+		return -1;
+	rc = db_next(q, e);
+	if (rc == 1) {
+		s->sweep.started_ms = db_col_int(q, 0);
+		s->sweep.ended_ms = db_col_int(q, 1);
+		s->sweep.hosts_total = (int)db_col_int(q, 2);
+		s->sweep.hosts_done = (int)db_col_int(q, 3);
+		s->sweep.last_ended_ms = db_col_int(q, 4);
+	}
+	db_end(q);
+	return rc < 0 ? -1 : 0;
+}
+
+#define HOST_STATE_COLS "state, looked, since_ms, at_ms, error"
+
+static void row_host_state(struct db_rows *q, struct snap_host *h)
+{
+	h->state = row_state(q, 0);
+	h->looked = db_col_int(q, 1) != 0;
+	h->since_ms = h->reason_ms = db_col_int(q, 2);
+	h->at_ms = db_col_int(q, 3);
+	free(h->error);
+	h->error = db_col_dup(q, 4);
+}
+
+static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d,
+		    "SELECT " HOST_STATE_COLS ", name, address, transport, tags, groups, behind"
+		    " FROM host ORDER BY pos",
+		    DB_NONE, e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		struct snap_host *h = ARR_ADD(s->hosts, s->host_count, s->host_cap);
+
+		row_host_state(q, h);
+		h->name = db_col_dup(q, 5);
+		h->address = db_col_dup(q, 6);
+		h->transport = db_col_dup(q, 7);
+		if (!db_col_null(q, 8))
+			strs_split(&h->tags, db_col_text(q, 8), '\n');
+		if (!db_col_null(q, 9))
+			strs_split(&h->groups, db_col_text(q, 9), '\n');
+		h->behind = db_col_dup(q, 10);
+	}
+	db_end(q);
+	s->hosts_pending = s->host_count;
+	snapshot_index(s);
+	return rc;
+}
+
+#define HOST_FINDINGS "SELECT " FINDING_COLS " FROM judgement j WHERE host=?1 AND held=0"
+
+static const char all_findings[] = HOST_FINDINGS " ORDER BY chk";
+/* Searching one string is faster than a subquery for each finding. */
+static const char problems[] =
+	HOST_FINDINGS " AND (state<>'ok' OR instr((SELECT ','||group_concat(chk)||','"
+		      " FROM alert WHERE host=?1), ','||chk||',')) ORDER BY chk";
+
+static struct finding *add_finding(struct snapshot *s, enum pane pane)
+{
+	size_t cap = s->finding_cap;
+	struct finding *f = ARR_ADD(s->findings, s->finding_count, s->finding_cap);
+
+	if (cap != s->finding_cap)
+		s->panes = xreallocarray(s->panes, s->finding_cap, sizeof *s->panes);
+	s->panes[s->finding_count - 1] = (uint8_t)pane;
+	return f;
+}
+
+static int append_findings(
+	struct db *d, struct snapshot *s, struct snap_host *h, const char *sql, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d, sql, DB_ARGS(db_text(h->name)), e) != 0)
+		return -1;
+	h->first_finding = s->finding_count;
+	for (h->finding_count = 0; (rc = db_next(q, e)) == 1; h->finding_count++) {
+		const struct snap_check *c = snapshot_check(s, db_col_text(q, 1));
+
+		row_finding(q, add_finding(s, c != NULL ? c->pane : PANE_NONE));
+	}
+	db_end(q);
+	snapshot_sum_host(s, h);
+	return rc;
+}
+
+/* Read the findings of up to `hosts` hosts that have none yet. */
+static int read_pending(struct db *d, struct snapshot *s, size_t hosts, struct err *e)
+{
+	for (; hosts > 0 && s->hosts_pending > 0; hosts--, s->hosts_pending--)
+		if (append_findings(d, s, &s->hosts[s->host_count - s->hosts_pending], all_findings,
+			    e) != 0)
+			return -1;
+	return 0;
+}
+
+static void derive(struct snapshot *s)
+{
+	snapshot_sum(s);
+	outages_find(s);
+}
+
+int read_fleet(struct db *d, struct snapshot *s, struct err *e)
+{
+	if (read_hosts(d, s, e) != 0 || read_pending(d, s, SIZE_MAX, e) != 0)
+		return -1;
+	derive(s);
+	return 0;
+}
+
+/* Returns 1 if the host no longer has the same checks. */
+static int replace_findings(struct db *d, struct snapshot *s, struct snap_host *h, struct err *e)
+{
+	size_t at = h->first_finding, end = at + h->finding_count;
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d, all_findings, DB_ARGS(db_text(h->name)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1 && at < end &&
+		str_eq(s->findings[at].check, db_col_text(q, 1))) {
+		finding_finish(&s->findings[at]);
+		row_finding(q, &s->findings[at++]);
+	}
+	db_end(q);
+	snapshot_sum_host(s, h);
+	return rc != 0 ? rc : at < end;
+}
+
+/* Read the hosts that were written after `seq`. Returns 1 if they do not fit into the snapshot.
+ * With `written`, mark them there instead of reading their findings. */
+static int replace_hosts(
+	struct db *d, struct snapshot *s, int64_t seq, bool *written, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d, "SELECT " HOST_STATE_COLS ", pos, name FROM host WHERE seq>?",
+		    DB_ARGS(db_int(seq)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		size_t pos = (size_t)db_col_int(q, 5);
+		struct snap_host *h = pos < s->host_count ? &s->hosts[pos] : NULL;
+
+		if (h == NULL || !str_eq(h->name, db_col_text(q, 6)))
+			break;
+		row_host_state(q, h);
+		if (written != NULL)
+			written[pos] = true;
+		else if (snapshot_has_findings(s, h) && (rc = replace_findings(d, s, h, e)) != 0)
+			break;
+	}
+	db_end(q);
+	return rc;
+}
+
+static int read_checks(struct db *d, struct snapshot *s, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d, "SELECT name, title, runbook, pane, has_look FROM chk ORDER BY name",
+		    DB_NONE, e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		struct snap_check *c = ARR_ADD(s->checks, s->check_count, s->check_cap);
+
+		c->name = db_col_dup(q, 0);
+		c->title = db_col_dup(q, 1);
+		c->runbook = db_col_dup(q, 2);
+		if (!pane_parse(db_col_text(q, 3), &c->pane))
+			c->pane = PANE_NONE;
+		c->has_look = db_col_int(q, 4);
+	}
+	db_end(q);
+	return rc;
+}
+
+/* Waiting ones first, then the newest. */
+static int compare_proposals(const void *a, const void *b)
+{
+	const struct snap_proposal *x = a, *y = b;
+	bool x_waits = proposal_state_waits(x->state), y_waits = proposal_state_waits(y->state);
+	long long x_n = proposal_number(x->id), y_n = proposal_number(y->id);
+
+	if (x_waits != y_waits)
+		return x_waits ? -1 : 1;
+	return x_n < y_n ? 1 : x_n > y_n ? -1 : 0;
+}
+
+/* True if commands of the change ran, it has ended, and git has no record of that. */
+static bool is_unrecorded(const struct snap_proposal *p)
+{
+	if (p->state == PROPOSAL_UNCOMMITTED)
+		return true;
+	return str_empty(p->commit) && proposal_state_needs_record(p->state);
+}
+
+static int read_topic(struct db *d, struct snap_proposal *p, struct err *e)
+{
+	static const char sql[] = "SELECT name FROM topic WHERE proposal=? AND kind=?";
+	int64_t n = proposal_number(p->id);
+
+	if (proposal_state_waits(p->state) &&
+		read_strs(&p->findings, d, sql, DB_ARGS(db_int(n), db_text("finding")), e))
+		return -1;
+	return db_one_text(&p->agent, d, sql, DB_ARGS(db_int(n), db_text("agent")), e);
+}
+
+static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
+{
+	struct db_rows *q;
+	size_t finished = 0;
+	int rc;
+
+	if (db_query(&q, d, "SELECT " SNAP_PROPOSAL_COLS " FROM proposal ORDER BY n DESC", DB_NONE,
+		    e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		enum proposal_state state;
+		struct snap_proposal *p;
+
+		if (proposal_state_parse(db_col_text(q, 5), &state) &&
+			proposal_state_is_final(state) && finished++ >= FINISHED_MAX)
+			continue;
+		p = ARR_ADD(s->proposals, s->proposal_count, s->proposal_cap);
+		row_snap_proposal(q, p);
+		p->unrecorded = is_unrecorded(p);
+		if ((rc = read_topic(d, p, e)))
+			break;
+	}
+	db_end(q);
+	if (s->proposal_count > 0)
+		qsort(s->proposals, s->proposal_count, sizeof *s->proposals, compare_proposals);
+	return rc;
+}
+
+static int count_silences(struct db *d, struct snapshot *s, struct err *e)
+{
+	for (int i = 0; i < SILENCE_KIND_COUNT; i++) {
+		int64_t n;
+
+		if (db_one_int(&n, 0, d,
+			    "SELECT count(*) FROM silence WHERE kind=? AND ended IS NULL",
+			    DB_ARGS(db_text(silence_table[i].name)), e) != 0)
+			return -1;
+		s->silences[i] = (size_t)n;
+	}
+	return 0;
+}
+
+/* All but hosts, findings and checks. */
+static int read_server(struct db *d, struct snapshot *s, struct err *e)
+{
+	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || count_silences(d, s, e) != 0)
+		return -1;
+	return read_proposals(d, s, e);
+}
+
+static bool follows(const struct snapshot *s, const struct snapshot *old)
+{
+	return old != NULL && old->seq != 0 && s->seq >= old->seq && s->fleet_seq == old->fleet_seq;
+}
+
+/* Bring the hosts of `old` up to date and move them to `s`. Returns 1 if they cannot be reused. */
+static int reuse_fleet(
+	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
+{
+	int rc;
+
+	if (!follows(s, old))
+		return 1;
+	rc = replace_hosts(d, old, old->seq, NULL, e);
+	if (rc != 0)
+		return rc;
+	if (read_pending(d, old, hosts, e) != 0)
+		return -1;
+	snapshot_move_fleet(s, old);
+	return 0;
+}
+
+static int read_all(
+	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
+{
+	int rc;
+
+	if (read_server(d, s, e) != 0)
+		return -1;
+	rc = reuse_fleet(d, s, old, hosts, e);
+	if (rc != 1)
+		return rc;
+	if (read_checks(d, s, e) != 0 || read_hosts(d, s, e) != 0)
+		return -1;
+	return read_pending(d, s, hosts, e);
+}
+
+int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	struct snapshot *s;
+	int rc;
+
+	if (d == NULL || db_begin(d, e) != 0)
+		return -1;
+	s = xcalloc(1, sizeof *s);
+	rc = read_all(d, s, *snap, hosts, e);
+	db_rollback(d);
+	snapshot_free(rc == 0 ? *snap : s);
+	if (rc == 0)
+		*snap = s;
+	else if (*snap != NULL)
+		(*snap)->seq = 0; /* partly updated: the next call reads everything */
+	if (*snap != NULL) {
+		derive(*snap);
+		outages_merge_total(*snap);
+	}
+	return rc;
+}
+
+int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e)
+{
+	*out = NULL;
+	return reader_update(r, out, SIZE_MAX, e);
+}
+
+/* Read the problems of the hosts marked in `written`, or of all if it is NULL; keep the others. */
+static int merge_problems(struct db *d, struct snapshot *s, const bool *written, struct err *e)
+{
+	struct snapshot old = *s;
+	int rc = 0;
+
+	s->findings = NULL;
+	s->panes = NULL;
+	s->finding_count = s->finding_cap = s->hosts_pending = 0;
+	for (size_t i = 0; rc == 0 && i < s->host_count; i++) {
+		struct snap_host *h = &s->hosts[i];
+
+		if (written == NULL || written[i]) {
+			rc = append_findings(d, s, h, problems, e);
+			continue;
+		}
+		for (size_t k = h->first_finding; k < h->first_finding + h->finding_count; k++) {
+			*add_finding(s, old.panes[k]) = old.findings[k];
+			old.findings[k] = (struct finding){0};
+		}
+		h->first_finding = s->finding_count - h->finding_count;
+	}
+	findings_free(old.findings, old.finding_count);
+	free(old.panes);
+	return rc;
+}
+
+static int read_problems(struct db *d, struct snapshot *s, struct snapshot *old, struct err *e)
+{
+	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0)
+		return -1;
+	if (follows(s, old)) {
+		CLEANUP_FREE bool *written = xcalloc(old->host_count, sizeof *written);
+		int rc = replace_hosts(d, old, old->seq, written, e);
+
+		if (rc == 0) {
+			snapshot_move_fleet(s, old);
+			rc = merge_problems(d, s, written, e);
+		}
+		if (rc != 1)
+			return rc;
+	}
+	if (read_checks(d, s, e) != 0 || read_hosts(d, s, e) != 0)
+		return -1;
+	return merge_problems(d, s, NULL, e);
+}
+
+int reader_problems(struct reader *r, struct snapshot **snap, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	struct snapshot *s = xcalloc(1, sizeof *s);
+	int rc = -1;
+
+	if (d != NULL && db_begin(d, e) == 0) {
+		rc = read_problems(d, s, *snap, e);
+		db_rollback(d);
+	}
+	snapshot_free(*snap);
+	*snap = rc == 0 ? s : NULL;
+	if (rc == 0)
+		derive(s);
+	else
+		snapshot_free(s);
+	return rc;
+}

@@ -1,0 +1,241 @@
+#include "config.h"
+
+#include "store/replica.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "port/db/copy.h"
+#include "port/db/db.h"
+
+#define WHAT "the readers' copy of the store"
+#define PREFIX "readers-"
+#define REPLACE_MS 10000 /* at most one new copy in this time: each one costs a whole copy */
+/* A reader that never ends its transaction makes the -wal file grow. */
+#define WAL_MAX ((off_t)64 << 20)
+
+struct copy {
+	const char *dir;
+	const struct clock *clock;
+	struct db *from;
+	char *path;		    /* of `db`, or of the file that `making` writes */
+	struct db *db;		    /* NULL while the copy is outdated */
+	struct db_copy *making;	    /* the next one */
+	struct db_changes *changes; /* of the current transaction */
+	int64_t made_ms;	    /* clock_mono */
+	struct err why;		    /* not reported yet */
+};
+
+/* ---- files ---- */
+
+/* Free the blocks of a file that some reader may hold open for ever. The -shm file keeps its size,
+ * because readers map it into memory. */
+static void empty_file(const char *path, bool is_mapped)
+{
+	int fd = open(path, O_WRONLY | O_CLOEXEC | O_NOFOLLOW);
+	struct stat st;
+
+	if (fd < 0)
+		return;
+	if (!is_mapped)
+		(void)!ftruncate(fd, 0);
+	else if (fstat(fd, &st) == 0 && st.st_size > 0)
+		(void)!fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, 0, st.st_size);
+	close(fd);
+}
+
+/* Delete all copies but the one that the link names. */
+static void delete_others(const struct copy *c)
+{
+	CLEANUP_FREE char *link = path_join(c->dir, COPY_DB_NAME);
+	char used[64] = "";
+	bool has_link = readlink(link, used, sizeof used - 1) > 0;
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	(void)!dir_list(&names, c->dir, NULL);
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP_FREE char *path = path_join(c->dir, names.v[i]);
+
+		if (str_starts(names.v[i], PREFIX) && !(has_link && str_starts(names.v[i], used))) {
+			empty_file(path, str_ends(path, "-shm"));
+			unlink(path);
+		}
+	}
+}
+
+/* Let the link point to the new copy. Readers notice that, and open it. */
+static int put_link(const struct copy *c, struct err *e)
+{
+	CLEANUP_FREE char *link = path_join(c->dir, COPY_DB_NAME),
+			  *next = path_join(c->dir, PREFIX "link");
+	int rc = 0;
+
+	unlink(next);
+	if (symlink(path_base(c->path), next) != 0 || rename(next, link) != 0)
+		rc = err_sys(e, errno, "cannot link %s", link);
+	return rc;
+}
+
+/* ---- making a copy ---- */
+
+static int start_making(struct copy *c, struct err *e)
+{
+	char name[48];
+
+	c->made_ms = clock_mono(c->clock); /* also if it fails now */
+	snprintf(name, sizeof name, PREFIX "%" PRId64 ".db", clock_wall(c->clock));
+	free(c->path);
+	c->path = path_join(c->dir, name);
+	/* Left behind by a server that was killed, and then the clock was set back. */
+	unlink(c->path);
+	return db_copy_start(&c->making, c->from, c->path, WHAT, e);
+}
+
+/* Open the finished copy, and only then let others read it: whoever locked it before would keep it
+ * from being set up. If it is lost in a power cut, the next server makes a new one. */
+static int publish(struct copy *c, struct err *e)
+{
+	int64_t seq;
+
+	db_copy_end(c->making);
+	c->making = NULL;
+	if (db_open(&c->db, c->path, DB_WRITE, WHAT, e) != 0)
+		return -1;
+	if (db_script(c->db,
+		    "PRAGMA synchronous=OFF; PRAGMA foreign_keys=OFF; PRAGMA busy_timeout=0",
+		    e) == 0 &&
+		db_one_int(&seq, 0, c->db, "SELECT n FROM counter WHERE name='seq'", DB_NONE, e) ==
+			0 &&
+		db_set_mode(c->path, 0640, e) == 0 && put_link(c, e) == 0) {
+		delete_others(c);
+		return 0;
+	}
+	db_close(c->db);
+	c->db = NULL;
+	return -1;
+}
+
+/* Returns 1 when readers have the new copy, 0 if it needs more steps. */
+static int make_more(struct copy *c, struct err *e)
+{
+	int rc = db_copy_step(c->making, e);
+
+	if (rc == 1)
+		rc = publish(c, e) == 0 ? 1 : -1;
+	if (rc != 0)
+		c->made_ms = clock_mono(c->clock);
+	if (rc < 0) {
+		db_copy_end(c->making);
+		c->making = NULL;
+		delete_others(c);
+	}
+	return rc;
+}
+
+struct copy *copy_open(const char *dir, struct db *from, const struct clock *clock)
+{
+	struct copy *c = xcalloc(1, sizeof *c);
+	int rc;
+
+	c->dir = dir;
+	c->from = from;
+	c->clock = clock;
+	rc = start_making(c, &c->why);
+	while (rc == 0)
+		rc = make_more(c, &c->why);
+	return c;
+}
+
+void copy_close(struct copy *c)
+{
+	if (c == NULL)
+		return;
+	db_changes_free(c->changes);
+	db_copy_end(c->making);
+	db_close(c->db);
+	free(c->path);
+	free(c);
+}
+
+/* ---- keeping it current ---- */
+
+static void give_up(struct copy *c)
+{
+	db_close(c->db);
+	c->db = NULL;
+}
+
+void copy_before(struct copy *c)
+{
+	if (c == NULL || c->db == NULL)
+		return;
+	db_changes_free(c->changes);
+	if (db_changes_record(&c->changes, c->from, &c->why) != 0)
+		give_up(c);
+}
+
+void copy_after(struct copy *c)
+{
+	if (c == NULL || c->db == NULL)
+		return;
+	if (db_changes_apply(c->changes, c->db, &c->why) != 0)
+		give_up(c);
+	db_changes_free(c->changes);
+	c->changes = NULL;
+}
+
+bool copy_is_current(const struct copy *c)
+{
+	return c == NULL || c->db != NULL;
+}
+
+static void check_wal(struct copy *c)
+{
+	CLEANUP_FREE char *wal = xasprintf("%s-wal", c->path);
+	struct stat st;
+
+	if (stat(wal, &st) == 0 && st.st_size > WAL_MAX) {
+		err_set(&c->why, ERR_BUSY, "a reader keeps %s from shrinking: %s", WHAT, wal);
+		give_up(c);
+	}
+}
+
+static int take_why(struct copy *c, struct err *e)
+{
+	if (c->why.code == 0)
+		return 0;
+	*e = c->why;
+	c->why = (struct err){0};
+	return -1;
+}
+
+int copy_tend(struct copy *c, int64_t *wait_ms, struct err *e)
+{
+	int64_t now = clock_mono(c->clock), due = c->made_ms + REPLACE_MS;
+
+	*wait_ms = -1;
+	if (c->db != NULL)
+		check_wal(c);
+	if (c->db != NULL)
+		return 0;
+	if (c->making != NULL) {
+		int rc = make_more(c, e);
+
+		*wait_ms = rc == 0 ? 0 : rc == 1 ? -1 : REPLACE_MS;
+		return rc < 0 ? -1 : 0;
+	}
+	*wait_ms = due > now ? due - now : 0;
+	if (due <= now && start_making(c, e) != 0)
+		return -1;
+	return take_why(c, e);
+}

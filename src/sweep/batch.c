@@ -1,0 +1,580 @@
+#include "config.h"
+
+#include "sweep/batch.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/buf.h"
+#include "base/event/loop.h"
+#include "base/hash.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "core/core.h"
+#include "core/refs.h"
+#include "core/roles.h"
+#include "estate/check/argv.h"
+#include "estate/estate.h"
+#include "estate/sudo/sudoers.h"
+#include "judge/compare/types.h"
+#include "judge/worker/pool.h"
+#include "store/read.h"
+#include "store/write.h"
+#include "sweep/collect.h"
+#include "sweep/package_log.h"
+
+#define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
+
+/* The check of a harvest that an answer belongs to. */
+struct ticket {
+	struct harvest *harvest;
+	size_t index;
+	bool overtaken; /* a newer result is stored already */
+};
+
+/* One host whose samples are being judged. */
+struct harvest {
+	struct gather *gather;
+	struct gathered g;
+	struct ticket *tickets;		       /* one for each check */
+	int64_t started_ms, at_ms, connect_ms; /* as in collect_result */
+	char *params;			       /* the host's params as JSON */
+	size_t waiting;			       /* judgements not finished yet */
+};
+
+/* Findings of one host that another gather has stored. */
+struct stored {
+	char *host;
+	struct strs checks;
+	int64_t started_ms;
+};
+
+struct gather {
+	struct gather *next, **link; /* in the list of those that run */
+	struct gather_spec spec;
+	char *cause; /* the spec's, owned */
+	struct collect *collect;
+	struct loop_timer *later;
+	bool collected;
+	struct harvest **harvests; /* not finished yet */
+	size_t harvest_count, harvest_cap;
+	struct stored *others; /* since this one started */
+	size_t other_count, other_cap;
+};
+
+CORE_PART(running, struct gather *, NULL)
+
+/* ---- freeing ---- */
+
+static void gather_free(struct gather *g)
+{
+	for (size_t i = 0; i < g->spec.item_count; i++)
+		free(g->spec.items[i].checks);
+	free(g->spec.items);
+	for (size_t i = 0; i < g->other_count; i++) {
+		free(g->others[i].host);
+		strs_finish(&g->others[i].checks);
+	}
+	free(g->others);
+	free(g->cause);
+	free(g->harvests);
+	*g->link = g->next;
+	if (g->next)
+		g->next->link = g->link;
+	core_return(g->spec.core);
+	free(g);
+}
+
+static void finish_when_done(struct gather *g)
+{
+	if (!g->collected || g->harvest_count)
+		return;
+	if (g->spec.on_done)
+		g->spec.on_done(g->spec.arg);
+	gather_free(g);
+}
+
+static void harvest_free(struct harvest *h)
+{
+	for (size_t i = 0; i < h->g.check_count; i++)
+		judge_answer_finish(&h->g.checks[i].answer);
+	free(h->g.checks);
+	free(h->tickets);
+	samples_free(h->g.samples, h->g.sample_count);
+	free(h->params);
+	free(h);
+}
+
+/* ---- storing ---- */
+
+/* Of two runs of a check, the one that started later counts. The times of findings cannot decide
+ * that: they are taken when the whole host is done, and the wall clock can go back. */
+static void mark_overtaken(struct harvest *h)
+{
+	for (size_t i = 0; i < h->gather->other_count; i++) {
+		const struct stored *other = &h->gather->others[i];
+
+		if (other->started_ms <= h->started_ms || !str_eq(other->host, h->g.host->name))
+			continue;
+		for (size_t k = 0; k < h->g.check_count; k++)
+			if (strs_has(&other->checks, h->g.checks[k].check->name))
+				h->tickets[k].overtaken = true;
+	}
+}
+
+/* By name, because the gather may be of another intent. */
+static bool has_host(const struct gather *g, const char *name)
+{
+	for (size_t i = 0; i < g->spec.item_count; i++)
+		if (str_eq(g->spec.items[i].host->name, name))
+			return true;
+	return false;
+}
+
+static void tell_other_gathers(const struct harvest *h)
+{
+	for (struct gather *g = *running(h->gather->spec.core); g; g = g->next) {
+		struct stored *s;
+
+		if (g == h->gather || !g->spec.store || !has_host(g, h->g.host->name))
+			continue;
+		s = ARR_ADD(g->others, g->other_count, g->other_cap);
+		*s = (struct stored){.host = xstrdup(h->g.host->name), .started_ms = h->started_ms};
+		for (size_t i = 0; i < h->g.check_count; i++)
+			if (h->g.checks[i].judged)
+				strs_add(&s->checks, h->g.checks[i].check->name);
+	}
+}
+
+static int put_reach(const struct harvest *h, struct err *e)
+{
+	for (size_t i = 0; i < h->g.check_count; i++)
+		if (h->g.checks[i].check->builtin && h->tickets[i].overtaken)
+			return 0;
+	return store_put_host(h->gather->spec.core->store, h->g.host->name, h->at_ms,
+		h->g.reachable ? NULL : h->g.error.msg, e);
+}
+
+static int put_answer(
+	struct harvest *h, struct gathered_check *c, struct strs *touched, struct err *e)
+{
+	struct server_core *core = h->gather->spec.core;
+
+	if (!c->judged)
+		return 0;
+	if (c->answer.unchanged) {
+		strs_add(touched, c->check->name);
+		return 0;
+	}
+	if (package_log_expect(core->store, &c->answer.finding, e))
+		return -1;
+	return store_put_finding(core->store, &c->answer.finding, c->check->fail_after,
+		c->check->recover_after, h->gather->cause, c->answer.samples,
+		c->answer.sample_count, e);
+}
+
+static int put_host(struct harvest *h, struct err *e)
+{
+	struct server_core *core = h->gather->spec.core;
+	const char *name = h->g.host->name;
+	CLEANUP(strs_finish) struct strs touched = {0};
+
+	if (put_reach(h, e))
+		return -1;
+	for (size_t i = 0; i < h->g.check_count; i++)
+		if (!h->tickets[i].overtaken && put_answer(h, &h->g.checks[i], &touched, e))
+			return -1;
+	if (touched.n)
+		return store_touch_findings(
+			core->store, name, (const char *const *)touched.v, touched.n, h->at_ms, e);
+	return 0;
+}
+
+static void remember(struct worker_pool *pool, const struct harvest *h)
+{
+	for (size_t i = 0; i < h->g.check_count; i++)
+		if (h->g.checks[i].judged && !h->g.checks[i].answer.unchanged &&
+			!h->tickets[i].overtaken)
+			pool_stored(pool, &h->g.checks[i].answer);
+}
+
+static void store_harvest(struct harvest *h)
+{
+	struct server_core *core = h->gather->spec.core;
+	struct err e;
+
+	if (!core->intent || !fleet_host(core->intent->fleet, h->g.host->name))
+		return; /* removed from the fleet meanwhile */
+	mark_overtaken(h);
+	if (!store_begin(core->store, &e)) {
+		if (!put_host(h, &e) && !store_commit(core->store, &e)) {
+			remember(core->pool, h);
+			tell_other_gathers(h);
+			return;
+		}
+		store_rollback(core->store);
+	}
+	h->g.lost = true;
+	core->store_error = e;
+	log_line(core->log, LOG_LEVEL_ERROR, "%s: cannot store its findings: %s", h->g.host->name,
+		e.msg);
+}
+
+static void keep_pace(struct gather *g)
+{
+	if (g->collect)
+		collect_pause(g->collect, g->harvest_count >= HARVESTS_MAX);
+}
+
+static void harvest_done(struct harvest *h)
+{
+	struct gather *g = h->gather;
+
+	if (g->spec.store)
+		store_harvest(h);
+	if (g->spec.on_host)
+		g->spec.on_host(g->spec.arg, &h->g);
+	for (size_t i = 0; i < g->harvest_count; i++)
+		if (g->harvests[i] == h) {
+			g->harvests[i] = g->harvests[--g->harvest_count];
+			break;
+		}
+	harvest_free(h);
+	keep_pace(g);
+	finish_when_done(g);
+}
+
+/* ---- judging ---- */
+
+void gather_reachable(struct finding *f, const struct host *host, const struct check *check,
+	const struct err *error, int64_t at_ms, int64_t connect_ms)
+{
+	char hex[SHA256_HEX], *id = xasprintf("%s\n%s\nunreachable", host->name, check->name);
+
+	*f = (struct finding){.host = xstrdup(host->name),
+		.check = xstrdup(check->name),
+		.at_ms = at_ms,
+		.every_ms = check->every_ms};
+	sha256_hex(hex, id, strlen(id));
+	free(id);
+	f->fingerprint = xstrdup(hex);
+	f->state = error ? FINDING_UNREACHABLE : FINDING_OK;
+	if (error && (error->code == ERR_UNREACHABLE || error->code == ERR_TIMEOUT))
+		f->condition = CONDITION_DOWN;
+	if (error)
+		f->summary = xstrdup(error->msg);
+	else if (host->transport == TRANSPORT_LOCAL)
+		f->summary = xstrdup("this machine");
+	else
+		f->summary = xasprintf("answers (%lld ms to connect)", (long long)connect_ms);
+	if (!error)
+		*ARR_ADD(f->metrics, f->metric_count, f->metric_cap) =
+			(struct metric){.name = xstrdup("connect"),
+				.unit = xstrdup("seconds"),
+				.value = (double)connect_ms / 1000};
+}
+
+static void on_judged(void *arg, struct judge_answer *a)
+{
+	struct ticket *t = arg;
+	struct harvest *h = t->harvest;
+	struct gathered_check *c = &h->g.checks[t->index];
+
+	c->judged = true;
+	c->answer = *a;
+	*a = (struct judge_answer){0};
+	c->answer.finding.every_ms = c->check->every_ms;
+	if (!--h->waiting)
+		harvest_done(h);
+}
+
+static char *previous_facts(struct server_core *core, const char *host, const struct check *c)
+{
+	struct finding f;
+	struct err e;
+	char *facts;
+
+	if (!c->uses_previous || reader_finding(core->reader, host, c->name, &f, &e))
+		return NULL;
+	facts = f.facts;
+	f.facts = NULL;
+	finding_finish(&f);
+	return facts;
+}
+
+/* The host's params, with what only the server knows: opsdeck's own logins there, its secret files,
+ * and the temporary files of the running change. */
+static char *params_of(const struct server_core *core, const struct host *host)
+{
+	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
+	CLEANUP(strs_finish) struct strs logins = {0}, secret = {0};
+	struct buf out = {0};
+
+	for (int i = 0; i < IDENTITY_COUNT; i++)
+		strs_add(&logins, host->user[i]);
+	if (host->transport == TRANSPORT_LOCAL)
+		strs_take(&logins, user_name(geteuid()));
+	doc_set_strs(params, "opsdeck_logins", &logins);
+	for (size_t i = 0; i < host->managed_count; i++)
+		if (host->managed[i].secret)
+			strs_add(&secret, host->managed[i].path);
+	if (secret.n)
+		doc_set_strs(params, "opsdeck_secret", &secret);
+	if (core->kept.n)
+		doc_set_strs(params, "opsdeck_kept", &core->kept);
+	json_write(&out, params);
+	return buf_take(&out);
+}
+
+/* True if the deadline cut off a command of the check, or came before it started. */
+static bool was_cut(const struct harvest *h, const char *check)
+{
+	bool cut = false;
+
+	for (size_t i = 0; i < h->g.sample_count && !cut; i++)
+		if (str_eq(h->g.samples[i].check, check))
+			cut = h->g.samples[i].status == SAMPLE_CUT ||
+			      (h->g.error.code && h->g.samples[i].status == SAMPLE_NOT_MADE);
+	return cut;
+}
+
+/* Add the sudoers file that the host needs now. */
+static void add_own_sudoers(const struct intent *in, const struct host *host, struct buf *text,
+	struct judge_file **refs, size_t *n)
+{
+	static char path[] = JUDGE_OWN_SUDOERS;
+	struct err e;
+
+	if (!in || sudoers_render(text, in->catalogue, host, &e) || !text->len)
+		return;
+	*refs = xreallocarray(*refs, *n + 1, sizeof **refs);
+	(*refs)[(*n)++] = (struct judge_file){path, text->data, text->len};
+}
+
+static void judge(struct harvest *h, size_t index)
+{
+	const struct gather_spec *spec = &h->gather->spec;
+	const struct check *c = h->g.checks[index].check;
+	const struct host *host = h->g.host;
+	CLEANUP_FREE char *previous = previous_facts(spec->core, host->name, c);
+	size_t ref_count;
+	CLEANUP_FREE struct judge_file *refs =
+		refs_of(spec->core->refs, host->name, c->name, &ref_count);
+	CLEANUP(buf_finish) struct buf own_sudoers = {0};
+
+	if (spec->proposed)
+		refs_overlay(&refs, &ref_count, spec->proposed, host->name, c->name);
+	if (str_eq(c->name, "sudoers"))
+		add_own_sudoers(spec->core->intent, host, &own_sudoers, &refs, &ref_count);
+
+	const struct judge_request r = {.host = host->name,
+		.check = c->name,
+		.now_ms = h->at_ms,
+		.params = h->params,
+		.previous = previous,
+		.samples = h->g.samples,
+		.sample_count = h->g.sample_count,
+		.refs = refs,
+		.ref_count = ref_count,
+		.adopt = spec->adopt,
+		.explain = spec->explain,
+		.fresh = spec->fresh};
+
+	h->g.checks[index].cut = was_cut(h, c->name);
+	h->tickets[index] = (struct ticket){.harvest = h, .index = index};
+	h->waiting++;
+	pool_judge(spec->pool ? spec->pool : spec->core->pool, &r, on_judged, &h->tickets[index]);
+}
+
+/* Say in one line what a host without sudo cannot show. */
+static void note_unseen(struct finding *f, const struct intent *in, const struct host *host)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *list = NULL;
+
+	for (size_t i = 0; in && host->sudo == SUDO_NONE && i < in->catalogue->check_count; i++) {
+		const struct check *c = &in->catalogue->checks[i];
+
+		if (check_is_chosen(c, host) && !check_applies(c, host))
+			strs_add(&names, c->name);
+	}
+	if (!names.n)
+		return;
+	list = strs_join(&names, ", ");
+	free(f->summary);
+	f->summary = xasprintf("without sudo, not checked: %s", list);
+	f->condition = CONDITION_NO_SUDO;
+}
+
+static void take_check(struct harvest *h, size_t index)
+{
+	struct gathered_check *c = &h->g.checks[index];
+
+	if (c->check->builtin) {
+		gather_reachable(&c->answer.finding, h->g.host, c->check,
+			h->g.reachable ? NULL : &h->g.error, h->at_ms, h->connect_ms);
+		if (h->g.reachable)
+			note_unseen(&c->answer.finding, h->gather->spec.core->intent, h->g.host);
+		c->judged = true;
+	} else if (h->g.reachable || c->check->on_bastion) {
+		judge(h, index);
+	}
+}
+
+/* ---- collecting ---- */
+
+static const struct gather_item *item_of(const struct gather *g, const struct host *host)
+{
+	size_t low = 0, high = g->spec.item_count;
+
+	while (low + 1 < high) {
+		size_t mid = low + (high - low) / 2;
+
+		if ((uintptr_t)g->spec.items[mid].host > (uintptr_t)host)
+			high = mid;
+		else
+			low = mid;
+	}
+	return &g->spec.items[low];
+}
+
+static void on_host(void *arg, struct collect_result *r)
+{
+	struct gather *g = arg;
+	const struct gather_item *item = item_of(g, r->host);
+	struct harvest *h = xcalloc(1, sizeof *h);
+
+	*h = (struct harvest){.gather = g,
+		.started_ms = r->started_ms,
+		.at_ms = r->at_ms,
+		.connect_ms = r->connect_ms,
+		.g = {.host = r->host,
+			.reachable = r->reachable || !r->asked,
+			.error = r->error,
+			.samples = r->samples,
+			.sample_count = r->sample_count,
+			.check_count = item->check_count}};
+	r->samples = NULL;
+	r->sample_count = 0;
+	h->params = params_of(g->spec.core, r->host);
+	h->g.checks = xcalloc(item->check_count + 1, sizeof *h->g.checks);
+	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
+	*ARR_ADD(g->harvests, g->harvest_count, g->harvest_cap) = h;
+	keep_pace(g);
+	h->waiting = 1; /* so that an immediate answer does not finish the harvest */
+	for (size_t i = 0; i < item->check_count; i++) {
+		h->g.checks[i].check = item->checks[i];
+		if (!g->spec.unjudged)
+			take_check(h, i);
+	}
+	if (!--h->waiting)
+		harvest_done(h);
+}
+
+static void on_collected(void *arg)
+{
+	struct gather *g = arg;
+
+	g->collect = NULL;
+	g->collected = true;
+	finish_when_done(g);
+}
+
+static void nothing_to_do(void *arg)
+{
+	struct gather *g = arg;
+
+	g->later = NULL;
+	on_collected(g);
+}
+
+int gather_find(const struct host **h, const struct check **c, const struct server_core *core,
+	const char *host, const char *check, struct err *e)
+{
+	if (!core->intent)
+		return err_set(e, ERR_INPUT, "no accepted fleet.yml is in force");
+	*h = fleet_host(core->intent->fleet, host);
+	*c = catalogue_check(core->intent->catalogue, check);
+	if (!*h)
+		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
+	if (!*c)
+		return err_set(e, ERR_MISSING, "there is no check %s", check);
+	if (!check_applies(*c, *h))
+		return err_set(e, ERR_INPUT, "check %s does not apply to %s", check, host);
+	return 0;
+}
+
+struct gather_item *gather_one(const struct host *host, const struct check *check)
+{
+	const struct check **checks = xcalloc(1, sizeof *checks);
+	struct gather_item *item = xcalloc(1, sizeof *item);
+
+	*checks = check;
+	*item = (struct gather_item){host, checks, 1};
+	return item;
+}
+
+struct gather *gather_start(const struct gather_spec *spec)
+{
+	struct server_core *core = spec->core;
+	struct gather *g = xcalloc(1, sizeof *g);
+	CLEANUP_FREE struct collect_item *items = xcalloc(spec->item_count + 1, sizeof *items);
+	const struct collect_spec collect = {.loop = core->loop,
+		.clock = core->clock,
+		.transports = core->transports,
+		.width = core->intent ? core->intent->fleet->width : 1,
+		.items = items,
+		.item_count = spec->item_count,
+		.on_host = on_host,
+		.on_done = on_collected,
+		.arg = g};
+
+	*g = (struct gather){.spec = *spec, .next = *running(core), .link = running(core)};
+	if (g->next)
+		g->next->link = &g->next;
+	g->cause = xstrdup(spec->cause);
+	*running(core) = g;
+	core_borrow(core);
+	for (size_t i = 0; i < spec->item_count; i++)
+		items[i] = (struct collect_item){.host = spec->items[i].host,
+			.checks = spec->items[i].checks,
+			.check_count = spec->items[i].check_count};
+	if (spec->item_count)
+		g->collect = collect_start(&collect);
+	else
+		g->later = loop_timer_add(core->loop, 0, nothing_to_do, g);
+	return g;
+}
+
+void gather_stop(struct gather *g)
+{
+	if (!g->collect)
+		return;
+	collect_cancel(g->collect);
+	g->collect = NULL;
+	g->later = loop_timer_add(g->spec.core->loop, 0, nothing_to_do, g);
+}
+
+static void cancel(struct gather *g)
+{
+	loop_timer_del(g->later);
+	if (g->collect)
+		collect_cancel(g->collect);
+	for (size_t i = 0; i < g->harvest_count; i++)
+		harvest_free(g->harvests[i]);
+	gather_free(g);
+}
+
+void gather_cancel_all(struct server_core *core)
+{
+	while (*running(core))
+		cancel(*running(core));
+}
+
+bool gather_is_busy(const struct server_core *core)
+{
+	return *running(core);
+}

@@ -1,0 +1,88 @@
+/*
+ * Run given checks on given hosts: collect samples, have them judged, and store the findings if
+ * asked to, one transaction for each host.
+ */
+#ifndef OPSDECK_SWEEP_BATCH_H
+#define OPSDECK_SWEEP_BATCH_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "judge/judge.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+
+struct gather;
+struct proposal;
+struct server_core;
+struct worker_pool;
+
+struct gather_item {
+	const struct host *host;
+	const struct check **checks; /* heap; taken by gather_start */
+	size_t check_count;
+};
+
+/* Find a host and one of its checks in the accepted intent. ERR_MISSING if either is not there,
+ * ERR_INPUT if the check does not apply to the host. */
+int gather_find(const struct host **h, const struct check **c, const struct server_core *core,
+	const char *host, const char *check, struct err *e) WARN_UNUSED;
+/* Make an item for one check of one host. */
+struct gather_item *gather_one(const struct host *host, const struct check *check);
+
+struct gathered_check {
+	const struct check *check;
+	bool judged; /* false if the host was unreachable: the old finding stays and ages */
+	bool cut;    /* the host's deadline passed before its commands were done */
+	struct judge_answer answer; /* on_host may take parts of it */
+};
+
+/* The result for one host; valid until on_host returns. */
+struct gathered {
+	const struct host *host;
+	bool reachable;
+	bool lost;	  /* its findings could not be stored */
+	struct err error; /* set if it was unreachable or cut off */
+	struct gathered_check *checks;
+	size_t check_count;
+	struct sample *samples; /* raw: they may hold secrets */
+	size_t sample_count;
+};
+
+struct gather_spec {
+	struct server_core *core;
+	struct worker_pool *pool;  /* NULL = the server's */
+	struct gather_item *items; /* heap, in the order of the fleet; taken */
+	size_t item_count;
+	/* Judge by the references as this plan would leave them. Borrowed; may be NULL. */
+	const struct proposal *proposed;
+	bool fresh;    /* judge unchanged output too */
+	bool explain;  /* also return how the finding came about */
+	bool adopt;    /* also return live state as new reference files */
+	bool unjudged; /* only collect the samples */
+	bool store;
+	const char *cause; /* recorded with state changes; copied; may be NULL */
+	/* Both may be NULL. */
+	void (*on_host)(void *arg, struct gathered *g);
+	void (*on_done)(void *arg); /* called once; the gather is freed when it returns */
+	void *arg;
+};
+
+/* Callbacks never run from within this call. Keeps the intent with its hosts and checks valid until
+ * on_done. */
+struct gather *gather_start(const struct gather_spec *spec);
+/* Give up on the hosts that have not answered yet. on_done is still called, later. */
+void gather_stop(struct gather *g);
+/* Stop all gathers without calling back, when the server ends: after freeing the worker pools,
+ * before freeing the transports. */
+void gather_cancel_all(struct server_core *core);
+
+/* Fill in the finding of the builtin check `reachable`. error: NULL if the host answered. */
+void gather_reachable(struct finding *f, const struct host *host, const struct check *check,
+	const struct err *error, int64_t at_ms, int64_t connect_ms);
+
+/* True while any hosts are being asked. */
+bool gather_is_busy(const struct server_core *core);
+
+#endif

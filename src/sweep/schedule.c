@@ -1,0 +1,138 @@
+#include "config.h"
+
+#include "sweep/schedule.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "estate/estate.h"
+#include "sweep/batch.h"
+#include "sweep/collect.h"
+
+#define AGAIN_SWEEPS 4
+#define OVERDUE_INTERVALS 3
+
+struct due {
+	const struct intent *in;
+	int64_t *at;	/* next run, indexed by host, then by check */
+	int64_t *ended; /* last run, indexed in the same way */
+	bool *running;	/* by host */
+};
+
+struct due *due_new(const struct intent *in)
+{
+	struct due *d = xcalloc(1, sizeof *d);
+
+	d->in = in;
+	d->at = xcalloc(in->fleet->host_count * in->catalogue->check_count + 1, sizeof *d->at);
+	d->ended =
+		xcalloc(in->fleet->host_count * in->catalogue->check_count + 1, sizeof *d->ended);
+	d->running = xcalloc(in->fleet->host_count + 1, sizeof *d->running);
+	return d;
+}
+
+void due_free(struct due *d)
+{
+	if (!d)
+		return;
+	free(d->at);
+	free(d->ended);
+	free(d->running);
+	free(d);
+}
+
+static int64_t *of_host(const struct due *d, int64_t *table, const struct host *h)
+{
+	return table + (size_t)(h - d->in->fleet->hosts) * d->in->catalogue->check_count;
+}
+
+/* The sum of the check's timeouts. */
+static int64_t cost(const struct check *c)
+{
+	int64_t all = 0;
+
+	for (size_t i = 0; i < c->command_count; i++)
+		all += c->commands[i].timeout_ms;
+	return all;
+}
+
+static int by_cost(const void *a, const void *b)
+{
+	const struct check *x = *(const struct check *const *)a,
+			   *y = *(const struct check *const *)b;
+	int64_t p = cost(x), q = cost(y);
+
+	return p != q ? (p < q ? -1 : 1) : strcmp(x->name, y->name);
+}
+
+void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_t every,
+	struct gather_item *item)
+{
+	const struct catalogue *c = d->in->catalogue;
+	int64_t *at = of_host(d, d->at, h);
+
+	*item = (struct gather_item){.host = h};
+	for (size_t i = 0; i < c->check_count; i++) {
+		/* Half an interval of tolerance: a check due every 60 s must not miss a sweep that
+		 * starts a moment early. */
+		if (!check_applies(&c->checks[i], h) || (!all && at[i] > now + every / 2))
+			continue;
+		if (!item->checks)
+			item->checks = xcalloc(c->check_count, sizeof *item->checks);
+		item->checks[item->check_count++] = &c->checks[i];
+		at[i] = now + c->checks[i].every_ms;
+		d->running[h - d->in->fleet->hosts] = true;
+	}
+	if (item->check_count)
+		qsort(item->checks, item->check_count, sizeof *item->checks, by_cost);
+}
+
+void due_again(struct due *d, const struct gathered *g, int64_t now, int64_t every)
+{
+	int64_t *at = of_host(d, d->at, g->host), soon = now + AGAIN_SWEEPS * every;
+
+	for (size_t i = 0; i < g->check_count; i++) {
+		const struct gathered_check *c = &g->checks[i];
+		size_t which = (size_t)(c->check - d->in->catalogue->checks);
+
+		if ((!c->judged || c->cut) && at[which] > soon)
+			at[which] = soon;
+		of_host(d, d->ended, g->host)[which] = now;
+	}
+	d->running[g->host - d->in->fleet->hosts] = false;
+}
+
+bool due_is_running(const struct due *d, const struct host *h)
+{
+	return d->running[h - d->in->fleet->hosts];
+}
+
+size_t due_running_count(const struct due *d)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < d->in->fleet->host_count; i++)
+		n += d->running[i];
+	return n;
+}
+
+void due_overdue(struct strs *hosts, const struct due *d, int64_t from, int64_t now, int64_t every)
+{
+	for (size_t i = 0; i < d->in->fleet->host_count; i++) {
+		const struct host *h = &d->in->fleet->hosts[i];
+		const int64_t *ended = of_host(d, d->ended, h);
+
+		for (size_t k = 0; k < d->in->catalogue->check_count; k++) {
+			const struct check *c = &d->in->catalogue->checks[k];
+			int64_t interval = c->every_ms > every ? c->every_ms : every;
+			int64_t oldest = now - OVERDUE_INTERVALS * interval -
+					 COLLECT_DEADLINES * h->deadline_ms;
+
+			if (from < oldest && ended[k] < oldest && check_applies(c, h)) {
+				strs_add(hosts, h->name);
+				break;
+			}
+		}
+	}
+}

@@ -1,0 +1,40 @@
+/*
+ * The schedule: when each check of each host is due next. All times are monotonic.
+ */
+#ifndef OPSDECK_SWEEP_SCHEDULE_H
+#define OPSDECK_SWEEP_SCHEDULE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct due;
+struct gather_item;
+struct gathered;
+struct host;
+struct intent;
+struct strs;
+
+/* Make a schedule in which everything is due now. `in` must outlive it. */
+struct due *due_new(const struct intent *in);
+void due_free(struct due *d);
+
+/* Fill `item` with the host's due checks (or all of them) and schedule their next run. Checks with
+ * short timeouts come first, so that a host's deadline cuts off only the slow ones. every: interval
+ * between sweeps. */
+void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_t every,
+	struct gather_item *item);
+
+/* Note that the host is done. Retry checks that were not judged after a few sweeps, since their own
+ * interval may be hours. */
+void due_again(struct due *d, const struct gathered *g, int64_t now, int64_t every);
+
+/* True between due_plan, if that found any checks, and due_again. */
+bool due_is_running(const struct due *d, const struct host *h);
+size_t due_running_count(const struct due *d);
+
+/* Append the hosts with a check that has not ended for three of its intervals, plus the longest
+ * time that the host may take. Time before `from` does not count. */
+void due_overdue(struct strs *hosts, const struct due *d, int64_t from, int64_t now, int64_t every);
+
+#endif
