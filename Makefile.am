@@ -95,7 +95,7 @@ install-data-local:
 uninstall-local:
 	@cd $(srcdir) && $(DATA_FIND) | while read -r f; do rm -f "$(DESTDIR)$(pkgdatadir)/$$f"; done
 
-# Every test of this build, or some: make check TESTS='./tests/unit/test_buf ../tests/lint/format.sh'
+# Every test of this build, or some: make check TESTS='./tests/unit/base/test_buf ../tests/lint/format.sh'
 SCRIPT_TESTS = $(wildcard $(foreach d,lint program screens,$(srcdir)/tests/$(d)/*.sh))
 test-programs: all
 	@$(MAKE) --no-print-directory $(check_PROGRAMS)

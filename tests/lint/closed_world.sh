@@ -1,7 +1,7 @@
 #!/bin/sh
 # Names lead somewhere: every check has a runbook, samples and expected findings; every theme has a colour
 # for every role; runbooks call subcommands as they are; every guard is in the code, and its test exists.
-# The man page has every key of fleet.yml (tests/unit/test_cmd.c compares its commands).
+# The man page has every key of fleet.yml (tests/unit/cmd/test_cmd.c compares its commands).
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 fail=0
@@ -42,7 +42,7 @@ fi
 
 # ---- fleet.yml ----
 if [ -f src/estate/fleet/fleet.c ]; then
-	keys=$(cat src/estate/fleet*.c | tr '\n;' ' \n' | grep 'keys\[\] =' | grep -o '"[a-z_]*"' | tr -d '"' | sort -u)
+	keys=$(cat src/estate/fleet/*.c | tr '\n;' ' \n' | grep 'keys\[\] =' | grep -o '"[a-z_]*"' | tr -d '"' | sort -u)
 	[ -n "$keys" ] || bad "src/estate/fleet/fleet.c: no keys found"
 	has=$(sed -n '/^\.SH FLEET/,/^\.SH /s/^\.B //p' opsdeck.1)
 	for key in $(printf '%s\n' "$keys" | grep -vxF "$has"); do
@@ -51,5 +51,5 @@ if [ -f src/estate/fleet/fleet.c ]; then
 fi
 
 # ---- guards ----
-[ ! -d tests/guards ] || tests/guards/remove --try . tests/guards/*.guard || fail=1
+[ ! -d tests/guards ] || find tests/guards -name '*.guard' -exec tests/guards/remove --try . {} + || fail=1
 exit $fail

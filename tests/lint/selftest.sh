@@ -14,13 +14,15 @@ fresh() {
 		"$tmp/t/checks/disk/samples" "$tmp/t/checks/disk/expected" "$tmp/t/runbooks" "$tmp/t/themes"
 	cd "$tmp/t"
 	header src/base/err.h ERR 'struct err;'
-	header src/change/policy/policy.h DECIDE '#include "base/err.h"'
-	header src/change/apply/apply.h APPLY '#include "base/err.h"'
+	header src/change/decide.h DECIDE '#include "base/err.h"'
+	header src/change/apply.h APPLY '#include "base/err.h"'
 	# shellcheck disable=SC1003 # a backslash, no quote
 	header ui/term/role.h ROLE 'struct role;' '#define ROLES(X) \' '	X(TEXT, "text") \' '	X(DIM, "dim")'
-	printf '#include "change/apply/apply.h"\n#include "base/err.h"\n' >src/change/apply/apply.c
-	echo '#include "change/policy/policy.h"' >src/change/policy/policy.c
+	printf '#include "change/apply.h"\n#include "base/err.h"\n' >src/change/apply.c
+	echo '#include "change/decide.h"' >src/change/decide.c
 	printf '\t.name = "sweep",\n\t.args = "",\n' >src/cmd/show/sweep.c
+	# shellcheck disable=SC2016 # backticks of Markdown
+	printf '| `%s` | x | `%s` |\n' src/base/ err.h src/change/ apply.h src/cmd/show/ sweep.c ui/term/ role.h >ARCHITECTURE.md
 	printf 'name: dark\ntext: 1\ndim: 2\n' >themes/dark.yml
 	echo 'title: Disk' >checks/disk/check.yml
 	echo x | tee checks/disk/samples/a checks/disk/expected/a >runbooks/disk.md
@@ -56,7 +58,7 @@ finds() {
 	fresh
 }
 
-for lint in banned.sh headers.sh includes.sh shell.sh sizes.sh closed_world.sh; do
+for lint in banned.sh folders.sh headers.sh includes.sh shell.sh sizes.sh closed_world.sh; do
 	clean $lint
 done
 
@@ -67,17 +69,30 @@ finds banned.sh 'raw allocation outside src/base'
 
 header src/change/bad.h BAD 'struct a { size_t n; };'
 finds headers.sh 'src/change/bad.h: does not compile alone'
-printf '#include "base/err.h"\n#include "change/policy/policy.h"\n' >src/change/policy/policy.c
-finds headers.sh 'src/change/policy/policy.c: does not include change/policy/policy.h first'
+printf '#include "base/err.h"\n#include "change/decide.h"\n' >src/change/decide.c
+finds headers.sh 'src/change/decide.c: does not include change/decide.h first'
 sed -i 1d src/base/err.h
 finds headers.sh 'src/base/err.h:1: says not what it is'
 sed -i '/OPSDECK/d; /#endif/d' src/base/err.h
 finds headers.sh 'src/base/err.h: has no include guard'
 
-echo '#include "change/policy/policy.h"' >src/base/bad.c
-finds includes.sh 'src/base/bad.c:1: base may not include "change/policy/policy.h"'
-echo '#include "change/policy/policy.h"' >src/sweep/bad.c
-finds includes.sh 'src/sweep/bad.c:1: sweep may not include "change/policy/policy.h"'
+echo '#include "change/decide.h"' >src/base/bad.c
+finds folders.sh 'src/base/bad.c:1: may not include "change/decide.h"'
+echo 'int x;' >src/sweep/bad.c
+finds folders.sh 'src/sweep/: add its row'
+rm src/change/apply.h
+finds folders.sh 'src/change/: its door apply.h is missing'
+for i in $(seq 22); do : >"src/change/more$i.c"; done
+finds folders.sh 'src/change/: 26 files'
+if command -v nm >/dev/null 2>&1; then
+	echo 'int high(void); int low(void); int low(void) { return high(); }' >src/base/low.c
+	echo 'int high(void); int high(void) { return 1; }' >src/change/high.c
+	for f in src/base/low src/change/high; do ${CC:-cc} -c $f.c -o $f.o; done
+	finds folders.sh 'src/base/low.c: may not call high'
+fi
+
+echo '#include "port/repo/repo.h"' >ui/term/canvas.c
+finds includes.sh 'a client may not include that'
 echo '#include <sqlite3.h>' >src/change/bad.c
 finds includes.sh '<sqlite3.h> may stand in src/port/db/* only'
 echo '#include <ncursesw/curses.h>' >ui/term/canvas.c
@@ -103,7 +118,7 @@ rm checks/disk/expected/a
 finds closed_world.sh 'checks/disk/expected is empty'
 echo 'text: 1' >themes/light.yml
 finds closed_world.sh 'themes/light.yml: role dim is missing'
-mkdir -p src/estate
+mkdir -p src/estate/fleet
 echo 'static const char *const keys[] = {"port", "colour", NULL};' >src/estate/fleet/fleet.c
 printf '.SH FLEET\n.B port\n' >opsdeck.1
 finds closed_world.sh 'FLEET lacks the key colour'

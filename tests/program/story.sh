@@ -122,7 +122,6 @@ refused 5 "opsdeck incoming" "$opsdeck" review P-2 --approve --rationale x \
 	--plan "$(printf '%s\n' "$review" | field plan)" \
 	--shown "$(printf '%s\n' "$review" | field shown)"
 is "$(cat sandbox/motd)" drift
-tip=$(git rev-parse HEAD)
 refused 5 "not what was shown" "$opsdeck" accept --shown "$zero"
 has "$("$opsdeck" accept --shown "$(printf '%s\n' "$incoming" | field shown)")" accepted
 

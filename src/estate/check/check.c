@@ -1,7 +1,8 @@
 #include "config.h"
 
-#include "estate/check/argv.h"
 #include "estate/check/check.h"
+
+#include "estate/check/argv.h"
 
 #include <stddef.h>
 #include <stdio.h>
