@@ -41,9 +41,9 @@ static void own_command(struct strs *out, const struct cmd *c)
 }
 
 /* One file for each user and store, which may belong to somebody else. Heap. */
-static char *visit_path(const struct place *place)
+static char *visit_path(const struct paths *place)
 {
-	CLEANUP_FREE char *own = place_state(place->state);
+	CLEANUP_FREE char *own = paths_state(place->state);
 
 	return xasprintf("%s.visit", own);
 }
@@ -66,9 +66,9 @@ static int cockpit(struct cmd *c, struct err *e)
 	const char *size = cmd_option(c, &opt_size), *now = cmd_option(c, &opt_now);
 	const struct client_start start = cmd_start(c);
 	CLEANUP(strs_finish) struct strs command = {0};
-	struct ui_spec spec = {.state = c->place.state,
-		.socket = c->place.socket,
-		.start = c->place.system ? NULL : &start,
+	struct ui_spec spec = {.state = c->paths.state,
+		.socket = c->paths.socket,
+		.start = c->paths.system ? NULL : &start,
 		.command = &command,
 		.read_only = cmd_option(c, &opt_read_only),
 		.theme = cmd_option(c, &opt_theme),
@@ -83,10 +83,10 @@ static int cockpit(struct cmd *c, struct err *e)
 		return err_set(e, ERR_INPUT, "--script wants --size");
 	if (c->demo)
 		return show_demo(&spec, c->demo, e);
-	if (spec.script && private_check(&c->place, e))
+	if (spec.script && private_check(&c->paths, e))
 		return -1;
 	own_command(&command, c);
-	spec.visit = visit = spec.script ? NULL : visit_path(&c->place);
+	spec.visit = visit = spec.script ? NULL : visit_path(&c->paths);
 	return ui_main(&spec, e);
 }
 

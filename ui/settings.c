@@ -91,7 +91,7 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 	watch_file(watch, path);
 	if (!path || !file_exists(path)) {
 		free(path);
-		path = path_join(intent_datadir(), file);
+		path = path_join(estate_datadir(), file);
 	}
 	if (file_read(&text, path, SETTINGS_MAX, e) == 0)
 		return theme_read(t, buf_str(&text), text.len, path, e);

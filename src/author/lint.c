@@ -270,12 +270,12 @@ static void lint_host(struct lint *l, const struct host *h)
 
 static void lint_sudo(struct lint *l)
 {
-	struct intent *in = NULL;
+	struct estate *in = NULL;
 	struct err e = {0};
 
 	if (!l->spec->repo)
 		return;
-	if (intent_load_dir(&in, l->spec->repo, l->spec->datadir, NULL, &e)) {
+	if (estate_load_dir(&in, l->spec->repo, l->spec->datadir, NULL, &e)) {
 		fault(l, "the ops repo cannot be read: %s", e.msg);
 		return;
 	}
@@ -286,7 +286,7 @@ static void lint_sudo(struct lint *l)
 			!str_eq(h->user[IDENTITY_LOOK], "root"))
 			lint_host(l, h);
 	}
-	intent_free(in);
+	estate_free(in);
 }
 
 /* ---- the judgement ---- */

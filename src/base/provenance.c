@@ -106,7 +106,7 @@ __attribute__((format(printf, 4, 0))) static void vquote(
 	quote(out, mark, text, text ? strlen(text) : 0, label);
 }
 
-void marks_own(struct buf *out, const char *fmt, ...)
+void provenance_own(struct buf *out, const char *fmt, ...)
 {
 	va_list ap;
 	CLEANUP_FREE char *text = NULL;
@@ -118,7 +118,7 @@ void marks_own(struct buf *out, const char *fmt, ...)
 	buf_addc(out, '\n');
 }
 
-void marks_data(struct buf *out, const char *text, const char *label, ...)
+void provenance_data(struct buf *out, const char *text, const char *label, ...)
 {
 	va_list ap;
 
@@ -127,12 +127,12 @@ void marks_data(struct buf *out, const char *text, const char *label, ...)
 	va_end(ap);
 }
 
-void marks_bytes(struct buf *out, const char *text, size_t n, const char *label)
+void provenance_bytes(struct buf *out, const char *text, size_t n, const char *label)
 {
 	quote(out, '|', text, n, label);
 }
 
-void marks_operator(struct buf *out, const char *text, const char *label, ...)
+void provenance_operator(struct buf *out, const char *text, const char *label, ...)
 {
 	va_list ap;
 

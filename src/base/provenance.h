@@ -20,19 +20,19 @@ struct buf;
 
 /* Append a line of opsdeck's own; `fmt` has no newline. Pass only numbers, times and validated
  * names. As a last defence, marks and unsafe characters become "?". */
-void marks_own(struct buf *out, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+void provenance_own(struct buf *out, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 
 /*
  * Append "LABEL | LINE" for each line of `text`, which may be NULL. The label is treated as by
- * marks_own; NULL means none. Invisible characters other than tabs are spelt out (base/safe.h), and
- * so is the "<" of tags that agents' programs use, such as <system-reminder>.
+ * provenance_own; NULL means none. Invisible characters other than tabs are spelt out
+ * (base/safe.h), and so is the "<" of tags that agents' programs use, such as <system-reminder>.
  */
-void marks_data(struct buf *out, const char *text, const char *label, ...)
+void provenance_data(struct buf *out, const char *text, const char *label, ...)
 	__attribute__((format(printf, 3, 4)));
 /* The same for n bytes that may contain NUL. */
-void marks_bytes(struct buf *out, const char *text, size_t n, const char *label);
+void provenance_bytes(struct buf *out, const char *text, size_t n, const char *label);
 /* The same with ">", for text that an operator wrote or accepted. */
-void marks_operator(struct buf *out, const char *text, const char *label, ...)
+void provenance_operator(struct buf *out, const char *text, const char *label, ...)
 	__attribute__((format(printf, 3, 4)));
 
 #endif

@@ -50,7 +50,7 @@ static int check_approval(struct server_core *core, const struct decision *a,
 			"%s was reviewed again since this was shown: review it again", p->id);
 	/* An accepted fleet.yml may have taken the path or service away since the review. */
 	if (accepted_is_tip(core, e) ||
-		proposal_check(&c->p, core->intent->fleet, core->intent->catalogue, e) ||
+		proposal_check(&c->p, core->estate->fleet, core->estate->catalogue, e) ||
 		change_verdict(v, core, c, e) || decide_confirm(v, a->typed, e))
 		return -1;
 	if (v->action == ACTION_TWO_PERSON && r->uid == c->row.proposer_uid)

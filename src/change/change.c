@@ -78,7 +78,7 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 	if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_APPROVED)
 		return err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_state_name(p->state));
 	if (to == PROPOSAL_REJECTED && doc_get_bool(r->args, "note", false) &&
-		recall_keep_reason(&note, r, id, reason, e))
+		rejections_keep_reason(&note, r, id, reason, e))
 		return -1;
 	if (note.offer) {
 		commit_answer(r, &note);
@@ -142,7 +142,7 @@ int handle_commit(struct req *r, struct err *e)
 	if (!may_commit(&c.row.p))
 		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to commit", id,
 			proposal_state_name(c.row.p.state));
-	if (change_record(r->core, &c, r, &offer, e))
+	if (change_commit(r->core, &c, r, &offer, e))
 		return -1;
 	if (offer)
 		req_answer(r, offer);
@@ -177,12 +177,12 @@ static void resume(struct server_core *core, const struct snap_proposal *p)
 	struct err e = {0};
 	int rc;
 
-	if (changes_of(core)->run || !core->intent)
+	if (changes_of(core)->run || !core->estate)
 		return;
 	rc = change_load(core, p->id, &c, &e);
 	if (rc == 0 && p->unrecorded)
 		/* A commit that waits for its approver's signature is no failure. */
-		rc = change_record(core, &c, NULL, NULL, &e) && !change_is_unsigned(&c.row) ? -1
+		rc = change_commit(core, &c, NULL, NULL, &e) && !change_is_unsigned(&c.row) ? -1
 											    : 0;
 	else if (rc == 0)
 		change_run_resume(core, &c);

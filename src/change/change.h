@@ -13,7 +13,7 @@
  * store cannot be written. */
 int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;
 
-/* Call once at startup, when store, repo and intent are open: picks up what the last server left
+/* Call once at startup, when store, repo and estate are open: picks up what the last server left
  * unfinished, expires old proposals, and repeats both every minute. */
 void changes_start(struct server_core *core);
 

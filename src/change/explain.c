@@ -35,7 +35,7 @@ static int explain_host(struct server_core *core, struct req *r, const char *hos
 	CLEANUP(strs_finish) struct strs lines = {0};
 	struct doc *d;
 
-	if (!fleet_host(core->intent->fleet, host))
+	if (!fleet_host(core->estate->fleet, host))
 		return err_set(e, ERR_MISSING, "there is no proposal or host %.64s", host);
 	if (auto_explain(&lines, core, host, e))
 		return -1;

@@ -66,7 +66,7 @@ static void offer_values(struct completion *c, const char *kind)
 
 	for (enum finding_state i = 0; str_eq(kind, "STATE") && i < FINDING_STATE_COUNT; i++)
 		offer(c, finding_state_name(i), NULL);
-	if (cmd_place(&c->line, &e) || reader_open(&r, c->line.place.state, &e))
+	if (cmd_place(&c->line, &e) || reader_open(&r, c->line.paths.state, &e))
 		return;
 	if (!reader_update(r, &s, 1, &e)) {
 		for (size_t i = 0; strstr(kind, "HOST") && i < s->host_count; i++)

@@ -26,7 +26,7 @@ libcore_a_SOURCES += \
 	src/cmd/check/test.c \
 	src/cmd/common/common.c src/cmd/common/common.h \
 	src/cmd/common/options.c src/cmd/common/options.h \
-	src/cmd/common/place.c src/cmd/common/place.h \
+	src/cmd/common/paths.c src/cmd/common/paths.h \
 	src/cmd/common/private.c src/cmd/common/private.h \
 	src/cmd/estate/check_config.c \
 	src/cmd/estate/enrol.c \

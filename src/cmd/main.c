@@ -122,7 +122,7 @@ static int run(struct cmd *c, struct err *e)
 		return 0;
 	}
 	c->self = self_path();
-	if ((!c->row || c->row->needs_place) && cmd_place(c, e))
+	if ((!c->row || c->row->needs_paths) && cmd_place(c, e))
 		return -1;
 	return c->row ? c->row->run(c, e) : c->cockpit(c, e);
 }

@@ -228,6 +228,6 @@ void cmd_finish(struct cmd *c)
 	free(c->values);
 	free(c->args);
 	free(c->self);
-	place_finish(&c->place);
+	paths_finish(&c->paths);
 	*c = (struct cmd){0};
 }

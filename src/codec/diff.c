@@ -370,5 +370,5 @@ void diff_line_marked(struct buf *out, const struct diff_line *l)
 		[DIFF_NOTE] = "#",
 	};
 
-	marks_data(out, l->text, "%s", labels[l->kind]);
+	provenance_data(out, l->text, "%s", labels[l->kind]);
 }

@@ -116,7 +116,7 @@ void out_data(const char *label, const char *fmt, ...)
 	va_start(ap, fmt);
 	buf_vaddf(&text, fmt, ap);
 	va_end(ap);
-	marks_bytes(&lines, buf_str(&text), text.len, label);
+	provenance_bytes(&lines, buf_str(&text), text.len, label);
 	out_text(buf_str(&lines), lines.len);
 }
 
@@ -195,7 +195,7 @@ void out_row(struct out_table *t, const char *const *cells)
 		if (i && i == t->data_from && safe.len) {
 			char *line = buf_take(&safe);
 
-			marks_data(&safe, line, NULL);
+			provenance_data(&safe, line, NULL);
 			safe.data[--safe.len] = '\0'; /* the newline */
 			free(line);
 		}

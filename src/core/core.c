@@ -53,7 +53,7 @@ static void free_retired(struct server_core *core)
 	if (core->holds || core->borrows)
 		return;
 	for (size_t i = 0; i < core->retired_count; i++)
-		intent_free(core->retired[i]);
+		estate_free(core->retired[i]);
 	core->retired_count = 0;
 }
 
@@ -78,7 +78,7 @@ int core_check_idle(const struct server_core *core, struct err *e)
 
 int core_check_fleet(const struct server_core *core, struct err *e)
 {
-	if (!core->intent)
+	if (!core->estate)
 		return err_set(e, ERR_CONFLICT,
 			"no accepted fleet.yml is in force: `opsdeck check-config` says why");
 	return 0;
@@ -102,7 +102,7 @@ void core_return(struct server_core *core)
 	free_retired(core);
 }
 
-void core_retire(struct server_core *core, struct intent *old)
+void core_retire(struct server_core *core, struct estate *old)
 {
 	if (!old)
 		return;

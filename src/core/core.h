@@ -15,7 +15,7 @@
 
 struct clock;
 struct doc;
-struct intent;
+struct estate;
 struct log;
 struct loop;
 struct notify_channel;
@@ -69,10 +69,10 @@ struct server_core {
 	struct store *store;
 	struct reader *reader; /* the same store, opened for reading */
 	struct repo *repo;
-	struct intent *intent;	 /* of the accepted commit; NULL until one could be loaded. `accept`
+	struct estate *estate;	 /* of the accepted commit; NULL until one could be loaded. `accept`
 				  * replaces it, so do not keep pointers into it across callbacks
 				  * without core_hold or core_borrow */
-	struct intent **retired; /* replaced, but something may still point into them */
+	struct estate **retired; /* replaced, but something may still point into them */
 	size_t retired_count, retired_cap;
 	int borrows;
 	struct refs *refs; /* the references of the accepted commit */
@@ -123,17 +123,17 @@ void core_release(struct server_core *core);
 
 /* ERR_BUSY while there is a hold. */
 int core_check_idle(const struct server_core *core, struct err *e) WARN_UNUSED;
-/* ERR_CONFLICT while no fleet.yml is in force, so that `intent` is NULL. */
+/* ERR_CONFLICT while no fleet.yml is in force, so that `estate` is NULL. */
 int core_check_fleet(const struct server_core *core, struct err *e) WARN_UNUSED;
 
 /* Stop the server after the current event, or when the last hold is released. */
 void core_stop(struct server_core *core);
 
-/* Keep the current intent from being freed. Unlike core_hold this lets the server stop. */
+/* Keep the current estate from being freed. Unlike core_hold this lets the server stop. */
 void core_borrow(struct server_core *core);
 void core_return(struct server_core *core);
-/* Free a replaced intent as soon as no hold or borrow is left. NULL is allowed. */
-void core_retire(struct server_core *core, struct intent *old);
+/* Free a replaced estate as soon as no hold or borrow is left. NULL is allowed. */
+void core_retire(struct server_core *core, struct estate *old);
 
 /* How secrets are replaced in this estate. Borrows the key from core. */
 struct redact core_redact(const struct server_core *core);

@@ -48,7 +48,7 @@ static void leave_home(const char *folder)
 /* In a session of its own, it outlives a cockpit that is killed, and can clean up after it. */
 static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
 {
-	CLEANUP_FREE char *data = realpath(intent_datadir(), NULL);
+	CLEANUP_FREE char *data = realpath(estate_datadir(), NULL);
 	struct err e = {0};
 	int rc;
 
@@ -56,7 +56,7 @@ static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
 	dup2(d->log, STDOUT_FILENO);
 	dup2(d->log, STDERR_FILENO);
 	if (!data || chdir(d->folder))
-		rc = err_sys(&e, errno, "%s", data ? d->folder : intent_datadir());
+		rc = err_sys(&e, errno, "%s", data ? d->folder : estate_datadir());
 	else
 		rc = story_play(&(struct story_spec){.folder = d->folder,
 					.data = data,

@@ -56,7 +56,7 @@ static void jump_to(struct story *s, int64_t at_ms)
 
 static int age_all(struct story *s, struct err *e)
 {
-	const struct fleet *fleet = s->core->intent->fleet;
+	const struct fleet *fleet = s->core->estate->fleet;
 
 	for (size_t i = 0; i < fleet->host_count; i++)
 		if (world_age(&s->world, fleet->hosts[i].name, e))
@@ -177,7 +177,7 @@ static int start_server(struct story *s, struct err *e)
 	replay = &s->core->transports[TRANSPORT_REPLAY];
 	(*replay)->ops->free(*replay);
 	*replay = commands_transport_new(s->core->loop, &s->world);
-	return s->core->intent ? 0 : err_set(e, ERR_INPUT, "demo/ops is not a valid ops repo");
+	return s->core->estate ? 0 : err_set(e, ERR_INPUT, "demo/ops is not a valid ops repo");
 }
 
 /* As the cockpit would have left it (ui/rows/visit.h). */
@@ -198,7 +198,7 @@ static int run(struct story *s, const struct doc *story, struct err *e)
 		write_visit(time_of(story, "last_visit"), e) || start_server(s, e) ||
 		store_reserve_proposal_ids(
 			s->core->store, doc_get_int(story, "earlier_proposals", 0), e) ||
-		world_create(&s->world, s->core->intent, e) ||
+		world_create(&s->world, s->core->estate, e) ||
 		person_init(&s->mira, s->server, FOLDER_OPERATOR, ROLE_OPERATOR, e) ||
 		person_init(&s->wren, s->server, FOLDER_AGENT, ROLE_AGENT, e) || play(s, events, e))
 		return -1;

@@ -232,7 +232,7 @@ static int create_host(
 	return 0;
 }
 
-int world_create(struct world *w, const struct intent *in, struct err *e)
+int world_create(struct world *w, const struct estate *in, struct err *e)
 {
 	w->templates = doc_new_map();
 	for (size_t i = 0; i < in->fleet->host_count; i++)

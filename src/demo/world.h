@@ -10,7 +10,7 @@
 struct clock;
 struct doc;
 struct host;
-struct intent;
+struct estate;
 
 struct world {
 	const struct doc *data; /* demo/hosts.yml */
@@ -19,7 +19,7 @@ struct world {
 };
 
 /* Create the folders of all hosts, each with the scenes that are named after it or its tags. */
-int world_create(struct world *w, const struct intent *in, struct err *e) WARN_UNUSED;
+int world_create(struct world *w, const struct estate *in, struct err *e) WARN_UNUSED;
 void world_finish(struct world *w);
 
 /* Write the samples and files of a scene into a host's folder. */

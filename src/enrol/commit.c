@@ -86,11 +86,11 @@ int enrol_read_repo(struct enrol *en, struct err *e)
 		return err_set(e, ERR_MISSING,
 			"there is no fleet.yml here: go to your clone of the ops repo");
 	if (repo_open(&en->repo, en->dir, e) || check_author(en, e) || check_accepted(en, e) ||
-		intake_intent(&en->accepted, en->repo, en->head.tip, intent_datadir(), e) ||
+		opsrepo_load(&en->accepted, en->repo, en->head.tip, estate_datadir(), e) ||
 		repo_read(
 			en->repo, en->head.tip, "fleet.yml", REPO_TEXT_MAX, &en->accepted_text, e))
 		return -1;
-	return intent_dir_read(en->dir, "fleet.yml", &en->work_text, e);
+	return estate_dir_read(en->dir, "fleet.yml", &en->work_text, e);
 }
 
 /* ---- after ---- */
@@ -104,7 +104,7 @@ int enrol_check_commit(const struct enrol *en, struct err *e)
 		return 0;
 	if (secret_scan(file.path, file.bytes, file.len, e))
 		return -1;
-	return intake_try(en->repo, en->head.tip, &file, 1, intent_datadir(), e);
+	return opsrepo_validate(en->repo, en->head.tip, &file, 1, estate_datadir(), e);
 }
 
 static struct doc *edit_args(const struct enrol *en)

@@ -39,7 +39,7 @@ static void enrol_finish(struct enrol *en)
 	buf_finish(&en->accepted_text);
 	buf_finish(&en->work_text);
 	buf_finish(&en->new_text);
-	intent_free(en->accepted);
+	estate_free(en->accepted);
 	repo_head_finish(&en->head);
 	repo_close(en->repo);
 	free(en->dir);

@@ -46,7 +46,7 @@ struct enrol {
 	char *dir; /* the operator's work tree */
 	struct repo *repo;
 	struct repo_head head; /* the accepted commit */
-	struct intent *accepted;
+	struct estate *accepted;
 	struct buf accepted_text, work_text, new_text; /* of fleet.yml */
 	struct fleet *fleet;			       /* read from new_text */
 

@@ -24,8 +24,8 @@
 #define CHECKS_MAX 1000
 
 struct loading {
-	const struct intent_source *src;
-	struct intent *i;
+	const struct estate_source *src;
+	struct estate *i;
 	struct strs *problems;
 	struct buf fleet_text;
 	struct strs checks; /* names so far, also of broken ones */
@@ -111,7 +111,7 @@ static bool is_misspelling(const char *name, const char *right, bool right_exist
 	return yaml && !str_eq(name, right) && (near || !strcasecmp(stem, right_stem));
 }
 
-int intent_check_name(
+int estate_check_name(
 	const char *folder, const struct strs *names, const char *right, struct err *e)
 {
 	bool exists = strs_has(names, right);
@@ -131,7 +131,7 @@ static void find_misnamed(struct loading *l, const char *folder, const char *con
 	bool listed = !l->src->list(l->src->arg, folder, &names, &e);
 
 	for (; listed && *files; files++)
-		if (intent_check_name(folder, &names, *files, &e))
+		if (estate_check_name(folder, &names, *files, &e))
 			report_misfit(l, &e);
 }
 
@@ -160,7 +160,7 @@ static void find_unread_check(struct loading *l, const char *path)
 
 /* The folder of one check, in the ops repo or in the shipped data. */
 struct check_folder {
-	const struct intent_source *src;
+	const struct estate_source *src;
 	char *path; /* "checks/NAME" */
 };
 
@@ -198,7 +198,7 @@ static void add_check(
 }
 
 /* Add the checks that were not added before. Skip names without a check.yml, like schema.json. */
-static int add_checks(struct loading *l, const struct intent_source *src, struct err *e)
+static int add_checks(struct loading *l, const struct estate_source *src, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
@@ -228,7 +228,7 @@ static int by_name(const void *a, const void *b)
 	return strcmp(((const struct check *)a)->name, ((const struct check *)b)->name);
 }
 
-static int intent_dir_list(void *arg, const char *path, struct strs *names, struct err *e)
+static int estate_dir_list(void *arg, const char *path, struct strs *names, struct err *e)
 {
 	CLEANUP_FREE char *full = path_join(arg, path);
 
@@ -237,8 +237,8 @@ static int intent_dir_list(void *arg, const char *path, struct strs *names, stru
 
 static int load_catalogue(struct loading *l, struct err *e)
 {
-	const struct intent_source shipped = {.read = intent_dir_read,
-		.list = intent_dir_list,
+	const struct estate_source shipped = {.read = estate_dir_read,
+		.list = estate_dir_list,
 		.arg = (void *)(uintptr_t)l->src->datadir}; /* the callbacks do not write */
 	struct catalogue *c = l->i->catalogue = xcalloc(1, sizeof *c);
 
@@ -252,7 +252,7 @@ static int load_catalogue(struct loading *l, struct err *e)
 /* Do not complain that a check does not exist when it is only broken. */
 static int load_fleet_checks(struct loading *l, struct err *e)
 {
-	struct intent *in = l->i;
+	struct estate *in = l->i;
 
 	if (!in->problem.code && fleet_fit(in->fleet, buf_str(&l->fleet_text), l->fleet_text.len,
 					 in->catalogue, l->problems, e))
@@ -263,7 +263,7 @@ static int load_fleet_checks(struct loading *l, struct err *e)
 static int load_rule_tags(struct loading *l, struct err *e)
 {
 	static const char *const files[] = {"policy.yml", "notify.yml", NULL};
-	struct intent *in = l->i;
+	struct estate *in = l->i;
 
 	for (size_t i = 0; !in->problem.code && files[i]; i++) {
 		CLEANUP(buf_finish) struct buf text = {0};
@@ -290,7 +290,7 @@ static int load_notify(struct loading *l, struct err *e)
 /* A note that names a removed host is reported, but stays in force for the others. */
 static void add_note(struct loading *l, const char *path)
 {
-	struct intent *in = l->i;
+	struct estate *in = l->i;
 	struct note n;
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e = {0};
@@ -349,8 +349,8 @@ static int load_all(struct loading *l, struct err *first)
 	return rc;
 }
 
-int intent_load(
-	struct intent **out, const struct intent_source *src, struct strs *problems, struct err *e)
+int estate_load(
+	struct estate **out, const struct estate_source *src, struct strs *problems, struct err *e)
 {
 	struct loading l = {.src = src, .problems = problems, .i = xcalloc(1, sizeof *l.i)};
 	struct err first = {0};
@@ -360,14 +360,14 @@ int intent_load(
 	buf_finish(&l.fleet_text);
 	strs_finish(&l.checks);
 	if (rc) {
-		intent_free(l.i);
+		estate_free(l.i);
 		return err_set(e, first.code, "%s", first.msg);
 	}
 	*out = l.i;
 	return 0;
 }
 
-void intent_free(struct intent *i)
+void estate_free(struct estate *i)
 {
 	if (!i)
 		return;
@@ -383,7 +383,7 @@ void intent_free(struct intent *i)
 	free(i);
 }
 
-int intent_dir_read(void *arg, const char *path, struct buf *out, struct err *e)
+int estate_dir_read(void *arg, const char *path, struct buf *out, struct err *e)
 {
 	CLEANUP_FREE char *full = path_join(arg, path);
 
@@ -409,7 +409,7 @@ static char *source_tree(void)
 	return found ? dir : NULL;
 }
 
-const char *intent_datadir(void)
+const char *estate_datadir(void)
 {
 	static char *tree;
 	const char *dir = getenv("OPSDECK_DATADIR");
@@ -421,13 +421,13 @@ const char *intent_datadir(void)
 	return tree ? tree : PKGDATADIR;
 }
 
-int intent_load_dir(struct intent **out, const char *dir, const char *datadir,
+int estate_load_dir(struct estate **out, const char *dir, const char *datadir,
 	struct strs *problems, struct err *e)
 {
-	const struct intent_source src = {.read = intent_dir_read,
-		.list = intent_dir_list,
+	const struct estate_source src = {.read = estate_dir_read,
+		.list = estate_dir_list,
 		.arg = (void *)(uintptr_t)dir,
 		.datadir = datadir};
 
-	return intent_load(out, &src, problems, e);
+	return estate_load(out, &src, problems, e);
 }

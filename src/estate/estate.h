@@ -1,5 +1,5 @@
 /*
- * src/estate/ reads what the ops repo says. Start here: intent_load reads one commit or folder,
+ * src/estate/ reads what the ops repo says. Start here: estate_load reads one commit or folder,
  * with the fleet (fleet.h), the policy (policy.h) and the catalogue of checks (check.h). Proposals
  * to change hosts are in proposal.h, what an approval binds is in plan.h.
  *
@@ -23,18 +23,18 @@ struct note;
 struct notify_rules;
 
 /* Append a file's bytes. The path is relative to the ops repo. ERR_MISSING if there is none. */
-typedef int intent_read_fn(void *arg, const char *path, struct buf *out, struct err *e);
+typedef int estate_read_fn(void *arg, const char *path, struct buf *out, struct err *e);
 /* Add the names in a folder. A missing folder is empty. */
-typedef int intent_list_fn(void *arg, const char *path, struct strs *names, struct err *e);
+typedef int estate_list_fn(void *arg, const char *path, struct strs *names, struct err *e);
 
-struct intent_source {
-	intent_read_fn *read;
-	intent_list_fn *list;
+struct estate_source {
+	estate_read_fn *read;
+	estate_list_fn *list;
 	void *arg;
 	const char *datadir; /* of the shipped checks; NULL = none */
 };
 
-struct intent {
+struct estate {
 	struct fleet *fleet;
 	struct catalogue *catalogue;
 	struct notify_rules *notify; /* never NULL */
@@ -52,25 +52,25 @@ struct intent {
 };
 
 /* ERR_INPUT if one of the names in a folder looks like a misspelling of the YAML file `right`. */
-int intent_check_name(
+int estate_check_name(
 	const char *folder, const struct strs *names, const char *right, struct err *e) WARN_UNUSED;
 
 /* Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken
  * checks and notes out. Add the message of every mistake to `problems`, unless it is NULL. A check
  * in the ops repo replaces the shipped one of the same name. */
-int intent_load(struct intent **out, const struct intent_source *src, struct strs *problems,
+int estate_load(struct estate **out, const struct estate_source *src, struct strs *problems,
 	struct err *e) WARN_UNUSED;
 /* The same from a folder, such as a work tree. */
-int intent_load_dir(struct intent **out, const char *dir, const char *datadir,
+int estate_load_dir(struct estate **out, const char *dir, const char *datadir,
 	struct strs *problems, struct err *e) WARN_UNUSED;
-void intent_free(struct intent *i);
-DEFINE_CLEANUP(struct intent, intent_free)
+void estate_free(struct estate *i);
+DEFINE_CLEANUP(struct estate, estate_free)
 
-/* An intent_read_fn that reads a folder; arg is its path (const char *). */
-int intent_dir_read(void *arg, const char *path, struct buf *out, struct err *e) WARN_UNUSED;
+/* An estate_read_fn that reads a folder; arg is its path (const char *). */
+int estate_dir_read(void *arg, const char *path, struct buf *out, struct err *e) WARN_UNUSED;
 
 /* The folder with the shipped checks, runbooks and themes: $OPSDECK_DATADIR, the source tree if the
  * program runs from a build folder in it, or the installed one. Borrowed. */
-const char *intent_datadir(void);
+const char *estate_datadir(void);
 
 #endif

@@ -32,7 +32,7 @@ static bool has_tag(const struct check *c, const struct strs *tags)
 
 void init_unfit(struct strs *out, const struct strs *tags)
 {
-	CLEANUP_FREE char *dir = path_join(intent_datadir(), "checks");
+	CLEANUP_FREE char *dir = path_join(estate_datadir(), "checks");
 	CLEANUP(strs_finish) struct strs names = {0};
 	struct check c;
 

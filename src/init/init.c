@@ -192,7 +192,7 @@ static int add_hosts(struct plan *p, char *dir, struct err *e)
 	CLEANUP(doc_freep) struct doc *changes = doc_new_map();
 	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
 
-	if (intent_dir_read(dir, "fleet.yml", &before, e) ||
+	if (estate_dir_read(dir, "fleet.yml", &before, e) ||
 		fleet_read(&fleet, buf_str(&before), before.len, "fleet.yml", e))
 		return -1;
 	for (size_t i = 0; i < fleet->host_count; i++)

@@ -72,10 +72,10 @@ int init_take_keys(
 	CLEANUP(buf_finish) struct buf ours = {.max = FILE_MAX}, lines = {.max = FILE_MAX};
 	CLEANUP_FREE char *path = path_join(state, "known_hosts"), *question = NULL;
 	CLEANUP(known_hosts_freep) struct known_hosts *from = NULL;
-	CLEANUP(intent_freep) struct intent *in = NULL;
+	CLEANUP(estate_freep) struct estate *in = NULL;
 	size_t hosts;
 
-	if (intent_load_dir(&in, repo, intent_datadir(), NULL, e) || load(&from, file, e) ||
+	if (estate_load_dir(&in, repo, estate_datadir(), NULL, e) || load(&from, file, e) ||
 		dir_make(state, 0750, e) ||
 		(file_exists(path) && file_read(&ours, path, FILE_MAX, e)))
 		return -1;

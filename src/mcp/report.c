@@ -27,9 +27,9 @@
  */
 #define EVIDENCE_SHORT 3000
 
-struct recon_time recon_time(int64_t ms)
+struct report_time report_time(int64_t ms)
 {
-	struct recon_time t;
+	struct report_time t;
 	char full[TIME_RFC3339];
 
 	time_format(full, ms);
@@ -37,7 +37,7 @@ struct recon_time recon_time(int64_t ms)
 	return t;
 }
 
-const char *recon_remark(const struct finding *f, int64_t now_ms)
+const char *report_remark(const struct finding *f, int64_t now_ms)
 {
 	if (finding_is_stale(f, now_ms))
 		return ", stale";
@@ -46,14 +46,14 @@ const char *recon_remark(const struct finding *f, int64_t now_ms)
 	return f->acknowledged ? ", acknowledged" : "";
 }
 
-struct doc *recon_json(const char *text)
+struct doc *report_json(const char *text)
 {
 	struct doc *d;
 
 	return text && json_read(&d, text, strlen(text), "store", NULL) == 0 ? d : NULL;
 }
 
-int recon_fleet(struct fleet **out, struct reader *r, struct err *e)
+int report_fleet(struct fleet **out, struct reader *r, struct err *e)
 {
 	char *text;
 	int rc;
@@ -65,38 +65,38 @@ int recon_fleet(struct fleet **out, struct reader *r, struct err *e)
 	return rc;
 }
 
-void recon_look(struct buf *out, const struct doc *parts)
+void report_look(struct buf *out, const struct doc *parts)
 {
 	for (size_t i = 0; i < doc_len(parts); i++) {
 		const struct doc *part = doc_at(parts, i), *lines = doc_get(part, "lines");
 		long long omitted = doc_get_int(part, "omitted", 0);
 
-		marks_data(out, doc_get_str(part, "command", ""), "command");
+		provenance_data(out, doc_get_str(part, "command", ""), "command");
 		if (omitted)
-			marks_own(out, "earlier lines left out: %lld", omitted);
+			provenance_own(out, "earlier lines left out: %lld", omitted);
 		for (size_t k = 0; k < doc_len(lines); k++)
-			marks_data(out, doc_str(doc_at(lines, k)), NULL);
+			provenance_data(out, doc_str(doc_at(lines, k)), NULL);
 		if (doc_get(part, "problem"))
-			marks_data(out, doc_get_str(part, "problem", ""), "problem");
+			provenance_data(out, doc_get_str(part, "problem", ""), "problem");
 	}
 	if (!doc_len(parts))
-		marks_own(out, "the logs that this check reads have no lines about it");
+		provenance_own(out, "the logs that this check reads have no lines about it");
 }
 
 /* ---- who decides ---- */
 
-void recon_verdict(struct buf *out, const struct doc *verdict)
+void report_verdict(struct buf *out, const struct doc *verdict)
 {
 	const char *reason = doc_get_str(verdict, "reason", NULL);
 
-	marks_own(out, "  policy: %s (%.200s)", doc_get_str(verdict, "action", "?"),
+	provenance_own(out, "  policy: %s (%.200s)", doc_get_str(verdict, "action", "?"),
 		doc_get_str(verdict, "rule", "?"));
 	if (reason)
-		marks_data(out, reason, "  because");
+		provenance_data(out, reason, "  because");
 }
 
 /* The steps hold only names from fleet.yml and the catalogue. */
-void recon_options(struct buf *out, const struct doc *options)
+void report_options(struct buf *out, const struct doc *options)
 {
 	for (size_t i = 0; i < doc_len(options); i++) {
 		const struct doc *o = doc_at(options, i);
@@ -104,12 +104,12 @@ void recon_options(struct buf *out, const struct doc *options)
 
 		json_write(&step, doc_get(o, "step"));
 		if (doc_get(o, "problem"))
-			marks_data(out, doc_get_str(o, "problem", ""), "cannot propose %s",
+			provenance_data(out, doc_get_str(o, "problem", ""), "cannot propose %s",
 				buf_str(&step));
 		else
-			marks_own(out, "may propose %s", buf_str(&step));
+			provenance_own(out, "may propose %s", buf_str(&step));
 		if (doc_get(o, "verdict"))
-			recon_verdict(out, doc_get(o, "verdict"));
+			report_verdict(out, doc_get(o, "verdict"));
 	}
 }
 
@@ -123,7 +123,7 @@ static bool in_own_words(const struct decision *approval, const char *proposed)
 	       !strstr(approval->rationale, proposed);
 }
 
-void recon_proposal(struct buf *out, const struct proposal_row *row)
+void report_proposal(struct buf *out, const struct proposal_row *row)
 {
 	const struct snap_proposal *p = &row->p;
 	const struct decision *decision = &row->decision;
@@ -131,18 +131,18 @@ void recon_proposal(struct buf *out, const struct proposal_row *row)
 	const char *login = proposer_by(p->proposer); /* an agent chose the name before it */
 	bool refused = decision->rejected;
 
-	marks_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_state_name(p->state),
-		recon_time(p->moved_ms).text, login ? "agent" : "", login ? login : p->proposer);
+	provenance_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_state_name(p->state),
+		report_time(p->moved_ms).text, login ? "agent" : "", login ? login : p->proposer);
 	if (by && (refused || in_own_words(decision, row->rationale)))
-		marks_operator(
+		provenance_operator(
 			out, words, "%s %s by %s", p->id, refused ? "refused" : "approved", by);
 	else if (by)
-		marks_data(out, words, "%s approved by %s", p->id, by);
+		provenance_data(out, words, "%s approved by %s", p->id, by);
 	if (!str_empty(p->note) && !str_eq(p->note, words))
-		marks_data(out, p->note, "%s status", p->id);
+		provenance_data(out, p->note, "%s status", p->id);
 }
 
-static int add_proposals(struct buf *out, const struct recon *r, const struct finding *f,
+static int add_proposals(struct buf *out, const struct report *r, const struct finding *f,
 	const struct diff *d, struct err *e)
 {
 	size_t refused = 0, others = 0;
@@ -158,9 +158,9 @@ static int add_proposals(struct buf *out, const struct recon *r, const struct fi
 			continue;
 		if (reader_proposal(r->reader, p->id, &row, e))
 			return -1;
-		source = recon_json(row.source);
+		source = report_json(row.source);
 		if (proposal_concerns(source, f, d)) {
-			recon_proposal(out, &row);
+			report_proposal(out, &row);
 			++*shown;
 		}
 		proposal_row_finish(&row);
@@ -172,10 +172,10 @@ static int add_proposals(struct buf *out, const struct recon *r, const struct fi
 
 static void add_head(struct buf *out, const struct finding *f, int64_t now_ms)
 {
-	marks_own(out, "%s %s %s since %s, seen %s%s", finding_state_name(f->state), f->host,
-		f->check, recon_time(f->since_ms).text, recon_time(f->at_ms).text,
-		recon_remark(f, now_ms));
-	marks_data(out, f->summary, "says");
+	provenance_own(out, "%s %s %s since %s, seen %s%s", finding_state_name(f->state), f->host,
+		f->check, report_time(f->since_ms).text, report_time(f->at_ms).text,
+		report_remark(f, now_ms));
+	provenance_data(out, f->summary, "says");
 }
 
 static void add_items(struct buf *out, const struct finding *f)
@@ -192,20 +192,21 @@ static void add_items(struct buf *out, const struct finding *f)
 			continue;
 		}
 		text = xasprintf("%s: %s", item->name, item->text ? item->text : "");
-		marks_data(out, text, "item %s", finding_state_name(item->state));
+		provenance_data(out, text, "item %s", finding_state_name(item->state));
 	}
 	if (hidden)
-		marks_own(out, "%zu other items are ok", hidden);
+		provenance_own(out, "%zu other items are ok", hidden);
 }
 
-static int add_diff(struct buf *out, const struct recon *r, const struct diff *d, struct err *e)
+static int add_diff(struct buf *out, const struct report *r, const struct diff *d, struct err *e)
 {
 	struct fleet *fleet;
 	bool secret = false;
 
-	if (recon_fleet(&fleet, r->reader, e))
+	if (report_fleet(&fleet, r->reader, e))
 		return -1;
-	marks_own(out, "diff: - is the reference refs/%s/%s, + is the host", r->host, r->check);
+	provenance_own(
+		out, "diff: - is the reference refs/%s/%s, + is the host", r->host, r->check);
 	for (size_t i = 0; i < d->line_count; i++) {
 		const struct diff_line *l = &d->lines[i];
 		CLEANUP_FREE char *path = NULL;
@@ -217,13 +218,13 @@ static int add_diff(struct buf *out, const struct recon *r, const struct diff *d
 		path = xasprintf("refs/%s/%s/%s", r->host, r->check, l->text);
 		secret = fleet_reference_is_secret(fleet, path);
 		if (secret)
-			marks_own(out, "the content is secret");
+			provenance_own(out, "the content is secret");
 	}
 	fleet_free(fleet);
 	return 0;
 }
 
-static int add_turns(struct buf *out, const struct recon *r, struct err *e)
+static int add_turns(struct buf *out, const struct report *r, struct err *e)
 {
 	struct transition *t;
 	size_t n;
@@ -231,16 +232,16 @@ static int add_turns(struct buf *out, const struct recon *r, struct err *e)
 	if (reader_transitions(r->reader, r->host, r->check, TURNS_SHOWN, &t, &n, e))
 		return -1;
 	for (size_t i = 0; i < n; i++) {
-		marks_data(out, t[i].summary, "%s %s to %s", recon_time(t[i].at_ms).text,
+		provenance_data(out, t[i].summary, "%s %s to %s", report_time(t[i].at_ms).text,
 			finding_state_name(t[i].from), finding_state_name(t[i].to));
 		if (t[i].cause)
-			marks_data(out, t[i].cause, "  after");
+			provenance_data(out, t[i].cause, "  after");
 	}
 	transitions_free(t, n);
 	return 0;
 }
 
-static int add_silences(struct buf *out, const struct recon *r, struct err *e)
+static int add_silences(struct buf *out, const struct report *r, struct err *e)
 {
 	struct silence *s;
 	size_t n;
@@ -248,13 +249,13 @@ static int add_silences(struct buf *out, const struct recon *r, struct err *e)
 	if (reader_silences(r->reader, r->host, r->check, &s, &n, e))
 		return -1;
 	for (size_t i = 0; i < n; i++)
-		marks_operator(out, s[i].reason, "%s until %s", silence_table[s[i].kind].name,
-			recon_time(s[i].until_ms).text);
+		provenance_operator(out, s[i].reason, "%s until %s", silence_table[s[i].kind].name,
+			report_time(s[i].until_ms).text);
 	silences_free(s, n);
 	return 0;
 }
 
-static int add_notes(struct buf *out, const struct recon *r, struct err *e)
+static int add_notes(struct buf *out, const struct report *r, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs notes = {0};
 	int rc = reader_notes(r->reader, r->host, r->check, r->now_ms, &notes, e);
@@ -262,13 +263,13 @@ static int add_notes(struct buf *out, const struct recon *r, struct err *e)
 	for (size_t i = 0; i < notes.n; i++) {
 		int name = (int)strcspn(notes.v[i], ":");
 
-		marks_operator(
+		provenance_operator(
 			out, notes.v[i] + name + strlen(": "), "note %.*s", name, notes.v[i]);
 	}
 	return rc;
 }
 
-static int add_context(struct buf *out, const struct recon *r, const struct finding *f,
+static int add_context(struct buf *out, const struct report *r, const struct finding *f,
 	const struct diff *d, struct err *e)
 {
 	const struct snap_check *check = snapshot_check(r->snapshot, r->check);
@@ -280,20 +281,20 @@ static int add_context(struct buf *out, const struct recon *r, const struct find
 		return -1;
 	if (check && check->runbook &&
 		reader_doc(r->reader, "runbook", check->runbook, &runbook, &missing) == 0)
-		marks_own(out, "runbook: read runbooks/%s.md", check->runbook);
+		provenance_own(out, "runbook: read runbooks/%s.md", check->runbook);
 	free(runbook);
 	if (check && check->has_look)
-		marks_own(out, "look shows what is behind this finding");
-	recon_options(out, r->options);
+		provenance_own(out, "look shows what is behind this finding");
+	report_options(out, r->options);
 	if (!doc_len(r->options) && finding_state_stands(f->state))
-		marks_own(out, "boundary lists the steps that %s allows", r->host);
+		provenance_own(out, "boundary lists the steps that %s allows", r->host);
 	return 0;
 }
 
 static int add_finding(
-	struct buf *out, const struct recon *r, const struct finding *f, struct err *e)
+	struct buf *out, const struct report *r, const struct finding *f, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *stored = recon_json(f->diff);
+	CLEANUP(doc_freep) struct doc *stored = report_json(f->diff);
 	CLEANUP(buf_finish) struct buf evidence = {0};
 	CLEANUP(diff_freep) struct diff *d = NULL;
 
@@ -313,7 +314,7 @@ static int add_finding(
 	return 0;
 }
 
-int recon_write(struct buf *out, const struct recon *r, struct err *e)
+int report_write(struct buf *out, const struct report *r, struct err *e)
 {
 	const struct finding *outage = outage_named(r->snapshot, r->host);
 	struct finding f;

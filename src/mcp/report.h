@@ -17,7 +17,7 @@ struct proposal_row;
 struct reader;
 struct snapshot;
 
-struct recon {
+struct report {
 	struct reader *reader;
 	const struct snapshot *snapshot;
 	const char *host, *check;
@@ -27,27 +27,27 @@ struct recon {
 
 /* Append a report on one finding: items, diff, runbook, history, earlier proposals with the
  * operator's words, and what can be proposed. ERR_MISSING if there is no such finding. */
-int recon_write(struct buf *out, const struct recon *r, struct err *e) WARN_UNUSED;
+int report_write(struct buf *out, const struct report *r, struct err *e) WARN_UNUSED;
 
 /* Append the `parts` of the answer to a `look` request. */
-void recon_look(struct buf *out, const struct doc *parts);
+void report_look(struct buf *out, const struct doc *parts);
 /* Append the list that change_options made. */
-void recon_options(struct buf *out, const struct doc *options);
+void report_options(struct buf *out, const struct doc *options);
 /* Append who would decide, from {action, rule, reason}. */
-void recon_verdict(struct buf *out, const struct doc *verdict);
+void report_verdict(struct buf *out, const struct doc *verdict);
 /* Append a proposal's state and title, and what the operator said about it. */
-void recon_proposal(struct buf *out, const struct proposal_row *row);
+void report_proposal(struct buf *out, const struct proposal_row *row);
 
 /* "12-18T01:00" in UTC, or "never" for 0. */
-struct recon_time {
+struct report_time {
 	char text[12];
 };
-struct recon_time recon_time(int64_t ms);
+struct report_time report_time(int64_t ms);
 /* ", stale", ", acknowledged" and the like, or "". */
-const char *recon_remark(const struct finding *f, int64_t now_ms);
+const char *report_remark(const struct finding *f, int64_t now_ms);
 /* Read the accepted fleet.yml. Free it with fleet_free. */
-int recon_fleet(struct fleet **out, struct reader *r, struct err *e) WARN_UNUSED;
+int report_fleet(struct fleet **out, struct reader *r, struct err *e) WARN_UNUSED;
 /* Parse a JSON column of the store; NULL if it is NULL or damaged. The caller frees the result. */
-struct doc *recon_json(const char *text);
+struct doc *report_json(const char *text);
 
 #endif

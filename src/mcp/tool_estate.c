@@ -46,7 +46,7 @@ static void add_series(struct buf *out, const struct series *s)
 		buf_addf(&text, ", was %s", before);
 	if (*full)
 		buf_addf(&text, ", %s", full);
-	marks_data(out, buf_str(&text), "%s", s->check);
+	provenance_data(out, buf_str(&text), "%s", s->check);
 }
 
 static int run_metrics(struct call *c, struct err *e)
@@ -58,7 +58,7 @@ static int run_metrics(struct call *c, struct err *e)
 	if (call_read_estate(c, e) ||
 		reader_series(c->reader, host, call_text(c, "check"), &list, &n, e))
 		return -1;
-	marks_own(&c->out, "%zu metrics of %s", n, host);
+	provenance_own(&c->out, "%zu metrics of %s", n, host);
 	for (size_t i = 0; i < n; i++)
 		add_series(&c->out, &list[i]);
 	series_list_free(list, n);
@@ -92,7 +92,7 @@ static int add_automatic(struct call *c, const char *host, struct err *e)
 		return -1;
 	lines = doc_get(result, "explain");
 	for (size_t i = 0; i < doc_len(lines); i++)
-		marks_data(&c->out, doc_str(doc_at(lines, i)), NULL);
+		provenance_data(&c->out, doc_str(doc_at(lines, i)), NULL);
 	doc_free(result);
 	return 0;
 }
@@ -106,12 +106,14 @@ static int run_boundary(struct call *c, struct err *e)
 		call_ask(c, REQUEST_OPTIONS, call_pass(c, "host"), &result, e))
 		return -1;
 	if (c->snapshot->frozen)
-		marks_operator(&c->out, c->snapshot->frozen, "frozen");
-	recon_options(&c->out, doc_get(result, "options"));
-	marks_own(&c->out, "%s files, services and packages of %s must first be named in fleet.yml",
+		provenance_operator(&c->out, c->snapshot->frozen, "frozen");
+	report_options(&c->out, doc_get(result, "options"));
+	provenance_own(&c->out,
+		"%s files, services and packages of %s must first be named in fleet.yml",
 		doc_len(doc_get(result, "options")) ? "other" : "all", host);
-	marks_own(&c->out, "a command that needs root must have a line in refs/%s/sudoers", host);
-	marks_own(&c->out, "the rules and limits are in policy.yml");
+	provenance_own(
+		&c->out, "a command that needs root must have a line in refs/%s/sudoers", host);
+	provenance_own(&c->out, "the rules and limits are in policy.yml");
 	doc_free(result);
 	return add_automatic(c, host, e);
 }

@@ -56,11 +56,11 @@ static void add_alike(struct call *c, const struct finding **f, size_t n)
 	const char *state = finding_state_name(f[0]->state);
 
 	for (size_t i = 0; i < shown; i++)
-		marks_data(&c->out, f[i]->summary, "%s %s %s since %s%s", state, f[i]->host,
-			f[i]->check, recon_time(f[i]->since_ms).text,
-			recon_remark(f[i], clock_wall(c->env->clock)));
+		provenance_data(&c->out, f[i]->summary, "%s %s %s since %s%s", state, f[i]->host,
+			f[i]->check, report_time(f[i]->since_ms).text,
+			report_remark(f[i], clock_wall(c->env->clock)));
 	if (shown < n)
-		marks_own(&c->out, "%s on %zu more hosts: call findings with check: %s", state,
+		provenance_own(&c->out, "%s on %zu more hosts: call findings with check: %s", state,
 			n - shown, f[0]->check);
 }
 
@@ -83,11 +83,11 @@ static int run_findings(struct call *c, struct err *e)
 			doc_get_bool(c->args, "all", false))
 			list[n++] = *f;
 	}
-	marks_own(&c->out, "%zu of %zu findings are ok", ok, total);
+	provenance_own(&c->out, "%zu of %zu findings are ok", ok, total);
 	if (c->snapshot->server_error)
-		marks_data(&c->out, c->snapshot->server_error, "error");
+		provenance_data(&c->out, c->snapshot->server_error, "error");
 	if (stale)
-		marks_own(&c->out, "%zu are stale: fresh: true checks the hosts again", stale);
+		provenance_own(&c->out, "%zu are stale: fresh: true checks the hosts again", stale);
 	qsort(list, n, sizeof *list, worst_first);
 	for (size_t i = 0, end = 0; i < n; i = end) {
 		while (end < n && compare_kinds(list[i], list[end]) == 0)
@@ -124,8 +124,8 @@ static int run_finding(struct call *c, struct err *e)
 	if (sweep_if_asked(c, e) || call_read_estate(c, e))
 		return -1;
 	known = !call_ask(c, REQUEST_OPTIONS, call_pass(c, "host check"), &result, &unknown);
-	rc = recon_write(&c->out,
-		&(struct recon){.reader = c->reader,
+	rc = report_write(&c->out,
+		&(struct report){.reader = c->reader,
 			.snapshot = c->snapshot,
 			.host = call_text(c, "host"),
 			.check = call_text(c, "check"),
@@ -133,7 +133,7 @@ static int run_finding(struct call *c, struct err *e)
 			.now_ms = clock_wall(c->env->clock)},
 		e);
 	if (!known)
-		marks_data(&c->out, unknown.msg, "cannot tell what may be proposed");
+		provenance_data(&c->out, unknown.msg, "cannot tell what may be proposed");
 	return rc;
 }
 
@@ -161,7 +161,7 @@ static int run_look(struct call *c, struct err *e)
 	if (call_read_estate(c, e) ||
 		call_ask(c, REQUEST_LOOK, call_pass(c, "host check item"), &result, e))
 		return -1;
-	recon_look(&c->out, doc_get(result, "parts"));
+	report_look(&c->out, doc_get(result, "parts"));
 	doc_free(result);
 	return 0;
 }

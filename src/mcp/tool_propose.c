@@ -34,9 +34,9 @@ static int add_view(struct buf *out, const struct doc *d, struct err *e)
 		const char *tab = l->kind == VIEW_KEY ? strchr(l->text, '\t') : NULL;
 
 		if (tab)
-			marks_data(out, tab + 1, "%.*s", (int)(tab - l->text), l->text);
+			provenance_data(out, tab + 1, "%.*s", (int)(tab - l->text), l->text);
 		else
-			marks_data(out, l->text, "%s",
+			provenance_data(out, l->text, "%s",
 				signs[l->kind] ? signs[l->kind] : view_kind_name(l->kind));
 	}
 	view_finish(&v);
@@ -50,11 +50,11 @@ static void add_proposed(struct call *c, const char *id)
 	CLEANUP(doc_freep) struct doc *verdict = NULL;
 	struct err e;
 
-	marks_own(&c->out, "%s proposed", id);
+	provenance_own(&c->out, "%s proposed", id);
 	doc_set_str(args, "id", id);
 	if (call_ask(c, REQUEST_EXPLAIN, args, &verdict, &e) == 0)
-		recon_verdict(&c->out, verdict);
-	marks_own(&c->out, "call proposals with id: %s and wait: %d for the outcome", id,
+		report_verdict(&c->out, verdict);
+	provenance_own(&c->out, "call proposals with id: %s and wait: %d for the outcome", id,
 		CALL_SECONDS_MAX);
 }
 
@@ -66,7 +66,7 @@ static void add_obstacle(struct call *c, const struct err *why)
 
 	if (*why->existing && !call_open_store(c, &e) &&
 		!reader_proposal(c->reader, why->existing, &row, &e))
-		recon_proposal(&c->after_error, &row);
+		report_proposal(&c->after_error, &row);
 }
 
 static int run_propose(struct call *c, struct err *e)
@@ -85,8 +85,9 @@ static int run_propose(struct call *c, struct err *e)
 		return -1;
 	}
 	if (trial) {
-		marks_own(&c->out, "nothing was proposed; this is what the operator would see");
-		recon_verdict(&c->out, doc_get(result, "verdict"));
+		provenance_own(
+			&c->out, "nothing was proposed; this is what the operator would see");
+		report_verdict(&c->out, doc_get(result, "verdict"));
 		rc = add_view(&c->out, doc_get(result, "view"), e);
 	} else {
 		add_proposed(c, doc_get_str(result, "id", "?"));
@@ -154,10 +155,10 @@ static int add_step_runs(struct call *c, const char *id, struct err *e)
 
 		if (ok && !str_eq(r->phase, "verify"))
 			continue;
-		marks_data(
+		provenance_data(
 			&c->out, r->title, "%s %s %s", r->phase, r->host ? r->host : "", r->state);
 		if (!ok && !str_empty(r->output))
-			marks_data(&c->out, r->output, NULL);
+			provenance_data(&c->out, r->output, NULL);
 	}
 	step_runs_free(runs, n);
 	return 0;
@@ -179,15 +180,15 @@ static int add_one(struct call *c, const char *id, struct err *e)
 	if (call_open_store(c, e) || reader_proposal(c->reader, id, &row, e))
 		return -1;
 	c->waits = is_pending(&row) && c->waited_ms < doc_get_int(c->args, "wait", 0) * 1000;
-	recon_proposal(&c->out, &row);
+	report_proposal(&c->out, &row);
 	if (!str_empty(row.p.commit))
-		marks_own(&c->out, "commit %.12s", row.p.commit);
+		provenance_own(&c->out, "commit %.12s", row.p.commit);
 	if (row.p.state == PROPOSAL_PROPOSED)
-		marks_own(&c->out, "not decided yet; it expires %s",
-			recon_time(row.p.expires_ms).text);
+		provenance_own(&c->out, "not decided yet; it expires %s",
+			report_time(row.p.expires_ms).text);
 	if (add_step_runs(c, id, e))
 		return -1;
-	view = doc_get_bool(c->args, "view", false) ? recon_json(row.view) : NULL;
+	view = doc_get_bool(c->args, "view", false) ? report_json(row.view) : NULL;
 	return view ? add_view(&c->out, view, e) : 0;
 }
 
@@ -198,7 +199,7 @@ static int add_list(struct call *c, struct err *e)
 	if (call_read_estate(c, e))
 		return -1;
 	if (!c->snapshot->proposal_count)
-		marks_own(&c->out, "there are no proposals");
+		provenance_own(&c->out, "there are no proposals");
 	for (size_t i = 0; i < c->snapshot->proposal_count; i++) {
 		const struct snap_proposal *p = &c->snapshot->proposals[i];
 		struct proposal_row row = {0};
@@ -207,7 +208,7 @@ static int add_list(struct call *c, struct err *e)
 			continue;
 		if (reader_proposal(c->reader, p->id, &row, e))
 			return -1;
-		recon_proposal(&c->out, &row);
+		report_proposal(&c->out, &row);
 		proposal_row_finish(&row);
 	}
 	return 0;
@@ -250,7 +251,7 @@ static int run_withdraw(struct call *c, struct err *e)
 
 	if (call_ask(c, REQUEST_WITHDRAW, call_pass(c, "id reason"), &result, e))
 		return -1;
-	marks_own(&c->out, "%s withdrawn", doc_get_str(result, "id", "?"));
+	provenance_own(&c->out, "%s withdrawn", doc_get_str(result, "id", "?"));
 	doc_free(result);
 	return 0;
 }

@@ -58,7 +58,7 @@ static int select_files(struct selection *out, struct call *c, struct err *e)
 	CLEANUP(strs_finish) struct strs all = {0};
 
 	*out = (struct selection){.prefix_len = n};
-	if (call_open_store(c, e) || recon_fleet(&out->fleet, c->reader, e))
+	if (call_open_store(c, e) || report_fleet(&out->fleet, c->reader, e))
 		return -1;
 	if (list_all(&all, c->reader, e))
 		return -1;
@@ -101,9 +101,9 @@ static void add_text(struct buf *out, const char *path, const char *label, const
 {
 	if (str_starts(path, "memory/") || str_starts(path, "runbooks/") ||
 		str_eq(path, "AGENTS.md"))
-		marks_operator(out, text, "%s", label);
+		provenance_operator(out, text, "%s", label);
 	else
-		marks_data(out, text, "%s", label);
+		provenance_data(out, text, "%s", label);
 }
 
 /* ---- read ---- */
@@ -121,9 +121,9 @@ static void add_folder(struct buf *out, const struct selection *s)
 		while (end < s->paths.n && strncmp(path, s->paths.v[end], n) == 0)
 			end++;
 		if (end - i > 1)
-			marks_data(out, folder, "folder of %zu files", end - i);
+			provenance_data(out, folder, "folder of %zu files", end - i);
 		else
-			marks_data(out, path, "file");
+			provenance_data(out, path, "file");
 	}
 }
 
@@ -170,7 +170,7 @@ static void grep_file(struct call *c, const char *path, char *rest, size_t *matc
 		if (!strcasestr(line, wanted))
 			continue;
 		if ((*matches)++ == before)
-			marks_data(&c->out, path, "file");
+			provenance_data(&c->out, path, "file");
 		snprintf(label, sizeof label, "%zu", no);
 		add_text(&c->out, path, label, line);
 	}
@@ -194,9 +194,10 @@ static int run_grep(struct call *c, struct err *e)
 			return -1;
 	}
 	if (!matches)
-		marks_own(&c->out, "no line of %zu files contains this literal text", s.paths.n);
+		provenance_own(
+			&c->out, "no line of %zu files contains this literal text", s.paths.n);
 	if (matches == MATCHES_MAX)
-		marks_own(&c->out, "stopped after %d matches: narrow the path", MATCHES_MAX);
+		provenance_own(&c->out, "stopped after %d matches: narrow the path", MATCHES_MAX);
 	return 0;
 }
 

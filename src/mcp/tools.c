@@ -133,7 +133,7 @@ static void add_usage(struct buf *out, const struct agent_tool *t)
 	for (size_t i = 0; i < count_args(t); i++)
 		buf_addf(&list, "%s%s%s: %s", i ? ", " : "", t->args[i].name,
 			t->args[i].required ? "" : "?", types[t->args[i].type].schema);
-	marks_own(out, "usage: %s(%s)", t->name, buf_str(&list));
+	provenance_own(out, "usage: %s(%s)", t->name, buf_str(&list));
 }
 
 /* Append the lines that fit on a page, after skipping `from` of them. Since the handle is only a
@@ -153,9 +153,10 @@ static void add_page(struct buf *out, const struct buf *all, size_t from)
 			buf_add(out, s, n);
 	}
 	if (left)
-		marks_own(out, "%zu more lines: repeat the call with from: %zu", left, line - left);
+		provenance_own(
+			out, "%zu more lines: repeat the call with from: %zu", left, line - left);
 	else if (from >= line)
-		marks_own(out, "the answer has only %zu lines", line);
+		provenance_own(out, "the answer has only %zu lines", line);
 }
 
 enum tool_end tools_call(struct buf *out, const struct agent_tool *t, const struct call_env *env,
@@ -172,7 +173,7 @@ enum tool_end tools_call(struct buf *out, const struct agent_tool *t, const stru
 	if (failed) {
 		buf_reset(&c.out);
 		/* A message may quote a host. */
-		marks_data(&c.out, e.msg, "error (%s)", err_code_name(e.code));
+		provenance_data(&c.out, e.msg, "error (%s)", err_code_name(e.code));
 		buf_adds(&c.out, buf_str(&c.after_error));
 	}
 	if (misused)

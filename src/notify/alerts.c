@@ -56,7 +56,7 @@ static bool is_never_reported(void *arg, const struct finding *f)
 {
 	const struct alerts *a = arg;
 	const struct snap_host *h = snapshot_host(a->snap, f->host);
-	const struct notify_rules *rules = a->core->intent->notify;
+	const struct notify_rules *rules = a->core->estate->notify;
 
 	return h &&
 	       notify_rule_for(rules, f, &h->tags, week_minute(f->at_ms))->urgency == URGENCY_NEVER;
@@ -87,7 +87,7 @@ static int brief_if_due(struct alerts *a, int64_t now, struct err *e)
 	if (a->started_ms > now)
 		a->started_ms = now;
 	if (last <= now) {
-		if (now < notify_next_briefing(a->core->intent->notify, last) ||
+		if (now < notify_next_briefing(a->core->estate->notify, last) ||
 			a->snap->sweep.last_ended_ms < a->started_ms)
 			return 0;
 		if (add_briefing(a, last, now, e))
@@ -161,7 +161,7 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
 	if (!rc)
 		alerts_decide(out, &a->list,
 			&(struct alert_input){.snap = a->snap,
-				.rules = core->intent->notify,
+				.rules = core->estate->notify,
 				.channels = &a->channels,
 				.expected = expected,
 				.expected_count = n,
@@ -175,7 +175,7 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
  * Returns true if there is one. */
 static bool recheck_suspects(struct alerts *a, int64_t now)
 {
-	int64_t due = now - a->core->intent->notify->confirm_ms, mono = clock_mono(a->core->clock);
+	int64_t due = now - a->core->estate->notify->confirm_ms, mono = clock_mono(a->core->clock);
 	const struct finding **list = NULL;
 	size_t count, n = 0, cap = 0;
 	struct finding *all;
@@ -231,7 +231,7 @@ static void schedule(struct alerts *a, int64_t at_ms)
 static void on_timer(void *arg)
 {
 	struct alerts *a = arg;
-	int64_t wait = a->core->intent ? run(a) : IDLE_MS;
+	int64_t wait = a->core->estate ? run(a) : IDLE_MS;
 
 	a->timer = NULL;
 	a->seq = store_seq(a->core->store);

@@ -73,7 +73,7 @@ static void add_notice(struct briefing *b, const char *label, const char *text)
 {
 	if (!text)
 		return;
-	marks_data(&b->entry, quote(b, text), "%s", label);
+	provenance_data(&b->entry, quote(b, text), "%s", label);
 	end_entry(b, 1);
 }
 
@@ -86,14 +86,14 @@ static int add_notices(struct briefing *b, struct err *e)
 	(void)e;
 	if (silent) {
 		age_format(age, b->spec->now_ms - silent);
-		marks_own(&b->entry, "no sweep for %s: all of this may be out of date", age);
+		provenance_own(&b->entry, "no sweep for %s: all of this may be out of date", age);
 		end_entry(b, 1);
 	}
 	for (size_t i = 0; !silent && i < s->host_count; i++)
 		if (!s->hosts[i].finding_count)
 			add_notice(b, "not checked", s->hosts[i].name);
 	if (s->frozen) {
-		marks_operator(&b->entry, quote(b, s->frozen), "frozen");
+		provenance_operator(&b->entry, quote(b, s->frozen), "frozen");
 		end_entry(b, 1);
 	}
 	add_notice(b, "auto stopped", s->auto_stopped);
@@ -144,9 +144,9 @@ static int write_finding(
 		buf_addf(&label, ", and on %zu more hosts", hosts - 1);
 	if (*finding_silence_text(f))
 		buf_addf(&label, ", %s", finding_silence_text(f));
-	marks_data(&b->entry, quote(b, f->summary), "%s", label.data);
+	provenance_data(&b->entry, quote(b, f->summary), "%s", label.data);
 	if (n > bad && last[bad].cause && (!over || last[bad].at_ms == f->since_ms))
-		marks_data(&b->entry, quote(b, last[bad].cause), "  cause");
+		provenance_data(&b->entry, quote(b, last[bad].cause), "  cause");
 	transitions_free(last, n);
 	return 0;
 }
@@ -230,7 +230,8 @@ static void add_deadline(struct briefing *b, struct deadlines *all, const struct
 	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* also for NAN */
 		return;
 	age_format(age, (int64_t)in_ms);
-	marks_data(&b->entry, quote(b, metric), "%s %s %s in %s", f->host, f->check, verb, age);
+	provenance_data(
+		&b->entry, quote(b, metric), "%s %s %s in %s", f->host, f->check, verb, age);
 	*ARR_ADD(all->v, all->n, all->cap) = (struct deadline){(int64_t)in_ms, buf_take(&b->entry)};
 }
 
@@ -315,8 +316,8 @@ static int add_ending_waivers(struct briefing *b, struct err *e)
 			continue;
 		silence_scope(&scope, &list[i]);
 		age_format(age, left);
-		marks_operator(&b->entry, quote(b, list[i].reason), "%s ends %s%s", buf_str(&scope),
-			left < 1000 ? "" : "in ", age);
+		provenance_operator(&b->entry, quote(b, list[i].reason), "%s ends %s%s",
+			buf_str(&scope), left < 1000 ? "" : "in ", age);
 		end_entry(b, 1);
 	}
 	silences_free(list, n);
@@ -327,7 +328,8 @@ static int add_ending_waivers(struct briefing *b, struct err *e)
 
 static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 {
-	marks_data(&b->entry, quote(b, p->title), "%s %s", p->id, proposal_state_name(p->state));
+	provenance_data(
+		&b->entry, quote(b, p->title), "%s %s", p->id, proposal_state_name(p->state));
 	end_entry(b, 1);
 }
 
@@ -398,10 +400,10 @@ static int write_sections(struct buf *out, struct briefing *b, struct err *e)
 			buf_addf(out, "%s%s (%zu)\n%s", out->len ? "\n" : "", sections[i].title,
 				b->shown + b->omitted, buf_str(&b->lines));
 		if (b->omitted)
-			marks_own(out, "and %zu more", b->omitted);
+			provenance_own(out, "and %zu more", b->omitted);
 	}
 	if (!out->len)
-		marks_own(out, "Nothing needs your attention.");
+		provenance_own(out, "Nothing needs your attention.");
 	return 0;
 }
 

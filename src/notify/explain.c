@@ -103,7 +103,7 @@ static void add_notes(struct explanation *x)
 static int find(struct explanation *x, const struct req *r, struct err *e)
 {
 	const char *host = req_str(r, "host", e), *check = host ? req_str(r, "check", e) : NULL;
-	const struct intent *in = r->core->intent;
+	const struct estate *in = r->core->estate;
 
 	if (!check)
 		return -1;

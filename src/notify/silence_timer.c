@@ -30,8 +30,8 @@ void planned_enforce(struct server_core *core)
 	struct err e;
 	size_t n = 0;
 
-	if (core->intent)
-		list = planned_now(&core->intent->planned, now, &n, &opens);
+	if (core->estate)
+		list = planned_now(&core->estate->planned, now, &n, &opens);
 	if (store_put_planned(core->store, list, n, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "cannot start silences: %s", e.msg);
 	if (store_expire_silences(core->store, &ends, &e))

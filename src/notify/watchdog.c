@@ -75,7 +75,7 @@ static enum fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 			core->store_error.msg, core->paths.state);
 		return FAULT_STORE;
 	}
-	if (!core->intent && now - w->started_ms >= NO_FLEET_MS) {
+	if (!core->estate && now - w->started_ms >= NO_FLEET_MS) {
 		buf_adds(text, "No accepted fleet.yml is in force. Run: opsdeck check-config\n");
 		return FAULT_NO_FLEET;
 	}
@@ -83,11 +83,11 @@ static enum fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 	if (!hosts.n || !w->overdue_ms)
 		w->overdue_ms = hosts.n ? now : 0;
 	/* A bastion that was suspended gets time to catch up. */
-	if (!hosts.n || now - w->overdue_ms < core->intent->notify->confirm_ms) {
+	if (!hosts.n || now - w->overdue_ms < core->estate->notify->confirm_ms) {
 		strs_finish(&hosts);
-		if (!core->intent || !core->intent->problem.code)
+		if (!core->estate || !core->estate->problem.code)
 			return FAULT_NONE;
-		buf_addf(text, "%s\n", core->intent->problem.msg);
+		buf_addf(text, "%s\n", core->estate->problem.msg);
 		return FAULT_CHECK;
 	}
 	for (size_t i = 0; i < hosts.n && i < HOSTS_NAMED; i++)
@@ -112,7 +112,7 @@ static void report(struct watchdog *w, enum fault fault, const char *text, int64
 
 	free(w->document);
 	w->document =
-		document_write(&m, core->intent ? core->intent->fleet->estate : NULL, &redact);
+		document_write(&m, core->estate ? core->estate->fleet->estate : NULL, &redact);
 	w->reported = fault;
 	w->reported_ms = now;
 	for (size_t i = 0; i < core->config.channel_count; i++) {
@@ -151,7 +151,7 @@ static void tick(void *arg)
 	if (fault)
 		w->fault_ms = now;
 	/* On a disk that is nearly full, writes fail and succeed in turn. */
-	calm = core->intent && now - w->fault_ms >= core->intent->notify->confirm_ms;
+	calm = core->estate && now - w->fault_ms >= core->estate->notify->confirm_ms;
 	if (fault > w->reported || (fault && now - w->reported_ms >= REMIND_MS) ||
 		(w->reported && calm))
 		report(w, fault, buf_str(&text), now);

@@ -33,7 +33,7 @@ static int take_remote(
 			.len = deltas[i].new_len,
 			.remove = deltas[i].status == 'D'};
 	rc = commit_make(out, r->core, r,
-		(struct record_spec){.title = "Merge the commits of the remote",
+		(struct commit_spec){.title = "Merge the commits of the remote",
 			.decision = &decision,
 			.parent = t->head.tip,
 			.paths = changes,
@@ -121,7 +121,7 @@ int handle_incoming(struct req *r, struct err *e)
 
 static bool is_ours(const char *path)
 {
-	return str_starts(path, "refs/") || str_starts(path, "changes/") || intake_is_shared(path);
+	return str_starts(path, "refs/") || str_starts(path, "changes/") || opsrepo_is_shared(path);
 }
 
 /* {commit} -> as incoming_patch */

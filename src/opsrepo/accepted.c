@@ -24,13 +24,13 @@
 
 /* What is read from one commit. */
 struct commit_data {
-	struct intent *intent;
+	struct estate *estate;
 	struct refs *refs;
 };
 
 static void commit_data_finish(struct commit_data *l)
 {
-	intent_free(l->intent);
+	estate_free(l->estate);
 	refs_free(l->refs);
 }
 
@@ -40,12 +40,12 @@ static int load(
 {
 	CLEANUP(strs_finish) struct strs left_out = {0};
 
-	if (intake_intent(&out->intent, core->repo, commit, core->paths.data, e) ||
+	if (opsrepo_load(&out->estate, core->repo, commit, core->paths.data, e) ||
 		refs_load(&out->refs, core->repo, commit, &left_out, e))
 		return -1;
 	for (size_t i = 0; i < left_out.n; i++)
 		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
-	user_for_local_hosts(out->intent->fleet, core->on_demand);
+	user_for_local_hosts(out->estate->fleet, core->on_demand);
 	return 0;
 }
 
@@ -55,11 +55,11 @@ static int put_into_store(
 	if (store_begin(core->store, e))
 		return -1;
 	if (store_set(core->store, "accepted", commit, e) ||
-		store_set(core->store, "estate", l->intent->fleet->estate, e) ||
-		incoming_show_problem(core, l->intent, e) ||
-		store_put_fleet(core->store, l->intent->fleet, l->intent->catalogue, e) ||
-		intake_notes(core, l->intent, e) ||
-		intake_docs(core, l->intent, l->refs, commit, e)) {
+		store_set(core->store, "estate", l->estate->fleet->estate, e) ||
+		incoming_show_problem(core, l->estate, e) ||
+		store_put_fleet(core->store, l->estate->fleet, l->estate->catalogue, e) ||
+		opsrepo_store_notes(core, l->estate, e) ||
+		opsrepo_store_docs(core, l->estate, l->refs, commit, e)) {
 		store_rollback(core->store);
 		return -1;
 	}
@@ -67,9 +67,9 @@ static int put_into_store(
 }
 
 /* Drop remembered findings of checks that no longer apply, as the store does. */
-static void forget_dropped(struct server_core *core, const struct intent *now)
+static void forget_dropped(struct server_core *core, const struct estate *now)
 {
-	const struct intent *was = core->intent;
+	const struct estate *was = core->estate;
 
 	for (size_t i = 0; was && i < was->fleet->host_count; i++)
 		for (size_t k = 0; k < was->catalogue->check_count; k++) {
@@ -93,10 +93,10 @@ static int enforce(
 		return -1;
 	if (repo_pin(core->repo, commit, &keep))
 		log_line(core->log, LOG_LEVEL_WARN, "refs/opsdeck/accepted: %s", keep.msg);
-	forget_dropped(core, l->intent);
-	core_retire(core, core->intent);
+	forget_dropped(core, l->estate);
+	core_retire(core, core->estate);
 	refs_free(core->refs);
-	core->intent = l->intent;
+	core->estate = l->estate;
 	core->refs = l->refs;
 	*l = (struct commit_data){0};
 	if (!str_eq(core->accepted, commit)) {
@@ -170,10 +170,10 @@ int accepted_validate(struct server_core *core, const char *commit, struct err *
 
 	if (load(&l, core, commit, e))
 		return -1;
-	if (l.intent->misfit.code && !str_eq(commit, core->accepted))
-		return err_set(e, ERR_INPUT, "%s", l.intent->misfit.msg);
-	if (l.intent->problem.code && !str_eq(commit, core->accepted))
-		return err_set(e, ERR_INPUT, "%s", l.intent->problem.msg);
+	if (l.estate->misfit.code && !str_eq(commit, core->accepted))
+		return err_set(e, ERR_INPUT, "%s", l.estate->misfit.msg);
+	if (l.estate->problem.code && !str_eq(commit, core->accepted))
+		return err_set(e, ERR_INPUT, "%s", l.estate->problem.msg);
 	return 0;
 }
 
@@ -239,9 +239,9 @@ int accepted_start(struct server_core *core, struct err *e)
 void accepted_finish(struct server_core *core)
 {
 	refs_free(core->refs);
-	intent_free(core->intent);
+	estate_free(core->estate);
 	free(core->accepted);
 	core->refs = NULL;
-	core->intent = NULL;
+	core->estate = NULL;
 	core->accepted = NULL;
 }

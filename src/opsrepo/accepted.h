@@ -11,7 +11,7 @@
 #include "core/core.h"
 
 /* Load the accepted commit at startup; the first time that is the tip of the branch. If it has a
- * mistake, the store's "server_error" says so and core->intent stays NULL. */
+ * mistake, the store's "server_error" says so and core->estate stays NULL. */
 int accepted_start(struct server_core *core, struct err *e) WARN_UNUSED;
 void accepted_finish(struct server_core *core);
 

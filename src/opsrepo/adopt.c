@@ -362,7 +362,7 @@ static bool wants_host(const struct doc *args, const struct host *h)
 static size_t plan_host(struct gather_item *item, const struct server_core *core,
 	const struct doc *args, const struct host *h)
 {
-	const struct catalogue *c = core->intent->catalogue;
+	const struct catalogue *c = core->estate->catalogue;
 
 	*item = (struct gather_item){.host = h};
 	item->checks = xcalloc(c->check_count + 1, sizeof *item->checks);
@@ -386,7 +386,7 @@ static int start_reading(
 	const char *host = doc_get_str(args, "host", NULL);
 	const char *check = doc_get_str(args, "check", NULL);
 	const char *path = doc_get_str(args, "path", NULL);
-	const struct intent *in = core->intent;
+	const struct estate *in = core->estate;
 	struct gather_item *items;
 	struct adopt *a;
 	size_t n = 0;
@@ -455,7 +455,7 @@ static int commit(struct commit_result *out, const struct adopt *a, struct req *
 	if (decision_from_request(&decision, r, e))
 		return -1;
 	return commit_make(out, r->core, r,
-		(struct record_spec){.title = title,
+		(struct commit_spec){.title = title,
 			.decision = &decision,
 			.runbook = doc_get_str(r->args, "runbook", NULL),
 			.hosts = &a->hosts,

@@ -63,7 +63,7 @@ static void stamp_finish(struct stamp *s)
 	free(s->audit);
 }
 
-static void stamp(struct record_spec *spec, struct stamp *s, struct server_core *core)
+static void stamp(struct commit_spec *spec, struct stamp *s, struct server_core *core)
 {
 	const struct decision *d = spec->decision;
 
@@ -98,17 +98,17 @@ int commit_check_ticked(
 	return 0;
 }
 
-int commit_check(struct server_core *core, struct record_spec spec, struct err *e)
+int commit_check(struct server_core *core, struct commit_spec spec, struct err *e)
 {
 	CLEANUP(stamp_finish) struct stamp s = {0};
 
 	stamp(&spec, &s, core);
 	if (spec.take) /* those commits were checked when they were shown */
-		return record_preflight(core->repo, &spec, e);
+		return commit_preflight(core->repo, &spec, e);
 	if (commit_check_ticked(core, spec.runbook, &spec.decision->ticked, e) ||
-		accepted_is_tip(core, e) || record_preflight(core->repo, &spec, e))
+		accepted_is_tip(core, e) || commit_preflight(core->repo, &spec, e))
 		return -1;
-	return intake_try(
+	return opsrepo_validate(
 		core->repo, spec.parent, spec.paths, spec.path_count, core->paths.data, e);
 }
 
@@ -126,7 +126,7 @@ static int check_remote(struct server_core *core, struct err *e)
 }
 
 /* The record of a proposal was checked at its approval. After a crash, it may be the tip. */
-static int check_now(struct server_core *core, const struct record_spec *spec, struct err *e)
+static int check_now(struct server_core *core, const struct commit_spec *spec, struct err *e)
 {
 	if (spec->proposal)
 		return check_remote(core, e);
@@ -138,11 +138,11 @@ static int check_now(struct server_core *core, const struct record_spec *spec, s
 /* Use the signed commit that came with the request. If there is none, or it was for a commit that
  * cannot be made any more, make an offer. */
 static int write_signed(
-	struct commit_result *out, struct req *r, const struct record_spec *spec, struct err *e)
+	struct commit_result *out, struct req *r, const struct commit_spec *spec, struct err *e)
 {
 	CLEANUP(signature_finish) struct signature back = {0};
 	CLEANUP(repo_unsigned_finish) struct repo_unsigned plain = {0};
-	struct record_spec offered = *spec;
+	struct commit_spec offered = *spec;
 
 	if (signature_take(&back, r)) {
 		offered.signed_commit = back.commit.data;
@@ -150,20 +150,20 @@ static int write_signed(
 		offered.at_ms = back.at_ms;
 		offered.audit = back.audit;
 	}
-	if (record_commit(r->core->repo, &offered, &out->made, e)) {
+	if (commit_write(r->core->repo, &offered, &out->made, e)) {
 		if (!back.commit.len || e->code != ERR_CONFLICT)
 			return -1;
 	} else if (!out->made.needs_signature) {
 		return 0;
 	}
-	if (record_unsigned(r->core->repo, spec, &plain, e))
+	if (commit_unsigned(r->core->repo, spec, &plain, e))
 		return -1;
 	out->offer = signature_offer(r->core, &plain, spec->at_ms, spec->audit);
 	return 0;
 }
 
 static int write_commit(struct commit_result *out, struct server_core *core, struct req *r,
-	struct record_spec *spec, struct err *e)
+	struct commit_spec *spec, struct err *e)
 {
 	bool present = r && r->uid == spec->decision->uid;
 	bool is_new = !spec->take || spec->merge;
@@ -172,7 +172,7 @@ static int write_commit(struct commit_result *out, struct server_core *core, str
 	spec->must_sign = is_new && spec->decision->signs && (!present || can_sign(r));
 	if (spec->must_sign && present)
 		return write_signed(out, r, spec, e);
-	if (record_commit(core->repo, spec, &out->made, e))
+	if (commit_write(core->repo, spec, &out->made, e))
 		return -1;
 	if (out->made.needs_signature)
 		return err_set(e, ERR_REFUSED, "%s must sign the commit: `opsdeck commit %s`",
@@ -181,7 +181,7 @@ static int write_commit(struct commit_result *out, struct server_core *core, str
 }
 
 int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
-	struct record_spec spec, struct err *e)
+	struct commit_spec spec, struct err *e)
 {
 	CLEANUP(stamp_finish) struct stamp s = {0};
 
@@ -199,7 +199,7 @@ int commit_make(struct commit_result *out, struct server_core *core, struct req 
 
 void commit_result_finish(struct commit_result *r)
 {
-	record_result_finish(&r->made);
+	commit_written_finish(&r->made);
 	doc_free(TAKE(r->offer));
 }
 
@@ -214,7 +214,7 @@ int commit_file(struct commit_result *out, struct req *r, const char *path, cons
 		return -1;
 	str_set(&decision.rationale, rationale);
 	return commit_make(out, r->core, r,
-		(struct record_spec){.title = title,
+		(struct commit_spec){.title = title,
 			.decision = &decision,
 			.parent = r->core->accepted,
 			.paths = &file,

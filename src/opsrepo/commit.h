@@ -19,13 +19,13 @@ int decision_from_request(struct decision *out, const struct req *r, struct err 
 /* ERR_CONFLICT unless `ticked` has steps of the runbook (which may be NULL), in their order. */
 int commit_check_ticked(struct server_core *core, const char *runbook, const struct strs *ticked,
 	struct err *e) WARN_UNUSED;
-/* Fail if the commit could not be made now: as record_preflight and commit_check_ticked, with
+/* Fail if the commit could not be made now: as commit_preflight and commit_check_ticked, with
  * ERR_CONFLICT if commits wait to be accepted, and if the ops repo would then have a
  * mistake. */
-int commit_check(struct server_core *core, struct record_spec spec, struct err *e) WARN_UNUSED;
+int commit_check(struct server_core *core, struct commit_spec spec, struct err *e) WARN_UNUSED;
 
 struct commit_result {
-	struct record_result made; /* its id is "" if nothing was committed */
+	struct commit_written made; /* its id is "" if nothing was committed */
 	struct doc *offer; /* then the answer that asks for the operator's signature; or NULL */
 };
 void commit_result_finish(struct commit_result *r);
@@ -40,7 +40,7 @@ void commit_result_finish(struct commit_result *r);
  * The caller finishes *out, also after an error: the commit may exist, but not be accepted.
  */
 int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
-	struct record_spec spec, struct err *e) WARN_UNUSED;
+	struct commit_spec spec, struct err *e) WARN_UNUSED;
 
 /* commit_make for one file, on the accepted commit, in the name of the request's sender. */
 int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,

@@ -242,7 +242,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 /* The id of the commit whose mistake is shown, or NULL. */
 CORE_PART(refused_of, char *, freep)
 
-int incoming_show_problem(struct server_core *core, const struct intent *in, struct err *e)
+int incoming_show_problem(struct server_core *core, const struct estate *in, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs problems = {0};
 
@@ -300,8 +300,8 @@ static int refresh(struct server_core *core, struct err *e)
 
 	if (incoming_find_tip(&t, core, e) || store_set(core->store, "branch", t.head.branch, e))
 		return -1;
-	if (*refused_of(core) && core->intent && !str_eq(t.tip, *refused_of(core)) &&
-		incoming_show_problem(core, core->intent, e))
+	if (*refused_of(core) && core->estate && !str_eq(t.tip, *refused_of(core)) &&
+		incoming_show_problem(core, core->estate, e))
 		return -1;
 	if (count_incoming(core, t.tip, &incoming, &rewritten, e))
 		return -1;

@@ -11,7 +11,7 @@
 #include "port/repo/repo.h"
 
 struct doc;
-struct intent;
+struct estate;
 struct server_core;
 struct view;
 
@@ -45,7 +45,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 
 /* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none. */
 int incoming_show_problem(
-	struct server_core *core, const struct intent *in, struct err *e) WARN_UNUSED;
+	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
 /* Show everybody why `tip` was not accepted, until the branch moves on or back. */
 void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why);
 

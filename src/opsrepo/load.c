@@ -22,7 +22,7 @@
 #define ENTRIES_MAX 100000
 #define LOG_MAX 300
 
-/* ---- the intent ---- */
+/* ---- the estate ---- */
 
 /* A commit with changes applied to it. */
 struct tree {
@@ -77,46 +77,46 @@ static int tree_list(void *arg, const char *path, struct strs *names, struct err
 	return 0;
 }
 
-static bool is_intent(const char *path)
+static bool is_estate(const char *path)
 {
 	return str_eq(path, "fleet.yml") || str_eq(path, "policy.yml") ||
 	       str_eq(path, "notify.yml") || str_starts(path, "checks/");
 }
 
-int intake_try(struct repo *repo, const char *commit, const struct repo_change *changes, size_t n,
-	const char *datadir, struct err *e)
+int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
+	size_t n, const char *datadir, struct err *e)
 {
 	struct tree tree = {.repo = repo, .commit = commit, .changes = changes, .change_count = n};
-	const struct intent_source src = {
+	const struct estate_source src = {
 		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
-	struct intent *intent;
+	struct estate *estate;
 	size_t i = 0;
 	int rc = 0;
 
-	while (i < n && !is_intent(changes[i].path))
+	while (i < n && !is_estate(changes[i].path))
 		i++;
 	if (i == n)
 		return 0;
-	if (intent_load(&intent, &src, NULL, e))
+	if (estate_load(&estate, &src, NULL, e))
 		return err_prefix(e, "the ops repo would be broken by this change");
-	if (intent->problem.code) {
-		*e = intent->problem;
+	if (estate->problem.code) {
+		*e = estate->problem;
 		rc = err_prefix(e, "a check would be broken by this change");
 	}
-	if (!rc && intent->misfit.code)
-		rc = err_set(e, ERR_INPUT, "after this change: %s", intent->misfit.msg);
-	intent_free(intent);
+	if (!rc && estate->misfit.code)
+		rc = err_set(e, ERR_INPUT, "after this change: %s", estate->misfit.msg);
+	estate_free(estate);
 	return rc;
 }
 
-int intake_intent(struct intent **out, struct repo *repo, const char *commit, const char *datadir,
+int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
 	struct err *e)
 {
 	struct tree tree = {.repo = repo, .commit = commit};
-	const struct intent_source src = {
+	const struct estate_source src = {
 		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
 
-	if (intent_load(out, &src, NULL, e))
+	if (estate_load(out, &src, NULL, e))
 		return -1;
 	(*out)->commit = xstrdup(commit);
 	return 0;
@@ -124,14 +124,14 @@ int intake_intent(struct intent **out, struct repo *repo, const char *commit, co
 
 /* ---- documents ---- */
 
-struct intake {
+struct loading {
 	struct server_core *core;
 	const char *commit;
 	struct err *e;
 };
 
 /* Store the text of NAME.md as the document NAME. */
-static int put_markdown(const struct intake *in, const char *kind, const char *file,
+static int put_markdown(const struct loading *in, const char *kind, const char *file,
 	const struct buf *text, struct strs *seen)
 {
 	strs_addn(seen, file, strlen(file) - strlen(".md"));
@@ -139,7 +139,7 @@ static int put_markdown(const struct intake *in, const char *kind, const char *f
 		in->core->store, kind, seen->v[seen->n - 1], buf_str(text), text->len, in->e);
 }
 
-static int put_shipped_runbooks(const struct intake *in, struct strs *seen)
+static int put_shipped_runbooks(const struct loading *in, struct strs *seen)
 {
 	CLEANUP_FREE char *dir =
 		in->core->paths.data ? path_join(in->core->paths.data, "runbooks") : NULL;
@@ -160,7 +160,7 @@ static int put_shipped_runbooks(const struct intake *in, struct strs *seen)
 
 /* Store every *.md below `folder` as a document of `kind`. Skip unreadable ones. */
 static int put_notes(
-	const struct intake *in, const char *kind, const char *folder, struct strs *seen)
+	const struct loading *in, const char *kind, const char *folder, struct strs *seen)
 {
 	struct repo *repo = in->core->repo;
 	struct repo_entry *entries;
@@ -183,7 +183,7 @@ static int put_notes(
 }
 
 static int put_references(
-	const struct intake *in, const struct fleet *fleet, const struct refs *refs)
+	const struct loading *in, const struct fleet *fleet, const struct refs *refs)
 {
 	const struct redact redact = core_redact(in->core);
 	CLEANUP(strs_finish) struct strs seen = {0};
@@ -210,7 +210,7 @@ static int put_references(
 	return rc;
 }
 
-static int put_file(const struct intake *in, const char *kind, const char *path)
+static int put_file(const struct loading *in, const char *kind, const char *path)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
 	struct err unread;
@@ -224,7 +224,7 @@ static const char *const shared_files[] = {"AGENTS.md", "README.md", "fleet.yml"
 	"notify.yml", "policy.yml", "waivers.yml", NULL};
 static const char *const shared_folders[] = {"checks", "memory", "runbooks", NULL};
 
-bool intake_is_shared(const char *path)
+bool opsrepo_is_shared(const char *path)
 {
 	for (const char *const *file = shared_files; *file; file++)
 		if (str_eq(path, *file))
@@ -235,7 +235,7 @@ bool intake_is_shared(const char *path)
 	return false;
 }
 
-static int list_agent_files(const struct intake *in, struct strs *paths)
+static int list_agent_files(const struct loading *in, struct strs *paths)
 {
 	for (size_t k = 0; shared_files[k]; k++)
 		strs_add(paths, shared_files[k]);
@@ -247,14 +247,14 @@ static int list_agent_files(const struct intake *in, struct strs *paths)
 			    in->e))
 			return -1;
 		for (size_t i = 0; i < n; i++)
-			if (intake_is_shared(v[i].path))
+			if (opsrepo_is_shared(v[i].path))
 				strs_add(paths, v[i].path);
 		repo_entries_free(v, n);
 	}
 	return 0;
 }
 
-static int put_agent_files(const struct intake *in)
+static int put_agent_files(const struct loading *in)
 {
 	CLEANUP(strs_finish) struct strs paths = {0}, seen = {0};
 	int rc = list_agent_files(in, &paths);
@@ -275,7 +275,7 @@ static int put_agent_files(const struct intake *in)
 	return rc;
 }
 
-static int put_log(const struct intake *in)
+static int put_log(const struct loading *in)
 {
 	struct repo_commit *commits;
 	CLEANUP_FREE struct commit_row *rows = NULL;
@@ -296,10 +296,10 @@ static int put_log(const struct intake *in)
 	return rc;
 }
 
-int intake_docs(struct server_core *core, const struct intent *intent, const struct refs *refs,
-	const char *commit, struct err *e)
+int opsrepo_store_docs(struct server_core *core, const struct estate *estate,
+	const struct refs *refs, const char *commit, struct err *e)
 {
-	const struct intake in = {.core = core, .commit = commit, .e = e};
+	const struct loading in = {.core = core, .commit = commit, .e = e};
 	CLEANUP(strs_finish) struct strs runbooks = {0}, memory = {0};
 	int rc = -1;
 
@@ -308,7 +308,7 @@ int intake_docs(struct server_core *core, const struct intent *intent, const str
 		!store_keep_docs(core->store, "runbook", &runbooks, e) &&
 		!put_notes(&in, "memory", "memory", &memory) &&
 		!store_keep_docs(core->store, "memory", &memory, e) &&
-		!put_references(&in, intent->fleet, refs) &&
+		!put_references(&in, estate->fleet, refs) &&
 		!put_file(&in, "policy", "policy.yml") && !put_file(&in, "fleet", "fleet.yml"))
 		rc = put_agent_files(&in) ? -1 : put_log(&in);
 	return rc;
@@ -328,7 +328,7 @@ static int put_note(
 	return store_add_note(core->store, &row, e);
 }
 
-int intake_notes(struct server_core *core, const struct intent *in, struct err *e)
+int opsrepo_store_notes(struct server_core *core, const struct estate *in, struct err *e)
 {
 	int rc = store_clear_notes(core->store, e);
 

@@ -11,27 +11,28 @@
 
 #include "base/err.h"
 
-struct intent;
+struct estate;
 struct refs;
 struct repo;
 struct repo_change;
 struct server_core;
 
 /* Fail if the changes, applied to the commit, would break fleet.yml, policy.yml or a check. */
-int intake_try(struct repo *repo, const char *commit, const struct repo_change *changes, size_t n,
-	const char *datadir, struct err *e) WARN_UNUSED;
-int intake_intent(struct intent **out, struct repo *repo, const char *commit, const char *datadir,
+int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
+	size_t n, const char *datadir, struct err *e) WARN_UNUSED;
+int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
 	struct err *e) WARN_UNUSED;
 
 /* Store runbooks (ours and the repo's), memory notes, references, policy.yml, fleet.yml and the git
  * log. Call it within a store transaction. */
-int intake_docs(struct server_core *core, const struct intent *intent, const struct refs *refs,
-	const char *commit, struct err *e) WARN_UNUSED;
+int opsrepo_store_docs(struct server_core *core, const struct estate *estate,
+	const struct refs *refs, const char *commit, struct err *e) WARN_UNUSED;
 /* Store which notes apply to which hosts and checks. */
-int intake_notes(struct server_core *core, const struct intent *in, struct err *e) WARN_UNUSED;
+int opsrepo_store_notes(
+	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
 
 /* True if agents and viewers may read this file of the repo, in addition to references. Other files
  * are not opsdeck's, and may hold secrets that redaction does not recognize. */
-bool intake_is_shared(const char *path);
+bool opsrepo_is_shared(const char *path);
 
 #endif

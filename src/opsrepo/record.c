@@ -17,7 +17,7 @@
 
 /* A commit that is prepared but not made. */
 struct draft {
-	const struct record_spec *spec;
+	const struct commit_spec *spec;
 	struct repo_change *changes; /* the paths, then the record */
 	size_t change_count;
 	struct buf message, yaml;
@@ -48,7 +48,7 @@ static bool is_proposal_id(const char *id)
 	return n > 0 && n < 19 && id[2 + n] == '\0';
 }
 
-static int check_spec(const struct record_spec *spec, struct err *e)
+static int check_spec(const struct commit_spec *spec, struct err *e)
 {
 	if (str_blank(spec->title))
 		return err_set(e, ERR_INPUT, "a change needs a title");
@@ -64,7 +64,7 @@ static int check_spec(const struct record_spec *spec, struct err *e)
 
 static void fill_changes(struct draft *m)
 {
-	const struct record_spec *spec = m->spec;
+	const struct commit_spec *spec = m->spec;
 
 	m->changes = xcalloc(spec->path_count + 1, sizeof *m->changes);
 	for (size_t i = 0; i < spec->path_count; i++)
@@ -75,13 +75,13 @@ static void fill_changes(struct draft *m)
 }
 
 static int make_draft(
-	struct draft *m, struct repo *r, const struct record_spec *spec, struct err *e)
+	struct draft *m, struct repo *r, const struct commit_spec *spec, struct err *e)
 {
 	*m = (struct draft){.spec = spec};
 	if (check_spec(spec, e) || repo_head(r, &m->head, e) ||
 		(!spec->author && repo_author(r, &m->author, e)))
 		return -1;
-	record_message(&m->message, spec);
+	commit_message(&m->message, spec);
 	if (spec->proposal) {
 		record_yaml(&m->yaml, spec);
 		m->path = record_path(spec);
@@ -124,12 +124,12 @@ int record_scan_commands(const struct doc *d, struct err *e)
  * the change could never be committed. */
 static int scan_record(const struct draft *m, struct err *e)
 {
-	struct record_spec approved = *m->spec;
+	struct commit_spec approved = *m->spec;
 	CLEANUP(buf_finish) struct buf yaml = {0}, message = {0};
 
 	approved.outcome = NULL;
 	approved.verified = NULL;
-	record_message(&message, &approved);
+	commit_message(&message, &approved);
 	if (m->path)
 		record_yaml(&yaml, &approved);
 	if (m->path && secret_scan(m->path, yaml.data, yaml.len, e))
@@ -227,8 +227,8 @@ static int find_commit(
 	if (repo_log(r, m->head.tip, HISTORY, &log, &n, e))
 		return -1;
 	for (size_t i = 0; rc == 0 && !id[0] && i < n; i++) {
-		CLEANUP_FREE char *proposal = record_trailer(log[i].body, "Proposal");
-		CLEANUP_FREE char *plan = record_trailer(log[i].body, "Plan");
+		CLEANUP_FREE char *proposal = commit_trailer(log[i].body, "Proposal");
+		CLEANUP_FREE char *plan = commit_trailer(log[i].body, "Plan");
 		bool ours = false;
 
 		if (str_eq(proposal, m->spec->proposal)) {
@@ -251,7 +251,7 @@ static int find_commit(
 	return rc;
 }
 
-int record_preflight(struct repo *r, const struct record_spec *spec, struct err *e)
+int commit_preflight(struct repo *r, const struct commit_spec *spec, struct err *e)
 {
 	CLEANUP(draft_finish) struct draft m = {0};
 	char id[REPO_ID_HEX], tree[REPO_ID_HEX];
@@ -284,7 +284,7 @@ static bool is_alone(struct repo *r, const struct draft *m, const char *commit)
 	return ours == n;
 }
 
-static int commit(struct repo *r, struct draft *m, struct record_result *out, struct err *e)
+static int commit(struct repo *r, struct draft *m, struct commit_written *out, struct err *e)
 {
 	struct err why = {0};
 
@@ -307,20 +307,20 @@ static int commit(struct repo *r, struct draft *m, struct record_result *out, st
 	return repo_commit(r, &m->commit, out->commit, &out->left, e);
 }
 
-int record_commit(
-	struct repo *r, const struct record_spec *spec, struct record_result *out, struct err *e)
+int commit_write(
+	struct repo *r, const struct commit_spec *spec, struct commit_written *out, struct err *e)
 {
 	CLEANUP(draft_finish) struct draft m = {0};
 
-	*out = (struct record_result){0};
+	*out = (struct commit_written){0};
 	if (!make_draft(&m, r, spec, e) && !commit(r, &m, out, e))
 		return 0;
-	record_result_finish(out);
+	commit_written_finish(out);
 	return -1;
 }
 
-int record_unsigned(
-	struct repo *r, const struct record_spec *spec, struct repo_unsigned *out, struct err *e)
+int commit_unsigned(
+	struct repo *r, const struct commit_spec *spec, struct repo_unsigned *out, struct err *e)
 {
 	CLEANUP(draft_finish) struct draft m = {0};
 	char id[REPO_ID_HEX];
@@ -332,10 +332,10 @@ int record_unsigned(
 	return check_content(r, &m, e) ? -1 : repo_unsigned(r, &m.commit, out, e);
 }
 
-void record_result_finish(struct record_result *r)
+void commit_written_finish(struct commit_written *r)
 {
 	strs_finish(&r->left);
-	*r = (struct record_result){0};
+	*r = (struct commit_written){0};
 }
 
 /* ---- ids ---- */

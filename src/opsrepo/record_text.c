@@ -101,7 +101,7 @@ static void add_prose(struct buf *out, const char *text)
 }
 
 /* In a list of subjects, a change that failed must not look like one that was made. */
-static const char *subject_prefix(const struct record_spec *spec)
+static const char *subject_prefix(const struct commit_spec *spec)
 {
 	if (spec->state == PROPOSAL_ROLLED_BACK)
 		return "Rolled back: ";
@@ -155,12 +155,12 @@ static char *without_secrets(const char *s, size_t n)
 	return buf_take(&b);
 }
 
-static char *clean_verified(const struct record_spec *spec)
+static char *clean_verified(const struct commit_spec *spec)
 {
 	return spec->verified ? without_secrets(spec->verified, strlen(spec->verified)) : NULL;
 }
 
-void record_message(struct buf *out, const struct record_spec *spec)
+void commit_message(struct buf *out, const struct commit_spec *spec)
 {
 	const struct decision *by = spec->decision;
 	CLEANUP_FREE char *verified = clean_verified(spec);
@@ -191,7 +191,7 @@ void record_message(struct buf *out, const struct record_spec *spec)
 	add_trailer(out, "Audit", spec->audit);
 }
 
-char *record_trailer(const char *message, const char *key)
+char *commit_trailer(const char *message, const char *key)
 {
 	size_t n = strlen(message), len = strlen(key);
 	const char *block, *line;
@@ -289,7 +289,7 @@ static void set_first(struct doc *d, const struct decision *first)
 	doc_set(d, "first_approval", one);
 }
 
-void record_yaml(struct buf *out, const struct record_spec *spec)
+void record_yaml(struct buf *out, const struct commit_spec *spec)
 {
 	const struct decision *by = spec->decision;
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
@@ -324,7 +324,7 @@ void record_yaml(struct buf *out, const struct record_spec *spec)
 	yaml_write(out, d);
 }
 
-char *record_path(const struct record_spec *spec)
+char *record_path(const struct commit_spec *spec)
 {
 	char text[TIME_RFC3339];
 

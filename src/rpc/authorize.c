@@ -35,7 +35,7 @@ static void roles_text(struct buf *out, unsigned roles)
 			buf_addf(out, "%s%s", out->len ? " and " : "", plural[r]);
 }
 
-void gate_failed(struct fair *f, const struct req *r, const struct err *why)
+void authorize_failed(struct ratelimit *f, const struct req *r, const struct err *why)
 {
 	bool refused = why->code == ERR_REFUSED || why->code == ERR_CONFLICT ||
 		       why->code == ERR_LIMIT || why->code == ERR_INPUT;
@@ -46,7 +46,8 @@ void gate_failed(struct fair *f, const struct req *r, const struct err *why)
 	if (!refused ||
 		(request_allowed(r->request, r->role) && !request_is(r->request, REQ_AUDITED)))
 		return;
-	if (fair_audit(f, r, request_table[r->request].name, subject_of(r->args), false, text, &e))
+	if (ratelimit_audit(
+		    f, r, request_table[r->request].name, subject_of(r->args), false, text, &e))
 		log_line(r->core->log, LOG_LEVEL_ERROR,
 			"cannot write a refusal to the audit log: %s", e.msg);
 }
@@ -62,7 +63,7 @@ static int refuse(const struct req *r, struct err *e)
 	return -1;
 }
 
-int gate_check(struct fair *f, const struct req *r, size_t open, struct err *e)
+int authorize_request(struct ratelimit *f, const struct req *r, size_t open, struct err *e)
 {
 	if (!request_allowed(r->request, r->role))
 		return refuse(r, e);
@@ -70,7 +71,7 @@ int gate_check(struct fair *f, const struct req *r, size_t open, struct err *e)
 		return err_set(
 			e, ERR_BUSY, "%s already has %zu unanswered requests", r->user, open);
 	if (!request_is(r->request, REQ_AUDITED) ||
-		!fair_audit(
+		!ratelimit_audit(
 			f, r, request_table[r->request].name, subject_of(r->args), true, NULL, e))
 		return 0;
 	/* `stop` must work even if the store is gone or the disk is full. */

@@ -9,14 +9,15 @@
 
 #include "base/err.h"
 
-struct fair;
+struct ratelimit;
 struct req;
 
 /* Fail if r's sender may not send it, already has too many unanswered requests (`open`), or if it
  * cannot be written to the audit log. */
-int gate_check(struct fair *f, const struct req *r, size_t open, struct err *e) WARN_UNUSED;
+int authorize_request(
+	struct ratelimit *f, const struct req *r, size_t open, struct err *e) WARN_UNUSED;
 /* Report that r failed, here or in its handler. If `why` is a refusal rather than a fault, it
  * becomes an audit row. */
-void gate_failed(struct fair *f, const struct req *r, const struct err *why);
+void authorize_failed(struct ratelimit *f, const struct req *r, const struct err *why);
 
 #endif

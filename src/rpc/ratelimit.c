@@ -34,7 +34,7 @@ struct tally {
 	int64_t more; /* only counted */
 };
 
-struct fair {
+struct ratelimit {
 	struct server_core *core;
 	audit_fn *audit;
 	struct rest *rests;
@@ -44,9 +44,9 @@ struct fair {
 	struct loop_timer *minute;
 };
 
-struct fair *fair_new(struct server_core *core, audit_fn *audit)
+struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit)
 {
-	struct fair *f = xcalloc(1, sizeof *f);
+	struct ratelimit *f = xcalloc(1, sizeof *f);
 
 	f->core = core;
 	f->audit = audit;
@@ -55,7 +55,7 @@ struct fair *fair_new(struct server_core *core, audit_fn *audit)
 
 /* ---- time ---- */
 
-void fair_spent(struct fair *f, enum role role, long uid, int64_t ms)
+void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms)
 {
 	int64_t now = clock_mono(f->core->clock);
 	size_t kept = 0;
@@ -70,7 +70,7 @@ void fair_spent(struct fair *f, enum role role, long uid, int64_t ms)
 		(struct rest){.uid = uid, .until_ms = now + REST_FACTOR * ms};
 }
 
-int64_t fair_wait(const struct fair *f, enum role role, long uid)
+int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid)
 {
 	int64_t now = clock_mono(f->core->clock);
 
@@ -82,7 +82,7 @@ int64_t fair_wait(const struct fair *f, enum role role, long uid)
 
 /* ---- audit rows ---- */
 
-static int write_sum(struct fair *f, const struct tally *t, struct err *e)
+static int write_sum(struct ratelimit *f, const struct tally *t, struct err *e)
 {
 	const struct req r = {.core = f->core, .role = t->role, .uid = t->uid, .user = t->user};
 	struct doc *detail = doc_new_map();
@@ -95,7 +95,7 @@ static int write_sum(struct fair *f, const struct tally *t, struct err *e)
 /* Write the sums and start counting afresh. Keep a sum that cannot be written for the next time. */
 static void end_minute(void *arg)
 {
-	struct fair *f = arg;
+	struct ratelimit *f = arg;
 	size_t kept = 0;
 	struct err e;
 
@@ -117,7 +117,7 @@ static void end_minute(void *arg)
 		f->minute = loop_timer_add(f->core->loop, MINUTE_MS, end_minute, f);
 }
 
-void fair_free(struct fair *f)
+void ratelimit_free(struct ratelimit *f)
 {
 	if (!f)
 		return;
@@ -134,7 +134,8 @@ void fair_free(struct fair *f)
 }
 
 /* Users without a role share a tally: one person can have very many uids (user_namespaces(7)). */
-static struct tally *tally_of(struct fair *f, const struct req *r, const char *what, bool allowed)
+static struct tally *tally_of(
+	struct ratelimit *f, const struct req *r, const char *what, bool allowed)
 {
 	struct tally *t;
 
@@ -162,7 +163,7 @@ static struct tally *tally_of(struct fair *f, const struct req *r, const char *w
 	return t;
 }
 
-int fair_audit(struct fair *f, const struct req *r, const char *what, const char *subject,
+int ratelimit_audit(struct ratelimit *f, const struct req *r, const char *what, const char *subject,
 	bool allowed, const char *why, struct err *e)
 {
 	struct tally *t = r->role == ROLE_OPERATOR ? NULL : tally_of(f, r, what, allowed);

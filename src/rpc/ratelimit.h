@@ -16,21 +16,21 @@
 typedef int audit_fn(struct server_core *core, const struct req *r, const char *what,
 	const char *subject, bool allowed, struct doc *detail, struct err *e);
 
-struct fair;
+struct ratelimit;
 
-struct fair *fair_new(struct server_core *core, audit_fn *audit);
+struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit);
 /* Write the sums that are still missing in the audit log. NULL is allowed. */
-void fair_free(struct fair *f);
+void ratelimit_free(struct ratelimit *f);
 
 /* The server spent this time on the user's requests. */
-void fair_spent(struct fair *f, enum role role, long uid, int64_t ms);
+void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms);
 /* How long to leave the user's next request unread; 0 = take it now. */
-int64_t fair_wait(const struct fair *f, enum role role, long uid);
+int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid);
 
 /* Append an audit row for r, or count it if the same user sent the same request many times within a
  * minute. At the end of that minute one row says how many more there were. `why` (may be NULL) is
  * the reason for a refusal. */
-int fair_audit(struct fair *f, const struct req *r, const char *what, const char *subject,
+int ratelimit_audit(struct ratelimit *f, const struct req *r, const char *what, const char *subject,
 	bool allowed, const char *why, struct err *e) WARN_UNUSED;
 
 #endif

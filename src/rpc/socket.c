@@ -57,7 +57,7 @@ struct server_conn {
 
 struct socket_server {
 	struct socket_spec spec;
-	struct fair *fair;
+	struct ratelimit *ratelimit;
 	struct loop_io *listen_io;
 	struct server_conn **conns;
 	size_t conn_count, conn_cap;
@@ -196,7 +196,7 @@ void req_fail(struct req *r, const struct err *e)
 	struct server_conn *c = r->conn;
 
 	if (c)
-		gate_failed(c->server->fair, r, e);
+		authorize_failed(c->server->ratelimit, r, e);
 	if (c && !c->dead)
 		wire_put_error(&c->out, r->id, e);
 	req_free(r);
@@ -279,7 +279,7 @@ static void handle(struct server_conn *c, struct wire_request *w)
 	if (r->next)
 		r->next->link = &r->next;
 	c->server->live = r;
-	if (gate_check(c->server->fair, r, count_open(r), &e)) {
+	if (authorize_request(c->server->ratelimit, r, count_open(r), &e)) {
 		req_fail(r, &e);
 		return;
 	}
@@ -319,7 +319,7 @@ static void more_lines(void *arg);
 
 static int64_t wait_of(const struct server_conn *c)
 {
-	return fair_wait(c->server->fair, c->role, c->uid);
+	return ratelimit_wait(c->server->ratelimit, c->role, c->uid);
 }
 
 static void take_lines_in(struct server_conn *c, int64_t ms)
@@ -351,7 +351,7 @@ static void take_lines(struct server_conn *c)
 			bad_request(c, 0, &e);
 		else
 			handle_line(c, line, n);
-		fair_spent(c->server->fair, c->role, c->uid, clock_mono(clock) - began);
+		ratelimit_spent(c->server->ratelimit, c->role, c->uid, clock_mono(clock) - began);
 	}
 }
 
@@ -436,7 +436,8 @@ static void reject_conn(struct server_conn *c, const char *request, const struct
 	const struct req r = {.core = spec->core, .role = c->role, .uid = c->uid, .user = c->user};
 	struct err audit;
 
-	if (request && fair_audit(c->server->fair, &r, request, NULL, false, e->msg, &audit))
+	if (request &&
+		ratelimit_audit(c->server->ratelimit, &r, request, NULL, false, e->msg, &audit))
 		log_line(spec->core->log, LOG_LEVEL_ERROR,
 			"cannot write a refusal to the audit log: %s", audit.msg);
 	bad_request(c, 0, e);
@@ -501,7 +502,7 @@ struct socket_server *socket_server_new(const struct socket_spec *spec)
 	struct socket_server *s = xcalloc(1, sizeof *s);
 
 	s->spec = *spec;
-	s->fair = fair_new(spec->core, spec->audit);
+	s->ratelimit = ratelimit_new(spec->core, spec->audit);
 	if (spec->listen_fd >= 0)
 		s->listen_io = loop_io_add(spec->core->loop, spec->listen_fd, POLLIN, on_listen, s);
 	return s;
@@ -521,8 +522,8 @@ void socket_server_close(struct socket_server *s)
 	if (s->spec.listen_fd >= 0)
 		close(s->spec.listen_fd);
 	s->spec.listen_fd = -1;
-	fair_free(s->fair);
-	s->fair = NULL;
+	ratelimit_free(s->ratelimit);
+	s->ratelimit = NULL;
 }
 
 void socket_server_free(struct socket_server *s)

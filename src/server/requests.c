@@ -68,8 +68,8 @@ int handle_info(struct req *r, struct err *e)
 	doc_set_str(d, "accepted", core->accepted);
 	doc_set_int(d, "clients", (int64_t)socket_client_count(core->socket));
 	doc_set_int(d, "seq", store_seq(core->store));
-	doc_set_int(d, "hosts", core->intent ? (int64_t)core->intent->fleet->host_count : 0);
-	doc_set_int(d, "checks", core->intent ? (int64_t)core->intent->catalogue->check_count : 0);
+	doc_set_int(d, "hosts", core->estate ? (int64_t)core->estate->fleet->host_count : 0);
+	doc_set_int(d, "checks", core->estate ? (int64_t)core->estate->catalogue->check_count : 0);
 	doc_set_int(workers, "judged", (int64_t)stats.judged);
 	doc_set_int(workers, "unchanged", (int64_t)stats.unchanged);
 	doc_set_int(workers, "restarts", (int64_t)stats.restarts);

@@ -133,7 +133,7 @@ static int make_paths(struct server *s, const struct serve_spec *spec, struct er
 	p->state = xstrdup(spec->state);
 	p->socket = xstrdup(spec->socket);
 	p->plans = path_join(spec->state, "plans");
-	p->data = xstrdup(intent_datadir());
+	p->data = xstrdup(estate_datadir());
 	p->self = self_path();
 	if (dir_make(p->state, 0750, e) || dir_make(p->plans, 0700, e))
 		return -1;

@@ -170,7 +170,7 @@ static int acknowledge(struct asked *a, struct err *e)
 
 static int check_names(const struct asked *a, const struct silence *s, struct err *e)
 {
-	return silence_check_names(s, a->core->intent->fleet, a->core->intent->catalogue, e);
+	return silence_check_names(s, a->core->estate->fleet, a->core->estate->catalogue, e);
 }
 
 static int start_maintenance(struct asked *a, struct err *e)

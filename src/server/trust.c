@@ -190,7 +190,7 @@ int handle_trust(struct req *r, struct err *e)
 
 	if (!host)
 		return -1;
-	h = core->intent ? fleet_host(core->intent->fleet, host) : NULL;
+	h = core->estate ? fleet_host(core->estate->fleet, host) : NULL;
 	if (!h)
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
 	if (h->transport != TRANSPORT_SSH)

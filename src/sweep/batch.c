@@ -125,7 +125,7 @@ static void mark_overtaken(struct harvest *h)
 	}
 }
 
-/* By name, because the gather may be of another intent. */
+/* By name, because the gather may be of another estate. */
 static bool has_host(const struct gather *g, const char *name)
 {
 	for (size_t i = 0; i < g->spec.item_count; i++)
@@ -206,7 +206,7 @@ static void store_harvest(struct harvest *h)
 	struct server_core *core = h->gather->spec.core;
 	struct err e;
 
-	if (!core->intent || !fleet_host(core->intent->fleet, h->g.host->name))
+	if (!core->estate || !fleet_host(core->estate->fleet, h->g.host->name))
 		return; /* removed from the fleet meanwhile */
 	mark_overtaken(h);
 	if (!store_begin(core->store, &e)) {
@@ -342,7 +342,7 @@ static bool was_cut(const struct harvest *h, const char *check)
 }
 
 /* Add the sudoers file that the host needs now. */
-static void add_own_sudoers(const struct intent *in, const struct host *host, struct buf *text,
+static void add_own_sudoers(const struct estate *in, const struct host *host, struct buf *text,
 	struct judge_file **refs, size_t *n)
 {
 	static char path[] = JUDGE_OWN_SUDOERS;
@@ -368,7 +368,7 @@ static void judge(struct harvest *h, size_t index)
 	if (spec->proposed)
 		refs_overlay(&refs, &ref_count, spec->proposed, host->name, c->name);
 	if (str_eq(c->name, "sudoers"))
-		add_own_sudoers(spec->core->intent, host, &own_sudoers, &refs, &ref_count);
+		add_own_sudoers(spec->core->estate, host, &own_sudoers, &refs, &ref_count);
 
 	const struct judge_request r = {.host = host->name,
 		.check = c->name,
@@ -390,7 +390,7 @@ static void judge(struct harvest *h, size_t index)
 }
 
 /* Say in one line what a host without sudo cannot show. */
-static void note_unseen(struct finding *f, const struct intent *in, const struct host *host)
+static void note_unseen(struct finding *f, const struct estate *in, const struct host *host)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 	CLEANUP_FREE char *list = NULL;
@@ -417,7 +417,7 @@ static void take_check(struct harvest *h, size_t index)
 		gather_reachable(&c->answer.finding, h->g.host, c->check,
 			h->g.reachable ? NULL : &h->g.error, h->at_ms, h->connect_ms);
 		if (h->g.reachable)
-			note_unseen(&c->answer.finding, h->gather->spec.core->intent, h->g.host);
+			note_unseen(&c->answer.finding, h->gather->spec.core->estate, h->g.host);
 		c->judged = true;
 	} else if (h->g.reachable || c->check->on_bastion) {
 		judge(h, index);
@@ -494,10 +494,10 @@ static void nothing_to_do(void *arg)
 int gather_find(const struct host **h, const struct check **c, const struct server_core *core,
 	const char *host, const char *check, struct err *e)
 {
-	if (!core->intent)
+	if (!core->estate)
 		return err_set(e, ERR_INPUT, "no accepted fleet.yml is in force");
-	*h = fleet_host(core->intent->fleet, host);
-	*c = catalogue_check(core->intent->catalogue, check);
+	*h = fleet_host(core->estate->fleet, host);
+	*c = catalogue_check(core->estate->catalogue, check);
 	if (!*h)
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
 	if (!*c)
@@ -525,7 +525,7 @@ struct gather *gather_start(const struct gather_spec *spec)
 	const struct collect_spec collect = {.loop = core->loop,
 		.clock = core->clock,
 		.transports = core->transports,
-		.width = core->intent ? core->intent->fleet->width : 1,
+		.width = core->estate ? core->estate->fleet->width : 1,
 		.items = items,
 		.item_count = spec->item_count,
 		.on_host = on_host,

@@ -24,7 +24,7 @@ struct gather_item {
 	size_t check_count;
 };
 
-/* Find a host and one of its checks in the accepted intent. ERR_MISSING if either is not there,
+/* Find a host and one of its checks in the accepted estate. ERR_MISSING if either is not there,
  * ERR_INPUT if the check does not apply to the host. */
 int gather_find(const struct host **h, const struct check **c, const struct server_core *core,
 	const char *host, const char *check, struct err *e) WARN_UNUSED;
@@ -69,7 +69,7 @@ struct gather_spec {
 	void *arg;
 };
 
-/* Callbacks never run from within this call. Keeps the intent with its hosts and checks valid until
+/* Callbacks never run from within this call. Keeps the estate with its hosts and checks valid until
  * on_done. */
 struct gather *gather_start(const struct gather_spec *spec);
 /* Give up on the hosts that have not answered yet. on_done is still called, later. */

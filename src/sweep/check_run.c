@@ -43,12 +43,12 @@ static void on_checked(void *arg, const struct finding *f, const struct sample *
 		req_answer(arg, result_doc(f, samples, sample_count));
 }
 
-/* ---- a check from the work tree, with an intent and a worker of its own ---- */
+/* ---- a check from the work tree, with an estate and a worker of its own ---- */
 
 struct trial {
 	struct server_core *core;
 	struct req *r;
-	struct intent *intent;
+	struct estate *estate;
 	struct worker_pool *pool;
 	struct doc *result;
 	struct err error;
@@ -116,7 +116,7 @@ static void trial_free(void *arg)
 	CLEANUP_FREE struct trial *t = arg;
 
 	pool_free(t->pool);
-	core_retire(t->core, t->intent);
+	core_retire(t->core, t->estate);
 }
 
 static void trial_end(void *arg)
@@ -161,41 +161,41 @@ static void trial_loaded(
 		err_set(&t->error, ERR_INPUT, "%s", texts->v[0]);
 }
 
-static int load_worktree(struct intent **out, struct server_core *core, struct err *e)
+static int load_worktree(struct estate **out, struct server_core *core, struct err *e)
 {
 	const char *dir = repo_worktree(core->repo);
 
 	if (!dir)
 		return err_set(e, ERR_MISSING, "%s is a bare repository: it has no work tree",
 			core->paths.repo);
-	return intent_load_dir(out, dir, core->paths.data, NULL, e);
+	return estate_load_dir(out, dir, core->paths.data, NULL, e);
 }
 
 static int try_worktree(
 	struct server_core *core, struct req *r, const char *host, const char *check, struct err *e)
 {
-	struct intent *intent;
+	struct estate *estate;
 	const struct host *h;
 	const struct check *c;
 	struct gather_item *item;
 	struct catalogue one;
 	struct trial *t;
 
-	if (load_worktree(&intent, core, e))
+	if (load_worktree(&estate, core, e))
 		return -1;
-	h = fleet_host(intent->fleet, host);
-	c = catalogue_check(intent->catalogue, check);
+	h = fleet_host(estate->fleet, host);
+	c = catalogue_check(estate->catalogue, check);
 	if (!h || !c) {
-		err_set(e, intent->problem.code && !c ? ERR_INPUT : ERR_MISSING, "%s%s%s%s",
+		err_set(e, estate->problem.code && !c ? ERR_INPUT : ERR_MISSING, "%s%s%s%s",
 			!h ? "no such host in the work tree's fleet.yml: "
 			   : "no such check in the work tree: ",
-			!h ? host : check, !c && intent->problem.code ? "; " : "",
-			!c && intent->problem.code ? intent->problem.msg : "");
-		intent_free(intent);
+			!h ? host : check, !c && estate->problem.code ? "; " : "",
+			!c && estate->problem.code ? estate->problem.msg : "");
+		estate_free(estate);
 		return -1;
 	}
 	t = xcalloc(1, sizeof *t);
-	*t = (struct trial){.core = core, .r = r, .intent = intent};
+	*t = (struct trial){.core = core, .r = r, .estate = estate};
 	t->pool = pool_new(&(struct pool_spec){.loop = core->loop,
 		.log = core->log,
 		.self = core->paths.self,

@@ -114,7 +114,7 @@ static void write_command(
 		f->has_hung = true;
 	}
 	if (sudo && !f->has_gate) {
-		sudo_gate_define(s, o->sudo, o->host);
+		sudo_wrapper_define(s, o->sudo, o->host);
 		f->has_gate = true;
 	}
 	if (c->present) {
@@ -126,7 +126,7 @@ static void write_command(
 	if (c->timeout_ms > 0)
 		buf_addf(&limit, "${t:+$t %lld} ", (long long)(c->timeout_ms + 999) / 1000);
 	if (sudo)
-		sudo_gate_call(s, c->argv, buf_str(&limit), o->sudo_flags);
+		sudo_wrapper_call(s, c->argv, buf_str(&limit), o->sudo_flags);
 	else
 		write_plain(s, c, buf_str(&limit));
 	buf_addf(s, " </dev/null\nm \"e %zu $?\"\n", i);

@@ -14,13 +14,13 @@
 #define OVERDUE_INTERVALS 3
 
 struct due {
-	const struct intent *in;
+	const struct estate *in;
 	int64_t *at;	/* next run, indexed by host, then by check */
 	int64_t *ended; /* last run, indexed in the same way */
 	bool *running;	/* by host */
 };
 
-struct due *due_new(const struct intent *in)
+struct due *due_new(const struct estate *in)
 {
 	struct due *d = xcalloc(1, sizeof *d);
 

@@ -12,11 +12,11 @@ struct due;
 struct gather_item;
 struct gathered;
 struct host;
-struct intent;
+struct estate;
 struct strs;
 
 /* Make a schedule in which everything is due now. `in` must outlive it. */
-struct due *due_new(const struct intent *in);
+struct due *due_new(const struct estate *in);
 void due_free(struct due *d);
 
 /* Fill `item` with the host's due checks (or all of them) and schedule their next run. Checks with

@@ -45,7 +45,7 @@ struct sweep {
 	struct loop_timer *timer;
 	struct due *due;
 	struct gather *run;
-	const struct intent *run_intent; /* the accepted intent when the run started */
+	const struct estate *run_estate; /* the accepted estate when the run started */
 	struct strs run_hosts;
 	size_t total, done;
 	int64_t started_ms, told_ms, ended_ms; /* mono */
@@ -105,9 +105,9 @@ static bool asked_for_all(const struct asks *a, const struct fleet *fleet)
 
 static int64_t every(const struct sweep *s)
 {
-	const struct intent *intent = s->core->intent;
+	const struct estate *estate = s->core->estate;
 
-	return intent && intent->fleet->sweep_every_ms > 0 ? intent->fleet->sweep_every_ms : 60000;
+	return estate && estate->fleet->sweep_every_ms > 0 ? estate->fleet->sweep_every_ms : 60000;
 }
 
 static void log_store(const struct sweep *s, const struct err *e)
@@ -132,13 +132,13 @@ static void schedule(struct sweep *s, int64_t in_ms)
 static void make_all_due(struct sweep *s)
 {
 	due_free(s->due);
-	s->due = due_new(s->core->intent);
+	s->due = due_new(s->core->estate);
 	s->watching_ms = clock_mono(s->core->clock);
 }
 
 void sweep_overdue(const struct sweep *s, struct strs *hosts)
 {
-	if (s->core->intent)
+	if (s->core->estate)
 		due_overdue(hosts, s->due, s->watching_ms, clock_mono(s->core->clock), every(s));
 }
 
@@ -165,7 +165,7 @@ static void on_loaded(
 
 void sweep_reload(struct sweep *s)
 {
-	const struct intent *in = s->core->intent;
+	const struct estate *in = s->core->estate;
 	char interval[24];
 	struct err e;
 
@@ -202,7 +202,7 @@ void sweep_expect_reference(struct sweep *s, const char *path, const char *summa
 static void note_host(void *arg, struct gathered *g)
 {
 	struct sweep *s = arg;
-	const struct intent *in = s->core->intent;
+	const struct estate *in = s->core->estate;
 
 	if (in && fleet_host(in->fleet, g->host->name) == g->host)
 		due_again(s->due, g, clock_mono(s->core->clock), every(s));
@@ -276,7 +276,7 @@ static void answer_joined(struct sweep *s)
 /* Regular and requested sweeps take turns, so that neither can starve the other. */
 static void start_next(struct sweep *s)
 {
-	const struct intent *in = s->core->intent;
+	const struct estate *in = s->core->estate;
 	int64_t left = s->next_ms - clock_mono(s->core->clock);
 
 	if (in && s->late && !s->regular && !asked_for_all(&s->queue, in->fleet))
@@ -293,7 +293,7 @@ static void note_stored(struct sweep *s)
 
 	if (s->total)
 		s->core->store_error = (struct err){0};
-	if (!s->regular || s->core->store_error.code || s->run_intent->problem.code)
+	if (!s->regular || s->core->store_error.code || s->run_estate->problem.code)
 		return;
 	sweep_overdue(s, &overdue);
 	s->core->sweeps_stored += !overdue.n;
@@ -310,9 +310,9 @@ static void on_done(void *arg)
 		log_store(s, &e);
 	else if (!s->lost)
 		note_stored(s);
-	s->late |= s->run_intent != s->core->intent;
+	s->late |= s->run_estate != s->core->estate;
 	if (s->on_end)
-		s->on_end(s->core, s->run_intent == s->core->intent);
+		s->on_end(s->core, s->run_estate == s->core->estate);
 	answer_joined(s);
 	if (!s->run)
 		start_next(s);
@@ -321,7 +321,7 @@ static void on_done(void *arg)
 /* Plan all checks of the requested hosts or, without requests, the due checks of idle hosts. */
 static struct gather_spec plan(struct sweep *s, const struct asks *asks)
 {
-	const struct fleet *fleet = s->core->intent->fleet;
+	const struct fleet *fleet = s->core->estate->fleet;
 	struct gather_spec spec = {.core = s->core, .store = true, .on_host = note_host, .arg = s};
 	int64_t now = clock_mono(s->core->clock);
 
@@ -343,7 +343,7 @@ static void overtake(struct sweep *s)
 {
 	struct gather_spec spec;
 
-	if (due_running_count(s->due) >= (size_t)s->core->intent->fleet->width)
+	if (due_running_count(s->due) >= (size_t)s->core->estate->fleet->width)
 		return;
 	spec = plan(s, &(struct asks){0});
 	gather_start(&spec);
@@ -360,7 +360,7 @@ static void start(struct sweep *s, bool regular)
 	s->done = 0;
 	s->lost = false;
 	s->started_ms = s->told_ms = clock_mono(s->core->clock);
-	s->run_intent = s->core->intent;
+	s->run_estate = s->core->estate;
 	s->regular = regular;
 	s->owed = !regular; /* a client that polls one host may be gone when the others are due */
 	if (regular) {
@@ -380,7 +380,7 @@ static void start_queued(struct sweep *s)
 {
 	struct err e;
 
-	if (!s->core->intent) {
+	if (!s->core->estate) {
 		err_set(&e, ERR_INPUT,
 			"no accepted fleet.yml is in force: `opsdeck check-config` says why");
 		answer(&s->queue, NULL, &e);
@@ -388,7 +388,7 @@ static void start_queued(struct sweep *s)
 	}
 	s->joined = s->queue;
 	s->queue = (struct asks){0};
-	start(s, asked_for_all(&s->joined, s->core->intent->fleet));
+	start(s, asked_for_all(&s->joined, s->core->estate->fleet));
 }
 
 static void tick(void *arg)
@@ -403,7 +403,7 @@ static void tick(void *arg)
 		if (store_prune(s->core->store, &e))
 			log_store(s, &e);
 	}
-	if (!s->core->intent)
+	if (!s->core->estate)
 		return;
 	s->late = true;
 	/* An on-demand server sweeps only while a client is connected. */
@@ -426,7 +426,7 @@ void sweep_wake(struct sweep *s)
 int sweep_now(
 	struct sweep *s, const struct strs *hosts, sweep_done_fn *fn, void *arg, struct err *e)
 {
-	const struct intent *in = s->core->intent;
+	const struct estate *in = s->core->estate;
 	struct ask *a;
 
 	if (!in)
@@ -480,7 +480,7 @@ static void add_check(struct gather_item *item, const struct check *c)
 
 void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_t n)
 {
-	const struct intent *in = s->core->intent;
+	const struct estate *in = s->core->estate;
 	struct gather_spec spec = {.core = s->core, .fresh = true, .store = true};
 	struct gather_item *item = NULL;
 	size_t cap = 0;

@@ -21,7 +21,7 @@ struct sweep *sweep_new(struct server_core *core);
  * another commit was accepted meanwhile. */
 void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core, bool current));
 void sweep_free(struct sweep *s);
-/* The accepted intent changed: load its checks into the workers and make everything due. */
+/* The accepted estate changed: load its checks into the workers and make everything due. */
 void sweep_reload(struct sweep *s);
 
 /* An accepted commit may have mended a drift: show `summary` in its place until the sweep that

@@ -375,7 +375,7 @@ void act_script(struct buf *out, const struct act *a)
 	if (a->kind == ACT_STAGE)
 		buf_adds(out, "cat | ");
 	if (a->sudo)
-		sudo_gate_command(out, a->host, a->identity, &a->argv, sudo_flags(a));
+		sudo_wrapper_command(out, a->host, a->identity, &a->argv, sudo_flags(a));
 	else
 		shell_quote_argv(out, &a->argv);
 }

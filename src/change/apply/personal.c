@@ -22,7 +22,7 @@ struct personal {
 	struct transport_ops ops;
 	struct transport *transports[TRANSPORT_KIND_COUNT];
 	struct server_core *core;
-	const struct intent *intent; /* held */
+	const struct estate *estate; /* held */
 	struct fleet fleet;	     /* a shallow copy of its fleet, with other apply logins */
 	char *user;
 	struct relay *relay;
@@ -48,13 +48,13 @@ static struct transport_run *start(
 static struct personal *personal_new(
 	struct server_core *core, const char *user, struct relay *relay)
 {
-	const struct fleet *fleet = core->intent->fleet;
+	const struct fleet *fleet = core->estate->fleet;
 	struct personal *p = xcalloc(1, sizeof *p);
 
 	*p = (struct personal){.base.ops = &p->ops,
 		.ops = {.start = start, .cancel = core->transports[TRANSPORT_SSH]->ops->cancel},
 		.core = core,
-		.intent = core->intent,
+		.estate = core->estate,
 		.fleet = *fleet,
 		.user = xstrdup(user),
 		.relay = relay};
@@ -100,7 +100,7 @@ static void on_login(void *arg, struct transport_result *result)
 
 	if (result->ended && result->exit_status)
 		err_set(&e, ERR_REFUSED, "the login cannot run commands");
-	else if (p->core->intent != p->intent)
+	else if (p->core->estate != p->estate)
 		err_set(&e, ERR_CONFLICT, "a commit was accepted in the meantime: approve again");
 	if (!e.code) {
 		log_in_next(p);
@@ -144,7 +144,7 @@ static void log_in_next(struct personal *p)
 		p->fn(p->req, p);
 	else
 		try_login(p, p->core->transports[TRANSPORT_SSH],
-			fleet_host(p->intent->fleet, p->hosts.v[p->logins.n]), on_apply_login);
+			fleet_host(p->estate->fleet, p->hosts.v[p->logins.n]), on_apply_login);
 }
 
 void personal_log_in(struct req *r, const struct proposal *plan, personal_fn *fn)

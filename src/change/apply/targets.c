@@ -89,7 +89,7 @@ void target_read_script(struct buf *script, const struct host *h, enum identity 
 		target_enter_script(script, path);
 	managed_argv(&argv, &m, MANAGED_READ);
 	if (sudo)
-		sudo_gate_command(script, h, id, &argv, sudo_flags);
+		sudo_wrapper_command(script, h, id, &argv, sudo_flags);
 	else
 		shell_quote_argv(script, &argv);
 }

@@ -29,7 +29,7 @@ static void add_script(struct buf *script, const struct step *s, enum package_ac
 	package_argv(&argv, s->argv.v[0], act);
 	buf_adds(script, "privileged() ( set +f; "); /* the gate uses a glob */
 	if (sudo)
-		sudo_gate_command(script, sudo, package_identity(act), &argv, flags);
+		sudo_wrapper_command(script, sudo, package_identity(act), &argv, flags);
 	else
 		shell_quote_argv(script, &argv);
 	buf_addf(script, " )\n%s ", function);

@@ -137,7 +137,7 @@ static int check_policy(const struct job *j, const struct proposal *p, struct er
 	if (rc == 0 && v.action > ACTION_TYPED)
 		rc = err_set(e, ERR_REFUSED, "%s, by %s%s%s", action_name(v.action), v.rule,
 			v.reason ? ": " : "", v.reason ? v.reason : "");
-	if (rc == 0 && v.auto_rule != (size_t)(j->k->rule - core->intent->policy->rules) + 1)
+	if (rc == 0 && v.auto_rule != (size_t)(j->k->rule - core->estate->policy->rules) + 1)
 		rc = obstacle(e, "an earlier rule decides, or it is outside of the rule's hours");
 	if (rc == 0 && !v.boundary_ok)
 		rc = err_set(e, ERR_REFUSED, "sudoers: %s", v.boundary);
@@ -240,7 +240,7 @@ static int decide(struct autonomy *a, const struct attempt *t, struct change *c,
 	if (!j.k || auto_stopped(j.k))
 		return obstacle(e, "its rule was stopped");
 	if (c) {
-		j.h = fleet_host(a->core->intent->fleet, c->p.steps[0].host);
+		j.h = fleet_host(a->core->estate->fleet, c->p.steps[0].host);
 		if (check_finding(&j, e) || check_server(a, e) || check_policy(&j, &c->p, e))
 			return -1;
 		if (approve(&j, c, e) == 0)
@@ -333,7 +333,7 @@ static int start(const struct job *j, struct proposal *p, struct err *e)
 
 static int tend_class(struct autonomy *a, struct auto_class *k, struct err *e)
 {
-	const struct fleet *fleet = a->core->intent->fleet;
+	const struct fleet *fleet = a->core->estate->fleet;
 	int rc = 0, plans = 0;
 
 	for (size_t i = 0; rc == 0 && i < fleet->host_count && plans < PLANS_MAX; i++) {
@@ -408,7 +408,7 @@ int auto_explain(struct strs *out, struct server_core *core, const char *host, s
 	int rc = autonomy_load(&a, core, e);
 
 	for (size_t i = 0; rc == 0 && i < a.class_count; i++) {
-		const struct job j = {&a, &a.classes[i], fleet_host(core->intent->fleet, host)};
+		const struct job j = {&a, &a.classes[i], fleet_host(core->estate->fleet, host)};
 		CLEANUP_FREE char *why = j.k->rule ? explain_job(&j) : auto_not_earned(&a, j.k);
 
 		if (j.k->rule)

@@ -65,7 +65,7 @@ static int new_policy(
 		rc = -1;
 	else if (k->rule)
 		rc = policy_set_expiry(out, buf_str(&old),
-			(size_t)(k->rule - core->intent->policy->rules), date, e);
+			(size_t)(k->rule - core->estate->policy->rules), date, e);
 	else
 		rc = policy_add_rule(out, buf_str(&old), rule, e);
 	return rc;
@@ -149,7 +149,7 @@ int handle_stop_auto(struct req *r, struct err *e)
 		change_run_stop(core, AUTO_HALTED);
 	}
 	if (store_stop_grants(core->store, NULL, why, e) ||
-		(core->intent && (autonomy_load(&a, core, e) || auto_publish(&a, e))))
+		(core->estate && (autonomy_load(&a, core, e) || auto_publish(&a, e))))
 		return -1;
 	req_answer(r, NULL);
 	return 0;
@@ -161,8 +161,8 @@ void auto_note_visit(const struct req *r)
 	bool matters = false;
 	struct err e;
 
-	for (size_t i = 0; core->intent && i < core->intent->policy->rule_count; i++)
-		matters = matters || core->intent->policy->rules[i].automatic;
+	for (size_t i = 0; core->estate && i < core->estate->policy->rule_count; i++)
+		matters = matters || core->estate->policy->rules[i].automatic;
 	if (matters && r->role == ROLE_OPERATOR &&
 		clock_wall(core->clock) - store_operator_seen(core->store) >= VISIT_MS &&
 		req_audit(r, "seen", NULL, NULL, &e))

@@ -58,7 +58,7 @@ struct auto_class {
 	struct auto_record record;
 };
 
-/* All classes at one moment. Borrows the intent, so do not keep it across callbacks. */
+/* All classes at one moment. Borrows the estate, so do not keep it across callbacks. */
 struct autonomy {
 	struct server_core *core;
 	int64_t now_ms;

@@ -32,7 +32,7 @@ int auto_note(struct server_core *core, const char *id, const struct step *s, en
 		.at_ms = clock_wall(core->clock)};
 	int rc;
 
-	c.basis = xstrdup(auto_basis(core, fleet_host(core->intent->fleet, s->host), c.object));
+	c.basis = xstrdup(auto_basis(core, fleet_host(core->estate->fleet, s->host), c.object));
 	rc = store_put_case(core->store, &c, e);
 	free(c.proposal);
 	free(c.basis);
@@ -74,7 +74,7 @@ static int note_steps(
 	for (size_t i = 0; rc == 0 && i < c->p.step_count; i++) {
 		const struct step *s = &c->p.steps[i];
 		const char *object = object_of(s);
-		const struct host *h = object ? fleet_host(core->intent->fleet, s->host) : NULL;
+		const struct host *h = object ? fleet_host(core->estate->fleet, s->host) : NULL;
 		bool other_bytes;
 
 		if (!h || auto_unfit(core, h, object))
@@ -112,7 +112,7 @@ int auto_note_refusal(struct server_core *core, const char *id, struct err *e)
 	struct err damaged; /* such a proposal can still be rejected */
 	int rc;
 
-	if (!core->intent || change_load(core, id, &c, &damaged))
+	if (!core->estate || change_load(core, id, &c, &damaged))
 		return 0;
 	rc = note_steps(core, &c, CASE_REFUSED, e);
 	change_finish(&c);
@@ -128,7 +128,7 @@ bool auto_class_has(const struct auto_class *k, const struct host *h)
 
 static const struct host *host_of(const struct autonomy *a, const struct auto_case *c)
 {
-	return fleet_host(a->core->intent->fleet, c->host);
+	return fleet_host(a->core->estate->fleet, c->host);
 }
 
 bool auto_class_has_case(
@@ -160,7 +160,7 @@ static void add_class(struct autonomy *a, struct auto_class k)
 
 static void find_classes(struct autonomy *a)
 {
-	const struct policy *p = a->core->intent->policy;
+	const struct policy *p = a->core->estate->policy;
 
 	for (size_t i = 0; i < p->rule_count; i++) {
 		const struct policy_scope *s = &p->rules[i].scope;
@@ -188,7 +188,7 @@ static void find_classes(struct autonomy *a)
 
 char *auto_class_basis(const struct autonomy *a, const struct auto_class *k)
 {
-	const struct fleet *f = a->core->intent->fleet;
+	const struct fleet *f = a->core->estate->fleet;
 	struct buf out = {0};
 	CLEANUP(buf_finish) struct buf all = {0};
 	char hash[SHA256_HEX];

@@ -29,7 +29,7 @@ static const struct judge_file *reference_of(const struct server_core *core, con
 const struct check *auto_check(
 	const struct server_core *core, const struct host *h, const char *object)
 {
-	const struct catalogue *all = core->intent->catalogue;
+	const struct catalogue *all = core->estate->catalogue;
 
 	for (size_t i = 0; i < all->check_count; i++) {
 		const struct check *c = &all->checks[i];
@@ -112,7 +112,7 @@ static bool refers_to(const struct judge_file *f, const char *path)
 
 static bool logins_refer_to(const struct server_core *core, const struct host *h, const char *path)
 {
-	const struct catalogue *all = core->intent->catalogue;
+	const struct catalogue *all = core->estate->catalogue;
 	bool found = false;
 
 	for (size_t i = 0; !found && i < all->check_count; i++) {
@@ -245,7 +245,7 @@ static void add_boundary(struct buf *part, const struct server_core *core, const
 	CLEANUP_FREE struct judge_file *files = refs_of(core->refs, h->name, "sudoers", &n);
 	struct err e;
 
-	if (sudoers_render(part, core->intent->catalogue, h, &e))
+	if (sudoers_render(part, core->estate->catalogue, h, &e))
 		buf_adds(part, e.msg);
 	for (size_t i = 0; i < n; i++)
 		add_file(part, &files[i]);

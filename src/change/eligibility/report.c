@@ -66,7 +66,7 @@ static void write_would(struct buf *out, const struct autonomy *a, const struct 
 
 void auto_write_record(struct buf *out, const struct autonomy *a, const struct auto_class *k)
 {
-	const struct fleet *f = a->core->intent->fleet;
+	const struct fleet *f = a->core->estate->fleet;
 	const struct auto_record *r = &k->record;
 	size_t hosts = 0;
 

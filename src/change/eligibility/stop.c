@@ -155,7 +155,7 @@ int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e)
 
 char *auto_not_earned(const struct autonomy *a, const struct auto_class *k)
 {
-	const struct policy *p = a->core->intent->policy;
+	const struct policy *p = a->core->estate->policy;
 	const struct auto_record *r = &k->record;
 	char *why = estate_stop(a);
 

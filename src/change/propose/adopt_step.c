@@ -31,7 +31,7 @@ static void on_steps(void *arg, const struct doc *result, const struct err *erro
 	for (size_t i = 0; !e.code && i < doc_len(steps); i++) {
 		const char *path = doc_get_str(doc_at(steps, i), "reference", "");
 
-		if (fleet_reference_is_secret(s->core->intent->fleet, path))
+		if (fleet_reference_is_secret(s->core->estate->fleet, path))
 			doc_push(left_out, doc_new_str(secret = path));
 		else
 			doc_push(open, doc_copy(doc_at(steps, i)));
@@ -98,7 +98,7 @@ void adopt_as_proposal(
 	struct err e = {0};
 
 	*s = (struct adopt_step){.core = core, .fn = fn, .arg = arg};
-	if (read_step(args, core->intent->fleet, &(struct load){.name = name, .e = &e}, step) ||
+	if (read_step(args, core->estate->fleet, &(struct load){.name = name, .e = &e}, step) ||
 		adopt_steps(core, args, on_steps, s, &e))
 		on_steps(s, NULL, &e);
 	else

@@ -214,8 +214,8 @@ int change_options(struct doc **out, struct server_core *core, const char *host,
 	int rc = 0;
 
 	*out = NULL;
-	o.host = fleet_host(core->intent->fleet, host);
-	o.check = check ? catalogue_check(core->intent->catalogue, check) : NULL;
+	o.host = fleet_host(core->estate->fleet, host);
+	o.check = check ? catalogue_check(core->estate->catalogue, check) : NULL;
 	if (!o.host)
 		return err_set(e, ERR_MISSING, "there is no host %.64s in fleet.yml", host);
 	if (check && !o.check)

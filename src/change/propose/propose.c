@@ -113,7 +113,7 @@ static int check_foreign_files(struct server_core *core, const struct proposal *
 		struct err why;
 		bool is_new;
 
-		if (s->kind != STEP_REFERENCE || intake_is_shared(s->path) ||
+		if (s->kind != STEP_REFERENCE || opsrepo_is_shared(s->path) ||
 			str_starts(s->path, "refs/"))
 			continue;
 		is_new = repo_read(core->repo, core->accepted, s->path, PROPOSAL_CONTENT_MAX, &text,
@@ -137,7 +137,7 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 
 	for (size_t i = 0; i < n; i++)
 		if (str_eq(files[i].path, "fleet.yml"))
-			return intake_try(
+			return opsrepo_validate(
 				core->repo, core->accepted, files, n, core->paths.data, e);
 	return 0;
 }
@@ -196,7 +196,7 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 {
 	int64_t now = clock_wall(core->clock);
 	int64_t lifetime =
-		p->expires_in_ms > 0 ? p->expires_in_ms : core->intent->policy->expires_default_ms;
+		p->expires_in_ms > 0 ? p->expires_in_ms : core->estate->policy->expires_default_ms;
 	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
 	struct buf json = {0};
 
@@ -262,7 +262,7 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	if (rc == 0)
 		rc = change_fill_references(core, p, e);
 	if (rc == 0)
-		rc = proposal_check(p, core->intent->fleet, core->intent->catalogue, e);
+		rc = proposal_check(p, core->estate->fleet, core->estate->catalogue, e);
 	if (rc == 0)
 		rc = check_secrets(p, e);
 	if (rc == 0 && r->role != ROLE_OPERATOR)
@@ -279,10 +279,10 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	if (rc == 0)
 		rc = change_check_room(core, r->uid, by_agent, bytes.len, e);
 	if (rc == 0)
-		rc = recall_topic(&topic, core, p, e);
+		rc = rejections_topic(&topic, core, p, e);
 	if (rc == 0 && by_agent) {
 		topic.agent = xstrdup(r->user);
-		rc = recall_admit(&replaced, core, p, &topic, e);
+		rc = rejections_admit(&replaced, core, p, &topic, e);
 	}
 	fill_row(row, core, p, plan);
 	row->p.proposer = agent_proposer(r, agent);
@@ -307,7 +307,7 @@ static int store_own(struct proposal_row *row, struct server_core *core, const s
 	fill_row(row, core, p, plan);
 	row->p.proposer = xstrdup(proposer);
 	row->proposer_uid = uid;
-	if (recall_topic(&topic, core, p, e) == 0 &&
+	if (rejections_topic(&topic, core, p, e) == 0 &&
 		change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) == 0 &&
 		store_put_proposal(core->store, row, e) == 0 &&
 		store_put_topic(core->store, row->p.id, &topic, e) == 0)
@@ -322,7 +322,7 @@ int change_check_own(
 	char plan[SHA256_HEX];
 
 	if (change_fill_references(core, p, e) ||
-		proposal_check(p, core->intent->fleet, core->intent->catalogue, e) ||
+		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
 		check_secrets(p, e))
 		return -1;
 	plan_encode(&bytes, p);

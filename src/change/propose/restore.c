@@ -167,7 +167,7 @@ static void add_file(
 
 static void add_host(struct put_back *b, const char *host)
 {
-	const struct host *h = fleet_host(b->core->intent->fleet, host);
+	const struct host *h = fleet_host(b->core->estate->fleet, host);
 	CLEANUP(diff_freep) struct diff *diff = change_read_drift(b->core, host, b->check->name);
 	CLEANUP(manifest_finish) struct manifest m = {0};
 	size_t files = 0, left_out = b->left_out.n;
@@ -259,7 +259,7 @@ static int read_short(
 		proposal_read_hosts(l, d, "the proposal", hosts) ||
 		load_name(l, d, "the proposal", "put_back", true, &check))
 		return -1;
-	b->check = catalogue_check(b->core->intent->catalogue, check);
+	b->check = catalogue_check(b->core->estate->catalogue, check);
 	free(check);
 	if (!b->check)
 		return load_err(l, at, "there is no check \"%s\"", doc_str(at));
@@ -324,7 +324,7 @@ static bool is_in_drift(struct server_core *core, const struct step *s, const st
 void change_expect_mended(struct server_core *core, const struct proposal *p)
 {
 	static const char summary[] = "applied, checking";
-	const struct catalogue *c = core->intent->catalogue;
+	const struct catalogue *c = core->estate->catalogue;
 
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];

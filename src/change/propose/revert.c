@@ -80,7 +80,7 @@ static void set_content(struct doc *step, const char *bytes, size_t n)
 
 static void set_owner(struct undo *u, struct doc *step, const struct target *old)
 {
-	const struct host *h = fleet_host(u->core->intent->fleet, old->host);
+	const struct host *h = fleet_host(u->core->estate->fleet, old->host);
 	const struct managed *m = h ? host_managed(h, old->path) : NULL;
 
 	change_set_owner(step, m, old->uid, old->gid, old->mode);
@@ -233,7 +233,7 @@ static void note_shared_files(struct undo *u, const struct change *later)
 static void note_later_changes(struct undo *u)
 {
 	for (size_t i = 0; i < u->at; i++) {
-		CLEANUP_FREE char *id = record_trailer(u->log[i].body, "Proposal");
+		CLEANUP_FREE char *id = commit_trailer(u->log[i].body, "Proposal");
 		CLEANUP(change_finish) struct change later = {0};
 		struct err e;
 
@@ -274,8 +274,8 @@ static int find_change(struct undo *u, struct err *e)
 		return load_committed(u, u->name, e) ? -1 : find_commit(u, u->c.row.p.commit, e);
 	if (find_commit(u, u->name, e))
 		return -1;
-	id = record_trailer(u->log[u->at].body, "Proposal");
-	host = record_trailer(u->log[u->at].body, "Host");
+	id = commit_trailer(u->log[u->at].body, "Proposal");
+	host = commit_trailer(u->log[u->at].body, "Host");
 	if (id)
 		rc = load_committed(u, id, e);
 	/* Anybody can write a trailer: the store knows the real commit of a proposal. */

@@ -25,7 +25,7 @@ static bool keeps_reference(
 /* A check that waits for a result to last compares what is running, not what files say. */
 static bool compares_files(const struct server_core *core, const struct verify *v)
 {
-	const struct check *c = catalogue_check(core->intent->catalogue, v->check);
+	const struct check *c = catalogue_check(core->estate->catalogue, v->check);
 
 	return c && !c->verify.stays_ms;
 }

@@ -83,7 +83,7 @@ static int add_findings(struct strs *out, struct server_core *core, const struct
 	return rc;
 }
 
-int recall_topic(
+int rejections_topic(
 	struct topic *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
@@ -164,7 +164,7 @@ static bool overlap(const struct strs *a, const struct strs *b)
 	return false;
 }
 
-int recall_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
+int rejections_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
 	const struct topic *t, struct err *e)
 {
 	struct snapshot *snap;
@@ -212,7 +212,7 @@ static int add_notes(
 	return rc;
 }
 
-int recall_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
+int rejections_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
 	const struct proposal *p, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -220,7 +220,7 @@ int recall_for_review(struct strs *notes, struct strs *refusals, struct server_c
 	int rc = -1;
 
 	add_hosts(&hosts, p);
-	if (!recall_topic(&t, core, p, e) && !add_notes(notes, core, &hosts, e) &&
+	if (!rejections_topic(&t, core, p, e) && !add_notes(notes, core, &hosts, e) &&
 		!add_notes(notes, core, &t.findings, e))
 		rc = read_refusals(refusals, core, &t, e);
 	return rc;
@@ -260,7 +260,7 @@ static int commit_reason(struct commit_result *out, struct req *r, const struct 
 	return 0;
 }
 
-int recall_keep_reason(
+int rejections_keep_reason(
 	struct commit_result *out, struct req *r, const char *id, const char *reason, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;

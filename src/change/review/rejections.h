@@ -15,18 +15,18 @@ struct server_core;
 
 /* Find what a proposal is about now; `agent` stays NULL. The caller finishes *out, also after a
  * failure. */
-int recall_topic(struct topic *out, struct server_core *core, const struct proposal *p,
+int rejections_topic(struct topic *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 /* For an agent's proposal: ERR_CONFLICT if it ignores a refusal, whose id begins the message, or
  * ERR_LIMIT if too many wait. Otherwise append the ids of the proposals that it replaces. */
-int recall_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
+int rejections_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
 	const struct topic *t, struct err *e) WARN_UNUSED;
 /* Append the notes and the refusals that a review shows. */
-int recall_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
+int rejections_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
 	const struct proposal *p, struct err *e) WARN_UNUSED;
 /* Commit the reason for rejecting a proposal as a note about its hosts and checks. Results and
  * errors are those of commit_make. */
-int recall_keep_reason(struct commit_result *out, struct req *r, const char *id, const char *reason,
-	struct err *e) WARN_UNUSED;
+int rejections_keep_reason(struct commit_result *out, struct req *r, const char *id,
+	const char *reason, struct err *e) WARN_UNUSED;
 
 #endif

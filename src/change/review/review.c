@@ -52,7 +52,7 @@ static int add_sudoers_file(struct decide_sudoers *s, struct server_core *core, 
 }
 
 /* opsdeck's own sudoers file is generated, not stored in git. False if the host has none. */
-static bool add_own_sudoers(struct decide_sudoers *s, const struct intent *in)
+static bool add_own_sudoers(struct decide_sudoers *s, const struct estate *in)
 {
 	const struct host *h = fleet_host(in->fleet, s->host);
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -80,7 +80,7 @@ static int read_sudoers(
 	*s = (struct decide_sudoers){.host = host};
 	for (; rc == 0 && i < n && strcmp(v[i].path, own) < 0; i++)
 		rc = add_sudoers_file(s, core, under, v[i].path, e);
-	if (s->texts.n && add_own_sudoers(s, core->intent) && i < n && str_eq(v[i].path, own))
+	if (s->texts.n && add_own_sudoers(s, core->estate) && i < n && str_eq(v[i].path, own))
 		i++; /* an older version adopted it */
 	for (; rc == 0 && i < n; i++)
 		rc = add_sudoers_file(s, core, under, v[i].path, e);
@@ -102,8 +102,8 @@ int change_verdict(
 		rc = read_sudoers(&v[i], core, c->p.hosts.v[i], e);
 	if (rc == 0)
 		decide_verdict(out, &(struct decide_input){.p = &c->p,
-					    .fleet = core->intent->fleet,
-					    .policy = core->intent->policy,
+					    .fleet = core->estate->fleet,
+					    .policy = core->estate->policy,
 					    .sudoers = v,
 					    .sudoers_count = c->p.hosts.n,
 					    .root = geteuid() == 0,
@@ -190,7 +190,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 	binding_finish(&c->row.binding);
 	if (change_verdict(&verdict, core, c, e) || read_references(&references, core, &c->p, e) ||
 		change_radius(&radius, core, &c->p, e) ||
-		recall_for_review(&notes, &refusals, core, &c->p, e) ||
+		rejections_for_review(&notes, &refusals, core, &c->p, e) ||
 		binding_make(&c->row.binding, core, c, targets, e))
 		return -1;
 	decide_view(&view, &(struct decide_view){.p = &c->p,
@@ -203,9 +203,9 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 				   .targets = targets,
 				   .programs = c->programs,
 				   .references = &references,
-				   .fleet_size = core->intent->fleet->host_count,
-				   .fleet = core->intent->fleet,
-				   .catalogue = core->intent->catalogue,
+				   .fleet_size = core->estate->fleet->host_count,
+				   .fleet = core->estate->fleet,
+				   .catalogue = core->estate->catalogue,
 				   .waves = &c->row.binding.waves,
 				   .radius = &radius,
 				   .notes = &notes,
@@ -223,7 +223,7 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 /* Borrows the fleet, but does not hold the server: whoever can propose could hold it for ever. */
 struct review {
 	struct server_core *core;
-	const struct intent *intent; /* at the start */
+	const struct estate *estate; /* at the start */
 	struct change c;
 	struct target *targets;
 	reviewed_fn *fn;
@@ -332,7 +332,7 @@ static int check_proposer(const struct review *v, struct err *e)
 
 	for (size_t i = 0; i < v->c.p.step_count && !v->by_operator; i++) {
 		const struct step *s = &v->c.p.steps[i];
-		const struct host *h = fleet_host(v->core->intent->fleet, s->host);
+		const struct host *h = fleet_host(v->core->estate->fleet, s->host);
 
 		if (v->targets[i].kind == TARGET_FILE && h->transport == TRANSPORT_LOCAL &&
 			!s->secret && uid != (long)geteuid() &&
@@ -358,7 +358,7 @@ static void read_hosts(struct review *v);
 /* Another commit may have been accepted while hosts were read: begin again with its fleet. */
 static bool began_again(struct review *v)
 {
-	if (v->intent == v->core->intent)
+	if (v->estate == v->core->estate)
 		return false;
 	targets_free(v->targets, v->c.p.step_count);
 	v->targets = NULL;
@@ -442,8 +442,8 @@ static void read_hosts(struct review *v)
 	struct server_core *core = v->core;
 	struct apply_env env;
 
-	v->intent = core->intent;
-	if (proposal_check(&v->c.p, core->intent->fleet, core->intent->catalogue, &v->early)) {
+	v->estate = core->estate;
+	if (proposal_check(&v->c.p, core->estate->fleet, core->estate->catalogue, &v->early)) {
 		loop_timer_add(core->loop, 0, fail_early, v);
 		return;
 	}

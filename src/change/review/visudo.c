@@ -326,7 +326,7 @@ static void try_next_host(void *arg)
 	strs_split(&argv, "/usr/bin/tar --numeric-owner -cf - -C /etc sudoers sudoers.d", ' ');
 	buf_adds(&script, "export LC_ALL=C TZ=UTC; ");
 	if (target_needs_sudo(h, IDENTITY_LOOK, NULL, t->env.root))
-		sudo_gate_command(&script, h, IDENTITY_LOOK, &argv, 0);
+		sudo_wrapper_command(&script, h, IDENTITY_LOOK, &argv, 0);
 	else
 		shell_quote_argv(&script, &argv);
 	strs_finish(&argv);

@@ -9,9 +9,9 @@
 #include "estate/proposal/proposal.h"
 #include "opsrepo/commit.h"
 
-/* A record_spec and what it borrows. */
+/* A commit_spec and what it borrows. */
 struct commit_input {
-	struct record_spec spec;
+	struct commit_spec spec;
 	struct repo_change *paths;
 	struct doc *proposal;
 	char *verified;
@@ -28,7 +28,7 @@ static void commit_input_make(struct commit_input *m, struct server_core *core,
 	const struct change *c, bool with_references)
 {
 	m->proposal = proposal_to_doc(&c->p, true);
-	m->spec = (struct record_spec){.title = c->p.title,
+	m->spec = (struct commit_spec){.title = c->p.title,
 		.decision = &c->row.decision,
 		.runbook = c->p.runbook,
 		.hosts = &c->p.hosts,
@@ -94,7 +94,7 @@ static char *make_note(const struct proposal_row *row, const char *label, const 
 }
 
 static int store_committed(struct server_core *core, struct proposal_row *row,
-	const struct record_result *made, struct err *e)
+	const struct commit_written *made, struct err *e)
 {
 	CLEANUP_FREE char *left = made->left.n ? strs_join(&made->left, "; ") : NULL;
 
@@ -122,7 +122,7 @@ static void store_uncommitted(struct server_core *core, struct proposal_row *row
 
 /* The commit is accepted before it is stored: after a crash, only a change that is not stored as
  * committed comes back here. */
-int change_record(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
+int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e)
 {
 	CLEANUP(commit_input_finish) struct commit_input m = {0};

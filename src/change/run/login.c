@@ -139,7 +139,7 @@ static bool select_next_login(struct login_run *l)
 	if (!spec->apply)
 		return false;
 	spec->apply = false;
-	spec->host = fleet_host(spec->core->intent->fleet, spec->host->name);
+	spec->host = fleet_host(spec->core->estate->fleet, spec->host->name);
 	spec->env.transports = spec->core->transports;
 	return true;
 }

@@ -184,7 +184,7 @@ static void on_remote(void *arg)
 	struct change_run *run = arg;
 	struct err e = {0};
 
-	if (change_record(run->core, &run->c, NULL, NULL, &e) && !change_is_unsigned(&run->c.row))
+	if (change_commit(run->core, &run->c, NULL, NULL, &e) && !change_is_unsigned(&run->c.row))
 		log_line(run->core->log, LOG_LEVEL_WARN, "%s: %s", run->c.row.p.id, e.msg);
 	end_run(run, NULL);
 }

@@ -14,7 +14,7 @@ int change_preflight(struct server_core *core, const struct change *c, struct er
 /* Commit the record, and accept that commit. A verified or uncommitted change becomes committed; if
  * the commit fails, verified becomes uncommitted. `r` (may be NULL) is named in the audit log. If
  * the approver signs and `r` is theirs, *offer may become an answer that asks for the signature. */
-int change_record(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
+int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e) WARN_UNUSED;
 
 /* ---- login.c ---- */

@@ -250,7 +250,7 @@ static void on_command(void *arg, struct transport_result *r)
 static void run_command(struct verify_run *v, const struct verify *c)
 {
 	struct server_core *core = v->spec.core;
-	const struct host *h = fleet_host(core->intent->fleet, c->host);
+	const struct host *h = fleet_host(core->estate->fleet, c->host);
 	struct transport *t = h ? core->transports[h->transport] : NULL;
 	CLEANUP(buf_finish) struct buf script = {0};
 
@@ -399,7 +399,7 @@ void verify_start(const struct verify_spec *spec)
 		if (c->kind == VERIFY_CHECK || !spec->resumed)
 			v->probes[v->probe_count++] = (struct probe){.entry = c,
 				.patience = verify_patience(
-					c, spec->env.fleet, spec->core->intent->catalogue)};
+					c, spec->env.fleet, spec->core->estate->catalogue)};
 	}
 	if (v->probe_count)
 		read_new_fleet(v);

@@ -116,7 +116,7 @@ static int add_hostkeys(
 		return -1;
 	known_hosts_read(known, buf_str(&text), text.len, "known_hosts", NULL);
 	for (size_t i = 0; i < p->hosts.n; i++) {
-		const struct host *h = fleet_host(core->intent->fleet, p->hosts.v[i]);
+		const struct host *h = fleet_host(core->estate->fleet, p->hosts.v[i]);
 
 		if (!h)
 			return err_set(
@@ -148,7 +148,7 @@ int binding_make(struct binding *out, struct server_core *core, const struct cha
 		.target_count = c->p.step_count,
 		.target_cap = c->p.step_count};
 	strmap_from_doc(&out->programs, c->programs);
-	waves_make(&out->waves, &c->p, core->intent->fleet, core->intent->catalogue);
+	waves_make(&out->waves, &c->p, core->estate->fleet, core->estate->catalogue);
 	if (add_blobs(&out->blobs, core, &c->p, e))
 		return -1;
 	return add_hostkeys(&out->hostkeys, core, &c->p, e);

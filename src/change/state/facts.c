@@ -43,7 +43,7 @@ static bool tells_backup_age(const struct check *c)
 /* A host is as safe as its oldest backup, so if one of its checks found none, the others do not
  * count. A backup has grown older since the check looked. */
 static int64_t backup_age(
-	const struct intent *in, const struct snapshot *snap, const char *host, int64_t now_ms)
+	const struct estate *in, const struct snapshot *snap, const char *host, int64_t now_ms)
 {
 	const struct host *h = fleet_host(in->fleet, host);
 	int64_t oldest = -1;
@@ -101,7 +101,7 @@ static int read_hosts(
 	out->host_count = p->hosts.n;
 	for (size_t i = 0; i < p->hosts.n; i++) {
 		read_host(&out->hosts[i], snap, p->hosts.v[i], now);
-		out->hosts[i].backup_age_ms = backup_age(core->intent, snap, p->hosts.v[i], now);
+		out->hosts[i].backup_age_ms = backup_age(core->estate, snap, p->hosts.v[i], now);
 	}
 	snapshot_free(snap);
 	return 0;
@@ -113,7 +113,7 @@ int change_facts_read(
 	int64_t now = clock_wall(core->clock);
 
 	*out = (struct change_facts){0};
-	if (!core->intent->policy || !core->intent->policy->limit_count)
+	if (!core->estate->policy || !core->estate->policy->limit_count)
 		return 0;
 	if (reader_applied(
 		    core->reader, now - LOOK_BACK_MS, &out->applied, &out->applied_count, e) ||
@@ -163,8 +163,8 @@ static int judge_quorum(const struct recount *r, struct err *e)
 	if (change_facts_read(&facts, r->core, r->wave, e))
 		return -1;
 	why = decide_quorum(&(struct decide_input){.p = r->wave,
-		.fleet = r->core->intent->fleet,
-		.policy = r->core->intent->policy,
+		.fleet = r->core->estate->fleet,
+		.policy = r->core->estate->policy,
 		.proposer = r->proposer,
 		.week_minute = week_minute(clock_wall(r->core->clock)),
 		.hosts = facts.hosts,
@@ -188,7 +188,7 @@ static void on_recounted(void *arg, const struct finding *f, const struct sample
 	r->fn(r->arg, error);
 }
 
-static bool needs_recount(const struct intent *in, const char *host)
+static bool needs_recount(const struct estate *in, const char *host)
 {
 	const struct check *c = catalogue_check(in->catalogue, "quorum");
 
@@ -207,7 +207,7 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 
 	for (size_t i = 0; !host && i < wave->step_count; i++)
 		host = wave->steps[i].host;
-	if (!needs_recount(core->intent, host)) {
+	if (!needs_recount(core->estate, host)) {
 		fn(arg, NULL);
 		return;
 	}

@@ -55,7 +55,7 @@ static bool may_be_guess(const struct step *s)
 
 bool *change_restores(const struct server_core *core, const struct proposal *p)
 {
-	const struct catalogue *c = core->intent->catalogue;
+	const struct catalogue *c = core->estate->catalogue;
 	bool *out = xcalloc(p->step_count + 1, sizeof *out);
 
 	for (size_t i = 0; i < p->step_count; i++)

@@ -230,7 +230,7 @@ struct apply_env change_env(
 		.loop = core->loop,
 		.clock = core->clock,
 		.transports = core->transports,
-		.fleet = core->intent->fleet,
+		.fleet = core->estate->fleet,
 		.plan = &c->p,
 		.targets = targets,
 		.root = geteuid() == 0,

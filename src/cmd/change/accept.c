@@ -52,6 +52,6 @@ const struct cmd_row cmd_accept = {
 	.help = "review and accept the incoming commits",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_shown),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_accept,
 };

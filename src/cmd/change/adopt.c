@@ -81,6 +81,6 @@ const struct cmd_row cmd_adopt = {
 	.help = "make the live state the new reference",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_path, &opt_shown, &opt_rationale),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_adopt,
 };

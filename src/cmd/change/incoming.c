@@ -35,6 +35,6 @@ const struct cmd_row cmd_incoming = {
 	.help = "show the commits that are not accepted yet",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_incoming,
 };

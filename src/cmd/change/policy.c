@@ -116,7 +116,7 @@ const struct cmd_row cmd_policy_explain = {
 	.options = OPTIONS(&opt_json),
 	.min_args = 1,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_explain,
 };
 
@@ -125,7 +125,7 @@ const struct cmd_row cmd_policy_auto = {
 	.args = "",
 	.help = "show what runs without asking, and what could",
 	.group = GROUP_CHANGE,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_auto,
 };
 
@@ -136,7 +136,7 @@ const struct cmd_row cmd_policy_promote = {
 	.group = GROUP_CHANGE,
 	.min_args = 1,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_promote,
 };
 
@@ -145,7 +145,7 @@ const struct cmd_row cmd_policy_stop = {
 	.args = "",
 	.help = "end all automatic changes at once",
 	.group = GROUP_CHANGE,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_stop_auto,
 };
 
@@ -155,7 +155,7 @@ const struct cmd_row cmd_freeze = {
 	.help = "stop all applying at once",
 	.group = GROUP_CHANGE,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_freeze,
 };
 
@@ -165,6 +165,6 @@ const struct cmd_row cmd_unfreeze = {
 	.help = "allow changes to be applied again",
 	.group = GROUP_CHANGE,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_unfreeze,
 };

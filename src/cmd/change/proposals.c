@@ -90,6 +90,6 @@ const struct cmd_row cmd_proposals = {
 	.help = "list proposed changes, waiting ones first",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_all),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_proposals,
 };

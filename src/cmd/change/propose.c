@@ -44,6 +44,6 @@ const struct cmd_row cmd_propose = {
 	.options = OPTIONS(&opt_json, &opt_agent),
 	.min_args = 1,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_propose,
 };

@@ -256,6 +256,6 @@ const struct cmd_row cmd_review = {
 		&opt_typed, &opt_reject, &opt_note),
 	.min_args = 1,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_review,
 };

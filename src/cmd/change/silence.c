@@ -150,7 +150,7 @@ const struct cmd_row cmd_ack = {
 	.options = OPTIONS(&opt_json, &opt_for),
 	.min_args = 3,
 	.max_args = 3,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_ack,
 };
 
@@ -162,7 +162,7 @@ const struct cmd_row cmd_waive = {
 	.options = OPTIONS(&opt_json, &opt_for, &opt_item, &opt_tag),
 	.min_args = 3,
 	.max_args = 3,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_waive,
 };
 
@@ -174,7 +174,7 @@ const struct cmd_row cmd_maintenance = {
 	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_check),
 	.min_args = 1,
 	.max_args = ANY_ARGS,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_maintenance,
 };
 
@@ -184,7 +184,7 @@ const struct cmd_row cmd_silences = {
 	.help = "list acknowledgements, waivers and maintenance",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json, &opt_host),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_silences,
 };
 
@@ -196,6 +196,6 @@ const struct cmd_row cmd_unsilence = {
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 2,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_unsilence,
 };

@@ -54,7 +54,7 @@ const struct cmd_row cmd_withdraw = {
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 2,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_withdraw,
 };
 
@@ -66,7 +66,7 @@ const struct cmd_row cmd_reconcile = {
 	.options = OPTIONS(&opt_json, &opt_undo),
 	.min_args = 2,
 	.max_args = 2,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_reconcile,
 };
 
@@ -78,6 +78,6 @@ const struct cmd_row cmd_commit = {
 	.options = OPTIONS(&opt_json),
 	.min_args = 1,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_commit,
 };

@@ -5,7 +5,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "cmd/common/common.h"
-#include "cmd/common/place.h"
+#include "cmd/common/paths.h"
 #include "estate/estate.h"
 
 #define CHECKS "checks"
@@ -18,7 +18,7 @@ const struct cmd_option opt_dir = {
 
 char *check_dir_repo(const struct cmd *c)
 {
-	return cmd_option(c, &opt_repo) ? xstrdup(cmd_option(c, &opt_repo)) : place_around();
+	return cmd_option(c, &opt_repo) ? xstrdup(cmd_option(c, &opt_repo)) : paths_around();
 }
 
 char *check_dir_own(const struct cmd *c)
@@ -34,7 +34,7 @@ char *check_dir_own(const struct cmd *c)
 char *check_dir_shipped(const struct cmd *c)
 {
 	return cmd_option(c, &opt_dir) ? xstrdup(cmd_option(c, &opt_dir))
-				       : path_join(intent_datadir(), CHECKS);
+				       : path_join(estate_datadir(), CHECKS);
 }
 
 char *check_dir_runbooks(const char *dir)

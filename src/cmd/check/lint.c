@@ -13,7 +13,7 @@ static int run_check_lint(struct cmd *c, struct err *e)
 	CLEANUP_FREE char *dir = check_dir_own(c), *runbooks = check_dir_runbooks(dir),
 			  *repo = check_dir_repo(c);
 	const struct check_lint_spec spec = {
-		.dir = dir, .runbooks = runbooks, .repo = repo, .datadir = intent_datadir()};
+		.dir = dir, .runbooks = runbooks, .repo = repo, .datadir = estate_datadir()};
 	CLEANUP(strs_finish) struct strs names = {0};
 
 	(void)e;

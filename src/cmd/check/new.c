@@ -18,7 +18,7 @@
 /* Install the schema that editors use for check.yml, replacing an older version. */
 static int put_schema(struct strs *made, const char *dir, struct err *e)
 {
-	CLEANUP_FREE char *from = xasprintf("%s/checks/" SCHEMA, intent_datadir()),
+	CLEANUP_FREE char *from = xasprintf("%s/checks/" SCHEMA, estate_datadir()),
 			  *to = path_join(dir, SCHEMA);
 	CLEANUP(buf_finish) struct buf new = {0}, old = {0};
 

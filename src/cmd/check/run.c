@@ -30,7 +30,7 @@ static void print_sample(const struct doc *s)
 		(long long)doc_get_int(s, "duration_ms", 0),
 		doc_get_bool(s, "truncated", false) ? ", cut" : "");
 	if (doc_str_len(output))
-		marks_bytes(&lines, doc_str(output), doc_str_len(output), NULL);
+		provenance_bytes(&lines, doc_str(output), doc_str_len(output), NULL);
 	out_text(buf_str(&lines), lines.len);
 	if (!str_empty(doc_get_str(s, "stderr", "")))
 		out_data("stderr", "%s", doc_get_str(s, "stderr", ""));
@@ -132,6 +132,6 @@ const struct cmd_row cmd_check_run = {
 	.options = OPTIONS(&opt_json, &opt_worktree, &opt_explain, &opt_record),
 	.min_args = 2,
 	.max_args = 2,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_check_run,
 };

@@ -23,12 +23,12 @@ const char *cmd_option(const struct cmd *c, const struct cmd_option *option)
 
 int cmd_place(struct cmd *c, struct err *e)
 {
-	const struct place_hints hints = {.repo = cmd_option(c, &opt_repo),
+	const struct paths_hints hints = {.repo = cmd_option(c, &opt_repo),
 		.state = cmd_option(c, &opt_state),
 		.socket = cmd_option(c, &opt_socket),
 		.config = cmd_option(c, &opt_config)};
 
-	return place_find(&c->place, &hints, e);
+	return paths_find(&c->paths, &hints, e);
 }
 
 bool cmd_json(const struct cmd *c)
@@ -39,16 +39,16 @@ bool cmd_json(const struct cmd *c)
 struct client_start cmd_start(const struct cmd *c)
 {
 	return (struct client_start){.program = c->self,
-		.repo = c->place.repo,
-		.state = c->place.state,
-		.socket = c->place.socket,
+		.repo = c->paths.repo,
+		.state = c->paths.state,
+		.socket = c->paths.socket,
 		.as_agent = c->row && c->row->as_agent,
 		.linger = getenv("OPSDECK_LINGER")};
 }
 
 const char *cmd_clone(const struct cmd *c)
 {
-	return c->place.system || c->place.config ? NULL : c->place.repo;
+	return c->paths.system || c->paths.config ? NULL : c->paths.repo;
 }
 
 static int may_ask(const struct cmd *c, struct err *e)
@@ -60,7 +60,7 @@ static int may_ask(const struct cmd *c, struct err *e)
 
 int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e)
 {
-	return may_ask(c, e) ? -1 : client_open(out, c->place.socket, e);
+	return may_ask(c, e) ? -1 : client_open(out, c->paths.socket, e);
 }
 
 int cmd_connect(struct cmd *c, struct client **out, struct err *e)
@@ -69,10 +69,10 @@ int cmd_connect(struct cmd *c, struct client **out, struct err *e)
 
 	if (may_ask(c, e))
 		return -1;
-	if (!c->place.system && c->place.repo)
+	if (!c->paths.system && c->paths.repo)
 		return client_open_or_start(out, &how, e);
-	if (client_open(out, c->place.socket, e))
-		return c->place.system ? err_prefix(e, "opsdeck.service") : -1;
+	if (client_open(out, c->paths.socket, e))
+		return c->paths.system ? err_prefix(e, "opsdeck.service") : -1;
 	return 0;
 }
 
@@ -104,7 +104,7 @@ int cmd_request(struct cmd *c, int request, struct doc *args, cmd_print_fn *prin
 
 int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
 {
-	if (!reader_open(out, c->place.state, e))
+	if (!reader_open(out, c->paths.state, e))
 		return 0;
 	if (e->code == ERR_MISSING)
 		err_set(e, ERR_MISSING, "nothing has been looked at yet: run `opsdeck sweep`");

@@ -1,6 +1,6 @@
 /*
  * What all subcommands share. This folder decides what a subcommand and an option are, which ops
- * repo, store and server a command works on (place.h), and how it reaches them. A subcommand has
+ * repo, store and server a command works on (paths.h), and how it reaches them. A subcommand has
  * its own file, which declares its own options and ends with its cmd_row.
  */
 #ifndef OPSDECK_CMD_COMMON_COMMON_H
@@ -11,7 +11,7 @@
 
 #include "base/err.h"
 #include "cmd/common/options.h"
-#include "cmd/common/place.h"
+#include "cmd/common/paths.h"
 
 struct client;
 struct client_start;
@@ -35,7 +35,7 @@ struct cmd {
 	const char **values;	    /* one for each of them; see cmd_option */
 	char **args;
 	int arg_count;
-	struct place place;
+	struct paths paths;
 	char *self; /* path of the running program */
 	cockpit_fn *cockpit;
 	settings_check_fn *check_settings;
@@ -65,7 +65,7 @@ struct cmd_row {
 	enum cmd_group group;
 	const struct cmd_option *const *options; /* OPTIONS(...), besides common_options */
 	int min_args, max_args;
-	bool needs_place;
+	bool needs_paths;
 	bool as_agent; /* it connects as an agent, even if an operator runs it */
 	cmd_run_fn *run;
 };
@@ -73,10 +73,10 @@ struct cmd_row {
 /* The value of an option, or "" if it has none. NULL if it was not given. */
 const char *cmd_option(const struct cmd *c, const struct cmd_option *option);
 
-/* How to start a server for c->place. The result borrows from c. */
+/* How to start a server for c->paths. The result borrows from c. */
 struct client_start cmd_start(const struct cmd *c);
 
-/* Fill in c->place. Only commands without needs_place have to call this. */
+/* Fill in c->paths. Only commands without needs_paths have to call this. */
 int cmd_place(struct cmd *c, struct err *e) WARN_UNUSED;
 /* The ops repo if it is the operator's own clone; NULL for that of the system's server. */
 const char *cmd_clone(const struct cmd *c);

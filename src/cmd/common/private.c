@@ -38,7 +38,7 @@ static int check_hosts(const struct snapshot *s, struct err *e)
 	return 0;
 }
 
-int private_check(const struct place *place, struct err *e)
+int private_check(const struct paths *place, struct err *e)
 {
 	CLEANUP(reader_closep) struct reader *reader = NULL;
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;

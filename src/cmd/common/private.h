@@ -6,9 +6,9 @@
 #define OPSDECK_CMD_COMMON_PRIVATE_H
 
 #include "base/err.h"
-#include "cmd/common/place.h"
+#include "cmd/common/paths.h"
 
 /* Return 0 if a script may run here, or fail with ERR_REFUSED. */
-int private_check(const struct place *place, struct err *e) WARN_UNUSED;
+int private_check(const struct paths *place, struct err *e) WARN_UNUSED;
 
 #endif

@@ -11,7 +11,7 @@
 #include "model/finding/channel.h"
 #include "server/serve_file.h"
 
-static void print_json(const struct strs *problems, const struct intent *in)
+static void print_json(const struct strs *problems, const struct estate *in)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
@@ -22,7 +22,7 @@ static void print_json(const struct strs *problems, const struct intent *in)
 	out_json(d);
 }
 
-static void print(const struct strs *problems, const struct intent *in)
+static void print(const struct strs *problems, const struct estate *in)
 {
 	for (size_t i = 0; i < problems->n; i++)
 		out_printf("%s\n", problems->v[i]);
@@ -32,7 +32,7 @@ static void print(const struct strs *problems, const struct intent *in)
 }
 
 /* This is no mistake while a check is being written, but its tag may be misspelt. */
-static void print_idle_checks(const char *dir, const struct intent *in)
+static void print_idle_checks(const char *dir, const struct estate *in)
 {
 	for (size_t i = 0; i < in->catalogue->check_count; i++) {
 		const struct check *c = &in->catalogue->checks[i];
@@ -67,7 +67,7 @@ static void check_channels(
 
 /* `in` is NULL if the ops repo could not be read. */
 static void check_serve_file(
-	struct strs *problems, const struct place *place, const struct intent *in)
+	struct strs *problems, const struct paths *place, const struct estate *in)
 {
 	CLEANUP_FREE char *beside = path_join(place->state, "serve.yml");
 	const char *path = place->config ? place->config : beside;
@@ -76,7 +76,7 @@ static void check_serve_file(
 	struct err e;
 
 	if (!place->config && !dir_list(&names, place->state, &e) &&
-		intent_check_name(place->state, &names, "serve.yml", &e))
+		estate_check_name(place->state, &names, "serve.yml", &e))
 		strs_add(problems, e.msg);
 	if (file_exists(path) && serve_file_load(&file, path, &e))
 		strs_add(problems, e.msg);
@@ -85,28 +85,28 @@ static void check_serve_file(
 }
 
 static void check_server(
-	struct strs *problems, const struct cmd *c, const char *dir, const struct intent *in)
+	struct strs *problems, const struct cmd *c, const char *dir, const struct estate *in)
 {
-	const struct place_hints hints = {.repo = dir,
+	const struct paths_hints hints = {.repo = dir,
 		.state = cmd_option(c, &opt_state),
 		.config = cmd_option(c, &opt_config)};
-	struct place place;
+	struct paths paths;
 	struct err e;
 
-	if (!place_find(&place, &hints, &e))
-		check_serve_file(problems, &place, in);
+	if (!paths_find(&paths, &hints, &e))
+		check_serve_file(problems, &paths, in);
 	else if (e.code != ERR_MISSING || hints.config)
 		strs_add(problems, e.msg);
-	place_finish(&place);
+	paths_finish(&paths);
 }
 
 static int run_check_config(struct cmd *c, struct err *e)
 {
 	const char *dir = c->arg_count ? c->args[0] : cmd_option(c, &opt_repo);
 	CLEANUP(strs_finish) struct strs problems = {0};
-	CLEANUP(intent_freep) struct intent *in = NULL;
+	CLEANUP(estate_freep) struct estate *in = NULL;
 
-	if (intent_load_dir(&in, dir ? dir : ".", intent_datadir(), &problems, e)) {
+	if (estate_load_dir(&in, dir ? dir : ".", estate_datadir(), &problems, e)) {
 		in = NULL;
 		if (!problems.n)
 			strs_add(&problems, e->msg);

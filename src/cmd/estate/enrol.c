@@ -23,7 +23,7 @@ static const struct cmd_option opt_no_sudo = {
 static int enrol(struct doc **report, struct cmd *c, struct err *e)
 {
 	const char *ssh_config = cmd_option(c, &opt_from_ssh_config);
-	CLEANUP_FREE char *worktree = place_worktree(&c->place);
+	CLEANUP_FREE char *worktree = paths_worktree(&c->paths);
 	CLEANUP(client_closep) struct client *client = NULL;
 	const struct enrol_options options = {.hosts = c->args,
 		.host_count = (size_t)c->arg_count,
@@ -32,8 +32,8 @@ static int enrol(struct doc **report, struct cmd *c, struct err *e)
 		.assume_yes = cmd_option(c, &opt_yes),
 		.ssh_config = str_empty(ssh_config) ? NULL : ssh_config,
 		.worktree = worktree,
-		.state = c->place.state,
-		.system = c->place.system,
+		.state = c->paths.state,
+		.system = c->paths.system,
 		.self = c->self};
 
 	return cmd_connect(c, &client, e) ? -1 : enrol_run(report, client, &options, e);
@@ -68,6 +68,6 @@ const struct cmd_row cmd_enrol = {
 	.group = GROUP_ESTATE,
 	.options = OPTIONS(&opt_all, &opt_no_sudo, &opt_from_ssh_config, &opt_yes, &opt_json),
 	.max_args = ANY_ARGS,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_enrol,
 };

@@ -85,7 +85,7 @@ static int run_init(struct cmd *c, struct err *e)
 		return -1;
 	if (!keys)
 		return 0;
-	state = named ? xstrdup(named) : place_state(options.dir);
+	state = named ? xstrdup(named) : paths_state(options.dir);
 	return init_take_keys(options.dir, keys, state, cmd_option(c, &opt_yes), e);
 }
 

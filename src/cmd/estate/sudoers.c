@@ -5,7 +5,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "cmd/common/common.h"
-#include "cmd/common/place.h"
+#include "cmd/common/paths.h"
 #include "console/out.h"
 #include "core/roles.h"
 #include "estate/estate.h"
@@ -40,7 +40,7 @@ static char *accepted_commit(struct cmd *c, struct err *e)
 	return commit;
 }
 
-static int load_commit(const char *dir, const char *commit, struct intent **out, struct err *e)
+static int load_commit(const char *dir, const char *commit, struct estate **out, struct err *e)
 {
 	struct repo *repo;
 	int rc = -1;
@@ -48,7 +48,7 @@ static int load_commit(const char *dir, const char *commit, struct intent **out,
 	if (repo_open(&repo, dir, e))
 		return -1;
 	if (repo_has_commit(repo, commit))
-		rc = intake_intent(out, repo, commit, intent_datadir(), e);
+		rc = opsrepo_load(out, repo, commit, estate_datadir(), e);
 	else
 		err_set(e, ERR_MISSING, "the accepted commit %.12s is not in %s: pull it first",
 			commit, dir);
@@ -56,25 +56,25 @@ static int load_commit(const char *dir, const char *commit, struct intent **out,
 	return rc;
 }
 
-static int load(struct cmd *c, struct intent **out, struct err *e)
+static int load(struct cmd *c, struct estate **out, struct err *e)
 {
-	CLEANUP_FREE char *dir = place_worktree(&c->place), *commit = NULL;
+	CLEANUP_FREE char *dir = paths_worktree(&c->paths), *commit = NULL;
 
-	if (!dir && c->place.repo && !c->place.system)
-		dir = xstrdup(c->place.repo); /* our own bare repo */
+	if (!dir && c->paths.repo && !c->paths.system)
+		dir = xstrdup(c->paths.repo); /* our own bare repo */
 	if (!dir)
 		return err_set(e, ERR_MISSING,
 			"there is no fleet.yml here: go to your clone of the ops repo, or "
 			"name it with --repo");
 	if (cmd_option(c, &opt_worktree))
-		return intent_load_dir(out, dir, intent_datadir(), NULL, e);
+		return estate_load_dir(out, dir, estate_datadir(), NULL, e);
 	commit = accepted_commit(c, e);
 	if (!commit)
 		return err_prefix(e, "no accepted commit (--worktree reads what is there)");
 	return load_commit(dir, commit, out, e);
 }
 
-static int render(struct cmd *c, const struct intent *in, struct buf *out, struct err *e)
+static int render(struct cmd *c, const struct estate *in, struct buf *out, struct err *e)
 {
 	const struct host *h;
 
@@ -92,7 +92,7 @@ static int run_sudoers(struct cmd *c, struct err *e)
 {
 	bool all = cmd_option(c, &opt_all), script = cmd_option(c, &opt_installer);
 	CLEANUP(buf_finish) struct buf text = {0};
-	CLEANUP(intent_freep) struct intent *in = NULL;
+	CLEANUP(estate_freep) struct estate *in = NULL;
 
 	if ((all && !script) || all == (c->arg_count == 1))
 		return err_set(e, ERR_INPUT,
@@ -100,7 +100,7 @@ static int run_sudoers(struct cmd *c, struct err *e)
 			"--script");
 	if (load(c, &in, e))
 		return -1;
-	user_for_local_hosts(in->fleet, !c->place.config);
+	user_for_local_hosts(in->fleet, !c->paths.config);
 	if (render(c, in, &text, e))
 		return -1;
 	if (!text.len)
@@ -116,6 +116,6 @@ const struct cmd_row cmd_sudoers = {
 	.group = GROUP_ESTATE,
 	.options = OPTIONS(&opt_all, &opt_installer, &opt_worktree),
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_sudoers,
 };

@@ -105,6 +105,6 @@ const struct cmd_row cmd_trust = {
 	.options = OPTIONS(&opt_json, &opt_fingerprint),
 	.min_args = 1,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_trust,
 };

@@ -86,14 +86,14 @@ const struct cmd_row cmd_audit_list = {
 	.help = "list requests and refusals, newest first",
 	.group = GROUP_SERVER,
 	.options = OPTIONS(&opt_json, &opt_limit),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_audit_list,
 };
 
 static int check_commit(
 	struct reader *r, const struct commit_row *row, int64_t *commits, struct err *e)
 {
-	CLEANUP_FREE char *head = record_trailer(row->body, "Audit");
+	CLEANUP_FREE char *head = commit_trailer(row->body, "Audit");
 	int64_t seq = 0;
 
 	if (!head)
@@ -155,6 +155,6 @@ const struct cmd_row cmd_audit_verify = {
 	.help = "verify the audit chain",
 	.group = GROUP_SERVER,
 	.options = OPTIONS(&opt_json),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_audit_verify,
 };

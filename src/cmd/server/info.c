@@ -10,17 +10,17 @@
 static struct doc *local_info(const struct cmd *c)
 {
 	struct doc *d = doc_new_map();
-	CLEANUP_FREE char *beside = path_join(c->place.state, "serve.yml");
+	CLEANUP_FREE char *beside = path_join(c->paths.state, "serve.yml");
 
 	doc_set_str(d, "version", PACKAGE_VERSION);
 	doc_set_str(d, "program", c->self);
-	doc_set_str(d, "data", intent_datadir());
-	doc_set_str(d, "repo", c->place.repo);
-	doc_set_str(d, "state", c->place.state);
-	doc_set_str(d, "socket", c->place.socket);
+	doc_set_str(d, "data", estate_datadir());
+	doc_set_str(d, "repo", c->paths.repo);
+	doc_set_str(d, "state", c->paths.state);
+	doc_set_str(d, "socket", c->paths.socket);
 	doc_set_str(
-		d, "config", c->place.config || !file_exists(beside) ? c->place.config : beside);
-	doc_set_bool(d, "system", c->place.system);
+		d, "config", c->paths.config || !file_exists(beside) ? c->paths.config : beside);
+	doc_set_bool(d, "system", c->paths.system);
 	return d;
 }
 
@@ -99,6 +99,6 @@ const struct cmd_row cmd_info = {
 	.help = "show versions, paths and your role",
 	.group = GROUP_SERVER,
 	.options = OPTIONS(&opt_json),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_info,
 };

@@ -50,7 +50,7 @@ const struct cmd_row cmd_mcp = {
 		     "[\"mcp\"]}}}\n",
 	.group = GROUP_SERVER,
 	.options = OPTIONS(&opt_agent),
-	.needs_place = true,
+	.needs_paths = true,
 	.as_agent = true,
 	.run = run_mcp,
 };

@@ -38,6 +38,6 @@ const struct cmd_row cmd_notify_test = {
 	.group = GROUP_SERVER,
 	.options = OPTIONS(&opt_json),
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_notify_test,
 };

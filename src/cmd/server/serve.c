@@ -23,10 +23,10 @@ static const struct cmd_option opt_ready_fd = {
 static int run_serve(struct cmd *c, struct err *e)
 {
 	const char *linger = cmd_option(c, &opt_linger), *ready = cmd_option(c, &opt_ready_fd);
-	struct serve_spec spec = {.repo = c->place.repo,
-		.state = c->place.state,
-		.socket = c->place.socket,
-		.config = c->place.config,
+	struct serve_spec spec = {.repo = c->paths.repo,
+		.state = c->paths.state,
+		.socket = c->paths.socket,
+		.config = c->paths.config,
 		.on_demand = cmd_option(c, &opt_on_demand),
 		.ready_fd = -1};
 	long long fd;
@@ -50,6 +50,6 @@ const struct cmd_row cmd_serve = {
 	.help = "run the server in the foreground",
 	.group = GROUP_SERVER,
 	.options = OPTIONS(&opt_on_demand, &opt_linger, &opt_ready_fd),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_serve,
 };

@@ -23,7 +23,7 @@ static const struct cmd_option opt_agents = {
 static int run_setup(struct cmd *c, struct err *e)
 {
 	const char *repo = cmd_option(c, &opt_repo);
-	CLEANUP_FREE char *around = repo ? NULL : place_around();
+	CLEANUP_FREE char *around = repo ? NULL : paths_around();
 	const struct setup_options options = {
 		.names[ROLE_OPERATOR] = cmd_option(c, &opt_operators),
 		.names[ROLE_VIEWER] = cmd_option(c, &opt_viewers),
@@ -33,7 +33,7 @@ static int run_setup(struct cmd *c, struct err *e)
 		.assume_yes = cmd_option(c, &opt_yes),
 		.old_repo = repo ? repo : around,
 		.old_state = cmd_option(c, &opt_state),
-		.default_state = place_state_of,
+		.default_state = paths_state_of,
 	};
 
 	return setup_run(&options, e);

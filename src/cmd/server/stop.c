@@ -21,6 +21,6 @@ const struct cmd_row cmd_stop = {
 	.args = "",
 	.help = "stop the server, unless a change is being applied",
 	.group = GROUP_SERVER,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_stop,
 };

@@ -25,6 +25,6 @@ const struct cmd_row cmd_briefing = {
 	.args = "",
 	.help = "sum up the last 24 hours and what is coming",
 	.group = GROUP_LOOK,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_briefing,
 };

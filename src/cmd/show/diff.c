@@ -57,6 +57,6 @@ const struct cmd_row cmd_diff = {
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 2,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_diff,
 };

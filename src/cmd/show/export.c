@@ -118,6 +118,6 @@ const struct cmd_row cmd_export_prometheus = {
 	.help = "write findings and metrics for node_exporter",
 	.group = GROUP_LOOK,
 	.max_args = 1,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_export,
 };

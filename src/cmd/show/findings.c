@@ -140,6 +140,6 @@ const struct cmd_row cmd_findings = {
 	.help = "list all findings, worst first",
 	.group = GROUP_LOOK,
 	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_only),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_findings,
 };

@@ -67,6 +67,6 @@ const struct cmd_row cmd_log = {
 	.help = "list how findings changed, newest first",
 	.group = GROUP_LOOK,
 	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_limit),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_log,
 };

@@ -24,7 +24,7 @@ static void print_logs(const struct cmd *c, const struct doc *result)
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	(void)c;
-	recon_look(&text, doc_get(result, "parts"));
+	report_look(&text, doc_get(result, "parts"));
 	out_text(buf_str(&text), text.len);
 }
 
@@ -38,7 +38,7 @@ static void print_answer(const struct cmd *c, const struct doc *result)
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	(void)c;
-	marks_data(&text, doc_get_str(result, "text", ""), NULL);
+	provenance_data(&text, doc_get_str(result, "text", ""), NULL);
 	out_text(buf_str(&text), text.len);
 }
 
@@ -58,7 +58,7 @@ const struct cmd_row cmd_ask_agent = {
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 3,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_ask,
 };
 
@@ -70,6 +70,6 @@ const struct cmd_row cmd_look = {
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 3,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_look,
 };

@@ -110,6 +110,6 @@ const struct cmd_row cmd_metrics = {
 	.options = OPTIONS(&opt_json),
 	.min_args = 1,
 	.max_args = 2,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_metrics,
 };

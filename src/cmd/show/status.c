@@ -235,6 +235,6 @@ const struct cmd_row cmd_status = {
 	.help = "show an overview of the whole estate",
 	.group = GROUP_LOOK,
 	.options = OPTIONS(&opt_json),
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_status,
 };

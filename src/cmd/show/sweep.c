@@ -54,7 +54,7 @@ static void print(const struct doc *result)
  */
 static char *cursor_path(const struct cmd *c, const struct strs *hosts)
 {
-	CLEANUP_FREE char *own = place_state(c->place.state), *list = strs_join(hosts, " ");
+	CLEANUP_FREE char *own = paths_state(c->paths.state), *list = strs_join(hosts, " ");
 	char hex[SHA256_HEX];
 
 	sha256_hex(hex, list, strlen(list));
@@ -113,7 +113,7 @@ static int report_changes(
 			continue;
 		*seen = t[i].id;
 		time_format(at, t[i].at_ms);
-		marks_data(&text, t[i].summary, "%s %s %s %s, was %s", at,
+		provenance_data(&text, t[i].summary, "%s %s %s %s, was %s", at,
 			finding_state_name(t[i].to), t[i].host, t[i].check,
 			finding_state_name(t[i].from));
 		doc_push(list, transition_to_doc(&t[i]));
@@ -173,6 +173,6 @@ const struct cmd_row cmd_sweep = {
 	.group = GROUP_LOOK,
 	.options = OPTIONS(&opt_json, &opt_changes, &opt_fail_on),
 	.max_args = ANY_ARGS,
-	.needs_place = true,
+	.needs_paths = true,
 	.run = run_sweep,
 };

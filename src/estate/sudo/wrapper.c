@@ -20,7 +20,7 @@ static const char functions[] =
 #include "estate/sudo/wrapper.sh.inc"
 	;
 
-void sudo_gate_define(struct buf *out, enum sudo_mode mode, const char *host)
+void sudo_wrapper_define(struct buf *out, enum sudo_mode mode, const char *host)
 {
 	static const char *const modes[] = {
 		[SUDO_LINES] = "lines", [SUDO_ALL] = "all", [SUDO_NONE] = "none"};
@@ -37,7 +37,8 @@ void sudo_gate_define(struct buf *out, enum sudo_mode mode, const char *host)
 	buf_adds(out, functions);
 }
 
-void sudo_gate_call(struct buf *out, const struct strs *argv, const char *wrapper, unsigned flags)
+void sudo_wrapper_call(
+	struct buf *out, const struct strs *argv, const char *wrapper, unsigned flags)
 {
 	CLEANUP(buf_finish) struct buf line = {0};
 	struct err e;
@@ -53,7 +54,7 @@ void sudo_gate_call(struct buf *out, const struct strs *argv, const char *wrappe
 	shell_quote_argv(out, argv);
 }
 
-void sudo_gate_command(struct buf *out, const struct host *h, enum identity id,
+void sudo_wrapper_command(struct buf *out, const struct host *h, enum identity id,
 	const struct strs *argv, unsigned flags)
 {
 	/* The mark says nothing about a person's own rights. */
@@ -63,8 +64,8 @@ void sudo_gate_command(struct buf *out, const struct host *h, enum identity id,
 		return;
 	}
 	buf_adds(out, "{ ");
-	sudo_gate_define(out, h->sudo, h->name);
-	sudo_gate_call(out, argv, "", flags);
+	sudo_wrapper_define(out, h->sudo, h->name);
+	sudo_wrapper_call(out, argv, "", flags);
 	buf_adds(out, "; }");
 }
 

@@ -20,13 +20,14 @@ enum {
 };
 
 /* Append the function's definition. `host` is the name for messages, or NULL. */
-void sudo_gate_define(struct buf *out, enum sudo_mode mode, const char *host);
+void sudo_wrapper_define(struct buf *out, enum sudo_mode mode, const char *host);
 /* Append a call that runs argv as root. `wrapper` is shell text, without quotes, to put before
  * sudo, such as a timeout command, or "". If sudo is not called, the status is 1, and 127 for a
  * missing program. */
-void sudo_gate_call(struct buf *out, const struct strs *argv, const char *wrapper, unsigned flags);
+void sudo_wrapper_call(
+	struct buf *out, const struct strs *argv, const char *wrapper, unsigned flags);
 /* Append both as a single shell command, for this login of the host. */
-void sudo_gate_command(struct buf *out, const struct host *h, enum identity id,
+void sudo_wrapper_command(struct buf *out, const struct host *h, enum identity id,
 	const struct strs *argv, unsigned flags);
 
 /* True if a failed command's stderr says that sudo refused it or was not called. */

@@ -184,7 +184,7 @@ static void on_backoff_over(void *arg)
 /* If the host drops a connection before we offer a key, it probably has too many. */
 static bool retry_later(struct session *s)
 {
-	bool busy = s->conn ? width_says_busy(buf_str(&s->conn->greeting))
+	bool busy = s->conn ? throttle_says_busy(buf_str(&s->conn->greeting))
 			    : s->dial->fault == FAULT_BUSY;
 	bool dropped = s->login ? s->conn->ended && !login_offered(s->login)
 				: busy || s->dial->fault == FAULT_DROPPED;

@@ -31,7 +31,7 @@ static void marks_every_quoted_line(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf out = {0};
 
-		marks_data(&out, cases[i].text, "says");
+		provenance_data(&out, cases[i].text, "says");
 		assert_string_equal(buf_str(&out), cases[i].lines);
 		buf_finish(&out);
 	}
@@ -42,9 +42,9 @@ static void labels_cannot_hold_a_mark(void **state)
 	struct buf out = {0};
 
 	(void)state;
-	marks_own(&out, "host %s", "a > b\nc");
-	marks_operator(&out, "no", "by %s", "a|b");
-	marks_bytes(&out, "a\0b", 3, NULL);
+	provenance_own(&out, "host %s", "a > b\nc");
+	provenance_operator(&out, "no", "by %s", "a|b");
+	provenance_bytes(&out, "a\0b", 3, NULL);
 	assert_string_equal(buf_str(&out), "host a ? b?c\nby a?b > no\n| a<U+0000>b\n");
 	buf_finish(&out);
 }
@@ -56,7 +56,7 @@ static void breaks_long_lines(void **state)
 
 	(void)state;
 	memset(text, 'x', sizeof text);
-	marks_bytes(&out, text, sizeof text, "+");
+	provenance_bytes(&out, text, sizeof text, "+");
 	assert_string_equal(strchr(buf_str(&out), '\n'), "\n... | xx\n");
 	buf_finish(&out);
 }

@@ -49,12 +49,12 @@ static int mem_list(void *arg, const char *path, struct strs *names, struct err 
 	"title: t\nabout: a\napplies: everywhere\ncommands: {x: {argv: [/b], read: lines}}\n"      \
 	"facts: .\nrules: [{when: ., state: crit, say: .}]\n"
 
-static int load(struct intent **out, const struct file *files, struct strs *problems, struct err *e)
+static int load(struct estate **out, const struct file *files, struct strs *problems, struct err *e)
 {
-	const struct intent_source src = {
+	const struct estate_source src = {
 		.read = mem_read, .list = mem_list, .arg = (void *)(uintptr_t)files};
 
-	return intent_load(out, &src, problems, e);
+	return estate_load(out, &src, problems, e);
 }
 
 static void loads_all_of_it(void **state)
@@ -63,7 +63,7 @@ static void loads_all_of_it(void **state)
 		{"policy.yml", "rules: [{name: r, hosts: [web1], action: approve}]\n"},
 		{"checks/ports/check.yml", CHECK}, {"checks/disk/check.yml", CHECK},
 		{"checks/README.md", "x"}, {NULL, NULL}};
-	struct intent *i;
+	struct estate *i;
 	struct err e = {0};
 
 	(void)state;
@@ -75,19 +75,19 @@ static void loads_all_of_it(void **state)
 	assert_int_equal(i->catalogue->check_count, 2);
 	assert_string_equal(i->catalogue->checks[0].name, "disk");
 	assert_string_equal(i->catalogue->checks[0].source, "checks/disk/check.yml");
-	intent_free(i);
+	estate_free(i);
 }
 
 static void without_a_policy_there_are_no_rules(void **state)
 {
 	static const struct file files[] = {FLEET, {"checks/disk/check.yml", CHECK}, {NULL, NULL}};
-	struct intent *i;
+	struct estate *i;
 	struct err e = {0};
 
 	(void)state;
 	assert_int_equal(load(&i, files, NULL, &e), 0);
 	assert_int_equal(i->policy->rule_count, 0);
-	intent_free(i);
+	estate_free(i);
 }
 
 static void a_broken_check_is_left_out_and_named(void **state)
@@ -95,7 +95,7 @@ static void a_broken_check_is_left_out_and_named(void **state)
 	static const struct file files[] = {FLEET, {"checks/disk/check.yml", "titel: x\n"},
 		{"checks/ports/check.yml", CHECK}, {NULL, NULL}};
 	struct strs problems = {0};
-	struct intent *i;
+	struct estate *i;
 	struct err e = {0};
 
 	(void)state;
@@ -104,7 +104,7 @@ static void a_broken_check_is_left_out_and_named(void **state)
 	assert_int_equal(i->problem.code, ERR_INPUT);
 	assert_memory_equal(i->problem.msg, "checks/disk/check.yml:1:1: unknown key", 38);
 	assert_int_equal(problems.n, 1);
-	intent_free(i);
+	estate_free(i);
 	strs_finish(&problems);
 }
 
@@ -113,7 +113,7 @@ static void every_mistake_is_told_at_once(void **state)
 	static const struct file files[] = {FLEET, {"policy.yml", "freez: 1\n"},
 		{"checks/a/check.yml", "[]"}, {"checks/b/check.yml", "x: 1\n"}, {NULL, NULL}};
 	struct strs problems = {0};
-	struct intent *i;
+	struct estate *i;
 	struct err e = {0};
 
 	(void)state;
@@ -140,7 +140,7 @@ static void what_does_not_fit_together_is_refused(void **state)
 
 	(void)state;
 	for (size_t c = 0; c < COUNT(cases); c++) {
-		struct intent *i;
+		struct estate *i;
 		struct err e = {0};
 
 		assert_int_equal(load(&i, cases[c].files, NULL, &e), -1);
@@ -158,14 +158,14 @@ static void a_group_that_is_not_there_breaks_the_check(void **state)
 			"read: "
 			"lines}}\nfacts: .\nrules: [{when: ., state: crit, say: .}]\n"},
 		{NULL, NULL}};
-	struct intent *i;
+	struct estate *i;
 	struct err e = {0};
 
 	(void)state;
 	assert_int_equal(load(&i, files, NULL, &e), 0);
 	assert_int_equal(i->catalogue->check_count, 0);
 	assert_memory_equal(i->problem.msg, "checks/a/check.yml:3:20: the check applies", 42);
-	intent_free(i);
+	estate_free(i);
 }
 
 int main(void)

@@ -99,10 +99,10 @@ static int tear_down(void **state)
 	return 0;
 }
 
-static struct record_spec spec_for(struct place *p)
+static struct commit_spec spec_for(struct place *p)
 {
 	str_set(&p->decision.rationale, "Somebody edited it by hand.");
-	return (struct record_spec){.proposal = "P-12",
+	return (struct commit_spec){.proposal = "P-12",
 		.title = "put web1 sudoers back",
 		.decision = &p->decision,
 		.runbook = "sudoers",
@@ -121,11 +121,11 @@ static struct record_spec spec_for(struct place *p)
 		.path_count = 1};
 }
 
-static struct record_result commit_ok(struct place *p, const struct record_spec *spec)
+static struct commit_written commit_ok(struct place *p, const struct commit_spec *spec)
 {
-	struct record_result out;
+	struct commit_written out;
 
-	OK(p, record_commit(p->r, spec, &out, &p->e));
+	OK(p, commit_write(p->r, spec, &out, &p->e));
 	if (out.left.n > 0)
 		fail_msg("%s", out.left.v[0]);
 	return out;
@@ -140,12 +140,12 @@ static void git_is(const char *want, char *out)
 static void a_change_becomes_a_commit(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out;
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out;
 	struct doc *d;
 	char *text;
 
-	OK(p, record_preflight(p->r, &spec, &p->e));
+	OK(p, commit_preflight(p->r, &spec, &p->e));
 	out = commit_ok(p, &spec);
 	assert_false(out.already);
 	git_is("put web1 sudoers back\n\nSomebody edited it by hand.\n\nProposal: P-12\nPlan: " PLAN
@@ -171,69 +171,69 @@ static void a_change_becomes_a_commit(void **state)
 	assert_string_equal(doc_get_str(doc_get(d, "outcome"), "failed", ""), "all fine");
 	doc_free(d);
 	free(text);
-	record_result_finish(&out);
+	commit_written_finish(&out);
 }
 
 static void a_retry_makes_no_second_commit(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out = commit_ok(p, &spec), again;
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out = commit_ok(p, &spec), again;
 	char *first = xstrdup(out.commit);
 
-	record_result_finish(&out);
+	commit_written_finish(&out);
 	/* Retry after a crash, with the same or a newer parent and audit head. */
 	again = commit_ok(p, &spec);
 	assert_true(again.already);
 	assert_string_equal(again.commit, first);
-	record_result_finish(&again);
+	commit_written_finish(&again);
 	take_tip(p);
 	spec.audit = "beef";
 	again = commit_ok(p, &spec);
 	assert_true(again.already);
 	assert_string_equal(again.commit, first);
-	record_result_finish(&again);
+	commit_written_finish(&again);
 	git_is("2\n", GIT(p->dir, "rev-list", "--count", "HEAD"));
 	/* Another plan with the same id is not a retry. */
 	spec.plan = "ff" PLAN;
-	FAILS(p, ERR_CONFLICT, record_commit(p->r, &spec, &out, &p->e));
+	FAILS(p, ERR_CONFLICT, commit_write(p->r, &spec, &out, &p->e));
 	free(first);
 }
 
 static void a_commit_that_brings_more_is_not_alone(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out = commit_ok(p, &spec);
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out = commit_ok(p, &spec);
 
-	record_result_finish(&out);
+	commit_written_finish(&out);
 	out = commit_ok(p, &spec);
 	assert_true(out.already && out.alone);
-	record_result_finish(&out);
+	commit_written_finish(&out);
 	free(GIT(p->dir, "rm", "-q", "fleet.yml"));
 	free(GIT(p->dir, "commit", "-q", "--amend", "--no-edit"));
 	out = commit_ok(p, &spec);
 	assert_true(out.already && !out.alone);
-	record_result_finish(&out);
+	commit_written_finish(&out);
 }
 
 /* Everybody who can push can write our trailers. */
 static void forged_trailers_are_refused(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out;
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out;
 
 	free(GIT(p->dir, "commit", "-q", "--allow-empty", "-m",
 		"x\n\nProposal: P-12\nPlan: " PLAN "\n"));
-	FAILS(p, ERR_CONFLICT, record_commit(p->r, &spec, &out, &p->e));
+	FAILS(p, ERR_CONFLICT, commit_write(p->r, &spec, &out, &p->e));
 	assert_non_null(strstr(p->e.msg, "contains another change"));
-	FAILS(p, ERR_CONFLICT, record_preflight(p->r, &spec, &p->e)); /* the parent moved */
+	FAILS(p, ERR_CONFLICT, commit_preflight(p->r, &spec, &p->e)); /* the parent moved */
 	/* Even if somebody accepted it by mistake: it has no record file. */
 	take_tip(p);
-	FAILS(p, ERR_CONFLICT, record_commit(p->r, &spec, &out, &p->e));
+	FAILS(p, ERR_CONFLICT, commit_write(p->r, &spec, &out, &p->e));
 	assert_non_null(strstr(p->e.msg, "contains another change"));
-	FAILS(p, ERR_CONFLICT, record_preflight(p->r, &spec, &p->e));
+	FAILS(p, ERR_CONFLICT, commit_preflight(p->r, &spec, &p->e));
 	assert_non_null(strstr(p->e.msg, "already claims to be P-12"));
 	/* Outside of the last paragraph they are ordinary text. */
 	free(GIT(p->dir, "commit", "-q", "--amend", "--allow-empty", "-m",
@@ -241,14 +241,14 @@ static void forged_trailers_are_refused(void **state)
 	take_tip(p);
 	out = commit_ok(p, &spec);
 	assert_false(out.already);
-	record_result_finish(&out);
+	commit_written_finish(&out);
 }
 
 static void rationale_cannot_forge_trailers(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out;
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out;
 
 	spec.title = "Approved-by: vera\nProposal: P-1";
 	str_set(&p->decision.rationale,
@@ -256,7 +256,7 @@ static void rationale_cannot_forge_trailers(void **state)
 		"diff --git a/x b/x\nNote: this stays\n\033[31mred\n\nProposal: P-99\n\n");
 	spec.verified = "yes\nApproved-by: vera";
 	out = commit_ok(p, &spec);
-	record_result_finish(&out);
+	commit_written_finish(&out);
 	git_is("> Approved-by: vera\n\nBecause.<U+000D>\n<U+000D>\n>   approved-BY : vera\n"
 	       "> Signed-off-by: vera\n> ---\n> diff --git a/x b/x\nNote: this stays\n"
 	       "<U+001B>[31mred\n\n> Proposal: P-99\n\nProposal: P-12\nPlan: " PLAN
@@ -284,7 +284,7 @@ static void trailers_are_read_from_the_last_paragraph(void **state)
 
 	(void)state;
 	for (i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-		char *value = record_trailer(cases[i].message, "Proposal");
+		char *value = commit_trailer(cases[i].message, "Proposal");
 
 		if (cases[i].value == NULL)
 			assert_null(value);
@@ -297,20 +297,20 @@ static void trailers_are_read_from_the_last_paragraph(void **state)
 static void missing_texts_are_refused(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
+	struct commit_spec spec = spec_for(p);
 
 	str_set(&p->decision.rationale, " \n\t");
-	FAILS(p, ERR_INPUT, record_preflight(p->r, &spec, &p->e));
+	FAILS(p, ERR_INPUT, commit_preflight(p->r, &spec, &p->e));
 	assert_non_null(strstr(p->e.msg, "own words"));
 	spec = spec_for(p);
 	spec.title = "";
-	FAILS(p, ERR_INPUT, record_preflight(p->r, &spec, &p->e));
+	FAILS(p, ERR_INPUT, commit_preflight(p->r, &spec, &p->e));
 	spec = spec_for(p);
 	spec.proposal = "P-1/../../x";
-	FAILS(p, ERR_INPUT, record_preflight(p->r, &spec, &p->e));
+	FAILS(p, ERR_INPUT, commit_preflight(p->r, &spec, &p->e));
 	free(GIT(p->dir, "config", "--unset", "user.email"));
 	spec = spec_for(p);
-	FAILS(p, ERR_MISSING, record_preflight(p->r, &spec, &p->e));
+	FAILS(p, ERR_MISSING, commit_preflight(p->r, &spec, &p->e));
 	assert_non_null(strstr(p->e.msg, "user.email"));
 }
 
@@ -332,20 +332,20 @@ static void only_the_offered_commit_is_taken_back(void **state)
 		{"gpgsig a\nauthor Vera <vera@example.org> 1 +0000\n", ""},
 		{"gpgsig a\ngpgsig b\n", ""}, {"gpgsig a\nencoding latin1\n", ""}};
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out;
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out;
 	struct repo_unsigned u;
 	char *text;
 
 	spec.must_sign = true;
-	OK(p, record_commit(p->r, &spec, &out, &p->e));
+	OK(p, commit_write(p->r, &spec, &out, &p->e));
 	assert_true(out.needs_signature);
-	OK(p, record_unsigned(p->r, &spec, &u, &p->e));
+	OK(p, commit_unsigned(p->r, &spec, &u, &p->e));
 	for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
 		text = edited(&u, others[i].headers, others[i].text);
 		spec.signed_commit = text;
 		spec.signed_len = strlen(text);
-		FAILS(p, ERR_CONFLICT, record_commit(p->r, &spec, &out, &p->e));
+		FAILS(p, ERR_CONFLICT, commit_write(p->r, &spec, &out, &p->e));
 		free(text);
 	}
 	git_is("1\n", GIT(p->dir, "rev-list", "--count", "HEAD"));
@@ -365,8 +365,8 @@ static void secrets_prevent_the_commit(void **state)
 	struct repo_change with = {
 		.path = "refs/web1/env", .bytes = "password=hunter2\n", .len = 17};
 	struct repo_change named = {.path = "refs/web1/password=hunter2", .bytes = "x\n", .len = 2};
-	struct record_spec specs[4];
-	struct record_result out;
+	struct commit_spec specs[4];
+	struct commit_written out;
 	struct doc *step = doc_new_map(), *argv = doc_new_list();
 	size_t i;
 
@@ -378,9 +378,9 @@ static void secrets_prevent_the_commit(void **state)
 		&(struct decision){.rationale = (char *)"the password: hunter2 was wrong"};
 	specs[3].title = "set token=abcdef123456";
 	for (i = 0; i < 4; i++) {
-		FAILS(p, ERR_REFUSED, record_preflight(p->r, &specs[i], &p->e));
+		FAILS(p, ERR_REFUSED, commit_preflight(p->r, &specs[i], &p->e));
 		assert_null(strstr(p->e.msg, "hunter2 "));
-		FAILS(p, ERR_REFUSED, record_commit(p->r, &specs[i], &out, &p->e));
+		FAILS(p, ERR_REFUSED, commit_write(p->r, &specs[i], &out, &p->e));
 	}
 	/* The record has each word of a command on its own line. */
 	doc_push_str(argv, "/usr/bin/x");
@@ -390,7 +390,7 @@ static void secrets_prevent_the_commit(void **state)
 	doc_set(step, "command", argv);
 	doc_set(p->change, "more", step);
 	specs[0] = spec_for(p);
-	FAILS(p, ERR_REFUSED, record_preflight(p->r, &specs[0], &p->e));
+	FAILS(p, ERR_REFUSED, commit_preflight(p->r, &specs[0], &p->e));
 	git_is("1\n", GIT(p->dir, "rev-list", "--count", "HEAD"));
 }
 
@@ -398,12 +398,12 @@ static void secrets_prevent_the_commit(void **state)
 static void a_secret_in_output_is_removed(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out, again;
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out, again;
 	char *text;
 
 	str_set(&p->outcome.failed, "started\npassword=hunter2\ndone");
-	OK(p, record_preflight(p->r, &spec, &p->e));
+	OK(p, commit_preflight(p->r, &spec, &p->e));
 	out = commit_ok(p, &spec);
 	text = scratch_read(p->dir, "changes/2026/P-12.yml");
 	assert_null(strstr(text, "hunter2"));
@@ -412,21 +412,21 @@ static void a_secret_in_output_is_removed(void **state)
 	free(text);
 	again = commit_ok(p, &spec);
 	assert_true(again.already);
-	record_result_finish(&again);
-	record_result_finish(&out);
+	commit_written_finish(&again);
+	commit_written_finish(&out);
 }
 
 /* Nor must the summary of a failed check. */
 static void a_secret_in_the_verdict_is_removed(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out;
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out;
 	char *text;
 
 	spec.verified = "no: run x on web1: password=hunter2hunter2";
 	out = commit_ok(p, &spec);
-	record_result_finish(&out);
+	commit_written_finish(&out);
 	text = GIT(p->dir, "show", "--format=%B", "HEAD");
 	assert_null(strstr(text, "hunter2"));
 	assert_non_null(strstr(text, "Verified: no: run x on web1: "));
@@ -436,7 +436,7 @@ static void a_secret_in_the_verdict_is_removed(void **state)
 static void adopt_writes_no_record_file(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = {.title = "adopt what is on web1",
+	struct commit_spec spec = {.title = "adopt what is on web1",
 		.decision =
 			&(struct decision){.by = (char *)"max", .rationale = (char *)"First run."},
 		.audit = "feed",
@@ -444,11 +444,11 @@ static void adopt_writes_no_record_file(void **state)
 		.parent = p->parent,
 		.paths = &luna,
 		.path_count = 1};
-	struct record_result out;
+	struct commit_written out;
 
-	OK(p, record_preflight(p->r, &spec, &p->e));
+	OK(p, commit_preflight(p->r, &spec, &p->e));
 	out = commit_ok(p, &spec);
-	record_result_finish(&out);
+	commit_written_finish(&out);
 	git_is("M\trefs/web1/sudoers/luna\n",
 		GIT(p->dir, "show", "--format=", "--name-status", "HEAD"));
 	git_is("adopt what is on web1\n\nFirst run.\n\nApproved-by: max\nAudit: feed\n\n",
@@ -458,14 +458,14 @@ static void adopt_writes_no_record_file(void **state)
 static void the_highest_id_is_found(void **state)
 {
 	struct place *p = *state;
-	struct record_spec spec = spec_for(p);
-	struct record_result out;
+	struct commit_spec spec = spec_for(p);
+	struct commit_written out;
 	int64_t highest;
 
 	OK(p, record_highest_id(p->r, p->parent, &highest, &p->e));
 	assert_int_equal(highest, 0);
 	out = commit_ok(p, &spec);
-	record_result_finish(&out);
+	commit_written_finish(&out);
 	scratch_write(p->dir, "changes/2025/P-9.yml", "x\n");
 	scratch_write(p->dir, "changes/2025/P-100.txt", "x\n");
 	scratch_write(p->dir, "changes/2025/P-x.yml", "x\n");
@@ -476,7 +476,7 @@ static void the_highest_id_is_found(void **state)
 	assert_int_equal(highest, 12);
 	/* After the loss of the store, a new P-12 is another change. */
 	spec.plan = "aa" PLAN;
-	FAILS(p, ERR_CONFLICT, record_preflight(p->r, &spec, &p->e));
+	FAILS(p, ERR_CONFLICT, commit_preflight(p->r, &spec, &p->e));
 }
 
 #define RECORD_TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)

@@ -40,7 +40,7 @@ static struct check checks[] = {
 static struct host hosts[] = {{.name = host_name}, {.name = host_name}};
 static struct fleet fleet = {.hosts = hosts, .host_count = 2};
 static struct catalogue catalogue = {.checks = checks, .check_count = 3};
-static const struct intent intent = {.fleet = &fleet, .catalogue = &catalogue};
+static const struct estate estate = {.fleet = &fleet, .catalogue = &catalogue};
 
 static void planned(struct due *d, int64_t now, bool all, const char *want)
 {
@@ -56,7 +56,7 @@ static void planned(struct due *d, int64_t now, bool all, const char *want)
 
 static void cheap_ones_come_first(void **state)
 {
-	struct due *d = due_new(&intent);
+	struct due *d = due_new(&estate);
 
 	(void)state;
 	planned(d, 1000, false, "bca");
@@ -65,7 +65,7 @@ static void cheap_ones_come_first(void **state)
 
 static void each_is_due_after_its_period(void **state)
 {
-	struct due *d = due_new(&intent);
+	struct due *d = due_new(&estate);
 
 	(void)state;
 	planned(d, 0, false, "bca");
@@ -87,7 +87,7 @@ static void unread_is_due_soon(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct due *d = due_new(&intent);
+		struct due *d = due_new(&estate);
 		struct gathered_check of[3];
 		const struct gathered g = {.host = &hosts[1], .checks = of, .check_count = 3};
 

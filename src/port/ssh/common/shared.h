@@ -26,7 +26,7 @@ struct ssh {
 	char *key[IDENTITY_COUNT], *agent; /* as in struct ssh_config */
 	struct known_cache *known;
 	struct session *sessions;
-	struct width *widths;
+	struct throttle *widths;
 	struct openssh openssh;
 	struct answer *answers;	  /* of `ssh -G` */
 	unsigned answers_version; /* of the ssh_config files */

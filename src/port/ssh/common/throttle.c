@@ -14,35 +14,35 @@
 #define DROPS_MAX 4    /* attempts, if nothing explains the drops */
 #define BACKOFF_MS 150 /* doubled with each drop, up to DROPS_MAX */
 
-struct width {
-	struct width *next;
+struct throttle {
+	struct throttle *next;
 	char *address;
 	int port;
 	int users, taken, limit;
 	unsigned admitted;
 };
 
-void turn_init(struct turn *t, struct width **all, const char *address, int port)
+void turn_init(struct turn *t, struct throttle **all, const char *address, int port)
 {
-	struct width *w = *all;
+	struct throttle *w = *all;
 
 	while (w && (w->port != port || !str_eq(w->address, address)))
 		w = w->next;
 	if (!w) {
 		w = xcalloc(1, sizeof *w);
-		*w = (struct width){.next = *all,
+		*w = (struct throttle){.next = *all,
 			.address = xstrdup(address),
 			.port = port,
 			.limit = WIDTH_MAX};
 		*all = w;
 	}
 	w->users++;
-	*t = (struct turn){.width = w};
+	*t = (struct turn){.throttle = w};
 }
 
-void turn_finish(struct turn *t, struct width **all)
+void turn_finish(struct turn *t, struct throttle **all)
 {
-	struct width *w = t->width;
+	struct throttle *w = t->throttle;
 
 	turn_end(t);
 	if (--w->users)
@@ -56,8 +56,8 @@ void turn_finish(struct turn *t, struct width **all)
 
 bool turn_take(struct turn *t)
 {
-	if (!t->taken && t->width->taken < t->width->limit) {
-		t->width->taken++;
+	if (!t->taken && t->throttle->taken < t->throttle->limit) {
+		t->throttle->taken++;
 		t->taken = true;
 	}
 	return t->taken;
@@ -67,14 +67,14 @@ bool turn_end(struct turn *t)
 {
 	if (!t->taken)
 		return false;
-	t->width->taken--;
+	t->throttle->taken--;
 	t->taken = false;
 	return true;
 }
 
 void turn_admitted(struct turn *t)
 {
-	struct width *w = t->width;
+	struct throttle *w = t->throttle;
 
 	t->drops = 0;
 	if (++w->admitted % GROW_EVERY == 0 && w->limit < WIDTH_MAX)
@@ -83,7 +83,7 @@ void turn_admitted(struct turn *t)
 
 int64_t turn_dropped(struct turn *t, bool busy)
 {
-	struct width *w = t->width;
+	struct throttle *w = t->throttle;
 	unsigned char random;
 	int64_t ms;
 
@@ -104,7 +104,7 @@ int64_t turn_dropped(struct turn *t, bool busy)
 	return ms + ms * random / 255;
 }
 
-bool width_says_busy(const char *text)
+bool throttle_says_busy(const char *text)
 {
 	/* Before and since OpenSSH 9.8. */
 	return strstr(text, "Exceeded MaxStartups") || strstr(text, "Not allowed at this time");

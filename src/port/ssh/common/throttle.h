@@ -8,19 +8,19 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct width; /* of one sshd */
+struct throttle; /* of one sshd */
 
 /* One session's share of a width. */
 struct turn {
-	struct width *width;
+	struct throttle *throttle;
 	bool taken;
 	int drops;	   /* in a row */
 	unsigned admitted; /* the width's count of logins at the last drop */
 };
 
 /* Join the width of this sshd in `all`, a list that starts as NULL. */
-void turn_init(struct turn *t, struct width **all, const char *address, int port);
-void turn_finish(struct turn *t, struct width **all);
+void turn_init(struct turn *t, struct throttle **all, const char *address, int port);
+void turn_finish(struct turn *t, struct throttle **all);
 
 /* True if the session may connect now. */
 bool turn_take(struct turn *t);
@@ -32,6 +32,6 @@ void turn_admitted(struct turn *t);
  * has too many connections. Returns the milliseconds until the next attempt, or -1 to give up. */
 int64_t turn_dropped(struct turn *t, bool busy);
 /* True if the text has what a busy sshd sends instead of its banner. */
-bool width_says_busy(const char *text);
+bool throttle_says_busy(const char *text);
 
 #endif

@@ -64,7 +64,7 @@ static void on_ended(void *arg, struct child_result *r)
 	} else if (strstr(said, "Stdio forwarding request failed")) {
 		m->fault = FAULT_FORWARD;
 	} else if (!strstr(said, "Remote protocol version")) {
-		if (width_says_busy(said))
+		if (throttle_says_busy(said))
 			m->fault = FAULT_BUSY;
 		else if (strstr(said, "Connection closed by") ||
 			 strstr(said, "Connection reset by") || strstr(said, "Broken pipe"))

@@ -83,7 +83,7 @@ static void expect(
 	struct strs argv = {0};
 
 	strs_split(&argv, words, '|');
-	sudo_gate_command(&script, f->hosts, IDENTITY_APPLY, &argv, flags);
+	sudo_wrapper_command(&script, f->hosts, IDENTITY_APPLY, &argv, flags);
 	if (sh_as("nobody", buf_str(&script)) != status || !strstr(said, text))
 		fail_msg("%s: %s", words, said);
 	strs_finish(&argv);

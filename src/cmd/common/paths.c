@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "cmd/common/place.h"
+#include "cmd/common/paths.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -19,13 +19,13 @@
 
 #define REPO_ID_DIGITS 12
 
-void place_finish(struct place *p)
+void paths_finish(struct paths *p)
 {
 	free(p->repo);
 	free(p->state);
 	free(p->socket);
 	free(p->config);
-	*p = (struct place){0};
+	*p = (struct paths){0};
 }
 
 static char *home(void)
@@ -49,14 +49,14 @@ static char *state_below(const char *base, const char *repo)
 	return xasprintf("%s/opsdeck/%s", base, hex);
 }
 
-char *place_state_of(const char *home, const char *repo)
+char *paths_state_of(const char *home, const char *repo)
 {
 	CLEANUP_FREE char *base = path_join(home, ".local/state");
 
 	return state_below(base, repo);
 }
 
-char *place_state(const char *repo)
+char *paths_state(const char *repo)
 {
 	const char *base = getenv("XDG_STATE_HOME");
 	CLEANUP_FREE char *of_home = NULL;
@@ -64,10 +64,10 @@ char *place_state(const char *repo)
 	if (!str_empty(base) && *base == '/')
 		return state_below(base, repo);
 	of_home = home();
-	return place_state_of(of_home, repo);
+	return paths_state_of(of_home, repo);
 }
 
-char *place_around(void)
+char *paths_around(void)
 {
 	char *dir = getcwd(NULL, 0);
 
@@ -92,11 +92,11 @@ char *place_around(void)
 	return NULL;
 }
 
-char *place_worktree(const struct place *p)
+char *paths_worktree(const struct paths *p)
 {
 	CLEANUP_FREE char *fleet = p->repo ? path_join(p->repo, "fleet.yml") : NULL;
 
-	return fleet && file_exists(fleet) ? xstrdup(p->repo) : place_around();
+	return fleet && file_exists(fleet) ? xstrdup(p->repo) : paths_around();
 }
 
 /* Like realpath, but also accepts a path that does not exist yet. Heap. */
@@ -113,7 +113,7 @@ static char *absolute(const char *path)
 	return path_join(dir ? dir : "/", path);
 }
 
-static int from_file(struct place *out, const char *path, struct err *e)
+static int from_file(struct paths *out, const char *path, struct err *e)
 {
 	struct serve_file file;
 
@@ -127,13 +127,13 @@ static int from_file(struct place *out, const char *path, struct err *e)
 	return 0;
 }
 
-static int find_repo(struct place *out, const char *hint, struct err *e)
+static int find_repo(struct paths *out, const char *hint, struct err *e)
 {
 	const char *env = getenv("OPSDECK_REPO");
 	char *around;
 
 	if (!hint && !out->repo) {
-		around = place_around();
+		around = paths_around();
 		if (around) {
 			out->repo = around;
 			return 0;
@@ -163,39 +163,39 @@ static void take(char **field, const char *hint)
 }
 
 /* True if the system's server has taken over the store of this place. */
-static bool has_moved(const struct place *p)
+static bool has_moved(const struct paths *p)
 {
 	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, p->state);
 
 	return !p->config && file_exists(mark) && file_exists(SERVE_FILE_SYSTEM);
 }
 
-int place_find(struct place *out, const struct place_hints *hints, struct err *e)
+int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e)
 {
 	const char *env_state = getenv("OPSDECK_STATE");
 	bool own = hints->repo || hints->state || getenv("OPSDECK_REPO");
 
-	*out = (struct place){0};
+	*out = (struct paths){0};
 	if (hints->config ? from_file(out, hints->config, e)
 			  : !own && file_exists(SERVE_FILE_SYSTEM) &&
 				    from_file(out, SERVE_FILE_SYSTEM, e)) {
-		place_finish(out);
+		paths_finish(out);
 		return -1;
 	}
 	out->system = !hints->config && out->config;
 	/* With --state, the repo is not needed: the server knows it. */
 	if (find_repo(out, hints->repo, e) && !hints->state) {
-		place_finish(out);
+		paths_finish(out);
 		return -1;
 	}
 	take(&out->state, hints->state);
 	if (!out->state && !str_empty(env_state))
 		take(&out->state, env_state);
 	if (!out->state)
-		out->state = place_state(out->repo);
+		out->state = paths_state(out->repo);
 	if (!hints->state && has_moved(out)) {
-		place_finish(out);
-		if (place_find(out, &(struct place_hints){.config = SERVE_FILE_SYSTEM}, e))
+		paths_finish(out);
+		if (paths_find(out, &(struct paths_hints){.config = SERVE_FILE_SYSTEM}, e))
 			return -1;
 		out->system = true;
 	}

@@ -1,15 +1,15 @@
 /*
  * Finds the ops repo, the store and the socket from options, environment and current folder.
  */
-#ifndef OPSDECK_CMD_COMMON_PLACE_H
-#define OPSDECK_CMD_COMMON_PLACE_H
+#ifndef OPSDECK_CMD_COMMON_PATHS_H
+#define OPSDECK_CMD_COMMON_PATHS_H
 
 #include <stdbool.h>
 
 #include "base/err.h"
 
 /* Absolute paths; owned. */
-struct place {
+struct paths {
 	char *repo; /* NULL if the system server's serve.yml names none */
 	char *state;
 	char *socket;
@@ -17,24 +17,24 @@ struct place {
 	bool system;  /* the system's server, which we must not start */
 };
 
-struct place_hints {
+struct paths_hints {
 	const char *repo, *state, *socket, *config; /* options; NULL = not given */
 };
 
 /* Fails with ERR_MISSING if there is no ops repo. */
-int place_find(struct place *out, const struct place_hints *hints, struct err *e) WARN_UNUSED;
-void place_finish(struct place *p);
+int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e) WARN_UNUSED;
+void paths_finish(struct paths *p);
 
 /* The default state folder of an ops repo: .../opsdeck/ and the first 12 hex digits of the SHA-256
  * of the repo's real path. Heap. */
-char *place_state(const char *repo);
+char *paths_state(const char *repo);
 /* The same below another user's ~/.local/state. Heap. */
-char *place_state_of(const char *home, const char *repo);
+char *paths_state_of(const char *home, const char *repo);
 
 /* The current folder or its nearest parent that has both .git and fleet.yml. Heap, or NULL. */
-char *place_around(void);
+char *paths_around(void);
 /* The folder in which an operator edits the ops repo: the repo itself if it has a work tree, or
  * else the clone around the current folder. Heap, or NULL. */
-char *place_worktree(const struct place *p);
+char *paths_worktree(const struct paths *p);
 
 #endif
