@@ -16,7 +16,7 @@ libui_a_SOURCES = \
 	ui/app/page_class.h \
 	ui/app/selection.c ui/app/selection.h \
 	ui/app/spec.h \
-	ui/app/ticks.c ui/app/ticks.h \
+	ui/app/checklist.c ui/app/checklist.h \
 	ui/app/trail.c ui/app/trail.h \
 	ui/app/view.c ui/app/view.h \
 	ui/app/watch.c ui/app/watch.h \
@@ -50,7 +50,7 @@ libui_a_SOURCES = \
 	ui/list/row.c \
 	ui/list/sort.c \
 	ui/list/subject.c ui/list/subject.h \
-	ui/page/alike.c \
+	ui/page/drift_group.c \
 	ui/page/detail.c ui/page/detail.h \
 	ui/page/finding.c \
 	ui/page/home.c \

@@ -57,12 +57,12 @@ static void add_own(struct buf *out, const char *s)
 	}
 }
 
-/* Append text up to a newline or MARKS_LINE_MAX, and return the number of bytes used. */
+/* Append text up to a newline or PROVENANCE_LINE_MAX, and return the number of bytes used. */
 static size_t add_quoted(struct buf *out, const char *s, size_t n)
 {
 	size_t start = out->len, at = 0;
 
-	while (at < n && s[at] != '\n' && out->len - start < MARKS_LINE_MAX) {
+	while (at < n && s[at] != '\n' && out->len - start < PROVENANCE_LINE_MAX) {
 		int32_t cp;
 		size_t used = safe_decode(s + at, n - at, &cp);
 

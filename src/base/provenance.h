@@ -16,7 +16,7 @@
 struct buf;
 
 /* Quoted text wraps after about this many bytes, and continues with the label "...". */
-#define MARKS_LINE_MAX 2000
+#define PROVENANCE_LINE_MAX 2000
 
 /* Append a line of opsdeck's own; `fmt` has no newline. Pass only numbers, times and validated
  * names. As a last defence, marks and unsafe characters become "?". */

@@ -75,7 +75,7 @@ __attribute__((format(printf, 2, 3))) static void note(struct diff *d, const cha
 /* ---- comparing two texts ---- */
 
 /* The lines of a text that are not in the diff yet. */
-struct text {
+struct diff_text {
 	const char *s;
 	size_t n;
 	int done; /* lines before s */
@@ -83,12 +83,12 @@ struct text {
 
 struct differ {
 	struct diff *out;
-	struct text old, new;
+	struct diff_text old, new;
 	int head; /* lines before the part that libgit2 compares */
 };
 
 /* Length of the next line, with its newline; 0 at the end. */
-static size_t line_len(const struct text *t)
+static size_t line_len(const struct diff_text *t)
 {
 	const char *nl = memchr(t->s, '\n', t->n);
 
@@ -96,7 +96,7 @@ static size_t line_len(const struct text *t)
 }
 
 /* Move past a line of n bytes, and return its number. */
-static int skip_line(struct text *t, size_t n)
+static int skip_line(struct diff_text *t, size_t n)
 {
 	t->s += n;
 	t->n -= n;
@@ -105,7 +105,7 @@ static int skip_line(struct text *t, size_t n)
 
 static void add_line(struct differ *df, enum diff_kind kind)
 {
-	const struct text from = kind == DIFF_ADDED ? df->new : df->old;
+	const struct diff_text from = kind == DIFF_ADDED ? df->new : df->old;
 	size_t n = line_len(&from);
 	bool newline = from.s[n - 1] == '\n';
 	int old_no = kind == DIFF_ADDED ? 0 : skip_line(&df->old, n);
@@ -150,7 +150,7 @@ static int add_hunk(const git_diff_delta *delta, const git_diff_hunk *hunk, void
 }
 
 /* Bytes of the whole lines that both texts end with. */
-static size_t common_tail(const struct text *a, const struct text *b)
+static size_t common_tail(const struct diff_text *a, const struct diff_text *b)
 {
 	size_t tail = 0;
 
@@ -163,7 +163,7 @@ static size_t common_tail(const struct text *a, const struct text *b)
 
 static int count_lines(const char *s, size_t n)
 {
-	struct text t = {.s = s, .n = n};
+	struct diff_text t = {.s = s, .n = n};
 
 	while (t.n)
 		skip_line(&t, line_len(&t));

@@ -16,12 +16,12 @@
 #define DEPTH_MAX 64
 #define READ_FLAGS (JSON_DECODE_ANY | JSON_ALLOW_NUL)
 
-struct reader {
+struct json_reader {
 	bool ints_as_reals; /* turn whole reals back into integers */
 	bool too_deep;
 };
 
-static struct doc *from_jansson(struct reader *r, json_t *j, int depth)
+static struct doc *from_jansson(struct json_reader *r, json_t *j, int depth)
 {
 	struct doc *d;
 	const char *key;
@@ -63,7 +63,7 @@ static struct doc *from_jansson(struct reader *r, json_t *j, int depth)
 static int read_with(
 	struct doc **out, const char *s, size_t n, size_t flags, const char *name, struct err *e)
 {
-	struct reader r = {0};
+	struct json_reader r = {0};
 	json_error_t why;
 	json_t *j = json_loadb(s ? s : "", n, flags, &why);
 
@@ -156,14 +156,14 @@ static int by_key(const void *a, const void *b)
 	return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-struct style {
+struct json_style {
 	bool sorted;
 	int indent; /* blanks for each level; 0 = all on one line */
 };
 
-static void write_value(struct buf *out, const struct doc *d, struct style style, int level);
+static void write_value(struct buf *out, const struct doc *d, struct json_style style, int level);
 
-static void break_line(struct buf *out, struct style style, int level)
+static void break_line(struct buf *out, struct json_style style, int level)
 {
 	if (!style.indent)
 		return;
@@ -172,7 +172,7 @@ static void break_line(struct buf *out, struct style style, int level)
 		buf_addc(out, ' ');
 }
 
-static void write_map(struct buf *out, const struct doc *d, struct style style, int level)
+static void write_map(struct buf *out, const struct doc *d, struct json_style style, int level)
 {
 	size_t n = doc_len(d);
 	const char **keys = xcalloc(n + 1, sizeof *keys);
@@ -196,7 +196,7 @@ static void write_map(struct buf *out, const struct doc *d, struct style style, 
 	free(keys);
 }
 
-static void write_list(struct buf *out, const struct doc *d, struct style style, int level)
+static void write_list(struct buf *out, const struct doc *d, struct json_style style, int level)
 {
 	buf_addc(out, '[');
 	for (size_t i = 0; i < doc_len(d); i++) {
@@ -210,7 +210,7 @@ static void write_list(struct buf *out, const struct doc *d, struct style style,
 	buf_addc(out, ']');
 }
 
-static void write_value(struct buf *out, const struct doc *d, struct style style, int level)
+static void write_value(struct buf *out, const struct doc *d, struct json_style style, int level)
 {
 	switch (doc_kind(d)) {
 	case DOC_NULL:
@@ -239,16 +239,16 @@ static void write_value(struct buf *out, const struct doc *d, struct style style
 
 void json_write(struct buf *out, const struct doc *d)
 {
-	write_value(out, d, (struct style){0}, 0);
+	write_value(out, d, (struct json_style){0}, 0);
 }
 
 void json_write_canonical(struct buf *out, const struct doc *d)
 {
-	write_value(out, d, (struct style){.sorted = true}, 0);
+	write_value(out, d, (struct json_style){.sorted = true}, 0);
 }
 
 void json_write_pretty(struct buf *out, const struct doc *d)
 {
-	write_value(out, d, (struct style){.indent = 2}, 0);
+	write_value(out, d, (struct json_style){.indent = 2}, 0);
 	buf_addc(out, '\n');
 }

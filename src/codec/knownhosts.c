@@ -50,7 +50,7 @@ void key_fingerprint(struct buf *out, const void *key, size_t n)
 
 enum marker { MARKER_NONE, MARKER_REVOKED, MARKER_CA };
 
-struct entry {
+struct known_entry {
 	enum marker marker;
 	const char *source; /* borrowed from known_hosts.sources */
 	int line;
@@ -61,12 +61,12 @@ struct entry {
 };
 
 struct known_hosts {
-	struct entry *entries;
+	struct known_entry *entries;
 	size_t count, cap;
 	struct strs sources;
 };
 
-struct span {
+struct known_span {
 	const char *p;
 	size_t n;
 };
@@ -76,7 +76,7 @@ struct known_hosts *known_hosts_new(void)
 	return xcalloc(1, sizeof(struct known_hosts));
 }
 
-static void entry_finish(struct entry *e)
+static void entry_finish(struct known_entry *e)
 {
 	strs_finish(&e->patterns);
 	buf_finish(&e->key);
@@ -95,15 +95,15 @@ void known_hosts_free(struct known_hosts *k)
 
 /* ---- reading ---- */
 
-static struct span next_word(struct span *rest)
+static struct known_span next_word(struct known_span *rest)
 {
-	struct span word;
+	struct known_span word;
 
 	while (rest->n && (*rest->p == ' ' || *rest->p == '\t')) {
 		rest->p++;
 		rest->n--;
 	}
-	word = (struct span){rest->p, 0};
+	word = (struct known_span){rest->p, 0};
 	while (rest->n && *rest->p != ' ' && *rest->p != '\t') {
 		rest->p++;
 		rest->n--;
@@ -112,7 +112,7 @@ static struct span next_word(struct span *rest)
 	return word;
 }
 
-static bool span_is(struct span s, const char *text)
+static bool span_is(struct known_span s, const char *text)
 {
 	return s.n == strlen(text) && !memcmp(s.p, text, s.n);
 }
@@ -133,7 +133,7 @@ static bool decode_sha1(unsigned char out[SHA1_BYTES], const char *p, size_t n)
 }
 
 /* "|1|BASE64(salt)|BASE64(HMAC-SHA1(salt, name))" */
-static const char *read_hashed(struct entry *e, struct span names)
+static const char *read_hashed(struct known_entry *e, struct known_span names)
 {
 	const char *salt = names.p + 3;
 	const char *bar;
@@ -150,7 +150,7 @@ static const char *read_hashed(struct entry *e, struct span names)
 	return NULL;
 }
 
-static const char *read_names(struct entry *e, struct span names)
+static const char *read_names(struct known_entry *e, struct known_span names)
 {
 	CLEANUP(buf_finish) struct buf name = {0};
 	const char *why = NULL;
@@ -173,7 +173,7 @@ static const char *read_names(struct entry *e, struct span names)
 	return why;
 }
 
-static const char *read_key(struct entry *e, struct span type, struct span key)
+static const char *read_key(struct known_entry *e, struct known_span type, struct known_span key)
 {
 	char in_key[64];
 
@@ -188,10 +188,10 @@ static const char *read_key(struct entry *e, struct span type, struct span key)
 }
 
 /* Like the functions above, return NULL or why the line is invalid. */
-static const char *read_entry(struct entry *e, struct span rest)
+static const char *read_entry(struct known_entry *e, struct known_span rest)
 {
-	struct span word = next_word(&rest);
-	struct span type;
+	struct known_span word = next_word(&rest);
+	struct known_span type;
 	const char *why;
 
 	if (word.n && *word.p == '@') {
@@ -210,11 +210,11 @@ static const char *read_entry(struct entry *e, struct span rest)
 	return read_key(e, type, next_word(&rest));
 }
 
-static void read_line(struct known_hosts *k, struct span line, const char *source, int number,
+static void read_line(struct known_hosts *k, struct known_span line, const char *source, int number,
 	struct strs *complaints)
 {
-	struct entry e = {.source = source, .line = number};
-	struct span rest, first;
+	struct known_entry e = {.source = source, .line = number};
+	struct known_span rest, first;
 	const char *why;
 
 	if (line.n && line.p[line.n - 1] == '\r')
@@ -253,7 +253,7 @@ void known_hosts_read(struct known_hosts *k, const char *text, size_t n, const c
 		const char *eol = memchr(text, '\n', (size_t)(end - text));
 		size_t len = (size_t)((eol ? eol : end) - text);
 
-		read_line(k, (struct span){text, len}, source, ++number, complaints);
+		read_line(k, (struct known_span){text, len}, source, ++number, complaints);
 		text = eol ? eol + 1 : end;
 	}
 }
@@ -294,7 +294,7 @@ void known_hosts_name(struct buf *out, const char *host, int port)
 		buf_addf(out, "]:%d", port);
 }
 
-static bool entry_matches(const struct entry *e, const struct buf *name)
+static bool entry_matches(const struct known_entry *e, const struct buf *name)
 {
 	bool matches = false;
 
@@ -317,7 +317,7 @@ static bool entry_matches(const struct entry *e, const struct buf *name)
 	return matches;
 }
 
-static bool same_key(const struct entry *e, const void *key, size_t n)
+static bool same_key(const struct known_entry *e, const void *key, size_t n)
 {
 	return e->key.len == n && !memcmp(e->key.data, key, n);
 }
@@ -325,13 +325,13 @@ static bool same_key(const struct entry *e, const void *key, size_t n)
 enum known_verdict known_hosts_check(const struct known_hosts *k, const char *host, int port,
 	const void *key, size_t n, struct known_source *source)
 {
-	const struct entry *first[KNOWN_VERDICT_COUNT] = {NULL};
+	const struct known_entry *first[KNOWN_VERDICT_COUNT] = {NULL};
 	enum known_verdict verdict = KNOWN_UNKNOWN;
 	CLEANUP(buf_finish) struct buf name = {0};
 
 	known_hosts_name(&name, host, port);
 	for (size_t i = 0; i < k->count; i++) {
-		const struct entry *e = &k->entries[i];
+		const struct known_entry *e = &k->entries[i];
 		enum known_verdict v = KNOWN_UNKNOWN;
 
 		if (!entry_matches(e, &name))
@@ -378,7 +378,7 @@ void known_hosts_algorithms(
 
 	known_hosts_name(&name, host, port);
 	for (size_t i = 0; i < k->count; i++) {
-		const struct entry *e = &k->entries[i];
+		const struct known_entry *e = &k->entries[i];
 
 		if (e->marker != MARKER_NONE || !entry_matches(e, &name))
 			continue;
@@ -418,7 +418,7 @@ size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const
 
 	known_hosts_name(&name, host, port);
 	for (size_t i = 0; i < k->count; i++) {
-		const struct entry *e = &k->entries[i];
+		const struct known_entry *e = &k->entries[i];
 
 		if (e->marker == MARKER_CA || !entry_matches(e, &name))
 			continue;

@@ -11,7 +11,7 @@
 
 #define DEPTH_MAX 32 /* deeper lists are drawn at this depth */
 
-struct reader {
+struct markdown_reader {
 	struct markdown *out;
 	struct {
 		bool ordered;
@@ -28,7 +28,7 @@ struct reader {
 	int style_depth;
 };
 
-static struct markdown_line *open_line(struct reader *r, enum markdown_block block)
+static struct markdown_line *open_line(struct markdown_reader *r, enum markdown_block block)
 {
 	struct markdown *m = r->out;
 	struct markdown_line *line;
@@ -44,12 +44,12 @@ static struct markdown_line *open_line(struct reader *r, enum markdown_block blo
 	return line;
 }
 
-static struct markdown_line *last_line(struct reader *r)
+static struct markdown_line *last_line(struct markdown_reader *r)
 {
 	return r->line_open && r->out->line_count ? &r->out->lines[r->out->line_count - 1] : NULL;
 }
 
-static void add_span(struct reader *r, enum markdown_style style, const char *s, size_t n)
+static void add_span(struct markdown_reader *r, enum markdown_style style, const char *s, size_t n)
 {
 	struct markdown_line *line = last_line(r);
 	struct markdown_span *span;
@@ -72,7 +72,7 @@ static void add_span(struct reader *r, enum markdown_style style, const char *s,
 }
 
 /* Begin a paragraph. The first one of an item gets its marker. */
-static void open_paragraph(struct reader *r)
+static void open_paragraph(struct markdown_reader *r)
 {
 	enum markdown_block block = r->depth	? MARKDOWN_ITEM
 				    : r->quotes ? MARKDOWN_QUOTE
@@ -89,7 +89,7 @@ static void open_paragraph(struct reader *r)
 	r->box = MARKDOWN_NO_BOX;
 }
 
-static void enter_list(struct reader *r, bool ordered, int start)
+static void enter_list(struct markdown_reader *r, bool ordered, int start)
 {
 	if (!r->depth)
 		r->loose = true;
@@ -100,7 +100,7 @@ static void enter_list(struct reader *r, bool ordered, int start)
 	}
 }
 
-static void enter_item(struct reader *r, const MD_BLOCK_LI_DETAIL *d)
+static void enter_item(struct markdown_reader *r, const MD_BLOCK_LI_DETAIL *d)
 {
 	r->item_open = true;
 	r->line_open = false;
@@ -110,7 +110,7 @@ static void enter_item(struct reader *r, const MD_BLOCK_LI_DETAIL *d)
 
 static int enter_block(MD_BLOCKTYPE type, void *detail, void *arg)
 {
-	struct reader *r = arg;
+	struct markdown_reader *r = arg;
 	struct markdown_line *line;
 
 	switch (type) {
@@ -165,7 +165,7 @@ static int enter_block(MD_BLOCKTYPE type, void *detail, void *arg)
 
 static int leave_block(MD_BLOCKTYPE type, void *detail, void *arg)
 {
-	struct reader *r = arg;
+	struct markdown_reader *r = arg;
 
 	(void)detail;
 	switch (type) {
@@ -213,7 +213,7 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *arg)
 
 static int enter_span(MD_SPANTYPE type, void *detail, void *arg)
 {
-	struct reader *r = arg;
+	struct markdown_reader *r = arg;
 	enum markdown_style style = MARKDOWN_PLAIN;
 
 	(void)detail;
@@ -232,7 +232,7 @@ static int enter_span(MD_SPANTYPE type, void *detail, void *arg)
 }
 
 /* Show the target of a link, because its text can lie. */
-static void add_target(struct reader *r, const MD_ATTRIBUTE *href)
+static void add_target(struct markdown_reader *r, const MD_ATTRIBUTE *href)
 {
 	struct markdown_line *line = last_line(r);
 
@@ -247,7 +247,7 @@ static void add_target(struct reader *r, const MD_ATTRIBUTE *href)
 
 static int leave_span(MD_SPANTYPE type, void *detail, void *arg)
 {
-	struct reader *r = arg;
+	struct markdown_reader *r = arg;
 
 	if (type == MD_SPAN_A)
 		add_target(r, &((MD_SPAN_A_DETAIL *)detail)->href);
@@ -257,7 +257,7 @@ static int leave_span(MD_SPANTYPE type, void *detail, void *arg)
 }
 
 /* md4c passes code in pieces of any length. */
-static void add_code(struct reader *r, const char *s, size_t n)
+static void add_code(struct markdown_reader *r, const char *s, size_t n)
 {
 	while (n) {
 		const char *newline = memchr(s, '\n', n);
@@ -274,7 +274,7 @@ static void add_code(struct reader *r, const char *s, size_t n)
 	}
 }
 
-static enum markdown_style style_now(const struct reader *r)
+static enum markdown_style style_now(const struct markdown_reader *r)
 {
 	int depth = r->style_depth < DEPTH_MAX ? r->style_depth : DEPTH_MAX;
 
@@ -299,7 +299,7 @@ static const char *entity(const char *s, size_t n)
 
 static int text(MD_TEXTTYPE type, const MD_CHAR *s, MD_SIZE n, void *arg)
 {
-	struct reader *r = arg;
+	struct markdown_reader *r = arg;
 	const char *known = NULL;
 
 	if (r->in_code) {
@@ -324,7 +324,7 @@ static int text(MD_TEXTTYPE type, const MD_CHAR *s, MD_SIZE n, void *arg)
 
 int markdown_read(struct markdown *out, const char *source, size_t n, struct err *e)
 {
-	struct reader r = {.out = out};
+	struct markdown_reader r = {.out = out};
 	const MD_PARSER parser = {
 		.flags = MD_FLAG_TABLES | MD_FLAG_TASKLISTS | MD_FLAG_NOHTML |
 			 MD_FLAG_COLLAPSEWHITESPACE,

@@ -24,7 +24,7 @@ struct element {
 	struct buf text;
 };
 
-struct reader {
+struct xml_reader {
 	XML_Parser parser;
 	struct element open[DEPTH_MAX];
 	size_t depth, values;
@@ -32,13 +32,13 @@ struct reader {
 	const char *refused; /* why we stopped the parser; or NULL */
 };
 
-static void refuse(struct reader *r, const char *why)
+static void refuse(struct xml_reader *r, const char *why)
 {
 	r->refused = why;
 	XML_StopParser(r->parser, XML_FALSE);
 }
 
-static struct doc *attributes(struct reader *r, const XML_Char **attrs)
+static struct doc *attributes(struct xml_reader *r, const XML_Char **attrs)
 {
 	struct doc *map = doc_new_map();
 
@@ -49,7 +49,7 @@ static struct doc *attributes(struct reader *r, const XML_Char **attrs)
 
 static void on_start(void *arg, const XML_Char *name, const XML_Char **attrs)
 {
-	struct reader *r = arg;
+	struct xml_reader *r = arg;
 	struct element *el;
 
 	if (r->refused)
@@ -70,7 +70,7 @@ static void on_start(void *arg, const XML_Char *name, const XML_Char **attrs)
 
 static void on_text(void *arg, const XML_Char *s, int n)
 {
-	struct reader *r = arg;
+	struct xml_reader *r = arg;
 
 	if (r->depth && n > 0)
 		buf_add(&r->open[r->depth - 1].text, s, (size_t)n);
@@ -97,7 +97,7 @@ static struct doc *close_element(struct element *el)
 
 static void on_end(void *arg, const XML_Char *name)
 {
-	struct reader *r = arg;
+	struct xml_reader *r = arg;
 	struct doc *map;
 
 	(void)name;
@@ -126,7 +126,7 @@ static void on_entity(void *arg, const XML_Char *entity, int is_parameter, const
 	refuse(arg, "entity declarations are not allowed");
 }
 
-static int parse(struct reader *r, const char *s, size_t n, const char *name, struct err *e)
+static int parse(struct xml_reader *r, const char *s, size_t n, const char *name, struct err *e)
 {
 	if (n <= INT_MAX && XML_Parse(r->parser, s, (int)n, XML_TRUE) == XML_STATUS_OK &&
 		!r->refused && r->root)
@@ -139,7 +139,7 @@ static int parse(struct reader *r, const char *s, size_t n, const char *name, st
 
 int xml_read(struct doc **out, const char *s, size_t n, const char *name, struct err *e)
 {
-	struct reader r = {.parser = XML_ParserCreate(NULL)};
+	struct xml_reader r = {.parser = XML_ParserCreate(NULL)};
 	int rc;
 
 	*out = NULL;

@@ -18,7 +18,7 @@
 #define DEPTH_MAX 64
 #define VALUES_MAX 200000
 
-struct reader {
+struct yaml_reader {
 	bool foreign;	     /* as yaml_read_foreign says */
 	struct doc *anchors; /* by name, the last one of a name */
 	yaml_parser_t parser;
@@ -30,13 +30,13 @@ struct reader {
 	struct err *e;
 };
 
-static int mark_err(struct reader *r, yaml_mark_t at, const char *msg)
+static int mark_err(struct yaml_reader *r, yaml_mark_t at, const char *msg)
 {
 	return err_set(r->e, ERR_INPUT, "%s:%zu:%zu: %s", r->name, at.line + 1, at.column + 1, msg);
 }
 
 /* libyaml's reader gives a byte offset instead of a line and column. */
-static int offset_err(struct reader *r, size_t offset, const char *msg)
+static int offset_err(struct yaml_reader *r, size_t offset, const char *msg)
 {
 	yaml_mark_t at = {0};
 
@@ -70,7 +70,7 @@ static const char *clear_message(const char *problem)
 	return problem;
 }
 
-static int parser_err(struct reader *r)
+static int parser_err(struct yaml_reader *r)
 {
 	const yaml_parser_t *p = &r->parser;
 	const char *problem = clear_message(p->problem ? p->problem : "not YAML");
@@ -86,7 +86,7 @@ static int parser_err(struct reader *r)
 	return mark_err(r, p->problem_mark, msg);
 }
 
-static int next(struct reader *r)
+static int next(struct yaml_reader *r)
 {
 	yaml_event_delete(&r->event);
 	if (!yaml_parser_parse(&r->parser, &r->event))
@@ -94,7 +94,7 @@ static int next(struct reader *r)
 	return 0;
 }
 
-static int here_err(struct reader *r, const char *msg)
+static int here_err(struct yaml_reader *r, const char *msg)
 {
 	return mark_err(r, r->event.start_mark, msg);
 }
@@ -115,7 +115,7 @@ static void get_extras(const yaml_event_t *ev, const char **anchor, const char *
 	}
 }
 
-static int refuse_extras(struct reader *r)
+static int refuse_extras(struct yaml_reader *r)
 {
 	const char *anchor, *tag;
 
@@ -144,7 +144,7 @@ static size_t count_values(const struct doc *d)
 
 /* An alias counts with all its values towards VALUES_MAX: a few aliases of aliases can stand for a
  * huge one. */
-static int share_counted(struct reader *r, const struct doc *from, struct doc **out)
+static int share_counted(struct yaml_reader *r, const struct doc *from, struct doc **out)
 {
 	r->values += count_values(from);
 	if (r->values > VALUES_MAX)
@@ -153,14 +153,14 @@ static int share_counted(struct reader *r, const struct doc *from, struct doc **
 	return 0;
 }
 
-static int read_alias(struct reader *r, struct doc **out)
+static int read_alias(struct yaml_reader *r, struct doc **out)
 {
 	const struct doc *v = doc_get(r->anchors, (const char *)r->event.data.alias.anchor);
 
 	return v ? share_counted(r, v, out) : here_err(r, "an alias without an anchor");
 }
 
-static int keep_anchor(struct reader *r, const char *name, const struct doc *v)
+static int keep_anchor(struct yaml_reader *r, const char *name, const struct doc *v)
 {
 	struct doc *shared = NULL;
 
@@ -258,7 +258,7 @@ static struct doc *plain_value(const char *s, size_t n)
 
 /* ---- values ---- */
 
-static struct doc *read_scalar(struct reader *r)
+static struct doc *read_scalar(struct yaml_reader *r)
 {
 	const char *s = (const char *)r->event.data.scalar.value;
 	size_t n = r->event.data.scalar.length;
@@ -268,9 +268,9 @@ static struct doc *read_scalar(struct reader *r)
 	return doc_new_strn(s, n);
 }
 
-static int read_value(struct reader *r, struct doc **out, int depth);
+static int read_value(struct yaml_reader *r, struct doc **out, int depth);
 
-static int read_list(struct reader *r, struct doc *d, int depth)
+static int read_list(struct yaml_reader *r, struct doc *d, int depth)
 {
 	for (;;) {
 		struct doc *v;
@@ -285,7 +285,7 @@ static int read_list(struct reader *r, struct doc *d, int depth)
 	}
 }
 
-static int read_key(struct reader *r, const struct doc *d, char **out)
+static int read_key(struct yaml_reader *r, const struct doc *d, char **out)
 {
 	const char *s;
 
@@ -309,7 +309,7 @@ static int read_key(struct reader *r, const struct doc *d, char **out)
 	return 0;
 }
 
-static int read_map(struct reader *r, struct doc *d, int depth)
+static int read_map(struct yaml_reader *r, struct doc *d, int depth)
 {
 	for (;;) {
 		struct doc *v;
@@ -339,7 +339,7 @@ static int read_map(struct reader *r, struct doc *d, int depth)
 	}
 }
 
-static int read_value(struct reader *r, struct doc **out, int depth)
+static int read_value(struct yaml_reader *r, struct doc **out, int depth)
 {
 	const yaml_event_type_t type = r->event.type;
 	const yaml_mark_t at = r->event.start_mark;
@@ -377,7 +377,7 @@ static int read_value(struct reader *r, struct doc **out, int depth)
 }
 
 /* All documents: one as it is, several as a list, none as null. */
-static int read_stream(struct reader *r, struct doc **out)
+static int read_stream(struct yaml_reader *r, struct doc **out)
 {
 	CLEANUP(doc_freep) struct doc *all = doc_new_list();
 
@@ -407,7 +407,8 @@ static int read_stream(struct reader *r, struct doc **out)
 static int read_text(
 	struct doc **out, bool foreign, const char *s, size_t n, const char *name, struct err *e)
 {
-	struct reader r = {.foreign = foreign, .name = name, .text = s ? s : "", .len = n, .e = e};
+	struct yaml_reader r = {
+		.foreign = foreign, .name = name, .text = s ? s : "", .len = n, .e = e};
 	int rc;
 
 	*out = NULL;

@@ -136,29 +136,29 @@ void out_diff_doc(const struct doc *doc)
 	diff_free(d);
 }
 
-static const char *view_prefix(enum view_kind k)
+static const char *review_prefix(enum review_kind k)
 {
 	switch (k) {
-	case VIEW_TITLE:
+	case REVIEW_TITLE:
 		return "";
-	case VIEW_KEY:
+	case REVIEW_KEY:
 		return "  ";
-	case VIEW_HEAD:
+	case REVIEW_HEAD:
 		return "\n--- ";
-	case VIEW_SAME:
+	case REVIEW_SAME:
 		return " ";
-	case VIEW_REMOVED:
+	case REVIEW_REMOVED:
 		return "-";
-	case VIEW_ADDED:
+	case REVIEW_ADDED:
 		return "+";
-	case VIEW_NOTE:
+	case REVIEW_NOTE:
 		return "# ";
-	case VIEW_TEXT:
+	case REVIEW_TEXT:
 		return "  | ";
-	case VIEW_WARN:
+	case REVIEW_WARN:
 		return "! ";
-	case VIEW_END:
-	case VIEW_KIND_COUNT:
+	case REVIEW_END:
+	case REVIEW_KIND_COUNT:
 		break;
 	}
 	return "";
@@ -166,19 +166,19 @@ static const char *view_prefix(enum view_kind k)
 
 int out_add_review(struct buf *out, const struct doc *answer, struct err *e)
 {
-	CLEANUP(view_finish) struct view v = {0};
+	CLEANUP(review_finish) struct review v = {0};
 
-	if (view_from_answer(&v, answer, e))
+	if (review_from_answer(&v, answer, e))
 		return -1;
 	out->max = (size_t)-1; /* every line must be shown */
 	for (size_t i = 0; i < v.line_count; i++) {
-		const struct view_line *l = &v.lines[i];
-		const char *tab = l->kind == VIEW_KEY ? strchr(l->text, '\t') : NULL;
+		const struct review_line *l = &v.lines[i];
+		const char *tab = l->kind == REVIEW_KEY ? strchr(l->text, '\t') : NULL;
 
 		if (tab)
 			buf_addf(out, "  %-10.*s %s\n", (int)(tab - l->text), l->text, tab + 1);
 		else
-			buf_addf(out, "%s%s\n", view_prefix(l->kind), l->text);
+			buf_addf(out, "%s%s\n", review_prefix(l->kind), l->text);
 	}
 	return 0;
 }

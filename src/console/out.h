@@ -27,7 +27,7 @@ void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Print a diff from a server response in the same way. */
 void out_diff_doc(const struct doc *d);
-/* Append the review in an answer of the server, for console_page. Fails as view_from_answer. */
+/* Append the review in an answer of the server, for console_page. Fails as review_from_answer. */
 int out_add_review(struct buf *out, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 /* A table, stored row by row. Columns are as wide as their contents. */

@@ -31,12 +31,12 @@ static const char has_all[] =
 	;
 
 /* What is done for one host. */
-struct job {
+struct install_job {
 	struct buf keys, sudoers, ssh_config; /* to show */
 	struct buf there, here;		      /* scripts */
 };
 
-static void job_finish(struct job *j)
+static void job_finish(struct install_job *j)
 {
 	buf_finish(&j->keys);
 	buf_finish(&j->sudoers);
@@ -63,7 +63,7 @@ static bool is_jump_host(const struct fleet *f, const char *name)
 }
 
 static void add_key(
-	struct job *j, const struct enrol *en, const struct enrol_host *h, enum identity id)
+	struct install_job *j, const struct enrol *en, const struct enrol_host *h, enum identity id)
 {
 	const char *key = doc_get_str(en->server_keys, identity_name(id), NULL);
 	const char *login = h->host->user[id];
@@ -89,7 +89,7 @@ static void add_key(
 	add_call(&j->there, (const char *const[]){"let_in", login, key, line, NULL});
 }
 
-/* For a login that needs no lines, leave only the mark and end the script. */
+/* For a login that needs no lines, leave only the stamp and end the script. */
 static int add_all_branch(
 	struct buf *script, const struct catalogue *c, const struct enrol_host *h, struct err *e)
 {
@@ -107,12 +107,12 @@ static int add_all_branch(
 
 /* The caller finishes the job in any case. */
 static int job_init(
-	struct job *j, const struct enrol *en, const struct enrol_host *h, struct err *e)
+	struct install_job *j, const struct enrol *en, const struct enrol_host *h, struct err *e)
 {
 	const struct catalogue *c = en->accepted->catalogue;
 	struct host host = *h->host;
 
-	*j = (struct job){0};
+	*j = (struct install_job){0};
 	for (int id = 0; h->machine && id < IDENTITY_COUNT; id++)
 		add_key(j, en, h, (enum identity)id);
 	if (h->machine && en->options->system)
@@ -152,7 +152,7 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 	bool any = false;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		struct job j;
+		struct install_job j;
 
 		if (!job_init(&j, en, h, &h->error)) {
 			enrol_group(keys, buf_str(&j.keys), h->name);
@@ -172,7 +172,7 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 
 /* Run the job's scripts. `said` gets what the host printed. */
 static int job_run(
-	const struct job *j, struct own_sudo *sudo, struct enrol_host *h, struct buf *said)
+	const struct install_job *j, struct own_sudo *sudo, struct enrol_host *h, struct buf *said)
 {
 	if (j->here.len &&
 		own_sudo_run(sudo, NULL, "this machine", buf_str(&j->here), true, NULL, &h->error))
@@ -189,7 +189,7 @@ void enrol_install(struct enrol *en)
 	struct enrol_host *h;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		CLEANUP(job_finish) struct job j = {0};
+		CLEANUP(job_finish) struct install_job j = {0};
 		CLEANUP(buf_finish) struct buf said = {0};
 		bool failed = job_init(&j, en, h, &h->error) || job_run(&j, &sudo, h, &said);
 		bool all = h->try_all && strstr(buf_str(&said), HAS_ALL);

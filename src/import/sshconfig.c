@@ -11,7 +11,7 @@
 #define DEPTH_MAX 16  /* ssh's own limit */
 #define FILES_MAX 500 /* a file that includes itself twice would read 2^16 files */
 
-struct reading {
+struct config_reading {
 	struct strs *names, *places;
 	size_t files;
 	ssh_include_fn *include;
@@ -19,12 +19,13 @@ struct reading {
 	struct err *e;
 };
 
-struct line {
+struct config_line {
 	const char *file;
 	int number, depth;
 };
 
-static int add_names(struct reading *r, const struct line *l, const struct strs *words)
+static int add_names(
+	struct config_reading *r, const struct config_line *l, const struct strs *words)
 {
 	for (size_t i = 0; i < words->n; i++) {
 		const char *name = words->v[i];
@@ -40,9 +41,10 @@ static int add_names(struct reading *r, const struct line *l, const struct strs 
 	return 0;
 }
 
-static int read_text(struct reading *r, const char *text, const char *file, int depth);
+static int read_text(struct config_reading *r, const char *text, const char *file, int depth);
 
-static int include(struct reading *r, const struct line *l, const struct strs *patterns)
+static int include(
+	struct config_reading *r, const struct config_line *l, const struct strs *patterns)
 {
 	if (l->depth >= DEPTH_MAX)
 		return err_set(r->e, ERR_INPUT,
@@ -65,7 +67,7 @@ static int include(struct reading *r, const struct line *l, const struct strs *p
 	return 0;
 }
 
-static int read_line(struct reading *r, const struct line *l, const char *s)
+static int read_line(struct config_reading *r, const struct config_line *l, const char *s)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
 	CLEANUP_FREE char *keyword = ssh_config_split(&words, s);
@@ -78,9 +80,9 @@ static int read_line(struct reading *r, const struct line *l, const char *s)
 	return rc;
 }
 
-static int read_text(struct reading *r, const char *text, const char *file, int depth)
+static int read_text(struct config_reading *r, const char *text, const char *file, int depth)
 {
-	struct line l = {.file = file, .depth = depth};
+	struct config_line l = {.file = file, .depth = depth};
 
 	while (*text) {
 		size_t n = strcspn(text, "\n");
@@ -97,7 +99,7 @@ static int read_text(struct reading *r, const char *text, const char *file, int 
 int ssh_config_names(struct strs *names, struct strs *places, const char *text, const char *file,
 	ssh_include_fn *include_fn, void *arg, struct err *e)
 {
-	struct reading r = {
+	struct config_reading r = {
 		.names = names, .places = places, .include = include_fn, .arg = arg, .e = e};
 
 	return read_text(&r, text, file, 0);

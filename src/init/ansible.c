@@ -20,14 +20,14 @@
 #define DEADLINE_MS 120000 /* a plugin may query a cloud */
 #define DEPTH_MAX 4	   /* of nested folders in an inventory */
 
-struct asking {
+struct inventory_run {
 	char *program, *inventory; /* absolute; inventory NULL: Ansible's default */
 	const char *dir;
 	bool run;
 	struct child_result result;
 };
 
-static void asking_finish(struct asking *a)
+static void asking_finish(struct inventory_run *a)
 {
 	child_result_finish(&a->result);
 	free(a->program);
@@ -36,7 +36,7 @@ static void asking_finish(struct asking *a)
 
 static int keep_result(void *arg, size_t item, struct child_result *r, struct err *e)
 {
-	struct asking *a = arg;
+	struct inventory_run *a = arg;
 
 	(void)item;
 	(void)e;
@@ -47,7 +47,7 @@ static int keep_result(void *arg, size_t item, struct child_result *r, struct er
 
 /* Without --run, enable only plugins that read text, so that Ansible runs no code from the
  * inventory. */
-static int ask(struct asking *a, bool with_vars, struct err *e)
+static int ask(struct inventory_run *a, bool with_vars, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0}, items = {0}, env = {0};
 	const struct tool_spec spec = {.argv = &argv,
@@ -76,13 +76,13 @@ static int ask(struct asking *a, bool with_vars, struct err *e)
 	return tool_run(&spec, keep_result, a, e);
 }
 
-static bool answered(const struct asking *a)
+static bool answered(const struct inventory_run *a)
 {
 	return !a->result.exit_status && !a->result.timed_out && !a->result.flooded;
 }
 
 /* The error line of Ansible's output. Other lines may quote secrets from the inventory. Heap. */
-static char *complaint(const struct asking *a)
+static char *complaint(const struct inventory_run *a)
 {
 	static const char *const marks[] = {"ERROR! ", "[ERROR]: ", "ERROR: "};
 	const char *s = buf_str(&a->result.err);
@@ -100,7 +100,7 @@ static char *complaint(const struct asking *a)
 	return xasprintf("it ended with status %d", a->result.exit_status);
 }
 
-static int ask_twice(struct asking *a, struct strs *left_out, struct err *e)
+static int ask_twice(struct inventory_run *a, struct strs *left_out, struct err *e)
 {
 	CLEANUP_FREE char *why = NULL;
 
@@ -191,7 +191,7 @@ static char *absolute(const char *path)
 static int list(
 	struct buf *out, const char *inventory, bool run, struct strs *left_out, struct err *e)
 {
-	CLEANUP(asking_finish) struct asking a = {.run = run};
+	CLEANUP(asking_finish) struct inventory_run a = {.run = run};
 	CLEANUP_FREE char *script = run || !inventory ? NULL : find_script(inventory, 0);
 
 	if (script)

@@ -83,7 +83,7 @@ int init_ssh_names(struct strs *names, struct strs *places, const char *file, st
 
 /* ---- running ssh -G ---- */
 
-struct asking {
+struct config_run {
 	char *ssh;
 	const char *file;     /* for -F; NULL = ssh's default */
 	struct strs names;    /* of all hosts */
@@ -94,7 +94,7 @@ struct asking {
 	size_t failures_in_a_row;
 };
 
-static void asking_finish(struct asking *a)
+static void asking_finish(struct config_run *a)
 {
 	for (size_t i = 0; a->answers && i < a->asked.n; i++)
 		free(a->answers[i]);
@@ -108,7 +108,7 @@ static void asking_finish(struct asking *a)
 
 static int on_answer(void *arg, size_t i, struct child_result *r, struct err *e)
 {
-	struct asking *a = arg;
+	struct config_run *a = arg;
 	const char *said = buf_str(&r->err);
 
 	if (!r->exit_status && !r->timed_out && !r->flooded) {
@@ -128,7 +128,7 @@ static int on_answer(void *arg, size_t i, struct child_result *r, struct err *e)
 	return err_set(e, ERR_INPUT, "%s", a->failures.v[a->failures.n - a->failures_in_a_row]);
 }
 
-static int ask(struct asking *a, struct err *e)
+static int ask(struct config_run *a, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
 	const struct tool_spec spec = {.argv = &argv,
@@ -147,7 +147,7 @@ static int ask(struct asking *a, struct err *e)
 
 /* ---- hosts ---- */
 
-static void take(struct import_hosts *out, const struct asking *a)
+static void take(struct import_hosts *out, const struct config_run *a)
 {
 	for (size_t i = 0, at = 0; i < a->names.n; i++) {
 		const char *name = a->names.v[i];
@@ -161,7 +161,7 @@ static void take(struct import_hosts *out, const struct asking *a)
 	strs_copy(&out->left_out, &a->failures);
 }
 
-static int read_hosts(struct import_hosts *out, struct asking *a, struct err *e)
+static int read_hosts(struct import_hosts *out, struct config_run *a, struct err *e)
 {
 	if (init_ssh_names(&a->names, &a->places, a->file, e))
 		return -1;
@@ -180,7 +180,7 @@ static int read_hosts(struct import_hosts *out, struct asking *a, struct err *e)
 
 int init_from_ssh_config(struct import_hosts *out, const char *file, struct err *e)
 {
-	struct asking a = {.ssh = tool_find("ssh")};
+	struct config_run a = {.ssh = tool_find("ssh")};
 	int rc;
 
 	if (file)

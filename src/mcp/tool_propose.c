@@ -17,29 +17,29 @@
 
 /* ---- propose ---- */
 
-/* Any line of a view may quote a host or a proposer, except for the names of its keys. */
-static int add_view(struct buf *out, const struct doc *d, struct err *e)
+/* Any line of a review may quote a host or a proposer, except for the names of its keys. */
+static int add_review(struct buf *out, const struct doc *d, struct err *e)
 {
-	static const char *const signs[VIEW_KIND_COUNT] = {[VIEW_HEAD] = "step",
-		[VIEW_SAME] = " ",
-		[VIEW_REMOVED] = "-",
-		[VIEW_ADDED] = "+",
-		[VIEW_NOTE] = "#"};
-	struct view v;
+	static const char *const signs[REVIEW_KIND_COUNT] = {[REVIEW_HEAD] = "step",
+		[REVIEW_SAME] = " ",
+		[REVIEW_REMOVED] = "-",
+		[REVIEW_ADDED] = "+",
+		[REVIEW_NOTE] = "#"};
+	struct review v;
 
-	if (view_from_doc(&v, d, e))
+	if (review_from_doc(&v, d, e))
 		return -1;
 	for (size_t i = 0; i < v.line_count; i++) {
-		const struct view_line *l = &v.lines[i];
-		const char *tab = l->kind == VIEW_KEY ? strchr(l->text, '\t') : NULL;
+		const struct review_line *l = &v.lines[i];
+		const char *tab = l->kind == REVIEW_KEY ? strchr(l->text, '\t') : NULL;
 
 		if (tab)
 			provenance_data(out, tab + 1, "%.*s", (int)(tab - l->text), l->text);
 		else
 			provenance_data(out, l->text, "%s",
-				signs[l->kind] ? signs[l->kind] : view_kind_name(l->kind));
+				signs[l->kind] ? signs[l->kind] : review_kind_name(l->kind));
 	}
-	view_finish(&v);
+	review_finish(&v);
 	return 0;
 }
 
@@ -88,7 +88,7 @@ static int run_propose(struct call *c, struct err *e)
 		provenance_own(
 			&c->out, "nothing was proposed; this is what the operator would see");
 		report_verdict(&c->out, doc_get(result, "verdict"));
-		rc = add_view(&c->out, doc_get(result, "view"), e);
+		rc = add_review(&c->out, doc_get(result, "review"), e);
 	} else {
 		add_proposed(c, doc_get_str(result, "id", "?"));
 	}
@@ -175,7 +175,7 @@ static bool is_pending(const struct proposal_row *row)
 static int add_one(struct call *c, const char *id, struct err *e)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
-	CLEANUP(doc_freep) struct doc *view = NULL;
+	CLEANUP(doc_freep) struct doc *review = NULL;
 
 	if (call_open_store(c, e) || reader_proposal(c->reader, id, &row, e))
 		return -1;
@@ -188,8 +188,8 @@ static int add_one(struct call *c, const char *id, struct err *e)
 			report_time(row.p.expires_ms).text);
 	if (add_step_runs(c, id, e))
 		return -1;
-	view = doc_get_bool(c->args, "view", false) ? report_json(row.view) : NULL;
-	return view ? add_view(&c->out, view, e) : 0;
+	review = doc_get_bool(c->args, "review", false) ? report_json(row.review) : NULL;
+	return review ? add_review(&c->out, review, e) : 0;
 }
 
 static int add_list(struct call *c, struct err *e)
@@ -235,7 +235,7 @@ const struct agent_tool tool_proposals = {
 			{.name = "wait",
 				.type = TOOL_NUMBER,
 				.help = "seconds to wait for the outcome of id, at most 45"},
-			{.name = "view",
+			{.name = "review",
 				.type = TOOL_FLAG,
 				.help = "also show the whole change of id"},
 			TOOL_ARG_FROM,

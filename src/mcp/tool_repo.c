@@ -24,13 +24,13 @@ static const struct source {
 #define SOURCE_COUNT (sizeof sources / sizeof *sources)
 
 /* The files at or below the argument `path`. */
-struct selection {
+struct doc_selection {
 	struct strs paths; /* sorted */
 	size_t prefix_len; /* of the argument, without a final slash */
 	struct fleet *fleet;
 };
 
-static void selection_finish(struct selection *s)
+static void selection_finish(struct doc_selection *s)
 {
 	strs_finish(&s->paths);
 	fleet_free(s->fleet);
@@ -51,13 +51,13 @@ static int list_all(struct strs *paths, struct reader *r, struct err *e)
 }
 
 /* The caller finishes *out, also after a failure. */
-static int select_files(struct selection *out, struct call *c, struct err *e)
+static int select_files(struct doc_selection *out, struct call *c, struct err *e)
 {
 	const char *path = call_text(c, "path");
 	size_t n = path && !str_eq(path, ".") ? strlen(path) - str_ends(path, "/") : 0;
 	CLEANUP(strs_finish) struct strs all = {0};
 
-	*out = (struct selection){.prefix_len = n};
+	*out = (struct doc_selection){.prefix_len = n};
 	if (call_open_store(c, e) || report_fleet(&out->fleet, c->reader, e))
 		return -1;
 	if (list_all(&all, c->reader, e))
@@ -109,7 +109,7 @@ static void add_text(struct buf *out, const char *path, const char *label, const
 /* ---- read ---- */
 
 /* List the entries of a folder. One that holds a single file is shown as that file. */
-static void add_folder(struct buf *out, const struct selection *s)
+static void add_folder(struct buf *out, const struct doc_selection *s)
 {
 	size_t skip = s->prefix_len + (s->prefix_len > 0);
 
@@ -129,7 +129,7 @@ static void add_folder(struct buf *out, const struct selection *s)
 
 static int run_read(struct call *c, struct err *e)
 {
-	CLEANUP(selection_finish) struct selection s = {0};
+	CLEANUP(selection_finish) struct doc_selection s = {0};
 	CLEANUP_FREE char *text = NULL;
 
 	if (select_files(&s, c, e))
@@ -178,7 +178,7 @@ static void grep_file(struct call *c, const char *path, char *rest, size_t *matc
 
 static int run_grep(struct call *c, struct err *e)
 {
-	CLEANUP(selection_finish) struct selection s = {0};
+	CLEANUP(selection_finish) struct doc_selection s = {0};
 	size_t matches = 0;
 
 	if (strlen(call_text(c, "text")) > GREP_TEXT_MAX)

@@ -32,7 +32,7 @@
 #define FULL_BYTES (1 << 20)
 #define HOSTS_NAMED 10
 
-enum fault { FAULT_NONE, FAULT_CHECK, FAULT_OVERDUE, FAULT_NO_FLEET, FAULT_STORE };
+enum own_fault { FAULT_NONE, FAULT_CHECK, FAULT_OVERDUE, FAULT_NO_FLEET, FAULT_STORE };
 
 static const char *const titles[] = {
 	[FAULT_NONE] = "resolved: opsdeck is watching again",
@@ -56,14 +56,14 @@ struct watchdog {
 	struct loop_timer *timer;
 	struct recipient *recipients; /* one for each channel */
 	char *document;		      /* the latest message */
-	enum fault reported;
+	enum own_fault reported;
 	int64_t started_ms, reported_ms;
 	int64_t fault_ms;   /* when a fault was last seen */
 	int64_t overdue_ms; /* since when checks are overdue; 0 = they are not */
 };
 
 /* Return the worst fault, and describe it in `text`. */
-static enum fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
+static enum own_fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 {
 	const struct server_core *core = w->core;
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -98,7 +98,7 @@ static enum fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 	return FAULT_OVERDUE;
 }
 
-static void report(struct watchdog *w, enum fault fault, const char *text, int64_t now)
+static void report(struct watchdog *w, enum own_fault fault, const char *text, int64_t now)
 {
 	const struct server_core *core = w->core;
 	const struct redact redact = core_redact(core);
@@ -145,7 +145,7 @@ static void tick(void *arg)
 	struct server_core *core = w->core;
 	int64_t now = clock_mono(core->clock);
 	struct buf text = {0};
-	enum fault fault = find_fault(&text, w, now);
+	enum own_fault fault = find_fault(&text, w, now);
 	bool calm;
 
 	if (fault)

@@ -61,15 +61,16 @@ int handle_accept(struct req *r, struct err *e)
 	struct server_core *core = r->core;
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
-	CLEANUP(view_finish) struct view view = {0};
+	CLEANUP(review_finish) struct review review = {0};
 	const char *shown = req_str(r, "shown", e);
 	char hash[SHA256_HEX];
 	struct doc *answer;
 	size_t files;
 
-	if (!shown || incoming_find_tip(&t, core, e) || incoming_view(&view, &files, core, &t, e))
+	if (!shown || incoming_find_tip(&t, core, e) ||
+		incoming_review(&review, &files, core, &t, e))
 		return -1;
-	view_hash(hash, &view);
+	review_hash(hash, &review);
 	if (!str_eq(hash, shown))
 		return err_set(e, ERR_CONFLICT,
 			"this is not what was shown; %s is at %.12s: review it again",
@@ -97,17 +98,17 @@ int handle_incoming(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
-	CLEANUP(view_finish) struct view view = {0};
+	CLEANUP(review_finish) struct review review = {0};
 	CLEANUP(strs_finish) struct strs edits = {0};
 	char hash[SHA256_HEX];
 	struct doc *answer;
 	size_t files;
 
-	if (incoming_find_tip(&t, core, e) || incoming_view(&view, &files, core, &t, e))
+	if (incoming_find_tip(&t, core, e) || incoming_review(&review, &files, core, &t, e))
 		return -1;
 	if (repo_edits(core->repo, &edits, e))
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e->msg);
-	answer = view_answer(&view, hash);
+	answer = review_answer(&review, hash);
 	doc_set_str(answer, "tip", t.tip);
 	doc_set_str(answer, "accepted", core->accepted);
 	doc_set_str(answer, "branch", t.head.branch);

@@ -90,7 +90,7 @@ static void add_problem(struct adopt *a, const char *host, const char *check, co
 }
 
 /* Show the change that n files have in common, without secrets. */
-static void add_path(struct view *v, const struct adopt *a, const struct adopted *f, size_t n)
+static void add_path(struct review *v, const struct adopt *a, const struct adopted *f, size_t n)
 {
 	const struct judge_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
 	CLEANUP(buf_finish) struct buf also = {0};
@@ -118,7 +118,7 @@ static int by_change(const void *a, const void *b)
 }
 
 /* The order puts a file that differs on one host next to the same file of the others. */
-static void add_paths(struct view *v, struct adopt *a)
+static void add_paths(struct review *v, struct adopt *a)
 {
 	if (a->file_count)
 		qsort(a->files, a->file_count, sizeof *a->files, by_change);
@@ -206,7 +206,7 @@ static int merge_manifests(struct buf *out, const struct manifest *old, const st
 	return rc;
 }
 
-static void add_only(struct adopt *a, const char *host, const struct gathered_check *c)
+static void add_only(struct adopt *a, const char *host, const struct check_result *c)
 {
 	CLEANUP_FREE char *name = path_join(c->check->name, "MANIFEST");
 	CLEANUP_FREE char *file = path_join(c->check->name, a->only);
@@ -230,7 +230,7 @@ static void add_only(struct adopt *a, const char *host, const struct gathered_ch
 	}
 }
 
-static void on_host(void *arg, struct gathered *g)
+static void on_host(void *arg, struct host_result *g)
 {
 	struct adopt *a = arg;
 
@@ -239,7 +239,7 @@ static void on_host(void *arg, struct gathered *g)
 		return;
 	}
 	for (size_t i = 0; i < g->check_count; i++) {
-		const struct gathered_check *c = &g->checks[i];
+		const struct check_result *c = &g->checks[i];
 		const struct judge_answer *answer = &c->answer;
 
 		if (!answer->adopted_count && !answer->drop.n)
@@ -254,16 +254,16 @@ static void on_host(void *arg, struct gathered *g)
 /* Takes `a`. */
 static void answer_review(struct adopt *a)
 {
-	CLEANUP(view_finish) struct view v = {0};
+	CLEANUP(review_finish) struct review v = {0};
 	struct doc *answer;
 
-	view_add_key(&v, "accepted", SAFE_ASCII, "%s", a->parent);
+	review_add_key(&v, "accepted", SAFE_ASCII, "%s", a->parent);
 	for (size_t i = 0; i < a->problems.n; i++)
-		view_addf(&v, VIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
+		review_addf(&v, REVIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
 	add_paths(&v, a);
-	view_addf(&v, VIEW_END, SAFE_ASCII, "(end of change: %zu reference file%s)", a->file_count,
-		a->file_count == 1 ? "" : "s");
-	answer = view_answer(&v, a->shown);
+	review_addf(&v, REVIEW_END, SAFE_ASCII, "(end of change: %zu reference file%s)",
+		a->file_count, a->file_count == 1 ? "" : "s");
+	answer = review_answer(&v, a->shown);
 	doc_set_int(answer, "files", (int64_t)a->file_count);
 	adopt_free(*last_shown(a->core));
 	*last_shown(a->core) = a;
@@ -359,12 +359,12 @@ static bool wants_host(const struct doc *args, const struct host *h)
 	return !hosts && str_eq(doc_get_str(args, "host", h->name), h->name);
 }
 
-static size_t plan_host(struct gather_item *item, const struct server_core *core,
+static size_t plan_host(struct batch_item *item, const struct server_core *core,
 	const struct doc *args, const struct host *h)
 {
 	const struct catalogue *c = core->estate->catalogue;
 
-	*item = (struct gather_item){.host = h};
+	*item = (struct batch_item){.host = h};
 	item->checks = xcalloc(c->check_count + 1, sizeof *item->checks);
 	for (size_t i = 0; i < c->check_count; i++) {
 		const struct check *check = &c->checks[i];
@@ -387,7 +387,7 @@ static int start_reading(
 	const char *check = doc_get_str(args, "check", NULL);
 	const char *path = doc_get_str(args, "path", NULL);
 	const struct estate *in = core->estate;
-	struct gather_item *items;
+	struct batch_item *items;
 	struct adopt *a;
 	size_t n = 0;
 
@@ -415,7 +415,7 @@ static int start_reading(
 		.parent = xstrdup(core->accepted),
 		.holds_taken = core->holds_taken};
 	a->only = path ? xstrdup(path + (*path == '/')) : NULL;
-	gather_start(&(struct gather_spec){.core = core,
+	batch_start(&(struct batch_spec){.core = core,
 		.items = items,
 		.item_count = n,
 		.fresh = true,

@@ -75,25 +75,25 @@ static const char *status_word(char status)
 	return status == 'A' ? "new" : status == 'D' ? "removed" : "changed";
 }
 
-void incoming_add_file(struct view *v, const struct server_core *core, const struct repo_delta *d,
+void incoming_add_file(struct review *v, const struct server_core *core, const struct repo_delta *d,
 	const char *also)
 {
 	CLEANUP(diff_freep) struct diff *diff = diff_of(core, d, FOR_APPROVAL);
 
-	view_addf(v, VIEW_HEAD, SAFE_ASCII, "%s  %s", d->path, status_word(d->status));
+	review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%s  %s", d->path, status_word(d->status));
 	if (also)
-		view_addf(v, VIEW_NOTE, SAFE_ASCII, "the same on %s", also);
+		review_addf(v, REVIEW_NOTE, SAFE_ASCII, "the same on %s", also);
 	if (d->status != 'D' && agent_file_warning(d->path))
-		view_add(v, VIEW_WARN, agent_file_warning(d->path));
+		review_add(v, REVIEW_WARN, agent_file_warning(d->path));
 	if (d->old_mode != d->new_mode && d->old_mode && d->new_mode)
-		view_addf(v, VIEW_WARN, SAFE_ASCII, "mode %06o becomes %06o", d->old_mode,
+		review_addf(v, REVIEW_WARN, SAFE_ASCII, "mode %06o becomes %06o", d->old_mode,
 			d->new_mode);
 	diff_trim(diff, CONTEXT);
-	view_add_diff(v, diff);
+	review_add_diff(v, diff);
 }
 
 /* The commit that was accepted last, for an operator who must confirm it. */
-static int add_last(struct view *v, struct server_core *core, struct err *e)
+static int add_last(struct review *v, struct server_core *core, struct err *e)
 {
 	struct repo_commit *log;
 	char when[TIME_RFC3339];
@@ -101,26 +101,26 @@ static int add_last(struct view *v, struct server_core *core, struct err *e)
 
 	if (repo_log(core->repo, core->accepted, 1, &log, &n, e))
 		return -1;
-	view_add(v, VIEW_WARN, "the store is new. Is this the commit that you accepted last?");
+	review_add(v, REVIEW_WARN, "the store is new. Is this the commit that you accepted last?");
 	if (n) {
 		time_format(when, log->at_ms);
-		view_addf(
-			v, VIEW_TEXT, SAFE_TEXT, "%s (%s, %.10s)", log->subject, log->author, when);
+		review_addf(v, REVIEW_TEXT, SAFE_TEXT, "%s (%s, %.10s)", log->subject, log->author,
+			when);
 	}
 	repo_commits_free(log, n);
 	return 0;
 }
 
-int incoming_view(struct view *out, size_t *files, struct server_core *core,
+int incoming_review(struct review *out, size_t *files, struct server_core *core,
 	const struct incoming_tip *t, struct err *e)
 {
 	struct repo_delta *deltas = NULL;
 	bool descends = true;
 
 	*files = 0;
-	view_add_key(out, "branch", SAFE_ASCII, "%s", t->head.branch);
-	view_add_key(out, "accepted", SAFE_ASCII, "%s", core->accepted);
-	view_add_key(out, "newest", SAFE_ASCII, "%s", t->tip);
+	review_add_key(out, "branch", SAFE_ASCII, "%s", t->head.branch);
+	review_add_key(out, "accepted", SAFE_ASCII, "%s", core->accepted);
+	review_add_key(out, "newest", SAFE_ASCII, "%s", t->tip);
 	if (core->unconfirmed && add_last(out, core, e))
 		return -1;
 	if (!str_eq(t->tip, core->accepted) &&
@@ -128,15 +128,15 @@ int incoming_view(struct view *out, size_t *files, struct server_core *core,
 			repo_diff(core->repo, core->accepted, t->tip, &deltas, files, e)))
 		return -1;
 	if (t->fork)
-		view_add(out, VIEW_WARN,
+		review_add(out, REVIEW_WARN,
 			"the remote and this repo both have new commits: accepting merges them");
 	if (!descends)
-		view_add(out, VIEW_WARN,
+		review_add(out, REVIEW_WARN,
 			"HISTORY WAS REWRITTEN: the newest commit does not build on the accepted "
 			"one");
 	for (size_t i = 0; i < *files; i++)
 		incoming_add_file(out, core, &deltas[i], NULL);
-	view_addf(out, VIEW_END, SAFE_ASCII, "(end of change: %zu file%s)", *files,
+	review_addf(out, REVIEW_END, SAFE_ASCII, "(end of change: %zu file%s)", *files,
 		*files == 1 ? "" : "s");
 	repo_deltas_free(deltas, *files);
 	return 0;

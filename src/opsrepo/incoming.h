@@ -13,7 +13,7 @@
 struct doc;
 struct estate;
 struct server_core;
-struct view;
+struct review;
 
 /* Where the branch leads: its own tip; or the remote's, if that is ahead; or a merge of both. */
 struct incoming_tip {
@@ -30,11 +30,11 @@ void incoming_tip_finish(struct incoming_tip *t);
 
 /* Append the review of what accepting `t` would bring, without secrets, and count its files. The
  * caller finishes *out, also after an error. */
-int incoming_view(struct view *out, size_t *files, struct server_core *core,
+int incoming_review(struct review *out, size_t *files, struct server_core *core,
 	const struct incoming_tip *t, struct err *e) WARN_UNUSED;
 /* Append one changed file of the ops repo to a review. `also` names other hosts with the same
  * change, or is NULL. */
-void incoming_add_file(struct view *v, const struct server_core *core, const struct repo_delta *d,
+void incoming_add_file(struct review *v, const struct server_core *core, const struct repo_delta *d,
 	const char *also);
 
 /* What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says

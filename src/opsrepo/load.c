@@ -25,7 +25,7 @@
 /* ---- the estate ---- */
 
 /* A commit with changes applied to it. */
-struct tree {
+struct changed_tree {
 	struct repo *repo;
 	const char *commit;
 	const struct repo_change *changes;
@@ -34,7 +34,7 @@ struct tree {
 
 static int tree_read(void *arg, const char *path, struct buf *out, struct err *e)
 {
-	const struct tree *t = arg;
+	const struct changed_tree *t = arg;
 
 	for (size_t i = 0; i < t->change_count; i++) {
 		const struct repo_change *c = &t->changes[i];
@@ -50,7 +50,7 @@ static int tree_read(void *arg, const char *path, struct buf *out, struct err *e
 }
 
 /* Add the names that the changes create in a folder. */
-static void list_changes(const struct tree *t, const char *path, struct strs *names)
+static void list_changes(const struct changed_tree *t, const char *path, struct strs *names)
 {
 	size_t skip = strlen(path);
 
@@ -69,7 +69,7 @@ static void list_changes(const struct tree *t, const char *path, struct strs *na
 /* List the files and folders directly in `path`. */
 static int tree_list(void *arg, const char *path, struct strs *names, struct err *e)
 {
-	const struct tree *t = arg;
+	const struct changed_tree *t = arg;
 
 	if (repo_names(t->repo, t->commit, path, ENTRIES_MAX, names, e))
 		return -1;
@@ -86,7 +86,8 @@ static bool is_estate(const char *path)
 int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
 	size_t n, const char *datadir, struct err *e)
 {
-	struct tree tree = {.repo = repo, .commit = commit, .changes = changes, .change_count = n};
+	struct changed_tree tree = {
+		.repo = repo, .commit = commit, .changes = changes, .change_count = n};
 	const struct estate_source src = {
 		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
 	struct estate *estate;
@@ -112,7 +113,7 @@ int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_ch
 int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
 	struct err *e)
 {
-	struct tree tree = {.repo = repo, .commit = commit};
+	struct changed_tree tree = {.repo = repo, .commit = commit};
 	const struct estate_source src = {
 		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
 
@@ -124,14 +125,14 @@ int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, con
 
 /* ---- documents ---- */
 
-struct loading {
+struct doc_loading {
 	struct server_core *core;
 	const char *commit;
 	struct err *e;
 };
 
 /* Store the text of NAME.md as the document NAME. */
-static int put_markdown(const struct loading *in, const char *kind, const char *file,
+static int put_markdown(const struct doc_loading *in, const char *kind, const char *file,
 	const struct buf *text, struct strs *seen)
 {
 	strs_addn(seen, file, strlen(file) - strlen(".md"));
@@ -139,7 +140,7 @@ static int put_markdown(const struct loading *in, const char *kind, const char *
 		in->core->store, kind, seen->v[seen->n - 1], buf_str(text), text->len, in->e);
 }
 
-static int put_shipped_runbooks(const struct loading *in, struct strs *seen)
+static int put_shipped_runbooks(const struct doc_loading *in, struct strs *seen)
 {
 	CLEANUP_FREE char *dir =
 		in->core->paths.data ? path_join(in->core->paths.data, "runbooks") : NULL;
@@ -160,7 +161,7 @@ static int put_shipped_runbooks(const struct loading *in, struct strs *seen)
 
 /* Store every *.md below `folder` as a document of `kind`. Skip unreadable ones. */
 static int put_notes(
-	const struct loading *in, const char *kind, const char *folder, struct strs *seen)
+	const struct doc_loading *in, const char *kind, const char *folder, struct strs *seen)
 {
 	struct repo *repo = in->core->repo;
 	struct repo_entry *entries;
@@ -183,7 +184,7 @@ static int put_notes(
 }
 
 static int put_references(
-	const struct loading *in, const struct fleet *fleet, const struct refs *refs)
+	const struct doc_loading *in, const struct fleet *fleet, const struct refs *refs)
 {
 	const struct redact redact = core_redact(in->core);
 	CLEANUP(strs_finish) struct strs seen = {0};
@@ -210,7 +211,7 @@ static int put_references(
 	return rc;
 }
 
-static int put_file(const struct loading *in, const char *kind, const char *path)
+static int put_file(const struct doc_loading *in, const char *kind, const char *path)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
 	struct err unread;
@@ -235,7 +236,7 @@ bool opsrepo_is_shared(const char *path)
 	return false;
 }
 
-static int list_agent_files(const struct loading *in, struct strs *paths)
+static int list_agent_files(const struct doc_loading *in, struct strs *paths)
 {
 	for (size_t k = 0; shared_files[k]; k++)
 		strs_add(paths, shared_files[k]);
@@ -254,7 +255,7 @@ static int list_agent_files(const struct loading *in, struct strs *paths)
 	return 0;
 }
 
-static int put_agent_files(const struct loading *in)
+static int put_agent_files(const struct doc_loading *in)
 {
 	CLEANUP(strs_finish) struct strs paths = {0}, seen = {0};
 	int rc = list_agent_files(in, &paths);
@@ -275,7 +276,7 @@ static int put_agent_files(const struct loading *in)
 	return rc;
 }
 
-static int put_log(const struct loading *in)
+static int put_log(const struct doc_loading *in)
 {
 	struct repo_commit *commits;
 	CLEANUP_FREE struct commit_row *rows = NULL;
@@ -299,7 +300,7 @@ static int put_log(const struct loading *in)
 int opsrepo_store_docs(struct server_core *core, const struct estate *estate,
 	const struct refs *refs, const char *commit, struct err *e)
 {
-	const struct loading in = {.core = core, .commit = commit, .e = e};
+	const struct doc_loading in = {.core = core, .commit = commit, .e = e};
 	CLEANUP(strs_finish) struct strs runbooks = {0}, memory = {0};
 	int rc = -1;
 

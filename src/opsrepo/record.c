@@ -16,7 +16,7 @@
 #define CHANGES_MAX 1000000
 
 /* A commit that is prepared but not made. */
-struct draft {
+struct commit_draft {
 	const struct commit_spec *spec;
 	struct repo_change *changes; /* the paths, then the record */
 	size_t change_count;
@@ -27,7 +27,7 @@ struct draft {
 	struct repo_commit_spec commit;
 };
 
-static void draft_finish(struct draft *m)
+static void draft_finish(struct commit_draft *m)
 {
 	free(m->changes);
 	buf_finish(&m->message);
@@ -62,7 +62,7 @@ static int check_spec(const struct commit_spec *spec, struct err *e)
 	return 0;
 }
 
-static void fill_changes(struct draft *m)
+static void fill_changes(struct commit_draft *m)
 {
 	const struct commit_spec *spec = m->spec;
 
@@ -75,9 +75,9 @@ static void fill_changes(struct draft *m)
 }
 
 static int make_draft(
-	struct draft *m, struct repo *r, const struct commit_spec *spec, struct err *e)
+	struct commit_draft *m, struct repo *r, const struct commit_spec *spec, struct err *e)
 {
-	*m = (struct draft){.spec = spec};
+	*m = (struct commit_draft){.spec = spec};
 	if (check_spec(spec, e) || repo_head(r, &m->head, e) ||
 		(!spec->author && repo_author(r, &m->author, e)))
 		return -1;
@@ -122,7 +122,7 @@ int record_scan_commands(const struct doc *d, struct err *e)
 
 /* Leave out what happened on the hosts: its secrets are already replaced, and after a false alarm
  * the change could never be committed. */
-static int scan_record(const struct draft *m, struct err *e)
+static int scan_record(const struct commit_draft *m, struct err *e)
 {
 	struct commit_spec approved = *m->spec;
 	CLEANUP(buf_finish) struct buf yaml = {0}, message = {0};
@@ -137,7 +137,7 @@ static int scan_record(const struct draft *m, struct err *e)
 	return secret_scan("the commit message", message.data, message.len, e);
 }
 
-static int scan_secrets(const struct draft *m, struct err *e)
+static int scan_secrets(const struct commit_draft *m, struct err *e)
 {
 	const char *rationale = m->spec->decision->rationale;
 
@@ -157,7 +157,7 @@ static int scan_secrets(const struct draft *m, struct err *e)
 }
 
 /* Do not overwrite the record of another change. */
-static int check_new(struct repo *r, const struct draft *m, struct err *e)
+static int check_new(struct repo *r, const struct commit_draft *m, struct err *e)
 {
 	char id[REPO_ID_HEX];
 
@@ -170,7 +170,7 @@ static int check_new(struct repo *r, const struct draft *m, struct err *e)
 				       "%s already exists: another change has this id", m->path);
 }
 
-static int check_content(struct repo *r, const struct draft *m, struct err *e)
+static int check_content(struct repo *r, const struct commit_draft *m, struct err *e)
 {
 	return check_new(r, m, e) || scan_secrets(m, e) ? -1 : 0;
 }
@@ -196,7 +196,7 @@ static int has_change(
 /* Anybody can write our trailers. A commit is ours if it is accepted and has a record, or if it has
  * exactly our content. */
 static int is_ours(
-	struct repo *r, const struct draft *m, const char *commit, bool *ours, struct err *e)
+	struct repo *r, const struct commit_draft *m, const char *commit, bool *ours, struct err *e)
 {
 	char record[REPO_ID_HEX];
 
@@ -214,8 +214,8 @@ static int is_ours(
 
 /* Find the commit that has our Proposal trailer; id "" if there is none. With `preflight` any such
  * commit is an error: nothing was applied yet, so it is not ours, but could pass for ours later. */
-static int find_commit(
-	struct repo *r, const struct draft *m, bool preflight, char id[REPO_ID_HEX], struct err *e)
+static int find_commit(struct repo *r, const struct commit_draft *m, bool preflight,
+	char id[REPO_ID_HEX], struct err *e)
 {
 	struct repo_commit *log;
 	size_t n;
@@ -253,7 +253,7 @@ static int find_commit(
 
 int commit_preflight(struct repo *r, const struct commit_spec *spec, struct err *e)
 {
-	CLEANUP(draft_finish) struct draft m = {0};
+	CLEANUP(draft_finish) struct commit_draft m = {0};
 	char id[REPO_ID_HEX], tree[REPO_ID_HEX];
 
 	if (make_draft(&m, r, spec, e) || find_commit(r, &m, true, id, e) ||
@@ -263,7 +263,7 @@ int commit_preflight(struct repo *r, const struct commit_spec *spec, struct err 
 }
 
 /* True if an existing commit follows the parent directly and changes only the draft's files. */
-static bool is_alone(struct repo *r, const struct draft *m, const char *commit)
+static bool is_alone(struct repo *r, const struct commit_draft *m, const char *commit)
 {
 	struct repo_commit *log;
 	struct repo_delta *deltas;
@@ -284,7 +284,7 @@ static bool is_alone(struct repo *r, const struct draft *m, const char *commit)
 	return ours == n;
 }
 
-static int commit(struct repo *r, struct draft *m, struct commit_written *out, struct err *e)
+static int commit(struct repo *r, struct commit_draft *m, struct commit_written *out, struct err *e)
 {
 	struct err why = {0};
 
@@ -310,7 +310,7 @@ static int commit(struct repo *r, struct draft *m, struct commit_written *out, s
 int commit_write(
 	struct repo *r, const struct commit_spec *spec, struct commit_written *out, struct err *e)
 {
-	CLEANUP(draft_finish) struct draft m = {0};
+	CLEANUP(draft_finish) struct commit_draft m = {0};
 
 	*out = (struct commit_written){0};
 	if (!make_draft(&m, r, spec, e) && !commit(r, &m, out, e))
@@ -322,7 +322,7 @@ int commit_write(
 int commit_unsigned(
 	struct repo *r, const struct commit_spec *spec, struct repo_unsigned *out, struct err *e)
 {
-	CLEANUP(draft_finish) struct draft m = {0};
+	CLEANUP(draft_finish) struct commit_draft m = {0};
 	char id[REPO_ID_HEX];
 
 	if (make_draft(&m, r, spec, e) || find_commit(r, &m, false, id, e))

@@ -25,7 +25,7 @@
 #define FAILED_MS 60000	     /* and so long nobody waits again for a remote that does not answer */
 #define EVERY_MS (5 * 60000) /* between fetches when nothing happens */
 
-struct waiter {
+struct fetch_waiter {
 	remote_fn *fn;
 	void *arg;
 };
@@ -36,7 +36,7 @@ struct remote {
 	bool pushing;	     /* it pushes; else it fetches */
 	char *name, *branch; /* what it works on */
 	char commit[REPO_ID_HEX];
-	struct waiter *waiters; /* for the fetch */
+	struct fetch_waiter *waiters; /* for the fetch */
 	size_t waiter_count, waiter_cap;
 	bool fetched, failed;
 	int64_t fetched_ms; /* monotonic: the end of the last fetch */
@@ -180,7 +180,7 @@ static char *reason(const struct remote *m, const char *verb, const struct child
 
 static void call_waiters(struct remote *m)
 {
-	CLEANUP_FREE struct waiter *v = m->waiters;
+	CLEANUP_FREE struct fetch_waiter *v = m->waiters;
 	size_t n = m->waiter_count;
 
 	m->waiters = NULL;
@@ -289,7 +289,7 @@ void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, v
 	}
 	if (fn)
 		*ARR_ADD(m->waiters, m->waiter_count, m->waiter_cap) =
-			(struct waiter){.fn = fn, .arg = arg};
+			(struct fetch_waiter){.fn = fn, .arg = arg};
 	if (m->child) /* on_pushed fetches for those who wait */
 		return;
 	refs = xasprintf("+refs/heads/*:refs/remotes/%s/*", m->name);

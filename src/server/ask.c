@@ -32,12 +32,12 @@
 #define SUDO_GRACE_MS 10000
 #define TIMEOUT_STATUS 124
 
-struct asking {
+struct question {
 	struct server_core *core;
 	struct agent_answer answer;
 	struct child *child;
 	struct req *waiting; /* or NULL */
-	struct asking *next;
+	struct question *next;
 };
 
 /* ---- who runs it ---- */
@@ -51,7 +51,7 @@ bool ask_user_is_agent(const struct server_config *config)
 }
 
 /* The questions that the agent is working on. */
-CORE_PART(questions, struct asking *, NULL)
+CORE_PART(questions, struct question *, NULL)
 
 static bool is_own_login(const char *destination)
 {
@@ -138,9 +138,9 @@ static void make_env(struct strs *env, const struct server_core *core)
 
 /* ---- the answer ---- */
 
-static void end_asking(struct asking *a)
+static void end_asking(struct question *a)
 {
-	struct asking **link = questions(a->core);
+	struct question **link = questions(a->core);
 
 	while (*link != a)
 		link = &(*link)->next;
@@ -159,7 +159,7 @@ static char *clean(const char *text)
 	return out;
 }
 
-static void find_problem(const struct asking *a, const struct child_result *r, struct err *e)
+static void find_problem(const struct question *a, const struct child_result *r, struct err *e)
 {
 	const struct ask_config *c = &a->core->config.ask;
 	CLEANUP_FREE char *said = clean(buf_str(r->err.len ? &r->err : &r->out));
@@ -180,7 +180,7 @@ static void find_problem(const struct asking *a, const struct child_result *r, s
 
 static void on_end(void *arg, struct child_result *r)
 {
-	struct asking *a = arg;
+	struct question *a = arg;
 	struct err problem = {0}, e;
 
 	a->answer.text = clean(buf_str(&r->out));
@@ -236,7 +236,7 @@ static int write_input(
 	return rc;
 }
 
-static int start(struct asking *a, struct err *e)
+static int start(struct question *a, struct err *e)
 {
 	const struct ask_config *c = &a->core->config.ask;
 	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
@@ -272,7 +272,7 @@ static int check_question(const struct server_core *core, const char *host, cons
 
 	if (strlen(question) > QUESTION_MAX)
 		return err_set(e, ERR_INPUT, "shorten the question to %d bytes", QUESTION_MAX);
-	for (const struct asking *a = *questions(core); a; a = a->next, open++)
+	for (const struct question *a = *questions(core); a; a = a->next, open++)
 		if (str_eq(a->answer.host, host) && str_eq(a->answer.check, check))
 			return err_set(e, ERR_BUSY, "the agent is still working on this finding");
 	if (open >= AT_ONCE_MAX)
@@ -287,13 +287,13 @@ int handle_ask(struct req *r, struct err *e)
 	struct server_core *core = r->core;
 	const char *host = req_str(r, "host", e), *check = req_str(r, "check", e);
 	const char *question = doc_get_str(r->args, "question", "");
-	struct asking *a;
+	struct question *a;
 
 	if (!host || !check || check_config(core, e) ||
 		check_question(core, host, check, question, e))
 		return -1;
 	a = xcalloc(1, sizeof *a);
-	*a = (struct asking){.core = core,
+	*a = (struct question){.core = core,
 		.next = *questions(core),
 		.answer = {.host = xstrdup(host),
 			.check = xstrdup(check),

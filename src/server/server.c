@@ -343,7 +343,7 @@ static void stop(struct server *s)
 	socket_server_close(core->socket);
 	ask_stop(core);
 	pool_free(core->pool);
-	gather_cancel_all(core);
+	batch_cancel_all(core);
 	sweep_free(core->sweep);
 	alerts_free(s->alerts);
 	watchdog_free(s->watchdog);

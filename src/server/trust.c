@@ -25,7 +25,7 @@ struct trust {
 	char *line; /* for known_hosts, with newline */
 };
 
-struct fetch {
+struct trust_fetch {
 	struct server_core *core;
 	struct req *r;
 	char *host;
@@ -62,7 +62,7 @@ static const char *verdict_text(enum known_verdict v)
 	return "unknown";
 }
 
-static enum known_verdict look_up(const struct fetch *f, const struct ssh_host_key *key)
+static enum known_verdict look_up(const struct trust_fetch *f, const struct ssh_host_key *key)
 {
 	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
 	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
@@ -74,7 +74,7 @@ static enum known_verdict look_up(const struct fetch *f, const struct ssh_host_k
 	return known_hosts_check(known, key->of->key_name, key->of->port, key->key, key->n, &place);
 }
 
-static void answer(struct fetch *f, const struct ssh_host_key *key)
+static void answer(struct trust_fetch *f, const struct ssh_host_key *key)
 {
 	struct trust *t = last_shown(f->core);
 	struct doc *d = doc_new_map();
@@ -99,7 +99,7 @@ static void answer(struct fetch *f, const struct ssh_host_key *key)
 
 static void on_key(void *arg, const struct ssh_host_key *key, const struct err *error)
 {
-	CLEANUP_FREE struct fetch *f = arg;
+	CLEANUP_FREE struct trust_fetch *f = arg;
 
 	if (key)
 		answer(f, key);
@@ -111,9 +111,9 @@ static void on_key(void *arg, const struct ssh_host_key *key, const struct err *
 
 static void start_fetch(struct server_core *core, struct req *r, const struct host *h)
 {
-	struct fetch *f = xcalloc(1, sizeof *f);
+	struct trust_fetch *f = xcalloc(1, sizeof *f);
 
-	*f = (struct fetch){.core = core, .r = r, .host = xstrdup(h->name)};
+	*f = (struct trust_fetch){.core = core, .r = r, .host = xstrdup(h->name)};
 	core_borrow(core);
 	ssh_fetch_key(core->transports[TRANSPORT_SSH], h, FETCH_MS, on_key, f);
 }

@@ -21,7 +21,7 @@ static char *readable_path(const char *dir)
 	if (access(path, R_OK) == 0)
 		return path;
 	free(path);
-	return path_join(dir, COPY_DB_NAME);
+	return path_join(dir, REPLICA_DB_NAME);
 }
 
 static int reopen(struct reader *r, struct err *e)
@@ -82,7 +82,7 @@ struct db *reader_db(struct reader *r, struct err *e)
 /* Tell readers of news that they can see. */
 static void announce(struct store *s)
 {
-	if (!copy_is_current(s->copy) || s->announced == s->seq)
+	if (!replica_is_current(s->replica) || s->announced == s->seq)
 		return;
 	s->announced = s->seq;
 	seq_write(s->seq_fd, s->seq);
@@ -95,7 +95,7 @@ int64_t store_announced(const struct store *s)
 
 void store_share(struct store *s)
 {
-	s->copy = copy_open(s->dir, s->db, s->clock);
+	s->replica = replica_open(s->dir, s->db, s->clock);
 }
 
 int store_tend(struct store *s, int64_t *wait_ms, struct err *e)
@@ -103,9 +103,9 @@ int store_tend(struct store *s, int64_t *wait_ms, struct err *e)
 	int rc;
 
 	*wait_ms = -1;
-	if (s->copy == NULL)
+	if (s->replica == NULL)
 		return 0;
-	rc = copy_tend(s->copy, wait_ms, e);
+	rc = replica_tend(s->replica, wait_ms, e);
 	announce(s);
 	return rc;
 }
@@ -161,7 +161,7 @@ void store_close(struct store *s)
 {
 	if (s == NULL)
 		return;
-	copy_close(s->copy);
+	replica_close(s->replica);
 	if (s->db != NULL)
 		db_rollback(s->db);
 	db_close(s->db);
@@ -191,7 +191,7 @@ static int begin(struct store *s, struct err *e)
 	if (db_begin(s->db, e) != 0)
 		return -1;
 	s->changes_before = db_total_changes(s->db);
-	copy_before(s->copy);
+	replica_before(s->replica);
 	return 0;
 }
 
@@ -213,7 +213,7 @@ static int commit(struct store *s, struct err *e)
 	if (db_commit(s->db, e) != 0)
 		return -1;
 	s->seq++;
-	copy_after(s->copy);
+	replica_after(s->replica);
 	announce(s);
 	return 0;
 }

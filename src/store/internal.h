@@ -24,11 +24,11 @@ struct reader {
  * statement sees a consistent state; put db_begin and db_rollback around several. */
 struct db *reader_db(struct reader *r, struct err *e) WARN_UNUSED;
 
-struct copy;
+struct replica;
 
 struct store {
 	struct db *db;
-	struct copy *copy; /* for other users; NULL if there are none */
+	struct replica *replica; /* for other users; NULL if there are none */
 	const struct clock *clock;
 	char *dir;
 	int lock_fd, seq_fd;
@@ -101,24 +101,25 @@ int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_a
 /* The state named in a column; FINDING_UNKNOWN if this version does not know the name. */
 enum finding_state row_state(struct db_rows *q, int col);
 
-/* Conditions on a row of `judgement j`. */
+/* Conditions on a row of `finding j`. */
 #define SQL_ACKNOWLEDGED                                                                           \
 	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='acknowledgement' AND "          \
-	"chk=j.chk)"
+	"check_name=j.check_name)"
 #define SQL_IN_MAINTENANCE                                                                         \
 	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='maintenance'"                   \
-	" AND +chk IN ('', j.chk))"
+	" AND +check_name IN ('', j.check_name))"
 
 /* Most findings are ok, and cost no search. */
 #define SQL_DETAIL_IF_BAD(what)                                                                    \
 	"CASE WHEN j.state<>'ok' THEN (SELECT " what " FROM detail"                                \
-	" WHERE host=j.host AND held=j.held AND chk=j.chk) END"
+	" WHERE host=j.host AND held=j.held AND check_name=j.check_name) END"
 #define SQL_CAUSES SQL_DETAIL_IF_BAD("causes")
 #define SQL_DIFFERS SQL_DETAIL_IF_BAD("diff IS NOT NULL")
 
 #define FINDING_COL_COUNT 19
 #define FINDING_COLS                                                                               \
-	"j.host, j.chk, j.state, j.cond, j.summary, j.metrics, j.items, j.added, j.removed,"       \
+	"j.host, j.check_name, j.state, j.cond, j.summary, j.metrics, j.items, j.added, "          \
+	"j.removed,"                                                                               \
 	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
 	"j.waived, " SQL_ACKNOWLEDGED ", " SQL_IN_MAINTENANCE ", " SQL_CAUSES ", " SQL_DIFFERS
 /* Everything but facts and diff. The caller frees it with finding_finish. */

@@ -18,18 +18,18 @@
 #include "port/db/copy.h"
 #include "port/db/db.h"
 
-#define WHAT "the readers' copy of the store"
+#define WHAT "the readers' replica of the store"
 #define PREFIX "readers-"
 #define REPLACE_MS 10000 /* at most one new copy in this time: each one costs a whole copy */
 /* A reader that never ends its transaction makes the -wal file grow. */
 #define WAL_MAX ((off_t)64 << 20)
 
-struct copy {
+struct replica {
 	const char *dir;
 	const struct clock *clock;
 	struct db *from;
 	char *path;		    /* of `db`, or of the file that `making` writes */
-	struct db *db;		    /* NULL while the copy is outdated */
+	struct db *db;		    /* NULL while the replica is outdated */
 	struct db_copy *making;	    /* the next one */
 	struct db_changes *changes; /* of the current transaction */
 	int64_t made_ms;	    /* clock_mono */
@@ -55,9 +55,9 @@ static void empty_file(const char *path, bool is_mapped)
 }
 
 /* Delete all copies but the one that the link names. */
-static void delete_others(const struct copy *c)
+static void delete_others(const struct replica *c)
 {
-	CLEANUP_FREE char *link = path_join(c->dir, COPY_DB_NAME);
+	CLEANUP_FREE char *link = path_join(c->dir, REPLICA_DB_NAME);
 	char used[64] = "";
 	bool has_link = readlink(link, used, sizeof used - 1) > 0;
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -74,9 +74,9 @@ static void delete_others(const struct copy *c)
 }
 
 /* Let the link point to the new copy. Readers notice that, and open it. */
-static int put_link(const struct copy *c, struct err *e)
+static int put_link(const struct replica *c, struct err *e)
 {
-	CLEANUP_FREE char *link = path_join(c->dir, COPY_DB_NAME),
+	CLEANUP_FREE char *link = path_join(c->dir, REPLICA_DB_NAME),
 			  *next = path_join(c->dir, PREFIX "link");
 	int rc = 0;
 
@@ -86,9 +86,9 @@ static int put_link(const struct copy *c, struct err *e)
 	return rc;
 }
 
-/* ---- making a copy ---- */
+/* ---- making a replica ---- */
 
-static int start_making(struct copy *c, struct err *e)
+static int start_making(struct replica *c, struct err *e)
 {
 	char name[48];
 
@@ -103,7 +103,7 @@ static int start_making(struct copy *c, struct err *e)
 
 /* Open the finished copy, and only then let others read it: whoever locked it before would keep it
  * from being set up. If it is lost in a power cut, the next server makes a new one. */
-static int publish(struct copy *c, struct err *e)
+static int publish(struct replica *c, struct err *e)
 {
 	int64_t seq;
 
@@ -126,7 +126,7 @@ static int publish(struct copy *c, struct err *e)
 }
 
 /* Returns 1 when readers have the new copy, 0 if it needs more steps. */
-static int make_more(struct copy *c, struct err *e)
+static int make_more(struct replica *c, struct err *e)
 {
 	int rc = db_copy_step(c->making, e);
 
@@ -142,9 +142,9 @@ static int make_more(struct copy *c, struct err *e)
 	return rc;
 }
 
-struct copy *copy_open(const char *dir, struct db *from, const struct clock *clock)
+struct replica *replica_open(const char *dir, struct db *from, const struct clock *clock)
 {
-	struct copy *c = xcalloc(1, sizeof *c);
+	struct replica *c = xcalloc(1, sizeof *c);
 	int rc;
 
 	c->dir = dir;
@@ -156,7 +156,7 @@ struct copy *copy_open(const char *dir, struct db *from, const struct clock *clo
 	return c;
 }
 
-void copy_close(struct copy *c)
+void replica_close(struct replica *c)
 {
 	if (c == NULL)
 		return;
@@ -169,13 +169,13 @@ void copy_close(struct copy *c)
 
 /* ---- keeping it current ---- */
 
-static void give_up(struct copy *c)
+static void give_up(struct replica *c)
 {
 	db_close(c->db);
 	c->db = NULL;
 }
 
-void copy_before(struct copy *c)
+void replica_before(struct replica *c)
 {
 	if (c == NULL || c->db == NULL)
 		return;
@@ -184,7 +184,7 @@ void copy_before(struct copy *c)
 		give_up(c);
 }
 
-void copy_after(struct copy *c)
+void replica_after(struct replica *c)
 {
 	if (c == NULL || c->db == NULL)
 		return;
@@ -194,12 +194,12 @@ void copy_after(struct copy *c)
 	c->changes = NULL;
 }
 
-bool copy_is_current(const struct copy *c)
+bool replica_is_current(const struct replica *c)
 {
 	return c == NULL || c->db != NULL;
 }
 
-static void check_wal(struct copy *c)
+static void check_wal(struct replica *c)
 {
 	CLEANUP_FREE char *wal = xasprintf("%s-wal", c->path);
 	struct stat st;
@@ -210,7 +210,7 @@ static void check_wal(struct copy *c)
 	}
 }
 
-static int take_why(struct copy *c, struct err *e)
+static int take_why(struct replica *c, struct err *e)
 {
 	if (c->why.code == 0)
 		return 0;
@@ -219,7 +219,7 @@ static int take_why(struct copy *c, struct err *e)
 	return -1;
 }
 
-int copy_tend(struct copy *c, int64_t *wait_ms, struct err *e)
+int replica_tend(struct replica *c, int64_t *wait_ms, struct err *e)
 {
 	int64_t now = clock_mono(c->clock), due = c->made_ms + REPLACE_MS;
 

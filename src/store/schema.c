@@ -19,7 +19,7 @@
  * that the rows of a host lie together on disk. A host's `seq` is the sequence number of the last
  * write to it or its findings (snapshot.c).
  *
- *   chk        the accepted checks         judgement  findings, without their large columns
+ *   checks     the accepted checks         finding    findings, without their large columns
  *   detail     facts and diff of findings  sample     the latest output of each check
  *   series     metrics                     point      their values (series.c)
  *   transition changes of state
@@ -35,28 +35,28 @@ static const char tables_core[] =
 	"CREATE INDEX host_pos ON host(pos);"
 	"CREATE INDEX host_behind ON host(behind);"
 	"CREATE INDEX host_seq ON host(seq);"
-	"CREATE TABLE chk(name TEXT PRIMARY KEY, title TEXT, runbook TEXT, pane TEXT,"
+	"CREATE TABLE checks(name TEXT PRIMARY KEY, title TEXT, runbook TEXT, pane TEXT,"
 	" has_look INTEGER NOT NULL DEFAULT 0);"
-	"CREATE TABLE judgement(host TEXT NOT NULL, chk TEXT NOT NULL, held INTEGER NOT NULL,"
+	"CREATE TABLE finding(host TEXT NOT NULL, check_name TEXT NOT NULL, held INTEGER NOT NULL,"
 	" state TEXT NOT NULL, cond TEXT NOT NULL, summary TEXT, metrics TEXT, items TEXT,"
 	" added INTEGER NOT NULL, removed INTEGER NOT NULL, fingerprint TEXT,"
 	" at_ms INTEGER NOT NULL, since_ms INTEGER NOT NULL, valid_until_ms INTEGER NOT NULL,"
 	" every_ms INTEGER NOT NULL, streak INTEGER NOT NULL DEFAULT 0,"
 	" need INTEGER NOT NULL DEFAULT 0, cause TEXT, judged TEXT, waived TEXT,"
-	" PRIMARY KEY(host, held, chk)) WITHOUT ROWID;"
-	"CREATE INDEX judgement_pending ON judgement(at_ms) WHERE held=1;"
-	"CREATE TABLE detail(host TEXT NOT NULL, chk TEXT NOT NULL, held INTEGER NOT NULL,"
+	" PRIMARY KEY(host, held, check_name)) WITHOUT ROWID;"
+	"CREATE INDEX finding_pending ON finding(at_ms) WHERE held=1;"
+	"CREATE TABLE detail(host TEXT NOT NULL, check_name TEXT NOT NULL, held INTEGER NOT NULL,"
 	" facts TEXT, diff TEXT, causes TEXT, silence_ended TEXT,"
-	" PRIMARY KEY(host, held, chk)) WITHOUT ROWID;"
-	"CREATE TABLE sample(host TEXT NOT NULL, chk TEXT NOT NULL, pos INTEGER NOT NULL,"
+	" PRIMARY KEY(host, held, check_name)) WITHOUT ROWID;"
+	"CREATE TABLE sample(host TEXT NOT NULL, check_name TEXT NOT NULL, pos INTEGER NOT NULL,"
 	" command TEXT, status TEXT NOT NULL, exit_status INTEGER NOT NULL, out BLOB, err BLOB,"
 	" truncated INTEGER NOT NULL, at_ms INTEGER NOT NULL, duration_ms INTEGER NOT NULL,"
-	" note TEXT, PRIMARY KEY(host, chk, pos)) WITHOUT ROWID;"
+	" note TEXT, PRIMARY KEY(host, check_name, pos)) WITHOUT ROWID;"
 	"CREATE TABLE transition(id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL,"
-	" host TEXT NOT NULL, chk TEXT NOT NULL, was TEXT NOT NULL, became TEXT NOT NULL,"
+	" host TEXT NOT NULL, check_name TEXT NOT NULL, was TEXT NOT NULL, became TEXT NOT NULL,"
 	" summary TEXT, cause TEXT);"
-	"CREATE INDEX transition_host ON transition(host, chk, id);"
-	"CREATE INDEX transition_chk ON transition(chk, id);"
+	"CREATE INDEX transition_host ON transition(host, check_name, id);"
+	"CREATE INDEX transition_chk ON transition(check_name, id);"
 	"CREATE TABLE doc(kind TEXT NOT NULL, name TEXT NOT NULL, text TEXT NOT NULL,"
 	" PRIMARY KEY(kind, name));"
 	"CREATE TABLE log(pos INTEGER PRIMARY KEY, id TEXT NOT NULL, author TEXT, subject TEXT,"
@@ -66,7 +66,7 @@ static const char tables_core[] =
 	"CREATE TABLE proposal(n INTEGER PRIMARY KEY, title TEXT, proposer TEXT, runbook TEXT,"
 	" plan TEXT, state TEXT NOT NULL, hosts TEXT, created_ms INTEGER NOT NULL,"
 	" expires_ms INTEGER NOT NULL, moved_ms INTEGER NOT NULL, note TEXT, commit_id TEXT,"
-	" proposer_uid INTEGER NOT NULL, rationale TEXT, source TEXT, binding TEXT, view TEXT,"
+	" proposer_uid INTEGER NOT NULL, rationale TEXT, source TEXT, binding TEXT, review TEXT,"
 	" shown TEXT, verdict TEXT, decision TEXT, outcome TEXT);"
 	"CREATE INDEX proposal_state ON proposal(state, n);"
 	"CREATE TABLE step_run(id INTEGER PRIMARY KEY, proposal INTEGER NOT NULL, phase TEXT NOT "
@@ -80,17 +80,17 @@ static const char tables_core[] =
 
 /* History of metrics (series.c). `at` is in epoch seconds. */
 static const char tables_series[] =
-	"CREATE TABLE series(id INTEGER PRIMARY KEY, host TEXT NOT NULL, chk TEXT NOT NULL,"
+	"CREATE TABLE series(id INTEGER PRIMARY KEY, host TEXT NOT NULL, check_name TEXT NOT NULL,"
 	" name TEXT NOT NULL, unit TEXT, full REAL NOT NULL, last REAL,"
-	" UNIQUE(host, chk, name));"
+	" UNIQUE(host, check_name, name));"
 	"CREATE TABLE point(series INTEGER NOT NULL REFERENCES series ON DELETE CASCADE,"
 	" tier INTEGER NOT NULL, at INTEGER NOT NULL, low REAL, high REAL, last REAL,"
 	" PRIMARY KEY(series, tier, at)) WITHOUT ROWID;";
 
 /*
  * Acknowledgements, waivers and maintenance (silence.c). `silenced` lists what those in force
- * cover; an empty `chk` means all checks. Where waivers cover causes of a finding, the judgement's
- * `waived` lists these, and `judged` is the state that the check gave.
+ * cover; an empty `check_name` means all checks. Where waivers cover causes of a finding, the
+ * judgement's `waived` lists these, and `judged` is the state that the check gave.
  */
 static const char tables_silence[] =
 	"CREATE TABLE silence(id INTEGER PRIMARY KEY, kind TEXT NOT NULL, key TEXT UNIQUE,"
@@ -99,8 +99,8 @@ static const char tables_silence[] =
 	" items TEXT, checks TEXT, tags TEXT, hosts TEXT);"
 	"CREATE INDEX silence_due ON silence(due_ms) WHERE ended IS NULL;"
 	"CREATE INDEX silence_kind ON silence(kind) WHERE ended IS NULL;"
-	"CREATE TABLE silenced(host TEXT NOT NULL, kind TEXT NOT NULL, chk TEXT NOT NULL,"
-	" silence INTEGER NOT NULL, PRIMARY KEY(host, kind, chk, silence)) WITHOUT ROWID;"
+	"CREATE TABLE silenced(host TEXT NOT NULL, kind TEXT NOT NULL, check_name TEXT NOT NULL,"
+	" silence INTEGER NOT NULL, PRIMARY KEY(host, kind, check_name, silence)) WITHOUT ROWID;"
 	"CREATE INDEX silenced_by ON silenced(silence);";
 
 /* Messages that wait for delivery, and the channels whose last try failed (outbox.c). */
@@ -111,17 +111,17 @@ static const char tables_outbox[] =
 	"CREATE TABLE channel(name TEXT PRIMARY KEY, failures INTEGER NOT NULL,"
 	" error TEXT NOT NULL, refused TEXT, until_ms INTEGER NOT NULL);";
 
-/* What was reported, and windows of expected change, in which chk '' means all (alert.c). */
+/* What was reported, and windows of expected change, in which check_name '' means all (alert.c). */
 static const char tables_alert[] =
-	"CREATE TABLE alert(host TEXT NOT NULL, chk TEXT NOT NULL, began_ms INTEGER,"
+	"CREATE TABLE alert(host TEXT NOT NULL, check_name TEXT NOT NULL, began_ms INTEGER,"
 	" reported TEXT, emergency INTEGER, flapping INTEGER, silenced INTEGER,"
 	" channels TEXT NOT NULL, outage TEXT, alarm1_ms INTEGER, alarm2_ms INTEGER,"
 	" alarm3_ms INTEGER, remind_ms INTEGER, trend TEXT, trend_ms INTEGER,"
 	" confirmed_ms INTEGER, items TEXT NOT NULL DEFAULT '', items_ms INTEGER,"
-	" PRIMARY KEY(host, chk)) WITHOUT ROWID;"
-	"CREATE TABLE expected(host TEXT NOT NULL, chk TEXT NOT NULL, cause TEXT NOT NULL,"
+	" PRIMARY KEY(host, check_name)) WITHOUT ROWID;"
+	"CREATE TABLE expected(host TEXT NOT NULL, check_name TEXT NOT NULL, cause TEXT NOT NULL,"
 	" approver TEXT, proposal TEXT, from_ms INTEGER NOT NULL, until_ms INTEGER NOT NULL,"
-	" PRIMARY KEY(host, chk, cause)) WITHOUT ROWID;";
+	" PRIMARY KEY(host, check_name, cause)) WITHOUT ROWID;";
 
 /* Automatic changes (auto.h). `n` is the number of the proposal. */
 static const char tables_auto[] =
@@ -133,8 +133,9 @@ static const char tables_auto[] =
 
 /* The last bad result that `fail_after` kept off the screen. */
 static const char tables_blips[] =
-	"CREATE TABLE blip(host TEXT NOT NULL, chk TEXT NOT NULL, state TEXT NOT NULL,"
-	" summary TEXT, from_ms INTEGER, until_ms INTEGER, PRIMARY KEY(host, chk)) WITHOUT ROWID;";
+	"CREATE TABLE blip(host TEXT NOT NULL, check_name TEXT NOT NULL, state TEXT NOT NULL,"
+	" summary TEXT, from_ms INTEGER, until_ms INTEGER, PRIMARY KEY(host, check_name)) WITHOUT "
+	"ROWID;";
 
 static const char tables_memory[] =
 	"CREATE TABLE topic(proposal INTEGER NOT NULL, kind TEXT NOT NULL, name TEXT NOT NULL,"
@@ -142,9 +143,9 @@ static const char tables_memory[] =
 	"CREATE INDEX topic_name ON topic(kind, name);"
 	"CREATE TABLE note(name TEXT PRIMARY KEY, hosts TEXT NOT NULL, checks TEXT NOT NULL,"
 	" until_ms INTEGER NOT NULL, text TEXT NOT NULL);"
-	"CREATE TABLE answer(host TEXT NOT NULL, chk TEXT NOT NULL, who TEXT NOT NULL,"
+	"CREATE TABLE answer(host TEXT NOT NULL, check_name TEXT NOT NULL, who TEXT NOT NULL,"
 	" question TEXT NOT NULL, text TEXT, problem TEXT, at_ms INTEGER NOT NULL,"
-	" PRIMARY KEY(host, chk));";
+	" PRIMARY KEY(host, check_name));";
 
 static const char *const all_tables[] = {tables_core, tables_series, tables_silence, tables_outbox,
 	tables_alert, tables_auto, tables_blips, tables_memory};

@@ -114,8 +114,8 @@ struct proposal_row {
 	char *rationale;
 	char *source;  /* JSON as accepted (estate/proposal/proposal.h), secrets replaced by their
 			  hash */
-	char *view;    /* JSON of the canonical view; from the review */
-	char *shown;   /* sha256 hex of the view's text; from the review */
+	char *review;  /* JSON of the review; from the review */
+	char *shown;   /* sha256 hex of the review's text; from the review */
 	char *verdict; /* JSON */
 	struct binding binding;
 	struct decision decision;

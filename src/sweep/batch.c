@@ -28,48 +28,48 @@
 
 #define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
 
-/* The check of a harvest that an answer belongs to. */
+/* The check of a host_run that an answer belongs to. */
 struct ticket {
-	struct harvest *harvest;
+	struct host_run *host_run;
 	size_t index;
 	bool overtaken; /* a newer result is stored already */
 };
 
 /* One host whose samples are being judged. */
-struct harvest {
-	struct gather *gather;
-	struct gathered g;
+struct host_run {
+	struct check_batch *batch;
+	struct host_result g;
 	struct ticket *tickets;		       /* one for each check */
 	int64_t started_ms, at_ms, connect_ms; /* as in collect_result */
 	char *params;			       /* the host's params as JSON */
 	size_t waiting;			       /* judgements not finished yet */
 };
 
-/* Findings of one host that another gather has stored. */
+/* Findings of one host that another batch has stored. */
 struct stored {
 	char *host;
 	struct strs checks;
 	int64_t started_ms;
 };
 
-struct gather {
-	struct gather *next, **link; /* in the list of those that run */
-	struct gather_spec spec;
+struct check_batch {
+	struct check_batch *next, **link; /* in the list of those that run */
+	struct batch_spec spec;
 	char *cause; /* the spec's, owned */
 	struct collect *collect;
 	struct loop_timer *later;
 	bool collected;
-	struct harvest **harvests; /* not finished yet */
-	size_t harvest_count, harvest_cap;
+	struct host_run **runs; /* not finished yet */
+	size_t run_count, run_cap;
 	struct stored *others; /* since this one started */
 	size_t other_count, other_cap;
 };
 
-CORE_PART(running, struct gather *, NULL)
+CORE_PART(running, struct check_batch *, NULL)
 
 /* ---- freeing ---- */
 
-static void gather_free(struct gather *g)
+static void batch_free(struct check_batch *g)
 {
 	for (size_t i = 0; i < g->spec.item_count; i++)
 		free(g->spec.items[i].checks);
@@ -80,7 +80,7 @@ static void gather_free(struct gather *g)
 	}
 	free(g->others);
 	free(g->cause);
-	free(g->harvests);
+	free(g->runs);
 	*g->link = g->next;
 	if (g->next)
 		g->next->link = g->link;
@@ -88,16 +88,16 @@ static void gather_free(struct gather *g)
 	free(g);
 }
 
-static void finish_when_done(struct gather *g)
+static void finish_when_done(struct check_batch *g)
 {
-	if (!g->collected || g->harvest_count)
+	if (!g->collected || g->run_count)
 		return;
 	if (g->spec.on_done)
 		g->spec.on_done(g->spec.arg);
-	gather_free(g);
+	batch_free(g);
 }
 
-static void harvest_free(struct harvest *h)
+static void host_run_free(struct host_run *h)
 {
 	for (size_t i = 0; i < h->g.check_count; i++)
 		judge_answer_finish(&h->g.checks[i].answer);
@@ -112,10 +112,10 @@ static void harvest_free(struct harvest *h)
 
 /* Of two runs of a check, the one that started later counts. The times of findings cannot decide
  * that: they are taken when the whole host is done, and the wall clock can go back. */
-static void mark_overtaken(struct harvest *h)
+static void mark_overtaken(struct host_run *h)
 {
-	for (size_t i = 0; i < h->gather->other_count; i++) {
-		const struct stored *other = &h->gather->others[i];
+	for (size_t i = 0; i < h->batch->other_count; i++) {
+		const struct stored *other = &h->batch->others[i];
 
 		if (other->started_ms <= h->started_ms || !str_eq(other->host, h->g.host->name))
 			continue;
@@ -125,8 +125,8 @@ static void mark_overtaken(struct harvest *h)
 	}
 }
 
-/* By name, because the gather may be of another estate. */
-static bool has_host(const struct gather *g, const char *name)
+/* By name, because the batch may be of another estate. */
+static bool has_host(const struct check_batch *g, const char *name)
 {
 	for (size_t i = 0; i < g->spec.item_count; i++)
 		if (str_eq(g->spec.items[i].host->name, name))
@@ -134,12 +134,12 @@ static bool has_host(const struct gather *g, const char *name)
 	return false;
 }
 
-static void tell_other_gathers(const struct harvest *h)
+static void tell_other_batches(const struct host_run *h)
 {
-	for (struct gather *g = *running(h->gather->spec.core); g; g = g->next) {
+	for (struct check_batch *g = *running(h->batch->spec.core); g; g = g->next) {
 		struct stored *s;
 
-		if (g == h->gather || !g->spec.store || !has_host(g, h->g.host->name))
+		if (g == h->batch || !g->spec.store || !has_host(g, h->g.host->name))
 			continue;
 		s = ARR_ADD(g->others, g->other_count, g->other_cap);
 		*s = (struct stored){.host = xstrdup(h->g.host->name), .started_ms = h->started_ms};
@@ -149,19 +149,19 @@ static void tell_other_gathers(const struct harvest *h)
 	}
 }
 
-static int put_reach(const struct harvest *h, struct err *e)
+static int put_reach(const struct host_run *h, struct err *e)
 {
 	for (size_t i = 0; i < h->g.check_count; i++)
 		if (h->g.checks[i].check->builtin && h->tickets[i].overtaken)
 			return 0;
-	return store_put_host(h->gather->spec.core->store, h->g.host->name, h->at_ms,
+	return store_put_host(h->batch->spec.core->store, h->g.host->name, h->at_ms,
 		h->g.reachable ? NULL : h->g.error.msg, e);
 }
 
 static int put_answer(
-	struct harvest *h, struct gathered_check *c, struct strs *touched, struct err *e)
+	struct host_run *h, struct check_result *c, struct strs *touched, struct err *e)
 {
-	struct server_core *core = h->gather->spec.core;
+	struct server_core *core = h->batch->spec.core;
 
 	if (!c->judged)
 		return 0;
@@ -172,13 +172,13 @@ static int put_answer(
 	if (package_log_expect(core->store, &c->answer.finding, e))
 		return -1;
 	return store_put_finding(core->store, &c->answer.finding, c->check->fail_after,
-		c->check->recover_after, h->gather->cause, c->answer.samples,
-		c->answer.sample_count, e);
+		c->check->recover_after, h->batch->cause, c->answer.samples, c->answer.sample_count,
+		e);
 }
 
-static int put_host(struct harvest *h, struct err *e)
+static int put_host(struct host_run *h, struct err *e)
 {
-	struct server_core *core = h->gather->spec.core;
+	struct server_core *core = h->batch->spec.core;
 	const char *name = h->g.host->name;
 	CLEANUP(strs_finish) struct strs touched = {0};
 
@@ -193,7 +193,7 @@ static int put_host(struct harvest *h, struct err *e)
 	return 0;
 }
 
-static void remember(struct worker_pool *pool, const struct harvest *h)
+static void remember(struct worker_pool *pool, const struct host_run *h)
 {
 	for (size_t i = 0; i < h->g.check_count; i++)
 		if (h->g.checks[i].judged && !h->g.checks[i].answer.unchanged &&
@@ -201,9 +201,9 @@ static void remember(struct worker_pool *pool, const struct harvest *h)
 			pool_stored(pool, &h->g.checks[i].answer);
 }
 
-static void store_harvest(struct harvest *h)
+static void store_host_run(struct host_run *h)
 {
-	struct server_core *core = h->gather->spec.core;
+	struct server_core *core = h->batch->spec.core;
 	struct err e;
 
 	if (!core->estate || !fleet_host(core->estate->fleet, h->g.host->name))
@@ -212,7 +212,7 @@ static void store_harvest(struct harvest *h)
 	if (!store_begin(core->store, &e)) {
 		if (!put_host(h, &e) && !store_commit(core->store, &e)) {
 			remember(core->pool, h);
-			tell_other_gathers(h);
+			tell_other_batches(h);
 			return;
 		}
 		store_rollback(core->store);
@@ -223,33 +223,33 @@ static void store_harvest(struct harvest *h)
 		e.msg);
 }
 
-static void keep_pace(struct gather *g)
+static void keep_pace(struct check_batch *g)
 {
 	if (g->collect)
-		collect_pause(g->collect, g->harvest_count >= HARVESTS_MAX);
+		collect_pause(g->collect, g->run_count >= HARVESTS_MAX);
 }
 
-static void harvest_done(struct harvest *h)
+static void host_run_done(struct host_run *h)
 {
-	struct gather *g = h->gather;
+	struct check_batch *g = h->batch;
 
 	if (g->spec.store)
-		store_harvest(h);
+		store_host_run(h);
 	if (g->spec.on_host)
 		g->spec.on_host(g->spec.arg, &h->g);
-	for (size_t i = 0; i < g->harvest_count; i++)
-		if (g->harvests[i] == h) {
-			g->harvests[i] = g->harvests[--g->harvest_count];
+	for (size_t i = 0; i < g->run_count; i++)
+		if (g->runs[i] == h) {
+			g->runs[i] = g->runs[--g->run_count];
 			break;
 		}
-	harvest_free(h);
+	host_run_free(h);
 	keep_pace(g);
 	finish_when_done(g);
 }
 
 /* ---- judging ---- */
 
-void gather_reachable(struct finding *f, const struct host *host, const struct check *check,
+void batch_reachable(struct finding *f, const struct host *host, const struct check *check,
 	const struct err *error, int64_t at_ms, int64_t connect_ms)
 {
 	char hex[SHA256_HEX], *id = xasprintf("%s\n%s\nunreachable", host->name, check->name);
@@ -280,15 +280,15 @@ void gather_reachable(struct finding *f, const struct host *host, const struct c
 static void on_judged(void *arg, struct judge_answer *a)
 {
 	struct ticket *t = arg;
-	struct harvest *h = t->harvest;
-	struct gathered_check *c = &h->g.checks[t->index];
+	struct host_run *h = t->host_run;
+	struct check_result *c = &h->g.checks[t->index];
 
 	c->judged = true;
 	c->answer = *a;
 	*a = (struct judge_answer){0};
 	c->answer.finding.every_ms = c->check->every_ms;
 	if (!--h->waiting)
-		harvest_done(h);
+		host_run_done(h);
 }
 
 static char *previous_facts(struct server_core *core, const char *host, const struct check *c)
@@ -330,7 +330,7 @@ static char *params_of(const struct server_core *core, const struct host *host)
 }
 
 /* True if the deadline cut off a command of the check, or came before it started. */
-static bool was_cut(const struct harvest *h, const char *check)
+static bool was_cut(const struct host_run *h, const char *check)
 {
 	bool cut = false;
 
@@ -354,9 +354,9 @@ static void add_own_sudoers(const struct estate *in, const struct host *host, st
 	(*refs)[(*n)++] = (struct judge_file){path, text->data, text->len};
 }
 
-static void judge(struct harvest *h, size_t index)
+static void judge(struct host_run *h, size_t index)
 {
-	const struct gather_spec *spec = &h->gather->spec;
+	const struct batch_spec *spec = &h->batch->spec;
 	const struct check *c = h->g.checks[index].check;
 	const struct host *host = h->g.host;
 	CLEANUP_FREE char *previous = previous_facts(spec->core, host->name, c);
@@ -384,7 +384,7 @@ static void judge(struct harvest *h, size_t index)
 		.fresh = spec->fresh};
 
 	h->g.checks[index].cut = was_cut(h, c->name);
-	h->tickets[index] = (struct ticket){.harvest = h, .index = index};
+	h->tickets[index] = (struct ticket){.host_run = h, .index = index};
 	h->waiting++;
 	pool_judge(spec->pool ? spec->pool : spec->core->pool, &r, on_judged, &h->tickets[index]);
 }
@@ -409,15 +409,15 @@ static void note_unseen(struct finding *f, const struct estate *in, const struct
 	f->condition = CONDITION_NO_SUDO;
 }
 
-static void take_check(struct harvest *h, size_t index)
+static void take_check(struct host_run *h, size_t index)
 {
-	struct gathered_check *c = &h->g.checks[index];
+	struct check_result *c = &h->g.checks[index];
 
 	if (c->check->builtin) {
-		gather_reachable(&c->answer.finding, h->g.host, c->check,
+		batch_reachable(&c->answer.finding, h->g.host, c->check,
 			h->g.reachable ? NULL : &h->g.error, h->at_ms, h->connect_ms);
 		if (h->g.reachable)
-			note_unseen(&c->answer.finding, h->gather->spec.core->estate, h->g.host);
+			note_unseen(&c->answer.finding, h->batch->spec.core->estate, h->g.host);
 		c->judged = true;
 	} else if (h->g.reachable || c->check->on_bastion) {
 		judge(h, index);
@@ -426,7 +426,7 @@ static void take_check(struct harvest *h, size_t index)
 
 /* ---- collecting ---- */
 
-static const struct gather_item *item_of(const struct gather *g, const struct host *host)
+static const struct batch_item *item_of(const struct check_batch *g, const struct host *host)
 {
 	size_t low = 0, high = g->spec.item_count;
 
@@ -443,11 +443,11 @@ static const struct gather_item *item_of(const struct gather *g, const struct ho
 
 static void on_host(void *arg, struct collect_result *r)
 {
-	struct gather *g = arg;
-	const struct gather_item *item = item_of(g, r->host);
-	struct harvest *h = xcalloc(1, sizeof *h);
+	struct check_batch *g = arg;
+	const struct batch_item *item = item_of(g, r->host);
+	struct host_run *h = xcalloc(1, sizeof *h);
 
-	*h = (struct harvest){.gather = g,
+	*h = (struct host_run){.batch = g,
 		.started_ms = r->started_ms,
 		.at_ms = r->at_ms,
 		.connect_ms = r->connect_ms,
@@ -462,21 +462,21 @@ static void on_host(void *arg, struct collect_result *r)
 	h->params = params_of(g->spec.core, r->host);
 	h->g.checks = xcalloc(item->check_count + 1, sizeof *h->g.checks);
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
-	*ARR_ADD(g->harvests, g->harvest_count, g->harvest_cap) = h;
+	*ARR_ADD(g->runs, g->run_count, g->run_cap) = h;
 	keep_pace(g);
-	h->waiting = 1; /* so that an immediate answer does not finish the harvest */
+	h->waiting = 1; /* so that an immediate answer does not finish the host_run */
 	for (size_t i = 0; i < item->check_count; i++) {
 		h->g.checks[i].check = item->checks[i];
 		if (!g->spec.unjudged)
 			take_check(h, i);
 	}
 	if (!--h->waiting)
-		harvest_done(h);
+		host_run_done(h);
 }
 
 static void on_collected(void *arg)
 {
-	struct gather *g = arg;
+	struct check_batch *g = arg;
 
 	g->collect = NULL;
 	g->collected = true;
@@ -485,13 +485,13 @@ static void on_collected(void *arg)
 
 static void nothing_to_do(void *arg)
 {
-	struct gather *g = arg;
+	struct check_batch *g = arg;
 
 	g->later = NULL;
 	on_collected(g);
 }
 
-int gather_find(const struct host **h, const struct check **c, const struct server_core *core,
+int batch_find(const struct host **h, const struct check **c, const struct server_core *core,
 	const char *host, const char *check, struct err *e)
 {
 	if (!core->estate)
@@ -507,20 +507,20 @@ int gather_find(const struct host **h, const struct check **c, const struct serv
 	return 0;
 }
 
-struct gather_item *gather_one(const struct host *host, const struct check *check)
+struct batch_item *batch_one(const struct host *host, const struct check *check)
 {
 	const struct check **checks = xcalloc(1, sizeof *checks);
-	struct gather_item *item = xcalloc(1, sizeof *item);
+	struct batch_item *item = xcalloc(1, sizeof *item);
 
 	*checks = check;
-	*item = (struct gather_item){host, checks, 1};
+	*item = (struct batch_item){host, checks, 1};
 	return item;
 }
 
-struct gather *gather_start(const struct gather_spec *spec)
+struct check_batch *batch_start(const struct batch_spec *spec)
 {
 	struct server_core *core = spec->core;
-	struct gather *g = xcalloc(1, sizeof *g);
+	struct check_batch *g = xcalloc(1, sizeof *g);
 	CLEANUP_FREE struct collect_item *items = xcalloc(spec->item_count + 1, sizeof *items);
 	const struct collect_spec collect = {.loop = core->loop,
 		.clock = core->clock,
@@ -532,7 +532,7 @@ struct gather *gather_start(const struct gather_spec *spec)
 		.on_done = on_collected,
 		.arg = g};
 
-	*g = (struct gather){.spec = *spec, .next = *running(core), .link = running(core)};
+	*g = (struct check_batch){.spec = *spec, .next = *running(core), .link = running(core)};
 	if (g->next)
 		g->next->link = &g->next;
 	g->cause = xstrdup(spec->cause);
@@ -549,7 +549,7 @@ struct gather *gather_start(const struct gather_spec *spec)
 	return g;
 }
 
-void gather_stop(struct gather *g)
+void batch_stop(struct check_batch *g)
 {
 	if (!g->collect)
 		return;
@@ -558,23 +558,23 @@ void gather_stop(struct gather *g)
 	g->later = loop_timer_add(g->spec.core->loop, 0, nothing_to_do, g);
 }
 
-static void cancel(struct gather *g)
+static void cancel(struct check_batch *g)
 {
 	loop_timer_del(g->later);
 	if (g->collect)
 		collect_cancel(g->collect);
-	for (size_t i = 0; i < g->harvest_count; i++)
-		harvest_free(g->harvests[i]);
-	gather_free(g);
+	for (size_t i = 0; i < g->run_count; i++)
+		host_run_free(g->runs[i]);
+	batch_free(g);
 }
 
-void gather_cancel_all(struct server_core *core)
+void batch_cancel_all(struct server_core *core)
 {
 	while (*running(core))
 		cancel(*running(core));
 }
 
-bool gather_is_busy(const struct server_core *core)
+bool batch_is_busy(const struct server_core *core)
 {
 	return *running(core);
 }

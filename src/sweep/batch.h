@@ -13,25 +13,25 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-struct gather;
+struct check_batch;
 struct proposal;
 struct server_core;
 struct worker_pool;
 
-struct gather_item {
+struct batch_item {
 	const struct host *host;
-	const struct check **checks; /* heap; taken by gather_start */
+	const struct check **checks; /* heap; taken by batch_start */
 	size_t check_count;
 };
 
 /* Find a host and one of its checks in the accepted estate. ERR_MISSING if either is not there,
  * ERR_INPUT if the check does not apply to the host. */
-int gather_find(const struct host **h, const struct check **c, const struct server_core *core,
+int batch_find(const struct host **h, const struct check **c, const struct server_core *core,
 	const char *host, const char *check, struct err *e) WARN_UNUSED;
 /* Make an item for one check of one host. */
-struct gather_item *gather_one(const struct host *host, const struct check *check);
+struct batch_item *batch_one(const struct host *host, const struct check *check);
 
-struct gathered_check {
+struct check_result {
 	const struct check *check;
 	bool judged; /* false if the host was unreachable: the old finding stays and ages */
 	bool cut;    /* the host's deadline passed before its commands were done */
@@ -39,21 +39,21 @@ struct gathered_check {
 };
 
 /* The result for one host; valid until on_host returns. */
-struct gathered {
+struct host_result {
 	const struct host *host;
 	bool reachable;
 	bool lost;	  /* its findings could not be stored */
 	struct err error; /* set if it was unreachable or cut off */
-	struct gathered_check *checks;
+	struct check_result *checks;
 	size_t check_count;
 	struct sample *samples; /* raw: they may hold secrets */
 	size_t sample_count;
 };
 
-struct gather_spec {
+struct batch_spec {
 	struct server_core *core;
-	struct worker_pool *pool;  /* NULL = the server's */
-	struct gather_item *items; /* heap, in the order of the fleet; taken */
+	struct worker_pool *pool; /* NULL = the server's */
+	struct batch_item *items; /* heap, in the order of the fleet; taken */
 	size_t item_count;
 	/* Judge by the references as this plan would leave them. Borrowed; may be NULL. */
 	const struct proposal *proposed;
@@ -64,25 +64,25 @@ struct gather_spec {
 	bool store;
 	const char *cause; /* recorded with state changes; copied; may be NULL */
 	/* Both may be NULL. */
-	void (*on_host)(void *arg, struct gathered *g);
-	void (*on_done)(void *arg); /* called once; the gather is freed when it returns */
+	void (*on_host)(void *arg, struct host_result *g);
+	void (*on_done)(void *arg); /* called once; the batch is freed when it returns */
 	void *arg;
 };
 
 /* Callbacks never run from within this call. Keeps the estate with its hosts and checks valid until
  * on_done. */
-struct gather *gather_start(const struct gather_spec *spec);
+struct check_batch *batch_start(const struct batch_spec *spec);
 /* Give up on the hosts that have not answered yet. on_done is still called, later. */
-void gather_stop(struct gather *g);
-/* Stop all gathers without calling back, when the server ends: after freeing the worker pools,
+void batch_stop(struct check_batch *g);
+/* Stop all batches without calling back, when the server ends: after freeing the worker pools,
  * before freeing the transports. */
-void gather_cancel_all(struct server_core *core);
+void batch_cancel_all(struct server_core *core);
 
 /* Fill in the finding of the builtin check `reachable`. error: NULL if the host answered. */
-void gather_reachable(struct finding *f, const struct host *host, const struct check *check,
+void batch_reachable(struct finding *f, const struct host *host, const struct check *check,
 	const struct err *error, int64_t at_ms, int64_t connect_ms);
 
 /* True while any hosts are being asked. */
-bool gather_is_busy(const struct server_core *core);
+bool batch_is_busy(const struct server_core *core);
 
 #endif

@@ -133,10 +133,10 @@ static void trial_end(void *arg)
 	loop_timer_add(t->core->loop, 0, trial_free, t);
 }
 
-static void trial_host(void *arg, struct gathered *g)
+static void trial_host(void *arg, struct host_result *g)
 {
 	struct trial *t = arg;
-	struct gathered_check *c = &g->checks[0];
+	struct check_result *c = &g->checks[0];
 
 	if (!c->judged) {
 		t->failed = true;
@@ -177,7 +177,7 @@ static int try_worktree(
 	struct estate *estate;
 	const struct host *h;
 	const struct check *c;
-	struct gather_item *item;
+	struct batch_item *item;
 	struct catalogue one;
 	struct trial *t;
 
@@ -204,8 +204,8 @@ static int try_worktree(
 		.workers = 1});
 	one = (struct catalogue){.checks = (struct check *)(uintptr_t)c, .check_count = 1};
 	pool_load(t->pool, &one, trial_loaded, t);
-	item = gather_one(h, c);
-	gather_start(&(struct gather_spec){.core = core,
+	item = batch_one(h, c);
+	batch_start(&(struct batch_spec){.core = core,
 		.pool = t->pool,
 		.items = item,
 		.item_count = 1,
@@ -223,15 +223,15 @@ static int explain_accepted(
 {
 	const struct host *h;
 	const struct check *c;
-	struct gather_item *item;
+	struct batch_item *item;
 	struct trial *t;
 
-	if (gather_find(&h, &c, core, host, check, e))
+	if (batch_find(&h, &c, core, host, check, e))
 		return -1;
 	t = xcalloc(1, sizeof *t);
 	*t = (struct trial){.core = core, .r = r};
-	item = gather_one(h, c);
-	gather_start(&(struct gather_spec){.core = core,
+	item = batch_one(h, c);
+	batch_start(&(struct batch_spec){.core = core,
 		.items = item,
 		.item_count = 1,
 		.fresh = true,

@@ -24,7 +24,7 @@
 enum place { PLACE_HOST, PLACE_BASTION, PLACE_COUNT };
 
 struct part {
-	struct job *job;
+	struct collect_job *job;
 	enum place place;
 	struct frame *frame;		/* NULL if there is nothing to run */
 	struct frame_command *commands; /* they point into argvs and items */
@@ -37,9 +37,9 @@ struct part {
 	struct transport_run *run;
 };
 
-struct job {
+struct collect_job {
 	struct collect *collect;
-	struct job *next, *prev; /* running jobs */
+	struct collect_job *next, *prev; /* running jobs */
 	struct part parts[PLACE_COUNT];
 	int left;    /* parts still running */
 	bool silent; /* see SILENT_MS */
@@ -53,7 +53,7 @@ struct collect {
 	const struct check **checks;
 	size_t next_item;
 	int active; /* jobs that are not silent */
-	struct job *jobs;
+	struct collect_job *jobs;
 	struct loop_timer *timer;
 	bool in_callback, cancelled, paused;
 };
@@ -75,7 +75,7 @@ static void part_finish(struct part *p)
 	free(p->at);
 }
 
-static void job_free(struct job *j)
+static void job_free(struct collect_job *j)
 {
 	if (j->prev)
 		j->prev->next = j->next;
@@ -123,7 +123,7 @@ static void all_done(void *arg)
 	collect_free(c);
 }
 
-static void job_done(struct job *j)
+static void job_done(struct collect_job *j)
 {
 	struct collect *c = j->collect;
 
@@ -146,7 +146,7 @@ static void job_done(struct job *j)
 
 static void on_nothing_to_run(void *arg)
 {
-	struct job *j = arg;
+	struct collect_job *j = arg;
 
 	j->timer = NULL;
 	job_done(j);
@@ -234,7 +234,7 @@ static size_t first_victim(const struct part *p, bool flooded)
 /* Return true if the rest of the commands is running in a new script. */
 static bool resume(struct part *p, const struct transport_result *r)
 {
-	const struct job *j = p->job;
+	const struct collect_job *j = p->job;
 	int64_t spent = clock_mono(j->collect->spec.clock) - j->result.started_ms;
 
 	p->first = first_victim(p, r->out.overflow || r->err.overflow);
@@ -245,7 +245,7 @@ static bool resume(struct part *p, const struct transport_result *r)
 static void on_run(void *arg, struct transport_result *r)
 {
 	struct part *p = arg;
-	struct job *j = p->job;
+	struct collect_job *j = p->job;
 	struct collect_result other = {0};
 	struct collect_result *result = p->place == PLACE_HOST && !p->first ? &j->result : &other;
 
@@ -400,7 +400,8 @@ static void part_add(struct part *p, const struct task *t, struct strs *argv, si
 	p->at[p->count++] = at;
 }
 
-static void sort_commands(struct job *j, const struct collect_item *item, const struct tasks *tasks)
+static void sort_commands(
+	struct collect_job *j, const struct collect_item *item, const struct tasks *tasks)
 {
 	int64_t now = clock_wall(j->collect->spec.clock);
 
@@ -421,7 +422,8 @@ static void sort_commands(struct job *j, const struct collect_item *item, const 
 	}
 }
 
-static void replay(struct job *j, const struct collect_item *item, const struct tasks *tasks)
+static void replay(
+	struct collect_job *j, const struct collect_item *item, const struct tasks *tasks)
 {
 	struct collect_result *r = &j->result;
 	int64_t now = clock_wall(j->collect->spec.clock);
@@ -442,7 +444,7 @@ static void replay(struct job *j, const struct collect_item *item, const struct 
 }
 
 static void start_commands(
-	struct job *j, const struct collect_item *item, const struct tasks *tasks)
+	struct collect_job *j, const struct collect_item *item, const struct tasks *tasks)
 {
 	for (int i = 0; i < PLACE_COUNT; i++) {
 		struct part *p = &j->parts[i];
@@ -464,7 +466,7 @@ static void start_commands(
 /* Waiting for a host that is down costs nothing, so hundreds of them must not delay the others. */
 static void on_slow(void *arg)
 {
-	struct job *j = arg;
+	struct collect_job *j = arg;
 	struct collect *c = j->collect;
 	const struct part *p = &j->parts[PLACE_HOST];
 
@@ -482,10 +484,10 @@ static void on_slow(void *arg)
 
 static void start_job(struct collect *c, const struct collect_item *item)
 {
-	struct job *j = xcalloc(1, sizeof *j);
+	struct collect_job *j = xcalloc(1, sizeof *j);
 	struct tasks tasks;
 
-	*j = (struct job){.collect = c, .next = c->jobs, .result.host = item->host};
+	*j = (struct collect_job){.collect = c, .next = c->jobs, .result.host = item->host};
 	j->result.started_ms = clock_mono(c->spec.clock);
 	if (c->jobs)
 		c->jobs->prev = j;

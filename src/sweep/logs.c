@@ -234,7 +234,7 @@ static bool is_wanted(const struct look *l, const struct sample *s)
 	       (!s->item || !l->items.n || strs_has(&l->items, s->item));
 }
 
-static void on_host(void *arg, struct gathered *g)
+static void on_host(void *arg, struct host_result *g)
 {
 	const struct check *look = g->checks[0].check;
 	struct doc *result, *parts;
@@ -290,7 +290,7 @@ int handle_look(struct req *r, struct err *e)
 	const struct host *h;
 	struct look *l;
 
-	if (!check || gather_find(&h, &c, core, host, check, e))
+	if (!check || batch_find(&h, &c, core, host, check, e))
 		return -1;
 	if (!c->look)
 		return err_set(e, ERR_MISSING,
@@ -304,8 +304,8 @@ int handle_look(struct req *r, struct err *e)
 		add_item(l, item);
 	else
 		add_problems(l, host, check);
-	gather_start(&(struct gather_spec){.core = core,
-		.items = gather_one(h, c->look),
+	batch_start(&(struct batch_spec){.core = core,
+		.items = batch_one(h, c->look),
 		.item_count = 1,
 		.unjudged = true,
 		.on_host = on_host,

@@ -18,7 +18,7 @@
 #define WIDTH 8
 
 /* Two rounds: look for paths, then ask for the params of the checks whose paths exist. */
-struct scan {
+struct host_scan {
 	const struct scan_spec *spec;
 	struct worker_pool *pool;
 	struct strs asked;	/* all paths */
@@ -30,13 +30,13 @@ struct scan {
 	size_t pending;
 };
 
-struct ticket {
-	struct scan *scan;
+struct scan_ticket {
+	struct host_scan *scan;
 	struct scan_host *host;
 	const struct check *look;
 };
 
-static bool looks_for_paths(const struct scan *s, const struct check *look)
+static bool looks_for_paths(const struct host_scan *s, const struct check *look)
 {
 	return look == &s->looks.checks[s->looks.check_count - 1];
 }
@@ -50,7 +50,7 @@ static const char *without_usr(const char *path)
 }
 
 /* Accept only paths that were asked for: the host's answer is untrusted. */
-static void take_paths(const struct ticket *t, const struct doc *facts, const char *problem)
+static void take_paths(const struct scan_ticket *t, const struct doc *facts, const char *problem)
 {
 	const struct strs *asked = &t->scan->asked;
 	CLEANUP(strs_finish) struct strs listed = {0};
@@ -84,7 +84,7 @@ static struct doc *no_facts(const struct check *look, const char *problem)
 
 static void on_done(void *arg)
 {
-	struct scan *s = arg;
+	struct host_scan *s = arg;
 
 	if (!--s->pending)
 		loop_stop(s->spec->loop);
@@ -94,7 +94,7 @@ static void on_judged(void *arg, struct judge_answer *a)
 {
 	const char *text = a->finding.facts;
 	const char *problem = a->finding.summary ? a->finding.summary : "no answer";
-	CLEANUP_FREE struct ticket *t = arg;
+	CLEANUP_FREE struct scan_ticket *t = arg;
 	struct doc *facts;
 
 	if (!text || json_read(&facts, text, strlen(text), "facts", NULL))
@@ -110,14 +110,14 @@ static void on_judged(void *arg, struct judge_answer *a)
 
 static void on_host(void *arg, struct collect_result *r)
 {
-	struct scan *s = arg;
+	struct host_scan *s = arg;
 	size_t at = 0;
 
 	while (s->items[at].host != r->host)
 		at++;
 	s->hosts[at]->error = r->error;
 	for (size_t i = 0; !r->error.code && i < s->items[at].check_count; i++) {
-		const struct ticket t = {
+		const struct scan_ticket t = {
 			.scan = s, .host = s->hosts[at], .look = s->items[at].checks[i]};
 		const struct judge_request request = {.host = r->host->name,
 			.check = t.look->name,
@@ -132,7 +132,7 @@ static void on_host(void *arg, struct collect_result *r)
 	}
 }
 
-static bool is_due(const struct scan *s, const struct scan_host *h, size_t look, bool first)
+static bool is_due(const struct host_scan *s, const struct scan_host *h, size_t look, bool first)
 {
 	for (size_t i = 0; i < s->paths[look].n; i++)
 		if (strs_has(&h->paths, s->paths[look].v[i]))
@@ -140,7 +140,7 @@ static bool is_due(const struct scan *s, const struct scan_host *h, size_t look,
 	return first && looks_for_paths(s, &s->looks.checks[look]);
 }
 
-static void run_round(struct scan *s, bool first)
+static void run_round(struct host_scan *s, bool first)
 {
 	const struct scan_spec *spec = s->spec;
 	const struct check **all =
@@ -176,7 +176,7 @@ static void run_round(struct scan *s, bool first)
 	free(all);
 }
 
-static int make_looks(struct scan *s, struct err *e)
+static int make_looks(struct host_scan *s, struct err *e)
 {
 	const struct catalogue *c = s->spec->catalogue;
 	struct catalogue *looks = &s->looks;
@@ -204,7 +204,7 @@ static int make_looks(struct scan *s, struct err *e)
 int scan_hosts(const struct scan_spec *spec, struct err *e)
 {
 	size_t most = spec->catalogue->check_count + 1;
-	struct scan s = {.spec = spec,
+	struct host_scan s = {.spec = spec,
 		.looks = {.checks = xcalloc(most, sizeof *s.looks.checks)},
 		.paths = xcalloc(most, sizeof *s.paths),
 		.items = xcalloc(spec->host_count + 1, sizeof *s.items),

@@ -67,12 +67,12 @@ static int by_cost(const void *a, const void *b)
 }
 
 void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_t every,
-	struct gather_item *item)
+	struct batch_item *item)
 {
 	const struct catalogue *c = d->in->catalogue;
 	int64_t *at = of_host(d, d->at, h);
 
-	*item = (struct gather_item){.host = h};
+	*item = (struct batch_item){.host = h};
 	for (size_t i = 0; i < c->check_count; i++) {
 		/* Half an interval of tolerance: a check due every 60 s must not miss a sweep that
 		 * starts a moment early. */
@@ -88,12 +88,12 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
 		qsort(item->checks, item->check_count, sizeof *item->checks, by_cost);
 }
 
-void due_again(struct due *d, const struct gathered *g, int64_t now, int64_t every)
+void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t every)
 {
 	int64_t *at = of_host(d, d->at, g->host), soon = now + AGAIN_SWEEPS * every;
 
 	for (size_t i = 0; i < g->check_count; i++) {
-		const struct gathered_check *c = &g->checks[i];
+		const struct check_result *c = &g->checks[i];
 		size_t which = (size_t)(c->check - d->in->catalogue->checks);
 
 		if ((!c->judged || c->cut) && at[which] > soon)

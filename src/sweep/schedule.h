@@ -9,8 +9,8 @@
 #include <stdint.h>
 
 struct due;
-struct gather_item;
-struct gathered;
+struct batch_item;
+struct host_result;
 struct host;
 struct estate;
 struct strs;
@@ -23,11 +23,11 @@ void due_free(struct due *d);
  * short timeouts come first, so that a host's deadline cuts off only the slow ones. every: interval
  * between sweeps. */
 void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_t every,
-	struct gather_item *item);
+	struct batch_item *item);
 
 /* Note that the host is done. Retry checks that were not judged after a few sweeps, since their own
  * interval may be hours. */
-void due_again(struct due *d, const struct gathered *g, int64_t now, int64_t every);
+void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t every);
 
 /* True between due_plan, if that found any checks, and due_again. */
 bool due_is_running(const struct due *d, const struct host *h);

@@ -44,7 +44,7 @@ struct sweep {
 	struct server_core *core;
 	struct loop_timer *timer;
 	struct due *due;
-	struct gather *run;
+	struct check_batch *run;
 	const struct estate *run_estate; /* the accepted estate when the run started */
 	struct strs run_hosts;
 	size_t total, done;
@@ -199,7 +199,7 @@ void sweep_expect_reference(struct sweep *s, const char *path, const char *summa
 
 /* ---- a run ---- */
 
-static void note_host(void *arg, struct gathered *g)
+static void note_host(void *arg, struct host_result *g)
 {
 	struct sweep *s = arg;
 	const struct estate *in = s->core->estate;
@@ -209,7 +209,7 @@ static void note_host(void *arg, struct gathered *g)
 	s->lost = s->lost || g->lost;
 }
 
-static void on_host(void *arg, struct gathered *g)
+static void on_host(void *arg, struct host_result *g)
 {
 	struct sweep *s = arg;
 	int64_t now = clock_mono(s->core->clock);
@@ -319,16 +319,16 @@ static void on_done(void *arg)
 }
 
 /* Plan all checks of the requested hosts or, without requests, the due checks of idle hosts. */
-static struct gather_spec plan(struct sweep *s, const struct asks *asks)
+static struct batch_spec plan(struct sweep *s, const struct asks *asks)
 {
 	const struct fleet *fleet = s->core->estate->fleet;
-	struct gather_spec spec = {.core = s->core, .store = true, .on_host = note_host, .arg = s};
+	struct batch_spec spec = {.core = s->core, .store = true, .on_host = note_host, .arg = s};
 	int64_t now = clock_mono(s->core->clock);
 
 	spec.items = xcalloc(fleet->host_count + 1, sizeof *spec.items);
 	for (size_t i = 0; i < fleet->host_count; i++) {
 		const struct host *h = &fleet->hosts[i];
-		struct gather_item *item = &spec.items[spec.item_count];
+		struct batch_item *item = &spec.items[spec.item_count];
 
 		if (asks->n ? !asked_for(asks, h->name) : due_is_running(s->due, h))
 			continue;
@@ -341,17 +341,17 @@ static struct gather_spec plan(struct sweep *s, const struct asks *asks)
 /* While a run waits for a few slow hosts, check the others on time. */
 static void overtake(struct sweep *s)
 {
-	struct gather_spec spec;
+	struct batch_spec spec;
 
 	if (due_running_count(s->due) >= (size_t)s->core->estate->fleet->width)
 		return;
 	spec = plan(s, &(struct asks){0});
-	gather_start(&spec);
+	batch_start(&spec);
 }
 
 static void start(struct sweep *s, bool regular)
 {
-	struct gather_spec spec = plan(s, &s->joined);
+	struct batch_spec spec = plan(s, &s->joined);
 	struct err e;
 
 	for (size_t i = 0; i < spec.item_count; i++)
@@ -373,7 +373,7 @@ static void start(struct sweep *s, bool regular)
 	}
 	spec.on_host = on_host;
 	spec.on_done = on_done;
-	s->run = gather_start(&spec);
+	s->run = batch_start(&spec);
 }
 
 static void start_queued(struct sweep *s)
@@ -452,7 +452,7 @@ int sweep_cancel(struct sweep *s, struct err *e)
 	if (!s->joined.n && !s->queue.n)
 		return err_set(e, ERR_MISSING, "no requested sweep is running");
 	if (s->joined.n) {
-		gather_stop(s->run);
+		batch_stop(s->run);
 		make_all_due(s); /* the schedule counts the skipped checks as done */
 	}
 	err_set(&why, ERR_CONFLICT, "an operator cancelled the sweep");
@@ -465,12 +465,12 @@ int sweep_cancel(struct sweep *s, struct err *e)
 
 static int by_host(const void *a, const void *b)
 {
-	const struct gather_item *x = a, *y = b;
+	const struct batch_item *x = a, *y = b;
 
 	return (x->host > y->host) - (x->host < y->host);
 }
 
-static void add_check(struct gather_item *item, const struct check *c)
+static void add_check(struct batch_item *item, const struct check *c)
 {
 	if (!c || !check_applies(c, item->host) || (item->check_count && item->checks[0] == c))
 		return;
@@ -481,8 +481,8 @@ static void add_check(struct gather_item *item, const struct check *c)
 void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_t n)
 {
 	const struct estate *in = s->core->estate;
-	struct gather_spec spec = {.core = s->core, .fresh = true, .store = true};
-	struct gather_item *item = NULL;
+	struct batch_spec spec = {.core = s->core, .fresh = true, .store = true};
+	struct batch_item *item = NULL;
 	size_t cap = 0;
 
 	for (size_t i = 0; i < n; i++) {
@@ -501,7 +501,7 @@ void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_
 	if (!spec.item_count)
 		return;
 	qsort(spec.items, spec.item_count, sizeof *spec.items, by_host);
-	gather_start(&spec);
+	batch_start(&spec);
 }
 
 /* ---- one check of one host ---- */
@@ -511,13 +511,13 @@ struct one_check {
 	void *arg;
 };
 
-static void on_check_host(void *arg, struct gathered *g)
+static void on_check_host(void *arg, struct host_result *g)
 {
 	struct one_check *one = arg;
-	struct gathered_check *c = &g->checks[0];
+	struct check_result *c = &g->checks[0];
 
 	if (!c->judged) {
-		gather_reachable(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
+		batch_reachable(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
 		c->judged = true;
 	}
 	one->fn(one->arg, &c->answer.finding, c->answer.samples, c->answer.sample_count, NULL);
@@ -534,15 +534,15 @@ int sweep_run_check(struct sweep *s, const char *host, const char *check, bool s
 	struct server_core *core = s->core;
 	const struct host *h;
 	const struct check *c;
-	struct gather_item *item;
+	struct batch_item *item;
 	struct one_check *one;
 
-	if (gather_find(&h, &c, core, host, check, e))
+	if (batch_find(&h, &c, core, host, check, e))
 		return -1;
 	one = xcalloc(1, sizeof *one);
 	*one = (struct one_check){.fn = fn, .arg = arg};
-	item = gather_one(h, c);
-	gather_start(&(struct gather_spec){.core = core,
+	item = batch_one(h, c);
+	batch_start(&(struct batch_spec){.core = core,
 		.items = item,
 		.item_count = 1,
 		.fresh = true,

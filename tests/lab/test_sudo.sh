@@ -24,12 +24,12 @@ estate_adopt
 lacks "$(ops_git ls-tree -r --name-only main)" zz-opsdeck "the references"
 lacks "$(ops_git show main:refs/web1/sudo-rights)" opsdeck-look "the rights in git"
 
-say "a host of an older version has no mark"
+say "a host of an older version has no stamp"
 on web1 rm -r /var/lib/opsdeck-sudo
 sweep # one that began earlier ends first
 calls >/dev/null
 sweep
-same "$(calls)" "" "sudo without the mark"
+same "$(calls)" "" "sudo without the stamp"
 holds "$(finding web1 sudoers)" '^unknown .*older version: run .opsdeck enrol web1' "the remedy"
 holds "$(deck max findings --host web1 2>&1)" 'web1 +3 checks +unknown .*sudo lines missing' "one line"
 

@@ -193,7 +193,7 @@ refused 5 "is rolled-back" "$opsdeck" review "$id"
 has "$("$opsdeck" proposals --all --json)" "File exists"
 rm sandbox/.plain.was sandbox/plain
 
-step="after a failed review, the earlier view cannot be approved"
+step="after a failed review, the earlier review cannot be approved"
 id=$(propose_file "$host" "$tmp/ops/sandbox/blocked" "one\n")
 review "$id"
 mkdir sandbox/blocked
@@ -233,7 +233,7 @@ git commit -qam more
 is "$(git show --stat --format= HEAD | grep -c changes/ || true)" 0
 has "$(git ls-tree -r --name-only HEAD)" "$id.yml"
 
-step="secrets of hosts reach neither the view, nor the store, nor git"
+step="secrets of hosts reach neither the review, nor the store, nor git"
 accept >/dev/null
 printf 'DB_PASSWORD=hunter2\nlevel=1\n' >sandbox/app.env
 # shellcheck disable=SC2016 # the script expands these

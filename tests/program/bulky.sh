@@ -18,7 +18,7 @@ git add -A
 git commit -qm "files whose view is ten times their size"
 "$opsdeck" sweep >/dev/null
 
-step="a view that is too large is not stored"
+step="a review that is too large is not stored"
 "$src/tests/tools/mcp-call" propose '{"title": "t", "rationale": "r", "steps": [
 	{"reference": "runbooks/a.md", "content": "a"}, {"reference": "runbooks/b.md", "content": "b"}]}' \
 	"$opsdeck" mcp >"$tmp/mcp.log"

@@ -371,44 +371,46 @@ static const char runbook[] =
 	"> Treat an unexplained rule for a shell as a break-in, and get help before you go on.\n\n"
 	"See [sshd](sshd.md) too.\n";
 
-static void add_line(struct view *v, enum view_kind kind, int old_no, int new_no, const char *text)
+static void add_line(
+	struct review *v, enum review_kind kind, int old_no, int new_no, const char *text)
 {
-	view_add(v, kind, text);
+	review_add(v, kind, text);
 	v->lines[v->line_count - 1].old_no = old_no;
 	v->lines[v->line_count - 1].new_no = new_no;
 }
 
-static void make_view(struct view *v)
+static void make_review(struct review *v)
 {
-	add_line(v, VIEW_TITLE, 0, 0, "put web1 sudoers back to its reference");
-	add_line(v, VIEW_KEY, 0, 0, "proposed\tby luna (uid 1002)");
-	add_line(v, VIEW_TEXT, 0, 0,
+	add_line(v, REVIEW_TITLE, 0, 0, "put web1 sudoers back to its reference");
+	add_line(v, REVIEW_KEY, 0, 0, "proposed\tby luna (uid 1002)");
+	add_line(v, REVIEW_TEXT, 0, 0,
 		"A NOPASSWD line now gives luna a root shell on web1. It is in no "
 		"commit, and no package was upgraded around that time.");
-	add_line(v, VIEW_KEY, 0, 0, "hosts\tweb1 (1 of 31)");
-	add_line(v, VIEW_KEY, 0, 0, "identity\tapply");
-	add_line(v, VIEW_KEY, 0, 0,
+	add_line(v, REVIEW_KEY, 0, 0, "hosts\tweb1 (1 of 31)");
+	add_line(v, REVIEW_KEY, 0, 0, "identity\tapply");
+	add_line(v, REVIEW_KEY, 0, 0,
 		"boundary\t3 exact lines, refs/web1/sudoers/etc/sudoers.d/zz-opsdeck");
-	add_line(v, VIEW_KEY, 0, 0, "policy\ttyped, rule 1: sudoers");
-	add_line(v, VIEW_KEY, 0, 0, "radius\tno service restarts");
-	add_line(v, VIEW_KEY, 0, 0, "radius\tnewest backup under 6h old");
-	add_line(v, VIEW_HEAD, 0, 0,
+	add_line(v, REVIEW_KEY, 0, 0, "policy\ttyped, rule 1: sudoers");
+	add_line(v, REVIEW_KEY, 0, 0, "radius\tno service restarts");
+	add_line(v, REVIEW_KEY, 0, 0, "radius\tnewest backup under 6h old");
+	add_line(v, REVIEW_HEAD, 0, 0,
 		"1. web1:/etc/sudoers.d/luna  0440 root:root  6 lines, all shown");
-	add_line(v, VIEW_SAME, 1, 1, "# /etc/sudoers.d/luna: what the agent's look login may read");
-	add_line(v, VIEW_SAME, 2, 2, "Defaults:opsdeck-look !requiretty");
-	add_line(v, VIEW_REMOVED, 3, 0, "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH·");
-	add_line(v, VIEW_ADDED, 0, 3, "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH");
-	add_line(v, VIEW_SAME, 4, 4, "opsdeck-look ALL=(root) NOPASSWD: /usr/sbin/sshd -T");
-	add_line(v, VIEW_REMOVED, 5, 0, "luna ALL=(root) NOPASSWD: /bin/bash");
-	add_line(v, VIEW_SAME, 6, 5,
+	add_line(v, REVIEW_SAME, 1, 1,
+		"# /etc/sudoers.d/luna: what the agent's look login may read");
+	add_line(v, REVIEW_SAME, 2, 2, "Defaults:opsdeck-look !requiretty");
+	add_line(v, REVIEW_REMOVED, 3, 0, "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH·");
+	add_line(v, REVIEW_ADDED, 0, 3, "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH");
+	add_line(v, REVIEW_SAME, 4, 4, "opsdeck-look ALL=(root) NOPASSWD: /usr/sbin/sshd -T");
+	add_line(v, REVIEW_REMOVED, 5, 0, "luna ALL=(root) NOPASSWD: /bin/bash");
+	add_line(v, REVIEW_SAME, 6, 5,
 		"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/systemctl --failed");
-	add_line(v, VIEW_SAME, 7, 6,
+	add_line(v, REVIEW_SAME, 7, 6,
 		"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner -cf - -C /etc "
 		"sudoers "
 		"sudoers.d");
-	add_line(v, VIEW_KEY, 0, 0, "verify\tcheck sudoers on web1 is ok");
-	add_line(v, VIEW_KEY, 0, 0, "undo\tweb1:/etc/sudoers.d/luna: the present content");
-	add_line(v, VIEW_END, 0, 0, "(end of change)");
+	add_line(v, REVIEW_KEY, 0, 0, "verify\tcheck sudoers on web1 is ok");
+	add_line(v, REVIEW_KEY, 0, 0, "undo\tweb1:/etc/sudoers.d/luna: the present content");
+	add_line(v, REVIEW_END, 0, 0, "(end of change)");
 }
 
 static char *json_of(struct doc *d)
@@ -426,7 +428,7 @@ static char *put_proposal(struct fill *f, const char *title, const char *host, i
 	struct proposal_row row = {.proposer_uid = 1002,
 		.rationale = xstrdup("A NOPASSWD line for /bin/bash appeared on web1 at 11:58."),
 		.source = xstrdup("{}")};
-	struct view v = {0};
+	struct review v = {0};
 	struct err e;
 	char hash[SHA256_HEX], *id;
 
@@ -441,14 +443,14 @@ static char *put_proposal(struct fill *f, const char *title, const char *host, i
 	row.p.plan = xstrdup(hash);
 	strs_add(&row.p.hosts, host);
 	if (reviewed) {
-		make_view(&v);
-		view_hash(hash, &v);
+		make_review(&v);
+		review_hash(hash, &v);
 		row.shown = xstrdup(hash);
-		row.view = json_of(view_to_doc(&v));
+		row.review = json_of(review_to_doc(&v));
 		row.verdict =
 			xstrdup("{\"action\":\"typed\",\"rule\":\"rule 1: sudoers\",\"confirm\":"
 				"\"web1\",\"boundary_ok\":true,\"boundary\":\"3 exact lines\"}");
-		view_finish(&v);
+		review_finish(&v);
 	}
 	must(store_put_proposal(f->store, &row, &e), &e);
 	id = xstrdup(row.p.id);

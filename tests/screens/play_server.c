@@ -68,12 +68,12 @@ static struct doc *review(struct play *p, const char *id)
 
 	must(store_get_proposal(p->store, id, &row, &e), &e);
 	if (p->tampered)
-		*strstr(row.view, "luna") = 'L';
+		*strstr(row.review, "luna") = 'L';
 	doc_set_str(d, "id", id);
 	doc_set_str(d, "state", proposal_state_name(row.p.state));
 	doc_set_str(d, "plan", row.p.plan);
 	doc_set_str(d, "shown", row.shown);
-	doc_set(d, "view", parsed(row.view));
+	doc_set(d, "review", parsed(row.review));
 	doc_set(d, "verdict", parsed(row.verdict));
 	doc_set_str(d, "rationale", row.rationale);
 	doc_set_str(d, "runbook", row.p.runbook);
@@ -159,22 +159,22 @@ static struct doc *one_file(bool incoming)
 {
 	static const char old[] = "freeze: false\nexpires: 1h\n",
 			  now[] = "freeze: false\nexpires: 7d\n";
-	CLEANUP(view_finish) struct view v = {0};
+	CLEANUP(review_finish) struct review v = {0};
 	CLEANUP(diff_freep) struct diff *diff = diff_new();
 	char hash[SHA256_HEX];
 	struct doc *answer;
 
-	view_add(&v, VIEW_KEY, "accepted\t014e889a1b2c3d4e5f60718293a4b5c6d7e8f901");
+	review_add(&v, REVIEW_KEY, "accepted\t014e889a1b2c3d4e5f60718293a4b5c6d7e8f901");
 	if (incoming) {
-		view_add(&v, VIEW_KEY, "newest\t77aa10b2c3d4e5f60718293a4b5c6d7e8f901014");
-		view_add(&v, VIEW_WARN,
+		review_add(&v, REVIEW_KEY, "newest\t77aa10b2c3d4e5f60718293a4b5c6d7e8f901014");
+		review_add(&v, REVIEW_WARN,
 			"HISTORY WAS REWRITTEN: the newest commit does not build on the accepted "
 			"one");
 	}
 	diff_lines(diff, old, strlen(old), now, strlen(now), "policy.yml  changed");
-	view_add_diff(&v, diff);
-	view_add(&v, VIEW_END, "(end of change: 1 file)");
-	answer = view_answer(&v, hash);
+	review_add_diff(&v, diff);
+	review_add(&v, REVIEW_END, "(end of change: 1 file)");
+	answer = review_answer(&v, hash);
 	doc_set_int(answer, "files", 1);
 	doc_set_bool(answer, "waits", true);
 	return answer;

@@ -215,7 +215,7 @@ void app_free(struct app *a)
 		return;
 	while (a->page_count)
 		drop_top(a);
-	ticks_finish(&a->ticks);
+	checklist_finish(&a->checklist);
 	visit_end(&a->visit, a->spec->visit);
 	snapshot_free(a->snap);
 	loop_timer_del(a->dirty_timer);

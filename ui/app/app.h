@@ -20,7 +20,7 @@
 #include "model/snapshot.h"
 #include "ui/app/page_class.h"
 #include "ui/app/spec.h"
-#include "ui/app/ticks.h"
+#include "ui/app/checklist.h"
 #include "ui/keymap/keymap.h"
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"
@@ -65,7 +65,7 @@ struct app {
 	int64_t refreshed_ms;  /* of the last app_refresh */
 	struct server_status server;
 	struct visit visit;
-	struct ticks ticks;
+	struct checklist checklist;
 
 	/* Open pages; the first is home. */
 	struct open_page pages[PAGES_MAX];

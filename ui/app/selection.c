@@ -103,7 +103,7 @@ static void add_targets(struct app *a, struct targets *t, const struct subject *
 	t->mixed |= !f || (t->check && !str_eq(t->check, f->check));
 	if (f)
 		t->check = f->check;
-	if (f && s->alike)
+	if (f && s->drift_group)
 		rows_same_drift(&t->hosts, a->snap, f);
 	else if (s->host)
 		strs_add(&t->hosts, s->host);

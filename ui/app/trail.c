@@ -11,7 +11,7 @@
 #define TRAIL_MAX 64
 
 /* A view where the user has been, with enough to open it again. */
-struct stop {
+struct trail_stop {
 	const struct page_class *class;
 	struct subject about;
 	int64_t serial, parent;
@@ -20,11 +20,11 @@ struct stop {
 };
 
 struct trail {
-	struct stop stops[TRAIL_MAX];
+	struct trail_stop stops[TRAIL_MAX];
 	size_t count, at;
 };
 
-static void stop_finish(struct stop *s)
+static void stop_finish(struct trail_stop *s)
 {
 	subject_finish(&s->about);
 	free(s->filter);
@@ -54,7 +54,7 @@ static void add_stop(struct app *a, const struct open_page *top)
 		memmove(t->stops, t->stops + 1, --t->count * sizeof *t->stops);
 	}
 	t->at = t->count++;
-	t->stops[t->at] = (struct stop){.class = top->class,
+	t->stops[t->at] = (struct trail_stop){.class = top->class,
 		.serial = top->serial,
 		.parent = a->page_count > 1 ? top[-1].serial : 0};
 	subject_copy(&t->stops[t->at].about, &top->about);
@@ -65,7 +65,7 @@ void trail_note(struct app *a)
 	struct trail *t = a->trail;
 	const struct open_page *top = app_top(a);
 	const struct list *l = app_list(a);
-	struct stop *s;
+	struct trail_stop *s;
 
 	if (!top->class->can_reopen)
 		return;
@@ -81,7 +81,7 @@ void trail_note(struct app *a)
 	s->order = l->order;
 }
 
-static void reopen(struct app *a, const struct stop *s)
+static void reopen(struct app *a, const struct trail_stop *s)
 {
 	struct trail *t = a->trail;
 	int64_t old = s->serial;
@@ -111,7 +111,7 @@ static void travel(const struct call *c)
 	struct trail *t = a->trail;
 	bool later = c->action == DO_LATER;
 	size_t to = later ? t->at + 1 : t->at - app_top(a)->class->can_reopen;
-	const struct stop *s;
+	const struct trail_stop *s;
 
 	if (to >= t->count) {
 		app_info(a, "there is no %s view", later ? "later" : "earlier");

@@ -30,7 +30,7 @@ struct approve {
 static void open_approve(struct app *a, void *state, const struct subject *subject)
 {
 	struct approve *p = state;
-	const struct review *r = review_current(a);
+	const struct review_page *r = review_current(a);
 
 	p->about = *subject;
 	p->why.many = true;
@@ -56,7 +56,7 @@ static const char outdated[] = "the change is outdated: press esc, then a to rea
 
 static bool is_outdated(struct app *a)
 {
-	const struct review *r = review_current(a);
+	const struct review_page *r = review_current(a);
 
 	return !r || r->changed;
 }
@@ -86,14 +86,14 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 	}
 }
 
-/* Repeat the lines of the view that say what else the change may affect. */
-static void add_radius(struct text *t, const struct view *v)
+/* Repeat the lines of the review that say what else the change may affect. */
+static void add_radius(struct text *t, const struct review *v)
 {
-	static const char name[] = VIEW_RADIUS "\t";
+	static const char name[] = REVIEW_RADIUS "\t";
 	CLEANUP(buf_finish) struct buf line = {0};
 
 	for (size_t i = 0; i < v->line_count; i++)
-		if (v->lines[i].kind == VIEW_KEY && str_starts(v->lines[i].text, name))
+		if (v->lines[i].kind == REVIEW_KEY && str_starts(v->lines[i].text, name))
 			buf_addf(&line, "%s%s", line.len ? " · " : "",
 				v->lines[i].text + strlen(name));
 	text_column(t, 1, AS_TEXT, buf_str(&line));
@@ -102,7 +102,7 @@ static void add_radius(struct text *t, const struct view *v)
 /* Draw the change, and below it the frame of the dialog. Return the room for the fields. */
 static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d, struct rect at)
 {
-	struct review *r = review_current(a);
+	struct review_page *r = review_current(a);
 	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
 	int fields = at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
 	char title[96], right[64] = "";
@@ -111,7 +111,7 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 
 	text_init(&radius, d->c, text_wrap_in(at));
 	if (r && at.h > 12)
-		add_radius(&radius, &r->view);
+		add_radius(&radius, &r->review);
 	panel = rect_cut_bottom(
 		&at, fields + 2 + (radius.line_count < 3 ? (int)radius.line_count : 3));
 	if (r && at.h > 2) {
@@ -186,7 +186,7 @@ static void approve(struct app *a, struct approve *p)
 		doc_set_str(args, "typed", field_text(&p->typed));
 	runbook = &review_current(a)->beside;
 	runbook_pane_ticked(runbook, a, args);
-	ticks_spend(&a->ticks, runbook->name, &runbook->scope, p->about.proposal);
+	checklist_spend(&a->checklist, runbook->name, &runbook->scope, p->about.proposal);
 	subject_copy(&about, &p->about);
 	app_back(a); /* this dialog */
 	app_back(a); /* the review: "back" from the progress leads to where it was opened */
@@ -196,7 +196,7 @@ static void approve(struct app *a, struct approve *p)
 static void take_reason(const struct call *c)
 {
 	struct approve *p = c->state;
-	const struct review *r = review_current(c->app);
+	const struct review_page *r = review_current(c->app);
 
 	if (!r || str_empty(r->rationale)) {
 		app_error(c->app, "the proposer gave no reason");
@@ -209,7 +209,7 @@ static void take_reason(const struct call *c)
 
 static void turn_page(const struct call *c)
 {
-	struct review *r = review_current(c->app);
+	struct review_page *r = review_current(c->app);
 
 	if (r)
 		text_scroll(&r->text, (c->action == DO_PAGE_UP ? -1 : 1) * text_page(&r->text));

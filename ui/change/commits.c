@@ -21,8 +21,8 @@ struct changes_page {
 	enum request request;
 	struct doc *args; /* of the request, or NULL */
 	bool reading;
-	struct doc *result; /* the answer; NULL until it has come */
-	struct view view;   /* its review */
+	struct doc *result;   /* the answer; NULL until it has come */
+	struct review review; /* its review */
 	char *error;
 	bool fresh; /* text matches result */
 	bool sent;  /* incoming: waiting for the server to accept */
@@ -35,8 +35,8 @@ static void on_review(struct app *a, void *state, const struct doc *answer, cons
 	struct err e;
 
 	(void)a;
-	view_finish(&p->view);
-	if (!error && view_from_answer(&p->view, answer, &e))
+	review_finish(&p->review);
+	if (!error && review_from_answer(&p->review, answer, &e))
 		error = &e;
 	p->reading = false;
 	doc_free(p->result);
@@ -71,7 +71,7 @@ static void close_page(void *state)
 	struct changes_page *p = state;
 
 	doc_free(p->args);
-	view_finish(&p->view);
+	review_finish(&p->review);
 	doc_free(p->result);
 	free(p->error);
 	text_finish(&p->text);
@@ -124,7 +124,7 @@ static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect a
 		if (p->about.hosts)
 			detail_hosts(t, p->about.hosts);
 		text_add(t, AS_DIM, " − reference now   + live state, the new reference\n");
-		reviewtext_add(t, &p->view, false);
+		reviewtext_add(t, &p->review, false);
 	}
 	snprintf(title, sizeof title, "Adopt  %s",
 		p->about.check ? p->about.check : "all that have no reference");
@@ -209,7 +209,7 @@ static void build_incoming(struct app *a, struct changes_page *p, struct rect at
 			waiting == 1 ? "" : "s", waiting == 1 ? "s" : "");
 		return;
 	}
-	reviewtext_add(t, &p->view, false);
+	reviewtext_add(t, &p->review, false);
 }
 
 static void draw_incoming(struct app *a, void *state, struct draw *d, struct rect at)

@@ -16,7 +16,7 @@
 #include "ui/page/page.h"
 #include "ui/widget/doctext.h"
 
-struct progress {
+struct progress_page {
 	struct subject about;
 	struct step_run *runs;
 	size_t run_count;
@@ -28,7 +28,7 @@ struct progress {
 
 static void refresh(struct app *a, void *state)
 {
-	struct progress *p = state;
+	struct progress_page *p = state;
 	struct err e;
 
 	step_runs_free(p->runs, p->run_count);
@@ -45,7 +45,7 @@ static void refresh(struct app *a, void *state)
 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
-	struct progress *p = state;
+	struct progress_page *p = state;
 
 	(void)result;
 	p->waiting = false;
@@ -64,7 +64,7 @@ static void on_progress(struct app *a, void *state, const struct doc *progress)
 
 static void open_progress(struct app *a, void *state, const struct subject *subject)
 {
-	struct progress *p = state;
+	struct progress_page *p = state;
 
 	p->about = *subject;
 	text_init(&p->text, &a->now, 0);
@@ -73,7 +73,7 @@ static void open_progress(struct app *a, void *state, const struct subject *subj
 
 static void close_progress(void *state)
 {
-	struct progress *p = state;
+	struct progress_page *p = state;
 
 	step_runs_free(p->runs, p->run_count);
 	proposal_row_finish(&p->row);
@@ -147,7 +147,7 @@ static enum role_id outcome_role(enum proposal_state s)
 }
 
 /* An error counts unless there is a commit: a restarted server finishes what it was doing. */
-static bool has_failed(const struct progress *p, const struct snap_proposal *s)
+static bool has_failed(const struct progress_page *p, const struct snap_proposal *s)
 {
 	return p->error && !(s && s->commit);
 }
@@ -161,7 +161,7 @@ static void add_hosts(struct text *t, const struct strmap *hosts)
 	}
 }
 
-static void add_outcome(struct progress *p, const struct snap_proposal *s)
+static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 {
 	struct text *t = &p->text;
 	const struct decision *decision = &p->row.decision;
@@ -193,7 +193,7 @@ static void add_outcome(struct progress *p, const struct snap_proposal *s)
 
 static void draw_progress(struct app *a, void *state, struct draw *d, struct rect at)
 {
-	struct progress *p = state;
+	struct progress_page *p = state;
 	const struct snap_proposal *s = snapshot_proposal(a->snap, p->about.proposal);
 	char title[200], right[64];
 	struct frame f = {.title = title, .right = right, .focus = true};
@@ -228,16 +228,16 @@ static const struct page_action actions[] = {
 
 static void crumb(void *state, struct buf *out)
 {
-	buf_adds(out, ((const struct progress *)state)->about.proposal);
+	buf_adds(out, ((const struct progress_page *)state)->about.proposal);
 }
 
 static void status(struct app *a, void *state, struct buf *out)
 {
-	const struct progress *p = state;
+	const struct progress_page *p = state;
 	const struct snap_proposal *s = snapshot_proposal(a->snap, p->about.proposal);
 
 	if (p->waiting)
-		buf_adds(out, "running; you can leave this view");
+		buf_adds(out, "running; you can leave this review");
 	else if (s && s->commit)
 		buf_addf(out, "committed as %.7s; press ⏎ to open it", s->commit);
 	else if (s && (s->state == PROPOSAL_HELD || s->state == PROPOSAL_INTERRUPTED))
@@ -253,7 +253,7 @@ static const struct page_class page_progress = {
 	.contexts = IN_TEXT | IN_PROPOSAL,
 	.actions = actions,
 	.acts_on_subject = true,
-	.size = sizeof(struct progress),
+	.size = sizeof(struct progress_page),
 	.open = open_progress,
 	.close = close_progress,
 	.draw = draw_progress,
@@ -276,7 +276,7 @@ void change_open_proposal(struct app *a, const struct subject *s)
 
 void change_approve(struct app *a, const struct subject *s, struct doc *args)
 {
-	struct progress *p = app_open(a, &page_progress, s);
+	struct progress_page *p = app_open(a, &page_progress, s);
 
 	p->waiting = true;
 	app_request(a, REQUEST_APPROVE, args, on_progress, on_answer);
@@ -284,7 +284,7 @@ void change_approve(struct app *a, const struct subject *s, struct doc *args)
 
 /* ---- changes that are stuck: mended on the page that shows what was done ---- */
 
-static struct progress *show_progress(const struct call *c)
+static struct progress_page *show_progress(const struct call *c)
 {
 	if (app_top(c->app)->class == &page_progress)
 		return c->state;
@@ -293,7 +293,7 @@ static struct progress *show_progress(const struct call *c)
 
 static void commit_again(const struct call *c)
 {
-	struct progress *p = show_progress(c);
+	struct progress_page *p = show_progress(c);
 	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "id", p->about.proposal);
@@ -314,7 +314,7 @@ const struct handler do_commit_again = {
 
 static void reconcile(const struct call *c)
 {
-	const struct progress *p = show_progress(c);
+	const struct progress_page *p = show_progress(c);
 
 	change_ask_reason(
 		c->app, REASON_RECONCILE, &(struct subject){.proposal = p->about.proposal});

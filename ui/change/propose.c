@@ -259,7 +259,7 @@ static void open_reference(struct app *a, const struct finding *f)
 static void edit(const struct call *c)
 {
 	struct app *a = c->app;
-	const struct finding *f = c->subject.alike ? NULL : c->finding;
+	const struct finding *f = c->subject.drift_group ? NULL : c->finding;
 
 	if (!a->reader || (!document(a) && !f)) {
 		app_error(a, "edit: select a document, or a finding of one host");

@@ -121,7 +121,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		app_error(a, "%s: %s", p->kind->name, error->msg);
 		return;
 	}
-	ticks_spend(&a->ticks, p->runbook.name, &p->runbook.scope, NULL);
+	checklist_spend(&a->checklist, p->runbook.name, &p->runbook.scope, NULL);
 	commit = doc_get_str(result, "commit", NULL);
 	app_info(a, "%s%s%s%s%.7s", p->about.proposal ? p->about.proposal : "",
 		p->about.proposal ? " " : "", p->kind->done, commit ? " as " : "",

@@ -23,11 +23,11 @@
 
 /* ---- getting the review ---- */
 
-static void clear(struct review *r)
+static void clear(struct review_page *r)
 {
 	char **strings[] = {&r->why, &r->plan, &r->rationale, &r->runbook, &r->confirm, &r->reason};
 
-	view_finish(&r->view);
+	review_finish(&r->review);
 	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++) {
 		free(*strings[i]);
 		*strings[i] = NULL;
@@ -37,14 +37,14 @@ static void clear(struct review *r)
 	r->split.wrap = 0;
 }
 
-static void fail(struct review *r, const char *why)
+static void fail(struct review_page *r, const char *why)
 {
 	clear(r);
 	r->state = REVIEW_FAILED;
 	r->why = xstrdup(why);
 }
 
-static void read_verdict(struct review *r, const struct doc *v)
+static void read_verdict(struct review_page *r, const struct doc *v)
 {
 	r->confirm = xstrdup(doc_get_str(v, "confirm", NULL));
 	r->reason = xstrdup(doc_get_str(v, "reason", NULL));
@@ -52,16 +52,16 @@ static void read_verdict(struct review *r, const struct doc *v)
 		r->action = ACTION_FORBID;
 }
 
-static void load_runbook(struct app *a, struct review *r)
+static void load_runbook(struct app *a, struct review_page *r)
 {
 	runbook_pane_load(&r->beside, a, r->runbook, &r->about);
 }
 
 /* Show the last review in the store, for reading only; `why` there is no fresh one. */
-static void show_stored(struct app *a, struct review *r, const char *why)
+static void show_stored(struct app *a, struct review_page *r, const char *why)
 {
 	struct proposal_row row = {0};
-	CLEANUP(doc_freep) struct doc *view = NULL, *verdict = NULL;
+	CLEANUP(doc_freep) struct doc *review = NULL, *verdict = NULL;
 	struct err e = {0};
 
 	clear(r);
@@ -75,9 +75,9 @@ static void show_stored(struct app *a, struct review *r, const char *why)
 	r->runbook = xstrdup(row.p.runbook);
 	r->plan = xstrdup(row.p.plan);
 	r->at = row.p.state;
-	if (row.view && json_read(&view, row.view, strlen(row.view), "view", &e) == 0 &&
-		view_from_doc(&r->view, view, &e) < 0)
-		view_finish(&r->view);
+	if (row.review && json_read(&review, row.review, strlen(row.review), "review", &e) == 0 &&
+		review_from_doc(&r->review, review, &e) < 0)
+		review_finish(&r->review);
 	if (row.verdict &&
 		json_read(&verdict, row.verdict, strlen(row.verdict), "verdict", &e) == 0)
 		read_verdict(r, verdict);
@@ -87,17 +87,17 @@ static void show_stored(struct app *a, struct review *r, const char *why)
 
 static void on_review(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
-	struct review *r = state;
+	struct review_page *r = state;
 	struct err e;
 
 	if (error) {
 		show_stored(a, r, error->msg);
-		if (!r->view.line_count)
+		if (!r->review.line_count)
 			fail(r, error->msg);
 		return;
 	}
 	clear(r);
-	if (view_from_answer(&r->view, result, &e) < 0) {
+	if (review_from_answer(&r->review, result, &e) < 0) {
 		fail(r, e.msg);
 		return;
 	}
@@ -113,7 +113,7 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 	r->state = REVIEW_SHOWN;
 }
 
-static void request_review(struct app *a, struct review *r)
+static void request_review(struct app *a, struct review_page *r)
 {
 	const char *why = app_forbidden(a, DO_REVIEW);
 	struct doc *args;
@@ -132,7 +132,7 @@ static void request_review(struct app *a, struct review *r)
 
 static void open_review(struct app *a, void *state, const struct subject *subject)
 {
-	struct review *r = state;
+	struct review_page *r = state;
 
 	r->about = *subject;
 	text_init(&r->text, &a->now, 0);
@@ -142,7 +142,7 @@ static void open_review(struct app *a, void *state, const struct subject *subjec
 
 static void close_review(void *state)
 {
-	struct review *r = state;
+	struct review_page *r = state;
 
 	clear(r);
 	text_finish(&r->text);
@@ -152,7 +152,7 @@ static void close_review(void *state)
 
 static void refresh(struct app *a, void *state)
 {
-	struct review *r = state;
+	struct review_page *r = state;
 	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
 	const char *why = app_forbidden(a, DO_REVIEW);
 
@@ -162,7 +162,7 @@ static void refresh(struct app *a, void *state)
 		bool sides = r->sides;
 
 		show_stored(a, r, why ? why : "");
-		r->sides = sides && r->view.line_count;
+		r->sides = sides && r->review.line_count;
 	} else {
 		load_runbook(a, r);
 	}
@@ -171,7 +171,7 @@ static void refresh(struct app *a, void *state)
 /* ---- its text ---- */
 
 /* While there is no review: say why, and show what the snapshot knows of the proposal. */
-static void build_summary(struct app *a, struct review *r, struct draw *d)
+static void build_summary(struct app *a, struct review_page *r, struct draw *d)
 {
 	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
 	bool asking = r->state == REVIEW_ASKING;
@@ -187,27 +187,27 @@ static void build_summary(struct app *a, struct review *r, struct draw *d)
 		detail_proposal(&r->text, d, p);
 }
 
-static void build(struct app *a, struct review *r, struct draw *d, int wrap)
+static void build(struct app *a, struct review_page *r, struct draw *d, int wrap)
 {
-	bool has_view = r->state == REVIEW_SHOWN || r->state == REVIEW_STORED;
+	bool has_review = r->state == REVIEW_SHOWN || r->state == REVIEW_STORED;
 
 	if (r->sides && r->split.wrap != wrap) {
 		text_clear(&r->split);
 		r->split.wrap = wrap;
-		reviewtext_add(&r->split, &r->view, true);
+		reviewtext_add(&r->split, &r->review, true);
 	}
-	if (r->sides || (has_view && r->fresh && r->text.wrap == wrap))
+	if (r->sides || (has_review && r->fresh && r->text.wrap == wrap))
 		return;
 	text_clear(&r->text);
 	r->text.wrap = wrap;
-	r->fresh = has_view;
-	if (r->state == REVIEW_STORED && !r->view.line_count) {
+	r->fresh = has_review;
+	if (r->state == REVIEW_STORED && !r->review.line_count) {
 		text_add(&r->text, AS_DIM,
 			proposal_state_is_final(r->at)
 				? " closed long ago: its text is no longer stored\n"
 				: " not reviewed yet: an operator must open it first\n");
-	} else if (has_view) {
-		reviewtext_add(&r->text, &r->view, false);
+	} else if (has_review) {
+		reviewtext_add(&r->text, &r->review, false);
 	} else {
 		build_summary(a, r, d);
 	}
@@ -215,7 +215,8 @@ static void build(struct app *a, struct review *r, struct draw *d, int wrap)
 
 /* ---- the page ---- */
 
-void review_draw_change(struct app *a, struct review *r, struct draw *d, struct rect at, bool focus)
+void review_draw_change(
+	struct app *a, struct review_page *r, struct draw *d, struct rect at, bool focus)
 {
 	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
 	char title[200], right[80];
@@ -230,7 +231,7 @@ void review_draw_change(struct app *a, struct review *r, struct draw *d, struct 
 	text_draw_framed(r->sides ? &r->split : &r->text, d, at, &f);
 }
 
-void review_show_first_step(struct app *a, struct review *r, struct draw *d, struct rect at)
+void review_show_first_step(struct app *a, struct review_page *r, struct draw *d, struct rect at)
 {
 	struct text *t = &r->text;
 	size_t head = 0, change, rows = (size_t)at.h - 2;
@@ -245,7 +246,7 @@ void review_show_first_step(struct app *a, struct review *r, struct draw *d, str
 
 /* Ask for the review that was postponed while the cockpit was starting or had no server. Only
  * the page on top can send a request. */
-static void catch_up(struct app *a, struct review *r)
+static void catch_up(struct app *a, struct review_page *r)
 {
 	if (app_forbidden(a, DO_REVIEW))
 		r->postponed = r->state != REVIEW_SHOWN;
@@ -255,7 +256,7 @@ static void catch_up(struct app *a, struct review *r)
 
 static void draw_review(struct app *a, void *state, struct draw *d, struct rect at)
 {
-	struct review *r = state;
+	struct review_page *r = state;
 
 	catch_up(a, r);
 	if (r->beside.source && d->c->w >= WIDE && !r->sides)
@@ -265,7 +266,7 @@ static void draw_review(struct app *a, void *state, struct draw *d, struct rect 
 }
 
 /* Which lines still have to be read; NULL if none. */
-static const char *unread(struct review *r)
+static const char *unread(struct review_page *r)
 {
 	size_t first, last;
 
@@ -280,7 +281,7 @@ static const char *unread(struct review *r)
 }
 
 /* Why the change cannot be approved now; NULL if it can. */
-static const char *blocked(struct app *a, struct review *r)
+static const char *blocked(struct app *a, struct review_page *r)
 {
 	const char *why;
 
@@ -301,7 +302,7 @@ static const char *blocked(struct app *a, struct review *r)
 	return why;
 }
 
-struct review *review_current(struct app *a)
+struct review_page *review_current(struct app *a)
 {
 	for (size_t i = a->page_count; i-- > 0;) {
 		if (a->pages[i].class == &page_review)
@@ -322,7 +323,7 @@ static void approve(const struct call *c)
 
 static bool can_approve(const struct call *c)
 {
-	const struct review *r = c->state;
+	const struct review_page *r = c->state;
 
 	return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED && !r->sides;
 }
@@ -343,7 +344,7 @@ static bool can_reject(const struct call *c)
 /* True if reading it again would help. */
 static bool is_outdated(const struct call *c)
 {
-	const struct review *r = c->state;
+	const struct review_page *r = c->state;
 
 	return r->changed || r->state == REVIEW_FAILED;
 }
@@ -356,9 +357,9 @@ static void read_again(const struct call *c)
 
 static void toggle_sides(const struct call *c)
 {
-	struct review *r = c->state;
+	struct review_page *r = c->state;
 
-	r->sides = !r->sides && r->view.line_count;
+	r->sides = !r->sides && r->review.line_count;
 	app_top(c->app)->text = r->sides ? &r->split : &r->text; /* for keys before the next draw */
 }
 
@@ -373,12 +374,12 @@ static const struct page_action actions[] = {
 
 static void crumb(void *state, struct buf *out)
 {
-	buf_adds(out, ((const struct review *)state)->about.proposal);
+	buf_adds(out, ((const struct review_page *)state)->about.proposal);
 }
 
 static void status(struct app *a, void *state, struct buf *out)
 {
-	struct review *r = state;
+	struct review_page *r = state;
 	const char *why = blocked(a, r);
 
 	if (r->state == REVIEW_STORED)
@@ -396,7 +397,7 @@ const struct page_class page_review = {
 	.actions = actions,
 	.acts_on_subject = true,
 	.can_reopen = true,
-	.size = sizeof(struct review),
+	.size = sizeof(struct review_page),
 	.open = open_review,
 	.close = close_review,
 	.draw = draw_review,

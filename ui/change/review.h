@@ -16,7 +16,7 @@
 
 struct app;
 
-struct review {
+struct review_page {
 	struct subject about;
 	enum {
 		REVIEW_ASKING, /* waiting for the server */
@@ -25,15 +25,15 @@ struct review {
 		REVIEW_FAILED
 	} state;
 	char *why; /* REVIEW_FAILED: the error; REVIEW_STORED: why there is no fresh review */
-	struct view view;
-	char shown[SHA256_HEX]; /* hash of view, computed here */
+	struct review review;
+	char shown[SHA256_HEX]; /* hash of review, computed here */
 	char *plan, *rationale, *runbook;
 	enum action action;
 	char *confirm; /* ACTION_TYPED: what the operator must type */
 	char *reason;  /* ACTION_FORBID: why */
 	enum proposal_state at;
 	bool changed; /* the proposal has left that state since */
-	bool fresh;   /* text matches view */
+	bool fresh;   /* text matches review */
 	char unread[80];
 	bool postponed; /* ask the server as soon as that is possible */
 	struct text text;
@@ -44,11 +44,11 @@ struct review {
 };
 
 /* The review on top, or below a dialog; NULL if there is none. */
-struct review *review_current(struct app *a);
+struct review_page *review_current(struct app *a);
 /* Scroll so that a frame of this size, at least 3 rows high, shows the first changed line. */
-void review_show_first_step(struct app *a, struct review *r, struct draw *d, struct rect at);
+void review_show_first_step(struct app *a, struct review_page *r, struct draw *d, struct rect at);
 /* Draw the change without the runbook. */
 void review_draw_change(
-	struct app *a, struct review *r, struct draw *d, struct rect at, bool focus);
+	struct app *a, struct review_page *r, struct draw *d, struct rect at, bool focus);
 
 #endif

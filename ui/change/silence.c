@@ -265,7 +265,7 @@ static void add_subject(struct selection *s, const struct subject *about)
 		for (f = snap->findings; f < snap->findings + snap->finding_count; f++)
 			if (str_eq(about->name, finding_condition_name(f->condition)))
 				add_finding(s, f);
-	} else if (f && about->alike) {
+	} else if (f && about->drift_group) {
 		rows_same_drift(&hosts, snap, f);
 		for (size_t i = 0; i < hosts.n; i++)
 			add_finding(s, snapshot_finding(snap, hosts.v[i], f->check));

@@ -32,7 +32,7 @@ static void open_subject(const struct call *c)
 	else if (pages[s->kind])
 		app_open(c->app, pages[s->kind], s);
 	else if (s->kind == SUBJECT_PLAIN && s->host && s->check)
-		app_open(c->app, s->alike ? &page_alike : &page_finding, s);
+		app_open(c->app, s->drift_group ? &page_drift_group : &page_finding, s);
 	else if (has_subject(s))
 		page_open_list(c->app, &rows_findings, s->host,
 			s->kind == SUBJECT_CHECK ? s->name : s->check);

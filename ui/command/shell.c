@@ -92,7 +92,7 @@ static void run_shell(struct app *a, const struct fleet *fleet, const struct hos
 
 static bool is_one_host(const struct call *c)
 {
-	return c->subject.host && !c->subject.alike;
+	return c->subject.host && !c->subject.drift_group;
 }
 
 static void shell(const struct call *c)

@@ -8,7 +8,7 @@
 #include "ui/list/list.h"
 
 /* A row with the lines below it. */
-struct entry {
+struct sort_entry {
 	size_t first, count;
 	double number;		 /* the highest comes first */
 	const char *text, *more; /* compared next; may be NULL */
@@ -19,7 +19,7 @@ struct entry {
 struct sort_memo {
 	uint64_t stamp;
 	enum column column;
-	struct entry value;
+	struct sort_entry value;
 };
 
 const char *column_name(enum column c)
@@ -38,7 +38,7 @@ const char *column_name(enum column c)
 }
 
 /* A list can have 200,000 findings: take their words from the snapshot instead of making rows. */
-static void set_text(struct entry *e, const struct list *l, const struct row *r)
+static void set_text(struct sort_entry *e, const struct list *l, const struct row *r)
 {
 	const struct finding *f = row_is_bare(r) ? r->ref.finding : NULL;
 	enum column c = l->order.column;
@@ -60,7 +60,7 @@ static void set_text(struct entry *e, const struct list *l, const struct row *r)
 	}
 }
 
-static void set_value(struct entry *e, const struct list *l, const struct row *r)
+static void set_value(struct sort_entry *e, const struct list *l, const struct row *r)
 {
 	const struct metric *m;
 
@@ -99,7 +99,7 @@ void list_sort_forget(struct list *l)
 	l->sort_memo = NULL;
 }
 
-static void set_value_cached(struct entry *e, struct list *l, const struct row *r)
+static void set_value_cached(struct sort_entry *e, struct list *l, const struct row *r)
 {
 	const struct snapshot *s = l->input.snap;
 	enum column c = l->order.column;
@@ -128,7 +128,7 @@ static void set_value_cached(struct entry *e, struct list *l, const struct row *
 
 static int compare(const void *a, const void *b)
 {
-	const struct entry *x = a, *y = b;
+	const struct sort_entry *x = a, *y = b;
 	int c = (x->number < y->number) - (x->number > y->number);
 
 	if (!c && !str_empty(x->text))
@@ -140,7 +140,7 @@ static int compare(const void *a, const void *b)
 
 void list_sort(struct list *l)
 {
-	CLEANUP_FREE struct entry *entries = NULL;
+	CLEANUP_FREE struct sort_entry *entries = NULL;
 	struct row *sorted;
 	size_t n = 0;
 
@@ -157,7 +157,7 @@ void list_sort(struct list *l)
 	}
 	qsort(entries, n, sizeof *entries, compare);
 	for (size_t i = 0, to = 0; i < n; i++) {
-		const struct entry *e = &entries[l->order.reverse ? n - 1 - i : i];
+		const struct sort_entry *e = &entries[l->order.reverse ? n - 1 - i : i];
 
 		memcpy(sorted + to, l->rows + e->first, e->count * sizeof *sorted);
 		to += e->count;

@@ -25,7 +25,7 @@ void subject_copy(struct subject *to, const struct subject *from)
 	*to = (struct subject){.host = xstrdup(from->host),
 		.check = xstrdup(from->check),
 		.item = xstrdup(from->item),
-		.alike = from->alike,
+		.drift_group = from->drift_group,
 		.hosts = xstrdup(from->hosts),
 		.proposal = xstrdup(from->proposal),
 		.kind = from->kind,

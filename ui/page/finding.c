@@ -208,7 +208,7 @@ static void draw_diff(struct app *a, void *state, struct draw *d, struct rect at
 	if (p->diff)
 		snprintf(counts, sizeof counts, "  +%d −%d", p->diff->added, p->diff->removed);
 	snprintf(title, sizeof title, "%s%s  %s%s", p->about.host ? p->about.host : "",
-		p->about.alike ? " and all with the same drift" : "",
+		p->about.drift_group ? " and all with the same drift" : "",
 		p->about.check ? p->about.check : "", counts);
 	text_draw_framed(&p->text, d, at, &f);
 }

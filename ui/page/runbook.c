@@ -87,7 +87,7 @@ static void tick(const struct call *c)
 	const struct runbook_entry *entry = pane ? runbook_pane_entry(pane) : NULL;
 
 	if (entry)
-		ticks_toggle(&c->app->ticks, pane->name, &pane->scope, entry->step);
+		checklist_toggle(&c->app->checklist, pane->name, &pane->scope, entry->step);
 }
 
 static void follow_link(const struct call *c)

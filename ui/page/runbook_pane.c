@@ -62,7 +62,7 @@ size_t runbook_pane_ticked(const struct runbook_pane *p, struct app *a, struct d
 	size_t n;
 
 	for (size_t i = 0; i < p->book.entry_count; i++)
-		if (ticks_has(&a->ticks, p->name, &p->scope, p->book.entries[i].step))
+		if (checklist_has(&a->checklist, p->name, &p->scope, p->book.entries[i].step))
 			strs_add(&steps, p->book.entries[i].step);
 	n = steps.n;
 	if (n && args) {
@@ -80,7 +80,7 @@ static void build(struct runbook_pane *p, struct app *a, int wrap)
 
 	for (size_t i = 0; i < p->book.entry_count; i++) {
 		const struct runbook_entry *entry = &p->book.entries[i];
-		bool ticked = ticks_has(&a->ticks, p->name, &p->scope, entry->step);
+		bool ticked = checklist_has(&a->checklist, p->name, &p->scope, entry->step);
 		enum markdown_box box = ticked ? MARKDOWN_BOX_DONE : MARKDOWN_BOX_OPEN;
 
 		if (entry->step && m->lines[entry->line].box != box) {

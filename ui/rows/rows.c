@@ -330,7 +330,7 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 	show_drift(r, &l->input, silenced == n);
 	free(r->name);
 	r->name = xasprintf("%zu hosts", n);
-	r->subject.alike = true;
+	r->subject.drift_group = true;
 	for (size_t i = 0; l->filter.text && i < n; i++)
 		buf_addf(&hosts, "%s%s", i ? "\n" : "", group[i]->host);
 	r->hosts = buf_take(&hosts);

@@ -15,7 +15,7 @@ static const char plain_forms[] = "─-━=│|┃|┏+┓+┗+┛+╭+╮+╯+�
 				  "→>←<↑^↓v–-—-█#░.↳>✓+▸>▀-○o▄_’'‘'“\"”\"×x▂_▃.▅-▆=▇#";
 
 /* How the next character of a text is drawn: as itself, or spelt out. */
-struct step {
+struct glyph_step {
 	size_t used;
 	int32_t cp;
 	int width;	/* cells of cp, or of the spelling */
@@ -41,7 +41,7 @@ static size_t emoji_selector(int32_t cp, const char *rest, size_t n)
 	return symbol && n >= 3 && memcmp(rest, "\xef\xb8\x8f", 3) == 0 ? 3 : 0;
 }
 
-static void step_at(struct step *st, const char *s, size_t n, bool ascii)
+static void step_at(struct glyph_step *st, const char *s, size_t n, bool ascii)
 {
 	st->used = safe_decode(s, n, &st->cp);
 	st->spelt[0] = '\0';
@@ -160,7 +160,7 @@ static size_t put_plain(struct cell *at, enum role_id role, const char *text, si
 int canvas_textn(
 	struct canvas *c, int x, int y, int limit, enum role_id role, const char *text, size_t n)
 {
-	struct step st;
+	struct glyph_step st;
 
 	if (limit > c->w)
 		limit = c->w;
@@ -199,7 +199,7 @@ int canvas_cellsn(const struct canvas *c, const char *text, size_t n)
 	int cells = 0;
 
 	while (n && cells < 1 << 20) {
-		struct step st;
+		struct glyph_step st;
 
 		if (is_plain(*text)) {
 			cells++;
@@ -226,7 +226,7 @@ size_t canvas_take(const struct canvas *c, const char *s, size_t n, int cells, i
 
 	*used = 0;
 	while (taken < n) {
-		struct step st;
+		struct glyph_step st;
 
 		step_at(&st, s + taken, n - taken, c->ascii);
 		if (taken && *used + st.width > cells)
@@ -263,7 +263,7 @@ int canvas_right(struct canvas *c, int x, int y, int limit, enum role_id role, c
 
 void canvas_repeat(struct canvas *c, int x, int y, int n, enum role_id role, const char *sign)
 {
-	struct step st;
+	struct glyph_step st;
 
 	step_at(&st, sign, strlen(sign), c->ascii);
 	for (int i = 0; i < n && x + i < c->w; i++)

@@ -131,12 +131,12 @@ static int fg_of(const struct real *r, const struct style *st)
 	return r->colours == 8 && st->fg.ansi == BRIGHT_BLACK ? -1 : colour_of(r, &st->fg);
 }
 
-struct look {
+struct cell_look {
 	attr_t attrs;
 	int pair, bg;
 };
 
-static void cell_look(const struct real *r, const struct cell *c, struct look *out)
+static void cell_look(const struct real *r, const struct cell *c, struct cell_look *out)
 {
 	const struct style *st = &r->theme.styles[c->role];
 	const struct style *ground = &r->theme.styles[c->background];
@@ -166,7 +166,8 @@ static void cell_look(const struct real *r, const struct cell *c, struct look *o
 
 /* True if a blank can be drawn in the look of the previous cell, which saves a change of colours.
  */
-static bool blank_fits(const struct cell *c, const struct look *own, const struct look *before)
+static bool blank_fits(
+	const struct cell *c, const struct cell_look *own, const struct cell_look *before)
 {
 	return c->cp == ' ' && own->bg == before->bg &&
 	       !((own->attrs | before->attrs) & SHOWS_ON_BLANKS);
@@ -175,8 +176,8 @@ static bool blank_fits(const struct cell *c, const struct look *own, const struc
 static void run(struct terminal *t, int x, int y, const struct cell *cells, int n)
 {
 	const struct real *r = real_of(t);
-	struct look own = {0};
-	struct look look = {.bg = -2}; /* never matches */
+	struct cell_look own = {0};
+	struct cell_look look = {.bg = -2}; /* never matches */
 	cchar_t out[256];
 	int count = 0, at = x;
 

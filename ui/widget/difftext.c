@@ -297,15 +297,15 @@ void difftext_add(struct text *t, const struct diff *d, const struct difftext *h
 	add_rows(t, lines, d->line_count, how);
 }
 
-void difftext_view(struct text *t, const struct view_line *from, size_t n, bool sides)
+void difftext_review(struct text *t, const struct review_line *from, size_t n, bool sides)
 {
 	CLEANUP_FREE struct diff_row *lines = xcalloc(n + 1, sizeof *lines);
 	struct difftext how = {.context = -1, .sides = sides};
 
 	for (size_t i = 0; i < n; i++)
-		lines[i] = (struct diff_row){.kind = from[i].kind == VIEW_REMOVED ? DIFF_REMOVED
-						     : from[i].kind == VIEW_ADDED ? DIFF_ADDED
-										  : DIFF_SAME,
+		lines[i] = (struct diff_row){.kind = from[i].kind == REVIEW_REMOVED ? DIFF_REMOVED
+						     : from[i].kind == REVIEW_ADDED ? DIFF_ADDED
+										    : DIFF_SAME,
 			.old_no = from[i].old_no,
 			.new_no = from[i].new_no,
 			.s = from[i].text ? from[i].text : ""};

@@ -23,38 +23,39 @@ static void add_pair(struct text *t, const char *line)
 	text_column(t, VALUE_COLUMN, AS_TEXT, tab + 1);
 }
 
-static void add_line(struct text *t, const struct view_line *l)
+static void add_line(struct text *t, const struct review_line *l)
 {
-	static const enum role_id roles[VIEW_KIND_COUNT] = {[VIEW_TITLE] = AS_STRONG,
-		[VIEW_HEAD] = AS_HEAD,
-		[VIEW_NOTE] = AS_DIM,
-		[VIEW_TEXT] = AS_TEXT,
-		[VIEW_WARN] = AS_WARN,
-		[VIEW_END] = AS_DIM};
-	int indent = l->kind == VIEW_TEXT || l->kind == VIEW_NOTE || l->kind == VIEW_WARN ? 3 : 1;
+	static const enum role_id roles[REVIEW_KIND_COUNT] = {[REVIEW_TITLE] = AS_STRONG,
+		[REVIEW_HEAD] = AS_HEAD,
+		[REVIEW_NOTE] = AS_DIM,
+		[REVIEW_TEXT] = AS_TEXT,
+		[REVIEW_WARN] = AS_WARN,
+		[REVIEW_END] = AS_DIM};
+	int indent =
+		l->kind == REVIEW_TEXT || l->kind == REVIEW_NOTE || l->kind == REVIEW_WARN ? 3 : 1;
 
-	if (l->kind == VIEW_HEAD) {
+	if (l->kind == REVIEW_HEAD) {
 		text_break(t);
 		text_last(t)->mark = true;
 		text_add(t, AS_HEAD, "── ");
-	} else if (l->kind == VIEW_WARN) {
+	} else if (l->kind == REVIEW_WARN) {
 		text_add(t, AS_WARN, " ! ");
 	} else {
 		text_to(t, indent);
 	}
 	t->indent = indent;
 	text_words(t, roles[l->kind], l->text ? l->text : "");
-	text_last(t)->end = l->kind == VIEW_END;
+	text_last(t)->end = l->kind == REVIEW_END;
 	text_break(t);
 	t->indent = 0;
 }
 
-static bool is_diff(const struct view_line *l)
+static bool is_diff(const struct review_line *l)
 {
-	return l->kind == VIEW_SAME || l->kind == VIEW_REMOVED || l->kind == VIEW_ADDED;
+	return l->kind == REVIEW_SAME || l->kind == REVIEW_REMOVED || l->kind == REVIEW_ADDED;
 }
 
-void reviewtext_add(struct text *t, const struct view *v, bool sides)
+void reviewtext_add(struct text *t, const struct review *v, bool sides)
 {
 	for (size_t i = 0; i < v->line_count;) {
 		size_t end = i;
@@ -62,11 +63,11 @@ void reviewtext_add(struct text *t, const struct view *v, bool sides)
 		while (end < v->line_count && is_diff(&v->lines[end]))
 			end++;
 		if (end > i) {
-			difftext_view(t, v->lines + i, end - i, sides);
+			difftext_review(t, v->lines + i, end - i, sides);
 			i = end;
-			if (i < v->line_count && v->lines[i].kind == VIEW_KEY)
+			if (i < v->line_count && v->lines[i].kind == REVIEW_KEY)
 				text_break(t);
-		} else if (v->lines[i].kind == VIEW_KEY) {
+		} else if (v->lines[i].kind == REVIEW_KEY) {
 			add_pair(t, v->lines[i++].text);
 		} else {
 			add_line(t, &v->lines[i++]);

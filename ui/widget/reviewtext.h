@@ -7,9 +7,9 @@
 #include <stdbool.h>
 
 struct text;
-struct view;
+struct review;
 
 /* Append every line, and mark the last as the end. `sides` puts old and new side by side. */
-void reviewtext_add(struct text *t, const struct view *v, bool sides);
+void reviewtext_add(struct text *t, const struct review *v, bool sides);
 
 #endif

@@ -129,13 +129,13 @@ static bool may_become_root(const struct accounts *a, const char *name, const ch
 
 /* ---- the judgement ---- */
 
-struct judge {
+struct path_judge {
 	const struct folders_who *who;
 	struct accounts accounts;
 	bool by_owner;
 };
 
-static bool trusts_user(struct judge *j, const struct strs *user, const char *uid)
+static bool trusts_user(struct path_judge *j, const struct strs *user, const char *uid)
 {
 	const struct folders_who *who = j->who;
 	const char *name = user ? user->v[PASSWD_NAME] : uid;
@@ -150,7 +150,7 @@ static bool trusts_user(struct judge *j, const struct strs *user, const char *ui
 }
 
 /* A directory service may list a group's members without listing their accounts. */
-static bool trusts_listed(struct judge *j, const struct strs *group)
+static bool trusts_listed(struct path_judge *j, const struct strs *group)
 {
 	struct strs members = {0};
 	bool trusted = true;
@@ -165,7 +165,7 @@ static bool trusts_listed(struct judge *j, const struct strs *group)
 
 /* The first member of the group who is not trusted, or the group if its members are not all known;
  * NULL if all are trusted. */
-static const char *stranger_in(struct judge *j, const char *group, long gid)
+static const char *stranger_in(struct path_judge *j, const char *group, long gid)
 {
 	bool known = false;
 
@@ -194,7 +194,8 @@ static const char *stranger_in(struct judge *j, const char *group, long gid)
 
 /* Return whom an ACL entry such as "user:luna:rwx" lets write although we do not trust them, or
  * NULL. */
-static const char *stranger_in_entry(struct judge *j, const struct folder *d, const char *entry)
+static const char *stranger_in_entry(
+	struct path_judge *j, const struct folder *d, const char *entry)
 {
 	struct strs part = {0};
 	const struct strs *user;
@@ -214,7 +215,7 @@ static const char *stranger_in_entry(struct judge *j, const struct folder *d, co
 	return stranger;
 }
 
-static const char *stranger_in_acl(struct judge *j, const struct folder *d)
+static const char *stranger_in_acl(struct path_judge *j, const struct folder *d)
 {
 	struct strs entries = {0};
 	const char *stranger = NULL;
@@ -247,7 +248,8 @@ static int refuse_owner(const struct folder *d, const struct strs *user, const c
 		path, name, d->path);
 }
 
-static int check_folder(struct judge *j, const struct folder *d, const char *path, struct err *e)
+static int check_folder(
+	struct path_judge *j, const struct folder *d, const char *path, struct err *e)
 {
 	char uid[24];
 	const struct strs *user = find_user(&j->accounts, NULL, d->uid);
@@ -272,7 +274,7 @@ static int check_folder(struct judge *j, const struct folder *d, const char *pat
 }
 
 /* If the owner can replace the file, he could also link another one there, to have it shown. */
-static int check_file(const struct judge *j, const char *path, struct err *e)
+static int check_file(const struct path_judge *j, const char *path, struct err *e)
 {
 	const struct folders_who *who = j->who;
 	const struct strs *owner = find_user(&j->accounts, who->owner, 0);
@@ -288,7 +290,7 @@ static int check_file(const struct judge *j, const char *path, struct err *e)
 int folders_check(const struct folders *f, const char *path, const struct folders_who *who,
 	bool *by_owner, struct err *e)
 {
-	struct judge j = {.who = who};
+	struct path_judge j = {.who = who};
 	int rc = 0;
 
 	read_accounts(&j.accounts, who->accounts);

@@ -138,7 +138,7 @@ static int check_review(const struct upgrade_facts *f, const struct step *s, str
 	const char *name = s->argv.v[0], *version = upgrade_version_of(f, name);
 	const struct upgrade_move *m = upgrade_move_of(f, name);
 
-	/* apt would also finish these, and the view would not show it. */
+	/* apt would also finish these, and the review would not show it. */
 	if (f->of[FACT_BROKEN].n)
 		return err_set(e, ERR_CONFLICT, "dpkg has not finished (%.100s): %s",
 			f->of[FACT_BROKEN].v[0],

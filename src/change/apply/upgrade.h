@@ -56,7 +56,7 @@ int upgrade_judge(const struct upgrade *u, int exit_status, const char *out, con
 /* Append "openssh-server 9.2 → 9.3". */
 void upgrade_versions(struct buf *text, const struct target *t);
 /* Add what the step will do, and how it is undone. */
-void upgrade_view(struct view *v, const struct upgrade *u);
+void upgrade_review(struct review *v, const struct upgrade *u);
 /* Append what the script's output says about versions, configuration files, services and a reboot.
  * Not yet safe to show. */
 void upgrade_report(struct buf *text, const struct upgrade *u, const char *out);

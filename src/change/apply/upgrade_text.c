@@ -39,74 +39,76 @@ static const char *needs_boot(const struct upgrade_facts *f)
 /* ---- before ---- */
 
 static void view_list(
-	struct view *v, enum view_kind kind, const char *lead, const struct strs *list)
+	struct review *v, enum review_kind kind, const char *lead, const struct strs *list)
 {
 	char *all = strs_join(list, ", ");
 
 	if (list->n)
-		view_addf(v, kind, SAFE_ASCII, "%s%s", lead, all);
+		review_addf(v, kind, SAFE_ASCII, "%s%s", lead, all);
 	free(all);
 }
 
-static void view_services(struct view *v, const struct upgrade *u, const struct strs *units)
+static void view_services(struct review *v, const struct upgrade *u, const struct strs *units)
 {
 	struct strs planned = {0}, others = {0};
 
 	for (size_t i = 0; i < units->n; i++)
 		strs_add(restarted_later(u, units->v[i]) ? &planned : &others, units->v[i]);
-	view_list(v, VIEW_NOTE, "services that a later step restarts: ", &planned);
-	view_list(v, VIEW_WARN, "services to restart, unless the package does it: ", &others);
+	view_list(v, REVIEW_NOTE, "services that a later step restarts: ", &planned);
+	view_list(v, REVIEW_WARN, "services to restart, unless the package does it: ", &others);
 	if (!units->n)
-		view_add(v, VIEW_NOTE, "no running service was found to use it");
+		review_add(v, REVIEW_NOTE, "no running service was found to use it");
 	strs_finish(&planned);
 	strs_finish(&others);
 }
 
-static void view_undo(struct view *v, const struct upgrade_facts *f, const char *name)
+static void view_undo(struct review *v, const struct upgrade_facts *f, const char *name)
 {
 	for (size_t i = 0; i < f->move_count; i++) {
 		const struct upgrade_move *m = &f->moves[i];
 
 		if (*m->from && !upgrade_can_undo(f, m))
-			view_addf(v, VIEW_WARN, SAFE_ASCII,
+			review_addf(v, REVIEW_WARN, SAFE_ASCII,
 				"NO UNDO: the archive no longer has %s %s", m->name, m->from);
 		else if (str_eq(m->name, name))
-			view_addf(v, VIEW_NOTE, SAFE_ASCII, "undo installs %s %s%s", name, m->from,
+			review_addf(v, REVIEW_NOTE, SAFE_ASCII, "undo installs %s %s%s", name,
+				m->from,
 				f->move_count > 1 ? "; the others go back only if that requires it"
 						  : "");
 	}
 }
 
-void upgrade_view(struct view *v, const struct upgrade *u)
+void upgrade_review(struct review *v, const struct upgrade *u)
 {
 	const struct step *s = &u->plan->steps[u->step];
 	struct upgrade_facts f;
 
 	upgrade_facts_of(&f, &u->targets[u->step]);
-	view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s: upgrade %s  %zu package%s, simulated by apt",
-		u->step + 1, s->host, s->argv.v[0], f.move_count, f.move_count == 1 ? "" : "s");
+	review_addf(v, REVIEW_HEAD, SAFE_ASCII,
+		"%zu. %s: upgrade %s  %zu package%s, simulated by apt", u->step + 1, s->host,
+		s->argv.v[0], f.move_count, f.move_count == 1 ? "" : "s");
 	for (size_t i = 0; i < f.move_count; i++) {
 		const struct upgrade_move *m = &f.moves[i];
 
 		if (*m->from)
-			view_addf(v, VIEW_REMOVED, SAFE_ASCII, "%s %s", m->name, m->from);
-		view_addf(v, VIEW_ADDED, SAFE_ASCII, "%s %s  %sfrom %s", m->name, m->to,
+			review_addf(v, REVIEW_REMOVED, SAFE_ASCII, "%s %s", m->name, m->from);
+		review_addf(v, REVIEW_ADDED, SAFE_ASCII, "%s %s  %sfrom %s", m->name, m->to,
 			*m->from ? "" : "new, ", m->origin);
 	}
-	view_list(v, VIEW_WARN,
+	view_list(v, REVIEW_WARN,
 		"apt waits up to " PACKAGE_LOCK_SECONDS " s for the dpkg lock, held by ",
 		&f.of[FACT_LOCK]);
-	view_list(v, VIEW_NOTE, "held packages, not touched: ", &f.of[FACT_HELD]);
-	view_list(v, VIEW_WARN, "edited configuration, which is kept: ", &f.of[FACT_EDITED]);
-	view_list(v, VIEW_NOTE,
+	view_list(v, REVIEW_NOTE, "held packages, not touched: ", &f.of[FACT_HELD]);
+	view_list(v, REVIEW_WARN, "edited configuration, which is kept: ", &f.of[FACT_EDITED]);
+	view_list(v, REVIEW_NOTE,
 		"missing or unreadable configuration, kept if edited: ", &f.of[FACT_UNREAD]);
 	view_services(v, u, &f.of[FACT_SERVICE]);
 	if (f.of[FACT_REBOOT].n)
-		view_add(v, VIEW_WARN, "the host already needs a reboot");
+		review_add(v, REVIEW_WARN, "the host already needs a reboot");
 	if (needs_boot(&f))
-		view_addf(
-			v, VIEW_WARN, SAFE_ASCII, "a reboot will be needed for %s", needs_boot(&f));
-	view_list(v, VIEW_WARN, "a reboot may be needed for ", &f.of[FACT_ASKS]);
+		review_addf(v, REVIEW_WARN, SAFE_ASCII, "a reboot will be needed for %s",
+			needs_boot(&f));
+	view_list(v, REVIEW_WARN, "a reboot may be needed for ", &f.of[FACT_ASKS]);
 	view_undo(v, &f, s->argv.v[0]);
 	upgrade_facts_finish(&f);
 }

@@ -28,7 +28,7 @@ static const char no_way_back[] =
 	"the file now holds a secret, so no copy would be kept for an undo";
 
 /* One class on one host. */
-struct job {
+struct auto_job {
 	struct autonomy *a;
 	struct auto_class *k;
 	const struct host *h;
@@ -41,7 +41,7 @@ static int obstacle(struct err *e, const char *why)
 
 /* ---- preconditions: each of these fails with the reason for not acting ---- */
 
-static const struct auto_case *last_case(const struct job *j)
+static const struct auto_case *last_case(const struct auto_job *j)
 {
 	for (size_t i = j->a->history.case_count; i--;) {
 		const struct auto_case *c = &j->a->history.cases[i];
@@ -65,7 +65,7 @@ static bool has_silence(struct server_core *core, const struct finding *f)
 	return n > 0;
 }
 
-static int check_finding(const struct job *j, struct err *e)
+static int check_finding(const struct auto_job *j, struct err *e)
 {
 	const struct finding *f = auto_finding(j->a, j->h, j->k->object);
 	const char *unfit;
@@ -95,7 +95,7 @@ static int check_finding(const struct job *j, struct err *e)
 }
 
 /* Each fault is proposed once, unless that proposal expires. */
-static int check_history(const struct job *j, struct err *e)
+static int check_history(const struct auto_job *j, struct err *e)
 {
 	const struct finding *f = auto_finding(j->a, j->h, j->k->object);
 	const struct auto_case *c = last_case(j);
@@ -127,7 +127,7 @@ static int check_server(const struct autonomy *a, struct err *e)
 }
 
 /* An automatic rule replaces one person's approval, and nothing else of the policy. */
-static int check_policy(const struct job *j, const struct proposal *p, struct err *e)
+static int check_policy(const struct auto_job *j, const struct proposal *p, struct err *e)
 {
 	struct server_core *core = j->a->core;
 	CLEANUP(verdict_finish) struct verdict v = {0};
@@ -160,7 +160,7 @@ static struct doc *set_entry(
 }
 
 /* The caller finishes *p, also after an error. */
-static int make_proposal(struct proposal *p, const struct job *j, struct err *e)
+static int make_proposal(struct proposal *p, const struct auto_job *j, struct err *e)
 {
 	const char *object = j->k->object, *host = j->h->name;
 	const struct check *c = auto_check(j->a->core, j->h, object);
@@ -200,21 +200,22 @@ struct attempt {
 	char *id, *class_name;
 };
 
-static int check_view(const struct change *c, struct err *e)
+static int check_review(const struct change *c, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *view = change_json(c->row.view);
+	CLEANUP(doc_freep) struct doc *review = change_json(c->row.review);
 	int rc = 0;
 
-	for (size_t i = 0; i < doc_len(view); i++)
-		if (str_eq(doc_get_str(doc_at(view, i), "kind", ""), view_kind_name(VIEW_WARN)))
+	for (size_t i = 0; i < doc_len(review); i++)
+		if (str_eq(doc_get_str(doc_at(review, i), "kind", ""),
+			    review_kind_name(REVIEW_WARN)))
 			rc = obstacle(e, "its review has a warning that a person must read");
-	if (secret_has_placeholder(c->row.view, strlen(c->row.view)))
+	if (secret_has_placeholder(c->row.review, strlen(c->row.review)))
 		rc = obstacle(e, no_way_back);
 	return rc;
 }
 
 /* As a person's approval, but in the name of the rule. */
-static int approve(const struct job *j, struct change *c, struct err *e)
+static int approve(const struct auto_job *j, struct change *c, struct err *e)
 {
 	decision_finish(&c->row.decision);
 	c->row.decision = (struct decision){.by = xstrdup("policy"),
@@ -225,7 +226,7 @@ static int approve(const struct job *j, struct change *c, struct err *e)
 		.rationale = xstrdup(c->p.rationale),
 		.rule = xstrdup(j->k->rule->name),
 		.rule_commit = xstrdup(j->k->grant->commit)};
-	if (check_view(c, e) || change_preflight(j->a->core, c, e))
+	if (check_review(c, e) || change_preflight(j->a->core, c, e))
 		return -1;
 	return change_store_approval(j->a->core, c, NULL, e);
 }
@@ -234,7 +235,7 @@ static int approve(const struct job *j, struct change *c, struct err *e)
  * *e. */
 static int decide(struct autonomy *a, const struct attempt *t, struct change *c, struct err *e)
 {
-	struct job j = {.a = a, .k = auto_class_find(a, t->class_name)};
+	struct auto_job j = {.a = a, .k = auto_class_find(a, t->class_name)};
 	struct err failed;
 
 	if (!j.k || auto_stopped(j.k))
@@ -294,7 +295,7 @@ static void on_fetched(void *arg)
 /* ---- after a sweep ---- */
 
 /* A host can neither predict the random choice nor get a new one by hiding its fault. */
-static bool is_sample(const struct job *j)
+static bool is_sample(const struct auto_job *j)
 {
 	const struct auto_case *last = last_case(j);
 	uint32_t draw;
@@ -305,7 +306,7 @@ static bool is_sample(const struct job *j)
 	return j->k->rule->sample && draw % (uint32_t)j->k->rule->sample == 0;
 }
 
-static int start(const struct job *j, struct proposal *p, struct err *e)
+static int start(const struct auto_job *j, struct proposal *p, struct err *e)
 {
 	struct server_core *core = j->a->core;
 	char *over = auto_stopped(j->k) ? NULL : auto_over_budget(j->a, j->k, j->h->name);
@@ -337,7 +338,7 @@ static int tend_class(struct autonomy *a, struct auto_class *k, struct err *e)
 	int rc = 0, plans = 0;
 
 	for (size_t i = 0; rc == 0 && i < fleet->host_count && plans < PLANS_MAX; i++) {
-		const struct job j = {a, k, &fleet->hosts[i]};
+		const struct auto_job j = {a, k, &fleet->hosts[i]};
 		CLEANUP(proposal_finish) struct proposal p = {0};
 		struct err why; /* `policy explain` finds it again */
 
@@ -382,7 +383,7 @@ void auto_after_sweep(struct server_core *core)
 
 /* ---- explaining why a rule does not act ---- */
 
-static char *explain_job(const struct job *j)
+static char *explain_job(const struct auto_job *j)
 {
 	CLEANUP(proposal_finish) struct proposal p = {0};
 	struct err e;
@@ -408,7 +409,8 @@ int auto_explain(struct strs *out, struct server_core *core, const char *host, s
 	int rc = autonomy_load(&a, core, e);
 
 	for (size_t i = 0; rc == 0 && i < a.class_count; i++) {
-		const struct job j = {&a, &a.classes[i], fleet_host(core->estate->fleet, host)};
+		const struct auto_job j = {
+			&a, &a.classes[i], fleet_host(core->estate->fleet, host)};
 		CLEANUP_FREE char *why = j.k->rule ? explain_job(&j) : auto_not_earned(&a, j.k);
 
 		if (j.k->rule)

@@ -256,7 +256,7 @@ static void add_backup(struct strs *out, const struct decide_input *in, const st
 	else if (unknown)
 		strs_addf(out, "no backup known of %s", lacking);
 	else if (worst)
-		strs_addf(out, VIEW_BACKUP "%s under %lldh old",
+		strs_addf(out, REVIEW_BACKUP "%s under %lldh old",
 			hosts->n > 1 ? " of each host" : "",
 			(long long)(worst->backup_age_ms / 3600000 + 1));
 }

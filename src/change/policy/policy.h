@@ -67,7 +67,7 @@ void decide_radius(struct strs *out, const struct decide_input *in);
 /* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */
 int decide_confirm(const struct verdict *v, const char *typed, struct err *e) WARN_UNUSED;
 
-struct decide_view {
+struct decide_review {
 	const struct proposal *p;
 	const struct redact *redact; /* for present contents */
 	const char *plan;	     /* sha256 hex */
@@ -87,7 +87,7 @@ struct decide_view {
 	const struct strs *warnings;	   /* may be NULL */
 };
 
-/* Describe the whole change, with every line of every file. Ends with VIEW_END. */
-void decide_view(struct view *out, const struct decide_view *in);
+/* Describe the whole change, with every line of every file. Ends with REVIEW_END. */
+void decide_review(struct review *out, const struct decide_review *in);
 
 #endif

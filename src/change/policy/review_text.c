@@ -18,14 +18,14 @@
 #include "estate/proposal/review.h"
 #include "model/fleet/agent_files.h"
 
-static void add_prose(struct view *v, const char *text)
+static void add_prose(struct review *v, const char *text)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, text ? text : "", '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (i + 1 < lines.n || *lines.v[i])
-			view_addf(v, VIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
+			review_addf(v, REVIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
 }
 
 /* diff_lines takes text with NUL bytes for binary, but an approval must show everything. Heap; NULL
@@ -43,7 +43,7 @@ static char *escape_nul(const char *s, size_t n, size_t *len)
 
 /* Secrets are taken out of the old text only: all that will be written must be seen. It holds none,
  * since they are refused in proposals. */
-static void add_diff(struct view *v, const struct redact *redact, const char *old, size_t old_len,
+static void add_diff(struct review *v, const struct redact *redact, const char *old, size_t old_len,
 	const char *new, size_t new_len)
 {
 	CLEANUP(diff_freep) struct diff *d = diff_new();
@@ -55,7 +55,7 @@ static void add_diff(struct view *v, const struct redact *redact, const char *ol
 	buf_finish(&plain);
 
 	diff_lines(d, before, old_len, after, new_len, NULL);
-	view_add_diff(v, d);
+	review_add_diff(v, d);
 }
 
 static size_t count_lines(const char *s, size_t n)
@@ -67,20 +67,20 @@ static size_t count_lines(const char *s, size_t n)
 	return lines + (n && s[n - 1] != '\n');
 }
 
-static void add_attributes(struct view *v, const struct target *was, const char *verb)
+static void add_attributes(struct review *v, const struct target *was, const char *verb)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, was->attrs, '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (*lines.v[i])
-			view_addf(v, VIEW_NOTE, SAFE_ASCII, "%s %s", verb, lines.v[i]);
+			review_addf(v, REVIEW_NOTE, SAFE_ASCII, "%s %s", verb, lines.v[i]);
 	if (was->by_owner)
-		view_addf(v, VIEW_WARN, SAFE_ASCII,
+		review_addf(v, REVIEW_WARN, SAFE_ASCII,
 			"its owner could lead the change to another file, and so become root");
 }
 
-static void add_file_step(struct view *v, const struct redact *redact, size_t i,
+static void add_file_step(struct review *v, const struct redact *redact, size_t i,
 	const struct step *s, const struct target *was)
 {
 	bool exists = was->kind == TARGET_FILE;
@@ -90,24 +90,25 @@ static void add_file_step(struct view *v, const struct redact *redact, size_t i,
 	struct redact of_file;
 
 	if (s->remove) {
-		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  is removed", i + 1, s->host,
+		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  is removed", i + 1, s->host,
 			s->path);
 	} else if (s->secret) {
-		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s", i + 1, s->host,
+		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s", i + 1, s->host,
 			s->path, s->mode, owner, group);
 		/* Show no hash: a proposer could use it to test guesses about the file. */
-		view_addf(v, VIEW_NOTE, SAFE_ASCII, "secret, %zu bytes", s->content_len);
+		review_addf(v, REVIEW_NOTE, SAFE_ASCII, "secret, %zu bytes", s->content_len);
 	} else {
-		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s  %zu line%s, all shown",
-			i + 1, s->host, s->path, s->mode, owner, group, lines,
-			lines == 1 ? "" : "s");
+		review_addf(v, REVIEW_HEAD, SAFE_ASCII,
+			"%zu. %s:%s  %04o %s:%s  %zu line%s, all shown", i + 1, s->host, s->path,
+			s->mode, owner, group, lines, lines == 1 ? "" : "s");
 	}
 	if (was->kind == TARGET_ABSENT)
-		view_add(v, VIEW_NOTE, "a new file");
+		review_add(v, REVIEW_NOTE, "a new file");
 	if (exists && !s->remove && was->mode != s->mode)
-		view_addf(v, VIEW_NOTE, SAFE_ASCII, "mode %04o becomes %04o", was->mode, s->mode);
+		review_addf(
+			v, REVIEW_NOTE, SAFE_ASCII, "mode %04o becomes %04o", was->mode, s->mode);
 	if (exists)
-		view_addf(v, VIEW_NOTE, SAFE_ASCII, "present file: %ld:%ld, keyed hash %.16s",
+		review_addf(v, REVIEW_NOTE, SAFE_ASCII, "present file: %ld:%ld, keyed hash %.16s",
 			was->uid, was->gid, was->hash);
 	if (exists)
 		add_attributes(v, was, s->remove ? "has" : "keeps");
@@ -124,7 +125,7 @@ static char *argv_text(const struct strs *argv)
 	return buf_take(&b);
 }
 
-static void add_step(struct view *v, const struct decide_view *in, size_t i)
+static void add_step(struct review *v, const struct decide_review *in, size_t i)
 {
 	const struct step *s = &in->p->steps[i];
 	const char *old = in->references->v[i], *new = s->content ? s->content : "";
@@ -135,26 +136,26 @@ static void add_step(struct view *v, const struct decide_view *in, size_t i)
 		add_file_step(v, in->redact, i, s, &in->targets[i]);
 		break;
 	case STEP_REFERENCE:
-		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->path,
+		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->path,
 			s->remove ? "  is removed" : "");
 		if (!s->remove && agent_file_warning(s->path))
-			view_add(v, VIEW_WARN, agent_file_warning(s->path));
+			review_add(v, REVIEW_WARN, agent_file_warning(s->path));
 		add_diff(v, in->redact, *old ? old : NULL, strlen(old), s->remove ? NULL : new,
 			s->remove ? 0 : s->content_len);
 		break;
 	case STEP_COMMAND:
-		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s: run as %s, exit status %d", i + 1,
+		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s: run as %s, exit status %d", i + 1,
 			s->host, proposal_identity(in->p), s->expect_exit);
 		command = argv_text(&s->argv);
-		view_addf(v, VIEW_ADDED, SAFE_ASCII, "%s", command);
+		review_addf(v, REVIEW_ADDED, SAFE_ASCII, "%s", command);
 		free(command);
 		break;
 	case STEP_SERVICE:
-		view_addf(v, VIEW_HEAD, SAFE_ASCII, "%zu. %s: %s %s", i + 1, s->host, s->argv.v[1],
-			s->argv.v[0]);
+		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s: %s %s", i + 1, s->host,
+			s->argv.v[1], s->argv.v[0]);
 		break;
 	case STEP_PACKAGE:
-		upgrade_view(
+		upgrade_review(
 			v, &(struct upgrade){.plan = in->p, .targets = in->targets, .step = i});
 		break;
 	case STEP_KIND_COUNT:
@@ -162,7 +163,8 @@ static void add_step(struct view *v, const struct decide_view *in, size_t i)
 	}
 }
 
-static void add_verify_entry(struct view *v, const struct decide_view *in, const struct verify *c)
+static void add_verify_entry(
+	struct review *v, const struct decide_review *in, const struct verify *c)
 {
 	struct patience patience = verify_patience(c, in->fleet, in->catalogue);
 	CLEANUP_FREE char *command = argv_text(&c->argv);
@@ -175,14 +177,14 @@ static void add_verify_entry(struct view *v, const struct decide_view *in, const
 	if (patience.stays_ms)
 		buf_addf(&times, " and stays so for %lld s", (long long)patience.stays_ms / 1000);
 	if (c->kind == VERIFY_CHECK)
-		view_add_key(v, "verify", SAFE_ASCII, "%scheck %s on %s is ok%s", when, c->check,
+		review_add_key(v, "verify", SAFE_ASCII, "%scheck %s on %s is ok%s", when, c->check,
 			c->host, buf_str(&times));
 	else
-		view_add_key(v, "verify", SAFE_ASCII, "%son %s%s%s: %s", when, c->host,
+		review_add_key(v, "verify", SAFE_ASCII, "%son %s%s%s: %s", when, c->host,
 			times.len ? ", repeated until it is ok" : "", buf_str(&times), command);
 }
 
-static void add_verify(struct view *v, const struct decide_view *in)
+static void add_verify(struct review *v, const struct decide_review *in)
 {
 	const struct proposal *p = in->p;
 	const char *read_back = NULL;
@@ -196,16 +198,16 @@ static void add_verify(struct view *v, const struct decide_view *in)
 	for (size_t i = 0; i < p->verify_count; i++)
 		add_verify_entry(v, in, &p->verify[i]);
 	if (!p->verify_count && read_back)
-		view_add_key(v, "verify", SAFE_ASCII, "only by reading the %s back", read_back);
+		review_add_key(v, "verify", SAFE_ASCII, "only by reading the %s back", read_back);
 	for (size_t i = 0; i < p->hosts.n; i++)
 		if (proposal_is_unchecked(p, p->hosts.v[i]))
 			buf_addf(&unchecked, " %s", p->hosts.v[i]);
 	if (unchecked.len)
-		view_add_key(v, "verify", SAFE_ASCII,
+		review_add_key(v, "verify", SAFE_ASCII,
 			"nothing but the exit status of the commands on%s", unchecked.data);
 }
 
-static void add_undo(struct view *v, const struct decide_view *in)
+static void add_undo(struct review *v, const struct decide_review *in)
 {
 	const struct proposal *p = in->p;
 
@@ -215,97 +217,97 @@ static void add_undo(struct view *v, const struct decide_view *in)
 		if (p->steps[i].kind != STEP_FILE)
 			continue;
 		if (t->kind == TARGET_FILE)
-			view_add_key(v, "undo", SAFE_ASCII,
+			review_add_key(v, "undo", SAFE_ASCII,
 				"%s:%s: the present content, %04o %ld:%ld", t->host, t->path,
 				t->mode, t->uid, t->gid);
 		else
-			view_add_key(v, "undo", SAFE_ASCII, "%s:%s is removed", t->host, t->path);
+			review_add_key(v, "undo", SAFE_ASCII, "%s:%s is removed", t->host, t->path);
 	}
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
 		if (proposal_undo_repeats(p, s))
-			view_add_key(v, "undo", SAFE_ASCII, "on %s: %s %s again", s->host,
+			review_add_key(v, "undo", SAFE_ASCII, "on %s: %s %s again", s->host,
 				s->argv.v[1], s->argv.v[0]);
 	for (size_t i = 0; i < p->rollback_count; i++) {
 		CLEANUP_FREE char *command = argv_text(&p->rollback[i].argv);
 
-		view_add_key(v, "undo", SAFE_ASCII, "on %s: %s", p->rollback[i].host, command);
+		review_add_key(v, "undo", SAFE_ASCII, "on %s: %s", p->rollback[i].host, command);
 	}
 }
 
-static void add_waves(struct view *v, const struct waves *waves)
+static void add_waves(struct review *v, const struct waves *waves)
 {
 	CLEANUP_FREE char *order = waves_text(waves);
 
 	if (waves->n > 1)
-		view_add_key(v, "waves", SAFE_ASCII,
+		review_add_key(v, "waves", SAFE_ASCII,
 			"%s; a failure stops the change and undoes that wave only", order);
 	else if (waves->n && waves->v[0].n > 1)
-		view_add_key(v, "waves", SAFE_ASCII,
+		review_add_key(v, "waves", SAFE_ASCII,
 			"none: the steps go back and forth between hosts, so all run in this order "
 			"before any host is verified");
 }
 
-static void add_facts(struct view *v, const struct decide_view *in)
+static void add_facts(struct review *v, const struct decide_review *in)
 {
 	const struct verdict *verdict = in->verdict;
 	char *hosts = strs_join(&in->p->hosts, " ");
 
-	view_add_key(v, "hosts", SAFE_ASCII, "%s  (%zu of %zu)", in->p->hosts.n ? hosts : "none",
+	review_add_key(v, "hosts", SAFE_ASCII, "%s  (%zu of %zu)", in->p->hosts.n ? hosts : "none",
 		in->p->hosts.n, in->fleet_size);
 	free(hosts);
 	if (in->waves)
 		add_waves(v, in->waves);
-	view_add_key(v, "identity", SAFE_ASCII, "%s%s", proposal_identity(in->p),
+	review_add_key(v, "identity", SAFE_ASCII, "%s%s", proposal_identity(in->p),
 		in->p->personal ? ": your SSH agent is used for this plan only" : "");
-	view_add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action_name(verdict->action),
+	review_add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action_name(verdict->action),
 		verdict->rule, verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
-	view_add_key(v, "boundary", SAFE_ASCII, "%s", verdict->boundary);
+	review_add_key(v, "boundary", SAFE_ASCII, "%s", verdict->boundary);
 	for (size_t i = 0; in->radius && i < in->radius->n; i++)
-		view_add_key(v, VIEW_RADIUS, SAFE_TEXT, "%s", in->radius->v[i]);
+		review_add_key(v, REVIEW_RADIUS, SAFE_TEXT, "%s", in->radius->v[i]);
 	if (in->p->runbook)
-		view_add_key(v, "runbook", SAFE_ASCII, "%s", in->p->runbook);
+		review_add_key(v, "runbook", SAFE_ASCII, "%s", in->p->runbook);
 }
 
 /* One line for each of the texts, which may be NULL. */
-static void add_quotes(struct view *v, const char *name, const struct strs *texts)
+static void add_quotes(struct review *v, const char *name, const struct strs *texts)
 {
 	for (size_t i = 0; texts && i < texts->n; i++) {
 		CLEANUP_FREE char *line = xstrdup(texts->v[i]);
 
 		for (char *at = line; (at = strpbrk(at, "\r\n"));)
 			*at = ' ';
-		view_add_key(v, name, SAFE_TEXT, "%s", line);
+		review_add_key(v, name, SAFE_TEXT, "%s", line);
 	}
 }
 
-void decide_view(struct view *v, const struct decide_view *in)
+void decide_review(struct review *v, const struct decide_review *in)
 {
 	char created[TIME_RFC3339], expires[TIME_RFC3339];
 
 	time_format(created, in->created_ms);
 	time_format(expires, in->expires_ms);
-	view_addf(v, VIEW_TITLE, SAFE_TEXT, "%s  %s", in->p->id ? in->p->id : "", in->p->title);
-	view_add_key(v, "plan", SAFE_ASCII, "%s", in->plan);
-	view_add_key(
+	review_addf(v, REVIEW_TITLE, SAFE_TEXT, "%s  %s", in->p->id ? in->p->id : "", in->p->title);
+	review_add_key(v, "plan", SAFE_ASCII, "%s", in->plan);
+	review_add_key(
 		v, "proposer", SAFE_TEXT, "%s at %s, expires %s", in->proposer, created, expires);
 	add_facts(v, in);
 	for (size_t i = 0; in->warnings && i < in->warnings->n; i++)
-		view_addf(v, VIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
+		review_addf(v, REVIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
 	add_quotes(v, "note", in->notes);
 	add_quotes(v, "earlier", in->refusals);
 	if (in->p->what_changed) {
-		view_add_key(
+		review_add_key(
 			v, "changed", SAFE_ASCII, "(since the refusal, in the proposer's words)");
 		add_prose(v, in->p->what_changed);
 	}
-	view_add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");
+	review_add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");
 	add_prose(v, in->p->rationale);
 	for (size_t i = 0; i < in->p->step_count; i++)
 		add_step(v, in, i);
 	add_verify(v, in);
 	add_undo(v, in);
 	for (size_t i = 0; i < doc_len(in->programs); i++)
-		view_add_key(v, "program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
+		review_add_key(v, "program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
 			doc_str(doc_value(in->programs, i)));
-	view_add(v, VIEW_END, "(end of change)");
+	review_add(v, REVIEW_END, "(end of change)");
 }

@@ -89,8 +89,8 @@ static int check_secrets(const struct proposal *p, struct err *e)
 		const struct step *s = &p->steps[i];
 
 		/*
-		 * The view would show such a line as unchanged, and the password would be replaced
-		 * by its placeholder, which everybody can read.
+		 * The review would show such a line as unchanged, and the password would be
+		 * replaced by its placeholder, which everybody can read.
 		 */
 		if (s->kind == STEP_FILE && s->content &&
 			secret_has_placeholder(s->content, s->content_len))
@@ -105,7 +105,7 @@ static int check_secrets(const struct proposal *p, struct err *e)
 	return rc;
 }
 
-/* The view shows the file that a step replaces, so replacing a file is a way to read it. */
+/* The review shows the file that a step replaces, so replacing a file is a way to read it. */
 static int check_foreign_files(struct server_core *core, const struct proposal *p, struct err *e)
 {
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
@@ -373,7 +373,8 @@ static void on_expanded(struct req *r, const struct doc *full)
 		rc = req_audit(r, "proposed", row.p.id, detail, &e);
 	}
 	if (rc == 0) {
-		/* Make the view now, so that viewers can read it before an operator reviews it. */
+		/* Make the review now, so that viewers can read it before an operator reviews it.
+		 */
 		change_review_start(core, row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
 		change_answer(r, &row);
 	} else {

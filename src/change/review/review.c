@@ -128,7 +128,7 @@ int change_verdict(
 	return rc;
 }
 
-/* ---- the view ---- */
+/* ---- the review ---- */
 
 /* For each step, what the ops repo has at the path it writes; "" if nothing. */
 static int read_references(
@@ -173,14 +173,14 @@ struct doc *change_verdict_doc(const struct verdict *v)
 	return d;
 }
 
-/* Fill in the row's view, shown, verdict and binding. */
-static int make_view(struct server_core *core, struct change *c, const struct target *targets,
+/* Fill in the row's review, shown, verdict and binding. */
+static int make_review(struct server_core *core, struct change *c, const struct target *targets,
 	const struct strs *sudoers_warnings, struct err *e)
 {
 	CLEANUP(verdict_finish) struct verdict verdict = {0};
 	CLEANUP(strs_finish)
 	struct strs references = {0}, radius = {0}, notes = {0}, refusals = {0}, warnings = {0};
-	CLEANUP(view_finish) struct view view = {0};
+	CLEANUP(review_finish) struct review review = {0};
 	const struct redact redact = core_redact(core);
 	char hash[SHA256_HEX];
 
@@ -193,35 +193,35 @@ static int make_view(struct server_core *core, struct change *c, const struct ta
 		rejections_for_review(&notes, &refusals, core, &c->p, e) ||
 		binding_make(&c->row.binding, core, c, targets, e))
 		return -1;
-	decide_view(&view, &(struct decide_view){.p = &c->p,
-				   .redact = &redact,
-				   .plan = c->row.p.plan,
-				   .proposer = c->row.p.proposer,
-				   .created_ms = c->row.p.created_ms,
-				   .expires_ms = c->row.p.expires_ms,
-				   .verdict = &verdict,
-				   .targets = targets,
-				   .programs = c->programs,
-				   .references = &references,
-				   .fleet_size = core->estate->fleet->host_count,
-				   .fleet = core->estate->fleet,
-				   .catalogue = core->estate->catalogue,
-				   .waves = &c->row.binding.waves,
-				   .radius = &radius,
-				   .notes = &notes,
-				   .refusals = &refusals,
-				   .warnings = &warnings});
-	view_hash(hash, &view);
+	decide_review(&review, &(struct decide_review){.p = &c->p,
+				       .redact = &redact,
+				       .plan = c->row.p.plan,
+				       .proposer = c->row.p.proposer,
+				       .created_ms = c->row.p.created_ms,
+				       .expires_ms = c->row.p.expires_ms,
+				       .verdict = &verdict,
+				       .targets = targets,
+				       .programs = c->programs,
+				       .references = &references,
+				       .fleet_size = core->estate->fleet->host_count,
+				       .fleet = core->estate->fleet,
+				       .catalogue = core->estate->catalogue,
+				       .waves = &c->row.binding.waves,
+				       .radius = &radius,
+				       .notes = &notes,
+				       .refusals = &refusals,
+				       .warnings = &warnings});
+	review_hash(hash, &review);
 	str_set(&c->row.shown, hash);
-	set_json(&c->row.view, view_to_doc(&view));
+	set_json(&c->row.review, review_to_doc(&review));
 	set_json(&c->row.verdict, change_verdict_doc(&verdict));
 	return 0;
 }
 
-/* ---- a review: read the hosts, then make the view ---- */
+/* ---- a review: read the hosts, then make the review ---- */
 
 /* Borrows the fleet, but does not hold the server: whoever can propose could hold it for ever. */
-struct review {
+struct review_run {
 	struct server_core *core;
 	const struct estate *estate; /* at the start */
 	struct change c;
@@ -237,14 +237,14 @@ struct review {
  * Reload the row, because other requests may have changed it while the hosts were read. False if
  * another review has come in between and this one is only the automatic one.
  */
-static bool reload_row(struct review *v)
+static bool reload_row(struct review_run *v)
 {
 	struct proposal_row *row = &v->c.row, now = {0};
 	struct err e = {0};
 
 	if (store_get_proposal(v->core->store, row->p.id, &now, &e))
 		return true; /* storing will fail too, and say why */
-	if (!v->fn && (now.view || !str_eq(now.p.note, row->p.note))) {
+	if (!v->fn && (now.review || !str_eq(now.p.note, row->p.note))) {
 		proposal_row_finish(&now);
 		return false;
 	}
@@ -253,9 +253,9 @@ static bool reload_row(struct review *v)
 	return true;
 }
 
-/* Store the error as the proposal's note, and drop the earlier view, which must not be approved any
- * more. */
-static void store_error(struct review *v, const struct err *e)
+/* Store the error as the proposal's note, and drop the earlier review, which must not be approved
+ * any more. */
+static void store_error(struct review_run *v, const struct err *e)
 {
 	struct proposal_row *row = &v->c.row;
 	struct err failed = {0};
@@ -270,7 +270,7 @@ static void store_error(struct review *v, const struct err *e)
 }
 
 /* Refusals are normally audited with their request, but an automatic review has none. */
-static void audit_refusal(const struct review *v, const struct err *why)
+static void audit_refusal(const struct review_run *v, const struct err *why)
 {
 	const struct proposal_row *row = &v->c.row;
 	struct req proposer = {.uid = row->proposer_uid, .role = ROLE_AGENT};
@@ -284,7 +284,7 @@ static void audit_refusal(const struct review *v, const struct err *why)
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, e.msg);
 }
 
-static void end_review(struct review *v, const struct err *e)
+static void end_review(struct review_run *v, const struct err *e)
 {
 	if (e && v->c.row.p.id && !v->trial) {
 		audit_refusal(v, e);
@@ -299,7 +299,7 @@ static void end_review(struct review *v, const struct err *e)
 	free(v);
 }
 
-static int check_kinds(const struct review *v, struct err *e)
+static int check_kinds(const struct review_run *v, struct err *e)
 {
 	for (size_t i = 0; i < v->c.p.step_count; i++) {
 		const struct target *t = &v->targets[i];
@@ -326,7 +326,7 @@ static int check_kinds(const struct review *v, struct err *e)
 	return 0;
 }
 
-static int check_proposer(const struct review *v, struct err *e)
+static int check_proposer(const struct review_run *v, struct err *e)
 {
 	long uid = v->c.row.proposer_uid;
 
@@ -345,18 +345,18 @@ static int check_proposer(const struct review *v, struct err *e)
 	return 0;
 }
 
-/* A small plan can have a large view, so one that nobody asked for must fit the agent's limit. */
-static int check_view_size(const struct review *v, struct err *e)
+/* A small plan can have a large review, so one that nobody asked for must fit the agent's limit. */
+static int check_review_size(const struct review_run *v, struct err *e)
 {
 	if (v->by_operator || v->fn)
 		return 0;
-	return change_check_room(v->core, v->c.row.proposer_uid, true, strlen(v->c.row.view), e);
+	return change_check_room(v->core, v->c.row.proposer_uid, true, strlen(v->c.row.review), e);
 }
 
-static void read_hosts(struct review *v);
+static void read_hosts(struct review_run *v);
 
 /* Another commit may have been accepted while hosts were read: begin again with its fleet. */
-static bool began_again(struct review *v)
+static bool began_again(struct review_run *v)
 {
 	if (v->estate == v->core->estate)
 		return false;
@@ -368,7 +368,7 @@ static bool began_again(struct review *v)
 
 static void on_sudoers(void *arg, const struct strs *warnings, const struct err *error)
 {
-	struct review *v = arg;
+	struct review_run *v = arg;
 	struct proposal_row *row = &v->c.row;
 	struct err e = {0};
 
@@ -379,8 +379,8 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 		return;
 	}
 	if (check_kinds(v, &e) == 0 && check_proposer(v, &e) == 0 &&
-		make_view(v->core, &v->c, v->targets, warnings, &e) == 0 &&
-		check_view_size(v, &e) == 0) {
+		make_review(v->core, &v->c, v->targets, warnings, &e) == 0 &&
+		check_review_size(v, &e) == 0) {
 		row->p.state = PROPOSAL_PROPOSED;
 		change_note_approvals(&v->c);
 		if (v->trial || store_put_proposal(v->core->store, row, &e) == 0) {
@@ -393,7 +393,7 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 
 static void on_targets(void *arg, struct target *targets, const struct err *e)
 {
-	struct review *v = arg;
+	struct review_run *v = arg;
 	struct apply_env env;
 
 	v->targets = e ? NULL : targets;
@@ -410,7 +410,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *e)
 
 static void on_programs(void *arg, struct doc *programs, const struct err *e)
 {
-	struct review *v = arg;
+	struct review_run *v = arg;
 	struct apply_env env = change_env(v->core, &v->c, NULL);
 
 	doc_free(v->c.programs);
@@ -432,12 +432,12 @@ static int check_waiting(struct server_core *core, const struct snap_proposal *p
 
 static void fail_early(void *arg)
 {
-	struct review *v = arg;
+	struct review_run *v = arg;
 
 	end_review(v, &v->early);
 }
 
-static void read_hosts(struct review *v)
+static void read_hosts(struct review_run *v)
 {
 	struct server_core *core = v->core;
 	struct apply_env env;
@@ -454,10 +454,10 @@ static void read_hosts(struct review *v)
 void change_review_start(
 	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg)
 {
-	struct review *v = xcalloc(1, sizeof *v);
+	struct review_run *v = xcalloc(1, sizeof *v);
 	struct err *e = &v->early;
 
-	*v = (struct review){.core = core, .by_operator = by_operator, .fn = fn, .arg = arg};
+	*v = (struct review_run){.core = core, .by_operator = by_operator, .fn = fn, .arg = arg};
 	core_borrow(core);
 	if (core_check_fleet(core, e) == 0 && change_load(core, id, &v->c, e) == 0 &&
 		check_waiting(core, &v->c.row.p, e) == 0) {
@@ -484,7 +484,7 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "state", proposal_state_name(c->row.p.state));
 	doc_set_str(result, "plan", c->row.p.plan);
 	doc_set_str(result, "shown", c->row.shown);
-	doc_set(result, "view", change_json(c->row.view));
+	doc_set(result, "review", change_json(c->row.review));
 	doc_set(result, "verdict", change_json(c->row.verdict));
 	doc_set_str(result, "rationale", c->row.rationale);
 	doc_set_str(result, "runbook", c->row.p.runbook);
@@ -495,9 +495,9 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 
 void change_try(struct change *c, struct req *r)
 {
-	struct review *v = xcalloc(1, sizeof *v);
+	struct review_run *v = xcalloc(1, sizeof *v);
 
-	*v = (struct review){.core = r->core,
+	*v = (struct review_run){.core = r->core,
 		.c = *c,
 		.by_operator = r->role == ROLE_OPERATOR,
 		.trial = true,

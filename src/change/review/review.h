@@ -11,7 +11,7 @@
 
 /* Check a change to sudoers before it is applied: fetch the host's sudoers files, put the plan's on
  * top, and run visudo over the result on this machine. A mistake there would lock everybody out.
- * `e` says why the result is refused, or is NULL. `warnings` (borrowed) belong into the view. */
+ * `e` says why the result is refused, or is NULL. `warnings` (borrowed) belong into the review. */
 typedef void sudoers_tried_fn(void *arg, const struct strs *warnings, const struct err *e);
 
 /* Return false, and never call `fn`, if the plan does not change /etc/sudoers or /etc/sudoers.d.
@@ -38,10 +38,10 @@ void change_try(struct change *c, struct req *r);
 /* Called with the error, or with NULL and the updated change (borrowed). */
 typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
 /*
- * Read the targets, and store the view and the binding that an approval must match. An outdated
- * proposal becomes proposed again. Everybody can read the view, so unless an operator requested it,
- * it omits local files that the proposer cannot read. `fn` is NULL for the automatic review of a
- * new proposal, whose error is only stored as its note.
+ * Read the targets, and store the review and the binding that an approval must match. An outdated
+ * proposal becomes proposed again. Everybody can read the review, so unless an operator requested
+ * it, it omits local files that the proposer cannot read. `fn` is NULL for the automatic review of
+ * a new proposal, whose error is only stored as its note.
  */
 void change_review_start(
 	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);

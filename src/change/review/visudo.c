@@ -19,7 +19,7 @@
 #define ARCHIVE_MAX ((size_t)4 << 20)
 #define VISUDO "/usr/sbin/visudo"
 
-struct trial {
+struct visudo_trial {
 	struct apply_env env;
 	sudoers_tried_fn *fn;
 	void *arg;
@@ -49,7 +49,7 @@ static bool has_sudoers_step(const struct proposal *p, const char *host)
 	return false;
 }
 
-static void put_file(struct trial *t, const char *name, const char *text, size_t n)
+static void put_file(struct visudo_trial *t, const char *name, const char *text, size_t n)
 {
 	for (size_t i = 0; i < t->names.n; i++)
 		if (str_eq(t->names.v[i], name)) {
@@ -61,7 +61,7 @@ static void put_file(struct trial *t, const char *name, const char *text, size_t
 	strs_addn(&t->texts, text, n);
 }
 
-static int read_archive(struct trial *t, const char *archive, size_t n, struct err *e)
+static int read_archive(struct visudo_trial *t, const char *archive, size_t n, struct err *e)
 {
 	struct tar tar;
 	struct tar_entry entry;
@@ -77,7 +77,7 @@ static int read_archive(struct trial *t, const char *archive, size_t n, struct e
 
 /* sudo applies the last rule that matches, so a drop-in that is read after opsdeck's own could
  * revoke the rights of its logins. */
-static int check_own_is_last(const struct trial *t, struct err *e)
+static int check_own_is_last(const struct visudo_trial *t, struct err *e)
 {
 	const char *own = path_base(SUDOERS_FILE);
 
@@ -97,7 +97,7 @@ static int check_own_is_last(const struct trial *t, struct err *e)
 }
 
 /* Rules behind the @includedir of /etc/sudoers could do the same. */
-static int check_main_file(const struct trial *t, struct err *e)
+static int check_main_file(const struct visudo_trial *t, struct err *e)
 {
 	for (size_t i = 0; t->main_changed && i < t->names.n; i++)
 		if (str_eq(t->names.v[i], "sudoers") && !sudoers_drop_ins_last(t->texts.v[i]))
@@ -108,7 +108,7 @@ static int check_main_file(const struct trial *t, struct err *e)
 	return 0;
 }
 
-static void drop_file(struct trial *t, const char *name)
+static void drop_file(struct visudo_trial *t, const char *name)
 {
 	for (size_t i = 0; i < t->names.n; i++) {
 		if (!str_eq(t->names.v[i], name))
@@ -123,7 +123,7 @@ static void drop_file(struct trial *t, const char *name)
 }
 
 /* Replace the host's files by the plan's. */
-static int put_plan_files(struct trial *t, struct err *e)
+static int put_plan_files(struct visudo_trial *t, struct err *e)
 {
 	for (size_t i = 0; i < t->env.plan->step_count; i++) {
 		const struct step *s = &t->env.plan->steps[i];
@@ -175,7 +175,7 @@ static char *redirect_includes(const char *text, const char *folder)
 	return buf_take(&out);
 }
 
-static int write_copy(const struct trial *t, struct err *e)
+static int write_copy(const struct visudo_trial *t, struct err *e)
 {
 	char *sub = path_join(t->folder, "sudoers.d");
 	int rc = dir_make(sub, 0700, e);
@@ -192,7 +192,7 @@ static int write_copy(const struct trial *t, struct err *e)
 	return rc;
 }
 
-static void remove_copy(struct trial *t)
+static void remove_copy(struct visudo_trial *t)
 {
 	char *sub = path_join(t->folder, "sudoers.d");
 
@@ -211,7 +211,7 @@ static void remove_copy(struct trial *t)
 
 static void try_next_host(void *arg);
 
-static void end_trial(struct trial *t, const struct err *e)
+static void end_trial(struct visudo_trial *t, const struct err *e)
 {
 	t->fn(t->arg, &t->warnings, e);
 	strs_finish(&t->warnings);
@@ -219,7 +219,7 @@ static void end_trial(struct trial *t, const struct err *e)
 }
 
 /* Go on with the next host, unless this one failed. */
-static void end_host(struct trial *t, struct err *e)
+static void end_host(struct visudo_trial *t, struct err *e)
 {
 	strs_finish(&t->names);
 	strs_finish(&t->texts);
@@ -237,7 +237,7 @@ static void end_host(struct trial *t, struct err *e)
 
 static void on_visudo(void *arg, struct child_result *r)
 {
-	struct trial *t = arg;
+	struct visudo_trial *t = arg;
 	const char *said = r->err.len ? buf_str(&r->err) : buf_str(&r->out);
 	size_t skip = str_starts(said, t->folder) ? strlen(t->folder) : 0;
 	struct err e = {0};
@@ -251,7 +251,7 @@ static void on_visudo(void *arg, struct child_result *r)
 	end_host(t, &e);
 }
 
-static int start_visudo(struct trial *t, struct err *e)
+static int start_visudo(struct visudo_trial *t, struct err *e)
 {
 	char *main_file = path_join(t->folder, "sudoers");
 	const char *argv[] = {VISUDO, "-cf", main_file, NULL};
@@ -266,7 +266,7 @@ static int start_visudo(struct trial *t, struct err *e)
 }
 
 /* Return 1 if visudo was started: on_visudo continues then. */
-static int check_files(struct trial *t, struct err *e)
+static int check_files(struct visudo_trial *t, struct err *e)
 {
 	char folder[] = "/tmp/opsdeck-sudoers-XXXXXX";
 
@@ -290,7 +290,7 @@ static int check_files(struct trial *t, struct err *e)
 
 static void on_archive(void *arg, struct transport_result *r)
 {
-	struct trial *t = arg;
+	struct visudo_trial *t = arg;
 	struct err e = {0};
 
 	if (!r->ended)
@@ -306,7 +306,7 @@ static void on_archive(void *arg, struct transport_result *r)
 
 static void try_next_host(void *arg)
 {
-	struct trial *t = arg;
+	struct visudo_trial *t = arg;
 	const struct strs *hosts = &t->env.plan->hosts;
 	const struct host *h;
 	struct transport *transport;
@@ -343,12 +343,12 @@ static void try_next_host(void *arg)
 
 bool sudoers_try_start(const struct apply_env *env, sudoers_tried_fn *fn, void *arg)
 {
-	struct trial *t;
+	struct visudo_trial *t;
 
 	if (!has_sudoers_step(env->plan, NULL))
 		return false;
 	t = xcalloc(1, sizeof *t);
-	*t = (struct trial){.env = *env, .fn = fn, .arg = arg};
+	*t = (struct visudo_trial){.env = *env, .fn = fn, .arg = arg};
 	loop_timer_add(env->loop, 0, try_next_host, t);
 	return true;
 }

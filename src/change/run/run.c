@@ -140,7 +140,7 @@ static int on_step(void *arg, const struct step_run *s)
 
 	if (!str_eq(s->state, "running"))
 		*ARR_ADD(o->steps, o->step_count, o->step_cap) =
-			(struct step_result){.index = s->index,
+			(struct command_result){.index = s->index,
 				.phase = xstrdup(s->phase),
 				.host = xstrdup(s->host),
 				.title = xstrdup(s->title),
@@ -386,7 +386,7 @@ static void end_outdated(struct change_run *run, const struct err *why)
 		end_run(run, why);
 }
 
-/* The warnings were part of the view. */
+/* The warnings were part of the review. */
 static void on_sudoers(void *arg, const struct strs *warnings, const struct err *e)
 {
 	(void)warnings;

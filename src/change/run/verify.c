@@ -185,7 +185,7 @@ static void on_result(struct verify_run *v, bool ok, int exit_status, const char
 		end_probe(v, p, text);
 }
 
-static void on_checked(void *arg, struct gathered *g)
+static void on_checked(void *arg, struct host_result *g)
 {
 	const struct finding *f = &g->checks[0].answer.finding;
 	CLEANUP_FREE char *text = NULL;
@@ -217,14 +217,14 @@ static void run_check(struct verify_run *v, const struct verify *c)
 	struct err e = {0};
 	CLEANUP_FREE char *cause = NULL;
 
-	if (gather_find(&host, &check, v->spec.core, c->host, c->check, &e)) {
+	if (batch_find(&host, &check, v->spec.core, c->host, c->check, &e)) {
 		on_result(v, false, 0, e.msg);
 		schedule_next(v);
 		return;
 	}
 	cause = xasprintf("%s applied", v->spec.change->row.p.id);
-	gather_start(&(struct gather_spec){.core = v->spec.core,
-		.items = gather_one(with_new_params(v, host), check),
+	batch_start(&(struct batch_spec){.core = v->spec.core,
+		.items = batch_one(with_new_params(v, host), check),
 		.item_count = 1,
 		.proposed = &v->spec.change->p,
 		.fresh = true,

@@ -58,7 +58,7 @@ struct doc *change_json(const char *text);
 /* The diff of the last sweep, or NULL. The caller frees it. */
 struct diff *change_read_drift(struct server_core *core, const char *host, const char *check);
 
-/* True if the first of two persons has approved this plan and view. */
+/* True if the first of two persons has approved this plan and review. */
 bool change_has_first_approval(const struct change *c);
 /* Set the note of a proposal that waits: it names that person, or is empty. */
 void change_note_approvals(struct change *c);

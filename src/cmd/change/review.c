@@ -36,7 +36,7 @@ static const struct cmd_option opt_note = {
 };
 
 /* A review and its connection. */
-struct review {
+struct review_cmd {
 	struct cmd *cmd;
 	struct client *client;
 	const char *id;
@@ -62,7 +62,7 @@ static void progress(void *arg, const struct doc *p)
 	}
 }
 
-static int print_result(const struct review *r, const struct doc *result, struct err *e)
+static int print_result(const struct review_cmd *r, const struct doc *result, struct err *e)
 {
 	const char *state = doc_get_str(result, "state", "?"),
 		   *note = doc_get_str(result, "note", NULL);
@@ -85,7 +85,7 @@ static int print_result(const struct review *r, const struct doc *result, struct
 
 /* ---- deciding ---- */
 
-static int approve(const struct review *r, const char *plan, const char *shown,
+static int approve(const struct review_cmd *r, const char *plan, const char *shown,
 	const char *rationale, const char *typed, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;
@@ -108,7 +108,7 @@ static int approve(const struct review *r, const char *plan, const char *shown,
 	return rc;
 }
 
-static int reject(const struct review *r, const char *reason, struct err *e)
+static int reject(const struct review_cmd *r, const char *reason, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;
 	int rc;
@@ -137,7 +137,7 @@ static char *ask_rationale(void)
 	return words;
 }
 
-static int ask_approval(const struct review *r, struct err *e)
+static int ask_approval(const struct review_cmd *r, struct err *e)
 {
 	const struct doc *verdict = doc_get(r->shown, "verdict");
 	const char *confirm = doc_get_str(verdict, "confirm", NULL);
@@ -159,7 +159,7 @@ static int ask_approval(const struct review *r, struct err *e)
 	return rc;
 }
 
-static int ask_reject(const struct review *r, struct err *e)
+static int ask_reject(const struct review_cmd *r, struct err *e)
 {
 	CLEANUP_FREE char *reason =
 		console_ask("reason (goes back to the proposer; nothing leaves it):");
@@ -172,7 +172,7 @@ static int ask_reject(const struct review *r, struct err *e)
 	return rc;
 }
 
-static int ask(const struct review *r, bool read, struct err *e)
+static int ask(const struct review_cmd *r, bool read, struct err *e)
 {
 	CLEANUP_FREE char *choice = NULL;
 	int rc = 0;
@@ -191,7 +191,7 @@ static int ask(const struct review *r, bool read, struct err *e)
 	return rc;
 }
 
-static int read_and_ask(struct review *r, struct err *e)
+static int read_and_ask(struct review_cmd *r, struct err *e)
 {
 	struct doc *args = doc_new_map();
 	bool read = false;
@@ -214,7 +214,7 @@ static int read_and_ask(struct review *r, struct err *e)
 
 /* Without a terminal, require the hashes from an earlier review, so that only what was reviewed can
  * be approved. */
-static int approve_by_options(struct review *r, struct err *e)
+static int approve_by_options(struct review_cmd *r, struct err *e)
 {
 	const char *plan = cmd_option(r->cmd, &opt_plan), *shown = cmd_option(r->cmd, &opt_shown);
 	const char *rationale = cmd_option(r->cmd, &opt_rationale);
@@ -230,7 +230,7 @@ static int approve_by_options(struct review *r, struct err *e)
 
 static int run_review(struct cmd *c, struct err *e)
 {
-	struct review r = {.cmd = c, .id = c->args[0]};
+	struct review_cmd r = {.cmd = c, .id = c->args[0]};
 	int rc;
 
 	if (cmd_option(c, &opt_approve) && cmd_option(c, &opt_reject))

@@ -85,7 +85,7 @@ static bool is_own_reference(const struct step *s, const char *reference)
 	       str_eq(strchr(check + 1, '/'), s->path);
 }
 
-/* Everybody can read the view, which shows the references that a step copies or replaces. */
+/* Everybody can read the review, which shows the references that a step copies or replaces. */
 static int check_reference(
 	const struct step *s, const struct fleet *f, const char *what, struct err *e)
 {

@@ -12,7 +12,7 @@
 
 #define TAB_COLUMNS 8
 
-void view_add_key(struct view *v, const char *name, enum safe_mode mode, const char *fmt, ...)
+void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
 {
 	CLEANUP(buf_finish) struct buf value = {0}, line = {0};
 	va_list ap;
@@ -22,7 +22,7 @@ void view_add_key(struct view *v, const char *name, enum safe_mode mode, const c
 	va_end(ap);
 	buf_addf(&line, "%s\t", name);
 	safe_text(&line, buf_str(&value), value.len, mode);
-	view_add(v, VIEW_KEY, buf_str(&line));
+	review_add(v, REVIEW_KEY, buf_str(&line));
 }
 
 /* Make white space visible: a tab becomes an arrow and blanks up to the next tab stop, a blank at
@@ -56,33 +56,33 @@ static char *content_text(const char *s)
 	return buf_take(&out);
 }
 
-void view_add_diff(struct view *v, const struct diff *d)
+void review_add_diff(struct review *v, const struct diff *d)
 {
-	static const enum view_kind kinds[DIFF_KIND_COUNT] = {
-		[DIFF_FILE] = VIEW_HEAD,
-		[DIFF_SAME] = VIEW_SAME,
-		[DIFF_REMOVED] = VIEW_REMOVED,
-		[DIFF_ADDED] = VIEW_ADDED,
-		[DIFF_NOTE] = VIEW_NOTE,
+	static const enum review_kind kinds[DIFF_KIND_COUNT] = {
+		[DIFF_FILE] = REVIEW_HEAD,
+		[DIFF_SAME] = REVIEW_SAME,
+		[DIFF_REMOVED] = REVIEW_REMOVED,
+		[DIFF_ADDED] = REVIEW_ADDED,
+		[DIFF_NOTE] = REVIEW_NOTE,
 	};
 
 	for (size_t i = 0; i < d->line_count; i++) {
 		const struct diff_line *l = &d->lines[i];
 		CLEANUP_FREE char *text = content_text(l->text);
 
-		view_addn(v, kinds[l->kind], l->old_no, l->new_no, text, strlen(text));
+		review_addn(v, kinds[l->kind], l->old_no, l->new_no, text, strlen(text));
 	}
 }
 
-struct doc *view_to_doc(const struct view *v)
+struct doc *review_to_doc(const struct review *v)
 {
 	struct doc *list = doc_new_list();
 
 	for (size_t i = 0; i < v->line_count; i++) {
-		const struct view_line *l = &v->lines[i];
+		const struct review_line *l = &v->lines[i];
 		struct doc *d = doc_new_map();
 
-		doc_set_str(d, "kind", view_kind_name(l->kind));
+		doc_set_str(d, "kind", review_kind_name(l->kind));
 		if (l->old_no)
 			doc_set_int(d, "old", l->old_no);
 		if (l->new_no)
@@ -101,46 +101,46 @@ static bool line_number(const struct doc *d, const char *key, int *out)
 	return n >= 0 && n <= INT_MAX && (!doc_get(d, key) || n > 0);
 }
 
-static int read_line(struct view *out, const struct doc *d, size_t no, struct err *e)
+static int read_line(struct review *out, const struct doc *d, size_t no, struct err *e)
 {
 	const struct doc *text = doc_get(d, "text");
 	int old_no, new_no;
-	enum view_kind kind;
+	enum review_kind kind;
 
-	if (!view_kind_parse(doc_get_str(d, "kind", NULL), &kind) || !doc_str(text) ||
+	if (!review_kind_parse(doc_get_str(d, "kind", NULL), &kind) || !doc_str(text) ||
 		strlen(doc_str(text)) != doc_str_len(text) || !line_number(d, "old", &old_no) ||
 		!line_number(d, "new", &new_no))
-		return err_set(e, ERR_INPUT, "line %zu of the view is broken", no);
-	view_addn(out, kind, old_no, new_no, doc_str(text), doc_str_len(text));
+		return err_set(e, ERR_INPUT, "line %zu of the review is broken", no);
+	review_addn(out, kind, old_no, new_no, doc_str(text), doc_str_len(text));
 	return 0;
 }
 
-int view_from_doc(struct view *out, const struct doc *d, struct err *e)
+int review_from_doc(struct review *out, const struct doc *d, struct err *e)
 {
-	*out = (struct view){0};
+	*out = (struct review){0};
 	if (doc_kind(d) != DOC_LIST)
-		return err_set(e, ERR_INPUT, "the view must be a list of lines");
+		return err_set(e, ERR_INPUT, "the review must be a list of lines");
 	for (size_t i = 0; i < doc_len(d); i++) {
 		if (read_line(out, doc_at(d, i), i + 1, e)) {
-			view_finish(out);
+			review_finish(out);
 			return -1;
 		}
 	}
 	return 0;
 }
 
-void view_hash(char out[SHA256_HEX], const struct view *v)
+void review_hash(char out[SHA256_HEX], const struct review *v)
 {
-	static const char ageing[] = VIEW_RADIUS "\t" VIEW_BACKUP;
+	static const char ageing[] = REVIEW_RADIUS "\t" REVIEW_BACKUP;
 	/* Without a limit: two texts cut at the same place would have the same hash. */
 	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
 
 	for (size_t i = 0; i < v->line_count; i++) {
-		const struct view_line *l = &v->lines[i];
+		const struct review_line *l = &v->lines[i];
 		const char *text =
-			l->kind == VIEW_KEY && str_starts(l->text, ageing) ? ageing : l->text;
+			l->kind == REVIEW_KEY && str_starts(l->text, ageing) ? ageing : l->text;
 
-		buf_addf(&b, "%s %d %d %zu:", view_kind_name(l->kind), l->old_no, l->new_no,
+		buf_addf(&b, "%s %d %d %zu:", review_kind_name(l->kind), l->old_no, l->new_no,
 			strlen(text));
 		buf_adds(&b, text);
 		buf_addc(&b, '\n');
@@ -148,26 +148,26 @@ void view_hash(char out[SHA256_HEX], const struct view *v)
 	sha256_hex(out, buf_str(&b), b.len);
 }
 
-struct doc *view_answer(const struct view *v, char hash[SHA256_HEX])
+struct doc *review_answer(const struct review *v, char hash[SHA256_HEX])
 {
 	struct doc *answer = doc_new_map();
 
-	view_hash(hash, v);
+	review_hash(hash, v);
 	doc_set_str(answer, "shown", hash);
-	doc_set(answer, "view", view_to_doc(v));
+	doc_set(answer, "review", review_to_doc(v));
 	return answer;
 }
 
-int view_from_answer(struct view *out, const struct doc *answer, struct err *e)
+int review_from_answer(struct review *out, const struct doc *answer, struct err *e)
 {
 	char hash[SHA256_HEX];
 
-	if (view_from_doc(out, doc_get(answer, "view"), e))
+	if (review_from_doc(out, doc_get(answer, "review"), e))
 		return -1;
-	view_hash(hash, out);
+	review_hash(hash, out);
 	if (str_eq(hash, doc_get_str(answer, "shown", "")))
 		return 0;
-	view_finish(out);
+	review_finish(out);
 	return err_set(e, ERR_CONFLICT,
 		"the server's text does not match its hash; it cannot be approved");
 }

@@ -113,7 +113,7 @@ static void free_files(struct files *f)
 
 /* ---- Defaults ---- */
 
-struct setting {
+struct sudo_setting {
 	enum match on;	   /* MATCH_YES, MATCH_NONE or MATCH_MAYBE */
 	size_t at;	   /* the statement that decided */
 	const char *value; /* or NULL */
@@ -150,7 +150,7 @@ static enum match match_scope(const struct match_env *env, const struct doc *d)
 }
 
 static void read_setting(
-	struct setting *out, const struct match_env *env, size_t at, const char *name)
+	struct sudo_setting *out, const struct match_env *env, size_t at, const char *name)
 {
 	const struct doc *settings = doc_get(env->statements[at], "settings");
 	enum match scope = MATCH_NONE;
@@ -165,7 +165,7 @@ static void read_setting(
 			scope = match_scope(env, env->statements[at]);
 		if (scope != MATCH_YES && scope != MATCH_MAYBE)
 			return;
-		*out = (struct setting){
+		*out = (struct sudo_setting){
 			.on = scope == MATCH_YES || on == out->on ? on : MATCH_MAYBE,
 			.at = at,
 			.value = doc_get_str(s, "value", NULL)};
@@ -174,10 +174,10 @@ static void read_setting(
 
 /* sudo reads the lines for all, for hosts and for users first, then those for the user to run as,
  * then those for commands. */
-static struct setting setting_of(const struct match_env *env, const char *name, bool on)
+static struct sudo_setting setting_of(const struct match_env *env, const char *name, bool on)
 {
 	static const char *const passes[] = {":@", ">", "!"};
-	struct setting out = {.on = on ? MATCH_YES : MATCH_NONE};
+	struct sudo_setting out = {.on = on ? MATCH_YES : MATCH_NONE};
 
 	for (size_t pass = 0; pass < 3; pass++)
 		for (size_t i = 0; i < env->statement_count; i++) {
@@ -193,7 +193,7 @@ static struct setting setting_of(const struct match_env *env, const char *name, 
 /* ---- rules ---- */
 
 /* What one command of a rule means for ours. */
-struct outcome {
+struct rule_outcome {
 	enum sudoers_verdict verdict; /* NONE if the rule does not concern us */
 	bool sure;
 	const char *why;
@@ -249,7 +249,7 @@ static bool may_set_environment(const struct match_env *env, const struct doc *c
 	return setting_of(env, "setenv", false).on == MATCH_YES;
 }
 
-static struct outcome judge_command(
+static struct rule_outcome judge_command(
 	const struct match_env *env, const struct doc *command, enum match who, int64_t now_ms)
 {
 	const struct doc *options = doc_get(command, "options");
@@ -258,7 +258,7 @@ static struct outcome judge_command(
 	enum match when = match_time(options, now_ms);
 	enum match m = match_command(env, command, &wide);
 	enum match password;
-	struct outcome out = {.sure = true, .why = "a line forbids it"};
+	struct rule_outcome out = {.sure = true, .why = "a line forbids it"};
 
 	if (m == MATCH_NONE || runas == MATCH_NONE || runas == MATCH_DENY || when == MATCH_NONE)
 		return out;
@@ -287,7 +287,7 @@ static bool is_allowed(enum sudoers_verdict v)
 }
 
 static void settle(
-	struct sudoers_answer *a, const struct outcome *o, const struct files *f, size_t at)
+	struct sudoers_answer *a, const struct rule_outcome *o, const struct files *f, size_t at)
 {
 	/* Whether or not the line applies, the answer stays. */
 	if (o->verdict == SUDOERS_NONE || (!o->sure && a->verdict != SUDOERS_UNSURE &&
@@ -320,7 +320,7 @@ static void judge_statement(struct sudoers_answer *a, const struct match_env *en
 	if (user == MATCH_NONE || user == MATCH_DENY || host == MATCH_NONE || host == MATCH_DENY)
 		return;
 	for (size_t i = 0; i < doc_len(commands); i++) {
-		struct outcome o = judge_command(
+		struct rule_outcome o = judge_command(
 			env, doc_at(commands, i), user == MATCH_YES ? host : user, now_ms);
 
 		settle(a, &o, f, at);
@@ -331,9 +331,9 @@ static void judge_statement(struct sudoers_answer *a, const struct match_env *en
 static void judge_settings(
 	struct sudoers_answer *a, const struct match_env *env, const struct files *f)
 {
-	struct setting tty = setting_of(env, "requiretty", false);
-	struct setting runas = setting_of(env, "runas_default", false);
-	const struct setting *bad = tty.on != MATCH_NONE ? &tty : &runas;
+	struct sudo_setting tty = setting_of(env, "requiretty", false);
+	struct sudo_setting runas = setting_of(env, "runas_default", false);
+	const struct sudo_setting *bad = tty.on != MATCH_NONE ? &tty : &runas;
 
 	if (tty.on == MATCH_NONE && (runas.on == MATCH_NONE || str_eq(runas.value, "root")))
 		return;

@@ -15,7 +15,7 @@ static const char functions[] =
 static void define_put(struct buf *out)
 {
 	shell_assign(out, "file", SUDOERS_FILE);
-	shell_assign(out, "mark", SUDO_MARK);
+	shell_assign(out, "stamp", SUDO_STAMP);
 	shell_assign(out, "refused", SUDO_REFUSED);
 	buf_adds(out, functions);
 }
@@ -29,7 +29,7 @@ void sudo_rule_id(struct buf *out, const char *line)
 	buf_addf(out, "%.12s", hex);
 }
 
-static void write_mark(struct buf *out, const struct buf *text, const struct strs *lines)
+static void write_stamp(struct buf *out, const struct buf *text, const struct strs *lines)
 {
 	char hex[SHA256_HEX];
 
@@ -44,15 +44,15 @@ static void write_mark(struct buf *out, const struct buf *text, const struct str
 
 static int call_put(struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf text = {0}, mark = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, stamp = {0};
 	CLEANUP(strs_finish) struct strs lines = {0}, argv = {0};
 
 	if (sudoers_render(&text, c, h, e) || sudo_lines_for_host(&lines, c, h, e))
 		return -1;
-	write_mark(&mark, &text, &lines);
+	write_stamp(&stamp, &text, &lines);
 	strs_add(&argv, "put");
 	strs_add(&argv, buf_str(&text));
-	strs_add(&argv, buf_str(&mark));
+	strs_add(&argv, buf_str(&stamp));
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		strs_add(&argv, h->user[i]);
 	shell_quote_argv(out, &argv);
@@ -107,5 +107,5 @@ void sudoers_installed_test(struct buf *out, const char *rendered)
 	char hex[SHA256_HEX];
 
 	sha256_hex(hex, rendered, strlen(rendered));
-	buf_addf(out, "{ grep -qs '^%s$' " SUDO_MARK " && ! grep -qs . " SUDO_REFUSED "*; }", hex);
+	buf_addf(out, "{ grep -qs '^%s$' " SUDO_STAMP " && ! grep -qs . " SUDO_REFUSED "*; }", hex);
 }

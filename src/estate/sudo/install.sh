@@ -1,6 +1,6 @@
 #!/bin/sh
 # Defines put, which installs opsdeck's sudoers file (install.h). install.c sets $file,
-# $mark and $refused to SUDOERS_FILE, SUDO_MARK and SUDO_REFUSED. Operators read this before they run it.
+# $stamp and $refused to SUDOERS_FILE, SUDO_MARK and SUDO_REFUSED. Operators read this before they run it.
 # No `set -e`: a shell ignores it when the caller tests the status.
 # shellcheck disable=SC2154,SC2015,SC2010
 # embed: verbatim
@@ -37,11 +37,11 @@ put() { # FILE MARK LOGIN...
 	shift 2
 	for login; do id "$login" >/dev/null 2>&1 || fail "there is no account $login"; done
 	trap '' HUP INT PIPE TERM # never stop half way
-	trap 'rm -f "$new" "$new.was" "$mark.new"' EXIT
+	trap 'rm -f "$new" "$new.was" "$stamp.new"' EXIT
 	umask 022
-	mkdir -p "${mark%/*}" && printf %s "$ids" >"$mark.new" || fail "cannot write $mark"
+	mkdir -p "${stamp%/*}" && printf %s "$ids" >"$stamp.new" || fail "cannot write $stamp"
 	if [ "$text" ]; then put_file "$text"; else rm -f "$file" || exit 1; fi
-	mv -f "$mark.new" "$mark" && rm -f "$refused"* || exit 1
+	mv -f "$stamp.new" "$stamp" && rm -f "$refused"* || exit 1
 	for login; do
 		touch "$refused$login" && chown "$login" "$refused$login" || exit 1
 	done

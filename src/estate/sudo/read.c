@@ -16,7 +16,7 @@
 
 /* ---- lines ---- */
 
-struct source {
+struct sudoers_source {
 	const char *p, *end;
 	int line; /* number of the next line */
 };
@@ -52,7 +52,7 @@ static const char *continued_at(const char *s, const char *end)
 /* Read the next logical line, without its comment. *line is the number of its first line. "#1000"
  * is a user id, not a comment. Behind the first "=" of a rule a quote is a character like others.
  */
-static bool next_line(struct source *t, struct buf *out, int *line)
+static bool next_line(struct sudoers_source *t, struct buf *out, int *line)
 {
 	const char *p = line_start(t->p, t->end);
 	bool quotes = true, quoted = false;
@@ -498,7 +498,7 @@ static void read_statement(struct doc *out, const char *s, int line)
 int sudoers_read(struct doc **out, const char *s, size_t n, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *list = doc_new_list();
-	struct source t = {.p = s, .end = s + n, .line = 1};
+	struct sudoers_source t = {.p = s, .end = s + n, .line = 1};
 	CLEANUP(buf_finish) struct buf b = {0};
 	int line;
 

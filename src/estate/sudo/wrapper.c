@@ -30,7 +30,7 @@ void sudo_wrapper_define(struct buf *out, enum sudo_mode mode, const char *host)
 		buf_addf(&list, "%s%s", i ? "|" : "", refusals[i]);
 	shell_assign(out, "s_mode", modes[mode]);
 	shell_assign(out, "s_host", host ? host : "HOST");
-	shell_assign(out, "s_mark_file", SUDO_MARK);
+	shell_assign(out, "s_stamp_file", SUDO_STAMP);
 	shell_assign(out, "s_refused", SUDO_REFUSED);
 	shell_assign(out, "s_refusals", buf_str(&list));
 	shell_assign(out, "s_not_called", NOT_CALLED);
@@ -57,7 +57,7 @@ void sudo_wrapper_call(
 void sudo_wrapper_command(struct buf *out, const struct host *h, enum identity id,
 	const struct strs *argv, unsigned flags)
 {
-	/* The mark says nothing about a person's own rights. */
+	/* The stamp says nothing about a person's own rights. */
 	if (h->own_login && id == IDENTITY_APPLY) {
 		buf_adds(out, "sudo -n ");
 		shell_quote_argv(out, argv);

@@ -1,6 +1,6 @@
 /*
  * The shell function through which scripts call sudo on a host. A refused sudo, even `sudo -n -l`,
- * may be logged and mailed to root as an attack. So the function consults the mark of
+ * may be logged and mailed to root as an attack. So the function consults the stamp of
  * install.h first, and if sudo refuses all the same, stops calling it until the host is
  * enrolled again. This only avoids false alarms; the sudoers file is the security boundary.
  */
@@ -15,7 +15,7 @@ struct buf;
 
 /* Flags for a call. */
 enum {
-	SUDO_FOREIGN = 1 << 0, /* another sudoers file allows it, so the mark does not list it */
+	SUDO_FOREIGN = 1 << 0, /* another sudoers file allows it, so the stamp does not list it */
 	SUDO_FINISH = 1 << 1,  /* it completes or undoes a change: run it even after a refusal */
 };
 

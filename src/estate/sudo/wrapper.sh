@@ -2,14 +2,14 @@
 # Defines as_root, through which scripts call sudo on a host (wrapper.h). wrapper.c sets:
 #   s_mode        none, lines or all: what enrolment allowed the login
 #   s_host        the host's name, for messages
-#   s_mark_file   the mark, and s_refused, the start of the paths that note refusals (install.h)
+#   s_stamp_file   the stamp, and s_refused, the start of the paths that note refusals (install.h)
 #   s_refusals    what sudo says when no rule covers a command, separated by "|"
 #   s_not_called  the start of the message if sudo is not called
 # All names begin with s_, because this becomes part of other scripts.
 # shellcheck disable=SC2154,SC2086 # s_wrap is split into words
 s_nl='
 '
-s_seen='' s_mark='' s_me=$(id -un)
+s_seen='' s_stamp='' s_me=$(id -un)
 s_note=$s_refused$s_me
 # A login that was never enrolled, as with a handwritten `sudo: all`, notes a refusal in its home folder.
 [ -e "$s_note" ] || s_note=${HOME:-/nonexistent}/.opsdeck-sudo-refused
@@ -45,10 +45,10 @@ as_root() {
 	fi
 
 	if [ "$s_mode" = lines ]; then
-		[ "${s_mark:=$(cat "$s_mark_file" 2>/dev/null)}" ] ||
+		[ "${s_stamp:=$(cat "$s_stamp_file" 2>/dev/null)}" ] ||
 			{ s_no 'not enrolled, or set up by an older version'; return; }
 		# The ID "-" stands for a rule of another sudoers file, and always matches.
-		case -$s_nl$s_mark in
+		case -$s_nl$s_stamp in
 		"$s_id"* | *"$s_nl$s_me:$s_id"*) ;;
 		*) s_no 'the installed lines lack this command'; return ;;
 		esac

@@ -37,7 +37,7 @@ static const char *const forbidden[] = {
 	NULL,
 };
 
-struct scan {
+struct jq_scan {
 	const char *s;
 	size_t at;
 	char open[DEPTH_MAX]; /* open brackets, and '"' for an open string */
@@ -50,7 +50,7 @@ static bool is_word(char c)
 	return isalnum((unsigned char)c) || c == '_';
 }
 
-static int line_of(const struct scan *sc)
+static int line_of(const struct jq_scan *sc)
 {
 	int line = 1;
 
@@ -59,7 +59,7 @@ static int line_of(const struct scan *sc)
 	return line;
 }
 
-static int push_bracket(struct scan *sc, char c, struct err *e)
+static int push_bracket(struct jq_scan *sc, char c, struct err *e)
 {
 	if (sc->depth == DEPTH_MAX)
 		return err_set(e, ERR_LIMIT, "brackets are nested too deep");
@@ -67,7 +67,7 @@ static int push_bracket(struct scan *sc, char c, struct err *e)
 	return 0;
 }
 
-static int close_bracket(struct scan *sc, char c, struct err *e)
+static int close_bracket(struct jq_scan *sc, char c, struct err *e)
 {
 	char wanted = c == ')' ? '(' : c == ']' ? '[' : '{';
 
@@ -78,7 +78,7 @@ static int close_bracket(struct scan *sc, char c, struct err *e)
 }
 
 /* Scan one character of a string. "\(" starts an interpolation. */
-static int scan_string(struct scan *sc, struct err *e)
+static int scan_string(struct jq_scan *sc, struct err *e)
 {
 	char c = sc->s[sc->at];
 
@@ -98,7 +98,7 @@ static int scan_string(struct scan *sc, struct err *e)
 
 /* True if the word is not a call: `.env` is a field, and `env:` in an object is a key. In `.[env:]`
  * it is a call. */
-static bool is_plain_name(const struct scan *sc, size_t start, size_t end)
+static bool is_plain_name(const struct jq_scan *sc, size_t start, size_t end)
 {
 	if (start && sc->s[start - 1] == '.')
 		return true;
@@ -109,7 +109,7 @@ static bool is_plain_name(const struct scan *sc, size_t start, size_t end)
 	return sc->s[start] != '$' && sc->s[end] == ':' && sc->s[end + 1] != ':';
 }
 
-static int scan_word(struct scan *sc, struct err *e)
+static int scan_word(struct jq_scan *sc, struct err *e)
 {
 	size_t start = sc->at, n;
 
@@ -128,7 +128,7 @@ static int scan_word(struct scan *sc, struct err *e)
 	return 0;
 }
 
-static int scan_code(struct scan *sc, struct err *e)
+static int scan_code(struct jq_scan *sc, struct err *e)
 {
 	char c = sc->s[sc->at];
 
@@ -152,7 +152,7 @@ static int scan_code(struct scan *sc, struct err *e)
 
 int program_clean(struct buf *out, const char *text, struct err *e)
 {
-	struct scan sc = {.s = text, .out = out};
+	struct jq_scan sc = {.s = text, .out = out};
 
 	while (text[sc.at]) {
 		bool string = sc.depth && sc.open[sc.depth - 1] == '"';

@@ -16,13 +16,13 @@
 /* Parses the output of dig(1) and kdig: full, +noall +answer, +short, +yaml and zone transfers,
  * also with several questions in one output. */
 
-enum section { SECTION_NONE, SECTION_ANSWER, SECTION_AUTHORITY, SECTION_OTHER, SECTION_ERROR };
+enum dig_section { SECTION_NONE, SECTION_ANSWER, SECTION_AUTHORITY, SECTION_OTHER, SECTION_ERROR };
 
-struct reading {
+struct dig_reading {
 	struct doc *replies;
 	/* Borrowed from replies. */
 	struct doc *now, *records, *authority;
-	enum section section;
+	enum dig_section section;
 	bool yaml;
 	char *asked;	   /* server given on the command line, from the banner; or NULL */
 	struct buf record; /* a record in brackets that continues on the next line */
@@ -30,7 +30,7 @@ struct reading {
 	size_t rows;
 };
 
-static struct doc *reply(struct reading *r)
+static struct doc *reply(struct dig_reading *r)
 {
 	struct doc *d = doc_new_map();
 
@@ -47,7 +47,7 @@ static struct doc *reply(struct reading *r)
 	return d;
 }
 
-static struct doc *current(struct reading *r)
+static struct doc *current(struct dig_reading *r)
 {
 	return r->now ? r->now : reply(r);
 }
@@ -59,7 +59,7 @@ static void put(struct doc *d, const char *key, const char *s, size_t n)
 
 /* ---- records ---- */
 
-static void add_record(struct reading *r, const char *s)
+static void add_record(struct dig_reading *r, const char *s)
 {
 	if (r->section == SECTION_OTHER || r->rows == PARSE_ROWS_MAX)
 		return;
@@ -69,7 +69,7 @@ static void add_record(struct reading *r, const char *s)
 }
 
 /* With +multiline, data in brackets spans several lines, and comments follow a semicolon. */
-static bool in_brackets(struct reading *r, char *line)
+static bool in_brackets(struct dig_reading *r, char *line)
 {
 	size_t n = strlen(line);
 	bool opens = !r->record.len && n > 2 && str_ends(line, " (");
@@ -102,7 +102,7 @@ static bool in_brackets(struct reading *r, char *line)
 
 /* ---- plain ---- */
 
-static void set_error(struct reading *r, const char *text)
+static void set_error(struct dig_reading *r, const char *text)
 {
 	/* Start a new reply, because a question without an answer has no header of its own. */
 	if (!r->now || doc_get(r->now, "status") || doc_get(r->now, "error"))
@@ -114,7 +114,7 @@ static void set_error(struct reading *r, const char *text)
 		r->section = SECTION_OTHER;
 }
 
-static void header(struct reading *r, const char *line)
+static void header(struct dig_reading *r, const char *line)
 {
 	const char *status = strstr(line, "status: ");
 
@@ -173,7 +173,7 @@ static bool is_failure(const char *s)
 	return false;
 }
 
-static void banner(struct reading *r, const char *line)
+static void banner(struct dig_reading *r, const char *line)
 {
 	const char *at = strstr(line, " @");
 
@@ -181,14 +181,14 @@ static void banner(struct reading *r, const char *line)
 	r->asked = at ? xstrndup(at + 2, strcspn(at + 2, " #")) : NULL;
 }
 
-static void section(struct reading *r, const char *name)
+static void section(struct dig_reading *r, const char *name)
 {
 	r->section = str_starts(name, "ANSWER")	     ? SECTION_ANSWER
 		     : str_starts(name, "AUTHORITY") ? SECTION_AUTHORITY
 						     : SECTION_OTHER;
 }
 
-static void remark(struct reading *r, const char *line)
+static void remark(struct dig_reading *r, const char *line)
 {
 	const char *text = line + strspn(line, "; ");
 
@@ -239,7 +239,7 @@ static int64_t yaml_time(const char *s)
 	return time_parse(text ? text + 1 : s, &ms) ? ms : -1;
 }
 
-static void yaml_key(struct reading *r, char *line)
+static void yaml_key(struct dig_reading *r, char *line)
 {
 	struct doc *d = current(r);
 	char *value = strstr(line, ": ");
@@ -266,7 +266,7 @@ static void yaml_key(struct reading *r, char *line)
 		doc_set_int(d, "ms", yaml_time(value) - r->sent_ms);
 }
 
-static void yaml_line(struct reading *r, char *line)
+static void yaml_line(struct dig_reading *r, char *line)
 {
 	if (str_eq(line, "- type: MESSAGE")) {
 		reply(r);
@@ -289,7 +289,7 @@ static void yaml_line(struct reading *r, char *line)
 
 /* ---- lines ---- */
 
-static void read_line(struct reading *r, char *line)
+static void read_line(struct dig_reading *r, char *line)
 {
 	size_t n;
 
@@ -335,7 +335,7 @@ static struct doc *without_queries(struct doc *messages)
 
 int parse_dig(struct doc **out, const char *s, size_t n, struct err *e)
 {
-	struct reading r = {.replies = doc_new_list(), .sent_ms = -1};
+	struct dig_reading r = {.replies = doc_new_list(), .sent_ms = -1};
 	CLEANUP_FREE char *text = xstrndup(s, n);
 	char *line = text, *next;
 

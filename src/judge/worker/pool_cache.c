@@ -12,15 +12,15 @@
 
 #define BUCKETS 4096
 
-struct entry {
-	struct entry *next;
+struct cache_entry {
+	struct cache_entry *next;
 	char *host, *check;
 	char key[SHA256_HEX];
 	int64_t valid_until_ms;
 };
 
 struct pool_cache {
-	struct entry *buckets[BUCKETS];
+	struct cache_entry *buckets[BUCKETS];
 };
 
 struct pool_cache *pool_cache_new(void)
@@ -28,7 +28,7 @@ struct pool_cache *pool_cache_new(void)
 	return xcalloc(1, sizeof(struct pool_cache));
 }
 
-static void entry_free(struct entry *e)
+static void entry_free(struct cache_entry *e)
 {
 	free(e->host);
 	free(e->check);
@@ -41,7 +41,7 @@ void pool_cache_free(struct pool_cache *c)
 		return;
 	for (size_t i = 0; i < BUCKETS; i++)
 		while (c->buckets[i]) {
-			struct entry *e = c->buckets[i];
+			struct cache_entry *e = c->buckets[i];
 
 			c->buckets[i] = e->next;
 			entry_free(e);
@@ -59,9 +59,10 @@ static size_t bucket_of(const char *host)
 	return h % BUCKETS;
 }
 
-static struct entry *find_entry(const struct pool_cache *c, const char *host, const char *check)
+static struct cache_entry *find_entry(
+	const struct pool_cache *c, const char *host, const char *check)
 {
-	for (struct entry *e = c->buckets[bucket_of(host)]; e; e = e->next)
+	for (struct cache_entry *e = c->buckets[bucket_of(host)]; e; e = e->next)
 		if (str_eq(e->host, host) && str_eq(e->check, check))
 			return e;
 	return NULL;
@@ -111,7 +112,7 @@ void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const c
 bool pool_cache_stands(const struct pool_cache *c, const char *host, const char *check,
 	const char *key, int64_t now_ms)
 {
-	const struct entry *e = find_entry(c, host, check);
+	const struct cache_entry *e = find_entry(c, host, check);
 
 	return e && str_eq(e->key, key) && (!e->valid_until_ms || now_ms < e->valid_until_ms);
 }
@@ -119,7 +120,7 @@ bool pool_cache_stands(const struct pool_cache *c, const char *host, const char 
 void pool_cache_put(struct pool_cache *c, const char *host, const char *check, const char *key,
 	int64_t valid_until_ms)
 {
-	struct entry *e = find_entry(c, host, check);
+	struct cache_entry *e = find_entry(c, host, check);
 
 	if (!e) {
 		size_t at = bucket_of(host);
@@ -136,8 +137,8 @@ void pool_cache_put(struct pool_cache *c, const char *host, const char *check, c
 
 void pool_cache_forget(struct pool_cache *c, const char *host, const char *check)
 {
-	for (struct entry **at = &c->buckets[bucket_of(host)]; *at; at = &(*at)->next) {
-		struct entry *e = *at;
+	for (struct cache_entry **at = &c->buckets[bucket_of(host)]; *at; at = &(*at)->next) {
+		struct cache_entry *e = *at;
 
 		if (str_eq(e->host, host) && str_eq(e->check, check)) {
 			*at = e->next;

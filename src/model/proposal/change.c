@@ -65,14 +65,14 @@ const struct field_info decision_fields[] = {
 };
 
 const struct field_info step_fields[] = {
-	{FIELD(step_result, index, INT), .always = true},
-	{FIELD(step_result, phase, STR)},
-	{FIELD(step_result, host, STR)},
-	{FIELD(step_result, title, STR)},
-	{FIELD(step_result, state, STR)},
-	{FIELD_AS("exit", step_result, exit_status, INT), .always = true},
-	{FIELD(step_result, ms, INT), .always = true},
-	{FIELD(step_result, output, STR)},
+	{FIELD(command_result, index, INT), .always = true},
+	{FIELD(command_result, phase, STR)},
+	{FIELD(command_result, host, STR)},
+	{FIELD(command_result, title, STR)},
+	{FIELD(command_result, state, STR)},
+	{FIELD_AS("exit", command_result, exit_status, INT), .always = true},
+	{FIELD(command_result, ms, INT), .always = true},
+	{FIELD(command_result, output, STR)},
 	{0},
 };
 
@@ -85,7 +85,7 @@ static const struct field_info verify_fields[] = {
 };
 
 const struct field_info outcome_fields[] = {
-	{FIELD(outcome, steps, ARRAY), FIELD_OF(step_result, step_fields)},
+	{FIELD(outcome, steps, ARRAY), FIELD_OF(command_result, step_fields)},
 	{FIELD_AS("verify", outcome, checks, ARRAY), FIELD_OF(verify_result, verify_fields)},
 	{FIELD(outcome, checks_planned, INT)},
 	{FIELD(outcome, unverified, STR)},

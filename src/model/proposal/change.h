@@ -51,7 +51,7 @@ struct decision {
 };
 
 /* A command that ran; see struct step_run. */
-struct step_result {
+struct command_result {
 	int index;
 	char *phase, *host, *title, *state;
 	int exit_status;
@@ -68,7 +68,7 @@ struct verify_result {
 
 /* Texts are NULL unless that has happened. */
 struct outcome {
-	struct step_result *steps;
+	struct command_result *steps;
 	size_t step_count, step_cap;
 	struct verify_result *checks;
 	size_t check_count, check_cap;

@@ -9,43 +9,43 @@
 #include "base/mem.h"
 #include "base/names.h"
 
-static const char *const kinds[VIEW_KIND_COUNT] = {
-	[VIEW_TITLE] = "title",
-	[VIEW_KEY] = "key",
-	[VIEW_HEAD] = "head",
-	[VIEW_SAME] = "same",
-	[VIEW_REMOVED] = "removed",
-	[VIEW_ADDED] = "added",
-	[VIEW_NOTE] = "note",
-	[VIEW_TEXT] = "text",
-	[VIEW_WARN] = "warn",
-	[VIEW_END] = "end",
+static const char *const kinds[REVIEW_KIND_COUNT] = {
+	[REVIEW_TITLE] = "title",
+	[REVIEW_KEY] = "key",
+	[REVIEW_HEAD] = "head",
+	[REVIEW_SAME] = "same",
+	[REVIEW_REMOVED] = "removed",
+	[REVIEW_ADDED] = "added",
+	[REVIEW_NOTE] = "note",
+	[REVIEW_TEXT] = "text",
+	[REVIEW_WARN] = "warn",
+	[REVIEW_END] = "end",
 };
-NAMES_DEFINE(view_kind, kinds)
+NAMES_DEFINE(review_kind, kinds)
 
-void view_finish(struct view *v)
+void review_finish(struct review *v)
 {
 	for (size_t i = 0; i < v->line_count; i++)
 		free(v->lines[i].text);
 	free(v->lines);
-	*v = (struct view){0};
+	*v = (struct review){0};
 }
 
-void view_add(struct view *v, enum view_kind kind, const char *text)
+void review_add(struct review *v, enum review_kind kind, const char *text)
 {
-	view_addn(v, kind, 0, 0, text, strlen(text));
+	review_addn(v, kind, 0, 0, text, strlen(text));
 }
 
-void view_addn(
-	struct view *v, enum view_kind kind, int old_no, int new_no, const char *text, size_t n)
+void review_addn(
+	struct review *v, enum review_kind kind, int old_no, int new_no, const char *text, size_t n)
 {
-	struct view_line *l = ARR_ADD(v->lines, v->line_count, v->line_cap);
+	struct review_line *l = ARR_ADD(v->lines, v->line_count, v->line_cap);
 
-	*l = (struct view_line){
+	*l = (struct review_line){
 		.kind = kind, .old_no = old_no, .new_no = new_no, .text = xstrndup(text, n)};
 }
 
-void view_addf(struct view *v, enum view_kind kind, enum safe_mode mode, const char *fmt, ...)
+void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, const char *fmt, ...)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, safe = {0};
 	va_list ap;
@@ -54,5 +54,5 @@ void view_addf(struct view *v, enum view_kind kind, enum safe_mode mode, const c
 	buf_vaddf(&text, fmt, ap);
 	va_end(ap);
 	safe_text(&safe, buf_str(&text), text.len, mode);
-	view_add(v, kind, buf_str(&safe));
+	review_add(v, kind, buf_str(&safe));
 }

@@ -10,42 +10,42 @@
 
 #include "base/safe.h"
 
-enum view_kind {
-	VIEW_TITLE,
-	VIEW_KEY,  /* name, TAB, value */
-	VIEW_HEAD, /* "web1:/etc/sudoers.d/luna  0440 root:root  12 lines, all shown" */
-	VIEW_SAME, /* a line of the file, as the next two */
-	VIEW_REMOVED,
-	VIEW_ADDED,
-	VIEW_NOTE,
-	VIEW_TEXT, /* by the proposer */
-	VIEW_WARN,
-	VIEW_END, /* "(end of change)" */
-	VIEW_KIND_COUNT
+enum review_kind {
+	REVIEW_TITLE,
+	REVIEW_KEY,  /* name, TAB, value */
+	REVIEW_HEAD, /* "web1:/etc/sudoers.d/luna  0440 root:root  12 lines, all shown" */
+	REVIEW_SAME, /* a line of the file, as the next two */
+	REVIEW_REMOVED,
+	REVIEW_ADDED,
+	REVIEW_NOTE,
+	REVIEW_TEXT, /* by the proposer */
+	REVIEW_WARN,
+	REVIEW_END, /* "(end of change)" */
+	REVIEW_KIND_COUNT
 };
 
-/* The name of the VIEW_KEY lines that say what else a change may affect. */
-#define VIEW_RADIUS "radius"
+/* The name of the REVIEW_KEY lines that say what else a change may affect. */
+#define REVIEW_RADIUS "radius"
 
-struct view_line {
-	enum view_kind kind;
+struct review_line {
+	enum review_kind kind;
 	int old_no, new_no;
 	char *text; /* already safe to show (safe_text) */
 };
 
-struct view {
-	struct view_line *lines;
+struct review {
+	struct review_line *lines;
 	size_t line_count, line_cap;
 };
 
-void view_finish(struct view *v);
-void view_add(struct view *v, enum view_kind kind, const char *text);
-void view_addn(
-	struct view *v, enum view_kind kind, int old_no, int new_no, const char *text, size_t n);
+void review_finish(struct review *v);
+void review_add(struct review *v, enum review_kind kind, const char *text);
+void review_addn(struct review *v, enum review_kind kind, int old_no, int new_no, const char *text,
+	size_t n);
 /* The arguments may contain anything: the text is made safe to show. */
-void view_addf(struct view *v, enum view_kind kind, enum safe_mode mode, const char *fmt, ...)
+void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
-const char *view_kind_name(enum view_kind k);
-bool view_kind_parse(const char *s, enum view_kind *out);
+const char *review_kind_name(enum review_kind k);
+bool review_kind_parse(const char *s, enum review_kind *out);
 
 #endif

@@ -125,21 +125,21 @@ static void set_taken(struct doc *d, const char *key, char *text)
 
 /* ---- services ---- */
 
-struct urgency {
+struct priority {
 	int ntfy, gotify, colour;
 };
 
-static struct urgency get_urgency(const struct doc *m)
+static struct priority get_urgency(const struct doc *m)
 {
 	const char *state = doc_get_str(m, "state", "");
-	struct urgency u = {.ntfy = 3, .gotify = 5, .colour = 0xf1c40f};
+	struct priority u = {.ntfy = 3, .gotify = 5, .colour = 0xf1c40f};
 
 	if (str_eq(state, finding_state_name(FINDING_OK)))
 		u.colour = 0x2ecc71;
 	if (str_eq(state, finding_state_name(FINDING_CRIT)) ||
 		str_eq(state, finding_state_name(FINDING_UNREACHABLE)) ||
 		str_eq(doc_get_str(m, "kind", ""), message_kind_name(MESSAGE_EMERGENCY)))
-		u = (struct urgency){.ntfy = 5, .gotify = 8, .colour = 0xe74c3c};
+		u = (struct priority){.ntfy = 5, .gotify = 8, .colour = 0xe74c3c};
 	if (doc_get_bool(m, "silent", false))
 		u.ntfy = u.gotify = 2;
 	return u;

@@ -20,8 +20,8 @@
 static const char algorithms[] = "ssh-ed25519,ecdsa-sha2-nistp256,ecdsa-sha2-nistp384,"
 				 "ecdsa-sha2-nistp521,rsa-sha2-512,rsa-sha2-256,ssh-rsa";
 
-struct fetch {
-	struct fetch *next;
+struct keyscan {
+	struct keyscan *next;
 	struct ssh *ssh;
 	struct route *route;
 	struct dial *dial;
@@ -33,9 +33,9 @@ struct fetch {
 };
 
 /* Call the callback and free everything. */
-static void finish(struct fetch *f, const struct ssh_host_key *key, const struct err *e)
+static void finish(struct keyscan *f, const struct ssh_host_key *key, const struct err *e)
 {
-	struct fetch **link = &f->ssh->fetches;
+	struct keyscan **link = &f->ssh->fetches;
 
 	while (*link != f)
 		link = &(*link)->next;
@@ -48,7 +48,7 @@ static void finish(struct fetch *f, const struct ssh_host_key *key, const struct
 	free(f);
 }
 
-static void report_key(struct fetch *f)
+static void report_key(struct keyscan *f)
 {
 	struct ssh_host_key key = {.of = &f->dial->route->stops[f->dial->target].at,
 		.of_jump_host = f->dial->target,
@@ -70,7 +70,7 @@ static void report_key(struct fetch *f)
 }
 
 /* Return 1 once the key is there, 0 while waiting, -1 on failure. */
-static int handshake(struct fetch *f, struct err *e)
+static int handshake(struct keyscan *f, struct err *e)
 {
 	struct conn *c = f->dial->conn;
 	int rc;
@@ -98,7 +98,7 @@ static int handshake(struct fetch *f, struct err *e)
 }
 
 /* Returns as handshake does. ssh fails even when it has seen the key, since it offers no login. */
-static int step(struct fetch *f, struct err *e)
+static int step(struct keyscan *f, struct err *e)
 {
 	enum step_result r = dial_step(f->dial, e);
 
@@ -111,7 +111,7 @@ static int step(struct fetch *f, struct err *e)
 
 static void advance(void *arg);
 
-static void start_dial(struct fetch *f, bool use_client)
+static void start_dial(struct keyscan *f, bool use_client)
 {
 	const struct dial_spec spec = {
 		.use_client = use_client, .key_only = true, .fn = advance, .arg = f};
@@ -122,7 +122,7 @@ static void start_dial(struct fetch *f, bool use_client)
 
 static void advance(void *arg)
 {
-	struct fetch *f = arg;
+	struct keyscan *f = arg;
 	struct err e = {0};
 	int rc = step(f, &e);
 
@@ -136,7 +136,7 @@ static void advance(void *arg)
 
 static void on_deadline(void *arg)
 {
-	struct fetch *f = arg;
+	struct keyscan *f = arg;
 	struct err e;
 
 	f->deadline = NULL;
@@ -148,9 +148,9 @@ void ssh_fetch_key(struct transport *t, const struct host *host, int64_t deadlin
 	ssh_key_fn *fn, void *arg)
 {
 	struct ssh *ssh = (struct ssh *)t;
-	struct fetch *f = xcalloc(1, sizeof *f);
+	struct keyscan *f = xcalloc(1, sizeof *f);
 
-	*f = (struct fetch){.next = ssh->fetches, .ssh = ssh, .fn = fn, .arg = arg};
+	*f = (struct keyscan){.next = ssh->fetches, .ssh = ssh, .fn = fn, .arg = arg};
 	ssh->fetches = f;
 	f->route = route_new(host, IDENTITY_LOOK);
 	f->deadline = loop_timer_add(

@@ -37,7 +37,7 @@ static void on_connect_next(void *arg)
 
 	ssh->connect_next = NULL;
 	for (struct session *s = ssh->sessions; s; s = s->next) {
-		if (s->state != SESSION_QUEUED || !turn_take(&s->turn))
+		if (s->state != SESSION_QUEUED || !slot_take(&s->slot))
 			continue;
 		s->state = SESSION_CONNECTING;
 		s->used_ms = 0;
@@ -70,7 +70,7 @@ static struct session *session_new(struct ssh *ssh, struct route *route, enum id
 
 	*s = (struct session){
 		.ssh = ssh, .route = route, .at = &route->stops[0].at, .identity = identity};
-	turn_init(&s->turn, &ssh->widths, s->at->key_name, s->at->port);
+	slot_init(&s->slot, &ssh->widths, s->at->key_name, s->at->port);
 	s->next = ssh->sessions;
 	if (s->next)
 		s->next->prev = s;
@@ -146,7 +146,7 @@ static void disconnect(struct session *s, bool works)
 	loop_timer_del(s->soon);
 	s->timer = s->soon = NULL;
 	s->state = SESSION_DOWN;
-	if (turn_end(&s->turn))
+	if (slot_end(&s->slot))
 		connect_next(s->ssh);
 }
 
@@ -165,7 +165,7 @@ void session_free(struct session *s, const struct err *why)
 		s->ssh->sessions = s->next;
 	if (s->next)
 		s->next->prev = s->prev;
-	turn_finish(&s->turn, &s->ssh->widths);
+	slot_finish(&s->slot, &s->ssh->widths);
 	route_free(s->route);
 	free(s->agent);
 	free(s);
@@ -192,7 +192,7 @@ static bool retry_later(struct session *s)
 
 	if (!dropped || !s->runs)
 		return false;
-	ms = turn_dropped(&s->turn, busy);
+	ms = slot_dropped(&s->slot, busy);
 	if (ms < 0)
 		return false;
 	if (busy)
@@ -282,8 +282,8 @@ static const struct channel_ops *ops(const struct session *s)
 static enum step_result logged_in(struct session *s)
 {
 	s->state = SESSION_OPENING;
-	turn_admitted(&s->turn);
-	turn_end(&s->turn);
+	slot_admitted(&s->slot);
+	slot_end(&s->slot);
 	s->blocked_until_ms = s->block_ms = 0;
 	connect_next(s->ssh);
 	return STEP_DONE;

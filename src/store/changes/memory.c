@@ -53,7 +53,8 @@ void agent_answer_finish(struct agent_answer *a)
 int store_put_answer(struct store *s, const struct agent_answer *a, struct err *e)
 {
 	return write_run(s,
-		"INSERT OR REPLACE INTO answer(host, chk, " ANSWER_COLS ") VALUES(?,?,?,?,?,?,?)",
+		"INSERT OR REPLACE INTO answer(host, check_name, " ANSWER_COLS
+		") VALUES(?,?,?,?,?,?,?)",
 		DB_ARGS(db_text(a->host), db_text(a->check), db_text(a->who), db_text(a->question),
 			db_text(a->text), db_text(a->problem), db_int(a->at_ms)),
 		e);
@@ -73,8 +74,9 @@ int reader_answer(struct reader *r, const char *host, const char *check, struct 
 	int rc;
 
 	*out = (struct agent_answer){0};
-	if (!d || db_query(&q, d, "SELECT " ANSWER_COLS " FROM answer WHERE host=? AND chk=?",
-			  DB_ARGS(db_text(host), db_text(check)), e))
+	if (!d ||
+		db_query(&q, d, "SELECT " ANSWER_COLS " FROM answer WHERE host=? AND check_name=?",
+			DB_ARGS(db_text(host), db_text(check)), e))
 		return -1;
 	rc = db_next(q, e);
 	if (rc == 1)

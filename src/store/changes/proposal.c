@@ -36,7 +36,7 @@ void proposal_row_finish(struct proposal_row *r)
 	free(r->rationale);
 	free(r->source);
 	binding_finish(&r->binding);
-	free(r->view);
+	free(r->review);
 	free(r->shown);
 	free(r->verdict);
 	decision_finish(&r->decision);
@@ -90,7 +90,7 @@ static char *to_json(const struct field_info *table, const void *object)
 
 #define PROPOSAL_COLS                                                                              \
 	SNAP_PROPOSAL_COLS                                                                         \
-	", proposer_uid, rationale, source, binding, view, shown, verdict, decision, outcome"
+	", proposer_uid, rationale, source, binding, review, shown, verdict, decision, outcome"
 
 static int read_proposal(struct db *d, const char *id, struct proposal_row *out, struct err *e)
 {
@@ -108,7 +108,7 @@ static int read_proposal(struct db *d, const char *id, struct proposal_row *out,
 		out->rationale = db_col_dup(q, 13);
 		out->source = db_col_dup(q, 14);
 		from_json(binding_fields, &out->binding, db_col_text(q, 15));
-		out->view = db_col_dup(q, 16);
+		out->review = db_col_dup(q, 16);
 		out->shown = db_col_dup(q, 17);
 		out->verdict = db_col_dup(q, 18);
 		from_json(decision_fields, &out->decision, db_col_text(q, 19));
@@ -251,8 +251,8 @@ static int write_row(struct store *s, int64_t n, const struct proposal_row *r, s
 			db_int(p->created_ms), db_int(p->expires_ms), db_int(p->moved_ms),
 			db_text(p->note), db_text(p->commit), db_int(r->proposer_uid),
 			db_text(r->rationale), db_text(r->source), db_text(binding),
-			db_text(r->view), db_text(r->shown), db_text(r->verdict), db_text(decision),
-			db_text(outcome)),
+			db_text(r->review), db_text(r->shown), db_text(r->verdict),
+			db_text(decision), db_text(outcome)),
 		e);
 }
 
@@ -335,7 +335,7 @@ int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e)
 int store_drop_closed_texts(struct store *s, int keep, struct err *e)
 {
 	return write_run(s,
-		"UPDATE proposal SET rationale=NULL, source=NULL, binding=NULL, view=NULL"
+		"UPDATE proposal SET rationale=NULL, source=NULL, binding=NULL, review=NULL"
 		" WHERE " CLOSED " AND source IS NOT NULL AND n<=(SELECT n FROM proposal"
 		" WHERE " CLOSED " ORDER BY n DESC LIMIT 1 OFFSET ?)",
 		DB_ARGS(db_int(keep)), e);
@@ -348,7 +348,7 @@ int store_plans(struct store *s, struct strs *out, struct err *e)
 }
 
 #define BYTES(column) "ifnull(length(CAST(" column " AS BLOB)), 0)"
-#define TEXT_BYTES BYTES("rationale") "+" BYTES("source") "+" BYTES("view") "+" BYTES("binding")
+#define TEXT_BYTES BYTES("rationale") "+" BYTES("source") "+" BYTES("review") "+" BYTES("binding")
 
 int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, int64_t *bytes,
 	struct strs *plans, struct err *e)

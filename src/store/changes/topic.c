@@ -76,6 +76,6 @@ int reader_failing(struct reader *r, const char *host, struct strs *checks, stru
 	if (!d)
 		return -1;
 	return read_strs(checks, d,
-		"SELECT chk FROM judgement WHERE host=? AND state<>'ok' ORDER BY 1",
+		"SELECT check_name FROM finding WHERE host=? AND state<>'ok' ORDER BY 1",
 		DB_ARGS(db_text(host)), e);
 }

@@ -9,7 +9,7 @@
 #define EXPECTED_KEEP_MS 3600000
 
 #define ALERT_COLS                                                                                 \
-	"host, chk, began_ms, reported, emergency, flapping, silenced, channels, outage,"          \
+	"host, check_name, began_ms, reported, emergency, flapping, silenced, channels, outage,"   \
 	" alarm1_ms, alarm2_ms, alarm3_ms, remind_ms, trend, trend_ms, confirmed_ms,"              \
 	" items, items_ms"
 
@@ -39,7 +39,8 @@ int store_get_alerts(struct store *s, struct alert_list *out, struct err *e)
 	int rc;
 
 	*out = (struct alert_list){0};
-	if (db_query(&q, s->db, "SELECT " ALERT_COLS " FROM alert ORDER BY host, chk", DB_NONE, e))
+	if (db_query(&q, s->db, "SELECT " ALERT_COLS " FROM alert ORDER BY host, check_name",
+		    DB_NONE, e))
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
 		row_alert(q, ARR_ADD(out->v, out->n, out->cap));
@@ -75,7 +76,7 @@ int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e)
 		const struct alert *a = &l->v[i];
 
 		if (a->over)
-			rc = db_run(s->db, "DELETE FROM alert WHERE host=? AND chk=?",
+			rc = db_run(s->db, "DELETE FROM alert WHERE host=? AND check_name=?",
 				DB_ARGS(db_text(a->host), db_text(a->check)), e);
 		else if (a->changed)
 			rc = put_alert(s->db, a, e);
@@ -93,8 +94,8 @@ int store_get_suspects(
 	*out = NULL;
 	*n = 0;
 	if (db_query(&q, s->db,
-		    "SELECT host, chk, at_ms FROM judgement INDEXED BY judgement_pending"
-		    " WHERE held=1 AND at_ms>? AND state<>'ok' ORDER BY host, chk",
+		    "SELECT host, check_name, at_ms FROM finding INDEXED BY finding_pending"
+		    " WHERE held=1 AND at_ms>? AND state<>'ok' ORDER BY host, check_name",
 		    DB_ARGS(db_int(since_ms)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
@@ -112,16 +113,17 @@ static int put_expected(struct store *s, const struct expected_change *c, struct
 	if (db_run(s->db, "DELETE FROM expected WHERE host=? AND until_ms<?",
 		    DB_ARGS(db_text(c->host), db_int(c->from_ms - EXPECTED_KEEP_MS)), e) != 0 ||
 		db_run(s->db,
-			"INSERT INTO expected(host, chk, cause, approver, from_ms, until_ms,"
+			"INSERT INTO expected(host, check_name, cause, approver, from_ms, until_ms,"
 			" proposal) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)"
-			" ON CONFLICT(host, chk, cause) DO UPDATE SET until_ms=?6",
+			" ON CONFLICT(host, check_name, cause) DO UPDATE SET until_ms=?6",
 			DB_ARGS(db_text(c->host), db_text(check), db_text(c->cause),
 				db_text(c->approver), db_int(c->from_ms), db_int(c->until_ms),
 				db_text(c->proposal)),
 			e) != 0)
 		return -1;
 	return db_run(s->db,
-		"UPDATE transition SET cause=?3 WHERE host=?1 AND ?2 IN ('', chk) AND cause IS NULL"
+		"UPDATE transition SET cause=?3 WHERE host=?1 AND ?2 IN ('', check_name) AND cause "
+		"IS NULL"
 		" AND at_ms>=?4 AND at_ms<?5",
 		DB_ARGS(db_text(c->host), db_text(check), db_text(c->cause), db_int(c->from_ms),
 			db_int(c->until_ms)),
@@ -148,7 +150,8 @@ int store_get_expected(struct store *s, struct expected_change **out, size_t *n,
 	*out = NULL;
 	*n = 0;
 	if (db_query(&q, s->db,
-		    "SELECT host, nullif(chk, ''), cause, approver, from_ms, until_ms FROM expected"
+		    "SELECT host, nullif(check_name, ''), cause, approver, from_ms, until_ms FROM "
+		    "expected"
 		    " WHERE until_ms>? ORDER BY host, until_ms",
 		    DB_ARGS(db_int(clock_wall(s->clock) - EXPECTED_KEEP_MS)), e) != 0)
 		return -1;

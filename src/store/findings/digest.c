@@ -17,12 +17,14 @@ int reader_recovered(
 	*n = 0;
 	if (d == NULL ||
 		db_query(&q, d,
-			"SELECT j.host, j.chk, t.became, t.summary, t.at_ms, j.since_ms"
-			" FROM judgement j JOIN transition t ON t.id=(SELECT id FROM transition"
-			" WHERE host=j.host AND chk=j.chk ORDER BY id DESC LIMIT 1 OFFSET 1)"
+			"SELECT j.host, j.check_name, t.became, t.summary, t.at_ms, j.since_ms"
+			" FROM finding j JOIN transition t ON t.id=(SELECT id FROM transition"
+			" WHERE host=j.host AND check_name=j.check_name ORDER BY id DESC LIMIT 1 "
+			"OFFSET 1)"
 			" WHERE j.held=0 AND j.state='ok' AND j.since_ms>?1"
 			" AND t.became NOT IN ('ok', 'waived')"
-			" UNION ALL SELECT host, chk, state, summary, from_ms, until_ms FROM blip"
+			" UNION ALL SELECT host, check_name, state, summary, from_ms, until_ms "
+			"FROM blip"
 			" WHERE until_ms>?1",
 			DB_ARGS(db_int(since_ms)), e) != 0)
 		return -1;
@@ -44,9 +46,9 @@ int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs 
 	if (d == NULL)
 		return -1;
 	return read_strs(out, d,
-		"SELECT host || ' ' || chk, max((s.last - (SELECT min(low) FROM point"
+		"SELECT host || ' ' || check_name, max((s.last - (SELECT min(low) FROM point"
 		" WHERE series=s.id AND tier=2 AND at>=?)) / (s.full - s.last)) AS rise"
 		" FROM series s WHERE s.full>0 AND s.last<s.full"
-		" GROUP BY host, chk HAVING rise>0 ORDER BY rise DESC LIMIT ?",
+		" GROUP BY host, check_name HAVING rise>0 ORDER BY rise DESC LIMIT ?",
 		DB_ARGS(db_int(since_ms / 1000), db_int((int64_t)limit)), e);
 }

@@ -11,7 +11,7 @@
 #include "store/internal.h"
 
 /*
- * A check of a host has up to two rows in `judgement`: the current finding, and a pending one that
+ * A check of a host has up to two rows in `finding`: the current finding, and a pending one that
  * has not been seen often enough yet to replace it. The column `held` tells them apart.
  */
 enum held { CURRENT = 0, PENDING = 1 };
@@ -91,9 +91,10 @@ static int read_finding(struct db *d, const char *host, const char *check, enum 
 	int rc;
 
 	if (db_query(&q, d,
-		    "SELECT " FINDING_COLS ", d.facts, d.diff, d.causes, j.cause FROM judgement j"
-		    " LEFT JOIN detail d ON d.host=j.host AND d.held=j.held AND d.chk=j.chk"
-		    " WHERE j.host=? AND j.chk=? AND j.held=? AND j.streak>=j.need",
+		    "SELECT " FINDING_COLS ", d.facts, d.diff, d.causes, j.cause FROM finding j"
+		    " LEFT JOIN detail d ON d.host=j.host AND d.held=j.held AND "
+		    "d.check_name=j.check_name"
+		    " WHERE j.host=? AND j.check_name=? AND j.held=? AND j.streak>=j.need",
 		    DB_ARGS(db_text(host), db_text(check), db_int(held)), e) != 0)
 		return -1;
 	rc = db_next(q, e);
@@ -155,7 +156,7 @@ int reader_samples(struct reader *r, const char *host, const char *check, struct
 	if (d == NULL ||
 		db_query(&q, d,
 			"SELECT command, status, exit_status, out, err, truncated, at_ms,"
-			" duration_ms, note FROM sample WHERE host=? AND chk=? ORDER BY pos",
+			" duration_ms, note FROM sample WHERE host=? AND check_name=? ORDER BY pos",
 			DB_ARGS(db_text(host), db_text(check)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
@@ -198,9 +199,9 @@ static int worst_state(struct store *s, const char *host, enum finding_state *ou
 
 	*out = FINDING_UNKNOWN;
 	if (db_query(&q, s->db,
-		    "SELECT DISTINCT j.state FROM judgement j WHERE host=?1 AND held=0"
+		    "SELECT DISTINCT j.state FROM finding j WHERE host=?1 AND held=0"
 		    " UNION SELECT 'unreachable' FROM host WHERE name=?1 AND error IS NOT NULL"
-		    " AND NOT EXISTS(SELECT 1 FROM judgement WHERE host=?1 AND held=0"
+		    " AND NOT EXISTS(SELECT 1 FROM finding WHERE host=?1 AND held=0"
 		    " AND judged='unreachable')",
 		    DB_ARGS(db_text(host)), e) != 0)
 		return -1;
@@ -273,7 +274,7 @@ static int load_stored(struct store *s, const char *host, const char *check,
 	*out = (struct stored_finding){.state = FINDING_UNKNOWN, .shown = FINDING_UNKNOWN};
 	if (db_query(&q, s->db,
 		    "SELECT held, coalesce(judged, state), cond, since_ms, streak, state"
-		    " FROM judgement WHERE host=? AND chk=? ORDER BY held",
+		    " FROM finding WHERE host=? AND check_name=? ORDER BY held",
 		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -302,7 +303,7 @@ static int put_row(struct store *s, const struct finding *f, enum held held, int
 	pack_metrics(&metrics, f);
 	pack_items(&items, f);
 	if (db_run(s->db,
-		    "INSERT OR REPLACE INTO judgement(host, chk, held, state, cond, summary,"
+		    "INSERT OR REPLACE INTO finding(host, check_name, held, state, cond, summary,"
 		    " metrics, items, added, removed, fingerprint, at_ms, since_ms,"
 		    " valid_until_ms, every_ms, streak, need, cause)"
 		    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
@@ -316,9 +317,9 @@ static int put_row(struct store *s, const struct finding *f, enum held held, int
 		    e) != 0)
 		return -1;
 	return db_run(s->db,
-		"INSERT INTO detail(host, chk, held, facts, diff, causes)"
+		"INSERT INTO detail(host, check_name, held, facts, diff, causes)"
 		" VALUES(?1,?2,?3,?4,?5,?6)"
-		" ON CONFLICT(host, held, chk) DO UPDATE SET facts=?4, diff=?5, causes=?6"
+		" ON CONFLICT(host, held, check_name) DO UPDATE SET facts=?4, diff=?5, causes=?6"
 		" WHERE facts IS NOT ?4 OR diff IS NOT ?5 OR causes IS NOT ?6",
 		DB_ARGS(db_text(f->host), db_text(f->check), db_int(held), db_text(f->facts),
 			db_text(f->diff), db_text(causes)),
@@ -327,10 +328,10 @@ static int put_row(struct store *s, const struct finding *f, enum held held, int
 
 static int delete_pending(struct store *s, const char *host, const char *check, struct err *e)
 {
-	if (db_run(s->db, "DELETE FROM judgement WHERE host=? AND chk=? AND held=1",
+	if (db_run(s->db, "DELETE FROM finding WHERE host=? AND check_name=? AND held=1",
 		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
 		return -1;
-	return db_run(s->db, "DELETE FROM detail WHERE host=? AND chk=? AND held=1",
+	return db_run(s->db, "DELETE FROM detail WHERE host=? AND check_name=? AND held=1",
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
@@ -339,8 +340,8 @@ static int put_waived(struct store *s, const struct finding *f, enum finding_sta
 	const char *covered, struct err *e)
 {
 	return db_run(s->db,
-		"UPDATE judgement SET state=?3, judged=nullif(?4, ?3), waived=?5, since_ms=?6"
-		" WHERE host=?1 AND chk=?2 AND held=0",
+		"UPDATE finding SET state=?3, judged=nullif(?4, ?3), waived=?5, since_ms=?6"
+		" WHERE host=?1 AND check_name=?2 AND held=0",
 		DB_ARGS(db_text(f->host), db_text(f->check), db_text(finding_state_name(f->state)),
 			db_text(finding_state_name(judged)), db_text(covered), db_int(f->since_ms)),
 		e);
@@ -405,7 +406,8 @@ static int touch_current(
 	struct store *s, const char *host, const char *check, int64_t at_ms, struct err *e)
 {
 	return db_run(s->db,
-		"UPDATE judgement SET at_ms=?3 WHERE host=?1 AND chk=?2 AND held=0 AND at_ms<?3",
+		"UPDATE finding SET at_ms=?3 WHERE host=?1 AND check_name=?2 AND held=0 AND "
+		"at_ms<?3",
 		DB_ARGS(db_text(host), db_text(check), db_int(at_ms)), e);
 }
 
@@ -413,8 +415,9 @@ static int touch_current(
 static int put_blip(struct store *s, const struct finding *f, struct err *e)
 {
 	return db_run(s->db,
-		"REPLACE INTO blip SELECT host, chk, state, summary, since_ms, ? FROM judgement"
-		" WHERE host=? AND held=1 AND chk=?",
+		"REPLACE INTO blip SELECT host, check_name, state, summary, since_ms, ? FROM "
+		"finding"
+		" WHERE host=? AND held=1 AND check_name=?",
 		DB_ARGS(db_int(f->at_ms), db_text(f->host), db_text(f->check)), e);
 }
 
@@ -443,14 +446,15 @@ static int put_finding(struct store *s, struct finding *f, int fail_after, int r
 static int put_samples(struct store *s, const struct finding *f, const struct sample *samples,
 	size_t n, struct err *e)
 {
-	if (db_run(s->db, "DELETE FROM sample WHERE host=? AND chk=?",
+	if (db_run(s->db, "DELETE FROM sample WHERE host=? AND check_name=?",
 		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
 		return -1;
 	for (size_t i = 0; i < n; i++) {
 		const struct sample *p = &samples[i];
 
 		if (db_run(s->db,
-			    "INSERT INTO sample(host, chk, pos, command, status, exit_status, out,"
+			    "INSERT INTO sample(host, check_name, pos, command, status, "
+			    "exit_status, out,"
 			    " err, truncated, at_ms, duration_ms, note)"
 			    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?)",
 			    DB_ARGS(db_text(f->host), db_text(f->check), db_int((int64_t)i),
@@ -485,8 +489,9 @@ int store_put_checking(
 	if (write_begin(s, e) != 0)
 		return -1;
 	rc = db_run(s->db,
-		"UPDATE judgement SET cond=?3, summary=?4, fingerprint=?4, items=NULL, added=0,"
-		" removed=0 WHERE host=?1 AND chk=?2 AND held=0 AND (state='drift' OR cond=?5)",
+		"UPDATE finding SET cond=?3, summary=?4, fingerprint=?4, items=NULL, added=0,"
+		" removed=0 WHERE host=?1 AND check_name=?2 AND held=0 AND (state='drift' OR "
+		"cond=?5)",
 		DB_ARGS(db_text(host), db_text(check),
 			db_text(finding_condition_name(CONDITION_CHECKING)), db_text(summary),
 			db_text(finding_condition_name(CONDITION_NO_REFERENCE))),
@@ -508,8 +513,8 @@ static int touch_finding(
 
 	if (touch_current(s, host, check, at_ms, e) != 0 ||
 		db_run(s->db,
-			"UPDATE judgement SET streak=streak+1, at_ms=?3"
-			" WHERE host=?1 AND chk=?2 AND held=1",
+			"UPDATE finding SET streak=streak+1, at_ms=?3"
+			" WHERE host=?1 AND check_name=?2 AND held=1",
 			DB_ARGS(db_text(host), db_text(check), db_int(at_ms)), e) != 0)
 		return -1;
 	if (db_changes(s->db) == 0)
@@ -530,7 +535,7 @@ static int touch_findings(struct store *s, const char *host, const char *const *
 
 	if (checks == NULL) {
 		if (read_strs(&all, s->db,
-			    "SELECT chk FROM judgement WHERE host=? AND held=0 AND cond<>?",
+			    "SELECT check_name FROM finding WHERE host=? AND held=0 AND cond<>?",
 			    DB_ARGS(db_text(host),
 				    db_text(finding_condition_name(CONDITION_NOT_LOOKED))),
 			    e) != 0)

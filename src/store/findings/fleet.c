@@ -27,10 +27,10 @@ static int put_placeholder(
 	struct store *s, const struct host *h, const struct check *c, int64_t now, struct err *e)
 {
 	return db_run(s->db,
-		"INSERT INTO judgement(host, chk, held, state, cond, summary, added, removed,"
+		"INSERT INTO finding(host, check_name, held, state, cond, summary, added, removed,"
 		" at_ms, since_ms, valid_until_ms, every_ms)"
 		" VALUES(?1, ?2, 0, 'unknown', ?3, ?4, 0, 0, 0, ?5, 0, ?6)"
-		" ON CONFLICT(host, held, chk) DO UPDATE SET every_ms=?6 WHERE every_ms<>?6",
+		" ON CONFLICT(host, held, check_name) DO UPDATE SET every_ms=?6 WHERE every_ms<>?6",
 		DB_ARGS(db_text(h->name), db_text(c->name),
 			db_text(finding_condition_name(CONDITION_NOT_LOOKED)),
 			db_text("not looked at yet"), db_int(now), db_int(c->every_ms)),
@@ -56,18 +56,19 @@ static int delete_finding(
 	struct store *s, const char *host, const char *check, int64_t now, struct err *e)
 {
 	static const char *const sql[] = {
-		"DELETE FROM judgement WHERE host=? AND chk=?",
-		"DELETE FROM detail WHERE host=? AND chk=?",
-		"DELETE FROM blip WHERE host=? AND chk=?",
-		"DELETE FROM sample WHERE host=? AND chk=?",
-		"DELETE FROM series WHERE host=? AND chk=?",
+		"DELETE FROM finding WHERE host=? AND check_name=?",
+		"DELETE FROM detail WHERE host=? AND check_name=?",
+		"DELETE FROM blip WHERE host=? AND check_name=?",
+		"DELETE FROM sample WHERE host=? AND check_name=?",
+		"DELETE FROM series WHERE host=? AND check_name=?",
 	};
 
 	if (db_run(s->db,
-		    "INSERT INTO transition(at_ms, host, chk, was, became, summary, cause)"
-		    " SELECT ?3, host, chk, state, 'unknown', 'no longer watched',"
-		    " 'fleet.yml or the checks changed' FROM judgement"
-		    " WHERE host=?1 AND chk=?2 AND held=0 AND state NOT IN ('ok', 'unknown')",
+		    "INSERT INTO transition(at_ms, host, check_name, was, became, summary, cause)"
+		    " SELECT ?3, host, check_name, state, 'unknown', 'no longer watched',"
+		    " 'fleet.yml or the checks changed' FROM finding"
+		    " WHERE host=?1 AND check_name=?2 AND held=0 AND state NOT IN ('ok', "
+		    "'unknown')",
 		    DB_ARGS(db_text(host), db_text(check), db_int(now)), e) != 0)
 		return -1;
 	for (size_t i = 0; i < sizeof sql / sizeof sql[0]; i++)
@@ -85,7 +86,8 @@ static int list_dropped(struct store *s, const struct fleet *f, const struct cat
 	CLEANUP_FREE char *last = NULL;
 	int rc;
 
-	if (db_query(&q, s->db, "SELECT host, chk FROM judgement WHERE held=0 ORDER BY host, chk",
+	if (db_query(&q, s->db,
+		    "SELECT host, check_name FROM finding WHERE held=0 ORDER BY host, check_name",
 		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -142,7 +144,7 @@ static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 			k->pane == PANE_NONE && k->baseline != BASELINE_NONE ? PANE_DRIFT : k->pane;
 
 		if (db_run(s->db,
-			    "INSERT INTO chk(name, title, runbook, pane, has_look)"
+			    "INSERT INTO checks(name, title, runbook, pane, has_look)"
 			    " VALUES(?1, ?2, ?3, ?4, ?5)"
 			    " ON CONFLICT(name) DO UPDATE SET title=?2, runbook=?3, pane=?4, "
 			    "has_look=?5"
@@ -153,12 +155,12 @@ static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 			    e) != 0)
 			return -1;
 	}
-	if (read_strs(&names, s->db, "SELECT name FROM chk", DB_NONE, e) != 0)
+	if (read_strs(&names, s->db, "SELECT name FROM checks", DB_NONE, e) != 0)
 		return -1;
 	for (size_t i = 0; i < names.n; i++)
 		if (catalogue_check(c, names.v[i]) == NULL &&
-			db_run(s->db, "DELETE FROM chk WHERE name=?", DB_ARGS(db_text(names.v[i])),
-				e) != 0)
+			db_run(s->db, "DELETE FROM checks WHERE name=?",
+				DB_ARGS(db_text(names.v[i])), e) != 0)
 			return -1;
 	return 0;
 }

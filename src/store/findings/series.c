@@ -41,7 +41,7 @@ static int load(struct series_list *l, struct store *s, const struct finding *f,
 	struct db_rows *q;
 	int rc;
 
-	if (db_query(&q, s->db, "SELECT id, name, last FROM series WHERE host=? AND chk=?",
+	if (db_query(&q, s->db, "SELECT id, name, last FROM series WHERE host=? AND check_name=?",
 		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
@@ -101,11 +101,13 @@ static int create_series(
 	if (count >= SERIES_MAX)
 		return 0;
 	if (db_run(s->db,
-		    "INSERT INTO series(host, chk, name, unit, full, last) VALUES(?,?,?,?,?,?)",
+		    "INSERT INTO series(host, check_name, name, unit, full, last) "
+		    "VALUES(?,?,?,?,?,?)",
 		    DB_ARGS(db_text(f->host), db_text(f->check), db_text(m->name), db_text(m->unit),
 			    db_real(m->full), db_real(m->value)),
 		    e) != 0 ||
-		db_one_int(&id, 0, s->db, "SELECT id FROM series WHERE host=? AND chk=? AND name=?",
+		db_one_int(&id, 0, s->db,
+			"SELECT id FROM series WHERE host=? AND check_name=? AND name=?",
 			DB_ARGS(db_text(f->host), db_text(f->check), db_text(m->name)), e) != 0)
 		return -1;
 	return put_value(s, id, f->at_ms / 1000, m->value, e);
@@ -218,9 +220,11 @@ static int read_all(struct db *d, const char *host, const char *check, struct se
 	int rc;
 
 	if (db_query(&q, d,
-		    "SELECT s.id, s.host, s.chk, s.name, s.unit, s.full, j.at_ms / 1000"
-		    " FROM series s JOIN judgement j ON j.host=s.host AND j.chk=s.chk AND j.held=0"
-		    " WHERE s.host=?1 AND (?2 IS NULL OR s.chk=?2) ORDER BY s.chk, s.name",
+		    "SELECT s.id, s.host, s.check_name, s.name, s.unit, s.full, j.at_ms / 1000"
+		    " FROM series s JOIN finding j ON j.host=s.host AND j.check_name=s.check_name "
+		    "AND j.held=0"
+		    " WHERE s.host=?1 AND (?2 IS NULL OR s.check_name=?2) ORDER BY s.check_name, "
+		    "s.name",
 		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -269,7 +273,7 @@ int reader_day(struct reader *r, const char *host, const char *check, const char
 	if (d == NULL ||
 		db_query(&q, d,
 			"SELECT * FROM (SELECT at, last FROM point WHERE tier=1 AND series="
-			"(SELECT id FROM series WHERE host=? AND chk=? AND name=?)"
+			"(SELECT id FROM series WHERE host=? AND check_name=? AND name=?)"
 			" ORDER BY at DESC LIMIT 25) ORDER BY at",
 			DB_ARGS(db_text(host), db_text(check), db_text(name)), e) != 0)
 		return -1;

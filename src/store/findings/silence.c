@@ -8,7 +8,7 @@
 
 /* ---- what a silence covers ---- */
 
-#define COVER "INSERT OR IGNORE INTO silenced(host, kind, chk, silence) "
+#define COVER "INSERT OR IGNORE INTO silenced(host, kind, check_name, silence) "
 
 static const char cover_host[] = COVER "SELECT name, ?2, ?3, ?4 FROM host WHERE name=?1";
 static const char cover_tag[] =
@@ -50,7 +50,7 @@ static int list_waived(
 	struct store *s, const struct silence *what, struct strs *hosts, struct err *e)
 {
 	return read_strs(hosts, s->db,
-		"SELECT host FROM silenced JOIN judgement USING(host, chk)"
+		"SELECT host FROM silenced JOIN finding USING(host, check_name)"
 		" WHERE silence=? AND kind='waiver' AND held=0 AND state<>'ok'",
 		DB_ARGS(db_int(what->id)), e);
 }
@@ -107,7 +107,7 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 		"INSERT INTO silence(id, kind, key, state, who, reason, from_ms, until_ms, due_ms,"
 		" items, checks, tags, hosts, causes)"
 		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?8, ?9, ?10, ?11, ?12,"
-		" (SELECT causes FROM detail WHERE host=?12 AND held=0 AND chk=?10))",
+		" (SELECT causes FROM detail WHERE host=?12 AND held=0 AND check_name=?10))",
 		DB_ARGS(db_int(what->id), db_text(silence_table[what->kind].name),
 			db_text(what->key), db_text(finding_state_name(what->state)),
 			db_text(what->who), db_text(what->reason), db_int(what->from_ms),

@@ -72,8 +72,9 @@ int reader_silences(struct reader *r, const char *host, const char *check, struc
 	if (host == NULL)
 		return read_silences(reader_db(r, e), out, n, e);
 	return read_list(out, n, reader_db(r, e),
-		SELECT_SILENCES " WHERE id IN (SELECT silence FROM silenced WHERE host=?1"
-				" AND (?2 IS NULL OR chk IN ('', ?2))) ORDER BY until_ms, id",
+		SELECT_SILENCES
+		" WHERE id IN (SELECT silence FROM silenced WHERE host=?1"
+		" AND (?2 IS NULL OR check_name IN ('', ?2))) ORDER BY until_ms, id",
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
@@ -104,7 +105,7 @@ char *store_silence_ended(struct store *s, const char *host, const char *check)
 	char *text;
 
 	if (db_one_text(&text, s->db,
-		    "SELECT silence_ended FROM detail WHERE host=? AND held=0 AND chk=?",
+		    "SELECT silence_ended FROM detail WHERE host=? AND held=0 AND check_name=?",
 		    DB_ARGS(db_text(host), db_text(check)), NULL) != 0)
 		return NULL;
 	return text;
@@ -125,7 +126,8 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
 		return 0;
 	if (read_list(&waivers, &n, d,
 		    "SELECT " TERMS ", NULL, NULL, NULL FROM silence WHERE id IN"
-		    " (SELECT silence FROM silenced WHERE host=? AND kind='waiver' AND chk=?)",
+		    " (SELECT silence FROM silenced WHERE host=? AND kind='waiver' AND "
+		    "check_name=?)",
 		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
 		return -1;
 	if (n == 0)
@@ -155,7 +157,8 @@ int write_silence_end(struct store *s, int64_t id, const char *why, struct err *
 			"UPDATE detail SET silence_ended=(SELECT kind || coalesce(' by ' || who, "
 			"'')"
 			" || ' ended (' || ended || '): ' || reason FROM silence WHERE id=?1)"
-			" WHERE (host, held, chk) IN (SELECT host, 0, chk FROM silenced"
+			" WHERE (host, held, check_name) IN (SELECT host, 0, check_name FROM "
+			"silenced"
 			" WHERE silence=?1 AND kind<>'maintenance')",
 			DB_ARGS(db_int(id)), e) != 0 ||
 		write_silence_stamp(s, id, e) != 0)
@@ -166,7 +169,8 @@ int write_silence_end(struct store *s, int64_t id, const char *why, struct err *
 static int read_ack(struct db *d, const char *host, const char *check, int64_t *id, struct err *e)
 {
 	return db_one_int(id, 0, d,
-		"SELECT silence FROM silenced WHERE host=? AND kind='acknowledgement' AND chk=?",
+		"SELECT silence FROM silenced WHERE host=? AND kind='acknowledgement' AND "
+		"check_name=?",
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 

@@ -137,13 +137,13 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 	return rc;
 }
 
-#define HOST_FINDINGS "SELECT " FINDING_COLS " FROM judgement j WHERE host=?1 AND held=0"
+#define HOST_FINDINGS "SELECT " FINDING_COLS " FROM finding j WHERE host=?1 AND held=0"
 
-static const char all_findings[] = HOST_FINDINGS " ORDER BY chk";
+static const char all_findings[] = HOST_FINDINGS " ORDER BY check_name";
 /* Searching one string is faster than a subquery for each finding. */
 static const char problems[] =
-	HOST_FINDINGS " AND (state<>'ok' OR instr((SELECT ','||group_concat(chk)||','"
-		      " FROM alert WHERE host=?1), ','||chk||',')) ORDER BY chk";
+	HOST_FINDINGS " AND (state<>'ok' OR instr((SELECT ','||group_concat(check_name)||','"
+		      " FROM alert WHERE host=?1), ','||check_name||',')) ORDER BY check_name";
 
 static struct finding *add_finding(struct snapshot *s, enum pane pane)
 {
@@ -250,7 +250,7 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 	struct db_rows *q;
 	int rc;
 
-	if (db_query(&q, d, "SELECT name, title, runbook, pane, has_look FROM chk ORDER BY name",
+	if (db_query(&q, d, "SELECT name, title, runbook, pane, has_look FROM checks ORDER BY name",
 		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {

@@ -7,9 +7,9 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 	const char *cause, struct err *e)
 {
 	return db_run(s->db,
-		"INSERT INTO transition(at_ms, host, chk, was, became, summary, cause)"
+		"INSERT INTO transition(at_ms, host, check_name, was, became, summary, cause)"
 		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, coalesce(?7, (SELECT cause FROM expected"
-		" WHERE host=?2 AND chk IN ('', ?3) AND from_ms<=?1 AND ?1<until_ms"
+		" WHERE host=?2 AND check_name IN ('', ?3) AND from_ms<=?1 AND ?1<until_ms"
 		" ORDER BY until_ms DESC)))",
 		DB_ARGS(db_int(f->at_ms), db_text(f->host), db_text(f->check),
 			db_text(finding_state_name(from)), db_text(finding_state_name(f->state)),
@@ -17,7 +17,7 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 		e);
 }
 
-#define COLS "at_ms, host, chk, was, became, summary, cause, id"
+#define COLS "at_ms, host, check_name, was, became, summary, cause, id"
 
 /* Read all rows and end the query. */
 static int read_rows(struct db_rows *q, struct transition **out, size_t *n, struct err *e)
@@ -47,7 +47,7 @@ static int query_history(struct db_rows **q, struct db *d, const char *host, con
 {
 	if (host != NULL && check != NULL)
 		return db_query(q, d,
-			"SELECT " COLS " FROM transition WHERE host=? AND chk=?"
+			"SELECT " COLS " FROM transition WHERE host=? AND check_name=?"
 			" ORDER BY id DESC LIMIT ?",
 			DB_ARGS(db_text(host), db_text(check), db_int(limit)), e);
 	if (host != NULL)
@@ -56,7 +56,8 @@ static int query_history(struct db_rows **q, struct db *d, const char *host, con
 			DB_ARGS(db_text(host), db_int(limit)), e);
 	if (check != NULL)
 		return db_query(q, d,
-			"SELECT " COLS " FROM transition WHERE chk=? ORDER BY id DESC LIMIT ?",
+			"SELECT " COLS
+			" FROM transition WHERE check_name=? ORDER BY id DESC LIMIT ?",
 			DB_ARGS(db_text(check), db_int(limit)), e);
 	return db_query(q, d, "SELECT " COLS " FROM transition ORDER BY id DESC LIMIT ?",
 		DB_ARGS(db_int(limit)), e);

@@ -51,7 +51,7 @@ static void labels_cannot_hold_a_mark(void **state)
 
 static void breaks_long_lines(void **state)
 {
-	char text[MARKS_LINE_MAX + 2];
+	char text[PROVENANCE_LINE_MAX + 2];
 	struct buf out = {0};
 
 	(void)state;

@@ -239,24 +239,24 @@ static void goes_to_a_doc_and_back(void **state)
 
 static void a_view_goes_to_a_doc_and_back(void **state)
 {
-	struct view v = {0}, back;
+	struct review v = {0}, back;
 	struct err e = {0};
 	char a[SHA256_HEX], b[SHA256_HEX];
 	struct doc *d;
 
 	(void)state;
-	view_add(&v, VIEW_TITLE, "put it back");
-	view_addn(&v, VIEW_ADDED, 0, 7, "xy", 1);
-	d = view_to_doc(&v);
-	if (view_from_doc(&back, d, &e))
+	review_add(&v, REVIEW_TITLE, "put it back");
+	review_addn(&v, REVIEW_ADDED, 0, 7, "xy", 1);
+	d = review_to_doc(&v);
+	if (review_from_doc(&back, d, &e))
 		fail_msg("%s", e.msg);
-	view_hash(a, &v);
-	view_hash(b, &back);
+	review_hash(a, &v);
+	review_hash(b, &back);
 	assert_string_equal(a, b);
 	assert_string_equal(back.lines[1].text, "x");
 	assert_int_equal(back.lines[1].new_no, 7);
-	view_finish(&v);
-	view_finish(&back);
+	review_finish(&v);
+	review_finish(&back);
 	doc_free(d);
 }
 
@@ -264,22 +264,22 @@ static void a_view_goes_to_a_doc_and_back(void **state)
 static void a_views_hash_binds_everything(void **state)
 {
 	static char texts[][16] = {"a", "b", "a ", "a\nnote 0 0 1:b"};
-	const struct view_line base[] = {
-		{.kind = VIEW_ADDED, .new_no = 1, .text = texts[0]},
-		{.kind = VIEW_NOTE, .text = texts[1]},
+	const struct review_line base[] = {
+		{.kind = REVIEW_ADDED, .new_no = 1, .text = texts[0]},
+		{.kind = REVIEW_NOTE, .text = texts[1]},
 	};
 	char hash[SHA256_HEX], other[SHA256_HEX];
-	struct view_line lines[2];
-	struct view v = {.lines = lines, .line_count = 2};
+	struct review_line lines[2];
+	struct review v = {.lines = lines, .line_count = 2};
 
 	(void)state;
 	memcpy(lines, base, sizeof lines);
-	view_hash(hash, &v);
+	review_hash(hash, &v);
 	for (int i = 0; i < 6; i++) {
 		memcpy(lines, base, sizeof lines);
 		v.line_count = 2;
 		if (i == 0)
-			lines[0].kind = VIEW_REMOVED;
+			lines[0].kind = REVIEW_REMOVED;
 		else if (i == 1)
 			lines[0].new_no = 2;
 		else if (i == 2)
@@ -290,7 +290,7 @@ static void a_views_hash_binds_everything(void **state)
 			lines[0] = base[1], lines[1] = base[0];
 		else
 			lines[0].text = texts[3], v.line_count = 1;
-		view_hash(other, &v);
+		review_hash(other, &v);
 		assert_string_not_equal(hash, other);
 	}
 }

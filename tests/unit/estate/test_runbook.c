@@ -74,7 +74,7 @@ static void commands_become_steps(void **state)
 	}
 }
 
-static void ticks_must_be_steps(void **state)
+static void checklist_must_be_steps(void **state)
 {
 	static const char *const lists[] = {
 		"[\"1. Start it:\"]", "[\"1. Stop it:\"]", "[\"1. Start it:\", \"1. Start it:\"]"};
@@ -106,7 +106,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(steps_and_links_are_found),
 		cmocka_unit_test(commands_become_steps),
-		cmocka_unit_test(ticks_must_be_steps),
+		cmocka_unit_test(checklist_must_be_steps),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -52,7 +52,7 @@ NAMES_TEST(proposal_state, proposal_state, PROPOSAL_STATE_COUNT)
 NAMES_TEST(step_kind, step_kind, STEP_KIND_COUNT)
 NAMES_TEST(action, action, ACTION_COUNT)
 NAMES_TEST(sample_status, sample_status, SAMPLE_STATUS_COUNT)
-NAMES_TEST(view_kind, view_kind, VIEW_KIND_COUNT)
+NAMES_TEST(review_kind, review_kind, REVIEW_KIND_COUNT)
 NAMES_TEST(role, role, ROLE_COUNT)
 
 static void the_moves_are_these_and_no_others(void **state)
@@ -381,7 +381,7 @@ int main(void)
 		cmocka_unit_test(step_kind_names_go_there_and_back),
 		cmocka_unit_test(action_names_go_there_and_back),
 		cmocka_unit_test(sample_status_names_go_there_and_back),
-		cmocka_unit_test(view_kind_names_go_there_and_back),
+		cmocka_unit_test(review_kind_names_go_there_and_back),
 		cmocka_unit_test(role_names_go_there_and_back),
 		cmocka_unit_test(the_moves_are_these_and_no_others),
 		cmocka_unit_test(nothing_is_applied_without_approval),

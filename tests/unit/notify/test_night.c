@@ -115,7 +115,7 @@ static void settle(struct night *n)
 		struct strs queue = {0};
 
 		OK(n, store_outbox_read(n->core->store, "phone", 1, &queue, &n->e));
-		if (!queue.n && !gather_is_busy(n->core))
+		if (!queue.n && !batch_is_busy(n->core))
 			return;
 		strs_finish(&queue);
 		step(n, since);

@@ -44,7 +44,7 @@ static const struct estate estate = {.fleet = &fleet, .catalogue = &catalogue};
 
 static void planned(struct due *d, int64_t now, bool all, const char *want)
 {
-	struct gather_item item;
+	struct batch_item item;
 	char got[8] = "";
 
 	due_plan(d, &hosts[1], all, now, EVERY, &item);
@@ -88,11 +88,11 @@ static void unread_is_due_soon(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct due *d = due_new(&estate);
-		struct gathered_check of[3];
-		const struct gathered g = {.host = &hosts[1], .checks = of, .check_count = 3};
+		struct check_result of[3];
+		const struct host_result g = {.host = &hosts[1], .checks = of, .check_count = 3};
 
 		for (size_t k = 0; k < 3; k++)
-			of[k] = (struct gathered_check){.check = &checks[k],
+			of[k] = (struct check_result){.check = &checks[k],
 				.judged = cases[i].judged,
 				.cut = cases[i].cut};
 		planned(d, 0, false, "bca");

@@ -17,7 +17,7 @@
 #define FILES_MAX 5000 /* a file that includes itself twice would read 2^16 files */
 
 struct reading {
-	struct settings *s;
+	struct config_watch *s;
 	bool system;
 	int depth, files;
 };
@@ -125,7 +125,7 @@ static void read_files(struct reading *r, const char *pattern, const struct strs
 	r->depth--;
 }
 
-static bool is_current(const struct settings *s)
+static bool is_current(const struct config_watch *s)
 {
 	CLEANUP(strs_finish) struct strs paths = {0};
 	CLEANUP(buf_finish) struct buf stamp = {0};
@@ -135,14 +135,14 @@ static bool is_current(const struct settings *s)
 	return s->version && str_eq(buf_str(&stamp), buf_str(&s->stamp));
 }
 
-void settings_update(struct settings *s, const char *file)
+void config_watch_update(struct config_watch *s, const char *file)
 {
 	static const struct strs any;
 	struct reading r = {.s = s};
 
 	if (is_current(s))
 		return;
-	settings_finish(s);
+	config_watch_finish(s);
 	s->version++;
 	if (file)
 		read_files(&r, file, &any);
@@ -150,7 +150,7 @@ void settings_update(struct settings *s, const char *file)
 	read_files(&r, SETTINGS_SYSTEM, &any);
 }
 
-void settings_finish(struct settings *s)
+void config_watch_finish(struct config_watch *s)
 {
 	strs_finish(&s->globs);
 	buf_finish(&s->stamp);
@@ -166,7 +166,7 @@ static bool matches(const char *pattern, const char *name)
 				      : !strcasecmp(pattern, name);
 }
 
-const char *settings_alias(const struct settings *s, const struct hop *at)
+const char *config_watch_alias(const struct config_watch *s, const struct hop *at)
 {
 	const char *alias = at->address;
 
@@ -180,7 +180,7 @@ const char *settings_alias(const struct settings *s, const struct hop *at)
 	return alias;
 }
 
-bool settings_match(const struct strs *patterns, const struct hop *at)
+bool config_watch_match(const struct strs *patterns, const struct hop *at)
 {
 	for (size_t i = 0; i < patterns->n; i++)
 		if (matches(patterns->v[i], at->name) || matches(patterns->v[i], at->address))

@@ -18,7 +18,7 @@
 	"proxycommand", "certificatefile", "pkcs11provider", "identityagent", "bindaddress",       \
 		"bindinterface"
 
-struct settings {
+struct config_watch {
 	unsigned version;  /* grows with each change; 0 = not read yet */
 	struct strs globs; /* of all files */
 	struct buf stamp;  /* their names, sizes and times */
@@ -30,13 +30,13 @@ struct settings {
 };
 
 /* Read `file` (may be NULL or missing) and the system's file again if anything changed. */
-void settings_update(struct settings *s, const char *file);
-void settings_finish(struct settings *s);
+void config_watch_update(struct config_watch *s, const char *file);
+void config_watch_finish(struct config_watch *s);
 
 /* What to call a machine on ssh's command line: its name if a Host line has it, else its address.
  * Borrowed from either argument. */
-const char *settings_alias(const struct settings *s, const struct hop *at);
+const char *config_watch_alias(const struct config_watch *s, const struct hop *at);
 /* True if one of the patterns matches the machine's name or address. */
-bool settings_match(const struct strs *patterns, const struct hop *at);
+bool config_watch_match(const struct strs *patterns, const struct hop *at);
 
 #endif

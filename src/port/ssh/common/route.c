@@ -196,16 +196,16 @@ static int take_answer(struct route *r, struct stop *s, const struct answer *a, 
 /* `ssh -G` costs several times as much as a login with libssh2. */
 static bool worth_asking(const struct ssh *ssh, const struct hop *at)
 {
-	const struct settings *settings = &ssh->openssh.settings;
+	const struct config_watch *settings = &ssh->openssh.settings;
 	bool own_keys = ssh->key[IDENTITY_LOOK] && ssh->key[IDENTITY_APPLY];
 
-	return !at->key_name || settings_match(&settings->special, at) ||
-	       (!own_keys && settings_match(&settings->keyed, at));
+	return !at->key_name || config_watch_match(&settings->special, at) ||
+	       (!own_keys && config_watch_match(&settings->keyed, at));
 }
 
 enum step_result route_resolve(struct route *r, struct ssh *ssh, struct err *e)
 {
-	const struct settings *settings = &ssh->openssh.settings;
+	const struct config_watch *settings = &ssh->openssh.settings;
 
 	if (!r->resolved && r->client == SSH_CLIENT_LIBSSH2)
 		r->resolved++;
@@ -218,7 +218,7 @@ enum step_result route_resolve(struct route *r, struct ssh *ssh, struct err *e)
 		struct stop *s = &r->stops[r->resolved];
 		const struct answer *a;
 
-		s->needs_client = settings_match(&settings->kerberos, &s->at);
+		s->needs_client = config_watch_match(&settings->kerberos, &s->at);
 		if (!worth_asking(ssh, &s->at))
 			continue;
 		a = ask(ssh, &s->at, e);

@@ -31,7 +31,7 @@ struct ssh {
 	struct answer *answers;	  /* of `ssh -G` */
 	unsigned answers_version; /* of the ssh_config files */
 	struct jump *jumps;
-	struct fetch *fetches;
+	struct keyscan *fetches;
 	struct transport_run *done; /* finished runs whose callback is still to be called */
 	struct loop_timer *deliver, *connect_next;
 };
@@ -113,7 +113,7 @@ struct session {
 	struct transport_run *runs; /* queue; from SENDING to ENDING the first one is running */
 	struct loop_timer *timer;   /* for the backoff or the next keepalive */
 	struct loop_timer *soon;    /* calls advance() from the loop */
-	struct turn turn;	    /* to log in */
+	struct slot slot;	    /* to log in */
 	int refused_channels;	    /* in a row, after a first channel worked */
 	uint64_t sent_before;	    /* bytes sent before the command */
 	int64_t used_ms;	    /* monotonic: end of the last run; 0 = never used */

@@ -81,12 +81,12 @@ void openssh_add_target(struct strs *args, const struct openssh *o, const struct
 	if (!str_empty(at->user))
 		strs_addf(args, "-l%s", at->user);
 	strs_add(args, "--");
-	strs_add(args, settings_alias(&o->settings, at));
+	strs_add(args, config_watch_alias(&o->settings, at));
 }
 
 unsigned openssh_config_version(struct openssh *o)
 {
-	settings_update(&o->settings, o->user_config);
+	config_watch_update(&o->settings, o->user_config);
 	return o->settings.version;
 }
 
@@ -157,7 +157,7 @@ void openssh_finish(struct openssh *o)
 		close(o->folder_fd);
 		rmdir(o->folder);
 	}
-	settings_finish(&o->settings);
+	config_watch_finish(&o->settings);
 	free(o->program);
 	free(o->folder);
 	free(o->user_config);

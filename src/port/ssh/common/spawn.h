@@ -12,7 +12,7 @@
 struct openssh {
 	struct loop *loop;
 	char *folder, *user_config, *known_hosts; /* as in struct ssh_config */
-	struct settings settings;
+	struct config_watch settings;
 	char *program; /* NULL until ssh is first needed */
 	int folder_fd; /* valid with `program` */
 };

@@ -22,7 +22,7 @@ struct throttle {
 	unsigned admitted;
 };
 
-void turn_init(struct turn *t, struct throttle **all, const char *address, int port)
+void slot_init(struct slot *t, struct throttle **all, const char *address, int port)
 {
 	struct throttle *w = *all;
 
@@ -37,14 +37,14 @@ void turn_init(struct turn *t, struct throttle **all, const char *address, int p
 		*all = w;
 	}
 	w->users++;
-	*t = (struct turn){.throttle = w};
+	*t = (struct slot){.throttle = w};
 }
 
-void turn_finish(struct turn *t, struct throttle **all)
+void slot_finish(struct slot *t, struct throttle **all)
 {
 	struct throttle *w = t->throttle;
 
-	turn_end(t);
+	slot_end(t);
 	if (--w->users)
 		return;
 	while (*all != w)
@@ -54,7 +54,7 @@ void turn_finish(struct turn *t, struct throttle **all)
 	free(w);
 }
 
-bool turn_take(struct turn *t)
+bool slot_take(struct slot *t)
 {
 	if (!t->taken && t->throttle->taken < t->throttle->limit) {
 		t->throttle->taken++;
@@ -63,7 +63,7 @@ bool turn_take(struct turn *t)
 	return t->taken;
 }
 
-bool turn_end(struct turn *t)
+bool slot_end(struct slot *t)
 {
 	if (!t->taken)
 		return false;
@@ -72,7 +72,7 @@ bool turn_end(struct turn *t)
 	return true;
 }
 
-void turn_admitted(struct turn *t)
+void slot_admitted(struct slot *t)
 {
 	struct throttle *w = t->throttle;
 
@@ -81,7 +81,7 @@ void turn_admitted(struct turn *t)
 		w->limit++;
 }
 
-int64_t turn_dropped(struct turn *t, bool busy)
+int64_t slot_dropped(struct slot *t, bool busy)
 {
 	struct throttle *w = t->throttle;
 	unsigned char random;

@@ -11,7 +11,7 @@
 struct throttle; /* of one sshd */
 
 /* One session's share of a width. */
-struct turn {
+struct slot {
 	struct throttle *throttle;
 	bool taken;
 	int drops;	   /* in a row */
@@ -19,18 +19,18 @@ struct turn {
 };
 
 /* Join the width of this sshd in `all`, a list that starts as NULL. */
-void turn_init(struct turn *t, struct throttle **all, const char *address, int port);
-void turn_finish(struct turn *t, struct throttle **all);
+void slot_init(struct slot *t, struct throttle **all, const char *address, int port);
+void slot_finish(struct slot *t, struct throttle **all);
 
 /* True if the session may connect now. */
-bool turn_take(struct turn *t);
-/* Give the turn back. False if it was not taken. */
-bool turn_end(struct turn *t);
+bool slot_take(struct slot *t);
+/* Give the slot back. False if it was not taken. */
+bool slot_end(struct slot *t);
 /* Record that the login worked. */
-void turn_admitted(struct turn *t);
+void slot_admitted(struct slot *t);
 /* Record that the sshd dropped the connection before a key was offered; `busy` if it said that it
  * has too many connections. Returns the milliseconds until the next attempt, or -1 to give up. */
-int64_t turn_dropped(struct turn *t, bool busy);
+int64_t slot_dropped(struct slot *t, bool busy);
 /* True if the text has what a busy sshd sends instead of its banner. */
 bool throttle_says_busy(const char *text);
 

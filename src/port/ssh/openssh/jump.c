@@ -43,9 +43,9 @@ static bool is_current(const struct jump *j)
 struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct master *via)
 {
 	const struct master_spec spec = {.to = to, .via = via, .key = ssh->key[IDENTITY_LOOK]};
-	const struct settings *settings = &ssh->openssh.settings;
+	const struct config_watch *settings = &ssh->openssh.settings;
 	CLEANUP_FREE char *id = xasprintf("%s %s %s %d %s %u", to->at.user ? to->at.user : "",
-		settings_alias(settings, &to->at), to->at.key_name, to->at.port,
+		config_watch_alias(settings, &to->at), to->at.key_name, to->at.port,
 		via ? via->socket : "", settings->version);
 	struct jump *j = ssh->jumps;
 

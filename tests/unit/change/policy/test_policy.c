@@ -332,25 +332,26 @@ static void confirming(void **state)
 
 /* ---- the view ---- */
 
-static void show(struct view *view, struct world *w, struct target *target)
+static void show(struct review *view, struct world *w, struct target *target)
 {
 	static const struct redact redact = {.key = "estate", .key_len = 6};
 	struct strs refs = {0};
 
 	strs_add(&refs, "");
 	judge(w);
-	decide_view(view, &(struct decide_view){.p = &w->p,
-				  .redact = &redact,
-				  .plan = "0123",
-				  .proposer = "luna",
-				  .verdict = &w->v,
-				  .targets = target,
-				  .references = &refs,
-				  .fleet_size = 2});
+	decide_review(view, &(struct decide_review){.p = &w->p,
+				    .redact = &redact,
+				    .plan = "0123",
+				    .proposer = "luna",
+				    .verdict = &w->v,
+				    .targets = target,
+				    .references = &refs,
+				    .fleet_size = 2});
 	strs_finish(&refs);
 }
 
-static const struct view_line *line_of(const struct view *v, enum view_kind kind, const char *text)
+static const struct review_line *line_of(
+	const struct review *v, enum review_kind kind, const char *text)
 {
 	for (size_t i = 0; i < v->line_count; i++)
 		if (v->lines[i].kind == kind && strstr(v->lines[i].text, text))
@@ -361,7 +362,7 @@ static const struct view_line *line_of(const struct view *v, enum view_kind kind
 static void view_shows_every_line(void **state)
 {
 	struct world w;
-	struct view view = {0};
+	struct review view = {0};
 	struct target t = {.kind = TARGET_FILE,
 		.host = (char *)"web1",
 		.path = (char *)"/etc/motd",
@@ -376,17 +377,17 @@ static void view_shows_every_line(void **state)
 		"group: "
 		"root, mode: \"0644\"}\n");
 	show(&view, &w, &t);
-	assert_non_null(line_of(&view, VIEW_SAME, "keep"));
-	assert_non_null(line_of(&view, VIEW_REMOVED, "gone·→"));
-	assert_non_null(line_of(&view, VIEW_ADDED, "<U+202E>new"));
-	assert_non_null(line_of(&view, VIEW_NOTE, "mode 0600 becomes 0644"));
-	assert_non_null(line_of(&view, VIEW_TITLE, "t<U+202E>"));
+	assert_non_null(line_of(&view, REVIEW_SAME, "keep"));
+	assert_non_null(line_of(&view, REVIEW_REMOVED, "gone·→"));
+	assert_non_null(line_of(&view, REVIEW_ADDED, "<U+202E>new"));
+	assert_non_null(line_of(&view, REVIEW_NOTE, "mode 0600 becomes 0644"));
+	assert_non_null(line_of(&view, REVIEW_TITLE, "t<U+202E>"));
 	/* Text cannot imitate the last line: it has another kind. */
-	assert_non_null(line_of(&view, VIEW_TEXT, "(end of change)"));
-	assert_int_equal(view.lines[view.line_count - 1].kind, VIEW_END);
+	assert_non_null(line_of(&view, REVIEW_TEXT, "(end of change)"));
+	assert_int_equal(view.lines[view.line_count - 1].kind, REVIEW_END);
 	for (size_t i = 0; i + 1 < view.line_count; i++)
-		assert_int_not_equal(view.lines[i].kind, VIEW_END);
-	view_finish(&view);
+		assert_int_not_equal(view.lines[i].kind, REVIEW_END);
+	review_finish(&view);
 	unload(&w);
 }
 
@@ -394,7 +395,7 @@ static void view_shows_every_line(void **state)
 static void view_of_many_tabs_is_quick(void **state)
 {
 	struct world w;
-	struct view view = {0};
+	struct review view = {0};
 	struct buf tabs = {0};
 	struct target t = {.kind = TARGET_FILE,
 		.host = (char *)"web1",
@@ -414,8 +415,8 @@ static void view_of_many_tabs_is_quick(void **state)
 	begun = clock();
 	show(&view, &w, &t);
 	assert_true(clock() - begun < 2 * CLOCKS_PER_SEC);
-	assert_non_null(line_of(&view, VIEW_ADDED, "é→      ab→     c"));
-	view_finish(&view);
+	assert_non_null(line_of(&view, REVIEW_ADDED, "é→      ab→     c"));
+	review_finish(&view);
 	buf_finish(&tabs);
 	unload(&w);
 }
@@ -423,7 +424,7 @@ static void view_of_many_tabs_is_quick(void **state)
 static void view_hides_secrets(void **state)
 {
 	struct world w;
-	struct view view = {0};
+	struct review view = {0};
 	struct target t = {
 		.kind = TARGET_FILE, .host = (char *)"web1", .path = (char *)"/etc/motd"};
 
@@ -433,10 +434,10 @@ static void view_hides_secrets(void **state)
 		     "group: root, "
 		     "mode: \"0644\", secret: true}\n");
 	show(&view, &w, &t);
-	assert_non_null(line_of(&view, VIEW_NOTE, "secret, 8 bytes"));
+	assert_non_null(line_of(&view, REVIEW_NOTE, "secret, 8 bytes"));
 	for (size_t i = 0; i < view.line_count; i++)
 		assert_null(strstr(view.lines[i].text, "hunter2"));
-	view_finish(&view);
+	review_finish(&view);
 	unload(&w);
 }
 
@@ -444,7 +445,7 @@ static void view_hides_secrets(void **state)
 static void view_shows_text_with_nul_bytes(void **state)
 {
 	struct world w;
-	struct view view = {0};
+	struct review view = {0};
 	struct target t = {.kind = TARGET_FILE,
 		.host = (char *)"web1",
 		.path = (char *)"/etc/motd",
@@ -457,27 +458,27 @@ static void view_shows_text_with_nul_bytes(void **state)
 		"{\"title\":\"t\",\"rationale\":\"r\",\"steps\":[{\"file\":\"/etc/motd\","
 		"\"host\":\"web1\",\"content\":\"#!/bin/sh\\n\\u0000\\nevil\\n\"}]}");
 	show(&view, &w, &t);
-	assert_non_null(line_of(&view, VIEW_REMOVED, "old<U+0000>er"));
-	assert_non_null(line_of(&view, VIEW_ADDED, "<U+0000>"));
-	assert_non_null(line_of(&view, VIEW_ADDED, "evil"));
-	assert_null(line_of(&view, VIEW_NOTE, "binary"));
-	view_finish(&view);
+	assert_non_null(line_of(&view, REVIEW_REMOVED, "old<U+0000>er"));
+	assert_non_null(line_of(&view, REVIEW_ADDED, "<U+0000>"));
+	assert_non_null(line_of(&view, REVIEW_ADDED, "evil"));
+	assert_null(line_of(&view, REVIEW_NOTE, "binary"));
+	review_finish(&view);
 	unload(&w);
 }
 
 static void hash_binds_kind_and_text(void **state)
 {
-	struct view a = {0}, b = {0};
+	struct review a = {0}, b = {0};
 	char one[SHA256_HEX], two[SHA256_HEX];
 
 	(void)state;
-	view_add(&a, VIEW_TEXT, "(end of change)");
-	view_add(&b, VIEW_END, "(end of change)");
-	view_hash(one, &a);
-	view_hash(two, &b);
+	review_add(&a, REVIEW_TEXT, "(end of change)");
+	review_add(&b, REVIEW_END, "(end of change)");
+	review_hash(one, &a);
+	review_hash(two, &b);
 	assert_string_not_equal(one, two);
-	view_finish(&a);
-	view_finish(&b);
+	review_finish(&a);
+	review_finish(&b);
 }
 
 static void reboots_are_recognized(void **state)

@@ -102,7 +102,7 @@ static int untouched_host(void **state)
 	return mount("/var/lib/sudoers", "/etc/sudoers", "none", MS_BIND, NULL);
 }
 
-static void only_what_the_mark_lists_is_tried(void **state)
+static void only_what_the_stamp_lists_is_tried(void **state)
 {
 	(void)state;
 	expect(LINES, ALLOWED, 0, 1, "older version: run `opsdeck enrol h`");
@@ -126,7 +126,7 @@ static void one_refusal_is_the_last(void **state)
 	expect(LINES, ALLOWED, 0, 0, "");
 }
 
-static void sudo_all_needs_no_mark(void **state)
+static void sudo_all_needs_no_stamp(void **state)
 {
 	(void)state;
 	expect(HOST("sudo: all"), "/usr/bin/id", 0, 1, "sudo: ");
@@ -152,12 +152,12 @@ static void a_broken_set_changes_nothing(void **state)
 	as_root(breaks);
 	assert_int_equal(install(LINES), 1);
 	assert_non_null(strstr(said, "/etc/sudoers.d/bad"));
-	as_root("[ ! -e " SUDOERS_FILE " ] && [ ! -e " SUDO_MARK " ] && rm /etc/sudoers.d/bad");
+	as_root("[ ! -e " SUDOERS_FILE " ] && [ ! -e " SUDO_STAMP " ] && rm /etc/sudoers.d/bad");
 	assert_int_equal(install(LINES), 0);
 	as_root(breaks);
-	as_root("cp -a /etc/sudoers.d " SUDO_MARK " /var/lib");
+	as_root("cp -a /etc/sudoers.d " SUDO_STAMP " /var/lib");
 	assert_int_equal(install(HOST("managed: [{path: /var/lib/y}]")), 1);
-	as_root("diff -r /etc/sudoers.d /var/lib/sudoers.d && cmp /var/lib/mark " SUDO_MARK);
+	as_root("diff -r /etc/sudoers.d /var/lib/sudoers.d && cmp /var/lib/stamp " SUDO_STAMP);
 }
 
 #define T(f) cmocka_unit_test_setup(f, untouched_host)
@@ -165,9 +165,9 @@ static void a_broken_set_changes_nothing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		T(only_what_the_mark_lists_is_tried),
+		T(only_what_the_stamp_lists_is_tried),
 		T(one_refusal_is_the_last),
-		T(sudo_all_needs_no_mark),
+		T(sudo_all_needs_no_stamp),
 		T(a_file_name_is_no_refusal),
 		T(a_broken_set_changes_nothing),
 	};

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "ui/app/ticks.h"
+#include "ui/app/checklist.h"
 
 #include <stdlib.h>
 
@@ -11,7 +11,7 @@ struct tick {
 	struct strs scope;
 };
 
-static void remove_at(struct ticks *t, size_t i)
+static void remove_at(struct checklist *t, size_t i)
 {
 	free(t->v[i].runbook);
 	free(t->v[i].step);
@@ -19,12 +19,12 @@ static void remove_at(struct ticks *t, size_t i)
 	t->v[i] = t->v[--t->n];
 }
 
-void ticks_finish(struct ticks *t)
+void checklist_finish(struct checklist *t)
 {
 	while (t->n)
 		remove_at(t, 0);
 	free(t->v);
-	*t = (struct ticks){0};
+	*t = (struct checklist){0};
 }
 
 static bool counts(const struct tick *tick, const char *runbook, const struct strs *scope)
@@ -35,8 +35,8 @@ static bool counts(const struct tick *tick, const char *runbook, const struct st
 	return false;
 }
 
-bool ticks_has(
-	const struct ticks *t, const char *runbook, const struct strs *scope, const char *step)
+bool checklist_has(
+	const struct checklist *t, const char *runbook, const struct strs *scope, const char *step)
 {
 	for (size_t i = 0; i < t->n; i++)
 		if (str_eq(t->v[i].step, step) && counts(&t->v[i], runbook, scope))
@@ -44,7 +44,8 @@ bool ticks_has(
 	return false;
 }
 
-void ticks_toggle(struct ticks *t, const char *runbook, const struct strs *scope, const char *step)
+void checklist_toggle(
+	struct checklist *t, const char *runbook, const struct strs *scope, const char *step)
 {
 	size_t before = t->n;
 	struct tick *tick;
@@ -59,8 +60,8 @@ void ticks_toggle(struct ticks *t, const char *runbook, const struct strs *scope
 	strs_copy(&tick->scope, scope);
 }
 
-void ticks_spend(
-	struct ticks *t, const char *runbook, const struct strs *scope, const char *proposal)
+void checklist_spend(
+	struct checklist *t, const char *runbook, const struct strs *scope, const char *proposal)
 {
 	for (size_t i = t->n; i-- > 0;) {
 		if (!counts(&t->v[i], runbook, scope))

@@ -12,7 +12,7 @@
 #include "ui/page/page.h"
 #include "ui/widget/difftext.h"
 
-struct alike {
+struct drift_group {
 	char *check;
 	struct finding drift; /* as it was when the page was opened */
 	struct diff *diff;    /* or NULL */
@@ -22,13 +22,13 @@ struct alike {
 	struct text text;
 };
 
-static bool has_it(const struct alike *p, const struct finding *f)
+static bool has_it(const struct drift_group *p, const struct finding *f)
 {
 	return f->fingerprint && f->condition == p->drift.condition &&
 	       finding_state_stands(f->state) && str_eq(f->fingerprint, p->drift.fingerprint);
 }
 
-static struct row *add_row(struct alike *p, const char *key, const struct finding *f)
+static struct row *add_row(struct drift_group *p, const char *key, const struct finding *f)
 {
 	struct row *r = list_add(&p->list, key);
 
@@ -41,7 +41,7 @@ static struct row *add_row(struct alike *p, const char *key, const struct findin
 
 static void refresh(struct app *a, void *state)
 {
-	struct alike *p = state;
+	struct drift_group *p = state;
 	const struct finding **shown = xcalloc(a->snap->host_count + 1, sizeof *shown);
 	size_t n = 0;
 
@@ -56,7 +56,7 @@ static void refresh(struct app *a, void *state)
 		shown[n++] = f;
 		/* Above filtered hosts, "all of them" would seem to mean only those. */
 		if (has_it(p, f) && !p->count++ && !p->list.filter.text)
-			add_row(p, "all of them", f)->subject.alike = true;
+			add_row(p, "all of them", f)->subject.drift_group = true;
 	}
 	if (p->list.row_count)
 		p->list.rows[0].text = xasprintf("%zu host%s", p->count, p->count == 1 ? "" : "s");
@@ -75,9 +75,9 @@ static void refresh(struct app *a, void *state)
 	list_settle(&p->list);
 }
 
-static void open_alike(struct app *a, void *state, const struct subject *s)
+static void open_drift_group(struct app *a, void *state, const struct subject *s)
 {
-	struct alike *p = state;
+	struct drift_group *p = state;
 	struct err e;
 
 	p->check = xstrdup(s->check);
@@ -88,9 +88,9 @@ static void open_alike(struct app *a, void *state, const struct subject *s)
 	refresh(a, p);
 }
 
-static void close_alike(void *state)
+static void close_drift_group(void *state)
 {
-	struct alike *p = state;
+	struct drift_group *p = state;
 
 	free(p->check);
 	finding_finish(&p->drift);
@@ -101,7 +101,7 @@ static void close_alike(void *state)
 }
 
 /* Take as much off the top of *at as the diff needs, but leave the hosts up to half of it. */
-static void draw_diff(struct alike *p, struct draw *d, struct rect *at)
+static void draw_diff(struct drift_group *p, struct draw *d, struct rect *at)
 {
 	int rows = (int)p->list.row_count + 2, h = at->h - (rows < at->h / 2 ? rows : at->h / 2);
 	struct rect top = *at;
@@ -120,9 +120,9 @@ static void draw_diff(struct alike *p, struct draw *d, struct rect *at)
 		&p->text, d, top, &(struct frame){.title = title, .right = "− reference  + live"});
 }
 
-static void draw_alike(struct app *a, void *state, struct draw *d, struct rect at)
+static void draw_drift_group(struct app *a, void *state, struct draw *d, struct rect at)
 {
-	struct alike *p = state;
+	struct drift_group *p = state;
 
 	(void)a;
 	if (p->diff && p->count)
@@ -133,13 +133,13 @@ static void draw_alike(struct app *a, void *state, struct draw *d, struct rect a
 
 static struct list *list_of(void *state)
 {
-	return &((struct alike *)state)->list;
+	return &((struct drift_group *)state)->list;
 }
 
 static void open_row(const struct call *c)
 {
 	if (c->subject.host)
-		app_open(c->app, c->subject.alike ? &page_diff : &page_finding, &c->subject);
+		app_open(c->app, c->subject.drift_group ? &page_diff : &page_finding, &c->subject);
 }
 
 static const struct page_action actions[] = {
@@ -149,7 +149,7 @@ static const struct page_action actions[] = {
 
 static void crumb(void *state, struct buf *out)
 {
-	buf_addf(out, "%s drift", ((const struct alike *)state)->check);
+	buf_addf(out, "%s drift", ((const struct drift_group *)state)->check);
 }
 
 static void status(struct app *a, void *state, struct buf *out)
@@ -165,15 +165,15 @@ static void status(struct app *a, void *state, struct buf *out)
 		app_has_marks(a) ? "the marked hosts" : r->name, mark, range);
 }
 
-const struct page_class page_alike = {
-	.name = "alike",
+const struct page_class page_drift_group = {
+	.name = "drift-group",
 	.contexts = IN_LIST,
 	.actions = actions,
 	.can_reopen = true,
-	.size = sizeof(struct alike),
-	.open = open_alike,
-	.close = close_alike,
-	.draw = draw_alike,
+	.size = sizeof(struct drift_group),
+	.open = open_drift_group,
+	.close = close_drift_group,
+	.draw = draw_drift_group,
 	.refresh = refresh,
 	.list = list_of,
 	.crumb = crumb,

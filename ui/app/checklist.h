@@ -1,0 +1,25 @@
+/*
+ * The runbook steps that the operator has ticked in this cockpit. A tick has a scope: the hosts or
+ * the proposal that the runbook was opened for. It counts wherever two scopes overlap.
+ */
+#ifndef OPSDECK_UI_APP_CHECKLIST_H
+#define OPSDECK_UI_APP_CHECKLIST_H
+
+#include "base/strs.h"
+
+struct checklist {
+	struct tick *v;
+	size_t n, cap;
+};
+
+void checklist_finish(struct checklist *t);
+bool checklist_has(
+	const struct checklist *t, const char *runbook, const struct strs *scope, const char *step);
+void checklist_toggle(
+	struct checklist *t, const char *runbook, const struct strs *scope, const char *step);
+/* Narrow the ticks of a scope to one proposal, or to nothing if that is NULL, so that they do not
+ * count for the next change of the same hosts. */
+void checklist_spend(
+	struct checklist *t, const char *runbook, const struct strs *scope, const char *proposal);
+
+#endif
