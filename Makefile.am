@@ -16,7 +16,6 @@ check_PROGRAMS =
 EXTRA_PROGRAMS =
 EXTRA_DIST =
 CLEANFILES =
-dist_man_MANS =
 EXTRA_DIST += quickstart .ci/run .clang-format .editorconfig ARCHITECTURE.md CONTRIBUTING.md \
 	checks demo refs runbooks themes
 
@@ -53,6 +52,7 @@ include $(top_srcdir)/src/setup/local.mk
 include $(top_srcdir)/src/enrol/local.mk
 include $(top_srcdir)/src/cmd/local.mk
 include $(top_srcdir)/ui/local.mk
+include $(top_srcdir)/man/local.mk
 include $(top_srcdir)/tests/unit/local.mk
 include $(top_srcdir)/tests/screens/local.mk
 include $(top_srcdir)/tests/lint/local.mk

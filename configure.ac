@@ -50,7 +50,11 @@ AS_IF([test -z "$JQ_LIBS"], [missing="$missing
 AC_CHECK_HEADER([curl/curl.h], [:], [missing="$missing
   libcurl >= 7.66 (Debian package: libcurl4-openssl-dev)"])
 
-AS_IF([test -n "$missing"], [AC_MSG_ERROR([these libraries are missing or too old:$missing
+AC_CHECK_PROG([SCDOC], [scdoc], [scdoc])
+AS_IF([test -z "$SCDOC"], [missing="$missing
+  scdoc, which makes the man pages (Debian package: scdoc)"])
+
+AS_IF([test -n "$missing"], [AC_MSG_ERROR([these are missing or too old:$missing
 Install the packages named above and run configure again.])])
 
 # AX_APPEND_COMPILE_FLAGS without the archive: add the flags this compiler knows.

@@ -46,7 +46,7 @@ int err_prefix(struct err *e, const char *fmt, ...) __attribute__((format(printf
 const char *err_code_name(enum err_code code);
 /* Return ERR_FAIL for an unknown name. */
 enum err_code err_code_parse(const char *name);
-/* The program's exit status, documented in opsdeck.1. */
+/* The program's exit status, documented in opsdeck(1). */
 int err_exit_status(enum err_code code);
 
 #define WARN_UNUSED __attribute__((warn_unused_result))

@@ -3,7 +3,7 @@
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 
-files=$(find src ui tests -name '*.c' -o -name '*.h' | sort)
+files=$(find src ui man tests -name '*.c' -o -name '*.h' | sort)
 # shellcheck disable=SC2086
 awk '
 {

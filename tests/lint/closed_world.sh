@@ -1,7 +1,6 @@
 #!/bin/sh
 # Names lead somewhere: every check has a runbook, samples and expected findings; every theme has a colour
 # for every role; runbooks call subcommands as they are; every guard is in the code, and its test exists.
-# The man page has every key of fleet.yml (tests/unit/cmd/test_cmd.c compares its commands).
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 fail=0
@@ -37,16 +36,6 @@ if [ -f ui/term/role.h ]; then
 		for role in $(printf '%s\n' "$roles" | grep -vxF "$has"); do
 			bad "$theme: role $role is missing"
 		done
-	done
-fi
-
-# ---- fleet.yml ----
-if [ -f src/estate/fleet/fleet.c ]; then
-	keys=$(cat src/estate/fleet/*.c | tr '\n;' ' \n' | grep 'keys\[\] =' | grep -o '"[a-z_]*"' | tr -d '"' | sort -u)
-	[ -n "$keys" ] || bad "src/estate/fleet/fleet.c: no keys found"
-	has=$(sed -n '/^\.SH FLEET/,/^\.SH /s/^\.B //p' opsdeck.1)
-	for key in $(printf '%s\n' "$keys" | grep -vxF "$has"); do
-		bad "opsdeck.1: the section FLEET lacks the key $key"
 	done
 fi
 

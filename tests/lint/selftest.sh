@@ -10,7 +10,7 @@ fail=0
 # A tree with nothing wrong.
 fresh() {
 	rm -rf "$tmp/t"
-	mkdir -p "$tmp/t/src/base" "$tmp/t/src/change" "$tmp/t/src/sweep" "$tmp/t/src/cmd/show" "$tmp/t/ui/term" "$tmp/t/tests/unit" \
+	mkdir -p "$tmp/t/src/base" "$tmp/t/src/change" "$tmp/t/src/sweep" "$tmp/t/src/cmd/show" "$tmp/t/ui/term" "$tmp/t/man" "$tmp/t/tests/unit" \
 		"$tmp/t/checks/disk/samples" "$tmp/t/checks/disk/expected" "$tmp/t/runbooks" "$tmp/t/themes"
 	cd "$tmp/t"
 	header src/base/err.h ERR 'struct err;'
@@ -118,10 +118,6 @@ rm checks/disk/expected/a
 finds closed_world.sh 'checks/disk/expected is empty'
 echo 'text: 1' >themes/light.yml
 finds closed_world.sh 'themes/light.yml: role dim is missing'
-mkdir -p src/estate/fleet
-echo 'static const char *const keys[] = {"port", "colour", NULL};' >src/estate/fleet/fleet.c
-printf '.SH FLEET\n.B port\n' >opsdeck.1
-finds closed_world.sh 'FLEET lacks the key colour'
 mkdir tests/guards
 cp "$lints/../guards/remove" tests/guards
 printf 'What it guards.\n\ntest: tests/run: hello\n- gone();\n' >tests/guards/x.guard

@@ -1,7 +1,7 @@
 /*
  * What an option is, and the options that several commands share. An option that only one command
- * takes is declared in that command's file. Parser, --help, completion and the man page (`make
- * update-man`) all read these rows.
+ * takes is declared in that command's file. Parser, --help, completion and the man page all
+ * read these rows.
  */
 #ifndef OPSDECK_CMD_COMMON_OPTIONS_H
 #define OPSDECK_CMD_COMMON_OPTIONS_H

@@ -134,46 +134,6 @@ static void refuses_what_it_does_not_know(void **state)
 
 /* ---- closed worlds ---- */
 
-static char *man_page(void)
-{
-	const char *src = getenv("OPSDECK_SRCDIR");
-	char *path = path_join(src ? src : ".", "opsdeck.1");
-	struct buf text = {0};
-	struct err e;
-
-	if (file_read(&text, path, 1 << 20, &e))
-		fail_msg("%s", e.msg);
-	free(path);
-	return buf_take(&text);
-}
-
-/* Hyphens are written \- in a man page. */
-static char *in_roff(const char *text)
-{
-	struct buf out = {0};
-
-	for (; *text; text++)
-		buf_addf(&out, *text == '-' ? "\\%c" : "%c", *text);
-	return buf_take(&out);
-}
-
-static void the_man_page_has_every_command(void **state)
-{
-	char *man = man_page();
-
-	(void)state;
-	for (int i = 0; i < cmd_count; i++) {
-		char *name = in_roff(cmd_table[i]->name),
-		     *line = xasprintf("\n.TP\n.B opsdeck %s", name);
-
-		if (cmd_table[i]->group != GROUP_HIDDEN && !strstr(man, line))
-			fail_msg("opsdeck.1 has no \"%s\"", line + 1);
-		free(line);
-		free(name);
-	}
-	free(man);
-}
-
 static void assert_options_differ(const struct cmd_row *row)
 {
 	CLEANUP(option_list_finish) struct option_list all = {0};
@@ -209,7 +169,6 @@ int main(void)
 		cmocka_unit_test(finds_commands_of_one_and_two_words),
 		cmocka_unit_test(no_command_is_the_cockpit),
 		cmocka_unit_test(refuses_what_it_does_not_know),
-		cmocka_unit_test(the_man_page_has_every_command),
 		cmocka_unit_test(every_row_is_whole),
 	};
 

@@ -1,0 +1,92 @@
+/*
+ * Copy a man page in scdoc's format from standard input to standard output, and replace the lines
+ * @COMMANDS@, @OPTIONS@ and @KEYS@ by text from the program's own tables.
+ */
+#include "config.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/cleanup.h"
+#include "cmd/cmd.h"
+#include "ui/keymap/action.h"
+
+static void print_escaped(const char *text)
+{
+	for (; *text; text++)
+		printf(strchr("\\*_+#-.[]|;", *text) ? "\\%c" : "%c", *text);
+}
+
+/* Turn a help text such as "print JSON" into a sentence. */
+static void print_sentence(const char *indent, const char *help)
+{
+	printf("%s%c", indent, toupper((unsigned char)*help));
+	print_escaped(help + 1);
+	printf(".\n\n");
+}
+
+static void print_options(const char *indent, const struct cmd_option *const *options)
+{
+	for (; options && *options; options++) {
+		const struct cmd_option *o = *options;
+
+		printf("%s", indent);
+		if (o->letter)
+			printf("*-%c*, ", o->letter);
+		printf("*--%s*", o->name);
+		if (o->arg && *o->arg == '[')
+			printf("[=_%.*s_]", (int)strlen(o->arg) - 2, o->arg + 1);
+		else if (o->arg)
+			printf(" _%s_", o->arg);
+		printf("\n%s", indent);
+		print_sentence("\t", o->help);
+	}
+}
+
+static void print_command(const struct cmd_row *row)
+{
+	printf("*opsdeck %s* ", row->name);
+	print_escaped(row->args);
+	printf("\n");
+	print_sentence("\t", row->help);
+	print_options("\t", row->options);
+}
+
+static void print_commands(void)
+{
+	for (int i = 0; i < cmd_count; i++)
+		if (cmd_table[i]->group != GROUP_HIDDEN)
+			print_command(cmd_table[i]);
+}
+
+static void print_keys(void)
+{
+	for (const struct action_row *a = action_table; a < action_table + DO_COUNT; a++) {
+		printf("*");
+		print_escaped(a->keys);
+		printf("* (%s)\n", a->name);
+		print_sentence("\t", a->help);
+	}
+}
+
+int main(void)
+{
+	CLEANUP_FREE char *line = NULL;
+	size_t size = 0;
+
+	while (getline(&line, &size, stdin) > 0) {
+		if (!strcmp(line, "@COMMANDS@\n")) {
+			print_commands();
+		} else if (!strcmp(line, "@OPTIONS@\n")) {
+			print_options("", common_options);
+			printf("Without a command, opsdeck also takes these:\n\n");
+			print_options("", cockpit_options);
+		} else if (!strcmp(line, "@KEYS@\n")) {
+			print_keys();
+		} else {
+			fputs(line, stdout);
+		}
+	}
+	return fflush(stdout) || ferror(stdout);
+}
