@@ -1,7 +1,9 @@
 /*
- * A growing byte buffer with a hard maximum. The bytes are always followed by a NUL. Start here to
- * read base/: the folder holds what C lacks (memory, strings, errors, files, processes, the event
- * loop) and knows nothing about hosts or checks.
+ * src/base/ holds what C lacks, and knows nothing about hosts or checks: memory (mem.h, cleanup.h),
+ * strings (strs.h), errors (err.h), files and time. safe.h decides which characters may be shown,
+ * provenance.h how text from outside is marked. Read err.h next.
+ *
+ * This is a growing byte buffer with a hard maximum. The bytes are always followed by a NUL.
  */
 #ifndef OPSDECK_BASE_BUF_H
 #define OPSDECK_BASE_BUF_H

@@ -15,16 +15,21 @@
 /* Append a regular file. ERR_MISSING if there is none, ERR_LIMIT if it has more than max bytes. */
 int file_read(struct buf *out, const char *path, size_t max, struct err *e) WARN_UNUSED;
 int file_read_stdin(struct buf *out, size_t max, struct err *e) WARN_UNUSED;
-/* Replace the file atomically: write and fsync a temporary file, then rename it. Ignores the umask.
- * Replaces a symlink instead of following it. */
+/*
+ * Replace the file atomically: write and fsync a temporary file, then rename it. Ignores the umask.
+ * Replaces a symlink instead of following it. On failure the old file stays, unless only the final
+ * fsync of the folder failed.
+ */
 int file_write(const char *path, const void *p, size_t n, mode_t mode, struct err *e) WARN_UNUSED;
 bool file_exists(const char *path);
 bool file_is_dir(const char *path);
-/* Create the folder and its parents, as mkdir -p does. */
+/* Create the folder and its parents, as mkdir -p does. On failure the parents that were made
+ * stay. */
 int dir_make(const char *path, mode_t mode, struct err *e) WARN_UNUSED;
 /* Remove a folder and its contents, as far as possible. Does not follow links. */
 void dir_remove(const char *path);
-/* Append the names in a folder, sorted, without "." and "..". */
+/* Append the names in a folder, sorted, without "." and "..". ERR_MISSING if there is no such
+ * folder. */
 int dir_list(struct strs *out, const char *path, struct err *e) WARN_UNUSED;
 
 /* Return "a/b"; caller frees. */

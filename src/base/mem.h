@@ -1,5 +1,6 @@
 /*
  * Allocation that cannot fail: it aborts when memory runs out. The only place that calls malloc.
+ * The caller frees each result with free().
  */
 #ifndef OPSDECK_BASE_MEM_H
 #define OPSDECK_BASE_MEM_H
@@ -19,7 +20,8 @@ void *xmemdup(const void *p, size_t n); /* adds a NUL */
 char *xasprintf(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 char *xvasprintf(const char *fmt, va_list ap) __attribute__((format(printf, 1, 0)));
 
-/* Make room for one more element in an array that uses n of *cap elements. */
+/* Make room for one more element in an array that uses n of *cap elements. Use the returned array
+ * in place of `base`, which may have been freed. */
 void *arr_room(void *base, size_t n, size_t *cap, size_t size);
 
 /* Add a zeroed element to a growing array and return a pointer to it:

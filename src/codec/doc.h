@@ -1,7 +1,10 @@
 /*
- * A tree of values for JSON, YAML and XML alike: lists, maps, strings, numbers. Each value
- * remembers its line and column, so that errors can point at it. Start here to read the rest of
- * codec/: the folder turns text into docs and back.
+ * src/codec/ reads and writes general formats, one in each file: JSON, YAML, XML, tar, Markdown,
+ * diffs, known_hosts and the socket's messages. Read load.h next, which gets typed values from a
+ * doc.
+ *
+ * A doc is a tree of values for JSON, YAML and XML alike: lists, maps, strings, numbers. Each value
+ * remembers its line and column, so that errors can point at it.
  */
 #ifndef OPSDECK_CODEC_DOC_H
 #define OPSDECK_CODEC_DOC_H
@@ -29,6 +32,7 @@ struct doc *doc_new_list(void);
 struct doc *doc_new_map(void);
 void doc_free(struct doc *d);
 DEFINE_CLEANUP(struct doc, doc_free)
+/* A deep copy, which the caller frees. NULL gives a null value. */
 struct doc *doc_copy(const struct doc *d);
 /* Return another reference to d. Every owner calls doc_free; none may change it any more. */
 struct doc *doc_share(const struct doc *d);

@@ -12,10 +12,11 @@ struct buf;
 struct doc;
 
 /* Refuses duplicate keys and more than 64 levels. Integers beyond int64 become reals. `name` is for
- * errors ("proposal.json"). Caller frees. */
+ * errors ("proposal.json"). Caller frees. On failure (ERR_INPUT) *out is NULL. */
 int json_read(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
-/* For JSON that other programs wrote: keep the last of duplicate keys, as jq does. */
+/* For JSON that other programs wrote: keep the last of duplicate keys, as jq does. Owner and
+ * failures as for json_read. */
 int json_read_foreign(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 

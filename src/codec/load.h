@@ -3,7 +3,8 @@
  * fleet.yml, check.yml, policy.yml and proposals use it.
  *
  * All functions return 0, or -1 with file:line:col in l->e. If the key is missing and not required,
- * they leave *out alone. `what` names the map in errors: "host web1".
+ * they leave *out alone. A string replaces and frees the one in *out, and a list is appended; the
+ * caller frees both, also after a failure. `what` names the map in errors: "host web1".
  */
 #ifndef OPSDECK_CODEC_LOAD_H
 #define OPSDECK_CODEC_LOAD_H
@@ -63,7 +64,8 @@ int load_patience(const struct load *l, const struct doc *map, const char *what,
 /* A number of bytes, "64K" or "1M". */
 int load_bytes(const struct load *l, const struct doc *map, const char *what, const char *key,
 	size_t max, size_t *out) WARN_UNUSED;
-/* The keys `owner`, `group` and `mode` of a file; the defaults are root, root and 0644. */
+/* The keys `owner`, `group` and `mode` of a file; the defaults are root, root and 0644. Here *owner
+ * and *group are overwritten without being freed. */
 int load_ownership(const struct load *l, const struct doc *map, const char *what, char **owner,
 	char **group, unsigned *mode) WARN_UNUSED;
 /* A systemd unit that can be restarted: nginx.service. Required. */

@@ -41,7 +41,7 @@ struct wire_request {
 	struct doc *args;     /* a map */
 };
 
-/* Sets id and name if possible even when it fails. */
+/* The caller finishes *out. Fails with ERR_INPUT, but sets id and name if possible even then. */
 int wire_read_request(
 	struct wire_request *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
 void wire_request_finish(struct wire_request *r);
@@ -55,6 +55,8 @@ struct wire_message {
 	struct err error; /* WIRE_ERROR */
 };
 
+/* The caller finishes *out. Fails with ERR_INPUT if the line is no message; an error that the
+ * server sent is a message, not a failure. */
 int wire_read_message(
 	struct wire_message *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
 void wire_message_finish(struct wire_message *m);

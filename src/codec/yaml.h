@@ -12,15 +12,20 @@
 
 struct buf;
 
-/* Read one document. Unquoted words follow the JSON schema of YAML 1.2, so `no`, `on` and `0440`
+/*
+ * Read one document. Unquoted words follow the JSON schema of YAML 1.2, so `no`, `on` and `0440`
  * are strings. An empty text gives null. Errors carry file:line:col. Refused are duplicate keys,
  * anchors, aliases, tags, a second document, more than 64 levels or 200,000 values, and invalid
- * UTF-8. Caller frees. */
+ * UTF-8. Caller frees. On failure *out is NULL.
+ */
 int yaml_read(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 
-/* Read YAML that other programs wrote: copy the value of an alias, merge "<<", ignore tags, keep
- * the last of duplicate keys, and return several documents as a list. */
+/*
+ * Read YAML that other programs wrote: copy the value of an alias, merge "<<", ignore tags, keep
+ * the last of duplicate keys, and return several documents as a list. Owner and failures as for
+ * yaml_read.
+ */
 int yaml_read_foreign(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 

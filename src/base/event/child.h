@@ -44,13 +44,15 @@ struct child_result {
  * another user (sudo), KILL cannot stop it: 1 s later this is called anyway. */
 typedef void child_done_fn(void *arg, struct child_result *r);
 
-/* Start the program; the loop calls fn exactly once, unless child_kill is called before. */
+/* Start the program; the loop calls fn exactly once, unless child_kill is called before. *out is
+ * freed when fn returns. On failure fn is never called and *out is not set. */
 int child_start(struct child **out, struct loop *l, const struct child_spec *spec,
 	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 /* Kill the process group and free c without calling fn. */
 void child_kill(struct child *c);
 
-/* Run the program and wait for it. Caller finishes the result. */
+/* Run the program and wait for it. Caller finishes the result. Fails only if the program cannot be
+ * started; the result is then empty. */
 int child_run(struct child_result *r, const struct child_spec *spec, struct err *e) WARN_UNUSED;
 void child_result_finish(struct child_result *r);
 
@@ -60,8 +62,11 @@ void child_result_finish(struct child_result *r);
  */
 int child_foreground(const char *const *argv, struct err *e) WARN_UNUSED;
 
-/* Start a program with open pipes to its stdin and stdout (for the worker); it shares our stderr.
- * Our ends are non-blocking. The caller closes them and reaps the process. */
+/*
+ * Start a program with open pipes to its stdin and stdout (for the worker); it shares our stderr.
+ * Our ends are non-blocking. The caller closes them and reaps the process. On failure nothing stays
+ * open.
+ */
 int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const char *const *env,
 	struct err *e) WARN_UNUSED;
 

@@ -1,6 +1,8 @@
 /*
- * An event loop for file descriptors, timers and signals. A callback may add and delete any event
- * source, also its own.
+ * src/base/event/ is how opsdeck waits: for child processes (child.h), for Unix sockets (sock.h),
+ * and in this event loop for file descriptors, timers and signals.
+ *
+ * A callback may add and delete any event source, also its own.
  */
 #ifndef OPSDECK_BASE_EVENT_LOOP_H
 #define OPSDECK_BASE_EVENT_LOOP_H
@@ -23,7 +25,8 @@ struct loop *loop_new(const struct clock *clock);
 void loop_free(struct loop *l);
 const struct clock *loop_clock(const struct loop *l);
 
-/* Watch fd for POLLIN|POLLOUT; with 0 the source is paused. Does not take ownership of fd. */
+/* Watch fd for POLLIN|POLLOUT; with 0 the source is paused. Does not take ownership of fd. The loop
+ * owns the source; loop_io_del frees it early. */
 struct loop_io *loop_io_add(struct loop *l, int fd, short events, loop_io_fn *fn, void *arg);
 void loop_io_events(struct loop_io *io, short events);
 /* Watch for POLLIN that is not expected soon: until then, the source adds nothing to the cost of a

@@ -12,7 +12,8 @@
 /* Both sockets are non-blocking and close-on-exec. ERR_UNREACHABLE if no server listens, ERR_BUSY
  * if it takes no connection for 10 s. */
 int sock_connect(int *fd, const char *path, struct err *e) WARN_UNUSED;
-/* Replaces an existing socket, so hold a lock that excludes other servers. */
+/* Replaces an existing socket, so hold a lock that excludes other servers. The caller closes *fd,
+ * which a failure leaves alone. */
 int sock_listen(int *fd, const char *path, mode_t mode, struct err *e) WARN_UNUSED;
 
 /* Connect without waiting. Return the socket, or -1, also if `path` is NULL. */
@@ -33,7 +34,8 @@ struct sock_peer {
 	size_t group_count;
 };
 
-/* Return the peer's ids at the time it connected (SO_PEERCRED, socket(7)). */
+/* Return the peer's ids at the time it connected (SO_PEERCRED, socket(7)). On failure *out is
+ * empty. */
 int sock_peer(struct sock_peer *out, int fd, struct err *e) WARN_UNUSED;
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * Tells from its name and value whether a setting is a secret. For the redact*.c files only.
+ * Tells from its name and value whether a setting is a secret. For this folder only.
  */
 #ifndef OPSDECK_CODEC_REDACT_NAME_H
 #define OPSDECK_CODEC_REDACT_NAME_H

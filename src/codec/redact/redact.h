@@ -1,7 +1,8 @@
 /*
- * Replaces secrets in text by tokens, before anything is compared, shown or stored. It recognizes a
- * secret by its name or its form. A token is an HMAC with the estate's key: equal secrets in the
- * same place give equal tokens, so a changed secret still shows as a difference.
+ * src/codec/redact/ decides what counts as a secret, by its name (name.h) or its form (form.c).
+ * These functions replace secrets by tokens before anything is compared, shown or stored; secret.h
+ * refuses text that holds one. A token is an HMAC with the estate's key: equal secrets in the same
+ * place give equal tokens, so a changed secret still shows as a difference.
  */
 #ifndef OPSDECK_CODEC_REDACT_REDACT_H
 #define OPSDECK_CODEC_REDACT_REDACT_H
@@ -35,8 +36,11 @@ struct redact {
  * estate's key, they could compare the token of a guess with that of a real secret. */
 extern const struct redact redact_keyless;
 
-/* Copy r to *out, so that tokens also depend on `place`. Whoever can write a guess into one place
- * then learns nothing about the secrets of another. Returns out, or NULL if r is NULL. */
+/*
+ * Copy r to *out, so that tokens also depend on `place`. Whoever can write a guess into one place
+ * then learns nothing about the secrets of another. Returns out, or NULL if r is NULL. *out borrows
+ * the key of r.
+ */
 const struct redact *redact_within(
 	struct redact *out, const struct redact *r, const char *place, size_t n);
 /* The same for a file. If it has a name like "restic-password" or "secrets/db", a line that is only

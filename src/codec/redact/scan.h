@@ -1,5 +1,5 @@
 /*
- * One pass of redact_text over a text. For the redact*.c files only. Positions are byte offsets.
+ * One pass of redact_text over a text. For this folder only. Positions are byte offsets.
  */
 #ifndef OPSDECK_CODEC_REDACT_SCAN_H
 #define OPSDECK_CODEC_REDACT_SCAN_H

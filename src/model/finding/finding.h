@@ -1,6 +1,9 @@
 /*
- * The result of one check on one host. Start here to read model/: the folder holds the plain data
- * that all other parts share.
+ * src/model/finding/ says what a finding is, and the data around it: the samples that it is judged
+ * from (sample.h), its causes (cause.h), silences (silence.h), messages (message.h) and forecasts
+ * (forecast.h).
+ *
+ * A finding is the result of one check on one host.
  */
 #ifndef OPSDECK_MODEL_FINDING_FINDING_H
 #define OPSDECK_MODEL_FINDING_FINDING_H

@@ -1,6 +1,9 @@
 /*
- * The fleet and its hosts, as fleet.yml describes them, and the commands that change a managed
- * file.
+ * src/model/fleet/ says what a host and a check (check.h) are, and which files and commands are as
+ * good as root (as_root.h).
+ *
+ * This header has the fleet and its hosts, as fleet.yml describes them, and the commands that
+ * change a managed file.
  */
 #ifndef OPSDECK_MODEL_FLEET_HOST_H
 #define OPSDECK_MODEL_FLEET_HOST_H

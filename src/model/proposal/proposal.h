@@ -1,5 +1,7 @@
 /*
- * A proposed change, the policy that judges it, and the states that it goes through.
+ * src/model/proposal/ says what a proposal is: a proposed change, the policy that judges it, and
+ * the states that it goes through. The allowed moves are a table in proposal.c. Read change.h next,
+ * for binding, decision and outcome.
  */
 #ifndef OPSDECK_MODEL_PROPOSAL_PROPOSAL_H
 #define OPSDECK_MODEL_PROPOSAL_PROPOSAL_H
