@@ -19,7 +19,7 @@
 int replay_reach(const char *folder, struct err *e) WARN_UNUSED;
 
 /* Read one recorded sample, at most `cap` bytes of its stdout. The status is SAMPLE_NOT_MADE, with
- * a note, if nothing was recorded. */
+ * a note, if nothing was recorded. The caller finishes *out. */
 void replay_sample(struct sample *out, const char *folder, const char *check, const char *command,
 	const char *item, size_t cap, int64_t now_ms);
 

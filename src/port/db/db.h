@@ -1,6 +1,9 @@
 /*
  * SQLite: run statements with typed arguments and read rows. This folder is the only user of
- * sqlite3. It knows no table; src/store does.
+ * sqlite3. It knows no table; src/store does. copy.h keeps a second file equal to a database.
+ *
+ * These fail with ERR_BUSY if another process holds a lock (the message names it), ERR_INPUT if the
+ * file is damaged or not a database, ERR_LIMIT if the disk is full, else ERR_FAIL.
  */
 #ifndef OPSDECK_PORT_DB_DB_H
 #define OPSDECK_PORT_DB_DB_H
@@ -43,12 +46,8 @@ struct db_arg db_blob(const void *p, size_t n);
 		sizeof((const struct db_arg[]){__VA_ARGS__}) / sizeof(struct db_arg)
 #define DB_NONE NULL, 0
 
-/*
- * Open a database file. `what` names it in error messages ("the store"). Errors of this and all
- * other functions: ERR_MISSING if DB_READ finds no file, ERR_BUSY if another process holds a lock
- * (the message names it), ERR_INPUT if the file is damaged or not a database, ERR_LIMIT if the disk
- * is full, else ERR_FAIL.
- */
+/* Open a database file; close it with db_close. `what` names it in error messages ("the store").
+ * ERR_MISSING if DB_READ finds no file. On failure *out is NULL. */
 int db_open(struct db **out, const char *path, enum db_mode mode, const char *what,
 	struct err *e) WARN_UNUSED;
 void db_close(struct db *d);
@@ -68,7 +67,8 @@ int db_script(struct db *d, const char *sql, struct err *e) WARN_UNUSED;
 int64_t db_changes(const struct db *d);
 int64_t db_total_changes(const struct db *d);
 
-/* Run a query: call db_next while it returns 1 (0: no more rows, -1: error), then db_end. */
+/* Run a query: call db_next while it returns 1 (0: no more rows, -1: error), then db_end. db_end
+ * frees *out, which is NULL after a failure. */
 int db_query(struct db_rows **out, struct db *d, const char *sql, const struct db_arg *args,
 	size_t n, struct err *e) WARN_UNUSED;
 int db_next(struct db_rows *q, struct err *e) WARN_UNUSED;

@@ -1,6 +1,8 @@
 /*
  * What the files of this folder share: libgit2's handle, its errors in words, and the update of the
  * work tree. For this folder only.
+ *
+ * These fail with the codes that repo.h lists.
  */
 #ifndef OPSDECK_PORT_REPO_GIT_H
 #define OPSDECK_PORT_REPO_GIT_H
@@ -39,11 +41,11 @@ int git_fail(struct err *e, int rc, const char *fmt, ...) __attribute__((format(
 int git_id(git_oid *out, const char *hex, struct err *e) WARN_UNUSED;
 void git_hex(char out[REPO_ID_HEX], const git_oid *id);
 
-/* The caller frees what these return. */
+/* The caller frees *out. */
 int git_commit_of(git_commit **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
-/* `commit` NULL or "" gives no tree: *out is NULL. */
+/* `commit` NULL or "" gives no tree: *out is NULL. The caller frees *out. */
 int git_tree_of(git_tree **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
-/* The entry at a path; *out is NULL if there is none. */
+/* The entry at a path; *out is NULL if there is none. The caller frees *out. */
 int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct err *e) WARN_UNUSED;
 
 /* ---- tree.c ---- */
@@ -73,6 +75,8 @@ bool worktree_has_file(struct repo *r, const char *path);
 
 struct worktree; /* an update in progress, with the index locked */
 
+/* Lock the index; ERR_BUSY if it is locked already. Free *out with worktree_free; after a failure
+ * it is NULL. */
 int worktree_begin(struct worktree **out, struct repo *r, struct err *e) WARN_UNUSED;
 /* Update a file and its index entry, or add to `skipped` why not. */
 void worktree_update(struct worktree *w, const struct path_update *p, struct strs *skipped);

@@ -3,8 +3,12 @@
  * the index and work tree to match. This folder is the only user of libgit2. It runs no hook, no
  * filter and no program, and knows no file of an ops repo.
  *
- * repo.c opens a repository, read.c reads commits, commit.c makes one, worktree.c
- * updates the user's files.
+ * These fail with ERR_INPUT for an id that is not a git id, ERR_MISSING for a commit that is not
+ * there, ERR_BUSY if git holds a lock, and as each one says. The caller frees a struct or an array
+ * with the function declared beside it; after a failure it is empty.
+ *
+ * repo.c opens a repository, read.c reads commits, commit.c makes one, worktree.c updates the
+ * user's files.
  */
 #ifndef OPSDECK_PORT_REPO_REPO_H
 #define OPSDECK_PORT_REPO_REPO_H

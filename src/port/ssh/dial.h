@@ -38,6 +38,7 @@ struct dial {
 struct dial *dial_new(struct ssh *ssh, const struct route *route, const struct dial_spec *spec);
 /* `goodbye` as in conn_free. NULL is fine. */
 void dial_free(struct dial *d, bool goodbye);
+/* Go as far as possible. After STEP_FAILED, `e` and d->fault say why. */
 enum step_result dial_step(struct dial *d, struct err *e);
 /* True if libssh2 has failed at something that ssh may do, and the host's transport allows that. */
 bool dial_wants_client(const struct dial *d);

@@ -1,12 +1,10 @@
 /*
- * The SSH transport: one event loop, many hosts, and one login for each that stays open between
- * runs. A host's key must be known before anything is sent to it.
+ * src/port/ssh/ is the SSH transport: one event loop, many hosts, and one login for each that stays
+ * open between runs. A host's key must be known before anything is sent to it.
  *
- * Layers, from the top: ssh.c (the transport) - session.c (one login and its queue of runs) -
- * dial.c (the way to the host, and which client). Below that, for libssh2: channel.c (one run),
- * login.c (handshake, host key, user key) - conn.c (the connection). For the installed ssh:
- * muxrun.c (one run) - mux.c (the control socket) - master.c (the login) - port/ssh/common/spawn.c
- * (the process).
+ * Read session.h next (one login, its queue of runs, deadlines and retries), then dial.h (the way
+ * to the host, and which client reaches it). The two clients are in libssh2/ and openssh/; common/
+ * has what they share.
  */
 #ifndef OPSDECK_PORT_SSH_SSH_H
 #define OPSDECK_PORT_SSH_SSH_H
@@ -37,6 +35,7 @@ struct ssh_config {
 	const char *agent; /* socket of the SSH agent; or NULL */
 };
 
+/* Free it with its ops->free. Fails, with NULL, only if libssh2 cannot be initialized. */
 struct transport *ssh_transport_new(const struct ssh_config *config, struct err *e) WARN_UNUSED;
 
 /* Replace ssh_config.agent for later logins; it is copied. With `new_keys`, hosts that refused a

@@ -23,10 +23,11 @@ struct agent_keys {
 /* `answer` is the agent's message without its length. It is NULL on failure; then `e` says why. */
 typedef void agent_fn(void *arg, const struct buf *answer, const struct err *e);
 
-/* Send a request. Calls fn once, from the loop; with ERR_REFUSED for another user's agent. */
+/* Send a request. Calls fn once, from the loop; with ERR_REFUSED for another user's agent. The call
+ * is freed after fn, or by agent_cancel. */
 struct agent_call *agent_ask(
 	struct loop *loop, const char *socket, const struct buf *request, agent_fn *fn, void *arg);
-/* The same on an open connection, which stays open. */
+/* The same on an open connection, which stays open. The call is freed in the same way. */
 struct agent_call *agent_ask_on(
 	struct loop *loop, int fd, const struct buf *request, agent_fn *fn, void *arg);
 /* Only before fn was called. NULL is fine. */
@@ -41,15 +42,21 @@ void agent_write_answer(struct buf *out, const struct buf *answer);
 
 /* The request for all keys, and its answer. Keys of types that libssh2 cannot use are left out. */
 void agent_write_list(struct buf *request);
+/* Finish *out with agent_keys_finish. Fails if the answer is no complete list; *out is then
+ * empty. */
 int agent_read_list(struct agent_keys *out, const struct buf *answer, struct err *e) WARN_UNUSED;
 void agent_keys_finish(struct agent_keys *k);
 /* True if the answer has a key of any type. */
 bool agent_lists_a_key(const struct buf *answer);
 
-/* The request to sign a login with the key `blob`, and its answer: the bare signature, as libssh2
- * wants it. `data` is what libssh2 wants signed (RFC 4252 7); it names the algorithm. */
+/*
+ * The request to sign a login with the key `blob`, and its answer: the bare signature, as libssh2
+ * wants it. `data` is what libssh2 wants signed (RFC 4252 7); it names the algorithm. Fails if
+ * `data` is no login.
+ */
 int agent_write_sign(struct buf *request, const struct buf *blob, const void *data, size_t n,
 	struct err *e) WARN_UNUSED;
+/* ERR_REFUSED if the agent did not sign. */
 int agent_read_sign(struct buf *signature, const struct buf *answer, const void *data, size_t n,
 	struct err *e) WARN_UNUSED;
 

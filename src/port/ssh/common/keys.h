@@ -22,12 +22,14 @@ struct key_choice {
 	struct buf blob; /* in wire format */
 };
 
-/* `key` and `agent` as in struct ssh_config. */
+/* `key` and `agent` as in struct ssh_config. The caller finishes *out. ERR_MISSING if there is no
+ * such key, or neither a key nor an agent. */
 int key_choose(
 	struct key_choice *out, const char *key, const char *agent, struct err *e) WARN_UNUSED;
 void key_choice_finish(struct key_choice *k);
 
-/* Check that a private key file can be read, is not open to others and has no passphrase. */
+/* Check that a private key file can be read, is not open to others and has no passphrase.
+ * ERR_REFUSED for the last two, ERR_INPUT if it is no private key. */
 int key_file_check(const char *path, struct err *e) WARN_UNUSED;
 bool key_file_is_rsa(const char *path);
 

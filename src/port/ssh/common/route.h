@@ -22,6 +22,7 @@ struct route {
 
 /* Both copy all that they need. */
 struct route *route_new(const struct host *h, enum identity identity);
+/* Free the copy with route_free. */
 struct route *route_copy(const struct route *from);
 void route_free(struct route *r);
 bool route_equal(const struct route *a, const struct route *b);

@@ -1,5 +1,8 @@
 /*
- * The structs that the files of the SSH transport share. For this folder only.
+ * src/port/ssh/common/ decides which key (keys.h), SSH agent (agent.h) and route (route.h) a login
+ * uses, and how many logins run at once (throttle.h).
+ *
+ * These are the structs that the files of the SSH transport share. For src/port/ssh/ only.
  */
 #ifndef OPSDECK_PORT_SSH_COMMON_SHARED_H
 #define OPSDECK_PORT_SSH_COMMON_SHARED_H
@@ -82,7 +85,7 @@ enum session_state {
 	SESSION_DOWN,
 	SESSION_BACKOFF,    /* the connection was dropped before the login: wait and retry */
 	SESSION_QUEUED,	    /* until fewer sessions connect at the same time */
-	SESSION_CONNECTING, /* see dial.h */
+	SESSION_CONNECTING, /* see port/ssh/dial.h */
 	SESSION_LOGIN,	    /* with libssh2 */
 	SESSION_OPENING,    /* a channel */
 	SESSION_IDLE,

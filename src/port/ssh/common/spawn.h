@@ -28,8 +28,11 @@ void openssh_add_path(struct strs *args, const char *option, const char *path);
  * ProxyJump, and ssh_config may complete it. */
 void openssh_add_target(struct strs *args, const struct openssh *o, const struct hop *at);
 
-/* Start ssh in the folder, as child_start does. It ends with this process. `agent` is the socket of
- * its SSH agent, or NULL. */
+/*
+ * Start ssh in the folder, as child_start does. It ends with this process. `agent` is the socket of
+ * its SSH agent, or NULL. Fails, without calling fn, if ssh is not installed or cannot be started;
+ * *out is freed when fn returns.
+ */
 int openssh_start(struct child **out, struct openssh *o, const struct strs *args, const char *agent,
 	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 /* The part of ssh's stderr after the greeting, which anyone on the network can have written. */

@@ -1,6 +1,9 @@
 /*
- * One TCP connection with a libssh2 session on it: resolve the name, connect, move bytes without
- * blocking the event loop.
+ * src/port/ssh/libssh2/ reaches a host with libssh2. After this header, read login.h (handshake,
+ * host key, user key) and channel.h (one run).
+ *
+ * A conn is one TCP connection with a libssh2 session on it: resolve the name, connect, move bytes
+ * without blocking the event loop.
  */
 #ifndef OPSDECK_PORT_SSH_LIBSSH2_CONN_H
 #define OPSDECK_PORT_SSH_LIBSSH2_CONN_H

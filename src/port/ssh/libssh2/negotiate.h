@@ -13,7 +13,8 @@
 
 struct conn;
 
-/* Ask for these host key algorithms, best first, separated by commas. */
+/* Ask for these host key algorithms, best first, separated by commas. ERR_REFUSED if libssh2
+ * supports none of them. */
 int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e) WARN_UNUSED;
 /* Explain a failed handshake, and set c->unsupported. `algorithms` are those given to
  * negotiate_prefer. */

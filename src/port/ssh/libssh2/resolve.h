@@ -22,7 +22,8 @@ struct addresses {
 /* `found` is NULL on failure; then `e` says why. */
 typedef void resolve_fn(void *arg, const struct addresses *found, const struct err *e);
 
-/* Calls fn once, from the loop. `name` may be a numeric address. */
+/* Calls fn once, from the loop. `name` may be a numeric address. The result is freed after fn, or
+ * by resolve_cancel. */
 struct resolve *resolve_start(
 	struct loop *loop, const char *name, int port, resolve_fn *fn, void *arg);
 /* Only before fn was called. NULL is fine. */

@@ -20,7 +20,8 @@ struct jump {
 	struct loop_timer *unused;
 };
 
-/* Find the connection or start it. `via` is the jump host before it, which must be up, or NULL. */
+/* Find the connection or start it. `via` is the jump host before it, which must be up, or NULL. The
+ * result is shared, never NULL, and valid until jump_release. */
 struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct master *via);
 /* NULL is fine. */
 void jump_release(struct jump *j);

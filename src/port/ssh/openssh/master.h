@@ -1,5 +1,8 @@
 /*
- * One `ssh -M -N`: it logs in to one machine, and then serves a control socket (see mux.h).
+ * src/port/ssh/openssh/ reaches a host with the installed ssh. After this header, read mux.h (the
+ * control socket), muxrun.h (one run) and jump.h (jump hosts).
+ *
+ * A master is one `ssh -M -N`: it logs in to one machine, and then serves a control socket.
  */
 #ifndef OPSDECK_PORT_SSH_OPENSSH_MASTER_H
 #define OPSDECK_PORT_SSH_OPENSSH_MASTER_H

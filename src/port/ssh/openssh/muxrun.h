@@ -1,5 +1,5 @@
 /*
- * One run through an ssh master: what channel.h does with libssh2.
+ * One run through an ssh master: what port/ssh/libssh2/channel.h does with libssh2.
  */
 #ifndef OPSDECK_PORT_SSH_OPENSSH_MUXRUN_H
 #define OPSDECK_PORT_SSH_OPENSSH_MUXRUN_H
