@@ -1,6 +1,8 @@
 /*
- * What the files of this folder share: the two handles, transactions, and reading rows into the
- * structs of src/model. For this folder only.
+ * What the files of src/store/ and its folders share: the two handles, transactions, and reading
+ * rows into the structs of src/model. For these files only.
+ *
+ * These fail only if the database does, unless they say otherwise.
  */
 #ifndef OPSDECK_STORE_INTERNAL_H
 #define OPSDECK_STORE_INTERNAL_H
@@ -20,8 +22,8 @@ struct reader {
 	struct db *db; /* NULL while there is no store */
 };
 
-/* Return the database, reopened if the store was replaced. NULL on error. A single
- * statement sees a consistent state; put db_begin and db_rollback around several. */
+/* Return the database, reopened if the store was replaced. NULL on error. A single statement sees a
+ * consistent state; put db_begin and db_rollback around several. The reader owns it. */
 struct db *reader_db(struct reader *r, struct err *e) WARN_UNUSED;
 
 struct replica;
@@ -53,7 +55,7 @@ int write_count(struct store *s, const char *counter, int64_t *out, struct err *
 /* What store_set does. */
 int write_value(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
 
-/* ---- finding.c, series.c, transition.c ---- */
+/* ---- findings/: finding.c, series.c, transition.c ---- */
 
 /* Update a host's state from its findings and its error. Does nothing for an unknown host. */
 int write_host_state(struct store *s, const char *host, int64_t at_ms, struct err *e) WARN_UNUSED;
@@ -67,9 +69,9 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 int write_waived(struct store *s, const char *host, const char *check, const char *cause,
 	struct err *e) WARN_UNUSED;
 
-/* ---- silence.c, silenced.c ---- */
+/* ---- findings/: silence.c, silenced.c ---- */
 
-/* Like reader_silences without a host, and like reader_silence. */
+/* Like reader_silences without a host, and like reader_silence. The caller frees *out. */
 int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) WARN_UNUSED;
 int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 /* Work out again what waivers and maintenance cover, after a change of the fleet. */
@@ -87,7 +89,7 @@ int write_ack_news(struct store *s, const struct finding *f, struct err *e) WARN
  * cover, or NULL. */
 int read_waived(struct db *d, struct finding *f, char **covered, struct err *e) WARN_UNUSED;
 
-/* ---- outage.c, snapshot.c ---- */
+/* ---- findings/snapshot.c ---- */
 
 /* Fill in the hosts, findings and outages of a snapshot. */
 int read_fleet(struct db *d, struct snapshot *s, struct err *e) WARN_UNUSED;
@@ -128,6 +130,7 @@ void row_finding(struct db_rows *q, struct finding *out);
 #define SNAP_PROPOSAL_COLS                                                                         \
 	"n, title, proposer, runbook, plan, state, hosts, created_ms, expires_ms, moved_ms, note," \
 	" commit_id"
+/* The caller frees the members of *out. */
 void row_snap_proposal(struct db_rows *q, struct snap_proposal *out);
 
 /* The number n of an id P-n; -1 if it is not such an id. */

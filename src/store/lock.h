@@ -20,6 +20,8 @@ int make_store_dir(const char *dir, struct err *e) WARN_UNUSED;
 /* Take the lock; closing *fd releases it. ERR_BUSY names the process that holds it. */
 int lock_take(int *fd, const char *dir, struct err *e) WARN_UNUSED;
 
+/* Open the file of the sequence number, or create it. The caller closes *fd, which is -1 after a
+ * failure. */
 int seq_open(int *fd, const char *dir, struct err *e) WARN_UNUSED;
 void seq_write(int fd, int64_t seq);
 /* -1 if it cannot be read. */

@@ -1,9 +1,15 @@
 /*
- * src/store/ keeps findings, metrics, proposals and the audit log in SQLite. schema.c has the
- * tables, and only the server writes them (write.h).
+ * src/store/ keeps findings, metrics, proposals and the audit log in one SQLite file. schema.c has
+ * the tables, and only the server writes them: read write.h next. The code of both headers is in
+ * findings/ and changes/.
  *
  * These functions read the store. Any number of processes may do this, with or without a running
- * server, and never block it. Lists are on the heap; each has its function to free it.
+ * server, and never block it. The caller frees each result with the function of its type
+ * (finding_finish, samples_free, ...).
+ *
+ * They fail with ERR_MISSING if there is no store yet, ERR_CONFLICT if it has another schema, and
+ * otherwise if the database does (port/db/db.h). Unless a function says otherwise, a failure leaves
+ * nothing to free, but a list of strings may have grown.
  */
 #ifndef OPSDECK_STORE_READ_H
 #define OPSDECK_STORE_READ_H
@@ -39,7 +45,7 @@ int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e) WARN
  */
 int reader_update(
 	struct reader *r, struct snapshot **snap, size_t hosts, struct err *e) WARN_UNUSED;
-/* Read one finding in full. */
+/* Read one finding in full. ERR_MISSING if there is none. */
 int reader_finding(struct reader *r, const char *host, const char *check, struct finding *out,
 	struct err *e) WARN_UNUSED;
 /* The latest samples of a finding, redacted. */
@@ -56,12 +62,14 @@ int reader_day(struct reader *r, const char *host, const char *check, const char
 int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
 	struct transition **out, size_t *n, struct err *e) WARN_UNUSED;
 
+/* ERR_MISSING if there is none. */
 int reader_proposal(
 	struct reader *r, const char *id, struct proposal_row *out, struct err *e) WARN_UNUSED;
 /* The changes whose first command ran after that time, with the hosts that they reached. Free with
  * applied_changes_free. */
 int reader_applied(struct reader *r, int64_t since_ms, struct applied_change **out, size_t *n,
 	struct err *e) WARN_UNUSED;
+/* The steps of a proposal that have been started, in that order. */
 int reader_step_runs(struct reader *r, const char *id, struct step_run **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 

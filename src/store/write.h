@@ -1,10 +1,11 @@
 /*
  * Write the store: the current state of all hosts, its history, and the proposals. Only the server
  * writes. Every function is one short transaction that also raises the sequence number by which
- * readers notice news; it is on disk when the function returns.
+ * readers notice news; it is on disk when the function returns. A file such as findings/finding.c
+ * holds both the reading and the writing of its tables.
  *
- * src/store keeps all of this in one SQLite file. Begin with schema.c (the tables), then read.h
- * and this header; a file such as finding.c holds both the reading and the writing of its tables.
+ * These fail if the database does (port/db/db.h has the codes), and as each one says. A write that
+ * fails changes nothing in the store.
  */
 #ifndef OPSDECK_STORE_WRITE_H
 #define OPSDECK_STORE_WRITE_H
@@ -25,8 +26,11 @@
 struct store;
 struct clock;
 
-/* Open or create dir/store.db, lock it against other servers (ERR_BUSY names the holder's pid) and
- * upgrade its schema. */
+/*
+ * Open or create dir/store.db, and lock it against other servers (ERR_BUSY names the holder's pid).
+ * ERR_CONFLICT if it has another schema. `clock` must outlive the store. Close it with store_close;
+ * after a failure *out is NULL.
+ */
 int store_open(
 	struct store **out, const char *dir, const struct clock *clock, struct err *e) WARN_UNUSED;
 void store_close(struct store *s);
@@ -36,7 +40,7 @@ int64_t store_seq(const struct store *s);
  */
 int64_t store_announced(const struct store *s);
 
-/* Keep a copy for readers of other users (see copy.h). Without it, only this user can read. */
+/* Keep a copy for readers of other users (see replica.h). Without it, only this user can read. */
 void store_share(struct store *s);
 /* Call this from the event loop, and again after *wait_ms; -1 = after the next event. If it fails,
  * readers see an old state for some seconds; log the reason. */
@@ -81,13 +85,15 @@ int store_sweep_progress(struct store *s, int done, struct err *e) WARN_UNUSED;
 /* Also releases the notifications that waited for the end of the sweep. */
 int store_sweep_end(struct store *s, struct err *e) WARN_UNUSED;
 
-/* Record that a host answered (`error` NULL) or why it could not be reached. */
+/* Record that a host answered (`error` NULL) or why it could not be reached. ERR_MISSING if the
+ * fleet has no such host. */
 int store_put_host(struct store *s, const char *host, int64_t at_ms, const char *error,
 	struct err *e) WARN_UNUSED;
 
 /*
  * Store a new finding and the samples it was judged from. If the state changes, write a transition
- * with `cause` (may be NULL). Sets f->since_ms: since when the current state holds.
+ * with `cause` (may be NULL). Sets f->since_ms: since when the current state holds. ERR_MISSING if
+ * the fleet has no such host.
  *
  * A worse state must be seen `fail_after` times in a row before it replaces the current finding, a
  * better one `recover_after` times. Until then the new finding is only pending. The first finding
@@ -125,6 +131,7 @@ void proposal_row_finish(struct proposal_row *r);
 /* Write all fields. A new proposal gets the next id, P-n. ERR_CONFLICT if its state may not follow
  * the stored one (proposal_may_move). */
 int store_put_proposal(struct store *s, struct proposal_row *r, struct err *e) WARN_UNUSED;
+/* The caller finishes *out. ERR_MISSING if there is none; after a failure *out is empty. */
 int store_get_proposal(
 	struct store *s, const char *id, struct proposal_row *out, struct err *e) WARN_UNUSED;
 /* Change the state from `from` to `to`. ERR_CONFLICT if the proposal is in another state, or `to`
@@ -144,10 +151,12 @@ int store_plans(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
  * either those that it made as an agent, or the others. */
 int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, int64_t *bytes,
 	struct strs *plans, struct err *e) WARN_UNUSED;
+/* Add the run of a step, or update it. ERR_MISSING if there is no such proposal. */
 int store_put_step_run(
 	struct store *s, const char *proposal, const struct step_run *r, struct err *e) WARN_UNUSED;
 
-/* Append a row to the audit chain (see audit.h) and set its seq and hash. */
+/* Append a row to the audit chain (see changes/audit.h) and set its seq and hash. The caller frees
+ * the hash. */
 int store_audit(struct store *s, struct audit_row *r, struct err *e) WARN_UNUSED;
 /* The hash of the last row, "" if there is none; heap. */
 char *store_audit_head(struct store *s);

@@ -1,6 +1,8 @@
 /*
  * What change/auto/auto.h keeps in the store: past decisions on steps that could be automatic, and
  * the promotions.
+ *
+ * These fail only if the database does.
  */
 #ifndef OPSDECK_STORE_CHANGES_AUTO_H
 #define OPSDECK_STORE_CHANGES_AUTO_H

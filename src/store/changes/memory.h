@@ -1,6 +1,8 @@
 /*
- * What is written about hosts and findings: the accepted notes, and the agent's answers. read.h
- * reads them.
+ * What is written about hosts and findings: the accepted notes, and the agent's answers.
+ * store/read.h reads them.
+ *
+ * These fail only if the database does.
  */
 #ifndef OPSDECK_STORE_CHANGES_MEMORY_H
 #define OPSDECK_STORE_CHANGES_MEMORY_H

@@ -1,5 +1,7 @@
 /*
  * What each proposal is about, so that refusals and limits can be applied to later ones.
+ *
+ * These fail only if the database does, or a reader cannot open the store.
  */
 #ifndef OPSDECK_STORE_CHANGES_TOPIC_H
 #define OPSDECK_STORE_CHANGES_TOPIC_H

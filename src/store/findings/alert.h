@@ -1,5 +1,7 @@
 /*
  * Stores what was reported about each finding, and the windows of expected change.
+ *
+ * These fail only if the database does, or a reader cannot open the store.
  */
 #ifndef OPSDECK_STORE_FINDINGS_ALERT_H
 #define OPSDECK_STORE_FINDINGS_ALERT_H
@@ -13,7 +15,8 @@ struct store;
 
 /*
  * Like reader_update, but without proposals, and with only the findings that are not ok or have a
- * stored alert. *snap is NULL or from an earlier call; after an error it is NULL.
+ * stored alert. *snap is NULL or from an earlier call; after an error it is NULL. The caller frees
+ * it with snapshot_free.
  */
 int reader_problems(struct reader *r, struct snapshot **snap, struct err *e) WARN_UNUSED;
 

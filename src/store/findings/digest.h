@@ -1,5 +1,7 @@
 /*
  * Questions about the whole estate that the briefing asks.
+ *
+ * These fail only if the database does, or the reader cannot open the store.
  */
 #ifndef OPSDECK_STORE_FINDINGS_DIGEST_H
 #define OPSDECK_STORE_FINDINGS_DIGEST_H

@@ -1,6 +1,8 @@
 /*
  * The messages that wait for each channel, and how the last try on each channel ended. For the
  * server only.
+ *
+ * These fail only if the database does.
  */
 #ifndef OPSDECK_STORE_FINDINGS_OUTBOX_H
 #define OPSDECK_STORE_FINDINGS_OUTBOX_H
@@ -35,6 +37,7 @@ struct channel_status {
 void channel_status_finish(struct channel_status *c);
 int store_put_channel(struct store *s, const char *channel, const struct channel_status *c,
 	struct err *e) WARN_UNUSED;
+/* The caller finishes *out, which is empty after a failure. */
 int store_get_channel(struct store *s, const char *channel, struct channel_status *out,
 	struct err *e) WARN_UNUSED;
 

@@ -1,6 +1,8 @@
 /*
  * Start and end acknowledgements, waivers and maintenance (model/finding/silence.h). Their effect
- * is part of every finding that is read; read.h lists them.
+ * is part of every finding that is read; store/read.h lists them.
+ *
+ * These fail as the functions of store/write.h do.
  */
 #ifndef OPSDECK_STORE_FINDINGS_SILENCE_H
 #define OPSDECK_STORE_FINDINGS_SILENCE_H
