@@ -1,6 +1,10 @@
 /*
  * src/author/ has the tools for people who write checks, `opsdeck check new|lint|test|table`, each
- * in a file of its own. This one reads folders of checks (DIR/NAME/check.yml) for them.
+ * in a file of its own. Read test.h next. This one reads folders of checks (DIR/NAME/check.yml) for
+ * them.
+ *
+ * These fail with ERR_MISSING if the file or folder does not exist, and with ERR_INPUT if a file is
+ * invalid. There is then nothing to free.
  */
 #ifndef OPSDECK_AUTHOR_FOLDER_H
 #define OPSDECK_AUTHOR_FOLDER_H

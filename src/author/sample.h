@@ -33,6 +33,7 @@ struct check_sample {
 	struct strs secrets;
 };
 
+/* *out borrows `check`. Call check_sample_finish, also after a failure (ERR_INPUT). */
 int check_sample_read(struct check_sample *out, const char *check, const struct doc *yaml,
 	const char *name, struct err *e) WARN_UNUSED;
 void check_sample_finish(struct check_sample *s);

@@ -9,7 +9,8 @@
 
 struct strs;
 
-/* Writes DIR/NAME/ and RUNBOOKS/NAME.md; adds the path of each new file to `made`. */
+/* Writes DIR/NAME/ and RUNBOOKS/NAME.md; adds the path of each new file to `made`. ERR_INPUT for an
+ * invalid name, ERR_CONFLICT if the folder exists. Files written before a failure stay. */
 int check_skeleton(struct strs *made, const char *dir, const char *runbooks, const char *name,
 	struct err *e) WARN_UNUSED;
 

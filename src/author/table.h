@@ -10,8 +10,10 @@
 
 struct strs;
 
-/* Prints the named checks, or all in dir, as a Markdown table. `lab` is the folder of the lab's
+/*
+ * Prints the named checks, or all in dir, as a Markdown table. `lab` is the folder of the lab's
  * scripts, where lines like `turns CHECK ...` show which checks are tried on real faults; or NULL.
+ * Fails, and prints nothing, if a check cannot be read.
  */
 int check_table(FILE *out, const struct strs *names, const char *dir, const char *lab,
 	struct err *e) WARN_UNUSED;

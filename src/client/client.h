@@ -1,6 +1,7 @@
 /*
- * A connection to the server: sends requests, delivers answers, progress and news, and can start
- * the server. Subcommands use client_call, the cockpit uses client_attach and client_send.
+ * src/client/ is the clients' side of the socket: it sends requests, delivers answers, progress and
+ * news, and can start the server (start.c). Subcommands use client_call, the cockpit uses
+ * client_attach and client_send. Read sign.h next, for requests that commit.
  */
 #ifndef OPSDECK_CLIENT_CLIENT_H
 #define OPSDECK_CLIENT_CLIENT_H
@@ -29,15 +30,20 @@ struct client_start {
 	bool as_agent;	    /* see client_hello_as_agent */
 };
 
-/* ERR_UNREACHABLE if no server listens. */
+/* Close *out with client_close. ERR_UNREACHABLE if no server listens; a failure leaves *out
+ * alone. */
 int client_open(struct client **out, const char *socket, struct err *e) WARN_UNUSED;
-/* Start `opsdeck serve --on-demand` first if no server listens, and wait up to 20 s for it. A lock
- * makes sure that clients that come at once start only one server. */
+/*
+ * Start `opsdeck serve --on-demand` first if no server listens, and wait up to 20 s for it. A lock
+ * makes sure that clients that come at once start only one server. Close *out with client_close; a
+ * failure leaves it alone.
+ */
 int client_open_or_start(
 	struct client **out, const struct client_start *how, struct err *e) WARN_UNUSED;
 /* The arguments of `hello`: they offer $SSH_AUTH_SOCK to the server. Caller frees. */
 struct doc *client_hello(void);
-/* The arguments of a `hello` that gives up an operator's rights on this connection. */
+/* The arguments of a `hello` that gives up an operator's rights on this connection. Caller
+ * frees. */
 struct doc *client_hello_as_agent(void);
 /* Drops open requests without calling back. */
 void client_close(struct client *c);
@@ -60,8 +66,11 @@ void client_attach(struct client *c, struct loop *loop, client_news_fn *news,
 void client_send(struct client *c, enum request request, struct doc *args,
 	client_progress_fn *progress, client_answer_fn *answer, void *arg);
 
-/* Synchronous use: send a request and wait for the answer. Takes ownership of args. `result` may be
- * NULL; otherwise the caller frees *result. */
+/*
+ * Synchronous use: send a request and wait for the answer. Takes ownership of args. `result` may be
+ * NULL; otherwise the caller frees *result. Fails with the server's error, or if the connection
+ * breaks; *result is then not set.
+ */
 int client_call(struct client *c, enum request request, struct doc *args,
 	client_progress_fn *progress, void *arg, struct doc **result, struct err *e) WARN_UNUSED;
 

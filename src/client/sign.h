@@ -20,10 +20,11 @@ void sign_add_identity(struct doc *args, const char *repo);
  * yet. */
 bool sign_is_asked(const struct doc *answer);
 /* Then do what it asks: change request and arguments into the ones to send next. git may ask for a
- * passphrase on the terminal. */
+ * passphrase on the terminal. If signing fails, both stay as they are. */
 int sign_answer_to(enum request *request, struct doc *args, const struct doc *answer,
 	struct err *e) WARN_UNUSED;
-/* client_call for such requests, with as many signatures as it takes. */
+/* client_call for such requests, with as many signatures as it takes. Takes `args`. `result` must
+ * not be NULL; the caller frees *result. ERR_CONFLICT if other commits keep coming first. */
 int sign_call(struct client *c, enum request request, struct doc *args, const char *repo,
 	client_progress_fn *progress, void *arg, struct doc **result, struct err *e) WARN_UNUSED;
 

@@ -3,8 +3,8 @@
  * fleet.yml, check.yml, policy.yml and proposals use it.
  *
  * All functions return 0, or -1 with file:line:col in l->e. If the key is missing and not required,
- * they leave *out alone. A string replaces and frees the one in *out, and a list is appended; the
- * caller frees both, also after a failure. `what` names the map in errors: "host web1".
+ * they leave *out alone. A string replaces and frees the one in *out, and several are appended to
+ * it; the caller frees them, also after a failure. `what` names the map in errors: "host web1".
  */
 #ifndef OPSDECK_CODEC_LOAD_H
 #define OPSDECK_CODEC_LOAD_H

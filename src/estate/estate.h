@@ -1,7 +1,7 @@
 /*
  * src/estate/ reads what the ops repo says. Start here: estate_load reads one commit or folder,
- * with the fleet (fleet.h), the policy (policy.h) and the catalogue of checks (check.h). Proposals
- * to change hosts are in proposal.h, what an approval binds is in plan.h.
+ * with the fleet (fleet/fleet.h) and the catalogue of checks (check/check.h). This folder decides
+ * what the other files may say: policy.h, notify_rules.h, silences.h, note.h and runbook.h.
  *
  * Files are read through two callbacks, so this works on a git commit and on a folder.
  */
@@ -55,18 +55,22 @@ struct estate {
 int estate_check_name(
 	const char *folder, const struct strs *names, const char *right, struct err *e) WARN_UNUSED;
 
-/* Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken
+/*
+ * Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken
  * checks and notes out. Add the message of every mistake to `problems`, unless it is NULL. A check
- * in the ops repo replaces the shipped one of the same name. */
+ * in the ops repo replaces the shipped one of the same name. Free *out with estate_free; after a
+ * failure it is NULL.
+ */
 int estate_load(struct estate **out, const struct estate_source *src, struct strs *problems,
 	struct err *e) WARN_UNUSED;
-/* The same from a folder, such as a work tree. */
+/* The same from a folder, such as a work tree. Owner and failures as for estate_load. */
 int estate_load_dir(struct estate **out, const char *dir, const char *datadir,
 	struct strs *problems, struct err *e) WARN_UNUSED;
 void estate_free(struct estate *i);
 DEFINE_CLEANUP(struct estate, estate_free)
 
-/* An estate_read_fn that reads a folder; arg is its path (const char *). */
+/* An estate_read_fn that reads a folder; arg is its path (const char *). Fails as file_read
+ * does. */
 int estate_dir_read(void *arg, const char *path, struct buf *out, struct err *e) WARN_UNUSED;
 
 /* The folder with the shipped checks, runbooks and themes: $OPSDECK_DATADIR, the source tree if the

@@ -1,6 +1,8 @@
 /*
  * Findings, samples and transitions as JSON: the stable format of --json and of the server's
  * answers.
+ *
+ * The caller frees each doc.
  */
 #ifndef OPSDECK_ESTATE_FINDING_H
 #define OPSDECK_ESTATE_FINDING_H

@@ -37,7 +37,8 @@ struct manifest {
 bool manifest_path_ok(const char *path);
 
 void manifest_finish(struct manifest *m);
-/* `name` is the file's name for messages. Skips blank lines and comments (#). */
+/* `name` is the file's name for messages. Skips blank lines and comments (#). The caller finishes
+ * *out. Fails at the first invalid line; *out is then empty. */
 int manifest_read(struct manifest *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 void manifest_write(struct buf *out, const struct manifest *m);

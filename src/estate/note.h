@@ -34,7 +34,7 @@ void note_finish(struct note *n);
 
 /* True for a *.md file directly in memory/. */
 bool note_is_path(const char *path);
-/* Read the content of such a file. On failure *out is empty. */
+/* Read the content of such a file. The caller finishes *out; on failure it is empty. */
 int note_read(struct note *out, const char *content, const char *path, struct err *e) WARN_UNUSED;
 /* ERR_INPUT if it names a host, group or check that does not exist. `c` may be NULL. */
 int note_check_names(const struct note *n, const struct fleet *f, const struct catalogue *c,

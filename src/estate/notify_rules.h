@@ -42,8 +42,11 @@ struct notify_rules {
 	int64_t confirm_ms, group_wait_ms, group_every_ms;
 };
 
-/* An empty text gives the defaults. Hosts and checks that rules name must be in `fleet` and
- * `catalogue`, unless these are NULL. Caller frees with notify_rules_free. */
+/*
+ * An empty text gives the defaults. Hosts and checks that rules name must be in `fleet` and
+ * `catalogue`, unless these are NULL. Caller frees with notify_rules_free. After a mistake
+ * (ERR_INPUT) *out is NULL.
+ */
 int notify_rules_read(struct notify_rules **out, const char *text, size_t n,
 	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e) WARN_UNUSED;
 void notify_rules_free(struct notify_rules *r);

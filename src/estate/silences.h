@@ -57,7 +57,8 @@ struct waivers_edit {
 	const char *remove; /* a key, or NULL */
 	int64_t now_ms;	    /* waivers that have ended are removed too */
 };
-/* Write the changed text of waivers.yml. Comments between entries stay. */
+/* Write the changed text of waivers.yml. Comments between entries stay. ERR_INPUT if the file is
+ * invalid, or so laid out that it must be edited by hand; do not use `out` then. */
 int waivers_edit(struct buf *out, const char *text, const struct waivers_edit *edit,
 	struct err *e) WARN_UNUSED;
 

@@ -14,8 +14,11 @@
 /* True if the text looks like that output. Other inventories only Ansible can read. */
 bool ansible_is_list(const char *text);
 
-/* Add the hosts. Their groups, and the parents of those, become tags. `name` is the file's name for
- * messages. */
+/*
+ * Add the hosts. Their groups, and the parents of those, become tags. `name` is the file's name for
+ * messages. ERR_INPUT if the text is no inventory, ERR_LIMIT if it is too large; no host is added
+ * then.
+ */
 int ansible_hosts(struct import_hosts *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 

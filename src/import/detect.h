@@ -1,6 +1,8 @@
 /*
  * Builds checks that find out what a host runs, from the `detect` maps of the catalogue. They are
  * collected and judged like any other check; their facts are the answer.
+ *
+ * Finish each check with check_finish; after a failure it is empty.
  */
 #ifndef OPSDECK_IMPORT_DETECT_H
 #define OPSDECK_IMPORT_DETECT_H

@@ -51,7 +51,7 @@ struct scan_plan {
 };
 
 /* `answer` is {paths, checks}, as scan_hosts returns it. The tags in `former`, which the host has
- * had before, are not added again. */
+ * had before, are not added again. The caller finishes *out. */
 void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const struct host *h,
 	const struct doc *answer, const struct strs *former);
 void scan_plan_finish(struct scan_plan *p);

@@ -1,14 +1,14 @@
 /*
- * src/judge turns the raw output of commands into findings.
+ * src/judge/ turns the raw output of commands into findings.
  *
  * Start reading at judge_run() in judge.c. For one host and one check it
- *   1. parses each command's output into a value (read.c, parse*.c),
- *   2. runs the check's jq program on the values (judge/compare/program.c, program.c),
- *   3. compares the result with the reference (judge/compare/lines.c, judge/compare/tree.c),
- *   4. builds the finding (compare.c, judge/compare/verdict.c).
+ *   1. parses each command's output into a value (read.c, parse/),
+ *   2. runs the check's jq program on the values (compare/program.c, jq/),
+ *   3. compares the result with the reference (compare/lines.c, compare/tree.c),
+ *   4. builds the finding (compare/compare.c, compare/verdict.c).
  *
  * Command output is untrusted, so the server does not call judge_run() itself. It sends requests
- * through judge/worker/pool.c to sandboxed worker processes (worker.c, sandbox.c), which do.
+ * through worker/pool.h to sandboxed worker processes, which do.
  */
 #ifndef OPSDECK_JUDGE_JUDGE_H
 #define OPSDECK_JUDGE_JUDGE_H
@@ -85,8 +85,11 @@ struct judge_source {
 struct judge *judge_new(const struct judge_source *checks, size_t n, const void *key,
 	size_t key_len, struct strs *problem_names, struct strs *problem_texts);
 void judge_free(struct judge *j);
-/* Judge one check. Bad samples result in a finding, not an error. Return -1 only if the check is
- * not in the catalogue or the parameters are not a JSON object. */
+/*
+ * Judge one check. Bad samples result in a finding, not an error. Return -1 only if the check is
+ * not in the catalogue or the parameters are not a JSON object. The caller finishes *out, which is
+ * empty after a failure.
+ */
 int judge_run(struct judge *j, const struct judge_request *r, struct judge_answer *out,
 	struct err *e) WARN_UNUSED;
 

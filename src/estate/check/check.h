@@ -1,6 +1,7 @@
 /*
- * Reads check.yml into a struct check. Knows no files: scripts come through a callback. Compiles no
- * jq: the worker does. argv.h turns the check's commands into those for one host.
+ * src/estate/check/ decides what check.yml may say. This reads it into a struct check. Knows no
+ * files: scripts come through a callback. Compiles no jq: the worker does. Read params.h next, then
+ * argv.h, which turns the check's commands into those for one host.
  */
 #ifndef OPSDECK_ESTATE_CHECK_CHECK_H
 #define OPSDECK_ESTATE_CHECK_CHECK_H

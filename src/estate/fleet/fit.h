@@ -13,8 +13,11 @@
 int fleet_fit(const struct fleet *f, const char *text, size_t n, const struct catalogue *c,
 	struct strs *all, struct err *e) WARN_UNUSED;
 
-/* The same for the tags that the rules and limits of the file `name` match. Each must be a check's
- * tag or a host's label, because a rule with a misspelt tag silently matches nothing. */
+/*
+ * The same for the tags that the rules and limits of the file `name` match. Each must be a check's
+ * tag or a host's label, because a rule with a misspelt tag silently matches nothing. A text that
+ * is no YAML does not fail here.
+ */
 int fleet_fit_rules(const struct fleet *f, const char *name, const char *text, size_t n,
 	const struct catalogue *c, struct strs *all, struct err *e) WARN_UNUSED;
 

@@ -1,6 +1,7 @@
 /*
- * Reads fleet.yml into a struct fleet. Each mistake is reported with file, line, column and what to
- * do. Knows no files, no git and no checks: see fit.h for those.
+ * src/estate/fleet/ decides what fleet.yml may say, and how it is edited (edit.h). This reads it
+ * into a struct fleet. Each mistake is reported with file, line, column and what to do. Knows no
+ * files, no git and no checks: read fit.h next, which holds a fleet against the checks.
  */
 #ifndef OPSDECK_ESTATE_FLEET_FLEET_H
 #define OPSDECK_ESTATE_FLEET_FLEET_H
@@ -12,7 +13,8 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-/* `name` is the file's name for messages. Caller frees with fleet_free. */
+/* `name` is the file's name for messages. Caller frees with fleet_free. After a mistake (ERR_INPUT)
+ * *out is NULL. */
 int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 

@@ -1,6 +1,8 @@
 /*
- * Reads a proposal as an agent sends it, in YAML or JSON. Trusts nothing in it. Neither policy nor
- * the state of a host matters here: change/policy/policy.h judges that.
+ * src/estate/proposal/ decides what a proposal may say; read plan.h next, and review.h, for the
+ * hashes of its plan and of a review. This reads a proposal as an agent sends it, in YAML or JSON.
+ * Trusts nothing in it. Neither policy nor the state of a host matters here:
+ * change/policy/policy.h judges that.
  *
  *   title: put web1 sudoers back to its reference     one line, at most 200 bytes
  *   rationale: why                                    at most 16 KiB
@@ -47,7 +49,8 @@ struct load;
 
 #define PROPOSAL_PACKAGE_TIMEOUT_MS ((int64_t)600 * 1000) /* of a package step that names none */
 
-/* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. */
+/* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. ERR_LIMIT if
+ * the text is too large, ERR_INPUT if it is neither. */
 int proposal_parse(
 	struct doc **out, const char *text, size_t n, const char *name, struct err *e) WARN_UNUSED;
 /* Append the names under `host` or `hosts` of a map, which must have exactly one of the two. */
@@ -60,8 +63,11 @@ bool proposal_path_ok(const char *path);
 int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 
-/* The same from a parsed document. With `stored`, it may come from proposal_to_doc with hidden
- * secrets: their steps have content_len, but no content. */
+/*
+ * The same from a parsed document. With `stored`, it may come from proposal_to_doc with hidden
+ * secrets: their steps have content_len, but no content. The caller finishes *out; after a failure
+ * it is empty.
+ */
 int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name, bool stored,
 	struct err *e) WARN_UNUSED;
 

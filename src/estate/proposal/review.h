@@ -20,9 +20,10 @@ void review_add_key(struct review *v, const char *name, enum safe_mode mode, con
 /* Add the lines of a diff, safe to show and with tabs and trailing blanks made visible. */
 void review_add_diff(struct review *v, const struct diff *d);
 
-/* [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]; old and new are left out when 0. */
+/* [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]; old and new are left out when 0.
+ * Caller frees. */
 struct doc *review_to_doc(const struct review *v);
-/* Caller finishes with review_finish. */
+/* Caller finishes with review_finish. After a failure (ERR_INPUT) it is empty. */
 int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN_UNUSED;
 
 /* How the line of the blast radius begins that ends with an age. */

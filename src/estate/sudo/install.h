@@ -1,6 +1,8 @@
 /*
  * The shell script that installs opsdeck's sudoers file on a host, and the stamp that it leaves
  * there.
+ *
+ * The functions that can fail do so as those of sudoers.h.
  */
 #ifndef OPSDECK_ESTATE_SUDO_INSTALL_H
 #define OPSDECK_ESTATE_SUDO_INSTALL_H

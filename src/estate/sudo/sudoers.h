@@ -1,6 +1,10 @@
 /*
- * Writes the sudoers file that opsdeck's two logins need on a host: one exact line for each command
- * that runs with sudo. allows.h judges the files that hosts have.
+ * src/estate/sudo/ decides which sudoers lines a host gets, and when sudo may be called. This
+ * writes the sudoers file that opsdeck's two logins need on a host: one exact line for each command
+ * that runs with sudo. Read install.h next, then wrapper.h.
+ *
+ * These fail with ERR_MISSING if the host lacks a parameter, and with ERR_INPUT if a value is
+ * invalid or no sudoers line can match it exactly. A list may then have grown.
  */
 #ifndef OPSDECK_ESTATE_SUDO_SUDOERS_H
 #define OPSDECK_ESTATE_SUDO_SUDOERS_H

@@ -1,6 +1,7 @@
 /*
- * Turns the parsed output of one check on one host into a finding: runs the check's jq program and
- * compares the live state with the reference. compare_run() is the entry point.
+ * src/judge/compare/ decides what counts as drift, and how a check's rules give a state. It turns
+ * the parsed output of one check on one host into a finding: runs the check's jq program and
+ * compares the live state with the reference. compare_run() is the entry point; read parts.h next.
  *
  * All input is already redacted except the reference, which is redacted here.
  */
@@ -14,7 +15,8 @@
 struct buf;
 struct doc;
 
-/* Write the check's jq program: its facts, rules, items and metrics in a single expression. */
+/* Write the check's jq program: its facts, rules, items and metrics in a single expression. Fails
+ * as program_clean does. */
 int compare_program(
 	struct buf *out, const struct doc *check, const char *source, struct err *e) WARN_UNUSED;
 /* Find out which expression of a check does not compile, and why. Always set a message. */
@@ -22,13 +24,18 @@ void compare_blame(const struct doc *check, struct err *e);
 /* jq definitions that every check may use; documented in checks/README.md. */
 extern const char compare_prelude[];
 
-/* Judge the check. Set state, condition, summary, items, metrics, facts, diff, fingerprint and
- * valid_until; the caller sets host, check and times. Never fails: if the check cannot be judged,
- * the state is unknown and the summary says why. */
+/*
+ * Judge the check. Set state, condition, summary, items, metrics, facts, diff, fingerprint and
+ * valid_until; the caller sets host, check and times, and finishes *out. Never fails: if the check
+ * cannot be judged, the state is unknown and the summary says why.
+ */
 void compare_run(struct finding *out, const struct compare_input *in);
 
-/* Explain the result to a person: {read: input of the programs, facts, rules: [{when, state, value,
- * say}]}. `say` is set only for rules that hold. An expression that fails yields {error}. */
+/*
+ * Explain the result to a person: {read: input of the programs, facts, rules: [{when, state, value,
+ * say}]}. `say` is set only for rules that hold. An expression that fails yields {error}. Caller
+ * frees.
+ */
 struct doc *compare_explain(const struct compare_input *in);
 
 /* Return the command and its item, if any: "smartctl sda". The caller frees it. */

@@ -1,6 +1,6 @@
 /*
- * Reads CHECK.except.yml, which lists allowed differences from a tree reference. Only for
- * judge/compare*.c.
+ * Reads CHECK.except.yml, which lists allowed differences from a tree reference. For this folder
+ * only.
  *
  *   - {path: etc/sudoers.d/README, reason: comes with the package}
  *   - {path: "etc/app/[a-z]*.conf", ignore: [mode, owner], reason: the installer sets them}
@@ -37,6 +37,7 @@ struct excepts {
 };
 
 void excepts_finish(struct excepts *x);
+/* The caller finishes *out. After a mistake (ERR_INPUT) it is empty. */
 int excepts_read(struct excepts *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 /* Return the first exception that matches the path, or NULL. */

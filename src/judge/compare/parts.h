@@ -1,6 +1,6 @@
 /*
- * Internal functions of judge/compare*.c: collecting verdicts, and comparing lines and trees with
- * the reference.
+ * Internal functions of this folder: collecting verdicts, and comparing lines and trees with the
+ * reference.
  */
 #ifndef OPSDECK_JUDGE_COMPARE_PARTS_H
 #define OPSDECK_JUDGE_COMPARE_PARTS_H
@@ -32,6 +32,7 @@ struct verdict_list {
 	bool of_files;	   /* the diff compares a folder, not a list of lines */
 };
 
+/* The result is borrowed until the next change of the list. */
 struct verdict_line *verdict_add(struct verdict_list *l, enum finding_state state, const char *id,
 	const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 void verdict_list_finish(struct verdict_list *l);
@@ -44,9 +45,11 @@ char *compare_one_line(const char *s);
 
 const struct compare_file *compare_ref(const struct compare_input *in, const char *path);
 const struct compare_read *compare_find_read(const struct compare_input *in, const char *command);
-/* Build the input of the jq program: {"COMMAND": {status, exit, stderr, value}, ...}. A command
+/*
+ * Build the input of the jq program: {"COMMAND": {status, exit, stderr, value}, ...}. A command
  * with `each` has {status, each: [{name, item, status, exit, stderr, value}]}. A baseline of lines
- * adds "reference": [{entry, except, reason}]. */
+ * adds "reference": [{entry, except, reason}]. Caller frees.
+ */
 struct doc *compare_program_input(const struct compare_input *in);
 /* True if a required command could not be read. If no command could be read at all, optional ones
  * count as required. */
@@ -61,14 +64,16 @@ void compare_no_reference(struct verdict_list *l);
 /* `live` is the list of strings that `baseline: from` returned. */
 void compare_lines(struct verdict_list *l, const struct compare_input *in, const struct doc *live);
 /* Return the reference's entries for the jq program: [{entry, except, reason}]; NULL if there is no
- * reference. */
+ * reference. Caller frees. */
 struct doc *compare_lines_entries(const struct compare_input *in);
+/* Append the new reference. Fails if `live` is not a list of strings. */
 int compare_lines_adopt(struct buf *out, const struct compare_input *in, const struct doc *live,
 	struct err *e) WARN_UNUSED;
 
 /* ---- tree ---- */
 
 void compare_tree(struct verdict_list *l, const struct compare_input *in);
+/* Pass the files of the new reference to fn. If it fails, fn has not been called. */
 int compare_tree_adopt(
 	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 

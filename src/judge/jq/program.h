@@ -1,5 +1,6 @@
 /*
- * Runs the jq expressions of checks with libjq.
+ * src/judge/jq/ runs the jq expressions of checks with libjq; clean.c decides which are allowed.
+ * Read judge/compare/program.c next, which joins a check's expressions into one program.
  *
  * Programs see `.`, $now (epoch seconds), $params, $previous and the definitions of the prelude.
  * They have no access to the environment, the clock, files, further input or modules: a program
@@ -36,8 +37,11 @@ struct program_vars {
 int program_run(struct program *p, const struct doc *input, const struct program_vars *vars,
 	struct doc **out, struct err *e) WARN_UNUSED;
 
-/* Append the expression without its comments. Reject it if brackets are not balanced or it names a
- * forbidden function, so that the result can safely be put between brackets. */
+/*
+ * Append the expression without its comments. Reject it if brackets are not balanced or it names a
+ * forbidden function, so that the result can safely be put between brackets. Fails with ERR_INPUT,
+ * or ERR_LIMIT if `out` overflows.
+ */
 int program_clean(struct buf *out, const char *text, struct err *e) WARN_UNUSED;
 /* True if the expression uses this variable (for example "now"). */
 bool program_uses(const char *text, const char *variable);

@@ -1,5 +1,8 @@
 /*
- * The parsers behind judge/parse/parse.h, one per format. Only for judge/parse*.c.
+ * The parsers behind parse.h, one per format. For this folder only.
+ *
+ * The caller frees the docs, and there are none after a failure. These fail with ERR_INPUT if the
+ * text is not in the format, and with ERR_LIMIT (parse_dig: ERR_INPUT) if it is too large.
  */
 #ifndef OPSDECK_JUDGE_PARSE_KINDS_H
 #define OPSDECK_JUDGE_PARSE_KINDS_H
@@ -23,8 +26,7 @@ struct doc;
 const char *parse_kind(const struct doc *command);
 const struct doc *parse_options(const struct doc *command);
 
-/* `options` is the map of `read:`, or NULL. `name` is used in error messages. The caller frees
- * *out. */
+/* `options` is the map of `read:`, or NULL. `name` is used in error messages. */
 int parse_fields(struct doc **out, const char *s, size_t n, const struct doc *options,
 	struct err *e) WARN_UNUSED;
 int parse_table(struct doc **out, const char *s, size_t n, const struct doc *options,

@@ -15,7 +15,7 @@ struct line {
 
 bool line_is_blank(char c); /* space, tab, carriage return */
 /* Take the next line off the text, without its newline and trailing blanks. Return false at the
- * end. */
+ * end. *out points into the text. */
 bool line_next(const char **s, size_t *n, struct line *out);
 /* Remove blanks at both ends. */
 struct line line_trim(const char *s, size_t n);

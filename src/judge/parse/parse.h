@@ -1,6 +1,7 @@
 /*
- * Parses one raw sample into a value; the check's `read:` names the format. The input is untrusted.
- * parse_sample() is the entry point; kinds.h lists the parsers.
+ * src/judge/parse/ decides how a command's output is read: it parses one raw sample into a value,
+ * in the format that the check's `read:` names. The input is untrusted. parse_sample() is the entry
+ * point; read kinds.h next, which lists the parsers.
  */
 #ifndef OPSDECK_JUDGE_PARSE_PARSE_H
 #define OPSDECK_JUDGE_PARSE_PARSE_H
@@ -34,9 +35,11 @@ struct parsed {
 	size_t err_len;
 };
 
-/* Parse a sample. `command` is the command's map in check.yml; its keys read, sudo, exits and empty
+/*
+ * Parse a sample. `command` is the command's map in check.yml; its keys read, sudo, exits and empty
  * are used. Never fails: unreadable output yields PARSE_FAILED. Without `redact` nothing is
- * redacted. */
+ * redacted. The caller frees *out with parsed_finish.
+ */
 void parse_sample(struct parsed *out, const struct doc *command, const struct sample *s,
 	const struct redact *redact);
 void parsed_finish(struct parsed *p);

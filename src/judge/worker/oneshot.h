@@ -16,7 +16,7 @@ int judge_worker_new(struct judge_worker **out, const struct check *c, struct er
 void judge_worker_free(struct judge_worker *w); /* NULL is fine */
 
 /* Always return a finding. If the worker hangs or dies, its state is unknown and the summary says
- * why. */
+ * why. The caller finishes *out. */
 void judge_worker_run(
 	struct judge_worker *w, const struct judge_request *r, struct judge_answer *out);
 

@@ -52,6 +52,7 @@ struct packet_in {
 /* Set *len to the size of the first frame in p[0..n), or to 0 if it is incomplete. Fail with
  * ERR_LIMIT if its length is invalid. */
 int packet_frame(const char *p, size_t n, size_t *len, struct err *e) WARN_UNUSED;
+/* Begin to read a complete frame; *out points into it. ERR_INPUT if its kind is unknown. */
 int packet_read(struct packet_in *out, const char *p, size_t len, struct err *e) WARN_UNUSED;
 int64_t packet_get_int(struct packet_in *in);
 bool packet_get_bool(struct packet_in *in);
@@ -71,7 +72,7 @@ int packet_done(const struct packet_in *in, struct err *e) WARN_UNUSED;
 
 /* ---- JUDGE and its answer ---- */
 
-/* Samples of other checks are not sent. */
+/* Samples of other checks are not sent. Fails as packet_end does. */
 int packet_put_request(
 	struct buf *out, int64_t id, const struct judge_request *r, struct err *e) WARN_UNUSED;
 /* A received request. Its strings point into the frame. */
@@ -81,12 +82,14 @@ struct packet_request {
 	struct sample *samples;
 	struct judge_file *refs;
 };
+/* The caller finishes *out, unless the frame is invalid (ERR_INPUT). */
 int packet_get_request(struct packet_request *out, struct packet_in *in, struct err *e) WARN_UNUSED;
 void packet_request_finish(struct packet_request *r);
 
+/* Fails as packet_end does. */
 int packet_put_answer(
 	struct buf *out, int64_t id, const struct judge_answer *a, struct err *e) WARN_UNUSED;
-/* The answer owns its strings. */
+/* The answer owns its strings. The caller finishes it, unless the frame is invalid (ERR_INPUT). */
 int packet_get_answer(
 	struct judge_answer *out, int64_t *id, struct packet_in *in, struct err *e) WARN_UNUSED;
 

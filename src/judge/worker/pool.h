@@ -1,6 +1,7 @@
 /*
- * The server's side of the workers: starts them, sends them the catalogue and raw samples, receives
- * answers, and replaces a worker that dies or hangs.
+ * src/judge/worker/ has the sandboxed processes that judge, and their limits. This is the server's
+ * side: it starts the workers, sends them the catalogue and raw samples, receives answers, and
+ * replaces a worker that dies or hangs. Read worker.h next, then sandbox.h.
  */
 #ifndef OPSDECK_JUDGE_WORKER_POOL_H
 #define OPSDECK_JUDGE_WORKER_POOL_H

@@ -33,7 +33,7 @@ struct generation *generation_new(const struct catalogue *c, pool_loaded_fn *fn,
 struct generation *generation_hold(struct generation *g);
 void generation_drop(struct generation *g); /* NULL is fine */
 
-/* Build the LOAD frame, replacing an existing one. */
+/* Build the LOAD frame, replacing an existing one. ERR_LIMIT if it is too large. */
 int generation_encode(struct generation *g, const struct good_bodies *good, const void *key,
 	size_t key_len, struct err *e) WARN_UNUSED;
 /* Call the callback, unless it has been called before. */

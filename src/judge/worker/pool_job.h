@@ -35,11 +35,13 @@ struct job_list {
 
 void jobs_push(struct job_list *l, struct job *j);
 void jobs_push_front(struct job_list *l, struct job *j);
-/* NULL when the list is empty. */
+/* The caller owns the job. NULL when the list is empty. */
 struct job *jobs_pop(struct job_list *l);
-/* Take the next job, preferring one with this body hash: the check's program is then still in the
- * CPU cache. A job is overtaken only a limited number of times. Return NULL if the queue is
- * empty. */
+/*
+ * Take the next job, preferring one with this body hash: the check's program is then still in the
+ * CPU cache. A job is overtaken only a limited number of times. Return NULL if the queue is empty.
+ * The caller owns the job.
+ */
 struct job *jobs_take(struct job_list *l, const char *body_hash);
 void jobs_finish(struct job_list *l);
 void job_free(struct job *j);

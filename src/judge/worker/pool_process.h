@@ -29,6 +29,8 @@ struct process_spec {
 	void *arg;
 };
 
+/* Free *out with process_free. Fails if the program cannot be started, and then leaves *out
+ * alone. */
 int process_start(
 	struct pool_process **out, const struct process_spec *spec, struct err *e) WARN_UNUSED;
 /* Kill the process if it is running. NULL is fine. May be called from its callbacks. */

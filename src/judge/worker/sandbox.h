@@ -7,9 +7,11 @@
 
 #include "base/err.h"
 
-/* Set resource limits; call before reading any input. Limits memory, disables core dumps and
+/*
+ * Set resource limits; call before reading any input. Limits memory, disables core dumps and
  * writing files, and allows only file descriptors 0 to 2. Memory is not limited under
- * AddressSanitizer, which reserves terabytes. */
+ * AddressSanitizer, which reserves terabytes. Fails if the system refuses a limit.
+ */
 int sandbox_limit(struct err *e) WARN_UNUSED;
 /* Install the system call filter; this cannot be undone. Only reading and writing open files,
  * memory, the clock and exiting remain; every other call fails with EPERM. */

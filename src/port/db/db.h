@@ -67,8 +67,8 @@ int db_script(struct db *d, const char *sql, struct err *e) WARN_UNUSED;
 int64_t db_changes(const struct db *d);
 int64_t db_total_changes(const struct db *d);
 
-/* Run a query: call db_next while it returns 1 (0: no more rows, -1: error), then db_end. db_end
- * frees *out, which is NULL after a failure. */
+/* Run a query: call db_next while it returns 1 (0: no more rows, -1: error), then db_end, which
+ * frees *out. If this fails, *out is NULL. */
 int db_query(struct db_rows **out, struct db *d, const char *sql, const struct db_arg *args,
 	size_t n, struct err *e) WARN_UNUSED;
 int db_next(struct db_rows *q, struct err *e) WARN_UNUSED;
