@@ -9,7 +9,8 @@
 #include "base/err.h"
 #include "core/core.h"
 
-/* Append a row for r's sender. subject and detail may be NULL; takes detail. */
+/* Append a row for r's sender. subject and detail may be NULL; takes detail. Fails only if the
+ * store does. */
 int audit_append(struct server_core *core, const struct req *r, const char *what,
 	const char *subject, bool allowed, struct doc *detail, struct err *e) WARN_UNUSED;
 

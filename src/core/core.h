@@ -1,6 +1,8 @@
 /*
- * What the parts of the running server share. struct server_core holds the store, repo, transports
- * and configuration; struct req is a client's request that has not been answered yet.
+ * src/core/ has what the parts of the running server share, and decides who has which role
+ * (roles.h, the one to read next) and what an audit row holds (audit.h). struct server_core holds
+ * the store, repo, transports and configuration; struct req is a client's request that has not been
+ * answered yet.
  */
 #ifndef OPSDECK_CORE_CORE_H
 #define OPSDECK_CORE_CORE_H
@@ -171,11 +173,15 @@ void req_progress(struct req *r, struct doc *progress);
 /* Get a string argument, borrowed from the request. NULL with ERR_INPUT if it is missing. */
 const char *req_str(const struct req *r, const char *key, struct err *e) WARN_UNUSED;
 
-/* Append an audit row for the request's sender. The request itself was already audited before its
- * handler ran; this is for what happened because of it. Takes detail, which may be NULL. */
+/*
+ * Append an audit row for the request's sender. The request itself was already audited before its
+ * handler ran; this is for what happened because of it. Takes detail, which may be NULL. Fails only
+ * if the store does.
+ */
 int req_audit(const struct req *r, const char *what, const char *subject, struct doc *detail,
 	struct err *e) WARN_UNUSED;
-/* The same for what the server did by itself (retries, expiry, first start). */
+/* The same for what the server did by itself (retries, expiry, first start). It takes detail and
+ * fails in the same way. */
 int core_audit(struct server_core *core, const char *what, const char *subject, struct doc *detail,
 	struct err *e) WARN_UNUSED;
 

@@ -16,8 +16,11 @@ struct refs;
 struct repo;
 struct strs;
 
-/* Load all files below refs/. A file that is too large or not a regular file is skipped and named
- * in `left_out` ("refs/web1/x: why"). */
+/*
+ * Load all files below refs/. A file that is too large or not a regular file is skipped and named
+ * in `left_out` ("refs/web1/x: why"). Free *out with refs_free. Fails as repo_list does, and then
+ * leaves *out alone.
+ */
 int refs_load(struct refs **out, struct repo *repo, const char *commit, struct strs *left_out,
 	struct err *e) WARN_UNUSED;
 void refs_free(struct refs *r);

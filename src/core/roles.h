@@ -37,7 +37,7 @@ char *user_name(uid_t uid);
 void user_for_local_hosts(struct fleet *f, bool on_demand);
 
 /* Fill in the author of a commit from the login alone: max <max@bastion>. Return false for the
- * server's own user, whose name and address git's configuration has. */
+ * server's own user, whose name and address git's configuration has. The caller finishes *out. */
 bool user_person(struct repo_person *out, const char *user, uid_t uid);
 
 #endif

@@ -1,6 +1,8 @@
 /*
  * Whether the agent has a uid of its own. If it shares one with an operator, it could approve its
  * own proposals, so the cockpit warns. serve.yml names agents; proposals show who really sent them.
+ *
+ * These fail only if the store does, unless they say otherwise.
  */
 #ifndef OPSDECK_CORE_SEPARATION_H
 #define OPSDECK_CORE_SEPARATION_H
@@ -13,8 +15,8 @@ struct server_core;
 /* At server start: set "agent_seen" and "agent_separated" in the store. */
 int agent_start(struct server_core *core, struct err *e) WARN_UNUSED;
 
-/* Get the argument `agent` of a proposal request, or NULL; "agent" if the connection is lowered and
- * names none. ERR_INPUT if it is not a valid name. */
+/* Get the argument `agent` of a proposal request, borrowed, or NULL; "agent" if the connection is
+ * lowered and names none. ERR_INPUT if it is not a valid name. */
 int agent_named(const struct req *r, const char **out, struct err *e) WARN_UNUSED;
 /* The proposer as shown and committed: "luna", or "luna (by max)" if the login max named the
  * agent. Heap. */

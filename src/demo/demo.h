@@ -1,7 +1,7 @@
 /*
  * `opsdeck demo`: an invented estate behind a real server, in a temporary folder (folder.h). The
  * server plays the events of demo/story.yml (story.h): past ones at startup, and the others when
- * they are due. Its hosts are folders (world.h, commands.h).
+ * they are due. Its hosts are folders (world.h, commands.h). Read story.h next.
  */
 #ifndef OPSDECK_DEMO_DEMO_H
 #define OPSDECK_DEMO_DEMO_H

@@ -22,8 +22,8 @@
 
 struct doc;
 
-/* Create ops/ and data/ from opsdeck's data folder, and make this process use data/. `checks`
- * is a list of names, at_ms the time of the first commit. */
+/* Create ops/ and data/ from opsdeck's data folder, and make this process use data/. `checks` is a
+ * list of names, at_ms the time of the first commit. A failure leaves what was written so far. */
 int folder_fill(
 	const char *data, const struct doc *checks, int64_t at_ms, struct err *e) WARN_UNUSED;
 

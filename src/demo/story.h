@@ -18,7 +18,8 @@ struct story_spec {
 	int line;     /* a socket; gets one byte when the present is reached */
 };
 
-/* Serve until the other end of spec->line is closed. */
+/* Serve until the other end of spec->line is closed. Fails if the demo's data cannot be read, the
+ * server cannot start, or an event cannot be played. */
 int story_play(const struct story_spec *spec, struct err *e) WARN_UNUSED;
 
 #endif

@@ -1,6 +1,9 @@
 /*
  * The demo's hosts. Each is a folder of samples and files, which the scenes of demo/hosts.yml fill;
  * that file describes its own format.
+ *
+ * These fail if a scene does not exist, or a host's files cannot be made. What was written so far
+ * stays.
  */
 #ifndef OPSDECK_DEMO_WORLD_H
 #define OPSDECK_DEMO_WORLD_H

@@ -28,7 +28,7 @@ struct machine {
 };
 
 /* `file` replaces the user's ssh_config, as with -F; or NULL. Connections and temporary files are
- * removed when the program ends, in whatever way. */
+ * removed when the program ends, in whatever way. On failure *out is NULL; `e` must not be. */
 int own_ssh_new(struct own_ssh **out, const char *file, struct err *e) WARN_UNUSED;
 void own_ssh_free(struct own_ssh *s);
 
@@ -38,12 +38,12 @@ const char *own_ssh_alias(const struct own_ssh *s, const char *name);
  * nothing. The result belongs to `s`; NULL with an error. */
 struct machine *own_ssh_find(
 	struct own_ssh *s, const struct hop *to, struct machine *via, struct err *e);
-/* The first of all machines found so far. */
+/* The first of all machines found so far. Borrowed; NULL if there is none. */
 struct machine *own_ssh_machines(const struct own_ssh *s);
 
 /* Append the keys that the user's known_hosts files have for the machine. */
 void own_ssh_known_keys(struct buf *out, const struct machine *m);
-/* Let ssh accept m->keys, and no others. */
+/* Let ssh accept m->keys, and no others. Fails if their file cannot be written. */
 int own_ssh_trust(const struct machine *m, struct err *e) WARN_UNUSED;
 /* Append the key that ssh received when it ran with OWN_SSH_FETCH. */
 void own_ssh_fetched_key(struct buf *out, const struct machine *m);

@@ -1,6 +1,8 @@
 /*
- * What the steps of enrolment share; enrol.c calls them in order. A step fails only if the
- * whole run must stop. A host that fails gets an error, and later steps skip it.
+ * What the steps of enrolment share; enrol.c calls them in order.
+ *
+ * These fail only if the whole run must stop. A host that fails gets an error, and later steps skip
+ * it.
  */
 #ifndef OPSDECK_ENROL_STEPS_H
 #define OPSDECK_ENROL_STEPS_H
@@ -58,7 +60,7 @@ struct enrol {
 int enrol_choose(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Make new_text and fleet from the changes of the hosts that have not failed. */
 int enrol_make_fleet(struct enrol *en, struct err *e) WARN_UNUSED;
-/* Step through the hosts that have not failed: start with *at = 0, until NULL. */
+/* Step through the hosts that have not failed: start with *at = 0, until NULL. Borrowed. */
 struct enrol_host *enrol_next(const struct enrol *en, size_t *at);
 /* To show equal texts once: `texts` maps each text to the names of the hosts that have it. */
 void enrol_group(struct doc *texts, const char *text, const char *host);

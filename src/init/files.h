@@ -14,9 +14,11 @@ struct init_file {
 	char *text; /* heap */
 };
 
-/* Fill `out` with files for the machine `name`, leaving out checks that do not fit it. `dir` is the
+/*
+ * Fill `out` with files for the machine `name`, leaving out checks that do not fit it. `dir` is the
  * repo's absolute path, or NULL for a bare repo, which has no sandbox; `hosts` more entries for
- * hosts in fleet.yml, or NULL. Returns the count. */
+ * hosts in fleet.yml, or NULL. Returns the count. Free them with init_files_free.
+ */
 size_t init_files(struct init_file *out, const char *dir, const char *name, const char *hosts);
 void init_files_free(struct init_file *files, size_t n);
 

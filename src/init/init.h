@@ -1,6 +1,6 @@
 /*
- * Makes an ops repo. This folder decides which files a new repo has, which checks fit this machine,
- * and which hosts are taken over from ssh or Ansible.
+ * Makes an ops repo. This folder decides which files a new repo has (read files.h next), which
+ * checks fit this machine, and which hosts are taken over from ssh or Ansible.
  */
 #ifndef OPSDECK_INIT_INIT_H
 #define OPSDECK_INIT_INIT_H

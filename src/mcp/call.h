@@ -73,7 +73,7 @@ void call_finish(struct call *c);
 /* A text argument; NULL if it is missing or empty. */
 const char *call_text(const struct call *c, const char *name);
 
-/* Set c->reader. */
+/* Set c->reader, which the call owns. After a failure it is NULL. */
 int call_open_store(struct call *c, struct err *e) WARN_UNUSED;
 /* Set c->reader and c->snapshot. Fails if the argument `host` or `check` names nothing in it, and
  * then suggests names. */
@@ -82,7 +82,11 @@ int call_read_estate(struct call *c, struct err *e) WARN_UNUSED;
 /* Copy those of the call's arguments that `names` lists, separated by blanks. The caller frees the
  * map. */
 struct doc *call_pass(const struct call *c, const char *names);
-/* Send a request as an agent and wait for the answer. Takes `args`. The caller frees *result. */
+/*
+ * Send a request as an agent and wait for the answer. Takes `args`. The caller frees *result. After
+ * a failure it is NULL: the server's error, or ERR_TIMEOUT if the server may still carry out the
+ * request.
+ */
 int call_ask(struct call *c, enum request request, struct doc *args, struct doc **result,
 	struct err *e) WARN_UNUSED;
 

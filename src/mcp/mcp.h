@@ -1,7 +1,8 @@
 /*
- * src/agent/ is what an agent sees of opsdeck: a server of the Model Context Protocol whose tools
+ * src/mcp/ is what an agent sees of opsdeck: a server of the Model Context Protocol whose tools
  * read the store and send requests as an agent. This module speaks the protocol, in the revision
- * 2026-07-28 and in the earlier ones that begin with `initialize`. The tools are in tools.h.
+ * 2026-07-28 and in the earlier ones that begin with `initialize`. Read tools.h next, which has the
+ * table of tools.
  */
 #ifndef OPSDECK_MCP_MCP_H
 #define OPSDECK_MCP_MCP_H
@@ -25,7 +26,8 @@ void mcp_message(struct mcp *m, const char *line, size_t n, struct buf *out);
  * `all`, answer every one. Returns true if some are still waiting. */
 bool mcp_resume(struct mcp *m, bool all, struct buf *out);
 
-/* Serve standard input and output until the input ends. */
+/* Serve standard input and output until the input ends. Fails if a line is too long (ERR_LIMIT) or
+ * the output cannot be written. */
 int mcp_serve(const struct call_env *env, struct err *e) WARN_UNUSED;
 
 #endif

@@ -1,7 +1,8 @@
 /*
- * Start here to read src/notify/. Whenever the store changes, this passes the findings to decide.h,
- * stores its messages in the outbox (outbox.h) and has the sweep run the checks that it asks for.
- * It also sends the daily briefing.
+ * src/notify/ decides when a finding becomes a message (read decide.h next), and raises alarms
+ * about opsdeck itself (watchdog.h). Whenever the store changes, this passes the findings to
+ * decide.h, stores its messages in the outbox (deliver/outbox.h) and has the sweep run the checks
+ * that it asks for. It also sends the daily briefing.
  */
 #ifndef OPSDECK_NOTIFY_ALERTS_H
 #define OPSDECK_NOTIFY_ALERTS_H

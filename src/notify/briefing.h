@@ -2,6 +2,8 @@
  * The briefing: open and resolved problems, what fills up or expires, waivers that end,
  * proposals that wait, and what ran automatically. It is read from the store alone. Its lines carry
  * the marks of base/provenance.h.
+ *
+ * These fail only if the store cannot be read, and then leave nothing to free.
  */
 #ifndef OPSDECK_NOTIFY_BRIEFING_H
 #define OPSDECK_NOTIFY_BRIEFING_H

@@ -30,7 +30,7 @@ struct alert_output {
 };
 
 /* Updates `alerts`. Store them together with the messages, and call alert_list_settle before the
- * next decision. */
+ * next decision. The caller finishes *out. */
 void alerts_decide(
 	struct alert_output *out, struct alert_list *alerts, const struct alert_input *in);
 void alert_output_finish(struct alert_output *out);

@@ -17,13 +17,15 @@ void accepted_finish(struct server_core *core);
 
 /* ERR_CONFLICT unless the accepted commit is the tip of the branch. */
 int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
-/* Accept a commit and load it. `r` (may be NULL) is named in the audit log. */
+/* Accept a commit and load it. `r` (may be NULL) is named in the audit log. If it fails, the old
+ * commit stays in force. */
 int accepted_advance(
 	struct server_core *core, struct req *r, const char *commit, struct err *e) WARN_UNUSED;
 
 /* ERR_INPUT if a commit has a mistake that the accepted one does not have. */
 int accepted_validate(struct server_core *core, const char *commit, struct err *e) WARN_UNUSED;
-/* Note that an operator has confirmed the accepted commit after the loss of the store. */
+/* Note that an operator has confirmed the accepted commit after the loss of the store. Fails only
+ * if the store does; the running server takes it as confirmed even then. */
 int accepted_confirm(struct server_core *core, struct err *e) WARN_UNUSED;
 
 #endif

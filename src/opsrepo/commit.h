@@ -1,6 +1,9 @@
 /*
- * The one way in which the server commits to the ops repo: the record of a change, an adoption, a
- * waiver, a note, an edited file, or a merge of what others have pushed.
+ * src/opsrepo/ decides what is committed, adopted (adopt.h) and accepted, and when the server
+ * fetches and pushes (remote.h). Read accepted.h next.
+ *
+ * This is the one way in which the server commits to the ops repo: the record of a change, an
+ * adoption, a waiver, a note, an edited file, or a merge of what others have pushed.
  */
 #ifndef OPSDECK_OPSREPO_COMMIT_H
 #define OPSDECK_OPSREPO_COMMIT_H
@@ -42,7 +45,8 @@ void commit_result_finish(struct commit_result *r);
 int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
 	struct commit_spec spec, struct err *e) WARN_UNUSED;
 
-/* commit_make for one file, on the accepted commit, in the name of the request's sender. */
+/* commit_make for one file, on the accepted commit, in the name of the request's sender. The caller
+ * finishes *out, also after an error. */
 int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,
 	const char *title, const char *rationale, struct err *e) WARN_UNUSED;
 

@@ -43,7 +43,8 @@ void incoming_add_file(struct review *v, const struct server_core *core, const s
 int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
 	bool (*may_show)(const char *path), struct err *e) WARN_UNUSED;
 
-/* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none. */
+/* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none.
+ * Fails only if the store does. */
 int incoming_show_problem(
 	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
 /* Show everybody why `tip` was not accepted, until the branch moves on or back. */

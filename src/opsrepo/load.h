@@ -20,14 +20,15 @@ struct server_core;
 /* Fail if the changes, applied to the commit, would break fleet.yml, policy.yml or a check. */
 int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
 	size_t n, const char *datadir, struct err *e) WARN_UNUSED;
+/* estate_load for a commit, with the same owner and failures. */
 int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
 	struct err *e) WARN_UNUSED;
 
 /* Store runbooks (ours and the repo's), memory notes, references, policy.yml, fleet.yml and the git
- * log. Call it within a store transaction. */
+ * log. Call it within a store transaction. Roll that back if this fails. */
 int opsrepo_store_docs(struct server_core *core, const struct estate *estate,
 	const struct refs *refs, const char *commit, struct err *e) WARN_UNUSED;
-/* Store which notes apply to which hosts and checks. */
+/* Store which notes apply to which hosts and checks. Fails only if the store does. */
 int opsrepo_store_notes(
 	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
 

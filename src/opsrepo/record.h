@@ -64,17 +64,24 @@ int record_scan_commands(const struct doc *d, struct err *e) WARN_UNUSED;
  * branch, dirty or staged files, or a commit that already claims this proposal (ERR_CONFLICT). */
 int commit_preflight(struct repo *r, const struct commit_spec *spec, struct err *e) WARN_UNUSED;
 
-/* Commit at most once: if one of the last 1000 commits has the same Proposal and Plan trailers and
- * content, return that one. ERR_CONFLICT if it has another plan or content. */
+/*
+ * Commit at most once: if one of the last 1000 commits has the same Proposal and Plan trailers and
+ * content, return that one. ERR_CONFLICT if it has another plan or content. The caller finishes
+ * *out; after a failure it is empty.
+ */
 int commit_write(struct repo *r, const struct commit_spec *spec, struct commit_written *out,
 	struct err *e) WARN_UNUSED;
 
-/* Give the commit to its author to sign it. Then call commit_write with the same spec and the
- * signed one. Also ERR_CONFLICT if the commit exists already: then it needs no signature. */
+/*
+ * Give the commit to its author to sign it. Then call commit_write with the same spec and the
+ * signed one. Also ERR_CONFLICT if the commit exists already: then it needs no signature. The
+ * caller finishes *out, but only after success.
+ */
 int commit_unsigned(struct repo *r, const struct commit_spec *spec, struct repo_unsigned *out,
 	struct err *e) WARN_UNUSED;
 
-/* The highest N of changes/YYYY/P-N.yml, or 0. After the loss of the store it keeps ids unique. */
+/* The highest N of changes/YYYY/P-N.yml, or 0. After the loss of the store it keeps ids unique.
+ * Fails as repo_list does. */
 int record_highest_id(struct repo *r, const char *commit, int64_t *out, struct err *e) WARN_UNUSED;
 
 /* ---- record_text.c ---- */

@@ -27,9 +27,11 @@ void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms);
 /* How long to leave the user's next request unread; 0 = take it now. */
 int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid);
 
-/* Append an audit row for r, or count it if the same user sent the same request many times within a
+/*
+ * Append an audit row for r, or count it if the same user sent the same request many times within a
  * minute. At the end of that minute one row says how many more there were. `why` (may be NULL) is
- * the reason for a refusal. */
+ * the reason for a refusal. Fails only if the row cannot be written.
+ */
 int ratelimit_audit(struct ratelimit *f, const struct req *r, const char *what, const char *subject,
 	bool allowed, const char *why, struct err *e) WARN_UNUSED;
 

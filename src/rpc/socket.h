@@ -1,6 +1,7 @@
 /*
- * The server's Unix socket. Accepts connections, gives each a role, checks and audits every
- * request, calls its handler and sends the answer.
+ * src/rpc/ is the server's Unix socket. This accepts connections, gives each a role, calls the
+ * handler of each request and sends the answer. Read authorize.h next, which decides whether a
+ * request is let through, then ratelimit.h.
  */
 #ifndef OPSDECK_RPC_SOCKET_H
 #define OPSDECK_RPC_SOCKET_H

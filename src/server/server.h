@@ -1,5 +1,7 @@
 /*
- * `opsdeck serve`: starts the server's parts in order, runs the event loop, and stops them again.
+ * src/server/ is the server's process: this starts its parts in order, runs the event loop, and
+ * stops them again. The folder also reads serve.yml (serve_file.h), and handles host keys, silences
+ * and questions to the agent. Read requests.h next, which passes each request to its handler.
  */
 #ifndef OPSDECK_SERVER_SERVER_H
 #define OPSDECK_SERVER_SERVER_H
@@ -27,10 +29,11 @@ int server_run(const struct serve_spec *spec, struct err *e) WARN_UNUSED;
 
 /* The parts of server_run, for a caller that acts between the server's events. */
 struct server;
-/* NULL if it could not start. Ignores ready_fd. */
+/* NULL if it fails to start: ERR_BUSY if another server has the store. Ignores ready_fd. */
 struct server *server_new(const struct serve_spec *spec, struct err *e);
 /* Wait at most max_ms (-1 = forever) for events and handle them. False once it has stopped. */
 bool server_step(struct server *s, int64_t max_ms);
+/* Borrowed until server_free. */
 struct server_core *server_core_of(struct server *s);
 void server_free(struct server *s);
 

@@ -18,9 +18,11 @@ struct setup_roles {
 	struct strs left_out; /* keys of the old serve.yml that were not taken over */
 };
 
-/* Add names to what serve.yml at `path` says; without that file, begin a new one. Keeps the rest of
+/*
+ * Add names to what serve.yml at `path` says; without that file, begin a new one. Keeps the rest of
  * its text. If there is no operator then, `caller` becomes one (may be NULL). Fails if a name has
- * two roles. */
+ * two roles. The caller finishes *out; after a failure it is empty.
+ */
 int setup_roles_read(struct setup_roles *out, const char *path, const struct strs add[ROLE_COUNT],
 	const char *caller, struct err *e) WARN_UNUSED;
 /* Take over channels and dead_man from the text of an on-demand server's serve.yml, unless

@@ -1,7 +1,8 @@
 /*
  * Makes this machine the bastion. This folder decides which accounts, groups, files and systemd
  * unit the server needs, who may push to its ops repo, and what it takes over from an on-demand
- * server. It shows the missing commands before it runs them, and can be run again at any time.
+ * server. It shows the missing commands before it runs them, and can be run again at any time. Read
+ * steps.h next, which finds those commands.
  */
 #ifndef OPSDECK_SETUP_SETUP_H
 #define OPSDECK_SETUP_SETUP_H

@@ -39,9 +39,11 @@ struct setup_steps {
 	const char *title; /* for the next step */
 };
 
+/* The caller finishes *out. After a failure it is empty: ERR_MISSING if the unit is not installed
+ * or a name with a role does not exist. */
 int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err *e) WARN_UNUSED;
 /* The same for the sudoers file that the checks of this machine need, with the script that installs
- * it. */
+ * it. The caller finishes *out. */
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer);
 void setup_steps_finish(struct setup_steps *steps);
 

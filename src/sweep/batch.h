@@ -28,7 +28,7 @@ struct batch_item {
  * ERR_INPUT if the check does not apply to the host. */
 int batch_find(const struct host **h, const struct check **c, const struct server_core *core,
 	const char *host, const char *check, struct err *e) WARN_UNUSED;
-/* Make an item for one check of one host. */
+/* Make an item for one check of one host. Heap, for batch_start to take. */
 struct batch_item *batch_one(const struct host *host, const struct check *check);
 
 struct check_result {

@@ -59,7 +59,8 @@ struct collect_spec {
 	void *arg;
 };
 
-/* host->deadline_ms limits the time of each script. */
+/* host->deadline_ms limits the time of each script. The result is freed after on_done, or by
+ * collect_cancel. */
 struct collect *collect_start(const struct collect_spec *spec);
 /* While paused, no further host is started. */
 void collect_pause(struct collect *c, bool paused);

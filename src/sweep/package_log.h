@@ -9,7 +9,8 @@
 struct finding;
 struct store;
 
-/* Ignores the findings of other checks, and facts that make no sense. */
+/* Ignores the findings of other checks, and facts that make no sense. Fails only if the store
+ * does. */
 int package_log_expect(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
 
 #endif

@@ -1,6 +1,7 @@
 /*
- * The sweep: at regular intervals, run the due checks on all hosts and store the findings. Start
- * reading here; batch.h runs the checks, schedule.h is the schedule.
+ * src/sweep/ decides which checks are due (schedule.h) and writes the script that asks a host
+ * (frame.h); logs.c fetches logs. The sweep runs the due checks on all hosts at regular intervals,
+ * and stores the findings. Read batch.h next, which runs the checks.
  */
 #ifndef OPSDECK_SWEEP_SWEEP_H
 #define OPSDECK_SWEEP_SWEEP_H
@@ -58,6 +59,7 @@ void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_
  * its redacted samples (both borrowed). With `store` the finding is already stored by then. */
 typedef void check_done_fn(void *arg, const struct finding *f, const struct sample *samples,
 	size_t sample_count, const struct err *error);
+/* Fails as batch_find does, and then never calls fn. */
 int sweep_run_check(struct sweep *s, const char *host, const char *check, bool store,
 	check_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 

@@ -14,7 +14,10 @@ struct endpoint {
 	char *url;
 	char *token; /* or NULL */
 };
-/* Read such a file with an HTTP or HTTPS URL on its first line, and perhaps a token on the next. */
+/*
+ * Read such a file with an HTTP or HTTPS URL on its first line, and perhaps a token on the next.
+ * The caller finishes *out. Fails as secret_file_read does, or with ERR_INPUT; *out is then empty.
+ */
 int endpoint_read(struct endpoint *out, const char *path, struct err *e) WARN_UNUSED;
 void endpoint_finish(struct endpoint *p);
 
