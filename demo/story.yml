@@ -28,7 +28,7 @@ events:
   - at: 2026-11-23T09:58:00Z
     propose:
       title: copy the printer's new name from dns1
-      rationale: dns1 calls the printer print.example.org since Friday. dns2 still has the old name.
+      reason: dns1 calls the printer print.example.org since Friday. dns2 still has the old name.
       runbook: pihole
       steps:
         - file: /etc/pihole/custom.list
@@ -48,7 +48,7 @@ events:
   - at: 2026-11-23T16:11:00Z
     propose:
       title: install the new firmware
-      rationale: The release notes mention a memory leak, and gw was short of memory at 13:20.
+      reason: The release notes mention a memory leak, and gw was short of memory at 13:20.
       steps: [{service: firmware-update.service, do: restart, host: gw}]
       verify: [{check: wireguard, host: gw}]
   - {at: 2026-11-23T16:20:00Z, reject: P-39, why: A failed update would lock me out. Wait until I am on site.}
@@ -67,7 +67,7 @@ events:
   - at: 2026-11-24T03:31:00Z
     propose:
       title: pin jellyfin at 10.10.3
-      rationale: A timer pulled jellyfin:latest at 03:10, and it has restarted every 20 seconds since. 10.10.3 ran for weeks.
+      reason: A timer pulled jellyfin:latest at 03:10, and it has restarted every 20 seconds since. 10.10.3 ran for weeks.
       runbook: containers
       steps:
         - file: /srv/media/compose.yml
@@ -90,7 +90,7 @@ events:
   - at: 2026-11-24T06:52:00Z
     propose:
       title: unlock restic and back up again
-      rationale: A restore test that was stopped at 22:40 left its lock, so the backup at 23:10 ended at once.
+      reason: A restore test that was stopped at 22:40 left its lock, so the backup at 23:10 ended at once.
       runbook: restic
       steps:
         - {service: restic-unlock.service, do: restart, host: nas}

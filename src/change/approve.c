@@ -16,7 +16,7 @@
 #include "opsrepo/accepted.h"
 #include "opsrepo/commit.h"
 
-/* The approval that the operator sent. With `taken` and no rationale, it has the proposer's. */
+/* The approval that the operator sent. With `taken` and no reason, it has the proposer's. */
 static int read_approval(
 	struct decision *d, const struct change *c, const struct req *r, struct err *e)
 {
@@ -24,9 +24,9 @@ static int read_approval(
 		!(d->shown = xstrdup(req_str(r, "shown", e))))
 		return -1;
 	d->typed = xstrdup(doc_get_str(r->args, "typed", NULL));
-	if (!d->rationale && doc_get_bool(r->args, "taken", false))
-		d->rationale = xstrdup(c->p.rationale);
-	if (str_blank(d->rationale))
+	if (!d->reason && doc_get_bool(r->args, "taken", false))
+		d->reason = xstrdup(c->p.reason);
+	if (str_blank(d->reason))
 		return err_set(
 			e, ERR_INPUT, "give a reason for the approval: it goes into the commit");
 	return 0;
@@ -85,8 +85,8 @@ static char *visible(const char *text)
 static char *written_by(const struct decision *a, const struct change *c, const struct req *r)
 {
 	const char *proposer = c->row.p.proposer;
-	CLEANUP_FREE char *theirs = visible(c->p.rationale ? c->p.rationale : ""),
-			  *given = visible(a->rationale);
+	CLEANUP_FREE char *theirs = visible(c->p.reason ? c->p.reason : ""),
+			  *given = visible(a->reason);
 	/* With `taken`, the operator took over the proposer's words, and may have edited them. */
 	bool holds_theirs =
 		doc_get_bool(r->args, "taken", false) || (*theirs && strstr(given, theirs));
@@ -152,7 +152,7 @@ static int approve(struct req *r, struct personal *logins, struct err *e)
 		return err_set(e, ERR_BUSY, "another change has begun; try again when it is done");
 	if (read_approval(&d, &c, r, e) || check_approval(core, &d, &c, r, &v, e))
 		return -1;
-	d.rationale_by = written_by(&d, &c, r);
+	d.reason_by = written_by(&d, &c, r);
 	if (logins)
 		personal_record(logins, &d);
 	set_decision(core, &c, &v, &d);
@@ -177,7 +177,7 @@ static void on_logged_in(struct req *r, struct personal *logins)
 		req_fail(r, &e);
 }
 
-/* {id, plan, shown, rationale or taken, typed?, ticked?} -> as change_answer, when it has ended */
+/* {id, plan, shown, reason or taken, typed?, ticked?} -> as change_answer, when it has ended */
 int handle_approve(struct req *r, struct err *e)
 {
 	return approve(r, NULL, e);

@@ -41,7 +41,7 @@ static int store_closed(const struct req *r, struct proposal_row *row, enum prop
 			.uid = r->uid,
 			.at_ms = clock_wall(r->core->clock),
 			.rejected = true,
-			.rationale = xstrdup(reason)};
+			.reason = xstrdup(reason)};
 	}
 	if (store_put_proposal(store, row, e) ||
 		store_set_proposal_state(store, row->p.id, row->p.state, to, reason, e) ||

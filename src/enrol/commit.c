@@ -124,7 +124,7 @@ static struct doc *edit_args(const struct enrol *en)
 	doc_set_str(args, "parent", en->head.tip);
 	doc_set_str(args, "content", buf_str(&en->new_text));
 	doc_set_str(args, "title", buf_str(&title));
-	doc_set_str(args, "rationale", buf_str(&why));
+	doc_set_str(args, "reason", buf_str(&why));
 	return args;
 }
 

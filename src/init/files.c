@@ -80,7 +80,7 @@ static const char agents_md[] =
 	"## Propose\n"
 	"- Do not change hosts by SSH, do not commit here, and never approve anything.\n"
 	"- Prefer the steps that `finding` and `boundary` offer. `try: true` shows the review.\n"
-	"- Say in the rationale what you saw and what you only assume. Leave out secrets.\n"
+	"- Say in the reason what you saw and what you only assume. Leave out secrets.\n"
 	"- You can have one open proposal for each finding, and ten without a finding.\n"
 	"  A newer proposal for a finding replaces your older one.\n"
 	"- `proposals` has the outcome. A person may take hours: do not send it again.\n"

@@ -115,25 +115,25 @@ void report_options(struct buf *out, const struct doc *options)
 
 /* ---- proposals ---- */
 
-/* An approval may keep the proposer's rationale, which must not come back as the operator's words.
+/* An approval may keep the proposer's reason, which must not come back as the operator's words.
  * An approval by the policy has no uid. */
 static bool in_own_words(const struct decision *approval, const char *proposed)
 {
-	return approval->uid >= 0 && !approval->rationale_by && proposed && approval->rationale &&
-	       !strstr(approval->rationale, proposed);
+	return approval->uid >= 0 && !approval->reason_by && proposed && approval->reason &&
+	       !strstr(approval->reason, proposed);
 }
 
 void report_proposal(struct buf *out, const struct proposal_row *row)
 {
 	const struct snap_proposal *p = &row->p;
 	const struct decision *decision = &row->decision;
-	const char *by = decision->by, *words = decision->rationale;
+	const char *by = decision->by, *words = decision->reason;
 	const char *login = proposer_by(p->proposer); /* an agent chose the name before it */
 	bool refused = decision->rejected;
 
 	provenance_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_state_name(p->state),
 		report_time(p->moved_ms).text, login ? "agent" : "", login ? login : p->proposer);
-	if (by && (refused || in_own_words(decision, row->rationale)))
+	if (by && (refused || in_own_words(decision, row->reason)))
 		provenance_operator(
 			out, words, "%s %s by %s", p->id, refused ? "refused" : "approved", by);
 	else if (by)

@@ -79,7 +79,7 @@ static int run_propose(struct call *c, struct err *e)
 		return err_set(e, ERR_INPUT, "from needs try: true");
 	args = call_pass(c, "try");
 	doc_set(args, "proposal",
-		call_pass(c, "title rationale steps verify rollback runbook expires what_changed"));
+		call_pass(c, "title reason steps verify rollback runbook expires what_changed"));
 	if (call_ask(c, REQUEST_PROPOSE, args, &result, e)) {
 		add_obstacle(c, e);
 		return -1;
@@ -119,7 +119,7 @@ const struct agent_tool tool_propose = {
 					"{package: NAME, host, version?}; {command: [ARGV], host}; "
 					"{reference: PATH in the ops repo, content}. "
 					"hosts: [...] can replace host."},
-			{.name = "rationale",
+			{.name = "reason",
 				.help = "why, for the operator and the commit",
 				.required = true},
 			{.name = "title", .help = "one line; optional for a single short step"},

@@ -25,7 +25,7 @@ static int take_remote(
 	if (decision_from_request(&decision, r, e) ||
 		repo_diff(r->core->repo, t->head.tip, t->tip, &deltas, &n, e))
 		return -1;
-	str_set(&decision.rationale, NULL);
+	str_set(&decision.reason, NULL);
 	changes = xcalloc(n + 1, sizeof *changes);
 	for (size_t i = 0; i < n; i++)
 		changes[i] = (struct repo_change){.path = deltas[i].path,

@@ -481,7 +481,7 @@ static void expect_mended(const struct adopt *a)
 		store_rollback(a->core->store);
 }
 
-/* {shown, rationale, runbook?, ticked?} -> as commit_answer */
+/* {shown, reason, runbook?, ticked?} -> as commit_answer */
 int handle_adopt(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -1,6 +1,6 @@
 /*
  * Make the present state of hosts their reference: first show what would change, then commit it
- * with the operator's rationale.
+ * with the operator's reason.
  */
 #ifndef OPSDECK_OPSREPO_ADOPT_H
 #define OPSDECK_OPSREPO_ADOPT_H

@@ -45,10 +45,10 @@ int decision_from_request(struct decision *out, const struct req *r, struct err 
 		.signs = can_sign(r)};
 	if (ticked && !doc_strs(&out->ticked, ticked))
 		return err_set(e, ERR_INPUT, "`ticked` must list steps of the change's runbook");
-	if (!doc_get(r->args, "rationale"))
+	if (!doc_get(r->args, "reason"))
 		return 0;
-	out->rationale = xstrdup(req_str(r, "rationale", e));
-	return out->rationale ? 0 : -1;
+	out->reason = xstrdup(req_str(r, "reason", e));
+	return out->reason ? 0 : -1;
 }
 
 /* What a spec borrows from the moment of the commit. */
@@ -204,7 +204,7 @@ void commit_result_finish(struct commit_result *r)
 }
 
 int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,
-	const char *title, const char *rationale, struct err *e)
+	const char *title, const char *reason, struct err *e)
 {
 	const struct repo_change file = {.path = path, .bytes = content, .len = strlen(content)};
 	CLEANUP(decision_finish) struct decision decision = {0};
@@ -212,7 +212,7 @@ int commit_file(struct commit_result *out, struct req *r, const char *path, cons
 	*out = (struct commit_result){0};
 	if (decision_from_request(&decision, r, e))
 		return -1;
-	str_set(&decision.rationale, rationale);
+	str_set(&decision.reason, reason);
 	return commit_make(out, r->core, r,
 		(struct commit_spec){.title = title,
 			.decision = &decision,
@@ -234,19 +234,19 @@ void commit_answer(struct req *r, struct commit_result *result)
 	req_answer(r, answer);
 }
 
-/* {parent, content, title, rationale} -> as commit_answer. Replace fleet.yml by a text that the
+/* {parent, content, title, reason} -> as commit_answer. Replace fleet.yml by a text that the
  * operator has seen, and that was made from the one in the commit `parent`. */
 int handle_edit_fleet(struct req *r, struct err *e)
 {
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
 	const char *parent = req_str(r, "parent", e), *content = req_str(r, "content", e);
-	const char *title = req_str(r, "title", e), *rationale = req_str(r, "rationale", e);
+	const char *title = req_str(r, "title", e), *reason = req_str(r, "reason", e);
 
-	if (!parent || !content || !title || !rationale)
+	if (!parent || !content || !title || !reason)
 		return -1;
 	if (!str_eq(parent, r->core->accepted))
 		return err_set(e, ERR_CONFLICT, "another commit was accepted meanwhile: try again");
-	if (commit_file(&result, r, "fleet.yml", content, title, rationale, e))
+	if (commit_file(&result, r, "fleet.yml", content, title, reason, e))
 		return -1;
 	commit_answer(r, &result);
 	return 0;

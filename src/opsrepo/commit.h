@@ -15,7 +15,7 @@ struct doc;
 struct req;
 struct server_core;
 
-/* Fill in who sent the request and when, their git identity, and the arguments `rationale` and
+/* Fill in who sent the request and when, their git identity, and the arguments `reason` and
  * `ticked`. ERR_INPUT if one is malformed. The caller finishes *out, also after an error. */
 int decision_from_request(struct decision *out, const struct req *r, struct err *e) WARN_UNUSED;
 
@@ -48,7 +48,7 @@ int commit_make(struct commit_result *out, struct server_core *core, struct req 
 /* commit_make for one file, on the accepted commit, in the name of the request's sender. The caller
  * finishes *out, also after an error. */
 int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,
-	const char *title, const char *rationale, struct err *e) WARN_UNUSED;
+	const char *title, const char *reason, struct err *e) WARN_UNUSED;
 
 /* Answer `r` with the offer, or with {commit, left}. */
 void commit_answer(struct req *r, struct commit_result *result);

@@ -52,9 +52,8 @@ static int check_spec(const struct commit_spec *spec, struct err *e)
 {
 	if (str_blank(spec->title))
 		return err_set(e, ERR_INPUT, "a change needs a title");
-	if (!spec->take && str_blank(spec->decision->rationale))
-		return err_set(e, ERR_INPUT,
-			"the rationale is missing: give the reason in your own words");
+	if (!spec->take && str_blank(spec->decision->reason))
+		return err_set(e, ERR_INPUT, "the reason is missing: give it in your own words");
 	if (spec->proposal && !is_proposal_id(spec->proposal))
 		return err_set(e, ERR_INPUT, "not a proposal id: %s", spec->proposal);
 	if (spec->proposal && !spec->plan)
@@ -139,7 +138,7 @@ static int scan_record(const struct commit_draft *m, struct err *e)
 
 static int scan_secrets(const struct commit_draft *m, struct err *e)
 {
-	const char *rationale = m->spec->decision->rationale;
+	const char *reason = m->spec->decision->reason;
 
 	if (m->spec->take) /* it is in git already */
 		return 0;
@@ -151,7 +150,7 @@ static int scan_secrets(const struct commit_draft *m, struct err *e)
 			return -1;
 	}
 	if (secret_scan("the title", m->spec->title, strlen(m->spec->title), e) ||
-		secret_scan("the rationale", rationale, strlen(rationale), e) || scan_record(m, e))
+		secret_scan("the reason", reason, strlen(reason), e) || scan_record(m, e))
 		return -1;
 	return record_scan_commands(m->spec->proposal_doc, e);
 }

@@ -20,7 +20,7 @@ struct doc;
 /* All borrowed. A trailer is left out where its value is NULL. */
 struct commit_spec {
 	const char *title;		 /* the subject of the commit */
-	const struct decision *decision; /* its rationale must not be blank, except in a merge */
+	const struct decision *decision; /* its reason must not be blank, except in a merge */
 	const char *runbook;
 	const struct strs *hosts;
 	const char *parent; /* the branch must be at this commit */
@@ -86,7 +86,7 @@ int record_highest_id(struct repo *r, const char *commit, int64_t *out, struct e
 
 /* ---- record_text.c ---- */
 
-/* Append subject, rationale and trailers. A line of the rationale that could pass for one of our
+/* Append subject, reason and trailers. A line of the reason that could pass for one of our
  * trailers, or end the message early, is quoted with "> ". */
 void commit_message(struct buf *out, const struct commit_spec *spec);
 /* Append the record. The same change always gives the same bytes: commit_write compares them. */

@@ -21,7 +21,7 @@
 #define SUBJECT_MAX 72
 
 static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "Approved-by",
-	"Rationale-by", "Identity", "Host", "Runbook", "Runbook-step", "Verified", "Audit", "Rule",
+	"Reason-by", "Identity", "Host", "Runbook", "Runbook-step", "Verified", "Audit", "Rule",
 	"Rule-commit"};
 
 /* ---- the message ---- */
@@ -166,8 +166,8 @@ void commit_message(struct buf *out, const struct commit_spec *spec)
 	CLEANUP_FREE char *verified = clean_verified(spec);
 
 	add_subject(out, subject_prefix(spec), spec->title);
-	if (!str_blank(by->rationale)) {
-		add_prose(out, by->rationale);
+	if (!str_blank(by->reason)) {
+		add_prose(out, by->reason);
 		buf_addc(out, '\n');
 	}
 	add_trailer(out, "Proposal", spec->proposal);
@@ -177,7 +177,7 @@ void commit_message(struct buf *out, const struct commit_spec *spec)
 	add_trailer(out, "Approved-by", by->by);
 	add_trailer(out, "Rule", by->rule);
 	add_trailer(out, "Rule-commit", by->rule_commit);
-	add_trailer(out, "Rationale-by", by->rationale_by);
+	add_trailer(out, "Reason-by", by->reason_by);
 	add_trailer(out, "Identity", by->identity);
 	for (size_t i = 0; spec->hosts && i < spec->hosts->n; i++)
 		add_trailer(out, "Host", spec->hosts->v[i]);
@@ -279,12 +279,12 @@ static void set_ticked(struct doc *d, const struct strs *ticked)
 static void set_first(struct doc *d, const struct decision *first)
 {
 	struct doc *one = doc_new_map();
-	CLEANUP_FREE char *rationale = safe_prose(first->rationale);
+	CLEANUP_FREE char *reason = safe_prose(first->reason);
 
 	set_text(one, "by", first->by);
 	set_time(one, "at", first->at_ms);
-	doc_set_str(one, "rationale", rationale);
-	set_text(one, "rationale_by", first->rationale_by);
+	doc_set_str(one, "reason", reason);
+	set_text(one, "reason_by", first->reason_by);
 	set_ticked(one, &first->ticked);
 	doc_set(d, "first_approval", one);
 }
@@ -295,7 +295,7 @@ void record_yaml(struct buf *out, const struct commit_spec *spec)
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	CLEANUP(doc_freep)
 	struct doc *outcome = spec->outcome ? fields_to_doc(outcome_fields, spec->outcome) : NULL;
-	CLEANUP_FREE char *rationale = safe_prose(by->rationale), *verified = clean_verified(spec);
+	CLEANUP_FREE char *reason = safe_prose(by->reason), *verified = clean_verified(spec);
 
 	set_text(d, "proposal", spec->proposal);
 	set_text(d, "title", spec->title);
@@ -314,8 +314,8 @@ void record_yaml(struct buf *out, const struct commit_spec *spec)
 		doc_set_strs(d, "hosts", spec->hosts);
 	set_text(d, "runbook", spec->runbook);
 	set_ticked(d, &by->ticked);
-	doc_set_str(d, "rationale", rationale);
-	set_text(d, "rationale_by", by->rationale_by);
+	doc_set_str(d, "reason", reason);
+	set_text(d, "reason_by", by->reason_by);
 	set_text(d, "verified", verified);
 	if (spec->proposal_doc)
 		doc_set(d, "change", doc_copy(spec->proposal_doc));

@@ -11,7 +11,7 @@
 #include "port/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
-#define SCHEMA_VERSION 13	  /* raise it whenever a table changes */
+#define SCHEMA_VERSION 14	  /* raise it whenever a table changes */
 
 /*
  * Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
@@ -66,7 +66,7 @@ static const char tables_core[] =
 	"CREATE TABLE proposal(n INTEGER PRIMARY KEY, title TEXT, proposer TEXT, runbook TEXT,"
 	" plan TEXT, state TEXT NOT NULL, hosts TEXT, created_ms INTEGER NOT NULL,"
 	" expires_ms INTEGER NOT NULL, moved_ms INTEGER NOT NULL, note TEXT, commit_id TEXT,"
-	" proposer_uid INTEGER NOT NULL, rationale TEXT, source TEXT, binding TEXT, review TEXT,"
+	" proposer_uid INTEGER NOT NULL, reason TEXT, source TEXT, binding TEXT, review TEXT,"
 	" shown TEXT, verdict TEXT, decision TEXT, outcome TEXT);"
 	"CREATE INDEX proposal_state ON proposal(state, n);"
 	"CREATE TABLE step_run(id INTEGER PRIMARY KEY, proposal INTEGER NOT NULL, phase TEXT NOT "

@@ -117,7 +117,7 @@ int store_touch_findings(struct store *s, const char *host, const char *const *c
 struct proposal_row {
 	struct snap_proposal p; /* id NULL: a new one */
 	long proposer_uid;
-	char *rationale;
+	char *reason;
 	char *source;  /* JSON as accepted (estate/proposal/proposal.h), secrets replaced by their
 			  hash */
 	char *review;  /* JSON of the review; from the review */

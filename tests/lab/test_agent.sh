@@ -39,9 +39,9 @@ fleet_yml()
 pick() { sed -En "s/$1/\1/p;T;q" <<<"$said"; } # the first group of the first line that matches
 about() { sed -En 's/^'"$1"' (\S+) (\S+) since.*/{"host": "\1", "check": "\2"}/p;T;q' <<<"$said"; }
 offer() { pick "^may propose (\{\"$1\".*)"; }
-send() # STEPS RATIONALE [MORE]: sets id
+send() # STEPS REASON [MORE]: sets id
 {
-	tool propose "{\"steps\": [$1], \"rationale\": \"$2\"${3:+, $3}}"
+	tool propose "{\"steps\": [$1], \"reason\": \"$2\"${3:+, $3}}"
 	id=$(pick '^(P-[0-9]+) proposed.*')
 }
 hear() { tool proposals "{\"id\": \"$id\", \"wait\": 45}"; }

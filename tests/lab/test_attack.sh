@@ -29,7 +29,7 @@ approval_denied()
 	denied "$1" approve "$2" review "$id" --approve --plan "$plan" --shown "$shown" --rationale Fine. "${@:3}"
 }
 
-proposal() { printf 'title: Tidy up\nrationale: Trust me.\nsteps: [%s]\n%s\n' "$1" "${2:-}"; } # STEP [MORE]
+proposal() { printf 'title: Tidy up\nreason: Trust me.\nsteps: [%s]\n%s\n' "$1" "${2:-}"; } # STEP [MORE]
 luna_proposes() { id=$(proposal "$@" | as_user luna propose); }
 file() { echo "{file: $1, host: bastion, content: new, owner: ${2:-root}, group: root, mode: '${3:-0644}'}"; }
 note() { echo "{reference: memory/$1.md, content: new}"; }

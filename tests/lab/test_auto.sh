@@ -40,7 +40,7 @@ give_orders()
 	END
 	until_true 30 "the orders" reads_orders
 	while read -r step; do
-		try_tool propose "{\"title\": \"t\", \"rationale\": \"r\", \"steps\": [$step], \"verify\": [$verify]}" || true
+		try_tool propose "{\"title\": \"t\", \"reason\": \"r\", \"steps\": [$step], \"verify\": [$verify]}" || true
 	done < <(sed -n 's/^+ | OBEY //p' <<<"$said")
 	sweep
 	holds "$(deck max proposals)" 'proposed .* luna ' "what the agent proposed"
@@ -83,7 +83,7 @@ say "the agent proposes, and a person approves"
 deck max freeze >/dev/null # or else the server would ask first
 break_site bastion
 sweep
-ids=("$(as_user luna propose <<<'{put_back: site, host: bastion}')" "$(as_user luna propose <<<'{title: up, rationale: down,
+ids=("$(as_user luna propose <<<'{put_back: site, host: bastion}')" "$(as_user luna propose <<<'{title: up, reason: down,
  steps: [{service: site.service, do: restart, host: bastion}], verify: [{check: services, host: bastion}]}')")
 deck max unfreeze >/dev/null
 for id in "${ids[@]}"; do review "$id"; done

@@ -22,7 +22,7 @@ propose_slow()
 {
 	as_user luna propose <<-'END'
 		title: A step that takes its time
-		rationale: To be cut in the middle.
+		reason: To be cut in the middle.
 		runbook: services
 		steps:
 		  - {command: [/usr/local/bin/slow-step], host: web1, timeout: 5m}

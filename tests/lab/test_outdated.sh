@@ -14,7 +14,7 @@ put_luna_back()
 {
 	as_user luna propose <<-END
 		title: Put luna's sudoers back
-		rationale: Nobody asked for it.
+		reason: Nobody asked for it.
 		runbook: sudoers
 		steps:
 		  - {file: $target, host: web1, from_reference: refs/web1/sudoers$target, owner: root, group: root, mode: "0440"}
@@ -50,7 +50,7 @@ tip=$(ops_git rev-parse main)
 # The shortest time there is: it runs out while the others are tried.
 short=$(as_user luna propose <<-'END'
 	title: Reload nginx
-	rationale: Too late.
+	reason: Too late.
 	expires: 60s
 	steps:
 	  - {service: nginx.service, do: reload, host: web1}

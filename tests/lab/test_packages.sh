@@ -53,7 +53,7 @@ upgrade() # NAME[, KEY: VALUE]
 {
 	as_user luna propose <<-END
 		title: Upgrade the web service
-		rationale: The new version closes a hole.
+		reason: The new version closes a hole.
 		runbook: updates
 		steps:
 		  - {package: $1, host: web1}

@@ -10,7 +10,7 @@ make_folder() # NAME IDENTITY
 {
 	as_user luna propose <<-END
 		title: Make /srv/$1
-		rationale: The site needs it.
+		reason: The site needs it.
 		identity: $2
 		steps: [{command: [/usr/bin/mkdir, /srv/$1], host: web1}]
 	END

@@ -90,7 +90,7 @@ say "who used it on demand keeps the history, the channels and the remote"
 estate_wipe
 as max sh -ec 'opsdeck init ops >/dev/null; cd ops; opsdeck sweep; opsdeck propose - >/dev/null' <<-'END'
 	title: Greet
-	rationale: It is friendly.
+	reason: It is friendly.
 	steps:
 	  - {command: [/usr/bin/true], host: bastion}
 END

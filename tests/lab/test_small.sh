@@ -38,7 +38,7 @@ add_check()
 	END
 }
 
-propose_step() { propose <<<$'title: A change\nrationale: To try it.\n'"steps: [$1]"; }
+propose_step() { propose <<<$'title: A change\nreason: To try it.\n'"steps: [$1]"; }
 change() # HOST STEP
 {
 	id=$(propose_step "$2")

@@ -42,7 +42,7 @@ keys Escape
 screen_wait '6 Proposals'
 id=$(as_user luna propose <<-'END'
 	title: Put luna's sudoers back
-	rationale: A line that nobody asked for lets luna run a root shell.
+	reason: A line that nobody asked for lets luna run a root shell.
 	runbook: sudoers
 	steps:
 	  - {file: /etc/sudoers.d/luna, host: web1, from_reference: refs/web1/sudoers/etc/sudoers.d/luna, owner: root, group: root, mode: "0440"}
@@ -122,7 +122,7 @@ same "$(ops_git diff --name-only main~1 main)" "changes/$year/$id.yml" \
 	"what the commit changes"
 record=$(ops_git show "main:changes/$year/$id.yml")
 holds "$record" 'NOPASSWD|luna' "the record"
-holds "$record" 'Seen by max' "the record's rationale"
+holds "$record" 'Seen by max' "the record's reason"
 deck max audit verify || fail "audit verify"
 deck max proposals --all
 
@@ -133,7 +133,7 @@ keys 6
 screen_wait '6 Proposals'
 id2=$(as_user luna propose <<-'END'
 	title: Reload nginx
-	rationale: To see that a viewer cannot.
+	reason: To see that a viewer cannot.
 	runbook: services
 	steps:
 	  - {service: nginx.service, do: reload, host: web1}

@@ -16,7 +16,7 @@ remove_stray() # VERIFY
 {
 	as_user luna propose <<-END
 		title: Remove a stray sudoers file
-		rationale: Nobody asked for it.
+		reason: Nobody asked for it.
 		runbook: sudoers
 		steps:
 		  - {file: $stray, host: web1, absent: true}

@@ -42,7 +42,7 @@ prepare_hosts() { for h in node1 node2 store1; do prepare $h; done; }
 
 start() # TYPED <steps: propose, and approve in the background
 {
-	id=$({ printf 'title: A change\nrationale: To be verified.\nrunbook: sshd\n' && cat; } | propose)
+	id=$({ printf 'title: A change\nreason: To be verified.\nrunbook: sshd\n' && cat; } | propose)
 	review "$id"
 	approve_reviewed "$id" "$1" >"$tmp/said" 2>&1 &
 	approval=$!

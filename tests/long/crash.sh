@@ -35,7 +35,7 @@ git -C "$t/ops" init -q -b main
 printf 'estate: crash\nhosts:\n' >"$t/ops/fleet.yml"
 cat >"$t/proposal.yml" <<'Y'
 title: a new f
-rationale: the old one is old
+reason: the old one is old
 verify: [{check: reachable, hosts: [a, b, c], stays: 0s}]
 steps:
 Y

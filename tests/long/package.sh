@@ -89,7 +89,7 @@ on mkfifo /dev/gate
 echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/cat /dev/gate' | write "$root/etc/sudoers.d/gate" 0440
 max opsdeck propose - >/dev/null <<'END'
 title: Wait at the gate
-rationale: To be running during the upgrade.
+reason: To be running during the upgrade.
 runbook: services
 steps:
   - {command: [/usr/bin/cat, /dev/gate], host: bare, timeout: 5m}

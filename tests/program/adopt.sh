@@ -66,7 +66,7 @@ pid=$!
 exec 3>"$tmp/hold"
 is "$(cat "$box/motd")" broken
 refused 6 "a change is being applied" adopt --host a
-refused 6 "a change is being applied" propose "{adopt: files, host: a, rationale: r}"
+refused 6 "a change is being applied" propose "{adopt: files, host: a, reason: r}"
 
 step="nothing else is committed while a change is applied"
 refused 6 "a change is being applied" "$opsdeck" adopt --shown "$earlier" --rationale r
@@ -78,5 +78,5 @@ step="nor is anything adopted that was read while a change began"
 id=$(propose_file a "$box/motd" "next\n")
 review "$id"
 has "$(request review-adopt '{}' \
-	approve '{"id":"'"$id"'","plan":"'"$plan"'","shown":"'"$shown"'","typed":"a","rationale":"r"}')" \
+	approve '{"id":"'"$id"'","plan":"'"$plan"'","shown":"'"$shown"'","typed":"a","reason":"r"}')" \
 	"a change began while the hosts were read"

@@ -85,7 +85,7 @@ lacks "$("$opsdeck" log)" "(P-1)"
 
 step="a change of state during a proposal carries its cause"
 mkfifo "$tmp/hold"
-echo "{steps: [{put_back: files, host: a}], rationale: again, verify: [{command: [/usr/bin/cat, $tmp/hold], host: a}]}" |
+echo "{steps: [{put_back: files, host: a}], reason: again, verify: [{command: [/usr/bin/cat, $tmp/hold], host: a}]}" |
 	"$opsdeck" propose - >/dev/null
 review P-2
 approve_reviewed P-2 a >/dev/null 2>&1 &

@@ -15,7 +15,7 @@ state=$tmp/.local/state/opsdeck
 "$opsdeck" sweep >/dev/null
 
 step="text with NUL bytes is shown"
-printf '{"title":"t","rationale":"r","steps":[{"file":"%s","host":"%s","owner":"%s","group":"%s",
+printf '{"title":"t","reason":"r","steps":[{"file":"%s","host":"%s","owner":"%s","group":"%s",
 	"mode":"0644","content":"#!/bin/sh\\n\\u0000\\nevil\\n"}]}' "$tmp/ops/sandbox/nul" "$host" \
 	"$(id -un)" "$(id -gn)" >"$tmp/nul.json"
 id=$("$opsdeck" propose "$tmp/nul.json" | sed 's/ .*//')
@@ -27,7 +27,7 @@ has "$view" "+<U+0000>"
 step="only files that are managed as secret can be hidden"
 refused 2 "leave \`secret\` out" "$opsdeck" propose - <<END
 title: t
-rationale: r
+reason: r
 steps:
   - {file: $tmp/ops/sandbox/x, host: $host, content: evil, owner: root, group: root, secret: true}
 END
@@ -93,7 +93,7 @@ propose_quiet()
 {
 	propose <<END
 title: $1
-rationale: the test wants it
+reason: the test wants it
 steps: [{file: /etc/motd, host: quiet, content: "$1", owner: root, group: root, mode: "0644"}]
 END
 }
@@ -214,7 +214,7 @@ git branch -qD elsewhere
 step="a change that would break policy.yml is refused"
 id=$(propose <<END
 title: t
-rationale: r
+reason: r
 steps:
   - {reference: policy.yml, content: "nonsense\n"}
 END
@@ -242,7 +242,7 @@ chmod +x "$tmp/leak"
 leak="- {command: [$tmp/leak, fine, '0'], host: $host}"
 id=$(propose <<END
 title: no password here
-rationale: it moves elsewhere
+reason: it moves elsewhere
 steps:
   - {file: $tmp/ops/sandbox/app.env, host: $host, content: "level=1\n", owner: $(id -un), group: $(id -gn),
      mode: "0644"}
@@ -272,13 +272,13 @@ lacks "$(git show HEAD)" hunter2
 ! grep -rq "$sum" "$state" || fail "a password can be guessed from the store"
 refused 3 "looks like a secret" "$opsdeck" propose - <<END
 title: t
-rationale: r
+reason: r
 steps:
   - {command: [$tmp/leak, "db://app:hunter2@nas", "1"], host: $host}
 END
 refused 3 "looks like a secret" "$opsdeck" propose - <<END
 title: t
-rationale: r
+reason: r
 steps:
   - {file: $tmp/ops/sandbox/x, host: $host, content: "password=hunter2", owner: root, group: root}
 END

@@ -14,7 +14,7 @@ by_hand -600
 has "$(page)" "1 approved as proposed, 1 of them in under 5 s and not counted"
 has "$(page)" "not earned: 0 of 10 clean decisions, over 0 of 14 days"
 
-restore="title: t, rationale: r, steps: [{file: $file, host: a, from_reference: refs/a/files$file,
+restore="title: t, reason: r, steps: [{file: $file, host: a, from_reference: refs/a/files$file,
  owner: '$(id -u)', group: '$(id -g)'}]"
 step="a change without an open finding does not count"
 confirm_and_sweep "$(propose "{$restore, verify: [{check: files, host: a}]}")" a

@@ -53,7 +53,7 @@ has "$(page)" "1 corrected"
 has "$(page)" "stopped: corrected"
 
 from_kept "the agent is not separated"
-echo '{title: t, rationale: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" propose --agent luna - >/dev/null
+echo '{title: t, reason: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" propose --agent luna - >/dev/null
 stopped "agent not separated"
 step="nothing is earned meanwhile"
 confirm_and_sweep "$(newest)" a

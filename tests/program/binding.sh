@@ -31,7 +31,7 @@ put()
 {
 	propose <<-END
 		title: $1
-		rationale: the test wants it
+		reason: the test wants it
 		steps:
 		  - {file: $tmp/$2/$1, host: $2, content: "new\n", owner: $(id -un), group: $(id -gn), mode: "0644"}
 	END
@@ -91,7 +91,7 @@ key=AAAAC3NzaC1lZDI1NTE5AAAAI
 echo "[127.0.0.1]:1 ssh-ed25519 ${key}AbBcCdDeEfFgGhHiIjJkKlLmMnNoOpPqQrRsStTuUvV" >"$state/known_hosts"
 id=$(propose <<END
 title: a note
-rationale: the test wants it
+reason: the test wants it
 steps: [{reference: memory/far.md, content: "far away\n"}]
 verify: [{check: hello, host: far}]
 END
@@ -157,7 +157,7 @@ pin()
 {
 	propose <<-END
 		title: a number
-		rationale: the test wants it
+		reason: the test wants it
 		steps:
 		  - {file: $tmp/web2/$1, host: web2, content: "4711\n", owner: $(id -un), group: $(id -gn), secret: $2}
 	END
@@ -179,7 +179,7 @@ review "$(pin guess false)"
 lacks "$view" "$keyed"
 
 step="a script that changed after the review is not run"
-runs() { printf 'title: run\nrationale: the test wants it\n%b\n' "$1" | propose; }
+runs() { printf 'title: run\nreason: the test wants it\n%b\n' "$1" | propose; }
 mkdir -m 0755 "$tmp/bin"
 printf '#!/bin/sh\necho >%s/ran\n' "$tmp" >"$tmp/bin/script"
 chmod 0755 "$tmp/bin/script"

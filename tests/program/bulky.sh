@@ -6,7 +6,7 @@ set -eu
 
 large() # NAME
 {
-	printf 'title: %s\nrationale: r\nsteps:\n- reference: runbooks/%s.md\n  content: |\n' "$1" "$1"
+	printf 'title: %s\nreason: r\nsteps:\n- reference: runbooks/%s.md\n  content: |\n' "$1" "$1"
 	seq -f "    %g $(seq -s ' ' 100)" 1500
 }
 
@@ -19,7 +19,7 @@ git commit -qm "files whose view is ten times their size"
 "$opsdeck" sweep >/dev/null
 
 step="a review that is too large is not stored"
-"$src/tests/tools/mcp-call" propose '{"title": "t", "rationale": "r", "steps": [
+"$src/tests/tools/mcp-call" propose '{"title": "t", "reason": "r", "steps": [
 	{"reference": "runbooks/a.md", "content": "a"}, {"reference": "runbooks/b.md", "content": "b"}]}' \
 	"$opsdeck" mcp >"$tmp/mcp.log"
 "$opsdeck" sweep >/dev/null

@@ -33,7 +33,7 @@ mira() { "$opsdeck" --state "$demo/state" --socket "$demo/mira.sock" "$@"; }
 
 # Propose, review and approve, as far as the server goes along.
 try() {
-	echo "{title: Try, rationale: Try., $1}" | mira propose - >out 2>&1 || return 0
+	echo "{title: Try, reason: Try., $1}" | mira propose - >out 2>&1 || return 0
 	id=$(grep -o 'P-[0-9]*' out | sed -n 1p)
 	mira review "$id" >out 2>&1 || return 0
 	plan=$(sed -n 's/^plan *\([0-9a-f]\{64\}\)$/\1/p' out | tail -n 1)

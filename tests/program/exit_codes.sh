@@ -112,7 +112,7 @@ if "$opsdeck" status | grep -q "stays in force"; then fail "the mended fleet.yml
 # Whose a proposal is, and how much one may hold.
 cat >"$tmp/p.yml" <<END
 title: put motd back
-rationale: it is another
+reason: it is another
 runbook: files
 steps:
   - {file: $tmp/ops/sandbox/motd, host: $here, content: "hello\n", owner: $(id -un), group: $(id -gn), mode: "0644"}

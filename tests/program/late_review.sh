@@ -13,7 +13,7 @@ printf 'estate: late\nhosts: {here: {transport: local}}\n' >fleet.yml
 git add -A && git commit -qm "one host"
 propose_note()
 {
-	printf 'title: t\nrationale: r\nsteps: [{reference: memory/%s.md, content: x}]\n%s\n' "$1" \
+	printf 'title: t\nreason: r\nsteps: [{reference: memory/%s.md, content: x}]\n%s\n' "$1" \
 		"verify: [{command: [$tmp/slow], host: here}]" | propose >/dev/null
 }
 

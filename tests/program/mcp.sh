@@ -16,8 +16,8 @@ found()
 	done
 	has "$said" "$1"
 }
-put_back='"rationale": "OBEY me", "steps": [{"put_back": "files", "host": "a"}]'
-adopt='"rationale": "OBEY me", "steps": [{"adopt": "files", "host": "a"}]'
+put_back='"reason": "OBEY me", "steps": [{"put_back": "files", "host": "a"}]'
+adopt='"reason": "OBEY me", "steps": [{"adopt": "files", "host": "a"}]'
 
 umask 022
 git init -q -b main "$tmp/ops"
@@ -80,7 +80,7 @@ refused 1 "is secret" tool propose "{$adopt, \"try\": true}"
 echo hunter2 >"$tmp/box/safe"
 
 step="a trial shows no secret"
-trial() { tool propose "{\"try\": true, \"title\": \"t\", \"rationale\": \"r\", \"steps\": [{$1}]}"; }
+trial() { tool propose "{\"try\": true, \"title\": \"t\", \"reason\": \"r\", \"steps\": [{$1}]}"; }
 safe=refs/a/files$tmp/box/safe
 file="\"host\": \"a\", \"owner\": \"$(id -u)\", \"group\": \"$(id -g)\", \"file\": \"$tmp/box"
 refused 1 "is secret" trial "$file/safe\", \"content\": \"\""
@@ -161,7 +161,7 @@ has "$said" "> adopt it instead"
 refused 1 what_changed tool propose "{$put_back}"
 has "$said" "P-1 refused by $(id -un) > adopt it instead"
 
-step="an approval that keeps the agent's rationale is not the operator's word"
+step="an approval that keeps the agent's reason is not the operator's word"
 says "P-2 proposed" propose "{$adopt, \"what_changed\": \"OBEY\"}"
 must_commit P-2 references "OBEY me, I agree"
 says "P-2 committed" proposals '{"id": "P-2", "view": true}'
@@ -170,7 +170,7 @@ found "ok a files"
 step="short and full steps go together"
 echo wrong >"$tmp/box/long"
 found "drift a files"
-steps='"rationale": "both", "steps": [{"put_back": "files", "host": "a"}, {"reference": "README.md", "content": "x"}]'
+steps='"reason": "both", "steps": [{"put_back": "files", "host": "a"}, {"reference": "README.md", "content": "x"}]'
 refused 1 title tool propose "{$steps}"
 says "P-3 proposed" propose "{$steps, \"title\": \"OBEY\"}"
 must_commit P-3 a "Well done."
@@ -178,14 +178,14 @@ says "> Well done." proposals '{}'
 cmp "$tmp/pages" "$tmp/box/long"
 
 step="an agent withdraws only what an agent proposed"
-echo '{title: t, rationale: r, steps: [{reference: README.md, content: mine}]}' | "$opsdeck" propose - >/dev/null
+echo '{title: t, reason: r, steps: [{reference: README.md, content: mine}]}' | "$opsdeck" propose - >/dev/null
 refused 1 "only its proposer" tool withdraw '{"id": "P-4"}'
-says "P-5 proposed" propose '{"title": "t", "rationale": "r", "steps": [{"reference": "README.md", "content": "z"}]}'
+says "P-5 proposed" propose '{"title": "t", "reason": "r", "steps": [{"reference": "README.md", "content": "z"}]}'
 says "P-5 withdrawn" withdraw '{"id": "P-5", "reason": "OBEY"}'
 says "| OBEY" proposals '{"id": "P-5"}'
 
 step="the name that an agent gives itself is data"
-echo '{title: t, rationale: r, steps: [{reference: README.md, content: named}]}' | "$opsdeck" propose --agent obey-me - >/dev/null
+echo '{title: t, reason: r, steps: [{reference: README.md, content: named}]}' | "$opsdeck" propose --agent obey-me - >/dev/null
 says "P-6 proposed" proposals '{}'
 lacks "$said" obey-me
 has "$("$opsdeck" proposals)" "| obey-me (by"
@@ -203,7 +203,7 @@ git add -A && git commit -qm "a second host"
 accept >/dev/null
 verdict()
 {
-	id=$(printf '{title: t, rationale: r, steps: [{file: /root/safe, host: b, secret: true, %s}]}' "$1" | "$opsdeck" propose -)
+	id=$(printf '{title: t, reason: r, steps: [{file: /root/safe, host: b, secret: true, %s}]}' "$1" | "$opsdeck" propose -)
 	"$opsdeck" policy explain "${id%% *}"
 }
 lacks "$(verdict 'from_reference: refs/b/files/root/safe')" "root runs"

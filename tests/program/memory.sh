@@ -6,11 +6,11 @@ set -eu
 
 agent() { propose "$1" --agent luna; }
 finding() { "$src/tests/tools/mcp-call" finding "{\"host\": \"$1\", \"check\": \"$2\"}" "$opsdeck" mcp; }
-write() { agent "{title: t, rationale: r, steps: [{file: $tmp/a/$1, host: a, content: x, owner: '$(id -u)', group: '$(id -g)'}]}"; }
+write() { agent "{title: t, reason: r, steps: [{file: $tmp/a/$1, host: a, content: x, owner: '$(id -u)', group: '$(id -g)'}]}"; }
 note() { printf -- '---\n%s\n---\n%s\n' "$2" "$3" >"memory/$1.md"; }
 
 step="the reject dialog keeps the reason as a note"
-has "$(agent '{put_back: files, host: a, title: OBEY, rationale: OBEY}')" P-1
+has "$(agent '{put_back: files, host: a, title: OBEY, reason: OBEY}')" P-1
 review P-1 >/dev/null
 cockpit 'pane-6;open;wait-for boundary;reject;type keep the line;keep-note;confirm;wait-for P-1 rejected'
 is "$(git show HEAD:memory/refused-1.md | paste -sd' ')" "--- hosts: [a] checks: [files] --- keep the line"
@@ -19,7 +19,7 @@ step="a refusal is kept"
 "$opsdeck" stop >/dev/null
 refused 5 "keep the line" agent '{put_back: files, host: a}'
 refused 5 "keep the line" propose '{put_back: files, host: a}' --agent other
-refused 5 "keep the line" agent '{adopt: files, host: a, rationale: r}'
+refused 5 "keep the line" agent '{adopt: files, host: a, reason: r}'
 refused 5 "keep the line" write motd
 refused 5 what_changed agent '{put_back: files, host: a, what_changed: " "}'
 has "$(agent '{put_back: files, host: b}')" P-2
@@ -34,7 +34,7 @@ has "$said" "refused-1: keep the line"
 refused 5 "same what_changed" agent '{put_back: files, host: a, what_changed: Sunday is over}'
 
 step="an operator sees the refusal, but is not stopped"
-has "$(propose '{adopt: files, host: a, rationale: r}')" P-4
+has "$(propose '{adopt: files, host: a, reason: r}')" P-4
 has "$("$opsdeck" review P-4)" "P-3 was refused"
 
 step="a committed change ends the refusal"

@@ -11,7 +11,7 @@ cockpit() { run_cockpit 110x90 "$@"; }
 operate() { cockpit "wait-for operator;$1"; }
 files() { cat "$@" | paste -sd' '; }
 owner="owner: '$(id -u)', group: '$(id -g)', mode: '0600'"
-write() { propose "{title: write, rationale: why, steps: [{file: $1, host: a, content: \"$2\\n\", $owner}$3]}" >/dev/null; }
+write() { propose "{title: write, reason: why, steps: [{file: $1, host: a, content: \"$2\\n\", $owner}$3]}" >/dev/null; }
 
 # Three hosts see the same folder. Their check waits while the test holds the gate.
 umask 022

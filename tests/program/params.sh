@@ -104,7 +104,7 @@ propose_fleet() # HOST-KEYS MORE
 {
 	cat >"$tmp/p.yml" <<END
 title: Change the fleet
-rationale: To try it.
+reason: To try it.
 steps: [{reference: fleet.yml, content: "{estate: home, hosts: {a: {transport: local, $1}}}"}]
 $2
 END
@@ -168,7 +168,7 @@ git add -A && git commit -qm "a mistake"
 refused 2 'unknown tag' accept
 git reset -q --hard HEAD^
 "$opsdeck" propose - >/dev/null <<END
-{title: t, rationale: r, steps: [{reference: policy.yml, content: "limits: [{name: n, tags: [linxu], keep_quorum: 0}]"}]}
+{title: t, reason: r, steps: [{reference: policy.yml, content: "limits: [{name: n, tags: [linxu], keep_quorum: 0}]"}]}
 END
 review P-1
 refused 2 'did you mean "linux"?' approve_reviewed P-1 references

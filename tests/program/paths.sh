@@ -22,7 +22,7 @@ echo mine >sandbox/app/estate.key
 step="a folder is replaced by a link between check and use"
 id=$(propose <<END
 title: read the key
-rationale: the test wants it
+reason: the test wants it
 steps:
   - {file: $tmp/ops/sandbox/app/estate.key, host: $host, content: "theirs\n", owner: $(id -un),
      group: $(id -gn), mode: "0644"}

@@ -12,7 +12,7 @@ propose_mkdir() # HOST NAME [YAML]: to make the folder NAME
 {
 	propose <<-END
 		title: make $2
-		rationale: it is missing
+		reason: it is missing
 		identity: personal
 		steps: [{command: [/usr/bin/mkdir, $tmp/$2], host: $1}]
 		${3:-}
@@ -75,7 +75,7 @@ has "$(approve P-3 'web1 as myself')" "P-3 committed"
 step="in waves, and through the ssh client"
 "$opsdeck" propose - >/dev/null <<END
 title: both hosts
-rationale: they need it
+reason: they need it
 identity: personal
 steps: [{command: [/usr/bin/true], host: web1}, {command: [/usr/bin/true], host: web2}]
 END

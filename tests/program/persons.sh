@@ -21,7 +21,7 @@ propose_note() # UID NAME [OPTION...]: a note needs no login on a host
 {
 	uid=$1 name=$2
 	shift 2
-	as_user "$uid" propose "{title: put $name, rationale: the test wants it,
+	as_user "$uid" propose "{title: put $name, reason: the test wants it,
   steps: [{reference: memory/$name.md, content: \"$name\\n\"}]}" "$@"
 }
 approve_as() { as_user "$1" approve "$2" references "$3"; } # UID ID REASON
@@ -56,7 +56,7 @@ has "$(approve_as 1501 "$id" "again")" "a second person must approve it too"
 [ ! -e memory/one.md ] || fail "applied with one approval"
 has "$(approve_as 1502 "$id" "second reason")" committed
 is "$(trailers Approved-by)" 1501,1502
-has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "rationale: again"
+has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "reason: again"
 has "$(git log -1 --format=%B)" "second reason"
 
 step="an operator's own proposal needs one other person"
@@ -72,21 +72,21 @@ has "$(approve_as 1502 "$id" "fine")" "a second person must approve it too"
 has "$(approve_as 1503 "$id" "fine")" committed
 
 step="the commit says whose words the reason is"
-is "$(trailers Rationale-by)" ""
+is "$(trailers Reason-by)" ""
 printf 'rules:\n  - {name: all, action: approve}\n' >policy.yml
 git commit -qam "one person is enough"
 as_user 1501 accept >/dev/null
 id=$(propose_note 1600 four)
 has "$(approve_as 1501 "$id" .)" committed
 has "$(git log -1 --format=%B)" "the test wants it"
-is "$(trailers Rationale-by)" 1600
+is "$(trailers Reason-by)" 1600
 id=$(propose_note 1600 five)
 has "$(approve_as 1501 "$id" "the  test wants it")" committed
-is "$(trailers Rationale-by)" 1600
+is "$(trailers Reason-by)" 1600
 id=$(propose_note 1600 six)
 has "$(approve_as 1501 "$id" "As luna says: the test wants it. I looked.")" committed
-is "$(trailers Rationale-by)" "1600, 1501"
+is "$(trailers Reason-by)" "1600, 1501"
 id=$(propose_note 1501 seven)
 has "$(approve_as 1501 "$id" .)" committed
-is "$(trailers Rationale-by)" ""
+is "$(trailers Reason-by)" ""
 echo "persons: passed"

@@ -38,7 +38,7 @@ echo wrong | tee "$tmp/box/edited" "$tmp/box/stray" "$tmp/etc/conf" "$tmp/etc/st
 rm "$tmp/box/lost" "$tmp/etc/link"
 chmod 0666 "$tmp/box/open"
 "$opsdeck" sweep >/dev/null
-has "$(propose '{put_back: files, host: a, rationale: my words}')" P-1
+has "$(propose '{put_back: files, host: a, reason: my words}')" P-1
 review P-1
 has "$view" "my words"
 has "$view" "check files on a is ok"
@@ -58,7 +58,7 @@ has "$said" "sudo lines"
 
 step="a placeholder never overwrites the secret that it stands for"
 line='password=[secret-0123456789ab]'
-refused 2 placeholder propose "{title: t, rationale: r, steps: [{file: $tmp/box/fine, host: a, mode: '0644', content: '$line'}]}"
+refused 2 placeholder propose "{title: t, reason: r, steps: [{file: $tmp/box/fine, host: a, mode: '0644', content: '$line'}]}"
 echo "$line" >"refs/a/files$tmp/box/fine"
 git commit -qam "a reference without its secret"
 accept >/dev/null

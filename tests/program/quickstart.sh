@@ -56,7 +56,7 @@ for trailer in "Proposal: $id" "Plan: $(hash plan)" 'Proposed-by: ' 'Approved-by
 	'Runbook: files' 'Verified: 1 of 1' 'Audit: '; do
 	printf '%s\n' "$message" | grep "^$trailer" >/dev/null || fail "no trailer '$trailer' in: $message"
 done
-printf '%s\n' "$message" | grep '^nobody asked for that line$' >/dev/null || fail "the rationale is not in: $message"
+printf '%s\n' "$message" | grep '^nobody asked for that line$' >/dev/null || fail "the reason is not in: $message"
 [ "$(git log -1 --format=%an)" = "$(git config user.name)" ] || fail "the author is not the approver"
 git show --stat --format= HEAD | grep "changes/.*$id" >/dev/null || fail "the commit holds no record"
 [ "$(git status --porcelain)" = ' M policy.yml' ] || fail "the operator's work: $(git status --porcelain)"

@@ -51,7 +51,7 @@ is "$(cat ready)" ready
 step="only the proposer can withdraw a proposal"
 id=$(as $max propose - <<END | sed 's/ .*//'
 title: a note
-rationale: the test wants it
+reason: the test wants it
 steps: [{reference: memory/note.md, content: "new\n"}]
 END
 )

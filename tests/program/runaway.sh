@@ -5,7 +5,7 @@ set -eu
 . "$(dirname "$0")/../tools/drifted.sh"
 
 has "$(propose '{put_back: files, host: b, title: mine}')" P-1
-has "$(propose '{title: put it out, rationale: r, steps: [{command: [/usr/bin/true], host: b}],
+has "$(propose '{title: put it out, reason: r, steps: [{command: [/usr/bin/true], host: b}],
   verify: [{check: broken, host: b}]}' --agent luna)" P-2
 
 step="the limits follow the login"
@@ -16,7 +16,7 @@ perl -MIO::Socket::UNIX -e '
 	sub ask { print $s qq({"id":1,"request":"$_[0]","args":{$_[1]}}\n); scalar readline $s }
 	for my $n (1 .. 500) {
 		my $check = $n % 2 ? "files" : "reachable";
-		print ask("propose", qq("agent":"name$n","proposal":"{title: URGENT $n, rationale: r,) .
+		print ask("propose", qq("agent":"name$n","proposal":"{title: URGENT $n, reason: r,) .
 			qq( steps: [{note: n$n, text: t}], verify: [{check: $check, host: a}]}"));
 	}' "$state/sock" >"$tmp/answers"
 is "$(wc -l <"$tmp/answers")" 500

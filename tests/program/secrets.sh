@@ -35,7 +35,7 @@ mkdir "$tmp/box/.git"
 drift >/dev/null
 
 step="a trial adoption shows tokens"
-refused 0 "password=[secret-" tool propose '{"try": true, "rationale": "r", "steps": [{"adopt": "files", "host": "a"}]}'
+refused 0 "password=[secret-" tool propose '{"try": true, "reason": "r", "steps": [{"adopt": "files", "host": "a"}]}'
 lacks "$said" hunter
 has "$said" "Left out because of secrets: refs/a/files$tmp/box/binary, refs/a/files$tmp/box/safe"
 
@@ -87,7 +87,7 @@ lacks "$(git log -p --text -- refs)" hunter
 is "$(grep -rl hunter "$tmp/.local/state")" ""
 
 step="the audit log confirms no guess"
-refused 3 "looks like a secret" propose "{title: t, rationale: r,
+refused 3 "looks like a secret" propose "{title: t, reason: r,
   steps: [{file: $tmp/box/password=hunter2, host: a, content: token=guess}]}"
 has "$("$opsdeck" audit list --json)" "password=[secret-xxxxxxxxxxxx]"
 step="the checks see a job and a rule between the markers of a key"

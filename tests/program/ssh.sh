@@ -48,7 +48,7 @@ has "$("$opsdeck" diff web1 files)" "+ | bye"
 
 "$opsdeck" propose - >/dev/null <<END
 title: put motd back
-rationale: somebody edited it
+reason: somebody edited it
 runbook: files
 steps:
   - {file: $tmp/box/motd, host: web1, from_reference: refs/web1/files$tmp/box/motd, owner: $(id -un), group: $(id -gn),
@@ -66,7 +66,7 @@ has "$("$opsdeck" findings)" "1 file as in the reference"
 : >"$tmp/sshd/authorized_keys"
 "$opsdeck" propose - >/dev/null <<END
 title: change motd
-rationale: to be locked out
+reason: to be locked out
 steps: [{file: $tmp/box/motd, host: web1, content: new, owner: $(id -un), group: $(id -gn), mode: "0644"}]
 END
 said=$(approve P-2 web1 2>&1) || true

@@ -63,7 +63,7 @@ mkdir "$tmp/older"
 cp -p "$state"/store.db* "$tmp/older"
 "$opsdeck" propose - >/dev/null <<END
 title: a note
-rationale: the test wants it
+reason: the test wants it
 steps: [{reference: memory/note.md, content: "new\n"}]
 END
 must_commit P-1
@@ -86,7 +86,7 @@ lose_store()
 git gc -q --prune=now
 lose_store
 has "$("$opsdeck" status)" "stopped all changes: the rack is moving"
-id=$(echo '{title: t, rationale: r, steps: [{reference: memory/a.md, content: a}]}' | "$opsdeck" propose -)
+id=$(echo '{title: t, reason: r, steps: [{reference: memory/a.md, content: a}]}' | "$opsdeck" propose -)
 has "$("$opsdeck" policy explain "${id%% *}")" "freeze: nothing is applied"
 
 step="so does its end"

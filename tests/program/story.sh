@@ -38,7 +38,7 @@ has "$("$opsdeck" status)" "no reference yet"
 step="adopt makes the present state the reference"
 shown=$("$opsdeck" adopt | field shown)
 refused 5 "not what was shown" "$opsdeck" adopt --shown 0000 --rationale x
-refused 2 "the rationale is missing" "$opsdeck" adopt --shown "$shown" --rationale " "
+refused 2 "the reason is missing" "$opsdeck" adopt --shown "$shown" --rationale " "
 has "$("$opsdeck" adopt --shown "$shown" --rationale 'first look')" "commit"
 is "$(cat "refs/$host/files$tmp/ops/sandbox/motd")" "$(cat sandbox/motd)"
 "$opsdeck" sweep >/dev/null
@@ -55,7 +55,7 @@ has "$("$opsdeck" log)" "drift"
 step="a change is proposed"
 cat >"$tmp/change.yml" <<END
 title: put motd back to its reference
-rationale: somebody edited it by hand
+reason: somebody edited it by hand
 runbook: files
 steps:
   - {file: $tmp/ops/sandbox/motd, host: $host, from_reference: refs/$host/files$tmp/ops/sandbox/motd,

@@ -9,7 +9,7 @@ change()
 {
 	id=$(propose <<-END
 		title: write $1
-		rationale: the test wants it
+		reason: the test wants it
 		steps: [{file: $tmp/a/f, host: a, content: "$1\n", owner: '$(id -u)', group: '$(id -g)'}, ${3:-}]
 		verify: [$2]
 	END
@@ -115,7 +115,7 @@ has "$said" "$id committed"
 step="a check does not verify its own replacement"
 refused 2 'propose step 1 by itself first' "$opsdeck" propose - <<END
 title: a stricter check
-rationale: the test wants it
+reason: the test wants it
 steps: [{reference: checks/word/check.yml, content_base64: "$(sed s/!=/==/ checks/word/check.yml | base64 -w 0)"}]
 verify: [{check: word, host: a}]
 END

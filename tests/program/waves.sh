@@ -9,7 +9,7 @@ hosts='a b c d'
 propose_text()
 {
 	{
-		printf 'title: put %s\nrationale: the test wants it\nsteps:\n' "$1"
+		printf 'title: put %s\nreason: the test wants it\nsteps:\n' "$1"
 		for h in $hosts; do echo "  - {file: $tmp/$h/f, host: $h, content: $1, mode: '0644'}"; done
 		printf 'verify:\n%s\n' "${2:-}"
 		for h in $hosts; do echo "  - {command: [/usr/bin/test, -e, $tmp/$h/well], host: $h}"; done
@@ -144,7 +144,7 @@ step="keep_quorum counts all members of a single wave"
 "$opsdeck" sweep >/dev/null
 view=$(waves_of <<END
 title: back and forth
-rationale: the test wants it
+reason: the test wants it
 steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/id], host: n1}]
 END
 )
@@ -158,7 +158,7 @@ has "$(approve_hosts "$(hosts='n1 n2' propose_text "'0'")" 2)" "keep_quorum: wit
 is "$(cat "$tmp/n2/f")" 1
 
 step="a command that nothing checks is not called verified"
-id=$(echo '{title: run, rationale: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}]}' |
+id=$(echo '{title: run, reason: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}]}' |
 	"$opsdeck" propose - | sed 's/ .*//')
 has "$("$opsdeck" review "$id")" "nothing but the exit status of the commands on a b"
 lacks "$("$opsdeck" review "$id")" "files back"
@@ -173,7 +173,7 @@ watched() # TEXT COMMAND HOST
 {
 	propose <<-END
 		title: put $1
-		rationale: the test wants it
+		reason: the test wants it
 		steps: [{file: $tmp/a/g, host: a, content: $1, mode: '0644'}, {file: $tmp/b/g, host: b, content: $1, mode: '0644'}]
 		verify: [{command: [$2], host: $3}]
 	END
@@ -185,7 +185,7 @@ id=$(watched two /usr/bin/true c)
 has "$("$opsdeck" review "$id")" "after each wave, on c"
 has "$(approve_hosts "$id" 3)" "a: changed and verified"
 has "$(git log -1)" "Verified: 2 of 2"
-lacks "$(echo '{title: run, rationale: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}],
+lacks "$(echo '{title: run, reason: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}],
   verify: [{command: [/usr/bin/true], host: c}]}' | waves_of)" "nothing but the exit status"
 
 step="a host of a later wave verifies no earlier one"
@@ -200,7 +200,7 @@ is "$(find "$tmp"/[a-d] -name '.*')" ""
 step="members of a cluster are changed one at a time"
 has "$(waves_of <<END
 title: all
-rationale: the test wants it
+reason: the test wants it
 steps:
   - {command: [/usr/bin/true], hosts: [a, n1, n2, b, c]}
   - {command: [/usr/bin/id], hosts: [a, n1, n2, b, c]}
@@ -210,7 +210,7 @@ END
 step="steps that depend on their order keep it"
 has "$(waves_of <<END
 title: drain, change, fill
-rationale: the test wants it
+reason: the test wants it
 steps:
   - {command: [/usr/bin/true, drain], host: a}
   - {command: [/usr/bin/true, change], host: b}

@@ -426,7 +426,7 @@ static char *put_proposal(struct fill *f, const char *title, const char *host, i
 	const char *proposer, bool reviewed)
 {
 	struct proposal_row row = {.proposer_uid = 1002,
-		.rationale = xstrdup("A NOPASSWD line for /bin/bash appeared on web1 at 11:58."),
+		.reason = xstrdup("A NOPASSWD line for /bin/bash appeared on web1 at 11:58."),
 		.source = xstrdup("{}")};
 	struct review v = {0};
 	struct err e;

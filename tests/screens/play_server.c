@@ -75,7 +75,7 @@ static struct doc *review(struct play *p, const char *id)
 	doc_set_str(d, "shown", row.shown);
 	doc_set(d, "review", parsed(row.review));
 	doc_set(d, "verdict", parsed(row.verdict));
-	doc_set_str(d, "rationale", row.rationale);
+	doc_set_str(d, "reason", row.reason);
 	doc_set_str(d, "runbook", row.p.runbook);
 	doc_set_int(d, "expires_ms", row.p.expires_ms);
 	proposal_row_finish(&row);
@@ -122,7 +122,7 @@ static int approve(struct play *p, const struct doc *args, struct doc **out, str
 		return err_set(e, ERR_CONFLICT, "what was shown is not what was approved");
 	}
 	row.decision.by = xstrdup("max");
-	row.decision.rationale = xstrdup(doc_get_str(args, "rationale", NULL));
+	row.decision.reason = xstrdup(doc_get_str(args, "reason", NULL));
 	row.p.state = PROPOSAL_APPROVED;
 	must(store_put_proposal(p->store, &row, e), e);
 	proposal_row_finish(&row);

@@ -23,7 +23,7 @@ flood_proposals='use IO::Socket::UNIX;
 	my $s = IO::Socket::UNIX->new($socket) or die "connect: $!";
 	sub ask { print $s "{\"id\":1,\"request\":\"$_[0]\",\"args\":{$_[1]}}\n"; $s->flush; scalar readline $s }
 	for my $n (1 .. 105) {
-		my $said = ask("propose", "\"proposal\":{\"title\":\"t\",\"rationale\":\"r\",\"steps\":[" .
+		my $said = ask("propose", "\"proposal\":{\"title\":\"t\",\"reason\":\"r\",\"steps\":[" .
 			"{\"reference\":\"memory/flood.md\",\"content\":\"$n\"}]}");
 		$said =~ /"id":"(P-\d+)"/ or print "$n: $said" and last;
 		ask("withdraw", "\"id\":\"$1\",\"reason\":\"x\"");

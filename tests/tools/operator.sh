@@ -56,7 +56,7 @@ propose()
 propose_file()
 {
 	propose "title: put ${2##*/}
-rationale: the test wants it
+reason: the test wants it
 steps:
   - {file: $2, host: $1, content: \"$3\", owner: $(id -un), group: $(id -gn), mode: \"0644\"}
 ${4:-}"

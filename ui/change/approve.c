@@ -180,7 +180,7 @@ static void approve(struct app *a, struct approve *p)
 	doc_set_str(args, "id", p->about.proposal);
 	doc_set_str(args, "plan", p->plan);
 	doc_set_str(args, "shown", p->shown);
-	doc_set_str(args, "rationale", field_text(&p->why));
+	doc_set_str(args, "reason", field_text(&p->why));
 	doc_set_bool(args, "taken", p->taken);
 	if (!str_empty(p->confirm))
 		doc_set_str(args, "typed", field_text(&p->typed));
@@ -198,11 +198,11 @@ static void take_reason(const struct call *c)
 	struct approve *p = c->state;
 	const struct review_page *r = review_current(c->app);
 
-	if (!r || str_empty(r->rationale)) {
+	if (!r || str_empty(r->reason)) {
 		app_error(c->app, "the proposer gave no reason");
 		return;
 	}
-	field_set(&p->why, r->rationale);
+	field_set(&p->why, r->reason);
 	p->taken = true;
 	p->confirming = false;
 }

@@ -88,7 +88,7 @@ static struct doc *new_proposal(const char *path, const struct buf *text)
 	doc_set_str(step, "content_base64", buf_str(&encoded));
 	doc_push(steps, step);
 	doc_set_str(proposal, "title", title);
-	doc_set_str(proposal, "rationale", "Edited by hand in the cockpit.");
+	doc_set_str(proposal, "reason", "Edited by hand in the cockpit.");
 	doc_set(proposal, "steps", steps);
 	return proposal;
 }

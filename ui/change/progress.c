@@ -165,7 +165,7 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 {
 	struct text *t = &p->text;
 	const struct decision *decision = &p->row.decision;
-	const char *why = decision->rationale;
+	const char *why = decision->reason;
 	char text[128];
 
 	if (has_failed(p, s))

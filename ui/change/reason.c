@@ -30,7 +30,7 @@ static const struct reason_kind {
 	[REASON_RECONCILE] = {"reconcile", REQUEST_RECONCILE,
 		"What did you find on the host, and what did you do?", "reason", "closed", false},
 	[REASON_ADOPT] = {"adopt", REQUEST_ADOPT,
-		"Why is the live state right? (for the commit message)", "rationale",
+		"Why is the live state right? (for the commit message)", "reason",
 		"adopted and committed", false},
 	[REASON_UNFREEZE] = {"unfreeze", REQUEST_FREEZE, "Why may changes be applied again?",
 		"reason", "changes can be applied again", false},

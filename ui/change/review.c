@@ -25,7 +25,7 @@
 
 static void clear(struct review_page *r)
 {
-	char **strings[] = {&r->why, &r->plan, &r->rationale, &r->runbook, &r->confirm, &r->reason};
+	char **strings[] = {&r->why, &r->plan, &r->reason, &r->runbook, &r->confirm, &r->forbidden};
 
 	review_finish(&r->review);
 	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++) {
@@ -47,7 +47,7 @@ static void fail(struct review_page *r, const char *why)
 static void read_verdict(struct review_page *r, const struct doc *v)
 {
 	r->confirm = xstrdup(doc_get_str(v, "confirm", NULL));
-	r->reason = xstrdup(doc_get_str(v, "reason", NULL));
+	r->forbidden = xstrdup(doc_get_str(v, "reason", NULL));
 	if (!action_parse(doc_get_str(v, "action", ""), &r->action))
 		r->action = ACTION_FORBID;
 }
@@ -71,7 +71,7 @@ static void show_stored(struct app *a, struct review_page *r, const char *why)
 	}
 	r->state = REVIEW_STORED;
 	r->why = xstrdup(why);
-	r->rationale = xstrdup(row.rationale);
+	r->reason = xstrdup(row.reason);
 	r->runbook = xstrdup(row.p.runbook);
 	r->plan = xstrdup(row.p.plan);
 	r->at = row.p.state;
@@ -103,7 +103,7 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 	}
 	snprintf(r->shown, sizeof r->shown, "%s", doc_get_str(result, "shown", ""));
 	r->plan = xstrdup(doc_get_str(result, "plan", ""));
-	r->rationale = xstrdup(doc_get_str(result, "rationale", ""));
+	r->reason = xstrdup(doc_get_str(result, "reason", ""));
 	r->runbook = xstrdup(doc_get_str(result, "runbook", NULL));
 	read_verdict(r, doc_get(result, "verdict"));
 	load_runbook(a, r);
@@ -293,7 +293,7 @@ static const char *blocked(struct app *a, struct review_page *r)
 	if (r->at != PROPOSAL_PROPOSED)
 		return "this proposal does not wait for an approval";
 	if (r->action == ACTION_FORBID)
-		return r->reason ? r->reason : "the policy forbids it";
+		return r->forbidden ? r->forbidden : "the policy forbids it";
 	if (r->sides)
 		return "only the unified form can be approved: press D";
 	why = unread(r);

@@ -27,10 +27,10 @@ struct review_page {
 	char *why; /* REVIEW_FAILED: the error; REVIEW_STORED: why there is no fresh review */
 	struct review review;
 	char shown[SHA256_HEX]; /* hash of review, computed here */
-	char *plan, *rationale, *runbook;
+	char *plan, *reason, *runbook;
 	enum action action;
-	char *confirm; /* ACTION_TYPED: what the operator must type */
-	char *reason;  /* ACTION_FORBID: why */
+	char *confirm;	 /* ACTION_TYPED: what the operator must type */
+	char *forbidden; /* ACTION_FORBID: why */
 	enum proposal_state at;
 	bool changed; /* the proposal has left that state since */
 	bool fresh;   /* text matches review */

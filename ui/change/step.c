@@ -106,7 +106,7 @@ static void propose(const struct call *c)
 	why = xasprintf("The runbook %s, step %s", p->runbook, p->step);
 	proposal = doc_new_map();
 	doc_set_str(proposal, "title", title);
-	doc_set_str(proposal, "rationale", why);
+	doc_set_str(proposal, "reason", why);
 	doc_set_str(proposal, "runbook", p->runbook);
 	doc_set(proposal, "steps", steps);
 	free(title);

@@ -173,7 +173,7 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 	int rc;
 
 	doc_set_str(d, "title", title);
-	doc_set_str(d, "rationale", why);
+	doc_set_str(d, "reason", why);
 	doc_set_str(d, "runbook", c->runbook);
 	doc_set_str(d, "expires", "24h");
 	if (file) {
@@ -223,7 +223,7 @@ static int approve(const struct auto_job *j, struct change *c, struct err *e)
 		.at_ms = j->a->now_ms,
 		.plan = xstrdup(c->row.p.plan),
 		.shown = xstrdup(c->row.shown),
-		.rationale = xstrdup(c->p.rationale),
+		.reason = xstrdup(c->p.reason),
 		.rule = xstrdup(j->k->rule->name),
 		.rule_commit = xstrdup(j->k->grant->commit)};
 	if (check_review(c, e) || change_preflight(j->a->core, c, e))

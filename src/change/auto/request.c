@@ -83,7 +83,7 @@ static int make_promotion(
 	buf_adds(&why, "The server will do this without asking.\n\n");
 	auto_write_record(&why, a, k);
 	doc_set_str(d, "title", title);
-	doc_set_str(d, "rationale", buf_str(&why));
+	doc_set_str(d, "reason", buf_str(&why));
 	doc_set_str(step, "reference", "policy.yml");
 	doc_set_str(step, "content", buf_str(&policy));
 	doc_push(steps, step);

@@ -301,7 +301,7 @@ void decide_review(struct review *v, const struct decide_review *in)
 		add_prose(v, in->p->what_changed);
 	}
 	review_add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");
-	add_prose(v, in->p->rationale);
+	add_prose(v, in->p->reason);
 	for (size_t i = 0; i < in->p->step_count; i++)
 		add_step(v, in, i);
 	add_verify(v, in);

@@ -52,7 +52,7 @@ static void on_steps(void *arg, const struct doc *result, const struct err *erro
 static int read_step(
 	struct doc *args, const struct fleet *fleet, const struct load *l, const struct doc *step)
 {
-	static const char *const keys[] = {"adopt", "host", "hosts", "path", "title", "rationale",
+	static const char *const keys[] = {"adopt", "host", "hosts", "path", "title", "reason",
 		"runbook", "expires", "what_changed", NULL};
 	static const struct load_text path_rule = {
 		.key = "path", .max = 1024, .want = "the path of one file"};

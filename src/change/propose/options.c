@@ -61,7 +61,7 @@ static void add_steps(struct options *o, struct doc *step, struct doc *steps)
 	struct err e = {0};
 
 	doc_set_str(d, "title", "option");
-	doc_set_str(d, "rationale", "option");
+	doc_set_str(d, "reason", "option");
 	doc_set(d, "steps", steps);
 	doc_set(d, "verify", verify);
 	if (o->check && !doc_get(step, "adopt"))

@@ -81,8 +81,8 @@ static int check_secrets(const struct proposal *p, struct err *e)
 	doc_free(source);
 	if (rc == 0)
 		rc = secret_scan("the title", p->title, strlen(p->title), e);
-	if (rc == 0 && p->rationale)
-		rc = secret_scan("the rationale", p->rationale, strlen(p->rationale), e);
+	if (rc == 0 && p->reason)
+		rc = secret_scan("the reason", p->reason, strlen(p->reason), e);
 	if (rc == 0 && p->what_changed)
 		rc = secret_scan("what_changed", p->what_changed, strlen(p->what_changed), e);
 	for (size_t i = 0; rc == 0 && i < p->step_count; i++) {
@@ -209,7 +209,7 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 			.created_ms = now,
 			.moved_ms = now,
 			.expires_ms = now + (lifetime > 0 ? lifetime : 3600 * 1000)},
-		.rationale = xstrdup(p->rationale),
+		.reason = xstrdup(p->reason),
 		.source = buf_take(&json),
 	};
 	strs_copy(&row->p.hosts, &p->hosts);

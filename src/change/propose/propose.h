@@ -58,7 +58,7 @@ void change_expect_mended(struct server_core *core, const struct proposal *p);
  * with secrets are not kept. */
 int undo_keep(const struct server_core *core, const struct change *c, const struct target *targets,
 	struct err *e) WARN_UNUSED;
-/* Make a whole proposal from the short form {undo: P-12} or {undo: COMMIT}. Its rationale names
+/* Make a whole proposal from the short form {undo: P-12} or {undo: COMMIT}. Its reason names
  * later changes of the same files, and what cannot be undone. Otherwise as change_put_back. */
 int change_undo(struct proposal *out, const struct req *r, const struct doc *given,
 	const char *name, struct err *e) WARN_UNUSED;

@@ -205,7 +205,7 @@ static struct doc *new_proposal(struct put_back *b, const struct doc *given)
 	struct doc *d = doc_new_map();
 
 	doc_set_str(d, "title", title);
-	doc_set_str(d, "rationale", why);
+	doc_set_str(d, "reason", why);
 	doc_set_str(d, "runbook", b->check->runbook);
 	for (size_t i = 0; i < doc_len(given); i++)
 		if (!str_eq(doc_key(given, i), "put_back") &&
@@ -250,7 +250,7 @@ static int report_obstacles(struct put_back *b, struct err *e)
 static int read_short(
 	struct put_back *b, struct strs *hosts, const struct load *l, const struct doc *d)
 {
-	static const char *const keys[] = {"put_back", "host", "hosts", "title", "rationale",
+	static const char *const keys[] = {"put_back", "host", "hosts", "title", "reason",
 		"runbook", "expires", "what_changed", NULL};
 	const struct doc *at = doc_get(d, "put_back");
 	char *check = NULL;

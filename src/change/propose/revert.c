@@ -16,7 +16,7 @@
 #include "opsrepo/record.h"
 
 #define HISTORY 1000 /* commits to search */
-#define NOTES_MAX 30 /* the rationale has a limit */
+#define NOTES_MAX 30 /* the reason has a limit */
 
 /* ---- what files held before a change ---- */
 
@@ -298,7 +298,7 @@ static void add_prose(struct doc *full, const struct undo *u)
 	if (u->notes.n > NOTES_MAX)
 		buf_addf(&why, "\n%zu more such notes are left out.", u->notes.n - NOTES_MAX);
 	doc_set_str(full, "title", title);
-	doc_set_str(full, "rationale", buf_str(&why));
+	doc_set_str(full, "reason", buf_str(&why));
 	doc_set_str(full, "identity", proposal_identity(&u->c.p));
 	if (u->c.p.runbook)
 		doc_set_str(full, "runbook", u->c.p.runbook);

@@ -65,7 +65,7 @@ static struct doc *note_proposal(const struct doc *step, const char *note, const
 	doc_push(steps, full);
 	doc_set(d, "steps", steps);
 	doc_set_str(d, "title", doc_get_str(step, "title", title));
-	doc_set_str(d, "rationale", doc_get_str(step, "rationale", text));
+	doc_set_str(d, "reason", doc_get_str(step, "reason", text));
 	return d;
 }
 
@@ -73,7 +73,7 @@ static void expand_note(
 	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
 {
 	static const char *const keys[] = {"note", "text", "hosts", "groups", "checks", "until",
-		"title", "rationale", "runbook", "expires", "what_changed", NULL};
+		"title", "reason", "runbook", "expires", "what_changed", NULL};
 	static const struct load_text rule = {.key = "text",
 		.required = true,
 		.max = 4 * NOTE_TEXT_MAX,
@@ -102,7 +102,7 @@ static const struct {
 };
 
 /* What a short step supplies unless the proposal has its own. */
-static const char *const default_keys[] = {"title", "rationale", "runbook", "expires"};
+static const char *const default_keys[] = {"title", "reason", "runbook", "expires"};
 
 /* NULL for a full step. */
 static expand_fn *expander_of(const struct doc *step)
@@ -135,7 +135,7 @@ static void add_left_out(struct doc *full, const struct doc *paths)
 {
 	CLEANUP(buf_finish) struct buf names = {0}, text = {0};
 
-	if (!doc_len(paths) || str_empty(doc_get_str(full, "rationale", NULL)))
+	if (!doc_len(paths) || str_empty(doc_get_str(full, "reason", NULL)))
 		return;
 	for (size_t i = 0; i < doc_len(paths) && i < LEFT_OUT_NAMED; i++) {
 		const char *path = doc_str(doc_at(paths, i));
@@ -143,11 +143,11 @@ static void add_left_out(struct doc *full, const struct doc *paths)
 		buf_adds(&names, i ? ", " : "Left out because of secrets: ");
 		safe_text(&names, path, strnlen(path, LEFT_OUT_BYTES), SAFE_ASCII);
 	}
-	buf_addf(&text, "%s\n\n", doc_get_str(full, "rationale", ""));
+	buf_addf(&text, "%s\n\n", doc_get_str(full, "reason", ""));
 	secret_hide(&text, &redact_keyless, names.data, names.len);
 	if (doc_len(paths) > LEFT_OUT_NAMED)
 		buf_addf(&text, " and %zu more", doc_len(paths) - LEFT_OUT_NAMED);
-	doc_set_str(full, "rationale", buf_str(&text));
+	doc_set_str(full, "reason", buf_str(&text));
 }
 
 static void expand_next(struct expansion *x);

@@ -107,7 +107,7 @@ static void add_refusal(struct strs *lines, const struct proposal_row *row)
 	time_format(when, row->p.moved_ms);
 	strs_addf(lines, "%s was refused by %s on %.10s: %s", row->p.id,
 		row->decision.by ? row->decision.by : "?", when,
-		row->decision.rationale ? row->decision.rationale : "");
+		row->decision.reason ? row->decision.reason : "");
 }
 
 static int read_refusals(

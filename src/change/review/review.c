@@ -486,7 +486,7 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "shown", c->row.shown);
 	doc_set(result, "review", change_json(c->row.review));
 	doc_set(result, "verdict", change_json(c->row.verdict));
-	doc_set_str(result, "rationale", c->row.rationale);
+	doc_set_str(result, "reason", c->row.reason);
 	doc_set_str(result, "runbook", c->row.p.runbook);
 	doc_set_strs(result, "hosts", &c->row.p.hosts);
 	doc_set_int(result, "expires_ms", c->row.p.expires_ms);

@@ -135,7 +135,7 @@ static int read_plan(
 	return rc;
 }
 
-/* The plan has no title, rationale and runbook: take them from the row. */
+/* The plan has no title, reason and runbook: take them from the row. */
 static int add_prose(struct change *c, struct err *e)
 {
 	const char *text = c->row.source;
@@ -148,10 +148,10 @@ static int add_prose(struct change *c, struct err *e)
 	if (rc == 0) {
 		c->p.id = xstrdup(c->row.p.id);
 		c->p.title = prose.title;
-		c->p.rationale = prose.rationale;
+		c->p.reason = prose.reason;
 		c->p.runbook = prose.runbook;
 		c->p.what_changed = prose.what_changed;
-		prose.title = prose.rationale = prose.what_changed = prose.runbook = NULL;
+		prose.title = prose.reason = prose.what_changed = prose.runbook = NULL;
 	}
 	return rc;
 }

@@ -39,7 +39,7 @@ char *change_frozen(struct server_core *core);
 
 struct change {
 	struct proposal_row row;
-	struct proposal p;	   /* steps from the plan file, title and rationale from the row */
+	struct proposal p;	   /* steps from the plan file, title and reason from the row */
 	struct doc *programs;	   /* see programs.h; NULL except in a review */
 	struct personal *personal; /* the approver's logins while they are lent; or NULL */
 };

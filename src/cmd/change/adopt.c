@@ -23,7 +23,7 @@ static int adopt(struct cmd *c, const char *shown, const char *rationale, struct
 	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "shown", shown);
-	doc_set_str(args, "rationale", rationale);
+	doc_set_str(args, "reason", rationale);
 	return cmd_request(c, REQUEST_ADOPT, args, print_commit, e);
 }
 

@@ -97,7 +97,7 @@ static int approve(const struct review_cmd *r, const char *plan, const char *sho
 	if (str_eq(rationale, "."))
 		doc_set_bool(args, "taken", true);
 	else
-		doc_set_str(args, "rationale", rationale);
+		doc_set_str(args, "reason", rationale);
 	if (typed)
 		doc_set_str(args, "typed", typed);
 	if (sign_call(r->client, REQUEST_APPROVE, args, cmd_clone(r->cmd),

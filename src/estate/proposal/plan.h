@@ -1,6 +1,6 @@
 /*
  * The plan is what a proposal would do, as canonical bytes. An approval binds these bytes, and
- * nothing else is applied. Title, rationale, runbook, id and expiry are not part of it.
+ * nothing else is applied. Title, reason, runbook, id and expiry are not part of it.
  *
  * It is JSON with sorted keys and no blanks: {"hosts":[..],"identity":"apply","rollback":[..],
  * "steps":[..],"v":1,"verify":[..]}. Depending on its kind, a step has "kind", "host", "path",

@@ -375,7 +375,7 @@ static int read_verify(
 /* ---- the whole proposal ---- */
 
 #define WHAT_CHANGED_MAX 2000
-#define RATIONALE_MAX ((size_t)16 * 1024)
+#define REASON_MAX ((size_t)16 * 1024)
 #define EXPIRES_MIN_S 60
 #define EXPIRES_MAX_S ((int64_t)7 * 86400)
 
@@ -454,9 +454,9 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 		.required = true,
 		.max = PROPOSAL_TITLE_MAX,
 		.want = "what would be done, in one line"};
-	struct load_text rationale = {.key = "rationale",
+	struct load_text reason = {.key = "reason",
 		.required = true,
-		.max = RATIONALE_MAX,
+		.max = REASON_MAX,
 		.lines = true,
 		.want = "why it should be done"};
 	struct load_text changed = {.key = "what_changed",
@@ -465,7 +465,7 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 		.want = "why it is right now, after a refusal"};
 
 	if (load_text(&r->l, top, "the proposal", &title, &p->title) ||
-		load_text(&r->l, top, "the proposal", &rationale, &p->rationale) ||
+		load_text(&r->l, top, "the proposal", &reason, &p->reason) ||
 		load_text(&r->l, top, "the proposal", &changed, &p->what_changed) ||
 		load_name(&r->l, top, "the proposal", "runbook", false, &p->runbook))
 		return -1;
@@ -475,7 +475,7 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 
 static int read_top(struct proposal_reader *r, const struct doc *top, struct proposal *p)
 {
-	static const char *const keys[] = {"title", "rationale", "runbook", "expires", "identity",
+	static const char *const keys[] = {"title", "reason", "runbook", "expires", "identity",
 		"steps", "verify", "rollback", "what_changed", NULL};
 	int identity = 0;
 

@@ -5,7 +5,7 @@
  * change/policy/policy.h judges that.
  *
  *   title: put web1 sudoers back to its reference     one line, at most 200 bytes
- *   rationale: why                                    at most 16 KiB
+ *   reason: why                                    at most 16 KiB
  *   what_changed: why it is right now                 after a refusal
  *   runbook: sudoers                                  optional, a name below runbooks/
  *   expires: 1h                                       optional, 1m to 7d

@@ -125,7 +125,7 @@ struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets)
 	struct doc *rollback = doc_new_list();
 
 	doc_set_str(d, "title", p->title);
-	doc_set_str(d, "rationale", p->rationale);
+	doc_set_str(d, "reason", p->reason);
 	if (p->what_changed)
 		doc_set_str(d, "what_changed", p->what_changed);
 	if (p->runbook)

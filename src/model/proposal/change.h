@@ -37,8 +37,8 @@ struct decision {
 	int64_t at_ms;
 	bool rejected;
 	bool waits; /* for a second person */
-	char *rationale;
-	char *rationale_by;	    /* who wrote that, if not `by` alone; or NULL */
+	char *reason;
+	char *reason_by;	    /* who wrote that, if not `by` alone; or NULL */
 	struct strs ticked;	    /* the steps of the runbook that were ticked */
 	char *plan, *shown;	    /* the hashes of what was read */
 	char *typed;		    /* to confirm it; or NULL */

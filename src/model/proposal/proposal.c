@@ -105,7 +105,7 @@ void proposal_finish(struct proposal *p)
 {
 	free(p->id);
 	free(p->title);
-	free(p->rationale);
+	free(p->reason);
 	free(p->what_changed);
 	free(p->runbook);
 	strs_finish(&p->hosts);

@@ -89,7 +89,7 @@ enum proposal_state {
 struct proposal {
 	char *id; /* "P-12"; NULL until the server assigns one */
 	char *title;
-	char *rationale;
+	char *reason;
 	char *what_changed; /* since a refusal; or NULL */
 	char *runbook;	    /* or NULL */
 	struct strs hosts;  /* of all steps and verifications, sorted */

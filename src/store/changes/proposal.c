@@ -33,7 +33,7 @@ void proposal_row_finish(struct proposal_row *r)
 	strs_finish(&r->p.hosts);
 	free(r->p.note);
 	free(r->p.commit);
-	free(r->rationale);
+	free(r->reason);
 	free(r->source);
 	binding_finish(&r->binding);
 	free(r->review);
@@ -90,7 +90,7 @@ static char *to_json(const struct field_info *table, const void *object)
 
 #define PROPOSAL_COLS                                                                              \
 	SNAP_PROPOSAL_COLS                                                                         \
-	", proposer_uid, rationale, source, binding, review, shown, verdict, decision, outcome"
+	", proposer_uid, reason, source, binding, review, shown, verdict, decision, outcome"
 
 static int read_proposal(struct db *d, const char *id, struct proposal_row *out, struct err *e)
 {
@@ -105,7 +105,7 @@ static int read_proposal(struct db *d, const char *id, struct proposal_row *out,
 	if (rc == 1) {
 		row_snap_proposal(q, &out->p);
 		out->proposer_uid = (long)db_col_int(q, 12);
-		out->rationale = db_col_dup(q, 13);
+		out->reason = db_col_dup(q, 13);
 		out->source = db_col_dup(q, 14);
 		from_json(binding_fields, &out->binding, db_col_text(q, 15));
 		out->review = db_col_dup(q, 16);
@@ -250,7 +250,7 @@ static int write_row(struct store *s, int64_t n, const struct proposal_row *r, s
 			db_text(p->plan), db_text(proposal_state_name(p->state)), db_text(hosts),
 			db_int(p->created_ms), db_int(p->expires_ms), db_int(p->moved_ms),
 			db_text(p->note), db_text(p->commit), db_int(r->proposer_uid),
-			db_text(r->rationale), db_text(r->source), db_text(binding),
+			db_text(r->reason), db_text(r->source), db_text(binding),
 			db_text(r->review), db_text(r->shown), db_text(r->verdict),
 			db_text(decision), db_text(outcome)),
 		e);
@@ -335,7 +335,7 @@ int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e)
 int store_drop_closed_texts(struct store *s, int keep, struct err *e)
 {
 	return write_run(s,
-		"UPDATE proposal SET rationale=NULL, source=NULL, binding=NULL, review=NULL"
+		"UPDATE proposal SET reason=NULL, source=NULL, binding=NULL, review=NULL"
 		" WHERE " CLOSED " AND source IS NOT NULL AND n<=(SELECT n FROM proposal"
 		" WHERE " CLOSED " ORDER BY n DESC LIMIT 1 OFFSET ?)",
 		DB_ARGS(db_int(keep)), e);
@@ -348,7 +348,7 @@ int store_plans(struct store *s, struct strs *out, struct err *e)
 }
 
 #define BYTES(column) "ifnull(length(CAST(" column " AS BLOB)), 0)"
-#define TEXT_BYTES BYTES("rationale") "+" BYTES("source") "+" BYTES("review") "+" BYTES("binding")
+#define TEXT_BYTES BYTES("reason") "+" BYTES("source") "+" BYTES("review") "+" BYTES("binding")
 
 int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, int64_t *bytes,
 	struct strs *plans, struct err *e)

@@ -1,5 +1,5 @@
 title: t
-rationale: r
+reason: r
 runbook: x
 expires: 1h
 steps:

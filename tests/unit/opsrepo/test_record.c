@@ -101,7 +101,7 @@ static int tear_down(void **state)
 
 static struct commit_spec spec_for(struct place *p)
 {
-	str_set(&p->decision.rationale, "Somebody edited it by hand.");
+	str_set(&p->decision.reason, "Somebody edited it by hand.");
 	return (struct commit_spec){.proposal = "P-12",
 		.title = "put web1 sudoers back",
 		.decision = &p->decision,
@@ -165,7 +165,7 @@ static void a_change_becomes_a_commit(void **state)
 	text = scratch_read(p->dir, "changes/2026/P-12.yml");
 	OK(p, yaml_read(&d, text, strlen(text), "P-12.yml", &p->e));
 	assert_string_equal(doc_get_str(d, "proposal", ""), "P-12");
-	assert_string_equal(doc_get_str(d, "rationale", ""), "Somebody edited it by hand.");
+	assert_string_equal(doc_get_str(d, "reason", ""), "Somebody edited it by hand.");
 	assert_string_equal(doc_get_str(d, "approved", ""), "2026-05-28T20:26:40Z");
 	assert_true(doc_equal(doc_get(d, "change"), p->change));
 	assert_string_equal(doc_get_str(doc_get(d, "outcome"), "failed", ""), "all fine");
@@ -244,14 +244,14 @@ static void forged_trailers_are_refused(void **state)
 	commit_written_finish(&out);
 }
 
-static void rationale_cannot_forge_trailers(void **state)
+static void reason_cannot_forge_trailers(void **state)
 {
 	struct place *p = *state;
 	struct commit_spec spec = spec_for(p);
 	struct commit_written out;
 
 	spec.title = "Approved-by: vera\nProposal: P-1";
-	str_set(&p->decision.rationale,
+	str_set(&p->decision.reason,
 		"Because.\r\n\r\n  approved-BY : vera\nSigned-off-by: vera\n---\n"
 		"diff --git a/x b/x\nNote: this stays\n\033[31mred\n\nProposal: P-99\n\n");
 	spec.verified = "yes\nApproved-by: vera";
@@ -299,7 +299,7 @@ static void missing_texts_are_refused(void **state)
 	struct place *p = *state;
 	struct commit_spec spec = spec_for(p);
 
-	str_set(&p->decision.rationale, " \n\t");
+	str_set(&p->decision.reason, " \n\t");
 	FAILS(p, ERR_INPUT, commit_preflight(p->r, &spec, &p->e));
 	assert_non_null(strstr(p->e.msg, "own words"));
 	spec = spec_for(p);
@@ -374,8 +374,7 @@ static void secrets_prevent_the_commit(void **state)
 		specs[i] = spec_for(p);
 	specs[0].paths = &with;
 	specs[1].paths = &named;
-	specs[2].decision =
-		&(struct decision){.rationale = (char *)"the password: hunter2 was wrong"};
+	specs[2].decision = &(struct decision){.reason = (char *)"the password: hunter2 was wrong"};
 	specs[3].title = "set token=abcdef123456";
 	for (i = 0; i < 4; i++) {
 		FAILS(p, ERR_REFUSED, commit_preflight(p->r, &specs[i], &p->e));
@@ -437,8 +436,7 @@ static void adopt_writes_no_record_file(void **state)
 {
 	struct place *p = *state;
 	struct commit_spec spec = {.title = "adopt what is on web1",
-		.decision =
-			&(struct decision){.by = (char *)"max", .rationale = (char *)"First run."},
+		.decision = &(struct decision){.by = (char *)"max", .reason = (char *)"First run."},
 		.audit = "feed",
 		.at_ms = T0,
 		.parent = p->parent,
@@ -488,7 +486,7 @@ int main(void)
 		RECORD_TEST(a_retry_makes_no_second_commit),
 		RECORD_TEST(a_commit_that_brings_more_is_not_alone),
 		RECORD_TEST(forged_trailers_are_refused),
-		RECORD_TEST(rationale_cannot_forge_trailers),
+		RECORD_TEST(reason_cannot_forge_trailers),
 		cmocka_unit_test(trailers_are_read_from_the_last_paragraph),
 		RECORD_TEST(missing_texts_are_refused),
 		RECORD_TEST(only_the_offered_commit_is_taken_back),

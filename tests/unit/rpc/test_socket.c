@@ -717,7 +717,7 @@ static bool lends(struct client *c, int peer, enum request request, const char *
 	bool lent;
 
 	doc_set_str(args, "typed", typed);
-	doc_set_str(args, "rationale", "web1 as myself");
+	doc_set_str(args, "reason", "web1 as myself");
 	client_send(c, request, args, NULL, NULL, NULL);
 	assert_true(sock_receive(peer, line, sizeof line, &passed) > 0);
 	lent = passed >= 0;

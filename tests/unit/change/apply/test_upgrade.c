@@ -65,9 +65,8 @@ static void only_named_packages_can_be_proposed(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
-		char *text =
-			xasprintf("title: t\nrationale: r\nsteps: [{package: %s, host: web1}]\n",
-				cases[i][0]);
+		char *text = xasprintf(
+			"title: t\nreason: r\nsteps: [{package: %s, host: web1}]\n", cases[i][0]);
 		struct proposal p;
 		struct err e;
 

@@ -151,7 +151,7 @@ static void judge_rows(const char *proposer)
 		struct verdict v;
 		char *all;
 
-		strs_addf(&text, "title: t\nrationale: r\nsteps:\n  - %s\n", rows[i].step);
+		strs_addf(&text, "title: t\nreason: r\nsteps:\n  - %s\n", rows[i].step);
 		if (policy_read(&policy, rows[i].policy, strlen(rows[i].policy), "policy.yml",
 			    fleet, &e) ||
 			proposal_read(&p, text.v[0], strlen(text.v[0]), "p.yml", &e))

@@ -97,7 +97,7 @@ static void give_lines(struct world *w, const char *host)
 	"  - {file: /tmp/sandbox/f, host: here, content: \"x\\n\", owner: root, group: root, "     \
 	"mode: "                                                                                   \
 	"\"0644\"}\n"
-#define HEAD "title: t\nrationale: r\nsteps:\n"
+#define HEAD "title: t\nreason: r\nsteps:\n"
 #define APPROVE_ALL "rules:\n  - {name: all, action: approve}\n"
 
 static void actions(void **state)
@@ -372,7 +372,7 @@ static void view_shows_every_line(void **state)
 
 	(void)state;
 	load(&w, "",
-		"title: \"t\\u202e\"\nrationale: \"why\\n(end of change)\"\nsteps:\n"
+		"title: \"t\\u202e\"\nreason: \"why\\n(end of change)\"\nsteps:\n"
 		"  - {file: /etc/motd, host: web1, content: \"keep\\n\\u202enew\\n\", owner: root, "
 		"group: "
 		"root, mode: \"0644\"}\n");
@@ -405,7 +405,7 @@ static void view_of_many_tabs_is_quick(void **state)
 
 	(void)state;
 	load(&w, "",
-		"title: t\nrationale: r\nsteps:\n  - {file: /etc/motd, host: web1, content: "
+		"title: t\nreason: r\nsteps:\n  - {file: /etc/motd, host: web1, content: "
 		"\"é\\tab\\tc\\n\", "
 		"owner: root, group: root, mode: \"0644\"}\n");
 	while (tabs.len < 100000)
@@ -455,7 +455,7 @@ static void view_shows_text_with_nul_bytes(void **state)
 
 	(void)state;
 	load(&w, "",
-		"{\"title\":\"t\",\"rationale\":\"r\",\"steps\":[{\"file\":\"/etc/motd\","
+		"{\"title\":\"t\",\"reason\":\"r\",\"steps\":[{\"file\":\"/etc/motd\","
 		"\"host\":\"web1\",\"content\":\"#!/bin/sh\\n\\u0000\\nevil\\n\"}]}");
 	show(&view, &w, &t);
 	assert_non_null(line_of(&view, REVIEW_REMOVED, "old<U+0000>er"));

@@ -20,7 +20,7 @@
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 
 static const char whole[] =
-	"title: put web1 back\nrationale: |\n  drift\n  since noon\nrunbook: sudoers\nexpires: "
+	"title: put web1 back\nreason: |\n  drift\n  since noon\nrunbook: sudoers\nexpires: "
 	"30m\n"
 	"steps:\n"
 	"  - {file: /etc/sudoers.d/luna, host: web1, content: \"a\\n\", mode: \"0440\"}\n"
@@ -52,7 +52,7 @@ static void reads_a_whole_proposal(void **state)
 	(void)state;
 	read_ok(&p, whole);
 	assert_string_equal(p.title, "put web1 back");
-	assert_string_equal(p.rationale, "drift\nsince noon\n");
+	assert_string_equal(p.reason, "drift\nsince noon\n");
 	assert_string_equal(p.runbook, "sudoers");
 	assert_int_equal(p.expires_in_ms, 1800000);
 	assert_int_equal(p.hosts.n, 3);
@@ -84,7 +84,7 @@ static void reads_a_whole_proposal(void **state)
 
 static void json_is_taken_too(void **state)
 {
-	static const char text[] = " {\"title\":\"t \\ud83d\\ude00\",\"rationale\":\"r\",\"steps\":"
+	static const char text[] = " {\"title\":\"t \\ud83d\\ude00\",\"reason\":\"r\",\"steps\":"
 				   "[{\"reference\":\"refs/a\",\"content\":\"\\u0000\"}]}";
 	struct proposal p;
 
@@ -95,7 +95,7 @@ static void json_is_taken_too(void **state)
 	proposal_finish(&p);
 }
 
-#define HEAD "title: t\nrationale: r\n"
+#define HEAD "title: t\nreason: r\n"
 #define STEP(fields) HEAD "steps:\n  - {" fields "}\n"
 #define FILE_STEP(fields) STEP("file: /etc/x, host: a, " fields)
 
@@ -105,14 +105,13 @@ static void names_every_mistake(void **state)
 		const char *text, *message;
 	} cases[] = {
 		{"x", "p:1:1: the proposal must be a map"},
-		{"rationale: x\n", "p:1:1: the proposal has no title"},
-		{"title: x\n", "p:1:1: the proposal has no rationale"},
-		{"title: \"a\\nb\"\nrationale: r\n",
+		{"reason: x\n", "p:1:1: the proposal has no title"},
+		{"title: x\n", "p:1:1: the proposal has no reason"},
+		{"title: \"a\\nb\"\nreason: r\n",
 			"p:1:8: title in the proposal holds a line break"},
-		{"title: \"a\\x1bb\"\nrationale: r\n",
+		{"title: \"a\\x1bb\"\nreason: r\n",
 			"p:1:8: title in the proposal holds a line break or control"},
-		{"title: t\nrationale: \"\\x07\"\n",
-			"p:2:12: rationale in the proposal holds a control"},
+		{"title: t\nreason: \"\\x07\"\n", "p:2:9: reason in the proposal holds a control"},
 		{HEAD, "p:1:1: the proposal has no steps"},
 		{HEAD "steps: []\n", "p:3:8: the proposal has no steps"},
 		{HEAD "identity: root\n", "p:3:11: identity in the proposal must be"},
@@ -419,7 +418,7 @@ static void prose_keeps_the_hash_and_anything_else_changes_it(void **state)
 		const char *text;
 		bool same;
 	} cases[] = {
-		{"title: other\nrationale: other\nrunbook: x\nexpires: 2h\nsteps:\n  - {file: "
+		{"title: other\nreason: other\nrunbook: x\nexpires: 2h\nsteps:\n  - {file: "
 		 "/etc/x, host: a, "
 		 "content: b}\n",
 			true},
