@@ -1,7 +1,7 @@
 /*
- * Run the commands of an approved plan on its hosts, one after the other, and undo them. The
- * commands themselves come from commands.c. Asks for no approval and stores nothing: the caller
- * does both.
+ * src/change/apply/ decides which commands change a host and roll it back; read commands.h next.
+ * This runs the commands of an approved plan on its hosts, one after the other, and rolls them
+ * back. Asks for no approval and stores nothing: the caller does both.
  */
 #ifndef OPSDECK_CHANGE_APPLY_APPLY_H
 #define OPSDECK_CHANGE_APPLY_APPLY_H

@@ -79,7 +79,8 @@ void target_hash(
 int target_parse(struct target *t, struct folders *folders, const struct redact *redact,
 	const struct host *host, const char *path, bool secret, int exit_status, const char *out,
 	size_t out_len, const char *errtext, struct err *e) WARN_UNUSED;
-/* Parse what MANAGED_TAKE printed: the file that was removed. */
+/* Parse what MANAGED_TAKE printed: the file that was removed. The caller frees *t with
+ * target_release. Fails if the archive is damaged; *t is then empty. */
 int target_parse_taken(struct target *t, const struct redact *redact, const struct host *host,
 	const char *path, const char *out, size_t out_len, struct err *e) WARN_UNUSED;
 

@@ -1,5 +1,5 @@
 /*
- * Private to src/change/upgrade*.c: reads what upgrade.sh prints, one "KIND VALUE" on each line.
+ * Private to upgrade*.c: reads what upgrade.sh prints, one "KIND VALUE" on each line.
  */
 #ifndef OPSDECK_CHANGE_APPLY_UPGRADE_FACTS_H
 #define OPSDECK_CHANGE_APPLY_UPGRADE_FACTS_H

@@ -7,8 +7,7 @@
  * gets into a plan. It needs both a rule in policy.yml and a grant in the store: the server can end
  * the grant, and a lost store allows nothing.
  *
- * Read change/eligibility/object.c (what can be automatic), change/eligibility/history.c,
- * change/eligibility/stop.c, then auto.c.
+ * Read change/eligibility/eligibility.h next (what can be automatic), then auto.c.
  */
 #ifndef OPSDECK_CHANGE_AUTO_AUTO_H
 #define OPSDECK_CHANGE_AUTO_AUTO_H

@@ -1,5 +1,9 @@
 /*
- * Private to src/change/: the parts of auto.h. An object is an absolute path or the name of a unit.
+ * src/change/eligibility/ decides when a change may become automatic, and what stops that;
+ * change/auto/auto.h acts on it. An object is an absolute path or the name of a unit. Read object.c
+ * next, then history.c and stop.c. For src/change/ only.
+ *
+ * These fail only if the store does, or if they load the rules while no fleet is in force.
  */
 #ifndef OPSDECK_CHANGE_ELIGIBILITY_ELIGIBILITY_H
 #define OPSDECK_CHANGE_ELIGIBILITY_ELIGIBILITY_H
@@ -94,7 +98,7 @@ int auto_note_refusal(struct server_core *core, const char *id, struct err *e) W
 const char *auto_stopped(const struct auto_class *k);
 /* End the grant of a class. Takes `why`, which starts with the name of the stop. */
 int auto_stop(struct autonomy *a, struct auto_class *k, char *why, struct err *e) WARN_UNUSED;
-/* autonomy_load, then end every grant that must end. */
+/* autonomy_load, then end every grant that must end. Finish *a, also after an error. */
 int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
 /* These return a reason on the heap, or NULL. */
 char *auto_over_budget(const struct autonomy *a, const struct auto_class *k, const char *host);
@@ -110,7 +114,7 @@ void auto_write_record(struct buf *out, const struct autonomy *a, const struct a
 /* Store a document of the kind "auto" for each class, and the lines of the home page. */
 int auto_publish(const struct autonomy *a, struct err *e) WARN_UNUSED;
 
-/* ---- auto.c ---- */
+/* ---- change/auto/auto.c ---- */
 
 /* Append one line for each automatic rule: why it does not act on the host. */
 int auto_explain(

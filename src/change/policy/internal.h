@@ -1,5 +1,5 @@
 /*
- * Private to src/change/decide*.c: the parts of a verdict. Each makes it stricter, never milder.
+ * Private to this folder: the parts of a verdict. Each makes it stricter, never milder.
  */
 #ifndef OPSDECK_CHANGE_POLICY_INTERNAL_H
 #define OPSDECK_CHANGE_POLICY_INTERNAL_H

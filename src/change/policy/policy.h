@@ -1,6 +1,8 @@
 /*
- * Judge a proposal by policy.yml, by rules of our own, and by the sudoers references; then write
- * the text that the operator reads and approves. Works on its arguments alone: no I/O.
+ * src/change/policy/ decides whether a proposal needs a typed word or two persons, or is forbidden.
+ * It judges by policy.yml, by rules of our own, and by the sudoers references; then it writes the
+ * text that the operator reads and approves. Works on its arguments alone: no I/O. Read policy.c
+ * next, then limits.c and waves.h.
  */
 #ifndef OPSDECK_CHANGE_POLICY_POLICY_H
 #define OPSDECK_CHANGE_POLICY_POLICY_H
@@ -76,7 +78,7 @@ struct decide_review {
 	const struct verdict *verdict;
 	const struct target *targets;  /* one for each step */
 	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
-	const struct doc *programs;    /* see programs.h; may be NULL */
+	const struct doc *programs;    /* see change/state/programs.h; may be NULL */
 	size_t fleet_size;
 	const struct fleet *fleet;	   /* with the catalogue, for the times of verify entries */
 	const struct catalogue *catalogue; /* may be NULL */

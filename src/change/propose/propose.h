@@ -1,6 +1,6 @@
 /*
  * What may be proposed. This folder expands short steps into full ones, checks a proposal against
- * fleet.yml and the limits of its proposer, and stores it.
+ * fleet.yml and the limits of its proposer, and stores it. Read propose.c next, then shorthand.c.
  */
 #ifndef OPSDECK_CHANGE_PROPOSE_PROPOSE_H
 #define OPSDECK_CHANGE_PROPOSE_PROPOSE_H
@@ -10,7 +10,7 @@
 /* ---- propose.c ---- */
 
 /* Store `rest`, the part of `c` that was not carried out, as a new proposal by the same proposer.
- * Call it within a store transaction. *id is on the heap. */
+ * Call it within a store transaction. *id is on the heap. It is NULL after a failure. */
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,
 	const struct proposal *rest, struct err *e) WARN_UNUSED;
 
@@ -21,7 +21,8 @@ int change_check_own(struct server_core *core, struct proposal *p, const char *p
 int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
 	const char *proposer, long uid, struct err *e) WARN_UNUSED;
 
-/* Read the content of each step with `from_reference` from the accepted commit. */
+/* Read the content of each step with `from_reference` from the accepted commit. Fails as repo_read
+ * does; the steps before that one stay filled. */
 int change_fill_references(struct server_core *core, struct proposal *p, struct err *e) WARN_UNUSED;
 
 /* ---- shorthand.c ---- */
@@ -55,18 +56,24 @@ void change_expect_mended(struct server_core *core, const struct proposal *p);
 /* ---- revert.c ---- */
 
 /* Before a change is applied, keep the contents of its targets for as long as its plan. Contents
- * with secrets are not kept. */
+ * with secrets are not kept. Fails as file_write does. */
 int undo_keep(const struct server_core *core, const struct change *c, const struct target *targets,
 	struct err *e) WARN_UNUSED;
-/* Make a whole proposal from the short form {undo: P-12} or {undo: COMMIT}. Its reason names
- * later changes of the same files, and what cannot be undone. Otherwise as change_put_back. */
+/*
+ * Make a whole proposal from the short form {undo: P-12} or {undo: COMMIT}. Its reason names
+ * later changes of the same files, and what cannot be undone. Otherwise as change_put_back.
+ * ERR_REFUSED unless an operator asks. The caller finishes *out.
+ */
 int change_undo(struct proposal *out, const struct req *r, const struct doc *given,
 	const char *name, struct err *e) WARN_UNUSED;
 
 /* ---- options.c ---- */
 
-/* List the steps that `proposer` can propose for a finding, or with `check` NULL all that fleet.yml
- * allows on the host: [{step, verdict or problem}]. Asks no host. The caller frees *out. */
+/*
+ * List the steps that `proposer` can propose for a finding, or with `check` NULL all that fleet.yml
+ * allows on the host: [{step, verdict or problem}]. Asks no host. The caller frees *out.
+ * ERR_MISSING for an unknown host or check; after a failure *out is NULL.
+ */
 int change_options(struct doc **out, struct server_core *core, const char *host, const char *check,
 	const char *proposer, struct err *e) WARN_UNUSED;
 

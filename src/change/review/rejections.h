@@ -21,11 +21,15 @@ int rejections_topic(struct topic *out, struct server_core *core, const struct p
  * ERR_LIMIT if too many wait. Otherwise append the ids of the proposals that it replaces. */
 int rejections_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
 	const struct topic *t, struct err *e) WARN_UNUSED;
-/* Append the notes and the refusals that a review shows. */
+/* Append the notes and the refusals that a review shows. Fails if the store cannot be read; the
+ * lists may then have grown. */
 int rejections_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
 	const struct proposal *p, struct err *e) WARN_UNUSED;
-/* Commit the reason for rejecting a proposal as a note about its hosts and checks. Results and
- * errors are those of commit_make. */
+/*
+ * Commit the reason for rejecting a proposal as a note about its hosts and checks. ERR_CONFLICT if
+ * the proposal is not waiting; otherwise results and errors are those of commit_make. *out must be
+ * {0} before, and the caller finishes it.
+ */
 int rejections_keep_reason(struct commit_result *out, struct req *r, const char *id,
 	const char *reason, struct err *e) WARN_UNUSED;
 

@@ -1,6 +1,7 @@
 /*
  * What an operator sees before approving a proposal, and what the policy says about it. A review
- * reads the hosts, and stores the text and the binding that an approval must match.
+ * reads the hosts, and stores the text and the binding that an approval must match. Read
+ * rejections.h next, for what earlier rejections mean.
  */
 #ifndef OPSDECK_CHANGE_REVIEW_REVIEW_H
 #define OPSDECK_CHANGE_REVIEW_REVIEW_H
@@ -28,7 +29,10 @@ char *drift_explain(const struct finding *f, const char *host, const struct chec
 
 /* ---- review.c ---- */
 
-/* Judge the plan by the policy and sudoers references of the accepted commit. */
+/*
+ * Judge the plan by the policy and sudoers references of the accepted commit. The caller finishes
+ * *out. A failure may leave it untouched or filled, so begin with {0}.
+ */
 int change_verdict(struct verdict *out, struct server_core *core, const struct change *c,
 	struct err *e) WARN_UNUSED;
 /* The verdict as it is stored and sent. The caller frees it. */
@@ -38,19 +42,22 @@ void change_try(struct change *c, struct req *r);
 /* Called with the error, or with NULL and the updated change (borrowed). */
 typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
 /*
- * Read the targets, and store the review and the binding that an approval must match. An outdated
- * proposal becomes proposed again. Everybody can read the review, so unless an operator requested
- * it, it omits local files that the proposer cannot read. `fn` is NULL for the automatic review of
- * a new proposal, whose error is only stored as its note.
+ * Read the targets, and store the review and the binding that an approval must match. Read
+ * rejections.h next, for what earlier rejections mean. An outdated proposal becomes proposed again.
+ * Everybody can read the review, so unless an operator requested it, it omits local files that the
+ * proposer cannot read. `fn` is NULL for the automatic review of a new proposal, whose error is
+ * only stored as its note.
  */
 void change_review_start(
 	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);
 
 /* ---- approval.c ---- */
 
-/* Store the approval in c->row.decision, together with its audit row and its case for the automatic
+/*
+ * Store the approval in c->row.decision, together with its audit row and its case for the automatic
  * rules. `r` is NULL if the policy approves. Unless the decision waits for a second person, the
- * change becomes approved. */
+ * change becomes approved. If it fails, nothing is stored, but c->row has changed all the same.
+ */
 int change_store_approval(
 	struct server_core *core, struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
 

@@ -11,9 +11,12 @@
 
 /* Fail if the record of a change with this decision could not be committed. */
 int change_preflight(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
-/* Commit the record, and accept that commit. A verified or uncommitted change becomes committed; if
+/*
+ * Commit the record, and accept that commit. A verified or uncommitted change becomes committed; if
  * the commit fails, verified becomes uncommitted. `r` (may be NULL) is named in the audit log. If
- * the approver signs and `r` is theirs, *offer may become an answer that asks for the signature. */
+ * the approver signs and `r` is theirs, *offer may become an answer that asks for the signature.
+ * The caller frees it. `e` must not be NULL.
+ */
 int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e) WARN_UNUSED;
 
@@ -67,7 +70,7 @@ void verify_start(const struct verify_spec *spec);
 
 struct plan_part;
 /* If the wave is being applied or verified, expect changes of state on the hosts and checks that it
- * concerns. Once it has ended, in any way, stop expecting them. */
+ * concerns. Once it has ended, in any way, stop expecting them. Fails only if the store does. */
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e) WARN_UNUSED;
 /* Name the copies that lie beside each target until the change is verified, so that no check

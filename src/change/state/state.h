@@ -1,6 +1,7 @@
 /*
- * A proposal as the server works with it: its row in the store, its plan, what its approval
- * binds, and the facts that the policy asks about. The other folders of change/ build on this one.
+ * A proposal as the server works with it: its row in the store, its plan, what its approval binds,
+ * and the facts that the policy asks about. The other folders of change/ build on this one. Read
+ * binding.c next.
  */
 #ifndef OPSDECK_CHANGE_STATE_STATE_H
 #define OPSDECK_CHANGE_STATE_STATE_H
@@ -32,6 +33,7 @@ struct changes {
 	struct doc *bases; /* the cache of auto_basis */
 };
 #define AUTO_HALTED "an operator ended all automatic changes"
+/* Borrowed from `core`; never NULL. */
 struct changes *changes_of(struct server_core *core);
 
 /* Why an operator froze the estate or halted the running change, or NULL. Heap. */
@@ -43,17 +45,25 @@ struct change {
 	struct doc *programs;	   /* see programs.h; NULL except in a review */
 	struct personal *personal; /* the approver's logins while they are lent; or NULL */
 };
-/* Read a proposal from the store, and its plan file, whose hash must match the row. */
+/*
+ * Read a proposal from the store, and its plan file, whose hash must match the row. The caller
+ * finishes *out; after a failure it is empty. ERR_MISSING if either does not exist, ERR_CONFLICT if
+ * the plan was modified or the proposal is withdrawn or expired.
+ */
 int change_load(
 	struct server_core *core, const char *id, struct change *out, struct err *e) WARN_UNUSED;
 void change_finish(struct change *c);
-/* Write the plan file, named by its hash (0400 in a 0700 folder), unless it exists. */
+/* Write the plan file, named by its hash (0400 in a 0700 folder), unless it exists. Fails as
+ * file_write does. */
 int change_put_plan(struct server_core *core, const void *bytes, size_t n, const char *hash,
 	struct err *e) WARN_UNUSED;
-/* Delete the plan files of withdrawn and expired proposals, and files that no proposal names. Only
- * the event loop may call this: a proposal writes its plan and then its row in one go. */
+/*
+ * Delete the plan files of withdrawn and expired proposals, and files that no proposal names. Only
+ * the event loop may call this: a proposal writes its plan and then its row in one go. Stops at the
+ * first failure; the next call deletes the rest.
+ */
 int change_drop_plans(struct server_core *core, struct err *e) WARN_UNUSED;
-/* Parse a JSON column of the row; an empty map when it is NULL or broken. */
+/* Parse a JSON column of the row; an empty map when it is NULL or broken. Caller frees. */
 struct doc *change_json(const char *text);
 /* The diff of the last sweep, or NULL. The caller frees it. */
 struct diff *change_read_drift(struct server_core *core, const char *host, const char *check);
@@ -94,7 +104,8 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 /* ERR_CONFLICT if one of the programs in `now` (see programs.h) is not as it was bound. */
 int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
-/* The targets of the stored binding, without content: enough to undo. Free with targets_free. */
+/* The targets of the stored binding, without content: enough to undo. Free with targets_free.
+ * ERR_CONFLICT if it does not match the plan; *out is then not set. */
 int binding_targets(struct target **out, const struct change *c, struct err *e) WARN_UNUSED;
 
 /* Compare n targets with those that were bound: ERR_CONFLICT names the first difference. */
@@ -107,7 +118,7 @@ int binding_compare_targets(
  * on disk until the change is over. `bound` has one target for each step. */
 
 /* Move the archives from `targets`, which were read just now, to `bound`, and write them to disk.
- */
+ * If a write fails, those moved so far stay in `bound`. */
 int archives_keep(const struct server_core *core, const struct change *c, struct target *bound,
 	struct target *targets, struct err *e) WARN_UNUSED;
 /* Read them after a restart. If one is missing, its undo fails and says so. */
@@ -124,10 +135,12 @@ struct change_facts {
 	struct applied_change *applied;
 	size_t applied_count;
 };
+/* The caller finishes *out. Fails if the store cannot be read; *out is then empty. */
 int change_facts_read(struct change_facts *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 void change_facts_finish(struct change_facts *f);
-/* Call decide_radius with these facts, even if the policy has no limits. */
+/* Call decide_radius with these facts, even if the policy has no limits. Fails if the store cannot
+ * be read, and then adds nothing. */
 int change_radius(struct strs *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 /* Take the votes from a finding of the check "quorum". */

@@ -26,7 +26,7 @@ enum finding_state {
 /* What many hosts can share: the screen shows it as one row with the fix. */
 enum finding_condition {
 	CONDITION_NONE,
-	CONDITION_DOWN,		/* unreachable, and not because a key was refused: see outage.h */
+	CONDITION_DOWN, /* unreachable, and not because a key was refused: see model/outage.h */
 	CONDITION_NOT_LOOKED,	/* not swept yet */
 	CONDITION_NO_REFERENCE, /* fix: adopt */
 	CONDITION_SUDO_MISSING, /* fix: opsdeck enrol HOST */
@@ -75,7 +75,7 @@ struct finding {
 	int64_t every_ms;	/* the check's interval */
 	bool acknowledged, in_maintenance; /* set by the store: see silence.h */
 	bool rule_fired, differs; /* set by the store, even if causes and diff are not read */
-	bool expired;		  /* a good result that no longer counts: see summary.h */
+	bool expired;		  /* a good result that no longer counts: see model/summary.h */
 };
 
 void finding_finish(struct finding *f);
