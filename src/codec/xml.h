@@ -10,9 +10,11 @@
 
 struct doc;
 
-/* An element becomes {name, attrs: {name: text}, text, children: [...]}, its text without blanks at
+/*
+ * An element becomes {name, attrs: {name: text}, text, children: [...]}, its text without blanks at
  * the ends. Refuses declared entities, more than 64 levels, and more than 100,000 elements and
- * attributes. `name` is for errors. Caller frees. */
+ * attributes. `name` is for errors. Caller frees. On failure *out is NULL.
+ */
 int xml_read(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 

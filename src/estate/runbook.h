@@ -33,8 +33,11 @@ void runbook_finish(struct runbook *r);
  * to be a placeholder, but may be meant, like POST. Heap; NULL if there is none. */
 char *runbook_placeholder(const char *commands, const char *original);
 
-/* Turn commands, one a line, into the `steps` of a proposal for these hosts; the caller frees them.
- * ERR_INPUT if there is none, or if a line needs more of a shell than its quotes. */
+/*
+ * Turn commands, one a line, into the `steps` of a proposal for these hosts; the caller frees them.
+ * ERR_INPUT if there is none, or if a line needs more of a shell than its quotes. *out is then
+ * NULL.
+ */
 int runbook_steps(struct doc **out, const char *commands, const struct strs *hosts,
 	struct err *e) WARN_UNUSED;
 

@@ -37,9 +37,12 @@ int incoming_review(struct review *out, size_t *files, struct server_core *core,
 void incoming_add_file(struct review *v, const struct server_core *core, const struct repo_delta *d,
 	const char *also);
 
-/* What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says
+/*
+ * What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says
  * that large files were left out. The caller frees it. ERR_MISSING unless the commit is the
- * accepted one or an ancestor of it. Files that may_show refuses are only named. */
+ * accepted one or an ancestor of it. Files that may_show refuses are only named. A failure leaves
+ * *out alone.
+ */
 int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
 	bool (*may_show)(const char *path), struct err *e) WARN_UNUSED;
 

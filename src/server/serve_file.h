@@ -34,8 +34,11 @@ struct serve_file {
  */
 int serve_file_read(struct serve_file *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
-/* Read it from a file, which must belong to this user or root and be writable by its owner only;
- * else ERR_REFUSED. ERR_MISSING if there is none. The caller finishes *out. */
+/*
+ * Read it from a file, which must belong to this user or root and be writable by its owner only;
+ * else ERR_REFUSED. ERR_MISSING if there is none. The caller finishes *out. After a failure it is
+ * empty.
+ */
 int serve_file_load(struct serve_file *out, const char *path, struct err *e) WARN_UNUSED;
 void config_finish(struct server_config *c);
 void serve_file_finish(struct serve_file *f);

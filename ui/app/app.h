@@ -102,7 +102,7 @@ void app_home(struct app *a);
 
 /* The results of these are borrowed until a page opens or closes, or the snapshot changes. */
 struct open_page *app_top(struct app *a);
-/* The list with the cursor, or NULL. */
+/* The list with the cursor, borrowed from the page on top; or NULL. */
 struct list *app_list(struct app *a);
 /* What the cursor is on, or the page is about; never NULL. */
 const struct subject *app_subject(struct app *a);

@@ -27,7 +27,7 @@ void draft_finish(struct draft *d);
 /* Append the command that opens the copy in $VISUAL, $EDITOR, or the system's editor. */
 void draft_editor(struct strs *argv, const struct draft *d);
 /* Make the proposal that stores the copy; the caller frees it. *out is NULL if nothing has changed.
- * Sets d->keep. */
+ * Sets d->keep. Fails if the copy cannot be read or is too large. */
 int draft_proposal(struct doc **out, struct draft *d, struct err *e) WARN_UNUSED;
 
 #endif

@@ -43,7 +43,7 @@ struct review_page {
 	struct runbook_pane beside;
 };
 
-/* The review on top, or below a dialog; NULL if there is none. */
+/* The review on top, or below a dialog, borrowed until it is closed; NULL if there is none. */
 struct review_page *review_current(struct app *a);
 /* Scroll so that a frame of this size, at least 3 rows high, shows the first changed line. */
 void review_show_first_step(struct app *a, struct review_page *r, struct draw *d, struct rect at);

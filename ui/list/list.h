@@ -105,12 +105,13 @@ struct list {
 	int name_cells;
 };
 
-/* Append a row. The key is copied; the caller sets the other fields, with strings from the heap. */
+/* Append a row. The key is copied; the caller sets the other fields, with strings from the heap.
+ * The row is borrowed until the next change of the list. */
 struct row *list_add(struct list *l, const char *key);
 /* Append a row without text, whose name will take `name_cells` columns. The list must be filled
- * again whenever the snapshot changes. */
+ * again whenever the snapshot changes. The row is borrowed, as from list_add. */
 struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells);
-/* The row at an index, complete. */
+/* The row at an index, complete. Borrowed until the next change of the list. */
 struct row *list_at(struct list *l, size_t i);
 /* The key of a row, without completing the row. Heap; NULL if it has none. */
 char *list_key(const struct list *l, size_t i);

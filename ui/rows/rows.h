@@ -43,7 +43,8 @@ bool rows_is_named(const char *name, const char *aliases, const char *word);
 
 /* Refill a list, keeping its cursor and filter. */
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
-/* Add the row of an outage, which leads to the list of the hosts that are down. */
+/* Add the row of an outage, which leads to the list of the hosts that are down. The row is
+ * borrowed, as from list_add. */
 struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in);
 /* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);

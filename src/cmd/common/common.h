@@ -76,7 +76,8 @@ const char *cmd_option(const struct cmd *c, const struct cmd_option *option);
 /* How to start a server for c->paths. The result borrows from c. */
 struct client_start cmd_start(const struct cmd *c);
 
-/* Fill in c->paths. Only commands without needs_paths have to call this. */
+/* Fill in c->paths. Only commands without needs_paths have to call this. Fails as paths_find
+ * does. */
 int cmd_place(struct cmd *c, struct err *e) WARN_UNUSED;
 /* The ops repo if it is the operator's own clone; NULL for that of the system's server. */
 const char *cmd_clone(const struct cmd *c);
@@ -92,13 +93,15 @@ int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result,
 	struct err *e) WARN_UNUSED;
 /* The same, and print the result: as JSON under --json, otherwise with `print`. */
 typedef void cmd_print_fn(const struct cmd *c, const struct doc *result);
+/* Takes args, and fails as cmd_call does. */
 int cmd_request(struct cmd *c, int request, struct doc *args, cmd_print_fn *print,
 	struct err *e) WARN_UNUSED;
 /* Open the store for reading; the caller closes it. ERR_MISSING if there has been no sweep. */
 int cmd_reader(struct cmd *c, struct reader **out, struct err *e) WARN_UNUSED;
-/* Read the whole state at once. Free it with snapshot_free. */
+/* Read the whole state at once. Free it with snapshot_free. Fails as cmd_reader and reader_snapshot
+ * do. */
 int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e) WARN_UNUSED;
-/* Call known_names with the present state. */
+/* Call known_names with the present state. ERR_MISSING for an unknown name. */
 int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e) WARN_UNUSED;
 bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */

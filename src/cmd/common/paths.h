@@ -21,7 +21,8 @@ struct paths_hints {
 	const char *repo, *state, *socket, *config; /* options; NULL = not given */
 };
 
-/* Fails with ERR_MISSING if there is no ops repo. */
+/* Fails with ERR_MISSING if there is no ops repo. The caller finishes *out; after a failure it is
+ * empty. */
 int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e) WARN_UNUSED;
 void paths_finish(struct paths *p);
 

@@ -22,7 +22,7 @@ struct buf;
 /* Steps with from_reference must have their content by now. */
 void plan_encode(struct buf *out, const struct proposal *p);
 /* Read hosts, identity, steps, verify and rollback. ERR_INPUT if encoding them again gives other
- * bytes. Caller finishes with proposal_finish. */
+ * bytes. Caller finishes with proposal_finish. After a failure *out is empty. */
 int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e) WARN_UNUSED;
 
 #endif

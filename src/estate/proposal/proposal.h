@@ -50,7 +50,7 @@ struct load;
 #define PROPOSAL_PACKAGE_TIMEOUT_MS ((int64_t)600 * 1000) /* of a package step that names none */
 
 /* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. ERR_LIMIT if
- * the text is too large, ERR_INPUT if it is neither. */
+ * the text is too large, ERR_INPUT if it is neither. After a failure there is nothing to free. */
 int proposal_parse(
 	struct doc **out, const char *text, size_t n, const char *name, struct err *e) WARN_UNUSED;
 /* Append the names under `host` or `hosts` of a map, which must have exactly one of the two. */

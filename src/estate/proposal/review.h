@@ -37,7 +37,7 @@ void review_hash(char out[SHA256_HEX], const struct review *v);
 /* The server's side: the map {review, shown}, which the caller frees. Also gives the hash. */
 struct doc *review_answer(const struct review *v, char hash[SHA256_HEX]);
 /* The client's side: read the review of an answer. ERR_CONFLICT if it has another hash than
- * `shown`. The caller finishes *out. */
+ * `shown`. The caller finishes *out. After a failure it is empty. */
 int review_from_answer(struct review *out, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 #endif

@@ -27,7 +27,8 @@ struct doc;
  *
  * It also reads what `sudo -l` prints, "(root) NOPASSWD: /usr/bin/id", as a rule without users.
  *
- * ERR_INPUT for a NUL, ERR_LIMIT for more than 10,000 statements. Caller frees. */
+ * ERR_INPUT for a NUL, ERR_LIMIT for more than 10,000 statements. Caller frees; on failure *out
+ * is NULL. */
 int sudoers_read(struct doc **out, const char *s, size_t n, struct err *e) WARN_UNUSED;
 
 #endif

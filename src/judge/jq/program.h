@@ -33,7 +33,7 @@ struct program_vars {
 };
 
 /* Run the program and return its first result, which the caller frees. Compile it first if needed.
- * Fail if it does not compile, raises an error or returns nothing. */
+ * Fail if it does not compile, raises an error or returns nothing. *out is then NULL. */
 int program_run(struct program *p, const struct doc *input, const struct program_vars *vars,
 	struct doc **out, struct err *e) WARN_UNUSED;
 
