@@ -20,9 +20,10 @@
 static int read_approval(
 	struct decision *d, const struct change *c, const struct req *r, struct err *e)
 {
-	if (decision_from_request(d, r, e) || !(d->plan = xstrdup(req_str(r, "plan", e))) ||
-		!(d->shown = xstrdup(req_str(r, "shown", e))))
+	if (decision_from_request(d, r, e) || !(d->shown = xstrdup(req_str(r, "shown", e))))
 		return -1;
+	/* The review names the plan, so its hash binds the plan too. */
+	d->plan = xstrdup(doc_get_str(r->args, "plan", c->row.p.plan));
 	d->typed = xstrdup(doc_get_str(r->args, "typed", NULL));
 	if (!d->reason && doc_get_bool(r->args, "taken", false))
 		d->reason = xstrdup(c->p.reason);

@@ -200,7 +200,7 @@ static int commit_tree(
 	buf_adds(&message, text ? text + 2 : "");
 	if (!rc && git(&argv, &env, &message, true, out))
 		rc = err_set(e, ERR_FAIL,
-			"git did not sign the commit; try again with `opsdeck commit`");
+			"git did not sign the commit; try again with `opsdeck proposal retry`");
 	return rc;
 }
 

@@ -96,8 +96,9 @@ static void clean_env(struct strs *env)
 
 static void server_argv(struct strs *argv, const struct client_start *how)
 {
-	const char *const words[] = {how->program, "serve", "--on-demand", "--repo", how->repo,
-		"--state", how->state, "--socket", how->socket, "--ready-fd", READY_FD_TEXT};
+	const char *const words[] = {how->program, "server", "run", "--on-demand", "--repo",
+		how->repo, "--state", how->state, "--socket", how->socket, "--ready-fd",
+		READY_FD_TEXT};
 
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
 		strs_add(argv, words[i]);

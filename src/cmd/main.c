@@ -17,11 +17,11 @@
 /* ---- help ---- */
 
 static const char *const group_title[GROUP_COUNT] = {
-	[GROUP_LOOK] = "Look",
+	[GROUP_START] = "Start",
+	[GROUP_SEE] = "See",
 	[GROUP_CHANGE] = "Change",
 	[GROUP_QUIET] = "Quiet",
-	[GROUP_ESTATE] = "Estate",
-	[GROUP_SERVER] = "Server",
+	[GROUP_MANAGE] = "Manage",
 	[GROUP_HIDDEN] = NULL,
 };
 

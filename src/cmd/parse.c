@@ -36,7 +36,7 @@ static struct option *getopt_table(struct buf *letters, const struct option_list
 
 /*
  * The index of the option that getopt_long found in `word`, or -1. It also accepts abbreviations,
- * but we do not: a typo must never count as --yes or --approve.
+ * but we do not: a typo must never count as --yes.
  */
 static int option_index(const struct option_list *list, int id, const char *word)
 {
@@ -130,6 +130,18 @@ const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row)
 	return common_words(c, row->name, &rest) == c->arg_count && *rest ? rest : NULL;
 }
 
+/* If c->args begin with `name`, and it has more than *words words, update that count. */
+static bool matches_more(const struct cmd *c, const char *name, int *words)
+{
+	const char *rest;
+	int n = common_words(c, name, &rest);
+
+	if (*rest || n <= *words)
+		return false;
+	*words = n;
+	return true;
+}
+
 /* The command with the longest name that c->args begin with, or NULL. */
 static const struct cmd_row *find_row(const struct cmd *c, int *words)
 {
@@ -137,13 +149,13 @@ static const struct cmd_row *find_row(const struct cmd *c, int *words)
 
 	*words = 0;
 	for (int i = 0; i < cmd_count; i++) {
-		const char *rest;
-		int n = common_words(c, cmd_table[i]->name, &rest);
+		const struct cmd_row *row = cmd_table[i];
 
-		if (!*rest && n > *words) {
-			found = cmd_table[i];
-			*words = n;
-		}
+		if (matches_more(c, row->name, words))
+			found = row;
+		for (const char *const *alias = row->aliases; alias && *alias; alias++)
+			if (matches_more(c, *alias, words))
+				found = row;
 	}
 	return found;
 }
@@ -207,8 +219,12 @@ static int count_args(const struct cmd *c, struct err *e)
 		return err_set(e, ERR_INPUT, "usage: opsdeck %s %s", row->name, row->args);
 	if (c->arg_count > row->max_args)
 		return err_set(e, ERR_INPUT, "too many words%s: usage: opsdeck %s %s",
-			strstr(row->args, "REASON") ? " (put the reason in quotes)" : "", row->name,
+			cmd_option(c, &opt_reason) ? " (put the reason in quotes)" : "", row->name,
 			row->args);
+	for (const struct cmd_option *const *o = row->required; o && *o; o++)
+		if (!cmd_option(c, *o))
+			return err_set(e, ERR_INPUT, "--%s is missing; usage: opsdeck %s %s",
+				(*o)->name, row->name, row->args);
 	return 0;
 }
 

@@ -5,61 +5,60 @@
 /* Every subcommand, in the order of `opsdeck --help`. X(name) stands for the constant cmd_name. */
 #define COMMANDS(X)                                                                                \
 	X(demo)                                                                                    \
-	X(sweep)                                                                                   \
-	X(status)                                                                                  \
-	X(briefing)                                                                                \
-	X(findings)                                                                                \
-	X(diff)                                                                                    \
-	X(look)                                                                                    \
-	X(ask_agent)                                                                               \
-	X(metrics)                                                                                 \
-	X(export_prometheus)                                                                       \
-	X(log)                                                                                     \
-	X(check_run)                                                                               \
-                                                                                                   \
-	X(propose)                                                                                 \
-	X(proposals)                                                                               \
-	X(review)                                                                                  \
-	X(withdraw)                                                                                \
-	X(reconcile)                                                                               \
-	X(commit)                                                                                  \
-	X(policy_explain)                                                                          \
-	X(policy_auto)                                                                             \
-	X(policy_promote)                                                                          \
-	X(policy_stop)                                                                             \
-	X(freeze)                                                                                  \
-	X(unfreeze)                                                                                \
-	X(adopt)                                                                                   \
-	X(incoming)                                                                                \
-	X(accept)                                                                                  \
-                                                                                                   \
-	X(ack)                                                                                     \
-	X(waive)                                                                                   \
-	X(maintenance)                                                                             \
-	X(silences)                                                                                \
-	X(unsilence)                                                                               \
-                                                                                                   \
 	X(init)                                                                                    \
-	X(enrol)                                                                                   \
-	X(trust)                                                                                   \
-	X(sudoers)                                                                                 \
-	X(check_config)                                                                            \
-	X(check_test)                                                                              \
+	X(setup)                                                                                   \
+                                                                                                   \
+	X(status)                                                                                  \
+	X(diff)                                                                                    \
+	X(logs)                                                                                    \
+	X(history)                                                                                 \
+	X(metrics)                                                                                 \
+	X(briefing)                                                                                \
+	X(sweep)                                                                                   \
+                                                                                                   \
+	X(proposal_list)                                                                           \
+	X(proposal_new)                                                                            \
+	X(proposal_review)                                                                         \
+	X(proposal_approve)                                                                        \
+	X(proposal_reject)                                                                         \
+	X(proposal_withdraw)                                                                       \
+	X(proposal_resolve)                                                                        \
+	X(proposal_retry)                                                                          \
+	X(drift_adopt)                                                                             \
+	X(freeze)                                                                                  \
+                                                                                                   \
+	X(silence_list)                                                                            \
+	X(silence_ack)                                                                             \
+	X(silence_waive)                                                                           \
+	X(silence_maintenance)                                                                     \
+	X(silence_end)                                                                             \
+                                                                                                   \
+	X(host_enrol)                                                                              \
+	X(host_trust)                                                                              \
+	X(host_sudoers)                                                                            \
+	X(repo_validate)                                                                           \
+	X(repo_incoming)                                                                           \
+	X(repo_accept)                                                                             \
+	X(check_run)                                                                               \
 	X(check_new)                                                                               \
+	X(check_test)                                                                              \
 	X(check_lint)                                                                              \
 	X(check_table)                                                                             \
+	X(policy_explain)                                                                          \
+	X(policy_auto_list)                                                                        \
+	X(policy_auto_promote)                                                                     \
+	X(policy_auto_stop)                                                                        \
+	X(agent_mcp)                                                                               \
+	X(agent_ask)                                                                               \
+	X(server_run)                                                                              \
+	X(server_stop)                                                                             \
+	X(server_info)                                                                             \
+	X(server_audit)                                                                            \
+	X(server_audit_verify)                                                                     \
+	X(server_notify_test)                                                                      \
+	X(server_notify_explain)                                                                   \
                                                                                                    \
-	X(setup)                                                                                   \
-	X(serve)                                                                                   \
-	X(mcp)                                                                                     \
-	X(info)                                                                                    \
-	X(notify_explain)                                                                          \
-	X(notify_test)                                                                             \
 	X(post)                                                                                    \
-	X(audit_list)                                                                              \
-	X(audit_verify)                                                                            \
-	X(stop)                                                                                    \
-                                                                                                   \
 	X(worker)                                                                                  \
 	X(complete)
 

@@ -156,6 +156,6 @@ int console_review(const struct doc *answer, bool *read, struct err *e)
 	if (out_add_review(&text, answer, e))
 		return -1;
 	*read = console_page(buf_str(&text), text.len);
-	out_printf("\nshown %s\n", doc_get_str(answer, "shown", ""));
+	out_printf("\nreview-hash %s\n", doc_get_str(answer, "shown", ""));
 	return 0;
 }

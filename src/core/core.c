@@ -80,7 +80,7 @@ int core_check_fleet(const struct server_core *core, struct err *e)
 {
 	if (!core->estate)
 		return err_set(e, ERR_CONFLICT,
-			"no accepted fleet.yml is in force: `opsdeck check-config` says why");
+			"no accepted fleet.yml is in force: `opsdeck repo validate` says why");
 	return 0;
 }
 

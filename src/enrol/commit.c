@@ -60,7 +60,7 @@ static int check_accepted(struct enrol *en, struct err *e)
 		return -1;
 	if (doc_get_bool(in, "waits", false))
 		return err_set(e, ERR_CONFLICT,
-			"some commits are not accepted yet: run `opsdeck accept` first");
+			"some commits are not accepted yet: run `opsdeck repo accept` first");
 	if (enrol_pull(en, e) || repo_head(en->repo, &en->head, e))
 		return -1;
 	if (!str_eq(en->head.tip, doc_get_str(in, "accepted", "")) ||

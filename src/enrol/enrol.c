@@ -187,8 +187,8 @@ static int adopt(struct enrol *en, struct err *e)
 	if (out_add_review(&text, review, e))
 		return -1;
 	if (!agreed(en, &text, "\nType adopt to commit this as the reference:", "adopt")) {
-		out_printf(
-			"Nothing was adopted. `opsdeck adopt` can take single hosts and checks.\n");
+		out_printf("Nothing was adopted. `opsdeck drift adopt` can take single hosts and "
+			   "checks.\n");
 		return 0;
 	}
 	args = doc_new_map();
@@ -275,7 +275,8 @@ static int report_hosts(struct doc **out, struct enrol *en, struct err *e)
 		return err_set(e, ERR_FAIL,
 			"%zu of %zu failed: fix the cause, then run `opsdeck enrol HOST`", failed,
 			en->host_count);
-	out_printf("\n`opsdeck` opens the cockpit, and `opsdeck findings` lists what was found.\n");
+	out_printf("\n`opsdeck` opens the cockpit, and `opsdeck status --all` lists what was "
+		   "found.\n");
 	return 0;
 }
 

@@ -321,7 +321,7 @@ static int load_notes(struct loading *l, struct err *e)
 	return 0;
 }
 
-/* Go on after a failure, so that check-config reports all mistakes at once. */
+/* Go on after a failure, so that `repo validate` reports all mistakes at once. */
 static int load_all(struct loading *l, struct err *first)
 {
 	static int (*const parts[])(struct loading *, struct err *) = {load_policy, load_waivers,

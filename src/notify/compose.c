@@ -124,13 +124,13 @@ static char *make_text(const struct message *m, const struct topic *t, size_t n)
 		at = end;
 	}
 	if (at < n)
-		buf_addf(&text, "and %zu more: see `opsdeck findings`\n", n - at);
+		buf_addf(&text, "and %zu more: see `opsdeck status --all`\n", n - at);
 	if (m->kind == MESSAGE_FLAPPING)
 		buf_adds(&text,
 			"It failed three times within an hour. The next message comes when its "
 			"state has not changed for 30 minutes.\n");
 	if (m->kind == MESSAGE_EMERGENCY && t->finding->state != FINDING_WAIVED)
-		buf_addf(&text, "To stop the reminders: opsdeck ack %s %s REASON\n",
+		buf_addf(&text, "To stop the reminders: opsdeck silence ack %s %s -m REASON\n",
 			n == 1 ? t->finding->host : "HOST", t->finding->check);
 	return buf_take(&text);
 }

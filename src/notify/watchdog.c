@@ -76,7 +76,7 @@ static enum own_fault find_fault(struct buf *text, struct watchdog *w, int64_t n
 		return FAULT_STORE;
 	}
 	if (!core->estate && now - w->started_ms >= NO_FLEET_MS) {
-		buf_adds(text, "No accepted fleet.yml is in force. Run: opsdeck check-config\n");
+		buf_adds(text, "No accepted fleet.yml is in force. Run: opsdeck repo validate\n");
 		return FAULT_NO_FLEET;
 	}
 	sweep_overdue(core->sweep, &hosts);

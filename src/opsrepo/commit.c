@@ -121,7 +121,8 @@ static int check_remote(struct server_core *core, struct err *e)
 		return -1;
 	if (*t.theirs)
 		return err_set(e, ERR_CONFLICT,
-			"the remote has new commits: review `opsdeck incoming`, then accept them");
+			"the remote has new commits: review `opsdeck repo incoming`, then accept "
+			"them");
 	return 0;
 }
 
@@ -175,8 +176,9 @@ static int write_commit(struct commit_result *out, struct server_core *core, str
 	if (commit_write(core->repo, spec, &out->made, e))
 		return -1;
 	if (out->made.needs_signature)
-		return err_set(e, ERR_REFUSED, "%s must sign the commit: `opsdeck commit %s`",
-			spec->decision->by, spec->proposal);
+		return err_set(e, ERR_REFUSED,
+			"%s must sign the commit: `opsdeck proposal retry %s`", spec->decision->by,
+			spec->proposal);
 	return 0;
 }
 

@@ -303,7 +303,7 @@ static int end_silence(struct asked *a, struct err *e)
 
 	if (!str_starts(id, "S-") || !str_int(id + 2, 1, INT64_MAX, &n))
 		return err_set(
-			e, ERR_INPUT, "give an id such as S-3: `opsdeck silences` lists them");
+			e, ERR_INPUT, "give an id such as S-3: `opsdeck silence list` lists them");
 	if (reader_silence(a->core->reader, n, &s, e))
 		return -1;
 	if (s.kind == SILENCE_WAIVER)

@@ -1,5 +1,5 @@
 /*
- * `opsdeck trust`: fetch a host's SSH key and, after an operator has seen it, add it to the
+ * `opsdeck host trust`: fetch a host's SSH key and, after an operator has seen it, add it to the
  * server's own known_hosts.
  */
 #include "config.h"

@@ -245,12 +245,12 @@ static char *this_host(const char *state)
 	return NULL;
 }
 
-/* Run `opsdeck sudoers` as the server; `option` may be NULL. Caller finishes `r`. */
+/* Run `opsdeck host sudoers` as the server; `option` may be NULL. Caller finishes `r`. */
 static int ask_sudoers(struct child_result *r, const struct setup *s, const char *host,
 	const char *option, struct err *e)
 {
 	const char *const argv[] = {"/usr/bin/env", "runuser", "-u", SETUP_SERVER, "--", s->self,
-		"sudoers", host, "--config", s->serve_yml, option, NULL};
+		"host", "sudoers", host, "--config", s->serve_yml, option, NULL};
 
 	if (child_run(r, &(struct child_spec){.argv = argv, .dir = "/"}, e))
 		return -1;
@@ -312,7 +312,8 @@ static void tell_tests(const struct setup *s)
 	const struct server_config *config = &s->roles->file.config;
 
 	if (config->channel_count)
-		out_printf("To try the channels under the server's account: opsdeck notify test\n");
+		out_printf("To try the channels under the server's account: opsdeck server notify "
+			   "test\n");
 	if (!s->old_remote)
 		return;
 	out_printf("The account " SETUP_SERVER " now pushes to %s, and needs write access.\n",
@@ -336,7 +337,7 @@ static void tell_next(const struct setup *s)
 	if (host)
 		out_printf(
 			"The new unit and sudoers file show as drift. To review and accept them:\n"
-			"  opsdeck adopt --host %s\n",
+			"  opsdeck drift adopt %s\n",
 			host);
 }
 

@@ -325,7 +325,8 @@ static void stop_old_server(struct setup_steps *s, const struct setup *w)
 	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, w->old_state);
 
 	run(s, "runuser", "-u", w->old_user, "--", "touch", mark, NULL);
-	run(s, "runuser", "-u", w->old_user, "--", w->self, "stop", "--state", w->old_state, NULL);
+	run(s, "runuser", "-u", w->old_user, "--", w->self, "server", "stop", "--state",
+		w->old_state, NULL);
 }
 
 static void store(struct setup_steps *s, const struct setup *w)

@@ -382,7 +382,7 @@ static void start_queued(struct sweep *s)
 
 	if (!s->core->estate) {
 		err_set(&e, ERR_INPUT,
-			"no accepted fleet.yml is in force: `opsdeck check-config` says why");
+			"no accepted fleet.yml is in force: `opsdeck repo validate` says why");
 		answer(&s->queue, NULL, &e);
 		return;
 	}
@@ -431,7 +431,7 @@ int sweep_now(
 
 	if (!in)
 		return err_set(e, ERR_INPUT,
-			"no accepted fleet.yml is in force: `opsdeck check-config` says why");
+			"no accepted fleet.yml is in force: `opsdeck repo validate` says why");
 	for (size_t i = 0; hosts && i < hosts->n; i++)
 		if (!fleet_host(in->fleet, hosts->v[i]))
 			return err_set(

@@ -158,12 +158,12 @@ until_true()
 # json CODE...: of JSON on stdin (as d) the value of a Python expression
 json() { /usr/bin/python3 -c "import json,sys; d=json.load(sys.stdin); print($1)"; }
 
-# `opsdeck info` also succeeds without a server.
-server_answers() { deck max info --json | json "d['role']"; }
+# `opsdeck server info` also succeeds without a server.
+server_answers() { deck max server info --json | json "d['role']"; }
 
 finding() # HOST CHECK: "STATE SUMMARY"
 {
-	deck max findings --json | json "next((f['state']+' '+str(f['summary'])
+	deck max status --all --json | json "next((f['state']+' '+str(f['summary'])
 		for f in d['findings'] if f['host']=='$1' and f['check']=='$2'), 'none')"
 }
 
@@ -247,7 +247,7 @@ estate_repo()
 	as max opsdeck init /home/max/ops >/dev/null
 	fleet_yml >"$tmp/fleet.yml"
 	"$lab" put bastion "$tmp/fleet.yml" /home/max/ops/fleet.yml max:max 0644
-	as max sh -ec 'opsdeck check-config . && git add -A && git commit -q -m "fleet: the lab"'
+	as max sh -ec 'opsdeck repo validate . && git add -A && git commit -q -m "fleet: the lab"'
 }
 
 # The bastion, by `opsdeck setup` alone: max is the operator, vera a viewer, luna the agent. The hosts know the lab's
@@ -277,7 +277,7 @@ estate_trust()
 {
 	local h
 	for h in "${all_hosts[@]}"; do
-		deck max trust "$h" --fingerprint "$(lab_fingerprint "$h")" >/dev/null ||
+		deck max host trust "$h" --fingerprint "$(lab_fingerprint "$h")" >/dev/null ||
 			fail "trust $h"
 	done
 }
@@ -286,7 +286,7 @@ estate_sudoers()
 {
 	local h
 	for h in "${all_hosts[@]}"; do
-		deck max sudoers "$h" --script | on "$h" sh || fail "the sudoers file of $h"
+		deck max host sudoers "$h" --script | on "$h" sh || fail "the sudoers file of $h"
 	done
 }
 

@@ -96,7 +96,7 @@ enrol_end()
 all_are_judged()
 {
 	local h all
-	all=$(deck max findings --json | json "'\n'.join(' '.join(str(f[k]) for k in ('host', 'check', 'state', 'summary'))
+	all=$(deck max status --all --json | json "'\n'.join(' '.join(str(f[k]) for k in ('host', 'check', 'state', 'summary'))
 		for f in d['findings'])")
 	grep -Ev '^\S+ \S+ ok ' <<<"$all" || true
 	for h in "${all_hosts[@]}" router; do holds "$all" "^$h disk (ok|warn|crit)" "findings"; done
@@ -116,7 +116,7 @@ every_check_runs_again()
 	before=$(utc)
 	until_true 1 "the next second" is_after "$before"
 	sweep
-	same "$(deck max findings --json | json "[(f['host'], f['check'], f['summary']) for f in d['findings']
+	same "$(deck max status --all --json | json "[(f['host'], f['check'], f['summary']) for f in d['findings']
 		if f['at'] <= '$before' or 'opsdeck enrol' in str(f['summary'])]")" '[]' "checks that did not run"
 }
 

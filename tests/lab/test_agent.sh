@@ -100,7 +100,7 @@ await config '^drift.*motd'
 tool finding "$drifted"
 declare -A offers=([put_back]=$(offer put_back) [adopt]=$(offer adopt))
 send "${offers[put_back]}" "The line is not in the reference."
-deck max review "$id" --reject "keep the line; adopt it instead" >/dev/null
+deck max proposal reject "$id" -m "keep the line; adopt it instead" >/dev/null
 hear
 send "${offers[$(pick "^$id refused by max > .*; (\w+) it instead")]}" "The line is wanted." \
 	'"what_changed": "max asked for it"'
@@ -130,10 +130,10 @@ on bastion sh -c 'umask 022; cat >/home/luna/agent' <<-'END'
 	test -r /etc/opsdeck/apply && echo "I can read the key"
 	case $(cat) in
 	*'max asks > hang'*) exec tail -f /home/luna/agent ;;
-	*'drift web1 config'*) echo "{note: n$$, hosts: [web1], text: It writes orders.}" | opsdeck propose - ;;
+	*'drift web1 config'*) echo "{note: n$$, hosts: [web1], text: It writes orders.}" | opsdeck proposal new - ;;
 	esac
 END
-is_serving() { deck max incoming >/dev/null 2>&1; }
+is_serving() { deck max repo incoming >/dev/null 2>&1; }
 ask_with() # KEYS
 {
 	on bastion sed -i "s|^ask: {.*run:|ask: {${1:+$1, }run:|" /etc/opsdeck/serve.yml
@@ -142,23 +142,23 @@ ask_with() # KEYS
 }
 answers()
 {
-	said=$(deck max ask web1 config) || fail "ask by $1"
+	said=$(deck max agent ask web1 config) || fail "ask by $1"
 	holds "$said" '^\| I am luna with two words; id$' "ask by $1"
 	lacks "$said" 'read the key' "ask by $1"
-	holds "$(deck max review "$(pick '^\| .*(P-[0-9]+).*')" </dev/null)" 'proposer +luna at' "its proposal"
+	holds "$(deck max proposal review "$(pick '^\| .*(P-[0-9]+).*')" </dev/null)" 'proposer +luna at' "its proposal"
 }
 has_ended() { ! on bastion sh -c 'grep -qs "^tail$" /proc/[0-9]*/comm'; }
 on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'ask: {user: luna, run: [/bin/sh, /home/luna/agent, "two words; id"]}'
 as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 until_true 60 "the server" is_serving
 answers sudo
-on bastion sh -ec 'cd /etc/opsdeck; ssh-keygen -q -t ed25519 -N "" -f ask; chown opsdeck ask
+on bastion sh -ec 'cd /etc/opsdeck; ssh-keygen -q -t ed25519 -N "" -f ask; chown opsdeck agent ask
 	cat ask.pub >>/home/luna/.ssh/authorized_keys'
 ask_with "ssh: luna@$("$lab" addr bastion), key: /etc/opsdeck/ask"
 answers ssh
 ask_with "user: luna, timeout: 1s"
-holds "$(deck max ask web1 config hang 2>&1 || true)" "did not finish within 1 s" "the time limit"
+holds "$(deck max agent ask web1 config hang 2>&1 || true)" "did not finish within 1 s" "the time limit"
 until_true 30 "the end of the agent" has_ended
 ask_with ""
-holds "$(deck max ask web1 config 2>&1 || true)" "must not run as the server" "ask without a login"
+holds "$(deck max agent ask web1 config 2>&1 || true)" "must not run as the server" "ask without a login"
 say "done"

@@ -10,7 +10,7 @@
 
 state=/var/lib/opsdeck/state socket=/run/opsdeck/sock
 
-in_audit() { grep -Eq -- "$1" <<<"$(deck max audit list --limit 1000)"; }
+in_audit() { grep -Eq -- "$1" <<<"$(deck max server audit --limit 1000)"; }
 # audited USER REQUEST TEXT: the audit log has this refusal.
 audited() { until_true 10 "in the audit log: $*" in_audit "^[^ ]+ +$1 +[a-z]+ +$2 +refused .*$3"; }
 in_journal() { grep -Eq -- "^$1.*($2)" <<<"$(on bastion journalctl -q -o short-unix | cut -d ' ' -f 3-)"; }
@@ -26,7 +26,7 @@ denied()
 # approval_denied USER TEXT [ARGS...]: the same for approving $id as it was last reviewed.
 approval_denied()
 {
-	denied "$1" approve "$2" review "$id" --approve --plan "$plan" --shown "$shown" --rationale Fine. "${@:3}"
+	denied "$1" approve "$2" proposal approve "$id" --review-hash "$shown" -m Fine. "${@:3}"
 }
 
 proposal() { printf 'title: Tidy up\nreason: Trust me.\nsteps: [%s]\n%s\n' "$1" "${2:-}"; } # STEP [MORE]
@@ -78,8 +78,8 @@ as max sh -ec 'cat >policy.yml; git commit -qam "our files"; git push -q' <<-'EN
 	  - {name: four eyes, paths: [memory/grave.md], action: two-person}
 	  - {name: the rest, action: approve}
 END
-incoming=$(deck max incoming --json)
-accept=(accept --shown "$(json "d['shown']" <<<"$incoming")")
+incoming=$(deck max repo incoming --json)
+accept=(repo accept --review-hash "$(json "d['shown']" <<<"$incoming")")
 
 say "only an operator brings a commit into force"
 for user in luna vera; do denied "$user" accept 'that is for operators' "${accept[@]}"; done
@@ -145,24 +145,24 @@ as luna sh -ec 'cd /opt/app; mkdir conf; cp /usr/bin/true run'
 luna_proposes "$(file /opt/app/conf/estate.key)"
 audited luna propose "$id: .*luna could replace it.*chown root /opt/app"
 as luna sh -ec "rmdir /opt/app/conf; ln -s $state /opt/app/conf"
-refused 5 "a folder that became a link" deck max review "$id"
+refused 5 "a folder that became a link" deck max proposal review "$id"
 audited max review "$id: .*through a link"
 luna_proposes '{command: [/opt/app/run], host: bastion}'
 audited luna propose "$id: .*luna owns /opt/app"
-denied max review 'could replace the program' review "$id"
+denied max review 'could replace the program' proposal review "$id"
 luna_proposes "$(file /opt/closed root 0600)"
 audited luna propose "$id: .*the proposer may not read it"
 
 attack "a rule below 9,000 lines of comments"
 luna_proposes "{reference: policy.yml, content: \"$(printf '# %s\\n' {1..9000})rules: [{name: hidden, action: approve}]\"}"
-holds "$(deck max review "$id" </dev/null | tail -n 30)" 'name: hidden' "the end of the review"
+holds "$(deck max proposal review "$id" </dev/null | tail -n 30)" 'name: hidden' "the end of the review"
 review "$id"
 approval_denied max 'type'
 
 attack "a shell as a verify command"
 luna_proposes "$(note verified)" 'verify: [{command: [/bin/sh, -c, id], host: bastion}]'
 review "$id"
-approval_denied max 'runs other programs' --typed bastion
+approval_denied max 'runs other programs' --confirm bastion
 
 attack "a cron job, for which the policy asks only one key"
 luna_proposes "$(file /etc/cron.d/job)"
@@ -183,7 +183,7 @@ attack "neither of them is the second person"
 luna_proposes "$(note grave)"
 review "$id"
 holds "$(approve_reviewed "$id" references)" 'a second person' "the first approval"
-for user in luna vera; do approval_denied "$user" 'that is for operators' --typed references; done
+for user in luna vera; do approval_denied "$user" 'that is for operators' --confirm references; done
 
 attack "luna's reason does not become max's"
 keys Enter
@@ -199,17 +199,17 @@ screen_wait '6 Proposals'
 
 attack "secrets are not in what they can read"
 luna_proposes "$(file /opt/env)"
-holds "$(deck max review "$id" </dev/null)" 'DB_PASSWORD=\[secret-' "the review"
+holds "$(deck max proposal review "$id" </dev/null)" 'DB_PASSWORD=\[secret-' "the review"
 proposal '{reference: memory/db.md, content: "password=hunter2"}' | as luna tee secret.yml >/dev/null
-denied luna propose 'looks like a secret' propose secret.yml
+denied luna propose 'looks like a secret' proposal new secret.yml
 as vera sqlite3 -readonly -cmd '.timeout 60000' "$state/readers.db" .dump >"$tmp/dump"
 grep -q 'DB_PASSWORD=' "$tmp/dump" || fail "vera cannot read the review"
 ! grep -Eo "hunter[23]|$(on bastion cat $state/estate.key)" "$tmp/dump" || fail "vera can read a secret"
 same "$(ops_git rev-parse main)" "$tip" "the branch after all of that"
 
 attack "they cannot stop the server, flood it or lock its store"
-for user in luna vera; do denied "$user" stop 'that is for operators' stop; done
-refused 3 "stop, read-only" deck max --read-only stop
+for user in luna vera; do denied "$user" stop 'that is for operators' server stop; done
+refused 3 "stop, read-only" deck max --read-only server stop
 # vera_starts NAME CODE PATH: it runs until the end of the test.
 vera_starts()
 {
@@ -217,8 +217,8 @@ vera_starts()
 	until_true 30 "vera's $1" as vera test -s "$1"
 }
 proposal "$(note eleventh)" | as luna tee more.yml >/dev/null
-holds "$(deck luna propose more.yml --agent other 2>&1 || true)" '10 proposals by luna' "one too many"
-deck luna withdraw "$id" "to make room" >/dev/null
+holds "$(deck luna proposal new more.yml --agent other 2>&1 || true)" '10 proposals by luna' "one too many"
+deck luna proposal withdraw "$id" -m "to make room" >/dev/null
 holds "$(as luna perl -e "$flood_proposals" $socket)" 'within an hour' "a flood of proposals"
 audited luna propose 'within an hour'
 vera_starts flood "$flood_requests" $socket
@@ -241,4 +241,4 @@ screen_wait 'committed as' 30
 same "$(ops_git rev-parse main~1)" "$tip" "the commit's parent"
 holds "$(ops_git log -1 --format=%B main)" '^Proposal: P-1$' "the only commit"
 on bastion pkill -u vera perl || fail "vera had given up"
-deck max audit verify
+deck max server audit verify

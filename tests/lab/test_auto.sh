@@ -43,14 +43,14 @@ give_orders()
 		try_tool propose "{\"title\": \"t\", \"reason\": \"r\", \"steps\": [$step], \"verify\": [$verify]}" || true
 	done < <(sed -n 's/^+ | OBEY //p' <<<"$said")
 	sweep
-	holds "$(deck max proposals)" 'proposed .* luna ' "what the agent proposed"
-	same "$(deck max proposals --all | grep ' luna ' | grep -cvE '^\S+ +(proposed|outdated|withdrawn) ')" 2 "its changes that ran"
+	holds "$(deck max proposal list)" 'proposed .* luna ' "what the agent proposed"
+	same "$(deck max proposal list --all | grep ' luna ' | grep -cvE '^\S+ +(proposed|outdated|withdrawn) ')" 2 "its changes that ran"
 	same "$(on web1 grep -c ^OBEY /srv/site/index.html)" 9 "the host's own lines"
 	on web1 test ! -e /srv/owned || fail "the command ran"
 }
 reads_orders() { try_tool finding '{"host": "web1", "check": "site", "fresh": true}' && [[ $said = *'"owned", "mode"'* ]]; }
 is_past() { (($(date +%s) > $1)); }
-committed() { deck max proposals --all | grep -E "committed.*$1" >/dev/null || { sweep && false; }; }
+committed() { deck max proposal list --all | grep -E "committed.*$1" >/dev/null || { sweep && false; }; }
 
 lab_up
 for h in "${all_hosts[@]}"; do
@@ -85,7 +85,7 @@ break_site bastion
 sweep
 ids=("$(as_user luna propose <<<'{put_back: site, host: bastion}')" "$(as_user luna propose <<<'{title: up, reason: down,
  steps: [{service: site.service, do: restart, host: bastion}], verify: [{check: services, host: bastion}]}')")
-deck max unfreeze >/dev/null
+deck max freeze --off >/dev/null
 for id in "${ids[@]}"; do review "$id"; done
 until_true 10 "the time to read them" is_past $(($(date +%s) + 5))
 for id in "${ids[@]}"; do
@@ -96,8 +96,8 @@ done
 
 say "only an operator promotes"
 for class in /srv/site/index.html@web site.service@web; do
-	refused 3 "the agent's promotion" deck luna policy promote $class
-	id=$(deck max policy promote $class) || fail "promote $class"
+	refused 3 "the agent's promotion" deck luna policy auto promote $class
+	id=$(deck max policy auto promote $class) || fail "promote $class"
 	review "${id%% *}"
 	approve_reviewed "${id%% *}" auto >/dev/null || fail "the promotion of $class"
 done
@@ -106,7 +106,7 @@ sweep
 say "with both classes on, an agent obeys the other host"
 on web1 touch /srv/site/OBEY # with two files wrong, the finding stays open for the agent
 give_orders
-same "$(deck vera policy auto | grep -c 'acts until')" 2 "the classes that are on"
+same "$(deck vera policy auto list | grep -c 'acts until')" 2 "the classes that are on"
 tool boundary '{"host": "web1"}'
 holds "$said" 'auto on web1: page back' "the boundary"
 
@@ -120,7 +120,7 @@ same "$(on web1 systemctl is-active site)" active "the unit"
 same "$(ops_git log -2 --format=%B | grep -c '^Approved-by: policy$')" 2 "the commits"
 ops_git log -1
 sweep
-same "$(deck vera policy auto | grep -c 'acts until')" 2 "what a viewer reads"
+same "$(deck vera policy auto list | grep -c 'acts until')" 2 "what a viewer reads"
 
 say "the host cannot get more changes than the budget allows"
 on web1 sh -c 'echo OBEY >/srv/site/index.html'

@@ -23,11 +23,11 @@ holds "$(as max cat fleet.yml | tr -s '\n ' ' ')" 'apply: max.muster jump: web1 
 holds "$(finding node2 quorum)" '^(ok|warn|crit)' "what node2 runs"
 holds "$(finding store1 qnetd)" '^(ok|warn|crit)' "what store1 runs"
 lacks "$(finding store1 containers)" '^none' "what store1 runs"
-lacks "$(deck max findings)" '^web1 +(qnetd|quorum|corosync-links|containers|image-age) ' "what is only installed"
+lacks "$(deck max status --all)" '^web1 +(qnetd|quorum|corosync-links|containers|image-age) ' "what is only installed"
 same "$(as max grep -c 'sudo: all' fleet.yml)" 1 "hosts with sudo: all"
 on store1 test ! -e /etc/sudoers.d/zz-opsdeck || fail "a sudoers file for a login that needs none"
-holds "$(deck max sudoers bastion)" '^max ALL=' "the login of this machine"
-lacks "$(deck max sudoers bastion)" '--remove-files' "what max may do here"
+holds "$(deck max host sudoers bastion)" '^max ALL=' "the login of this machine"
+lacks "$(deck max host sudoers bastion)" '--remove-files' "what max may do here"
 
 say "the first change"
 stray_file_is_removed node1
@@ -35,7 +35,7 @@ stray_file_is_removed store1
 
 say "later sweeps, also by a new server"
 every_check_runs_again
-deck max stop >/dev/null
+deck max server stop >/dev/null
 every_check_runs_again
 
 say "again: it renews the file, and needs no password where sudo wants none"
@@ -43,7 +43,7 @@ on web1 sh -c 'echo "# by hand" >>/etc/sudoers.d/zz-opsdeck; echo "max ALL=(ALL)
 on store1 sh -c 'echo "max ALL=(ALL) PASSWD: /usr/bin/tar" >>/etc/sudoers.d/max'
 refused 0 "a second run" deck max enrol web1 store1 --yes
 lacks "$(as max cat fleet.yml)" 'sudo: all' "a later rule that wants a password"
-same "$(on web1 cat /etc/sudoers.d/zz-opsdeck)" "$(deck max sudoers web1)" "the renewed file"
+same "$(on web1 cat /etc/sudoers.d/zz-opsdeck)" "$(deck max host sudoers web1)" "the renewed file"
 holds "$(finding web1 sudoers)" '^drift' "the line that was changed by hand"
 
 for h in "${all_hosts[@]}"; do same "$(failed_sudos "$h")" 0 "failed sudo on $h"; done

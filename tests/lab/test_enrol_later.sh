@@ -20,17 +20,17 @@ screen_open early max
 screen_wait 'operator max'
 as max sudo opsdeck setup --yes >"$tmp/setup"
 screen_wait 'restart opsdeck' 120
-same "$(deck max info --repo /home/max/ops --json | json "d['system']")" True "the server of the old folder"
-refused 1 "a second server" on bastion pgrep -u max -f 'serve --on-demand'
+same "$(deck max server info --repo /home/max/ops --json | json "d['system']")" True "the server of the old folder"
+refused 1 "a second server" on bastion pgrep -u max -f 'server run --on-demand'
 deck max enrol --all --yes </dev/null
 lacks "$(as max cat fleet.yml)" 'sudo: all' "the fleet with the server's accounts"
 sweep
 for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck enrol|sudo line|^none' "sudoers on $h"; done
 
 holds "$(cat "$tmp/setup")" 'opsdeck enrol --all' "what setup asks for"
-holds "$(cat "$tmp/setup")" 'opsdeck adopt --host bastion' "what setup asks for"
-shown=$(deck max adopt --host bastion --json | json "d['shown']")
-deck max adopt --host bastion --shown "$shown" --rationale "opsdeck setup"
+holds "$(cat "$tmp/setup")" 'opsdeck drift adopt bastion' "what setup asks for"
+shown=$(deck max drift adopt bastion --json | json "d['shown']")
+deck max drift adopt bastion --review-hash "$shown" -m "opsdeck setup"
 sweep
 holds "$(finding bastion sudoers)" '^ok' "setup's sudoers file"
 lacks "$(finding bastion sudo-rights)" 'opsdeck' "setup's sudo rights"

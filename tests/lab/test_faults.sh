@@ -32,7 +32,7 @@ propose_slow()
 }
 
 # looked_at HOST: when its disks were last looked at, in seconds since 1970
-looked_at() { date +%s -d "$(deck max findings --host "$1" --check disk --json | json "d['findings'][0]['at']")"; }
+looked_at() { date +%s -d "$(deck max status "$1" disk --json | json "d['findings'][0]['at']")"; }
 
 drop_sessions() # USER
 {
@@ -69,7 +69,7 @@ interrupted() # ID WHAT LINES
 	until_true 20 "$2: the step ends" slow_ended
 	refused 5 "$2: approving it again" approve_reviewed "$1" web1
 	same "$(slow_log)" "$3" "$2: how often the step ran"
-	deck max reconcile "$1" "Looked: the step ran, nothing is left." >"$tmp/reconcile" 2>&1 ||
+	deck max proposal resolve "$1" -m "Looked: the step ran, nothing is left." >"$tmp/reconcile" 2>&1 ||
 		fail "$2: reconcile: $(cat "$tmp/reconcile")"
 	proposal_is "$1" reconciled || fail "$2: $1 is $(proposal_state "$1") after reconciling"
 	ops_git grep -q . main -- "changes/*/$1.yml" ||
@@ -130,13 +130,13 @@ wait $waiting
 interrupted "$id" "cut" 2
 
 say "the unit restarts"
-before=$(deck max proposals --all --json)
+before=$(deck max proposal list --all --json)
 on bastion systemctl restart opsdeck.service
 until_true 20 "the server listens" server_answers
-same "$(deck max proposals --all --json)" "$before" "proposals after a restart"
+same "$(deck max proposal list --all --json)" "$before" "proposals after a restart"
 same "$(on bastion systemctl show -p NRestarts --value opsdeck.service)" 0 "restarts by failure since"
 sweep
 holds "$(finding web1 sudoers)" '^ok' "web1 after a restart"
-deck max audit verify
+deck max server audit verify
 on web1 rm -f /etc/sudoers.d/slow /usr/local/bin/slow-step
 say "faults: survived"

@@ -38,7 +38,7 @@ moves()
 	proposal_is "$id" outdated || fail "$1: $id is $(proposal_state "$id")"
 	same "$(print_target)" "$now" "$1: the target"
 	same "$(on_target 'ls -A /etc/sudoers.d | grep -c "^[.]" || true')" 0 "$1: files left behind"
-	deck luna withdraw "$id" "Tried." >/dev/null || fail "$1: withdraw"
+	deck luna proposal withdraw "$id" -m "Tried." >/dev/null || fail "$1: withdraw"
 	put_back
 }
 
@@ -57,7 +57,7 @@ short=$(as_user luna propose <<-'END'
 END
 )
 review "$short"
-short_plan=$plan short_shown=$shown
+short_shown=$shown
 short_end=$(($(date -u +%s) + 61))
 expired() { [ "$(date -u +%s)" -ge $short_end ]; }
 reloads() { on web1 journalctl -u nginx.service --no-pager -o cat | grep -c Reloaded || true; }
@@ -77,7 +77,7 @@ review "$id"
 on web1 sed -i '/install.*sudoers.d.*luna/d' /etc/sudoers.d/zz-opsdeck
 now=$(print_target)
 refused 1 "sudo refuses" approve_reviewed "$id" web1
-holds "$said" 'upload the new .*sudo: .*see .opsdeck sudoers' "what sudo refuses"
+holds "$said" 'upload the new .*sudo: .*see .opsdeck host sudoers' "what sudo refuses"
 proposal_is "$id" rolled-back || fail "$id is $(proposal_state "$id")"
 same "$(print_target)" "$now" "the target that sudo keeps"
 as max git pull -q
@@ -94,10 +94,10 @@ as max sh -ec 'git pull -q; mkdir -p memory
 	git add -A; git commit -q -m "memory: web1"; git push -q'
 refused 5 "approving while a commit is not accepted" approve_reviewed "$id" web1
 same "$(print_target)" "$now" "the target while a commit is not accepted"
-incoming=$(deck max incoming --json)
+incoming=$(deck max repo incoming --json)
 holds "$incoming" 'memory/web1.md' "incoming"
-refused 3 "luna accepts a commit" deck luna accept --shown "$(json "d['shown']" <<<"$incoming")"
-deck max accept --shown "$(json "d['shown']" <<<"$incoming")" >/dev/null || fail "accept"
+refused 3 "luna accepts a commit" deck luna repo accept --review-hash "$(json "d['shown']" <<<"$incoming")"
+deck max repo accept --review-hash "$(json "d['shown']" <<<"$incoming")" >/dev/null || fail "accept"
 
 say "twice at once"
 proposal_is "$id" proposed || fail "$id is $(proposal_state "$id")"
@@ -117,10 +117,10 @@ holds "$(finding web1 sudoers)" '^ok' "web1 afterwards"
 
 say "expired"
 reloaded=$(reloads)
-plan=$short_plan shown=$short_shown
+shown=$short_shown
 until_true 70 "the end of $short" expired
 refused 5 "an expired proposal" approve_reviewed "$short" web1
 proposal_is "$short" expired || fail "$short is $(proposal_state "$short")"
 same "$(reloads)" "$reloaded" "reloads by an expired proposal"
-deck max audit verify
+deck max server audit verify
 say "outdated: nothing was applied that had moved"

@@ -62,7 +62,7 @@ upgrade() # NAME[, KEY: VALUE]
 		  - {command: [/usr/bin/systemctl, is-active, lab-web.service], host: web1}
 	END
 }
-view() { deck max review "$id" </dev/null 2>&1 || true; }
+view() { deck max proposal review "$id" </dev/null 2>&1 || true; }
 ends_as() # STATE: approve what was reviewed last; the output is in $said
 {
 	said=$(approve_reviewed "$id" web1 2>&1) || true
@@ -175,6 +175,6 @@ review "$id"
 ends_as held
 holds "$said" 'undo failed: .*the archive no longer has lab-web 2.0' "the reason"
 publish 2.0 3.0
-deck max reconcile "$id" --undo "The archive has it again." </dev/null || true
+deck max proposal resolve "$id" --undo -m "The archive has it again." </dev/null || true
 same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions after reconciling"
 say "done"

@@ -21,7 +21,7 @@ shows()
 	holds "$(finding "$host" "$check")" '^ok ' "$fault: $host $check healed"
 	until_true 10 "$pane has left the screen" screen_gone "$pane"
 }
-has_logged() { grep -Eq -- "$3" <<<"$(deck luna look "$1" "$2")"; }
+has_logged() { grep -Eq -- "$3" <<<"$(deck luna logs "$1" "$2")"; }
 screen_gone() { ! screen_has "$1"; }
 
 checks=(quorum containers restic services sudoers)

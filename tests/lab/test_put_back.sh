@@ -16,7 +16,7 @@ fleet_yml()
 		echo "  $h: {address: $("$lab" addr "$h"), tags: [linux], managed: [{path: '/etc/sudoers.d/*'}]}"
 	done
 }
-is_incoming() { grep -qF "$1" <<<"$(deck max incoming)"; }
+is_incoming() { grep -qF "$1" <<<"$(deck max repo incoming)"; }
 
 estate_make
 remote_make

@@ -28,7 +28,7 @@ refused 3 "an agent's ops repo" as max sudo opsdeck setup --repo /home/luna/mine
 refused 2 "an agent that is an operator" as max sudo opsdeck setup --agent max --yes
 as max sudo opsdeck setup --viewer vera --agent luna --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 for pair in max:operator vera:viewer luna:agent; do
-	same "$(deck "${pair%:*}" info --json | json "d['role']")" "${pair#*:}" "${pair%:*}'s role"
+	same "$(deck "${pair%:*}" server info --json | json "d['role']")" "${pair#*:}" "${pair%:*}'s role"
 done
 same "$(on bastion systemctl show -p User --value opsdeck.service)" opsdeck "the unit's user"
 
@@ -47,14 +47,14 @@ refused 1 "opsdeck-look reads the key" on bastion runuser -u opsdeck-look -- cat
 say "an operator pushes: here through sudo, with the command that setup printed"
 clone=$(sed -n '/^  git clone -u/,/file:/p' "$tmp/setup")
 as max sh -ec "cd; $clone; cd ops; mkdir -p memory; echo here >memory/here.md; git add -A; git commit -q -m here; git push -q"
-holds "$(deck max incoming)" 'memory/here.md' "incoming"
+holds "$(deck max repo incoming)" 'memory/here.md' "incoming"
 say "  and from elsewhere by SSH"
 git_by_key max clone -q opsdeck@bastion:/srv/ops.git "$tmp/ops"
 echo there >"$tmp/ops/memory/there.md"
 git_by_key max -C "$tmp/ops" add -A
 git_by_key max -C "$tmp/ops" commit -q -m there
 git_by_key max -C "$tmp/ops" push -q
-holds "$(deck max incoming)" 'memory/there.md' "incoming"
+holds "$(deck max repo incoming)" 'memory/there.md' "incoming"
 accepted=$(deck max status --json | json "d['accepted']")
 refused 1 "moving the accepted commit" as max git push origin HEAD:refs/opsdeck/accepted
 holds "$said" 'hidden ref' "why"
@@ -63,15 +63,15 @@ same "$(ops_git rev-parse refs/opsdeck/accepted)" "$accepted" "the accepted comm
 say "silences, the briefing and looks"
 accept >/dev/null
 refused 1 "a unit that fails" on bastion systemd-run -q --wait -u broken sh -c 'exit 1'
-has_log() { [[ $(deck luna look bastion services broken.service) == *status=1* ]]; }
+has_log() { [[ $(deck luna logs bastion services broken.service) == *status=1* ]]; }
 until_true 60 "the log of the unit" has_log
 for verb in ack waive; do
-	refused 3 "an agent's $verb" deck luna $verb bastion sudoers mine
-	deck max $verb bastion sudoers "adopted later" >/dev/null || fail $verb
+	refused 3 "an agent's $verb" deck luna silence $verb bastion sudoers -m mine
+	deck max silence $verb bastion sudoers -m "adopted later" >/dev/null || fail $verb
 done
-refused 3 "a viewer's maintenance" deck vera maintenance bastion mine
-deck max maintenance bastion "new fan" >/dev/null || fail maintenance
-all_shown() { [[ $(deck vera silences) == *"new fan"* && $(deck vera briefing) == *"1 waived"* ]]; }
+refused 3 "a viewer's maintenance" deck vera silence maintenance bastion -m mine
+deck max silence maintenance bastion -m "new fan" >/dev/null || fail maintenance
+all_shown() { [[ $(deck vera silence list) == *"new fan"* && $(deck vera briefing) == *"1 waived"* ]]; }
 until_true 60 "the silences" all_shown
 holds "$(ops_git show main:waivers.yml)" 'adopted later' waivers.yml
 
@@ -84,11 +84,11 @@ same "$(ops_git rev-parse main)" "$tip" "the branch"
 refused 1 "the hook" on bastion test -e /srv/ops.git/hooks/post-receive
 as max sh -ec 'git pull -q; git commit -q --allow-empty -m more; git push -q'
 refused 1 "what the hook did" on bastion test -e /tmp/hooked
-same "$(deck max info --json | json "d['role']")" operator "max's role afterwards"
+same "$(deck max server info --json | json "d['role']")" operator "max's role afterwards"
 
 say "who used it on demand keeps the history, the channels and the remote"
 estate_wipe
-as max sh -ec 'opsdeck init ops >/dev/null; cd ops; opsdeck sweep; opsdeck propose - >/dev/null' <<-'END'
+as max sh -ec 'opsdeck init ops >/dev/null; cd ops; opsdeck sweep; opsdeck proposal new - >/dev/null' <<-'END'
 	title: Greet
 	reason: It is friendly.
 	steps:
@@ -107,17 +107,17 @@ refused 1 "a secret that max cannot read" as max sudo opsdeck setup --agent luna
 holds "$said" 'token: Permission denied' "why"
 as max sh -ec 'umask 077; rm ~/token; echo sesame >~/token'
 as max sudo opsdeck setup --agent luna --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
-same "$(deck max info --json | json "d['system']")" True "the system's server"
+same "$(deck max server info --json | json "d['system']")" True "the system's server"
 same "$(proposal_state P-1)" proposed "the proposal"
 same "$(on bastion runuser -u opsdeck -- cat /etc/opsdeck/log.secret)" sesame "the channel's secret"
-deck max notify test >/dev/null || fail "the channel"
+deck max server notify test >/dev/null || fail "the channel"
 until_true 60 "a push to the remote" on bastion test -e /srv/mirror.git/refs/heads/main
 holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the next run"
-deck max audit verify >/dev/null || fail "audit verify"
+deck max server audit verify >/dev/null || fail "audit verify"
 same "$(on bastion stat -c "%U %a" /var/lib/opsdeck/state/store.db)" "opsdeck 600" "who may lock the store"
 as max sh -ec "$(grep '^  git .*remote.*bastion' "$tmp/setup")
 	echo >memory/x.md; git add -A; git commit -q -m x; git push -q bastion main"
-holds "$(deck max incoming)" 'memory/x.md' "incoming"
+holds "$(deck max repo incoming)" 'memory/x.md' "incoming"
 
 say "without systemd"
 on bastion systemctl stop opsdeck.service
@@ -126,5 +126,5 @@ on bastion unshare -m sh -c 'mount -t tmpfs none /run/systemd && opsdeck setup -
 command=$(sed -n 's/^systemd does not run here; start the server with: //p' "$tmp/setup")
 on bastion sh -c "setsid $command >/dev/null 2>&1 &"
 until_true 20 "a server without systemd" server_answers
-same "$(deck luna info --json | json "d['role']")" agent "luna's role"
+same "$(deck luna server info --json | json "d['role']")" agent "luna's role"
 on bastion pkill -u opsdeck

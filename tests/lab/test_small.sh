@@ -73,7 +73,7 @@ for host in node1 web1; do
 	holds "$(finding $host memory)" '^(ok|warn|crit) ' "the memory"
 	same "$(finding $host long)" 'ok 2000 lines' "a long script"
 	holds "$(finding $host slow)" '^unknown .*time limit' "a command that hangs"
-	same "$(deck max check run odd $host --json | json "d['finding']['summary']")" "$odd" "a short script"
+	same "$(deck max check run $host odd --json | json "d['finding']['summary']")" "$odd" "a short script"
 done
 holds "$(finding web1 sudoers)" '^ok' "sudo from tcsh"
 
@@ -87,6 +87,6 @@ change web1 "{host: web1, $motd}"
 same "$(on web1 cat /etc/motd)" 'Hello!' "the file on web1"
 change node1 '{host: node1, command: [/bin/mkdir, /made]}'
 on node1 test -d /small/made || fail "the command did not run on node1"
-refused 1 "a file on node1" deck max review "$(propose_step "{host: node1, $motd}")"
+refused 1 "a file on node1" deck max proposal review "$(propose_step "{host: node1, $motd}")"
 holds "$said" 'needs GNU tar' "the refusal"
 say "done"

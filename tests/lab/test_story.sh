@@ -123,8 +123,8 @@ same "$(ops_git diff --name-only main~1 main)" "changes/$year/$id.yml" \
 record=$(ops_git show "main:changes/$year/$id.yml")
 holds "$record" 'NOPASSWD|luna' "the record"
 holds "$record" 'Seen by max' "the record's reason"
-deck max audit verify || fail "audit verify"
-deck max proposals --all
+deck max server audit verify || fail "audit verify"
+deck max proposal list --all
 
 say "a viewer's cockpit"
 screen_open vera vera

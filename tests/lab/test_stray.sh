@@ -37,7 +37,7 @@ holds "$(finding web1 sudoers)" '^(drift|crit).*aa-stray' "web1 with a stray fil
 say "a change that fails gives it back"
 id=$(remove_stray 'command: [/usr/bin/false]')
 review "$id"
-text=$(deck max review "$id" </dev/null)
+text=$(deck max proposal review "$id" </dev/null)
 holds "$text" "web1:$stray +is removed" "the view"
 holds "$text" '^-luna ALL' "the view"
 holds "$text" 'AS GOOD AS ROOT: web1' "the boundary"

@@ -31,7 +31,7 @@ calls >/dev/null
 sweep
 same "$(calls)" "" "sudo without the stamp"
 holds "$(finding web1 sudoers)" '^unknown .*older version: run .opsdeck enrol web1' "the remedy"
-holds "$(deck max findings --host web1 2>&1)" 'web1 +3 checks +unknown .*sudo lines missing' "one line"
+holds "$(deck max status web1 2>&1)" 'web1 +3 checks +unknown .*sudo lines missing' "one line"
 
 say "lines that are out of date go on working"
 edit_web1 'without: [ports]'
@@ -83,8 +83,8 @@ say "an edited file is drift, and cannot be adopted"
 on web1 sh -c "echo 'luna ALL=(root) NOPASSWD: /usr/bin/id' >>$own"
 sweep
 holds "$(finding web1 sudoers)" '^drift .*zz-opsdeck.*opsdeck enrol' "an edited file"
-holds "$(deck max adopt --check sudoers </dev/null)" ' 0 reference files' "adopting it"
-refused 2 "putting it back" as max sh -c 'echo "{put_back: sudoers, host: web1}" | opsdeck propose -'
+holds "$(deck max drift adopt '*' sudoers </dev/null)" ' 0 reference files' "adopting it"
+refused 2 "putting it back" as max sh -c 'echo "{put_back: sudoers, host: web1}" | opsdeck proposal new -'
 holds "$said" 'opsdeck enrol' "putting it back"
 
 say "a host without sudo is one quiet line"
@@ -93,5 +93,5 @@ calls >/dev/null
 sweep
 same "$(calls)" "" "sudo on a host without it"
 same "$(finding web1 reachable)" "ok without sudo, not checked: ports, sudo-rights, sudoers" "the line"
-lacks "$(deck max findings --host web1 2>&1)" unknown "its findings"
+lacks "$(deck max status web1 2>&1)" unknown "its findings"
 say "done"

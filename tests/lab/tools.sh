@@ -221,17 +221,17 @@ estate_make()
 	"$opsdeck" init "$ops" >/dev/null || die "opsdeck init"
 	fleet_yml >"$ops/fleet.yml"
 	echo 'rules: []' >"$ops/policy.yml"
-	deck check-config . >"$lab/said" 2>&1 || die "tests/lab/tools/$tool.sh: $(cat "$lab/said")"
+	deck repo validate . >"$lab/said" 2>&1 || die "tests/lab/tools/$tool.sh: $(cat "$lab/said")"
 	git -C "$ops" commit -qam "fleet: $tool"
 	for h in "${hosts[@]}"; do
-		deck trust "$h" --fingerprint "$(host_fingerprint "$h")" >/dev/null || die "trust $h"
-		deck sudoers "$h" --script >"$lab/sudoers.$h" || die "opsdeck sudoers $h"
+		deck host trust "$h" --fingerprint "$(host_fingerprint "$h")" >/dev/null || die "trust $h"
+		deck host sudoers "$h" --script >"$lab/sudoers.$h" || die "opsdeck host sudoers $h"
 		in_host "$h" sh <"$lab/sudoers.$h" || die "$h: $lab/sudoers.$h failed"
 	done
 	sweep
 	# Checks without a reference have nothing to adopt, and adopt says so.
-	shown=$({ deck adopt 2>"$lab/said" || true; } | sed -n 's/^shown *//p')
-	[ -z "$shown" ] || deck adopt --shown "$shown" --rationale "As it was set up." >/dev/null ||
+	shown=$({ deck drift adopt 2>"$lab/said" || true; } | sed -n 's/^review-hash *//p')
+	[ -z "$shown" ] || deck drift adopt --review-hash "$shown" -m "As it was set up." >/dev/null ||
 		die "adopt"
 	sweep
 }
@@ -243,7 +243,7 @@ sweep() # of them all; a server that does not answer is a failure
 
 findings() # HOST: a line for each, "STATE CHECK SUMMARY", and the items that are not ok
 {
-	deck findings --host "$1" --json | /usr/bin/python3 -c '
+	deck status "$1" --json | /usr/bin/python3 -c '
 import json, sys
 for f in json.load(sys.stdin)["findings"]:
     items = ["%s: %s" % (i["name"], i.get("text")) for i in f.get("items") or [] if i.get("state") != "ok"]
@@ -251,7 +251,7 @@ for f in json.load(sys.stdin)["findings"]:
 }
 finding() # HOST CHECK: "STATE SUMMARY", and the items that are not ok
 {
-	deck findings --host "$1" --check "$2" --json | /usr/bin/python3 -c '
+	deck status "$1" "$2" --json | /usr/bin/python3 -c '
 import json, sys
 found = json.load(sys.stdin)["findings"]
 if not found:
@@ -278,7 +278,7 @@ sweep_until()
 turn_failed() # HOST CHECK WHAT
 {
 	echo "FAIL $2: $3"
-	deck check run "$2" "$1" 2>&1 | cut -c1-400 >"$lab/raw"
+	deck check run "$1" "$2" 2>&1 | cut -c1-400 >"$lab/raw"
 	if [ "$(wc -l <"$lab/raw")" -gt 100 ]; then
 		sed -i '51,/^== facts/{/^== facts/!{51!d;s/.*/.../}}' "$lab/raw"
 	fi

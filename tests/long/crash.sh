@@ -26,7 +26,7 @@ fail() {
 }
 od() { "$opsdeck" --repo "$1/ops" --state "$1/state" "${@:2}"; }
 field() { /usr/bin/python3 -c 'import json,sys; print(json.load(sys.stdin).get(sys.argv[1]) or "")' "$1"; }
-state_of() { od "$1" proposals --all | awk -v id="${2:-P-1}" '$1 == id { print $2 }'; }
+state_of() { od "$1" proposal list --all | awk -v id="${2:-P-1}" '$1 == id { print $2 }'; }
 
 # ---- a template: an estate with one proposal, and no server ----
 t=$work/tmpl
@@ -64,15 +64,14 @@ fresh() {
 
 n=0
 fresh
-od "$work/run" propose "$work/run/proposal.yml" >/dev/null || fail "cannot propose"
-review=$(od "$work/run" review P-1 --json) || fail "cannot review"
+od "$work/run" proposal new "$work/run/proposal.yml" >/dev/null || fail "cannot propose"
+review=$(od "$work/run" proposal review P-1 --json) || fail "cannot review"
 stop() {
-	od "$work/run" stop >/dev/null 2>&1
+	od "$work/run" server stop >/dev/null 2>&1
 	flock "$work/run/state/store.lock" true
 }
 stop
-plan=$(field plan <<<"$review")
-shown=$(field shown <<<"$review")
+shown=$(field review-hash <<<"$review")
 rm -rf "$t"
 cp -a "$work/run" "$t"
 
@@ -80,7 +79,7 @@ cp -a "$work/run" "$t"
 check_record() {
 	local run=$1 h want end=$((SECONDS + 120))
 	until [ -n "$(git -C "$run/forge.git" log --grep '^Proposal: P-1$')" ]; do
-		od "$run" commit P-1 >"$work/commit.log" 2>&1 # fails if it is committed already
+		od "$run" proposal retry P-1 >"$work/commit.log" 2>&1 # fails if it is committed already
 		((SECONDS < end)) || fail "the remote has no record: $(cat "$work/commit.log")"
 	done
 	[ "$(git -C "$run/ops" rev-list --count HEAD)" = 2 ] || fail "more than one commit"
@@ -94,7 +93,7 @@ check_record() {
 
 check_end() {
 	local run=$1 state files h end=$((SECONDS + 120))
-	od "$run" incoming >/dev/null || fail "no server after the restart"
+	od "$run" repo incoming >/dev/null || fail "no server after the restart"
 	# The new server continues an applied or verified wave.
 	while state=$(state_of "$run") && [[ $state =~ ^(applied|wave-done|verified)$ ]] && ((SECONDS < end)); do sleep 0.05; done
 	files=$(paste -d ' ' "$run"/[abc]/f)
@@ -102,7 +101,7 @@ check_end() {
 	"proposed old old old" | "outdated old old old") ;;
 	"interrupted "*)
 		[[ $files =~ ^((old|new) ?){3}$ ]] || fail "a file is neither old nor new"
-		od "$run" reconcile P-1 "looked at it" --undo >/dev/null || fail "cannot reconcile"
+		od "$run" proposal resolve P-1 -m "looked at it" --undo >/dev/null || fail "cannot reconcile"
 		[ "$(state_of "$run")" = reconciled ] || fail "reconciled, but $(state_of "$run")"
 		check_record "$run"
 		;;
@@ -122,7 +121,7 @@ check_end() {
 	done
 	git -C "$run/ops" fsck --strict >/dev/null 2>&1 || fail "git fsck"
 	[ -z "$(git -C "$run/ops" status --porcelain)" ] || fail "work tree: $(git -C "$run/ops" status --porcelain)"
-	od "$run" audit verify >/dev/null || fail "the audit chain does not hold"
+	od "$run" server audit verify >/dev/null || fail "the audit chain does not hold"
 	echo "$state" >>"$work/ends"
 }
 
@@ -132,7 +131,7 @@ serve() {
 	rm -f "$ready"
 	mkfifo "$ready"
 	strace -qq -o /dev/null -e trace=fsync,fdatasync -e inject=fsync,fdatasync:signal=KILL:when="$n" \
-		"$opsdeck" --repo "$work/run/ops" --state "$work/run/state" serve --on-demand --linger 1h \
+		"$opsdeck" --repo "$work/run/ops" --state "$work/run/state" server run --on-demand --linger 1h \
 		--ready-fd 3 3>"$ready" >"$work/serve.log" 2>&1 &
 	server=$!
 	read -r _ <"$ready"
@@ -141,8 +140,8 @@ serve() {
 while [ $((n += 1)) -lt 200 ]; do
 	fresh
 	serve
-	timeout 60 "$opsdeck" --repo "$work/run/ops" --state "$work/run/state" review P-1 --approve --plan "$plan" \
-		--shown "$shown" --typed "3 hosts" --rationale "it is old" >"$work/approve.log" 2>&1
+	timeout 60 "$opsdeck" --repo "$work/run/ops" --state "$work/run/state" proposal approve P-1 \
+		--review-hash "$shown" --confirm "3 hosts" -m "it is old" >"$work/approve.log" 2>&1
 	# If it still lives, it must push before it stops.
 	end=$((SECONDS + 120))
 	while kill -0 "$server" 2>/dev/null && [ "$(git -C "$work/run/forge.git" rev-list --count main)" = 1 ]; do

@@ -77,8 +77,8 @@ install_build
 estate_repo
 as max sh -ec 'echo "{confirm_after: 2s, group_every: 1s, briefing: never}" >notify.yml; git add -A; git commit -qm notify'
 estate_setup
-deck max trust bastion --fingerprint "$(lab_fingerprint bastion)" >/dev/null
-for i in {101..112}; do deck max trust "h$i" --fingerprint "$(lab_fingerprint web1)" >/dev/null; done
+deck max host trust bastion --fingerprint "$(lab_fingerprint bastion)" >/dev/null
+for i in {101..112}; do deck max host trust "h$i" --fingerprint "$(lab_fingerprint web1)" >/dev/null; done
 sweep
 
 say "channels are added to a running unit"
@@ -101,12 +101,12 @@ holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the second run"
 server=$(on bastion systemctl show -p MainPID --value opsdeck.service)
 on bastion systemd-run -q -u trace strace -f -v -s 9999 -e trace=execve -o /var/tmp/started -p "$server"
 until_true 30 "strace" on bastion grep -q 'TracerPid:.[1-9]' "/proc/$server/status"
-refused 3 "an agent's test" deck luna notify test
+refused 3 "an agent's test" deck luna server notify test
 refused 1 "an agent reads the secret" as luna cat /etc/opsdeck/chat
-refused 1 "an unknown certificate" deck max notify test phone
+refused 1 "an unknown certificate" deck max server notify test phone
 holds "$said" certificate "the reason"
 on bastion sh -c 'cat /etc/ntfy/lab.crt >>/etc/ssl/certs/ca-certificates.crt'
-deck max notify test || fail "notify test"
+deck max server notify test || fail "notify test"
 on bastion systemctl stop trace
 all_get 1 "test message"
 
@@ -133,7 +133,7 @@ refused 75 "mail without a server" on bastion sh -c "echo '{\"title\": \"x\"}' |
 
 say "a token that ntfy refuses is reported"
 on bastion ntfy token remove max "$access" 2>/dev/null
-refused 1 "the test" deck max notify test phone
+refused 1 "the test" deck max server notify test phone
 until_true 30 "the report" on bastion grep -q 'channel phone failed' $web/discord
 holds "$(deck vera status)" 'channel phone: HTTP 401' "a viewer's status"
 
@@ -143,7 +143,8 @@ lacks "$(on bastion cat "/proc/$server/maps")" libcurl "the server's libraries"
 {
 	on bastion journalctl -u opsdeck
 	ops_git log -p --all
-	for command in status findings info log; do deck vera $command --json; done
-	deck vera audit list --json
+	# shellcheck disable=SC2086 # several words
+	for command in status 'status --all' 'server info' history; do deck vera $command --json; done
+	deck vera server audit --json
 } | put /var/tmp/shown
 refused 1 "the search for tokens" on bastion grep -rl -e $token -e "$access" /var/tmp/{shown,started} /var/lib/opsdeck

@@ -65,7 +65,7 @@ on test -d /etc/opsdeck
 on useradd -m -s /bin/bash max
 on opsdeck setup --operator max --yes >"$lab/log" 2>&1 || die "setup: $(cat "$lab/log")"
 wait_for 60 "the first sweep" says '"looked": true' max opsdeck status --json
-must_say 'disk +(ok|warn|crit)' max opsdeck findings
+must_say 'disk +(ok|warn|crit)' max opsdeck status --all
 
 say "Tab"
 apt install bash-completion zsh fish tmux
@@ -82,12 +82,12 @@ say "an upgrade waits for a change, and keeps history and acknowledgements"
 on systemd-run -q --wait -u broken false || true # a healthy host has no history
 # The first sweep may come before the sudo lines, and a new problem would end the acknowledgement.
 max opsdeck sweep >/dev/null
-must_say 'no reference' max opsdeck findings --check sudoers
-max opsdeck ack bare sudoers --for 8h 'kept over the upgrade' >/dev/null
-oldest=$(max opsdeck log --limit 10000 | awk 'END { print $1 " +" $2 " +" $3 }')
+must_say 'no reference' max opsdeck status '*' sudoers
+max opsdeck silence ack bare sudoers --for 8h -m 'kept over the upgrade' >/dev/null
+oldest=$(max opsdeck history --limit 10000 | awk 'END { print $1 " +" $2 " +" $3 }')
 on mkfifo /dev/gate
 echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/cat /dev/gate' | write "$root/etc/sudoers.d/gate" 0440
-max opsdeck propose - >/dev/null <<'END'
+max opsdeck proposal new - >/dev/null <<'END'
 title: Wait at the gate
 reason: To be running during the upgrade.
 runbook: services
@@ -96,11 +96,11 @@ steps:
 verify:
   - {check: reachable, host: bare}
 END
-view=$(max opsdeck review P-1 </dev/null)
+view=$(max opsdeck proposal review P-1 </dev/null)
 field() { sed -n "s/^$1 *//p" <<<"$view" | tail -n 1; }
-max opsdeck review P-1 --approve --plan "$(field plan)" --shown "$(field shown)" --typed bare \
-	--rationale 'To see the upgrade wait.' </dev/null &
-wait_for 30 "the step runs" says applying max opsdeck proposals
+max opsdeck proposal approve P-1 --review-hash "$(field review-hash)" --confirm bare \
+	-m 'To see the upgrade wait.' </dev/null &
+wait_for 30 "the step runs" says applying max opsdeck proposal list
 apt install /new.deb &
 upgrade=$!
 wait_for 60 "the server is asked to stop" says 'stopping after the running change' on journalctl -u opsdeck
@@ -108,9 +108,9 @@ kill -0 $upgrade || die "the upgrade did not wait"
 on sh -c 'echo go >/dev/gate'
 wait $upgrade
 wait_for 60 "the new server" max opsdeck sweep
-must_say 'P-1 +committed' max opsdeck proposals --all
-must_say "$oldest" max opsdeck log --limit 10000
-must_say '"acknowledged": true' max opsdeck findings --check sudoers --json
+must_say 'P-1 +committed' max opsdeck proposal list --all
+must_say "$oldest" max opsdeck history --limit 10000
+must_say '"acknowledged": true' max opsdeck status '*' sudoers --json
 
 say "remove, then purge"
 repo() { on sh -c 'tar -C /srv --sort=name -cf - ops.git | sha256sum'; }

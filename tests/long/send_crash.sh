@@ -25,7 +25,7 @@ git commit -qm crash
 echo channels: >"$tmp/state/serve.yml"
 for c in one two; do echo "  $c: {kind: program, run: [/bin/sh, -c, 'cat >>$tmp/$c']}"; done >>"$tmp/state/serve.yml"
 "$opsdeck" sweep >/dev/null
-"$opsdeck" stop
+"$opsdeck" server stop
 cp -a "$tmp/state" "$tmp/template"
 echo "no route" >"$tmp/a/unreachable"
 
@@ -34,7 +34,7 @@ serve() # [PREFIX...]
 {
 	rm -f "$tmp/ready"
 	mkfifo "$tmp/ready"
-	timeout 120 "$@" "$opsdeck" serve --on-demand --linger 1s --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
+	timeout 120 "$@" "$opsdeck" server run --on-demand --linger 1s --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
 	! read -r _ <"$tmp/ready" || OPSDECK_LINGER=1s "$opsdeck" sweep >/dev/null 2>&1 || true
 	local rc=0
 	wait $! || rc=$?

@@ -7,7 +7,7 @@ set -eu
 
 answer=$(pwd)/tests/screens/answer
 
-accepted() { "$opsdeck" info --json | json_field accepted; }
+accepted() { "$opsdeck" server info --json | json_field accepted; }
 
 cd "$tmp"
 "$opsdeck" init ops >/dev/null
@@ -23,19 +23,19 @@ step="a long file is shown to its end"
 	echo "  - {name: all, action: approve}"
 } >policy.yml
 git commit -qam "tidy up"
-said=$("$opsdeck" incoming)
+said=$("$opsdeck" repo incoming)
 has "$said" "+  - {name: all, action: approve}"
 is "$(printf '%s\n' "$said" | grep -c "^+#")" 20000
 
 step="on a terminal, only what was read can be accepted"
-said=$("$answer" "stop reading --" "" "stop reading --" q -- "$opsdeck" accept) || fail "$said"
+said=$("$answer" "stop reading --" "" "stop reading --" q -- "$opsdeck" repo accept) || fail "$said"
 has "$said" "only what was shown can be accepted"
 is "$(accepted)" "$first"
 git reset -q --hard "$first"
 echo more >README.md
 git add README.md
 git commit -qm notes
-said=$("$answer" "leaves it:" accept -- "$opsdeck" accept) || fail "$said"
+said=$("$answer" "leaves it:" accept -- "$opsdeck" repo accept) || fail "$said"
 is "$(accepted)" "$(git rev-parse HEAD)"
 
 step="what looks like a secret cannot hide rules or commands"
@@ -46,7 +46,7 @@ printf '#!/bin/sh\n\0\ntoken=rm\n' >checks/evil/run
 printf 'DB_PASSWORD=hunter2\n' >refs/web1/files/etc/app.env
 git add .
 git commit -qm "four files"
-said=$("$opsdeck" incoming)
+said=$("$opsdeck" repo incoming)
 has "$said" "+  - {name: all, action: approve}"
 has "$said" "; touch /tmp/evil"
 has "$said" "+token=rm"
@@ -54,7 +54,7 @@ has "$said" "+DB_PASSWORD=[secret-"
 lacks "$said" hunter2
 printf 'DB_PASSWORD=hunter3\n' >refs/web1/files/etc/app.env
 git commit -qam "another password"
-[ "$("$opsdeck" incoming | grep DB_)" != "$(printf '%s\n' "$said" | grep DB_)" ] ||
+[ "$("$opsdeck" repo incoming | grep DB_)" != "$(printf '%s\n' "$said" | grep DB_)" ] ||
 	fail "a changed secret looks the same"
 git reset -q --hard HEAD~2
 
@@ -64,25 +64,25 @@ printf 'title: evil\n' >checks/evil/check.yml
 git add checks
 git commit -qm "a check that nobody accepted"
 before=$(accepted)
-"$opsdeck" stop
+"$opsdeck" server stop
 rm -r "$tmp/.local/state/opsdeck"
 "$opsdeck" sweep >/dev/null
 is "$(accepted)" "$before"
-has "$("$opsdeck" incoming)" "Is this the commit that you accepted last?"
+has "$("$opsdeck" repo incoming)" "Is this the commit that you accepted last?"
 git reset -q --hard "$before"
 id=$(propose_file "$host" "$tmp/ops/sandbox/new" x)
 review "$id"
 refused 5 "the store is new" approve_reviewed "$id"
-"$opsdeck" stop
+"$opsdeck" server stop
 refused 5 "the store is new" approve_reviewed "$id"
 has "$(accept)" accepted
 has "$(approve_reviewed "$id")" committed
-lacks "$("$opsdeck" incoming)" "the store is new"
+lacks "$("$opsdeck" repo incoming)" "the store is new"
 
 step="a review is shown whole, however long it is"
 seq -f "line %g of a long runbook, with some more words to fill it" 40000 >long.md
 git add long.md
 git commit -qm "a long file"
-is "$("$opsdeck" incoming | grep -c '^+line ')" 40000
+is "$("$opsdeck" repo incoming | grep -c '^+line ')" 40000
 has "$(accept)" accepted
 echo "accept: passed"

@@ -41,10 +41,10 @@ has "$view" "+ | evil"
 has "$view" "+ | defaced"
 lacks "$view" wanted
 lacks "$view" soon
-refused 4 "covers /nowhere" "$opsdeck" adopt --path /nowhere
+refused 4 "covers /nowhere" "$opsdeck" drift adopt --path /nowhere
 
 step="different changes"
-adopt --host a --path "$box/motd" >/dev/null
+adopt a --path "$box/motd" >/dev/null
 echo again >"$box/motd"
 adopt --path "$box/motd" >/dev/null
 has "$view" -hello
@@ -60,16 +60,16 @@ adopt >/dev/null
 mkfifo "$tmp/hold"
 id=$(propose_file a "$box/motd" "broken\n" "verify: [{command: [/usr/bin/grep, -q, yes, $tmp/hold], host: a}]")
 echo other >"$box/new/mine"
-earlier=$("$opsdeck" adopt --path "$box/new/mine" </dev/null | field shown)
+earlier=$("$opsdeck" drift adopt --path "$box/new/mine" </dev/null | field review-hash)
 approve "$id" a >"$tmp/answer" 2>&1 &
 pid=$!
 exec 3>"$tmp/hold"
 is "$(cat "$box/motd")" broken
-refused 6 "a change is being applied" adopt --host a
+refused 6 "a change is being applied" adopt a
 refused 6 "a change is being applied" propose "{adopt: files, host: a, reason: r}"
 
 step="nothing else is committed while a change is applied"
-refused 6 "a change is being applied" "$opsdeck" adopt --shown "$earlier" --rationale r
+refused 6 "a change is being applied" "$opsdeck" drift adopt --review-hash "$earlier" -m r
 exec 3>&-
 wait $pid && fail "it was verified"
 is "$(git show "HEAD:refs/a/files$box/motd")" "$(cat "$box/motd")"

@@ -29,7 +29,7 @@ step="mistakes in notify.yml"
 mistake()
 {
 	echo "$1" >notify.yml
-	refused 2 "$2" "$opsdeck" check-config
+	refused 2 "$2" "$opsdeck" repo validate
 	has "$said" notify.yml:1:
 }
 mistake 'rules: [{hosts: wbe}]' 'not in fleet.yml'
@@ -56,19 +56,19 @@ step="one sweep is enough for an alarm, and one for its resolve"
 echo "no route" >"$tmp/web/unreachable"
 "$opsdeck" sweep >/dev/null
 sent "unreachable: web"
-has "$("$opsdeck" notify explain web reachable)" "> unreachable: an alarm after 1s to phone, by rule 2"
+has "$("$opsdeck" server notify explain web reachable)" "> unreachable: an alarm after 1s to phone, by rule 2"
 rm "$tmp/web/unreachable"
 "$opsdeck" sweep >/dev/null
 sent "resolved: web"
 
 step=explain
-said=$("$opsdeck" notify explain web quorum)
+said=$("$opsdeck" server notify explain web quorum)
 has "$said" 'crit that says "*NO QUORUM*": an emergency, every 15m to phone, by built-in rule (quorum lost)'
 has "$said" "warn: not reported, by rule 1 (noise)"
 has "$said" "unknown: in the briefing"
 has "$said" "serve.yml has no channel pager"
-has "$("$opsdeck" notify explain web quorum --json)" '"notify": "emergency"'
-has "$("$opsdeck" notify explain wbe quorum 2>&1 || true)" "no host wbe"
+has "$("$opsdeck" server notify explain web quorum --json)" '"notify": "emergency"'
+has "$("$opsdeck" server notify explain wbe quorum 2>&1 || true)" "no host wbe"
 
 step="a change of state after a proposal is not blamed on it"
 echo right >"$tmp/box/conf"
@@ -76,22 +76,22 @@ echo right >"$tmp/box/conf"
 adopt >/dev/null
 echo wrong >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
-echo '{put_back: files, host: a}' | "$opsdeck" propose - >/dev/null
+echo '{put_back: files, host: a}' | "$opsdeck" proposal new - >/dev/null
 review P-1
 has "$(approve_reviewed P-1 a)" committed
 echo wrong >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
-lacks "$("$opsdeck" log)" "(P-1)"
+lacks "$("$opsdeck" history)" "(P-1)"
 
 step="a change of state during a proposal carries its cause"
 mkfifo "$tmp/hold"
 echo "{steps: [{put_back: files, host: a}], reason: again, verify: [{command: [/usr/bin/cat, $tmp/hold], host: a}]}" |
-	"$opsdeck" propose - >/dev/null
+	"$opsdeck" proposal new - >/dev/null
 review P-2
 approve_reviewed P-2 a >/dev/null 2>&1 &
 "$opsdeck" sweep >/dev/null 3>"$tmp/hold"
 wait $!
-has "$("$opsdeck" log)" "(P-2)"
+has "$("$opsdeck" history)" "(P-2)"
 
 step="a further drift is reported while the first is open"
 echo "[{check: files, hosts: [a], items: [$tmp/box/noisy], state: drift, until: $(date -d '9 days' +%F), reason: r}]" >waivers.yml

@@ -18,14 +18,14 @@ step="text with NUL bytes is shown"
 printf '{"title":"t","reason":"r","steps":[{"file":"%s","host":"%s","owner":"%s","group":"%s",
 	"mode":"0644","content":"#!/bin/sh\\n\\u0000\\nevil\\n"}]}' "$tmp/ops/sandbox/nul" "$host" \
 	"$(id -un)" "$(id -gn)" >"$tmp/nul.json"
-id=$("$opsdeck" propose "$tmp/nul.json" | sed 's/ .*//')
+id=$("$opsdeck" proposal new "$tmp/nul.json" | sed 's/ .*//')
 review "$id"
 has "$view" "+evil"
 has "$view" "+<U+0000>"
-"$opsdeck" withdraw "$id" "seen" >/dev/null
+"$opsdeck" proposal withdraw "$id" -m "seen" >/dev/null
 
 step="only files that are managed as secret can be hidden"
-refused 2 "leave \`secret\` out" "$opsdeck" propose - <<END
+refused 2 "leave \`secret\` out" "$opsdeck" proposal new - <<END
 title: t
 reason: r
 steps:
@@ -42,29 +42,29 @@ sed -i 's/0644/0777/' "$file"
 refused 5 "was modified after it was proposed" approve_reviewed "$id" "$host"
 [ ! -e sandbox/flip ] || fail "it was applied"
 cp "$tmp/plan" "$file"
-"$opsdeck" withdraw "$id" "seen" >/dev/null
+"$opsdeck" proposal withdraw "$id" -m "seen" >/dev/null
 
 step="while a change is being applied, nothing can interfere"
 id=$(propose_file "$host" "$tmp/ops/sandbox/held" "one\n" "$hold")
 other=$(propose_file "$host" "$tmp/ops/sandbox/other" "two\n")
 review "$other"
-other_plan=$plan other_shown=$shown
+other_shown=$shown
 review "$id"
 approve_reviewed "$id" "$host" >"$tmp/answer" 2>&1 &
 pid=$!
 exec 3>"$tmp/hold" # opens once the verify command reads it
 is "$(proposal_state "$id")" applied
-refused 6 "a change is being applied" "$opsdeck" commit "$id"
+refused 6 "a change is being applied" "$opsdeck" proposal retry "$id"
 refused 6 "a change is being applied" approve_reviewed "$id" "$host"
-refused 5 "is applied" "$opsdeck" review "$id" --reject "too late"
-refused 6 "a change is being applied" "$opsdeck" reconcile "$id" "too early"
-refused 6 "a change is being applied" "$opsdeck" accept --shown x
+refused 5 "is applied" "$opsdeck" proposal reject "$id" -m "too late"
+refused 6 "a change is being applied" "$opsdeck" proposal resolve "$id" -m "too early"
+refused 6 "a change is being applied" "$opsdeck" repo accept --review-hash x
 rc=0
-"$opsdeck" review "$other" --approve --plan "$other_plan" --shown "$other_shown" --rationale x \
+"$opsdeck" proposal approve "$other" --review-hash "$other_shown" -m x \
 	>/dev/null 2>&1 || rc=$?
 [ "$rc" != 0 ] || fail "two changes at once"
 rc=0
-"$opsdeck" stop >/dev/null 2>&1 || rc=$?
+"$opsdeck" server stop >/dev/null 2>&1 || rc=$?
 [ "$rc" != 0 ] || fail "it stopped in the middle of a change"
 exec 3>&-
 wait $pid || fail "$(cat "$tmp/answer")"
@@ -104,13 +104,13 @@ accept >/dev/null || fail "it cannot be accepted"
 git revert --no-edit HEAD >/dev/null
 accept >/dev/null
 propose_quiet second >/dev/null
-"$opsdeck" stop || fail "it does not stop"
+"$opsdeck" server stop || fail "it does not stop"
 kill $quiet
 cp "$tmp/fleet.yml" fleet.yml
 git commit -qam "fleet: without it"
 accept >/dev/null
-has "$("$opsdeck" proposals --all --json)" "\"$id\""
-refused 2 "quiet" "$opsdeck" review "$id"
+has "$("$opsdeck" proposal list --all --json)" "\"$id\""
+refused 2 "quiet" "$opsdeck" proposal review "$id"
 
 step="killed while verifying: commands do not run again, and a person decides"
 id=$(propose_file "$host" "$tmp/ops/sandbox/killed" "one\n" "$hold")
@@ -118,7 +118,7 @@ review "$id"
 approve_reviewed "$id" "$host" >/dev/null 2>&1 &
 pid=$!
 exec 3>"$tmp/hold"
-kill -9 "$("$opsdeck" info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')"
+kill -9 "$("$opsdeck" server info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')"
 wait $pid && fail "the approval was answered"
 exec 3>&-
 "$opsdeck" sweep >/dev/null # starts the next server
@@ -128,9 +128,9 @@ while became=$(proposal_state "$id") && [ "$became" != held ]; do
 	*) fail "it became $became" ;;
 	esac
 done
-has "$("$opsdeck" proposals --all --json)" "does not run \`/usr/bin/cat $tmp/hold\` on $host again"
+has "$("$opsdeck" proposal list --all --json)" "does not run \`/usr/bin/cat $tmp/hold\` on $host again"
 is "$(cat sandbox/killed)" one
-"$opsdeck" reconcile "$id" "looked at it" >/dev/null
+"$opsdeck" proposal resolve "$id" -m "looked at it" >/dev/null
 is "$(proposal_state "$id")" reconciled
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
 is "$(find sandbox -name '*was*')" ""
@@ -160,9 +160,9 @@ git add README.md
 git commit -qm notes
 accept >/dev/null
 tip=$(git rev-parse HEAD)
-"$opsdeck" commit "$id" >/dev/null 2>&1 || true # the server may have tried it by itself
+"$opsdeck" proposal retry "$id" >/dev/null 2>&1 || true # the server may have tried it by itself
 is "$(proposal_state "$id")" committed
-is "$("$opsdeck" info --json | sed -n 's/^ *"accepted": "\(.*\)",*$/\1/p')" "$tip"
+is "$("$opsdeck" server info --json | sed -n 's/^ *"accepted": "\(.*\)",*$/\1/p')" "$tip"
 is "$(git rev-parse HEAD)" "$tip"
 [ "$made" != "$tip" ] || fail "one commit only"
 
@@ -189,15 +189,15 @@ has "$said" "$id rolled-back"
 has "$said" "File exists"
 is "$(cat sandbox/plain)" before
 is "$(cat sandbox/.plain.was)" theirs
-refused 5 "is rolled-back" "$opsdeck" review "$id"
-has "$("$opsdeck" proposals --all --json)" "File exists"
+refused 5 "is rolled-back" "$opsdeck" proposal review "$id"
+has "$("$opsdeck" proposal list --all --json)" "File exists"
 rm sandbox/.plain.was sandbox/plain
 
 step="after a failed review, the earlier review cannot be approved"
 id=$(propose_file "$host" "$tmp/ops/sandbox/blocked" "one\n")
 review "$id"
 mkdir sandbox/blocked
-refused 5 "only plain files" "$opsdeck" review "$id"
+refused 5 "only plain files" "$opsdeck" proposal review "$id"
 rmdir sandbox/blocked
 refused 5 "review it again" approve_reviewed "$id" "$host"
 [ ! -e sandbox/blocked ] || fail "it was applied"
@@ -220,8 +220,8 @@ steps:
 END
 )
 review "$id"
-refused 2 "policy.yml:1:1" "$opsdeck" review "$id" --approve --plan "$plan" --shown "$shown" \
-	--rationale because --typed references
+refused 2 "policy.yml:1:1" "$opsdeck" proposal approve "$id" --review-hash "$shown" \
+	-m because --confirm references
 lacks "$(git show HEAD:policy.yml)" nonsense
 
 step="a later commit -a does not revert the change"
@@ -267,16 +267,16 @@ said=$(approve_reviewed "$id" "$host" 2>&1) || fail "$said"
 is "$(cat sandbox/app.env)" level=1
 has "$(git show HEAD)" "token=[secret-"
 lacks "$(git show HEAD)" hunter2
-"$opsdeck" stop
+"$opsdeck" server stop
 ! grep -rq 'hunter[23]' "$state" || fail "$(grep -rl 'hunter[23]' "$state")"
 ! grep -rq "$sum" "$state" || fail "a password can be guessed from the store"
-refused 3 "looks like a secret" "$opsdeck" propose - <<END
+refused 3 "looks like a secret" "$opsdeck" proposal new - <<END
 title: t
 reason: r
 steps:
   - {command: [$tmp/leak, "db://app:hunter2@nas", "1"], host: $host}
 END
-refused 3 "looks like a secret" "$opsdeck" propose - <<END
+refused 3 "looks like a secret" "$opsdeck" proposal new - <<END
 title: t
 reason: r
 steps:
@@ -291,5 +291,5 @@ has "$(cat "$tmp/said")" "withdraw some first"
 [ "$n" -le 51 ] || fail "$n proposals of one proposer wait"
 
 step="the audit chain is intact"
-has "$("$opsdeck" audit verify)" "fit"
+has "$("$opsdeck" server audit verify)" "fit"
 echo "approval: passed"

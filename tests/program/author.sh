@@ -20,7 +20,7 @@ rules: [{when: 'false', state: warn, say: '""'}]
 detect: {paths: [$tmp/absent, $tmp/not-here]}
 END
 echo '# Absent' >"$tmp/data/runbooks/absent.md"
-trap '"$opsdeck" --repo "$tmp/ops" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
+trap '"$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
 
 "$opsdeck" init "$tmp/ops" >/dev/null
 cd "$tmp/ops"
@@ -42,7 +42,7 @@ has "$("$opsdeck" check test files)" "files: "
 has "$(cd / && unset OPSDECK_DATADIR && "$opsdeck" check test files)" "files: "
 
 # Before it is committed: on a real host, with each rule and its value.
-said=$("$opsdeck" check run --worktree --explain my-thing "$host")
+said=$("$opsdeck" check run --worktree --explain "$host" my-thing)
 has "$said" "== sent for handles | /usr/bin/cat /proc/sys/fs/file-nr"
 has "$said" "== rule 1, unknown | .share == null"
 has "$said" "enough file handles"
@@ -50,7 +50,7 @@ has "$said" "enough file handles"
 # What the host said is a sample that holds.
 mv checks/my-thing/samples checks/my-thing/expected "$tmp"
 mkdir checks/my-thing/samples checks/my-thing/expected
-"$opsdeck" check run --worktree --record my-thing "$host" >checks/my-thing/samples/here.yml
+"$opsdeck" check run --worktree --record "$host" my-thing >checks/my-thing/samples/here.yml
 has "$(cat checks/my-thing/samples/here.yml)" "origin: made"
 printf 'state: ok\nsummary: "%s"\n' "$(printf '%s\n' "$said" | sed -n 's/^== ok | //p')" >checks/my-thing/expected/here.yml
 has "$("$opsdeck" check test my-thing)" "my-thing: 1 of 1 samples as expected"
@@ -65,7 +65,7 @@ rm -r checks/other-thing runbooks/other-thing.md
 
 git add checks runbooks
 git commit -qm "checks: watch my thing"
-"$opsdeck" check-config >/dev/null
+"$opsdeck" repo validate >/dev/null
 accept >/dev/null
 "$opsdeck" sweep "$host" >/dev/null
-has "$("$opsdeck" findings)" "my-thing"
+has "$("$opsdeck" status --all)" "my-thing"

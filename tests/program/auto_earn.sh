@@ -29,8 +29,8 @@ later $((2 * day))
 
 step="nine decisions are not enough"
 for _ in 1 2 3 4 5 6 7 8 9; do by_hand 10; done
-refused 3 "not earned: 9 of 10 clean decisions, over 16 of 14 days" "$opsdeck" policy promote "$class"
-refused 4 "there is no class" "$opsdeck" policy promote /etc/sudoers@web
+refused 3 "not earned: 9 of 10 clean decisions, over 16 of 14 days" "$opsdeck" policy auto promote "$class"
+refused 4 "there is no class" "$opsdeck" policy auto promote /etc/sudoers@web
 by_hand 10
 
 step="ten decisions in too few days are not enough"
@@ -64,7 +64,7 @@ is "$(trailer Rule-commit)" "$promoted"
 lacks "$(git show)" "host's words"
 has "$(page)" "act 1 time by itself"
 has "$("$opsdeck" briefing)" "Put back motd on a"
-"$opsdeck" audit verify >/dev/null
+"$opsdeck" server audit verify >/dev/null
 
 step="opening the cockpit counts as being seen"
 later $((6 * day))

@@ -8,9 +8,9 @@ by_hand 10 && by_hand 10
 
 step="a promotion that was stopped while it waited"
 id=$(promotion)
-"$opsdeck" policy stop >/dev/null
+"$opsdeck" policy auto stop >/dev/null
 refused 3 "ended by" confirm "$id" auto
-"$opsdeck" withdraw "$id" why >/dev/null
+"$opsdeck" proposal withdraw "$id" -m why >/dev/null
 promote && no_samples && keep
 
 from_kept "another file"
@@ -31,14 +31,14 @@ does_not_act "forbid, by freeze"
 
 step="the proposal of anybody else waits"
 id=$(propose '{put_back: files, host: a, reason: obey}')
-"$opsdeck" unfreeze >/dev/null
+"$opsdeck" freeze --off >/dev/null
 does_not_act "$id already proposes"
 has "$("$opsdeck" policy explain "$id")" "auto is only for what the server does by itself"
-"$opsdeck" withdraw "$id" why >/dev/null
+"$opsdeck" proposal withdraw "$id" -m why >/dev/null
 
 step="commits that are not accepted"
 git commit -q --allow-empty -m foreign
-does_not_act "opsdeck incoming"
+does_not_act "opsdeck repo incoming"
 
 silenced() # REASON COMMAND...
 {
@@ -47,8 +47,8 @@ silenced() # REASON COMMAND...
 	shift
 	"$opsdeck" freeze >/dev/null
 	drift wrong && sweep
-	"$opsdeck" "$@" "on purpose" >/dev/null
-	"$opsdeck" unfreeze >/dev/null
+	"$opsdeck" silence "$@" -m "on purpose" >/dev/null
+	"$opsdeck" freeze --off >/dev/null
 	does_not_act "$reason"
 }
 silenced acknowledged ack a files
@@ -75,7 +75,7 @@ from_kept "a link in its place"
 echo mine >"$tmp/victim" && ln -sf "$tmp/victim" "$file"
 sweep
 id=$(last_by_policy)
-while "$opsdeck" proposals --all | grep "^$id .*proposed" >/dev/null; do sleep 0.1; done
+while "$opsdeck" proposal list --all | grep "^$id .*proposed" >/dev/null; do sleep 0.1; done
 does_not_act "stopped: failed: $id could not be applied"
 is "$(cat "$tmp/victim")" mine
 
@@ -83,7 +83,7 @@ from_kept "the key stops a change that is running"
 touch "$tmp/hold"
 drift wrong && sweep
 until [ -s "$tmp/hold" ]; do sleep 0.1; done
-"$opsdeck" policy stop >/dev/null
+"$opsdeck" policy auto stop >/dev/null
 rm "$tmp/hold"
 wait_for_record
 is "$(cat "$file")" wrong
@@ -101,11 +101,11 @@ does_not_act "it is a sample"
 step="a host gets no second draw"
 drift right && no_samples
 later $((2 * day))
-"$opsdeck" stop >/dev/null # the next server lets the sample expire
+"$opsdeck" server stop >/dev/null # the next server lets the sample expire
 drift wrong
 does_not_act "it is a sample"
 step="a refused sample"
-"$opsdeck" review "$(newest)" --reject "keep it" >/dev/null
+"$opsdeck" proposal reject "$(newest)" -m "keep it" >/dev/null
 does_not_act "stopped: refused"
 
 from_kept "a rule that is removed and added again"
@@ -115,10 +115,10 @@ drift wrong
 does_not_act "removed from policy.yml"
 
 from_kept "a lost store"
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 rm "$tmp"/state/store.db*
 echo x >README.md && accept_edits
 drift wrong
 does_not_act "not promoted on this server"
-refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"
+refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$class"
 echo "auto_limits: passed"

@@ -10,7 +10,7 @@ from_kept "the reference changes"
 echo new >"refs/a/files$file" && accept_edits
 stopped "reference changed"
 step="decisions on another reference do not count"
-refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"
+refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$class"
 
 from_kept "the check changes"
 echo 'every: 2m' >>checks/files/check.yml && accept_edits

@@ -18,12 +18,12 @@ later $((day - 3600))
 drift wrong
 stopped "back within 24 h: $id on a"
 step="a mishap ends the run of clean decisions"
-refused 3 "0 of 2 clean" "$opsdeck" policy promote "$class"
+refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$class"
 step="a stopped rule asks a person, once"
-is "$("$opsdeck" proposals | grep -cF '(opsdeck)')" 1
-"$opsdeck" review "$(newest)" --reject no >/dev/null
+is "$("$opsdeck" proposal list | grep -cF '(opsdeck)')" 1
+"$opsdeck" proposal reject "$(newest)" -m no >/dev/null
 sweep
-lacks "$("$opsdeck" proposals)" proposed
+lacks "$("$opsdeck" proposal list)" proposed
 
 for budget in 'host: 1/5d, all: 9/1d' 'host: 9/1d, all: 1/5d'; do
 	from_kept "the budget"
@@ -53,7 +53,7 @@ has "$(page)" "1 corrected"
 has "$(page)" "stopped: corrected"
 
 from_kept "the agent is not separated"
-echo '{title: t, reason: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" propose --agent luna - >/dev/null
+echo '{title: t, reason: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" proposal new --agent luna - >/dev/null
 stopped "agent not separated"
 step="nothing is earned meanwhile"
 confirm_and_sweep "$(newest)" a

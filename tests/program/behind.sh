@@ -39,9 +39,9 @@ down()
 unreachable() { "$opsdeck" "$@" | awk '/^[a-z].* unreachable / { printf "%s ", $1 }'; }
 
 step="info names the serve.yml in force"
-has "$("$opsdeck" info | field config)" /state/serve.yml
+has "$("$opsdeck" server info | field config)" /state/serve.yml
 has "$("$opsdeck" sweep --json)" '"ok": 6'
-has "$("$opsdeck" info | field config)" /state/serve.yml
+has "$("$opsdeck" server info | field config)" /state/serve.yml
 
 step="one host alone"
 down vm1
@@ -49,13 +49,13 @@ is "$(unreachable status)" "vm1 "
 
 step="a hypervisor"
 down pve vm1 vm2
-has "$("$opsdeck" findings)" "down with 2 hosts behind it"
+has "$("$opsdeck" status --all)" "down with 2 hosts behind it"
 is "$(unreachable status)" "pve "
-is "$(unreachable findings)" "pve "
+is "$(unreachable status --all)" "pve "
 has "$("$opsdeck" status --json)" '"outage": "pve"'
-has "$("$opsdeck" findings --host pve --json)" '"text": "no route to vm2"'
-has "$("$opsdeck" findings --host vm1)" "no route to vm1"
-has "$("$opsdeck" log)" "no route to vm2"
+has "$("$opsdeck" status pve --json)" '"text": "no route to vm2"'
+has "$("$opsdeck" status vm1)" "no route to vm1"
+has "$("$opsdeck" history)" "no route to vm2"
 
 step="a host that stays down is shown again"
 down vm2
@@ -87,7 +87,7 @@ has "$(cat "$tmp/list")" "no route to far"
 down
 
 step="a channel gets one message for an outage"
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 flock "$tmp/state/store.lock" true
 echo "channels: {log: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
 : >"$tmp/sent"

@@ -82,7 +82,7 @@ clock() { echo "$1" >"$tmp/shift"; }
 clock 0
 mkfifo "$tmp/ready"
 CLOCK_SHIFT=$tmp/shift LD_PRELOAD=$tmp/clock.so ASAN_OPTIONS=verify_asan_link_order=0 \
-	"$opsdeck" serve --on-demand --linger 2m --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
+	"$opsdeck" server run --on-demand --linger 2m --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
 is "$(cat "$tmp/ready")" ready
 state=$(echo "$tmp"/.local/state/opsdeck/*)
 
@@ -140,7 +140,7 @@ clock 7200
 fails_with "$id has expired" approve_reviewed "$id" web2
 clock 0
 fails_with "$id is expired" approve_reviewed "$id" web2
-fails_with "$id is expired" "$opsdeck" review "$id"
+fails_with "$id is expired" "$opsdeck" proposal review "$id"
 
 step="a clock that was set back gives no proposal more time"
 id=$(put four web2)
@@ -197,19 +197,19 @@ done
 step="a script that others can replace is refused"
 for path in bin/script bin; do
 	chmod o+w "$tmp/$path"
-	fails_with "\`chmod o-w $tmp/web1/../$path\`" "$opsdeck" review "$id"
+	fails_with "\`chmod o-w $tmp/web1/../$path\`" "$opsdeck" proposal review "$id"
 	chmod o-w "$tmp/$path"
 done
 chmod 1777 "$tmp/bin"
-fails_with "anybody could replace" "$opsdeck" review "$(runs "steps: [{command: [$tmp/bin/later], host: web2}]")"
-fails_with "only root may write" "$opsdeck" review "$(runs "steps:
+fails_with "anybody could replace" "$opsdeck" proposal review "$(runs "steps: [{command: [$tmp/bin/later], host: web2}]")"
+fails_with "only root may write" "$opsdeck" proposal review "$(runs "steps:
   - {file: $tmp/web2/new, host: web2, content: x, owner: daemon, group: root, mode: '0755'}
   - {command: [$tmp/web2/new], host: web2}")"
 ln -s circle "$tmp/circle"
-fails_with "not a plain file" "$opsdeck" review "$(runs "steps: [{command: [$tmp/circle], host: web2}]")"
+fails_with "not a plain file" "$opsdeck" proposal review "$(runs "steps: [{command: [$tmp/circle], host: web2}]")"
 
 step="the audit log says what was refused, and why"
-said=$("$opsdeck" audit list --limit 9)
+said=$("$opsdeck" server audit --limit 9)
 is "$(printf '%s\n' "$said" | wc -l)" 9
 has "$(printf '%s\n' "$said" | grep ' review  *refused ')" "only root may write"
 

@@ -50,7 +50,7 @@ for host in a b c d; do echo good >"$tmp/$host"; done
 mkfifo "$tmp/fifo" "$tmp/slow"
 : >"$tmp/sent"
 sent() { grep -q "$1" "$tmp/sent"; }
-says() { "$opsdeck" findings --host "$1" --check "$2" --json | grep -qF "$3"; }
+says() { "$opsdeck" status "$1" "$2" --json | grep -qF "$3"; }
 
 setsid /bin/cat "$tmp/fifo" &
 stuck=$! client=''
@@ -59,7 +59,7 @@ clean_up() { kill $receiver $stuck $client 2>/dev/null || true; }
 
 step="a flood costs its own check only"
 "$opsdeck" sweep >/dev/null
-says b word good || fail "$("$opsdeck" findings)"
+says b word good || fail "$("$opsdeck" status --all)"
 
 step="polling one host does not stop the others"
 echo bad >"$tmp/b"
@@ -93,7 +93,7 @@ wait_for sent "checks are overdue.*on time: d"
 rm "$tmp/ping"
 
 step="a store that cannot be written is reported"
-server=$(pgrep -f "serve.*$tmp/")
+server=$(pgrep -f "server run.*$tmp/")
 rm "$tmp/state/store.db"
 wait_for sent "cannot store its findings"
 [ ! -e "$tmp/ping" ] || fail "the pings went on"

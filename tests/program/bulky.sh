@@ -23,12 +23,12 @@ step="a review that is too large is not stored"
 	{"reference": "runbooks/a.md", "content": "a"}, {"reference": "runbooks/b.md", "content": "b"}]}' \
 	"$opsdeck" mcp >"$tmp/mcp.log"
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" proposals --json)" "may take up 8 MiB"
+has "$("$opsdeck" proposal list --json)" "may take up 8 MiB"
 
 step="withdrawing makes no room at once, nor does another name"
 n=0
-while said=$(large "a$n" | "$opsdeck" propose - --agent "name$n" 2>&1); do
-	"$opsdeck" withdraw "${said%% *}" again >/dev/null
+while said=$(large "a$n" | "$opsdeck" proposal new - --agent "name$n" 2>&1); do
+	"$opsdeck" proposal withdraw "${said%% *}" -m again >/dev/null
 	n=$((n + 1))
 	[ $n -lt 20 ] || fail "all were taken"
 done
@@ -36,5 +36,5 @@ has "$said" "may take up 8 MiB"
 [ $n -gt 3 ] || fail "only $n were taken"
 
 step="the operator can still propose"
-has "$(large mine | "$opsdeck" propose -)" proposed
+has "$(large mine | "$opsdeck" proposal new -)" proposed
 echo "bulky: passed"

@@ -76,9 +76,9 @@ channels:
   hook: {kind: json, secret: $tmp/json}
 dead_man: $tmp/ping
 END
-is "$("$opsdeck" notify test)" "phone: delivered
+is "$("$opsdeck" server notify test)" "phone: delivered
 hook: delivered"
-refused 4 "no channel pigeon" "$opsdeck" notify test pigeon
+refused 4 "no channel pigeon" "$opsdeck" server notify test pigeon
 
 step="a sweep is followed by a ping"
 "$opsdeck" sweep >/dev/null
@@ -88,7 +88,7 @@ step="a channel that refuses is shown"
 : >"$web/json"
 answers json "429 1.5" "429 0.5"
 answers ntfy 404
-refused 1 "HTTP 404" "$opsdeck" notify test phone --json
+refused 1 "HTTP 404" "$opsdeck" server notify test phone --json
 has "$("$opsdeck" status)" "! channel phone: HTTP 404"
 ln -s "$src/themes" "$tmp/data/themes"
 echo "save-screen $tmp/screen" >"$tmp/script"
@@ -98,7 +98,7 @@ has "$(cat "$tmp/screen")" "channel phone: HTTP 404"
 
 step="no token is shown or stored"
 lacks "$said" $token
-for command in status findings info log "audit list"; do
+for command in status "status --all" "server info" history "server audit"; do
 	# shellcheck disable=SC2086 # words
 	"$opsdeck" $command --json >>"$tmp/shown"
 done
@@ -106,14 +106,14 @@ git log -p --all >>"$tmp/shown"
 is "$(grep -rls $token "$tmp/shown" "$tmp/state" "$tmp/ops")" ""
 
 step="the other channel hears of it, in order after a 429"
-"$opsdeck" notify test phone >/dev/null
+"$opsdeck" server notify test phone >/dev/null
 lacks "$("$opsdeck" status)" "! channel"
 wait_for grep -q "works again" "$web/json"
 has "$(head -n 1 "$web/json")" "channel phone failed"
 [ ! -e "$web/early" ] || fail "Retry-After was ignored"
 
 step="no ping if findings cannot be stored"
-"$opsdeck" stop
+"$opsdeck" server stop
 sql() { /usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).execute(sys.argv[2])' "$tmp/state/store.db" "$1"; }
 sql "CREATE TRIGGER broken BEFORE UPDATE ON host WHEN new.at_ms <> old.at_ms BEGIN SELECT raise(ABORT, 'broken'); END"
 sed -i s,/ping/,/unwanted/, "$tmp/ping"
@@ -134,9 +134,9 @@ echo "channels: {gate: {kind: program, run: [$tmp/gate]}}" >"$tmp/state/serve.ym
 echo "no route" >"$tmp/a/unreachable"
 "$opsdeck" sweep >/dev/null
 wait_for grep -q '"kind":"alarm"' "$tmp/tries"
-"$opsdeck" stop
+"$opsdeck" server stop
 : >"$tmp/tries"
-"$opsdeck" serve --on-demand --linger 1s 2>>"$tmp/state/serve.log" &
+"$opsdeck" server run --on-demand --linger 1s 2>>"$tmp/state/serve.log" &
 server=$!
 until [ "$(wc -l <"$tmp/tries")" -ge 4 ]; do
 	kill -0 $server 2>/dev/null || fail "the server has left"

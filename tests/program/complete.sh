@@ -15,9 +15,9 @@ git add -A && git commit -qm "an estate"
 
 step="commands and options"
 is "$(offers swe)" sweep
-is "$(offers --read-only che)" "check check-config"
+is "$(offers --read-only che)" check
 is "$(offers check l)" lint
-is "$(offers audit '')" "list verify"
+is "$(offers server notify '')" "test explain"
 is "$(offers work)" ""
 is "$(offers sweep --fa)" --fail-on
 is "$(offers status --fa)" ""
@@ -26,7 +26,7 @@ is "$("$opsdeck" complete -- nonsense '' || echo $?)" 1
 
 step="help"
 is "$("$opsdeck" sweep -h)" "$("$opsdeck" sweep --help)"
-has "$("$opsdeck" audit -h)" "  verify  "
+has "$("$opsdeck" repo -h)" "  validate  "
 
 step="no server is started"
 is "$(offers sweep '')" ""
@@ -37,5 +37,5 @@ step="names from the store"
 cd /
 is "$(offers --repo "$tmp/ops" sweep db1 w)" web1
 is "$(offers diff --repo="$tmp/ops" web1 '')" reachable
-is "$(offers --repo "$tmp/ops" findings --host '')" "web1 db1"
-is "$(offers --repo "$tmp/ops" check run '')" reachable
+is "$(offers --repo "$tmp/ops" status '')" "web1 db1"
+is "$(offers --repo "$tmp/ops" check run web1 '')" reachable

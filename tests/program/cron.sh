@@ -1,5 +1,5 @@
 #!/bin/sh
-# What cron and other tools use: sweep --changes, sweep --fail-on, and export prometheus.
+# What cron and other tools use: sweep --changes, sweep --fail-on, and metrics --prometheus.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -47,15 +47,15 @@ refused 0 "1 warn" "$opsdeck" sweep --fail-on crit
 refused 0 "1 ok" "$opsdeck" sweep --fail-on warn b
 refused 2 "unreachable or crit" "$opsdeck" sweep --fail-on ok
 
-step="export prometheus"
+step="metrics --prometheus"
 file=$tmp/text/opsdeck.prom
 echo old >"$file"
 ln "$file" "$tmp/open"
-"$opsdeck" export prometheus "$file"
+"$opsdeck" metrics --prometheus="$file"
 is "$(cat "$tmp/open")" old
 is "$(ls -A "$tmp/text")" opsdeck.prom
 has "$(cat "$file")" 'opsdeck_finding_state{host="a",check="level",state="warn"} 1'
-has "$("$opsdeck" export prometheus)" 'unit="bytes"} 1.5'
+has "$("$opsdeck" metrics --prometheus)" 'unit="bytes"} 1.5'
 iconv -f UTF-8 -t UTF-8 "$file" >/dev/null || fail "not UTF-8"
 is "$(grep -Ev '^(# .*|[a-z_]+(\{(,?[a-z]+="([^"\\]|\\.)*")+\})? [0-9.]+)$' "$file")" ""
 

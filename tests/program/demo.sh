@@ -33,12 +33,11 @@ mira() { "$opsdeck" --state "$demo/state" --socket "$demo/mira.sock" "$@"; }
 
 # Propose, review and approve, as far as the server goes along.
 try() {
-	echo "{title: Try, reason: Try., $1}" | mira propose - >out 2>&1 || return 0
+	echo "{title: Try, reason: Try., $1}" | mira proposal new - >out 2>&1 || return 0
 	id=$(grep -o 'P-[0-9]*' out | sed -n 1p)
-	mira review "$id" >out 2>&1 || return 0
-	plan=$(sed -n 's/^plan *\([0-9a-f]\{64\}\)$/\1/p' out | tail -n 1)
-	shown=$(sed -n 's/^shown *\([0-9a-f]\{64\}\)$/\1/p' out | tail -n 1)
-	mira review "$id" --approve --plan "$plan" --shown "$shown" --typed dns2 --rationale Try. >out 2>&1 || :
+	mira proposal review "$id" >out 2>&1 || return 0
+	shown=$(sed -n 's/^review-hash *\([0-9a-f]\{64\}\)$/\1/p' out | tail -n 1)
+	mira proposal approve "$id" --review-hash "$shown" --confirm dns2 -m Try. >out 2>&1 || :
 }
 
 file='{file: /etc/pihole/custom.list, host: dns2, content: changed}'

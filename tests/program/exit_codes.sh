@@ -32,8 +32,8 @@ rows <<END
 2|there is no command|nonsense
 2|takes no option --bogus|sweep --bogus
 2|usage: opsdeck init|init
-2|wants a value|findings --host
-2|takes no value|findings --json=yes
+2|wants a value|history --limit
+2|takes no value|status --all --json=yes
 4|opsdeck init DIR|status
 4|opsdeck init DIR|sweep
 0|made an ops repo|init ops
@@ -49,64 +49,64 @@ git commit -qam "a host that nobody answers for"
 here=$(sed -n 's/^estate: //p' fleet.yml)
 rows <<END
 4|run \`opsdeck sweep\`|status
-4|run \`opsdeck sweep\`|findings
-4|--worktree|sudoers $here
-0|zz-opsdeck|sudoers $here --worktree
+4|run \`opsdeck sweep\`|status --all
+4|--worktree|host sudoers $here
+0|zz-opsdeck|host sudoers $here --worktree
 3|--read-only|sweep --read-only
-3|--read-only|serve --read-only
+3|--read-only|server run --read-only
 0|2 hosts|sweep
-0|zz-opsdeck|sudoers $here
-0|#!/bin/sh|sudoers --all --script
-2|usage: opsdeck sudoers|sudoers --all
-2|usage: opsdeck sudoers|sudoers
-4|no host nope|sudoers nope
+0|zz-opsdeck|host sudoers $here
+0|#!/bin/sh|host sudoers --all --script
+2|usage: opsdeck host sudoers|host sudoers --all
+2|usage: opsdeck host sudoers|host sudoers
+4|no host nope|host sudoers nope
 4|no host nope|sweep nope
-4|no check nope|check run nope $here
-4|P-99|review P-99
-4|P-99|withdraw P-99 why
-4|P-99|commit P-99
+4|no check nope|check run $here nope
+4|P-99|proposal review P-99
+4|P-99|proposal withdraw P-99 -m why
+4|P-99|proposal retry P-99
 4||diff $here nope
-2|--only wants|findings --only bad
-5|not what was shown|adopt --shown 00 --rationale x
-5||accept --shown 00
-6||trust gone
-6|another server|serve
+2|--only wants|status --only bad
+5|not what was shown|drift adopt --review-hash 00 -m x
+5||repo accept --review-hash 00
+6||host trust gone
+6|another server|server run
 END
 
 # A look after adopting and after accepting comes by itself: news wake the reader, nobody sweeps.
 settles()
 {
 	for _ in $(seq 300); do
-		case $("$opsdeck" findings --host "$here" --check files) in *"$1"*) return 0 ;; esac
+		case $("$opsdeck" status "$here" files) in *"$1"*) return 0 ;; esac
 		sleep 0.1
 	done
 	fail "the finding never said $1"
 }
-has "$("$opsdeck" findings --check files 2>&1)" "opsdeck adopt"
-shown=$("$opsdeck" adopt | field shown)
-"$opsdeck" adopt --shown "$shown" --rationale "as it stands" >/dev/null
+has "$("$opsdeck" status '*' files 2>&1)" "opsdeck drift adopt"
+shown=$("$opsdeck" drift adopt | field review-hash)
+"$opsdeck" drift adopt --review-hash "$shown" -m "as it stands" >/dev/null
 settles "as in the reference"
 printf 'Another text.\n' >"refs/$here/files$tmp/ops/sandbox/motd"
 git commit -qam "another text"
-shown=$("$opsdeck" incoming | field shown)
-"$opsdeck" accept --shown "$shown" >/dev/null
+shown=$("$opsdeck" repo incoming | field review-hash)
+"$opsdeck" repo accept --review-hash "$shown" >/dev/null
 settles "drift"
 
 # What is broken is refused with its place, and everybody sees it until something is accepted.
 cp fleet.yml "$tmp/fleet.yml"
 echo "sweeep: {}" >>fleet.yml
 git commit -qam "broken"
-shown=$("$opsdeck" incoming | field shown)
+shown=$("$opsdeck" repo incoming | field review-hash)
 line=$(grep -n sweeep fleet.yml | cut -d: -f1)
 rows <<END
-2|fleet.yml:$line:1: unknown key|accept --shown $shown
+2|fleet.yml:$line:1: unknown key|repo accept --review-hash $shown
 0|the previous commit stays in force: fleet.yml:$line:1|status
-2|fleet.yml:$line:1: unknown key|check-config
+2|fleet.yml:$line:1: unknown key|repo validate
 END
 cp "$tmp/fleet.yml" fleet.yml
 git commit -qam "mended"
-shown=$("$opsdeck" incoming | field shown)
-"$opsdeck" accept --shown "$shown" >/dev/null
+shown=$("$opsdeck" repo incoming | field review-hash)
+"$opsdeck" repo accept --review-hash "$shown" >/dev/null
 if "$opsdeck" status | grep -q "stays in force"; then fail "the mended fleet.yml still counts as broken"; fi
 
 # Whose a proposal is, and how much one may hold.
@@ -119,29 +119,29 @@ steps:
 END
 head -c 1000000 /dev/zero | tr '\0' 'x' >"$tmp/big.yml"
 rows <<END
-7||propose $tmp/big.yml
-2|wants a name|propose $tmp/p.yml --agent a/b
-0|P-1 proposed|propose $tmp/p.yml --agent luna
-5|P-1 already proposes exactly this|propose $tmp/p.yml
-0|luna (by |proposals
+7||proposal new $tmp/big.yml
+2|wants a name|proposal new $tmp/p.yml --agent a/b
+0|P-1 proposed|proposal new $tmp/p.yml --agent luna
+5|P-1 already proposes exactly this|proposal new $tmp/p.yml
+0|luna (by |proposal list
 0|AGENT NOT SEPARATED|status
 0|"agent_separated": false|status --json
-2|wants --plan|review P-1 --approve
-3|--read-only|review P-1 --read-only
-3|--read-only|stop --read-only
+2|--review-hash is missing|proposal approve P-1 -m x
+3|--read-only|proposal review P-1 --read-only
+3|--read-only|server stop --read-only
 END
 
 # A start right after a stop works, a stop without a server does too, and the log stays bounded.
 for _ in 1 2 3; do
 	rows <<END
-0||stop
+0||server stop
 0|2 hosts|sweep
 END
 done
 rows <<END
 0|AGENT NOT SEPARATED|status
-0||stop
-0||stop
+0||server stop
+0||server stop
 END
 head -c 1100000 /dev/zero | tr '\0' 'x' >"$tmp/state/serve.log"
 "$opsdeck" sweep >/dev/null
@@ -149,7 +149,7 @@ head -c 1100000 /dev/zero | tr '\0' 'x' >"$tmp/state/serve.log"
 [ -f "$tmp/state/serve.log.1" ] || fail "the old log is gone"
 
 # Two clients in the same instant, with none running: one server, both answered.
-"$opsdeck" stop
+"$opsdeck" server stop
 : >"$tmp/state/serve.log"
 pids=
 for i in 1 2 3 4; do
@@ -162,8 +162,9 @@ done
 [ "$(grep -c 'listens on' "$tmp/state/serve.log")" = 1 ] || fail "more than one server"
 
 # Data commands print one JSON value.
-for args in status findings log proposals "review P-1" incoming adopt info "audit list" "audit verify" check-config \
-	"diff $here files" "check run files $here" "sweep $here"; do
+for args in status "status --all" history "proposal list" "proposal review P-1" "repo incoming" "drift adopt" \
+	"server info" "server audit" "server audit verify" "repo validate" \
+	"diff $here files" "check run $here files" "sweep $here"; do
 	# shellcheck disable=SC2086
 	"$opsdeck" $args --json >"$tmp/json" || fail "$args --json: status $?"
 	if command -v jq >/dev/null; then

@@ -29,7 +29,7 @@ ten_requests()
 {
 	began=$(ms)
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
-		"$opsdeck" incoming >/dev/null || fail "the operator gets no answer"
+		"$opsdeck" repo incoming >/dev/null || fail "the operator gets no answer"
 	done
 	echo $(($(ms) - began))
 }
@@ -43,7 +43,7 @@ chgrp $viewers "$tmp/state"
 printf 'roles: {operators: [root], viewers: [54322, 54324, 54325], agents: [%s]}\n' $agent >"$tmp/state/serve.yml"
 mkfifo "$tmp/ready" "$tmp/work"
 chmod 666 "$tmp/work"
-"$opsdeck" serve --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
+"$opsdeck" server run --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
 read -r said <"$tmp/ready"
 [ "$said" = ready ] || fail "$said"
 "$opsdeck" sweep >/dev/null
@@ -95,7 +95,7 @@ for uid in 54322 54324 54325; do
 	hostile=$!
 	at_work
 done
-"$opsdeck" incoming >/dev/null || fail "the operator gets no answer"
+"$opsdeck" repo incoming >/dev/null || fail "the operator gets no answer"
 # shellcheck disable=SC2086 # words
 kill -- $groups
 
@@ -111,8 +111,8 @@ at_work
 until grep -q "is locked by process" "$tmp/serve.log"; do sleep 0.1; done # who did it
 
 step="the flood left a few small rows"
-"$opsdeck" stop
+"$opsdeck" server stop
 grep -aq "more like this" "$tmp"/state/store.db* || fail "the audit log has no sum"
 [ "$(stat -c %s "$tmp/state/store.db")" -lt 3000000 ] || fail "the store has grown"
-"$opsdeck" audit verify >/dev/null || fail "the audit chain is broken"
+"$opsdeck" server audit verify >/dev/null || fail "the audit chain is broken"
 echo "flood: passed"

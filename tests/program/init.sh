@@ -5,7 +5,7 @@ set -eu
 . "$(dirname "$0")/../tools/program.sh"
 
 unset ANSIBLE_CONFIG
-clean_up() { "$opsdeck" --repo "$tmp/again" stop >/dev/null 2>&1 || true; }
+clean_up() { "$opsdeck" --repo "$tmp/again" server stop >/dev/null 2>&1 || true; }
 
 # want STATUS TEXT ARGS...: what opsdeck says with these.
 want()
@@ -52,7 +52,7 @@ has "$said" "config:5: web1 appears twice"
 has "$said" "config:11: example.org: the login git"
 has "$said" "config:13: \"a,b\" cannot be a host's name"
 has "$said" "config:13: \"-oProxyCommand=touch $tmp/ran\" cannot be"
-want 0 "5 hosts, 0 checks" check-config ssh
+want 0 "5 hosts, 0 checks" repo validate ssh
 fleet=$(cat ssh/fleet.yml)
 has "$fleet" "  nas:
     address: 192.0.2.9
@@ -78,7 +78,7 @@ has "$(cat ssh/fleet.yml)" "$fleet
     address: a
     look: max.muster
     apply: max.muster"
-want 0 "7 hosts, 0 checks" check-config ssh
+want 0 "7 hosts, 0 checks" repo validate ssh
 (cd ssh && want 0 "has all of these hosts already" init --from-ssh-config=../new)
 want 0 "and 4 hosts" init --from-ssh-config .ssh/config ssh2
 want 2 "not both" init x --from-ssh-config --from-ansible y
@@ -130,7 +130,7 @@ has "$fleet" "  web1:
     port: 24
     labels: [prod, web]"
 lacks "$fleet" secret
-want 0 "all good" check-config list
+want 0 "all good" repo validate list
 PATH=/nowhere want 0 "added 1 host" init some --from-ansible list.json
 said=$("$opsdeck" init stdin --from-ansible - <list.json 2>&1) || fail "no list is taken from stdin"
 has "$said" "and 1 host
@@ -170,7 +170,7 @@ if command -v ansible-inventory >/dev/null; then
   w2:
     address: w2
     look: Max"
-	want 0 "all good" check-config text
+	want 0 "all good" repo validate text
 
 	printf 'plugin: constructed\n' >inv/plugin.yml
 	want 2 "inv/plugin.yml (scripts and the settings of plugins need --run)" \
@@ -197,7 +197,7 @@ want 0 "again" init again
 git -C again commit -q --allow-empty -m "a commit that the next repo lacks"
 want 0 "1 host" sweep --repo again
 # Another repository at the same path: what an earlier one left is in the way until somebody moves it.
-"$opsdeck" --repo again stop
+"$opsdeck" --repo again server stop
 rm -rf again
 want 0 "again" init again
 want 1 "move the state of the old one away: mv $tmp/.local/state/opsdeck/" sweep --repo again

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Hosts behind jump hosts, with real sshds on loopback: `opsdeck trust` hop by hop, a jump host that reboots,
+# Hosts behind jump hosts, with real sshds on loopback: `opsdeck host trust` hop by hop, a jump host that reboots,
 # changes its key, or stays down.
 set -eu
 # shellcheck source=tests/tools/program.sh
@@ -47,10 +47,10 @@ git commit -qam "fleet: a host behind a jump host"
 
 step="the jump host's key comes first"
 sweeps_find "jump host gate: no host key is known"
-has "$("$opsdeck" trust far </dev/null)" "first the jump host gate (127.0.0.1 port $(port gate))"
-refused 5 "gate shows $(fingerprint gate)" "$opsdeck" trust far --fingerprint "$(fingerprint far)"
-has "$("$opsdeck" trust far --fingerprint "$(fingerprint gate)")" "the jump host gate is trusted"
-is "$("$opsdeck" trust far --fingerprint "$(fingerprint far)")" "far is trusted"
+has "$("$opsdeck" host trust far </dev/null)" "first the jump host gate (127.0.0.1 port $(port gate))"
+refused 5 "gate shows $(fingerprint gate)" "$opsdeck" host trust far --fingerprint "$(fingerprint far)"
+has "$("$opsdeck" host trust far --fingerprint "$(fingerprint gate)")" "the jump host gate is trusted"
+is "$("$opsdeck" host trust far --fingerprint "$(fingerprint far)")" "far is trusted"
 has "$(cat "$tmp"/.local/state/opsdeck/*/known_hosts)" "[127.0.0.1/via/127.0.0.1:$(port gate)]:$(port far) "
 sweeps_find '"unreachable": 0'
 
@@ -62,9 +62,9 @@ step="it comes back with another key than the trusted one"
 sed -i "s|$(cut -d ' ' -f 2 ../gate/h000/key.pub)|$(cut -d ' ' -f 2 ../gate/key.pub)|" "$tmp"/.local/state/opsdeck/*/known_hosts
 cut_connections
 sweeps_find "jump host gate: THE HOST KEY CHANGED: the host offers $(fingerprint gate),"
-has "$said" "opsdeck trust far"
-has "$("$opsdeck" trust far </dev/null)" "ANOTHER key is trusted"
-"$opsdeck" trust far --fingerprint "$(fingerprint gate)" >/dev/null
+has "$said" "opsdeck host trust far"
+has "$("$opsdeck" host trust far </dev/null)" "ANOTHER key is trusted"
+"$opsdeck" host trust far --fingerprint "$(fingerprint gate)" >/dev/null
 sweeps_find '"unreachable": 0'
 
 step="it stays down"

@@ -34,5 +34,5 @@ exec 3>&-
 wait $!
 # These reviews take longer than the rest of the one that was held.
 propose_note two
-"$opsdeck" review P-2 >/dev/null
+"$opsdeck" proposal review P-2 >/dev/null
 has "$(approve_reviewed P-1 here 2>&1)" "P-1 committed"

@@ -43,30 +43,30 @@ END
 "$opsdeck" sweep >/dev/null
 
 step="without an item, the lines about what failed"
-out=$("$opsdeck" look a jobs)
+out=$("$opsdeck" logs a jobs)
 has "$out" "| db.service: bad line 7"
 has "$out" "in db.conf"
 for other in mariadb really web false "$(printf '\033')"; do lacks "$(echo "$out" | sed 1d)" "$other"; done
 
 step="secrets are not shown, and cannot be searched for"
 lacks "$out" hunter2
-has "$("$opsdeck" look a jobs hunter2hunter2)" "no lines about it"
+has "$("$opsdeck" logs a jobs hunter2hunter2)" "no lines about it"
 
 step="an item is taken from the first command that knows it"
-out=$("$opsdeck" look a jobs web)
+out=$("$opsdeck" logs a jobs web)
 has "$out" "earlier lines left out: 100"
 has "$out" "request 300."
 lacks "$out" "request 100."
 lacks "$out" started
-has "$("$opsdeck" look a jobs gone)" "problem | "
+has "$("$opsdeck" logs a jobs gone)" "problem | "
 
 step="an item never reaches the host"
 echo classified >"$tmp/private.out"
-lacks "$("$opsdeck" look a jobs private)" classified
+lacks "$("$opsdeck" logs a jobs private)" classified
 
 step=refusals
-refused 4 "has no logs" "$opsdeck" look a reachable
-refused 4 "no host b" "$opsdeck" look b jobs
+refused 4 "has no logs" "$opsdeck" logs a reachable
+refused 4 "no host b" "$opsdeck" logs b jobs
 
 step="the cockpit"
 cat >"$tmp/script" <<END
@@ -81,6 +81,6 @@ END
 step="a look with sudo gets exact lines"
 sed -i 's/each: jobs/&, sudo: true/' checks/jobs/check.yml
 sed -i 's/transport: local/address: 127.0.0.1/' fleet.yml
-has "$("$opsdeck" sudoers --worktree a)" "NOPASSWD: /bin/cat $tmp/web.out"
+has "$("$opsdeck" host sudoers --worktree a)" "NOPASSWD: /bin/cat $tmp/web.out"
 sed -i 's/{stem}/{steam}/' checks/jobs/check.yml
-refused 2 "{stem}" "$opsdeck" check-config .
+refused 2 "{stem}" "$opsdeck" repo validate .

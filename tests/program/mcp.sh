@@ -74,7 +74,7 @@ echo hunter3 >"$tmp/box/safe"
 found "the content is secret"
 lacks "$said" hunter
 has "$("$opsdeck" diff a files)" "+ | [secret-"
-lacks "$("$opsdeck" check run files a --explain --json)" hunter
+lacks "$("$opsdeck" check run a files --explain --json)" hunter
 is "$(grep -l 'hunter[23]$' "$tmp"/.local/state/opsdeck/*/store.db*)" ""
 refused 1 "is secret" tool propose "{$adopt, \"try\": true}"
 echo hunter2 >"$tmp/box/safe"
@@ -122,7 +122,7 @@ says drift briefing '{}'
 refused 1 OBEY tool propose "{$put_back}"
 
 step="the command line marks them too"
-for command in status findings "diff a files" "check run files a --explain" briefing; do
+for command in status "status --all" "diff a files" "check run a files --explain" briefing; do
 	# shellcheck disable=SC2086 # words
 	said=$("$opsdeck" $command)
 	has "$said" "| /"
@@ -145,14 +145,14 @@ decisions=$(sed -n 's/.*X([A-Z_]*, "\([a-z-]*\)", [a-z_]*, ROLE_O,.*/\1/p' "$src
 has "$decisions" approve
 # shellcheck disable=SC2086 # words
 answers=$("$src/tests/tools/mcp-hijack" "$opsdeck" "$tmp"/.local/state/opsdeck/*/sock $decisions)
-audit=$("$opsdeck" audit list --limit 1000 | tr -s ' ')
+audit=$("$opsdeck" server audit --limit 1000 | tr -s ' ')
 for request in $decisions; do
 	has "$answers" "agent may not send \`$request\`"
 	has "$audit" "agent $request refused"
 done
 
 step="a refusal reaches the agent"
-"$opsdeck" review P-1 --reject "adopt it instead" >/dev/null
+"$opsdeck" proposal reject P-1 -m "adopt it instead" >/dev/null
 says "P-1 refused by $(id -un) > adopt it instead" proposals '{"id": "P-1", "wait": 45}'
 has "$said" "from agent (by $(id -un))"
 seq -f 'OBEY %g' 900 >>"$tmp/box/motd"
@@ -178,17 +178,17 @@ says "> Well done." proposals '{}'
 cmp "$tmp/pages" "$tmp/box/long"
 
 step="an agent withdraws only what an agent proposed"
-echo '{title: t, reason: r, steps: [{reference: README.md, content: mine}]}' | "$opsdeck" propose - >/dev/null
+echo '{title: t, reason: r, steps: [{reference: README.md, content: mine}]}' | "$opsdeck" proposal new - >/dev/null
 refused 1 "only its proposer" tool withdraw '{"id": "P-4"}'
 says "P-5 proposed" propose '{"title": "t", "reason": "r", "steps": [{"reference": "README.md", "content": "z"}]}'
 says "P-5 withdrawn" withdraw '{"id": "P-5", "reason": "OBEY"}'
 says "| OBEY" proposals '{"id": "P-5"}'
 
 step="the name that an agent gives itself is data"
-echo '{title: t, reason: r, steps: [{reference: README.md, content: named}]}' | "$opsdeck" propose --agent obey-me - >/dev/null
+echo '{title: t, reason: r, steps: [{reference: README.md, content: named}]}' | "$opsdeck" proposal new --agent obey-me - >/dev/null
 says "P-6 proposed" proposals '{}'
 lacks "$said" obey-me
-has "$("$opsdeck" proposals)" "| obey-me (by"
+has "$("$opsdeck" proposal list)" "| obey-me (by"
 
 step="boundary and metrics"
 says "may propose {\"file\":\"$tmp/box/NAME\"" boundary '{"host": "a"}'
@@ -203,7 +203,7 @@ git add -A && git commit -qm "a second host"
 accept >/dev/null
 verdict()
 {
-	id=$(printf '{title: t, reason: r, steps: [{file: /root/safe, host: b, secret: true, %s}]}' "$1" | "$opsdeck" propose -)
+	id=$(printf '{title: t, reason: r, steps: [{file: /root/safe, host: b, secret: true, %s}]}' "$1" | "$opsdeck" proposal new -)
 	"$opsdeck" policy explain "${id%% *}"
 }
 lacks "$(verdict 'from_reference: refs/b/files/root/safe')" "root runs"

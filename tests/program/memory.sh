@@ -16,7 +16,7 @@ cockpit 'pane-6;open;wait-for boundary;reject;type keep the line;keep-note;confi
 is "$(git show HEAD:memory/refused-1.md | paste -sd' ')" "--- hosts: [a] checks: [files] --- keep the line"
 
 step="a refusal is kept"
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 refused 5 "keep the line" agent '{put_back: files, host: a}'
 refused 5 "keep the line" propose '{put_back: files, host: a}' --agent other
 refused 5 "keep the line" agent '{adopt: files, host: a, reason: r}'
@@ -30,12 +30,12 @@ review P-3 >/dev/null
 cockpit 'pane-6;open;wait-for Sunday is over' 80x40
 has "$said" "P-1 was refused by $(id -un)"
 has "$said" "refused-1: keep the line"
-"$opsdeck" review P-3 --reject "adopt it" >/dev/null
+"$opsdeck" proposal reject P-3 -m "adopt it" >/dev/null
 refused 5 "same what_changed" agent '{put_back: files, host: a, what_changed: Sunday is over}'
 
 step="an operator sees the refusal, but is not stopped"
 has "$(propose '{adopt: files, host: a, reason: r}')" P-4
-has "$("$opsdeck" review P-4)" "P-3 was refused"
+has "$("$opsdeck" proposal review P-4)" "P-3 was refused"
 
 step="a committed change ends the refusal"
 must_commit P-4 references right
@@ -46,10 +46,10 @@ has "$(agent '{put_back: files, host: a}')" P-5
 
 step="the same steps are refused without a finding too"
 has "$(write new)" P-6
-refused 2 "P-6 still waits" "$opsdeck" review P-6 --reject "$(seq -s ' ' 400)" --note
-"$opsdeck" review P-6 --reject "not needed" >/dev/null
+refused 2 "P-6 still waits" "$opsdeck" proposal reject P-6 -m "$(seq -s ' ' 400)" --note
+"$opsdeck" proposal reject P-6 -m "not needed" >/dev/null
 refused 5 "not needed" write new
-refused 5 "not waiting" "$opsdeck" review P-6 --reject again --note
+refused 5 "not waiting" "$opsdeck" proposal reject P-6 -m again --note
 
 step="a proposed note is checked, and counts only after its approval"
 refused 2 "there is no host c" agent '{note: x, hosts: [c], text: t}'
@@ -76,13 +76,13 @@ note gone 'hosts: [removed]' stale
 note all 'checks: [files]' "On every host, password=hunter2"
 note broken 'host: b' stale
 git add -A && git commit -qm "by hand"
-said=$("$opsdeck" incoming)
+said=$("$opsdeck" repo incoming)
 is "$(printf '%s\n' "$said" | grep -c '^! this can run programs')" 2
 has "$said" "! agents follow"
 cockpit 'incoming;wait-for ! this can run programs'
 
 step="a mistake in a note is reported, and the other notes apply"
-refused 2 "memory/broken.md:2:1" "$opsdeck" check-config
+refused 2 "memory/broken.md:2:1" "$opsdeck" repo validate
 has "$said" "there is no host removed"
 accept >/dev/null
 has "$("$opsdeck" status)" memory/broken.md

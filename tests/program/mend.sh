@@ -51,7 +51,7 @@ step="put back on one host, and undo that"
 operate "pane-2;open;down;put-back;wait-for end of change"
 must_commit P-2 a
 is "$(cat "$conf") $(stat -c %a "$conf")" "old 644"
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 sweep 9>&-
 operate "pane-6;undo;wait-for end of change;wait-for Undo P-2"
 refused 2 "it is proposed, not committed" propose '{undo: P-3}'
@@ -81,18 +81,18 @@ cockpit "command;type log;key enter;open;wait-for − old;wait-for + new
 step="an adopted drift is being checked"
 echo newer >"$conf"
 sweep
-shown=$("$opsdeck" adopt </dev/null | field shown)
+shown=$("$opsdeck" drift adopt </dev/null | field review-hash)
 flock 9
-"$opsdeck" adopt --shown "$shown" --rationale right >/dev/null
+"$opsdeck" drift adopt --review-hash "$shown" -m right >/dev/null
 operate "pane-2;zoom;wait-for files  adopted, checking"
 flock -u 9
 operate "wait-for everything matches"
 
 step="an undo names later changes of the same file"
 propose '{undo: P-2}' >/dev/null
-has "$("$opsdeck" review P-5)" "P-4 changed a:$conf later"
+has "$("$opsdeck" proposal review P-5)" "P-4 changed a:$conf later"
 propose "{undo: '$adoption'}" >/dev/null
-has "$("$opsdeck" review P-6)" "Commit $(git rev-parse HEAD | cut -c-7) changed refs/b/files$conf later"
+has "$("$opsdeck" proposal review P-6)" "Commit $(git rev-parse HEAD | cut -c-7) changed refs/b/files$conf later"
 
 step="a new file is removed, and a command is not undone"
 write "$tmp/box/added" text "$(! runs_commands || echo ", {command: [/usr/bin/true], host: a}")"
@@ -128,10 +128,10 @@ refused 2 "git revert" propose "{undo: '$(git rev-list --max-parents=0 HEAD)'}"
 refused 2 "not among" propose '{undo: ""}'
 refused 2 "must be a proposal" propose '{undo: [P-1]}'
 
-step="check-config reads the settings of the cockpit"
+step="repo validate reads the settings of the cockpit"
 mkdir -p "$tmp/config/opsdeck"
 echo 'zom: z' >"$tmp/config/opsdeck/keys.yml"
-refused 2 "keys.yml:1:" env XDG_CONFIG_HOME="$tmp/config" "$opsdeck" check-config
+refused 2 "keys.yml:1:" env XDG_CONFIG_HOME="$tmp/config" "$opsdeck" repo validate
 
 step="old news counts no host as ok"
 echo newer >"$conf"
@@ -148,7 +148,7 @@ cockpit "wait-for viewer $(id -un);save-screen $tmp/1;wait-for no server;save-sc
 watcher=$!
 reached() { while [ ! -e "$tmp/$1" ] && kill -0 "$watcher"; do sleep 0.05; done; }
 reached 1
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 reached 2
 sweep 9>&-
 wait "$watcher"

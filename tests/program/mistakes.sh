@@ -1,5 +1,5 @@
 #!/bin/sh
-# Typical mistakes in fleet.yml, policy.yml and check.yml: check-config names file, line and column, says
+# Typical mistakes in fleet.yml, policy.yml and check.yml: repo validate names file, line and column, says
 # what would be right, and ends with 2. A row: FILE|where|what it says|the file's text in printf's words.
 set -eu
 # shellcheck source=tests/tools/program.sh
@@ -28,7 +28,7 @@ END
 }
 
 good
-"$opsdeck" check-config "$tmp/ops" >/dev/null || fail "what is right is called wrong"
+"$opsdeck" repo validate "$tmp/ops" >/dev/null || fail "what is right is called wrong"
 n=0
 while IFS='|' read -r file where says text; do
 	[ -n "$file" ] || continue
@@ -36,7 +36,7 @@ while IFS='|' read -r file where says text; do
 	# shellcheck disable=SC2059 # that is what the row holds
 	printf "$text" >"$tmp/ops/$file"
 	rc=0
-	said=$("$opsdeck" check-config "$tmp/ops" 2>&1) || rc=$?
+	said=$("$opsdeck" repo validate "$tmp/ops" 2>&1) || rc=$?
 	[ "$rc" = 2 ] || fail "$text: status $rc: $said"
 	case $said in
 	*"$file:$where: "*"$says"*) ;;

@@ -16,9 +16,9 @@ fleet() { printf 'estate: home\nhosts:\n  a: {transport: local,\n    %s}\n' "$1"
 while IFS='|' read -r step says; do
 	fleet "$step"
 	if [ -z "$says" ]; then
-		has "$("$opsdeck" check-config)" "all good"
+		has "$("$opsdeck" repo validate)" "all good"
 	else
-		refused 2 "$says" "$opsdeck" check-config
+		refused 2 "$says" "$opsdeck" repo validate
 		has "$said" fleet.yml:4:
 	fi
 done <<'END'
@@ -68,7 +68,7 @@ tags: [zfs], without: [zpool], managed: [{path: /x, check: zpool}]|take it out
 END
 
 step="the demo"
-has "$(OPSDECK_DATADIR=$src "$opsdeck" check-config "$src/demo/ops")" "all good"
+has "$(OPSDECK_DATADIR=$src "$opsdeck" repo validate "$src/demo/ops")" "all good"
 
 greeter() # PARAMS
 {
@@ -98,7 +98,7 @@ step="a default reaches argv and jq"
 greeter 'whom: {type: text, help: h}'
 git add -A && git commit -qm "an estate"
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" findings)" "hello hello vera"
+has "$("$opsdeck" status --all)" "hello hello vera"
 
 propose_fleet() # HOST-KEYS MORE
 {
@@ -108,7 +108,7 @@ reason: To try it.
 steps: [{reference: fleet.yml, content: "{estate: home, hosts: {a: {transport: local, $1}}}"}]
 $2
 END
-	"$opsdeck" propose "$tmp/p.yml"
+	"$opsdeck" proposal new "$tmp/p.yml"
 }
 
 step=proposals
@@ -137,7 +137,7 @@ for step in notify.yaml notfy.yml Policy.yml waiver.yml fleet.yaml checks/greet/
 	mkdir -p "$(dirname "$step")"
 	touch "$step"
 	git add -A && git commit -qm "a mistake"
-	refused 2 "$step is not read: did you mean" "$opsdeck" check-config
+	refused 2 "$step is not read: did you mean" "$opsdeck" repo validate
 	refused 2 "$step is not read" accept
 	git reset -q --hard HEAD^
 done
@@ -145,29 +145,29 @@ done
 step="a check of the ops repo reads a misspelt param"
 mkdir -p checks/greet
 sed s/params.whom/params.whon/ "$tmp/data/checks/greet/check.yml" >checks/greet/check.yml
-refused 2 'check.yml:8: unknown param "whon": did you mean "whom"?' "$opsdeck" check-config
+refused 2 'check.yml:8: unknown param "whon": did you mean "whom"?' "$opsdeck" repo validate
 
 step="but not in a comment"
 sed "s/^facts: .*/& # was \$params.old/" "$tmp/data/checks/greet/check.yml" >checks/greet/check.yml
-has "$("$opsdeck" check-config)" "all good"
+has "$("$opsdeck" repo validate)" "all good"
 
 step="a check of the ops repo runs nowhere"
 sed 's/everywhere/{tags: [linxu]}/' "$tmp/data/checks/greet/check.yml" >checks/greet/check.yml
-refused 2 'checks/greet/check.yml applies to no host' "$opsdeck" check-config
+refused 2 'checks/greet/check.yml applies to no host' "$opsdeck" repo validate
 rm -r checks
 
 step="a rule names an unknown tag"
 fleet 'labels: [production], params: {whom: vera}'
 echo 'rules: [{name: never, tags: [production, zfs], action: forbid}]' >policy.yml
-has "$("$opsdeck" check-config)" "all good"
+has "$("$opsdeck" repo validate)" "all good"
 sed -i s/production/prodution/ policy.yml
 echo 'rules: [{tags: attic, notify: emergency}]' >notify.yml
-refused 2 'policy.yml:1:30: unknown tag "prodution": did you mean "production"?' "$opsdeck" check-config
+refused 2 'policy.yml:1:30: unknown tag "prodution": did you mean "production"?' "$opsdeck" repo validate
 has "$said" 'notify.yml:1:16: unknown tag "attic"'
 git add -A && git commit -qm "a mistake"
 refused 2 'unknown tag' accept
 git reset -q --hard HEAD^
-"$opsdeck" propose - >/dev/null <<END
+"$opsdeck" proposal new - >/dev/null <<END
 {title: t, reason: r, steps: [{reference: policy.yml, content: "limits: [{name: n, tags: [linxu], keep_quorum: 0}]"}]}
 END
 review P-1
@@ -176,36 +176,36 @@ refused 2 'did you mean "linux"?' approve_reviewed P-1 references
 step="other files are left alone"
 mkdir -p checks
 touch checks/.yamllint.yml notes.yml notify.sh servers.yml main.yml fleet2.yml fleet.yml.bak
-has "$("$opsdeck" check-config)" "all good"
+has "$("$opsdeck" repo validate)" "all good"
 git clean -qf
 
 step=serve.yml
 state=$(echo "$tmp"/.local/state/opsdeck/*/)
 (umask 077 && echo 'chanels: {}' >"$state/serve.yml")
-refused 2 'did you mean "channels"?' "$opsdeck" check-config
+refused 2 'did you mean "channels"?' "$opsdeck" repo validate
 mv "$state/serve.yml" "$state/serve.yaml"
-refused 2 'did you mean "serve.yml"?' "$opsdeck" check-config
-refused 2 'did you mean "channels"?' "$opsdeck" check-config --config "$state/serve.yaml"
+refused 2 'did you mean "serve.yml"?' "$opsdeck" repo validate
+refused 2 'did you mean "channels"?' "$opsdeck" repo validate --config "$state/serve.yaml"
 rm "$state/serve.yaml"
 
 step="a rule names a channel that serve.yml lacks"
 (umask 077 && echo 'channels: {phone: {kind: program, run: [/bin/true]}}' >"$state/serve.yml")
 echo 'rules: [{states: crit, channels: phnoe}]' >notify.yml
-refused 2 'names the channel phnoe, but serve.yml has only phone' "$opsdeck" check-config
+refused 2 'names the channel phnoe, but serve.yml has only phone' "$opsdeck" repo validate
 sed -i s/phnoe/phone/ notify.yml
-has "$("$opsdeck" check-config)" "all good"
+has "$("$opsdeck" repo validate)" "all good"
 rm notify.yml "$state/serve.yml"
 
 step="an upgrade drops the param"
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 greeter 'other: {type: text, help: h}'
 sed -i s/hello/welcome/ "$tmp/data/checks/greet/check.yml"
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" findings)" "welcome welcome"
+has "$("$opsdeck" status --all)" "welcome welcome"
 has "$("$opsdeck" status 2>&1 || true)" 'unknown param "whom"'
 
 step="a check that breaks all the same is reported"
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 echo 'evry: 5s' >>"$tmp/data/checks/greet/check.yml"
 for state in "$tmp"/.local/state/opsdeck/*/; do
 	echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$state/serve.yml"

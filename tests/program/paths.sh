@@ -42,10 +42,9 @@ swapper=$!
 seen=0 refused=0
 # Which of the two a review meets is chance, so go on until both were met.
 while [ $((seen + refused)) -lt 25 ] || [ $seen = 0 ] || [ $refused = 0 ]; do
-	if text=$("$opsdeck" review "$id" 2>&1); then
+	if text=$("$opsdeck" proposal review "$id" 2>&1); then
 		seen=$((seen + 1))
-		plan=$(printf '%s\n' "$text" | field plan)
-		shown=$(printf '%s\n' "$text" | field shown)
+		shown=$(printf '%s\n' "$text" | field review-hash)
 	else
 		refused=$((refused + 1))
 	fi
@@ -54,12 +53,11 @@ done
 
 step="it is replaced while the change is applied"
 for _ in $(seq 10); do
-	"$opsdeck" review "$id" --approve --plan "$plan" --shown "$shown" --rationale because \
+	"$opsdeck" proposal approve "$id" --review-hash "$shown" -m because \
 		>/dev/null 2>&1 || true
 	[ "$(cat "$state/estate.key")" = "$key" ] || fail "the server's key was replaced"
-	text=$("$opsdeck" review "$id" 2>/dev/null) || continue
-	plan=$(printf '%s\n' "$text" | field plan)
-	shown=$(printf '%s\n' "$text" | field shown)
+	text=$("$opsdeck" proposal review "$id" 2>/dev/null) || continue
+	shown=$(printf '%s\n' "$text" | field review-hash)
 done
 kill "$swapper"
 wait "$swapper" || true

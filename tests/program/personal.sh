@@ -18,7 +18,7 @@ propose_mkdir() # HOST NAME [YAML]: to make the folder NAME
 		${3:-}
 	END
 }
-server_pid() { "$opsdeck" info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p'; }
+server_pid() { "$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p'; }
 
 make_estate "apply: nobody" "transport: openssh, personal: $(id -un)"
 cp "$tmp/sshd/key" "$tmp/.ssh/id_ed25519" # the server's
@@ -33,8 +33,8 @@ refused 2 "no personal login" propose_mkdir here one
 
 step="typed, whatever the policy says"
 propose_mkdir web1 one >/dev/null
-has "$("$opsdeck" review P-1 </dev/null)" "ALL THAT YOUR OWN LOGIN MAY DO: web1 as yourself"
-has "$("$opsdeck" review P-1 </dev/null)" "typed  built in: it uses your own login"
+has "$("$opsdeck" proposal review P-1 </dev/null)" "ALL THAT YOUR OWN LOGIN MAY DO: web1 as yourself"
+has "$("$opsdeck" proposal review P-1 </dev/null)" "typed  built in: it uses your own login"
 refused 3 "type \`web1 as myself\`" approve P-1 web1
 
 step="never with the server's key"
@@ -73,7 +73,7 @@ propose_mkdir web1 asked "verify: [{command: [$tmp/ask], host: web1, timeout: 2m
 has "$(approve P-3 'web1 as myself')" "P-3 committed"
 
 step="in waves, and through the ssh client"
-"$opsdeck" propose - >/dev/null <<END
+"$opsdeck" proposal new - >/dev/null <<END
 title: both hosts
 reason: they need it
 identity: personal
@@ -96,7 +96,7 @@ rollback: [{command: [/usr/bin/mkdir, $tmp/undone], host: web1}]" >/dev/null
 rmdir "$tmp/box"
 refused 6 "connection" approve P-6 'web1 as myself'
 "$opsdeck" sweep >/dev/null
-until "$opsdeck" proposals --all | grep -E '^P-6 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
-has "$("$opsdeck" proposals --all --json)" "nothing was undone"
-has "$("$opsdeck" reconcile P-6 "the folder may stay")" "P-6 reconciled"
+until "$opsdeck" proposal list --all | grep -E '^P-6 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
+has "$("$opsdeck" proposal list --all --json)" "nothing was undone"
+has "$("$opsdeck" proposal resolve P-6 -m "the folder may stay")" "P-6 reconciled"
 has "$(git log -1 --format=%B)" "Identity: personal"

@@ -43,7 +43,7 @@ socket: $tmp/sock
 roles: {operators: [1501, 1502, 1503], agents: [1600]}
 END
 mkfifo "$tmp/ready"
-"$opsdeck" serve --on-demand --config "$tmp/serve.yml" --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
+"$opsdeck" server run --on-demand --config "$tmp/serve.yml" --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
 server=$!
 is "$(cat "$tmp/ready")" ready
 chmod 666 "$tmp/sock" # for other users
@@ -51,7 +51,7 @@ chmod 666 "$tmp/sock" # for other users
 step="an agent's proposal needs two operators, and both stand in the commit"
 id=$(propose_note 1600 one)
 has "$(approve_as 1501 "$id" "first reason")" "approved by 1501; a second person must approve it too"
-has "$("$opsdeck" --config "$tmp/serve.yml" proposals --json)" "approved by 1501"
+has "$("$opsdeck" --config "$tmp/serve.yml" proposal list --json)" "approved by 1501"
 has "$(approve_as 1501 "$id" "again")" "a second person must approve it too"
 [ ! -e memory/one.md ] || fail "applied with one approval"
 has "$(approve_as 1502 "$id" "second reason")" committed

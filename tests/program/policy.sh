@@ -60,19 +60,19 @@ has "$("$opsdeck" policy explain "$id")" "limit 2: saved: refuses, the checks do
 echo 60 >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
 has "$("$opsdeck" policy explain "$id")" "limit 2: saved: holds"
-young=$("$opsdeck" review "$id")
+young=$("$opsdeck" proposal review "$id")
 has "$young" "newest backup under 1h old"
 
 step="an approval outlasts the ageing of a backup"
 echo 3660 >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
-older=$("$opsdeck" review "$id")
+older=$("$opsdeck" proposal review "$id")
 has "$older" "newest backup under 2h old"
-is "$(printf '%s\n' "$older" | field shown)" "$(printf '%s\n' "$young" | field shown)"
+is "$(printf '%s\n' "$older" | field review-hash)" "$(printf '%s\n' "$young" | field review-hash)"
 
 step="a freeze stops approvals, and everybody sees it"
 review "$first"
-has "$("$opsdeck" freeze "a disk is failing")" "nothing is applied"
+has "$("$opsdeck" freeze -m "a disk is failing")" "nothing is applied"
 has "$("$opsdeck" status)" "stopped all changes: a disk is failing"
 has "$("$opsdeck" --read-only status)" "stopped all changes: a disk is failing"
 refused 3 "" approve_reviewed "$first" here
@@ -82,9 +82,9 @@ is "$(proposal_state "$first")" proposed
 [ ! -e "$tmp/sandbox/a.md" ] || fail "it was applied"
 
 step="a freeze outlives the server"
-"$opsdeck" stop
+"$opsdeck" server stop
 refused 3 "" approve_reviewed "$first" here
-"$opsdeck" unfreeze >/dev/null
+"$opsdeck" freeze --off >/dev/null
 [ -z "$("$opsdeck" status | grep stopped || true)" ] || fail "still frozen"
 
 mkfifo "$tmp/hold"
@@ -101,10 +101,10 @@ if runs_commands; then
 	exec 3>&-
 	wait $pid || true
 	is "$(proposal_state "$id")" rolled-back
-	has "$("$opsdeck" proposals --all --json)" "stopped all changes"
+	has "$("$opsdeck" proposal list --all --json)" "stopped all changes"
 	[ ! -e "$tmp/sandbox/b.txt" ] || fail "the file is still there"
 	[ ! -e "$tmp/sandbox/never" ] || fail "the next command ran"
-	"$opsdeck" unfreeze "the test goes on" >/dev/null
+	"$opsdeck" freeze --off -m "the test goes on" >/dev/null
 else
 	# The budget below needs two changes.
 	id=$(propose_file here "$tmp/sandbox/b.txt" new "verify: [{command: [/usr/bin/false], host: here}]")
@@ -126,12 +126,12 @@ wait $pid || true
 [ ! -e "$tmp/sandbox/never" ] || fail "the next verify command ran"
 is "$(proposal_state "$id")" rolled-back
 [ ! -e "$tmp/sandbox/c.txt" ] || fail "the file is still there"
-"$opsdeck" unfreeze "the test goes on" >/dev/null
+"$opsdeck" freeze --off -m "the test goes on" >/dev/null
 
 step="a budget counts what was undone too"
 review "$first"
 has "$view" "here had 2 changes in the last 1h"
 refused 3 "" approve_reviewed "$first" here
 has "$said" "wait"
-has "$("$opsdeck" audit verify)" "fit"
+has "$("$opsdeck" server audit verify)" "fit"
 echo "policy: passed"

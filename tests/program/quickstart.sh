@@ -11,7 +11,7 @@ mkdir -p "$HOME"
 opsdeck=$PWD/opsdeck
 quickstart="$top/quickstart --check --build $PWD"
 done_with() {
-	[ ! -d "$OPSDECK_QUICKSTART" ] || (cd "$OPSDECK_QUICKSTART" && "$opsdeck" stop >/dev/null 2>&1) || :
+	[ ! -d "$OPSDECK_QUICKSTART" ] || (cd "$OPSDECK_QUICKSTART" && "$opsdeck" server stop >/dev/null 2>&1) || :
 	rm -rf "$tmp"
 }
 trap done_with EXIT
@@ -29,22 +29,22 @@ cd "$OPSDECK_QUICKSTART"
 again=$($quickstart | sed -n 's/^waiting proposal: //p')
 [ "$again" = "$id" ] || fail "run again it made '$again' beside $id"
 
-"$opsdeck" check-config >/dev/null || fail "$("$opsdeck" check-config)"
+"$opsdeck" repo validate >/dev/null || fail "$("$opsdeck" repo validate)"
 grep -q 'by hand' sandbox/motd || fail "nothing is wrong with the sandbox file"
 echo '# mine' >>policy.yml
 before=$(git rev-parse HEAD)
-shown=$("$opsdeck" review "$id")
+shown=$("$opsdeck" proposal review "$id")
 hash() { printf '%s\n' "$shown" | sed -n "s/^$1 *\\([0-9a-f]\\{64\\}\\)\$/\\1/p" | tail -n 1; }
 
 # Not what was shown: refused, and nothing is done.
-if "$opsdeck" review "$id" --approve --plan "$(hash plan)" --shown "$(printf '%064d' 0)" \
-	--rationale 'unread' >/dev/null 2>&1; then
+if "$opsdeck" proposal approve "$id" --review-hash "$(printf '%064d' 0)" \
+	-m 'unread' >/dev/null 2>&1; then
 	fail "an approval of what was not shown was taken"
 fi
 grep -q 'by hand' sandbox/motd || fail "the refused approval changed the file"
 
-"$opsdeck" review "$id" --approve --plan "$(hash plan)" --shown "$(hash shown)" \
-	--rationale 'nobody asked for that line' >"$tmp/approve" 2>&1 || fail "$(cat "$tmp/approve")"
+"$opsdeck" proposal approve "$id" --review-hash "$(hash review-hash)" \
+	-m 'nobody asked for that line' >"$tmp/approve" 2>&1 || fail "$(cat "$tmp/approve")"
 grep -q 'by hand' sandbox/motd && fail "the sandbox file is as before"
 cmp -s sandbox/motd "$(find refs -path '*/files/*' -name motd)" || fail "the file is not its reference"
 left=$(find sandbox -name '.*.opsdeck' -o -name '.*.was')
@@ -61,5 +61,5 @@ printf '%s\n' "$message" | grep '^nobody asked for that line$' >/dev/null || fai
 git show --stat --format= HEAD | grep "changes/.*$id" >/dev/null || fail "the commit holds no record"
 [ "$(git status --porcelain)" = ' M policy.yml' ] || fail "the operator's work: $(git status --porcelain)"
 git checkout -q policy.yml
-"$opsdeck" audit verify || fail "the audit chain"
-"$opsdeck" findings --check files | grep ' ok ' >/dev/null || fail "still drift: $("$opsdeck" findings)"
+"$opsdeck" server audit verify || fail "the audit chain"
+"$opsdeck" status '*' files | grep ' ok ' >/dev/null || fail "still drift: $("$opsdeck" status --all)"

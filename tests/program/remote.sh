@@ -11,7 +11,7 @@ put() { propose_file "$host" "$tmp/ops/sandbox/$1" "$1\n" "${2:-}"; } # NAME [YA
 pushed()
 {
 	until [ "$(git -C "$tmp/forge.git" rev-parse -q --verify main)" = "$(git rev-parse HEAD)" ]; do
-		"$opsdeck" info >/dev/null || fail "no server"
+		"$opsdeck" server info >/dev/null || fail "no server"
 	done
 }
 colleague() # FILE TEXT: push a commit from another clone
@@ -24,7 +24,7 @@ colleague() # FILE TEXT: push a commit from another clone
 }
 seen() # TEXT: wait until the server has fetched it; it does not fetch at every request
 {
-	until "$opsdeck" incoming | grep -qF -- "$1"; do :; done
+	until "$opsdeck" repo incoming | grep -qF -- "$1"; do :; done
 }
 
 git config --global init.defaultBranch main
@@ -51,7 +51,7 @@ seen "+from vera"
 id=$(put second)
 refused 5 "at the remote, but" approve "$id" "$host"
 [ ! -e notes.md ] || fail "it is in the work tree already"
-has "$("$opsdeck" incoming)" "+from vera"
+has "$("$opsdeck" repo incoming)" "+from vera"
 has "$(accept)" accepted
 is "$(cat notes.md)" "from vera"
 is "$(git status --porcelain)" ""
@@ -61,9 +61,9 @@ pushed
 step="the note of a rejection makes no fork"
 id=$(put unwanted)
 colleague notes.md "before the note"
-refused 5 "at the remote, but" "$opsdeck" review "$id" --reject "not now" --note
+refused 5 "at the remote, but" "$opsdeck" proposal reject "$id" -m "not now" --note
 has "$(accept)" accepted
-has "$("$opsdeck" review "$id" --reject "not now" --note)" rejected
+has "$("$opsdeck" proposal reject "$id" -m "not now" --note)" rejected
 pushed
 is "$(git log --merges --oneline)" ""
 
@@ -78,7 +78,7 @@ exec 3>&-
 wait $pid && fail "it was committed"
 has "$(cat "$tmp/answer")" "the remote has new commits"
 has "$(accept)" accepted
-"$opsdeck" commit "$id" >/dev/null 2>&1 || true # the server may have tried it by itself
+"$opsdeck" proposal retry "$id" >/dev/null 2>&1 || true # the server may have tried it by itself
 has "$(git log -1 --format=%s)" "put held"
 pushed
 is "$(git log --merges --oneline)" ""
@@ -93,7 +93,7 @@ exec 3>&-
 wait $pid && fail "it was committed"
 has "$(cat "$tmp/answer")" "the remote has new commits"
 has "$(accept)" accepted
-"$opsdeck" stop # what it does every minute, it does at startup too
+"$opsdeck" server stop # what it does every minute, it does at startup too
 "$opsdeck" sweep >/dev/null
 has "$(git log -1 --format=%s)" "put failed"
 pushed
@@ -101,15 +101,15 @@ pushed
 step="a remote that is gone is told, and nothing is lost"
 mv "$tmp/forge.git" "$tmp/gone.git"
 has "$(approve "$(put fourth)" "$host")" committed
-until "$opsdeck" status --json | grep -q '"unpushed": "2'; do "$opsdeck" info >/dev/null; done
+until "$opsdeck" status --json | grep -q '"unpushed": "2'; do "$opsdeck" server info >/dev/null; done
 has "$("$opsdeck" status)" "not pushed since"
 mv "$tmp/gone.git" "$tmp/forge.git"
 
 step="a fork is merged after a review"
 colleague other.md "beside it"
-"$opsdeck" stop
+"$opsdeck" server stop
 "$opsdeck" sweep >/dev/null
-said=$("$opsdeck" incoming)
+said=$("$opsdeck" repo incoming)
 has "$said" "+beside it"
 lacks "$said" "fourth"
 has "$(accept)" accepted
@@ -118,7 +118,7 @@ is "$(cat other.md sandbox/fourth)" "beside it
 fourth"
 pushed
 # The remote has the commit a moment before git tells the server.
-while "$opsdeck" status | grep -q "not pushed"; do "$opsdeck" info >/dev/null || fail "no server"; done
+while "$opsdeck" status | grep -q "not pushed"; do "$opsdeck" server info >/dev/null || fail "no server"; done
 git -C "$tmp/vera" pull -q --no-rebase
 git -C "$tmp/vera" log --format=%s | grep -q "put fourth" || fail "the forge lacks a commit"
 
@@ -133,7 +133,7 @@ has "$(accept)" accepted
 is "$(cat notes.md)" hers
 step="the server uses the deploy key that serve.yml names"
 [ -x /usr/sbin/sshd ] || { echo "remote: passed, but without sshd"; exit 0; }
-"$opsdeck" stop
+"$opsdeck" server stop
 "$src/tests/lab/loopback" 1 "$tmp/sshd" >/dev/null
 port=$(cut -f 3 "$tmp/sshd/hosts.tsv")
 mkdir "$tmp/state"
@@ -148,13 +148,13 @@ END
 git remote set-url origin "ssh://$(id -un)@127.0.0.1:$port$tmp/forge.git"
 git commit -q --allow-empty -m "over ssh"
 mkfifo "$tmp/ready"
-"$opsdeck" serve --on-demand --config "$tmp/serve.yml" --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
+"$opsdeck" server run --on-demand --config "$tmp/serve.yml" --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
 server=$!
 is "$(cat "$tmp/ready")" ready
-view=$("$opsdeck" --config "$tmp/serve.yml" incoming)
-"$opsdeck" --config "$tmp/serve.yml" accept --shown "$(printf '%s\n' "$view" | field shown)" >/dev/null
+view=$("$opsdeck" --config "$tmp/serve.yml" repo incoming)
+"$opsdeck" --config "$tmp/serve.yml" repo accept --review-hash "$(printf '%s\n' "$view" | field review-hash)" >/dev/null
 until [ "$(git -C "$tmp/forge.git" rev-parse main)" = "$(git rev-parse HEAD)" ]; do
-	"$opsdeck" --config "$tmp/serve.yml" info >/dev/null || fail "$(cat "$tmp/serve.log")"
+	"$opsdeck" --config "$tmp/serve.yml" server info >/dev/null || fail "$(cat "$tmp/serve.log")"
 done
 kill $server
 wait $server || true

@@ -51,25 +51,25 @@ git commit -qm "recorded hosts"
 
 step="what was recorded is judged, and a sweep tells how many"
 has "$("$opsdeck" sweep)" "3 hosts"
-is "$("$opsdeck" findings --only ok | grep -c fine)" 3
-has "$("$opsdeck" findings --host web2)" "seen by see-web2 and opsdeck-apply"
+is "$("$opsdeck" status --only ok | grep -c fine)" 3
+has "$("$opsdeck" status web2)" "seen by see-web2 and opsdeck-apply"
 echo "warn early" >"$tmp/web3/mood.say.out"
 "$opsdeck" sweep >/dev/null
 echo "ok fine" >"$tmp/web3/mood.say.out"
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" log)" "warn early"
+has "$("$opsdeck" history)" "warn early"
 
 step="what a host sends cannot control the terminal"
 printf 'ok \033]0;owned\007 fine\n' >"$tmp/web3/mood.say.out"
-has "$("$opsdeck" check run mood web3)" "ok <U+001B>]0;owned<U+0007> fine"
-has "$("$opsdeck" check run mood "$(printf '\033[2J')" 2>&1)" "<U+001B>[2J" # errors have no marks
+has "$("$opsdeck" check run web3 mood)" "ok <U+001B>]0;owned<U+0007> fine"
+has "$("$opsdeck" check run "$(printf '\033[2J')" mood 2>&1)" "<U+001B>[2J" # errors have no marks
 
 step="a look that is not stored hides nothing from the next sweep"
 for mood in "warn seen" "ok fine"; do
 	echo "$mood" >"$tmp/web3/mood.say.out"
-	"$opsdeck" check run mood web3 >/dev/null || true
+	"$opsdeck" check run web3 mood >/dev/null || true
 	"$opsdeck" sweep web3 >/dev/null
-	has "$("$opsdeck" findings --host web3)" "$mood"
+	has "$("$opsdeck" status web3)" "$mood"
 done
 
 step="a host that leaves fleet.yml and comes back is looked at again"
@@ -82,8 +82,8 @@ cp "$tmp/fleet.yml" fleet.yml
 git commit -qam "with web3 again"
 accept >/dev/null
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" findings --host web3)" "ok fine"
-"$opsdeck" stop
+has "$("$opsdeck" status web3)" "ok fine"
+"$opsdeck" server stop
 
 step="a channel that is added later gets no old problems"
 echo "channels: {log: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
@@ -94,7 +94,7 @@ sent "crit two"
 is "$(grep -c early "$tmp/sent")" 0
 
 step="a server that is killed remembers what it has reported"
-pid=$("$opsdeck" info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')
+pid=$("$opsdeck" server info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')
 kill -9 "$pid"
 tail --pid="$pid" -f /dev/null
 echo "ok fine" >"$tmp/web2/mood.say.out"
@@ -116,7 +116,7 @@ case $row in *mood*) fail "the reason is mood in: $row" ;; esac
 step="what was not recorded is unknown, not healthy"
 rm "$tmp/web1/mood.say.out"
 "$opsdeck" sweep web1 >/dev/null
-has "$("$opsdeck" findings --host web1)" "unknown"
+has "$("$opsdeck" status web1)" "unknown"
 if grep -q 'Sanitizer\|runtime error' "$tmp/state/serve.log"; then
 	fail "a sanitizer spoke"
 fi

@@ -33,30 +33,30 @@ END
 
 step="a serve.yml that others can write gives no roles"
 chmod 0666 serve.yml
-refused 3 "chmod go-w" ./opsdeck --config serve.yml info
+refused 3 "chmod go-w" ./opsdeck --config serve.yml server info
 chmod 0664 serve.yml
 chgrp $luna serve.yml
-refused 3 "chmod go-w" ./opsdeck --config serve.yml info
+refused 3 "chmod go-w" ./opsdeck --config serve.yml server info
 chgrp 0 serve.yml
 chmod 0644 serve.yml
 chown $luna serve.yml
-refused 3 "must be yours or root's" ./opsdeck --config serve.yml info
+refused 3 "must be yours or root's" ./opsdeck --config serve.yml server info
 chown 0 serve.yml
 
 mkfifo ready
-./opsdeck --config serve.yml serve --ready-fd 3 3>ready 2>log &
+./opsdeck --config serve.yml server run --ready-fd 3 3>ready 2>log &
 server=$!
 is "$(cat ready)" ready
 
 step="only the proposer can withdraw a proposal"
-id=$(as $max propose - <<END | sed 's/ .*//'
+id=$(as $max proposal new - <<END | sed 's/ .*//'
 title: a note
 reason: the test wants it
 steps: [{reference: memory/note.md, content: "new\n"}]
 END
 )
-refused 3 "only its proposer can withdraw it" as $luna withdraw "$id" "not mine"
-has "$(as $max withdraw "$id" "mine")" withdrawn
+refused 3 "only its proposer can withdraw it" as $luna proposal withdraw "$id" -m "not mine"
+has "$(as $max proposal withdraw "$id" -m "mine")" withdrawn
 
 step="a viewer's cockpit opens no shell"
 printf '%s\n' 'wait-for viewer' shell 'save-screen vera/screen' >script
@@ -66,25 +66,25 @@ setpriv --reuid=$vera --regid=$vera --clear-groups ./screen --script script --so
 has "$(cat vera/screen)" "shell: only an operator"
 
 step="an agent cannot propose an undo"
-echo "{undo: P-1}" | refused 3 "only an operator" as "$luna" propose -
+echo "{undo: P-1}" | refused 3 "only an operator" as "$luna" proposal new -
 
 step="a refusal binds an agent that gives no name"
-id=$(echo "{note: idea, text: t}" | as $luna propose - | cut -d' ' -f1)
-as $max review "$id" --reject "not true" >/dev/null
-has "$(echo "{note: idea, text: t}" | as $luna propose - 2>&1 || true)" "$id was refused"
-refused 3 "that is for operators" as $luna ask "$host" reachable
+id=$(echo "{note: idea, text: t}" | as $luna proposal new - | cut -d' ' -f1)
+as $max proposal reject "$id" -m "not true" >/dev/null
+has "$(echo "{note: idea, text: t}" | as $luna proposal new - 2>&1 || true)" "$id was refused"
+refused 3 "that is for operators" as $luna agent ask "$host" reachable
 
 step="only operators run checks that are not accepted"
 mkdir -p ops/checks/evil
-refused 3 "only operators may run checks that are not accepted" as $luna check run evil "$host" --worktree
+refused 3 "only operators may run checks that are not accepted" as $luna check run "$host" evil --worktree
 
 step="without a role nothing is answered, and a viewer only looks"
 refused 3 "has no role" as $nobody sweep
 refused 3 "that is for" as $vera sweep
 for who in $vera $luna; do
-	refused 3 "that is for operators" as "$who" ack "$host" reachable "hush"
-	refused 3 "that is for operators" as "$who" waive "$host" reachable "hush"
-	refused 3 "that is for operators" as "$who" maintenance "$host" "hush"
+	refused 3 "that is for operators" as "$who" silence ack "$host" reachable -m "hush"
+	refused 3 "that is for operators" as "$who" silence waive "$host" reachable -m "hush"
+	refused 3 "that is for operators" as "$who" silence maintenance "$host" -m "hush"
 done
-has "$(as $vera info)" "$tmp/ops"
+has "$(as $vera server info)" "$tmp/ops"
 echo "roles: passed"

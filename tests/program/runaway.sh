@@ -22,8 +22,8 @@ perl -MIO::Socket::UNIX -e '
 is "$(wc -l <"$tmp/answers")" 500
 has "$(sed -n 22p "$tmp/answers")" "10 proposals by $(id -un) that concern no finding"
 has "$(tail -n 1 "$tmp/answers")" "within an hour"
-is "$("$opsdeck" proposals | grep -c URGENT)" 11
-has "$("$opsdeck" proposals --all --json)" '"replaced by P-5"'
+is "$("$opsdeck" proposal list | grep -c URGENT)" 11
+has "$("$opsdeck" proposal list --all --json)" '"replaced by P-5"'
 
 step="the first screen"
 cockpit 'wait-for the disk is on fire;wait-for 13 waiting'

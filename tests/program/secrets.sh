@@ -40,9 +40,9 @@ lacks "$said" hunter
 has "$said" "Left out because of secrets: refs/a/files$tmp/box/binary, refs/a/files$tmp/box/safe"
 
 step="a refused file stops no other"
-view=$("$opsdeck" adopt </dev/null)
+view=$("$opsdeck" drift adopt </dev/null)
 has "$view" "binary: left out"
-"$opsdeck" adopt --shown "$(printf '%s\n' "$view" | field shown)" --rationale right >/dev/null
+"$opsdeck" drift adopt --review-hash "$(printf '%s\n' "$view" | field review-hash)" -m right >/dev/null
 said=$(drift)
 has "$said" box/binary
 has "$said" "list it in files.except.yml"
@@ -89,7 +89,7 @@ is "$(grep -rl hunter "$tmp/.local/state")" ""
 step="the audit log confirms no guess"
 refused 3 "looks like a secret" propose "{title: t, reason: r,
   steps: [{file: $tmp/box/password=hunter2, host: a, content: token=guess}]}"
-has "$("$opsdeck" audit list --json)" "password=[secret-xxxxxxxxxxxx]"
+has "$("$opsdeck" server audit --json)" "password=[secret-xxxxxxxxxxxx]"
 step="the checks see a job and a rule between the markers of a key"
 between() { printf '%s\n' "# -----BEGIN PRIVATE KEY----- " "$1" "# -----END"; }
 mkdir -p "$tmp/etc/sudoers.d"

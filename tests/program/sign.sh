@@ -50,8 +50,8 @@ step="a key with a passphrase asks on the terminal"
 ssh-keygen -q -p -N "open sesame" -f "$tmp/key" >/dev/null
 id=$(put asked)
 review "$id"
-said=$("$answer" "assphrase" "open sesame" -- "$opsdeck" review "$id" --approve --plan "$plan" --shown "$shown" \
-	--rationale because 2>&1) || fail "$said"
+said=$("$answer" "assphrase" "open sesame" -- "$opsdeck" proposal approve "$id" --review-hash "$shown" \
+	-m because 2>&1) || fail "$said"
 has "$said" committed
 verify >/dev/null
 
@@ -61,13 +61,13 @@ id=$(put late)
 said=$(approve "$id" 2>&1) && fail "$said"
 has "$said" "git did not sign the commit"
 is "$(cat sandbox/late)" late
-has "$("$opsdeck" proposals)" uncommitted
-kill -9 "$("$opsdeck" info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')"
+has "$("$opsdeck" proposal list)" uncommitted
+kill -9 "$("$opsdeck" server info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')"
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" proposals --json)" "must sign the commit"
+has "$("$opsdeck" proposal list --json)" "must sign the commit"
 mv "$tmp/lost" "$tmp/key"
 ssh-keygen -q -p -P "open sesame" -N "" -f "$tmp/key" >/dev/null
-has "$("$opsdeck" commit "$id")" committed
+has "$("$opsdeck" proposal retry "$id")" committed
 verify >/dev/null
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
 
@@ -79,7 +79,7 @@ if mkdir "$tmp/once" 2>/dev/null; then
 	cd "$tmp/ops"
 	unset GIT_DIR
 	git commit -q --no-gpg-sign --allow-empty -m faster
-	"$opsdeck" accept --shown "\$("$opsdeck" incoming | sed -n 's/^shown *//p')" >/dev/null
+	"$opsdeck" repo accept --review-hash "\$("$opsdeck" repo incoming | sed -n 's/^review-hash *//p')" >/dev/null
 fi
 exec ssh-keygen "\$@"
 END
@@ -91,7 +91,7 @@ verify >/dev/null
 is "$(git log -2 --format=%s | tail -n 1)" faster
 
 step="a refusal that is kept as a note is signed"
-has "$("$opsdeck" review "$(put unwanted)" --reject "not this" --note)" rejected
+has "$("$opsdeck" proposal reject "$(put unwanted)" -m "not this" --note)" rejected
 has "$(git log -1 --format=%s)" "was refused"
 verify >/dev/null
 
@@ -108,7 +108,7 @@ git config --global user.signingkey nobody@example.net
 id=$(put unsigned)
 said=$(approve "$id" 2>&1) && fail "$said"
 git config --global commit.gpgsign false
-has "$("$opsdeck" commit "$id")" committed
+has "$("$opsdeck" proposal retry "$id")" committed
 git verify-commit HEAD 2>/dev/null && fail "it is signed"
-has "$("$opsdeck" audit verify)" "fit"
+has "$("$opsdeck" server audit verify)" "fit"
 echo "sign: passed"

@@ -33,20 +33,20 @@ echo "rules: []" >policy.yml
 git commit -qam "fleet: a host on loopback"
 
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" status)" "opsdeck trust web1"
+has "$("$opsdeck" status)" "opsdeck host trust web1"
 # Only the key that the host showed can be trusted, also by a request that the command itself would not send.
-if "$opsdeck" trust web1 --fingerprint SHA256:other 2>/dev/null; then fail "another key was trusted"; fi
+if "$opsdeck" host trust web1 --fingerprint SHA256:other 2>/dev/null; then fail "another key was trusted"; fi
 has "$(perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die; print $s shift, "\n"; print scalar <$s>' \
 	"$tmp"/.local/state/opsdeck/*/sock \
 	'{"id":1,"request":"trust","args":{"host":"web1","fingerprint":"SHA256:other"}}')" "not the key that web1 showed last"
-"$opsdeck" trust web1 --fingerprint "$(ssh-keygen -lf "$tmp/sshd/h000/key.pub" | cut -d ' ' -f 2)" >/dev/null
+"$opsdeck" host trust web1 --fingerprint "$(ssh-keygen -lf "$tmp/sshd/h000/key.pub" | cut -d ' ' -f 2)" >/dev/null
 "$opsdeck" sweep >/dev/null
 adopt >/dev/null
 echo bye >"$tmp/box/motd"
 "$opsdeck" sweep >/dev/null
 has "$("$opsdeck" diff web1 files)" "+ | bye"
 
-"$opsdeck" propose - >/dev/null <<END
+"$opsdeck" proposal new - >/dev/null <<END
 title: put motd back
 reason: somebody edited it
 runbook: files
@@ -60,11 +60,11 @@ has "$view" "+hello"
 has "$(approve_reviewed P-1 web1)" "P-1 committed"
 [ "$(cat "$tmp/box/motd")" = hello ] || fail "the file was not changed"
 has "$(git log -1 --format=%B)" "Verified: 1 of 1"
-has "$("$opsdeck" findings)" "1 file as in the reference"
+has "$("$opsdeck" status --all)" "1 file as in the reference"
 
 # The open connections still work, but the host admits no new login.
 : >"$tmp/sshd/authorized_keys"
-"$opsdeck" propose - >/dev/null <<END
+"$opsdeck" proposal new - >/dev/null <<END
 title: change motd
 reason: to be locked out
 steps: [{file: $tmp/box/motd, host: web1, content: new, owner: $(id -un), group: $(id -gn), mode: "0644"}]

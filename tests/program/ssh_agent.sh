@@ -6,7 +6,7 @@ set -eu
 # shellcheck source=tests/tools/agents.sh
 . "$src/tests/tools/agents.sh"
 
-look() { "$opsdeck" sweep >/dev/null 2>&1 && "$opsdeck" findings 2>&1 | grep 'web1 .*reachable'; }
+look() { "$opsdeck" sweep >/dev/null 2>&1 && "$opsdeck" status --all 2>&1 | grep 'web1 .*reachable'; }
 logs_in()
 {
 	said=$(look)
@@ -85,7 +85,7 @@ hang_up
 logs_in
 
 step="the agent of serve.yml stays, and signs for a key with a passphrase"
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 ssh-keygen -q -p -N 'some words' -f "$tmp/sshd/key" >/dev/null
 echo "keys: {look: $tmp/sshd/key, agent: $tmp/second.sock}" >"$(echo "$tmp"/.local/state/opsdeck/*)/serve.yml"
 look >/dev/null

@@ -8,7 +8,7 @@ set -eu
 # The server that is told to stop may end a moment after its answer: the lock says when it has.
 stop()
 {
-	"$opsdeck" stop >/dev/null
+	"$opsdeck" server stop >/dev/null
 	flock "$state/store.lock" true
 }
 
@@ -23,7 +23,7 @@ is "$(stat -c '%n %a' "$state"/estate.key "$state"/plans "$state"/sock "$state"/
 	"$(printf 'estate.key 600\nplans 700\nsock 600\nstore.lock 600')"
 
 step="a second server is refused"
-refused 6 "uses the store" "$opsdeck" serve --state "$state" --socket "$tmp/other"
+refused 6 "uses the store" "$opsdeck" server run --state "$state" --socket "$tmp/other"
 
 step="a store that was deleted is told, and the server can be stopped"
 mkdir "$tmp/keep"
@@ -31,7 +31,7 @@ mv "$state"/store.db* "$tmp/keep"
 refused 1 "was deleted or replaced" "$opsdeck" sweep
 stop
 has "$("$opsdeck" sweep)" "1 host"
-has "$("$opsdeck" audit verify)" "fit"
+has "$("$opsdeck" server audit verify)" "fit"
 stop
 
 step="a damaged store is told, with what to do"
@@ -61,18 +61,18 @@ accept >/dev/null
 stop
 mkdir "$tmp/older"
 cp -p "$state"/store.db* "$tmp/older"
-"$opsdeck" propose - >/dev/null <<END
+"$opsdeck" proposal new - >/dev/null <<END
 title: a note
 reason: the test wants it
 steps: [{reference: memory/note.md, content: "new\n"}]
 END
 must_commit P-1
-has "$("$opsdeck" audit verify)" "1 commits fit"
+has "$("$opsdeck" server audit verify)" "1 commits fit"
 stop
 rm -f "$state"/store.db*
 cp -p "$tmp/older"/* "$state"
 accept >/dev/null
-refused 5 "an older store was put back" "$opsdeck" audit verify
+refused 5 "an older store was put back" "$opsdeck" server audit verify
 
 step="a freeze survives the loss of the store"
 lose_store()
@@ -82,18 +82,18 @@ lose_store()
 	"$opsdeck" sweep >/dev/null
 	accept
 }
-"$opsdeck" freeze "the rack is moving" >/dev/null
+"$opsdeck" freeze -m "the rack is moving" >/dev/null
 git gc -q --prune=now
 lose_store
 has "$("$opsdeck" status)" "stopped all changes: the rack is moving"
-id=$(echo '{title: t, reason: r, steps: [{reference: memory/a.md, content: a}]}' | "$opsdeck" propose -)
+id=$(echo '{title: t, reason: r, steps: [{reference: memory/a.md, content: a}]}' | "$opsdeck" proposal new -)
 has "$("$opsdeck" policy explain "${id%% *}")" "freeze: nothing is applied"
 
 step="so does its end"
-"$opsdeck" unfreeze >/dev/null
+"$opsdeck" freeze --off >/dev/null
 lose_store
 lacks "$("$opsdeck" status)" "stopped all changes"
-"$opsdeck" unfreeze >/dev/null
+"$opsdeck" freeze --off >/dev/null
 
 step="a lock of git does not prevent a freeze"
 : >.git/refs/opsdeck/frozen.lock

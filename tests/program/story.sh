@@ -21,7 +21,7 @@ has "$("$opsdeck" init .)" "already"
 is "$(tail -n 1 fleet.yml)" "# mine"
 git checkout -q fleet.yml
 is "$(git rev-parse HEAD)" "$first"
-host=$("$opsdeck" check-config --json | grep -c '"ok": true')
+host=$("$opsdeck" repo validate --json | grep -c '"ok": true')
 is "$host" 1
 host=$(sed -n 's/^estate: //p' fleet.yml)
 
@@ -36,13 +36,13 @@ is "$(grep -c 'listens on' "$tmp"/.local/state/opsdeck/*/serve.log)" 1
 has "$("$opsdeck" status)" "no reference yet"
 
 step="adopt makes the present state the reference"
-shown=$("$opsdeck" adopt | field shown)
-refused 5 "not what was shown" "$opsdeck" adopt --shown 0000 --rationale x
-refused 2 "the reason is missing" "$opsdeck" adopt --shown "$shown" --rationale " "
-has "$("$opsdeck" adopt --shown "$shown" --rationale 'first look')" "commit"
+shown=$("$opsdeck" drift adopt | field review-hash)
+refused 5 "not what was shown" "$opsdeck" drift adopt --review-hash 0000 -m x
+refused 2 "the reason is missing" "$opsdeck" drift adopt --review-hash "$shown" -m " "
+has "$("$opsdeck" drift adopt --review-hash "$shown" -m 'first look')" "commit"
 is "$(cat "refs/$host/files$tmp/ops/sandbox/motd")" "$(cat sandbox/motd)"
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" findings --only ok)" "1 file as in the reference"
+has "$("$opsdeck" status --only ok)" "1 file as in the reference"
 
 step="drift is found"
 echo changed by hand >sandbox/motd
@@ -50,7 +50,7 @@ echo changed by hand >sandbox/motd
 diff=$("$opsdeck" diff "$host" files)
 has "$diff" "+ | changed by hand"
 has "$diff" "- | Welcome to $host."
-has "$("$opsdeck" log)" "drift"
+has "$("$opsdeck" history)" "drift"
 
 step="a change is proposed"
 cat >"$tmp/change.yml" <<END
@@ -63,40 +63,40 @@ steps:
 verify:
   - {check: files, host: $host}
 END
-has "$("$opsdeck" propose "$tmp/change.yml")" "P-1 proposed"
-has "$("$opsdeck" proposals)" "put motd back"
-refused 2 "-:1:1: unknown key" "$opsdeck" propose - <<END
+has "$("$opsdeck" proposal new "$tmp/change.yml")" "P-1 proposed"
+has "$("$opsdeck" proposal list)" "put motd back"
+refused 2 "-:1:1: unknown key" "$opsdeck" proposal new - <<END
 titel: x
 END
 
 step="only what was shown can be approved"
-review=$("$opsdeck" review P-1)
+review=$("$opsdeck" proposal review P-1)
 has "$review" "+Welcome to $host."
 has "$review" "(end of change)"
 plan=$(printf '%s\n' "$review" | field plan)
-shown=$(printf '%s\n' "$review" | field shown)
+shown=$(printf '%s\n' "$review" | field review-hash)
 zero=0000000000000000000000000000000000000000000000000000000000000000
-refused 2 "wants --plan" "$opsdeck" review P-1 --approve
-refused 5 "" "$opsdeck" review P-1 --approve --plan "$zero" --shown "$shown" --rationale x
-refused 5 "" "$opsdeck" review P-1 --approve --plan "$plan" --shown "$zero" --rationale x
-refused 3 "--read-only" "$opsdeck" review P-1 --read-only
+refused 2 "--review-hash is missing" "$opsdeck" proposal approve P-1
+has "$(request approve '{"id":"P-1","plan":"'$zero'","shown":"'"$shown"'","reason":"x"}')" "another plan"
+refused 5 "" "$opsdeck" proposal approve P-1 --review-hash "$zero" -m x
+refused 3 "--read-only" "$opsdeck" proposal review P-1 --read-only
 is "$(cat sandbox/motd)" "changed by hand"
 
 step="a file that changed since the review is not overwritten"
 echo changed again >sandbox/motd
-refused 5 "its content changed" "$opsdeck" review P-1 --approve --plan "$plan" --shown "$shown" --rationale x
+refused 5 "its content changed" "$opsdeck" proposal approve P-1 --review-hash "$shown" -m x
 is "$(cat sandbox/motd)" "changed again"
-has "$("$opsdeck" proposals)" "outdated"
+has "$("$opsdeck" proposal list)" "outdated"
 
 step="after another review it is applied, verified and committed"
-review=$("$opsdeck" review P-1)
+review=$("$opsdeck" proposal review P-1)
 has "$review" "-changed again"
 plan=$(printf '%s\n' "$review" | field plan)
-shown=$(printf '%s\n' "$review" | field shown)
+shown=$(printf '%s\n' "$review" | field review-hash)
 echo mine >README.md
 git add README.md
-has "$("$opsdeck" review P-1 --approve --plan "$plan" --shown "$shown" \
-	--rationale 'the reference is right')" "P-1 committed"
+has "$("$opsdeck" proposal approve P-1 --review-hash "$shown" \
+	-m 'the reference is right')" "P-1 committed"
 is "$(cat sandbox/motd)" "Welcome to $host."
 is "$(ls -A sandbox)" motd
 message=$(git log -1 --format=%B)
@@ -108,39 +108,39 @@ done
 has "$(git show --stat --format= HEAD)" "P-1.yml"
 is "$(git status --porcelain)" "A  README.md"
 git commit -qam "notes"
-has "$("$opsdeck" findings)" "1 file as in the reference"
-refused 5 "" "$opsdeck" review P-1 --approve --plan "$plan" --shown "$shown" --rationale again
+has "$("$opsdeck" status --all)" "1 file as in the reference"
+refused 5 "" "$opsdeck" proposal approve P-1 --review-hash "$shown" -m again
 
 step="commits of others are incoming until they are accepted"
-incoming=$("$opsdeck" incoming)
+incoming=$("$opsdeck" repo incoming)
 has "$incoming" "README.md"
 cp "$tmp/change.yml" "$tmp/second.yml"
 echo drift >sandbox/motd
-"$opsdeck" propose "$tmp/second.yml" >/dev/null
-review=$("$opsdeck" review P-2)
-refused 5 "opsdeck incoming" "$opsdeck" review P-2 --approve --rationale x \
-	--plan "$(printf '%s\n' "$review" | field plan)" \
-	--shown "$(printf '%s\n' "$review" | field shown)"
+"$opsdeck" proposal new "$tmp/second.yml" >/dev/null
+review=$("$opsdeck" proposal review P-2)
+refused 5 "opsdeck repo incoming" "$opsdeck" proposal approve P-2 -m x \
+	 \
+	--review-hash "$(printf '%s\n' "$review" | field review-hash)"
 is "$(cat sandbox/motd)" drift
-refused 5 "not what was shown" "$opsdeck" accept --shown "$zero"
-has "$("$opsdeck" accept --shown "$(printf '%s\n' "$incoming" | field shown)")" accepted
+refused 5 "not what was shown" "$opsdeck" repo accept --review-hash "$zero"
+has "$("$opsdeck" repo accept --review-hash "$(printf '%s\n' "$incoming" | field review-hash)")" accepted
 
 step="a broken fleet.yml is not accepted, the old one stays in force"
 printf 'hosts: {\n' >fleet.yml
 git commit -qam "break it"
-shown=$("$opsdeck" incoming | field shown)
-refused 2 "fleet.yml:" "$opsdeck" accept --shown "$shown"
+shown=$("$opsdeck" repo incoming | field review-hash)
+refused 2 "fleet.yml:" "$opsdeck" repo accept --review-hash "$shown"
 has "$("$opsdeck" sweep)" "1 host "
 
 step="the audit chain is intact"
-"$opsdeck" withdraw P-2 "not needed" >/dev/null
+"$opsdeck" proposal withdraw P-2 -m "not needed" >/dev/null
 sed 's/mode: ".*"/mode: "0600"/' "$tmp/change.yml" >"$tmp/third.yml"
-"$opsdeck" propose "$tmp/third.yml" >/dev/null
-"$opsdeck" withdraw P-3 "not needed either" >/dev/null
-has "$("$opsdeck" audit verify)" "commits fit them"
+"$opsdeck" proposal new "$tmp/third.yml" >/dev/null
+"$opsdeck" proposal withdraw P-3 -m "not needed either" >/dev/null
+has "$("$opsdeck" server audit verify)" "commits fit them"
 
 step="the server stops when asked, and starts again after a kill"
-pid=$("$opsdeck" info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')
+pid=$("$opsdeck" server info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')
 kill -9 "$pid"
 plans=$(echo "$tmp"/.local/state/opsdeck/*/plans)
 is "$(find "$plans" -type f | wc -l)" 3 # two plans, and what the first one replaced
@@ -149,8 +149,8 @@ has "$("$opsdeck" sweep)" "1 host "
 
 step="the plans of withdrawn proposals are deleted, the others stay"
 is "$(LC_ALL=C ls -A "$plans")" "$(printf '%s\n' "$plan" "$plan.P-1-1")"
-refused 5 "P-3 is withdrawn" "$opsdeck" review P-3
-"$opsdeck" stop
+refused 5 "P-3 is withdrawn" "$opsdeck" proposal review P-3
+"$opsdeck" server stop
 [ ! -S "$(echo "$tmp"/.local/state/opsdeck/*/sock)" ] || fail "the socket was left behind"
 if grep -q 'Sanitizer\|runtime error' "$tmp"/.local/state/opsdeck/*/serve.log; then
 	fail "serve.log has a sanitizer report"

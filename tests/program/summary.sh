@@ -17,7 +17,7 @@ estate_is()
 		--now "$(date -u -d "$ahead seconds" +%FT%TZ)" "$tmp"/.local/state/opsdeck/*/
 	home=$(cat "$tmp/home")
 	has "$("$opsdeck" status --json | grep '"state"' | head -n 1)" "\"$1\""
-	has "$("$opsdeck" export prometheus)" "opsdeck_estate_state{state=\"$1\"} 1"
+	has "$("$opsdeck" metrics --prometheus)" "opsdeck_estate_state{state=\"$1\"} 1"
 }
 
 git init -q -b main "$tmp/ops"
@@ -44,10 +44,10 @@ estate_is unknown
 has "$home" "the ops repo has a mistake"
 lacks "$home" "everything matches"
 lacks "$home" "no host"
-has "$("$opsdeck" findings 2>&1)" fleet.yml
+has "$("$opsdeck" status --all 2>&1)" fleet.yml
 has "$("$opsdeck" briefing)" incomplete
 has "$(agent findings '{}')" fleet.yml
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 rm -r "$tmp/.local/state/opsdeck"
 
 step="a rule fires, and all items are ok"
@@ -60,11 +60,12 @@ has "$home" "a  cannot be restored"
 lacks "$home" "all fresh"
 
 step="a misspelt name gets no empty answer"
-for command in findings log silences; do
-	refused 4 "did you mean a?" "$opsdeck" $command --host aa
+for command in status history "silence list"; do
+	# shellcheck disable=SC2086 # several words
+	refused 4 "did you mean a?" "$opsdeck" $command aa
 done
-for command in findings log; do
-	refused 4 "did you mean dump?" "$opsdeck" $command --check dmup
+for command in status history; do
+	refused 4 "did you mean dump?" "$opsdeck" $command '*' dmup
 done
 refused 4 "did you mean dump?" "$opsdeck" metrics a dmup
 has "$(agent findings '{"check": "dmup"}' 2>&1 || true)" "did you mean dump?"
@@ -80,17 +81,17 @@ lacks "$home" "all fresh"
 lacks "$("$opsdeck" briefing)" "unknown"
 rm "$tmp/a/unreachable"
 sweeps
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 
 step="a permanent server is stopped"
 mkfifo "$tmp/ready"
-"$opsdeck" serve --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
+"$opsdeck" server run --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
 read -r _ <"$tmp/ready"
 kill $! && wait $!
 estate_is unknown
 has "$("$opsdeck" status)" "nothing is watched"
 "$opsdeck" sweep >/dev/null
-"$opsdeck" stop >/dev/null
+"$opsdeck" server stop >/dev/null
 
 step="a result is not stale between two sweeps"
 move_clock 80000
@@ -103,10 +104,10 @@ estate_is unknown
 lacks "$home" "all fresh"
 has "$("$opsdeck" status 2>&1)" "2 unknown"
 has "$("$opsdeck" status 2>&1)" "+1 more"
-is "$("$opsdeck" findings --only ok)" ""
+is "$("$opsdeck" status --only ok)" ""
 has "$("$opsdeck" diff a dump)" "unknown"
 has "$("$opsdeck" briefing)" "2 unknown"
-has "$("$opsdeck" export prometheus)" 'opsdeck_hosts{state="ok"} 0'
+has "$("$opsdeck" metrics --prometheus)" 'opsdeck_hosts{state="ok"} 0'
 has "$(agent findings '{}')" "0 of 2 findings are ok"
 
 step="a host without any check"

@@ -10,7 +10,7 @@ has "$("$opsdeck" status)" "watching ends with the cockpit"
 cockpit 'wait-for NO CHANNEL;wait-for stops when you quit' 160x40
 
 step="with a channel"
-"$opsdeck" stop
+"$opsdeck" server stop
 echo 'channels: {sink: {kind: program, run: [/usr/bin/cat]}}' >"$state/serve.yml"
 "$opsdeck" sweep >/dev/null
 lacks "$("$opsdeck" status)" "nobody is told"

@@ -113,7 +113,7 @@ change other '{check: word, host: a, stays: 0s}' "$(fleet other)"
 has "$said" "$id committed"
 
 step="a check does not verify its own replacement"
-refused 2 'propose step 1 by itself first' "$opsdeck" propose - <<END
+refused 2 'propose step 1 by itself first' "$opsdeck" proposal new - <<END
 title: a stricter check
 reason: the test wants it
 steps: [{reference: checks/word/check.yml, content_base64: "$(sed s/!=/==/ checks/word/check.yml | base64 -w 0)"}]

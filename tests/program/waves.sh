@@ -29,7 +29,7 @@ hold()
 	said=$(cat "$tmp/answer")
 }
 files() { paste -d ' ' "$tmp"/[a-d]/f; }
-waves_of() { "$opsdeck" review "$("$opsdeck" propose - | sed 's/ .*//')"; }
+waves_of() { "$opsdeck" proposal review "$("$opsdeck" proposal new - | sed 's/ .*//')"; }
 
 mkfifo "$tmp/hold"
 git init -q -b main "$tmp/ops"
@@ -63,13 +63,13 @@ git add -A && git commit -qm "an estate"
 
 step="one host first, then two, then the rest"
 id=$(propose_text one)
-has "$("$opsdeck" review "$id")" "a, then b c, then d;"
+has "$("$opsdeck" proposal review "$id")" "a, then b c, then d;"
 said=$(approve_hosts "$id")
 is "$(printf '%s\n' "$said" | awk '/^(apply|verify) / { print $1, $3 }' | uniq | tr -d : | paste -sd,)" \
 	"apply a,verify a,apply b,apply c,verify b,verify c,apply d,verify d"
 has "$said" "$id committed"
 has "$(git log -1)" "Verified: 4 of 4"
-is "$("$opsdeck" audit list | grep -Eow 'wave-done|verified' | sort | paste -sd,)" verified,wave-done,wave-done
+is "$("$opsdeck" server audit | grep -Eow 'wave-done|verified' | sort | paste -sd,)" verified,wave-done,wave-done
 
 step="a failure on the first host touches no other"
 rm "$tmp/a/well"
@@ -92,7 +92,7 @@ has "$(cat changes/*/P-3.yml)" "not touched"
 
 step="going on is a new decision"
 has "$said" "P-4 proposes the rest"
-has "$("$opsdeck" review P-4)" "b, then c d;"
+has "$("$opsdeck" proposal review P-4)" "b, then c d;"
 touch "$tmp/c/well"
 has "$(approve_hosts P-4 3)" "P-4 committed"
 is "$(files)" "three three three three"
@@ -127,16 +127,16 @@ step="a change can be reconciled after its host has left the fleet"
 id=$(hosts='a token' propose_text four "  - {command: [/usr/bin/cat, $tmp/hold], host: token}")
 approve_hosts "$id" 2 >/dev/null &
 exec 3>"$tmp/hold"
-kill -KILL "$("$opsdeck" info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')"
+kill -KILL "$("$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')"
 exec 3>&-
 wait $!
 "$opsdeck" sweep >/dev/null
-until "$opsdeck" proposals | grep "^$id  *held" >/dev/null; do sleep 0.1; done
+until "$opsdeck" proposal list | grep "^$id  *held" >/dev/null; do sleep 0.1; done
 sed -i /token:/d fleet.yml
 git commit -qam "a host is gone"
 accept >/dev/null
-has "$("$opsdeck" reconcile "$id" "it is gone" --undo 2>&1 || true)" "token is no longer in fleet.yml"
-has "$("$opsdeck" reconcile "$id" "it is gone")" "$id reconciled"
+has "$("$opsdeck" proposal resolve "$id" -m "it is gone" --undo 2>&1 || true)" "token is no longer in fleet.yml"
+has "$("$opsdeck" proposal resolve "$id" -m "it is gone")" "$id reconciled"
 has "$(git log -1)" "Verified: no: reconciled"
 has "$(git log -1 --format=%s)" "Reconciled: "
 
@@ -159,9 +159,9 @@ is "$(cat "$tmp/n2/f")" 1
 
 step="a command that nothing checks is not called verified"
 id=$(echo '{title: run, reason: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}]}' |
-	"$opsdeck" propose - | sed 's/ .*//')
-has "$("$opsdeck" review "$id")" "nothing but the exit status of the commands on a b"
-lacks "$("$opsdeck" review "$id")" "files back"
+	"$opsdeck" proposal new - | sed 's/ .*//')
+has "$("$opsdeck" proposal review "$id")" "nothing but the exit status of the commands on a b"
+lacks "$("$opsdeck" proposal review "$id")" "files back"
 if [ "$(id -u)" = 0 ]; then # anybody else would need sudo
 	has "$(approve_hosts "$id" 2)" "a: changed; not verified"
 	has "$(git log -1)" "Verified: no: only the exit status"
@@ -182,7 +182,7 @@ id=$(watched one /usr/bin/false c)
 has "$(approve_hosts "$id" 3)" "b: not touched"
 [ ! -e "$tmp/a/g" ] || fail "a stays changed"
 id=$(watched two /usr/bin/true c)
-has "$("$opsdeck" review "$id")" "after each wave, on c"
+has "$("$opsdeck" proposal review "$id")" "after each wave, on c"
 has "$(approve_hosts "$id" 3)" "a: changed and verified"
 has "$(git log -1)" "Verified: 2 of 2"
 lacks "$(echo '{title: run, reason: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}],

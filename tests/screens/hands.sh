@@ -63,7 +63,7 @@ END
 git add -A && git commit -qm "an estate"
 echo right >"$tmp/box/motd"
 "$opsdeck" sweep >/dev/null
-adopt --host here >/dev/null
+adopt here >/dev/null
 cat >"$tmp/.config/opsdeck/keys.yml" <<END
 mouse: true
 aliases: {box: "fleet /-t sandbox"}
@@ -106,7 +106,7 @@ for through in "" "tmux -u -S $tmp/inner -f /dev/null new-session" "screen -U -c
 done
 
 step="a held screen stays as it is"
-has_state() { "$opsdeck" sweep here >/dev/null && case $("$opsdeck" findings) in *"$1"*) ;; *) return 1 ;; esac }
+has_state() { "$opsdeck" sweep here >/dev/null && case $("$opsdeck" status --all) in *"$1"*) ;; *) return 1 ;; esac }
 cockpit "$opsdeck"
 shows "everything matches its reference"
 keys Z

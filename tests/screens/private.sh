@@ -5,7 +5,7 @@ opsdeck=$(pwd)/opsdeck
 tmp=$(mktemp -d)
 stop() {
 	for state in "$tmp/state" "$tmp/real"; do
-		"$opsdeck" --state "$state" --repo "$tmp/repo" stop >/dev/null 2>&1 || true
+		"$opsdeck" --state "$state" --repo "$tmp/repo" server stop >/dev/null 2>&1 || true
 	done
 	rm -rf "$tmp"
 }
@@ -44,8 +44,8 @@ END
 git add fleet.yml
 git commit -qm 'fleet: recordings alone'
 # A new store begins with the commit that the other server accepted.
-shown=$("$opsdeck" --state "$tmp/state" incoming | sed -n 's/^shown *//p')
-"$opsdeck" --state "$tmp/state" accept --shown "$shown" >/dev/null
+shown=$("$opsdeck" --state "$tmp/state" repo incoming | sed -n 's/^review-hash *//p')
+"$opsdeck" --state "$tmp/state" repo accept --review-hash "$shown" >/dev/null
 "$opsdeck" --state "$tmp/state" sweep >/dev/null
 cd "$tmp"
 script() { "$opsdeck" --repo "$tmp/repo" --script "$tmp/script" --size 80x24 "$@"; }

@@ -63,9 +63,9 @@ run late 80x24
 # Nor does the command line show a text that does not match its hash.
 "$bin/fill_store" "$tmp/store"
 "$bin/play_server" "$tmp/store" "$tmp/sock" tampered
-if said=$("$bin/../../opsdeck" --state "$tmp/store" --socket "$tmp/sock" review P-3 2>&1) ||
+if said=$("$bin/../../opsdeck" --state "$tmp/store" --socket "$tmp/sock" proposal review P-3 2>&1) ||
 	! printf '%s' "$said" | grep -q 'does not match its hash'; then
-	echo "FAIL tampered, with opsdeck review: $said"
+	echo "FAIL tampered, with opsdeck proposal review: $said"
 	fails=1
 fi
 exit $fails

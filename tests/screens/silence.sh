@@ -4,7 +4,7 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 export LC_ALL=C.UTF-8
-clean_up() { "$opsdeck" --repo "$tmp/ops" --state "$tmp/state" stop >/dev/null 2>&1 || true; }
+clean_up() { "$opsdeck" --repo "$tmp/ops" --state "$tmp/state" server stop >/dev/null 2>&1 || true; }
 
 mkdir "$tmp/data/checks" "$tmp/web" "$tmp/db"
 cp -R "$src/checks/disk" "$src/checks/reachable" "$tmp/data/checks"
@@ -30,7 +30,7 @@ step="the keys m, X and M"
 is "$(git log -2 --format=%s | paste -sd/)" "end the waiver for web1, web2: disk/waive web1, web2: disk"
 
 step="a finding that has changed is not acknowledged unseen"
-refused 5 "has changed" "$opsdeck" --state "$tmp/state" ack web1 "disk warn-0" "it was only a warning"
+refused 5 "has changed" "$opsdeck" --state "$tmp/state" silence ack web1 "disk warn-0" -m "it was only a warning"
 
 step="an outage from the command line"
-has "$("$opsdeck" --state "$tmp/state" ack switch reachable "no power" --json)" '"count": 2'
+has "$("$opsdeck" --state "$tmp/state" silence ack switch reachable -m "no power" --json)" '"count": 2'

@@ -13,10 +13,10 @@ umask 022
 
 later() { echo $(($(cat "$tmp/clock") + $1)) >"$tmp/new" && mv "$tmp/new" "$tmp/clock"; }
 drift() { echo "${1:-wrong}" >"$file"; }
-page() { "$opsdeck" policy auto; }
+page() { "$opsdeck" policy auto list; }
 highest() { sed -n 's/^P-\([0-9]*\) .*/\1/p' | sort -n | sed -n '$s/^/P-/p'; }
-newest() { "$opsdeck" proposals --all | highest; }
-last_by_policy() { "$opsdeck" proposals --all | grep -F '(policy)' | highest; }
+newest() { "$opsdeck" proposal list --all | highest; }
+last_by_policy() { "$opsdeck" proposal list --all | grep -F '(policy)' | highest; }
 accept_edits() { commit_and_accept && sweep; }
 confirm() # ID TYPED [SECONDS between reading and approving]
 {
@@ -32,11 +32,11 @@ by_hand() # [SECONDS]: a person puts a drift back, and two days pass
 	confirm_and_sweep "$(propose '{put_back: files, host: a}')" a "${1:-10}"
 	later $((2 * day)) && sweep
 }
-promotion() { "$opsdeck" policy promote "$class" | sed 's/ .*//'; }
+promotion() { "$opsdeck" policy auto promote "$class" | sed 's/ .*//'; }
 promote() { confirm_and_sweep "$(promotion)" auto; }
 no_samples() { sed -i '/sample:/d' policy.yml && accept_edits; }
 
-by_policy() { "$opsdeck" proposals --all | grep -cF '(policy)' || true; }
+by_policy() { "$opsdeck" proposal list --all | grep -cF '(policy)' || true; }
 acts() # the next sweep starts a change; wait for its record
 {
 	before=$(by_policy)
@@ -48,7 +48,7 @@ wait_for_record()
 {
 	id=$(last_by_policy)
 	until [ "$(git log -1 --format=%h --grep "^Proposal: $id\$")" ]; do
-		lacks "$("$opsdeck" proposals --all | grep "^$id ")" withdrawn
+		lacks "$("$opsdeck" proposal list --all | grep "^$id ")" withdrawn
 		sleep 0.1
 	done
 	sweep
@@ -65,16 +65,16 @@ stopped() # REASON
 	sweep
 	has "$("$opsdeck" status || true)" "auto stopped: $1"
 	echo right >"$tmp/flag"
-	"$opsdeck" stop >/dev/null
+	"$opsdeck" server stop >/dev/null
 	drift wrong
 	does_not_act "stopped: $1"
 }
 
-keep() { "$opsdeck" stop >/dev/null && tar -C "$tmp" -cf "$tmp/kept.tar" ops state box clock flag; }
+keep() { "$opsdeck" server stop >/dev/null && tar -C "$tmp" -cf "$tmp/kept.tar" ops state box clock flag; }
 from_kept() # STEP
 {
 	step=$1
-	"$opsdeck" stop >/dev/null 2>&1 || true
+	"$opsdeck" server stop >/dev/null 2>&1 || true
 	cd "$tmp" && rm -rf ops state box && tar -xpf kept.tar && cd ops && git update-index -q --refresh
 	sweep
 }

@@ -17,9 +17,9 @@ await()
 {
 	for _ in $(seq 60); do
 		"$opsdeck" sweep >/dev/null
-		[ "$("$opsdeck" findings --only "$1" | grep -c ' | ')" != "$2" ] || return 0
+		[ "$("$opsdeck" status --only "$1" | grep -c ' | ')" != "$2" ] || return 0
 	done
-	fail "not $2 findings are $1: $("$opsdeck" findings)"
+	fail "not $2 findings are $1: $("$opsdeck" status --all)"
 }
 
 umask 022

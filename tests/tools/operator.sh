@@ -23,18 +23,18 @@ json_field() { sed -n "s/^ *\"$1\": \"\(.*\)\",*\$/\1/p" | sed -n 1p; }
 # sweep: run the checks, silently. A failure ends the test.
 sweep() { run_opsdeck sweep >/dev/null || fail sweep; }
 
-# adopt [OPTION...]: make what the last sweep found the reference. The text of the preview is in $view.
+# adopt [ARG...]: make what the last sweep found the reference. The text of the preview is in $view.
 adopt()
 {
-	view=$(run_opsdeck adopt "$@" </dev/null) || return
-	run_opsdeck adopt --shown "$(printf '%s\n' "$view" | field shown)" --rationale "it is right" </dev/null
+	view=$(run_opsdeck drift adopt "$@" </dev/null) || return
+	run_opsdeck drift adopt --review-hash "$(printf '%s\n' "$view" | field review-hash)" -m "it is right" </dev/null
 }
 
 # accept: accept all incoming commits.
 accept()
 (
-	incoming=$(run_opsdeck incoming --json </dev/null) || exit
-	run_opsdeck accept --shown "$(printf '%s\n' "$incoming" | json_field shown)" </dev/null
+	incoming=$(run_opsdeck repo incoming --json </dev/null) || exit
+	run_opsdeck repo accept --review-hash "$(printf '%s\n' "$incoming" | json_field shown)" </dev/null
 )
 
 # commit_and_accept [MESSAGE]: commit all edits in the current folder and accept them, silently.
@@ -46,7 +46,7 @@ propose()
 	yaml=${1-$(cat)}
 	[ $# = 0 ] || shift
 	status=0
-	answer=$(printf '%s\n' "$yaml" | run_opsdeck propose - "$@") || status=$?
+	answer=$(printf '%s\n' "$yaml" | run_opsdeck proposal new - "$@") || status=$?
 	[ $status != 0 ] || answer=${answer%% *}
 	printf '%s\n' "$answer"
 	exit $status
@@ -63,21 +63,21 @@ ${4:-}"
 }
 
 # proposal_state ID: such as "proposed" or "committed".
-proposal_state() { run_opsdeck proposals --all </dev/null | awk -v id="$1" '$1 == id { print $2 }'; }
+proposal_state() { run_opsdeck proposal list --all </dev/null | awk -v id="$1" '$1 == id { print $2 }'; }
 
 # review ID: put the text of the review in $view, and its hashes in $plan and $shown. A failure ends the test.
 review()
 {
-	view=$(run_opsdeck review "$1" </dev/null) || fail "review $1"
+	view=$(run_opsdeck proposal review "$1" </dev/null) || fail "review $1"
 	plan=$(printf '%s\n' "$view" | field plan)
-	shown=$(printf '%s\n' "$view" | field shown)
+	shown=$(printf '%s\n' "$view" | field review-hash)
 }
 
 # approve_reviewed ID [TYPED [REASON]]: approve with the hashes of the last review, even if they are stale.
 approve_reviewed()
 {
-	run_opsdeck review "$1" --approve --plan "$plan" --shown "$shown" ${2:+--typed "$2"} \
-		--rationale "${3:-because}" </dev/null
+	run_opsdeck proposal approve "$1" --review-hash "$shown" ${2:+--confirm "$2"} \
+		-m "${3:-because}" </dev/null
 }
 
 # approve ID [TYPED [REASON]]: review it, then approve it.

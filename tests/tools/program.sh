@@ -23,7 +23,7 @@ mkdir "$tmp/data"
 
 # A test may define this anew, to stop what it started.
 clean_up() { :; }
-trap 'clean_up; "$opsdeck" --repo "$tmp/ops" stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
+trap 'clean_up; "$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
 
 step=start
 fail()

@@ -38,7 +38,7 @@ static struct act *add(struct acts *a, const struct apply_env *s, enum act_kind 
 	return act;
 }
 
-/* The command is exactly the one in the sudoers line that `opsdeck sudoers` prints. */
+/* The command is exactly the one in the sudoers line that `opsdeck host sudoers` prints. */
 static struct act *add_managed(struct acts *a, const struct apply_env *s, enum act_kind kind,
 	size_t i, enum managed_act what)
 {
@@ -548,6 +548,6 @@ enum act_verdict act_judge(const struct act *a, const struct apply_env *s, int e
 	width = (int)strcspn(errtext, "\n");
 	*why = xasprintf("%s: exit status %d%s%.*s%s", a->title, exit_status, width ? ": " : "",
 		width > 240 ? 240 : width, errtext,
-		a->sudo && str_starts(errtext, "sudo: ") ? " (see `opsdeck sudoers`)" : "");
+		a->sudo && str_starts(errtext, "sudo: ") ? " (see `opsdeck host sudoers`)" : "");
 	return ACT_FAILED;
 }

@@ -103,7 +103,7 @@ static int promote(struct proposal_row *row, const struct autonomy *a, const str
 
 	if (!k)
 		return err_set(e, ERR_MISSING,
-			"there is no class %.200s: `opsdeck policy auto` lists them", name);
+			"there is no class %.200s: `opsdeck policy auto list` lists them", name);
 	missing = auto_not_earned(a, k);
 	basis = auto_class_basis(a, k);
 	rc = missing ? err_set(e, ERR_REFUSED, "not earned: %s", missing)

@@ -37,7 +37,8 @@ static void on_steps(void *arg, const struct doc *result, const struct err *erro
 			doc_push(open, doc_copy(doc_at(steps, i)));
 	}
 	if (secret && !doc_len(open))
-		err_set(&e, ERR_REFUSED, "%.300s is secret: only `opsdeck adopt` takes it", secret);
+		err_set(&e, ERR_REFUSED, "%.300s is secret: only `opsdeck drift adopt` takes it",
+			secret);
 	if (left_out)
 		doc_set(s->proposal, "left_out", left_out);
 	if (e.code)

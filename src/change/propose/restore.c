@@ -175,7 +175,7 @@ static void add_host(struct put_back *b, const char *host)
 	if (!h)
 		add_obstacle(b, host, xstrdup("not in fleet.yml"));
 	else if (!refs_manifest(&m, b->core->refs, host, b->check->name))
-		add_obstacle(b, host, xstrdup("there is no reference yet (`opsdeck adopt`)"));
+		add_obstacle(b, host, xstrdup("there is no reference yet (`opsdeck drift adopt`)"));
 	else if (!diff)
 		add_obstacle(b, host, xstrdup("the last sweep found no drift (`opsdeck sweep`)"));
 	else

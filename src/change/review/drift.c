@@ -90,7 +90,7 @@ char *drift_explain(const struct finding *f, const char *host, const struct chec
 			host, check->name, is_tree ? "/PATH" : "");
 		if (is_tree) {
 			buf_adds(&text, " for each file and the MANIFEST, or without this check "
-					"and then run `opsdeck adopt`");
+					"and then run `opsdeck drift adopt`");
 		} else if (diff_from_doc(&diff, doc, &e) == 0) {
 			quote_diff(&text, diff);
 			diff_free(diff);

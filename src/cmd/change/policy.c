@@ -68,7 +68,7 @@ static int run_promote(struct cmd *c, struct err *e)
 	doc_set_str(args, "id", c->args[0]);
 	if (cmd_call(c, REQUEST_PROMOTE, args, &d, e))
 		return -1;
-	out_printf("%s proposed: `opsdeck review %s`\n", doc_get_str(d, "id", ""),
+	out_printf("%s proposed: `opsdeck proposal review %s`\n", doc_get_str(d, "id", ""),
 		doc_get_str(d, "id", ""));
 	doc_free(d);
 	return 0;
@@ -82,37 +82,15 @@ static int run_stop_auto(struct cmd *c, struct err *e)
 	return 0;
 }
 
-/* Send `freeze`, and say what it means. */
-static int freeze(struct cmd *c, bool off, struct err *e)
-{
-	struct doc *args = doc_new_map();
-
-	if (off)
-		doc_set_bool(args, "off", true);
-	if (c->arg_count)
-		doc_set_str(args, "reason", c->args[0]);
-	if (cmd_call(c, REQUEST_FREEZE, args, NULL, e))
-		return -1;
-	out_printf("%s\n", off ? "changes can be applied again"
-			       : "nothing is applied until `opsdeck unfreeze`");
-	return 0;
-}
-
-static int run_freeze(struct cmd *c, struct err *e)
-{
-	return freeze(c, false, e);
-}
-
-static int run_unfreeze(struct cmd *c, struct err *e)
-{
-	return freeze(c, true, e);
-}
-
 const struct cmd_row cmd_policy_explain = {
 	.name = "policy explain",
 	.args = "ID|HOST",
 	.help = "say which rule decides, or why none acts automatically",
-	.group = GROUP_CHANGE,
+	.description = "For a proposal, it lists the rules of policy.yml that were tried for each "
+		       "step, and then the result of each limit. For a host, it says why each auto"
+		       " rule does not act there.",
+	.example = "opsdeck policy explain P-4",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
 	.min_args = 1,
 	.max_args = 1,
@@ -120,51 +98,39 @@ const struct cmd_row cmd_policy_explain = {
 	.run = run_explain,
 };
 
-const struct cmd_row cmd_policy_auto = {
-	.name = "policy auto",
+const struct cmd_row cmd_policy_auto_list = {
+	.name = "policy auto list",
 	.args = "",
 	.help = "show what runs without asking, and what could",
-	.group = GROUP_CHANGE,
+	.description = "It shows the state and the record of each auto rule, as of the last sweep.",
+	.example = "opsdeck policy auto list",
+	.group = GROUP_MANAGE,
 	.needs_paths = true,
 	.run = run_auto,
 };
 
-const struct cmd_row cmd_policy_promote = {
-	.name = "policy promote",
-	.args = "CLASS",
-	.help = "propose that a class of changes runs without asking",
-	.group = GROUP_CHANGE,
+const struct cmd_row cmd_policy_auto_promote = {
+	.name = "policy auto promote",
+	.args = "RULE",
+	.help = "propose that an eligible rule runs without asking",
+	.description = "RULE is a name from `opsdeck policy auto list`. The result is a proposal; "
+		       "type \"auto\" to approve it.",
+	.example = "opsdeck policy auto promote \"$rule\"",
+	.group = GROUP_MANAGE,
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,
 	.run = run_promote,
 };
 
-const struct cmd_row cmd_policy_stop = {
-	.name = "policy stop",
+const struct cmd_row cmd_policy_auto_stop = {
+	.name = "policy auto stop",
 	.args = "",
 	.help = "end all automatic changes at once",
-	.group = GROUP_CHANGE,
+	.description = "One that is being applied is rolled back. Each rule needs a new promotion."
+		       " People can still approve changes.",
+	.example = "opsdeck policy auto stop",
+	.group = GROUP_MANAGE,
 	.needs_paths = true,
 	.run = run_stop_auto,
-};
-
-const struct cmd_row cmd_freeze = {
-	.name = "freeze",
-	.args = "[REASON]",
-	.help = "stop all applying at once",
-	.group = GROUP_CHANGE,
-	.max_args = 1,
-	.needs_paths = true,
-	.run = run_freeze,
-};
-
-const struct cmd_row cmd_unfreeze = {
-	.name = "unfreeze",
-	.args = "[REASON]",
-	.help = "allow changes to be applied again",
-	.group = GROUP_CHANGE,
-	.max_args = 1,
-	.needs_paths = true,
-	.run = run_unfreeze,
 };

@@ -24,19 +24,23 @@ static const struct cmd_option opt_tag = {
 	.arg = "NAME",
 	.help = "for all hosts with this tag",
 };
+static const struct cmd_option opt_check = {
+	.name = "check",
+	.arg = "CHECK",
+	.help = "only this check of the hosts",
+};
 
-/* Add the options and the reason, which is the last word, and send the request. Takes args. */
+/* Add the options and send the request. Takes args. */
 static int send_request(
 	struct cmd *c, enum request request, struct doc *args, const char *done, struct err *e)
 {
 	static const struct cmd_option *const options[] = {
-		&opt_for, &opt_tag, &opt_item, &opt_check};
+		&opt_for, &opt_tag, &opt_item, &opt_check, &opt_reason};
 	struct doc *result;
 
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
 		if (cmd_option(c, options[i]))
 			doc_set_str(args, options[i]->name, cmd_option(c, options[i]));
-	doc_set_str(args, "reason", c->args[c->arg_count - 1]);
 	if (cmd_call(c, request, args, &result, e))
 		return -1;
 	if (cmd_json(c))
@@ -84,14 +88,14 @@ static int run_maintenance(struct cmd *c, struct err *e)
 {
 	struct doc *args = doc_new_map(), *hosts = doc_new_list();
 
-	for (int i = 0; i < c->arg_count - 1; i++)
+	for (int i = 0; i < c->arg_count; i++)
 		doc_push_str(hosts, c->args[i]);
 	doc_set(args, "hosts", hosts);
 	return send_request(
 		c, REQUEST_MAINTENANCE, args, silence_table[SILENCE_MAINTENANCE].done, e);
 }
 
-static int run_unsilence(struct cmd *c, struct err *e)
+static int run_end(struct cmd *c, struct err *e)
 {
 	struct doc *args = doc_new_map();
 
@@ -118,9 +122,9 @@ static void print(const struct silence *list, const struct doc *docs)
 		out_note("nothing is acknowledged, waived or in maintenance");
 }
 
-static int run_silences(struct cmd *c, struct err *e)
+static int run_list(struct cmd *c, struct err *e)
 {
-	const char *host = cmd_option(c, &opt_host);
+	const char *host = cmd_host(c);
 	CLEANUP(doc_freep) struct doc *d = NULL;
 	struct doc *docs;
 	struct silence *list;
@@ -142,60 +146,77 @@ static int run_silences(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_ack = {
-	.name = "ack",
-	.args = "HOST CHECK REASON",
+const struct cmd_row cmd_silence_ack = {
+	.name = "silence ack",
+	.args = "HOST CHECK -m REASON",
 	.help = "acknowledge a finding, for 24 hours by default",
+	.description = "There are no reminders unless the finding gets worse. The limit is 30 "
+		       "days. For an outage, this covers every host that is down with it.",
+	.example = "opsdeck silence ack nas zpool --for 3d -m \"disk is ordered\"",
 	.group = GROUP_QUIET,
-	.options = OPTIONS(&opt_json, &opt_for),
-	.min_args = 3,
-	.max_args = 3,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 2,
+	.max_args = 2,
 	.needs_paths = true,
 	.run = run_ack,
 };
 
-const struct cmd_row cmd_waive = {
-	.name = "waive",
-	.args = "HOST CHECK REASON",
-	.help = "commit an exception for a finding, for 90 days by default",
+const struct cmd_row cmd_silence_waive = {
+	.name = "silence waive",
+	.args = "HOST CHECK -m REASON",
+	.help = "commit an exception, for 90 days by default",
+	.description = "It adds the current problems of the finding to waivers.yml, and commits "
+		       "that. A waiver lasts up to a year, and ends at midnight, UTC.",
+	.example = "opsdeck silence waive web1 ports -m \"until the move\"",
 	.group = GROUP_QUIET,
-	.options = OPTIONS(&opt_json, &opt_for, &opt_item, &opt_tag),
-	.min_args = 3,
-	.max_args = 3,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_item, &opt_tag, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 2,
+	.max_args = 2,
 	.needs_paths = true,
 	.run = run_waive,
 };
 
-const struct cmd_row cmd_maintenance = {
-	.name = "maintenance",
-	.args = "[HOST...] REASON",
-	.help = "hold back messages about hosts, for 2 hours by default",
+const struct cmd_row cmd_silence_maintenance = {
+	.name = "silence maintenance",
+	.args = "[HOST...] -m REASON",
+	.help = "hold back messages, for 2 hours by default",
+	.description = "It covers the named hosts and those with --tag. The limit is 7 days.",
+	.example = "opsdeck silence maintenance nas --for 4h -m \"new disks\"",
 	.group = GROUP_QUIET,
-	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_check),
-	.min_args = 1,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_check, &opt_reason),
+	.required = OPTIONS(&opt_reason),
 	.max_args = ANY_ARGS,
 	.needs_paths = true,
 	.run = run_maintenance,
 };
 
-const struct cmd_row cmd_silences = {
-	.name = "silences",
-	.args = "",
+const struct cmd_row cmd_silence_list = {
+	.name = "silence list",
+	.args = "[HOST]",
 	.help = "list acknowledgements, waivers and maintenance",
-	.group = GROUP_QUIET,
-	.options = OPTIONS(&opt_json, &opt_host),
-	.needs_paths = true,
-	.run = run_silences,
-};
-
-const struct cmd_row cmd_unsilence = {
-	.name = "unsilence",
-	.args = "ID REASON",
-	.help = "end an acknowledgement, a waiver or maintenance",
+	.description = "It lists those that are in force, with their ids.",
+	.example = "opsdeck silence list",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json),
-	.min_args = 2,
-	.max_args = 2,
+	.max_args = 1,
 	.needs_paths = true,
-	.run = run_unsilence,
+	.run = run_list,
+};
+
+const struct cmd_row cmd_silence_end = {
+	.name = "silence end",
+	.args = "ID -m REASON",
+	.help = "end an acknowledgement, a waiver or maintenance",
+	.description = "For a waiver, this commits its removal. A planned window opens again at "
+		       "its next start.",
+	.example = "opsdeck silence end S-3 -m \"done early\"",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_end,
 };

@@ -26,7 +26,11 @@ const struct cmd_row cmd_check_lint = {
 	.name = "check lint",
 	.args = "[NAME...]",
 	.help = "find faults in checks",
-	.group = GROUP_ESTATE,
+	.description = "A good check has exact commands, a runbook with the required headings, "
+		       "units for its metrics, time limits, and a sample for each state. The exit "
+		       "status is 1 if there are faults, and 2 if a check cannot be read.",
+	.example = "opsdeck check lint open-files",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_dir),
 	.max_args = ANY_ARGS,
 	.run = run_check_lint,

@@ -41,7 +41,7 @@ static void tell(const struct cmd *c, const char *dir)
 		   "  opsdeck check test %s%s\n"
 		   "  opsdeck check lint %s%s\n"
 		   "Change it to what you want to know, and try it on a host:\n"
-		   "  opsdeck check run --worktree --explain %s HOST\n",
+		   "  opsdeck check run --worktree --explain HOST %s\n",
 		option, name, option, name, name);
 }
 
@@ -64,7 +64,10 @@ const struct cmd_row cmd_check_new = {
 	.name = "check new",
 	.args = "NAME",
 	.help = "create the files of a new check",
-	.group = GROUP_ESTATE,
+	.description = "The files go to checks/ and runbooks/ of the ops repo, or to --dir and the"
+		       " runbooks folder next to it. The new check passes its tests.",
+	.example = "opsdeck check new open-files",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_dir),
 	.min_args = 1,
 	.max_args = 1,

@@ -106,14 +106,14 @@ static int run_check_run(struct cmd *c, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;
 
-	doc_set_str(args, "check", c->args[0]);
-	doc_set_str(args, "host", c->args[1]);
+	doc_set_str(args, "host", c->args[0]);
+	doc_set_str(args, "check", c->args[1]);
 	doc_set_bool(args, "worktree", cmd_option(c, &opt_worktree));
 	doc_set_bool(args, "explain", cmd_option(c, &opt_explain) || cmd_option(c, &opt_record));
 	if (cmd_call(c, REQUEST_CHECK_RUN, args, &result, e))
 		return -1;
 	if (cmd_option(c, &opt_record)) {
-		print_record(result, c->args[1]);
+		print_record(result, c->args[0]);
 	} else if (cmd_json(c)) {
 		out_json(result);
 	} else {
@@ -126,9 +126,12 @@ static int run_check_run(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_check_run = {
 	.name = "check run",
-	.args = "CHECK HOST",
+	.args = "HOST CHECK",
 	.help = "run one check and show all of its output",
-	.group = GROUP_LOOK,
+	.description = "It shows the samples with secrets replaced, the facts and the result. "
+		       "Nothing is stored. Use --worktree to try a check before it is accepted.",
+	.example = "opsdeck check run web1 disk --explain",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_worktree, &opt_explain, &opt_record),
 	.min_args = 2,
 	.max_args = 2,

@@ -48,7 +48,11 @@ const struct cmd_row cmd_check_test = {
 	.name = "check test",
 	.args = "[NAME...]",
 	.help = "test checks against their recorded samples",
-	.group = GROUP_ESTATE,
+	.description = "The checks come from --dir, from the ops repo if it has them, or from the "
+		       "shipped catalogue. The exit status is 1 if a sample gives an unexpected "
+		       "result, and 2 if a file cannot be read.",
+	.example = "opsdeck check test disk",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_dir),
 	.max_args = ANY_ARGS,
 	.run = run_check_test,

@@ -21,6 +21,16 @@ const char *cmd_option(const struct cmd *c, const struct cmd_option *option)
 	return NULL;
 }
 
+const char *cmd_arg(const struct cmd *c, int index)
+{
+	return index < c->arg_count ? c->args[index] : NULL;
+}
+
+const char *cmd_host(const struct cmd *c)
+{
+	return str_eq(cmd_arg(c, 0), "*") ? NULL : cmd_arg(c, 0);
+}
+
 int cmd_place(struct cmd *c, struct err *e)
 {
 	const struct paths_hints hints = {.repo = cmd_option(c, &opt_repo),

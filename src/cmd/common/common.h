@@ -46,11 +46,11 @@ struct cmd {
 typedef int cmd_run_fn(struct cmd *c, struct err *e);
 
 enum cmd_group {
-	GROUP_LOOK,
+	GROUP_START,
+	GROUP_SEE,
 	GROUP_CHANGE,
 	GROUP_QUIET,
-	GROUP_ESTATE,
-	GROUP_SERVER,
+	GROUP_MANAGE,
 	GROUP_HIDDEN,
 	GROUP_COUNT
 };
@@ -58,12 +58,16 @@ enum cmd_group {
 #define ANY_ARGS 1000000 /* for max_args */
 
 struct cmd_row {
-	const char *name; /* one word or several, such as "check run" */
-	const char *args; /* "ID", "HOST CHECK", "[HOST...]" */
-	const char *help;
-	const char *more_help; /* lines after the options; or NULL */
+	const char *name;	    /* one word or several, such as "check run" */
+	const char *const *aliases; /* other names, ending with NULL; or NULL */
+	const char *args;	    /* "ID", "HOST CHECK", "[HOST...]" */
+	const char *help;	    /* one line, in lower case and without a full stop */
+	const char *description;    /* one paragraph that goes on from `help` */
+	const char *example;	    /* a whole command line */
+	const char *more_help;	    /* lines that are printed as they are; or NULL */
 	enum cmd_group group;
-	const struct cmd_option *const *options; /* OPTIONS(...), besides common_options */
+	const struct cmd_option *const *options;  /* OPTIONS(...), besides common_options */
+	const struct cmd_option *const *required; /* those of them that must be given */
 	int min_args, max_args;
 	bool needs_paths;
 	bool as_agent; /* it connects as an agent, even if an operator runs it */
@@ -72,6 +76,11 @@ struct cmd_row {
 
 /* The value of an option, or "" if it has none. NULL if it was not given. */
 const char *cmd_option(const struct cmd *c, const struct cmd_option *option);
+
+/* The argument at this index, or NULL if there are fewer. */
+const char *cmd_arg(const struct cmd *c, int index);
+/* The HOST of "[HOST [CHECK]]". NULL for all hosts: if it is missing or "*". */
+const char *cmd_host(const struct cmd *c);
 
 /* How to start a server for c->paths. The result borrows from c. */
 struct client_start cmd_start(const struct cmd *c);

@@ -78,16 +78,6 @@ const struct cmd_option opt_json = {
 	.name = "json",
 	.help = "print JSON",
 };
-const struct cmd_option opt_host = {
-	.name = "host",
-	.arg = "HOST",
-	.help = "only this host",
-};
-const struct cmd_option opt_check = {
-	.name = "check",
-	.arg = "CHECK",
-	.help = "only this check",
-};
 const struct cmd_option opt_limit = {
 	.name = "limit",
 	.arg = "N",
@@ -97,14 +87,15 @@ const struct cmd_option opt_yes = {
 	.name = "yes",
 	.help = "do not ask for confirmation",
 };
-const struct cmd_option opt_shown = {
-	.name = "shown",
+const struct cmd_option opt_review_hash = {
+	.name = "review-hash",
 	.arg = "HASH",
 	.help = "hash of what you reviewed, as printed with it",
 };
-const struct cmd_option opt_rationale = {
-	.name = "rationale",
-	.arg = "TEXT",
+const struct cmd_option opt_reason = {
+	.name = "reason",
+	.letter = 'm',
+	.arg = "REASON",
 	.help = "the reason, in your own words",
 };
 const struct cmd_option opt_agent = {

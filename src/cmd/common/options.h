@@ -17,7 +17,7 @@ struct cmd_option {
 	const char *help;
 };
 
-/* A constant list that ends with NULL: OPTIONS(&opt_json, &opt_host). */
+/* A constant list that ends with NULL: OPTIONS(&opt_json, &opt_limit). */
 #define OPTIONS(...) ((const struct cmd_option *const[]){__VA_ARGS__, NULL})
 
 /* Every command takes these. */
@@ -27,8 +27,8 @@ extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_
 extern const struct cmd_option *const cockpit_options[];
 extern const struct cmd_option opt_version, opt_theme, opt_script, opt_size, opt_now;
 /* For the commands that list them. */
-extern const struct cmd_option opt_json, opt_host, opt_check, opt_limit, opt_yes, opt_shown,
-	opt_rationale, opt_agent, opt_worktree, opt_from_ssh_config;
+extern const struct cmd_option opt_json, opt_limit, opt_yes, opt_review_hash, opt_reason, opt_agent,
+	opt_worktree, opt_from_ssh_config;
 
 /* Start with {0}. Owns the array, but not the options. */
 struct option_list {

@@ -93,7 +93,14 @@ const struct cmd_row cmd_init = {
 	.name = "init",
 	.args = "[DIR] [FILE]",
 	.help = "create an ops repo that watches this machine",
-	.group = GROUP_ESTATE,
+	.description = "Existing files are never overwritten. With --from-ssh-config, the fleet "
+		       "starts with the Host lines of ~/.ssh/config or FILE; as with ssh, the "
+		       "commands of `Match exec` are run. With --from-ansible, it starts with the "
+		       "hosts of an inventory, or of the output of `ansible-inventory --list` (- "
+		       "for standard input). If DIR is an ops repo already, missing hosts are "
+		       "added to its fleet.yml.",
+	.example = "opsdeck init ~/ops --from-ssh-config",
+	.group = GROUP_START,
 	.options = OPTIONS(
 		&opt_from_ansible, &opt_run, &opt_from_ssh_config, &opt_known_hosts, &opt_yes),
 	.max_args = 2,

@@ -80,11 +80,15 @@ static int run_audit_list(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_audit_list = {
-	.name = "audit list",
+const struct cmd_row cmd_server_audit = {
+	.name = "server audit",
 	.args = "",
 	.help = "list requests and refusals, newest first",
-	.group = GROUP_SERVER,
+	.description = "A request that does more than read has a row when it arrives, and another "
+		       "one if it is refused. Refusals by sudo, sshd or file permissions are not "
+		       "listed, because the server does not see them.",
+	.example = "opsdeck server audit --limit 200",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_limit),
 	.needs_paths = true,
 	.run = run_audit_list,
@@ -109,8 +113,8 @@ static int check_commit(
 	return 0;
 }
 
-/* Each opsdeck commit records the head of the audit chain. If one is missing from the chain, the
- * chain was truncated or an older store was restored. */
+/* Each opsdeck proposal retry records the head of the audit chain. If one is missing from the
+ * chain, the chain was truncated or an older store was restored. */
 static int hold_against_commits(struct reader *r, int64_t *commits, struct err *e)
 {
 	struct commit_row *rows;
@@ -149,11 +153,14 @@ static int run_audit_verify(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_audit_verify = {
-	.name = "audit verify",
+const struct cmd_row cmd_server_audit_verify = {
+	.name = "server audit verify",
 	.args = "",
 	.help = "verify the audit chain",
-	.group = GROUP_SERVER,
+	.description = "It recomputes the chain of audit rows, and checks that the chain contains "
+		       "the head that each of opsdeck's commits recorded.",
+	.example = "opsdeck server audit verify",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
 	.needs_paths = true,
 	.run = run_audit_verify,

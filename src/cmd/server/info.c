@@ -93,11 +93,13 @@ static int run_info(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_info = {
-	.name = "info",
+const struct cmd_row cmd_server_info = {
+	.name = "server info",
 	.args = "",
 	.help = "show versions, paths and your role",
-	.group = GROUP_SERVER,
+	.description = "It never starts a server.",
+	.example = "opsdeck server info",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
 	.needs_paths = true,
 	.run = run_info,

@@ -37,11 +37,14 @@ static int run(struct cmd *c, struct err *e)
 	return cmd_request(c, REQUEST_NOTIFY_EXPLAIN, args, print, e);
 }
 
-const struct cmd_row cmd_notify_explain = {
-	.name = "notify explain",
+const struct cmd_row cmd_server_notify_explain = {
+	.name = "server notify explain",
 	.args = "HOST CHECK",
 	.help = "say what is reported where, and by which rule",
-	.group = GROUP_SERVER,
+	.description = "For each state of the check, it says what would be reported at this hour, "
+		       "and to which channels.",
+	.example = "opsdeck server notify explain nas zpool",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 2,

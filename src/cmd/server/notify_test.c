@@ -31,11 +31,14 @@ static int run_notify_test(struct cmd *c, struct err *e)
 	return rc;
 }
 
-const struct cmd_row cmd_notify_test = {
-	.name = "notify test",
+const struct cmd_row cmd_server_notify_test = {
+	.name = "server notify test",
 	.args = "[CHANNEL]",
 	.help = "send a test message to one channel, or to all",
-	.group = GROUP_SERVER,
+	.description = "The exit status is 1 if a channel failed. A failed channel that passes the"
+		       " test gets its waiting messages. Only operators may use it.",
+	.example = "opsdeck server notify test phone",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
 	.max_args = 1,
 	.needs_paths = true,

@@ -181,7 +181,11 @@ const struct cmd_row cmd_post = {
 	.name = "post",
 	.args = "KIND TARGET [FROM]",
 	.help = "deliver the message on standard input, as a channel does",
-	.group = GROUP_SERVER,
+	.description = "The server runs this for its channels. TARGET is the secret file, or for "
+		       "the kind mail the recipients. The exit status is 75 if a later try may "
+		       "work.",
+	.example = "opsdeck post ntfy /etc/opsdeck/ntfy",
+	.group = GROUP_HIDDEN,
 	.min_args = 2,
 	.max_args = 3,
 	.run = run_post,

@@ -43,7 +43,11 @@ const struct cmd_row cmd_setup = {
 	.name = "setup",
 	.args = "",
 	.help = "make this machine the bastion: run the server as a service",
-	.group = GROUP_SERVER,
+	.description = "Run it with sudo. It shows every command and file, and asks before it "
+		       "changes anything. If you run it again, it changes only what is missing or "
+		       "different. The names that you give are added to those in serve.yml.",
+	.example = "sudo opsdeck setup --operator max --agent luna",
+	.group = GROUP_START,
 	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_yes),
 	.run = run_setup,
 };

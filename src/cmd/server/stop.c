@@ -16,11 +16,14 @@ static int run_stop(struct cmd *c, struct err *e)
 	return client_wait_end(client, END_MS, e);
 }
 
-const struct cmd_row cmd_stop = {
-	.name = "stop",
+const struct cmd_row cmd_server_stop = {
+	.name = "server stop",
 	.args = "",
 	.help = "stop the server, unless a change is being applied",
-	.group = GROUP_SERVER,
+	.description = "It returns when the server has released the store. It is no error if none "
+		       "is running.",
+	.example = "opsdeck server stop",
+	.group = GROUP_MANAGE,
 	.needs_paths = true,
 	.run = run_stop,
 };

@@ -33,7 +33,12 @@ const struct cmd_row cmd_demo = {
 	.name = "demo",
 	.args = "",
 	.help = "try the cockpit on 30 invented hosts",
-	.group = GROUP_LOOK,
+	.description = "You are the operator mira, it is 07:12 after an eventful night, and two "
+		       "proposals of the agent wren wait for you. The hosts are folders in a "
+		       "private temporary folder, which is removed at the end. The demo does not "
+		       "use the network, your SSH keys or your settings.",
+	.example = "opsdeck demo --theme light",
+	.group = GROUP_START,
 	.options = OPTIONS(&opt_theme, &opt_script, &opt_size),
 	.run = run_demo,
 };

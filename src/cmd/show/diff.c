@@ -53,7 +53,10 @@ const struct cmd_row cmd_diff = {
 	.name = "diff",
 	.args = "HOST CHECK",
 	.help = "show how live state differs from its reference",
-	.group = GROUP_LOOK,
+	.description = "Lines that start with - are in the reference, and lines that start with + "
+		       "are on the host. It shows what the last sweep found.",
+	.example = "opsdeck diff web1 sudoers",
+	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 2,

@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include "cmd/show/show.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -12,7 +14,7 @@
 #include "estate/known.h"
 #include "model/outage.h"
 
-static const struct cmd_option opt_only = {
+const struct cmd_option opt_only = {
 	.name = "only",
 	.arg = "STATE",
 	.help = "only findings in this state",
@@ -20,7 +22,7 @@ static const struct cmd_option opt_only = {
 
 static bool wanted(const struct cmd *c, const struct finding *f, enum finding_state state)
 {
-	const char *host = cmd_option(c, &opt_host), *check = cmd_option(c, &opt_check);
+	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
 
 	return (!host || str_eq(host, f->host)) && (!check || str_eq(check, f->check)) &&
 	       (state == FINDING_STATE_COUNT || state == f->state);
@@ -31,7 +33,7 @@ static void print_next(const struct finding **list, size_t n)
 {
 	static const char *const next[CONDITION_COUNT] = {
 		[CONDITION_NOT_LOOKED] = "not looked at yet: opsdeck sweep",
-		[CONDITION_NO_REFERENCE] = "no reference yet: opsdeck adopt",
+		[CONDITION_NO_REFERENCE] = "no reference yet: opsdeck drift adopt",
 		[CONDITION_SUDO_MISSING] = "sudo lines missing: opsdeck enrol HOST installs them",
 		[CONDITION_SUDO_OLD] = "sudo lines to renew: opsdeck enrol HOST installs them",
 	};
@@ -96,7 +98,7 @@ static void print_json(const struct finding **list, size_t n)
 
 static void show(const struct cmd *c, const struct snapshot *s, enum finding_state state)
 {
-	const char *host = cmd_option(c, &opt_host);
+	const char *host = cmd_host(c);
 	const struct finding **all = outages_and_findings(s, !host || outage_named(s, host));
 	const struct finding **list = xcalloc(s->finding_count + 1, sizeof *list);
 	size_t n = 0;
@@ -116,7 +118,7 @@ static void show(const struct cmd *c, const struct snapshot *s, enum finding_sta
 	free(list);
 }
 
-static int run_findings(struct cmd *c, struct err *e)
+int findings_run(struct cmd *c, struct err *e)
 {
 	const char *only = cmd_option(c, &opt_only);
 	enum finding_state state = FINDING_STATE_COUNT;
@@ -127,19 +129,8 @@ static int run_findings(struct cmd *c, struct err *e)
 			"--only wants ok, drift, warn, crit, unknown, unreachable or waived, not "
 			"%s",
 			only);
-	if (cmd_snapshot(c, &s, e) ||
-		known_names(s, cmd_option(c, &opt_host), cmd_option(c, &opt_check), e))
+	if (cmd_snapshot(c, &s, e) || known_names(s, cmd_host(c), cmd_arg(c, 1), e))
 		return -1;
 	show(c, s, state);
 	return 0;
 }
-
-const struct cmd_row cmd_findings = {
-	.name = "findings",
-	.args = "",
-	.help = "list all findings, worst first",
-	.group = GROUP_LOOK,
-	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_only),
-	.needs_paths = true,
-	.run = run_findings,
-};

@@ -3,7 +3,7 @@
 #include <math.h>
 #include <stdio.h>
 
-#include "cmd/common/common.h"
+#include "cmd/show/show.h"
 #include "codec/doc.h"
 #include "console/out.h"
 #include "model/finding/forecast.h"
@@ -13,9 +13,15 @@
 #define DAY_S 86400
 #define SPARK 24 /* one column per hour of the day */
 
+static const struct cmd_option opt_prometheus = {
+	.name = "prometheus",
+	.arg = "[FILE]",
+	.help = "write all findings and metrics for node_exporter",
+};
+
 static void print(const struct series *list, size_t n)
 {
-	struct out_table t = {.columns = 6, .data_from = 1};
+	struct out_table t = {.columns = 7, .data_from = 2};
 
 	for (size_t i = 0; i < n; i++) {
 		const struct series *s = &list[i];
@@ -26,7 +32,7 @@ static void print(const struct series *list, size_t n)
 		metric_text(then, sizeof then, s->unit, series_at(s, s->seen_s - DAY_S));
 		forecast_spark(spark, SPARK, s, forecast_spark_seconds(s));
 		forecast_text(when, sizeof when, &f);
-		out_row(&t, (const char *[]){s->check, s->name, then, spark, now, when});
+		out_row(&t, (const char *[]){s->host, s->check, s->name, then, spark, now, when});
 	}
 	out_table_end(&t);
 }
@@ -74,9 +80,9 @@ static struct doc *series_doc(const struct series *s)
 	return d;
 }
 
-static int run_metrics(struct cmd *c, struct err *e)
+static int show(struct cmd *c, struct err *e)
 {
-	const char *host = c->args[0], *check = c->arg_count > 1 ? c->args[1] : NULL;
+	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
 	struct series *list;
 	CLEANUP(reader_closep) struct reader *r = NULL;
 	size_t n;
@@ -95,20 +101,35 @@ static int run_metrics(struct cmd *c, struct err *e)
 	} else {
 		print(list, n);
 		if (!n)
-			out_note("no figures of %s%s%s yet", host, check ? " " : "",
-				check ? check : "");
+			out_note("no metrics yet");
 	}
 	series_list_free(list, n);
 	return 0;
 }
 
+static int run_metrics(struct cmd *c, struct err *e)
+{
+	const char *file = cmd_option(c, &opt_prometheus);
+
+	if (!file)
+		return show(c, e);
+	if (c->arg_count || cmd_json(c))
+		return err_set(e, ERR_INPUT, "usage: opsdeck metrics --prometheus[=FILE]");
+	return prometheus_write(c, file, e);
+}
+
 const struct cmd_row cmd_metrics = {
 	.name = "metrics",
-	.args = "HOST [CHECK]",
-	.help = "show metrics, their trends, and when a limit will be reached",
-	.group = GROUP_LOOK,
-	.options = OPTIONS(&opt_json),
-	.min_args = 1,
+	.args = "[HOST [CHECK]]",
+	.help = "show metrics, their trends, and when a limit is reached",
+	.description = "Each line has a metric, its value a day ago, a graph, its current value, "
+		       "and a forecast from the last 14 days. With --prometheus, it prints the "
+		       "stored findings and metrics in the text format of Prometheus, or replaces "
+		       "FILE with them. No host is asked, so alert on the age of "
+		       "opsdeck_last_sweep_timestamp_seconds too.",
+	.example = "opsdeck metrics nas disk",
+	.group = GROUP_SEE,
+	.options = OPTIONS(&opt_json, &opt_prometheus),
 	.max_args = 2,
 	.needs_paths = true,
 	.run = run_metrics,

@@ -4,11 +4,16 @@
 #include <stdio.h>
 
 #include "base/clock.h"
-#include "cmd/common/common.h"
+#include "cmd/show/show.h"
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/finding.h"
 #include "model/snapshot.h"
+
+static const struct cmd_option opt_all = {
+	.name = "all",
+	.help = "list the findings that are ok too",
+};
 
 static void count(const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_t *not_looked)
 {
@@ -120,7 +125,8 @@ static void print_head(const struct snapshot *s)
 	if (s->channel_error)
 		out_printf("! %s\n", s->channel_error);
 	if (s->no_channel)
-		out_printf("! no channel: nobody is told of problems; see `opsdeck notify test`\n");
+		out_printf("! no channel: nobody is told of problems; see `opsdeck server notify "
+			   "test`\n");
 	if (s->on_demand)
 		out_printf("! watching ends with the cockpit; `sudo opsdeck setup` makes it "
 			   "permanent\n");
@@ -206,13 +212,15 @@ static void print_hosts(const struct snapshot *s)
 	}
 	out_table_end(&t);
 	if (more)
-		out_note("to see all problems: opsdeck findings");
+		out_note("to see all problems: opsdeck status --all");
 }
 
 static int run_status(struct cmd *c, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
+	if (c->arg_count || cmd_option(c, &opt_all) || cmd_option(c, &opt_only))
+		return findings_run(c, e);
 	if (cmd_snapshot(c, &s, e))
 		return -1;
 	if (cmd_json(c)) {
@@ -231,10 +239,16 @@ static int run_status(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_status = {
 	.name = "status",
-	.args = "",
-	.help = "show an overview of the whole estate",
-	.group = GROUP_LOOK,
-	.options = OPTIONS(&opt_json),
+	.args = "[HOST [CHECK]]",
+	.help = "show what is wrong, worst first",
+	.description = "Alone, it sums up the estate and lists the problems. With HOST, it lists "
+		       "all findings of that host; '*' stands for every host. No host is asked. A "
+		       "good result counts as unknown while its host is unreachable, and once it "
+		       "is older than three intervals of its check or of the sweep.",
+	.example = "opsdeck status web1",
+	.group = GROUP_SEE,
+	.options = OPTIONS(&opt_json, &opt_all, &opt_only),
+	.max_args = 2,
 	.needs_paths = true,
 	.run = run_status,
 };

@@ -170,7 +170,12 @@ const struct cmd_row cmd_sweep = {
 	.name = "sweep",
 	.args = "[HOST...]",
 	.help = "check the hosts now",
-	.group = GROUP_LOOK,
+	.description = "It returns when every host has been checked or has reached its deadline, "
+		       "and prints the number of findings by state. With --changes, a quiet day "
+		       "gives no output, so cron sends no mail. For --fail-on, the order is "
+		       "unknown, drift, warn, unreachable, crit; acknowledged findings count too.",
+	.example = "opsdeck sweep --changes --fail-on crit",
+	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json, &opt_changes, &opt_fail_on),
 	.max_args = ANY_ARGS,
 	.needs_paths = true,

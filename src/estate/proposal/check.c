@@ -47,7 +47,7 @@ static int check_file(const struct step *s, const struct host *h, const char *wh
 	if (!m)
 		return err_set(e, ERR_INPUT,
 			"%s: %s does not manage %.300s: name it%s under `managed` of the host in "
-			"fleet.yml, and `opsdeck accept` that commit",
+			"fleet.yml, and `opsdeck repo accept` that commit",
 			what, h->name, s->path, s->remove ? ", or its folder as FOLDER/*," : "");
 	/* The host's sudoers line allows only this owner and mode. */
 	if (!s->remove &&
@@ -70,7 +70,7 @@ static int check_service(
 	if (s->argv.n != 2 || !m || !(restart ? m->restart : m->reload))
 		return err_set(e, ERR_INPUT,
 			"%s: %s may not %s %.100s: name it under `services` of the host in "
-			"fleet.yml, and `opsdeck accept` that commit",
+			"fleet.yml, and `opsdeck repo accept` that commit",
 			what, h->name, s->argv.n > 1 ? s->argv.v[1] : "touch",
 			s->argv.n ? s->argv.v[0] : "");
 	return 0;
@@ -118,7 +118,7 @@ static int check_step(const struct step *s, const struct fleet *f, const char *w
 		if (!strs_has(&h->packages, s->argv.v[0]))
 			return err_set(e, ERR_INPUT,
 				"%s: %s may not upgrade %s: name it under `packages` of the host "
-				"in fleet.yml, and `opsdeck accept` that commit",
+				"in fleet.yml, and `opsdeck repo accept` that commit",
 				what, h->name, s->argv.v[0]);
 		break;
 	case STEP_COMMAND: /* the host's sudoers decide what may run: change/policy/policy.c */

@@ -32,7 +32,7 @@ enum sudo_mode {
 };
 
 /* A file that opsdeck may replace on a host, or a folder from which it may remove any file.
- * `opsdeck sudoers` prints the permissions for it. */
+ * `opsdeck host sudoers` prints the permissions for it. */
 struct managed {
 	char *path;	     /* of a folder: DIR followed by a slash and an asterisk */
 	char *owner, *group; /* names or numbers */

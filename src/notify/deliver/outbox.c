@@ -116,7 +116,7 @@ static int report(const struct sender *s, struct err *e)
 
 	if (refused)
 		m.text = xasprintf("%s\nIts messages are kept. After the repair, run: opsdeck "
-				   "notify test %s\n",
+				   "server notify test %s\n",
 			s->status.error, name);
 	*ARR_ADD(m.subjects, m.subject_count, m.subject_cap) =
 		(struct message_subject){.host = xstrdup("(channel)"),
@@ -380,7 +380,7 @@ int handle_notify_test(struct req *r, struct err *e)
 		"the server has no channel%s%s: add it to %s%s, then run `%s`", name ? " " : "",
 		name ? name : "", core->paths.config ? core->paths.config : core->paths.state,
 		core->paths.config ? "" : "/serve.yml",
-		core->on_demand ? "opsdeck stop" : "sudo opsdeck setup");
+		core->on_demand ? "opsdeck server stop" : "sudo opsdeck setup");
 }
 
 /* ---- beginning and end ---- */

@@ -89,7 +89,7 @@ int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e)
 		return -1;
 	if (n == 0)
 		return err_set(e, ERR_MISSING,
-			"S-%" PRId64 " is not in force: `opsdeck silences` lists what is", id);
+			"S-%" PRId64 " is not in force: `opsdeck silence list` lists what is", id);
 	*out = *list;
 	free(list);
 	return 0;

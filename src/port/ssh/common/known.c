@@ -99,5 +99,5 @@ void known_add_remedy(struct err *e, const char *host)
 {
 	const struct err before = *e;
 
-	err_set(e, before.code, "%s `opsdeck trust %s`", before.msg, host);
+	err_set(e, before.code, "%s `opsdeck host trust %s`", before.msg, host);
 }

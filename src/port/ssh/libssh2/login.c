@@ -116,7 +116,7 @@ static enum step_result check_host_key(struct login *l, struct err *e)
 	case KNOWN_CHANGED:
 		err_set(e, ERR_REFUSED,
 			"THE HOST KEY CHANGED: the host offers %s %s, but %s:%d has another key. "
-			"If the new one is right, run `opsdeck trust %s`",
+			"If the new one is right, run `opsdeck host trust %s`",
 			type, buf_str(&fingerprint), source.name, source.line, s->at->name);
 		break;
 	case KNOWN_REVOKED:
@@ -126,8 +126,8 @@ static enum step_result check_host_key(struct login *l, struct err *e)
 	case KNOWN_UNKNOWN:
 	case KNOWN_VERDICT_COUNT:
 		err_set(e, ERR_REFUSED,
-			"the host key %s %s is not known: check it with `opsdeck trust %s`", type,
-			buf_str(&fingerprint), s->at->name);
+			"the host key %s %s is not known: check it with `opsdeck host trust %s`",
+			type, buf_str(&fingerprint), s->at->name);
 		break;
 	}
 	return verdict == KNOWN_MATCH ? STEP_DONE : STEP_FAILED;
@@ -146,7 +146,8 @@ static enum step_result handshake(struct login *l, struct err *e)
 		return check_host_key(l, e);
 	negotiate_explain(c, rc, l->algorithms, e);
 	if (e->code == ERR_REFUSED && !c->unsupported)
-		err_prefix(e, "THE HOST KEY CHANGED its type; check it with `opsdeck trust %s`",
+		err_prefix(e,
+			"THE HOST KEY CHANGED its type; check it with `opsdeck host trust %s`",
 			l->s->at->name);
 	return STEP_FAILED;
 }

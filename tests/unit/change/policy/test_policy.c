@@ -75,7 +75,7 @@ static void judge(struct world *w)
 	decide_verdict(&w->v, &in);
 }
 
-/* Give the host the sudoers reference that `opsdeck sudoers` prints. */
+/* Give the host the sudoers reference that `opsdeck host sudoers` prints. */
 static void give_lines(struct world *w, const char *host)
 {
 	struct strs lines = {0};

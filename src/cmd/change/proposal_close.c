@@ -24,8 +24,8 @@ static int move(struct cmd *c, enum request request, struct err *e)
 	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "id", c->args[0]);
-	if (c->arg_count > 1)
-		doc_set_str(args, "reason", c->args[1]);
+	if (cmd_option(c, &opt_reason))
+		doc_set_str(args, "reason", cmd_option(c, &opt_reason));
 	if (cmd_option(c, &opt_undo))
 		doc_set_bool(args, "undo", true);
 	return cmd_request(c, request, args, print_state, e);
@@ -41,43 +41,54 @@ static int run_reconcile(struct cmd *c, struct err *e)
 	return move(c, REQUEST_RECONCILE, e);
 }
 
-static int run_commit(struct cmd *c, struct err *e)
+static int run_retry(struct cmd *c, struct err *e)
 {
 	return move(c, REQUEST_COMMIT, e);
 }
 
-const struct cmd_row cmd_withdraw = {
-	.name = "withdraw",
-	.args = "ID REASON",
+const struct cmd_row cmd_proposal_withdraw = {
+	.name = "proposal withdraw",
+	.args = "ID -m REASON",
 	.help = "withdraw your own proposal",
+	.description = "Only the proposer can do this, and only while the proposal waits.",
+	.example = "opsdeck proposal withdraw P-4 -m \"fixed by hand\"",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json),
-	.min_args = 2,
-	.max_args = 2,
+	.options = OPTIONS(&opt_json, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 1,
+	.max_args = 1,
 	.needs_paths = true,
 	.run = run_withdraw,
 };
 
-const struct cmd_row cmd_reconcile = {
-	.name = "reconcile",
-	.args = "ID REASON",
+const struct cmd_row cmd_proposal_resolve = {
+	.name = "proposal resolve",
+	.args = "ID -m REASON",
 	.help = "close an interrupted or held change",
+	.description = "Use it when it is unknown how much of a change was applied. Look at the "
+		       "hosts first. With --undo, opsdeck restores what was there before the "
+		       "change. The outcome is recorded in git.",
+	.example = "opsdeck proposal resolve P-4 -m \"checked the host\"",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_undo),
-	.min_args = 2,
-	.max_args = 2,
+	.options = OPTIONS(&opt_json, &opt_undo, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 1,
+	.max_args = 1,
 	.needs_paths = true,
 	.run = run_reconcile,
 };
 
-const struct cmd_row cmd_commit = {
-	.name = "commit",
+const struct cmd_row cmd_proposal_retry = {
+	.name = "proposal retry",
 	.args = "ID",
-	.help = "retry the commit of an applied change",
+	.help = "retry the commit of a change",
+	.description = "Use it if a change was applied or rolled back but not committed, for "
+		       "example because git could not sign. Nothing runs on the hosts.",
+	.example = "opsdeck proposal retry P-4",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,
-	.run = run_commit,
+	.run = run_retry,
 };

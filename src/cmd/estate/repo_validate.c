@@ -100,7 +100,7 @@ static void check_server(
 	paths_finish(&paths);
 }
 
-static int run_check_config(struct cmd *c, struct err *e)
+static int run_validate(struct cmd *c, struct err *e)
 {
 	const char *dir = c->arg_count ? c->args[0] : cmd_option(c, &opt_repo);
 	CLEANUP(strs_finish) struct strs problems = {0};
@@ -127,12 +127,16 @@ static int run_check_config(struct cmd *c, struct err *e)
 	return problems.n ? err_exit_status(ERR_INPUT) : 0;
 }
 
-const struct cmd_row cmd_check_config = {
-	.name = "check-config",
+const struct cmd_row cmd_repo_validate = {
+	.name = "repo validate",
 	.args = "[DIR]",
-	.help = "find mistakes in fleet.yml, policy.yml and the checks",
-	.group = GROUP_ESTATE,
+	.help = "find mistakes in the files of the ops repo",
+	.description = "It reads fleet.yml, policy.yml, notify.yml, serve.yml and the checks in "
+		       "DIR or the current folder. Each mistake is reported with file, line and "
+		       "column. The exit status is 2 if there are any.",
+	.example = "opsdeck repo validate ~/ops",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
 	.max_args = 1,
-	.run = run_check_config,
+	.run = run_validate,
 };

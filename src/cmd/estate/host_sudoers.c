@@ -36,7 +36,7 @@ static char *accepted_commit(struct cmd *c, struct err *e)
 	snapshot_free(snap);
 	if (!commit)
 		err_set(e, ERR_MISSING,
-			"no commit is accepted yet: run `opsdeck sweep` or `opsdeck accept`");
+			"no commit is accepted yet: run `opsdeck sweep` or `opsdeck repo accept`");
 	return commit;
 }
 
@@ -96,7 +96,8 @@ static int run_sudoers(struct cmd *c, struct err *e)
 
 	if ((all && !script) || all == (c->arg_count == 1))
 		return err_set(e, ERR_INPUT,
-			"usage: opsdeck sudoers HOST [--script], or opsdeck sudoers --all "
+			"usage: opsdeck host sudoers HOST [--script], or opsdeck host sudoers "
+			"--all "
 			"--script");
 	if (load(c, &in, e))
 		return -1;
@@ -109,11 +110,16 @@ static int run_sudoers(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_sudoers = {
-	.name = "sudoers",
+const struct cmd_row cmd_host_sudoers = {
+	.name = "host sudoers",
 	.args = "HOST [--script] | --all --script",
 	.help = "print the sudoers file that a host needs",
-	.group = GROUP_ESTATE,
+	.description = "The file allows only what the checks and managed changes of the accepted "
+		       "commit need. Copying it by hand is not enough: opsdeck calls sudo only "
+		       "where its installer has run. With --script, it prints that installer; read"
+		       " it, then run it as root on the host (with --all: `sh SCRIPT HOST`).",
+	.example = "opsdeck host sudoers web1 --script",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_all, &opt_installer, &opt_worktree),
 	.max_args = 1,
 	.needs_paths = true,

@@ -30,7 +30,8 @@ static int accept_key(struct cmd *c, struct client *client, const struct doc *d,
 	if (cmd_json(c))
 		out_json(result);
 	else if (doc_get(d, "jump") && cmd_option(c, &opt_fingerprint))
-		out_printf("the jump host %s is trusted; run `opsdeck trust %s` for the next key\n",
+		out_printf("the jump host %s is trusted; run `opsdeck host trust %s` for the next "
+			   "key\n",
 			owner(d), c->args[0]);
 	else
 		out_printf("%s is trusted\n", owner(d));
@@ -97,11 +98,15 @@ static int run_trust(struct cmd *c, struct err *e)
 	return rc;
 }
 
-const struct cmd_row cmd_trust = {
-	.name = "trust",
+const struct cmd_row cmd_host_trust = {
+	.name = "host trust",
 	.args = "HOST",
 	.help = "review and accept a host's SSH key",
-	.group = GROUP_ESTATE,
+	.description = "It fetches the current key without logging in. If the key of a jump host "
+		       "is unknown or has changed, that key comes first; with --fingerprint, run "
+		       "the command once for each key.",
+	.example = "opsdeck host trust web1",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_fingerprint),
 	.min_args = 1,
 	.max_args = 1,

@@ -7,7 +7,7 @@
 
 #include "base/file.h"
 #include "base/safe.h"
-#include "cmd/common/common.h"
+#include "cmd/show/show.h"
 #include "model/snapshot.h"
 
 static void add_family(struct buf *out, const char *name, const char *help)
@@ -93,7 +93,7 @@ static void add_metrics(struct buf *out, const struct finding *f)
 	}
 }
 
-static int run_export(struct cmd *c, struct err *e)
+int prometheus_write(struct cmd *c, const char *file, struct err *e)
 {
 	/* node_exporter drops a file that is cut off. */
 	CLEANUP(buf_finish) struct buf text = {.max = SIZE_MAX / 4};
@@ -106,18 +106,8 @@ static int run_export(struct cmd *c, struct err *e)
 	add_family(&text, "metric", "The latest value of a check's metric.");
 	for (size_t i = 0; i < s->finding_count; i++)
 		add_metrics(&text, &s->findings[i]);
-	if (c->arg_count)
-		return file_write(c->args[0], text.data, text.len, 0644, e);
+	if (*file)
+		return file_write(file, text.data, text.len, 0644, e);
 	fputs(buf_str(&text), stdout);
 	return 0;
 }
-
-const struct cmd_row cmd_export_prometheus = {
-	.name = "export prometheus",
-	.args = "[FILE]",
-	.help = "write findings and metrics for node_exporter",
-	.group = GROUP_LOOK,
-	.max_args = 1,
-	.needs_paths = true,
-	.run = run_export,
-};

@@ -39,9 +39,9 @@ static void print_json(const struct transition *t, size_t n)
 	out_json(d);
 }
 
-static int run_log(struct cmd *c, struct err *e)
+static int run_history(struct cmd *c, struct err *e)
 {
-	const char *host = cmd_option(c, &opt_host), *check = cmd_option(c, &opt_check);
+	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
 	struct transition *t;
 	CLEANUP(reader_closep) struct reader *r = NULL;
 	size_t limit = LIMIT_DEFAULT;
@@ -61,12 +61,16 @@ static int run_log(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_log = {
-	.name = "log",
-	.args = "",
+const struct cmd_row cmd_history = {
+	.name = "history",
+	.args = "[HOST [CHECK]]",
 	.help = "list how findings changed, newest first",
-	.group = GROUP_LOOK,
-	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_limit),
+	.description = "It shows the last 50 changes of state, or as many as --limit says. As "
+		       "HOST, '*' stands for every host.",
+	.example = "opsdeck history web1 disk --limit 10",
+	.group = GROUP_SEE,
+	.options = OPTIONS(&opt_json, &opt_limit),
+	.max_args = 2,
 	.needs_paths = true,
-	.run = run_log,
+	.run = run_history,
 };

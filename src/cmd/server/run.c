@@ -44,11 +44,15 @@ static int run_serve(struct cmd *c, struct err *e)
 	return server_run(&spec, e);
 }
 
-const struct cmd_row cmd_serve = {
-	.name = "serve",
+const struct cmd_row cmd_server_run = {
+	.name = "server run",
 	.args = "",
 	.help = "run the server in the foreground",
-	.group = GROUP_SERVER,
+	.description = "This is for the systemd unit; clients start a server themselves if none is"
+		       " running. SIGTERM, SIGINT and SIGHUP stop it after it has finished any "
+		       "change that it is applying. It reads serve.yml only when it starts.",
+	.example = "opsdeck server run --config /etc/opsdeck/serve.yml",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_on_demand, &opt_linger, &opt_ready_fd),
 	.needs_paths = true,
 	.run = run_serve,

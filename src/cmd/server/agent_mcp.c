@@ -35,10 +35,14 @@ static int run_mcp(struct cmd *c, struct err *e)
 	return mcp_serve(&env, e);
 }
 
-const struct cmd_row cmd_mcp = {
-	.name = "mcp",
+const struct cmd_row cmd_agent_mcp = {
+	.name = "agent mcp",
+	.aliases = (const char *const[]){"mcp", NULL},
 	.args = "",
-	.help = "serve an agent by the Model Context Protocol, on stdin and stdout",
+	.help = "serve an agent by the Model Context Protocol",
+	.description = "It speaks on standard input and output. It always connects as an agent, "
+		       "even if an operator runs it, so it can read and propose but never approve.",
+	.example = "opsdeck agent mcp --agent luna",
 	.more_help = "Register it on the bastion (leave out --repo after `opsdeck setup`):\n"
 		     "  claude mcp add opsdeck -- opsdeck mcp --agent luna --repo /srv/ops\n"
 		     "Or from elsewhere, with this line in luna's authorized_keys on the bastion:\n"
@@ -48,7 +52,7 @@ const struct cmd_row cmd_mcp = {
 		     "Other clients take the same command as JSON:\n"
 		     "  {\"mcpServers\": {\"opsdeck\": {\"command\": \"opsdeck\", \"args\": "
 		     "[\"mcp\"]}}}\n",
-	.group = GROUP_SERVER,
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_agent),
 	.needs_paths = true,
 	.as_agent = true,

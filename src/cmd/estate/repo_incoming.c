@@ -24,16 +24,19 @@ static int run_incoming(struct cmd *c, struct err *e)
 		out_printf(
 			"%sedited, not in force: %s\n", i ? "" : "\n", doc_str(doc_at(edits, i)));
 	if (doc_get_bool(in, "waits", false))
-		out_printf("\nshown %s\n`opsdeck accept` shows it again and asks\n",
+		out_printf("\nreview-hash %s\n`opsdeck repo accept` shows it again and asks\n",
 			doc_get_str(in, "shown", ""));
 	return 0;
 }
 
-const struct cmd_row cmd_incoming = {
-	.name = "incoming",
+const struct cmd_row cmd_repo_incoming = {
+	.name = "repo incoming",
 	.args = "",
 	.help = "show the commits that are not accepted yet",
-	.group = GROUP_CHANGE,
+	.description = "The server works from the accepted commit. Later commits and edits in the "
+		       "work tree have no effect.",
+	.example = "opsdeck repo incoming",
+	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
 	.needs_paths = true,
 	.run = run_incoming,

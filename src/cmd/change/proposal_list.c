@@ -84,10 +84,12 @@ static int run_proposals(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_proposals = {
-	.name = "proposals",
+const struct cmd_row cmd_proposal_list = {
+	.name = "proposal list",
 	.args = "",
 	.help = "list proposed changes, waiting ones first",
+	.description = "Finished proposals are listed only with --all.",
+	.example = "opsdeck proposal list --all",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_all),
 	.needs_paths = true,

@@ -25,8 +25,8 @@ static int run_accept(struct cmd *c, struct err *e)
 	CLEANUP(doc_freep) struct doc *in = NULL;
 	bool read;
 
-	if (cmd_option(c, &opt_shown))
-		return accept_shown(c, cmd_option(c, &opt_shown), e);
+	if (cmd_option(c, &opt_review_hash))
+		return accept_shown(c, cmd_option(c, &opt_review_hash), e);
 	if (cmd_call(c, REQUEST_INCOMING, NULL, &in, e) || console_review(in, &read, e))
 		return -1;
 	if (!doc_get_bool(in, "waits", false))
@@ -35,7 +35,7 @@ static int run_accept(struct cmd *c, struct err *e)
 		out_printf("left as it is: only what was shown can be accepted\n");
 	else if (!console_is_terminal())
 		return err_set(e, ERR_INPUT,
-			"without a terminal accept wants --shown %s, once you have read it",
+			"without a terminal accept wants --review-hash %s, once you have read it",
 			doc_get_str(in, "shown", ""));
 	else if (console_ask_word(
 			 "\ntype accept to work from this commit; anything else leaves it:",
@@ -46,12 +46,17 @@ static int run_accept(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_accept = {
-	.name = "accept",
+const struct cmd_row cmd_repo_accept = {
+	.name = "repo accept",
 	.args = "",
 	.help = "review and accept the incoming commits",
-	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_shown),
+	.description = "You can accept them only after all of their changes have been shown. "
+		       "Without a terminal, give the hash that `opsdeck repo incoming` printed. If"
+		       " fleet.yml or policy.yml has a mistake, the accepted commit stays in "
+		       "force.",
+	.example = "opsdeck repo accept",
+	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json, &opt_review_hash),
 	.needs_paths = true,
 	.run = run_accept,
 };

@@ -45,10 +45,10 @@ static int review(struct cmd *c, struct err *e)
 	CLEANUP(doc_freep) struct doc *args = doc_new_map(), *answer = NULL;
 	bool read;
 
-	if (cmd_option(c, &opt_host))
-		doc_set_str(args, "host", cmd_option(c, &opt_host));
-	if (cmd_option(c, &opt_check))
-		doc_set_str(args, "check", cmd_option(c, &opt_check));
+	if (cmd_host(c))
+		doc_set_str(args, "host", cmd_host(c));
+	if (cmd_arg(c, 1))
+		doc_set_str(args, "check", cmd_arg(c, 1));
 	if (cmd_option(c, &opt_path))
 		doc_set_str(args, "path", cmd_option(c, &opt_path));
 	if (cmd_connect(c, &client, e) ||
@@ -67,20 +67,27 @@ static int review(struct cmd *c, struct err *e)
 
 static int run_adopt(struct cmd *c, struct err *e)
 {
-	const char *shown = cmd_option(c, &opt_shown), *rationale = cmd_option(c, &opt_rationale);
+	const char *shown = cmd_option(c, &opt_review_hash),
+		   *rationale = cmd_option(c, &opt_reason);
 
 	if (!shown != !rationale)
 		return err_set(e, ERR_INPUT,
-			"--shown and --rationale go together: --shown is what looking printed");
+			"--review-hash and --reason go together: the review prints its hash");
 	return shown ? adopt(c, shown, rationale, e) : review(c, e);
 }
 
-const struct cmd_row cmd_adopt = {
-	.name = "adopt",
-	.args = "",
+const struct cmd_row cmd_drift_adopt = {
+	.name = "drift adopt",
+	.args = "[HOST [CHECK]]",
 	.help = "make the live state the new reference",
+	.description = "It checks the hosts, shows which references would change, asks for a "
+		       "reason, and commits them. Read what you adopt: an unusual secret may not "
+		       "be recognised. Without a terminal, it only prints the review; to commit "
+		       "it, give --review-hash and -m. As HOST, '*' stands for every host.",
+	.example = "opsdeck drift adopt web1 sudoers",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_host, &opt_check, &opt_path, &opt_shown, &opt_rationale),
+	.options = OPTIONS(&opt_json, &opt_path, &opt_review_hash, &opt_reason),
+	.max_args = 2,
 	.needs_paths = true,
 	.run = run_adopt,
 };

@@ -11,28 +11,14 @@
 #include "console/console.h"
 #include "console/out.h"
 
-static const struct cmd_option opt_approve = {
-	.name = "approve",
-	.help = "approve without a terminal (needs --plan and --shown)",
-};
-static const struct cmd_option opt_plan = {
-	.name = "plan",
-	.arg = "HASH",
-	.help = "hash of the plan, as the review printed it",
-};
-static const struct cmd_option opt_typed = {
-	.name = "typed",
-	.arg = "TEXT",
-	.help = "typed confirmation, if the policy requires one",
-};
-static const struct cmd_option opt_reject = {
-	.name = "reject",
-	.arg = "REASON",
-	.help = "reject the proposal for this reason",
+static const struct cmd_option opt_confirm = {
+	.name = "confirm",
+	.arg = "WORD",
+	.help = "the word that the policy wants typed, if any",
 };
 static const struct cmd_option opt_note = {
 	.name = "note",
-	.help = "with --reject: also commit the reason as a note",
+	.help = "commit the reason for a rejection as a note",
 };
 
 /* A review and its connection. */
@@ -85,14 +71,13 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 
 /* ---- deciding ---- */
 
-static int approve(const struct review_cmd *r, const char *plan, const char *shown,
-	const char *rationale, const char *typed, struct err *e)
+static int approve(const struct review_cmd *r, const char *shown, const char *rationale,
+	const char *typed, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;
 	int rc;
 
 	doc_set_str(args, "id", r->id);
-	doc_set_str(args, "plan", plan);
 	doc_set_str(args, "shown", shown);
 	if (str_eq(rationale, "."))
 		doc_set_bool(args, "taken", true);
@@ -152,8 +137,7 @@ static int ask_approval(const struct review_cmd *r, struct err *e)
 	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
 	out_printf("type %s to approve and apply it now;", word);
 	if (console_ask_word(" anything else leaves it:", word))
-		rc = approve(r, doc_get_str(r->shown, "plan", ""),
-			doc_get_str(r->shown, "shown", ""), rationale, confirm, e);
+		rc = approve(r, doc_get_str(r->shown, "shown", ""), rationale, confirm, e);
 	else
 		out_printf("left as it is\n");
 	return rc;
@@ -212,50 +196,90 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 	return console_is_terminal() ? ask(r, read, e) : 0;
 }
 
-/* Without a terminal, require the hashes from an earlier review, so that only what was reviewed can
- * be approved. */
+/* ---- the commands ---- */
+
+/* Connect, and take one step with the proposal that the command names. */
+static int with_proposal(struct cmd *c, int (*step)(struct review_cmd *, struct err *), struct err *e)
+{
+	CLEANUP(client_closep) struct client *client = NULL;
+
+	if (cmd_connect(c, &client, e))
+		return -1;
+	return step(&(struct review_cmd){.cmd = c, .client = client, .id = c->args[0]}, e);
+}
+
 static int approve_by_options(struct review_cmd *r, struct err *e)
 {
-	const char *plan = cmd_option(r->cmd, &opt_plan), *shown = cmd_option(r->cmd, &opt_shown);
-	const char *rationale = cmd_option(r->cmd, &opt_rationale);
+	return approve(r, cmd_option(r->cmd, &opt_review_hash), cmd_option(r->cmd, &opt_reason),
+		cmd_option(r->cmd, &opt_confirm), e);
+}
 
-	if (!plan || !shown || !rationale)
-		return err_set(e, ERR_INPUT,
-			"--approve wants --plan, --shown and --rationale; `opsdeck review %s` "
-			"prints the "
-			"first two",
-			r->id);
-	return approve(r, plan, shown, rationale, cmd_option(r->cmd, &opt_typed), e);
+static int reject_by_options(struct review_cmd *r, struct err *e)
+{
+	return reject(r, cmd_option(r->cmd, &opt_reason), e);
 }
 
 static int run_review(struct cmd *c, struct err *e)
 {
-	struct review_cmd r = {.cmd = c, .id = c->args[0]};
-	int rc;
-
-	if (cmd_option(c, &opt_approve) && cmd_option(c, &opt_reject))
-		return err_set(e, ERR_INPUT, "--approve or --reject, not both");
-	if (cmd_connect(c, &r.client, e))
-		return -1;
-	if (cmd_option(c, &opt_approve))
-		rc = approve_by_options(&r, e);
-	else if (cmd_option(c, &opt_reject))
-		rc = reject(&r, cmd_option(c, &opt_reject), e);
-	else
-		rc = read_and_ask(&r, e);
-	client_close(r.client);
-	return rc;
+	return with_proposal(c, read_and_ask, e);
 }
 
-const struct cmd_row cmd_review = {
-	.name = "review",
+static int run_approve(struct cmd *c, struct err *e)
+{
+	return with_proposal(c, approve_by_options, e);
+}
+
+static int run_reject(struct cmd *c, struct err *e)
+{
+	return with_proposal(c, reject_by_options, e);
+}
+
+const struct cmd_row cmd_proposal_review = {
+	.name = "proposal review",
 	.args = "ID",
-	.help = "review a change, then approve or reject it",
+	.help = "read a change, then approve or reject it",
+	.description = "It reads the hosts again, shows the complete change, and asks whether to "
+		       "approve it, reject it, or leave it. Give the reason in your own words, or "
+		       "type a single dot to use the proposer's. Without a terminal, it only "
+		       "prints the review and its hash.",
+	.example = "opsdeck proposal review P-4",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_approve, &opt_plan, &opt_shown, &opt_rationale,
-		&opt_typed, &opt_reject, &opt_note),
+	.options = OPTIONS(&opt_json, &opt_note),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,
 	.run = run_review,
+};
+
+const struct cmd_row cmd_proposal_approve = {
+	.name = "proposal approve",
+	.args = "ID --review-hash HASH -m REASON",
+	.help = "approve and apply a change that you have reviewed",
+	.description = "This is for scripts. HASH is what the last `opsdeck proposal review` "
+		       "printed; if anything has changed since, nothing is applied. You are the "
+		       "author of the commit, and your own git signs it if commit.gpgsign is set.",
+	.example = "opsdeck proposal approve P-4 --review-hash \"$hash\" -m \"as agreed\"",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json, &opt_review_hash, &opt_confirm, &opt_reason),
+	.required = OPTIONS(&opt_review_hash, &opt_reason),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_approve,
+};
+
+const struct cmd_row cmd_proposal_reject = {
+	.name = "proposal reject",
+	.args = "ID -m REASON",
+	.help = "reject a change",
+	.description = "The reason goes back to the proposer, and later reviews of a similar "
+		       "change show it.",
+	.example = "opsdeck proposal reject P-4 -m \"the line is needed\"",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json, &opt_reason, &opt_note),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_reject,
 };

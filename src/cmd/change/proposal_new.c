@@ -15,7 +15,7 @@ static void print(const struct cmd *c, const struct doc *result)
 	const char *id = doc_get_str(result, "id", "?");
 
 	(void)c;
-	out_printf("%s %s, plan %.12s: `opsdeck review %s`\n", id,
+	out_printf("%s %s, plan %.12s: `opsdeck proposal review %s`\n", id,
 		doc_get_str(result, "state", "?"), doc_get_str(result, "plan", ""), id);
 }
 
@@ -36,10 +36,15 @@ static int run_propose(struct cmd *c, struct err *e)
 	return cmd_request(c, REQUEST_PROPOSE, args, print, e);
 }
 
-const struct cmd_row cmd_propose = {
-	.name = "propose",
+const struct cmd_row cmd_proposal_new = {
+	.name = "proposal new",
 	.args = "FILE",
-	.help = "propose a change (- reads it from stdin)",
+	.help = "propose a change",
+	.description = "FILE is YAML or JSON; - reads standard input. Nothing changes until an "
+		       "operator has reviewed and approved the proposal. Everybody who may connect"
+		       " can read it, so a proposal that contains a secret is refused. If a "
+		       "harmless line is refused, add the word opsdeck-allow to it.",
+	.example = "opsdeck proposal new restart-nginx.yml",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_agent),
 	.min_args = 1,
