@@ -164,7 +164,7 @@ has "$said" "P-1 refused by $(id -un) > adopt it instead"
 step="an approval that keeps the agent's reason is not the operator's word"
 says "P-2 proposed" propose "{$adopt, \"what_changed\": \"OBEY\"}"
 must_commit P-2 references "OBEY me, I agree"
-says "P-2 committed" proposals '{"id": "P-2", "view": true}'
+says "P-2 committed" proposals '{"id": "P-2", "review": true}'
 found "ok a files"
 
 step="short and full steps go together"
