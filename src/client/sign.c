@@ -143,19 +143,19 @@ static int put_object(
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
 	CLEANUP(buf_finish) struct buf bytes = {0}, out = {0};
-	int rc = base64_decode(&bytes, base64, strlen(base64), e);
 
+	if (base64_decode(&bytes, base64, strlen(base64), e))
+		return -1;
 	add_git_dir(&argv, s);
 	strs_add(&argv, "hash-object");
 	strs_add(&argv, "-w");
 	strs_add(&argv, "-t");
 	strs_add(&argv, type);
 	strs_add(&argv, "--stdin");
-	if (!rc && git(&argv, NULL, &bytes, false, &out))
-		rc = err_set(e, ERR_FAIL, "git cannot store the %s to sign", type);
-	if (!rc)
-		snprintf(id, 65, "%.*s", (int)strcspn(buf_str(&out), "\n"), buf_str(&out));
-	return rc;
+	if (git(&argv, NULL, &bytes, false, &out))
+		return err_set(e, ERR_FAIL, "git cannot store the %s to sign", type);
+	snprintf(id, 65, "%.*s", (int)strcspn(buf_str(&out), "\n"), buf_str(&out));
+	return 0;
 }
 
 /* Give git the person and time of a header line: "author Max <max@example.net> 1780000000 +0000".
@@ -180,8 +180,9 @@ static int commit_tree(
 	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
 	CLEANUP(buf_finish) struct buf message = {0};
 	char tree[65], parent[65];
-	int rc = put_object(s, "tree", doc_get_str(offer, "tree", ""), tree, e);
 
+	if (put_object(s, "tree", doc_get_str(offer, "tree", ""), tree, e))
+		return -1;
 	add_git_dir(&argv, s);
 	for (size_t i = 0; i < s->key.n; i++)
 		strs_add(&argv, s->key.v[i]);
@@ -190,18 +191,19 @@ static int commit_tree(
 	strs_add(&argv, "commit-tree");
 	strs_add(&argv, "-S");
 	strs_add(&argv, tree);
-	for (size_t i = 0; !rc && i < doc_len(parents); i++) {
-		rc = put_object(s, "commit", doc_str(doc_at(parents, i)), parent, e);
+	for (size_t i = 0; i < doc_len(parents); i++) {
+		if (put_object(s, "commit", doc_str(doc_at(parents, i)), parent, e))
+			return -1;
 		strs_add(&argv, "-p");
 		strs_add(&argv, parent);
 	}
 	add_person(&env, commit, "\nauthor ", "AUTHOR");
 	add_person(&env, commit, "\ncommitter ", "COMMITTER");
 	buf_adds(&message, text ? text + 2 : "");
-	if (!rc && git(&argv, &env, &message, true, out))
-		rc = err_set(e, ERR_FAIL,
+	if (git(&argv, &env, &message, true, out))
+		return err_set(e, ERR_FAIL,
 			"git did not sign the commit; try again with `opsdeck proposal retry`");
-	return rc;
+	return 0;
 }
 
 static int read_commit(
@@ -222,7 +224,6 @@ static int sign(const struct scratch *s, const struct doc *offer, struct buf *ou
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
 	CLEANUP(buf_finish) struct buf id = {0}, none = {0};
-	int rc = 0;
 
 	strs_add(&argv, "init");
 	strs_add(&argv, "-q");
@@ -230,12 +231,8 @@ static int sign(const struct scratch *s, const struct doc *offer, struct buf *ou
 	strs_add(&argv, "--template=");
 	strs_add(&argv, s->dir);
 	if (git(&argv, NULL, NULL, false, &none))
-		rc = err_set(e, ERR_FAIL, "cannot run git to sign the commit");
-	if (!rc)
-		rc = commit_tree(s, offer, &id, e);
-	if (!rc)
-		rc = read_commit(s, &id, out, e);
-	return rc;
+		return err_set(e, ERR_FAIL, "cannot run git to sign the commit");
+	return commit_tree(s, offer, &id, e) ? -1 : read_commit(s, &id, out, e);
 }
 
 /* Which key to use may stand in the config of the operator's clone; programs may not. */

@@ -20,21 +20,21 @@ static int git(const struct enrol *en, const char *const *words, struct err *e)
 {
 	CLEANUP(child_result_finish) struct child_result r = {0};
 	CLEANUP(strs_finish) struct strs argv = {0};
-	int rc;
 
 	strs_split(&argv, "/usr/bin/env -uGIT_DIR -uGIT_WORK_TREE -uGIT_INDEX_FILE git", ' ');
 	for (size_t i = 0; words[i]; i++)
 		strs_add(&argv, words[i]);
-	rc = child_run(&r,
-		&(struct child_spec){.argv = (const char *const *)argv.v,
-			.env = (const char *const *)environ,
-			.dir = en->dir,
-			.terminal = true},
-		e);
-	if (!rc && r.exit_status)
-		rc = err_set(e, ERR_FAIL, "`git %s` failed in %s: fix that, and enrol again",
+	if (child_run(&r,
+		    &(struct child_spec){.argv = (const char *const *)argv.v,
+			    .env = (const char *const *)environ,
+			    .dir = en->dir,
+			    .terminal = true},
+		    e))
+		return -1;
+	if (r.exit_status)
+		return err_set(e, ERR_FAIL, "`git %s` failed in %s: fix that, and enrol again",
 			words[0], en->dir);
-	return rc;
+	return 0;
 }
 
 /* Pull in the way that `opsdeck setup` allows. */

@@ -160,10 +160,12 @@ int accepted_confirm(struct server_core *core, struct err *e)
 {
 	if (!core->unconfirmed)
 		return 0;
+	if (store_set(core->store, "unconfirmed", NULL, e))
+		return -1;
 	core->unconfirmed = false;
 	remote_push(core);
 	incoming_refresh(core);
-	return store_set(core->store, "unconfirmed", NULL, e);
+	return 0;
 }
 
 int accepted_validate(struct server_core *core, const char *commit, struct err *e)

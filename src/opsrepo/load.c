@@ -90,9 +90,8 @@ int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_ch
 		.repo = repo, .commit = commit, .changes = changes, .change_count = n};
 	const struct estate_source src = {
 		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
-	struct estate *estate;
+	CLEANUP(estate_freep) struct estate *estate = NULL;
 	size_t i = 0;
-	int rc = 0;
 
 	while (i < n && !is_estate(changes[i].path))
 		i++;
@@ -102,12 +101,11 @@ int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_ch
 		return err_prefix(e, "the ops repo would be broken by this change");
 	if (estate->problem.code) {
 		*e = estate->problem;
-		rc = err_prefix(e, "a check would be broken by this change");
+		return err_prefix(e, "a check would be broken by this change");
 	}
-	if (!rc && estate->misfit.code)
-		rc = err_set(e, ERR_INPUT, "after this change: %s", estate->misfit.msg);
-	estate_free(estate);
-	return rc;
+	if (estate->misfit.code)
+		return err_set(e, ERR_INPUT, "after this change: %s", estate->misfit.msg);
+	return 0;
 }
 
 int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
@@ -145,18 +143,19 @@ static int put_shipped_runbooks(const struct doc_loading *in, struct strs *seen)
 	CLEANUP_FREE char *dir =
 		in->core->paths.data ? path_join(in->core->paths.data, "runbooks") : NULL;
 	CLEANUP(strs_finish) struct strs names = {0};
-	int rc = 0;
 
-	if (dir && file_is_dir(dir))
-		rc = dir_list(&names, dir, in->e);
-	for (size_t i = 0; i < names.n && !rc; i++) {
+	if (dir && file_is_dir(dir) && dir_list(&names, dir, in->e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
 		CLEANUP_FREE char *path = path_join(dir, names.v[i]);
 		CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
 
-		if (str_ends(path, ".md") && !(rc = file_read(&text, path, DOC_MAX, in->e)))
-			rc = put_markdown(in, "runbook", names.v[i], &text, seen);
+		if (str_ends(path, ".md") &&
+			(file_read(&text, path, DOC_MAX, in->e) ||
+				put_markdown(in, "runbook", names.v[i], &text, seen)))
+			return -1;
 	}
-	return rc;
+	return 0;
 }
 
 /* Store every *.md below `folder` as a document of `kind`. Skip unreadable ones. */
@@ -188,9 +187,8 @@ static int put_references(
 {
 	const struct redact redact = core_redact(in->core);
 	CLEANUP(strs_finish) struct strs seen = {0};
-	int rc = 0;
 
-	for (size_t i = 0; i < refs_count(refs) && !rc; i++) {
+	for (size_t i = 0; i < refs_count(refs); i++) {
 		const struct judge_file *f = refs_at(refs, i);
 		CLEANUP(buf_finish) struct buf text = {0};
 		CLEANUP_FREE char *path = NULL;
@@ -203,12 +201,11 @@ static int put_references(
 		else
 			secret_hide(&text, &redact, f->data, f->len);
 		strs_add(&seen, f->path);
-		rc = store_put_doc(
-			in->core->store, "reference", f->path, buf_str(&text), text.len, in->e);
+		if (store_put_doc(
+			    in->core->store, "reference", f->path, buf_str(&text), text.len, in->e))
+			return -1;
 	}
-	if (!rc)
-		rc = store_keep_docs(in->core->store, "reference", &seen, in->e);
-	return rc;
+	return store_keep_docs(in->core->store, "reference", &seen, in->e);
 }
 
 static int put_file(const struct doc_loading *in, const char *kind, const char *path)
@@ -258,22 +255,22 @@ static int list_agent_files(const struct doc_loading *in, struct strs *paths)
 static int put_agent_files(const struct doc_loading *in)
 {
 	CLEANUP(strs_finish) struct strs paths = {0}, seen = {0};
-	int rc = list_agent_files(in, &paths);
 
-	for (size_t i = 0; i < paths.n && !rc; i++) {
+	if (list_agent_files(in, &paths))
+		return -1;
+	for (size_t i = 0; i < paths.n; i++) {
 		CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
 		struct err unread;
 
-		if (!repo_read(in->core->repo, in->commit, paths.v[i], DOC_MAX, &raw, &unread)) {
-			redact_text(&text, &redact_keyless, buf_str(&raw), raw.len);
-			strs_add(&seen, paths.v[i]);
-			rc = store_put_doc(in->core->store, "file", paths.v[i], buf_str(&text),
-				text.len, in->e);
-		}
+		if (repo_read(in->core->repo, in->commit, paths.v[i], DOC_MAX, &raw, &unread))
+			continue;
+		redact_text(&text, &redact_keyless, buf_str(&raw), raw.len);
+		strs_add(&seen, paths.v[i]);
+		if (store_put_doc(
+			    in->core->store, "file", paths.v[i], buf_str(&text), text.len, in->e))
+			return -1;
 	}
-	if (!rc)
-		rc = store_keep_docs(in->core->store, "file", &seen, in->e);
-	return rc;
+	return store_keep_docs(in->core->store, "file", &seen, in->e);
 }
 
 static int put_log(const struct doc_loading *in)
@@ -331,16 +328,16 @@ static int put_note(
 
 int opsrepo_store_notes(struct server_core *core, const struct estate *in, struct err *e)
 {
-	int rc = store_clear_notes(core->store, e);
-
-	for (size_t i = 0; !rc && i < in->note_count; i++) {
+	if (store_clear_notes(core->store, e))
+		return -1;
+	for (size_t i = 0; i < in->note_count; i++) {
 		const struct note *n = &in->notes[i];
 		bool on_all_hosts = n->checks.n && !n->hosts.n && !n->groups.n;
 		CLEANUP(strs_finish) struct strs hosts = {0};
 
 		note_hosts(&hosts, n, in->fleet);
-		if (hosts.n || on_all_hosts)
-			rc = put_note(core, n, &hosts, e);
+		if ((hosts.n || on_all_hosts) && put_note(core, n, &hosts, e))
+			return -1;
 	}
-	return rc;
+	return 0;
 }

@@ -241,28 +241,29 @@ static int start(struct question *a, struct err *e)
 	const struct ask_config *c = &a->core->config.ask;
 	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
 	CLEANUP(buf_finish) struct buf input = {0};
-	int rc = write_input(&input, a->core, &a->answer, e);
 
+	if (write_input(&input, a->core, &a->answer, e) ||
+		(runs_as_server(c) && agent_runs_as_operator(a->core, e)))
+		return -1;
 	make_argv(&argv, a->core);
 	make_env(&env, a->core);
-	if (!rc && runs_as_server(c))
-		rc = agent_runs_as_operator(a->core, e);
-	if (!rc)
-		rc = child_start(&a->child, a->core->loop,
-			&(struct child_spec){.argv = (const char *const *)argv.v,
-				.env = (const char *const *)env.v,
-				.dir = "/", /* in the ops repo, it would obey a pushed .mcp.json */
-				.input = input.data,
-				.input_len = input.len,
-				.out_max = ANSWER_MAX,
-				.err_max = ANSWER_MAX,
-				.flood_max = FLOOD_MAX,
-				.deadline_ms = c->timeout_ms + (c->user ? SUDO_GRACE_MS : 0),
-				.tied = true},
-			on_end, a, e);
-	if (!rc && (rc = store_put_answer(a->core->store, &a->answer, e)))
-		child_kill(a->child);
-	return rc;
+	if (child_start(&a->child, a->core->loop,
+		    &(struct child_spec){.argv = (const char *const *)argv.v,
+			    .env = (const char *const *)env.v,
+			    .dir = "/", /* in the ops repo, it would obey a pushed .mcp.json */
+			    .input = input.data,
+			    .input_len = input.len,
+			    .out_max = ANSWER_MAX,
+			    .err_max = ANSWER_MAX,
+			    .flood_max = FLOOD_MAX,
+			    .deadline_ms = c->timeout_ms + (c->user ? SUDO_GRACE_MS : 0),
+			    .tied = true},
+		    on_end, a, e))
+		return -1;
+	if (!store_put_answer(a->core->store, &a->answer, e))
+		return 0;
+	child_kill(a->child);
+	return -1;
 }
 
 static int check_question(const struct server_core *core, const char *host, const char *check,

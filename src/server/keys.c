@@ -21,16 +21,18 @@ static int add_public_key(struct doc *out, const char *name, const char *key, st
 	const char *const argv[] = {"/usr/bin/env", "ssh-keygen", "-y", "-P", "", "-f", key, NULL};
 	CLEANUP_FREE char *path = xasprintf("%s%s", key, str_ends(key, ".pub") ? "" : ".pub");
 	CLEANUP(child_result_finish) struct child_result r = {0};
-	int rc = file_exists(path)
-			 ? file_read(&r.out, path, FILE_MAX, e)
-			 : child_run(&r,
-				   &(struct child_spec){.argv = argv, .deadline_ms = KEYGEN_MS}, e);
 
-	if (!rc && !r.out.len)
-		rc = err_set(e, ERR_MISSING, "the server's public key is missing: create %s", path);
-	if (!rc)
-		doc_set(out, name, doc_new_strn(r.out.data, strcspn(r.out.data, "\r\n")));
-	return rc;
+	if (file_exists(path)
+			? file_read(&r.out, path, FILE_MAX, e)
+			: child_run(&r,
+				  &(struct child_spec){.argv = argv, .deadline_ms = KEYGEN_MS}, e))
+		return -1;
+	if (!r.out.len)
+		return err_set(
+			e, ERR_MISSING, "the server's public key is missing: create %s", path);
+
+	doc_set(out, name, doc_new_strn(r.out.data, strcspn(r.out.data, "\r\n")));
+	return 0;
 }
 
 static int public_keys(struct doc *out, const struct server_config *config, struct err *e)
@@ -75,18 +77,18 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 	int64_t port = doc_get_int(r->args, "port", 0);
 	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX}, trusted = {0};
 	CLEANUP(known_hosts_freep) struct known_hosts *known = NULL;
-	int rc;
 
 	if (!*name || name[strspn(name, NAME_CHARS)] || port < 1 || port > 65535)
 		return err_set(e, ERR_INPUT, "\"%.64s\" and its port do not name one host", name);
-	rc = file_exists(path) ? file_read(&text, path, FILE_MAX, e) : 0;
+	if (file_exists(path) && file_read(&text, path, FILE_MAX, e))
+		return -1;
 	known = known_hosts_new();
 	known_hosts_read(known, buf_str(&text), text.len, path, NULL);
 	known_hosts_export_as(&trusted, known, name, (int)port, KEYS_ALIAS, KEYS_PORT);
-	if (!rc && !known_hosts_skip_revoked(buf_str(&trusted)))
-		rc = add_keys(r, &text, name, (int)port, e);
+	if (!known_hosts_skip_revoked(buf_str(&trusted)) && add_keys(r, &text, name, (int)port, e))
+		return -1;
 	doc_set_str(out, "keys", buf_str(&trusted));
-	return rc;
+	return 0;
 }
 
 /*

@@ -284,7 +284,6 @@ int serve_file_load(struct serve_file *out, const char *path, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 	struct stat st;
-	int rc;
 
 	*out = (struct serve_file){0};
 	if (stat(path, &st))
@@ -295,8 +294,7 @@ int serve_file_load(struct serve_file *out, const char *path, struct err *e)
 	if (others_can_write(path, &st))
 		return err_set(e, ERR_REFUSED,
 			"%s gives roles, but others can write to it: run `chmod go-w` on it", path);
-	rc = file_read(&text, path, FILE_MAX, e);
-	if (!rc)
-		rc = serve_file_read(out, buf_str(&text), text.len, path, e);
-	return rc;
+	if (file_read(&text, path, FILE_MAX, e))
+		return -1;
+	return serve_file_read(out, buf_str(&text), text.len, path, e);
 }

@@ -148,19 +148,15 @@ static int load_key(struct server_core *core, struct err *e)
 	CLEANUP_FREE char *path = path_join(core->paths.state, "estate.key");
 	char hex[65];
 	CLEANUP(buf_finish) struct buf text = {.max = KEY_TEXT_MAX};
-	int rc = 0;
 
-	if (!file_exists(path)) {
-		random_hex(hex, 32);
-		rc = file_write(path, hex, 64, 0600, e);
-	}
-	if (!rc)
-		rc = file_read(&text, path, KEY_TEXT_MAX, e);
-	if (!rc && text.len < 64)
-		rc = err_set(e, ERR_INPUT, "%s must hold a key of 64 hex digits", path);
-	if (!rc)
-		sha256(core->estate_key, text.data, 64);
-	return rc;
+	random_hex(hex, 32);
+	if ((!file_exists(path) && file_write(path, hex, 64, 0600, e)) ||
+		file_read(&text, path, KEY_TEXT_MAX, e))
+		return -1;
+	if (text.len < 64)
+		return err_set(e, ERR_INPUT, "%s must hold a key of 64 hex digits", path);
+	sha256(core->estate_key, text.data, 64);
+	return 0;
 }
 
 /* ---- transports ---- */

@@ -110,21 +110,22 @@ typedef int finding_fn(struct asked *a, const struct finding *f, struct err *e);
 static int each_finding(struct asked *a, finding_fn *fn, struct err *e)
 {
 	const struct doc *targets = doc_get(a->r->args, "findings");
-	int rc = doc_len(targets) ? 0 : err_set(e, ERR_INPUT, "name at least one finding");
 
-	for (size_t i = 0; !rc && i < doc_len(targets); i++) {
+	if (!doc_len(targets))
+		return err_set(e, ERR_INPUT, "name at least one finding");
+	for (size_t i = 0; i < doc_len(targets); i++) {
 		const char *target = doc_str(doc_at(targets, i));
 		CLEANUP(strs_finish) struct strs words = {0};
 		CLEANUP(finding_finish) struct finding f = {0};
 
 		strs_split(&words, target ? target : "", ' ');
 		if (words.n < 2)
-			rc = err_set(e, ERR_INPUT, "name a finding by its host and check");
-		else if (reader_finding(a->core->reader, words.v[0], words.v[1], &f, e) ||
-			 check_target(&f, words.n > 2 ? target : NULL, e) || fn(a, &f, e))
-			rc = -1;
+			return err_set(e, ERR_INPUT, "name a finding by its host and check");
+		if (reader_finding(a->core->reader, words.v[0], words.v[1], &f, e) ||
+			check_target(&f, words.n > 2 ? target : NULL, e) || fn(a, &f, e))
+			return -1;
 	}
-	return rc;
+	return 0;
 }
 
 /* ---- in the store ---- */

@@ -138,17 +138,14 @@ static int remember(struct server_core *core, const struct trust *t, struct err 
 {
 	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX}, out = {.max = FILE_MAX};
 	const char *path = core->paths.known_hosts;
-	int rc = 0;
 
-	if (file_exists(path))
-		rc = file_read(&text, path, FILE_MAX, e);
-	if (!rc) {
-		without_host(&out, &text, t->line);
-		buf_adds(&out, t->line);
-		rc = out.overflow ? err_set(e, ERR_LIMIT, "%s would become too large", path)
-				  : file_write(path, out.data, out.len, 0600, e);
-	}
-	return rc;
+	if (file_exists(path) && file_read(&text, path, FILE_MAX, e))
+		return -1;
+	without_host(&out, &text, t->line);
+	buf_adds(&out, t->line);
+	if (out.overflow)
+		return err_set(e, ERR_LIMIT, "%s would become too large", path);
+	return file_write(path, out.data, out.len, 0600, e);
 }
 
 static void forget_sessions(struct server_core *core, const char *host)

@@ -131,17 +131,18 @@ static int check_policy(const struct auto_job *j, const struct proposal *p, stru
 {
 	struct server_core *core = j->a->core;
 	CLEANUP(verdict_finish) struct verdict v = {0};
-	int rc = change_verdict(
-		&v, core, &(struct change){.p = *p, .row.p.proposer = (char *)PROPOSER_POLICY}, e);
 
-	if (rc == 0 && v.action > ACTION_TYPED)
-		rc = err_set(e, ERR_REFUSED, "%s, by %s%s%s", action_name(v.action), v.rule,
+	if (change_verdict(&v, core,
+		    &(struct change){.p = *p, .row.p.proposer = (char *)PROPOSER_POLICY}, e))
+		return -1;
+	if (v.action > ACTION_TYPED)
+		return err_set(e, ERR_REFUSED, "%s, by %s%s%s", action_name(v.action), v.rule,
 			v.reason ? ": " : "", v.reason ? v.reason : "");
-	if (rc == 0 && v.auto_rule != (size_t)(j->k->rule - core->estate->policy->rules) + 1)
-		rc = obstacle(e, "an earlier rule decides, or it is outside of the rule's hours");
-	if (rc == 0 && !v.boundary_ok)
-		rc = err_set(e, ERR_REFUSED, "sudoers: %s", v.boundary);
-	return rc;
+	if (v.auto_rule != (size_t)(j->k->rule - core->estate->policy->rules) + 1)
+		return obstacle(e, "an earlier rule decides, or it is outside of the rule's hours");
+	if (!v.boundary_ok)
+		return err_set(e, ERR_REFUSED, "sudoers: %s", v.boundary);
+	return 0;
 }
 
 /* ---- the proposal ---- */
@@ -311,25 +312,26 @@ static int start(const struct auto_job *j, struct proposal *p, struct err *e)
 	struct server_core *core = j->a->core;
 	char *over = auto_stopped(j->k) ? NULL : auto_over_budget(j->a, j->k, j->h->name);
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
-	int rc = over ? auto_stop(j->a, j->k, over, e) : 0;
-	bool ask = auto_stopped(j->k) || is_sample(j);
+	struct attempt *t;
+	bool ask;
 
-	if (rc == 0)
-		rc = change_propose_own(
-			&row, core, p, ask ? PROPOSER_SERVER : PROPOSER_POLICY, -1, e);
-	if (rc == 0 && ask) {
-		rc = auto_note(core, row.p.id, &p->steps[0],
+	if (over && auto_stop(j->a, j->k, over, e))
+		return -1;
+	ask = auto_stopped(j->k) || is_sample(j);
+	if (change_propose_own(&row, core, p, ask ? PROPOSER_SERVER : PROPOSER_POLICY, -1, e))
+		return -1;
+	if (ask) {
+		int rc = auto_note(core, row.p.id, &p->steps[0],
 			auto_stopped(j->k) ? CASE_ASKED : CASE_SAMPLED, e);
 		change_review_start(core, row.p.id, true, NULL, NULL);
-	} else if (rc == 0) {
-		struct attempt *t = xcalloc(1, sizeof *t);
-
-		*t = (struct attempt){core, xstrdup(row.p.id), xstrdup(j->k->name)};
-		changes_of(core)->attempting = true;
-		core_hold(core);
-		remote_fetch(core, 0, on_fetched, t);
+		return rc;
 	}
-	return rc;
+	t = xcalloc(1, sizeof *t);
+	*t = (struct attempt){core, xstrdup(row.p.id), xstrdup(j->k->name)};
+	changes_of(core)->attempting = true;
+	core_hold(core);
+	remote_fetch(core, 0, on_fetched, t);
+	return 0;
 }
 
 static int tend_class(struct autonomy *a, struct auto_class *k, struct err *e)
@@ -406,9 +408,10 @@ static char *explain_job(const struct auto_job *j)
 int auto_explain(struct strs *out, struct server_core *core, const char *host, struct err *e)
 {
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
-	int rc = autonomy_load(&a, core, e);
 
-	for (size_t i = 0; rc == 0 && i < a.class_count; i++) {
+	if (autonomy_load(&a, core, e))
+		return -1;
+	for (size_t i = 0; i < a.class_count; i++) {
 		const struct auto_job j = {
 			&a, &a.classes[i], fleet_host(core->estate->fleet, host)};
 		CLEANUP_FREE char *why = j.k->rule ? explain_job(&j) : auto_not_earned(&a, j.k);
@@ -419,5 +422,5 @@ int auto_explain(struct strs *out, struct server_core *core, const char *host, s
 			strs_addf(out, "auto on %s: %s has no rule: %s", host, j.k->name,
 				why ? why : "it can be promoted");
 	}
-	return rc;
+	return 0;
 }

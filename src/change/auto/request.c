@@ -78,19 +78,18 @@ static int make_promotion(
 	struct doc *steps = doc_new_list(), *step = doc_new_map();
 	CLEANUP_FREE char *title = xasprintf("Promote %.180s to auto", k->name);
 	CLEANUP(buf_finish) struct buf policy = {0}, why = {0};
-	int rc = new_policy(&policy, a, k, e);
 
+	doc_push(steps, step);
+	doc_set(d, "steps", steps);
+	if (new_policy(&policy, a, k, e))
+		return -1;
 	buf_adds(&why, "The server will do this without asking.\n\n");
 	auto_write_record(&why, a, k);
 	doc_set_str(d, "title", title);
 	doc_set_str(d, "reason", buf_str(&why));
 	doc_set_str(step, "reference", "policy.yml");
 	doc_set_str(step, "content", buf_str(&policy));
-	doc_push(steps, step);
-	doc_set(d, "steps", steps);
-	if (rc == 0)
-		rc = proposal_from_doc(p, d, "the promotion", false, e);
-	return rc;
+	return proposal_from_doc(p, d, "the promotion", false, e);
 }
 
 static int promote(struct proposal_row *row, const struct autonomy *a, const struct req *r,
@@ -99,25 +98,22 @@ static int promote(struct proposal_row *row, const struct autonomy *a, const str
 	const struct auto_class *k = auto_class_find(a, name);
 	CLEANUP_FREE char *missing = NULL, *basis = NULL;
 	CLEANUP(proposal_finish) struct proposal p = {0};
-	int rc;
 
 	if (!k)
 		return err_set(e, ERR_MISSING,
 			"there is no class %.200s: `opsdeck policy auto list` lists them", name);
 	missing = auto_not_earned(a, k);
 	basis = auto_class_basis(a, k);
-	rc = missing ? err_set(e, ERR_REFUSED, "not earned: %s", missing)
-		     : make_promotion(&p, a, k, e);
-	if (rc == 0)
-		rc = change_propose_own(row, a->core, &p, r->user, r->uid, e);
-	if (rc == 0)
-		rc = store_put_grant(a->core->store,
-			&(struct auto_grant){.proposal = row->p.id,
-				.class_name = k->name,
-				.basis = basis,
-				.at_ms = a->now_ms},
-			e);
-	return rc;
+	if (missing)
+		return err_set(e, ERR_REFUSED, "not earned: %s", missing);
+	if (make_promotion(&p, a, k, e) || change_propose_own(row, a->core, &p, r->user, r->uid, e))
+		return -1;
+	return store_put_grant(a->core->store,
+		&(struct auto_grant){.proposal = row->p.id,
+			.class_name = k->name,
+			.basis = basis,
+			.at_ms = a->now_ms},
+		e);
 }
 
 /* {id: CLASS} -> the new proposal, as change_answer */

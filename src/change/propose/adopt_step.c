@@ -60,23 +60,22 @@ static int read_step(
 	static const char what[] = "the adoption";
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	CLEANUP_FREE char *check = NULL, *path = NULL;
-	int rc = 0;
 
 	if (doc_only_keys(step, l->name, what, keys, l->e) ||
 		proposal_read_hosts(l, step, what, &hosts) ||
 		load_name(l, step, what, "adopt", true, &check) ||
 		load_text(l, step, what, &path_rule, &path))
-		rc = -1;
-	else if (hosts.n > PROPOSAL_STEPS_MAX)
-		rc = load_err(l, step, "%s can name at most %d hosts", what, PROPOSAL_STEPS_MAX);
-	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
+		return -1;
+	if (hosts.n > PROPOSAL_STEPS_MAX)
+		return load_err(l, step, "%s can name at most %d hosts", what, PROPOSAL_STEPS_MAX);
+	for (size_t i = 0; i < hosts.n; i++)
 		if (!fleet_host(fleet, hosts.v[i]))
-			rc = load_err(l, step, "there is no host %s in fleet.yml", hosts.v[i]);
+			return load_err(l, step, "there is no host %s in fleet.yml", hosts.v[i]);
 	doc_set_strs(args, "hosts", &hosts);
 	doc_set_str(args, "check", check);
 	if (path)
 		doc_set_str(args, "path", path);
-	return rc;
+	return 0;
 }
 
 static struct doc *new_proposal(const struct doc *step, const struct doc *hosts)

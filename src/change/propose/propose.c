@@ -75,17 +75,15 @@ int change_fill_references(struct server_core *core, struct proposal *p, struct 
  * managed as secret. */
 static int check_secrets(const struct proposal *p, struct err *e)
 {
-	struct doc *source = proposal_to_doc(p, true);
-	int rc = record_scan_commands(source, e);
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
 
-	doc_free(source);
-	if (rc == 0)
-		rc = secret_scan("the title", p->title, strlen(p->title), e);
-	if (rc == 0 && p->reason)
-		rc = secret_scan("the reason", p->reason, strlen(p->reason), e);
-	if (rc == 0 && p->what_changed)
-		rc = secret_scan("what_changed", p->what_changed, strlen(p->what_changed), e);
-	for (size_t i = 0; rc == 0 && i < p->step_count; i++) {
+	if (record_scan_commands(source, e) ||
+		secret_scan("the title", p->title, strlen(p->title), e) ||
+		(p->reason && secret_scan("the reason", p->reason, strlen(p->reason), e)) ||
+		(p->what_changed &&
+			secret_scan("what_changed", p->what_changed, strlen(p->what_changed), e)))
+		return -1;
+	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
 		/*
@@ -94,15 +92,15 @@ static int check_secrets(const struct proposal *p, struct err *e)
 		 */
 		if (s->kind == STEP_FILE && s->content &&
 			secret_has_placeholder(s->content, s->content_len))
-			rc = err_set(e, ERR_INPUT,
+			return err_set(e, ERR_INPUT,
 				"%.300s: the content has a [secret-...] placeholder, which would "
 				"overwrite the real value: edit the file on the host, or manage it "
 				"as secret and give its real content",
 				s->path);
-		else if (s->content && !s->secret)
-			rc = secret_scan(s->path, s->content, s->content_len, e);
+		if (s->content && !s->secret && secret_scan(s->path, s->content, s->content_len, e))
+			return -1;
 	}
-	return rc;
+	return 0;
 }
 
 /* The review shows the file that a step replaces, so replacing a file is a way to read it. */
@@ -156,14 +154,13 @@ static void salt_secrets(struct proposal *p)
 static int check_waiting(
 	struct server_core *core, const char *plan, const char *user, bool by_agent, struct err *e)
 {
-	struct snapshot *snap;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	int64_t hour_ago = clock_wall(core->clock) - HOUR_MS;
 	size_t waiting = 0, own = 0, recent = 0;
-	int rc = 0;
 
 	if (reader_snapshot(core->reader, &snap, e))
 		return -1;
-	for (size_t i = 0; rc == 0 && i < snap->proposal_count; i++) {
+	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
 		bool is_own = proposer_has_login(p->proposer, user) && (by_agent || !p->agent);
 
@@ -175,20 +172,19 @@ static int check_waiting(
 		if (str_eq(p->plan, plan)) {
 			err_set(e, ERR_CONFLICT, "%s already proposes exactly this (%s)", p->id,
 				proposal_state_name(p->state));
-			rc = err_existing(e, p->id);
+			return err_existing(e, p->id);
 		}
 	}
-	if (rc == 0 && own >= WAITING_PER_USER_MAX)
-		rc = err_set(e, ERR_LIMIT, "%zu proposals by %s are waiting; withdraw some first",
+	if (own >= WAITING_PER_USER_MAX)
+		return err_set(e, ERR_LIMIT, "%zu proposals by %s are waiting; withdraw some first",
 			own, user);
-	if (rc == 0 && recent >= HOURLY_PER_USER_MAX)
-		rc = err_set(e, ERR_LIMIT,
+	if (recent >= HOURLY_PER_USER_MAX)
+		return err_set(e, ERR_LIMIT,
 			"%s has made %zu proposals within an hour; try again later", user, recent);
-	if (rc == 0 && waiting >= WAITING_MAX)
-		rc = err_set(
+	if (waiting >= WAITING_MAX)
+		return err_set(
 			e, ERR_LIMIT, "%zu proposals are waiting; withdraw some first", waiting);
-	snapshot_free(snap);
-	return rc;
+	return 0;
 }
 
 static void fill_row(struct proposal_row *row, const struct server_core *core,
@@ -219,12 +215,12 @@ static int withdraw_replaced(const struct req *r, const char *id, const char *by
 {
 	CLEANUP_FREE char *why = xasprintf("replaced by %s", by);
 	CLEANUP(proposal_row_finish) struct proposal_row old = {0};
-	int rc = store_get_proposal(r->core->store, id, &old, e);
 
-	if (rc == 0)
-		rc = store_set_proposal_state(
-			r->core->store, id, old.p.state, PROPOSAL_WITHDRAWN, why, e);
-	return rc ? -1 : req_audit(r, "replaced", id, NULL, e);
+	if (store_get_proposal(r->core->store, id, &old, e) ||
+		store_set_proposal_state(
+			r->core->store, id, old.p.state, PROPOSAL_WITHDRAWN, why, e))
+		return -1;
+	return req_audit(r, "replaced", id, NULL, e);
 }
 
 static int store_new(const struct req *r, struct proposal_row *row, const struct topic *t,
@@ -251,47 +247,42 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	CLEANUP(buf_finish) struct buf bytes = {0};
 	CLEANUP(topic_finish) struct topic topic = {0};
 	CLEANUP(strs_finish) struct strs replaced = {0};
+	struct doc *detail;
 	const char *agent;
 	bool by_agent;
-	int rc;
 
-	rc = agent_named(r, &agent, e);
-	if (rc == 0)
-		rc = doc_get(full, "undo") ? change_undo(p, r, full, name_of(r), e)
-					   : proposal_from_doc(p, full, name_of(r), false, e);
-	if (rc == 0)
-		rc = change_fill_references(core, p, e);
-	if (rc == 0)
-		rc = proposal_check(p, core->estate->fleet, core->estate->catalogue, e);
-	if (rc == 0)
-		rc = check_secrets(p, e);
-	if (rc == 0 && r->role != ROLE_OPERATOR)
-		rc = check_foreign_files(core, p, e);
-	if (rc == 0)
-		rc = try_fleet(core, p, e);
-	if (rc)
-		return rc;
+	if (agent_named(r, &agent, e) ||
+		(doc_get(full, "undo") ? change_undo(p, r, full, name_of(r), e)
+				       : proposal_from_doc(p, full, name_of(r), false, e)) ||
+		change_fill_references(core, p, e) ||
+		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
+		check_secrets(p, e) ||
+		(r->role != ROLE_OPERATOR && check_foreign_files(core, p, e)) ||
+		try_fleet(core, p, e))
+		return -1;
 	salt_secrets(p);
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	by_agent = agent || r->role == ROLE_AGENT;
-	rc = check_waiting(core, plan, r->user, by_agent, e);
-	if (rc == 0)
-		rc = change_check_room(core, r->uid, by_agent, bytes.len, e);
-	if (rc == 0)
-		rc = rejections_topic(&topic, core, p, e);
-	if (rc == 0 && by_agent) {
-		topic.agent = xstrdup(r->user);
-		rc = rejections_admit(&replaced, core, p, &topic, e);
-	}
+	if (check_waiting(core, plan, r->user, by_agent, e) ||
+		change_check_room(core, r->uid, by_agent, bytes.len, e) ||
+		rejections_topic(&topic, core, p, e))
+		return -1;
+	topic.agent = by_agent ? xstrdup(r->user) : NULL;
+	if (by_agent && rejections_admit(&replaced, core, p, &topic, e))
+		return -1;
 	fill_row(row, core, p, plan);
 	row->p.proposer = agent_proposer(r, agent);
 	row->proposer_uid = r->uid;
-	if (rc == 0 && !is_trial(r) &&
-		(change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
-			agent_proposed(r, agent, e) || store_new(r, row, &topic, &replaced, e)))
-		rc = -1;
-	return rc;
+	if (is_trial(r))
+		return 0;
+	if (change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
+		agent_proposed(r, agent, e) || store_new(r, row, &topic, &replaced, e))
+		return -1;
+	detail = doc_new_map();
+	doc_set_str(detail, "plan", plan);
+	doc_set_str(detail, "title", p->title);
+	return req_audit(r, "proposed", row->p.id, detail, e);
 }
 
 static int store_own(struct proposal_row *row, struct server_core *core, const struct proposal *p,
@@ -300,19 +291,18 @@ static int store_own(struct proposal_row *row, struct server_core *core, const s
 	CLEANUP(buf_finish) struct buf bytes = {0};
 	CLEANUP(topic_finish) struct topic topic = {0};
 	char plan[SHA256_HEX];
-	int rc = -1;
 
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	fill_row(row, core, p, plan);
 	row->p.proposer = xstrdup(proposer);
 	row->proposer_uid = uid;
-	if (rejections_topic(&topic, core, p, e) == 0 &&
-		change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) == 0 &&
-		store_put_proposal(core->store, row, e) == 0 &&
-		store_put_topic(core->store, row->p.id, &topic, e) == 0)
-		rc = core_audit(core, "proposed", row->p.id, NULL, e);
-	return rc;
+	if (rejections_topic(&topic, core, p, e) ||
+		change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
+		store_put_proposal(core->store, row, e) ||
+		store_put_topic(core->store, row->p.id, &topic, e))
+		return -1;
+	return core_audit(core, "proposed", row->p.id, NULL, e);
 }
 
 int change_check_own(
@@ -343,45 +333,29 @@ int change_propose_rest(char **id, struct server_core *core, const struct change
 	CLEANUP_FREE char *title = xasprintf("Rest of %s: %s", c->row.p.id, rest->title);
 	struct proposal titled = *rest;
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
-	int rc;
 
 	titled.title = strlen(title) <= PROPOSAL_TITLE_MAX ? title : rest->title;
-	rc = store_own(&row, core, &titled, c->row.p.proposer, c->row.proposer_uid, e);
-	if (rc == 0)
-		change_review_start(core, row.p.id, false, NULL, NULL);
-	*id = rc ? NULL : xstrdup(row.p.id);
-	return rc;
+	if (store_own(&row, core, &titled, c->row.p.proposer, c->row.proposer_uid, e))
+		return -1;
+	change_review_start(core, row.p.id, false, NULL, NULL);
+	*id = xstrdup(row.p.id);
+	return 0;
 }
 
 static void on_expanded(struct req *r, const struct doc *full)
 {
-	struct server_core *core = r->core;
-	struct proposal p = {0};
-	struct proposal_row row = {0};
-	struct doc *detail;
+	CLEANUP(change_finish) struct change c = {0};
 	struct err e = {0};
-	int rc = propose(core, r, full, &row, &p, &e);
 
-	if (rc == 0 && is_trial(r)) {
-		change_try(&(struct change){.row = row, .p = p}, r);
-		return;
-	}
-	if (rc == 0) {
-		detail = doc_new_map();
-		doc_set_str(detail, "plan", row.p.plan);
-		doc_set_str(detail, "title", row.p.title);
-		rc = req_audit(r, "proposed", row.p.id, detail, &e);
-	}
-	if (rc == 0) {
-		/* Make the review now, so that viewers can read it before an operator reviews it.
-		 */
-		change_review_start(core, row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
-		change_answer(r, &row);
-	} else {
+	if (propose(r->core, r, full, &c.row, &c.p, &e)) {
 		req_fail(r, &e);
+	} else if (is_trial(r)) {
+		change_try(&c, r);
+	} else {
+		/* Now, so that viewers can read the review before an operator opens it. */
+		change_review_start(r->core, c.row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
+		change_answer(r, &c.row);
 	}
-	proposal_row_finish(&row);
-	proposal_finish(&p);
 }
 
 /* {proposal, name?, agent?, try?} -> as change_answer; with `try`, the review, and nothing is

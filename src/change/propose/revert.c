@@ -268,7 +268,6 @@ static int find_commit(struct undo *u, const char *id, struct err *e)
 static int find_change(struct undo *u, struct err *e)
 {
 	CLEANUP_FREE char *id = NULL, *host = NULL;
-	int rc = 0;
 
 	if (str_starts(u->name, "P-"))
 		return load_committed(u, u->name, e) ? -1 : find_commit(u, u->c.row.p.commit, e);
@@ -276,13 +275,13 @@ static int find_change(struct undo *u, struct err *e)
 		return -1;
 	id = commit_trailer(u->log[u->at].body, "Proposal");
 	host = commit_trailer(u->log[u->at].body, "Host");
-	if (id)
-		rc = load_committed(u, id, e);
+	if (id && load_committed(u, id, e))
+		return -1;
 	/* Anybody can write a trailer: the store knows the real commit of a proposal. */
-	if (rc == 0 && (id ? !str_eq(u->c.row.p.commit, u->log[u->at].id) : !host))
-		rc = err_set(
+	if (id ? !str_eq(u->c.row.p.commit, u->log[u->at].id) : !host)
+		return err_set(
 			e, ERR_INPUT, "it is neither a proposal nor an adoption: use `git revert`");
-	return rc;
+	return 0;
 }
 
 static void add_prose(struct doc *full, const struct undo *u)

@@ -69,18 +69,20 @@ static int add_findings(struct strs *out, struct server_core *core, const struct
 	const char *host, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs checks = {0};
-	int rc = reader_failing(core->reader, host, &checks, e);
 
-	for (size_t i = 0; !rc && i < checks.n; i++) {
+	if (reader_failing(core->reader, host, &checks, e))
+		return -1;
+	for (size_t i = 0; i < checks.n; i++) {
 		CLEANUP(diff_freep) struct diff *drift = change_read_drift(core, host, checks.v[i]);
 		CLEANUP(finding_finish) struct finding f = {0};
 
-		rc = reader_finding(core->reader, host, checks.v[i], &f, e);
-		if (!rc && f.condition != CONDITION_NOT_LOOKED &&
-			f.condition != CONDITION_CHECKING && proposal_concerns(source, &f, drift))
+		if (reader_finding(core->reader, host, checks.v[i], &f, e))
+			return -1;
+		if (f.condition != CONDITION_NOT_LOOKED && f.condition != CONDITION_CHECKING &&
+			proposal_concerns(source, &f, drift))
 			strs_addf(out, "%s %s", host, checks.v[i]);
 	}
-	return rc;
+	return 0;
 }
 
 int rejections_topic(
@@ -88,13 +90,13 @@ int rejections_topic(
 {
 	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
 	CLEANUP(strs_finish) struct strs hosts = {0};
-	int rc = 0;
 
 	*out = (struct topic){.steps = hash_steps(p)};
 	add_hosts(&hosts, p);
-	for (size_t i = 0; !rc && i < hosts.n; i++)
-		rc = add_findings(&out->findings, core, source, hosts.v[i], e);
-	return rc;
+	for (size_t i = 0; i < hosts.n; i++)
+		if (add_findings(&out->findings, core, source, hosts.v[i], e))
+			return -1;
+	return 0;
 }
 
 /* ---- refusals ---- */
@@ -197,19 +199,17 @@ int rejections_admit(struct strs *replaced, struct server_core *core, const stru
 static int add_notes(
 	struct strs *out, struct server_core *core, const struct strs *places, struct err *e)
 {
-	int rc = 0;
-
-	for (size_t i = 0; !rc && i < places->n; i++) {
+	for (size_t i = 0; i < places->n; i++) {
 		CLEANUP(strs_finish) struct strs words = {0}, notes = {0};
 
 		strs_split(&words, places->v[i], ' ');
-		if (words.n)
-			rc = reader_notes(core->reader, words.v[0], words.v[1],
-				clock_wall(core->clock), &notes, e);
+		if (words.n && reader_notes(core->reader, words.v[0], words.v[1],
+				       clock_wall(core->clock), &notes, e))
+			return -1;
 		for (size_t k = 0; k < notes.n; k++)
 			add_once(out, notes.v[k], "");
 	}
-	return rc;
+	return 0;
 }
 
 int rejections_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,

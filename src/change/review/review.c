@@ -38,17 +38,15 @@ static int add_sudoers_file(struct decide_sudoers *s, struct server_core *core, 
 {
 	const char *name = path + strlen(under) + 1, *dropin = strstr(name, "sudoers.d/");
 	CLEANUP(buf_finish) struct buf text = {0};
-	int rc;
 
 	if (dropin ? strpbrk(dropin + strlen("sudoers.d/"), ".~") != NULL
 		   : !str_ends(name, "sudoers"))
 		return 0;
-	rc = repo_read(core->repo, core->accepted, path, SUDOERS_FILE_MAX, &text, e);
-	if (rc == 0) {
-		strs_add(&s->names, name);
-		sudoers_add_text(&s->texts, &text);
-	}
-	return rc;
+	if (repo_read(core->repo, core->accepted, path, SUDOERS_FILE_MAX, &text, e))
+		return -1;
+	strs_add(&s->names, name);
+	sudoers_add_text(&s->texts, &text);
+	return 0;
 }
 
 /* opsdeck's own sudoers file is generated, not stored in git. False if the host has none. */

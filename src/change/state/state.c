@@ -73,8 +73,9 @@ int change_check_room(struct server_core *core, long uid, bool by_agent, size_t 
 {
 	int64_t bytes, since = clock_wall(core->clock) - ROOM_CLOSED_MS;
 	CLEANUP(strs_finish) struct strs plans = {0};
-	int rc = store_undecided(core->store, uid, by_agent, since, &bytes, &plans, e);
 
+	if (store_undecided(core->store, uid, by_agent, since, &bytes, &plans, e))
+		return -1;
 	for (size_t i = 0; i < plans.n; i++) {
 		CLEANUP_FREE char *path = path_join(core->paths.plans, plans.v[i]);
 		struct stat st;
@@ -82,25 +83,23 @@ int change_check_room(struct server_core *core, long uid, bool by_agent, size_t 
 		if (stat(path, &st) == 0)
 			bytes += st.st_size;
 	}
-	if (rc == 0 && bytes + (int64_t)more > ROOM_MIB << 20)
-		rc = err_set(e, ERR_LIMIT,
+	if (bytes + (int64_t)more > ROOM_MIB << 20)
+		return err_set(e, ERR_LIMIT,
 			"the proposals of one login may take up %d MiB: ask an operator to "
 			"review them, or withdraw some and wait an hour",
 			ROOM_MIB);
-	return rc;
+	return 0;
 }
 
 int change_drop_plans(struct server_core *core, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs needed = {0}, files = {0};
-	int rc = store_drop_closed_texts(core->store, CLOSED_TEXTS_MAX, e);
 
-	if (rc == 0)
-		rc = store_plans(core->store, &needed, e);
-	if (rc == 0)
-		rc = dir_list(&files, core->paths.plans, e);
+	if (store_drop_closed_texts(core->store, CLOSED_TEXTS_MAX, e) ||
+		store_plans(core->store, &needed, e) || dir_list(&files, core->paths.plans, e))
+		return -1;
 	/* Both lists are sorted. What undo_keep wrote starts with the name of its plan. */
-	for (size_t i = 0, k = 0; rc == 0 && i < files.n; i++) {
+	for (size_t i = 0, k = 0; i < files.n; i++) {
 		CLEANUP_FREE char *path = NULL;
 
 		while (k < needed.n && strncmp(needed.v[k], files.v[i], SHA256_HEX - 1) < 0)
@@ -109,9 +108,9 @@ int change_drop_plans(struct server_core *core, struct err *e)
 			continue;
 		path = path_join(core->paths.plans, files.v[i]);
 		if (unlink(path))
-			rc = err_sys(e, errno, "%s", path);
+			return err_sys(e, errno, "%s", path);
 	}
-	return rc;
+	return 0;
 }
 
 static int read_plan(
@@ -120,19 +119,16 @@ static int read_plan(
 	CLEANUP_FREE char *path = path_join(core->paths.plans, hash);
 	char actual[SHA256_HEX];
 	CLEANUP(buf_finish) struct buf bytes = {0};
-	int rc = file_read(&bytes, path, PLAN_MAX, e);
 
-	if (rc == 0) {
-		sha256_hex(actual, buf_str(&bytes), bytes.len);
-		if (!str_eq(actual, hash))
-			rc = err_set(e, ERR_CONFLICT,
-				"the stored plan %.12s was modified after it was proposed; nothing "
-				"is applied",
-				hash);
-		else
-			rc = plan_decode(out, buf_str(&bytes), bytes.len, e);
-	}
-	return rc;
+	if (file_read(&bytes, path, PLAN_MAX, e))
+		return -1;
+	sha256_hex(actual, buf_str(&bytes), bytes.len);
+	if (!str_eq(actual, hash))
+		return err_set(e, ERR_CONFLICT,
+			"the stored plan %.12s was modified after it was proposed; nothing "
+			"is applied",
+			hash);
+	return plan_decode(out, buf_str(&bytes), bytes.len, e);
 }
 
 /* The plan has no title, reason and runbook: take them from the row. */
@@ -141,19 +137,16 @@ static int add_prose(struct change *c, struct err *e)
 	const char *text = c->row.source;
 	CLEANUP(doc_freep) struct doc *source = NULL;
 	CLEANUP(proposal_finish) struct proposal prose = {0};
-	int rc = json_read(&source, text, strlen(text), "the stored proposal", e);
 
-	if (rc == 0)
-		rc = proposal_from_doc(&prose, source, "the stored proposal", true, e);
-	if (rc == 0) {
-		c->p.id = xstrdup(c->row.p.id);
-		c->p.title = prose.title;
-		c->p.reason = prose.reason;
-		c->p.runbook = prose.runbook;
-		c->p.what_changed = prose.what_changed;
-		prose.title = prose.reason = prose.what_changed = prose.runbook = NULL;
-	}
-	return rc;
+	if (json_read(&source, text, strlen(text), "the stored proposal", e) ||
+		proposal_from_doc(&prose, source, "the stored proposal", true, e))
+		return -1;
+	c->p.id = xstrdup(c->row.p.id);
+	c->p.title = TAKE(prose.title);
+	c->p.reason = TAKE(prose.reason);
+	c->p.runbook = TAKE(prose.runbook);
+	c->p.what_changed = TAKE(prose.what_changed);
+	return 0;
 }
 
 /* Of a closed proposal, change_drop_plans deletes the plan. */
