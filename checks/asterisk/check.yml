@@ -1,7 +1,7 @@
 title: Asterisk, FreePBX
 about: >
   Whether Asterisk answers, its registrations at providers (PJSIP and the old chan_sip), the phones that must be
-  reachable, and FreePBX's notifications. `look` must be allowed to use Asterisk's control socket: set astctlgroup and
+  reachable, and FreePBX's notifications. The read login must be allowed to use Asterisk's control socket: set astctlgroup and
   astctlpermissions in asterisk.conf.
 system: Asterisk, FreePBX
 list: 5

@@ -1,6 +1,6 @@
 title: Greenbone vulnerability scans
 about: >
-  When each scan task of Greenbone (GVM, OpenVAS) last finished, and the highest severity (CVSS) that it found. `look`
+  When each scan task of Greenbone (GVM, OpenVAS) last finished, and the highest severity (CVSS) that it found. The read login
   needs the group of the manager's socket.
 system: Greenbone GVM
 list: 4

@@ -1,6 +1,6 @@
 title: Scanners
 about: >
-  Scanners that SANE finds on this host. `look` needs the group `scanner` for USB devices.
+  Scanners that SANE finds on this host. The read login needs the group `scanner` for USB devices.
 system: SANE scanners
 list: 5
 applies: {tags: [scanners]}

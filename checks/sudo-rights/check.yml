@@ -56,7 +56,7 @@ facts: |
     else empty end;
   # `opsdeck setup` lets the server become its two weaker accounts. These rights are still compared with the reference.
   [(.reference | list[] | select(.reason != null) | .entry),
-   "opsdeck (opsdeck-look) NOPASSWD /bin/sh", "opsdeck (opsdeck-apply) NOPASSWD /bin/sh"] as $excepted
+   "opsdeck (opsdeck-read) NOPASSWD /bin/sh", "opsdeck (opsdeck-apply) NOPASSWD /bin/sh"] as $excepted
   | [.syntax | (.value, (.stderr | lines)) | list[] | select(endswith("parsed OK") or contains("unused ") | not)]
     as $complaints
   | (.text.value | list) as $files

@@ -283,7 +283,7 @@ static void lint_sudo(struct lint *l)
 		const struct host *h = &in->fleet->hosts[i];
 
 		if (check_applies(&l->check, h) && !l->check.on_bastion &&
-			!str_eq(h->user[IDENTITY_LOOK], "root"))
+			!str_eq(h->user[IDENTITY_READ], "root"))
 			lint_host(l, h);
 	}
 	estate_free(in);

@@ -109,7 +109,7 @@ static int run_file_command(
 	r->out = c.out;
 	r->err = c.err;
 	r->exit_status = c.exit_status;
-	if (rc || spec->identity == IDENTITY_LOOK)
+	if (rc || spec->identity == IDENTITY_READ)
 		return rc;
 	return world_record_sudoers(spec->host->name, &r->error);
 }

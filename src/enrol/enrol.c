@@ -128,7 +128,7 @@ static void show_hosts(struct buf *out, const struct enrol *en)
 
 		if (tags)
 			buf_addf(out, "%s: as %s; tags: %s\n", h->name,
-				h->host->user[IDENTITY_LOOK], *tags ? tags : "none");
+				h->host->user[IDENTITY_READ], *tags ? tags : "none");
 		else
 			buf_addf(out, "%s: left out: %s\n", h->name, h->error.msg);
 	}

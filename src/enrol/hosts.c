@@ -135,7 +135,7 @@ static const char *add_hops(struct strs *out, struct enrol *en, struct machine *
 	const struct enrol_host *h = host_at(en, m);
 	const struct host *entry = entry_at(en, m);
 	const char *name = h ? h->name : entry ? entry->name : NULL;
-	const char *login = h ? h->machine->at.user : entry ? entry->user[IDENTITY_LOOK] : NULL;
+	const char *login = h ? h->machine->at.user : entry ? entry->user[IDENTITY_READ] : NULL;
 	bool own_keys = doc_len(en->server_keys), ipv6 = strchr(m->at.address, ':');
 	struct enrol_host *added;
 

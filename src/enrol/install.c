@@ -67,17 +67,17 @@ static void add_key(
 {
 	const char *key = doc_get_str(en->server_keys, identity_name(id), NULL);
 	const char *login = h->host->user[id];
-	bool look = id == IDENTITY_LOOK, own = str_eq(login, h->login);
+	bool reads = id == IDENTITY_READ, own = str_eq(login, h->login);
 	const char *options = "restrict";
 	CLEANUP_FREE char *line = NULL;
 
-	if (!key || (h->host->sudo == SUDO_NONE && !(look && own)))
+	if (!key || (h->host->sudo == SUDO_NONE && !(reads && own)))
 		return;
 	/*
 	 * A host without opsdeck's accounts may run dropbear, which allows no exceptions to
 	 * `restrict`.
 	 */
-	if (look && is_jump_host(en->fleet, h->name))
+	if (reads && is_jump_host(en->fleet, h->name))
 		options = own ? "no-pty,no-agent-forwarding,no-X11-forwarding"
 			      : "restrict,port-forwarding";
 	line = xasprintf("%s %s", options, key);

@@ -207,7 +207,7 @@ static void login_command(
 		;
 	CLEANUP(buf_finish) struct buf script = {0};
 
-	shell_assign(&script, "look", h->host->user[IDENTITY_LOOK]);
+	shell_assign(&script, "reader", h->host->user[IDENTITY_READ]);
 	shell_assign(&script, "apply", h->host->user[IDENTITY_APPLY]);
 	buf_adds(&script, probe);
 	own_ssh_command(argv, input, h->machine, mode, buf_str(&script));

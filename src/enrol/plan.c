@@ -176,10 +176,10 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 static void plan_logins(
 	const struct enrol *en, struct enrol_host *h, bool sudo, const struct doc *top)
 {
-	static const char *const accounts[IDENTITY_COUNT] = {SETUP_LOOK, SETUP_APPLY};
+	static const char *const accounts[IDENTITY_COUNT] = {SETUP_READ, SETUP_APPLY};
 	char *const *user = h->host->user;
-	bool named = !str_eq(user[IDENTITY_LOOK], user[IDENTITY_APPLY]) &&
-		     !str_eq(user[IDENTITY_LOOK], h->login);
+	bool named = !str_eq(user[IDENTITY_READ], user[IDENTITY_APPLY]) &&
+		     !str_eq(user[IDENTITY_READ], h->login);
 	/* Accounts on a new host that merely have the default names belong to another server. */
 	bool chosen = doc_get(top, "identities") || doc_get(doc_get(top, "hosts"), h->name);
 	bool make = doc_len(en->server_keys) && sudo && !str_eq(h->login, "root");
@@ -230,7 +230,7 @@ static void plan_all(struct enrol_host *h, const struct doc *entry)
 	const char *mode = doc_get_str(entry, "sudo", doc_get(entry, "found") ? "lines" : "");
 
 	h->try_all = host_uses_sudo(h->host) && !str_eq(mode, "lines") &&
-		     str_eq(h->host->user[IDENTITY_LOOK], h->login) &&
+		     str_eq(h->host->user[IDENTITY_READ], h->login) &&
 		     str_eq(h->host->user[IDENTITY_APPLY], h->login);
 	if (h->try_all)
 		strs_add(&h->notes, "a login with NOPASSWD: ALL gets `sudo: all` in fleet.yml, and "

@@ -92,7 +92,7 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 }
 
 /*
- * {} -> {look, apply}: the server's public keys, or {} if serve.yml names none.
+ * {} -> {read, apply}: the server's public keys, or {} if serve.yml names none.
  * {name, port, add?, host?} -> {keys}: the keys that were trusted for that name in known_hosts. If
  * there were none, trust those in `add`. Only `opsdeck host trust` replaces a key. With `host`, try
  * its login again even if it was refused a moment ago.

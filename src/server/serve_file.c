@@ -104,12 +104,12 @@ static int read_roles(
 static int read_keys(
 	struct server_config *out, const struct doc *d, const char *name, struct err *e)
 {
-	static const char *const known[] = {"look", "apply", "agent", "deploy", NULL};
+	static const char *const known[] = {"read", "apply", "agent", "deploy", NULL};
 
 	if (!d)
 		return 0;
 	if (doc_only_keys(d, name, "keys", known, e) ||
-		read_path(&out->key[IDENTITY_LOOK], d, "look", name, e) ||
+		read_path(&out->key[IDENTITY_READ], d, "read", name, e) ||
 		read_path(&out->key[IDENTITY_APPLY], d, "apply", name, e) ||
 		read_path(&out->deploy, d, "deploy", name, e))
 		return -1;

@@ -25,7 +25,7 @@ struct serve_file {
  * state: /var/lib/opsdeck
  * socket: /run/opsdeck/sock
  * roles: {operators: [max, "@adm"], viewers: ["@viewers"], agents: [luna]}
- * keys: {look: /path, apply: /path, agent: /path/of/an/agent's/socket, deploy: /path}
+ * keys: {read: /path, apply: /path, agent: /path/of/an/agent's/socket, deploy: /path}
  * known_hosts: /path
  * channels: {chat: {kind: discord, secret: /path}, mail: {kind: mail, to: [root]}}
  * dead_man: /path

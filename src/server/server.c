@@ -193,10 +193,10 @@ static void make_local(struct server_core *core)
 	struct local_config config = {.loop = core->loop};
 
 	if (!core->on_demand) {
-		config.account[IDENTITY_LOOK] = "opsdeck-look";
+		config.account[IDENTITY_READ] = "opsdeck-read";
 		config.account[IDENTITY_APPLY] = "opsdeck-apply";
-		if (!getpwnam("opsdeck-look") || !getpwnam("opsdeck-apply"))
-			config.refusal = "this machine has no accounts opsdeck-look and "
+		if (!getpwnam("opsdeck-read") || !getpwnam("opsdeck-apply"))
+			config.refusal = "this machine has no accounts opsdeck-read and "
 					 "opsdeck-apply: run `sudo opsdeck setup`";
 	}
 	core->transports[TRANSPORT_LOCAL] = local_transport_new(&config);

@@ -5,7 +5,7 @@
 #define OPSDECK_SETUP_ACCOUNTS_H
 
 #define SETUP_SERVER "opsdeck"
-#define SETUP_LOOK "opsdeck-look"
+#define SETUP_READ "opsdeck-read"
 #define SETUP_APPLY "opsdeck-apply"
 #define SETUP_VIEWERS "opsdeck-viewers" /* the unit's group: its members can read the store */
 

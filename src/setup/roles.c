@@ -21,7 +21,7 @@ static const char first_text[] =
 	"state: /var/lib/opsdeck/state\n"
 	"socket: /run/opsdeck/sock\n"
 	"roles: {}\n"
-	"keys: {look: /etc/opsdeck/look, apply: /etc/opsdeck/apply}\n";
+	"keys: {read: /etc/opsdeck/read, apply: /etc/opsdeck/apply}\n";
 
 static const struct {
 	enum role role;

@@ -228,7 +228,7 @@ static int accounts(struct setup_steps *s, const struct setup *w, struct err *e)
 {
 	s->title = "accounts";
 	account(s, SETUP_SERVER, SERVER_HOME);
-	account(s, SETUP_LOOK, "/");
+	account(s, SETUP_READ, "/");
 	account(s, SETUP_APPLY, "/");
 	if (!getgrnam(SETUP_VIEWERS))
 		run(s, "groupadd", "--system", SETUP_VIEWERS, NULL);
@@ -455,7 +455,7 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	out->title = "folders and keys";
 	folder(out, "/etc/opsdeck", "root", "root", "0755");
 	folder(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
-	key(out, f->config.key[IDENTITY_LOOK], SETUP_LOOK);
+	key(out, f->config.key[IDENTITY_READ], SETUP_READ);
 	key(out, f->config.key[IDENTITY_APPLY], SETUP_APPLY);
 	if (s->old_remote)
 		key(out, f->config.deploy, SETUP_SERVER);

@@ -54,7 +54,7 @@ char *setup_sudoers(const struct serve_file *f, const struct setup_git *git)
 		"# read its keys. People read the ops repo as the server; only operators push to "
 		"it.\n"
 		"Defaults:" SETUP_SERVER " env_reset, !use_pty\n"
-		"Defaults>" SETUP_SERVER " env_reset, !use_pty\n" SETUP_SERVER " ALL=(" SETUP_LOOK
+		"Defaults>" SETUP_SERVER " env_reset, !use_pty\n" SETUP_SERVER " ALL=(" SETUP_READ
 		") NOPASSWD: /bin/sh\n" SETUP_SERVER " ALL=(" SETUP_APPLY ") NOPASSWD: /bin/sh\n");
 	if (ask_user_is_agent(&f->config)) {
 		buf_adds(&out, SETUP_SERVER " ALL=(");

@@ -333,7 +333,7 @@ static struct frame *make_frame(const struct part *p)
 	const struct frame_options options = {.sudo = p->place == PLACE_HOST ? h->sudo : SUDO_LINES,
 		.sudo_flags = p->place == PLACE_HOST ? 0 : SUDO_FOREIGN,
 		.host = p->place == PLACE_HOST ? h->name : NULL,
-		.is_root = here ? geteuid() == 0 : str_eq(h->user[IDENTITY_LOOK], "root")};
+		.is_root = here ? geteuid() == 0 : str_eq(h->user[IDENTITY_READ], "root")};
 	char boundary[FRAME_BOUNDARY];
 
 	random_hex(boundary, 16);
@@ -347,7 +347,7 @@ static bool start_part(struct part *p)
 	const struct host *h = p->job->result.host;
 	struct frame *frame = make_frame(p);
 	const struct transport_spec spec = {.host = h,
-		.identity = IDENTITY_LOOK,
+		.identity = IDENTITY_READ,
 		.script = frame_script(frame),
 		.out_max = frame_stream_max(frame, FRAME_OUT),
 		.err_max = frame_stream_max(frame, FRAME_ERR),

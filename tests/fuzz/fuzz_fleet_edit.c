@@ -21,7 +21,7 @@ static void require(int truth)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
-	static const char keys[] = "{tags: [linux, new], params: {new: x}, port: null, look: max}";
+	static const char keys[] = "{tags: [linux, new], params: {new: x}, port: null, read: max}";
 	const char *text = (const char *)data, *name;
 	struct doc *top, *host, *changes, *again;
 	const struct doc *hosts;

@@ -130,7 +130,7 @@ base_configure() # ROOT
 	: >"$root/etc/fstab"
 
 	# The uids are fixed so that keys can be put into a host before it boots.
-	for user in opsdeck-look:901 opsdeck-apply:902 max:1000 luna:1002; do
+	for user in opsdeck-read:901 opsdeck-apply:902 max:1000 luna:1002; do
 		chroot "$root" /usr/sbin/useradd -m -s /bin/bash -u "${user#*:}" -U "${user%:*}" || return
 	done
 	write "$root/etc/sudoers.d/max" 0440 <<-'END'

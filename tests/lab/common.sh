@@ -255,7 +255,7 @@ estate_repo()
 estate_setup()
 {
 	local k
-	for k in look apply; do "$lab" put bastion "$("$lab" dir)/keys/$k" "/etc/opsdeck/$k" root:root 0600; done
+	for k in read apply; do "$lab" put bastion "$("$lab" dir)/keys/$k" "/etc/opsdeck/$k" root:root 0600; done
 	[ -z "$serve_yml" ] || on bastion sh -c 'cat >/etc/opsdeck/serve.yml' <<<"$serve_yml"
 	as max sudo opsdeck setup --viewer vera --agent luna --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 	as max sh -ec 'git remote add origin file:///srv/ops.git

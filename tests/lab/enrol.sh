@@ -21,7 +21,7 @@ untouched_hosts()
 	lab_up
 	install_build
 	for h in "${all_hosts[@]}"; do
-		on "$h" sh -ec 'chpasswd; { userdel -r opsdeck-look; userdel -r opsdeck-apply; } 2>/dev/null
+		on "$h" sh -ec 'chpasswd; { userdel -r opsdeck-read; userdel -r opsdeck-apply; } 2>/dev/null
 			echo "%max ALL=(ALL:ALL) ALL" >/etc/sudoers.d/max' <<<"max:$password"
 	done
 	make_tcsh web1 max

@@ -85,7 +85,7 @@ keys_make()
 	ln -sfn "$images/hostkeys" "$lab/hostkeys"
 	exec 7>"$images/keys/lock"
 	flock 7
-	for k in look apply max vera luna; do
+	for k in read apply max vera luna; do
 		[ -f "$lab/keys/$k" ] || ssh-keygen -q -t ed25519 -N '' -C "$k@lab" -f "$lab/keys/$k"
 	done
 	for h in "${hosts[@]}"; do
@@ -112,7 +112,7 @@ client_files()
 		for h in "${hosts[@]}"; do
 			printf 'Host %s\n\tHostName %s\n' "$h" "$(host_addr "$h")"
 		done
-		for user in opsdeck-look:look opsdeck-apply:apply max:max vera:vera luna:luna; do
+		for user in opsdeck-read:read opsdeck-apply:apply max:max vera:vera luna:luna; do
 			key=${user#*:}
 			printf 'Match user %s\n\tIdentityFile %s\n' "${user%:*}" "$lab/keys/$key"
 		done

@@ -40,7 +40,7 @@ role_common() # HOST ROOT
 		PermitRootLogin no
 		PasswordAuthentication no
 	END
-	role_login "$root" opsdeck-look look
+	role_login "$root" opsdeck-read read
 	role_login "$root" opsdeck-apply apply
 	role_login "$root" max max
 	write "$root/etc/sudoers.d/luna" 0440 <<-'END'

@@ -2,7 +2,7 @@
 # Turns a running lab host into a small system. Sourced by test_*.sh, after common.sh.
 
 # make_busybox HOST: like a router. Port 22 leads to dropbear in /small, a root folder with BusyBox and nothing else.
-# The only login is root, with the keys of max, look and apply. The ed25519 host key stays.
+# The only login is root, with the keys of max, read and apply. The ed25519 host key stays.
 make_busybox()
 {
 	on "$1" bash -eu <<-'END' || fail "make_busybox $1"
@@ -16,7 +16,7 @@ make_busybox()
 		for name in proc sys dev; do mount --rbind /$name $name; done
 		echo root:x:0:0:root:/root:/bin/sh >etc/passwd
 		echo root:x:0: >etc/group
-		cat /home/{max,opsdeck-look,opsdeck-apply}/.ssh/authorized_keys >root/.ssh/authorized_keys 2>/dev/null || true
+		cat /home/{max,opsdeck-read,opsdeck-apply}/.ssh/authorized_keys >root/.ssh/authorized_keys 2>/dev/null || true
 		dropbearconvert openssh dropbear /etc/ssh/ssh_host_ed25519_key etc/dropbear/key >/dev/null 2>&1
 		systemctl -q stop ssh.service
 		systemd-run -q -u small chroot /small /usr/sbin/dropbear -F -E -s -r /etc/dropbear/key

@@ -24,8 +24,8 @@ agree 'Type adopt' adopt
 enrol_end
 all_are_judged
 same "$(as max git rev-parse HEAD)" "$(ops_git rev-parse HEAD)" "max's clone"
-holds "$(on web1 cat /home/opsdeck-look/.ssh/authorized_keys)" '^restrict,port-forwarding ssh-' "the jump host's key"
-holds "$(on node1 cat /home/opsdeck-look/.ssh/authorized_keys)" '^restrict ssh-' "the look key"
+holds "$(on web1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict,port-forwarding ssh-' "the jump host's key"
+holds "$(on node1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict ssh-' "the read key"
 lacks "$(on node1 cat /etc/sudoers.d/zz-opsdeck)" 'max' "the sudoers file"
 
 say "the first change"

@@ -45,7 +45,7 @@ silent() # FAULT
 	local last began took
 	say "$1"
 	break_it "$1"
-	drop_sessions opsdeck-look
+	drop_sessions opsdeck-read
 	last=$(looked_at web1) began=$EPOCHSECONDS
 	sweep
 	took=$((EPOCHSECONDS - began))

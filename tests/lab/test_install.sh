@@ -34,7 +34,7 @@ refused 5 "another key" deck max host trust web1 --fingerprint "$(lab_fingerprin
 
 say "sudoers"
 estate_sudoers
-refused 1 "look may do nothing else" ssh -F "$ssh_config" opsdeck-look@web1 sudo -n id
+refused 1 "the read login may do nothing else" ssh -F "$ssh_config" opsdeck-read@web1 sudo -n id
 
 say "sweep and adopt"
 sweep

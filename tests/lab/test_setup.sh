@@ -41,8 +41,8 @@ say "checks of this machine: with sudo, and away from the server's keys"
 sweep
 holds "$(finding bastion disk)" '^(ok|warn|crit) .*%' "disk" # it is the machine's
 holds "$(finding bastion sudoers)" 'no reference' "sudoers, which needs sudo"
-holds "$(on bastion journalctl -q -t sudo -o cat)" 'opsdeck : .*USER=opsdeck-look ; COMMAND=/bin/sh' "who runs the checks"
-refused 1 "opsdeck-look reads the key" on bastion runuser -u opsdeck-look -- cat /etc/opsdeck/look
+holds "$(on bastion journalctl -q -t sudo -o cat)" 'opsdeck : .*USER=opsdeck-read ; COMMAND=/bin/sh' "who runs the checks"
+refused 1 "opsdeck-read reads the key" on bastion runuser -u opsdeck-read -- cat /etc/opsdeck/read
 
 say "an operator pushes: here through sudo, with the command that setup printed"
 clone=$(sed -n '/^  git clone -u/,/file:/p' "$tmp/setup")

@@ -12,7 +12,7 @@ fleet_yml()
 		sweep: {every: 10m, deadline: 2m}
 		hosts:
 		  bastion: {transport: local}
-		  node1: {address: $("$lab" addr node1), tags: [linux], look: root, apply: root,
+		  node1: {address: $("$lab" addr node1), tags: [linux], read: root, apply: root,
 		    managed: [{path: /etc/motd, owner: root, group: root, mode: "0644"}]}
 		  web1: {address: $("$lab" addr web1), tags: [linux], without: [suid, services],
 		    managed: [{path: /etc/motd, owner: root, group: root, mode: "0644"}]}
@@ -49,7 +49,7 @@ change() # HOST STEP
 all_hosts=(bastion node1 web1) checks=(disk memory services sudoers suid)
 lab_up
 make_busybox node1
-make_tcsh web1 opsdeck-look
+make_tcsh web1 opsdeck-read
 make_tcsh web1 opsdeck-apply
 install_build
 # shellcheck disable=SC2016 # no shell may expand it

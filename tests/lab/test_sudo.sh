@@ -22,7 +22,7 @@ estate_make
 on web1 sh -c 'umask 227; echo "Defaults logfile=/var/log/sudo.log, loglinelen=0" >/etc/sudoers.d/log'
 estate_adopt
 lacks "$(ops_git ls-tree -r --name-only main)" zz-opsdeck "the references"
-lacks "$(ops_git show main:refs/web1/sudo-rights)" opsdeck-look "the rights in git"
+lacks "$(ops_git show main:refs/web1/sudo-rights)" opsdeck-read "the rights in git"
 
 say "a host of an older version has no stamp"
 on web1 rm -r /var/lib/opsdeck-sudo

@@ -65,7 +65,7 @@ sshd_change() # SETTING HOSTS
 
 system_is() { [ "$(on "$1" systemctl is-system-running)" = "$2" ]; }
 is_down() { "$lab" status | grep "^$1 .* down" >/dev/null; }
-logins() { on "$1" journalctl -u ssh -o cat | grep -Ec '(Accepted .*|denied for user) opsdeck-look'; }
+logins() { on "$1" journalctl -u ssh -o cat | grep -Ec '(Accepted .*|denied for user) opsdeck-read'; }
 logins_reach() { [ "$(logins "$1")" -ge "$2" ]; }
 
 # Let HOST finish its reboot, once the server has twice found it shutting down.
@@ -111,7 +111,7 @@ ends committed
 sweep
 holds "$(finding node1 sshd)" '^ok' "sshd after the fix"
 
-for login in opsdeck-look opsdeck-apply; do
+for login in opsdeck-read opsdeck-apply; do
 	say "a lock-out of $login"
 	start '2 hosts' <<<"$(sshd_change "DenyUsers $login" 'node1, node2')"
 	ends rolled-back

@@ -184,7 +184,7 @@ estate_env()
 		[ -d "$tree/checks/$check" ] || die "there is no check $check"
 		ln -sfn "$tree/checks/$check" "$OPSDECK_DATADIR/checks/$check"
 	done
-	install -m 0600 "$lab/keys/look" "$HOME/.ssh/id_ed25519"
+	install -m 0600 "$lab/keys/read" "$HOME/.ssh/id_ed25519"
 	git config --global user.name max
 	git config --global user.email max@lab.example
 }

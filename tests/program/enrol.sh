@@ -141,7 +141,7 @@ has "$(cat fleet.yml)" 'behind: h000'
 
 step='a host that only fleet.yml knows'
 logins= # where the default accounts exist, enrol would keep them
-! id opsdeck-look >/dev/null 2>&1 || logins=", look: $(id -un), apply: $(id -un)"
+! id opsdeck-read >/dev/null 2>&1 || logins=", read: $(id -un), apply: $(id -un)"
 printf '  far: {address: 127.0.0.1, port: %s, jump: h001%s} # by hand\n' "$(cat ../sshd/h002/port)" "$logins" >>fleet.yml
 refused 0 'far: enrolled, 2 ok' enrol far --yes
 has "$(git show HEAD:fleet.yml)" 'found: []} # by hand'

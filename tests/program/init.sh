@@ -57,26 +57,26 @@ fleet=$(cat ssh/fleet.yml)
 has "$fleet" "  nas:
     address: 192.0.2.9
     port: 2222
-    look: $me
+    read: $me
     apply: $me
   web1:
     address: web1.example.org
-    look: $me
+    read: $me
     apply: $me
   web2:
     address: web2.example.org
     port: 24
-    look: $me.x"
+    read: $me.x"
 printf 'Host nas pve\n  User root\nHost a\n  User max.muster\n' >new
 want 0 "added 2 hosts" init ssh --from-ssh-config=new
 has "$(cat ssh/fleet.yml)" "$fleet
   pve:
     address: pve
-    look: root
+    read: root
     apply: root
   a:
     address: a
-    look: max.muster
+    read: max.muster
     apply: max.muster"
 want 0 "7 hosts, 0 checks" repo validate ssh
 (cd ssh && want 0 "has all of these hosts already" init --from-ssh-config=../new)
@@ -108,7 +108,7 @@ if unshare -rm mount --bind passwd /etc/passwd 2>/dev/null; then
 	has "$rc $said" "0 "
 	has "$said" "and 4 hosts"
 	has "$(cat own/fleet.yml)" "    port: 24
-    look: $me.x"
+    read: $me.x"
 else
 	echo "init: no mount namespace here: ~/.ssh/config is not tried"
 fi
@@ -160,7 +160,7 @@ if command -v ansible-inventory >/dev/null; then
 	has "$fleet" "  db2:
     address: 192.0.2.9
     port: 2200
-    look: dba
+    read: dba
     apply: dba
     labels: [db]
   w1:
@@ -169,7 +169,7 @@ if command -v ansible-inventory >/dev/null; then
     labels: [web]
   w2:
     address: w2
-    look: Max"
+    read: Max"
 	want 0 "all good" repo validate text
 
 	printf 'plugin: constructed\n' >inv/plugin.yml

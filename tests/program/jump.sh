@@ -37,7 +37,7 @@ cd "$tmp/ops"
 cat >fleet.yml <<END
 estate: loopback
 sweep: {every: 24h, deadline: 2m}
-identities: {look: $(id -un), apply: $(id -un)}
+identities: {read: $(id -un), apply: $(id -un)}
 hosts:
   gate: {address: 127.0.0.1, port: $(port gate)}
   far: {address: 127.0.0.1, port: $(port far), jump: gate, tags: [sandbox], params: {sandbox: $tmp/box}}

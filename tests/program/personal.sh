@@ -49,7 +49,7 @@ step="with the approver's key"
 ssh-add -q "$tmp/own"
 has "$(approve P-1 'web1 as myself')" "P-1 committed"
 [ -d "$tmp/one" ] || fail "the step did not run"
-# Once to apply and once to verify. A server under the same account uses the agent for its look login too.
+# Once to apply and once to verify. A server under the same account uses the agent for its read login too.
 is "$(logged "$own")" 3
 has "$(git log -1 --format=%B)" "Identity: personal ($(id -un)@web1)"
 

@@ -26,7 +26,7 @@ mkdir -p checks/mood runbooks
 	echo "sweep: {every: 1h}"
 	echo "hosts:"
 	for h in web1 web2 web3; do
-		echo "  $h: {transport: replay, replay: $tmp/$h, tags: [linux], look: see-$h}"
+		echo "  $h: {transport: replay, replay: $tmp/$h, tags: [linux], read: see-$h}"
 		mkdir "$tmp/$h"
 		echo "ok fine" >"$tmp/$h/mood.say.out"
 	done

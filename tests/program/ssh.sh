@@ -19,7 +19,7 @@ echo hello >"$tmp/box/motd"
 cd "$tmp/ops"
 cat >fleet.yml <<END
 estate: loopback
-identities: {look: $(id -un), apply: $(id -un)}
+identities: {read: $(id -un), apply: $(id -un)}
 hosts:
   web1:
     address: 127.0.0.1

@@ -87,7 +87,7 @@ logs_in
 step="the agent of serve.yml stays, and signs for a key with a passphrase"
 "$opsdeck" server stop >/dev/null
 ssh-keygen -q -p -N 'some words' -f "$tmp/sshd/key" >/dev/null
-echo "keys: {look: $tmp/sshd/key, agent: $tmp/second.sock}" >"$(echo "$tmp"/.local/state/opsdeck/*)/serve.yml"
+echo "keys: {read: $tmp/sshd/key, agent: $tmp/second.sock}" >"$(echo "$tmp"/.local/state/opsdeck/*)/serve.yml"
 look >/dev/null
 hang_up
 logs_in

@@ -147,21 +147,21 @@ static char *diff_json(
 	return buf_take(&json);
 }
 
-static const char reference[] = "# /etc/sudoers.d/luna: what the agent's look login may read\n"
-				"Defaults:opsdeck-look !requiretty\n"
-				"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH\n"
-				"opsdeck-look ALL=(root) NOPASSWD: /usr/sbin/sshd -T\n"
-				"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/systemctl --failed\n"
-				"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner "
+static const char reference[] = "# /etc/sudoers.d/luna: what the agent's read login may read\n"
+				"Defaults:opsdeck-read !requiretty\n"
+				"opsdeck-read ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH\n"
+				"opsdeck-read ALL=(root) NOPASSWD: /usr/sbin/sshd -T\n"
+				"opsdeck-read ALL=(root) NOPASSWD: /usr/bin/systemctl --failed\n"
+				"opsdeck-read ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner "
 				"-cf - -C /etc sudoers sudoers.d\n";
 
-static const char live[] = "# /etc/sudoers.d/luna: what the agent's look login may read\n"
-			   "Defaults:opsdeck-look !requiretty\n"
-			   "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH \n"
-			   "opsdeck-look ALL=(root) NOPASSWD: /usr/sbin/sshd -T\n"
+static const char live[] = "# /etc/sudoers.d/luna: what the agent's read login may read\n"
+			   "Defaults:opsdeck-read !requiretty\n"
+			   "opsdeck-read ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH \n"
+			   "opsdeck-read ALL=(root) NOPASSWD: /usr/sbin/sshd -T\n"
 			   "luna ALL=(root) NOPASSWD: /bin/bash\n"
-			   "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/systemctl --failed\n"
-			   "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner -cf - "
+			   "opsdeck-read ALL=(root) NOPASSWD: /usr/bin/systemctl --failed\n"
+			   "opsdeck-read ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner -cf - "
 			   "-C /etc sudoers sudoers.d\n";
 
 /* Store a finding that began `age` ago. */
@@ -396,16 +396,16 @@ static void make_review(struct review *v)
 	add_line(v, REVIEW_HEAD, 0, 0,
 		"1. web1:/etc/sudoers.d/luna  0440 root:root  6 lines, all shown");
 	add_line(v, REVIEW_SAME, 1, 1,
-		"# /etc/sudoers.d/luna: what the agent's look login may read");
-	add_line(v, REVIEW_SAME, 2, 2, "Defaults:opsdeck-look !requiretty");
-	add_line(v, REVIEW_REMOVED, 3, 0, "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH·");
-	add_line(v, REVIEW_ADDED, 0, 3, "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH");
-	add_line(v, REVIEW_SAME, 4, 4, "opsdeck-look ALL=(root) NOPASSWD: /usr/sbin/sshd -T");
+		"# /etc/sudoers.d/luna: what the agent's read login may read");
+	add_line(v, REVIEW_SAME, 2, 2, "Defaults:opsdeck-read !requiretty");
+	add_line(v, REVIEW_REMOVED, 3, 0, "opsdeck-read ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH·");
+	add_line(v, REVIEW_ADDED, 0, 3, "opsdeck-read ALL=(root) NOPASSWD: /usr/bin/ss -tulpnH");
+	add_line(v, REVIEW_SAME, 4, 4, "opsdeck-read ALL=(root) NOPASSWD: /usr/sbin/sshd -T");
 	add_line(v, REVIEW_REMOVED, 5, 0, "luna ALL=(root) NOPASSWD: /bin/bash");
 	add_line(v, REVIEW_SAME, 6, 5,
-		"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/systemctl --failed");
+		"opsdeck-read ALL=(root) NOPASSWD: /usr/bin/systemctl --failed");
 	add_line(v, REVIEW_SAME, 7, 6,
-		"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner -cf - -C /etc "
+		"opsdeck-read ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner -cf - -C /etc "
 		"sudoers "
 		"sudoers.d");
 	add_line(v, REVIEW_KEY, 0, 0, "verify\tcheck sudoers on web1 is ok");

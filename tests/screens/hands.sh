@@ -55,7 +55,7 @@ END
 cat >fleet.yml <<END
 estate: hands
 sweep: {every: 24h, deadline: 5m}
-identities: {look: $(id -un), apply: $(id -un)}
+identities: {read: $(id -un), apply: $(id -un)}
 hosts:
   here: {transport: local, tags: [sandbox], sandbox: $tmp/box}
   far: {address: 127.0.0.1, port: $port, jump: "127.0.0.1:$gate"}

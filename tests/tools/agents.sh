@@ -32,7 +32,7 @@ make_estate()
 	ln -s "$src/runbooks" "$tmp/data"
 	"$opsdeck" init "$tmp/ops" >/dev/null
 	cd "$tmp/ops" || exit
-	sshd="address: 127.0.0.1, port: $(cut -f 3 "$tmp/sshd/hosts.tsv"), look: $(id -un), deadline: 2m"
+	sshd="address: 127.0.0.1, port: $(cut -f 3 "$tmp/sshd/hosts.tsv"), read: $(id -un), deadline: 2m"
 	cat >fleet.yml <<-END
 		estate: loopback
 		sweep: {every: 24h}

@@ -412,7 +412,7 @@ static void on_read(void *arg, struct transport_result *res)
 			 res->out.len, buf_str(&res->err), &e)) {
 		if (folders_need_accounts(&r->folders)) {
 			folders_accounts_script(&script, &r->folders);
-			send(r, IDENTITY_LOOK, &script, on_accounts);
+			send(r, IDENTITY_READ, &script, on_accounts);
 		} else {
 			check_folders(r, NULL);
 		}
@@ -468,11 +468,11 @@ static void read_next(void *arg)
 	}
 	if (step->kind == STEP_PACKAGE) {
 		upgrade_review_script(&script, step,
-			target_needs_sudo(host, IDENTITY_LOOK, NULL, r->env.root) ? host : NULL);
-		send(r, IDENTITY_LOOK, &script, on_simulated);
+			target_needs_sudo(host, IDENTITY_READ, NULL, r->env.root) ? host : NULL);
+		send(r, IDENTITY_READ, &script, on_simulated);
 		return;
 	}
-	id = step->secret ? IDENTITY_APPLY : IDENTITY_LOOK;
+	id = step->secret ? IDENTITY_APPLY : IDENTITY_READ;
 	target_read_script(&script, host, id, step->path,
 		target_needs_sudo(host, id, step->path, r->env.root), 0);
 	send(r, id, &script, on_read);

@@ -17,7 +17,7 @@ struct buf;
 
 /* ---- the review ---- */
 
-/* Append a script for the look login that finds out what the step would do. `sudo` is the host,
+/* Append a script for the read login that finds out what the step would do. `sudo` is the host,
  * or NULL if the login needs no sudo there. */
 void upgrade_review_script(struct buf *script, const struct step *s, const struct host *sudo);
 /* Make a TARGET_PACKAGE of its output. Fails if there is nothing to upgrade, or apt cannot do it;

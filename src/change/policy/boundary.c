@@ -134,7 +134,7 @@ static void check_verify(struct boundary *b, const struct decide_input *in, cons
 
 	if (c->kind != VERIFY_COMMAND || !h)
 		return;
-	if (runs_as_root(in, h, IDENTITY_LOOK))
+	if (runs_as_root(in, h, IDENTITY_READ))
 		b->as_root++;
 	else
 		b->without_sudo++;

@@ -325,14 +325,14 @@ static void try_next_host(void *arg)
 	/* The same command as the sudoers check's, so that the same sudoers line allows it. */
 	strs_split(&argv, "/usr/bin/tar --numeric-owner -cf - -C /etc sudoers sudoers.d", ' ');
 	buf_adds(&script, "export LC_ALL=C TZ=UTC; ");
-	if (target_needs_sudo(h, IDENTITY_LOOK, NULL, t->env.root))
-		sudo_wrapper_command(&script, h, IDENTITY_LOOK, &argv, 0);
+	if (target_needs_sudo(h, IDENTITY_READ, NULL, t->env.root))
+		sudo_wrapper_command(&script, h, IDENTITY_READ, &argv, 0);
 	else
 		shell_quote_argv(&script, &argv);
 	strs_finish(&argv);
 	transport->ops->start(transport,
 		&(struct transport_spec){.host = h,
-			.identity = IDENTITY_LOOK,
+			.identity = IDENTITY_READ,
 			.script = buf_str(&script),
 			.out_max = ARCHIVE_MAX,
 			.err_max = 65536,

@@ -195,7 +195,7 @@ void login_start(const struct login_spec *spec)
 	struct login_run *l = xcalloc(1, sizeof *l);
 
 	*l = (struct login_run){
-		.spec = *spec, .identity = IDENTITY_LOOK, .began_ms = clock_mono(spec->env.clock)};
+		.spec = *spec, .identity = IDENTITY_READ, .began_ms = clock_mono(spec->env.clock)};
 	l->rebooting = spec->may_reboot && change_reboots(spec->env.plan, spec->host->name);
 	l->must_reboot = l->rebooting;
 	/* A script can reboot too. Then only the connection that is still open can tell us. */

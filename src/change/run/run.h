@@ -25,7 +25,7 @@ int change_commit(struct server_core *core, struct change *c, struct req *r, str
 /* True if a step is a command that is known to reboot this host. */
 bool change_reboots(const struct proposal *p, const char *host);
 
-/* Show that an SSH host is up, is not shutting down, and admits new logins, the look login first. A
+/* Show that an SSH host is up, is not shutting down, and admits new logins, the read login first. A
  * connection that is already open would outlive a lock-out. All pointers are borrowed until on_end.
  */
 struct login_spec {
@@ -47,7 +47,7 @@ void login_start(const struct login_spec *spec);
 
 /* Verify a wave: the changed hosts must admit new logins, checks must be ok, and commands must exit
  * with 0, each in time and for long enough (struct patience). Checks see the references and params
- * that the change brings. Checks and commands use the look login. A freeze fails the verification.
+ * that the change brings. Checks and commands use the read login. A freeze fails the verification.
  * All pointers are borrowed until on_end. */
 struct verify_spec {
 	struct server_core *core;

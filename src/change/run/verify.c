@@ -264,7 +264,7 @@ static void run_command(struct verify_run *v, const struct verify *c)
 	shell_quote_argv(&script, &c->argv);
 	t->ops->start(t,
 		&(struct transport_spec){.host = h,
-			.identity = IDENTITY_LOOK,
+			.identity = IDENTITY_READ,
 			.script = buf_str(&script),
 			.out_max = OUTPUT_MAX,
 			.err_max = OUTPUT_MAX,

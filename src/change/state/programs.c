@@ -189,7 +189,7 @@ static void on_walked(void *arg, struct transport_result *res)
 		fail_read(r, res);
 	} else if (folders_need_accounts(&r->way)) {
 		folders_accounts_script(&script, &r->way);
-		target_ask(&r->env, r->host, IDENTITY_LOOK, &script, on_accounts, r);
+		target_ask(&r->env, r->host, IDENTITY_READ, &script, on_accounts, r);
 	} else {
 		check_way(r, NULL);
 	}
@@ -240,7 +240,7 @@ static void read_next(void *arg)
 		buf_adds(&script, "rest=");
 		shell_quote(&script, r->path);
 		buf_adds(&script, walk);
-		target_ask(&r->env, r->host, IDENTITY_LOOK, &script, on_walked, r);
+		target_ask(&r->env, r->host, IDENTITY_READ, &script, on_walked, r);
 	}
 }
 

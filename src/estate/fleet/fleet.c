@@ -78,7 +78,7 @@ static int read_managed_one(
 	return 0;
 }
 
-/* The look login reads all of a managed folder. */
+/* The read login reads all of a managed folder. */
 static int check_secrets(
 	const struct load *l, const struct doc *list, const char *what, const struct host *h)
 {
@@ -196,7 +196,7 @@ static int check_transport(
 	return 0;
 }
 
-/* Read `look`, `apply` and `personal`. A missing key leaves its login as it is. */
+/* Read the keys `read`, `apply` and `personal`. A missing key leaves its login as it is. */
 static int read_logins(const struct load *l, const struct doc *d, const char *what,
 	char *users[IDENTITY_COUNT], char **personal)
 {
@@ -296,7 +296,7 @@ static int read_host_fields(
 static int read_host(struct fleet_reader *r, const char *name, const struct doc *d)
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
-		"managed", "services", "packages", "without", "look", "apply", "personal",
+		"managed", "services", "packages", "without", "read", "apply", "personal",
 		"deadline", "sandbox", "replay", "sudo", "found", "behind", "labels", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
@@ -412,10 +412,10 @@ static int read_sweep(struct fleet_reader *r, const struct doc *top)
 
 static int read_identities(struct fleet_reader *r, const struct doc *top)
 {
-	static const char *const keys[] = {"look", "apply", "personal", NULL};
+	static const char *const keys[] = {"read", "apply", "personal", NULL};
 	const struct doc *d = doc_get(top, "identities");
 
-	r->user[IDENTITY_LOOK] = xstrdup("opsdeck-look");
+	r->user[IDENTITY_READ] = xstrdup("opsdeck-read");
 	r->user[IDENTITY_APPLY] = xstrdup("opsdeck-apply");
 	if (d && doc_only_keys(d, r->l.name, "identities", keys, r->l.e))
 		return -1;
@@ -464,9 +464,9 @@ int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	return 0;
 }
 
-/* If look and apply are the same login, it is a person's. Otherwise both are opsdeck's. */
+/* If read and apply are the same login, it is a person's. Otherwise both are opsdeck's. */
 char *fleet_personal_login(const struct host *h)
 {
-	return str_eq(h->user[IDENTITY_LOOK], h->user[IDENTITY_APPLY]) ? h->user[IDENTITY_LOOK]
+	return str_eq(h->user[IDENTITY_READ], h->user[IDENTITY_APPLY]) ? h->user[IDENTITY_READ]
 								       : h->personal;
 }

@@ -43,7 +43,7 @@ static void add_hop(struct host *h, struct hop *hop, const struct host *named)
 		free(hop->address);
 		hop->address = xstrdup(named->address);
 		if (!hop->user)
-			hop->user = xstrdup(named->user[IDENTITY_LOOK]);
+			hop->user = xstrdup(named->user[IDENTITY_READ]);
 	}
 	if (!hop->port)
 		hop->port = named ? named->port : 22;

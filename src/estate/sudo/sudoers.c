@@ -78,7 +78,7 @@ static int add_command(struct strs *out, const struct check_command *cmd, const 
 	CLEANUP(strs_finish) struct strs argv = {0};
 
 	if (!check_command_argv(&argv, cmd, h, item, e))
-		return add_line(out, h->user[IDENTITY_LOOK], &argv, e);
+		return add_line(out, h->user[IDENTITY_READ], &argv, e);
 	return -1;
 }
 
@@ -184,9 +184,9 @@ int sudo_lines_for_host(
 		return 0;
 	if (all_lines(&all, c, h, e))
 		return err_prefix(e, "host %s", h->name);
-	for (int look = 1; look >= 0; look--)
+	for (int reads = 1; reads >= 0; reads--)
 		for (size_t i = 0; i < all.n; i++)
-			if (is_login_line(all.v[i], h->user[IDENTITY_LOOK]) == look)
+			if (is_login_line(all.v[i], h->user[IDENTITY_READ]) == reads)
 				strs_add(out, all.v[i]);
 	return 0;
 }
@@ -226,7 +226,7 @@ static void add_checksum(struct buf *out, const char *text, size_t n)
 static void render(struct buf *out, const struct strs *lines, const struct host *h)
 {
 	size_t start = out->len;
-	bool was_look = false;
+	bool did_read = false;
 
 	buf_adds(out,
 		"# " SUDOERS_FILE ": what opsdeck needs here, and nothing more.\n"
@@ -236,10 +236,10 @@ static void render(struct buf *out, const struct strs *lines, const struct host 
 			h->user[IDENTITY_APPLY]);
 	render_defaults(out, lines, h);
 	for (size_t i = 0; i < lines->n; i++) {
-		bool look = is_login_line(lines->v[i], h->user[IDENTITY_LOOK]);
+		bool reads = is_login_line(lines->v[i], h->user[IDENTITY_READ]);
 
-		buf_addf(out, "%s%s\n", !i || look != was_look ? "\n" : "", lines->v[i]);
-		was_look = look;
+		buf_addf(out, "%s%s\n", !i || reads != did_read ? "\n" : "", lines->v[i]);
+		did_read = reads;
 	}
 	add_checksum(out, out->data + start, out->len - start);
 }

@@ -25,7 +25,7 @@ int sudo_line(
 /* Add the lines that the check needs on this host. */
 int sudo_lines_for_check(
 	struct strs *out, const struct check *c, const struct host *h, struct err *e) WARN_UNUSED;
-/* Add all lines that the host needs, those of the look login first. */
+/* Add all lines that the host needs, those of the read login first. */
 int sudo_lines_for_host(struct strs *out, const struct catalogue *c, const struct host *h,
 	struct err *e) WARN_UNUSED;
 

@@ -136,6 +136,6 @@ static bool needs_root(const struct check *c, const struct host *h)
 bool check_applies(const struct check *c, const struct host *h)
 {
 	return check_is_chosen(c, h) &&
-	       (h->sudo != SUDO_NONE || c->on_bastion || str_eq(h->user[IDENTITY_LOOK], "root") ||
+	       (h->sudo != SUDO_NONE || c->on_bastion || str_eq(h->user[IDENTITY_READ], "root") ||
 		       !needs_root(c, h));
 }

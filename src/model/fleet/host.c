@@ -17,7 +17,7 @@ static const char *const transports[TRANSPORT_KIND_COUNT] = {
 };
 
 static const char *const identities[IDENTITY_COUNT] = {
-	[IDENTITY_LOOK] = "look",
+	[IDENTITY_READ] = "read",
 	[IDENTITY_APPLY] = "apply",
 };
 NAMES_DEFINE(identity, identities)
@@ -182,7 +182,7 @@ void host_check_tags(struct strs *out, const struct host *h)
 bool host_uses_sudo(const struct host *h)
 {
 	return h->sudo != SUDO_NONE &&
-	       !(str_eq(h->user[IDENTITY_LOOK], "root") && str_eq(h->user[IDENTITY_APPLY], "root"));
+	       !(str_eq(h->user[IDENTITY_READ], "root") && str_eq(h->user[IDENTITY_APPLY], "root"));
 }
 
 bool host_lacks(const struct host *h, const char *path)
@@ -293,7 +293,7 @@ void managed_argv(struct strs *out, const struct managed *m, enum managed_act ac
 
 enum identity managed_identity(const struct managed *m, enum managed_act act)
 {
-	return act == MANAGED_READ && !m->secret ? IDENTITY_LOOK : IDENTITY_APPLY;
+	return act == MANAGED_READ && !m->secret ? IDENTITY_READ : IDENTITY_APPLY;
 }
 
 void service_argv(struct strs *out, const char *unit, const char *verb)

@@ -22,7 +22,7 @@ enum transport_kind { TRANSPORT_SSH, TRANSPORT_LOCAL, TRANSPORT_REPLAY, TRANSPOR
 enum ssh_client { SSH_CLIENT_AUTO, SSH_CLIENT_LIBSSH2, SSH_CLIENT_OPENSSH, SSH_CLIENT_COUNT };
 
 /* The two SSH logins of a host. The host's sudoers reference says what each may do. */
-enum identity { IDENTITY_LOOK, IDENTITY_APPLY, IDENTITY_COUNT };
+enum identity { IDENTITY_READ, IDENTITY_APPLY, IDENTITY_COUNT };
 
 /* What a host's logins may do with sudo. */
 enum sudo_mode {
@@ -147,7 +147,7 @@ enum managed_act {
 /* `out` stays empty if a managed folder, or file, has no such act. A relative path is read with its
  * own folder alone. */
 void managed_argv(struct strs *out, const struct managed *m, enum managed_act act);
-/* IDENTITY_LOOK may only read files that are not secret. */
+/* IDENTITY_READ may only read files that are not secret. */
 enum identity managed_identity(const struct managed *m, enum managed_act act);
 /* `verb` is "restart" or "reload". */
 void service_argv(struct strs *out, const char *unit, const char *verb);

@@ -51,7 +51,7 @@ void package_argv(struct strs *out, const char *name, enum package_act act)
 
 enum identity package_identity(enum package_act act)
 {
-	return act == PACKAGE_USERS ? IDENTITY_LOOK : IDENTITY_APPLY;
+	return act == PACKAGE_USERS ? IDENTITY_READ : IDENTITY_APPLY;
 }
 
 bool package_is_rule(const char *path, const char *args)

@@ -152,7 +152,7 @@ void ssh_fetch_key(struct transport *t, const struct host *host, int64_t deadlin
 
 	*f = (struct keyscan){.next = ssh->fetches, .ssh = ssh, .fn = fn, .arg = arg};
 	ssh->fetches = f;
-	f->route = route_new(host, IDENTITY_LOOK);
+	f->route = route_new(host, IDENTITY_READ);
 	f->deadline = loop_timer_add(
 		ssh->loop, deadline_ms > 0 ? deadline_ms : DEADLINE_DEFAULT_MS, on_deadline, f);
 	jump_retire(ssh, false); /* a person is asking: do not answer with an old refusal */

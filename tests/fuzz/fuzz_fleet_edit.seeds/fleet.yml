@@ -1,6 +1,6 @@
 estate: x
 sweep: {every: 2m, width: 8, deadline: 20s}
-identities: {look: a}
+identities: {read: a}
 groups: {g: [web1]}
 hosts:
   web1:

@@ -86,7 +86,7 @@ turns wireguard peer_unknown peer_forgotten crit 'never connected'
 
 # ---- git
 
-as_look() { setpriv --reuid=opsdeck-look --regid=opsdeck-look --init-groups env HOME=/tmp "$@"; }
+as_reader() { setpriv --reuid=opsdeck-read --regid=opsdeck-read --init-groups env HOME=/tmp "$@"; }
 clone_app()
 {
 	git config --system user.name lab

@@ -53,7 +53,7 @@ tool_ready()
 {
 	configure main 8384 22000
 	configure peer 8385 22001
-	install -o root -g opsdeck-look -m 0640 /etc/opsdeck/main.curl /etc/opsdeck/syncthing.curl
+	install -o root -g opsdeck-read -m 0640 /etc/opsdeck/main.curl /etc/opsdeck/syncthing.curl
 	join main peer 22001
 	join peer main 22000
 	until_true 60 folder_says '"state": "idle"'

@@ -16,7 +16,7 @@ tool_ready()
 {
 	zfs-fuse -p /run/zfs.pid
 	until_true 20 zpool list
-	# The module's /dev/zfs is open to all; look asks without sudo.
+	# The module's /dev/zfs is open to all; the read login asks without sudo.
 	chmod 755 /run/zfs
 	chmod 666 /run/zfs/zfs_socket
 	truncate -s 100M /root/a /root/b

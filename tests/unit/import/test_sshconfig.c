@@ -142,7 +142,7 @@ static void writes_entries_of_fleet_yml(void **state)
 		"  \"no\":\n    address: 192.0.2.1\n    labels: [linux, \"off\"]\n"
 		"  \"10\":\n"
 		"    # x<U+001B>[2J\n"
-		"    address: \"::1\"\n    port: 24\n    look: max\n    apply: max\n");
+		"    address: \"::1\"\n    port: 24\n    read: max\n    apply: max\n");
 	assert_true(import_host_drop(&f, "no"));
 	assert_false(import_host_drop(&f, "no"));
 	assert_string_equal(f.v[0].name, "10");

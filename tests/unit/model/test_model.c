@@ -158,7 +158,7 @@ static void a_managed_path_has_exactly_these_commands(void **state)
 		text = strs_join(&argv, " ");
 		assert_string_equal(text, expected[a] ? expected[a] : "");
 		assert_int_equal(managed_identity(&m, (enum managed_act)a),
-			a == MANAGED_READ ? IDENTITY_LOOK : IDENTITY_APPLY);
+			a == MANAGED_READ ? IDENTITY_READ : IDENTITY_APPLY);
 		free(text);
 		strs_finish(&argv);
 		argv = (struct strs){0};

@@ -18,7 +18,7 @@ static void reads_every_key(void **state)
 		"socket: /run/opsdeck/sock\n"
 		"known_hosts: /etc/opsdeck/known_hosts\n"
 		"roles: {operators: [max, \"@adm\"], viewers: [vera], agents: [1003]}\n"
-		"keys: {look: /k/look, apply: /k/apply, agent: /run/agent, deploy: /k/deploy}\n";
+		"keys: {read: /k/read, apply: /k/apply, agent: /run/agent, deploy: /k/deploy}\n";
 	struct serve_file f;
 	struct err e;
 
@@ -31,7 +31,7 @@ static void reads_every_key(void **state)
 	assert_string_equal(f.config.roles[ROLE_OPERATOR].v[1], "@adm");
 	assert_string_equal(f.config.roles[ROLE_VIEWER].v[0], "vera");
 	assert_string_equal(f.config.roles[ROLE_AGENT].v[0], "1003");
-	assert_string_equal(f.config.key[IDENTITY_LOOK], "/k/look");
+	assert_string_equal(f.config.key[IDENTITY_READ], "/k/read");
 	assert_string_equal(f.config.key[IDENTITY_APPLY], "/k/apply");
 	assert_string_equal(f.config.agent, "/run/agent");
 	assert_string_equal(f.config.deploy, "/k/deploy");
@@ -60,7 +60,7 @@ static void names_the_place_of_a_mistake(void **state)
 		{"roles:\n  operators: max\n", "serve.yml:2:14"},
 		{"roles:\n  operatrs: [max]\n", "serve.yml:2:3"},
 		{"roles: {agents: [[]]}\n", "serve.yml:1:18"},
-		{"keys: {look: id}\n", "serve.yml:1:14"},
+		{"keys: {read: id}\n", "serve.yml:1:14"},
 		{"ask: {user: luna}\n", "run"},
 		{"ask: {run: [agent]}\n", "absolute"},
 		{"ask: {run: [/a], user: ALL}\n", "a login name"},

@@ -193,7 +193,7 @@ static void width_is_kept_and_hosts_come_as_they_end(void **state)
 	collect_start(&spec);
 	assert_int_equal(w.fake.count, 2);
 	assert_int_equal(w.fake.runs[0].spec.deadline_ms, 9000);
-	assert_int_equal(w.fake.runs[0].spec.identity, IDENTITY_LOOK);
+	assert_int_equal(w.fake.runs[0].spec.identity, IDENTITY_READ);
 	assert_non_null(strstr(w.fake.runs[0].script, " hello </dev/null"));
 	answer(&w.fake, 1, ALL_FINE, true, ERR_NONE);
 	assert_int_equal(w.fake.count, 3);

@@ -197,7 +197,7 @@ static int take_answer(struct route *r, struct stop *s, const struct answer *a, 
 static bool worth_asking(const struct ssh *ssh, const struct hop *at)
 {
 	const struct config_watch *settings = &ssh->openssh.settings;
-	bool own_keys = ssh->key[IDENTITY_LOOK] && ssh->key[IDENTITY_APPLY];
+	bool own_keys = ssh->key[IDENTITY_READ] && ssh->key[IDENTITY_APPLY];
 
 	return !at->key_name || config_watch_match(&settings->special, at) ||
 	       (!own_keys && config_watch_match(&settings->keyed, at));

@@ -42,7 +42,7 @@ static bool is_current(const struct jump *j)
 
 struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct master *via)
 {
-	const struct master_spec spec = {.to = to, .via = via, .key = ssh->key[IDENTITY_LOOK]};
+	const struct master_spec spec = {.to = to, .via = via, .key = ssh->key[IDENTITY_READ]};
 	const struct config_watch *settings = &ssh->openssh.settings;
 	CLEANUP_FREE char *id = xasprintf("%s %s %s %d %s %u", to->at.user ? to->at.user : "",
 		config_watch_alias(settings, &to->at), to->at.key_name, to->at.port,

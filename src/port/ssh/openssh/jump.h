@@ -1,6 +1,6 @@
 /*
  * Connections to jump hosts. All hosts behind one share one ssh master, which logs in with the key
- * of IDENTITY_LOOK.
+ * of IDENTITY_READ.
  */
 #ifndef OPSDECK_PORT_SSH_OPENSSH_JUMP_H
 #define OPSDECK_PORT_SSH_OPENSSH_JUMP_H

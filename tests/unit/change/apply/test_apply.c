@@ -79,7 +79,7 @@ static int setup(void **state)
 		.transport = TRANSPORT_LOCAL,
 		.sandbox = xstrdup(w->dir),
 		.deadline_ms = 120000};
-	w->host.user[IDENTITY_LOOK] = xstrdup("look");
+	w->host.user[IDENTITY_READ] = xstrdup("look");
 	w->host.user[IDENTITY_APPLY] = xstrdup("apply");
 	w->fleet = (struct fleet){.hosts = &w->host, .host_count = 1};
 	w->transports[TRANSPORT_LOCAL] =

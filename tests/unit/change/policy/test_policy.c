@@ -24,7 +24,7 @@
 
 static const char fleet_text[] =
 	"estate: test\n"
-	"identities: {look: look, apply: apply}\n"
+	"identities: {read: read, apply: apply}\n"
 	"groups: {web: [web1]}\n"
 	"hosts:\n"
 	"  web1: {address: 192.0.2.1, tags: [linux],\n"
@@ -255,7 +255,7 @@ static void boundary(void **state)
 
 	/* A line that allows everything is reported as such, and typed. */
 	strs_add(&w.sudoers.names, "etc/sudoers.d/zzz");
-	strs_add(&w.sudoers.texts, "apply ALL=(ALL) NOPASSWD: ALL\nlook ALL=(ALL) NOPASSWD: ALL\n");
+	strs_add(&w.sudoers.texts, "apply ALL=(ALL) NOPASSWD: ALL\nread ALL=(ALL) NOPASSWD: ALL\n");
 	judge(&w);
 	assert_false(w.v.boundary_ok);
 	assert_non_null(strstr(w.v.boundary, "AS GOOD AS ROOT"));

@@ -83,7 +83,7 @@ static int set_up(void **state)
 	strs_add(&w->plan.hosts, "web1");
 	scratch_write(w->etc, "sudoers", "root ALL=(ALL:ALL) ALL\n@includedir /etc/sudoers.d\n");
 	scratch_write(w->etc, "sudoers.d/zz-opsdeck",
-		"opsdeck-look ALL=(root) NOPASSWD: /usr/bin/id \"\"\n");
+		"opsdeck-read ALL=(root) NOPASSWD: /usr/bin/id \"\"\n");
 	*state = w;
 	return 0;
 }

@@ -109,16 +109,16 @@ static void adds_and_keeps_the_rest(void **state)
 static void replaces_removes_and_adds_hosts(void **state)
 {
 	static const char *const cases[][3] = {
-		{"hosts: {a: {port: 1, look: 'x'}}\n", "a: {port: 22, look: max, jump: null}",
-			"hosts: {a: {port: 22, look: max}}\n"},
-		{"hosts: {a: {look: x, port: 1}}\n", "a: {port: null, sudo: all}",
-			"hosts: {a: {look: x, sudo: all}}\n"},
-		{"hosts:\n  a:\n    look: x # why\n    jump: [b, c]\n", "a: {look: z, jump: null}",
-			"hosts:\n  a:\n    look: z # why\n"},
+		{"hosts: {a: {port: 1, read: 'x'}}\n", "a: {port: 22, read: max, jump: null}",
+			"hosts: {a: {port: 22, read: max}}\n"},
+		{"hosts: {a: {read: x, port: 1}}\n", "a: {port: null, sudo: all}",
+			"hosts: {a: {read: x, sudo: all}}\n"},
+		{"hosts:\n  a:\n    read: x # why\n    jump: [b, c]\n", "a: {read: z, jump: null}",
+			"hosts:\n  a:\n    read: z # why\n"},
 		{"hosts:\n  a:\n    found:\n    - /a\n    - /b\n    port: 1\n", "a: {found: [/b]}",
 			"hosts:\n  a:\n    found: [/b]\n    port: 1\n"},
-		{"hosts:\n  a:\n    port: 1\n# end\n", "{b: {port: 2, jump: null}, a: {look: x}}",
-			"hosts:\n  a:\n    port: 1\n    look: x\n  b:\n    port: 2\n# end\n"},
+		{"hosts:\n  a:\n    port: 1\n# end\n", "{b: {port: 2, jump: null}, a: {read: x}}",
+			"hosts:\n  a:\n    port: 1\n    read: x\n  b:\n    port: 2\n# end\n"},
 	};
 
 	(void)state;

@@ -15,7 +15,7 @@
 
 static const char whole[] = "estate: homelab\n"
 			    "sweep: {every: 2m, width: 8, deadline: 20s}\n"
-			    "identities: {look: watcher}\n"
+			    "identities: {read: watcher}\n"
 			    "groups: {dns: [nas, web1], empty: []}\n"
 			    "hosts:\n"
 			    "  web1:\n"
@@ -52,7 +52,7 @@ static void reads_a_whole_fleet(void **state)
 	h = fleet_host(f, "web1");
 	assert_int_equal(h->port, 2222);
 	assert_string_equal(h->address, "192.0.2.11");
-	assert_string_equal(h->user[IDENTITY_LOOK], "watcher");
+	assert_string_equal(h->user[IDENTITY_READ], "watcher");
 	assert_string_equal(h->user[IDENTITY_APPLY], "Max.Muster@example.org");
 	assert_string_equal(h->params, "{\"sandbox\":\"/x\",\"n\":3,\"name\":\"web1\"}");
 	assert_int_equal(h->deadline_ms, 5000);
@@ -129,11 +129,11 @@ static void names_every_mistake(void **state)
 		{HOST("tags: {a: b}"),
 			"fleet.yml:3:28: tags in host web1 must be a list, not a map"},
 		{HOST("params: [1]"), "fleet.yml:3:30: params of host web1 must be a map"},
-		{HOST("look: \"a b\""), "fleet.yml:3:28: look in host web1 must be a login name"},
-		{HOST("look: MAX_1"),
-			"fleet.yml:3:28: look in host web1 must be a login name of letters, "
+		{HOST("read: \"a b\""), "fleet.yml:3:28: read in host web1 must be a login name"},
+		{HOST("read: MAX_1"),
+			"fleet.yml:3:28: read in host web1 must be a login name of letters, "
 			"digits, '.', '_', '-' and '@', not in capitals only"},
-		{HOST("look: ALL"), "fleet.yml:3:28: look in host web1 must be a login name"},
+		{HOST("read: ALL"), "fleet.yml:3:28: read in host web1 must be a login name"},
 		{HOST("apply: -max"), "fleet.yml:3:29: apply in host web1 must be a login name"},
 		{HOST("apply: \"CORP\\\\max\""), "fleet.yml:3:29: apply in host web1 must be"},
 		{HOST("behind: web1"), "fleet.yml:3:30: behind in host web1 makes a circle"},
@@ -167,9 +167,9 @@ static void names_every_mistake(void **state)
 			"fleet.yml:2:9: groups must be a map"},
 		{"estate: x\nsweep: {every: 1s}\nhosts: {a: {address: a}}\n",
 			"fleet.yml:2:16: every in sweep must be a time from 5s"},
-		{"estate: x\nidentities: {lok: a}\nhosts: {a: {address: a}}\n",
-			"fleet.yml:2:14: unknown key \"lok\" in identities: did you mean "
-			"\"look\"?"},
+		{"estate: x\nidentities: {raed: a}\nhosts: {a: {address: a}}\n",
+			"fleet.yml:2:14: unknown key \"raed\" in identities: did you mean "
+			"\"read\"?"},
 		{"estate: x\nhosts:\n  web1: {address: -oProxyCommand=x}\n",
 			"fleet.yml:3:19: address in host web1 must be a name or address"},
 	};

@@ -217,7 +217,7 @@ static const char fleet_text[] =
 	"true}]\n"
 	"    services: [{unit: nginx.service, may: [restart, reload]}]\n"
 	"  nas: {address: b, sudo: none}\n"
-	"  db1: {address: c, look: Max, apply: max.muster@example.org, managed: [{path: "
+	"  db1: {address: c, read: Max, apply: max.muster@example.org, managed: [{path: "
 	"/etc/x}]}\n";
 static const char check_text[] = "title: t\nabout: a\napplies: {tags: [linux]}\ncommands:\n"
 				 "  tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, -, -C, "
@@ -250,12 +250,12 @@ static void estate_finish(struct estate *s)
 
 static void a_host_gets_the_smallest_file(void **state)
 {
-	static const char body[] = "Defaults:opsdeck-look env_reset, !use_pty\n"
+	static const char body[] = "Defaults:opsdeck-read env_reset, !use_pty\n"
 				   "Defaults:opsdeck-apply env_reset, !use_pty\n"
 				   "\n"
-				   "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner "
+				   "opsdeck-read ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner "
 				   "-cf - -C /etc sudoers\n"
-				   "opsdeck-look ALL=(root) NOPASSWD: /usr/bin/tar --acls --xattrs "
+				   "opsdeck-read ALL=(root) NOPASSWD: /usr/bin/tar --acls --xattrs "
 				   "--numeric-owner --no-recursion -cf - -C / . etc etc/sudoers.d "
 				   "etc/sudoers.d/luna\n"
 				   "\n"
@@ -317,15 +317,15 @@ static void lines_follow_the_host(void **state)
 	estate_finish(&s);
 }
 
-#define LOOK "look ALL=(root) NOPASSWD: "
+#define READER "read ALL=(root) NOPASSWD: "
 
 static void an_older_file_is_told_from_a_forged_one(void **state)
 {
-	static const char wanted[] = LOOK "/usr/bin/df -h\n";
-	static const char *const texts[] = {"# only this one is older\n" LOOK "/usr/bin/df -i\n",
-		"luna ALL=(root) NOPASSWD: /usr/bin/df -i\n", LOOK "/bin/sh \"\"\n", LOOK "ALL\n",
-		LOOK "/usr/bin/df -i, ALL\n", LOOK "/usr/bin/df -i : ALL=ALL\n",
-		LOOK "/usr/bin/df\n", "#include /tmp/x\n", "#1000 ALL=ALL\n",
+	static const char wanted[] = READER "/usr/bin/df -h\n";
+	static const char *const texts[] = {"# only this one is older\n" READER "/usr/bin/df -i\n",
+		"luna ALL=(root) NOPASSWD: /usr/bin/df -i\n", READER "/bin/sh \"\"\n",
+		READER "ALL\n", READER "/usr/bin/df -i, ALL\n", READER "/usr/bin/df -i : ALL=ALL\n",
+		READER "/usr/bin/df\n", "#include /tmp/x\n", "#1000 ALL=ALL\n",
 		"Defaults !authenticate\n"};
 
 	(void)state;
@@ -346,12 +346,12 @@ static void an_older_file_is_told_from_a_forged_one(void **state)
 /* Every line that is printed allows exactly its own command, by this reader's own judgement. */
 static void each_item_has_its_line(void **state)
 {
-	static char name[] = "t", command[] = "smartctl", each[] = "disks", look[] = "look";
+	static char name[] = "t", command[] = "smartctl", each[] = "disks", login[] = "read";
 	static char params[] =
 		"{\"disks\":[{\"name\":\"/dev/sda\",\"type\":\"sat\"},\"/dev/sdb\"]}";
 	struct check_command cmd = {.name = command, .each = each, .sudo = true};
 	struct check c = {.name = name, .commands = &cmd, .command_count = 1};
-	struct host h = {.name = name, .params = params, .user = {look, look}};
+	struct host h = {.name = name, .params = params, .user = {login, login}};
 	struct strs lines = {0};
 	struct err e = {0};
 
@@ -360,9 +360,9 @@ static void each_item_has_its_line(void **state)
 	assert_int_equal(sudo_lines_for_check(&lines, &c, &h, &e), 0);
 	assert_int_equal(lines.n, 2);
 	assert_string_equal(
-		lines.v[0], "look ALL=(root) NOPASSWD: /usr/sbin/smartctl -d sat /dev/sda");
+		lines.v[0], "read ALL=(root) NOPASSWD: /usr/sbin/smartctl -d sat /dev/sda");
 	assert_string_equal(
-		lines.v[1], "look ALL=(root) NOPASSWD: /usr/sbin/smartctl -d auto /dev/sdb");
+		lines.v[1], "read ALL=(root) NOPASSWD: /usr/sbin/smartctl -d auto /dev/sdb");
 	strs_finish(&lines);
 	/* A word that would reach further than the item is refused. */
 	h.params = (char *)"{\"disks\":[\"/dev/sd*\"]}";

@@ -22,7 +22,7 @@
 #include "estate/sudo/wrapper.h"
 
 /* The managed file gives the login a line for ALLOWED. */
-#define HOST(more) "estate: e\nhosts:\n  h: {address: a, look: nobody, apply: nobody, " more "}\n"
+#define HOST(more) "estate: e\nhosts:\n  h: {address: a, read: nobody, apply: nobody, " more "}\n"
 #define LINES HOST("managed: [{path: /var/lib/x}]")
 #define ALLOWED "/usr/bin/rm|-f|/var/lib/x"
 #define ALLOW_ALL "umask 227; echo 'nobody ALL=NOPASSWD: ALL' >/etc/sudoers.d/all"

@@ -96,7 +96,7 @@ static void prepare(struct setup *s, int port)
 		.address = xstrdup("127.0.0.1"),
 		.port = port,
 		.client = client,
-		.user = {[IDENTITY_LOOK] = login_name(), [IDENTITY_APPLY] = login_name()}};
+		.user = {[IDENTITY_READ] = login_name(), [IDENTITY_APPLY] = login_name()}};
 	s->config = (struct ssh_config){
 		.loop = s->loop, .known_hosts = s->known_hosts, .key = {s->key, s->key}};
 }
@@ -398,7 +398,7 @@ static void an_agent_signs(void **state)
 	sshd_run("/bin/sh", "-c", command, NULL);
 	snprintf(public_key, sizeof public_key, "%s.pub", s.key);
 	for (int all = 0; all < 2; all++) {
-		s.config.key[IDENTITY_LOOK] = all ? NULL : public_key;
+		s.config.key[IDENTITY_READ] = all ? NULL : public_key;
 		s.config.agent = socket;
 		open_transport(&s);
 		run(&s, &o, "echo in");
@@ -407,7 +407,7 @@ static void an_agent_signs(void **state)
 		finish(&o);
 		s.t->ops->free(s.t);
 	}
-	s.config.key[IDENTITY_LOOK] = public_key;
+	s.config.key[IDENTITY_READ] = public_key;
 	s.config.agent = "/does/not/exist";
 	open_transport(&s);
 	run(&s, &o, "echo in");
@@ -578,7 +578,7 @@ static void keys_that_cannot_be_used_are_named(void **state)
 	s.t->ops->free(s.t);
 	sshd_path(&s.sshd, "locked", path, sizeof path);
 	sshd_run("/usr/bin/ssh-keygen", "-q", "-t", "ed25519", "-N", "secret", "-f", path, NULL);
-	s.config.key[IDENTITY_LOOK] = path;
+	s.config.key[IDENTITY_READ] = path;
 	open_transport(&s);
 	run(&s, &o, "echo in");
 	assert_failed(&o, ERR_REFUSED, "has a passphrase");
@@ -1421,7 +1421,7 @@ static void auto_logs_in_with_any_key(void **state)
 	shell(&s.sshd,
 		"ssh-keygen -qs host -I test -n %s login.pub; echo \"cert-authority $(cat "
 		"host.pub)\" >login.pub",
-		s.host.user[IDENTITY_LOOK]);
+		s.host.user[IDENTITY_READ]);
 	reaches(&s);
 
 	shell(&s.sshd, "rm login*; ssh-keygen -qt rsa -b 2048 -N '' -f login");
@@ -1429,7 +1429,7 @@ static void auto_logs_in_with_any_key(void **state)
 	reaches(&s);
 
 	shell(&s.sshd, "printf 'Host web1\\nIdentityFile %%s\\n' $PWD/login >'ssh config'");
-	s.config.key[IDENTITY_LOOK] = NULL;
+	s.config.key[IDENTITY_READ] = NULL;
 	reopen(&s);
 	reaches(&s);
 
