@@ -153,6 +153,8 @@ struct req {
 	const struct doc *args;	  /* a map; untrusted */
 	struct server_conn *conn; /* NULL after the client disconnected */
 	int agent_fd;		  /* an approver's connection to their SSH agent, owned; or -1 */
+	bool fetched;		  /* the remote was fetched for it */
+	bool must_fetch; /* its handler failed for want of that: fetch, and call it again */
 	int64_t id;
 	struct req *next, **link; /* the socket's list of unanswered requests */
 };

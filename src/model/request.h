@@ -17,7 +17,7 @@ enum request_flag {
 	REQ_AUDITED = 1 << 0,	/* write it to the audit log; a refusal is always written */
 	REQ_SSH_AGENT = 1 << 1, /* ask the SSH agents for keys that were just loaded */
 	REQ_FETCHES = 1 << 2,	/* fetch the ops repo's remote */
-	REQ_COMMITS = 1 << 3,	/* the same; and the client offers to sign a commit */
+	REQ_COMMITS = 1 << 3,	/* nothing: the client offers to sign, and commit_make fetches */
 	REQ_EXCLUSIVE = 1 << 4, /* refuse it while a change is being applied */
 	REQ_FLEET = 1 << 5,	/* refuse it while no fleet.yml is in force */
 };
@@ -45,18 +45,20 @@ enum request_flag {
 	X(EXPLAIN, "explain", handle_explain, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET)                 \
 	X(REVIEW, "review", handle_review, ROLE_O, REQ_AUDITED | REQ_FLEET)                        \
 	X(APPROVE, "approve", handle_approve, ROLE_O,                                              \
-		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES | REQ_FLEET)               \
 	X(REJECT, "reject", handle_reject, ROLE_O, REQ_AUDITED | REQ_COMMITS)                      \
 	X(RECONCILE, "reconcile", handle_reconcile, ROLE_O,                                        \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
-	X(COMMIT, "commit", handle_commit, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE)      \
+	X(COMMIT, "commit", handle_commit, ROLE_O,                                                 \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \
 	X(FREEZE, "freeze", handle_freeze, ROLE_O, REQ_AUDITED)                                    \
 	X(PROMOTE, "promote", handle_promote, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \
 	X(STOP_AUTO, "stop-auto", handle_stop_auto, ROLE_O, REQ_AUDITED)                           \
 	X(REVIEW_ADOPT, "review-adopt", handle_review_adopt, ROLE_O, REQ_AUDITED | REQ_FLEET)      \
 	X(ADOPT, "adopt", handle_adopt, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \
 	X(INCOMING, "incoming", handle_incoming, ROLE_V | ROLE_A | ROLE_O, REQ_FETCHES)            \
-	X(ACCEPT, "accept", handle_accept, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE)      \
+	X(ACCEPT, "accept", handle_accept, ROLE_O,                                                 \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \
 	X(EDIT_FLEET, "edit-fleet", handle_edit_fleet, ROLE_O, REQ_AUDITED | REQ_COMMITS)          \
 	X(PATCH, "patch", handle_patch, ROLE_V | ROLE_O, 0)                                        \
 	X(ACK, "ack", handle_ack, ROLE_O, REQ_AUDITED | REQ_FLEET)                                 \

@@ -190,6 +190,10 @@ int commit_make(struct commit_result *out, struct server_core *core, struct req 
 	*out = (struct commit_result){0};
 	if (check_now(core, &spec, e))
 		return -1;
+	if (r && !r->fetched) {
+		r->must_fetch = true;
+		return err_set(e, ERR_BUSY, "the remote has not been fetched yet");
+	}
 	stamp(&spec, &s, core);
 	if (write_commit(out, core, r, &spec, e))
 		return -1;

@@ -37,6 +37,9 @@ void commit_result_finish(struct commit_result *r);
  * Check, commit, accept and push. Only the record of a proposal can be committed while a change is
  * being applied (ERR_BUSY), and nothing beside new commits of the remote (ERR_CONFLICT).
  *
+ * If the remote was not fetched for `r`, this fails, and the server calls the handler again when it
+ * has been. So a handler must change nothing before it calls this.
+ *
  * If the operator who decided signs commits, and `r` is theirs, the first call gives an offer: the
  * client signs it and repeats the request. ERR_REFUSED if `r` is NULL or somebody else's.
  *

@@ -129,31 +129,46 @@ static req_handler *const handlers[REQUEST_COUNT] = {
 #undef X
 };
 
-static void call_handler(void *arg)
+static void call_handler(struct req *r);
+
+static void on_fetched(void *arg)
 {
 	struct req *r = arg;
-	struct err e = {0};
 
-	if ((request_is(r->request, REQ_EXCLUSIVE) && core_check_idle(r->core, &e)) ||
-		(request_is(r->request, REQ_FLEET) && core_check_fleet(r->core, &e)) ||
-		handlers[r->request](r, &e))
-		req_fail(r, &e);
+	r->fetched = true;
+	call_handler(r);
 }
 
 static void fetch_and_call(struct req *r)
 {
 	bool fresh = request_is(r->request, REQ_COMMITS) && !doc_get(r->args, "signed");
 
-	if (request_is(r->request, REQ_FETCHES | REQ_COMMITS))
-		remote_fetch(r->core, fresh ? 0 : FETCH_AGE_MS, call_handler, r);
+	r->must_fetch = false;
+	remote_fetch(r->core, fresh ? 0 : FETCH_AGE_MS, on_fetched, r);
+}
+
+static void call_handler(struct req *r)
+{
+	struct err e = {0};
+
+	if (request_is(r->request, REQ_FETCHES) && !r->fetched) {
+		fetch_and_call(r);
+		return;
+	}
+	if (!(request_is(r->request, REQ_EXCLUSIVE) && core_check_idle(r->core, &e)) &&
+		!(request_is(r->request, REQ_FLEET) && core_check_fleet(r->core, &e)) &&
+		!handlers[r->request](r, &e))
+		return;
+	if (r->must_fetch)
+		fetch_and_call(r);
 	else
-		call_handler(r);
+		req_fail(r, &e);
 }
 
 void request_dispatch(struct req *r)
 {
 	if (request_is(r->request, REQ_SSH_AGENT))
-		ssh_agents_refresh(r, fetch_and_call);
+		ssh_agents_refresh(r, call_handler);
 	else
-		fetch_and_call(r);
+		call_handler(r);
 }

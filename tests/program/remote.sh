@@ -67,6 +67,13 @@ has "$("$opsdeck" proposal reject "$id" -m "not now" --note)" rejected
 pushed
 is "$(git log --merges --oneline)" ""
 
+step="a rejection without a note does not ask the remote"
+id=$(put unasked)
+git config remote.origin.uploadpack "touch $tmp/asked; git-upload-pack"
+has "$("$opsdeck" proposal reject "$id" -m no)" rejected
+[ ! -e "$tmp/asked" ] || fail "it fetched"
+git config --unset remote.origin.uploadpack
+
 step="a push while a change is applied makes no fork"
 mkfifo "$tmp/hold"
 id=$(put held "verify: [{command: [/usr/bin/cat, $tmp/hold], host: $host}]")
