@@ -3,14 +3,59 @@
  */
 #include "config.h"
 
+#include <string.h>
+
 #include "base/log.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/wire.h"
 #include "estate/proposal/review.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/commit.h"
 #include "opsrepo/incoming.h"
 #include "opsrepo/load.h"
+
+/* The last review that was made. Anybody with a role may ask for it, and a large one takes seconds.
+ */
+struct cached_review {
+	char *key; /* all that it depends on */
+	struct doc *answer;
+	size_t files, bytes;
+	char hash[SHA256_HEX];
+};
+
+static void cached_finish(void *state)
+{
+	struct cached_review *c = state;
+
+	free(c->key);
+	doc_free(c->answer);
+	*c = (struct cached_review){0};
+}
+
+CORE_PART(cached_of, struct cached_review, cached_finish)
+
+/* Borrowed until the next call; NULL on failure. */
+static const struct cached_review *review_of(
+	struct server_core *core, const struct incoming_tip *t, struct err *e)
+{
+	struct cached_review *c = cached_of(core);
+	CLEANUP(review_finish) struct review review = {0};
+	CLEANUP_FREE char *key = xasprintf("%s %s %d %d %s", t->tip, core->accepted, t->fork,
+		core->unconfirmed, t->head.branch);
+
+	if (str_eq(c->key, key))
+		return c;
+	cached_finish(c);
+	if (incoming_review(&review, &c->files, core, t, e))
+		return NULL;
+	c->key = TAKE(key);
+	c->answer = review_answer(&review, c->hash);
+	for (size_t i = 0; i < review.line_count; i++)
+		c->bytes +=
+			strlen(review.lines[i].text) + sizeof "{\"kind\":\"same\",\"text\":\"\"}";
+	return c;
+}
 
 /* Make the branch lead to what was shown: move it to the remote's tip, or merge both. */
 static int take_remote(
@@ -61,17 +106,13 @@ int handle_accept(struct req *r, struct err *e)
 	struct server_core *core = r->core;
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
-	CLEANUP(review_finish) struct review review = {0};
 	const char *shown = req_str(r, "shown", e);
-	char hash[SHA256_HEX];
+	const struct cached_review *now;
 	struct doc *answer;
-	size_t files;
 
-	if (!shown || incoming_find_tip(&t, core, e) ||
-		incoming_review(&review, &files, core, &t, e))
+	if (!shown || incoming_find_tip(&t, core, e) || !(now = review_of(core, &t, e)))
 		return -1;
-	review_hash(hash, &review);
-	if (!str_eq(hash, shown))
+	if (!str_eq(now->hash, shown))
 		return err_set(e, ERR_CONFLICT,
 			"this is not what was shown; %s is at %.12s: review it again",
 			t.head.branch, t.tip);
@@ -98,21 +139,24 @@ int handle_incoming(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
-	CLEANUP(review_finish) struct review review = {0};
 	CLEANUP(strs_finish) struct strs edits = {0};
-	char hash[SHA256_HEX];
+	const struct cached_review *now;
 	struct doc *answer;
-	size_t files;
 
-	if (incoming_find_tip(&t, core, e) || incoming_review(&review, &files, core, &t, e))
+	if (incoming_find_tip(&t, core, e) || !(now = review_of(core, &t, e)))
 		return -1;
+	if (r->role != ROLE_OPERATOR && now->bytes > WIRE_MAX)
+		return err_set(e, ERR_LIMIT,
+			"the incoming commits are too large: only an operator can read them");
 	if (repo_edits(core->repo, &edits, e))
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e->msg);
-	answer = review_answer(&review, hash);
+	answer = doc_new_map();
+	for (size_t i = 0; i < doc_len(now->answer); i++)
+		doc_set(answer, doc_key(now->answer, i), doc_share(doc_value(now->answer, i)));
 	doc_set_str(answer, "tip", t.tip);
 	doc_set_str(answer, "accepted", core->accepted);
 	doc_set_str(answer, "branch", t.head.branch);
-	doc_set_int(answer, "files", (int64_t)files);
+	doc_set_int(answer, "files", (int64_t)now->files);
 	/* A new commit must be accepted even if it changes no file. */
 	doc_set_bool(answer, "waits", core->unconfirmed || !str_eq(t.tip, core->accepted));
 	doc_set_strs(answer, "edits", &edits);

@@ -84,5 +84,6 @@ seq -f "line %g of a long runbook, with some more words to fill it" 40000 >long.
 git add long.md
 git commit -qm "a long file"
 is "$("$opsdeck" repo incoming | grep -c '^+line ')" 40000
+has "$(request hello '{"as":"agent"}' incoming '{}')" "the incoming commits are too large"
 has "$(accept)" accepted
 echo "accept: passed"
