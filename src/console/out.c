@@ -144,7 +144,7 @@ static const char *review_prefix(enum review_kind k)
 	case REVIEW_KEY:
 		return "  ";
 	case REVIEW_HEAD:
-		return "\n--- ";
+		return "\n=== "; /* no line of a diff begins like this */
 	case REVIEW_SAME:
 		return " ";
 	case REVIEW_REMOVED:

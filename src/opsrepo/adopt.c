@@ -18,6 +18,7 @@
 #include "opsrepo/commit.h"
 #include "opsrepo/incoming.h"
 #include "port/repo/repo.h"
+#include "store/read.h"
 #include "store/write.h"
 #include "sweep/batch.h"
 #include "sweep/sweep.h"
@@ -40,11 +41,12 @@ struct adopt {
 	struct strs hosts;
 	char *only; /* the one path to take, as in a MANIFEST; NULL = all */
 	bool only_seen;
-	struct strs refused;	/* paths; each also has a problem */
-	struct strs problems;	/* "HOST CHECK: what" */
-	char shown[SHA256_HEX]; /* the hash of its review */
-	char *parent;		/* the accepted commit at that time */
-	int64_t holds_taken;	/* when the reading began */
+	struct strs refused;	 /* paths; each also has a problem */
+	struct strmap unsettled; /* hosts that must not be adopted now, and why */
+	struct strs problems;	 /* "HOST CHECK: what" */
+	char shown[SHA256_HEX];	 /* the hash of its review */
+	char *parent;		 /* the accepted commit at that time */
+	int64_t holds_taken;	 /* when the reading began */
 };
 
 static void adopt_free(struct adopt *a)
@@ -61,6 +63,7 @@ static void adopt_free(struct adopt *a)
 	strs_finish(&a->hosts);
 	strs_finish(&a->refused);
 	strs_finish(&a->problems);
+	strmap_finish(&a->unsettled);
 	free(a->parent);
 	free(a->only);
 	free(a);
@@ -230,12 +233,34 @@ static void add_only(struct adopt *a, const char *host, const struct check_resul
 	}
 }
 
+/* A change that waits for a person may still be rolled back. */
+static int find_unsettled(struct server_core *core, struct strmap *unsettled, struct err *e)
+{
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+
+	if (reader_update(core->reader, &snap, 0, e)) /* without findings */
+		return -1;
+	for (size_t i = 0; i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+		CLEANUP_FREE char *why = NULL;
+
+		if (p->state != PROPOSAL_HELD && p->state != PROPOSAL_INTERRUPTED)
+			continue;
+		why = xasprintf("%s is %s: run `opsdeck proposal resolve %s` first", p->id,
+			proposal_state_name(p->state), p->id);
+		for (size_t k = 0; k < p->hosts.n; k++)
+			strmap_set(unsettled, p->hosts.v[k], why);
+	}
+	return 0;
+}
+
 static void on_host(void *arg, struct host_result *g)
 {
 	struct adopt *a = arg;
+	const char *unsettled = strmap_get(&a->unsettled, g->host->name);
 
-	if (!g->reachable) {
-		add_problem(a, g->host->name, NULL, g->error.msg);
+	if (unsettled || !g->reachable) {
+		add_problem(a, g->host->name, NULL, unsettled ? unsettled : g->error.msg);
 		return;
 	}
 	for (size_t i = 0; i < g->check_count; i++) {
@@ -251,6 +276,20 @@ static void on_host(void *arg, struct host_result *g)
 	}
 }
 
+/* Different bytes can look the same, such as a tab and the arrow that shows it. The hash is keyed,
+ * since the files may be secret. */
+static void add_contents(struct review *v, const struct adopt *a)
+{
+	CLEANUP(buf_finish) struct buf all = {.max = (size_t)-1};
+	char hash[SHA256_HEX];
+
+	for (size_t i = 0; i < a->file_count; i++)
+		buf_addf(&all, "%s %s%c", a->files[i].host, a->files[i].change, 0);
+	hmac_sha256_hex(
+		hash, a->core->estate_key, sizeof a->core->estate_key, buf_str(&all), all.len);
+	review_add_key(v, "contents", SAFE_ASCII, "%.32s", hash);
+}
+
 /* Takes `a`. */
 static void answer_review(struct adopt *a)
 {
@@ -261,6 +300,8 @@ static void answer_review(struct adopt *a)
 	for (size_t i = 0; i < a->problems.n; i++)
 		review_addf(&v, REVIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
 	add_paths(&v, a);
+	if (a->file_count)
+		add_contents(&v, a);
 	review_addf(&v, REVIEW_END, SAFE_ASCII, "(end of change: %zu reference file%s)",
 		a->file_count, a->file_count == 1 ? "" : "s");
 	answer = review_answer(&v, a->shown);
@@ -388,11 +429,12 @@ static int start_reading(
 	const char *path = doc_get_str(args, "path", NULL);
 	const struct estate *in = core->estate;
 	struct batch_item *items;
+	CLEANUP(strmap_finish) struct strmap unsettled = {0};
 	struct adopt *a;
 	size_t n = 0;
 
 	/* A change that is being applied may still fail, and be rolled back. */
-	if (core_check_idle(core, e))
+	if (core_check_idle(core, e) || find_unsettled(core, &unsettled, e))
 		return -1;
 	if (host && !fleet_host(in->fleet, host))
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
@@ -413,7 +455,9 @@ static int start_reading(
 		.fn = to->fn,
 		.arg = to->arg,
 		.parent = xstrdup(core->accepted),
+		.unsettled = unsettled,
 		.holds_taken = core->holds_taken};
+	unsettled = (struct strmap){0};
 	a->only = path ? xstrdup(path + (*path == '/')) : NULL;
 	batch_start(&(struct batch_spec){.core = core,
 		.items = items,

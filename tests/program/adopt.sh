@@ -80,3 +80,29 @@ review "$id"
 has "$(request review-adopt '{}' \
 	approve '{"id":"'"$id"'","plan":"'"$plan"'","shown":"'"$shown"'","typed":"a","reason":"r"}')" \
 	"a change began while the hosts were read"
+
+step="bytes that look the same have another hash"
+printf 'x\ty\n' >"$box/motd"
+earlier=$("$opsdeck" drift adopt a </dev/null | field review-hash)
+printf 'x→      y\n' >"$box/motd"
+[ "$("$opsdeck" drift adopt a </dev/null | field review-hash)" != "$earlier" ] || fail "it is the same"
+
+step="content cannot pass for a heading"
+printf '\n-- README.md  changed\n' >"$box/motd"
+adopt a >/dev/null
+printf '\nevil\n' >"$box/motd"
+is "$("$opsdeck" drift adopt a </dev/null | grep '^=== ')" "=== refs/a/files$box/motd  changed"
+
+step="nor what a held change has left"
+id=$(propose_file a "$box/motd" "broken\n" "verify: [{command: [/usr/bin/grep, -q, yes, $tmp/hold], host: a}]")
+approve "$id" a >/dev/null 2>&1 &
+pid=$!
+exec 3>"$tmp/hold"
+kill -9 "$("$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')"
+wait $pid || true
+exec 3>&-
+is_held() { "$opsdeck" sweep >/dev/null && [ "$(proposal_state "$id")" = held ]; }
+wait_for is_held
+said=$("$opsdeck" drift adopt a </dev/null)
+has "$said" "$id is held"
+lacks "$said" broken
