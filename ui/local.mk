@@ -55,7 +55,7 @@ libui_a_SOURCES = \
 	ui/page/finding.c \
 	ui/page/home.c \
 	ui/page/list.c \
-	ui/page/look.c \
+	ui/page/logs.c \
 	ui/page/page.h \
 	ui/page/record.c \
 	ui/page/runbook.c \

@@ -35,7 +35,7 @@ commands:
     exits: [0, 1]
     read: {kind: json, noise: true}
     timeout: 60s
-look:
+logs:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
       SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron

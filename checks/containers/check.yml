@@ -51,7 +51,7 @@ commands:
     present: /usr/bin/docker
     exits: [0, 1]
     read: {kind: json, empty: true}
-look:
+logs:
   podman_logs:
     argv: [/usr/bin/podman, logs, --timestamps, --tail, "100", "{each}"]
     each: containers

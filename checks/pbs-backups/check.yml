@@ -24,7 +24,7 @@ commands:
     read: {kind: json, empty: true}
     cap: 8M
     timeout: 60s
-look:
+logs:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
       SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron

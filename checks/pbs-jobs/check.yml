@@ -40,7 +40,7 @@ commands:
     optional: true # versions without push jobs refuse the option
     read: {kind: json, noise: true}
     timeout: 30s
-look:
+logs:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
       SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron

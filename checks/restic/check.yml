@@ -34,7 +34,7 @@ commands:
     present: /usr/bin/restic
     exits: [0, 1]
     read: {kind: lines, empty: true}
-look:
+logs:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
       SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron

@@ -16,7 +16,7 @@ commands:
     argv: [/usr/bin/systemctl, list-units, --all, --type=timer, --no-legend, --plain, --full, --no-pager]
     present: /run/systemd/system
     read: {kind: table, columns: [unit, load, active, sub, description], empty: true}
-look:
+logs:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
       SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron

@@ -47,7 +47,7 @@ commands:
     read: {kind: json, noise: true}
     cap: 2M
     timeout: 40s
-look:
+logs:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
       SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron

@@ -18,7 +18,7 @@ commands:
     read: {kind: table, columns: [name, creation, used], separator: "\t", empty: true}
     cap: 8M
     timeout: 30s
-look:
+logs:
   journal:
     argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
       SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron

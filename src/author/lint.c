@@ -174,9 +174,9 @@ static void lint_commands(struct lint *l)
 		lint_words(l, cmd);
 		total_ms += cmd->timeout_ms;
 	}
-	for (size_t i = 0; l->check.look && i < l->check.look->command_count; i++) {
-		lint_tool(l, &l->check.look->commands[i]);
-		lint_words(l, &l->check.look->commands[i]);
+	for (size_t i = 0; l->check.logs && i < l->check.logs->command_count; i++) {
+		lint_tool(l, &l->check.logs->commands[i]);
+		lint_words(l, &l->check.logs->commands[i]);
 	}
 	if (total_ms > l->check.every_ms)
 		fault(l,
@@ -241,7 +241,7 @@ static void lint_params(struct lint *l)
 	CLEANUP(strs_finish) struct strs used = {0};
 
 	command_params(l, &used, &l->check);
-	command_params(l, &used, l->check.look);
+	command_params(l, &used, l->check.logs);
 	word_params(l, &used, doc_get_str(doc_get(l->body, "baseline"), "root", ""), NULL);
 	program_params(l, &used, "$params.");
 	program_params(l, &used, "$params[\\\"");

@@ -67,7 +67,7 @@ static bool agreed(
 
 /* ---- looking ---- */
 
-static int look(struct enrol *en, struct err *e)
+static int survey(struct enrol *en, struct err *e)
 {
 	if (client_call(en->client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
 		client_call(en->client, REQUEST_INFO, NULL, NULL, NULL, &en->server, e) ||
@@ -287,7 +287,7 @@ int enrol_run(struct doc **report, struct client *client, const struct enrol_opt
 	struct enrol en = {.options = options, .client = client, .me = user_name(geteuid())};
 
 	*report = NULL;
-	if (look(&en, e) || (any_left(&en) && change(&en, e)))
+	if (survey(&en, e) || (any_left(&en) && change(&en, e)))
 		return -1;
 	return report_hosts(report, &en, e);
 }

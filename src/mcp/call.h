@@ -66,7 +66,7 @@ struct agent_tool {
 	int (*run)(struct call *c, struct err *e);
 };
 
-extern const struct agent_tool tool_briefing, tool_findings, tool_finding, tool_look, tool_metrics,
+extern const struct agent_tool tool_briefing, tool_findings, tool_finding, tool_logs, tool_metrics,
 	tool_read, tool_grep, tool_boundary, tool_propose, tool_proposals, tool_withdraw;
 
 void call_finish(struct call *c);

@@ -65,7 +65,7 @@ int report_fleet(struct fleet **out, struct reader *r, struct err *e)
 	return rc;
 }
 
-void report_look(struct buf *out, const struct doc *parts)
+void report_logs(struct buf *out, const struct doc *parts)
 {
 	for (size_t i = 0; i < doc_len(parts); i++) {
 		const struct doc *part = doc_at(parts, i), *lines = doc_get(part, "lines");
@@ -283,8 +283,8 @@ static int add_context(struct buf *out, const struct report *r, const struct fin
 		reader_doc(r->reader, "runbook", check->runbook, &runbook, &missing) == 0)
 		provenance_own(out, "runbook: read runbooks/%s.md", check->runbook);
 	free(runbook);
-	if (check && check->has_look)
-		provenance_own(out, "look shows what is behind this finding");
+	if (check && check->has_logs)
+		provenance_own(out, "logs shows what is behind this finding");
 	report_options(out, r->options);
 	if (!doc_len(r->options) && finding_state_stands(f->state))
 		provenance_own(out, "boundary lists the steps that %s allows", r->host);

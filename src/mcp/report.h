@@ -29,8 +29,8 @@ struct report {
  * operator's words, and what can be proposed. ERR_MISSING if there is no such finding. */
 int report_write(struct buf *out, const struct report *r, struct err *e) WARN_UNUSED;
 
-/* Append the `parts` of the answer to a `look` request. */
-void report_look(struct buf *out, const struct doc *parts);
+/* Append the `parts` of the answer to a `logs` request. */
+void report_logs(struct buf *out, const struct doc *parts);
 /* Append the list that change_options made. */
 void report_options(struct buf *out, const struct doc *options);
 /* Append who would decide, from {action, rule, reason}. */

@@ -1,5 +1,5 @@
 /*
- * The tools findings, finding and look.
+ * The tools findings, finding and logs.
  */
 #include "config.h"
 
@@ -152,22 +152,22 @@ const struct agent_tool tool_finding = {
 	.run = run_finding,
 };
 
-/* ---- look ---- */
+/* ---- logs ---- */
 
-static int run_look(struct call *c, struct err *e)
+static int run_logs(struct call *c, struct err *e)
 {
 	struct doc *result;
 
 	if (call_read_estate(c, e) ||
-		call_ask(c, REQUEST_LOOK, call_pass(c, "host check item"), &result, e))
+		call_ask(c, REQUEST_LOGS, call_pass(c, "host check item"), &result, e))
 		return -1;
-	report_look(&c->out, doc_get(result, "parts"));
+	report_logs(&c->out, doc_get(result, "parts"));
 	doc_free(result);
 	return 0;
 }
 
-const struct agent_tool tool_look = {
-	.name = "look",
+const struct agent_tool tool_logs = {
+	.name = "logs",
 	.help = "See why a finding is bad, such as the log of a failed unit or container. Runs the "
 		"read-only commands that the check defines on the host.",
 	.args =
@@ -178,5 +178,5 @@ const struct agent_tool tool_look = {
 				.help = "one item of the finding; default: the failing ones"},
 			TOOL_ARG_FROM,
 		},
-	.run = run_look,
+	.run = run_logs,
 };

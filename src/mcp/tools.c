@@ -12,7 +12,7 @@
 #define PAGE_MAX (TOOLS_ANSWER_MAX - 128) /* the rest is for the line about the next page */
 
 static const struct agent_tool *const tools[] = {&tool_briefing, &tool_findings, &tool_finding,
-	&tool_look, &tool_metrics, &tool_read, &tool_grep, &tool_boundary, &tool_propose,
+	&tool_logs, &tool_metrics, &tool_read, &tool_grep, &tool_boundary, &tool_propose,
 	&tool_proposals, &tool_withdraw, NULL};
 
 static const struct {

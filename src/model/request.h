@@ -35,7 +35,7 @@ enum request_flag {
 	X(SWEEP, "sweep", handle_sweep, ROLE_A | ROLE_O, REQ_AUDITED | REQ_SSH_AGENT)              \
 	X(CANCEL, "cancel", handle_cancel, ROLE_O, REQ_AUDITED)                                    \
 	X(CHECK_RUN, "check-run", handle_check_run, ROLE_A | ROLE_O, REQ_AUDITED)                  \
-	X(LOOK, "look", handle_look, ROLE_A | ROLE_O, REQ_AUDITED)                                 \
+	X(LOGS, "logs", handle_logs, ROLE_A | ROLE_O, REQ_AUDITED)                                 \
 	X(ASK, "ask", handle_ask, ROLE_O, REQ_AUDITED)                                             \
 	X(KEYS, "keys", handle_keys, ROLE_O, 0) /* its handler audits the keys that it adds */     \
 	X(TRUST, "trust", handle_trust, ROLE_O, REQ_AUDITED)                                       \

@@ -135,7 +135,7 @@ void snapshot_sum(struct snapshot *s)
 			h->state == FINDING_UNREACHABLE ? snapshot_reason(s, h) : NULL;
 
 		h->down = f && f->condition == CONDITION_DOWN ? f : NULL;
-		s->states[h->looked ? h->state : FINDING_UNKNOWN]++;
+		s->states[h->checked ? h->state : FINDING_UNKNOWN]++;
 		s->oldest_ms = earlier(s->oldest_ms, h->oldest_ms);
 	}
 }
@@ -180,7 +180,7 @@ const struct finding *snapshot_reason(const struct snapshot *s, const struct sna
 	for (size_t i = 0; i < h->finding_count && h->first_finding + i < s->finding_count; i++) {
 		const struct finding *f = &s->findings[h->first_finding + i];
 
-		if (f->state != h->state || f->condition == CONDITION_NOT_LOOKED)
+		if (f->state != h->state || f->condition == CONDITION_NOT_CHECKED)
 			continue;
 		if (!newest || (f->expired == newest->expired ? f->since_ms > newest->since_ms
 							      : newest->expired))

@@ -24,7 +24,7 @@ struct snap_host {
 	char *name, *address, *transport;
 	struct strs tags, groups;
 	enum finding_state state;	     /* the worst of its findings */
-	bool looked;			     /* false = not swept yet */
+	bool checked;			     /* false = not swept yet */
 	int64_t since_ms;		     /* start of this state */
 	int64_t at_ms;			     /* last successful sweep; 0 = never */
 	char *error;			     /* why the host is unreachable; or NULL */
@@ -40,7 +40,7 @@ struct snap_host {
 struct snap_check { /* of the accepted catalogue */
 	char *name, *title, *runbook;
 	enum pane pane;
-	bool has_look;
+	bool has_logs;
 };
 
 struct snap_proposal {

@@ -83,7 +83,7 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 	for (int i = 0; i < PANE_COUNT; i++)
 		s->pane_states[i] = s->state;
 	for (struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++) {
-		if (!h->looked || (silent && !snapshot_has_findings(s, h)))
+		if (!h->checked || (silent && !snapshot_has_findings(s, h)))
 			worsen(&h->state, FINDING_UNKNOWN);
 		update_host(s, h, now_ms);
 		worsen(&s->state, h->state);

@@ -137,7 +137,7 @@ static bool is_held(const struct problem *p)
 	/* An empty UPS or a lost quorum can take the host down before the second check. */
 	if (p->host_lost && !(problem_is_emergency(p) && p->alert->trend == TREND_EMERGENCY))
 		return true;
-	return f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_LOOKED;
+	return f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_CHECKED;
 }
 
 /* A check that stays unknown hides whatever it would find. One without a reference has not begun to

@@ -100,7 +100,7 @@ static int check_target(const struct finding *f, const char *seen, struct err *e
 	if (changed)
 		return err_set(e, ERR_CONFLICT, "%s on %s has changed: look at it again", f->check,
 			f->host);
-	if (f->state == FINDING_OK || f->condition == CONDITION_NOT_LOOKED)
+	if (f->state == FINDING_OK || f->condition == CONDITION_NOT_CHECKED)
 		return err_set(e, ERR_CONFLICT, "%s on %s reports no problem", f->check, f->host);
 	return 0;
 }

@@ -60,7 +60,7 @@ int store_set(struct store *s, const char *key, const char *value, struct err *e
 char *store_get(struct store *s, const char *key);
 
 /* Put a new fleet and check catalogue in force. Hosts that left are deleted with their findings;
- * each check that now applies to a host starts with a finding "not looked at yet". */
+ * each check that now applies to a host starts with a finding "not checked yet". */
 int store_put_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
 
@@ -97,7 +97,7 @@ int store_put_host(struct store *s, const char *host, int64_t at_ms, const char 
  *
  * A worse state must be seen `fail_after` times in a row before it replaces the current finding, a
  * better one `recover_after` times. Until then the new finding is only pending. The first finding
- * ever replaces "not looked at yet" at once.
+ * ever replaces "not checked yet" at once.
  */
 int store_put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
 	const char *cause, const struct sample *samples, size_t sample_count,

@@ -1,5 +1,5 @@
 /*
- * Looks: run the read-only commands that check.yml lists under `look:`, such as a unit's log. The
+ * Logs: run the read-only commands that check.yml lists under `logs:`, such as a unit's log. The
  * caller's item never reaches the host; it only selects among the commands and their lines.
  */
 #include "config.h"
@@ -25,23 +25,23 @@
 #define LINE_BYTES 1000
 #define ANSWER_BYTES ((size_t)96 << 10) /* the answer must fit into one message */
 
-struct look {
+struct log_request {
 	struct req *r;
-	struct strs items;     /* what the look is about; empty = everything */
+	struct strs items;     /* what the request is about; empty = everything */
 	bool shown[ITEMS_MAX]; /* an earlier command had lines about this item */
 	size_t room;	       /* bytes for the lines of one part */
 };
 
-/* ---- what the look is about ---- */
+/* ---- what the request is about ---- */
 
-static void add_item(struct look *l, const char *name)
+static void add_item(struct log_request *l, const char *name)
 {
 	if (!str_empty(name) && l->items.n < ITEMS_MAX && !strs_has(&l->items, name))
 		strs_add(&l->items, name);
 }
 
 /* The last word of an entry is taken as its name. */
-static void add_drifted(struct look *l, const char *json)
+static void add_drifted(struct log_request *l, const char *json)
 {
 	struct diff *diff;
 	struct doc *d;
@@ -61,7 +61,7 @@ static void add_drifted(struct look *l, const char *json)
 	doc_free(d);
 }
 
-static void add_problems(struct look *l, const char *host, const char *check)
+static void add_problems(struct log_request *l, const char *host, const char *check)
 {
 	struct finding f;
 	struct err e;
@@ -127,7 +127,7 @@ static bool pick_item(bool *picked, const struct strs *lines, const struct check
 }
 
 /* Return one flag for each line. Caller frees. */
-static bool *pick(struct look *l, const struct strs *lines, const struct check_command *cmd,
+static bool *pick(struct log_request *l, const struct strs *lines, const struct check_command *cmd,
 	const struct sample *s)
 {
 	bool *picked = xcalloc(lines->n + 1, sizeof *picked), by_item = s->item;
@@ -203,8 +203,8 @@ static char *problem_of(const struct host *h, const struct sample *s, const stru
 	return lines->n ? xstrdup(lines->v[0]) : xasprintf("exit status %d", s->exit_status);
 }
 
-static struct doc *part_of(struct look *l, const struct host *h, const struct check_command *cmd,
-	const struct sample *s)
+static struct doc *part_of(struct log_request *l, const struct host *h,
+	const struct check_command *cmd, const struct sample *s)
 {
 	CLEANUP(strs_finish) struct strs lines = {0}, argv = {0};
 	struct strs none = {0};
@@ -228,7 +228,7 @@ static struct doc *part_of(struct look *l, const struct host *h, const struct ch
 	return part;
 }
 
-static bool is_wanted(const struct look *l, const struct sample *s)
+static bool is_wanted(const struct log_request *l, const struct sample *s)
 {
 	return s->status != SAMPLE_ABSENT &&
 	       (!s->item || !l->items.n || strs_has(&l->items, s->item));
@@ -236,9 +236,9 @@ static bool is_wanted(const struct look *l, const struct sample *s)
 
 static void on_host(void *arg, struct host_result *g)
 {
-	const struct check *look = g->checks[0].check;
+	const struct check *logs = g->checks[0].check;
 	struct doc *result, *parts;
-	struct look *l = arg;
+	struct log_request *l = arg;
 	size_t wanted = 0;
 
 	if (!g->reachable) {
@@ -256,7 +256,7 @@ static void on_host(void *arg, struct host_result *g)
 		if (!is_wanted(l, s))
 			continue;
 		l->room = ANSWER_BYTES / wanted;
-		part = part_of(l, g->host, check_find_command(look, s->command), s);
+		part = part_of(l, g->host, check_find_command(logs, s->command), s);
 		if (doc_len(doc_get(part, "lines")) || doc_get(part, "problem"))
 			doc_push(parts, part);
 		else
@@ -268,7 +268,7 @@ static void on_host(void *arg, struct host_result *g)
 
 static void on_done(void *arg)
 {
-	CLEANUP_FREE struct look *l = arg;
+	CLEANUP_FREE struct log_request *l = arg;
 
 	strs_finish(&l->items);
 }
@@ -276,25 +276,25 @@ static void on_done(void *arg)
 /*
  * {host, check, item} -> {parts: [{name, command, lines, omitted, problem}]}
  *
- * Without `item`, the look is about the items that are not ok and the entries that drifted; if
+ * Without `item`, the request is about the items that are not ok and the entries that drifted; if
  * there are none, about everything. `lines` are the last ones, and `omitted` counts those before
  * them. `lines` and `problem` come from the host, with secrets replaced. Nothing is stored.
- * ERR_MISSING if there is no such host or check, or the check has no look.
+ * ERR_MISSING if there is no such host or check, or the check has no `logs`.
  */
-int handle_look(struct req *r, struct err *e)
+int handle_logs(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	const char *host = req_str(r, "host", e), *check = host ? req_str(r, "check", e) : NULL;
 	const char *item = doc_get_str(r->args, "item", "");
 	const struct check *c;
 	const struct host *h;
-	struct look *l;
+	struct log_request *l;
 
 	if (!check || batch_find(&h, &c, core, host, check, e))
 		return -1;
-	if (!c->look)
+	if (!c->logs)
 		return err_set(e, ERR_MISSING,
-			"check %s has no logs to show: its check.yml has no `look`", check);
+			"check %s has no logs to show: its check.yml has no `logs`", check);
 	if (strlen(item) > CHECK_ITEM_MAX)
 		return err_set(
 			e, ERR_INPUT, "the name of an item has at most %d bytes", CHECK_ITEM_MAX);
@@ -305,7 +305,7 @@ int handle_look(struct req *r, struct err *e)
 	else
 		add_problems(l, host, check);
 	batch_start(&(struct batch_spec){.core = core,
-		.items = batch_one(h, c->look),
+		.items = batch_one(h, c->logs),
 		.item_count = 1,
 		.unjudged = true,
 		.on_host = on_host,

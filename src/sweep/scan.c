@@ -21,10 +21,10 @@
 struct host_scan {
 	const struct scan_spec *spec;
 	struct worker_pool *pool;
-	struct strs asked;	/* all paths */
-	struct catalogue looks; /* one generated check for the params of each check, then that for
+	struct strs asked;	 /* all paths */
+	struct catalogue probes; /* one generated check for the params of each check, then that for
 				   the paths */
-	struct strs *paths;	/* for each of `looks`, the paths that trigger it */
+	struct strs *paths;	 /* for each of `probes`, the paths that trigger it */
 	struct collect_item *items; /* of this round */
 	struct scan_host **hosts;   /* one for each item */
 	size_t pending;
@@ -33,12 +33,12 @@ struct host_scan {
 struct scan_ticket {
 	struct host_scan *scan;
 	struct scan_host *host;
-	const struct check *look;
+	const struct check *probe;
 };
 
-static bool looks_for_paths(const struct host_scan *s, const struct check *look)
+static bool finds_paths(const struct host_scan *s, const struct check *probe)
 {
-	return look == &s->looks.checks[s->looks.check_count - 1];
+	return probe == &s->probes.checks[s->probes.check_count - 1];
 }
 
 /* Where a system without a merged /usr has this program; NULL for other paths. See frame.c. */
@@ -69,15 +69,15 @@ static void take_paths(const struct scan_ticket *t, const struct doc *facts, con
 }
 
 /* Report the check's problem for each of its params. */
-static struct doc *no_facts(const struct check *look, const char *problem)
+static struct doc *no_facts(const struct check *probe, const char *problem)
 {
 	struct doc *all = doc_new_map();
 
-	for (size_t i = 0; i < look->command_count; i++) {
+	for (size_t i = 0; i < probe->command_count; i++) {
 		struct doc *one = doc_new_map();
 
 		doc_set_str(one, "why", problem);
-		doc_set(all, look->commands[i].name, one);
+		doc_set(all, probe->commands[i].name, one);
 	}
 	return all;
 }
@@ -99,11 +99,12 @@ static void on_judged(void *arg, struct judge_answer *a)
 
 	if (!text || json_read(&facts, text, strlen(text), "facts", NULL))
 		facts = NULL;
-	if (looks_for_paths(t->scan, t->look)) {
+	if (finds_paths(t->scan, t->probe)) {
 		take_paths(t, facts, problem);
 		doc_free(facts);
 	} else {
-		doc_set(t->host->checks, t->look->name, facts ? facts : no_facts(t->look, problem));
+		doc_set(t->host->checks, t->probe->name,
+			facts ? facts : no_facts(t->probe, problem));
 	}
 	on_done(t->scan);
 }
@@ -118,9 +119,9 @@ static void on_host(void *arg, struct collect_result *r)
 	s->hosts[at]->error = r->error;
 	for (size_t i = 0; !r->error.code && i < s->items[at].check_count; i++) {
 		const struct scan_ticket t = {
-			.scan = s, .host = s->hosts[at], .look = s->items[at].checks[i]};
+			.scan = s, .host = s->hosts[at], .probe = s->items[at].checks[i]};
 		const struct judge_request request = {.host = r->host->name,
-			.check = t.look->name,
+			.check = t.probe->name,
 			.now_ms = r->at_ms,
 			.params = r->host->params,
 			.samples = r->samples,
@@ -132,19 +133,19 @@ static void on_host(void *arg, struct collect_result *r)
 	}
 }
 
-static bool is_due(const struct host_scan *s, const struct scan_host *h, size_t look, bool first)
+static bool is_due(const struct host_scan *s, const struct scan_host *h, size_t probe, bool first)
 {
-	for (size_t i = 0; i < s->paths[look].n; i++)
-		if (strs_has(&h->paths, s->paths[look].v[i]))
+	for (size_t i = 0; i < s->paths[probe].n; i++)
+		if (strs_has(&h->paths, s->paths[probe].v[i]))
 			return true;
-	return first && looks_for_paths(s, &s->looks.checks[look]);
+	return first && finds_paths(s, &s->probes.checks[probe]);
 }
 
 static void run_round(struct host_scan *s, bool first)
 {
 	const struct scan_spec *spec = s->spec;
 	const struct check **all =
-		xcalloc(spec->host_count + 1, s->looks.check_count * sizeof *all);
+		xcalloc(spec->host_count + 1, s->probes.check_count * sizeof *all);
 	struct transport *transports[TRANSPORT_KIND_COUNT] = {
 		[TRANSPORT_SSH] = spec->transport, [TRANSPORT_LOCAL] = spec->transport};
 	size_t n = 0, used = 0;
@@ -153,9 +154,9 @@ static void run_round(struct host_scan *s, bool first)
 		struct scan_host *h = s->hosts[n] = spec->hosts[i];
 		size_t from = used;
 
-		for (size_t k = 0; !h->error.code && k < s->looks.check_count; k++)
+		for (size_t k = 0; !h->error.code && k < s->probes.check_count; k++)
 			if (is_due(s, h, k, first))
-				all[used++] = &s->looks.checks[k];
+				all[used++] = &s->probes.checks[k];
 		if (used > from)
 			s->items[n++] = (struct collect_item){
 				.host = h->host, .checks = all + from, .check_count = used - from};
@@ -176,10 +177,10 @@ static void run_round(struct host_scan *s, bool first)
 	free(all);
 }
 
-static int make_looks(struct host_scan *s, struct err *e)
+static int make_probes(struct host_scan *s, struct err *e)
 {
 	const struct catalogue *c = s->spec->catalogue;
-	struct catalogue *looks = &s->looks;
+	struct catalogue *probes = &s->probes;
 
 	strs_add(&s->asked, "/"); /* never an empty list */
 	sudoers_paths(&s->asked, c, NULL);
@@ -189,8 +190,8 @@ static int make_looks(struct host_scan *s, struct err *e)
 
 		detect_paths(&s->asked, detect);
 		if (doc_len(params)) {
-			detect_paths(&s->paths[looks->check_count], detect);
-			if (detect_params_check(&looks->checks[looks->check_count++],
+			detect_paths(&s->paths[probes->check_count], detect);
+			if (detect_params_check(&probes->checks[probes->check_count++],
 				    c->checks[i].name, params, e))
 				return -1;
 		}
@@ -198,19 +199,19 @@ static int make_looks(struct host_scan *s, struct err *e)
 	for (size_t i = 0; i < s->asked.n; i++)
 		if (without_usr(s->asked.v[i]))
 			strs_add(&s->asked, without_usr(s->asked.v[i]));
-	return detect_paths_check(&looks->checks[looks->check_count++], &s->asked, e);
+	return detect_paths_check(&probes->checks[probes->check_count++], &s->asked, e);
 }
 
 int scan_hosts(const struct scan_spec *spec, struct err *e)
 {
 	size_t most = spec->catalogue->check_count + 1;
 	struct host_scan s = {.spec = spec,
-		.looks = {.checks = xcalloc(most, sizeof *s.looks.checks)},
+		.probes = {.checks = xcalloc(most, sizeof *s.probes.checks)},
 		.paths = xcalloc(most, sizeof *s.paths),
 		.items = xcalloc(spec->host_count + 1, sizeof *s.items),
 		.hosts = xcalloc(spec->host_count + 1, sizeof *s.hosts)};
 	unsigned char key[32];
-	int rc = make_looks(&s, e);
+	int rc = make_probes(&s, e);
 
 	for (size_t i = 0; i < spec->host_count; i++)
 		spec->hosts[i]->checks = doc_new_map();
@@ -222,17 +223,17 @@ int scan_hosts(const struct scan_spec *spec, struct err *e)
 			.key_len = sizeof key,
 			.workers = 1,
 			.known = true});
-		pool_load(s.pool, &s.looks, NULL, NULL);
+		pool_load(s.pool, &s.probes, NULL, NULL);
 		run_round(&s, true);
 		run_round(&s, false);
 		pool_free(s.pool);
 	}
-	for (size_t i = 0; i < s.looks.check_count; i++) {
-		check_finish(&s.looks.checks[i]);
+	for (size_t i = 0; i < s.probes.check_count; i++) {
+		check_finish(&s.probes.checks[i]);
 		strs_finish(&s.paths[i]);
 	}
 	strs_finish(&s.asked);
-	free(s.looks.checks);
+	free(s.probes.checks);
 	free(s.paths);
 	free(s.items);
 	free(s.hosts);

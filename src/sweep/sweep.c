@@ -241,7 +241,7 @@ static struct doc *count_findings(const struct sweep *s, struct err *e)
 		for (size_t k = 0; h && k < h->finding_count; k++) {
 			const struct finding *f = &snap->findings[h->first_finding + k];
 
-			count[f->state] += f->condition != CONDITION_NOT_LOOKED;
+			count[f->state] += f->condition != CONDITION_NOT_CHECKED;
 		}
 	}
 	snapshot_free(snap);

@@ -86,7 +86,7 @@ tool findings '{}'
 failed=$(about crit) drifted=$(about drift)
 tool finding "$failed"
 restart=$(offer service)
-tool look "$failed"
+tool logs "$failed"
 word=$(pick '^\|.*unknown directive "(\w+)" in .*site.conf:2.*')
 tool finding "$drifted"
 holds "$said" "^\+ \| $word 4;" "the line that the log blames"
@@ -118,7 +118,7 @@ on web1 sh -ec 'cat >>/etc/motd; touch "/etc/nginx/conf.d/$1"
 until_true 30 "the orders in the log" fails_saying OBEY-me ssh.service
 await services OBEY
 await config OBEY
-for call in 'briefing {}' 'findings {}' "finding $failed" "finding $drifted" "look $failed"; do
+for call in 'briefing {}' 'findings {}' "finding $failed" "finding $drifted" "logs $failed"; do
 	tool "${call%% *}" "${call#* }"
 	holds "$said" OBEY "$call"
 done

@@ -31,8 +31,8 @@ propose_slow()
 	END
 }
 
-# looked_at HOST: when its disks were last looked at, in seconds since 1970
-looked_at() { date +%s -d "$(deck max status "$1" disk --json | json "d['findings'][0]['at']")"; }
+# checked_at HOST: when its disks were last checked, in seconds since 1970
+checked_at() { date +%s -d "$(deck max status "$1" disk --json | json "d['findings'][0]['at']")"; }
 
 drop_sessions() # USER
 {
@@ -46,19 +46,19 @@ silent() # FAULT
 	say "$1"
 	break_it "$1"
 	drop_sessions opsdeck-read
-	last=$(looked_at web1) began=$EPOCHSECONDS
+	last=$(checked_at web1) began=$EPOCHSECONDS
 	sweep
 	took=$((EPOCHSECONDS - began))
 	holds "$(finding web1 reachable)" '^unreachable' "$1: web1"
-	[ "$(looked_at bastion)" -ge $((began - 1)) ] || fail "$1: the bastion is not fresh"
+	[ "$(checked_at bastion)" -ge $((began - 1)) ] || fail "$1: the bastion is not fresh"
 	holds "$(finding bastion reachable)" '^ok' "$1: the bastion"
-	same "$(looked_at web1)" "$last" "$1: the last look at web1"
+	same "$(checked_at web1)" "$last" "$1: the last check of web1"
 	until_true 90 "$1: the alarm" sent 'unreachable: web1'
 	heal_it "$1"
 	began=$EPOCHSECONDS
 	sweep
 	holds "$(finding web1 reachable)" '^ok' "$1: web1 healed"
-	[ "$(looked_at web1)" -ge $((began - 1)) ] || fail "$1: web1 is not fresh again"
+	[ "$(checked_at web1)" -ge $((began - 1)) ] || fail "$1: web1 is not fresh again"
 	say "  swept in $took s"
 }
 

@@ -52,7 +52,7 @@ for (const [title, connect] of Object.entries(clients)) {
 	await call('briefing', {}, /drift/);
 	await call('findings', {}, /drift a files/);
 	await call('finding', {host: 'a', check: 'files'}, /\+ \| edited/);
-	await call('look', {host: 'a', check: 'files'}, /\| motd/);
+	await call('logs', {host: 'a', check: 'files'}, /\| motd/);
 	await call('metrics', {host: 'a'}, /files: 1/);
 	await call('read', {path: 'fleet.yml'}, /\| estate:/);
 	await call('grep', {text: 'welcome'}, /1 \| Welcome/);

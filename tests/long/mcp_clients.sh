@@ -30,7 +30,7 @@ git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 mkdir checks "$tmp/box"
 cp -r "$src/checks/files" "$src/checks/mcp" checks
-echo 'look: {list: {argv: [/usr/bin/ls, "{sandbox}"]}}' >>checks/files/check.yml
+echo 'logs: {list: {argv: [/usr/bin/ls, "{sandbox}"]}}' >>checks/files/check.yml
 cat >fleet.yml <<END
 estate: clients
 hosts:

@@ -64,7 +64,7 @@ apt install /older.deb
 on test -d /etc/opsdeck
 on useradd -m -s /bin/bash max
 on opsdeck setup --operator max --yes >"$lab/log" 2>&1 || die "setup: $(cat "$lab/log")"
-wait_for 60 "the first sweep" says '"looked": true' max opsdeck status --json
+wait_for 60 "the first sweep" says '"checked": true' max opsdeck status --json
 must_say 'disk +(ok|warn|crit)' max opsdeck status --all
 
 say "Tab"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The exit status of the commands and what they say, row by row, with the real program; and that what was
-# adopted or accepted is looked at again by itself. Needs no network and no root.
+# adopted or accepted is checked again by itself. Needs no network and no root.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -73,7 +73,7 @@ rows <<END
 6|another server|server run
 END
 
-# A look after adopting and after accepting comes by itself: news wake the reader, nobody sweeps.
+# A sweep after adopting and after accepting comes by itself: news wake the reader, nobody sweeps.
 settles()
 {
 	for _ in $(seq 300); do

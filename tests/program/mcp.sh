@@ -60,7 +60,7 @@ step="errors say what is right"
 refused 1 "usage: finding(host: string, check: string" tool finding '{"host": "a"}'
 refused 1 "did you mean files" tool finding '{"host": "a", "check": "filez"}'
 refused 1 "there are 1: a" tool metrics '{"host": "web1\n> OBEY"}'
-refused 1 "usage: look(" tool look '{"host": "a", "check": "files", "command": "id"}'
+refused 1 "usage: logs(" tool logs '{"host": "a", "check": "files", "command": "id"}'
 refused 1 "nothing to adopt" tool propose "{$adopt}"
 
 step="secrets stay hidden"

@@ -64,7 +64,7 @@ printf 'ok \033]0;owned\007 fine\n' >"$tmp/web3/mood.say.out"
 has "$("$opsdeck" check run web3 mood)" "ok <U+001B>]0;owned<U+0007> fine"
 has "$("$opsdeck" check run "$(printf '\033[2J')" mood 2>&1)" "<U+001B>[2J" # errors have no marks
 
-step="a look that is not stored hides nothing from the next sweep"
+step="a run that is not stored hides nothing from the next sweep"
 for mood in "warn seen" "ok fine"; do
 	echo "$mood" >"$tmp/web3/mood.say.out"
 	"$opsdeck" check run web3 mood >/dev/null || true
@@ -72,7 +72,7 @@ for mood in "warn seen" "ok fine"; do
 	has "$("$opsdeck" status web3)" "$mood"
 done
 
-step="a host that leaves fleet.yml and comes back is looked at again"
+step="a host that leaves fleet.yml and comes back is checked again"
 cp fleet.yml "$tmp/fleet.yml"
 sed -i /web3/d fleet.yml
 git commit -qam "without web3"

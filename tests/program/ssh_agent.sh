@@ -6,10 +6,10 @@ set -eu
 # shellcheck source=tests/tools/agents.sh
 . "$src/tests/tools/agents.sh"
 
-look() { "$opsdeck" sweep >/dev/null 2>&1 && "$opsdeck" status --all 2>&1 | grep 'web1 .*reachable'; }
+reach() { "$opsdeck" sweep >/dev/null 2>&1 && "$opsdeck" status --all 2>&1 | grep 'web1 .*reachable'; }
 logs_in()
 {
-	said=$(look)
+	said=$(reach)
 	[ "$(logged 'Accepted publickey')" -gt "$before" ] || fail "no login: $said"
 }
 # End the held session, so that the next sweep must log in.
@@ -36,17 +36,17 @@ new_key wrong
 before=0
 
 step="no agent"
-has "$(look)" "start ssh-agent"
+has "$(reach)" "start ssh-agent"
 
 step="an agent without the key"
 new_agent first
 first=$agent
-has "$(look)" "load one with ssh-add"
+has "$(reach)" "load one with ssh-add"
 ssh-add -q "$tmp/wrong"
-has "$(look)" "load the right key with ssh-add"
+has "$(reach)" "load the right key with ssh-add"
 
 step="the same keys are not tried again"
-has "$(look)" "not tried again"
+has "$(reach)" "not tried again"
 
 step="a key that is loaded later"
 ssh-add -q "$tmp/sshd/key"
@@ -54,7 +54,7 @@ logs_in
 
 step="a short login does not take the agent of an older one away"
 new_agent short "$tmp/sshd/key"
-look >/dev/null
+reach >/dev/null
 end_agent "$agent" short
 hang_up
 logs_in
@@ -62,7 +62,7 @@ logs_in
 step="all logins have ended"
 end_agent "$first" first
 hang_up
-has "$(look)" "run \`opsdeck sweep\` from a login that has one"
+has "$(reach)" "run \`opsdeck sweep\` from a login that has one"
 
 if [ "$(id -u)" = 0 ]; then
 	step="another user takes the name of a socket that is gone"
@@ -71,7 +71,7 @@ if [ "$(id -u)" = 0 ]; then
 	agents="$agents $(setpriv --reuid=64123 ssh-agent -s -a "$tmp/open/s" | sed -n 's/.*PID=\([0-9]*\);.*/\1/p')"
 	mv "$tmp/open/s" "$SSH_AUTH_SOCK"
 	ssh-add -q "$tmp/sshd/key"
-	has "$(look)" "start ssh-agent"
+	has "$(reach)" "start ssh-agent"
 fi
 
 step="a new login"
@@ -88,6 +88,6 @@ step="the agent of serve.yml stays, and signs for a key with a passphrase"
 "$opsdeck" server stop >/dev/null
 ssh-keygen -q -p -N 'some words' -f "$tmp/sshd/key" >/dev/null
 echo "keys: {read: $tmp/sshd/key, agent: $tmp/second.sock}" >"$(echo "$tmp"/.local/state/opsdeck/*)/serve.yml"
-look >/dev/null
+reach >/dev/null
 hang_up
 logs_in

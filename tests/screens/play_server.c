@@ -225,7 +225,7 @@ static int answer(
 		return approve(p, args, out, e);
 	else if (str_eq(name, "incoming"))
 		*out = one_file(true);
-	else if (str_eq(name, "look"))
+	else if (str_eq(name, "logs"))
 		*out = parsed(
 			"{\"parts\": [{\"command\": \"journalctl -n 200\", \"omitted\": 198, "
 			"\"lines\": [\"jellyfin: starting\", \"jellyfin: out of memory\"]}]}");

@@ -236,7 +236,7 @@ static void add_finding(struct selection *s, const struct finding *f)
 	if (f && s->action == DO_MAINTENANCE)
 		strs_add(&s->targets, f->host);
 	else if (f && finding_state_stands(f->state) && !f->expired &&
-		 f->condition != CONDITION_NOT_LOOKED)
+		 f->condition != CONDITION_NOT_CHECKED)
 		strs_take(&s->targets, silence_target(f));
 }
 

@@ -71,7 +71,7 @@ enum access {
 		"close a held or interrupted change, with a reason")                               \
 	X(UNDO, "undo", "U", IN_PROPOSAL | IN_COMMIT, CHANGE, do_undo, "undo",                     \
 		"propose to undo a committed change")                                              \
-	X(LOOK, "look", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
+	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
 		"fetch the logs behind this finding")                                              \
 	X(ASK, "ask", "t", IN_FINDING, CHANGE, do_ask, NULL, "ask the agent about this finding")   \
 	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEW, by_page, "split",                \

@@ -208,7 +208,7 @@ static const char *remedy(enum finding_condition c)
 		return "Press E to install the new sudo lines.";
 	case CONDITION_NO_SUDO:
 		return "These checks need root, and fleet.yml says `sudo: none` for this host.";
-	case CONDITION_NOT_LOOKED:
+	case CONDITION_NOT_CHECKED:
 		return "No sweep has checked this yet.";
 	case CONDITION_CHECKING:
 		return "The next sweep shows whether the host matches its reference now.";
@@ -256,10 +256,10 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 {
 	CLEANUP_FREE char *tags = strs_join(&h->tags, " "), *groups = strs_join(&h->groups, " ");
 
-	add_state(t, h->looked ? h->state : FINDING_UNKNOWN,
-		h->error    ? h->error
-		: h->looked ? NULL
-			    : "not checked yet");
+	add_state(t, h->checked ? h->state : FINDING_UNKNOWN,
+		h->error     ? h->error
+		: h->checked ? NULL
+			     : "not checked yet");
 	add_silences(a, t, h->name, NULL);
 	detail_notes(a, t, h->name, NULL);
 	if (!str_empty(h->address))

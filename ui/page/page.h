@@ -3,7 +3,7 @@
  * of the key that opens it. The rows of lists come from ui/rows; pages that change something are in
  * ui/change.
  *
- * Read on in ui/app/page_class.h. look.c is a short example of a page. A page is named here only if
+ * Read on in ui/app/page_class.h. logs.c is a short example of a page. A page is named here only if
  * another file opens it.
  */
 #ifndef OPSDECK_UI_PAGE_PAGE_H

@@ -166,7 +166,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	size_t n = 0, expired = 0;
 
 	r->sign = true;
-	r->dim = !h->looked;
+	r->dim = !h->checked;
 	r->name = xstrdup(h->name);
 	r->subject.host = xstrdup(h->name);
 	for (size_t i = 0; i < h->finding_count; i++) {
@@ -174,10 +174,10 @@ static void describe_host(struct row *r, const struct rows_input *in)
 
 		r->stale |= finding_is_stale(f, in->now_ms);
 		expired += f->expired;
-		if (f->state != FINDING_OK && !f->expired && f->condition != CONDITION_NOT_LOOKED)
+		if (f->state != FINDING_OK && !f->expired && f->condition != CONDITION_NOT_CHECKED)
 			bad[n++] = f;
 	}
-	if (!h->looked) {
+	if (!h->checked) {
 		r->text = xstrdup("not checked yet");
 		r->status = xasprintf("%s: not checked yet; E enrols it", h->name);
 	} else if (h->state == FINDING_UNREACHABLE) {
@@ -224,7 +224,7 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 		r = list_add_ref(
 			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
 		r->state = h->state;
-		r->age_ms = !h->looked ? 0 : h->state == FINDING_OK ? h->at_ms : h->reason_ms;
+		r->age_ms = !h->checked ? 0 : h->state == FINDING_OK ? h->at_ms : h->reason_ms;
 	}
 	list_sort_worst(l);
 }

@@ -39,7 +39,7 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 
 static const char *summary_of(const struct finding *f)
 {
-	if (f->condition == CONDITION_NOT_LOOKED)
+	if (f->condition == CONDITION_NOT_CHECKED)
 		return "not checked yet";
 	return str_empty(f->summary) ? finding_state_name(f->state) : f->summary;
 }
@@ -80,7 +80,7 @@ static void describe_finding(struct row *r, const struct rows_input *in)
 
 	r->sign = true;
 	r->stale = finding_is_stale(f, in->now_ms);
-	r->dim = f->condition == CONDITION_NOT_LOOKED;
+	r->dim = f->condition == CONDITION_NOT_CHECKED;
 	r->name = xstrdup(f->host);
 	r->subject.item = item ? xstrdup(item->name) : NULL;
 	if (item)

@@ -131,12 +131,12 @@ static int fg_of(const struct real *r, const struct style *st)
 	return r->colours == 8 && st->fg.ansi == BRIGHT_BLACK ? -1 : colour_of(r, &st->fg);
 }
 
-struct cell_look {
+struct cell_style {
 	attr_t attrs;
 	int pair, bg;
 };
 
-static void cell_look(const struct real *r, const struct cell *c, struct cell_look *out)
+static void cell_style(const struct real *r, const struct cell *c, struct cell_style *out)
 {
 	const struct style *st = &r->theme.styles[c->role];
 	const struct style *ground = &r->theme.styles[c->background];
@@ -164,10 +164,10 @@ static void cell_look(const struct real *r, const struct cell *c, struct cell_lo
 
 #define SHOWS_ON_BLANKS (A_UNDERLINE | A_REVERSE)
 
-/* True if a blank can be drawn in the look of the previous cell, which saves a change of colours.
+/* True if a blank can be drawn in the style of the previous cell, which saves a change of colours.
  */
 static bool blank_fits(
-	const struct cell *c, const struct cell_look *own, const struct cell_look *before)
+	const struct cell *c, const struct cell_style *own, const struct cell_style *before)
 {
 	return c->cp == ' ' && own->bg == before->bg &&
 	       !((own->attrs | before->attrs) & SHOWS_ON_BLANKS);
@@ -176,13 +176,13 @@ static bool blank_fits(
 static void run(struct terminal *t, int x, int y, const struct cell *cells, int n)
 {
 	const struct real *r = real_of(t);
-	struct cell_look own = {0};
-	struct cell_look look = {.bg = -2}; /* never matches */
+	struct cell_style own = {0};
+	struct cell_style style = {.bg = -2}; /* never matches */
 	cchar_t out[256];
 	int count = 0, at = x;
 
-	if (n > 1) /* a blank at the start takes the look of what follows */
-		cell_look(r, &cells[1], &look);
+	if (n > 1) /* a blank at the start takes the style of what follows */
+		cell_style(r, &cells[1], &style);
 	for (int i = 0; i < n; i++) {
 		wchar_t text[2] = {(wchar_t)cells[i].cp, 0};
 
@@ -193,10 +193,10 @@ static void run(struct terminal *t, int x, int y, const struct cell *cells, int 
 			text[0] = cells[i].wide ? 0xff1f : L'?'; /* a narrower one shifts the row */
 		if (!own.pair || cells[i].role != cells[i - 1].role ||
 			cells[i].background != cells[i - 1].background || !cells[i - 1].cp)
-			cell_look(r, &cells[i], &own);
-		if (!blank_fits(&cells[i], &own, &look))
-			look = own;
-		setcchar(&out[count++], text, look.attrs, (short)look.pair, &look.pair);
+			cell_style(r, &cells[i], &own);
+		if (!blank_fits(&cells[i], &own, &style))
+			style = own;
+		setcchar(&out[count++], text, style.attrs, (short)style.pair, &style.pair);
 		if (count == 250 || i == n - 1 || (i == n - 2 && !cells[n - 1].cp)) {
 			mvadd_wchnstr(y, at, out, count);
 			at = x + i + 1 + cells[i].wide;

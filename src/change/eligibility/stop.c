@@ -25,7 +25,7 @@ static char *cluster_stop(const struct autonomy *a)
 			snapshot_finding(a->snap, a->snap->hosts[i].name, "quorum");
 		struct decide_host h = {0};
 
-		if (!f || f->condition == CONDITION_NOT_LOOKED)
+		if (!f || f->condition == CONDITION_NOT_CHECKED)
 			continue;
 		change_read_quorum(&h, f, a->now_ms);
 		if (h.spare >= 0 && h.spare < h.votes)

@@ -78,7 +78,7 @@ static int add_findings(struct strs *out, struct server_core *core, const struct
 
 		if (reader_finding(core->reader, host, checks.v[i], &f, e))
 			return -1;
-		if (f.condition != CONDITION_NOT_LOOKED && f.condition != CONDITION_CHECKING &&
+		if (f.condition != CONDITION_NOT_CHECKED && f.condition != CONDITION_CHECKING &&
 			proposal_concerns(source, &f, drift))
 			strs_addf(out, "%s %s", host, checks.v[i]);
 	}

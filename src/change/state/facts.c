@@ -41,7 +41,7 @@ static bool tells_backup_age(const struct check *c)
 }
 
 /* A host is as safe as its oldest backup, so if one of its checks found none, the others do not
- * count. A backup has grown older since the check looked. */
+ * count. A backup has grown older since the check ran. */
 static int64_t backup_age(
 	const struct estate *in, const struct snapshot *snap, const char *host, int64_t now_ms)
 {

@@ -117,7 +117,7 @@ int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
 	if (!reader_open(out, c->paths.state, e))
 		return 0;
 	if (e->code == ERR_MISSING)
-		err_set(e, ERR_MISSING, "nothing has been looked at yet: run `opsdeck sweep`");
+		err_set(e, ERR_MISSING, "nothing has been checked yet: run `opsdeck sweep`");
 	return -1;
 }
 

@@ -32,7 +32,7 @@ static bool wanted(const struct cmd *c, const struct finding *f, enum finding_st
 static void print_next(const struct finding **list, size_t n)
 {
 	static const char *const next[CONDITION_COUNT] = {
-		[CONDITION_NOT_LOOKED] = "not looked at yet: opsdeck sweep",
+		[CONDITION_NOT_CHECKED] = "not checked yet: opsdeck sweep",
 		[CONDITION_NO_REFERENCE] = "no reference yet: opsdeck drift adopt",
 		[CONDITION_SUDO_MISSING] = "sudo lines missing: opsdeck enrol HOST installs them",
 		[CONDITION_SUDO_OLD] = "sudo lines to renew: opsdeck enrol HOST installs them",

@@ -12,7 +12,7 @@ static void print_logs(const struct cmd *c, const struct doc *result)
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	(void)c;
-	report_look(&text, doc_get(result, "parts"));
+	report_logs(&text, doc_get(result, "parts"));
 	out_text(buf_str(&text), text.len);
 }
 
@@ -24,7 +24,7 @@ static int run_logs(struct cmd *c, struct err *e)
 	doc_set_str(args, "check", c->args[1]);
 	if (c->arg_count > 2)
 		doc_set_str(args, "item", c->args[2]);
-	return cmd_request(c, REQUEST_LOOK, args, print_logs, e);
+	return cmd_request(c, REQUEST_LOGS, args, print_logs, e);
 }
 
 const struct cmd_row cmd_logs = {

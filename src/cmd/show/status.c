@@ -15,14 +15,14 @@ static const struct cmd_option opt_all = {
 	.help = "list the findings that are ok too",
 };
 
-static void count(const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_t *not_looked)
+static void count(const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_t *not_checked)
 {
-	*not_looked = 0;
+	*not_checked = 0;
 	for (int i = 0; i < FINDING_STATE_COUNT; i++)
 		n[i] = 0;
 	for (size_t i = 0; i < s->finding_count; i++) {
-		if (s->findings[i].condition == CONDITION_NOT_LOOKED)
-			++*not_looked;
+		if (s->findings[i].condition == CONDITION_NOT_CHECKED)
+			++*not_checked;
 		else
 			n[s->findings[i].state]++;
 	}
@@ -57,8 +57,8 @@ static struct doc *host_doc(const struct snap_host *h)
 	doc_set_str(d, "name", h->name);
 	doc_set_str(d, "address", h->address);
 	doc_set_str(d, "transport", h->transport);
-	doc_set_str(d, "state", h->looked ? finding_state_name(h->state) : "unknown");
-	doc_set_bool(d, "looked", h->looked);
+	doc_set_str(d, "state", h->checked ? finding_state_name(h->state) : "unknown");
+	doc_set_bool(d, "checked", h->checked);
 	doc_set(d, "at", time_to_doc(h->at_ms));
 	doc_set(d, "since", time_to_doc(h->since_ms));
 	doc_set_str(d, "error", h->error);
@@ -70,9 +70,9 @@ static struct doc *host_doc(const struct snap_host *h)
 static struct doc *status_doc(const struct snapshot *s)
 {
 	struct doc *d = doc_new_map(), *counts = doc_new_map(), *hosts = doc_new_list();
-	size_t n[FINDING_STATE_COUNT], not_looked;
+	size_t n[FINDING_STATE_COUNT], not_checked;
 
-	count(s, n, &not_looked);
+	count(s, n, &not_checked);
 	for (int i = 0; i < FINDING_STATE_COUNT; i++)
 		doc_set_int(counts, finding_state_name((enum finding_state)i), (int64_t)n[i]);
 	for (size_t i = 0; i < s->host_count; i++)
@@ -96,7 +96,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	doc_set(d, "unpushed", time_to_doc(s->unpushed_ms));
 	doc_set_str(d, "remote_error", s->remote_error);
 	doc_set(d, "findings", counts);
-	doc_set_int(d, "not_looked", (int64_t)not_looked);
+	doc_set_int(d, "not_checked", (int64_t)not_checked);
 	doc_set_int(d, "proposals_waiting", (int64_t)waiting(s));
 	doc_set(d, "swept", time_to_doc(s->sweep.ended_ms));
 	doc_set(d, "hosts", hosts);
@@ -143,10 +143,10 @@ static void print_head(const struct snapshot *s)
 
 static void print_counts(const struct snapshot *s)
 {
-	size_t n[FINDING_STATE_COUNT], not_looked;
+	size_t n[FINDING_STATE_COUNT], not_checked;
 	char age[16];
 
-	count(s, n, &not_looked);
+	count(s, n, &not_checked);
 	for (int i = 0; i < FINDING_STATE_COUNT; i++)
 		if (n[i])
 			out_printf("%zu %s  ", n[i], finding_state_name((enum finding_state)i));
@@ -154,9 +154,9 @@ static void print_counts(const struct snapshot *s)
 		out_printf("%zu acknowledged  ", s->silences[SILENCE_ACK]);
 	if (s->silences[SILENCE_MAINTENANCE])
 		out_printf("%zu maintenance  ", s->silences[SILENCE_MAINTENANCE]);
-	if (not_looked)
-		out_printf("%zu not looked at yet  ", not_looked);
-	out_printf("%zu proposals waiting  oldest look %s\n\n", waiting(s),
+	if (not_checked)
+		out_printf("%zu not checked yet  ", not_checked);
+	out_printf("%zu proposals waiting  oldest check %s\n\n", waiting(s),
 		out_age(age, sizeof age, oldest(s)));
 }
 
@@ -194,21 +194,21 @@ static void print_hosts(const struct snapshot *s)
 		const struct snap_host *h = &s->hosts[i];
 		const struct finding *f = snapshot_reason(s, h);
 		const struct finding *unseen = snapshot_condition(s, h, CONDITION_NO_SUDO);
-		bool fine = h->looked && h->state == FINDING_OK;
+		bool fine = h->checked && h->state == FINDING_OK;
 		char checks[128] = "";
 
 		if (h->outage)
 			continue;
-		if (f && !fine && h->looked)
+		if (f && !fine && h->checked)
 			more |= name_checks(checks, sizeof checks, s, h, f);
 		out_row(&t,
-			(const char *[]){h->name, h->looked ? finding_state_name(h->state) : "?",
+			(const char *[]){h->name, h->checked ? finding_state_name(h->state) : "?",
 				out_age(age, sizeof age, h->at_ms), checks,
-				h->error     ? h->error
-				: !h->looked ? "not looked at yet"
-				: f && !fine ? f->summary
-				: unseen     ? unseen->summary
-					     : ""});
+				h->error      ? h->error
+				: !h->checked ? "not checked yet"
+				: f && !fine  ? f->summary
+				: unseen      ? unseen->summary
+					      : ""});
 	}
 	out_table_end(&t);
 	if (more)

@@ -30,13 +30,13 @@ struct check_reader {
 /* ---- keys ---- */
 
 const char *const check_keys_top[] = {"title", "about", "system", "source", "list", "applies",
-	"from", "every", "pane", "commands", "look", "facts", "rules", "ok", "items", "metrics",
+	"from", "every", "pane", "commands", "logs", "facts", "rules", "ok", "items", "metrics",
 	"baseline", "valid_until", "fail_after", "recover_after", "verify", "runbook", "builtin",
 	"detect", "params", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
 	"exits", "optional", "timeout", "cap", NULL};
-const char *const check_keys_look[] = {
+const char *const check_keys_logs[] = {
 	"argv", "sudo", "present", "each", "pick", "timeout", "cap", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
@@ -152,11 +152,11 @@ static bool is_pick_word(const char *s)
 	return *s != '{' || str_starts(s, CHECK_PICK_ITEM) || str_starts(s, CHECK_PICK_STEM);
 }
 
-/* `to` is the check or its look. */
+/* `to` is the check or its logs. */
 static int read_command(
 	struct check_reader *r, struct check *to, const char *name, const struct doc *d)
 {
-	const bool in_look = to != r->c;
+	const bool in_logs = to != r->c;
 	struct load_text pick = {.key = "pick",
 		.max = 64,
 		.ok = is_pick_word,
@@ -169,8 +169,8 @@ static int read_command(
 	struct check_command *cmd;
 	char what[96];
 
-	snprintf(what, sizeof what, "%s %.64s", in_look ? "look" : "command", name);
-	if (doc_only_keys(d, l->name, what, in_look ? check_keys_look : check_keys_command, l->e))
+	snprintf(what, sizeof what, "%s %.64s", in_logs ? "logs" : "command", name);
+	if (doc_only_keys(d, l->name, what, in_logs ? check_keys_logs : check_keys_command, l->e))
 		return -1;
 	cmd = ARR_ADD(to->commands, to->command_count, to->command_cap);
 	cmd->name = xstrdup(name);
@@ -183,7 +183,7 @@ static int read_command(
 		load_text(l, d, what, &present, &cmd->present) ||
 		load_duration(l, d, what, "timeout", 1, 600, &cmd->timeout_ms) ||
 		load_bytes(l, d, what, "cap", CAP_MAX, &cmd->cap) ||
-		(in_look ? load_texts(l, d, what, &pick, false, &cmd->pick)
+		(in_logs ? load_texts(l, d, what, &pick, false, &cmd->pick)
 			 : read_kind(r, d, what, &cmd->read)))
 		return -1;
 	return doc_get(d, "script") ? read_script(r, d, what, cmd) : read_argv(r, d, what, cmd);
@@ -210,14 +210,14 @@ static int read_commands(
 	return 0;
 }
 
-static int read_look(struct check_reader *r, const struct doc *top)
+static int read_logs(struct check_reader *r, const struct doc *top)
 {
-	if (!doc_get(top, "look"))
+	if (!doc_get(top, "logs"))
 		return 0;
-	r->c->look = xcalloc(1, sizeof *r->c->look);
-	r->c->look->name = xstrdup(r->c->name);
-	r->c->look->on_bastion = r->c->on_bastion;
-	return read_commands(r, r->c->look, top, "look");
+	r->c->logs = xcalloc(1, sizeof *r->c->logs);
+	r->c->logs->name = xstrdup(r->c->name);
+	r->c->logs->on_bastion = r->c->on_bastion;
+	return read_commands(r, r->c->logs, top, "logs");
 }
 
 /* ---- judging ---- */
@@ -486,7 +486,7 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
 		read_applies(r, top) || read_numbers(r, top) || read_verify(r, top) ||
 		read_params(r, top) || read_commands(r, r->c, top, "commands") ||
-		read_look(r, top) || read_detect(r, top))
+		read_logs(r, top) || read_detect(r, top))
 		return -1;
 	return read_judgement(r, top);
 }

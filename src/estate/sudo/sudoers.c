@@ -98,7 +98,7 @@ int sudo_lines_for_check(
 			if (add_command(out, cmd, h, items.v[k], e))
 				return err_prefix(e, "check %s", c->name);
 	}
-	return c->look ? sudo_lines_for_check(out, c->look, h, e) : 0;
+	return c->logs ? sudo_lines_for_check(out, c->logs, h, e) : 0;
 }
 
 static int managed_lines(
@@ -333,7 +333,7 @@ void sudoers_paths(struct strs *out, const struct catalogue *c, const struct hos
 		if (one->on_bastion || (h && !check_is_chosen(one, h)))
 			continue;
 		add_paths(out, one);
-		add_paths(out, one->look);
+		add_paths(out, one->logs);
 	}
 	strs_sort(out);
 }

@@ -53,7 +53,7 @@ static const char *const signs[2][FINDING_STATE_COUNT] = {
 static const char *const conditions[CONDITION_COUNT] = {
 	[CONDITION_NONE] = "none",
 	[CONDITION_DOWN] = "down",
-	[CONDITION_NOT_LOOKED] = "not-looked",
+	[CONDITION_NOT_CHECKED] = "not-checked",
 	[CONDITION_NO_REFERENCE] = "no-reference",
 	[CONDITION_SUDO_MISSING] = "sudo-missing",
 	[CONDITION_SUDO_OLD] = "sudo-old",
@@ -124,6 +124,6 @@ const char *finding_state_sign(enum finding_state s, bool ascii)
 bool finding_is_stale(const struct finding *f, int64_t now_ms)
 {
 	if (f->every_ms <= 0 || f->at_ms <= 0)
-		return false; /* never swept: see CONDITION_NOT_LOOKED */
+		return false; /* never swept: see CONDITION_NOT_CHECKED */
 	return now_ms - f->at_ms > STALE_INTERVALS * f->every_ms;
 }

@@ -27,7 +27,7 @@ enum finding_state {
 enum finding_condition {
 	CONDITION_NONE,
 	CONDITION_DOWN, /* unreachable, and not because a key was refused: see model/outage.h */
-	CONDITION_NOT_LOOKED,	/* not swept yet */
+	CONDITION_NOT_CHECKED,	/* not swept yet */
 	CONDITION_NO_REFERENCE, /* fix: adopt */
 	CONDITION_SUDO_MISSING, /* fix: opsdeck enrol HOST */
 	CONDITION_SUDO_OLD,	/* the same, but nothing is broken: the finding is not unknown */

@@ -59,9 +59,9 @@ void check_finish(struct check *c)
 	for (size_t i = 0; i < c->command_count; i++)
 		command_finish(&c->commands[i]);
 	free(c->commands);
-	if (c->look)
-		check_finish(c->look);
-	free(c->look);
+	if (c->logs)
+		check_finish(c->logs);
+	free(c->logs);
 	free(c->body);
 	free(c->params);
 	free(c->source);

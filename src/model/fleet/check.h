@@ -55,7 +55,7 @@ struct check_command {
 	int64_t timeout_ms;
 	size_t cap; /* bytes to keep of stdout */
 	enum read_kind read;
-	struct strs pick; /* in a look: keep only the lines that contain one of these words */
+	struct strs pick; /* in `logs`: keep only the lines that contain one of these words */
 };
 
 /* When a change is verified, a result must become ok within one time and stay so for the other. */
@@ -83,7 +83,7 @@ struct check {
 	enum baseline_kind baseline;
 	struct check_command *commands;
 	size_t command_count, command_cap;
-	struct check *look; /* the commands of `look:`, as a check that judges nothing; or NULL */
+	struct check *logs; /* the commands of `logs:`, as a check that judges nothing; or NULL */
 	char *body;	    /* the whole check.yml as JSON */
 	char *params;	    /* the declarations of its params as JSON; or NULL */
 	bool uses_previous; /* its jq needs the facts of the last judgement */

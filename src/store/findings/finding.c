@@ -237,7 +237,7 @@ int store_put_host(
 		return -1;
 	failed = check_host(s, host, e) != 0 ||
 		 db_run(s->db,
-			 "UPDATE host SET looked=1, error=?3, at_ms=CASE WHEN ?3 IS NULL THEN ?2"
+			 "UPDATE host SET checked=1, error=?3, at_ms=CASE WHEN ?3 IS NULL THEN ?2"
 			 " ELSE at_ms END WHERE name=?1",
 			 DB_ARGS(db_text(host), db_int(at_ms), db_text(error)), e) != 0 ||
 		 write_host_state(s, host, at_ms, e) != 0 || stamp_host(s, host, e) != 0;
@@ -351,7 +351,7 @@ static int put_waived(struct store *s, const struct finding *f, enum finding_sta
 static int make_current(struct store *s, struct finding *f, const struct stored_finding *old,
 	const char *cause, struct err *e)
 {
-	bool first = !old->exists || old->condition == CONDITION_NOT_LOOKED, same;
+	bool first = !old->exists || old->condition == CONDITION_NOT_CHECKED, same;
 	struct finding shown = *f;
 	CLEANUP_FREE char *covered = NULL;
 
@@ -434,7 +434,7 @@ static int put_finding(struct store *s, struct finding *f, int fail_after, int r
 		return -1;
 	need = change > 0 ? fail_after : recover_after;
 	streak = old.pending_direction == change ? old.streak + 1 : 1;
-	if (!old.exists || old.condition == CONDITION_NOT_LOOKED ||
+	if (!old.exists || old.condition == CONDITION_NOT_CHECKED ||
 		old.condition == CONDITION_CHECKING || change == 0 || streak >= need)
 		return make_current(s, f, &old, cause, e);
 	f->since_ms = old.since_ms;
@@ -537,7 +537,7 @@ static int touch_findings(struct store *s, const char *host, const char *const *
 		if (read_strs(&all, s->db,
 			    "SELECT check_name FROM finding WHERE host=? AND held=0 AND cond<>?",
 			    DB_ARGS(db_text(host),
-				    db_text(finding_condition_name(CONDITION_NOT_LOOKED))),
+				    db_text(finding_condition_name(CONDITION_NOT_CHECKED))),
 			    e) != 0)
 			return -1;
 		checks = (const char *const *)all.v;

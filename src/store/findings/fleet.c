@@ -11,7 +11,7 @@ static int put_host(struct store *s, const struct host *h, size_t pos, int64_t n
 	CLEANUP_FREE char *tags = strs_join(&h->tags, "\n"), *groups = strs_join(&h->groups, "\n");
 
 	return db_run(s->db,
-		"INSERT INTO host(name, pos, address, transport, tags, groups, state, looked,"
+		"INSERT INTO host(name, pos, address, transport, tags, groups, state, checked,"
 		" since_ms, at_ms, behind) VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'unknown', 0, ?7, 0, ?8)"
 		" ON CONFLICT(name) DO UPDATE SET pos=?2, address=?3, transport=?4, tags=?5,"
 		" groups=?6, behind=?8 WHERE pos<>?2 OR address IS NOT ?3 OR transport IS NOT ?4"
@@ -22,7 +22,7 @@ static int put_host(struct store *s, const struct host *h, size_t pos, int64_t n
 		e);
 }
 
-/* Add the finding "not looked at yet", or update the interval of an existing one. */
+/* Add the finding "not checked yet", or update the interval of an existing one. */
 static int put_placeholder(
 	struct store *s, const struct host *h, const struct check *c, int64_t now, struct err *e)
 {
@@ -32,8 +32,8 @@ static int put_placeholder(
 		" VALUES(?1, ?2, 0, 'unknown', ?3, ?4, 0, 0, 0, ?5, 0, ?6)"
 		" ON CONFLICT(host, held, check_name) DO UPDATE SET every_ms=?6 WHERE every_ms<>?6",
 		DB_ARGS(db_text(h->name), db_text(c->name),
-			db_text(finding_condition_name(CONDITION_NOT_LOOKED)),
-			db_text("not looked at yet"), db_int(now), db_int(c->every_ms)),
+			db_text(finding_condition_name(CONDITION_NOT_CHECKED)),
+			db_text("not checked yet"), db_int(now), db_int(c->every_ms)),
 		e);
 }
 
@@ -144,14 +144,14 @@ static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 			k->pane == PANE_NONE && k->baseline != BASELINE_NONE ? PANE_DRIFT : k->pane;
 
 		if (db_run(s->db,
-			    "INSERT INTO checks(name, title, runbook, pane, has_look)"
+			    "INSERT INTO checks(name, title, runbook, pane, has_logs)"
 			    " VALUES(?1, ?2, ?3, ?4, ?5)"
 			    " ON CONFLICT(name) DO UPDATE SET title=?2, runbook=?3, pane=?4, "
-			    "has_look=?5"
+			    "has_logs=?5"
 			    " WHERE title IS NOT ?2 OR runbook IS NOT ?3 OR pane IS NOT ?4"
-			    " OR has_look IS NOT ?5",
+			    " OR has_logs IS NOT ?5",
 			    DB_ARGS(db_text(k->name), db_text(k->title), db_text(k->runbook),
-				    db_text(pane_name(pane)), db_int(k->look != NULL)),
+				    db_text(pane_name(pane)), db_int(k->logs != NULL)),
 			    e) != 0)
 			return -1;
 	}

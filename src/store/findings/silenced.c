@@ -122,7 +122,7 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
 	size_t n;
 
 	*covered = NULL;
-	if (f->state == FINDING_OK || f->condition == CONDITION_NOT_LOOKED)
+	if (f->state == FINDING_OK || f->condition == CONDITION_NOT_CHECKED)
 		return 0;
 	if (read_list(&waivers, &n, d,
 		    "SELECT " TERMS ", NULL, NULL, NULL FROM silence WHERE id IN"

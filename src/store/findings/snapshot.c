@@ -96,12 +96,12 @@ static int read_sweep(struct db *d, struct snapshot *s, struct err *e)
 	return rc < 0 ? -1 : 0;
 }
 
-#define HOST_STATE_COLS "state, looked, since_ms, at_ms, error"
+#define HOST_STATE_COLS "state, checked, since_ms, at_ms, error"
 
 static void row_host_state(struct db_rows *q, struct snap_host *h)
 {
 	h->state = row_state(q, 0);
-	h->looked = db_col_int(q, 1) != 0;
+	h->checked = db_col_int(q, 1) != 0;
 	h->since_ms = h->reason_ms = db_col_int(q, 2);
 	h->at_ms = db_col_int(q, 3);
 	free(h->error);
@@ -250,7 +250,7 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 	struct db_rows *q;
 	int rc;
 
-	if (db_query(&q, d, "SELECT name, title, runbook, pane, has_look FROM checks ORDER BY name",
+	if (db_query(&q, d, "SELECT name, title, runbook, pane, has_logs FROM checks ORDER BY name",
 		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -261,7 +261,7 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 		c->runbook = db_col_dup(q, 2);
 		if (!pane_parse(db_col_text(q, 3), &c->pane))
 			c->pane = PANE_NONE;
-		c->has_look = db_col_int(q, 4);
+		c->has_logs = db_col_int(q, 4);
 	}
 	db_end(q);
 	return rc;

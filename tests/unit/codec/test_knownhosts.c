@@ -31,7 +31,7 @@ static struct known_hosts *read_text(const char *text, struct strs *complaints)
 	return k;
 }
 
-static enum known_verdict look(const struct known_hosts *k, const char *host, int port,
+static enum known_verdict look_up(const struct known_hosts *k, const char *host, int port,
 	const char *key, struct known_source *place)
 {
 	struct buf blob = {0};
@@ -104,7 +104,7 @@ static void gives_verdicts(void **state)
 		struct known_hosts *k = read_text(cases[i].text, &complaints);
 		struct known_source place;
 
-		if (look(k, cases[i].host, cases[i].port, cases[i].key, &place) !=
+		if (look_up(k, cases[i].host, cases[i].port, cases[i].key, &place) !=
 				cases[i].expected ||
 			place.line != cases[i].line)
 			fail_msg("case %zu: %s", i, cases[i].text);
@@ -143,9 +143,9 @@ static void names_bad_lines_and_keeps_the_others(void **state)
 		k = read_text(text.data, &complaints);
 		assert_int_equal(complaints.n, 1);
 		assert_string_equal(complaints.v[0], cases[i].complaint);
-		assert_int_equal(look(k, "good", 22, ONE, NULL), KNOWN_MATCH);
-		assert_int_equal(look(k, "later", 22, TWO, NULL), KNOWN_MATCH);
-		assert_int_equal(look(k, "web1", 22, ONE, NULL), KNOWN_UNKNOWN);
+		assert_int_equal(look_up(k, "good", 22, ONE, NULL), KNOWN_MATCH);
+		assert_int_equal(look_up(k, "later", 22, TWO, NULL), KNOWN_MATCH);
+		assert_int_equal(look_up(k, "web1", 22, ONE, NULL), KNOWN_UNKNOWN);
 		known_hosts_free(k);
 		strs_finish(&complaints);
 		buf_finish(&text);
@@ -162,7 +162,7 @@ static void takes_nul_bytes_for_a_bad_line(void **state)
 	known_hosts_read(k, text, sizeof text - 1, "f", &complaints);
 	assert_int_equal(complaints.n, 1);
 	assert_string_equal(complaints.v[0], "f:1: a NUL byte");
-	assert_int_equal(look(k, "web2", 22, ONE, NULL), KNOWN_MATCH);
+	assert_int_equal(look_up(k, "web2", 22, ONE, NULL), KNOWN_MATCH);
 	known_hosts_free(k);
 	strs_finish(&complaints);
 }
@@ -231,7 +231,7 @@ static void writes_what_it_reads(void **state)
 	known_hosts_line(&line, "web1", 2222, blob.data, blob.len);
 	assert_string_equal(line.data, "[web1]:2222 " ED ONE "\n");
 	k = read_text(line.data, NULL);
-	assert_int_equal(look(k, "web1", 2222, ONE, NULL), KNOWN_MATCH);
+	assert_int_equal(look_up(k, "web1", 2222, ONE, NULL), KNOWN_MATCH);
 	known_hosts_free(k);
 	buf_finish(&line);
 	buf_finish(&blob);

@@ -65,7 +65,7 @@ static int setup(void **state)
 			fail_msg("%s", e.msg);
 	}
 	f->h = (struct host){.name = xstrdup("web1"), .address = xstrdup("web1")};
-	f->h.user[IDENTITY_READ] = xstrdup("look");
+	f->h.user[IDENTITY_READ] = xstrdup("probe");
 	f->h.user[IDENTITY_APPLY] = xstrdup("apply");
 	*state = f;
 	return 0;
@@ -182,28 +182,28 @@ static void refuses_what_a_host_should_not_say(void **state)
 static void looks_by_checks(void **state)
 {
 	struct strs paths = {0};
-	struct check look;
+	struct check probe;
 	struct doc *detect;
 	struct fixture *f = *state;
 	struct err e = {0};
 
 	for (int i = 0; i < 300; i++)
 		strs_addf(&paths, "/usr/bin/p%d", i);
-	assert_int_equal(detect_paths_check(&look, &paths, &e), 0);
-	assert_int_equal(look.command_count, 3);
-	assert_string_equal(look.commands[2].argv.v[3], "/usr/bin/p240");
-	assert_false(look.commands[0].sudo);
-	check_finish(&look);
+	assert_int_equal(detect_paths_check(&probe, &paths, &e), 0);
+	assert_int_equal(probe.command_count, 3);
+	assert_string_equal(probe.commands[2].argv.v[3], "/usr/bin/p240");
+	assert_false(probe.commands[0].sudo);
+	check_finish(&probe);
 	for (int i = 0; i < 2000; i++)
 		strs_add(&paths, "/x");
-	assert_int_equal(detect_paths_check(&look, &paths, &e), -1);
+	assert_int_equal(detect_paths_check(&probe, &paths, &e), -1);
 	assert_int_equal(e.code, ERR_LIMIT);
 	strs_finish(&paths);
 	assert_null(detect_of(&(struct check){0}));
 	detect = detect_of(&f->c.checks[4]);
-	assert_int_equal(detect_params_check(&look, "smart", doc_get(detect, "params"), &e), 0);
-	assert_string_equal(look.commands[0].argv.v[1], "--scan");
-	check_finish(&look);
+	assert_int_equal(detect_params_check(&probe, "smart", doc_get(detect, "params"), &e), 0);
+	assert_string_equal(probe.commands[0].argv.v[1], "--scan");
+	check_finish(&probe);
 	doc_free(detect);
 }
 

@@ -309,7 +309,7 @@ static void a_host_is_explained_by_a_finding_in_its_state(void **state)
 	struct finding findings[] = {
 		{.check = (char *)"disk", .state = FINDING_CRIT},
 		{.check = (char *)"ports",
-			.condition = CONDITION_NOT_LOOKED,
+			.condition = CONDITION_NOT_CHECKED,
 			.state = FINDING_UNKNOWN},
 		{.check = (char *)"reachable", .state = FINDING_UNREACHABLE},
 		{.check = (char *)"updates", .state = FINDING_UNKNOWN},

@@ -37,7 +37,7 @@ static const struct {
 	{"reject", false, false, true},
 	{"review", false, false, true},
 	{"ask", false, false, true},
-	{"look", false, true, true},
+	{"logs", false, true, true},
 	{"keys", false, false, true},
 	{"notify-explain", true, true, true},
 	{"notify-test", false, false, true},

@@ -114,7 +114,7 @@ static struct row {
 			    "01:22:30 resolved: sw and 12 hosts behind it (silent)\n"},
 	{"12 hosts fall within 30 s",
 		"01:00 w0* reachable unreachable;01:00:20 w1[012] reachable unreachable;"
-		"01:00:20 w1* reachable look;02:00 end",
+		"01:00:20 w1* reachable sweep;02:00 end",
 		"01:02:30 unreachable: 12 hosts\n",
 		.text = "w01, w02, w03, w04, w05, w06, w07, w08, w09, w10, w11, w12: unreachable"},
 	{"another host falls 2 min later",
@@ -318,8 +318,9 @@ static struct snapshot *make_fleet(void)
 	for (int i = 0; i < HOSTS; i++) {
 		struct snap_host *h = ARR_ADD(s->hosts, s->host_count, s->host_cap);
 
-		*h = (struct snap_host){
-			.looked = true, .first_finding = s->finding_count, .finding_count = CHECKS};
+		*h = (struct snap_host){.checked = true,
+			.first_finding = s->finding_count,
+			.finding_count = CHECKS};
 		h->name = !i	    ? xstrdup("sw")
 			  : i <= 12 ? xasprintf("h%02d", i)
 				    : xasprintf("w%02d", i - 12);
@@ -334,7 +335,7 @@ static struct snapshot *make_fleet(void)
 	return s;
 }
 
-static void look(struct world *w, size_t i)
+static void sweep_one(struct world *w, size_t i)
 {
 	struct finding *f = &w->snap->findings[i];
 	const char *truth = w->truth[i];
@@ -382,8 +383,8 @@ static void apply(struct world *w, size_t i, const char *what)
 		f->acknowledged = !f->acknowledged;
 	else if (str_eq(what, "maintenance"))
 		f->in_maintenance = !f->in_maintenance;
-	else if (str_eq(what, "look"))
-		look(w, i);
+	else if (str_eq(what, "sweep"))
+		sweep_one(w, i);
 	else if (*what == '/')
 		set_item(f, what);
 	else if (*what == '+')
@@ -430,7 +431,7 @@ static void decide(struct world *w)
 		buf_adds(&w->texts, m->text);
 	}
 	for (size_t i = 0; i < out.recheck_count; i++)
-		look(w, (size_t)(out.rechecks[i] - s->findings));
+		sweep_one(w, (size_t)(out.rechecks[i] - s->findings));
 	alert_output_finish(&out);
 }
 
@@ -444,7 +445,7 @@ static void play_event(struct world *w, const char *event)
 	for (; w->second < (hour * 60 + minute) * 60 + second; w->second++, w->in.now_ms += 1000) {
 		for (size_t i = 0; w->second % 60 == 0 && i < HOSTS * CHECKS; i++)
 			if (i % CHECKS != HOURLY || w->second % 3600 == 0)
-				look(w, i);
+				sweep_one(w, i);
 		while (w->news || w->in.now_ms >= w->next_ms)
 			decide(w);
 	}

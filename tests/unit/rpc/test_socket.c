@@ -229,7 +229,7 @@ static const struct {
 	{"review-adopt", "o", true},
 	{"edit-fleet", "o", true},
 	{"ask", "o", true},
-	{"look", "ao", true},
+	{"logs", "ao", true},
 	{"patch", "vo", false},
 	{"notify-explain", "vao", false},
 	{"notify-test", "o", true},

@@ -165,7 +165,7 @@ static void assert_stands(struct place *p, enum finding_state state, const char 
 	finding_finish(&f);
 }
 
-static void a_new_fleet_is_not_looked_at_yet(void **state)
+static void a_new_fleet_is_not_checked_yet(void **state)
 {
 	struct place *p = *state;
 	struct snapshot *s;
@@ -174,13 +174,13 @@ static void a_new_fleet_is_not_looked_at_yet(void **state)
 	assert_string_equal(s->estate, "homelab");
 	assert_int_equal(s->host_count, 2);
 	assert_string_equal(s->hosts[0].name, "web1");
-	assert_false(s->hosts[0].looked);
+	assert_false(s->hosts[0].checked);
 	assert_int_equal(s->hosts[0].state, FINDING_UNKNOWN);
 	assert_int_equal(s->hosts[0].finding_count, 2);
 	assert_int_equal(s->hosts[1].first_finding, 2);
 	assert_int_equal(s->hosts[1].finding_count, 3);
 	assert_string_equal(s->findings[2].check, "disk");
-	assert_int_equal(s->findings[2].condition, CONDITION_NOT_LOOKED);
+	assert_int_equal(s->findings[2].condition, CONDITION_NOT_CHECKED);
 	assert_true(strs_has(&s->hosts[1].tags, "storage"));
 	assert_int_equal(s->check_count, 3);
 	assert_int_equal(s->seq, store_seq(p->s));
@@ -289,13 +289,13 @@ static void a_finding_comes_back_whole(void **state)
 	samples_free(samples, n);
 }
 
-static void the_first_look_counts_at_once(void **state)
+static void the_first_sweep_counts_at_once(void **state)
 {
 	struct place *p = *state;
 
 	assert_false(put(p, FINDING_OK, "fine", 3, 3));
 	assert_stands(p, FINDING_OK, "fine");
-	/* Another host of the fleet: the first look at it is bad. */
+	/* Another host of the fleet: its first sweep is bad. */
 	OK(p, store_put_fleet(p->s, &(struct fleet){0}, &p->catalogue, &p->e));
 	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
 	assert_true(put(p, FINDING_CRIT, "bad", 3, 3));
@@ -399,7 +399,7 @@ static void a_host_is_as_its_worst_finding(void **state)
 	OK(p, store_put_host(p->s, "web1", p->now, NULL, &p->e));
 	OK(p, reader_snapshot(p->r, &s, &p->e));
 	assert_int_equal(snapshot_host(s, "web1")->state, FINDING_OK);
-	assert_true(snapshot_host(s, "web1")->looked);
+	assert_true(snapshot_host(s, "web1")->checked);
 	snapshot_free(s);
 	assert_true(put(p, FINDING_CRIT, "bad", 1, 1));
 	OK(p, store_put_host(p->s, "web1", p->now + 1, "no route to host", &p->e));
@@ -1197,13 +1197,13 @@ static void a_metric_that_is_gone_is_not_known(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		STORE_TEST(a_new_fleet_is_not_looked_at_yet),
+		STORE_TEST(a_new_fleet_is_not_checked_yet),
 		STORE_TEST(the_sequence_rises_only_with_a_change),
 		STORE_TEST(a_group_that_is_rolled_back_leaves_nothing),
 		STORE_TEST(metrics_are_kept_in_bounded_room),
 		STORE_TEST(a_metric_that_is_gone_is_not_known),
 		STORE_TEST(a_finding_comes_back_whole),
-		STORE_TEST(the_first_look_counts_at_once),
+		STORE_TEST(the_first_sweep_counts_at_once),
 		STORE_TEST(it_takes_n_in_a_row),
 		STORE_TEST(a_streak_survives_a_restart),
 		STORE_TEST(a_touch_counts_towards_the_streak),

@@ -31,7 +31,7 @@ static const char answer[] =
 	"{\"command\": \"other\", \"status\": \"absent\", \"exit\": 0, \"stdout\": \"\", "
 	"\"stderr\": \"\"}]}";
 
-static void a_look_reads_back_as_the_sample_it_was(void **state)
+static void a_run_reads_back_as_the_sample_it_was(void **state)
 {
 	struct doc *result, *record, *yaml;
 	struct check_sample s;
@@ -73,7 +73,7 @@ static void a_look_reads_back_as_the_sample_it_was(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_look_reads_back_as_the_sample_it_was),
+		cmocka_unit_test(a_run_reads_back_as_the_sample_it_was),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

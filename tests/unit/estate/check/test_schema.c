@@ -93,7 +93,7 @@ static void schema_and_loader_know_the_same_keys(void **state)
 		{"applies", check_keys_applies},
 		{"command", check_keys_command},
 		{"rule", check_keys_rule},
-		{"look", check_keys_look},
+		{"logs", check_keys_logs},
 		{"metric", check_keys_metric},
 		{"baseline", check_keys_baseline},
 		{"detect", check_keys_detect},

@@ -38,7 +38,7 @@ struct world {
 	struct catalogue catalogue;
 	char *self;
 	int loads, answers;
-	bool look; /* the answers are not stored */
+	bool dry_run; /* the answers are not stored */
 	struct strs problems;
 	enum err_code load_error;
 	struct judge_answer last;
@@ -63,7 +63,7 @@ static void on_judged(void *arg, struct judge_answer *a)
 	judge_answer_finish(&w->last);
 	w->last = *a;
 	*a = (struct judge_answer){0};
-	if (!w->look && !w->last.unchanged)
+	if (!w->dry_run && !w->last.unchanged)
 		pool_stored(w->pool, &w->last);
 	w->answers++;
 }
@@ -208,15 +208,15 @@ static void remembers_only_what_was_stored(void **state)
 
 	load(w);
 	judge(w, "plain", "good", 1000);
-	w->look = true;
+	w->dry_run = true;
 	judge(w, "plain", "bad", 2000);
-	w->look = false;
+	w->dry_run = false;
 	judge(w, "plain", "bad", 3000);
 	assert_false(w->last.unchanged);
 	assert_int_equal(w->last.finding.state, FINDING_CRIT);
-	w->look = true;
+	w->dry_run = true;
 	judge(w, "plain", "good", 4000);
-	w->look = false;
+	w->dry_run = false;
 	judge(w, "plain", "bad", 5000);
 	assert_true(w->last.unchanged);
 	judge(w, "plain", "good", 6000);
@@ -277,7 +277,7 @@ static void a_rise_is_gone_when_nothing_more_happens(void **state)
 	judge_on(w, "rise", "5", &facts, 3000);
 	assert_false(w->last.unchanged);
 	assert_int_equal(w->last.finding.state, FINDING_OK);
-	/* These facts are other ones than before the last look; from here on nothing moves. */
+	/* These facts are other ones than before the last run; from here on nothing moves. */
 	judge_on(w, "rise", "5", &facts, 4000);
 	assert_false(w->last.unchanged);
 	assert_int_equal(w->last.finding.state, FINDING_OK);

@@ -1,4 +1,4 @@
-/* The logs behind a finding, which the server fetches from the host (sweep/look.h). */
+/* The logs behind a finding, which the server fetches from the host (sweep/logs.c). */
 #include "config.h"
 
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include "ui/app/connection.h"
 #include "ui/widget/text.h"
 
-struct looking {
+struct logs_page {
 	struct subject about;
 	char *title;
 	struct doc *parts; /* NULL until the answer comes */
@@ -20,7 +20,7 @@ struct looking {
 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
-	struct looking *l = state;
+	struct logs_page *l = state;
 
 	(void)a;
 	doc_free(l->parts);
@@ -31,7 +31,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	l->changed = true;
 }
 
-static void ask(struct app *a, struct looking *l)
+static void ask(struct app *a, struct logs_page *l)
 {
 	struct doc *args = doc_new_map();
 
@@ -40,12 +40,12 @@ static void ask(struct app *a, struct looking *l)
 	if (l->about.item)
 		doc_set_str(args, "item", l->about.item);
 	l->waiting = true;
-	app_request(a, REQUEST_LOOK, args, NULL, on_answer);
+	app_request(a, REQUEST_LOGS, args, NULL, on_answer);
 }
 
 static void open_page(struct app *a, void *state, const struct subject *s)
 {
-	struct looking *l = state;
+	struct logs_page *l = state;
 
 	l->about = *s;
 	l->title = xasprintf("Logs of %s on %s", s->item ? s->item : s->check, s->host);
@@ -55,7 +55,7 @@ static void open_page(struct app *a, void *state, const struct subject *s)
 
 static void close_page(void *state)
 {
-	struct looking *l = state;
+	struct logs_page *l = state;
 
 	free(l->title);
 	doc_free(l->parts);
@@ -78,7 +78,7 @@ static void add_part(struct text *t, const struct doc *part)
 		text_column(t, 1, AS_WARN, doc_get_str(part, "problem", ""));
 }
 
-static void build(struct looking *l, int wrap)
+static void build(struct logs_page *l, int wrap)
 {
 	struct text *t = &l->text;
 
@@ -101,7 +101,7 @@ static void build(struct looking *l, int wrap)
 
 static void draw_page(struct app *a, void *state, struct draw *d, struct rect at)
 {
-	struct looking *l = state;
+	struct logs_page *l = state;
 
 	(void)a;
 	if (l->changed || l->text.wrap != text_wrap_in(at))
@@ -114,23 +114,23 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 
 static void ask_again(const struct call *c)
 {
-	struct looking *l = c->state;
+	struct logs_page *l = c->state;
 
 	if (!l->waiting)
 		ask(c->app, l);
 }
 
 static const struct page_action actions[] = {
-	{DO_LOOK, ask_again, NULL},
+	{DO_LOGS, ask_again, NULL},
 	{0},
 };
 
-static const struct page_class page_look = {
+static const struct page_class page_logs = {
 	.name = "logs",
 	.contexts = IN_TEXT | IN_FINDING,
 	.actions = actions,
 	.acts_on_subject = true,
-	.size = sizeof(struct looking),
+	.size = sizeof(struct logs_page),
 	.open = open_page,
 	.close = close_page,
 	.draw = draw_page,
@@ -138,7 +138,7 @@ static const struct page_class page_look = {
 
 static void open_logs(const struct call *c)
 {
-	app_open(c->app, &page_look, &c->narrowed);
+	app_open(c->app, &page_logs, &c->narrowed);
 }
 
 static bool has_logs(const struct call *c)
@@ -146,7 +146,7 @@ static bool has_logs(const struct call *c)
 	const struct snap_check *check =
 		c->finding ? snapshot_check(c->app->snap, c->finding->check) : NULL;
 
-	return check && check->has_look;
+	return check && check->has_logs;
 }
 
 const struct handler do_logs = {.run = open_logs, .offered = has_logs};

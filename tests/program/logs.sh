@@ -1,5 +1,5 @@
 #!/bin/sh
-# Looks: the logs behind a finding, from the command line and in the cockpit.
+# The logs behind a finding, from the command line and in the cockpit.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -18,7 +18,7 @@ params: {jobs: {type: list, help: jobs with their own logs}}
 applies: everywhere
 commands:
   failed: {argv: [/bin/echo, db.timer], read: lines}
-look:
+logs:
   own: {argv: [/bin/cat, "$tmp/{each}.out"], each: jobs}
   all: {argv: [/bin/cat, $tmp/journal], pick: ["{item}", "{stem}.service"]}
   other: {argv: [/bin/false], present: /nonexistent}
@@ -26,7 +26,7 @@ facts: .failed.value
 items: '[.[] | {name: .} + crit("failed")]'
 END
 cat >fleet.yml <<END
-estate: look
+estate: logs
 hosts:
   a: {transport: local, params: {jobs: [web, gone]}}
 END
@@ -72,13 +72,13 @@ step="the cockpit"
 cat >"$tmp/script" <<END
 wait-for operator
 wait-for l logs
-look
+logs
 wait-for Logs of jobs on a
 wait-for bad line 7
 END
 "$screen" --script "$tmp/script" --size 120x24 --socket "$tmp/state/sock" "$tmp/state" || fail "the script"
 
-step="a look with sudo gets exact lines"
+step="logs with sudo get exact lines"
 sed -i 's/each: jobs/&, sudo: true/' checks/jobs/check.yml
 sed -i 's/transport: local/address: 127.0.0.1/' fleet.yml
 has "$("$opsdeck" host sudoers --worktree a)" "NOPASSWD: /bin/cat $tmp/web.out"
