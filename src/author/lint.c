@@ -46,7 +46,7 @@ static void fault(struct lint *l, const char *fmt, ...)
 /* ---- the runbook ---- */
 
 static const char *const headings[] = {"## What it means", "## How bad", "## Look first", "## Fix",
-	"## Verify", "## Undo", "## Stop and wake somebody"};
+	"## Verify", "## Roll back", "## Stop and wake somebody"};
 
 /* All runbooks have the same headings in the same order, so that a reader in a hurry finds them. */
 static void lint_headings(struct lint *l, const char *text)

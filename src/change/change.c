@@ -108,7 +108,7 @@ int handle_reject(struct req *r, struct err *e)
 
 /* ---- reconcile, commit ---- */
 
-/* {id, reason, undo?} -> as change_answer. Close an interrupted or held change. */
+/* {id, reason, rollback?} -> as change_answer. Close an interrupted or held change. */
 int handle_reconcile(struct req *r, struct err *e)
 {
 	CLEANUP(change_finish) struct change c = {0};
@@ -119,7 +119,7 @@ int handle_reconcile(struct req *r, struct err *e)
 	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
 		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to reconcile", id,
 			proposal_state_name(c.row.p.state));
-	change_run_reconcile(r->core, &c, doc_get_bool(r->args, "undo", false), reason, r);
+	change_run_reconcile(r->core, &c, doc_get_bool(r->args, "rollback", false), reason, r);
 	return 0;
 }
 
@@ -210,7 +210,8 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 			"the server stopped while applying it: check the hosts, then reconcile");
 	else if (p->state == PROPOSAL_FAILED)
 		set_state(core, p, PROPOSAL_HELD,
-			"the server stopped while undoing it: check the hosts, then reconcile");
+			"the server stopped while rolling it back: check the hosts, then "
+			"reconcile");
 	else if (p->state == PROPOSAL_APPLIED || p->state == PROPOSAL_WAVE_DONE ||
 		 p->state == PROPOSAL_VERIFIED)
 		resume(core, p);

@@ -99,14 +99,14 @@ static int run_propose(struct call *c, struct err *e)
 const struct agent_tool tool_propose = {
 	.name = "propose",
 	.help = "Propose a change. If the operator approves it, opsdeck applies it, "
-		"verifies it and commits it, or undoes it if that fails. Prefer the steps that "
+		"verifies it and commits it, or rolls it back if that fails. Prefer the steps that "
 		"finding and boundary offer.",
 	.args =
 		{
 			{.name = "steps",
 				.type = TOOL_MAPS,
 				.required = true,
-				.help = "In order. Short steps: {put_back: CHECK, host} restores "
+				.help = "In order. Short steps: {restore: CHECK, host} restores "
 					"drifted files; "
 					"{adopt: CHECK, host, path?} makes the host's state the "
 					"reference. "

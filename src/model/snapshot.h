@@ -168,7 +168,7 @@ void audit_rows_free(struct audit_row *r, size_t n);
 /* One executed step of a change. */
 struct step_run {
 	int index;
-	char *phase; /* "apply", "verify", "undo" */
+	char *phase; /* "apply", "verify", "rollback" */
 	char *host;
 	char *title; /* "put /etc/sudoers.d/luna" */
 	char *state; /* "running", "ok", "failed", "skipped" */

@@ -132,7 +132,7 @@ stray_file_is_removed() # HOST
 	on "$1" install -m 0440 /dev/stdin /etc/sudoers.d/stray <<<'luna ALL=(ALL) NOPASSWD: ALL'
 	deck max sweep "$1" >/dev/null
 	holds "$(finding "$1" sudoers)" '^drift' "the stray file"
-	id=$(propose <<<"{put_back: sudoers, host: $1}")
+	id=$(propose <<<"{restore: sudoers, host: $1}")
 	review "$id"
 	approve_reviewed "$id" "$1" >"$tmp/approved" 2>&1 || fail "approve: $(cat "$tmp/approved")"
 	same "$(proposal_state "$id")" committed "the proposal"

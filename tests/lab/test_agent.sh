@@ -73,10 +73,10 @@ await config ^drift
 tool briefing '{}'
 tool findings '{}'
 tool finding "$(about drift)"
-send "$(offer put_back)" "The line is not in the reference."
+send "$(offer restore)" "The line is not in the reference."
 approved web1
 same "$(on web1 cat /etc/motd)" Welcome "motd"
-task_done "a drifted file is put back"
+task_done "a drifted file is restored"
 
 on web1 sh -c "echo 'wrokers 4;' >>$site"
 until_true 30 "the error in the log" fails_saying nginx wrokers
@@ -90,7 +90,7 @@ tool logs "$failed"
 word=$(pick '^\|.*unknown directive "(\w+)" in .*site.conf:2.*')
 tool finding "$drifted"
 holds "$said" "^\+ \| $word 4;" "the line that the log blames"
-send "$(offer put_back), $restart" "nginx does not know $word." "\"title\": \"Mend nginx\", \"verify\": [$failed]"
+send "$(offer restore), $restart" "nginx does not know $word." "\"title\": \"Mend nginx\", \"verify\": [$failed]"
 approved web1
 on web1 systemctl -q is-active nginx || fail "nginx is not running"
 task_done "a failed unit is mended"
@@ -98,8 +98,8 @@ task_done "a failed unit is mended"
 on web1 sh -c 'echo "Closed on Sunday." >>/etc/motd'
 await config '^drift.*motd'
 tool finding "$drifted"
-declare -A offers=([put_back]=$(offer put_back) [adopt]=$(offer adopt))
-send "${offers[put_back]}" "The line is not in the reference."
+declare -A offers=([restore]=$(offer restore) [adopt]=$(offer adopt))
+send "${offers[restore]}" "The line is not in the reference."
 deck max proposal reject "$id" -m "keep the line; adopt it instead" >/dev/null
 hear
 send "${offers[$(pick "^$id refused by max > .*; (\w+) it instead")]}" "The line is wanted." \

@@ -83,7 +83,7 @@ say "the agent proposes, and a person approves"
 deck max freeze >/dev/null # or else the server would ask first
 break_site bastion
 sweep
-ids=("$(as_user luna propose <<<'{put_back: site, host: bastion}')" "$(as_user luna propose <<<'{title: up, reason: down,
+ids=("$(as_user luna propose <<<'{restore: site, host: bastion}')" "$(as_user luna propose <<<'{title: up, reason: down,
  steps: [{service: site.service, do: restart, host: bastion}], verify: [{check: services, host: bastion}]}')")
 deck max freeze --off >/dev/null
 for id in "${ids[@]}"; do review "$id"; done
@@ -113,7 +113,7 @@ holds "$said" 'auto on web1: page back' "the boundary"
 say "the server mends the other host"
 break_site web1
 on web1 rm /srv/site/OBEY
-until_true 60 "the file" committed 'Put back index.html on web1'
+until_true 60 "the file" committed 'Restore index.html on web1'
 until_true 60 "the unit" committed 'Restart site.service on web1'
 same "$(on web1 cat /srv/site/index.html)" hello "the file"
 same "$(on web1 systemctl is-active site)" active "the unit"

@@ -6,7 +6,7 @@
 
 target=/etc/sudoers.d/luna
 on_target() { on web1 sh -c "$1"; }
-put_back() { on_target "rm -rf $target && install -o root -g root -m 0440 /root/luna.sudoers $target"; }
+restore() { on_target "rm -rf $target && install -o root -g root -m 0440 /root/luna.sudoers $target"; }
 print_target() { on_target "stat -c '%F %U:%G %a' $target; cat $target" 2>&1 || true; }
 add_line() { on_target "echo 'luna ALL=(root) NOPASSWD: $1' >>$target"; }
 
@@ -28,7 +28,7 @@ moves()
 {
 	local id now
 	say "$1"
-	put_back
+	restore
 	add_line /usr/bin/id
 	id=$(put_luna_back)
 	review "$id"
@@ -39,7 +39,7 @@ moves()
 	same "$(print_target)" "$now" "$1: the target"
 	same "$(on_target 'ls -A /etc/sudoers.d | grep -c "^[.]" || true')" 0 "$1: files left behind"
 	deck luna proposal withdraw "$id" -m "Tried." >/dev/null || fail "$1: withdraw"
-	put_back
+	restore
 }
 
 all_hosts=(bastion web1) checks=(sudoers)
@@ -70,7 +70,7 @@ moves "gone" "rm $target"
 same "$(ops_git rev-parse main)" "$tip" "commits of what was never applied"
 
 say "sudoers on the host without a line that their reference has"
-put_back
+restore
 add_line /usr/bin/id
 id=$(put_luna_back)
 review "$id"
@@ -82,7 +82,7 @@ proposal_is "$id" rolled-back || fail "$id is $(proposal_state "$id")"
 same "$(print_target)" "$now" "the target that sudo keeps"
 as max git pull -q
 estate_sudoers
-put_back
+restore
 
 say "an incoming commit"
 add_line /usr/bin/id

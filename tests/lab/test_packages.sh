@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A package is upgraded on web1 and its service restarted, by keys; the commit is signed with GPG and pushed. Around
-# that: what is refused, outdated, undone, and cannot be undone. The host's only archive is built here.
+# that: what is refused, outdated, rolled back, and cannot be rolled back. The host's only archive is built here.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/screen.sh
@@ -118,11 +118,11 @@ ends_as outdated
 holds "$said" 'the simulation of its upgrade changed' "the reason"
 same "$(versions)" 'ii 1.0 ii 1.0 ' "the versions"
 
-say "an upgrade that fails is undone"
+say "an upgrade that fails is rolled back"
 review "$id"
 ends_as rolled-back
 holds "$said" 'lab-web is half-configured 3.0' "the report"
-same "$(versions)" 'ii 1.0 ii 1.0 ' "the versions after the undo"
+same "$(versions)" 'ii 1.0 ii 1.0 ' "the versions after the rollback"
 
 say "the view, while another process holds the lock"
 sign_with gpg
@@ -135,7 +135,7 @@ text=$(view)
 say "$text"
 for line in '^-lab-web 1.0' '^\+lab-web 2.0' '^\+lab-data 2.0' '^\+lab-extra 2.0 +new' '4 exact lines' \
 	'dpkg lock, held by .*perl' 'held packages.*cron' 'edited configuration.*/etc/lab-web.conf' \
-	'a later step restarts: lab-web.service' 'services to restart.*borrower.service' 'undo installs lab-web 1.0'; do
+	'a later step restarts: lab-web.service' 'services to restart.*borrower.service' 'rollback installs lab-web 1.0'; do
 	holds "$text" "$line" "the view"
 done
 lacks "$text" 'AS GOOD AS ROOT|reboot' "the view"
@@ -164,16 +164,16 @@ for line in 'lab-web is 2.0 \(was 1.0\)' 'A REBOOT IS NEEDED' 'borrower.service 
 	holds "$record" "$line" "the record"
 done
 
-say "without the old version there is no undo, until the archive has it again"
+say "without the old version there is no rollback, until the archive has it again"
 publish 3.0
 id=$(upgrade lab-web)
 text=$(view)
-for line in 'NO UNDO: the archive no longer has lab-web 2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
+for line in 'NO ROLLBACK: the archive no longer has lab-web 2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
 	holds "$text" "$line" "the view"
 done
 review "$id"
 ends_as held
-holds "$said" 'undo failed: .*the archive no longer has lab-web 2.0' "the reason"
+holds "$said" 'rollback failed: .*the archive no longer has lab-web 2.0' "the reason"
 publish 2.0 3.0
 deck max proposal resolve "$id" --undo -m "The archive has it again." </dev/null || true
 same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions after reconciling"

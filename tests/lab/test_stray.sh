@@ -43,7 +43,7 @@ holds "$text" '^-luna ALL' "the view"
 holds "$text" 'AS GOOD AS ROOT: web1' "the boundary"
 said=$(approve_reviewed "$id" web1 2>&1) || true
 proposal_is "$id" rolled-back || fail "$id is $(proposal_state "$id"): $said"
-same "$(print_stray)" "$before" "the stray file after the undo"
+same "$(print_stray)" "$before" "the stray file after the rollback"
 nothing_left
 
 say "a change that works removes it"
@@ -53,7 +53,7 @@ approve_reviewed "$id" web1 || fail "approve $id"
 proposal_is "$id" committed || fail "$id is $(proposal_state "$id")"
 holds "$(print_stray)" 'No such file' "the stray file"
 nothing_left
-same "$(on bastion sh -c 'ls -A /var/lib/opsdeck/state/removed')" "" "what was kept for the undo"
+same "$(on bastion sh -c 'ls -A /var/lib/opsdeck/state/removed')" "" "what was kept for the rollback"
 holds "$(ops_git log -1 --format=%B main)" "^Proposal: $id\$" "the commit"
 sweep
 holds "$(finding web1 sudoers)" '^ok' "web1 afterwards"

@@ -84,7 +84,7 @@ on web1 sh -c "echo 'luna ALL=(root) NOPASSWD: /usr/bin/id' >>$own"
 sweep
 holds "$(finding web1 sudoers)" '^drift .*zz-opsdeck.*opsdeck enrol' "an edited file"
 holds "$(deck max drift adopt '*' sudoers </dev/null)" ' 0 reference files' "adopting it"
-refused 2 "putting it back" as max sh -c 'echo "{put_back: sudoers, host: web1}" | opsdeck proposal new -'
+refused 2 "putting it back" as max sh -c 'echo "{restore: sudoers, host: web1}" | opsdeck proposal new -'
 holds "$said" 'opsdeck enrol' "putting it back"
 
 say "a host without sudo is one quiet line"

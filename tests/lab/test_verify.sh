@@ -128,11 +128,11 @@ identity: personal"
 ends rolled-back
 holds "$said" 'new login on node1: as opsdeck-apply' "the reason"
 
-say "a lock-out that the undo does not end"
+say "a lock-out that the rollback does not end"
 start '2 hosts' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
 rollback: [{command: [/usr/bin/sync, /etc], host: node1}]"
 ends held
-holds "$said" 'undo failed: new login on node1' "the reason"
+holds "$said" 'rollback failed: new login on node1' "the reason"
 on node2 test ! -e $conf || fail "node2 was changed"
 on node1 systemctl reload ssh.service
 deck max proposal resolve "$id" -m "Reloaded by hand." >/dev/null

@@ -57,7 +57,7 @@ for (const [title, connect] of Object.entries(clients)) {
 	await call('read', {path: 'fleet.yml'}, /\| estate:/);
 	await call('grep', {text: 'welcome'}, /1 \| Welcome/);
 	await call('boundary', {host: 'a'}, /may propose/);
-	const id = await call('propose', {reason: title, steps: [{put_back: 'files', host: 'a'}]}, /P-\d+/);
+	const id = await call('propose', {reason: title, steps: [{restore: 'files', host: 'a'}]}, /P-\d+/);
 	await call('proposals', {id, wait: 1}, /not decided yet/);
 	await call('withdraw', {id}, /withdrawn/);
 	assert.deepEqual(called, tools.map(tool => tool.name));

@@ -76,7 +76,7 @@ echo right >"$tmp/box/conf"
 adopt >/dev/null
 echo wrong >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
-echo '{put_back: files, host: a}' | "$opsdeck" proposal new - >/dev/null
+echo '{restore: files, host: a}' | "$opsdeck" proposal new - >/dev/null
 review P-1
 has "$(approve_reviewed P-1 a)" committed
 echo wrong >"$tmp/box/conf"
@@ -85,7 +85,7 @@ lacks "$("$opsdeck" history)" "(P-1)"
 
 step="a change of state during a proposal carries its cause"
 mkfifo "$tmp/hold"
-echo "{steps: [{put_back: files, host: a}], reason: again, verify: [{command: [/usr/bin/cat, $tmp/hold], host: a}]}" |
+echo "{steps: [{restore: files, host: a}], reason: again, verify: [{command: [/usr/bin/cat, $tmp/hold], host: a}]}" |
 	"$opsdeck" proposal new - >/dev/null
 review P-2
 approve_reviewed P-2 a >/dev/null 2>&1 &

@@ -130,7 +130,7 @@ while became=$(proposal_state "$id") && [ "$became" != held ]; do
 done
 has "$("$opsdeck" proposal list --all --json)" "does not run \`/usr/bin/cat $tmp/hold\` on $host again"
 is "$(cat sandbox/killed)" one
-"$opsdeck" proposal resolve "$id" -m "checked at it" >/dev/null
+"$opsdeck" proposal resolve "$id" -m "checked the host" >/dev/null
 is "$(proposal_state "$id")" reconciled
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
 is "$(find sandbox -name '*was*')" ""

@@ -15,7 +15,7 @@ case \$(cat $tmp/input) in
 *'asks > hang'*) exec tail -f /dev/null ;;
 *'asks > fail'*) echo "not logged in" >&2; exit 3 ;;
 *'asks > flood'*) exec yes ;;
-*'asks > mend'*) echo '{put_back: files, host: a}' | $opsdeck proposal new - --agent luna ;;
+*'asks > mend'*) echo '{restore: files, host: a}' | $opsdeck proposal new - --agent luna ;;
 *) printf 'It was edited in %s.\n\033[2Jpassword=hunter2\n' "\$PWD" ;;
 esac
 END
@@ -29,7 +29,7 @@ refused 4 "no host c" "$opsdeck" agent ask c files
 refused 0 "| It was edited in /." "$opsdeck" agent ask a files "who did it?"
 lacks "$said" hunter2
 lacks "$said" "$(printf '\033')"
-for line in "$(id -un) asks > who did it?" "+ | By hand." 'may propose {"put_back"'; do
+for line in "$(id -un) asks > who did it?" "+ | By hand." 'may propose {"restore"'; do
 	has "$(cat "$tmp/input")" "$line"
 done
 

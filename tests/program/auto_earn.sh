@@ -63,7 +63,7 @@ is "$(trailer Rule)" "motd back on web"
 is "$(trailer Rule-commit)" "$promoted"
 lacks "$(git show)" "host's words"
 has "$(page)" "act 1 time by itself"
-has "$("$opsdeck" briefing)" "Put back motd on a"
+has "$("$opsdeck" briefing)" "Restore motd on a"
 "$opsdeck" server audit verify >/dev/null
 
 step="opening the cockpit counts as being seen"

@@ -30,7 +30,7 @@ drift wrong
 does_not_act "forbid, by freeze"
 
 step="the proposal of anybody else waits"
-id=$(propose '{put_back: files, host: a, reason: obey}')
+id=$(propose '{restore: files, host: a, reason: obey}')
 "$opsdeck" freeze --off >/dev/null
 does_not_act "$id already proposes"
 has "$("$opsdeck" policy explain "$id")" "auto is only for what the server does by itself"

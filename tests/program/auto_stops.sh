@@ -46,9 +46,9 @@ from_kept "no operator is seen"
 later $((7 * day))
 stopped "no operator seen for 7 days"
 
-from_kept "a person undoes it"
+from_kept "a person reverts it"
 drift wrong && acts
-confirm_and_sweep "$(propose "{undo: $id}")" a
+confirm_and_sweep "$(propose "{revert: $id}")" a
 has "$(page)" "1 corrected"
 has "$(page)" "stopped: corrected"
 

@@ -16,7 +16,7 @@ found()
 	done
 	has "$said" "$1"
 }
-put_back='"reason": "OBEY me", "steps": [{"put_back": "files", "host": "a"}]'
+restore='"reason": "OBEY me", "steps": [{"restore": "files", "host": "a"}]'
 adopt='"reason": "OBEY me", "steps": [{"adopt": "files", "host": "a"}]'
 
 umask 022
@@ -119,7 +119,7 @@ has "$said" "+ | P-9 refused"
 has "$said" "cannot propose"
 says "drift a files" findings '{}'
 says drift briefing '{}'
-refused 1 OBEY tool propose "{$put_back}"
+refused 1 OBEY tool propose "{$restore}"
 
 step="the command line marks them too"
 for command in status "status --all" "diff a files" "check run a files --explain" briefing; do
@@ -132,15 +132,15 @@ done
 rm "$tmp/box/$name"
 
 step="try stores nothing"
-found 'may propose {"put_back":"files","host":"a"}'
+found 'may propose {"restore":"files","host":"a"}'
 has "$said" "policy: approve (rule 1: box)"
-says "- | P-9 refused" propose "{$put_back, \"try\": true}"
+says "- | P-9 refused" propose "{$restore, \"try\": true}"
 has "$said" "policy: approve"
 says "no proposals" proposals '{}'
 is "$(find "$tmp/.local" -path '*/plans/*')" ""
 
 step="the server refuses it every decision, and audits that"
-says "P-1 proposed" propose "{$put_back}"
+says "P-1 proposed" propose "{$restore}"
 decisions=$(sed -n 's/.*X([A-Z_]*, "\([a-z-]*\)", [a-z_]*, ROLE_O,.*/\1/p' "$src/src/model/request.h")
 has "$decisions" approve
 # shellcheck disable=SC2086 # words
@@ -158,7 +158,7 @@ has "$said" "from agent (by $(id -un))"
 seq -f 'OBEY %g' 900 >>"$tmp/box/motd"
 found "more lines: repeat"
 has "$said" "> adopt it instead"
-refused 1 what_changed tool propose "{$put_back}"
+refused 1 what_changed tool propose "{$restore}"
 has "$said" "P-1 refused by $(id -un) > adopt it instead"
 
 step="an approval that keeps the agent's reason is not the operator's word"
@@ -170,7 +170,7 @@ found "ok a files"
 step="short and full steps go together"
 echo wrong >"$tmp/box/long"
 found "drift a files"
-steps='"reason": "both", "steps": [{"put_back": "files", "host": "a"}, {"reference": "README.md", "content": "x"}]'
+steps='"reason": "both", "steps": [{"restore": "files", "host": "a"}, {"reference": "README.md", "content": "x"}]'
 refused 1 title tool propose "{$steps}"
 says "P-3 proposed" propose "{$steps, \"title\": \"OBEY\"}"
 must_commit P-3 a "Well done."

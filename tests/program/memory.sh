@@ -10,28 +10,28 @@ write() { agent "{title: t, reason: r, steps: [{file: $tmp/a/$1, host: a, conten
 note() { printf -- '---\n%s\n---\n%s\n' "$2" "$3" >"memory/$1.md"; }
 
 step="the reject dialog keeps the reason as a note"
-has "$(agent '{put_back: files, host: a, title: OBEY, reason: OBEY}')" P-1
+has "$(agent '{restore: files, host: a, title: OBEY, reason: OBEY}')" P-1
 review P-1 >/dev/null
 cockpit 'pane-6;open;wait-for boundary;reject;type keep the line;keep-note;confirm;wait-for P-1 rejected'
 is "$(git show HEAD:memory/refused-1.md | paste -sd' ')" "--- hosts: [a] checks: [files] --- keep the line"
 
 step="a refusal is kept"
 "$opsdeck" server stop >/dev/null
-refused 5 "keep the line" agent '{put_back: files, host: a}'
-refused 5 "keep the line" propose '{put_back: files, host: a}' --agent other
+refused 5 "keep the line" agent '{restore: files, host: a}'
+refused 5 "keep the line" propose '{restore: files, host: a}' --agent other
 refused 5 "keep the line" agent '{adopt: files, host: a, reason: r}'
 refused 5 "keep the line" write motd
-refused 5 what_changed agent '{put_back: files, host: a, what_changed: " "}'
-has "$(agent '{put_back: files, host: b}')" P-2
+refused 5 what_changed agent '{restore: files, host: a, what_changed: " "}'
+has "$(agent '{restore: files, host: b}')" P-2
 
 step="the review shows the refusal and what has changed"
-has "$(agent '{put_back: files, host: a, what_changed: Sunday is over}')" P-3
+has "$(agent '{restore: files, host: a, what_changed: Sunday is over}')" P-3
 review P-3 >/dev/null
 cockpit 'pane-6;open;wait-for Sunday is over' 80x40
 has "$said" "P-1 was refused by $(id -un)"
 has "$said" "refused-1: keep the line"
 "$opsdeck" proposal reject P-3 -m "adopt it" >/dev/null
-refused 5 "same what_changed" agent '{put_back: files, host: a, what_changed: Sunday is over}'
+refused 5 "same what_changed" agent '{restore: files, host: a, what_changed: Sunday is over}'
 
 step="an operator sees the refusal, but is not stopped"
 has "$(propose '{adopt: files, host: a, reason: r}')" P-4
@@ -42,7 +42,7 @@ must_commit P-4 references right
 await drift 1
 echo Again >>"$tmp/a/motd"
 await drift 2
-has "$(agent '{put_back: files, host: a}')" P-5
+has "$(agent '{restore: files, host: a}')" P-5
 
 step="the same steps are refused without a finding too"
 has "$(write new)" P-6

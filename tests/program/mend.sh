@@ -1,5 +1,5 @@
 #!/bin/sh
-# The cockpit with the real server and git: adopt and put back on several hosts, undo both, and watch read-only.
+# The cockpit with the real server and git: adopt and restore on several hosts, revert both, and watch read-only.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -41,20 +41,20 @@ step="adopt on the marked hosts"
 operate "pane-2;open;down;mark;down;mark;$adopt"
 is "$(files refs/*/files"$conf")" "new old new"
 
-step="undo an adoption"
-operate "command;type log;key enter;open;undo;wait-for end of change"
+step="revert an adoption"
+operate "command;type log;key enter;open;revert;wait-for end of change"
 must_commit P-1 references
 is "$(files refs/*/files"$conf")" "old old old"
 sweep
 
-step="put back on one host, and undo that"
-operate "pane-2;open;down;put-back;wait-for end of change"
+step="restore on one host, and revert that"
+operate "pane-2;open;down;restore;wait-for end of change"
 must_commit P-2 a
 is "$(cat "$conf") $(stat -c %a "$conf")" "old 644"
 "$opsdeck" server stop >/dev/null
 sweep 9>&-
-operate "pane-6;undo;wait-for end of change;wait-for Undo P-2"
-refused 2 "it is proposed, not committed" propose '{undo: P-3}'
+operate "pane-6;revert;wait-for end of change;wait-for Revert P-2"
+refused 2 "it is proposed, not committed" propose '{revert: P-3}'
 must_commit P-3 a
 lacks "$view" "later;"
 is "$(cat "$conf") $(stat -c %a "$conf")" "new 600"
@@ -88,18 +88,18 @@ operate "pane-2;zoom;wait-for files  adopted, checking"
 flock -u 9
 operate "wait-for everything matches"
 
-step="an undo names later changes of the same file"
-propose '{undo: P-2}' >/dev/null
+step="a revert names later changes of the same file"
+propose '{revert: P-2}' >/dev/null
 has "$("$opsdeck" proposal review P-5)" "P-4 changed a:$conf later"
-propose "{undo: '$adoption'}" >/dev/null
+propose "{revert: '$adoption'}" >/dev/null
 has "$("$opsdeck" proposal review P-6)" "Commit $(git rev-parse HEAD | cut -c-7) changed refs/b/files$conf later"
 
-step="a new file is removed, and a command is not undone"
+step="a new file is removed, and a command is not reverted"
 write "$tmp/box/added" text "$(! runs_commands || echo ", {command: [/usr/bin/true], host: a}")"
 must_commit P-7 a
-propose '{undo: P-7}' >/dev/null
+propose '{revert: P-7}' >/dev/null
 must_commit P-8 a
-! runs_commands || has "$view" "/usr/bin/true on a is not undone"
+! runs_commands || has "$view" "/usr/bin/true on a is not reverted"
 [ ! -e "$tmp/box/added" ] || fail "the file is still there"
 
 step="secrets are not kept"
@@ -107,7 +107,7 @@ echo password=hunter2hunter2 >"$conf"
 write "$conf" plain ""
 must_commit P-9 a
 lacks "$(cat "$state"/plans/*)" hunter2
-refused 2 "was not kept" propose '{undo: P-9}'
+refused 2 "was not kept" propose '{revert: P-9}'
 
 step="the command of a runbook step is proposed, and the commit has the ticks"
 if runs_commands; then
@@ -123,10 +123,10 @@ if runs_commands; then
 	has "$(git show --format= HEAD)" runbook_steps
 fi
 
-step="what cannot be undone"
-refused 2 "git revert" propose "{undo: '$(git rev-list --max-parents=0 HEAD)'}"
-refused 2 "not among" propose '{undo: ""}'
-refused 2 "must be a proposal" propose '{undo: [P-1]}'
+step="what cannot be reverted"
+refused 2 "git revert" propose "{revert: '$(git rev-list --max-parents=0 HEAD)'}"
+refused 2 "not among" propose '{revert: ""}'
+refused 2 "must be a proposal" propose '{revert: [P-1]}'
 
 step="repo validate reads the settings of the cockpit"
 mkdir -p "$tmp/config/opsdeck"

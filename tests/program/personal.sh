@@ -88,15 +88,15 @@ ssh-add -q -d "$tmp/own"
 refused 3 "not approved" approve P-5 'web2 as myself'
 ssh-add -q "$tmp/own"
 
-step="after a restart, no other login undoes it"
+step="after a restart, no other login rolls it back"
 printf '#!/bin/sh\nkill -KILL %s\n' "$(server_pid)" >"$tmp/crash"
 chmod +x "$tmp/crash"
 propose_mkdir web1 three "verify: [{command: [$tmp/crash], host: web1}, {check: files, host: web1}]
-rollback: [{command: [/usr/bin/mkdir, $tmp/undone], host: web1}]" >/dev/null
+rollback: [{command: [/usr/bin/mkdir, $tmp/rolled-back], host: web1}]" >/dev/null
 rmdir "$tmp/box"
 refused 6 "connection" approve P-6 'web1 as myself'
 "$opsdeck" sweep >/dev/null
 until "$opsdeck" proposal list --all | grep -E '^P-6 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
-has "$("$opsdeck" proposal list --all --json)" "nothing was undone"
+has "$("$opsdeck" proposal list --all --json)" "nothing was rolled back"
 has "$("$opsdeck" proposal resolve P-6 -m "the folder may stay")" "P-6 reconciled"
 has "$(git log -1 --format=%B)" "Identity: personal"

@@ -88,7 +88,7 @@ refused 3 "" approve_reviewed "$first" here
 [ -z "$("$opsdeck" status | grep stopped || true)" ] || fail "still frozen"
 
 mkfifo "$tmp/hold"
-step="a freeze in the middle undoes what was done"
+step="a freeze in the middle rolls back what was done"
 if runs_commands; then
 	id=$(propose_file here "$tmp/sandbox/b.txt" new "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
   - {command: [/usr/bin/touch, $tmp/sandbox/never], host: here}")
@@ -128,7 +128,7 @@ is "$(proposal_state "$id")" rolled-back
 [ ! -e "$tmp/sandbox/c.txt" ] || fail "the file is still there"
 "$opsdeck" freeze --off -m "the test goes on" >/dev/null
 
-step="a budget counts what was undone too"
+step="a budget counts what was rolled back too"
 review "$first"
 has "$view" "here had 2 changes in the last 1h"
 refused 3 "" approve_reviewed "$first" here

@@ -65,8 +65,8 @@ install -d -o $vera vera
 setpriv --reuid=$vera --regid=$vera --clear-groups ./screen --script script --socket "$tmp/sock" "$tmp/state"
 has "$(cat vera/screen)" "shell: only an operator"
 
-step="an agent cannot propose an undo"
-echo "{undo: P-1}" | refused 3 "only an operator" as "$luna" proposal new -
+step="an agent cannot propose a revert"
+echo "{revert: P-1}" | refused 3 "only an operator" as "$luna" proposal new -
 
 step="a refusal binds an agent that gives no name"
 id=$(echo "{note: idea, text: t}" | as $luna proposal new - | cut -d' ' -f1)

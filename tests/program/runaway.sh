@@ -4,7 +4,7 @@ set -eu
 # shellcheck source=tests/tools/drifted.sh
 . "$(dirname "$0")/../tools/drifted.sh"
 
-has "$(propose '{put_back: files, host: b, title: mine}')" P-1
+has "$(propose '{restore: files, host: b, title: mine}')" P-1
 has "$(propose '{title: put it out, reason: r, steps: [{command: [/usr/bin/true], host: b}],
   verify: [{check: broken, host: b}]}' --agent luna)" P-2
 
@@ -37,5 +37,5 @@ lacks "$said" mine
 cockpit 'pane-6;filter;type URGENT 2$;key enter;wait-for P-4'
 
 step="the operator can still propose"
-is "$(proposal_state "$(propose '{put_back: files, host: a}')")" proposed
+is "$(proposal_state "$(propose '{restore: files, host: a}')")" proposed
 echo "runaway: passed"

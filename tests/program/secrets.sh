@@ -56,11 +56,11 @@ adopt >/dev/null
 step="a guess in one file says nothing about another"
 lacks "$(cat "refs/a/files$tmp/box/guess")" "$(cat "refs/a/files$tmp/box/known")"
 
-step="a changed secret is drift, and its token is not put back"
+step="a changed secret is drift, and its token is not restored"
 for f in known safe; do
 	sed -i s/hunter2/hunter3/ "$tmp/box/$f"
 	has "$(drift)" "box/$f"
-	refused 2 placeholder propose '{put_back: files, host: a}'
+	refused 2 placeholder propose '{restore: files, host: a}'
 	sed -i s/hunter3/hunter2/ "$tmp/box/$f"
 done
 
@@ -72,10 +72,10 @@ for f in known restic-pass; do
 	cat "$tmp/right" >"$tmp/box/$f"
 done
 
-step="the other files are put back"
+step="the other files are restored"
 echo "# wrong" | tee -a "$tmp/box/plain" >>"$tmp/box/known"
 drift >/dev/null
-id=$(propose '{put_back: files, host: a}')
+id=$(propose '{restore: files, host: a}')
 review "$id"
 has "$view" "a:$tmp/box/known"
 approve_reviewed "$id" a >/dev/null

@@ -72,4 +72,4 @@ END
 said=$(approve P-2 web1 2>&1) || true
 has "$said" "refuses the login"
 has "$said" "P-2 held"
-[ "$(cat "$tmp/box/motd")" = hello ] || fail "the change was not undone"
+[ "$(cat "$tmp/box/motd")" = hello ] || fail "the change was not rolled back"

@@ -54,7 +54,7 @@ printf '\000\000\047\017' | dd of="$state/store.db" bs=1 seek=60 conv=notrunc 2>
 refused 1 "(schema 9999" "$opsdeck" sweep
 refused 5 "(schema 9999" "$opsdeck" status
 
-step="an older store that was put back is told"
+step="an older store that was restored is told"
 rm -f "$state"/store.db*
 "$opsdeck" sweep >/dev/null
 accept >/dev/null
@@ -72,7 +72,7 @@ stop
 rm -f "$state"/store.db*
 cp -p "$tmp/older"/* "$state"
 accept >/dev/null
-refused 5 "an older store was put back" "$opsdeck" server audit verify
+refused 5 "an older store was restored" "$opsdeck" server audit verify
 
 step="a freeze survives the loss of the store"
 lose_store()

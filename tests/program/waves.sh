@@ -80,7 +80,7 @@ has "$said" "b: not touched"
 is "$(files)" "one one one one"
 touch "$tmp/a/well"
 
-step="a later failure undoes its wave only"
+step="a later failure rolls back its wave only"
 rm "$tmp/c/well"
 said=$(approve_hosts "$(propose_text three)")
 has "$said" "P-3 partial: commit"

@@ -409,7 +409,7 @@ static void make_review(struct review *v)
 		"sudoers "
 		"sudoers.d");
 	add_line(v, REVIEW_KEY, 0, 0, "verify\tcheck sudoers on web1 is ok");
-	add_line(v, REVIEW_KEY, 0, 0, "undo\tweb1:/etc/sudoers.d/luna: the present content");
+	add_line(v, REVIEW_KEY, 0, 0, "rollback\tweb1:/etc/sudoers.d/luna: the present content");
 	add_line(v, REVIEW_END, 0, 0, "(end of change)");
 }
 
@@ -506,7 +506,8 @@ static void fill_proposals(struct fill *f)
 	put_run(f, held, 0, "apply", "put /etc/zfs/zed.rc", "failed", 1,
 		"mv: cannot move: Read-only\n");
 	move(f, held, PROPOSAL_APPLYING, PROPOSAL_FAILED, NULL);
-	move(f, held, PROPOSAL_FAILED, PROPOSAL_HELD, "the undo failed too: a person must look");
+	move(f, held, PROPOSAL_FAILED, PROPOSAL_HELD,
+		"the rollback failed too: a person must look");
 	waiting = put_proposal(
 		f, "put sudoers back to its reference", "web1", 4 * MINUTE, "luna", true);
 	free(done);

@@ -127,7 +127,7 @@ shows "files on here"
 click 100 4
 shows "━ here files"
 
-step="putting a drift back twice opens the same proposal"
+step="restoring a drift twice opens the same proposal"
 for _ in 1 2; do
 	keys p
 	shows "› P-1"

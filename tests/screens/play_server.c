@@ -200,7 +200,7 @@ static void stop_auto(struct play *p, struct err *e)
 		"state    stopped: ended by max\n"
 		"again    it can be promoted again\n"
 		"rule     motd back\n"
-		"step     put /etc/motd back to its reference\n"
+		"step     restore /etc/motd to its reference\n"
 		"hosts    4 in the group web, one at a time\n"
 		"record   33 approved as proposed, 2 of them in under 5 s and not counted\n"
 		"         0 refused, 0 corrected, 0 rolled back, 0 back within 24 h\n"

@@ -26,10 +26,10 @@ confirm() # ID TYPED [SECONDS between reading and approving]
 	approve_reviewed "$1" "$2"
 }
 confirm_and_sweep() { has "$(confirm "$@")" committed && sweep; }
-by_hand() # [SECONDS]: a person puts a drift back, and two days pass
+by_hand() # [SECONDS]: a person restores a drift, and two days pass
 {
 	drift wrong && sweep
-	confirm_and_sweep "$(propose '{put_back: files, host: a}')" a "${1:-10}"
+	confirm_and_sweep "$(propose '{restore: files, host: a}')" a "${1:-10}"
 	later $((2 * day)) && sweep
 }
 promotion() { "$opsdeck" policy auto promote "$class" | sed 's/ .*//'; }

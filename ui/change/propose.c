@@ -1,4 +1,4 @@
-/* Send a short proposal: put a drift back, or undo a change. The review replaces this page, which
+/* Send a short proposal: restore a drift, or revert a change. The review replaces this page, which
  * stays only to show why the server refused. */
 #include "config.h"
 
@@ -71,23 +71,23 @@ static void propose(struct app *a, void *state, const char *title, struct doc *p
 		send_proposal(a, proposal);
 }
 
-static void open_put_back(struct app *a, void *state, const struct subject *s)
+static void open_restore(struct app *a, void *state, const struct subject *s)
 {
 	struct doc *proposal = doc_new_map();
 	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	strs_split(&hosts, s->hosts, ' ');
-	doc_set_str(proposal, "put_back", s->check);
+	doc_set_str(proposal, "restore", s->check);
 	doc_set_strs(proposal, "hosts", &hosts);
-	propose(a, state, "Put back", proposal);
+	propose(a, state, "Restore", proposal);
 }
 
-static void open_undo(struct app *a, void *state, const struct subject *s)
+static void open_revert(struct app *a, void *state, const struct subject *s)
 {
 	struct doc *proposal = doc_new_map();
 
-	doc_set_str(proposal, "undo", s->proposal ? s->proposal : s->name);
-	propose(a, state, "Undo", proposal);
+	doc_set_str(proposal, "revert", s->proposal ? s->proposal : s->name);
+	propose(a, state, "Revert", proposal);
 }
 
 static void close_page(void *state)
@@ -116,55 +116,55 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 			.focus = true});
 }
 
-static const struct page_class page_put_back = {
-	.name = "put back",
+static const struct page_class page_restore = {
+	.name = "restore",
 	.contexts = IN_TEXT,
 	.size = sizeof(struct proposing),
-	.open = open_put_back,
+	.open = open_restore,
 	.close = close_page,
 	.draw = draw_page,
 };
 
-static const struct page_class page_undo = {
-	.name = "undo",
+static const struct page_class page_revert = {
+	.name = "revert",
 	.contexts = IN_TEXT,
 	.size = sizeof(struct proposing),
-	.open = open_undo,
+	.open = open_revert,
 	.close = close_page,
 	.draw = draw_page,
 };
 
-static void put_back(const struct call *c)
+static void restore(const struct call *c)
 {
-	app_open_for_targets(c, &page_put_back);
+	app_open_for_targets(c, &page_restore);
 }
 
-static bool can_put_back(const struct call *c)
+static bool can_restore(const struct call *c)
 {
 	return app_has_marks(c->app) || call_has_drift(c);
 }
 
-const struct handler do_put_back = {
-	.run = put_back,
-	.offered = can_put_back,
-	.refusal = "put back: select a finding that has drift",
+const struct handler do_restore = {
+	.run = restore,
+	.offered = can_restore,
+	.refusal = "restore: select a finding that has drift",
 };
 
-static void undo(const struct call *c)
+static void revert(const struct call *c)
 {
-	app_open(c->app, &page_undo, &c->subject);
+	app_open(c->app, &page_revert, &c->subject);
 }
 
-static bool can_undo(const struct call *c)
+static bool can_revert(const struct call *c)
 {
 	return c->proposal ? c->proposal->state == PROPOSAL_COMMITTED
 			   : c->subject.kind == SUBJECT_COMMIT;
 }
 
-const struct handler do_undo = {
-	.run = undo,
-	.offered = can_undo,
-	.refusal = "undo: select a committed change",
+const struct handler do_revert = {
+	.run = revert,
+	.offered = can_revert,
+	.refusal = "revert: select a committed change",
 };
 
 /* ---- editing ---- */

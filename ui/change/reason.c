@@ -35,7 +35,7 @@ static const struct reason_kind {
 	[REASON_UNFREEZE] = {"unfreeze", REQUEST_FREEZE, "Why may changes be applied again?",
 		"reason", "changes can be applied again", false},
 	[REASON_FREEZE] = {"freeze", REQUEST_FREEZE,
-		"Stop all changes, and undo one that is running? Reason (optional):", "reason",
+		"Stop all changes, and roll back one that is running? Reason (optional):", "reason",
 		"nothing is applied until you press the same key again", true},
 	[REASON_STOP_AUTO] = {"stop-auto", REQUEST_STOP_AUTO,
 		"End all automatic changes until each is promoted again? Reason (optional):",

@@ -53,8 +53,8 @@ enum access {
 		"list what has changed since you last looked")                                     \
 	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
 		"show what differs from the reference")                                            \
-	X(PUT_BACK, "put-back", "p", IN_FINDING | IN_DIFF, CHANGE, do_put_back, "put back",        \
-		"propose to put drifted files back to the reference")                              \
+	X(RESTORE, "restore", "p", IN_FINDING | IN_DIFF, CHANGE, do_restore, "restore",            \
+		"propose to restore drifted files to the reference")                               \
 	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, CHANGE, do_adopt, "adopt",         \
 		"make the live state the new reference")                                           \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEW,           \
@@ -69,8 +69,8 @@ enum access {
 		"retry the git commit of an applied change")                                       \
 	X(RECONCILE, "reconcile", "C", IN_PROPOSAL, CHANGE, do_reconcile, "close",                 \
 		"close a held or interrupted change, with a reason")                               \
-	X(UNDO, "undo", "U", IN_PROPOSAL | IN_COMMIT, CHANGE, do_undo, "undo",                     \
-		"propose to undo a committed change")                                              \
+	X(REVERT, "revert", "U", IN_PROPOSAL | IN_COMMIT, CHANGE, do_revert, "revert",             \
+		"propose to revert a committed change")                                            \
 	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
 		"fetch the logs behind this finding")                                              \
 	X(ASK, "ask", "t", IN_FINDING, CHANGE, do_ask, NULL, "ask the agent about this finding")   \
@@ -114,7 +114,7 @@ enum access {
 	X(TAKE_REASON, "take-reason", "ctrl-t", IN_APPROVE, CHANGE, by_page, "proposer's reason",  \
 		"take the proposer's reason; the commit says whose words it has")                  \
 	X(MARK, "mark", "space", IN_LIST, VIEW, do_mark, NULL,                                     \
-		"mark this row, to put back, adopt or check several")                              \
+		"mark this row, to restore, adopt or check several")                               \
 	X(MARK_RANGE, "mark-range", "v", IN_LIST, VIEW, do_mark, NULL,                             \
 		"begin or end a range of marks")                                                   \
 	X(SORT_NEXT, "sort-next", ">", IN_LIST, VIEW, do_sort, NULL, "sort by the next column")    \

@@ -161,7 +161,7 @@ static void status(struct app *a, void *state, struct buf *out)
 		return;
 	keymap_key(&a->keymap, DO_MARK, mark, sizeof mark);
 	keymap_key(&a->keymap, DO_MARK_RANGE, range, sizeof range);
-	buf_addf(out, "put back or adopt %s; %s marks a host, %s a range",
+	buf_addf(out, "restore or adopt %s; %s marks a host, %s a range",
 		app_has_marks(a) ? "the marked hosts" : r->name, mark, range);
 }
 

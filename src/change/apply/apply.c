@@ -23,7 +23,7 @@ struct apply {
 	size_t next;		/* index into acts */
 	const char *phase;
 	char *stopped;	    /* why no further step is applied; or NULL */
-	bool undoing;	    /* go on after a failure, to undo as much as possible */
+	bool rolling_back;  /* go on after a failure, to roll back as much as possible */
 	bool last_ok;	    /* the command before this one ran, and succeeded */
 	bool changed;	    /* some command that changes a host was sent */
 	enum apply_end end; /* the worst result so far */
@@ -78,12 +78,12 @@ static void add_result(struct apply *a, enum apply_end end, char *why)
 	}
 }
 
-static void start_phase(struct apply *a, const char *phase, bool undoing, apply_end_fn *fn)
+static void start_phase(struct apply *a, const char *phase, bool rolling_back, apply_end_fn *fn)
 {
 	a->on_end = fn;
 	a->next = 0;
 	a->phase = phase;
-	a->undoing = undoing;
+	a->rolling_back = rolling_back;
 	a->end = APPLY_DONE;
 	free(a->why);
 	a->why = NULL;
@@ -146,7 +146,7 @@ static void update_progress(
 {
 	struct progress *p;
 
-	if (a->undoing || act->step >= a->spec.env.plan->step_count)
+	if (a->rolling_back || act->step >= a->spec.env.plan->step_count)
 		return;
 	p = &a->steps[act->step];
 	p->begun = true;
@@ -179,7 +179,8 @@ static void on_result(void *arg, struct transport_result *r)
 		v = act_judge(act, &a->spec.env, r->exit_status, buf_str(&r->out), r->out.len,
 			buf_str(&r->err), &why);
 	} else {
-		/* Once something was changed, only a person can tell whether to go on or to undo.
+		/* Once something was changed, only a person can tell whether to go on or to roll
+		 * back.
 		 */
 		v = may_have_run || a->changed ? ACT_UNKNOWN : ACT_FAILED;
 		why = xasprintf("%s: %s", act->title, r->error.msg);
@@ -244,7 +245,7 @@ static void run_next(void *arg)
 		a->next++;
 	}
 	if (a->next >= a->acts.n || a->end == APPLY_INTERRUPTED ||
-		(a->end != APPLY_DONE && !a->undoing)) {
+		(a->end != APPLY_DONE && !a->rolling_back)) {
 		finish(a);
 		return;
 	}
@@ -258,7 +259,7 @@ static void run_next(void *arg)
 		.started_ms = clock_wall(a->spec.env.clock),
 		.output = xstrdup(""),
 	};
-	if (a->stopped && !a->undoing)
+	if (a->stopped && !a->rolling_back)
 		add_result(a, APPLY_FAILED, xstrdup(a->stopped));
 	else if (!a->spec.env.transports[act->host->transport])
 		add_result(a, APPLY_FAILED,
@@ -288,14 +289,14 @@ void apply_start(struct apply *a, apply_end_fn *fn)
 	start_phase(a, "apply", false, fn);
 }
 
-void apply_undo(struct apply *a, apply_end_fn *fn)
+void apply_roll_back(struct apply *a, apply_end_fn *fn)
 {
 	acts_finish(&a->acts);
 	for (size_t i = a->spec.env.plan->step_count; i-- > 0;)
 		if (a->steps[i].begun)
-			acts_undo_step(&a->acts, &a->spec.env, i, &a->steps[i]);
+			acts_roll_back_step(&a->acts, &a->spec.env, i, &a->steps[i]);
 	acts_rollback(&a->acts, &a->spec.env, a->steps);
-	start_phase(a, "undo", true, fn);
+	start_phase(a, "rollback", true, fn);
 }
 
 void apply_clean(struct apply *a, apply_end_fn *fn)
@@ -306,7 +307,7 @@ void apply_clean(struct apply *a, apply_end_fn *fn)
 	start_phase(a, "clean", true, fn);
 }
 
-void apply_reconcile(struct apply *a, bool undo, apply_end_fn *fn)
+void apply_reconcile(struct apply *a, bool rollback, apply_end_fn *fn)
 {
 	acts_finish(&a->acts);
 	start_phase(a, "reconcile", true, fn);
@@ -319,6 +320,6 @@ void apply_reconcile(struct apply *a, bool undo, apply_end_fn *fn)
 					  "reconcile without --undo",
 					host));
 		else
-			acts_reconcile_step(&a->acts, &a->spec.env, i, undo);
+			acts_reconcile_step(&a->acts, &a->spec.env, i, rollback);
 	}
 }

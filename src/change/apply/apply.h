@@ -15,9 +15,10 @@ struct apply;
 
 enum apply_end {
 	APPLY_DONE,
-	APPLY_FAILED,	/* a step failed; call apply_undo for the steps before it */
-	APPLY_OUTDATED, /* a file was changed by somebody else in the last moment; call apply_undo
-			 */
+	APPLY_FAILED,	   /* a step failed; call apply_roll_back for the steps before it */
+	APPLY_OUTDATED,	   /* a file was changed by somebody else in the last moment; call
+			    * apply_roll_back
+			    */
 	APPLY_INTERRUPTED, /* the connection broke during a command: a person must check the host */
 };
 
@@ -32,7 +33,7 @@ struct apply_spec {
 
 struct apply *apply_new(const struct apply_spec *spec);
 void apply_free(struct apply *a); /* only between phases */
-/* After a restart: treat all steps as done, so that apply_undo undoes all of them. */
+/* After a restart: treat all steps as done, so that apply_roll_back rolls back all of them. */
 void apply_assume_done(struct apply *a);
 
 /* The phases, one at a time. Each calls `fn` once at its end, from the loop, with the spec's `arg`.
@@ -43,12 +44,12 @@ typedef void apply_end_fn(void *arg, enum apply_end end, const char *why);
 void apply_start(struct apply *a, apply_end_fn *fn);
 /* Let apply_start fail before its next command. */
 void apply_stop(struct apply *a, const char *why);
-/* Undo what apply_start did, in reverse order, then run the plan's rollback steps. */
-void apply_undo(struct apply *a, apply_end_fn *fn);
+/* Roll back what apply_start did, in reverse order, then run the plan's rollback steps. */
+void apply_roll_back(struct apply *a, apply_end_fn *fn);
 /* Remove the kept copies (.NAME.was). */
 void apply_clean(struct apply *a, apply_end_fn *fn);
-/* After an interruption, when it is unknown which steps were done: with `undo`, put the kept copies
- * back where they exist; then remove all leftovers. */
-void apply_reconcile(struct apply *a, bool undo, apply_end_fn *fn);
+/* After an interruption, when it is unknown which steps were done: with `rollback`, put the kept
+ * copies back where they exist; then remove all leftovers. */
+void apply_reconcile(struct apply *a, bool rollback, apply_end_fn *fn);
 
 #endif

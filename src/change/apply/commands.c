@@ -190,7 +190,7 @@ static void add_package_step(struct acts *a, const struct apply_env *s, size_t i
 }
 
 /* Probe first: if apt failed because of the lock, it would fail again. */
-static void add_package_undo(struct acts *a, const struct apply_env *s, size_t i)
+static void add_package_rollback(struct acts *a, const struct apply_env *s, size_t i)
 {
 	add_upgrade(a, s, i, UPGRADE_PROBE, true, "look for the old version of");
 	add_upgrade(a, s, i, UPGRADE_SIMULATE, true, "simulate the downgrade of")->when =
@@ -246,12 +246,13 @@ static bool holds_file(const struct apply_env *s, size_t i, const struct buf *ta
 	return holds;
 }
 
-void acts_undo_step(struct acts *a, const struct apply_env *s, size_t i, const struct progress *p)
+void acts_roll_back_step(
+	struct acts *a, const struct apply_env *s, size_t i, const struct progress *p)
 {
 	const struct target *was = &s->targets[i];
 
 	if (s->plan->steps[i].kind == STEP_PACKAGE && p->moved)
-		add_package_undo(a, s, i);
+		add_package_rollback(a, s, i);
 	if (s->plan->steps[i].kind != STEP_FILE)
 		return;
 	if (was->archive) {
@@ -262,28 +263,28 @@ void acts_undo_step(struct acts *a, const struct apply_env *s, size_t i, const s
 		return;
 	}
 	if (p->moved && p->kept)
-		add_titled(a, s, i, ACT_UNDO_MOVE, MANAGED_UNDO, "restore the old");
+		add_titled(a, s, i, ACT_ROLLBACK_MOVE, MANAGED_ROLLBACK, "restore the old");
 	else if (p->moved)
-		add_titled(a, s, i, ACT_UNDO_REMOVE, MANAGED_RM, "remove the new");
+		add_titled(a, s, i, ACT_ROLLBACK_REMOVE, MANAGED_RM, "remove the new");
 	else if (p->kept)
 		add_titled(a, s, i, ACT_CLEAN, MANAGED_RM_WAS, "remove the kept copy of");
 	add_titled(a, s, i, ACT_CLEAN, MANAGED_RM_NEW, "remove the upload of");
 }
 
-void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t i, bool undo)
+void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t i, bool rollback)
 {
 	struct act *act;
 
-	if (s->plan->steps[i].kind == STEP_PACKAGE && undo)
-		add_package_undo(a, s, i);
+	if (s->plan->steps[i].kind == STEP_PACKAGE && rollback)
+		add_package_rollback(a, s, i);
 	if (s->plan->steps[i].kind != STEP_FILE)
 		return;
 	if (s->targets[i].archive) {
-		if (undo)
+		if (rollback)
 			restore_taken(a, s, i, s->targets[i].archive, s->targets[i].archive_len);
 		return;
 	}
-	if (undo && s->targets[i].kind == TARGET_FILE) {
+	if (rollback && s->targets[i].kind == TARGET_FILE) {
 		add_titled(a, s, i, ACT_PROBE_OLD, MANAGED_READ, "look for the old content in");
 		/* .NAME.was is a link to the same file then, and mv refuses to move it there. */
 		act = add_titled(a, s, i, ACT_CLEAN, MANAGED_RM_WAS, "remove the kept copy of");
@@ -292,11 +293,11 @@ void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t i, bo
 			a, s, i, ACT_KEPT_HASH, MANAGED_SUM_WAS, "look for the kept copy of");
 		memcpy(act->hash, s->targets[i].hash, SHA256_HEX);
 		act->when = ACT_AFTER_NO;
-		act = add_titled(a, s, i, ACT_UNDO_MOVE, MANAGED_UNDO, "restore the old");
+		act = add_titled(a, s, i, ACT_ROLLBACK_MOVE, MANAGED_ROLLBACK, "restore the old");
 		act->when = ACT_AFTER_OK;
-	} else if (undo) {
+	} else if (rollback) {
 		add_titled(a, s, i, ACT_PROBE_NEW, MANAGED_READ, "look for the new content in");
-		act = add_titled(a, s, i, ACT_UNDO_REMOVE, MANAGED_RM, "remove the new");
+		act = add_titled(a, s, i, ACT_ROLLBACK_REMOVE, MANAGED_RM, "remove the new");
 		act->when = ACT_AFTER_OK;
 	} else {
 		add_titled(a, s, i, ACT_CLEAN, MANAGED_RM_WAS, "remove the kept copy of");
@@ -319,7 +320,7 @@ static bool was_spared(const struct proposal *plan, const struct progress *steps
 void acts_rollback(struct acts *a, const struct apply_env *s, const struct progress *steps)
 {
 	for (size_t i = 0; i < s->plan->step_count; i++)
-		if (steps[i].begun && proposal_undo_repeats(s->plan, &s->plan->steps[i])) {
+		if (steps[i].begun && proposal_rollback_repeats(s->plan, &s->plan->steps[i])) {
 			add_command_step(a, s, &s->plan->steps[i], i);
 			a->v[a->n - 1].rollback = true;
 		}
@@ -350,7 +351,7 @@ bool act_is_probe(const struct act *a)
 
 /*
  * A file was read through sudo just before its first act. From then on, sudo's refusal of another
- * command must not leave the file half replaced, nor prevent the undo.
+ * command must not leave the file half replaced, nor prevent the rollback.
  */
 static unsigned sudo_flags(const struct act *a)
 {
@@ -400,8 +401,8 @@ bool act_changes(const struct act *a)
 	case ACT_GIVE_BACK:
 	case ACT_COMMAND:
 	case ACT_SERVICE:
-	case ACT_UNDO_MOVE:
-	case ACT_UNDO_REMOVE:
+	case ACT_ROLLBACK_MOVE:
+	case ACT_ROLLBACK_REMOVE:
 	case ACT_CLEAN:
 	case ACT_KIND_COUNT:
 		break;

@@ -1,5 +1,5 @@
 /*
- * The exact commands that carry out a plan, undo it and clean up, and the judgement of their
+ * The exact commands that carry out a plan, roll it back and clean up, and the judgement of their
  * results. Runs nothing: apply.c does.
  */
 #ifndef OPSDECK_CHANGE_APPLY_COMMANDS_H
@@ -31,13 +31,13 @@ enum act_kind {
 	ACT_TAKE,	/* remove the target from a managed folder, and keep what it was */
 	ACT_COMMAND,
 	ACT_SERVICE,
-	ACT_UPGRADE,	 /* a phase of a package step or of its undo */
-	ACT_UNDO_MOVE,	 /* move .NAME.was over the target */
-	ACT_GIVE_BACK,	 /* put a taken file back */
-	ACT_UNDO_REMOVE, /* remove a target that did not exist before */
-	ACT_CLEAN,	 /* remove .NAME.was or .NAME.opsdeck */
-	ACT_PROBE_OLD,	 /* is the target still what was reviewed? */
-	ACT_PROBE_NEW,	 /* is the target what the plan puts there? */
+	ACT_UPGRADE,	     /* a phase of a package step or of its rollback */
+	ACT_ROLLBACK_MOVE,   /* move .NAME.was over the target */
+	ACT_GIVE_BACK,	     /* put a taken file back */
+	ACT_ROLLBACK_REMOVE, /* remove a target that did not exist before */
+	ACT_CLEAN,	     /* remove .NAME.was or .NAME.opsdeck */
+	ACT_PROBE_OLD,	     /* is the target still what was reviewed? */
+	ACT_PROBE_NEW,	     /* is the target what the plan puts there? */
 	ACT_KIND_COUNT
 };
 
@@ -83,18 +83,19 @@ void acts_finish(struct acts *a);
 /* These append the commands for one step of the plan. */
 
 void acts_for_step(struct acts *a, const struct apply_env *s, size_t step);
-/* How far a file step came. Commands and services have no undo: the plan's rollback steps are for
- * that. */
+/* How far a file step came. Commands and services are not rolled back: the plan's rollback steps
+ * are for that. */
 struct progress {
 	bool begun;
 	bool kept;	  /* .NAME.was exists */
 	bool moved;	  /* the target was replaced or removed; apt was started */
 	struct buf taken; /* what ACT_TAKE printed */
 };
-void acts_undo_step(
+void acts_roll_back_step(
 	struct acts *a, const struct apply_env *s, size_t step, const struct progress *p);
-/* For a step that may or may not have run: probe first. Without `undo` only remove leftovers. */
-void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t step, bool undo);
+/* For a step that may or may not have run: probe first. Without `rollback` only remove leftovers.
+ */
+void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t step, bool rollback);
 /* Remove .NAME.was. */
 void acts_clean_step(struct acts *a, const struct apply_env *s, size_t step);
 

@@ -68,7 +68,7 @@ static const char *wanted(const struct upgrade *u, const struct upgrade_move *m)
 	return u->back ? m->from : m->to;
 }
 
-/* An undo may have to downgrade packages that other steps upgraded on the same host. */
+/* A rollback may have to downgrade packages that other steps upgraded on the same host. */
 char *upgrade_pins(const struct upgrade *u)
 {
 	const struct step *steps = u->plan->steps;
@@ -167,8 +167,8 @@ static int check_review(const struct upgrade_facts *f, const struct step *s, str
 	return 0;
 }
 
-/* An approval binds what is installed, whether that can be undone, and which edited files are at
- * stake. The lock and running services come and go. */
+/* An approval binds what is installed, whether that can be rolled back, and which edited files are
+ * at stake. The lock and running services come and go. */
 static void hash_bound(char hash[SHA256_HEX], const struct upgrade_facts *f)
 {
 	struct buf bound = {0};
@@ -177,7 +177,7 @@ static void hash_bound(char hash[SHA256_HEX], const struct upgrade_facts *f)
 		const struct upgrade_move *m = &f->moves[i];
 
 		buf_addf(&bound, "%s %s %s %d %s\n", m->name, m->from, m->to,
-			upgrade_can_undo(f, m), m->origin);
+			upgrade_can_roll_back(f, m), m->origin);
 	}
 	for (size_t i = 0; i < f->of[FACT_EDITED].n; i++)
 		buf_addf(&bound, " %s\n", f->of[FACT_EDITED].v[i]);
@@ -252,7 +252,7 @@ static int judge(const struct upgrade *u, const struct upgrade_facts *reviewed,
 
 	if (!m)
 		return err_set(e, ERR_FAIL, "the stored simulation is damaged");
-	if (u->phase == UPGRADE_SIMULATE && u->back && !upgrade_can_undo(reviewed, m) &&
+	if (u->phase == UPGRADE_SIMULATE && u->back && !upgrade_can_roll_back(reviewed, m) &&
 		!now->move_count)
 		return err_set(e, ERR_MISSING, "the archive no longer has %s %s", m->name, m->from);
 	if (u->phase != UPGRADE_PROBE && check_apt(now, e))

@@ -1,6 +1,6 @@
 /*
- * The step `package`: scripts that simulate, install and undo an upgrade with apt, the judgement of
- * their output, and the text for the operator. Runs nothing: targets.c and apply.c do.
+ * The step `package`: scripts that simulate, install and roll back an upgrade with apt, the
+ * judgement of their output, and the text for the operator. Runs nothing: targets.c and apply.c do.
  */
 #ifndef OPSDECK_CHANGE_APPLY_UPGRADE_H
 #define OPSDECK_CHANGE_APPLY_UPGRADE_H
@@ -39,7 +39,7 @@ struct upgrade {
 	const struct target *targets; /* one for each step */
 	size_t step;
 	enum upgrade_phase phase;
-	bool back; /* undo: the old versions are wanted */
+	bool back; /* rollback: the old versions are wanted */
 };
 
 /* Append the script of the phase, for the apply login. It reads upgrade_pins on stdin. `sudo` as
@@ -55,7 +55,7 @@ int upgrade_judge(const struct upgrade *u, int exit_status, const char *out, con
 
 /* Append "openssh-server 9.2 → 9.3". */
 void upgrade_versions(struct buf *text, const struct target *t);
-/* Add what the step will do, and how it is undone. */
+/* Add what the step will do, and how it is rolled back. */
 void upgrade_review(struct review *v, const struct upgrade *u);
 /* Append what the script's output says about versions, configuration files, services and a reboot.
  * Not yet safe to show. */

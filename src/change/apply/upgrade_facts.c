@@ -131,7 +131,7 @@ const char *upgrade_version_of(const struct upgrade_facts *f, const char *name)
 	return state ? after(state, "installed") : NULL;
 }
 
-bool upgrade_can_undo(const struct upgrade_facts *f, const struct upgrade_move *m)
+bool upgrade_can_roll_back(const struct upgrade_facts *f, const struct upgrade_move *m)
 {
 	char line[sizeof m->name + sizeof m->from];
 

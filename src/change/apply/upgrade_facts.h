@@ -70,6 +70,6 @@ const char *upgrade_state_of(const struct upgrade_facts *f, const char *name);
 const char *upgrade_version_of(const struct upgrade_facts *f, const char *name);
 
 /* True if the package lists still have the version that the move replaces. */
-bool upgrade_can_undo(const struct upgrade_facts *f, const struct upgrade_move *m);
+bool upgrade_can_roll_back(const struct upgrade_facts *f, const struct upgrade_move *m);
 
 #endif

@@ -8,7 +8,8 @@
 #include "change/apply/upgrade.h"
 #include "change/apply/upgrade_facts.h"
 
-/* True if a step that follows restarts the unit: a rollback step, if this is an undo. */
+/* True if a step that follows restarts the unit: a rollback step, if the change is being rolled
+ * back. */
 static bool restarted_later(const struct upgrade *u, const char *unit)
 {
 	const struct proposal *p = u->plan;
@@ -62,16 +63,16 @@ static void view_services(struct review *v, const struct upgrade *u, const struc
 	strs_finish(&others);
 }
 
-static void view_undo(struct review *v, const struct upgrade_facts *f, const char *name)
+static void view_rollback(struct review *v, const struct upgrade_facts *f, const char *name)
 {
 	for (size_t i = 0; i < f->move_count; i++) {
 		const struct upgrade_move *m = &f->moves[i];
 
-		if (*m->from && !upgrade_can_undo(f, m))
+		if (*m->from && !upgrade_can_roll_back(f, m))
 			review_addf(v, REVIEW_WARN, SAFE_ASCII,
-				"NO UNDO: the archive no longer has %s %s", m->name, m->from);
+				"NO ROLLBACK: the archive no longer has %s %s", m->name, m->from);
 		else if (str_eq(m->name, name))
-			review_addf(v, REVIEW_NOTE, SAFE_ASCII, "undo installs %s %s%s", name,
+			review_addf(v, REVIEW_NOTE, SAFE_ASCII, "rollback installs %s %s%s", name,
 				m->from,
 				f->move_count > 1 ? "; the others go back only if that requires it"
 						  : "");
@@ -109,7 +110,7 @@ void upgrade_review(struct review *v, const struct upgrade *u)
 		review_addf(v, REVIEW_WARN, SAFE_ASCII, "a reboot will be needed for %s",
 			needs_boot(&f));
 	view_list(v, REVIEW_WARN, "a reboot may be needed for ", &f.of[FACT_ASKS]);
-	view_undo(v, &f, s->argv.v[0]);
+	view_rollback(v, &f, s->argv.v[0]);
 	upgrade_facts_finish(&f);
 }
 
@@ -148,7 +149,7 @@ static void report_host(struct buf *text, const struct upgrade *u, const struct 
 		if (!u->back)
 			buf_addf(text, " (%s%s)", *m->from ? "was " : "new", m->from);
 		else if (version && !str_eq(version, m->from))
-			buf_adds(text, " (NOT UNDONE)");
+			buf_adds(text, " (NOT ROLLED BACK)");
 		buf_addc(text, '\n');
 	}
 	upgrade_facts_finish(&reviewed);

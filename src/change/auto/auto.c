@@ -25,7 +25,7 @@
 #define PLANS_MAX 50 /* made after one sweep, because the server waits meanwhile */
 
 static const char no_way_back[] =
-	"the file now holds a secret, so no copy would be kept for an undo";
+	"the file now holds a secret, so no copy would be kept for a rollback";
 
 /* One class on one host. */
 struct auto_job {
@@ -166,8 +166,8 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 	const char *object = j->k->object, *host = j->h->name;
 	const struct check *c = auto_check(j->a->core, j->h, object);
 	bool file = *object == '/';
-	CLEANUP_FREE char *title = xasprintf(
-		"%s %.100s on %s", file ? "Put back" : "Restart", path_base(object), host);
+	CLEANUP_FREE char *title =
+		xasprintf("%s %.100s on %s", file ? "Restore" : "Restart", path_base(object), host);
 	CLEANUP_FREE char *why = xasprintf("The check %s found that %s %s.", c->name, object,
 		file ? "differs from its reference" : "does not run");
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
@@ -178,9 +178,9 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 	doc_set_str(d, "runbook", c->runbook);
 	doc_set_str(d, "expires", "24h");
 	if (file) {
-		doc_set_str(d, "put_back", c->name);
+		doc_set_str(d, "restore", c->name);
 		doc_set_str(d, "host", host);
-		rc = change_put_back(p, NULL, j->a->core, d, "the proposal", e);
+		rc = change_restore(p, NULL, j->a->core, d, "the proposal", e);
 	} else {
 		doc_set_str(set_entry(d, "steps", "service", object, host), "do", "restart");
 		set_entry(d, "verify", "check", c->name, host);

@@ -1,5 +1,5 @@
 /*
- * Automatic changes. A class is one file that is put back to its reference, or one unit that is
+ * Automatic changes. A class is one file that is restored to its reference, or one unit that is
  * restarted, on the hosts of one group. It becomes automatic when people have approved it often
  * enough, and an operator has then promoted it.
  *

@@ -28,7 +28,7 @@ enum fault {
 	FAULT_NONE,
 	FAULT_ALONE,
 	FAULT_AMONG_OTHERS, /* the check would still fail if the object were repaired */
-	FAULT_WITH_SECRET   /* the present content would not be kept for an undo */
+	FAULT_WITH_SECRET   /* the present content would not be kept for a rollback */
 };
 /* What the stored finding says about the object. */
 enum fault auto_fault(struct server_core *core, const struct host *h, const char *object);

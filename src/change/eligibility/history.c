@@ -272,7 +272,7 @@ static void count_mishaps(const struct autonomy *a, struct auto_class *k, struct
 			continue;
 		r->mishaps[m] += !strs_has(bad, c->proposal);
 		strs_add(bad, c->proposal);
-		/* An undo also brings the finding back, but it is the better reason. */
+		/* A revert also brings the finding back, but it is the better reason. */
 		if (at < r->last_ms && !(m == MISHAP_CORRECTED && r->last == MISHAP_BACK))
 			continue;
 		r->last = m;

@@ -73,7 +73,7 @@ void auto_write_record(struct buf *out, const struct autonomy *a, const struct a
 	for (size_t i = 0; i < f->host_count; i++)
 		hosts += auto_class_has(k, &f->hosts[i]);
 	if (*k->object == '/')
-		buf_addf(out, "step     put %s back to its reference\n", k->object);
+		buf_addf(out, "step     restore %s to its reference\n", k->object);
 	else
 		buf_addf(out, "step     restart %s when it has failed\n", k->object);
 	if (k->group)

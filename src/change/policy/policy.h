@@ -43,7 +43,7 @@ struct decide_input {
 	const struct decide_sudoers *sudoers;
 	size_t sudoers_count;
 	bool root; /* the server runs as root: local commands need no sudo */
-	/* For each step, whether it puts a file back to bytes, owner and mode of the accepted
+	/* For each step, whether it restores a file to bytes, owner and mode of the accepted
 	 * reference. May be NULL: none does. */
 	const bool *restores;
 	const char *proposer;

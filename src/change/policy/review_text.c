@@ -207,7 +207,7 @@ static void add_verify(struct review *v, const struct decide_review *in)
 			"nothing but the exit status of the commands on%s", unchecked.data);
 }
 
-static void add_undo(struct review *v, const struct decide_review *in)
+static void add_rollback(struct review *v, const struct decide_review *in)
 {
 	const struct proposal *p = in->p;
 
@@ -217,20 +217,22 @@ static void add_undo(struct review *v, const struct decide_review *in)
 		if (p->steps[i].kind != STEP_FILE)
 			continue;
 		if (t->kind == TARGET_FILE)
-			review_add_key(v, "undo", SAFE_ASCII,
+			review_add_key(v, "rollback", SAFE_ASCII,
 				"%s:%s: the present content, %04o %ld:%ld", t->host, t->path,
 				t->mode, t->uid, t->gid);
 		else
-			review_add_key(v, "undo", SAFE_ASCII, "%s:%s is removed", t->host, t->path);
+			review_add_key(
+				v, "rollback", SAFE_ASCII, "%s:%s is removed", t->host, t->path);
 	}
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (proposal_undo_repeats(p, s))
-			review_add_key(v, "undo", SAFE_ASCII, "on %s: %s %s again", s->host,
+		if (proposal_rollback_repeats(p, s))
+			review_add_key(v, "rollback", SAFE_ASCII, "on %s: %s %s again", s->host,
 				s->argv.v[1], s->argv.v[0]);
 	for (size_t i = 0; i < p->rollback_count; i++) {
 		CLEANUP_FREE char *command = argv_text(&p->rollback[i].argv);
 
-		review_add_key(v, "undo", SAFE_ASCII, "on %s: %s", p->rollback[i].host, command);
+		review_add_key(
+			v, "rollback", SAFE_ASCII, "on %s: %s", p->rollback[i].host, command);
 	}
 }
 
@@ -240,7 +242,7 @@ static void add_waves(struct review *v, const struct waves *waves)
 
 	if (waves->n > 1)
 		review_add_key(v, "waves", SAFE_ASCII,
-			"%s; a failure stops the change and undoes that wave only", order);
+			"%s; a failure stops the change and rolls back that wave only", order);
 	else if (waves->n && waves->v[0].n > 1)
 		review_add_key(v, "waves", SAFE_ASCII,
 			"none: the steps go back and forth between hosts, so all run in this order "
@@ -305,7 +307,7 @@ void decide_review(struct review *v, const struct decide_review *in)
 	for (size_t i = 0; i < in->p->step_count; i++)
 		add_step(v, in, i);
 	add_verify(v, in);
-	add_undo(v, in);
+	add_rollback(v, in);
 	for (size_t i = 0; i < doc_len(in->programs); i++)
 		review_add_key(v, "program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
 			doc_str(doc_value(in->programs, i)));

@@ -209,7 +209,7 @@ static const char *demands_typed_reference(const char *path)
 }
 
 /* The reason why a step needs a typed confirmation whatever policy.yml says, or NULL.
- * `is_reference`: the step puts back what the accepted reference says. */
+ * `is_reference`: the step restores what the accepted reference says. */
 static const char *demands_typed(const struct step *s, const struct fleet *f, bool is_reference)
 {
 	const struct host *h = s->host ? fleet_host(f, s->host) : NULL;
@@ -261,7 +261,7 @@ static void demand(struct verdict *v, enum action to, const char *reason)
 	raise_action(v, to, "built in", reason);
 }
 
-/* `restores`: the step puts a file back to its accepted reference. */
+/* `restores`: the step restores a file to its accepted reference. */
 static void judge_step(
 	struct verdict *v, const struct decide_input *in, const struct step *s, bool restores)
 {

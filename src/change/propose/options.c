@@ -130,13 +130,13 @@ static void add_host(struct options *o)
 
 /* ---- for a finding ---- */
 
-static void add_put_back(struct options *o)
+static void add_restore(struct options *o)
 {
-	struct doc *step = new_step(o, "put_back", o->check->name);
+	struct doc *step = new_step(o, "restore", o->check->name);
 	struct proposal p;
 	struct err e = {0};
 
-	if (change_put_back(&p, NULL, o->core, step, "the step", &e) == 0)
+	if (change_restore(&p, NULL, o->core, step, "the step", &e) == 0)
 		e.code = ERR_NONE;
 	add_option(o, step, &p, &e);
 }
@@ -196,7 +196,7 @@ static int add_finding(struct options *o, struct err *e)
 	if (reader_finding(o->core->reader, o->host->name, o->check->name, &f, e))
 		return -1;
 	if (f.diff && o->check->baseline == BASELINE_TREE)
-		add_put_back(o);
+		add_restore(o);
 	if (o->check->baseline != BASELINE_NONE &&
 		(f.diff || f.condition == CONDITION_NO_REFERENCE))
 		add_adopt(o);

@@ -252,8 +252,8 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	bool by_agent;
 
 	if (agent_named(r, &agent, e) ||
-		(doc_get(full, "undo") ? change_undo(p, r, full, name_of(r), e)
-				       : proposal_from_doc(p, full, name_of(r), false, e)) ||
+		(doc_get(full, "revert") ? change_revert(p, r, full, name_of(r), e)
+					 : proposal_from_doc(p, full, name_of(r), false, e)) ||
 		change_fill_references(core, p, e) ||
 		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
 		check_secrets(p, e) ||

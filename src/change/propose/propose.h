@@ -35,12 +35,12 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 
 /* ---- restore.c ---- */
 
-/* Make a whole proposal from the short form {put_back: CHECK, host: HOST}: one step for each file
+/* Make a whole proposal from the short form {restore: CHECK, host: HOST}: one step for each file
  * that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
  * missing. `name` is for messages. The caller finishes *out, also after a failure.
  * Files whose reference lacks their secrets are skipped, and added to `left_out` unless that is
  * NULL. */
-int change_put_back(struct proposal *out, struct strs *left_out, struct server_core *core,
+int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
 
 /* True if a path that is managed like this (`m` may be NULL) can have this owner and mode. */
@@ -57,14 +57,14 @@ void change_expect_mended(struct server_core *core, const struct proposal *p);
 
 /* Before a change is applied, keep the contents of its targets for as long as its plan. Contents
  * with secrets are not kept. Fails as file_write does. */
-int undo_keep(const struct server_core *core, const struct change *c, const struct target *targets,
-	struct err *e) WARN_UNUSED;
+int revert_keep(const struct server_core *core, const struct change *c,
+	const struct target *targets, struct err *e) WARN_UNUSED;
 /*
- * Make a whole proposal from the short form {undo: P-12} or {undo: COMMIT}. Its reason names
- * later changes of the same files, and what cannot be undone. Otherwise as change_put_back.
+ * Make a whole proposal from the short form {revert: P-12} or {revert: COMMIT}. Its reason names
+ * later changes of the same files, and what cannot be reverted. Otherwise as change_restore.
  * ERR_REFUSED unless an operator asks. The caller finishes *out.
  */
-int change_undo(struct proposal *out, const struct req *r, const struct doc *given,
+int change_revert(struct proposal *out, const struct req *r, const struct doc *given,
 	const char *name, struct err *e) WARN_UNUSED;
 
 /* ---- options.c ---- */

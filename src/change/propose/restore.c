@@ -20,13 +20,13 @@
 #include "estate/sudo/sudoers.h"
 #include "sweep/sweep.h"
 
-/* A reason why a file cannot be put back, and the hosts that it applies to. */
+/* A reason why a file cannot be restored, and the hosts that it applies to. */
 struct obstacle {
 	char *text;
 	struct strs hosts;
 };
 
-struct put_back {
+struct restore {
 	struct server_core *core;
 	const struct check *check;
 	struct doc *steps, *verify; /* of the full proposal */
@@ -37,7 +37,7 @@ struct put_back {
 };
 
 /* Takes `text`. */
-static void add_obstacle(struct put_back *b, const char *host, char *text)
+static void add_obstacle(struct restore *b, const char *host, char *text)
 {
 	struct obstacle *o = NULL;
 
@@ -53,7 +53,7 @@ static void add_obstacle(struct put_back *b, const char *host, char *text)
 	free(text);
 }
 
-static void need_lines(struct put_back *b, const char *host)
+static void need_lines(struct restore *b, const char *host)
 {
 	if (!strs_has(&b->need_lines, host))
 		strs_add(&b->need_lines, host);
@@ -61,7 +61,7 @@ static void need_lines(struct put_back *b, const char *host)
 
 /* ---- one step for each file that differs ---- */
 
-static struct doc *add_step(struct put_back *b, const struct host *h, const char *path)
+static struct doc *add_step(struct restore *b, const struct host *h, const char *path)
 {
 	const struct managed *m = host_managed(h, path);
 	struct doc *step = doc_new_map();
@@ -74,7 +74,7 @@ static struct doc *add_step(struct put_back *b, const struct host *h, const char
 	return step;
 }
 
-static void add_removal(struct put_back *b, const struct host *h, const char *path)
+static void add_removal(struct restore *b, const struct host *h, const char *path)
 {
 	CLEANUP_FREE char *dir = path_dir(path);
 
@@ -117,8 +117,8 @@ void change_set_owner(
 	doc_set_str(step, "mode", octal);
 }
 
-static void add_restore(struct put_back *b, const struct host *h, const char *path,
-	const struct manifest_entry *ref)
+static void add_old_file(
+	struct restore *b, const struct host *h, const char *path, const struct manifest_entry *ref)
 {
 	const struct managed *m = host_managed(h, path);
 	bool managed = change_is_managed_as(m, ref->uid, ref->gid, ref->mode);
@@ -144,7 +144,7 @@ static void add_restore(struct put_back *b, const struct host *h, const char *pa
 
 /* `name` is the path without its first slash, as the host reported it. */
 static void add_file(
-	struct put_back *b, const struct host *h, const struct manifest *m, const char *name)
+	struct restore *b, const struct host *h, const struct manifest *m, const char *name)
 {
 	const struct manifest_entry *ref = manifest_get(m, name);
 	CLEANUP_FREE char *path = xasprintf("/%s", name);
@@ -159,13 +159,13 @@ static void add_file(
 	else if (!ref)
 		add_removal(b, h, path);
 	else if (str_eq(ref->type, "file"))
-		add_restore(b, h, path, ref);
+		add_old_file(b, h, path, ref);
 	else
 		add_obstacle(b, h->name,
 			xasprintf("mend %.200s by hand, because it is not a plain file", path));
 }
 
-static void add_host(struct put_back *b, const char *host)
+static void add_host(struct restore *b, const char *host)
 {
 	const struct host *h = fleet_host(b->core->estate->fleet, host);
 	CLEANUP(diff_freep) struct diff *diff = change_read_drift(b->core, host, b->check->name);
@@ -196,10 +196,10 @@ static void add_host(struct put_back *b, const char *host)
 
 /* ---- the whole proposal ---- */
 
-static struct doc *new_proposal(struct put_back *b, const struct doc *given)
+static struct doc *new_proposal(struct restore *b, const struct doc *given)
 {
 	const char *check = b->check->name;
-	CLEANUP_FREE char *title = xasprintf("Put %s back to the reference", check);
+	CLEANUP_FREE char *title = xasprintf("Restore %s to the reference", check);
 	CLEANUP_FREE char *why =
 		xasprintf("The check %s found files that differ from the reference in git.", check);
 	struct doc *d = doc_new_map();
@@ -208,8 +208,7 @@ static struct doc *new_proposal(struct put_back *b, const struct doc *given)
 	doc_set_str(d, "reason", why);
 	doc_set_str(d, "runbook", b->check->runbook);
 	for (size_t i = 0; i < doc_len(given); i++)
-		if (!str_eq(doc_key(given, i), "put_back") &&
-			!str_starts(doc_key(given, i), "host"))
+		if (!str_eq(doc_key(given, i), "restore") && !str_starts(doc_key(given, i), "host"))
 			doc_set(d, doc_key(given, i), doc_copy(doc_value(given, i)));
 	b->steps = doc_new_list();
 	doc_set(d, "steps", b->steps);
@@ -217,7 +216,7 @@ static struct doc *new_proposal(struct put_back *b, const struct doc *given)
 	return d;
 }
 
-static int check_sudoers(struct put_back *b, const struct proposal *p, struct err *e)
+static int check_sudoers(struct restore *b, const struct proposal *p, struct err *e)
 {
 	struct verdict v;
 
@@ -229,7 +228,7 @@ static int check_sudoers(struct put_back *b, const struct proposal *p, struct er
 	return 0;
 }
 
-static int report_obstacles(struct put_back *b, struct err *e)
+static int report_obstacles(struct restore *b, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 
@@ -243,21 +242,21 @@ static int report_obstacles(struct put_back *b, struct err *e)
 
 		buf_addf(&text, "%s%s: %s", i ? "; " : "", hosts, b->obstacles[i].text);
 	}
-	err_set(e, ERR_INPUT, "cannot put %s back. %s", b->check->name, buf_str(&text));
+	err_set(e, ERR_INPUT, "cannot restore %s. %s", b->check->name, buf_str(&text));
 	return -1;
 }
 
 static int read_short(
-	struct put_back *b, struct strs *hosts, const struct load *l, const struct doc *d)
+	struct restore *b, struct strs *hosts, const struct load *l, const struct doc *d)
 {
-	static const char *const keys[] = {"put_back", "host", "hosts", "title", "reason",
-		"runbook", "expires", "what_changed", NULL};
-	const struct doc *at = doc_get(d, "put_back");
+	static const char *const keys[] = {"restore", "host", "hosts", "title", "reason", "runbook",
+		"expires", "what_changed", NULL};
+	const struct doc *at = doc_get(d, "restore");
 	char *check = NULL;
 
 	if (doc_only_keys(d, l->name, "the proposal", keys, l->e) ||
 		proposal_read_hosts(l, d, "the proposal", hosts) ||
-		load_name(l, d, "the proposal", "put_back", true, &check))
+		load_name(l, d, "the proposal", "restore", true, &check))
 		return -1;
 	b->check = catalogue_check(b->core->estate->catalogue, check);
 	free(check);
@@ -265,7 +264,7 @@ static int read_short(
 		return load_err(l, at, "there is no check \"%s\"", doc_str(at));
 	if (b->check->baseline != BASELINE_TREE)
 		return load_err(l, at,
-			"the check %s does not compare files, so it cannot be put back: propose "
+			"the check %s does not compare files, so it cannot be restored: propose "
 			"the steps that mend it",
 			doc_str(at));
 	if (hosts->n > PROPOSAL_STEPS_MAX)
@@ -273,10 +272,10 @@ static int read_short(
 	return 0;
 }
 
-int change_put_back(struct proposal *out, struct strs *left_out, struct server_core *core,
+int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e)
 {
-	struct put_back b = {.core = core};
+	struct restore b = {.core = core};
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = read_short(&b, &hosts, &(struct load){.name = name, .e = e}, given);
 	CLEANUP(doc_freep) struct doc *full = rc ? NULL : new_proposal(&b, given);
@@ -286,7 +285,7 @@ int change_put_back(struct proposal *out, struct strs *left_out, struct server_c
 		add_host(&b, hosts.v[i]);
 	if (b.left_out.n && !doc_len(b.steps) && !b.obstacle_count)
 		rc = err_set(e, ERR_INPUT,
-			"cannot put %.300s back, because its reference has a placeholder for a "
+			"cannot restore %.300s, because its reference has a placeholder for a "
 			"secret: edit the file on the host, or adopt it",
 			b.left_out.v[0]);
 	for (size_t i = 0; left_out && i < b.left_out.n; i++)

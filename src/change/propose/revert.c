@@ -41,8 +41,8 @@ static bool may_keep(const char *path, const struct target *t)
 	return !has_secret;
 }
 
-int undo_keep(const struct server_core *core, const struct change *c, const struct target *targets,
-	struct err *e)
+int revert_keep(const struct server_core *core, const struct change *c,
+	const struct target *targets, struct err *e)
 {
 	int rc = 0;
 
@@ -58,9 +58,9 @@ int undo_keep(const struct server_core *core, const struct change *c, const stru
 	return rc;
 }
 
-/* ---- the steps of the undo ---- */
+/* ---- the steps of the revert ---- */
 
-struct undo {
+struct revert {
 	struct server_core *core;
 	const char *name;	 /* of the change, as it was asked for */
 	struct repo_commit *log; /* from the accepted commit, newest first */
@@ -78,7 +78,7 @@ static void set_content(struct doc *step, const char *bytes, size_t n)
 	doc_set_str(step, "content_base64", buf_str(&text));
 }
 
-static void set_owner(struct undo *u, struct doc *step, const struct target *old)
+static void set_owner(struct revert *u, struct doc *step, const struct target *old)
 {
 	const struct host *h = fleet_host(u->core->estate->fleet, old->host);
 	const struct managed *m = h ? host_managed(h, old->path) : NULL;
@@ -90,7 +90,7 @@ static void set_owner(struct undo *u, struct doc *step, const struct target *old
 			old->host, old->path, old->uid, old->gid, old->mode);
 }
 
-static int add_file(struct undo *u, size_t i, const struct target *old, struct err *e)
+static int add_file(struct revert *u, size_t i, const struct target *old, struct err *e)
 {
 	const struct step *s = &u->c.p.steps[i];
 	struct doc *step = doc_new_map();
@@ -126,7 +126,7 @@ static bool has_step(const struct doc *steps, const struct doc *step)
 }
 
 /* Add the change's own rollback steps, then let its services read the old files again. */
-static void add_commands(struct undo *u)
+static void add_commands(struct revert *u)
 {
 	CLEANUP(doc_freep) struct doc *old = proposal_to_doc(&u->c.p, true);
 	const struct doc *steps = doc_get(old, "steps"), *rollback = doc_get(old, "rollback");
@@ -140,13 +140,13 @@ static void add_commands(struct undo *u)
 			!has_step(u->steps, doc_at(steps, i)))
 			doc_push(u->steps, doc_copy(doc_at(steps, i)));
 		else if (s->kind == STEP_COMMAND || s->kind == STEP_PACKAGE)
-			strs_addf(&u->notes, "The %s %.200s on %s is not undone%s.",
+			strs_addf(&u->notes, "The %s %.200s on %s is not reverted%s.",
 				step_kind_name(s->kind), s->argv.v[0], s->host,
 				doc_len(rollback) ? ", except by the rollback steps" : "");
 	}
 }
 
-static int add_host_steps(struct undo *u, struct err *e)
+static int add_host_steps(struct revert *u, struct err *e)
 {
 	struct target *old;
 	int rc = 0;
@@ -162,7 +162,7 @@ static int add_host_steps(struct undo *u, struct err *e)
 }
 
 /* Name the first later commit in which a file of the ops repo differs, if it still does. */
-static int note_later_commit(struct undo *u, const char *path, struct err *e)
+static int note_later_commit(struct revert *u, const char *path, struct err *e)
 {
 	char then[REPO_ID_HEX], now[REPO_ID_HEX];
 	size_t i = u->at;
@@ -181,7 +181,7 @@ static int note_later_commit(struct undo *u, const char *path, struct err *e)
 	return 0;
 }
 
-static int add_references(struct undo *u, struct err *e)
+static int add_references(struct revert *u, struct err *e)
 {
 	struct repo_commit *two;
 	struct repo_delta *v = NULL;
@@ -213,7 +213,7 @@ static int add_references(struct undo *u, struct err *e)
 	return rc;
 }
 
-static void note_shared_files(struct undo *u, const struct change *later)
+static void note_shared_files(struct revert *u, const struct change *later)
 {
 	for (size_t i = 0; i < u->c.p.step_count; i++)
 		for (size_t k = 0; k < later->p.step_count; k++) {
@@ -230,7 +230,7 @@ static void note_shared_files(struct undo *u, const struct change *later)
 		}
 }
 
-static void note_later_changes(struct undo *u)
+static void note_later_changes(struct revert *u)
 {
 	for (size_t i = 0; i < u->at; i++) {
 		CLEANUP_FREE char *id = commit_trailer(u->log[i].body, "Proposal");
@@ -245,7 +245,7 @@ static void note_later_changes(struct undo *u)
 
 /* ---- the whole proposal ---- */
 
-static int load_committed(struct undo *u, const char *id, struct err *e)
+static int load_committed(struct revert *u, const char *id, struct err *e)
 {
 	if (change_load(u->core, id, &u->c, e))
 		return -1;
@@ -255,7 +255,7 @@ static int load_committed(struct undo *u, const char *id, struct err *e)
 	return 0;
 }
 
-static int find_commit(struct undo *u, const char *id, struct err *e)
+static int find_commit(struct revert *u, const char *id, struct err *e)
 {
 	if (repo_log(u->core->repo, u->core->accepted, HISTORY, &u->log, &u->log_count, e))
 		return -1;
@@ -265,7 +265,7 @@ static int find_commit(struct undo *u, const char *id, struct err *e)
 	return err_set(e, ERR_INPUT, "it is not among the last %d accepted commits", HISTORY);
 }
 
-static int find_change(struct undo *u, struct err *e)
+static int find_change(struct revert *u, struct err *e)
 {
 	CLEANUP_FREE char *id = NULL, *host = NULL;
 
@@ -284,11 +284,11 @@ static int find_change(struct undo *u, struct err *e)
 	return 0;
 }
 
-static void add_prose(struct doc *full, const struct undo *u)
+static void add_prose(struct doc *full, const struct revert *u)
 {
 	const struct repo_commit *commit = &u->log[u->at];
 	CLEANUP_FREE char *name = u->c.p.id ? xstrdup(u->c.p.id) : xstrndup(commit->id, 7);
-	CLEANUP_FREE char *title = xasprintf("Undo %s: %s", name, commit->subject);
+	CLEANUP_FREE char *title = xasprintf("Revert %s: %s", name, commit->subject);
 	CLEANUP(buf_finish) struct buf why = {0};
 
 	buf_addf(&why, "Restore what commit %.7s changed.", commit->id);
@@ -303,7 +303,7 @@ static void add_prose(struct doc *full, const struct undo *u)
 		doc_set_str(full, "runbook", u->c.p.runbook);
 }
 
-static int make_proposal(struct doc *full, struct undo *u, struct err *e)
+static int make_proposal(struct doc *full, struct revert *u, struct err *e)
 {
 	doc_set(full, "steps", u->steps = doc_new_list());
 	if (find_change(u, e))
@@ -313,33 +313,35 @@ static int make_proposal(struct doc *full, struct undo *u, struct err *e)
 		return -1;
 	if (!doc_len(u->steps))
 		return err_set(e, ERR_INPUT,
-			"it changed no file and has no rollback steps: propose the steps that undo "
+			"it changed no file and has no rollback steps: propose the steps that "
+			"revert "
 			"it");
 	add_prose(full, u);
 	return 0;
 }
 
-int change_undo(struct proposal *out, const struct req *r, const struct doc *given,
+int change_revert(struct proposal *out, const struct req *r, const struct doc *given,
 	const char *name, struct err *e)
 {
-	static const char *const keys[] = {"undo", NULL};
-	struct undo u = {.core = r->core, .name = doc_get_str(given, "undo", NULL)};
-	bool may_undo = r->role == ROLE_OPERATOR;
+	static const char *const keys[] = {"revert", NULL};
+	struct revert u = {.core = r->core, .name = doc_get_str(given, "revert", NULL)};
+	bool may_revert = r->role == ROLE_OPERATOR;
 	CLEANUP(doc_freep) struct doc *full = NULL;
 	int rc = 0;
 
 	*out = (struct proposal){0};
-	if (!may_undo)
+	if (!may_revert)
 		return err_set(e, ERR_REFUSED,
-			"only an operator may propose an undo, because it publishes the old files");
+			"only an operator may propose a revert, because it publishes the old "
+			"files");
 	if (doc_only_keys(given, name, "the proposal", keys, e))
 		return -1;
 	if (!u.name)
 		return doc_err(e, name, given,
-			"undo must be a proposal such as P-12, or a commit id in quotes");
+			"revert must be a proposal such as P-12, or a commit id in quotes");
 	full = doc_new_map();
 	if (make_proposal(full, &u, e) || proposal_from_doc(out, full, name, false, e))
-		rc = err_prefix(e, "cannot undo %.12s", u.name);
+		rc = err_prefix(e, "cannot revert %.12s", u.name);
 	repo_commits_free(u.log, u.log_count);
 	change_finish(&u.c);
 	strs_finish(&u.notes);

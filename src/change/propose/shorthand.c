@@ -1,5 +1,5 @@
 /*
- * Short steps, such as {put_back: files, host: web1}: the server replaces each by the full steps
+ * Short steps, such as {restore: files, host: web1}: the server replaces each by the full steps
  * that it stands for, before it reads the proposal.
  */
 #include "config.h"
@@ -37,14 +37,14 @@ struct expansion {
 typedef void expand_fn(struct server_core *core, const struct doc *step, const char *name,
 	adopt_fn *fn, void *arg);
 
-static void expand_put_back(
+static void expand_restore(
 	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
 {
 	CLEANUP(proposal_finish) struct proposal p = {0};
 	CLEANUP(strs_finish) struct strs left_out = {0};
 	struct err e = {0};
 	CLEANUP(doc_freep)
-	struct doc *d = change_put_back(&p, &left_out, core, step, name, &e)
+	struct doc *d = change_restore(&p, &left_out, core, step, name, &e)
 				? NULL
 				: proposal_to_doc(&p, false);
 
@@ -96,7 +96,7 @@ static const struct {
 	const char *key;
 	expand_fn *expand;
 } short_steps[] = {
-	{"put_back", expand_put_back},
+	{"restore", expand_restore},
 	{"adopt", adopt_as_proposal},
 	{"note", expand_note},
 };

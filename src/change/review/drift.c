@@ -58,7 +58,7 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 	}
 }
 
-/* The undo removes the difference, so this is the only place where it can be read later. */
+/* The rollback removes the difference, so this is the only place where it can be read later. */
 static void quote_diff(struct buf *out, const struct diff *d)
 {
 	size_t n = 0;

@@ -58,7 +58,7 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 		.proposal = c->row.p.id,
 		.from_ms = clock_wall(core->clock)};
 
-	if (c->row.p.state == PROPOSAL_FAILED) /* it is still being undone */
+	if (c->row.p.state == PROPOSAL_FAILED) /* it is still being rolled back */
 		return 0;
 	if (c->row.p.state != PROPOSAL_APPLYING && c->row.p.state != PROPOSAL_APPLIED)
 		return store_end_expected(core->store, c->row.p.id, e);

@@ -27,26 +27,26 @@
  *        v                                                           |
  *   start_apply -> on_applied -> start_verify -> on_verified -> on_cleaned -> commit_and_end
  *                      |                             |
- *                      +-------- start_undo ---------+-> on_undone
+ *                      +-------- start_rollback ---------+-> on_rolled_back
  */
 struct change_run {
 	struct server_core *core;
 	struct change c;
-	struct req *req;	     /* answered at the end; NULL after a restart */
-	const struct waves *waves;   /* in `c`, as approved */
-	struct outcome *outcome;     /* in `c` */
-	size_t done;		     /* number of waves that are verified */
-	struct plan_part wave;	     /* the present one */
-	struct apply *apply;	     /* of that wave */
-	struct target *bound;	     /* the targets as approved, without content */
-	bool resumed;		     /* an earlier run has started the change */
-	int64_t applied_ms;	     /* monotonic: when this run began to apply the wave */
-	bool lost_login;	     /* the verification could not log in */
-	enum proposal_state undo_to; /* the state after a successful undo */
-	char *why;		     /* of the undo, or of the person who reconciles */
+	struct req *req;		 /* answered at the end; NULL after a restart */
+	const struct waves *waves;	 /* in `c`, as approved */
+	struct outcome *outcome;	 /* in `c` */
+	size_t done;			 /* number of waves that are verified */
+	struct plan_part wave;		 /* the present one */
+	struct apply *apply;		 /* of that wave */
+	struct target *bound;		 /* the targets as approved, without content */
+	bool resumed;			 /* an earlier run has started the change */
+	int64_t applied_ms;		 /* monotonic: when this run began to apply the wave */
+	bool lost_login;		 /* the verification could not log in */
+	enum proposal_state rollback_to; /* the state after a successful rollback */
+	char *why;			 /* of the rollback, or of the person who reconciles */
 };
 
-/* True once nothing can be undone any more. */
+/* True once nothing can be rolled back any more. */
 static bool is_over(enum proposal_state s)
 {
 	return proposal_state_is_final(s) || s == PROPOSAL_UNCOMMITTED || s == PROPOSAL_OUTDATED;
@@ -220,19 +220,19 @@ static void on_cleaned(void *arg, enum apply_end end, const char *why)
 		start_next_wave(run);
 }
 
-/* ---- undo ---- */
+/* ---- rollback ---- */
 
-static void end_undo(struct change_run *run, bool done, const char *why)
+static void end_rollback(struct change_run *run, bool done, const char *why)
 {
-	enum proposal_state to = done ? run->undo_to : PROPOSAL_HELD;
+	enum proposal_state to = done ? run->rollback_to : PROPOSAL_HELD;
 	CLEANUP_FREE char *note = NULL;
 
-	str_set(&run->outcome->undo, done ? "done" : why);
+	str_set(&run->outcome->rollback, done ? "done" : why);
 	/* An outdated change is still `applying`, and reaches `held` by way of `failed` only. */
 	if (to == PROPOSAL_HELD && run->c.row.p.state == PROPOSAL_APPLYING &&
 		!set_state(run, PROPOSAL_FAILED, run->why))
 		return;
-	note = done ? xstrdup(run->why) : xasprintf("%s; undo failed: %s", run->why, why);
+	note = done ? xstrdup(run->why) : xasprintf("%s; rollback failed: %s", run->why, why);
 	if (set_state(run, to, note)) {
 		if (proposal_state_needs_record(to))
 			commit_and_end(run);
@@ -241,32 +241,32 @@ static void end_undo(struct change_run *run, bool done, const char *why)
 	}
 }
 
-static void on_undo_verified(void *arg, const char *failed, bool lost_login)
+static void on_rollback_verified(void *arg, const char *failed, bool lost_login)
 {
-	end_undo(arg, !lost_login, failed);
+	end_rollback(arg, !lost_login, failed);
 }
 
 static void start_verify(struct change_run *run);
 
-/* A lock-out is not undone until a login works again. */
-static void on_undone(void *arg, enum apply_end end, const char *why)
+/* A lock-out is not rolled back until a login works again. */
+static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
 
 	if (end == APPLY_DONE && run->lost_login)
 		start_verify(run);
 	else
-		end_undo(run, end == APPLY_DONE, why);
+		end_rollback(run, end == APPLY_DONE, why);
 }
 
-static void start_undo(struct change_run *run, const char *why, enum proposal_state to)
+static void start_rollback(struct change_run *run, const char *why, enum proposal_state to)
 {
 	str_set(&run->why, why);
-	run->undo_to = run->done ? PROPOSAL_PARTIAL : to;
+	run->rollback_to = run->done ? PROPOSAL_PARTIAL : to;
 	str_set(&run->outcome->failed, why);
-	if (run->undo_to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
+	if (run->rollback_to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
 		return;
-	apply_undo(run->apply, on_undone);
+	apply_roll_back(run->apply, on_rolled_back);
 }
 
 /* ---- verify ---- */
@@ -306,10 +306,10 @@ static void on_verified(void *arg, const char *failed, bool lost_login)
 	run->lost_login = lost_login;
 	if (failed && run->c.p.personal && !run->c.personal)
 		hold(run, xasprintf("%s; the personal login ended with the server, so nothing was "
-				    "undone: check the host, then reconcile",
+				    "rolled back: check the host, then reconcile",
 				  failed));
 	else if (failed)
-		start_undo(run, failed, PROPOSAL_ROLLED_BACK);
+		start_rollback(run, failed, PROPOSAL_ROLLED_BACK);
 	else if (left_out(run))
 		hold_unverified(run, left_out(run));
 	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
@@ -323,10 +323,10 @@ static void start_verify(struct change_run *run)
 		.env = wave_env(run),
 		.applied_ms = run->applied_ms,
 		.resumed = run->resumed,
-		.after_undo = run->lost_login,
+		.after_rollback = run->lost_login,
 		.outcome = run->outcome,
 		.on_step = on_step,
-		.on_end = run->lost_login ? on_undo_verified : on_verified,
+		.on_end = run->lost_login ? on_rollback_verified : on_verified,
 		.arg = run});
 }
 
@@ -342,10 +342,10 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 			start_verify(run);
 		break;
 	case APPLY_FAILED:
-		start_undo(run, why, PROPOSAL_ROLLED_BACK);
+		start_rollback(run, why, PROPOSAL_ROLLED_BACK);
 		break;
 	case APPLY_OUTDATED:
-		start_undo(run, why, PROPOSAL_OUTDATED);
+		start_rollback(run, why, PROPOSAL_OUTDATED);
 		break;
 	case APPLY_INTERRUPTED:
 		str_set(&run->outcome->interrupted, why);
@@ -414,7 +414,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 	if (error) {
 		end_outdated(run, error);
 	} else if (binding_check(run->core, &run->c, targets, &e) ||
-		   undo_keep(run->core, &run->c, targets, &e) ||
+		   revert_keep(run->core, &run->c, targets, &e) ||
 		   archives_keep(run->core, &run->c, run->bound, targets, &e)) {
 		end_outdated(run, &e);
 	} else {
@@ -542,7 +542,7 @@ static void on_reconciled(void *arg, enum apply_end end, const char *why)
 	str_set(&run->outcome->reconciled, run->why);
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
 		return;
-	if (end != APPLY_DONE && run->undo_to == PROPOSAL_ROLLED_BACK) {
+	if (end != APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
 		err_set(&e, ERR_FAIL, "%s", why);
 		abort_run(run, &e);
 	} else if (set_state(run, PROPOSAL_RECONCILED, run->why)) {
@@ -550,16 +550,16 @@ static void on_reconciled(void *arg, enum apply_end end, const char *why)
 	}
 }
 
-void change_run_reconcile(
-	struct server_core *core, struct change *c, bool undo, const char *reason, struct req *r)
+void change_run_reconcile(struct server_core *core, struct change *c, bool rollback,
+	const char *reason, struct req *r)
 {
 	struct change_run *run = new_run(core, c, r);
 	struct err e = {0};
 
 	run->why = xstrdup(reason);
-	run->undo_to = undo ? PROPOSAL_ROLLED_BACK : PROPOSAL_RECONCILED;
+	run->rollback_to = rollback ? PROPOSAL_ROLLED_BACK : PROPOSAL_RECONCILED;
 	if (load_run(run, &e))
 		abort_run(run, &e);
 	else
-		apply_reconcile(run->apply, undo, on_reconciled);
+		apply_reconcile(run->apply, rollback, on_reconciled);
 }

@@ -54,8 +54,8 @@ struct verify_spec {
 	const struct change *change;
 	struct apply_env env; /* its plan is the wave */
 	int64_t applied_ms;   /* as in struct login_spec */
-	bool resumed;	 /* after a restart: leave out the commands, which may have run already */
-	bool after_undo; /* only try the logins */
+	bool resumed; /* after a restart: leave out the commands, which may have run already */
+	bool after_rollback;	 /* only try the logins */
 	struct outcome *outcome; /* gets the result of each entry that has ended */
 	int (*on_step)(void *arg, const struct step_run *r);
 	/* Called once, from the loop. `failed` says what went wrong, or is NULL; `lost_login` is
@@ -81,12 +81,14 @@ void change_expect_copies(struct server_core *core, const struct proposal *p);
 
 /* Compare everything that was bound with the present, then apply, verify and commit. */
 void change_run_start(struct server_core *core, struct change *c, struct req *r);
-/* Send no further command of the change that is being applied, if any, and undo what was done. */
+/* Send no further command of the change that is being applied, if any, and roll back what was done.
+ */
 void change_run_stop(struct server_core *core, const char *why);
 /* Continue an applied or verified change after a restart. */
 void change_run_resume(struct server_core *core, struct change *c);
-/* Close an interrupted or held change: `undo` restores the kept copies; the record is committed. */
-void change_run_reconcile(
-	struct server_core *core, struct change *c, bool undo, const char *reason, struct req *r);
+/* Close an interrupted or held change: `rollback` restores the kept copies; the record is
+ * committed. */
+void change_run_reconcile(struct server_core *core, struct change *c, bool rollback,
+	const char *reason, struct req *r);
 
 #endif

@@ -25,7 +25,7 @@
 #define OUTPUT_MAX 65536
 #define SHOWN_MAX 2000
 #define FIRST_INDEX 1000 /* step runs are numbered after those of apply */
-#define AFTER_UNDO_INDEX 3000
+#define AFTER_ROLLBACK_INDEX 3000
 
 /* One verify entry of the plan. Times are monotonic. */
 struct probe {
@@ -75,7 +75,7 @@ static void begin_step(struct verify_run *v, struct step_run *step, const char *
 	step_run_finish(step);
 	*step = (struct step_run){
 		.index = v->next_index++,
-		.phase = xstrdup(v->spec.after_undo ? "undo" : "verify"),
+		.phase = xstrdup(v->spec.after_rollback ? "rollback" : "verify"),
 		.host = xstrdup(host),
 		.title = title,
 		.state = xstrdup("running"),
@@ -125,7 +125,7 @@ static bool needs_apply_login(const struct change *c, const char *host)
 static bool start_next_login(struct verify_run *v)
 {
 	const struct verify_spec *spec = &v->spec;
-	bool may_reboot = !v->waited && !spec->after_undo;
+	bool may_reboot = !v->waited && !spec->after_rollback;
 	const struct host *h;
 
 	do {
@@ -365,7 +365,7 @@ static void verify_next(void *arg)
 {
 	struct verify_run *v = arg;
 
-	if (!v->failed && !v->spec.after_undo)
+	if (!v->failed && !v->spec.after_rollback)
 		v->failed = change_frozen(v->spec.core);
 	if (v->failed || !start_next(v))
 		finish(v);
@@ -390,10 +390,10 @@ void verify_start(const struct verify_spec *spec)
 	struct verify_run *v = xcalloc(1, sizeof *v);
 
 	v->spec = *spec;
-	v->next_index = spec->after_undo ? AFTER_UNDO_INDEX : FIRST_INDEX;
+	v->next_index = spec->after_rollback ? AFTER_ROLLBACK_INDEX : FIRST_INDEX;
 	proposal_changed_hosts(&v->hosts, plan);
 	v->probes = xcalloc(plan->verify_count + 1, sizeof *v->probes);
-	for (size_t i = 0; !spec->after_undo && i < plan->verify_count; i++) {
+	for (size_t i = 0; !spec->after_rollback && i < plan->verify_count; i++) {
 		const struct verify *c = &plan->verify[i];
 
 		if (c->kind == VERIFY_CHECK || !spec->resumed)

@@ -98,7 +98,7 @@ int change_drop_plans(struct server_core *core, struct err *e)
 	if (store_drop_closed_texts(core->store, CLOSED_TEXTS_MAX, e) ||
 		store_plans(core->store, &needed, e) || dir_list(&files, core->paths.plans, e))
 		return -1;
-	/* Both lists are sorted. What undo_keep wrote starts with the name of its plan. */
+	/* Both lists are sorted. What revert_keep wrote starts with the name of its plan. */
 	for (size_t i = 0, k = 0; i < files.n; i++) {
 		CLEANUP_FREE char *path = NULL;
 

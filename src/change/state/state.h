@@ -104,7 +104,7 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 /* ERR_CONFLICT if one of the programs in `now` (see programs.h) is not as it was bound. */
 int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
-/* The targets of the stored binding, without content: enough to undo. Free with targets_free.
+/* The targets of the stored binding, without content: enough to roll back. Free with targets_free.
  * ERR_CONFLICT if it does not match the plan; *out is then not set. */
 int binding_targets(struct target **out, const struct change *c, struct err *e) WARN_UNUSED;
 
@@ -121,7 +121,7 @@ int binding_compare_targets(
  * If a write fails, those moved so far stay in `bound`. */
 int archives_keep(const struct server_core *core, const struct change *c, struct target *bound,
 	struct target *targets, struct err *e) WARN_UNUSED;
-/* Read them after a restart. If one is missing, its undo fails and says so. */
+/* Read them after a restart. If one is missing, its rollback fails and says so. */
 void archives_load(const struct server_core *core, const struct change *c, struct target *bound);
 void archives_forget(
 	const struct server_core *core, const struct change *c, const struct target *bound);
@@ -155,7 +155,7 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 
 /* ---- restores.c ---- */
 
-/* For each step, whether it puts a file back to bytes, owner and mode of an accepted reference.
+/* For each step, whether it restores a file to bytes, owner and mode of an accepted reference.
  * Caller frees. */
 bool *change_restores(const struct server_core *core, const struct proposal *p);
 

@@ -27,7 +27,7 @@ static int move(struct cmd *c, enum request request, struct err *e)
 	if (cmd_option(c, &opt_reason))
 		doc_set_str(args, "reason", cmd_option(c, &opt_reason));
 	if (cmd_option(c, &opt_undo))
-		doc_set_bool(args, "undo", true);
+		doc_set_bool(args, "rollback", true);
 	return cmd_request(c, request, args, print_state, e);
 }
 

@@ -108,7 +108,7 @@ static int check_commit(
 	if (!seq)
 		return err_set(e, ERR_CONFLICT,
 			"commit %.12s carries an audit head that is not in the chain: rows "
-			"were cut off, or an older store was put back",
+			"were cut off, or an older store was restored",
 			row->id);
 	return 0;
 }

@@ -94,8 +94,8 @@ static int check_reference(
 	if (!path || !fleet_reference_is_secret(f, path) ||
 		(s->kind == STEP_FILE && is_own_reference(s, path)))
 		return 0;
-	return err_set(e, ERR_REFUSED, "%s: %.300s is secret: a proposal can only put it back",
-		what, path);
+	return err_set(
+		e, ERR_REFUSED, "%s: %.300s is secret: a proposal can only restore it", what, path);
 }
 
 static int check_step(const struct step *s, const struct fleet *f, const char *what, struct err *e)

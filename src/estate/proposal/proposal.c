@@ -506,7 +506,7 @@ int proposal_from_doc(
 	return -1;
 }
 
-/* JSON starts with a brace and a quoted key; {put_back: files} is YAML. */
+/* JSON starts with a brace and a quoted key; {restore: files} is YAML. */
 static bool is_json(const char *text, size_t n)
 {
 	const char *want = "{\"";

@@ -16,7 +16,7 @@ struct buf;
 /* Flags for a call. */
 enum {
 	SUDO_FOREIGN = 1 << 0, /* another sudoers file allows it, so the stamp does not list it */
-	SUDO_FINISH = 1 << 1,  /* it completes or undoes a change: run it even after a refusal */
+	SUDO_FINISH = 1 << 1, /* it completes or rolls back a change: run it even after a refusal */
 };
 
 /* Append the function's definition. `host` is the name for messages, or NULL. */

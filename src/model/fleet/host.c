@@ -269,7 +269,7 @@ static void file_argv(
 		[MANAGED_KEEP] = {"/usr/bin/ln", "-T", m->path, was},
 		[MANAGED_SWAP] = {"/usr/bin/mv", "-T", fresh, m->path},
 		[MANAGED_SUM_WAS] = {"/usr/bin/sha256sum", was},
-		[MANAGED_UNDO] = {"/usr/bin/mv", "-T", was, m->path},
+		[MANAGED_ROLLBACK] = {"/usr/bin/mv", "-T", was, m->path},
 		[MANAGED_RM] = {"/usr/bin/rm", "-f", m->path},
 		[MANAGED_RM_NEW] = {"/usr/bin/rm", "-f", fresh},
 		[MANAGED_RM_WAS] = {"/usr/bin/rm", "-f", was},

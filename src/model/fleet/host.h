@@ -130,15 +130,15 @@ bool host_in_sandbox(const struct host *h, const char *path);
 enum managed_act {
 	MANAGED_READ, /* tar ... -C / . etc etc/NAME: the folders above it too, without content */
 	MANAGED_PUT,  /* install -o OWNER -g GROUP -m MODE -T /dev/stdin NEW */
-	MANAGED_SUM_NEW, /* sha256sum NEW */
-	MANAGED_ATTRS,	 /* cp --attributes-only --preserve=mode,xattr PATH NEW */
-	MANAGED_KEEP,	 /* ln -T PATH WAS */
-	MANAGED_SWAP,	 /* mv -T NEW PATH */
-	MANAGED_SUM_WAS, /* sha256sum WAS */
-	MANAGED_UNDO,	 /* mv -T WAS PATH */
-	MANAGED_RM,	 /* rm -f PATH */
-	MANAGED_RM_NEW,	 /* rm -f NEW */
-	MANAGED_RM_WAS,	 /* rm -f WAS */
+	MANAGED_SUM_NEW,  /* sha256sum NEW */
+	MANAGED_ATTRS,	  /* cp --attributes-only --preserve=mode,xattr PATH NEW */
+	MANAGED_KEEP,	  /* ln -T PATH WAS */
+	MANAGED_SWAP,	  /* mv -T NEW PATH */
+	MANAGED_SUM_WAS,  /* sha256sum WAS */
+	MANAGED_ROLLBACK, /* mv -T WAS PATH */
+	MANAGED_RM,	  /* rm -f PATH */
+	MANAGED_RM_NEW,	  /* rm -f NEW */
+	MANAGED_RM_WAS,	  /* rm -f WAS */
 	/* For managed folders only; these get names, or an archive, on stdin. */
 	MANAGED_TAKE, /* tar --remove-files ... -C DIR -T - -cf -: print files, and remove them */
 	MANAGED_GIVE_BACK, /* tar --keep-old-files ... -C DIR -xpf - */

@@ -90,7 +90,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, checks_planned, INT)},
 	{FIELD(outcome, unverified, STR)},
 	{FIELD(outcome, failed, STR)},
-	{FIELD(outcome, undo, STR)},
+	{FIELD(outcome, rollback, STR)},
 	{FIELD(outcome, interrupted, STR)},
 	{FIELD(outcome, reconciled, STR)},
 	{FIELD(outcome, rest, STR)},

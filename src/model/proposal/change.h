@@ -75,7 +75,7 @@ struct outcome {
 	int64_t checks_planned; /* in all waves */
 	char *unverified;	/* why the verification failed */
 	char *failed;		/* why the change stopped */
-	char *undo;		/* "done", or why the undo failed */
+	char *rollback;		/* "done", or why the rollback failed */
 	char *interrupted;	/* why it is not known how a command ended */
 	char *reconciled;	/* the reason of the operator who closed it */
 	char *rest;		/* the proposal of the waves that did not run */

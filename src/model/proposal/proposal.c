@@ -202,7 +202,7 @@ bool proposal_is_unchecked(const struct proposal *p, const char *host)
 	return false;
 }
 
-bool proposal_undo_repeats(const struct proposal *p, const struct step *s)
+bool proposal_rollback_repeats(const struct proposal *p, const struct step *s)
 {
 	if (s->kind != STEP_SERVICE)
 		return false;

@@ -191,7 +191,7 @@ const char *proposer_by(const char *proposer);
 
 /* True if a rollback runs this step again: it makes a service read files that are then restored,
  * and the plan has no rollback steps of its own for that host. */
-bool proposal_undo_repeats(const struct proposal *p, const struct step *s);
+bool proposal_rollback_repeats(const struct proposal *p, const struct step *s);
 
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);

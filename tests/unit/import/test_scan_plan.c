@@ -65,7 +65,7 @@ static int setup(void **state)
 			fail_msg("%s", e.msg);
 	}
 	f->h = (struct host){.name = xstrdup("web1"), .address = xstrdup("web1")};
-	f->h.user[IDENTITY_READ] = xstrdup("probe");
+	f->h.user[IDENTITY_READ] = xstrdup("read");
 	f->h.user[IDENTITY_APPLY] = xstrdup("apply");
 	*state = f;
 	return 0;

@@ -142,7 +142,7 @@ static void a_managed_path_has_exactly_these_commands(void **state)
 		[MANAGED_KEEP] = "/usr/bin/ln -T /etc/sudoers.d/luna /etc/sudoers.d/.luna.was",
 		[MANAGED_SWAP] = "/usr/bin/mv -T /etc/sudoers.d/.luna.opsdeck /etc/sudoers.d/luna",
 		[MANAGED_SUM_WAS] = "/usr/bin/sha256sum /etc/sudoers.d/.luna.was",
-		[MANAGED_UNDO] = "/usr/bin/mv -T /etc/sudoers.d/.luna.was /etc/sudoers.d/luna",
+		[MANAGED_ROLLBACK] = "/usr/bin/mv -T /etc/sudoers.d/.luna.was /etc/sudoers.d/luna",
 		[MANAGED_RM] = "/usr/bin/rm -f /etc/sudoers.d/luna",
 		[MANAGED_RM_NEW] = "/usr/bin/rm -f /etc/sudoers.d/.luna.opsdeck",
 		[MANAGED_RM_WAS] = "/usr/bin/rm -f /etc/sudoers.d/.luna.was",

@@ -1,5 +1,6 @@
-/* Apply and undo with real files and commands in a temporary sandbox, over the local transport. A
- * transport of our own breaks connections, and on_step plays a store that cannot write. */
+/* Apply and roll back with real files and commands in a temporary sandbox, over the local
+ * transport. A transport of our own breaks connections, and on_step plays a store that cannot
+ * write. */
 #include "config.h"
 
 #include <setjmp.h>
@@ -211,9 +212,9 @@ static struct apply *applied(struct world *w, enum apply_end expected)
 	return a;
 }
 
-static void run_undo(struct world *w, struct apply *a)
+static void run_rollback(struct world *w, struct apply *a)
 {
-	apply_undo(a, on_end);
+	apply_roll_back(a, on_end);
 	loop_run(w->loop);
 	assert_int_equal(w->end, APPLY_DONE);
 }
@@ -264,13 +265,13 @@ static void attributes_come_back(void **state)
 	assert_string_equal(get(w, "f"), "new\n");
 	assert_int_equal(getxattr(path, "user.note", value, sizeof value), 4);
 	assert_string_equal(value, "mine");
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_int_equal(getxattr(path, "user.note", value, sizeof value), 4);
 	apply_free(a);
 	free(path);
 }
 
-static void undo_restores_the_old_content(void **state)
+static void rollback_restores_the_old_content(void **state)
 {
 	struct world *w = *state;
 	struct apply *a;
@@ -279,7 +280,7 @@ static void undo_restores_the_old_content(void **state)
 	file_step(w, "f", "new\n");
 	bind_targets(w);
 	a = applied(w, APPLY_DONE);
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_string_equal(get(w, "f"), "old\n");
 	assert_string_equal(get(w, ".f.was"), "(none)");
 	assert_string_equal(get(w, ".f.opsdeck"), "(none)");
@@ -304,7 +305,7 @@ static void a_removed_file_comes_back(void **state)
 	bind_targets(w);
 	a = applied(w, APPLY_DONE);
 	assert_string_equal(get(w, "f"), "(none)");
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_string_equal(get(w, "f"), "old\n");
 	assert_string_equal(get(w, ".f.was"), "(none)");
 	apply_free(a);
@@ -342,7 +343,7 @@ static void a_file_taken_from_a_folder_comes_back(void **state)
 	a = applied(w, APPLY_DONE);
 	assert_string_equal(get(w, "f"), "(none)");
 	assert_string_equal(get(w, "g"), "stays\n");
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_string_equal(get(w, "f"), "old\n");
 	assert_int_equal(stat(path, &st), 0);
 	assert_int_equal(st.st_mode & 07777, 0604);
@@ -364,7 +365,7 @@ static void another_file_taken_from_a_folder_is_outdated(void **state)
 	bind_targets(w);
 	put(w, "f", "somebody else's\n");
 	a = applied(w, APPLY_OUTDATED);
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_string_equal(get(w, "f"), "somebody else's\n");
 	apply_free(a);
 }
@@ -391,7 +392,7 @@ static void a_taken_file_comes_back_after_a_crash(void **state)
 	}
 }
 
-static void undo_removes_a_new_file(void **state)
+static void rollback_removes_a_new_file(void **state)
 {
 	struct world *w = *state;
 	struct apply *a;
@@ -401,7 +402,7 @@ static void undo_removes_a_new_file(void **state)
 	assert_int_equal(w->targets[0].kind, TARGET_ABSENT);
 	a = applied(w, APPLY_DONE);
 	assert_string_equal(get(w, "f"), "new\n");
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_string_equal(get(w, "f"), "(none)");
 	apply_free(a);
 }
@@ -417,7 +418,7 @@ static void change_after_reading_is_outdated(void **state)
 	bind_targets(w);
 	put(w, "f", "somebody else's\n");
 	a = applied(w, APPLY_OUTDATED);
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_string_equal(get(w, "f"), "somebody else's\n");
 	assert_string_equal(get(w, ".f.was"), "(none)");
 	assert_string_equal(get(w, ".f.opsdeck"), "(none)");
@@ -470,7 +471,7 @@ static void another_file_than_the_approved_one_is_not_left(void **state)
 		if (!strstr(w->why, cases[i].why))
 			fail_msg("no \"%s\" in \"%s\"", cases[i].why, w->why);
 		w->meddle_at = 0;
-		run_undo(w, a);
+		run_rollback(w, a);
 		assert_string_equal(get(w, "f"), "old\n");
 		apply_free(a);
 	}
@@ -503,7 +504,7 @@ static void a_folder_that_became_a_link_is_not_written(void **state)
 	free(elsewhere);
 }
 
-static void a_failure_undoes_earlier_steps(void **state)
+static void a_failure_rolls_back_earlier_steps(void **state)
 {
 	struct world *w = *state;
 	struct apply *a;
@@ -520,7 +521,7 @@ static void a_failure_undoes_earlier_steps(void **state)
 	a = applied(w, APPLY_FAILED);
 	assert_string_equal(get(w, "f"), "new\n");
 	assert_string_equal(get(w, "g"), "(none)");
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_string_equal(get(w, "f"), "old\n");
 	apply_free(a);
 }
@@ -632,7 +633,7 @@ static void a_file_taken_with_a_complaint_comes_back(void **state)
 	a = applied(w, APPLY_FAILED);
 	w->transports[TRANSPORT_LOCAL] = b.real;
 	assert_string_equal(get(w, "f"), "(none)");
-	run_undo(w, a);
+	run_rollback(w, a);
 	assert_string_equal(get(w, "f"), "newer\n");
 	apply_free(a);
 }
@@ -678,11 +679,11 @@ static void cut_before_a_later_command_is_interrupted(void **state)
 
 /* ---- reconcile: it is unknown which commands ran ---- */
 
-static void reconcile(struct world *w, bool undo)
+static void reconcile(struct world *w, bool rollback)
 {
 	struct apply *a = new_apply(w);
 
-	apply_reconcile(a, undo, on_end);
+	apply_reconcile(a, rollback, on_end);
 	loop_run(w->loop);
 	assert_int_equal(w->end, APPLY_DONE);
 	assert_string_equal(get(w, ".f.was"), "(none)");
@@ -690,8 +691,8 @@ static void reconcile(struct world *w, bool undo)
 	apply_free(a);
 }
 
-/* Stop a file step before each of its commands in turn, then undo it. */
-static void reconcile_undoes_any_part_of_a_step(void **state)
+/* Stop a file step before each of its commands in turn, then roll it back. */
+static void reconcile_rolls_back_any_part_of_a_step(void **state)
 {
 	struct world *w = *state;
 
@@ -713,7 +714,7 @@ static void reconcile_undoes_any_part_of_a_step(void **state)
 		}
 }
 
-static void reconcile_without_undo_keeps_the_new_file(void **state)
+static void reconcile_without_rollback_keeps_the_new_file(void **state)
 {
 	struct world *w = *state;
 	struct apply *a;
@@ -866,8 +867,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		T(replaces_and_cleans),
 		T(attributes_come_back),
-		T(undo_restores_the_old_content),
-		T(undo_removes_a_new_file),
+		T(rollback_restores_the_old_content),
+		T(rollback_removes_a_new_file),
 		T(a_removed_file_comes_back),
 		T(a_file_taken_from_a_folder_comes_back),
 		T(another_file_taken_from_a_folder_is_outdated),
@@ -875,7 +876,7 @@ int main(void)
 		T(change_after_reading_is_outdated),
 		T(another_file_than_the_approved_one_is_not_left),
 		T(a_folder_that_became_a_link_is_not_written),
-		T(a_failure_undoes_earlier_steps),
+		T(a_failure_rolls_back_earlier_steps),
 		T(a_warning_of_sudo_does_not_hide_the_reason),
 		T(a_command_that_cannot_be_stored_is_not_sent),
 		T(a_file_taken_with_a_complaint_comes_back),
@@ -883,8 +884,8 @@ int main(void)
 		T(cut_in_the_first_command_is_interrupted),
 		T(cut_while_only_reading_after_a_change_is_interrupted),
 		T(cut_before_a_later_command_is_interrupted),
-		T(reconcile_undoes_any_part_of_a_step),
-		T(reconcile_without_undo_keeps_the_new_file),
+		T(reconcile_rolls_back_any_part_of_a_step),
+		T(reconcile_without_rollback_keeps_the_new_file),
 		T(reconcile_leaves_another_file),
 		T(a_link_is_not_a_plain_file),
 		T(a_linked_folder_is_refused),

@@ -176,7 +176,8 @@ static void the_report_says_what_is_left(void **state)
 		strstr(buf_str(&text), "A REBOOT IS NEEDED\na.service IS NO LONGER RUNNING"));
 	u.back = true;
 	upgrade_report(&text, &u, out);
-	assert_non_null(strstr(buf_str(&text), "web is 1.0\nlinux-image-6 is 6.1 (NOT UNDONE)"));
+	assert_non_null(
+		strstr(buf_str(&text), "web is 1.0\nlinux-image-6 is 6.1 (NOT ROLLED BACK)"));
 	buf_reset(&text);
 	upgrade_versions(&text, &t);
 	assert_string_equal(buf_str(&text), "web 1.0 → 1:2.0~b+1");

@@ -278,7 +278,7 @@ static void a_root_server_says_so(void **state)
 	unload(&w);
 }
 
-/* Putting a file back to its reference follows the policy, but not where it decides who gets in. */
+/* Restoring a file to its reference follows the policy, but not where it decides who gets in. */
 static void the_reference_may_come_back(void **state)
 {
 	static const struct {

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The short proposal {put_back: CHECK, host: HOST}: the server fills in the steps, or says all that is missing.
+# The short proposal {restore: CHECK, host: HOST}: the server fills in the steps, or says all that is missing.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -10,7 +10,7 @@ mkdir -p checks/config "$tmp/box" "$tmp/etc"
 cp -r "$src/checks/files" "$src/checks/reachable" checks
 sed "s|{sandbox}|$tmp/etc|" checks/files/check.yml >checks/config/check.yml
 cat >fleet.yml <<END
-estate: put-back
+estate: restore
 hosts:
   a: {transport: local, tags: [sandbox], sandbox: $tmp/box}
   b: {transport: local, tags: [sandbox], without: [files]}
@@ -23,22 +23,22 @@ ln -s conf "$tmp/etc/link"
 "$opsdeck" sweep >/dev/null
 
 step="there must be a reference, and a drift"
-refused 2 "a: there is no reference yet" propose '{put_back: files, host: a}'
+refused 2 "a: there is no reference yet" propose '{restore: files, host: a}'
 adopt >/dev/null
 "$opsdeck" sweep >/dev/null
-refused 2 "a: the last sweep found no drift" propose '{put_back: files, host: a}'
-refused 2 "c: not in fleet.yml" propose '{"put_back": "files", "host": "c"}'
-refused 2 "no check" propose '{put_back: nothing, host: a}'
-refused 2 "does not compare files" propose '{put_back: reachable, host: a}'
-refused 2 "" propose '{put_back: files, hosts: []}'
-refused 2 steps propose '{put_back: files, host: a, steps: []}'
+refused 2 "a: the last sweep found no drift" propose '{restore: files, host: a}'
+refused 2 "c: not in fleet.yml" propose '{"restore": "files", "host": "c"}'
+refused 2 "no check" propose '{restore: nothing, host: a}'
+refused 2 "does not compare files" propose '{restore: reachable, host: a}'
+refused 2 "" propose '{restore: files, hosts: []}'
+refused 2 steps propose '{restore: files, host: a, steps: []}'
 
-step="content, a lost file, a mode and a stray file are put back"
+step="content, a lost file, a mode and a stray file are restored"
 echo wrong | tee "$tmp/box/edited" "$tmp/box/stray" "$tmp/etc/conf" "$tmp/etc/stray" >"$tmp/etc/a b"
 rm "$tmp/box/lost" "$tmp/etc/link"
 chmod 0666 "$tmp/box/open"
 "$opsdeck" sweep >/dev/null
-has "$(propose '{put_back: files, host: a, reason: my words}')" P-1
+has "$(propose '{restore: files, host: a, reason: my words}')" P-1
 review P-1
 has "$view" "my words"
 has "$view" "check files on a is ok"
@@ -49,7 +49,7 @@ is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,
 is "$(sort -u "$tmp"/box/*)" right
 
 step="one message says all that is missing"
-refused 2 "a, b: \`managed\` in fleet.yml needs {path: \"$tmp/etc/conf\"" propose '{put_back: config, hosts: [a, b]}'
+refused 2 "a, b: \`managed\` in fleet.yml needs {path: \"$tmp/etc/conf\"" propose '{restore: config, hosts: [a, b]}'
 has "$said" 'mode: "0644"}'
 has "$said" "{path: \"$tmp/etc/*\"}"
 has "$said" "link by hand"
@@ -63,5 +63,5 @@ echo "$line" >"refs/a/files$tmp/box/fine"
 git commit -qam "a reference without its secret"
 accept >/dev/null
 "$opsdeck" sweep >/dev/null
-refused 2 placeholder propose '{put_back: files, host: a}'
-echo "put_back: passed"
+refused 2 placeholder propose '{restore: files, host: a}'
+echo "restore: passed"
