@@ -17,7 +17,7 @@ extern const int cmd_count;
 int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *check_settings);
 
 /* Split argv into row, options and args. `out` borrows from argv; finish it even after a failure.
- * Fails with ERR_INPUT. */
+ * A group alone gives no row, and stays in `args`. Fails with ERR_INPUT. */
 int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
 /* The same, but check only the options. If the words name no command, they all stay in `args`. */
 int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
@@ -25,6 +25,8 @@ int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e) 
 const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row);
 /* Append the options of the cockpit and of all commands, each once. */
 void cmd_all_options(struct option_list *out);
+/* Print the help for c->row; without one, for the group that c->args name, or for all commands. */
+void help_print(const struct cmd *c);
 void cmd_finish(struct cmd *c);
 
 #endif

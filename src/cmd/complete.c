@@ -17,6 +17,7 @@
 struct completion {
 	const char *typed; /* the word at the cursor */
 	struct cmd line;   /* the words before it */
+	int first;	   /* 1 to skip "help", which is followed by a command */
 	size_t count;
 };
 
@@ -61,6 +62,7 @@ static void offer_options(struct completion *c)
 static void offer_values(struct completion *c, const char *kind)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
+	bool is_proposal = c->line.row && c->line.row->group != GROUP_QUIET;
 	struct reader *r;
 	struct err e;
 
@@ -73,7 +75,8 @@ static void offer_values(struct completion *c, const char *kind)
 			offer(c, s->hosts[i].name, NULL);
 		for (size_t i = 0; strstr(kind, "CHECK") && i < s->check_count; i++)
 			offer(c, s->checks[i].name, NULL);
-		for (size_t i = 0; str_eq(kind, "ID") && i < s->proposal_count; i++)
+		for (size_t i = 0; str_starts(kind, "ID") && is_proposal && i < s->proposal_count;
+			i++)
 			offer(c, s->proposals[i].id, proposal_state_name(s->proposals[i].state));
 	}
 	reader_close(r);
@@ -83,6 +86,14 @@ static void offer_argument(struct completion *c)
 {
 	CLEANUP(strs_finish) struct strs usage = {0};
 
+	/* A command can be a group too, as `server audit` is. */
+	for (int i = 0; i < cmd_count && !c->line.arg_count; i++) {
+		const char *name = cmd_table[i]->name;
+		size_t n = strlen(c->line.row->name);
+
+		if (str_starts(name, c->line.row->name) && name[n] == ' ')
+			offer(c, name + n + 1, cmd_table[i]->help);
+	}
 	strs_split(&usage, c->line.row->args, ' ');
 	for (size_t i = 0; i < usage.n; i++)
 		if (i == (size_t)c->line.arg_count || strstr(usage.v[i], "...")) {
@@ -97,15 +108,17 @@ static bool parses(struct completion *c, const struct cmd *given, int n)
 	CLEANUP_FREE char **argv = xcalloc((size_t)n + 2, sizeof *argv);
 
 	argv[0] = given->self;
-	memcpy(argv + 1, given->args, (size_t)n * sizeof *argv);
+	n -= c->first;
+	memcpy(argv + 1, given->args + c->first, (size_t)n * sizeof *argv);
 	cmd_finish(&c->line);
 	return !cmd_parse_unfinished(&c->line, n + 1, argv, NULL);
 }
 
 static int run_complete(struct cmd *given, struct err *e)
 {
+	const int first = given->arg_count > 1 && str_eq(given->args[0], "help");
 	const int before = given->arg_count - 1;
-	struct completion c = {.typed = given->args[before]};
+	struct completion c = {.typed = given->args[before], .first = first};
 
 	(void)e;
 	if (!parses(&c, given, before)) {

@@ -4,6 +4,7 @@ opsdeck_LDADD = libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS)
 libcore_a_SOURCES += \
 	src/cmd/cmd.h \
 	src/cmd/complete.c \
+	src/cmd/help.c \
 	src/cmd/main.c \
 	src/cmd/parse.c \
 	src/cmd/table.c \
@@ -17,6 +18,7 @@ libcore_a_SOURCES += \
 	src/cmd/change/silence.c \
 	src/cmd/check/check.c src/cmd/check/check.h \
 	src/cmd/check/lint.c \
+	src/cmd/check/list.c \
 	src/cmd/check/new.c \
 	src/cmd/check/record.c src/cmd/check/record.h \
 	src/cmd/check/run.c \

@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "cmd/cmd.h"
+#include "codec/doc.h"
 
 /* ---- options ---- */
 
@@ -50,18 +51,31 @@ static int option_index(const struct option_list *list, int id, const char *word
 	return -1;
 }
 
+static int unknown_option(const struct cmd *c, const char *word, struct err *e)
+{
+	const char *blank = c->row ? " " : "", *command = c->row ? c->row->name : "", *near;
+	CLEANUP_FREE char *given = xstrndup(word, strcspn(word, "="));
+	CLEANUP_FREE const char **names = xcalloc(c->options.n + 1, sizeof *names);
+
+	for (size_t i = 0; i < c->options.n; i++)
+		names[i] = c->options.v[i]->name;
+	near = doc_nearest(given + strspn(given, "-"), names);
+	if (near)
+		return err_set(e, ERR_INPUT, "opsdeck%s%s takes no option %s; did you mean --%s?",
+			blank, command, given, near);
+	return err_set(e, ERR_INPUT, "opsdeck%s%s takes no option %s; see `opsdeck help%s%s`",
+		blank, command, given, blank, command);
+}
+
 /* Take what getopt_long returned for `word`. */
 static int take_option(struct cmd *c, int result, const char *word, struct err *e)
 {
 	bool refused = result == '?' || result == ':';
 	int i = option_index(&c->options, refused ? optopt : result, word);
-	const char *blank = c->row ? " " : "", *command = c->row ? c->row->name : "";
 	const struct cmd_option *o;
 
 	if (i < 0)
-		return err_set(e, ERR_INPUT,
-			"opsdeck%s%s takes no option %.*s; see `opsdeck%s%s --help`", blank,
-			command, (int)strcspn(word, "="), word, blank, command);
+		return unknown_option(c, word, e);
 	o = c->options.v[i];
 	if (result == '?')
 		return err_set(e, ERR_INPUT, "--%s takes no value", o->name);
@@ -180,7 +194,9 @@ int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
 	cmd_all_options(&probe.options);
 	read_words(&probe, argc, argv, NULL);
 	*out = (struct cmd){.row = find_row(&probe, &words)};
-	option_list_add(&out->options, common_options);
+	if (!out->row || out->row->needs_paths)
+		option_list_add(&out->options, common_options);
+	option_list_add(&out->options, OPTIONS(&opt_help));
 	option_list_add(&out->options, out->row ? out->row->options : cockpit_options);
 	rc = read_words(out, argc, argv, e);
 	for (int i = 0; i < words; i++)
@@ -188,25 +204,78 @@ int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
 	return rc;
 }
 
-/* c->args name no command. That is fine only in "GROUP --help", such as "check --help". */
-static int check_group(const struct cmd *c, struct err *e)
-{
-	CLEANUP(buf_finish) struct buf choices = {0};
-	bool is_group = false;
+/* ---- wrong commands ---- */
 
+/* How many of c->args name a group, such as "policy auto". */
+static int group_words(const struct cmd *c)
+{
+	int most = 0;
+
+	for (int i = 0; i < cmd_count; i++) {
+		const char *rest;
+		int n = common_words(c, cmd_table[i]->name, &rest);
+
+		if (n > most)
+			most = n;
+	}
+	return most;
+}
+
+/* Append each word that follows the group in a command's name to `words`, and the name up to that
+ * word to `names`. */
+static void later_words(struct strs *words, struct strs *names, const struct cmd *c, int depth)
+{
 	for (int i = 0; i < cmd_count; i++) {
 		const char *name = cmd_table[i]->name, *rest;
 
-		if (common_words(c, name, &rest))
-			buf_addf(&choices, "%s%s", choices.len ? "|" : "", strchr(name, ' ') + 1);
-		is_group = is_group || cmd_name_rest(c, cmd_table[i]);
+		if (cmd_table[i]->group == GROUP_HIDDEN || common_words(c, name, &rest) != depth)
+			continue;
+		while (*rest) {
+			int n = (int)strcspn(rest, " ");
+
+			strs_addf(words, "%.*s", n, rest);
+			strs_addf(names, "`opsdeck %.*s`", (int)(rest - name) + n, name);
+			rest += n + (rest[n] == ' ');
+		}
 	}
-	if (is_group && cmd_option(c, &opt_help))
+}
+
+/* Append the commands and groups that end with the word at `depth`, or else with a similar one. */
+static void suggest(struct strs *out, const struct cmd *c, int depth)
+{
+	CLEANUP(strs_finish) struct strs words = {0}, names = {0};
+	CLEANUP_FREE const char **known = NULL;
+	const char *word = c->args[depth];
+
+	later_words(&words, &names, c, depth);
+	known = xcalloc(words.n + 1, sizeof *known);
+	memcpy(known, words.v, words.n * sizeof *known);
+	if (!strs_has(&words, word))
+		word = doc_nearest(word, known);
+	for (size_t i = 0; i < words.n; i++)
+		if (str_eq(words.v[i], word) && !strs_has(out, names.v[i]))
+			strs_add(out, names.v[i]);
+}
+
+/* c->args name no command. That is fine only if they name a group. */
+static int check_group(const struct cmd *c, struct err *e)
+{
+	const int depth = group_words(c);
+	CLEANUP(strs_finish) struct strs similar = {0};
+	CLEANUP(buf_finish) struct buf group = {0};
+	CLEANUP_FREE char *list = NULL;
+
+	if (depth == c->arg_count)
 		return 0;
-	if (choices.len)
-		return err_set(
-			e, ERR_INPUT, "usage: opsdeck %s %s ...", c->args[0], buf_str(&choices));
-	return err_set(e, ERR_INPUT, "there is no command `%s`; see `opsdeck --help`", c->args[0]);
+	for (int i = 0; i < depth; i++)
+		buf_addf(&group, " %s", c->args[i]);
+	suggest(&similar, c, depth);
+	list = strs_join(&similar, " or ");
+	if (similar.n)
+		return err_set(e, ERR_INPUT, "there is no command `%s`; did you mean %s?",
+			c->args[depth], list);
+	return err_set(e, ERR_INPUT, "there is no command `%s`; see `opsdeck help%s`",
+		c->args[depth], buf_str(&group));
 }
 
 static int count_args(const struct cmd *c, struct err *e)

@@ -2,7 +2,8 @@
 
 #include "cmd/cmd.h"
 
-/* Every subcommand, in the order of `opsdeck --help`. X(name) stands for the constant cmd_name. */
+/* Every subcommand, in the order of `opsdeck --help`; those of a group stand together. X(name)
+ * stands for the constant cmd_name. */
 #define COMMANDS(X)                                                                                \
 	X(demo)                                                                                    \
 	X(init)                                                                                    \
@@ -17,13 +18,16 @@
 	X(sweep)                                                                                   \
                                                                                                    \
 	X(proposal_list)                                                                           \
+	X(proposal_show)                                                                           \
 	X(proposal_new)                                                                            \
 	X(proposal_review)                                                                         \
 	X(proposal_approve)                                                                        \
 	X(proposal_reject)                                                                         \
 	X(proposal_withdraw)                                                                       \
+	X(proposal_revert)                                                                         \
 	X(proposal_resolve)                                                                        \
 	X(proposal_retry)                                                                          \
+	X(drift_restore)                                                                           \
 	X(drift_adopt)                                                                             \
 	X(freeze)                                                                                  \
                                                                                                    \
@@ -39,6 +43,7 @@
 	X(repo_validate)                                                                           \
 	X(repo_incoming)                                                                           \
 	X(repo_accept)                                                                             \
+	X(check_list)                                                                              \
 	X(check_run)                                                                               \
 	X(check_new)                                                                               \
 	X(check_test)                                                                              \
@@ -57,6 +62,7 @@
 	X(server_audit_verify)                                                                     \
 	X(server_notify_test)                                                                      \
 	X(server_notify_explain)                                                                   \
+	X(help)                                                                                    \
                                                                                                    \
 	X(post)                                                                                    \
 	X(worker)                                                                                  \

@@ -16,6 +16,7 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "console/out.h"
+#include "estate/proposal/review.h"
 
 bool console_is_terminal(void)
 {
@@ -48,16 +49,16 @@ static size_t screenful(const char *s, size_t n, size_t width, size_t height)
 	return at;
 }
 
-static bool page(const char *s, size_t n, bool offer_rest)
+static bool page(const char *s, size_t n, const char *colours, bool offer_rest)
 {
 	struct winsize size = {0};
 	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
-	size_t at = 0;
+	size_t at = 0, line = 0;
 	bool stopped = false, rest = false;
 
 	if (!console_is_terminal() || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_row < 3 ||
 		!size.ws_col) {
-		out_text(s, n);
+		out_lines(s, n, colours);
 		return true;
 	}
 	safe_lines(&safe, s, n, SAFE_TEXT);
@@ -66,7 +67,7 @@ static bool page(const char *s, size_t n, bool offer_rest)
 				  : screenful(safe.data + at, safe.len - at, size.ws_col,
 					    size.ws_row - 2U);
 
-		out_text(safe.data + at, len);
+		line += out_lines(safe.data + at, len, colours ? colours + line : NULL);
 		at += len;
 		if (at < safe.len) {
 			CLEANUP_FREE char *question = xasprintf(
@@ -83,12 +84,12 @@ static bool page(const char *s, size_t n, bool offer_rest)
 
 bool console_page(const char *s, size_t n)
 {
-	return page(s, n, false);
+	return page(s, n, NULL, false);
 }
 
 bool console_skim(const char *s, size_t n)
 {
-	return page(s, n, true);
+	return page(s, n, NULL, true);
 }
 
 char *console_ask(const char *question)
@@ -151,11 +152,13 @@ bool console_ask_secret(const char *question, char *out, size_t size)
 
 int console_review(const struct doc *answer, bool *read, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, colours = {0};
+	CLEANUP(review_finish) struct review v = {0};
 
-	if (out_add_review(&text, answer, e))
+	if (review_from_answer(&v, answer, e))
 		return -1;
-	*read = console_page(buf_str(&text), text.len);
+	out_format_review(&text, &colours, &v);
+	*read = page(buf_str(&text), text.len, buf_str(&colours), false);
 	out_printf("\nreview-hash %s\n", doc_get_str(answer, "shown", ""));
 	return 0;
 }

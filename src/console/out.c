@@ -2,10 +2,12 @@
 
 #include "console/out.h"
 
+#include <langinfo.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/buf.h"
 #include "base/clock.h"
@@ -13,6 +15,7 @@
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "base/safe.h"
+#include "base/strs.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
@@ -71,6 +74,72 @@ void out_note(const char *fmt, ...)
 	va_end(ap);
 }
 
+/* ---- colour ---- */
+
+/* The parameters of SGR (ECMA-48, 8.3.117). */
+enum colour { PLAIN = 0, BOLD = 1, RED = 31, GREEN, YELLOW, BLUE, MAGENTA, CYAN };
+
+static const enum colour state_colour[FINDING_STATE_COUNT] = {
+	[FINDING_OK] = GREEN,
+	[FINDING_DRIFT] = CYAN,
+	[FINDING_WARN] = YELLOW,
+	[FINDING_CRIT] = RED,
+	[FINDING_UNKNOWN] = MAGENTA,
+	[FINDING_UNREACHABLE] = RED,
+};
+
+bool out_is_styled(void)
+{
+	const char *term = getenv("TERM");
+
+	return str_empty(getenv("NO_COLOR")) && !str_empty(term) && !str_eq(term, "dumb") &&
+	       isatty(STDOUT_FILENO);
+}
+
+static void put_coloured(enum colour colour, const char *s, size_t n)
+{
+	bool coloured = colour != PLAIN && out_is_styled();
+
+	if (coloured)
+		printf("\033[%dm", (int)colour);
+	put(stdout, s, n);
+	if (coloured)
+		fputs("\033[m", stdout);
+}
+
+static void put_sign(enum finding_state state)
+{
+	const char *sign = finding_state_sign(state, !str_eq(nl_langinfo(CODESET), "UTF-8"));
+
+	put_coloured(state_colour[state], sign, strlen(sign));
+	putchar(' ');
+}
+
+void out_state(enum finding_state state)
+{
+	const char *name = finding_state_name(state);
+
+	if (out_is_styled())
+		put_sign(state);
+	put_coloured(state_colour[state], name, strlen(name));
+}
+
+size_t out_lines(const char *s, size_t n, const char *colours)
+{
+	size_t count = 0;
+
+	for (const char *end = s + n; s < end; count++) {
+		const char *newline = memchr(s, '\n', (size_t)(end - s));
+
+		put_coloured(colours ? (enum colour)colours[count] : PLAIN, s,
+			(size_t)((newline ? newline : end) - s));
+		if (newline)
+			putchar('\n');
+		s = newline ? newline + 1 : end;
+	}
+	return count;
+}
+
 /* ---- JSON ---- */
 
 static void put_escaped(struct buf *out, int32_t cp)
@@ -108,6 +177,18 @@ void out_json(const struct doc *d)
 
 /* ---- diffs and views ---- */
 
+void out_last(const char *text)
+{
+	CLEANUP(buf_finish) struct buf line = {0};
+
+	if (!out_is_styled()) {
+		out_data(NULL, "%s", text);
+		return;
+	}
+	safe_text(&line, text, strlen(text), SAFE_TEXT);
+	printf(" %s\n", buf_str(&line));
+}
+
 void out_data(const char *label, const char *fmt, ...)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, lines = {0};
@@ -118,6 +199,31 @@ void out_data(const char *label, const char *fmt, ...)
 	va_end(ap);
 	provenance_bytes(&lines, buf_str(&text), text.len, label);
 	out_text(buf_str(&lines), lines.len);
+}
+
+/* Every line has a prefix, so that no text of a host can pass for a line of another kind. */
+static void put_diff_line(const struct diff_line *l)
+{
+	static const struct {
+		const char *prefix;
+		enum colour colour;
+	} styles[DIFF_KIND_COUNT] = {
+		[DIFF_FILE] = {"file ", BOLD},
+		[DIFF_SAME] = {"  ", PLAIN},
+		[DIFF_REMOVED] = {"- ", RED},
+		[DIFF_ADDED] = {"+ ", GREEN},
+		[DIFF_NOTE] = {"# ", CYAN},
+	};
+	CLEANUP(buf_finish) struct buf line = {0};
+
+	buf_adds(&line, styles[l->kind].prefix);
+	for (const char *s = l->text; *s; s++)
+		if (*s == '\n')
+			safe_text(&line, s, 1, SAFE_TEXT);
+		else
+			buf_addc(&line, *s);
+	put_coloured(styles[l->kind].colour, buf_str(&line), line.len);
+	putchar('\n');
 }
 
 void out_diff_doc(const struct doc *doc)
@@ -131,7 +237,10 @@ void out_diff_doc(const struct doc *doc)
 		return;
 	}
 	for (size_t i = 0; i < d->line_count; i++)
-		diff_line_marked(&text, &d->lines[i]);
+		if (out_is_styled())
+			put_diff_line(&d->lines[i]);
+		else
+			diff_line_marked(&text, &d->lines[i]);
 	out_text(buf_str(&text), text.len);
 	diff_free(d);
 }
@@ -164,35 +273,63 @@ static const char *review_prefix(enum review_kind k)
 	return "";
 }
 
-int out_add_review(struct buf *out, const struct doc *answer, struct err *e)
+void out_format_review(struct buf *text, struct buf *colours, const struct review *v)
+{
+	static const char colour[REVIEW_KIND_COUNT] = {[REVIEW_TITLE] = BOLD,
+		[REVIEW_HEAD] = BOLD,
+		[REVIEW_REMOVED] = RED,
+		[REVIEW_ADDED] = GREEN,
+		[REVIEW_NOTE] = CYAN,
+		[REVIEW_WARN] = YELLOW};
+
+	text->max = colours->max = (size_t)-1; /* every line must be shown */
+	for (size_t i = 0; i < v->line_count; i++) {
+		const struct review_line *l = &v->lines[i];
+		const char *tab = l->kind == REVIEW_KEY ? strchr(l->text, '\t') : NULL;
+		size_t at = text->len;
+
+		if (tab)
+			buf_addf(text, "  %-10.*s %s\n", (int)(tab - l->text), l->text, tab + 1);
+		else
+			buf_addf(text, "%s%s\n", review_prefix(l->kind), l->text);
+		for (; at < text->len; at++)
+			if (text->data[at] == '\n')
+				buf_addc(colours, colour[l->kind]);
+	}
+}
+
+int out_add_review(struct buf *text, const struct doc *answer, struct err *e)
 {
 	CLEANUP(review_finish) struct review v = {0};
+	CLEANUP(buf_finish) struct buf colours = {0};
 
 	if (review_from_answer(&v, answer, e))
 		return -1;
-	out->max = (size_t)-1; /* every line must be shown */
-	for (size_t i = 0; i < v.line_count; i++) {
-		const struct review_line *l = &v.lines[i];
-		const char *tab = l->kind == REVIEW_KEY ? strchr(l->text, '\t') : NULL;
-
-		if (tab)
-			buf_addf(out, "  %-10.*s %s\n", (int)(tab - l->text), l->text, tab + 1);
-		else
-			buf_addf(out, "%s%s\n", review_prefix(l->kind), l->text);
-	}
+	out_format_review(text, &colours, &v);
 	return 0;
+}
+
+void out_review(const struct review *v)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, colours = {0};
+
+	out_format_review(&text, &colours, v);
+	out_lines(buf_str(&text), text.len, buf_str(&colours));
 }
 
 /* ---- tables ---- */
 
-void out_row(struct out_table *t, const char *const *cells)
+static void add_row(struct out_table *t, enum finding_state state, const char *const *cells)
 {
+	bool marked = t->data_from && !out_is_styled();
+
+	*ARR_ADD(t->states, t->rows, t->states_cap) = state;
 	for (size_t i = 0; i < t->columns; i++) {
 		struct buf safe = {0};
 		const char *s = cells[i] ? cells[i] : "";
 
 		safe_text(&safe, s, strlen(s), SAFE_TEXT);
-		if (i && i == t->data_from && safe.len) {
+		if (marked && i == t->data_from && safe.len) {
 			char *line = buf_take(&safe);
 
 			provenance_data(&safe, line, NULL);
@@ -203,9 +340,44 @@ void out_row(struct out_table *t, const char *const *cells)
 	}
 }
 
+void out_state_row(struct out_table *t, enum finding_state state, const char *const *cells)
+{
+	if (!t->rows && t->heads && out_is_styled())
+		add_row(t, FINDING_STATE_COUNT, t->heads);
+	add_row(t, state, cells);
+}
+
+void out_row(struct out_table *t, const char *const *cells)
+{
+	out_state_row(t, FINDING_STATE_COUNT, cells);
+}
+
+static void put_row(const struct out_table *t, size_t row, const size_t *width, bool styled)
+{
+	enum finding_state state = t->states[row];
+	bool has_state = state != FINDING_STATE_COUNT, is_head = styled && t->heads && !row;
+
+	if (styled && has_state)
+		put_sign(state);
+	else if (styled && t->state_column)
+		fputs("  ", stdout);
+	for (size_t i = 0; i < t->columns; i++) {
+		const char *cell = t->cells[row * t->columns + i];
+		enum colour colour = is_head ? BOLD : PLAIN;
+
+		if (has_state && i == t->state_column)
+			colour = state_colour[state];
+		put_coloured(colour, cell, strlen(cell));
+		if (i + 1 < t->columns)
+			printf("%*s", (int)(width[i] - safe_cells(cell) + 2), "");
+	}
+	putchar('\n');
+}
+
 void out_table_end(struct out_table *t)
 {
 	CLEANUP_FREE size_t *width = xcalloc(t->columns + 1, sizeof *width);
+	bool styled = out_is_styled();
 
 	for (size_t i = 0; i < t->count; i++) {
 		size_t cells = safe_cells(t->cells[i]);
@@ -213,18 +385,13 @@ void out_table_end(struct out_table *t)
 		if (cells > width[i % t->columns])
 			width[i % t->columns] = cells;
 	}
-	for (size_t i = 0; i < t->count; i++) {
-		size_t column = i % t->columns;
-
-		fputs(t->cells[i], stdout);
-		if (column + 1 == t->columns)
-			fputc('\n', stdout);
-		else
-			printf("%*s", (int)(width[column] - safe_cells(t->cells[i]) + 2), "");
+	for (size_t row = 0; row < t->rows; row++)
+		put_row(t, row, width, styled);
+	for (size_t i = 0; i < t->count; i++)
 		free(t->cells[i]);
-	}
 	free(t->cells);
-	*t = (struct out_table){.columns = t->columns, .data_from = t->data_from};
+	free(t->states);
+	*t = (struct out_table){0};
 }
 
 const char *out_age(char *text, size_t size, int64_t at_ms)

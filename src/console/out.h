@@ -4,13 +4,20 @@
 #ifndef OPSDECK_CONSOLE_OUT_H
 #define OPSDECK_CONSOLE_OUT_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "base/err.h"
+#include "model/finding/finding.h"
 
 struct buf;
 struct doc;
+struct review;
+
+/* True if a person reads the output: on a terminal, unless NO_COLOR is set or TERM is dumb. Then
+ * there are colours, signs and headings, and tables and diffs have no marks. */
+bool out_is_styled(void);
 
 /* Print text of one or more lines. Escapes control characters, except newline and tab. */
 void out_text(const char *s, size_t n);
@@ -27,18 +34,34 @@ void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Print a diff from a server response in the same way. */
 void out_diff_doc(const struct doc *d);
-/* Append the review in an answer of the server, for console_page. Fails as review_from_answer. */
-int out_add_review(struct buf *out, const struct doc *answer, struct err *e) WARN_UNUSED;
+/* End the line with a text of a host or an agent. */
+void out_last(const char *text);
+/* Print the name of a state, without a newline. */
+void out_state(enum finding_state state);
+
+void out_review(const struct review *v);
+/* Append the text of a review, and one byte for each of its lines to `colours`. */
+void out_format_review(struct buf *text, struct buf *colours, const struct review *v);
+/* The text alone, from an answer of the server. Fails as review_from_answer. */
+int out_add_review(struct buf *text, const struct doc *answer, struct err *e) WARN_UNUSED;
+/* Print lines in the colours from out_format_review, or plainly for NULL. Returns their number. */
+size_t out_lines(const char *s, size_t n, const char *colours);
 
 /* A table, stored row by row. Columns are as wide as their contents. */
 struct out_table {
 	size_t columns;
-	size_t data_from; /* the first column with untrusted text, after a mark; 0 = none */
+	size_t data_from;	  /* the first column with untrusted text, after a mark; 0 = none */
+	const char *const *heads; /* HEADS(...), for a terminal; or NULL */
+	size_t state_column;	  /* gets the colour of out_state_row's state; 0 = none */
+	enum finding_state *states;
+	size_t rows, states_cap;
 	char **cells;
 	size_t count, cap;
 };
+#define HEADS(...) ((const char *const[]){__VA_ARGS__})
 void out_row(struct out_table *t, const char *const *cells); /* copies t->columns cells */
-void out_table_end(struct out_table *t);		     /* prints and frees */
+void out_state_row(struct out_table *t, enum finding_state state, const char *const *cells);
+void out_table_end(struct out_table *t); /* prints and frees */
 
 /* Write the time since at_ms, such as "12s" or "4m", or "never" for 0. Returns text. */
 const char *out_age(char *text, size_t size, int64_t at_ms);

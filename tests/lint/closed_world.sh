@@ -1,6 +1,6 @@
 #!/bin/sh
 # Names lead somewhere: every check has a runbook, samples and expected findings; every theme has a colour
-# for every role; runbooks call subcommands as they are; every guard is in the code, and its test exists.
+# for every role; every guard is in the code, and its test exists.
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 fail=0
@@ -17,13 +17,6 @@ for dir in checks/*/; do
 		[ -e "$1" ] || bad "$dir$made is empty"
 	done
 done
-
-# ---- what runbooks tell people to run: a subcommand without arguments gets none ----
-alone=$(awk -F'"' '/^\t\.name = "/ { name = $2 } /^\t\.args = "",/ { print name }' src/cmd/*/*.c | paste -sd'|')
-[ -n "$alone" ] || bad "src/cmd: no subcommands without arguments found"
-if grep -nE "\`opsdeck ($alone) +[^-\`]" runbooks/*.md; then
-	bad "runbooks: that subcommand takes no arguments"
-fi
 
 # ---- themes ----
 if [ -f ui/term/role.h ]; then

@@ -80,7 +80,7 @@ down
 step="the bastion reaches nothing"
 down pve nas vm1 vm2 gate far
 is "$(unreachable status)" ""
-has "$("$opsdeck" status | tr -s ' ')" "(all) unknown"
+has "$("$opsdeck" status | tr -s ' ')" "(all) reachable unknown"
 "$opsdeck" --read-only --script "$tmp/script" --size 120x30
 has "$(cat "$tmp/home")" "the bastion reaches nothing"
 has "$(cat "$tmp/list")" "no route to far"

@@ -16,7 +16,7 @@ git add -A && git commit -qm "an estate"
 step="commands and options"
 is "$(offers swe)" sweep
 is "$(offers --read-only che)" check
-is "$(offers check l)" lint
+is "$(offers check l)" "list lint"
 is "$(offers server notify '')" "test explain"
 is "$(offers work)" ""
 is "$(offers sweep --fa)" --fail-on
@@ -27,6 +27,11 @@ is "$("$opsdeck" complete -- nonsense '' || echo $?)" 1
 step="help"
 is "$("$opsdeck" sweep -h)" "$("$opsdeck" sweep --help)"
 has "$("$opsdeck" repo -h)" "  validate  "
+is "$("$opsdeck" help proposal review)" "$("$opsdeck" proposal review -h)"
+is "$("$opsdeck" help)" "$("$opsdeck" --help)"
+is "$("$opsdeck" repo)" "$("$opsdeck" repo -h)"
+is "$(offers help proposal rev)" "review revert"
+is "$(offers server audit '')" verify
 
 step="no server is started"
 is "$(offers sweep '')" ""

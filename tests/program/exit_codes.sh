@@ -164,6 +164,7 @@ done
 # Data commands print one JSON value.
 for args in status "status --all" history "proposal list" "proposal review P-1" "repo incoming" "drift adopt" \
 	"server info" "server audit" "server audit verify" "repo validate" \
+	diff briefing "check list" "proposal show P-1" "policy auto list" "host sudoers $here" \
 	"diff $here files" "check run $here files" "sweep $here"; do
 	# shellcheck disable=SC2086
 	"$opsdeck" $args --json >"$tmp/json" || fail "$args --json: status $?"

@@ -103,7 +103,7 @@ move_clock 2592000
 estate_is unknown
 lacks "$home" "all fresh"
 has "$("$opsdeck" status 2>&1)" "2 unknown"
-has "$("$opsdeck" status 2>&1)" "+1 more"
+is "$("$opsdeck" status | grep -c '^a .* unknown ')" 2
 is "$("$opsdeck" status --only ok)" ""
 has "$("$opsdeck" diff a dump)" "unknown"
 has "$("$opsdeck" briefing)" "2 unknown"

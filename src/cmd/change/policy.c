@@ -30,56 +30,75 @@ static int run_explain(struct cmd *c, struct err *e)
 	return cmd_request(c, REQUEST_EXPLAIN, args, print_explanation, e);
 }
 
-static int print_class(struct reader *r, const char *name, struct err *e)
+static void print_rules(const struct doc *rules)
 {
-	CLEANUP(strs_finish) struct strs lines = {0};
-	char *page;
+	for (size_t i = 0; i < doc_len(rules); i++) {
+		const struct doc *lines = doc_get(doc_at(rules, i), "lines");
 
-	if (reader_doc(r, "auto", name, &page, e))
-		return -1;
-	out_printf("class    %s\n", name);
-	strs_split(&lines, page, '\n');
-	for (size_t i = 0; i < lines.n; i++)
-		out_printf("%s\n", lines.v[i]);
-	free(page);
-	return 0;
+		out_printf("class    %s\n", doc_get_str(doc_at(rules, i), "name", ""));
+		for (size_t k = 0; k < doc_len(lines); k++)
+			out_printf("%s\n", doc_str(doc_at(lines, k)));
+	}
+	if (!doc_len(rules))
+		out_printf("no change counts towards automation yet\n");
 }
 
 static int run_auto(struct cmd *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 	CLEANUP(reader_closep) struct reader *r = NULL;
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *rules = doc_new_list();
 
+	doc_set(d, "rules", rules);
 	if (cmd_reader(c, &r, e) || reader_docs(r, "auto", &names, e))
 		return -1;
-	for (size_t i = 0; i < names.n; i++)
-		if (print_class(r, names.v[i], e))
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP(strs_finish) struct strs lines = {0};
+		CLEANUP_FREE char *page = NULL;
+		struct doc *rule;
+
+		if (reader_doc(r, "auto", names.v[i], &page, e))
 			return -1;
-	if (!names.n)
-		out_printf("no change counts towards automation yet; see AUTOMATIC CHANGES in "
-			   "opsdeck(1)\n");
+		strs_split(&lines, page, '\n');
+		rule = doc_new_map();
+		doc_set_str(rule, "name", names.v[i]);
+		doc_set_strs(rule, "lines", &lines);
+		doc_push(rules, rule);
+	}
+	if (cmd_json(c))
+		out_json(d);
+	else
+		print_rules(rules);
 	return 0;
+}
+
+static void print_promotion(const struct cmd *c, const struct doc *d)
+{
+	const char *id = doc_get_str(d, "id", "");
+
+	(void)c;
+	out_printf("%s proposed: `opsdeck proposal review %s`\n", id, id);
 }
 
 static int run_promote(struct cmd *c, struct err *e)
 {
-	struct doc *args = doc_new_map(), *d;
+	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "id", c->args[0]);
-	if (cmd_call(c, REQUEST_PROMOTE, args, &d, e))
-		return -1;
-	out_printf("%s proposed: `opsdeck proposal review %s`\n", doc_get_str(d, "id", ""),
-		doc_get_str(d, "id", ""));
-	doc_free(d);
-	return 0;
+	return cmd_request(c, REQUEST_PROMOTE, args, print_promotion, e);
+}
+
+static void print_stopped(const struct cmd *c, const struct doc *d)
+{
+	(void)c;
+	(void)d;
+	out_printf("nothing runs automatically until it is promoted again\n");
 }
 
 static int run_stop_auto(struct cmd *c, struct err *e)
 {
-	if (cmd_call(c, REQUEST_STOP_AUTO, doc_new_map(), NULL, e))
-		return -1;
-	out_printf("nothing runs automatically until it is promoted again\n");
-	return 0;
+	return cmd_request(c, REQUEST_STOP_AUTO, doc_new_map(), print_stopped, e);
 }
 
 const struct cmd_row cmd_policy_explain = {
@@ -105,6 +124,7 @@ const struct cmd_row cmd_policy_auto_list = {
 	.description = "It shows the state and the record of each auto rule, as of the last sweep.",
 	.example = "opsdeck policy auto list",
 	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json),
 	.needs_paths = true,
 	.run = run_auto,
 };
@@ -117,6 +137,7 @@ const struct cmd_row cmd_policy_auto_promote = {
 		       "type \"auto\" to approve it.",
 	.example = "opsdeck policy auto promote \"$rule\"",
 	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,
@@ -131,6 +152,7 @@ const struct cmd_row cmd_policy_auto_stop = {
 		       " People can still approve changes.",
 	.example = "opsdeck policy auto stop",
 	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json),
 	.needs_paths = true,
 	.run = run_stop_auto,
 };

@@ -5,9 +5,12 @@
 #include "base/mem.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
+#include "codec/json.h"
 #include "console/out.h"
 #include "estate/finding.h"
+#include "estate/proposal/review.h"
 #include "model/snapshot.h"
+#include "store/read.h"
 
 static const struct cmd_option opt_all = {
 	.name = "all",
@@ -33,6 +36,8 @@ static struct doc *proposal_doc(const struct snap_proposal *p)
 	return d;
 }
 
+/* ---- list ---- */
+
 static bool wanted(const struct cmd *c, const struct snap_proposal *p)
 {
 	return cmd_option(c, &opt_all) || !proposal_state_is_final(p->state);
@@ -52,7 +57,9 @@ static void print_json(const struct cmd *c, const struct snapshot *s)
 
 static void print(const struct cmd *c, const struct snapshot *s)
 {
-	struct out_table t = {.columns = 6, .data_from = 5};
+	struct out_table t = {.columns = 6,
+		.data_from = 5,
+		.heads = HEADS("ID", "STATE", "FOR", "FROM", "HOSTS", "TITLE")};
 	char age[16];
 
 	for (size_t i = 0; i < s->proposal_count; i++) {
@@ -94,4 +101,116 @@ const struct cmd_row cmd_proposal_list = {
 	.options = OPTIONS(&opt_json, &opt_all),
 	.needs_paths = true,
 	.run = run_proposals,
+};
+
+/* ---- show ---- */
+
+static struct doc *steps_doc(const struct step_run *runs, size_t n)
+{
+	struct doc *list = doc_new_list();
+
+	for (size_t i = 0; i < n; i++) {
+		struct doc *d = doc_new_map();
+
+		doc_set_str(d, "phase", runs[i].phase);
+		doc_set_str(d, "host", runs[i].host);
+		doc_set_str(d, "title", runs[i].title);
+		doc_set_str(d, "state", runs[i].state);
+		doc_set_str(d, "output", runs[i].output);
+		doc_push(list, d);
+	}
+	return list;
+}
+
+/* Read all that the store has about a proposal. The caller frees *out, even after a failure. */
+static int read_proposal(struct doc **out, struct reader *r, const char *id, struct err *e)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct step_run *runs;
+	struct doc *review;
+	size_t n;
+
+	if (reader_proposal(r, id, &row, e) || reader_step_runs(r, id, &runs, &n, e))
+		return -1;
+	*out = proposal_doc(&row.p);
+	doc_set_str(*out, "reason", row.reason);
+	doc_set_str(*out, "decided_by", row.decision.by);
+	doc_set_str(*out, "decision_reason", row.decision.reason);
+	doc_set(*out, "steps", steps_doc(runs, n));
+	step_runs_free(runs, n);
+	if (!row.review)
+		return 0;
+	if (json_read(&review, row.review, strlen(row.review), "the review", e))
+		return -1;
+	doc_set(*out, "review", review);
+	return 0;
+}
+
+static void print_field(const struct doc *d, const char *key, const char *label)
+{
+	if (str_empty(doc_get_str(d, key, NULL)))
+		return;
+	out_printf("%-11s", label);
+	out_last(doc_get_str(d, key, ""));
+}
+
+static int print_proposal(const struct doc *d, struct err *e)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	const struct doc *steps = doc_get(d, "steps");
+
+	if (doc_get(d, "review")) {
+		if (review_from_doc(&v, doc_get(d, "review"), e))
+			return -1;
+		out_review(&v);
+	} else {
+		print_field(d, "title", doc_get_str(d, "id", ""));
+		print_field(d, "proposer", "from");
+		print_field(d, "reason", "reason");
+		out_printf("no review is stored\n");
+	}
+	out_printf("\n");
+	print_field(d, "state", "state");
+	print_field(d, "note", "note");
+	print_field(d, "decided_by", "decided by");
+	print_field(d, "decision_reason", "reason");
+	print_field(d, "commit", "commit");
+	for (size_t i = 0; i < doc_len(steps); i++) {
+		const struct doc *step = doc_at(steps, i);
+
+		out_printf("%-10s %s %s ", doc_get_str(step, "phase", ""),
+			doc_get_str(step, "host", "-"), doc_get_str(step, "state", ""));
+		out_last(doc_get_str(step, "title", ""));
+		if (!str_empty(doc_get_str(step, "output", NULL)))
+			out_data("          ", "%s", doc_get_str(step, "output", ""));
+	}
+	return 0;
+}
+
+static int run_show(struct cmd *c, struct err *e)
+{
+	CLEANUP(reader_closep) struct reader *r = NULL;
+	CLEANUP(doc_freep) struct doc *d = NULL;
+
+	if (cmd_reader(c, &r, e) || read_proposal(&d, r, c->args[0], e))
+		return -1;
+	if (!cmd_json(c))
+		return print_proposal(d, e);
+	out_json(d);
+	return 0;
+}
+
+const struct cmd_row cmd_proposal_show = {
+	.name = "proposal show",
+	.args = "ID",
+	.help = "show the last review of a change, and its outcome",
+	.description = "It reads only the store and asks no host, so every role may use it. The "
+		       "hosts may have changed since the review.",
+	.example = "opsdeck proposal show P-4",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_show,
 };

@@ -5,6 +5,7 @@
 #include "base/strs.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
+#include "codec/json.h"
 #include "console/out.h"
 #include "model/request.h"
 
@@ -36,6 +37,37 @@ static int run_propose(struct cmd *c, struct err *e)
 	return cmd_request(c, REQUEST_PROPOSE, args, print, e);
 }
 
+/* Propose a short step that stands alone. */
+static int propose_step(struct cmd *c, const struct doc *step, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct doc *args = doc_new_map();
+
+	json_write(&text, step);
+	doc_set_str(args, "proposal", buf_str(&text));
+	doc_set_str(args, "name", c->row->name);
+	return cmd_request(c, REQUEST_PROPOSE, args, print, e);
+}
+
+static int run_revert(struct cmd *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *step = doc_new_map();
+
+	doc_set_str(step, "revert", c->args[0]);
+	return propose_step(c, step, e);
+}
+
+static int run_restore(struct cmd *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *step = doc_new_map();
+
+	doc_set_str(step, "restore", c->args[1]);
+	doc_set_str(step, "host", c->args[0]);
+	if (cmd_option(c, &opt_reason))
+		doc_set_str(step, "reason", cmd_option(c, &opt_reason));
+	return propose_step(c, step, e);
+}
+
 const struct cmd_row cmd_proposal_new = {
 	.name = "proposal new",
 	.args = "FILE",
@@ -51,4 +83,34 @@ const struct cmd_row cmd_proposal_new = {
 	.max_args = 1,
 	.needs_paths = true,
 	.run = run_propose,
+};
+
+const struct cmd_row cmd_proposal_revert = {
+	.name = "proposal revert",
+	.args = "ID",
+	.help = "propose to take back a committed change",
+	.description = "The result is an ordinary proposal, so nothing changes until it is "
+		       "approved. Files with secrets cannot be reverted.",
+	.example = "opsdeck proposal revert P-4",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_revert,
+};
+
+const struct cmd_row cmd_drift_restore = {
+	.name = "drift restore",
+	.args = "HOST CHECK",
+	.help = "propose to restore files to their reference",
+	.description = "It covers the managed files that differ in this finding. The result is an "
+		       "ordinary proposal, so nothing changes until it is approved.",
+	.example = "opsdeck drift restore web1 sudoers",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json, &opt_reason),
+	.min_args = 2,
+	.max_args = 2,
+	.needs_paths = true,
+	.run = run_restore,
 };

@@ -2,10 +2,15 @@
 
 #include "cmd/check/check.h"
 
+#include <errno.h>
+
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/strs.h"
 #include "cmd/common/common.h"
 #include "cmd/common/paths.h"
+#include "codec/doc.h"
+#include "console/out.h"
 #include "estate/estate.h"
 
 #define CHECKS "checks"
@@ -42,4 +47,29 @@ char *check_dir_runbooks(const char *dir)
 	CLEANUP_FREE char *above = path_dir(dir);
 
 	return path_join(above, "runbooks");
+}
+
+int check_report(const struct cmd *c, check_report_fn *write, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	CLEANUP_FREE char *text = NULL;
+	size_t size;
+	FILE *out;
+	int status;
+
+	if (!cmd_json(c))
+		return write(c, stdout);
+	out = open_memstream(&text, &size);
+	if (!out)
+		return err_sys(e, errno, "the report");
+	status = write(c, out);
+	if (fclose(out))
+		return err_sys(e, errno, "the report");
+	strs_split(&lines, text, '\n');
+	d = doc_new_map();
+	doc_set_bool(d, "ok", !status);
+	doc_set_strs(d, "lines", &lines);
+	out_json(d);
+	return status;
 }

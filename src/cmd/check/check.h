@@ -5,6 +5,9 @@
 #ifndef OPSDECK_CMD_CHECK_CHECK_H
 #define OPSDECK_CMD_CHECK_CHECK_H
 
+#include <stdio.h>
+
+#include "base/err.h"
 #include "cmd/common/options.h"
 
 struct cmd;
@@ -19,5 +22,10 @@ char *check_dir_shipped(const struct cmd *c);
 char *check_dir_runbooks(const char *dir);
 /* The ops repo from --repo or around the current folder. Heap, or NULL. */
 char *check_dir_repo(const struct cmd *c);
+
+/* Run `write`, which prints a report to `out` and returns an exit status. Under --json, print the
+ * map {ok, lines} instead. Returns that status, or -1 if there is no memory for the report. */
+typedef int check_report_fn(const struct cmd *c, FILE *out);
+int check_report(const struct cmd *c, check_report_fn *write, struct err *e) WARN_UNUSED;
 
 #endif

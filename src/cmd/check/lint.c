@@ -8,7 +8,7 @@
 #include "cmd/common/common.h"
 #include "estate/estate.h"
 
-static int run_check_lint(struct cmd *c, struct err *e)
+static int report(const struct cmd *c, FILE *out)
 {
 	CLEANUP_FREE char *dir = check_dir_own(c), *runbooks = check_dir_runbooks(dir),
 			  *repo = check_dir_repo(c);
@@ -16,10 +16,14 @@ static int run_check_lint(struct cmd *c, struct err *e)
 		.dir = dir, .runbooks = runbooks, .repo = repo, .datadir = estate_datadir()};
 	CLEANUP(strs_finish) struct strs names = {0};
 
-	(void)e;
 	for (int i = 0; i < c->arg_count; i++)
 		strs_add(&names, c->args[i]);
-	return check_lint_main(&names, &spec, stdout);
+	return check_lint_main(&names, &spec, out);
+}
+
+static int run_check_lint(struct cmd *c, struct err *e)
+{
+	return check_report(c, report, e);
 }
 
 const struct cmd_row cmd_check_lint = {
@@ -31,7 +35,7 @@ const struct cmd_row cmd_check_lint = {
 		       "status is 1 if there are faults, and 2 if a check cannot be read.",
 	.example = "opsdeck check lint open-files",
 	.group = GROUP_MANAGE,
-	.options = OPTIONS(&opt_dir),
+	.options = OPTIONS(&opt_json, &opt_dir, &opt_repo),
 	.max_args = ANY_ARGS,
 	.run = run_check_lint,
 };

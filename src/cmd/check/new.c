@@ -9,6 +9,7 @@
 #include "base/strs.h"
 #include "cmd/check/check.h"
 #include "cmd/common/common.h"
+#include "codec/doc.h"
 #include "console/out.h"
 #include "estate/estate.h"
 
@@ -52,6 +53,13 @@ static int run_check_new(struct cmd *c, struct err *e)
 	bool failed =
 		check_skeleton(&made, dir, runbooks, c->args[0], e) || put_schema(&made, dir, e);
 
+	if (cmd_json(c) && !failed) {
+		CLEANUP(doc_freep) struct doc *d = doc_new_map();
+
+		doc_set_strs(d, "files", &made);
+		out_json(d);
+		return 0;
+	}
 	for (size_t i = 0; i < made.n; i++)
 		out_printf("%s\n", made.v[i]);
 	if (failed)
@@ -68,7 +76,7 @@ const struct cmd_row cmd_check_new = {
 		       " runbooks folder next to it. The new check passes its tests.",
 	.example = "opsdeck check new open-files",
 	.group = GROUP_MANAGE,
-	.options = OPTIONS(&opt_dir),
+	.options = OPTIONS(&opt_json, &opt_dir, &opt_repo),
 	.min_args = 1,
 	.max_args = 1,
 	.run = run_check_new,

@@ -32,16 +32,20 @@ static char *folder(const struct cmd *c, const struct strs *names)
 	return check_dir_shipped(c);
 }
 
-static int run_check_test(struct cmd *c, struct err *e)
+static int report(const struct cmd *c, FILE *out)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 	CLEANUP_FREE char *dir = NULL;
 
-	(void)e;
 	for (int i = 0; i < c->arg_count; i++)
 		strs_add(&names, c->args[i]);
 	dir = folder(c, &names);
-	return check_test_main(&names, dir, stdout);
+	return check_test_main(&names, dir, out);
+}
+
+static int run_check_test(struct cmd *c, struct err *e)
+{
+	return check_report(c, report, e);
 }
 
 const struct cmd_row cmd_check_test = {
@@ -53,7 +57,7 @@ const struct cmd_row cmd_check_test = {
 		       "result, and 2 if a file cannot be read.",
 	.example = "opsdeck check test disk",
 	.group = GROUP_MANAGE,
-	.options = OPTIONS(&opt_dir),
+	.options = OPTIONS(&opt_json, &opt_dir, &opt_repo),
 	.max_args = ANY_ARGS,
 	.run = run_check_test,
 };

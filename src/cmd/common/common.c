@@ -46,6 +46,19 @@ bool cmd_json(const struct cmd *c)
 	return cmd_option(c, &opt_json);
 }
 
+void cmd_print_text(const struct cmd *c, const char *text)
+{
+	CLEANUP(doc_freep) struct doc *d = NULL;
+
+	if (!cmd_json(c)) {
+		out_printf("%s", text);
+		return;
+	}
+	d = doc_new_map();
+	doc_set_str(d, "text", text);
+	out_json(d);
+}
+
 struct client_start cmd_start(const struct cmd *c)
 {
 	return (struct client_start){.program = c->self,

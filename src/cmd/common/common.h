@@ -66,7 +66,7 @@ struct cmd_row {
 	const char *example;	    /* a whole command line */
 	const char *more_help;	    /* lines that are printed as they are; or NULL */
 	enum cmd_group group;
-	const struct cmd_option *const *options;  /* OPTIONS(...), besides common_options */
+	const struct cmd_option *const *options;  /* OPTIONS(...), see also common_options */
 	const struct cmd_option *const *required; /* those of them that must be given */
 	int min_args, max_args;
 	bool needs_paths;
@@ -112,6 +112,8 @@ int cmd_reader(struct cmd *c, struct reader **out, struct err *e) WARN_UNUSED;
 int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e) WARN_UNUSED;
 /* Call known_names with the present state. ERR_MISSING for an unknown name. */
 int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e) WARN_UNUSED;
+/* Print a text, or under --json the map {text}. */
+void cmd_print_text(const struct cmd *c, const char *text);
 bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;

@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 
-/* ---- for every command ---- */
+/* ---- for every command that uses an ops repo ---- */
 
 const struct cmd_option opt_repo = {
 	.name = "repo",

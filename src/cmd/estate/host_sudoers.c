@@ -106,7 +106,7 @@ static int run_sudoers(struct cmd *c, struct err *e)
 		return -1;
 	if (!text.len)
 		out_note("%s needs no " SUDOERS_FILE, c->args[0]);
-	out_text(buf_str(&text), text.len);
+	cmd_print_text(c, buf_str(&text));
 	return 0;
 }
 
@@ -120,7 +120,7 @@ const struct cmd_row cmd_host_sudoers = {
 		       " it, then run it as root on the host (with --all: `sh SCRIPT HOST`).",
 	.example = "opsdeck host sudoers web1 --script",
 	.group = GROUP_MANAGE,
-	.options = OPTIONS(&opt_all, &opt_installer, &opt_worktree),
+	.options = OPTIONS(&opt_json, &opt_all, &opt_installer, &opt_worktree),
 	.max_args = 1,
 	.needs_paths = true,
 	.run = run_sudoers,

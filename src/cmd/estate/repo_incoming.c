@@ -1,24 +1,24 @@
 #include "config.h"
 
-#include "base/buf.h"
 #include "client/client.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
+#include "estate/proposal/review.h"
 
 static int run_incoming(struct cmd *c, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *in = NULL;
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(review_finish) struct review v = {0};
 	const struct doc *edits;
 
-	if (cmd_call(c, REQUEST_INCOMING, NULL, &in, e) || out_add_review(&text, in, e))
+	if (cmd_call(c, REQUEST_INCOMING, NULL, &in, e) || review_from_answer(&v, in, e))
 		return -1;
 	if (cmd_json(c)) {
 		out_json(in);
 		return 0;
 	}
-	out_text(buf_str(&text), text.len);
+	out_review(&v);
 	edits = doc_get(in, "edits");
 	for (size_t i = 0; i < doc_len(edits); i++)
 		out_printf(

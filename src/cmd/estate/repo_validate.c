@@ -136,7 +136,7 @@ const struct cmd_row cmd_repo_validate = {
 		       "column. The exit status is 2 if there are any.",
 	.example = "opsdeck repo validate ~/ops",
 	.group = GROUP_MANAGE,
-	.options = OPTIONS(&opt_json),
+	.options = OPTIONS(&opt_json, &opt_repo, &opt_state, &opt_config),
 	.max_args = 1,
 	.run = run_validate,
 };

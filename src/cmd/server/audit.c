@@ -38,7 +38,9 @@ static struct doc *row_to_doc(const struct audit_row *r)
 /* The sender chooses the subject, so print it after the fields that it could imitate. */
 static void print_rows(const struct doc *list)
 {
-	struct out_table table = {.columns = 6, .data_from = 5};
+	struct out_table table = {.columns = 6,
+		.data_from = 5,
+		.heads = HEADS("TIME", "WHO", "ROLE", "REQUEST", "RESULT", "SUBJECT")};
 
 	for (size_t i = 0; i < doc_len(list); i++) {
 		const struct doc *d = doc_at(list, i);

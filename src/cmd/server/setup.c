@@ -48,6 +48,7 @@ const struct cmd_row cmd_setup = {
 		       "different. The names that you give are added to those in serve.yml.",
 	.example = "sudo opsdeck setup --operator max --agent luna",
 	.group = GROUP_START,
-	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_yes),
+	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_yes, &opt_repo,
+		&opt_state, &opt_config),
 	.run = run_setup,
 };

@@ -3,7 +3,6 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "cmd/common/common.h"
-#include "console/out.h"
 #include "notify/briefing.h"
 #include "store/read.h"
 
@@ -16,7 +15,7 @@ static int run_briefing(struct cmd *c, struct err *e)
 	if (cmd_reader(c, &r, e))
 		return -1;
 	rc = briefing_write(&text, r, clock_wall(clock_system()), e);
-	out_text(buf_str(&text), text.len);
+	cmd_print_text(c, buf_str(&text));
 	return rc;
 }
 
@@ -30,6 +29,7 @@ const struct cmd_row cmd_briefing = {
 		       "or agents, and text after `>` from operators.",
 	.example = "opsdeck briefing",
 	.group = GROUP_SEE,
+	.options = OPTIONS(&opt_json),
 	.needs_paths = true,
 	.run = run_briefing,
 };

@@ -12,11 +12,6 @@ static int run_demo(struct cmd *c, struct err *e)
 	struct demo demo;
 	int rc;
 
-	if (cmd_option(c, &opt_repo) || cmd_option(c, &opt_state) || cmd_option(c, &opt_socket) ||
-		cmd_option(c, &opt_config))
-		return err_set(e, ERR_INPUT,
-			"the demo has its own estate: leave out --repo, --state, --socket and "
-			"--config");
 	if (!script && (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)))
 		return err_set(e, ERR_INPUT, "the demo needs a terminal");
 	if (!script)
@@ -39,6 +34,6 @@ const struct cmd_row cmd_demo = {
 		       "use the network, your SSH keys or your settings.",
 	.example = "opsdeck demo --theme light",
 	.group = GROUP_START,
-	.options = OPTIONS(&opt_theme, &opt_script, &opt_size),
+	.options = OPTIONS(&opt_read_only, &opt_theme, &opt_script, &opt_size),
 	.run = run_demo,
 };

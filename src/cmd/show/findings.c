@@ -11,21 +11,42 @@
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/finding.h"
-#include "estate/known.h"
 #include "model/outage.h"
 
-const struct cmd_option opt_only = {
-	.name = "only",
-	.arg = "STATE",
-	.help = "only findings in this state",
-};
-
-static bool wanted(const struct cmd *c, const struct finding *f, enum finding_state state)
+/* Of a host that is down, only that is a problem: its other findings are old. A host that is fine
+ * gets one row if some of its checks cannot run without sudo. */
+static bool is_problem(const struct snapshot *s, const struct finding *f)
 {
-	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
+	const struct snap_host *h = snapshot_host(s, f->host);
 
-	return (!host || str_eq(host, f->host)) && (!check || str_eq(check, f->check)) &&
-	       (state == FINDING_STATE_COUNT || state == f->state);
+	if (h && h->state == FINDING_OK && f == snapshot_condition(s, h, CONDITION_NO_SUDO))
+		return true;
+	return finding_state_stands(f->state) && !(h && h->error && !str_eq(f->check, "reachable"));
+}
+
+static bool wanted(
+	const struct snapshot *s, const struct findings_filter *filter, const struct finding *f)
+{
+	return (!filter->host || str_eq(filter->host, f->host)) &&
+	       (!filter->check || str_eq(filter->check, f->check)) &&
+	       (filter->state == FINDING_STATE_COUNT || filter->state == f->state) &&
+	       (!filter->problems || is_problem(s, f));
+}
+
+/* Worst first; findings of equal rank keep the order of the fleet. The caller frees the array. */
+static const struct finding **select_findings(
+	const struct snapshot *s, const struct findings_filter *filter, size_t *n)
+{
+	CLEANUP_FREE const struct finding **all =
+		outages_and_findings(s, !filter->host || outage_named(s, filter->host));
+	const struct finding **list = xcalloc(s->finding_count + 1, sizeof *list);
+
+	*n = 0;
+	for (int rank = finding_state_rank(FINDING_CRIT); rank >= 0; rank--)
+		for (const struct finding **f = all; *f; f++)
+			if (finding_state_rank((*f)->state) == rank && wanted(s, filter, *f))
+				list[(*n)++] = *f;
+	return list;
 }
 
 /* Print how to fix the conditions found. */
@@ -62,11 +83,30 @@ static size_t count_sudo_missing(const struct finding **list, size_t n, size_t a
 	return count;
 }
 
-static void print(const struct finding **list, size_t n)
+/* A host can be down without a finding that says so, if the estate lacks that check. */
+static void add_hosts_down(struct out_table *t, const struct snapshot *s)
 {
-	struct out_table t = {.columns = 5, .data_from = 4};
+	char age[16];
+
+	for (const struct snap_host *h = s->hosts; h < s->hosts + s->host_count; h++)
+		if (h->error && !h->outage && !snapshot_finding(s, h->name, "reachable"))
+			out_state_row(t, h->state,
+				(const char *[]){h->name, "-", finding_state_name(h->state),
+					out_age(age, sizeof age, h->since_ms), h->error});
+}
+
+void findings_print(const struct snapshot *s, const struct findings_filter *filter)
+{
+	size_t n;
+	CLEANUP_FREE const struct finding **list = select_findings(s, filter, &n);
+	struct out_table t = {.columns = 5,
+		.data_from = 4,
+		.state_column = 2,
+		.heads = HEADS("HOST", "CHECK", "STATE", "FOR", "SUMMARY")};
 	char age[16], checks[32], state[48];
 
+	if (filter->problems)
+		add_hosts_down(&t, s);
 	for (size_t i = 0; i < n; i++) {
 		const struct finding *f = list[i];
 		size_t missing =
@@ -77,60 +117,22 @@ static void print(const struct finding **list, size_t n)
 		snprintf(state, sizeof state, "%s%s%s", finding_state_name(f->state),
 			*finding_silence_text(f) ? ", " : "", finding_silence_text(f));
 		snprintf(checks, sizeof checks, "%zu checks", missing);
-		out_row(&t, (const char *[]){f->host, missing > 1 ? checks : f->check, state,
-				    out_age(age, sizeof age, f->since_ms),
-				    missing > 1 ? "sudo lines missing" : f->summary});
+		out_state_row(&t, f->state,
+			(const char *[]){f->host, missing > 1 ? checks : f->check, state,
+				out_age(age, sizeof age, f->since_ms),
+				missing > 1 ? "sudo lines missing" : f->summary});
 	}
 	out_table_end(&t);
 	print_next(list, n);
 }
 
-static void print_json(const struct finding **list, size_t n)
+struct doc *findings_to_doc(const struct snapshot *s, const struct findings_filter *filter)
 {
-	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	size_t n;
+	CLEANUP_FREE const struct finding **list = select_findings(s, filter, &n);
 	struct doc *findings = doc_new_list();
 
 	for (size_t i = 0; i < n; i++)
 		doc_push(findings, finding_to_doc(list[i], false));
-	doc_set(d, "findings", findings);
-	out_json(d);
-}
-
-static void show(const struct cmd *c, const struct snapshot *s, enum finding_state state)
-{
-	const char *host = cmd_host(c);
-	const struct finding **all = outages_and_findings(s, !host || outage_named(s, host));
-	const struct finding **list = xcalloc(s->finding_count + 1, sizeof *list);
-	size_t n = 0;
-
-	/* Worst first; findings of equal rank keep the order of the fleet. */
-	for (int rank = finding_state_rank(FINDING_CRIT); rank >= 0; rank--)
-		for (const struct finding **f = all; *f; f++)
-			if (finding_state_rank((*f)->state) == rank && wanted(c, *f, state))
-				list[n++] = *f;
-	free(all);
-	if (cmd_json(c))
-		print_json(list, n);
-	else
-		print(list, n);
-	if (s->server_error && !cmd_json(c))
-		out_note("%s", s->server_error);
-	free(list);
-}
-
-int findings_run(struct cmd *c, struct err *e)
-{
-	const char *only = cmd_option(c, &opt_only);
-	enum finding_state state = FINDING_STATE_COUNT;
-	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
-
-	if (only && !finding_state_parse(only, &state))
-		return err_set(e, ERR_INPUT,
-			"--only wants ok, drift, warn, crit, unknown, unreachable or waived, not "
-			"%s",
-			only);
-	if (cmd_snapshot(c, &s, e) || known_names(s, cmd_host(c), cmd_arg(c, 1), e))
-		return -1;
-	show(c, s, state);
-	return 0;
+	return findings;
 }

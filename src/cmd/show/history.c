@@ -13,7 +13,10 @@
 
 static void print(const struct transition *t, size_t n)
 {
-	struct out_table table = {.columns = 5, .data_from = 4};
+	struct out_table table = {.columns = 5,
+		.data_from = 4,
+		.state_column = 3,
+		.heads = HEADS("TIME", "HOST", "CHECK", "STATE", "SUMMARY")};
 
 	for (size_t i = 0; i < n; i++) {
 		const char *summary = t[i].summary ? t[i].summary : "";
@@ -22,8 +25,9 @@ static void print(const struct transition *t, size_t n)
 		char at[TIME_RFC3339];
 
 		time_format(at, t[i].at_ms);
-		out_row(&table, (const char *[]){at, t[i].host, t[i].check,
-					finding_state_name(t[i].to), text});
+		out_state_row(&table, t[i].to,
+			(const char *[]){
+				at, t[i].host, t[i].check, finding_state_name(t[i].to), text});
 	}
 	out_table_end(&table);
 }

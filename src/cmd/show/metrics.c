@@ -21,7 +21,9 @@ static const struct cmd_option opt_prometheus = {
 
 static void print(const struct series *list, size_t n)
 {
-	struct out_table t = {.columns = 7, .data_from = 2};
+	struct out_table t = {.columns = 7,
+		.data_from = 2,
+		.heads = HEADS("HOST", "CHECK", "METRIC", "A DAY AGO", "TREND", "NOW", "FORECAST")};
 
 	for (size_t i = 0; i < n; i++) {
 		const struct series *s = &list[i];

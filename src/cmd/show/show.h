@@ -5,11 +5,19 @@
 #define OPSDECK_CMD_SHOW_SHOW_H
 
 #include "cmd/common/common.h"
+#include "model/finding/finding.h"
 
-extern const struct cmd_option opt_only;
+struct findings_filter {
+	const char *host, *check; /* NULL: all */
+	enum finding_state state; /* FINDING_STATE_COUNT: all */
+	bool problems;		  /* leave out those that are ok or waived */
+};
 
-/* List the findings that the arguments of `status` select. Fails as cmd_known. */
-int findings_run(struct cmd *c, struct err *e) WARN_UNUSED;
+/* Print the findings as a table, worst first, and then what to do about common conditions. */
+void findings_print(const struct snapshot *s, const struct findings_filter *filter);
+/* The same findings as a list. The caller frees it. */
+struct doc *findings_to_doc(const struct snapshot *s, const struct findings_filter *filter);
+
 /* Write the estate's state in Prometheus's format to `file`, or to stdout if that is "". Fails as
  * cmd_snapshot and file_write. */
 int prometheus_write(struct cmd *c, const char *file, struct err *e) WARN_UNUSED;

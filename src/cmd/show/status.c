@@ -8,11 +8,17 @@
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/finding.h"
+#include "estate/known.h"
 #include "model/snapshot.h"
 
 static const struct cmd_option opt_all = {
 	.name = "all",
 	.help = "list the findings that are ok too",
+};
+static const struct cmd_option opt_only = {
+	.name = "only",
+	.arg = "STATE",
+	.help = "only findings in this state",
 };
 
 static void count(const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_t *not_checked)
@@ -95,7 +101,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	doc_set_str(d, "auto_stopped", s->auto_stopped);
 	doc_set(d, "unpushed", time_to_doc(s->unpushed_ms));
 	doc_set_str(d, "remote_error", s->remote_error);
-	doc_set(d, "findings", counts);
+	doc_set(d, "counts", counts);
 	doc_set_int(d, "not_checked", (int64_t)not_checked);
 	doc_set_int(d, "proposals_waiting", (int64_t)waiting(s));
 	doc_set(d, "swept", time_to_doc(s->sweep.ended_ms));
@@ -160,80 +166,39 @@ static void print_counts(const struct snapshot *s)
 		out_age(age, sizeof age, oldest(s)));
 }
 
-/* Name the check of `f`, and count the other problems of its host. True if there are any. */
-static bool name_checks(char *out, size_t size, const struct snapshot *s, const struct snap_host *h,
-	const struct finding *f)
-{
-	size_t more = 0;
-
-	for (size_t i = 0; !h->error && i < h->finding_count; i++) {
-		const struct finding *other = &s->findings[h->first_finding + i];
-
-		more += other != f && finding_state_stands(other->state);
-	}
-	if (more)
-		snprintf(out, size, "%s +%zu more", f->check, more);
-	else
-		snprintf(out, size, "%s", f->check);
-	return more;
-}
-
-static void print_hosts(const struct snapshot *s)
-{
-	struct out_table t = {.columns = 5, .data_from = 4};
-	bool more = false;
-	char age[16];
-
-	for (size_t i = 0; i < s->outage_count; i++) {
-		const struct finding *o = &s->outages[i];
-
-		out_row(&t, (const char *[]){o->host, finding_state_name(o->state),
-				    out_age(age, sizeof age, o->since_ms), o->check, o->summary});
-	}
-	for (size_t i = 0; i < s->host_count; i++) {
-		const struct snap_host *h = &s->hosts[i];
-		const struct finding *f = snapshot_reason(s, h);
-		const struct finding *unseen = snapshot_condition(s, h, CONDITION_NO_SUDO);
-		bool fine = h->checked && h->state == FINDING_OK;
-		char checks[128] = "";
-
-		if (h->outage)
-			continue;
-		if (f && !fine && h->checked)
-			more |= name_checks(checks, sizeof checks, s, h, f);
-		out_row(&t,
-			(const char *[]){h->name, h->checked ? finding_state_name(h->state) : "?",
-				out_age(age, sizeof age, h->at_ms), checks,
-				h->error      ? h->error
-				: !h->checked ? "not checked yet"
-				: f && !fine  ? f->summary
-				: unseen      ? unseen->summary
-					      : ""});
-	}
-	out_table_end(&t);
-	if (more)
-		out_note("to see all problems: opsdeck status --all");
-}
-
 static int run_status(struct cmd *c, struct err *e)
 {
+	const char *only = cmd_option(c, &opt_only);
+	const bool whole = !c->arg_count && !only;
+	struct findings_filter filter = {.host = cmd_host(c),
+		.check = cmd_arg(c, 1),
+		.state = FINDING_STATE_COUNT,
+		.problems = whole && !cmd_option(c, &opt_all)};
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
-	if (c->arg_count || cmd_option(c, &opt_all) || cmd_option(c, &opt_only))
-		return findings_run(c, e);
-	if (cmd_snapshot(c, &s, e))
+	if (only && !finding_state_parse(only, &filter.state))
+		return err_set(e, ERR_INPUT,
+			"--only wants ok, drift, warn, crit, unknown, unreachable or waived, not "
+			"%s",
+			only);
+	if (cmd_snapshot(c, &s, e) || known_names(s, filter.host, filter.check, e))
 		return -1;
 	if (cmd_json(c)) {
-		CLEANUP(doc_freep) struct doc *d = status_doc(s);
+		CLEANUP(doc_freep) struct doc *d = whole ? status_doc(s) : doc_new_map();
 
+		doc_set(d, "findings", findings_to_doc(s, &filter));
 		out_json(d);
-	} else {
+		return 0;
+	}
+	if (whole) {
 		print_head(s);
 		print_counts(s);
-		print_hosts(s);
-		if (snapshot_silent_since(s, clock_wall(clock_system())))
-			out_note("these results are out of date: opsdeck sweep");
 	}
+	findings_print(s, &filter);
+	if (!whole && s->server_error)
+		out_note("%s", s->server_error);
+	if (whole && snapshot_silent_since(s, clock_wall(clock_system())))
+		out_note("these results are out of date: opsdeck sweep");
 	return 0;
 }
 

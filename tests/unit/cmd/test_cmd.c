@@ -102,19 +102,26 @@ static void refuses_what_it_does_not_know(void **state)
 		const char *line, *message;
 	} cases[] = {
 		{"fly", "no command `fly`"},
-		{"repo", "usage: opsdeck repo validate|incoming"},
+		{"review P-1", "did you mean `opsdeck proposal review`?"},
+		{"stop", "`opsdeck policy auto stop` or `opsdeck server stop`?"},
+		{"notify test", "did you mean `opsdeck server notify`?"},
+		{"staus", "did you mean `opsdeck status`?"},
+		{"proposal aprove P-1", "did you mean `opsdeck proposal approve`?"},
+		{"policy promote x", "did you mean `opsdeck policy auto promote`?"},
+		{"status --jsno", "did you mean --json?"},
+		{"demo --repo x", "takes no option --repo"},
 		{"silence ack web1 disk -m known problem", "put the reason in quotes"},
 		{"silence ack web1 disk", "--reason is missing"},
 		{"sweep --approve", "takes no option --approve"},
 		{"--approve", "takes no option --approve"},
-		{"diff web1", "usage: opsdeck diff HOST CHECK"},
+		{"logs web1", "usage: opsdeck logs HOST CHECK"},
 		{"briefing more", "too many words"},
 		{"history --limit", "wants a value"},
 		{"sweep --json=1", "takes no value"},
 		{"history --limit 1 --limit 2", "twice"},
 		{"fly --approve", "no command `fly`"},
 		{"fly --help", "no command `fly`"},
-		{"repo fly --help", "usage: opsdeck repo validate|incoming"},
+		{"repo fly --help", "no command `fly`; see `opsdeck help repo`"},
 		{"setup --ye", "takes no option --ye;"},
 		{"proposal reject P-1 --rea=no", "takes no option --rea;"},
 		{"proposal reject P-1 --r no", "takes no option --r;"},
@@ -166,12 +173,46 @@ static void every_row_is_whole(void **state)
 	}
 }
 
+/* Split a command line as a shell does, where it has only blanks and double quotes. */
+static void split_example(struct strs *words, const char *line)
+{
+	while (*line) {
+		bool quoted = *line == '"';
+		size_t n = strcspn(line += quoted, quoted ? "\"" : " ");
+
+		strs_addf(words, "%.*s", (int)n, line);
+		line += n + quoted;
+		line += *line == ' ';
+	}
+}
+
+static void every_example_runs_its_command(void **state)
+{
+	(void)state;
+	for (int i = 0; i < cmd_count; i++) {
+		const struct cmd_row *row = cmd_table[i];
+		CLEANUP(strs_finish) struct strs words = {0};
+		CLEANUP(cmd_finish) struct cmd c = {0};
+		struct err e;
+
+		if (row->group == GROUP_HIDDEN)
+			continue;
+		assert_non_null(row->description);
+		assert_non_null(row->example);
+		split_example(&words, strstr(row->example, "opsdeck "));
+		if (cmd_parse(&c, (int)words.n, words.v, &e))
+			fail_msg("%s: %s", row->example, e.msg);
+		assert_ptr_equal(c.row, row);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(finds_commands_of_one_and_two_words),
 		cmocka_unit_test(no_command_is_the_cockpit),
 		cmocka_unit_test(refuses_what_it_does_not_know),
+		cmocka_unit_test(every_example_runs_its_command),
 		cmocka_unit_test(every_row_is_whole),
 	};
 
