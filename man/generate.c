@@ -12,18 +12,33 @@
 #include "cmd/cmd.h"
 #include "ui/keymap/action.h"
 
+/* Escape scdoc's markup. What stands between backticks becomes bold. */
 static void print_escaped(const char *text)
 {
 	for (; *text; text++)
-		printf(strchr("\\*_+#-.[]|;", *text) ? "\\%c" : "%c", *text);
+		if (*text == '`')
+			putchar('*');
+		else
+			printf(strchr("\\*_+#-.[]|;", *text) ? "\\%c" : "%c", *text);
 }
 
 /* Turn a help text such as "print JSON" into a sentence. */
-static void print_sentence(const char *indent, const char *help)
+static void print_sentence(const char *help)
 {
-	printf("%s%c", indent, toupper((unsigned char)*help));
+	putchar(toupper((unsigned char)*help));
 	print_escaped(help + 1);
-	printf(".\n\n");
+	printf(".\n");
+}
+
+static void print_literal(const char *lines)
+{
+	printf("\t```\n\t");
+	for (; *lines; lines++)
+		if (*lines == '\n' && lines[1])
+			printf("\n\t");
+		else if (*lines != '\n')
+			printf(*lines == '\\' ? "\\%c" : "%c", *lines);
+	printf("\n\t```\n\n");
 }
 
 static void print_options(const char *indent, const struct cmd_option *const *options)
@@ -39,8 +54,9 @@ static void print_options(const char *indent, const struct cmd_option *const *op
 			printf("[=_%.*s_]", (int)strlen(o->arg) - 2, o->arg + 1);
 		else if (o->arg)
 			printf(" _%s_", o->arg);
-		printf("\n%s", indent);
-		print_sentence("\t", o->help);
+		printf("\n%s\t", indent);
+		print_sentence(o->help);
+		putchar('\n');
 	}
 }
 
@@ -48,25 +64,37 @@ static void print_command(const struct cmd_row *row)
 {
 	printf("*opsdeck %s* ", row->name);
 	print_escaped(row->args);
-	printf("\n");
-	print_sentence("\t", row->help);
+	printf("\n\t");
+	print_sentence(row->help);
+	putchar('\t');
+	print_escaped(row->description);
+	printf("\n\n");
 	print_options("\t", row->options);
+	if (row->more_help)
+		print_literal(row->more_help);
+	printf("\tExample:\n\n");
+	print_literal(row->example);
 }
 
 static void print_commands(void)
 {
-	for (int i = 0; i < cmd_count; i++)
-		if (cmd_table[i]->group != GROUP_HIDDEN)
-			print_command(cmd_table[i]);
+	for (enum cmd_group group = 0; group < GROUP_HIDDEN; group++) {
+		printf("## %s\n\n", cmd_group_title[group]);
+		for (int i = 0; i < cmd_count; i++)
+			if (cmd_table[i]->group == group)
+				print_command(cmd_table[i]);
+	}
 }
 
+/* A table without borders, whose last column wraps. */
 static void print_keys(void)
 {
+	printf("|[ *Key*\n:[ *Action*\n:< *What it does*\n");
 	for (const struct action_row *a = action_table; a < action_table + DO_COUNT; a++) {
-		printf("*");
+		printf("|  *");
 		print_escaped(a->keys);
-		printf("* (%s)\n", a->name);
-		print_sentence("\t", a->help);
+		printf("*\n:  %s\n:  ", a->name);
+		print_sentence(a->help);
 	}
 }
 

@@ -1,6 +1,16 @@
 # The man pages. man/generate replaces lines such as @COMMANDS@ in a page; scdoc makes roff of it.
 man_MANS = \
-	man/opsdeck.1
+	man/opsdeck.1 \
+	man/opsdeck-check.5 \
+	man/opsdeck-cockpit.5 \
+	man/opsdeck-fleet.5 \
+	man/opsdeck-notify.5 \
+	man/opsdeck-policy.5 \
+	man/opsdeck-proposal.5 \
+	man/opsdeck-repo.5 \
+	man/opsdeck-serve.5 \
+	man/opsdeck-silences.5 \
+	man/opsdeck-mcp.7
 CLEANFILES += $(man_MANS)
 EXTRA_DIST += $(man_MANS:=.scd)
 

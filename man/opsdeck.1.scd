@@ -4,14 +4,424 @@ opsdeck(1)
 
 opsdeck - terminal cockpit for an operator and their agent
 
+# SYNOPSIS
+
+*opsdeck* [_OPTION_...]++
+*opsdeck* _COMMAND_ [_ARGUMENT_...] [_OPTION_...]
+
+# DESCRIPTION
+
+opsdeck checks hosts over SSH and compares them with the ops repo, a git
+repository that lists the hosts and says how they should be. An agent or a person
+proposes a change, and an operator reads and approves it. opsdeck applies exactly
+that plan, once, verifies the result, and commits it with the operator's reason.
+
+Without a command, opsdeck opens the cockpit on the ops repo of the current
+folder. To try it on invented hosts, run *opsdeck demo*.
+
+A single server holds the SSH keys, the store and the ops repo. A client starts it
+if none is running. Such a server exits ten minutes after the last client has left,
+but never during a change. *opsdeck setup* makes it permanent.
+
+This page is the reference. To learn opsdeck, read the guide; see SEE ALSO.
+
 # COMMANDS
 
 @COMMANDS@
 
 # OPTIONS
 
+Every command takes these:
+
 @OPTIONS@
+
+# THE COCKPIT
+
+The home screen has panes for the fleet, drift, quorum, backups, containers and
+proposals. A red frame means that a pane has a critical row. The last line shows
+the keys for the selected row, and ? lists all keys and views.
+
+Hosts
+	They are listed worst first, then newest first. A row shows the host's worst
+	problem, and names the other checks that fail. A healthy row shows load, memory,
+	and the fullest file system with its trend over a day.
+
+The header
+	It shows the age of the oldest finding, and counts the changes since your previous
+	visit, up to 1,000; u lists them and resets the count. After three sweep intervals
+	without a result, it says NO DATA SINCE and counts no host as ok.
+
+	The estate has the state of its worst finding. It is at best unknown while the ops
+	repo has a mistake or the systemd unit is stopped.
+
+Drift
+	The same drift on several hosts is one row, and Enter lists the hosts below the
+	diff. p and o act on all hosts of the selected row, or on the marked rows that are
+	shown. Until the next sweep, the row then reads "adopted, checking" or "applied,
+	checking".
+
+Reviews
+	You can approve only the unified form of a review, after each of its lines has been
+	on the screen. The review shows the risks: the services that the change restarts or
+	reloads, how many votes the cluster can lose now and while a changed host is away,
+	and the age of the newest backup. For several hosts, it shows the worst case.
+
+Runbooks
+	x ticks a step. When you next approve a change with that runbook on one of the same
+	hosts, or adopt their drift, the commit gets a Runbook-step trailer for each tick.
+	Until then, ticks last only as long as the cockpit runs.
+
+	p proposes the commands of a step. Edit them first, to fill in placeholders and to
+	correct the paths of programs, which opsdeck guesses. If a placeholder is left, you
+	must confirm a second time. Policy and sudoers apply as to any proposal.
+
+Commits
+	The patch of a commit needs a running server. It has at most 100 lines around each
+	change, and ends after about 500 KiB. Secrets are replaced. Files that are not
+	opsdeck's own, and those of a check other than _check.yml_ and Markdown, are only
+	named.
+
+Read-only
+	The shell, the editor and your own commands work only for operators. With
+	*--read-only* they are refused, and so is saving; use that option for wall displays
+	and forced commands. Such a cockpit starts no server, but connects whenever one is
+	running.
 
 # KEYS
 
+Each line has the default keys, the name of the action for _keys.yml_, and what it
+does. A key can have different actions on different pages.
+
 @KEYS@
+
+Some keys need more explanation:
+
+*:*
+	Open a view, host or check by name. Tab completes, and Up recalls earlier lines. A
+	filter may follow the name, as in ":fleet /-t web".
+
+*/*
+	The pattern is an extended regular expression that ignores case; Esc removes it. A
+	leading ! selects the other rows, "-f LETTERS" matches these letters in this order,
+	and "-t NAME" selects a tag or group. A host also matches by its findings and their
+	items, each read as "HOST NAME STATE TEXT" without the state ok: "/disk warn".
+
+*<* *>*
+	Hosts can also be sorted by load, memory and disk.
+
+*m* *X*
+	On the row of a host, m takes all its problems, and X the worst.
+
+*s*
+	If your ssh_config gives the host's name an address, ssh_config is used. Otherwise
+	the address, port, jump hosts and personal login come from _fleet.yml_. A local
+	host gets $SHELL. The server does not record this.
+
+*e*
+	Edit a reference, a runbook, a note, _fleet.yml_ or _policy.yml_. What you save
+	becomes a proposal, so you need no clone of the ops repo. If it is refused, the
+	copy is kept and e opens it again.
+
+*y*
+	Your terminal must accept OSC 52. A tmux or screen on the same machine needs no
+	setting; a tmux on the other side of ssh needs "set-clipboard on".
+
+*Z*
+	The pause also ends when you use a key that needs an operator.
+
+*ctrl-s*
+	It writes a new file in the current folder. Control characters are spelt out. In
+	CSV, a cell that a spreadsheet would run as a formula gets a leading apostrophe.
+
+*ctrl-g*
+	Regular sweeps continue. To stop a change that is being applied, press F.
+
+# IMPORTING HOSTS
+
+*opsdeck init* can take hosts from ssh or from Ansible. It can then be run without
+DIR, in an empty folder. If the source cannot be read, no repo is created.
+
+From ssh
+	The names come from the Host lines, also of included files. Names with wildcards
+	and hosts with the login git are skipped. Address, port and login come from ssh -G,
+	so they are what ssh itself would use. The login becomes the host's read and apply
+	login. Jump hosts are added at the enrolment.
+
+From Ansible
+	opsdeck runs ansible-inventory --list. It takes only the names, ansible_host,
+	ansible_port, ansible_user, and the groups, which become labels. Hosts that Ansible
+	does not reach by SSH are skipped. If Ansible fails because of a vault, opsdeck
+	leaves out group_vars and host_vars, and says so.
+
+	Scripts and plugins of the inventory run only with *--run*. Ansible also reads
+	_ansible.cfg_ from the current folder; opsdeck prevents this if other users can
+	write to the folder.
+
+# ENROLMENT
+
+Run *opsdeck host enrol* after all commits are accepted. A host need not be in
+_fleet.yml_ yet. You can interrupt the command and run it again. If a host fails,
+the exit status is 1.
+
+. It logs in with your own ssh, and writes the address, port, login and jump hosts
+  that ssh -G prints to _fleet.yml_. For a name that ssh does not know, it follows
+  _fleet.yml_. The host key must be one that opsdeck trusts already, or else one in
+  your known_hosts. If there is neither, the key is shown; *--yes* does not accept
+  it. Only *opsdeck host trust* replaces a key.
+. It finds the checks that fit, and their params. A tag is not added if you have to
+  fill in a param first, or if you have removed it from that host. A tag other than
+  linux also requires that at least half of its checks fit; the others go to
+  *without*.
+. It shows the changes to _fleet.yml_, including your uncommitted ones, and each
+  different sudoers file once. After each screen, answer a to print the rest, or q
+  to decline.
+. It installs the sudoers file, with one call of sudo on each host. A root login
+  needs none. If a host refuses your password, you are asked for a password for that
+  host alone. Enrol a host by itself if it must not see the password of the others.
+. It commits _fleet.yml_ with your git, has the server accept that commit, and offers
+  to adopt the live state for the checks that have no reference yet. It never adopts
+  drift.
+
+## Accounts
+
+If the server has SSH keys of its own, as after *opsdeck setup*, the enrolment creates
+the accounts opsdeck-read and opsdeck-apply with these keys. Where you log in as
+root, the keys are added to that account instead. With *--no-sudo*, the read key is
+added to yours; to use sudo later, enrol the host by name without that option. Jump
+hosts are enrolled too. A ProxyCommand and choices of algorithms are copied to
+_/etc/opsdeck/ssh_config_.
+
+If opsdeck uses your own login on a new host, and the last sudo rule for it is
+NOPASSWD: ALL, the host gets "sudo: all" in _fleet.yml_ instead of a sudoers file.
+Each later enrolment checks that this still holds. To get the file anyway, write
+"sudo: lines".
+
+_/etc/sudoers.d_ becomes a managed folder, so that a proposal can remove a stray file.
+This makes the apply login as good as root without a password. To avoid that, remove
+the entry from _fleet.yml_ and enrol the host again. On the machine that runs opsdeck,
+your own account never gets this right.
+
+## The sudoers file
+
+_/etc/sudoers.d/zz-opsdeck_ is compared with what *opsdeck host sudoers* prints, and
+is never adopted. It sets Defaults only for accounts whose names begin with
+"opsdeck-". An older file is reported as "sudo lines to renew". An edited file is
+drift, and so is one with a line that is no longer needed and is as good as root. In
+the cockpit, E on that row enrols its hosts again, and :enrol lists what each host
+lacks.
+
+The installer leaves a stamp in _/var/lib/opsdeck-sudo_. Without the stamp or "sudo:
+all", opsdeck does not call sudo. If sudo refuses a command, opsdeck notes that beside
+the stamp, or else in _~/.opsdeck-sudo-refused_. Until the host is enrolled again, it
+then calls sudo there only to finish or roll back a running change.
+
+# COMMITS
+
+If you approve a change, you are the author and committer of its commit, with the name
+and address from your git configuration. If your reason is or contains the proposer's
+text, the trailer Reason-by names the proposer.
+
+If commit.gpgsign is set, your own git signs the commit, and may ask for a passphrase
+or a touch of your security key. If it does not sign, the change stays uncommitted
+until *opsdeck proposal retry*. Programs that are named only in the ops repo's own git
+configuration are not run.
+
+# METRICS
+
+Values are kept for each minute of 6 hours, each hour of 14 days, and each day of two
+years. A forecast is the median slope of the last 14 days (Theil-Sen), with its 90%
+interval.
+
+For Prometheus, opsdeck_estate_state sums up the estate. A file, such as
+_/var/lib/prometheus/node-exporter/opsdeck.prom_, is replaced by a rename, and
+everybody can read it.
+
+# JSON
+
+With *--json*, a command prints one JSON value. New versions may add keys but never
+remove them. Times are in RFC 3339 format in UTC, or null. Characters that are not
+plainly printable are written as \\uXXXX. Below, [ ] is a list of objects and { } is an
+object.
+
+*status*
+	estate, state, repo, branch, accepted, incoming, incoming_rewritten, edits,
+	on_demand, no_channel, channel_error, agent_seen, agent_separated, error,
+	unpushed, remote_error, findings (a count by state), not_checked,
+	proposals_waiting, swept, hosts [name, address, transport, state, checked, at,
+	since, error, behind, outage]
+
+*status HOST, status --all*
+	findings [host, check, state, condition, summary, at, since, every_seconds,
+	added, removed, fingerprint, acknowledged, maintenance, items [name, state,
+	text], metrics [name, unit, value]]
+
+*diff HOST CHECK*
+	the keys of one finding, facts, diff {added, removed, lines [kind, old, new,
+	text]}
+
+*logs*
+	parts [name, command, lines, omitted, problem]
+
+*history*
+	transitions [at, host, check, from, to, summary, cause]
+
+*metrics*
+	metrics [host, check, name, unit, seen, points [at, last, low, high], full_in
+	{seconds, soonest, latest}]
+
+*sweep*
+	hosts, findings (a count by state), seconds; with --changes also transitions
+
+*proposal list*
+	proposals [id, title, state, proposer, hosts, runbook, plan, created, expires,
+	moved, note, commit]
+
+*proposal new, withdraw, resolve, retry*
+	id, state, and plan or commit if there is one
+
+*proposal review*
+	id, title, state, plan, shown (the review hash), view [kind, old, new, text],
+	verdict {action, rule, reason, confirm, boundary_ok, boundary}, reason,
+	runbook, hosts, expires_ms
+
+*proposal approve, reject*
+	id, state, commit, note
+
+*drift adopt*
+	view, shown; after a decision: commit, left
+
+*silence list*
+	silences [id, kind, file, hosts, tags, checks, items, by, reason, from, until]
+
+*silence ack, waive, maintenance, end*
+	count and until, if a silence starts; commit, if waivers.yml changes
+
+*host enrol*
+	accepted, hosts [host, enrolled, error, notes, findings (a count by state)].
+	The review goes to standard error.
+
+*host trust*
+	host, address, port, fingerprint, algorithm, line, known (known, unknown,
+	changed or revoked), and jump if the key is that of a jump host
+
+*repo validate*
+	ok, problems, hosts, checks
+
+*repo incoming*
+	view, shown
+
+*repo accept*
+	accepted
+
+*check run*
+	samples [check, command, item, status, exit, stdout, stderr, truncated, at,
+	duration_ms, note], finding; with --explain also sent [command, item, sent],
+	params, explained
+
+*server info*
+	version, program, data, repo, state, socket, config, system, user, role,
+	server {version, protocol, pid, on_demand, accepted, clients, seq, hosts,
+	checks, workers, and its paths}. If no server is running, server is null and
+	why has the cause.
+
+*server audit*
+	rows [seq, at_ms, who, uid, role, request, subject, allowed, detail, hash]
+
+*server audit verify*
+	rows, commits, head
+
+*server notify explain*
+	state, notes, cases [state, says, current, notify, channels, rule, effect]
+
+*server notify test*
+	channels [name, error]
+
+# EXIT STATUS
+
+*0*
+	Success.
+
+*1*
+	Failure.
+
+*2*
+	A mistake in the command line or in a file. The message names file, line and column.
+
+*3*
+	Refused by role, by policy, or by *--read-only*.
+
+*4*
+	Not found.
+
+*5*
+	Conflict: something has changed in the meantime, such as an outdated proposal, a
+	stale parent commit, or a broken audit chain.
+
+*6*
+	Busy, unreachable, or timed out. A retry may help.
+
+*7*
+	A limit on size or count was exceeded.
+
+*8*
+	*opsdeck sweep --fail-on* has found a problem.
+
+# ENVIRONMENT
+
+*OPSDECK_REPO*
+	The ops repo, if *--repo* is not given and the current folder is not in one.
+
+*OPSDECK_STATE*
+	The state folder. By default it is in _$XDG_STATE_HOME/opsdeck_, or else in
+	_~/.local/state/opsdeck_.
+
+*OPSDECK_DATADIR*
+	The folder with the shipped checks, runbooks and themes. The default is the
+	installed folder, or the source tree if the program runs from there.
+
+*OPSDECK_LINGER*
+	How long a server that a client starts keeps running after its last client has left.
+
+*SSH_AUTH_SOCK*
+	Your SSH agent; see SSH KEYS in *opsdeck-serve*(5).
+
+*VISUAL*, *EDITOR*, *SHELL*
+	The programs for the keys e and s.
+
+*NO_COLOR*
+	If set, opsdeck uses no colours. In a locale without UTF-8, it uses only ASCII.
+
+# FILES
+
+The ops repo
+	See *opsdeck-repo*(5).
+
+_/etc/opsdeck/serve.yml_, _STATE/serve.yml_
+	The settings of the server; see *opsdeck-serve*(5).
+
+_STATE_
+	The state folder. It has the store (_store.db_, _store.lock_, _store.seq_, and
+	_readers.db_, the copy that other users read), _sock_, _plans/_, _ssh-sockets/_,
+	_known_hosts_, and _estate.key_, the key of the tokens that replace secrets.
+
+_STATE/serve.log_
+	The server's log. If it is larger than 1 MiB when a server starts, it is renamed to
+	_serve.log.1_.
+
+_~/.ssh/config_, _/etc/opsdeck/ssh_config_
+	The ssh_config of a server that runs on demand, and that of the systemd unit.
+
+_~/.config/opsdeck/_
+	Your keys and theme; see *opsdeck-cockpit*(5).
+
+_$XDG_STATE_HOME/opsdeck/\*.visit_
+	When you last used the cockpit on a store.
+
+# SEE ALSO
+
+*opsdeck-check*(5), *opsdeck-cockpit*(5), *opsdeck-fleet*(5), *opsdeck-notify*(5),
+*opsdeck-policy*(5), *opsdeck-proposal*(5), *opsdeck-repo*(5), *opsdeck-serve*(5),
+*opsdeck-silences*(5), *opsdeck-mcp*(7), *git*(1), *ssh*(1), *sudoers*(5)
+
+The guide, the glossary and the security model are in the folder _docs_ of the source,
+which the package installs in _/usr/share/doc/opsdeck_.

@@ -96,8 +96,7 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 	if (file_read(&text, path, SETTINGS_MAX, e) == 0)
 		return theme_read(t, buf_str(&text), text.len, path, e);
 	if (e->code == ERR_MISSING)
-		err_set(e, ERR_MISSING, "there is no theme \"%s\"; see THEMES in man opsdeck",
-			name);
+		err_set(e, ERR_MISSING, "there is no theme \"%s\"; see opsdeck-cockpit(5)", name);
 	return -1;
 }
 

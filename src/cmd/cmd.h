@@ -11,6 +11,7 @@
 
 extern const struct cmd_row *const cmd_table[];
 extern const int cmd_count;
+extern const char *const cmd_group_title[GROUP_HIDDEN];
 
 /* Run the command line. The caller passes the cockpit, so that src/cmd does not depend on the UI.
  */

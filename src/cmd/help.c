@@ -15,7 +15,7 @@ static cmd_run_fn run_help;
 #define WIDTH 79
 #define OPTION_WIDTH 22
 
-static const char *const group_title[GROUP_HIDDEN] = {
+const char *const cmd_group_title[GROUP_HIDDEN] = {
 	[GROUP_START] = "Start",
 	[GROUP_SEE] = "See",
 	[GROUP_CHANGE] = "Change",
@@ -74,7 +74,7 @@ static void print_overview(void)
 	for (int i = 0; cmd_table[i]->run != run_help;) {
 		enum cmd_group group = cmd_table[i]->group;
 
-		i = print_entry(i, group == last ? "" : group_title[group]);
+		i = print_entry(i, group == last ? "" : cmd_group_title[group]);
 		last = group;
 	}
 	puts("Without a command, opsdeck opens the cockpit. See also `opsdeck help COMMAND`.");

@@ -331,8 +331,8 @@ int waivers_edit(struct buf *out, const char *text, const struct waivers_edit *e
 
 	if (planned_read(&old, SILENCE_WAIVER, text, strlen(text), e))
 		return cannot_edit(e);
-	write_kept(out, *text ? text : "# Accepted exceptions: see SILENCES in opsdeck(1).", &old,
-		edit);
+	write_kept(
+		out, *text ? text : "# Accepted exceptions: see opsdeck-silences(5).", &old, edit);
 	for (size_t i = 0; i < edit->add_count; i++)
 		write_waiver(out, &edit->add[i]);
 	if (planned_read(&new, SILENCE_WAIVER, buf_str(out), out->len, e))

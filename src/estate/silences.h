@@ -1,6 +1,6 @@
 /*
- * waivers.yml and maintenance.yml of the ops repo. Each is a list of entries; opsdeck(1) describes
- * their keys. Whether a file is valid does not depend on the time.
+ * waivers.yml and maintenance.yml of the ops repo. Each is a list of entries; opsdeck-silences(5)
+ * describes their keys. Whether a file is valid does not depend on the time.
  */
 #ifndef OPSDECK_ESTATE_SILENCES_H
 #define OPSDECK_ESTATE_SILENCES_H

@@ -13,7 +13,7 @@
 
 /* %1$s: machine name, %2$s: tags, %3$s: sandbox and `without` list, %4$s: more hosts. */
 static const char fleet_yml[] =
-	"# The hosts. `opsdeck repo validate` finds mistakes; opsdeck(1) lists all keys.\n"
+	"# The hosts. `opsdeck repo validate` finds mistakes; see opsdeck-fleet(5).\n"
 	"estate: %1$s\n"
 	"sweep: {every: 60s, width: 32, deadline: 30s}\n"
 	"hosts:\n"

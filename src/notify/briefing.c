@@ -235,7 +235,7 @@ static void add_deadline(struct briefing *b, struct deadlines *all, const struct
 	*ARR_ADD(all->v, all->n, all->cap) = (struct deadline){(int64_t)in_ms, buf_take(&b->entry)};
 }
 
-/* A metric in seconds with one of these names counts down: see checks/README.md. */
+/* A metric in seconds with one of these names counts down: see opsdeck-check(5). */
 static void find_expiring(struct briefing *b, struct deadlines *all, const struct finding *f)
 {
 	static const char *const names[] = {"left", "certificate", "key"};

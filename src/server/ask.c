@@ -73,7 +73,7 @@ static int check_config(const struct server_core *core, struct err *e)
 
 	if (!c->run.n)
 		return err_set(e, ERR_MISSING,
-			"there is no agent to ask: add `ask` to %s%s (see AGENTS in opsdeck(1))",
+			"there is no agent to ask: add `ask` to %s%s (see opsdeck-serve(5))",
 			core->paths.config ? core->paths.config : core->paths.state,
 			core->paths.config ? "" : "/serve.yml");
 	if (as_server && !core->on_demand)

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A check of one's own, as checks/README.md tells it: made, tried on its samples and on a real host,
+# A check of one's own, as docs/guide.md tells it: made, tried on its samples and on a real host,
 # linted, committed, accepted, swept. With the real program over the local transport.
 set -eu
 # shellcheck source=tests/tools/program.sh

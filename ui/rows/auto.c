@@ -62,7 +62,7 @@ const struct rows_source rows_auto = {
 	.name = "auto",
 	.aliases = "",
 	.title = "Automatic changes",
-	.empty = "no change counts towards automation yet; see AUTOMATIC CHANGES in opsdeck(1)",
+	.empty = "no change counts towards automation yet; see opsdeck-policy(5)",
 	.help = "what runs without asking, and what could",
 	.rows = class_rows,
 };

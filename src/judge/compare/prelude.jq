@@ -1,4 +1,4 @@
-# Definitions that every check may use; checks/README.md describes them. The build turns this file into
+# Definitions that every check may use; opsdeck-check(5) describes them. The build turns this file into
 # one line of C (judge/compare/prelude.inc), so that line numbers in error messages match the check.
 
 # ---- text ----

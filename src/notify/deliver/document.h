@@ -1,6 +1,6 @@
 /*
  * A message as the JSON document that waits in the outbox and that a channel reads. The section
- * CHANNELS of opsdeck.1 lists its fields.
+ * CHANNELS of opsdeck-serve(5) lists its fields.
  */
 #ifndef OPSDECK_NOTIFY_DELIVER_DOCUMENT_H
 #define OPSDECK_NOTIFY_DELIVER_DOCUMENT_H

@@ -1,0 +1,428 @@
+opsdeck-check(5)
+
+# NAME
+
+opsdeck-check - check.yml, and the samples that test it
+
+# DESCRIPTION
+
+A check runs commands on a host, reads their output and judges it. It consists of
+text files in the ops repo, which *opsdeck check new* creates:
+
+_checks/NAME/check.yml_
+	Which commands to run, how to read them, and what counts as a problem.
+
+_checks/NAME/samples/_, _checks/NAME/expected/_
+	Recorded outputs, and the finding that each must give; see SAMPLES.
+
+_runbooks/NAME.md_
+	What to do about a problem; see *opsdeck-repo*(5).
+
+A check in the ops repo replaces the shipped one of the same name. An editor with
+yaml-language-server completes the keys from _checks/schema.json_, which *opsdeck
+check new* also writes.
+
+# EXAMPLE
+
+```
+# checks/open-files/check.yml
+title: Open files
+about: When the kernel has no file handles left, programs fail.
+applies: {tags: [linux]}
+params:
+  files_warn:
+    {type: number, unit: percent, default: 80, help: warn from here}
+commands:
+  handles:                        # 1. run this on the host
+    argv: [/usr/bin/cat, /proc/sys/fs/file-nr]
+    read: {kind: table, columns: [used, free, max]}
+facts: |                          # 2. take out what matters
+  (.handles.value // [])[0]
+  | {share: (try ((.used | num) / (.max | num)) catch null)}
+rules:                            # 3. judge it
+  - when: .share == null
+    state: unknown
+    say: '"cannot read how many files are open"'
+  - when: .share >= $params.files_warn / 100
+    state: warn
+    say: '"few file handles left: find the program that keeps them"'
+ok: '"enough file handles left"'  # 4. the summary if no rule fired
+```
+
+# KEYS
+
+## What it is
+
+*title*, *about*
+	What it watches, and why.
+
+*system*, *list*, *source*
+	For the catalogue: the product that it watches, its section (1 to 5), and the
+	makers' source code, with its version, that the check was compared with.
+
+*runbook*
+	The name of its runbook, if that differs from the check's.
+
+*pane*
+	quorum, backups or containers: also show it in that pane of the cockpit.
+
+*builtin*
+	True for the check "reachable", which the server judges from the connection.
+
+## Where and when it runs
+
+*applies*
+	everywhere, or a map with *tags* and *groups*.
+
+*from*
+	bastion runs the commands on the bastion instead of the host.
+
+*every*
+	How often it runs, such as 60s or 15m.
+
+*detect*
+	How *opsdeck host enrol* finds out that a host needs the check. If one of the
+	*paths* exists, it proposes the first tag of *applies*. *params* maps a param to a
+	command, with *argv* and *read*, and a jq *value* that gives a word, a number, or
+	a list of at most 64.
+
+*params*, *commands*, *logs*
+	See the sections below.
+
+## How it judges
+
+The worst state wins, and the summary joins the texts.
+
+*facts*
+	jq: turns the output of all commands into the value that all other expressions
+	get as their input.
+
+*rules*
+	A list. If the jq expression *when* is true, the finding has the *state* warn,
+	crit, drift or unknown, and the text of the jq expression *say*.
+
+*items*
+	jq: a list of {name, state, text}, for checks that judge many things of a kind. A
+	state other than ok counts like a rule. With told: true, the item is left out of
+	the summary. With backup_at (epoch seconds), lists show the age of that backup in
+	place of the text, and whether the item is verified.
+
+*ok*
+	jq: the summary if there is no problem.
+
+*metrics*
+	A list. Each has a *name*, a jq *value*, and the *unit* bytes, seconds, ratio,
+	count or celsius. If the value is an object, each key becomes a metric.
+
+	*full* is the value at which something is full; opsdeck forecasts when that will
+	be. A metric in seconds that is named left, certificate or key counts down to an
+	expiry, which the briefing lists.
+
+*baseline*
+	Compare with a reference; see *opsdeck-repo*(5). With the *kind* lines, *from* is
+	a jq expression. With the kind tree, *from* names a command, and *root* is the
+	folder that it reads.
+
+*valid_until*
+	jq: the epoch seconds after which the same output must be judged again.
+
+*fail_after*, *recover_after*
+	How many bad or good results in a row change the state.
+
+*verify*
+	When the check verifies a change: *within* how long it must be ok (30s), and how
+	long it *stays* so (10s). By default, a check that has a baseline, or runs less
+	often than every 5 minutes, runs only once.
+
+# PARAMS
+
+*params* declares each value that a host can set in _fleet.yml_. If two names differ
+only in "warn" and "crit", a host cannot set the first beyond the second.
+
+*type*
+	text, number, integer, bool, list, map or any. A host may give one word for a
+	list, unless a command runs for *each* of it; read it with the function list.
+
+*help*
+	One line that explains it. Error messages quote it.
+
+*unit*
+	percent, seconds, minutes, hours, days, bytes, count or celsius. Only the last can
+	be negative, and a percentage is at most 100. A number without a unit cannot be
+	negative if its default is positive.
+
+*default*
+	Its value if the host does not set it.
+
+*required*, *unless*
+	If *required* is true, every host that runs the check must set it, or one of the
+	params in the list *unless*.
+
+*choices*
+	The only values that are allowed.
+
+*of*
+	The type of the entries of a list or map (text).
+
+*keys*
+	For entries that are maps: their keys, declared like params. In a list, each entry
+	also has a name, and jq sees a plain word as {name: WORD}.
+
+# COMMANDS
+
+*commands* maps names to these keys:
+
+*argv*
+	The program with its full path, and its arguments. {port} is replaced by the param
+	port. {name}, {address} and {scratch_dir} are known for every host. A { after {, %
+	or $ stays as it is.
+
+*script*
+	A file beside _check.yml_, which _/bin/sh_ runs without sudo. *argv* then holds
+	only its arguments.
+
+*sudo*
+	If true, run it with sudo -n. The sudoers file lists the exact command, so the
+	arguments must not contain blanks, wildcards or quotes.
+
+*present*
+	Skip the command if this path does not exist. If all commands are skipped, the
+	finding is unknown.
+
+*each*
+	The name of a param that is a list: run the command once for each entry, at most
+	64 times. An entry is a word, {each}, or a map with a name, whose keys are
+	{each.KEY}.
+
+*optional*
+	If true, the finding is not unknown when only this command fails.
+
+*exits*
+	The exit statuses that are valid results: a list, or any. The default is [0], and
+	for nagios [0, 1, 2, 3].
+
+*timeout*, *cap*
+	The limits for time (10s) and output (256K).
+
+*read*
+	How to read the output: a kind, or a map with *kind* and its options.
+
+# READING OUTPUT
+
+A missing program, a refused sudo, a timeout and output beyond *cap* are errors. So
+is empty output, unless the option *empty* is true. These are the kinds, and the
+values that they give:
+
+fields
+	{key: value}; a repeated key gives a list. *separator* is ":" (the default),
+	another text, or blank. If *blocks* is true, a blank line starts a new record.
+
+table
+	A list of rows {column: text}; the last column takes the rest of the line.
+	*columns* has their names. If *header* is true, the first line has the names, or
+	with *columns* is skipped. *separator* is blank, a text, or columns, which cuts
+	where the words of the header begin.
+
+lines
+	A list of the lines that are not empty.
+
+json, json-lines
+	The value, or a list of values. If *noise* is true, lines that are not JSON are
+	skipped.
+
+yaml
+	The value, or a list if there are several documents.
+
+xml
+	{name, attrs, text, children}
+
+nagios
+	The output of a monitoring plugin: {state, text, long, perf}. Its state counts,
+	and its performance data become metrics.
+
+tar
+	A list of {path, type, mode, uid, gid, link, size, sha256, text}. A file that is
+	managed as secret has secret: true; keep its text out of the facts. If *yaml* is
+	true, the .yml files are also read into "value".
+
+http
+	For curl -sS -w "\\n%{json}" URL: {code, seconds, ip, type, size, verify, starts,
+	expires, redirect, text, body, error}. body is the answer's JSON or null. starts
+	and expires are the certificate's.
+
+dig
+	The replies of dig or kdig: a list of {status, flags, question, asked, server,
+	port, ms, records, authority, error}.
+
+log
+	Lines of syslog or journalctl: a list of {at, host, tag, pid, text, times}. at is
+	in epoch seconds, taken as UTC if the log does not say.
+
+openmetrics
+	A list of {name, labels, value}; with *names*, only these.
+
+sections
+	A list of {name, lines}. *start* and *end* are the marks around a heading.
+
+sudoers
+	A list of parsed statements, from text or from an archive of sudoers and
+	sudoers.d.
+
+exit
+	{exit, text}
+
+# LOGS
+
+The commands under *logs* run only on request, as by *opsdeck logs*, and must only
+read. They have the keys *argv*, *sudo*, *present*, *each*, *timeout* and *cap*, and
+also *pick*:
+
+```
+# checks/open-files/check.yml, continued
+logs:
+  journal:
+    argv: [/usr/bin/journalctl, --no-pager, -o, with-unit, -n, "5000"]
+    sudo: true
+    pick: ["{item}", "{stem}.service"]
+```
+
+The item that somebody asks about is never sent to the host. Instead, opsdeck keeps
+the lines that contain a word of *pick*, and the indented lines after them. {item} is
+the item's name, and {stem} is that name up to its last dot. With *each*, opsdeck
+keeps the output for the entry of that name. Each item is taken from the first
+command that has lines about it.
+
+# JQ
+
+Use only what both jq 1.6 and 1.7 know. Expressions cannot read the environment,
+files or the clock. Regular expressions are slow; words, split and startswith usually
+do.
+
+## The input of facts
+
+It is an object with one entry for each command: {status, exit, stderr, value}. The
+status is ran, absent (skipped), failed or sudo (refused). The value is null unless
+the command ran, so write (.x.value // []). unfinished: true means that the last line
+has no newline.
+
+A command with *each* gives {status, each: [{name, item, status, exit, stderr,
+value}]}. With a baseline of lines, .reference lists its entries as {entry, except,
+reason}.
+
+## Variables
+
+$params
+	The host's params, with their defaults. $params.opsdeck_logins lists the logins
+	that opsdeck uses on the host.
+
+$now
+	The time in epoch seconds. A check is judged again only if something that it uses
+	has changed. With $now, that is every sweep, unless it has *valid_until*.
+
+$previous
+	The facts of the last judgement; null at first.
+
+## Functions
+
+These are added to jq's own:
+
+words, lines, trim
+	The words or lines of a text; the text without blanks around it.
+
+num, list
+	A number or null; a list, also for null and single values.
+
+field("Key")
+	The value of the line "Key: value" in a list of lines.
+
+holds(X), one_of($params.x)
+	Whether a list holds X; whether a param, a word or a list, names the input.
+
+map_unless_null(F), join_nonempty(", ")
+	Like map and join, but null stays null, and empty texts are left out.
+
+epoch, ctime
+	The epoch seconds of "2026-11-01T03:00:00Z" or "Sun Nov  1 03:00:00 2026"; else
+	null.
+
+percent, bytes_text, age_text, round1, count_text("file"; "files")
+	Numbers as text.
+
+ok(T), warn(T), crit(T), unknown(T)
+	{state, text}, for items: {name} + warn("nearly full").
+
+together("fine"), worst
+	One {state, text} from a list of them; the worst of a list of states.
+
+named("gitea")
+	An item from a {state, text}; nothing from null.
+
+by_name(.used)
+	A metric for each item.
+
+backup_age(NEWEST; LIMIT; $now)
+	{state, text, backup_at} for the age of the newest backup.
+
+is_set($params; "disk_warn")
+	True if the host sets the param, false if it has its default.
+
+certificate_limit($params; "tls_warn_days"; 1 / 4)
+	How many seconds before its end to report a certificate {starts, ends}: the days
+	of that param, whose default is limited to a quarter of the certificate's life.
+
+next_time($now; 86400)
+	For *valid_until*: the next time in a list, a day away at most.
+
+body_object, curl_failure, http_problem("NAME"; VALID)
+	For the kind http: the JSON answer; why there was none; what is wrong with it.
+
+first_run, last_error, kubectl_list, condition("Ready")
+	For kubectl, and other programs that exist under several paths.
+
+# SAMPLES
+
+*opsdeck check run --record* prints a sample, and *opsdeck check test* judges them
+all. It also judges each sample twice, and adopts it as a reference, to see that
+neither gives a different result.
+
+```
+# checks/open-files/samples/warn.yml
+about: a program has kept most of the handles
+origin: written
+now: 2026-11-22T01:00:00Z
+params: {files_warn: 70}
+samples:
+  handles: {exit: 0, stdout: "7500 0 10000\\n"}
+```
+
+*about*, *origin*
+	What happened; and made (recorded from the tool) or written (from its
+	documentation).
+
+*now*, *params*, *previous*
+	The time, the host's params, and the value of $previous.
+
+*samples*
+	For each command, its *exit*, *stderr*, and *stdout* or *stdout_base64*. Or its
+	*status*: absent, timeout, cut or not-made, with a *note* that says why. *truncated*
+	is true if the output was cut short. For a command with *each*, that key has
+	a list of these, each with a *name*.
+
+*reference*
+	A map from paths below _refs/HOST/_ to their content.
+
+*secrets*
+	A list of texts that must not appear in the finding.
+
+The file of the same name in _expected/_ must have state and summary. It may also
+have condition, items, metrics, diff, valid_until and facts.
+
+```
+# checks/open-files/expected/warn.yml
+state: warn
+summary: "few file handles left: find the program that keeps them"
+```
+
+# SEE ALSO
+
+*opsdeck*(1), *opsdeck-fleet*(5), *opsdeck-repo*(5), *jq*(1)

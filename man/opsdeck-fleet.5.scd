@@ -1,0 +1,225 @@
+opsdeck-fleet(5)
+
+# NAME
+
+opsdeck-fleet - fleet.yml, the hosts of an ops repo
+
+# DESCRIPTION
+
+_fleet.yml_ lists the hosts, selects their checks, and says what a proposal may
+change on them. *opsdeck init* creates it, and *opsdeck host enrol* adds to it.
+Your own edits take effect when you have committed and accepted them; see
+*opsdeck-repo*(5).
+
+# EXAMPLE
+
+```
+# fleet.yml
+estate: homelab
+sweep: {every: 60s, width: 32, deadline: 30s}
+groups: {web: [web1, web2]}
+hosts:
+  web1:
+    address: 192.0.2.11
+    behind: switch-2
+    tags: [linux]
+    labels: [lab]
+    without: [restarts]
+    managed:
+      - {path: /etc/motd, owner: root, group: root, mode: "0644"}
+      - {path: "/etc/sudoers.d/*"}
+    services: [{unit: nginx.service, may: [restart, reload]}]
+    packages: [nginx]
+  web2: {address: 192.0.2.12, jump: web1, tags: [linux]}
+  myhost:
+    transport: local
+    tags: [linux, scratch]
+    scratch_dir: /home/max/scratch
+```
+
+# KEYS
+
+*estate*
+	A name for all hosts of this ops repo together. Required.
+
+*hosts*
+	A map from each host's name to its keys; see KEYS OF A HOST. Required.
+
+*groups*
+	A map from a group's name to a list of hosts.
+
+*identities*
+	The defaults of *read*, *apply* and *personal* for all hosts.
+
+*sweep*
+	*every* is the time between two sweeps (default 60s). If cron starts the
+	sweeps, set it to cron's interval. *deadline* is the default deadline of a
+	host (30s).
+
+	*width* is the number of hosts that are checked at once (32). A host that has
+	not answered the connection after a second does not count. One sshd gets at
+	most four logins at once, and fewer after it has dropped one. If it says that
+	it is busy (MaxStartups, PerSourcePenalties), opsdeck keeps trying until the
+	deadline.
+
+# KEYS OF A HOST
+
+## Reaching it
+
+*address*, *port*
+	Its DNS name or IP address, and the port of its sshd (22). The address is
+	required unless the transport is local or replay.
+
+*transport*
+	auto (the default), libssh2 or openssh; see CONNECTIONS. local is the machine
+	that runs the server. replay reads recorded output from the folder that
+	*replay* names.
+
+*jump*
+	The jump hosts on the way to it; see JUMP HOSTS.
+
+*behind*
+	The switch, hypervisor or jump host that it depends on, which may itself be
+	behind another. If that is down, opsdeck shows one finding, whose items are
+	the hosts behind it that are down too. A name that is not in *hosts* counts
+	as down if two or more hosts are behind it and all of them are down. A host
+	whose key or login is refused keeps its own finding.
+
+*read*
+	The login that runs checks (opsdeck-read).
+
+*apply*
+	The login that applies changes (opsdeck-apply).
+
+*personal*
+	The approver's own login there (their user name); see PERSONAL LOGIN in
+	*opsdeck-proposal*(5).
+
+*sudo*
+	lines (the default): the logins may run what *opsdeck host sudoers* prints.
+	all: they may run everything without a password. none: opsdeck does not call
+	sudo. Checks that need root are then left out, and the finding "reachable"
+	names them.
+
+*found*
+	The paths of the tools that *opsdeck host enrol* found. Only these get
+	sudoers lines. Without this key, all tools do.
+
+*deadline*
+	The time for one sweep of this host, including the login. If a check uses it
+	up or floods its output, the remaining checks start again with a new
+	deadline. All of them end within four deadlines.
+
+	A command is not started while its process from an earlier sweep still hangs,
+	for up to a day. This does not cover the scripts of checks, or hosts with
+	BusyBox.
+
+## Checking it
+
+*tags*
+	A list of names that select its checks. A tag that no check has is refused.
+
+*labels*
+	A list of names of your own. They select no checks, but count as tags in
+	rules, waivers, maintenance windows and filters. In _policy.yml_ and
+	_notify.yml_, a tag is refused unless it is a check's tag or a host's label.
+
+*without*
+	A list of checks that do not run here, whatever the tags say.
+
+*params*
+	A map of values for its checks, such as limits and paths. Each check declares
+	its params; see *opsdeck-check*(5). An undeclared param, a value of the wrong
+	type and a missing required param are refused. If the accepted commit has
+	such a mistake, for example after an upgrade, the server reports it and keeps
+	watching.
+
+## Changing it
+
+*managed*
+	A list of the files that proposals may change. Each has a *path*, and may
+	have an *owner* (root), a *group* (root) and a *mode* ("0644"). If *secret*
+	is true, its content is never shown. *check* may name the check that watches
+	the file, which must run on this host; a proposal still has to list that
+	check under *verify*.
+
+	The path FOLDER/\* allows removing any file from that folder. Its sudoers
+	lines let the apply login read, remove and create any file as root.
+
+	opsdeck refuses to change a file if anybody can replace it, or a folder above
+	it, except root, its owner, and members of groups such as sudo, wheel or
+	docker. The review then shows the command that corrects this.
+
+*services*
+	A list of the services that proposals may control. Each has a *unit*, and a
+	list *may* with restart, reload or both.
+
+*packages*
+	A list of the packages that proposals may upgrade.
+
+*scratch_dir*
+	With transport local: a folder in which files are changed without sudo. The
+	tag scratch selects the check "files", which watches this folder.
+
+After you change these keys or the checks of a host, run *opsdeck host enrol* to
+renew its sudoers file.
+
+# CONNECTIONS
+
+The server keeps one connection open for each host and login. It uses libssh2,
+or one process of the installed ssh (OpenSSH 8.7 or later). The transport auto
+takes ssh in these cases:
+
+- ssh_config gives the host a ProxyCommand, CertificateFile, PKCS11Provider,
+  IdentityAgent, BindAddress or BindInterface, or a file other than the system's
+  turns on GSSAPIAuthentication for it.
+- _serve.yml_ names no key, and the host has an IdentityFile or you have several
+  default key files.
+- A login key, in a file or in the SSH agent, has a certificate or is a FIDO
+  key; or it is an RSA key and libssh2 is older than 1.11.
+- The host and libssh2 have no algorithm in common.
+
+It never switches after an unknown or changed host key, or a refused login.
+libssh2 needs far less CPU time and memory, so name an Ed25519 key in
+_serve.yml_ if you have hundreds of hosts.
+
+A Host line of ssh_config applies if it matches the host's name; if none does,
+the address is matched. The address, port, login and jump hosts in _fleet.yml_
+take precedence. An IdentityFile is offered for every login, in addition to that
+login's keys. A change of ssh_config, or of a file that it includes, applies
+from the next login on.
+
+Whatever ssh_config says, ssh never prompts, forwards no port, agent or Kerberos
+ticket, and trusts only opsdeck's known_hosts. A ProxyCommand runs without a
+terminal, and what it connects to is not checked.
+
+If a jump host restarts or ssh is killed, the next command logs in again. A
+command that may have started is reported as lost and is never repeated.
+
+# JUMP HOSTS
+
+Jump hosts come from *jump*, or else from ProxyJump. Prefer *jump*: an approval
+binds it, and hosts with the same address behind different jump hosts keep
+separate host keys.
+
+Its value is [USER@]NAME[:PORT], or a list of up to eight of these, the nearest
+first. NAME is an address, or a host of the fleet, whose address, port and read
+login are then used. Only the first in the list is reached through its own jump
+hosts.
+
+ssh logs in to a jump host once for all hosts behind it. It always uses the read
+key, which must be allowed to forward ports there.
+
+# WHAT A HOST NEEDS
+
+A host needs an SSH server, such as OpenSSH or dropbear, and a POSIX _/bin/sh_.
+The login shell may be tcsh. To change files, it also needs GNU tar and
+coreutils in _/usr/bin_.
+
+If a check runs a program in _/usr/bin_ or _/usr/sbin_ without sudo and it is
+missing there, the one in _/bin_ or _/sbin_ is used. A check that needs a tool
+or an option that BusyBox lacks is unknown, and says why.
+
+# SEE ALSO
+
+*opsdeck*(1), *opsdeck-check*(5), *opsdeck-serve*(5), *ssh_config*(5)

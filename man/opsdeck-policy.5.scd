@@ -1,0 +1,228 @@
+opsdeck-policy(5)
+
+# NAME
+
+opsdeck-policy - policy.yml, the rules and limits for changes
+
+# DESCRIPTION
+
+_policy.yml_ in the ops repo says how a proposal must be approved (the rules),
+and when it is refused whoever approves it (the limits). *opsdeck policy
+explain* shows how they apply to a proposal.
+
+# EXAMPLE
+
+```
+# policy.yml
+freeze: false
+expires: 1h
+rules:
+  - {name: sudoers, paths: ["/etc/sudoers.d/*"], action: two-person}
+  - {name: scratch, hosts: [myhost], kinds: [file], action: approve}
+limits:
+  - {name: one at a time, budget: {host: 1/1h, all: 5/1d}}
+  - {name: by day, window: [mon-fri 08:00-18:00, sat 10:00-12:00]}
+  - {name: nothing is lost, destructive: true, fresh_backup: 24h}
+  - {name: the cluster stays up, tags: [cluster], keep_quorum: 0}
+```
+
+# KEYS
+
+*rules*, *limits*
+	Lists; see below.
+
+*expires*
+	How long a proposal waits for a decision, from 1m to 7d.
+
+*freeze*, *freeze_reason*
+	While *freeze* is true, no change can be approved. *opsdeck freeze* does the
+	same at once, without a commit.
+
+*eligible*
+	When an auto rule becomes eligible; see AUTOMATIC CHANGES.
+
+# SELECTING STEPS
+
+A rule or limit has a *name*, and these keys select the steps that it applies
+to. A key that is left out matches every step.
+
+*kinds*
+	file, reference, command, service or package.
+
+*hosts*, *groups*, *tags*
+	The step's host.
+
+*paths*, *services*
+	Shell patterns for the step's file or unit.
+
+*proposers*
+	Logins. The name that an agent gives with *--agent* has no effect, and an
+	agent that runs under your account counts as you.
+
+*hours*
+	Times of day, in the server's time zone.
+
+*destructive*
+	If true, only commands that destroy data, such as rm, dd or mkfs.
+
+# RULES
+
+The first rule that matches a step decides, by its *action*. If no rule matches,
+the action is typed. Verify commands are judged like steps.
+
+approve
+	One operator reads the proposal and approves it.
+
+typed
+	The operator also types what the review asks for, such as the host's name.
+
+two-person
+	Two operators must agree, and the commit names both. An operator who proposes
+	a change counts as one of them; an agent never does.
+
+forbid
+	The proposal cannot be approved.
+
+auto
+	See AUTOMATIC CHANGES.
+
+Whatever the rules say, these need at least typed:
+
+- changes to _policy.yml_, _fleet.yml_, _notify.yml_, _waivers.yml_,
+  _maintenance.yml_, the checks, and any _CHECK.except.yml_;
+- files that root runs or that decide who has which rights, and their
+  references;
+- commands that mount something, load code or can start a shell;
+- programs such as cp, tar or apt-get, which can change any file;
+- programs, or their input files, outside the folders that only root can change,
+  such as _/usr_ and _/etc_;
+- commands that a sudoers line allows only through a pattern;
+- destructive commands. They are refused if the proposal names no runbook.
+
+To restore a file to its accepted reference, the rules alone decide, except for
+sudoers, SSH and PAM files.
+
+# LIMITS
+
+A change is refused if it breaks any limit that applies to one of its steps.
+
+*budget*
+	How many changes may run in a period, on one *host* and on *all* together.
+	Every change that started to run commands counts, even if it was rolled back.
+
+*window*
+	The days and hours in which changes may run.
+
+*runbook*
+	If true, the proposal must name a runbook.
+
+*fresh_backup*
+	The greatest age that the backups of the host may have. The host's backup
+	checks that have the metric "age" decide, and each of them must have found a
+	backup.
+
+*keep_quorum*
+	How many votes the cluster must still be able to lose while the host is down.
+	With 0, the cluster must keep running; with 1, it must also survive the loss
+	of one more vote. The votes are counted again before each later wave. Members
+	in a single wave count as down together.
+
+# AUTOMATIC CHANGES
+
+An auto rule covers one step on the hosts of one group. The step either restores
+a file to its reference (/etc/motd@web), or restarts a unit that the check
+"services" reports as crit (nginx.service@web). A host without groups has its
+own auto rules (/etc/motd@host:web1).
+
+Once you have promoted an auto rule, the server proposes its step after a sweep
+and applies it, on one host at a time. The commit has the trailers
+"Approved-by: policy", Rule, and Rule-commit, which names the promotion. It is
+not signed. Proposals of agents and people always wait for a person.
+
+## Becoming eligible
+
+An auto rule is eligible after 10 clean decisions in a row, with at least 14 days
+from the first to the last. The keys *decisions* and *days* of *eligible* change
+these numbers.
+
+A decision is clean if the proposal had only this step, the finding was open,
+its check verified the change, and the finding stayed away for 24 hours. A
+rejection, a failure, a finding that comes back, and a correction (other content
+was approved for the file) start the count again.
+
+A decision does not count if it came less than 5 seconds after the approver
+opened the proposal, while the agent shared an operator's account, or before the
+reference, check, runbook or boundary last changed.
+
+## Promotion
+
+*opsdeck policy auto promote* proposes to put a rule at the top of the file, or
+to give a new date to the rule that is there. Type "auto" to approve it.
+
+```
+# policy.yml
+eligible: {decisions: 10, days: 14}
+rules:
+  - name: motd back on web
+    kinds: [file]         # or [service], with services: [UNIT]
+    from: reference
+    paths: [/etc/motd]
+    groups: [web]         # or hosts: [HOST]
+    action: auto
+    budget: {host: 1/1h, all: 5/1d}
+    sample: 1/10
+    expires: 2027-03-18
+```
+
+*from* says where the file's content comes from. *sample* is the share of
+changes, chosen at random, that still wait for a person. *expires* is at 00:00
+UTC, and at most 90 days after the promotion. You can edit these terms, and add
+*hours*.
+
+A rule does not act without its promotion, which is kept in the store. If the
+store is lost, each auto rule must become eligible again.
+
+## What is left to a person
+
+- A finding that is acknowledged, waived or in maintenance, or in which more is
+  wrong than the one file or unit.
+- A step that an earlier rule matches, that needs two persons, that a rule, a
+  limit or a freeze forbids, or that needs sudo and has no exact sudoers line.
+- Files with secrets, programs, opsdeck's own files, and all files that are as
+  good as root.
+- Files and units whose names belong to sudo, SSH, PAM or other login services,
+  and files that the references of these services include or link to. opsdeck
+  cannot see an include in a file that no check reads.
+
+## Stops
+
+A rule that has stopped needs a new promotion. Until then, the server proposes
+the step and waits for a person. The Proposals pane and *opsdeck status* name
+the reason:
+
+failed, rejected, corrected, back within 24 h
+	A change of this kind went wrong, whoever approved it.
+
+budget used up
+	The rule would have to act more often than its budget allows.
+
+too much is broken
+	More than two hosts, and more than a fifth of all, are crit or unreachable.
+	Or the check "quorum" shows that a cluster survives no further loss, or does
+	not know its votes.
+
+reference, check, runbook, boundary or hosts changed
+	The check includes the host's params. The boundary is the host's sudoers
+	reference, opsdeck's sudoers lines, the address and the apply login.
+
+no operator seen for 7 days
+	No operator has opened the cockpit, or reviewed, decided, adopted or accepted
+	anything.
+
+A rule also stops if it has expired or was removed from the file, if the agent
+shares an operator's account, if the clock is set back to before the promotion,
+and after *opsdeck policy auto stop*.
+
+# SEE ALSO
+
+*opsdeck*(1), *opsdeck-fleet*(5), *opsdeck-proposal*(5)

@@ -1,0 +1,161 @@
+opsdeck-repo(5)
+
+# NAME
+
+opsdeck-repo - the ops repo, with its references, runbooks and notes
+
+# DESCRIPTION
+
+The ops repo is a git repository that lists the hosts, says how they should be, and
+records every change. *opsdeck init* creates it.
+
+_fleet.yml_
+	The hosts; see *opsdeck-fleet*(5).
+
+_policy.yml_
+	The rules and limits for changes; see *opsdeck-policy*(5).
+
+_notify.yml_
+	Which findings become messages; see *opsdeck-notify*(5).
+
+_waivers.yml_, _maintenance.yml_
+	See *opsdeck-silences*(5).
+
+_checks/_
+	Your own checks; see *opsdeck-check*(5).
+
+_refs/_, _runbooks/_, _memory/_
+	References, runbooks and notes; see below.
+
+_changes/_
+	The record of each change, written by the server.
+
+_AGENTS.md_
+	Tells an agent how to work here.
+
+# ACCEPTING COMMITS
+
+The server works from the accepted commit. Edits in the work tree have no effect.
+Commits that the server did not make are incoming until an operator has read all
+of their changes and accepted them, with *opsdeck repo accept* or the cockpit's
+key i. Meanwhile, no change can be approved.
+
+If _fleet.yml_ or _policy.yml_ has a mistake, the commit is refused with file, line
+and column, and the accepted commit stays in force. The review replaces words that
+look like secrets by tokens, except in checks, because these are programs.
+
+The git ref refs/opsdeck/accepted names the accepted commit, and
+refs/opsdeck/frozen keeps a freeze. If the store is lost or the ops repo is moved,
+the server continues with these. Changes cannot be approved until an operator has
+accepted that commit again.
+
+# THE REMOTE
+
+The ops repo can have a remote: the one that its branch follows, or else origin.
+opsdeck fetches from it before each commit, and pushes the accepted commit
+afterwards, never by force. If both sides have new commits, accepting merges them.
+Hooks are not run.
+
+If the remote cannot be reached, opsdeck continues to work. The cockpit and
+*opsdeck status* show since when nothing has been pushed.
+
+The systemd unit logs in to the remote with the key *deploy* of _serve.yml_. The
+account opsdeck must know the remote's host key. To add a remote:
+
+```
+sudo -u opsdeck git -C /srv/ops.git \\
+    remote add origin git@forge.example:ops.git
+```
+
+# REFERENCES
+
+A reference says how something should be; any difference is drift. *opsdeck drift
+adopt* writes it from the live state to _refs/HOST/CHECK_. The check decides which
+of two forms it has. In both, secrets are replaced by tokens.
+
+## Lines
+
+The reference is a file with one entry on each line, in any order:
+
+```
+tcp any 22 sshd
+tcp any 9100 node_exporter   # note: metrics, firewalled
+udp any ephemeral *          # except: the resolver's ports change
+```
+
+A # starts a comment; write \\# for a # in an entry. "# except:" makes the line a
+shell pattern for entries that may or may not exist.
+
+## Tree
+
+The reference is a folder with the files themselves, and a _MANIFEST_ with the
+mode, owner, type and link target of each. Exceptions are in
+_refs/HOST/CHECK.except.yml_, where the first match counts:
+
+```
+# refs/myhost/files.except.yml
+- {path: README, reason: comes with the package}
+- {path: "app/*.conf", ignore: [mode], reason: the installer sets it}
+- {path: motd, lines: ["Last update: *"], reason: changes every night}
+```
+
+*path*
+	A shell pattern. Without *ignore* and *lines*, the path is ignored completely.
+
+*ignore*
+	A list of content, mode, owner, extra (exists only on the host) and missing.
+
+*lines*
+	Shell patterns for lines to ignore.
+
+*reason*
+	Why. Required.
+
+# RUNBOOKS
+
+_runbooks/NAME.md_ says what to do about a finding of the check NAME. It has a
+title and these headings, in this order: What it means, How bad, Look first, Fix,
+Verify, Undo, Stop and wake somebody.
+
+Its steps are the list items that begin with [ ]. In the cockpit, you can tick a
+step, and propose the code block that follows it. Each line of the block is one
+command and runs without a shell: quotes work, but pipes, variables and patterns
+are refused. "systemctl restart UNIT" and "systemctl reload UNIT" become service
+steps. A word in CAPITALS is a placeholder.
+
+# NOTES
+
+A note keeps what you or the agent have learned. It is a file _memory/NAME.md_,
+with at most 1,000 characters after its head:
+
+```
+# memory/legacy.md
+---
+hosts: [web1]
+checks: [services]
+until: 2027-03-18
+---
+legacy.service fails until the move in March.
+```
+
+(The first line above only names the file.) Every key is optional:
+
+*hosts*, *groups*
+	Show the note on these hosts, and in reviews that concern them.
+
+*checks*
+	Also show it on their findings of these checks. Without hosts and groups, show it
+	on those findings of all hosts.
+
+*until*
+	The note ends at 00:00 UTC on this date.
+
+A note that names nothing is only listed, by :notes. A mistake in a note is
+reported, but the commit is accepted.
+
+Read an agent's proposal of a note with care: once it is approved, agents take the
+text as yours.
+
+# SEE ALSO
+
+*opsdeck*(1), *git*(1)
