@@ -80,6 +80,8 @@ zshcompletiondir = $(datadir)/zsh/site-functions
 dist_zshcompletion_DATA = data/completion/_opsdeck
 EXTRA_DIST += debian
 
+nobase_dist_doc_DATA = docs/glossary.md docs/guide.md docs/security.md
+
 examplesdir = $(pkgdatadir)/examples
 dist_examples_SCRIPTS = examples/apprise-channel
 
