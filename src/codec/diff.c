@@ -247,8 +247,10 @@ static bool is_near_change(const struct diff_line *l, int context, int *near)
 
 static void note_gap(struct diff *d, size_t lines)
 {
-	if (lines)
-		note(d, "%zu unchanged line%s not shown", lines, lines == 1 ? "" : "s");
+	if (!lines)
+		return;
+	note(d, "%zu unchanged line%s not shown", lines, lines == 1 ? "" : "s");
+	d->lines[d->line_count - 1].gap = true;
 }
 
 void diff_trim(struct diff *d, int context)
@@ -292,6 +294,8 @@ struct doc *diff_to_doc(const struct diff *d)
 			doc_set_int(line, "old", l->old_no);
 		if (l->new_no)
 			doc_set_int(line, "new", l->new_no);
+		if (l->gap)
+			doc_set_bool(line, "gap", true);
 		doc_set_str(line, "text", l->text);
 		doc_push(list, line);
 	}
@@ -320,6 +324,7 @@ static int read_line(struct diff *out, const struct doc *d, size_t no, struct er
 		!read_number(d, "new", &new_no))
 		return err_set(e, ERR_INPUT, "line %zu of the diff is damaged", no);
 	diff_add(out, (enum diff_kind)kind, old_no, new_no, doc_str(text), doc_str_len(text));
+	out->lines[out->line_count - 1].gap = doc_get_bool(d, "gap", false);
 	return 0;
 }
 

@@ -5,6 +5,7 @@
 #ifndef OPSDECK_CODEC_DIFF_H
 #define OPSDECK_CODEC_DIFF_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/cleanup.h"
@@ -25,6 +26,7 @@ enum diff_kind {
 struct diff_line {
 	enum diff_kind kind;
 	int old_no, new_no; /* line numbers, 0 = none */
+	bool gap;	    /* a note that only counts omitted lines */
 	char *text;	    /* raw, without newline: pass it through safe_text before you show it */
 };
 

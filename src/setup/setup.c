@@ -347,7 +347,7 @@ static int finish(
 	if (!setup_has_systemd())
 		out_printf(
 			"systemd does not run here; start the server with: runuser -u " SETUP_SERVER
-			" -g " SETUP_VIEWERS " -- %s serve --config %s\n",
+			" -g " SETUP_VIEWERS " -- %s server run --config %s\n",
 			s->self, s->serve_yml);
 	else if (wait_for_server(s->roles->file.socket, e) || allow_checks(o, s, &changes, e))
 		return -1;

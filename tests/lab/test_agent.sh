@@ -152,7 +152,7 @@ on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'ask: {user: luna, run: [/bin
 as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 until_true 60 "the server" is_serving
 answers sudo
-on bastion sh -ec 'cd /etc/opsdeck; ssh-keygen -q -t ed25519 -N "" -f ask; chown opsdeck agent ask
+on bastion sh -ec 'cd /etc/opsdeck; ssh-keygen -q -t ed25519 -N "" -f ask; chown opsdeck ask
 	cat ask.pub >>/home/luna/.ssh/authorized_keys'
 ask_with "ssh: luna@$("$lab" addr bastion), key: /etc/opsdeck/ask"
 answers ssh

@@ -157,7 +157,7 @@ static void push_reference(struct doc *steps, const struct options *o, const cha
 static bool changes_manifest(const struct diff *d)
 {
 	for (size_t i = 0; i < d->line_count; i++)
-		if (d->lines[i].kind == DIFF_NOTE && !str_ends(d->lines[i].text, "not shown"))
+		if (d->lines[i].kind == DIFF_NOTE && !d->lines[i].gap)
 			return true;
 	return false;
 }

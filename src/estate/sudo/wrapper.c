@@ -69,10 +69,15 @@ void sudo_wrapper_command(struct buf *out, const struct host *h, enum identity i
 	buf_adds(out, "; }");
 }
 
+bool sudo_not_called(const char *err)
+{
+	return str_starts(err, NOT_CALLED);
+}
+
 bool sudo_refused(const char *err)
 {
 	for (size_t i = 0; refusals[i]; i++)
 		if (strstr(err, refusals[i]))
 			return true;
-	return str_starts(err, NOT_CALLED);
+	return sudo_not_called(err);
 }

@@ -32,5 +32,7 @@ void sudo_wrapper_command(struct buf *out, const struct host *h, enum identity i
 
 /* True if a failed command's stderr says that sudo refused it or was not called. */
 bool sudo_refused(const char *err);
+/* True only for the latter. That line says what to do. */
+bool sudo_not_called(const char *err);
 
 #endif
