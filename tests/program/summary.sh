@@ -103,7 +103,8 @@ move_clock 2592000
 estate_is unknown
 lacks "$home" "all fresh"
 has "$("$opsdeck" status 2>&1)" "2 unknown"
-is "$("$opsdeck" status | grep -c '^a .* unknown ')" 2
+has "$("$opsdeck" status)" "no recent result for 2 checks"
+lacks "$("$opsdeck" status)" "last seen"
 is "$("$opsdeck" status --only ok)" ""
 has "$("$opsdeck" diff a dump)" "unknown"
 has "$("$opsdeck" briefing)" "2 unknown"

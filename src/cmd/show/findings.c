@@ -24,13 +24,19 @@ static bool is_problem(const struct snapshot *s, const struct finding *f)
 	return finding_state_stands(f->state) && !(h && h->error && !str_eq(f->check, "reachable"));
 }
 
+/* After a long pause, these would be all findings, and the real problems would scroll away. */
+static bool lacks_result(const struct finding *f)
+{
+	return f->expired || f->condition == CONDITION_NOT_CHECKED;
+}
+
 static bool wanted(
 	const struct snapshot *s, const struct findings_filter *filter, const struct finding *f)
 {
 	return (!filter->host || str_eq(filter->host, f->host)) &&
 	       (!filter->check || str_eq(filter->check, f->check)) &&
 	       (filter->state == FINDING_STATE_COUNT || filter->state == f->state) &&
-	       (!filter->problems || is_problem(s, f));
+	       (!filter->problems || (is_problem(s, f) && !lacks_result(f)));
 }
 
 /* Worst first; findings of equal rank keep the order of the fleet. The caller frees the array. */
@@ -95,6 +101,17 @@ static void add_hosts_down(struct out_table *t, const struct snapshot *s)
 					out_age(age, sizeof age, h->since_ms), h->error});
 }
 
+static void print_lacking(const struct snapshot *s)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < s->finding_count; i++)
+		n += lacks_result(&s->findings[i]) && is_problem(s, &s->findings[i]);
+	if (n)
+		out_printf("no recent result for %zu check%s: `opsdeck status --all` lists them\n",
+			n, n == 1 ? "" : "s");
+}
+
 void findings_print(const struct snapshot *s, const struct findings_filter *filter)
 {
 	size_t n;
@@ -123,6 +140,8 @@ void findings_print(const struct snapshot *s, const struct findings_filter *filt
 				missing > 1 ? "sudo lines missing" : f->summary});
 	}
 	out_table_end(&t);
+	if (filter->problems)
+		print_lacking(s);
 	print_next(list, n);
 }
 
