@@ -101,7 +101,7 @@ check_end() {
 	"proposed old old old" | "outdated old old old") ;;
 	"interrupted "*)
 		[[ $files =~ ^((old|new) ?){3}$ ]] || fail "a file is neither old nor new"
-		od "$run" proposal resolve P-1 -m "checked the host" --undo >/dev/null || fail "cannot reconcile"
+		od "$run" proposal resolve P-1 -m "checked the host" --roll-back >/dev/null || fail "cannot reconcile"
 		[ "$(state_of "$run")" = reconciled ] || fail "reconciled, but $(state_of "$run")"
 		check_record "$run"
 		;;

@@ -135,7 +135,7 @@ until "$opsdeck" proposal list | grep "^$id  *held" >/dev/null; do sleep 0.1; do
 sed -i /token:/d fleet.yml
 git commit -qam "a host is gone"
 accept >/dev/null
-has "$("$opsdeck" proposal resolve "$id" -m "it is gone" --undo 2>&1 || true)" "token is no longer in fleet.yml"
+has "$("$opsdeck" proposal resolve "$id" -m "it is gone" --roll-back 2>&1 || true)" "token is no longer in fleet.yml"
 has "$("$opsdeck" proposal resolve "$id" -m "it is gone")" "$id reconciled"
 has "$(git log -1)" "Verified: no: reconciled"
 has "$(git log -1 --format=%s)" "Reconciled: "

@@ -317,7 +317,7 @@ void apply_reconcile(struct apply *a, bool rollback, apply_end_fn *fn)
 		if (host && !fleet_host(a->spec.env.fleet, host))
 			add_result(a, APPLY_FAILED,
 				xasprintf("%s is no longer in fleet.yml: add it again, or "
-					  "reconcile without --undo",
+					  "reconcile without --roll-back",
 					host));
 		else
 			acts_reconcile_step(&a->acts, &a->spec.env, i, rollback);

@@ -5,8 +5,8 @@
 #include "console/out.h"
 #include "model/request.h"
 
-static const struct cmd_option opt_undo = {
-	.name = "undo",
+static const struct cmd_option opt_roll_back = {
+	.name = "roll-back",
 	.help = "restore what was there before the change",
 };
 
@@ -26,7 +26,7 @@ static int move(struct cmd *c, enum request request, struct err *e)
 	doc_set_str(args, "id", c->args[0]);
 	if (cmd_option(c, &opt_reason))
 		doc_set_str(args, "reason", cmd_option(c, &opt_reason));
-	if (cmd_option(c, &opt_undo))
+	if (cmd_option(c, &opt_roll_back))
 		doc_set_bool(args, "rollback", true);
 	return cmd_request(c, request, args, print_state, e);
 }
@@ -66,11 +66,11 @@ const struct cmd_row cmd_proposal_resolve = {
 	.args = "ID -m REASON",
 	.help = "close an interrupted or held change",
 	.description = "Use it when it is unknown how much of a change was applied. Look at the "
-		       "hosts first. With --undo, opsdeck restores what was there before the "
+		       "hosts first. With --roll-back, opsdeck restores what was there before the "
 		       "change. The outcome is recorded in git.",
 	.example = "opsdeck proposal resolve P-4 -m \"checked the host\"",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_undo, &opt_reason),
+	.options = OPTIONS(&opt_json, &opt_roll_back, &opt_reason),
 	.required = OPTIONS(&opt_reason),
 	.min_args = 1,
 	.max_args = 1,
