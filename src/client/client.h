@@ -34,9 +34,9 @@ struct client_start {
  * alone. */
 int client_open(struct client **out, const char *socket, struct err *e) WARN_UNUSED;
 /*
- * Start `opsdeck server run --on-demand` first if no server listens, and wait up to 20 s for it. A lock
- * makes sure that clients that come at once start only one server. Close *out with client_close; a
- * failure leaves it alone.
+ * Start `opsdeck server run --on-demand` first if no server listens, and wait up to 20 s for it. A
+ * lock makes sure that clients that come at once start only one server. Close *out with
+ * client_close; a failure leaves it alone.
  */
 int client_open_or_start(
 	struct client **out, const struct client_start *how, struct err *e) WARN_UNUSED;

@@ -9,8 +9,9 @@ cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 # Print its plain words, and then its long options.
 quoted()
 {
-	find src ui runbooks checks docs README.md -name samples -prune -o -name expected -prune -o -type f \
-		\( -name '*.[ch]' -o -name '*.md' -o -name '*.yml' -o -name '*.txt' -o -name '*.sh' \) -print0 2>/dev/null |
+	# shellcheck disable=SC2016 # a Perl program
+	find src ui runbooks checks docs man README.md -name samples -prune -o -name expected -prune -o -type f \
+		\( -name '*.[ch]' -o -name '*.md' -o -name '*.yml' -o -name '*.txt' -o -name '*.scd' -o -name '*.sh' \) -print0 2>/dev/null |
 		xargs -0 perl -0777 -ne '
 			s/"\n\s*"//g if $ARGV =~ /\.[ch]$/;
 			s/^```.*?^```/$& =~ s{^(?=opsdeck)}{`}mgr/msge;

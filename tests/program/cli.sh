@@ -23,7 +23,8 @@ refused 4 "did you mean files?" "$opsdeck" diff a fiels
 
 step="a terminal gets headings and colour, and no marks"
 printf 'By hand.%s[2J\n' "$esc" >"$tmp/b/motd"
-wait_for sh -c '"$0" sweep >/dev/null && "$0" diff b | grep -q 2J' "$opsdeck"
+shows_escape() { sweep && "$opsdeck" diff b | grep 2J >/dev/null; }
+wait_for shows_escape
 said=$(on_terminal status)
 has "$said" "SUMMARY"
 has "$said" "${esc}[31mcrit"

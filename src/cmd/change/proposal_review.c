@@ -199,7 +199,8 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 /* ---- the commands ---- */
 
 /* Connect, and take one step with the proposal that the command names. */
-static int with_proposal(struct cmd *c, int (*step)(struct review_cmd *, struct err *), struct err *e)
+static int with_proposal(
+	struct cmd *c, int (*step)(struct review_cmd *, struct err *), struct err *e)
 {
 	CLEANUP(client_closep) struct client *client = NULL;
 
