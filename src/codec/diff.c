@@ -253,6 +253,16 @@ static void note_gap(struct diff *d, size_t lines)
 	d->lines[d->line_count - 1].gap = true;
 }
 
+void diff_append(struct diff *d, const struct diff *from)
+{
+	for (size_t i = 0; i < from->line_count; i++) {
+		const struct diff_line *l = &from->lines[i];
+
+		diff_add(d, l->kind, l->old_no, l->new_no, l->text, strlen(l->text));
+		d->lines[d->line_count - 1].gap = l->gap;
+	}
+}
+
 void diff_trim(struct diff *d, int context)
 {
 	struct diff out = {.added = d->added, .removed = d->removed};

@@ -52,6 +52,9 @@ void diff_add(
 void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char *new_text,
 	size_t new_len, const char *title);
 
+/* Append copies of all lines of `from`. */
+void diff_append(struct diff *d, const struct diff *from);
+
 /* Keep only `context` unchanged lines around changes; notes count the omitted lines. */
 void diff_trim(struct diff *d, int context);
 

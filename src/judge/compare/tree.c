@@ -122,9 +122,7 @@ static void diff_contents(struct tree *t, struct buf *said, const struct side *r
 		(!old || !new || old_len != new_len || memcmp(old, new, old_len) != 0)) {
 		diff_lines(d, old, old_len, new, new_len, NULL);
 		diff_trim(d, CONTEXT_LINES);
-		for (size_t i = 0; i < d->line_count; i++)
-			diff_add(t->diff, d->lines[i].kind, d->lines[i].old_no, d->lines[i].new_no,
-				d->lines[i].text, strlen(d->lines[i].text));
+		diff_append(t->diff, d);
 		if (d->added || d->removed)
 			buf_addf(said, "%s+%d -%d", said->len ? ", " : "", d->added, d->removed);
 		else

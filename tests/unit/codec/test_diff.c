@@ -320,9 +320,26 @@ static void changed_words_are_marked(void **state)
 	}
 }
 
+static void a_gap_stays_a_gap(void **state)
+{
+	CLEANUP(diff_freep) struct diff *d = diff_new(), *copy = diff_new(), *back = NULL;
+	CLEANUP(doc_freep) struct doc *doc = NULL;
+
+	(void)state;
+	diff_lines(d, "a\nb\nc\n", 6, "a\nb\nx", 5, NULL);
+	diff_trim(d, 0);
+	diff_append(copy, d);
+	doc = diff_to_doc(copy);
+	assert_int_equal(diff_from_doc(&back, doc, NULL), 0);
+	assert_int_equal(back->lines[back->line_count - 1].kind, DIFF_NOTE);
+	for (size_t i = 0; i < back->line_count; i++)
+		assert_int_equal(back->lines[i].gap, i == 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_gap_stays_a_gap),
 		cmocka_unit_test(works_in_the_sandbox),
 		cmocka_unit_test(changed_words_are_marked),
 		cmocka_unit_test(shows_every_line),
