@@ -281,7 +281,7 @@ also *pick*:
 # checks/open-files/check.yml, continued
 logs:
   journal:
-    argv: [/usr/bin/journalctl, --no-pager, -o, with-unit, -n, "5000"]
+    argv: [/usr/bin/journalctl, --no-pager, -n, "5000"]
     sudo: true
     pick: ["{item}", "{stem}.service"]
 ```

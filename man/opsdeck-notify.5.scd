@@ -17,7 +17,7 @@ what it means for a host and check. Times are in the server's time zone.
 # notify.yml
 quiet_hours: [22:00-07:00]
 rules:
-  - {name: backups, checks: load, hours: 02:00-04:00, notify: briefing}
+  - {checks: load, hours: 02:00-04:00, notify: briefing}
   - {tags: lab, notify: never}
   - {states: [crit, unreachable], notify: now, channels: phone}
 ```

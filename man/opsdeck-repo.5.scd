@@ -95,8 +95,8 @@ _refs/HOST/CHECK.except.yml_, where the first match counts:
 ```
 # refs/myhost/files.except.yml
 - {path: README, reason: comes with the package}
-- {path: "app/*.conf", ignore: [mode], reason: the installer sets it}
-- {path: motd, lines: ["Last update: *"], reason: changes every night}
+- {path: "app/*.conf", ignore: [mode], reason: set by its owner}
+- {path: motd, lines: ["Last update: *"], reason: changes nightly}
 ```
 
 *path*
@@ -115,7 +115,7 @@ _refs/HOST/CHECK.except.yml_, where the first match counts:
 
 _runbooks/NAME.md_ says what to do about a finding of the check NAME. It has a
 title and these headings, in this order: What it means, How bad, Look first, Fix,
-Verify, Undo, Stop and wake somebody.
+Verify, Roll back, Stop and wake somebody.
 
 Its steps are the list items that begin with [ ]. In the cockpit, you can tick a
 step, and propose the code block that follows it. Each line of the block is one

@@ -69,8 +69,8 @@ ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna}
 # SSH KEYS
 
 *read*, *apply*
-	The private key files of the two logins. If the name ends in .pub, if only its
-	\.pub file exists, or if the key has a passphrase, the SSH agent signs with that
+	The private key files of the two logins. If the name ends in .pub, if only
+	its .pub file exists, or if the key has a passphrase, the SSH agent signs with that
 	key. The server never asks for a passphrase.
 
 	Without these, both logins use your own keys: those of your SSH agent, and

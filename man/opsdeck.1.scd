@@ -245,19 +245,22 @@ object.
 
 *status*
 	estate, state, repo, branch, accepted, incoming, incoming_rewritten, edits,
-	on_demand, no_channel, channel_error, agent_seen, agent_separated, error,
-	unpushed, remote_error, findings (a count by state), not_checked,
+	on_demand, no_channel, agent_seen, agent_separated, error, channel_error,
+	frozen, auto_stopped, unpushed, remote_error, counts (by state), not_checked,
 	proposals_waiting, swept, hosts [name, address, transport, state, checked, at,
-	since, error, behind, outage]
+	since, error, behind, outage], findings
 
-*status HOST, status --all*
+*status HOST*
 	findings [host, check, state, condition, summary, at, since, every_seconds,
 	added, removed, fingerprint, acknowledged, maintenance, items [name, state,
 	text], metrics [name, unit, value]]
 
-*diff HOST CHECK*
-	the keys of one finding, facts, diff {added, removed, lines [kind, old, new,
-	text]}
+*diff*
+	findings, each also with facts and diff {added, removed, lines [kind, old,
+	new, text]}. With HOST and CHECK, only that finding.
+
+*briefing*
+	text
 
 *logs*
 	parts [name, command, lines, omitted, problem]
@@ -276,19 +279,19 @@ object.
 	proposals [id, title, state, proposer, hosts, runbook, plan, created, expires,
 	moved, note, commit]
 
-*proposal new, withdraw, resolve, retry*
-	id, state, and plan or commit if there is one
+*proposal show*
+	the keys of one proposal, reason, decided_by, decision_reason, steps, review
 
 *proposal review*
-	id, title, state, plan, shown (the review hash), view [kind, old, new, text],
-	verdict {action, rule, reason, confirm, boundary_ok, boundary}, reason,
+	id, title, state, plan, shown (the review hash), review [kind, old, new,
+	text], verdict {action, rule, reason, confirm, boundary_ok, boundary}, reason,
 	runbook, hosts, expires_ms
 
-*proposal approve, reject*
-	id, state, commit, note
+*drift restore*, and the other *proposal* commands
+	id, plan, state, commit, note
 
 *drift adopt*
-	view, shown; after a decision: commit, left
+	shown, review, files; after a decision: commit, left
 
 *silence list*
 	silences [id, kind, file, hosts, tags, checks, items, by, reason, from, until]
@@ -308,10 +311,25 @@ object.
 	ok, problems, hosts, checks
 
 *repo incoming*
-	view, shown
+	shown, review, tip, accepted, branch, files, waits, edits
 
 *repo accept*
 	accepted
+
+*policy explain*
+	id, state, action, rule, reason, explain
+
+*policy auto list*
+	rules [name, lines]
+
+*check list*
+	checks [name, hosts, title]
+
+*check new*
+	files
+
+*check test, lint*
+	ok, lines
 
 *check run*
 	samples [check, command, item, status, exit, stdout, stderr, truncated, at,
