@@ -106,10 +106,10 @@ int handle_reject(struct req *r, struct err *e)
 	return close_proposal(r, PROPOSAL_REJECTED, e);
 }
 
-/* ---- reconcile, commit ---- */
+/* ---- resolve, commit ---- */
 
-/* {id, reason, rollback?} -> as change_answer. Close an interrupted or held change. */
-int handle_reconcile(struct req *r, struct err *e)
+/* {id, reason, rollback?} -> as change_answer. Resolve an interrupted or held change. */
+int handle_resolve(struct req *r, struct err *e)
 {
 	CLEANUP(change_finish) struct change c = {0};
 	const char *id = req_str(r, "id", e), *reason = id ? req_str(r, "reason", e) : NULL;
@@ -117,9 +117,9 @@ int handle_reconcile(struct req *r, struct err *e)
 	if (!reason || change_load(r->core, id, &c, e))
 		return -1;
 	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
-		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to reconcile", id,
+		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to resolve", id,
 			proposal_state_name(c.row.p.state));
-	change_run_reconcile(r->core, &c, doc_get_bool(r->args, "rollback", false), reason, r);
+	change_run_resolve(r->core, &c, doc_get_bool(r->args, "rollback", false), reason, r);
 	return 0;
 }
 
@@ -207,11 +207,11 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 			"again");
 	else if (p->state == PROPOSAL_APPLYING)
 		set_state(core, p, PROPOSAL_INTERRUPTED,
-			"the server stopped while applying it: check the hosts, then reconcile");
+			"the server stopped while applying it: check the hosts, then resolve");
 	else if (p->state == PROPOSAL_FAILED)
 		set_state(core, p, PROPOSAL_HELD,
 			"the server stopped while rolling it back: check the hosts, then "
-			"reconcile");
+			"resolve");
 	else if (p->state == PROPOSAL_APPLIED || p->state == PROPOSAL_WAVE_DONE ||
 		 p->state == PROPOSAL_VERIFIED)
 		resume(core, p);

@@ -47,7 +47,7 @@ enum request_flag {
 	X(APPROVE, "approve", handle_approve, ROLE_O,                                              \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES | REQ_FLEET)               \
 	X(REJECT, "reject", handle_reject, ROLE_O, REQ_AUDITED | REQ_COMMITS)                      \
-	X(RECONCILE, "reconcile", handle_reconcile, ROLE_O,                                        \
+	X(RESOLVE, "resolve", handle_resolve, ROLE_O,                                        \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
 	X(COMMIT, "commit", handle_commit, ROLE_O,                                                 \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \

@@ -105,8 +105,8 @@ static const char *subject_prefix(const struct commit_spec *spec)
 {
 	if (spec->state == PROPOSAL_ROLLED_BACK)
 		return "Rolled back: ";
-	if (spec->state == PROPOSAL_RECONCILED)
-		return "Reconciled: ";
+	if (spec->state == PROPOSAL_RESOLVED)
+		return "Resolved: ";
 	if (spec->state != PROPOSAL_PARTIAL)
 		return "";
 	return spec->outcome && spec->outcome->rolled_back ? "Partly rolled back: "

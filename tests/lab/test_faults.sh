@@ -69,12 +69,12 @@ interrupted() # ID WHAT LINES
 	until_true 20 "$2: the step ends" slow_ended
 	refused 5 "$2: approving it again" approve_reviewed "$1" web1
 	same "$(slow_log)" "$3" "$2: how often the step ran"
-	deck max proposal resolve "$1" -m "Looked: the step ran, nothing is left." >"$tmp/reconcile" 2>&1 ||
-		fail "$2: reconcile: $(cat "$tmp/reconcile")"
-	proposal_is "$1" reconciled || fail "$2: $1 is $(proposal_state "$1") after reconciling"
+	deck max proposal resolve "$1" -m "Looked: the step ran, nothing is left." >"$tmp/resolve" 2>&1 ||
+		fail "$2: resolve: $(cat "$tmp/resolve")"
+	proposal_is "$1" resolved || fail "$2: $1 is $(proposal_state "$1") after resolving"
 	ops_git grep -q . main -- "changes/*/$1.yml" ||
 		fail "$2: no record of $1"
-	same "$(slow_log)" "$3" "$2: how often the step ran after reconciling"
+	same "$(slow_log)" "$3" "$2: how often the step ran after resolving"
 }
 
 # A program channel that appends each message to a file.

@@ -176,5 +176,5 @@ ends_as held
 holds "$said" 'rollback failed: .*the archive no longer has lab-web 2.0' "the reason"
 publish 2.0 3.0
 deck max proposal resolve "$id" --roll-back -m "The archive has it again." </dev/null || true
-same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions after reconciling"
+same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions after resolving"
 say "done"

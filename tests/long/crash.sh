@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Kill the server (-9) at each of its writes to disk in turn, while it applies an approved change to three hosts in two
 # waves, has the commit signed, and pushes it. Each file must always have the old or the new content, nothing may
-# happen twice, the record must say where each host stands, and the next start or `reconcile` must finish the change.
+# happen twice, the record must say where each host stands, and the next start or `resolve` must finish the change.
 #   tests/long/crash.sh BUILD
 # strace kills at the Nth fdatasync or fsync: only these change what the next start knows.
 set -uo pipefail
@@ -101,8 +101,8 @@ check_end() {
 	"proposed old old old" | "outdated old old old") ;;
 	"interrupted "*)
 		[[ $files =~ ^((old|new) ?){3}$ ]] || fail "a file is neither old nor new"
-		od "$run" proposal resolve P-1 -m "checked the host" --roll-back >/dev/null || fail "cannot reconcile"
-		[ "$(state_of "$run")" = reconciled ] || fail "reconciled, but $(state_of "$run")"
+		od "$run" proposal resolve P-1 -m "checked the host" --roll-back >/dev/null || fail "cannot resolve"
+		[ "$(state_of "$run")" = resolved ] || fail "resolved, but $(state_of "$run")"
 		check_record "$run"
 		;;
 	"partial new old old")

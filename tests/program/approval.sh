@@ -131,7 +131,7 @@ done
 has "$("$opsdeck" proposal list --all --json)" "does not run \`/usr/bin/cat $tmp/hold\` on $host again"
 is "$(cat sandbox/killed)" one
 "$opsdeck" proposal resolve "$id" -m "checked the host" >/dev/null
-is "$(proposal_state "$id")" reconciled
+is "$(proposal_state "$id")" resolved
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
 is "$(find sandbox -name '*was*')" ""
 

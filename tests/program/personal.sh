@@ -98,5 +98,5 @@ refused 6 "connection" approve P-6 'web1 as myself'
 "$opsdeck" sweep >/dev/null
 until "$opsdeck" proposal list --all | grep -E '^P-6 .*(held|rolled-back)' >/dev/null; do sleep 0.1; done
 has "$("$opsdeck" proposal list --all --json)" "nothing was rolled back"
-has "$("$opsdeck" proposal resolve P-6 -m "the folder may stay")" "P-6 reconciled"
+has "$("$opsdeck" proposal resolve P-6 -m "the folder may stay")" "P-6 resolved"
 has "$(git log -1 --format=%B)" "Identity: personal"

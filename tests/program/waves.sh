@@ -123,7 +123,7 @@ mkdir "$tmp/token"
 touch "$tmp/token/well"
 has "$(approve_hosts "$(hosts='a token' propose_text four)" 2)" " committed: commit"
 
-step="a change can be reconciled after its host has left the fleet"
+step="a change can be resolved after its host has left the fleet"
 id=$(hosts='a token' propose_text four "  - {command: [/usr/bin/cat, $tmp/hold], host: token}")
 approve_hosts "$id" 2 >/dev/null &
 exec 3>"$tmp/hold"
@@ -136,9 +136,9 @@ sed -i /token:/d fleet.yml
 git commit -qam "a host is gone"
 accept >/dev/null
 has "$("$opsdeck" proposal resolve "$id" -m "it is gone" --roll-back 2>&1 || true)" "token is no longer in fleet.yml"
-has "$("$opsdeck" proposal resolve "$id" -m "it is gone")" "$id reconciled"
-has "$(git log -1)" "Verified: no: reconciled"
-has "$(git log -1 --format=%s)" "Reconciled: "
+has "$("$opsdeck" proposal resolve "$id" -m "it is gone")" "$id resolved"
+has "$(git log -1)" "Verified: no: resolved"
+has "$(git log -1 --format=%s)" "Resolved: "
 
 step="keep_quorum counts all members of a single wave"
 "$opsdeck" sweep >/dev/null

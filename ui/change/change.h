@@ -24,7 +24,7 @@ void change_approve(struct app *a, const struct subject *s, struct doc *args);
 enum reason_for {
 	REASON_REJECT,
 	REASON_ASK,
-	REASON_RECONCILE,
+	REASON_RESOLVE,
 	REASON_ADOPT,
 	REASON_UNFREEZE,
 	REASON_FREEZE,

@@ -130,7 +130,7 @@ static enum role_id outcome_role(enum proposal_state s)
 	case PROPOSAL_OUTDATED:
 	case PROPOSAL_ROLLED_BACK:
 	case PROPOSAL_PARTIAL:
-	case PROPOSAL_RECONCILED:
+	case PROPOSAL_RESOLVED:
 		return AS_WARN;
 	case PROPOSAL_PROPOSED:
 	case PROPOSAL_APPROVED:
@@ -241,7 +241,7 @@ static void status(struct app *a, void *state, struct buf *out)
 	else if (s && s->commit)
 		buf_addf(out, "committed as %.7s; press ⏎ to open it", s->commit);
 	else if (s && (s->state == PROPOSAL_HELD || s->state == PROPOSAL_INTERRUPTED))
-		buf_adds(out, "check the host, then press C to close this with a reason");
+		buf_adds(out, "check the host, then press C to resolve this with a reason");
 	else if (s && s->unrecorded)
 		buf_adds(out, "press c to retry the commit");
 	else if (s && s->state == PROPOSAL_OUTDATED)
@@ -312,12 +312,11 @@ const struct handler do_commit_again = {
 	.refusal = "only a change that is not in git yet can be committed again",
 };
 
-static void reconcile(const struct call *c)
+static void resolve(const struct call *c)
 {
 	const struct progress_page *p = show_progress(c);
 
-	change_ask_reason(
-		c->app, REASON_RECONCILE, &(struct subject){.proposal = p->about.proposal});
+	change_ask_reason(c->app, REASON_RESOLVE, &(struct subject){.proposal = p->about.proposal});
 }
 
 static bool is_stuck(const struct call *c)
@@ -327,8 +326,8 @@ static bool is_stuck(const struct call *c)
 	return p && (p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED);
 }
 
-const struct handler do_reconcile = {
-	.run = reconcile,
+const struct handler do_resolve = {
+	.run = resolve,
 	.offered = is_stuck,
-	.refusal = "only a held or interrupted change can be closed",
+	.refusal = "only a held or interrupted change can be resolved",
 };

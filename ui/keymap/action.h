@@ -67,8 +67,8 @@ enum access {
 		"reject the proposal, with a reason")                                              \
 	X(COMMIT_AGAIN, "commit-again", "c", IN_PROPOSAL, CHANGE, do_commit_again, "commit again", \
 		"retry the git commit of an applied change")                                       \
-	X(RECONCILE, "reconcile", "C", IN_PROPOSAL, CHANGE, do_reconcile, "close",                 \
-		"close a held or interrupted change, with a reason")                               \
+	X(RESOLVE, "resolve", "C", IN_PROPOSAL, CHANGE, do_resolve, "resolve",                     \
+		"resolve a held or interrupted change, with a reason")                             \
 	X(REVERT, "revert", "U", IN_PROPOSAL | IN_COMMIT, CHANGE, do_revert, "revert",             \
 		"propose to revert a committed change")                                            \
 	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \

@@ -39,7 +39,7 @@ static enum finding_state severity(enum proposal_state s)
 		return FINDING_DRIFT;
 	case PROPOSAL_COMMITTED:
 	case PROPOSAL_REJECTED:
-	case PROPOSAL_RECONCILED:
+	case PROPOSAL_RESOLVED:
 	case PROPOSAL_WITHDRAWN:
 	case PROPOSAL_EXPIRED:
 	case PROPOSAL_STATE_COUNT:

@@ -307,19 +307,19 @@ void apply_clean(struct apply *a, apply_end_fn *fn)
 	start_phase(a, "clean", true, fn);
 }
 
-void apply_reconcile(struct apply *a, bool rollback, apply_end_fn *fn)
+void apply_resolve(struct apply *a, bool rollback, apply_end_fn *fn)
 {
 	acts_finish(&a->acts);
-	start_phase(a, "reconcile", true, fn);
+	start_phase(a, "resolve", true, fn);
 	for (size_t i = a->spec.env.plan->step_count; i-- > 0;) {
 		const char *host = a->spec.env.plan->steps[i].host;
 
 		if (host && !fleet_host(a->spec.env.fleet, host))
 			add_result(a, APPLY_FAILED,
 				xasprintf("%s is no longer in fleet.yml: add it again, or "
-					  "reconcile without --roll-back",
+					  "resolve without --roll-back",
 					host));
 		else
-			acts_reconcile_step(&a->acts, &a->spec.env, i, rollback);
+			acts_resolve_step(&a->acts, &a->spec.env, i, rollback);
 	}
 }

@@ -50,6 +50,6 @@ void apply_roll_back(struct apply *a, apply_end_fn *fn);
 void apply_clean(struct apply *a, apply_end_fn *fn);
 /* After an interruption, when it is unknown which steps were done: with `rollback`, put the kept
  * copies back where they exist; then remove all leftovers. */
-void apply_reconcile(struct apply *a, bool rollback, apply_end_fn *fn);
+void apply_resolve(struct apply *a, bool rollback, apply_end_fn *fn);
 
 #endif

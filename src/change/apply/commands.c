@@ -271,7 +271,7 @@ void acts_roll_back_step(
 	add_titled(a, s, i, ACT_CLEAN, MANAGED_RM_NEW, "remove the upload of");
 }
 
-void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t i, bool rollback)
+void acts_resolve_step(struct acts *a, const struct apply_env *s, size_t i, bool rollback)
 {
 	struct act *act;
 

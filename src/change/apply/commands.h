@@ -95,7 +95,7 @@ void acts_roll_back_step(
 	struct acts *a, const struct apply_env *s, size_t step, const struct progress *p);
 /* For a step that may or may not have run: probe first. Without `rollback` only remove leftovers.
  */
-void acts_reconcile_step(struct acts *a, const struct apply_env *s, size_t step, bool rollback);
+void acts_resolve_step(struct acts *a, const struct apply_env *s, size_t step, bool rollback);
 /* Remove .NAME.was. */
 void acts_clean_step(struct acts *a, const struct apply_env *s, size_t step);
 

@@ -240,7 +240,7 @@ static bool has_failed(const struct auto_case *c)
 	if (s == PROPOSAL_OUTDATED || s == PROPOSAL_WITHDRAWN || s == PROPOSAL_EXPIRED)
 		return c->kind == CASE_AUTOMATIC;
 	return s == PROPOSAL_FAILED || s == PROPOSAL_ROLLED_BACK || s == PROPOSAL_PARTIAL ||
-	       s == PROPOSAL_HELD || s == PROPOSAL_INTERRUPTED || s == PROPOSAL_RECONCILED ||
+	       s == PROPOSAL_HELD || s == PROPOSAL_INTERRUPTED || s == PROPOSAL_RESOLVED ||
 	       s == PROPOSAL_REJECTED;
 }
 

@@ -216,8 +216,8 @@ static const char *changed(const struct proposal *p, const struct outcome *o, co
 /* Describe a host in the first unverified wave. The text must stay true after a crash. */
 static const char *unverified(enum proposal_state state, struct outcome *o, const char *host)
 {
-	if (state == PROPOSAL_RECONCILED)
-		return "not verified; reconciled by an operator";
+	if (state == PROPOSAL_RESOLVED)
+		return "not verified; resolved by an operator";
 	if (!waves_passed(state) && state != PROPOSAL_OUTDATED && !proposal_state_is_final(state))
 		return "may be changed; not verified";
 	if (!has_step(o, host, "apply", NULL))

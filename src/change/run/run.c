@@ -43,7 +43,7 @@ struct change_run {
 	int64_t applied_ms;		 /* monotonic: when this run began to apply the wave */
 	bool lost_login;		 /* the verification could not log in */
 	enum proposal_state rollback_to; /* the state after a successful rollback */
-	char *why;			 /* of the rollback, or of the person who reconciles */
+	char *why;			 /* of the rollback, or of the person who resolves */
 };
 
 /* True once nothing can be rolled back any more. */
@@ -236,7 +236,7 @@ static void end_rollback(struct change_run *run, bool done, const char *why)
 	if (set_state(run, to, note)) {
 		if (proposal_state_needs_record(to))
 			commit_and_end(run);
-		else /* a held change is recorded after a person has reconciled it */
+		else /* a held change is recorded after a person has resolved it */
 			end_run(run, NULL);
 	}
 }
@@ -293,7 +293,7 @@ static void hold_unverified(struct change_run *run, const struct verify *v)
 	CLEANUP_FREE char *command = strs_join(&v->argv, " ");
 
 	hold(run, xasprintf("the server stopped while verifying, and does not run `%s` on %s "
-			    "again: check the host, then reconcile",
+			    "again: check the host, then resolve",
 			  command, v->host));
 }
 
@@ -306,7 +306,7 @@ static void on_verified(void *arg, const char *failed, bool lost_login)
 	run->lost_login = lost_login;
 	if (failed && run->c.p.personal && !run->c.personal)
 		hold(run, xasprintf("%s; the personal login ended with the server, so nothing was "
-				    "rolled back: check the host, then reconcile",
+				    "rolled back: check the host, then resolve",
 				  failed));
 	else if (failed)
 		start_rollback(run, failed, PROPOSAL_ROLLED_BACK);
@@ -534,32 +534,32 @@ void change_run_resume(struct server_core *core, struct change *c)
 	}
 }
 
-static void on_reconciled(void *arg, enum apply_end end, const char *why)
+static void on_resolved(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
 	struct err e = {0};
 
-	str_set(&run->outcome->reconciled, run->why);
+	str_set(&run->outcome->resolved, run->why);
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
 		return;
 	if (end != APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
 		err_set(&e, ERR_FAIL, "%s", why);
 		abort_run(run, &e);
-	} else if (set_state(run, PROPOSAL_RECONCILED, run->why)) {
+	} else if (set_state(run, PROPOSAL_RESOLVED, run->why)) {
 		commit_and_end(run);
 	}
 }
 
-void change_run_reconcile(struct server_core *core, struct change *c, bool rollback,
+void change_run_resolve(struct server_core *core, struct change *c, bool rollback,
 	const char *reason, struct req *r)
 {
 	struct change_run *run = new_run(core, c, r);
 	struct err e = {0};
 
 	run->why = xstrdup(reason);
-	run->rollback_to = rollback ? PROPOSAL_ROLLED_BACK : PROPOSAL_RECONCILED;
+	run->rollback_to = rollback ? PROPOSAL_ROLLED_BACK : PROPOSAL_RESOLVED;
 	if (load_run(run, &e))
 		abort_run(run, &e);
 	else
-		apply_reconcile(run->apply, rollback, on_reconciled);
+		apply_resolve(run->apply, rollback, on_resolved);
 }

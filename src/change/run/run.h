@@ -86,9 +86,9 @@ void change_run_start(struct server_core *core, struct change *c, struct req *r)
 void change_run_stop(struct server_core *core, const char *why);
 /* Continue an applied or verified change after a restart. */
 void change_run_resume(struct server_core *core, struct change *c);
-/* Close an interrupted or held change: `rollback` restores the kept copies; the record is
+/* Resolve an interrupted or held change: `rollback` restores the kept copies; the record is
  * committed. */
-void change_run_reconcile(struct server_core *core, struct change *c, bool rollback,
+void change_run_resolve(struct server_core *core, struct change *c, bool rollback,
 	const char *reason, struct req *r);
 
 #endif

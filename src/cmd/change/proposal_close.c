@@ -38,7 +38,7 @@ static int run_withdraw(struct cmd *c, struct err *e)
 
 static int run_reconcile(struct cmd *c, struct err *e)
 {
-	return move(c, REQUEST_RECONCILE, e);
+	return move(c, REQUEST_RESOLVE, e);
 }
 
 static int run_retry(struct cmd *c, struct err *e)

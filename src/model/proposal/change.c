@@ -92,7 +92,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, failed, STR)},
 	{FIELD(outcome, rollback, STR)},
 	{FIELD(outcome, interrupted, STR)},
-	{FIELD(outcome, reconciled, STR)},
+	{FIELD(outcome, resolved, STR)},
 	{FIELD(outcome, rest, STR)},
 	{FIELD(outcome, waves_done, INT)},
 	{FIELD(outcome, hosts, STRMAP)},
@@ -121,5 +121,5 @@ char *outcome_note(const struct outcome *o, enum proposal_state state)
 		return xasprintf("%s; %s proposes the rest", o->failed, o->rest);
 	if (state == PROPOSAL_PARTIAL || state == PROPOSAL_ROLLED_BACK)
 		return xstrdup(o->failed);
-	return state == PROPOSAL_RECONCILED ? xstrdup(o->reconciled) : NULL;
+	return state == PROPOSAL_RESOLVED ? xstrdup(o->resolved) : NULL;
 }

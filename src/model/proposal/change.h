@@ -77,7 +77,7 @@ struct outcome {
 	char *failed;		/* why the change stopped */
 	char *rollback;		/* "done", or why the rollback failed */
 	char *interrupted;	/* why it is not known how a command ended */
-	char *reconciled;	/* the reason of the operator who closed it */
+	char *resolved;		/* the reason of the operator who closed it */
 	char *rest;		/* the proposal of the waves that did not run */
 	int64_t waves_done;
 	struct strmap hosts; /* what became of each, in words; only if there are several */

@@ -53,7 +53,7 @@ static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_UNCOMMITTED] = TO(COMMITTED),
 	[PROPOSAL_FAILED] = TO(ROLLED_BACK) | TO(PARTIAL) | TO(HELD),
 	[PROPOSAL_INTERRUPTED] = TO(HELD),
-	[PROPOSAL_HELD] = TO(RECONCILED),
+	[PROPOSAL_HELD] = TO(RESOLVED),
 };
 
 static const unsigned waiting =
@@ -229,7 +229,7 @@ bool proposal_state_waits(enum proposal_state s)
 
 bool proposal_state_needs_record(enum proposal_state s)
 {
-	return (TO(UNCOMMITTED) | TO(ROLLED_BACK) | TO(PARTIAL) | TO(RECONCILED)) & 1u << s;
+	return (TO(UNCOMMITTED) | TO(ROLLED_BACK) | TO(PARTIAL) | TO(RESOLVED)) & 1u << s;
 }
 
 bool proposal_state_is_final(enum proposal_state s)

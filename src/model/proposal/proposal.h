@@ -76,7 +76,7 @@ bool verify_may_repeat(const struct verify *v);
 	X(PARTIAL, "partial")                                                                      \
 	X(HELD, "held")                                                                            \
 	X(INTERRUPTED, "interrupted")                                                              \
-	X(RECONCILED, "reconciled")                                                                \
+	X(RESOLVED, "resolved")                                                                    \
 	X(UNCOMMITTED, "uncommitted")
 
 enum proposal_state {
@@ -196,7 +196,7 @@ bool proposal_rollback_repeats(const struct proposal *p, const struct step *s);
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);
 /* True if a proposal may go from one state to the other. A person closes a held or interrupted
- * change by reconciling it; reviewing an outdated one opens it again. "committed" means
+ * change by resolving it; reviewing an outdated one opens it again. "committed" means
  * applied, verified and in git: the record of a failed change is committed without a change of
  * state. */
 bool proposal_may_move(enum proposal_state from, enum proposal_state to);

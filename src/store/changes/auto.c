@@ -134,7 +134,7 @@ int64_t store_operator_seen(struct store *s)
 {
 	return read_time(s,
 		"SELECT at_ms FROM audit WHERE role='operator' AND allowed AND request IN"
-		" ('seen', 'review', 'approve', 'reject', 'reconcile', 'adopt', 'accept', "
+		" ('seen', 'review', 'approve', 'reject', 'resolve', 'adopt', 'accept', "
 		"'promote')"
 		" ORDER BY seq DESC LIMIT 1",
 		DB_NONE);

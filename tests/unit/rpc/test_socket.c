@@ -216,7 +216,7 @@ static const struct {
 	{"promote", "o", true},
 	{"stop-auto", "o", true},
 	{"reject", "o", true},
-	{"reconcile", "o", true},
+	{"resolve", "o", true},
 	{"commit", "o", true},
 	{"adopt", "o", true},
 	{"ack", "o", true},

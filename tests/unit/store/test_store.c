@@ -678,7 +678,7 @@ static void what_git_lacks_is_known(void **state)
 		{PROPOSAL_UNCOMMITTED, NULL, true},
 		{PROPOSAL_ROLLED_BACK, NULL, true},
 		{PROPOSAL_ROLLED_BACK, "abc", false},
-		{PROPOSAL_RECONCILED, NULL, true},
+		{PROPOSAL_RESOLVED, NULL, true},
 		{PROPOSAL_REJECTED, NULL, false},
 		{PROPOSAL_HELD, NULL, false},
 	};

@@ -384,7 +384,7 @@ static void a_taken_file_comes_back_after_a_crash(void **state)
 		if (done)
 			apply_free(applied(w, APPLY_DONE));
 		a = new_apply(w);
-		apply_reconcile(a, true, on_end);
+		apply_resolve(a, true, on_end);
 		loop_run(w->loop);
 		assert_int_equal(w->end, APPLY_DONE);
 		assert_string_equal(get(w, "f"), "old\n");
@@ -677,13 +677,13 @@ static void cut_before_a_later_command_is_interrupted(void **state)
 	cut(state, 4, false, APPLY_INTERRUPTED);
 }
 
-/* ---- reconcile: it is unknown which commands ran ---- */
+/* ---- resolve: it is unknown which commands ran ---- */
 
-static void reconcile(struct world *w, bool rollback)
+static void resolve(struct world *w, bool rollback)
 {
 	struct apply *a = new_apply(w);
 
-	apply_reconcile(a, rollback, on_end);
+	apply_resolve(a, rollback, on_end);
 	loop_run(w->loop);
 	assert_int_equal(w->end, APPLY_DONE);
 	assert_string_equal(get(w, ".f.was"), "(none)");
@@ -692,7 +692,7 @@ static void reconcile(struct world *w, bool rollback)
 }
 
 /* Stop a file step before each of its commands in turn, then roll it back. */
-static void reconcile_rolls_back_any_part_of_a_step(void **state)
+static void resolve_rolls_back_any_part_of_a_step(void **state)
 {
 	struct world *w = *state;
 
@@ -709,12 +709,12 @@ static void reconcile_rolls_back_any_part_of_a_step(void **state)
 			a = started(w);
 			apply_free(a);
 			w->fail_at = 0;
-			reconcile(w, true);
+			resolve(w, true);
 			assert_string_equal(get(w, "f"), existed ? "old\n" : "(none)");
 		}
 }
 
-static void reconcile_without_rollback_keeps_the_new_file(void **state)
+static void resolve_without_rollback_keeps_the_new_file(void **state)
 {
 	struct world *w = *state;
 	struct apply *a;
@@ -724,19 +724,19 @@ static void reconcile_without_rollback_keeps_the_new_file(void **state)
 	bind_targets(w);
 	a = applied(w, APPLY_DONE);
 	apply_free(a);
-	reconcile(w, false);
+	resolve(w, false);
 	assert_string_equal(get(w, "f"), "new\n");
 }
 
 /* Somebody else created a file there in the meantime. */
-static void reconcile_leaves_another_file(void **state)
+static void resolve_leaves_another_file(void **state)
 {
 	struct world *w = *state;
 
 	file_step(w, "f", "new\n");
 	bind_targets(w);
 	put(w, "f", "theirs\n");
-	reconcile(w, true);
+	resolve(w, true);
 	assert_string_equal(get(w, "f"), "theirs\n");
 }
 
@@ -884,9 +884,9 @@ int main(void)
 		T(cut_in_the_first_command_is_interrupted),
 		T(cut_while_only_reading_after_a_change_is_interrupted),
 		T(cut_before_a_later_command_is_interrupted),
-		T(reconcile_rolls_back_any_part_of_a_step),
-		T(reconcile_without_rollback_keeps_the_new_file),
-		T(reconcile_leaves_another_file),
+		T(resolve_rolls_back_any_part_of_a_step),
+		T(resolve_without_rollback_keeps_the_new_file),
+		T(resolve_leaves_another_file),
 		T(a_link_is_not_a_plain_file),
 		T(a_linked_folder_is_refused),
 		T(a_secret_is_read_but_not_kept),
