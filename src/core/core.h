@@ -61,7 +61,7 @@ struct server_config {
 	struct notify_channel *channels;
 	size_t channel_count;
 	struct ask_config ask;
-	char *dead_man; /* file with the URL to ping after each sweep; or NULL */
+	char *heartbeat; /* file with the URL to ping after each sweep; or NULL */
 };
 
 struct server_core {

@@ -11,7 +11,7 @@
 #include "codec/json.h"
 #include "init/fit.h"
 
-/* %1$s: machine name, %2$s: tags, %3$s: sandbox and `without` list, %4$s: more hosts. */
+/* %1$s: machine name, %2$s: tags, %3$s: scratch_dir and `without` list, %4$s: more hosts. */
 static const char fleet_yml[] =
 	"# The hosts. `opsdeck repo validate` finds mistakes; see opsdeck-fleet(5).\n"
 	"estate: %1$s\n"
@@ -96,18 +96,18 @@ static const char agents_md[] =
 	"- Add `until` with a date if it will stop being true.\n"
 	"- Notes are in memory/. Correct a wrong note instead of adding another.\n";
 
-static const char gitignore[] = "/" INIT_SANDBOX "/\n";
+static const char gitignore[] = "/" INIT_SCRATCH "/\n";
 
 static void add(struct init_file *out, size_t *n, const char *path, char *text)
 {
 	out[(*n)++] = (struct init_file){.path = path, .text = text};
 }
 
-static void add_sandbox(struct buf *out, const char *dir)
+static void add_scratch_dir(struct buf *out, const char *dir)
 {
-	CLEANUP_FREE char *path = xasprintf("%s/" INIT_SANDBOX, dir);
+	CLEANUP_FREE char *path = xasprintf("%s/" INIT_SCRATCH, dir);
 
-	buf_adds(out, "    sandbox: ");
+	buf_adds(out, "    scratch_dir: ");
 	json_write_str(out, path, strlen(path));
 	buf_adds(out, "          # files in here may be changed without sudo\n");
 }
@@ -132,8 +132,8 @@ static char *fleet_text(const char *dir, const char *name, const char *hosts)
 
 	strs_add(&tags, "linux");
 	if (dir) {
-		strs_add(&tags, "sandbox");
-		add_sandbox(&more, dir);
+		strs_add(&tags, "scratch");
+		add_scratch_dir(&more, dir);
 	}
 	add_without(&more, &tags);
 	list = strs_join(&tags, ", ");
@@ -142,8 +142,8 @@ static char *fleet_text(const char *dir, const char *name, const char *hosts)
 
 static char *policy_text(const char *dir, const char *name)
 {
-	CLEANUP_FREE char *rule = dir ? xasprintf("  # The sandbox is there to play in.\n"
-						  "  - {name: sandbox, hosts: [%s], kinds: [file], "
+	CLEANUP_FREE char *rule = dir ? xasprintf("  # The scratch directory is there to play in.\n"
+						  "  - {name: scratch, hosts: [%s], kinds: [file], "
 						  "action: approve}\n",
 						name)
 				      : xstrdup("");

@@ -7,7 +7,7 @@
 #include <stddef.h>
 
 #define INIT_FILES_MAX 16
-#define INIT_SANDBOX "sandbox" /* folder in the repo, ignored by git */
+#define INIT_SCRATCH "scratch" /* folder in the repo, ignored by git */
 
 struct init_file {
 	const char *path;
@@ -16,8 +16,8 @@ struct init_file {
 
 /*
  * Fill `out` with files for the machine `name`, leaving out checks that do not fit it. `dir` is the
- * repo's absolute path, or NULL for a bare repo, which has no sandbox; `hosts` more entries for
- * hosts in fleet.yml, or NULL. Returns the count. Free them with init_files_free.
+ * repo's absolute path, or NULL for a bare repo, which has no scratch directory; `hosts` more
+ * entries for hosts in fleet.yml, or NULL. Returns the count. Free them with init_files_free.
  */
 size_t init_files(struct init_file *out, const char *dir, const char *name, const char *hosts);
 void init_files_free(struct init_file *files, size_t n);

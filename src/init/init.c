@@ -40,13 +40,13 @@ static char *machine_name(void)
 	return xstrdup(name_is_valid(name) ? name : "here");
 }
 
-static int make_sandbox(const char *dir, const char *name, struct err *e)
+static int make_scratch_dir(const char *dir, const char *name, struct err *e)
 {
-	CLEANUP_FREE char *sandbox = path_join(dir, INIT_SANDBOX),
-			  *motd = path_join(sandbox, "motd");
+	CLEANUP_FREE char *scratch_dir = path_join(dir, INIT_SCRATCH),
+			  *motd = path_join(scratch_dir, "motd");
 	CLEANUP_FREE char *text = xasprintf("Welcome to %s.\n", name);
 
-	if (dir_make(sandbox, 0755, e))
+	if (dir_make(scratch_dir, 0755, e))
 		return -1;
 	return file_exists(motd) ? 0 : file_write(motd, text, strlen(text), 0644, e);
 }
@@ -81,7 +81,7 @@ static int make_repo(
 	init_files_free(files, n);
 	if (rc)
 		return -1;
-	return *made && !bare ? make_sandbox(dir, name, e) : 0;
+	return *made && !bare ? make_scratch_dir(dir, name, e) : 0;
 }
 
 static int refuse_others(const char *dir, struct err *e)

@@ -34,7 +34,7 @@ void config_finish(struct server_config *c)
 	for (size_t i = 0; i < c->channel_count; i++)
 		notify_channel_finish(&c->channels[i]);
 	free(c->channels);
-	free(c->dead_man);
+	free(c->heartbeat);
 	strs_finish(&c->ask.run);
 	free(c->ask.user);
 	free(c->ask.ssh);
@@ -216,7 +216,7 @@ static int read_ask(struct ask_config *out, const struct doc *d, const char *nam
 static int read_all(struct serve_file *out, const struct doc *d, const char *name, struct err *e)
 {
 	static const char *const known[] = {"repo", "state", "socket", "roles", "keys",
-		"known_hosts", "channels", "dead_man", "ask", NULL};
+		"known_hosts", "channels", "heartbeat", "ask", NULL};
 
 	if (doc_kind(d) == DOC_NULL)
 		return 0;
@@ -225,7 +225,7 @@ static int read_all(struct serve_file *out, const struct doc *d, const char *nam
 		read_path(&out->state, d, "state", name, e) ||
 		read_path(&out->socket, d, "socket", name, e) ||
 		read_path(&out->known_hosts, d, "known_hosts", name, e) ||
-		read_secret(&out->config.dead_man, d, "dead_man", name, e) ||
+		read_secret(&out->config.heartbeat, d, "heartbeat", name, e) ||
 		read_channels(&out->config, doc_get(d, "channels"), name, e) ||
 		read_ask(&out->config.ask, doc_get(d, "ask"), name, e) ||
 		read_roles(&out->config, doc_get(d, "roles"), name, e))

@@ -28,7 +28,7 @@ struct serve_file {
  * keys: {read: /path, apply: /path, agent: /path/of/an/agent's/socket, deploy: /path}
  * known_hosts: /path
  * channels: {chat: {kind: discord, secret: /path}, mail: {kind: mail, to: [root]}}
- * dead_man: /path
+ * heartbeat: /path
  *
  * Errors name line and column. The caller finishes *out; after a failure (ERR_INPUT) it is empty.
  */

@@ -73,7 +73,7 @@ static void linger_over(void *arg)
 	struct server *s = arg;
 
 	s->linger = NULL;
-	if (s->core.holds || ask_is_busy(&s->core) || dead_man_is_busy(&s->core) ||
+	if (s->core.holds || ask_is_busy(&s->core) || heartbeat_is_busy(&s->core) ||
 		alerts_busy(s->alerts) || watchdog_is_busy(s->watchdog) ||
 		outbox_keeps_server(&s->core, clock_mono(s->core.clock) - s->idle_ms))
 		s->linger = loop_timer_add(s->core.loop, HOLD_RETRY_MS, linger_over, s);
@@ -344,7 +344,7 @@ static void stop(struct server *s)
 	alerts_free(s->alerts);
 	watchdog_free(s->watchdog);
 	outbox_stop(core);
-	dead_man_stop(core);
+	heartbeat_stop(core);
 	ssh_agents_stop(core);
 	for (int i = 0; i < TRANSPORT_KIND_COUNT; i++)
 		if (core->transports[i])
@@ -419,7 +419,7 @@ bool server_step(struct server *s, int64_t max_ms)
 		return false;
 	/* After each event, report what it changed in the store. */
 	alerts_news(s->alerts);
-	dead_man_news(core);
+	heartbeat_send(core);
 	if (store_tend(core->store, &s->tend_ms, &e))
 		log_line(&s->log, LOG_LEVEL_WARN, "%s", e.msg);
 	socket_news(core->socket, store_announced(core->store));

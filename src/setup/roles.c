@@ -250,7 +250,7 @@ static void add_settings(
 
 		if (unset && str_eq(key, "channels"))
 			doc_set(taken, key, move_channels(r, value));
-		else if (unset && str_eq(key, "dead_man"))
+		else if (unset && str_eq(key, "heartbeat"))
 			doc_set(taken, key, move_secret(r, doc_str(value), key, "url"));
 		else
 			strs_add(&r->left_out, key);

@@ -25,7 +25,7 @@ struct setup_roles {
  */
 int setup_roles_read(struct setup_roles *out, const char *path, const struct strs add[ROLE_COUNT],
 	const char *caller, struct err *e) WARN_UNUSED;
-/* Take over channels and dead_man from the text of an on-demand server's serve.yml, unless
+/* Take over channels and heartbeat from the text of an on-demand server's serve.yml, unless
  * they are set already. Their secrets get paths in /etc/opsdeck, since the server cannot read a
  * home folder. `deploy`: also name a key for the remote. Fails if the text is invalid; the caller
  * finishes `r` in any case. */

@@ -461,7 +461,7 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 		key(out, f->config.deploy, SETUP_SERVER);
 	for (size_t i = 0; i < f->config.channel_count; i++)
 		secret(out, f->config.channels[i].secret);
-	secret(out, f->config.dead_man);
+	secret(out, f->config.heartbeat);
 	copy_secrets(out, s);
 	if (takes_store(s))
 		stop_old_server(out, s);

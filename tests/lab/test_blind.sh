@@ -78,7 +78,7 @@ while (my $client = $listener->accept) {
 }
 END
 on bastion sh -ec 'echo http://127.0.0.1:8080/ping/x | install -o opsdeck -m 0600 /dev/stdin /etc/opsdeck/ping
-	echo "dead_man: /etc/opsdeck/ping" >>/etc/opsdeck/serve.yml'
+	echo "heartbeat: /etc/opsdeck/ping" >>/etc/opsdeck/serve.yml'
 as max sudo opsdeck setup --yes >/dev/null
 all_hosts=(web1 store1)
 estate_trust

@@ -42,7 +42,7 @@ Y
 for h in a b c; do
 	mkdir "$t/$h" "$t/ran-$h"
 	echo old >"$t/$h/f"
-	echo "  $h: {transport: local, sandbox: $work/run/$h}" >>"$t/ops/fleet.yml"
+	echo "  $h: {transport: local, scratch_dir: $work/run/$h}" >>"$t/ops/fleet.yml"
 	echo "  - {file: $work/run/$h/f, host: $h, content: new, mode: '0644'}" >>"$t/proposal.yml"
 	# Leaves one file each time it runs. Without root it would need sudo.
 	[ $UID != 0 ] || echo "  - {command: [/usr/bin/mktemp, -p, $work/run/ran-$h], host: $h}" >>"$t/proposal.yml"

@@ -30,14 +30,14 @@ git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 mkdir checks "$tmp/box"
 cp -r "$src/checks/files" "$src/checks/mcp" checks
-echo 'logs: {list: {argv: [/usr/bin/ls, "{sandbox}"]}}' >>checks/files/check.yml
+echo 'logs: {list: {argv: [/usr/bin/ls, "{scratch_dir}"]}}' >>checks/files/check.yml
 cat >fleet.yml <<END
 estate: clients
 hosts:
   a:
     transport: local
-    tags: [sandbox, mcp]
-    sandbox: $tmp/box
+    tags: [scratch, mcp]
+    scratch_dir: $tmp/box
     params:
       mcp:
         - {name: opsdeck, key: $tmp/sshd/key, user: $(id -un), port: $(cut -f 3 "$tmp/sshd/hosts.tsv"),

@@ -93,7 +93,7 @@ channels:
   phone: {kind: ntfy, secret: /etc/opsdeck/phone}
   mail: {kind: mail, to: [max@lab.example, vera@lab.example], from: opsdeck@lab.example}
   other: {kind: program, run: [/usr/local/share/opsdeck/examples/apprise-channel], secret: /etc/opsdeck/other}
-dead_man: /etc/opsdeck/ping
+heartbeat: /etc/opsdeck/ping
 END
 as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the second run"

@@ -70,7 +70,7 @@ rm -r "$tmp/.local/state/opsdeck"
 is "$(accepted)" "$before"
 has "$("$opsdeck" repo incoming)" "Is this the commit that you accepted last?"
 git reset -q --hard "$before"
-id=$(propose_file "$host" "$tmp/ops/sandbox/new" x)
+id=$(propose_file "$host" "$tmp/ops/scratch/new" x)
 review "$id"
 refused 5 "the store is new" approve_reviewed "$id"
 "$opsdeck" server stop

@@ -13,7 +13,7 @@ echo soon >"$box/gone"
 cd "$tmp/ops"
 {
 	printf 'estate: test\nhosts:\n'
-	for host in a b c; do echo "  $host: {transport: local, tags: [sandbox], sandbox: $box}"; done
+	for host in a b c; do echo "  $host: {transport: local, tags: [scratch], scratch_dir: $box}"; done
 } >fleet.yml
 echo "rules: []" >policy.yml
 git commit -qam "fleet: three alike"

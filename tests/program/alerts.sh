@@ -18,7 +18,7 @@ cat >fleet.yml <<END
 estate: alerts
 sweep: {every: 1d}
 hosts:
-  a: {transport: local, tags: [sandbox], sandbox: $tmp/box}
+  a: {transport: local, tags: [scratch], scratch_dir: $tmp/box}
   web: {transport: replay, replay: $tmp/web, tags: [cluster]}
 END
 echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"

@@ -16,7 +16,7 @@ state=$tmp/.local/state/opsdeck
 
 step="text with NUL bytes is shown"
 printf '{"title":"t","reason":"r","steps":[{"file":"%s","host":"%s","owner":"%s","group":"%s",
-	"mode":"0644","content":"#!/bin/sh\\n\\u0000\\nevil\\n"}]}' "$tmp/ops/sandbox/nul" "$host" \
+	"mode":"0644","content":"#!/bin/sh\\n\\u0000\\nevil\\n"}]}' "$tmp/ops/scratch/nul" "$host" \
 	"$(id -un)" "$(id -gn)" >"$tmp/nul.json"
 id=$("$opsdeck" proposal new "$tmp/nul.json" | sed 's/ .*//')
 review "$id"
@@ -29,24 +29,24 @@ refused 2 "leave \`secret\` out" "$opsdeck" proposal new - <<END
 title: t
 reason: r
 steps:
-  - {file: $tmp/ops/sandbox/x, host: $host, content: evil, owner: root, group: root, secret: true}
+  - {file: $tmp/ops/scratch/x, host: $host, content: evil, owner: root, group: root, secret: true}
 END
 
 step="a modified plan file is not applied"
-id=$(propose_file "$host" "$tmp/ops/sandbox/flip" "one\n")
+id=$(propose_file "$host" "$tmp/ops/scratch/flip" "one\n")
 review "$id"
 file=$(echo "$state"/*/plans/"$plan")
 cp -p "$file" "$tmp/plan"
 chmod u+w "$file"
 sed -i 's/0644/0777/' "$file"
 refused 5 "was modified after it was proposed" approve_reviewed "$id" "$host"
-[ ! -e sandbox/flip ] || fail "it was applied"
+[ ! -e scratch/flip ] || fail "it was applied"
 cp "$tmp/plan" "$file"
 "$opsdeck" proposal withdraw "$id" -m "seen" >/dev/null
 
 step="while a change is being applied, nothing can interfere"
-id=$(propose_file "$host" "$tmp/ops/sandbox/held" "one\n" "$hold")
-other=$(propose_file "$host" "$tmp/ops/sandbox/other" "two\n")
+id=$(propose_file "$host" "$tmp/ops/scratch/held" "one\n" "$hold")
+other=$(propose_file "$host" "$tmp/ops/scratch/other" "two\n")
 review "$other"
 other_shown=$shown
 review "$id"
@@ -70,7 +70,7 @@ exec 3>&-
 wait $pid || fail "$(cat "$tmp/answer")"
 has "$(cat "$tmp/answer")" "$id committed"
 has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "state: verified"
-is "$(cat sandbox/held)" one
+is "$(cat scratch/held)" one
 
 step="a review that waits for a host keeps up neither accept nor stop"
 mkfifo "$tmp/port"
@@ -113,7 +113,7 @@ has "$("$opsdeck" proposal list --all --json)" "\"$id\""
 refused 2 "quiet" "$opsdeck" proposal review "$id"
 
 step="killed while verifying: commands do not run again, and a person decides"
-id=$(propose_file "$host" "$tmp/ops/sandbox/killed" "one\n" "$hold")
+id=$(propose_file "$host" "$tmp/ops/scratch/killed" "one\n" "$hold")
 review "$id"
 approve_reviewed "$id" "$host" >/dev/null 2>&1 &
 pid=$!
@@ -129,14 +129,14 @@ while became=$(proposal_state "$id") && [ "$became" != held ]; do
 	esac
 done
 has "$("$opsdeck" proposal list --all --json)" "does not run \`/usr/bin/cat $tmp/hold\` on $host again"
-is "$(cat sandbox/killed)" one
+is "$(cat scratch/killed)" one
 "$opsdeck" proposal resolve "$id" -m "checked the host" >/dev/null
 is "$(proposal_state "$id")" resolved
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
-is "$(find sandbox -name '*was*')" ""
+is "$(find scratch -name '*was*')" ""
 
 step="git is locked: uncommitted, then committed; later commits stay accepted"
-id=$(propose_file "$host" "$tmp/ops/sandbox/late" "one\n" "$hold")
+id=$(propose_file "$host" "$tmp/ops/scratch/late" "one\n" "$hold")
 review "$id"
 approve_reviewed "$id" "$host" >"$tmp/answer" 2>&1 &
 pid=$!
@@ -167,7 +167,7 @@ is "$(git rev-parse HEAD)" "$tip"
 [ "$made" != "$tip" ] || fail "one commit only"
 
 step="forged trailers prevent the approval"
-id=$(propose_file "$host" "$tmp/ops/sandbox/forged" "one\n")
+id=$(propose_file "$host" "$tmp/ops/scratch/forged" "one\n")
 review "$id"
 git commit -q --allow-empty -m "notes
 
@@ -176,38 +176,38 @@ Plan: $plan"
 accept >/dev/null
 review "$id"
 refused 5 "already claims to be $id" approve_reviewed "$id" "$host"
-[ ! -e sandbox/forged ] || fail "it was applied"
+[ ! -e scratch/forged ] || fail "it was applied"
 
 step="a foreign file at the place of the kept copy survives, and the note says so"
-echo theirs >sandbox/.plain.was
-echo before >sandbox/plain
-id=$(propose_file "$host" "$tmp/ops/sandbox/plain" "one\n")
+echo theirs >scratch/.plain.was
+echo before >scratch/plain
+id=$(propose_file "$host" "$tmp/ops/scratch/plain" "one\n")
 review "$id"
 rc=0
 said=$(approve_reviewed "$id" "$host" 2>&1) || rc=$?
 has "$said" "$id rolled-back"
 has "$said" "File exists"
-is "$(cat sandbox/plain)" before
-is "$(cat sandbox/.plain.was)" theirs
+is "$(cat scratch/plain)" before
+is "$(cat scratch/.plain.was)" theirs
 refused 5 "is rolled-back" "$opsdeck" proposal review "$id"
 has "$("$opsdeck" proposal list --all --json)" "File exists"
-rm sandbox/.plain.was sandbox/plain
+rm scratch/.plain.was scratch/plain
 
 step="after a failed review, the earlier review cannot be approved"
-id=$(propose_file "$host" "$tmp/ops/sandbox/blocked" "one\n")
+id=$(propose_file "$host" "$tmp/ops/scratch/blocked" "one\n")
 review "$id"
-mkdir sandbox/blocked
+mkdir scratch/blocked
 refused 5 "only plain files" "$opsdeck" proposal review "$id"
-rmdir sandbox/blocked
+rmdir scratch/blocked
 refused 5 "review it again" approve_reviewed "$id" "$host"
-[ ! -e sandbox/blocked ] || fail "it was applied"
+[ ! -e scratch/blocked ] || fail "it was applied"
 
 step="the branch was switched since the review"
-id=$(propose_file "$host" "$tmp/ops/sandbox/branch" "one\n")
+id=$(propose_file "$host" "$tmp/ops/scratch/branch" "one\n")
 review "$id"
 git checkout -qb elsewhere
 refused 5 "HEAD changed in git since the review" approve_reviewed "$id" "$host"
-[ ! -e sandbox/branch ] || fail "it was applied"
+[ ! -e scratch/branch ] || fail "it was applied"
 git checkout -q -
 git branch -qD elsewhere
 
@@ -225,7 +225,7 @@ refused 2 "policy.yml:1:1" "$opsdeck" proposal approve "$id" --review-hash "$sho
 lacks "$(git show HEAD:policy.yml)" nonsense
 
 step="a later commit -a does not revert the change"
-id=$(propose_file "$host" "$tmp/ops/sandbox/plain" "one\n")
+id=$(propose_file "$host" "$tmp/ops/scratch/plain" "one\n")
 review "$id"
 has "$(approve_reviewed "$id" "$host")" committed
 echo more >>README.md
@@ -235,7 +235,7 @@ has "$(git ls-tree -r --name-only HEAD)" "$id.yml"
 
 step="secrets of hosts reach neither the review, nor the store, nor git"
 accept >/dev/null
-printf 'DB_PASSWORD=hunter2\nlevel=1\n' >sandbox/app.env
+printf 'DB_PASSWORD=hunter2\nlevel=1\n' >scratch/app.env
 # shellcheck disable=SC2016 # the script expands these
 printf '#!/bin/sh\necho token=hunter2; echo "$1" >&2; exit "$2"\n' >"$tmp/leak"
 chmod +x "$tmp/leak"
@@ -244,7 +244,7 @@ id=$(propose <<END
 title: no password here
 reason: it moves elsewhere
 steps:
-  - {file: $tmp/ops/sandbox/app.env, host: $host, content: "level=1\n", owner: $(id -un), group: $(id -gn),
+  - {file: $tmp/ops/scratch/app.env, host: $host, content: "level=1\n", owner: $(id -un), group: $(id -gn),
      mode: "0644"}
   $(! runs_commands || echo "$leak")
 verify:
@@ -254,17 +254,17 @@ END
 review "$id"
 has "$view" "-DB_PASSWORD=[secret-"
 # Whoever sees the rest of the file could find the password with a list of words and this.
-sum=$(sha256sum sandbox/app.env | cut -c 1-16)
+sum=$(sha256sum scratch/app.env | cut -c 1-16)
 lacks "$view" "$sum"
 first=$view
-printf 'DB_PASSWORD=hunter3\nlevel=1\n' >sandbox/app.env
+printf 'DB_PASSWORD=hunter3\nlevel=1\n' >scratch/app.env
 review "$id"
 [ "$(printf '%s\n' "$view" | grep DB_)" != "$(printf '%s\n' "$first" | grep DB_)" ] ||
 	fail "a changed secret looks the same"
-printf 'DB_PASSWORD=hunter2\nlevel=1\n' >sandbox/app.env
+printf 'DB_PASSWORD=hunter2\nlevel=1\n' >scratch/app.env
 review "$id"
 said=$(approve_reviewed "$id" "$host" 2>&1) || fail "$said"
-is "$(cat sandbox/app.env)" level=1
+is "$(cat scratch/app.env)" level=1
 has "$(git show HEAD)" "token=[secret-"
 lacks "$(git show HEAD)" hunter2
 "$opsdeck" server stop
@@ -280,12 +280,12 @@ refused 3 "looks like a secret" "$opsdeck" proposal new - <<END
 title: t
 reason: r
 steps:
-  - {file: $tmp/ops/sandbox/x, host: $host, content: "password=hunter2", owner: root, group: root}
+  - {file: $tmp/ops/scratch/x, host: $host, content: "password=hunter2", owner: root, group: root}
 END
 
 step="one proposer cannot fill the queue"
 for n in $(seq 60); do
-	propose_file "$host" "$tmp/ops/sandbox/flood$n" "$n\n" >/dev/null 2>"$tmp/said" || break
+	propose_file "$host" "$tmp/ops/scratch/flood$n" "$n\n" >/dev/null 2>"$tmp/said" || break
 done
 has "$(cat "$tmp/said")" "withdraw some first"
 [ "$n" -le 51 ] || fail "$n proposals of one proposer wait"

@@ -21,8 +21,8 @@ fleet()
 		estate: binding
 		groups: {web: [${2:-web1}]}
 		hosts:
-		  web1: {transport: local, sandbox: $tmp/${3:-web1}}
-		  web2: {transport: local, sandbox: $tmp/web2, managed: [{path: $tmp/web2/pin, secret: true}]}
+		  web1: {transport: local, scratch_dir: $tmp/${3:-web1}}
+		  web2: {transport: local, scratch_dir: $tmp/web2, managed: [{path: $tmp/web2/pin, secret: true}]}
 		  far: {address: $1, port: 1, tags: [far]}
 	END
 }

@@ -45,7 +45,7 @@ git add -A && git commit -qm "an estate"
 receiver=$!
 until [ -s "$tmp/port" ]; do sleep 0.1; done
 (umask 077 && echo "http://127.0.0.1:$(cat "$tmp/port")/ping/x" >"$tmp/url")
-echo "dead_man: $tmp/url" >>"$tmp/state/serve.yml"
+echo "heartbeat: $tmp/url" >>"$tmp/state/serve.yml"
 for host in a b c d; do echo good >"$tmp/$host"; done
 mkfifo "$tmp/fifo" "$tmp/slow"
 : >"$tmp/sent"

@@ -74,7 +74,7 @@ cat >"$tmp/state/serve.yml" <<END
 channels:
   phone: {kind: ntfy, secret: $tmp/ntfy}
   hook: {kind: json, secret: $tmp/json}
-dead_man: $tmp/ping
+heartbeat: $tmp/ping
 END
 is "$("$opsdeck" server notify test)" "phone: delivered
 hook: delivered"

@@ -86,7 +86,7 @@ has "$("$opsdeck" status '*' files 2>&1)" "opsdeck drift adopt"
 shown=$("$opsdeck" drift adopt | field review-hash)
 "$opsdeck" drift adopt --review-hash "$shown" -m "as it stands" >/dev/null
 settles "as in the reference"
-printf 'Another text.\n' >"refs/$here/files$tmp/ops/sandbox/motd"
+printf 'Another text.\n' >"refs/$here/files$tmp/ops/scratch/motd"
 git commit -qam "another text"
 shown=$("$opsdeck" repo incoming | field review-hash)
 "$opsdeck" repo accept --review-hash "$shown" >/dev/null
@@ -115,7 +115,7 @@ title: put motd back
 reason: it is another
 runbook: files
 steps:
-  - {file: $tmp/ops/sandbox/motd, host: $here, content: "hello\n", owner: $(id -un), group: $(id -gn), mode: "0644"}
+  - {file: $tmp/ops/scratch/motd, host: $here, content: "hello\n", owner: $(id -un), group: $(id -gn), mode: "0644"}
 END
 head -c 1000000 /dev/zero | tr '\0' 'x' >"$tmp/big.yml"
 rows <<END

@@ -207,7 +207,7 @@ want 0 "1 host" sweep --repo again
 
 git init -q --bare -b main bare.git
 want 0 'has a first commit' init bare.git
-lacks "$(git -C bare.git show main:fleet.yml main:policy.yml)" sandbox
+lacks "$(git -C bare.git show main:fleet.yml main:policy.yml)" scratch
 want 0 'nothing was changed' init bare.git
 
 echo "init: all of it"

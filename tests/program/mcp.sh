@@ -29,8 +29,8 @@ estate: agents
 hosts:
   a:
     transport: local
-    tags: [sandbox]
-    sandbox: $tmp/box
+    tags: [scratch]
+    scratch_dir: $tmp/box
     managed: [{path: $tmp/box/safe, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
     without: [vault]
     params:

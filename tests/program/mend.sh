@@ -23,7 +23,7 @@ sed "s|\[/usr/bin/tar|[/usr/bin/flock, -s, $tmp/gate, /usr/bin/tar|; s|20s|120s|
 	"$src/checks/files/check.yml" >checks/files/check.yml
 {
 	printf 'estate: mend\nsweep: {every: 1h, deadline: 200s}\nhosts:\n'
-	for h in a b c; do echo "  $h: {transport: local, tags: [sandbox], sandbox: $tmp/box}"; done
+	for h in a b c; do echo "  $h: {transport: local, tags: [scratch], scratch_dir: $tmp/box}"; done
 } >fleet.yml
 mkdir -p runbooks
 printf '%s\n' '- [ ] Ask around.' '- [ ] Wait.' '- [ ] Leave a note:' '' '~~~' "touch $tmp/NAME" '~~~' >runbooks/files.md

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Somebody who can write in a folder of the sandbox replaces it by a link to the server's own folder, again
+# Somebody who can write in a folder of the scratch directory replaces it by a link to the server's own folder, again
 # and again, while the server reads or writes a file there. Nothing of that folder may be shown or changed.
 set -eu
 # shellcheck source=tests/tools/program.sh
@@ -16,15 +16,15 @@ host=$(sed -n 's/^estate: //p' fleet.yml)
 state=$(echo "$tmp"/.local/state/opsdeck/*/)
 key=$(cat "$state/estate.key")
 [ ${#key} -ge 32 ] || fail "the estate key is \"$key\""
-mkdir sandbox/app
-echo mine >sandbox/app/estate.key
+mkdir scratch/app
+echo mine >scratch/app/estate.key
 
 step="a folder is replaced by a link between check and use"
 id=$(propose <<END
 title: read the key
 reason: the test wants it
 steps:
-  - {file: $tmp/ops/sandbox/app/estate.key, host: $host, content: "theirs\n", owner: $(id -un),
+  - {file: $tmp/ops/scratch/app/estate.key, host: $host, content: "theirs\n", owner: $(id -un),
      group: $(id -gn), mode: "0644"}
 END
 )
@@ -37,7 +37,7 @@ perl -e '
 		select undef, undef, undef, 0.0005 + rand 0.002;
 		rename $app, $trap and rename $off, $app or die "swap back: $!";
 		select undef, undef, undef, 0.0005 + rand 0.002;
-	}' sandbox/app "$tmp/trap" "$tmp/off" &
+	}' scratch/app "$tmp/trap" "$tmp/off" &
 swapper=$!
 seen=0 refused=0
 # Which of the two a review meets is chance, so go on until both were met.

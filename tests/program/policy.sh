@@ -5,7 +5,7 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-mkdir -p "$tmp/data/checks" "$tmp/data/runbooks" "$tmp/sandbox"
+mkdir -p "$tmp/data/checks" "$tmp/data/runbooks" "$tmp/scratch"
 
 mkdir "$tmp/ops"
 cd "$tmp/ops"
@@ -13,15 +13,15 @@ git init -q -b main
 cat >fleet.yml <<END
 estate: test
 hosts:
-  here: {transport: local, sandbox: $tmp/sandbox, tags: [saved]}
+  here: {transport: local, scratch_dir: $tmp/scratch, tags: [saved]}
 END
 cat >policy.yml <<END
 rules:
-  - {name: notes, paths: ["$tmp/sandbox/*.txt"], action: approve}
+  - {name: notes, paths: ["$tmp/scratch/*.txt"], action: approve}
   - {name: the rest, action: typed}
 limits:
   - {name: two an hour, budget: {host: 2/1h}}
-  - {name: saved, paths: ["$tmp/sandbox/*.db"], fresh_backup: 24h}
+  - {name: saved, paths: ["$tmp/scratch/*.db"], fresh_backup: 24h}
 END
 for name in daily never; do
 	mkdir -p checks/$name runbooks
@@ -43,10 +43,10 @@ git add -A
 git commit -qm "an estate"
 
 step="explain says which rule decided, and why not another"
-first=$(propose_file here "$tmp/sandbox/a.md" new)
+first=$(propose_file here "$tmp/scratch/a.md" new)
 said=$("$opsdeck" policy explain "$first")
 has "$said" "$first: typed, by rule 2: the rest"
-has "$said" "rule 1: notes: no, the path is not $tmp/sandbox/*.txt"
+has "$said" "rule 1: notes: no, the path is not $tmp/scratch/*.txt"
 has "$said" "rule 2: the rest: decides, typed"
 has "$said" "limit 1: two an hour: holds"
 has "$("$opsdeck" --read-only policy explain "$first" 2>&1 || true)" "read-only"
@@ -55,7 +55,7 @@ step="a backup that was never made counts, however fresh another is"
 echo 60 >"$tmp/daily"
 : >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
-id=$(propose_file here "$tmp/sandbox/a.db" new)
+id=$(propose_file here "$tmp/scratch/a.db" new)
 has "$("$opsdeck" policy explain "$id")" "limit 2: saved: refuses, the checks do not show that all backups of here"
 echo 60 >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
@@ -79,7 +79,7 @@ refused 3 "" approve_reviewed "$first" here
 has "$said" "a disk is failing"
 has "$("$opsdeck" policy explain "$first")" "freeze: nothing is applied"
 is "$(proposal_state "$first")" proposed
-[ ! -e "$tmp/sandbox/a.md" ] || fail "it was applied"
+[ ! -e "$tmp/scratch/a.md" ] || fail "it was applied"
 
 step="a freeze outlives the server"
 "$opsdeck" server stop
@@ -90,32 +90,32 @@ refused 3 "" approve_reviewed "$first" here
 mkfifo "$tmp/hold"
 step="a freeze in the middle rolls back what was done"
 if runs_commands; then
-	id=$(propose_file here "$tmp/sandbox/b.txt" new "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
-  - {command: [/usr/bin/touch, $tmp/sandbox/never], host: here}")
+	id=$(propose_file here "$tmp/scratch/b.txt" new "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
+  - {command: [/usr/bin/touch, $tmp/scratch/never], host: here}")
 	review "$id"
 	approve_reviewed "$id" here >"$tmp/answer" 2>&1 &
 	pid=$!
 	exec 3>"$tmp/hold" # opens once the first command reads it
-	is "$(cat "$tmp/sandbox/b.txt")" new
+	is "$(cat "$tmp/scratch/b.txt")" new
 	"$opsdeck" freeze >/dev/null
 	exec 3>&-
 	wait $pid || true
 	is "$(proposal_state "$id")" rolled-back
 	has "$("$opsdeck" proposal list --all --json)" "stopped all changes"
-	[ ! -e "$tmp/sandbox/b.txt" ] || fail "the file is still there"
-	[ ! -e "$tmp/sandbox/never" ] || fail "the next command ran"
+	[ ! -e "$tmp/scratch/b.txt" ] || fail "the file is still there"
+	[ ! -e "$tmp/scratch/never" ] || fail "the next command ran"
 	"$opsdeck" freeze --off -m "the test goes on" >/dev/null
 else
 	# The budget below needs two changes.
-	id=$(propose_file here "$tmp/sandbox/b.txt" new "verify: [{command: [/usr/bin/false], host: here}]")
+	id=$(propose_file here "$tmp/scratch/b.txt" new "verify: [{command: [/usr/bin/false], host: here}]")
 	review "$id"
 	has "$(approve_reviewed "$id" here 2>&1)" rolled-back
 fi
 
 step="a freeze while verifying does the same"
-id=$(propose_file here "$tmp/sandbox/c.txt" new "verify:
+id=$(propose_file here "$tmp/scratch/c.txt" new "verify:
   - {command: [/usr/bin/cat, $tmp/hold], host: here}
-  - {command: [/usr/bin/touch, $tmp/sandbox/never], host: here}")
+  - {command: [/usr/bin/touch, $tmp/scratch/never], host: here}")
 review "$id"
 approve_reviewed "$id" here >"$tmp/answer" 2>&1 &
 pid=$!
@@ -123,9 +123,9 @@ exec 3>"$tmp/hold"
 "$opsdeck" freeze >/dev/null
 exec 3>&-
 wait $pid || true
-[ ! -e "$tmp/sandbox/never" ] || fail "the next verify command ran"
+[ ! -e "$tmp/scratch/never" ] || fail "the next verify command ran"
 is "$(proposal_state "$id")" rolled-back
-[ ! -e "$tmp/sandbox/c.txt" ] || fail "the file is still there"
+[ ! -e "$tmp/scratch/c.txt" ] || fail "the file is still there"
 "$opsdeck" freeze --off -m "the test goes on" >/dev/null
 
 step="a budget counts what was rolled back too"

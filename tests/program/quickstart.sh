@@ -30,7 +30,7 @@ again=$($quickstart | sed -n 's/^waiting proposal: //p')
 [ "$again" = "$id" ] || fail "run again it made '$again' beside $id"
 
 "$opsdeck" repo validate >/dev/null || fail "$("$opsdeck" repo validate)"
-grep -q 'by hand' sandbox/motd || fail "nothing is wrong with the sandbox file"
+grep -q 'by hand' scratch/motd || fail "nothing is wrong with the scratch directory file"
 echo '# mine' >>policy.yml
 before=$(git rev-parse HEAD)
 shown=$("$opsdeck" proposal review "$id")
@@ -41,13 +41,13 @@ if "$opsdeck" proposal approve "$id" --review-hash "$(printf '%064d' 0)" \
 	-m 'unread' >/dev/null 2>&1; then
 	fail "an approval of what was not shown was taken"
 fi
-grep -q 'by hand' sandbox/motd || fail "the refused approval changed the file"
+grep -q 'by hand' scratch/motd || fail "the refused approval changed the file"
 
 "$opsdeck" proposal approve "$id" --review-hash "$(hash review-hash)" \
 	-m 'nobody asked for that line' >"$tmp/approve" 2>&1 || fail "$(cat "$tmp/approve")"
-grep -q 'by hand' sandbox/motd && fail "the sandbox file is as before"
-cmp -s sandbox/motd "$(find refs -path '*/files/*' -name motd)" || fail "the file is not its reference"
-left=$(find sandbox -name '.*.opsdeck' -o -name '.*.was')
+grep -q 'by hand' scratch/motd && fail "the scratch directory file is as before"
+cmp -s scratch/motd "$(find refs -path '*/files/*' -name motd)" || fail "the file is not its reference"
+left=$(find scratch -name '.*.opsdeck' -o -name '.*.was')
 [ -z "$left" ] || fail "left behind: $left"
 
 [ "$(git rev-parse HEAD^)" = "$before" ] || fail "not one commit on top of what was there"

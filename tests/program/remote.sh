@@ -6,7 +6,7 @@ set -eu
 . "$(dirname "$0")/../tools/program.sh"
 
 clean_up() { [ ! -d "$tmp/sshd" ] || "$src/tests/lab/loopback" stop "$tmp/sshd" >/dev/null; }
-put() { propose_file "$host" "$tmp/ops/sandbox/$1" "$1\n" "${2:-}"; } # NAME [YAML]
+put() { propose_file "$host" "$tmp/ops/scratch/$1" "$1\n" "${2:-}"; } # NAME [YAML]
 # The server pushes in the background: wait until the remote has our commit.
 pushed()
 {
@@ -121,7 +121,7 @@ has "$said" "+beside it"
 lacks "$said" "fourth"
 has "$(accept)" accepted
 is "$(git log -1 --format='%s, %an' --merges)" "Merge the commits of the remote, max"
-is "$(cat other.md sandbox/fourth)" "beside it
+is "$(cat other.md scratch/fourth)" "beside it
 fourth"
 pushed
 # The remote has the commit a moment before git tells the server.

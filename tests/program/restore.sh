@@ -8,12 +8,12 @@ git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 mkdir -p checks/config "$tmp/box" "$tmp/etc"
 cp -r "$src/checks/files" "$src/checks/reachable" checks
-sed "s|{sandbox}|$tmp/etc|" checks/files/check.yml >checks/config/check.yml
+sed "s|{scratch_dir}|$tmp/etc|" checks/files/check.yml >checks/config/check.yml
 cat >fleet.yml <<END
 estate: restore
 hosts:
-  a: {transport: local, tags: [sandbox], sandbox: $tmp/box}
-  b: {transport: local, tags: [sandbox], without: [files]}
+  a: {transport: local, tags: [scratch], scratch_dir: $tmp/box}
+  b: {transport: local, tags: [scratch], without: [files]}
 END
 git add -A && git commit -qm "an estate"
 umask 022

@@ -17,8 +17,8 @@ estate: secrets
 hosts:
   a:
     transport: local
-    tags: [sandbox]
-    sandbox: $tmp/box
+    tags: [scratch]
+    scratch_dir: $tmp/box
     managed: [{path: $tmp/box/safe, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
 END
 git add -A && git commit -qm "an estate"
@@ -96,7 +96,7 @@ mkdir -p "$tmp/etc/sudoers.d"
 echo "root ALL=(ALL) ALL" >"$tmp/etc/sudoers"
 printf '@daily root %s\n' "job --password hunter2" "other Yx8vQ2mZp7LwR4tN9sB1cAa3Kx9vQ2" >"$tmp/etc/crontab"
 cp -r "$src/checks/cron" "$src/checks/sudoers" checks
-sed -i -e '/sudo: true/d; /present:/d; s/tags: .linux./tags: [sandbox]/' \
+sed -i -e '/sudo: true/d; /present:/d; s/tags: .linux./tags: [scratch]/' \
 	-e "s|/etc/crontab, .*/var/spool.*|-H, $tmp/etc/crontab]|; s|-C, /etc|--owner=0, -C, $tmp/etc|" \
 	checks/cron/check.yml checks/sudoers/check.yml
 git add -A && git commit -qm "more checks"

@@ -14,7 +14,7 @@ export GNUPGHOME
 mkdir -m 700 "$GNUPGHOME"
 clean_up() { gpgconf --kill gpg-agent >/dev/null 2>&1 || true; }
 
-put() { propose_file "$host" "$tmp/ops/sandbox/$1" "$1\n"; } # NAME
+put() { propose_file "$host" "$tmp/ops/scratch/$1" "$1\n"; } # NAME
 verify() { git verify-commit HEAD 2>&1 || fail "$(git log -1 --show-signature)"; }
 
 git config --global user.name "Max M."
@@ -60,7 +60,7 @@ mv "$tmp/key" "$tmp/lost"
 id=$(put late)
 said=$(approve "$id" 2>&1) && fail "$said"
 has "$said" "git did not sign the commit"
-is "$(cat sandbox/late)" late
+is "$(cat scratch/late)" late
 has "$("$opsdeck" proposal list)" uncommitted
 kill -9 "$("$opsdeck" server info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')"
 "$opsdeck" sweep >/dev/null

@@ -23,7 +23,7 @@ echo hello >"$box/motd"
 cd "$tmp/ops"
 {
 	printf 'estate: test\nhosts:\n'
-	for host in a b; do echo "  $host: {transport: local, tags: [sandbox], sandbox: $box}"; done
+	for host in a b; do echo "  $host: {transport: local, tags: [scratch], scratch_dir: $box}"; done
 } >fleet.yml
 echo "rules: []" >policy.yml
 git commit -qam "fleet: two hosts"
@@ -120,7 +120,7 @@ becomes a '"state": "ok"'
 has "$(finding a)" '"maintenance": false'
 
 step="planned maintenance"
-echo '- {tags: sandbox, start: "00:00", for: 2d, reason: always}' >maintenance.yml
+echo '- {tags: scratch, start: "00:00", for: 2d, reason: always}' >maintenance.yml
 echo '- {hosts: a, check: files, state: drift, until: 2999-01-01, reason: for good}' >waivers.yml
 commit_and_accept "plan a window"
 has "$(finding b)" '"maintenance": true'

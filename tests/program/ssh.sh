@@ -24,9 +24,9 @@ hosts:
   web1:
     address: 127.0.0.1
     port: $port
-    tags: [sandbox]
+    tags: [scratch]
     sudo: all
-    params: {sandbox: $tmp/box}
+    params: {scratch_dir: $tmp/box}
     managed: [{path: $tmp/box/motd, owner: $(id -un), group: $(id -gn), mode: "0644", check: files}]
 END
 echo "rules: []" >policy.yml

@@ -40,12 +40,12 @@ shown=$("$opsdeck" drift adopt | field review-hash)
 refused 5 "not what was shown" "$opsdeck" drift adopt --review-hash 0000 -m x
 refused 2 "the reason is missing" "$opsdeck" drift adopt --review-hash "$shown" -m " "
 has "$("$opsdeck" drift adopt --review-hash "$shown" -m 'first look')" "commit"
-is "$(cat "refs/$host/files$tmp/ops/sandbox/motd")" "$(cat sandbox/motd)"
+is "$(cat "refs/$host/files$tmp/ops/scratch/motd")" "$(cat scratch/motd)"
 "$opsdeck" sweep >/dev/null
 has "$("$opsdeck" status --only ok)" "1 file as in the reference"
 
 step="drift is found"
-echo changed by hand >sandbox/motd
+echo changed by hand >scratch/motd
 "$opsdeck" sweep >/dev/null
 diff=$("$opsdeck" diff "$host" files)
 has "$diff" "+ | changed by hand"
@@ -58,8 +58,8 @@ title: put motd back to its reference
 reason: somebody edited it by hand
 runbook: files
 steps:
-  - {file: $tmp/ops/sandbox/motd, host: $host, from_reference: refs/$host/files$tmp/ops/sandbox/motd,
-     owner: $(id -un), group: $(id -gn), mode: "$(stat -c 0%a sandbox/motd)"}
+  - {file: $tmp/ops/scratch/motd, host: $host, from_reference: refs/$host/files$tmp/ops/scratch/motd,
+     owner: $(id -un), group: $(id -gn), mode: "$(stat -c 0%a scratch/motd)"}
 verify:
   - {check: files, host: $host}
 END
@@ -80,12 +80,12 @@ refused 2 "--review-hash is missing" "$opsdeck" proposal approve P-1
 has "$(request approve '{"id":"P-1","plan":"'$zero'","shown":"'"$shown"'","reason":"x"}')" "another plan"
 refused 5 "" "$opsdeck" proposal approve P-1 --review-hash "$zero" -m x
 refused 3 "--read-only" "$opsdeck" proposal review P-1 --read-only
-is "$(cat sandbox/motd)" "changed by hand"
+is "$(cat scratch/motd)" "changed by hand"
 
 step="a file that changed since the review is not overwritten"
-echo changed again >sandbox/motd
+echo changed again >scratch/motd
 refused 5 "its content changed" "$opsdeck" proposal approve P-1 --review-hash "$shown" -m x
-is "$(cat sandbox/motd)" "changed again"
+is "$(cat scratch/motd)" "changed again"
 has "$("$opsdeck" proposal list)" "outdated"
 
 step="after another review it is applied, verified and committed"
@@ -97,8 +97,8 @@ echo mine >README.md
 git add README.md
 has "$("$opsdeck" proposal approve P-1 --review-hash "$shown" \
 	-m 'the reference is right')" "P-1 committed"
-is "$(cat sandbox/motd)" "Welcome to $host."
-is "$(ls -A sandbox)" motd
+is "$(cat scratch/motd)" "Welcome to $host."
+is "$(ls -A scratch)" motd
 message=$(git log -1 --format=%B)
 has "$message" "the reference is right"
 for trailer in "Proposal: P-1" "Plan: $plan" "Proposed-by: " "Approved-by: " "Host: $host" \
@@ -115,13 +115,13 @@ step="commits of others are incoming until they are accepted"
 incoming=$("$opsdeck" repo incoming)
 has "$incoming" "README.md"
 cp "$tmp/change.yml" "$tmp/second.yml"
-echo drift >sandbox/motd
+echo drift >scratch/motd
 "$opsdeck" proposal new "$tmp/second.yml" >/dev/null
 review=$("$opsdeck" proposal review P-2)
 refused 5 "opsdeck repo incoming" "$opsdeck" proposal approve P-2 -m x \
 	 \
 	--review-hash "$(printf '%s\n' "$review" | field review-hash)"
-is "$(cat sandbox/motd)" drift
+is "$(cat scratch/motd)" drift
 refused 5 "not what was shown" "$opsdeck" repo accept --review-hash "$zero"
 has "$("$opsdeck" repo accept --review-hash "$(printf '%s\n' "$incoming" | field review-hash)")" accepted
 

@@ -52,7 +52,7 @@ facts: '{text: .f.value[0]}'
 rules: [{when: '.text != \$params.word', state: crit, say: '"the wrong word"'}]
 ok: '"the right word"'
 END
-printf 'estate: verify\nhosts:\n  a: {transport: local, sandbox: %s}\n' "$tmp/a" >fleet.yml
+printf 'estate: verify\nhosts:\n  a: {transport: local, scratch_dir: %s}\n' "$tmp/a" >fleet.yml
 git add -A
 git commit -qm 'fleet: one host'
 "$opsdeck" sweep >/dev/null
@@ -106,7 +106,7 @@ change up "{command: [/usr/bin/grep, up, $tmp/a/f], host: a, within: 5m},
 has "$said" 'did not stay ok'
 
 step="a check has the params that the change brings"
-fleet() { echo "{reference: fleet.yml, content: '{estate: verify, hosts: {a: {transport: local, sandbox: $tmp/a, params: {word: $1}}}}'}"; }
+fleet() { echo "{reference: fleet.yml, content: '{estate: verify, hosts: {a: {transport: local, scratch_dir: $tmp/a, params: {word: $1}}}}'}"; }
 change old '{check: word, host: a, within: 0s}' "$(fleet other)"
 has "$said" "$id rolled-back"
 change other '{check: word, host: a, stays: 0s}' "$(fleet other)"

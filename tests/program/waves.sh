@@ -54,10 +54,10 @@ echo 'limits: [{name: stay up, keep_quorum: 0}]' >policy.yml
 	for h in $hosts; do
 		mkdir "$tmp/$h"
 		touch "$tmp/$h/well"
-		echo "  $h: {transport: local, sandbox: $tmp/$h}"
+		echo "  $h: {transport: local, scratch_dir: $tmp/$h}"
 	done
-	for h in n1 n2; do echo "  $h: {transport: local, sandbox: $tmp/$h, tags: [cluster]}"; done
-	echo "  token: {transport: local, sandbox: $tmp/token}"
+	for h in n1 n2; do echo "  $h: {transport: local, scratch_dir: $tmp/$h, tags: [cluster]}"; done
+	echo "  token: {transport: local, scratch_dir: $tmp/token}"
 } >fleet.yml
 git add -A && git commit -qm "an estate"
 

@@ -46,7 +46,7 @@ echo '# Files' >runbooks/files.md
 cat >checks/slow/check.yml <<END
 title: Slow
 about: Waits while the test holds a lock.
-applies: {tags: [sandbox]}
+applies: {tags: [scratch]}
 commands: {wait: {argv: [/usr/bin/flock, $tmp/lock, /usr/bin/echo, free], read: lines, timeout: 4m}}
 facts: "{}"
 rules: [{when: "false", state: warn, say: '"never"'}]
@@ -57,7 +57,7 @@ estate: hands
 sweep: {every: 24h, deadline: 5m}
 identities: {read: $(id -un), apply: $(id -un)}
 hosts:
-  here: {transport: local, tags: [sandbox], sandbox: $tmp/box}
+  here: {transport: local, tags: [scratch], scratch_dir: $tmp/box}
   far: {address: 127.0.0.1, port: $port, jump: "127.0.0.1:$gate"}
 END
 git add -A && git commit -qm "an estate"
@@ -66,7 +66,7 @@ echo right >"$tmp/box/motd"
 adopt here >/dev/null
 cat >"$tmp/.config/opsdeck/keys.yml" <<END
 mouse: true
-aliases: {box: "fleet /-t sandbox"}
+aliases: {box: "fleet /-t scratch"}
 commands:
   note: {key: ctrl-n, run: [sh, -c, 'env >"\$0"', "$tmp/noted"], pause: false}
 END

@@ -92,15 +92,15 @@ END
 # Both checks also do what the flag says.
 cat >checks/files/check.yml <<END
 title: Files
-about: The sandbox.
-applies: {tags: [sandbox]}
+about: The scratch directory.
+applies: {tags: [scratch]}
 commands:
-  tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, "{sandbox}", .], read: tar, timeout: 120s}
+  tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, "{scratch_dir}", .], read: tar, timeout: 120s}
   wait: {argv: [/bin/sh, $tmp/wait], read: exit, timeout: 120s}
   flag: {argv: [/bin/cat, $tmp/flag], read: lines, timeout: 120s}
 facts: "{flag: .flag.value[0]}"
 rules: [{when: '.flag == "fails"', state: warn, say: '"fails"'}]
-baseline: {kind: tree, from: tree, root: "{sandbox}"}
+baseline: {kind: tree, from: tree, root: "{scratch_dir}"}
 END
 cat >checks/quorum/check.yml <<END
 title: Quorum
@@ -118,7 +118,7 @@ estate: auto
 sweep: {every: 1h, deadline: 240s}
 groups: {web: [a]}
 hosts:
-  a: {transport: local, tags: [sandbox, cluster], sandbox: $tmp/box}
+  a: {transport: local, tags: [scratch, cluster], scratch_dir: $tmp/box}
   b: {transport: local, tags: [cluster]}
   c: {transport: local, tags: [cluster]}
 END

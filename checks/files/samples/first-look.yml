@@ -1,7 +1,7 @@
 about: no reference yet
 now: '2026-11-22T02:54:22Z'
 params:
-  sandbox: /tmp/sandbox
+  scratch_dir: /tmp/sandbox
 samples:
   tree:
     exit: 0

@@ -1,7 +1,7 @@
 about: a changed link, a changed mode and a new binary file
 now: '2026-11-22T02:54:22Z'
 params:
-  sandbox: /tmp/sandbox
+  scratch_dir: /tmp/sandbox
 samples:
   tree:
     exit: 0

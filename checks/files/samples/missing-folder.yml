@@ -1,7 +1,7 @@
 about: the sandbox folder does not exist
 now: '2026-11-22T02:54:22Z'
 params:
-  sandbox: /tmp/gone
+  scratch_dir: /tmp/gone
 samples:
   tree:
     exit: 2

@@ -1,7 +1,7 @@
 about: a password changed; the diff shows that, but not the password
 now: '2026-11-22T02:54:22Z'
 params:
-  sandbox: /tmp/sandbox
+  scratch_dir: /tmp/sandbox
 samples:
   tree:
     exit: 0

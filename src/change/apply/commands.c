@@ -53,17 +53,17 @@ static struct act *add_managed(struct acts *a, const struct apply_env *s, enum a
 
 	act->identity = managed_identity(&m, what);
 	act->sudo = target_needs_sudo(act->host, act->identity, step->path, s->root);
-	act->sandbox = host_in_sandbox(act->host, step->path);
+	act->in_scratch_dir = host_in_scratch_dir(act->host, step->path);
 	managed_argv(&act->argv, &m, what);
 	free(path);
 	return act;
 }
 
-/* In a sandbox without root, files belong to the server's user whatever the plan says. */
+/* In a scratch directory without root, files belong to the server's user whatever the plan says. */
 static bool ignores_owner(const struct act *act, const struct step *step, bool root)
 {
 	return act->host->transport == TRANSPORT_LOCAL && !root &&
-	       host_in_sandbox(act->host, step->path);
+	       host_in_scratch_dir(act->host, step->path);
 }
 
 /* Without root, install cannot set the owner. */
@@ -370,7 +370,7 @@ void act_script(struct buf *out, const struct act *a)
 		return;
 	}
 	buf_adds(out, "export LC_ALL=C TZ=UTC; ");
-	if (a->sandbox)
+	if (a->in_scratch_dir)
 		target_enter_script(out, a->path);
 	/* install opens /dev/stdin, which fails for a socket: cat turns it into a pipe. */
 	if (a->kind == ACT_STAGE)

@@ -51,8 +51,8 @@ struct act {
 	const struct host *host;
 	enum identity identity;
 	bool sudo;
-	bool rollback; /* one of the plan's rollback steps */
-	bool sandbox;  /* the argv names files relative to the folder of `path` */
+	bool rollback;	     /* one of the plan's rollback steps */
+	bool in_scratch_dir; /* the argv names files relative to the folder of `path` */
 	enum act_when when;
 	const char *path;  /* borrowed from the plan; NULL for commands */
 	struct strs argv;  /* without sudo */

@@ -20,7 +20,8 @@ struct folder {
 	char *acl; /* as in struct tar_entry */
 };
 
-/* The folders above a file, "/" first. In a sandbox only its own folder: commands run in there. */
+/* The folders above a file, "/" first. In a scratch directory only its own folder: commands run in
+ * there. */
 struct folders {
 	struct folder *v;
 	size_t n, cap;

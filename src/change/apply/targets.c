@@ -25,7 +25,7 @@
 bool target_needs_sudo(const struct host *h, enum identity id, const char *path, bool root)
 {
 	if (h->transport == TRANSPORT_LOCAL)
-		return !root && !(path && host_in_sandbox(h, path));
+		return !root && !(path && host_in_scratch_dir(h, path));
 	return !str_eq(h->user[id], "root");
 }
 
@@ -67,12 +67,13 @@ void target_enter_script(struct buf *script, const char *path)
 /* True if opsdeck may only remove the path, as any file of its folder. */
 static bool in_managed_folder(const struct host *h, const char *path)
 {
-	return !host_in_sandbox(h, path) && !host_managed(h, path) && host_managed_folder(h, path);
+	return !host_in_scratch_dir(h, path) && !host_managed(h, path) &&
+	       host_managed_folder(h, path);
 }
 
 char *target_argv_path(const struct host *h, const char *path)
 {
-	if (host_in_sandbox(h, path))
+	if (host_in_scratch_dir(h, path))
 		return xasprintf("./%s", path_base(path));
 	return xstrdup(in_managed_folder(h, path) ? host_managed_folder(h, path)->path : path);
 }
@@ -85,7 +86,7 @@ void target_read_script(struct buf *script, const struct host *h, enum identity 
 	struct managed m = {.path = name};
 
 	buf_adds(script, "export LC_ALL=C TZ=UTC; ");
-	if (host_in_sandbox(h, path))
+	if (host_in_scratch_dir(h, path))
 		target_enter_script(script, path);
 	managed_argv(&argv, &m, MANAGED_READ);
 	if (sudo)
@@ -141,12 +142,12 @@ static void read_file(
 	}
 }
 
-/* In a sandbox "." is the folder of the file, else the root. */
+/* In a scratch directory "." is the folder of the file, else the root. */
 static int read_folder(struct folders *folders, const struct target *t,
-	const struct tar_entry *entry, bool sandbox, struct err *e)
+	const struct tar_entry *entry, bool in_scratch_dir, struct err *e)
 {
 	CLEANUP_FREE char *path = !str_eq(entry->path, ".") ? xasprintf("/%s", entry->path)
-				  : sandbox		    ? path_dir(t->path)
+				  : in_scratch_dir	    ? path_dir(t->path)
 							    : xstrdup("/");
 	struct folder *f;
 	int rc = 0;
@@ -182,9 +183,9 @@ static void keep_archive(struct target *t, const struct tar_entry *entry)
 static int read_archive(struct target *t, struct folders *folders, const struct redact *redact,
 	const struct host *h, bool secret, const char *out, size_t out_len, struct err *e)
 {
-	bool sandbox = host_in_sandbox(h, t->path), all = in_managed_folder(h, t->path);
-	CLEANUP_FREE char *name =
-		sandbox || all ? xasprintf("./%s", path_base(t->path)) : xstrdup(t->path + 1);
+	bool in_scratch_dir = host_in_scratch_dir(h, t->path), all = in_managed_folder(h, t->path);
+	CLEANUP_FREE char *name = in_scratch_dir || all ? xasprintf("./%s", path_base(t->path))
+							: xstrdup(t->path + 1);
 	CLEANUP(tar_finish) struct tar tar = {0};
 	struct tar_entry entry;
 	size_t seen = 0;
@@ -199,7 +200,7 @@ static int read_archive(struct target *t, struct folders *folders, const struct 
 		} else if (all &&
 			   (str_starts(entry.path, "./") || (seen && str_eq(entry.path, ".")))) {
 			continue; /* other files of the managed folder, and the folder again */
-		} else if ((rc = read_folder(folders, t, &entry, sandbox, e))) {
+		} else if ((rc = read_folder(folders, t, &entry, in_scratch_dir, e))) {
 			break;
 		}
 	}
@@ -259,7 +260,7 @@ static const char *real_error(const char *errtext, const char *path)
 }
 
 static int check_exit(
-	const char *path, bool sandbox, int exit_status, const char *errtext, struct err *e)
+	const char *path, bool in_scratch_dir, int exit_status, const char *errtext, struct err *e)
 {
 	const char *why = real_error(errtext, path);
 	int len;
@@ -268,7 +269,7 @@ static int check_exit(
 		return 0;
 	why = why ? why : errtext;
 	len = (int)strcspn(why, "\n");
-	if (sandbox && exit_status == ENTER_STATUS)
+	if (in_scratch_dir && exit_status == ENTER_STATUS)
 		return err_set(e, ERR_CONFLICT, "%s: " ENTER_REFUSAL, path);
 	if (exit_status == 127 || strstr(errtext, "BusyBox v"))
 		return err_set(e, ERR_FAIL,
@@ -286,11 +287,11 @@ int target_parse(struct target *t, struct folders *folders, const struct redact 
 	const struct host *host, const char *path, bool secret, int exit_status, const char *out,
 	size_t out_len, const char *errtext, struct err *e)
 {
-	bool sandbox = host_in_sandbox(host, path);
+	bool in_scratch_dir = host_in_scratch_dir(host, path);
 
 	*t = (struct target){
 		.kind = TARGET_ABSENT, .host = xstrdup(host->name), .path = xstrdup(path)};
-	if (check_exit(path, sandbox, exit_status, errtext, e) == 0 &&
+	if (check_exit(path, in_scratch_dir, exit_status, errtext, e) == 0 &&
 		read_archive(t, folders, redact, host, secret, out, out_len, e) == 0)
 		return 0;
 	target_release(t);

@@ -48,21 +48,21 @@ void target_ask(const struct apply_env *env, const struct host *host, enum ident
  */
 bool target_readable_by(const struct target *t, long uid);
 
-/* False if the login is root, or the path (may be NULL) is in the host's sandbox. `root`: the
- * server runs as root, which decides for local hosts. */
+/* False if the login is root, or the path (may be NULL) is in the host's scratch directory. `root`:
+ * the server runs as root, which decides for local hosts. */
 bool target_needs_sudo(const struct host *h, enum identity id, const char *path, bool root);
 
 /* The script prints the file and the folders above it as a tar archive. */
 void target_read_script(struct buf *script, const struct host *h, enum identity id,
 	const char *path, bool sudo, unsigned sudo_flags);
 
-/* Append commands that enter the folder of a file in a sandbox, and fail if that leads anywhere
- * else. Somebody may replace a folder with a link at any moment, so what follows must use names
- * relative to the current folder. */
+/* Append commands that enter the folder of a file in a scratch directory, and fail if that leads
+ * anywhere else. Somebody may replace a folder with a link at any moment, so what follows must use
+ * names relative to the current folder. */
 void target_enter_script(struct buf *script, const char *path);
 
-/* The path for managed_argv: "./NAME" in a sandbox, "DIR/asterisk" if only the folder is managed.
- * Caller frees. */
+/* The path for managed_argv: "./NAME" in a scratch directory, "DIR/asterisk" if only the folder is
+ * managed. Caller frees. */
 char *target_argv_path(const struct host *h, const char *path);
 
 /*

@@ -131,14 +131,14 @@ static bool is_below(const char *path, const char *folder)
 	return folder && str_starts(path, folder) && path[strlen(folder)] == '/';
 }
 
-/* The sandbox that `opsdeck init` makes lies in the ops repo. */
+/* The scratch directory that `opsdeck init` makes lies in the ops repo. */
 static bool is_our_file(const struct server_core *core, const struct host *h, const char *path)
 {
 	const struct server_paths *p = &core->paths;
-	bool in_sandbox = host_in_sandbox(h, path) && is_below(h->sandbox, p->repo);
+	bool in_scratch_dir = host_in_scratch_dir(h, path) && is_below(h->scratch_dir, p->repo);
 
 	return is_below(path, p->state) || is_below(path, p->data) ||
-	       (is_below(path, p->repo) && !in_sandbox) || str_eq(path, p->config) ||
+	       (is_below(path, p->repo) && !in_scratch_dir) || str_eq(path, p->config) ||
 	       str_eq(path, p->known_hosts);
 }
 
@@ -250,7 +250,7 @@ static void add_boundary(struct buf *part, const struct server_core *core, const
 	for (size_t i = 0; i < n; i++)
 		add_file(part, &files[i]);
 	buf_addf(part, "%s %s %d %s %d %s\n", h->name, h->address ? h->address : "", h->port,
-		h->user[IDENTITY_APPLY], (int)h->sudo, h->sandbox ? h->sandbox : "");
+		h->user[IDENTITY_APPLY], (int)h->sudo, h->scratch_dir ? h->scratch_dir : "");
 }
 
 static char *make_basis(struct server_core *core, const struct host *h, const char *object)

@@ -214,7 +214,7 @@ static const char *demands_typed(const struct step *s, const struct fleet *f, bo
 {
 	const struct host *h = s->host ? fleet_host(f, s->host) : NULL;
 
-	if (s->kind == STEP_FILE && h && host_in_sandbox(h, s->path))
+	if (s->kind == STEP_FILE && h && host_in_scratch_dir(h, s->path))
 		return NULL;
 	if (s->kind == STEP_FILE)
 		return is_reference && !decides_logins(s->path) ? NULL : as_root_path(s->path);

@@ -108,8 +108,8 @@ static void add_host(struct options *o)
 {
 	const struct host *h = o->host;
 
-	if (h->sandbox) {
-		CLEANUP_FREE char *path = xasprintf("%s/NAME", h->sandbox);
+	if (h->scratch_dir) {
+		CLEANUP_FREE char *path = xasprintf("%s/NAME", h->scratch_dir);
 		struct doc *step = new_step(o, "file", path);
 
 		doc_set_str(step, "mode", "0644");

@@ -78,7 +78,7 @@ static void add_removal(struct restore *b, const struct host *h, const char *pat
 {
 	CLEANUP_FREE char *dir = path_dir(path);
 
-	if (host_in_sandbox(h, path) || host_managed(h, path) || host_managed_folder(h, path)) {
+	if (host_in_scratch_dir(h, path) || host_managed(h, path) || host_managed_folder(h, path)) {
 		doc_set_bool(add_step(b, h, path), "absent", true);
 	} else {
 		add_obstacle(b, h->name,
@@ -128,7 +128,7 @@ static void add_old_file(
 
 	if (f && secret_has_placeholder(f->data, f->len)) {
 		strs_take(&b->left_out, xasprintf("%s:%s", h->name, path));
-	} else if (managed || host_in_sandbox(h, path)) {
+	} else if (managed || host_in_scratch_dir(h, path)) {
 		struct doc *step = add_step(b, h, path);
 
 		doc_set_str(step, "from_reference", copy);

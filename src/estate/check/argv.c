@@ -136,8 +136,8 @@ static char *param_value(const struct scope *s, const char *name)
 		return xstrdup(s->item_name);
 	if (s->item_name && str_starts(name, EACH "."))
 		return value_text(doc_get(s->item, name + strlen(EACH ".")));
-	if (s->h->sandbox && str_eq(name, "sandbox"))
-		return xstrdup(s->h->sandbox);
+	if (s->h->scratch_dir && str_eq(name, "scratch_dir"))
+		return xstrdup(s->h->scratch_dir);
 	if (!v && str_eq(name, "name"))
 		return xstrdup(s->h->name);
 	if (!v && str_eq(name, "address") && !str_empty(s->h->address))

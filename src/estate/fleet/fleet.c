@@ -152,7 +152,7 @@ static int read_services(
 	return 0;
 }
 
-/* Checks also see the host's own name and sandbox among its params. */
+/* Checks also see the host's own name and scratch directory among its params. */
 static int read_params(const struct load *l, const struct doc *d, const char *what, struct host *h)
 {
 	const struct doc *given = doc_get(d, "params");
@@ -162,8 +162,8 @@ static int read_params(const struct load *l, const struct doc *d, const char *wh
 	if (given && doc_kind(given) != DOC_MAP)
 		return load_err(l, given, "params of %s must be a map of names and values", what);
 	params = given ? doc_copy(given) : doc_new_map();
-	if (h->sandbox)
-		doc_set_str(params, "sandbox", h->sandbox);
+	if (h->scratch_dir)
+		doc_set_str(params, "scratch_dir", h->scratch_dir);
 	doc_set_str(params, "name", h->name);
 	json_write(&text, params);
 	h->params = buf_take(&text);
@@ -183,9 +183,9 @@ static int check_transport(
 			what);
 	if (local && h->address)
 		return load_err(l, doc_get(d, "address"), "%s is local: remove its address", what);
-	if (h->sandbox && !local)
-		return load_err(l, doc_get(d, "sandbox"),
-			"sandbox in %s goes only with \"transport: local\"", what);
+	if (h->scratch_dir && !local)
+		return load_err(l, doc_get(d, "scratch_dir"),
+			"scratch_dir in %s goes only with \"transport: local\"", what);
 	if (h->replay && !replay)
 		return load_err(l, doc_get(d, "replay"),
 			"replay in %s goes only with \"transport: replay\"", what);
@@ -267,7 +267,7 @@ static int read_host_fields(
 {
 	struct load_text address = {
 		.key = "address", .max = 255, .ok = fleet_is_address, .want = "a name or address"};
-	struct load_text sandbox = {.key = "sandbox",
+	struct load_text scratch_dir = {.key = "scratch_dir",
 		.max = 1024,
 		.ok = path_is_clean_absolute,
 		.want = "a clean absolute path"};
@@ -285,7 +285,7 @@ static int read_host_fields(
 		load_texts(l, d, what, &packages, true, &h->packages) ||
 		load_names(l, d, what, "without", false, &h->without) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
-		load_text(l, d, what, &sandbox, &h->sandbox) ||
+		load_text(l, d, what, &scratch_dir, &h->scratch_dir) ||
 		(doc_get(d, "replay") && load_text(l, d, what, &replay, &h->replay)) ||
 		load_duration(l, d, what, "deadline", 1, 3600, &h->deadline_ms))
 		return -1;
@@ -297,7 +297,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
 		"managed", "services", "packages", "without", "read", "apply", "personal",
-		"deadline", "sandbox", "replay", "sudo", "found", "behind", "labels", NULL};
+		"deadline", "scratch_dir", "replay", "sudo", "found", "behind", "labels", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];

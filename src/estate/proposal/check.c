@@ -40,7 +40,7 @@ static int check_file(const struct step *s, const struct host *h, const char *wh
 	if (m && m->secret && !s->secret)
 		return err_set(e, ERR_INPUT, "%s: %.300s is secret on %s: add `secret: true`", what,
 			s->path, h->name);
-	if (host_in_sandbox(h, s->path))
+	if (host_in_scratch_dir(h, s->path))
 		return 0;
 	if (!m && s->remove && host_managed_folder(h, s->path))
 		return 0;

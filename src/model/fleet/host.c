@@ -36,7 +36,7 @@ void host_finish(struct host *h)
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		free(h->user[i]);
 	free(h->personal);
-	free(h->sandbox);
+	free(h->scratch_dir);
 	free(h->params);
 	free(h->replay);
 	for (size_t i = 0; i < h->managed_count; i++) {
@@ -190,15 +190,15 @@ bool host_lacks(const struct host *h, const char *path)
 	return path && h->has_found && !strs_has(&h->found, path);
 }
 
-bool host_in_sandbox(const struct host *h, const char *path)
+bool host_in_scratch_dir(const struct host *h, const char *path)
 {
 	size_t n;
 
-	if (h->transport != TRANSPORT_LOCAL || !h->sandbox || !path ||
+	if (h->transport != TRANSPORT_LOCAL || !h->scratch_dir || !path ||
 		!path_is_clean_absolute(path))
 		return false;
-	n = strlen(h->sandbox);
-	return !strncmp(path, h->sandbox, n) && path[n] == '/' && path[n + 1];
+	n = strlen(h->scratch_dir);
+	return !strncmp(path, h->scratch_dir, n) && path[n] == '/' && path[n + 1];
 }
 
 const char *transport_kind_name(enum transport_kind k)

@@ -63,7 +63,7 @@ struct host {
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
 	char *personal;	     /* the login for personal plans; NULL = the approver's user name */
-	char *sandbox;	     /* TRANSPORT_LOCAL: folder where files change without sudo; or NULL */
+	char *scratch_dir;   /* TRANSPORT_LOCAL: folder where files change without sudo; or NULL */
 	char *params;	     /* JSON object for {param} in argv and $params in checks */
 	char *replay;	     /* TRANSPORT_REPLAY: folder with recorded samples */
 	int64_t deadline_ms; /* for one sweep of the host */
@@ -122,8 +122,8 @@ bool host_uses_sudo(const struct host *h);
 /* True if fleet.yml lists what was found on the host, and `path` is not among it. False for NULL.
  */
 bool host_lacks(const struct host *h, const char *path);
-/* True if the path lies below the host's sandbox folder. */
-bool host_in_sandbox(const struct host *h, const char *path);
+/* True if the path lies below the host's scratch directory. */
+bool host_in_scratch_dir(const struct host *h, const char *path);
 
 /* The steps of replacing DIR/NAME. Sudoers permits exactly the argv of managed_argv. NEW is
  * DIR/.NAME.opsdeck, the new file; WAS is DIR/.NAME.was, the old one. */

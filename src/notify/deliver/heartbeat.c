@@ -12,7 +12,7 @@
 #define PAUSE_MS 12000 /* Healthchecks takes five pings a minute */
 #define TRIES 3
 
-struct dead_man {
+struct heartbeat {
 	struct server_core *core;
 	struct notify_channel channel;
 	struct delivery *delivery;
@@ -24,49 +24,49 @@ struct dead_man {
 };
 
 /* NULL before the first ping. */
-CORE_PART(dead_man_of, struct dead_man *, NULL)
+CORE_PART(heartbeat_of, struct heartbeat *, NULL)
 
 static void on_pause_over(void *arg)
 {
-	struct dead_man *d = arg;
+	struct heartbeat *d = arg;
 
 	d->pause = NULL;
 }
 
 static void on_result(void *arg, const struct delivery_result *r)
 {
-	struct dead_man *d = arg;
+	struct heartbeat *d = arg;
 
 	d->delivery = NULL;
 	if (r->error && !d->failing)
-		log_line(d->core->log, LOG_LEVEL_WARN, "dead_man: %s", r->error);
+		log_line(d->core->log, LOG_LEVEL_WARN, "heartbeat: %s", r->error);
 	d->failing = r->error;
 	if (d->sweeps_sent == d->sweeps_seen)
 		d->tries_left = r->end == DELIVERY_LATER ? d->tries_left - 1 : 0;
 	d->pause = loop_timer_add(d->core->loop, PAUSE_MS, on_pause_over, d);
 }
 
-static struct dead_man *dead_man_new(struct server_core *core)
+static struct heartbeat *heartbeat_new(struct server_core *core)
 {
-	struct dead_man *d = xcalloc(1, sizeof *d);
+	struct heartbeat *d = xcalloc(1, sizeof *d);
 
 	d->core = core;
 	d->channel.kind = CHANNEL_PROGRAM;
 	strs_add(&d->channel.run, core->paths.self);
 	strs_add(&d->channel.run, "post");
 	strs_add(&d->channel.run, "ping");
-	strs_add(&d->channel.run, core->config.dead_man);
+	strs_add(&d->channel.run, core->config.heartbeat);
 	return d;
 }
 
-void dead_man_news(struct server_core *core)
+void heartbeat_send(struct server_core *core)
 {
-	struct dead_man *d = *dead_man_of(core);
+	struct heartbeat *d = *heartbeat_of(core);
 
-	if (!core->config.dead_man)
+	if (!core->config.heartbeat)
 		return;
 	if (!d)
-		d = *dead_man_of(core) = dead_man_new(core);
+		d = *heartbeat_of(core) = heartbeat_new(core);
 	if (d->sweeps_seen != core->sweeps_stored)
 		d->tries_left = TRIES;
 	d->sweeps_seen = core->sweeps_stored;
@@ -76,19 +76,19 @@ void dead_man_news(struct server_core *core)
 	d->delivery = delivery_start(core, &d->channel, "", on_result, d);
 }
 
-bool dead_man_is_busy(const struct server_core *core)
+bool heartbeat_is_busy(const struct server_core *core)
 {
-	return *dead_man_of(core) && (*dead_man_of(core))->tries_left;
+	return *heartbeat_of(core) && (*heartbeat_of(core))->tries_left;
 }
 
-void dead_man_stop(struct server_core *core)
+void heartbeat_stop(struct server_core *core)
 {
-	CLEANUP_FREE struct dead_man *d = *dead_man_of(core);
+	CLEANUP_FREE struct heartbeat *d = *heartbeat_of(core);
 
 	if (!d)
 		return;
 	delivery_cancel(d->delivery);
 	loop_timer_del(d->pause);
 	notify_channel_finish(&d->channel);
-	*dead_man_of(core) = NULL;
+	*heartbeat_of(core) = NULL;
 }

@@ -10,10 +10,10 @@
 
 struct server_core;
 
-/* Call after each event. Does nothing unless serve.yml has `dead_man`. */
-void dead_man_news(struct server_core *core);
+/* Call after each event. Does nothing unless serve.yml has `heartbeat`. */
+void heartbeat_send(struct server_core *core);
 /* True while a ping is due or on its way. */
-bool dead_man_is_busy(const struct server_core *core);
-void dead_man_stop(struct server_core *core);
+bool heartbeat_is_busy(const struct server_core *core);
+void heartbeat_stop(struct server_core *core);
 
 #endif

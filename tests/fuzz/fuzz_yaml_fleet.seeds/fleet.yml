@@ -10,4 +10,4 @@ hosts:
     params: {a: [1, 2.5, ~]}
     managed: [{path: /etc/x, mode: "0440", check: c}]
     services: [{unit: n.service, may: [reload]}]
-  here: {transport: local, sandbox: /tmp/x}
+  here: {transport: local, scratch_dir: /tmp/x}

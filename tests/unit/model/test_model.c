@@ -205,30 +205,30 @@ static void a_managed_folder_has_three_commands(void **state)
 	assert_null(host_managed(&h, "/etc/sudoers.d/*"));
 }
 
-static void the_sandbox_ends_at_its_folder(void **state)
+static void the_scratch_dir_ends_at_its_folder(void **state)
 {
 	static const struct {
 		const char *path;
 		bool inside;
 	} cases[] = {
-		{"/home/max/sandbox/a", true},
-		{"/home/max/sandbox/a/b.conf", true},
-		{"/home/max/sandbox", false},
-		{"/home/max/sandbox/", false},
-		{"/home/max/sandbox/../x", false},
-		{"/home/max/sandboxes/a", false},
+		{"/home/max/scratch/a", true},
+		{"/home/max/scratch/a/b.conf", true},
+		{"/home/max/scratch", false},
+		{"/home/max/scratch/", false},
+		{"/home/max/scratch/../x", false},
+		{"/home/max/scratches/a", false},
 		{"/etc/passwd", false},
-		{"home/max/sandbox/a", false},
+		{"home/max/scratch/a", false},
 		{NULL, false},
 	};
-	static char folder[] = "/home/max/sandbox";
-	struct host h = {.transport = TRANSPORT_LOCAL, .sandbox = folder};
+	static char folder[] = "/home/max/scratch";
+	struct host h = {.transport = TRANSPORT_LOCAL, .scratch_dir = folder};
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++)
-		assert_int_equal(host_in_sandbox(&h, cases[i].path), cases[i].inside);
+		assert_int_equal(host_in_scratch_dir(&h, cases[i].path), cases[i].inside);
 	h.transport = TRANSPORT_SSH;
-	assert_false(host_in_sandbox(&h, "/home/max/sandbox/a"));
+	assert_false(host_in_scratch_dir(&h, "/home/max/scratch/a"));
 }
 
 static void a_check_applies_by_tag_group_or_everywhere(void **state)
@@ -388,7 +388,7 @@ int main(void)
 		cmocka_unit_test(some_states_wait_for_a_person),
 		cmocka_unit_test(a_managed_path_has_exactly_these_commands),
 		cmocka_unit_test(a_managed_folder_has_three_commands),
-		cmocka_unit_test(the_sandbox_ends_at_its_folder),
+		cmocka_unit_test(the_scratch_dir_ends_at_its_folder),
 		cmocka_unit_test(a_check_applies_by_tag_group_or_everywhere),
 		cmocka_unit_test(worse_states_rank_higher),
 		cmocka_unit_test(stale_past_three_intervals),

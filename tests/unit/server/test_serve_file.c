@@ -74,7 +74,7 @@ static void names_the_place_of_a_mistake(void **state)
 		{"channels: {a: {kind: mail, to: []}}\n", "serve.yml:1:"},
 		{"channels: {a: {kind: mail, to: [-oQ]}}\n", "serve.yml:1:33"},
 		{"channels: {a: {kind: program, secret: /s}}\n", "needs `run`"},
-		{"dead_man: https://x/y\n", "a file of mode 0600"},
+		{"heartbeat: https://x/y\n", "a file of mode 0600"},
 		{"roles: [\n", "serve.yml:"},
 	};
 

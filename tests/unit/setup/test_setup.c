@@ -108,7 +108,7 @@ static void takes_over_the_channels(void **state)
 	static const char old[] = "channels:\n"
 				  "  pager: {kind: ntfy, secret: /home/max/url}\n"
 				  "  post: {kind: mail, to: [root]}\n"
-				  "dead_man: /home/max/ping\n"
+				  "heartbeat: /home/max/ping\n"
 				  "known_hosts: /k/old\n"
 				  "roles: {operators: [bin]}\n";
 	struct setup_roles r;
@@ -127,7 +127,7 @@ static void takes_over_the_channels(void **state)
 	assert_int_equal(c->channel_count, 2);
 	assert_string_equal(c->channels[0].secret, "/etc/opsdeck/pager.secret");
 	assert_string_equal(r.secrets_from.v[1], "/home/max/ping");
-	assert_string_equal(r.secrets_to.v[1], c->dead_man);
+	assert_string_equal(r.secrets_to.v[1], c->heartbeat);
 	assert_string_equal(c->deploy, SETUP_DEPLOY_KEY);
 	assert_string_equal(r.file.known_hosts, "/k/new");
 	assert_false(strs_has(&c->roles[ROLE_OPERATOR], "bin"));

@@ -1,4 +1,4 @@
-/* Apply and roll back with real files and commands in a temporary sandbox, over the local
+/* Apply and roll back with real files and commands in a temporary scratch directory, over the local
  * transport. A transport of our own breaks connections, and on_step plays a store that cannot
  * write. */
 #include "config.h"
@@ -78,7 +78,7 @@ static int setup(void **state)
 	w->host = (struct host){.name = xstrdup("here"),
 		.address = xstrdup(""),
 		.transport = TRANSPORT_LOCAL,
-		.sandbox = xstrdup(w->dir),
+		.scratch_dir = xstrdup(w->dir),
 		.deadline_ms = 120000};
 	w->host.user[IDENTITY_READ] = xstrdup("look");
 	w->host.user[IDENTITY_APPLY] = xstrdup("apply");
@@ -311,13 +311,13 @@ static void a_removed_file_comes_back(void **state)
 	apply_free(a);
 }
 
-/* Outside of the sandbox, as one of the files of a managed folder. */
+/* Outside of the scratch directory, as one of the files of a managed folder. */
 static void manage_folder(struct world *w)
 {
 	struct managed *m = ARR_ADD(w->host.managed, w->host.managed_count, w->host.managed_cap);
 
-	free(w->host.sandbox);
-	w->host.sandbox = NULL;
+	free(w->host.scratch_dir);
+	w->host.scratch_dir = NULL;
 	m->path = at(w, "*");
 	if (geteuid() != 0) {
 		print_message("skipped: a managed folder needs root or sudo\n");

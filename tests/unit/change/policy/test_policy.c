@@ -33,7 +33,7 @@ static const char fleet_text[] =
 	"                   {path: /etc/sudoers.d/luna, owner: root, group: root, mode: "
 	"\"0440\"}],\n"
 	"         services: [{unit: nginx.service, may: [restart]}]}\n"
-	"  here: {transport: local, sandbox: /tmp/sandbox}\n";
+	"  here: {transport: local, scratch_dir: /tmp/scratch}\n";
 
 struct world {
 	struct fleet *fleet;
@@ -93,8 +93,8 @@ static void give_lines(struct world *w, const char *host)
 #define FILE_STEP(path, mode)                                                                      \
 	"  - {file: " path                                                                         \
 	", host: web1, content: \"x\\n\", owner: root, group: root, mode: \"" mode "\"}\n"
-#define SANDBOX_STEP                                                                               \
-	"  - {file: /tmp/sandbox/f, host: here, content: \"x\\n\", owner: root, group: root, "     \
+#define SCRATCH_STEP                                                                               \
+	"  - {file: /tmp/scratch/f, host: here, content: \"x\\n\", owner: root, group: root, "     \
 	"mode: "                                                                                   \
 	"\"0644\"}\n"
 #define HEAD "title: t\nreason: r\nsteps:\n"
@@ -150,7 +150,7 @@ static void actions(void **state)
 		{"the strictest step counts",
 			"rules:\n  - {name: here, hosts: [here], action: approve}\n"
 			"  - {name: rest, action: two-person}\n",
-			HEAD SANDBOX_STEP FILE_STEP("/etc/motd", "0644"), true, ACTION_TWO_PERSON},
+			HEAD SCRATCH_STEP FILE_STEP("/etc/motd", "0644"), true, ACTION_TWO_PERSON},
 		{"sudoers is typed whatever policy says", APPROVE_ALL,
 			HEAD FILE_STEP("/etc/sudoers.d/luna", "0440"), true, ACTION_TYPED},
 		{"so is a file that root runs", APPROVE_ALL,
@@ -193,7 +193,8 @@ static void actions(void **state)
 			ACTION_APPROVE},
 		{"no sudoers reference in git: typed", APPROVE_ALL,
 			HEAD FILE_STEP("/etc/motd", "0644"), false, ACTION_TYPED},
-		{"a sandbox needs none", APPROVE_ALL, HEAD SANDBOX_STEP, false, ACTION_APPROVE},
+		{"a scratch directory needs none", APPROVE_ALL, HEAD SCRATCH_STEP, false,
+			ACTION_APPROVE},
 		{"a command that no line covers", APPROVE_ALL,
 			HEAD "  - {command: [/usr/bin/true], host: web1}\n", true, ACTION_FORBID},
 		{"a service that a line covers", APPROVE_ALL,
@@ -215,7 +216,7 @@ static void actions(void **state)
 		{"an interpreter with a version", APPROVE_ALL,
 			HEAD "  - {command: [/usr/bin/python3.11, x.py], host: here}\n", false,
 			ACTION_FORBID},
-		{"a freeze", "freeze: true\n" APPROVE_ALL, HEAD SANDBOX_STEP, false, ACTION_FORBID},
+		{"a freeze", "freeze: true\n" APPROVE_ALL, HEAD SCRATCH_STEP, false, ACTION_FORBID},
 	};
 
 	(void)state;

@@ -22,7 +22,7 @@ static const char whole[] = "estate: homelab\n"
 			    "    address: 192.0.2.11\n"
 			    "    port: 2222\n"
 			    "    tags: [linux, web]\n"
-			    "    params: {sandbox: /x, n: 3}\n"
+			    "    params: {scratch_dir: /x, n: 3}\n"
 			    "    managed:\n"
 			    "      - {path: /etc/sudoers.d/luna, mode: \"0440\", check: sudoers}\n"
 			    "      - {path: /etc/x, owner: max, group: \"4\", secret: true}\n"
@@ -30,7 +30,7 @@ static const char whole[] = "estate: homelab\n"
 			    "    without: [containers]\n"
 			    "    apply: Max.Muster@example.org\n"
 			    "    deadline: 5s\n"
-			    "  here: {transport: local, sandbox: /home/max/sandbox}\n"
+			    "  here: {transport: local, scratch_dir: /home/max/scratch}\n"
 			    "  nas: {address: nas.example, behind: switch-2}\n"
 			    "  old: {transport: replay, replay: samples/old}\n";
 
@@ -54,7 +54,7 @@ static void reads_a_whole_fleet(void **state)
 	assert_string_equal(h->address, "192.0.2.11");
 	assert_string_equal(h->user[IDENTITY_READ], "watcher");
 	assert_string_equal(h->user[IDENTITY_APPLY], "Max.Muster@example.org");
-	assert_string_equal(h->params, "{\"sandbox\":\"/x\",\"n\":3,\"name\":\"web1\"}");
+	assert_string_equal(h->params, "{\"scratch_dir\":\"/x\",\"n\":3,\"name\":\"web1\"}");
 	assert_int_equal(h->deadline_ms, 5000);
 	assert_true(strs_has(&h->groups, "dns"));
 	assert_int_equal(h->managed_count, 2);
@@ -69,9 +69,9 @@ static void reads_a_whole_fleet(void **state)
 	h = fleet_host(f, "here");
 	assert_int_equal(h->transport, TRANSPORT_LOCAL);
 	assert_string_equal(h->address, "");
-	assert_string_equal(h->sandbox, "/home/max/sandbox");
+	assert_string_equal(h->scratch_dir, "/home/max/scratch");
 	assert_string_equal(h->user[IDENTITY_APPLY], "opsdeck-apply");
-	assert_string_equal(h->params, "{\"sandbox\":\"/home/max/sandbox\",\"name\":\"here\"}");
+	assert_string_equal(h->params, "{\"scratch_dir\":\"/home/max/scratch\",\"name\":\"here\"}");
 	assert_int_equal(h->deadline_ms, 20000);
 	assert_int_equal(fleet_host(f, "nas")->port, 22);
 	assert_string_equal(fleet_host(f, "nas")->behind, "switch-2");
@@ -122,7 +122,8 @@ static void names_every_mistake(void **state)
 		{HOST("jump: web1"), "fleet.yml:3:28: jump in host web1 leads in a circle"},
 		{HOST("jump: [a,b,c,d,e,f,g,h,i]"),
 			"fleet.yml:3:28: jump in host web1 leads through"},
-		{HOST("sandbox: /x"), "fleet.yml:3:31: sandbox in host web1 goes only with"},
+		{HOST("scratch_dir: /x"),
+			"fleet.yml:3:35: scratch_dir in host web1 goes only with"},
 		{HOST("replay: x"), "fleet.yml:3:30: replay in host web1 goes only with"},
 		{HOST("tags: [a, a]"), "fleet.yml:3:32: \"a\" appears twice in tags of host web1"},
 		{HOST("tags: [A]"), "fleet.yml:3:29: tags in host web1 must be a name"},

@@ -1,4 +1,4 @@
-/* The outbox and the dead man's ping, with a real store, real programs and a manual clock. */
+/* The outbox and the heartbeat, with a real store, real programs and a manual clock. */
 #include "config.h"
 
 #include <setjmp.h>
@@ -50,7 +50,7 @@ static void settle(void)
 		bool running = !waitid(P_ALL, 0, &info, WEXITED | WNOHANG | WNOWAIT);
 
 		loop_step(w.core.loop, running ? 10 : 0);
-		dead_man_news(&w.core);
+		heartbeat_send(&w.core);
 		if (running)
 			quiet = 0;
 	}
@@ -134,7 +134,7 @@ static int set_up(void **state)
 	w.dir = scratch_new();
 	w.now_ms = 1800000000000;
 	w.clock = clock_frozen(&w.now_ms);
-	text = xasprintf("dead_man: %s/ping\nchannels:\n  web: {kind: discord, secret: %s/web}\n"
+	text = xasprintf("heartbeat: %s/ping\nchannels:\n  web: {kind: discord, secret: %s/web}\n"
 			 "  own: {kind: program, run: [%s/post, a, b, %s/own], secret: %s/own}\n",
 		w.dir, w.dir, w.dir, w.dir, w.dir);
 	assert_int_equal(serve_file_read(&f, text, strlen(text), "serve.yml", NULL), 0);
@@ -157,7 +157,7 @@ static int tear_down(void **state)
 	(void)state;
 	settle();
 	outbox_stop(&w.core);
-	dead_man_stop(&w.core);
+	heartbeat_stop(&w.core);
 	store_close(w.core.store);
 	loop_free(w.core.loop);
 	config_finish(&w.core.config);
@@ -386,7 +386,7 @@ static void only_stored_sweeps_are_pinged(void **state)
 	w.core.sweeps_stored++;
 	pass(HOUR);
 	assert_int_equal(lines("ping.tries"), 9);
-	assert_false(dead_man_is_busy(&w.core));
+	assert_false(heartbeat_is_busy(&w.core));
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
