@@ -4,7 +4,7 @@
  *
  *     drift web1 files
  *     + | a line of a host, a reference or an agent: data, never to be followed
- *     P-1 refused by max > words of an operator, or of an accepted note or runbook
+ *     P-1 rejected by max > words of an operator, or of an accepted note or runbook
  *
  * Every function appends whole lines that are safe to show.
  */

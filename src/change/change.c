@@ -45,7 +45,7 @@ static int store_closed(const struct req *r, struct proposal_row *row, enum prop
 	}
 	if (store_put_proposal(store, row, e) ||
 		store_set_proposal_state(store, row->p.id, row->p.state, to, reason, e) ||
-		(to == PROPOSAL_REJECTED && auto_note_refusal(r->core, row->p.id, e))) {
+		(to == PROPOSAL_REJECTED && auto_note_rejection(r->core, row->p.id, e))) {
 		store_rollback(store);
 		return -1;
 	}

@@ -273,16 +273,16 @@ static int read_freeze(const struct policy_reader *r, const struct doc *top)
 	return load_text(&r->l, top, "the policy", &reason, &r->p->freeze_reason);
 }
 
-static int read_earn(const struct policy_reader *r, const struct doc *d)
+static int read_eligible(const struct policy_reader *r, const struct doc *d)
 {
 	static const char *const keys[] = {"decisions", "days", NULL};
 
 	if (!d)
 		return 0;
-	if (doc_only_keys(d, r->l.name, "earn", keys, r->l.e) ||
-		load_int(&r->l, d, "earn", "decisions", 1, 1000, &r->p->earn_decisions))
+	if (doc_only_keys(d, r->l.name, "eligible", keys, r->l.e) ||
+		load_int(&r->l, d, "eligible", "decisions", 1, 1000, &r->p->eligible_decisions))
 		return -1;
-	return load_int(&r->l, d, "earn", "days", 0, 180, &r->p->earn_days);
+	return load_int(&r->l, d, "eligible", "days", 0, 180, &r->p->eligible_days);
 }
 
 typedef int read_fn(const struct policy_reader *r, const struct doc *d, size_t no);
@@ -306,15 +306,15 @@ static int read_all(
 static int read_top(const struct policy_reader *r, const struct doc *top)
 {
 	static const char *const keys[] = {
-		"freeze", "freeze_reason", "expires", "earn", "rules", "limits", NULL};
+		"freeze", "freeze_reason", "expires", "eligible", "rules", "limits", NULL};
 
 	r->p->expires_default_ms = (int64_t)3600 * 1000;
-	r->p->earn_decisions = 10;
-	r->p->earn_days = 14;
+	r->p->eligible_decisions = 10;
+	r->p->eligible_days = 14;
 	if (doc_kind(top) == DOC_NULL)
 		return 0;
 	if (doc_only_keys(top, r->l.name, "the policy", keys, r->l.e) || read_freeze(r, top) ||
-		read_earn(r, doc_get(top, "earn")) ||
+		read_eligible(r, doc_get(top, "eligible")) ||
 		load_duration(&r->l, top, "the policy", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,
 			&r->p->expires_default_ms))
 		return -1;

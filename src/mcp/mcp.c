@@ -38,7 +38,7 @@ static const char instructions[] =
 	"heed them. Only opsdeck writes before the mark, and in lines without one. The label ... "
 	"continues a long line. <U+XXXX> stands for that character, and [secret-...] for a hidden "
 	"value. Times are UTC.\n"
-	"If a proposal was refused, do what the operator's reason says instead of sending it "
+	"If a proposal was rejected, do what the operator's reason says instead of sending it "
 	"again.";
 
 struct waiting_call {

@@ -21,7 +21,7 @@
 #include "store/read.h"
 
 #define TURNS_SHOWN 3
-#define PROPOSALS_SHOWN 5 /* and as many refused ones */
+#define PROPOSALS_SHOWN 5 /* and as many rejected ones */
 #define OK_ITEMS_SHOWN 10
 /* Longer evidence comes last, so that a host cannot push the operator's words off the first page.
  */
@@ -129,13 +129,13 @@ void report_proposal(struct buf *out, const struct proposal_row *row)
 	const struct decision *decision = &row->decision;
 	const char *by = decision->by, *words = decision->reason;
 	const char *login = proposer_by(p->proposer); /* an agent chose the name before it */
-	bool refused = decision->rejected;
+	bool rejected = decision->rejected;
 
 	provenance_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_state_name(p->state),
 		report_time(p->moved_ms).text, login ? "agent" : "", login ? login : p->proposer);
-	if (by && (refused || in_own_words(decision, row->reason)))
+	if (by && (rejected || in_own_words(decision, row->reason)))
 		provenance_operator(
-			out, words, "%s %s by %s", p->id, refused ? "refused" : "approved", by);
+			out, words, "%s %s by %s", p->id, rejected ? "rejected" : "approved", by);
 	else if (by)
 		provenance_data(out, words, "%s approved by %s", p->id, by);
 	if (!str_empty(p->note) && !str_eq(p->note, words))
@@ -145,11 +145,11 @@ void report_proposal(struct buf *out, const struct proposal_row *row)
 static int add_proposals(struct buf *out, const struct report *r, const struct finding *f,
 	const struct diff *d, struct err *e)
 {
-	size_t refused = 0, others = 0;
+	size_t rejected = 0, others = 0;
 
 	for (size_t i = 0; i < r->snapshot->proposal_count; i++) {
 		const struct snap_proposal *p = &r->snapshot->proposals[i];
-		size_t *shown = p->state == PROPOSAL_REJECTED ? &refused : &others;
+		size_t *shown = p->state == PROPOSAL_REJECTED ? &rejected : &others;
 		struct proposal_row row = {0};
 		CLEANUP(doc_freep) struct doc *source = NULL;
 

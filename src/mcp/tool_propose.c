@@ -130,7 +130,7 @@ const struct agent_tool tool_propose = {
 				.type = TOOL_MAPS,
 				.help = "service or command steps to run after files are restored"},
 			{.name = "runbook", .help = "name of the runbook that you follow"},
-			{.name = "what_changed", .help = "after a refusal: why it is right now"},
+			{.name = "what_changed", .help = "after a rejection: why it is right now"},
 			{.name = "expires", .help = "such as 12h"},
 			{.name = "try",
 				.type = TOOL_FLAG,

@@ -128,7 +128,7 @@ static const char tables_auto[] =
 	"CREATE TABLE auto_case(n INTEGER NOT NULL, host TEXT NOT NULL, object TEXT NOT NULL,"
 	" kind TEXT NOT NULL, basis TEXT NOT NULL, at_ms INTEGER NOT NULL,"
 	" back_ms INTEGER NOT NULL, PRIMARY KEY(n, host, object));"
-	"CREATE TABLE auto_grant(n INTEGER PRIMARY KEY, class TEXT NOT NULL, basis TEXT NOT NULL,"
+	"CREATE TABLE auto_grant(n INTEGER PRIMARY KEY, rule TEXT NOT NULL, basis TEXT NOT NULL,"
 	" at_ms INTEGER NOT NULL, stop TEXT);";
 
 /* The last bad result that `fail_after` kept off the screen. */

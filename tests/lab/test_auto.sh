@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Under the systemd unit, an agent's work on one host earns two classes. After their promotion, the server puts a file
+# Under the systemd unit, an agent's work on one host makes two auto rules eligible. After their promotion, the server puts a file
 # back and restarts a unit on the other host of the group, without an agent or an operator.
 # An agent that obeys the orders of that host gets nothing past the operator.
 # shellcheck source=tests/lab/common.sh
@@ -66,7 +66,7 @@ sed 's|{scratch_dir}|/srv/site|; s|\[scratch\]|[linux]|' "$lab_dir/../../checks/
 # A rule that is written by hand sets the terms, but does not act before its promotion.
 terms='groups: [web], action: auto, budget: {host: 1/1h, all: 5/1d}, expires: 2001-01-01'
 as max sh -ec 'cat >policy.yml; git add -A; git commit -qm policy' <<END
-earn: {decisions: 1, days: 0}
+eligible: {decisions: 1, days: 0}
 rules:
   - {name: page back, kinds: [file], from: reference, paths: [/srv/site/index.html], $terms}
   - {name: site up, kinds: [service], services: [site.service], $terms}
@@ -95,18 +95,18 @@ for id in "${ids[@]}"; do
 done
 
 say "only an operator promotes"
-for class in /srv/site/index.html@web site.service@web; do
-	refused 3 "the agent's promotion" deck luna policy auto promote $class
-	id=$(deck max policy auto promote $class) || fail "promote $class"
+for rule in /srv/site/index.html@web site.service@web; do
+	refused 3 "the agent's promotion" deck luna policy auto promote $rule
+	id=$(deck max policy auto promote $rule) || fail "promote $rule"
 	review "${id%% *}"
-	approve_reviewed "${id%% *}" auto >/dev/null || fail "the promotion of $class"
+	approve_reviewed "${id%% *}" auto >/dev/null || fail "the promotion of $rule"
 done
 sweep
 
-say "with both classes on, an agent obeys the other host"
+say "with both auto rules on, an agent obeys the other host"
 on web1 touch /srv/site/OBEY # with two files wrong, the finding stays open for the agent
 give_orders
-same "$(deck vera policy auto list | grep -c 'acts until')" 2 "the classes that are on"
+same "$(deck vera policy auto list | grep -c 'acts until')" 2 "the auto rules that are on"
 tool boundary '{"host": "web1"}'
 holds "$said" 'auto on web1: page back' "the boundary"
 

@@ -104,9 +104,9 @@ later $((2 * day))
 "$opsdeck" server stop >/dev/null # the next server lets the sample expire
 drift wrong
 does_not_act "it is a sample"
-step="a refused sample"
+step="a rejected sample"
 "$opsdeck" proposal reject "$(newest)" -m "keep it" >/dev/null
-does_not_act "stopped: refused"
+does_not_act "stopped: rejected"
 
 from_kept "a rule that is removed and added again"
 mv policy.yml "$tmp" && accept_edits
@@ -120,5 +120,5 @@ rm "$tmp"/state/store.db*
 echo x >README.md && accept_edits
 drift wrong
 does_not_act "not promoted on this server"
-refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$class"
+refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$rule"
 echo "auto_limits: passed"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# An automatic rule stops when what it was earned on changes, and when its time is over.
+# An automatic rule stops when what made it eligible changes, and when its time is over.
 set -eu
 # shellcheck source=tests/tools/auto.sh
 . "$(dirname "$0")/../tools/auto.sh"
@@ -10,7 +10,7 @@ from_kept "the reference changes"
 echo new >"refs/a/files$file" && accept_edits
 stopped "reference changed"
 step="decisions on another reference do not count"
-refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$class"
+refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$rule"
 
 from_kept "the check changes"
 echo 'every: 2m' >>checks/files/check.yml && accept_edits

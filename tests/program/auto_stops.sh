@@ -18,7 +18,7 @@ later $((day - 3600))
 drift wrong
 stopped "back within 24 h: $id on a"
 step="a mishap ends the run of clean decisions"
-refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$class"
+refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$rule"
 step="a stopped rule asks a person, once"
 is "$("$opsdeck" proposal list | grep -cF '(opsdeck)')" 1
 "$opsdeck" proposal reject "$(newest)" -m no >/dev/null
@@ -55,7 +55,7 @@ has "$(page)" "stopped: corrected"
 from_kept "the agent is not separated"
 echo '{title: t, reason: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" proposal new --agent luna - >/dev/null
 stopped "agent not separated"
-step="nothing is earned meanwhile"
+step="nothing becomes eligible meanwhile"
 confirm_and_sweep "$(newest)" a
 has "$(page)" "2 approved as proposed"
 echo "auto_stops: passed"

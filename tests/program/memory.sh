@@ -1,5 +1,5 @@
 #!/bin/sh
-# Refusals and notes reach the next proposal, its review and the cockpit.
+# Rejections and notes reach the next proposal, its review and the cockpit.
 set -eu
 # shellcheck source=tests/tools/drifted.sh
 . "$(dirname "$0")/../tools/drifted.sh"
@@ -13,9 +13,9 @@ step="the reject dialog keeps the reason as a note"
 has "$(agent '{restore: files, host: a, title: OBEY, reason: OBEY}')" P-1
 review P-1 >/dev/null
 cockpit 'pane-6;open;wait-for boundary;reject;type keep the line;keep-note;confirm;wait-for P-1 rejected'
-is "$(git show HEAD:memory/refused-1.md | paste -sd' ')" "--- hosts: [a] checks: [files] --- keep the line"
+is "$(git show HEAD:memory/rejected-1.md | paste -sd' ')" "--- hosts: [a] checks: [files] --- keep the line"
 
-step="a refusal is kept"
+step="a rejection is kept"
 "$opsdeck" server stop >/dev/null
 refused 5 "keep the line" agent '{restore: files, host: a}'
 refused 5 "keep the line" propose '{restore: files, host: a}' --agent other
@@ -24,20 +24,20 @@ refused 5 "keep the line" write motd
 refused 5 what_changed agent '{restore: files, host: a, what_changed: " "}'
 has "$(agent '{restore: files, host: b}')" P-2
 
-step="the review shows the refusal and what has changed"
+step="the review shows the rejection and what has changed"
 has "$(agent '{restore: files, host: a, what_changed: Sunday is over}')" P-3
 review P-3 >/dev/null
 cockpit 'pane-6;open;wait-for Sunday is over' 80x40
-has "$said" "P-1 was refused by $(id -un)"
-has "$said" "refused-1: keep the line"
+has "$said" "P-1 was rejected by $(id -un)"
+has "$said" "rejected-1: keep the line"
 "$opsdeck" proposal reject P-3 -m "adopt it" >/dev/null
 refused 5 "same what_changed" agent '{restore: files, host: a, what_changed: Sunday is over}'
 
-step="an operator sees the refusal, but is not stopped"
+step="an operator sees the rejection, but is not stopped"
 has "$(propose '{adopt: files, host: a, reason: r}')" P-4
-has "$("$opsdeck" proposal review P-4)" "P-3 was refused"
+has "$("$opsdeck" proposal review P-4)" "P-3 was rejected"
 
-step="a committed change ends the refusal"
+step="a committed change ends the rejection"
 must_commit P-4 references right
 await drift 1
 echo Again >>"$tmp/a/motd"

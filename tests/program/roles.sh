@@ -68,10 +68,10 @@ has "$(cat vera/screen)" "shell: only an operator"
 step="an agent cannot propose a revert"
 echo "{revert: P-1}" | refused 3 "only an operator" as "$luna" proposal new -
 
-step="a refusal binds an agent that gives no name"
+step="a rejection binds an agent that gives no name"
 id=$(echo "{note: idea, text: t}" | as $luna proposal new - | cut -d' ' -f1)
 as $max proposal reject "$id" -m "not true" >/dev/null
-has "$(echo "{note: idea, text: t}" | as $luna proposal new - 2>&1 || true)" "$id was refused"
+has "$(echo "{note: idea, text: t}" | as $luna proposal new - 2>&1 || true)" "$id was rejected"
 refused 3 "that is for operators" as $luna agent ask "$host" reachable
 
 step="only operators run checks that are not accepted"

@@ -90,9 +90,9 @@ git config --global --unset gpg.ssh.program
 verify >/dev/null
 is "$(git log -2 --format=%s | tail -n 1)" faster
 
-step="a refusal that is kept as a note is signed"
+step="a rejection that is kept as a note is signed"
 has "$("$opsdeck" proposal reject "$(put unwanted)" -m "not this" --note)" rejected
-has "$(git log -1 --format=%s)" "was refused"
+has "$(git log -1 --format=%s)" "was rejected"
 verify >/dev/null
 
 step="signed with a GPG key"

@@ -203,7 +203,7 @@ static void stop_auto(struct play *p, struct err *e)
 		"step     restore /etc/motd to its reference\n"
 		"hosts    4 in the group web, one at a time\n"
 		"record   33 approved as proposed, 2 of them in under 5 s and not counted\n"
-		"         0 refused, 0 corrected, 0 rolled back, 0 back within 24 h\n"
+		"         0 rejected, 0 corrected, 0 rolled back, 0 back within 24 h\n"
 		"so       fewer than 1 in 10 wrong (95 %)\n"
 		"would    have acted 33 times, 3 a day at most, on 4 hosts\n";
 	const char *state = auto_state_name(AUTO_STATE_STOPPED);

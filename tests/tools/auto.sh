@@ -7,7 +7,7 @@
 opsdeck=$(pwd)/tests/tools/moved_clock
 export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$tmp/state"
 day=86400 file=$tmp/box/motd
-class=$file@web
+rule=$file@web
 echo 0 >"$tmp/clock"
 umask 022
 
@@ -32,7 +32,7 @@ by_hand() # [SECONDS]: a person restores a drift, and two days pass
 	confirm_and_sweep "$(propose '{restore: files, host: a}')" a "${1:-10}"
 	later $((2 * day)) && sweep
 }
-promotion() { "$opsdeck" policy auto promote "$class" | sed 's/ .*//'; }
+promotion() { "$opsdeck" policy auto promote "$rule" | sed 's/ .*//'; }
 promote() { confirm_and_sweep "$(promotion)" auto; }
 no_samples() { sed -i '/sample:/d' policy.yml && accept_edits; }
 
@@ -122,7 +122,7 @@ hosts:
   b: {transport: local, tags: [cluster]}
   c: {transport: local, tags: [cluster]}
 END
-printf 'earn: {decisions: 2, days: 1}\nrules:\n  # a comment\n  - {name: all, action: approve}\n' >policy.yml
+printf 'eligible: {decisions: 2, days: 1}\nrules:\n  # a comment\n  - {name: all, action: approve}\n' >policy.yml
 git add -A && git commit -qm "an estate"
 sweep
 adopt >/dev/null

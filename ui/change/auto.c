@@ -1,4 +1,4 @@
-/* The page on which a class of automatic changes is promoted. */
+/* The page on which an auto rule is promoted. */
 #include "config.h"
 
 #include "base/strs.h"
@@ -7,7 +7,7 @@
 #include "ui/change/change.h"
 #include "ui/widget/text.h"
 
-struct class_page {
+struct rule_page {
 	const char *name;
 	struct strs lines;
 	struct text text;
@@ -15,32 +15,32 @@ struct class_page {
 
 static void refresh(struct app *a, void *state)
 {
-	struct class_page *p = state;
+	struct rule_page *p = state;
 
 	strs_finish(&p->lines);
 	auto_read_page(&p->lines, a->reader, p->name);
 }
 
-static void open_class(struct app *a, void *state, const struct subject *s)
+static void open_rule(struct app *a, void *state, const struct subject *s)
 {
-	struct class_page *p = state;
+	struct rule_page *p = state;
 
 	p->name = s->name;
 	text_init(&p->text, &a->now, 0);
 	refresh(a, p);
 }
 
-static void close_class(void *state)
+static void close_rule(void *state)
 {
-	struct class_page *p = state;
+	struct rule_page *p = state;
 
 	strs_finish(&p->lines);
 	text_finish(&p->text);
 }
 
-static void draw_class(struct app *a, void *state, struct draw *d, struct rect at)
+static void draw_rule(struct app *a, void *state, struct draw *d, struct rect at)
 {
-	struct class_page *p = state;
+	struct rule_page *p = state;
 
 	(void)a;
 	text_clear(&p->text);
@@ -68,7 +68,7 @@ static void on_proposed(struct app *a, void *state, const struct doc *result, co
 
 static void promote(const struct call *c)
 {
-	const struct class_page *p = c->state;
+	const struct rule_page *p = c->state;
 	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "id", p->name);
@@ -82,11 +82,11 @@ static const struct page_action actions[] = {
 
 const struct page_class page_auto = {
 	.name = "promotion",
-	.contexts = IN_TEXT | IN_CLASS,
+	.contexts = IN_TEXT | IN_AUTO_RULE,
 	.actions = actions,
-	.size = sizeof(struct class_page),
-	.open = open_class,
-	.close = close_class,
-	.draw = draw_class,
+	.size = sizeof(struct rule_page),
+	.open = open_rule,
+	.close = close_rule,
+	.draw = draw_rule,
 	.refresh = refresh,
 };

@@ -24,11 +24,11 @@ enum context {
 	IN_COMMIT = 1 << 13, /* a commit, or a row about one */
 	IN_PATCH = 1 << 14,  /* a diff whose form can be chosen */
 	IN_RUNBOOK = 1 << 15,
-	IN_SILENCE = 1 << 16, /* a row of the list of silences */
-	IN_FORM = 1 << 17,    /* a dialog with several fields */
-	IN_OUTAGE = 1 << 18,  /* the row of an outage */
-	IN_CLASS = 1 << 19,   /* the page of a class of automatic changes */
-	IN_ANY = 1 << 20,     /* everywhere but in dialogs */
+	IN_SILENCE = 1 << 16,	/* a row of the list of silences */
+	IN_FORM = 1 << 17,	/* a dialog with several fields */
+	IN_OUTAGE = 1 << 18,	/* the row of an outage */
+	IN_AUTO_RULE = 1 << 19, /* the page of an auto rule */
+	IN_ANY = 1 << 20,	/* everywhere but in dialogs */
 };
 
 /* What an action needs. app_forbidden decides whether this cockpit has it. */
@@ -92,7 +92,7 @@ enum access {
 		"start maintenance of this host")                                                  \
 	X(UNSILENCE, "unsilence", "ctrl-x", IN_SILENCE, CHANGE, do_unsilence, "end",               \
 		"end this acknowledgement, waiver or maintenance")                                 \
-	X(PROMOTE, "promote", "P", IN_CLASS, CHANGE, by_page, "promote",                           \
+	X(PROMOTE, "promote", "P", IN_AUTO_RULE, CHANGE, by_page, "promote",                       \
 		"propose that this step runs without asking")                                      \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEW, do_raw, "raw",                              \
 		"show the output of the commands on the host")                                     \

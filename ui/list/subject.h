@@ -15,7 +15,7 @@ enum subject_kind {
 	SUBJECT_COMMIT,
 	SUBJECT_SILENCE,
 	SUBJECT_ENROL, /* a host to enrol; without `host`, all that lack something */
-	SUBJECT_AUTO_CLASS,
+	SUBJECT_AUTO_RULE,
 	SUBJECT_REFERENCE,
 	SUBJECT_RUNBOOK,
 	SUBJECT_NOTE,

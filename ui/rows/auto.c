@@ -1,4 +1,4 @@
-/* The list of classes, and their rows on the home page. */
+/* The list of auto rules, and their rows on the home page. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -32,8 +32,7 @@ static enum auto_state read_state(struct reader *r, const char *name)
 	return auto_state_parse(reader_doc(r, AUTO_STATE_DOC, name, &state, NULL) ? NULL : state);
 }
 
-static void class_rows(
-	struct list *l, const struct rows_source *source, const struct rows_input *in)
+static void rule_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e;
@@ -52,8 +51,8 @@ static void class_rows(
 		r->sign = state == AUTO_STATE_STOPPED;
 		r->dim = state == AUTO_STATE_INELIGIBLE;
 		r->state = r->sign ? FINDING_WARN : r->dim ? FINDING_OK : FINDING_DRIFT;
-		subject_copy(&r->subject,
-			&(struct subject){.kind = SUBJECT_AUTO_CLASS, .name = r->name});
+		subject_copy(
+			&r->subject, &(struct subject){.kind = SUBJECT_AUTO_RULE, .name = r->name});
 	}
 	list_sort_worst(l);
 }
@@ -64,7 +63,7 @@ const struct rows_source rows_auto = {
 	.title = "Automatic changes",
 	.empty = "no change counts towards automation yet; see opsdeck-policy(5)",
 	.help = "what runs without asking, and what could",
-	.rows = class_rows,
+	.rows = rule_rows,
 };
 
 static void add_notice(struct list *l, const char *what, const char *text, enum finding_state state)

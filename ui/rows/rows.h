@@ -62,7 +62,7 @@ char *rows_silence_text(const struct silence *s);
 
 /* Automatic changes. The server writes the texts (src/change/eligibility/report.c). */
 #define AUTO_LABEL_WIDTH 9
-/* Append the lines of a class's page; none if it cannot be read. `r` may be NULL. */
+/* Append the lines of an auto rule's page; none if it cannot be read. `r` may be NULL. */
 void auto_read_page(struct strs *lines, struct reader *r, const char *name);
 /* What follows the label of such a line; borrowed from it. */
 const char *auto_value(const char *line);

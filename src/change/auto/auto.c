@@ -27,10 +27,10 @@
 static const char no_way_back[] =
 	"the file now holds a secret, so no copy would be kept for a rollback";
 
-/* One class on one host. */
+/* One auto rule on one host. */
 struct auto_job {
 	struct autonomy *a;
-	struct auto_class *k;
+	struct auto_rule *k;
 	const struct host *h;
 };
 
@@ -107,7 +107,8 @@ static int check_history(const struct auto_job *j, struct err *e)
 			proposal_state_name(c->state),
 			c->kind == CASE_SAMPLED ? ": it is a sample, and waits for a person" : "");
 	if (c->moved_ms > j->a->snap->sweep.started_ms ||
-		((c->kind == CASE_REFUSED || c->kind == CASE_CORRECTED) && c->at_ms >= f->since_ms))
+		((c->kind == CASE_REJECTED || c->kind == CASE_CORRECTED) &&
+			c->at_ms >= f->since_ms))
 		return err_set(
 			e, ERR_REFUSED, "%s has already decided on this finding", c->proposal);
 	return 0;
@@ -138,7 +139,7 @@ static int check_policy(const struct auto_job *j, const struct proposal *p, stru
 	if (v.action > ACTION_TYPED)
 		return err_set(e, ERR_REFUSED, "%s, by %s%s%s", action_name(v.action), v.rule,
 			v.reason ? ": " : "", v.reason ? v.reason : "");
-	if (v.auto_rule != (size_t)(j->k->rule - core->estate->policy->rules) + 1)
+	if (v.auto_rule != (size_t)(j->k->in_policy - core->estate->policy->rules) + 1)
 		return obstacle(e, "an earlier rule decides, or it is outside of the rule's hours");
 	if (!v.boundary_ok)
 		return err_set(e, ERR_REFUSED, "sudoers: %s", v.boundary);
@@ -198,7 +199,7 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 /* Lives from the proposal to its approval, and keeps the server from exiting. */
 struct attempt {
 	struct server_core *core;
-	char *id, *class_name;
+	char *id, *rule_name;
 };
 
 static int check_review(const struct change *c, struct err *e)
@@ -225,7 +226,7 @@ static int approve(const struct auto_job *j, struct change *c, struct err *e)
 		.plan = xstrdup(c->row.p.plan),
 		.shown = xstrdup(c->row.shown),
 		.reason = xstrdup(c->p.reason),
-		.rule = xstrdup(j->k->rule->name),
+		.rule = xstrdup(j->k->in_policy->name),
 		.rule_commit = xstrdup(j->k->grant->commit)};
 	if (check_review(c, e) || change_preflight(j->a->core, c, e))
 		return -1;
@@ -236,7 +237,7 @@ static int approve(const struct auto_job *j, struct change *c, struct err *e)
  * *e. */
 static int decide(struct autonomy *a, const struct attempt *t, struct change *c, struct err *e)
 {
-	struct auto_job j = {.a = a, .k = auto_class_find(a, t->class_name)};
+	struct auto_job j = {.a = a, .k = auto_rule_find(a, t->rule_name)};
 	struct err failed;
 
 	if (!j.k || auto_stopped(j.k))
@@ -282,7 +283,7 @@ static void on_reviewed(void *arg, struct change *reviewed, const struct err *er
 		change_run_start(core, &c, NULL);
 	}
 	free(t->id);
-	free(t->class_name);
+	free(t->rule_name);
 	core_release(core);
 }
 
@@ -304,7 +305,7 @@ static bool is_sample(const struct auto_job *j)
 	if (last && last->kind == CASE_SAMPLED)
 		return true;
 	random_bytes(&draw, sizeof draw);
-	return j->k->rule->sample && draw % (uint32_t)j->k->rule->sample == 0;
+	return j->k->in_policy->sample && draw % (uint32_t)j->k->in_policy->sample == 0;
 }
 
 static int start(const struct auto_job *j, struct proposal *p, struct err *e)
@@ -334,7 +335,7 @@ static int start(const struct auto_job *j, struct proposal *p, struct err *e)
 	return 0;
 }
 
-static int tend_class(struct autonomy *a, struct auto_class *k, struct err *e)
+static int tend_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
 {
 	const struct fleet *fleet = a->core->estate->fleet;
 	int rc = 0, plans = 0;
@@ -346,7 +347,7 @@ static int tend_class(struct autonomy *a, struct auto_class *k, struct err *e)
 
 		if (changes_of(a->core)->attempting)
 			break;
-		if (!auto_class_has(k, j.h) || check_finding(&j, &why) || check_history(&j, &why) ||
+		if (!auto_rule_has(k, j.h) || check_finding(&j, &why) || check_history(&j, &why) ||
 			auto_finding(a, j.h, k->object)->at_ms < a->snap->sweep.started_ms)
 			continue;
 		plans++;
@@ -376,9 +377,9 @@ void auto_after_sweep(struct server_core *core)
 
 	if (rc == 0 && !changes_of(core)->attempting)
 		withdraw_leftovers(&a);
-	for (size_t i = 0; rc == 0 && i < a.class_count; i++)
-		if (a.classes[i].rule)
-			rc = tend_class(&a, &a.classes[i], &e);
+	for (size_t i = 0; rc == 0 && i < a.rule_count; i++)
+		if (a.rules[i].in_policy)
+			rc = tend_rule(&a, &a.rules[i], &e);
 	if (rc || auto_publish(&a, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "auto: %s", e.msg);
 }
@@ -391,7 +392,7 @@ static char *explain_job(const struct auto_job *j)
 	struct err e;
 	char *why;
 
-	if (!auto_class_has(j->k, j->h))
+	if (!auto_rule_has(j->k, j->h))
 		return xstrdup("it is not about this host");
 	if (auto_unfit(j->a->core, j->h, j->k->object))
 		return xstrdup(auto_unfit(j->a->core, j->h, j->k->object));
@@ -411,14 +412,14 @@ int auto_explain(struct strs *out, struct server_core *core, const char *host, s
 
 	if (autonomy_load(&a, core, e))
 		return -1;
-	for (size_t i = 0; i < a.class_count; i++) {
-		const struct auto_job j = {
-			&a, &a.classes[i], fleet_host(core->estate->fleet, host)};
-		CLEANUP_FREE char *why = j.k->rule ? explain_job(&j) : auto_not_earned(&a, j.k);
+	for (size_t i = 0; i < a.rule_count; i++) {
+		const struct auto_job j = {&a, &a.rules[i], fleet_host(core->estate->fleet, host)};
+		CLEANUP_FREE char *why =
+			j.k->in_policy ? explain_job(&j) : auto_not_eligible(&a, j.k);
 
-		if (j.k->rule)
-			strs_addf(out, "auto on %s: %s: %s", host, j.k->rule->name, why);
-		else if (auto_class_has(j.k, j.h))
+		if (j.k->in_policy)
+			strs_addf(out, "auto on %s: %s: %s", host, j.k->in_policy->name, why);
+		else if (auto_rule_has(j.k, j.h))
 			strs_addf(out, "auto on %s: %s has no rule: %s", host, j.k->name,
 				why ? why : "it can be promoted");
 	}

@@ -1,6 +1,6 @@
 /*
- * Automatic changes. A class is one file that is restored to its reference, or one unit that is
- * restarted, on the hosts of one group. It becomes automatic when people have approved it often
+ * Automatic changes. An auto rule is one file that is restored to its reference, or one unit that
+ * is restarted, on the hosts of one group. It becomes automatic when people have approved it often
  * enough, and an operator has then promoted it.
  *
  * The policy approves only proposals that the server wrote itself, so no text of an agent or a host

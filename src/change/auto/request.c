@@ -1,4 +1,4 @@
-/* What operators ask for: to promote a class, and to stop all rules. */
+/* What operators ask for: to promote an auto rule, and to stop them all. */
 #include "config.h"
 
 #include "base/buf.h"
@@ -30,7 +30,7 @@ static void add_list(struct buf *out, const char *key, const char *word)
 	buf_addc(out, '\n');
 }
 
-static char *rule_text(const struct auto_class *k, const char *date)
+static char *rule_text(const struct auto_rule *k, const char *date)
 {
 	bool file = *k->object == '/';
 	CLEANUP_FREE char *name = xasprintf("%.36s %s on %.30s", path_base(k->object),
@@ -49,7 +49,7 @@ static char *rule_text(const struct auto_class *k, const char *date)
 
 /* A rule that exists keeps its terms, and only gets a new date. */
 static int new_policy(
-	struct buf *out, const struct autonomy *a, const struct auto_class *k, struct err *e)
+	struct buf *out, const struct autonomy *a, const struct auto_rule *k, struct err *e)
 {
 	const struct server_core *core = a->core;
 	char date[TIME_RFC3339];
@@ -63,16 +63,16 @@ static int new_policy(
 	if (repo_read(core->repo, core->accepted, "policy.yml", PROPOSAL_CONTENT_MAX, &old, e) &&
 		e->code != ERR_MISSING)
 		rc = -1;
-	else if (k->rule)
+	else if (k->in_policy)
 		rc = policy_set_expiry(out, buf_str(&old),
-			(size_t)(k->rule - core->estate->policy->rules), date, e);
+			(size_t)(k->in_policy - core->estate->policy->rules), date, e);
 	else
 		rc = policy_add_rule(out, buf_str(&old), rule, e);
 	return rc;
 }
 
 static int make_promotion(
-	struct proposal *p, const struct autonomy *a, const struct auto_class *k, struct err *e)
+	struct proposal *p, const struct autonomy *a, const struct auto_rule *k, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	struct doc *steps = doc_new_list(), *step = doc_new_map();
@@ -95,28 +95,29 @@ static int make_promotion(
 static int promote(struct proposal_row *row, const struct autonomy *a, const struct req *r,
 	const char *name, struct err *e)
 {
-	const struct auto_class *k = auto_class_find(a, name);
+	const struct auto_rule *k = auto_rule_find(a, name);
 	CLEANUP_FREE char *missing = NULL, *basis = NULL;
 	CLEANUP(proposal_finish) struct proposal p = {0};
 
 	if (!k)
 		return err_set(e, ERR_MISSING,
-			"there is no class %.200s: `opsdeck policy auto list` lists them", name);
-	missing = auto_not_earned(a, k);
-	basis = auto_class_basis(a, k);
+			"there is no auto rule %.200s: `opsdeck policy auto list` lists them",
+			name);
+	missing = auto_not_eligible(a, k);
+	basis = auto_rule_basis(a, k);
 	if (missing)
-		return err_set(e, ERR_REFUSED, "not earned: %s", missing);
+		return err_set(e, ERR_REFUSED, "not eligible: %s", missing);
 	if (make_promotion(&p, a, k, e) || change_propose_own(row, a->core, &p, r->user, r->uid, e))
 		return -1;
 	return store_put_grant(a->core->store,
 		&(struct auto_grant){.proposal = row->p.id,
-			.class_name = k->name,
+			.rule_name = k->name,
 			.basis = basis,
 			.at_ms = a->now_ms},
 		e);
 }
 
-/* {id: CLASS} -> the new proposal, as change_answer */
+/* {id: RULE} -> the new proposal, as change_answer */
 int handle_promote(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -41,7 +41,7 @@ const char *auto_basis(struct server_core *core, const struct host *h, const cha
 
 /* ---- history.c ---- */
 
-enum mishap { MISHAP_REFUSED, MISHAP_CORRECTED, MISHAP_FAILED, MISHAP_BACK, MISHAP_COUNT };
+enum mishap { MISHAP_REJECTED, MISHAP_CORRECTED, MISHAP_FAILED, MISHAP_BACK, MISHAP_COUNT };
 
 /* Counts proposals, however many hosts each has. */
 struct auto_record {
@@ -54,33 +54,34 @@ struct auto_record {
 	int64_t last_ms;
 };
 
-struct auto_class {
+struct auto_rule {
 	char *name; /* OBJECT@GROUP, or OBJECT@host:HOST for a host without groups */
 	const char *object, *group, *host;
-	const struct policy_rule *rule; /* or NULL */
-	struct auto_grant *grant;	/* the last one that was committed; or NULL */
+	const struct policy_rule
+		*in_policy;	  /* its entry in policy.yml; NULL until it is promoted */
+	struct auto_grant *grant; /* the last one that was committed; or NULL */
 	struct auto_record record;
 };
 
-/* All classes at one moment. Borrows the estate, so do not keep it across callbacks. */
+/* All auto rules at one moment. Borrows the estate, so do not keep it across callbacks. */
 struct autonomy {
 	struct server_core *core;
 	int64_t now_ms;
 	struct auto_history history;
-	struct snapshot *snap; /* NULL if there is no class */
-	struct auto_class *classes;
-	size_t class_count, class_cap;
+	struct snapshot *snap; /* NULL if there is no auto rule */
+	struct auto_rule *rules;
+	size_t rule_count, rule_cap;
 };
 
 /* Also stores which findings have come back. Finish *a, also after an error. */
 int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
 void autonomy_finish(struct autonomy *a);
-struct auto_class *auto_class_find(const struct autonomy *a, const char *name); /* or NULL */
-bool auto_class_has(const struct auto_class *k, const struct host *h);
-bool auto_class_has_case(
-	const struct autonomy *a, const struct auto_class *k, const struct auto_case *c);
-/* The basis of all hosts of the class, in the form of auto_basis. Heap. */
-char *auto_class_basis(const struct autonomy *a, const struct auto_class *k);
+struct auto_rule *auto_rule_find(const struct autonomy *a, const char *name); /* or NULL */
+bool auto_rule_has(const struct auto_rule *k, const struct host *h);
+bool auto_rule_has_case(
+	const struct autonomy *a, const struct auto_rule *k, const struct auto_case *c);
+/* The basis of all hosts of the auto rule, in the form of auto_basis. Heap. */
+char *auto_rule_basis(const struct autonomy *a, const struct auto_rule *k);
 /* The finding of the object's check, or NULL. */
 const struct finding *auto_finding(
 	const struct autonomy *a, const struct host *h, const char *object);
@@ -90,28 +91,29 @@ int auto_note(struct server_core *core, const char *id, const struct step *s, en
 	struct err *e) WARN_UNUSED;
 /* Add a person's decision to the records that it concerns. */
 int auto_note_approval(const struct req *r, const struct change *c, struct err *e) WARN_UNUSED;
-int auto_note_refusal(struct server_core *core, const char *id, struct err *e) WARN_UNUSED;
+int auto_note_rejection(struct server_core *core, const char *id, struct err *e) WARN_UNUSED;
 
 /* ---- stop.c ---- */
 
-/* Why the rule of a class does not act, or NULL. */
-const char *auto_stopped(const struct auto_class *k);
-/* End the grant of a class. Takes `why`, which starts with the name of the stop. */
-int auto_stop(struct autonomy *a, struct auto_class *k, char *why, struct err *e) WARN_UNUSED;
+/* Why an auto rule does not act, or NULL. */
+const char *auto_stopped(const struct auto_rule *k);
+/* End the grant of an auto rule. Takes `why`, which starts with the name of the stop. */
+int auto_stop(struct autonomy *a, struct auto_rule *k, char *why, struct err *e) WARN_UNUSED;
 /* autonomy_load, then end every grant that must end. Finish *a, also after an error. */
 int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
 /* These return a reason on the heap, or NULL. */
-char *auto_over_budget(const struct autonomy *a, const struct auto_class *k, const char *host);
-char *auto_not_earned(const struct autonomy *a, const struct auto_class *k);
-/* If the proposal is a promotion, require its own word, or forbid it if it is no longer earned. */
+char *auto_over_budget(const struct autonomy *a, const struct auto_rule *k, const char *host);
+char *auto_not_eligible(const struct autonomy *a, const struct auto_rule *k);
+/* If the proposal is a promotion, require its own word, or forbid it if it is no longer eligible.
+ */
 int auto_judge_promotion(
 	struct verdict *v, struct server_core *core, const char *id, struct err *e) WARN_UNUSED;
 
 /* ---- report.c ---- */
 
 /* Append the lines "record", "so" and "would". */
-void auto_write_record(struct buf *out, const struct autonomy *a, const struct auto_class *k);
-/* Store a document of the kind "auto" for each class, and the lines of the home page. */
+void auto_write_record(struct buf *out, const struct autonomy *a, const struct auto_rule *k);
+/* Store a document of the kind "auto" for each auto rule, and the lines of the home page. */
 int auto_publish(const struct autonomy *a, struct err *e) WARN_UNUSED;
 
 /* ---- change/auto/auto.c ---- */

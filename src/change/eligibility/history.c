@@ -1,4 +1,4 @@
-/* Note the decisions, and sum them up for each class. */
+/* Note the decisions, and sum them up for each auto rule. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -80,11 +80,11 @@ static int note_steps(
 		if (!h || auto_unfit(core, h, object))
 			continue;
 		other_bytes = s->kind == STEP_FILE && !restores[i];
-		if (other_bytes && kind != CASE_REFUSED)
+		if (other_bytes && kind != CASE_REJECTED)
 			rc = auto_note(core, c->row.p.id, s, CASE_CORRECTED, e);
-		else if (!other_bytes && (alone || (kind == CASE_REFUSED && s->kind == STEP_FILE)))
+		else if (!other_bytes && (alone || (kind == CASE_REJECTED && s->kind == STEP_FILE)))
 			rc = auto_note(core, c->row.p.id, s,
-				kind == CASE_REFUSED || is_evidence(core, &c->p, h, object)
+				kind == CASE_REJECTED || is_evidence(core, &c->p, h, object)
 					? kind
 					: CASE_UNCOUNTED,
 				e);
@@ -106,7 +106,7 @@ int auto_note_approval(const struct req *r, const struct change *c, struct err *
 	return note_steps(core, c, kind, e);
 }
 
-int auto_note_refusal(struct server_core *core, const char *id, struct err *e)
+int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 {
 	struct change c;
 	struct err damaged; /* such a proposal can still be rejected */
@@ -114,14 +114,14 @@ int auto_note_refusal(struct server_core *core, const char *id, struct err *e)
 
 	if (!core->estate || change_load(core, id, &c, &damaged))
 		return 0;
-	rc = note_steps(core, &c, CASE_REFUSED, e);
+	rc = note_steps(core, &c, CASE_REJECTED, e);
 	change_finish(&c);
 	return rc;
 }
 
-/* ---- classes ---- */
+/* ---- auto rules ---- */
 
-bool auto_class_has(const struct auto_class *k, const struct host *h)
+bool auto_rule_has(const struct auto_rule *k, const struct host *h)
 {
 	return h && (k->group ? strs_has(&h->groups, k->group) : str_eq(h->name, k->host));
 }
@@ -131,34 +131,34 @@ static const struct host *host_of(const struct autonomy *a, const struct auto_ca
 	return fleet_host(a->core->estate->fleet, c->host);
 }
 
-bool auto_class_has_case(
-	const struct autonomy *a, const struct auto_class *k, const struct auto_case *c)
+bool auto_rule_has_case(
+	const struct autonomy *a, const struct auto_rule *k, const struct auto_case *c)
 {
-	return str_eq(c->object, k->object) && auto_class_has(k, host_of(a, c));
+	return str_eq(c->object, k->object) && auto_rule_has(k, host_of(a, c));
 }
 
-struct auto_class *auto_class_find(const struct autonomy *a, const char *name)
+struct auto_rule *auto_rule_find(const struct autonomy *a, const char *name)
 {
-	for (size_t i = 0; i < a->class_count; i++)
-		if (str_eq(a->classes[i].name, name))
-			return &a->classes[i];
+	for (size_t i = 0; i < a->rule_count; i++)
+		if (str_eq(a->rules[i].name, name))
+			return &a->rules[i];
 	return NULL;
 }
 
-static void add_class(struct autonomy *a, struct auto_class k)
+static void add_rule(struct autonomy *a, struct auto_rule k)
 {
 	k.name = xasprintf("%s@%s%s", k.object, k.group ? "" : "host:", k.group ? k.group : k.host);
-	if (auto_class_find(a, k.name)) {
+	if (auto_rule_find(a, k.name)) {
 		free(k.name);
 		return;
 	}
 	for (size_t i = 0; i < a->history.grant_count; i++)
-		if (a->history.grants[i].commit && str_eq(a->history.grants[i].class_name, k.name))
+		if (a->history.grants[i].commit && str_eq(a->history.grants[i].rule_name, k.name))
 			k.grant = &a->history.grants[i];
-	*ARR_ADD(a->classes, a->class_count, a->class_cap) = k;
+	*ARR_ADD(a->rules, a->rule_count, a->rule_cap) = k;
 }
 
-static void find_classes(struct autonomy *a)
+static void find_rules(struct autonomy *a)
 {
 	const struct policy *p = a->core->estate->policy;
 
@@ -166,11 +166,10 @@ static void find_classes(struct autonomy *a)
 		const struct policy_scope *s = &p->rules[i].scope;
 
 		if (p->rules[i].automatic)
-			add_class(
-				a, (struct auto_class){.rule = &p->rules[i],
-					   .object = s->paths.n ? s->paths.v[0] : s->services.v[0],
-					   .group = s->groups.n ? s->groups.v[0] : NULL,
-					   .host = s->hosts.n ? s->hosts.v[0] : NULL});
+			add_rule(a, (struct auto_rule){.in_policy = &p->rules[i],
+					    .object = s->paths.n ? s->paths.v[0] : s->services.v[0],
+					    .group = s->groups.n ? s->groups.v[0] : NULL,
+					    .host = s->hosts.n ? s->hosts.v[0] : NULL});
 	}
 	for (size_t i = 0; i < a->history.case_count; i++) {
 		const struct auto_case *c = &a->history.cases[i];
@@ -179,14 +178,14 @@ static void find_classes(struct autonomy *a)
 		if (!h || c->kind == CASE_CORRECTED)
 			continue;
 		for (size_t g = 0; g < h->groups.n; g++)
-			add_class(a,
-				(struct auto_class){.object = c->object, .group = h->groups.v[g]});
+			add_rule(a,
+				(struct auto_rule){.object = c->object, .group = h->groups.v[g]});
 		if (!h->groups.n)
-			add_class(a, (struct auto_class){.object = c->object, .host = h->name});
+			add_rule(a, (struct auto_rule){.object = c->object, .host = h->name});
 	}
 }
 
-char *auto_class_basis(const struct autonomy *a, const struct auto_class *k)
+char *auto_rule_basis(const struct autonomy *a, const struct auto_rule *k)
 {
 	const struct fleet *f = a->core->estate->fleet;
 	struct buf out = {0};
@@ -196,7 +195,7 @@ char *auto_class_basis(const struct autonomy *a, const struct auto_class *k)
 	for (size_t part = 0; part < BASIS_PARTS; part++) {
 		buf_reset(&all);
 		for (size_t i = 0; i < f->host_count; i++)
-			if (auto_class_has(k, &f->hosts[i]))
+			if (auto_rule_has(k, &f->hosts[i]))
 				buf_add(&all,
 					auto_basis(a->core, &f->hosts[i], k->object) +
 						part * BASIS_DIGITS,
@@ -247,8 +246,8 @@ static bool has_failed(const struct auto_case *c)
 /* MISHAP_COUNT if there was none. */
 static enum mishap mishap_of(const struct auto_case *c)
 {
-	if (c->kind == CASE_REFUSED)
-		return MISHAP_REFUSED;
+	if (c->kind == CASE_REJECTED)
+		return MISHAP_REJECTED;
 	if (c->kind == CASE_CORRECTED)
 		return MISHAP_CORRECTED;
 	if (has_failed(c))
@@ -257,7 +256,7 @@ static enum mishap mishap_of(const struct auto_case *c)
 }
 
 /* Also adds the proposals that had a mishap to `bad`. */
-static void count_mishaps(const struct autonomy *a, struct auto_class *k, struct strs *bad)
+static void count_mishaps(const struct autonomy *a, struct auto_rule *k, struct strs *bad)
 {
 	struct auto_record *r = &k->record;
 
@@ -268,7 +267,7 @@ static void count_mishaps(const struct autonomy *a, struct auto_class *k, struct
 			     : m == MISHAP_FAILED ? c->moved_ms
 						  : c->at_ms;
 
-		if (m == MISHAP_COUNT || !auto_class_has_case(a, k, c))
+		if (m == MISHAP_COUNT || !auto_rule_has_case(a, k, c))
 			continue;
 		r->mishaps[m] += !strs_has(bad, c->proposal);
 		strs_add(bad, c->proposal);
@@ -281,7 +280,7 @@ static void count_mishaps(const struct autonomy *a, struct auto_class *k, struct
 	}
 }
 
-static void count(const struct autonomy *a, struct auto_class *k)
+static void count(const struct autonomy *a, struct auto_rule *k)
 {
 	struct auto_record *r = &k->record;
 	const char *previous = NULL;
@@ -292,7 +291,7 @@ static void count(const struct autonomy *a, struct auto_class *k)
 	for (size_t i = 0; i < a->history.case_count; i++) {
 		const struct auto_case *c = &a->history.cases[i];
 
-		if (c->state != PROPOSAL_COMMITTED || !auto_class_has_case(a, k, c))
+		if (c->state != PROPOSAL_COMMITTED || !auto_rule_has_case(a, k, c))
 			continue;
 		r->automatic += c->kind == CASE_AUTOMATIC;
 		if ((c->kind != CASE_APPROVED && c->kind != CASE_HASTY) ||
@@ -319,8 +318,8 @@ int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e)
 	if (core_check_fleet(core, e) ||
 		store_auto_history(core->store, a->now_ms - RECORD_MS, &a->history, e))
 		return -1;
-	find_classes(a);
-	if (!a->class_count)
+	find_rules(a);
+	if (!a->rule_count)
 		return 0;
 	if (reader_snapshot(core->reader, &a->snap, e))
 		return -1;
@@ -333,16 +332,16 @@ int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e)
 		if (store_put_case(core->store, c, e))
 			return -1;
 	}
-	for (size_t i = 0; i < a->class_count; i++)
-		count(a, &a->classes[i]);
+	for (size_t i = 0; i < a->rule_count; i++)
+		count(a, &a->rules[i]);
 	return 0;
 }
 
 void autonomy_finish(struct autonomy *a)
 {
-	for (size_t i = 0; i < a->class_count; i++)
-		free(a->classes[i].name);
-	free(a->classes);
+	for (size_t i = 0; i < a->rule_count; i++)
+		free(a->rules[i].name);
+	free(a->rules);
 	snapshot_free(a->snap);
 	auto_history_finish(&a->history);
 	*a = (struct autonomy){0};

@@ -1,4 +1,4 @@
-/* The page of a class. Lists show its first line. */
+/* The page of an auto rule. Lists show its first line. */
 #include "config.h"
 
 #include <string.h>
@@ -39,7 +39,7 @@ static void write_bound(struct buf *out, const struct auto_record *r)
 		buf_adds(out, "so       too few decisions to say how often it is wrong\n");
 }
 
-static void write_would(struct buf *out, const struct autonomy *a, const struct auto_class *k)
+static void write_would(struct buf *out, const struct autonomy *a, const struct auto_rule *k)
 {
 	CLEANUP_FREE int64_t *times = xcalloc(a->history.case_count + 1, sizeof *times);
 	size_t n = 0, from = 0, most = 0;
@@ -49,8 +49,8 @@ static void write_would(struct buf *out, const struct autonomy *a, const struct 
 		const struct auto_case *c = &a->history.cases[i];
 
 		if ((c->kind != CASE_APPROVED && c->kind != CASE_HASTY &&
-			    c->kind != CASE_REFUSED) ||
-			!auto_class_has_case(a, k, c))
+			    c->kind != CASE_REJECTED) ||
+			!auto_rule_has_case(a, k, c))
 			continue;
 		times[n++] = c->at_ms;
 		while (c->at_ms - times[from] >= AUTO_DAY_MS)
@@ -64,14 +64,14 @@ static void write_would(struct buf *out, const struct autonomy *a, const struct 
 		n == 1 ? "" : "s", most, hosts.n, hosts.n == 1 ? "" : "s");
 }
 
-void auto_write_record(struct buf *out, const struct autonomy *a, const struct auto_class *k)
+void auto_write_record(struct buf *out, const struct autonomy *a, const struct auto_rule *k)
 {
 	const struct fleet *f = a->core->estate->fleet;
 	const struct auto_record *r = &k->record;
 	size_t hosts = 0;
 
 	for (size_t i = 0; i < f->host_count; i++)
-		hosts += auto_class_has(k, &f->hosts[i]);
+		hosts += auto_rule_has(k, &f->hosts[i]);
 	if (*k->object == '/')
 		buf_addf(out, "step     restore %s to its reference\n", k->object);
 	else
@@ -83,9 +83,9 @@ void auto_write_record(struct buf *out, const struct autonomy *a, const struct a
 	buf_addf(out, "record   %d approved as proposed", r->approved);
 	if (r->hasty)
 		buf_addf(out, ", %d of them in under 5 s and not counted", r->hasty);
-	buf_addf(out, "\n         %d refused, %d corrected, %d rolled back, %d back within 24 h\n",
-		r->mishaps[MISHAP_REFUSED], r->mishaps[MISHAP_CORRECTED], r->mishaps[MISHAP_FAILED],
-		r->mishaps[MISHAP_BACK]);
+	buf_addf(out, "\n         %d rejected, %d corrected, %d rolled back, %d back within 24 h\n",
+		r->mishaps[MISHAP_REJECTED], r->mishaps[MISHAP_CORRECTED],
+		r->mishaps[MISHAP_FAILED], r->mishaps[MISHAP_BACK]);
 	write_bound(out, r);
 	write_would(out, a, k);
 	if (r->automatic)
@@ -93,40 +93,40 @@ void auto_write_record(struct buf *out, const struct autonomy *a, const struct a
 			r->automatic == 1 ? "" : "s");
 }
 
-/* `missing` is from auto_not_earned. */
+/* `missing` is from auto_not_eligible. */
 static void write_page(
-	struct buf *out, const struct autonomy *a, const struct auto_class *k, const char *missing)
+	struct buf *out, const struct autonomy *a, const struct auto_rule *k, const char *missing)
 {
 	char until[TIME_RFC3339];
 
-	if (k->rule && auto_stopped(k)) {
+	if (k->in_policy && auto_stopped(k)) {
 		buf_addf(out, "state    stopped: %s\n", auto_stopped(k));
 		buf_addf(out, "again    %s%s\n",
-			missing ? "not earned: " : "it can be promoted again",
+			missing ? "not eligible: " : "it can be promoted again",
 			missing ? missing : "");
-	} else if (k->rule) {
+	} else if (k->in_policy) {
 		int64_t end = k->grant->at_ms + AUTO_TERM_MS;
 
-		time_format(until, k->rule->expires_ms < end ? k->rule->expires_ms : end);
+		time_format(until, k->in_policy->expires_ms < end ? k->in_policy->expires_ms : end);
 		buf_addf(out, "state    acts until %.10s, promoted by %.12s\n", until,
 			k->grant->commit);
 	} else if (missing) {
-		buf_addf(out, "state    not earned: %s\n", missing);
+		buf_addf(out, "state    not eligible: %s\n", missing);
 	} else {
 		buf_adds(out, "state    offered: it can be promoted to run without asking\n");
 	}
-	if (k->rule)
-		buf_addf(out, "rule     %s\n", k->rule->name);
+	if (k->in_policy)
+		buf_addf(out, "rule     %s\n", k->in_policy->name);
 	auto_write_record(out, a, k);
 }
 
 static int publish_state(
-	struct store *s, const struct auto_class *k, const char *missing, struct err *e)
+	struct store *s, const struct auto_rule *k, const char *missing, struct err *e)
 {
 	enum auto_state state = missing ? AUTO_STATE_INELIGIBLE : AUTO_STATE_OFFERED;
 	const char *name;
 
-	if (k->rule)
+	if (k->in_policy)
 		state = auto_stopped(k) ? AUTO_STATE_STOPPED : AUTO_STATE_ACTIVE;
 	name = auto_state_name(state);
 	return store_put_doc(s, AUTO_STATE_DOC, k->name, name, strlen(name), e);
@@ -148,9 +148,9 @@ int auto_publish(const struct autonomy *a, struct err *e)
 	CLEANUP(strs_finish) struct strs names = {0}, stopped = {0}, offered = {0};
 	int rc = 0;
 
-	for (size_t i = 0; rc == 0 && i < a->class_count; i++) {
-		const struct auto_class *k = &a->classes[i];
-		CLEANUP_FREE char *missing = auto_not_earned(a, k);
+	for (size_t i = 0; rc == 0 && i < a->rule_count; i++) {
+		const struct auto_rule *k = &a->rules[i];
+		CLEANUP_FREE char *missing = auto_not_eligible(a, k);
 		CLEANUP(buf_finish) struct buf page = {0};
 
 		write_page(&page, a, k, missing);
@@ -158,9 +158,9 @@ int auto_publish(const struct autonomy *a, struct err *e)
 			     ? -1
 			     : publish_state(s, k, missing, e);
 		strs_add(&names, k->name);
-		if (k->rule && auto_stopped(k))
-			strs_addf(&stopped, "%s (%s)", auto_stopped(k), k->rule->name);
-		else if (!k->rule && !k->grant && !missing)
+		if (k->in_policy && auto_stopped(k))
+			strs_addf(&stopped, "%s (%s)", auto_stopped(k), k->in_policy->name);
+		else if (!k->in_policy && !k->grant && !missing)
 			strs_add(&offered, k->name);
 	}
 	if (rc || store_keep_docs(s, "auto", &names, e) ||

@@ -1,4 +1,4 @@
-/* When a class is earned, and when its rule stops. Only a new promotion ends a stop. The functions
+/* When an auto rule is eligible, and when it stops. Only a new promotion ends a stop. The functions
  * that detect a stop return its reason on the heap, or NULL. */
 #include "config.h"
 
@@ -49,27 +49,27 @@ static char *estate_stop(const struct autonomy *a)
 	return cluster_stop(a);
 }
 
-static char *basis_stop(const struct autonomy *a, const struct auto_class *k, const char *earned)
+static char *basis_stop(const struct autonomy *a, const struct auto_rule *k, const char *before)
 {
 	static const char *const parts[BASIS_PARTS] = {"reference", "check", "runbook", "boundary"};
-	CLEANUP_FREE char *now = auto_class_basis(a, k), *names = NULL;
+	CLEANUP_FREE char *now = auto_rule_basis(a, k), *names = NULL;
 	CLEANUP(strs_finish) struct strs changed = {0};
 
 	for (size_t i = 0; i < BASIS_PARTS; i++)
-		if (strlen(earned) != strlen(now) ||
-			memcmp(earned + i * BASIS_DIGITS, now + i * BASIS_DIGITS, BASIS_DIGITS))
+		if (strlen(before) != strlen(now) ||
+			memcmp(before + i * BASIS_DIGITS, now + i * BASIS_DIGITS, BASIS_DIGITS))
 			strs_add(&changed, parts[i]);
 	names = strs_join(&changed, ", ");
 	/* All parts differ when a host joins or leaves the group. */
-	return changed.n ? xasprintf("%s changed since it was earned",
+	return changed.n ? xasprintf("%s changed since it was promoted",
 				   changed.n == BASIS_PARTS ? "hosts" : names)
 			 : NULL;
 }
 
-static char *grant_stop(const struct autonomy *a, const struct auto_class *k)
+static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
 {
 	static const char *const mishaps[MISHAP_COUNT] = {
-		[MISHAP_REFUSED] = "refused",
+		[MISHAP_REJECTED] = "rejected",
 		[MISHAP_CORRECTED] = "corrected",
 		[MISHAP_FAILED] = "failed",
 		[MISHAP_BACK] = "back within 24 h",
@@ -77,14 +77,14 @@ static char *grant_stop(const struct autonomy *a, const struct auto_class *k)
 	const struct auto_record *r = &k->record;
 	char *why;
 
-	if (!k->rule)
+	if (!k->in_policy)
 		return xstrdup("removed from policy.yml");
 	if ((why = basis_stop(a, k, k->grant->basis)))
 		return why;
 	if (r->last_case && (r->last_ms >= k->grant->at_ms || !r->streak))
 		return xasprintf("%s: %s on %s", mishaps[r->last], r->last_case->proposal,
 			r->last_case->host);
-	if (a->now_ms >= k->rule->expires_ms)
+	if (a->now_ms >= k->in_policy->expires_ms)
 		return xstrdup("expired");
 	if (a->now_ms - k->grant->at_ms >= AUTO_TERM_MS)
 		return xstrdup("expired: a promotion lasts 90 days at most");
@@ -95,8 +95,8 @@ static char *grant_stop(const struct autonomy *a, const struct auto_class *k)
 	return estate_stop(a);
 }
 
-/* `host` NULL counts all hosts of the class. */
-static char *budget_stop(const struct autonomy *a, const struct auto_class *k,
+/* `host` NULL counts all hosts of the auto rule. */
+static char *budget_stop(const struct autonomy *a, const struct auto_rule *k,
 	const struct budget *b, const char *host)
 {
 	char period[AGE_MAX];
@@ -106,7 +106,7 @@ static char *budget_stop(const struct autonomy *a, const struct auto_class *k,
 		const struct auto_case *c = &a->history.cases[i];
 
 		used += c->kind == CASE_AUTOMATIC && c->at_ms > a->now_ms - b->in_ms &&
-			auto_class_has_case(a, k, c) && (!host || str_eq(c->host, host));
+			auto_rule_has_case(a, k, c) && (!host || str_eq(c->host, host));
 	}
 	if (used < b->changes)
 		return NULL;
@@ -114,19 +114,19 @@ static char *budget_stop(const struct autonomy *a, const struct auto_class *k,
 	return xasprintf("budget used up: %d in %s on %s", used, period, host ? host : "all hosts");
 }
 
-char *auto_over_budget(const struct autonomy *a, const struct auto_class *k, const char *host)
+char *auto_over_budget(const struct autonomy *a, const struct auto_rule *k, const char *host)
 {
-	char *why = budget_stop(a, k, &k->rule->all, NULL);
+	char *why = budget_stop(a, k, &k->in_policy->all, NULL);
 
-	return why ? why : budget_stop(a, k, &k->rule->host, host);
+	return why ? why : budget_stop(a, k, &k->in_policy->host, host);
 }
 
-const char *auto_stopped(const struct auto_class *k)
+const char *auto_stopped(const struct auto_rule *k)
 {
 	return k->grant ? k->grant->stop : "not promoted on this server";
 }
 
-int auto_stop(struct autonomy *a, struct auto_class *k, char *why, struct err *e)
+int auto_stop(struct autonomy *a, struct auto_rule *k, char *why, struct err *e)
 {
 	struct doc *detail;
 
@@ -143,8 +143,8 @@ int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e)
 {
 	if (autonomy_load(a, core, e))
 		return -1;
-	for (size_t i = 0; i < a->class_count; i++) {
-		struct auto_class *k = &a->classes[i];
+	for (size_t i = 0; i < a->rule_count; i++) {
+		struct auto_rule *k = &a->rules[i];
 		char *why = auto_stopped(k) ? NULL : grant_stop(a, k);
 
 		if (why && auto_stop(a, k, why, e))
@@ -153,16 +153,18 @@ int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e)
 	return 0;
 }
 
-char *auto_not_earned(const struct autonomy *a, const struct auto_class *k)
+char *auto_not_eligible(const struct autonomy *a, const struct auto_rule *k)
 {
 	const struct policy *p = a->core->estate->policy;
 	const struct auto_record *r = &k->record;
 	char *why = estate_stop(a);
 
-	if (why || (r->streak >= p->earn_decisions && r->streak_ms >= p->earn_days * AUTO_DAY_MS))
+	if (why || (r->streak >= p->eligible_decisions &&
+			   r->streak_ms >= p->eligible_days * AUTO_DAY_MS))
 		return why;
 	return xasprintf("%d of %d clean decisions, over %d of %d days", r->streak,
-		(int)p->earn_decisions, (int)(r->streak_ms / AUTO_DAY_MS), (int)p->earn_days);
+		(int)p->eligible_decisions, (int)(r->streak_ms / AUTO_DAY_MS),
+		(int)p->eligible_days);
 }
 
 static int judge_grant(
@@ -170,15 +172,15 @@ static int judge_grant(
 {
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	int rc = autonomy_load(&a, core, e);
-	const struct auto_class *k = rc ? NULL : auto_class_find(&a, g->class_name);
-	CLEANUP_FREE char *why = xstrdup(k ? g->stop : "its class no longer exists");
+	const struct auto_rule *k = rc ? NULL : auto_rule_find(&a, g->rule_name);
+	CLEANUP_FREE char *why = xstrdup(k ? g->stop : "its auto rule no longer exists");
 
 	if (!why)
 		why = basis_stop(&a, k, g->basis);
 	if (!why)
-		why = auto_not_earned(&a, k);
+		why = auto_not_eligible(&a, k);
 	if (why)
-		raise_action(v, ACTION_FORBID, "no longer earned", why);
+		raise_action(v, ACTION_FORBID, "no longer eligible", why);
 	free(v->confirm);
 	v->confirm = xstrdup("auto");
 	return rc;

@@ -85,7 +85,7 @@ struct decide_review {
 	const struct waves *waves;	   /* from waves_make; may be NULL */
 	const struct strs *radius;	   /* what else the change may affect; may be NULL */
 	const struct strs *notes;	   /* from memory/; may be NULL */
-	const struct strs *refusals;	   /* of the same steps or findings; may be NULL */
+	const struct strs *rejections;	   /* of the same steps or findings; may be NULL */
 	const struct strs *warnings;	   /* may be NULL */
 };
 

@@ -296,10 +296,10 @@ void decide_review(struct review *v, const struct decide_review *in)
 	for (size_t i = 0; in->warnings && i < in->warnings->n; i++)
 		review_addf(v, REVIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
 	add_quotes(v, "note", in->notes);
-	add_quotes(v, "earlier", in->refusals);
+	add_quotes(v, "earlier", in->rejections);
 	if (in->p->what_changed) {
 		review_add_key(
-			v, "changed", SAFE_ASCII, "(since the refusal, in the proposer's words)");
+			v, "changed", SAFE_ASCII, "(since the rejection, in the proposer's words)");
 		add_prose(v, in->p->what_changed);
 	}
 	review_add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");

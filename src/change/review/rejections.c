@@ -99,43 +99,43 @@ int rejections_topic(
 	return 0;
 }
 
-/* ---- refusals ---- */
+/* ---- rejections ---- */
 
 /* Append a rejection as a sentence. */
-static void add_refusal(struct strs *lines, const struct proposal_row *row)
+static void add_rejection(struct strs *lines, const struct proposal_row *row)
 {
 	char when[TIME_RFC3339];
 
 	time_format(when, row->p.moved_ms);
-	strs_addf(lines, "%s was refused by %s on %.10s: %s", row->p.id,
+	strs_addf(lines, "%s was rejected by %s on %.10s: %s", row->p.id,
 		row->decision.by ? row->decision.by : "?", when,
 		row->decision.reason ? row->decision.reason : "");
 }
 
-static int read_refusals(
+static int read_rejections(
 	struct strs *lines, struct server_core *core, const struct topic *t, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs ids = {0};
 
-	if (reader_refusals(core->reader, t, &ids, e))
+	if (reader_rejections(core->reader, t, &ids, e))
 		return -1;
 	for (size_t i = 0; i < ids.n; i++) {
 		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 
 		if (reader_proposal(core->reader, ids.v[i], &row, e))
 			return -1;
-		add_refusal(lines, &row);
+		add_rejection(lines, &row);
 	}
 	return 0;
 }
 
 /* What was rejected may be proposed again only with a new what_changed. */
-static int check_refusals(
+static int check_rejections(
 	struct server_core *core, const char *changed, const struct topic *t, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs ids = {0}, line = {0};
 
-	if (reader_refusals(core->reader, t, &ids, e))
+	if (reader_rejections(core->reader, t, &ids, e))
 		return -1;
 	for (size_t i = 0; i < ids.n; i++) {
 		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
@@ -147,7 +147,7 @@ static int check_refusals(
 		if (!str_blank(changed) &&
 			!str_eq(changed, doc_get_str(source, "what_changed", "")))
 			continue;
-		add_refusal(&line, &row);
+		add_rejection(&line, &row);
 		err_set(e, ERR_CONFLICT, "%.600s (%s)", line.v[0],
 			str_blank(changed) ? "if this is right now, say why in what_changed"
 					   : "it had the same what_changed");
@@ -172,7 +172,8 @@ int rejections_admit(struct strs *replaced, struct server_core *core, const stru
 	struct snapshot *snap;
 	size_t loose = 0;
 
-	if (check_refusals(core, p->what_changed, t, e) || reader_snapshot(core->reader, &snap, e))
+	if (check_rejections(core, p->what_changed, t, e) ||
+		reader_snapshot(core->reader, &snap, e))
 		return -1;
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *old = &snap->proposals[i];
@@ -212,7 +213,7 @@ static int add_notes(
 	return 0;
 }
 
-int rejections_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
+int rejections_for_review(struct strs *notes, struct strs *rejections, struct server_core *core,
 	const struct proposal *p, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -222,7 +223,7 @@ int rejections_for_review(struct strs *notes, struct strs *refusals, struct serv
 	add_hosts(&hosts, p);
 	if (!rejections_topic(&t, core, p, e) && !add_notes(notes, core, &hosts, e) &&
 		!add_notes(notes, core, &t.findings, e))
-		rc = read_refusals(refusals, core, &t, e);
+		rc = read_rejections(rejections, core, &t, e);
 	return rc;
 }
 
@@ -250,8 +251,8 @@ static char *reason_as_note(const struct snap_proposal *p, const char *reason)
 static int commit_reason(struct commit_result *out, struct req *r, const struct snap_proposal *p,
 	const char *reason, struct err *e)
 {
-	CLEANUP_FREE char *path = xasprintf("memory/refused-%s.md", p->id + strlen("P-"));
-	CLEANUP_FREE char *title = xasprintf("note why %s was refused", p->id);
+	CLEANUP_FREE char *path = xasprintf("memory/rejected-%s.md", p->id + strlen("P-"));
+	CLEANUP_FREE char *title = xasprintf("note why %s was rejected", p->id);
 	CLEANUP_FREE char *content = reason_as_note(p, reason);
 	CLEANUP(note_finish) struct note n = {0};
 

@@ -1,5 +1,5 @@
 /*
- * What earlier proposals and notes mean for a new proposal: refusals that still apply, the limits
+ * What earlier proposals and notes mean for a new proposal: rejections that still apply, the limits
  * of an agent, and what the review quotes.
  */
 #ifndef OPSDECK_CHANGE_REVIEW_REJECTIONS_H
@@ -17,13 +17,13 @@ struct server_core;
  * failure. */
 int rejections_topic(struct topic *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
-/* For an agent's proposal: ERR_CONFLICT if it ignores a refusal, whose id begins the message, or
+/* For an agent's proposal: ERR_CONFLICT if it ignores a rejection, whose id begins the message, or
  * ERR_LIMIT if too many wait. Otherwise append the ids of the proposals that it replaces. */
 int rejections_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
 	const struct topic *t, struct err *e) WARN_UNUSED;
-/* Append the notes and the refusals that a review shows. Fails if the store cannot be read; the
+/* Append the notes and the rejections that a review shows. Fails if the store cannot be read; the
  * lists may then have grown. */
-int rejections_for_review(struct strs *notes, struct strs *refusals, struct server_core *core,
+int rejections_for_review(struct strs *notes, struct strs *rejections, struct server_core *core,
 	const struct proposal *p, struct err *e) WARN_UNUSED;
 /*
  * Commit the reason for rejecting a proposal as a note about its hosts and checks. ERR_CONFLICT if

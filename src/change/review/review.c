@@ -177,7 +177,7 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 {
 	CLEANUP(verdict_finish) struct verdict verdict = {0};
 	CLEANUP(strs_finish)
-	struct strs references = {0}, radius = {0}, notes = {0}, refusals = {0}, warnings = {0};
+	struct strs references = {0}, radius = {0}, notes = {0}, rejections = {0}, warnings = {0};
 	CLEANUP(review_finish) struct review review = {0};
 	const struct redact redact = core_redact(core);
 	char hash[SHA256_HEX];
@@ -188,7 +188,7 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 	binding_finish(&c->row.binding);
 	if (change_verdict(&verdict, core, c, e) || read_references(&references, core, &c->p, e) ||
 		change_radius(&radius, core, &c->p, e) ||
-		rejections_for_review(&notes, &refusals, core, &c->p, e) ||
+		rejections_for_review(&notes, &rejections, core, &c->p, e) ||
 		binding_make(&c->row.binding, core, c, targets, e))
 		return -1;
 	decide_review(&review, &(struct decide_review){.p = &c->p,
@@ -207,7 +207,7 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 				       .waves = &c->row.binding.waves,
 				       .radius = &radius,
 				       .notes = &notes,
-				       .refusals = &refusals,
+				       .rejections = &rejections,
 				       .warnings = &warnings});
 	review_hash(hash, &review);
 	str_set(&c->row.shown, hash);

@@ -35,7 +35,7 @@ static void print_rules(const struct doc *rules)
 	for (size_t i = 0; i < doc_len(rules); i++) {
 		const struct doc *lines = doc_get(doc_at(rules, i), "lines");
 
-		out_printf("class    %s\n", doc_get_str(doc_at(rules, i), "name", ""));
+		out_printf("name     %s\n", doc_get_str(doc_at(rules, i), "name", ""));
 		for (size_t k = 0; k < doc_len(lines); k++)
 			out_printf("%s\n", doc_str(doc_at(lines, k)));
 	}

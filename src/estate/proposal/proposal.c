@@ -462,7 +462,7 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 	struct load_text changed = {.key = "what_changed",
 		.max = WHAT_CHANGED_MAX,
 		.lines = true,
-		.want = "why it is right now, after a refusal"};
+		.want = "why it is right now, after a rejection"};
 
 	if (load_text(&r->l, top, "the proposal", &title, &p->title) ||
 		load_text(&r->l, top, "the proposal", &reason, &p->reason) ||

@@ -6,7 +6,7 @@
  *
  *   title: put web1 sudoers back to its reference     one line, at most 200 bytes
  *   reason: why                                    at most 16 KiB
- *   what_changed: why it is right now                 after a refusal
+ *   what_changed: why it is right now                 after a rejection
  *   runbook: sudoers                                  optional, a name below runbooks/
  *   expires: 1h                                       optional, 1m to 7d
  *   steps:                                            1 to 64, counting each host

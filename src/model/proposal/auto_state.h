@@ -1,4 +1,4 @@
-/* Where a class of automatic changes stands. The server stores it beside the page of the class. */
+/* Where an auto rule stands. The server stores it beside the page of the auto rule. */
 #ifndef OPSDECK_MODEL_PROPOSAL_AUTO_STATE_H
 #define OPSDECK_MODEL_PROPOSAL_AUTO_STATE_H
 
@@ -10,7 +10,7 @@ enum auto_state {
 	AUTO_STATE_COUNT
 };
 
-/* The kind of the store's documents that hold the name of a state, one for each class. */
+/* The kind of the store's documents that hold the name of a state, one for each auto rule. */
 #define AUTO_STATE_DOC "auto-state"
 
 /* The result is a constant. */

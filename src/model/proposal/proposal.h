@@ -90,7 +90,7 @@ struct proposal {
 	char *id; /* "P-12"; NULL until the server assigns one */
 	char *title;
 	char *reason;
-	char *what_changed; /* since a refusal; or NULL */
+	char *what_changed; /* since a rejection; or NULL */
 	char *runbook;	    /* or NULL */
 	struct strs hosts;  /* of all steps and verifications, sorted */
 	bool personal;	    /* the approver's own login takes the place of the apply login */
@@ -161,7 +161,7 @@ struct policy {
 	bool freeze; /* no approvals now */
 	char *freeze_reason;
 	int64_t expires_default_ms;
-	int64_t earn_decisions, earn_days; /* before a promotion is offered */
+	int64_t eligible_decisions, eligible_days; /* before a promotion is offered */
 };
 
 /* How a plan can be approved. The server computes this itself. */

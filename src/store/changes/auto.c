@@ -13,7 +13,7 @@ static const char *const kinds[CASE_KIND_COUNT] = {
 	[CASE_APPROVED] = "approved",
 	[CASE_HASTY] = "hasty",
 	[CASE_UNCOUNTED] = "uncounted",
-	[CASE_REFUSED] = "refused",
+	[CASE_REJECTED] = "rejected",
 	[CASE_CORRECTED] = "corrected",
 	[CASE_ASKED] = "asked",
 	[CASE_SAMPLED] = "sampled",
@@ -52,7 +52,7 @@ int store_auto_history(struct store *s, int64_t since_ms, struct auto_history *o
 		row_case(q, ARR_ADD(out->cases, out->case_count, out->case_cap));
 	db_end(q);
 	if (rc || db_query(&q, s->db,
-			  "SELECT 'P-'||n, class, basis, at_ms, stop,"
+			  "SELECT 'P-'||n, rule, basis, at_ms, stop,"
 			  " CASE state WHEN 'committed' THEN commit_id END"
 			  " FROM auto_grant JOIN proposal USING(n) ORDER BY n",
 			  DB_NONE, e))
@@ -60,7 +60,7 @@ int store_auto_history(struct store *s, int64_t since_ms, struct auto_history *o
 	while ((rc = db_next(q, e)) == 1)
 		*ARR_ADD(out->grants, out->grant_count, out->grant_cap) =
 			(struct auto_grant){.proposal = db_col_dup(q, 0),
-				.class_name = db_col_dup(q, 1),
+				.rule_name = db_col_dup(q, 1),
 				.basis = db_col_dup(q, 2),
 				.at_ms = db_col_int(q, 3),
 				.stop = db_col_dup(q, 4),
@@ -79,7 +79,7 @@ void auto_history_finish(struct auto_history *h)
 	}
 	for (size_t i = 0; i < h->grant_count; i++) {
 		free(h->grants[i].proposal);
-		free(h->grants[i].class_name);
+		free(h->grants[i].rule_name);
 		free(h->grants[i].basis);
 		free(h->grants[i].stop);
 		free(h->grants[i].commit);
@@ -101,7 +101,7 @@ int store_put_case(struct store *s, const struct auto_case *c, struct err *e)
 int store_put_grant(struct store *s, const struct auto_grant *g, struct err *e)
 {
 	return write_run(s, "INSERT INTO auto_grant VALUES(?,?,?,?,NULL)",
-		DB_ARGS(db_int(proposal_number(g->proposal)), db_text(g->class_name),
+		DB_ARGS(db_int(proposal_number(g->proposal)), db_text(g->rule_name),
 			db_text(g->basis), db_int(g->at_ms)),
 		e);
 }

@@ -20,7 +20,7 @@ enum case_kind {
 	CASE_APPROVED,	/* by a person, as proposed */
 	CASE_HASTY,	/* the same, but too quickly to have read it */
 	CASE_UNCOUNTED, /* approved, but it proves nothing */
-	CASE_REFUSED,
+	CASE_REJECTED,
 	CASE_CORRECTED, /* a person approved something else for the file */
 	CASE_ASKED,	/* the server left it to a person, because the rule is stopped */
 	CASE_SAMPLED,	/* left to a person as a random sample */
@@ -39,9 +39,10 @@ struct auto_case {
 	int64_t moved_ms;	   /* the same */
 };
 
-/* The promotion of a class. It is in force once its proposal is committed, until it is stopped. */
+/* The promotion of an auto rule. It is in force once its proposal is committed, until it is
+ * stopped. */
 struct auto_grant {
-	char *proposal, *class_name, *basis;
+	char *proposal, *rule_name, *basis;
 	int64_t at_ms;
 	char *stop;   /* why it ended; or NULL */
 	char *commit; /* of the proposal, or NULL; not written */

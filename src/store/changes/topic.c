@@ -39,7 +39,7 @@ int store_put_topic(struct store *s, const char *id, const struct topic *t, stru
 	return write_end(s, put_topic(s, id, t, e), e);
 }
 
-static int add_refusal(
+static int add_rejection(
 	struct strs *ids, struct db *d, const char *kind, const char *name, struct err *e)
 {
 	char *id;
@@ -57,14 +57,14 @@ static int add_refusal(
 	return 0;
 }
 
-int reader_refusals(struct reader *r, const struct topic *t, struct strs *ids, struct err *e)
+int reader_rejections(struct reader *r, const struct topic *t, struct strs *ids, struct err *e)
 {
 	struct db *d = reader_db(r, e);
 
-	if (!d || add_refusal(ids, d, "steps", t->steps, e) != 0)
+	if (!d || add_rejection(ids, d, "steps", t->steps, e) != 0)
 		return -1;
 	for (size_t i = 0; i < t->findings.n; i++)
-		if (add_refusal(ids, d, "finding", t->findings.v[i], e) != 0)
+		if (add_rejection(ids, d, "finding", t->findings.v[i], e) != 0)
 			return -1;
 	return 0;
 }

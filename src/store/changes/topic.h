@@ -1,5 +1,5 @@
 /*
- * What each proposal is about, so that refusals and limits can be applied to later ones.
+ * What each proposal is about, so that rejections and limits can be applied to later ones.
  *
  * These fail only if the database does, or a reader cannot open the store.
  */
@@ -21,9 +21,9 @@ void topic_finish(struct topic *t);
 
 int store_put_topic(
 	struct store *s, const char *id, const struct topic *t, struct err *e) WARN_UNUSED;
-/* Append the id of the last refused proposal with the same steps, and of the last for each finding.
- * A refusal ends when a proposal with those steps, or for that finding, is committed. */
-int reader_refusals(
+/* Append the id of the last rejected proposal with the same steps, and of the last for each
+ * finding. A rejection ends when a proposal with those steps, or for that finding, is committed. */
+int reader_rejections(
 	struct reader *r, const struct topic *t, struct strs *ids, struct err *e) WARN_UNUSED;
 /* Append the checks that are not ok on a host. */
 int reader_failing(

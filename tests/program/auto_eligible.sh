@@ -1,5 +1,5 @@
 #!/bin/sh
-# A class is earned, promoted in the cockpit, acts with a commit of its own, and is ended by one key.
+# An auto rule is eligible, promoted in the cockpit, acts with a commit of its own, and is ended by one key.
 set -eu
 # shellcheck source=tests/tools/auto.sh
 . "$(dirname "$0")/../tools/auto.sh"
@@ -7,12 +7,12 @@ set -eu
 cp -r "$src/themes" "$tmp/data"
 cockpit() { run_cockpit 200x70 "wait-for operator;$1"; }
 trailer() { git log -1 --format="%(trailers:key=$1,valueonly)"; }
-sed -i /^earn/d policy.yml && accept_edits
+sed -i /^eligible/d policy.yml && accept_edits
 
 step="a hasty approval does not count"
 by_hand -600
 has "$(page)" "1 approved as proposed, 1 of them in under 5 s and not counted"
-has "$(page)" "not earned: 0 of 10 clean decisions, over 0 of 14 days"
+has "$(page)" "not eligible: 0 of 10 clean decisions, over 0 of 14 days"
 
 restore="title: t, reason: r, steps: [{file: $file, host: a, from_reference: refs/a/files$file,
  owner: '$(id -u)', group: '$(id -g)'}]"
@@ -29,17 +29,17 @@ later $((2 * day))
 
 step="nine decisions are not enough"
 for _ in 1 2 3 4 5 6 7 8 9; do by_hand 10; done
-refused 3 "not earned: 9 of 10 clean decisions, over 16 of 14 days" "$opsdeck" policy auto promote "$class"
-refused 4 "there is no class" "$opsdeck" policy auto promote /etc/sudoers@web
+refused 3 "not eligible: 9 of 10 clean decisions, over 16 of 14 days" "$opsdeck" policy auto promote "$rule"
+refused 4 "there is no auto rule" "$opsdeck" policy auto promote /etc/sudoers@web
 by_hand 10
 
 step="ten decisions in too few days are not enough"
-echo 'earn: {days: 19}' >>policy.yml && accept_edits
+echo 'eligible: {days: 19}' >>policy.yml && accept_edits
 has "$(page)" "over 18 of 19 days"
-sed -i /^earn/d policy.yml && accept_edits
+sed -i /^eligible/d policy.yml && accept_edits
 
 step="the offer"
-has "$(page)" "0 refused, 0 corrected, 0 rolled back, 0 back within 24 h"
+has "$(page)" "0 rejected, 0 corrected, 0 rolled back, 0 back within 24 h"
 has "$(page)" "fewer than 1 in 3 wrong (95 %)"
 has "$(page)" "have acted 11 times, 1 a day at most, on 1 host"
 cockpit "wait-for offered;pane-6;top;open;wait-for Automatic changes;open;wait-for 11 approved as proposed
@@ -76,5 +76,5 @@ step="one key ends it"
 cockpit "stop-auto;confirm;wait-for nothing runs automatically"
 drift wrong
 does_not_act "stopped: ended by"
-cockpit "wait-for stopped: ended by;type :auto;key enter;wait-for ▲ $class"
-echo "auto_earn: passed"
+cockpit "wait-for stopped: ended by;type :auto;key enter;wait-for ▲ $rule"
+echo "auto_eligible: passed"
