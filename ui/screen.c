@@ -165,7 +165,7 @@ static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 		return x;
 	}
 	draw_time_text(since, sizeof since, last, d->now_ms);
-	snprintf(text, sizeof text, "NO NEWS SINCE %s", since);
+	snprintf(text, sizeof text, "NO DATA SINCE %s", since);
 	return draw_badge(a, x, limit, AS_ALARM, text);
 }
 
@@ -174,7 +174,7 @@ static void add_user(struct app *a, struct buf *out)
 	buf_adds(out, a->spec->read_only ? "viewer" : role_name(a->server.role));
 	if (a->server.user)
 		buf_addf(out, " %s", a->server.user);
-	if (!a->visit.news.n || a->now.w >= 100) /* news needs the room */
+	if (!a->visit.changes.n || a->now.w >= 100) /* the changes need the room */
 		buf_addf(out, "%s%s", a->server.user ? "@" : " ", a->host);
 }
 
@@ -213,7 +213,7 @@ static void shorten_crumbs(struct app *a, struct buf *crumbs, int room)
 static void draw_header(struct app *a, struct draw *d)
 {
 	struct canvas *c = &a->now;
-	CLEANUP(buf_finish) struct buf left = {0}, news = {0}, right = {0};
+	CLEANUP(buf_finish) struct buf left = {0}, changes = {0}, right = {0};
 	int x, limit;
 
 	draw_repo(a, 1, draw_counts(a, 0, c->w / 2 - 8) - 1);
@@ -226,13 +226,13 @@ static void draw_header(struct app *a, struct draw *d)
 	if (limit < c->w / 2 - 1)
 		limit = c->w / 2 - 1;
 	if (a->page_count == 1)
-		visit_text(&news, &a->visit, d->now_ms);
+		visit_text(&changes, &a->visit, d->now_ms);
 	add_crumbs(a, 1, &left);
 	x = 1;
 	if (a->spec->read_only || (a->server.role == ROLE_VIEWER && !a->server.joining))
 		x = draw_badge(a, x, limit, AS_BADGE, "READ-ONLY");
-	if (a->held_ms)
-		x = draw_badge(a, x, limit, AS_ALARM, "SCREEN HELD");
+	if (a->paused_ms)
+		x = draw_badge(a, x, limit, AS_ALARM, "PAUSED");
 	x = draw_silence(a, d, x, limit);
 	if (a->snap->agent_seen && !a->snap->agent_separated)
 		x = draw_badge(a, x, limit, AS_ALARM, "AGENT NOT SEPARATED");
@@ -245,8 +245,8 @@ static void draw_header(struct app *a, struct draw *d)
 	if (a->snap->silences[SILENCE_MAINTENANCE])
 		x = draw_badge(a, x, limit, AS_BADGE, "MAINTENANCE");
 	x = canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left)) + 2;
-	if (news.len)
-		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&news)) + 2;
+	if (changes.len)
+		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&changes)) + 2;
 	add_sweep_details(a, d, &right, c->w - 1 - x);
 	canvas_right(c, x < limit ? x : limit + 1, 1, c->w - 1, AS_DIM, buf_str(&right));
 }
@@ -382,7 +382,7 @@ void screen_draw(struct app *a)
 	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
 	struct open_page *top = app_top(a);
 
-	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS) /* findings go stale without any news */
+	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS) /* findings go stale without any update */
 		app_refresh(a);
 	fade_message(a, &d);
 	d.search = &top->search;

@@ -146,7 +146,7 @@ static int split_words(struct strs *argv, const char *s, struct err *e)
 	return 0;
 }
 
-/* Restarts and reloads become service steps, which policy and blast radius know. */
+/* Restarts and reloads become service steps, which policy and risks know. */
 static struct doc *make_step(const struct strs *argv, const struct strs *hosts)
 {
 	struct doc *step = doc_new_map();

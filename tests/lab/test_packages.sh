@@ -133,7 +133,7 @@ until_true 60 "the lock" on web1 test -e /run/locked
 id=$(upgrade 'lab-web, version: "2.0"')
 text=$(view)
 say "$text"
-for line in '^-lab-web 1.0' '^\+lab-web 2.0' '^\+lab-data 2.0' '^\+lab-extra 2.0 +new' '4 exact lines' \
+for line in '^-lab-web 1.0' '^\+lab-web 2.0' '^\+lab-data 2.0' '^\+lab-extra 2.0 +new' '^ *runs as +opsdeck-apply' \
 	'dpkg lock, held by .*perl' 'held packages.*cron' 'edited configuration.*/etc/lab-web.conf' \
 	'a later step restarts: lab-web.service' 'services to restart.*borrower.service' 'rollback installs lab-web 1.0'; do
 	holds "$text" "$line" "the view"

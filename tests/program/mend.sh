@@ -133,14 +133,14 @@ mkdir -p "$tmp/config/opsdeck"
 echo 'zom: z' >"$tmp/config/opsdeck/keys.yml"
 refused 2 "keys.yml:1:" env XDG_CONFIG_HOME="$tmp/config" "$opsdeck" repo validate
 
-step="old news counts no host as ok"
+step="old data counts no host as ok"
 echo newer >"$conf"
 chmod 0600 "$conf"
 sweep
 cockpit "wait-for ● 3" --read-only --now "$(date -d '2 hours' +%FT%TZ)"
 lacks "$(cat "$tmp/screen")" "no server"
 lacks "$(cat "$tmp/screen")" "o adopt"
-cockpit "wait-for NO NEWS SINCE;wait-for 3 hosts  ? 3;wait-for last seen ok" --read-only --now "$(date -d '4 hours' +%FT%TZ)"
+cockpit "wait-for NO DATA SINCE;wait-for 3 hosts  ? 3;wait-for last seen ok" --read-only --now "$(date -d '4 hours' +%FT%TZ)"
 
 step="a read-only cockpit finds a restarted server"
 cockpit "wait-for viewer $(id -un);save-screen $tmp/1;wait-for no server;save-screen $tmp/2

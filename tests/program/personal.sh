@@ -34,7 +34,7 @@ refused 2 "no personal login" propose_mkdir here one
 step="typed, whatever the policy says"
 propose_mkdir web1 one >/dev/null
 has "$("$opsdeck" proposal review P-1 </dev/null)" "ALL THAT YOUR OWN LOGIN MAY DO: web1 as yourself"
-has "$("$opsdeck" proposal review P-1 </dev/null)" "typed  built in: it uses your own login"
+has "$("$opsdeck" proposal review P-1 </dev/null)" "confirm by typing \`web1 as myself\`  built in: it uses your own login"
 refused 3 "type \`web1 as myself\`" approve P-1 web1
 
 step="never with the server's key"

@@ -387,12 +387,10 @@ static void make_review(struct review *v)
 		"A NOPASSWD line now gives luna a root shell on web1. It is in no "
 		"commit, and no package was upgraded around that time.");
 	add_line(v, REVIEW_KEY, 0, 0, "hosts\tweb1 (1 of 31)");
-	add_line(v, REVIEW_KEY, 0, 0, "identity\tapply");
-	add_line(v, REVIEW_KEY, 0, 0,
-		"boundary\t3 exact lines, refs/web1/sudoers/etc/sudoers.d/zz-opsdeck");
-	add_line(v, REVIEW_KEY, 0, 0, "policy\ttyped, rule 1: sudoers");
-	add_line(v, REVIEW_KEY, 0, 0, "radius\tno service restarts");
-	add_line(v, REVIEW_KEY, 0, 0, "radius\tnewest backup under 6h old");
+	add_line(v, REVIEW_KEY, 0, 0, "runs as\topsdeck-apply");
+	add_line(v, REVIEW_KEY, 0, 0, "policy\tconfirm by typing `web1`  rule 1: sudoers");
+	add_line(v, REVIEW_KEY, 0, 0, "risks\tno service restarts");
+	add_line(v, REVIEW_KEY, 0, 0, "risks\tnewest backup under 6h old");
 	add_line(v, REVIEW_HEAD, 0, 0,
 		"1. web1:/etc/sudoers.d/luna  0440 root:root  6 lines, all shown");
 	add_line(v, REVIEW_SAME, 1, 1,

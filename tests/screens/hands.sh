@@ -31,7 +31,7 @@ shows() { until_true is_shown "$1"; }
 cockpit() { terminal new-window -c "$tmp/ops" "$1" && shows "$(id -un)@"; }
 # A cockpit writes to $HOME as it ends. GNU screen may keep Ctrl-Q for itself.
 is_closed() { [ "$(terminal list-windows | wc -l)" = 1 ]; }
-leave() { enter :quit && until_true is_closed; }
+leave() { enter :q && until_true is_closed; }
 
 LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 2 "$tmp/sshd"
 gate=$(sed -n 1p "$tmp/sshd/hosts.tsv" | cut -f 3)
@@ -105,12 +105,12 @@ for through in "" "tmux -u -S $tmp/inner -f /dev/null new-session" "screen -U -c
 	leave
 done
 
-step="a held screen stays as it is"
+step="a paused screen stays as it is"
 has_state() { "$opsdeck" sweep here >/dev/null && case $("$opsdeck" status --all) in *"$1"*) ;; *) return 1 ;; esac }
 cockpit "$opsdeck"
 shows "everything matches its reference"
 keys Z
-shows "SCREEN HELD"
+shows "PAUSED"
 echo wrong >"$tmp/box/motd"
 until_true has_state drift
 keys ,

@@ -15,7 +15,7 @@ run() { # script, size
 	out=$tmp/$1.$2
 	mkdir -p "$out"
 	"$bin/fill_store" "$out/store"
-	if [ "$1" = news ]; then
+	if [ "$1" = changes ]; then
 		echo quit >"$out/script"
 		"$bin/screen" --script "$out/script" --now 2026-11-21T23:10:00Z --visit "$out/visit" "$out/store"
 	fi
@@ -46,7 +46,7 @@ for size in 80x24 120x40 200x60; do
 	run approve $size
 	run diffs $size
 	run gallery $size
-	run news $size
+	run changes $size
 	run alike $size
 	run auto $size
 done

@@ -94,7 +94,7 @@ static void approve(struct run *r, bool first)
 
 	resize(r, 160, 60);
 	send_text(r, first ? "2p" : "\033\033:home\r6g\r");
-	for (int i = 0; i < (first ? 300 : 20) && !strstr(buf_str(&r->out) + old, "boundary"); i++)
+	for (int i = 0; i < (first ? 300 : 20) && !strstr(buf_str(&r->out) + old, "policy"); i++)
 		drain(r, 100, 100);
 	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
 		drain(r, 200, 1000);

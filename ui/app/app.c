@@ -15,7 +15,7 @@
 
 int64_t app_now(const struct app *a)
 {
-	return a->held_ms ? a->held_ms : clock_wall(&a->clock);
+	return a->paused_ms ? a->paused_ms : clock_wall(&a->clock);
 }
 
 void app_dirty(struct app *a)

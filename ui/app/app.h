@@ -61,7 +61,7 @@ struct app {
 	/* What pages show. */
 	struct reader *reader; /* NULL: there is no store that can be read */
 	struct snapshot *snap; /* never NULL */
-	int64_t held_ms;       /* since when the screen is held still; 0: it is not */
+	int64_t paused_ms;     /* since when the screen is paused; 0: it is not */
 	int64_t refreshed_ms;  /* of the last app_refresh */
 	struct server_status server;
 	struct visit visit;

@@ -297,7 +297,7 @@ void app_request_for(struct app *a, void *state, enum request request, struct do
 	}
 	while (page->state != state)
 		page--;
-	watch_hold(a, false);
+	watch_pause(a, false);
 	w = xcalloc(1, sizeof *w);
 	*w = (struct request_wait){.next = c->waits,
 		.app = a,

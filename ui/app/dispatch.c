@@ -112,7 +112,7 @@ void app_act(struct app *a, enum action_id action)
 		return;
 	}
 	if (access != ACCESS_VIEW && access != ACCESS_SAVE) /* decide on the current state */
-		watch_hold(a, false);
+		watch_pause(a, false);
 	trail_note(a);
 	if (handler->refusal && !is_offered(&c))
 		app_error(a, "%s", handler->refusal);

@@ -69,7 +69,7 @@ static void reload(struct app *a)
 	int64_t announced;
 
 	open_reader(a);
-	if (!a->reader || a->held_ms)
+	if (!a->reader || a->paused_ms)
 		return;
 	announced = reader_seq(a->reader); /* first, since the server may commit at any time */
 	if (a->snap->seq && announced == a->snap->seq && !a->snap->hosts_pending)
@@ -103,12 +103,12 @@ void watch_reload_soon(struct app *a)
 			a->loop, (int64_t)a->snap->host_count / 10, on_reload_due, a);
 }
 
-void watch_hold(struct app *a, bool on)
+void watch_pause(struct app *a, bool on)
 {
-	if (a->held_ms &&
+	if (a->paused_ms &&
 		!a->watch->timer) /* not at once: the caller may point into the snapshot */
 		a->watch->timer = loop_timer_add(a->loop, 0, on_reload_due, a);
-	a->held_ms = on ? app_now(a) : 0;
+	a->paused_ms = on ? app_now(a) : 0;
 }
 
 /* Reload after a write to store.seq, which follows every commit; ignore other files. */
@@ -181,9 +181,9 @@ const char *watch_problem(const struct app *a)
 	return a->watch->problem.msg;
 }
 
-static void toggle_hold(const struct call *c)
+static void toggle_pause(const struct call *c)
 {
-	watch_hold(c->app, !c->app->held_ms);
+	watch_pause(c->app, !c->app->paused_ms);
 }
 
-const struct handler do_hold = {.run = toggle_hold};
+const struct handler do_pause = {.run = toggle_pause};

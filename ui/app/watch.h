@@ -12,8 +12,8 @@ void watch_finish(struct app *a);
 void watch_resume(struct app *a);
 /* Read what has changed: at once, or in a large fleet a little later. */
 void watch_reload_soon(struct app *a);
-/* Stop the clock and ignore news, or catch up. Any request ends the hold. */
-void watch_hold(struct app *a, bool on);
+/* Stop the clock and ignore news, or catch up. Any request ends the pause. */
+void watch_pause(struct app *a, bool on);
 /* True if a change of the store would be noticed without a server. */
 bool watch_is_active(const struct app *a);
 /* Why a->reader is NULL; borrowed. */

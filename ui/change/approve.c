@@ -87,9 +87,9 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 }
 
 /* Repeat the lines of the review that say what else the change may affect. */
-static void add_radius(struct text *t, const struct review *v)
+static void add_risks(struct text *t, const struct review *v)
 {
-	static const char name[] = REVIEW_RADIUS "\t";
+	static const char name[] = REVIEW_RISKS "\t";
 	CLEANUP(buf_finish) struct buf line = {0};
 
 	for (size_t i = 0; i < v->line_count; i++)
@@ -106,14 +106,14 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
 	int fields = at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
 	char title[96], right[64] = "";
-	CLEANUP(text_finish) struct text radius = {0};
+	CLEANUP(text_finish) struct text risks = {0};
 	struct rect panel, room;
 
-	text_init(&radius, d->c, text_wrap_in(at));
+	text_init(&risks, d->c, text_wrap_in(at));
 	if (r && at.h > 12)
-		add_radius(&radius, &r->review);
+		add_risks(&risks, &r->review);
 	panel = rect_cut_bottom(
-		&at, fields + 2 + (radius.line_count < 3 ? (int)radius.line_count : 3));
+		&at, fields + 2 + (risks.line_count < 3 ? (int)risks.line_count : 3));
 	if (r && at.h > 2) {
 		if (!p->placed)
 			review_show_first_step(a, r, d, at);
@@ -127,7 +127,7 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 	panel = frame_draw(
 		d->c, panel, &(struct frame){.title = title, .right = right, .focus = true});
 	room = rect_cut_bottom(&panel, fields);
-	text_draw(&radius, d->c, panel);
+	text_draw(&risks, d->c, panel);
 	return room;
 }
 

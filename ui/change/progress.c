@@ -186,7 +186,7 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 		detail_pair(t, "decided", AS_TEXT, text);
 	}
 	if (why)
-		detail_pair(t, "why", AS_TEXT, why);
+		detail_pair(t, "reason", AS_TEXT, why);
 	if (s && s->plan)
 		detail_pair(t, "plan", AS_DIM, s->plan);
 }

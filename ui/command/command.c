@@ -71,7 +71,7 @@ static const struct command {
 	{{"save", "w", "[text|csv|json|screen]: write this view to a new file"}, run_save,
 		DO_COUNT},
 	{{"help", "?", "all keys and commands"}, NULL, DO_HELP},
-	{{"quit", "q! exit", "quit opsdeck"}, NULL, DO_QUIT},
+	{{"quit", "q q! exit", "quit opsdeck"}, NULL, DO_QUIT},
 };
 
 #define COMMAND_COUNT (sizeof commands / sizeof *commands)

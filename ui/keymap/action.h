@@ -49,7 +49,7 @@ enum access {
 		"open", "open the selected row")                                                   \
 	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
 		"enrol hosts, or renew their sudo lines")                                          \
-	X(NEWS, "news", "u", IN_HOME, VIEW, do_news, "news",                                       \
+	X(CHANGES, "changes", "u", IN_HOME, VIEW, do_changes, "changes",                           \
 		"list what has changed since you last looked")                                     \
 	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
 		"show what differs from the reference")                                            \
@@ -173,8 +173,7 @@ enum access {
 	X(HELP, "help", "?", IN_ANY, VIEW, do_help, "help", "show all keys and commands")          \
 	X(SAVE, "save", "ctrl-s", IN_ANY, SAVE, do_command, NULL,                                  \
 		"save the screen or view as text, CSV or JSON")                                    \
-	X(HOLD, "hold", "Z", IN_ANY, VIEW, do_hold, NULL,                                          \
-		"hold the screen still; again: update it")                                         \
+	X(PAUSE, "pause", "Z", IN_ANY, VIEW, do_pause, NULL, "pause the screen; again: update it") \
 	X(EARLIER, "earlier", ", [", IN_ANY, VIEW, do_travel, NULL,                                \
 		"go to the view where you were before")                                            \
 	X(LATER, "later", ". ]", IN_ANY, VIEW, do_travel, NULL, "go forward again")                \

@@ -32,7 +32,7 @@ static void open_list(struct app *a, void *state, const struct subject *subject)
 
 	p->about = *subject;
 	p->source = subject->list ? subject->list : &rows_findings;
-	if (p->source == &rows_news)
+	if (p->source == &rows_changes)
 		visit_list(&a->visit, app_now(a));
 	text_init(&p->detail, &a->now, 0);
 	refresh(a, p);
@@ -97,7 +97,7 @@ static void draw_notes(struct app *a, const char *host, struct draw *d, struct r
 	if (t.line_count && most > 2)
 		text_draw_framed(&t, d, rect_cut_bottom(at, rows < most ? rows : most),
 			&(struct frame){
-				.title = rows > most ? "Notes  (all are in :memory)" : "Notes"});
+				.title = rows > most ? "Notes  (all are in :notes)" : "Notes"});
 }
 
 static void draw_list(struct app *a, void *state, struct draw *d, struct rect at)
@@ -162,15 +162,15 @@ static void open_history(const struct call *c)
 	page_open_list(c->app, &rows_history, c->narrowed.host, c->narrowed.check);
 }
 
-static void open_news(const struct call *c)
+static void open_changes(const struct call *c)
 {
-	page_open_list(c->app, &rows_news, NULL, NULL);
+	page_open_list(c->app, &rows_changes, NULL, NULL);
 }
 
-static bool has_news(const struct call *c)
+static bool has_changes(const struct call *c)
 {
-	return c->app->visit.news.n;
+	return c->app->visit.changes.n;
 }
 
 const struct handler do_history = {.run = open_history};
-const struct handler do_news = {.run = open_news, .offered = has_news};
+const struct handler do_changes = {.run = open_changes, .offered = has_changes};

@@ -576,7 +576,7 @@ static void quorum_rows(
 
 const struct rows_source rows_quorum = {
 	.name = "quorum",
-	.aliases = "cluster q",
+	.aliases = "cluster",
 	.title = "Quorum",
 	.empty = "no host has a quorum check",
 	.help = "clusters, and whether they would survive the loss of a node",

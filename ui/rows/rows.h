@@ -31,8 +31,8 @@ struct rows_source {
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
 	rows_proposals, rows_findings, rows_services, rows_certs, rows_updates, rows_boundary,
-	rows_checks, rows_runbooks, rows_memory, rows_references, rows_log, rows_audit,
-	rows_history, rows_news, rows_enrol, rows_auto, rows_silences;
+	rows_checks, rows_runbooks, rows_notes, rows_references, rows_log, rows_audit, rows_history,
+	rows_changes, rows_enrol, rows_auto, rows_silences;
 
 /* All lists, NULL-terminated. */
 extern const struct rows_source *const rows_sources[];

@@ -298,10 +298,10 @@ const struct rows_source rows_runbooks = {
 	.document = SUBJECT_RUNBOOK,
 };
 
-const struct rows_source rows_memory = {
-	.name = "memory",
-	.aliases = "notes",
-	.title = "Memory",
+const struct rows_source rows_notes = {
+	.name = "notes",
+	.aliases = "note",
+	.title = "Notes",
 	.empty = "the ops repo has no notes in memory/",
 	.help = "notes that operator and agent keep for each other",
 	.rows = document_rows,
@@ -437,19 +437,20 @@ const struct rows_source rows_history = {
 	.rows = history_rows,
 };
 
-static void news_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
+static void changes_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
-	struct news news = news_read(in->reader, in->snap, in->visit->listed);
+	struct changes changes = changes_read(in->reader, in->snap, in->visit->listed);
 
 	(void)source;
-	add_transitions(l, news.v, news.n);
+	add_transitions(l, changes.v, changes.n);
 	list_sort_worst(l);
-	if (news.cut)
+	if (changes.cut)
 		list_add(l, NULL)->text = xstrdup("older changes are left out");
-	news_finish(&news);
+	changes_finish(&changes);
 }
 
-static void news_summary(
+static void changes_summary(
 	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
 	char since[16];
@@ -459,12 +460,12 @@ static void news_summary(
 	snprintf(out, size, "since %s", since);
 }
 
-const struct rows_source rows_news = {
-	.name = "news",
+const struct rows_source rows_changes = {
+	.name = "changes",
 	.aliases = "new",
-	.title = "News",
+	.title = "Changes",
 	.empty = "nothing has changed since you last looked",
 	.help = "what has changed since you last looked, worst first",
-	.rows = news_rows,
-	.summary = news_summary,
+	.rows = changes_rows,
+	.summary = changes_summary,
 };

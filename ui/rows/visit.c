@@ -33,9 +33,9 @@ static int by_finding_then_newest(const void *a, const void *b)
 	return c ? c : (x->id < y->id) - (x->id > y->id);
 }
 
-struct news news_read(struct reader *r, const struct snapshot *s, struct moment since)
+struct changes changes_read(struct reader *r, const struct snapshot *s, struct moment since)
 {
-	struct news out = {.last_id = since.last_id};
+	struct changes out = {.last_id = since.last_id};
 	size_t n;
 
 	if (!r || s->hosts_pending ||
@@ -57,10 +57,10 @@ struct news news_read(struct reader *r, const struct snapshot *s, struct moment 
 	return out;
 }
 
-void news_finish(struct news *n)
+void changes_finish(struct changes *n)
 {
 	transitions_free(n->v, n->n);
-	*n = (struct news){.last_id = n->last_id};
+	*n = (struct changes){.last_id = n->last_id};
 }
 
 void visit_begin(struct visit *v, const char *path, int64_t now_ms)
@@ -76,7 +76,7 @@ void visit_begin(struct visit *v, const char *path, int64_t now_ms)
 		str_int(lines.v[1], 0, INT64_MAX, &id))
 		last = (struct moment){at, id};
 	*v = (struct visit){
-		.since = last, .listed = last, .active = last, .news.last_id = last.last_id};
+		.since = last, .listed = last, .active = last, .changes.last_id = last.last_id};
 }
 
 void visit_end(struct visit *v, const char *path)
@@ -87,49 +87,49 @@ void visit_end(struct visit *v, const char *path)
 
 	if (dir && dir_make(dir, 0700, NULL) == 0)
 		(void)!file_write(path, text, strlen(text), 0600, NULL);
-	news_finish(&v->news);
+	changes_finish(&v->changes);
 }
 
 void visit_update(struct visit *v, struct reader *r, const struct snapshot *s)
 {
-	news_finish(&v->news);
-	v->news = news_read(r, s, v->since);
+	changes_finish(&v->changes);
+	v->changes = changes_read(r, s, v->since);
 	if (v->since.last_id == INT64_MAX)
-		v->since.last_id = v->news.last_id;
+		v->since.last_id = v->changes.last_id;
 }
 
 void visit_touch(struct visit *v, int64_t now_ms)
 {
-	v->active = (struct moment){now_ms, v->news.last_id};
+	v->active = (struct moment){now_ms, v->changes.last_id};
 }
 
 void visit_list(struct visit *v, int64_t now_ms)
 {
-	if (!v->news.n) /* show the same list again */
+	if (!v->changes.n) /* show the same list again */
 		return;
 	visit_touch(v, now_ms);
 	v->listed = v->since;
 	v->since = v->active;
-	news_finish(&v->news);
+	changes_finish(&v->changes);
 }
 
 void visit_text(struct buf *out, const struct visit *v, int64_t now_ms)
 {
-	size_t counts[FINDING_STATE_COUNT] = {0}, rest = v->news.n;
+	size_t counts[FINDING_STATE_COUNT] = {0}, rest = v->changes.n;
 	enum finding_state worst = FINDING_OK;
 	char since[32];
 
-	if (!v->news.n)
+	if (!v->changes.n)
 		return;
-	for (size_t i = 0; i < v->news.n; i++) {
-		enum finding_state to = v->news.v[i].to;
+	for (size_t i = 0; i < v->changes.n; i++) {
+		enum finding_state to = v->changes.v[i].to;
 
 		counts[to]++;
 		if (finding_state_rank(to) > finding_state_rank(worst))
 			worst = to;
 	}
 	draw_time_text(since, sizeof since, v->since.at_ms, now_ms);
-	buf_addf(out, "since %s  %s", since, v->news.cut ? "at least " : "");
+	buf_addf(out, "since %s  %s", since, v->changes.cut ? "at least " : "");
 	if (worst != FINDING_OK) {
 		buf_addf(out, "%zu new %s%s", counts[worst], finding_state_sign(worst, false),
 			counts[FINDING_OK] ? ", " : "");

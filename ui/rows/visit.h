@@ -20,7 +20,7 @@ struct moment {
 };
 
 /* The last transition of each finding that has changed its state. */
-struct news {
+struct changes {
 	struct transition *v;
 	size_t n;
 	bool cut; /* there were too many to read all */
@@ -28,21 +28,21 @@ struct news {
 };
 
 struct visit {
-	struct moment since;  /* the header counts from here */
-	struct moment listed; /* the list of news starts here */
-	struct moment active; /* the last keystroke; the next visit counts from here */
-	struct news news;     /* for the header */
+	struct moment since;	/* the header counts from here */
+	struct moment listed;	/* the list of changes starts here */
+	struct moment active;	/* the last keystroke; the next visit counts from here */
+	struct changes changes; /* for the header */
 };
 
-/* Empty if the store cannot be read. Free with news_finish. */
-struct news news_read(struct reader *r, const struct snapshot *s, struct moment since);
-void news_finish(struct news *n);
+/* Empty if the store cannot be read. Free with changes_finish. */
+struct changes changes_read(struct reader *r, const struct snapshot *s, struct moment since);
+void changes_finish(struct changes *n);
 
 /* `path` is the file that remembers the last visit; it may be NULL. If it cannot be read or
- * written, news counts from the start of the program. */
+ * written, changes count from the start of the program. */
 void visit_begin(struct visit *v, const char *path, int64_t now_ms);
 void visit_end(struct visit *v, const char *path);
-/* Call these after a new snapshot, after a key, and when the list of news opens. */
+/* Call these after a new snapshot, after a key, and when the list of changes opens. */
 void visit_update(struct visit *v, struct reader *r, const struct snapshot *s);
 void visit_touch(struct visit *v, int64_t now_ms);
 void visit_list(struct visit *v, int64_t now_ms);

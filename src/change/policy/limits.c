@@ -179,7 +179,7 @@ char *decide_quorum(const struct decide_input *in)
 	return why;
 }
 
-/* ---- the blast radius ---- */
+/* ---- the risks ---- */
 
 static void add_services(struct strs *out, const struct proposal *p)
 {
@@ -261,7 +261,7 @@ static void add_backup(struct strs *out, const struct decide_input *in, const st
 			(long long)(worst->backup_age_ms / 3600000 + 1));
 }
 
-void decide_radius(struct strs *out, const struct decide_input *in)
+void decide_risks(struct strs *out, const struct decide_input *in)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
 

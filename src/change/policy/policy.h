@@ -62,9 +62,9 @@ void decide_verdict(struct verdict *out, const struct decide_input *in);
 /* Why a keep_quorum limit refuses the plan, or NULL. Heap. */
 char *decide_quorum(const struct decide_input *in);
 
-/* Append the blast radius, one line each for services, quorum and backups, from the facts that the
+/* Append the risks, one line each for services, quorum and backups, from the facts that the
  * limits use. Needs only `p` and `hosts`. */
-void decide_radius(struct strs *out, const struct decide_input *in);
+void decide_risks(struct strs *out, const struct decide_input *in);
 
 /* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */
 int decide_confirm(const struct verdict *v, const char *typed, struct err *e) WARN_UNUSED;
@@ -75,6 +75,7 @@ struct decide_review {
 	const char *plan;	     /* sha256 hex */
 	const char *proposer;
 	int64_t created_ms, expires_ms;
+	bool on_demand; /* the server runs commands on local hosts under its own account */
 	const struct verdict *verdict;
 	const struct target *targets;  /* one for each step */
 	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
@@ -83,7 +84,7 @@ struct decide_review {
 	const struct fleet *fleet;	   /* with the catalogue, for the times of verify entries */
 	const struct catalogue *catalogue; /* may be NULL */
 	const struct waves *waves;	   /* from waves_make; may be NULL */
-	const struct strs *radius;	   /* what else the change may affect; may be NULL */
+	const struct strs *risks;	   /* what else the change may affect; may be NULL */
 	const struct strs *notes;	   /* from memory/; may be NULL */
 	const struct strs *rejections;	   /* of the same steps or findings; may be NULL */
 	const struct strs *warnings;	   /* may be NULL */

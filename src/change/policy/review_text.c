@@ -125,6 +125,18 @@ static char *argv_text(const struct strs *argv)
 	return buf_take(&b);
 }
 
+/* The login that applies the plan's steps on a host. */
+static const char *login_on(const struct decide_review *in, const char *host)
+{
+	const struct host *h = in->fleet ? fleet_host(in->fleet, host) : NULL;
+
+	if (in->p->personal)
+		return "your own login";
+	if (h && h->transport == TRANSPORT_LOCAL)
+		return in->on_demand ? "the server's own user" : "opsdeck-apply";
+	return h ? h->user[IDENTITY_APPLY] : "the apply login";
+}
+
 static void add_step(struct review *v, const struct decide_review *in, size_t i)
 {
 	const struct step *s = &in->p->steps[i];
@@ -145,7 +157,7 @@ static void add_step(struct review *v, const struct decide_review *in, size_t i)
 		break;
 	case STEP_COMMAND:
 		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s: run as %s, exit status %d", i + 1,
-			s->host, proposal_identity(in->p), s->expect_exit);
+			s->host, login_on(in, s->host), s->expect_exit);
 		command = argv_text(&s->argv);
 		review_addf(v, REVIEW_ADDED, SAFE_ASCII, "%s", command);
 		free(command);
@@ -249,6 +261,36 @@ static void add_waves(struct review *v, const struct waves *waves)
 			"before any host is verified");
 }
 
+/* Name each login that applies a step. A change of the ops repo alone needs none. */
+static void add_logins(struct review *v, const struct decide_review *in)
+{
+	const struct proposal *p = in->p;
+	CLEANUP(strs_finish) struct strs logins = {0};
+	CLEANUP_FREE char *names = NULL;
+
+	for (size_t i = 0; i < p->hosts.n; i++) {
+		const char *login = login_on(in, p->hosts.v[i]);
+
+		if (!strs_has(&logins, login))
+			strs_add(&logins, login);
+	}
+	if (!logins.n)
+		return;
+	names = strs_join(&logins, ", ");
+	review_add_key(v, "runs as", SAFE_ASCII, "%s%s", names,
+		p->personal ? ": your SSH agent is used for this plan only" : "");
+}
+
+static void add_policy(struct review *v, const struct verdict *verdict)
+{
+	CLEANUP_FREE char *action = verdict->action == ACTION_TYPED && verdict->confirm
+					    ? xasprintf("confirm by typing `%s`", verdict->confirm)
+					    : xstrdup(action_name(verdict->action));
+
+	review_add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action, verdict->rule,
+		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
+}
+
 static void add_facts(struct review *v, const struct decide_review *in)
 {
 	const struct verdict *verdict = in->verdict;
@@ -259,13 +301,12 @@ static void add_facts(struct review *v, const struct decide_review *in)
 	free(hosts);
 	if (in->waves)
 		add_waves(v, in->waves);
-	review_add_key(v, "identity", SAFE_ASCII, "%s%s", proposal_identity(in->p),
-		in->p->personal ? ": your SSH agent is used for this plan only" : "");
-	review_add_key(v, "policy", SAFE_TEXT, "%s  %s%s%s", action_name(verdict->action),
-		verdict->rule, verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
-	review_add_key(v, "boundary", SAFE_ASCII, "%s", verdict->boundary);
-	for (size_t i = 0; in->radius && i < in->radius->n; i++)
-		review_add_key(v, REVIEW_RADIUS, SAFE_TEXT, "%s", in->radius->v[i]);
+	add_logins(v, in);
+	add_policy(v, verdict);
+	if (!verdict->boundary_ok)
+		review_add_key(v, "sudoers", SAFE_ASCII, "%s", verdict->boundary);
+	for (size_t i = 0; in->risks && i < in->risks->n; i++)
+		review_add_key(v, REVIEW_RISKS, SAFE_TEXT, "%s", in->risks->v[i]);
 	if (in->p->runbook)
 		review_add_key(v, "runbook", SAFE_ASCII, "%s", in->p->runbook);
 }
@@ -302,7 +343,7 @@ void decide_review(struct review *v, const struct decide_review *in)
 			v, "changed", SAFE_ASCII, "(since the rejection, in the proposer's words)");
 		add_prose(v, in->p->what_changed);
 	}
-	review_add_key(v, "why", SAFE_ASCII, "(in the proposer's words)");
+	review_add_key(v, "reason", SAFE_ASCII, "(in the proposer's words)");
 	add_prose(v, in->p->reason);
 	for (size_t i = 0; i < in->p->step_count; i++)
 		add_step(v, in, i);

@@ -177,7 +177,7 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 {
 	CLEANUP(verdict_finish) struct verdict verdict = {0};
 	CLEANUP(strs_finish)
-	struct strs references = {0}, radius = {0}, notes = {0}, rejections = {0}, warnings = {0};
+	struct strs references = {0}, risks = {0}, notes = {0}, rejections = {0}, warnings = {0};
 	CLEANUP(review_finish) struct review review = {0};
 	const struct redact redact = core_redact(core);
 	char hash[SHA256_HEX];
@@ -187,7 +187,7 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 	drift_warn(&warnings, core, &c->p);
 	binding_finish(&c->row.binding);
 	if (change_verdict(&verdict, core, c, e) || read_references(&references, core, &c->p, e) ||
-		change_radius(&radius, core, &c->p, e) ||
+		change_risks(&risks, core, &c->p, e) ||
 		rejections_for_review(&notes, &rejections, core, &c->p, e) ||
 		binding_make(&c->row.binding, core, c, targets, e))
 		return -1;
@@ -197,6 +197,7 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 				       .proposer = c->row.p.proposer,
 				       .created_ms = c->row.p.created_ms,
 				       .expires_ms = c->row.p.expires_ms,
+				       .on_demand = core->on_demand,
 				       .verdict = &verdict,
 				       .targets = targets,
 				       .programs = c->programs,
@@ -205,7 +206,7 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 				       .fleet = core->estate->fleet,
 				       .catalogue = core->estate->catalogue,
 				       .waves = &c->row.binding.waves,
-				       .radius = &radius,
+				       .risks = &risks,
 				       .notes = &notes,
 				       .rejections = &rejections,
 				       .warnings = &warnings});

@@ -124,15 +124,15 @@ int change_facts_read(
 	return 0;
 }
 
-int change_radius(
+int change_risks(
 	struct strs *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
 	struct change_facts facts = {0};
 
 	if (read_hosts(&facts, core, p, e))
 		return -1;
-	decide_radius(out, &(struct decide_input){
-				   .p = p, .hosts = facts.hosts, .host_count = facts.host_count});
+	decide_risks(out, &(struct decide_input){
+				  .p = p, .hosts = facts.hosts, .host_count = facts.host_count});
 	change_facts_finish(&facts);
 	return 0;
 }

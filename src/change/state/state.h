@@ -139,9 +139,9 @@ struct change_facts {
 int change_facts_read(struct change_facts *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 void change_facts_finish(struct change_facts *f);
-/* Call decide_radius with these facts, even if the policy has no limits. Fails if the store cannot
+/* Call decide_risks with these facts, even if the policy has no limits. Fails if the store cannot
  * be read, and then adds nothing. */
-int change_radius(struct strs *out, struct server_core *core, const struct proposal *p,
+int change_risks(struct strs *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 /* Take the votes from a finding of the check "quorum". */
 void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms);

@@ -131,7 +131,7 @@ int review_from_doc(struct review *out, const struct doc *d, struct err *e)
 
 void review_hash(char out[SHA256_HEX], const struct review *v)
 {
-	static const char ageing[] = REVIEW_RADIUS "\t" REVIEW_BACKUP;
+	static const char ageing[] = REVIEW_RISKS "\t" REVIEW_BACKUP;
 	/* Without a limit: two texts cut at the same place would have the same hash. */
 	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
 

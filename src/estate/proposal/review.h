@@ -26,7 +26,7 @@ struct doc *review_to_doc(const struct review *v);
 /* Caller finishes with review_finish. After a failure (ERR_INPUT) it is empty. */
 int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN_UNUSED;
 
-/* How the line of the blast radius begins that ends with an age. */
+/* How the line of the risks begins that ends with an age. */
 #define REVIEW_BACKUP "newest backup"
 
 /* SHA-256 over "KIND OLD NEW BYTES:TEXT\n" for each line, so that no text can imitate a line of

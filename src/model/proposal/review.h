@@ -25,7 +25,7 @@ enum review_kind {
 };
 
 /* The name of the REVIEW_KEY lines that say what else a change may affect. */
-#define REVIEW_RADIUS "radius"
+#define REVIEW_RISKS "risks"
 
 struct review_line {
 	enum review_kind kind;
