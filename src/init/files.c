@@ -57,7 +57,7 @@ static const char policy_yml[] =
 	"limits:\n"
 	"  # A cluster must not stop because one of its hosts is being changed.\n"
 	"  - {name: the cluster stays up, tags: [cluster], keep_quorum: 0}\n"
-	"  # What cannot be undone needs a backup that is not older than a day.\n"
+	"  # What cannot be rolled back needs a backup that is not older than a day.\n"
 	"  # - {name: nothing is lost, destructive: true, fresh_backup: 24h}\n"
 	"  # If something breaks, we want to know which change it was.\n"
 	"  # - {name: one at a time, budget: {host: 1/10m, all: 20/1d}}\n"

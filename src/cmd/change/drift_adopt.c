@@ -18,12 +18,12 @@ static void print_commit(const struct cmd *c, const struct doc *result)
 	out_printf("commit %.12s\n", doc_get_str(result, "commit", "?"));
 }
 
-static int adopt(struct cmd *c, const char *shown, const char *rationale, struct err *e)
+static int adopt(struct cmd *c, const char *shown, const char *reason, struct err *e)
 {
 	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "shown", shown);
-	doc_set_str(args, "reason", rationale);
+	doc_set_str(args, "reason", reason);
 	return cmd_request(c, REQUEST_ADOPT, args, print_commit, e);
 }
 
@@ -67,13 +67,12 @@ static int review(struct cmd *c, struct err *e)
 
 static int run_adopt(struct cmd *c, struct err *e)
 {
-	const char *shown = cmd_option(c, &opt_review_hash),
-		   *rationale = cmd_option(c, &opt_reason);
+	const char *shown = cmd_option(c, &opt_review_hash), *reason = cmd_option(c, &opt_reason);
 
-	if (!shown != !rationale)
+	if (!shown != !reason)
 		return err_set(e, ERR_INPUT,
 			"--review-hash and --reason go together: the review prints its hash");
-	return shown ? adopt(c, shown, rationale, e) : review(c, e);
+	return shown ? adopt(c, shown, reason, e) : review(c, e);
 }
 
 const struct cmd_row cmd_drift_adopt = {

@@ -36,7 +36,7 @@ static int run_withdraw(struct cmd *c, struct err *e)
 	return move(c, REQUEST_WITHDRAW, e);
 }
 
-static int run_reconcile(struct cmd *c, struct err *e)
+static int run_resolve(struct cmd *c, struct err *e)
 {
 	return move(c, REQUEST_RESOLVE, e);
 }
@@ -75,7 +75,7 @@ const struct cmd_row cmd_proposal_resolve = {
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,
-	.run = run_reconcile,
+	.run = run_resolve,
 };
 
 const struct cmd_row cmd_proposal_retry = {

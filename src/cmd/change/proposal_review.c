@@ -71,7 +71,7 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 
 /* ---- deciding ---- */
 
-static int approve(const struct review_cmd *r, const char *shown, const char *rationale,
+static int approve(const struct review_cmd *r, const char *shown, const char *reason,
 	const char *typed, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;
@@ -79,10 +79,10 @@ static int approve(const struct review_cmd *r, const char *shown, const char *ra
 
 	doc_set_str(args, "id", r->id);
 	doc_set_str(args, "shown", shown);
-	if (str_eq(rationale, "."))
+	if (str_eq(reason, "."))
 		doc_set_bool(args, "taken", true);
 	else
-		doc_set_str(args, "reason", rationale);
+		doc_set_str(args, "reason", reason);
 	if (typed)
 		doc_set_str(args, "typed", typed);
 	if (sign_call(r->client, REQUEST_APPROVE, args, cmd_clone(r->cmd),
@@ -108,8 +108,8 @@ static int reject(const struct review_cmd *r, const char *reason, struct err *e)
 	return rc;
 }
 
-/* Ask for the rationale. A single dot takes the proposer's, which was shown. Heap. */
-static char *ask_rationale(void)
+/* Ask for the reason. A single dot takes the proposer's, which was shown. Heap. */
+static char *ask_reason(void)
 {
 	char *words =
 		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
@@ -126,18 +126,18 @@ static int ask_approval(const struct review_cmd *r, struct err *e)
 {
 	const struct doc *verdict = doc_get(r->shown, "verdict");
 	const char *confirm = doc_get_str(verdict, "confirm", NULL);
-	CLEANUP_FREE char *rationale = ask_rationale();
+	CLEANUP_FREE char *reason = ask_reason();
 	const char *word = confirm ? confirm : "approve";
 	int rc = 0;
 
-	if (!rationale) {
+	if (!reason) {
 		out_printf("left as it is\n");
 		return 0;
 	}
 	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
 	out_printf("type %s to approve and apply it now;", word);
 	if (console_ask_word(" anything else leaves it:", word))
-		rc = approve(r, doc_get_str(r->shown, "shown", ""), rationale, confirm, e);
+		rc = approve(r, doc_get_str(r->shown, "shown", ""), reason, confirm, e);
 	else
 		out_printf("left as it is\n");
 	return rc;
