@@ -20,3 +20,7 @@ man_generate_LDADD = libui.a libcore.a $(CORE_LIBS)
 $(man_MANS): %: %.scd man/generate$(EXEEXT)
 	$(AM_V_GEN)man/generate$(EXEEXT) <$< >$@.in && $(SCDOC) <$@.in >$@.tmp && \
 		rm $@.in && mv $@.tmp $@
+
+# For tests/program/guide.sh.
+check_PROGRAMS += tests/tools/parse_command
+tests_tools_parse_command_LDADD = libcore.a $(CORE_LIBS)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The README's order: enrol with one's own login, which may use all of sudo; then `opsdeck setup`, and enrol again.
+# The guide's order: enrol with one's own login, which may use all of sudo; then `opsdeck setup`, and enrol again.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/screen.sh

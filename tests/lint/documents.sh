@@ -1,0 +1,76 @@
+#!/bin/sh
+# The documents lead somewhere: their links, the paths of the source that they name, and the man pages that they
+# or the program name all exist. And the man page of each file has all of its keys.
+set -eu
+cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
+documents=$(find ./*.md checks/README.md docs refs runbooks tests -name '*.md' | sort)
+
+# anchors FILE: the names by which a link reaches the file's headings.
+anchors() { sed -n 's/^##* //p' "$1" | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
+
+links()
+{
+	grep -oE '\]\([^):]+\)|(src|srcset)="[^":]+"' "$1" | sed -E 's/^[^("]*.//; s/.$//' | while read -r link; do
+		file=${link%%#*}
+		case $file in
+		"") file=$1 ;;
+		*) file=${1%/*}/$file ;;
+		esac
+		if [ ! -e "$file" ]; then
+			echo "$1: the link $link leads nowhere"
+		elif [ "$link" != "${link#*#}" ] && ! anchors "$file" | grep -xF "${link#*#}" >/dev/null; then
+			echo "$1: there is no heading $link"
+		fi
+	done
+}
+
+# Paths with capitals or patterns, such as src/FOLDER/*.c, stand for many.
+paths()
+{
+	# shellcheck disable=SC2016 # backticks of Markdown
+	grep -oE '`(src|ui|tests|man|docs|debian|data)/[a-z0-9_./-]*[` ]' "$1" | tr -d '` ' | while read -r path; do
+		[ -e "$path" ] || echo "$1: there is no $path"
+	done
+}
+
+pages()
+{
+	grep -rIoE 'opsdeck(-[a-z]+)?\*?\([0-9]\)' ./*.md checks/README.md docs man src ui | tr -d '*)' | tr '(' . | sort -u |
+		while IFS=: read -r file page; do
+			[ -f "man/$page.scd" ] || echo "$file: there is no man page $page"
+		done
+}
+
+# keys PAGE SOURCE...: each word in the sources' lists of keys is bold somewhere in the page.
+keys()
+{
+	page=man/opsdeck-$1.5.scd
+	shift
+	found=$(cat "$@" | tr '\n;' ' \n' | grep -oE '(keys[a-z_]*|known)\[[A-Z_]*\] =.*|define SCOPE_KEYS[^(]*' |
+		grep -o '"[a-z0-9_]*"' | tr -d '"' | sort -u)
+	[ -n "$found" ] || echo "$*: no keys found"
+	for key in $found; do
+		case $key in
+		content_sha256 | content_bytes) ;; # only in stored proposals
+		*) grep -qF "*$key*" "$page" || echo "$page lacks the key $key" ;;
+		esac
+	done
+}
+
+problems=$(
+	for document in $documents; do
+		links "$document"
+		paths "$document"
+	done
+	pages
+	keys check src/estate/check/*.c src/author/sample.c
+	keys cockpit ui/settings.c ui/term/theme.c ui/keymap/keymap.c
+	keys fleet src/estate/fleet/fleet.c
+	keys notify src/estate/notify_rules.c
+	keys policy src/estate/policy.c
+	keys proposal src/estate/proposal/proposal.c src/change/propose/*.c
+	keys repo src/estate/note.c src/judge/compare/except.c
+	keys serve src/server/serve_file.c
+	keys silences src/estate/silences.c
+)
+[ -z "$problems" ] || { echo "$problems"; exit 1; }

@@ -1,0 +1,146 @@
+#!/bin/sh
+# The documents are true: every command in them parses, the guide's commands work when they are typed in order,
+# and the program accepts every YAML example.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+# Only the checks that the documents name: some others search the whole machine.
+mkdir "$tmp/data/checks"
+for check in reachable disk files load quorum restarts services; do
+	cp -R "$src/checks/$check" "$tmp/data/checks"
+done
+cp -R "$src/checks/schema.json" "$tmp/data/checks"
+cp -RL "$src/runbooks" "$src/themes" "$tmp/data"
+chmod -R u+w "$tmp/data" # make distcheck write-protects the source
+parse() { "${opsdeck%/*}/tests/tools/parse_command" "$@"; }
+clean_up() { "$opsdeck" --repo "$tmp/examples" server stop >/dev/null 2>&1 || true; }
+
+# Each fenced block becomes a file blocks/DOCUMENT:LINE. If a comment says that it needs something, so does its name.
+mkdir "$tmp/blocks"
+cd "$src"
+set -- README.md CONTRIBUTING.md ARCHITECTURE.md checks/README.md refs/README.md docs/*.md man/*.scd
+awk -v dir="$tmp/blocks" '
+	/^\t*```/ && out { close(out); out = ""; next }
+	/^\t*```/ {
+		name = FILENAME
+		gsub("/", "-", name)
+		out = sprintf("%s/%s:%04d%s", dir, name, FNR, before ~ /^<!-- needs / ? ".needs" : "")
+		next
+	}
+	out && FILENAME ~ /scd$/ { sub(/^\t*/, ""); gsub(/\\\\/, "\\") }
+	out { print >out }
+	{ before = $0 }' "$@"
+
+# ---- every command parses ----
+
+# parses SUFFIX: each line of standard input, followed by SUFFIX, is a command line of opsdeck.
+parses()
+{
+	while read -r line; do
+		eval "parse ${line#opsdeck} $1" || fail "$line"
+	done
+}
+
+for document; do
+	step=$document
+	# A command that is named in a sentence may lack its arguments; --help allows that.
+	# shellcheck disable=SC2016 # backticks of Markdown
+	tr '\n\t' '  ' <"$document" | grep -oE '[`*]opsdeck [^`*]+[`*]' | tr -d '`*' | sed 's| --help||' | parses --help
+done
+for block in "$tmp"/blocks/*; do
+	step=${block##*/}
+	sed -nE 's/^(sudo |.* (--|\||&&) )?(opsdeck( [^#]*)?)(#.*)?$/\3/p' "$block" | parses ''
+done
+
+# ---- the guide ----
+
+# Without a terminal, a review only prints. Answer as the reader would.
+opsdeck()
+{
+	"$opsdeck" "$@" || return
+	case "$1 ${2:-}" in
+	"drift adopt") shift 2 && adopt "$@" ;;
+	"proposal review") must_commit "$3" ;;
+	esac
+}
+
+cd "$tmp"
+"$opsdeck" init "$tmp/name" >/dev/null
+myhost=$(sed -n 's/^estate: //p' "$tmp/name/fleet.yml")
+for block in "$tmp"/blocks/docs-guide.md:????; do
+	! grep -q '^# ' "$block" || continue
+	while read -r line; do
+		step="${block##*/}: $line"
+		[ "$line" != "opsdeck repo accept" ] || line=accept
+		eval "$(printf '%s\n' "$line" | sed "s/myhost/$myhost/g")" >"$tmp/guide.log" 2>&1 </dev/null || fail "status $?"
+	done <"$block"
+done
+
+step="what the guide promises"
+is "$(proposal_state P-1) $(proposal_state P-2) $(proposal_state P-3)" "committed committed rejected"
+has "$(cat scratch/motd)" "edited by hand"
+has "$("$opsdeck" status "$myhost" files)" waived
+sweep
+has "$("$opsdeck" status "$myhost" open-files)" "enough file handles left"
+
+# ---- the YAML examples ----
+
+# example BLOCK: its text, with a date that is still to come, and paths and addresses that a test may use.
+example()
+{
+	sed -e 1d -e "s/2027-03-18/$(date -d '+30 days' +%F)/" -e 's/192\.0\.2\./127.0.0./' \
+		-e "s|/home/max/|$tmp/|" "$1"
+}
+validate() { said=$("$opsdeck" repo validate "$@" 2>&1) || fail "$said"; }
+
+# All examples are about the fleet of opsdeck-fleet(5). Its local host has drift, and P-1 is committed.
+step="the estate of the examples"
+"$opsdeck" init "$tmp/examples" >/dev/null
+cd "$tmp/examples"
+example "$(grep -l '^# fleet.yml$' "$tmp"/blocks/man-opsdeck-fleet*)" >fleet.yml
+echo 'rules: [{name: all, action: approve}]' >policy.yml
+mkdir -p "$tmp/scratch" "$tmp/.config/opsdeck"
+chmod go-w "$tmp/scratch"
+validate
+commit_and_accept
+must_commit "$(propose_file myhost "$tmp/scratch/motd" hello)"
+adopt myhost files >/dev/null
+echo "edited by hand" >>"$tmp/scratch/motd"
+"$opsdeck" sweep myhost >/dev/null
+
+step="a check that cannot run on its host is noticed"
+refused 2 "does not apply to web1" propose "title: t
+reason: r
+steps: [{service: nginx.service, do: reload, host: web1}]
+verify: [{check: files, host: web1}]"
+sed -i 's|path: /etc/motd,|& check: files,|' fleet.yml
+refused 2 "does not apply to web1" "$opsdeck" repo validate
+git checkout -q fleet.yml
+
+for block in "$tmp"/blocks/*; do
+	step=${block##*/}
+	name=$(sed -n '1s/^# //p' "$block")
+	case $name in
+	"") ! grep -qE '^([a-z_]+:( |$)|- |\{)' "$block" || fail "begin a YAML example with a comment that names its file" ;;
+	proposal.yml) said=$(example "$block" | "$opsdeck" proposal new - 2>&1) || fail "$said" ;;
+	serve.yml)
+		(umask 077 && example "$block" >"$tmp/serve.yml")
+		validate --config "$tmp/serve.yml"
+		;;
+	keys.yml | config.yml) example "$block" >"$tmp/.config/opsdeck/$name" && validate ;;
+	*", continued") example "$block" >>"${name%,*}" && validate ;;
+	fleet.yml | policy.yml | notify.yml | waivers.yml | maintenance.yml | memory/* | refs/* | checks/*)
+		mkdir -p "$(dirname "$name")" && example "$block" >"$name"
+		echo "# Open files" >runbooks/open-files.md
+		validate
+		;;
+	*) fail "how is $name validated?" ;;
+	esac
+done
+
+step="examples that only a run can judge"
+has "$("$opsdeck" check test open-files)" "1 of 1 samples as expected"
+commit_and_accept
+"$opsdeck" sweep myhost >/dev/null
+has "$("$opsdeck" diff myhost files)" "edited by hand"
