@@ -71,7 +71,7 @@ rules:
     say: '"Asterisk is not running"'
   - when: .down and .processes != 0
     state: unknown
-    say: '"`look` may not use Asterisk''s socket (asterisk.ctl)"'
+    say: '"the read login may not use Asterisk''s socket (asterisk.ctl)"'
   - when: .asked and (.down | not) and .calls == null
     state: unknown
     say: '"`core show channels` returned no channel count"'

@@ -21,13 +21,13 @@ rules:
   - when: .scanners == [] and .missing != []
     state: warn
     say: >
-      "scanner not found: \(.missing | join(", ")). Is it switched on, and `look` in the group scanner?"
+      "scanner not found: \(.missing | join(", ")). Is it switched on, and the read login in the group scanner?"
   - when: .scanners != [] and .missing != []
     state: warn
     say: '"scanner not found: \(.missing | join(", "))"'
   - when: .scanners == [] and .missing == []
     state: unknown
-    say: '"no scanner found: is one connected, and `look` in the group scanner?"'
+    say: '"no scanner found: is one connected, and the read login in the group scanner?"'
 items: '[.scanners[] | {name} + ok(.text)]'
 ok: '"\(.scanners | length | count_text("scanner"; "scanners")) found"'
 metrics:

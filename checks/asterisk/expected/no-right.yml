@@ -1,2 +1,2 @@
 state: unknown
-summary: "`look` may not use Asterisk's socket (asterisk.ctl)"
+summary: "the read login may not use Asterisk's socket (asterisk.ctl)"
