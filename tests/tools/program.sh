@@ -12,7 +12,8 @@ screen_driver=$(pwd)/tests/screens/screen
 [ -x "$opsdeck" ] || { echo "$self: there is no $opsdeck"; exit 1; }
 src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
 # Short, because sockets lie below it.
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/ods-$self.XXXX")
+# A random name in capitals would pass for a placeholder of a runbook.
+tmp=$(mktemp -d "${TMPDIR:-/tmp}/ods-$self.tXXXX")
 HOME=$tmp
 OPSDECK_DATADIR=$tmp/data
 OPSDECK_LINGER=2m
