@@ -9,8 +9,10 @@
 #include "base/event/loop.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "change/apply/personal.h"
 #include "change/eligibility/eligibility.h"
 #include "change/review/rejections.h"
+#include "change/review/review.h"
 #include "change/run/run.h"
 #include "codec/doc.h"
 #include "opsrepo/commit.h"
@@ -18,6 +20,54 @@
 
 #define UPKEEP_MS 60000
 #define REASON_MAX 2000 /* bytes; it goes into the audit log */
+
+/* ---- approve ---- */
+
+static void on_logged_in(struct req *r, struct personal *logins);
+
+/*
+ * A personal plan comes here twice. The first time nothing is stored: logging in as the approver
+ * takes time, so everything is checked again afterwards. Takes `logins`.
+ */
+static int approve(struct req *r, struct personal *logins, struct err *e)
+{
+	struct server_core *core = r->core;
+	CLEANUP(change_finish) struct change c = {0};
+	const char *id = req_str(r, "id", e);
+
+	if (!id || change_load(core, id, &c, e)) {
+		personal_free(logins);
+		return -1;
+	}
+	c.personal = logins;
+	if (logins && changes_of(core)->run)
+		return err_set(e, ERR_BUSY, "another change has begun; try again when it is done");
+	if (change_take_approval(&c, r, e) || change_preflight(core, &c, e))
+		return -1;
+	if (c.p.personal && !c.row.decision.waits && !logins)
+		personal_log_in(r, &c.p, on_logged_in);
+	else if (change_store_approval(core, &c, r, e))
+		return -1;
+	else if (c.row.decision.waits)
+		change_answer(r, &c.row);
+	else
+		change_run_start(core, &c, r);
+	return 0;
+}
+
+static void on_logged_in(struct req *r, struct personal *logins)
+{
+	struct err e = {0};
+
+	if (approve(r, logins, &e))
+		req_fail(r, &e);
+}
+
+/* {id, shown, reason or taken, typed?, ticked?} -> as change_answer, when it has ended */
+int handle_approve(struct req *r, struct err *e)
+{
+	return approve(r, NULL, e);
+}
 
 /* ---- withdraw, reject ---- */
 

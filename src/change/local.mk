@@ -1,5 +1,4 @@
 libcore_a_SOURCES += \
-	src/change/approve.c \
 	src/change/change.c src/change/change.h \
 	src/change/explain.c \
 	src/change/apply/apply.c src/change/apply/apply.h \

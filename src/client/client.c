@@ -14,8 +14,8 @@
 #include "base/event/sock.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "codec/wire.h"
 #include "model/proposal/proposal.h"
+#include "rpc/wire.h"
 
 #define READ_CHUNK 16384
 

@@ -11,7 +11,7 @@
 
 #include "base/cleanup.h"
 #include "base/err.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 struct client;
 struct doc;

@@ -1,7 +1,6 @@
 /*
- * src/codec/ reads and writes general formats, one in each file: JSON, YAML, XML, tar, Markdown,
- * diffs, known_hosts and the socket's messages. Read load.h next, which gets typed values from a
- * doc.
+ * src/codec/ reads and writes general formats, one in each file: JSON, YAML, XML, tar, Markdown and
+ * diffs. Read load.h next, which gets typed values from a doc.
  *
  * A doc is a tree of values for JSON, YAML and XML alike: lists, maps, strings, numbers. Each value
  * remembers its line and column, so that errors can point at it.

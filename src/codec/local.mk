@@ -3,12 +3,10 @@ libcore_a_SOURCES += \
 	src/codec/doc.c src/codec/doc.h \
 	src/codec/fields.c src/codec/fields.h \
 	src/codec/json.c src/codec/json.h \
-	src/codec/knownhosts.c src/codec/knownhosts.h \
 	src/codec/load.c src/codec/load.h \
 	src/codec/markdown.c src/codec/markdown.h \
 	src/codec/ssh_config.c src/codec/ssh_config.h \
 	src/codec/tar.c src/codec/tar.h \
-	src/codec/wire.c src/codec/wire.h \
 	src/codec/xml.c src/codec/xml.h \
 	src/codec/yaml.c src/codec/yaml.h \
 	src/codec/yaml_write.c \

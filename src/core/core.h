@@ -13,7 +13,7 @@
 #include "base/err.h"
 #include "base/strs.h"
 #include "model/fleet/host.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 struct clock;
 struct doc;

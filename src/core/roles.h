@@ -8,7 +8,7 @@
 #include <sys/types.h>
 
 #include "model/fleet/host.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 struct repo_person;
 struct server_config;

@@ -13,7 +13,7 @@
 #include "client/client.h"
 #include "codec/doc.h"
 #include "codec/yaml.h"
-#include "rpc/socket.h"
+#include "rpc/socket/socket.h"
 #include "server/server.h"
 
 static void on_connect(void *arg, int fd, short revents)

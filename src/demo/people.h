@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 #include "base/err.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 struct doc;
 struct server;

@@ -19,7 +19,7 @@
 #include "demo/world.h"
 #include "estate/estate.h"
 #include "port/transport.h"
-#include "rpc/socket.h"
+#include "rpc/socket/socket.h"
 #include "server/server.h"
 #include "store/write.h"
 

@@ -8,11 +8,11 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "client/client.h"
-#include "codec/knownhosts.h"
 #include "console/console.h"
 #include "console/out.h"
 #include "console/tool.h"
 #include "enrol/steps.h"
+#include "port/ssh/common/known_hosts.h"
 #include "server/keys.h"
 
 #define SSH_FAILED 255

@@ -13,11 +13,11 @@
 #include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "codec/knownhosts.h"
 #include "codec/load.h"
 #include "estate/fleet/fleet.h"
 #include "import/sshconfig.h"
 #include "init/ssh.h"
+#include "port/ssh/common/known_hosts.h"
 #include "server/keys.h"
 
 #define FILE_MAX ((size_t)8 << 20)

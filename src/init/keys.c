@@ -6,11 +6,11 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/knownhosts.h"
 #include "console/console.h"
 #include "console/out.h"
 #include "estate/estate.h"
 #include "init/init.h"
+#include "port/ssh/common/known_hosts.h"
 
 #define FILE_MAX ((size_t)8 << 20)
 

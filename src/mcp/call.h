@@ -11,7 +11,7 @@
 
 #include "base/buf.h"
 #include "base/err.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 struct client;
 struct clock;

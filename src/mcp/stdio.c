@@ -4,8 +4,8 @@
 #include <poll.h>
 #include <unistd.h>
 
-#include "codec/wire.h"
 #include "mcp/mcp.h"
+#include "rpc/wire.h"
 
 #define RESUME_MS 250
 #define READ_CHUNK 16384

@@ -1,6 +1,5 @@
 libcore_a_SOURCES += \
 	src/model/outage.c src/model/outage.h \
-	src/model/request.c src/model/request.h \
 	src/model/snapshot.c src/model/snapshot.h \
 	src/model/summary.c src/model/summary.h \
 	src/model/finding/alert.c src/model/finding/alert.h \

@@ -8,12 +8,12 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "codec/wire.h"
 #include "estate/proposal/review.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/commit.h"
 #include "opsrepo/incoming.h"
 #include "opsrepo/load.h"
+#include "rpc/wire.h"
 
 /* The last review that was made. Anybody with a role may ask for it, and a large one takes seconds.
  */

@@ -24,7 +24,8 @@ libcore_a_SOURCES += \
 	src/port/ssh/common/bytes.c src/port/ssh/common/bytes.h \
 	src/port/ssh/common/config_watch.c src/port/ssh/common/config_watch.h \
 	src/port/ssh/common/keys.c src/port/ssh/common/keys.h \
-	src/port/ssh/common/known.c src/port/ssh/common/known.h \
+	src/port/ssh/common/known_cache.c src/port/ssh/common/known_cache.h \
+	src/port/ssh/common/known_hosts.c src/port/ssh/common/known_hosts.h \
 	src/port/ssh/common/relay.c src/port/ssh/common/relay.h \
 	src/port/ssh/common/route.c src/port/ssh/common/route.h \
 	src/port/ssh/common/shared.h \

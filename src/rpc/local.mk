@@ -1,4 +1,6 @@
 libcore_a_SOURCES += \
-	src/rpc/authorize.c src/rpc/authorize.h \
-	src/rpc/ratelimit.c src/rpc/ratelimit.h \
-	src/rpc/socket.c src/rpc/socket.h
+	src/rpc/request.c src/rpc/request.h \
+	src/rpc/wire.c src/rpc/wire.h \
+	src/rpc/socket/authorize.c src/rpc/socket/authorize.h \
+	src/rpc/socket/ratelimit.c src/rpc/socket/ratelimit.h \
+	src/rpc/socket/socket.c src/rpc/socket/socket.h

@@ -8,8 +8,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "codec/knownhosts.h"
 #include "core/core.h"
+#include "port/ssh/common/known_hosts.h"
 #include "port/ssh/ssh.h"
 
 #define FILE_MAX ((size_t)8 << 20)

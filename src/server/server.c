@@ -38,7 +38,7 @@
 #include "port/local.h"
 #include "port/repo/repo.h"
 #include "port/ssh/ssh.h"
-#include "rpc/socket.h"
+#include "rpc/socket/socket.h"
 #include "server/ask.h"
 #include "server/requests.h"
 #include "server/serve_file.h"

@@ -11,9 +11,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "codec/knownhosts.h"
 #include "core/core.h"
 #include "estate/estate.h"
+#include "port/ssh/common/known_hosts.h"
 #include "port/ssh/keyscan.h"
 
 #define FETCH_MS 30000

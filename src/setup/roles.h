@@ -6,7 +6,7 @@
 
 #include "base/err.h"
 #include "base/strs.h"
-#include "model/request.h"
+#include "rpc/request.h"
 #include "server/serve_file.h"
 
 #define SETUP_DEPLOY_KEY "/etc/opsdeck/deploy"

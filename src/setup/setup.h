@@ -10,7 +10,7 @@
 #include <stdbool.h>
 
 #include "base/err.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 /* All borrowed. */
 struct setup_options {

@@ -17,7 +17,7 @@
 #include "estate/estate.h"
 #include "judge/worker/pool.h"
 #include "model/summary.h"
-#include "rpc/socket.h"
+#include "rpc/socket/socket.h"
 #include "store/read.h"
 #include "store/write.h"
 #include "sweep/batch.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "base/buf.h"
-#include "codec/knownhosts.h"
+#include "port/ssh/common/known_hosts.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

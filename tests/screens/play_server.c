@@ -19,9 +19,9 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
-#include "codec/wire.h"
 #include "estate/proposal/review.h"
 #include "model/proposal/auto_state.h"
+#include "rpc/wire.h"
 #include "store/read.h"
 #include "store/write.h"
 

@@ -27,10 +27,10 @@ UNIT_TESTS = \
 	tests/unit/codec/test_diff \
 	tests/unit/codec/test_doc \
 	tests/unit/codec/test_json \
-	tests/unit/codec/test_knownhosts \
+	tests/unit/port/ssh/common/test_known_hosts \
 	tests/unit/codec/test_markdown \
 	tests/unit/codec/test_tar \
-	tests/unit/codec/test_wire \
+	tests/unit/rpc/test_wire \
 	tests/unit/codec/test_yaml \
 	tests/unit/core/test_audit \
 	tests/unit/core/test_roles \
@@ -62,7 +62,7 @@ UNIT_TESTS = \
 	tests/unit/model/finding/test_forecast \
 	tests/unit/model/fleet/test_as_root \
 	tests/unit/model/test_model \
-	tests/unit/model/test_request \
+	tests/unit/rpc/test_request \
 	tests/unit/model/test_summary \
 	tests/unit/notify/deliver/test_outbox \
 	tests/unit/notify/deliver/test_payload \
@@ -72,7 +72,7 @@ UNIT_TESTS = \
 	tests/unit/port/db/test_db \
 	tests/unit/port/repo/test_repo \
 	tests/unit/port/ssh/test_ssh \
-	tests/unit/rpc/test_socket \
+	tests/unit/rpc/socket/test_socket \
 	tests/unit/server/test_serve_file \
 	tests/unit/setup/test_setup \
 	tests/unit/store/findings/test_silence \

@@ -53,6 +53,11 @@ void change_review_start(
 
 /* ---- approval.c ---- */
 
+/* Check the approval that an operator sent against the review and the policy, and put it into
+ * c->row.decision, where it may wait for a second person. Stores nothing but an expiry.
+ * ERR_CONFLICT if this is not what was shown, ERR_REFUSED if the policy does not allow it. */
+int change_take_approval(struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
+
 /*
  * Store the approval in c->row.decision, together with its audit row and its case for the automatic
  * rules. `r` is NULL if the policy approves. Unless the decision waits for a second person, the

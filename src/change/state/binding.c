@@ -10,9 +10,9 @@
 #include "change/state/state.h"
 #include "codec/doc.h"
 #include "codec/fields.h"
-#include "codec/knownhosts.h"
 #include "estate/estate.h"
 #include "port/repo/repo.h"
+#include "port/ssh/common/known_hosts.h"
 
 #define KNOWN_HOSTS_MAX ((size_t)4 << 20)
 #define SUDOERS_FILES_MAX 1000

@@ -5,7 +5,7 @@
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "model/request.h"
+#include "rpc/request.h"
 #include "store/read.h"
 
 static void print_explanation(const struct cmd *c, const struct doc *d)

@@ -7,7 +7,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "console/out.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 #define FILE_MAX ((size_t)900 << 10) /* must fit into one message after quoting */
 

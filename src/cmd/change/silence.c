@@ -6,7 +6,7 @@
 #include "console/out.h"
 #include "estate/silences.h"
 #include "model/outage.h"
-#include "model/request.h"
+#include "rpc/request.h"
 #include "store/read.h"
 
 static const struct cmd_option opt_for = {

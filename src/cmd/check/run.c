@@ -9,7 +9,7 @@
 #include "codec/json.h"
 #include "codec/yaml.h"
 #include "console/out.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 static const struct cmd_option opt_explain = {
 	.name = "explain",

@@ -5,7 +5,7 @@
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 static void print_answer(const struct cmd *c, const struct doc *result)
 {

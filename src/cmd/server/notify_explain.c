@@ -3,7 +3,7 @@
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 static void print_case(const struct doc *d)
 {

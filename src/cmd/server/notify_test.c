@@ -3,7 +3,7 @@
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 static int run_notify_test(struct cmd *c, struct err *e)
 {

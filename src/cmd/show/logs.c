@@ -5,7 +5,7 @@
 #include "codec/doc.h"
 #include "console/out.h"
 #include "mcp/report.h"
-#include "model/request.h"
+#include "rpc/request.h"
 
 static void print_logs(const struct cmd *c, const struct doc *result)
 {

@@ -12,7 +12,7 @@
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/finding.h"
-#include "model/request.h"
+#include "rpc/request.h"
 #include "store/read.h"
 
 #define EXIT_FOUND 8

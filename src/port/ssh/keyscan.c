@@ -8,7 +8,7 @@
 
 #include "base/event/loop.h"
 #include "base/mem.h"
-#include "codec/knownhosts.h"
+#include "port/ssh/common/known_hosts.h"
 #include "port/ssh/dial.h"
 #include "port/ssh/libssh2/conn.h"
 #include "port/ssh/libssh2/negotiate.h"

@@ -19,8 +19,8 @@
 #include "model/fleet/host.h"
 #include "model/proposal/proposal.h"
 #include "model/proposal/review.h"
-#include "model/request.h"
 #include "model/snapshot.h"
+#include "rpc/request.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

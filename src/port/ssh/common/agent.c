@@ -16,8 +16,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/knownhosts.h"
 #include "port/ssh/common/bytes.h"
+#include "port/ssh/common/known_hosts.h"
 
 #define DEADLINE_MS 20000 /* somebody may have to confirm the use of the key */
 

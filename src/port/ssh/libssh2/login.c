@@ -8,10 +8,10 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/knownhosts.h"
 #include "port/ssh/common/agent.h"
 #include "port/ssh/common/keys.h"
-#include "port/ssh/common/known.h"
+#include "port/ssh/common/known_cache.h"
+#include "port/ssh/common/known_hosts.h"
 #include "port/ssh/common/route.h"
 #include "port/ssh/libssh2/conn.h"
 #include "port/ssh/libssh2/negotiate.h"

@@ -1,0 +1,68 @@
+/*
+ * Reads, checks and writes known_hosts, as described in sshd(8). Certificates (@cert-authority)
+ * never match.
+ */
+#ifndef OPSDECK_PORT_SSH_COMMON_KNOWN_HOSTS_H
+#define OPSDECK_PORT_SSH_COMMON_KNOWN_HOSTS_H
+
+#include <stddef.h>
+
+#include "base/cleanup.h"
+#include "base/strs.h"
+
+struct buf;
+struct known_hosts;
+
+enum known_verdict {
+	KNOWN_MATCH,   /* the host is listed with this key */
+	KNOWN_CHANGED, /* the host is listed, but only with other keys (maybe of other types) */
+	KNOWN_UNKNOWN, /* the host is not listed */
+	KNOWN_REVOKED, /* an @revoked line has this key */
+	KNOWN_VERDICT_COUNT
+};
+
+/* The line that decided; name is borrowed from the list, NULL if there is none. */
+struct known_source {
+	const char *name;
+	int line; /* from 1 */
+};
+
+struct known_hosts *known_hosts_new(void);
+void known_hosts_free(struct known_hosts *k);
+DEFINE_CLEANUP(struct known_hosts, known_hosts_free)
+
+/* Add the lines of a text. Skip invalid lines and report them in `complaints` (may be NULL) as
+ * "NAME:LINE: why". */
+void known_hosts_read(struct known_hosts *k, const char *text, size_t n, const char *name,
+	struct strs *complaints);
+
+/* Judge the key that a host offered (wire format, RFC 4253 6.6). For KNOWN_UNKNOWN, `source` is the
+ * host's @cert-authority line, if it has one. */
+enum known_verdict known_hosts_check(const struct known_hosts *k, const char *host, int port,
+	const void *key, size_t n, struct known_source *source);
+
+/* Append the host key algorithms to negotiate, best first: those of the host's known keys that are
+ * not revoked. */
+void known_hosts_algorithms(
+	struct strs *out, const struct known_hosts *k, const char *host, int port);
+
+/* Write the host's keys as new lines for exactly this name, revoked ones as @revoked, to copy them
+ * into another known_hosts. Return their number. */
+size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const char *host, int port);
+/* The same, for another name. */
+size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const char *host,
+	int port, const char *new_host, int new_port);
+/* The first of these exported lines that does not revoke a key, or NULL. */
+const char *known_hosts_skip_revoked(const char *lines);
+
+/* Write a name as known_hosts has it: lower case, "[host]:port" unless the port is 22. */
+void known_hosts_name(struct buf *out, const char *host, int port);
+/* Write "[host]:2222 ssh-ed25519 AAAA...\n", or "host ssh-..." for port 22. */
+void known_hosts_line(struct buf *out, const char *host, int port, const void *key, size_t n);
+
+/* Write "SHA256:..." as ssh-keygen -l does. */
+void key_fingerprint(struct buf *out, const void *key, size_t n);
+/* Copy the key's type ("ssh-ed25519") to `type`, cut at size; "" if the key is damaged. */
+void key_type(char *type, size_t size, const void *key, size_t n);
+
+#endif

@@ -1,0 +1,84 @@
+#include "config.h"
+
+#include "rpc/socket/authorize.h"
+
+#include "base/buf.h"
+#include "base/log.h"
+#include "codec/doc.h"
+#include "core/core.h"
+#include "rpc/socket/ratelimit.h"
+
+#define OPEN_REQUESTS_MAX 16
+
+/* The audit row's subject: the first argument that names something. */
+static const char *subject_of(const struct doc *args)
+{
+	static const char *const keys[] = {"id", "host", "check", "shown", NULL};
+
+	for (size_t i = 0; keys[i]; i++)
+		if (doc_get_str(args, keys[i], NULL))
+			return doc_get_str(args, keys[i], NULL);
+	return NULL;
+}
+
+static void roles_text(struct buf *out, unsigned roles)
+{
+	static const char *const plural[ROLE_COUNT] = {
+		[ROLE_NONE] = "nobody",
+		[ROLE_VIEWER] = "viewers",
+		[ROLE_AGENT] = "agents",
+		[ROLE_OPERATOR] = "operators",
+	};
+
+	for (int r = 0; r < ROLE_COUNT; r++)
+		if (roles & (1u << r))
+			buf_addf(out, "%s%s", out->len ? " and " : "", plural[r]);
+}
+
+void authorize_failed(struct ratelimit *f, const struct req *r, const struct err *why)
+{
+	bool refused = why->code == ERR_REFUSED || why->code == ERR_CONFLICT ||
+		       why->code == ERR_LIMIT || why->code == ERR_INPUT;
+	/* An input error may quote the content of a secret file. */
+	const char *text = why->code == ERR_INPUT ? "invalid input" : why->msg;
+	struct err e;
+
+	if (!refused ||
+		(request_allowed(r->request, r->role) && !request_is(r->request, REQ_AUDITED)))
+		return;
+	if (ratelimit_audit(
+		    f, r, request_table[r->request].name, subject_of(r->args), false, text, &e))
+		log_line(r->core->log, LOG_LEVEL_ERROR,
+			"cannot write a refusal to the audit log: %s", e.msg);
+}
+
+static int refuse(const struct req *r, struct err *e)
+{
+	const struct request_row *row = &request_table[r->request];
+	CLEANUP(buf_finish) struct buf who = {0};
+
+	roles_text(&who, row->roles);
+	err_set(e, ERR_REFUSED, "%s may not send `%s`: that is for %s", role_name(r->role),
+		row->name, buf_str(&who));
+	return -1;
+}
+
+int authorize_request(struct ratelimit *f, const struct req *r, size_t open, struct err *e)
+{
+	if (!request_allowed(r->request, r->role))
+		return refuse(r, e);
+	if (open >= OPEN_REQUESTS_MAX)
+		return err_set(
+			e, ERR_BUSY, "%s already has %zu unanswered requests", r->user, open);
+	if (!request_is(r->request, REQ_AUDITED) ||
+		!ratelimit_audit(
+			f, r, request_table[r->request].name, subject_of(r->args), true, NULL, e))
+		return 0;
+	/* `stop` must work even if the store is gone or the disk is full. */
+	if (r->request == REQUEST_STOP) {
+		log_line(r->core->log, LOG_LEVEL_ERROR, "cannot write `stop` to the audit log: %s",
+			e->msg);
+		return 0;
+	}
+	return err_prefix(e, "refused, because it cannot be written to the audit log");
+}
