@@ -135,7 +135,7 @@ static void read_refs(struct check_sample *out, const struct doc *d)
 	for (size_t i = 0; i < doc_len(d); i++) {
 		const struct doc *text = doc_value(d, i);
 
-		out->refs[i] = (struct judge_file){xstrdup(doc_key(d, i)),
+		out->refs[i] = (struct reference_file){xstrdup(doc_key(d, i)),
 			xmemdup(doc_str(text) ? doc_str(text) : "", doc_str_len(text)),
 			doc_str_len(text)};
 	}
@@ -180,7 +180,7 @@ int check_sample_read(struct check_sample *out, const char *check, const struct 
 void check_sample_finish(struct check_sample *s)
 {
 	samples_free(s->samples, s->request.sample_count);
-	judge_files_free(s->refs, s->request.ref_count);
+	reference_files_free(s->refs, s->request.ref_count);
 	free(s->params);
 	free(s->previous);
 	strs_finish(&s->secrets);

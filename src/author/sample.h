@@ -29,7 +29,7 @@ struct check_sample {
 	struct judge_request request; /* points to what is below */
 	char *params, *previous;
 	struct sample *samples;
-	struct judge_file *refs;
+	struct reference_file *refs;
 	struct strs secrets;
 };
 

@@ -154,7 +154,7 @@ static bool adopts(struct tester *t, const char *name, const struct check_sample
 {
 	struct judge_request again = s->request;
 	CLEANUP(judge_answer_finish) struct judge_answer second = {0};
-	CLEANUP_FREE struct judge_file *refs = NULL;
+	CLEANUP_FREE struct reference_file *refs = NULL;
 	bool good;
 
 	if (!first->adopted_count)

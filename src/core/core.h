@@ -1,6 +1,5 @@
 /*
- * src/core/ has what the parts of the running server share, and decides who has which role
- * (roles.h, the one to read next) and what an audit row holds (audit.h). struct server_core holds
+ * src/core/ has what the parts of the running server share. struct server_core holds
  * the store, repo, transports and configuration; struct req is a client's request that has not been
  * answered yet.
  */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "access/roles.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "client/client.h"
@@ -13,7 +14,6 @@
 #include "codec/diff.h"
 #include "console/console.h"
 #include "console/out.h"
-#include "core/roles.h"
 #include "enrol/steps.h"
 #include "model/snapshot.h"
 #include "model/summary.h"

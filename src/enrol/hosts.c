@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "access/roles.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/load.h"
-#include "core/roles.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
 #include "estate/fleet/edit.h"

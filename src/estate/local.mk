@@ -7,6 +7,7 @@ libcore_a_SOURCES += \
 	src/estate/notify_rules.c src/estate/notify_rules.h \
 	src/estate/policy.c src/estate/policy.h \
 	src/estate/policy_edit.c \
+	src/estate/references.c src/estate/references.h \
 	src/estate/runbook.c src/estate/runbook.h \
 	src/estate/silences.c src/estate/silences.h \
 	src/estate/check/argv.c src/estate/check/argv.h \

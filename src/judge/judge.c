@@ -33,20 +33,11 @@ struct judge {
 	size_t key_len;
 };
 
-void judge_files_free(struct judge_file *f, size_t n)
-{
-	for (size_t i = 0; i < n; i++) {
-		free(f[i].path);
-		free(f[i].data);
-	}
-	free(f);
-}
-
 void judge_answer_finish(struct judge_answer *a)
 {
 	finding_finish(&a->finding);
 	samples_free(a->samples, a->sample_count);
-	judge_files_free(a->adopted, a->adopted_count);
+	reference_files_free(a->adopted, a->adopted_count);
 	strs_finish(&a->drop);
 	free(a->adopt_error);
 	free(a->explained);
@@ -179,14 +170,14 @@ static void copy_samples(struct judge_answer *out, const struct judge_reading *g
 static void add_adopted(void *arg, const char *path, const char *data, size_t n)
 {
 	struct judge_answer *out = arg;
-	struct judge_file *f;
+	struct reference_file *f;
 
 	if (!data) {
 		strs_add(&out->drop, path);
 		return;
 	}
 	f = ARR_ADD(out->adopted, out->adopted_count, out->adopted_cap);
-	*f = (struct judge_file){xstrdup(path), xmemdup(data, n), n};
+	*f = (struct reference_file){xstrdup(path), xmemdup(data, n), n};
 }
 
 static void adopt(struct judge_answer *out, const struct compare_input *in)
@@ -194,7 +185,7 @@ static void adopt(struct judge_answer *out, const struct compare_input *in)
 	struct err e = {0};
 
 	if (compare_adopt(in, add_adopted, out, &e)) {
-		judge_files_free(out->adopted, out->adopted_count);
+		reference_files_free(out->adopted, out->adopted_count);
 		out->adopted = NULL;
 		out->adopted_count = out->adopted_cap = 0;
 		strs_finish(&out->drop);
@@ -224,7 +215,7 @@ static int read_map(struct doc **out, const char *json, const char *name, struct
 	return err_set(e, ERR_INPUT, "%s: must be an object", name);
 }
 
-static struct compare_file *refs_of(const struct judge_request *r)
+static struct compare_file *compare_files(const struct judge_request *r)
 {
 	struct compare_file *refs = xcalloc(r->ref_count + 1, sizeof *refs);
 
@@ -253,7 +244,7 @@ static void judge_samples(struct judge *j, const struct judge_check *c,
 {
 	const struct redact estate = {.key = j->key, .key_len = j->key_len};
 	struct redact redact;
-	CLEANUP_FREE struct compare_file *refs = refs_of(r);
+	CLEANUP_FREE struct compare_file *refs = compare_files(r);
 	struct judge_reading g;
 
 	redact_within(&redact, &estate, in->name, strlen(in->name));

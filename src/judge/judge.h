@@ -20,18 +20,11 @@
 #include "base/err.h"
 #include "base/hash.h"
 #include "base/strs.h"
+#include "estate/references.h"
 #include "model/finding/finding.h"
 #include "model/finding/sample.h"
 
 struct judge;
-
-/* A file of the reference. The path is relative to refs/HOST/: "ports", "sudoers/MANIFEST",
- * "sudoers/etc/sudoers.d/luna", "sudoers.except.yml". */
-struct judge_file {
-	char *path;
-	char *data;
-	size_t len;
-};
 
 /* All pointers are borrowed for the duration of the call. */
 struct judge_request {
@@ -42,7 +35,7 @@ struct judge_request {
 	const char *previous;	      /* JSON facts of the previous finding ($previous), or NULL */
 	const struct sample *samples; /* raw; samples of other checks are ignored */
 	size_t sample_count;
-	const struct judge_file *refs; /* the check's files; others are ignored */
+	const struct reference_file *refs; /* the check's files; others are ignored */
 	size_t ref_count;
 	bool adopt;   /* also return the files of a new reference */
 	bool explain; /* also return how the result came about */
@@ -59,7 +52,7 @@ struct judge_answer {
 	/* With `adopt`: a new reference made from the live state. Secrets are tokens, except in
 	 * binary files: pass it only to the secret scan and to git, never to the store or a log.
 	 * `drop` lists files of the old reference that the new one no longer has. */
-	struct judge_file *adopted;
+	struct reference_file *adopted;
 	size_t adopted_count, adopted_cap;
 	struct strs drop;
 	char *explained;      /* JSON of compare_explain, redacted; or NULL */
@@ -68,7 +61,6 @@ struct judge_answer {
 };
 
 void judge_answer_finish(struct judge_answer *a);
-void judge_files_free(struct judge_file *f, size_t n);
 
 /* One check of the catalogue, as sent to the worker. */
 struct judge_source {

@@ -11,10 +11,10 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/redact/secret.h"
-#include "core/refs.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/proposal/review.h"
+#include "estate/references.h"
 #include "opsrepo/commit.h"
 #include "opsrepo/incoming.h"
 #include "port/repo/repo.h"
@@ -79,7 +79,7 @@ CORE_PART(last_shown, struct adopt *, forget_shown)
 
 /* ---- what would change ---- */
 
-static const struct judge_file *current_reference(
+static const struct reference_file *current_reference(
 	const struct adopt *a, const char *host, const char *below)
 {
 	CLEANUP_FREE char *path = path_join(host, below);
@@ -95,7 +95,7 @@ static void add_problem(struct adopt *a, const char *host, const char *check, co
 /* Show the change that n files have in common, without secrets. */
 static void add_path(struct review *v, const struct adopt *a, const struct adopted *f, size_t n)
 {
-	const struct judge_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
+	const struct reference_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
 	CLEANUP(buf_finish) struct buf also = {0};
 
 	for (size_t i = 1; i < n; i++)
@@ -139,7 +139,7 @@ static void add_paths(struct review *v, struct adopt *a)
 static void add_file(
 	struct adopt *a, const char *host, const char *below, const char *data, size_t len)
 {
-	const struct judge_file *old = current_reference(a, host, below);
+	const struct reference_file *old = current_reference(a, host, below);
 	char before[SHA256_HEX] = "", after[SHA256_HEX] = "";
 	struct err e;
 
@@ -169,7 +169,7 @@ static void add_answer(
 	struct adopt *a, const char *host, const struct judge_answer *answer, const char *only)
 {
 	for (size_t i = 0; i < answer->adopted_count; i++) {
-		const struct judge_file *f = &answer->adopted[i];
+		const struct reference_file *f = &answer->adopted[i];
 
 		if (!only || str_eq(only, f->path))
 			add_file(a, host, f->path, f->data, f->len);
@@ -213,7 +213,7 @@ static void add_only(struct adopt *a, const char *host, const struct check_resul
 {
 	CLEANUP_FREE char *name = path_join(c->check->name, "MANIFEST");
 	CLEANUP_FREE char *file = path_join(c->check->name, a->only);
-	const struct judge_file *was = current_reference(a, host, name), *is = NULL;
+	const struct reference_file *was = current_reference(a, host, name), *is = NULL;
 	CLEANUP(manifest_finish) struct manifest old = {0}, live = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e;

@@ -4,11 +4,11 @@
 
 #include <string.h>
 
+#include "access/roles.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "core/core.h"
-#include "core/roles.h"
 #include "estate/runbook.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/incoming.h"

@@ -10,9 +10,9 @@
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
 #include "core/core.h"
-#include "core/refs.h"
 #include "estate/estate.h"
 #include "estate/note.h"
+#include "estate/references.h"
 #include "port/repo/repo.h"
 #include "store/changes/memory.h"
 #include "store/write.h"
@@ -189,7 +189,7 @@ static int put_references(
 	CLEANUP(strs_finish) struct strs seen = {0};
 
 	for (size_t i = 0; i < refs_count(refs); i++) {
-		const struct judge_file *f = refs_at(refs, i);
+		const struct reference_file *f = refs_at(refs, i);
 		CLEANUP(buf_finish) struct buf text = {0};
 		CLEANUP_FREE char *path = NULL;
 

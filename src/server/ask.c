@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "access/roles.h"
+#include "access/separation.h"
 #include "base/clock.h"
 #include "base/event/child.h"
 #include "base/file.h"
@@ -17,8 +19,6 @@
 #include "change/propose/propose.h"
 #include "codec/doc.h"
 #include "codec/redact/redact.h"
-#include "core/roles.h"
-#include "core/separation.h"
 #include "mcp/report.h"
 #include "server/serve_file.h"
 #include "store/changes/memory.h"

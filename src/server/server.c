@@ -13,6 +13,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "access/audit.h"
+#include "access/separation.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/child.h"
@@ -24,8 +26,6 @@
 #include "base/mem.h"
 #include "change/auto/auto.h"
 #include "change/change.h"
-#include "core/audit.h"
-#include "core/separation.h"
 #include "core/ssh_agents.h"
 #include "estate/estate.h"
 #include "judge/worker/pool.h"

@@ -10,12 +10,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "access/roles.h"
 #include "base/buf.h"
 #include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "client/client.h"
-#include "core/roles.h"
 #include "estate/sudo/install.h"
 #include "estate/sudo/sudoers.h"
 #include "model/finding/channel.h"

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "access/roles.h"
 #include "base/buf.h"
 #include "base/event/loop.h"
 #include "base/hash.h"
@@ -14,10 +15,9 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/core.h"
-#include "core/refs.h"
-#include "core/roles.h"
 #include "estate/check/argv.h"
 #include "estate/estate.h"
+#include "estate/references.h"
 #include "estate/sudo/sudoers.h"
 #include "judge/compare/types.h"
 #include "judge/worker/pool.h"
@@ -343,7 +343,7 @@ static bool was_cut(const struct host_run *h, const char *check)
 
 /* Add the sudoers file that the host needs now. */
 static void add_own_sudoers(const struct estate *in, const struct host *host, struct buf *text,
-	struct judge_file **refs, size_t *n)
+	struct reference_file **refs, size_t *n)
 {
 	static char path[] = JUDGE_OWN_SUDOERS;
 	struct err e;
@@ -351,7 +351,7 @@ static void add_own_sudoers(const struct estate *in, const struct host *host, st
 	if (!in || sudoers_render(text, in->catalogue, host, &e) || !text->len)
 		return;
 	*refs = xreallocarray(*refs, *n + 1, sizeof **refs);
-	(*refs)[(*n)++] = (struct judge_file){path, text->data, text->len};
+	(*refs)[(*n)++] = (struct reference_file){path, text->data, text->len};
 }
 
 static void judge(struct host_run *h, size_t index)
@@ -361,7 +361,7 @@ static void judge(struct host_run *h, size_t index)
 	const struct host *host = h->g.host;
 	CLEANUP_FREE char *previous = previous_facts(spec->core, host->name, c);
 	size_t ref_count;
-	CLEANUP_FREE struct judge_file *refs =
+	CLEANUP_FREE struct reference_file *refs =
 		refs_of(spec->core->refs, host->name, c->name, &ref_count);
 	CLEANUP(buf_finish) struct buf own_sudoers = {0};
 

@@ -32,9 +32,9 @@ UNIT_TESTS = \
 	tests/unit/codec/test_tar \
 	tests/unit/rpc/test_wire \
 	tests/unit/codec/test_yaml \
-	tests/unit/core/test_audit \
-	tests/unit/core/test_roles \
-	tests/unit/core/test_separation \
+	tests/unit/access/test_audit \
+	tests/unit/access/test_roles \
+	tests/unit/access/test_separation \
 	tests/unit/estate/check/test_check \
 	tests/unit/estate/check/test_schema \
 	tests/unit/estate/fleet/test_edit \

@@ -12,14 +12,14 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/redact/secret.h"
-#include "core/refs.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
+#include "estate/references.h"
 #include "estate/sudo/sudoers.h"
 #include "model/fleet/as_root.h"
 
-static const struct judge_file *reference_of(const struct server_core *core, const struct host *h,
-	const struct check *c, const char *path)
+static const struct reference_file *reference_of(const struct server_core *core,
+	const struct host *h, const struct check *c, const char *path)
 {
 	CLEANUP_FREE char *name = xasprintf("%s/%s%s", h->name, c->name, path);
 
@@ -90,7 +90,7 @@ static bool is_login_line(const char *file, const char *line)
 	return *line != '#' && !strstr(file, "sudoers");
 }
 
-static bool refers_to(const struct judge_file *f, const char *path)
+static bool refers_to(const struct reference_file *f, const char *path)
 {
 	static const char blanks[] = " \t\r=\"',";
 	CLEANUP_FREE char *text = NULL;
@@ -117,7 +117,7 @@ static bool logins_refer_to(const struct server_core *core, const struct host *h
 
 	for (size_t i = 0; !found && i < all->check_count; i++) {
 		size_t n;
-		CLEANUP_FREE struct judge_file *files =
+		CLEANUP_FREE struct reference_file *files =
 			refs_of(core->refs, h->name, all->checks[i].name, &n);
 
 		for (size_t k = 0; !found && k < n; k++)
@@ -229,7 +229,7 @@ static void add_hash(struct buf *out, struct buf *part)
 	buf_reset(part);
 }
 
-static void add_file(struct buf *part, const struct judge_file *f)
+static void add_file(struct buf *part, const struct reference_file *f)
 {
 	char hash[SHA256_HEX];
 
@@ -242,7 +242,7 @@ static void add_file(struct buf *part, const struct judge_file *f)
 static void add_boundary(struct buf *part, const struct server_core *core, const struct host *h)
 {
 	size_t n;
-	CLEANUP_FREE struct judge_file *files = refs_of(core->refs, h->name, "sudoers", &n);
+	CLEANUP_FREE struct reference_file *files = refs_of(core->refs, h->name, "sudoers", &n);
 	struct err e;
 
 	if (sudoers_render(part, core->estate->catalogue, h, &e))

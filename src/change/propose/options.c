@@ -5,12 +5,12 @@
 
 #include <stdlib.h>
 
+#include "access/separation.h"
 #include "base/mem.h"
 #include "change/propose/propose.h"
 #include "change/review/review.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
-#include "core/separation.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "access/separation.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
@@ -15,7 +16,6 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact/secret.h"
-#include "core/separation.h"
 #include "estate/estate.h"
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"

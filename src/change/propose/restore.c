@@ -13,10 +13,10 @@
 #include "codec/doc.h"
 #include "codec/load.h"
 #include "codec/redact/secret.h"
-#include "core/refs.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/proposal/proposal.h"
+#include "estate/references.h"
 #include "estate/sudo/sudoers.h"
 #include "sweep/sweep.h"
 
@@ -124,7 +124,7 @@ static void add_old_file(
 	bool managed = change_is_managed_as(m, ref->uid, ref->gid, ref->mode);
 	CLEANUP_FREE char *owner = id_text(ref->uid), *group = id_text(ref->gid);
 	CLEANUP_FREE char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
-	const struct judge_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
+	const struct reference_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
 
 	if (f && secret_has_placeholder(f->data, f->len)) {
 		strs_take(&b->left_out, xasprintf("%s:%s", h->name, path));

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "access/roles.h"
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/safe.h"
@@ -11,7 +12,6 @@
 #include "change/review/review.h"
 #include "codec/doc.h"
 #include "codec/fields.h"
-#include "core/roles.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 #include "opsrepo/accepted.h"

@@ -5,8 +5,8 @@
 #include "change/review/review.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
-#include "core/refs.h"
 #include "estate/estate.h"
+#include "estate/references.h"
 #include "model/fleet/check.h"
 
 #define QUOTED_MAX 6 /* lines of a diff */
@@ -16,7 +16,8 @@ static bool keeps_reference(
 	const struct server_core *core, const struct proposal *p, const struct verify *v)
 {
 	size_t accepted, proposed = 0;
-	CLEANUP_FREE struct judge_file *files = refs_of(core->refs, v->host, v->check, &accepted);
+	CLEANUP_FREE struct reference_file *files =
+		refs_of(core->refs, v->host, v->check, &accepted);
 
 	refs_overlay(&files, &proposed, p, v->host, v->check);
 	return accepted && !proposed;

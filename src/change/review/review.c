@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "access/audit.h"
+#include "access/roles.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
@@ -17,8 +19,6 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact/redact.h"
-#include "core/audit.h"
-#include "core/roles.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"

@@ -6,9 +6,9 @@
 #include "base/mem.h"
 #include "change/state/state.h"
 #include "codec/redact/secret.h"
-#include "core/refs.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
+#include "estate/references.h"
 
 /* References have the numbers of users and groups; of their names we know only root's. */
 static bool same_id(const char *name, int64_t id)
@@ -38,7 +38,7 @@ static bool same_owner_and_mode(const struct refs *refs, const struct step *s, c
 static bool restores(const struct refs *refs, const struct step *s, const char *check)
 {
 	CLEANUP_FREE char *path = xasprintf("%s/%s%s", s->host, check, s->path);
-	const struct judge_file *copy = refs_find(refs, path);
+	const struct reference_file *copy = refs_find(refs, path);
 
 	return copy && copy->len == s->content_len &&
 	       !memcmp(copy->data, s->content, s->content_len) &&

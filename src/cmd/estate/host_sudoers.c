@@ -2,12 +2,12 @@
 
 #include <string.h>
 
+#include "access/roles.h"
 #include "base/buf.h"
 #include "base/mem.h"
 #include "cmd/common/common.h"
 #include "cmd/common/paths.h"
 #include "console/out.h"
-#include "core/roles.h"
 #include "estate/estate.h"
 #include "estate/sudo/install.h"
 #include "estate/sudo/sudoers.h"

@@ -80,7 +80,7 @@ struct packet_request {
 	int64_t id;
 	struct judge_request r;
 	struct sample *samples;
-	struct judge_file *refs;
+	struct reference_file *refs;
 };
 /* The caller finishes *out, unless the frame is invalid (ERR_INPUT). */
 int packet_get_request(struct packet_request *out, struct packet_in *in, struct err *e) WARN_UNUSED;

@@ -89,7 +89,7 @@ static void copy_sample_strings(struct sample *s, size_t n)
 	}
 }
 
-static void put_files(struct packet_out *w, const struct judge_file *f, size_t n)
+static void put_files(struct packet_out *w, const struct reference_file *f, size_t n)
 {
 	packet_put_int(w, (int64_t)n);
 	for (size_t i = 0; i < n; i++) {
@@ -99,14 +99,14 @@ static void put_files(struct packet_out *w, const struct judge_file *f, size_t n
 }
 
 /* Only the list itself is made here. */
-static struct judge_file *get_files(struct packet_in *in, size_t *n)
+static struct reference_file *get_files(struct packet_in *in, size_t *n)
 {
 	size_t count = packet_get_count(in, ROWS_MAX);
-	struct judge_file *list = xcalloc(count + 1, sizeof *list);
+	struct reference_file *list = xcalloc(count + 1, sizeof *list);
 
 	*n = 0;
 	for (size_t i = 0; i < count && !in->bad; i++) {
-		struct judge_file *f = &list[(*n)++];
+		struct reference_file *f = &list[(*n)++];
 
 		f->path = (char *)packet_get_str(in);
 		f->data = (char *)packet_get(in, &f->len);
@@ -117,7 +117,7 @@ static struct judge_file *get_files(struct packet_in *in, size_t *n)
 	return list;
 }
 
-static void copy_file_strings(struct judge_file *f, size_t n)
+static void copy_file_strings(struct reference_file *f, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
 		f[i].path = xstrdup(f[i].path);

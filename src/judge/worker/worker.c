@@ -103,7 +103,7 @@ static void send_answer(struct worker *w, int64_t id, struct judge_answer *a)
 	if (packet_put_answer(&frame, id, a, &e)) {
 		buf_reset(&frame);
 		samples_free(a->samples, a->sample_count);
-		judge_files_free(a->adopted, a->adopted_count);
+		reference_files_free(a->adopted, a->adopted_count);
 		a->samples = NULL;
 		a->adopted = NULL;
 		a->sample_count = a->adopted_count = 0;

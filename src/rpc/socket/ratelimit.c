@@ -5,13 +5,13 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "access/audit.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "core/audit.h"
 
 #define REST_FACTOR 3 /* rest for this many times the time used: a quarter of the server's time */
 #define ROWS_A_MINUTE 20

@@ -9,6 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "access/roles.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
@@ -17,7 +18,6 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "codec/doc.h"
-#include "core/roles.h"
 #include "rpc/socket/authorize.h"
 #include "rpc/socket/ratelimit.h"
 #include "rpc/wire.h"

@@ -46,8 +46,8 @@ static struct judge_answer judged_of(const char *yaml, const struct judge_reques
 	return answer;
 }
 
-static struct judge_answer judged(const char *yaml, const char *out, const struct judge_file *refs,
-	size_t ref_count, bool adopt)
+static struct judge_answer judged(const char *yaml, const char *out,
+	const struct reference_file *refs, size_t ref_count, bool adopt)
 {
 	struct sample sample = {.check = (char *)"t",
 		.command = (char *)"c",
@@ -67,9 +67,9 @@ static struct judge_answer judged(const char *yaml, const char *out, const struc
 	return judged_of(yaml, &r);
 }
 
-static struct judge_file ref(const char *path, const char *text)
+static struct reference_file ref(const char *path, const char *text)
 {
-	return (struct judge_file){(char *)path, (char *)text, strlen(text)};
+	return (struct reference_file){(char *)path, (char *)text, strlen(text)};
 }
 
 /* ---- rules ---- */
@@ -206,7 +206,7 @@ static void lines_are_a_set_with_exceptions(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		const struct judge_file file = ref("t", cases[i].reference);
+		const struct reference_file file = ref("t", cases[i].reference);
 		struct judge_answer a = judged(SET, cases[i].live, &file, 1, false);
 
 		if (a.finding.state != cases[i].state || a.finding.added != cases[i].added ||
@@ -229,7 +229,7 @@ static void without_a_reference_it_is_a_condition(void **state)
 
 static void adopting_lines_keeps_what_people_wrote(void **state)
 {
-	const struct judge_file file =
+	const struct reference_file file =
 		ref("t", "# why\na # note: n\n\ngone\nx* # except: e\nkept\n");
 	struct judge_answer a = judged(SET, "kept\na\nx9\nnew # 1\n#odd\n", &file, 1, true), b;
 
@@ -268,7 +268,7 @@ static void what_is_unread_is_not_adopted(void **state)
 
 static void the_reference_is_there_for_programs(void **state)
 {
-	const struct judge_file file = ref("t", "a # note: because\nb\n");
+	const struct reference_file file = ref("t", "a # note: because\nb\n");
 	struct judge_answer a =
 		judged(LINES "facts: '.reference'\nrules: [{when: '.[0].reason == \"because\" and "
 			     ".[1].reason == null', state: crit, say: '.[1].entry'}]\n"

@@ -1,8 +1,10 @@
 /*
- * Assigns a role to a client by comparing its uid and groups with serve.yml.
+ * src/access/ decides who a client is. This gives it a role, by comparing its uid and groups with
+ * serve.yml. Read separation.h next, which tells agents from operators, then audit.h, which records
+ * what they did.
  */
-#ifndef OPSDECK_CORE_ROLES_H
-#define OPSDECK_CORE_ROLES_H
+#ifndef OPSDECK_ACCESS_ROLES_H
+#define OPSDECK_ACCESS_ROLES_H
 
 #include <stdbool.h>
 #include <sys/types.h>

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "core/audit.h"
+#include "access/audit.h"
 
 #include <stdlib.h>
 #include <string.h>

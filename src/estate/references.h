@@ -2,13 +2,23 @@
  * The references (refs/HOST/CHECK) of one commit, held in memory. The judge compares live state
  * with them.
  */
-#ifndef OPSDECK_CORE_REFS_H
-#define OPSDECK_CORE_REFS_H
+#ifndef OPSDECK_ESTATE_REFERENCES_H
+#define OPSDECK_ESTATE_REFERENCES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"
-#include "judge/judge.h"
+
+/* A file of the reference. The path is relative to refs/HOST/: "ports", "sudoers/MANIFEST",
+ * "sudoers/etc/sudoers.d/luna", "sudoers.except.yml". */
+struct reference_file {
+	char *path;
+	char *data;
+	size_t len;
+};
+/* Free an array of them. NULL is allowed. */
+void reference_files_free(struct reference_file *files, size_t n);
 
 struct manifest;
 struct proposal;
@@ -27,19 +37,20 @@ void refs_free(struct refs *r);
 
 /* Get the files of one check of one host: CHECK, CHECK.except.yml and everything below CHECK/. Free
  * the array, not its contents. r may be NULL. */
-struct judge_file *refs_of(const struct refs *r, const char *host, const char *check, size_t *n);
+struct reference_file *refs_of(
+	const struct refs *r, const char *host, const char *check, size_t *n);
 /* Apply the plan's reference steps to a result of refs_of, which then also borrows from `p`. */
-void refs_overlay(struct judge_file **files, size_t *n, const struct proposal *p, const char *host,
-	const char *check);
+void refs_overlay(struct reference_file **files, size_t *n, const struct proposal *p,
+	const char *host, const char *check);
 
 /* Find a file by its path below refs/. Borrowed, or NULL. r may be NULL. */
-const struct judge_file *refs_find(const struct refs *r, const char *path);
+const struct reference_file *refs_find(const struct refs *r, const char *path);
 /* Read the MANIFEST of one check of one host; false if it is missing or damaged. The caller
  * finishes *out, which must be empty before. */
 bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check);
 
 /* All files; their paths are below refs/. */
 size_t refs_count(const struct refs *r);
-const struct judge_file *refs_at(const struct refs *r, size_t i);
+const struct reference_file *refs_at(const struct refs *r, size_t i);
 
 #endif

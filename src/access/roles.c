@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "core/roles.h"
+#include "access/roles.h"
 
 #include <grp.h>
 #include <pwd.h>

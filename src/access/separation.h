@@ -4,8 +4,8 @@
  *
  * These fail only if the store does, unless they say otherwise.
  */
-#ifndef OPSDECK_CORE_SEPARATION_H
-#define OPSDECK_CORE_SEPARATION_H
+#ifndef OPSDECK_ACCESS_SEPARATION_H
+#define OPSDECK_ACCESS_SEPARATION_H
 
 #include "base/err.h"
 

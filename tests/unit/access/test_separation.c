@@ -9,12 +9,12 @@
 
 #include <cmocka.h>
 
+#include "access/separation.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "core/core.h"
-#include "core/separation.h"
 #include "server/serve_file.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"

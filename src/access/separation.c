@@ -1,16 +1,16 @@
 #include "config.h"
 
-#include "core/separation.h"
+#include "access/separation.h"
 
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "access/roles.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "core/core.h"
-#include "core/roles.h"
 #include "store/write.h"
 
 #define UNNAMED "agent"

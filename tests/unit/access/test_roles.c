@@ -10,10 +10,10 @@
 
 #include <cmocka.h>
 
+#include "access/roles.h"
 #include "base/event/sock.h"
 #include "base/strs.h"
 #include "core/core.h"
-#include "core/roles.h"
 #include "port/repo/repo.h"
 #include "server/serve_file.h"
 

@@ -1,8 +1,8 @@
 /*
  * Appends rows to the audit chain: who asked for what, and whether it was allowed.
  */
-#ifndef OPSDECK_CORE_AUDIT_H
-#define OPSDECK_CORE_AUDIT_H
+#ifndef OPSDECK_ACCESS_AUDIT_H
+#define OPSDECK_ACCESS_AUDIT_H
 
 #include <stdbool.h>
 

@@ -10,11 +10,11 @@
 
 #include <cmocka.h>
 
+#include "access/audit.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "core/audit.h"
 #include "port/db/db.h"
 #include "store/changes/audit.h"
 #include "store/read.h"

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "core/refs.h"
+#include "estate/references.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +17,7 @@
 #define FOLDER "refs/"
 
 struct refs {
-	struct judge_file *files; /* sorted by path below refs/ */
+	struct reference_file *files; /* sorted by path below refs/ */
 	size_t count, cap;
 };
 
@@ -25,7 +25,7 @@ static void add_entry(struct refs *r, struct repo *repo, const char *commit,
 	const struct repo_entry *entry, struct strs *left_out)
 {
 	struct buf text = {.max = FILE_MAX};
-	struct judge_file *f;
+	struct reference_file *f;
 	struct err e;
 
 	if (repo_read(repo, commit, entry->path, FILE_MAX, &text, &e)) {
@@ -57,11 +57,20 @@ int refs_load(struct refs **out, struct repo *repo, const char *commit, struct s
 	return 0;
 }
 
+void reference_files_free(struct reference_file *f, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		free(f[i].path);
+		free(f[i].data);
+	}
+	free(f);
+}
+
 void refs_free(struct refs *r)
 {
 	if (!r)
 		return;
-	judge_files_free(r->files, r->count);
+	reference_files_free(r->files, r->count);
 	free(r);
 }
 
@@ -90,20 +99,20 @@ static bool belongs(const char *below_host, const char *check)
 	return !below_host[n] || below_host[n] == '/' || str_eq(below_host + n, ".except.yml");
 }
 
-struct judge_file *refs_of(const struct refs *r, const char *host, const char *check, size_t *n)
+struct reference_file *refs_of(const struct refs *r, const char *host, const char *check, size_t *n)
 {
 	CLEANUP_FREE char *prefix = xasprintf("%s/", host);
 	size_t skip = strlen(prefix), cap = 0;
-	struct judge_file *files = NULL;
+	struct reference_file *files = NULL;
 
 	*n = 0;
 	for (size_t i = r ? lower_bound(r, prefix) : 0; r && i < r->count; i++) {
-		const struct judge_file *f = &r->files[i];
+		const struct reference_file *f = &r->files[i];
 
 		if (!str_starts(f->path, prefix))
 			break;
 		if (belongs(f->path + skip, check))
-			*ARR_ADD(files, *n, cap) = (struct judge_file){
+			*ARR_ADD(files, *n, cap) = (struct reference_file){
 				.path = f->path + skip, .data = f->data, .len = f->len};
 	}
 	return files;
@@ -111,16 +120,16 @@ struct judge_file *refs_of(const struct refs *r, const char *host, const char *c
 
 static int by_path(const void *a, const void *b)
 {
-	const struct judge_file *x = a, *y = b;
+	const struct reference_file *x = a, *y = b;
 
 	return strcmp(x->path, y->path);
 }
 
-void refs_overlay(struct judge_file **files, size_t *n, const struct proposal *p, const char *host,
-	const char *check)
+void refs_overlay(struct reference_file **files, size_t *n, const struct proposal *p,
+	const char *host, const char *check)
 {
 	CLEANUP_FREE char *prefix = xasprintf(FOLDER "%s/", host);
-	struct judge_file *v = xreallocarray(*files, *n + p->step_count + 1, sizeof *v);
+	struct reference_file *v = xreallocarray(*files, *n + p->step_count + 1, sizeof *v);
 	size_t skip = strlen(prefix);
 
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
@@ -131,14 +140,14 @@ void refs_overlay(struct judge_file **files, size_t *n, const struct proposal *p
 			if (str_eq(v[i].path, s->path + skip))
 				v[i] = v[--*n];
 		if (!s->remove)
-			v[(*n)++] = (struct judge_file){
+			v[(*n)++] = (struct reference_file){
 				.path = s->path + skip, .data = s->content, .len = s->content_len};
 	}
 	qsort(v, *n, sizeof *v, by_path);
 	*files = v;
 }
 
-const struct judge_file *refs_find(const struct refs *r, const char *path)
+const struct reference_file *refs_find(const struct refs *r, const char *path)
 {
 	size_t i = r ? lower_bound(r, path) : 0;
 
@@ -148,7 +157,7 @@ const struct judge_file *refs_find(const struct refs *r, const char *path)
 bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check)
 {
 	CLEANUP_FREE char *path = xasprintf("%s/%s/MANIFEST", host, check);
-	const struct judge_file *file = refs_find(r, path);
+	const struct reference_file *file = refs_find(r, path);
 
 	return file && manifest_read(out, file->data, file->len, "MANIFEST", NULL) == 0;
 }
@@ -158,7 +167,7 @@ size_t refs_count(const struct refs *r)
 	return r ? r->count : 0;
 }
 
-const struct judge_file *refs_at(const struct refs *r, size_t i)
+const struct reference_file *refs_at(const struct refs *r, size_t i)
 {
 	return &r->files[i];
 }
