@@ -114,7 +114,7 @@ static struct doc *edit_args(const struct enrol *en)
 	const struct enrol_host *h, *last = NULL;
 	size_t n = 0;
 
-	buf_adds(&why, "Written by `opsdeck enrol` for:\n");
+	buf_adds(&why, "Written by `opsdeck host enrol` for:\n");
 	for (size_t i = 0; (h = enrol_next(en, &i)); last = h, n++)
 		buf_addf(&why, "%s\n", h->name);
 	if (n == 1)

@@ -194,7 +194,7 @@ static int adopt(struct enrol *en, struct err *e)
 	args = doc_new_map();
 	doc_set_str(args, "shown", doc_get_str(review, "shown", ""));
 	doc_set_str(args, "reason",
-		"Written by `opsdeck enrol`: the state in which the hosts were found.");
+		"Written by `opsdeck host enrol`: the state in which the hosts were found.");
 	if (sign_call(en->client, REQUEST_ADOPT, args, en->dir, NULL, NULL, &result, e) ||
 		sweep(en, e))
 		return -1;
@@ -273,8 +273,8 @@ static int report_hosts(struct doc **out, struct enrol *en, struct err *e)
 	snapshot_free(snap);
 	if (failed)
 		return err_set(e, ERR_FAIL,
-			"%zu of %zu failed: fix the cause, then run `opsdeck enrol HOST`", failed,
-			en->host_count);
+			"%zu of %zu failed: fix the cause, then run `opsdeck host enrol HOST`",
+			failed, en->host_count);
 	out_printf("\n`opsdeck` opens the cockpit, and `opsdeck status --all` lists what was "
 		   "found.\n");
 	return 0;

@@ -1,6 +1,6 @@
 /*
  * What an agent needs to know about a finding or a proposal, as marked lines (base/provenance.h).
- * Reads only the store, so both `opsdeck mcp` and the server can use it.
+ * Reads only the store, so both `opsdeck agent mcp` and the server can use it.
  */
 #ifndef OPSDECK_MCP_REPORT_H
 #define OPSDECK_MCP_REPORT_H

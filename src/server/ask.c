@@ -126,7 +126,7 @@ static void make_argv(struct strs *argv, const struct server_core *core)
 		strs_add(argv, c->run.v[i]);
 }
 
-/* Our environment, in which `opsdeck mcp` finds this estate. sudo and ssh replace it. */
+/* Our environment, in which `opsdeck agent mcp` finds this estate. sudo and ssh replace it. */
 static void make_env(struct strs *env, const struct server_core *core)
 {
 	for (char **v = environ; *v; v++)

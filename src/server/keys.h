@@ -1,5 +1,5 @@
 /*
- * The exchange of keys with `opsdeck enrol`, which reaches hosts before the server does.
+ * The exchange of keys with `opsdeck host enrol`, which reaches hosts before the server does.
  */
 #ifndef OPSDECK_SERVER_KEYS_H
 #define OPSDECK_SERVER_KEYS_H

@@ -187,7 +187,7 @@ static int start_maintenance(struct asked *a, struct err *e)
 	if (doc_get_str(args, "tag", NULL))
 		strs_add(&s->tags, doc_get_str(args, "tag", NULL));
 	if (!s->hosts.n && !s->tags.n)
-		return err_set(e, ERR_INPUT, "name hosts or a tag, and then the reason");
+		return err_set(e, ERR_INPUT, "name the hosts, or a tag");
 	return check_names(a, s, e) ? -1 : store_all(a, e);
 }
 

@@ -331,7 +331,7 @@ static void tell_next(const struct setup *s)
 
 	out_printf(
 		"\nNext, log in again and run this in %s:\n"
-		"  opsdeck enrol --all\n"
+		"  opsdeck host enrol --all\n"
 		"Until then, your hosts are not watched: they do not know the server's SSH keys.\n",
 		s->old_repo);
 	if (host)

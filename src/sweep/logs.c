@@ -199,7 +199,7 @@ static char *problem_of(const struct host *h, const struct sample *s, const stru
 	if (!has_failed(s))
 		return s->truncated ? xstrdup("the output was too long; its end is missing") : NULL;
 	if (s->err && sudo_refused(s->err))
-		return xasprintf("needs its sudo line: run `opsdeck enrol %s`", h->name);
+		return xasprintf("needs its sudo line: run `opsdeck host enrol %s`", h->name);
 	return lines->n ? xstrdup(lines->v[0]) : xasprintf("exit status %d", s->exit_status);
 }
 

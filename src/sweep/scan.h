@@ -1,6 +1,6 @@
 /*
- * Finds out what hosts run, for `opsdeck enrol`. The `detect` key of each check names paths to look
- * for and commands that print values for its params. Needs no server, no sudo and no store.
+ * Finds out what hosts run, for `opsdeck host enrol`. The `detect` key of each check names paths to
+ * look for and commands that print values for its params. Needs no server, no sudo and no store.
  */
 #ifndef OPSDECK_SWEEP_SCAN_H
 #define OPSDECK_SWEEP_SCAN_H

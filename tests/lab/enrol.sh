@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What the stories of `opsdeck enrol` share. Sourced in place of common.sh.
+# What the stories of `opsdeck host enrol` share. Sourced in place of common.sh.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/screen.sh
@@ -101,7 +101,7 @@ all_are_judged()
 	grep -Ev '^\S+ \S+ ok ' <<<"$all" || true
 	for h in "${all_hosts[@]}" router; do holds "$all" "^$h disk (ok|warn|crit)" "findings"; done
 	for h in bastion web1 node1 store1; do holds "$all" "^$h sudoers ok" "findings"; done
-	lacks "$all" '^\S+ \S+ unreachable|opsdeck enrol|^\S+ (sudo|sshd|cron)\S* (drift|.*no reference)' "findings"
+	lacks "$all" '^\S+ \S+ unreachable|opsdeck host enrol|^\S+ (sudo|sshd|cron)\S* (drift|.*no reference)' "findings"
 	lacks "${all/store1 sudo-rights warn max (ALL) NOPASSWD ALL/}" '^\S+ (\S+-failures|sudo-rights) [^o]' "findings"
 	same "$(as max git status --short)" '' "the work tree"
 }
@@ -117,7 +117,7 @@ every_check_runs_again()
 	until_true 1 "the next second" is_after "$before"
 	sweep
 	same "$(deck max status --all --json | json "[(f['host'], f['check'], f['summary']) for f in d['findings']
-		if f['at'] <= '$before' or 'opsdeck enrol' in str(f['summary'])]")" '[]' "checks that did not run"
+		if f['at'] <= '$before' or 'opsdeck host enrol' in str(f['summary'])]")" '[]' "checks that did not run"
 }
 
 failed_sudos() # HOST

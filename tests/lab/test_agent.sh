@@ -64,7 +64,7 @@ fails_saying() { on web1 sh -c "systemctl restart $1; journalctl --sync; journal
 await() { until_true 30 "$*" shows "$@"; } # CHECK PATTERN
 
 estate_make
-on bastion sed -i '/^restrict/!s|^|restrict,command="opsdeck mcp --agent luna" |' /home/luna/.ssh/authorized_keys
+on bastion sed -i '/^restrict/!s|^|restrict,command="opsdeck agent mcp --agent luna" |' /home/luna/.ssh/authorized_keys
 keep_logins
 same "$(as luna id </dev/null)" "" "what another command prints"
 

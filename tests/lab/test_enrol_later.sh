@@ -25,9 +25,9 @@ refused 1 "a second server" on bastion pgrep -u max -f 'server run --on-demand'
 deck max enrol --all --yes </dev/null
 lacks "$(as max cat fleet.yml)" 'sudo: all' "the fleet with the server's accounts"
 sweep
-for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck enrol|sudo line|^none' "sudoers on $h"; done
+for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck host enrol|sudo line|^none' "sudoers on $h"; done
 
-holds "$(cat "$tmp/setup")" 'opsdeck enrol --all' "what setup asks for"
+holds "$(cat "$tmp/setup")" 'opsdeck host enrol --all' "what setup asks for"
 holds "$(cat "$tmp/setup")" 'opsdeck drift adopt bastion' "what setup asks for"
 shown=$(deck max drift adopt bastion --json | json "d['shown']")
 deck max drift adopt bastion --review-hash "$shown" -m "opsdeck setup"

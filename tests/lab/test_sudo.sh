@@ -30,7 +30,7 @@ sweep # one that began earlier ends first
 calls >/dev/null
 sweep
 same "$(calls)" "" "sudo without the stamp"
-holds "$(finding web1 sudoers)" '^unknown .*older version: run .opsdeck enrol web1' "the remedy"
+holds "$(finding web1 sudoers)" '^unknown .*older version: run .opsdeck host enrol web1' "the remedy"
 holds "$(deck max status web1 2>&1)" 'web1 +3 checks +unknown .*sudo lines missing' "one line"
 
 say "lines that are out of date go on working"
@@ -63,7 +63,7 @@ screen_wait 'everything matches'
 say "the enrol page, left with Ctrl-C"
 type_text :enrol
 keys Enter G
-screen_wait 'runs .opsdeck enrol web1'
+screen_wait 'runs .opsdeck host enrol web1'
 keys E
 screen_wait 'stop reading -- *$'
 keys a Enter
@@ -82,10 +82,10 @@ holds "$(finding web1 ports)" '^ok' "the check with its line"
 say "an edited file is drift, and cannot be adopted"
 on web1 sh -c "echo 'luna ALL=(root) NOPASSWD: /usr/bin/id' >>$own"
 sweep
-holds "$(finding web1 sudoers)" '^drift .*zz-opsdeck.*opsdeck enrol' "an edited file"
+holds "$(finding web1 sudoers)" '^drift .*zz-opsdeck.*opsdeck host enrol' "an edited file"
 holds "$(deck max drift adopt '*' sudoers </dev/null)" ' 0 reference files' "adopting it"
 refused 2 "putting it back" as max sh -c 'echo "{restore: sudoers, host: web1}" | opsdeck proposal new -'
-holds "$said" 'opsdeck enrol' "putting it back"
+holds "$said" 'opsdeck host enrol' "putting it back"
 
 say "a host without sudo is one quiet line"
 edit_web1 'sudo: none'

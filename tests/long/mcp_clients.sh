@@ -1,5 +1,5 @@
 #!/bin/sh
-# mcp_clients.sh BUILD_DIR: the MCP Inspector and both TypeScript SDKs, from npm, use every tool of `opsdeck mcp`,
+# mcp_clients.sh BUILD_DIR: the MCP Inspector and both TypeScript SDKs, from npm, use every tool of `opsdeck agent mcp`,
 # directly and over an SSH key with a forced command. The catalogue's check `mcp` tries that key too.
 set -eu
 OPSDECK_SRCDIR=$(cd "$(dirname "$0")/../.." && pwd)
@@ -22,7 +22,7 @@ export PATH="$tmp/node/node_modules/.bin:$PATH" MCP_INSPECTOR_SECRET_STORE=memor
 
 LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 1 "$tmp/sshd"
 sed -i "s|^|restrict,command=\"$tmp/direct\" |" "$tmp/sshd/authorized_keys"
-printf '#!/bin/sh\nexec %s\n' "env OPSDECK_DATADIR=$tmp/data $opsdeck mcp --agent luna --repo $tmp/ops" >"$tmp/direct"
+printf '#!/bin/sh\nexec %s\n' "env OPSDECK_DATADIR=$tmp/data $opsdeck agent mcp --agent luna --repo $tmp/ops" >"$tmp/direct"
 printf '#!/bin/sh\nexec %s\n' "ssh -T -F $tmp/sshd/ssh_config h000" >"$tmp/forced"
 chmod +x "$tmp/direct" "$tmp/forced"
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# `opsdeck enrol --no-sudo` with real sshds on loopback: keys, what a host runs, the commit, and references.
+# `opsdeck host enrol --no-sudo` with real sshds on loopback: keys, what a host runs, the commit, and references.
 # tests/lab/test_enrol.sh has the part with sudo.
 set -eu
 # shellcheck source=tests/tools/program.sh
@@ -78,7 +78,7 @@ chmod 600 sshd/ssh_config
 cd ops
 
 step='without a yes'
-refused 2 'usage: opsdeck enrol' enrol
+refused 2 'usage: opsdeck host enrol' enrol
 refused 3 --read-only enrol h000 --read-only
 refused 2 'say --yes' enrol h000
 has "$said" '+      things: [one, two]'

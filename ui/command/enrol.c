@@ -1,4 +1,4 @@
-/* The key that runs `opsdeck enrol` on the terminal. */
+/* The key that runs `opsdeck host enrol` on the terminal. */
 #include "config.h"
 
 #include "base/mem.h"

@@ -1,4 +1,4 @@
-/* The hosts that `opsdeck enrol` has work for, and what each of them lacks. */
+/* The hosts that `opsdeck host enrol` has work for, and what each of them lacks. */
 #include "config.h"
 
 #include <stdio.h>
@@ -68,7 +68,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	else
 		r->text = xstrdup(lack ? lack : unseen ? unseen->summary : "enrolled");
 	r->status = xasprintf(
-		"runs `opsdeck enrol %s`, which asks before it changes anything", h->name);
+		"runs `opsdeck host enrol %s`, which asks before it changes anything", h->name);
 }
 
 static void enrol_rows(
@@ -87,8 +87,8 @@ static void enrol_rows(
 		r->subject.kind = SUBJECT_ENROL;
 		r->name = xasprintf("%zu hosts", n);
 		r->text = xstrdup("all that lack something");
-		r->status = xstrdup(
-			"runs `opsdeck enrol` for them, which asks before it changes anything");
+		r->status = xstrdup("runs `opsdeck host enrol` for them, which asks before it "
+				    "changes anything");
 	}
 	for (size_t i = 0; i < s->host_count; i++) {
 		const struct snap_host *h = &s->hosts[i];

@@ -1,4 +1,4 @@
 state: ok
-summary: "sudo lines to renew (they allow more than is needed): run `opsdeck enrol`"
+summary: "sudo lines to renew (they allow more than is needed): run `opsdeck host enrol`"
 metrics:
   nopasswd: 1.0

@@ -279,7 +279,7 @@ static int check_exit(
 	if (sudo_refused(why))
 		return err_set(e, ERR_REFUSED, "cannot read %s: %.*s%s", path,
 			len > 200 ? 200 : len, why,
-			sudo_not_called(why) ? "" : " (run `opsdeck enrol`)");
+			sudo_not_called(why) ? "" : " (run `opsdeck host enrol`)");
 	return err_set(e, ERR_FAIL, "cannot read %s: %.*s", path, len > 200 ? 200 : len, why);
 }
 

@@ -94,7 +94,7 @@ char *upgrade_pins(const struct upgrade *u)
 static int fail_with(const char *line, struct err *e)
 {
 	return err_set(e, ERR_FAIL, "%.*s%s", (int)strcspn(line, "\n"), line,
-		str_starts(line, "sudo: ") ? " (run `opsdeck enrol`)" : "");
+		str_starts(line, "sudo: ") ? " (run `opsdeck host enrol`)" : "");
 }
 
 /* Finish *f in any case. */

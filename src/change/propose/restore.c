@@ -155,7 +155,8 @@ static void add_file(
 				  "without blanks",
 				path));
 	else if (str_eq(path, SUDOERS_FILE))
-		add_obstacle(b, h->name, xstrdup("restore " SUDOERS_FILE " with `opsdeck enrol`"));
+		add_obstacle(
+			b, h->name, xstrdup("restore " SUDOERS_FILE " with `opsdeck host enrol`"));
 	else if (!ref)
 		add_removal(b, h, path);
 	else if (str_eq(ref->type, "file"))
@@ -234,7 +235,7 @@ static int report_obstacles(struct restore *b, struct err *e)
 
 	for (size_t i = 0; i < b->need_lines.n; i++)
 		add_obstacle(b, b->need_lines.v[i],
-			xstrdup("new sudo lines must be installed (`opsdeck enrol HOST`)"));
+			xstrdup("new sudo lines must be installed (`opsdeck host enrol HOST`)"));
 	if (!b->obstacle_count)
 		return 0;
 	for (size_t i = 0; i < b->obstacle_count; i++) {

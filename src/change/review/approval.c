@@ -49,7 +49,7 @@ static int check_approval(struct server_core *core, const struct decision *a,
 			"%s has another plan than the approved one: review it again", p->id);
 	if (!c->row.shown || !str_eq(a->shown, c->row.shown))
 		return err_set(e, ERR_CONFLICT,
-			"%s was reviewed again since this was shown: review it again", p->id);
+			"that is not the hash of the latest review of %s: review it again", p->id);
 	/* An accepted fleet.yml may have taken the path or service away since the review. */
 	if (accepted_is_tip(core, e) ||
 		proposal_check(&c->p, core->estate->fleet, core->estate->catalogue, e) ||

@@ -134,7 +134,8 @@ static int put_plan_files(struct visudo_trial *t, struct err *e)
 		if (str_eq(s->path, SUDOERS_FILE))
 			return err_set(e, ERR_REFUSED,
 				"%s: a change of " SUDOERS_FILE
-				" could take away the right to roll it back: use `opsdeck enrol`",
+				" could take away the right to roll it back: use `opsdeck host "
+				"enrol`",
 				t->host);
 		name = s->path + strlen("/etc/");
 		if (s->remove) {

@@ -29,7 +29,8 @@ static int adopt(struct cmd *c, const char *shown, const char *reason, struct er
 
 static int ask(struct cmd *c, const char *shown, struct err *e)
 {
-	CLEANUP_FREE char *words = console_ask("\nwhy, in your own words (nothing leaves it):");
+	CLEANUP_FREE char *words =
+		console_ask("\nwhy, in your own words (an empty answer cancels):");
 
 	if (!str_blank(words) &&
 		console_ask_word("type adopt to commit this as the reference:", "adopt"))

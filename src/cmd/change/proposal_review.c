@@ -113,7 +113,7 @@ static char *ask_reason(void)
 {
 	char *words =
 		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
-			    "says so; nothing leaves it):");
+			    "says so; an empty answer cancels):");
 
 	if (!words || !words[strspn(words, " \t")]) {
 		free(words);
@@ -146,7 +146,7 @@ static int ask_approval(const struct review_cmd *r, struct err *e)
 static int ask_reject(const struct review_cmd *r, struct err *e)
 {
 	CLEANUP_FREE char *reason =
-		console_ask("reason (goes back to the proposer; nothing leaves it):");
+		console_ask("reason (goes back to the proposer; an empty answer cancels):");
 	int rc = 0;
 
 	if (reason && reason[strspn(reason, " \t")])

@@ -77,7 +77,8 @@ const char *cmd_clone(const struct cmd *c)
 static int may_ask(const struct cmd *c, struct err *e)
 {
 	if (cmd_option(c, &opt_read_only))
-		return err_set(e, ERR_REFUSED, "--read-only asks the server for nothing");
+		return err_set(e, ERR_REFUSED,
+			"this changes something, so it cannot run with --read-only");
 	return 0;
 }
 

@@ -45,8 +45,8 @@ static int run_enrol(struct cmd *c, struct err *e)
 	int json = -1, rc;
 
 	if (!cmd_option(c, &opt_all) == !c->arg_count)
-		return err_set(
-			e, ERR_INPUT, "usage: opsdeck enrol HOST..., or opsdeck enrol --all");
+		return err_set(e, ERR_INPUT,
+			"usage: opsdeck host enrol HOST..., or opsdeck host enrol --all");
 	/* With --json, the review and the questions go to stderr. */
 	if (cmd_json(c) && (json = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3)) >= 0)
 		dup2(STDERR_FILENO, STDOUT_FILENO);

@@ -61,8 +61,9 @@ static void print_next(const struct finding **list, size_t n)
 	static const char *const next[CONDITION_COUNT] = {
 		[CONDITION_NOT_CHECKED] = "not checked yet: opsdeck sweep",
 		[CONDITION_NO_REFERENCE] = "no reference yet: opsdeck drift adopt",
-		[CONDITION_SUDO_MISSING] = "sudo lines missing: opsdeck enrol HOST installs them",
-		[CONDITION_SUDO_OLD] = "sudo lines to renew: opsdeck enrol HOST installs them",
+		[CONDITION_SUDO_MISSING] =
+			"sudo lines missing: opsdeck host enrol HOST installs them",
+		[CONDITION_SUDO_OLD] = "sudo lines to renew: opsdeck host enrol HOST installs them",
 	};
 
 	for (int c = 0; c < CONDITION_COUNT; c++)

@@ -228,9 +228,9 @@ static void render(struct buf *out, const struct strs *lines, const struct host 
 	size_t start = out->len;
 	bool did_read = false;
 
-	buf_adds(out,
-		"# " SUDOERS_FILE ": what opsdeck needs here, and nothing more.\n"
-		"# Do not edit it: `opsdeck enrol` replaces it. The name sorts last on purpose.\n");
+	buf_adds(out, "# " SUDOERS_FILE ": what opsdeck needs here, and nothing more.\n"
+		      "# Do not edit it: `opsdeck host enrol` replaces it. The name sorts last on "
+		      "purpose.\n");
 	if (h->managed_count || h->service_count)
 		buf_addf(out, "# %s is as good as root for the paths and services below.\n",
 			h->user[IDENTITY_APPLY]);

@@ -15,7 +15,7 @@ s_note=$s_refused$s_me
 [ -e "$s_note" ] || s_note=${HOME:-/nonexistent}/.opsdeck-sudo-refused
 
 s_no() {
-	echo "$s_not_called$1: run \`opsdeck enrol $s_host\`" >&2
+	echo "$s_not_called$1: run \`opsdeck host enrol $s_host\`" >&2
 	return 1
 }
 

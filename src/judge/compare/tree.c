@@ -188,7 +188,7 @@ static const struct compare_file *own_sudoers(const struct tree *t, const char *
 static void ask_renewal(struct tree *t, const char *why)
 {
 	verdict_add(t->verdicts, FINDING_OK, "own-sudoers",
-		"sudo lines to renew (%s): run `opsdeck enrol`", why);
+		"sudo lines to renew (%s): run `opsdeck host enrol`", why);
 	t->verdicts->condition = CONDITION_SUDO_OLD;
 }
 
@@ -236,7 +236,7 @@ static void compare_path(
 	} else if (t->files++ < SUMMARY_FILES) {
 		buf_addf(&t->summary, "%s/%s: %s", t->summary.len ? "; " : "", path, said.data);
 		if (own_sudoers(t, path))
-			buf_adds(&t->summary, " (`opsdeck enrol` restores it)");
+			buf_adds(&t->summary, " (`opsdeck host enrol` restores it)");
 	}
 }
 

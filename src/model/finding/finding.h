@@ -29,7 +29,7 @@ enum finding_condition {
 	CONDITION_DOWN, /* unreachable, and not because a key was refused: see model/outage.h */
 	CONDITION_NOT_CHECKED,	/* not swept yet */
 	CONDITION_NO_REFERENCE, /* fix: adopt */
-	CONDITION_SUDO_MISSING, /* fix: opsdeck enrol HOST */
+	CONDITION_SUDO_MISSING, /* fix: opsdeck host enrol HOST */
 	CONDITION_SUDO_OLD,	/* the same, but nothing is broken: the finding is not unknown */
 	CONDITION_NO_SUDO,	/* of `reachable`: checks are left out on purpose (`sudo: none`) */
 	CONDITION_CHECKING, /* adopted or changed since it was judged; the state is the old one */

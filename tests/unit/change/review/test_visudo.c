@@ -185,7 +185,7 @@ static void a_later_file_on_the_host_counts_too(void **state)
 static void our_own_file_is_left_alone(void **state)
 {
 	try(*state, "/etc/sudoers.d/zz-opsdeck", "");
-	expect(*state, "use `opsdeck enrol`");
+	expect(*state, "use `opsdeck host enrol`");
 }
 
 static void no_rule_follows_the_drop_ins(void **state)

@@ -105,7 +105,7 @@ static int untouched_host(void **state)
 static void only_what_the_stamp_lists_is_tried(void **state)
 {
 	(void)state;
-	expect(LINES, ALLOWED, 0, 1, "older version: run `opsdeck enrol h`");
+	expect(LINES, ALLOWED, 0, 1, "older version: run `opsdeck host enrol h`");
 	assert_true(sudo_refused(said));
 	expect(LINES, "/usr/bin/id", SUDO_FOREIGN, 1, "sudo not called");
 	assert_int_equal(install(LINES), 0);
