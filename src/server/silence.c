@@ -67,10 +67,12 @@ static int read_end(struct asked *a, enum silence_kind kind, struct err *e)
 {
 	const struct silence_row *row = &silence_table[kind];
 	const struct doc *given = doc_get(a->r->args, "for");
+	const char *text = given ? doc_str(given) : row->usual;
 	int64_t lasts;
 
 	a->kind = kind;
-	if (!duration_parse(given ? doc_str(given) : row->usual, &lasts) || lasts <= 0)
+	/* A bare number would count as seconds, which nobody means here. */
+	if (!duration_parse(text, &lasts) || lasts <= 0 || !text[strspn(text, "0123456789")])
 		return err_set(e, ERR_INPUT, "give the duration like 30m, 8h or 7d");
 	if (lasts > silence_longest_ms(kind))
 		return err_set(e, ERR_INPUT, "the %s can last %s at most", row->name, row->longest);

@@ -41,6 +41,7 @@ refused 2 "give a reason" "$opsdeck" silence ack a files -m " "
 step="an acknowledgement lasts 30 days at most"
 refused 2 "30d at most" "$opsdeck" silence ack a files --for 31d -m later
 refused 2 "like 30m" "$opsdeck" silence ack a files --for soon -m later
+refused 2 "like 30m" "$opsdeck" silence ack a files --for 3 -m later
 refused 4 "no finding" "$opsdeck" silence ack nowhere files -m later
 
 step="an acknowledgement says who, why and until when"
