@@ -1,9 +1,9 @@
 #include "config.h"
 
 #include "base/mem.h"
+#include "change/approval/review.h"
 #include "change/change.h"
 #include "change/eligibility/eligibility.h"
-#include "change/review/review.h"
 #include "change/run/run.h"
 #include "codec/doc.h"
 #include "codec/redact/redact.h"

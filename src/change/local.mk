@@ -29,11 +29,11 @@ libcore_a_SOURCES += \
 	src/change/propose/restore.c \
 	src/change/propose/revert.c \
 	src/change/propose/shorthand.c \
-	src/change/review/approval.c \
-	src/change/review/drift.c \
-	src/change/review/rejections.c src/change/review/rejections.h \
-	src/change/review/review.c src/change/review/review.h \
-	src/change/review/visudo.c \
+	src/change/approval/approval.c \
+	src/change/approval/drift.c \
+	src/change/approval/rejections.c src/change/approval/rejections.h \
+	src/change/approval/review.c src/change/approval/review.h \
+	src/change/approval/visudo.c \
 	src/change/run/commit.c \
 	src/change/run/expect.c \
 	src/change/run/login.c \

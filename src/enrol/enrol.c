@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "access/roles.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "client/client.h"
@@ -15,6 +14,7 @@
 #include "console/console.h"
 #include "console/out.h"
 #include "enrol/steps.h"
+#include "identity/roles.h"
 #include "model/snapshot.h"
 #include "model/summary.h"
 #include "store/read.h"

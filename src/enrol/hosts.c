@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "access/roles.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/load.h"
@@ -12,6 +11,7 @@
 #include "estate/fleet/edit.h"
 #include "estate/fleet/fit.h"
 #include "estate/fleet/fleet.h"
+#include "identity/roles.h"
 #include "import/hosts.h"
 
 #define SSH_PORT 22

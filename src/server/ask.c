@@ -7,8 +7,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "access/roles.h"
-#include "access/separation.h"
 #include "base/clock.h"
 #include "base/event/child.h"
 #include "base/file.h"
@@ -19,6 +17,8 @@
 #include "change/propose/propose.h"
 #include "codec/doc.h"
 #include "codec/redact/redact.h"
+#include "identity/roles.h"
+#include "identity/separation.h"
 #include "mcp/report.h"
 #include "server/serve_file.h"
 #include "store/changes/memory.h"

@@ -13,8 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "access/audit.h"
-#include "access/separation.h"
+#include "audit/audit.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/child.h"
@@ -28,6 +27,7 @@
 #include "change/change.h"
 #include "core/ssh_agents.h"
 #include "estate/estate.h"
+#include "identity/separation.h"
 #include "judge/worker/pool.h"
 #include "notify/alerts.h"
 #include "notify/deliver/heartbeat.h"

@@ -10,7 +10,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "access/roles.h"
 #include "base/buf.h"
 #include "base/event/child.h"
 #include "base/event/sock.h"
@@ -20,6 +19,7 @@
 #include "console/console.h"
 #include "console/out.h"
 #include "console/tool.h"
+#include "identity/roles.h"
 #include "model/snapshot.h"
 #include "setup/accounts.h"
 #include "setup/roles.h"

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "access/roles.h"
 #include "base/buf.h"
 #include "base/event/loop.h"
 #include "base/hash.h"
@@ -19,6 +18,7 @@
 #include "estate/estate.h"
 #include "estate/references.h"
 #include "estate/sudo/sudoers.h"
+#include "identity/roles.h"
 #include "judge/compare/types.h"
 #include "judge/worker/pool.h"
 #include "store/read.h"

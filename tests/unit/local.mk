@@ -19,7 +19,7 @@ UNIT_TESTS = \
 	tests/unit/change/apply/test_upgrade \
 	tests/unit/change/policy/test_agreement \
 	tests/unit/change/policy/test_policy \
-	tests/unit/change/review/test_visudo \
+	tests/unit/change/approval/test_visudo \
 	tests/unit/cmd/check/test_record \
 	tests/unit/cmd/test_cmd \
 	tests/unit/codec/redact/test_redact \
@@ -32,9 +32,9 @@ UNIT_TESTS = \
 	tests/unit/codec/test_tar \
 	tests/unit/rpc/test_wire \
 	tests/unit/codec/test_yaml \
-	tests/unit/access/test_audit \
-	tests/unit/access/test_roles \
-	tests/unit/access/test_separation \
+	tests/unit/audit/test_audit \
+	tests/unit/identity/test_roles \
+	tests/unit/identity/test_separation \
 	tests/unit/estate/check/test_check \
 	tests/unit/estate/check/test_schema \
 	tests/unit/estate/fleet/test_edit \

@@ -5,14 +5,14 @@
 
 #include <stdlib.h>
 
-#include "access/separation.h"
 #include "base/mem.h"
+#include "change/approval/review.h"
 #include "change/propose/propose.h"
-#include "change/review/review.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
+#include "identity/separation.h"
 
 /* Each verdict reads the host's sudoers reference. Further steps are listed without one. */
 #define VERDICTS_MAX 40

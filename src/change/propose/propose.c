@@ -6,19 +6,19 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "access/separation.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/review/rejections.h"
-#include "change/review/review.h"
+#include "change/approval/rejections.h"
+#include "change/approval/review.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact/secret.h"
 #include "estate/estate.h"
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"
+#include "identity/separation.h"
 #include "opsrepo/load.h"
 #include "opsrepo/record.h"
 #include "port/repo/repo.h"

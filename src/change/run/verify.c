@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/apply/personal.h"
-#include "change/review/review.h"
+#include "change/approval/review.h"
 #include "change/run/run.h"
 #include "codec/doc.h"
 #include "codec/redact/redact.h"

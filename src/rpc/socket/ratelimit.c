@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "access/audit.h"
+#include "audit/audit.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/log.h"

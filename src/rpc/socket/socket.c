@@ -9,7 +9,6 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "access/roles.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
@@ -18,6 +17,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "codec/doc.h"
+#include "identity/roles.h"
 #include "rpc/socket/authorize.h"
 #include "rpc/socket/ratelimit.h"
 #include "rpc/wire.h"

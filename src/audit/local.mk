@@ -1,0 +1,2 @@
+libcore_a_SOURCES += \
+	src/audit/audit.c src/audit/audit.h

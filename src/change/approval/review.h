@@ -1,0 +1,69 @@
+/*
+ * What an operator sees before approving a proposal, and what the policy says about it. A review
+ * reads the hosts, and stores the text and the binding that an approval must match. Read
+ * rejections.h next, for what earlier rejections mean.
+ */
+#ifndef OPSDECK_CHANGE_APPROVAL_REVIEW_H
+#define OPSDECK_CHANGE_APPROVAL_REVIEW_H
+
+#include "change/state/state.h"
+
+/* ---- visudo.c ---- */
+
+/* Check a change to sudoers before it is applied: fetch the host's sudoers files, put the plan's on
+ * top, and run visudo over the result on this machine. A mistake there would lock everybody out.
+ * `e` says why the result is refused, or is NULL. `warnings` (borrowed) belong into the review. */
+typedef void sudoers_tried_fn(void *arg, const struct strs *warnings, const struct err *e);
+
+/* Return false, and never call `fn`, if the plan does not change /etc/sudoers or /etc/sudoers.d.
+ * Otherwise call it once, from the loop. */
+bool sudoers_try_start(const struct apply_env *env, sudoers_tried_fn *fn, void *arg);
+
+/* ---- drift.c ---- */
+
+/* Add a warning for each verify entry that may see the plan's own files as drift. */
+void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p);
+/* The summary of a finding that verifies a change; for drift, also what to propose instead. Heap.
+ */
+char *drift_explain(const struct finding *f, const char *host, const struct check *check);
+
+/* ---- review.c ---- */
+
+/*
+ * Judge the plan by the policy and sudoers references of the accepted commit. The caller finishes
+ * *out. A failure may leave it untouched or filled, so begin with {0}.
+ */
+int change_verdict(struct verdict *out, struct server_core *core, const struct change *c,
+	struct err *e) WARN_UNUSED;
+/* The verdict as it is stored and sent. The caller frees it. */
+struct doc *change_verdict_doc(const struct verdict *v);
+/* Answer `r` with the review of a change that is not stored, and store nothing. Takes `c`. */
+void change_try(struct change *c, struct req *r);
+/* Called with the error, or with NULL and the updated change (borrowed). */
+typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
+/*
+ * Read the targets, and store the review and the binding that an approval must match. Read
+ * rejections.h next, for what earlier rejections mean. An outdated proposal becomes proposed again.
+ * Everybody can read the review, so unless an operator requested it, it omits local files that the
+ * proposer cannot read. `fn` is NULL for the automatic review of a new proposal, whose error is
+ * only stored as its note.
+ */
+void change_review_start(
+	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);
+
+/* ---- approval.c ---- */
+
+/* Check the approval that an operator sent against the review and the policy, and put it into
+ * c->row.decision, where it may wait for a second person. Stores nothing but an expiry.
+ * ERR_CONFLICT if this is not what was shown, ERR_REFUSED if the policy does not allow it. */
+int change_take_approval(struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
+
+/*
+ * Store the approval in c->row.decision, together with its audit row and its case for the automatic
+ * rules. `r` is NULL if the policy approves. Unless the decision waits for a second person, the
+ * change becomes approved. If it fails, nothing is stored, but c->row has changed all the same.
+ */
+int change_store_approval(
+	struct server_core *core, struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,3 @@
+libcore_a_SOURCES += \
+	src/identity/roles.c src/identity/roles.h \
+	src/identity/separation.c src/identity/separation.h
