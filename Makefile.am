@@ -36,8 +36,9 @@ include $(top_srcdir)/src/estate/local.mk
 include $(top_srcdir)/src/import/local.mk
 include $(top_srcdir)/src/judge/local.mk
 include $(top_srcdir)/src/core/local.mk
+include $(top_srcdir)/src/config/local.mk
 include $(top_srcdir)/src/audit/local.mk
-include $(top_srcdir)/src/identity/local.mk
+include $(top_srcdir)/src/auth/local.mk
 include $(top_srcdir)/src/rpc/local.mk
 include $(top_srcdir)/src/sweep/local.mk
 include $(top_srcdir)/src/notify/local.mk

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "auth/roles.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "client/client.h"
@@ -14,7 +15,6 @@
 #include "console/console.h"
 #include "console/out.h"
 #include "enrol/steps.h"
-#include "identity/roles.h"
 #include "model/snapshot.h"
 #include "model/summary.h"
 #include "store/read.h"

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "auth/roles.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/load.h"
@@ -11,7 +12,6 @@
 #include "estate/fleet/edit.h"
 #include "estate/fleet/fit.h"
 #include "estate/fleet/fleet.h"
-#include "identity/roles.h"
 #include "import/hosts.h"
 
 #define SSH_PORT 22

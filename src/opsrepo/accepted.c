@@ -4,12 +4,12 @@
 
 #include <stdlib.h>
 
+#include "auth/roles.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "estate/estate.h"
 #include "estate/references.h"
-#include "identity/roles.h"
 #include "judge/worker/pool.h"
 #include "notify/silence_timer.h"
 #include "opsrepo/incoming.h"

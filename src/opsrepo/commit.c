@@ -4,12 +4,12 @@
 
 #include <string.h>
 
+#include "auth/roles.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "core/core.h"
 #include "estate/runbook.h"
-#include "identity/roles.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/incoming.h"
 #include "opsrepo/load.h"

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "auth/roles.h"
+#include "auth/separation.h"
 #include "base/clock.h"
 #include "base/event/child.h"
 #include "base/file.h"
@@ -17,10 +19,8 @@
 #include "change/propose/propose.h"
 #include "codec/doc.h"
 #include "codec/redact/redact.h"
-#include "identity/roles.h"
-#include "identity/separation.h"
+#include "config/serve_file.h"
 #include "mcp/report.h"
-#include "server/serve_file.h"
 #include "store/changes/memory.h"
 #include "store/read.h"
 

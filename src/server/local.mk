@@ -2,7 +2,6 @@ libcore_a_SOURCES += \
 	src/server/ask.c src/server/ask.h \
 	src/server/keys.c src/server/keys.h \
 	src/server/requests.c src/server/requests.h \
-	src/server/serve_file.c src/server/serve_file.h \
 	src/server/server.c src/server/server.h \
 	src/server/silence.c \
 	src/server/trust.c

@@ -4,12 +4,12 @@
 
 #include <unistd.h>
 
+#include "auth/separation.h"
 #include "base/strs.h"
 #include "change/auto/auto.h"
 #include "codec/doc.h"
 #include "core/ssh_agents.h"
 #include "estate/estate.h"
-#include "identity/separation.h"
 #include "judge/worker/pool.h"
 #include "opsrepo/remote.h"
 #include "rpc/socket/socket.h"

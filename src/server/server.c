@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "audit/audit.h"
+#include "auth/separation.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/child.h"
@@ -25,9 +26,9 @@
 #include "base/mem.h"
 #include "change/auto/auto.h"
 #include "change/change.h"
+#include "config/serve_file.h"
 #include "core/ssh_agents.h"
 #include "estate/estate.h"
-#include "identity/separation.h"
 #include "judge/worker/pool.h"
 #include "notify/alerts.h"
 #include "notify/deliver/heartbeat.h"
@@ -41,7 +42,6 @@
 #include "rpc/socket/socket.h"
 #include "server/ask.h"
 #include "server/requests.h"
-#include "server/serve_file.h"
 #include "store/changes/memory.h"
 #include "store/read.h"
 #include "store/write.h"

@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/yaml.h"
-#include "identity/roles.h"
 
 #define FILE_MAX ((size_t)256 << 10)
 

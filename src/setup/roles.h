@@ -6,8 +6,8 @@
 
 #include "base/err.h"
 #include "base/strs.h"
+#include "config/serve_file.h"
 #include "rpc/request.h"
-#include "server/serve_file.h"
 
 #define SETUP_DEPLOY_KEY "/etc/opsdeck/deploy"
 

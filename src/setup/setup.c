@@ -10,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/event/child.h"
 #include "base/event/sock.h"
@@ -19,7 +20,6 @@
 #include "console/console.h"
 #include "console/out.h"
 #include "console/tool.h"
-#include "identity/roles.h"
 #include "model/snapshot.h"
 #include "setup/accounts.h"
 #include "setup/roles.h"

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/event/child.h"
 #include "base/file.h"
@@ -17,7 +18,6 @@
 #include "client/client.h"
 #include "estate/sudo/install.h"
 #include "estate/sudo/sudoers.h"
-#include "identity/roles.h"
 #include "model/finding/channel.h"
 #include "setup/accounts.h"
 #include "setup/roles.h"

@@ -6,11 +6,11 @@
 #include <grp.h>
 #include <string.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "identity/roles.h"
 #include "server/ask.h"
 #include "setup/accounts.h"
 #include "setup/roles.h"

@@ -5,7 +5,7 @@
 #ifndef OPSDECK_SETUP_TEXT_H
 #define OPSDECK_SETUP_TEXT_H
 
-#include "server/serve_file.h"
+#include "config/serve_file.h"
 
 struct buf;
 

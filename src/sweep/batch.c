@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/event/loop.h"
 #include "base/hash.h"
@@ -18,7 +19,6 @@
 #include "estate/estate.h"
 #include "estate/references.h"
 #include "estate/sudo/sudoers.h"
-#include "identity/roles.h"
 #include "judge/compare/types.h"
 #include "judge/worker/pool.h"
 #include "store/read.h"

@@ -70,7 +70,7 @@ problems=$(
 	keys policy src/estate/policy.c
 	keys proposal src/estate/proposal/proposal.c src/change/propose/*.c
 	keys repo src/estate/note.c src/judge/compare/except.c
-	keys serve src/server/serve_file.c
+	keys serve src/config/serve_file.c
 	keys silences src/estate/silences.c
 )
 [ -z "$problems" ] || { echo "$problems"; exit 1; }

@@ -33,8 +33,8 @@ UNIT_TESTS = \
 	tests/unit/rpc/test_wire \
 	tests/unit/codec/test_yaml \
 	tests/unit/audit/test_audit \
-	tests/unit/identity/test_roles \
-	tests/unit/identity/test_separation \
+	tests/unit/auth/test_roles \
+	tests/unit/auth/test_separation \
 	tests/unit/estate/check/test_check \
 	tests/unit/estate/check/test_schema \
 	tests/unit/estate/fleet/test_edit \
@@ -73,7 +73,7 @@ UNIT_TESTS = \
 	tests/unit/port/repo/test_repo \
 	tests/unit/port/ssh/test_ssh \
 	tests/unit/rpc/socket/test_socket \
-	tests/unit/server/test_serve_file \
+	tests/unit/config/test_serve_file \
 	tests/unit/setup/test_setup \
 	tests/unit/store/findings/test_silence \
 	tests/unit/store/test_replica \

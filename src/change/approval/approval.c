@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/safe.h"
@@ -13,7 +14,6 @@
 #include "codec/fields.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
-#include "identity/roles.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/commit.h"
 

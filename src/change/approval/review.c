@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "audit/audit.h"
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
@@ -23,7 +24,6 @@
 #include "estate/proposal/review.h"
 #include "estate/sudo/allows.h"
 #include "estate/sudo/sudoers.h"
-#include "identity/roles.h"
 #include "model/fleet/hours.h"
 #include "port/repo/repo.h"
 

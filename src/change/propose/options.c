@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "auth/separation.h"
 #include "base/mem.h"
 #include "change/approval/review.h"
 #include "change/propose/propose.h"
@@ -12,7 +13,6 @@
 #include "codec/doc.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
-#include "identity/separation.h"
 
 /* Each verdict reads the host's sudoers reference. Further steps are listed without one. */
 #define VERDICTS_MAX 40

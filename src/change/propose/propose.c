@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "auth/separation.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
@@ -18,7 +19,6 @@
 #include "estate/estate.h"
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"
-#include "identity/separation.h"
 #include "opsrepo/load.h"
 #include "opsrepo/record.h"
 #include "port/repo/repo.h"

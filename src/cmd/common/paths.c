@@ -15,7 +15,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "client/client.h"
-#include "server/serve_file.h"
+#include "config/serve_file.h"
 
 #define REPO_ID_DIGITS 12
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/mem.h"
 #include "cmd/common/common.h"
@@ -10,7 +11,6 @@
 #include "estate/estate.h"
 #include "estate/sudo/install.h"
 #include "estate/sudo/sudoers.h"
-#include "identity/roles.h"
 #include "model/snapshot.h"
 #include "opsrepo/load.h"
 #include "port/repo/repo.h"

@@ -5,11 +5,11 @@
 #include "base/strs.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
+#include "config/serve_file.h"
 #include "console/out.h"
 #include "estate/estate.h"
 #include "estate/notify_rules.h"
 #include "model/finding/channel.h"
-#include "server/serve_file.h"
 
 static void print_json(const struct strs *problems, const struct estate *in)
 {

@@ -9,6 +9,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "auth/authorize.h"
+#include "auth/ratelimit.h"
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
@@ -17,9 +20,6 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "codec/doc.h"
-#include "identity/roles.h"
-#include "rpc/socket/authorize.h"
-#include "rpc/socket/ratelimit.h"
 #include "rpc/wire.h"
 
 #define CONNS_MAX 128	    /* operators may always connect */

@@ -9,13 +9,13 @@
 
 #include <cmocka.h>
 
+#include "auth/separation.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
+#include "config/serve_file.h"
 #include "core/core.h"
-#include "identity/separation.h"
-#include "server/serve_file.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"
 

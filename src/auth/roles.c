@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "identity/roles.h"
+#include "auth/roles.h"
 
 #include <grp.h>
 #include <pwd.h>

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "server/serve_file.h"
+#include "config/serve_file.h"
 
 #include <errno.h>
 #include <grp.h>

@@ -10,12 +10,12 @@
 
 #include <cmocka.h>
 
+#include "auth/roles.h"
 #include "base/event/sock.h"
 #include "base/strs.h"
+#include "config/serve_file.h"
 #include "core/core.h"
-#include "identity/roles.h"
 #include "port/repo/repo.h"
-#include "server/serve_file.h"
 
 /* Ids that no real account has, so that the machine's own users do not matter. */
 #define MAX 600100

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "server/serve_file.h"
+#include "config/serve_file.h"
 
 static void reads_every_key(void **state)
 {

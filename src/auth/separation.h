@@ -4,8 +4,8 @@
  *
  * These fail only if the store does, unless they say otherwise.
  */
-#ifndef OPSDECK_IDENTITY_SEPARATION_H
-#define OPSDECK_IDENTITY_SEPARATION_H
+#ifndef OPSDECK_AUTH_SEPARATION_H
+#define OPSDECK_AUTH_SEPARATION_H
 
 #include "base/err.h"
 

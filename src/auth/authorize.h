@@ -2,8 +2,8 @@
  * Decides whether a client's request reaches its handler. Every refusal, and every request that
  * does more than read, becomes an audit row.
  */
-#ifndef OPSDECK_RPC_SOCKET_AUTHORIZE_H
-#define OPSDECK_RPC_SOCKET_AUTHORIZE_H
+#ifndef OPSDECK_AUTH_AUTHORIZE_H
+#define OPSDECK_AUTH_AUTHORIZE_H
 
 #include <stddef.h>
 

@@ -3,8 +3,8 @@
  * /etc/opsdeck, never in the ops repo: whoever can write to that could otherwise give themselves a
  * role.
  */
-#ifndef OPSDECK_SERVER_SERVE_FILE_H
-#define OPSDECK_SERVER_SERVE_FILE_H
+#ifndef OPSDECK_CONFIG_SERVE_FILE_H
+#define OPSDECK_CONFIG_SERVE_FILE_H
 
 #include <stddef.h>
 

@@ -1,9 +1,10 @@
 /*
- * src/identity/ decides who a client is. This gives it a role, by comparing its uid and groups with
- * serve.yml. Read separation.h next, which tells agents from operators.
+ * src/auth/ decides who a client is and what it may ask for. This gives it a role, by comparing its
+ * uid and groups with serve.yml. Read authorize.h next, which lets a request through or refuses it,
+ * then ratelimit.h, and separation.h, which tells agents from operators.
  */
-#ifndef OPSDECK_IDENTITY_ROLES_H
-#define OPSDECK_IDENTITY_ROLES_H
+#ifndef OPSDECK_AUTH_ROLES_H
+#define OPSDECK_AUTH_ROLES_H
 
 #include <stdbool.h>
 #include <sys/types.h>

@@ -1,16 +1,16 @@
 #include "config.h"
 
-#include "identity/separation.h"
+#include "auth/separation.h"
 
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "auth/roles.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "core/core.h"
-#include "identity/roles.h"
 #include "store/write.h"
 
 #define UNNAMED "agent"

@@ -1,12 +1,12 @@
 #include "config.h"
 
-#include "rpc/socket/authorize.h"
+#include "auth/authorize.h"
 
+#include "auth/ratelimit.h"
 #include "base/buf.h"
 #include "base/log.h"
 #include "codec/doc.h"
 #include "core/core.h"
-#include "rpc/socket/ratelimit.h"
 
 #define OPEN_REQUESTS_MAX 16
 
