@@ -158,6 +158,7 @@ static int tear_down(void **state)
 	settle();
 	outbox_stop(&w.core);
 	heartbeat_stop(&w.core);
+	core_free_parts(&w.core);
 	store_close(w.core.store);
 	loop_free(w.core.loop);
 	config_finish(&w.core.config);
