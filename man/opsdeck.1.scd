@@ -283,7 +283,7 @@ object.
 	the keys of one proposal, reason, decided_by, decision_reason, steps, review
 
 *proposal review*
-	id, title, state, plan, shown (the review hash), review [kind, old, new,
+	id, title, state, plan, review\_hash, review [kind, old, new,
 	text], verdict {action, rule, reason, confirm, boundary_ok, boundary}, reason,
 	runbook, hosts, expires_ms
 

@@ -13,7 +13,7 @@
 /* The audit row's subject: the first argument that names something. */
 static const char *subject_of(const struct doc *args)
 {
-	static const char *const keys[] = {"id", "host", "check", "shown", NULL};
+	static const char *const keys[] = {"id", "host", "check", "review_hash", NULL};
 
 	for (size_t i = 0; keys[i]; i++)
 		if (doc_get_str(args, keys[i], NULL))

@@ -159,6 +159,6 @@ int console_review(const struct doc *answer, bool *read, struct err *e)
 		return -1;
 	out_format_review(&text, &colours, &v);
 	*read = page(buf_str(&text), text.len, buf_str(&colours), false);
-	out_printf("\nreview-hash %s\n", doc_get_str(answer, "shown", ""));
+	out_printf("\nreview-hash %s\n", doc_get_str(answer, "review_hash", ""));
 	return 0;
 }

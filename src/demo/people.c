@@ -113,7 +113,7 @@ int person_adopt(struct person *p, const char *why, struct err *e)
 
 	if (call(p, REQUEST_REVIEW_ADOPT, doc_new_map(), e))
 		return -1;
-	args = args_with("shown", doc_get_str(p->result, "shown", ""));
+	args = args_with("review_hash", doc_get_str(p->result, "review_hash", ""));
 	doc_set_str(args, "reason", why);
 	return call(p, REQUEST_ADOPT, args, e);
 }
@@ -134,7 +134,7 @@ int person_approve(struct person *p, const char *id, const char *why, struct err
 		return -1;
 	args = args_with("id", id);
 	doc_set_str(args, "plan", doc_get_str(p->result, "plan", ""));
-	doc_set_str(args, "shown", doc_get_str(p->result, "shown", ""));
+	doc_set_str(args, "review_hash", doc_get_str(p->result, "review_hash", ""));
 	doc_set_str(args, "reason", why);
 	return call(p, REQUEST_APPROVE, args, e);
 }

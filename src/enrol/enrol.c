@@ -192,7 +192,7 @@ static int adopt(struct enrol *en, struct err *e)
 		return 0;
 	}
 	args = doc_new_map();
-	doc_set_str(args, "shown", doc_get_str(review, "shown", ""));
+	doc_set_str(args, "review_hash", doc_get_str(review, "review_hash", ""));
 	doc_set_str(args, "reason",
 		"Written by `opsdeck host enrol`: the state in which the hosts were found.");
 	if (sign_call(en->client, REQUEST_ADOPT, args, en->dir, NULL, NULL, &result, e) ||

@@ -106,7 +106,7 @@ int handle_accept(struct req *r, struct err *e)
 	struct server_core *core = r->core;
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
-	const char *shown = req_str(r, "shown", e);
+	const char *shown = req_str(r, "review_hash", e);
 	const struct cached_review *now;
 	struct doc *answer;
 

@@ -529,7 +529,7 @@ static void expect_mended(const struct adopt *a)
 int handle_adopt(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
-	const char *shown = req_str(r, "shown", e);
+	const char *shown = req_str(r, "review_hash", e);
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
 	struct adopt *a = *last_shown(core);
 

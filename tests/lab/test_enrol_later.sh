@@ -29,7 +29,7 @@ for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck host enr
 
 holds "$(cat "$tmp/setup")" 'opsdeck host enrol --all' "what setup asks for"
 holds "$(cat "$tmp/setup")" 'opsdeck drift adopt bastion' "what setup asks for"
-shown=$(deck max drift adopt bastion --json | json "d['shown']")
+shown=$(deck max drift adopt bastion --json | json "d['review_hash']")
 deck max drift adopt bastion --review-hash "$shown" -m "opsdeck setup"
 sweep
 holds "$(finding bastion sudoers)" '^ok' "setup's sudoers file"

@@ -40,7 +40,7 @@ say "sweep and adopt"
 sweep
 holds "$(finding web1 sudoers)" '^unknown' "no reference yet"
 luna_sees=$(deck luna drift adopt --json 2>&1) || true
-lacks "$luna_sees" '"shown"' "luna adopts"
+lacks "$luna_sees" '"review_hash"' "luna adopts"
 estate_adopt
 sweep
 found=$(deck max status --all --json)

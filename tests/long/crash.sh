@@ -71,7 +71,7 @@ stop() {
 	flock "$work/run/state/store.lock" true
 }
 stop
-shown=$(field review-hash <<<"$review")
+shown=$(field review_hash <<<"$review")
 rm -rf "$t"
 cp -a "$work/run" "$t"
 

@@ -78,7 +78,7 @@ step="nor is anything adopted that was read while a change began"
 id=$(propose_file a "$box/motd" "next\n")
 review "$id"
 has "$(request review-adopt '{}' \
-	approve '{"id":"'"$id"'","plan":"'"$plan"'","shown":"'"$shown"'","typed":"a","reason":"r"}')" \
+	approve '{"id":"'"$id"'","plan":"'"$plan"'","review_hash":"'"$shown"'","typed":"a","reason":"r"}')" \
 	"a change began while the hosts were read"
 
 step="bytes that look the same have another hash"

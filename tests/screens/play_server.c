@@ -72,7 +72,7 @@ static struct doc *review(struct play *p, const char *id)
 	doc_set_str(d, "id", id);
 	doc_set_str(d, "state", proposal_state_name(row.p.state));
 	doc_set_str(d, "plan", row.p.plan);
-	doc_set_str(d, "shown", row.shown);
+	doc_set_str(d, "review_hash", row.shown);
 	doc_set(d, "review", parsed(row.review));
 	doc_set(d, "verdict", parsed(row.verdict));
 	doc_set_str(d, "reason", row.reason);
@@ -116,7 +116,7 @@ static int approve(struct play *p, const struct doc *args, struct doc **out, str
 
 	must(store_get_proposal(p->store, id, &row, e), e);
 	if (!str_eq(doc_get_str(args, "plan", ""), row.p.plan) ||
-		!str_eq(doc_get_str(args, "shown", ""), row.shown) ||
+		!str_eq(doc_get_str(args, "review_hash", ""), row.shown) ||
 		!str_eq(doc_get_str(args, "typed", ""), "web1")) {
 		proposal_row_finish(&row);
 		return err_set(e, ERR_CONFLICT, "what was shown is not what was approved");

@@ -34,7 +34,7 @@ adopt()
 accept()
 (
 	incoming=$(run_opsdeck repo incoming --json </dev/null) || exit
-	run_opsdeck repo accept --review-hash "$(printf '%s\n' "$incoming" | json_field shown)" </dev/null
+	run_opsdeck repo accept --review-hash "$(printf '%s\n' "$incoming" | json_field review_hash)" </dev/null
 )
 
 # commit_and_accept [MESSAGE]: commit all edits in the current folder and accept them, silently.

@@ -179,7 +179,7 @@ static void approve(struct app *a, struct approve *p)
 	args = doc_new_map();
 	doc_set_str(args, "id", p->about.proposal);
 	doc_set_str(args, "plan", p->plan);
-	doc_set_str(args, "shown", p->shown);
+	doc_set_str(args, "review_hash", p->shown);
 	doc_set_str(args, "reason", field_text(&p->why));
 	doc_set_bool(args, "taken", p->taken);
 	if (!str_empty(p->confirm))

@@ -141,7 +141,7 @@ static void ask_why(const struct call *c)
 		change_ask_reason(c->app, REASON_ADOPT,
 			&(struct subject){.hosts = p->about.hosts,
 				.check = p->about.check,
-				.name = doc_get_str(p->result, "shown", "")});
+				.name = doc_get_str(p->result, "review_hash", "")});
 }
 
 static const struct page_action adopt_actions[] = {
@@ -259,7 +259,7 @@ static void accept_commits(const struct call *c)
 		return;
 	}
 	args = doc_new_map();
-	doc_set_str(args, "shown", doc_get_str(p->result, "shown", ""));
+	doc_set_str(args, "review_hash", doc_get_str(p->result, "review_hash", ""));
 	p->sent = true;
 	app_request(a, REQUEST_ACCEPT, args, NULL, on_accepted);
 }

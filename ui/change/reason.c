@@ -150,7 +150,7 @@ static void send_reason(const struct call *c)
 	if (p->about.proposal)
 		doc_set_str(args, "id", p->about.proposal);
 	if (p->kind->request == REQUEST_ADOPT)
-		doc_set_str(args, "shown", p->about.name);
+		doc_set_str(args, "review_hash", p->about.name);
 	if (p->kind == &kinds[REASON_UNFREEZE])
 		doc_set_bool(args, "off", true);
 	if (p->kind->request == REQUEST_ASK) {

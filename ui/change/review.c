@@ -101,7 +101,7 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 		fail(r, e.msg);
 		return;
 	}
-	snprintf(r->shown, sizeof r->shown, "%s", doc_get_str(result, "shown", ""));
+	snprintf(r->shown, sizeof r->shown, "%s", doc_get_str(result, "review_hash", ""));
 	r->plan = xstrdup(doc_get_str(result, "plan", ""));
 	r->reason = xstrdup(doc_get_str(result, "reason", ""));
 	r->runbook = xstrdup(doc_get_str(result, "runbook", NULL));

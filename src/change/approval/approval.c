@@ -21,7 +21,7 @@
 static int read_approval(
 	struct decision *d, const struct change *c, const struct req *r, struct err *e)
 {
-	if (decision_from_request(d, r, e) || !(d->shown = xstrdup(req_str(r, "shown", e))))
+	if (decision_from_request(d, r, e) || !(d->shown = xstrdup(req_str(r, "review_hash", e))))
 		return -1;
 	/* The review names the plan, so its hash binds the plan too. */
 	d->plan = xstrdup(doc_get_str(r->args, "plan", c->row.p.plan));

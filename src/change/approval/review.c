@@ -482,7 +482,7 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "title", c->row.p.title);
 	doc_set_str(result, "state", proposal_state_name(c->row.p.state));
 	doc_set_str(result, "plan", c->row.p.plan);
-	doc_set_str(result, "shown", c->row.shown);
+	doc_set_str(result, "review_hash", c->row.shown);
 	doc_set(result, "review", change_json(c->row.review));
 	doc_set(result, "verdict", change_json(c->row.verdict));
 	doc_set_str(result, "reason", c->row.reason);

@@ -22,7 +22,7 @@ static int adopt(struct cmd *c, const char *shown, const char *reason, struct er
 {
 	struct doc *args = doc_new_map();
 
-	doc_set_str(args, "shown", shown);
+	doc_set_str(args, "review_hash", shown);
 	doc_set_str(args, "reason", reason);
 	return cmd_request(c, REQUEST_ADOPT, args, print_commit, e);
 }
@@ -62,7 +62,7 @@ static int review(struct cmd *c, struct err *e)
 	else if (!read)
 		out_printf("left as it is: only what was shown can be adopted\n");
 	else if (doc_get_int(answer, "files", 0) && console_is_terminal())
-		return ask(c, doc_get_str(answer, "shown", ""), e);
+		return ask(c, doc_get_str(answer, "review_hash", ""), e);
 	return 0;
 }
 

@@ -78,7 +78,7 @@ static int approve(const struct review_cmd *r, const char *shown, const char *re
 	int rc;
 
 	doc_set_str(args, "id", r->id);
-	doc_set_str(args, "shown", shown);
+	doc_set_str(args, "review_hash", shown);
 	if (str_eq(reason, "."))
 		doc_set_bool(args, "taken", true);
 	else
@@ -137,7 +137,7 @@ static int ask_approval(const struct review_cmd *r, struct err *e)
 	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
 	out_printf("type %s to approve and apply it now;", word);
 	if (console_ask_word(" anything else leaves it:", word))
-		rc = approve(r, doc_get_str(r->shown, "shown", ""), reason, confirm, e);
+		rc = approve(r, doc_get_str(r->shown, "review_hash", ""), reason, confirm, e);
 	else
 		out_printf("left as it is\n");
 	return rc;

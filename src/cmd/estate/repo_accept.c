@@ -16,7 +16,7 @@ static int accept_shown(struct cmd *c, const char *shown, struct err *e)
 {
 	struct doc *args = doc_new_map();
 
-	doc_set_str(args, "shown", shown);
+	doc_set_str(args, "review_hash", shown);
 	return cmd_request(c, REQUEST_ACCEPT, args, print_accepted, e);
 }
 
@@ -36,11 +36,11 @@ static int run_accept(struct cmd *c, struct err *e)
 	else if (!console_is_terminal())
 		return err_set(e, ERR_INPUT,
 			"without a terminal accept wants --review-hash %s, once you have read it",
-			doc_get_str(in, "shown", ""));
+			doc_get_str(in, "review_hash", ""));
 	else if (console_ask_word(
 			 "\ntype accept to work from this commit; anything else leaves it:",
 			 "accept"))
-		return accept_shown(c, doc_get_str(in, "shown", ""), e);
+		return accept_shown(c, doc_get_str(in, "review_hash", ""), e);
 	else
 		out_printf("left as it is\n");
 	return 0;

@@ -25,7 +25,7 @@ static int run_incoming(struct cmd *c, struct err *e)
 			"%sedited, not in force: %s\n", i ? "" : "\n", doc_str(doc_at(edits, i)));
 	if (doc_get_bool(in, "waits", false))
 		out_printf("\nreview-hash %s\n`opsdeck repo accept` shows it again and asks\n",
-			doc_get_str(in, "shown", ""));
+			doc_get_str(in, "review_hash", ""));
 	return 0;
 }
 

@@ -153,7 +153,7 @@ struct doc *review_answer(const struct review *v, char hash[SHA256_HEX])
 	struct doc *answer = doc_new_map();
 
 	review_hash(hash, v);
-	doc_set_str(answer, "shown", hash);
+	doc_set_str(answer, "review_hash", hash);
 	doc_set(answer, "review", review_to_doc(v));
 	return answer;
 }
@@ -165,7 +165,7 @@ int review_from_answer(struct review *out, const struct doc *answer, struct err 
 	if (review_from_doc(out, doc_get(answer, "review"), e))
 		return -1;
 	review_hash(hash, out);
-	if (str_eq(hash, doc_get_str(answer, "shown", "")))
+	if (str_eq(hash, doc_get_str(answer, "review_hash", "")))
 		return 0;
 	review_finish(out);
 	return err_set(e, ERR_CONFLICT,

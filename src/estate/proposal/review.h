@@ -1,8 +1,8 @@
 /*
  * A review: the text that an operator reads before approving a proposal, adopting references or
- * accepting commits. All three work alike. The server answers with {review, shown}: the lines and
- * their hash. The client checks the hash and shows every line. The request that agrees names
- * `shown`, and the server acts only if that is still the hash of what it would do.
+ * accepting commits. All three work alike. The server answers with {review, review_hash}: the lines
+ * and their hash. The client checks the hash and shows every line. The request that agrees names
+ * `review_hash`, and the server acts only if that is still the hash of what it would do.
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_REVIEW_H
 #define OPSDECK_ESTATE_PROPOSAL_REVIEW_H
@@ -34,10 +34,10 @@ int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN
  * the policy judge it again when the change is approved. */
 void review_hash(char out[SHA256_HEX], const struct review *v);
 
-/* The server's side: the map {review, shown}, which the caller frees. Also gives the hash. */
+/* The server's side: the map {review, review_hash}, which the caller frees. Also gives the hash. */
 struct doc *review_answer(const struct review *v, char hash[SHA256_HEX]);
 /* The client's side: read the review of an answer. ERR_CONFLICT if it has another hash than
- * `shown`. The caller finishes *out. After a failure it is empty. */
+ * `review_hash`. The caller finishes *out. After a failure it is empty. */
 int review_from_answer(struct review *out, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 #endif
