@@ -17,9 +17,10 @@ EXTRA_DIST += $(man_MANS:=.scd)
 noinst_PROGRAMS += man/generate
 man_generate_LDADD = libui.a libcore.a $(CORE_LIBS)
 
+# A first line of '\" t tells man that the page may have tables. scdoc does not write it.
 $(man_MANS): %: %.scd man/generate$(EXEEXT)
-	$(AM_V_GEN)man/generate$(EXEEXT) <$< >$@.in && $(SCDOC) <$@.in >$@.tmp && \
-		rm $@.in && mv $@.tmp $@
+	$(AM_V_GEN)man/generate$(EXEEXT) <$< >$@.in && printf '%s\n' "'\\\" t" >$@.tmp && \
+		$(SCDOC) <$@.in >>$@.tmp && rm $@.in && mv $@.tmp $@
 
 # For tests/program/guide.sh.
 check_PROGRAMS += tests/tools/parse_command
