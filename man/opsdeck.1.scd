@@ -283,7 +283,7 @@ object.
 	the keys of one proposal, reason, decided_by, decision_reason, steps, review
 
 *proposal review*
-	id, title, state, plan, review\_hash, review [kind, old, new,
+	id, title, state, plan, review_hash, review [kind, old, new,
 	text], verdict {action, rule, reason, confirm, boundary_ok, boundary}, reason,
 	runbook, hosts, expires_ms
 
@@ -291,7 +291,7 @@ object.
 	id, plan, state, commit, note
 
 *drift adopt*
-	shown, review, files; after a decision: commit, left
+	review_hash, review, files; after a decision: commit, left
 
 *silence list*
 	silences [id, kind, file, hosts, tags, checks, items, by, reason, from, until]
@@ -311,7 +311,7 @@ object.
 	ok, problems, hosts, checks
 
 *repo incoming*
-	shown, review, tip, accepted, branch, files, waits, edits
+	review_hash, review, tip, accepted, branch, files, waits, edits
 
 *repo accept*
 	accepted
