@@ -78,7 +78,7 @@ static int may_ask(const struct cmd *c, struct err *e)
 {
 	if (cmd_option(c, &opt_read_only))
 		return err_set(e, ERR_REFUSED,
-			"this changes something, so it cannot run with --read-only");
+			"this command needs the server: run it without --read-only");
 	return 0;
 }
 
