@@ -71,7 +71,7 @@ static int read_end(struct asked *a, enum silence_kind kind, struct err *e)
 	int64_t lasts;
 
 	a->kind = kind;
-	/* A bare number would count as seconds, which nobody means here. */
+	/* Require a unit, because duration_parse reads "3" as three seconds. */
 	if (!duration_parse(text, &lasts) || lasts <= 0 || !text[strspn(text, "0123456789")])
 		return err_set(e, ERR_INPUT, "give the duration like 30m, 8h or 7d");
 	if (lasts > silence_longest_ms(kind))
