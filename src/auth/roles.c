@@ -12,7 +12,6 @@
 #include "base/event/sock.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "core/core.h"
 #include "model/fleet/as_root.h"
 #include "port/repo/repo.h"
 
@@ -69,7 +68,7 @@ static bool lists_peer(const struct strs *list, const struct sock_peer *peer)
 	return false;
 }
 
-enum role role_of_peer(const struct server_config *config, bool on_demand, uid_t self,
+enum role role_of_peer(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self,
 	const struct sock_peer *peer)
 {
 	static const enum role from_highest[] = {ROLE_OPERATOR, ROLE_AGENT, ROLE_VIEWER};
@@ -77,7 +76,7 @@ enum role role_of_peer(const struct server_config *config, bool on_demand, uid_t
 	if (on_demand && peer->uid == self)
 		return ROLE_OPERATOR;
 	for (size_t i = 0; i < sizeof from_highest / sizeof *from_highest; i++)
-		if (lists_peer(&config->roles[from_highest[i]], peer))
+		if (lists_peer(&members[from_highest[i]], peer))
 			return from_highest[i];
 	return ROLE_NONE;
 }
@@ -103,12 +102,12 @@ static bool as_peer(struct sock_peer *out, const char *entry)
 	return true;
 }
 
-enum role role_of_uid(const struct server_config *config, bool on_demand, uid_t self, uid_t uid)
+enum role role_of_uid(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self, uid_t uid)
 {
 	CLEANUP_FREE char *entry = xasprintf("%lu", (unsigned long)uid);
 	struct sock_peer peer;
 	enum role role =
-		as_peer(&peer, entry) ? role_of_peer(config, on_demand, self, &peer) : ROLE_NONE;
+		as_peer(&peer, entry) ? role_of_peer(members, on_demand, self, &peer) : ROLE_NONE;
 
 	free(peer.groups);
 	return role;
@@ -167,14 +166,14 @@ static bool may_become_root(const struct sock_peer *peer)
 	return false;
 }
 
-bool roles_agent_separated(const struct server_config *config, bool on_demand, uid_t self)
+bool roles_agent_separated(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self)
 {
-	const struct strs *agents = &config->roles[ROLE_AGENT];
+	const struct strs *agents = &members[ROLE_AGENT];
 	CLEANUP(strs_finish) struct strs logins = {0};
 	bool separated = true;
 
 	for (size_t i = 0; i < agents->n; i++) {
-		if (strs_has(&config->roles[ROLE_OPERATOR], agents->v[i]))
+		if (strs_has(&members[ROLE_OPERATOR], agents->v[i]))
 			separated = false;
 		role_logins(&logins, agents->v[i]);
 	}
@@ -184,7 +183,7 @@ bool roles_agent_separated(const struct server_config *config, bool on_demand, u
 		if (!as_peer(&peer, logins.v[i])) /* no such account yet */
 			continue;
 		if (may_become_root(&peer) || (on_demand && peer.uid == self) ||
-			lists_peer(&config->roles[ROLE_OPERATOR], &peer))
+			lists_peer(&members[ROLE_OPERATOR], &peer))
 			separated = false;
 		free(peer.groups);
 	}

@@ -1,7 +1,5 @@
 /*
- * src/auth/ decides who a client is and what it may ask for. This gives it a role, by comparing its
- * uid and groups with serve.yml. Read authorize.h next, which lets a request through or refuses it,
- * then ratelimit.h, and separation.h, which tells agents from operators.
+ * Gives a client its role, by comparing its uid and groups with the lists in serve.yml.
  */
 #ifndef OPSDECK_AUTH_ROLES_H
 #define OPSDECK_AUTH_ROLES_H
@@ -9,29 +7,28 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
+#include "auth/request.h"
+#include "base/strs.h"
 #include "model/fleet/host.h"
-#include "rpc/request.h"
 
 struct repo_person;
-struct server_config;
 struct sock_peer;
-struct strs;
 
-/* Return the highest role that serve.yml gives the peer (operator, agent, viewer), or ROLE_NONE.
+/* Return the highest role whose `members` name the peer (operator, agent, viewer), or ROLE_NONE.
  * The uid of an on-demand server (`self`) is an operator. Groups are looked up at each call, so a
  * change takes effect at once. */
-enum role role_of_peer(const struct server_config *config, bool on_demand, uid_t self,
+enum role role_of_peer(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self,
 	const struct sock_peer *peer);
 
 /* The role that a user would have now. */
-enum role role_of_uid(const struct server_config *config, bool on_demand, uid_t self, uid_t uid);
+enum role role_of_uid(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self, uid_t uid);
 
 /* Append the logins that a role's entry means: itself, or the members of a group. */
 void role_logins(struct strs *out, const char *entry);
 
 /* False if an agent is an operator too, or may become root: it could then approve its own
  * proposals. */
-bool roles_agent_separated(const struct server_config *config, bool on_demand, uid_t self);
+bool roles_agent_separated(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self);
 
 /* The login name, or the uid in decimal if there is none. Heap. */
 char *user_name(uid_t uid);

@@ -1,11 +1,11 @@
 /*
- * The life of one change: an agent proposes it (propose/), an operator reviews (review/) and
+ * The life of one change: an agent proposes it (propose/), an operator reviews (approval/) and
  * approves it, the server applies and verifies it and commits the record to the ops repo (run/).
  * The files here take the requests that move a proposal on, and decide on freezes and on recovery
  * after a crash.
  *
- * Start reading at review/approval.c, then run/run.c; the states and the allowed moves between them
- * are in model/proposal/proposal.h.
+ * Start reading at approval/approval.c, then run/run.c; the states and the allowed moves between
+ * them are in model/proposal/proposal.h.
  */
 #ifndef OPSDECK_CHANGE_CHANGE_H
 #define OPSDECK_CHANGE_CHANGE_H

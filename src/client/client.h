@@ -9,9 +9,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "auth/request.h"
 #include "base/cleanup.h"
 #include "base/err.h"
-#include "rpc/request.h"
 
 struct client;
 struct doc;

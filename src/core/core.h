@@ -9,10 +9,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "auth/request.h"
 #include "base/err.h"
 #include "base/strs.h"
 #include "model/fleet/host.h"
-#include "rpc/request.h"
 
 struct clock;
 struct doc;

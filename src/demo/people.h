@@ -7,8 +7,8 @@
 
 #include <stdbool.h>
 
+#include "auth/request.h"
 #include "base/err.h"
-#include "rpc/request.h"
 
 struct doc;
 struct server;

@@ -9,9 +9,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "auth/request.h"
 #include "base/buf.h"
 #include "base/err.h"
-#include "rpc/request.h"
 
 struct client;
 struct clock;

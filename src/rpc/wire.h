@@ -1,6 +1,7 @@
 /*
- * The messages on the server's socket: one line of JSON each. Requests go to the server; answers,
- * errors, progress and news come back.
+ * src/rpc/ decides the form of the messages on the server's socket: one line of JSON each. Requests
+ * (auth/request.h) go to the server; answers, errors, progress and news come back. Read socket/
+ * next, for the server's end.
  */
 #ifndef OPSDECK_RPC_WIRE_H
 #define OPSDECK_RPC_WIRE_H
@@ -9,9 +10,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "auth/request.h"
 #include "base/buf.h"
 #include "base/err.h"
-#include "rpc/request.h"
 
 struct doc;
 

@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "auth/roles.h"
-#include "auth/separation.h"
 #include "base/clock.h"
 #include "base/event/child.h"
 #include "base/file.h"
@@ -20,6 +19,7 @@
 #include "codec/doc.h"
 #include "codec/redact/redact.h"
 #include "config/serve_file.h"
+#include "core/agent_identity.h"
 #include "mcp/report.h"
 #include "store/changes/memory.h"
 #include "store/read.h"
@@ -47,7 +47,8 @@ bool ask_user_is_agent(const struct server_config *config)
 	const struct passwd *pw = config->ask.user ? getpwnam(config->ask.user) : NULL;
 	uid_t uid = pw ? pw->pw_uid : 0;
 
-	return uid && uid != getuid() && role_of_uid(config, false, getuid(), uid) == ROLE_AGENT;
+	return uid && uid != getuid() &&
+	       role_of_uid(config->roles, false, getuid(), uid) == ROLE_AGENT;
 }
 
 /* The questions that the agent is working on. */

@@ -4,10 +4,10 @@
 
 #include <unistd.h>
 
-#include "auth/separation.h"
 #include "base/strs.h"
 #include "change/auto/auto.h"
 #include "codec/doc.h"
+#include "core/agent_identity.h"
 #include "core/ssh_agents.h"
 #include "estate/estate.h"
 #include "judge/worker/pool.h"

@@ -14,7 +14,6 @@
 #include <unistd.h>
 
 #include "audit/audit.h"
-#include "auth/separation.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/child.h"
@@ -27,6 +26,7 @@
 #include "change/auto/auto.h"
 #include "change/change.h"
 #include "config/serve_file.h"
+#include "core/agent_identity.h"
 #include "core/ssh_agents.h"
 #include "estate/estate.h"
 #include "judge/worker/pool.h"

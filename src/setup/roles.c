@@ -143,7 +143,7 @@ static int check_file(const struct setup_roles *r, const char *path, struct err 
 			path);
 	if (check_roles(f->config.roles, path, e))
 		return -1;
-	if (!roles_agent_separated(&f->config, false, 0))
+	if (!roles_agent_separated(f->config.roles, false, 0))
 		return err_set(e, ERR_INPUT,
 			"an agent is root, an operator too, or in a group such as sudo or docker, "
 			"and could approve its own changes: give it an account of its own without "

@@ -4,10 +4,10 @@
 #ifndef OPSDECK_SETUP_ROLES_H
 #define OPSDECK_SETUP_ROLES_H
 
+#include "auth/request.h"
 #include "base/err.h"
 #include "base/strs.h"
 #include "config/serve_file.h"
-#include "rpc/request.h"
 
 #define SETUP_DEPLOY_KEY "/etc/opsdeck/deploy"
 

@@ -9,8 +9,8 @@
 
 #include <stdbool.h>
 
+#include "auth/request.h"
 #include "base/err.h"
-#include "rpc/request.h"
 
 /* All borrowed. */
 struct setup_options {

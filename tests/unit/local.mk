@@ -34,7 +34,7 @@ UNIT_TESTS = \
 	tests/unit/codec/test_yaml \
 	tests/unit/audit/test_audit \
 	tests/unit/auth/test_roles \
-	tests/unit/auth/test_separation \
+	tests/unit/core/test_agent_identity \
 	tests/unit/estate/check/test_check \
 	tests/unit/estate/check/test_schema \
 	tests/unit/estate/fleet/test_edit \
@@ -62,7 +62,7 @@ UNIT_TESTS = \
 	tests/unit/model/finding/test_forecast \
 	tests/unit/model/fleet/test_as_root \
 	tests/unit/model/test_model \
-	tests/unit/rpc/test_request \
+	tests/unit/auth/test_request \
 	tests/unit/model/test_summary \
 	tests/unit/notify/deliver/test_outbox \
 	tests/unit/notify/deliver/test_payload \

@@ -12,12 +12,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "auth/request.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/err.h"
 #include "base/event/loop.h"
 #include "model/snapshot.h"
-#include "rpc/request.h"
 #include "ui/app/checklist.h"
 #include "ui/app/page_class.h"
 #include "ui/app/spec.h"

@@ -109,7 +109,7 @@ static bool proposed_by_operator(const struct server_core *core, const struct ch
 	bool is_person = str_eq(user, c->row.p.proposer);
 
 	return is_person &&
-	       role_of_uid(&core->config, core->on_demand, getuid(), uid) == ROLE_OPERATOR;
+	       role_of_uid(core->config.roles, core->on_demand, getuid(), uid) == ROLE_OPERATOR;
 }
 
 /* Make `d` the decision of the change, and leave it empty. If the policy requires two persons, it

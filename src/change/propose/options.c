@@ -5,12 +5,12 @@
 
 #include <stdlib.h>
 
-#include "auth/separation.h"
 #include "base/mem.h"
 #include "change/approval/review.h"
 #include "change/propose/propose.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
+#include "core/agent_identity.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 

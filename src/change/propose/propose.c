@@ -6,7 +6,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "auth/separation.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
@@ -16,6 +15,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact/secret.h"
+#include "core/agent_identity.h"
 #include "estate/estate.h"
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"

@@ -1,9 +1,9 @@
 #include "config.h"
 
+#include "auth/request.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "rpc/request.h"
 
 static const struct cmd_option opt_off = {
 	.name = "off",

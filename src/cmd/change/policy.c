@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
+#include "auth/request.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "rpc/request.h"
 #include "store/read.h"
 
 static void print_explanation(const struct cmd *c, const struct doc *d)

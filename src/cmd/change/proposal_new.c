@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include "auth/request.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/strs.h"
@@ -7,7 +8,6 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "console/out.h"
-#include "rpc/request.h"
 
 #define FILE_MAX ((size_t)900 << 10) /* must fit into one message after quoting */
 

@@ -1,12 +1,12 @@
 #include "config.h"
 
+#include "auth/request.h"
 #include "base/buf.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/silences.h"
 #include "model/outage.h"
-#include "rpc/request.h"
 #include "store/read.h"
 
 static const struct cmd_option opt_for = {

@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include "auth/request.h"
 #include "base/buf.h"
 #include "base/provenance.h"
 #include "base/strs.h"
@@ -9,7 +10,6 @@
 #include "codec/json.h"
 #include "codec/yaml.h"
 #include "console/out.h"
-#include "rpc/request.h"
 
 static const struct cmd_option opt_explain = {
 	.name = "explain",

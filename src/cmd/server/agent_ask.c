@@ -1,11 +1,11 @@
 #include "config.h"
 
+#include "auth/request.h"
 #include "base/buf.h"
 #include "base/provenance.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "rpc/request.h"
 
 static void print_answer(const struct cmd *c, const struct doc *result)
 {

@@ -1,9 +1,9 @@
 #include "config.h"
 
+#include "auth/request.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
-#include "rpc/request.h"
 
 static int run_notify_test(struct cmd *c, struct err *e)
 {

@@ -1,11 +1,11 @@
 #include "config.h"
 
+#include "auth/request.h"
 #include "base/buf.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
 #include "mcp/report.h"
-#include "rpc/request.h"
 
 static void print_logs(const struct cmd *c, const struct doc *result)
 {

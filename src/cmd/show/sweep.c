@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "auth/request.h"
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/hash.h"
@@ -12,7 +13,6 @@
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/finding.h"
-#include "rpc/request.h"
 #include "store/read.h"
 
 #define EXIT_FOUND 8

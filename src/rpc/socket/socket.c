@@ -9,8 +9,6 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "auth/authorize.h"
-#include "auth/ratelimit.h"
 #include "auth/roles.h"
 #include "base/buf.h"
 #include "base/clock.h"
@@ -20,6 +18,8 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "codec/doc.h"
+#include "rpc/socket/admit.h"
+#include "rpc/socket/ratelimit.h"
 #include "rpc/wire.h"
 
 #define CONNS_MAX 128	    /* operators may always connect */
@@ -196,7 +196,7 @@ void req_fail(struct req *r, const struct err *e)
 	struct server_conn *c = r->conn;
 
 	if (c)
-		authorize_failed(c->server->ratelimit, r, e);
+		admit_failed(c->server->ratelimit, r, e);
 	if (c && !c->dead)
 		wire_put_error(&c->out, r->id, e);
 	req_free(r);
@@ -279,7 +279,7 @@ static void handle(struct server_conn *c, struct wire_request *w)
 	if (r->next)
 		r->next->link = &r->next;
 	c->server->live = r;
-	if (authorize_request(c->server->ratelimit, r, count_open(r), &e)) {
+	if (admit_request(c->server->ratelimit, r, count_open(r), &e)) {
 		req_fail(r, &e);
 		return;
 	}
@@ -456,7 +456,7 @@ static size_t count_of_uid(const struct socket_server *s, long uid)
 static void accept_conn(struct socket_server *s, int fd, const struct sock_peer *peer)
 {
 	struct server_core *core = s->spec.core;
-	enum role role = role_of_peer(&core->config, core->on_demand, getuid(), peer);
+	enum role role = role_of_peer(core->config.roles, core->on_demand, getuid(), peer);
 	size_t before = count_of_uid(s, (long)peer->uid);
 	CLEANUP_FREE char *user = user_name(peer->uid);
 	struct server_conn *c = conn_new(s, fd, role, (long)peer->uid, user);

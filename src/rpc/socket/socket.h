@@ -1,7 +1,7 @@
 /*
  * src/rpc/socket/ is the server's Unix socket. This accepts connections, gives each a role, calls
  * the handler of each request and sends the answer. src/auth/ decides which role that is, and
- * whether a request is let through.
+ * what it may send. Read admit.h next, then ratelimit.h.
  */
 #ifndef OPSDECK_RPC_SOCKET_SOCKET_H
 #define OPSDECK_RPC_SOCKET_SOCKET_H
@@ -10,9 +10,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "auth/ratelimit.h"
 #include "base/err.h"
 #include "core/core.h"
+#include "rpc/socket/ratelimit.h"
 
 struct sock_peer;
 struct socket_server;

@@ -64,7 +64,7 @@ static void the_highest_role_counts(void **state)
 			.uid = cases[i].uid, .groups = groups, .group_count = 2};
 
 		assert_int_equal(
-			role_of_peer(&c, cases[i].on_demand, SERVER, &peer), cases[i].role);
+			role_of_peer(c.roles, cases[i].on_demand, SERVER, &peer), cases[i].role);
 	}
 	config_finish(&c);
 }
@@ -78,7 +78,7 @@ static void a_name_that_nobody_has_gives_nothing(void **state)
 	strs_add(&c.roles[ROLE_OPERATOR], "no-such-user-here");
 	strs_add(&c.roles[ROLE_OPERATOR], "@no-such-group-here");
 	strs_add(&c.roles[ROLE_OPERATOR], "");
-	assert_int_equal(role_of_peer(&c, false, SERVER, &peer), ROLE_NONE);
+	assert_int_equal(role_of_peer(c.roles, false, SERVER, &peer), ROLE_NONE);
 	config_finish(&c);
 }
 
@@ -88,15 +88,15 @@ static void an_agent_that_can_be_an_operator_is_not_separated(void **state)
 
 	(void)state;
 	fill(&c);
-	assert_true(roles_agent_separated(&c, false, SERVER));
-	assert_true(roles_agent_separated(&c, true, SERVER));
-	assert_false(roles_agent_separated(&c, true, LUNA));
+	assert_true(roles_agent_separated(c.roles, false, SERVER));
+	assert_true(roles_agent_separated(c.roles, true, SERVER));
+	assert_false(roles_agent_separated(c.roles, true, LUNA));
 	strs_addf(&c.roles[ROLE_OPERATOR], "%d", LUNA);
-	assert_false(roles_agent_separated(&c, false, SERVER));
+	assert_false(roles_agent_separated(c.roles, false, SERVER));
 	config_finish(&c);
 	fill(&c);
 	strs_add(&c.roles[ROLE_AGENT], "0");
-	assert_false(roles_agent_separated(&c, false, SERVER));
+	assert_false(roles_agent_separated(c.roles, false, SERVER));
 	config_finish(&c);
 }
 
@@ -120,9 +120,9 @@ static void an_agent_that_may_become_root_is_not_separated(void **state)
 
 	(void)state;
 	strs_add(&c.roles[ROLE_AGENT], "bin");
-	assert_true(roles_agent_separated(&c, false, SERVER));
+	assert_true(roles_agent_separated(c.roles, false, SERVER));
 	also_in = "disk";
-	assert_false(roles_agent_separated(&c, false, SERVER));
+	assert_false(roles_agent_separated(c.roles, false, SERVER));
 	also_in = NULL;
 	config_finish(&c);
 }

@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "auth/request.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/diff.h"
@@ -20,7 +21,6 @@
 #include "model/proposal/proposal.h"
 #include "model/proposal/review.h"
 #include "model/snapshot.h"
-#include "rpc/request.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 

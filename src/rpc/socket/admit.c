@@ -1,12 +1,11 @@
 #include "config.h"
 
-#include "auth/authorize.h"
+#include "rpc/socket/admit.h"
 
-#include "auth/ratelimit.h"
-#include "base/buf.h"
 #include "base/log.h"
 #include "codec/doc.h"
 #include "core/core.h"
+#include "rpc/socket/ratelimit.h"
 
 #define OPEN_REQUESTS_MAX 16
 
@@ -21,21 +20,7 @@ static const char *subject_of(const struct doc *args)
 	return NULL;
 }
 
-static void roles_text(struct buf *out, unsigned roles)
-{
-	static const char *const plural[ROLE_COUNT] = {
-		[ROLE_NONE] = "nobody",
-		[ROLE_VIEWER] = "viewers",
-		[ROLE_AGENT] = "agents",
-		[ROLE_OPERATOR] = "operators",
-	};
-
-	for (int r = 0; r < ROLE_COUNT; r++)
-		if (roles & (1u << r))
-			buf_addf(out, "%s%s", out->len ? " and " : "", plural[r]);
-}
-
-void authorize_failed(struct ratelimit *f, const struct req *r, const struct err *why)
+void admit_failed(struct ratelimit *f, const struct req *r, const struct err *why)
 {
 	bool refused = why->code == ERR_REFUSED || why->code == ERR_CONFLICT ||
 		       why->code == ERR_LIMIT || why->code == ERR_INPUT;
@@ -52,21 +37,10 @@ void authorize_failed(struct ratelimit *f, const struct req *r, const struct err
 			"cannot write a refusal to the audit log: %s", e.msg);
 }
 
-static int refuse(const struct req *r, struct err *e)
+int admit_request(struct ratelimit *f, const struct req *r, size_t open, struct err *e)
 {
-	const struct request_row *row = &request_table[r->request];
-	CLEANUP(buf_finish) struct buf who = {0};
-
-	roles_text(&who, row->roles);
-	err_set(e, ERR_REFUSED, "%s may not send `%s`: that is for %s", role_name(r->role),
-		row->name, buf_str(&who));
-	return -1;
-}
-
-int authorize_request(struct ratelimit *f, const struct req *r, size_t open, struct err *e)
-{
-	if (!request_allowed(r->request, r->role))
-		return refuse(r, e);
+	if (request_authorize(r->request, r->role, e))
+		return -1;
 	if (open >= OPEN_REQUESTS_MAX)
 		return err_set(
 			e, ERR_BUSY, "%s already has %zu unanswered requests", r->user, open);

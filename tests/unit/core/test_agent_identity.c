@@ -9,12 +9,12 @@
 
 #include <cmocka.h>
 
-#include "auth/separation.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "config/serve_file.h"
+#include "core/agent_identity.h"
 #include "core/core.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "auth/ratelimit.h"
+#include "rpc/socket/ratelimit.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

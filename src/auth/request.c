@@ -1,7 +1,8 @@
 #include "config.h"
 
-#include "rpc/request.h"
+#include "auth/request.h"
 
+#include "base/buf.h"
 #include "base/names.h"
 #include "base/strs.h"
 
@@ -32,6 +33,31 @@ bool request_allowed(enum request r, enum role role)
 	if ((int)r < 0 || r >= REQUEST_COUNT || role <= ROLE_NONE || role >= ROLE_COUNT)
 		return false;
 	return request_table[r].roles & 1u << role;
+}
+
+static void roles_text(struct buf *out, unsigned bits)
+{
+	static const char *const plural[ROLE_COUNT] = {
+		[ROLE_NONE] = "nobody",
+		[ROLE_VIEWER] = "viewers",
+		[ROLE_AGENT] = "agents",
+		[ROLE_OPERATOR] = "operators",
+	};
+
+	for (int r = 0; r < ROLE_COUNT; r++)
+		if (bits & (1u << r))
+			buf_addf(out, "%s%s", out->len ? " and " : "", plural[r]);
+}
+
+int request_authorize(enum request r, enum role role, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf who = {0};
+
+	if (request_allowed(r, role))
+		return 0;
+	roles_text(&who, request_table[r].roles);
+	return err_set(e, ERR_REFUSED, "%s may not send `%s`: that is for %s", role_name(role),
+		request_table[r].name, buf_str(&who));
 }
 
 bool request_is(enum request r, unsigned flags)

@@ -1,9 +1,9 @@
 /*
- * Decides whether a client's request reaches its handler. Every refusal, and every request that
+ * The steps before a client's request reaches its handler. Every refusal, and every request that
  * does more than read, becomes an audit row.
  */
-#ifndef OPSDECK_AUTH_AUTHORIZE_H
-#define OPSDECK_AUTH_AUTHORIZE_H
+#ifndef OPSDECK_RPC_SOCKET_ADMIT_H
+#define OPSDECK_RPC_SOCKET_ADMIT_H
 
 #include <stddef.h>
 
@@ -14,10 +14,9 @@ struct req;
 
 /* Fail if r's sender may not send it, already has too many unanswered requests (`open`), or if it
  * cannot be written to the audit log. */
-int authorize_request(
-	struct ratelimit *f, const struct req *r, size_t open, struct err *e) WARN_UNUSED;
+int admit_request(struct ratelimit *f, const struct req *r, size_t open, struct err *e) WARN_UNUSED;
 /* Report that r failed, here or in its handler. If `why` is a refusal rather than a fault, it
  * becomes an audit row. */
-void authorize_failed(struct ratelimit *f, const struct req *r, const struct err *why);
+void admit_failed(struct ratelimit *f, const struct req *r, const struct err *why);
 
 #endif

@@ -1,11 +1,13 @@
 /*
- * src/rpc/ decides which requests the server accepts, who may send them, and when. Read wire.h next
- * for their form on the socket, then socket/ for the server's end.
+ * src/auth/ decides who may do what. This is the table of all requests, with the roles that may
+ * send each one. Read roles.h next, which gives a client its role.
  */
-#ifndef OPSDECK_RPC_REQUEST_H
-#define OPSDECK_RPC_REQUEST_H
+#ifndef OPSDECK_AUTH_REQUEST_H
+#define OPSDECK_AUTH_REQUEST_H
 
 #include <stdbool.h>
+
+#include "base/err.h"
 
 enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 
@@ -88,6 +90,8 @@ extern const struct request_row request_table[REQUEST_COUNT];
 /* Return REQUEST_COUNT for an unknown name. */
 enum request request_parse(const char *name);
 bool request_allowed(enum request r, enum role role);
+/* The same as a refusal (ERR_REFUSED) that names the roles that may. r must be a known request. */
+int request_authorize(enum request r, enum role role, struct err *e) WARN_UNUSED;
 /* True if the request has one of these flags. */
 bool request_is(enum request r, unsigned flags);
 const char *role_name(enum role r);

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "auth/separation.h"
+#include "core/agent_identity.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -25,7 +25,7 @@ static int put(struct server_core *core, bool seen, bool separated, struct err *
 
 static bool configured(const struct server_core *core)
 {
-	return roles_agent_separated(&core->config, core->on_demand, getuid());
+	return roles_agent_separated(core->config.roles, core->on_demand, getuid());
 }
 
 int agent_start(struct server_core *core, struct err *e)

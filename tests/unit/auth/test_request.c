@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
+#include "auth/request.h"
 #include "base/strs.h"
-#include "rpc/request.h"
 
 static const struct {
 	const char *name;
