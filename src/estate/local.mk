@@ -17,11 +17,11 @@ libcore_a_SOURCES += \
 	src/estate/fleet/fit.c src/estate/fleet/fit.h \
 	src/estate/fleet/fleet.c src/estate/fleet/fleet.h \
 	src/estate/fleet/jump.c src/estate/fleet/jump.h \
-	src/estate/proposal/check.c \
 	src/estate/proposal/concerns.c \
 	src/estate/proposal/plan.c src/estate/proposal/plan.h \
 	src/estate/proposal/proposal.c src/estate/proposal/proposal.h \
 	src/estate/proposal/review.c src/estate/proposal/review.h \
+	src/estate/proposal/validate.c \
 	src/estate/proposal/write.c \
 	src/estate/sudo/allows.c src/estate/sudo/allows.h \
 	src/estate/sudo/install.c src/estate/sudo/install.h \

@@ -84,7 +84,7 @@ int commit_unsigned(struct repo *r, const struct commit_spec *spec, struct repo_
  * Fails as repo_list does. */
 int record_highest_id(struct repo *r, const char *commit, int64_t *out, struct err *e) WARN_UNUSED;
 
-/* ---- record_text.c ---- */
+/* ---- commit_text.c ---- */
 
 /* Append subject, reason and trailers. A line of the reason that could pass for one of our
  * trailers, or end the message early, is quoted with "> ". */

@@ -22,21 +22,21 @@ libcore_a_SOURCES += \
 	src/port/ssh/ssh.c src/port/ssh/ssh.h \
 	src/port/ssh/common/agent.c src/port/ssh/common/agent.h \
 	src/port/ssh/common/bytes.c src/port/ssh/common/bytes.h \
-	src/port/ssh/common/config_watch.c src/port/ssh/common/config_watch.h \
 	src/port/ssh/common/keys.c src/port/ssh/common/keys.h \
 	src/port/ssh/common/known_cache.c src/port/ssh/common/known_cache.h \
 	src/port/ssh/common/known_hosts.c src/port/ssh/common/known_hosts.h \
 	src/port/ssh/common/relay.c src/port/ssh/common/relay.h \
 	src/port/ssh/common/route.c src/port/ssh/common/route.h \
 	src/port/ssh/common/shared.h \
-	src/port/ssh/common/spawn.c src/port/ssh/common/spawn.h \
 	src/port/ssh/common/throttle.c src/port/ssh/common/throttle.h \
 	src/port/ssh/libssh2/channel.c src/port/ssh/libssh2/channel.h \
 	src/port/ssh/libssh2/conn.c src/port/ssh/libssh2/conn.h \
 	src/port/ssh/libssh2/login.c src/port/ssh/libssh2/login.h \
 	src/port/ssh/libssh2/negotiate.c src/port/ssh/libssh2/negotiate.h \
 	src/port/ssh/libssh2/resolve.c src/port/ssh/libssh2/resolve.h \
-	src/port/ssh/openssh/jump.c src/port/ssh/openssh/jump.h \
-	src/port/ssh/openssh/master.c src/port/ssh/openssh/master.h \
-	src/port/ssh/openssh/mux.c src/port/ssh/openssh/mux.h \
-	src/port/ssh/openssh/muxrun.c src/port/ssh/openssh/muxrun.h
+	src/port/ssh/mux/jump.c src/port/ssh/mux/jump.h \
+	src/port/ssh/mux/master.c src/port/ssh/mux/master.h \
+	src/port/ssh/mux/mux.c src/port/ssh/mux/mux.h \
+	src/port/ssh/mux/muxrun.c src/port/ssh/mux/muxrun.h \
+	src/port/ssh/openssh/config_watch.c src/port/ssh/openssh/config_watch.h \
+	src/port/ssh/openssh/openssh.c src/port/ssh/openssh/openssh.h

@@ -10,8 +10,8 @@
 #include "port/ssh/common/keys.h"
 #include "port/ssh/common/known_cache.h"
 #include "port/ssh/libssh2/conn.h"
-#include "port/ssh/openssh/jump.h"
-#include "port/ssh/openssh/mux.h"
+#include "port/ssh/mux/jump.h"
+#include "port/ssh/mux/mux.h"
 
 #define PAUSE_MAX_MS 200
 

@@ -5,7 +5,7 @@
 #ifndef OPSDECK_PORT_SSH_DIAL_H
 #define OPSDECK_PORT_SSH_DIAL_H
 
-#include "port/ssh/openssh/master.h"
+#include "port/ssh/mux/master.h"
 
 struct dial_spec {
 	const char *key, *agent; /* as in struct master_spec; borrowed until dial_free */

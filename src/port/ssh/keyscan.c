@@ -12,7 +12,7 @@
 #include "port/ssh/dial.h"
 #include "port/ssh/libssh2/conn.h"
 #include "port/ssh/libssh2/negotiate.h"
-#include "port/ssh/openssh/jump.h"
+#include "port/ssh/mux/jump.h"
 
 #define DEADLINE_DEFAULT_MS 10000
 #define RECEIVED_MAX ((uint64_t)256 << 10)

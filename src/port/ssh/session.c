@@ -11,7 +11,7 @@
 #include "port/ssh/libssh2/channel.h"
 #include "port/ssh/libssh2/conn.h"
 #include "port/ssh/libssh2/login.h"
-#include "port/ssh/openssh/muxrun.h"
+#include "port/ssh/mux/muxrun.h"
 #include "port/ssh/run.h"
 
 #define BLOCK_MS ((int64_t)300000) /* after a refused login; doubled each time */

@@ -11,7 +11,7 @@
 #include "base/strs.h"
 #include "port/ssh/common/known_cache.h"
 #include "port/ssh/keyscan.h"
-#include "port/ssh/openssh/jump.h"
+#include "port/ssh/mux/jump.h"
 #include "port/ssh/session.h"
 
 #define COMMAND_MAX 8900 /* dropbear disconnects at a command of more than 9,000 bytes */

@@ -3,7 +3,7 @@
  * open between runs. A host's key must be known before anything is sent to it.
  *
  * Read session.h next (one login, its queue of runs, deadlines and retries), then dial.h (the way
- * to the host, and which client reaches it). The two clients are in libssh2/ and openssh/; common/
+ * to the host, and which client reaches it). The two clients are in libssh2/ and mux/; common/
  * has what they share.
  */
 #ifndef OPSDECK_PORT_SSH_SSH_H

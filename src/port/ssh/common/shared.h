@@ -14,8 +14,8 @@
 #include "base/clock.h"
 #include "base/event/loop.h"
 #include "model/fleet/host.h"
-#include "port/ssh/common/spawn.h"
 #include "port/ssh/common/throttle.h"
+#include "port/ssh/openssh/openssh.h"
 #include "port/transport.h"
 
 struct conn;

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "port/ssh/common/spawn.h"
+#include "port/ssh/openssh/openssh.h"
 
 #include <errno.h>
 #include <fcntl.h>

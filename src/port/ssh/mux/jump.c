@@ -1,13 +1,13 @@
 #include "config.h"
 
-#include "port/ssh/openssh/jump.h"
+#include "port/ssh/mux/jump.h"
 
 #include <stdlib.h>
 #include <unistd.h>
 
 #include "base/event/loop.h"
 #include "base/mem.h"
-#include "port/ssh/openssh/mux.h"
+#include "port/ssh/mux/mux.h"
 
 #define LOGIN_MS 60000	  /* a login that takes longer hangs, perhaps at the SSH agent */
 #define REFUSED_MS 300000 /* no new login after a refused one, so that the host does not ban us */

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "port/ssh/openssh/mux.h"
+#include "port/ssh/mux/mux.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -15,7 +15,7 @@
 #include "base/event/sock.h"
 #include "base/mem.h"
 #include "port/ssh/common/bytes.h"
-#include "port/ssh/openssh/master.h"
+#include "port/ssh/mux/master.h"
 
 #define MUX_VERSION 4
 #define MSG_HELLO 1

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "port/ssh/common/config_watch.h"
+#include "port/ssh/openssh/config_watch.h"
 
 #include <fnmatch.h>
 #include <glob.h>

@@ -2,10 +2,10 @@
  * Connections to jump hosts. All hosts behind one share one ssh master, which logs in with the key
  * of IDENTITY_READ.
  */
-#ifndef OPSDECK_PORT_SSH_OPENSSH_JUMP_H
-#define OPSDECK_PORT_SSH_OPENSSH_JUMP_H
+#ifndef OPSDECK_PORT_SSH_MUX_JUMP_H
+#define OPSDECK_PORT_SSH_MUX_JUMP_H
 
-#include "port/ssh/openssh/master.h"
+#include "port/ssh/mux/master.h"
 
 struct jump {
 	struct master *master;

@@ -1,8 +1,8 @@
 /*
  * One run through an ssh master: what port/ssh/libssh2/channel.h does with libssh2.
  */
-#ifndef OPSDECK_PORT_SSH_OPENSSH_MUXRUN_H
-#define OPSDECK_PORT_SSH_OPENSSH_MUXRUN_H
+#ifndef OPSDECK_PORT_SSH_MUX_MUXRUN_H
+#define OPSDECK_PORT_SSH_MUX_MUXRUN_H
 
 #include "port/ssh/common/shared.h"
 

@@ -1,11 +1,11 @@
 /*
- * src/port/ssh/openssh/ reaches a host with the installed ssh. After this header, read mux.h (the
- * control socket), muxrun.h (one run) and jump.h (jump hosts).
+ * src/port/ssh/mux/ keeps an installed ssh logged in, and runs commands through its control socket.
+ * After this header, read mux.h (the protocol), muxrun.h (one run) and jump.h (jump hosts).
  *
  * A master is one `ssh -M -N`: it logs in to one machine, and then serves a control socket.
  */
-#ifndef OPSDECK_PORT_SSH_OPENSSH_MASTER_H
-#define OPSDECK_PORT_SSH_OPENSSH_MASTER_H
+#ifndef OPSDECK_PORT_SSH_MUX_MASTER_H
+#define OPSDECK_PORT_SSH_MUX_MASTER_H
 
 #include "port/ssh/common/route.h"
 

@@ -1,13 +1,14 @@
 /*
- * Starts the installed ssh: with the user's ssh_config, but never with a prompt, a forwarding, or
- * host keys other than opsdeck's.
+ * src/port/ssh/openssh/ decides with which options the installed ssh runs: with the user's
+ * ssh_config (config_watch.h), but never with a prompt, a forwarding, or host keys other than
+ * opsdeck's.
  */
-#ifndef OPSDECK_PORT_SSH_COMMON_SPAWN_H
-#define OPSDECK_PORT_SSH_COMMON_SPAWN_H
+#ifndef OPSDECK_PORT_SSH_OPENSSH_OPENSSH_H
+#define OPSDECK_PORT_SSH_OPENSSH_OPENSSH_H
 
 #include "base/event/child.h"
 #include "model/fleet/hop.h"
-#include "port/ssh/common/config_watch.h"
+#include "port/ssh/openssh/config_watch.h"
 
 struct openssh {
 	struct loop *loop;

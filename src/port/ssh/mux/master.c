@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "port/ssh/openssh/master.h"
+#include "port/ssh/mux/master.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "port/ssh/openssh/muxrun.h"
+#include "port/ssh/mux/muxrun.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -10,8 +10,8 @@
 
 #include "base/event/loop.h"
 #include "base/mem.h"
-#include "port/ssh/openssh/master.h"
-#include "port/ssh/openssh/mux.h"
+#include "port/ssh/mux/master.h"
+#include "port/ssh/mux/mux.h"
 
 #define CHUNK 65536
 #define REFUSALS_MAX 5
