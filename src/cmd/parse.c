@@ -240,6 +240,11 @@ static void later_words(struct strs *words, struct strs *names, const struct cmd
 	}
 }
 
+/* Words that people try as commands, where an option does the job. */
+static const struct {
+	const char *word, *command;
+} by_option[] = {{"version", "--version"}, {"unfreeze", "freeze --off"}};
+
 /* Append the commands and groups that end with the word at `depth`, or else with a similar one. */
 static void suggest(struct strs *out, const struct cmd *c, int depth)
 {
@@ -247,6 +252,11 @@ static void suggest(struct strs *out, const struct cmd *c, int depth)
 	CLEANUP_FREE const char **known = NULL;
 	const char *word = c->args[depth];
 
+	for (size_t i = 0; !depth && i < sizeof by_option / sizeof *by_option; i++)
+		if (str_eq(word, by_option[i].word)) {
+			strs_addf(out, "`opsdeck %s`", by_option[i].command);
+			return;
+		}
 	later_words(&words, &names, c, depth);
 	known = xcalloc(words.n + 1, sizeof *known);
 	memcpy(known, words.v, words.n * sizeof *known);

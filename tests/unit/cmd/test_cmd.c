@@ -105,6 +105,8 @@ static void refuses_what_it_does_not_know(void **state)
 		{"review P-1", "did you mean `opsdeck proposal review`?"},
 		{"stop", "`opsdeck policy auto stop` or `opsdeck server stop`?"},
 		{"notify test", "did you mean `opsdeck server notify`?"},
+		{"version", "did you mean `opsdeck --version`?"},
+		{"unfreeze", "did you mean `opsdeck freeze --off`?"},
 		{"staus", "did you mean `opsdeck status`?"},
 		{"proposal aprove P-1", "did you mean `opsdeck proposal approve`?"},
 		{"policy promote x", "did you mean `opsdeck policy auto promote`?"},
