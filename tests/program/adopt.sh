@@ -19,6 +19,7 @@ echo "rules: []" >policy.yml
 git commit -qam "fleet: three alike"
 
 step="identical references"
+has "$("$opsdeck" drift adopt 2>&1 </dev/null)" "nothing is adopted yet"
 adopt >/dev/null
 has "$view" "the same on b, c"
 has "$view" "9 reference files"

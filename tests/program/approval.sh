@@ -220,6 +220,7 @@ steps:
 END
 )
 review "$id"
+refused 3 "give that with --confirm" "$opsdeck" proposal approve "$id" --review-hash "$shown" -m because
 refused 2 "policy.yml:1:1" "$opsdeck" proposal approve "$id" --review-hash "$shown" \
 	-m because --confirm references
 lacks "$(git show HEAD:policy.yml)" nonsense

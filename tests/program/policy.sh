@@ -77,6 +77,7 @@ has "$("$opsdeck" status)" "stopped all changes: a disk is failing"
 has "$("$opsdeck" --read-only status)" "stopped all changes: a disk is failing"
 refused 3 "" approve_reviewed "$first" here
 has "$said" "a disk is failing"
+has "$said" "opsdeck freeze --off"
 has "$("$opsdeck" policy explain "$first")" "freeze: nothing is applied"
 is "$(proposal_state "$first")" proposed
 [ ! -e "$tmp/scratch/a.md" ] || fail "it was applied"

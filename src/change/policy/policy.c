@@ -14,11 +14,14 @@ static void judge_freeze(struct verdict *v, const struct decide_input *in)
 			  : !p || !p->freeze ? NULL
 			  : p->freeze_reason ? p->freeze_reason
 					     : "changes are frozen";
+	CLEANUP_FREE char *reason = NULL;
 
 	if (!why)
 		return;
 	strs_addf(&v->explain, "freeze: nothing is applied, %s", why);
-	raise_action(v, ACTION_FORBID, "freeze", why);
+	reason = xasprintf("%s; an operator can end the freeze %s", why,
+		in->frozen ? "with `opsdeck freeze --off`" : "in policy.yml");
+	raise_action(v, ACTION_FORBID, "freeze", reason);
 }
 
 static void judge_identity(struct verdict *v, const struct decide_input *in)
@@ -59,7 +62,8 @@ int decide_confirm(const struct verdict *v, const char *typed, struct err *e)
 			v->reason ? v->reason : "see policy.yml");
 	if (v->confirm && !str_eq(v->confirm, typed))
 		return err_set(e, ERR_REFUSED,
-			"the policy requires that you type `%s` to approve it (%s)", v->confirm,
-			v->rule);
+			"the policy requires that you type `%s` to approve it (%s); in a script, "
+			"give that with --confirm",
+			v->confirm, v->rule);
 	return 0;
 }

@@ -63,6 +63,9 @@ static int review(struct cmd *c, struct err *e)
 		out_printf("left as it is: only what was shown can be adopted\n");
 	else if (doc_get_int(answer, "files", 0) && console_is_terminal())
 		return ask(c, doc_get_str(answer, "review_hash", ""), e);
+	else if (doc_get_int(answer, "files", 0))
+		out_note("nothing is adopted yet: run this on a terminal, or give --review-hash "
+			 "and -m");
 	return 0;
 }
 
