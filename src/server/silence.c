@@ -144,6 +144,8 @@ static int audit(struct asked *a, const char *what, const struct silence *s, str
 
 static int store_all(struct asked *a, struct err *e)
 {
+	CLEANUP(strs_finish) struct strs ids = {0};
+
 	if (store_begin(a->core->store, e))
 		return -1;
 	for (size_t i = 0; i < a->count; i++)
@@ -154,6 +156,9 @@ static int store_all(struct asked *a, struct err *e)
 		}
 	if (store_commit(a->core->store, e))
 		return -1;
+	for (size_t i = 0; i < a->count; i++)
+		strs_addf(&ids, "S-%lld", (long long)a->list[i].id);
+	doc_set_strs(a->answer, "ids", &ids);
 	planned_enforce(a->core);
 	return 0;
 }
@@ -337,7 +342,7 @@ static int handle(struct req *r, asked_fn *fn, struct err *e)
 	return 0;
 }
 
-/* {findings, reason, for?} -> {count, until} */
+/* {findings, reason, for?} -> {count, until, ids} */
 int handle_ack(struct req *r, struct err *e)
 {
 	return handle(r, acknowledge, e);
@@ -350,7 +355,7 @@ int handle_waive(struct req *r, struct err *e)
 	return handle(r, waive, e);
 }
 
-/* {hosts?, tag?, check?, reason, for?} -> {count, until} */
+/* {hosts?, tag?, check?, reason, for?} -> {count, until, ids} */
 int handle_maintenance(struct req *r, struct err *e)
 {
 	return handle(r, start_maintenance, e);

@@ -45,7 +45,7 @@ refused 2 "like 30m" "$opsdeck" silence ack a files --for 3 -m later
 refused 4 "no finding" "$opsdeck" silence ack nowhere files -m later
 
 step="an acknowledgement says who, why and until when"
-"$opsdeck" silence ack a files -m "Kim knows, password=hunter2hunter2" >/dev/null
+has "$("$opsdeck" silence ack a files -m "Kim knows, password=hunter2hunter2")" ": S-1"
 has "$(finding a)" '"acknowledged": true'
 has "$(finding b)" '"acknowledged": false'
 text=$("$opsdeck" silence list --json)

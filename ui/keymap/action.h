@@ -90,7 +90,7 @@ enum access {
 		"waive: commit an exception that has an end")                                      \
 	X(MAINTENANCE, "maintenance", "M", IN_OUTAGE | IN_FINDING, CHANGE, do_silence, NULL,       \
 		"start maintenance of this host")                                                  \
-	X(UNSILENCE, "unsilence", "ctrl-x", IN_SILENCE, CHANGE, do_unsilence, "end",               \
+	X(UNSILENCE, "end-silence", "ctrl-x", IN_SILENCE, CHANGE, do_unsilence, "end",             \
 		"end this acknowledgement, waiver or maintenance")                                 \
 	X(PROMOTE, "promote", "P", IN_AUTO_RULE, CHANGE, by_page, "promote",                       \
 		"propose that this step runs without asking")                                      \

@@ -30,6 +30,20 @@ static const struct cmd_option opt_check = {
 	.help = "only this check of the hosts",
 };
 
+static void print_done(const struct doc *result, const char *done)
+{
+	const struct doc *ids = doc_get(result, "ids");
+
+	out_printf("%s", done);
+	if (doc_get(result, "until"))
+		out_printf(" until %s", doc_get_str(result, "until", ""));
+	if (doc_get(result, "commit"))
+		out_printf(": commit %.12s", doc_get_str(result, "commit", ""));
+	for (size_t i = 0; i < doc_len(ids); i++)
+		out_printf("%s%s", i ? ", " : ": ", doc_str(doc_at(ids, i)));
+	out_printf("\n");
+}
+
 /* Add the options and send the request. Takes args. */
 static int send_request(
 	struct cmd *c, enum request request, struct doc *args, const char *done, struct err *e)
@@ -46,10 +60,7 @@ static int send_request(
 	if (cmd_json(c))
 		out_json(result);
 	else
-		out_printf("%s%s%s%s%.12s\n", done, doc_get(result, "until") ? " until " : "",
-			doc_get_str(result, "until", ""),
-			doc_get(result, "commit") ? ": commit " : "",
-			doc_get_str(result, "commit", ""));
+		print_done(result, done);
 	doc_free(result);
 	return 0;
 }
