@@ -164,6 +164,8 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 		strs_add(&h->notes, "has no sudo: enrolled for looking only");
 		none = true;
 	}
+	if (!none && h->host->sudo == SUDO_NONE)
+		strs_add(&h->notes, "gives up `sudo: none`: to keep that, enrol it with --no-sudo");
 	if (none != (h->host->sudo == SUDO_NONE))
 		doc_set_str(h->changes, "sudo", none ? "none" : NULL);
 	return !none;

@@ -94,4 +94,5 @@ sweep
 same "$(calls)" "" "sudo on a host without it"
 same "$(finding web1 reachable)" "ok without sudo, not checked: ports, sudo-rights, sudoers" "the line"
 lacks "$(deck max status web1 2>&1)" unknown "its findings"
+holds "$(deck max host enrol web1 </dev/null 2>&1 || true)" 'gives up .sudo: none' "enrolling it again"
 say "done"
