@@ -1,3 +1,3 @@
 libcore_a_SOURCES += \
-	src/auth/request.c src/auth/request.h \
+	src/auth/permissions.c src/auth/permissions.h \
 	src/auth/roles.c src/auth/roles.h

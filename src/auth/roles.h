@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/strs.h"
 #include "model/fleet/host.h"
 

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/cleanup.h"
 #include "base/err.h"
 

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/err.h"
 #include "base/strs.h"
 #include "model/fleet/host.h"

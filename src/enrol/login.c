@@ -12,7 +12,7 @@
 #include "console/out.h"
 #include "console/tool.h"
 #include "enrol/steps.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 #include "server/keys.h"
 
 #define SSH_FAILED 255

@@ -17,7 +17,7 @@
 #include "estate/fleet/fleet.h"
 #include "import/sshconfig.h"
 #include "init/ssh.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 #include "server/keys.h"
 
 #define FILE_MAX ((size_t)8 << 20)

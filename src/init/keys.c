@@ -10,7 +10,7 @@
 #include "console/out.h"
 #include "estate/estate.h"
 #include "init/init.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 
 #define FILE_MAX ((size_t)8 << 20)
 

@@ -43,9 +43,11 @@ libcore_a_SOURCES += \
 	src/judge/worker/sandbox.c src/judge/worker/sandbox.h \
 	src/judge/worker/worker.c src/judge/worker/worker.h
 
-# Without comments, as one line of C.
-src/judge/compare/prelude.inc: src/judge/compare/prelude.jq
-	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e '/^#/d' -e '/^$$/d' -e 's/[\\"]/\\&/g' -e 's/.*/"& "/' $(srcdir)/src/judge/compare/prelude.jq >$@.tmp && mv $@.tmp $@
-src/judge/compare/program.$(OBJEXT): src/judge/compare/prelude.inc
-CLEANFILES += src/judge/compare/prelude.inc
-EXTRA_DIST += src/judge/compare/prelude.jq
+# Without comments, as one line of C. The others use basics.jq, so it comes first.
+jq_rules = src/judge/rules/basics.jq src/judge/rules/backups.jq src/judge/rules/certificates.jq \
+	src/judge/rules/http.jq src/judge/rules/kubernetes.jq
+src/judge/rules/prelude.inc: $(jq_rules)
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && (cd $(srcdir) && sed -e '/^#/d' -e '/^$$/d' -e 's/[\\"]/\\&/g' -e 's/.*/"& "/' $(jq_rules)) >$@.tmp && mv $@.tmp $@
+src/judge/compare/program.$(OBJEXT): src/judge/rules/prelude.inc
+CLEANFILES += src/judge/rules/prelude.inc
+EXTRA_DIST += $(jq_rules)

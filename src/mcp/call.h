@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/buf.h"
 #include "base/err.h"
 

@@ -23,12 +23,12 @@ libcore_a_SOURCES += \
 	src/port/ssh/common/agent.c src/port/ssh/common/agent.h \
 	src/port/ssh/common/bytes.c src/port/ssh/common/bytes.h \
 	src/port/ssh/common/keys.c src/port/ssh/common/keys.h \
-	src/port/ssh/common/known_cache.c src/port/ssh/common/known_cache.h \
-	src/port/ssh/common/known_hosts.c src/port/ssh/common/known_hosts.h \
 	src/port/ssh/common/relay.c src/port/ssh/common/relay.h \
 	src/port/ssh/common/route.c src/port/ssh/common/route.h \
 	src/port/ssh/common/shared.h \
 	src/port/ssh/common/throttle.c src/port/ssh/common/throttle.h \
+	src/port/ssh/hostkey/known_cache.c src/port/ssh/hostkey/known_cache.h \
+	src/port/ssh/hostkey/known_hosts.c src/port/ssh/hostkey/known_hosts.h \
 	src/port/ssh/libssh2/channel.c src/port/ssh/libssh2/channel.h \
 	src/port/ssh/libssh2/conn.c src/port/ssh/libssh2/conn.h \
 	src/port/ssh/libssh2/login.c src/port/ssh/libssh2/login.h \

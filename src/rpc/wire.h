@@ -1,6 +1,6 @@
 /*
  * src/rpc/ decides the form of the messages on the server's socket: one line of JSON each. Requests
- * (auth/request.h) go to the server; answers, errors, progress and news come back. Read socket/
+ * (auth/permissions.h) go to the server; answers, errors, progress and news come back. Read socket/
  * next, for the server's end.
  */
 #ifndef OPSDECK_RPC_WIRE_H
@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/buf.h"
 #include "base/err.h"
 

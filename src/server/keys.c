@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "core/core.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 #include "port/ssh/ssh.h"
 
 #define FILE_MAX ((size_t)8 << 20)

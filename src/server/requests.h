@@ -1,5 +1,5 @@
 /*
- * Passes a request to its handler, as its row in auth/request.h says.
+ * Passes a request to its handler, as its row in auth/permissions.h says.
  */
 #ifndef OPSDECK_SERVER_REQUESTS_H
 #define OPSDECK_SERVER_REQUESTS_H

@@ -13,7 +13,7 @@
 #include "codec/doc.h"
 #include "core/core.h"
 #include "estate/estate.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 #include "port/ssh/keyscan.h"
 
 #define FETCH_MS 30000

@@ -4,7 +4,7 @@
 #ifndef OPSDECK_SETUP_ROLES_H
 #define OPSDECK_SETUP_ROLES_H
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/err.h"
 #include "base/strs.h"
 #include "config/serve_file.h"

@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/err.h"
 
 /* All borrowed. */

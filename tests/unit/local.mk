@@ -27,7 +27,7 @@ UNIT_TESTS = \
 	tests/unit/codec/test_diff \
 	tests/unit/codec/test_doc \
 	tests/unit/codec/test_json \
-	tests/unit/port/ssh/common/test_known_hosts \
+	tests/unit/port/ssh/hostkey/test_known_hosts \
 	tests/unit/codec/test_markdown \
 	tests/unit/codec/test_tar \
 	tests/unit/rpc/test_wire \
@@ -62,7 +62,7 @@ UNIT_TESTS = \
 	tests/unit/model/finding/test_forecast \
 	tests/unit/model/fleet/test_as_root \
 	tests/unit/model/test_model \
-	tests/unit/auth/test_request \
+	tests/unit/auth/test_permissions \
 	tests/unit/model/test_summary \
 	tests/unit/notify/deliver/test_outbox \
 	tests/unit/notify/deliver/test_payload \

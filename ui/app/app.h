@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/err.h"

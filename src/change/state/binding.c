@@ -12,7 +12,7 @@
 #include "codec/fields.h"
 #include "estate/estate.h"
 #include "port/repo/repo.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 
 #define KNOWN_HOSTS_MAX ((size_t)4 << 20)
 #define SUDOERS_FILES_MAX 1000

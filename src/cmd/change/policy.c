@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"

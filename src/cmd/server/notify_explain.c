@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"

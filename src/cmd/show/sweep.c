@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/hash.h"

@@ -12,7 +12,7 @@
 #include "judge/jq/program.h"
 
 const char compare_prelude[] =
-#include "judge/compare/prelude.inc"
+#include "judge/rules/prelude.inc"
 	;
 
 /* Add an expression that returns its first result, or `otherwise` after an error. The brackets

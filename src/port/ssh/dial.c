@@ -8,7 +8,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "port/ssh/common/keys.h"
-#include "port/ssh/common/known_cache.h"
+#include "port/ssh/hostkey/known_cache.h"
 #include "port/ssh/libssh2/conn.h"
 #include "port/ssh/mux/jump.h"
 #include "port/ssh/mux/mux.h"

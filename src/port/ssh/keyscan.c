@@ -8,8 +8,8 @@
 
 #include "base/event/loop.h"
 #include "base/mem.h"
-#include "port/ssh/common/known_hosts.h"
 #include "port/ssh/dial.h"
+#include "port/ssh/hostkey/known_hosts.h"
 #include "port/ssh/libssh2/conn.h"
 #include "port/ssh/libssh2/negotiate.h"
 #include "port/ssh/mux/jump.h"

@@ -9,7 +9,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "port/ssh/common/known_cache.h"
+#include "port/ssh/hostkey/known_cache.h"
 #include "port/ssh/keyscan.h"
 #include "port/ssh/mux/jump.h"
 #include "port/ssh/session.h"

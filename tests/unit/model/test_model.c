@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/diff.h"

@@ -17,7 +17,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "port/ssh/common/bytes.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 
 #define DEADLINE_MS 20000 /* somebody may have to confirm the use of the key */
 

@@ -10,9 +10,9 @@
 #include "base/strs.h"
 #include "port/ssh/common/agent.h"
 #include "port/ssh/common/keys.h"
-#include "port/ssh/common/known_cache.h"
-#include "port/ssh/common/known_hosts.h"
 #include "port/ssh/common/route.h"
+#include "port/ssh/hostkey/known_cache.h"
+#include "port/ssh/hostkey/known_hosts.h"
 #include "port/ssh/libssh2/conn.h"
 #include "port/ssh/libssh2/negotiate.h"
 
@@ -94,43 +94,14 @@ static enum step_result choose_algorithms(struct login *l, struct err *e)
 static enum step_result check_host_key(struct login *l, struct err *e)
 {
 	const struct session *s = l->s;
-	const struct known_hosts *known = known_cache_get(s->ssh->known, e);
-	CLEANUP(buf_finish) struct buf fingerprint = {0};
-	struct known_source source;
-	char type[64];
 	size_t n = 0;
 	int kind;
 	const char *key = libssh2_session_hostkey(s->conn->ssh, &n, &kind);
-	enum known_verdict verdict;
 
-	if (!known)
+	if (known_cache_verify(s->ssh->known, s->at, key ? key : "", n, e))
 		return STEP_FAILED;
-	key_fingerprint(&fingerprint, key ? key : "", n);
-	key_type(type, sizeof type, key ? key : "", n);
-	verdict =
-		known_hosts_check(known, s->at->key_name, s->at->port, key ? key : "", n, &source);
-	switch (verdict) {
-	case KNOWN_MATCH:
-		l->phase = PHASE_CHOOSE_KEY;
-		break;
-	case KNOWN_CHANGED:
-		err_set(e, ERR_REFUSED,
-			"THE HOST KEY CHANGED: the host offers %s %s, but %s:%d has another key. "
-			"If the new one is right, run `opsdeck host trust %s`",
-			type, buf_str(&fingerprint), source.name, source.line, s->at->name);
-		break;
-	case KNOWN_REVOKED:
-		err_set(e, ERR_REFUSED, "THE HOST KEY IS REVOKED by %s:%d: %s %s", source.name,
-			source.line, type, buf_str(&fingerprint));
-		break;
-	case KNOWN_UNKNOWN:
-	case KNOWN_VERDICT_COUNT:
-		err_set(e, ERR_REFUSED,
-			"the host key %s %s is not known: check it with `opsdeck host trust %s`",
-			type, buf_str(&fingerprint), s->at->name);
-		break;
-	}
-	return verdict == KNOWN_MATCH ? STEP_DONE : STEP_FAILED;
+	l->phase = PHASE_CHOOSE_KEY;
+	return STEP_DONE;
 }
 
 static enum step_result handshake(struct login *l, struct err *e)

@@ -11,8 +11,8 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "port/ssh/common/keys.h"
-#include "port/ssh/common/known_cache.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_cache.h"
+#include "port/ssh/hostkey/known_hosts.h"
 
 #define KEY_LINE_MAX ((size_t)64 << 10)
 #define FINGERPRINT_LEN 50 /* "SHA256:" and 43 digits */

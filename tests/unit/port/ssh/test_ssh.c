@@ -25,7 +25,7 @@
 #include "base/event/sock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 #include "port/ssh/keyscan.h"
 #include "port/ssh/ssh.h"
 #include "tests/unit/sshd.h"

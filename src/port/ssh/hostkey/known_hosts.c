@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 
 #include <stdbool.h>
 #include <stdint.h>

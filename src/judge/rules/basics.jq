@@ -1,5 +1,6 @@
-# Definitions that every check may use; opsdeck-check(5) describes them. The build turns this file into
-# one line of C (judge/compare/prelude.inc), so that line numbers in error messages match the check.
+# src/judge/rules/ has the jq that checks share; opsdeck-check(5) describes it. This file has the basics, and
+# the others the rules for one subject each. The build joins them into one line of C (judge/rules/prelude.inc),
+# so that line numbers in error messages match the check.
 
 # ---- text ----
 def words: def blank($c): if contains($c) then split($c) | join(" ") else . end;
@@ -57,58 +58,11 @@ def unknown($text): {state: "unknown", text: $text};
 def named($name): select(. != null) | {name: $name} + .;
 # Combine a list of {state, text}: the worst state and all texts; ok($fine) if the list is empty.
 def together($fine): if length == 0 then ok($fine) else {state: (map(.state) | worst), text: (map(.text) | join("; "))} end;
-# Judge a series of backups by the time of the newest one.
-def backup_age($newest; $limit; $now):
-  if $newest == null then unknown("the newest has no readable date")
-  elif $now - $newest > $limit then crit("newest is from \($newest | todate), more than \($limit | age_text) ago") + {backup_at: $newest}
-  elif $newest > $now + 3600 then warn("newest is from the future, \($newest | todate): check the clocks")
-  else ok("newest is from \($newest | todate)") + {backup_at: $newest} end;
 # True if fleet.yml sets the param, false if it has its default.
 def is_set($all; $name): $all[$name] != null and ($all.opsdeck_defaults | list | holds($name) | not);
-# How many seconds before its end to report a certificate {starts, ends}. The param $name gives the days.
-# Its default is limited to $share of the certificate's life, since a short-lived one is renewed late.
-def certificate_limit($all; $name; $share): if is_set($all; $name) then $all[$name] * 86400
-  else [$all[$name] * 86400, (if .starts != null and .ends != null then (.ends - .starts) * $share else empty end)] | min end;
 # True if a param (a word or a list of words) contains this name: .name | one_of($params.may_be_away)
 def one_of($names): . as $name | $names | list | holds($name);
 # The state that an alert's severity label stands for.
 def severity_state: (. // "" | ascii_downcase) as $s
   | if ["critical", "crit", "page", "error", "high", "disaster", "emergency"] | holds($s) then "crit"
     elif ["info", "none", "informational", "debug"] | holds($s) then "ok" else "warn" end;
-
-# ---- answers of web services (read: http) ----
-def body_object: .value.body | if type == "object" then . else null end;
-# Null if the body passes `valid`, else {state, text}. The texts name the params
-# NAME_curl_config and NAME_url.
-def http_problem($name; valid):
-  .value as $v | ($v.code // 0) as $code | ($v.error // "") as $error
-  | if .status != "ran" then null
-    elif $code == 401 or $code == 403 then
-      unknown("access denied (HTTP \($code)): check the credentials in the curl config file (param \($name)_curl_config)")
-    elif $code >= 500 then crit("the server answers HTTP \($code)")
-    elif $code >= 300 then unknown("unexpected answer (HTTP \($code)): check the param \($name)_url")
-    elif $error | contains("certificate") then
-      unknown("its certificate is not trusted: add cacert to the curl config file (param \($name)_curl_config)")
-    elif $error != "" then crit("no answer: \($error | ltrimstr("curl: ") | sub(" after [0-9]+ ms"; ""))")
-    elif (try ($v.body | valid) catch false) then null
-    else unknown("unexpected answer: check the param \($name)_url") end;
-# Why curl got no answer, as {state, text}; null when it got one, whatever its HTTP status.
-def curl_failure: .exit as $e
-  | if $e == 0 or $e == 22 or .status != "ran" then null
-    elif $e == 7 then crit("connection refused")
-    elif $e == 28 then crit("request timed out")
-    elif $e == 52 or $e == 56 then crit("the server closed the connection")
-    elif $e == 6 then unknown("its host name cannot be resolved")
-    elif $e == 60 then unknown("its certificate is not trusted: add cacert to the curl config file")
-    else unknown(.value.error // "curl ended with \($e)" | .[:160]) end;
-
-# ---- kubectl and similar tools, of which a host has one of several ----
-# The first command of a list that succeeded, else the first that ran, else null.
-def first_run: [.[] | select(.status == "ran")] | ([.[] | select(.exit == 0)] + .) | first;
-def last_error: .stderr // "" | split("\n") | map(select(. != "")) | last // "exit status 1" | ltrimstr("error: ") | .[:240];
-# The result of `kubectl get -o json` as {items, error}; one of the two is null.
-def kubectl_list: first_run
-  | if .exit == 0 and .value != [] then {items: .value.items, error: null}
-    else {items: null, error: (if .exit == 1 then last_error else "kubectl printed nothing" end)} end;
-# The condition of this type from a Kubernetes object's conditions, or null.
-def condition($type): [.[]? | select(.type == $type)] | first;

@@ -10,7 +10,7 @@
 
 #include "base/buf.h"
 #include "base/hash.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 
 #define ONE "AAAAC3NzaC1lZDI1NTE5AAAAIC/HzvE6D7u0Tessod3AxxHkZ0lvKaK63BZ4KMIr3kXb"
 #define TWO "AAAAC3NzaC1lZDI1NTE5AAAAIH7lhsp/ve1sjTaCMRz1L9Vu4nbA69yXDsFyMfumx0Sn"

@@ -2,8 +2,8 @@
  * src/auth/ decides who may do what. This is the table of all requests, with the roles that may
  * send each one. Read roles.h next, which gives a client its role.
  */
-#ifndef OPSDECK_AUTH_REQUEST_H
-#define OPSDECK_AUTH_REQUEST_H
+#ifndef OPSDECK_AUTH_PERMISSIONS_H
+#define OPSDECK_AUTH_PERMISSIONS_H
 
 #include <stdbool.h>
 

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "port/ssh/common/known_cache.h"
+#include "port/ssh/hostkey/known_cache.h"
 
 #include <errno.h>
 #include <stdbool.h>
@@ -11,7 +11,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "port/ssh/common/known_hosts.h"
+#include "port/ssh/hostkey/known_hosts.h"
 
 #define FILE_MAX ((size_t)16 << 20)
 
@@ -65,7 +65,8 @@ static int reload(struct known_cache *c, const struct stat *now, bool exists, st
 	return 0;
 }
 
-const struct known_hosts *known_cache_get(struct known_cache *c, struct err *e)
+/* The current contents; none if the file does not exist. NULL if it cannot be read. */
+static const struct known_hosts *current(struct known_cache *c, struct err *e)
 {
 	struct stat now = {0};
 	bool exists = !stat(c->path, &now);
@@ -82,7 +83,7 @@ const struct known_hosts *known_cache_get(struct known_cache *c, struct err *e)
 int known_cache_algorithms(
 	struct strs *out, struct known_cache *c, const struct hop *at, struct err *e)
 {
-	const struct known_hosts *known = known_cache_get(c, e);
+	const struct known_hosts *known = current(c, e);
 	struct known_source source;
 
 	if (!known)
@@ -93,6 +94,38 @@ int known_cache_algorithms(
 	known_hosts_check(known, at->key_name, at->port, "", 0, &source);
 	return err_set(e, ERR_REFUSED, "no host key is known for %s port %d%s: check it with",
 		at->address, at->port, source.line ? " (host certificates are not supported)" : "");
+}
+
+int known_cache_verify(
+	struct known_cache *c, const struct hop *at, const void *key, size_t n, struct err *e)
+{
+	const struct known_hosts *known = current(c, e);
+	CLEANUP(buf_finish) struct buf fingerprint = {0};
+	struct known_source source;
+	char type[64];
+
+	if (!known)
+		return -1;
+	key_fingerprint(&fingerprint, key, n);
+	key_type(type, sizeof type, key, n);
+	switch (known_hosts_check(known, at->key_name, at->port, key, n, &source)) {
+	case KNOWN_MATCH:
+		return 0;
+	case KNOWN_CHANGED:
+		return err_set(e, ERR_REFUSED,
+			"THE HOST KEY CHANGED: the host offers %s %s, but %s:%d has another key. "
+			"If the new one is right, run `opsdeck host trust %s`",
+			type, buf_str(&fingerprint), source.name, source.line, at->name);
+	case KNOWN_REVOKED:
+		return err_set(e, ERR_REFUSED, "THE HOST KEY IS REVOKED by %s:%d: %s %s",
+			source.name, source.line, type, buf_str(&fingerprint));
+	case KNOWN_UNKNOWN:
+	case KNOWN_VERDICT_COUNT:
+		break;
+	}
+	return err_set(e, ERR_REFUSED,
+		"the host key %s %s is not known: check it with `opsdeck host trust %s`", type,
+		buf_str(&fingerprint), at->name);
 }
 
 void known_add_remedy(struct err *e, const char *host)

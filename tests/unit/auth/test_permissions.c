@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 #include "base/strs.h"
 
 static const struct {

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "auth/request.h"
+#include "auth/permissions.h"
 
 #include "base/buf.h"
 #include "base/names.h"
