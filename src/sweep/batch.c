@@ -9,7 +9,6 @@
 #include "auth/roles.h"
 #include "base/buf.h"
 #include "base/event/loop.h"
-#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "codec/doc.h"
@@ -25,6 +24,7 @@
 #include "store/write.h"
 #include "sweep/collect.h"
 #include "sweep/package_log.h"
+#include "sweep/reachable.h"
 
 #define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
 
@@ -249,34 +249,6 @@ static void host_run_done(struct host_run *h)
 
 /* ---- judging ---- */
 
-void batch_reachable(struct finding *f, const struct host *host, const struct check *check,
-	const struct err *error, int64_t at_ms, int64_t connect_ms)
-{
-	char hex[SHA256_HEX], *id = xasprintf("%s\n%s\nunreachable", host->name, check->name);
-
-	*f = (struct finding){.host = xstrdup(host->name),
-		.check = xstrdup(check->name),
-		.at_ms = at_ms,
-		.every_ms = check->every_ms};
-	sha256_hex(hex, id, strlen(id));
-	free(id);
-	f->fingerprint = xstrdup(hex);
-	f->state = error ? FINDING_UNREACHABLE : FINDING_OK;
-	if (error && (error->code == ERR_UNREACHABLE || error->code == ERR_TIMEOUT))
-		f->condition = CONDITION_DOWN;
-	if (error)
-		f->summary = xstrdup(error->msg);
-	else if (host->transport == TRANSPORT_LOCAL)
-		f->summary = xstrdup("this machine");
-	else
-		f->summary = xasprintf("answers (%lld ms to connect)", (long long)connect_ms);
-	if (!error)
-		*ARR_ADD(f->metrics, f->metric_count, f->metric_cap) =
-			(struct metric){.name = xstrdup("connect"),
-				.unit = xstrdup("seconds"),
-				.value = (double)connect_ms / 1000};
-}
-
 static void on_judged(void *arg, struct judge_answer *a)
 {
 	struct ticket *t = arg;
@@ -414,7 +386,7 @@ static void take_check(struct host_run *h, size_t index)
 	struct check_result *c = &h->g.checks[index];
 
 	if (c->check->builtin) {
-		batch_reachable(&c->answer.finding, h->g.host, c->check,
+		reachable_judge(&c->answer.finding, h->g.host, c->check,
 			h->g.reachable ? NULL : &h->g.error, h->at_ms, h->connect_ms);
 		if (h->g.reachable)
 			note_unseen(&c->answer.finding, h->batch->spec.core->estate, h->g.host);

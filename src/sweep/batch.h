@@ -78,10 +78,6 @@ void batch_stop(struct check_batch *g);
  * before freeing the transports. */
 void batch_cancel_all(struct server_core *core);
 
-/* Fill in the finding of the builtin check `reachable`. error: NULL if the host answered. */
-void batch_reachable(struct finding *f, const struct host *host, const struct check *check,
-	const struct err *error, int64_t at_ms, int64_t connect_ms);
-
 /* True while any hosts are being asked. */
 bool batch_is_busy(const struct server_core *core);
 

@@ -21,6 +21,7 @@
 #include "store/read.h"
 #include "store/write.h"
 #include "sweep/batch.h"
+#include "sweep/reachable.h"
 #include "sweep/schedule.h"
 
 #define FIRST_MS                                                                                   \
@@ -517,7 +518,7 @@ static void on_check_host(void *arg, struct host_result *g)
 	struct check_result *c = &g->checks[0];
 
 	if (!c->judged) {
-		batch_reachable(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
+		reachable_judge(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
 		c->judged = true;
 	}
 	one->fn(one->arg, &c->answer.finding, c->answer.samples, c->answer.sample_count, NULL);

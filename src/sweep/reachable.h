@@ -1,0 +1,19 @@
+/*
+ * The built-in check `reachable`, which is judged from the connection itself. One failure makes a
+ * host unreachable; notify/decide.h decides how long it must stay so before anybody is told.
+ */
+#ifndef OPSDECK_SWEEP_REACHABLE_H
+#define OPSDECK_SWEEP_REACHABLE_H
+
+#include <stdint.h>
+
+struct check;
+struct err;
+struct finding;
+struct host;
+
+/* Fill in *f, which the caller finishes. `error` is NULL if the host answered. Cannot fail. */
+void reachable_judge(struct finding *f, const struct host *host, const struct check *check,
+	const struct err *error, int64_t at_ms, int64_t connect_ms);
+
+#endif
