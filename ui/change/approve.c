@@ -159,7 +159,7 @@ static const char *missing(const struct approve *p)
 	if (strspn(why, " \n") == strlen(why))
 		return "write a reason: it goes into the commit message";
 	if (!p->confirming)
-		return "check the reason, then press tab to confirm";
+		return "check the reason, then press tab to go on";
 	if (!str_empty(p->confirm) && strcmp(field_text(&p->typed), p->confirm) != 0)
 		return "type the name exactly as shown";
 	return NULL;

@@ -313,9 +313,12 @@ struct review_page *review_current(struct app *a)
 
 static void approve(const struct call *c)
 {
-	const char *why = blocked(c->app, c->state);
+	struct review_page *r = c->state;
+	const char *why = blocked(c->app, r);
 
-	if (why)
+	if (why && why == r->forbidden) /* a freeze or a limit may have ended since the review */
+		app_error(c->app, "approve: forbidden (press a to check again): %s", why);
+	else if (why)
 		app_error(c->app, "approve: %s", why);
 	else
 		app_open(c->app, &page_approve, &c->subject);
