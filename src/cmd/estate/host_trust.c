@@ -68,8 +68,8 @@ static int fetch(struct cmd *c, struct client *client, struct err *e)
 	if (client_call(client, REQUEST_TRUST, args, NULL, NULL, &d, e))
 		return -1;
 	if (fingerprint && !str_eq(doc_get_str(d, "fingerprint", ""), fingerprint))
-		return err_set(e, ERR_CONFLICT, "%s shows %s", owner(d),
-			doc_get_str(d, "fingerprint", "?"));
+		return err_set(e, ERR_CONFLICT, "%s shows %s, not the fingerprint that you gave",
+			owner(d), doc_get_str(d, "fingerprint", "?"));
 	if (fingerprint)
 		return accept_key(c, client, d, e);
 	if (cmd_json(c)) {
@@ -78,10 +78,15 @@ static int fetch(struct cmd *c, struct client *client, struct err *e)
 	}
 	print(d);
 	known = doc_get_str(d, "known", "?");
-	if (str_eq(known, "known") || str_eq(known, "revoked") || !console_is_terminal() ||
-		!console_ask_word(
-			"compare it with what the host's console says; type its name to trust it:",
-			owner(d)))
+	if (str_eq(known, "known") || str_eq(known, "revoked"))
+		return 0;
+	if (!console_is_terminal()) {
+		out_note("it is not trusted yet: run this on a terminal, or give --fingerprint");
+		return 0;
+	}
+	if (!console_ask_word(
+		    "compare it with what the host's console says; type its name to trust it:",
+		    owner(d)))
 		return 0;
 	return accept_key(c, client, d, e) ? -1 : doc_get(d, "jump") != NULL;
 }
