@@ -297,7 +297,8 @@ object.
 	silences [id, kind, file, hosts, tags, checks, items, by, reason, from, until]
 
 *silence ack, waive, maintenance, end*
-	count and until, if a silence starts; commit, if waivers.yml changes
+	count and until, if a silence starts; ids, unless it is a waiver; commit, if
+	waivers.yml changes
 
 *host enrol*
 	accepted, hosts [host, enrolled, error, notes, findings (a count by state)].

@@ -90,7 +90,7 @@ extern const struct request_row request_table[REQUEST_COUNT];
 /* Return REQUEST_COUNT for an unknown name. */
 enum request request_parse(const char *name);
 bool request_allowed(enum request r, enum role role);
-/* The same as a refusal (ERR_REFUSED) that names the roles that may. r must be a known request. */
+/* Fail with ERR_REFUSED unless `role` may send r, which must be a known request. */
 int request_authorize(enum request r, enum role role, struct err *e) WARN_UNUSED;
 /* True if the request has one of these flags. */
 bool request_is(enum request r, unsigned flags);

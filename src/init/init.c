@@ -145,7 +145,7 @@ static void tell_next(const struct plan *p)
 	out_printf("next: ");
 	if (!str_eq(p->dir, "."))
 		out_printf("cd %s && ", p->dir);
-	out_printf("opsdeck%s", p->found.n ? " enrol --all" : "");
+	out_printf("opsdeck%s", p->found.n ? " host enrol --all" : "");
 	if (p->ssh_config)
 		out_printf(" --from-ssh-config=%s", p->ssh_config);
 	out_printf("\n");

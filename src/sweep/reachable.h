@@ -1,6 +1,6 @@
 /*
  * The built-in check `reachable`, which is judged from the connection itself. One failure makes a
- * host unreachable; notify/decide.h decides how long it must stay so before anybody is told.
+ * host unreachable; notify/decide.h decides when that becomes a message.
  */
 #ifndef OPSDECK_SWEEP_REACHABLE_H
 #define OPSDECK_SWEEP_REACHABLE_H

@@ -36,7 +36,8 @@ const struct cmd_row cmd_freeze = {
 	.help = "stop all changes at once, or allow them again",
 	.description = "A change that is being applied stops before its next command and is rolled"
 		       " back. No change can be approved until `opsdeck freeze --off`, even if the"
-		       " server restarts or its store is lost.",
+		       " server restarts or its store is lost. Drift can still be adopted, since "
+		       "that changes no host.",
 	.example = "opsdeck freeze -m \"the rack is moving\"",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_off, &opt_reason),

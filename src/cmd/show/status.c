@@ -162,8 +162,8 @@ static void print_counts(const struct snapshot *s)
 		out_printf("%zu maintenance  ", s->silences[SILENCE_MAINTENANCE]);
 	if (not_checked)
 		out_printf("%zu not checked yet  ", not_checked);
-	out_printf("%zu proposals waiting  oldest check %s\n\n", waiting(s),
-		out_age(age, sizeof age, oldest(s)));
+	out_printf("%zu proposal%s waiting  oldest check %s\n\n", waiting(s),
+		waiting(s) == 1 ? "" : "s", out_age(age, sizeof age, oldest(s)));
 }
 
 static int run_status(struct cmd *c, struct err *e)
