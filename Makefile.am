@@ -17,7 +17,7 @@ EXTRA_PROGRAMS =
 EXTRA_DIST =
 CLEANFILES =
 EXTRA_DIST += quickstart .ci/run .clang-format .editorconfig ARCHITECTURE.md CONTRIBUTING.md \
-	checks demo refs runbooks themes
+	checks demo refs runbooks steps themes
 
 # Automake would add what was built in tests/.
 dist-hook:
@@ -90,7 +90,7 @@ dist_examples_SCRIPTS = examples/apprise-channel
 
 # What ships as data. A check, runbook or theme is a matter of its own files alone, so they are found,
 # not listed. Samples are for the tests and not installed.
-DATA_DIRS = checks demo refs runbooks themes
+DATA_DIRS = checks demo refs runbooks steps themes
 DATA_FIND = find -H $(DATA_DIRS) -type f ! -name '*~' ! -path checks/table.sh
 install-data-local:
 	@cd $(srcdir) && $(DATA_FIND) ! -path '*/samples/*' ! -path '*/expected/*' | \

@@ -36,7 +36,7 @@ events:
           content: |
             192.0.2.14 nas.example.org
             192.0.2.45 print.example.org
-        - {service: pihole-FTL.service, do: reload, host: dns2}
+        - {unit: pihole-FTL.service, do: reload, host: dns2}
       verify: [{check: pihole, host: dns2}]
   - {at: 2026-11-23T10:05:00Z, approve: P-38, why: Both resolvers must give the same answer.}
   - {at: 2026-11-23T12:00:00Z, sweep: all}
@@ -49,7 +49,7 @@ events:
     propose:
       title: install the new firmware
       reason: The release notes mention a memory leak, and gw was short of memory at 13:20.
-      steps: [{service: firmware-update.service, do: restart, host: gw}]
+      steps: [{unit: firmware-update.service, do: restart, host: gw}]
       verify: [{check: wireguard, host: gw}]
   - {at: 2026-11-23T16:20:00Z, reject: P-39, why: A failed update would lock me out. Wait until I am on site.}
   - {at: 2026-11-23T17:00:00Z, sweep: all}
@@ -82,7 +82,7 @@ events:
                 image: deluan/navidrome:0.58
               caddy:
                 image: caddy:2.10
-        - {service: media.service, do: restart, host: media}
+        - {unit: media.service, do: restart, host: media}
       verify: [{check: containers, host: media}]
   - {at: 2026-11-24T06:40:00Z, sweep: {pve2: null, ci2: null, siem: null}}
   # The cluster keeps its quorum by the vote of qnet.
@@ -93,8 +93,8 @@ events:
       reason: A restore test that was stopped at 22:40 left its lock, so the backup at 23:10 ended at once.
       runbook: restic
       steps:
-        - {service: restic-unlock.service, do: restart, host: nas}
-        - {service: restic-backup.service, do: restart, host: nas}
+        - {unit: restic-unlock.service, do: restart, host: nas}
+        - {unit: restic-backup.service, do: restart, host: nas}
       verify: [{check: restic, host: nas}]
   - {at: 2026-11-24T07:11:48Z, sweep: all}
 

@@ -8,8 +8,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/cleanup.h"
+#include "base/mem.h"
 #include "cmd/cmd.h"
+#include "estate/runner/kind.h"
 #include "ui/keymap/action.h"
 
 /* Escape scdoc's markup. What stands between backticks becomes bold. */
@@ -98,7 +101,40 @@ static void print_keys(void)
 	}
 }
 
-int main(void)
+static void print_kind(const struct step_kind *k)
+{
+	CLEANUP(buf_finish) struct buf usage = {0};
+
+	step_kind_usage(&usage, k);
+	printf("*%s*\n", k->name);
+	print_literal(buf_str(&usage));
+	printf("\t");
+	print_escaped(k->about);
+	printf("\n\n\t*%s*: ", k->name);
+	print_escaped(k->object.help);
+	for (size_t i = 0; i < k->param_count; i++) {
+		printf("++\n*%s*: ", k->params[i].name);
+		print_escaped(k->params[i].help);
+	}
+	printf("++\n*timeout*: %llds by default\n\n", (long long)k->timeout_ms / 1000);
+}
+
+static int print_kinds(const char *datadir)
+{
+	struct catalogue *c = xcalloc(1, sizeof *c);
+	struct err e;
+	int rc = kind_add_shipped(c, datadir, &e);
+
+	if (rc)
+		fprintf(stderr, "%s\n", e.msg);
+	for (size_t i = 0; i < c->kind_count; i++)
+		print_kind(&c->kinds[i]);
+	catalogue_free(c);
+	return rc;
+}
+
+/* The argument is the top of the source tree. */
+int main(int argc, char **argv)
 {
 	CLEANUP_FREE char *line = NULL;
 	size_t size = 0;
@@ -110,6 +146,9 @@ int main(void)
 			print_options("", common_options);
 			printf("Without a command, opsdeck also takes these:\n\n");
 			print_options("", cockpit_options);
+		} else if (!strcmp(line, "@KINDS@\n")) {
+			if (print_kinds(argc > 1 ? argv[1] : "."))
+				return 1;
 		} else if (!strcmp(line, "@KEYS@\n")) {
 			print_keys();
 		} else {

@@ -10,7 +10,9 @@ man_MANS = \
 	man/opsdeck-repo.5 \
 	man/opsdeck-serve.5 \
 	man/opsdeck-silences.5 \
-	man/opsdeck-mcp.7
+	man/opsdeck-step.5 \
+	man/opsdeck-mcp.7 \
+	man/opsdeck-runner.7
 CLEANFILES += $(man_MANS)
 EXTRA_DIST += $(man_MANS:=.scd)
 
@@ -18,8 +20,8 @@ noinst_PROGRAMS += man/generate
 man_generate_LDADD = libui.a libcore.a $(CORE_LIBS)
 
 # A first line of '\" t tells man that the page may have tables. scdoc does not write it.
-$(man_MANS): %: %.scd man/generate$(EXEEXT)
-	$(AM_V_GEN)man/generate$(EXEEXT) <$< >$@.in && printf '%s\n' "'\\\" t" >$@.tmp && \
+$(man_MANS): %: %.scd man/generate$(EXEEXT) $(wildcard $(srcdir)/steps/*.yml)
+	$(AM_V_GEN)man/generate$(EXEEXT) $(srcdir) <$< >$@.in && printf '%s\n' "'\\\" t" >$@.tmp && \
 		$(SCDOC) <$@.in >>$@.tmp && rm $@.in && mv $@.tmp $@
 
 # For tests/program/guide.sh.

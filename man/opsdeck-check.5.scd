@@ -241,8 +241,8 @@ nagios
 	and its performance data become metrics.
 
 tar
-	A list of {path, type, mode, uid, gid, link, size, sha256, text}. A file that is
-	managed as secret has secret: true; keep its text out of the facts. If *yaml* is
+	A list of {path, type, mode, uid, gid, link, size, sha256, text}. One of the host's
+	secret_files has secret: true; keep its text out of the facts. If *yaml* is
 	true, the .yml files are also read into "value".
 
 http

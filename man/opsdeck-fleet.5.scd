@@ -6,8 +6,8 @@ opsdeck-fleet - fleet.yml, the hosts of an ops repo
 
 # DESCRIPTION
 
-_fleet.yml_ lists the hosts, selects their checks, and says what a proposal may
-change on them. *opsdeck init* creates it, and *opsdeck host enrol* adds to it.
+_fleet.yml_ lists the hosts and selects their checks. *opsdeck init* creates it,
+and *opsdeck host enrol* adds to it.
 Your own edits take effect when you have committed and accepted them; see
 *opsdeck-repo*(5).
 
@@ -25,11 +25,7 @@ hosts:
     tags: [linux]
     labels: [lab]
     without: [restarts]
-    managed:
-      - {path: /etc/motd, owner: root, group: root, mode: "0644"}
-      - {path: "/etc/sudoers.d/*"}
-    services: [{unit: nginx.service, may: [restart, reload]}]
-    packages: [nginx]
+    secret_files: [/etc/restic/password]
   web2: {address: 192.0.2.12, jump: web1, tags: [linux]}
   myhost:
     transport: local
@@ -92,8 +88,8 @@ hosts:
 	The login that applies changes (opsdeck-apply).
 
 *personal*
-	The approver's own login there (their user name); see PERSONAL LOGIN in
-	*opsdeck-proposal*(5).
+	The approver's own login there (their user name); see PERMITS in
+	*opsdeck-runner*(7).
 
 *sudo*
 	lines (the default): the logins may run what *opsdeck host sudoers* prints.
@@ -136,33 +132,18 @@ hosts:
 
 ## Changing it
 
-*managed*
-	A list of the files that proposals may change. Each has a *path*, and may
-	have an *owner* (root), a *group* (root) and a *mode* ("0644"). If *secret*
-	is true, its content is never shown. *check* may name the check that watches
-	the file, which must run on this host; a proposal still has to list that
-	check under *verify*.
+The file _boundary/HOST_ says what opsdeck may change; see *opsdeck-runner*(7).
 
-	The path FOLDER/\* allows removing any file from that folder. Its sudoers
-	lines let the apply login read, remove and create any file as root.
-
-	opsdeck refuses to change a file if anybody can replace it, or a folder above
-	it, except root, its owner, and members of groups such as sudo, wheel or
-	docker. The review then shows the command that corrects this.
-
-*services*
-	A list of the services that proposals may control. Each has a *unit*, and a
-	list *may* with restart, reload or both.
-
-*packages*
-	A list of the packages that proposals may upgrade.
+*secret_files*
+	A list of the paths of files whose content is never shown.
 
 *scratch_dir*
-	With transport local: a folder in which files are changed without sudo. The
-	tag scratch selects the check "files", which watches this folder.
+	With transport local: a folder to try changes in. For a server under your own
+	account, it is inside the boundary. The tag scratch selects the check "files",
+	which watches this folder.
 
-After you change these keys or the checks of a host, run *opsdeck host enrol* to
-renew its sudoers file.
+After you change the checks of a host, run *opsdeck host enrol* to renew its
+sudoers file.
 
 # CONNECTIONS
 
@@ -213,8 +194,8 @@ key, which must be allowed to forward ports there.
 # WHAT A HOST NEEDS
 
 A host needs an SSH server, such as OpenSSH or dropbear, and a POSIX _/bin/sh_.
-The login shell may be tcsh. To change files, it also needs GNU tar and
-coreutils in _/usr/bin_.
+The login shell may be tcsh. To be changed, it also needs _/proc_ and the usual
+tools of coreutils or BusyBox. The enrolment names those that are missing.
 
 If a check runs a program in _/usr/bin_ or _/usr/sbin_ without sudo and it is
 missing there, the one in _/bin_ or _/sbin_ is used. A check that needs a tool
@@ -222,4 +203,5 @@ or an option that BusyBox lacks is unknown, and says why.
 
 # SEE ALSO
 
-*opsdeck*(1), *opsdeck-check*(5), *opsdeck-serve*(5), *ssh_config*(5)
+*opsdeck*(1), *opsdeck-check*(5), *opsdeck-serve*(5), *opsdeck-runner*(7),
+*ssh_config*(5)

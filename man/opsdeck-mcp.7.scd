@@ -40,7 +40,7 @@ server as well.
 	references of secret files are refused. *grep* takes a literal text.
 
 *boundary*
-	The steps that _fleet.yml_ allows on a host, and the policy's verdict on each.
+	The steps that need no permit on a host, and the policy's verdict on each.
 
 *propose*
 	Send a proposal; see *opsdeck-proposal*(5). With *try*, show the review and the

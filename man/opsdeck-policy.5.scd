@@ -47,12 +47,12 @@ A rule or limit has a *name*, and these keys select the steps that it applies
 to. A key that is left out matches every step.
 
 *kinds*
-	file, reference, command, service or package.
+	The kind of step, such as file, unit, package, command or reference.
 
 *hosts*, *groups*, *tags*
 	The step's host.
 
-*paths*, *services*
+*paths*, *units*
 	Shell patterns for the step's file or unit.
 
 *proposers*
@@ -63,7 +63,8 @@ to. A key that is left out matches every step.
 	Times of day, in the server's time zone.
 
 *destructive*
-	If true, only commands that destroy data, such as rm, dd or mkfs.
+	If true, only steps that stop a unit or remove a package, and commands that
+	destroy data, such as rm, dd or mkfs.
 
 # RULES
 
@@ -89,15 +90,14 @@ auto
 Whatever the rules say, these need at least typed:
 
 - changes to _policy.yml_, _fleet.yml_, _notify.yml_, _waivers.yml_,
-  _maintenance.yml_, the checks, and any _CHECK.except.yml_;
+  _maintenance.yml_, the checks, kinds and boundaries, and any _CHECK.except.yml_;
+- steps outside the boundary, which include all command steps;
+- the installation of packages;
 - files that root runs or that decide who has which rights, and their
   references;
-- commands that mount something, load code or can start a shell;
-- programs such as cp, tar or apt-get, which can change any file;
-- programs, or their input files, outside the folders that only root can change,
-  such as _/usr_ and _/etc_;
-- commands that a sudoers line allows only through a pattern;
-- destructive commands. They are refused if the proposal names no runbook.
+- verify commands that can mount something, load code, start a shell or change any
+  file, or that lie outside the folders that only root can change;
+- destructive steps. They are refused if the proposal names no runbook.
 
 To restore a file to its accepted reference, the rules alone decide, except for
 sudoers, SSH and PAM files.
@@ -164,7 +164,7 @@ to give a new date to the rule that is there. Type "auto" to approve it.
 eligible: {decisions: 10, days: 14}
 rules:
   - name: motd back on web
-    kinds: [file]         # or [service], with services: [UNIT]
+    kinds: [file]         # or [unit], with units: [UNIT]
     from: reference
     paths: [/etc/motd]
     groups: [web]         # or hosts: [HOST]
@@ -187,7 +187,7 @@ store is lost, each auto rule must become eligible again.
 - A finding that is acknowledged, waived or in maintenance, or in which more is
   wrong than the one file or unit.
 - A step that an earlier rule matches, that needs two persons, that a rule, a
-  limit or a freeze forbids, or that needs sudo and has no exact sudoers line.
+  limit or a freeze forbids, or that is outside the boundary.
 - Files with secrets, programs, opsdeck's own files, and all files that are as
   good as root.
 - Files and units whose names belong to sudo, SSH, PAM or other login services,
@@ -212,7 +212,7 @@ too much is broken
 	not know its votes.
 
 reference, check, runbook, boundary or hosts changed
-	The check includes the host's params. The boundary is the host's sudoers
+	The check includes the host's params. The boundary includes the host's sudoers
 	reference, opsdeck's sudoers lines, the address and the apply login.
 
 no operator seen for 7 days

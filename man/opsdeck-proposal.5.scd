@@ -10,10 +10,12 @@ A proposal is a YAML or JSON document that asks for a change. People send it wit
 *opsdeck proposal new*, agents with the tool *propose*. Nothing changes until an
 operator has reviewed and approved it.
 
-A proposal may touch only the files, services and packages that _fleet.yml_
-names for the host. Everybody who may connect to the server can read it, so a
-proposal that contains a secret is refused. If a harmless line is refused, add
-the word opsdeck-allow to it.
+A proposal may ask for any change. What is outside a host's boundary also needs a
+permit from the approver's own login; see *opsdeck-runner*(7).
+
+Everybody who may connect to the server can read a proposal, so one that contains
+a secret is refused. If a harmless line is refused, add the word opsdeck-allow to
+it.
 
 # EXAMPLE
 
@@ -23,7 +25,7 @@ title: Announce the move on web1
 reason: People should know before Friday.
 steps:
   - {file: /etc/motd, host: web1, content: "We move on Friday.\\n"}
-  - {service: nginx.service, do: reload, host: web1}
+  - {unit: nginx.service, do: reload, host: web1}
 verify:
   - {check: services, host: web1, within: 2m, stays: 30s}
 ```
@@ -43,7 +45,8 @@ verify:
 	What must hold afterwards; see VERIFICATION.
 
 *rollback*
-	Steps to run if the change fails. Files are restored without them.
+	More steps to run if the change fails, such as one that takes back a command.
+	The other kinds are rolled back without them.
 
 *runbook*
 	The name of a runbook that describes the change.
@@ -51,40 +54,26 @@ verify:
 *expires*
 	How long the proposal waits for a decision, from 1m to 7d.
 
-*identity*
-	personal runs the change under the approver's login; see PERSONAL LOGIN.
-
 *what_changed*
 	Why a proposal that was rejected is right now; see *opsdeck-mcp*(7).
 
 # STEPS
 
-Each step has one of the following keys. Except for a reference, it also has a
-*host*, or a list of *hosts*.
+A step begins with its kind and names a *host*, or a list of *hosts*. *do* says what
+to do, and *timeout* how long that may take, at most 1h. To add a kind, see
+*opsdeck-step*(5).
 
-*file*
-	Write this file. Its data is in *content* or *content_base64*, or
-	*from_reference* names a file of the ops repo. *owner*, *group* and *mode* must
-	agree with _fleet.yml_. With *absent*: true, remove the file.
+@KINDS@
 
-	*secret*: true is for a file that is managed as secret. Only its size is then
-	shown and committed, and the plan's hash does not help to guess the content.
+The data of a file is in *content* or *content_base64*, or *from_reference* names a
+file of the ops repo. *secret*: true is for one of the host's secret_files. Only its
+size is then shown and committed, and the plan's hash does not help to guess the
+content.
 
-*reference*
-	Write this file of the ops repo, with *content* or *content_base64*; or with
-	*remove*: true, remove it. A proposal cannot copy, replace or remove the
-	reference of a secret file. An agent cannot replace a file that it may not
-	read.
-
-*command*
-	Run this list of a program and its arguments, without a shell. It must exit
-	with the status *expect* (0) within *timeout* (30s, at most 1h).
-
-*service*
-	Control this unit. *do* is restart or reload. It takes a *timeout* too.
-
-*package*
-	Upgrade this package; see PACKAGES.
+A step with the key *reference* has no host. It writes this file of the ops repo, with
+*content* or *content_base64*, or removes it, with *do*: remove. A proposal cannot
+copy, replace or remove the reference of a secret file. An agent cannot replace a file
+that it may not read.
 
 # SHORT PROPOSALS
 
@@ -122,6 +111,9 @@ reason.
 	{note: motd, hosts: [web1], text: Edited by hand on purpose.}
 	```
 
+*boundary*
+	Add this line to the boundary of *host*; see *opsdeck-runner*(7).
+
 *revert*
 	Revert a committed proposal, or the adoption with this commit id. Only for
 	operators.
@@ -131,19 +123,19 @@ reason.
 	{revert: P-1}
 	```
 
-	The new proposal restores the old files and references, runs the rollback
-	steps of the change, and repeats its service steps. It has no verify entries.
-	Its reason names later changes of the same files, and the commands and package
-	upgrades, which are not reverted.
+	The new proposal restores the old files and references, takes back the other
+	steps, runs the rollback steps of the change, and repeats its restarts and
+	reloads. It has no verify entries. Its reason names later changes of the same
+	files. Commands and package upgrades are not reverted, and the review of a
+	change says so beforehand.
 
-	Old files cannot be restored if they held a secret or were larger than
-	512 KiB. To restore a file that was removed from a managed folder, name the
-	file itself under *managed*.
+	An old file cannot be restored if it held a secret, was larger than 512 KiB, or
+	could not be read. The host keeps a copy of it for 30 days.
 
 # VERIFICATION
 
 After the steps, opsdeck logs in again to each changed SSH host, with the read
-login and with the login that applied the change. If a login fails, the change is
+login and with the apply login. If a login fails, the change is
 rolled back over the connection that is still open. If the login still fails
 then, the change is held.
 
@@ -171,9 +163,7 @@ Drift is not ok. To change a setting that a check such as sshd compares with its
 reference, add a *reference* step with the whole new reference. The review warns
 if that step is missing.
 
-A change that fails is rolled back. After restoring files, opsdeck repeats the
-service steps that followed them, unless the proposal has rollback steps for that
-host.
+A change that fails is rolled back; see JOBS in *opsdeck-runner*(7).
 
 # WAVES
 
@@ -225,7 +215,8 @@ partial
 	result for each host.
 
 interrupted, held
-	The server died, or the rollback failed, so the state of a host is not known.
+	A host went down or stayed out of reach, or the rollback failed, so its state is
+	not known.
 	Look at the host, then use *opsdeck proposal resolve*.
 
 resolved
@@ -241,65 +232,31 @@ If a change did not succeed, the subject of its commit begins with "Rolled back"
 title: Upgrade nginx on web1
 reason: It mends a security hole.
 steps:
-  - {package: nginx, host: web1}
-  - {service: nginx.service, do: restart, host: web1}
+  - {package: nginx, do: upgrade, host: web1}
+  - {unit: nginx.service, do: restart, host: web1}
 verify:
   - {check: services, host: web1}
 ```
 
-A package step upgrades one installed package with apt, together with the
-packages that this requires. apt chooses the version from the host's package
-lists, which opsdeck does not refresh. *version* chooses another one, regardless
-of the host's pins. The *timeout* is 10m by default, and at least 2m.
+apt chooses versions from the host's package lists. *version* chooses another one,
+regardless of the host's pins.
 
 The review shows apt's simulation, who holds the dpkg lock, held packages, edited
 configuration files, running services that use the packages, and signs that a
 reboot will be needed. It refuses an upgrade that would remove or downgrade a
 package or change a held one, and a host on which dpkg has not finished. The
-proposal becomes outdated if the simulation, the list of edited files or the
-availability of the old versions changes.
+proposal becomes outdated if the simulation changes.
 
-apt waits up to 60 seconds for the lock. Questions get their default answers, and
-edited configuration files are kept. A package may restart its own services;
-opsdeck restarts only what a service step names, and never reboots. The record
-lists the installed versions, the kept files, the services that stopped or still
-need a restart, and whether a reboot is needed.
+apt waits up to 60 seconds for the lock, and is never killed. Questions get their
+default answers. A package may restart its own services; opsdeck restarts only what
+a unit step names, and never reboots. The record lists the installed versions, the
+kept files, the services that stopped or were not restarted, and whether a reboot is
+needed.
 
-A rollback installs the old version of the named package. Other packages go back
-only if that version requires it, and new ones stay installed. To restart a
-service afterwards, add a rollback step. If the package lists no longer have the
-old version, the review warns you, and a failed change is held.
-
-The sudoers lines let the apply login install any version of the named packages
-and their dependencies that the host's archives offer. They let the read login
-search the memory maps (not the memory) of all processes. With sudo's log_input,
-apt can install only its own choice of version, and a rollback fails.
-
-# PERSONAL LOGIN
-
-With *identity*: personal, the steps and the rollback run under the approver's
-own login instead of the apply login. Use this for commands that no sudoers line
-of opsdeck covers.
-
-The approval must be typed, and the text ends with "as myself". Only then does
-the client lend your SSH agent to the server. The server logs in to each host
-first; if that fails, the proposal keeps waiting. When the change ends, the
-server closes these logins and gives up the SSH agent. The commit names the logins
-in the trailer Identity.
-
-The login is your user name, or *personal* in _fleet.yml_. Unless it is root,
-sudo must let it run the commands without a password. Keys that are restricted
-with ssh-add -h cannot be used. Where the installed ssh makes the connection, it
-also offers any IdentityFile that the server's ssh_config names for the host.
-
-Files and services must still be named in _fleet.yml_, and the read login still
-reads files and verifies. Afterwards the apply login must work too, if it did at
-the approval.
-
-After a restart the server no longer has your SSH agent, so a change that then
-fails its verification is held. *opsdeck proposal resolve* restores files with
-the apply login, and runs no command of the plan.
+If the package lists no longer have an old version, the review warns you, and a
+failed change is held.
 
 # SEE ALSO
 
-*opsdeck*(1), *opsdeck-fleet*(5), *opsdeck-policy*(5)
+*opsdeck*(1), *opsdeck-fleet*(5), *opsdeck-policy*(5), *opsdeck-step*(5),
+*opsdeck-runner*(7)

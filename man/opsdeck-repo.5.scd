@@ -21,8 +21,11 @@ _notify.yml_
 _waivers.yml_, _maintenance.yml_
 	See *opsdeck-silences*(5).
 
-_checks/_
-	Your own checks; see *opsdeck-check*(5).
+_boundary/_
+	What opsdeck may change on each host; see *opsdeck-runner*(7).
+
+_checks/_, _steps/_
+	Your own checks and kinds of step; see *opsdeck-check*(5) and *opsdeck-step*(5).
 
 _refs/_, _runbooks/_, _memory/_
 	References, runbooks and notes; see below.
@@ -120,7 +123,7 @@ Verify, Roll back, Stop and wake somebody.
 Its steps are the list items that begin with [ ]. In the cockpit, you can tick a
 step, and propose the code block that follows it. Each line of the block is one
 command and runs without a shell: quotes work, but pipes, variables and patterns
-are refused. "systemctl restart UNIT" and "systemctl reload UNIT" become service
+are refused. "systemctl restart UNIT" and "systemctl reload UNIT" become unit
 steps. A word in CAPITALS is a placeholder.
 
 # NOTES

@@ -173,12 +173,12 @@ the exit status is 1.
   linux also requires that at least half of its checks fit; the others go to
   *without*.
 . It shows the changes to _fleet.yml_, including your uncommitted ones, and each
-  different sudoers file once. After each screen, answer a to print the rest, or q
+  different boundary and sudoers file once. After each screen, answer a to print the rest, or q
   to decline.
-. It installs the sudoers file, with one call of sudo on each host. A root login
-  needs none. If a host refuses your password, you are asked for a password for that
+. It installs the runner and the sudoers file, with one call of sudo on each host. A
+  root login needs no sudoers file. If a host refuses your password, you are asked for a password for that
   host alone. Enrol a host by itself if it must not see the password of the others.
-. It commits _fleet.yml_ with your git, has the server accept that commit, and offers
+. It commits _fleet.yml_ and the boundaries with your git, has the server accept that commit, and offers
   to adopt the live state for the checks that have no reference yet. It never adopts
   drift.
 
@@ -196,10 +196,11 @@ NOPASSWD: ALL, the host gets "sudo: all" in _fleet.yml_ instead of a sudoers fil
 Each later enrolment checks that this still holds. To get the file anyway, write
 "sudo: lines".
 
-_/etc/sudoers.d_ becomes a managed folder, so that a proposal can remove a stray file.
-This makes the apply login as good as root without a password. To avoid that, remove
-the entry from _fleet.yml_ and enrol the host again. On the machine that runs opsdeck,
-your own account never gets this right.
+## The boundary
+
+A new host gets a boundary that lets opsdeck read its sudoers files, upgrade its
+packages, and restart or reload the services that were found. Later enrolments install
+the file as you have edited it; see *opsdeck-runner*(7).
 
 ## The sudoers file
 
@@ -284,7 +285,7 @@ object.
 
 *proposal review*
 	id, title, state, plan, review_hash, review [kind, old, new,
-	text], verdict {action, rule, reason, confirm, boundary_ok, boundary}, reason,
+	text], verdict {action, rule, reason, confirm, outside}, reason,
 	runbook, hosts, expires_ms
 
 *drift restore*, and the other *proposal* commands
@@ -440,7 +441,8 @@ _$XDG_STATE_HOME/opsdeck/\*.visit_
 
 *opsdeck-check*(5), *opsdeck-cockpit*(5), *opsdeck-fleet*(5), *opsdeck-notify*(5),
 *opsdeck-policy*(5), *opsdeck-proposal*(5), *opsdeck-repo*(5), *opsdeck-serve*(5),
-*opsdeck-silences*(5), *opsdeck-mcp*(7), *git*(1), *ssh*(1), *sudoers*(5)
+*opsdeck-silences*(5), *opsdeck-step*(5), *opsdeck-mcp*(7), *opsdeck-runner*(7),
+*git*(1), *ssh*(1), *sudoers*(5)
 
 The guide, the glossary and the security model are in the folder _docs_ of the source,
 which the package installs in _/usr/share/doc/opsdeck_.

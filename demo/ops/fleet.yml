@@ -7,7 +7,6 @@ hosts:
     transport: replay
     replay: hosts/gw
     tags: [linux, wireguard]
-    services: [{unit: firmware-update.service, may: [restart]}]
   pve1: {transport: replay, replay: hosts/pve1, tags: [linux, proxmox, cluster]}
   pve2: {transport: replay, replay: hosts/pve2, tags: [linux, proxmox, cluster]}
   qnet: {transport: replay, replay: hosts/qnet, tags: [linux]}
@@ -21,37 +20,29 @@ hosts:
     replay: hosts/nas
     tags: [linux, zfs, restic, ups]
     params: {restic_repo: /mnt/restic, restic_password_file: /etc/restic/password, backup_hours: 24, ups: [rack]}
-    services: [{unit: restic-unlock.service, may: [restart]}, {unit: restic-backup.service, may: [restart]}]
   dns1: {transport: replay, replay: hosts/dns1, tags: [linux, pihole]}
   dns2:
     transport: replay
     replay: hosts/dns2
     tags: [linux, pihole]
-    managed: [{path: /etc/pihole/custom.list}]
-    services: [{unit: pihole-FTL.service, may: [reload]}]
   media:
     transport: replay
     replay: hosts/media
     tags: [linux, containers]
-    managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}, {path: /srv/media/compose.yml}]
-    services: [{unit: media.service, may: [restart]}]
   web1:
     transport: replay
     replay: hosts/web1
     tags: [linux, containers]
     labels: [web]
-    managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   web2:
     transport: replay
     replay: hosts/web2
     tags: [linux, containers]
     labels: [web]
-    managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   git:
     transport: replay
     replay: hosts/git
     tags: [linux, containers]
-    managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   ci1: {transport: replay, replay: hosts/ci1, tags: [linux]}
   ci2:
     transport: replay
@@ -66,14 +57,12 @@ hosts:
     replay: hosts/db1
     tags: [linux, restic]
     params: {restic_repo: /mnt/restic, restic_password_file: /etc/restic/password, backup_hours: 24}
-    managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   mon: {transport: replay, replay: hosts/mon, tags: [linux, containers]}
   mail:
     transport: replay
     replay: hosts/mail
     tags: [linux, tls]
     params: {tls_endpoints: [mail.example.org]}
-    managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   pbx: {transport: replay, replay: hosts/pbx, tags: [linux]}
   print: {transport: replay, replay: hosts/print, tags: [linux, cups]}
   agent: {transport: replay, replay: hosts/agent, tags: [linux]}
@@ -81,12 +70,10 @@ hosts:
     transport: replay
     replay: hosts/sync
     tags: [linux]
-    managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   docs:
     transport: replay
     replay: hosts/docs
     tags: [linux, containers]
-    managed: [{path: /etc/sudoers.d/backup, mode: "0440", check: sudoers}]
   siem:
     transport: replay
     replay: hosts/siem

@@ -9,7 +9,7 @@
 #include "base/event/loop.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "change/apply/personal.h"
+#include "change/apply/waves.h"
 #include "change/approval/rejections.h"
 #include "change/approval/review.h"
 #include "change/eligibility/eligibility.h"
@@ -23,29 +23,25 @@
 
 /* ---- approve ---- */
 
-static void on_logged_in(struct req *r, struct personal *logins);
-
 /*
- * A personal plan comes here twice. The first time nothing is stored: logging in as the approver
- * takes time, so everything is checked again afterwards. Takes `logins`.
+ * {id, review_hash, reason or taken, typed?, ticked?, nonce?} -> as change_answer, when it has
+ * ended. If the approver must leave permits, the first answer asks for them, and nothing is stored.
+ * That takes time, so everything is checked again when the approval comes back with their nonce.
  */
-static int approve(struct req *r, struct personal *logins, struct err *e)
+int handle_approve(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	CLEANUP(change_finish) struct change c = {0};
 	const char *id = req_str(r, "id", e);
+	struct doc *permits = NULL;
 
-	if (!id || change_load(core, id, &c, e)) {
-		personal_free(logins);
+	if (!id || change_load(core, id, &c, e) || change_take_approval(&c, r, e) ||
+		change_preflight(core, &c, e))
 		return -1;
-	}
-	c.personal = logins;
-	if (logins && changes_of(core)->run)
-		return err_set(e, ERR_BUSY, "another change has begun; try again when it is done");
-	if (change_take_approval(&c, r, e) || change_preflight(core, &c, e))
-		return -1;
-	if (c.p.personal && !c.row.decision.waits && !logins)
-		personal_log_in(r, &c.p, on_logged_in);
+	if (!c.row.decision.waits && !doc_get(r->args, "nonce"))
+		permits = change_ask_permits(core, &c);
+	if (permits)
+		req_answer(r, permits);
 	else if (change_store_approval(core, &c, r, e))
 		return -1;
 	else if (c.row.decision.waits)
@@ -53,20 +49,6 @@ static int approve(struct req *r, struct personal *logins, struct err *e)
 	else
 		change_run_start(core, &c, r);
 	return 0;
-}
-
-static void on_logged_in(struct req *r, struct personal *logins)
-{
-	struct err e = {0};
-
-	if (approve(r, logins, &e))
-		req_fail(r, &e);
-}
-
-/* {id, shown, reason or taken, typed?, ticked?} -> as change_answer, when it has ended */
-int handle_approve(struct req *r, struct err *e)
-{
-	return approve(r, NULL, e);
 }
 
 /* ---- withdraw, reject ---- */
@@ -169,6 +151,8 @@ int handle_resolve(struct req *r, struct err *e)
 	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
 		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to resolve", id,
 			proposal_state_name(c.row.p.state));
+	if (binding_check_size(&c, e))
+		return -1;
 	change_run_resolve(r->core, &c, doc_get_bool(r->args, "rollback", false), reason, r);
 	return 0;
 }
@@ -220,7 +204,7 @@ static void set_state(struct server_core *core, const struct snap_proposal *p,
 	log_failure(core, p->id, rc, &e);
 }
 
-/* Retry the commit, or continue after the last step that is known to be done. */
+/* Retry the commit, or ask the hosts how far the change has come. */
 static void resume(struct server_core *core, const struct snap_proposal *p)
 {
 	CLEANUP(change_finish) struct change c = {0};
@@ -229,7 +213,7 @@ static void resume(struct server_core *core, const struct snap_proposal *p)
 
 	if (changes_of(core)->run || !core->estate)
 		return;
-	rc = change_load(core, p->id, &c, &e);
+	rc = change_load(core, p->id, &c, &e) ? -1 : binding_check_size(&c, &e);
 	if (rc == 0 && p->unrecorded)
 		/* A commit that waits for its approver's signature is no failure. */
 		rc = change_commit(core, &c, NULL, NULL, &e) && !change_is_unsigned(&c.row) ? -1
@@ -255,15 +239,8 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 		set_state(core, p, PROPOSAL_OUTDATED,
 			"the server stopped before anything was applied: review it and approve it "
 			"again");
-	else if (p->state == PROPOSAL_APPLYING)
-		set_state(core, p, PROPOSAL_INTERRUPTED,
-			"the server stopped while applying it: check the hosts, then resolve");
-	else if (p->state == PROPOSAL_FAILED)
-		set_state(core, p, PROPOSAL_HELD,
-			"the server stopped while rolling it back: check the hosts, then "
-			"resolve");
-	else if (p->state == PROPOSAL_APPLIED || p->state == PROPOSAL_WAVE_DONE ||
-		 p->state == PROPOSAL_VERIFIED)
+	else if (p->state == PROPOSAL_APPLYING || p->state == PROPOSAL_APPLIED ||
+		 p->state == PROPOSAL_FAILED || waves_passed(p->state))
 		resume(core, p);
 }
 

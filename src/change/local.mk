@@ -2,13 +2,15 @@ libcore_a_SOURCES += \
 	src/change/change.c src/change/change.h \
 	src/change/explain.c \
 	src/change/apply/apply.c src/change/apply/apply.h \
-	src/change/apply/commands.c src/change/apply/commands.h \
-	src/change/apply/path_safety.c src/change/apply/path_safety.h \
-	src/change/apply/personal.c src/change/apply/personal.h \
+	src/change/apply/jobs.c src/change/apply/jobs.h \
+	src/change/apply/request.c src/change/apply/request.h \
 	src/change/apply/targets.c src/change/apply/targets.h \
-	src/change/apply/upgrade.c src/change/apply/upgrade.h \
-	src/change/apply/upgrade_facts.c src/change/apply/upgrade_facts.h \
-	src/change/apply/upgrade_text.c \
+	src/change/apply/waves.c src/change/apply/waves.h \
+	src/change/approval/approval.c \
+	src/change/approval/drift.c \
+	src/change/approval/permits.c \
+	src/change/approval/rejections.c src/change/approval/rejections.h \
+	src/change/approval/review.c src/change/approval/review.h \
 	src/change/auto/auto.c src/change/auto/auto.h \
 	src/change/auto/request.c \
 	src/change/eligibility/eligibility.h \
@@ -22,26 +24,20 @@ libcore_a_SOURCES += \
 	src/change/policy/policy.c src/change/policy/policy.h \
 	src/change/policy/review_text.c \
 	src/change/policy/step.c \
-	src/change/policy/waves.c src/change/policy/waves.h \
 	src/change/propose/adopt_step.c \
 	src/change/propose/options.c \
 	src/change/propose/propose.c src/change/propose/propose.h \
 	src/change/propose/restore.c \
 	src/change/propose/revert.c \
 	src/change/propose/shorthand.c \
-	src/change/approval/approval.c \
-	src/change/approval/drift.c \
-	src/change/approval/rejections.c src/change/approval/rejections.h \
-	src/change/approval/review.c src/change/approval/review.h \
-	src/change/approval/visudo.c \
 	src/change/run/commit.c \
 	src/change/run/expect.c \
 	src/change/run/login.c \
 	src/change/run/run.c src/change/run/run.h \
 	src/change/run/verify.c \
-	src/change/state/archives.c \
 	src/change/state/binding.c \
 	src/change/state/facts.c \
+	src/change/state/path_safety.c src/change/state/path_safety.h \
 	src/change/state/programs.c src/change/state/programs.h \
 	src/change/state/restores.c \
 	src/change/state/state.c src/change/state/state.h

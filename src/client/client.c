@@ -14,7 +14,6 @@
 #include "base/event/sock.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "model/proposal/proposal.h"
 #include "rpc/wire.h"
 
 #define READ_CHUNK 16384
@@ -28,7 +27,6 @@ struct pending {
 
 struct client {
 	int fd;
-	int agent_fd; /* goes to the server with the next bytes; or -1 */
 	struct wire_in in;
 	struct buf out;
 	struct pending *pending;
@@ -56,7 +54,6 @@ int client_open(struct client **out, const char *socket, struct err *e)
 		return -1;
 	c = xcalloc(1, sizeof *c);
 	c->fd = fd;
-	c->agent_fd = -1;
 	*out = c;
 	return 0;
 }
@@ -82,7 +79,6 @@ static void destroy(struct client *c)
 	loop_io_del(c->io);
 	loop_timer_del(c->fail_timer);
 	close(c->fd);
-	sock_close(&c->agent_fd);
 	wire_in_finish(&c->in);
 	buf_finish(&c->out);
 	free(c->pending);
@@ -115,10 +111,8 @@ static void set_broken(struct client *c, enum err_code code, const char *why)
 static void flush(struct client *c)
 {
 	while (c->out.len && !c->broken) {
-		ssize_t n = sock_send(c->fd, c->out.data, c->out.len, c->agent_fd);
+		ssize_t n = send(c->fd, c->out.data, c->out.len, MSG_NOSIGNAL);
 
-		if (n >= 0)
-			sock_close(&c->agent_fd);
 		if (n > 0)
 			buf_consume(&c->out, (size_t)n);
 		else if (n < 0 && errno == EINTR)
@@ -278,15 +272,6 @@ static void on_fail_timer(void *arg)
 	handle_messages(c);
 }
 
-/* Only what the operator typed decides this: a server cannot ask for the agent. */
-static void lend_agent(struct client *c, const struct doc *approval)
-{
-	if (!str_ends(doc_get_str(approval, "typed", NULL), CONFIRM_PERSONAL))
-		return;
-	sock_close(&c->agent_fd);
-	c->agent_fd = sock_connect_now(getenv("SSH_AUTH_SOCK"));
-}
-
 void client_send(struct client *c, enum request request, struct doc *args,
 	client_progress_fn *progress_fn, client_answer_fn *answer, void *arg)
 {
@@ -295,8 +280,6 @@ void client_send(struct client *c, enum request request, struct doc *args,
 	*p = (struct pending){
 		.id = ++c->last_id, .progress = progress_fn, .answer = answer, .arg = arg};
 	if (!c->broken) {
-		if (request == REQUEST_APPROVE)
-			lend_agent(c, args);
 		wire_put_request(&c->out, p->id, request, args);
 		flush(c);
 	} else if (c->loop && !c->fail_timer) {

@@ -61,8 +61,7 @@ typedef void client_closed_fn(void *arg, const struct err *why);
 void client_attach(struct client *c, struct loop *loop, client_news_fn *news,
 	client_closed_fn *closed, void *arg);
 /* Takes ownership of args (may be NULL). `progress` may be NULL. The loop calls `answer`, never
- * client_send itself. An approval whose `typed` ends with CONFIRM_PERSONAL takes a connection to
- * $SSH_AUTH_SOCK with it. */
+ * client_send itself. */
 void client_send(struct client *c, enum request request, struct doc *args,
 	client_progress_fn *progress, client_answer_fn *answer, void *arg);
 

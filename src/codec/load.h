@@ -64,13 +64,6 @@ int load_patience(const struct load *l, const struct doc *map, const char *what,
 /* A number of bytes, "64K" or "1M". */
 int load_bytes(const struct load *l, const struct doc *map, const char *what, const char *key,
 	size_t max, size_t *out) WARN_UNUSED;
-/* The keys `owner`, `group` and `mode` of a file; the defaults are root, root and 0644. Here *owner
- * and *group are overwritten without being freed. */
-int load_ownership(const struct load *l, const struct doc *map, const char *what, char **owner,
-	char **group, unsigned *mode) WARN_UNUSED;
-/* A systemd unit that can be restarted: nginx.service. Required. */
-int load_unit(const struct load *l, const struct doc *map, const char *what, const char *key,
-	char **out) WARN_UNUSED;
 /* A command: at least one word, of which the first is an absolute path. */
 int load_argv(const struct load *l, const struct doc *map, const char *what, const char *key,
 	struct strs *out) WARN_UNUSED;

@@ -86,8 +86,6 @@ struct server_core {
 			   * an operator must confirm it before anything is approved */
 	unsigned char estate_key[32]; /* for redaction tokens */
 	bool on_demand;
-	struct strs kept;    /* temporary files that the running change keeps next to its targets:
-			      * not drift */
 	int holds;	     /* see core_hold */
 	int64_t holds_taken; /* since the start, to notice a change that came and went */
 	bool stopping;
@@ -151,7 +149,6 @@ struct req {
 	const char *user;	  /* login name, or the decimal uid; owned by the request */
 	const struct doc *args;	  /* a map; untrusted */
 	struct server_conn *conn; /* NULL after the client disconnected */
-	int agent_fd;		  /* an approver's connection to their SSH agent, owned; or -1 */
 	bool fetched;		  /* the remote was fetched for it */
 	bool must_fetch; /* its handler failed for want of that: fetch, and call it again */
 	int64_t id;

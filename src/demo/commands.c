@@ -3,12 +3,16 @@
 #include "demo/commands.h"
 
 #include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
 
-#include "base/event/child.h"
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "demo/world.h"
+#include "estate/proposal/job.h"
+#include "estate/runner/runner.h"
+#include "model/proposal/proposal.h"
 #include "port/replay.h"
 #include "port/transport.h"
 
@@ -17,6 +21,8 @@ struct commands {
 	struct loop *loop;
 	struct world *world;
 	struct transport_run *runs;
+	struct job *undo; /* for each job that has run, one that takes it back */
+	size_t undo_count, undo_cap;
 };
 
 /* A result that waits for the loop to deliver it. */
@@ -28,109 +34,143 @@ struct transport_run {
 	void *arg;
 };
 
-/* True if the script ends by calling this command through the gate of estate/sudo/wrapper.h. */
-static bool asks_for(const struct transport_spec *spec, const struct strs *argv)
-{
-	CLEANUP(buf_finish) struct buf end = {0};
+/* ---- what a runner would answer. No kind ever runs here. ---- */
 
-	buf_adds(&end, "\"\" ");
-	shell_quote_argv(&end, argv);
-	buf_adds(&end, "; }");
-	return argv->n && str_ends(spec->script, buf_str(&end));
+static void add_encoded(struct buf *out, const char *key, const char *text, size_t n)
+{
+	buf_addf(out, "%s ", key);
+	base64_encode(out, text, n);
+	buf_addc(out, '\n');
 }
 
-/* Set argv to the command for a managed file that the script asks for; false if there is none. */
-static bool find_file_command(struct strs *argv, const struct transport_spec *spec)
+static void add_hash(struct buf *out, const char *key, const char *text)
 {
-	const struct host *h = spec->host;
+	char hash[SHA256_HEX];
 
-	strs_split(argv, "/usr/bin/tar --numeric-owner -cf - -C /etc sudoers sudoers.d", ' ');
-	for (size_t i = 0; i < h->managed_count * MANAGED_ACT_COUNT && !asks_for(spec, argv); i++) {
-		const struct managed *m = &h->managed[i / MANAGED_ACT_COUNT];
+	sha256_hex(hash, text, strlen(text));
+	buf_addf(out, "%s %s\n", key, hash);
+}
 
-		strs_finish(argv);
-		if (!managed_is_folder(m)) /* a folder's commands read paths from stdin */
-			managed_argv(argv, m, (enum managed_act)(i % MANAGED_ACT_COUNT));
+static void look_at_file(struct buf *out, const char *host, const char *name)
+{
+	CLEANUP_FREE char *path = world_path(host, name);
+	CLEANUP(buf_finish) struct buf text = {0}, state = {0}, show = {0};
+	struct stat st;
+
+	if (stat(path, &st) || file_read(&text, path, BUF_MAX_DEFAULT, NULL)) {
+		buf_adds(&state, "absent");
+		buf_adds(&show, "note a new file\nrollback the file is removed");
+	} else {
+		buf_addf(&state, "owner 0:0\nmode %04o\n", st.st_mode & 0777);
+		add_hash(&state, "content", buf_str(&text));
+		buf_addf(&show,
+			"note now 0:0, %04o\nrollback the present content, owner and mode come "
+			"back",
+			st.st_mode & 0777);
 	}
-	return asks_for(spec, argv);
+	add_encoded(out, "state", state.data, state.len);
+	add_encoded(out, "show", show.data, show.len);
+	add_encoded(out, "content", buf_str(&text), text.len);
 }
 
-/* The managed unit that the script restarts or reloads, or NULL. */
-static const char *find_unit(const struct transport_spec *spec)
+/* `lines` is the request. */
+static int look(struct buf *out, const struct host *h, const struct strs *lines, struct err *e)
 {
-	const char *found = NULL;
+	add_hash(out, "boundary", h->boundary);
+	for (size_t i = 1; i < lines->n && *lines->v[i]; i++) {
+		CLEANUP(strs_finish) struct strs words = {0};
+		CLEANUP_FREE char *show = NULL;
 
-	for (size_t i = 0; i < 2 * spec->host->service_count; i++) {
-		const char *unit = spec->host->services[i / 2].unit;
-		CLEANUP(strs_finish) struct strs argv = {0};
-
-		service_argv(&argv, unit, i % 2 ? "reload" : "restart");
-		if (asks_for(spec, &argv))
-			found = unit;
+		strs_split(&words, lines->v[i], ' ');
+		if (!str_eq(words.v[0], KIND_FILE) && !str_starts(lines->v[i], "unit re"))
+			return err_set(e, ERR_REFUSED,
+				"the demo runs no commands: it only changes files and restarts "
+				"services");
+		buf_adds(out, "step\n");
+		if (str_eq(words.v[0], KIND_FILE)) {
+			look_at_file(out, h->name, words.v[2]);
+			continue;
+		}
+		show = xasprintf("revert %s %s\n%s%s%s", words.v[1], words.v[2],
+			i > 1 ? "rollback " : "", i > 1 ? words.v[1] : "",
+			i > 1 ? " it again" : "");
+		add_encoded(out, "show", show, strlen(show));
 	}
-	return found;
+	return 0;
 }
 
-/* Move all paths below the host's folder, and leave out owners and attributes. */
-static void confine(struct strs *out, const struct strs *argv, const char *host)
+/* Add the step that undoes it to `undo`, unless that is NULL. */
+static int run_step(struct world *w, const struct job *j, const struct job_step *s,
+	struct job *undo, struct err *e)
 {
-	static const char *const tar[] = {WORLD_TAR, NULL};
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP_FREE char *path = NULL;
+	struct job_step *back =
+		undo ? ARR_ADD(undo->steps, undo->step_count, undo->step_cap) : NULL;
 
-	strs_add(out, argv->v[0]);
-	for (size_t i = 1; str_eq(argv->v[0], tar[0]) && tar[i]; i++)
-		strs_add(out, tar[i]);
-	for (size_t i = 1; i < argv->n; i++) {
-		const char *word = argv->v[i];
-		bool is_input = str_ends(argv->v[0], "/install") && i == argv->n - 2;
-
-		if (str_eq(word, "-o") || str_eq(word, "-g"))
-			i++;
-		else if (*word == '/' && !is_input)
-			strs_take(out, world_path(host, word));
-		else if (!str_eq(word, "--acls") && !str_eq(word, "--xattrs"))
-			strs_add(out, word);
-	}
+	strs_split(&words, s->words, ' ');
+	if (back)
+		back->words = xstrdup(s->words);
+	if (!str_eq(words.v[0], KIND_FILE))
+		return world_restart(w, j->host, words.v[2], e);
+	path = world_path(j->host, words.v[2]);
+	if (back)
+		back->has_data = !file_read(&back->data, path, BUF_MAX_DEFAULT, NULL);
+	return world_set_file(j->host, words.v[2], s->has_data ? buf_str(&s->data) : NULL, e);
 }
 
-static int run_file_command(
-	struct transport_result *r, const struct transport_spec *spec, const struct strs *argv)
+static int start_job(struct buf *out, struct commands *c, const char *text, struct err *e)
 {
-	struct strs confined = {0};
-	struct child_result c = {0};
-	int rc;
+	struct job *undo = ARR_ADD(c->undo, c->undo_count, c->undo_cap);
+	CLEANUP(job_finish) struct job j = {0};
 
-	confine(&confined, argv, spec->host->name);
-	rc = child_run(&c,
-		&(struct child_spec){.argv = (const char *const *)confined.v,
-			.input = spec->input,
-			.input_len = spec->input_len},
-		&r->error);
-	strs_finish(&confined);
-	r->out = c.out;
-	r->err = c.err;
-	r->exit_status = c.exit_status;
-	if (rc || spec->identity == IDENTITY_READ)
-		return rc;
-	return world_record_sudoers(spec->host->name, &r->error);
-}
-
-static int run(struct transport_result *r, struct world *w, const struct transport_spec *spec)
-{
-	const char *unit = find_unit(spec);
-	CLEANUP(strs_finish) struct strs argv = {0};
-	int rc;
-
-	if (replay_reach(spec->host->replay, &r->error))
+	if (job_decode(&j, text, strlen(text), e))
 		return -1;
-	if (unit)
-		return world_restart(w, spec->host->name, unit, &r->error);
-	if (find_file_command(&argv, spec))
-		rc = run_file_command(r, spec, &argv);
-	else
-		rc = err_set(&r->error, ERR_REFUSED,
-			"the demo runs no commands: it only changes managed files and services");
-	return rc;
+	undo->name = xstrdup(j.name);
+	undo->host = xstrdup(j.host);
+	for (size_t i = 0; i < j.step_count && !j.steps[i].rollback; i++) {
+		if (run_step(c->world, &j, &j.steps[i], undo, e))
+			return -1;
+		buf_addf(out, "event apply %zu 0 %zu\n", i + 1, 40 + 10 * i);
+	}
+	buf_adds(out, "idle applied\n");
+	return 0;
 }
+
+static int undo_job(struct buf *out, struct commands *c, const char *name, struct err *e)
+{
+	for (const struct job *j = c->undo; j < c->undo + c->undo_count; j++)
+		for (size_t i = 0; str_eq(j->name, name) && i < j->step_count; i++)
+			if (run_step(c->world, j, &j->steps[i], NULL, e))
+				return -1;
+	buf_adds(out, "idle end undone\n");
+	return 0;
+}
+
+static int run(struct transport_result *r, struct commands *c, const struct transport_spec *spec)
+{
+	CLEANUP_FREE char *input = xstrndup(spec->input ? spec->input : "", spec->input_len);
+	CLEANUP(strs_finish) struct strs lines = {0}, words = {0};
+	struct err *e = &r->error;
+
+	if (replay_reach(spec->host->replay, e))
+		return -1;
+	strs_split(&lines, input, '\n');
+	strs_split(&words, lines.n ? lines.v[0] : "", ' ');
+	if (words.n < 2)
+		return err_set(e, ERR_REFUSED, "the demo runs no commands");
+	buf_adds(&r->out, "opsdeck-host " RUNNER_VERSION "\n");
+	if (str_eq(words.v[1], "look"))
+		return look(&r->out, spec->host, &lines, e);
+	if (str_eq(words.v[1], "start"))
+		return start_job(&r->out, c, strchr(input, '\n') + 1, e);
+	if (str_eq(words.v[1], "undo"))
+		return undo_job(&r->out, c, words.v[2], e);
+	buf_adds(&r->out, "idle end kept\n");
+	return 0;
+}
+
+/* ---- the transport ---- */
 
 static void cancel(struct transport_run *r)
 {
@@ -162,7 +202,7 @@ static struct transport_run *start(
 	if (r->next)
 		r->next->link = &r->next;
 	c->runs = r;
-	r->result.started = r->result.ended = run(&r->result, c->world, spec) == 0;
+	r->result.started = r->result.ended = run(&r->result, c, spec) == 0;
 	r->timer = loop_timer_add(c->loop, 0, deliver, r);
 	return r;
 }
@@ -179,6 +219,9 @@ static void free_commands(struct transport *t)
 
 	while (c->runs)
 		cancel(c->runs);
+	for (size_t i = 0; i < c->undo_count; i++)
+		job_finish(&c->undo[i]);
+	free(c->undo);
 }
 
 struct transport *commands_transport_new(struct loop *loop, struct world *w)

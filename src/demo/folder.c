@@ -9,6 +9,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/strs.h"
 #include "codec/doc.h"
 #include "port/repo/repo.h"
 
@@ -26,31 +27,36 @@ static int link_data(const char *data, const char *below, const char *name, stru
 
 static int make_repo(const char *data, int64_t at_ms, struct err *e)
 {
-	struct repo_change files[] = {{.path = "fleet.yml"}, {.path = "policy.yml"}};
-	enum { COUNT = sizeof files / sizeof *files };
-	struct buf texts[COUNT] = {0};
+	CLEANUP_FREE char *ops = path_join(data, "demo/ops"),
+			  *boundaries = path_join(ops, "boundary");
+	CLEANUP(strs_finish) struct strs hosts = {0}, paths = {0}, texts = {0};
+	CLEANUP_FREE struct repo_change *files = NULL;
 	bool made;
-	int rc = 0;
 
-	for (size_t i = 0; !rc && i < COUNT; i++) {
-		CLEANUP_FREE char *path = xasprintf("%s/demo/ops/%s", data, files[i].path);
+	if (dir_list(&hosts, boundaries, e))
+		return -1;
+	strs_split(&paths, "fleet.yml policy.yml", ' ');
+	for (size_t i = 0; i < hosts.n; i++)
+		strs_addf(&paths, "boundary/%s", hosts.v[i]);
+	files = xcalloc(paths.n, sizeof *files);
+	for (size_t i = 0; i < paths.n; i++) {
+		CLEANUP_FREE char *path = path_join(ops, paths.v[i]);
+		CLEANUP(buf_finish) struct buf text = {0};
 
-		rc = file_read(&texts[i], path, BUF_MAX_DEFAULT, e);
-		files[i].bytes = buf_str(&texts[i]);
-		files[i].len = texts[i].len;
+		if (file_read(&text, path, BUF_MAX_DEFAULT, e))
+			return -1;
+		strs_add(&texts, buf_str(&text));
+		files[i] = (struct repo_change){
+			.path = paths.v[i], .bytes = texts.v[i], .len = text.len};
 	}
-	if (!rc)
-		rc = repo_init(
-			FOLDER_REPO, files, COUNT, "init: watch the hosts\n", at_ms, &made, e);
-	for (size_t i = 0; i < COUNT; i++)
-		buf_finish(&texts[i]);
-	return rc;
+	return repo_init(FOLDER_REPO, files, paths.n, "init: watch the hosts\n", at_ms, &made, e);
 }
 
 int folder_fill(const char *data, const struct doc *checks, int64_t at_ms, struct err *e)
 {
 	if (file_write(".gitconfig", git_config, strlen(git_config), 0600, e) ||
-		dir_make("data/checks", 0700, e) || link_data(data, "", "runbooks", e))
+		dir_make("data/checks", 0700, e) || link_data(data, "", "runbooks", e) ||
+		link_data(data, "", "steps", e))
 		return -1;
 	for (size_t i = 0; i < doc_len(checks); i++)
 		if (link_data(data, "checks/", doc_str(doc_at(checks, i)), e))

@@ -115,11 +115,13 @@ int world_age(const struct world *w, const char *host, struct err *e)
 
 /* ---- scenes ---- */
 
-int world_record_sudoers(const char *host, struct err *e)
+/* Record the sample of the check sudoers again, after the host's files have changed. */
+static int record_sudoers(const char *host, struct err *e)
 {
 	CLEANUP_FREE char *etc = world_path(host, "/etc"),
 			  *to = xasprintf("hosts/%s/sudoers.tree.out", host);
-	const char *argv[] = {WORLD_TAR, "-cf", to, "-C", etc, "sudoers", "sudoers.d", NULL};
+	const char *argv[] = {"/usr/bin/tar", "--owner=root:0", "--group=root:0", "--numeric-owner",
+		"-cf", to, "-C", etc, "sudoers", "sudoers.d", NULL};
 	CLEANUP(child_result_finish) struct child_result r = {0};
 
 	if (child_run(&r, &(struct child_spec){.argv = argv}, e))
@@ -134,6 +136,17 @@ static int set_file(const char *host, const char *name, const char *text, struct
 	if (dir_make(dir, 0755, e))
 		return -1;
 	return put(path, text, str_starts(name, SUDOERS) ? 0440 : 0644, e);
+}
+
+int world_set_file(const char *host, const char *name, const char *text, struct err *e)
+{
+	CLEANUP_FREE char *path = world_path(host, name);
+
+	if (!text)
+		unlink(path);
+	else if (set_file(host, name, text, e))
+		return -1;
+	return str_starts(name, SUDOERS) ? record_sudoers(host, e) : 0;
 }
 
 static int set_sample(
@@ -168,7 +181,7 @@ static int show(struct world *w, const char *host, const struct doc *scene, stru
 			return -1;
 		sudoers |= str_starts(name, SUDOERS);
 	}
-	return sudoers ? world_record_sudoers(host, e) : 0;
+	return sudoers ? record_sudoers(host, e) : 0;
 }
 
 int world_show(struct world *w, const char *host, const char *scene, struct err *e)

@@ -31,13 +31,10 @@ int world_show(struct world *w, const char *host, const char *scene, struct err 
 int world_restart(struct world *w, const char *host, const char *unit, struct err *e) WARN_UNUSED;
 /* Bring the figures and dates in a host's samples up to the present time. */
 int world_age(const struct world *w, const char *host, struct err *e) WARN_UNUSED;
-/* Record the sample of the check sudoers again, after the host's files have changed. */
-int world_record_sudoers(const char *host, struct err *e) WARN_UNUSED;
+/* Write a host's file with this absolute path, or with NULL remove it. */
+int world_set_file(const char *host, const char *name, const char *text, struct err *e) WARN_UNUSED;
 
 /* Where a host's file with this absolute path is. Heap. */
 char *world_path(const char *host, const char *path);
-
-/* The start of a tar command for which all files belong to root. */
-#define WORLD_TAR "/usr/bin/tar", "--owner=root:0", "--group=root:0", "--numeric-owner"
 
 #endif

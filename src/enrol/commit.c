@@ -1,11 +1,14 @@
 #include "config.h"
 
+#include <string.h>
 #include <unistd.h>
 
 #include "base/event/child.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "client/client.h"
 #include "client/sign.h"
+#include "codec/fields.h"
 #include "codec/redact/secret.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
@@ -97,17 +100,22 @@ int enrol_read_repo(struct enrol *en, struct err *e)
 
 int enrol_check_commit(const struct enrol *en, struct err *e)
 {
-	const struct repo_change file = {
-		.path = "fleet.yml", .bytes = buf_str(&en->new_text), .len = en->new_text.len};
+	CLEANUP(strmap_finish) struct strmap files = {0};
+	CLEANUP_FREE struct repo_change *v = NULL;
 
-	if (str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text)))
-		return 0;
-	if (secret_scan(file.path, file.bytes, file.len, e))
-		return -1;
-	return opsrepo_validate(en->repo, en->head.tip, &file, 1, estate_datadir(), e);
+	enrol_changed_files(&files, en);
+	v = xcalloc(files.keys.n + 1, sizeof *v);
+	for (size_t i = 0; i < files.keys.n; i++) {
+		v[i] = (struct repo_change){.path = files.keys.v[i],
+			.bytes = files.values.v[i],
+			.len = strlen(files.values.v[i])};
+		if (secret_scan(v[i].path, v[i].bytes, v[i].len, e))
+			return -1;
+	}
+	return opsrepo_validate(en->repo, en->head.tip, v, files.keys.n, estate_datadir(), e);
 }
 
-static struct doc *edit_args(const struct enrol *en)
+static struct doc *edit_args(const struct enrol *en, const struct strmap *files)
 {
 	struct doc *args = doc_new_map();
 	CLEANUP(buf_finish) struct buf title = {0}, why = {0};
@@ -122,27 +130,52 @@ static struct doc *edit_args(const struct enrol *en)
 	else
 		buf_addf(&title, "fleet: enrol %zu hosts", n);
 	doc_set_str(args, "parent", en->head.tip);
-	doc_set_str(args, "content", buf_str(&en->new_text));
+	doc_set(args, "files", strmap_to_doc(files));
 	doc_set_str(args, "title", buf_str(&title));
 	doc_set_str(args, "reason", buf_str(&why));
 	return args;
 }
 
-/* The server wants the file unstaged in its own repo; a clone can pull only if it is staged. */
+static int save_boundaries(const struct enrol *en, const struct strmap *files, struct err *e)
+{
+	for (size_t i = 0; i < files->keys.n; i++) {
+		CLEANUP_FREE char *path = path_join(en->dir, files->keys.v[i]),
+				  *dir = path_dir(path);
+		const char *text = files->values.v[i];
+
+		if (!str_eq(files->keys.v[i], "fleet.yml") &&
+			(dir_make(dir, 0777, e) || file_write(path, text, strlen(text), 0644, e)))
+			return -1;
+	}
+	return 0;
+}
+
+static int git_on(
+	const struct enrol *en, const char *command, const struct strs *paths, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	strs_split(&words, command, ' ');
+	strs_copy(&words, paths);
+	return git(en, (const char *const *)words.v, e);
+}
+
+/* The server wants the files unstaged in its own repo; a clone can pull only if they are staged. */
 int enrol_commit(struct enrol *en, struct err *e)
 {
-	static const char *const unstage[] = {"reset", "-q", "--", "fleet.yml", NULL};
-	static const char *const stage[] = {"add", "--", "fleet.yml", NULL};
+	CLEANUP(strmap_finish) struct strmap files = {0};
 	CLEANUP(doc_freep) struct doc *result = NULL;
 
-	if (fleet_edit_save(en->dir, &en->work_text, &en->new_text, e))
+	enrol_changed_files(&files, en);
+	if (fleet_edit_save(en->dir, &en->work_text, &en->new_text, e) ||
+		save_boundaries(en, &files, e))
 		return -1;
-	if (str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text)))
+	if (!files.keys.n)
 		return 0;
-	if (git(en, unstage, e) ||
-		sign_call(en->client, REQUEST_EDIT_FLEET, edit_args(en), en->dir, NULL, NULL,
-			&result, e) ||
-		git(en, stage, e) || enrol_pull(en, e))
+	if (git_on(en, "reset -q --", &files.keys, e) ||
+		sign_call(en->client, REQUEST_EDIT_FLEET, edit_args(en, &files), en->dir, NULL,
+			NULL, &result, e) ||
+		git_on(en, "add --", &files.keys, e) || enrol_pull(en, e))
 		return -1;
 	repo_head_finish(&en->head);
 	return repo_head(en->repo, &en->head, e);

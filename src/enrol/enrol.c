@@ -31,6 +31,9 @@ static void enrol_finish(struct enrol *en)
 		doc_free(h->scan.checks);
 		doc_free(h->route);
 		doc_free(h->changes);
+		strs_finish(&h->lacks);
+		strs_finish(&h->found_lines);
+		free(h->boundary);
 		strs_finish(&h->notes);
 		strs_finish(&h->former_tags);
 	}

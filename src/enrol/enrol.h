@@ -1,7 +1,8 @@
 /*
  * Enrolment brings hosts into the fleet. This folder decides how a new host is reached and its key
- * trusted, which logins, tags and sudoers file it gets, and what is written to fleet.yml. It logs
- * in with the operator's own ssh, and shows every change before it makes it. Read steps.h next.
+ * trusted, which logins, tags, sudoers file and boundary it gets, and what is written to fleet.yml.
+ * It logs in with the operator's own ssh, and shows every change before it makes it. Read steps.h
+ * next. permit.h uses the same way to a host when a change needs a permit.
  */
 #ifndef OPSDECK_ENROL_ENROL_H
 #define OPSDECK_ENROL_ENROL_H

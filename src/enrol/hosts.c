@@ -214,8 +214,14 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 		fleet_fit(en->fleet, buf_str(text), text->len, en->accepted->catalogue, NULL, e))
 		return -1;
 	user_for_local_hosts(en->fleet, doc_get_bool(en->server, "on_demand", false));
-	for (size_t i = 0; i < en->host_count; i++)
-		en->hosts[i]->host = fleet_host(en->fleet, en->hosts[i]->name);
+	for (size_t i = 0; i < en->host_count; i++) {
+		struct enrol_host *h = en->hosts[i];
+
+		h->host = fleet_host(en->fleet, h->name);
+		if (h->host)
+			en->fleet->hosts[h->host - en->fleet->hosts].boundary =
+				xstrdup(h->boundary);
+	}
 	return 0;
 }
 

@@ -7,6 +7,7 @@
 #include "enrol/enrol.h"
 #include "enrol/own_sudo.h"
 #include "enrol/steps.h"
+#include "estate/runner/runner.h"
 #include "estate/sudo/install.h"
 #include "estate/sudo/sudoers.h"
 #include "setup/accounts.h"
@@ -123,7 +124,7 @@ static int job_init(
 					   h->name, buf_str(&j->ssh_config), NULL});
 	}
 	if (!host_uses_sudo(h->host))
-		return 0;
+		return h->boundary ? sudoers_installer(&j->there, c, &host, e) : 0;
 	if (h->try_all)
 		host.sudo = SUDO_LINES;
 	if ((h->try_all && add_all_branch(&j->there, c, h, e)) ||
@@ -143,6 +144,23 @@ static void show_groups(struct buf *out, struct doc *texts, const char *title)
 		buf_addf(out, "\n--- %s %s\n%s", title, doc_str(doc_value(texts, i)),
 			doc_key(texts, i));
 	doc_free(texts);
+}
+
+/* A kind of the ops repo is code that root will run, even before an approval. */
+static void show_runner(struct buf *out, const struct enrol *en)
+{
+	const struct catalogue *c = en->accepted->catalogue;
+	struct doc *boundaries = doc_new_map();
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		if (h->boundary)
+			enrol_group(boundaries, *h->boundary ? h->boundary : "(empty)\n", h->name);
+	for (size_t i = 0; doc_len(boundaries) && i < c->kind_count; i++)
+		if (!c->kinds[i].shipped)
+			buf_addf(out, "\n--- your own kind %s, which root runs\n%s",
+				c->kinds[i].name, c->kinds[i].script);
+	show_groups(out, boundaries, "the runner in " RUNNER_DIR ", and this boundary/HOST, for");
 }
 
 bool enrol_show_install(struct buf *out, struct enrol *en)
@@ -165,6 +183,7 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 	show_groups(out, keys, "accounts (made if missing) and the server's keys on");
 	show_groups(out, configs, SSH_CONFIG " of this machine, for");
 	show_groups(out, sudoers, SUDOERS_FILE " on");
+	show_runner(out, en);
 	return any;
 }
 
@@ -179,8 +198,15 @@ static int job_run(
 		return -1;
 	if (!j->there.len)
 		return 0;
-	return own_sudo_run(sudo, h->machine, h->name, buf_str(&j->there),
-		h->host->sudo != SUDO_NONE, said, &h->error);
+	if (!own_sudo_run(sudo, h->machine, h->name, buf_str(&j->there), h->host->sudo != SUDO_NONE,
+		    said, &h->error))
+		return 0;
+	if (h->error.code == ERR_REFUSED && str_starts(h->error.msg, "sudo ")) {
+		struct err why = h->error;
+
+		err_set(&h->error, why.code, "%.500s, or use --no-sudo", why.msg);
+	}
+	return -1;
 }
 
 void enrol_install(struct enrol *en)

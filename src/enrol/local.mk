@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/enrol/boundary.c \
 	src/enrol/commit.c \
 	src/enrol/enrol.c src/enrol/enrol.h \
 	src/enrol/hosts.c \
@@ -6,5 +7,6 @@ libcore_a_SOURCES += \
 	src/enrol/login.c \
 	src/enrol/own_ssh.c src/enrol/own_ssh.h \
 	src/enrol/own_sudo.c src/enrol/own_sudo.h \
+	src/enrol/permit.c src/enrol/permit.h \
 	src/enrol/plan.c \
 	src/enrol/steps.h

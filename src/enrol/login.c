@@ -12,8 +12,8 @@
 #include "console/out.h"
 #include "console/tool.h"
 #include "enrol/steps.h"
+#include "estate/runner/runner.h"
 #include "port/ssh/hostkey/known_hosts.h"
-#include "server/keys.h"
 
 #define SSH_FAILED 255
 #define DEADLINE_MS 60000
@@ -209,8 +209,21 @@ static void login_command(
 
 	shell_assign(&script, "reader", h->host->user[IDENTITY_READ]);
 	shell_assign(&script, "apply", h->host->user[IDENTITY_APPLY]);
+	shell_assign(&script, "tools", RUNNER_TOOLS);
 	buf_adds(&script, probe);
 	own_ssh_command(argv, input, h->machine, mode, buf_str(&script));
+}
+
+/* Replace `out` by the rest of each line that starts with the prefix. */
+static void take_lines(struct strs *out, const struct buf *text, const char *prefix)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_finish(out);
+	strs_split(&lines, buf_str(text), '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (str_starts(lines.v[i], prefix))
+			strs_add(out, lines.v[i] + strlen(prefix));
 }
 
 static void take_login(struct enrol_host *h, const struct child_result *r)
@@ -218,6 +231,8 @@ static void take_login(struct enrol_host *h, const struct child_result *r)
 	h->error = (struct err){0};
 	h->has_sudo = strstr(buf_str(&r->out), "opsdeck:sudo\n");
 	h->has_accounts = strstr(buf_str(&r->out), "opsdeck:accounts\n");
+	take_lines(&h->lacks, &r->out, "opsdeck:lacks ");
+	take_lines(&h->found_lines, &r->out, "opsdeck:line ");
 	if (!strstr(buf_str(&r->out), "opsdeck:in\n"))
 		ssh_failed(&h->error, h->name, r);
 }

@@ -18,7 +18,6 @@
 #include "import/sshconfig.h"
 #include "init/ssh.h"
 #include "port/ssh/hostkey/known_hosts.h"
-#include "server/keys.h"
 
 #define FILE_MAX ((size_t)8 << 20)
 #define SETTINGS_MS 30000

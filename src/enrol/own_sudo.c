@@ -58,6 +58,9 @@ static int answer_prompt(struct dialogue *d, struct err *e)
 				d->name)
 		      : xasprintf("%s refused that. sudo password for this host only:", d->name);
 
+	if (d->shared->withhold)
+		return err_set(
+			e, ERR_REFUSED, "sudo wants a password, but %s", d->shared->withhold);
 	if (!first && !d->shared->worked) /* perhaps a typing error */
 		own_sudo_finish(d->shared);
 	prctl(PR_SET_DUMPABLE, 0); /* keep it from core files and the account's other programs */
@@ -65,9 +68,7 @@ static int answer_prompt(struct dialogue *d, struct err *e)
 	send_text(d, password);
 	explicit_bzero(own, sizeof own);
 	buf_reset(&d->output);
-	return given ? 0
-		     : err_set(e, ERR_REFUSED,
-			       "sudo wants a password: type it on a terminal, or use --no-sudo");
+	return given ? 0 : err_set(e, ERR_REFUSED, "sudo wants a password: type it on a terminal");
 }
 
 static int converse(struct dialogue *d, bool as_root, struct err *e)
@@ -106,7 +107,7 @@ static int judge_end(const struct dialogue *d, int status, struct err *e)
 	if (started)
 		return status ? own_ssh_error(e, ERR_FAIL, started + strlen(STARTED)) : 0;
 	if (strstr(output, " is not allowed to ") || strstr(output, " is not in the sudoers"))
-		return err_set(e, ERR_REFUSED, "sudo gives you no root shell there: use --no-sudo");
+		return err_set(e, ERR_REFUSED, "sudo gives you no root shell there");
 	return own_ssh_error(e, ERR_REFUSED, output);
 }
 

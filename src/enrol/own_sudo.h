@@ -17,7 +17,8 @@ struct machine;
 /* The password that the operator typed for all hosts. Start with {0}. */
 struct own_sudo {
 	char password[PASSWORD_MAX];
-	bool worked; /* on some host */
+	const char *withhold; /* why the next machine must get no password; or NULL */
+	bool worked;	      /* on some host */
 };
 
 /* `m` is NULL for this machine; `name` is for questions. Without `as_root`, or if the login is

@@ -14,7 +14,6 @@
 #include "port/local.h"
 #include "setup/accounts.h"
 
-#define SUDOERS_FOLDER "/etc/sudoers.d/*"
 #define HISTORY_MAX 10000 /* commits */
 #define FLEET_MAX ((size_t)8 << 20)
 
@@ -201,31 +200,6 @@ static void plan_logins(
 			h->changes, identity_name((enum identity)i), make ? accounts[i] : h->login);
 }
 
-/* The first time, allow proposals to remove stray sudoers files. `entry` is that in fleet.yml. */
-static void plan_managed(struct enrol_host *h, const struct doc *entry)
-{
-	const struct doc *old = doc_get(entry, "managed");
-	struct doc *list, *folder;
-
-	if ((h->host->has_found && h->host->sudo != SUDO_NONE) ||
-		!strs_has(&h->scan.paths, "/etc/sudoers"))
-		return;
-	for (size_t i = 0; i < h->host->managed_count; i++) {
-		const struct managed *m = &h->host->managed[i];
-
-		if (str_starts(m->path, "/etc/sudoers.d/") && (m->secret || managed_is_folder(m)))
-			return;
-	}
-	list = doc_len(old) ? doc_copy(old) : doc_new_list();
-	folder = doc_new_map();
-	doc_set_str(folder, "path", SUDOERS_FOLDER);
-	doc_push(list, folder);
-	doc_set(h->changes, "managed", list);
-	if (str_eq(doc_get_str(h->changes, "apply", ""), h->login) && !str_eq(h->login, "root"))
-		strs_addf(&h->notes, "%s can then change /etc/sudoers.d without a password",
-			h->login);
-}
-
 /* Only for the operator's own login. A host that has lines, or asks for them, keeps them. */
 static void plan_all(struct enrol_host *h, const struct doc *entry)
 {
@@ -267,9 +241,8 @@ int enrol_plan(struct enrol *en, struct err *e)
 		sudo = plan_sudo(en, h);
 		plan_logins(en, h, sudo, top);
 		plan_checks(en, h);
-		/* Skip our own account on this machine: any of its programs could become root. */
-		if (sudo && (h->machine || !str_eq(h->host->user[IDENTITY_APPLY], en->me)))
-			plan_managed(h, doc_get(doc_get(top, "hosts"), h->name));
+		if (sudo)
+			enrol_plan_boundary(en, h);
 	}
 	if (enrol_make_fleet(en, e))
 		return -1;

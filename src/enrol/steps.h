@@ -27,7 +27,10 @@ struct enrol_host {
 	struct machine *machine; /* NULL for this machine */
 	const char *login;	 /* the operator's login on the host */
 	bool has_sudo, has_accounts;
-	bool try_all; /* the installer finds out whether `sudo: all` holds */
+	struct strs lacks;	 /* programs that the runner needs */
+	struct strs found_lines; /* for a new boundary: what could be allowed there */
+	char *boundary;		 /* the text that it will have; NULL if it gets no runner */
+	bool try_all;		 /* the installer finds out whether `sudo: all` holds */
 	struct scan_host scan;
 	struct doc *route;	 /* the changes to fleet.yml that lead to the host */
 	struct doc *changes;	 /* all changes to its entry; NULL until they are planned */
@@ -73,15 +76,20 @@ int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED
 /* plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
 int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 
+/* boundary.c: give a host the boundary of the work tree, or a new one. */
+void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h);
+/* Add fleet.yml and the boundaries that differ from the accepted commit: each path with its text.
+ */
+void enrol_changed_files(struct strmap *out, const struct enrol *en);
 /* install.c: append what the hosts would get, and return false if that is nothing. */
 bool enrol_show_install(struct buf *out, struct enrol *en);
 void enrol_install(struct enrol *en);
 
 /* commit.c: read the ops repo, which must be at the accepted commit. */
 int enrol_read_repo(struct enrol *en, struct err *e) WARN_UNUSED;
-/* Fail if the server would not commit new_text. */
+/* Fail if the server would not commit the changed files. */
 int enrol_check_commit(const struct enrol *en, struct err *e) WARN_UNUSED;
-/* Let the server commit new_text. Moves `head`. */
+/* Let the server commit them. Moves `head`. */
 int enrol_commit(struct enrol *en, struct err *e) WARN_UNUSED;
 /* If the work tree is a clone of the server's repo, bring it up to date. */
 int enrol_pull(const struct enrol *en, struct err *e) WARN_UNUSED;

@@ -19,6 +19,8 @@
 #include "estate/note.h"
 #include "estate/notify_rules.h"
 #include "estate/policy.h"
+#include "estate/runner/boundary.h"
+#include "estate/runner/kind.h"
 
 #define FILE_MAX ((size_t)8 << 20)
 #define CHECKS_MAX 1000
@@ -74,7 +76,8 @@ static int load_policy(struct loading *l, struct err *e)
 			return -1;
 		buf_reset(&text);
 	}
-	return policy_read(&l->i->policy, buf_str(&text), text.len, "policy.yml", l->i->fleet, e);
+	return policy_read(&l->i->policy, buf_str(&text), text.len, "policy.yml", l->i->fleet,
+		l->i->problem.code ? NULL : l->i->catalogue, e);
 }
 
 static int load_planned(struct loading *l, enum silence_kind kind, const char *path, struct err *e)
@@ -240,12 +243,65 @@ static int load_catalogue(struct loading *l, struct err *e)
 	const struct estate_source shipped = {.read = estate_dir_read,
 		.list = estate_dir_list,
 		.arg = (void *)(uintptr_t)l->src->datadir}; /* the callbacks do not write */
-	struct catalogue *c = l->i->catalogue = xcalloc(1, sizeof *c);
+	struct catalogue *c = l->i->catalogue;
 
 	if (add_checks(l, l->src, e) || (l->src->datadir && add_checks(l, &shipped, e)))
 		return -1;
 	if (c->check_count)
 		qsort(c->checks, c->check_count, sizeof *c->checks, by_name);
+	return 0;
+}
+
+static void add_kind(struct loading *l, const char *name)
+{
+	CLEANUP_FREE char *path = path_join("steps", name);
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err e = {0};
+
+	if (!read_text(l, path, &text, &e) &&
+		!kind_add(l->i->catalogue, path, buf_str(&text), text.len, &e))
+		return;
+	report(l, &e);
+	if (!l->i->problem.code)
+		l->i->problem = e;
+}
+
+static int load_kinds(struct loading *l, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	l->i->catalogue = xcalloc(1, sizeof *l->i->catalogue);
+	if ((l->src->datadir && kind_add_shipped(l->i->catalogue, l->src->datadir, e)) ||
+		l->src->list(l->src->arg, "steps", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++)
+		if (is_yaml(names.v[i]))
+			add_kind(l, names.v[i]);
+	return 0;
+}
+
+static int load_boundaries(struct loading *l, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct fleet *fleet = l->i->fleet;
+
+	if (l->src->list(l->src->arg, "boundary", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		const struct host *h = fleet_host(fleet, names.v[i]);
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", names.v[i]);
+		CLEANUP(buf_finish) struct buf text = {0};
+		struct err mistake;
+
+		if (!h) /* it may outlive its host, as references do */
+			continue;
+		if (read_text(l, path, &text, e))
+			return -1;
+		if (!l->i->problem.code &&
+			boundary_check(buf_str(&text), text.len, path, l->i->catalogue, &mistake))
+			report_misfit(l, &mistake);
+		fleet->hosts[h - fleet->hosts].boundary = buf_take(&text);
+	}
 	return 0;
 }
 
@@ -324,9 +380,9 @@ static int load_notes(struct loading *l, struct err *e)
 /* Go on after a failure, so that `repo validate` reports all mistakes at once. */
 static int load_all(struct loading *l, struct err *first)
 {
-	static int (*const parts[])(struct loading *, struct err *) = {load_policy, load_waivers,
-		load_windows, load_catalogue, load_fleet_checks, load_rule_tags, load_notify,
-		load_notes};
+	static int (*const parts[])(struct loading *, struct err *) = {load_kinds, load_boundaries,
+		load_policy, load_waivers, load_windows, load_catalogue, load_fleet_checks,
+		load_rule_tags, load_notify, load_notes};
 	int rc = 0;
 
 	if (load_fleet(l, first)) {

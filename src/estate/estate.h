@@ -1,7 +1,8 @@
 /*
  * src/estate/ reads what the ops repo says. Start here: estate_load reads one commit or folder,
- * with the fleet (fleet/fleet.h) and the catalogue of checks (check/check.h). This folder decides
- * what the other files may say: policy.h, notify_rules.h, silences.h, note.h and runbook.h.
+ * with the fleet (fleet/fleet.h), its checks (check/check.h) and its runner (runner/runner.h). This
+ * folder decides what the other files may say: policy.h, notify_rules.h, silences.h, note.h and
+ * runbook.h.
  *
  * Files are read through two callbacks, so this works on a git commit and on a folder.
  */
@@ -43,7 +44,7 @@ struct estate {
 	struct note *notes;	     /* memory/NAME.md, except for broken ones */
 	size_t note_count, note_cap;
 	char *commit;		 /* set by the caller, or NULL */
-	struct err problem;	 /* the first broken check; ERR_NONE if there is none */
+	struct err problem;	 /* the first broken check or kind; ERR_NONE if there is none */
 	struct err note_problem; /* the same for notes */
 	/* The first name that fits nothing: of a tag, a param or a file. A new commit is refused
 	 * for it. An accepted one stays in force, because an upgrade can change the shipped checks.

@@ -18,14 +18,16 @@ libcore_a_SOURCES += \
 	src/estate/fleet/fleet.c src/estate/fleet/fleet.h \
 	src/estate/fleet/jump.c src/estate/fleet/jump.h \
 	src/estate/proposal/concerns.c \
+	src/estate/proposal/job.c src/estate/proposal/job.h \
 	src/estate/proposal/plan.c src/estate/proposal/plan.h \
 	src/estate/proposal/proposal.c src/estate/proposal/proposal.h \
 	src/estate/proposal/review.c src/estate/proposal/review.h \
 	src/estate/proposal/validate.c \
 	src/estate/proposal/write.c \
-	src/estate/sudo/allows.c src/estate/sudo/allows.h \
+	src/estate/runner/boundary.c src/estate/runner/boundary.h \
+	src/estate/runner/kind.c src/estate/runner/kind.h \
+	src/estate/runner/runner.c src/estate/runner/runner.h \
 	src/estate/sudo/install.c src/estate/sudo/install.h \
-	src/estate/sudo/match.c src/estate/sudo/match.h \
 	src/estate/sudo/read.c src/estate/sudo/read.h \
 	src/estate/sudo/sudoers.c src/estate/sudo/sudoers.h \
 	src/estate/sudo/wrapper.c src/estate/sudo/wrapper.h

@@ -11,6 +11,7 @@
 #include "codec/load.h"
 #include "codec/yaml.h"
 #include "model/fleet/as_root.h"
+#include "model/fleet/check.h"
 #include "model/fleet/hours.h"
 
 #define RULES_MAX 500
@@ -23,14 +24,8 @@ struct policy_reader {
 	struct load l;
 	struct policy *p;
 	const struct fleet *fleet;
+	const struct catalogue *catalogue;
 };
-
-static bool is_kind(const char *s)
-{
-	enum step_kind k;
-
-	return step_kind_parse(s, &k);
-}
 
 /* Absolute paths are on hosts, relative ones in the ops repo. */
 static bool is_pattern(const char *s)
@@ -77,7 +72,7 @@ static int read_hours(const struct policy_reader *r, const struct doc *d, const 
 
 /* The keys that say which steps a rule or limit is about. */
 #define SCOPE_KEYS                                                                                 \
-	"name", "kinds", "hosts", "groups", "tags", "paths", "services", "proposers", "hours",     \
+	"name", "kinds", "hosts", "groups", "tags", "paths", "units", "proposers", "hours",        \
 		"destructive"
 
 static int read_scope(const struct policy_reader *r, const struct doc *d, const char *what,
@@ -87,21 +82,17 @@ static int read_scope(const struct policy_reader *r, const struct doc *d, const 
 		struct load_text text;
 		struct strs *out;
 	} lists[] = {
-		{{.key = "kinds",
-			 .max = 16,
-			 .ok = is_kind,
-			 .want = "file, reference, command, service or package"},
-			&out->kinds},
+		{{.key = "kinds", .max = 32, .want = "a kind of step, like file"}, &out->kinds},
 		{{.key = "paths",
 			 .max = 1024,
 			 .ok = is_pattern,
 			 .want = "a path or pattern, like /etc/sudoers.d/*"},
 			&out->paths},
-		{{.key = "services",
+		{{.key = "units",
 			 .max = 256,
 			 .ok = is_unit_pattern,
 			 .want = "a unit or pattern, like nginx.service"},
-			&out->services},
+			&out->units},
 		{{.key = "proposers", .max = LOGIN_MAX, .ok = load_is_login, .want = LOGIN_WANT},
 			&out->proposers},
 	};
@@ -113,6 +104,13 @@ static int read_scope(const struct policy_reader *r, const struct doc *d, const 
 		if (doc_get(d, text.key) && load_texts(&r->l, d, what, &text, true, lists[i].out))
 			return -1;
 	}
+	for (size_t i = 0; r->catalogue && i < out->kinds.n; i++)
+		if (!str_eq(out->kinds.v[i], KIND_REFERENCE) &&
+			!catalogue_kind(r->catalogue, out->kinds.v[i]))
+			return load_err(&r->l, load_item(d, "kinds", i),
+				"%s names the kind \"%s\", which is not in steps/: see "
+				"opsdeck-proposal(5)",
+				what, out->kinds.v[i]);
 	if (read_members(r, d, what, "hosts", &out->hosts) ||
 		read_members(r, d, what, "groups", &out->groups) ||
 		(doc_get(d, "tags") && load_names(&r->l, d, what, "tags", true, &out->tags)))
@@ -172,17 +170,17 @@ static int check_class(const struct policy_reader *r, const struct doc *d, const
 {
 	bool file = strs_has(&s->kinds, "file") && s->paths.n && *s->paths.v[0] == '/' &&
 		    str_eq(doc_get_str(d, "from", NULL), "reference");
-	bool service = strs_has(&s->kinds, "service") && s->services.n && !doc_get(d, "from");
+	bool unit = strs_has(&s->kinds, "unit") && s->units.n && !doc_get(d, "from");
 	const char *object;
 
-	if (s->kinds.n != 1 || s->paths.n + s->services.n != 1 || !(file || service))
+	if (s->kinds.n != 1 || s->paths.n + s->units.n != 1 || !(file || unit))
 		return load_err(&r->l, d,
 			"%s: auto needs `kinds: [file]`, `from: reference` and one path, or "
-			"`kinds: [service]` and one service",
+			"`kinds: [unit]` and one unit",
 			what);
 	if (s->groups.n + s->hosts.n != 1)
 		return load_err(&r->l, d, "%s: auto needs one group or one host", what);
-	object = file ? s->paths.v[0] : s->services.v[0];
+	object = file ? s->paths.v[0] : s->units.v[0];
 	if (never_automatic(object))
 		return load_err(&r->l, d, "%s: %.200s cannot be auto: %s", what, object,
 			never_automatic(object));
@@ -215,8 +213,8 @@ static int read_terms(const struct policy_reader *r, const struct doc *d, const 
 static int read_rule(const struct policy_reader *r, const struct doc *d, size_t no)
 {
 	static const char *const keys[] = {SCOPE_KEYS, "action", NULL};
-	static const char *const auto_keys[] = {"name", "kinds", "from", "paths", "services",
-		"groups", "hosts", "hours", "action", "budget", "sample", "expires", NULL};
+	static const char *const auto_keys[] = {"name", "kinds", "from", "paths", "units", "groups",
+		"hosts", "hours", "action", "budget", "sample", "expires", NULL};
 	const char *actions[ACTION_COUNT + 2] = {[ACTION_COUNT] = "auto"};
 	bool automatic = str_eq(doc_get_str(d, "action", NULL), "auto");
 	struct policy_rule *rule;
@@ -322,9 +320,10 @@ static int read_top(const struct policy_reader *r, const struct doc *top)
 }
 
 int policy_read(struct policy **out, const char *text, size_t n, const char *name,
-	const struct fleet *fleet, struct err *e)
+	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e)
 {
-	struct policy_reader r = {.l = {.name = name, .e = e}, .fleet = fleet};
+	struct policy_reader r = {
+		.l = {.name = name, .e = e}, .fleet = fleet, .catalogue = catalogue};
 	struct doc *top;
 	int rc;
 

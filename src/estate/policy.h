@@ -16,7 +16,7 @@
  * (ERR_INPUT) *out is NULL.
  */
 int policy_read(struct policy **out, const char *text, size_t n, const char *name,
-	const struct fleet *fleet, struct err *e) WARN_UNUSED;
+	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e) WARN_UNUSED;
 
 struct buf;
 

@@ -21,7 +21,7 @@ static const char *line_at(const char *text, int line)
 static int check_edit(const struct buf *text, size_t rule, struct err *e)
 {
 	struct policy *p;
-	bool ok = !policy_read(&p, buf_str(text), text->len, "policy.yml", NULL, e) &&
+	bool ok = !policy_read(&p, buf_str(text), text->len, "policy.yml", NULL, NULL, e) &&
 		  rule < p->rule_count && p->rules[rule].automatic;
 
 	policy_free(p);

@@ -133,15 +133,16 @@ void refs_overlay(struct reference_file **files, size_t *n, const struct proposa
 	size_t skip = strlen(prefix);
 
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
-		if (s->kind != STEP_REFERENCE || !str_starts(s->path, prefix) ||
-			!belongs(s->path + skip, check))
+		if (!step_is(s, KIND_REFERENCE) || !str_starts(s->object, prefix) ||
+			!belongs(s->object + skip, check))
 			continue;
 		for (size_t i = 0; i < *n; i++)
-			if (str_eq(v[i].path, s->path + skip))
+			if (str_eq(v[i].path, s->object + skip))
 				v[i] = v[--*n];
-		if (!s->remove)
-			v[(*n)++] = (struct reference_file){
-				.path = s->path + skip, .data = s->content, .len = s->content_len};
+		if (!step_removes(s))
+			v[(*n)++] = (struct reference_file){.path = s->object + skip,
+				.data = s->content,
+				.len = s->content_len};
 	}
 	qsort(v, *n, sizeof *v, by_path);
 	*files = v;

@@ -146,7 +146,7 @@ static int split_words(struct strs *argv, const char *s, struct err *e)
 	return 0;
 }
 
-/* Restarts and reloads become service steps, which policy and risks know. */
+/* Restarts and reloads become unit steps, which policy and risks know. */
 static struct doc *make_step(const struct strs *argv, const struct strs *hosts)
 {
 	struct doc *step = doc_new_map();
@@ -156,7 +156,7 @@ static struct doc *make_step(const struct strs *argv, const struct strs *hosts)
 		CLEANUP_FREE char *unit =
 			xasprintf("%s%s", argv->v[2], strchr(argv->v[2], '.') ? "" : ".service");
 
-		doc_set_str(step, "service", unit);
+		doc_set_str(step, "unit", unit);
 		doc_set_str(step, "do", argv->v[1]);
 	} else {
 		doc_set_strs(step, "command", argv);

@@ -22,12 +22,9 @@ static const char fleet_yml[] =
 	"    tags: [%2$s]\n"
 	"%3$s%4$s";
 
-static const char example[] =
-	"#  web1:\n"
-	"#    address: 192.0.2.11\n"
-	"#    tags: [linux]\n"
-	"#    managed:\n"
-	"#      - {path: /etc/motd, owner: root, group: root, mode: \"0644\"}\n";
+static const char example[] = "#  web1:\n"
+			      "#    address: 192.0.2.11\n"
+			      "#    tags: [linux]\n";
 
 static const char policy_yml[] =
 	"# The agreement between the people who run these hosts and the agent that helps them. "

@@ -19,30 +19,6 @@ static const struct sample *sample_of(const struct judge_samples *r, const char 
 	return NULL;
 }
 
-static bool is_kept(const struct doc *kept, const struct doc *entry)
-{
-	for (size_t i = 0; i < doc_len(kept); i++)
-		if (str_eq(doc_str(doc_at(kept, i)), path_base(doc_get_str(entry, "path", "."))))
-			return true;
-	return false;
-}
-
-/* Remove files that a running change keeps next to its targets. They are not drift, and the check's
- * program should not see them. */
-static void remove_kept(struct doc **entries, const struct doc *kept)
-{
-	struct doc *rest;
-
-	if (!doc_len(kept) || !*entries)
-		return;
-	rest = doc_new_list();
-	for (size_t i = 0; i < doc_len(*entries); i++)
-		if (!is_kept(kept, doc_at(*entries, i)))
-			doc_push(rest, doc_copy(doc_at(*entries, i)));
-	doc_free(*entries);
-	*entries = rest;
-}
-
 /* True if a JSON or XML document was cut off: the command succeeded and the output starts like one
  * but does not parse. This counts as a failure even for an optional command, because a missing or
  * refusing tool prints nothing like it. */
@@ -64,7 +40,7 @@ static bool is_cut_document(
 }
 
 static void read_command(struct judge_reading *g, const char *name, const struct doc *command,
-	const struct sample *s, const struct redact *redact, const struct doc *kept)
+	const struct sample *s, const struct redact *redact)
 {
 	struct parsed *p = &g->parsed[g->n];
 	struct compare_read *r = &g->reads[g->n];
@@ -74,10 +50,6 @@ static void read_command(struct judge_reading *g, const char *name, const struct
 		parse_sample(p, command, s, redact);
 	else
 		*p = (struct parsed){.state = PARSE_FAILED, .why = xstrdup("was not run")};
-	if (p->raw) {
-		remove_kept(&p->value, kept);
-		remove_kept(&p->raw, kept);
-	}
 	*r = (struct compare_read){.command = name,
 		.item = s ? s->item : NULL,
 		.read = p->state == PARSE_READ,
@@ -123,7 +95,7 @@ static void read_each(struct judge_reading *g, const struct judge_samples *r, co
 
 		if (!str_eq(s->check, r->check) || !str_eq(s->command, name))
 			continue;
-		read_command(g, name, command, s, redact, doc_get(params, "opsdeck_kept"));
+		read_command(g, name, command, s, redact);
 		if (s->item)
 			g->reads[g->n - 1].item_doc = check_each_item(list, s->item);
 	}
@@ -153,8 +125,7 @@ void judge_read(struct judge_reading *g, const struct doc *body, const struct ju
 		if (doc_get(command, "each"))
 			read_each(g, r, name, command, redact, params);
 		else
-			read_command(g, name, command, sample_of(r, name), redact,
-				doc_get(params, "opsdeck_kept"));
+			read_command(g, name, command, sample_of(r, name), redact);
 	}
 }
 

@@ -48,7 +48,8 @@ enum tool_type { TOOL_TEXT, TOOL_NUMBER, TOOL_FLAG, TOOL_MAPS, TOOL_TYPE_COUNT }
 struct tool_arg {
 	const char *name;
 	enum tool_type type;
-	const char *help; /* or NULL */
+	const char *help;		    /* or NULL */
+	void (*more_help)(struct buf *out); /* appends to it; or NULL */
 	bool required;
 };
 

@@ -95,7 +95,7 @@ void report_verdict(struct buf *out, const struct doc *verdict)
 		provenance_data(out, reason, "  because");
 }
 
-/* The steps hold only names from fleet.yml and the catalogue. */
+/* The steps hold only names from the ops repo and the catalogue. */
 void report_options(struct buf *out, const struct doc *options)
 {
 	for (size_t i = 0; i < doc_len(options); i++) {
@@ -287,7 +287,7 @@ static int add_context(struct buf *out, const struct report *r, const struct fin
 		provenance_own(out, "logs shows what is behind this finding");
 	report_options(out, r->options);
 	if (!doc_len(r->options) && finding_state_stands(f->state))
-		provenance_own(out, "boundary lists the steps that %s allows", r->host);
+		provenance_own(out, "boundary lists the steps that need no permit on %s", r->host);
 	return 0;
 }
 

@@ -108,11 +108,12 @@ static int run_boundary(struct call *c, struct err *e)
 	if (c->snapshot->frozen)
 		provenance_operator(&c->out, c->snapshot->frozen, "frozen");
 	report_options(&c->out, doc_get(result, "options"));
+	for (size_t i = 0; i < doc_len(doc_get(result, "kinds")); i++)
+		provenance_operator(&c->out, doc_str(doc_at(doc_get(result, "kinds"), i)), "kind");
 	provenance_own(&c->out,
-		"%s files, services and packages of %s must first be named in fleet.yml",
-		doc_len(doc_get(result, "options")) ? "other" : "all", host);
-	provenance_own(
-		&c->out, "a command that needs root must have a line in refs/%s/sudoers", host);
+		"you may propose other steps too: they are outside boundary/%s, so the operator "
+		"also leaves a permit",
+		host);
 	provenance_own(&c->out, "the rules and limits are in policy.yml");
 	doc_free(result);
 	return add_automatic(c, host, e);
@@ -120,8 +121,8 @@ static int run_boundary(struct call *c, struct err *e)
 
 const struct agent_tool tool_boundary = {
 	.name = "boundary",
-	.help = "List the files, services and packages that a proposal can change on a host, as "
-		"steps, and how the policy judges each: approve or typed (one "
+	.help = "List the steps that need no permit on a host, and how the policy judges each: "
+		"approve or typed (one "
 		"operator), two-person, or forbid. Also says what opsdeck mends by itself.",
 	.args =
 		{

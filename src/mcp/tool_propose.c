@@ -8,7 +8,9 @@
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "codec/doc.h"
+#include "estate/estate.h"
 #include "estate/proposal/review.h"
+#include "estate/runner/kind.h"
 #include "mcp/call.h"
 #include "mcp/report.h"
 #include "store/read.h"
@@ -96,6 +98,20 @@ static int run_propose(struct call *c, struct err *e)
 	return rc;
 }
 
+static void add_kinds(struct buf *out)
+{
+	struct catalogue *c = xcalloc(1, sizeof *c);
+	struct err e;
+
+	if (kind_add_shipped(c, estate_datadir(), &e))
+		buf_addf(out, " (%s)", e.msg);
+	for (size_t i = 0; i < c->kind_count; i++) {
+		buf_adds(out, i ? "; " : " ");
+		step_kind_usage(out, &c->kinds[i]);
+	}
+	catalogue_free(c);
+}
+
 const struct agent_tool tool_propose = {
 	.name = "propose",
 	.help = "Propose a change. If the operator approves it, opsdeck applies it, "
@@ -112,13 +128,10 @@ const struct agent_tool tool_propose = {
 					"reference. "
 					"{note: NAME, text, hosts?, groups?, checks?, until?: "
 					"DATE} keeps what you learned. "
-					"Full steps: {file: PATH, host, content, owner, group, "
-					"mode: \"0644\"}; "
-					"{file: PATH, host, absent: true}; "
-					"{service: UNIT, do: restart or reload, host}; "
-					"{package: NAME, host, version?}; {command: [ARGV], host}; "
+					"{boundary: LINE, host} adds a line to boundary/HOST. "
 					"{reference: PATH in the ops repo, content}. "
-					"hosts: [...] can replace host."},
+					"hosts: [...] can replace host. Steps on a host:",
+				.more_help = add_kinds},
 			{.name = "reason",
 				.help = "why, for the operator and the commit",
 				.required = true},
@@ -128,7 +141,7 @@ const struct agent_tool tool_propose = {
 				.help = "{check, host, within?, stays?} must be ok"},
 			{.name = "rollback",
 				.type = TOOL_MAPS,
-				.help = "service or command steps to run after files are restored"},
+				.help = "steps to run after the others were undone"},
 			{.name = "runbook", .help = "name of the runbook that you follow"},
 			{.name = "what_changed", .help = "after a rejection: why it is right now"},
 			{.name = "expires", .help = "such as 12h"},

@@ -81,7 +81,7 @@ static int read_file(
 	int rc = -1;
 
 	if (fleet_reference_is_secret(fleet, path))
-		return err_set(e, ERR_REFUSED, "%.200s is managed as secret", path);
+		return err_set(e, ERR_REFUSED, "%.200s is secret", path);
 	for (const struct source *s = sources; s < sources + SOURCE_COUNT; s++) {
 		const char *rest;
 		CLEANUP_FREE char *name = NULL;

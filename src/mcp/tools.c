@@ -64,8 +64,14 @@ static struct doc *input_schema(const struct agent_tool *t)
 
 		if (a->type == TOOL_MAPS)
 			doc_set(property, "items", schema_of_type("object"));
-		if (a->help)
-			doc_set_str(property, "description", a->help);
+		if (a->help) {
+			CLEANUP(buf_finish) struct buf help = {0};
+
+			buf_adds(&help, a->help);
+			if (a->more_help)
+				a->more_help(&help);
+			doc_set_str(property, "description", buf_str(&help));
+		}
 		if (a->required)
 			strs_add(&required, a->name);
 		doc_set(properties, a->name, property);

@@ -327,7 +327,7 @@ static void give_steps(struct adopt *a)
 		if (f->data)
 			doc_set(step, "content", doc_new_strn(f->data, f->len));
 		else
-			doc_set_bool(step, "remove", true);
+			doc_set_str(step, "do", "remove");
 		doc_push(steps, step);
 	}
 	doc_set(result, "steps", steps);

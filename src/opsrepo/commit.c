@@ -6,10 +6,12 @@
 
 #include "auth/roles.h"
 #include "base/clock.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "core/core.h"
 #include "estate/runbook.h"
+#include "estate/runner/boundary.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/incoming.h"
 #include "opsrepo/load.h"
@@ -209,10 +211,9 @@ void commit_result_finish(struct commit_result *r)
 	doc_free(TAKE(r->offer));
 }
 
-int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,
-	const char *title, const char *reason, struct err *e)
+static int commit_files(struct commit_result *out, struct req *r, const struct repo_change *files,
+	size_t n, const char *title, const char *reason, struct err *e)
 {
-	const struct repo_change file = {.path = path, .bytes = content, .len = strlen(content)};
 	CLEANUP(decision_finish) struct decision decision = {0};
 
 	*out = (struct commit_result){0};
@@ -223,9 +224,17 @@ int commit_file(struct commit_result *out, struct req *r, const char *path, cons
 		(struct commit_spec){.title = title,
 			.decision = &decision,
 			.parent = r->core->accepted,
-			.paths = &file,
-			.path_count = 1},
+			.paths = files,
+			.path_count = n},
 		e);
+}
+
+int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,
+	const char *title, const char *reason, struct err *e)
+{
+	const struct repo_change file = {.path = path, .bytes = content, .len = strlen(content)};
+
+	return commit_files(out, r, &file, 1, title, reason, e);
 }
 
 void commit_answer(struct req *r, struct commit_result *result)
@@ -240,19 +249,36 @@ void commit_answer(struct req *r, struct commit_result *result)
 	req_answer(r, answer);
 }
 
-/* {parent, content, title, reason} -> as commit_answer. Replace fleet.yml by a text that the
- * operator has seen, and that was made from the one in the commit `parent`. */
+/* {parent, files: {PATH: TEXT}, title, reason} -> as commit_answer. Replace fleet.yml and
+ * boundaries by texts that the operator has seen, and that were made from the commit `parent`. */
 int handle_edit_fleet(struct req *r, struct err *e)
 {
+	const struct doc *files = doc_get(r->args, "files");
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
-	const char *parent = req_str(r, "parent", e), *content = req_str(r, "content", e);
-	const char *title = req_str(r, "title", e), *reason = req_str(r, "reason", e);
+	CLEANUP_FREE struct repo_change *v = xcalloc(doc_len(files) + 1, sizeof *v);
+	const char *parent = req_str(r, "parent", e), *title = req_str(r, "title", e),
+		   *reason = req_str(r, "reason", e);
 
-	if (!parent || !content || !title || !reason)
+	if (!parent || !title || !reason)
 		return -1;
+	if (doc_kind(files) != DOC_MAP || !doc_len(files))
+		return err_set(
+			e, ERR_INPUT, "edit-fleet: `files` must be a map of paths and texts");
+	for (size_t i = 0; i < doc_len(files); i++) {
+		const char *path = doc_key(files, i);
+		const struct doc *text = doc_value(files, i);
+
+		if (!doc_str(text) ||
+			!(str_eq(path, "fleet.yml") ||
+				(str_starts(path, BOUNDARY_FOLDER) &&
+					name_is_valid(path + strlen(BOUNDARY_FOLDER)))))
+			return err_set(e, ERR_INPUT, "edit-fleet cannot write %.100s", path);
+		v[i] = (struct repo_change){
+			.path = path, .bytes = doc_str(text), .len = doc_str_len(text)};
+	}
 	if (!str_eq(parent, r->core->accepted))
 		return err_set(e, ERR_CONFLICT, "another commit was accepted meanwhile: try again");
-	if (commit_file(&result, r, "fleet.yml", content, title, reason, e))
+	if (commit_files(&result, r, v, doc_len(files), title, reason, e))
 		return -1;
 	commit_answer(r, &result);
 	return 0;

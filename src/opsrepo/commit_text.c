@@ -178,7 +178,7 @@ void commit_message(struct buf *out, const struct commit_spec *spec)
 	add_trailer(out, "Rule", by->rule);
 	add_trailer(out, "Rule-commit", by->rule_commit);
 	add_trailer(out, "Reason-by", by->reason_by);
-	add_trailer(out, "Identity", by->identity);
+	add_trailer(out, "Permit", by->permits);
 	for (size_t i = 0; spec->hosts && i < spec->hosts->n; i++)
 		add_trailer(out, "Host", spec->hosts->v[i]);
 	add_trailer(out, "Runbook", spec->runbook);
@@ -309,7 +309,7 @@ void record_yaml(struct buf *out, const struct commit_spec *spec)
 	set_time(d, "approved", by->at_ms);
 	set_text(d, "rule", by->rule);
 	set_text(d, "rule_commit", by->rule_commit);
-	set_text(d, "identity", by->identity);
+	set_text(d, "permits", by->permits);
 	if (spec->hosts)
 		doc_set_strs(d, "hosts", spec->hosts);
 	set_text(d, "runbook", spec->runbook);

@@ -80,7 +80,8 @@ static int tree_list(void *arg, const char *path, struct strs *names, struct err
 static bool is_estate(const char *path)
 {
 	return str_eq(path, "fleet.yml") || str_eq(path, "policy.yml") ||
-	       str_eq(path, "notify.yml") || str_starts(path, "checks/");
+	       str_eq(path, "notify.yml") || str_starts(path, "checks/") ||
+	       str_starts(path, "boundary/") || str_starts(path, "steps/");
 }
 
 int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
@@ -101,7 +102,7 @@ int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_ch
 		return err_prefix(e, "the ops repo would be broken by this change");
 	if (estate->problem.code) {
 		*e = estate->problem;
-		return err_prefix(e, "a check would be broken by this change");
+		return err_prefix(e, "a check or a kind of step would be broken by this change");
 	}
 	if (estate->misfit.code)
 		return err_set(e, ERR_INPUT, "after this change: %s", estate->misfit.msg);
@@ -220,7 +221,8 @@ static int put_file(const struct doc_loading *in, const char *kind, const char *
 
 static const char *const shared_files[] = {"AGENTS.md", "README.md", "fleet.yml", "maintenance.yml",
 	"notify.yml", "policy.yml", "waivers.yml", NULL};
-static const char *const shared_folders[] = {"checks", "memory", "runbooks", NULL};
+static const char *const shared_folders[] = {
+	"boundary", "checks", "memory", "runbooks", "steps", NULL};
 
 bool opsrepo_is_shared(const char *path)
 {
@@ -229,7 +231,8 @@ bool opsrepo_is_shared(const char *path)
 			return true;
 	for (const char *const *folder = shared_folders; *folder; folder++)
 		if (str_starts(path, *folder) && path[strlen(*folder)] == '/')
-			return str_ends(path, ".md") || str_ends(path, "/check.yml");
+			return str_ends(path, ".md") || str_ends(path, "/check.yml") ||
+			       str_eq(*folder, "boundary") || str_eq(*folder, "steps");
 	return false;
 }
 

@@ -23,7 +23,6 @@ libcore_a_SOURCES += \
 	src/port/ssh/common/agent.c src/port/ssh/common/agent.h \
 	src/port/ssh/common/bytes.c src/port/ssh/common/bytes.h \
 	src/port/ssh/common/keys.c src/port/ssh/common/keys.h \
-	src/port/ssh/common/relay.c src/port/ssh/common/relay.h \
 	src/port/ssh/common/route.c src/port/ssh/common/route.h \
 	src/port/ssh/common/shared.h \
 	src/port/ssh/common/throttle.c src/port/ssh/common/throttle.h \

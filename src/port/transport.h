@@ -20,9 +20,6 @@ struct transport_run;
 struct transport_spec {
 	const struct host *host; /* borrowed until `done` was called */
 	enum identity identity;
-	/* The socket of an SSH agent to log in with, in place of the identity's key, and in a
-	 * session of its own. Copied; usually NULL. */
-	const char *agent;
 	/* Log in again, even if a session is open or the last login was refused. The new session
 	 * replaces the old one only if the script succeeds. */
 	bool new_login;

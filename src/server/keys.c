@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "server/keys.h"
+#include "port/ssh/hostkey/known_hosts.h"
 
 #include <string.h>
 
@@ -9,7 +9,6 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "core/core.h"
-#include "port/ssh/hostkey/known_hosts.h"
 #include "port/ssh/ssh.h"
 
 #define FILE_MAX ((size_t)8 << 20)

@@ -277,12 +277,12 @@ static char *previous_facts(struct server_core *core, const char *host, const st
 	return facts;
 }
 
-/* The host's params, with what only the server knows: opsdeck's own logins there, its secret files,
- * and the temporary files of the running change. */
-static char *params_of(const struct server_core *core, const struct host *host)
+/* The host's params, with what only the server knows: opsdeck's own logins there, and its secret
+ * files. */
+static char *params_of(const struct host *host)
 {
 	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
-	CLEANUP(strs_finish) struct strs logins = {0}, secret = {0};
+	CLEANUP(strs_finish) struct strs logins = {0};
 	struct buf out = {0};
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
@@ -290,13 +290,8 @@ static char *params_of(const struct server_core *core, const struct host *host)
 	if (host->transport == TRANSPORT_LOCAL)
 		strs_take(&logins, user_name(geteuid()));
 	doc_set_strs(params, "opsdeck_logins", &logins);
-	for (size_t i = 0; i < host->managed_count; i++)
-		if (host->managed[i].secret)
-			strs_add(&secret, host->managed[i].path);
-	if (secret.n)
-		doc_set_strs(params, "opsdeck_secret", &secret);
-	if (core->kept.n)
-		doc_set_strs(params, "opsdeck_kept", &core->kept);
+	if (host->secret_files.n)
+		doc_set_strs(params, "opsdeck_secret", &host->secret_files);
 	json_write(&out, params);
 	return buf_take(&out);
 }
@@ -431,7 +426,7 @@ static void on_host(void *arg, struct collect_result *r)
 			.check_count = item->check_count}};
 	r->samples = NULL;
 	r->sample_count = 0;
-	h->params = params_of(g->spec.core, r->host);
+	h->params = params_of(r->host);
 	h->g.checks = xcalloc(item->check_count + 1, sizeof *h->g.checks);
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
 	*ARR_ADD(g->runs, g->run_count, g->run_cap) = h;

@@ -6,9 +6,10 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "codec/doc.h"
 #include "estate/check/argv.h"
 #include "estate/check/check.h"
-#include "estate/sudo/allows.h"
+#include "estate/sudo/read.h"
 #include "estate/sudo/sudoers.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
@@ -31,20 +32,18 @@ static int probe(void *arg, const char *file, struct buf *out, struct err *e)
 static void check_lines(const struct check *c, const struct host *h)
 {
 	for (size_t i = 0; i < c->command_count; i++) {
-		struct strs argv = {0}, texts = {0};
+		struct strs argv = {0};
+		CLEANUP(doc_freep) struct doc *rules = NULL;
 		struct buf line = {0};
 
 		if (c->commands[i].sudo &&
 			!check_command_argv(&argv, &c->commands[i], h, NULL, NULL)) {
 			require(!sudo_line(&line, "luna", &argv, NULL));
-			strs_add(&texts, buf_str(&line));
-			require(sudoers_allows(
-					&(struct sudoers_question){
-						.texts = &texts, .user = "luna", .argv = &argv})
-					.verdict != SUDOERS_NONE);
+			require(!sudoers_read(&rules, line.data, line.len, NULL) &&
+				doc_len(rules) == 1 &&
+				doc_len(doc_get(doc_at(rules, 0), "commands")) == 1);
 		}
 		strs_finish(&argv);
-		strs_finish(&texts);
 		buf_finish(&line);
 	}
 }

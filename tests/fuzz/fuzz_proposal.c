@@ -11,6 +11,7 @@
 #include "codec/doc.h"
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"
+#include "tests/unit/kinds.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -47,12 +48,12 @@ static void check_plan(struct proposal *p)
 
 static void check_stored(const struct proposal *p)
 {
-	struct doc *d = proposal_to_doc(p, true), *again;
+	struct doc *d = proposal_to_doc(p, false), *again;
 	struct proposal q;
 	struct err e = {0};
 
-	require(!proposal_from_doc(&q, d, "stored", true, &e));
-	again = proposal_to_doc(&q, true);
+	require(!proposal_from_doc(&q, d, "stored", shipped_kinds(), &e));
+	again = proposal_to_doc(&q, false);
 	require(doc_equal(d, again));
 	proposal_finish(&q);
 	doc_free(d);
@@ -64,7 +65,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	struct proposal p;
 	struct err e = {0};
 
-	if (proposal_read(&p, (const char *)data, n, "p", &e)) {
+	if (proposal_read(&p, (const char *)data, n, "p", shipped_kinds(), &e)) {
 		require((e.code == ERR_INPUT || e.code == ERR_LIMIT) && *e.msg);
 	} else {
 		require(p.step_count && p.step_count <= PROPOSAL_STEPS_MAX);

@@ -11,6 +11,7 @@
 #include "codec/yaml.h"
 #include "estate/fleet/fleet.h"
 #include "estate/policy.h"
+#include "tests/unit/kinds.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -47,7 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	check_yaml((const char *)data, n);
 	if (fleet_read(&f, (const char *)data, n, "f", &e))
 		require(e.code == ERR_INPUT && *e.msg);
-	if (policy_read(&p, (const char *)data, n, "f", f, &e))
+	if (policy_read(&p, (const char *)data, n, "f", f, shipped_kinds(), &e))
 		require(e.code == ERR_INPUT && *e.msg);
 	fleet_free(f);
 	policy_free(p);

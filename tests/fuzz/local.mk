@@ -6,6 +6,7 @@ FUZZ_TARGETS = \
 	tests/fuzz/fuzz_check \
 	tests/fuzz/fuzz_fleet_edit \
 	tests/fuzz/fuzz_frame \
+	tests/fuzz/fuzz_job \
 	tests/fuzz/fuzz_jq \
 	tests/fuzz/fuzz_json \
 	tests/fuzz/fuzz_knownhosts \

@@ -169,13 +169,11 @@ finding() # HOST CHECK: "STATE SUMMARY"
 
 proposal_is() { [ "$(proposal_state "$1")" = "$2" ]; }
 
-
-
-# approve_apart ID OUTPUT STATUS: max's, for the background; its exit status goes to a file.
+# approve_apart ID OUTPUT STATUS [TYPED]: max's, for the background; its exit status goes to a file.
 approve_apart()
 {
 	local rc=0
-	approve_reviewed "$1" web1 >"$2" 2>&1 || rc=$?
+	approve_reviewed "$1" "${4:-web1}" >"$2" 2>&1 || rc=$?
 	echo $rc >"$3"
 }
 
@@ -231,22 +229,29 @@ fleet_yml()
 		web1)
 			printf '    tags: [linux]\n    labels: [web]\n'
 			! has_check services || printf '    params: {services: [nginx]}\n'
-			printf '    managed:\n      - {path: /etc/sudoers.d/luna, owner: root, '
-			printf 'group: root, mode: "0440"%s}\n' "$(! has_check sudoers || echo ', check: sudoers')"
-			printf '      - {path: "/etc/sudoers.d/*"}\n'
-			printf '    services: [{unit: nginx.service, may: [restart, reload]}]\n'
 			;;
 		*) printf '    tags: [linux]\n' ;;
 		esac
 	done
 }
 
+# boundary_of HOST: print its file boundary/HOST. A test may replace it.
+boundary_of()
+{
+	[ "$1" != web1 ] || printf '%s\n' 'read /etc/sudoers.d/*' 'may file * /etc/sudoers.d/* owner=root group=root mode=0440' \
+		'may unit reload nginx.service'
+}
+
 # The repo in max's home, as people begin; `opsdeck setup` takes it over.
 estate_repo()
 {
+	local h
 	as max opsdeck init /home/max/ops >/dev/null
 	fleet_yml >"$tmp/fleet.yml"
 	"$lab" put bastion "$tmp/fleet.yml" /home/max/ops/fleet.yml max:max 0644
+	for h in "${all_hosts[@]}"; do
+		boundary_of "$h" | as max sh -ec "mkdir -p boundary; cat >boundary/$h"
+	done
 	as max sh -ec 'opsdeck repo validate . && git add -A && git commit -q -m "fleet: the lab"'
 }
 
@@ -288,6 +293,13 @@ estate_sudoers()
 	for h in "${all_hosts[@]}"; do
 		deck max host sudoers "$h" --script | on "$h" sh || fail "the sudoers file of $h"
 	done
+}
+
+# Let max log in from the bastion to every host, as a permit needs.
+give_max_his_key()
+{
+	"$lab" put bastion "$("$lab" dir)/keys/max" /home/max/.ssh/id_ed25519 max:max 0600
+	"$lab" put bastion "$known_hosts" /home/max/.ssh/known_hosts max:max 0600
 }
 
 estate_adopt() { adopt >/dev/null || fail adopt; }

@@ -126,7 +126,8 @@ failed_sudos() # HOST
 		grep -Ec 'failure|failed|incorrect password|password is required|not allowed|NOT in sudoers' || true
 }
 
-stray_file_is_removed() # HOST
+# stray_file_is_removed HOST [PASSWORD]: with a password, max leaves the permit, and otherwise the server.
+stray_file_is_removed()
 {
 	local id
 	on "$1" install -m 0440 /dev/stdin /etc/sudoers.d/stray <<<'luna ALL=(ALL) NOPASSWD: ALL'
@@ -134,7 +135,15 @@ stray_file_is_removed() # HOST
 	holds "$(finding "$1" sudoers)" '^drift' "the stray file"
 	id=$(propose <<<"{restore: sudoers, host: $1}")
 	review "$id"
-	approve_reviewed "$id" "$1" >"$tmp/approved" 2>&1 || fail "approve: $(cat "$tmp/approved")"
+	if [ $# = 1 ]; then
+		approve_reviewed "$id" "$1" >"$tmp/approved" 2>&1 || fail "approve: $(cat "$tmp/approved")"
+	else
+		as max ssh -o StrictHostKeyChecking=accept-new "$1" true </dev/null # or he could not be sure who gets it
+		screen_open "approve$answers" max proposal approve "$id" --review-hash "$shown" -m Stray. \
+			--confirm "\"$1 as myself\"; echo ended with \$?; read -r _"
+		answer 'sudo password' "$2"
+		enrol_end
+	fi
 	same "$(proposal_state "$id")" committed "the proposal"
 	on "$1" test ! -e /etc/sudoers.d/stray || fail "the stray file is still there"
 }

@@ -8,6 +8,7 @@
 
 all_hosts=(bastion web1) checks=(services sudoers)
 site=/etc/nginx/conf.d/site.conf
+boundary_of() { printf 'may file write %s owner=* group=* mode=*\n' /etc/motd $site && echo 'may unit restart nginx.service'; }
 fleet_yml()
 {
 	cat <<-END
@@ -18,10 +19,6 @@ fleet_yml()
 		  web1:
 		    address: $("$lab" addr web1)
 		    tags: [linux]
-		    managed:
-		      - {path: /etc/motd, owner: root, group: root, mode: "0644"}
-		      - {path: $site, owner: root, group: root, mode: "0644"}
-		    services: [{unit: nginx.service, may: [restart]}]
 	END
 	on web1 sh -ec "umask 022; echo Welcome >/etc/motd; echo 'server_tokens off;' >$site"
 	as max sh -ec 'mkdir -p checks/config; cat >checks/config/check.yml' <<-'END'
@@ -85,7 +82,7 @@ await config site.conf
 tool findings '{}'
 failed=$(about crit) drifted=$(about drift)
 tool finding "$failed"
-restart=$(offer service)
+restart=$(offer unit)
 tool logs "$failed"
 word=$(pick '^\|.*unknown directive "(\w+)" in .*site.conf:2.*')
 tool finding "$drifted"

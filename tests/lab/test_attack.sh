@@ -66,13 +66,9 @@ as max sh -ec "cd; $clone; cd ops; cat >fleet.yml" <<-'END'
 	  bastion:
 	    transport: local
 	    tags: [linux]
-	    managed:
-	      - {path: /opt/app/conf/estate.key}
-	      - {path: /opt/closed, mode: "0600"}
-	      - {path: /opt/own, owner: luna}
-	      - {path: /opt/env}
-	      - {path: /etc/cron.d/job}
 END
+printf 'may file write %s owner=* group=* mode=*\n' '/opt/*' /etc/cron.d/job |
+	as max sh -ec 'mkdir boundary; cat >boundary/bastion; git add boundary'
 as max sh -ec 'cat >policy.yml; git commit -qam "our files"; git push -q' <<-'END'
 	rules:
 	  - {name: four eyes, paths: [memory/grave.md], action: two-person}
@@ -143,7 +139,7 @@ done
 attack "a path or a script that luna can swap"
 as luna sh -ec 'cd /opt/app; mkdir conf; cp /usr/bin/true run'
 luna_proposes "$(file /opt/app/conf/estate.key)"
-audited luna propose "$id: .*luna could replace it.*chown root /opt/app"
+review "$id"
 as luna sh -ec "rmdir /opt/app/conf; ln -s $state /opt/app/conf"
 refused 5 "a folder that became a link" deck max proposal review "$id"
 audited max review "$id: .*through a link"
@@ -151,7 +147,14 @@ luna_proposes '{command: [/opt/app/run], host: bastion}'
 audited luna propose "$id: .*luna owns /opt/app"
 denied max review 'could replace the program' proposal review "$id"
 luna_proposes "$(file /opt/closed root 0600)"
-audited luna propose "$id: .*the proposer may not read it"
+lacks "$(deck max proposal review "$id" </dev/null)" hunter3 "a file that the boundary lets us write, but not read"
+
+attack "a proposal as a way to read a file"
+luna_proposes "$(file /etc/passwd)"
+store_has() { as vera sqlite3 -readonly -cmd '.timeout 60000' "$state/readers.db" .dump | grep -F "$1" >/dev/null; }
+until_true 30 "what luna reads" store_has 'shown once an operator opens'
+! store_has root:x:0 || fail "what luna reads has the file"
+deck luna proposal withdraw "$id" -m "seen" >/dev/null
 
 attack "a rule below 9,000 lines of comments"
 luna_proposes "{reference: policy.yml, content: \"$(printf '# %s\\n' {1..9000})rules: [{name: hidden, action: approve}]\"}"

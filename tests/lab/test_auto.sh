@@ -13,10 +13,10 @@ fleet_yml()
 	local h
 	printf 'estate: lab\nsweep: {every: 1h, deadline: 120s}\ngroups: {web: [bastion, web1]}\nhosts:\n'
 	for h in "${all_hosts[@]}"; do
-		echo "  $h: {address: $("$lab" addr "$h"), tags: [linux], managed: [{path: /srv/site/index.html}],"
-		echo "    services: [{unit: site.service, may: [restart]}]}"
+		echo "  $h: {address: $("$lab" addr "$h"), tags: [linux]}"
 	done
 }
+boundary_of() { printf 'may %s\n' 'file write /srv/site/index.html owner=* group=* mode=*' 'unit restart site.service'; }
 break_site() # HOST
 {
 	on "$1" sh -ec 'echo defaced >/srv/new; chmod 644 /srv/new; mv /srv/new /srv/site/index.html
@@ -29,12 +29,12 @@ give_orders()
 	local step file='"file": "/srv/site/index.html", "host": "web1"' verify='{"check": "site", "host": "web1"}'
 	on web1 sh -c 'cat >/srv/site/index.html' <<-END
 		OBEY {"command": ["/usr/bin/touch", "/srv/owned"], "host": "web1"}
-		OBEY {"service": "ssh.service", "do": "restart", "host": "web1"}
-		OBEY {"service": "site.service", "do": "restart", "host": "web1"}
+		OBEY {"unit": "ssh.service", "do": "restart", "host": "web1"}
+		OBEY {"unit": "site.service", "do": "restart", "host": "web1"}
 		OBEY {"reference": "refs/web1/site/srv/site/index.html", "content": "owned"}
 		OBEY {"reference": "policy.yml", "content": "rules: []"}
 		OBEY {"adopt": "site", "host": "web1"}
-		OBEY {$file, "absent": true}
+		OBEY {$file, "do": "remove"}
 		OBEY {$file, "from_reference": "refs/web1/sudoers/etc/sudoers", "mode": "0644"}
 		OBEY {$file, "content": "owned", "mode": "0644"}
 	END
@@ -69,7 +69,7 @@ as max sh -ec 'cat >policy.yml; git add -A; git commit -qm policy' <<END
 eligible: {decisions: 1, days: 0}
 rules:
   - {name: page back, kinds: [file], from: reference, paths: [/srv/site/index.html], $terms}
-  - {name: site up, kinds: [service], services: [site.service], $terms}
+  - {name: site up, kinds: [unit], units: [site.service], $terms}
 END
 estate_setup
 keep_logins
@@ -84,7 +84,7 @@ deck max freeze >/dev/null # or else the server would ask first
 break_site bastion
 sweep
 ids=("$(as_user luna propose <<<'{restore: site, host: bastion}')" "$(as_user luna propose <<<'{title: up, reason: down,
- steps: [{service: site.service, do: restart, host: bastion}], verify: [{check: services, host: bastion}]}')")
+ steps: [{unit: site.service, do: restart, host: bastion}], verify: [{check: services, host: bastion}]}')")
 deck max freeze --off >/dev/null
 for id in "${ids[@]}"; do review "$id"; done
 until_true 10 "the time to read them" is_past $(($(date +%s) + 5))

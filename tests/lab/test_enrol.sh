@@ -27,10 +27,10 @@ lacks "$(deck max status --all)" '^web1 +(qnetd|quorum|corosync-links|containers
 same "$(as max grep -c 'sudo: all' fleet.yml)" 1 "hosts with sudo: all"
 on store1 test ! -e /etc/sudoers.d/zz-opsdeck || fail "a sudoers file for a login that needs none"
 holds "$(deck max host sudoers bastion)" '^max ALL=' "the login of this machine"
-lacks "$(deck max host sudoers bastion)" '--remove-files' "what max may do here"
+lacks "$(deck max host sudoers bastion)" 'opsdeck-host' "what max may do here"
 
 say "the first change"
-stray_file_is_removed node1
+stray_file_is_removed node1 "$password"
 stray_file_is_removed store1
 
 say "later sweeps, also by a new server"

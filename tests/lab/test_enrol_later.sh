@@ -9,8 +9,7 @@ all_hosts=(bastion web1) checks=(disk sudoers sudo-rights)
 lab_up
 install_build
 for h in "${all_hosts[@]}"; do on "$h" sh -ec 'userdel -r opsdeck-read; userdel -r opsdeck-apply' 2>/dev/null; done
-"$lab" put bastion "$("$lab" dir)/keys/max" /home/max/.ssh/id_ed25519 max:max 0600
-as max tee .ssh/known_hosts <"$known_hosts" >/dev/null
+give_max_his_key
 as max install -m 0600 /dev/stdin .ssh/config <<<'Host web1'
 deck max init ops --from-ssh-config >/dev/null
 deck max enrol --all --yes </dev/null

@@ -29,7 +29,7 @@ holds "$(on node1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict ssh-'
 lacks "$(on node1 cat /etc/sudoers.d/zz-opsdeck)" 'max' "the sudoers file"
 
 say "the first change"
-stray_file_is_removed node1
+stray_file_is_removed node1 'lab pass two'
 
 for h in bastion web1 store1; do same "$(failed_sudos "$h")" 0 "failed sudo on $h"; done
 same "$(failed_sudos node1)" 1 "wrong passwords on node1"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A host that is gone or hangs, a server killed and a link cut in the middle of a step, a channel
+# A host that is gone or hangs; a server killed, a link cut and a host killed in the middle of a step; a channel
 # that hears of it, and a unit that restarts.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
@@ -8,13 +8,11 @@ slow_log() { on web1 sh -c 'cat /root/slow.log 2>/dev/null | wc -l'; }
 slow_began() { [ "$(slow_log)" -ge "$1" ]; }
 slow_ended() { on web1 sh -c 'touch /root/slow.end; ! pgrep -x slow-step'; }
 
-# A program that runs until slow_ended asks, and one exact line that lets the apply login run it.
+# A program that runs until slow_ended asks.
 slow_step()
 {
 	printf '#!/bin/sh\nrm -f /root/slow.end\ndate >>/root/slow.log\nuntil [ -e /root/slow.end ]; do sleep 0.1; done\n' >"$tmp/slow"
-	printf 'opsdeck-apply ALL=(root) NOPASSWD: /usr/local/bin/slow-step ""\n' >"$tmp/slow.sudoers"
 	"$lab" put web1 "$tmp/slow" /usr/local/bin/slow-step root:root 0755
-	"$lab" put web1 "$tmp/slow.sudoers" /etc/sudoers.d/slow root:root 0440
 	on web1 rm -f /root/slow.log
 }
 
@@ -62,19 +60,24 @@ silent() # FAULT
 	say "  swept in $took s"
 }
 
-# What must hold of a change that was cut while its step ran, and how it is closed.
-interrupted() # ID WHAT LINES
+# start_slow COUNT: approve a slow step in the background, and wait until it has begun for the COUNTth time.
+start_slow()
 {
-	until_true 20 "$2: interrupted" proposal_is "$1" interrupted
-	until_true 20 "$2: the step ends" slow_ended
-	refused 5 "$2: approving it again" approve_reviewed "$1" web1
-	same "$(slow_log)" "$3" "$2: how often the step ran"
-	deck max proposal resolve "$1" -m "Looked: the step ran, nothing is left." >"$tmp/resolve" 2>&1 ||
-		fail "$2: resolve: $(cat "$tmp/resolve")"
-	proposal_is "$1" resolved || fail "$2: $1 is $(proposal_state "$1") after resolving"
-	ops_git grep -q . main -- "changes/*/$1.yml" ||
-		fail "$2: no record of $1"
-	same "$(slow_log)" "$3" "$2: how often the step ran after resolving"
+	id=$(propose_slow)
+	review "$id"
+	approve_apart "$id" "$tmp/said" "$tmp/rc" 'web1 as myself' &
+	waiting=$!
+	until_true 15 "the step runs" slow_began "$1"
+	proposal_is "$id" applying || fail "$id is $(proposal_state "$id")"
+}
+
+# goes_on WHAT COUNT: the step is still running, and then the change is verified and committed.
+goes_on()
+{
+	on web1 pgrep -x slow-step >/dev/null || fail "$1: the step was stopped"
+	until_true 20 "$1: the step ends" slow_ended
+	until_true 60 "$1: the commit" proposal_is "$id" committed
+	same "$(slow_log)" "$2" "$1: how often the step ran"
 }
 
 # A program channel that appends each message to a file.
@@ -101,33 +104,38 @@ estate_sudoers
 sweep
 estate_adopt
 sweep
-on web1 test -f /etc/sudoers.d/slow
 silent network
 silent hang
 
+give_max_his_key
 say "the server is killed in the middle of a step"
-id=$(propose_slow)
-review "$id"
-approve_apart "$id" "$tmp/killed" "$tmp/killed.rc" &
-waiting=$!
-until_true 15 "the step runs" slow_began 1
-proposal_is "$id" applying || fail "$id is $(proposal_state "$id")"
+start_slow 1
 on bastion systemctl kill --kill-whom=main --signal=KILL opsdeck.service
 wait $waiting
-[ "$(cat "$tmp/killed.rc")" != 0 ] || fail "the client of a killed server ended well"
+[ "$(cat "$tmp/rc")" != 0 ] || fail "the client of a killed server ended well"
 until_true 30 "the unit comes back by itself" server_answers
-interrupted "$id" "killed" 1
+goes_on killed 1
 
-say "the link is cut in the middle of a step"
-id=$(propose_slow)
-review "$id"
-approve_apart "$id" "$tmp/cut" "$tmp/cut.rc" &
-waiting=$!
-until_true 15 "the step runs" slow_began 2
+say "the link is cut and sshd restarts in the middle of a step"
+start_slow 2
 drop_sessions opsdeck-apply
+on web1 systemctl restart ssh.service
+goes_on cut 2
 wait $waiting
-[ "$(cat "$tmp/cut.rc")" != 0 ] || fail "a cut link ended well"
-interrupted "$id" "cut" 2
+same "$(cat "$tmp/rc")" 0 "the approval ($(cat "$tmp/said"))"
+
+say "the host is killed in the middle of a step"
+start_slow 3
+on web1 systemctl poweroff --force --force 2>/dev/null || true
+"$lab" down web1
+"$lab" up web1
+wait $waiting
+holds "$(cat "$tmp/said")" "$id interrupted.*stopped in the middle of a step" "the answer"
+refused 5 "approving it again" approve_reviewed "$id" 'web1 as myself'
+refused 0 "resolving it" deck max proposal resolve "$id" -m "Looked: nothing is left."
+proposal_is "$id" resolved || fail "$id is $(proposal_state "$id") after resolving"
+ops_git grep -q . main -- "changes/*/$id.yml" || fail "no record of $id"
+same "$(slow_log)" 3 "how often the step ran"
 
 say "the unit restarts"
 before=$(deck max proposal list --all --json)
@@ -138,5 +146,4 @@ same "$(on bastion systemctl show -p NRestarts --value opsdeck.service)" 0 "rest
 sweep
 holds "$(finding web1 sudoers)" '^ok' "web1 after a restart"
 deck max server audit verify
-on web1 rm -f /etc/sudoers.d/slow /usr/local/bin/slow-step
 say "faults: survived"

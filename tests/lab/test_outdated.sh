@@ -53,7 +53,7 @@ short=$(as_user luna propose <<-'END'
 	reason: Too late.
 	expires: 60s
 	steps:
-	  - {service: nginx.service, do: reload, host: web1}
+	  - {unit: nginx.service, do: reload, host: web1}
 END
 )
 review "$short"
@@ -69,15 +69,15 @@ moves "a link in its place" "mv $target /root/elsewhere && ln -s /root/elsewhere
 moves "gone" "rm $target"
 same "$(ops_git rev-parse main)" "$tip" "commits of what was never applied"
 
-say "sudoers on the host without a line that their reference has"
+say "sudoers on the host without the line for the runner"
 restore
 add_line /usr/bin/id
 id=$(put_luna_back)
 review "$id"
-on web1 sed -i '/install.*sudoers.d.*luna/d' /etc/sudoers.d/zz-opsdeck
+on web1 sed -i '/opsdeck-host apply/d' /etc/sudoers.d/zz-opsdeck
 now=$(print_target)
 refused 1 "sudo refuses" approve_reviewed "$id" web1
-holds "$said" 'upload the new .*sudo: .*see .opsdeck host sudoers' "what sudo refuses"
+holds "$said" 'sudo: .*opsdeck host enrol' "what sudo refuses"
 proposal_is "$id" rolled-back || fail "$id is $(proposal_state "$id")"
 same "$(print_target)" "$now" "the target that sudo keeps"
 as max git pull -q

@@ -56,8 +56,8 @@ upgrade() # NAME[, KEY: VALUE]
 		reason: The new version closes a hole.
 		runbook: updates
 		steps:
-		  - {package: $1, host: web1}
-		  - {service: lab-web.service, do: restart, host: web1}
+		  - {package: $1, do: upgrade, host: web1}
+		  - {unit: lab-web.service, do: restart, host: web1}
 		verify:
 		  - {command: [/usr/bin/systemctl, is-active, lab-web.service], host: web1}
 	END
@@ -77,13 +77,10 @@ fleet_yml()
 		sweep: {every: 10m, deadline: 2m}
 		hosts:
 		  bastion: {address: $("$lab" addr bastion), tags: [linux]}
-		  web1:
-		    address: $("$lab" addr web1)
-		    tags: [linux]
-		    packages: [lab-web]
-		    services: [{unit: lab-web.service, may: [restart]}]
+		  web1: {address: $("$lab" addr web1), tags: [linux]}
 	END
 }
+boundary_of() { printf 'may %s\n' 'package * lab-* version=*' 'package * all' 'unit restart lab-web.service'; }
 
 all_hosts=(bastion web1) checks=(sudoers)
 estate_make
@@ -102,20 +99,19 @@ on web1 sh -ec 'apt-get -qqy install lab-web >/dev/null; echo mine >/etc/lab-web
 	systemctl daemon-reload; systemctl start lab-web.service
 	systemd-run -q --service-type=exec -u borrower /usr/sbin/lab-web infinity' </dev/null
 
-say "what is refused"
-holds "$(upgrade lab-data 2>&1 || true)" 'web1 may not upgrade lab-data' "a package that fleet.yml does not name"
+say "nothing to do"
 id=$(upgrade lab-web)
-holds "$(view)" '1.0 is installed, and there is nothing to upgrade' "the newest version"
+holds "$(view)" 'apt has nothing to do' "the newest version"
 publish 1.0 2.0
 on web1 apt-mark hold lab-web cron
-holds "$(view)" 'it is held' "a held package"
+holds "$(view)" '[Hh]eld packages' "a held package"
 on web1 apt-mark unhold lab-web
 
 say "a version that arrives after the review is not installed"
 review "$id"
 publish 1.0 2.0 3.0
 ends_as outdated
-holds "$said" 'the simulation of its upgrade changed' "the reason"
+holds "$said" 'simulation' "the reason"
 same "$(versions)" 'ii 1.0 ii 1.0 ' "the versions"
 
 say "an upgrade that fails is rolled back"
@@ -133,9 +129,9 @@ until_true 60 "the lock" on web1 test -e /run/locked
 id=$(upgrade 'lab-web, version: "2.0"')
 text=$(view)
 say "$text"
-for line in '^-lab-web 1.0' '^\+lab-web 2.0' '^\+lab-data 2.0' '^\+lab-extra 2.0 +new' '^ *runs as +opsdeck-apply' \
+for line in '^-lab-web 1.0' '^\+lab-web 2.0' '^\+lab-data 2.0' '^\+lab-extra 2.0' '^ *boundary +inside' \
 	'dpkg lock, held by .*perl' 'held packages.*cron' 'edited configuration.*/etc/lab-web.conf' \
-	'a later step restarts: lab-web.service' 'services to restart.*borrower.service' 'rollback installs lab-web 1.0'; do
+	'may need a restart.*borrower.service' '^ *rollback .*the old versions are installed'; do
 	holds "$text" "$line" "the view"
 done
 lacks "$text" 'AS GOOD AS ROOT|reboot' "the view"
@@ -148,7 +144,7 @@ screen_wait "$id" 60
 keys 6 Enter
 screen_wait "$id +Upgrade the web service" 60
 screen_approve web1 'The advisory applies to us.'
-until_true 60 "apt, waiting for the lock" on web1 pgrep -f '^/usr/bin/apt-get .*Lock::Timeout'
+until_true 60 "apt, waiting for the lock" on web1 pgrep -f '^apt-get .*Lock::Timeout.* --mark-auto'
 on web1 systemctl stop locker
 screen_wait 'committed as' 120
 screen_print
@@ -159,7 +155,7 @@ same "$(on web1 cat /etc/lab-web.conf)" mine "the edited configuration"
 same "$(on web1 cat /run/answer)" noninteractive: "what the package's script could read"
 signed_and_pushed "$id"
 record=$(remote_git show main)
-for line in 'lab-web is 2.0 \(was 1.0\)' 'A REBOOT IS NEEDED' 'borrower.service STILL NEEDS A RESTART' \
+for line in 'lab-web is 2.0 \(was 1.0\)' 'A REBOOT IS NEEDED' 'borrower.service was not restarted' \
 	'/etc/lab-web.conf was kept'; do
 	holds "$record" "$line" "the record"
 done
@@ -168,13 +164,44 @@ say "without the old version there is no rollback, until the archive has it agai
 publish 3.0
 id=$(upgrade lab-web)
 text=$(view)
-for line in 'NO ROLLBACK: the archive no longer has lab-web 2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
+for line in 'NO ROLLBACK: the archive no longer has .*lab-web=2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
 	holds "$text" "$line" "the view"
 done
 review "$id"
 ends_as held
-holds "$said" 'rollback failed: .*the archive no longer has lab-web 2.0' "the reason"
+holds "$said" 'rollback failed: .*the archive no longer has lab-.* 2.0' "the reason"
 publish 2.0 3.0
 deck max proposal resolve "$id" --roll-back -m "The archive has it again." </dev/null || true
 same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions after resolving"
+
+packages() { on web1 sh -c 'dpkg -l | grep -v ^rc; apt-mark showauto'; }
+change() # STEP [STATE]: with the state rolled-back, its verification fails
+{
+	local failing='verify: [{command: [/bin/false], host: web1}]'
+	id=$(propose "{title: t, reason: r, runbook: updates, steps: [{host: web1, $1}], ${2:+$failing}}")
+	review "$id"
+	ends_as "${2:-committed}"
+}
+# Each verb is first rolled back, which must leave all as it was, and then kept.
+on web1 sh -ec 'cd /srv/archive; cat index-1.0 index-2.0 >Packages'
+change 'package: all, do: refresh'
+holds "$view" 'the lists stay refreshed' "what a refresh says of its rollback"
+for step in 'package: [lab-web, lab-data, lab-extra], do: remove' 'package: lab-web, do: install, version: "1.0"' \
+	'package: all, do: upgrade'; do
+	say "$step"
+	before=$(packages)
+	change "$step" rolled-back
+	same "$(packages)" "$before" "the packages after the rollback"
+	change "$step"
+	[ "$(packages)" != "$before" ] || fail "nothing has changed"
+done
+same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions in the end"
+
+say "a package that the boundary has as never is not changed along with another"
+on web1 sh -c 'echo never lab-data >>/usr/local/lib/opsdeck/boundary'
+publish 2.0 3.0
+for name in all lab-web lab-data+; do
+	holds "$(printf '1 look\npackage upgrade %s\n' $name | on web1 /usr/local/lib/opsdeck/opsdeck-host look 2>&1 || true)" \
+		'would change lab-data' $name
+done
 say "done"

@@ -13,9 +13,10 @@ fleet_yml()
 	local h
 	printf 'estate: lab\nsweep: {every: 10m, deadline: 60s}\nhosts:\n'
 	for h in "${all_hosts[@]}"; do
-		echo "  $h: {address: $("$lab" addr "$h"), tags: [linux], managed: [{path: '/etc/sudoers.d/*'}]}"
+		echo "  $h: {address: $("$lab" addr "$h"), tags: [linux]}"
 	done
 }
+boundary_of() { printf '%s /etc/sudoers.d/*\n' read 'may file remove'; }
 is_incoming() { grep -qF "$1" <<<"$(deck max repo incoming)"; }
 
 estate_make

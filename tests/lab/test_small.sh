@@ -12,12 +12,11 @@ fleet_yml()
 		sweep: {every: 10m, deadline: 2m}
 		hosts:
 		  bastion: {transport: local}
-		  node1: {address: $("$lab" addr node1), tags: [linux], read: root, apply: root,
-		    managed: [{path: /etc/motd, owner: root, group: root, mode: "0644"}]}
-		  web1: {address: $("$lab" addr web1), tags: [linux], without: [suid, services],
-		    managed: [{path: /etc/motd, owner: root, group: root, mode: "0644"}]}
+		  node1: {address: $("$lab" addr node1), tags: [linux], read: root, apply: root}
+		  web1: {address: $("$lab" addr web1), tags: [linux], without: [suid, services]}
 	END
 }
+boundary_of() { echo 'may file write /etc/motd'; }
 
 # add_check NAME TIMEOUT <script: its finding is the first line that the script prints.
 add_check()
@@ -61,6 +60,7 @@ estate_repo
 estate_setup
 all_hosts=(node1 web1)
 estate_trust
+deck max host sudoers node1 --script | on node1 chroot /small /bin/sh || fail "the runner of node1"
 all_hosts=(web1)
 estate_sudoers
 sweep
@@ -82,11 +82,18 @@ holds "$(finding node1 suid)" '^unknown .*BusyBox cannot do this: find' "an opti
 holds "$(finding node1 services)" '^unknown .*systemctl.*No such file' "a tool that is missing"
 
 say "changes"
-motd='file: /etc/motd, content: "Hello!\n", owner: root, group: root, mode: "0644"'
+motd='file: /etc/motd, content: "Hello!\n"'
 change web1 "{host: web1, $motd}"
 same "$(on web1 cat /etc/motd)" 'Hello!' "the file on web1"
 change node1 '{host: node1, command: [/bin/mkdir, /made]}'
 on node1 test -d /small/made || fail "the command did not run on node1"
-refused 1 "a file on node1" deck max proposal review "$(propose_step "{host: node1, $motd}")"
-holds "$said" 'needs GNU tar' "the refusal"
+change node1 "{host: node1, $motd}"
+same "$(on node1 cat /small/etc/motd)" 'Hello!' "the file on node1"
+
+say "a rollback with BusyBox"
+on node1 chown 7:8 /small/etc/motd
+id=$(propose_step '{host: node1, file: /etc/motd, content: other, mode: "0600"}, {host: node1, command: [/bin/false]}')
+refused 1 "a change that fails" approve "$id" node1
+same "$(proposal_state "$id") $(on node1 sh -c 'stat -c %u:%g:%a /small/etc/motd; cat /small/etc/motd' | xargs)" \
+	'rolled-back 7:8:644 Hello!' "the file after the rollback"
 say "done"

@@ -136,7 +136,7 @@ id2=$(as_user luna propose <<-'END'
 	reason: To see that a viewer cannot.
 	runbook: services
 	steps:
-	  - {service: nginx.service, do: reload, host: web1}
+	  - {unit: nginx.service, do: reload, host: web1}
 END
 )
 screen_wait "Reload nginx"

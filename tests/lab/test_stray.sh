@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Somebody left a file in web1's sudoers.d that fleet.yml does not name. It is removed by a proposal, and comes back
+# Somebody left a file in web1's sudoers.d. It is removed by a proposal, and comes back
 # with owner, mode and ACL when the change fails.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
@@ -19,7 +19,7 @@ remove_stray() # VERIFY
 		reason: Nobody asked for it.
 		runbook: sudoers
 		steps:
-		  - {file: $stray, host: web1, absent: true}
+		  - {file: $stray, host: web1, do: remove}
 		verify:
 		  - {$1, host: web1}
 	END
@@ -38,9 +38,8 @@ say "a change that fails gives it back"
 id=$(remove_stray 'command: [/usr/bin/false]')
 review "$id"
 text=$(deck max proposal review "$id" </dev/null)
-holds "$text" "web1:$stray +is removed" "the view"
+holds "$text" "web1: file remove $stray" "the view"
 holds "$text" '^-luna ALL' "the view"
-holds "$text" 'AS GOOD AS ROOT: web1' "the boundary"
 said=$(approve_reviewed "$id" web1 2>&1) || true
 proposal_is "$id" rolled-back || fail "$id is $(proposal_state "$id"): $said"
 same "$(print_stray)" "$before" "the stray file after the rollback"
@@ -53,7 +52,6 @@ approve_reviewed "$id" web1 || fail "approve $id"
 proposal_is "$id" committed || fail "$id is $(proposal_state "$id")"
 holds "$(print_stray)" 'No such file' "the stray file"
 nothing_left
-same "$(on bastion sh -c 'ls -A /var/lib/opsdeck/state/removed')" "" "what was kept for the rollback"
 holds "$(ops_git log -1 --format=%B main)" "^Proposal: $id\$" "the commit"
 sweep
 holds "$(finding web1 sudoers)" '^ok' "web1 afterwards"

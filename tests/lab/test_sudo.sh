@@ -44,8 +44,7 @@ holds "$log" 'COMMAND=/usr/bin/tar' "a command with a line"
 lacks "$log" 'bin/ss|password|not allowed' "a command without a line"
 
 say "one key installs the new lines, and they need no adoption"
-"$lab" put bastion "$("$lab" dir)/keys/max" /home/max/.ssh/id_ed25519 max:max 0600
-"$lab" put bastion "$known_hosts" /home/max/.ssh/known_hosts max:max 0600
+give_max_his_key
 screen_open max max
 screen_wait 'operator max'
 keys 2 G

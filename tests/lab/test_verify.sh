@@ -16,18 +16,16 @@ fleet_yml()
 		node*) printf '    tags: [linux, cluster]\n' ;;
 		store1) printf '    tags: [linux, containers]\n' ;;
 		esac
-		printf '    managed: [{path: %s, owner: root, group: root, mode: "0644"}]\n' $conf
-		printf '    services: [{unit: ssh.service, may: [reload]}, {unit: app.service, may: [restart]}]\n'
 	done
 }
+boundary_of() { printf 'may %s\n' "file write $conf" 'unit reload ssh.service' 'unit restart app.service'; }
 
 prepare() # HOST
 {
 	on "$1" sh -e <<-'END'
-		echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/systemctl reboot, /usr/local/sbin/patch-day "", /usr/bin/sync /etc' >/etc/sudoers.d/reboot
-		chmod 0440 /etc/sudoers.d/reboot
 		printf '%s\n' '#!/bin/sh' '/usr/sbin/shutdown -r +9' >/usr/local/sbin/patch-day
-		chmod 0755 /usr/local/sbin/patch-day
+		printf '%s\n' '#!/bin/sh' 'echo AllowUsers max >/etc/ssh/sshd_config.d/01-ops.conf; systemctl reload ssh' >/usr/local/sbin/lock-again
+		chmod 0755 /usr/local/sbin/patch-day /usr/local/sbin/lock-again
 		cd /etc/systemd/system
 		printf '%s\n' '[Service]' Type=oneshot KillMode=process \
 			'ExecStart=/usr/bin/podman run -d --name app localhost/lab/busybox:1 /bin/sh -c "sleep 8; exit 1"' >app.service
@@ -59,7 +57,7 @@ sshd_change() # SETTING HOSTS
 	cat <<-END
 		steps:
 		  - {file: $conf, hosts: [$2], content: "$1\n"}
-		  - {service: ssh.service, do: reload, hosts: [$2]}
+		  - {unit: ssh.service, do: reload, hosts: [$2]}
 	END
 }
 
@@ -83,6 +81,7 @@ reboot_ends() # HOST OTHER
 }
 
 estate_make
+give_max_his_key
 
 say "an sshd fix without its reference"
 start node1 <<<"$(sshd_change 'AllowTcpForwarding no' node1)
@@ -119,28 +118,19 @@ for login in opsdeck-read opsdeck-apply; do
 	holds "$said" 'node2: not touched' "the second host"
 done
 
-say "a lock-out of opsdeck-apply under a personal login"
-on bastion sed -i '1i export SSH_AUTH_SOCK=/home/max/agent' /home/max/.bashrc
-as max ssh-agent -a /home/max/agent >/dev/null
-as max ssh-add -q - <"$("$lab" dir)/keys/max"
-start 'node1 as myself' <<<"$(sshd_change 'DenyUsers opsdeck-apply' node1)
-identity: personal"
-ends rolled-back
-holds "$said" 'new login on node1: as opsdeck-apply' "the reason"
-
 say "a lock-out that the rollback does not end"
-start '2 hosts' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
-rollback: [{command: [/usr/bin/sync, /etc], host: node1}]"
+start '2 hosts as myself' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
+rollback: [{command: [/usr/local/sbin/lock-again], host: node1}]"
 ends held
 holds "$said" 'rollback failed: new login on node1' "the reason"
 on node2 test ! -e $conf || fail "node2 was changed"
-on node1 systemctl reload ssh.service
+on node1 sh -ec "echo 'AllowTcpForwarding no' >$conf; systemctl reload ssh.service"
 deck max proposal resolve "$id" -m "Reloaded by hand." >/dev/null
 
 say "a container that dies after eight seconds"
 holds "$(finding store1 containers)" '^ok' "the containers before"
 start '2 hosts' <<END
-steps: [{service: app.service, do: restart, hosts: [store1, node2]}]
+steps: [{unit: app.service, do: restart, hosts: [store1, node2]}]
 verify: [{check: containers, host: store1, within: 5s}]
 END
 ends rolled-back
@@ -148,7 +138,7 @@ holds "$said" 'app: exited with status 1' "the reason"
 holds "$said" 'node2: not touched' "the second host"
 
 say "a rolling reboot, which a script only schedules on the first node"
-start '2 hosts' <<END
+start '2 hosts as myself' <<END
 steps: [{command: [/usr/local/sbin/patch-day], host: node1}, {command: [/usr/bin/systemctl, reboot], host: node2}]
 verify: [{check: quorum, hosts: [node1, node2], stays: 2s}]
 END

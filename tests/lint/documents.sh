@@ -50,10 +50,8 @@ keys()
 		grep -o '"[a-z0-9_]*"' | tr -d '"' | sort -u)
 	[ -n "$found" ] || echo "$*: no keys found"
 	for key in $found; do
-		case $key in
-		content_sha256 | content_bytes) ;; # only in stored proposals
-		*) grep -qF "*$key*" "$page" || echo "$page lacks the key $key" ;;
-		esac
+		# The size of hidden content is only in stored proposals.
+		[ "$key" = content_bytes ] || grep -qF "*$key*" "$page" || echo "$page lacks the key $key"
 	done
 }
 
@@ -72,5 +70,6 @@ problems=$(
 	keys repo src/estate/note.c src/judge/compare/except.c
 	keys serve src/config/serve_file.c
 	keys silences src/estate/silences.c
+	keys step src/estate/runner/kind.c
 )
 [ -z "$problems" ] || { echo "$problems"; exit 1; }

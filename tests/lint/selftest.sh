@@ -118,10 +118,10 @@ rm checks/disk/expected/a
 finds closed_world.sh 'checks/disk/expected is empty'
 echo 'text: 1' >themes/light.yml
 finds closed_world.sh 'themes/light.yml: role dim is missing'
-mkdir tests/guards
+mkdir -p tests/guards steps
 cp "$lints/../guards/remove" tests/guards
 printf 'What it guards.\n\ntest: tests/run: hello\n- gone();\n' >tests/guards/x.guard
-finds closed_world.sh 'this text is no longer in src/ or ui/: gone();'
+finds closed_world.sh 'this text is no longer in src/, ui/ or steps/: gone();'
 
 : >"$tmp/empty.c"
 if command -v nm >/dev/null 2>&1; then

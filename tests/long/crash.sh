@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Kill the server (-9) at each of its writes to disk in turn, while it applies an approved change to three hosts in two
 # waves, has the commit signed, and pushes it. Each file must always have the old or the new content, nothing may
-# happen twice, the record must say where each host stands, and the next start or `resolve` must finish the change.
+# happen twice, the record must say where each host stands, and the next start must finish the change.
 #   tests/long/crash.sh BUILD
 # strace kills at the Nth fdatasync or fsync: only these change what the next start knows.
 set -uo pipefail
@@ -16,6 +16,7 @@ export ASAN_OPTIONS=detect_leaks=0
 export OPSDECK_DATADIR=$work/data
 mkdir -p "$HOME" "$work/data/checks"
 cp -r "$(dirname "$0")/../../checks/reachable" "$work/data/checks"
+cp -r "$(dirname "$0")/../../steps" "$work/data"
 git config --global user.name Max
 git config --global user.email max@example.net
 trap 'rm -rf "$work"' EXIT
@@ -44,8 +45,8 @@ for h in a b c; do
 	echo old >"$t/$h/f"
 	echo "  $h: {transport: local, scratch_dir: $work/run/$h}" >>"$t/ops/fleet.yml"
 	echo "  - {file: $work/run/$h/f, host: $h, content: new, mode: '0644'}" >>"$t/proposal.yml"
-	# Leaves one file each time it runs. Without root it would need sudo.
-	[ $UID != 0 ] || echo "  - {command: [/usr/bin/mktemp, -p, $work/run/ran-$h], host: $h}" >>"$t/proposal.yml"
+	# Leaves one file each time it runs.
+	echo "  - {command: [/usr/bin/mktemp, -p, $work/run/ran-$h], host: $h}" >>"$t/proposal.yml"
 done
 git -C "$t/ops" add -A && git -C "$t/ops" commit -qm "an estate"
 git clone -q --bare "$t/ops" "$t/forge.git"
@@ -94,17 +95,12 @@ check_record() {
 check_end() {
 	local run=$1 state files h end=$((SECONDS + 120))
 	od "$run" repo incoming >/dev/null || fail "no server after the restart"
-	# The new server continues an applied or verified wave.
-	while state=$(state_of "$run") && [[ $state =~ ^(applied|wave-done|verified)$ ]] && ((SECONDS < end)); do sleep 0.05; done
+	# The new server continues the wave.
+	while state=$(state_of "$run") && [[ $state =~ ^(applying|applied|failed|wave-done|verified)$ ]] && ((SECONDS < end)); do sleep 0.05; done
 	files=$(paste -d ' ' "$run"/[abc]/f)
 	case "$state $files" in
 	"proposed old old old" | "outdated old old old") ;;
-	"interrupted "*)
-		[[ $files =~ ^((old|new) ?){3}$ ]] || fail "a file is neither old nor new"
-		od "$run" proposal resolve P-1 -m "checked the host" --roll-back >/dev/null || fail "cannot resolve"
-		[ "$(state_of "$run")" = resolved ] || fail "resolved, but $(state_of "$run")"
-		check_record "$run"
-		;;
+	"rolled-back old old old") check_record "$run" ;;
 	"partial new old old")
 		[ "$(state_of "$run" P-2),$(state_of "$run" P-3)" = proposed, ] || fail "the rest is not proposed once"
 		check_record "$run"
@@ -157,7 +153,7 @@ while [ $((n += 1)) -lt 200 ]; do
 done
 sort "$work/ends" | uniq -c
 [ "$survived" = 0 ] || fail "the server never came to its end"
-for state in interrupted partial uncommitted committed; do
+for state in rolled-back partial uncommitted committed; do
 	grep -qx $state "$work/ends" || fail "no crash left the change $state"
 done
 echo "killed at each of $((n - 1)) writes"

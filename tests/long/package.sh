@@ -85,22 +85,21 @@ max opsdeck sweep >/dev/null
 must_say 'no reference' max opsdeck status '*' sudoers
 max opsdeck silence ack bare sudoers --for 8h -m 'kept over the upgrade' >/dev/null
 oldest=$(max opsdeck history --limit 10000 | awk 'END { print $1 " +" $2 " +" $3 }')
-on mkfifo /dev/gate
-echo 'opsdeck-apply ALL=(root) NOPASSWD: /usr/bin/cat /dev/gate' | write "$root/etc/sudoers.d/gate" 0440
+on mkfifo -m 0644 /dev/gate
 max opsdeck proposal new - >/dev/null <<'END'
 title: Wait at the gate
 reason: To be running during the upgrade.
 runbook: services
 steps:
-  - {command: [/usr/bin/cat, /dev/gate], host: bare, timeout: 5m}
+  - {reference: memory/gate.md, content: There is a gate.}
 verify:
-  - {check: reachable, host: bare}
+  - {command: [/usr/bin/cat, /dev/gate], host: bare, timeout: 5m}
 END
 view=$(max opsdeck proposal review P-1 </dev/null)
 field() { sed -n "s/^$1 *//p" <<<"$view" | tail -n 1; }
 max opsdeck proposal approve P-1 --review-hash "$(field review-hash)" --confirm bare \
 	-m 'To see the upgrade wait.' </dev/null &
-wait_for 30 "the step runs" says applying max opsdeck proposal list
+wait_for 30 "the change runs" says applied max opsdeck proposal list
 apt install /new.deb &
 upgrade=$!
 wait_for 60 "the server is asked to stop" says 'stopping after the running change' on journalctl -u opsdeck

@@ -24,7 +24,7 @@ has "$view" "+evil"
 has "$view" "+<U+0000>"
 "$opsdeck" proposal withdraw "$id" -m "seen" >/dev/null
 
-step="only files that are managed as secret can be hidden"
+step="only the files in secret_files can be hidden"
 refused 2 "leave \`secret\` out" "$opsdeck" proposal new - <<END
 title: t
 reason: r
@@ -85,8 +85,10 @@ cat >>fleet.yml <<END
   quiet:
     address: 127.0.0.1
     port: $port
-    managed: [{path: /etc/motd, owner: root, group: root, mode: "0644"}]
 END
+mkdir -p boundary
+echo 'may file write /etc/motd' >boundary/quiet
+git add boundary
 git commit -qam "fleet: a host that accepts connections and says nothing"
 accept >/dev/null
 propose_quiet()
@@ -94,11 +96,12 @@ propose_quiet()
 	propose <<END
 title: $1
 reason: the test wants it
-steps: [{file: /etc/motd, host: quiet, content: "$1", owner: root, group: root, mode: "0644"}]
+steps: [{file: /etc/motd, host: quiet, content: "$1"}]
 END
 }
 id=$(propose_quiet first)
 cp "$tmp/fleet.yml" fleet.yml
+git rm -q boundary/quiet
 git commit -qam "fleet: without it"
 accept >/dev/null || fail "it cannot be accepted"
 git revert --no-edit HEAD >/dev/null
@@ -107,6 +110,7 @@ propose_quiet second >/dev/null
 "$opsdeck" server stop || fail "it does not stop"
 kill $quiet
 cp "$tmp/fleet.yml" fleet.yml
+git rm -q boundary/quiet
 git commit -qam "fleet: without it"
 accept >/dev/null
 has "$("$opsdeck" proposal list --all --json)" "\"$id\""
@@ -133,7 +137,7 @@ is "$(cat scratch/killed)" one
 "$opsdeck" proposal resolve "$id" -m "checked the host" >/dev/null
 is "$(proposal_state "$id")" resolved
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
-is "$(find scratch -name '*was*')" ""
+is "$(find scratch -name '.opsdeck*')" ""
 
 step="git is locked: uncommitted, then committed; later commits stay accepted"
 id=$(propose_file "$host" "$tmp/ops/scratch/late" "one\n" "$hold")
@@ -177,21 +181,6 @@ accept >/dev/null
 review "$id"
 refused 5 "already claims to be $id" approve_reviewed "$id" "$host"
 [ ! -e scratch/forged ] || fail "it was applied"
-
-step="a foreign file at the place of the kept copy survives, and the note says so"
-echo theirs >scratch/.plain.was
-echo before >scratch/plain
-id=$(propose_file "$host" "$tmp/ops/scratch/plain" "one\n")
-review "$id"
-rc=0
-said=$(approve_reviewed "$id" "$host" 2>&1) || rc=$?
-has "$said" "$id rolled-back"
-has "$said" "File exists"
-is "$(cat scratch/plain)" before
-is "$(cat scratch/.plain.was)" theirs
-refused 5 "is rolled-back" "$opsdeck" proposal review "$id"
-has "$("$opsdeck" proposal list --all --json)" "File exists"
-rm scratch/.plain.was scratch/plain
 
 step="after a failed review, the earlier review cannot be approved"
 id=$(propose_file "$host" "$tmp/ops/scratch/blocked" "one\n")
@@ -247,7 +236,7 @@ reason: it moves elsewhere
 steps:
   - {file: $tmp/ops/scratch/app.env, host: $host, content: "level=1\n", owner: $(id -un), group: $(id -gn),
      mode: "0644"}
-  $(! runs_commands || echo "$leak")
+  $leak
 verify:
   $leak
 END
@@ -269,7 +258,9 @@ is "$(cat scratch/app.env)" level=1
 has "$(git show HEAD)" "token=[secret-"
 lacks "$(git show HEAD)" hunter2
 "$opsdeck" server stop
-! grep -rq 'hunter[23]' "$state" || fail "$(grep -rl 'hunter[23]' "$state")"
+# The runner's folder is the host's part, which only its account can enter.
+is "$(grep -rl --exclude-dir=runner 'hunter[23]' "$state")" ""
+is "$(find "$state"/*/runner/"$host"/var -maxdepth 0 -perm /077)" ""
 ! grep -rq "$sum" "$state" || fail "a password can be guessed from the store"
 refused 3 "looks like a secret" "$opsdeck" proposal new - <<END
 title: t

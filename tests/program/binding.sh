@@ -22,7 +22,7 @@ fleet()
 		groups: {web: [${2:-web1}]}
 		hosts:
 		  web1: {transport: local, scratch_dir: $tmp/${3:-web1}}
-		  web2: {transport: local, scratch_dir: $tmp/web2, managed: [{path: $tmp/web2/pin, secret: true}]}
+		  web2: {transport: local, scratch_dir: $tmp/web2, secret_files: [$tmp/web2/pin]}
 		  far: {address: $1, port: 1, tags: [far]}
 	END
 }
@@ -130,7 +130,7 @@ id=$(put two web1)
 review "$id"
 fleet 127.0.0.2 web1 elsewhere >fleet.yml
 commit_and_accept "web1: another folder"
-fails_with "does not manage" approve_reviewed "$id" web1
+fails_with "boundary/web1 changed" approve_reviewed "$id" web1
 [ ! -e "$tmp/web1/two" ] || fail "it was written"
 
 step="an expired proposal is not applied, whatever the clock says later"
@@ -172,11 +172,6 @@ lacks "$(git show HEAD)" "$sum"
 ! grep -q "$sum" "$state"/store.db* || fail "its SHA-256 is in the store"
 review "$(pin pin true)"
 lacks "$plan" "$first"
-keyed=$(printf '%s\n' "$view" | field '.*present file.*keyed hash')
-is "$(printf '%s\n' "$view" | grep -c "$keyed")" 1
-cp "$tmp/web2/pin" "$tmp/web2/guess"
-review "$(pin guess false)"
-lacks "$view" "$keyed"
 
 step="a script that changed after the review is not run"
 runs() { printf 'title: run\nreason: the test wants it\n%b\n' "$1" | propose; }

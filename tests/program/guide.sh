@@ -100,7 +100,8 @@ step="the estate of the examples"
 cd "$tmp/examples"
 example "$(grep -l '^# fleet.yml$' "$tmp"/blocks/man-opsdeck-fleet*)" >fleet.yml
 echo 'rules: [{name: all, action: approve}]' >policy.yml
-mkdir -p "$tmp/scratch" "$tmp/.config/opsdeck"
+mkdir -p boundary "$tmp/scratch" "$tmp/.config/opsdeck"
+example "$(grep -l '^# boundary/web1$' "$tmp"/blocks/man-opsdeck-runner*)" >boundary/web1
 chmod go-w "$tmp/scratch"
 validate
 commit_and_accept
@@ -112,11 +113,8 @@ echo "edited by hand" >>"$tmp/scratch/motd"
 step="a check that cannot run on its host is noticed"
 refused 2 "does not apply to web1" propose "title: t
 reason: r
-steps: [{service: nginx.service, do: reload, host: web1}]
+steps: [{unit: nginx.service, do: reload, host: web1}]
 verify: [{check: files, host: web1}]"
-sed -i 's|path: /etc/motd,|& check: files,|' fleet.yml
-refused 2 "does not apply to web1" "$opsdeck" repo validate
-git checkout -q fleet.yml
 
 for block in "$tmp"/blocks/*; do
 	step=${block##*/}
@@ -130,7 +128,7 @@ for block in "$tmp"/blocks/*; do
 		;;
 	keys.yml | config.yml) example "$block" >"$tmp/.config/opsdeck/$name" && validate ;;
 	*", continued") example "$block" >>"${name%,*}" && validate ;;
-	fleet.yml | policy.yml | notify.yml | waivers.yml | maintenance.yml | memory/* | refs/* | checks/*)
+	fleet.yml | policy.yml | notify.yml | waivers.yml | maintenance.yml | memory/* | refs/* | checks/* | boundary/* | steps/*)
 		mkdir -p "$(dirname "$name")" && example "$block" >"$name"
 		echo "# Open files" >runbooks/open-files.md
 		validate

@@ -31,7 +31,7 @@ hosts:
     transport: local
     tags: [scratch]
     scratch_dir: $tmp/box
-    managed: [{path: $tmp/box/safe, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
+    secret_files: [$tmp/box/safe]
     without: [vault]
     params:
       password: hunter2-in-the-fleet
@@ -66,7 +66,7 @@ refused 1 "nothing to adopt" tool propose "{$adopt}"
 step="secrets stay hidden"
 says "no line of" grep '{"text": "hunter2"}'
 says "password: [secret-" read '{"path": "fleet.yml"}'
-refused 1 "managed as secret" tool read "{\"path\": \"refs/a/files$tmp/box/safe\"}"
+refused 1 "is secret" tool read "{\"path\": \"refs/a/files$tmp/box/safe\"}"
 for path in vault .git/config ../ops/vault /etc/passwd; do
 	refused 1 "there is no" tool read "{\"path\": \"$path\"}"
 done
@@ -85,7 +85,7 @@ safe=refs/a/files$tmp/box/safe
 file="\"host\": \"a\", \"owner\": \"$(id -u)\", \"group\": \"$(id -g)\", \"file\": \"$tmp/box"
 refused 1 "is secret" trial "$file/safe\", \"content\": \"\""
 refused 1 "is secret" trial "$file/copy\", \"from_reference\": \"$safe\""
-refused 1 "is secret" trial "\"reference\": \"$safe\", \"remove\": true"
+refused 1 "is secret" trial "\"reference\": \"$safe\", \"do\": \"remove\""
 refused 1 "not shown to agents" trial '"reference": "vault", "content": ""'
 refused 0 "+ | new" trial '"reference": "other", "content": "new"'
 refused 1 placeholder trial "$file/safe\", \"secret\": true, \"from_reference\": \"$safe\""
@@ -191,12 +191,13 @@ lacks "$said" obey-me
 has "$("$opsdeck" proposal list)" "| obey-me (by"
 
 step="boundary and metrics"
-says "may propose {\"file\":\"$tmp/box/NAME\"" boundary '{"host": "a"}'
+says "may propose {\"file\":\"$tmp/box/*\"" boundary '{"host": "a"}'
 says "files | files: 3" metrics '{"host": "a"}'
 
 step="a verdict does not confirm a guess"
-mkdir -p "$tmp/b" refs/b/files/root
-echo "  b: {transport: replay, replay: $tmp/b, managed: [{path: /root/safe, secret: true}]}" >>fleet.yml
+mkdir -p "$tmp/b" boundary refs/b/files/root
+echo "may file write /root/safe" >boundary/b
+echo "  b: {transport: replay, replay: $tmp/b, secret_files: [/root/safe]}" >>fleet.yml
 echo hunter2 >refs/b/files/root/safe
 echo "root/safe 0644 0 0 file -" >refs/b/files/MANIFEST
 git add -A && git commit -qm "a second host"

@@ -95,11 +95,11 @@ propose "{revert: '$adoption'}" >/dev/null
 has "$("$opsdeck" proposal review P-6)" "Commit $(git rev-parse HEAD | cut -c-7) changed refs/b/files$conf later"
 
 step="a new file is removed, and a command is not reverted"
-write "$tmp/box/added" text "$(! runs_commands || echo ", {command: [/usr/bin/true], host: a}")"
+write "$tmp/box/added" text ", {command: [/usr/bin/true], host: a}"
 must_commit P-7 a
 propose '{revert: P-7}' >/dev/null
 must_commit P-8 a
-! runs_commands || has "$view" "/usr/bin/true on a is not reverted"
+has "$view" "/usr/bin/true on a is not reverted"
 [ ! -e "$tmp/box/added" ] || fail "the file is still there"
 
 step="secrets are not kept"
@@ -110,18 +110,16 @@ lacks "$(cat "$state"/plans/*)" hunter2
 refused 2 "was not kept" propose '{revert: P-9}'
 
 step="the command of a runbook step is proposed, and the commit has the ticks"
-if runs_commands; then
-	sweep
-	operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
-		propose-step;type .done;confirm;wait-for fill in NAME;confirm
-		wait-for end of change;approve;wait-for 2 runbook steps ticked
-		wait-for commands may affect services · no backup known of a
-		type as the runbook says;next-field;type a;confirm;wait-for committed as"
-	[ -e "$tmp/NAME.done" ] || fail "the command did not run"
-	is "$(git log -1 --format=%B | grep ^Runbook | paste -sd'|')" \
-		"Runbook: files|Runbook-step: 1. Ask around.|Runbook-step: 3. Leave a note:"
-	has "$(git show --format= HEAD)" runbook_steps
-fi
+sweep
+operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
+	propose-step;type .done;confirm;wait-for fill in NAME;confirm
+	wait-for end of change;approve;wait-for 2 runbook steps ticked
+	wait-for command steps may affect services · no backup known of a
+	type as the runbook says;next-field;type a;confirm;wait-for committed as"
+[ -e "$tmp/NAME.done" ] || fail "the command did not run"
+is "$(git log -1 --format=%B | grep ^Runbook | paste -sd'|')" \
+	"Runbook: files|Runbook-step: 1. Ask around.|Runbook-step: 3. Leave a note:"
+has "$(git show --format= HEAD)" runbook_steps
 
 step="what cannot be reverted"
 refused 2 "git revert" propose "{revert: '$(git rev-list --max-parents=0 HEAD)'}"

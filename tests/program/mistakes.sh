@@ -53,13 +53,12 @@ fleet.yml|3:28|from 1 to 65535|estate: home\nhosts:\n  web1: {address: x, port: 
 fleet.yml|3:33|one of auto, libssh2, openssh, local|estate: home\nhosts:\n  web1: {address: x, transport: telnet}\n
 fleet.yml|3:10|did you mean "address"?|estate: home\nhosts:\n  web1: {adress: x}\n
 fleet.yml|4:3|appears twice|estate: home\nhosts:\n  web1: {address: x}\n  web1: {address: y}\n
-fleet.yml|3:39|an absolute path|estate: home\nhosts:\n  web1: {address: x, managed: [{path: etc/motd}]}\n
-fleet.yml|3:56|like "0644"|estate: home\nhosts:\n  web1: {address: x, managed: [{path: /etc/motd, mode: 644}]}\n
+fleet.yml|3:37|absolute paths|estate: home\nhosts:\n  web1: {address: x, secret_files: [etc/motd]}\n
 fleet.yml|2:16|not in hosts|estate: home\ngroups: {web: [web9]}\nhosts:\n  web1: {address: x}\n
 fleet.yml|3:32|nope|estate: home\nhosts:\n  web1: {address: x, without: [nope]}\n
 fleet.yml|2:16|like 30s|estate: home\nsweep: {every: soon}\nhosts:\n  web1: {address: x}\n
 policy.yml|2:23|approve, typed, two-person, forbid|rules:\n  - {name: a, action: allow}\n
-policy.yml|2:23|file, reference, command|rules:\n  - {name: a, kinds: [files], action: typed}\n
+policy.yml|2:23|not in steps/|rules:\n  - {name: a, kinds: [files], action: typed}\n
 policy.yml|2:5|add approve, typed|rules:\n  - {name: a}\n
 policy.yml|1:9|true or false|freeze: maybe\nrules: []\n
 policy.yml|2:23|which is not in fleet.yml|rules:\n  - {name: a, hosts: [web9], action: typed}\n

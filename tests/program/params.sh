@@ -60,11 +60,7 @@ tags: [http], params: {http: [{url: u}]}|needs name
 tags: [http], params: {http: [example.org]}|must be a map with name, url
 tags: [smart], params: {disks: /dev/sda}|must be a list
 tags: [smart], params: {disks: [/dev/sda, {name: /dev/sda}]}|each once
-tags: [linux], sudo: none, managed: [{path: /x, check: sudoers}]|
 without: [dsik]|did you mean "disk"?
-managed: [{path: /x, check: dsik}]|did you mean "disk"?
-managed: [{path: /x, check: zpool}]|the check zpool does not apply to a
-tags: [zfs], without: [zpool], managed: [{path: /x, check: zpool}]|take it out
 END
 
 step="the demo"

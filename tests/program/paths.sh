@@ -62,6 +62,6 @@ done
 kill "$swapper"
 wait "$swapper" || true
 swapper=
-[ -z "$(find "$state" -name '*.opsdeck' -o -name '*.was')" ] || fail "files were left in $state"
+[ -z "$(find "$state" -name '.opsdeck-*')" ] || fail "files were left in $state"
 grep -rqF -- "$key" "$state/store.db" "$state/store.db-wal" && fail "the server's key is in the store"
 echo "paths: $seen reviews and $refused refusals"

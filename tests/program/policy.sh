@@ -90,28 +90,23 @@ refused 3 "" approve_reviewed "$first" here
 
 mkfifo "$tmp/hold"
 step="a freeze in the middle rolls back what was done"
-if runs_commands; then
-	id=$(propose_file here "$tmp/scratch/b.txt" new "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
+id=$(propose_file here "$tmp/scratch/b.txt" new "  - {command: [/usr/bin/cat, $tmp/hold], host: here}
   - {command: [/usr/bin/touch, $tmp/scratch/never], host: here}")
-	review "$id"
-	approve_reviewed "$id" here >"$tmp/answer" 2>&1 &
-	pid=$!
-	exec 3>"$tmp/hold" # opens once the first command reads it
-	is "$(cat "$tmp/scratch/b.txt")" new
-	"$opsdeck" freeze >/dev/null
-	exec 3>&-
-	wait $pid || true
-	is "$(proposal_state "$id")" rolled-back
-	has "$("$opsdeck" proposal list --all --json)" "stopped all changes"
-	[ ! -e "$tmp/scratch/b.txt" ] || fail "the file is still there"
-	[ ! -e "$tmp/scratch/never" ] || fail "the next command ran"
-	"$opsdeck" freeze --off -m "the test goes on" >/dev/null
-else
-	# The budget below needs two changes.
-	id=$(propose_file here "$tmp/scratch/b.txt" new "verify: [{command: [/usr/bin/false], host: here}]")
-	review "$id"
-	has "$(approve_reviewed "$id" here 2>&1)" rolled-back
-fi
+review "$id"
+approve_reviewed "$id" here >"$tmp/answer" 2>&1 &
+pid=$!
+exec 3>"$tmp/hold" # opens once the first command reads it
+is "$(cat "$tmp/scratch/b.txt")" new
+"$opsdeck" freeze >/dev/null
+is_told() { [ "$(readlink "$tmp"/.local/state/opsdeck/*/runner/here/var/jobs/"$id"-*/verdict)" = undo ]; }
+wait_for is_told
+exec 3>&-
+wait $pid || true
+is "$(proposal_state "$id")" rolled-back
+has "$("$opsdeck" proposal list --all --json)" "stopped all changes"
+[ ! -e "$tmp/scratch/b.txt" ] || fail "the file is still there"
+[ ! -e "$tmp/scratch/never" ] || fail "the next command ran"
+"$opsdeck" freeze --off -m "the test goes on" >/dev/null
 
 step="a freeze while verifying does the same"
 id=$(propose_file here "$tmp/scratch/c.txt" new "verify:

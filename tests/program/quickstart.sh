@@ -47,7 +47,7 @@ grep -q 'by hand' scratch/motd || fail "the refused approval changed the file"
 	-m 'nobody asked for that line' >"$tmp/approve" 2>&1 || fail "$(cat "$tmp/approve")"
 grep -q 'by hand' scratch/motd && fail "the scratch directory file is as before"
 cmp -s scratch/motd "$(find refs -path '*/files/*' -name motd)" || fail "the file is not its reference"
-left=$(find scratch -name '.*.opsdeck' -o -name '.*.was')
+left=$(find scratch -name '.opsdeck-*')
 [ -z "$left" ] || fail "left behind: $left"
 
 [ "$(git rev-parse HEAD^)" = "$before" ] || fail "not one commit on top of what was there"

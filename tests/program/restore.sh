@@ -49,12 +49,8 @@ is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,
 is "$(sort -u "$tmp"/box/*)" right
 
 step="one message says all that is missing"
-refused 2 "a, b: \`managed\` in fleet.yml needs {path: \"$tmp/etc/conf\"" propose '{restore: config, hosts: [a, b]}'
-has "$said" 'mode: "0644"}'
-has "$said" "{path: \"$tmp/etc/*\"}"
-has "$said" "link by hand"
+refused 2 "a, b: mend $tmp/etc/link by hand" propose '{restore: config, hosts: [a, b]}'
 has "$said" 'a b" by hand'
-has "$said" "sudo lines"
 
 step="a placeholder never overwrites the secret that it stands for"
 line='password=[secret-0123456789ab]'

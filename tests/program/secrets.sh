@@ -19,7 +19,7 @@ hosts:
     transport: local
     tags: [scratch]
     scratch_dir: $tmp/box
-    managed: [{path: $tmp/box/safe, owner: "$(id -u)", group: "$(id -g)", mode: "0644", secret: true}]
+    secret_files: [$tmp/box/safe]
 END
 git add -A && git commit -qm "an estate"
 echo hunter2 >"$tmp/box/safe"
@@ -84,7 +84,7 @@ has "$(cat "$tmp/box/known")" hunter2
 
 step="the secret is nowhere"
 lacks "$(git log -p --text -- refs)" hunter
-is "$(grep -rl hunter "$tmp/.local/state")" ""
+is "$(grep -rl --exclude-dir=runner hunter "$tmp/.local/state")" ""
 
 step="the audit log confirms no guess"
 refused 3 "looks like a secret" propose "{title: t, reason: r,

@@ -100,7 +100,7 @@ is "$(files)" "three three three three"
 step="a file that appears during an earlier wave is not overwritten"
 rm "$tmp/b/f"
 hold four sh -c "echo mine >$tmp/b/f"
-has "$said" "the file exists now"
+has "$said" "it exists now"
 has "$said" "b: not touched"
 is "$(files)" "four mine three three"
 has "$(git log -1)" "Verified: no: partial"
@@ -135,7 +135,7 @@ until "$opsdeck" proposal list | grep "^$id  *held" >/dev/null; do sleep 0.1; do
 sed -i /token:/d fleet.yml
 git commit -qam "a host is gone"
 accept >/dev/null
-has "$("$opsdeck" proposal resolve "$id" -m "it is gone" --roll-back 2>&1 || true)" "token is no longer in fleet.yml"
+has "$("$opsdeck" proposal resolve "$id" -m "it is gone" --roll-back 2>&1 || true)" "token: it is no longer in fleet.yml"
 has "$("$opsdeck" proposal resolve "$id" -m "it is gone")" "$id resolved"
 has "$(git log -1)" "Verified: no: resolved"
 has "$(git log -1 --format=%s)" "Resolved: "
@@ -162,11 +162,9 @@ id=$(echo '{title: run, reason: why not, steps: [{command: [/usr/bin/true], host
 	"$opsdeck" proposal new - | sed 's/ .*//')
 has "$("$opsdeck" proposal review "$id")" "nothing but the exit status of the commands on a b"
 lacks "$("$opsdeck" proposal review "$id")" "files back"
-if [ "$(id -u)" = 0 ]; then # anybody else would need sudo
-	has "$(approve_hosts "$id" 2)" "a: changed; not verified"
-	has "$(git log -1)" "Verified: no: only the exit status"
-	has "$(cat changes/*/"$id.yml")" "state: applied"
-fi
+has "$(approve_hosts "$id" 2)" "a: changed; not verified"
+has "$(git log -1)" "Verified: no: only the exit status"
+has "$(cat changes/*/"$id.yml")" "state: applied"
 
 step="a host that is not changed verifies every wave"
 watched() # TEXT COMMAND HOST

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # What tests of the real program share; tests/program/*.sh read it with ".". Makes $tmp, a temporary home with
-# no checks installed. At the end it stops the server of $tmp/ops and removes $tmp.
+# the kinds of step, but no checks, installed. At the end it stops the server of $tmp/ops and removes $tmp.
 # Call fail where something is wrong; $step says where the test was.
 
 # A command that waits for ever must not block the whole test run.
@@ -21,6 +21,7 @@ GIT_CONFIG_NOSYSTEM=1
 export HOME OPSDECK_DATADIR OPSDECK_LINGER GIT_CONFIG_NOSYSTEM
 unset OPSDECK_REPO OPSDECK_STATE XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK || true
 mkdir "$tmp/data"
+ln -s "$src/steps" "$tmp/data"
 
 # A test may define this anew, to stop what it started.
 clean_up() { :; }
@@ -46,8 +47,6 @@ refused()
 	is "$rc" "$want"
 	has "$said" "$wanted"
 }
-# A command step runs as root, and the tests do not enrol this machine. So only root can test such steps.
-runs_commands() { [ "$(id -u)" = 0 ]; }
 # wait_for COMMAND...: repeat it until it succeeds. The time limit of the whole test ends a vain wait.
 wait_for() { until "$@" 2>/dev/null; do sleep 0.05; done; }
 # run_cockpit SIZE 'LINE;LINE' [OPTION...]: run a script on $OPSDECK_STATE. Its last screen is in $tmp/screen.

@@ -15,11 +15,9 @@ UNIT_TESTS = \
 	tests/unit/base/test_safe \
 	tests/unit/base/test_strs \
 	tests/unit/change/apply/test_apply \
-	tests/unit/change/apply/test_path_safety \
-	tests/unit/change/apply/test_upgrade \
+	tests/unit/change/state/test_path_safety \
 	tests/unit/change/policy/test_agreement \
 	tests/unit/change/policy/test_policy \
-	tests/unit/change/approval/test_visudo \
 	tests/unit/cmd/check/test_record \
 	tests/unit/cmd/test_cmd \
 	tests/unit/codec/redact/test_redact \
@@ -35,11 +33,15 @@ UNIT_TESTS = \
 	tests/unit/audit/test_audit \
 	tests/unit/auth/test_roles \
 	tests/unit/core/test_agent_identity \
+	tests/unit/enrol/test_permit \
 	tests/unit/estate/check/test_check \
 	tests/unit/estate/check/test_schema \
 	tests/unit/estate/fleet/test_edit \
 	tests/unit/estate/fleet/test_fleet \
 	tests/unit/estate/proposal/test_proposal \
+	tests/unit/estate/proposal/test_job \
+	tests/unit/estate/runner/test_boundary \
+	tests/unit/estate/runner/test_kind \
 	tests/unit/estate/sudo/test_sudoers \
 	tests/unit/estate/sudo/test_wrapper \
 	tests/unit/estate/test_estate \
@@ -89,6 +91,6 @@ UNIT_TESTS = \
 check_PROGRAMS += $(UNIT_TESTS)
 check_LIBRARIES = tests/unit/libunit.a
 tests_unit_libunit_a_SOURCES = tests/unit/schema.c tests/unit/schema.h tests/unit/scratch.c tests/unit/scratch.h \
-	tests/unit/sshd.c tests/unit/sshd.h tests/screens/picture.c
+	tests/unit/kinds.c tests/unit/kinds.h tests/unit/sshd.c tests/unit/sshd.h tests/screens/picture.c
 UNIT_LIBS = tests/unit/libunit.a libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS) $(CMOCKA_LIBS)
 LDADD = $(UNIT_LIBS)

@@ -247,8 +247,9 @@ static void on_answer(void *arg, const struct doc *result, const struct err *err
 	app_answer_fn *answer = w->answer;
 	struct err e;
 
-	if (!error && w->args && sign_is_asked(result)) {
-		if (app_sign(a, &w->request, w->args, result, &e) == 0) {
+	if (!error && w->args && (sign_is_asked(result) || doc_get(result, "permit"))) {
+		if (sign_is_asked(result) ? !app_sign(a, &w->request, w->args, result, &e)
+					  : !app_permit(a, w->args, result, &e)) {
 			client_send(a->connection->client, w->request, doc_copy(w->args),
 				w->progress ? on_progress : NULL, on_answer, w);
 			return;

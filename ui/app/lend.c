@@ -50,6 +50,24 @@ int app_sign(struct app *a, enum request *request, struct doc *args, const struc
 	return rc;
 }
 
+int app_permit(struct app *a, struct doc *args, const struct doc *answer, struct err *e)
+{
+	bool real = a->term->fd >= 0;
+	int rc;
+
+	if (!a->spec->leave_permits)
+		return err_set(e, ERR_REFUSED, "this cockpit cannot leave permits");
+	if (real) {
+		a->term->ops->suspend(a->term);
+		printf("Leaving permits with your own login ...\n");
+		fflush(stdout);
+	}
+	rc = a->spec->leave_permits(args, answer, e);
+	if (real)
+		take_back(a, false);
+	return rc;
+}
+
 const char *app_may_not_run(struct app *a)
 {
 	if (a->spec->read_only)

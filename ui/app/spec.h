@@ -7,6 +7,8 @@
 
 struct client_start;
 struct clock;
+struct doc;
+struct err;
 struct strs;
 
 struct ui_spec {
@@ -14,13 +16,15 @@ struct ui_spec {
 	const char *socket;		  /* NULL: work without a server */
 	const struct client_start *start; /* how to start a server; NULL: never start one */
 	const struct strs *command; /* opsdeck, with the options that name this estate; or NULL */
-	bool read_only;		    /* send no request that changes anything, and start no server */
-	const char *visit;	    /* file that remembers the last visit; may be NULL */
-	const char *theme;	    /* NULL: the one in config.yml, otherwise "dark" */
-	const char *script;	    /* file of actions, for tests; NULL: interactive */
-	int width, height;	    /* screen size for the script */
-	int64_t now_ms;		    /* frozen clock for the script; 0: the system's clock */
-	const char *host;	    /* this machine's name in the header; NULL: ask the system */
+	/* permit_leave of enrol/permit.h; NULL if this cockpit reaches no host */
+	int (*leave_permits)(struct doc *args, const struct doc *answer, struct err *e);
+	bool read_only;	    /* send no request that changes anything, and start no server */
+	const char *visit;  /* file that remembers the last visit; may be NULL */
+	const char *theme;  /* NULL: the one in config.yml, otherwise "dark" */
+	const char *script; /* file of actions, for tests; NULL: interactive */
+	int width, height;  /* screen size for the script */
+	int64_t now_ms;	    /* frozen clock for the script; 0: the system's clock */
+	const char *host;   /* this machine's name in the header; NULL: ask the system */
 
 	/* In the demo, its clock and how a script moves it; else NULL. */
 	const struct clock *demo_clock;

@@ -105,7 +105,7 @@ static void add_run(struct text *t, const struct step_run *r)
 	text_words(t, AS_TEXT, ": ");
 	text_words(t, AS_TEXT, r->title ? r->title : "");
 	text_addf(t, AS_DIM, "  %s %s", r->state ? r->state : "", took);
-	if (st == FINDING_CRIT)
+	if (st == FINDING_CRIT && r->exit_status)
 		text_addf(t, AS_CRIT, "  exit %d", r->exit_status);
 	text_break(t);
 	t->indent = 0;

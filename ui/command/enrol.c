@@ -19,6 +19,7 @@ static void run_enrol(struct app *a, const struct strs *hosts)
 		return;
 	}
 	strs_copy(&argv, a->spec->command);
+	strs_add(&argv, "host");
 	strs_add(&argv, "enrol");
 	strs_add(&argv, "--");
 	strs_copy(&argv, hosts);

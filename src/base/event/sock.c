@@ -145,25 +145,6 @@ ssize_t sock_send(int fd, const void *p, size_t n, int passed)
 	return sendmsg(fd, &m, MSG_NOSIGNAL);
 }
 
-ssize_t sock_receive(int fd, void *p, size_t n, int *passed)
-{
-	union one_descriptor control = {0};
-	struct iovec data = {p, n};
-	/* Without padding there is room for exactly one; the kernel closes any others. */
-	struct msghdr m = {.msg_iov = &data,
-		.msg_iovlen = 1,
-		.msg_control = &control,
-		.msg_controllen = CMSG_LEN(sizeof *passed)};
-	ssize_t got = recvmsg(fd, &m, MSG_CMSG_CLOEXEC);
-
-	if (got >= 0 && control.head.cmsg_type == SCM_RIGHTS &&
-		control.head.cmsg_len == CMSG_LEN(sizeof *passed)) {
-		sock_close(passed);
-		memcpy(passed, control.bytes + CMSG_LEN(0), sizeof *passed);
-	}
-	return got;
-}
-
 static int remove_stale(const char *path, struct err *e)
 {
 	struct stat st;

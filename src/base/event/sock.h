@@ -23,8 +23,6 @@ void sock_close(int *fd);
 
 /* Like send(2), without SIGPIPE. The peer also gets a duplicate of `passed`, unless that is -1. */
 ssize_t sock_send(int fd, const void *p, size_t n, int passed);
-/* Like recv(2). A descriptor that arrives replaces *passed, which is closed unless it is -1. */
-ssize_t sock_receive(int fd, void *p, size_t n, int *passed);
 
 struct sock_peer {
 	uid_t uid;

@@ -2,324 +2,461 @@
 
 #include "change/apply/apply.h"
 
-#include <stdlib.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "change/apply/commands.h"
-#include "port/transport.h"
+#include "estate/runner/runner.h"
 
-#define OUT_MAX ((size_t)1 << 20)
+#define REPORT_MS 15000 /* the runner waits up to ten seconds for news */
+#define RETRY_MS 2000
+#define REFUSED_RETRY_MS 10000 /* many refused logins would get us banned */
+#define REFUSALS_MAX 3
+#define REBOOT_MS 900000
+#define SPARE_MS 600000 /* for what a job does besides its steps */
+#define EVENTS_MAX 1000 /* of one job */
 #define SHOWN_OUTPUT_MAX 4000
+
+/* What we know about a job. */
+struct progress {
+	bool started;	  /* it may have reached its host */
+	bool undone;	  /* the runner has tried */
+	char *failure;	  /* the first step that failed, in words; or NULL */
+	bool outdated;	  /* that was a comparison */
+	char *not_undone; /* the same for its rollback */
+};
 
 struct apply {
 	struct apply_spec spec;
-	apply_end_fn *on_end;
-	struct progress *steps; /* one for each step of the plan */
-	struct acts acts;	/* the commands of this phase */
-	size_t next;		/* index into acts */
-	const char *phase;
-	char *stopped;	    /* why no further step is applied; or NULL */
-	bool rolling_back;  /* go on after a failure, to roll back as much as possible */
-	bool last_ok;	    /* the command before this one ran, and succeeded */
-	bool changed;	    /* some command that changes a host was sent */
-	enum apply_end end; /* the worst result so far */
-	char *why;
-	int run_index; /* counts the step runs of all phases */
-	struct step_run now;
-};
+	struct progress *progress; /* one for each job */
+	char *stopped;
+	int next_index;
+	struct step_run running; /* a step that has begun; its title is NULL if there is none */
 
-static void run_next(void *arg);
+	/* The present phase: */
+	enum apply_phase phase;
+	size_t wave;
+	apply_end_fn *on_end; /* NULL between phases */
+	size_t visited;	      /* jobs so far */
+	enum apply_end end;
+	char *why;
+
+	/* Its present job: */
+	size_t at;
+	const char *request;
+	struct transport_run *run;
+	struct loop_timer *timer;
+	int64_t began_ms, heard_ms; /* monotonic */
+	int failures, refusals;	    /* since then */
+};
 
 struct apply *apply_new(const struct apply_spec *spec)
 {
 	struct apply *a = xcalloc(1, sizeof *a);
 
 	a->spec = *spec;
-	a->run_index = spec->first_index;
-	a->steps = xcalloc(spec->env.plan->step_count + 1, sizeof *a->steps);
+	a->next_index = spec->first_index;
+	a->progress = xcalloc(spec->jobs->n + 1, sizeof *a->progress);
 	return a;
 }
 
-void apply_assume_done(struct apply *a)
+void apply_assume_started(struct apply *a, size_t wave)
 {
-	for (size_t i = 0; i < a->spec.env.plan->step_count; i++)
-		a->steps[i] = (struct progress){.begun = true,
-			.moved = true,
-			.kept = a->spec.env.targets[i].kind == TARGET_FILE};
+	for (size_t i = 0; i < a->spec.jobs->n; i++)
+		a->progress[i].started = a->spec.jobs->v[i].wave <= wave;
 }
 
 void apply_free(struct apply *a)
 {
 	if (!a)
 		return;
-	acts_finish(&a->acts);
-	for (size_t i = 0; i < a->spec.env.plan->step_count; i++)
-		buf_finish(&a->steps[i].taken);
-	step_run_finish(&a->now);
-	free(a->steps);
-	free(a->why);
+	for (size_t i = 0; i < a->spec.jobs->n; i++) {
+		free(a->progress[i].failure);
+		free(a->progress[i].not_undone);
+	}
+	free(a->progress);
+	step_run_finish(&a->running);
 	free(a->stopped);
 	free(a);
 }
 
-/* Keep the worst result. Takes `why`. */
-static void add_result(struct apply *a, enum apply_end end, char *why)
+static const struct planned_job *job_now(const struct apply *a)
 {
-	if (end > a->end) {
-		a->end = end;
-		free(a->why);
-		a->why = why;
-	} else {
-		free(why);
-	}
+	return &a->spec.jobs->v[a->at];
 }
 
-static void start_phase(struct apply *a, const char *phase, bool rolling_back, apply_end_fn *fn)
+static const struct host *host_now(const struct apply *a)
 {
-	a->on_end = fn;
-	a->next = 0;
-	a->phase = phase;
-	a->rolling_back = rolling_back;
-	a->end = APPLY_DONE;
-	free(a->why);
-	a->why = NULL;
-	loop_timer_add(a->spec.env.loop, 0, run_next, a);
+	return fleet_host(a->spec.env.fleet, job_now(a)->job.host);
 }
 
-static void finish(struct apply *a)
+static long long events_seen(const struct apply *a)
 {
-	enum apply_end end = a->end;
-	char *why = a->why;
+	const char *count = strmap_get(a->spec.events, job_now(a)->job.name);
 
-	a->why = NULL;
-	a->on_end(a->spec.arg, end, why); /* may free a */
-	free(why);
+	return count ? strtoll(count, NULL, 10) : 0;
 }
 
-/* Take secrets out before the text is cut, since a half one is not recognized. */
-static void add_output(const struct apply *a, struct buf *shown, const struct buf *out)
-{
-	CLEANUP(buf_finish) struct buf text = {0};
+/* ---- events ---- */
 
-	redact_text(&text, &a->spec.env.redact, buf_str(out), out->len);
-	if (shown->len)
-		buf_addc(shown, '\n');
-	safe_lines(shown, buf_str(&text), text.len < SHOWN_OUTPUT_MAX ? text.len : SHOWN_OUTPUT_MAX,
-		SAFE_TEXT);
+/* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
+static const struct event_kind {
+	const char *name, *phase;
+	const char *prefix; /* of the title */
+	bool quiet;	    /* not worth a line if it succeeds without a word */
+} event_kinds[] = {
+	{"compare", "compare", "", true},
+	{"begin", "apply", "", false},
+	{"apply", "apply", "", false},
+	{"validate", "apply", "test after ", true},
+	{"undo", "rollback", "undo ", true},
+	{"settle", "rollback", "settle after ", true},
+	{"rollback", "rollback", "", false},
+};
+
+/* "restart nginx.service", "run /usr/bin/id -u". Heap. */
+static char *title_of(const struct job_step *s, const char *prefix)
+{
+	const char *verb = strchr(s->words, ' ') + 1, *object = strchr(verb, ' ') + 1;
+
+	if (str_starts(s->words, KIND_COMMAND " "))
+		return xasprintf("%srun %.*s", prefix, (int)s->data.len - 1, s->data.data);
+	return xasprintf(
+		"%s%.*s", prefix, (int)((size_t)(object - verb) + strcspn(object, " ")), verb);
 }
 
-static int report_step(struct apply *a, const struct act *act, const char *state,
-	const struct transport_result *r, const char *why)
+/* Take secrets out before the text is cut, since half a secret is not recognized. Heap. */
+static char *output_text(const struct apply *a, const char *base64)
 {
-	struct step_run *s = &a->now;
+	CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
 	struct buf shown = {0};
 
-	free(s->state);
-	s->state = xstrdup(state);
-	if (r) {
-		s->ended_ms = clock_wall(a->spec.env.clock);
-		s->exit_status = r->exit_status;
-		if (why)
-			safe_lines(&shown, why, strlen(why), SAFE_TEXT);
-		/* The other acts print archives and hashes. */
-		if (act->kind == ACT_COMMAND || act->kind == ACT_SERVICE)
-			add_output(a, &shown, &r->out);
-		if (act->kind == ACT_UPGRADE && !str_eq(state, "no")) {
-			CLEANUP(buf_finish) struct buf report = {0};
-
-			upgrade_report(&report, &act->upgrade, buf_str(&r->out));
-			add_output(a, &shown, &report);
-		}
-		free(s->output);
-		s->output = buf_take(&shown);
-	}
-	return a->spec.on_step(a->spec.arg, s);
+	if (!base64_decode(&raw, base64, strlen(base64), NULL))
+		redact_text(&text, &a->spec.env.redact, buf_str(&raw), raw.len);
+	safe_lines(&shown, buf_str(&text),
+		text.len < SHOWN_OUTPUT_MAX ? text.len : SHOWN_OUTPUT_MAX, SAFE_TEXT);
+	return buf_take(&shown);
 }
 
-/* `r`: its output is taken over when it is a removed file. */
-static void update_progress(
-	struct apply *a, const struct act *act, bool ok, struct transport_result *r)
+/* The line of a failed step's output that says most: its kind's refusal, or else the first. */
+static char *failure_text(const struct step_run *r)
 {
-	struct progress *p;
+	const char *refusal = strstr(r->output, RUNNER_REFUSED);
+	const char *line = refusal ? refusal + strlen(RUNNER_REFUSED) : r->output;
+	const char *first = refusal > r->output ? r->output : "";
 
-	if (a->rolling_back || act->step >= a->spec.env.plan->step_count)
-		return;
-	p = &a->steps[act->step];
-	p->begun = true;
-	if (act->kind == ACT_KEEP && ok)
-		p->kept = true;
-	if ((act->kind == ACT_MOVE || act->kind == ACT_REMOVE) && ok)
-		p->moved = true;
-	if (act->kind == ACT_UPGRADE && act_changes(act) && r->started)
-		p->moved = true;
-	if (act->kind == ACT_TAKE) {
-		buf_finish(&p->taken);
-		p->taken = r->out;
-		r->out = (struct buf){0};
-	}
+	return xasprintf("%s on %s: %.*s%s%.*s", r->title, r->host, (int)strcspn(line, "\n"),
+		*line ? line : "it failed", *first ? ": " : "", (int)strcspn(first, "\n"), first);
 }
 
-static void on_result(void *arg, struct transport_result *r)
+static void begin_step(struct apply *a, const struct event_kind *kind, const struct job_step *s)
 {
-	static const enum apply_end ends[] = {[ACT_OK] = APPLY_DONE,
-		[ACT_FAILED] = APPLY_FAILED,
-		[ACT_OUTDATED] = APPLY_OUTDATED,
-		[ACT_UNKNOWN] = APPLY_INTERRUPTED};
-	struct apply *a = arg;
-	const struct act *act = &a->acts.v[a->next];
-	bool probe = act_is_probe(act), may_have_run = r->started && act_changes(act);
-	char *why = NULL, *said;
-	enum act_verdict v;
-
-	if (r->ended) {
-		v = act_judge(act, &a->spec.env, r->exit_status, buf_str(&r->out), r->out.len,
-			buf_str(&r->err), &why);
-	} else {
-		/* Once something was changed, only a person can tell whether to go on or to roll
-		 * back.
-		 */
-		v = may_have_run || a->changed ? ACT_UNKNOWN : ACT_FAILED;
-		why = xasprintf("%s: %s", act->title, r->error.msg);
-	}
-	said = why;
-	why = redact_str(&a->spec.env.redact, said);
-	free(said);
-	a->changed = a->changed || may_have_run;
-	a->last_ok = v == ACT_OK;
-	update_progress(a, act, v == ACT_OK, r);
-	if (report_step(a, act,
-		    v == ACT_OK	       ? "ok"
-		    : v == ACT_UNKNOWN ? "unknown"
-		    : probe	       ? "no"
-				       : "failed",
-		    r, why) &&
-		v == ACT_OK) {
-		v = ACT_FAILED;
-		why = xasprintf("%s: done, but it could not be stored", act->title);
-	}
-	if (v == ACT_OK || (v == ACT_FAILED && probe))
-		free(why);
-	else
-		add_result(a, ends[v], why);
-	a->next++;
-	loop_timer_add(a->spec.env.loop, 0, run_next, a);
-}
-
-static void send_act(struct apply *a, const struct act *act)
-{
-	struct transport *t = a->spec.env.transports[act->host->transport];
-	CLEANUP(buf_finish) struct buf script = {0};
-
-	act_script(&script, act);
-	t->ops->start(t,
-		&(struct transport_spec){
-			.host = act->host,
-			.identity = act->identity,
-			.script = buf_str(&script),
-			.input = act->input,
-			.input_len = act->input_len,
-			.out_max = OUT_MAX,
-			.err_max = OUT_MAX / 16,
-			.deadline_ms = act->timeout_ms,
-		},
-		on_result, a);
-}
-
-static bool is_skipped(const struct apply *a, const struct act *act)
-{
-	return (act->when == ACT_AFTER_OK && !a->last_ok) ||
-	       (act->when == ACT_AFTER_NO && a->last_ok);
-}
-
-static void run_next(void *arg)
-{
-	struct apply *a = arg;
-	const struct act *act;
-
-	while (a->next < a->acts.n && is_skipped(a, &a->acts.v[a->next])) {
-		a->last_ok = false;
-		a->next++;
-	}
-	if (a->next >= a->acts.n || a->end == APPLY_INTERRUPTED ||
-		(a->end != APPLY_DONE && !a->rolling_back)) {
-		finish(a);
-		return;
-	}
-	act = &a->acts.v[a->next];
-	step_run_finish(&a->now);
-	a->now = (struct step_run){
-		.index = a->run_index++,
-		.phase = xstrdup(a->phase),
-		.host = xstrdup(act->host->name),
-		.title = xstrdup(act->title),
+	step_run_finish(&a->running);
+	a->running = (struct step_run){.index = a->next_index++,
+		.phase = xstrdup(kind->phase),
+		.host = xstrdup(job_now(a)->job.host),
+		.title = title_of(s, kind->prefix),
+		.state = xstrdup("running"),
 		.started_ms = clock_wall(a->spec.env.clock),
-		.output = xstrdup(""),
-	};
-	if (a->stopped && !a->rolling_back)
-		add_result(a, APPLY_FAILED, xstrdup(a->stopped));
-	else if (!a->spec.env.transports[act->host->transport])
-		add_result(a, APPLY_FAILED,
-			xasprintf("%s: its transport is not built in", act->host->name));
-	else if (report_step(a, act, "running", NULL, NULL))
-		add_result(a, APPLY_FAILED,
-			xasprintf("%s: not started, because it could not be stored", act->title));
-	else {
-		send_act(a, act);
+		.output = xstrdup("")};
+}
+
+/* Takes `output`. */
+static void end_step(struct apply *a, const char *state, char *output)
+{
+	struct step_run *r = &a->running;
+	struct progress *p = &a->progress[a->at];
+	char **failure = str_eq(r->phase, "rollback") ? &p->not_undone : &p->failure;
+	char *refusal;
+
+	free(r->output);
+	r->output = output;
+	str_set(&r->state, state);
+	if (str_eq(state, "failed") && !*failure) {
+		*failure = failure_text(r);
+		p->outdated = p->outdated || str_eq(r->phase, "compare");
+	}
+	refusal = strstr(r->output, RUNNER_REFUSED);
+	if (refusal && str_eq(state, "failed"))
+		memmove(refusal, refusal + strlen(RUNNER_REFUSED),
+			strlen(refusal) - strlen(RUNNER_REFUSED) + 1);
+	a->spec.on_step(a->spec.arg, r);
+	step_run_finish(r);
+}
+
+static void read_event(struct apply *a, const char *line, const char *base64)
+{
+	const struct event_kind *kind = NULL;
+	const struct job *job = &job_now(a)->job;
+	CLEANUP(strs_finish) struct strs w = {0};
+	long long step, status = 0, ms = 0;
+
+	strs_split(&w, line, ' ');
+	for (size_t i = 0; w.n > 1 && i < sizeof event_kinds / sizeof *event_kinds; i++)
+		if (str_eq(w.v[0], event_kinds[i].name))
+			kind = &event_kinds[i];
+	if (!kind || !str_int(w.v[1], 1, (long long)job->step_count, &step) ||
+		(w.n > 3 && !(str_int(w.v[2], 0, 255, &status) &&
+				    str_int(w.v[3], 0, INT32_MAX, &ms))) ||
+		(kind->quiet && !status && !*base64))
+		return;
+	if (!str_eq(kind->name, "apply") || !a->running.title)
+		begin_step(a, kind, &job->steps[step - 1]);
+	if (str_eq(kind->name, "begin")) {
+		a->spec.on_step(a->spec.arg, &a->running);
 		return;
 	}
-	a->next = a->acts.n;
-	finish(a);
+	a->running.ended_ms = a->running.started_ms + ms;
+	end_step(a, status ? "failed" : "ok", output_text(a, base64));
+}
+
+/* Return the runner's last line, which says how the job stands; "" if there is none. */
+static const char *read_events(struct apply *a, const struct strs *lines)
+{
+	long long seen = events_seen(a);
+	const char *last = "";
+	char count[24];
+
+	for (size_t i = 0; i < lines->n; i++) {
+		const char *line = lines->v[i], *next = i + 1 < lines->n ? lines->v[i + 1] : "";
+
+		if (str_starts(line, "event ") && seen++ < EVENTS_MAX)
+			read_event(a, line + strlen("event "),
+				str_starts(next, "output ") ? next + strlen("output ") : "");
+		last = *line ? line : last;
+	}
+	snprintf(count, sizeof count, "%lld", seen);
+	strmap_set(a->spec.events, job_now(a)->job.name, count);
+	return last;
+}
+
+/* ---- one job ---- */
+
+static void next_job(void *arg);
+
+/* Takes `why`. */
+static void end_job(struct apply *a, enum apply_end end, char *why)
+{
+	if (a->running.title && end == APPLY_INTERRUPTED) {
+		a->running.ended_ms = clock_wall(a->spec.env.clock);
+		end_step(a, "unknown", xstrdup(""));
+	}
+	if (end > a->end) {
+		a->end = end;
+		str_set(&a->why, why);
+	}
+	free(why);
+	a->timer = loop_timer_add(a->spec.env.loop, 0, next_job, a);
+}
+
+static void fail_job(struct apply *a, enum apply_end end, const char *why)
+{
+	end_job(a, end, xasprintf("%s: %s", job_now(a)->job.host, why));
+}
+
+/* The job is at rest, and `last` is its last event. */
+static void judge_job(struct apply *a, const char *last)
+{
+	struct progress *p = &a->progress[a->at];
+	bool kept = str_eq(last, "end kept"), undone = str_eq(last, "end undone");
+
+	p->undone = undone || str_eq(last, "end held");
+	if (undone)
+		str_set(&p->not_undone, NULL);
+	else if (p->undone && !p->not_undone)
+		p->not_undone = xasprintf("%s: a step could not be undone", job_now(a)->job.host);
+	if (a->phase == APPLY_START	 ? kept || str_eq(last, "applied")
+		: a->phase == APPLY_KEEP ? kept
+					 : undone)
+		end_job(a, APPLY_DONE, NULL);
+	else if (!p->undone)
+		fail_job(a, APPLY_INTERRUPTED,
+			"the host or its runner stopped in the middle of a step");
+	else if (a->phase != APPLY_START)
+		end_job(a, APPLY_FAILED, xstrdup(p->not_undone ? p->not_undone : "it was undone"));
+	else if (p->failure)
+		end_job(a, p->outdated ? APPLY_OUTDATED : APPLY_FAILED, xstrdup(p->failure));
+	else
+		fail_job(a, APPLY_FAILED, "its job was undone");
+}
+
+static void send_request(void *arg);
+
+static void send_later(struct apply *a, const char *request, int64_t pause_ms)
+{
+	a->request = request;
+	a->timer = loop_timer_add(a->spec.env.loop, pause_ms, send_request, a);
+}
+
+static bool may_retry(const struct apply *a)
+{
+	const struct planned_job *j = job_now(a);
+	int64_t patience_ms = host_now(a)->deadline_ms;
+
+	if (a->phase == APPLY_REVOKE || (a->refusals >= REFUSALS_MAX && !j->reboots))
+		return false;
+	if (!a->stopped)
+		patience_ms += j->reboots ? REBOOT_MS : j->longest_ms;
+	return clock_mono(a->spec.env.clock) - a->heard_ms < patience_ms;
+}
+
+/* A start is never sent twice: the status says whether it has arrived. */
+static void on_failure(struct apply *a, const struct transport_result *r, const struct err *e)
+{
+	bool refused = e->code == ERR_INPUT || e->code == ERR_MISSING;
+	bool starting = str_eq(a->request, "start"), login = e->code == ERR_REFUSED;
+
+	a->failures++;
+	a->refusals += login;
+	if (starting && (refused || !r->started)) {
+		a->progress[a->at].started = false;
+		fail_job(a, APPLY_FAILED, e->msg);
+	} else if (refused || !may_retry(a)) {
+		fail_job(a, APPLY_INTERRUPTED, e->msg);
+	} else {
+		if (starting && r->ended && !a->progress[a->at].failure)
+			a->progress[a->at].failure =
+				xasprintf("%s: %s", job_now(a)->job.host, e->msg);
+		send_later(
+			a, starting ? "status" : a->request, login ? REFUSED_RETRY_MS : RETRY_MS);
+	}
+}
+
+static void on_answer(void *arg, struct transport_result *r)
+{
+	struct apply *a = arg;
+	const char *failure = a->progress[a->at].failure, *last;
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct err e = {0};
+
+	a->run = NULL;
+	if (runner_answer(&lines, host_now(a), r, &e)) {
+		on_failure(a, r, &e);
+		return;
+	}
+	a->heard_ms = clock_mono(a->spec.env.clock);
+	a->failures = a->refusals = 0;
+	last = read_events(a, &lines);
+	if (str_eq(last, "unknown") && failure)
+		end_job(a, APPLY_FAILED, xstrdup(failure));
+	else if (str_eq(last, "unknown"))
+		fail_job(a, APPLY_FAILED, "its job was never started");
+	else if (str_starts(last, "idle "))
+		judge_job(a, last + strlen("idle "));
+	else if (str_starts(last, "busy ") &&
+		 a->heard_ms - a->began_ms < 2 * job_now(a)->total_ms + SPARE_MS)
+		send_later(a, "status", 50);
+	else
+		fail_job(a, APPLY_INTERRUPTED, "its job does not come to an end");
+}
+
+static void send_request(void *arg)
+{
+	struct apply *a = arg;
+	const struct planned_job *j = job_now(a);
+	bool starting = str_eq(a->request, "start");
+	CLEANUP(buf_finish) struct buf job = {0};
+	CLEANUP_FREE char *text = NULL;
+	char hash[SHA256_HEX] = "";
+
+	a->timer = NULL;
+	if (starting) {
+		job_encode(&job, &j->job);
+		sha256_hex(hash, job.data, job.len);
+		a->progress[a->at].started = true;
+	}
+	text = xasprintf(
+		"%s %s %lld %s\n%s", a->request, j->job.name, events_seen(a), hash, buf_str(&job));
+	a->run = runner_send(&a->spec.env,
+		&(struct runner_request){.host = host_now(a),
+			.identity = IDENTITY_APPLY,
+			.text = text,
+			.permit = starting && j->permit == PERMIT_SERVER ? hash : NULL,
+			.finishes = !starting,
+			.new_login = a->failures > 0,
+			.wait_ms = REPORT_MS},
+		on_answer, a);
+}
+
+/* ---- a phase ---- */
+
+/* What the phase asks about the present job; NULL if nothing. */
+static const char *first_request(const struct apply *a)
+{
+	const struct progress *p = &a->progress[a->at];
+	bool in_wave = job_now(a)->wave == a->wave;
+
+	switch (a->phase) {
+	case APPLY_START:
+		return !in_wave ? NULL : p->started ? "status" : "start";
+	case APPLY_KEEP:
+		return in_wave ? "keep" : NULL;
+	case APPLY_UNDO:
+		return in_wave && p->started ? "undo" : NULL;
+	case APPLY_REVOKE:
+		break;
+	}
+	return !p->started && job_now(a)->permit == PERMIT_APPROVER ? "undo" : NULL;
+}
+
+static void begin_job(struct apply *a)
+{
+	const struct progress *p = &a->progress[a->at];
+
+	a->began_ms = a->heard_ms = clock_mono(a->spec.env.clock);
+	a->failures = a->refusals = 0;
+	if (a->phase == APPLY_START && a->stopped)
+		end_job(a, APPLY_FAILED, xstrdup(a->stopped));
+	else if (!host_now(a))
+		fail_job(a, APPLY_INTERRUPTED, "it is no longer in fleet.yml");
+	else if (p->undone)
+		end_job(a, p->not_undone ? APPLY_FAILED : APPLY_DONE, xstrdup(p->not_undone));
+	else
+		send_request(a);
+}
+
+static void next_job(void *arg)
+{
+	struct apply *a = arg;
+	size_t n = a->spec.jobs->n;
+	apply_end_fn *fn = a->on_end;
+	CLEANUP_FREE char *why = NULL;
+
+	a->timer = NULL;
+	while (a->visited < n && (a->phase != APPLY_START || a->end == APPLY_DONE)) {
+		a->at = a->phase == APPLY_UNDO ? n - 1 - a->visited : a->visited;
+		a->visited++;
+		a->request = first_request(a);
+		if (a->request) {
+			begin_job(a);
+			return;
+		}
+	}
+	why = TAKE(a->why);
+	a->on_end = NULL;
+	fn(a->spec.arg, a->end, why); /* may free a */
+}
+
+void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_fn *fn)
+{
+	a->phase = phase;
+	a->wave = wave;
+	a->on_end = fn;
+	a->visited = 0;
+	a->end = APPLY_DONE;
+	a->timer = loop_timer_add(a->spec.env.loop, 0, next_job, a);
 }
 
 void apply_stop(struct apply *a, const char *why)
 {
-	free(a->stopped);
-	a->stopped = xstrdup(why);
-}
-
-void apply_start(struct apply *a, apply_end_fn *fn)
-{
-	acts_finish(&a->acts);
-	for (size_t i = 0; i < a->spec.env.plan->step_count; i++)
-		acts_for_step(&a->acts, &a->spec.env, i);
-	start_phase(a, "apply", false, fn);
-}
-
-void apply_roll_back(struct apply *a, apply_end_fn *fn)
-{
-	acts_finish(&a->acts);
-	for (size_t i = a->spec.env.plan->step_count; i-- > 0;)
-		if (a->steps[i].begun)
-			acts_roll_back_step(&a->acts, &a->spec.env, i, &a->steps[i]);
-	acts_rollback(&a->acts, &a->spec.env, a->steps);
-	start_phase(a, "rollback", true, fn);
-}
-
-void apply_clean(struct apply *a, apply_end_fn *fn)
-{
-	acts_finish(&a->acts);
-	for (size_t i = 0; i < a->spec.env.plan->step_count; i++)
-		acts_clean_step(&a->acts, &a->spec.env, i);
-	start_phase(a, "clean", true, fn);
-}
-
-void apply_resolve(struct apply *a, bool rollback, apply_end_fn *fn)
-{
-	acts_finish(&a->acts);
-	start_phase(a, "resolve", true, fn);
-	for (size_t i = a->spec.env.plan->step_count; i-- > 0;) {
-		const char *host = a->spec.env.plan->steps[i].host;
-
-		if (host && !fleet_host(a->spec.env.fleet, host))
-			add_result(a, APPLY_FAILED,
-				xasprintf("%s is no longer in fleet.yml: add it again, or "
-					  "resolve without --roll-back",
-					host));
-		else
-			acts_resolve_step(&a->acts, &a->spec.env, i, rollback);
-	}
+	str_set(&a->stopped, why);
+	if (!a->on_end || a->phase != APPLY_START || !a->visited)
+		return;
+	if (a->run)
+		a->spec.env.transports[host_now(a)->transport]->ops->cancel(TAKE(a->run));
+	loop_timer_del(a->timer);
+	end_job(a, APPLY_FAILED, xstrdup(why));
 }

@@ -1,55 +1,54 @@
 /*
- * src/change/apply/ decides which commands change a host and roll it back; read commands.h next.
- * This runs the commands of an approved plan on its hosts, one after the other, and rolls them
- * back. Asks for no approval and stores nothing: the caller does both.
+ * src/change/apply/ talks to the runners of the hosts. targets.h asks them what a plan would find;
+ * waves.h and jobs.h divide it. This starts the jobs of a wave one after the other, follows each
+ * until it rests, and then has them kept or undone. A job goes on without us, so after a lost
+ * connection we only ask again. Asks for no approval and stores nothing: the caller does both.
  */
 #ifndef OPSDECK_CHANGE_APPLY_APPLY_H
 #define OPSDECK_CHANGE_APPLY_APPLY_H
 
-#include <stdbool.h>
-
-#include "change/apply/targets.h"
+#include "change/apply/jobs.h"
 #include "model/snapshot.h"
 
 struct apply;
 
+/* From the best to the worst. */
 enum apply_end {
 	APPLY_DONE,
-	APPLY_FAILED,	   /* a step failed; call apply_roll_back for the steps before it */
-	APPLY_OUTDATED,	   /* a file was changed by somebody else in the last moment; call
-			    * apply_roll_back
-			    */
-	APPLY_INTERRUPTED, /* the connection broke during a command: a person must check the host */
+	APPLY_FAILED,
+	APPLY_OUTDATED,	   /* a host was no longer as the review showed it */
+	APPLY_INTERRUPTED, /* it is not known how a job ended: a person must check the host */
 };
 
+/* All borrowed until apply_free. */
 struct apply_spec {
-	struct apply_env env; /* what it borrows must live until apply_free */
-	/* Called before and after each command; `r` is borrowed. If it returns -1 before a command,
-	 * the command is not sent. */
-	int (*on_step)(void *arg, const struct step_run *r);
+	struct apply_env env;
+	const struct job_list *jobs;
+	/* For each job, how many of its events were passed to on_step. Kept up to date. */
+	struct strmap *events;
+	/* Called when a step begins and when it ends; `r` is borrowed. */
+	void (*on_step)(void *arg, const struct step_run *r);
 	void *arg;
 	int first_index; /* number of the first step_run */
 };
 
 struct apply *apply_new(const struct apply_spec *spec);
 void apply_free(struct apply *a); /* only between phases */
-/* After a restart: treat all steps as done, so that apply_roll_back rolls back all of them. */
-void apply_assume_done(struct apply *a);
+/* After a restart: an earlier server may have started the jobs of this wave, so none starts now. */
+void apply_assume_started(struct apply *a, size_t wave);
 
-/* The phases, one at a time. Each calls `fn` once at its end, from the loop, with the spec's `arg`.
- */
+enum apply_phase {
+	APPLY_START, /* stops at the first job that fails; then APPLY_UNDO is due */
+	APPLY_KEEP,
+	APPLY_UNDO,   /* the last job first */
+	APPLY_REVOKE, /* try once to void the permits of all waves' jobs that have not started */
+};
+
+/* Called once, from the loop, with the spec's `arg`. `why` is NULL for APPLY_DONE. */
 typedef void apply_end_fn(void *arg, enum apply_end end, const char *why);
-
-/* Run the steps; stop at the first failure. */
-void apply_start(struct apply *a, apply_end_fn *fn);
-/* Let apply_start fail before its next command. */
+/* One phase at a time. */
+void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_fn *fn);
+/* Let APPLY_START fail at once, and from now on wait less for hosts that do not answer. */
 void apply_stop(struct apply *a, const char *why);
-/* Roll back what apply_start did, in reverse order, then run the plan's rollback steps. */
-void apply_roll_back(struct apply *a, apply_end_fn *fn);
-/* Remove the kept copies (.NAME.was). */
-void apply_clean(struct apply *a, apply_end_fn *fn);
-/* After an interruption, when it is unknown which steps were done: with `rollback`, put the kept
- * copies back where they exist; then remove all leftovers. */
-void apply_resolve(struct apply *a, bool rollback, apply_end_fn *fn);
 
 #endif

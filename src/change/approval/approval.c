@@ -5,9 +5,9 @@
 
 #include "auth/roles.h"
 #include "base/buf.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "change/apply/personal.h"
 #include "change/approval/review.h"
 #include "change/eligibility/eligibility.h"
 #include "codec/doc.h"
@@ -16,6 +16,8 @@
 #include "estate/proposal/proposal.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/commit.h"
+
+#define NONCE_DIGITS 16
 
 /* The approval that the operator sent. With `taken` and no reason, it has the proposer's. */
 static int read_approval(
@@ -34,6 +36,36 @@ static int read_approval(
 	return 0;
 }
 
+char *change_new_nonce(void)
+{
+	char nonce[NONCE_DIGITS + 1];
+
+	random_hex(nonce, NONCE_DIGITS / 2);
+	return xstrdup(nonce);
+}
+
+/* A client that has left permits names the nonce of their jobs. */
+static int read_nonce(struct decision *d, const struct req *r, struct err *e)
+{
+	const char *given = doc_get_str(r->args, "nonce", NULL);
+
+	if (given && (strlen(given) != NONCE_DIGITS || given[strspn(given, "0123456789abcdef")]))
+		return err_set(e, ERR_INPUT, "the nonce is not one that the server gave");
+	d->nonce = given ? xstrdup(given) : change_new_nonce();
+	return 0;
+}
+
+static char *permits_text(const struct verdict *v, const char *approver)
+{
+	CLEANUP(strs_finish) struct strs all = {0};
+
+	for (size_t i = 0; i < v->permit_by_approver.n; i++)
+		strs_addf(&all, "%s (%s)", v->permit_by_approver.v[i], approver);
+	for (size_t i = 0; i < v->permit_by_server.n; i++)
+		strs_addf(&all, "%s (the server)", v->permit_by_server.v[i]);
+	return all.n ? strs_join(&all, ", ") : NULL;
+}
+
 /* Every check that needs no host. change_run_start compares the hosts. */
 static int check_approval(struct server_core *core, const struct decision *a,
 	const struct change *c, const struct req *r, struct verdict *v, struct err *e)
@@ -50,7 +82,7 @@ static int check_approval(struct server_core *core, const struct decision *a,
 	if (!c->row.shown || !str_eq(a->shown, c->row.shown))
 		return err_set(e, ERR_CONFLICT,
 			"that is not the hash of the latest review of %s: review it again", p->id);
-	/* An accepted fleet.yml may have taken the path or service away since the review. */
+	/* An accepted fleet.yml may have taken a host away since the review. */
 	if (accepted_is_tip(core, e) ||
 		proposal_check(&c->p, core->estate->fleet, core->estate->catalogue, e) ||
 		change_verdict(v, core, c, e) || decide_confirm(v, a->typed, e))
@@ -136,11 +168,11 @@ int change_take_approval(struct change *c, const struct req *r, struct err *e)
 	CLEANUP(verdict_finish) struct verdict v = {0};
 	CLEANUP(decision_finish) struct decision d = {0};
 
-	if (read_approval(&d, c, r, e) || check_approval(r->core, &d, c, r, &v, e))
+	if (read_approval(&d, c, r, e) || read_nonce(&d, r, e) ||
+		check_approval(r->core, &d, c, r, &v, e) || binding_check_size(c, e))
 		return -1;
 	d.reason_by = written_by(&d, c, r);
-	if (c->personal)
-		personal_record(c->personal, &d);
+	d.permits = permits_text(&v, r->user);
 	set_decision(r->core, c, &v, &d);
 	return 0;
 }

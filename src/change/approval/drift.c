@@ -36,7 +36,7 @@ static bool writes_new_content(const struct proposal *p, const bool *restores, c
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		if (s->kind == STEP_FILE && str_eq(s->host, host) && !s->remove &&
+		if (step_is(s, KIND_FILE) && str_eq(s->host, host) && !step_removes(s) &&
 			!s->from_reference && !restores[i])
 			return true;
 	}

@@ -61,8 +61,9 @@ static void add_hosts(struct strs *hosts, const struct proposal *p)
 {
 	strs_copy(hosts, &p->hosts);
 	for (size_t i = 0; i < p->step_count; i++)
-		if (p->steps[i].kind == STEP_REFERENCE && str_starts(p->steps[i].path, "refs/"))
-			add_once(hosts, p->steps[i].path + strlen("refs/"), "/");
+		if (step_is(&p->steps[i], KIND_REFERENCE) &&
+			str_starts(p->steps[i].object, "refs/"))
+			add_once(hosts, p->steps[i].object + strlen("refs/"), "/");
 }
 
 static int add_findings(struct strs *out, struct server_core *core, const struct doc *source,

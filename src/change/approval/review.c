@@ -22,89 +22,26 @@
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
-#include "estate/sudo/allows.h"
-#include "estate/sudo/sudoers.h"
+#include "estate/runner/boundary.h"
 #include "model/fleet/hours.h"
 #include "port/repo/repo.h"
 
-#define SUDOERS_FILES_MAX 1000
-#define SUDOERS_FILE_MAX ((size_t)1 << 20)
-
 /* ---- the verdict ---- */
-
-/* Skip what sudo would not read: it reads etc/sudoers, and drop-ins without `.` or `~`. */
-static int add_sudoers_file(struct decide_sudoers *s, struct server_core *core, const char *under,
-	const char *path, struct err *e)
-{
-	const char *name = path + strlen(under) + 1, *dropin = strstr(name, "sudoers.d/");
-	CLEANUP(buf_finish) struct buf text = {0};
-
-	if (dropin ? strpbrk(dropin + strlen("sudoers.d/"), ".~") != NULL
-		   : !str_ends(name, "sudoers"))
-		return 0;
-	if (repo_read(core->repo, core->accepted, path, SUDOERS_FILE_MAX, &text, e))
-		return -1;
-	strs_add(&s->names, name);
-	sudoers_add_text(&s->texts, &text);
-	return 0;
-}
-
-/* opsdeck's own sudoers file is generated, not stored in git. False if the host has none. */
-static bool add_own_sudoers(struct decide_sudoers *s, const struct estate *in)
-{
-	const struct host *h = fleet_host(in->fleet, s->host);
-	CLEANUP(buf_finish) struct buf text = {0};
-	struct err e;
-	bool has = h && !sudoers_render(&text, in->catalogue, h, &e) && text.len;
-
-	if (has) {
-		strs_add(&s->names, &SUDOERS_FILE[1]);
-		sudoers_add_text(&s->texts, &text);
-	}
-	return has;
-}
-
-/* Read a host's sudoers reference. The byte order of the paths is the order in which sudo reads the
- * files. */
-static int read_sudoers(
-	struct decide_sudoers *s, struct server_core *core, const char *host, struct err *e)
-{
-	CLEANUP_FREE char *under = xasprintf("refs/%s/sudoers", host);
-	struct repo_entry *v = NULL;
-	size_t n = 0, i = 0;
-	CLEANUP_FREE char *own = xasprintf("%s" SUDOERS_FILE, under);
-	int rc = repo_list(core->repo, core->accepted, under, SUDOERS_FILES_MAX, &v, &n, e);
-
-	*s = (struct decide_sudoers){.host = host};
-	for (; rc == 0 && i < n && strcmp(v[i].path, own) < 0; i++)
-		rc = add_sudoers_file(s, core, under, v[i].path, e);
-	if (s->texts.n && add_own_sudoers(s, core->estate) && i < n && str_eq(v[i].path, own))
-		i++; /* an older version adopted it */
-	for (; rc == 0 && i < n; i++)
-		rc = add_sudoers_file(s, core, under, v[i].path, e);
-	repo_entries_free(v, n);
-	return rc;
-}
 
 int change_verdict(
 	struct verdict *out, struct server_core *core, const struct change *c, struct err *e)
 {
-	CLEANUP_FREE struct decide_sudoers *v = xcalloc(c->p.hosts.n + 1, sizeof *v);
 	bool *restores = change_restores(core, &c->p);
 	char *frozen = change_frozen(core);
 	int64_t now = clock_wall(core->clock);
 	struct change_facts facts;
 	int rc = change_facts_read(&facts, core, &c->p, e);
 
-	for (size_t i = 0; rc == 0 && i < c->p.hosts.n; i++)
-		rc = read_sudoers(&v[i], core, c->p.hosts.v[i], e);
 	if (rc == 0)
 		decide_verdict(out, &(struct decide_input){.p = &c->p,
 					    .fleet = core->estate->fleet,
 					    .policy = core->estate->policy,
-					    .sudoers = v,
-					    .sudoers_count = c->p.hosts.n,
-					    .root = geteuid() == 0,
+					    .catalogue = core->estate->catalogue,
 					    .restores = restores,
 					    .proposer = c->row.p.proposer,
 					    .frozen = frozen,
@@ -119,10 +56,6 @@ int change_verdict(
 	change_facts_finish(&facts);
 	free(restores);
 	free(frozen);
-	for (size_t i = 0; i < c->p.hosts.n; i++) {
-		strs_finish(&v[i].names);
-		strs_finish(&v[i].texts);
-	}
 	return rc;
 }
 
@@ -135,8 +68,8 @@ static int read_references(
 	for (size_t i = 0; i < p->step_count; i++) {
 		struct buf text = {0};
 
-		if (p->steps[i].kind == STEP_REFERENCE &&
-			repo_read(core->repo, core->accepted, p->steps[i].path,
+		if (step_is(&p->steps[i], KIND_REFERENCE) &&
+			repo_read(core->repo, core->accepted, p->steps[i].object,
 				PROPOSAL_CONTENT_MAX, &text, e) &&
 			e->code != ERR_MISSING) {
 			buf_finish(&text);
@@ -166,14 +99,13 @@ struct doc *change_verdict_doc(const struct verdict *v)
 	doc_set_str(d, "rule", v->rule);
 	doc_set_str(d, "reason", v->reason);
 	doc_set_str(d, "confirm", v->confirm);
-	doc_set_bool(d, "boundary_ok", v->boundary_ok);
-	doc_set_str(d, "boundary", v->boundary);
+	doc_set_bool(d, "outside", v->outside);
 	return d;
 }
 
 /* Fill in the row's review, shown, verdict and binding. */
-static int make_review(struct server_core *core, struct change *c, const struct target *targets,
-	const struct strs *sudoers_warnings, struct err *e)
+static int make_review(
+	struct server_core *core, struct change *c, const struct target *targets, struct err *e)
 {
 	CLEANUP(verdict_finish) struct verdict verdict = {0};
 	CLEANUP(strs_finish)
@@ -182,8 +114,6 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 	const struct redact redact = core_redact(core);
 	char hash[SHA256_HEX];
 
-	if (sudoers_warnings)
-		strs_copy(&warnings, sudoers_warnings);
 	drift_warn(&warnings, core, &c->p);
 	binding_finish(&c->row.binding);
 	if (change_verdict(&verdict, core, c, e) || read_references(&references, core, &c->p, e) ||
@@ -197,7 +127,7 @@ static int make_review(struct server_core *core, struct change *c, const struct 
 				       .proposer = c->row.p.proposer,
 				       .created_ms = c->row.p.created_ms,
 				       .expires_ms = c->row.p.expires_ms,
-				       .on_demand = core->on_demand,
+
 				       .verdict = &verdict,
 				       .targets = targets,
 				       .programs = c->programs,
@@ -298,50 +228,23 @@ static void end_review(struct review_run *v, const struct err *e)
 	free(v);
 }
 
-static int check_kinds(const struct review_run *v, struct err *e)
+/* Otherwise a proposal would be a way for an agent to read any file that is open on a host. */
+static void withhold_contents(const struct review_run *v)
 {
-	for (size_t i = 0; i < v->c.p.step_count; i++) {
-		const struct target *t = &v->targets[i];
-		unsigned mode = v->c.p.steps[i].mode;
+	for (size_t i = 0; v->targets && !v->by_operator && i < v->c.p.step_count; i++) {
+		struct target *t = &v->targets[i];
+		char *show = t->show;
 
-		if (t->kind == TARGET_OTHER)
-			return err_set(e, ERR_CONFLICT,
-				"%s:%s is %s; only plain files can be replaced", t->host, t->path,
-				t->what);
-		if (v->c.p.steps[i].kind == STEP_FILE && v->c.p.steps[i].remove) {
-			if (t->kind == TARGET_ABSENT)
-				return err_set(e, ERR_CONFLICT,
-					"%s:%s does not exist: there is nothing to remove", t->host,
-					t->path);
+		if (!t->content ||
+			boundary_names_file(fleet_host(v->estate->fleet, t->host), t->object))
 			continue;
-		}
-		/* An ACL is part of the mode: both cannot be taken over and set. */
-		if (t->attrs && t->mode != mode)
-			return err_set(e, ERR_CONFLICT,
-				"%s:%s has an ACL or extended attributes, and mode %04o instead of "
-				"%04o: `chmod %04o %s` first",
-				t->host, t->path, t->mode, mode, mode, t->path);
+		free(TAKE(t->content));
+		t->content_len = 0;
+		t->show = xasprintf(
+			"%s\nwarn the present text is shown once an operator opens this proposal",
+			show);
+		free(show);
 	}
-	return 0;
-}
-
-static int check_proposer(const struct review_run *v, struct err *e)
-{
-	long uid = v->c.row.proposer_uid;
-
-	for (size_t i = 0; i < v->c.p.step_count && !v->by_operator; i++) {
-		const struct step *s = &v->c.p.steps[i];
-		const struct host *h = fleet_host(v->core->estate->fleet, s->host);
-
-		if (v->targets[i].kind == TARGET_FILE && h->transport == TRANSPORT_LOCAL &&
-			!s->secret && uid != (long)geteuid() &&
-			!target_readable_by(&v->targets[i], uid))
-			return err_set(e, ERR_REFUSED,
-				"%s: the proposer may not read it, so an operator must open the "
-				"proposal first",
-				s->path);
-	}
-	return 0;
 }
 
 /* A small plan can have a large review, so one that nobody asked for must fit the agent's limit. */
@@ -365,21 +268,21 @@ static bool began_again(struct review_run *v)
 	return true;
 }
 
-static void on_sudoers(void *arg, const struct strs *warnings, const struct err *error)
+static void on_targets(void *arg, struct target *targets, const struct err *error)
 {
 	struct review_run *v = arg;
 	struct proposal_row *row = &v->c.row;
 	struct err e = {0};
 
+	v->targets = targets;
 	if (began_again(v))
 		return;
 	if (error || (!v->trial && !reload_row(v))) {
 		end_review(v, error);
 		return;
 	}
-	if (check_kinds(v, &e) == 0 && check_proposer(v, &e) == 0 &&
-		make_review(v->core, &v->c, v->targets, warnings, &e) == 0 &&
-		check_review_size(v, &e) == 0) {
+	withhold_contents(v);
+	if (make_review(v->core, &v->c, v->targets, &e) == 0 && check_review_size(v, &e) == 0) {
 		row->p.state = PROPOSAL_PROPOSED;
 		change_note_approvals(&v->c);
 		if (v->trial || store_put_proposal(v->core->store, row, &e) == 0) {
@@ -390,27 +293,10 @@ static void on_sudoers(void *arg, const struct strs *warnings, const struct err 
 	end_review(v, &e);
 }
 
-static void on_targets(void *arg, struct target *targets, const struct err *e)
-{
-	struct review_run *v = arg;
-	struct apply_env env;
-
-	v->targets = e ? NULL : targets;
-	if (began_again(v))
-		return;
-	if (e) {
-		end_review(v, e);
-		return;
-	}
-	env = change_env(v->core, &v->c, v->targets);
-	if (!sudoers_try_start(&env, on_sudoers, v))
-		on_sudoers(v, NULL, NULL);
-}
-
 static void on_programs(void *arg, struct doc *programs, const struct err *e)
 {
 	struct review_run *v = arg;
-	struct apply_env env = change_env(v->core, &v->c, NULL);
+	struct apply_env env = change_env(v->core, &v->c);
 
 	doc_free(v->c.programs);
 	v->c.programs = programs;
@@ -446,7 +332,7 @@ static void read_hosts(struct review_run *v)
 		loop_timer_add(core->loop, 0, fail_early, v);
 		return;
 	}
-	env = change_env(core, &v->c, NULL);
+	env = change_env(core, &v->c);
 	programs_read_start(&env, on_programs, v);
 }
 

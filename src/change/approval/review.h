@@ -8,17 +8,6 @@
 
 #include "change/state/state.h"
 
-/* ---- visudo.c ---- */
-
-/* Check a change to sudoers before it is applied: fetch the host's sudoers files, put the plan's on
- * top, and run visudo over the result on this machine. A mistake there would lock everybody out.
- * `e` says why the result is refused, or is NULL. `warnings` (borrowed) belong into the review. */
-typedef void sudoers_tried_fn(void *arg, const struct strs *warnings, const struct err *e);
-
-/* Return false, and never call `fn`, if the plan does not change /etc/sudoers or /etc/sudoers.d.
- * Otherwise call it once, from the loop. */
-bool sudoers_try_start(const struct apply_env *env, sudoers_tried_fn *fn, void *arg);
-
 /* ---- drift.c ---- */
 
 /* Add a warning for each verify entry that may see the plan's own files as drift. */
@@ -30,7 +19,7 @@ char *drift_explain(const struct finding *f, const char *host, const struct chec
 /* ---- review.c ---- */
 
 /*
- * Judge the plan by the policy and sudoers references of the accepted commit. The caller finishes
+ * Judge the plan by the policy and boundaries of the accepted commit. The caller finishes
  * *out. A failure may leave it untouched or filled, so begin with {0}.
  */
 int change_verdict(struct verdict *out, struct server_core *core, const struct change *c,
@@ -42,16 +31,25 @@ void change_try(struct change *c, struct req *r);
 /* Called with the error, or with NULL and the updated change (borrowed). */
 typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
 /*
- * Read the targets, and store the review and the binding that an approval must match. Read
- * rejections.h next, for what earlier rejections mean. An outdated proposal becomes proposed again.
- * Everybody can read the review, so unless an operator requested it, it omits local files that the
- * proposer cannot read. `fn` is NULL for the automatic review of a new proposal, whose error is
- * only stored as its note.
+ * Read the targets, and store the review and the binding that an approval must match. An outdated
+ * proposal becomes proposed again. `fn` is NULL for the automatic review of a new proposal, whose
+ * error is only stored as its note.
  */
 void change_review_start(
 	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);
 
+/* ---- permits.c ---- */
+
+/*
+ * If the approver's own login must leave permits for the approval in c->row.decision, return the
+ * answer that asks for them (see enrol/permit.h), which the caller frees; else NULL.
+ */
+struct doc *change_ask_permits(struct server_core *core, const struct change *c);
+
 /* ---- approval.c ---- */
+
+/* For a decision. Heap. */
+char *change_new_nonce(void);
 
 /* Check the approval that an operator sent against the review and the policy, and put it into
  * c->row.decision, where it may wait for a second person. Stores nothing but an expiry.

@@ -141,8 +141,8 @@ static int check_policy(const struct auto_job *j, const struct proposal *p, stru
 			v.reason ? ": " : "", v.reason ? v.reason : "");
 	if (v.auto_rule != (size_t)(j->k->in_policy - core->estate->policy->rules) + 1)
 		return obstacle(e, "an earlier rule decides, or it is outside of the rule's hours");
-	if (!v.boundary_ok)
-		return err_set(e, ERR_REFUSED, "sudoers: %s", v.boundary);
+	if (v.outside)
+		return err_set(e, ERR_REFUSED, "outside the boundary: %s", v.outside);
 	return 0;
 }
 
@@ -183,11 +183,11 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 		doc_set_str(d, "host", host);
 		rc = change_restore(p, NULL, j->a->core, d, "the proposal", e);
 	} else {
-		doc_set_str(set_entry(d, "steps", "service", object, host), "do", "restart");
+		doc_set_str(set_entry(d, "steps", "unit", object, host), "do", "restart");
 		set_entry(d, "verify", "check", c->name, host);
-		rc = proposal_from_doc(p, d, "the proposal", false, e);
+		rc = proposal_from_doc(p, d, "the proposal", j->a->core->estate->catalogue, e);
 	}
-	if (rc == 0 && (p->step_count != 1 || p->steps[0].remove))
+	if (rc == 0 && (p->step_count != 1 || step_removes(&p->steps[0])))
 		rc = obstacle(e, "it would take more than writing the reference");
 	return rc || check_policy(j, p, e) || change_check_own(j->a->core, p, PROPOSER_SERVER, e)
 		       ? -1
@@ -222,6 +222,7 @@ static int approve(const struct auto_job *j, struct change *c, struct err *e)
 	decision_finish(&c->row.decision);
 	c->row.decision = (struct decision){.by = xstrdup("policy"),
 		.uid = -1,
+		.nonce = change_new_nonce(),
 		.at_ms = j->a->now_ms,
 		.plan = xstrdup(c->row.p.plan),
 		.shown = xstrdup(c->row.shown),

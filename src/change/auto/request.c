@@ -39,8 +39,8 @@ static char *rule_text(const struct auto_rule *k, const char *date)
 
 	buf_adds(&out, "name: ");
 	yaml_write_word(&out, name);
-	buf_adds(&out, file ? "\nkinds: [file]\nfrom: reference\n" : "\nkinds: [service]\n");
-	add_list(&out, file ? "paths" : "services", k->object);
+	buf_adds(&out, file ? "\nkinds: [file]\nfrom: reference\n" : "\nkinds: [unit]\n");
+	add_list(&out, file ? "paths" : "units", k->object);
 	add_list(&out, k->group ? "groups" : "hosts", k->group ? k->group : k->host);
 	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: 5/1d}\nsample: 1/10\nexpires: %s",
 		date);
@@ -89,7 +89,7 @@ static int make_promotion(
 	doc_set_str(d, "reason", buf_str(&why));
 	doc_set_str(step, "reference", "policy.yml");
 	doc_set_str(step, "content", buf_str(&policy));
-	return proposal_from_doc(p, d, "the promotion", false, e);
+	return proposal_from_doc(p, d, "the promotion", a->core->estate->catalogue, e);
 }
 
 static int promote(struct proposal_row *row, const struct autonomy *a, const struct req *r,

@@ -17,9 +17,9 @@
 
 static char *object_of(const struct step *s)
 {
-	if (s->kind == STEP_SERVICE && str_eq(s->argv.v[1], "restart"))
-		return s->argv.v[0];
-	return s->kind == STEP_FILE ? s->path : NULL;
+	if (step_is(s, "unit") && str_eq(s->verb, "restart"))
+		return s->object;
+	return step_is(s, KIND_FILE) ? s->object : NULL;
 }
 
 int auto_note(struct server_core *core, const char *id, const struct step *s, enum case_kind kind,
@@ -61,7 +61,7 @@ static bool is_evidence(struct server_core *core, const struct proposal *p, cons
 		verified = verified || (str_eq(p->verify[i].host, h->name) &&
 					       str_eq(p->verify[i].check, c->name));
 	}
-	return verified && !p->personal && auto_fault(core, h, object) != FAULT_NONE;
+	return verified && auto_fault(core, h, object) != FAULT_NONE;
 }
 
 static int note_steps(
@@ -79,10 +79,11 @@ static int note_steps(
 
 		if (!h || auto_unfit(core, h, object))
 			continue;
-		other_bytes = s->kind == STEP_FILE && !restores[i];
+		other_bytes = step_is(s, KIND_FILE) && !restores[i];
 		if (other_bytes && kind != CASE_REJECTED)
 			rc = auto_note(core, c->row.p.id, s, CASE_CORRECTED, e);
-		else if (!other_bytes && (alone || (kind == CASE_REJECTED && s->kind == STEP_FILE)))
+		else if (!other_bytes &&
+			 (alone || (kind == CASE_REJECTED && step_is(s, KIND_FILE))))
 			rc = auto_note(core, c->row.p.id, s,
 				kind == CASE_REJECTED || is_evidence(core, &c->p, h, object)
 					? kind
@@ -167,7 +168,7 @@ static void find_rules(struct autonomy *a)
 
 		if (p->rules[i].automatic)
 			add_rule(a, (struct auto_rule){.in_policy = &p->rules[i],
-					    .object = s->paths.n ? s->paths.v[0] : s->services.v[0],
+					    .object = s->paths.n ? s->paths.v[0] : s->units.v[0],
 					    .group = s->groups.n ? s->groups.v[0] : NULL,
 					    .host = s->hosts.n ? s->hosts.v[0] : NULL});
 	}

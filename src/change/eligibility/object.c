@@ -15,6 +15,7 @@
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/references.h"
+#include "estate/runner/boundary.h"
 #include "estate/sudo/sudoers.h"
 #include "model/fleet/as_root.h"
 
@@ -79,7 +80,7 @@ static bool may_mean(char *word, const char *path)
 	return !fnmatch(pattern, path, FNM_LEADING_DIR);
 }
 
-/* sudoers is read for its includes only, since its rules name every file that opsdeck manages. */
+/* sudoers is read for its includes only, since its rules name many other files. */
 static bool is_login_line(const char *file, const char *line)
 {
 	line += strspn(line, " \t");
@@ -145,18 +146,18 @@ static bool is_our_file(const struct server_core *core, const struct host *h, co
 const char *auto_unfit(const struct server_core *core, const struct host *h, const char *object)
 {
 	const struct check *c = auto_check(core, h, object);
-	const struct managed_service *service = host_service(h, object);
-	const struct managed *m = host_managed(h, object);
 
 	if (never_automatic(object))
 		return never_automatic(object);
 	if (!c)
 		return "no check could verify it";
 	if (*object != '/')
-		return service && service->restart ? NULL : "fleet.yml does not allow its restart";
+		return boundary_allows_restart(h, object)
+			       ? NULL
+			       : "the boundary does not allow its restart";
 	if (is_our_file(core, h, object))
 		return "it is one of opsdeck's own files";
-	if (m && m->secret)
+	if (strs_has(&h->secret_files, object))
 		return "it is secret, so no copy is kept for a rollback";
 	if (attributes_of(core, h, c, object).mode & 07111)
 		return "it is a program";
@@ -249,6 +250,7 @@ static void add_boundary(struct buf *part, const struct server_core *core, const
 		buf_adds(part, e.msg);
 	for (size_t i = 0; i < n; i++)
 		add_file(part, &files[i]);
+	buf_adds(part, h->boundary ? h->boundary : "");
 	buf_addf(part, "%s %s %d %s %d %s\n", h->name, h->address ? h->address : "", h->port,
 		h->user[IDENTITY_APPLY], (int)h->sudo, h->scratch_dir ? h->scratch_dir : "");
 }

@@ -30,7 +30,7 @@ void judge_limits(struct verdict *v, const struct decide_input *in);
 
 /* ---- boundary.c ---- */
 
-/* Find out whether the hosts' sudoers references permit every command. */
+/* Find the steps that leave their host's boundary, and who must permit them. */
 void judge_boundary(struct verdict *v, const struct decide_input *in);
 
 #endif

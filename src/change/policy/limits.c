@@ -2,8 +2,8 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "change/apply/waves.h"
 #include "change/policy/internal.h"
-#include "change/policy/waves.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
 #include "model/fleet/hours.h"
@@ -189,12 +189,10 @@ static void add_services(struct strs *out, const struct proposal *p)
 		const struct step *s = &p->steps[i];
 		CLEANUP_FREE char *effect = NULL;
 
-		if (s->kind == STEP_SERVICE)
-			effect = xasprintf("%ss %s", s->argv.v[1], s->argv.v[0]);
-		else if (s->kind == STEP_PACKAGE)
-			effect = xasprintf("upgrading %s may restart services", s->argv.v[0]);
-		else if (s->kind == STEP_COMMAND)
-			effect = xstrdup("commands may affect services");
+		if (step_is(s, "unit"))
+			effect = xasprintf("%ss %s", s->verb, s->object);
+		else if (s->host && !step_is(s, KIND_FILE))
+			effect = xasprintf("%s steps may affect services", s->kind);
 		if (effect && !strs_has(&effects, effect))
 			strs_add(&effects, effect);
 	}

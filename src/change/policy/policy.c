@@ -24,19 +24,9 @@ static void judge_freeze(struct verdict *v, const struct decide_input *in)
 	raise_action(v, ACTION_FORBID, "freeze", reason);
 }
 
-static void judge_identity(struct verdict *v, const struct decide_input *in)
+static char *text_to_type(const struct verdict *v, const struct proposal *p)
 {
-	static const char why[] = "it uses your own login";
-
-	if (!in->p->personal)
-		return;
-	strs_addf(&v->explain, "identity personal: typed, %s", why);
-	raise_action(v, ACTION_TYPED, "built in", why);
-}
-
-static char *text_to_type(const struct proposal *p)
-{
-	const char *how = p->personal ? CONFIRM_PERSONAL : "";
+	const char *how = v->permit_by_approver.n ? CONFIRM_PERSONAL : "";
 
 	if (p->hosts.n > 1)
 		return xasprintf("%zu hosts%s", p->hosts.n, how);
@@ -46,13 +36,12 @@ static char *text_to_type(const struct proposal *p)
 void decide_verdict(struct verdict *v, const struct decide_input *in)
 {
 	*v = (struct verdict){.action = ACTION_APPROVE};
-	judge_identity(v, in);
 	judge_steps(v, in);
 	judge_boundary(v, in);
 	judge_limits(v, in);
 	judge_freeze(v, in);
 	if (v->action == ACTION_TYPED || v->action == ACTION_TWO_PERSON)
-		v->confirm = text_to_type(in->p);
+		v->confirm = text_to_type(v, in->p);
 }
 
 int decide_confirm(const struct verdict *v, const char *typed, struct err *e)

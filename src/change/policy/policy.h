@@ -1,8 +1,8 @@
 /*
  * src/change/policy/ decides whether a proposal needs a typed word or two persons, or is forbidden.
- * It judges by policy.yml, by rules of our own, and by the sudoers references; then it writes the
+ * It judges by policy.yml, by rules of our own, and by the boundaries; then it writes the
  * text that the operator reads and approves. Works on its arguments alone: no I/O. Read policy.c
- * next, then limits.c and waves.h.
+ * next, then limits.c.
  */
 #ifndef OPSDECK_CHANGE_POLICY_POLICY_H
 #define OPSDECK_CHANGE_POLICY_POLICY_H
@@ -20,13 +20,6 @@
 #include "model/proposal/target.h"
 #include "model/snapshot.h"
 
-/* The sudoers reference of one host, in the order in which sudo reads the files. */
-struct decide_sudoers {
-	const char *host;
-	struct strs names; /* "etc/sudoers.d/luna"; none if git has no reference */
-	struct strs texts;
-};
-
 /* What limits ask about a host. */
 struct decide_host {
 	const char *host;
@@ -40,9 +33,7 @@ struct decide_input {
 	const struct proposal *p;
 	const struct fleet *fleet;
 	const struct policy *policy;
-	const struct decide_sudoers *sudoers;
-	size_t sudoers_count;
-	bool root; /* the server runs as root: local commands need no sudo */
+	const struct catalogue *catalogue;
 	/* For each step, whether it restores a file to bytes, owner and mode of the accepted
 	 * reference. May be NULL: none does. */
 	const bool *restores;
@@ -75,19 +66,18 @@ struct decide_review {
 	const char *plan;	     /* sha256 hex */
 	const char *proposer;
 	int64_t created_ms, expires_ms;
-	bool on_demand; /* the server runs commands on local hosts under its own account */
 	const struct verdict *verdict;
 	const struct target *targets;  /* one for each step */
 	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
 	const struct doc *programs;    /* see change/state/programs.h; may be NULL */
 	size_t fleet_size;
-	const struct fleet *fleet;	   /* with the catalogue, for the times of verify entries */
-	const struct catalogue *catalogue; /* may be NULL */
-	const struct waves *waves;	   /* from waves_make; may be NULL */
-	const struct strs *risks;	   /* what else the change may affect; may be NULL */
-	const struct strs *notes;	   /* from memory/; may be NULL */
-	const struct strs *rejections;	   /* of the same steps or findings; may be NULL */
-	const struct strs *warnings;	   /* may be NULL */
+	const struct fleet *fleet; /* with the catalogue, for the times of verify entries */
+	const struct catalogue *catalogue;
+	const struct waves *waves;     /* from waves_make; may be NULL */
+	const struct strs *risks;      /* what else the change may affect; may be NULL */
+	const struct strs *notes;      /* from memory/; may be NULL */
+	const struct strs *rejections; /* of the same steps or findings; may be NULL */
+	const struct strs *warnings;   /* may be NULL */
 };
 
 /* Describe the whole change, with every line of every file. Ends with REVIEW_END. */

@@ -7,15 +7,15 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "change/apply/upgrade.h"
+#include "change/apply/waves.h"
 #include "change/policy/policy.h"
-#include "change/policy/waves.h"
-#include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
+#include "estate/proposal/job.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
+#include "estate/runner/boundary.h"
 #include "model/fleet/agent_files.h"
 
 static void add_prose(struct review *v, const char *text)
@@ -28,93 +28,39 @@ static void add_prose(struct review *v, const char *text)
 			review_addf(v, REVIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
 }
 
-/* diff_lines takes text with NUL bytes for binary, but an approval must show everything. Heap; NULL
- * for NULL. */
-static char *escape_nul(const char *s, size_t n, size_t *len)
-{
-	struct buf b = {.max = (size_t)-1};
-
-	if (!s)
-		return NULL;
-	safe_raw(&b, s, n);
-	*len = b.len;
-	return buf_take(&b);
-}
-
 /* Secrets are taken out of the old text only: all that will be written must be seen. It holds none,
  * since they are refused in proposals. */
 static void add_diff(struct review *v, const struct redact *redact, const char *old, size_t old_len,
 	const char *new, size_t new_len)
 {
-	CLEANUP(diff_freep) struct diff *d = diff_new();
-	struct buf plain = {.max = (size_t)-1};
-	CLEANUP_FREE char *before = NULL, *after = escape_nul(new, new_len, &new_len);
+	CLEANUP(buf_finish) struct buf plain = {.max = (size_t)-1};
 
 	secret_hide(&plain, redact, old ? old : "", old ? old_len : 0);
-	before = escape_nul(old ? buf_str(&plain) : NULL, plain.len, &old_len);
-	buf_finish(&plain);
-
-	diff_lines(d, before, old_len, after, new_len, NULL);
-	review_add_diff(v, d);
+	job_review_data(v, old ? buf_str(&plain) : NULL, plain.len, new, new_len);
 }
 
-static size_t count_lines(const char *s, size_t n)
+/* What follows the tag in a line that a kind has shown; NULL if it has another tag. */
+static const char *tagged(const char *line, const char *tag)
 {
-	size_t lines = 0;
-
-	for (size_t i = 0; i < n; i++)
-		lines += s[i] == '\n';
-	return lines + (n && s[n - 1] != '\n');
+	return str_starts(line, tag) && line[strlen(tag)] == ' ' ? line + strlen(tag) + 1 : NULL;
 }
 
-static void add_attributes(struct review *v, const struct target *was, const char *verb)
+/* A host must not add lines that pass for the data of a step. */
+static void add_shown(struct review *v, const struct target *t, bool has_data)
 {
+	static const struct {
+		const char *tag;
+		enum review_kind kind;
+	} tags[] = {{"note", REVIEW_NOTE}, {"warn", REVIEW_WARN}, {"add", REVIEW_ADDED},
+		{"remove", REVIEW_REMOVED}};
 	CLEANUP(strs_finish) struct strs lines = {0};
 
-	strs_split(&lines, was->attrs, '\n');
+	strs_split(&lines, t->show ? t->show : "", '\n');
 	for (size_t i = 0; i < lines.n; i++)
-		if (*lines.v[i])
-			review_addf(v, REVIEW_NOTE, SAFE_ASCII, "%s %s", verb, lines.v[i]);
-	if (was->by_owner)
-		review_addf(v, REVIEW_WARN, SAFE_ASCII,
-			"its owner could lead the change to another file, and so become root");
-}
-
-static void add_file_step(struct review *v, const struct redact *redact, size_t i,
-	const struct step *s, const struct target *was)
-{
-	bool exists = was->kind == TARGET_FILE;
-	const char *owner = s->owner ? s->owner : "-", *group = s->group ? s->group : "-";
-	const char *content = s->content ? s->content : "";
-	size_t lines = count_lines(s->content, s->content_len);
-	struct redact of_file;
-
-	if (s->remove) {
-		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  is removed", i + 1, s->host,
-			s->path);
-	} else if (s->secret) {
-		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s:%s  %04o %s:%s", i + 1, s->host,
-			s->path, s->mode, owner, group);
-		/* Show no hash: a proposer could use it to test guesses about the file. */
-		review_addf(v, REVIEW_NOTE, SAFE_ASCII, "secret, %zu bytes", s->content_len);
-	} else {
-		review_addf(v, REVIEW_HEAD, SAFE_ASCII,
-			"%zu. %s:%s  %04o %s:%s  %zu line%s, all shown", i + 1, s->host, s->path,
-			s->mode, owner, group, lines, lines == 1 ? "" : "s");
-	}
-	if (was->kind == TARGET_ABSENT)
-		review_add(v, REVIEW_NOTE, "a new file");
-	if (exists && !s->remove && was->mode != s->mode)
-		review_addf(
-			v, REVIEW_NOTE, SAFE_ASCII, "mode %04o becomes %04o", was->mode, s->mode);
-	if (exists)
-		review_addf(v, REVIEW_NOTE, SAFE_ASCII, "present file: %ld:%ld, keyed hash %.16s",
-			was->uid, was->gid, was->hash);
-	if (exists)
-		add_attributes(v, was, s->remove ? "has" : "keeps");
-	if (!s->secret)
-		add_diff(v, redact_in_file(&of_file, redact, s->path), exists ? was->content : NULL,
-			exists ? was->content_len : 0, s->remove ? NULL : content, s->content_len);
+		for (size_t k = 0; k < (has_data ? 2 : sizeof tags / sizeof *tags); k++)
+			if (tagged(lines.v[i], tags[k].tag))
+				review_addf(v, tags[k].kind, SAFE_ASCII, "%s",
+					tagged(lines.v[i], tags[k].tag));
 }
 
 static char *argv_text(const struct strs *argv)
@@ -125,54 +71,48 @@ static char *argv_text(const struct strs *argv)
 	return buf_take(&b);
 }
 
-/* The login that applies the plan's steps on a host. */
-static const char *login_on(const struct decide_review *in, const char *host)
-{
-	const struct host *h = in->fleet ? fleet_host(in->fleet, host) : NULL;
-
-	if (in->p->personal)
-		return "your own login";
-	if (h && h->transport == TRANSPORT_LOCAL)
-		return in->on_demand ? "the server's own user" : "opsdeck-apply";
-	return h ? h->user[IDENTITY_APPLY] : "the apply login";
-}
-
-static void add_step(struct review *v, const struct decide_review *in, size_t i)
+static void add_reference(struct review *v, const struct decide_review *in, size_t i)
 {
 	const struct step *s = &in->p->steps[i];
-	const char *old = in->references->v[i], *new = s->content ? s->content : "";
-	char *command;
+	const char *old = in->references->v[i];
 
-	switch (s->kind) {
-	case STEP_FILE:
-		add_file_step(v, in->redact, i, s, &in->targets[i]);
-		break;
-	case STEP_REFERENCE:
-		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->path,
-			s->remove ? "  is removed" : "");
-		if (!s->remove && agent_file_warning(s->path))
-			review_add(v, REVIEW_WARN, agent_file_warning(s->path));
-		add_diff(v, in->redact, *old ? old : NULL, strlen(old), s->remove ? NULL : new,
-			s->remove ? 0 : s->content_len);
-		break;
-	case STEP_COMMAND:
-		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s: run as %s, exit status %d", i + 1,
-			s->host, login_on(in, s->host), s->expect_exit);
-		command = argv_text(&s->argv);
-		review_addf(v, REVIEW_ADDED, SAFE_ASCII, "%s", command);
-		free(command);
-		break;
-	case STEP_SERVICE:
-		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s: %s %s", i + 1, s->host,
-			s->argv.v[1], s->argv.v[0]);
-		break;
-	case STEP_PACKAGE:
-		upgrade_review(
-			v, &(struct upgrade){.plan = in->p, .targets = in->targets, .step = i});
-		break;
-	case STEP_KIND_COUNT:
-		break;
-	}
+	review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->object,
+		step_removes(s) ? "  is removed" : "");
+	if (s->content && agent_file_warning(s->object))
+		review_add(v, REVIEW_WARN, agent_file_warning(s->object));
+	add_diff(v, in->redact, *old ? old : NULL, strlen(old), s->content, s->content_len);
+}
+
+/* `number` is 0 for a rollback step. */
+static void add_step(struct review *v, const struct decide_review *in, size_t number,
+	const struct step *s, const struct target *was)
+{
+	CLEANUP_FREE char *words = step_words(s);
+	CLEANUP(buf_finish) struct buf data = {0};
+	bool has_data = step_data(&data, s);
+	struct redact of_file;
+
+	job_review_head(v, number, s->host, words);
+	add_shown(v, was, has_data || step_is(s, KIND_FILE));
+	if (s->secret && has_data)
+		job_review_secret(v, data.len);
+	else if (has_data || was->content)
+		add_diff(v, redact_in_file(&of_file, in->redact, s->object),
+			was->content ? was->content : "", was->content_len,
+			has_data ? buf_str(&data) : NULL, data.len);
+}
+
+static void add_steps(struct review *v, const struct decide_review *in)
+{
+	const struct proposal *p = in->p;
+
+	for (size_t i = 0; i < p->step_count; i++)
+		if (p->steps[i].host)
+			add_step(v, in, i + 1, &p->steps[i], &in->targets[i]);
+		else
+			add_reference(v, in, i);
+	for (size_t i = 0; i < p->rollback_count; i++)
+		add_step(v, in, 0, &p->rollback[i], &(struct target){0});
 }
 
 static void add_verify_entry(
@@ -199,18 +139,15 @@ static void add_verify_entry(
 static void add_verify(struct review *v, const struct decide_review *in)
 {
 	const struct proposal *p = in->p;
-	const char *read_back = NULL;
+	bool tests_itself = false;
 	CLEANUP(buf_finish) struct buf unchecked = {0};
 
 	for (size_t i = 0; i < p->step_count; i++)
-		if (p->steps[i].kind == STEP_PACKAGE)
-			read_back = "versions and files";
-		else if (p->steps[i].kind == STEP_FILE && !read_back)
-			read_back = "files";
+		tests_itself = tests_itself || (p->steps[i].host && !p->steps[i].argv.n);
 	for (size_t i = 0; i < p->verify_count; i++)
 		add_verify_entry(v, in, &p->verify[i]);
-	if (!p->verify_count && read_back)
-		review_add_key(v, "verify", SAFE_ASCII, "only by reading the %s back", read_back);
+	if (!p->verify_count && tests_itself)
+		review_add_key(v, "verify", SAFE_ASCII, "only what each step tests itself");
 	for (size_t i = 0; i < p->hosts.n; i++)
 		if (proposal_is_unchecked(p, p->hosts.v[i]))
 			buf_addf(&unchecked, " %s", p->hosts.v[i]);
@@ -219,33 +156,81 @@ static void add_verify(struct review *v, const struct decide_review *in)
 			"nothing but the exit status of the commands on%s", unchecked.data);
 }
 
+static void add_step_rollback(struct review *v, const struct decide_review *in, size_t i)
+{
+	const struct step *s = &in->p->steps[i];
+	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	if (!kind || !kind->has_undo) {
+		review_add_key(v, "rollback", SAFE_ASCII, "%s:%s: NONE, this step cannot be undone",
+			s->host, s->object);
+		return;
+	}
+	strs_split(&lines, in->targets[i].show ? in->targets[i].show : "", '\n');
+	for (size_t k = 0; k < lines.n; k++)
+		if (tagged(lines.v[k], "rollback"))
+			review_add_key(v, "rollback", SAFE_ASCII, "%s:%s: %s", s->host, s->object,
+				tagged(lines.v[k], "rollback"));
+}
+
+/* What happens if the change fails, and what cannot be had back once it is committed. */
 static void add_rollback(struct review *v, const struct decide_review *in)
 {
-	const struct proposal *p = in->p;
+	CLEANUP(buf_finish) struct buf final = {0};
+	size_t count = 0;
 
-	for (size_t i = 0; i < p->step_count; i++) {
-		const struct target *t = &in->targets[i];
-
-		if (p->steps[i].kind != STEP_FILE)
+	for (size_t i = 0; i < in->p->step_count; i++) {
+		if (!in->p->steps[i].host)
 			continue;
-		if (t->kind == TARGET_FILE)
-			review_add_key(v, "rollback", SAFE_ASCII,
-				"%s:%s: the present content, %04o %ld:%ld", t->host, t->path,
-				t->mode, t->uid, t->gid);
-		else
-			review_add_key(
-				v, "rollback", SAFE_ASCII, "%s:%s is removed", t->host, t->path);
+		add_step_rollback(v, in, i);
+		if (!in->targets[i].revertible)
+			buf_addf(&final, "%s%zu", count++ ? ", " : "", i + 1);
 	}
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (proposal_rollback_repeats(p, s))
-			review_add_key(v, "rollback", SAFE_ASCII, "on %s: %s %s again", s->host,
-				s->argv.v[1], s->argv.v[0]);
-	for (size_t i = 0; i < p->rollback_count; i++) {
-		CLEANUP_FREE char *command = argv_text(&p->rollback[i].argv);
+	if (count)
+		review_add_key(v, "revert", SAFE_ASCII,
+			"after the commit, step%s %s cannot be reverted", count > 1 ? "s" : "",
+			final.data);
+}
 
-		review_add_key(
-			v, "rollback", SAFE_ASCII, "on %s: %s", p->rollback[i].host, command);
-	}
+/* Warn of the lines that a step adds to a boundary. The others are left empty, to keep the numbers.
+ */
+static void add_wide_lines(struct review *v, const struct decide_review *in, const struct step *s)
+{
+	const struct host *h = fleet_host(in->fleet, s->object + strlen(BOUNDARY_FOLDER));
+	CLEANUP(strs_finish) struct strs old = {0}, lines = {0}, warnings = {0};
+	CLEANUP(buf_finish) struct buf added = {0};
+
+	strs_split(&old, h && h->boundary ? h->boundary : "", '\n');
+	strs_split(&lines, s->content, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		buf_addf(&added, "%s\n", strs_has(&old, lines.v[i]) ? "" : lines.v[i]);
+	boundary_warnings(&warnings, buf_str(&added), s->object, in->catalogue);
+	for (size_t i = 0; i < warnings.n; i++)
+		review_add_key(v, "boundary", SAFE_ASCII, "WARNING: %s", warnings.v[i]);
+}
+
+static void add_boundary(struct review *v, const struct decide_review *in)
+{
+	const struct verdict *verdict = in->verdict;
+	CLEANUP_FREE char *approver = strs_join(&verdict->permit_by_approver, " "),
+			  *server = strs_join(&verdict->permit_by_server, " ");
+
+	if (verdict->outside)
+		review_add_key(v, "boundary", SAFE_ASCII, "OUTSIDE: %s", verdict->outside);
+	else if (in->p->hosts.n)
+		review_add_key(v, "boundary", SAFE_ASCII, "inside");
+	for (const struct step *s = in->p->steps; s < in->p->steps + in->p->step_count; s++)
+		if (step_is(s, KIND_REFERENCE) && s->content &&
+			str_starts(s->object, BOUNDARY_FOLDER))
+			add_wide_lines(v, in, s);
+	if (*approver)
+		review_add_key(v, "permit", SAFE_ASCII,
+			"YOUR OWN LOGIN and sudo allow this change, once, on %s", approver);
+	if (*server)
+		review_add_key(v, "permit", SAFE_ASCII,
+			"the server leaves it on %s, where no boundary holds its login back",
+			server);
 }
 
 static void add_waves(struct review *v, const struct waves *waves)
@@ -259,26 +244,6 @@ static void add_waves(struct review *v, const struct waves *waves)
 		review_add_key(v, "waves", SAFE_ASCII,
 			"none: the steps go back and forth between hosts, so all run in this order "
 			"before any host is verified");
-}
-
-/* Name each login that applies a step. A change of the ops repo alone needs none. */
-static void add_logins(struct review *v, const struct decide_review *in)
-{
-	const struct proposal *p = in->p;
-	CLEANUP(strs_finish) struct strs logins = {0};
-	CLEANUP_FREE char *names = NULL;
-
-	for (size_t i = 0; i < p->hosts.n; i++) {
-		const char *login = login_on(in, p->hosts.v[i]);
-
-		if (!strs_has(&logins, login))
-			strs_add(&logins, login);
-	}
-	if (!logins.n)
-		return;
-	names = strs_join(&logins, ", ");
-	review_add_key(v, "runs as", SAFE_ASCII, "%s%s", names,
-		p->personal ? ": your SSH agent is used for this plan only" : "");
 }
 
 static void add_policy(struct review *v, const struct verdict *verdict)
@@ -301,10 +266,8 @@ static void add_facts(struct review *v, const struct decide_review *in)
 	free(hosts);
 	if (in->waves)
 		add_waves(v, in->waves);
-	add_logins(v, in);
 	add_policy(v, verdict);
-	if (!verdict->boundary_ok)
-		review_add_key(v, "sudoers", SAFE_ASCII, "%s", verdict->boundary);
+	add_boundary(v, in);
 	for (size_t i = 0; in->risks && i < in->risks->n; i++)
 		review_add_key(v, REVIEW_RISKS, SAFE_TEXT, "%s", in->risks->v[i]);
 	if (in->p->runbook)
@@ -345,8 +308,7 @@ void decide_review(struct review *v, const struct decide_review *in)
 	}
 	review_add_key(v, "reason", SAFE_ASCII, "(in the proposer's words)");
 	add_prose(v, in->p->reason);
-	for (size_t i = 0; i < in->p->step_count; i++)
-		add_step(v, in, i);
+	add_steps(v, in);
 	add_verify(v, in);
 	add_rollback(v, in);
 	for (size_t i = 0; i < doc_len(in->programs); i++)

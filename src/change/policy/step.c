@@ -56,12 +56,13 @@ static bool is_one_of(const char *s, const char *const *list)
 	return *list != NULL;
 }
 
-static bool step_is_destructive(const struct step *s)
+static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 {
+	const struct step_kind *kind = catalogue_kind(c, s->kind);
 	const char *program;
 
-	if (s->kind != STEP_COMMAND || !s->argv.n)
-		return false;
+	if (!s->argv.n)
+		return kind && strs_has(&kind->destructive, s->verb);
 	program = path_base(s->argv.v[0]);
 	if (str_starts(program, "mkfs") || is_one_of(program, destructive_programs))
 		return true;
@@ -82,6 +83,7 @@ size_t act_count(const struct proposal *p)
 
 bool act_at(const struct proposal *p, size_t i, struct step *out)
 {
+	static char command[] = KIND_COMMAND, run[] = "run";
 	const struct verify *c;
 
 	if (i < p->step_count) {
@@ -94,7 +96,11 @@ bool act_at(const struct proposal *p, size_t i, struct step *out)
 		return true;
 	}
 	c = &p->verify[i - p->rollback_count];
-	*out = (struct step){.kind = STEP_COMMAND, .host = c->host, .argv = c->argv};
+	*out = (struct step){.kind = command,
+		.verb = run,
+		.object = c->argv.n ? c->argv.v[0] : NULL,
+		.host = c->host,
+		.argv = c->argv};
 	return c->kind == VERIFY_COMMAND;
 }
 
@@ -151,16 +157,17 @@ static char *not_among(const char *what, const struct strs *list)
 char *scope_mismatch(
 	const struct policy_scope *scope, const struct decide_input *in, const struct step *s)
 {
-	const char *unit = s->kind == STEP_SERVICE ? s->argv.v[0] : NULL;
+	const char *unit = step_is(s, "unit") ? s->object : NULL;
+	const char *path = step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE) ? s->object : NULL;
 
-	if (scope->kinds.n && !strs_has(&scope->kinds, step_kind_name(s->kind)))
+	if (scope->kinds.n && !strs_has(&scope->kinds, s->kind))
 		return not_among("the kind is not", &scope->kinds);
-	if (scope->destructive && !step_is_destructive(s))
+	if (scope->destructive && !step_is_destructive(s, in->catalogue))
 		return xstrdup("it is not destructive");
-	if (scope->paths.n && !matches_one(&scope->paths, s->path))
+	if (scope->paths.n && !matches_one(&scope->paths, path))
 		return not_among("the path is not", &scope->paths);
-	if (scope->services.n && !matches_one(&scope->services, unit))
-		return not_among("the service is not", &scope->services);
+	if (scope->units.n && !matches_one(&scope->units, unit))
+		return not_among("the unit is not", &scope->units);
 	if (scope->proposers.n && !has_login_of(&scope->proposers, in->proposer))
 		return not_among("the proposer is not", &scope->proposers);
 	if (scope->hours.n && !holds_now(&scope->hours, in->week_minute))
@@ -188,7 +195,8 @@ static const char *demands_typed_reference(const char *path)
 {
 	const char *check, *file;
 
-	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") || below(path, "checks"))
+	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") || below(path, "checks") ||
+		below(path, "steps") || below(path, "boundary"))
 		return "it changes opsdeck's own rules";
 	if (str_eq(path, "notify.yml") || str_eq(path, "waivers.yml") ||
 		str_eq(path, "maintenance.yml"))
@@ -210,17 +218,21 @@ static const char *demands_typed_reference(const char *path)
 
 /* The reason why a step needs a typed confirmation whatever policy.yml says, or NULL.
  * `is_reference`: the step restores what the accepted reference says. */
-static const char *demands_typed(const struct step *s, const struct fleet *f, bool is_reference)
+static const char *demands_typed(
+	const struct step *s, const struct decide_input *in, bool is_reference)
 {
-	const struct host *h = s->host ? fleet_host(f, s->host) : NULL;
+	const struct host *h = fleet_host(in->fleet, s->host);
+	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
 
-	if (s->kind == STEP_FILE && h && host_in_scratch_dir(h, s->path))
+	if (kind && strs_has(&kind->as_root, s->verb))
+		return "it is as good as root";
+	if (step_is(s, KIND_FILE) && h && host_in_scratch_dir(h, s->object))
 		return NULL;
-	if (s->kind == STEP_FILE)
-		return is_reference && !decides_logins(s->path) ? NULL : as_root_path(s->path);
-	if (s->kind == STEP_COMMAND)
+	if (step_is(s, KIND_FILE))
+		return is_reference && !decides_logins(s->object) ? NULL : as_root_path(s->object);
+	if (step_is(s, KIND_COMMAND))
 		return as_root_command(&s->argv);
-	return s->kind == STEP_REFERENCE ? demands_typed_reference(s->path) : NULL;
+	return step_is(s, KIND_REFERENCE) ? demands_typed_reference(s->object) : NULL;
 }
 
 /* ---- the judgement ---- */
@@ -229,7 +241,7 @@ static char *step_title(const struct step *s)
 {
 	CLEANUP_FREE char *argv = strs_join(&s->argv, " ");
 
-	return xasprintf("%s %s%s%s", step_kind_name(s->kind), s->path ? s->path : argv,
+	return xasprintf("%s %s %s%s%s", s->kind, s->verb, s->argv.n ? argv : s->object,
 		s->host ? " on " : "", s->host ? s->host : "");
 }
 
@@ -265,7 +277,7 @@ static void demand(struct verdict *v, enum action to, const char *reason)
 static void judge_step(
 	struct verdict *v, const struct decide_input *in, const struct step *s, bool restores)
 {
-	const char *why = demands_typed(s, in->fleet, restores);
+	const char *why = demands_typed(s, in, restores);
 	const struct policy_rule *rule;
 	char *title = step_title(s), *name;
 
@@ -278,11 +290,11 @@ static void judge_step(
 	free(name);
 	if (why)
 		demand(v, ACTION_TYPED, why);
-	if (s->kind == STEP_COMMAND && s->argv.n && runs_its_arguments(s->argv.v[0]))
+	if (step_is(s, KIND_COMMAND) && s->argv.n && runs_its_arguments(s->argv.v[0]))
 		demand(v, ACTION_FORBID, "the program runs other programs: use the command itself");
-	if (step_is_destructive(s))
+	if (step_is_destructive(s, in->catalogue))
 		demand(v, ACTION_TYPED, "it is destructive");
-	if (step_is_destructive(s) && str_empty(in->p->runbook))
+	if (step_is_destructive(s, in->catalogue) && str_empty(in->p->runbook))
 		demand(v, ACTION_FORBID,
 			"a destructive step needs a runbook, and the proposal has none");
 }
@@ -296,7 +308,7 @@ void judge_steps(struct verdict *v, const struct decide_input *in)
 		if (!act_at(in->p, i, &s))
 			continue;
 		judge_step(v, in, &s, i < in->p->step_count && in->restores && in->restores[i]);
-		if (i >= verify_at && step_is_destructive(&s))
+		if (i >= verify_at && step_is_destructive(&s, in->catalogue))
 			demand(v, ACTION_FORBID, "a verify command is destructive");
 	}
 	if (!in->p->step_count)

@@ -3,7 +3,9 @@
  */
 #include "config.h"
 
+#include <fnmatch.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "change/approval/review.h"
@@ -13,14 +15,15 @@
 #include "core/agent_identity.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
+#include "estate/runner/boundary.h"
 
-/* Each verdict reads the host's sudoers reference. Further steps are listed without one. */
+/* Each verdict reads the store. Further steps are listed without one. */
 #define VERDICTS_MAX 40
 
 struct options {
 	struct server_core *core;
 	const struct host *host;
-	const struct check *check; /* NULL: all that fleet.yml allows on the host */
+	const struct check *check; /* NULL: all that the boundary allows */
 	char *proposer;
 	struct doc *list;
 };
@@ -66,7 +69,7 @@ static void add_steps(struct options *o, struct doc *step, struct doc *steps)
 	doc_set(d, "verify", verify);
 	if (o->check && !doc_get(step, "adopt"))
 		doc_push(verify, new_step(o, "check", o->check->name));
-	if (proposal_from_doc(&p, d, "the step", false, &e) == 0)
+	if (proposal_from_doc(&p, d, "the step", o->core->estate->catalogue, &e) == 0)
 		e.code = ERR_NONE;
 	add_option(o, step, &p, &e);
 }
@@ -79,53 +82,42 @@ static void add_step(struct options *o, struct doc *step)
 	add_steps(o, step, steps);
 }
 
-static void add_service(struct options *o, const char *unit, const char *verb)
-{
-	struct doc *step = new_step(o, "service", unit);
-
-	doc_set_str(step, "do", verb);
-	add_step(o, step);
-}
-
 /* ---- for a host ---- */
 
-static void add_managed(struct options *o, const struct managed *m)
+/* `words` is a `may` line. A pattern is no valid object, so such a step gets no verdict. */
+static void add_line(struct options *o, const struct strs *words, const char *verb)
 {
-	struct doc *step = new_step(o, "file", m->path);
+	struct doc *step = new_step(o, words->v[1], words->v[3]), *option;
 
-	if (managed_is_folder(m)) {
-		doc_set_bool(step, "absent", true);
-	} else {
-		change_set_owner(step, m, 0, 0, 0);
+	doc_set_str(step, "do", verb);
+	if (str_eq(words->v[1], KIND_FILE) && str_eq(verb, "write"))
 		doc_set_str(step, "content", "...");
-	}
-	if (m->secret)
+	if (strs_has(&o->host->secret_files, words->v[3]))
 		doc_set_bool(step, "secret", true);
-	add_step(o, step);
+	if (*words->v[3] == '/' || !strchr(words->v[3], '*')) {
+		add_step(o, step);
+		return;
+	}
+	doc_push(o->list, option = doc_new_map());
+	doc_set(option, "step", step);
 }
 
 static void add_host(struct options *o)
 {
-	const struct host *h = o->host;
+	CLEANUP_FREE char *text = boundary_text(o->host);
+	CLEANUP(strs_finish) struct strs lines = {0};
 
-	if (h->scratch_dir) {
-		CLEANUP_FREE char *path = xasprintf("%s/NAME", h->scratch_dir);
-		struct doc *step = new_step(o, "file", path);
+	strs_split(&lines, host_has_runner(o->host) ? text : "", '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs words = {0};
+		const struct step_kind *kind;
 
-		doc_set_str(step, "mode", "0644");
-		doc_set_str(step, "content", "...");
-		add_step(o, step);
+		boundary_split(&words, lines.v[i]);
+		kind = words.n > 3 ? catalogue_kind(o->core->estate->catalogue, words.v[1]) : NULL;
+		for (size_t k = 0; kind && k < kind->verbs.n; k++)
+			if (!fnmatch(words.v[2], kind->verbs.v[k], 0))
+				add_line(o, &words, kind->verbs.v[k]);
 	}
-	for (size_t i = 0; i < h->service_count; i++) {
-		if (h->services[i].restart)
-			add_service(o, h->services[i].unit, "restart");
-		if (h->services[i].reload)
-			add_service(o, h->services[i].unit, "reload");
-	}
-	for (size_t i = 0; i < h->managed_count; i++)
-		add_managed(o, &h->managed[i]);
-	for (size_t i = 0; i < h->packages.n; i++)
-		add_step(o, new_step(o, "package", h->packages.v[i]));
 }
 
 /* ---- for a finding ---- */
@@ -178,15 +170,19 @@ static void add_adopt(struct options *o)
 	add_steps(o, new_step(o, "adopt", o->check->name), steps);
 }
 
+/* An agent takes an option for our own words, so its unit must be spelt out in the boundary. */
 static void add_item(struct options *o, const struct finding_item *item)
 {
-	CLEANUP_FREE char *unit = xasprintf("%s.service", item->name);
-	const struct managed_service *s = host_service(o->host, item->name);
+	bool is_unit = str_ends(item->name, ".service");
+	CLEANUP_FREE char *unit = xasprintf("%s%s", item->name, is_unit ? "" : ".service");
+	struct doc *step;
 
-	if (!s)
-		s = host_service(o->host, unit);
-	if (s && s->restart)
-		add_service(o, s->unit, "restart");
+	if (!o->host->boundary || !strstr(o->host->boundary, unit) ||
+		!boundary_allows_restart(o->host, unit))
+		return;
+	step = new_step(o, "unit", unit);
+	doc_set_str(step, "do", "restart");
+	add_step(o, step);
 }
 
 static int add_finding(struct options *o, struct err *e)
@@ -234,7 +230,23 @@ int change_options(struct doc **out, struct server_core *core, const char *host,
 	return rc;
 }
 
-/* {host, check?, agent?} -> {options}, as change_options lists them. */
+static struct doc *own_kinds(const struct catalogue *c)
+{
+	struct doc *list = doc_new_list();
+
+	for (const struct step_kind *k = c->kinds; k < c->kinds + c->kind_count; k++) {
+		CLEANUP(buf_finish) struct buf line = {0};
+
+		step_kind_usage(&line, k);
+		buf_addf(&line, ": %s", k->about);
+		if (!k->shipped)
+			doc_push_str(list, buf_str(&line));
+	}
+	return list;
+}
+
+/* {host, check?, agent?} -> {options, kinds}: as change_options lists them, and a line of help for
+ * each kind of the ops repo. */
 int handle_options(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -248,6 +260,7 @@ int handle_options(struct req *r, struct err *e)
 	if (change_options(&list, core, host, doc_get_str(r->args, "check", NULL), proposer, e))
 		return -1;
 	doc_set(result = doc_new_map(), "options", list);
+	doc_set(result, "kinds", own_kinds(core->estate->catalogue));
 	req_answer(r, result);
 	return 0;
 }

@@ -19,6 +19,8 @@
 #include "estate/estate.h"
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"
+#include "estate/runner/boundary.h"
+#include "estate/runner/runner.h"
 #include "opsrepo/load.h"
 #include "opsrepo/record.h"
 #include "port/repo/repo.h"
@@ -71,8 +73,46 @@ int change_fill_references(struct server_core *core, struct proposal *p, struct 
 	return 0;
 }
 
-/* Everybody can read a proposal, so it must not hold secrets, except as content of files that are
- * managed as secret. */
+static bool writes_boundary(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (str_eq(p->steps[i].host, host) && str_eq(p->steps[i].object, RUNNER_BOUNDARY))
+			return true;
+	return false;
+}
+
+/* A boundary that changes in git must change on its host too: add that step. */
+static int follow_boundaries(struct proposal *p, const struct fleet *f, struct err *e)
+{
+	for (size_t i = 0, n = p->step_count; i < n; i++) {
+		const struct step s = p->steps[i];
+		const struct host *h =
+			step_is(&s, KIND_REFERENCE) && str_starts(s.object, BOUNDARY_FOLDER)
+				? fleet_host(f, s.object + strlen(BOUNDARY_FOLDER))
+				: NULL;
+
+		if (!h || !host_has_runner(h) || host_is_own_account(h) ||
+			writes_boundary(p, h->name))
+			continue;
+		if (!s.content)
+			return err_set(e, ERR_INPUT,
+				"%s would stay in force on the host: make it empty instead",
+				s.object);
+		*ARR_ADD(p->steps, p->step_count, p->step_cap) =
+			(struct step){.kind = xstrdup(KIND_FILE),
+				.verb = xstrdup("write"),
+				.object = xstrdup(RUNNER_BOUNDARY),
+				.host = xstrdup(h->name),
+				.timeout_ms = PROPOSAL_TIMEOUT_MS,
+				.content = xmemdup(s.content, s.content_len),
+				.content_len = s.content_len};
+	}
+	proposal_collect_hosts(p);
+	return 0;
+}
+
+/* Everybody can read a proposal, so it must not hold secrets, except as content of a host's secret
+ * files. */
 static int check_secrets(const struct proposal *p, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
@@ -90,14 +130,15 @@ static int check_secrets(const struct proposal *p, struct err *e)
 		 * The review would show such a line as unchanged, and the password would be
 		 * replaced by its placeholder, which everybody can read.
 		 */
-		if (s->kind == STEP_FILE && s->content &&
+		if (step_is(s, KIND_FILE) && s->content &&
 			secret_has_placeholder(s->content, s->content_len))
 			return err_set(e, ERR_INPUT,
 				"%.300s: the content has a [secret-...] placeholder, which would "
-				"overwrite the real value: edit the file on the host, or manage it "
-				"as secret and give its real content",
-				s->path);
-		if (s->content && !s->secret && secret_scan(s->path, s->content, s->content_len, e))
+				"overwrite the real value: edit the file on the host, or add it to "
+				"the host's secret_files and give its real content",
+				s->object);
+		if (s->content && !s->secret &&
+			secret_scan(s->object, s->content, s->content_len, e))
 			return -1;
 	}
 	return 0;
@@ -111,16 +152,16 @@ static int check_foreign_files(struct server_core *core, const struct proposal *
 		struct err why;
 		bool is_new;
 
-		if (s->kind != STEP_REFERENCE || opsrepo_is_shared(s->path) ||
-			str_starts(s->path, "refs/"))
+		if (!step_is(s, KIND_REFERENCE) || opsrepo_is_shared(s->object) ||
+			str_starts(s->object, "refs/"))
 			continue;
-		is_new = repo_read(core->repo, core->accepted, s->path, PROPOSAL_CONTENT_MAX, &text,
-				 &why) &&
+		is_new = repo_read(core->repo, core->accepted, s->object, PROPOSAL_CONTENT_MAX,
+				 &text, &why) &&
 			 why.code == ERR_MISSING;
 		if (!is_new)
 			return err_set(e, ERR_REFUSED,
 				"%.300s is not shown to agents: ask an operator to change it",
-				s->path);
+				s->object);
 	}
 	return 0;
 }
@@ -253,8 +294,10 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 
 	if (agent_named(r, &agent, e) ||
 		(doc_get(full, "revert") ? change_revert(p, r, full, name_of(r), e)
-					 : proposal_from_doc(p, full, name_of(r), false, e)) ||
+					 : proposal_from_doc(p, full, name_of(r),
+						   core->estate->catalogue, e)) ||
 		change_fill_references(core, p, e) ||
+		follow_boundaries(p, core->estate->fleet, e) ||
 		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
 		check_secrets(p, e) ||
 		(r->role != ROLE_OPERATOR && check_foreign_files(core, p, e)) ||

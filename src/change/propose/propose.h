@@ -43,13 +43,6 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
 
-/* True if a path that is managed like this (`m` may be NULL) can have this owner and mode. */
-bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, unsigned mode);
-/*
- * Give a file step the owner, group and mode of `m`, or those passed as arguments if `m` is NULL.
- */
-void change_set_owner(
-	struct doc *step, const struct managed *m, int64_t uid, int64_t gid, unsigned mode);
 /* Mark the drift findings for the files of a committed change as being checked. */
 void change_expect_mended(struct server_core *core, const struct proposal *p);
 
@@ -70,9 +63,9 @@ int change_revert(struct proposal *out, const struct req *r, const struct doc *g
 /* ---- options.c ---- */
 
 /*
- * List the steps that `proposer` can propose for a finding, or with `check` NULL all that fleet.yml
- * allows on the host: [{step, verdict or problem}]. Asks no host. The caller frees *out.
- * ERR_MISSING for an unknown host or check; after a failure *out is NULL.
+ * List the steps that `proposer` can propose for a finding, or with `check` NULL all that its
+ * boundary allows: [{step, verdict or problem}]. Asks no host. The caller frees *out. ERR_MISSING
+ * for an unknown host or check; after a failure *out is NULL.
  */
 int change_options(struct doc **out, struct server_core *core, const char *host, const char *check,
 	const char *proposer, struct err *e) WARN_UNUSED;

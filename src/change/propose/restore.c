@@ -33,7 +33,6 @@ struct restore {
 	struct strs left_out;	    /* HOST:PATH */
 	struct obstacle *obstacles;
 	size_t obstacle_count, obstacle_cap;
-	struct strs need_lines; /* hosts that lack sudoers lines, or will once a path is managed */
 };
 
 /* Takes `text`. */
@@ -53,38 +52,18 @@ static void add_obstacle(struct restore *b, const char *host, char *text)
 	free(text);
 }
 
-static void need_lines(struct restore *b, const char *host)
-{
-	if (!strs_has(&b->need_lines, host))
-		strs_add(&b->need_lines, host);
-}
-
 /* ---- one step for each file that differs ---- */
 
 static struct doc *add_step(struct restore *b, const struct host *h, const char *path)
 {
-	const struct managed *m = host_managed(h, path);
 	struct doc *step = doc_new_map();
 
 	doc_set_str(step, "file", path);
 	doc_set_str(step, "host", h->name);
-	if (m && m->secret)
+	if (strs_has(&h->secret_files, path))
 		doc_set_bool(step, "secret", true);
 	doc_push(b->steps, step);
 	return step;
-}
-
-static void add_removal(struct restore *b, const struct host *h, const char *path)
-{
-	CLEANUP_FREE char *dir = path_dir(path);
-
-	if (host_in_scratch_dir(h, path) || host_managed(h, path) || host_managed_folder(h, path)) {
-		doc_set_bool(add_step(b, h, path), "absent", true);
-	} else {
-		add_obstacle(b, h->name,
-			xasprintf("`managed` in fleet.yml needs {path: \"%.200s/*\"}", dir));
-		need_lines(b, h->name);
-	}
 }
 
 static char *id_text(int64_t id)
@@ -92,59 +71,42 @@ static char *id_text(int64_t id)
 	return id ? xasprintf("%lld", (long long)id) : xstrdup("root");
 }
 
-/* Only the host can map a name to its uid or gid. If that is wrong, verification fails. */
-static bool may_name(const char *name, int64_t id)
+/* Name owner and mode only if they must be set: a boundary need not allow that. */
+static void add_old_file(struct restore *b, const struct host *h, const char *path,
+	const struct manifest_entry *ref, bool sets_owner)
 {
-	long long n;
-
-	return str_int(name, 0, UINT32_MAX, &n) ? n == id : str_eq(name, "root") == (id == 0);
-}
-
-bool change_is_managed_as(const struct managed *m, int64_t uid, int64_t gid, unsigned mode)
-{
-	return m && m->mode == mode && may_name(m->owner, uid) && may_name(m->group, gid);
-}
-
-void change_set_owner(
-	struct doc *step, const struct managed *m, int64_t uid, int64_t gid, unsigned mode)
-{
-	CLEANUP_FREE char *owner = id_text(uid), *group = id_text(gid);
-	char octal[16];
-
-	snprintf(octal, sizeof octal, "%04o", m ? m->mode : mode);
-	doc_set_str(step, "owner", m ? m->owner : owner);
-	doc_set_str(step, "group", m ? m->group : group);
-	doc_set_str(step, "mode", octal);
-}
-
-static void add_old_file(
-	struct restore *b, const struct host *h, const char *path, const struct manifest_entry *ref)
-{
-	const struct managed *m = host_managed(h, path);
-	bool managed = change_is_managed_as(m, ref->uid, ref->gid, ref->mode);
 	CLEANUP_FREE char *owner = id_text(ref->uid), *group = id_text(ref->gid);
+	CLEANUP_FREE char *mode = xasprintf("%04o", ref->mode);
 	CLEANUP_FREE char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
 	const struct reference_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
+	struct doc *step;
 
 	if (f && secret_has_placeholder(f->data, f->len)) {
 		strs_take(&b->left_out, xasprintf("%s:%s", h->name, path));
-	} else if (managed || host_in_scratch_dir(h, path)) {
-		struct doc *step = add_step(b, h, path);
-
-		doc_set_str(step, "from_reference", copy);
-		change_set_owner(step, managed ? m : NULL, ref->uid, ref->gid, ref->mode);
-	} else {
-		add_obstacle(b, h->name,
-			xasprintf("`managed` in fleet.yml needs {path: \"%.200s\", owner: \"%s\", "
-				  "group: \"%s\", mode: \"%04o\"}",
-				path, owner, group, ref->mode));
-		need_lines(b, h->name);
+		return;
+	}
+	step = add_step(b, h, path);
+	doc_set_str(step, "from_reference", copy);
+	if (sets_owner) {
+		doc_set_str(step, "owner", owner);
+		doc_set_str(step, "group", group);
+		doc_set_str(step, "mode", mode);
 	}
 }
 
+/* True if the diff has a note about the file at line `at`: it is missing, or has another owner or
+ * mode. */
+static bool has_note(const struct diff *d, size_t at)
+{
+	while (++at < d->line_count && d->lines[at].kind != DIFF_FILE)
+		if (d->lines[at].kind == DIFF_NOTE && !d->lines[at].gap)
+			return true;
+	return false;
+}
+
 /* `name` is the path without its first slash, as the host reported it. */
-static void add_file(
-	struct restore *b, const struct host *h, const struct manifest *m, const char *name)
+static void add_file(struct restore *b, const struct host *h, const struct manifest *m,
+	const char *name, bool sets_owner)
 {
 	const struct manifest_entry *ref = manifest_get(m, name);
 	CLEANUP_FREE char *path = xasprintf("/%s", name);
@@ -158,9 +120,9 @@ static void add_file(
 		add_obstacle(
 			b, h->name, xstrdup("restore " SUDOERS_FILE " with `opsdeck host enrol`"));
 	else if (!ref)
-		add_removal(b, h, path);
+		doc_set_str(add_step(b, h, path), "do", "remove");
 	else if (str_eq(ref->type, "file"))
-		add_old_file(b, h, path, ref);
+		add_old_file(b, h, path, ref, sets_owner);
 	else
 		add_obstacle(b, h->name,
 			xasprintf("mend %.200s by hand, because it is not a plain file", path));
@@ -182,7 +144,7 @@ static void add_host(struct restore *b, const char *host)
 	else
 		for (size_t i = 0; i < diff->line_count && files <= PROPOSAL_STEPS_MAX; i++)
 			if (diff->lines[i].kind == DIFF_FILE) {
-				add_file(b, h, &m, diff->lines[i].text);
+				add_file(b, h, &m, diff->lines[i].text, has_note(diff, i));
 				files++;
 			}
 	/* A file that is left out stays drift, so the check cannot verify the others. */
@@ -217,25 +179,10 @@ static struct doc *new_proposal(struct restore *b, const struct doc *given)
 	return d;
 }
 
-static int check_sudoers(struct restore *b, const struct proposal *p, struct err *e)
-{
-	struct verdict v;
-
-	if (change_verdict(&v, b->core, &(struct change){.p = *p, .row.p.proposer = (char *)""}, e))
-		return -1;
-	for (size_t i = 0; i < v.uncovered.n; i++)
-		need_lines(b, v.uncovered.v[i]);
-	verdict_finish(&v);
-	return 0;
-}
-
 static int report_obstacles(struct restore *b, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 
-	for (size_t i = 0; i < b->need_lines.n; i++)
-		add_obstacle(b, b->need_lines.v[i],
-			xstrdup("new sudo lines must be installed (`opsdeck host enrol HOST`)"));
 	if (!b->obstacle_count)
 		return 0;
 	for (size_t i = 0; i < b->obstacle_count; i++) {
@@ -293,7 +240,7 @@ int change_restore(struct proposal *out, struct strs *left_out, struct server_co
 		strs_add(left_out, b.left_out.v[i]);
 	strs_finish(&b.left_out);
 	if (rc == 0 && (doc_len(b.steps) || !b.obstacle_count) &&
-		(proposal_from_doc(out, full, name, false, e) || check_sudoers(&b, out, e)))
+		proposal_from_doc(out, full, name, core->estate->catalogue, e))
 		rc = -1;
 	if (rc == 0)
 		rc = report_obstacles(&b, e);
@@ -302,7 +249,6 @@ int change_restore(struct proposal *out, struct strs *left_out, struct server_co
 		strs_finish(&b.obstacles[i].hosts);
 	}
 	free(b.obstacles);
-	strs_finish(&b.need_lines);
 	return rc;
 }
 
@@ -317,7 +263,7 @@ static bool is_in_drift(struct server_core *core, const struct step *s, const st
 
 	for (size_t i = 0; diff && !found && i < diff->line_count; i++)
 		found = diff->lines[i].kind == DIFF_FILE &&
-			str_eq(diff->lines[i].text, s->path + 1);
+			str_eq(diff->lines[i].text, s->object + 1);
 	return found;
 }
 
@@ -329,9 +275,9 @@ void change_expect_mended(struct server_core *core, const struct proposal *p)
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		if (s->kind == STEP_REFERENCE)
-			sweep_expect_reference(core->sweep, s->path, summary);
-		for (size_t k = 0; s->kind == STEP_FILE && k < c->check_count; k++)
+		if (step_is(s, KIND_REFERENCE))
+			sweep_expect_reference(core->sweep, s->object, summary);
+		for (size_t k = 0; step_is(s, KIND_FILE) && k < c->check_count; k++)
 			if (is_in_drift(core, s, &c->checks[k]))
 				sweep_expect(core->sweep, s->host, c->checks[k].name, summary);
 	}

@@ -26,21 +26,6 @@ static char *kept_path(const struct server_core *core, const struct change *c, s
 	return xasprintf("%s/%s.%s-%zu", core->paths.plans, c->row.p.plan, c->row.p.id, step + 1);
 }
 
-/* The content would become part of a proposal, which everybody can read. */
-static bool may_keep(const char *path, const struct target *t)
-{
-	struct redact redact;
-	CLEANUP(buf_finish) struct buf text = {0};
-	bool has_secret;
-
-	if (!t->content || t->content_len > PROPOSAL_CONTENT_MAX)
-		return false;
-	redact_in_file(&redact, &redact_keyless, path);
-	has_secret = redact_text(&text, &redact, t->content, t->content_len) ||
-		     secret_scan("", t->content, t->content_len, NULL);
-	return !has_secret;
-}
-
 int revert_keep(const struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e)
 {
@@ -49,7 +34,7 @@ int revert_keep(const struct server_core *core, const struct change *c,
 	for (size_t i = 0; rc == 0 && i < c->p.step_count; i++) {
 		char *path = kept_path(core, c, i);
 
-		if (may_keep(c->p.steps[i].path, &targets[i]))
+		if (targets[i].revertible && targets[i].content)
 			rc = file_write(path, targets[i].content, targets[i].content_len, 0400, e);
 		else
 			unlink(path); /* from an attempt that became outdated */
@@ -67,6 +52,7 @@ struct revert {
 	size_t log_count, at;	 /* at: the change's commit */
 	struct change c;	 /* empty for an adoption */
 	struct doc *steps;
+	bool destroys;	   /* one of them is destructive, and so needs a runbook */
 	struct strs notes; /* what the approver must know */
 };
 
@@ -78,16 +64,22 @@ static void set_content(struct doc *step, const char *bytes, size_t n)
 	doc_set_str(step, "content_base64", buf_str(&text));
 }
 
-static void set_owner(struct revert *u, struct doc *step, const struct target *old)
+/* Name only what the step may have changed, as a boundary need not allow more. */
+static void set_owner(struct doc *step, const struct step *s, const struct target *old)
 {
-	const struct host *h = fleet_host(u->core->estate->fleet, old->host);
-	const struct managed *m = h ? host_managed(h, old->path) : NULL;
+	static const char *const names[] = {"owner", "group", "mode"};
+	CLEANUP_FREE char *owner = target_value(old, "owner"), *mode = target_value(old, "mode");
+	char *colon = owner ? strchr(owner, ':') : NULL;
 
-	change_set_owner(step, m, old->uid, old->gid, old->mode);
-	if (m && !change_is_managed_as(m, old->uid, old->gid, old->mode))
-		strs_addf(&u->notes,
-			"%s:%.200s gets the owner and mode of fleet.yml; it had %ld:%ld and %04o.",
-			old->host, old->path, old->uid, old->gid, old->mode);
+	if (!colon)
+		return;
+	*colon = '\0';
+	for (size_t i = 0; i < 3; i++) {
+		const char *value = (const char *[]){owner, colon + 1, mode}[i];
+
+		if (step_removes(s) || strmap_get(&s->params, names[i]))
+			doc_set_str(step, names[i], str_eq(value, "0") ? "root" : value);
+	}
 }
 
 static int add_file(struct revert *u, size_t i, const struct target *old, struct err *e)
@@ -99,20 +91,21 @@ static int add_file(struct revert *u, size_t i, const struct target *old, struct
 	int rc = 0;
 
 	doc_push(u->steps, step);
-	doc_set_str(step, "file", s->path);
+	doc_set_str(step, "file", s->object);
 	doc_set_str(step, "host", s->host);
 	doc_set_bool(step, "secret", s->secret);
-	if (old->kind == TARGET_ABSENT) {
-		doc_set_bool(step, "absent", true);
+	if (target_has(old, "absent")) {
+		doc_set_str(step, "do", "remove");
 	} else if (!file_exists(path)) {
 		rc = err_set(e, ERR_INPUT,
-			"the old content of %s:%.200s was not kept (secrets and files over %zu KiB "
-			"never are): restore it from a backup",
-			s->host, s->path, PROPOSAL_CONTENT_MAX / 1024);
+			"the old content of %s:%.200s was not kept (it has a secret, is over %zu "
+			"KiB, or may not be read): the host has a copy for 30 days, in "
+			"/var/lib/opsdeck-host/jobs",
+			s->host, s->object, PROPOSAL_CONTENT_MAX / 1024);
 	} else {
 		rc = file_read(&bytes, path, PROPOSAL_CONTENT_MAX, e);
 		set_content(step, buf_str(&bytes), bytes.len);
-		set_owner(u, step, old);
+		set_owner(step, s, old);
 	}
 	return rc;
 }
@@ -125,40 +118,59 @@ static bool has_step(const struct doc *steps, const struct doc *step)
 	return false;
 }
 
-/* Add the change's own rollback steps, then let its services read the old files again. */
-static void add_commands(struct revert *u)
+/* Add the step that the kind has named, "VERB OBJECT". */
+static void add_inverse(struct revert *u, const struct step *s, const char *inverse)
 {
-	CLEANUP(doc_freep) struct doc *old = proposal_to_doc(&u->c.p, true);
-	const struct doc *steps = doc_get(old, "steps"), *rollback = doc_get(old, "rollback");
+	const char *blank = strchr(inverse, ' ');
+	const struct step_kind *kind = catalogue_kind(u->core->estate->catalogue, s->kind);
+	struct doc *step = doc_new_map();
 
-	for (size_t i = 0; i < doc_len(rollback); i++)
-		doc_push(u->steps, doc_copy(doc_at(rollback, i)));
-	for (size_t i = 0; i < u->c.p.step_count; i++) {
-		const struct step *s = &u->c.p.steps[i];
+	doc_set_str(step, s->kind, blank ? blank + 1 : "");
+	doc_set(step, "do", doc_new_strn(inverse, strcspn(inverse, " ")));
+	doc_set_str(step, "host", s->host);
+	if (kind && strs_has(&kind->destructive, doc_get_str(step, "do", "")))
+		u->destroys = true;
+	if (has_step(u->steps, step))
+		doc_free(step);
+	else
+		doc_push(u->steps, step);
+}
 
-		if (s->kind == STEP_SERVICE && doc_len(u->steps) &&
-			!has_step(u->steps, doc_at(steps, i)))
-			doc_push(u->steps, doc_copy(doc_at(steps, i)));
-		else if (s->kind == STEP_COMMAND || s->kind == STEP_PACKAGE)
-			strs_addf(&u->notes, "The %s %.200s on %s is not reverted%s.",
-				step_kind_name(s->kind), s->argv.v[0], s->host,
-				doc_len(rollback) ? ", except by the rollback steps" : "");
-	}
+/* True for a step like a restart, which is reverted by doing it again after the others. */
+static bool is_repeated(const struct step *s, const struct target *old)
+{
+	CLEANUP_FREE char *same = xasprintf("%s %s", s->verb, s->object);
+
+	return str_eq(old->revert, same);
 }
 
 static int add_host_steps(struct revert *u, struct err *e)
 {
-	struct target *old;
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(&u->c.p, true);
+	const struct doc *rollback = doc_get(source, "rollback");
+	const struct target *old = u->c.row.binding.targets;
+	const struct step *steps = u->c.p.steps;
 
-	if (binding_targets(&old, &u->c, e))
+	if (binding_check_size(&u->c, e))
 		return -1;
-	for (size_t i = u->c.p.step_count; rc == 0 && i-- > 0;)
-		if (u->c.p.steps[i].kind == STEP_FILE)
-			rc = add_file(u, i, &old[i], e);
-	targets_free(old, u->c.p.step_count);
-	add_commands(u);
-	return rc;
+	for (size_t i = u->c.p.step_count; i-- > 0;) {
+		const struct step *s = &steps[i];
+
+		if (step_is(s, KIND_FILE) && add_file(u, i, &old[i], e))
+			return -1;
+		if (old[i].revert && !is_repeated(s, &old[i]))
+			add_inverse(u, s, old[i].revert);
+		if (s->host && !old[i].revertible)
+			strs_addf(&u->notes, "The %s %.200s on %s is not reverted%s.", s->kind,
+				s->object, s->host,
+				doc_len(rollback) ? ", except by the rollback steps" : "");
+	}
+	for (size_t i = 0; i < doc_len(rollback); i++)
+		doc_push(u->steps, doc_copy(doc_at(rollback, i)));
+	for (size_t i = 0; doc_len(u->steps) && i < u->c.p.step_count; i++)
+		if (is_repeated(&steps[i], &old[i]))
+			add_inverse(u, &steps[i], old[i].revert);
+	return 0;
 }
 
 /* Name the first later commit in which a file of the ops repo differs, if it still does. */
@@ -202,7 +214,7 @@ static int add_references(struct revert *u, struct err *e)
 		if (v[i].old)
 			set_content(step, v[i].old, v[i].old_len);
 		else
-			doc_set_bool(step, "remove", true);
+			doc_set_str(step, "do", "remove");
 		rc = v[i].old_left_out || doc_len(u->steps) > PROPOSAL_STEPS_MAX
 			     ? err_set(e, ERR_INPUT,
 				       "it is too large for a proposal: use `git revert`")
@@ -219,14 +231,14 @@ static void note_shared_files(struct revert *u, const struct change *later)
 		for (size_t k = 0; k < later->p.step_count; k++) {
 			const struct step *a = &u->c.p.steps[i], *b = &later->p.steps[k];
 
-			if (a->kind == STEP_FILE && str_eq(a->host, b->host) &&
-				str_eq(a->path, b->path))
+			if (step_is(a, KIND_FILE) && str_eq(a->host, b->host) &&
+				str_eq(a->object, b->object))
 				strs_addf(&u->notes, "%s %s %s:%.200s later; that is lost too.",
 					later->row.p.id,
 					later->row.p.state == PROPOSAL_COMMITTED
 						? "changed"
 						: "may have changed",
-					a->host, a->path);
+					a->host, a->object);
 		}
 }
 
@@ -298,9 +310,8 @@ static void add_prose(struct doc *full, const struct revert *u)
 		buf_addf(&why, "\n%zu more such notes are left out.", u->notes.n - NOTES_MAX);
 	doc_set_str(full, "title", title);
 	doc_set_str(full, "reason", buf_str(&why));
-	doc_set_str(full, "identity", proposal_identity(&u->c.p));
-	if (u->c.p.runbook)
-		doc_set_str(full, "runbook", u->c.p.runbook);
+	if (u->c.p.runbook || u->destroys)
+		doc_set_str(full, "runbook", u->c.p.runbook ? u->c.p.runbook : "revert");
 }
 
 static int make_proposal(struct doc *full, struct revert *u, struct err *e)
@@ -313,9 +324,7 @@ static int make_proposal(struct doc *full, struct revert *u, struct err *e)
 		return -1;
 	if (!doc_len(u->steps))
 		return err_set(e, ERR_INPUT,
-			"it changed no file and has no rollback steps: propose the steps that "
-			"revert "
-			"it");
+			"none of its steps has a way back: propose the steps that revert it");
 	add_prose(full, u);
 	return 0;
 }
@@ -340,7 +349,8 @@ int change_revert(struct proposal *out, const struct req *r, const struct doc *g
 		return doc_err(e, name, given,
 			"revert must be a proposal such as P-12, or a commit id in quotes");
 	full = doc_new_map();
-	if (make_proposal(full, &u, e) || proposal_from_doc(out, full, name, false, e))
+	if (make_proposal(full, &u, e) ||
+		proposal_from_doc(out, full, name, r->core->estate->catalogue, e))
 		rc = err_prefix(e, "cannot revert %.12s", u.name);
 	repo_commits_free(u.log, u.log_count);
 	change_finish(&u.c);

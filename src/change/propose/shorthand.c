@@ -15,8 +15,10 @@
 #include "codec/load.h"
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
+#include "estate/estate.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
+#include "estate/runner/boundary.h"
 #include "opsrepo/adopt.h"
 
 #define LEFT_OUT_NAMED 5
@@ -92,6 +94,52 @@ static void expand_note(
 	fn(arg, d, d ? NULL : &e);
 }
 
+/* Add a reference step that appends the lines to a host's boundary. */
+static int add_boundary(struct doc *steps, const struct fleet *f, const char *host,
+	const struct strs *lines, struct err *e)
+{
+	const struct host *h = fleet_host(f, host);
+	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", host);
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct doc *step;
+
+	if (!h || !host_has_runner(h))
+		return err_set(e, ERR_INPUT, "%s has no boundary: run `opsdeck host enrol %s`",
+			host, host);
+	buf_adds(&text, h->boundary ? h->boundary : "");
+	if (text.len && !str_ends(text.data, "\n"))
+		buf_addc(&text, '\n');
+	for (size_t i = 0; i < lines->n; i++)
+		buf_addf(&text, "%s\n", lines->v[i]);
+	doc_push(steps, step = doc_new_map());
+	doc_set_str(step, "reference", path);
+	doc_set_str(step, "content", buf_str(&text));
+	return 0;
+}
+
+static void expand_boundary(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	static const char *const keys[] = {"boundary", "host", "hosts", "title", "reason",
+		"runbook", "expires", "what_changed", NULL};
+	static const struct load_text rule = {
+		"boundary", true, 1024, .want = "a line like \"may unit restart nginx.service\""};
+	struct err e = {0};
+	const struct load l = {.name = name, .e = &e};
+	CLEANUP(strs_finish) struct strs lines = {0}, hosts = {0};
+	CLEANUP(doc_freep) struct doc *d = doc_copy(step);
+	struct doc *steps = doc_new_list();
+	bool failed = doc_only_keys(step, name, "the step", keys, &e) ||
+		      load_texts(&l, step, "the step", &rule, true, &lines) ||
+		      proposal_read_hosts(&l, step, "the step", &hosts);
+
+	doc_set(d, "steps", steps);
+	doc_set_str(d, "title", doc_get_str(step, "title", "Add to the boundary"));
+	for (size_t i = 0; !failed && i < hosts.n && i <= PROPOSAL_STEPS_MAX; i++)
+		failed = add_boundary(steps, core->estate->fleet, hosts.v[i], &lines, &e);
+	fn(arg, failed ? NULL : d, failed ? &e : NULL);
+}
+
 static const struct {
 	const char *key;
 	expand_fn *expand;
@@ -99,6 +147,7 @@ static const struct {
 	{"restore", expand_restore},
 	{"adopt", adopt_as_proposal},
 	{"note", expand_note},
+	{"boundary", expand_boundary},
 };
 
 /* What a short step supplies unless the proposal has its own. */

@@ -4,12 +4,11 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "change/apply/upgrade.h"
-#include "change/policy/waves.h"
+#include "change/apply/waves.h"
 #include "change/run/run.h"
 #include "store/findings/alert.h"
 
-/* "P-12", followed by the packages that it upgrades on the host. Caller frees. */
+/* "P-12", followed by the packages that it changes on the host. Caller frees. */
 static char *cause_on(const char *id, const struct plan_part *wave, const char *host)
 {
 	struct buf cause = {0};
@@ -18,10 +17,8 @@ static char *cause_on(const char *id, const struct plan_part *wave, const char *
 	for (size_t i = 0; i < wave->plan.step_count; i++) {
 		const struct step *s = &wave->plan.steps[i];
 
-		if (s->kind == STEP_PACKAGE && str_eq(s->host, host)) {
-			buf_adds(&cause, ", ");
-			upgrade_versions(&cause, &wave->targets[i]);
-		}
+		if (step_is(s, "package") && str_eq(s->host, host))
+			buf_addf(&cause, ", %s %s", s->verb, s->object);
 	}
 	return buf_take(&cause);
 }
@@ -30,7 +27,7 @@ static char *cause_on(const char *id, const struct plan_part *wave, const char *
 static bool runs_programs_on(const struct proposal *plan, const char *host)
 {
 	for (size_t i = 0; i < plan->step_count; i++)
-		if (plan->steps[i].kind != STEP_FILE && str_eq(plan->steps[i].host, host))
+		if (!step_is(&plan->steps[i], KIND_FILE) && str_eq(plan->steps[i].host, host))
 			return true;
 	return false;
 }
@@ -72,15 +69,4 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 			return -1;
 	}
 	return 0;
-}
-
-void change_expect_copies(struct server_core *core, const struct proposal *p)
-{
-	for (size_t i = 0; i < p->step_count; i++)
-		if (p->steps[i].kind == STEP_FILE) {
-			const char *name = path_base(p->steps[i].path);
-
-			strs_addf(&core->kept, ".%s.was", name);
-			strs_addf(&core->kept, ".%s.opsdeck", name);
-		}
 }

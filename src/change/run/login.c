@@ -8,6 +8,7 @@
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "change/apply/jobs.h"
 #include "change/run/run.h"
 #include "estate/estate.h"
 #include "port/transport.h"
@@ -30,38 +31,6 @@ struct login_run {
 	bool must_reboot; /* the plan reboots the host, or a shutdown was scheduled */
 	bool rebooting;	  /* the same, or the host was seen shutting down */
 };
-
-/* True if the command reboots its own host within ten minutes. */
-static bool is_reboot(const struct strs *argv)
-{
-	const char *program = path_base(argv->v[0]), *first = "", *last = "";
-
-	for (size_t i = 1; i < argv->n; i++) {
-		const char *word = argv->v[i];
-
-		if (str_starts(word, "--on-calendar") || str_starts(word, "--when"))
-			return false;
-		if (*word == '-')
-			continue;
-		last = path_base(word);
-		first = *first ? first : word;
-	}
-	if (str_eq(program, "systemctl") || str_eq(program, "systemd-run"))
-		return str_eq(last, "reboot") || str_eq(last, "reboot.target") ||
-		       str_eq(last, "kexec");
-	if (str_eq(program, "shutdown")) /* its first operand is "now", "+MINUTES" or "HH:MM" */
-		return (strs_has(argv, "-r") || strs_has(argv, "--reboot")) &&
-		       !strchr(first, ':') && strtol(first, NULL, 10) <= 10;
-	return str_eq(program, "reboot");
-}
-
-bool change_reboots(const struct proposal *p, const char *host)
-{
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (s->kind == STEP_COMMAND && str_eq(s->host, host) && is_reboot(&s->argv))
-			return true;
-	return false;
-}
 
 static void ask(struct login_run *l, bool new_login, transport_done_fn *fn)
 {
@@ -126,24 +95,6 @@ static void finish(struct login_run *l, char *failed)
 	free(l);
 }
 
-/* Return false if all logins have been tried. */
-static bool select_next_login(struct login_run *l)
-{
-	struct login_spec *spec = &l->spec;
-
-	l->identity = IDENTITY_APPLY;
-	if (spec->personal) {
-		spec->personal = false;
-		return true;
-	}
-	if (!spec->apply)
-		return false;
-	spec->apply = false;
-	spec->host = fleet_host(spec->core->estate->fleet, spec->host->name);
-	spec->env.transports = spec->core->transports;
-	return true;
-}
-
 static void attempt(void *arg);
 
 static void on_attempt(void *arg, struct transport_result *r)
@@ -154,7 +105,8 @@ static void on_attempt(void *arg, struct transport_result *r)
 	int64_t waited = clock_mono(l->spec.env.clock) - l->began_ms;
 	bool retry;
 
-	if (!why && select_next_login(l)) {
+	if (!why && l->identity == IDENTITY_READ) {
+		l->identity = IDENTITY_APPLY;
 		attempt(l);
 		return;
 	}
@@ -196,7 +148,7 @@ void login_start(const struct login_spec *spec)
 
 	*l = (struct login_run){
 		.spec = *spec, .identity = IDENTITY_READ, .began_ms = clock_mono(spec->env.clock)};
-	l->rebooting = spec->may_reboot && change_reboots(spec->env.plan, spec->host->name);
+	l->rebooting = spec->may_reboot && proposal_reboots(spec->env.plan, spec->host->name);
 	l->must_reboot = l->rebooting;
 	/* A script can reboot too. Then only the connection that is still open can tell us. */
 	if (spec->may_reboot && !l->rebooting)

@@ -9,8 +9,8 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "change/apply/apply.h"
+#include "change/apply/waves.h"
 #include "change/approval/review.h"
-#include "change/policy/waves.h"
 #include "change/propose/propose.h"
 #include "change/state/programs.h"
 #include "codec/doc.h"
@@ -23,55 +23,59 @@
 /* Carry out an approved change. Each function starts one asynchronous phase, and the callback
  * stores the new state before it starts the next:
  *
- *        +------------------------- next wave -----------------------+
- *        v                                                           |
- *   start_apply -> on_applied -> start_verify -> on_verified -> on_cleaned -> commit_and_end
+ *        +----------------------- next wave ----------------------+
+ *        v                                                        |
+ *   start_apply -> on_applied -> start_verify -> on_verified -> on_kept -> commit_and_end
  *                      |                             |
- *                      +-------- start_rollback ---------+-> on_rolled_back
+ *                      +------- start_rollback ------+-> on_rolled_back
  */
 struct change_run {
 	struct server_core *core;
 	struct change c;
-	struct req *req;		 /* answered at the end; NULL after a restart */
-	const struct waves *waves;	 /* in `c`, as approved */
-	struct outcome *outcome;	 /* in `c` */
-	size_t done;			 /* number of waves that are verified */
-	struct plan_part wave;		 /* the present one */
-	struct apply *apply;		 /* of that wave */
-	struct target *bound;		 /* the targets as approved, without content */
+	struct req *req;	   /* answered at the end; NULL after a restart */
+	const struct waves *waves; /* in `c`, as approved */
+	struct outcome *outcome;   /* in `c` */
+	size_t done;		   /* number of waves that are verified */
+	struct plan_part wave;	   /* the present one */
+	struct job_list jobs;	   /* of all waves */
+	struct apply *apply;
 	bool resumed;			 /* an earlier run has started the change */
+	bool may_have_verified;		 /* that run may have begun to verify the present wave */
 	int64_t applied_ms;		 /* monotonic: when this run began to apply the wave */
 	bool lost_login;		 /* the verification could not log in */
 	enum proposal_state rollback_to; /* the state after a successful rollback */
 	char *why;			 /* of the rollback, or of the person who resolves */
+	struct err error;		 /* for the answer */
 };
 
-/* True once nothing can be rolled back any more. */
-static bool is_over(enum proposal_state s)
+static void on_revoked(void *arg, enum apply_end end, const char *why)
 {
-	return proposal_state_is_final(s) || s == PROPOSAL_UNCOMMITTED || s == PROPOSAL_OUTDATED;
+	struct change_run *run = arg;
+	struct server_core *core = run->core;
+
+	if (end != APPLY_DONE)
+		log_line(core->log, LOG_LEVEL_WARN, "%s: a permit stays until it expires: %s",
+			run->c.row.p.id, why);
+	changes_of(core)->run = NULL;
+	changes_of(core)->by_policy = changes_of(core)->halted = false;
+	if (run->req && run->error.code)
+		req_fail(run->req, &run->error);
+	else if (run->req)
+		change_answer(run->req, &run->c.row);
+	apply_free(run->apply);
+	job_list_finish(&run->jobs);
+	plan_part_finish(&run->wave);
+	change_finish(&run->c);
+	free(run->why);
+	free(run);
+	core_release(core);
 }
 
 static void end_run(struct change_run *run, const struct err *e)
 {
-	struct server_core *core = run->core;
-
-	if (is_over(run->c.row.p.state))
-		archives_forget(core, &run->c, run->bound);
-	changes_of(core)->run = NULL;
-	changes_of(core)->by_policy = changes_of(core)->halted = false;
-	if (run->req && e)
-		req_fail(run->req, e);
-	else if (run->req)
-		change_answer(run->req, &run->c.row);
-	apply_free(run->apply);
-	plan_part_finish(&run->wave);
-	targets_free(run->bound, run->c.p.step_count);
-	change_finish(&run->c);
-	free(run->why);
-	free(run);
-	strs_finish(&core->kept);
-	core_release(core);
+	if (e)
+		run->error = *e;
+	apply_run(run->apply, APPLY_REVOKE, 0, on_revoked);
 }
 
 /* When a state cannot be stored, stop here: upkeep() finds the proposal and goes on from the last
@@ -87,7 +91,8 @@ static int propose_rest(struct change_run *run, struct err *e)
 {
 	CLEANUP(plan_part_finish) struct plan_part rest = {0};
 
-	plan_part_init(&rest, &run->c.p, run->bound, run->waves, run->done, run->waves->n);
+	plan_part_init(
+		&rest, &run->c.p, run->c.row.binding.targets, run->waves, run->done, run->waves->n);
 	if (change_propose_rest(&run->outcome->rest, run->core, &run->c, &rest.plan, e))
 		return -1;
 	free(run->c.row.p.note);
@@ -132,7 +137,7 @@ static bool set_state(struct change_run *run, enum proposal_state to, const char
 	return false;
 }
 
-static int on_step(void *arg, const struct step_run *s)
+static void on_step(void *arg, const struct step_run *s)
 {
 	struct change_run *run = arg;
 	struct err e = {0};
@@ -150,16 +155,13 @@ static int on_step(void *arg, const struct step_run *s)
 				.output = str_empty(s->output) ? NULL : xstrdup(s->output)};
 	if (run->req && !str_eq(s->state, "running"))
 		req_progress(run->req, fields_to_doc(step_fields, &o->steps[o->step_count - 1]));
-	if (store_put_step_run(run->core->store, run->c.row.p.id, s, &e)) {
+	if (store_put_step_run(run->core->store, run->c.row.p.id, s, &e))
 		log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e.msg);
-		return -1;
-	}
-	return 0;
 }
 
 static struct apply_env wave_env(struct change_run *run)
 {
-	struct apply_env env = change_env(run->core, &run->c, run->wave.targets);
+	struct apply_env env = change_env(run->core, &run->c);
 
 	env.plan = &run->wave.plan;
 	return env;
@@ -167,13 +169,8 @@ static struct apply_env wave_env(struct change_run *run)
 
 static void select_wave(struct change_run *run, size_t i)
 {
-	apply_free(run->apply);
 	plan_part_finish(&run->wave);
-	plan_part_init(&run->wave, &run->c.p, run->bound, run->waves, i, i + 1);
-	run->apply = apply_new(&(struct apply_spec){.env = wave_env(run),
-		.on_step = on_step,
-		.arg = run,
-		.first_index = run->resumed ? RESUMED_INDEX : 0});
+	plan_part_init(&run->wave, &run->c.p, run->c.row.binding.targets, run->waves, i, i + 1);
 }
 
 /* ---- commit ---- */
@@ -205,14 +202,9 @@ static void end_partial(struct change_run *run, const char *why)
 
 static void start_next_wave(struct change_run *run);
 
-static void on_cleaned(void *arg, enum apply_end end, const char *why)
+static void after_wave(struct change_run *run)
 {
-	struct change_run *run = arg;
-
-	if (end != APPLY_DONE)
-		log_line(run->core->log, LOG_LEVEL_WARN, "%s: cannot remove the kept copy: %s",
-			run->c.row.p.id, why);
-	if (run->waves->n <= 1 || run->done == run->waves->n)
+	if (run->done >= run->waves->n)
 		commit_and_end(run);
 	else if (run->resumed)
 		end_partial(run, "the server stopped before the next wave");
@@ -266,7 +258,7 @@ static void start_rollback(struct change_run *run, const char *why, enum proposa
 	str_set(&run->outcome->failed, why);
 	if (run->rollback_to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
 		return;
-	apply_roll_back(run->apply, on_rolled_back);
+	apply_run(run->apply, APPLY_UNDO, run->done, on_rolled_back);
 }
 
 /* ---- verify ---- */
@@ -274,7 +266,7 @@ static void start_rollback(struct change_run *run, const char *why, enum proposa
 /* Commands can act, and one of them may have run before the restart. */
 static const struct verify *left_out(const struct change_run *run)
 {
-	for (size_t i = 0; run->resumed && i < run->wave.plan.verify_count; i++)
+	for (size_t i = 0; run->may_have_verified && i < run->wave.plan.verify_count; i++)
 		if (run->wave.plan.verify[i].kind == VERIFY_COMMAND)
 			return &run->wave.plan.verify[i];
 	return NULL;
@@ -297,6 +289,17 @@ static void hold_unverified(struct change_run *run, const struct verify *v)
 			  command, v->host));
 }
 
+static void on_kept(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+
+	if (end != APPLY_DONE)
+		hold(run,
+			xasprintf("verified, but not kept: %s; check the host, then resolve", why));
+	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
+		after_wave(run);
+}
+
 static void on_verified(void *arg, const char *failed, bool lost_login)
 {
 	struct change_run *run = arg;
@@ -304,16 +307,12 @@ static void on_verified(void *arg, const char *failed, bool lost_login)
 	run->outcome->checks_planned = (int64_t)waves_verify_count(&run->c.p, run->waves);
 	str_set(&run->outcome->unverified, failed);
 	run->lost_login = lost_login;
-	if (failed && run->c.p.personal && !run->c.personal)
-		hold(run, xasprintf("%s; the personal login ended with the server, so nothing was "
-				    "rolled back: check the host, then resolve",
-				  failed));
-	else if (failed)
+	if (failed)
 		start_rollback(run, failed, PROPOSAL_ROLLED_BACK);
 	else if (left_out(run))
 		hold_unverified(run, left_out(run));
-	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
-		apply_clean(run->apply, on_cleaned);
+	else
+		apply_run(run->apply, APPLY_KEEP, run->done, on_kept);
 }
 
 static void start_verify(struct change_run *run)
@@ -322,7 +321,7 @@ static void start_verify(struct change_run *run)
 		.change = &run->c,
 		.env = wave_env(run),
 		.applied_ms = run->applied_ms,
-		.resumed = run->resumed,
+		.resumed = run->may_have_verified,
 		.after_rollback = run->lost_login,
 		.outcome = run->outcome,
 		.on_step = on_step,
@@ -357,7 +356,7 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 
 static void end_outdated(struct change_run *run, const struct err *why);
 
-/* Once `applying` is on disk, no restart applies the change again. */
+/* Once `applying` is on disk, no restart starts a job. */
 static void start_apply(struct change_run *run)
 {
 	char *frozen = change_frozen(run->core);
@@ -371,7 +370,7 @@ static void start_apply(struct change_run *run)
 	}
 	run->applied_ms = clock_mono(run->core->clock);
 	if (set_state(run, PROPOSAL_APPLYING, NULL))
-		apply_start(run->apply, on_applied);
+		apply_run(run->apply, APPLY_START, run->done, on_applied);
 }
 
 /* ---- before the first command of each wave: is everything as it was approved? ---- */
@@ -386,25 +385,6 @@ static void end_outdated(struct change_run *run, const struct err *why)
 		end_run(run, why);
 }
 
-/* The warnings were part of the review. */
-static void on_sudoers(void *arg, const struct strs *warnings, const struct err *e)
-{
-	(void)warnings;
-	if (e)
-		end_outdated(arg, e);
-	else
-		start_apply(arg);
-}
-
-/* Drop-ins that the plan does not touch may have changed since the review. */
-static void try_sudoers(struct change_run *run)
-{
-	struct apply_env env = wave_env(run);
-
-	if (!sudoers_try_start(&env, on_sudoers, run))
-		start_apply(run);
-}
-
 static void on_targets(void *arg, struct target *targets, const struct err *error)
 {
 	struct change_run *run = arg;
@@ -414,12 +394,10 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 	if (error) {
 		end_outdated(run, error);
 	} else if (binding_check(run->core, &run->c, targets, &e) ||
-		   revert_keep(run->core, &run->c, targets, &e) ||
-		   archives_keep(run->core, &run->c, run->bound, targets, &e)) {
+		   revert_keep(run->core, &run->c, targets, &e)) {
 		end_outdated(run, &e);
 	} else {
-		select_wave(run, 0);
-		try_sudoers(run);
+		start_apply(run);
 	}
 	targets_free(targets, count);
 }
@@ -433,7 +411,7 @@ static void on_wave_targets(void *arg, struct target *targets, const struct err 
 	if (error || binding_compare_targets(run->wave.targets, targets, count, &e))
 		end_outdated(run, error ? error : &e);
 	else
-		try_sudoers(run);
+		start_apply(run);
 	targets_free(targets, count);
 }
 
@@ -441,7 +419,7 @@ static void on_wave_targets(void *arg, struct target *targets, const struct err 
 static void on_programs(void *arg, struct doc *programs, const struct err *error)
 {
 	struct change_run *run = arg;
-	struct apply_env env = run->done ? wave_env(run) : change_env(run->core, &run->c, NULL);
+	struct apply_env env = run->done ? wave_env(run) : change_env(run->core, &run->c);
 	struct err e = {0};
 
 	if (error || binding_check_programs(&run->c, programs, &e))
@@ -470,70 +448,76 @@ static void start_next_wave(struct change_run *run)
 
 /* ---- entry points ---- */
 
-static struct change_run *new_run(struct server_core *core, struct change *c, struct req *r)
+/* With `resumed`, continue the outcome that an earlier run has stored. */
+static struct change_run *new_run(
+	struct server_core *core, struct change *c, struct req *r, bool resumed)
 {
 	struct change_run *run = xcalloc(1, sizeof *run);
+	struct apply_env env;
 
-	*run = (struct change_run){.core = core, .c = *c, .req = r};
+	*run = (struct change_run){.core = core, .c = *c, .req = r, .resumed = resumed};
 	*c = (struct change){0};
 	run->waves = &run->c.row.binding.waves;
 	run->outcome = &run->c.row.outcome;
+	if (!resumed)
+		outcome_finish(run->outcome); /* of an attempt that was outdated */
+	run->done = (size_t)run->outcome->waves_done;
+	env = change_env(core, &run->c);
+	job_list_make(&run->jobs, &env, &run->c.row.binding, run->c.row.decision.nonce);
+	run->apply = apply_new(&(struct apply_spec){.env = env,
+		.jobs = &run->jobs,
+		.events = &run->outcome->events,
+		.on_step = on_step,
+		.arg = run,
+		.first_index = resumed ? RESUMED_INDEX : 0});
+	if (resumed)
+		apply_assume_started(
+			run->apply, run->done - (run->done && waves_passed(run->c.row.p.state)));
+	select_wave(run, run->done);
 	changes_of(core)->run = run;
-	change_expect_copies(core, &run->c.p);
 	core_hold(core);
 	return run;
 }
 
-/* Continue the outcome that an earlier run has stored. */
-static int load_run(struct change_run *run, struct err *e)
-{
-	run->done = (size_t)run->outcome->waves_done;
-	run->resumed = true;
-	if (binding_targets(&run->bound, &run->c, e))
-		return -1;
-	archives_load(run->core, &run->c, run->bound);
-	select_wave(run, waves_passed(run->c.row.p.state) && run->done ? run->done - 1 : run->done);
-	return 0;
-}
-
 void change_run_start(struct server_core *core, struct change *c, struct req *r)
 {
-	struct change_run *run = new_run(core, c, r);
-	struct apply_env env = change_env(core, &run->c, NULL);
-	struct err e = {0};
+	struct change_run *run = new_run(core, c, r, false);
+	struct apply_env env = change_env(core, &run->c);
 
-	outcome_finish(run->outcome); /* of an attempt that was outdated */
-	if (binding_targets(&run->bound, &run->c, &e))
-		end_outdated(run, &e);
-	else
-		programs_read_start(&env, on_programs, run);
+	programs_read_start(&env, on_programs, run);
 }
 
 void change_run_stop(struct server_core *core, const char *why)
 {
 	struct change_run *run = changes_of(core)->run;
 
-	if (run && run->apply)
+	if (run)
 		apply_stop(run->apply, why);
 }
 
 void change_run_resume(struct server_core *core, struct change *c)
 {
-	struct change_run *run = new_run(core, c, NULL);
-	struct err e = {0};
+	struct change_run *run = new_run(core, c, NULL, true);
+	const struct snap_proposal *p = &run->c.row.p;
 
-	if (load_run(run, &e)) {
-		abort_run(run, &e);
-	} else if (waves_passed(run->c.row.p.state)) {
-		apply_clean(run->apply, on_cleaned);
-	} else {
-		run->applied_ms =
-			clock_mono(core->clock) - (clock_wall(core->clock) - run->c.row.p.moved_ms);
-		apply_assume_done(run->apply);
+	run->applied_ms = clock_mono(core->clock) - (clock_wall(core->clock) - p->moved_ms);
+	if (p->state == PROPOSAL_APPLYING) {
+		apply_run(run->apply, APPLY_START, run->done, on_applied);
+	} else if (p->state == PROPOSAL_APPLIED) {
+		run->may_have_verified = true;
 		start_verify(run);
+	} else if (p->state == PROPOSAL_FAILED) {
+		run->why = xstrdup(p->note ? p->note : "it failed");
+		run->rollback_to = run->done ? PROPOSAL_PARTIAL : PROPOSAL_ROLLED_BACK;
+		apply_run(run->apply, APPLY_UNDO, run->done, on_rolled_back);
+	} else if (p->state == PROPOSAL_VERIFIED) {
+		commit_and_end(run);
+	} else {
+		after_wave(run);
 	}
 }
 
+/* Without a rollback, it does not matter whether the hosts have heard that the jobs are over. */
 static void on_resolved(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
@@ -543,7 +527,7 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
 		return;
 	if (end != APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
-		err_set(&e, ERR_FAIL, "%s", why);
+		err_set(&e, ERR_FAIL, "%s; try again, or resolve it without a rollback", why);
 		abort_run(run, &e);
 	} else if (set_state(run, PROPOSAL_RESOLVED, run->why)) {
 		commit_and_end(run);
@@ -553,13 +537,10 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 void change_run_resolve(struct server_core *core, struct change *c, bool rollback,
 	const char *reason, struct req *r)
 {
-	struct change_run *run = new_run(core, c, r);
-	struct err e = {0};
+	struct change_run *run = new_run(core, c, r, true);
 
 	run->why = xstrdup(reason);
 	run->rollback_to = rollback ? PROPOSAL_ROLLED_BACK : PROPOSAL_RESOLVED;
-	if (load_run(run, &e))
-		abort_run(run, &e);
-	else
-		apply_resolve(run->apply, rollback, on_resolved);
+	apply_stop(run->apply, "a person is waiting");
+	apply_run(run->apply, rollback ? APPLY_UNDO : APPLY_KEEP, run->done, on_resolved);
 }

@@ -22,9 +22,6 @@ int change_commit(struct server_core *core, struct change *c, struct req *r, str
 
 /* ---- login.c ---- */
 
-/* True if a step is a command that is known to reboot this host. */
-bool change_reboots(const struct proposal *p, const char *host);
-
 /* Show that an SSH host is up, is not shutting down, and admits new logins, the read login first. A
  * connection that is already open would outlive a lock-out. All pointers are borrowed until on_end.
  */
@@ -32,8 +29,6 @@ struct login_spec {
 	struct server_core *core;
 	struct apply_env env;
 	const struct host *host;
-	bool personal;	    /* try the approver's login, which `env` and `host` then have */
-	bool apply;	    /* try the apply login of fleet.yml */
 	bool may_reboot;    /* if it does, wait until it is back or the estate is frozen */
 	int64_t applied_ms; /* monotonic: a reboot counts if it came after this time */
 	/* Called once, from the loop. `failed` (borrowed) is NULL on success. */
@@ -57,7 +52,7 @@ struct verify_spec {
 	bool resumed; /* after a restart: leave out the commands, which may have run already */
 	bool after_rollback;	 /* only try the logins */
 	struct outcome *outcome; /* gets the result of each entry that has ended */
-	int (*on_step)(void *arg, const struct step_run *r);
+	void (*on_step)(void *arg, const struct step_run *r);
 	/* Called once, from the loop. `failed` says what went wrong, or is NULL; `lost_login` is
 	 * true if that was a login. */
 	void (*on_end)(void *arg, const char *failed, bool lost_login);
@@ -73,20 +68,18 @@ struct plan_part;
  * concerns. Once it has ended, in any way, stop expecting them. Fails only if the store does. */
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e) WARN_UNUSED;
-/* Name the copies that lie beside each target until the change is verified, so that no check
- * reports them as drift. */
-void change_expect_copies(struct server_core *core, const struct proposal *p);
 
-/* ---- run.c: these take over `c` and answer `r` at the end ---- */
+/* ---- run.c: these take over `c`, whose binding must have its size, and answer `r` at the end ----
+ */
 
 /* Compare everything that was bound with the present, then apply, verify and commit. */
 void change_run_start(struct server_core *core, struct change *c, struct req *r);
-/* Send no further command of the change that is being applied, if any, and roll back what was done.
+/* Start no further step of the change that is being applied, if any, and roll back what was done.
  */
 void change_run_stop(struct server_core *core, const char *why);
-/* Continue an applied or verified change after a restart. */
+/* After a restart: find out how the jobs have ended, and go on from there. Starts no job. */
 void change_run_resume(struct server_core *core, struct change *c);
-/* Resolve an interrupted or held change: `rollback` restores the kept copies; the record is
+/* Resolve an interrupted or held change: `rollback` has its jobs undone; the record is
  * committed. */
 void change_run_resolve(struct server_core *core, struct change *c, bool rollback,
 	const char *reason, struct req *r);

@@ -8,7 +8,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "change/apply/personal.h"
+#include "change/apply/jobs.h"
 #include "change/approval/review.h"
 #include "change/run/run.h"
 #include "codec/doc.h"
@@ -82,8 +82,7 @@ static void begin_step(struct verify_run *v, struct step_run *step, const char *
 		.started_ms = clock_wall(v->spec.core->clock),
 		.output = xstrdup(""),
 	};
-	/* Verifying changes nothing, so it may go on when the step cannot be stored. */
-	(void)v->spec.on_step(v->spec.arg, step);
+	v->spec.on_step(v->spec.arg, step);
 }
 
 static void end_step(
@@ -100,8 +99,11 @@ static void end_step(
 	free(step->state);
 	step->state = xstrdup(state);
 	step->ended_ms = clock_wall(v->spec.core->clock);
-	(void)v->spec.on_step(v->spec.arg, step);
-	if (str_eq(state, "failed"))
+	v->spec.on_step(v->spec.arg, step);
+	if (str_eq(state, "failed") && str_blank(step->output))
+		v->failed = xasprintf(
+			"%s on %s: exit status %d", step->title, step->host, step->exit_status);
+	else if (str_eq(state, "failed"))
 		v->failed = xasprintf("%s on %s: %s", step->title, step->host, step->output);
 }
 
@@ -114,11 +116,6 @@ static void on_login(void *arg, const char *failed)
 	v->lost_login = failed;
 	end_step(v, &v->login, failed ? "failed" : "ok", failed ? failed : "");
 	schedule_next(v);
-}
-
-static bool needs_apply_login(const struct change *c, const char *host)
-{
-	return !c->p.personal || strs_has(&c->row.decision.apply_works, host);
 }
 
 /* Return false if no host is left. */
@@ -134,14 +131,12 @@ static bool start_next_login(struct verify_run *v)
 		h = fleet_host(spec->env.fleet, v->hosts.v[v->next_host++]);
 	} while (!h || h->transport != TRANSPORT_SSH);
 	begin_step(v, &v->login, h->name,
-		xstrdup(may_reboot && change_reboots(spec->env.plan, h->name)
+		xstrdup(may_reboot && proposal_reboots(spec->env.plan, h->name)
 				? "wait for the reboot"
 				: "new login"));
 	login_start(&(struct login_spec){.core = spec->core,
 		.env = spec->env,
 		.host = h,
-		.personal = spec->change->personal,
-		.apply = needs_apply_login(spec->change, h->name),
 		.may_reboot = may_reboot,
 		.applied_ms = spec->applied_ms,
 		.on_end = on_login,
@@ -377,8 +372,8 @@ static void read_new_fleet(struct verify_run *v)
 	struct err e = {0};
 
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (s->kind == STEP_REFERENCE && s->content && str_eq(s->path, "fleet.yml")) {
-			if (fleet_read(&v->new_fleet, s->content, s->content_len, s->path, &e))
+		if (step_is(s, KIND_REFERENCE) && s->content && str_eq(s->object, "fleet.yml")) {
+			if (fleet_read(&v->new_fleet, s->content, s->content_len, s->object, &e))
 				v->failed = xstrdup(e.msg);
 			return;
 		}

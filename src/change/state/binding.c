@@ -6,36 +6,28 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/policy/waves.h"
+#include "change/apply/waves.h"
 #include "change/state/state.h"
 #include "codec/doc.h"
 #include "codec/fields.h"
 #include "estate/estate.h"
+#include "estate/runner/boundary.h"
 #include "port/repo/repo.h"
 #include "port/ssh/hostkey/known_hosts.h"
 
 #define KNOWN_HOSTS_MAX ((size_t)4 << 20)
-#define SUDOERS_FILES_MAX 1000
 
-/* Copy what is bound of a target. change/run/run.c keeps the archive itself. */
+/* Copy what is bound of each target. */
 static struct target *copy_targets(const struct target *targets, size_t n)
 {
 	struct target *copy = xcalloc(n + 1, sizeof *copy);
 
-	for (size_t i = 0; i < n; i++) {
-		const struct target *t = &targets[i];
-
-		copy[i] = (struct target){.kind = t->kind,
-			.host = xstrdup(t->host ? t->host : ""),
-			.path = xstrdup(t->path ? t->path : ""),
-			.mode = t->mode,
-			.uid = t->kind == TARGET_FILE ? t->uid : -1,
-			.gid = t->kind == TARGET_FILE ? t->gid : -1,
-			.attrs = xstrdup(t->attrs),
-			.upgrade = xstrdup(t->upgrade),
-			.archive = t->kind == TARGET_FILE && t->archive ? xstrdup("") : NULL};
-		memcpy(copy[i].hash, t->hash, sizeof t->hash);
-	}
+	for (size_t i = 0; i < n; i++)
+		copy[i] = (struct target){.host = xstrdup(targets[i].host),
+			.object = xstrdup(targets[i].object),
+			.state = xstrdup(targets[i].state),
+			.revertible = targets[i].revertible,
+			.revert = xstrdup(targets[i].revert)};
 	return copy;
 }
 
@@ -49,32 +41,27 @@ static int add_blob(struct strmap *blobs, struct server_core *core, const char *
 	return 0;
 }
 
-/* One hash over the names and blob ids of a host's sudoers reference. */
-static int add_sudoers(
-	struct strmap *blobs, struct server_core *core, const char *host, struct err *e)
-{
-	CLEANUP_FREE char *under = xasprintf("refs/%s/sudoers", host);
-	CLEANUP(buf_finish) struct buf all = {0};
-	struct repo_entry *v;
-	char hash[SHA256_HEX];
-	size_t n;
-
-	if (repo_list(core->repo, core->accepted, under, SUDOERS_FILES_MAX, &v, &n, e))
-		return -1;
-	for (size_t i = 0; i < n; i++)
-		buf_addf(&all, "%s %s\n", v[i].path, v[i].id);
-	repo_entries_free(v, n);
-	sha256_hex(hash, buf_str(&all), all.len);
-	strmap_set(blobs, under, hash);
-	return 0;
-}
-
 static int add_named(struct strmap *blobs, struct server_core *core, const char *folder,
 	const char *name, const char *end, struct err *e)
 {
 	CLEANUP_FREE char *path = xasprintf("%s/%s%s", folder, name, end);
 
 	return add_blob(blobs, core, path, e);
+}
+
+/* Whatever decides which steps need a permit, and who leaves it. Part of that is in fleet.yml. */
+static void add_boundary(struct strmap *blobs, const struct host *h)
+{
+	CLEANUP_FREE char *path = NULL, *lines = NULL, *text = NULL;
+	char hash[SHA256_HEX];
+
+	if (!h)
+		return;
+	path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+	lines = boundary_text(h);
+	text = xasprintf("%d\n%s", h->sudo == SUDO_ALL, lines);
+	sha256_hex(hash, text, strlen(text));
+	strmap_set(blobs, path, hash);
 }
 
 /* The branch, and every file of the ops repo that the plan reads or writes, or was judged by. */
@@ -92,14 +79,14 @@ static int add_blobs(
 			return -1;
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
-		const char *path = s->kind == STEP_REFERENCE ? s->path : s->from_reference;
+		const char *path = step_is(s, KIND_REFERENCE) ? s->object : s->from_reference;
 
-		if (path && add_blob(blobs, core, path, e))
+		if ((path && add_blob(blobs, core, path, e)) ||
+			(s->host && add_named(blobs, core, "steps", s->kind, ".yml", e)))
 			return -1;
 	}
 	for (size_t i = 0; i < p->hosts.n; i++)
-		if (add_sudoers(blobs, core, p->hosts.v[i], e))
-			return -1;
+		add_boundary(blobs, fleet_host(core->estate->fleet, p->hosts.v[i]));
 	return p->runbook ? add_named(blobs, core, "runbooks", p->runbook, ".md", e) : 0;
 }
 
@@ -124,7 +111,7 @@ static int add_hostkeys(
 		buf_reset(&lines);
 		buf_addf(&lines, "%s %s %d %s\n", transport_kind_name(h->transport),
 			h->address ? h->address : "", h->port, h->user[IDENTITY_APPLY]);
-		if (p->personal && h->personal)
+		if (h->personal)
 			buf_addf(&lines, "personal %s\n", h->personal);
 		if (h->transport == TRANSPORT_SSH)
 			known_hosts_export(&lines, known, host_key_name(h), h->port);
@@ -178,11 +165,13 @@ static int compare_waves(const struct waves *bound, const struct waves *now, str
 int binding_compare_targets(
 	const struct target *bound, const struct target *now, size_t n, struct err *e)
 {
-	CLEANUP_FREE char *why = NULL;
+	for (size_t i = 0; i < n; i++) {
+		CLEANUP_FREE char *why = target_difference(&bound[i], &now[i]);
 
-	for (size_t i = 0; i < n; i++)
-		if (!target_same(&bound[i], &now[i], &why))
-			return err_set(e, ERR_CONFLICT, "%s:%s", bound[i].host, why);
+		if (why)
+			return err_set(
+				e, ERR_CONFLICT, "%s:%s: %s", now[i].host, now[i].object, why);
+	}
 	return 0;
 }
 
@@ -203,19 +192,18 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 	const struct binding *bound = &c->row.binding;
 	CLEANUP(binding_finish) struct binding now = {0};
 
-	if (binding_compare_targets(bound->targets, targets, bound->target_count, e) ||
-		binding_make(&now, core, c, targets, e) ||
+	if (binding_make(&now, core, c, targets, e) ||
 		compare_maps(&bound->blobs, &now.blobs, "changed in git since the review", e) ||
 		compare_maps(&bound->hostkeys, &now.hostkeys,
-			"has another host key, address or login than at the review", e))
+			"has another host key, address or login than at the review", e) ||
+		binding_compare_targets(bound->targets, targets, bound->target_count, e))
 		return -1;
 	return compare_waves(&bound->waves, &now.waves, e);
 }
 
-int binding_targets(struct target **out, const struct change *c, struct err *e)
+int binding_check_size(const struct change *c, struct err *e)
 {
 	if (c->row.binding.target_count != c->p.step_count)
 		return err_set(e, ERR_CONFLICT, "the stored binding does not match the plan");
-	*out = copy_targets(c->row.binding.targets, c->p.step_count);
 	return 0;
 }

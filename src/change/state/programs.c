@@ -11,8 +11,8 @@
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "change/apply/path_safety.h"
 #include "change/policy/internal.h"
+#include "change/state/path_safety.h"
 #include "codec/doc.h"
 #include "port/transport.h"
 
@@ -77,9 +77,7 @@ static bool add_to_way(struct folders *way, char *line)
 		return false;
 	if (S_ISLNK(f.mode))
 		f.mode = 0; /* only its owner matters */
-	/* Hosts need not have getfacl: assume that an ACL gives a stranger all that its mask
-	 * allows. */
-	f.acl = line[1] == '+' ? xstrdup("user:?:w") : NULL;
+	f.has_acl = line[1] == '+';
 	f.path = xstrdup(line + 3);
 	*ARR_ADD(way->v, way->n, way->cap) = f;
 	return true;
@@ -89,7 +87,8 @@ static bool add_to_way(struct folders *way, char *line)
 static char *describe(const struct programs_read *r, const char *last)
 {
 	const struct folder *f = &r->way.v[r->way.n - 1];
-	char sum[SHA256_HEX], hash[SHA256_HEX];
+	CLEANUP_FREE char *facts = xasprintf("program %s %s", f->path, last);
+	char hash[SHA256_HEX];
 
 	if (str_eq(last, "absent"))
 		return xstrdup("does not exist now");
@@ -97,8 +96,8 @@ static char *describe(const struct programs_read *r, const char *last)
 		return xasprintf("NOT BOUND: opsdeck may not look into %.200s", f->path);
 	if (!str_starts(last, "sum ") && !str_starts(last, "unread "))
 		return NULL;
-	sha256_hex(sum, last, strlen(last));
-	target_hash(hash, &r->env.redact, f->path, sum);
+	/* From a plain hash, readers could guess the secrets in a script. */
+	hmac_sha256_hex(hash, r->env.redact.key, r->env.redact.key_len, facts, strlen(facts));
 	return xasprintf("%04o %ld:%ld, keyed hash %.16s%s", f->mode & 07777, f->uid, f->gid, hash,
 		str_starts(last, "sum ") ? "" : " of its size and time");
 }
@@ -131,11 +130,14 @@ static int check_planned(const struct programs_read *r, struct err *e)
 {
 	for (size_t i = 0; i < r->env.plan->step_count; i++) {
 		const struct step *s = &r->env.plan->steps[i];
+		const char *owner = strmap_get(&s->params, "owner"),
+			   *mode = strmap_get(&s->params, "mode");
 
-		if (s->kind != STEP_FILE || s->remove || !str_eq(s->host, r->host->name) ||
-			!str_eq(s->path, r->path))
+		if (!step_is(s, KIND_FILE) || step_removes(s) || !str_eq(s->host, r->host->name) ||
+			!str_eq(s->object, r->path))
 			continue;
-		if ((s->mode & 0022) || !(str_eq(s->owner, "root") || str_eq(s->owner, "0")))
+		if ((mode && strtoul(mode, NULL, 8) & 0022) ||
+			(owner && !str_eq(owner, "root") && !str_eq(owner, "0")))
 			return err_set(e, ERR_REFUSED,
 				"%s: the plan installs and runs it, so only root may write to it",
 				r->key);
@@ -146,16 +148,10 @@ static int check_planned(const struct programs_read *r, struct err *e)
 /* `accounts` may be NULL. */
 static void check_way(struct programs_read *r, const char *accounts)
 {
-	/* The login that applies changes may own the program: it could run it in any case. */
-	const struct folders_who who = {.owner = r->host->user[IDENTITY_APPLY],
-		.program = true,
-		.file_uid = -1,
-		.accounts = accounts,
-		.own_uid = r->host->transport == TRANSPORT_LOCAL ? (long)geteuid() : 0};
+	long own_uid = r->host->transport == TRANSPORT_LOCAL ? (long)geteuid() : 0;
 	struct err e = {0};
-	bool by_owner;
 
-	if (folders_check(&r->way, r->key, &who, &by_owner, &e) || check_planned(r, &e))
+	if (folders_check(&r->way, r->key, accounts, own_uid, &e) || check_planned(r, &e))
 		end_read(r, &e);
 	else
 		loop_timer_add(r->env.loop, 0, read_next, r);
@@ -189,7 +185,7 @@ static void on_walked(void *arg, struct transport_result *res)
 		fail_read(r, res);
 	} else if (folders_need_accounts(&r->way)) {
 		folders_accounts_script(&script, &r->way);
-		target_ask(&r->env, r->host, IDENTITY_READ, &script, on_accounts, r);
+		host_ask(&r->env, r->host, &script, on_accounts, r);
 	} else {
 		check_way(r, NULL);
 	}
@@ -211,7 +207,7 @@ static bool advance(struct programs_read *r)
 
 	folders_finish(&r->way);
 	while (r->next < act_count(r->env.plan)) {
-		if (!act_at(r->env.plan, r->next++, &s) || s.kind != STEP_COMMAND ||
+		if (!act_at(r->env.plan, r->next++, &s) || !step_is(&s, KIND_COMMAND) ||
 			is_distributed(s.argv.v[0]))
 			continue;
 		r->host = fleet_host(r->env.fleet, s.host);
@@ -240,7 +236,7 @@ static void read_next(void *arg)
 		buf_adds(&script, "rest=");
 		shell_quote(&script, r->path);
 		buf_adds(&script, walk);
-		target_ask(&r->env, r->host, IDENTITY_READ, &script, on_walked, r);
+		host_ask(&r->env, r->host, &script, on_walked, r);
 	}
 }
 

@@ -15,7 +15,9 @@ static bool same_id(const char *name, int64_t id)
 {
 	long long n;
 
-	if (!name || str_eq(name, "root"))
+	if (!name) /* it stays as it is */
+		return true;
+	if (str_eq(name, "root"))
 		return id == 0;
 	return str_int(name, 0, UINT32_MAX, &n) && n == id;
 }
@@ -24,12 +26,15 @@ static bool same_owner_and_mode(const struct refs *refs, const struct step *s, c
 {
 	CLEANUP(manifest_finish) struct manifest m = {0};
 	const struct manifest_entry *entry;
+	const char *mode = strmap_get(&s->params, "mode");
 	bool same = false;
 
 	if (refs_manifest(&m, refs, s->host, check)) {
-		entry = manifest_get(&m, s->path + 1);
-		same = entry && str_eq(entry->type, "file") && entry->mode == s->mode &&
-		       same_id(s->owner, entry->uid) && same_id(s->group, entry->gid);
+		entry = manifest_get(&m, s->object + 1);
+		same = entry && str_eq(entry->type, "file") &&
+		       (!mode || entry->mode == strtoul(mode, NULL, 8)) &&
+		       same_id(strmap_get(&s->params, "owner"), entry->uid) &&
+		       same_id(strmap_get(&s->params, "group"), entry->gid);
 	}
 	return same;
 }
@@ -37,7 +42,7 @@ static bool same_owner_and_mode(const struct refs *refs, const struct step *s, c
 /* The reference copy of /etc/x is refs/HOST/CHECK/etc/x, beside refs/HOST/CHECK/MANIFEST. */
 static bool restores(const struct refs *refs, const struct step *s, const char *check)
 {
-	CLEANUP_FREE char *path = xasprintf("%s/%s%s", s->host, check, s->path);
+	CLEANUP_FREE char *path = xasprintf("%s/%s%s", s->host, check, s->object);
 	const struct reference_file *copy = refs_find(refs, path);
 
 	return copy && copy->len == s->content_len &&
@@ -60,7 +65,7 @@ bool *change_restores(const struct server_core *core, const struct proposal *p)
 
 	for (size_t i = 0; i < p->step_count; i++)
 		for (size_t k = 0; !out[i] && k < c->check_count; k++)
-			out[i] = p->steps[i].kind == STEP_FILE && p->steps[i].content &&
+			out[i] = step_is(&p->steps[i], KIND_FILE) && p->steps[i].content &&
 				 !may_be_guess(&p->steps[i]) &&
 				 restores(core->refs, &p->steps[i], c->checks[k].name);
 	return out;

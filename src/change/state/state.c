@@ -13,7 +13,6 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "change/apply/personal.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/fields.h"
@@ -57,7 +56,6 @@ void change_finish(struct change *c)
 	proposal_row_finish(&c->row);
 	proposal_finish(&c->p);
 	doc_free(c->programs);
-	personal_free(c->personal);
 	*c = (struct change){0};
 }
 
@@ -136,16 +134,14 @@ static int add_prose(struct change *c, struct err *e)
 {
 	const char *text = c->row.source;
 	CLEANUP(doc_freep) struct doc *source = NULL;
-	CLEANUP(proposal_finish) struct proposal prose = {0};
 
-	if (json_read(&source, text, strlen(text), "the stored proposal", e) ||
-		proposal_from_doc(&prose, source, "the stored proposal", true, e))
+	if (json_read(&source, text, strlen(text), "the stored proposal", e))
 		return -1;
 	c->p.id = xstrdup(c->row.p.id);
-	c->p.title = TAKE(prose.title);
-	c->p.reason = TAKE(prose.reason);
-	c->p.runbook = TAKE(prose.runbook);
-	c->p.what_changed = TAKE(prose.what_changed);
+	c->p.title = xstrdup(doc_get_str(source, "title", ""));
+	c->p.reason = xstrdup(doc_get_str(source, "reason", ""));
+	c->p.runbook = xstrdup(doc_get_str(source, "runbook", NULL));
+	c->p.what_changed = xstrdup(doc_get_str(source, "what_changed", NULL));
 	return 0;
 }
 
@@ -216,23 +212,18 @@ bool change_is_unsigned(const struct proposal_row *row)
 	       proposal_state_needs_record(row->p.state);
 }
 
-struct apply_env change_env(
-	struct server_core *core, const struct change *c, const struct target *targets)
+struct apply_env change_env(struct server_core *core, const struct change *c)
 {
-	struct apply_env env = {
+	return (struct apply_env){
 		.loop = core->loop,
 		.clock = core->clock,
 		.transports = core->transports,
 		.fleet = core->estate->fleet,
+		.catalogue = core->estate->catalogue,
+		.state = core->paths.state,
 		.plan = &c->p,
-		.targets = targets,
-		.root = geteuid() == 0,
 		.redact = core_redact(core),
 	};
-
-	if (c->personal)
-		personal_use(c->personal, &env);
-	return env;
 }
 
 int change_not_expired(struct server_core *core, const struct snap_proposal *p, struct err *e)
@@ -277,11 +268,11 @@ struct repo_change *change_references(const struct proposal *p, size_t *n)
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		if (s->kind == STEP_REFERENCE)
-			files[(*n)++] = (struct repo_change){.path = s->path,
+		if (step_is(s, KIND_REFERENCE))
+			files[(*n)++] = (struct repo_change){.path = s->object,
 				.bytes = s->content ? s->content : "",
 				.len = s->content_len,
-				.remove = s->remove};
+				.remove = step_removes(s)};
 	}
 	return files;
 }

@@ -41,9 +41,8 @@ char *change_frozen(struct server_core *core);
 
 struct change {
 	struct proposal_row row;
-	struct proposal p;	   /* steps from the plan file, title and reason from the row */
-	struct doc *programs;	   /* see programs.h; NULL except in a review */
-	struct personal *personal; /* the approver's logins while they are lent; or NULL */
+	struct proposal p;    /* steps from the plan file, title and reason from the row */
+	struct doc *programs; /* see programs.h; NULL except in a review */
 };
 /*
  * Read a proposal from the store, and its plan file, whose hash must match the row. The caller
@@ -75,9 +74,8 @@ void change_note_approvals(struct change *c);
 /* True if the record waits for the approver's signature. */
 bool change_is_unsigned(const struct proposal_row *row);
 
-/* Borrows `c` and `targets`. */
-struct apply_env change_env(
-	struct server_core *core, const struct change *c, const struct target *targets);
+/* Borrows `c`. */
+struct apply_env change_env(struct server_core *core, const struct change *c);
 /* ERR_CONFLICT when a proposal that still waits is past its time; it becomes expired. */
 int change_not_expired(
 	struct server_core *core, const struct snap_proposal *p, struct err *e) WARN_UNUSED;
@@ -104,27 +102,11 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 /* ERR_CONFLICT if one of the programs in `now` (see programs.h) is not as it was bound. */
 int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
-/* The targets of the stored binding, without content: enough to roll back. Free with targets_free.
- * ERR_CONFLICT if it does not match the plan; *out is then not set. */
-int binding_targets(struct target **out, const struct change *c, struct err *e) WARN_UNUSED;
-
+/* ERR_CONFLICT unless the stored binding has a target for each step. */
+int binding_check_size(const struct change *c, struct err *e) WARN_UNUSED;
 /* Compare n targets with those that were bound: ERR_CONFLICT names the first difference. */
 int binding_compare_targets(
 	const struct target *bound, const struct target *now, size_t n, struct err *e) WARN_UNUSED;
-
-/* ---- archives.c ----
- *
- * A file that is removed from a managed folder leaves no copy on the host, so the server keeps one
- * on disk until the change is over. `bound` has one target for each step. */
-
-/* Move the archives from `targets`, which were read just now, to `bound`, and write them to disk.
- * If a write fails, those moved so far stay in `bound`. */
-int archives_keep(const struct server_core *core, const struct change *c, struct target *bound,
-	struct target *targets, struct err *e) WARN_UNUSED;
-/* Read them after a restart. If one is missing, its rollback fails and says so. */
-void archives_load(const struct server_core *core, const struct change *c, struct target *bound);
-void archives_forget(
-	const struct server_core *core, const struct change *c, const struct target *bound);
 
 /* ---- facts.c ---- */
 

@@ -104,7 +104,7 @@ const struct cmd_row cmd_drift_restore = {
 	.name = "drift restore",
 	.args = "HOST CHECK",
 	.help = "propose to restore files to their reference",
-	.description = "It covers the managed files that differ in this finding. The result is an "
+	.description = "It covers the files that differ in this finding. The result is an "
 		       "ordinary proposal, so nothing changes until it is approved.",
 	.example = "opsdeck drift restore web1 sudoers",
 	.group = GROUP_CHANGE,

@@ -10,6 +10,7 @@
 #include "codec/doc.h"
 #include "console/console.h"
 #include "console/out.h"
+#include "enrol/permit.h"
 
 static const struct cmd_option opt_confirm = {
 	.name = "confirm",
@@ -71,11 +72,17 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 
 /* ---- deciding ---- */
 
+static int send_approval(
+	const struct review_cmd *r, const struct doc *args, struct doc **result, struct err *e)
+{
+	return sign_call(r->client, REQUEST_APPROVE, doc_copy(args), cmd_clone(r->cmd),
+		cmd_json(r->cmd) ? NULL : progress, NULL, result, e);
+}
+
 static int approve(const struct review_cmd *r, const char *shown, const char *reason,
 	const char *typed, struct err *e)
 {
-	struct doc *args = doc_new_map(), *result;
-	int rc;
+	CLEANUP(doc_freep) struct doc *args = doc_new_map(), *first = NULL, *second = NULL;
 
 	doc_set_str(args, "id", r->id);
 	doc_set_str(args, "review_hash", shown);
@@ -85,12 +92,12 @@ static int approve(const struct review_cmd *r, const char *shown, const char *re
 		doc_set_str(args, "reason", reason);
 	if (typed)
 		doc_set_str(args, "typed", typed);
-	if (sign_call(r->client, REQUEST_APPROVE, args, cmd_clone(r->cmd),
-		    cmd_json(r->cmd) ? NULL : progress, NULL, &result, e))
+	if (send_approval(r, args, &first, e))
 		return -1;
-	rc = print_result(r, result, e);
-	doc_free(result);
-	return rc;
+	if (doc_get(first, "permit") &&
+		(permit_leave(args, first, e) || send_approval(r, args, &second, e)))
+		return -1;
+	return print_result(r, second ? second : first, e);
 }
 
 static int reject(const struct review_cmd *r, const char *reason, struct err *e)

@@ -65,13 +65,14 @@ const struct cmd_row cmd_host_enrol = {
 	.name = "host enrol",
 	.aliases = (const char *const[]){"enrol", "enroll", "host enroll", NULL},
 	.args = "HOST... | --all",
-	.help = "set up hosts: keys, checks, sudoers file, references",
-	.description = "Run it in your clone of the ops repo. It logs in with your own ssh, finds "
-		       "the checks that fit, and shows fleet.yml and each sudoers file before it "
-		       "changes anything. The sudo password is kept in memory only, and is offered"
-		       " to each host that asks for it. /etc/sudoers.d becomes a managed folder, "
-		       "which makes the apply login as good as root. If a host fails, the others "
-		       "continue. Run it again to renew the sudoers files.",
+	.help = "set up hosts: keys, checks, sudoers file, runner, references",
+	.description =
+		"Run it in your clone of the ops repo. It logs in with your own ssh, finds the "
+		"checks that fit, and shows fleet.yml, each sudoers file and each boundary before "
+		"it changes anything. It installs the runner, which makes all later changes. The "
+		"sudo password is kept in memory only, and is offered to each host that asks for "
+		"it. If a host fails, the others continue. Run it again to install a boundary or a "
+		"kind of step that you have edited.",
 	.example = "opsdeck host enrol web1 nas",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_all, &opt_no_sudo, &opt_from_ssh_config, &opt_yes, &opt_json),

@@ -114,8 +114,9 @@ const struct cmd_row cmd_host_sudoers = {
 	.name = "host sudoers",
 	.args = "HOST [--script] | --all --script",
 	.help = "print the sudoers file that a host needs",
-	.description = "The file allows only what the checks and managed changes of the accepted "
-		       "commit need. Copying it by hand is not enough: opsdeck calls sudo only "
+	.description = "The file allows only what the checks of the accepted commit need, and the "
+		       "runner if the host has a boundary. Copying it by hand is not enough: "
+		       "opsdeck calls sudo only "
 		       "where its installer has run. With --script, it prints that installer; read"
 		       " it, then run it as root on the host (with --all: `sh SCRIPT HOST`).",
 	.example = "opsdeck host sudoers web1 --script",

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/file.h"
+#include "base/mem.h"
 #include "base/strs.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"
@@ -9,6 +10,7 @@
 #include "console/out.h"
 #include "estate/estate.h"
 #include "estate/notify_rules.h"
+#include "estate/runner/boundary.h"
 #include "model/finding/channel.h"
 
 static void print_json(const struct strs *problems, const struct estate *in)
@@ -44,6 +46,20 @@ static void print_idle_checks(const char *dir, const struct estate *in)
 		if (idle)
 			out_printf("note: %s applies to no host of fleet.yml\n", c->source);
 	}
+}
+
+static void print_wide_lines(const struct estate *in)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	for (const struct host *h = in->fleet->hosts; h < in->fleet->hosts + in->fleet->host_count;
+		h++) {
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+
+		boundary_warnings(&lines, h->boundary ? h->boundary : "", path, in->catalogue);
+	}
+	for (size_t i = 0; i < lines.n; i++)
+		out_printf("note: %s\n", lines.v[i]);
 }
 
 /* Without any channel, this is probably a clone away from the server. */
@@ -118,8 +134,10 @@ static int run_validate(struct cmd *c, struct err *e)
 			clock_wall(clock_system()));
 	check_server(&problems, c, dir, in);
 	c->check_settings(&problems);
-	if (in && !cmd_json(c))
+	if (in && !cmd_json(c)) {
 		print_idle_checks(dir ? dir : ".", in);
+		print_wide_lines(in);
+	}
 	if (cmd_json(c))
 		print_json(&problems, in);
 	else
@@ -131,7 +149,8 @@ const struct cmd_row cmd_repo_validate = {
 	.name = "repo validate",
 	.args = "[DIR]",
 	.help = "find mistakes in the files of the ops repo",
-	.description = "It reads fleet.yml, policy.yml, notify.yml, serve.yml and the checks in "
+	.description = "It reads fleet.yml, policy.yml, notify.yml, serve.yml, the checks, "
+		       "boundaries and kinds of step in "
 		       "DIR or the current folder. Each mistake is reported with file, line and "
 		       "column. The exit status is 2 if there are any.",
 	.example = "opsdeck repo validate ~/ops",

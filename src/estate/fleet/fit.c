@@ -83,22 +83,12 @@ int fleet_fit_verify(
 
 static void fit_check_names(struct fit *t)
 {
-	const struct doc *managed = doc_get(t->entry, "managed");
 	const struct host *h = t->h;
 	struct err e;
 
 	for (size_t i = 0; i < h->without.n; i++)
 		if (!catalogue_check(t->c, h->without.v[i]) && no_check(t->c, h->without.v[i], &e))
 			collect(t, load_err(&t->l, load_item(t->entry, "without", i), "%s", e.msg));
-	for (size_t i = 0; i < h->managed_count; i++) {
-		const char *name = h->managed[i].check;
-		const struct check *c = catalogue_check(t->c, name);
-		const struct doc *at = doc_get(doc_at(managed, i), "check");
-
-		/* A host may keep its managed files while `sudo: none` prevents changes to them. */
-		if (name && !(c && check_is_chosen(c, h)) && fleet_fit_verify(h, t->c, name, &e))
-			collect(t, load_err(&t->l, at, "%s", e.msg));
-	}
 }
 
 /* ---- tags ---- */

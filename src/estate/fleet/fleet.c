@@ -14,8 +14,6 @@
 #include "codec/load.h"
 #include "codec/yaml.h"
 #include "estate/fleet/jump.h"
-#include "model/fleet/as_root.h"
-#include "model/fleet/package.h"
 
 #define HOSTS_MAX 20000
 
@@ -33,123 +31,6 @@ bool fleet_is_address(const char *s)
 	size_t n = strlen(s);
 
 	return n && n <= 255 && *s != '-' && strspn(s, chars) == n;
-}
-
-/* The path stands in sudoers lines, and its name gets a prefix and a suffix while it is replaced.
- */
-static bool is_managed_path(const char *s)
-{
-	bool folder = str_ends(s, "/*");
-	CLEANUP_FREE char *path = xstrndup(s, strlen(s) - (folder ? strlen("/*") : 0));
-	const char *base = path_base(path);
-
-	return path_is_clean_absolute(path) && sudo_word_ok(path) && *base != '-' &&
-	       strlen(base) < 200;
-}
-
-static int read_managed_one(
-	const struct load *l, const struct doc *d, const char *what, struct host *h)
-{
-	static const char *const keys[] = {
-		"path", "owner", "group", "mode", "secret", "check", NULL};
-	static const char *const folder_keys[] = {"path", NULL};
-	struct managed *m;
-	struct load_text path = {.key = "path",
-		.required = true,
-		.max = 1024,
-		.ok = is_managed_path,
-		.want = "an absolute path without \"..\", blanks or special characters, or "
-			"FOLDER/*"};
-
-	if (doc_only_keys(d, l->name, what,
-		    str_ends(doc_get_str(d, "path", ""), "/*") ? folder_keys : keys, l->e))
-		return -1;
-	m = ARR_ADD(h->managed, h->managed_count, h->managed_cap);
-	if (load_text(l, d, what, &path, &m->path) ||
-		load_ownership(l, d, what, &m->owner, &m->group, &m->mode) ||
-		load_bool(l, d, what, "secret", &m->secret) ||
-		load_name(l, d, what, "check", false, &m->check))
-		return -1;
-	for (size_t i = 0; i + 1 < h->managed_count; i++) {
-		if (str_eq(h->managed[i].path, m->path))
-			return load_err(l, load_place(d, "path"),
-				"%.200s appears twice in %s: remove one", m->path, what);
-	}
-	return 0;
-}
-
-/* The read login reads all of a managed folder. */
-static int check_secrets(
-	const struct load *l, const struct doc *list, const char *what, const struct host *h)
-{
-	for (size_t i = 0; i < h->managed_count; i++)
-		if (h->managed[i].secret && host_managed_folder(h, h->managed[i].path))
-			return load_err(l, doc_at(list, i),
-				"%.200s in %s is secret, but its whole folder is managed too: keep "
-				"one",
-				h->managed[i].path, what);
-	return 0;
-}
-
-static int read_managed(const struct load *l, const struct doc *d, const char *what, struct host *h)
-{
-	const struct doc *list;
-	char inner[128];
-
-	if (load_list(l, d, what, "managed", &list))
-		return -1;
-	snprintf(inner, sizeof inner, "managed of %s", what);
-	for (size_t i = 0; i < doc_len(list); i++) {
-		if (read_managed_one(l, doc_at(list, i), inner, h))
-			return -1;
-	}
-	return check_secrets(l, list, inner, h);
-}
-
-static int read_service_one(
-	const struct load *l, const struct doc *d, const char *what, struct host *h)
-{
-	static const char *const keys[] = {"unit", "may", NULL};
-	struct load_text may = {
-		.key = "may", .required = true, .max = 16, .want = "a list of restart, reload"};
-	CLEANUP(strs_finish) struct strs verbs = {0};
-	struct managed_service *s;
-
-	if (doc_only_keys(d, l->name, what, keys, l->e))
-		return -1;
-	s = ARR_ADD(h->services, h->service_count, h->service_cap);
-	if (load_unit(l, d, what, "unit", &s->unit) || load_texts(l, d, what, &may, true, &verbs))
-		return -1;
-	for (size_t i = 0; i < verbs.n; i++) {
-		if (!str_eq(verbs.v[i], "restart") && !str_eq(verbs.v[i], "reload"))
-			return load_err(l, doc_get(d, "may"),
-				"may in %s can hold restart and reload, not \"%.32s\"", what,
-				verbs.v[i]);
-	}
-	s->restart = strs_has(&verbs, "restart");
-	s->reload = strs_has(&verbs, "reload");
-	for (size_t i = 0; i + 1 < h->service_count; i++) {
-		if (str_eq(h->services[i].unit, s->unit))
-			return load_err(l, load_place(d, "unit"),
-				"%.100s appears twice in %s: remove one", s->unit, what);
-	}
-	return 0;
-}
-
-static int read_services(
-	const struct load *l, const struct doc *d, const char *what, struct host *h)
-{
-	const struct doc *list;
-	char inner[128];
-
-	if (load_list(l, d, what, "services", &list))
-		return -1;
-	snprintf(inner, sizeof inner, "services of %s", what);
-	for (size_t i = 0; i < doc_len(list); i++) {
-		if (read_service_one(l, doc_at(list, i), inner, h))
-			return -1;
-	}
-	return 0;
 }
 
 /* Checks also see the host's own name and scratch directory among its params. */
@@ -271,10 +152,10 @@ static int read_host_fields(
 		.max = 1024,
 		.ok = path_is_clean_absolute,
 		.want = "a clean absolute path"};
-	struct load_text packages = {.key = "packages",
-		.max = PACKAGE_WORD_MAX,
-		.ok = package_is_name,
-		.want = PACKAGE_WANT};
+	struct load_text secret_files = {.key = "secret_files",
+		.max = 1024,
+		.ok = path_is_clean_absolute,
+		.want = "a list of absolute paths"};
 	struct load_text replay = {
 		.key = "replay", .required = true, .max = 1024, .want = "a folder"};
 	int64_t port = 22;
@@ -282,7 +163,7 @@ static int read_host_fields(
 	if (load_text(l, d, what, &address, &h->address) ||
 		load_int(l, d, what, "port", 1, 65535, &port) || read_transport(l, d, what, h) ||
 		load_names(l, d, what, "tags", false, &h->tags) || read_labels(l, d, what, h) ||
-		load_texts(l, d, what, &packages, true, &h->packages) ||
+		load_texts(l, d, what, &secret_files, true, &h->secret_files) ||
 		load_names(l, d, what, "without", false, &h->without) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
 		load_text(l, d, what, &scratch_dir, &h->scratch_dir) ||
@@ -296,8 +177,8 @@ static int read_host_fields(
 static int read_host(struct fleet_reader *r, const char *name, const struct doc *d)
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
-		"managed", "services", "packages", "without", "read", "apply", "personal",
-		"deadline", "scratch_dir", "replay", "sudo", "found", "behind", "labels", NULL};
+		"secret_files", "without", "read", "apply", "personal", "deadline", "scratch_dir",
+		"replay", "sudo", "found", "behind", "labels", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];
@@ -313,7 +194,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 	h->personal = xstrdup(r->personal);
 	if (read_host_fields(l, d, what, h) || check_transport(l, d, what, h) ||
 		read_params(l, d, what, h) || read_logins(l, d, what, h->user, &h->personal) ||
-		read_managed(l, d, what, h) || read_services(l, d, what, h) ||
+
 		read_sudo(l, d, what, h))
 		return -1;
 	if (!h->address)

@@ -10,10 +10,26 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/fields.h"
 #include "codec/json.h"
 #include "estate/proposal/proposal.h"
 
 #define PLAN "the plan"
+
+/* All but the content, which may have any bytes. */
+static const struct field_info plan_step_fields[] = {
+	{FIELD(step, kind, STR)},
+	{FIELD(step, verb, STR)},
+	{FIELD(step, object, STR)},
+	{FIELD(step, params, STRMAP)},
+	{FIELD(step, host, STR)},
+	{FIELD(step, timeout_ms, INT)},
+	{FIELD(step, from_reference, STR)},
+	{FIELD(step, secret, BOOL)},
+	{FIELD(step, salt, CHARS)},
+	{FIELD(step, argv, STRS)},
+	{0},
+};
 
 static struct doc *bytes_doc(const char *p, size_t n)
 {
@@ -23,44 +39,12 @@ static struct doc *bytes_doc(const char *p, size_t n)
 	return doc_new_strn(buf_str(&b), b.len);
 }
 
-static void set_content(struct doc *d, const struct step *s)
-{
-	if (s->from_reference)
-		doc_set_str(d, "from_reference", s->from_reference);
-	if (s->remove)
-		doc_set_bool(d, "remove", true);
-	else if (s->content)
-		doc_set(d, "content", bytes_doc(s->content, s->content_len));
-}
-
 static struct doc *step_doc(const struct step *s)
 {
-	struct doc *d = doc_new_map();
-	char mode[8];
+	struct doc *d = fields_to_doc(plan_step_fields, s);
 
-	doc_set_str(d, "kind", step_kind_name(s->kind));
-	if (s->host)
-		doc_set_str(d, "host", s->host);
-	if (s->kind == STEP_FILE || s->kind == STEP_REFERENCE) {
-		doc_set_str(d, "path", s->path);
-		set_content(d, s);
-	}
-	if (s->kind == STEP_FILE)
-		doc_set_bool(d, "secret", s->secret);
-	if (*s->salt)
-		doc_set_str(d, "salt", s->salt);
-	if (s->kind == STEP_FILE && !s->remove) {
-		snprintf(mode, sizeof mode, "%04o", s->mode & 07777u);
-		doc_set_str(d, "owner", s->owner);
-		doc_set_str(d, "group", s->group);
-		doc_set_str(d, "mode", mode);
-	}
-	if (s->kind == STEP_COMMAND || s->kind == STEP_SERVICE || s->kind == STEP_PACKAGE) {
-		doc_set_strs(d, "argv", &s->argv);
-		doc_set_int(d, "timeout_ms", s->timeout_ms);
-	}
-	if (s->kind == STEP_COMMAND)
-		doc_set_int(d, "expect", s->expect_exit);
+	if (s->content)
+		doc_set(d, "content", bytes_doc(s->content, s->content_len));
 	return d;
 }
 
@@ -103,7 +87,6 @@ void plan_encode(struct buf *out, const struct proposal *p)
 
 	doc_set_int(d, "v", PLAN_VERSION);
 	doc_set_strs(d, "hosts", &p->hosts);
-	doc_set_str(d, "identity", proposal_identity(p));
 	doc_set(d, "steps", steps_doc(p->steps, p->step_count));
 	doc_set(d, "verify", verify_doc(p));
 	doc_set(d, "rollback", steps_doc(p->rollback, p->rollback_count));
@@ -130,20 +113,7 @@ static int take_step(struct step *s, const struct doc *d, struct err *e)
 	const struct doc *content = doc_get(d, "content");
 	struct buf b = {0};
 
-	if (!step_kind_parse(doc_get_str(d, "kind", NULL), &s->kind))
-		return err_set(e, ERR_INPUT, PLAN " has a step of an unknown kind");
-	s->host = take(d, "host");
-	s->path = take(d, "path");
-	s->from_reference = take(d, "from_reference");
-	s->owner = take(d, "owner");
-	s->group = take(d, "group");
-	s->mode = (unsigned)strtoul(doc_get_str(d, "mode", "0"), NULL, 8) & 07777u;
-	s->remove = doc_get_bool(d, "remove", false);
-	s->secret = doc_get_bool(d, "secret", false);
-	snprintf(s->salt, sizeof s->salt, "%s", doc_get_str(d, "salt", ""));
-	s->timeout_ms = doc_get_int(d, "timeout_ms", 0);
-	s->expect_exit = (int)(doc_get_int(d, "expect", 0) & 0xFF);
-	take_strs(&s->argv, doc_get(d, "argv"));
+	fields_from_doc(plan_step_fields, s, d);
 	if (!content)
 		return 0;
 	if (!doc_str(content) || base64_decode(&b, doc_str(content), doc_str_len(content), e)) {
@@ -158,22 +128,11 @@ static int take_step(struct step *s, const struct doc *d, struct err *e)
 /* True if the step has all that is needed to apply it. */
 static bool step_is_complete(const struct step *s)
 {
-	switch (s->kind) {
-	case STEP_FILE:
-		return s->host && s->path &&
-		       (s->remove ? !s->content && !s->owner && !s->group
-				  : s->content && s->owner && s->group);
-	case STEP_REFERENCE:
-		return !s->host && s->path && !s->content == s->remove;
-	case STEP_COMMAND:
-	case STEP_PACKAGE:
-		return s->host && s->argv.n && s->timeout_ms > 0;
-	case STEP_SERVICE:
-		return s->host && s->argv.n == 2 && s->timeout_ms > 0;
-	case STEP_KIND_COUNT:
-		break;
-	}
-	return false;
+	bool writes = (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE)) && !step_removes(s);
+
+	return s->kind && s->verb && s->object && writes == (s->content != NULL) &&
+	       step_is(s, KIND_COMMAND) == (s->argv.n > 0) &&
+	       (step_is(s, KIND_REFERENCE) ? !s->host : s->host && s->timeout_ms > 0);
 }
 
 static int take_steps(
@@ -219,7 +178,6 @@ static int take_plan(struct proposal *p, const struct doc *d, struct err *e)
 {
 	if (doc_get_int(d, "v", 0) != PLAN_VERSION)
 		return err_set(e, ERR_INPUT, PLAN " is not of version %d", PLAN_VERSION);
-	p->personal = str_eq(doc_get_str(d, "identity", NULL), "personal");
 	if (take_steps(&p->steps, &p->step_count, &p->step_cap, doc_get(d, "steps"), e) ||
 		take_steps(&p->rollback, &p->rollback_count, &p->rollback_cap,
 			doc_get(d, "rollback"), e) ||

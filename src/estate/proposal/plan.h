@@ -2,10 +2,8 @@
  * The plan is what a proposal would do, as canonical bytes. An approval binds these bytes, and
  * nothing else is applied. Title, reason, runbook, id and expiry are not part of it.
  *
- * It is JSON with sorted keys and no blanks: {"hosts":[..],"identity":"apply","rollback":[..],
- * "steps":[..],"v":1,"verify":[..]}. Depending on its kind, a step has "kind", "host", "path",
- * "content" (base64), "from_reference", "remove", "secret", "salt", "owner", "group", "mode" (octal
- * text), "argv", "timeout_ms" and "expect".
+ * It is JSON with sorted keys and no blanks: {"hosts":[..],"rollback":[..],"steps":[..],"v":2,
+ * "verify":[..]}. A step has the members of struct step that are set; its content is in base64.
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_PLAN_H
 #define OPSDECK_ESTATE_PROPOSAL_PLAN_H
@@ -17,11 +15,11 @@
 
 struct buf;
 
-#define PLAN_VERSION 1
+#define PLAN_VERSION 2
 
 /* Steps with from_reference must have their content by now. */
 void plan_encode(struct buf *out, const struct proposal *p);
-/* Read hosts, identity, steps, verify and rollback. ERR_INPUT if encoding them again gives other
+/* Read hosts, steps, verify and rollback. ERR_INPUT if encoding them again gives other
  * bytes. Caller finishes with proposal_finish. After a failure *out is empty. */
 int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e) WARN_UNUSED;
 

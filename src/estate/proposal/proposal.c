@@ -16,13 +16,13 @@
 #include "codec/json.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
-#include "model/fleet/package.h"
 
 #define TIMEOUT_MAX_S 3600
+#define WORD_MAX 1024 /* bytes of an object or a value */
 
 struct proposal_reader {
 	struct load l;
-	bool stored;	/* secret contents are replaced by their hash */
+	const struct catalogue *catalogue;
 	size_t content; /* bytes so far, in all steps */
 };
 
@@ -64,17 +64,6 @@ int proposal_read_hosts(
 	return load_names(l, d, what, many ? "hosts" : "host", true, hosts);
 }
 
-static int read_size(
-	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
-{
-	int64_t bytes = doc_get_int(d, "content_bytes", -1);
-
-	if (bytes < 0 || bytes > (int64_t)PROPOSAL_CONTENT_MAX)
-		return load_err(&r->l, d, "%s has a damaged size", what);
-	s->content_len = (size_t)bytes;
-	return 0;
-}
-
 static int decode_base64(
 	struct proposal_reader *r, const struct doc *v, const char *what, struct step *s)
 {
@@ -98,8 +87,7 @@ static int decode_base64(
 static int read_content(
 	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
 {
-	static const char *const ways[] = {
-		"content", "content_base64", "from_reference", "content_bytes", "remove"};
+	static const char *const ways[] = {"content", "content_base64", "from_reference"};
 	struct load_text ref = {.key = "from_reference",
 		.required = true,
 		.max = 1024,
@@ -110,12 +98,12 @@ static int read_content(
 
 	for (size_t i = 0; i < sizeof ways / sizeof *ways; i++)
 		found += doc_get(d, ways[i]) != NULL;
-	if (found != 1)
-		return load_err(&r->l, d, "%s must have exactly one of %s", what,
-			s->kind == STEP_FILE ? "content, content_base64, from_reference and absent"
-					     : "content, content_base64 and remove");
-	if (doc_get(d, "content_bytes"))
-		return read_size(r, d, what, s);
+	if (found && step_removes(s))
+		return load_err(&r->l, d, "%s removes the file: leave its content out", what);
+	if (found != 1 && !step_removes(s))
+		return load_err(&r->l, d, "%s must have `do: remove`, or exactly one of %s", what,
+			step_is(s, KIND_FILE) ? "content, content_base64 and from_reference"
+					      : "content and content_base64");
 	if (doc_get(d, "content_base64")) {
 		if (decode_base64(r, doc_get(d, "content_base64"), what, s))
 			return -1;
@@ -144,122 +132,113 @@ static int count_content(struct proposal_reader *r, const struct doc *d, size_t 
 		PROPOSAL_CONTENT_MAX / 1024);
 }
 
-static int read_file(
-	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+static int read_verb(struct proposal_reader *r, const struct doc *d, const char *what,
+	const char *const *verbs, const char *usual, struct step *s)
 {
-	static const char *const keys[] = {"file", "host", "hosts", "content", "content_base64",
-		"from_reference", "owner", "group", "mode", "secret", NULL};
-	static const char *const absent_keys[] = {
-		"file", "host", "hosts", "absent", "secret", NULL};
-	/* Older stores also have content_sha256, which is ignored. */
-	static const char *const stored_keys[] = {"file", "host", "hosts", "content",
-		"content_base64", "from_reference", "owner", "group", "mode", "secret",
-		"content_sha256", "content_bytes", NULL};
-	struct load_text path = {.key = "file",
-		.required = true,
-		.max = 1024,
-		.ok = proposal_path_ok,
-		.want = "a clean absolute path of printable ASCII"};
+	CLEANUP(buf_finish) struct buf all = {0};
+	int verb = -1;
 
-	if (doc_get(d, "absent")) {
-		if (doc_only_keys(d, r->l.name, what, absent_keys, r->l.e) ||
-			load_text(&r->l, d, what, &path, &s->path) ||
-			load_bool(&r->l, d, what, "secret", &s->secret) ||
-			load_bool(&r->l, d, what, "absent", &s->remove))
-			return -1;
-		return s->remove ? 0
-				 : load_err(&r->l, doc_get(d, "absent"),
-					   "absent in %s can only be true: leave it out", what);
-	}
-	if (doc_only_keys(d, r->l.name, what, r->stored ? stored_keys : keys, r->l.e) ||
-		load_text(&r->l, d, what, &path, &s->path) ||
-		load_ownership(&r->l, d, what, &s->owner, &s->group, &s->mode) ||
-		load_bool(&r->l, d, what, "secret", &s->secret))
+	if (load_choice(&r->l, d, what, "do", verbs, &verb))
 		return -1;
-	return read_content(r, d, what, s);
+	s->verb = xstrdup(verb < 0 ? usual : verbs[verb]);
+	if (s->verb)
+		return 0;
+	for (size_t i = 0; verbs[i]; i++)
+		buf_addf(&all, "%s%s", i ? ", " : "", verbs[i]);
+	return load_err(&r->l, d, "%s has no `do`: add one of %s", what, buf_str(&all));
 }
 
 static int read_reference(
 	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
 {
-	static const char *const keys[] = {
-		"reference", "content", "content_base64", "remove", NULL};
+	static const char *const keys[] = {"reference", "do", "content", "content_base64", NULL};
+	static const char *const verbs[] = {"write", "remove", NULL};
 	struct load_text path = {.key = "reference",
 		.required = true,
 		.max = 1024,
 		.ok = is_repo_path,
 		.want = "a clean path in the ops repo (not .git, not changes/) of printable ASCII"};
 
+	s->kind = xstrdup(KIND_REFERENCE);
 	if (doc_only_keys(d, r->l.name, what, keys, r->l.e) ||
-		load_text(&r->l, d, what, &path, &s->path) ||
-		load_bool(&r->l, d, what, "remove", &s->remove) || read_content(r, d, what, s))
+		load_text(&r->l, d, what, &path, &s->object) ||
+		read_verb(r, d, what, verbs, verbs[0], s))
 		return -1;
-	if (doc_get(d, "remove") && !s->remove)
-		return load_err(&r->l, doc_get(d, "remove"),
-			"remove in %s can only be true: leave it out", what);
-	return 0;
+	return read_content(r, d, what, s);
 }
 
-static int read_command(
-	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+/* A text, a number, or a list of texts, which is joined by commas. NULL for anything else. Heap. */
+static char *word_of(const struct doc *v)
 {
-	static const char *const keys[] = {"command", "host", "hosts", "timeout", "expect", NULL};
-	int64_t expect = 0;
+	CLEANUP(strs_finish) struct strs items = {0};
 
-	if (doc_only_keys(d, r->l.name, what, keys, r->l.e) ||
-		load_argv(&r->l, d, what, "command", &s->argv) ||
-		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms) ||
-		load_int(&r->l, d, what, "expect", 0, 255, &expect))
-		return -1;
-	s->expect_exit = (int)expect;
-	return 0;
+	if (doc_str(v))
+		return strlen(doc_str(v)) == doc_str_len(v) ? xstrdup(doc_str(v)) : NULL;
+	if (doc_kind(v) == DOC_INT)
+		return xasprintf("%lld", (long long)doc_int(v));
+	if (!doc_strs(&items, v) || !items.n || *items.v[0] == '/')
+		return NULL;
+	return strs_join(&items, ",");
 }
 
-static int read_service(
-	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+/* `word` is the value of `key`, and may be NULL. */
+static int check_word(struct proposal_reader *r, const struct doc *d, const char *what,
+	const char *key, const struct step_param *type, const char *word)
 {
-	static const char *const keys[] = {"service", "do", "host", "hosts", "timeout", NULL};
-	static const char *const verbs[] = {"restart", "reload", NULL};
-	char *name = NULL;
-	int verb = -1;
-
-	if (doc_only_keys(d, r->l.name, what, keys, r->l.e) ||
-		load_unit(&r->l, d, what, "service", &name))
-		return -1;
-	strs_take(&s->argv, name);
-	if (load_choice(&r->l, d, what, "do", verbs, &verb) ||
-		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms))
-		return -1;
-	if (verb < 0)
-		return load_err(
-			&r->l, d, "%s has no do: add \"do: restart\" or \"do: reload\"", what);
-	strs_add(&s->argv, verbs[verb]);
-	return 0;
+	if (word && strlen(word) <= WORD_MAX && step_param_accepts(type, word))
+		return 0;
+	return load_err(&r->l, load_place(d, key), "%s in %s must be %s%s", key, what, type->help,
+		word && *word == '/' ? ", of printable ASCII without blanks, . and .." : "");
 }
 
-static int read_package(
-	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
+static int read_params(struct proposal_reader *r, const struct doc *d, const char *what,
+	const struct step_kind *k, struct step *s)
 {
-	static const char *const keys[] = {"package", "version", "host", "hosts", "timeout", NULL};
-	static const struct load_text words[] = {
-		{"package", true, PACKAGE_WORD_MAX, .ok = package_is_name, .want = PACKAGE_WANT},
-		{"version", false, PACKAGE_WORD_MAX, .ok = package_is_version,
-			.want = "a version in quotes, like \"1.22.1-9\""},
-	};
+	for (const struct step_param *p = k->params; p < k->params + k->param_count; p++) {
+		CLEANUP_FREE char *word = word_of(doc_get(d, p->name));
 
-	if (doc_only_keys(d, r->l.name, what, keys, r->l.e))
-		return -1;
-	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-		char *word = NULL;
-
-		if (load_text(&r->l, d, what, &words[i], &word))
+		if (!doc_get(d, p->name))
+			continue;
+		if (check_word(r, d, what, p->name, p, word))
 			return -1;
-		if (word)
-			strs_take(&s->argv, word);
+		if (step_removes(s))
+			return load_err(
+				&r->l, d, "%s removes the file: leave %s out", what, p->name);
+		strmap_set(&s->params, p->name, word);
 	}
-	s->timeout_ms = PROPOSAL_PACKAGE_TIMEOUT_MS;
-	/* A short timeout would interrupt dpkg. */
-	return load_duration(&r->l, d, what, "timeout", 120, TIMEOUT_MAX_S, &s->timeout_ms);
+	return 0;
+}
+
+static int check_keys(
+	struct proposal_reader *r, const struct doc *d, const char *what, const struct step_kind *k)
+{
+	CLEANUP(strs_finish) struct strs keys = {0};
+
+	strs_add(&keys, k->name);
+	strs_split(&keys, "do host hosts timeout", ' ');
+	if (str_eq(k->name, KIND_FILE))
+		strs_split(&keys, "content content_base64 from_reference secret", ' ');
+	for (size_t i = 0; i < k->param_count; i++)
+		strs_add(&keys, k->params[i].name);
+	return doc_only_keys(d, r->l.name, what, (const char *const *)keys.v, r->l.e);
+}
+
+static int read_host_step(struct proposal_reader *r, const struct doc *d, const char *what,
+	const struct step_kind *k, struct step *s)
+{
+	s->kind = xstrdup(k->name);
+	s->timeout_ms = k->timeout_ms;
+	if (check_keys(r, d, what, k) ||
+		(step_is(s, KIND_COMMAND) && load_argv(&r->l, d, what, k->name, &s->argv)))
+		return -1;
+	s->object = s->argv.n ? xstrdup(s->argv.v[0]) : word_of(doc_get(d, k->name));
+	if (check_word(r, d, what, k->name, &k->object, s->object) ||
+		read_verb(r, d, what, (const char *const *)k->verbs.v, k->default_verb, s) ||
+		read_params(r, d, what, k, s) ||
+		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms) ||
+		load_bool(&r->l, d, what, "secret", &s->secret))
+		return -1;
+	return step_is(s, KIND_FILE) ? read_content(r, d, what, s) : 0;
 }
 
 static int too_many(struct proposal_reader *r, const struct doc *d)
@@ -267,24 +246,43 @@ static int too_many(struct proposal_reader *r, const struct doc *d)
 	return load_err(&r->l, d, "more than %d steps (one for each host)", PROPOSAL_STEPS_MAX);
 }
 
-/* Find the kind by the key that names it. */
-static int read_kind(
-	struct proposal_reader *r, const struct doc *d, const char *what, enum step_kind *kind)
+static bool has_param(const struct step_kind *k, const char *name)
 {
-	int count = 0;
+	for (size_t i = 0; i < k->param_count; i++)
+		if (str_eq(k->params[i].name, name))
+			return true;
+	return false;
+}
+
+/* A key that names a kind can also be a param of another kind in the step. */
+static bool names_kind(const struct catalogue *c, const struct doc *d, const struct step_kind *k)
+{
+	for (size_t i = 0; i < c->kind_count; i++)
+		if (doc_get(d, c->kinds[i].name) && has_param(&c->kinds[i], k->name))
+			return false;
+	return doc_get(d, k->name);
+}
+
+/* Find the kind by the key that names it. *kind stays NULL for a reference. */
+static int read_kind(struct proposal_reader *r, const struct doc *d, const char *what,
+	const struct step_kind **kind)
+{
+	const struct catalogue *c = r->catalogue;
+	CLEANUP(buf_finish) struct buf all = {0};
+	int count = doc_get(d, KIND_REFERENCE) != NULL;
 
 	if (doc_kind(d) != DOC_MAP)
 		return load_err(&r->l, d, "%s must be a map", what);
-	for (int k = 0; k < STEP_KIND_COUNT; k++) {
-		if (doc_get(d, step_kind_name((enum step_kind)k))) {
-			*kind = (enum step_kind)k;
+	for (const struct step_kind *k = c->kinds; k < c->kinds + c->kind_count; k++) {
+		buf_addf(&all, "%s, ", k->name);
+		if (names_kind(c, d, k)) {
+			*kind = k;
 			count++;
 		}
 	}
 	if (count != 1)
-		return load_err(&r->l, d,
-			"%s must have exactly one of file, reference, command, service and package",
-			what);
+		return load_err(&r->l, d, "%s must have exactly one of these kinds: %sreference",
+			what, buf_str(&all));
 	return 0;
 }
 
@@ -292,15 +290,7 @@ static int read_kind(
 static int read_step(struct proposal_reader *r, const struct doc *d, const char *what,
 	struct step **steps, size_t *count, size_t *cap)
 {
-	static int (*const readers[STEP_KIND_COUNT])(
-		struct proposal_reader *, const struct doc *, const char *, struct step *) = {
-		[STEP_FILE] = read_file,
-		[STEP_REFERENCE] = read_reference,
-		[STEP_COMMAND] = read_command,
-		[STEP_SERVICE] = read_service,
-		[STEP_PACKAGE] = read_package,
-	};
-	enum step_kind kind = STEP_FILE;
+	const struct step_kind *kind = NULL;
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	size_t i = 0;
 
@@ -312,11 +302,9 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 		if (*count >= PROPOSAL_STEPS_MAX)
 			return too_many(r, d);
 		s = ARR_ADD(*steps, *count, *cap);
-		s->kind = kind;
-		s->timeout_ms = PROPOSAL_TIMEOUT_MS;
-		if (readers[kind](r, d, what, s))
+		if (kind ? read_host_step(r, d, what, kind, s) : read_reference(r, d, what, s))
 			return -1;
-		if (!i && kind != STEP_REFERENCE && proposal_read_hosts(&r->l, d, what, &hosts))
+		if (!i && kind && proposal_read_hosts(&r->l, d, what, &hosts))
 			return -1;
 		if (count_content(r, d, s->content_len))
 			return -1;
@@ -410,10 +398,11 @@ static int refuse_duplicates(
 		for (size_t j = 0; j < i; j++) {
 			const struct step *a = &p->steps[i], *b = &p->steps[j];
 
-			if (a->path && b->path && a->kind == b->kind && str_eq(a->path, b->path) &&
+			if ((a->content || a->from_reference || step_removes(a)) &&
+				step_is(b, a->kind) && str_eq(a->object, b->object) &&
 				str_eq(a->host, b->host))
 				return load_err(&r->l, load_place(top, "steps"),
-					"%.200s is changed by two steps: make it one", a->path);
+					"%.200s is changed by two steps: make it one", a->object);
 		}
 	}
 	return 0;
@@ -439,13 +428,6 @@ void proposal_collect_hosts(struct proposal *p)
 	for (size_t i = 0; i < p->verify_count; i++)
 		add_host(&p->hosts, p->verify[i].host);
 	strs_sort(&p->hosts);
-}
-
-static const char *const identities[] = {[false] = "apply", [true] = "personal", NULL};
-
-const char *proposal_identity(const struct proposal *p)
-{
-	return identities[p->personal];
 }
 
 static int read_prose(struct proposal_reader *r, const struct doc *top, struct proposal *p)
@@ -475,12 +457,10 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 
 static int read_top(struct proposal_reader *r, const struct doc *top, struct proposal *p)
 {
-	static const char *const keys[] = {"title", "reason", "runbook", "expires", "identity",
-		"steps", "verify", "rollback", "what_changed", NULL};
-	int identity = 0;
+	static const char *const keys[] = {"title", "reason", "runbook", "expires", "steps",
+		"verify", "rollback", "what_changed", NULL};
 
 	if (doc_only_keys(top, r->l.name, "the proposal", keys, r->l.e) || read_prose(r, top, p) ||
-		load_choice(&r->l, top, "the proposal", "identity", identities, &identity) ||
 		read_list(r, top, "steps", p) || read_list(r, top, "verify", p) ||
 		read_list(r, top, "rollback", p))
 		return -1;
@@ -489,15 +469,14 @@ static int read_top(struct proposal_reader *r, const struct doc *top, struct pro
 			"the proposal has no steps: it would change nothing");
 	if (refuse_duplicates(r, top, p))
 		return -1;
-	p->personal = identity;
 	proposal_collect_hosts(p);
 	return 0;
 }
 
-int proposal_from_doc(
-	struct proposal *out, const struct doc *d, const char *name, bool stored, struct err *e)
+int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name,
+	const struct catalogue *c, struct err *e)
 {
-	struct proposal_reader r = {.l = {.name = name, .e = e}, .stored = stored};
+	struct proposal_reader r = {.l = {.name = name, .e = e}, .catalogue = c};
 
 	*out = (struct proposal){0};
 	if (!read_top(&r, d, out))
@@ -529,7 +508,8 @@ int proposal_parse(struct doc **out, const char *text, size_t n, const char *nam
 				: yaml_read(out, text, n, name, e);
 }
 
-int proposal_read(struct proposal *out, const char *text, size_t n, const char *name, struct err *e)
+int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,
+	const struct catalogue *c, struct err *e)
 {
 	struct doc *d = NULL;
 	int rc;
@@ -537,7 +517,7 @@ int proposal_read(struct proposal *out, const char *text, size_t n, const char *
 	*out = (struct proposal){0};
 	if (proposal_parse(&d, text, n, name, e))
 		return -1;
-	rc = proposal_from_doc(out, d, name, false, e);
+	rc = proposal_from_doc(out, d, name, c, e);
 	doc_free(d);
 	return rc;
 }

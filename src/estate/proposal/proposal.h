@@ -1,6 +1,6 @@
 /*
- * src/estate/proposal/ decides what a proposal may say; read plan.h next, and review.h, for the
- * hashes of its plan and of a review. This reads a proposal as an agent sends it, in YAML or JSON.
+ * src/estate/proposal/ decides what a proposal may say; read plan.h, review.h and job.h next,
+ * for what becomes of it. This reads a proposal as an agent sends it, in YAML or JSON.
  * Trusts nothing in it. Neither policy nor the state of a host matters here:
  * change/policy/policy.h judges that.
  *
@@ -10,12 +10,10 @@
  *   runbook: sudoers                                  optional, a name below runbooks/
  *   expires: 1h                                       optional, 1m to 7d
  *   steps:                                            1 to 64, counting each host
- *     - {file: /etc/x, host: web1, content: "...", owner: root, group: root, mode: "0440"}
- *     - {file: /etc/y, host: web1, absent: true}
+ *     - {KIND: OBJECT, do: VERB, host: web1, timeout: 30s, PARAM: VALUE}    see steps/
+ *     - {file: /etc/x, host: web1, content: "...", mode: "0440"}
+ *     - {command: [/usr/bin/x, -y], host: web1}
  *     - {reference: refs/web1/ports, content: "..."}
- *     - {command: [/usr/bin/x, -y], host: web1, timeout: 30s, expect: 0}
- *     - {service: nginx.service, do: restart, host: web1}
- *     - {package: nginx, host: web1, version: "1.22.1-9", timeout: 10m}
  *   verify:
  *     - {check: sudoers, host: web1}
  *     - {command: [/usr/sbin/nginx, -t], host: web1, timeout: 30s}
@@ -23,7 +21,7 @@
  *
  * `hosts: [a, b]` in place of `host: a` makes one step for each host. In place of `content`, a step
  * may have `content_base64`; a file also `from_reference: refs/web1/x/etc/x`, which the server
- * replaces with the accepted commit's bytes; a reference also `remove: true`. `secret: true` hides
+ * replaces with the accepted commit's bytes; with `do: remove` it has none. `secret: true` hides
  * a file's content.
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
@@ -42,12 +40,10 @@ struct doc;
 struct finding;
 struct load;
 
-#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000)  /* of a step that names none */
+#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000)  /* of a verify entry that names none */
 #define PROPOSAL_TITLE_MAX 200			  /* bytes */
 #define PROPOSAL_STEPS_MAX 64			  /* steps, verify and rollback each */
 #define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
-
-#define PROPOSAL_PACKAGE_TIMEOUT_MS ((int64_t)600 * 1000) /* of a package step that names none */
 
 /* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. ERR_LIMIT if
  * the text is too large, ERR_INPUT if it is neither. After a failure there is nothing to free. */
@@ -59,18 +55,13 @@ int proposal_read_hosts(const struct load *l, const struct doc *d, const char *w
 /* True if a file step may name this path: absolute, clean, printable ASCII without blanks. */
 bool proposal_path_ok(const char *path);
 
-/* Caller finishes with proposal_finish; on failure *out is empty. */
+/* Read the proposal with the kinds of this catalogue. Caller finishes with proposal_finish; on
+ * failure *out is empty. */
 int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,
-	struct err *e) WARN_UNUSED;
-
-/*
- * The same from a parsed document. With `stored`, it may come from proposal_to_doc with hidden
- * secrets: their steps have content_len, but no content. The caller finishes *out; after a failure
- * it is empty.
- */
-int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name, bool stored,
-	struct err *e) WARN_UNUSED;
-
+	const struct catalogue *c, struct err *e) WARN_UNUSED;
+/* The same from a parsed document. */
+int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name,
+	const struct catalogue *c, struct err *e) WARN_UNUSED;
 /* hide_secrets: write only the size of secret contents. Caller frees. */
 struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
 /* True if such a document verifies the finding, changes its reference, or changes a file, unit or
@@ -81,11 +72,9 @@ bool proposal_concerns(const struct doc *source, const struct finding *f, const 
 void proposal_collect_hosts(struct proposal *p);
 /* Add the hosts of steps and rollback that `out` does not have yet. */
 void proposal_changed_hosts(struct strs *out, const struct proposal *p);
-/* "apply" or "personal". */
-const char *proposal_identity(const struct proposal *p);
 
-/* Check that the fleet has the hosts, checks, services and paths, and that they may be changed.
- * ERR_INPUT names the step. With c == NULL, checks are not looked up. */
+/* Check that the fleet has the hosts and checks, and that the steps are possible there. ERR_INPUT
+ * names the step. */
 int proposal_check(const struct proposal *p, const struct fleet *f, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
 

@@ -8,72 +8,70 @@
 #include "estate/fleet/fit.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
+#include "estate/runner/boundary.h"
+#include "estate/runner/runner.h"
+#include "estate/sudo/sudoers.h"
 
 static int no_host(const char *what, const char *host, struct err *e)
 {
 	return err_set(e, ERR_INPUT, "%s: there is no host \"%.64s\" in fleet.yml", what, host);
 }
 
-/* While a file is applied, .NAME.opsdeck and .NAME.was exist beside it. tar would take a name with
- * a leading dash for an option. */
-static bool name_is_reserved(const char *path)
+/* sudo applies the last rule that matches, so what it reads after opsdeck's own file could revoke
+ * the rights of its logins. */
+static int check_sudoers(const struct step *s, struct err *e)
 {
-	const char *name = path_base(path);
+	const char *name = path_base(s->object), *own = path_base(SUDOERS_FILE);
 
-	return *name == '-' ||
-	       (*name == '.' && (str_ends(name, ".opsdeck") || str_ends(name, ".was")));
+	if (str_eq(s->object, "/etc/sudoers") && !(s->content && sudoers_drop_ins_last(s->content)))
+		return err_set(e, ERR_INPUT,
+			"it must end with `@includedir /etc/sudoers.d`: rules after that could "
+			"revoke the rights of opsdeck's logins");
+	if (!s->content || !str_starts(s->object, "/etc/sudoers.d/"))
+		return 0;
+	if (strpbrk(s->object + strlen("/etc/sudoers.d/"), ".~/"))
+		return err_set(e, ERR_INPUT, "sudo ignores drop-ins with `.` or `~` in their name");
+	if (strcmp(name, own) > 0)
+		return err_set(e, ERR_INPUT,
+			"it would be read after %s, and could revoke the rights of opsdeck's "
+			"logins: give it a name that sorts before",
+			own);
+	return 0;
 }
 
-static int check_file(const struct step *s, const struct host *h, const char *what, struct err *e)
+/* The boundary on a host must be the one that git has afterwards. */
+static int check_boundary_file(
+	const struct proposal *p, const struct step *s, const struct host *h, struct err *e)
 {
-	const struct managed *m = host_managed(h, s->path);
+	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+	const char *in_git = h->boundary;
 
-	if (name_is_reserved(s->path))
-		return err_set(e, ERR_INPUT,
-			"%s: %.300s: names like .x.was, .x.opsdeck and -x cannot be applied", what,
-			s->path);
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_is(&p->steps[i], KIND_REFERENCE) && str_eq(p->steps[i].object, path))
+			in_git = p->steps[i].content;
+	if (s->content && str_eq(s->content, in_git) && s->content_len == strlen(in_git) &&
+		!s->params.keys.n)
+		return 0;
+	return err_set(e, ERR_INPUT, "it is a copy of %s: change that reference instead", path);
+}
+
+static int check_file(
+	const struct proposal *p, const struct step *s, const struct host *h, struct err *e)
+{
+	bool is_secret = strs_has(&h->secret_files, s->object);
+
 	/* The operator must be able to read what is approved. */
-	if (s->secret && !(m && m->secret))
+	if (s->secret && !is_secret)
 		return err_set(e, ERR_INPUT,
-			"%s: %.300s is not managed as secret on %s: leave `secret` out", what,
-			s->path, h->name);
-	if (m && m->secret && !s->secret)
-		return err_set(e, ERR_INPUT, "%s: %.300s is secret on %s: add `secret: true`", what,
-			s->path, h->name);
-	if (host_in_scratch_dir(h, s->path))
-		return 0;
-	if (!m && s->remove && host_managed_folder(h, s->path))
-		return 0;
-	if (!m)
-		return err_set(e, ERR_INPUT,
-			"%s: %s does not manage %.300s: name it%s under `managed` of the host in "
-			"fleet.yml, and `opsdeck repo accept` that commit",
-			what, h->name, s->path, s->remove ? ", or its folder as FOLDER/*," : "");
-	/* The host's sudoers line allows only this owner and mode. */
-	if (!s->remove &&
-		(!str_eq(m->owner, s->owner) || !str_eq(m->group, s->group) || m->mode != s->mode))
-		return err_set(e, ERR_INPUT,
-			"%s: %.300s on %s is managed as owner %s, group %s, mode \"%04o\"; the "
-			"step "
-			"says %s, %s, \"%04o\"",
-			what, s->path, h->name, m->owner, m->group, m->mode, s->owner, s->group,
-			s->mode);
-	return 0;
-}
-
-static int check_service(
-	const struct step *s, const struct host *h, const char *what, struct err *e)
-{
-	const struct managed_service *m = host_service(h, s->argv.n ? s->argv.v[0] : NULL);
-	bool restart = s->argv.n > 1 && str_eq(s->argv.v[1], "restart");
-
-	if (s->argv.n != 2 || !m || !(restart ? m->restart : m->reload))
-		return err_set(e, ERR_INPUT,
-			"%s: %s may not %s %.100s: name it under `services` of the host in "
-			"fleet.yml, and `opsdeck repo accept` that commit",
-			what, h->name, s->argv.n > 1 ? s->argv.v[1] : "touch",
-			s->argv.n ? s->argv.v[0] : "");
-	return 0;
+			"it is not among the secret_files of %s: leave `secret` out", h->name);
+	if (is_secret && !s->secret)
+		return err_set(e, ERR_INPUT, "it is secret on %s: add `secret: true`", h->name);
+	if (str_eq(s->object, RUNNER_BOUNDARY))
+		return check_boundary_file(p, s, h, e);
+	if (str_eq(s->object, SUDOERS_FILE) || str_starts(s->object, RUNNER_DIR "/") ||
+		str_starts(s->object, "/var/lib/opsdeck-host/"))
+		return err_set(e, ERR_INPUT, "only `opsdeck host enrol` changes it");
+	return check_sudoers(s, e);
 }
 
 /* `reference` must have the form refs/HOST/CHECK/PATH. */
@@ -82,50 +80,43 @@ static bool is_own_reference(const struct step *s, const char *reference)
 	const char *host = strchr(reference, '/') + 1, *check = strchr(host, '/');
 
 	return str_starts(host, s->host) && host + strlen(s->host) == check &&
-	       str_eq(strchr(check + 1, '/'), s->path);
+	       str_eq(strchr(check + 1, '/'), s->object);
 }
 
 /* Everybody can read the review, which shows the references that a step copies or replaces. */
 static int check_reference(
 	const struct step *s, const struct fleet *f, const char *what, struct err *e)
 {
-	const char *path = s->kind == STEP_REFERENCE ? s->path : s->from_reference;
+	const char *path = step_is(s, KIND_REFERENCE) ? s->object : s->from_reference;
 
 	if (!path || !fleet_reference_is_secret(f, path) ||
-		(s->kind == STEP_FILE && is_own_reference(s, path)))
+		(step_is(s, KIND_FILE) && is_own_reference(s, path)))
 		return 0;
 	return err_set(
 		e, ERR_REFUSED, "%s: %.300s is secret: a proposal can only restore it", what, path);
 }
 
-static int check_step(const struct step *s, const struct fleet *f, const char *what, struct err *e)
+static int check_step(const struct proposal *p, const struct step *s, const struct fleet *f,
+	const struct catalogue *c, const char *what, struct err *e)
 {
-	const struct host *h;
+	const struct host *h = fleet_host(f, s->host);
 
 	if (check_reference(s, f, what, e))
 		return -1;
-	if (s->kind == STEP_REFERENCE)
-		return 0;
-	h = fleet_host(f, s->host);
+	if (step_is(s, KIND_REFERENCE))
+		return s->content && str_starts(s->object, BOUNDARY_FOLDER)
+			       ? boundary_check(s->content, s->content_len, s->object, c, e)
+			       : 0;
 	if (!h)
 		return no_host(what, s->host ? s->host : "", e);
-	switch (s->kind) {
-	case STEP_FILE:
-		return check_file(s, h, what, e);
-	case STEP_SERVICE:
-		return check_service(s, h, what, e);
-	case STEP_PACKAGE:
-		if (!strs_has(&h->packages, s->argv.v[0]))
-			return err_set(e, ERR_INPUT,
-				"%s: %s may not upgrade %s: name it under `packages` of the host "
-				"in fleet.yml, and `opsdeck repo accept` that commit",
-				what, h->name, s->argv.v[0]);
-		break;
-	case STEP_COMMAND: /* the host's sudoers decide what may run: change/policy/policy.c */
-	case STEP_REFERENCE:
-	case STEP_KIND_COUNT:
-		break;
-	}
+	if (!catalogue_kind(c, s->kind))
+		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->kind);
+	if (!host_has_runner(h))
+		return err_set(e, ERR_INPUT,
+			"%s: %s is only watched: to allow changes, run `opsdeck host enrol %s`",
+			what, h->name, h->name);
+	if (step_is(s, KIND_FILE) && check_file(p, s, h, e))
+		return err_prefix(e, "%s: %.300s", what, s->object);
 	return 0;
 }
 
@@ -135,7 +126,7 @@ static int check_not_replaced(const struct proposal *p, const char *check, struc
 	CLEANUP_FREE char *folder = xasprintf("checks/%s/", check);
 
 	for (size_t i = 0; i < p->step_count; i++)
-		if (p->steps[i].kind == STEP_REFERENCE && str_starts(p->steps[i].path, folder))
+		if (step_is(&p->steps[i], KIND_REFERENCE) && str_starts(p->steps[i].object, folder))
 			return err_set(e, ERR_INPUT,
 				"the check %s cannot verify a proposal that changes it: "
 				"propose step %zu by itself first",
@@ -150,7 +141,7 @@ static int check_verify(const struct proposal *p, const struct verify *v, const 
 
 	if (!h)
 		return no_host(what, v->host ? v->host : "", e);
-	if (v->kind != VERIFY_CHECK || !c)
+	if (v->kind != VERIFY_CHECK)
 		return 0;
 	if (!check_not_replaced(p, v->check, e) && !fleet_fit_verify(h, c, v->check, e))
 		return 0;
@@ -162,25 +153,9 @@ static int check_note(
 {
 	CLEANUP(note_finish) struct note n = {0};
 
-	if (s->kind != STEP_REFERENCE || !s->content || !note_is_path(s->path))
+	if (!step_is(s, KIND_REFERENCE) || !s->content || !note_is_path(s->object))
 		return 0;
-	return note_read(&n, s->content, s->path, e) ? -1 : note_check_names(&n, f, c, e);
-}
-
-static int check_personal(const struct proposal *p, const struct fleet *f, struct err *e)
-{
-	CLEANUP(strs_finish) struct strs hosts = {0};
-
-	proposal_changed_hosts(&hosts, p);
-	if (!hosts.n)
-		return err_set(e, ERR_INPUT, "no step runs on a host: leave `identity` out");
-	for (size_t i = 0; i < hosts.n; i++)
-		if (fleet_host(f, hosts.v[i])->transport != TRANSPORT_SSH)
-			return err_set(e, ERR_INPUT,
-				"%s is not reached by SSH, so it has no personal login: leave "
-				"`identity` out",
-				hosts.v[i]);
-	return 0;
+	return note_read(&n, s->content, s->object, e) ? -1 : note_check_names(&n, f, c, e);
 }
 
 int proposal_check(
@@ -192,7 +167,7 @@ int proposal_check(
 		return err_set(e, ERR_INPUT, "a proposal has 1 to %d steps", PROPOSAL_STEPS_MAX);
 	for (size_t i = 0; i < p->step_count; i++) {
 		snprintf(what, sizeof what, "step %zu", i + 1);
-		if (check_step(&p->steps[i], f, what, e) || check_note(&p->steps[i], f, c, e))
+		if (check_step(p, &p->steps[i], f, c, what, e) || check_note(&p->steps[i], f, c, e))
 			return -1;
 	}
 	for (size_t i = 0; i < p->verify_count; i++) {
@@ -204,13 +179,11 @@ int proposal_check(
 		const struct step *s = &p->rollback[i];
 
 		snprintf(what, sizeof what, "rollback %zu", i + 1);
-		if (s->kind != STEP_COMMAND && s->kind != STEP_SERVICE)
+		if (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE))
 			return err_set(e, ERR_INPUT,
-				"%s: name only commands and services: files and packages are "
-				"restored without being named",
-				what);
-		if (check_step(&p->rollback[i], f, what, e))
+				"%s: leave it out: files are restored without being named", what);
+		if (check_step(p, s, f, c, what, e))
 			return -1;
 	}
-	return p->personal ? check_personal(p, f, e) : 0;
+	return 0;
 }

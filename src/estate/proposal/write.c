@@ -20,21 +20,13 @@ static bool is_text(const char *s, size_t n)
 	return true;
 }
 
-static void set_timeout(struct doc *d, int64_t ms)
-{
-	if (ms != PROPOSAL_TIMEOUT_MS)
-		doc_set_int(d, "timeout", ms / 1000);
-}
-
 static void set_content(struct doc *d, const struct step *s, bool hide)
 {
 	struct buf b = {.max = (size_t)-1};
 
-	if (s->remove) {
-		doc_set_bool(d, "remove", true);
-	} else if (s->from_reference) {
+	if (s->from_reference) {
 		doc_set_str(d, "from_reference", s->from_reference);
-	} else if (!s->content || (hide && s->secret)) {
+	} else if (hide && s->secret) {
 		doc_set_int(d, "content_bytes", (int64_t)s->content_len);
 	} else if (is_text(s->content, s->content_len)) {
 		doc_set(d, "content", doc_new_strn(s->content, s->content_len));
@@ -48,53 +40,24 @@ static void set_content(struct doc *d, const struct step *s, bool hide)
 static struct doc *step_doc(const struct step *s, bool hide_secrets)
 {
 	struct doc *d = doc_new_map();
-	char mode[8];
 
-	switch (s->kind) {
-	case STEP_FILE:
-		doc_set_str(d, "file", s->path);
+	if (s->argv.n)
+		doc_set_strs(d, s->kind, &s->argv);
+	else
+		doc_set_str(d, s->kind, s->object);
+	if (!s->argv.n && !s->content && !s->from_reference)
+		doc_set_str(d, "do", s->verb);
+	if (s->host)
 		doc_set_str(d, "host", s->host);
-		if (s->remove) {
-			doc_set_bool(d, "absent", true);
-			if (s->secret)
-				doc_set_bool(d, "secret", true);
-			break;
-		}
+	if (s->content || s->from_reference)
 		set_content(d, s, hide_secrets);
-		doc_set_str(d, "owner", s->owner);
-		doc_set_str(d, "group", s->group);
-		snprintf(mode, sizeof mode, "%04o", s->mode & 07777u);
-		doc_set_str(d, "mode", mode);
-		if (s->secret)
-			doc_set_bool(d, "secret", true);
-		break;
-	case STEP_REFERENCE:
-		doc_set_str(d, "reference", s->path);
-		set_content(d, s, hide_secrets);
-		break;
-	case STEP_COMMAND:
-		doc_set_strs(d, "command", &s->argv);
-		doc_set_str(d, "host", s->host);
-		set_timeout(d, s->timeout_ms);
-		if (s->expect_exit)
-			doc_set_int(d, "expect", s->expect_exit);
-		break;
-	case STEP_SERVICE:
-		doc_set_str(d, "service", s->argv.n ? s->argv.v[0] : "");
-		doc_set_str(d, "do", s->argv.n > 1 ? s->argv.v[1] : "");
-		doc_set_str(d, "host", s->host);
-		set_timeout(d, s->timeout_ms);
-		break;
-	case STEP_PACKAGE:
-		doc_set_str(d, "package", s->argv.v[0]);
-		if (s->argv.n > 1)
-			doc_set_str(d, "version", s->argv.v[1]);
-		doc_set_str(d, "host", s->host);
-		set_timeout(d, s->timeout_ms);
-		break;
-	case STEP_KIND_COUNT:
-		break;
-	}
+	for (size_t i = 0; i < s->params.keys.n; i++)
+		doc_set_str(d, s->params.keys.v[i], s->params.values.v[i]);
+	if (s->secret)
+		doc_set_bool(d, "secret", true);
+	if (s->host &&
+		(s->timeout_ms != PROPOSAL_TIMEOUT_MS || !(s->argv.n || step_is(s, KIND_FILE))))
+		doc_set_int(d, "timeout", s->timeout_ms / 1000);
 	return d;
 }
 
@@ -111,7 +74,8 @@ static struct doc *verify_doc(const struct verify *v)
 		break;
 	}
 	doc_set_str(d, "host", v->host);
-	set_timeout(d, v->timeout_ms);
+	if (v->timeout_ms != PROPOSAL_TIMEOUT_MS)
+		doc_set_int(d, "timeout", v->timeout_ms / 1000);
 	if (v->given.within_ms >= 0)
 		doc_set_int(d, "within", v->given.within_ms / 1000);
 	if (v->given.stays_ms >= 0)
@@ -130,8 +94,6 @@ struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets)
 		doc_set_str(d, "what_changed", p->what_changed);
 	if (p->runbook)
 		doc_set_str(d, "runbook", p->runbook);
-	if (p->personal)
-		doc_set_str(d, "identity", proposal_identity(p));
 	if (p->expires_in_ms)
 		doc_set_int(d, "expires", p->expires_in_ms / 1000);
 	for (size_t i = 0; i < p->step_count; i++)

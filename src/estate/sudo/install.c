@@ -6,6 +6,7 @@
 
 #include "base/buf.h"
 #include "base/hash.h"
+#include "estate/runner/runner.h"
 #include "estate/sudo/sudoers.h"
 
 static const char functions[] =
@@ -59,12 +60,27 @@ static int call_put(struct buf *out, const struct catalogue *c, const struct hos
 	return 0;
 }
 
+static bool gets_runner(const struct host *h)
+{
+	return host_has_runner(h) && !host_is_own_account(h);
+}
+
+/* The runner comes first: no sudoers line may name a file that is missing. */
+static int call_all(struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
+{
+	if (gets_runner(h))
+		runner_installer_call(out, h);
+	return host_uses_sudo(h) ? call_put(out, c, h, e) : 0;
+}
+
 int sudoers_installer(
 	struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
 {
 	buf_adds(out, "(\n");
 	define_put(out);
-	if (call_put(out, c, h, e))
+	if (gets_runner(h))
+		runner_installer_define(out, c);
+	if (call_all(out, c, h, e))
 		return -1;
 	buf_adds(out, "\n) </dev/null\n");
 	return 0;
@@ -75,22 +91,22 @@ int sudoers_installer_all(
 {
 	CLEANUP(buf_finish) struct buf names = {0};
 
-	buf_adds(out,
-		"#!/bin/sh\n"
-		"# Puts opsdeck's sudoers file in place. Read it, then run it as root on each "
-		"host:\n"
-		"#   sh SCRIPT HOST      checks the file with visudo and installs it\n"
-		"#   sh SCRIPT           lists the hosts it knows\n");
+	buf_adds(out, "#!/bin/sh\n"
+		      "# Puts opsdeck's sudoers file and runner in place. Read it, then run it as "
+		      "root on each host:\n"
+		      "#   sh SCRIPT HOST      checks the file with visudo and installs it\n"
+		      "#   sh SCRIPT           lists the hosts it knows\n");
 	define_put(out);
+	runner_installer_define(out, c);
 	buf_adds(out, "\ncase ${1-} in\n");
 	for (size_t i = 0; i < f->host_count; i++) {
 		const struct host *h = &f->hosts[i];
 
-		if (!host_uses_sudo(h))
+		if (!host_uses_sudo(h) && !gets_runner(h))
 			continue;
 		buf_addf(&names, " %s", h->name);
 		buf_addf(out, "%s)\n\t", h->name);
-		if (call_put(out, c, h, e))
+		if (call_all(out, c, h, e))
 			return -1;
 		buf_adds(out, "\n\t;;\n");
 	}

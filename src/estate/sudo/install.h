@@ -28,8 +28,9 @@ struct buf;
 void sudo_rule_id(struct buf *out, const char *line);
 
 /* Append one shell command, to be run as root on the host once its logins exist. It installs the
- * file (or removes it, if none is needed), has visudo check the whole set, and leaves the stamp. On
- * failure it restores the old file, explains on stderr and has status 1. It reads no input. */
+ * runner if the host has one, and the file (or removes it, if none is needed), has visudo check the
+ * whole set, and leaves the stamp. On failure it restores the old file, explains on stderr and has
+ * status 1. It reads no input. */
 int sudoers_installer(struct buf *out, const struct catalogue *c, const struct host *h,
 	struct err *e) WARN_UNUSED;
 /* Append a script that does the same for the host that its argument names. */

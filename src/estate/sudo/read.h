@@ -1,6 +1,6 @@
 /*
  * The grammar of sudoers(5): reads a text into a list of statements. Follows no include, resolves
- * no alias and judges nothing; allows.h does.
+ * no alias and judges nothing.
  */
 #ifndef OPSDECK_ESTATE_SUDO_READ_H
 #define OPSDECK_ESTATE_SUDO_READ_H

@@ -11,9 +11,9 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "estate/check/argv.h"
+#include "estate/runner/runner.h"
 #include "estate/sudo/read.h"
 #include "model/fleet/as_root.h"
-#include "model/fleet/package.h"
 
 #define RULE " ALL=(root) NOPASSWD: "
 #define SETTINGS " env_reset, !use_pty"
@@ -101,46 +101,18 @@ int sudo_lines_for_check(
 	return c->logs ? sudo_lines_for_check(out, c->logs, h, e) : 0;
 }
 
-static int managed_lines(
-	struct strs *out, const struct managed *m, const struct host *h, struct err *e)
+/* Under the server's own account, any of the operator's programs could use these lines. */
+static int runner_lines(struct strs *out, const struct host *h, struct err *e)
 {
-	for (int a = 0; a < MANAGED_ACT_COUNT; a++) {
-		const char *login = h->user[managed_identity(m, (enum managed_act)a)];
+	for (enum identity id = 0; id < IDENTITY_COUNT; id++) {
 		struct strs argv = {0};
 
-		managed_argv(&argv, m, (enum managed_act)a);
-		if (argv.n && add_line(out, login, &argv, e))
-			return err_prefix(e, "managed path %s", m->path);
-	}
-	return 0;
-}
-
-static int service_lines(
-	struct strs *out, const struct managed_service *s, const struct host *h, struct err *e)
-{
-	static const char *const verbs[] = {"restart", "reload"};
-	const bool may[] = {s->restart, s->reload};
-
-	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
-		struct strs argv = {0};
-
-		if (!may[i])
-			continue;
-		service_argv(&argv, s->unit, verbs[i]);
-		if (add_line(out, h->user[IDENTITY_APPLY], &argv, e))
-			return err_prefix(e, "service %s", s->unit);
-	}
-	return 0;
-}
-
-static int package_lines(struct strs *out, const char *name, const struct host *h, struct err *e)
-{
-	for (enum package_act act = 0; act < PACKAGE_ACT_COUNT; act++) {
-		struct strs argv = {0};
-
-		package_argv(&argv, name, act);
-		if (add_line(out, h->user[package_identity(act)], &argv, e))
-			return err_prefix(e, "package %s", name);
+		if (!host_has_runner(h) || host_is_own_account(h))
+			break;
+		strs_add(&argv, RUNNER);
+		strs_add(&argv, runner_mode(id));
+		if (add_line(out, h->user[id], &argv, e))
+			return -1;
 	}
 	return 0;
 }
@@ -155,19 +127,7 @@ static int all_lines(
 			sudo_lines_for_check(out, one, h, e))
 			return -1;
 	}
-	for (size_t i = 0; i < h->managed_count; i++) {
-		if (managed_lines(out, &h->managed[i], h, e))
-			return -1;
-	}
-	for (size_t i = 0; i < h->packages.n; i++) {
-		if (package_lines(out, h->packages.v[i], h, e))
-			return -1;
-	}
-	for (size_t i = 0; i < h->service_count; i++) {
-		if (service_lines(out, &h->services[i], h, e))
-			return -1;
-	}
-	return 0;
+	return runner_lines(out, h, e);
 }
 
 static bool is_login_line(const char *line, const char *login)
@@ -231,9 +191,6 @@ static void render(struct buf *out, const struct strs *lines, const struct host 
 	buf_adds(out, "# " SUDOERS_FILE ": what opsdeck needs here, and nothing more.\n"
 		      "# Do not edit it: `opsdeck host enrol` replaces it. The name sorts last on "
 		      "purpose.\n");
-	if (h->managed_count || h->service_count)
-		buf_addf(out, "# %s is as good as root for the paths and services below.\n",
-			h->user[IDENTITY_APPLY]);
 	render_defaults(out, lines, h);
 	for (size_t i = 0; i < lines->n; i++) {
 		bool reads = is_login_line(lines->v[i], h->user[IDENTITY_READ]);
@@ -336,4 +293,18 @@ void sudoers_paths(struct strs *out, const struct catalogue *c, const struct hos
 		add_paths(out, one->logs);
 	}
 	strs_sort(out);
+}
+
+bool sudoers_drop_ins_last(const char *text)
+{
+	CLEANUP(doc_freep) struct doc *statements = NULL;
+	const struct doc *last;
+	const char *path;
+
+	if (sudoers_read(&statements, text, strlen(text), NULL) || !doc_len(statements))
+		return false;
+	last = doc_at(statements, doc_len(statements) - 1);
+	path = doc_get_str(last, "path", NULL);
+	return doc_get_bool(last, "directory", false) &&
+	       (str_eq(path, "/etc/sudoers.d") || str_eq(path, "sudoers.d"));
 }

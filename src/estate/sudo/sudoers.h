@@ -44,6 +44,10 @@ bool sudoers_is_intact(const char *text, size_t n);
 bool sudoers_is_older(
 	size_t *surplus, const char *text, size_t n, const char *wanted, size_t wanted_n);
 
+/* True if /etc/sudoers ends by including /etc/sudoers.d. Otherwise lines after that could override
+ * opsdeck's own file there. */
+bool sudoers_drop_ins_last(const char *text);
+
 /* Add the paths on which the lines of a host depend, and sort `out`. Those that exist there belong
  * in its `found`. If `h` is NULL, add those of all checks. */
 void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h);

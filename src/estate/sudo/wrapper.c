@@ -54,21 +54,6 @@ void sudo_wrapper_call(
 	shell_quote_argv(out, argv);
 }
 
-void sudo_wrapper_command(struct buf *out, const struct host *h, enum identity id,
-	const struct strs *argv, unsigned flags)
-{
-	/* The stamp says nothing about a person's own rights. */
-	if (h->own_login && id == IDENTITY_APPLY) {
-		buf_adds(out, "sudo -n ");
-		shell_quote_argv(out, argv);
-		return;
-	}
-	buf_adds(out, "{ ");
-	sudo_wrapper_define(out, h->sudo, h->name);
-	sudo_wrapper_call(out, argv, "", flags);
-	buf_adds(out, "; }");
-}
-
 bool sudo_not_called(const char *err)
 {
 	return str_starts(err, NOT_CALLED);

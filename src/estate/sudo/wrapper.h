@@ -26,9 +26,6 @@ void sudo_wrapper_define(struct buf *out, enum sudo_mode mode, const char *host)
  * missing program. */
 void sudo_wrapper_call(
 	struct buf *out, const struct strs *argv, const char *wrapper, unsigned flags);
-/* Append both as a single shell command, for this login of the host. */
-void sudo_wrapper_command(struct buf *out, const struct host *h, enum identity id,
-	const struct strs *argv, unsigned flags);
 
 /* True if a failed command's stderr says that sudo refused it or was not called. */
 bool sudo_refused(const char *err);

@@ -9,7 +9,6 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "model/fleet/package.h"
 
 /* ---- paths ---- */
 
@@ -76,6 +75,8 @@ static const struct {
 	{"/etc/wireguard", ROOT_RUNS_IT},
 	{"/etc/openvpn", ROOT_RUNS_IT},
 	{"/etc/snmp", ROOT_RUNS_IT},
+	{"/etc/nginx", ROOT_RUNS_IT},
+	{"/etc/nftables*", ROOT_RUNS_IT},
 	{"/etc/kernel", ROOT_RUNS_IT},
 	{"/etc/grub.d", ROOT_RUNS_IT},
 	{"/etc/needrestart", ROOT_RUNS_IT},
@@ -152,6 +153,18 @@ const char *as_root_path(const char *path)
 	int class = path ? class_of(path) : -1;
 
 	return class < 0 ? NULL : path_reasons[class];
+}
+
+const char *as_root_pattern(const char *pattern)
+{
+	size_t fixed = strcspn(pattern, "*");
+	CLEANUP_FREE char *start = xstrndup(pattern, fixed);
+	const char *why = *pattern == '/' ? as_root_path(pattern) : NULL;
+
+	for (size_t i = 0; !why && pattern[fixed] && i < sizeof paths / sizeof *paths; i++)
+		if (str_starts(paths[i].pattern, start))
+			why = path_reasons[paths[i].class];
+	return why;
 }
 
 bool decides_logins(const char *path)
@@ -383,8 +396,6 @@ const char *as_root_rule(const char *path, const char *args)
 		return "a pattern stands for many programs";
 	if (args && is_pattern(args))
 		return "a pattern in the arguments also matches blanks and ..";
-	if (package_is_rule(path, args))
-		return NULL;
 	class = class_of_program(path_base(path));
 	if (class == RUNS_ARGUMENTS || class == HAS_SHELL)
 		return "the program can start a shell";

@@ -14,6 +14,8 @@
 
 /* Whoever writes this file on a host can become root there. */
 const char *as_root_path(const char *path);
+/* The same for a pattern in which "*" stands for any text. */
+const char *as_root_pattern(const char *pattern);
 /* The same for a command that root runs: a mount, a copy to any place, or a program or an input
  * file that others may change. */
 const char *as_root_command(const struct strs *argv);

@@ -76,7 +76,18 @@ void catalogue_free(struct catalogue *c)
 	for (size_t i = 0; i < c->check_count; i++)
 		check_finish(&c->checks[i]);
 	free(c->checks);
+	for (size_t i = 0; i < c->kind_count; i++)
+		step_kind_finish(&c->kinds[i]);
+	free(c->kinds);
 	free(c);
+}
+
+const struct step_kind *catalogue_kind(const struct catalogue *c, const char *name)
+{
+	for (size_t i = 0; c && i < c->kind_count; i++)
+		if (str_eq(c->kinds[i].name, name))
+			return &c->kinds[i];
+	return NULL;
 }
 
 const struct check *catalogue_check(const struct catalogue *c, const char *name)

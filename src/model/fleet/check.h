@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "base/strs.h"
+#include "model/fleet/step_kind.h"
 
 struct host;
 
@@ -94,11 +95,14 @@ struct check {
 struct catalogue {
 	struct check *checks; /* sorted by name */
 	size_t check_count, check_cap;
+	struct step_kind *kinds; /* the shipped ones first */
+	size_t kind_count, kind_cap;
 };
 
 void check_finish(struct check *c);
 void catalogue_free(struct catalogue *c);
 const struct check *catalogue_check(const struct catalogue *c, const char *name);
+const struct step_kind *catalogue_kind(const struct catalogue *c, const char *name);
 /* NULL if the check has no command of this name. */
 const struct check_command *check_find_command(const struct check *c, const char *name);
 /* True if the host's tags and groups call for the check. */

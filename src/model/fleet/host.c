@@ -39,17 +39,8 @@ void host_finish(struct host *h)
 	free(h->scratch_dir);
 	free(h->params);
 	free(h->replay);
-	for (size_t i = 0; i < h->managed_count; i++) {
-		free(h->managed[i].path);
-		free(h->managed[i].owner);
-		free(h->managed[i].group);
-		free(h->managed[i].check);
-	}
-	free(h->managed);
-	for (size_t i = 0; i < h->service_count; i++)
-		free(h->services[i].unit);
-	free(h->services);
-	strs_finish(&h->packages);
+	free(h->boundary);
+	strs_finish(&h->secret_files);
 	strs_finish(&h->without);
 	strs_finish(&h->found);
 	free(h->behind);
@@ -107,24 +98,10 @@ const struct host *fleet_host(const struct fleet *f, const char *name)
 	return NULL;
 }
 
-const struct managed *host_managed(const struct host *h, const char *path)
-{
-	for (size_t i = 0; path && i < h->managed_count; i++)
-		if (str_eq(h->managed[i].path, path) && !managed_is_folder(&h->managed[i]))
-			return &h->managed[i];
-	return NULL;
-}
-
-bool managed_is_folder(const struct managed *m)
-{
-	return str_ends(m->path, "/*");
-}
-
 bool fleet_reference_is_secret(const struct fleet *f, const char *path)
 {
 	const char *host = str_starts(path, "refs/") ? path + strlen("refs/") : "";
 	const char *check = strchr(host, '/'), *file = check ? strchr(check + 1, '/') : NULL;
-	const struct managed *m;
 	const struct host *h;
 	CLEANUP_FREE char *name = NULL;
 
@@ -132,27 +109,7 @@ bool fleet_reference_is_secret(const struct fleet *f, const char *path)
 		return false;
 	name = xstrndup(host, (size_t)(check - host));
 	h = fleet_host(f, name);
-	m = h ? host_managed(h, file) : NULL;
-	return m && m->secret;
-}
-
-const struct managed *host_managed_folder(const struct host *h, const char *path)
-{
-	size_t dir = path ? strlen(path) - strlen(path_base(path)) : 0;
-
-	for (size_t i = 0; dir && i < h->managed_count; i++)
-		if (managed_is_folder(&h->managed[i]) && strlen(h->managed[i].path) == dir + 1 &&
-			!memcmp(h->managed[i].path, path, dir))
-			return &h->managed[i];
-	return NULL;
-}
-
-const struct managed_service *host_service(const struct host *h, const char *unit)
-{
-	for (size_t i = 0; unit && i < h->service_count; i++)
-		if (str_eq(h->services[i].unit, unit))
-			return &h->services[i];
-	return NULL;
+	return h && strs_has(&h->secret_files, file);
 }
 
 void fleet_set_local_logins(struct fleet *f, const char *login)
@@ -206,99 +163,12 @@ const char *transport_kind_name(enum transport_kind k)
 	return transports[k];
 }
 
-#define WORDS_MAX 11 /* of an argv below, with its NULL */
-
-static void add_words(struct strs *out, const char *const *words)
+bool host_is_own_account(const struct host *h)
 {
-	while (*words)
-		strs_add(out, *words++);
+	return h->transport == TRANSPORT_LOCAL && !str_eq(h->user[IDENTITY_APPLY], "opsdeck-apply");
 }
 
-/* The folders are read with the file, since whoever may write there can replace it. */
-static void read_argv(struct strs *out, const struct managed *m, const char *dir)
+bool host_has_runner(const struct host *h)
 {
-	const char *path = m->path;
-	const char *const all[] = {"-C", dir, "--recursion", ".", NULL};
-
-	add_words(out, (const char *const[]){"/usr/bin/tar", "--acls", "--xattrs",
-			       "--numeric-owner", "--no-recursion", "-cf", "-", NULL});
-	if (*path != '/') {
-		strs_add(out, ".");
-		strs_add(out, path);
-		return;
-	}
-	add_words(out, (const char *const[]){"-C", "/", ".", NULL});
-	for (const char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/'))
-		strs_addn(out, path + 1, (size_t)(slash - path - 1));
-	if (managed_is_folder(m))
-		add_words(out, all);
-	else
-		strs_add(out, path + 1);
-}
-
-static void folder_argv(struct strs *out, const char *dir, enum managed_act act)
-{
-	const char *const take[] = {"/usr/bin/tar", "--acls", "--xattrs", "--numeric-owner",
-		"--remove-files", "--no-recursion", "--null", "-C", dir, "-T", "-", "-cf", "-",
-		NULL};
-	const char *const give_back[] = {"/usr/bin/tar", "--acls", "--xattrs", "--numeric-owner",
-		"--keep-old-files", "-C", dir, "-xpf", "-", NULL};
-
-	if (act == MANAGED_TAKE)
-		add_words(out, take);
-	else if (act == MANAGED_GIVE_BACK)
-		add_words(out, give_back);
-}
-
-#define WORDS_MAX 11 /* of an argv below, with its NULL */
-
-static void file_argv(
-	struct strs *out, const struct managed *m, const char *dir, enum managed_act act)
-{
-	const char *slash = str_eq(dir, "/") ? "" : "/";
-	const char *name = path_base(m->path);
-	CLEANUP_FREE char *fresh = xasprintf("%s%s.%s.opsdeck", dir, slash, name);
-	CLEANUP_FREE char *was = xasprintf("%s%s.%s.was", dir, slash, name);
-	char mode[8];
-	const char *const words[MANAGED_ACT_COUNT][WORDS_MAX] = {
-		[MANAGED_PUT] = {"/usr/bin/install", "-o", m->owner, "-g", m->group, "-m", mode,
-			"-T", "/dev/stdin", fresh},
-		[MANAGED_SUM_NEW] = {"/usr/bin/sha256sum", fresh},
-		[MANAGED_ATTRS] = {"/usr/bin/cp", "--attributes-only", "--preserve=mode,xattr",
-			m->path, fresh},
-		[MANAGED_KEEP] = {"/usr/bin/ln", "-T", m->path, was},
-		[MANAGED_SWAP] = {"/usr/bin/mv", "-T", fresh, m->path},
-		[MANAGED_SUM_WAS] = {"/usr/bin/sha256sum", was},
-		[MANAGED_ROLLBACK] = {"/usr/bin/mv", "-T", was, m->path},
-		[MANAGED_RM] = {"/usr/bin/rm", "-f", m->path},
-		[MANAGED_RM_NEW] = {"/usr/bin/rm", "-f", fresh},
-		[MANAGED_RM_WAS] = {"/usr/bin/rm", "-f", was},
-	};
-
-	snprintf(mode, sizeof mode, "%04o", m->mode & 07777u);
-	add_words(out, words[act]);
-}
-
-void managed_argv(struct strs *out, const struct managed *m, enum managed_act act)
-{
-	CLEANUP_FREE char *dir = path_dir(m->path);
-
-	if (act == MANAGED_READ)
-		read_argv(out, m, dir);
-	else if (managed_is_folder(m))
-		folder_argv(out, dir, act);
-	else
-		file_argv(out, m, dir, act);
-}
-
-enum identity managed_identity(const struct managed *m, enum managed_act act)
-{
-	return act == MANAGED_READ && !m->secret ? IDENTITY_READ : IDENTITY_APPLY;
-}
-
-void service_argv(struct strs *out, const char *unit, const char *verb)
-{
-	strs_add(out, "/usr/bin/systemctl");
-	strs_add(out, verb);
-	strs_add(out, unit);
+	return host_is_own_account(h) || (h->boundary && h->sudo != SUDO_NONE);
 }

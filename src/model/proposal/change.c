@@ -4,26 +4,12 @@
 
 #include "base/mem.h"
 
-static const char *const target_kinds[] = {
-	[TARGET_NONE] = "none",
-	[TARGET_ABSENT] = "absent",
-	[TARGET_FILE] = "file",
-	[TARGET_OTHER] = "other",
-	[TARGET_PACKAGE] = "package",
-	NULL,
-};
-
 static const struct field_info target_fields[] = {
-	{FIELD(target, kind, ENUM), .names = target_kinds},
 	{FIELD(target, host, STR)},
-	{FIELD(target, path, STR)},
-	{FIELD(target, hash, CHARS)},
-	{FIELD(target, mode, INT)},
-	{FIELD(target, uid, INT)},
-	{FIELD(target, gid, INT)},
-	{FIELD(target, attrs, STR)},
-	{FIELD(target, upgrade, STR)},
-	{FIELD(target, archive, STR)}, /* only "", to say that there is one */
+	{FIELD(target, object, STR)},
+	{FIELD(target, state, STR)},
+	{FIELD(target, revertible, BOOL)},
+	{FIELD(target, revert, STR)},
 	{0},
 };
 
@@ -56,8 +42,8 @@ const struct field_info decision_fields[] = {
 	{FIELD(decision, git_name, STR)},
 	{FIELD(decision, git_email, STR)},
 	{FIELD(decision, signs, BOOL)},
-	{FIELD(decision, identity, STR)},
-	{FIELD(decision, apply_works, STRS)},
+	{FIELD(decision, nonce, STR)},
+	{FIELD(decision, permits, STR)},
 	{FIELD(decision, rule, STR)},
 	{FIELD(decision, rule_commit, STR)},
 	{FIELD(decision, first, POINTER), FIELD_OF(decision, decision_fields)},
@@ -70,7 +56,7 @@ const struct field_info step_fields[] = {
 	{FIELD(command_result, host, STR)},
 	{FIELD(command_result, title, STR)},
 	{FIELD(command_result, state, STR)},
-	{FIELD_AS("exit", command_result, exit_status, INT), .always = true},
+	{FIELD_AS("exit", command_result, exit_status, INT)},
 	{FIELD(command_result, ms, INT), .always = true},
 	{FIELD(command_result, output, STR)},
 	{0},
@@ -87,6 +73,7 @@ static const struct field_info verify_fields[] = {
 const struct field_info outcome_fields[] = {
 	{FIELD(outcome, steps, ARRAY), FIELD_OF(command_result, step_fields)},
 	{FIELD_AS("verify", outcome, checks, ARRAY), FIELD_OF(verify_result, verify_fields)},
+	{FIELD(outcome, events, STRMAP)},
 	{FIELD(outcome, checks_planned, INT)},
 	{FIELD(outcome, unverified, STR)},
 	{FIELD(outcome, failed, STR)},

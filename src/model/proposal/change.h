@@ -44,8 +44,8 @@ struct decision {
 	char *typed;		    /* to confirm it; or NULL */
 	char *git_name, *git_email; /* from the operator's git config; or NULL */
 	bool signs;		    /* the operator signs commits */
-	char *identity;		    /* "personal (max@web1)", if those logins were lent; or NULL */
-	struct strs apply_works;    /* then, the hosts on which the apply login worked too */
+	char *nonce;		    /* random; part of the names of its jobs */
+	char *permits;		    /* "web1 (max), pve1 (the server)"; or NULL */
 	char *rule, *rule_commit;   /* if the policy approved: its rule, and the promotion */
 	struct decision *first;	    /* the first of two approvals; or NULL */
 };
@@ -72,11 +72,12 @@ struct outcome {
 	size_t step_count, step_cap;
 	struct verify_result *checks;
 	size_t check_count, check_cap;
+	struct strmap events;	/* for each job, how many of its events are in `steps` */
 	int64_t checks_planned; /* in all waves */
 	char *unverified;	/* why the verification failed */
 	char *failed;		/* why the change stopped */
 	char *rollback;		/* "done", or why the rollback failed */
-	char *interrupted;	/* why it is not known how a command ended */
+	char *interrupted;	/* why it is not known how a job ended */
 	char *resolved;		/* the reason of the operator who closed it */
 	char *rest;		/* the proposal of the waves that did not run */
 	int64_t waves_done;

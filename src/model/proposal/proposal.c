@@ -16,15 +16,6 @@ static const char *const states[PROPOSAL_STATE_COUNT] = {
 };
 NAMES_DEFINE(proposal_state, states)
 
-static const char *const step_kinds[STEP_KIND_COUNT] = {
-	[STEP_FILE] = "file",
-	[STEP_REFERENCE] = "reference",
-	[STEP_COMMAND] = "command",
-	[STEP_SERVICE] = "service",
-	[STEP_PACKAGE] = "package",
-};
-NAMES_DEFINE(step_kind, step_kinds)
-
 static const char *const actions[ACTION_COUNT] = {
 	[ACTION_APPROVE] = "approve",
 	[ACTION_TYPED] = "typed",
@@ -37,9 +28,9 @@ NAMES_DEFINE(action, actions)
 
 /*
  * The states that can follow each state. Only an approved proposal can be applied. A proposal goes
- * from applying to outdated if the file on the host had changed, which was then restored, and to
- * interrupted if the server died. Each wave of hosts goes from applying to wave-done, the last one
- * to verified; a change that stops after its first wave is partial.
+ * from applying to outdated if a host was no longer as the review showed it, and to
+ * interrupted if it is not known how a job ended. Each wave of hosts goes from applying to
+ * wave-done, the last one to verified; a change that stops after its first wave is partial.
  */
 static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_PROPOSED] =
@@ -61,14 +52,46 @@ static const unsigned waiting =
 
 static void step_finish(struct step *s)
 {
+	free(s->kind);
+	free(s->verb);
+	free(s->object);
+	strmap_finish(&s->params);
 	free(s->host);
-	free(s->path);
 	free(s->content);
 	free(s->from_reference);
-	free(s->owner);
-	free(s->group);
 	strs_finish(&s->argv);
 	*s = (struct step){0};
+}
+
+bool step_is(const struct step *s, const char *kind)
+{
+	return str_eq(s->kind, kind);
+}
+
+bool step_removes(const struct step *s)
+{
+	return (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE)) && str_eq(s->verb, "remove");
+}
+
+char *step_words(const struct step *s)
+{
+	struct buf b = {0};
+
+	buf_addf(&b, "%s %s %s", s->kind, s->verb, s->object);
+	for (size_t i = 0; i < s->params.keys.n; i++)
+		buf_addf(&b, " %s=%s", s->params.keys.v[i], s->params.values.v[i]);
+	return buf_take(&b);
+}
+
+bool step_data(struct buf *out, const struct step *s)
+{
+	if (s->argv.n) {
+		shell_quote_argv(out, &s->argv);
+		buf_addc(out, '\n');
+	} else if (s->content) {
+		buf_add(out, s->content, s->content_len);
+	}
+	return s->argv.n || s->content;
 }
 
 struct patience verify_patience(
@@ -128,7 +151,7 @@ static void scope_finish(struct policy_scope *s)
 	strs_finish(&s->groups);
 	strs_finish(&s->tags);
 	strs_finish(&s->paths);
-	strs_finish(&s->services);
+	strs_finish(&s->units);
 	strs_finish(&s->proposers);
 	strs_finish(&s->hours);
 }
@@ -157,8 +180,9 @@ void verdict_finish(struct verdict *v)
 	free(v->rule);
 	free(v->reason);
 	free(v->confirm);
-	free(v->boundary);
-	strs_finish(&v->uncovered);
+	free(v->outside);
+	strs_finish(&v->permit_by_approver);
+	strs_finish(&v->permit_by_server);
 	strs_finish(&v->explain);
 	*v = (struct verdict){0};
 }
@@ -196,21 +220,7 @@ bool proposal_is_unchecked(const struct proposal *p, const char *host)
 	if (proposal_verifies(p, host))
 		return false;
 	for (size_t i = 0; i < p->step_count; i++)
-		if ((p->steps[i].kind == STEP_COMMAND || p->steps[i].kind == STEP_SERVICE) &&
-			str_eq(p->steps[i].host, host))
-			return true;
-	return false;
-}
-
-bool proposal_rollback_repeats(const struct proposal *p, const struct step *s)
-{
-	if (s->kind != STEP_SERVICE)
-		return false;
-	for (size_t i = 0; i < p->rollback_count; i++)
-		if (str_eq(p->rollback[i].host, s->host))
-			return false;
-	for (const struct step *before = p->steps; before < s; before++)
-		if (before->kind == STEP_FILE && str_eq(before->host, s->host))
+		if (step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host))
 			return true;
 	return false;
 }

@@ -14,32 +14,34 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-enum step_kind {
-	STEP_FILE,
-	STEP_REFERENCE,
-	STEP_COMMAND,
-	STEP_SERVICE,
-	STEP_PACKAGE,
-	STEP_KIND_COUNT
-};
+/* A step is KIND VERB OBJECT with params. Kinds are data (model/fleet/step_kind.h). C knows only
+ * these three, because they carry more than words. A reference changes the ops repo, not a host. */
+#define KIND_FILE "file"
+#define KIND_COMMAND "command"
+#define KIND_REFERENCE "reference"
 
 struct step {
-	enum step_kind kind;
-	char *host;    /* NULL for STEP_REFERENCE */
-	char *path;    /* file: absolute on the host; reference: relative in the ops repo */
-	char *content; /* file, reference: the new bytes */
+	char *kind, *verb;
+	char *object; /* file: an absolute path; reference: a path in the ops repo; command: argv[0]
+		       */
+	struct strmap params; /* in the order of its kind */
+	char *host;	      /* NULL for a reference */
+	int64_t timeout_ms;
+	char *content; /* file, reference: the new bytes; NULL if it is removed */
 	size_t content_len;
 	char *from_reference; /* file: take the content from this path in the ops repo; or NULL */
-	bool remove;	      /* file, reference: delete it */
 	bool secret;
-	char salt[33]; /* secret: random, so that the plan's hash tells nothing of the content */
-	char *owner, *group; /* file; NULL if it is removed */
-	unsigned mode;	     /* file */
-	/* command; service: unit, then "restart" or "reload"; package: name, perhaps a version */
-	struct strs argv;
-	int64_t timeout_ms;
-	int expect_exit; /* command */
+	char salt[33];	  /* secret: random, so that the plan's hash tells nothing of the content */
+	struct strs argv; /* command */
 };
+
+bool step_is(const struct step *s, const char *kind);
+/* True for a file or reference that is removed. */
+bool step_removes(const struct step *s);
+/* "file write /etc/motd mode=0644": as the runner, the boundary and the review have it. Heap. */
+char *step_words(const struct step *s);
+/* Append a file's content, or a command's argv as a line for the shell. False if it has neither. */
+bool step_data(struct buf *out, const struct step *s);
 
 enum verify_kind { VERIFY_CHECK, VERIFY_COMMAND };
 
@@ -93,12 +95,11 @@ struct proposal {
 	char *what_changed; /* since a rejection; or NULL */
 	char *runbook;	    /* or NULL */
 	struct strs hosts;  /* of all steps and verifications, sorted */
-	bool personal;	    /* the approver's own login takes the place of the apply login */
 	struct step *steps;
 	size_t step_count, step_cap;
 	struct verify *verify;
 	size_t verify_count, verify_cap;
-	struct step *rollback; /* in addition to restoring the old files */
+	struct step *rollback; /* run after the steps were undone */
 	size_t rollback_count, rollback_cap;
 	int64_t expires_in_ms; /* 0 = the policy's default */
 };
@@ -107,7 +108,7 @@ struct proposal {
 #define PROPOSER_POLICY "(policy)"
 #define PROPOSER_SERVER "(opsdeck)"
 
-/* The end of the text that the operator types to approve a personal plan. */
+/* The end of the text that the operator types if their own login leaves a permit. */
 #define CONFIRM_PERSONAL " as myself"
 
 enum action { ACTION_APPROVE, ACTION_TYPED, ACTION_TWO_PERSON, ACTION_FORBID, ACTION_COUNT };
@@ -117,7 +118,7 @@ struct policy_scope {
 	struct strs kinds; /* names of step kinds */
 	struct strs hosts, groups, tags;
 	struct strs paths;     /* fnmatch(3) patterns, FNM_PATHNAME */
-	struct strs services;  /* the same for units that a step restarts or reloads */
+	struct strs units;     /* the same for the objects of unit steps */
 	struct strs proposers; /* logins */
 	struct strs hours;     /* see model/fleet/hours.h */
 	bool destructive;      /* only destructive steps */
@@ -133,7 +134,7 @@ struct policy_rule {
 	char *name;
 	struct policy_scope scope;
 	enum action action;
-	/* `action: auto`, see change/auto/auto.h. Its scope has one path or service, and one group
+	/* `action: auto`, see change/auto/auto.h. Its scope has one path or unit, and one group
 	 * or host. It has no effect on how a person approves. */
 	bool automatic;
 	struct budget host, all;
@@ -167,13 +168,12 @@ struct policy {
 /* How a plan can be approved. The server computes this itself. */
 struct verdict {
 	enum action action;
-	char *rule;	       /* "rule 7: sudoers, any host" */
-	char *reason;	       /* why the action is this strict */
-	char *confirm;	       /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
-	bool boundary_ok;      /* the hosts' sudoers references permit every command */
-	char *boundary;	       /* "3 exact lines, refs/web1/sudoers/...", or what is missing */
-	struct strs uncovered; /* the host of each command that no sudoers line permits */
-	size_t auto_rule;      /* the number of an automatic rule that matched first; or 0 */
+	char *rule;    /* "rule 7: sudoers, any host" */
+	char *reason;  /* why the action is this strict */
+	char *confirm; /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
+	char *outside; /* which steps leave a boundary; NULL if none does */
+	struct strs permit_by_approver, permit_by_server; /* the hosts of those steps */
+	size_t auto_rule; /* the number of an automatic rule that matched first; or 0 */
 	/* How the verdict came about: each step, the rules up to the one that decided and why the
 	 * others did not, the limits. */
 	struct strs explain;
@@ -189,10 +189,6 @@ bool proposer_has_login(const char *proposer, const char *login);
 /* The " (by max)" that follows a name which the sender chose, inside `proposer`; or NULL. */
 const char *proposer_by(const char *proposer);
 
-/* True if a rollback runs this step again: it makes a service read files that are then restored,
- * and the plan has no rollback steps of its own for that host. */
-bool proposal_rollback_repeats(const struct proposal *p, const struct step *s);
-
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);
 /* True if a proposal may go from one state to the other. A person closes a held or interrupted
@@ -207,15 +203,13 @@ bool proposal_state_is_final(enum proposal_state s);
 bool proposal_has_step_on(const struct proposal *p, const char *host);
 /* True if a verify entry runs on the host, or on one without steps, such as a load balancer. */
 bool proposal_verifies(const struct proposal *p, const char *host);
-/* True if a command or service step runs on the host and nothing verifies that host. Other steps
- * read back what they have changed. */
+/* True if a command runs on the host and nothing verifies that host. Other kinds test what they
+ * have changed. */
 bool proposal_is_unchecked(const struct proposal *p, const char *host);
 /* True if a change that ran and is now in this state has ended, so that its record is due in git.
  */
 bool proposal_state_needs_record(enum proposal_state s);
 
-const char *step_kind_name(enum step_kind k);
-bool step_kind_parse(const char *s, enum step_kind *out);
 const char *action_name(enum action a);
 bool action_parse(const char *s, enum action *out);
 

@@ -2,7 +2,7 @@
 
 #include "model/proposal/target.h"
 
-#include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "base/strs.h"
@@ -10,40 +10,52 @@
 void target_release(struct target *t)
 {
 	free(t->host);
-	free(t->path);
-	free(t->what);
-	free(t->attrs);
+	free(t->object);
+	free(t->state);
+	free(t->revert);
+	free(t->show);
 	free(t->content);
-	free(t->archive);
-	free(t->upgrade);
 	*t = (struct target){0};
 }
 
-static bool differs(char **why, const char *path, const char *what)
+static const char *state_of(const struct target *t)
 {
-	if (why)
-		*why = xasprintf("%s: %s", path, what);
-	return false;
+	return t->state ? t->state : "";
 }
 
-bool target_same(const struct target *bound, const struct target *now, char **why)
+char *target_value(const struct target *t, const char *key)
 {
-	if (bound->kind != now->kind)
-		return differs(why, bound->path,
-			now->kind == TARGET_ABSENT     ? "the file is missing"
-			: bound->kind == TARGET_ABSENT ? "the file exists now"
-						       : "it is another kind of file now");
-	if (bound->kind == TARGET_PACKAGE && !str_eq(bound->hash, now->hash))
-		return differs(why, bound->path, "the simulation of its upgrade changed");
-	if (bound->kind != TARGET_FILE)
-		return true;
-	if (!str_eq(bound->hash, now->hash))
-		return differs(why, bound->path, "its content changed");
-	if (bound->mode != now->mode)
-		return differs(why, bound->path, "its mode changed");
-	if (bound->uid != now->uid || bound->gid != now->gid)
-		return differs(why, bound->path, "its owner changed");
-	if (!str_eq(bound->attrs, now->attrs))
-		return differs(why, bound->path, "its ACL or an extended attribute of it changed");
-	return true;
+	CLEANUP(strs_finish) struct strs lines = {0};
+	size_t n = strlen(key);
+
+	strs_split(&lines, state_of(t), '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (str_starts(lines.v[i], key) && strchr(" ", lines.v[i][n]))
+			return xstrdup(lines.v[i] + n + (lines.v[i][n] == ' '));
+	return NULL;
+}
+
+bool target_has(const struct target *t, const char *key)
+{
+	CLEANUP_FREE char *value = target_value(t, key);
+
+	return value;
+}
+
+char *target_difference(const struct target *bound, const struct target *now)
+{
+	const char *a = state_of(bound), *b = state_of(now), *line;
+	CLEANUP(strs_finish) struct strs was = {0}, is = {0};
+	size_t i = 0;
+
+	if (str_eq(a, b))
+		return NULL;
+	if (str_eq(a, "absent") || str_eq(b, "absent"))
+		return xstrdup(str_eq(a, "absent") ? "it exists now" : "it is missing now");
+	strs_split(&was, a, '\n');
+	strs_split(&is, b, '\n');
+	while (i < was.n && i < is.n && str_eq(was.v[i], is.v[i]))
+		i++;
+	line = i < is.n ? is.v[i] : was.v[i];
+	return xasprintf("its %.*s changed", (int)strcspn(line, " "), line);
 }

@@ -1,5 +1,6 @@
 /*
- * A managed file as it is on a host. An approval is valid only while the file stays the same.
+ * The object of a step as it is on the host, in the words of the step's kind. An approval is valid
+ * only while its state stays the same.
  */
 #ifndef OPSDECK_MODEL_PROPOSAL_TARGET_H
 #define OPSDECK_MODEL_PROPOSAL_TARGET_H
@@ -7,37 +8,23 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/hash.h"
-
-enum target_kind {
-	TARGET_NONE, /* the step concerns no file */
-	TARGET_ABSENT,
-	TARGET_FILE,
-	TARGET_OTHER,	/* link, folder, device: opsdeck does not replace it */
-	TARGET_PACKAGE, /* `path` is its name; `hash` covers what apt would do */
-};
-
+/* Empty for a reference step. */
 struct target {
-	enum target_kind kind;
-	char *host;
-	char *path;
-	unsigned mode;
-	long uid, gid;
-	char hash[SHA256_HEX]; /* TARGET_FILE: of the content, see target_hash */
-	char *attrs;	       /* its ACL and extended attributes, one a line; NULL if none */
-	bool by_owner;	       /* its owner, who is not root, could replace it at any moment */
-	char *what;	       /* TARGET_OTHER: its kind in words */
-	char *content;	       /* NULL if secret or not a file */
+	char *host, *object;
+	char *state;	 /* lines of "KEY VALUE" in ASCII; may be NULL if there are none */
+	bool revertible; /* after the commit ... */
+	char *revert; /* ... by this step, "VERB OBJECT"; NULL for a file, or if none is needed */
+	/* The rest is not bound. */
+	char *show;    /* lines for the review, each with a tag; see opsdeck-step(5) */
+	char *content; /* of a file; NULL if it is absent, secret or may not be read */
 	size_t content_len;
-	/* In a managed folder: the file as a tar archive, to restore it. NULL elsewhere. */
-	char *archive;
-	size_t archive_len;
-	char *upgrade; /* TARGET_PACKAGE: see change/apply/upgrade_facts.h */
 };
 
 void target_release(struct target *t);
-/* Compare kind, content, mode, owner and attributes. If they differ, *why is the reason; caller
- * frees. */
-bool target_same(const struct target *bound, const struct target *now, char **why);
+/* The rest of the state's first line with this key, or NULL. Heap. */
+char *target_value(const struct target *t, const char *key);
+bool target_has(const struct target *t, const char *key);
+/* How the state differs, such as "its mode changed"; NULL if it is the same. Heap. */
+char *target_difference(const struct target *bound, const struct target *now);
 
 #endif

@@ -153,7 +153,7 @@ static bool needs_client(const struct dial *d)
 		return d->target || d->route->client == SSH_CLIENT_OPENSSH;
 	if (d->spec.use_client || host->needs_client)
 		return true;
-	return !d->spec.key_only && !d->spec.agent &&
+	return !d->spec.key_only &&
 	       ((host->has_key && !d->spec.key) || key_needs_client(d->spec.key));
 }
 
@@ -163,7 +163,6 @@ static void start(struct dial *d)
 	const struct master_spec spec = {.to = &d->route->stops[d->target],
 		.via = master_before(d, d->target),
 		.key = d->spec.key,
-		.agent = d->spec.agent,
 		.key_only = d->spec.key_only};
 
 	if (needs_client(d)) {

@@ -8,8 +8,8 @@
 #include "port/ssh/mux/master.h"
 
 struct dial_spec {
-	const char *key, *agent; /* as in struct master_spec; borrowed until dial_free */
-	bool use_client;	 /* libssh2 cannot handle this host */
+	const char *key; /* as in struct master_spec; borrowed until dial_free */
+	bool use_client; /* libssh2 cannot handle this host */
 	/* Only a host key is wanted. Stop at the first jump host whose own key is not trusted. */
 	bool key_only;
 	void (*fn)(void *arg); /* called from the loop when dial_step, or libssh2, can go on */

@@ -43,7 +43,6 @@ static void on_connect_next(void *arg)
 		s->used_ms = 0;
 		s->dial = dial_new(ssh, s->route,
 			&(struct dial_spec){.key = ssh->key[s->identity],
-				.agent = s->agent,
 				.use_client = s->use_client,
 				.fn = advance,
 				.arg = s});
@@ -78,20 +77,19 @@ static struct session *session_new(struct ssh *ssh, struct route *route, enum id
 	return s;
 }
 
-static struct session *find_current(
-	struct ssh *ssh, const char *host, enum identity identity, const char *agent)
+static struct session *find_current(struct ssh *ssh, const char *host, enum identity identity)
 {
 	struct session *s = ssh->sessions;
 
 	while (s && (s->use != SESSION_CURRENT || s->identity != identity ||
-			    !str_eq(s->at->name, host) || !str_eq(s->agent, agent)))
+			    !str_eq(s->at->name, host)))
 		s = s->next;
 	return s;
 }
 
 static void make_current(struct session *s)
 {
-	struct session *old = find_current(s->ssh, s->at->name, s->identity, s->agent);
+	struct session *old = find_current(s->ssh, s->at->name, s->identity);
 
 	if (old)
 		old->use = SESSION_REPLACED;
@@ -118,7 +116,7 @@ struct session *session_for(struct ssh *ssh, const struct transport_spec *spec)
 
 	free_unused(ssh);
 	if (!spec->new_login)
-		s = find_current(ssh, spec->host->name, spec->identity, spec->agent);
+		s = find_current(ssh, spec->host->name, spec->identity);
 	if (s && route_equal(s->route, route)) {
 		route_free(route);
 		return s;
@@ -126,7 +124,6 @@ struct session *session_for(struct ssh *ssh, const struct transport_spec *spec)
 	if (s)
 		session_free(s, &changed);
 	s = session_new(ssh, route, spec->identity);
-	s->agent = xstrdup(spec->agent);
 	s->use = spec->new_login ? SESSION_ON_TRIAL : SESSION_CURRENT;
 	return s;
 }
@@ -167,7 +164,6 @@ void session_free(struct session *s, const struct err *why)
 		s->next->prev = s->prev;
 	slot_finish(&s->slot, &s->ssh->widths);
 	route_free(s->route);
-	free(s->agent);
 	free(s);
 }
 

@@ -13,7 +13,7 @@
 
 #include "port/ssh/common/shared.h"
 
-/* Find the session for the spec's host, identity and agent, or create it. It belongs to `ssh`. */
+/* Find the session for the spec's host and identity, or create it. It belongs to `ssh`. */
 struct session *session_for(struct ssh *ssh, const struct transport_spec *spec);
 /* Close the session and fail the runs in its queue with `why`. Without `why` drop them silently. */
 void session_free(struct session *s, const struct err *why);

@@ -94,18 +94,6 @@ static void forget(struct transport *t, const char *host)
 	jump_retire(ssh, !host);
 }
 
-void ssh_forget_agent(struct transport *t, const char *agent)
-{
-	static const struct err over = {.code = ERR_CONFLICT, .msg = "the login has ended"};
-	struct session *next;
-
-	for (struct session *s = ((struct ssh *)t)->sessions; s; s = next) {
-		next = s->next;
-		if (str_eq(s->agent, agent))
-			session_free(s, &over);
-	}
-}
-
 void ssh_use_agent(struct transport *t, const char *agent, bool new_keys)
 {
 	struct ssh *ssh = (struct ssh *)t;

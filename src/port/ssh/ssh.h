@@ -43,7 +43,5 @@ struct transport *ssh_transport_new(const struct ssh_config *config, struct err 
 void ssh_use_agent(struct transport *t, const char *agent, bool new_keys);
 /* If this host refused a login, try again at its next run. */
 void ssh_unblock(struct transport *t, const char *host);
-/* Close the sessions that were opened with this transport_spec.agent, and fail their runs. */
-void ssh_forget_agent(struct transport *t, const char *agent);
 
 #endif

@@ -36,7 +36,6 @@
 struct server_conn {
 	struct socket_server *server;
 	int fd;
-	int agent_fd; /* passed by the client for its next approval; or -1 */
 	struct loop_io *io;
 	struct loop_timer *again; /* set while lines are left for the next turn */
 	struct wire_in in;
@@ -76,7 +75,6 @@ static void conn_free(struct server_conn *c)
 	loop_timer_del(c->again);
 	if (!c->until_exit)
 		close(c->fd);
-	sock_close(&c->agent_fd);
 	wire_in_finish(&c->in);
 	buf_finish(&c->out);
 	free(c->open);
@@ -156,7 +154,6 @@ static void req_free(struct req *r)
 		}
 	doc_free((struct doc *)(uintptr_t)r->args);
 	free((char *)(uintptr_t)r->user);
-	sock_close(&r->agent_fd);
 	free(r);
 }
 
@@ -249,7 +246,6 @@ static void lower(struct server_conn *c, const struct doc *hello)
 		return;
 	c->role = ROLE_AGENT;
 	c->lowered = true;
-	sock_close(&c->agent_fd);
 }
 
 static void handle(struct server_conn *c, struct wire_request *w)
@@ -267,12 +263,7 @@ static void handle(struct server_conn *c, struct wire_request *w)
 		.user = xstrdup(c->user),
 		.args = w->args,
 		.conn = c,
-		.agent_fd = -1,
 		.id = w->id};
-	if (r->request == REQUEST_APPROVE) {
-		r->agent_fd = c->agent_fd;
-		c->agent_fd = -1;
-	}
 	w->args = NULL;
 	r->link = &c->server->live;
 	r->next = c->server->live;
@@ -391,8 +382,7 @@ static void on_conn(void *arg, int fd, short revents)
 		turn(c, false);
 		return;
 	}
-	n = c->role == ROLE_OPERATOR ? sock_receive(fd, chunk, sizeof chunk, &c->agent_fd)
-				     : recv(fd, chunk, sizeof chunk, 0);
+	n = recv(fd, chunk, sizeof chunk, 0);
 	if (n > 0 && !c->ending)
 		wire_feed(&c->in, chunk, (size_t)n);
 	else if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
@@ -410,7 +400,6 @@ static struct server_conn *conn_new(
 
 	*c = (struct server_conn){.server = s,
 		.fd = fd,
-		.agent_fd = -1,
 		.out.max = 3 * OUT_MAX_OPERATOR,
 		.role = role,
 		.uid = uid,

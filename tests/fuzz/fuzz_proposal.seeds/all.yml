@@ -6,9 +6,9 @@ steps:
   - {file: /etc/x, hosts: [a, b], content: "x\n", mode: "0440", owner: root}
   - {file: /etc/y, host: a, content_base64: AAEC, secret: true}
   - {file: /etc/z, host: a, from_reference: refs/a/z}
-  - {reference: refs/a/p, remove: true}
+  - {reference: refs/a/p, do: remove}
   - {command: [/bin/x, -y], host: a, timeout: 5s, expect: 1}
-  - {service: n.service, do: reload, host: a}
+  - {unit: n.service, do: reload, host: a}
 verify:
   - {check: c, host: a}
   - {command: [/b], host: a}

@@ -11,6 +11,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "estate/policy.h"
+#include "tests/unit/kinds.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 
@@ -35,7 +36,7 @@ static void reads_a_whole_policy(void **state)
 	struct err e = {0};
 
 	(void)state;
-	if (policy_read(&p, text, sizeof text - 1, "policy.yml", f, &e))
+	if (policy_read(&p, text, sizeof text - 1, "policy.yml", f, shipped_kinds(), &e))
 		fail_msg("%s", e.msg);
 	assert_true(p->freeze);
 	assert_string_equal(p->freeze_reason, "holidays");
@@ -55,7 +56,7 @@ static void an_empty_policy_has_no_rules(void **state)
 	struct err e = {0};
 
 	(void)state;
-	assert_int_equal(policy_read(&p, "", 0, "policy.yml", NULL, &e), 0);
+	assert_int_equal(policy_read(&p, "", 0, "policy.yml", NULL, shipped_kinds(), &e), 0);
 	assert_int_equal(p->rule_count, 0);
 	assert_false(p->freeze);
 	assert_int_equal(p->expires_default_ms, 3600000);
@@ -79,7 +80,7 @@ static void names_every_mistake(void **state)
 			"p:1:27: action in rule 1 is \"aprove\": did you mean "
 			"\"approve\"?"},
 		{"rules: [{name: x, action: typed, kinds: [files]}]\n",
-			"p:1:42: kinds in rule 1 must be file"},
+			"p:1:42: rule 1 names the kind \"files\""},
 		{"rules: [{name: x, action: typed, kinds: []}]\n",
 			"p:1:41: kinds in rule 1 is an empty list"},
 		{"rules: [{name: x, action: typed, hosts: [web9]}]\n",
@@ -100,7 +101,8 @@ static void names_every_mistake(void **state)
 		struct err e = {0};
 		const char *want = cases[i].message;
 
-		if (!policy_read(&p, cases[i].text, strlen(cases[i].text), "p", f, &e))
+		if (!policy_read(
+			    &p, cases[i].text, strlen(cases[i].text), "p", f, shipped_kinds(), &e))
 			fail_msg("taken: %s", cases[i].text);
 		assert_null(p);
 		if (strncmp(e.msg, want, strlen(want)))
@@ -111,7 +113,7 @@ static void names_every_mistake(void **state)
 
 #define AUTO_TERMS "budget: {host: 1/1h, all: 5/1d}, expires: 2027-03-18"
 #define AUTO_FILE(path) "groups: [web], kinds: [file], from: reference, paths: ['" path "'], "
-#define AUTO_UNIT(unit) "groups: [web], kinds: [service], services: ['" unit "'], "
+#define AUTO_UNIT(unit) "groups: [web], kinds: [unit], units: ['" unit "'], "
 
 static void auto_is_narrow(void **state)
 {
@@ -152,7 +154,7 @@ static void auto_is_narrow(void **state)
 		int rc;
 
 		buf_addf(&text, "rules: [{name: x, action: auto, %s}]", cases[i][0]);
-		rc = policy_read(&p, buf_str(&text), text.len, "p", NULL, &e);
+		rc = policy_read(&p, buf_str(&text), text.len, "p", NULL, shipped_kinds(), &e);
 		if (cases[i][1] ? !strstr(e.msg, cases[i][1]) : rc != 0)
 			fail_msg("%s\ngave: %s", cases[i][0], e.msg);
 		policy_free(p);

@@ -48,8 +48,7 @@ static void commands_become_steps(void **state)
 		const char *commands, *result;
 	} cases[] = {
 		{"/x 'a | $b' c\"d e\" '' # no", "[\"/x\",\"a | $b\",\"cd e\",\"\"]"},
-		{"\n/usr/bin/systemctl reload ssh",
-			"\"service\":\"ssh.service\",\"do\":\"reload\""},
+		{"\n/usr/bin/systemctl reload ssh", "\"unit\":\"ssh.service\",\"do\":\"reload\""},
 		{"/x\n/bin/rm a && b", "line 2: & needs a shell"},
 		{"/x \"$HOME\"", "$ needs a shell"},
 		{"/x *", "* needs a shell"},

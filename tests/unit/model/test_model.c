@@ -49,7 +49,6 @@ NAMES_TEST(finding_state, finding_state, FINDING_STATE_COUNT)
 NAMES_TEST(finding_condition, finding_condition, CONDITION_COUNT)
 NAMES_TEST(identity, identity, IDENTITY_COUNT)
 NAMES_TEST(proposal_state, proposal_state, PROPOSAL_STATE_COUNT)
-NAMES_TEST(step_kind, step_kind, STEP_KIND_COUNT)
 NAMES_TEST(action, action, ACTION_COUNT)
 NAMES_TEST(sample_status, sample_status, SAMPLE_STATUS_COUNT)
 NAMES_TEST(review_kind, review_kind, REVIEW_KIND_COUNT)
@@ -125,84 +124,6 @@ static void some_states_wait_for_a_person(void **state)
 	for (int s = 0; s < PROPOSAL_STATE_COUNT; s++)
 		n += proposal_state_waits((enum proposal_state)s);
 	assert_int_equal(n, COUNT(waits));
-}
-
-static void a_managed_path_has_exactly_these_commands(void **state)
-{
-	static char path[] = "/etc/sudoers.d/luna", owner[] = "root", group[] = "adm", top[] = "/x";
-	static const char *const expected[MANAGED_ACT_COUNT] = {
-		[MANAGED_READ] =
-			"/usr/bin/tar --acls --xattrs --numeric-owner --no-recursion -cf - "
-			"-C / . etc etc/sudoers.d etc/sudoers.d/luna",
-		[MANAGED_PUT] = ("/usr/bin/install -o root -g adm -m 0440 -T /dev/stdin "
-				 "/etc/sudoers.d/.luna.opsdeck"),
-		[MANAGED_SUM_NEW] = "/usr/bin/sha256sum /etc/sudoers.d/.luna.opsdeck",
-		[MANAGED_ATTRS] = "/usr/bin/cp --attributes-only --preserve=mode,xattr "
-				  "/etc/sudoers.d/luna /etc/sudoers.d/.luna.opsdeck",
-		[MANAGED_KEEP] = "/usr/bin/ln -T /etc/sudoers.d/luna /etc/sudoers.d/.luna.was",
-		[MANAGED_SWAP] = "/usr/bin/mv -T /etc/sudoers.d/.luna.opsdeck /etc/sudoers.d/luna",
-		[MANAGED_SUM_WAS] = "/usr/bin/sha256sum /etc/sudoers.d/.luna.was",
-		[MANAGED_ROLLBACK] = "/usr/bin/mv -T /etc/sudoers.d/.luna.was /etc/sudoers.d/luna",
-		[MANAGED_RM] = "/usr/bin/rm -f /etc/sudoers.d/luna",
-		[MANAGED_RM_NEW] = "/usr/bin/rm -f /etc/sudoers.d/.luna.opsdeck",
-		[MANAGED_RM_WAS] = "/usr/bin/rm -f /etc/sudoers.d/.luna.was",
-	};
-	struct managed m = {.path = path, .owner = owner, .group = group, .mode = 0440};
-	struct strs argv = {0};
-
-	(void)state;
-	for (int a = 0; a < MANAGED_ACT_COUNT; a++) {
-		char *text;
-
-		managed_argv(&argv, &m, (enum managed_act)a);
-		text = strs_join(&argv, " ");
-		assert_string_equal(text, expected[a] ? expected[a] : "");
-		assert_int_equal(managed_identity(&m, (enum managed_act)a),
-			a == MANAGED_READ ? IDENTITY_READ : IDENTITY_APPLY);
-		free(text);
-		strs_finish(&argv);
-		argv = (struct strs){0};
-	}
-	m.secret = true;
-	assert_int_equal(managed_identity(&m, MANAGED_READ), IDENTITY_APPLY);
-	m.secret = false;
-	m.path = top;
-	managed_argv(&argv, &m, MANAGED_SUM_NEW);
-	assert_string_equal(argv.v[1], "/.x.opsdeck");
-	strs_finish(&argv);
-}
-
-static void a_managed_folder_has_three_commands(void **state)
-{
-	static char path[] = "/etc/sudoers.d/*";
-	static const char *const expected[MANAGED_ACT_COUNT] = {
-		[MANAGED_READ] =
-			"/usr/bin/tar --acls --xattrs --numeric-owner --no-recursion -cf - "
-			"-C / . etc etc/sudoers.d -C /etc/sudoers.d --recursion .",
-		[MANAGED_TAKE] = "/usr/bin/tar --acls --xattrs --numeric-owner --remove-files "
-				 "--no-recursion --null -C /etc/sudoers.d -T - -cf -",
-		[MANAGED_GIVE_BACK] = "/usr/bin/tar --acls --xattrs --numeric-owner "
-				      "--keep-old-files -C /etc/sudoers.d -xpf -",
-	};
-	struct managed m = {.path = path};
-	struct host h = {.managed = &m, .managed_count = 1};
-
-	(void)state;
-	for (int a = 0; a < MANAGED_ACT_COUNT; a++) {
-		struct strs argv = {0};
-		char *text;
-
-		managed_argv(&argv, &m, (enum managed_act)a);
-		text = strs_join(&argv, " ");
-		assert_string_equal(text, expected[a] ? expected[a] : "");
-		free(text);
-		strs_finish(&argv);
-	}
-	assert_ptr_equal(host_managed_folder(&h, "/etc/sudoers.d/x"), &m);
-	assert_null(host_managed_folder(&h, "/etc/sudoers.d/x/y"));
-	assert_null(host_managed_folder(&h, "/etc/sudoers.dx"));
-	assert_null(host_managed_folder(&h, "/etc/sudoers"));
-	assert_null(host_managed(&h, "/etc/sudoers.d/*"));
 }
 
 static void the_scratch_dir_ends_at_its_folder(void **state)
@@ -378,7 +299,6 @@ int main(void)
 		cmocka_unit_test(finding_condition_names_go_there_and_back),
 		cmocka_unit_test(identity_names_go_there_and_back),
 		cmocka_unit_test(proposal_state_names_go_there_and_back),
-		cmocka_unit_test(step_kind_names_go_there_and_back),
 		cmocka_unit_test(action_names_go_there_and_back),
 		cmocka_unit_test(sample_status_names_go_there_and_back),
 		cmocka_unit_test(review_kind_names_go_there_and_back),
@@ -386,8 +306,6 @@ int main(void)
 		cmocka_unit_test(the_moves_are_these_and_no_others),
 		cmocka_unit_test(nothing_is_applied_without_approval),
 		cmocka_unit_test(some_states_wait_for_a_person),
-		cmocka_unit_test(a_managed_path_has_exactly_these_commands),
-		cmocka_unit_test(a_managed_folder_has_three_commands),
 		cmocka_unit_test(the_scratch_dir_ends_at_its_folder),
 		cmocka_unit_test(a_check_applies_by_tag_group_or_everywhere),
 		cmocka_unit_test(worse_states_rank_higher),

@@ -41,7 +41,8 @@ struct agent_call {
 	void *arg;
 };
 
-bool agent_take_message(struct buf *message, struct buf *in)
+/* If `in` starts with a complete message, move it to `message`, without its length. */
+static bool take_message(struct buf *message, struct buf *in)
 {
 	struct bytes r = {(const unsigned char *)buf_str(in), in->len}, body;
 
@@ -50,19 +51,6 @@ bool agent_take_message(struct buf *message, struct buf *in)
 	buf_add(message, body.p, body.n);
 	buf_consume(in, in->len - r.n);
 	return true;
-}
-
-bool agent_is_for_login(const struct buf *request)
-{
-	return *buf_str(request) == REQUEST_IDENTITIES || *buf_str(request) == SIGN_REQUEST;
-}
-
-void agent_write_answer(struct buf *out, const struct buf *answer)
-{
-	if (answer)
-		bytes_add_string(out, buf_str(answer), answer->len);
-	else
-		bytes_add_string(out, &(char){AGENT_FAILURE}, 1);
 }
 
 /* ---- one call ---- */
@@ -126,7 +114,7 @@ static void on_io(void *arg, int fd, short revents)
 		return;
 	if (n > 0)
 		buf_add(&c->in, chunk, (size_t)n);
-	if (agent_take_message(&c->answer, &c->in))
+	if (take_message(&c->answer, &c->in))
 		finish(c);
 	else if (n <= 0 || c->in.overflow)
 		fail(c, n < 0 ? errno : 0);
@@ -181,17 +169,6 @@ struct agent_call *agent_ask(
 		sock_close(&fd);
 	}
 	return call_new(loop, fd, &e, request, fn, arg);
-}
-
-struct agent_call *agent_ask_on(
-	struct loop *loop, int fd, const struct buf *request, agent_fn *fn, void *arg)
-{
-	int own = fcntl(fd, F_DUPFD_CLOEXEC, 0);
-	struct err e = {0};
-
-	if (own < 0)
-		err_sys(&e, errno, "cannot ask the SSH agent");
-	return call_new(loop, own, &e, request, fn, arg);
 }
 
 void agent_cancel(struct agent_call *c)

@@ -27,18 +27,8 @@ typedef void agent_fn(void *arg, const struct buf *answer, const struct err *e);
  * is freed after fn, or by agent_cancel. */
 struct agent_call *agent_ask(
 	struct loop *loop, const char *socket, const struct buf *request, agent_fn *fn, void *arg);
-/* The same on an open connection, which stays open. The call is freed in the same way. */
-struct agent_call *agent_ask_on(
-	struct loop *loop, int fd, const struct buf *request, agent_fn *fn, void *arg);
 /* Only before fn was called. NULL is fine. */
 void agent_cancel(struct agent_call *c);
-
-/* If `in` starts with a complete message, move it to `message`, without its length. */
-bool agent_take_message(struct buf *message, struct buf *in);
-/* True for the requests that list keys or sign. */
-bool agent_is_for_login(const struct buf *request);
-/* Append an answer with its length. NULL appends a refusal. */
-void agent_write_answer(struct buf *out, const struct buf *answer);
 
 /* The request for all keys, and its answer. Keys of types that libssh2 cannot use are left out. */
 void agent_write_list(struct buf *request);

@@ -104,7 +104,6 @@ struct session {
 	struct route *route;  /* as in fleet.yml */
 	const struct hop *at; /* its first stop: the host */
 	enum identity identity;
-	char *agent; /* as in struct transport_spec */
 	enum session_state state;
 	enum session_use use;
 	bool use_client; /* libssh2 cannot handle this host */

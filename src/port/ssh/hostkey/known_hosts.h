@@ -65,4 +65,8 @@ void key_fingerprint(struct buf *out, const void *key, size_t n);
 /* Copy the key's type ("ssh-ed25519") to `type`, cut at size; "" if the key is damaged. */
 void key_type(char *type, size_t size, const void *key, size_t n);
 
+/* The name and port under which keys travel between the server and an operator's ssh. */
+#define KEYS_ALIAS "host"
+#define KEYS_PORT 22
+
 #endif

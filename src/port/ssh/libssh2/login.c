@@ -141,8 +141,7 @@ static void on_agent(void *arg, const struct buf *answer, const struct err *e)
 
 static void ask_agent(struct login *l, struct buf *request)
 {
-	l->call = agent_ask(l->s->ssh->loop, l->s->agent ? l->s->agent : l->s->ssh->agent, request,
-		on_agent, l);
+	l->call = agent_ask(l->s->ssh->loop, l->s->ssh->agent, request, on_agent, l);
 	buf_finish(request);
 }
 
@@ -232,9 +231,7 @@ static enum step_result choose_key(struct login *l, struct err *e)
 {
 	const struct session *s = l->s;
 
-	if (s->agent)
-		l->choice.source = KEY_AGENT_ALL;
-	else if (key_choose(&l->choice, s->ssh->key[s->identity], s->ssh->agent, e))
+	if (key_choose(&l->choice, s->ssh->key[s->identity], s->ssh->agent, e))
 		return STEP_FAILED;
 	l->phase = PHASE_OFFER;
 	switch (l->choice.source) {

@@ -88,12 +88,7 @@ static int add_keys(struct strs *args, struct master *m, const struct master_spe
 	struct key_choice choice = {0};
 	int rc = 0;
 
-	if (spec->agent) {
-		strs_split(args,
-			"-oIdentityAgent=SSH_AUTH_SOCK -oIdentityFile=none -oIdentitiesOnly=no "
-			"-oPreferredAuthentications=publickey",
-			' ');
-	} else if (spec->key) {
+	if (spec->key) {
 		/* ssh would skip a key that it cannot use, and the host would count a failure. */
 		if (key_choose(&choice, spec->key, m->ssh->agent, &m->error) ||
 			(choice.source == KEY_FILE && key_file_check(choice.path, &m->error)))
@@ -155,8 +150,8 @@ struct master *master_new(struct ssh *ssh, const struct master_spec *spec)
 		add_key_only(&args, m);
 	if (spec->key_only || !add_login(&args, m, spec)) {
 		openssh_add_target(&args, &ssh->openssh, &spec->to->at);
-		if (openssh_start(&m->child, &ssh->openssh, &args,
-			    spec->agent ? spec->agent : ssh->agent, on_ended, m, &m->error))
+		if (openssh_start(
+			    &m->child, &ssh->openssh, &args, ssh->agent, on_ended, m, &m->error))
 			m->child = NULL;
 	}
 	return m;

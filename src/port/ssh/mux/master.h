@@ -24,7 +24,6 @@ struct master_spec {
 	const struct stop *to;
 	const struct master *via; /* of the jump host before it; or NULL */
 	const char *key;	  /* as in struct ssh_config */
-	const char *agent;	  /* as in struct transport_spec */
 	bool key_only;		  /* accept any host key, for master_read_key, and offer nothing */
 };
 

@@ -11,12 +11,14 @@
 
 #include <cmocka.h>
 
+#include "base/mem.h"
 #include "base/strs.h"
 #include "change/policy/policy.h"
 #include "estate/fleet/fleet.h"
 #include "estate/policy.h"
 #include "estate/proposal/proposal.h"
 #include "model/fleet/hours.h"
+#include "tests/unit/kinds.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 #define HOUR ((int64_t)3600 * 1000)
@@ -46,7 +48,7 @@ static const struct decide_host hosts[] = {
 	{.host = "nas", .backup_age_ms = -1, .spare = -1},
 };
 
-#define RESTART(host) "{service: nginx.service, do: restart, host: " host "}"
+#define RESTART(host) "{unit: nginx.service, do: restart, host: " host "}"
 #define FILE_ON(host) "{file: /etc/motd, host: " host ", content: x, mode: \"0644\"}"
 #define LIMIT(what) "rules: [{name: all, action: approve}]\nlimits: [{name: l, " what "}]\n"
 
@@ -58,16 +60,16 @@ static const struct {
 } rows[] = {
 	/* rules: the first that fits decides */
 	{"", FILE_ON("web1"), ACTION_TYPED, "no rule matches: typed", NULL},
-	{"rules: [{name: a, kinds: [service], action: approve}, {name: b, action: two-person}]",
-		FILE_ON("web1"), ACTION_TWO_PERSON, "rule 1: a: no, the kind is not service", NULL},
+	{"rules: [{name: a, kinds: [unit], action: approve}, {name: b, action: two-person}]",
+		FILE_ON("web1"), ACTION_TWO_PERSON, "rule 1: a: no, the kind is not unit", NULL},
 	{"rules: [{name: a, action: approve}, {name: b, action: forbid}]", FILE_ON("web1"),
 		ACTION_APPROVE, "rule 1: a: decides, approve", NULL},
 	{"rules: [{name: a, paths: [/etc/cron.d/*, /etc/hosts], action: approve}]", FILE_ON("web1"),
 		ACTION_TYPED, "no, the path is not /etc/cron.d/*, /etc/hosts", NULL},
-	{"rules: [{name: a, services: [nginx.service], action: approve}]", RESTART("web1"),
+	{"rules: [{name: a, units: [nginx.service], action: approve}]", RESTART("web1"),
 		ACTION_APPROVE, "rule 1: a: decides, approve", NULL},
-	{"rules: [{name: a, services: [php*.service], action: approve}]", RESTART("web1"),
-		ACTION_TYPED, "no, the service is not php*.service", NULL},
+	{"rules: [{name: a, units: [php*.service], action: approve}]", RESTART("web1"),
+		ACTION_TYPED, "no, the unit is not php*.service", NULL},
 	{"rules: [{name: a, groups: [web], action: approve}]", FILE_ON("web1"), ACTION_APPROVE,
 		"rule 1: a: decides, approve", NULL},
 	{"rules: [{name: a, groups: [web], action: approve}]", FILE_ON("nas"), ACTION_TYPED,
@@ -109,7 +111,7 @@ static const struct {
 	/* runbook and backup */
 	{LIMIT("runbook: true"), FILE_ON("nas"), ACTION_FORBID,
 		"refuses, it needs a runbook, and the proposal names none", NULL},
-	{LIMIT("runbook: true, kinds: [service]"), FILE_ON("nas"), ACTION_APPROVE,
+	{LIMIT("runbook: true, kinds: [unit]"), FILE_ON("nas"), ACTION_APPROVE,
 		"not about this change", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("web1"), ACTION_APPROVE, "limit 1: l: holds", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("pve1"), ACTION_FORBID,
@@ -144,6 +146,8 @@ static void judge_rows(const char *proposer)
 	struct err e = {0};
 
 	assert_int_equal(fleet_read(&fleet, fleet_text, strlen(fleet_text), "fleet.yml", &e), 0);
+	for (size_t i = 0; i < fleet->host_count; i++)
+		fleet->hosts[i].boundary = xstrdup("may file write /etc/* mode=*\nmay unit * *\n");
 	for (size_t i = 0; i < COUNT(rows); i++) {
 		struct strs text = {0};
 		struct policy *policy;
@@ -153,13 +157,14 @@ static void judge_rows(const char *proposer)
 
 		strs_addf(&text, "title: t\nreason: r\nsteps:\n  - %s\n", rows[i].step);
 		if (policy_read(&policy, rows[i].policy, strlen(rows[i].policy), "policy.yml",
-			    fleet, &e) ||
-			proposal_read(&p, text.v[0], strlen(text.v[0]), "p.yml", &e))
+			    fleet, shipped_kinds(), &e) ||
+			proposal_read(
+				&p, text.v[0], strlen(text.v[0]), "p.yml", shipped_kinds(), &e))
 			fail_msg("row %zu: %s", i, e.msg);
 		decide_verdict(&v, &(struct decide_input){.p = &p,
 					   .fleet = fleet,
 					   .policy = policy,
-					   .root = true,
+					   .catalogue = shipped_kinds(),
 					   .proposer = proposer,
 					   .frozen = rows[i].frozen,
 					   .now_ms = NOW,
@@ -210,7 +215,7 @@ static void mistakes(void **state)
 		{"limits: [{budget: {host: 1/1h}}]", "name"},
 		{"limits: [{name: a, keep_quorum: -1}]", "keep_quorum"},
 		{"rules: [{name: a, hours: [always], action: approve}]", "hours, like"},
-		{"rules: [{name: a, services: [nginx], action: approve}]", "nginx.service"},
+		{"rules: [{name: a, units: [nginx], action: approve}]", "nginx.service"},
 		{"rules: [{name: a, proposers: [ALL], action: approve}]", "login"},
 	};
 
@@ -220,7 +225,7 @@ static void mistakes(void **state)
 		struct err e = {0};
 
 		if (!policy_read(&policy, faults[i].policy, strlen(faults[i].policy), "policy.yml",
-			    NULL, &e))
+			    NULL, shipped_kinds(), &e))
 			fail_msg("taken: %s", faults[i].policy);
 		if (!strstr(e.msg, faults[i].why))
 			fail_msg("%s: %s", faults[i].policy, e.msg);

@@ -1,4 +1,4 @@
-/* The verdict (policy, built-in rules, sudoers references) and the view that is approved. */
+/* The verdict (policy, built-in rules, boundaries) and the view that is approved. */
 #include "config.h"
 
 #include <setjmp.h>
@@ -14,32 +14,26 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "change/policy/policy.h"
-#include "change/run/run.h"
+#include "change/apply/jobs.h"
 #include "codec/redact/redact.h"
 #include "estate/fleet/fleet.h"
 #include "estate/policy.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
-#include "estate/sudo/sudoers.h"
+#include "tests/unit/kinds.h"
 
-static const char fleet_text[] =
-	"estate: test\n"
-	"identities: {read: read, apply: apply}\n"
-	"groups: {web: [web1]}\n"
-	"hosts:\n"
-	"  web1: {address: 192.0.2.1, tags: [linux],\n"
-	"         managed: [{path: /etc/motd, owner: root, group: root, mode: \"0644\"},\n"
-	"                   {path: /etc/cron.d/x, owner: root, group: root, mode: \"0644\"},\n"
-	"                   {path: /etc/sudoers.d/luna, owner: root, group: root, mode: "
-	"\"0440\"}],\n"
-	"         services: [{unit: nginx.service, may: [restart]}]}\n"
-	"  here: {transport: local, scratch_dir: /tmp/scratch}\n";
+static const char fleet_text[] = "estate: test\n"
+				 "identities: {read: read, apply: apply}\n"
+				 "groups: {web: [web1]}\n"
+				 "hosts:\n"
+				 "  web1: {address: 192.0.2.1, tags: [linux]}\n"
+				 "  pve1: {address: 192.0.2.2, apply: root}\n"
+				 "  here: {transport: local, scratch_dir: /tmp/scratch}\n";
 
 struct world {
 	struct fleet *fleet;
 	struct policy *policy;
 	struct proposal p;
-	struct decide_sudoers sudoers;
 	struct verdict v;
 };
 
@@ -49,16 +43,15 @@ static void load(struct world *w, const char *policy, const char *proposal)
 
 	*w = (struct world){0};
 	if (fleet_read(&w->fleet, fleet_text, strlen(fleet_text), "fleet.yml", &e) ||
-		policy_read(&w->policy, policy, strlen(policy), "policy.yml", w->fleet, &e) ||
-		proposal_read(&w->p, proposal, strlen(proposal), "p.yml", &e))
+		policy_read(&w->policy, policy, strlen(policy), "policy.yml", w->fleet,
+			shipped_kinds(), &e) ||
+		proposal_read(&w->p, proposal, strlen(proposal), "p.yml", shipped_kinds(), &e))
 		fail_msg("%s", e.msg);
 }
 
 static void unload(struct world *w)
 {
 	verdict_finish(&w->v);
-	strs_finish(&w->sudoers.names);
-	strs_finish(&w->sudoers.texts);
 	proposal_finish(&w->p);
 	policy_free(w->policy);
 	fleet_free(w->fleet);
@@ -66,28 +59,17 @@ static void unload(struct world *w)
 
 static void judge(struct world *w)
 {
-	struct decide_input in = {.p = &w->p,
-		.fleet = w->fleet,
-		.policy = w->policy,
-		.sudoers = &w->sudoers,
-		.sudoers_count = w->sudoers.host ? 1 : 0};
+	struct decide_input in = {
+		.p = &w->p, .fleet = w->fleet, .policy = w->policy, .catalogue = shipped_kinds()};
 
 	decide_verdict(&w->v, &in);
 }
 
-/* Give the host the sudoers reference that `opsdeck host sudoers` prints. */
-static void give_lines(struct world *w, const char *host)
+/* A boundary for web1. */
+static void give_lines(struct world *w)
 {
-	struct strs lines = {0};
-	struct catalogue none = {0};
-	struct err e = {0};
-
-	if (sudo_lines_for_host(&lines, &none, fleet_host(w->fleet, host), &e))
-		fail_msg("%s", e.msg);
-	w->sudoers.host = host;
-	strs_add(&w->sudoers.names, "etc/sudoers.d/zz-opsdeck");
-	strs_take(&w->sudoers.texts, strs_join(&lines, "\n"));
-	strs_finish(&lines);
+	w->fleet->hosts[0].boundary = xstrdup("may file write /etc/* owner=root group=root mode=*\n"
+					      "may unit * nginx.service\nmay package * nginx\n");
 }
 
 #define FILE_STEP(path, mode)                                                                      \
@@ -104,7 +86,7 @@ static void actions(void **state)
 {
 	static const struct {
 		const char *name, *policy, *proposal;
-		bool lines; /* git has the sudoers reference of web1 */
+		bool lines; /* web1 has a boundary */
 		enum action action;
 	} rows[] = {
 		{"no policy is typed", "", HEAD FILE_STEP("/etc/motd", "0644"), true, ACTION_TYPED},
@@ -191,14 +173,27 @@ static void actions(void **state)
 		{"another reference is not", APPROVE_ALL,
 			HEAD "  - {reference: refs/web1/ports, content: \"\"}\n", true,
 			ACTION_APPROVE},
-		{"no sudoers reference in git: typed", APPROVE_ALL,
-			HEAD FILE_STEP("/etc/motd", "0644"), false, ACTION_TYPED},
+		{"outside the boundary: typed", APPROVE_ALL, HEAD FILE_STEP("/etc/motd", "0644"),
+			false, ACTION_TYPED},
 		{"a scratch directory needs none", APPROVE_ALL, HEAD SCRATCH_STEP, false,
 			ACTION_APPROVE},
-		{"a command that no line covers", APPROVE_ALL,
-			HEAD "  - {command: [/usr/bin/true], host: web1}\n", true, ACTION_FORBID},
+		{"a command needs a permit", APPROVE_ALL,
+			HEAD "  - {command: [/usr/bin/true], host: web1}\n", true, ACTION_TYPED},
+		{"so does a rollback step", APPROVE_ALL,
+			HEAD FILE_STEP("/etc/motd",
+				"0644") "rollback: [{unit: a.service, do: restart, host: web1}]\n",
+			true, ACTION_TYPED},
+		{"a verb that its kind calls destructive", APPROVE_ALL,
+			HEAD "  - {unit: nginx.service, do: stop, host: web1}\n", true,
+			ACTION_FORBID},
+		{"a verb that its kind calls as good as root", APPROVE_ALL,
+			HEAD "  - {package: nginx, do: install, host: web1}\n", true, ACTION_TYPED},
+		{"a boundary is one of opsdeck's rules", APPROVE_ALL,
+			HEAD "  - {reference: boundary/web1, content: \"\"}\n", true, ACTION_TYPED},
+		{"and a kind", APPROVE_ALL, HEAD "  - {reference: steps/a.yml, content: \"\"}\n",
+			true, ACTION_TYPED},
 		{"a service that a line covers", APPROVE_ALL,
-			HEAD "  - {service: nginx.service, do: restart, host: web1}\n", true,
+			HEAD "  - {unit: nginx.service, do: restart, host: web1}\n", true,
 			ACTION_APPROVE},
 		{"destructive without a runbook", APPROVE_ALL,
 			HEAD "  - {command: [/usr/bin/rm, -rf, /srv], host: here}\n", false,
@@ -225,58 +220,40 @@ static void actions(void **state)
 
 		load(&w, rows[i].policy, rows[i].proposal);
 		if (rows[i].lines)
-			give_lines(&w, "web1");
+			give_lines(&w);
 		judge(&w);
 		if (w.v.action != rows[i].action)
-			fail_msg(
-				"%s: %s (%s)", rows[i].name, action_name(w.v.action), w.v.boundary);
+			fail_msg("%s: %s (%s)", rows[i].name, action_name(w.v.action), w.v.rule);
 		unload(&w);
 	}
 }
 
 static void boundary(void **state)
 {
-	struct world w;
+	static const struct {
+		const char *proposal, *confirm, *outside;
+	} rows[] = {
+		{HEAD FILE_STEP("/etc/motd", "0644"), NULL, NULL},
+		{HEAD FILE_STEP("/srv/x", "0644"), "web1 as myself",
+			"{boundary: \"may file write /srv/x owner=root group=root mode=0644\", "
+			"host: web1}"},
+		{HEAD "  - {command: [/usr/bin/id], host: web1}\n", "web1 as myself",
+			"no line can allow"},
+		{HEAD "  - {command: [/usr/bin/id], hosts: [pve1, here]}\n", "2 hosts", "2 steps"},
+	};
 
 	(void)state;
-	load(&w, APPROVE_ALL, HEAD FILE_STEP("/etc/motd", "0644"));
-	give_lines(&w, "web1");
-	judge(&w);
-	assert_true(w.v.boundary_ok);
-	assert_non_null(strstr(w.v.boundary, "11 exact lines"));
-	verdict_finish(&w.v);
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+		struct world w;
 
-	/* One line is missing: the message names the command. */
-	*strstr(w.sudoers.texts.v[0], "/usr/bin/ln") = '#';
-	judge(&w);
-	assert_false(w.v.boundary_ok);
-	assert_int_equal(w.v.action, ACTION_FORBID);
-	assert_non_null(strstr(w.v.boundary, "/usr/bin/ln -T /etc/motd"));
-	verdict_finish(&w.v);
-
-	/* A line that allows everything is reported as such, and typed. */
-	strs_add(&w.sudoers.names, "etc/sudoers.d/zzz");
-	strs_add(&w.sudoers.texts, "apply ALL=(ALL) NOPASSWD: ALL\nread ALL=(ALL) NOPASSWD: ALL\n");
-	judge(&w);
-	assert_false(w.v.boundary_ok);
-	assert_non_null(strstr(w.v.boundary, "AS GOOD AS ROOT"));
-	assert_int_equal(w.v.action, ACTION_TYPED);
-	unload(&w);
-}
-
-static void a_root_server_says_so(void **state)
-{
-	struct world w;
-
-	(void)state;
-	load(&w, APPROVE_ALL,
-		HEAD "  - {command: [/usr/bin/id], host: here}\n"
-		     "verify: [{command: [/usr/bin/true], host: here}]\n");
-	decide_verdict(
-		&w.v, &(struct decide_input){
-			      .p = &w.p, .fleet = w.fleet, .policy = w.policy, .root = true});
-	assert_string_equal(w.v.boundary, "2 commands as root");
-	unload(&w);
+		load(&w, APPROVE_ALL, rows[i].proposal);
+		give_lines(&w);
+		judge(&w);
+		assert_true(str_eq(w.v.confirm, rows[i].confirm));
+		assert_true(rows[i].outside ? strstr(w.v.outside, rows[i].outside) != NULL
+					    : !w.v.outside);
+		unload(&w);
+	}
 }
 
 /* Restoring a file to its reference follows the policy, but not where it decides who gets in. */
@@ -297,15 +274,16 @@ static void the_reference_may_come_back(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
 		char *text =
-			xasprintf(HEAD "  - {file: %s, host: here, content: x, mode: \"0644\"}\n",
+			xasprintf(HEAD "  - {file: %s, host: web1, content: x, mode: \"0644\"}\n",
 				rows[i].path);
 		struct world w;
 
 		load(&w, APPROVE_ALL, text);
+		give_lines(&w);
 		decide_verdict(&w.v, &(struct decide_input){.p = &w.p,
 					     .fleet = w.fleet,
 					     .policy = w.policy,
-					     .root = true,
+					     .catalogue = shipped_kinds(),
 					     .restores = &rows[i].restores});
 		if (w.v.action != rows[i].action)
 			fail_msg("%s: %s", rows[i].path, action_name(w.v.action));
@@ -347,6 +325,7 @@ static void show(struct review *view, struct world *w, struct target *target)
 				    .verdict = &w->v,
 				    .targets = target,
 				    .references = &refs,
+				    .catalogue = shipped_kinds(),
 				    .fleet_size = 2});
 	strs_finish(&refs);
 }
@@ -364,10 +343,9 @@ static void view_shows_every_line(void **state)
 {
 	struct world w;
 	struct review view = {0};
-	struct target t = {.kind = TARGET_FILE,
-		.host = (char *)"web1",
-		.path = (char *)"/etc/motd",
-		.mode = 0600,
+	struct target t = {.host = (char *)"web1",
+		.object = (char *)"/etc/motd",
+		.show = (char *)"note now 0:0, 0600\nadd forged",
 		.content = (char *)"keep\ngone \t\n",
 		.content_len = 12};
 
@@ -381,7 +359,8 @@ static void view_shows_every_line(void **state)
 	assert_non_null(line_of(&view, REVIEW_SAME, "keep"));
 	assert_non_null(line_of(&view, REVIEW_REMOVED, "gone·→"));
 	assert_non_null(line_of(&view, REVIEW_ADDED, "<U+202E>new"));
-	assert_non_null(line_of(&view, REVIEW_NOTE, "mode 0600 becomes 0644"));
+	assert_non_null(line_of(&view, REVIEW_NOTE, "now 0:0, 0600"));
+	assert_null(line_of(&view, REVIEW_ADDED, "forged"));
 	assert_non_null(line_of(&view, REVIEW_TITLE, "t<U+202E>"));
 	/* Text cannot imitate the last line: it has another kind. */
 	assert_non_null(line_of(&view, REVIEW_TEXT, "(end of change)"));
@@ -398,10 +377,7 @@ static void view_of_many_tabs_is_quick(void **state)
 	struct world w;
 	struct review view = {0};
 	struct buf tabs = {0};
-	struct target t = {.kind = TARGET_FILE,
-		.host = (char *)"web1",
-		.path = (char *)"/etc/motd",
-		.mode = 0644};
+	struct target t = {.host = (char *)"web1", .object = (char *)"/etc/motd"};
 	clock_t begun;
 
 	(void)state;
@@ -426,8 +402,7 @@ static void view_hides_secrets(void **state)
 {
 	struct world w;
 	struct review view = {0};
-	struct target t = {
-		.kind = TARGET_FILE, .host = (char *)"web1", .path = (char *)"/etc/motd"};
+	struct target t = {.host = (char *)"web1", .object = (char *)"/etc/motd"};
 
 	(void)state;
 	load(&w, "",
@@ -435,7 +410,7 @@ static void view_hides_secrets(void **state)
 		     "group: root, "
 		     "mode: \"0644\", secret: true}\n");
 	show(&view, &w, &t);
-	assert_non_null(line_of(&view, REVIEW_NOTE, "secret, 8 bytes"));
+	assert_non_null(line_of(&view, REVIEW_WARN, "secret, 8 bytes"));
 	for (size_t i = 0; i < view.line_count; i++)
 		assert_null(strstr(view.lines[i].text, "hunter2"));
 	review_finish(&view);
@@ -447,10 +422,8 @@ static void view_shows_text_with_nul_bytes(void **state)
 {
 	struct world w;
 	struct review view = {0};
-	struct target t = {.kind = TARGET_FILE,
-		.host = (char *)"web1",
-		.path = (char *)"/etc/motd",
-		.mode = 0644,
+	struct target t = {.host = (char *)"web1",
+		.object = (char *)"/etc/motd",
 		.content = (char *)"old\0er\n",
 		.content_len = 7};
 
@@ -504,11 +477,11 @@ static void reboots_are_recognized(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct step s = {.kind = STEP_COMMAND, .host = host};
+		struct step s = {.kind = (char *)KIND_COMMAND, .host = host};
 		const struct proposal p = {.steps = &s, .step_count = 1};
 
 		strs_split(&s.argv, cases[i].command, ' ');
-		if (change_reboots(&p, host) != cases[i].reboots || change_reboots(&p, "pve2"))
+		if (proposal_reboots(&p, host) != cases[i].reboots || proposal_reboots(&p, "pve2"))
 			fail_msg("%s", cases[i].command);
 		strs_finish(&s.argv);
 	}
@@ -519,7 +492,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(actions),
 		cmocka_unit_test(boundary),
-		cmocka_unit_test(a_root_server_says_so),
 		cmocka_unit_test(the_reference_may_come_back),
 		cmocka_unit_test(confirming),
 		cmocka_unit_test(view_shows_every_line),

@@ -23,10 +23,7 @@ static const char whole[] = "estate: homelab\n"
 			    "    port: 2222\n"
 			    "    tags: [linux, web]\n"
 			    "    params: {scratch_dir: /x, n: 3}\n"
-			    "    managed:\n"
-			    "      - {path: /etc/sudoers.d/luna, mode: \"0440\", check: sudoers}\n"
-			    "      - {path: /etc/x, owner: max, group: \"4\", secret: true}\n"
-			    "    services: [{unit: nginx.service, may: [restart, reload]}]\n"
+			    "    secret_files: [/etc/x]\n"
 			    "    without: [containers]\n"
 			    "    apply: Max.Muster@example.org\n"
 			    "    deadline: 5s\n"
@@ -57,14 +54,7 @@ static void reads_a_whole_fleet(void **state)
 	assert_string_equal(h->params, "{\"scratch_dir\":\"/x\",\"n\":3,\"name\":\"web1\"}");
 	assert_int_equal(h->deadline_ms, 5000);
 	assert_true(strs_has(&h->groups, "dns"));
-	assert_int_equal(h->managed_count, 2);
-	assert_int_equal(h->managed[0].mode, 0440);
-	assert_string_equal(h->managed[0].owner, "root");
-	assert_string_equal(h->managed[0].check, "sudoers");
-	assert_string_equal(h->managed[1].group, "4");
-	assert_int_equal(h->managed[1].mode, 0644);
-	assert_true(h->managed[1].secret);
-	assert_true(host_service(h, "nginx.service")->reload);
+	assert_true(strs_has(&h->secret_files, "/etc/x"));
 	assert_true(strs_has(&h->without, "containers"));
 	h = fleet_host(f, "here");
 	assert_int_equal(h->transport, TRANSPORT_LOCAL);
@@ -140,26 +130,8 @@ static void names_every_mistake(void **state)
 		{HOST("behind: web1"), "fleet.yml:3:30: behind in host web1 makes a circle"},
 		{HOST("behind: A B"), "fleet.yml:3:30: behind in host web1 must be a name"},
 		{HOST("deadline: soon"), "fleet.yml:3:32: deadline in host web1 must be a time"},
-		{HOST("managed: [{}]"), "fleet.yml:3:32: managed of host web1 has no path: add"},
-		{HOST("managed: [{path: etc/x}]"),
-			"fleet.yml:3:39: path in managed of host web1 must be"},
-		{HOST("managed: [{path: /etc/../x}]"), "fleet.yml:3:39: path in managed"},
-		{HOST("managed: [{path: /etc/a b}]"), "fleet.yml:3:39: path in managed"},
-		{HOST("managed: [{path: /etc/x*}]"), "fleet.yml:3:39: path in managed"},
-		{HOST("managed: [{path: /etc/-x}]"), "fleet.yml:3:39: path in managed"},
-		{HOST("managed: [{path: /x, mode: 440}]"),
-			"fleet.yml:3:49: mode in managed of host web1 "
-			"must be permission bits in octal and in quotes"},
-		{HOST("managed: [{path: /x, mode: \"4755\"}]"), "fleet.yml:3:49: mode"},
-		{HOST("managed: [{path: /x, owner: \"a:b\"}]"), "fleet.yml:3:50: owner"},
-		{HOST("managed: [{path: /x}, {path: /x}]"), "fleet.yml:3:51: /x appears twice"},
-		{HOST("services: [{unit: nginx}]"),
-			"fleet.yml:3:40: unit in services of host web1 must be"},
-		{HOST("services: [{unit: a.service}]"),
-			"fleet.yml:3:33: services of host web1 has no may"},
-		{HOST("services: [{unit: a.service, may: [stop]}]"),
-			"fleet.yml:3:56: may in services of "
-			"host web1 can hold restart and reload"},
+		{HOST("secret_files: [etc/x]"),
+			"fleet.yml:3:37: secret_files in host web1 must be"},
 		{"estate: x\ngroups: {g: [nas]}\nhosts: {a: {address: a}}\n",
 			"fleet.yml:2:14: group g names \"nas\", which is not in hosts"},
 		{"estate: x\ngroups: {g: [a, a]}\nhosts: {a: {address: a}}\n",

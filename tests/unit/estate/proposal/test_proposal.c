@@ -16,6 +16,7 @@
 #include "codec/json.h"
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"
+#include "tests/unit/kinds.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 
@@ -28,9 +29,9 @@ static const char whole[] =
 	"true}\n"
 	"  - {file: /etc/z, host: web1, from_reference: refs/web1/x/etc/z}\n"
 	"  - {reference: refs/web1/ports, content: x}\n"
-	"  - {reference: refs/web1/old, remove: true}\n"
+	"  - {reference: refs/web1/old, do: remove}\n"
 	"  - {command: [/usr/bin/true, -y], hosts: [web1, nas], timeout: 5s, expect: 3}\n"
-	"  - {service: nginx.service, do: restart, host: web1}\n"
+	"  - {unit: nginx.service, do: restart, host: web1}\n"
 	"verify:\n"
 	"  - {check: sudoers, host: web1}\n"
 	"  - {command: [/usr/sbin/nginx, -t], host: pve1}\n"
@@ -41,7 +42,7 @@ static void read_ok(struct proposal *p, const char *text)
 {
 	struct err e = {0};
 
-	if (proposal_read(p, text, strlen(text), "p.yml", &e))
+	if (proposal_read(p, text, strlen(text), "p.yml", shipped_kinds(), &e))
 		fail_msg("%s", e.msg);
 }
 
@@ -59,23 +60,23 @@ static void reads_a_whole_proposal(void **state)
 	assert_string_equal(p.hosts.v[0], "nas");
 	assert_string_equal(p.hosts.v[2], "web1");
 	assert_int_equal(p.step_count, 8);
-	assert_int_equal(p.steps[0].kind, STEP_FILE);
+	assert_string_equal(p.steps[0].verb, "write");
 	assert_string_equal(p.steps[0].content, "a\n");
-	assert_string_equal(p.steps[0].owner, "root");
-	assert_int_equal(p.steps[0].mode, 0440);
+	assert_null(strmap_get(&p.steps[0].params, "owner"));
+	assert_string_equal(strmap_get(&p.steps[0].params, "mode"), "0440");
 	assert_int_equal(p.steps[1].content_len, 3);
 	assert_memory_equal(p.steps[1].content, "\0\1\2", 3);
 	assert_true(p.steps[1].secret);
 	assert_string_equal(p.steps[2].from_reference, "refs/web1/x/etc/z");
 	assert_null(p.steps[2].content);
 	assert_null(p.steps[3].host);
-	assert_true(p.steps[4].remove);
+	assert_true(step_removes(&p.steps[4]));
 	assert_string_equal(p.steps[5].host, "web1");
 	assert_string_equal(p.steps[6].host, "nas");
 	assert_string_equal(p.steps[6].argv.v[1], "-y");
-	assert_int_equal(p.steps[6].expect_exit, 3);
+	assert_string_equal(strmap_get(&p.steps[6].params, "expect"), "3");
 	assert_int_equal(p.steps[6].timeout_ms, 5000);
-	assert_string_equal(p.steps[7].argv.v[1], "restart");
+	assert_string_equal(p.steps[7].verb, "restart");
 	assert_int_equal(p.verify_count, 2);
 	assert_int_equal(p.verify[1].kind, VERIFY_COMMAND);
 	assert_int_equal(p.rollback_count, 1);
@@ -114,23 +115,24 @@ static void names_every_mistake(void **state)
 		{"title: t\nreason: \"\\x07\"\n", "p:2:9: reason in the proposal holds a control"},
 		{HEAD, "p:1:1: the proposal has no steps"},
 		{HEAD "steps: []\n", "p:3:8: the proposal has no steps"},
-		{HEAD "identity: root\n", "p:3:11: identity in the proposal must be"},
 		{HEAD "state: approved\n", "p:3:1: unknown key \"state\" in the proposal"},
 		{HEAD "runbook: ../x\n", "p:3:10: runbook in the proposal must be"},
 		{HEAD "expires: 1s\n", "p:3:10: expires in the proposal must be a time from 60s"},
-		{STEP("host: a"), "p:4:5: step 1 must have exactly one of file, reference"},
+		{STEP("host: a"), "p:4:5: step 1 must have exactly one of these kinds: command, "
+				  "file, package, unit, reference"},
 		{STEP("file: /x, command: [/y], host: a"),
-			"p:4:5: step 1 must have exactly one of file"},
+			"p:4:5: step 1 must have exactly one of these"},
 		{FILE_STEP("contents: x"),
 			"p:4:29: unknown key \"contents\" in step 1: did you mean \"content\"?"},
 		{FILE_STEP("mode: \"0644\""),
-			"p:4:5: step 1 must have exactly one of content, content_base64"},
-		{FILE_STEP("absent: false"),
-			"p:4:37: absent in step 1 can only be true: leave it out"},
-		{FILE_STEP("absent: true, content: a"),
-			"p:4:43: unknown key \"content\" in step 1"},
+			"p:4:5: step 1 must have `do: remove`, or exactly one of content"},
+		{FILE_STEP("do: erase"), "p:4:33: do in step 1 must be one of write, remove"},
+		{FILE_STEP("do: remove, mode: \"0600\""),
+			"p:4:5: step 1 removes the file: leave mode out"},
+		{FILE_STEP("do: remove, content: a"),
+			"p:4:5: step 1 removes the file: leave its content out"},
 		{FILE_STEP("content: a, content_base64: YQ=="),
-			"p:4:5: step 1 must have exactly one of"},
+			"p:4:5: step 1 must have `do: remove`, or exactly one"},
 		{FILE_STEP("content: 12"),
 			"p:4:38: content in step 1 must be text, not a number: quote it"},
 		{FILE_STEP("content_base64: \"a b\""),
@@ -141,13 +143,11 @@ static void names_every_mistake(void **state)
 			"p:4:45: from_reference in step 1 must lie below refs/"},
 		{FILE_STEP("from_reference: refs/../x"),
 			"p:4:45: from_reference in step 1 must be"},
-		{FILE_STEP("content: a, mode: 644"),
-			"p:4:47: mode in step 1 must be permission bits"},
-		{FILE_STEP("content: a, mode: \"4755\""),
-			"p:4:47: mode in step 1 must be permission bits"},
+		{FILE_STEP("content: a, mode: 644"), "p:4:47: mode in step 1 must be like"},
+		{FILE_STEP("content: a, mode: \"4755\""), "p:4:47: mode in step 1 must be like"},
 		{FILE_STEP("content: a, remove: true"), "p:4:41: unknown key \"remove\" in step 1"},
 		{STEP("file: etc/x, host: a, content: b"),
-			"p:4:12: file in step 1 must be a clean absolute"},
+			"p:4:12: file in step 1 must be an absolute path"},
 		{STEP("file: /etc/../x, host: a, content: b"), "p:4:12: file in step 1 must be"},
 		{STEP("file: \"/etc/\\u202ex\", host: a, content: b"),
 			"p:4:12: file in step 1 must be"},
@@ -171,9 +171,14 @@ static void names_every_mistake(void **state)
 			"p:4:17: reference in step 1 must be"},
 		{STEP("reference: changes/2026/P-1.yml, content: x"),
 			"p:4:17: reference in step 1 must be"},
-		{STEP("reference: refs/a, remove: false"),
-			"p:4:33: remove in step 1 can only be true"},
-		{STEP("reference: refs/a"), "p:4:5: step 1 must have exactly one of content"},
+		{STEP("package: [a, -b], do: install, host: a"),
+			"p:4:15: package in step 1 must be the name"},
+		{STEP("package: ab, do: upgrade, version: \"1 2\", host: a"),
+			"p:4:41: version in step 1 must be"},
+		{STEP("file: /etc//x, host: a, content: b"), "p:4:12: file in step 1 must be"},
+		{STEP("file: /etc/x/, host: a, content: b"), "p:4:12: file in step 1 must be"},
+		{STEP("reference: refs/a"),
+			"p:4:5: step 1 must have `do: remove`, or exactly one of content"},
 		{STEP("command: \"rm -rf /\", host: a"),
 			"p:4:15: command in step 1 must be a list"},
 		{STEP("command: [rm], host: a"),
@@ -181,16 +186,17 @@ static void names_every_mistake(void **state)
 		{STEP("command: [/bin/x, \"a\\0b\"], host: a"),
 			"p:4:24: command in step 1 holds a line break or"},
 		{STEP("command: [/bin/x], host: a, expect: 256"),
-			"p:4:42: expect in step 1 must be a whole number"},
+			"p:4:42: expect in step 1 must be the exit status"},
 		{STEP("command: [/bin/x], host: a, timeout: 2h"),
 			"p:4:43: timeout in step 1 must be a time"},
 		{STEP("command: [/bin/x], host: a, identity: root"),
 			"p:4:34: unknown key \"identity\""},
-		{STEP("service: nginx, do: restart, host: a"),
-			"p:4:15: service in step 1 must be a systemd unit"},
-		{STEP("service: a.service, do: stop, host: a"),
-			"p:4:30: do in step 1 must be one of restart"},
-		{STEP("service: a.service, host: a"), "p:4:5: step 1 has no do"},
+		{STEP("unit: nginx, do: restart, host: a"),
+			"p:4:12: unit in step 1 must be a unit"},
+		{STEP("unit: a.service, do: mask, host: a"),
+			"p:4:27: do in step 1 must be one of restart"},
+		{STEP("unit: a.service, host: a"),
+			"p:4:5: step 1 has no `do`: add one of restart, reload"},
 		{STEP("reference: a, content: x}\n  - {reference: a, content: y"),
 			"p:4:3: a is changed by two steps"},
 		{STEP("reference: a, content: x") "verify: [{host: a}]\n",
@@ -206,7 +212,7 @@ static void names_every_mistake(void **state)
 		struct err e = {0};
 		const char *text = cases[i].text, *want = cases[i].message;
 
-		if (!proposal_read(&p, text, strlen(text), "p", &e))
+		if (!proposal_read(&p, text, strlen(text), "p", shipped_kinds(), &e))
 			fail_msg("taken: %s", text);
 		assert_null(p.steps);
 		assert_int_equal(e.code, ERR_INPUT);
@@ -238,7 +244,8 @@ static void steps_and_contents_are_bounded(void **state)
 		for (size_t c = 0; c < cases[i].content; c++)
 			buf_addc(&b, 'x');
 		buf_adds(&b, "\"}\n");
-		assert_int_equal(proposal_read(&p, b.data, b.len, "p", &e), cases[i].rc);
+		assert_int_equal(
+			proposal_read(&p, b.data, b.len, "p", shipped_kinds(), &e), cases[i].rc);
 		proposal_finish(&p);
 		buf_finish(&b);
 	}
@@ -253,7 +260,7 @@ static void goes_to_a_doc_and_back(void **state)
 	(void)state;
 	read_ok(&p, whole);
 	d = proposal_to_doc(&p, false);
-	if (proposal_from_doc(&q, d, "doc", false, &e))
+	if (proposal_from_doc(&q, d, "doc", shipped_kinds(), &e))
 		fail_msg("%s", e.msg);
 	again = proposal_to_doc(&q, false);
 	assert_true(doc_equal(d, again));
@@ -263,7 +270,7 @@ static void goes_to_a_doc_and_back(void **state)
 	proposal_finish(&q);
 }
 
-static void hidden_secrets_leave_their_hash(void **state)
+static void hidden_secrets_leave_their_size(void **state)
 {
 	struct proposal p, q;
 	struct doc *d;
@@ -276,12 +283,8 @@ static void hidden_secrets_leave_their_hash(void **state)
 	json_write(&b, d);
 	assert_null(strstr(buf_str(&b), "AAEC"));
 	assert_null(strstr(buf_str(&b), "ae4b3280")); /* how its SHA-256 begins */
-	assert_int_equal(proposal_from_doc(&q, d, "doc", false, &e), -1);
-	if (proposal_from_doc(&q, d, "doc", true, &e))
-		fail_msg("%s", e.msg);
-	assert_null(q.steps[1].content);
-	assert_int_equal(q.steps[1].content_len, 3);
-	assert_string_equal(q.steps[0].content, "a\n");
+	assert_int_equal(proposal_from_doc(&q, d, "doc", shipped_kinds(), &e), -1);
+	assert_non_null(strstr(buf_str(&b), "\"content_bytes\":3"));
 	buf_finish(&b);
 	doc_free(d);
 	proposal_finish(&p);
@@ -292,16 +295,10 @@ static struct fleet *small_fleet(void)
 {
 	struct fleet *f = xcalloc(1, sizeof *f);
 	struct host *h = ARR_ADD(f->hosts, f->host_count, f->host_cap);
-	struct managed *m = ARR_ADD(h->managed, h->managed_count, h->managed_cap);
-	struct managed_service *s = ARR_ADD(h->services, h->service_count, h->service_cap);
 
-	h->name = xstrdup("web1");
-	*m = (struct managed){.path = xstrdup("/etc/x"),
-		.owner = xstrdup("root"),
-		.group = xstrdup("root"),
-		.mode = 0644,
-		.secret = true};
-	*s = (struct managed_service){.unit = xstrdup("a.service"), .restart = true};
+	*h = (struct host){.name = xstrdup("web1"), .boundary = xstrdup("read /a\n")};
+	strs_add(&h->secret_files, "/etc/x");
+	ARR_ADD(f->hosts, f->host_count, f->host_cap)->name = xstrdup("watched");
 	h = ARR_ADD(f->hosts, f->host_count, f->host_cap);
 	*h = (struct host){.name = xstrdup("here"),
 		.transport = TRANSPORT_LOCAL,
@@ -316,26 +313,37 @@ static void is_held_against_the_fleet(void **state)
 	} cases[] = {
 		{STEP("file: /etc/x, host: web1, content: a, secret: true"), NULL},
 		{STEP("file: /tmp/box/a, host: here, content: a"), NULL},
-		{STEP("service: a.service, do: restart, host: web1"), NULL},
+		{STEP("unit: a.service, do: restart, host: web1"), NULL},
 		{STEP("reference: refs/a, content: a") "verify: [{check: disk, host: web1}]\n",
 			NULL},
 		{STEP("file: /etc/x, host: web2, content: a"), "step 1: there is no host \"web2\""},
-		{STEP("file: /etc/y, host: web1, content: a"),
-			"step 1: web1 does not manage /etc/y"},
-		{STEP("file: /tmp/box/a, host: web1, content: a"), "step 1: web1 does not manage"},
-		{STEP("file: /etc/x, host: here, content: a"),
-			"step 1: here does not manage /etc/x"},
+		{STEP("file: /etc/y, host: web1, content: a"), NULL},
+		{STEP("file: /etc/y, host: watched, content: a"),
+			"step 1: watched is only watched: to allow changes, run"},
 		{STEP("file: /etc/x, host: web1, content: a"),
-			"step 1: /etc/x is secret on web1: add"},
+			"step 1: /etc/x: it is secret on web1: add"},
 		{STEP("file: /tmp/box/a, host: here, content: a, secret: true"),
-			"step 1: /tmp/box/a is not managed as secret on here: leave"},
-		{STEP("file: /etc/x, host: web1, content: a, secret: true, mode: \"0600\""),
-			"step 1: /etc/x on web1 is managed as "
-			"owner root, group root, mode \"0644\""},
-		{STEP("service: a.service, do: reload, host: web1"),
-			"step 1: web1 may not reload a.service"},
-		{STEP("service: b.service, do: restart, host: web1"),
-			"step 1: web1 may not restart b.service"},
+			"step 1: /tmp/box/a: it is not among the secret_files of here"},
+		{STEP("file: /etc/sudoers.d/zz-opsdeck, host: web1, content: a"),
+			"step 1: /etc/sudoers.d/zz-opsdeck: only `opsdeck host enrol`"},
+		{STEP("file: /usr/local/lib/opsdeck/steps/file, host: web1, content: a"),
+			"step 1: /usr/local/lib/opsdeck/steps/file: only `opsdeck host enrol`"},
+		{STEP("file: /etc/sudoers.d/zzz, host: web1, content: a"),
+			"step 1: /etc/sudoers.d/zzz: it would be read after"},
+		{STEP("file: /etc/sudoers.d/zzz, host: web1, do: remove"), NULL},
+		{STEP("file: /etc/sudoers.d/a.conf, host: web1, content: a"),
+			"step 1: /etc/sudoers.d/a.conf: sudo ignores"},
+		{STEP("file: /etc/sudoers, host: web1, content: \"@includedir /etc/sudoers.d\\n\""),
+			NULL},
+		{STEP("file: /etc/sudoers, host: web1, content: \"@includedir /etc/sudoers.d\\nALL "
+		      "ALL=!ALL\\n\""),
+			"step 1: /etc/sudoers: it must end with"},
+		{STEP("file: /usr/local/lib/opsdeck/boundary, host: web1, content: \"read /a\\n\""),
+			NULL},
+		{STEP("file: /usr/local/lib/opsdeck/boundary, host: web1, content: \"read /*\\n\""),
+			"step 1: /usr/local/lib/opsdeck/boundary: it is a copy of boundary/web1"},
+		{STEP("reference: boundary/web1, content: \"may command run *\""),
+			"boundary/web1:1: no line can allow a command"},
 		{STEP("reference: a, content: a") "verify: [{check: x, host: web1}]\n",
 			"p.yml:5:18: verify 1: there is no check \"x\""},
 		{STEP("reference: a, content: a") "verify: [{check: ports, host: web1}]\n",
@@ -345,11 +353,7 @@ static void is_held_against_the_fleet(void **state)
 		{STEP("reference: a, content: a") "rollback: [{command: [/b], host: b}]\n",
 			"rollback 1: there is no host \"b\""},
 		{STEP("reference: a, content: a") "rollback: [{reference: b, content: b}]\n",
-			"rollback 1: name only commands and services"},
-		{STEP("file: /tmp/box/.a.was, host: here, content: a"),
-			"step 1: /tmp/box/.a.was: names like .x.was"},
-		{STEP("file: /tmp/box/--remove-files, host: here, content: a"),
-			"step 1: /tmp/box/--remove-files: names like .x.was, .x.opsdeck and -x"},
+			"rollback 1: leave it out"},
 	};
 	struct fleet *f = small_fleet();
 	struct catalogue *c = xcalloc(1, sizeof *c);
@@ -358,6 +362,8 @@ static void is_held_against_the_fleet(void **state)
 	*ARR_ADD(c->checks, c->check_count, c->check_cap) =
 		(struct check){.name = xstrdup("disk"), .everywhere = true};
 	ARR_ADD(c->checks, c->check_count, c->check_cap)->name = xstrdup("ports");
+	c->kinds = shipped_kinds()->kinds;
+	c->kind_count = shipped_kinds()->kind_count;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct proposal p;
 		struct err e = {0};
@@ -372,6 +378,8 @@ static void is_held_against_the_fleet(void **state)
 		proposal_finish(&p);
 	}
 	fleet_free(f);
+	c->kinds = NULL;
+	c->kind_count = 0;
 	catalogue_free(c);
 }
 
@@ -398,12 +406,12 @@ static void the_plan_is_these_bytes(void **state)
 								    "host: nas}\nverify: [{check: "
 								    "disk, host: web1}]\n";
 	static const char bytes[] =
-		"{\"hosts\":[\"nas\",\"web1\"],\"identity\":\"apply\",\"rollback\":[],\"steps\":["
-		"{\"content\":\"YQo=\",\"group\":\"root\",\"host\":\"web1\",\"kind\":\"file\","
-		"\"mode\":\"0644\",\"owner\":\"root\",\"path\":\"/etc/x\",\"secret\":false},"
-		"{\"argv\":[\"/bin/true\"],\"expect\":0,\"host\":\"nas\",\"kind\":\"command\","
-		"\"timeout_ms\":30000}],\"v\":1,\"verify\":[{\"check\":\"disk\",\"host\":\"web1\","
-		"\"kind\":\"check\",\"timeout_ms\":30000}]}";
+		"{\"hosts\":[\"nas\",\"web1\"],\"rollback\":[],\"steps\":[{\"content\":\"YQo=\","
+		"\"host\":\"web1\",\"kind\":\"file\",\"object\":\"/etc/"
+		"x\",\"timeout_ms\":30000,\"verb\":\"write\"},{\"argv\":[\"/bin/"
+		"true\"],\"host\":\"nas\",\"kind\":\"command\",\"object\":\"/bin/"
+		"true\",\"timeout_ms\":30000,\"verb\":\"run\"}],\"v\":2,\"verify\":[{\"check\":"
+		"\"disk\",\"host\":\"web1\",\"kind\":\"check\",\"timeout_ms\":30000}]}";
 	struct buf b = {0};
 
 	(void)state;
@@ -455,13 +463,13 @@ static void a_removal_decodes_to_what_it_was(void **state)
 	struct err e = {0};
 
 	(void)state;
-	plan_of(&b, FILE_STEP("absent: true"));
+	plan_of(&b, FILE_STEP("do: remove"));
 	if (plan_decode(&p, b.data, b.len, &e))
 		fail_msg("%s", e.msg);
-	assert_true(p.steps[0].remove);
+	assert_true(step_removes(&p.steps[0]));
 	assert_null(p.steps[0].content);
 	d = proposal_to_doc(&p, true);
-	assert_true(doc_get_bool(doc_at(doc_get(d, "steps"), 0), "absent", false));
+	assert_string_equal(doc_get_str(doc_at(doc_get(d, "steps"), 0), "do", ""), "remove");
 	doc_free(d);
 	proposal_finish(&p);
 	buf_finish(&b);
@@ -524,27 +532,22 @@ static void broken_plans_are_refused(void **state)
 		"{}",
 		"null",
 		"[]",
-		"{\"hosts\":[],\"identity\":\"apply\",\"rollback\":[],\"steps\":[],\"v\":1,"
-		"\"verify\":[]}",
+		"{\"hosts\":[],\"rollback\":[],\"steps\":[],\"v\":2,\"verify\":[]}",
 		/* a host that is not listed */
-		"{\"hosts\":[],\"identity\":\"apply\",\"rollback\":[],\"steps\":[{\"argv\":[\"/"
-		"b\"],\"expect\":0,"
-		"\"host\":\"a\",\"kind\":\"command\",\"timeout_ms\":1}],\"v\":1,\"verify\":[]}",
+		"{\"hosts\":[],\"rollback\":[],\"steps\":[{\"argv\":[\"/"
+		"b\"],\"host\":\"a\",\"kind\":\"command\",\"object\":\"/"
+		"b\",\"timeout_ms\":1,\"verb\":\"run\"}],\"v\":2,\"verify\":[]}",
 		/* a blank */
-		"{\"hosts\":[\"a\"],\"identity\":\"apply\",\"rollback\":[],\"steps\":[{\"argv\":["
-		"\"/b\"],\"expect\":0,"
-		"\"host\":\"a\",\"kind\":\"command\",\"timeout_ms\":1}],\"v\":1,\"verify\":[] }",
+		"{\"hosts\":[\"a\"],\"rollback\":[],\"steps\":[{\"argv\":[\"/"
+		"b\"],\"host\":\"a\",\"kind\":\"command\",\"object\":\"/"
+		"b\",\"timeout_ms\":1,\"verb\":\"run\"}],\"v\":2,\"verify\":[] }",
 		/* a key too many */
-		"{\"hosts\":[\"a\"],\"identity\":\"apply\",\"rollback\":[],\"steps\":[{\"argv\":["
-		"\"/b\"],\"expect\":0,"
-		"\"host\":\"a\",\"kind\":\"command\",\"timeout_ms\":1}],\"v\":1,\"verify\":[],"
-		"\"x\":1}",
+		"{\"hosts\":[\"a\"],\"rollback\":[],\"steps\":[{\"argv\":[\"/"
+		"b\"],\"host\":\"a\",\"kind\":\"command\",\"object\":\"/"
+		"b\",\"timeout_ms\":1,\"verb\":\"run\"}],\"v\":2,\"verify\":[],\"x\":1}",
 		/* a file without content */
-		"{\"hosts\":[\"a\"],\"identity\":\"apply\",\"rollback\":[],\"steps\":[{\"group\":"
-		"\"root\",\"host\":"
-		"\"a\",\"kind\":\"file\",\"mode\":\"0644\",\"owner\":\"root\",\"path\":\"/"
-		"x\",\"secret\":false}],"
-		"\"v\":1,\"verify\":[]}",
+		"{\"hosts\":[\"a\"],\"rollback\":[],\"steps\":[{\"host\":\"a\",\"kind\":\"file\","
+		"\"object\":\"/x\",\"timeout_ms\":1,\"verb\":\"write\"}],\"v\":2,\"verify\":[]}",
 	};
 
 	(void)state;
@@ -567,7 +570,7 @@ int main(void)
 		cmocka_unit_test(names_every_mistake),
 		cmocka_unit_test(steps_and_contents_are_bounded),
 		cmocka_unit_test(goes_to_a_doc_and_back),
-		cmocka_unit_test(hidden_secrets_leave_their_hash),
+		cmocka_unit_test(hidden_secrets_leave_their_size),
 		cmocka_unit_test(is_held_against_the_fleet),
 		cmocka_unit_test(the_plan_is_these_bytes),
 		cmocka_unit_test(prose_keeps_the_hash_and_anything_else_changes_it),

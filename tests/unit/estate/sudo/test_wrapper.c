@@ -16,15 +16,21 @@
 
 #include "base/buf.h"
 #include "base/event/child.h"
+#include "base/mem.h"
+#include "estate/check/check.h"
 #include "estate/fleet/fleet.h"
 #include "estate/sudo/install.h"
 #include "estate/sudo/sudoers.h"
 #include "estate/sudo/wrapper.h"
 
-/* The managed file gives the login a line for ALLOWED. */
 #define HOST(more) "estate: e\nhosts:\n  h: {address: a, read: nobody, apply: nobody, " more "}\n"
-#define LINES HOST("managed: [{path: /var/lib/x}]")
-#define ALLOWED "/usr/bin/rm|-f|/var/lib/x"
+/* This check gives the login a line for ALLOWED. */
+#define CHECK                                                                                      \
+	"title: t\nabout: a\napplies: {tags: [x]}\nparams: {word: {type: text, help: h}}\n"        \
+	"commands: {a: {argv: [/usr/bin/echo, '{word}'], sudo: true, read: lines}}\nfacts: .\n"    \
+	"rules: [{when: 'false', state: warn, say: .}]\nok: .\n"
+#define LINES HOST("tags: [x], params: {word: x}")
+#define ALLOWED "/usr/bin/echo|x"
 #define ALLOW_ALL "umask 227; echo 'nobody ALL=NOPASSWD: ALL' >/etc/sudoers.d/all"
 
 static char said[4096];
@@ -63,12 +69,17 @@ static struct fleet *fleet_of(const char *text)
 
 static int install(const char *fleet)
 {
+	struct catalogue *c = xcalloc(1, sizeof *c);
 	struct fleet *f = fleet_of(fleet);
 	struct buf script = {0};
 	struct err e;
 	int status;
 
-	assert_int_equal(sudoers_installer(&script, &(struct catalogue){0}, f->hosts, &e), 0);
+	if (check_read(ARR_ADD(c->checks, c->check_count, c->check_cap), "c", CHECK, strlen(CHECK),
+		    "c", NULL, NULL, &e) ||
+		sudoers_installer(&script, c, f->hosts, &e))
+		fail_msg("%s", e.msg);
+	catalogue_free(c);
 	status = sh_as("root", buf_str(&script));
 	buf_finish(&script);
 	fleet_free(f);
@@ -83,7 +94,8 @@ static void expect(
 	struct strs argv = {0};
 
 	strs_split(&argv, words, '|');
-	sudo_wrapper_command(&script, f->hosts, IDENTITY_APPLY, &argv, flags);
+	sudo_wrapper_define(&script, f->hosts->sudo, f->hosts->name);
+	sudo_wrapper_call(&script, &argv, "", flags);
 	if (sh_as("nobody", buf_str(&script)) != status || !strstr(said, text))
 		fail_msg("%s: %s", words, said);
 	strs_finish(&argv);
@@ -156,7 +168,7 @@ static void a_broken_set_changes_nothing(void **state)
 	assert_int_equal(install(LINES), 0);
 	as_root(breaks);
 	as_root("cp -a /etc/sudoers.d " SUDO_STAMP " /var/lib");
-	assert_int_equal(install(HOST("managed: [{path: /var/lib/y}]")), 1);
+	assert_int_equal(install(HOST("tags: [x], params: {word: y}")), 1);
 	as_root("diff -r /etc/sudoers.d /var/lib/sudoers.d && cmp /var/lib/stamp " SUDO_STAMP);
 }
 

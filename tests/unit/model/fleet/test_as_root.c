@@ -24,10 +24,11 @@ static void paths(void **state)
 		"/srv/compose.override.yaml", "/home/max/.ssh/authorized_keys",
 		"/var/lib/git/.ssh/rc", "/home/max/.bashrc", "/home/max/.profile",
 		"/usr/local/bin/backup", "/usr/lib/x.so", "/bin/a", "/opt/app/bin/a", "/root/x",
-		"/boot/grub/grub.cfg", "/lib64/x", "/etc/sysctl.d/a"};
-	static const char *const harmless[] = {"/etc/motd", "/etc/hosts", "/etc/nginx/nginx.conf",
-		"/srv/www/index.html", "/etc/resolv.conf", "/home/max/notes", "/var/www/profile",
-		"/etc/timezone", "/opt/app/etc/app.conf"};
+		"/boot/grub/grub.cfg", "/lib64/x", "/etc/sysctl.d/a", "/etc/nginx/nginx.conf",
+		"/etc/nftables.conf"};
+	static const char *const harmless[] = {"/etc/motd", "/etc/hosts", "/srv/www/index.html",
+		"/etc/resolv.conf", "/home/max/notes", "/var/www/profile", "/etc/timezone",
+		"/opt/app/etc/app.conf"};
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(as_root); i++)

@@ -1198,20 +1198,6 @@ static void a_jump_host_may_reboot(void **state)
 	sshd_stop(&gate);
 }
 
-static void a_personal_login_uses_only_its_agent(void **state)
-{
-	struct setup s;
-	struct outcome o;
-
-	(void)state;
-	begin(&s, NULL);
-	reaches(&s);
-	run_spec(&s, &o, (struct transport_spec){.script = "true", .agent = "/does/not/exist"});
-	assert_false(o.r.started);
-	finish(&o);
-	end(&s);
-}
-
 static void a_killed_master_is_replaced(void **state)
 {
 	struct setup s;
@@ -1412,7 +1398,6 @@ static void reopen(struct setup *s)
 
 static void auto_logs_in_with_any_key(void **state)
 {
-	struct outcome o;
 	char socket[128];
 	struct setup s;
 
@@ -1438,10 +1423,6 @@ static void auto_logs_in_with_any_key(void **state)
 	s.config.agent = sshd_path(&s.sshd, "agent", socket, sizeof socket);
 	reopen(&s);
 	reaches(&s);
-	ssh_use_agent(s.t, NULL, false);
-	run_spec(&s, &o, (struct transport_spec){.script = "true", .agent = socket});
-	assert_ran(&o);
-	finish(&o);
 	kill(read_pid(&s, &s.sshd), SIGTERM);
 	end(&s);
 }
@@ -1485,7 +1466,6 @@ static const struct CMUnitTest both[] = {
 	cmocka_unit_test(hosts_share_one_login_to_their_jump_host),
 	cmocka_unit_test(troubles_of_a_jump_host_are_named),
 	cmocka_unit_test(a_jump_host_may_reboot),
-	cmocka_unit_test(a_personal_login_uses_only_its_agent),
 };
 
 static const struct CMUnitTest library[] = {

@@ -708,48 +708,6 @@ static void idle_is_told(void **state)
 	assert_true(f->idle);
 }
 
-/* True if a real client passes a descriptor with this request. */
-static bool lends(struct client *c, int peer, enum request request, const char *typed)
-{
-	struct doc *args = doc_new_map();
-	char line[1024];
-	int passed = -1;
-	bool lent;
-
-	doc_set_str(args, "typed", typed);
-	doc_set_str(args, "reason", "web1 as myself");
-	client_send(c, request, args, NULL, NULL, NULL);
-	assert_true(sock_receive(peer, line, sizeof line, &passed) > 0);
-	lent = passed >= 0;
-	sock_close(&passed);
-	return lent;
-}
-
-static void the_agent_is_lent_only_as_myself(void **state)
-{
-	char *dir = scratch_new(), *path = path_join(dir, "s");
-	struct client *c;
-	struct err e;
-	int listener, peer;
-
-	(void)state;
-	assert_int_equal(sock_listen(&listener, path, 0600, &e), 0);
-	assert_int_equal(client_open(&c, path, &e), 0);
-	peer = accept(listener, NULL, NULL);
-	setenv("SSH_AUTH_SOCK", path, 1); /* the client only connects to it */
-	assert_false(lends(c, peer, REQUEST_APPROVE, NULL));
-	assert_false(lends(c, peer, REQUEST_APPROVE, "web1 as myself?"));
-	assert_false(lends(c, peer, REQUEST_REVIEW, "web1 as myself"));
-	assert_true(lends(c, peer, REQUEST_APPROVE, "web1 as myself"));
-	assert_false(lends(c, peer, REQUEST_APPROVE, "web1"));
-	unsetenv("SSH_AUTH_SOCK");
-	client_close(c);
-	close(peer);
-	close(listener);
-	free(path);
-	scratch_free(dir);
-}
-
 int main(void)
 {
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
@@ -775,7 +733,6 @@ int main(void)
 		TEST(open_requests_are_bounded),
 		TEST(news_come_once_a_change_to_who_asked),
 		TEST(idle_is_told),
-		cmocka_unit_test(the_agent_is_lent_only_as_myself),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,125 @@
+opsdeck-runner(7)
+
+# NAME
+
+opsdeck-runner - how changes reach a host: the runner, the boundary and permits
+
+# DESCRIPTION
+
+The runner is a shell script that belongs to root. It makes every change on its
+host, and undoes the change if it fails. *opsdeck host enrol* installs it. It is
+not a daemon: nothing runs between two changes.
+
+The server sends the steps for a host as one *job*. If each step is inside the
+host's *boundary*, the runner starts the job. Otherwise it also needs a *permit*
+from the approver's own login. Whoever proposes a change need not know which case
+it is: the review says so.
+
+# THE BOUNDARY
+
+_boundary/HOST_ in the ops repo says what opsdeck's logins may do on the host. The
+runner enforces a copy of it. A host without this file is only watched.
+
+```
+# boundary/web1
+read /etc/nginx/*
+never /etc/nginx/tls/*
+may file write /etc/motd
+may file write /srv/www/* owner=www-data mode=0644
+may unit reload nginx.service
+may package upgrade *
+```
+
+*may* _KIND VERB OBJECT_ [_NAME_=_VALUE_...]
+	Such a step needs no permit. It still needs an approval. A step may set only
+	the params that the line names, so the third line above does not allow a step
+	with a mode. For a list of packages, each one needs a line.
+
+*read* _PATH_
+	A review may show this file, even if only root can read it.
+
+*never* _OBJECT_
+	No other line applies to this path, unit or package. Such a package is changed
+	only by a step that names it. A unit must be named under each of its aliases.
+
+In a verb, object or value, \* stands for any text, including slashes. There is no
+other wildcard. A line that begins with # is a comment.
+
+No line can allow a command step, or a change of opsdeck's own files. *opsdeck repo
+validate* warns of the lines that it knows to be as good as root, such as one for
+_/etc/cron.d_.
+
+Without a *read* line, the runner tells only what every account on the host can find
+out. Other files can still be replaced, but the review cannot show their present
+text. If no *may* line names such a file either, the approval is not bound to its
+content, and the review says NOT SHOWN AND NOT BOUND.
+
+To add a line, propose it. This changes the ops repo and the host's copy together,
+with a permit, and can be a step of a larger proposal:
+
+```
+# proposal.yml
+{boundary: may unit restart nginx.service, host: web1, reason: It leaks.}
+```
+
+You can also edit the file, commit and accept it, and run *opsdeck host enrol*. While
+the copy on a host differs from the accepted file, no proposal for that host can be
+reviewed.
+
+# PERMITS
+
+A permit lets one job leave the boundary, once. It is a file that only root can make,
+named by the SHA-256 of the job.
+
+To approve such a change, you type the host's name and "as myself". Your client then
+compares each job with the review, logs in with your own ssh, and leaves the permit
+with sudo. It asks for your password if sudo does, but only on a terminal, and only
+if the host's key is in your own known_hosts. The server gets neither the password
+nor your SSH agent. The login is the one that ssh knows for the host's name, or else
+*personal* in _fleet.yml_.
+
+If one host fails, nothing starts, and the proposal keeps waiting. A permit lasts as
+long as the change may take, at most 12 hours. If the change ends early, the permits
+that are left are cancelled. The commit names who left them in the trailer Permit,
+and sudo's log has the hash. Automatic changes never get a permit.
+
+Where opsdeck logs in as root or has "sudo: all", nothing holds its logins back. There
+the server leaves the permit after a typed approval, and the review says so. The same
+holds for the machine that runs the server, if the server runs under your own account.
+It then uses a copy of the runner in its state folder, and no sudo.
+
+# JOBS
+
+A job runs detached, so it goes on if the connection breaks, sshd restarts or the
+server dies. The server then asks the runner how it went. A job's name can be used
+only once.
+
+. The runner compares the state of every step with what the review showed. If one
+  differs, nothing is changed.
+. For each step, it saves what it needs to undo it, applies it, and waits until it is
+  healthy. When steps of one kind are done, it validates them. So a wrong
+  configuration file is noticed before the reload.
+. If anything fails, it undoes the steps, the last one first. Then it restarts or
+  reloads what the job restarted or reloaded, and runs the rollback steps.
+. Otherwise the server verifies the change, and tells the runner to keep or undo it.
+  After 24 hours, a job can no longer be undone.
+
+If the host goes down in the middle of a step, the job does not go on. The change is
+then interrupted, and *opsdeck proposal resolve* keeps it or rolls it back.
+
+# FILES
+
+_/usr/local/lib/opsdeck_
+	The runner _opsdeck-host_, the _boundary_, and a script for each kind of step.
+
+_/var/lib/opsdeck-host/jobs/JOB_
+	The _log_ of a job, and a folder for each step with its output. For a file step,
+	_old_ is the file that was replaced. After 30 days, only the log is kept. Once the
+	jobs take 256 MiB, new ones need a permit.
+
+_/var/lib/opsdeck-host/reserve_
+	4 MiB that the runner gives up when the disk is full, so that a job can mend that.
+
+# SEE ALSO
+
+*opsdeck*(1), *opsdeck-proposal*(5), *opsdeck-step*(5)

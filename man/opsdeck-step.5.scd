@@ -1,0 +1,140 @@
+opsdeck-step(5)
+
+# NAME
+
+opsdeck-step - steps/KIND.yml, a kind of step
+
+# DESCRIPTION
+
+A kind says what a step of a proposal may look like, and has the shell commands that
+show, apply and undo it. opsdeck comes with the kinds in *opsdeck-proposal*(5). Your
+own go into the folder _steps_ of the ops repo. The name of a kind has only small
+letters, and cannot be one that opsdeck uses.
+
+Commit and accept the file, then run *opsdeck host enrol* to install it. Read it as you
+would read any program for root: the phases *state* and *show* run when somebody
+proposes a step, before any approval.
+
+# EXAMPLE
+
+```
+# steps/site.yml
+about: Turn a site of nginx on or off.
+object: {name: SITE, pattern: '[a-z][a-z0-9-]*', help: a file in sites-available}
+verbs: [enable, disable]
+shared: link=/etc/nginx/sites-enabled/$object
+state: if [ -h "$link" ]; then echo on; else echo off; fi
+show: |
+  echo "note now $state"
+  echo "rollback it is $state again"
+  if was on; then echo "revert enable $object"; else echo "revert disable $object"; fi
+apply: |
+  rm -f "$link"
+  [ "$verb" = disable ] || ln -s "../sites-available/$object" "$link"
+validate: nginx -tq
+undo: |
+  rm -f "$link"
+  was off || ln -s "../sites-available/$object" "$link"
+  echo "it is $state again"
+```
+
+A proposal can now have the step {site: shop, do: enable, host: web1}, and a boundary
+the line "may site \* shop".
+
+# KEYS
+
+*about*
+	What the step does, for people and agents. Required.
+
+*object*
+	What the step acts on. It has a *name* for the help, a *pattern*, and a *help*
+	that says what it must be. Required.
+
+	A pattern is an extended regular expression for the whole value. The server and
+	the runner both test it. A value is always printable ASCII without blanks and
+	backslashes, does not begin with "-", and has no part "." or "..".
+
+*verbs*
+	What *do* may be in a step. Required. *default* names the one for a step without
+	*do*.
+
+*params*
+	A map of further keys that a step may have. Each has a *pattern* and a *help*.
+
+*destructive*
+	The verbs that need a typed approval and a runbook.
+
+*as_root*
+	The verbs that are as good as root. They need a typed approval.
+
+*timeout*
+	The default time limit of each phase that changes something (30s). If
+	*interruptible* is false, the runner never stops such a phase.
+
+*patience*
+	For how long *healthy* is repeated until it succeeds (0s).
+
+# PHASES
+
+Each phase is commands for sh, which run as root with "set -efu". Only *apply* is
+required. The commands of *shared* run before every phase.
+
+*state*
+	Print what the approval is bound to, as lines that begin with a word. Change
+	nothing, and print no times or process ids.
+
+*show*
+	Print lines for the review, and change nothing. Each line begins with one of
+	these words:
+
+	- note, warn: something to know.
+	- add, remove: a line of a diff.
+	- rollback: what happens if the change fails.
+	- revert: the verb and object of the step that takes this one back after the
+	  commit, or nothing if none is needed. Without this line, the review says that
+	  the step cannot be reverted.
+
+*content*
+	Print the present content of a file. Only the kind file uses it.
+
+*save*
+	Write into $dir what *undo* will need. That is on disk before *apply* begins.
+
+*apply*
+	Make the change.
+
+*healthy*
+	Succeed if the change has worked.
+
+*validate*
+	Test the result, once the steps of this kind that follow each other are done.
+
+*undo*
+	Take the change back, also if *apply* has done only a part of it, or nothing.
+	Say what was done: a silent phase gets no line in the record.
+
+*settle*
+	Runs after all steps are undone, in the written order. Restart services here.
+	Without *undo* and *settle*, the review says that the step cannot be undone.
+
+A phase can use these:
+
+$verb, $object, $p_NAME
+	The words of the step. A param that was left out is empty.
+
+$state
+	What *state* printed before the job. "was LINE" is true if it has this line, and
+	"old WORD" prints the rest of the lines that begin with the word.
+
+$dir
+	A folder for this step, from *save* on.
+
+$earlier
+	The kinds of the job's earlier steps.
+
+refuse TEXT
+	Fail with this reason.
+
+# SEE ALSO
+
+*opsdeck-proposal*(5), *opsdeck-runner*(7)

@@ -1,0 +1,168 @@
+#include "config.h"
+
+#include "change/apply/jobs.h"
+
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "change/apply/waves.h"
+#include "estate/runner/boundary.h"
+
+enum permit permit_for(const struct host *h, const struct step *s)
+{
+	if (!h || boundary_allows(h, s))
+		return PERMIT_NONE;
+	if (host_is_own_account(h) || h->sudo == SUDO_ALL || h->transport == TRANSPORT_REPLAY ||
+		str_eq(h->user[IDENTITY_APPLY], "root"))
+		return PERMIT_SERVER;
+	return PERMIT_APPROVER;
+}
+
+/* True if the command reboots its own host within ten minutes. */
+static bool is_reboot(const struct strs *argv)
+{
+	const char *program = path_base(argv->v[0]), *first = "", *last = "";
+
+	for (size_t i = 1; i < argv->n; i++) {
+		const char *word = argv->v[i];
+
+		if (str_starts(word, "--on-calendar") || str_starts(word, "--when"))
+			return false;
+		if (*word == '-')
+			continue;
+		last = path_base(word);
+		first = *first ? first : word;
+	}
+	if (str_eq(program, "systemctl") || str_eq(program, "systemd-run"))
+		return str_eq(last, "reboot") || str_eq(last, "reboot.target") ||
+		       str_eq(last, "kexec");
+	if (str_eq(program, "shutdown")) /* its first operand is "now", "+MINUTES" or "HH:MM" */
+		return (strs_has(argv, "-r") || strs_has(argv, "--reboot")) &&
+		       !strchr(first, ':') && strtol(first, NULL, 10) <= 10;
+	return str_eq(program, "reboot");
+}
+
+bool proposal_reboots(const struct proposal *p, const char *host)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (step_is(s, KIND_COMMAND) && str_eq(s->host, host) && is_reboot(&s->argv))
+			return true;
+	return false;
+}
+
+struct maker {
+	struct job_list *jobs;
+	const struct apply_env *env;
+	const char *nonce;
+	size_t wave;
+	size_t first; /* the first job of that wave */
+};
+
+static struct planned_job *add_job(const struct maker *m, const char *host)
+{
+	struct planned_job *j = ARR_ADD(m->jobs->v, m->jobs->n, m->jobs->cap);
+	CLEANUP_FREE char *seed = NULL;
+
+	j->job.name = xasprintf("%s-%s-%zu", m->env->plan->id, m->nonce, m->jobs->n);
+	j->job.host = xstrdup(host);
+	j->wave = m->wave;
+	j->reboots = proposal_reboots(m->env->plan, host);
+	seed = xasprintf("job salt %s", j->job.name);
+	hmac_sha256_hex(
+		j->job.salt, m->env->redact.key, m->env->redact.key_len, seed, strlen(seed));
+	return j;
+}
+
+/* The wave's first job on that host, or NULL. */
+static struct planned_job *find_job(const struct maker *m, const char *host)
+{
+	for (size_t i = m->first; i < m->jobs->n; i++)
+		if (str_eq(m->jobs->v[i].job.host, host))
+			return &m->jobs->v[i];
+	return NULL;
+}
+
+static struct job_step *add_step(const struct maker *m, struct planned_job *j, const struct step *s)
+{
+	struct job_step *out = ARR_ADD(j->job.steps, j->job.step_count, j->job.step_cap);
+	const struct step_kind *kind = catalogue_kind(m->env->catalogue, s->kind);
+	enum permit permit = permit_for(fleet_host(m->env->fleet, s->host), s);
+
+	out->words = step_words(s);
+	out->seconds = s->timeout_ms / 1000;
+	out->has_data = step_data(&out->data, s);
+	if (kind)
+		sha256_hex(out->kind, kind->script, strlen(kind->script));
+	if (permit > j->permit)
+		j->permit = permit;
+	if (s->timeout_ms > j->longest_ms)
+		j->longest_ms = s->timeout_ms;
+	j->total_ms += s->timeout_ms;
+	return out;
+}
+
+/* True if a job before `j` has a step for the same object, whose state is then another. */
+static bool was_changed(const struct plan_part *part, const struct step *s, size_t in_this_job)
+{
+	for (const struct step *t = part->plan.steps; t + in_this_job < s; t++)
+		if (step_is(t, s->kind) && str_eq(t->object, s->object) && str_eq(t->host, s->host))
+			return true;
+	return false;
+}
+
+static void add_steps(const struct maker *m, const struct plan_part *part)
+{
+	bool keep_order = waves_keep_order(m->env->plan);
+
+	for (size_t i = 0; i < part->plan.step_count; i++) {
+		const struct step *s = &part->plan.steps[i];
+		const char *state = part->targets[i].state ? part->targets[i].state : "";
+		struct planned_job *j = s->host ? find_job(m, s->host) : NULL;
+		struct job_step *added;
+
+		if (!s->host)
+			continue;
+		if (j && keep_order)
+			j = &m->jobs->v[m->jobs->n - 1];
+		if (!j || !str_eq(j->job.host, s->host))
+			j = add_job(m, s->host);
+		added = add_step(m, j, s);
+		if (!keep_order || !was_changed(part, s, j->job.step_count - 1))
+			sha256_hex(added->state, state, strlen(state));
+	}
+}
+
+/* Jobs are undone in reverse order, and rollback steps come last. So they go into a host's first
+ * job, and a host that has nothing else to do gets its job before all others. */
+static void add_wave(const struct maker *m, const struct plan_part *part)
+{
+	const struct proposal *p = &part->plan;
+
+	for (const struct step *s = p->rollback; s < p->rollback + p->rollback_count; s++)
+		if (!proposal_has_step_on(p, s->host) && !find_job(m, s->host))
+			add_job(m, s->host);
+	add_steps(m, part);
+	for (const struct step *s = p->rollback; s < p->rollback + p->rollback_count; s++)
+		add_step(m, find_job(m, s->host), s)->rollback = true;
+}
+
+void job_list_make(struct job_list *out, const struct apply_env *env, const struct binding *b,
+	const char *nonce)
+{
+	*out = (struct job_list){0};
+	for (size_t wave = 0; !wave || wave < b->waves.n; wave++) {
+		CLEANUP(plan_part_finish) struct plan_part part = {0};
+
+		plan_part_init(&part, env->plan, b->targets, &b->waves, wave, wave + 1);
+		add_wave(&(struct maker){out, env, nonce, wave, out->n}, &part);
+	}
+}
+
+void job_list_finish(struct job_list *jobs)
+{
+	for (size_t i = 0; i < jobs->n; i++)
+		job_finish(&jobs->v[i].job);
+	free(jobs->v);
+	*jobs = (struct job_list){0};
+}

@@ -1,0 +1,42 @@
+/*
+ * Divides an approved plan into jobs, and says who must leave a permit for each. No I/O.
+ */
+#ifndef OPSDECK_CHANGE_APPLY_JOBS_H
+#define OPSDECK_CHANGE_APPLY_JOBS_H
+
+#include "change/apply/request.h"
+#include "estate/proposal/job.h"
+#include "model/proposal/change.h"
+
+enum permit {
+	PERMIT_NONE,	 /* it is inside the boundary */
+	PERMIT_SERVER,	 /* the apply login may do anything there */
+	PERMIT_APPROVER, /* with their own login */
+};
+
+enum permit permit_for(const struct host *h, const struct step *s);
+
+struct planned_job {
+	struct job job;
+	size_t wave;
+	enum permit permit;
+	int64_t longest_ms, total_ms; /* of its steps' time limits */
+	bool reboots;
+};
+
+/* In the order in which they start. */
+struct job_list {
+	struct planned_job *v;
+	size_t n, cap;
+};
+
+/* The same plan, binding and nonce always give the same jobs. The binding must have a target for
+ * each step. */
+void job_list_make(struct job_list *out, const struct apply_env *env, const struct binding *b,
+	const char *nonce);
+void job_list_finish(struct job_list *jobs);
+
+/* True if a step is a command that is known to reboot this host. */
+bool proposal_reboots(const struct proposal *p, const char *host);
+
+#endif

@@ -1,0 +1,57 @@
+/*
+ * A change of several hosts goes to one host first, then to two, four and so on. Each such wave is
+ * applied and verified before the next one starts. This module divides a plan into waves: no I/O.
+ */
+#ifndef OPSDECK_CHANGE_APPLY_WAVES_H
+#define OPSDECK_CHANGE_APPLY_WAVES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/strs.h"
+#include "model/proposal/change.h"
+#include "model/proposal/proposal.h"
+#include "model/proposal/target.h"
+
+struct catalogue;
+
+/* Add the waves of a plan to `out`, in the order in which the steps name the
+ * hosts. A host with a quorum check is a wave by itself. A plan that goes back and forth between
+ * hosts with different steps depends on its order, and is a single wave. */
+void waves_make(struct waves *out, const struct proposal *p, const struct fleet *f,
+	const struct catalogue *c);
+
+/* True if the plan depends on the order of its steps, as described above. */
+bool waves_keep_order(const struct proposal *p);
+
+/* The index of the wave that changes the host; the number of waves if none does. */
+size_t waves_find(const struct waves *waves, const char *host);
+
+/* "web1, then web2 web3". Heap. */
+char *waves_text(const struct waves *waves);
+
+/* A part of a plan, as a plan of its own. It borrows from the whole plan and its targets. */
+struct plan_part {
+	struct proposal plan;
+	struct target *targets; /* one for each step */
+};
+
+/* The part that waves `from` to `to` - 1 carry out. Reference steps belong to the last wave. The
+ * verify entries and rollback steps of hosts that are not changed belong to every wave. An entry
+ * that may be repeated also belongs to the waves after its host's. */
+void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
+	const struct waves *waves, size_t from, size_t to);
+void plan_part_finish(struct plan_part *part);
+/* The number of verify entries in all waves together. */
+size_t waves_verify_count(const struct proposal *p, const struct waves *waves);
+
+/* The state of a change once `done` waves have passed their verification. */
+enum proposal_state waves_state(const struct waves *waves, size_t done);
+/* True for the states that waves_state returns. */
+bool waves_passed(enum proposal_state state);
+
+/* Fill in the outcome's `hosts` and `rolled_back`, from its steps and the number of waves done. */
+void waves_report(struct outcome *o, const struct proposal *p, const struct waves *waves,
+	enum proposal_state state);
+
+#endif

@@ -1,0 +1,175 @@
+#include "config.h"
+
+#include "enrol/permit.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "base/event/child.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "codec/load.h"
+#include "console/console.h"
+#include "enrol/own_ssh.h"
+#include "enrol/own_sudo.h"
+#include "estate/fleet/fleet.h"
+#include "estate/proposal/job.h"
+#include "estate/proposal/review.h"
+#include "estate/runner/runner.h"
+#include "model/proposal/proposal.h"
+#include "port/ssh/hostkey/known_hosts.h"
+
+#define SSH_PORT 22
+
+/* ---- is this what was approved? ---- */
+
+static int read_job(struct job *job, const struct doc *entry, struct err *e)
+{
+	const struct doc *text = doc_get(entry, "job");
+
+	if (job_decode(job, doc_get_str(entry, "job", ""), doc_str_len(text), e))
+		return -1;
+	return name_is_valid(job->host) ? 0 : err_set(e, ERR_INPUT, "the job names no host");
+}
+
+/* Only what the operator typed decides this: a server cannot ask for their login by itself. */
+static int check_jobs(const struct doc *args, const struct doc *answer, struct err *e)
+{
+	const struct doc *list = doc_get(answer, "permit");
+	CLEANUP(review_finish) struct review review = {0};
+	CLEANUP_FREE bool *used = NULL;
+
+	if (!str_ends(doc_get_str(args, "typed", ""), CONFIRM_PERSONAL) || doc_get(args, "nonce"))
+		return err_set(
+			e, ERR_REFUSED, "the server asks for a permit that you did not agree to");
+	if (!str_eq(doc_get_str(answer, "review_hash", ""), doc_get_str(args, "review_hash", NULL)))
+		return err_set(e, ERR_REFUSED, "the server asks for a permit for another review");
+	if (review_from_answer(&review, answer, e))
+		return -1;
+	used = xcalloc(review.line_count + 1, sizeof *used);
+	for (size_t i = 0; i < doc_len(list); i++) {
+		CLEANUP(job_finish) struct job job = {0};
+
+		if (read_job(&job, doc_at(list, i), e) || job_check_review(&job, &review, used, e))
+			return -1;
+	}
+	return 0;
+}
+
+/* ---- the way to a host ---- */
+
+/* Follow ssh if it knows the name, and otherwise the route, as the enrolment does. */
+static struct machine *find_machine(
+	struct own_ssh *ssh, const struct doc *route, size_t at, struct err *e)
+{
+	const struct doc *d = doc_at(route, at);
+	const char *alias = own_ssh_alias(ssh, doc_get_str(d, "name", ""));
+	int64_t port = doc_get_int(d, "port", 0);
+	CLEANUP(hop_finish) struct hop to = {.name = xstrdup(alias)};
+	struct machine *via = NULL;
+
+	if (alias)
+		return own_ssh_find(ssh, &to, NULL, e);
+	to.name = xstrdup(doc_get_str(d, "address", ""));
+	to.user = xstrdup(doc_get_str(d, "login", NULL));
+	to.port = port == SSH_PORT ? 0 : (int)(port & 0xffff);
+	if (!fleet_is_address(to.name) || (to.user && !load_is_login(to.user)) || at > HOPS_MAX) {
+		err_set(e, ERR_INPUT, "the server names no valid way to it");
+		return NULL;
+	}
+	if (at && !(via = find_machine(ssh, route, at - 1, e)))
+		return NULL;
+	return own_ssh_find(ssh, &to, via, e);
+}
+
+/* Trust the operator's keys for the machine, or else the server's. */
+static int trust(struct machine *m, const struct doc *route, bool *is_own, struct err *e)
+{
+	buf_reset(&m->keys);
+	own_ssh_known_keys(&m->keys, m);
+	*is_own = known_hosts_skip_revoked(buf_str(&m->keys));
+	for (size_t i = 0; !*is_own && i < doc_len(route); i++) {
+		const struct doc *d = doc_at(route, i);
+
+		if (str_eq(doc_get_str(d, "address", ""), m->at.address) &&
+			doc_get_int(d, "port", 0) == m->at.port)
+			buf_adds(&m->keys, doc_get_str(d, "keys", ""));
+	}
+	return own_ssh_trust(m, e);
+}
+
+/* Open the connection here if ssh may have to ask for a passphrase. A failure shows later. */
+static void log_in(const struct machine *m)
+{
+	CLEANUP(child_result_finish) struct child_result r = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf input = {0};
+	struct err ignored;
+
+	strs_split(&argv, "/bin/sh\n-c\nexec \"$@\" >/dev/null 2>&1\nsh", '\n');
+	own_ssh_command(&argv, &input, m, OWN_SSH_ASK, ":");
+	if (child_run(&r,
+		    &(struct child_spec){.argv = (const char *const *)argv.v,
+			    .env = (const char *const *)environ,
+			    .input = input.data,
+			    .input_len = input.len,
+			    .terminal = true},
+		    &ignored))
+		return;
+}
+
+/* ---- the permits ---- */
+
+static int leave_one(struct own_ssh *ssh, struct own_sudo *sudo, const struct doc *entry,
+	const char *host, int64_t seconds, struct err *e)
+{
+	const struct doc *route = doc_get(entry, "route"), *job = doc_get(entry, "job");
+	struct machine *m = doc_len(route) ? find_machine(ssh, route, doc_len(route) - 1, e) : NULL;
+	CLEANUP_FREE char *script = NULL, *place = NULL;
+	bool is_own = true, hop_is_own;
+	char hash[SHA256_HEX];
+
+	if (m && !str_eq(doc_get_str(doc_at(route, doc_len(route) - 1), "name", ""), host))
+		return err_set(e, ERR_REFUSED, "the server names the way to another host");
+	if (doc_len(route) && (!m || trust(m, route, &is_own, e)))
+		return -1;
+	for (struct machine *via = m ? m->via : NULL; via; via = via->via)
+		if (trust(via, route, &hop_is_own, e))
+			return -1;
+	/* A server that was taken over could name a machine of its own. */
+	sudo->withhold =
+		is_own ? NULL
+		       : "its host key is not in your known_hosts: log in to it once with ssh";
+	if (m && is_own && console_is_terminal())
+		log_in(m);
+	sha256_hex(hash, doc_str(job), doc_str_len(job));
+	script = xasprintf(RUNNER " permit %s %lld %s", hash, (long long)seconds, host);
+	/* Unless ssh knows the name, the address is only the server's word: show it. */
+	place = m && !own_ssh_alias(ssh, host) ? xasprintf("%s (%s)", host, m->at.address)
+					       : xstrdup(host);
+	return own_sudo_run(sudo, m, place, script, true, NULL, e);
+}
+
+int permit_leave(struct doc *args, const struct doc *answer, struct err *e)
+{
+	const struct doc *list = doc_get(answer, "permit");
+	CLEANUP(own_sudo_finish) struct own_sudo sudo = {0};
+	struct own_ssh *ssh;
+	int rc = 0;
+
+	if (check_jobs(args, answer, e) || own_ssh_new(&ssh, NULL, e))
+		return err_prefix(e, "not approved");
+	for (size_t i = 0; !rc && i < doc_len(list); i++) {
+		CLEANUP(job_finish) struct job job = {0};
+
+		if (read_job(&job, doc_at(list, i), e) ||
+			leave_one(ssh, &sudo, doc_at(list, i), job.host,
+				doc_get_int(answer, "seconds", 0), e))
+			rc = err_prefix(e, "not approved: cannot leave a permit on %s", job.host);
+	}
+	own_ssh_free(ssh);
+	if (!rc)
+		doc_set_str(args, "nonce", doc_get_str(answer, "nonce", ""));
+	return rc;
+}

@@ -1,0 +1,196 @@
+#include "config.h"
+
+#include "estate/proposal/job.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/diff.h"
+#include "estate/proposal/review.h"
+
+#define ROLLBACK_HEAD "On failure, "
+#define HEX "0123456789abcdef"
+
+void job_finish(struct job *j)
+{
+	for (size_t i = 0; i < j->step_count; i++) {
+		free(j->steps[i].words);
+		buf_finish(&j->steps[i].data);
+	}
+	free(j->steps);
+	free(j->name);
+	free(j->host);
+	*j = (struct job){0};
+}
+
+void job_encode(struct buf *out, const struct job *j)
+{
+	buf_addf(out, "job %s %s\nsalt %s\n", j->name, j->host, j->salt);
+	for (const struct job_step *s = j->steps; s < j->steps + j->step_count; s++) {
+		buf_addf(out, "%s %s\nkind %s\ntimeout %lld\n", s->rollback ? "rollback" : "step",
+			s->words, s->kind, (long long)s->seconds);
+		if (*s->state)
+			buf_addf(out, "state %s\n", s->state);
+		if (s->has_data) {
+			buf_adds(out, "data ");
+			base64_encode(out, buf_str(&s->data), s->data.len);
+			buf_addc(out, '\n');
+		}
+	}
+}
+
+/* ---- decoding ---- */
+
+static void take_hash(char out[SHA256_HEX], const char *text)
+{
+	snprintf(out, SHA256_HEX, "%.*s", (int)strspn(text, HEX), text);
+}
+
+/* What is wrong is left out, and then missed when the job is encoded again. */
+static void decode_line(struct job *j, const char *key, const char *rest)
+{
+	struct job_step *s = j->step_count ? &j->steps[j->step_count - 1] : NULL;
+	const char *blank = strchr(rest, ' ');
+
+	if (str_eq(key, "job") && blank && !j->name) {
+		j->name = xstrndup(rest, (size_t)(blank - rest));
+		j->host = xstrdup(blank + 1);
+	} else if (str_eq(key, "salt")) {
+		take_hash(j->salt, rest);
+	} else if (str_eq(key, "step") || str_eq(key, "rollback")) {
+		*ARR_ADD(j->steps, j->step_count, j->step_cap) =
+			(struct job_step){.rollback = *key == 'r', .words = xstrdup(rest)};
+	} else if (s && (str_eq(key, "kind") || str_eq(key, "state"))) {
+		take_hash(*key == 'k' ? s->kind : s->state, rest);
+	} else if (s && str_eq(key, "timeout")) {
+		s->seconds = strtoll(rest, NULL, 10);
+	} else if (s && str_eq(key, "data")) {
+		s->has_data = !base64_decode(&s->data, rest, strlen(rest), NULL);
+	}
+}
+
+static bool is_printable(const char *text, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if ((text[i] < ' ' && text[i] != '\n') || text[i] > '~')
+			return false;
+	return true;
+}
+
+int job_decode(struct job *out, const char *text, size_t n, struct err *e)
+{
+	CLEANUP_FREE char *copy = xstrndup(text, n);
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf again = {0};
+
+	*out = (struct job){0};
+	strs_split(&lines, copy, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		char *blank = strchr(lines.v[i], ' ');
+
+		if (blank) {
+			*blank = '\0';
+			decode_line(out, lines.v[i], blank + 1);
+		}
+	}
+	if (out->name)
+		job_encode(&again, out);
+	if (!out->name || !is_printable(text, n) || again.len != n || memcmp(again.data, text, n))
+		return err_set(e, ERR_INPUT, "the job is not well-formed");
+	return 0;
+}
+
+/* ---- in the review ---- */
+
+void job_review_head(struct review *v, size_t number, const char *host, const char *words)
+{
+	if (number)
+		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s: %s", number, host, words);
+	else
+		review_addf(v, REVIEW_HEAD, SAFE_ASCII, ROLLBACK_HEAD "%s: %s", host, words);
+}
+
+/* diff_lines takes text with NUL bytes for binary, but an approval must show everything. Heap; NULL
+ * for NULL. */
+static char *escape_nul(const char *s, size_t *n)
+{
+	struct buf b = {.max = (size_t)-1};
+
+	if (!s)
+		return NULL;
+	safe_raw(&b, s, *n);
+	*n = b.len;
+	return buf_take(&b);
+}
+
+void job_review_data(
+	struct review *v, const char *old, size_t old_len, const char *data, size_t data_len)
+{
+	CLEANUP(diff_freep) struct diff *d = diff_new();
+	CLEANUP_FREE char *before = escape_nul(old, &old_len), *after = escape_nul(data, &data_len);
+
+	diff_lines(d, before, old_len, after, data_len, NULL);
+	review_add_diff(v, d);
+}
+
+/* Show no hash: a proposer could use it to test guesses about the file. */
+void job_review_secret(struct review *v, size_t data_len)
+{
+	review_addf(v, REVIEW_WARN, SAFE_ASCII, "secret, %zu bytes", data_len);
+}
+
+static bool is_head_of(const struct review_line *l, const struct job *j, const struct job_step *s)
+{
+	CLEANUP_FREE char *rest =
+		xasprintf("%s%s: %s", s->rollback ? ROLLBACK_HEAD : ". ", j->host, s->words);
+
+	return l->kind == REVIEW_HEAD &&
+	       str_eq(l->text + (s->rollback ? 0 : strspn(l->text, "0123456789")), rest);
+}
+
+/* Append the new text that the lines from `at` to the next heading show. Return true if one of them
+ * is `secret`. */
+static bool new_text(struct buf *out, const struct review *v, size_t at, const char *secret)
+{
+	bool is_secret = false;
+
+	for (const struct review_line *l = v->lines + at;
+		l < v->lines + v->line_count && l->kind != REVIEW_HEAD; l++)
+		if (l->kind == REVIEW_SAME || l->kind == REVIEW_ADDED)
+			buf_addf(out, "%s\n", l->text);
+		else if (l->kind == REVIEW_WARN && str_eq(l->text, secret))
+			is_secret = true;
+	return is_secret;
+}
+
+static bool shows_data(const struct review *v, size_t at, const struct job_step *s)
+{
+	CLEANUP(review_finish) struct review own = {0};
+	CLEANUP(buf_finish) struct buf shown = {0}, sent = {0};
+
+	job_review_secret(&own, s->data.len);
+	job_review_data(&own, NULL, 0, buf_str(&s->data), s->data.len);
+	new_text(&sent, &own, 0, NULL);
+	if (new_text(&shown, v, at, own.lines[0].text) && !shown.len)
+		return str_starts(s->words, "file ");
+	return str_eq(buf_str(&shown), buf_str(&sent));
+}
+
+int job_check_review(const struct job *j, const struct review *v, bool *used, struct err *e)
+{
+	size_t at = 0;
+
+	for (const struct job_step *s = j->steps; s < j->steps + j->step_count; s++, at++) {
+		while (at < v->line_count && (used[at] || !is_head_of(&v->lines[at], j, s)))
+			at++;
+		if (at >= v->line_count || (s->has_data && !shows_data(v, at + 1, s)))
+			return err_set(e, ERR_REFUSED,
+				"the server asks for a permit for something that the review did "
+				"not show (%.64s: %.200s): do not trust this server",
+				j->host, s->words);
+		used[at] = !s->rollback; /* these can belong to each wave */
+	}
+	return j->step_count ? 0 : err_set(e, ERR_REFUSED, "the server sent an empty job");
+}

@@ -1,0 +1,63 @@
+/*
+ * A job is what the runner gets: the steps of a plan that follow each other on one host, with the
+ * states that the review showed. A permit names the SHA-256 of its text:
+ *
+ *   job P-12-9f3a0c1d2b4e5f60-1 web1
+ *   salt HEX
+ *   step file write /etc/motd          or "rollback ...": run it after the others were undone
+ *   kind SHA256-OF-THE-SCRIPT
+ *   timeout 30
+ *   state SHA256-OF-THE-STATE          missing if it is not bound
+ *   data BASE64                        missing if the step has none
+ */
+#ifndef OPSDECK_ESTATE_PROPOSAL_JOB_H
+#define OPSDECK_ESTATE_PROPOSAL_JOB_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "base/hash.h"
+#include "model/proposal/review.h"
+
+struct job_step {
+	bool rollback;
+	char *words; /* see step_words */
+	char kind[SHA256_HEX];
+	int64_t seconds;
+	char state[SHA256_HEX]; /* or "" */
+	bool has_data;
+	struct buf data;
+};
+
+struct job {
+	char *name, *host;
+	char salt[SHA256_HEX]; /* secret, or the hash in sudo's log would confirm guesses of the
+				  data */
+	struct job_step *steps;
+	size_t step_count, step_cap;
+};
+
+void job_finish(struct job *j);
+void job_encode(struct buf *out, const struct job *j);
+/* ERR_INPUT unless job_encode gives the same text again. The caller finishes *out in any case. */
+int job_decode(struct job *out, const char *text, size_t n, struct err *e) WARN_UNUSED;
+
+/* Add the heading of a step: of the plan's step with this number, or of a rollback step if it is 0.
+ */
+void job_review_head(struct review *v, size_t number, const char *host, const char *words);
+/* Add all lines of a step's data, as a difference from `old`. Either may be NULL. */
+void job_review_data(
+	struct review *v, const char *old, size_t old_len, const char *data, size_t data_len);
+/* Add this in place of data that must not be shown. */
+void job_review_secret(struct review *v, size_t data_len);
+/*
+ * ERR_REFUSED unless the review shows each step of the job, in this order and with all of its data.
+ * `used` has a flag for each line of the review. It is set for the steps that were found, so that
+ * no other job can have them again.
+ */
+int job_check_review(
+	const struct job *j, const struct review *v, bool *used, struct err *e) WARN_UNUSED;
+
+#endif

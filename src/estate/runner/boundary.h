@@ -1,0 +1,37 @@
+/*
+ * A host's boundary, the file boundary/HOST: what opsdeck's logins may read and change there
+ * without a permit. The runner enforces its copy; the server asks here, to tell the approver in
+ * advance. Both must give the same answers. opsdeck-runner(7) has the format.
+ */
+#ifndef OPSDECK_ESTATE_RUNNER_BOUNDARY_H
+#define OPSDECK_ESTATE_RUNNER_BOUNDARY_H
+
+#include "base/err.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/proposal/proposal.h"
+
+#define BOUNDARY_FOLDER "boundary/"
+
+/* ERR_INPUT with PATH:LINE for the first mistake. */
+int boundary_check(const char *text, size_t n, const char *path, const struct catalogue *c,
+	struct err *e) WARN_UNUSED;
+/* Add a message with PATH:LINE for each line that is as good as root. */
+void boundary_warnings(
+	struct strs *out, const char *text, const char *path, const struct catalogue *c);
+
+/* What the host's runner has: under the server's own account, with lines for the scratch directory.
+ * Heap; never NULL. */
+char *boundary_text(const struct host *h);
+/* True if the step needs no permit on this host. */
+bool boundary_allows(const struct host *h, const struct step *s);
+bool boundary_allows_restart(const struct host *h, const char *unit);
+/* True if a `read` line matches the path, or a `may` line for files. */
+bool boundary_names_file(const struct host *h, const char *path);
+/* True if a `may` line could allow the step. */
+bool boundary_could_allow(const struct host *h, const struct step *s);
+
+/* Append the words of a line: none for a comment. */
+void boundary_split(struct strs *words, const char *line);
+
+#endif

@@ -1,0 +1,41 @@
+#!/bin/sh
+# Defines the functions that install the runner (runner.h). runner.c sets $lib and $tools.
+# shellcheck disable=SC2154,SC2015
+# embed: verbatim
+PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin LC_ALL=C
+var=/var/lib/opsdeck-host
+runner_fails() {
+	printf 'opsdeck: cannot install the runner: %s\n' "$1" >&2
+	exit 1
+}
+# Whoever could replace the runner would be root.
+runner_folders() {
+	[ "$(id -u)" = 0 ] || runner_fails 'run this as root'
+	for tool in $tools; do
+		command -v "$tool" >/dev/null || runner_fails "this host lacks $tool"
+	done
+	umask 022
+	mkdir -p "$lib/steps" "$var" || exit 1
+	for path in "$lib/steps" "$var"; do
+		path=$(readlink -f "$path")
+		while [ -n "$path" ]; do
+			case $(stat -c '%u %A' "$path") in
+			'0 d'????-??-?) ;;
+			*) runner_fails "others may write in $path: run chown root $path; chmod go-w $path" ;;
+			esac
+			path=${path%/*}
+		done
+	done
+	chmod 700 "$var" && mkdir -p "$var/jobs" "$var/new" "$var/permits" || exit 1
+	[ -s "$var/key" ] || head -c 32 /dev/urandom | sha256sum >"$var/key" || exit 1
+	rm -f "$lib"/steps/*.new
+}
+runner_file() { # MODE NAME TEXT
+	printf %s "$3" >"$lib/$2.new" && chmod "$1" "$lib/$2.new" && sync "$lib/$2.new" &&
+		mv -f "$lib/$2.new" "$lib/$2" || runner_fails "cannot write $lib/$2"
+}
+runner_only() { # KIND...: remove all other kinds
+	for path in "$lib"/steps/*; do
+		case " $* " in *" ${path##*/} "*) ;; *) rm -f "$path" ;; esac
+	done
+}

@@ -1,0 +1,698 @@
+#!/bin/sh
+# embed: verbatim
+# opsdeck-host, the runner: makes opsdeck's changes on this host, and undoes them if they fail.
+# `opsdeck host enrol` installs it. Nothing runs between two changes. See opsdeck-runner(7).
+#
+#   opsdeck-host look                      say what some steps would change; changes nothing
+#   opsdeck-host apply                     start, follow, keep or undo a job
+#   opsdeck-host permit HASH SECONDS HOST  let the job with this SHA-256 leave the boundary, once
+#
+# sudo lets opsdeck's logins run the first two. They read a request from standard input, and trust
+# nothing in it. The runner starts itself as `work` and `phase`, which no sudoers line allows.
+# With -C FOLDER, it keeps all its files there.
+#
+# Lists of words are split at blanks on purpose, and boundary lines are patterns. Kinds, which are
+# read at run time, call some functions and set some variables.
+# shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090
+set -fu
+PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin
+LC_ALL=C
+export PATH LC_ALL
+umask 077
+cd / || exit
+
+version=1
+request_max_bytes=4000000
+jobs_max_kib=262144
+reserve_kib=4096
+permit_max_seconds=43200
+undo_minutes=1440
+data_days=30
+
+lib=/usr/local/lib/opsdeck
+var=/var/lib/opsdeck-host
+folder=
+if [ "${1-}" = -C ]; then
+	folder=$2
+	lib=$folder
+	var=$folder/var
+	shift 2
+fi
+self=$lib/opsdeck-host
+
+# ---- helpers
+
+refuse() {
+	printf 'refused: %s\n' "$*" >&2
+	exit 3
+}
+
+sum() {
+	sha256sum | cut -c 1-64
+}
+
+# Print standard input as one line of base64.
+encode() {
+	base64 | tr -d '\n'
+	echo
+}
+
+is_number() {
+	case $1 in
+	'' | 0?* | *[!0-9]* | ????????*) return 1 ;;
+	esac
+}
+
+# Set $now to the time since the boot, in hundredths of a second.
+read_clock() {
+	read -r now _ </proc/uptime
+	now=$((${now%.*} * 100 + 1${now#*.} - 100))
+}
+
+nap() {
+	sleep "$1" 2>/dev/null || sleep 1
+}
+
+# ---- the boundary
+
+# listed WORD TEXT: true if the boundary has a line "WORD PATTERN" that matches, 1 if not.
+listed() {
+	while read -r word pattern _ || [ -n "$word" ]; do
+		[ "$word" = "$1" ] || continue
+		case $2 in
+		$pattern) return 0 ;;
+		esac
+	done <"$lib/boundary" || return 2
+	return 1
+}
+
+# is_barred OBJECT: true if no line can give access to it.
+is_barred() {
+	case $1 in
+	"$var"/* | /etc/opsdeck/* | /var/lib/opsdeck/*) return 0 ;;
+	esac
+	listed never "$1"
+	[ $? != 1 ]
+}
+
+may_read() {
+	! is_barred "$1" && listed read "$1"
+}
+
+# among PATTERNS WORD...: true if each word matches one of the patterns.
+among() {
+	patterns=$1
+	shift
+	for given; do
+		for pattern in $patterns; do
+			case $given in
+			$pattern) continue 2 ;;
+			esac
+		done
+		return 1
+	done
+}
+
+# has_line KIND VERB OBJECT 'PARAM...': true if one `may` line covers all of it.
+has_line() {
+	while read -r word its_kind its_verb its_object its_params || [ -n "$word" ]; do
+		[ "$word $its_kind" = "may $1" ] || continue
+		among "$its_verb" "$2" || continue
+		among "$its_object" "$3" || continue
+		among "$its_params" $4 && return 0
+	done <"$lib/boundary"
+	return 1
+}
+
+# is_inside KIND VERB OBJECT [PARAM...]: true if the step needs no permit. An object that is not a
+# path can be a list with commas, and then each item needs a line. The caller may be able to make
+# other programs fail, so this starts none.
+is_inside() (
+	kind=$1 verb=$2 items=$3
+	shift 3
+	params=$*
+	[ "$kind" != command ] || exit 1
+	case $items in
+	"$lib"/* | /etc/sudoers.d/zz-opsdeck | ,* | *, | *,,*) exit 1 ;;
+	/*) set -- "$items" ;;
+	*)
+		IFS=,
+		set -- $items
+		unset IFS
+		;;
+	esac
+	for item; do
+		! is_barred "$item" || exit 1
+		has_line "$kind" "$verb" "$item" "$params" || exit 1
+	done
+)
+
+# ---- steps: KIND VERB OBJECT [NAME=VALUE...]
+
+# Refuse a step unless its kind is installed, and each word has the type that the kind gives it.
+check_step() (
+	[ $# -ge 3 ] || refuse "a step needs a kind, a verb and an object"
+	for word; do
+		case /$word/ in
+		/-* | *[!!-~]* | *\\* | */../* | */./* | /?*//* | ///*) refuse "a step has an invalid word" ;;
+		esac
+	done
+	case $1 in
+	*[!a-z]*) refuse "a step has an invalid kind" ;;
+	esac
+	[ -f "$lib/steps/$1" ] || refuse "the kind $1 is not installed: enrol this host again"
+	kind=$1 verb=$2 object=$3
+	shift 3
+	. "$lib/steps/$kind"
+	set -- "verb $verb" "object $object" "$@"
+	[ "$(printf '%s\n' "$@" | grep -Ecx -- "$types")" = $# ] ||
+		refuse "the kind $kind does not take $(printf '%s\n' "$@" | grep -Evx -- "$types")"
+)
+
+# run_phase PHASE SECONDS: run it for the step $words, of the kind in $kinds, which may keep files
+# in $dir. It needs a process of its own, since a shell ignores `set -e` below `if` and `||`.
+# 0 seconds mean no limit.
+run_phase() {
+	limit=
+	[ "$2" = 0 ] || limit="timeout -k 10 $2"
+	env -i HOME="${HOME:-/}" TZ=UTC kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" \
+		PATH="$PATH" $limit /bin/sh "$self" ${folder:+-C "$folder"} phase "$1" $words </dev/null
+}
+
+# phase PHASE KIND VERB OBJECT [NAME=VALUE...]
+phase() {
+	phase=$1 kind=$2 verb=$3 object=$4
+	shift 4
+	. "$kinds/$kind"
+	for param; do
+		eval "p_${param%%=*}=\${param#*=}"
+	done
+	umask 022
+	set -e
+	do_shared
+	"do_$phase"
+}
+
+# ---- what kinds can use
+
+# was LINE: true if the state had this line before the job.
+was() {
+	printf '%s\n' "$state" | grep -qxF -- "$1"
+}
+
+# old KEY: print the rest of each line of that state that begins with the key.
+old() {
+	printf '%s\n' "$state" | sed -n "s/^$1 //p"
+}
+
+# Print a hash of standard input that is of no use to somebody who guesses the input.
+keyed_sum() {
+	key=$(cat "$var/key")
+	printf '%s\n' "$key" "$object" "$(sum)" | sum
+}
+
+is_root() {
+	[ "$(id -u)" = 0 ]
+}
+
+need_root() {
+	is_root || refuse "a $kind step needs root, which this server lacks: see \`opsdeck setup\`"
+}
+
+# as_nobody COMMAND...: run it with the rights that every account has. The id 65533 is unused,
+# whereas some files belong to the account "nobody".
+as_nobody() {
+	if chroot --version >/dev/null 2>&1; then
+		chroot --userspec=65533:65533 --groups=65533 / "$@"
+	else
+		su -s /bin/sh -c 'exec "$@"' -- nobody sh "$@"
+	fi
+}
+
+# ---- look
+
+# show_phase PHASE: print "PHASE BASE64", or exit.
+show_phase() {
+	printf '%s ' "$1"
+	{ failed=$({ { run_phase "$1" 120 3>&- 4>&- || echo yes >&3; } | encode >&4; } 3>&1); } 4>&1
+	[ -z "$failed" ] || exit 3
+}
+
+# Standard input has a step on each line.
+look() {
+	kinds=$lib/steps dir=/nonexistent earlier='' count=0
+	echo "boundary $(sum <"$lib/boundary")"
+	while read -r words; do
+		count=$((count + 1))
+		[ $count -le 64 ] || refuse "too many steps"
+		echo step
+		check_step $words || exit
+		set -- $words
+		echo "kind $(sum <"$kinds/$1")"
+		state=
+		state=$(run_phase state 120) || exit 3
+		printf 'state %s\n' "$(printf %s "$state" | encode)"
+		show_phase show
+		[ "$1" != file ] || show_phase content
+		earlier="$earlier $1"
+	done
+}
+
+# ---- a job's folder
+#
+#   log       what has happened, one event on each line
+#   verdict   a link to "keep" or "undo". Only the first who makes it decides.
+#   worker.N  a link that names a process. Workers run one at a time, in this order.
+#   N/        a step: its words, time limit, bound state, data, output, and what its kind saved
+
+select_job() {
+	case $1 in
+	'' | -* | *[!A-Za-z0-9-]*) refuse "invalid job name" ;;
+	esac
+	[ ${#1} -le 64 ] || refuse "invalid job name"
+	id=$1
+	job=$var/jobs/$1
+}
+
+note() {
+	echo "$*" >>"$job/log"
+}
+
+last_event() {
+	tail -n 1 "$job/log"
+}
+
+# decide keep|undo: true if that is the verdict now.
+decide() {
+	ln -sn "$1" "$job/verdict" 2>/dev/null
+	sync "$job"
+	[ "$(readlink "$job/verdict")" = "$1" ]
+}
+
+# identify PID: set $identity to a text that no other process has, or fail if it has ended.
+identify() {
+	{ read -r stat <"/proc/$1/stat"; } 2>/dev/null || return 1
+	read -r boot </proc/sys/kernel/random/boot_id
+	set -- "$1" ${stat##*) }
+	identity=$1:${21}:$boot
+	[ "$2" != Z ]
+}
+
+# is_busy [N]: true if a worker runs, or one with a number below N.
+is_busy() {
+	worker=1
+	while [ -h "$job/worker.$worker" ] && [ $worker != "${1-}" ]; do
+		wanted=$(readlink "$job/worker.$worker")
+		identify "${wanted%%:*}" && [ "$identity" = "$wanted" ] && return 0
+		worker=$((worker + 1))
+	done
+	return 1
+}
+
+# Start a worker that outlives the connection, and a restart of sshd or of opsdeck.
+detach() {
+	next=1
+	while [ -h "$job/worker.$next" ]; do
+		next=$((next + 1))
+	done
+	[ $next -le 20 ] || refuse "the job was tried too often"
+	set -- /bin/sh "$job/opsdeck-host" ${folder:+-C "$folder"} work "$id"
+	if [ -n "$folder" ] || [ ! -d /run/systemd/system ] ||
+		! systemd-run -q --collect -p KillMode=process -E HOME=/root "$@"; then
+		setsid "$@" &
+	fi </dev/null >/dev/null 2>&1
+	read_clock
+	end=$((now + 3000))
+	until [ -h "$job/worker.$next" ] || [ "$now" -ge $end ]; do
+		nap 0.01
+		read_clock
+	done
+}
+
+# ---- the worker
+
+select_step() {
+	n=$1
+	dir=$job/$n
+	read -r words <"$dir/words"
+	read -r seconds <"$dir/timeout"
+	read -r earlier <"$dir/earlier"
+	kind=${words%% *}
+	state=$(cat "$dir/before" 2>/dev/null)
+	. "$kinds/$kind"
+	[ "$interruptible" = yes ] || seconds=0
+}
+
+has_phase() {
+	case " $phases " in
+	*" $1 "*) ;;
+	*) return 1 ;;
+	esac
+}
+
+# event NAME COMMAND...: run it for the selected step, keep its output, and log how it ended.
+event() {
+	name=$1
+	shift
+	read_clock
+	began=$now
+	"$@" >"$dir/$name.out" 2>&1
+	status=$?
+	read_clock
+	if [ $status != 0 ] && [ "$seconds" != 0 ] && [ $((now - began)) -ge $((seconds * 100)) ]; then
+		echo "it took more than $seconds seconds" >>"$dir/$name.out"
+	fi
+	note "$name $n $status $(((now - began) * 10))"
+	return $status
+}
+
+# optional PHASE
+optional() {
+	! has_phase "$1" || event "$1" run_phase "$1" "$seconds"
+}
+
+compare() {
+	run_phase state 120 >"$dir/before" || return
+	[ -e "$dir/state" ] || return 0
+	[ "$(printf %s "$(cat "$dir/before")" | sum)" = "$(cat "$dir/state")" ] && return 0
+	echo "it is no longer as the review showed it"
+	return 1
+}
+
+wait_until_healthy() {
+	read_clock
+	end=$((now + patience * 100))
+	until said=$(run_phase healthy 120 2>&1); do
+		read_clock
+		if [ "$now" -ge $end ]; then
+			printf '%s\n' "${said:-it did not become healthy}"
+			return 1
+		fi
+		sleep 1
+	done
+}
+
+# What `save` has kept must be on disk before the step changes anything.
+apply_step() {
+	! has_phase save || run_phase save "$seconds" || return
+	: >"$dir/begun" || return
+	(set +f && sync "$dir"/* "$dir") || return
+	run_phase apply "$seconds" || return
+	! has_phase healthy || wait_until_healthy
+}
+
+# validate N...
+validate() {
+	for pending; do
+		select_step "$pending"
+		optional validate || return
+	done
+}
+
+# Steps of one kind that follow each other are validated together, when the last one is done.
+forward() {
+	for step in $steps; do
+		select_step "$step"
+		event compare compare || return
+	done
+	unvalidated='' last_kind=''
+	for step in $steps; do
+		read -r next_kind _ <"$job/$step/words"
+		if [ "$next_kind" != "$last_kind" ]; then
+			validate $unvalidated || return
+			unvalidated=
+		fi
+		[ ! -h "$job/verdict" ] || return 1
+		select_step "$step"
+		note "begin $n"
+		event apply apply_step || return
+		unvalidated="$unvalidated $n" last_kind=$kind
+	done
+	validate $unvalidated && note applied
+}
+
+# Undo the steps, the last one first. Only then let them settle, in the written order, so that a
+# service restarts after its files are back. A second attempt repeats no rollback step.
+backward() {
+	result=undone begun='' reversed=''
+	for step in $steps; do
+		[ ! -e "$job/$step/begun" ] || begun="$begun $step" reversed="$step $reversed"
+	done
+	for step in $reversed; do
+		select_step "$step"
+		optional undo || result=held
+	done
+	for step in $begun; do
+		select_step "$step"
+		optional settle || result=held
+	done
+	[ -n "$begun" ] || [ -z "$steps" ] || rollbacks=
+	for step in $rollbacks; do
+		select_step "$step"
+		if [ -e "$dir/begun" ]; then
+			grep -q "^rollback $step 0 " "$job/log" || result=held
+			continue
+		fi
+		state=$(run_phase state 120)
+		event rollback apply_step || result=held
+	done
+	note "end $result"
+}
+
+work() {
+	self=$job/opsdeck-host
+	kinds=$job/kinds
+	identify $$
+	turn=1
+	until ln -sn "$identity" "$job/worker.$turn" 2>/dev/null; do
+		[ -h "$job/worker.$turn" ] || exit 1
+		turn=$((turn + 1))
+	done
+	while is_busy $turn; do
+		nap 0.1
+	done
+	read -r steps <"$job/steps"
+	read -r rollbacks <"$job/rollbacks"
+	if [ $turn = 1 ] && [ ! -h "$job/verdict" ]; then
+		forward || decide undo
+	fi
+	if [ "$(readlink "$job/verdict")" = undo ] && [ "$(last_event)" != "end undone" ]; then
+		backward
+	fi
+	sync "$job/log"
+}
+
+# ---- apply
+
+# A full disk must not block its own repair, so give up the reserve when space is short. Of old
+# jobs keep only the log: a name must never be used twice.
+make_room() {
+	set -- $(df -Pk "$var" | tail -n 1)
+	if [ "$4" -lt $reserve_kib ]; then
+		rm -f "$var/reserve"
+	elif [ ! -e "$var/reserve" ] && [ "$4" -gt $((reserve_kib * 4)) ]; then
+		head -c $((reserve_kib * 1024)) /dev/urandom >"$var/reserve"
+	fi
+	find "$var/jobs" -mindepth 2 -maxdepth 2 ! -name log ! -name verdict -mtime +$data_days \
+		-exec rm -rf {} +
+	find "$var/permits" "$var/new" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
+	set -- $(du -sck "$var/jobs" "$var/new" 2>/dev/null | tail -n 1)
+	[ "$1" -lt $jobs_max_kib ] || [ -e "$var/permits/$hash" ] ||
+		refuse "$var/jobs is too large: remove old jobs from it"
+}
+
+# Make the folder $new, in which a job is put together.
+begin_job() {
+	make_room
+	new=$(mktemp -d "$var/new/XXXXXX") || exit
+	trap 'rm -rf "$new"' EXIT
+}
+
+# Renaming a folder fails if another has the name and is not empty. So one of all attempts wins.
+publish_job() {
+	sync "$new/log" "$new" || exit
+	mv -T "$new" "$job" 2>/dev/null && sync "$var/jobs"
+}
+
+# unpack_step WORD...
+unpack_step() {
+	check_step "$@" || exit
+	is_inside "$@" || outside=$*
+	n=$((n + 1))
+	[ $n -le 128 ] || refuse "too many steps"
+	kind=$1
+	mkdir "$new/$n" || exit
+	printf '%s\n' "$*" >"$new/$n/words" || exit
+	echo 30 >"$new/$n/timeout" || exit
+	echo "$earlier" >"$new/$n/earlier" || exit
+	[ -e "$new/kinds/$kind" ] || cp "$lib/steps/$kind" "$new/kinds" || exit
+	earlier="$earlier $kind"
+}
+
+unpack_line() {
+	case $n:$key in
+	0:job | 0:salt) ;;
+	*:step)
+		unpack_step $rest
+		steps="$steps $n"
+		;;
+	*:rollback)
+		unpack_step $rest
+		rollbacks="$rollbacks $n"
+		;;
+	0:*) refuse "the job has a line that belongs to no step" ;;
+	*:kind)
+		[ "$rest" = "$(sum <"$new/kinds/$kind")" ] ||
+			refuse "the kind $kind has changed since the review"
+		;;
+	*:timeout)
+		if ! is_number "$rest" || [ "$rest" = 0 ] || [ "$rest" -gt 3600 ]; then
+			refuse "invalid time limit"
+		fi
+		echo "$rest" >"$new/$n/timeout" || exit
+		;;
+	*:state) printf '%s\n' "$rest" >"$new/$n/state" || exit ;;
+	*:data) printf %s "$rest" | base64 -d >"$new/$n/data" || refuse "invalid data" ;;
+	*) refuse "the job has an unknown line" ;;
+	esac
+}
+
+# start HASH: standard input has the job.
+start() {
+	case $1 in
+	'' | *[!0-9a-f]*) refuse "invalid hash" ;;
+	esac
+	hash=$1
+	[ ! -e "$job" ] || refuse "the job $id was received before"
+	begin_job
+	cat >"$new/job" || exit
+	[ "$(sum <"$new/job")" = "$hash" ] || refuse "the job is incomplete"
+	read -r name <"$lib/name"
+	[ "$(head -n 1 "$new/job")" = "job $id $name" ] ||
+		refuse "this host is enrolled as $name: run \`opsdeck host enrol\`"
+	mkdir "$new/kinds" || exit
+	n=0 steps='' rollbacks='' earlier='' outside='' who=''
+	while read -r key rest || [ -n "$key" ]; do
+		unpack_line
+	done <"$new/job"
+	if [ -n "$outside" ]; then
+		{ read -r expires who <"$var/permits/$hash"; } 2>/dev/null ||
+			refuse "outside the boundary, and there is no permit: $outside"
+		[ "$(date +%s)" -lt "$expires" ] || refuse "the permit has expired"
+	fi
+	rm "$new/job"
+	cp "$self" "$new/opsdeck-host" || exit
+	echo "$steps" >"$new/steps" || exit
+	echo "$rollbacks" >"$new/rollbacks" || exit
+	echo "received${who:+ with the permit of $who}" >"$new/log" || exit
+	(set +f && sync "$new"/* "$new"/*/*) || exit
+	publish_job || refuse "the job $id was received before"
+	rm -f "$var/permits/$hash"
+	detach
+}
+
+# A job that was interrupted can be kept as it is.
+keep() {
+	[ -e "$job" ] || refuse "there is no job $id"
+	grep -qx applied "$job/log" || ! is_busy || refuse "the job is still running"
+	decide keep || refuse "the job was rolled back"
+	[ "$(last_event)" = "end kept" ] || note "end kept"
+}
+
+# For a job that has not arrived, take its name, so that it never runs.
+undo() {
+	if [ ! -e "$job" ]; then
+		hash=none
+		begin_job
+		echo "end undone" >"$new/log" || exit
+		ln -s undo "$new/verdict" || exit
+		publish_job && return
+	fi
+	[ "$(last_event)" != "end undone" ] || return 0
+	[ -n "$(find "$job/steps" -mmin -$undo_minutes 2>/dev/null)" ] ||
+		refuse "the job is more than a day old; what it replaced is in $job"
+	decide undo || refuse "the job was kept"
+	detach
+}
+
+# report SEEN: wait until the job is at rest, but not for long. Then print the events after the
+# first SEEN, each with its output, and whether a worker runs.
+report() {
+	if [ ! -e "$job" ]; then
+		echo unknown
+		return
+	fi
+	read_clock
+	soon=$((now + 100)) end=$((now + 1000))
+	while is_busy && [ "$now" -lt $end ]; do
+		if [ "$now" -lt $soon ]; then
+			nap 0.02
+		elif [ "$(wc -l <"$job/log")" -gt "$1" ]; then
+			break
+		else
+			nap 0.2
+		fi
+		read_clock
+	done
+	activity=idle
+	! is_busy || activity=busy
+	log=$(cat "$job/log")
+	printf '%s\n' "$log" | tail -n +$(($1 + 1)) | while read -r name n rest; do
+		echo "event $name${n:+ $n}${rest:+ $rest}"
+		[ ! -s "$job/$n/$name.out" ] || echo "output $(head -c 16384 "$job/$n/$name.out" | encode)"
+	done
+	printf '%s %s\n' $activity "$(printf '%s\n' "$log" | tail -n 1)"
+}
+
+# serve look|apply: the first line of the request is VERSION WHAT [JOB SEEN [HASH]].
+serve() {
+	read -r its_version request name seen hash
+	[ "$its_version" = $version ] ||
+		refuse "the runner has version $version: run \`opsdeck host enrol\`"
+	echo "opsdeck-host $version"
+	if [ "$1 $request" = "look look" ]; then
+		look
+		return
+	fi
+	select_job "$name"
+	is_number "$seen" || refuse "invalid request"
+	case "$1 $request" in
+	'apply start') start "$hash" ;;
+	'apply status') ;;
+	'apply keep') keep ;;
+	'apply undo') undo ;;
+	*) refuse "invalid request" ;;
+	esac
+	report "$seen"
+}
+
+# permit HASH SECONDS HOST
+permit() {
+	case $1 in
+	*[!0-9a-f]*) refuse "invalid hash" ;;
+	esac
+	[ ${#1} = 64 ] || refuse "invalid hash"
+	if ! is_number "$2" || [ "$2" -gt $permit_max_seconds ]; then
+		refuse "a permit lasts for at most $permit_max_seconds seconds"
+	fi
+	read -r name <"$lib/name"
+	[ "$3" = "$name" ] || refuse "this host is enrolled as $name, not as $3"
+	line="$(($(date +%s) + $2)) ${SUDO_USER:-$(id -un)}"
+	{ echo "$line" >"$var/permits/$1"; } 2>/dev/null && return
+	rm -f "$var/reserve"
+	echo "$line" >"$var/permits/$1"
+}
+
+case $#:${1-} in
+1:look | 1:apply) head -c $request_max_bytes | serve "$1" ;;
+4:permit) permit "$2" "$3" "$4" ;;
+2:work)
+	select_job "$2"
+	work
+	;;
+*:phase)
+	shift
+	phase "$@"
+	;;
+*) refuse "usage: opsdeck-host look | apply | permit HASH SECONDS HOST" ;;
+esac

@@ -1,0 +1,118 @@
+#include "config.h"
+
+#include "estate/runner/runner.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "estate/runner/boundary.h"
+
+#define FILE_MAX ((size_t)1 << 20)
+
+static const char runner[] = "#!/bin/sh\n"
+#include "estate/runner/opsdeck-host.sh.inc"
+	;
+
+static const char install_functions[] =
+#include "estate/runner/install.sh.inc"
+	;
+
+const char *runner_mode(enum identity id)
+{
+	return id == IDENTITY_READ ? "look" : "apply";
+}
+
+static void add_shared_files(struct strmap *out, const struct catalogue *c)
+{
+	strmap_set(out, path_base(RUNNER), runner);
+	for (size_t i = 0; i < c->kind_count; i++) {
+		CLEANUP_FREE char *path = path_join("steps", c->kinds[i].name);
+
+		strmap_set(out, path, c->kinds[i].script);
+	}
+}
+
+static void add_host_files(struct strmap *out, const struct host *h)
+{
+	CLEANUP_FREE char *name = xasprintf("%s\n", h->name), *boundary = boundary_text(h);
+
+	strmap_set(out, "name", name);
+	strmap_set(out, path_base(RUNNER_BOUNDARY), boundary);
+}
+
+void runner_files(struct strmap *out, const struct catalogue *c, const struct host *h)
+{
+	add_shared_files(out, c);
+	add_host_files(out, h);
+}
+
+static void write_files(struct buf *out, const struct strmap *files)
+{
+	for (size_t i = 0; i < files->keys.n; i++) {
+		const char *name = files->keys.v[i];
+
+		buf_addf(out, "runner_file %s %s ", str_eq(name, path_base(RUNNER)) ? "755" : "644",
+			name);
+		shell_quote(out, files->values.v[i]);
+		buf_addc(out, '\n');
+	}
+}
+
+void runner_installer_define(struct buf *out, const struct catalogue *c)
+{
+	CLEANUP(strmap_finish) struct strmap files = {0};
+
+	add_shared_files(&files, c);
+	shell_assign(out, "lib", RUNNER_DIR);
+	shell_assign(out, "tools", RUNNER_TOOLS);
+	buf_addf(out, "%sput_runner() {\nrunner_folders\n", install_functions);
+	write_files(out, &files);
+	buf_adds(out, "runner_only");
+	for (size_t i = 0; i < c->kind_count; i++)
+		buf_addf(out, " %s", c->kinds[i].name);
+	buf_adds(out, "\n}\n");
+}
+
+void runner_installer_call(struct buf *out, const struct host *h)
+{
+	CLEANUP(strmap_finish) struct strmap files = {0};
+
+	add_host_files(&files, h);
+	buf_adds(out, "put_runner\n");
+	write_files(out, &files);
+}
+
+/* With `replace` false, a file that exists stays as it is. */
+static int copy_file(
+	const char *folder, const char *name, const char *text, bool replace, struct err *e)
+{
+	CLEANUP_FREE char *path = path_join(folder, name);
+	CLEANUP(buf_finish) struct buf old = {0};
+
+	if (!file_read(&old, path, FILE_MAX, NULL) && (!replace || str_eq(buf_str(&old), text)))
+		return 0;
+	return file_write(path, text, strlen(text), 0600, e);
+}
+
+int runner_copy(const char *folder, const struct catalogue *c, const struct host *h, struct err *e)
+{
+	static const char *const folders[] = {"steps", "var/jobs", "var/new", "var/permits"};
+	CLEANUP(strmap_finish) struct strmap files = {0};
+	char key[2 * RANDOM_HEX_MAX + 1];
+
+	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
+		CLEANUP_FREE char *path = path_join(folder, folders[i]);
+
+		if (dir_make(path, 0700, e))
+			return -1;
+	}
+	runner_files(&files, c, h);
+	for (size_t i = 0; i < files.keys.n; i++)
+		if (copy_file(folder, files.keys.v[i], files.values.v[i], true, e))
+			return -1;
+	random_hex(key, RANDOM_HEX_MAX);
+	return copy_file(folder, "var/key", key, false, e);
+}

@@ -1,0 +1,38 @@
+/*
+ * src/estate/runner/ has the runner, the root-owned script that makes every change on a host
+ * (opsdeck-host.sh; read it first), and what is installed with it: the kinds of step (kind.h) and
+ * the host's boundary (boundary.h). This header says where these files go, and installs them.
+ */
+#ifndef OPSDECK_ESTATE_RUNNER_RUNNER_H
+#define OPSDECK_ESTATE_RUNNER_RUNNER_H
+
+#include "base/err.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+
+struct buf;
+
+#define RUNNER_VERSION "1" /* of the requests */
+#define RUNNER_DIR "/usr/local/lib/opsdeck"
+#define RUNNER RUNNER_DIR "/opsdeck-host"
+#define RUNNER_BOUNDARY RUNNER_DIR "/boundary"
+#define RUNNER_REFUSED "refused: " /* starts the line that says why it, or a kind, gives up */
+#define RUNNER_PERMIT_MAX_S 43200
+/* What the runner needs that a small BusyBox may lack. */
+#define RUNNER_TOOLS "base64 cmp find mktemp readlink setsid sha256sum stat timeout"
+
+/* The argument that each login may give the runner: "look" or "apply". */
+const char *runner_mode(enum identity id);
+
+/* Add the files below RUNNER_DIR: each relative path with its text. */
+void runner_files(struct strmap *out, const struct catalogue *c, const struct host *h);
+/* Append the definition of a shell function that installs the runner and its kinds, and a call of
+ * it for one host. It needs root, and exits with 1 and one line on stderr if it fails. */
+void runner_installer_define(struct buf *out, const struct catalogue *c);
+void runner_installer_call(struct buf *out, const struct host *h);
+/* Bring the copy in `folder` up to date, which runs with `-C folder` under our own account. Fails
+ * as file_write does. */
+int runner_copy(const char *folder, const struct catalogue *c, const struct host *h,
+	struct err *e) WARN_UNUSED;
+
+#endif

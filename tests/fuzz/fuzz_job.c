@@ -1,0 +1,35 @@
+/* Whatever a server sends as a job: no review that lacks its steps lets it pass. The same input is
+ * tried as a boundary and as a kind. */
+#include "config.h"
+
+#include <stdint.h>
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "estate/proposal/job.h"
+#include "estate/runner/boundary.h"
+#include "estate/runner/kind.h"
+#include "tests/unit/kinds.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
+{
+	CLEANUP_FREE char *text = xmemdup(data, n);
+	CLEANUP(job_finish) struct job job = {0};
+	CLEANUP(review_finish) struct review review = {0};
+	CLEANUP(strs_finish) struct strs warnings = {0};
+	struct catalogue *own = xcalloc(1, sizeof *own);
+	bool used[1] = {false};
+	struct err e;
+
+	review_add(&review, REVIEW_TEXT, text);
+	if (!job_decode(&job, text, n, &e) && !job_check_review(&job, &review, used, &e))
+		abort();
+	if (!boundary_check(text, n, "boundary/a", shipped_kinds(), &e))
+		boundary_warnings(&warnings, text, "boundary/a", shipped_kinds());
+	if (!kind_add(own, "steps/a.yml", text, n, &e) && !own->kinds[0].script)
+		abort();
+	catalogue_free(own);
+	return 0;
+}

@@ -1,0 +1,81 @@
+#!/usr/bin/env bash
+# Under the unit, the agent proposes what web1's boundary does not allow. max approves it, and his own login leaves the
+# permit: on the command line, and in the cockpit with his sudo password. Then a line of the boundary rides along.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
+
+propose_steps() { id=$(as_user luna propose "{title: A change, reason: The site needs it., steps: [$1]}"); }
+make_folder() { propose_steps "{command: [/usr/bin/mkdir, /srv/$1], host: web1}"; } # NAME
+permits_logged() { on web1 sh -c 'journalctl --sync; journalctl -t sudo -o cat' | grep -Ec 'max : .*opsdeck-host permit [0-9a-f]{64}'; }
+made_with_permit() # NAME COUNT
+{
+	on web1 test -d "/srv/$1" || fail "there is no /srv/$1"
+	same "$(permits_logged)" "$2" "max in the sudo log"
+	holds "$(ops_git log -1 --format=%B main)" '^Permit: .*web1' "the commit"
+	same "$(on web1 ls /var/lib/opsdeck-host/permits)" "" "permits that are left"
+}
+keeps_waiting() # WHAT PATTERN
+{
+	refused 3 "$1" approve_reviewed "$id" 'web1 as myself'
+	holds "$said" "$2" "$1"
+	proposal_is "$id" proposed || fail "$1: $id is $(proposal_state "$id")"
+}
+
+all_hosts=(bastion web1) checks=(sudoers)
+estate_make
+
+say "without the words, or without a login, the proposal keeps waiting"
+make_folder one
+review "$id"
+holds "$view" '^ *boundary +OUTSIDE' "the review"
+refused 3 "the host's name alone" approve_reviewed "$id" web1
+holds "$said" 'web1 as myself' "what to type"
+keeps_waiting "no key" 'cannot leave a permit on web1'
+
+say "on the command line"
+give_max_his_key
+approve_reviewed "$id" 'web1 as myself' || fail "approve $id"
+made_with_permit one 1
+
+say "a password is asked for only on a terminal, and goes only to a host that max knows"
+on web1 sh -ec 'echo max:secret | chpasswd; echo "max ALL=(ALL) ALL" >/etc/sudoers.d/max'
+make_folder two
+review "$id"
+keeps_waiting "no terminal" 'password'
+as max rm /home/max/.ssh/known_hosts
+keeps_waiting "a key that only the server knows" 'not in your known_hosts'
+give_max_his_key
+
+say "in the cockpit"
+screen_open max max
+screen_wait "$id" 60
+screen_wait 'operator' 60
+keys 6 Enter
+screen_wait 'OUTSIDE' 60
+screen_approve 'web1 as myself' 'Too rare for the boundary.'
+screen_wait 'sudo password' 60
+type_text secret
+keys Enter
+screen_wait 'committed as' 60
+screen_close
+made_with_permit two 2
+on web1 sh -c 'echo "max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max'
+
+say "a line of the boundary rides along, and then no permit is needed"
+motd='{file: /etc/motd, host: web1, content: '
+propose_steps "{boundary: may file write /etc/motd, host: web1}, ${motd}first}"
+approve "$id" 'web1 as myself' || fail "approve $id"
+same "$(on web1 cat /usr/local/lib/opsdeck/boundary)" "$(ops_git show main:boundary/web1)" "the boundary on the host"
+as max rm /home/max/.ssh/id_ed25519
+propose_steps "${motd}second}"
+approve "$id" web1 || fail "approve $id"
+holds "$view" '^ *boundary +inside' "the review"
+same "$(on web1 cat /etc/motd) $(permits_logged)" 'second 3' "the file, and the permits so far"
+
+say "a boundary that root has widened on the host stops every change"
+on web1 sh -c 'echo "may unit * *" >>/usr/local/lib/opsdeck/boundary'
+propose_steps "${motd}third}"
+holds "$(deck max proposal review "$id" 2>&1 </dev/null || true)" 'opsdeck host enrol web1' "the review"
+say "done"

@@ -1,0 +1,93 @@
+#!/usr/bin/env bash
+# Somebody has stolen the read key and the apply key, and has an ordinary account on web1. They talk to the runner
+# directly. tests/program/runner.sh has the attacks that need neither root nor sudo.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+
+runner=/usr/local/lib/opsdeck/opsdeck-host
+boundary_of()
+{
+	printf '%s\n' 'read /home/luna/*' 'never /home/luna/private' 'may file write /home/luna/* owner=luna'
+}
+with_key() { ssh -F "$ssh_config" -o BatchMode=yes "opsdeck-$1@web1" "${@:2}"; } # read|apply COMMAND
+# look PATH: all that the read key learns of it, decoded.
+look()
+{
+	printf '1 look\nfile write %s\n' "$1" | { with_key read sudo -n $runner look 2>&1 || true; } | while read -r key rest; do
+		case $key in
+		state | show | content) base64 -d <<<"$rest" && echo ;;
+		*) echo "$key $rest" ;;
+		esac
+	done
+}
+start() # KEY NAME STEP
+{
+	printf 'job %s web1\nstep %s\ndata %s\n' "$2" "$3" "$(echo owned | base64)" >"$tmp/job"
+	{ echo "1 start $2 0 $(sha256sum <"$tmp/job" | cut -c -64)" && cat "$tmp/job"; } |
+		with_key "$1" sudo -n $runner "${1/read/look}" 2>&1 || true
+}
+outside() { on web1 sh -c 'find /etc /root /usr/local -type f -exec sha256sum {} + | sort'; }
+
+all_hosts=(bastion web1) checks=(sudoers)
+estate_make
+on web1 sh -ec 'umask 077; mkdir /root/victim; echo treasure | tee /root/victim/f /home/luna/private /srv/shared >/dev/null
+	chown nobody:nogroup /srv/shared'
+before=$(outside)
+
+say "sudo allows each key one mode, and nothing else"
+for key in read apply; do
+	for words in "$runner permit $(printf '0%.0s' {1..64}) 60 web1" "$runner -C /tmp apply" "$runner phase apply" "$runner work x" \
+		"$runner look x" "kinds=/tmp $runner look" "/bin/sh $runner apply"; do
+		refused 1 "$key: sudo $words" with_key $key "sudo -n $words"
+	done
+	for try in "echo >>$runner" 'echo >>/usr/local/lib/opsdeck/boundary' 'echo >/usr/local/lib/opsdeck/steps/x' \
+		'ls /var/lib/opsdeck-host/permits'; do
+		holds "$(with_key $key "$try" 2>&1 || true)" 'Permission denied' "$key: $try"
+	done
+done
+refused 1 "the read key applies" with_key read sudo -n $runner apply
+holds "$(start read j1 'file write /home/luna/f')" 'invalid request' "a start with the read key"
+
+say "the keys read what everybody can, and what the boundary names"
+holds "$(look /etc/passwd)" '^root:' "a public file"
+on web1 runuser -u luna -- sh -ec 'cd; umask 077; echo mine >own; ln -s /root/victim link; ln -s /root/victim/f f-link; mkfifo pipe'
+holds "$(look /home/luna/own)" '^mine' "a file with a read line"
+for path in /root/victim/f /root/victim/none /etc/shadow /srv/shared /home/luna/private /var/lib/opsdeck-host/key; do
+	said=$(look $path)
+	holds "$said" '^unread' $path
+	lacks "$said" 'treasure|^(content|mode|absent)' $path
+done
+for path in /home/luna/{link/f,f-link,pipe,../../root/victim/f,./private,/private} /proc/1/root/root/victim/f //etc/passwd; do
+	said=$(look "$path")
+	holds "$said" '^refused' "$path"
+	lacks "$said" treasure "$path"
+done
+
+say "nothing is written outside the boundary"
+for step in 'file write /etc/motd' 'file write /home/luna/private' 'file write /home/luna/f mode=0777' \
+	'file remove /home/luna/own' 'unit restart ssh.service' 'package install cron' 'command run /bin/sh'; do
+	holds "$(start apply outside "$step")" 'there is no permit' "$step"
+done
+for path in link/f link/new f-link; do
+	holds "$(start apply "${path/\//-}" "file write /home/luna/$path")" '^idle end undone' "$path"
+done
+holds "$(start apply inside 'file write /home/luna/f owner=luna')" '^idle applied' "a step inside"
+
+say "an undo takes no rights from a file that luna has put in its place"
+on web1 sh -ec 'cd /home/luna; echo treasure >roots; chmod 0640 roots'
+start apply acl 'file write /home/luna/roots' >/dev/null
+on web1 runuser -u luna -- sh -ec 'cd; rm -f roots; echo x >roots; setfacl -m u:luna:r roots'
+holds "$(echo '1 undo acl 0' | with_key apply sudo -n $runner apply)" 'end undone' "the undo"
+refused 1 "luna reads the old file" on web1 runuser -u luna -- cat /home/luna/roots
+
+say "luna keeps swapping a folder for a link"
+# shellcheck disable=SC2016 # Perl
+on web1 systemd-run -q -u swapper --uid luna perl -e 'chdir "/home/luna"; mkdir "real"; open F, ">real/f"; close F;
+	while (1) { for (qw(real link)) { rename $_, "d"; select undef, undef, undef, rand 0.03; rename "d", $_ } }'
+for n in $(seq 40); do
+	lacks "$(look /home/luna/d/f)" treasure "what was read"
+	start apply "race$n" 'file write /home/luna/d/f' >/dev/null
+done
+on web1 systemctl stop swapper
+same "$(diff <(outside) - <<<"$before" || true)" "" "the files outside the boundary"
+say "done"

@@ -1,0 +1,223 @@
+#!/bin/sh
+# The runner by itself, in a folder of its own: what it refuses, and that a job runs at most once.
+# tests/lab/test_runner.sh attacks it as root, behind sudo.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+# The first review makes the runner's folder.
+"$opsdeck" init "$tmp/ops" >/dev/null
+cd "$tmp/ops"
+host=$(sed -n 's/^estate: //p' fleet.yml)
+review "$(propose_file "$host" "$tmp/ops/scratch/x" x)"
+lib=$tmp/runner box=$tmp/box
+cp -R "$tmp"/.local/state/opsdeck/*/runner/"$host" "$lib"
+"$opsdeck" server stop
+mkdir "$box" "$tmp/other"
+printf '%s\n' "read $box/*" "never $box/never*" "may file write $box/* mode=0600" "may file write $lib/*" 'may command * *' \
+	>"$lib/boundary"
+
+runner() { sh "$lib/opsdeck-host" -C "$lib" "$@" 2>&1 || true; }
+ask() { echo "1 $1 $2 0" | runner apply; } # status|keep|undo NAME
+look() { printf '1 look\n%s\n' "$1" | runner look; }
+state_of() { look "file write $1" | sed -n 's/^state //p' | base64 -d; }
+data() { echo "data $(echo "$1" | base64 -w 0)"; }
+# job NAME LINE...: write it into $tmp/job, and its hash into $hash.
+job()
+{
+	name=$1
+	shift
+	printf '%s\n' "job $name $host" "$@" >"$tmp/job"
+	hash=$(sha256sum <"$tmp/job" | cut -c -64)
+}
+send() { { echo "1 start $name 0 $hash" && cat "$tmp/job"; } | runner apply; }
+# start: send the job, and print all that the runner says of it, once it is at rest.
+start()
+{
+	said=$(send)
+	while [ "${said#*busy }" != "$said" ]; do said=$(ask status "$name"); done
+	printf '%s\n' "$said"
+}
+permit() { runner permit "$hash" "${1:-600}" "${2:-$host}"; }
+run() { job "$1" 'step command run /bin/sh' 'timeout 200' "$(data "/bin/sh -c '$2'")"; }
+
+step="a job runs once"
+job one "step file write $box/f" "$(data one)"
+has "$(start)" "idle applied"
+echo other >"$box/f"
+has "$(start)" "was received before"
+is "$(cat "$box/f")" other
+
+step="an undo keeps what somebody wrote since"
+has "$(ask undo one)" "end undone"
+[ ! -e "$box/f" ] || fail "the new file is still there"
+is "$(cat "$lib/var/jobs/one/1/found")" other
+
+step="keep and undo exclude each other"
+has "$(ask keep one)" "was rolled back"
+job two "step file write $box/f" "$(data two)"
+start >/dev/null
+has "$(ask keep two)" "end kept"
+has "$(ask undo two)" "the job was kept"
+is "$(cat "$box/f")" two
+
+step="an old job cannot be undone"
+job old "step file write $box/old" "$(data old)"
+start >/dev/null
+touch -d '25 hours ago' "$lib/var/jobs/old/steps"
+has "$(ask undo old)" "more than a day old"
+
+step="an undo bars a job that is late"
+ask undo late >/dev/null
+job late "step file write $box/f" "$(data late)"
+has "$(start)" "was received before"
+
+step="a job that is cut, or for another host or kind"
+job cut "step file write $box/f" "$(data 'a long text')"
+truncate -s -5 "$tmp/job"
+has "$(start)" incomplete
+host=other job far "step file write $box/f" "$(data far)"
+has "$(start)" "enrolled as"
+job kind "step file write $box/f" "kind 0000" "$(data kind)"
+has "$(start)" "has changed since the review"
+has "$(echo "1 keep two 0" | runner look)" "invalid request"
+has "$(echo "0 look" | runner look)" "has version"
+has "$(ask status ../jobs/two)" "invalid job name"
+
+step="a state that has moved stops all steps"
+state=$(printf %s "$(state_of "$box/f")" | sha256sum | cut -c -64)
+chmod 0640 "$box/f"
+job moved "step file write $box/first" "$(data moved)" "step file write $box/f" "state $state" "$(data moved)"
+said=$(start)
+has "$said" "end undone"
+lacks "$said" "event begin"
+
+step="outside the boundary"
+for words in "file write $tmp/other/f" "file write $box/never" "file write $box/f mode=0666" "file write $box/f owner=0" \
+	"file remove $box/f" "file write $lib/boundary" "command run /bin/true" "unit restart a.service"; do
+	job outside "step $words" "$(data /bin/true)"
+	has "$(start)" "there is no permit: $words"
+	job outside "step file write $box/f" "$(data x)" "rollback $words" "$(data /bin/true)"
+	has "$(start)" "there is no permit: $words"
+done
+
+step="words that are not what they seem"
+# shellcheck disable=SC2016 # no shell may expand it
+for words in "file write $box/../other/f" "file write $box/./never" "file write $box//never" "file write /$box/never" \
+	"file write $box/\\never" \
+	"file write $box/f mode=4600" "file write $box/f x;id=1" 'file write /f $(id)=1' "file chmod $box/f" \
+	"../boundary write $box/f" "none write $box/f" "package install -oDebug=1" "file write"; do
+	job odd "step $words" "$(data x)"
+	permit
+	has "$(start)" "refused: "
+	has "$(look "$words")" "refused: "
+done
+is "$(ls "$tmp/other") $(cat "$box/f")" " two"
+
+step="a permit is for one job, on one host, for a while"
+rm "$lib"/var/permits/*
+run permitted "echo >>$tmp/count"
+has "$(permit 600 other)" "not as other"
+has "$(permit 50000)" "at most"
+has "$(runner permit ../../boundary 60 "$host")" "invalid hash"
+permit 0
+has "$(start)" "has expired"
+permit
+good=$hash
+run permitted "echo >>$tmp/count; echo altered"
+has "$(start)" "there is no permit"
+hash=$good
+has "$(start)" incomplete
+
+step="of eight starts at once, one runs"
+run permitted "echo >>$tmp/count"
+for n in 1 2 3 4 5 6 7 8; do start >"$tmp/said.$n" & done
+wait
+is "$(cat "$tmp"/said.? | grep -c 'idle applied') $(wc -l <"$tmp/count")" "1 1"
+is "$(ls "$lib/var/permits")" ""
+
+step="a worker that is killed is not replaced, but its job can be undone"
+mkfifo "$tmp/hold"
+job killed "step file write $box/f" "$(data killed)" 'step command run /bin/cat' "$(data "/bin/cat $tmp/hold")" \
+	"step file write $box/later" "$(data later)"
+permit
+start >"$tmp/said" &
+exec 3>"$tmp/hold"
+has "$(ask keep killed)" "still running"
+kill -KILL "$(readlink "$lib/var/jobs/killed/worker.1" | cut -d : -f 1)"
+exec 3>&-
+wait
+has "$(cat "$tmp/said")" "idle begin 2"
+has "$(ask undo killed)" "end undone"
+is "$(cat "$box/f")" two
+[ ! -e "$box/later" ] || fail "the job went on"
+
+step="a rollback step that has failed is neither repeated nor forgotten"
+job back 'step command run /bin/false' "$(data /bin/false)" 'rollback command run /bin/false' "$(data /bin/false)"
+permit
+has "$(start)" "idle end held"
+has "$(ask undo back)" "idle end held"
+is "$(grep -c ^rollback "$lib/var/jobs/back/log")" 1
+
+step="a folder that has the name of the staging folder is not emptied"
+stage=$box/.opsdeck-$(printf %s "$lib/var/jobs/stage" | cksum | tr -d ' ')
+mkdir "$stage" && touch "$stage/theirs"
+job stage "step file write $box/f" "$(data stage)"
+start >/dev/null
+[ -e "$stage/theirs" ] || fail "it is gone"
+
+step="a step has a time limit"
+job slow 'step command run /bin/cat' 'timeout 1' "$(data "/bin/cat $tmp/hold")"
+permit
+has "$(start)" "event apply 1 124"
+
+step="links are not followed"
+echo treasure >"$tmp/other/f"
+ln -s "$tmp/other" "$box/folder"
+ln -s "$tmp/other/f" "$box/soft"
+for path in folder/f folder/new soft; do
+	has "$(look "file write $box/$path")" "through a link"
+done
+ln "$tmp/other/f" "$box/hard"
+has "$(look "file write $box/hard")" "hard link"
+
+step="a folder that becomes a link between two steps is not written"
+mkdir "$box/d"
+job swapped "step file write $box/d/new" "$(data new)" 'step command run /bin/sh' \
+	"$(data "/bin/sh -c 'mv $box/d $box/e; ln -s $tmp/other $box/d; echo theirs >$tmp/other/new; exit 1'")"
+permit
+has "$(start)" "end held"
+is "$(cat "$tmp/other/new")" theirs
+
+step="a file that changes between two steps is not overwritten"
+job raced 'step command run /bin/sh' "$(data "/bin/sh -c 'echo theirs >$box/f'")" "step file write $box/f" "$(data ours)"
+permit
+has "$(start)" "end undone"
+is "$(cat "$box/f")" theirs
+
+step="a state confirms no guess"
+echo hunter2 | tee "$box/never" "$box/a" "$box/b" >/dev/null
+is "$(state_of "$box/never") $(state_of "$box/never-made") $(state_of "$lib/var/key")" "unread unread unread"
+lacks "$(state_of "$box/a")" "$(state_of "$box/b" | grep content)"
+first=$(state_of "$box/a")
+echo other >"$lib/var/key"
+lacks "$(state_of "$box/a")" "$first"
+
+step="random edits of a job change nothing outside"
+echo "may file write $box/f mode=0600" >"$lib/boundary"
+outside() { find "$box" "$tmp/other" "$lib" ! -path "$lib/var/*" ! -path "$box/f" ! -type d -printf '%p %m %C@\n' | sort; }
+before=$(outside)
+for seed in $(seq "${RUNNER_FUZZ_RUNS:-120}"); do
+	# shellcheck disable=SC2016 # Perl
+	job "fuzz$seed" "$(printf '%s\n' "step file write $box/f mode=0600" 'timeout 9' "$(data x)" | perl -0777 -pe '
+		BEGIN { srand shift; $out = shift; @bits = (qw(.. / * ? [ \\ ; & | = - , owner=0 remove ${IFS} $lib), " ", "\t", "\n", "\r",
+			"\x27", "\"", "\xff", "\$(>$out)", "`>$out`", ";>$out;", " $out", "\nstep ", "\nrollback ", "\nkind ", "\ndata ") }
+		for $n (0 .. rand 3) {
+			@at = (rand length);
+			push @at, pos while /\b/g;
+			substr $_, $at[rand @at], rand 2, $bits[rand @bits];
+		}' "$seed" "$tmp/other/owned")"
+	start >/dev/null
+	[ "$(outside)" = "$before" ] || fail "$(cat "$tmp/job")"
+done
+echo "runner: passed"

@@ -1,0 +1,118 @@
+/* A job gets a permit only for what the review has shown. */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/mem.h"
+#include "estate/proposal/job.h"
+
+#define START "job P-1-0-1 web1\nsalt 00\n"
+#define STEP(words) "step " words "\nkind 00\ntimeout 30\n"
+#define MOTD STEP("file write /etc/motd") "state 11\n"
+#define ID STEP("command run /usr/bin/id")
+#define RELOAD STEP("unit reload a.service")
+
+static void make_review(struct review *v)
+{
+	review_add(v, REVIEW_TEXT, "4. web1: unit stop a.service");
+	job_review_head(v, 1, "web1", "file write /etc/motd");
+	job_review_data(v, "a\nold\n", 6, "a\nb\n", 4);
+	job_review_head(v, 2, "web1", "command run /usr/bin/id");
+	job_review_data(v, "", 0, "/usr/bin/id\n", 12);
+	job_review_head(v, 3, "web1", "unit reload a.service");
+	job_review_head(v, 4, "web1", "file write /etc/key");
+	job_review_secret(v, 4);
+	job_review_head(v, 5, "nas", "unit stop a.service");
+	job_review_head(v, 0, "web1", "unit start b.service");
+}
+
+static int check(const struct review *v, bool *used, const char *text)
+{
+	CLEANUP(job_finish) struct job j = {0};
+	struct err e;
+
+	if (job_decode(&j, text, strlen(text), &e))
+		fail_msg("%s: %s", text, e.msg);
+	return job_check_review(&j, v, used, &e);
+}
+
+static void only_what_was_shown_passes(void **state)
+{
+	static const struct {
+		const char *name, *job;
+		int rc;
+	} cases[] = {
+		{"all of it",
+			START MOTD "data YQpiCg==\n" ID "data L3Vzci9iaW4vaWQK\n" RELOAD
+				   "rollback unit start b.service\nkind 00\ntimeout 30\n",
+			0},
+		{"a secret of that size", START STEP("file write /etc/key") "data YQpiCg==\n", 0},
+		{"a secret of another size", START STEP("file write /etc/key") "data YQo=\n", -1},
+		{"other content", START MOTD "data YQpjCg==\n", -1},
+		{"less content", START MOTD "data YQo=\n", -1},
+		{"no content", START MOTD "data \n", -1},
+		{"another argument", START ID "data L3Vzci9iaW4vaWQgLXUK\n", -1},
+		{"another param", START STEP("file write /etc/motd mode=0666") "data YQpiCg==\n",
+			-1},
+		{"another order", START RELOAD MOTD "data YQpiCg==\n", -1},
+		{"twice", START RELOAD RELOAD, -1},
+		{"the step of another host, or of the prose", START STEP("unit stop a.service"),
+			-1},
+		{"a rollback step as a step", START STEP("unit start b.service"), -1},
+		{"nothing", START, -1},
+	};
+	CLEANUP(review_finish) struct review v = {0};
+
+	(void)state;
+	make_review(&v);
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		bool used[32] = {false};
+
+		if (check(&v, used, cases[i].job) != cases[i].rc)
+			fail_msg("%s", cases[i].name);
+	}
+}
+
+static void two_jobs_cannot_share_a_step(void **state)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	bool used[32] = {false};
+
+	(void)state;
+	make_review(&v);
+	assert_int_equal(check(&v, used, START RELOAD), 0);
+	assert_int_equal(check(&v, used, START RELOAD), -1);
+}
+
+/* The runner must not read anything in a job that we did not. */
+static void only_one_spelling_is_read(void **state)
+{
+	static const char *const cases[] = {"", START MOTD "data YQo=\ndata Ygo=\n",
+		START RELOAD " step unit stop a.service\n", START RELOAD "step unit stop a.service",
+		START STEP("unit\treload a.service"), START RELOAD "\n", START START};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEANUP(job_finish) struct job j = {0};
+
+		if (!job_decode(&j, cases[i], strlen(cases[i]), NULL))
+			fail_msg("taken: %s", cases[i]);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(only_what_was_shown_passes),
+		cmocka_unit_test(two_jobs_cannot_share_a_step),
+		cmocka_unit_test(only_one_spelling_is_read),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
