@@ -82,6 +82,7 @@ has "$(approve_reviewed P-1 a)" committed
 echo wrong >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
 lacks "$("$opsdeck" history)" "(P-1)"
+sent box/conf
 
 step="a change of state during a proposal carries its cause"
 mkfifo "$tmp/hold"
@@ -92,6 +93,7 @@ approve_reviewed P-2 a >/dev/null 2>&1 &
 "$opsdeck" sweep >/dev/null 3>"$tmp/hold"
 wait $!
 has "$("$opsdeck" history)" "(P-2)"
+sent "resolved: files" # or the next drift would belong to this alarm
 
 step="a further drift is reported while the first is open"
 echo "[{check: files, hosts: [a], items: [$tmp/box/noisy], state: drift, until: $(date -d '9 days' +%F), reason: r}]" >waivers.yml
