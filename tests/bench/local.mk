@@ -24,7 +24,9 @@ bench-screen: tests/bench/estate tests/bench/terminal tests/screens/screen
 	$(top_srcdir)/tests/bench/screen
 bench-agent: opsdeck tests/bench/estate
 	$(top_srcdir)/tests/bench/agent
-.PHONY: bench-agent bench-screen bench-sweep bench-judge bench-store
+bench-change: all
+	$(top_srcdir)/tests/bench/change .
+.PHONY: bench-agent bench-change bench-screen bench-sweep bench-judge bench-store
 CLEANFILES += tests/bench/judge tests/bench/store tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal
 
