@@ -126,34 +126,40 @@ serve() {
 	local ready=$work/ready
 	rm -f "$ready"
 	mkfifo "$ready"
-	strace -qq -o /dev/null -e trace=fsync,fdatasync -e inject=fsync,fdatasync:signal=KILL:when="$n" \
+	strace -qq -o /dev/null -e trace="$call" -e inject="$call":signal=KILL:when="$n" \
 		"$opsdeck" --repo "$work/run/ops" --state "$work/run/state" server run --on-demand --linger 1h \
 		--ready-fd 3 3>"$ready" >"$work/serve.log" 2>&1 &
 	server=$!
 	read -r _ <"$ready"
 }
 
-while [ $((n += 1)) -lt 200 ]; do
-	fresh
-	serve
-	timeout 60 "$opsdeck" --repo "$work/run/ops" --state "$work/run/state" proposal approve P-1 \
-		--review-hash "$shown" --confirm "3 hosts" -m "it is old" >"$work/approve.log" 2>&1
-	# If it still lives, it must push before it stops.
-	end=$((SECONDS + 120))
-	while kill -0 "$server" 2>/dev/null && [ "$(git -C "$work/run/forge.git" rev-list --count main)" = 1 ]; do
-		((SECONDS < end)) || fail "neither killed nor done: $(cat "$work/approve.log")"
-		sleep 0.05
+# strace counts each system call by itself.
+writes=0
+for call in fdatasync fsync; do
+	n=0
+	while [ $((n += 1)) -lt 200 ]; do
+		fresh
+		serve
+		timeout 60 "$opsdeck" --repo "$work/run/ops" --state "$work/run/state" proposal approve P-1 \
+			--review-hash "$shown" --confirm "3 hosts" -m "it is old" >"$work/approve.log" 2>&1
+		# If it still lives, it must push before it stops.
+		end=$((SECONDS + 120))
+		while kill -0 "$server" 2>/dev/null && [ "$(git -C "$work/run/forge.git" rev-list --count main)" = 1 ]; do
+			((SECONDS < end)) || fail "neither killed nor done: $(cat "$work/approve.log")"
+			sleep 0.05
+		done
+		stop
+		wait "$server" 2>/dev/null
+		survived=$?
+		check_end "$work/run"
+		stop
+		[ $survived != 0 ] || break
 	done
-	stop
-	wait "$server" 2>/dev/null
-	survived=$?
-	check_end "$work/run"
-	stop
-	[ $survived != 0 ] || break
+	[ "$survived" = 0 ] || fail "the server never came to its end"
+	writes=$((writes + n - 1))
 done
 sort "$work/ends" | uniq -c
-[ "$survived" = 0 ] || fail "the server never came to its end"
 for state in rolled-back partial uncommitted committed; do
 	grep -qx $state "$work/ends" || fail "no crash left the change $state"
 done
-echo "killed at each of $((n - 1)) writes"
+echo "killed at each of $writes writes"
