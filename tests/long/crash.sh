@@ -81,6 +81,8 @@ check_record() {
 	local run=$1 h want end=$((SECONDS + 120))
 	until [ -n "$(git -C "$run/forge.git" log --grep '^Proposal: P-1$')" ]; do
 		od "$run" proposal retry P-1 >"$work/commit.log" 2>&1 # fails if it is committed already
+		# A ref's lock does not say whose it is, so the operator is asked to remove it.
+		sed -n "s/.*lock file '\([^']*\)'.*remove it.*/\1/p" "$work/commit.log" | xargs -r rm
 		((SECONDS < end)) || fail "the remote has no record: $(cat "$work/commit.log")"
 	done
 	[ "$(git -C "$run/ops" rev-list --count HEAD)" = 2 ] || fail "more than one commit"

@@ -40,8 +40,9 @@ int git_fail(struct err *e, int rc, const char *fmt, ...)
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
-	err_set(e, code_of(rc), "%s: %s", text,
-		last != NULL && last->message != NULL ? last->message : "no reason given by git");
+	err_set(e, code_of(rc), "%s: %s%s", text,
+		last != NULL && last->message != NULL ? last->message : "no reason given by git",
+		rc == GIT_ELOCKED ? "if no git command runs, remove it" : "");
 	return -1;
 }
 
