@@ -546,8 +546,8 @@ static void broken_plans_are_refused(void **state)
 		"b\"],\"host\":\"a\",\"kind\":\"command\",\"object\":\"/"
 		"b\",\"timeout_ms\":1,\"verb\":\"run\"}],\"v\":2,\"verify\":[],\"x\":1}",
 		/* a file without content */
-		"{\"hosts\":[\"a\"],\"rollback\":[],\"steps\":[{\"host\":\"a\",\"kind\":\"file\","
-		"\"object\":\"/x\",\"timeout_ms\":1,\"verb\":\"write\"}],\"v\":2,\"verify\":[]}",
+		("{\"hosts\":[\"a\"],\"rollback\":[],\"steps\":[{\"host\":\"a\",\"kind\":\"file\","
+		 "\"object\":\"/x\",\"timeout_ms\":1,\"verb\":\"write\"}],\"v\":2,\"verify\":[]}"),
 	};
 
 	(void)state;
