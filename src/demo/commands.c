@@ -139,7 +139,7 @@ static int start_job(struct buf *out, struct commands *c, const char *text, stru
 
 static int undo_job(struct buf *out, struct commands *c, const char *name, struct err *e)
 {
-	for (const struct job *j = c->undo; j < c->undo + c->undo_count; j++)
+	for (const struct job *j = c->undo; j && j < c->undo + c->undo_count; j++)
 		for (size_t i = 0; str_eq(j->name, name) && i < j->step_count; i++)
 			if (run_step(c->world, j, &j->steps[i], NULL, e))
 				return -1;

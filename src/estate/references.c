@@ -132,7 +132,7 @@ void refs_overlay(struct reference_file **files, size_t *n, const struct proposa
 	struct reference_file *v = xreallocarray(*files, *n + p->step_count + 1, sizeof *v);
 	size_t skip = strlen(prefix);
 
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {
 		if (!step_is(s, KIND_REFERENCE) || !str_starts(s->object, prefix) ||
 			!belongs(s->object + skip, check))
 			continue;

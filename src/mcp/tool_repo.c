@@ -38,7 +38,7 @@ static void selection_finish(struct doc_selection *s)
 
 static int list_all(struct strs *paths, struct reader *r, struct err *e)
 {
-	for (const struct source *s = sources; s < sources + SOURCE_COUNT; s++) {
+	for (const struct source *s = sources; s && s < sources + SOURCE_COUNT; s++) {
 		CLEANUP(strs_finish) struct strs names = {0};
 
 		if (reader_docs(r, s->kind, &names, e))
@@ -82,7 +82,7 @@ static int read_file(
 
 	if (fleet_reference_is_secret(fleet, path))
 		return err_set(e, ERR_REFUSED, "%.200s is secret", path);
-	for (const struct source *s = sources; s < sources + SOURCE_COUNT; s++) {
+	for (const struct source *s = sources; s && s < sources + SOURCE_COUNT; s++) {
 		const char *rest;
 		CLEANUP_FREE char *name = NULL;
 

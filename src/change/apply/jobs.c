@@ -45,7 +45,7 @@ static bool is_reboot(const struct strs *argv)
 
 bool proposal_reboots(const struct proposal *p, const char *host)
 {
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
 		if (step_is(s, KIND_COMMAND) && str_eq(s->host, host) && is_reboot(&s->argv))
 			return true;
 	return false;
@@ -139,11 +139,11 @@ static void add_wave(const struct maker *m, const struct plan_part *part)
 {
 	const struct proposal *p = &part->plan;
 
-	for (const struct step *s = p->rollback; s < p->rollback + p->rollback_count; s++)
+	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++)
 		if (!proposal_has_step_on(p, s->host) && !find_job(m, s->host))
 			add_job(m, s->host);
 	add_steps(m, part);
-	for (const struct step *s = p->rollback; s < p->rollback + p->rollback_count; s++)
+	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++)
 		add_step(m, find_job(m, s->host), s)->rollback = true;
 }
 

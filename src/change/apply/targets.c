@@ -83,7 +83,7 @@ static int check_boundary(const struct look *l, const char *hash, struct err *e)
 	const struct proposal *p = l->read->env.plan;
 	CLEANUP_FREE char *text = boundary_text(l->host);
 
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
 		if (str_eq(s->host, l->host->name) && str_eq(s->object, RUNNER_BOUNDARY))
 			return 0;
 	if (has_hash(text, hash))

@@ -58,7 +58,7 @@ static int64_t permit_seconds(
 {
 	int64_t ms = SPARE_MS;
 
-	for (const struct planned_job *j = jobs->v; j < jobs->v + jobs->n; j++)
+	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++)
 		ms += j->total_ms + (j->reboots ? SPARE_MS : 0);
 	for (size_t i = 0; i < env->plan->verify_count; i++) {
 		const struct verify *v = &env->plan->verify[i];
@@ -78,7 +78,7 @@ static struct doc *list_jobs(struct server_core *core, const struct job_list *jo
 
 	if (!file_read(&keys, core->paths.known_hosts, KNOWN_HOSTS_MAX, NULL))
 		known_hosts_read(known, buf_str(&keys), keys.len, "known_hosts", NULL);
-	for (const struct planned_job *j = jobs->v; j < jobs->v + jobs->n; j++) {
+	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++) {
 		CLEANUP(buf_finish) struct buf text = {0};
 		struct doc *d;
 

@@ -220,7 +220,7 @@ static void add_boundary(struct review *v, const struct decide_review *in)
 		review_add_key(v, "boundary", SAFE_ASCII, "OUTSIDE: %s", verdict->outside);
 	else if (in->p->hosts.n)
 		review_add_key(v, "boundary", SAFE_ASCII, "inside");
-	for (const struct step *s = in->p->steps; s < in->p->steps + in->p->step_count; s++)
+	for (const struct step *s = in->p->steps; s && s < in->p->steps + in->p->step_count; s++)
 		if (step_is(s, KIND_REFERENCE) && s->content &&
 			str_starts(s->object, BOUNDARY_FOLDER))
 			add_wide_lines(v, in, s);

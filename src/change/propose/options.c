@@ -234,7 +234,7 @@ static struct doc *own_kinds(const struct catalogue *c)
 {
 	struct doc *list = doc_new_list();
 
-	for (const struct step_kind *k = c->kinds; k < c->kinds + c->kind_count; k++) {
+	for (const struct step_kind *k = c->kinds; k && k < c->kinds + c->kind_count; k++) {
 		CLEANUP(buf_finish) struct buf line = {0};
 
 		step_kind_usage(&line, k);

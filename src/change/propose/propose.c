@@ -147,7 +147,7 @@ static int check_secrets(const struct proposal *p, struct err *e)
 /* The review shows the file that a step replaces, so replacing a file is a way to read it. */
 static int check_foreign_files(struct server_core *core, const struct proposal *p, struct err *e)
 {
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {
 		CLEANUP(buf_finish) struct buf text = {0};
 		struct err why;
 		bool is_new;

@@ -324,7 +324,7 @@ static bool start_last_round(struct verify_run *v)
 		return false;
 	v->confirming = true;
 	v->next = 0;
-	for (struct probe *p = v->probes; p < v->probes + v->probe_count; p++)
+	for (struct probe *p = v->probes; p && p < v->probes + v->probe_count; p++)
 		p->done = !verify_may_repeat(p->entry);
 	return start_next_probe(v);
 }
@@ -333,7 +333,7 @@ static bool start_last_round(struct verify_run *v)
 
 static void finish(struct verify_run *v)
 {
-	for (struct probe *p = v->probes; p < v->probes + v->probe_count; p++) {
+	for (struct probe *p = v->probes; p && p < v->probes + v->probe_count; p++) {
 		if (p->begun && !p->done)
 			end_step(v, &p->step, "unknown", "not completed");
 		step_run_finish(&p->step);
@@ -371,7 +371,7 @@ static void read_new_fleet(struct verify_run *v)
 	const struct proposal *p = &v->spec.change->p;
 	struct err e = {0};
 
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
 		if (step_is(s, KIND_REFERENCE) && s->content && str_eq(s->object, "fleet.yml")) {
 			if (fleet_read(&v->new_fleet, s->content, s->content_len, s->object, &e))
 				v->failed = xstrdup(e.msg);

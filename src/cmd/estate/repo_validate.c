@@ -52,8 +52,8 @@ static void print_wide_lines(const struct estate *in)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 
-	for (const struct host *h = in->fleet->hosts; h < in->fleet->hosts + in->fleet->host_count;
-		h++) {
+	for (const struct host *h = in->fleet->hosts;
+		h && h < in->fleet->hosts + in->fleet->host_count; h++) {
 		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
 
 		boundary_warnings(&lines, h->boundary ? h->boundary : "", path, in->catalogue);

@@ -28,7 +28,7 @@ void job_finish(struct job *j)
 void job_encode(struct buf *out, const struct job *j)
 {
 	buf_addf(out, "job %s %s\nsalt %s\n", j->name, j->host, j->salt);
-	for (const struct job_step *s = j->steps; s < j->steps + j->step_count; s++) {
+	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++) {
 		buf_addf(out, "%s %s\nkind %s\ntimeout %lld\n", s->rollback ? "rollback" : "step",
 			s->words, s->kind, (long long)s->seconds);
 		if (*s->state)
@@ -157,7 +157,7 @@ static bool new_text(struct buf *out, const struct review *v, size_t at, const c
 	bool is_secret = false;
 
 	for (const struct review_line *l = v->lines + at;
-		l < v->lines + v->line_count && l->kind != REVIEW_HEAD; l++)
+		l && l < v->lines + v->line_count && l->kind != REVIEW_HEAD; l++)
 		if (l->kind == REVIEW_SAME || l->kind == REVIEW_ADDED)
 			buf_addf(out, "%s\n", l->text);
 		else if (l->kind == REVIEW_WARN && str_eq(l->text, secret))
@@ -182,7 +182,7 @@ int job_check_review(const struct job *j, const struct review *v, bool *used, st
 {
 	size_t at = 0;
 
-	for (const struct job_step *s = j->steps; s < j->steps + j->step_count; s++, at++) {
+	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++, at++) {
 		while (at < v->line_count && (used[at] || !is_head_of(&v->lines[at], j, s)))
 			at++;
 		if (at >= v->line_count || (s->has_data && !shows_data(v, at + 1, s)))

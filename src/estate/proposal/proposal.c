@@ -194,7 +194,7 @@ static int check_word(struct proposal_reader *r, const struct doc *d, const char
 static int read_params(struct proposal_reader *r, const struct doc *d, const char *what,
 	const struct step_kind *k, struct step *s)
 {
-	for (const struct step_param *p = k->params; p < k->params + k->param_count; p++) {
+	for (const struct step_param *p = k->params; p && p < k->params + k->param_count; p++) {
 		CLEANUP_FREE char *word = word_of(doc_get(d, p->name));
 
 		if (!doc_get(d, p->name))
@@ -273,7 +273,7 @@ static int read_kind(struct proposal_reader *r, const struct doc *d, const char 
 
 	if (doc_kind(d) != DOC_MAP)
 		return load_err(&r->l, d, "%s must be a map", what);
-	for (const struct step_kind *k = c->kinds; k < c->kinds + c->kind_count; k++) {
+	for (const struct step_kind *k = c->kinds; k && k < c->kinds + c->kind_count; k++) {
 		buf_addf(&all, "%s, ", k->name);
 		if (names_kind(c, d, k)) {
 			*kind = k;

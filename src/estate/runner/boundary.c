@@ -49,7 +49,7 @@ static int check_value(const struct step_param *p, const char *value, struct err
 
 static int check_param(const struct step_kind *k, const char *word, struct err *e)
 {
-	for (const struct step_param *p = k->params; p < k->params + k->param_count; p++)
+	for (const struct step_param *p = k->params; p && p < k->params + k->param_count; p++)
 		if (str_starts(word, p->name) && word[strlen(p->name)] == '=')
 			return check_value(p, word + strlen(p->name) + 1, e);
 	return err_set(e, ERR_INPUT, "\"%.100s\" is not NAME=VALUE with a param of the kind %s",

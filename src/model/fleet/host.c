@@ -114,7 +114,7 @@ bool fleet_reference_is_secret(const struct fleet *f, const char *path)
 
 void fleet_set_local_logins(struct fleet *f, const char *login)
 {
-	for (struct host *h = f->hosts; h < f->hosts + f->host_count; h++) {
+	for (struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++) {
 		for (int i = 0; h->transport == TRANSPORT_LOCAL && i < IDENTITY_COUNT; i++) {
 			free(h->user[i]);
 			h->user[i] =
