@@ -25,7 +25,10 @@ prepare() # HOST
 	on "$1" sh -e <<-'END'
 		printf '%s\n' '#!/bin/sh' '/usr/sbin/shutdown -r +9' >/usr/local/sbin/patch-day
 		printf '%s\n' '#!/bin/sh' 'echo AllowUsers max >/etc/ssh/sshd_config.d/01-ops.conf; systemctl reload ssh' >/usr/local/sbin/lock-again
-		chmod 0755 /usr/local/sbin/patch-day /usr/local/sbin/lock-again
+		# It returns only when the shutdown has reached its job.
+		printf '%s\n' '#!/bin/sh' 'systemctl reboot' \
+			'until systemctl list-units --state=deactivating --full | grep -q opsdeck-host; do sleep 0.1; done' >/usr/local/sbin/reboot
+		chmod 0755 /usr/local/sbin/patch-day /usr/local/sbin/lock-again /usr/local/sbin/reboot
 		cd /etc/systemd/system
 		printf '%s\n' '[Service]' Type=oneshot KillMode=process \
 			'ExecStart=/usr/bin/podman run -d --name app localhost/lab/busybox:1 /bin/sh -c "sleep 8; exit 1"' >app.service
@@ -63,8 +66,10 @@ sshd_change() # SETTING HOSTS
 
 system_is() { [ "$(on "$1" systemctl is-system-running)" = "$2" ]; }
 is_down() { "$lab" status | grep "^$1 .* down" >/dev/null; }
-logins() { on "$1" journalctl -u ssh -o cat | grep -Ec '(Accepted .*|denied for user) opsdeck-read'; }
+logins() { on "$1" journalctl -u ssh -o cat | grep -Ec '(Accepted .*|denied for user) opsdeck-'; }
 logins_reach() { [ "$(logins "$1")" -ge "$2" ]; }
+# The shutdown may end the connection before the server hears that the job is applied.
+is_under_way() { [[ $(proposal_state "$id") =~ ^appl(ying|ied)$ ]]; }
 
 # Let HOST finish its reboot, once the server has twice found it shutting down.
 reboot_ends() # HOST OTHER
@@ -75,7 +80,7 @@ reboot_ends() # HOST OTHER
 	until_true 30 "$1 is down" is_down "$1"
 	on "$2" systemctl -q is-active multi-user.target corosync.service || fail "$2 is down with $1"
 	! system_is "$2" stopping || fail "$2 shuts down while $1 is away"
-	proposal_is "$id" applied || fail "$id is $(proposal_state "$id") while $1 is away"
+	is_under_way || fail "$id is $(proposal_state "$id") while $1 is away"
 	"$lab" down "$1" # a container does not start again by itself
 	"$lab" up "$1"
 }
@@ -139,7 +144,7 @@ holds "$said" 'node2: not touched' "the second host"
 
 say "a rolling reboot, which a script only schedules on the first node"
 start '2 hosts as myself' <<END
-steps: [{command: [/usr/local/sbin/patch-day], host: node1}, {command: [/usr/bin/systemctl, reboot], host: node2}]
+steps: [{command: [/usr/local/sbin/patch-day], host: node1}, {command: [/usr/local/sbin/reboot], host: node2}]
 verify: [{check: quorum, hosts: [node1, node2], stays: 2s}]
 END
 until_true 30 "the reboot is scheduled" on node1 test -e /run/systemd/shutdown/scheduled
@@ -150,7 +155,7 @@ reboot_ends node1 node2
 
 say "the server crashes while it waits for the second node"
 until_true 90 "node2 shuts down" system_is node2 stopping
-until_true 30 "the step has ended" proposal_is "$id" applied
+until_true 30 "the step has ended" on node2 sh -c 'grep -qx applied /var/lib/opsdeck-host/jobs/"$1"-*/log' sh "$id"
 on bastion systemctl kill --kill-whom=main --signal=KILL opsdeck.service
 until_true 30 "the server is back" server_answers
 reboot_ends node2 node1

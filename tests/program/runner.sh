@@ -152,6 +152,16 @@ has "$(ask undo killed)" "end undone"
 is "$(cat "$box/f")" two
 [ ! -e "$box/later" ] || fail "the job went on"
 
+step="a shutdown lets the present step finish, and no other begin"
+stop_worker="/bin/sh -c 'kill \$(readlink $lib/var/jobs/NAME/worker.1 | cut -d : -f 1)'"
+job last 'step command run /bin/sh' "$(data "$(echo "$stop_worker" | sed s/NAME/last/)")"
+permit
+has "$(start)" "idle applied"
+job first 'step command run /bin/sh' "$(data "$(echo "$stop_worker" | sed s/NAME/first/)")" \
+	"step file write $box/later" "$(data later)"
+permit
+has "$(start)" "idle apply 1 0"
+
 step="a rollback step that has failed is neither repeated nor forgotten"
 job back 'step command run /bin/false' "$(data /bin/false)" 'rollback command run /bin/false' "$(data /bin/false)"
 permit

@@ -423,6 +423,7 @@ forward() {
 			unvalidated=
 		fi
 		[ ! -h "$job/verdict" ] || return 1
+		[ -z "$stopping" ] || exit
 		select_step "$step"
 		note "begin $n"
 		event apply apply_step || return
@@ -459,7 +460,10 @@ backward() {
 	note "end $result"
 }
 
+# When the host shuts down, finish the present step, which may be the one that asked for that.
 work() {
+	stopping=
+	trap stopping=yes TERM
 	self=$job/opsdeck-host
 	kinds=$job/kinds
 	identify $$
