@@ -16,7 +16,7 @@
 #define REFUSED_RETRY_MS 10000 /* many refused logins would get us banned */
 #define REFUSALS_MAX 3
 #define REBOOT_MS 900000
-#define SPARE_MS 600000 /* for what a job does besides its steps */
+#define SPARE_MS 600000 /* for comparing, saving and validating */
 #define EVENTS_MAX 1000 /* of one job */
 #define SHOWN_OUTPUT_MAX 4000
 
@@ -272,6 +272,9 @@ static void judge_job(struct apply *a, const char *last)
 		: a->phase == APPLY_KEEP ? kept
 					 : undone)
 		end_job(a, APPLY_DONE, NULL);
+	else if (a->phase == APPLY_START &&
+		 (str_starts(last, "received") || str_starts(last, "compare ")))
+		fail_job(a, APPLY_FAILED, "its job stopped before the first step");
 	else if (!p->undone)
 		fail_job(a, APPLY_INTERRUPTED,
 			"the host or its runner stopped in the middle of a step");

@@ -196,6 +196,15 @@ static void a_start_that_did_not_arrive_is_barred(void **state)
 		.end = APPLY_FAILED, .why = "b: its job was never started", .then = APPLY_UNDO});
 }
 
+static void a_job_that_died_before_its_first_step_is_undone(void **state)
+{
+	(void)state;
+	play(&(struct story){EXCHANGES({"a start", .out = HI "event received\nidle received\n"},
+				     {"a undo", UNDONE}),
+		.end = APPLY_FAILED, .why = "a: its job stopped before the first step",
+		.then = APPLY_UNDO});
+}
+
 static void permits_of_unstarted_jobs_are_revoked(void **state)
 {
 	(void)state;
@@ -250,6 +259,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_lost_start_is_not_sent_again),
 		cmocka_unit_test(a_start_that_did_not_arrive_is_barred),
+		cmocka_unit_test(a_job_that_died_before_its_first_step_is_undone),
 		cmocka_unit_test(permits_of_unstarted_jobs_are_revoked),
 		cmocka_unit_test(no_job_starts_after_a_restart),
 		cmocka_unit_test(a_dead_worker_is_for_a_person),
