@@ -104,7 +104,9 @@ hosts:
 *deadline*
 	The time for one sweep of this host, including the login. If a check uses it
 	up or floods its output, the remaining checks start again with a new
-	deadline. All of them end within four deadlines.
+	deadline. All of them end within four deadlines. It also sets how long the host
+	waits before it rolls back a change that is not confirmed; see
+	*opsdeck-runner*(7).
 
 	A command is not started while its process from an earlier sweep still hangs,
 	for up to a day. This does not cover the scripts of checks, or hosts with

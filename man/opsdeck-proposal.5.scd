@@ -163,7 +163,7 @@ Drift is not ok. To change a setting that a check such as sshd compares with its
 reference, add a *reference* step with the whole new reference. The review warns
 if that step is missing.
 
-A change that fails is rolled back; see JOBS in *opsdeck-runner*(7).
+A change that fails is rolled back; see JOBS and LOCK-OUTS in *opsdeck-runner*(7).
 
 # WAVES
 

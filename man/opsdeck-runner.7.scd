@@ -104,13 +104,50 @@ only once.
 . Otherwise the server verifies the change, and tells the runner to keep or undo it.
   After 24 hours, a job can no longer be undone.
 
-If the host goes down in the middle of a step, the job does not go on. The change is
-then interrupted, and *opsdeck proposal resolve* keeps it or rolls it back.
+If the host shuts down, the present step may finish, but the job does not go on. A job
+with a timer is then rolled back. Any other leaves the change interrupted, and *opsdeck
+proposal resolve* keeps it or rolls it back.
+
+# LOCK-OUTS
+
+A job that has something to undo starts a *timer* on its host before the first step.
+If the job is not kept in time, the host rolls it back by itself. Package upgrades have
+no timer, unless they share a job with a step that has one. Neither do commands without
+a rollback step.
+
+The time is 90 seconds from the last step: three times the host's *deadline* in
+_fleet.yml_, but at least 30 and at most 180 seconds. The server renews it for as long
+as it is verifying. It keeps the job only after both of its accounts have logged in
+over new connections and used sudo. So a change is also rolled back if the server, or
+the way to the host, is down for that long.
+
+If the host restarts in the meantime, it rolls the job back once it has booted. A job
+with a command step may have asked for the reboot, so it gets its time once more. This
+needs systemd, and a host that boots as far as its services.
+
+The review has a line "lock-out" if a step concerns sshd, PAM, sudo, accounts, keys, a
+firewall, the network or a VPN. Then two more rules apply.
+
+- The change must take effect at once. A file that a service reads needs a later step
+  that reloads or restarts this service, or else a later command and a rollback step. A
+  service that is enabled must also be started. The refusal names the missing step.
+- Where you left a permit, your client logs in again after the verification, and tries
+  sudo. If that fails, or if you have closed the client, the change is rolled back. So
+  another operator has to approve a change that takes away your access.
+
+New logins go to the address and port in _fleet.yml_. To move sshd to another port, let
+it listen on both, change _fleet.yml_, and then remove the old port.
+
+On the machine that runs the server, no login is tried unless _fleet.yml_ reaches it by
+SSH.
 
 # FILES
 
 _/usr/local/lib/opsdeck_
 	The runner _opsdeck-host_, the _boundary_, and a script for each kind of step.
+
+_/etc/systemd/system/opsdeck-boot.service_
+	Starts the timers again after a boot. It runs only if a job is waiting.
 
 _/var/lib/opsdeck-host/jobs/JOB_
 	The _log_ of a job, and a folder for each step with its output. For a file step,

@@ -67,6 +67,10 @@ the line "may site \* shop".
 *as_root*
 	The verbs that are as good as root. They need a typed approval.
 
+*timer*
+	The verbs that the host rolls back by itself unless a new login confirms them;
+	see *opsdeck-runner*(7). By default all, if the kind has *undo* or *settle*.
+
 *timeout*
 	The default time limit of each phase that changes something (30s). If
 	*interruptible* is false, the runner never stops such a phase.
@@ -131,6 +135,13 @@ $dir
 
 $earlier
 	The kinds of the job's earlier steps.
+
+show_access
+	In *show*, say that the step can lock people out.
+
+show_needs UNIT...
+	The same, and the proposal must reload or restart the first of these units that
+	is in use.
 
 refuse TEXT
 	Fail with this reason.

@@ -56,7 +56,7 @@ static int show_demo(struct ui_spec *spec, const struct demo *demo, struct err *
 	spec->visit = demo->visit;
 	spec->start = NULL;
 	spec->command = NULL;
-	spec->leave_permits = NULL;
+	spec->permit_answer = NULL;
 	spec->host = "bastion";
 	spec->demo_clock = demo_clock_face(demo->clock);
 	spec->skip = demo_clock_skip;
@@ -72,7 +72,8 @@ static int cockpit(struct cmd *c, struct err *e)
 		.socket = c->paths.socket,
 		.start = c->paths.system ? NULL : &start,
 		.command = &command,
-		.leave_permits = permit_leave,
+		.permit_answer = permit_answer,
+		.permit_session_free = permit_session_free,
 		.read_only = cmd_option(c, &opt_read_only),
 		.theme = cmd_option(c, &opt_theme),
 		.script = cmd_option(c, &opt_script)};

@@ -7,6 +7,9 @@ default: run
 params:
   expect: {pattern: '[0-9]|[1-9][0-9]|1[0-9][0-9]|2[0-4][0-9]|25[0-5]', help: 'the exit status; 0 by default'}
 
+show: |
+  ! names_access "${object##*/}" || show_access
+
 # The data is the list of words, each quoted for the shell.
 apply: |
   eval "set -- $(cat "$dir/data")"

@@ -146,7 +146,41 @@ shared: |
     command -v "${validator%% *}" >/dev/null 2>&1 || validator=
   }
 
-# Without a line in the boundary, say no more than any account can find out.
+  # Tell the review if the file can lock people out, and who has to read it first.
+  show_lockout() {
+    stem=${object##*/}
+    stem=${stem%.conf}
+    case $object in
+    /etc/ssh/sshd_config* | /etc/ssh/ssh_host_*key*) show_needs ssh.service sshd.service ;;
+    /etc/nftables* | /etc/sysconfig/nftables.conf) show_needs nftables.service ;;
+    /etc/iptables/* | /etc/sysconfig/ip*tables) show_needs netfilter-persistent.service iptables.service ;;
+    /etc/ufw/*) show_needs ufw.service ;;
+    /etc/firewalld/*) show_needs firewalld.service ;;
+    /etc/fail2ban/*) show_needs fail2ban.service ;;
+    /etc/network/interfaces*) show_needs networking.service ;;
+    /etc/systemd/network/*) show_needs systemd-networkd.service ;;
+    /etc/dhcpcd.conf) show_needs dhcpcd.service ;;
+    /etc/netplan/* | /etc/NetworkManager/system-connections/*)
+      show_access
+      echo needs
+      ;;
+    /etc/wireguard/*.conf) show_needs "wg-quick@$stem.service" ;;
+    /etc/openvpn/server/*.conf) show_needs "openvpn-server@$stem.service" ;;
+    /etc/openvpn/client/*.conf) show_needs "openvpn-client@$stem.service" ;;
+    /etc/openvpn/*.conf) show_needs "openvpn@$stem.service" ;;
+    /etc/default/* | /etc/sysconfig/* | /etc/conf.d/*) ! names_access "$stem" || show_needs "$stem.service" ;;
+    /etc/systemd/system/*)
+      stem=${object#/etc/systemd/system/}
+      stem=${stem%%.d/*}
+      ! names_access "$stem" || show_needs "$stem"
+      ;;
+    /etc/sudo* | /etc/doas.conf | /etc/pam.* | /etc/security/* | /etc/nsswitch.conf | /etc/ssh/* | /etc/dropbear/* | \
+      /etc/passwd | /etc/shadow | /etc/group | /etc/shells | /etc/nologin | /etc/hosts.allow | /etc/hosts.deny | \
+      */authorized_keys* | */.ssh/*) show_access ;;
+    esac
+  }
+
+# Unless a line of the boundary names the file, say no more than any account can find out.
 state: |
   case $object in
   /proc/* | /sys/* | /dev/*) refuse_other ;;
@@ -201,6 +235,7 @@ show: |
   fi
   find_validator
   [ -z "$validator" ] || echo "note \`$validator\` must accept it"
+  show_lockout
 
 # A package may have brought the file since the states were compared.
 save: |

@@ -10,6 +10,7 @@ object:
 verbs: [upgrade, install, remove, refresh]
 destructive: [remove]
 as_root: [install]
+timer: [install, remove]
 params:
   version: {pattern: '[0-9][A-Za-z0-9.+:~-]*', help: 'in quotes; by default apt chooses'}
 timeout: 30m
@@ -139,6 +140,11 @@ show: |
   lost=$(old simulation | while read -r name from _; do [ "$from" = - ] || is_offered "$name" "$from" || echo "$name=$from"; done)
   list 'warn NO ROLLBACK: the archive no longer has' $lost
   [ -n "$lost" ] || echo "rollback the old versions are installed, and new packages removed"
+  for name in $(old simulation | cut -d ' ' -f 1); do
+    [ "$verb" != upgrade ] && names_access "$name" || continue
+    show_access
+    break
+  done
   case $verb in
   install) [ -n "$(present)" ] || echo "revert remove $(old simulation | cut -d ' ' -f 1 | paste -sd ,)" ;;
   remove) [ -n "$lost" ] || echo "revert install $(present | paste -sd ,)" ;;

@@ -46,8 +46,17 @@ show: |
   else
     echo "rollback ${back:-leave} it"
   fi
+  names_access "$object" || return 0
+  show_access
+  case $verb:$(property ActiveState) in
+  enable:active) ;;
+  enable:*) echo "needs start,restart $object" ;;
+  disable:*) echo "warn no login can test this before the next boot" ;;
+  esac
 
-save: property ActiveState >"$dir/activity"
+save: |
+  property ActiveState >"$dir/activity"
+  [ "$object" != nftables.service ] || nft list tables >"$dir/tables"
 
 apply: |
   read_unit_files
@@ -58,7 +67,8 @@ healthy: |
   stop | enable | disable) return ;;
   esac
   [ "$(property Type) $(property Result)" != 'oneshot success' ] || return 0
-  if [ "$verb" != reload ]; then
+  # A reload may only send a signal, and a login must not come before its effect.
+  if [ "$verb" != reload ] || names_access "$object"; then
     run=$(property InvocationID)
     sleep 2
     [ "$run" = "$(property InvocationID)" ] || refuse "it keeps restarting"
@@ -77,8 +87,12 @@ undo: |
   [ "$back" != stop ] || ! found inactive || systemctl reset-failed -- "$object" 2>/dev/null || true
   echo "$back: done"
 
+# The old rules remove a new table only if they begin with "flush ruleset".
 settle: |
   read_unit_files
+  [ ! -e "$dir/tables" ] || nft list tables | while read -r table; do
+    grep -qxF "$table" "$dir/tables" || nft delete $table
+  done
   found active || return 0
   if [ "$(property ActiveState)" != active ]; then
     back=start

@@ -49,6 +49,7 @@ enum request_flag {
 	X(REVIEW, "review", handle_review, ROLE_O, REQ_AUDITED | REQ_FLEET)                        \
 	X(APPROVE, "approve", handle_approve, ROLE_O,                                              \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES | REQ_FLEET)               \
+	X(CONFIRM, "confirm", handle_confirm, ROLE_O, REQ_AUDITED)                                 \
 	X(REJECT, "reject", handle_reject, ROLE_O, REQ_AUDITED | REQ_COMMITS)                      \
 	X(RESOLVE, "resolve", handle_resolve, ROLE_O,                                        \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \

@@ -3,6 +3,7 @@ libcore_a_SOURCES += \
 	src/change/explain.c \
 	src/change/apply/apply.c src/change/apply/apply.h \
 	src/change/apply/jobs.c src/change/apply/jobs.h \
+	src/change/apply/lease.c src/change/apply/lease.h \
 	src/change/apply/request.c src/change/apply/request.h \
 	src/change/apply/targets.c src/change/apply/targets.h \
 	src/change/apply/waves.c src/change/apply/waves.h \
@@ -33,6 +34,7 @@ libcore_a_SOURCES += \
 	src/change/run/commit.c \
 	src/change/run/expect.c \
 	src/change/run/login.c \
+	src/change/run/own_login.c \
 	src/change/run/run.c src/change/run/run.h \
 	src/change/run/verify.c \
 	src/change/state/binding.c \

@@ -360,3 +360,8 @@ int client_wait_end(struct client *c, int64_t ms, struct err *e)
 	}
 	return 0;
 }
+
+bool client_login_is_asked(const struct doc *answer)
+{
+	return doc_get(answer, "permit") || doc_get(answer, "login");
+}

@@ -89,11 +89,14 @@ static int converse(struct dialogue *d, bool as_root, struct err *e)
 	return err_prefix(e, "it did not finish");
 }
 
-static void write_call(struct buf *out, const char *script, bool as_root)
+static void write_call(struct buf *out, const struct own_sudo *s, const char *script, bool as_root)
 {
 	CLEANUP_FREE char *inner = xasprintf("exec </dev/null; echo '" STARTED "'\n%s", script);
 
-	buf_addf(out, "exec %s/bin/sh -c ", as_root ? "sudo -S -p '" PROMPT "' -- " : "");
+	buf_adds(out, "exec ");
+	if (as_root)
+		buf_addf(out, "sudo %s-S -p '" PROMPT "' -- ", s->forget_tickets ? "-k " : "");
+	buf_adds(out, "/bin/sh -c ");
 	shell_quote(out, inner);
 	buf_adds(out, " 2>&1");
 }
@@ -122,7 +125,7 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 
 	if (m ? str_eq(m->at.user, "root") : !geteuid())
 		as_root = false;
-	write_call(&call, script, as_root);
+	write_call(&call, s, script, as_root);
 	/* Keep what the host and ssh print on stderr away from the terminal. */
 	strs_split(&argv, "/bin/sh\n-c\nexec \"$@\" 2>&1\nsh", '\n');
 	own_ssh_command(&argv, &input, m, OWN_SSH_BATCH, buf_str(&call));

@@ -18,6 +18,7 @@ struct machine;
 struct own_sudo {
 	char password[PASSWORD_MAX];
 	const char *withhold; /* why the next machine must get no password; or NULL */
+	bool forget_tickets;  /* have sudo authenticate, even if it did so a moment ago */
 	bool worked;	      /* on some host */
 };
 

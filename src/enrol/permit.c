@@ -22,6 +22,11 @@
 
 #define SSH_PORT 22
 
+struct permit_session {
+	struct own_sudo sudo;
+	struct doc *routes; /* by host, for those that have got a permit */
+};
+
 /* ---- is this what was approved? ---- */
 
 static int read_job(struct job *job, const struct doc *entry, struct err *e)
@@ -121,14 +126,12 @@ static void log_in(const struct machine *m)
 
 /* ---- the permits ---- */
 
-static int leave_one(struct own_ssh *ssh, struct own_sudo *sudo, const struct doc *entry,
-	const char *host, int64_t seconds, struct err *e)
+static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct doc *route,
+	const char *host, const char *script, struct err *e)
 {
-	const struct doc *route = doc_get(entry, "route"), *job = doc_get(entry, "job");
 	struct machine *m = doc_len(route) ? find_machine(ssh, route, doc_len(route) - 1, e) : NULL;
-	CLEANUP_FREE char *script = NULL, *place = NULL;
+	CLEANUP_FREE char *place = NULL;
 	bool is_own = true, hop_is_own;
-	char hash[SHA256_HEX];
 
 	if (m && !str_eq(doc_get_str(doc_at(route, doc_len(route) - 1), "name", ""), host))
 		return err_set(e, ERR_REFUSED, "the server names the way to another host");
@@ -143,33 +146,95 @@ static int leave_one(struct own_ssh *ssh, struct own_sudo *sudo, const struct do
 		       : "its host key is not in your known_hosts: log in to it once with ssh";
 	if (m && is_own && console_is_terminal())
 		log_in(m);
-	sha256_hex(hash, doc_str(job), doc_str_len(job));
-	script = xasprintf(RUNNER " permit %s %lld %s", hash, (long long)seconds, host);
 	/* Unless ssh knows the name, the address is only the server's word: show it. */
 	place = m && !own_ssh_alias(ssh, host) ? xasprintf("%s (%s)", host, m->at.address)
 					       : xstrdup(host);
 	return own_sudo_run(sudo, m, place, script, true, NULL, e);
 }
 
-int permit_leave(struct doc *args, const struct doc *answer, struct err *e)
+static int leave_one(struct permit_session *s, struct own_ssh *ssh, const struct doc *entry,
+	int64_t seconds, struct err *e)
+{
+	const struct doc *text = doc_get(entry, "job"), *route = doc_get(entry, "route");
+	CLEANUP(job_finish) struct job job = {0};
+	CLEANUP_FREE char *script = NULL;
+	char hash[SHA256_HEX];
+
+	if (read_job(&job, entry, e))
+		return -1;
+	sha256_hex(hash, doc_str(text), doc_str_len(text));
+	script = xasprintf(RUNNER " permit %s %lld %s", hash, (long long)seconds, job.host);
+	if (run_as_root(ssh, &s->sudo, route, job.host, script, e))
+		return err_prefix(e, "cannot leave a permit on %s", job.host);
+	doc_set(s->routes, job.host, route ? doc_copy(route) : doc_new_list());
+	return 0;
+}
+
+static int leave_all(
+	struct permit_session *s, struct doc *args, const struct doc *answer, struct err *e)
 {
 	const struct doc *list = doc_get(answer, "permit");
-	CLEANUP(own_sudo_finish) struct own_sudo sudo = {0};
 	struct own_ssh *ssh;
 	int rc = 0;
 
 	if (check_jobs(args, answer, e) || own_ssh_new(&ssh, NULL, e))
-		return err_prefix(e, "not approved");
-	for (size_t i = 0; !rc && i < doc_len(list); i++) {
-		CLEANUP(job_finish) struct job job = {0};
-
-		if (read_job(&job, doc_at(list, i), e) ||
-			leave_one(ssh, &sudo, doc_at(list, i), job.host,
-				doc_get_int(answer, "seconds", 0), e))
-			rc = err_prefix(e, "not approved: cannot leave a permit on %s", job.host);
-	}
+		return -1;
+	for (size_t i = 0; !rc && i < doc_len(list); i++)
+		rc = leave_one(s, ssh, doc_at(list, i), doc_get_int(answer, "seconds", 0), e);
 	own_ssh_free(ssh);
+	if (!doc_get_bool(answer, "asks_again", false))
+		own_sudo_finish(&s->sudo);
 	if (!rc)
 		doc_set_str(args, "nonce", doc_get_str(answer, "nonce", ""));
 	return rc;
+}
+
+/* ---- logging in again ---- */
+
+/* Only where the operator has left a permit for this change, and only once. Put the first failure
+ * into `args`. */
+static void log_in_again(struct permit_session *s, struct doc *args, const struct doc *hosts)
+{
+	struct own_ssh *ssh = NULL;
+	struct err e = {0};
+	int rc = own_ssh_new(&ssh, NULL, &e);
+
+	s->sudo.forget_tickets = true;
+	for (size_t i = 0; !rc && i < doc_len(hosts); i++) {
+		const char *host = doc_str(doc_at(hosts, i));
+		const struct doc *route = host ? doc_get(s->routes, host) : NULL;
+
+		doc_set_str(args, "host", host);
+		rc = doc_kind(route) == DOC_LIST
+			     ? run_as_root(ssh, &s->sudo, route, host, ":", &e)
+			     : err_set(&e, ERR_REFUSED, "no permit was left there");
+		if (route)
+			doc_set(s->routes, host, doc_new_null());
+	}
+	own_ssh_free(ssh);
+	if (rc)
+		doc_set_str(args, "error", e.msg);
+}
+
+int permit_answer(struct permit_session **session, enum request *request, struct doc *args,
+	const struct doc *answer, struct err *e)
+{
+	if (!*session) {
+		*session = xcalloc(1, sizeof **session);
+		(*session)->routes = doc_new_map();
+	}
+	if (doc_get(answer, "permit"))
+		return leave_all(*session, args, answer, e) ? err_prefix(e, "not approved") : 0;
+	log_in_again(*session, args, doc_get(answer, "login"));
+	*request = REQUEST_CONFIRM;
+	return 0;
+}
+
+void permit_session_free(struct permit_session *s)
+{
+	if (!s)
+		return;
+	own_sudo_finish(&s->sudo);
+	doc_free(s->routes);
+	free(s);
 }

@@ -7,7 +7,7 @@ base_packages() # SUITE
 	printf '%s\n' dbus openssh-server openssh-client sudo cron iproute2 procps iputils-ping \
 		acl less tmux git ncurses-term ca-certificates gpg gpg-agent dropbear-bin tcsh \
 		corosync corosync-qdevice corosync-qnetd \
-		podman crun busybox-static restic nginx-light sqlite3 \
+		podman crun busybox-static restic nginx-light nftables sqlite3 \
 		libyaml-0-2 libsqlite3-0 libjq1 libjansson4 libmd4c0 libseccomp2 libexpat1 libncursesw6
 	case $1 in
 	bookworm) printf '%s\n' libgit2-1.5 libssh2-1 libcurl4 libssl3 libutf8proc2 ;;
@@ -17,7 +17,7 @@ base_packages() # SUITE
 
 # Services of one role or another. Each host switches on its own.
 base_role_services=(corosync.service corosync-qdevice.service corosync-qnetd.service
-	nginx.service podman.service podman.socket podman-auto-update.service
+	nftables.service nginx.service podman.service podman.socket podman-auto-update.service
 	podman-auto-update.timer podman-restart.service)
 
 # What a container has no use for, or what would make two runs differ.

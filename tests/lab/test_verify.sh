@@ -27,7 +27,7 @@ prepare() # HOST
 		printf '%s\n' '#!/bin/sh' 'echo AllowUsers max >/etc/ssh/sshd_config.d/01-ops.conf; systemctl reload ssh' >/usr/local/sbin/lock-again
 		# It returns only when the shutdown has reached its job.
 		printf '%s\n' '#!/bin/sh' 'systemctl reboot' \
-			'until systemctl list-units --state=deactivating --full | grep -q opsdeck-host; do sleep 0.1; done' >/usr/local/sbin/reboot
+			'until systemctl list-units --state=deactivating --full | grep opsdeck-host; do sleep 0.1; done' >/usr/local/sbin/reboot
 		chmod 0755 /usr/local/sbin/patch-day /usr/local/sbin/lock-again /usr/local/sbin/reboot
 		cd /etc/systemd/system
 		printf '%s\n' '[Service]' Type=oneshot KillMode=process \
@@ -94,18 +94,8 @@ verify: [{check: sshd, host: node1, within: 0s}]"
 ends rolled-back
 holds "$said" 'reference: refs/node1/sshd.*add .allowtcpforwarding no' "the way forward"
 
-say "an sshd fix without a reload"
-reference=$(ops_git show main:refs/node1/sshd | sed 's/^allowtcpforwarding yes/allowtcpforwarding no/' | base64 -w 0)
-start node1 <<END
-steps:
-  - {file: $conf, host: node1, content: "AllowTcpForwarding no\n"}
-  - {reference: refs/node1/sshd, content_base64: "$reference"}
-verify: [{check: sshd, host: node1, within: 0s}]
-END
-ends rolled-back
-holds "$said" 'reload ssh.service' "the way forward"
-
 say "an sshd fix with its reference"
+reference=$(ops_git show main:refs/node1/sshd | sed 's/^allowtcpforwarding yes/allowtcpforwarding no/' | base64 -w 0)
 start node1 <<END
 $(sshd_change 'AllowTcpForwarding no' node1)
   - {reference: refs/node1/sshd, content_base64: "$reference"}
@@ -155,6 +145,7 @@ reboot_ends node1 node2
 
 say "the server crashes while it waits for the second node"
 until_true 90 "node2 shuts down" system_is node2 stopping
+# shellcheck disable=SC2016 # the host's shell expands it
 until_true 30 "the step has ended" on node2 sh -c 'grep -qx applied /var/lib/opsdeck-host/jobs/"$1"-*/log' sh "$id"
 on bastion systemctl kill --kill-whom=main --signal=KILL opsdeck.service
 until_true 30 "the server is back" server_answers

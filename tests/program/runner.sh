@@ -54,7 +54,7 @@ has "$(ask undo one)" "end undone"
 is "$(cat "$lib/var/jobs/one/1/found")" other
 
 step="keep and undo exclude each other"
-has "$(ask keep one)" "was rolled back"
+has "$(ask keep one)" "idle end undone"
 job two "step file write $box/f" "$(data two)"
 start >/dev/null
 has "$(ask keep two)" "end kept"
@@ -161,6 +161,45 @@ job first 'step command run /bin/sh' "$(data "$(echo "$stop_worker" | sed s/NAME
 	"step file write $box/later" "$(data later)"
 permit
 has "$(start)" "idle apply 1 0"
+
+# timed NAME 'SECONDS BOOTS' FILE TEXT: start a job with a timer.
+timed() { job "$1" "confirm $2" "step file write $box/$3" "$(data "$4")" && start >/dev/null; }
+no_timers() { [ -z "$(ls "$lib/var/waiting")" ]; }
+events() { cut -d ' ' -f 1 "$lib/var/jobs/$1/log" | tail -n 4 | xargs; }
+
+step="a job that is not confirmed undoes itself, and one that is kept does not"
+timed confirmed '600 0' confirmed yes
+ask keep confirmed >/dev/null
+timed unconfirmed '1 0' f late
+wait_for no_timers
+is "$(cat "$box/f") $(cat "$box/confirmed") $(events unconfirmed)" "two yes applied expired undo end"
+has "$(ask keep unconfirmed)" "idle end undone"
+
+step="jobs of one change expire together, the last one first"
+timed P-1-a-9 '600 0' f nine
+timed P-1-a-10 '600 0' f ten
+timed P-1-a-11 '1 0' f eleven
+wait_for no_timers
+is "$(cat "$box/f")" two
+
+step="the timer waits for a slow step, and undoes a job whose worker has died"
+job dead 'confirm 1 0' "step file write $box/f" "$(data dead)" 'step command run /bin/cat' "$(data "/bin/cat $tmp/hold")"
+permit
+start >/dev/null &
+exec 3>"$tmp/hold"
+timed clock '3 0' clock x 3>&-
+wait_for grep -q '^end' "$lib/var/jobs/clock/log"
+kill -KILL "$(readlink "$lib/var/jobs/dead/worker.1" | cut -d : -f 1)"
+exec 3>&-
+wait
+wait_for no_timers
+is "$(cat "$box/f") $(events dead)" "two begin stopped undo end"
+
+step="a time to confirm that makes no sense"
+for words in '' 1 '1 2' 'x 0' '9999 0' '1 1 0'; do
+	job nonsense "confirm $words" "step file write $box/f" "$(data x)"
+	has "$(start)" "invalid time to confirm"
+done
 
 step="a rollback step that has failed is neither repeated nor forgotten"
 job back 'step command run /bin/false' "$(data /bin/false)" 'rollback command run /bin/false' "$(data /bin/false)"

@@ -39,6 +39,7 @@ struct request_wait {
 	app_answer_fn *answer;
 	enum request request;
 	struct doc *args; /* to send again with a signature; NULL if that cannot happen */
+	struct permit_session *permits;
 };
 
 static void on_news(void *arg, int64_t seq)
@@ -206,6 +207,20 @@ void connection_init(struct app *a)
 	a->server = (struct server_status){.joining = a->spec->socket, .role = ROLE_VIEWER};
 }
 
+static void remove_wait(struct request_wait *w)
+{
+	struct request_wait **at = &w->app->connection->waits;
+
+	while (*at && *at != w)
+		at = &(*at)->next;
+	if (*at)
+		*at = w->next;
+	if (w->permits)
+		w->app->spec->permit_session_free(w->permits);
+	doc_free(w->args);
+	free(w);
+}
+
 void connection_finish(struct app *a)
 {
 	struct connection *c = a->connection;
@@ -215,26 +230,10 @@ void connection_finish(struct app *a)
 	loop_io_del(c->start_io);
 	if (c->start_fd >= 0)
 		close(c->start_fd); /* the child ends on its own */
-	while (c->waits) {
-		CLEANUP_FREE struct request_wait *w = c->waits;
-
-		c->waits = w->next;
-		doc_free(w->args);
-	}
+	while (c->waits)
+		remove_wait(c->waits);
 	free(TAKE(a->server.user));
 	free(TAKE(a->connection));
-}
-
-static void remove_wait(struct request_wait *w)
-{
-	struct request_wait **at = &w->app->connection->waits;
-
-	while (*at && *at != w)
-		at = &(*at)->next;
-	if (*at)
-		*at = w->next;
-	doc_free(w->args);
-	free(w);
 }
 
 static void on_progress(void *arg, const struct doc *progress);
@@ -247,9 +246,10 @@ static void on_answer(void *arg, const struct doc *result, const struct err *err
 	app_answer_fn *answer = w->answer;
 	struct err e;
 
-	if (!error && w->args && (sign_is_asked(result) || doc_get(result, "permit"))) {
-		if (sign_is_asked(result) ? !app_sign(a, &w->request, w->args, result, &e)
-					  : !app_permit(a, w->args, result, &e)) {
+	if (!error && w->args && (sign_is_asked(result) || client_login_is_asked(result))) {
+		if (sign_is_asked(result)
+				? !app_sign(a, &w->request, w->args, result, &e)
+				: !app_permit(a, &w->permits, &w->request, w->args, result, &e)) {
 			client_send(a->connection->client, w->request, doc_copy(w->args),
 				w->progress ? on_progress : NULL, on_answer, w);
 			return;

@@ -50,19 +50,21 @@ int app_sign(struct app *a, enum request *request, struct doc *args, const struc
 	return rc;
 }
 
-int app_permit(struct app *a, struct doc *args, const struct doc *answer, struct err *e)
+int app_permit(struct app *a, struct permit_session **session, enum request *request,
+	struct doc *args, const struct doc *answer, struct err *e)
 {
 	bool real = a->term->fd >= 0;
 	int rc;
 
-	if (!a->spec->leave_permits)
+	if (!a->spec->permit_answer)
 		return err_set(e, ERR_REFUSED, "this cockpit cannot leave permits");
 	if (real) {
 		a->term->ops->suspend(a->term);
-		printf("Leaving permits with your own login ...\n");
+		puts(doc_get(answer, "permit") ? "Leaving permits with your own login ..."
+					       : "Making sure that you can still log in ...");
 		fflush(stdout);
 	}
-	rc = a->spec->leave_permits(args, answer, e);
+	rc = a->spec->permit_answer(session, request, args, answer, e);
 	if (real)
 		take_back(a, false);
 	return rc;

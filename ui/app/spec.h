@@ -5,10 +5,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "auth/permissions.h"
+
 struct client_start;
 struct clock;
 struct doc;
 struct err;
+struct permit_session;
 struct strs;
 
 struct ui_spec {
@@ -16,8 +19,10 @@ struct ui_spec {
 	const char *socket;		  /* NULL: work without a server */
 	const struct client_start *start; /* how to start a server; NULL: never start one */
 	const struct strs *command; /* opsdeck, with the options that name this estate; or NULL */
-	/* permit_leave of enrol/permit.h; NULL if this cockpit reaches no host */
-	int (*leave_permits)(struct doc *args, const struct doc *answer, struct err *e);
+	/* Those of enrol/permit.h. The first is NULL if this cockpit reaches no host. */
+	int (*permit_answer)(struct permit_session **session, enum request *request,
+		struct doc *args, const struct doc *answer, struct err *e);
+	void (*permit_session_free)(struct permit_session *s);
 	bool read_only;	    /* send no request that changes anything, and start no server */
 	const char *visit;  /* file that remembers the last visit; may be NULL */
 	const char *theme;  /* NULL: the one in config.yml, otherwise "dark" */

@@ -9,6 +9,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
+#include "change/apply/lease.h"
 #include "estate/runner/runner.h"
 
 #define REPORT_MS 15000 /* the runner waits up to ten seconds for news */
@@ -16,8 +17,9 @@
 #define REFUSED_RETRY_MS 10000 /* many refused logins would get us banned */
 #define REFUSALS_MAX 3
 #define REBOOT_MS 900000
-#define SPARE_MS 600000 /* for comparing, saving and validating */
-#define EVENTS_MAX 1000 /* of one job */
+#define SELF_UNDO_MS 8000 /* from the end of a timer until a login should work again */
+#define SPARE_MS 600000	  /* for comparing, saving and validating */
+#define EVENTS_MAX 1000	  /* of one job */
 #define SHOWN_OUTPUT_MAX 4000
 
 /* What we know about a job. */
@@ -27,6 +29,7 @@ struct progress {
 	char *failure;	  /* the first step that failed, in words; or NULL */
 	bool outdated;	  /* that was a comparison */
 	char *not_undone; /* the same for its rollback */
+	struct lease *lease;
 };
 
 struct apply {
@@ -51,6 +54,7 @@ struct apply {
 	struct loop_timer *timer;
 	int64_t began_ms, heard_ms; /* monotonic */
 	int failures, refusals;	    /* since then */
+	bool warned;		    /* by warn_of_timer */
 };
 
 struct apply *apply_new(const struct apply_spec *spec)
@@ -65,14 +69,34 @@ struct apply *apply_new(const struct apply_spec *spec)
 
 void apply_assume_started(struct apply *a, size_t wave)
 {
+	for (size_t i = 0; i < a->spec.jobs->n; i++) {
+		const struct planned_job *j = &a->spec.jobs->v[i];
+
+		a->progress[i].started = j->wave <= wave;
+		if (j->wave == wave)
+			a->progress[i].lease = lease_start(&a->spec.env, &j->job, true);
+	}
+}
+
+static void end_leases(struct apply *a)
+{
 	for (size_t i = 0; i < a->spec.jobs->n; i++)
-		a->progress[i].started = a->spec.jobs->v[i].wave <= wave;
+		lease_end(TAKE(a->progress[i].lease));
+}
+
+bool apply_has_timer(const struct apply *a, size_t wave)
+{
+	for (size_t i = 0; i < a->spec.jobs->n; i++)
+		if (a->spec.jobs->v[i].wave == wave && a->spec.jobs->v[i].job.confirm_seconds)
+			return true;
+	return false;
 }
 
 void apply_free(struct apply *a)
 {
 	if (!a)
 		return;
+	end_leases(a);
 	for (size_t i = 0; i < a->spec.jobs->n; i++) {
 		free(a->progress[i].failure);
 		free(a->progress[i].not_undone);
@@ -187,6 +211,29 @@ static void end_step(struct apply *a, const char *state, char *output)
 	step_run_finish(r);
 }
 
+/* The step that has begun, if any, will never be heard of again. */
+static void abandon_step(struct apply *a)
+{
+	if (!a->running.title)
+		return;
+	a->running.ended_ms = clock_wall(a->spec.env.clock);
+	end_step(a, "unknown", xstrdup(""));
+}
+
+/* If the event says that the job's timer has undone it, take that as its failure. */
+static void read_expiry(struct apply *a, const char *event)
+{
+	struct progress *p = &a->progress[a->at];
+	const char *why = str_eq(event, "expired")    ? "no new login confirmed it in time"
+			  : str_eq(event, "rebooted") ? "the host restarted before it was confirmed"
+			  : str_eq(event, "stopped")  ? "it was cut short in the middle of a step"
+						      : NULL;
+
+	if (why && !p->failure)
+		p->failure = xasprintf(
+			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
+}
+
 static void read_event(struct apply *a, const char *line, const char *base64)
 {
 	const struct event_kind *kind = NULL;
@@ -194,6 +241,7 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 	CLEANUP(strs_finish) struct strs w = {0};
 	long long step, status = 0, ms = 0;
 
+	read_expiry(a, line);
 	strs_split(&w, line, ' ');
 	for (size_t i = 0; w.n > 1 && i < sizeof event_kinds / sizeof *event_kinds; i++)
 		if (str_eq(w.v[0], event_kinds[i].name))
@@ -203,7 +251,9 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 				    str_int(w.v[3], 0, INT32_MAX, &ms))) ||
 		(kind->quiet && !status && !*base64))
 		return;
-	if (!str_eq(kind->name, "apply") || !a->running.title)
+	if (!str_eq(kind->name, "apply"))
+		abandon_step(a);
+	if (!a->running.title)
 		begin_step(a, kind, &job->steps[step - 1]);
 	if (str_eq(kind->name, "begin")) {
 		a->spec.on_step(a->spec.arg, &a->running);
@@ -240,10 +290,11 @@ static void next_job(void *arg);
 /* Takes `why`. */
 static void end_job(struct apply *a, enum apply_end end, char *why)
 {
-	if (a->running.title && end == APPLY_INTERRUPTED) {
-		a->running.ended_ms = clock_wall(a->spec.env.clock);
-		end_step(a, "unknown", xstrdup(""));
-	}
+	if (end == APPLY_INTERRUPTED ||
+		!a->stopped) /* a step that we stopped waiting for will end */
+		abandon_step(a);
+	if (a->phase != APPLY_START)
+		lease_end(TAKE(a->progress[a->at].lease));
 	if (end > a->end) {
 		a->end = end;
 		str_set(&a->why, why);
@@ -275,15 +326,17 @@ static void judge_job(struct apply *a, const char *last)
 	else if (a->phase == APPLY_START &&
 		 (str_starts(last, "received") || str_starts(last, "compare ")))
 		fail_job(a, APPLY_FAILED, "its job stopped before the first step");
-	else if (!p->undone)
+	else if (!p->undone && (a->phase >= APPLY_UNDO || !job_now(a)->job.confirm_seconds))
 		fail_job(a, APPLY_INTERRUPTED,
 			"the host or its runner stopped in the middle of a step");
-	else if (a->phase != APPLY_START)
-		end_job(a, APPLY_FAILED, xstrdup(p->not_undone ? p->not_undone : "it was undone"));
+	else if (a->phase >= APPLY_UNDO)
+		end_job(a, APPLY_FAILED, xstrdup(p->not_undone));
 	else if (p->failure)
 		end_job(a, p->outdated ? APPLY_OUTDATED : APPLY_FAILED, xstrdup(p->failure));
 	else
-		fail_job(a, APPLY_FAILED, "its job was undone");
+		fail_job(a, APPLY_FAILED,
+			p->undone ? "its job was undone"
+				  : "the host or its runner stopped in the middle of a step");
 }
 
 static void send_request(void *arg);
@@ -292,6 +345,13 @@ static void send_later(struct apply *a, const char *request, int64_t pause_ms)
 {
 	a->request = request;
 	a->timer = loop_timer_add(a->spec.env.loop, pause_ms, send_request, a);
+}
+
+/* A login or sudo was refused. If the job has caused that, its timer will end it. */
+static int64_t refused_pause_ms(const struct planned_job *j)
+{
+	return j->job.confirm_seconds && !j->reboots ? j->job.confirm_seconds * 1000 + SELF_UNDO_MS
+						     : REFUSED_RETRY_MS;
 }
 
 static bool may_retry(const struct apply *a)
@@ -303,29 +363,60 @@ static bool may_retry(const struct apply *a)
 		return false;
 	if (!a->stopped)
 		patience_ms += j->reboots ? REBOOT_MS : j->longest_ms;
+	if (!a->stopped && a->phase != APPLY_KEEP)
+		patience_ms += 2 * j->job.confirm_seconds * 1000;
 	return clock_mono(a->spec.env.clock) - a->heard_ms < patience_ms;
+}
+
+/* Tell the approver why nothing happens for a while. */
+static void warn_of_timer(struct apply *a, const struct err *e)
+{
+	const struct job *job = &job_now(a)->job;
+	struct step_run r = {.index = a->next_index++,
+		.phase = xstrdup("rollback"),
+		.host = xstrdup(job->host),
+		.title = xasprintf("out of reach; it rolls back by itself after %lld s",
+			(long long)job->confirm_seconds),
+		.state = xstrdup("unknown"),
+		.output = xstrdup(e->msg)};
+
+	r.started_ms = r.ended_ms = clock_wall(a->spec.env.clock);
+	a->warned = true;
+	a->spec.on_step(a->spec.arg, &r);
+	step_run_finish(&r);
 }
 
 /* A start is never sent twice: the status says whether it has arrived. */
 static void on_failure(struct apply *a, const struct transport_result *r, const struct err *e)
 {
-	bool refused = e->code == ERR_INPUT || e->code == ERR_MISSING;
-	bool starting = str_eq(a->request, "start"), login = e->code == ERR_REFUSED;
+	const struct planned_job *j = job_now(a);
+	bool starting = str_eq(a->request, "start"), timed = j->job.confirm_seconds;
+	bool final = e->code == ERR_INPUT || (e->code == ERR_MISSING && (starting || !timed));
+	bool refused = e->code == ERR_REFUSED || e->code == ERR_MISSING;
 
 	a->failures++;
-	a->refusals += login;
-	if (starting && (refused || !r->started)) {
+	a->refusals += refused;
+	if (starting && (final || !r->started)) {
 		a->progress[a->at].started = false;
 		fail_job(a, APPLY_FAILED, e->msg);
-	} else if (refused || !may_retry(a)) {
-		fail_job(a, APPLY_INTERRUPTED, e->msg);
-	} else {
-		if (starting && r->ended && !a->progress[a->at].failure)
-			a->progress[a->at].failure =
-				xasprintf("%s: %s", job_now(a)->job.host, e->msg);
-		send_later(
-			a, starting ? "status" : a->request, login ? REFUSED_RETRY_MS : RETRY_MS);
+		return;
 	}
+	if (final || !may_retry(a) || (timed && refused && a->phase == APPLY_KEEP)) {
+		CLEANUP_FREE char *why = xasprintf("%s%s", e->msg,
+			timed && !final ? "; the host rolls back by itself what is not confirmed"
+					: "");
+
+		fail_job(a, APPLY_INTERRUPTED, why);
+		return;
+	}
+	if (refused && !j->reboots) /* more refused logins could get us banned */
+		lease_end(TAKE(a->progress[a->at].lease));
+	if (starting && r->ended && !a->progress[a->at].failure)
+		a->progress[a->at].failure = xasprintf("%s: %s", j->job.host, e->msg);
+	if (timed && !j->reboots && !a->warned &&
+		(refused || e->code == ERR_TIMEOUT || a->failures > 1))
+		warn_of_timer(a, e);
+	send_later(a, starting ? "status" : a->request, refused ? refused_pause_ms(j) : RETRY_MS);
 }
 
 static void on_answer(void *arg, struct transport_result *r)
@@ -370,6 +461,7 @@ static void send_request(void *arg)
 		job_encode(&job, &j->job);
 		sha256_hex(hash, job.data, job.len);
 		a->progress[a->at].started = true;
+		a->progress[a->at].lease = lease_start(&a->spec.env, &j->job, false);
 	}
 	text = xasprintf(
 		"%s %s %lld %s\n%s", a->request, j->job.name, events_seen(a), hash, buf_str(&job));
@@ -411,6 +503,7 @@ static void begin_job(struct apply *a)
 
 	a->began_ms = a->heard_ms = clock_mono(a->spec.env.clock);
 	a->failures = a->refusals = 0;
+	a->warned = false;
 	if (a->phase == APPLY_START && a->stopped)
 		end_job(a, APPLY_FAILED, xstrdup(a->stopped));
 	else if (!host_now(a))
@@ -421,6 +514,13 @@ static void begin_job(struct apply *a)
 		send_request(a);
 }
 
+/* Once a job with a timer is not kept, the others must remain able to be undone. */
+static bool stops_at_failure(const struct apply *a)
+{
+	return a->phase == APPLY_START ||
+	       (a->phase == APPLY_KEEP && !a->stopped && apply_has_timer(a, a->wave));
+}
+
 static void next_job(void *arg)
 {
 	struct apply *a = arg;
@@ -429,7 +529,7 @@ static void next_job(void *arg)
 	CLEANUP_FREE char *why = NULL;
 
 	a->timer = NULL;
-	while (a->visited < n && (a->phase != APPLY_START || a->end == APPLY_DONE)) {
+	while (a->visited < n && (a->end == APPLY_DONE || !stops_at_failure(a))) {
 		a->at = a->phase == APPLY_UNDO ? n - 1 - a->visited : a->visited;
 		a->visited++;
 		a->request = first_request(a);
@@ -450,6 +550,8 @@ void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_f
 	a->on_end = fn;
 	a->visited = 0;
 	a->end = APPLY_DONE;
+	if (phase >= APPLY_UNDO)
+		end_leases(a);
 	a->timer = loop_timer_add(a->spec.env.loop, 0, next_job, a);
 }
 

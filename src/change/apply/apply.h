@@ -36,6 +36,9 @@ struct apply *apply_new(const struct apply_spec *spec);
 void apply_free(struct apply *a); /* only between phases */
 /* After a restart: an earlier server may have started the jobs of this wave, so none starts now. */
 void apply_assume_started(struct apply *a, size_t wave);
+/* True if a host of the wave rolls back by itself unless the server keeps its job. From a job's
+ * start until it is kept or undone, its time is renewed, also between phases. */
+bool apply_has_timer(const struct apply *a, size_t wave);
 
 enum apply_phase {
 	APPLY_START, /* stops at the first job that fails; then APPLY_UNDO is due */

@@ -9,6 +9,9 @@
 #include "change/apply/waves.h"
 #include "estate/runner/boundary.h"
 
+#define CONFIRM_MIN_S 30
+#define CONFIRM_MAX_S 180
+
 enum permit permit_for(const struct host *h, const struct step *s)
 {
 	if (!h || boundary_allows(h, s))
@@ -17,6 +20,49 @@ enum permit permit_for(const struct host *h, const struct step *s)
 		str_eq(h->user[IDENTITY_APPLY], "root"))
 		return PERMIT_SERVER;
 	return PERMIT_APPROVER;
+}
+
+int64_t confirm_seconds(const struct host *h)
+{
+	int64_t seconds = 3 * h->deadline_ms / 1000;
+
+	return seconds < CONFIRM_MIN_S	 ? CONFIRM_MIN_S
+	       : seconds > CONFIRM_MAX_S ? CONFIRM_MAX_S
+					 : seconds;
+}
+
+bool proposal_has_timer(const struct proposal *p, const struct host *h, const struct catalogue *c)
+{
+	if (!h || host_is_own_account(h) || h->transport == TRANSPORT_REPLAY)
+		return false;
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+		const struct step_kind *kind = catalogue_kind(c, s->kind);
+
+		if (kind && str_eq(s->host, h->name) && strs_has(&kind->timer, s->verb))
+			return true;
+	}
+	for (size_t i = 0; i < p->rollback_count; i++)
+		if (str_eq(p->rollback[i].host, h->name))
+			return proposal_has_step_on(p, h->name);
+	return false;
+}
+
+bool proposal_needs_own_login(
+	const struct proposal *p, const struct host *h, const struct target *targets)
+{
+	bool permit = false, access = false;
+
+	for (size_t i = 0; h && i < p->step_count + p->rollback_count; i++) {
+		const struct step *s =
+			i < p->step_count ? &p->steps[i] : &p->rollback[i - p->step_count];
+
+		if (!str_eq(s->host, h->name))
+			continue;
+		permit = permit || permit_for(h, s) == PERMIT_APPROVER;
+		access = access || (i < p->step_count && targets[i].access);
+	}
+	return permit && access;
 }
 
 /* True if the command reboots its own host within ten minutes. */
@@ -62,8 +108,16 @@ struct maker {
 static struct planned_job *add_job(const struct maker *m, const char *host)
 {
 	struct planned_job *j = ARR_ADD(m->jobs->v, m->jobs->n, m->jobs->cap);
+	const struct proposal *p = m->env->plan;
+	const struct host *h = fleet_host(m->env->fleet, host);
 	CLEANUP_FREE char *seed = NULL;
 
+	if (proposal_has_timer(p, h, m->env->catalogue))
+		j->job.confirm_seconds = confirm_seconds(h);
+	/* Any command may be one that reboots. */
+	for (size_t i = 0; j->job.confirm_seconds && i < p->step_count; i++)
+		if (step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host))
+			j->job.outlasts_boot = true;
 	j->job.name = xasprintf("%s-%s-%zu", m->env->plan->id, m->nonce, m->jobs->n);
 	j->job.host = xstrdup(host);
 	j->wave = m->wave;

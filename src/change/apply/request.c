@@ -46,6 +46,8 @@ struct transport_run *runner_send(const struct apply_env *env, const struct runn
 	CLEANUP_FREE char *input = xasprintf(RUNNER_VERSION " %s", r->text);
 	CLEANUP(buf_finish) struct buf script = {0};
 
+	if (r->before)
+		buf_addf(&script, "(\n%s) </dev/null\n", r->before);
 	if (!host_is_own_account(r->host))
 		sudo_wrapper_define(&script, r->host->sudo, r->host->name);
 	if (r->permit) {

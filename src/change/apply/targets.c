@@ -7,6 +7,7 @@
 #include "base/event/loop.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "change/apply/waves.h"
 #include "codec/redact/secret.h"
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
@@ -110,6 +111,7 @@ static void take_show(struct target *t, const struct apply_env *env, const struc
 	free(t->show);
 	t->show = redact_str(&env->redact, buf_str(text));
 	strs_split(&lines, t->show, '\n');
+	t->access = strs_has(&lines, "access");
 	for (size_t i = 0; i < lines.n; i++) {
 		const char *rest = lines.v[i] + strcspn(lines.v[i], " ");
 
@@ -225,6 +227,65 @@ static void on_answer(void *arg, struct transport_result *result)
 		set_error(l->read, l->step, &e);
 	}
 	end_one(l->read);
+}
+
+/* ---- steps that need another ---- */
+
+/* `need` has the words "needs VERB,VERB... UNIT...", or "needs" alone if only a command will do.
+ * The other step must be in the same job, or a rollback would not repeat it after the undo. */
+static bool is_met(const struct proposal *p, const struct step *s, const struct strs *need)
+{
+	CLEANUP(strs_finish) struct strs verbs = {0};
+	bool has_rollback = false, keeps_order = waves_keep_order(p);
+
+	strs_split(&verbs, need->n > 2 ? need->v[1] : "", ',');
+	for (size_t i = 0; i < p->rollback_count; i++)
+		has_rollback = has_rollback || str_eq(p->rollback[i].host, s->host);
+	for (const struct step *t = step_is(s, "unit") ? p->steps : s + 1;
+		t < p->steps + p->step_count; t++) {
+		if (t > s && t->host && !str_eq(t->host, s->host) && keeps_order)
+			return false;
+		if (!str_eq(t->host, s->host))
+			continue;
+		if (step_is(t, KIND_COMMAND) ? t > s && has_rollback
+					     : step_is(t, "unit") && strs_has(&verbs, t->verb) &&
+						       strs_has(need, t->object))
+			return true;
+	}
+	return false;
+}
+
+static int check_need(const struct proposal *p, size_t i, const char *line, struct err *e)
+{
+	const struct step *s = &p->steps[i];
+	CLEANUP(strs_finish) struct strs need = {0};
+	CLEANUP_FREE char *advice = NULL;
+
+	strs_split(&need, line, ' ');
+	if (!need.n || !str_eq(need.v[0], "needs") || is_met(p, s, &need))
+		return 0;
+	advice =
+		need.n > 2
+			? xasprintf("{unit: %.100s, do: %.*s, host: %s}", need.v[2],
+				  (int)strcspn(need.v[1], ","), need.v[1], s->host)
+			: xstrdup("the command that loads it, and that command as a rollback step");
+	return err_set(e, ERR_INPUT,
+		"step %zu, %s:%.200s, could lock you out later, when nothing rolls it back: right "
+		"after it, add %s",
+		i + 1, s->host, s->object, advice);
+}
+
+int targets_check_needs(const struct proposal *p, const struct target *targets, struct err *e)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		CLEANUP(strs_finish) struct strs lines = {0};
+
+		strs_split(&lines, targets[i].show ? targets[i].show : "", '\n');
+		for (size_t k = 0; k < lines.n; k++)
+			if (check_need(p, i, lines.v[k], e))
+				return -1;
+	}
+	return 0;
 }
 
 /* ---- asking ---- */

@@ -12,5 +12,9 @@
 typedef void targets_done_fn(void *arg, struct target *targets, const struct err *e);
 void targets_read_start(const struct apply_env *env, targets_done_fn *fn, void *arg);
 void targets_free(struct target *t, size_t n);
+/* ERR_INPUT if a kind has shown that its step takes effect only with another, such as a reload, and
+ * the plan lacks that. The message names the step to add. */
+int targets_check_needs(
+	const struct proposal *p, const struct target *targets, struct err *e) WARN_UNUSED;
 
 #endif

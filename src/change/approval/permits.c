@@ -59,7 +59,7 @@ static int64_t permit_seconds(
 	int64_t ms = SPARE_MS;
 
 	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++)
-		ms += j->total_ms + (j->reboots ? SPARE_MS : 0);
+		ms += j->total_ms + (j->reboots ? SPARE_MS : 0) + j->job.confirm_seconds * 1000;
 	for (size_t i = 0; i < env->plan->verify_count; i++) {
 		const struct verify *v = &env->plan->verify[i];
 		struct patience p = verify_patience(v, env->fleet, env->catalogue);
@@ -106,6 +106,10 @@ struct doc *change_ask_permits(struct server_core *core, const struct change *c)
 	answer = doc_new_map();
 	doc_set(answer, "permit", TAKE(list));
 	doc_set_int(answer, "seconds", permit_seconds(&jobs, &env, c->row.binding.waves.n + 1));
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		if (proposal_needs_own_login(
+			    &c->p, fleet_host(env.fleet, c->p.hosts.v[i]), c->row.binding.targets))
+			doc_set_bool(answer, "asks_again", true);
 	doc_set_str(answer, "nonce", c->row.decision.nonce);
 	doc_set_str(answer, "review_hash", c->row.shown);
 	doc_set(answer, "review", change_json(c->row.review));

@@ -116,7 +116,8 @@ static int make_review(
 
 	drift_warn(&warnings, core, &c->p);
 	binding_finish(&c->row.binding);
-	if (change_verdict(&verdict, core, c, e) || read_references(&references, core, &c->p, e) ||
+	if (targets_check_needs(&c->p, targets, e) || change_verdict(&verdict, core, c, e) ||
+		read_references(&references, core, &c->p, e) ||
 		change_risks(&risks, core, &c->p, e) ||
 		rejections_for_review(&notes, &rejections, core, &c->p, e) ||
 		binding_make(&c->row.binding, core, c, targets, e))

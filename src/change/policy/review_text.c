@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/safe.h"
+#include "change/apply/jobs.h"
 #include "change/apply/waves.h"
 #include "change/policy/policy.h"
 #include "codec/doc.h"
@@ -193,6 +194,47 @@ static void add_rollback(struct review *v, const struct decide_review *in)
 			final.data);
 }
 
+/* What protects against a lock-out on this host; NULL if no step there can cause one. Heap. */
+static char *lockout_text(const struct decide_review *in, const struct host *h)
+{
+	bool access = false, own = proposal_needs_own_login(in->p, h, in->targets);
+	const char *logins = h->transport != TRANSPORT_SSH ? NULL
+			     : own			   ? "opsdeck and you can log in again"
+				   : "opsdeck can log in again (your own login is not tried)";
+
+	for (size_t i = 0; i < in->p->step_count; i++)
+		access = access || (in->targets[i].access && str_eq(in->p->steps[i].host, h->name));
+	if (!access)
+		return NULL;
+	if (!logins)
+		return xstrdup(
+			"NO LOGIN IS TRIED on the server's own machine: keep a session open");
+	if (!proposal_has_timer(in->p, h, in->catalogue))
+		return xstrdup("NOTHING ROLLS IT BACK: add a rollback step");
+	return xasprintf("rolls back by itself after %lld s, unless %s",
+		(long long)confirm_seconds(h), logins);
+}
+
+/* One line for all hosts of which the same is said. */
+static void add_lockout(struct review *v, const struct decide_review *in)
+{
+	CLEANUP(strmap_finish) struct strmap hosts = {0}; /* by text */
+
+	for (size_t i = 0; i < in->p->hosts.n; i++) {
+		const struct host *h = fleet_host(in->fleet, in->p->hosts.v[i]);
+		CLEANUP_FREE char *text = h ? lockout_text(in, h) : NULL, *names = NULL;
+		const char *others = text ? strmap_get(&hosts, text) : NULL;
+
+		if (!text)
+			continue;
+		names = xasprintf("%s%s%s", others ? others : "", others ? " " : "", h->name);
+		strmap_set(&hosts, text, names);
+	}
+	for (size_t i = 0; i < hosts.keys.n; i++)
+		review_add_key(
+			v, "lock-out", SAFE_ASCII, "%s: %s", hosts.values.v[i], hosts.keys.v[i]);
+}
+
 /* Warn of the lines that a step adds to a boundary. The others are left empty, to keep the numbers.
  */
 static void add_wide_lines(struct review *v, const struct decide_review *in, const struct step *s)
@@ -268,6 +310,7 @@ static void add_facts(struct review *v, const struct decide_review *in)
 		add_waves(v, in->waves);
 	add_policy(v, verdict);
 	add_boundary(v, in);
+	add_lockout(v, in);
 	for (size_t i = 0; in->risks && i < in->risks->n; i++)
 		review_add_key(v, REVIEW_RISKS, SAFE_TEXT, "%s", in->risks->v[i]);
 	if (in->p->runbook)

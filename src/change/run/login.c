@@ -13,12 +13,11 @@
 #include "estate/estate.h"
 #include "port/transport.h"
 
-#define ATTEMPT_MS 60000 /* the operator may have to confirm the use of a key */
-#define WITHIN_MS 30000	 /* enough for a restart of sshd */
-#define REBOOT_MS 900000 /* a hypervisor stops and starts its guests too */
+#define CONFIRM_KEY_MS 30000 /* the operator may have to confirm the use of a key */
+#define WITHIN_MS 30000	     /* enough for a restart of sshd */
+#define REBOOT_MS 900000     /* a hypervisor stops and starts its guests too */
 #define PAUSE_MS 2000
 #define REFUSED_PAUSE_MS 10000
-#define OUTPUT_MAX ((size_t)64 << 10)
 
 static const char script[] =
 #include "change/run/login.sh.inc"
@@ -32,18 +31,17 @@ struct login_run {
 	bool rebooting;	  /* the same, or the host was seen shutting down */
 };
 
+/* The runner's greeting shows that sudo works too. */
 static void ask(struct login_run *l, bool new_login, transport_done_fn *fn)
 {
-	struct transport *t = l->spec.env.transports[TRANSPORT_SSH];
-
-	t->ops->start(t,
-		&(struct transport_spec){.host = l->spec.host,
+	runner_send(&l->spec.env,
+		&(struct runner_request){.host = l->spec.host,
 			.identity = l->identity,
+			.before = script,
+			.text = "hello\n",
+			.finishes = true,
 			.new_login = new_login,
-			.script = script,
-			.out_max = OUTPUT_MAX,
-			.err_max = OUTPUT_MAX,
-			.deadline_ms = ATTEMPT_MS},
+			.wait_ms = CONFIRM_KEY_MS},
 		fn, l);
 }
 
@@ -66,14 +64,16 @@ static void notice_reboot(struct login_run *l, const struct transport_result *r)
 }
 
 /* Why the host is not ready, or NULL. */
-static const char *obstacle(const struct login_run *l, const struct transport_result *r)
+static const char *obstacle(
+	const struct login_run *l, const struct transport_result *r, struct err *e)
 {
+	CLEANUP(strs_finish) struct strs lines = {0};
 	const char *out = buf_str(&r->out), *age = strstr(out, "system-age=");
 	int64_t since_apply_s = (clock_mono(l->spec.env.clock) - l->spec.applied_ms) / 1000;
 
 	if (!r->ended)
 		return r->error.msg;
-	if (r->exit_status || !age)
+	if (!age)
 		return "the login cannot run commands";
 	if (is_stopping(r))
 		return "the host is shutting down";
@@ -84,7 +84,7 @@ static const char *obstacle(const struct login_run *l, const struct transport_re
 	if (l->rebooting && (strstr(out, "system-state=starting\n") ||
 				    strstr(out, "system-state=initializing\n")))
 		return "the host is still starting";
-	return NULL;
+	return runner_answer(&lines, l->spec.host, r, e) ? e->msg : NULL;
 }
 
 /* Takes `failed`. */
@@ -100,7 +100,8 @@ static void attempt(void *arg);
 static void on_attempt(void *arg, struct transport_result *r)
 {
 	struct login_run *l = arg;
-	const char *why = obstacle(l, r);
+	struct err e = {0};
+	const char *why = obstacle(l, r, &e);
 	bool refused = !r->ended && r->error.code == ERR_REFUSED;
 	int64_t waited = clock_mono(l->spec.env.clock) - l->began_ms;
 	bool retry;

@@ -261,7 +261,7 @@ static void start_rollback(struct change_run *run, const char *why, enum proposa
 	apply_run(run->apply, APPLY_UNDO, run->done, on_rolled_back);
 }
 
-/* ---- verify ---- */
+/* ---- verify and keep ---- */
 
 /* Commands can act, and one of them may have run before the restart. */
 static const struct verify *left_out(const struct change_run *run)
@@ -272,21 +272,24 @@ static const struct verify *left_out(const struct change_run *run)
 	return NULL;
 }
 
-/* Takes `why`. */
-static void hold(struct change_run *run, char *why)
+/* Takes `why`. A wave with a timer cannot wait for a person, so it is rolled back. */
+static void give_up(struct change_run *run, char *why)
 {
-	if (set_state(run, PROPOSAL_FAILED, why) && set_state(run, PROPOSAL_HELD, why))
+	CLEANUP_FREE char *note = xasprintf("%s: check the host, then resolve", why);
+
+	if (apply_has_timer(run->apply, run->done))
+		start_rollback(run, why, PROPOSAL_ROLLED_BACK);
+	else if (set_state(run, PROPOSAL_FAILED, note) && set_state(run, PROPOSAL_HELD, note))
 		end_run(run, NULL);
 	free(why);
 }
 
-static void hold_unverified(struct change_run *run, const struct verify *v)
+static char *explain_left_out(const struct verify *v)
 {
 	CLEANUP_FREE char *command = strs_join(&v->argv, " ");
 
-	hold(run, xasprintf("the server stopped while verifying, and does not run `%s` on %s "
-			    "again: check the host, then resolve",
-			  command, v->host));
+	return xasprintf("the server stopped while verifying, and does not run `%s` on %s again",
+		command, v->host);
 }
 
 static void on_kept(void *arg, enum apply_end end, const char *why)
@@ -294,10 +297,19 @@ static void on_kept(void *arg, enum apply_end end, const char *why)
 	struct change_run *run = arg;
 
 	if (end != APPLY_DONE)
-		hold(run,
-			xasprintf("verified, but not kept: %s; check the host, then resolve", why));
+		give_up(run, xasprintf("not kept: %s", why));
 	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
 		after_wave(run);
+}
+
+static void on_own_login(void *arg, const char *failed)
+{
+	struct change_run *run = arg;
+
+	if (failed)
+		start_rollback(run, failed, PROPOSAL_ROLLED_BACK);
+	else
+		apply_run(run->apply, APPLY_KEEP, run->done, on_kept);
 }
 
 static void on_verified(void *arg, const char *failed, bool lost_login)
@@ -310,9 +322,15 @@ static void on_verified(void *arg, const char *failed, bool lost_login)
 	if (failed)
 		start_rollback(run, failed, PROPOSAL_ROLLED_BACK);
 	else if (left_out(run))
-		hold_unverified(run, left_out(run));
+		give_up(run, explain_left_out(left_out(run)));
 	else
-		apply_run(run->apply, APPLY_KEEP, run->done, on_kept);
+		own_login_start(&(struct own_login_spec){.core = run->core,
+			.change = &run->c,
+			.wave = &run->wave,
+			.req = &run->req,
+			.on_step = on_step,
+			.on_end = on_own_login,
+			.arg = run});
 }
 
 static void start_verify(struct change_run *run)
@@ -523,6 +541,8 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 	struct change_run *run = arg;
 	struct err e = {0};
 
+	if (end == APPLY_FAILED && run->rollback_to == PROPOSAL_RESOLVED)
+		str_set(&run->outcome->rollback, why); /* the host did not wait for the person */
 	str_set(&run->outcome->resolved, run->why);
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
 		return;

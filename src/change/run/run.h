@@ -22,8 +22,9 @@ int change_commit(struct server_core *core, struct change *c, struct req *r, str
 
 /* ---- login.c ---- */
 
-/* Show that an SSH host is up, is not shutting down, and admits new logins, the read login first. A
- * connection that is already open would outlive a lock-out. All pointers are borrowed until on_end.
+/* Show that an SSH host is up, is not shutting down, and admits new logins and their sudo, the read
+ * login first. A connection that is already open would outlive a lock-out. All pointers are
+ * borrowed until on_end.
  */
 struct login_spec {
 	struct server_core *core;
@@ -37,6 +38,27 @@ struct login_spec {
 };
 
 void login_start(const struct login_spec *spec);
+
+/* ---- own_login.c ---- */
+
+struct plan_part;
+
+/* A change can lock its approver out, and still let opsdeck's logins in. Where the wave could do
+ * that (proposal_needs_own_login), have the approver's client log in again. The question is the
+ * answer to *req, and the client's reply, the request `confirm`, takes its place. All pointers are
+ * borrowed until on_end. */
+struct own_login_spec {
+	struct server_core *core;
+	const struct change *change;
+	const struct plan_part *wave;
+	struct req **req; /* *req is NULL while there is none to answer */
+	void (*on_step)(void *arg, const struct step_run *r);
+	/* Called once; at once if there is nothing to wait for. `failed` is NULL on success. */
+	void (*on_end)(void *arg, const char *failed);
+	void *arg;
+};
+
+void own_login_start(const struct own_login_spec *spec);
 
 /* ---- verify.c ---- */
 
@@ -63,7 +85,6 @@ void verify_start(const struct verify_spec *spec);
 
 /* ---- expect.c ---- */
 
-struct plan_part;
 /* If the wave is being applied or verified, expect changes of state on the hosts and checks that it
  * concerns. Once it has ended, in any way, stop expecting them. Fails only if the store does. */
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,

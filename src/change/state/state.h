@@ -25,7 +25,8 @@ struct repo_change;
 /* ---- state.c ---- */
 
 struct changes {
-	struct change_run *run; /* the change that is being applied, or NULL: one at a time */
+	struct change_run *run;	     /* the change that is being applied, or NULL: one at a time */
+	struct own_login *own_login; /* that run waits for its approver to log in; or NULL */
 	struct loop_timer *upkeep;
 	bool attempting;   /* the policy's own proposal is being reviewed */
 	bool by_policy;	   /* the policy has approved `run` ... */

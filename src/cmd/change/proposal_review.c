@@ -72,17 +72,28 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 
 /* ---- deciding ---- */
 
+/* Send it, and do what the server asks for until the change has ended. */
 static int send_approval(
-	const struct review_cmd *r, const struct doc *args, struct doc **result, struct err *e)
+	const struct review_cmd *r, struct doc *args, struct doc **result, struct err *e)
 {
-	return sign_call(r->client, REQUEST_APPROVE, doc_copy(args), cmd_clone(r->cmd),
-		cmd_json(r->cmd) ? NULL : progress, NULL, result, e);
+	struct permit_session *session = NULL;
+	enum request request = REQUEST_APPROVE;
+	int rc;
+
+	do {
+		doc_free(TAKE(*result));
+		rc = sign_call(r->client, request, doc_copy(args), cmd_clone(r->cmd),
+			cmd_json(r->cmd) ? NULL : progress, NULL, result, e);
+	} while (!rc && client_login_is_asked(*result) &&
+		 !(rc = permit_answer(&session, &request, args, *result, e)));
+	permit_session_free(session);
+	return rc;
 }
 
 static int approve(const struct review_cmd *r, const char *shown, const char *reason,
 	const char *typed, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *args = doc_new_map(), *first = NULL, *second = NULL;
+	CLEANUP(doc_freep) struct doc *args = doc_new_map(), *result = NULL;
 
 	doc_set_str(args, "id", r->id);
 	doc_set_str(args, "review_hash", shown);
@@ -92,12 +103,7 @@ static int approve(const struct review_cmd *r, const char *shown, const char *re
 		doc_set_str(args, "reason", reason);
 	if (typed)
 		doc_set_str(args, "typed", typed);
-	if (send_approval(r, args, &first, e))
-		return -1;
-	if (doc_get(first, "permit") &&
-		(permit_leave(args, first, e) || send_approval(r, args, &second, e)))
-		return -1;
-	return print_result(r, second ? second : first, e);
+	return send_approval(r, args, &result, e) ? -1 : print_result(r, result, e);
 }
 
 static int reject(const struct review_cmd *r, const char *reason, struct err *e)

@@ -28,6 +28,8 @@ void job_finish(struct job *j)
 void job_encode(struct buf *out, const struct job *j)
 {
 	buf_addf(out, "job %s %s\nsalt %s\n", j->name, j->host, j->salt);
+	if (j->confirm_seconds)
+		buf_addf(out, "confirm %lld %d\n", (long long)j->confirm_seconds, j->outlasts_boot);
 	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++) {
 		buf_addf(out, "%s %s\nkind %s\ntimeout %lld\n", s->rollback ? "rollback" : "step",
 			s->words, s->kind, (long long)s->seconds);
@@ -59,6 +61,9 @@ static void decode_line(struct job *j, const char *key, const char *rest)
 		j->host = xstrdup(blank + 1);
 	} else if (str_eq(key, "salt")) {
 		take_hash(j->salt, rest);
+	} else if (str_eq(key, "confirm")) {
+		j->confirm_seconds = strtoll(rest, NULL, 10);
+		j->outlasts_boot = str_eq(blank, " 1");
 	} else if (str_eq(key, "step") || str_eq(key, "rollback")) {
 		*ARR_ADD(j->steps, j->step_count, j->step_cap) =
 			(struct job_step){.rollback = *key == 'r', .words = xstrdup(rest)};

@@ -4,6 +4,7 @@
  *
  *   job P-12-9f3a0c1d2b4e5f60-1 web1
  *   salt HEX
+ *   confirm 90 0                       missing if the job has no timer
  *   step file write /etc/motd          or "rollback ...": run it after the others were undone
  *   kind SHA256-OF-THE-SCRIPT
  *   timeout 30
@@ -35,6 +36,9 @@ struct job {
 	char *name, *host;
 	char salt[SHA256_HEX]; /* secret, or the hash in sudo's log would confirm guesses of the
 				  data */
+	/* The host undoes the job if it is neither kept nor renewed for this long; 0 for never. */
+	int64_t confirm_seconds;
+	bool outlasts_boot; /* otherwise a boot has it undone at once */
 	struct job_step *steps;
 	size_t step_count, step_cap;
 };

@@ -26,13 +26,24 @@ runner_folders() {
 			path=${path%/*}
 		done
 	done
-	chmod 700 "$var" && mkdir -p "$var/jobs" "$var/new" "$var/permits" || exit 1
+	chmod 700 "$var" && mkdir -p "$var/jobs" "$var/new" "$var/permits" "$var/waiting" || exit 1
 	[ -s "$var/key" ] || head -c 32 /dev/urandom | sha256sum >"$var/key" || exit 1
 	rm -f "$lib"/steps/*.new
 }
 runner_file() { # MODE NAME TEXT
 	printf %s "$3" >"$lib/$2.new" && chmod "$1" "$lib/$2.new" && sync "$lib/$2.new" &&
 		mv -f "$lib/$2.new" "$lib/$2" || runner_fails "cannot write $lib/$2"
+}
+# After a boot, this unit has the jobs rolled back that were not confirmed. Otherwise it does not run.
+runner_unit() {
+	[ -d /run/systemd/system ] || return 0
+	units=/etc/systemd/system unit=opsdeck-boot.service
+	mkdir -p $units/multi-user.target.wants && ln -sf $units/$unit $units/multi-user.target.wants/$unit &&
+		printf '%s\n' '[Unit]' 'Description=opsdeck: roll back changes that were not confirmed' \
+			"RequiresMountsFor=$lib $var" "ConditionDirectoryNotEmpty=$var/waiting" '' \
+			'[Service]' Type=oneshot KillMode=process "ExecStart=$lib/opsdeck-host boot" '' \
+			'[Install]' WantedBy=multi-user.target >$units/$unit &&
+		sync $units/$unit $units $units/multi-user.target.wants || runner_fails "cannot write $units/$unit"
 }
 runner_only() { # KIND...: remove all other kinds
 	for path in "$lib"/steps/*; do

@@ -16,7 +16,7 @@
 #define WORD_WANT "a word of at most 32 small letters"
 #define PHASES "state", "content", "show", "save", "apply", "healthy", "validate", "undo", "settle"
 
-/* The keys that a step can have besides its kind and params, and the short steps. */
+/* Keys that already have a meaning in a step. */
 static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "secret",
 	"reference", "restore", "adopt", "note", "revert", "boundary", "check", NULL};
 
@@ -100,6 +100,7 @@ static int read_verbs(const struct load *l, const struct doc *top, struct step_k
 	if (load_texts(l, top, "the kind", &verbs, true, &k->verbs) ||
 		read_subset(l, top, "destructive", k, &k->destructive) ||
 		read_subset(l, top, "as_root", k, &k->as_root) ||
+		read_subset(l, top, "timer", k, &k->timer) ||
 		read_subset(l, top, "default", k, &usual))
 		return -1;
 	if (usual.n > 1)
@@ -162,6 +163,8 @@ static int write_script(const struct load *l, const struct doc *top, struct step
 		if (write_function(&out, l, top, phases[i]))
 			return -1;
 	k->has_undo = doc_get(top, "undo") || doc_get(top, "settle");
+	if (k->has_undo && !doc_get(top, "timer"))
+		strs_copy(&k->timer, &k->verbs);
 	k->script = buf_take(&out);
 	return 0;
 }
@@ -171,8 +174,8 @@ static int write_script(const struct load *l, const struct doc *top, struct step
 static int read_kind(const struct load *l, const struct doc *top, struct step_kind *k)
 {
 	static const char *const keys[] = {"about", "object", "verbs", "default", "params",
-		"destructive", "as_root", "timeout", "interruptible", "patience", "shared", PHASES,
-		NULL};
+		"destructive", "as_root", "timer", "timeout", "interruptible", "patience", "shared",
+		PHASES, NULL};
 	static const struct load_text about = {"about", true, 1000, .want = "what the step does"};
 
 	k->timeout_ms = 30000;

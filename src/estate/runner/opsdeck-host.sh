@@ -6,10 +6,11 @@
 #   opsdeck-host look                      say what some steps would change; changes nothing
 #   opsdeck-host apply                     start, follow, keep or undo a job
 #   opsdeck-host permit HASH SECONDS HOST  let the job with this SHA-256 leave the boundary, once
+#   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
 #
 # sudo lets opsdeck's logins run the first two. They read a request from standard input, and trust
-# nothing in it. The runner starts itself as `work` and `phase`, which no sudoers line allows.
-# With -C FOLDER, it keeps all its files there.
+# nothing in it. The runner starts itself as `work`, `timer` and `phase`, which no sudoers line
+# allows. With -C FOLDER, it keeps all its files there.
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. Kinds, which are
 # read at run time, call some functions and set some variables.
@@ -28,14 +29,17 @@ reserve_kib=4096
 permit_max_seconds=43200
 undo_minutes=1440
 data_days=30
+boot_seconds=120
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
+refusals=/var/lib/opsdeck-sudo
 folder=
 if [ "${1-}" = -C ]; then
 	folder=$2
 	lib=$folder
 	var=$folder/var
+	refusals=$folder
 	shift 2
 fi
 self=$lib/opsdeck-host
@@ -229,6 +233,47 @@ as_nobody() {
 	fi
 }
 
+# names_access NAME: true if a unit, package or program of this name decides who can log in.
+names_access() {
+	case $1 in
+	ssh* | openssh-s* | dropbear* | sudo* | doas | libpam* | pam* | sssd* | systemd-logind*) ;;
+	user[md]* | deluser | passwd | chpasswd | gpasswd | chage | chsh) ;;
+	nft* | iptables* | ip6tables* | netfilter* | ufw* | *firewall* | fail2ban* | crowdsec*) ;;
+	ip | ifup* | ifdown | ifreload | netplan* | nmcli | [Nn]etwork* | systemd-network* | dhcpcd*) ;;
+	wg | wg-quick* | wireguard* | openvpn* | tailscale* | zerotier* | netbird*) ;;
+	*) return 1 ;;
+	esac
+}
+
+# show_access: for `show`, say that the step can lock people out.
+show_access() {
+	echo access
+	[ -d /run/systemd/system ] && systemctl -q is-enabled opsdeck-boot.service 2>/dev/null ||
+		echo "warn nothing rolls it back if the host restarts before the change is confirmed"
+}
+
+# show_needs UNIT...: for `show`, say that the step takes effect only when the first of these units
+# that is in use reads its files again. Without systemd, that takes a command.
+show_needs() {
+	show_access
+	if [ ! -d /run/systemd/system ]; then
+		echo needs
+		return
+	fi
+	for unit; do
+		if [ "$(systemctl is-active -- "$unit")" = active ]; then
+			verbs=restart,stop
+			[ "$(systemctl show --value -p CanReload -- "$unit")" = no ] || verbs=reload,$verbs
+		elif [ "$(systemctl is-enabled -- "$unit" 2>/dev/null)" = enabled ]; then
+			verbs=start,restart,disable
+		else
+			continue
+		fi
+		echo needs $verbs $(systemctl show --value -p Names -- "$unit")
+		return
+	done
+}
+
 # ---- look
 
 # show_phase PHASE: print "PHASE BASE64", or exit.
@@ -262,6 +307,7 @@ look() {
 #
 #   log       what has happened, one event on each line
 #   verdict   a link to "keep" or "undo". Only the first who makes it decides.
+#   confirm   "SECONDS BOOTS", if the job has a timer. Until that ends, $var/waiting has its name.
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
 #   N/        a step: its words, time limit, bound state, data, output, and what its kind saved
 
@@ -309,24 +355,33 @@ is_busy() {
 	return 1
 }
 
-# Start a worker that outlives the connection, and a restart of sshd or of opsdeck.
+# spawn work|timer: start it so that it outlives the connection, and a restart of sshd or opsdeck.
+spawn() {
+	set -- /bin/sh "$job/opsdeck-host" ${folder:+-C "$folder"} "$1" "$id"
+	if [ -n "$folder" ] || [ ! -d /run/systemd/system ] ||
+		! systemd-run -q --collect -p KillMode=process -E HOME=/root "$@"; then
+		setsid "$@" &
+	fi </dev/null >/dev/null 2>&1
+}
+
+# await_worker N: wait until it has taken its turn.
+await_worker() {
+	read_clock
+	end=$((now + 3000))
+	until [ -h "$job/worker.$1" ] || [ "$now" -ge $end ]; do
+		nap 0.01
+		read_clock
+	done
+}
+
 detach() {
 	next=1
 	while [ -h "$job/worker.$next" ]; do
 		next=$((next + 1))
 	done
 	[ $next -le 20 ] || refuse "the job was tried too often"
-	set -- /bin/sh "$job/opsdeck-host" ${folder:+-C "$folder"} work "$id"
-	if [ -n "$folder" ] || [ ! -d /run/systemd/system ] ||
-		! systemd-run -q --collect -p KillMode=process -E HOME=/root "$@"; then
-		setsid "$@" &
-	fi </dev/null >/dev/null 2>&1
-	read_clock
-	end=$((now + 3000))
-	until [ -h "$job/worker.$next" ] || [ "$now" -ge $end ]; do
-		nap 0.01
-		read_clock
-	done
+	spawn work
+	await_worker $next
 }
 
 # ---- the worker
@@ -457,6 +512,8 @@ backward() {
 		state=$(run_phase state 120)
 		event rollback apply_step || result=held
 	done
+	# If sudo refused opsdeck's logins only because of this job, they may call it again.
+	find "$refusals" -maxdepth 1 -type f -name 'refused.*' -newer "$job/steps" -exec cp /dev/null {} ';'
 	note "end $result"
 }
 
@@ -486,6 +543,73 @@ work() {
 	sync "$job/log"
 }
 
+# ---- the timer
+#
+# It undoes a job that nobody keeps, since the job may have locked everybody out. While the server
+# is still verifying, it renews the time. The timer is a process of its own, so that it also
+# undoes a job whose worker has died.
+
+waiting_jobs() {
+	find "$var/waiting" -type f | sed 's|.*/||'
+}
+
+arm() {
+	true >"$var/waiting/$id" && sync "$var/waiting" && spawn timer
+}
+
+# expire WHY: undo the job unless it was kept, and return when that is done.
+expire() {
+	[ -h "$job/verdict" ] || { decide undo && note "$1"; } || rm -f "$var/reserve"
+	while is_busy; do
+		nap 0.1
+	done
+	if [ "$(readlink "$job/verdict")" = undo ] && ! grep -q '^end ' "$job/log"; then
+		/bin/sh "$job/opsdeck-host" ${folder:+-C "$folder"} work "$id"
+	fi
+}
+
+# A change can have several jobs here, numbered at the end of their names. Undo the last one first.
+expire_all() {
+	for number in $(waiting_jobs | sed -n "s/^${id%-*}-//p" | sort -rn); do
+		(select_job "${id%-*}-$number" && expire "$1")
+	done
+	expire "$1"
+}
+
+timer() {
+	read -r lease boots <"$job/confirm" || exit
+	if [ -e "$job/boots" ]; then
+		# A service that is still starting could not be reloaded.
+		timeout $boot_seconds systemctl is-system-running --wait
+		[ "$(wc -l <"$job/boots")" -le "$boots" ] || expire_all rebooted
+	fi
+	await_worker 1
+	end=$((now + lease * 100))
+	while [ -e "$job/log" ] && [ ! -h "$job/verdict" ]; do
+		read_clock
+		if ! is_busy && ! grep -qx applied "$job/log"; then
+			expire_all stopped
+		elif is_busy || rm "$job/renewed" 2>/dev/null; then
+			end=$((now + lease * 100))
+		elif [ "$now" -ge $end ]; then
+			expire_all expired
+		fi
+		sleep 1
+	done
+	# An undo may have been cut short by a boot.
+	expire expired
+	rm -f "$var/waiting/$id"
+}
+
+boot() {
+	for name in $(waiting_jobs); do
+		select_job "$name"
+		echo >>"$job/boots"
+		sync "$job/boots"
+		spawn timer
+	done
+}
+
 # ---- apply
 
 # A full disk must not block its own repair, so give up the reserve when space is short. Of old
@@ -499,7 +623,7 @@ make_room() {
 	fi
 	find "$var/jobs" -mindepth 2 -maxdepth 2 ! -name log ! -name verdict -mtime +$data_days \
 		-exec rm -rf {} +
-	find "$var/permits" "$var/new" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
+	find "$var/permits" "$var/new" "$var/waiting" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
 	set -- $(du -sck "$var/jobs" "$var/new" 2>/dev/null | tail -n 1)
 	[ "$1" -lt $jobs_max_kib ] || [ -e "$var/permits/$hash" ] ||
 		refuse "$var/jobs is too large: remove old jobs from it"
@@ -536,6 +660,12 @@ unpack_step() {
 unpack_line() {
 	case $n:$key in
 	0:job | 0:salt) ;;
+	0:confirm)
+		if ! is_number "${rest% [01]}" || [ "${rest% [01]}" = "$rest" ] || [ "${rest% *}" -gt 3600 ]; then
+			refuse "invalid time to confirm"
+		fi
+		echo "$rest" >"$new/confirm" || exit
+		;;
 	*:step)
 		unpack_step $rest
 		steps="$steps $n"
@@ -592,14 +722,15 @@ start() {
 	(set +f && sync "$new"/* "$new"/*/*) || exit
 	publish_job || refuse "the job $id was received before"
 	rm -f "$var/permits/$hash"
+	[ ! -e "$job/confirm" ] || arm || exit
 	detach
 }
 
-# A job that was interrupted can be kept as it is.
+# A job that was interrupted can be kept as it is. If it was undone, the report says so.
 keep() {
 	[ -e "$job" ] || refuse "there is no job $id"
 	grep -qx applied "$job/log" || ! is_busy || refuse "the job is still running"
-	decide keep || refuse "the job was rolled back"
+	decide keep || return 0
 	[ "$(last_event)" = "end kept" ] || note "end kept"
 }
 
@@ -654,6 +785,7 @@ serve() {
 	[ "$its_version" = $version ] ||
 		refuse "the runner has version $version: run \`opsdeck host enrol\`"
 	echo "opsdeck-host $version"
+	[ "$request" != hello ] || return 0
 	if [ "$1 $request" = "look look" ]; then
 		look
 		return
@@ -663,6 +795,10 @@ serve() {
 	case "$1 $request" in
 	'apply start') start "$hash" ;;
 	'apply status') ;;
+	'apply renew')
+		true >"$job/renewed"
+		return
+		;;
 	'apply keep') keep ;;
 	'apply undo') undo ;;
 	*) refuse "invalid request" ;;
@@ -690,9 +826,10 @@ permit() {
 case $#:${1-} in
 1:look | 1:apply) head -c $request_max_bytes | serve "$1" ;;
 4:permit) permit "$2" "$3" "$4" ;;
-2:work)
+1:boot) boot ;;
+2:work | 2:timer)
 	select_job "$2"
-	work
+	"$1"
 	;;
 *:phase)
 	shift

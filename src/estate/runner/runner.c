@@ -68,7 +68,7 @@ void runner_installer_define(struct buf *out, const struct catalogue *c)
 	add_shared_files(&files, c);
 	shell_assign(out, "lib", RUNNER_DIR);
 	shell_assign(out, "tools", RUNNER_TOOLS);
-	buf_addf(out, "%sput_runner() {\nrunner_folders\n", install_functions);
+	buf_addf(out, "%sput_runner() {\nrunner_folders\nrunner_unit\n", install_functions);
 	write_files(out, &files);
 	buf_adds(out, "runner_only");
 	for (size_t i = 0; i < c->kind_count; i++)
@@ -99,7 +99,8 @@ static int copy_file(
 
 int runner_copy(const char *folder, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	static const char *const folders[] = {"steps", "var/jobs", "var/new", "var/permits"};
+	static const char *const folders[] = {
+		"steps", "var/jobs", "var/new", "var/permits", "var/waiting"};
 	CLEANUP(strmap_finish) struct strmap files = {0};
 	char key[2 * RANDOM_HEX_MAX + 1];
 

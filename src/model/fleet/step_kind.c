@@ -27,6 +27,7 @@ void step_kind_finish(struct step_kind *k)
 	free(k->default_verb);
 	strs_finish(&k->destructive);
 	strs_finish(&k->as_root);
+	strs_finish(&k->timer);
 	free(k->script);
 	*k = (struct step_kind){0};
 }

@@ -28,7 +28,8 @@ struct step_kind {
 	char *default_verb;	 /* or NULL */
 	struct strs destructive; /* verbs */
 	struct strs as_root;	 /* verbs that are as good as root, whatever the object */
-	int64_t timeout_ms;	 /* of a step that names none */
+	struct strs timer;  /* verbs that the host rolls back by itself unless they are confirmed */
+	int64_t timeout_ms; /* of a step that names none */
 	bool has_undo;
 	char *script; /* for the runner */
 };

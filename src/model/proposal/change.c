@@ -10,6 +10,7 @@ static const struct field_info target_fields[] = {
 	{FIELD(target, state, STR)},
 	{FIELD(target, revertible, BOOL)},
 	{FIELD(target, revert, STR)},
+	{FIELD(target, access, BOOL)},
 	{0},
 };
 

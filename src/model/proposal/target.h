@@ -14,6 +14,7 @@ struct target {
 	char *state;	 /* lines of "KEY VALUE" in ASCII; may be NULL if there are none */
 	bool revertible; /* after the commit ... */
 	char *revert; /* ... by this step, "VERB OBJECT"; NULL for a file, or if none is needed */
+	bool access;  /* the step can lock people out */
 	/* The rest is not bound. */
 	char *show;    /* lines for the review, each with a tag; see opsdeck-step(5) */
 	char *content; /* of a file; NULL if it is absent, secret or may not be read */

@@ -33,6 +33,7 @@ static const struct {
 	{"info", true, true, true},
 	{"news", true, true, true},
 	{"propose", false, true, true},
+	{"confirm", false, false, true},
 	{"resolve", false, false, true},
 	{"reject", false, false, true},
 	{"review", false, false, true},

@@ -66,6 +66,8 @@ static struct transport_run *start(
 	CLEANUP_FREE char *got =
 		xasprintf("%s %.*s", spec->host->name, (int)strcspn(verb, " "), verb);
 
+	if (str_ends(got, " renew"))
+		return NULL;
 	if (!str_eq(got, w->next->request))
 		fail_msg("%s was sent, not %s", got,
 			w->next->request ? w->next->request : "nothing");
@@ -95,6 +97,7 @@ static void on_end(void *arg, enum apply_end end, const char *why)
 struct story {
 	const struct exchange *exchanges;
 	bool resumed;
+	bool without_timer;
 	enum apply_end end;
 	const char *why;
 	enum apply_phase then;
@@ -155,6 +158,9 @@ static void play(const struct story *s)
 	/* The first job changes the state that the third would be bound to. */
 	assert_true(jobs.n == 3 && *jobs.v[0].job.steps[0].state && !*jobs.v[2].job.steps[0].state);
 	assert_string_not_equal(jobs.v[0].job.salt, jobs.v[1].job.salt);
+	assert_int_equal(jobs.v[0].job.confirm_seconds, 90);
+	for (size_t i = 0; s->without_timer && i < jobs.n; i++)
+		jobs.v[i].job.confirm_seconds = 0;
 	play_jobs(s, &w, &env, &jobs);
 	b.targets = NULL;
 	binding_finish(&b);
@@ -228,8 +234,26 @@ static void a_dead_worker_is_for_a_person(void **state)
 	(void)state;
 	play(&(struct story){EXCHANGES({"a start", .out = HI "event begin 1\nidle begin 1\n"},
 				     {"a undo", UNDONE}),
-		.end = APPLY_INTERRUPTED, .why = "in the middle of a step", .then = APPLY_UNDO,
+		.without_timer = true, .end = APPLY_INTERRUPTED, .why = "in the middle of a step",
+		.then = APPLY_UNDO, .steps = "x.service unknown"});
+}
+
+static void a_dead_worker_with_a_timer_is_undone(void **state)
+{
+	(void)state;
+	play(&(struct story){EXCHANGES({"a start", .out = HI "event begin 1\nidle begin 1\n"},
+				     {"a undo", UNDONE}),
+		.end = APPLY_FAILED, .why = "in the middle of a step", .then = APPLY_UNDO,
 		.steps = "x.service unknown"});
+}
+
+static void no_job_is_kept_after_one_has_expired(void **state)
+{
+	(void)state;
+	play(&(struct story){
+		EXCHANGES({"a start", APPLIED}, {"b start", APPLIED}, {"a start", APPLIED},
+			{"a keep", .out = HI "event expired\nevent end undone\nidle end undone\n"}),
+		.why = "", .then = APPLY_KEEP, .then_end = APPLY_FAILED});
 }
 
 /* The outputs are "refused: no" and "password=hunter2". */
@@ -263,6 +287,8 @@ int main(void)
 		cmocka_unit_test(permits_of_unstarted_jobs_are_revoked),
 		cmocka_unit_test(no_job_starts_after_a_restart),
 		cmocka_unit_test(a_dead_worker_is_for_a_person),
+		cmocka_unit_test(a_dead_worker_with_a_timer_is_undone),
+		cmocka_unit_test(no_job_is_kept_after_one_has_expired),
 		cmocka_unit_test(a_failed_undo_is_not_called_done),
 		cmocka_unit_test(another_state_is_outdated),
 	};

@@ -216,6 +216,7 @@ static const struct {
 	{"promote", "o", true},
 	{"stop-auto", "o", true},
 	{"reject", "o", true},
+	{"confirm", "o", true},
 	{"resolve", "o", true},
 	{"commit", "o", true},
 	{"adopt", "o", true},

@@ -1,0 +1,59 @@
+#!/usr/bin/env bash
+# Lock-outs by sudoers, nftables and sshd that leave the server no way in. The host heals itself, also after a crash.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+# shellcheck source=tests/lab/lockout.sh
+. "$lab_dir/lockout.sh"
+
+prepare_hosts() { on web1 systemctl -q enable --now nftables.service; }
+is_watched()
+{
+	sweep
+	holds "$(finding web1 sudoers)" '^ok' "web1 after $1"
+}
+no_timer() { ! on web1 pgrep -f opsdeck-host && [ -z "$(on web1 ls /var/lib/opsdeck-host/waiting)" ]; }
+no_sudo='{file: /etc/sudoers.d/tty, host: web1, mode: "0440", content: "Defaults requiretty\n"}'
+
+estate_make
+give_max_his_key
+
+say "sudoers"
+start web1 "$no_sudo"
+holds "$view" 'lock-out +web1: rolls back by itself after 30 s, unless opsdeck can log in again' "the review"
+until_true 30 "the job is applied" job_has applied
+sweep
+on web1 test -s /var/lib/opsdeck-sudo/refused.opsdeck-read || fail "sudo has not refused the sweep"
+ends rolled-back 'out of reach'
+job_has expired || fail "the timer did not run out"
+is_watched sudoers
+
+say "the host is killed while it waits"
+start web1 "$no_sudo"
+until_true 30 "the job is applied" job_has applied
+on web1 systemctl poweroff --force --force 2>/dev/null || true
+boots_again
+ends rolled-back
+job_has rebooted || fail "it was not undone at the boot"
+is_watched "the boot"
+
+say "nftables, with a table that the old rules do not remove"
+on web1 sh -c 'echo "table inet filter {}" >/etc/nftables.conf'
+rules=$(on web1 nft list ruleset)
+start web1 '{file: /etc/nftables.conf, host: web1,
+	content: "table inet wall {\nchain in {\ntype filter hook input priority 0; policy drop;\n}\n}\n"},
+	{unit: nftables.service, do: reload, host: web1}'
+ends rolled-back 'no new login confirmed it in time'
+same "$(on web1 nft list ruleset)" "$rules" "the rules"
+is_watched nftables
+
+say "sshd, and the server is gone for good"
+start 'web1 as myself' "$(sshd_says 'AllowUsers nobody'), $reload_ssh"
+until_true 30 "the file is written" on web1 test -e $sshd_conf
+on bastion systemctl kill --kill-whom=main --signal=STOP opsdeck.service
+until_true 30 "the job is applied" job_has applied
+until_true 40 "the job is undone" job_has 'end undone'
+as max ssh -o BatchMode=yes "$("$lab" addr web1)" true || fail "max is still locked out"
+on bastion systemctl kill --kill-whom=main --signal=KILL opsdeck.service
+until_true 60 "the next server learns of it" proposal_is "$id" rolled-back
+until_true 10 "no timer is left" no_timer
+say "lock-outs: healed"
