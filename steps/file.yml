@@ -17,7 +17,7 @@ shared: |
   stage=.opsdeck-$(printf %s "${dir%/*}" | cksum | tr -d ' ')
 
   # Whoever may write in a folder of the path can put a link there at any moment. So enter or open
-  # first, and then ask the kernel what that was.
+  # first, and then check the path of what is open.
   enter() {
     cd -P "$parent" || refuse "the folder $parent is missing"
     [ "$(readlink /proc/self/cwd)" = "$parent" ] || refuse_link

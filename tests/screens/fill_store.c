@@ -447,7 +447,7 @@ static char *put_proposal(struct fill *f, const char *title, const char *host, i
 		row.review = json_of(review_to_doc(&v));
 		row.verdict =
 			xstrdup("{\"action\":\"typed\",\"rule\":\"rule 1: sudoers\",\"confirm\":"
-				"\"web1\",\"boundary_ok\":true,\"boundary\":\"3 exact lines\"}");
+				"\"web1\"}");
 		review_finish(&v);
 	}
 	must(store_put_proposal(f->store, &row, &e), &e);

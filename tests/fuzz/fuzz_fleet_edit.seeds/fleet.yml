@@ -8,6 +8,6 @@ hosts:
     port: 22
     tags: [linux]
     params: {a: [1, 2.5, ~]}
-    managed: [{path: /etc/x, mode: "0440", check: c}]
+    secret_files: [/etc/x]
     services: [{unit: n.service, may: [reload]}]
   here: {transport: local, scratch_dir: /tmp/x}

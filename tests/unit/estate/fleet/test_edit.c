@@ -83,9 +83,9 @@ static void adds_and_keeps_the_rest(void **state)
 			"tags: [x, y-1], params: {p: [1, /dev/sda]}}}"},
 		{"hosts:\n  a:\n    params:\n      t: |\n        # no comment\n        b",
 			"hosts:\n  a:\n    params:\n      t: |\n        # no comment\n        b"},
-		{"hosts:\n  a:\n    managed:\n      - {path: /etc/motd}\n    # the end\nsweep: "
+		{"hosts:\n  a:\n    secret_files:\n      - /etc/motd\n    # the end\nsweep: "
 		 "{}\n",
-			"hosts:\n  a:\n    managed:\n      - {path: /etc/motd}\n    # the end\n"
+			"hosts:\n  a:\n    secret_files:\n      - /etc/motd\n    # the end\n"
 			"    tags: [x, y-1]\n    params:\n      p: [1, /dev/sda]\nsweep: {}\n"},
 	};
 
