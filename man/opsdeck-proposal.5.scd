@@ -160,8 +160,8 @@ Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
 	defaults, which the review shows.
 
 Drift is not ok. To change a setting that a check such as sshd compares with its
-reference, add a *reference* step with the whole new reference. The review warns
-if that step is missing.
+reference, add a *reference* step with the whole new reference. If the proposal
+verifies that check, the review warns when this step is missing.
 
 A change that fails is rolled back; see JOBS and LOCK-OUTS in *opsdeck-runner*(7).
 

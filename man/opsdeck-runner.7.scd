@@ -136,7 +136,8 @@ firewall, the network or a VPN. Then two more rules apply.
   another operator has to approve a change that takes away your access.
 
 New logins go to the address and port in _fleet.yml_. To move sshd to another port, let
-it listen on both, change _fleet.yml_, and then remove the old port.
+it listen on both, change _fleet.yml_ and your own ssh_config, run *opsdeck host trust*,
+and then remove the old port.
 
 On the machine that runs the server, no login is tried unless _fleet.yml_ reaches it by
 SSH.

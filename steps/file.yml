@@ -95,6 +95,8 @@ shared: |
   is_writable() {
     ! is_barred "$object" && { has_line file write "$object" '' || has_line file remove "$object" ''; }
   }
+  # name_of passwd|group ID
+  name_of() { getent "$1" "$2" 2>/dev/null | cut -d : -f 1 | grep . || echo "$2"; }
   saved() { sed -n "s/^$1 //p" "$dir/was"; }
 
   # Somebody else may have given a folder this name, so remove only what put leaves behind.
@@ -209,7 +211,7 @@ content: |
 show: |
   is_root || [ -w "$parent" ] || need_root
   if was unread; then
-    echo "warn NOT SHOWN AND NOT BOUND: whatever is there now is lost; to see it, add \`read $object\` to the boundary"
+    echo "warn NOT SHOWN AND NOT BOUND: whatever is there now is replaced; to see it, add \`read $object\` to the boundary"
     echo "rollback the file as the change finds it"
   elif was absent; then
     [ "$verb" = write ] || refuse "it does not exist: there is nothing to remove"
@@ -225,7 +227,8 @@ show: |
     0*) ;;
     *) [ "$verb" = remove ] || refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode" ;;
     esac
-    echo "note now $(old owner), $(old mode)"
+    owner=$(old owner)
+    echo "note now $(name_of passwd "${owner%:*}"):$(name_of group "${owner#*:}"), $(old mode)"
     [ -z "$(old ACL)" ] || echo "note has the ACL $(old ACL)"
     ! was hidden || echo "warn the present text is not shown; to see it, add \`read $object\` to the boundary"
     echo "rollback the present content, owner and mode come back"
@@ -290,7 +293,7 @@ validate: |
     return
   fi
   line=$(grep -F "$object" "$dir/validator" | sed -n 's/.*\(line \|[a-z]:\)\([0-9]\{1,6\}\).*/ at line \2/p' | head -n 1)
-  refuse "\`$validator\` finds a mistake$line; its words are in $dir/validator"
+  refuse "\`$validator\` finds a mistake$line; to see it, run there: sudo cat $dir/validator"
 
 # If somebody has changed the file since, that version is kept too.
 undo: |

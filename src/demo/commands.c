@@ -64,7 +64,8 @@ static void look_at_file(struct buf *out, const char *host, const char *name)
 		buf_addf(&state, "owner 0:0\nmode %04o\n", st.st_mode & 0777);
 		add_hash(&state, "content", buf_str(&text));
 		buf_addf(&show,
-			"note now 0:0, %04o\nrollback the present content, owner and mode come "
+			"note now root:root, %04o\nrollback the present content, owner and mode "
+			"come "
 			"back",
 			st.st_mode & 0777);
 	}

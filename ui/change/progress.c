@@ -99,7 +99,7 @@ static void add_run(struct text *t, const struct step_run *r)
 		snprintf(took, sizeof took, "%lld ms", (long long)(r->ended_ms - r->started_ms));
 	text_addf(t, state_role(st), " %s ",
 		st == FINDING_DRIFT ? "▸" : finding_state_sign(st, false));
-	text_addf(t, AS_DIM, "%-7s", r->phase ? r->phase : "");
+	text_addf(t, AS_DIM, "%-9s", r->phase ? r->phase : "");
 	t->indent = 10;
 	text_words(t, AS_TEXT, r->host ? r->host : "the ops repo");
 	text_words(t, AS_TEXT, ": ");
@@ -237,7 +237,7 @@ static void status(struct app *a, void *state, struct buf *out)
 	const struct snap_proposal *s = snapshot_proposal(a->snap, p->about.proposal);
 
 	if (p->waiting)
-		buf_adds(out, "running; you can leave this review");
+		buf_adds(out, "running; you can leave this review, but do not quit");
 	else if (s && s->commit)
 		buf_addf(out, "committed as %.7s; press ⏎ to open it", s->commit);
 	else if (s && (s->state == PROPOSAL_HELD || s->state == PROPOSAL_INTERRUPTED))

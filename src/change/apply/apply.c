@@ -54,7 +54,7 @@ struct apply {
 	struct loop_timer *timer;
 	int64_t began_ms, heard_ms; /* monotonic */
 	int failures, refusals;	    /* since then */
-	bool warned;		    /* by warn_of_timer */
+	bool warned;		    /* that its host is out of reach */
 };
 
 struct apply *apply_new(const struct apply_spec *spec)
@@ -211,6 +211,23 @@ static void end_step(struct apply *a, const char *state, char *output)
 	step_run_finish(r);
 }
 
+/* Report something about the job's timer. Takes `title`. */
+static void report_timer(struct apply *a, const char *state, char *title, const char *output)
+{
+	int64_t now = clock_wall(a->spec.env.clock);
+	struct step_run r = {.index = a->next_index++,
+		.phase = xstrdup("timer"),
+		.host = xstrdup(job_now(a)->job.host),
+		.title = title,
+		.state = xstrdup(state),
+		.started_ms = now,
+		.ended_ms = now,
+		.output = xstrdup(output)};
+
+	a->spec.on_step(a->spec.arg, &r);
+	step_run_finish(&r);
+}
+
 /* The step that has begun, if any, will never be heard of again. */
 static void abandon_step(struct apply *a)
 {
@@ -229,7 +246,11 @@ static void read_expiry(struct apply *a, const char *event)
 			  : str_eq(event, "stopped")  ? "it was cut short in the middle of a step"
 						      : NULL;
 
-	if (why && !p->failure)
+	if (!why)
+		return;
+	abandon_step(a);
+	report_timer(a, "ok", xasprintf("rolls back by itself: %s", why), "");
+	if (!p->failure)
 		p->failure = xasprintf(
 			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
 }
@@ -368,24 +389,6 @@ static bool may_retry(const struct apply *a)
 	return clock_mono(a->spec.env.clock) - a->heard_ms < patience_ms;
 }
 
-/* Tell the approver why nothing happens for a while. */
-static void warn_of_timer(struct apply *a, const struct err *e)
-{
-	const struct job *job = &job_now(a)->job;
-	struct step_run r = {.index = a->next_index++,
-		.phase = xstrdup("rollback"),
-		.host = xstrdup(job->host),
-		.title = xasprintf("out of reach; it rolls back by itself after %lld s",
-			(long long)job->confirm_seconds),
-		.state = xstrdup("unknown"),
-		.output = xstrdup(e->msg)};
-
-	r.started_ms = r.ended_ms = clock_wall(a->spec.env.clock);
-	a->warned = true;
-	a->spec.on_step(a->spec.arg, &r);
-	step_run_finish(&r);
-}
-
 /* A start is never sent twice: the status says whether it has arrived. */
 static void on_failure(struct apply *a, const struct transport_result *r, const struct err *e)
 {
@@ -414,8 +417,11 @@ static void on_failure(struct apply *a, const struct transport_result *r, const 
 	if (starting && r->ended && !a->progress[a->at].failure)
 		a->progress[a->at].failure = xasprintf("%s: %s", j->job.host, e->msg);
 	if (timed && !j->reboots && !a->warned &&
-		(refused || e->code == ERR_TIMEOUT || a->failures > 1))
-		warn_of_timer(a, e);
+		(refused || e->code == ERR_TIMEOUT || a->failures > 1)) {
+		a->warned = true;
+		report_timer(a, "unknown",
+			xstrdup("out of reach; waiting for it to roll back by itself"), e->msg);
+	}
 	send_later(a, starting ? "status" : a->request, refused ? refused_pause_ms(j) : RETRY_MS);
 }
 
@@ -463,6 +469,12 @@ static void send_request(void *arg)
 		a->progress[a->at].started = true;
 		a->progress[a->at].lease = lease_start(&a->spec.env, &j->job, false);
 	}
+	/* Now, because the connection may die without a word. */
+	if (starting && j->access && j->job.confirm_seconds)
+		report_timer(a, "ok",
+			xasprintf("if it goes silent, wait: it rolls back after %lld s",
+				(long long)j->job.confirm_seconds),
+			"");
 	text = xasprintf(
 		"%s %s %lld %s\n%s", a->request, j->job.name, events_seen(a), hash, buf_str(&job));
 	a->run = runner_send(&a->spec.env,

@@ -182,6 +182,7 @@ static void add_steps(const struct maker *m, const struct plan_part *part)
 		if (!j || !str_eq(j->job.host, s->host))
 			j = add_job(m, s->host);
 		added = add_step(m, j, s);
+		j->access = j->access || part->targets[i].access;
 		if (!keep_order || !was_changed(part, s, j->job.step_count - 1))
 			sha256_hex(added->state, state, strlen(state));
 	}

@@ -32,6 +32,7 @@ struct planned_job {
 	enum permit permit;
 	int64_t longest_ms, total_ms; /* of its steps' time limits */
 	bool reboots;
+	bool access; /* a step can lock people out */
 };
 
 /* In the order in which they start. */

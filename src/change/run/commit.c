@@ -72,6 +72,8 @@ static void set_outcome(struct commit_input *m, const struct change *c)
 			o->unverified ? o->unverified : proposal_state_name(state));
 	else if (unchecked && !c->p.verify_count)
 		buf_adds(&verified, "no: only the exit status was checked");
+	else if (!c->p.verify_count)
+		buf_adds(&verified, "only what each step tests itself");
 	else
 		buf_addf(&verified, "%zu of %lld", o->check_count, (long long)o->checks_planned);
 	if (has_succeeded(state) && unchecked && c->p.verify_count)

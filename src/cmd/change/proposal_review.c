@@ -171,15 +171,19 @@ static int ask_reject(const struct review_cmd *r, struct err *e)
 
 static int ask(const struct review_cmd *r, bool read, struct err *e)
 {
+	const char *action = doc_get_str(doc_get(r->shown, "verdict"), "action", "");
+	bool forbidden = str_eq(action, "forbid");
 	CLEANUP_FREE char *choice = NULL;
 	int rc = 0;
 
 	if (!str_eq(doc_get_str(r->shown, "state", ""), "proposed"))
 		return 0;
-	choice = console_ask(read ? "\n[a]pprove, [r]eject, or leave it (default):"
-				  : "\nonly what was shown can be approved; [r]eject, or leave it "
-				    "(default):");
-	if (read && str_eq(choice, "a"))
+	choice =
+		console_ask(forbidden ? "\nthe policy forbids it; [r]eject, or leave it (default):"
+			    : read    ? "\n[a]pprove, [r]eject, or leave it (default):"
+				   : "\nonly what was shown can be approved; [r]eject, or leave it "
+				     "(default):");
+	if (read && !forbidden && str_eq(choice, "a"))
 		rc = ask_approval(r, e);
 	else if (str_eq(choice, "r"))
 		rc = ask_reject(r, e);
