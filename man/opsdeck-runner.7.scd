@@ -123,21 +123,24 @@ the way to the host, is down for that long.
 
 If the host restarts in the meantime, it rolls the job back once it has booted. A job
 with a command step may have asked for the reboot, so it gets its time once more. This
-needs systemd, and a host that boots as far as its services.
+needs systemd, and a host that boots as far as its services. A rollback step that the
+restart has cut short is not run again.
 
 The review has a line "lock-out" if a step concerns sshd, PAM, sudo, accounts, keys, a
 firewall, the network or a VPN. Then two more rules apply.
 
 - The change must take effect at once. A file that a service reads needs a later step
-  that reloads or restarts this service, or else a later command and a rollback step. A
-  service that is enabled must also be started. The refusal names the missing step.
+  that reloads or restarts this service. Where there is no such unit, it needs a command
+  that loads it, and a rollback step that does so again. A service that is enabled must
+  also be started. The refusal names the missing step.
 - Where you left a permit, your client logs in again after the verification, and tries
   sudo. If that fails, or if you have closed the client, the change is rolled back. So
   another operator has to approve a change that takes away your access.
 
 New logins go to the address and port in _fleet.yml_. To move sshd to another port, let
 it listen on both, change _fleet.yml_ and your own ssh_config, run *opsdeck host trust*,
-and then remove the old port.
+and then remove the old port. Do the same for a new address. Replace a host key by
+hand, and run *opsdeck host trust*.
 
 On the machine that runs the server, no login is tried unless _fleet.yml_ reaches it by
 SSH.

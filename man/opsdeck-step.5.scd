@@ -139,8 +139,8 @@ $earlier
 show_access
 	In *show*, say that the step can lock people out.
 
-show_needs UNIT...
-	The same, and the proposal must reload or restart the first of these units that
+show_needs reload|restart UNIT...
+	The same, and the proposal must do this with the first of these units that
 	is in use.
 
 refuse TEXT

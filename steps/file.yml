@@ -14,7 +14,7 @@ shared: |
   parent=${object%/*}
   parent=${parent:-/}
   name=./${object##*/}
-  stage=.opsdeck-$(printf %s "${dir%/*}" | cksum | tr -d ' ')
+  stage=.opsdeck-$(printf %s "${dir%/*}" | sum | cut -c 1-12)
 
   # Whoever may write in a folder of the path can put a link there at any moment. So enter or open
   # first, and then check the path of what is open.
@@ -153,28 +153,28 @@ shared: |
     stem=${object##*/}
     stem=${stem%.conf}
     case $object in
-    /etc/ssh/sshd_config* | /etc/ssh/ssh_host_*key*) show_needs ssh.service sshd.service ;;
-    /etc/nftables* | /etc/sysconfig/nftables.conf) show_needs nftables.service ;;
-    /etc/iptables/* | /etc/sysconfig/ip*tables) show_needs netfilter-persistent.service iptables.service ;;
-    /etc/ufw/*) show_needs ufw.service ;;
-    /etc/firewalld/*) show_needs firewalld.service ;;
-    /etc/fail2ban/*) show_needs fail2ban.service ;;
-    /etc/network/interfaces*) show_needs networking.service ;;
-    /etc/systemd/network/*) show_needs systemd-networkd.service ;;
-    /etc/dhcpcd.conf) show_needs dhcpcd.service ;;
-    /etc/netplan/* | /etc/NetworkManager/system-connections/*)
+    /etc/ssh/sshd_config* | /etc/ssh/ssh_host_*key*) show_needs reload ssh.service sshd.service ;;
+    /etc/nftables* | /etc/sysconfig/nftables.conf) show_needs reload nftables.service ;;
+    /etc/iptables/* | /etc/sysconfig/ip*tables) show_needs reload netfilter-persistent.service iptables.service ;;
+    /etc/ufw/*) show_needs reload ufw.service ;;
+    /etc/firewalld/*) show_needs reload firewalld.service ;;
+    /etc/fail2ban/*) show_needs reload fail2ban.service ;;
+    /etc/network/interfaces*) show_needs reload networking.service ;;
+    /etc/systemd/network/*.link | /etc/netplan/* | /etc/NetworkManager/system-connections/*)
       show_access
       echo needs
       ;;
-    /etc/wireguard/*.conf) show_needs "wg-quick@$stem.service" ;;
-    /etc/openvpn/server/*.conf) show_needs "openvpn-server@$stem.service" ;;
-    /etc/openvpn/client/*.conf) show_needs "openvpn-client@$stem.service" ;;
-    /etc/openvpn/*.conf) show_needs "openvpn@$stem.service" ;;
-    /etc/default/* | /etc/sysconfig/* | /etc/conf.d/*) ! names_access "$stem" || show_needs "$stem.service" ;;
+    /etc/systemd/network/*) show_needs reload systemd-networkd.service ;;
+    /etc/dhcpcd.conf) show_needs reload dhcpcd.service ;;
+    /etc/wireguard/*.conf) show_needs restart "wg-quick@$stem.service" ;;
+    /etc/openvpn/server/*.conf) show_needs restart "openvpn-server@$stem.service" ;;
+    /etc/openvpn/client/*.conf) show_needs restart "openvpn-client@$stem.service" ;;
+    /etc/openvpn/*.conf) show_needs restart "openvpn@$stem.service" ;;
+    /etc/default/* | /etc/sysconfig/* | /etc/conf.d/*) ! names_access "$stem" || show_needs restart "$stem.service" ;;
     /etc/systemd/system/*)
       stem=${object#/etc/systemd/system/}
       stem=${stem%%.d/*}
-      ! names_access "$stem" || show_needs "$stem"
+      ! names_access "$stem" || show_needs restart "$stem"
       ;;
     /etc/sudo* | /etc/doas.conf | /etc/pam.* | /etc/security/* | /etc/nsswitch.conf | /etc/ssh/* | /etc/dropbear/* | \
       /etc/passwd | /etc/shadow | /etc/group | /etc/shells | /etc/nologin | /etc/hosts.allow | /etc/hosts.deny | \

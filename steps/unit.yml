@@ -12,6 +12,32 @@ shared: |
   read_unit_files() {
     [ "$(property NeedDaemonReload) $(property LoadState)" = 'no loaded' ] || systemctl daemon-reload
   }
+  list_rules() { nft -s list ruleset >"$dir/$1" && sync "$dir/$1"; }
+  table_in() { sed -n "\|^$2 {|,/^}/p" "$dir/$1"; } # FILE TABLE
+  # Loading the old nftables.conf does not remove new rules, unless it begins with a flush. So put
+  # back each table that the step has changed. Other programs may have made the rest.
+  restore_tables() {
+    list_rules now
+    sed -n 's/^\(table .*\) {.*/\1/p' "$dir/rules" "$dir/new-rules" | sort -u | while read -r table; do
+      before=$(table_in rules "$table") after=$(table_in new-rules "$table") now=$(table_in now "$table")
+      [ "$before" != "$after" ] && [ "$before" != "$now" ] || continue
+      [ -n "$after" ] || [ -z "$now" ] || continue
+      printf '%s\n' "add $table" "delete $table" "$before" | nft -f - || echo "cannot restore $table"
+    done
+  }
+  run_again() {
+    found active || return 0
+    if [ "$(property ActiveState)" != active ]; then
+      back=start
+      systemctl reset-failed -- "$object" 2>/dev/null || true
+    elif [ -n "$earlier" ] && { [ "$verb" = restart ] || [ "$verb" = reload ]; }; then
+      back=$verb
+    else
+      return 0
+    fi
+    systemctl "$back" -- "$object" || return
+    echo "$back: done"
+  }
   found() { [ "$(cat "$dir/activity")" = "$1" ]; }
 
 # A service that keeps crashing changes its activity all the time, so a restart does not bind that.
@@ -56,11 +82,12 @@ show: |
 
 save: |
   property ActiveState >"$dir/activity"
-  [ "$object" != nftables.service ] || nft list tables >"$dir/tables"
+  [ "$object" != nftables.service ] || list_rules rules
 
 apply: |
   read_unit_files
   systemctl "$verb" -- "$object"
+  [ ! -e "$dir/rules" ] || list_rules new-rules
 
 healthy: |
   case $verb in
@@ -87,20 +114,10 @@ undo: |
   [ "$back" != stop ] || ! found inactive || systemctl reset-failed -- "$object" 2>/dev/null || true
   echo "$back: done"
 
-# The old rules remove a new table only if they begin with "flush ruleset".
 settle: |
   read_unit_files
-  [ ! -e "$dir/tables" ] || nft list tables | while read -r table; do
-    grep -qxF "$table" "$dir/tables" || nft delete $table
-  done
-  found active || return 0
-  if [ "$(property ActiveState)" != active ]; then
-    back=start
-    systemctl reset-failed -- "$object" 2>/dev/null || true
-  elif [ -n "$earlier" ] && { [ "$verb" = restart ] || [ "$verb" = reload ]; }; then
-    back=$verb
-  else
-    return 0
-  fi
-  systemctl "$back" -- "$object"
-  echo "$back: done"
+  [ ! -e "$dir/rules" ] || [ -e "$dir/new-rules" ] || list_rules new-rules
+  status=0
+  run_again || status=$?
+  [ ! -e "$dir/rules" ] || restore_tables
+  return $status

@@ -2,6 +2,7 @@ libcore_a_SOURCES += \
 	src/change/change.c src/change/change.h \
 	src/change/explain.c \
 	src/change/apply/apply.c src/change/apply/apply.h \
+	src/change/apply/events.c src/change/apply/internal.h \
 	src/change/apply/jobs.c src/change/apply/jobs.h \
 	src/change/apply/lease.c src/change/apply/lease.h \
 	src/change/apply/request.c src/change/apply/request.h \

@@ -24,6 +24,7 @@
 
 struct permit_session {
 	struct own_sudo sudo;
+	int logins_left;
 	struct doc *routes; /* by host, for those that have got a permit */
 };
 
@@ -166,6 +167,7 @@ static int leave_one(struct permit_session *s, struct own_ssh *ssh, const struct
 	script = xasprintf(RUNNER " permit %s %lld %s", hash, (long long)seconds, job.host);
 	if (run_as_root(ssh, &s->sudo, route, job.host, script, e))
 		return err_prefix(e, "cannot leave a permit on %s", job.host);
+	s->logins_left += 2;
 	doc_set(s->routes, job.host, route ? doc_copy(route) : doc_new_list());
 	return 0;
 }
@@ -191,8 +193,8 @@ static int leave_all(
 
 /* ---- logging in again ---- */
 
-/* Only where the operator has left a permit for this change, and only once. Put the first failure
- * into `args`. */
+/* Only where the operator has left a permit for this change, and not more often than a change and
+ * its rollback need. Put the first failure into `args`. */
 static void log_in_again(struct permit_session *s, struct doc *args, const struct doc *hosts)
 {
 	struct own_ssh *ssh = NULL;
@@ -205,15 +207,12 @@ static void log_in_again(struct permit_session *s, struct doc *args, const struc
 		const struct doc *route = host ? doc_get(s->routes, host) : NULL;
 
 		doc_set_str(args, "host", host);
-		rc = doc_kind(route) == DOC_LIST
+		rc = route && s->logins_left-- > 0
 			     ? run_as_root(ssh, &s->sudo, route, host, ":", &e)
 			     : err_set(&e, ERR_REFUSED, "no permit was left there");
-		if (route)
-			doc_set(s->routes, host, doc_new_null());
 	}
 	own_ssh_free(ssh);
-	if (rc)
-		doc_set_str(args, "error", e.msg);
+	doc_set(args, "error", doc_new_str(rc ? e.msg : NULL));
 }
 
 int permit_answer(struct permit_session **session, enum request *request, struct doc *args,

@@ -24,6 +24,9 @@ is_refused "$reload_ssh, $file" ssh.service
 is_refused "$file, ${reload_ssh/reload/start}" ssh.service
 is_refused "$file, $reboot" ssh.service
 is_refused '{unit: nftables.service, do: enable, host: web1}' 'do: start'
+is_refused "$file, ${reload_ssh/reload/stop}" ssh.service
+is_refused "{file: /etc/default/ssh, host: web1, content: x}, $reload_ssh" 'do: restart'
+is_refused '{unit: nftables.service, do: start, host: web1}, {file: /etc/nftables.conf, host: web1, content: x}' nftables.service
 is_refused '{file: /etc/systemd/network/00.network, host: web1, content: x}' systemd-networkd
 
 say "the approver alone is locked out"
@@ -32,6 +35,13 @@ holds "$view" 'lock-out .* unless opsdeck and you can log in again' "the review"
 ends rolled-back "the approver's new login on web1: .*Permission denied"
 start 'web1 as myself' '{file: /etc/sudoers.d/not-max, host: web1, owner: root, mode: "0440", content: "max ALL=(ALL) !ALL\n"}'
 ends rolled-back "the approver's new login on web1"
+
+say "the same by a command that nothing takes back"
+start 'web1 as myself' '{file: /etc/motd, host: web1, content: x}, {command: [/usr/sbin/usermod, -e, "1", max], host: web1}'
+holds "$view" 'lock-out +web1: NOTHING ROLLS BACK /usr/sbin/usermod' "the review"
+ends held "rollback failed: the approver's new login"
+on web1 usermod -e '' max
+holds "$(deck max proposal resolve "$id" -m 'Keep it.')" 'NOT KEPT' "the answer"
 
 say "the approver has left"
 start 'web1 as myself' "$file, $reload_ssh"

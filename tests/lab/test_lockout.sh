@@ -5,7 +5,11 @@
 # shellcheck source=tests/lab/lockout.sh
 . "$lab_dir/lockout.sh"
 
-prepare_hosts() { on web1 systemctl -q enable --now nftables.service; }
+prepare_hosts()
+{
+	on web1 sh -ec 'systemctl -q enable --now nftables.service
+		mkdir /var/lib/opsdeck-host; mount -t tmpfs -o size=24m,mode=0700 small /var/lib/opsdeck-host'
+}
 is_watched()
 {
 	sweep
@@ -17,15 +21,17 @@ no_sudo='{file: /etc/sudoers.d/tty, host: web1, mode: "0440", content: "Defaults
 estate_make
 give_max_his_key
 
-say "sudoers"
+say "sudoers, and the disk fills up"
 start web1 "$no_sudo"
 holds "$view" 'lock-out +web1: rolls back by itself after 30 s, unless opsdeck can log in again' "the review"
 until_true 30 "the job is applied" job_has applied
 sweep
+on web1 sh -c 'cat /dev/zero >/var/lib/opsdeck-host/filler' 2>/dev/null || true
 on web1 test -s /var/lib/opsdeck-sudo/refused.opsdeck-read || fail "sudo has not refused the sweep"
 ends rolled-back 'out of reach'
 job_has expired || fail "the timer did not run out"
 is_watched sudoers
+on web1 sh -ec 'cd /var/lib; rm opsdeck-host/filler; cp -a opsdeck-host moved; umount -l opsdeck-host; mv -T moved opsdeck-host'
 
 say "the host is killed while it waits"
 start web1 "$no_sudo"
@@ -36,13 +42,17 @@ ends rolled-back
 job_has rebooted || fail "it was not undone at the boot"
 is_watched "the boot"
 
-say "nftables, with a table that the old rules do not remove"
+say "nftables, with a chain and a table that the old rules do not remove"
 on web1 sh -c 'echo "table inet filter {}" >/etc/nftables.conf'
 rules=$(on web1 nft list ruleset)
-start web1 '{file: /etc/nftables.conf, host: web1,
-	content: "table inet wall {\nchain in {\ntype filter hook input priority 0; policy drop;\n}\n}\n"},
-	{unit: nftables.service, do: reload, host: web1}'
+drop='{\nchain wall {\ntype filter hook input priority 0; policy drop;\n}\n}\n'
+start web1 "{file: /etc/nftables.conf, host: web1, content: \"table inet filter ${drop}table ip new $drop\"},
+	{unit: nftables.service, do: reload, host: web1}"
+until_true 30 "the job is applied" job_has applied
+on web1 nft add table inet theirs
 ends rolled-back 'no new login confirmed it in time'
+holds "$said" 'if it goes silent, wait' "the warning"
+on web1 nft delete table inet theirs || fail "another program's table is gone"
 same "$(on web1 nft list ruleset)" "$rules" "the rules"
 is_watched nftables
 

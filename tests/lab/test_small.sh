@@ -96,4 +96,12 @@ id=$(propose_step '{host: node1, file: /etc/motd, content: other, mode: "0600"},
 refused 1 "a change that fails" approve "$id" node1
 same "$(proposal_state "$id") $(on node1 sh -c 'stat -c %u:%g:%a /small/etc/motd; cat /small/etc/motd' | xargs)" \
 	'rolled-back 7:8:644 Hello!' "the file after the rollback"
+say "the timer with BusyBox"
+job=$(printf '%s\n' 'job alone node1' 'confirm 1 0' 'step file write /etc/motd' "data $(base64 <<<late)")
+hash=$(sha256sum <<<"$job" | cut -c -64)
+runner() { on node1 chroot /small /usr/local/lib/opsdeck/opsdeck-host "$@"; }
+runner permit "$hash" 600 node1
+runner apply <<<"1 start alone 0 $hash"$'\n'"$job" >/dev/null
+until_true 10 "the undo" on node1 grep -qx 'end undone' /small/var/lib/opsdeck-host/jobs/alone/log
+same "$(on node1 sh -c 'cat /small/etc/motd; grep -c ^expired /small/var/lib/opsdeck-host/jobs/alone/log' | xargs)" 'Hello! 1' "the file"
 say "done"

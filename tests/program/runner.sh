@@ -209,7 +209,7 @@ has "$(ask undo back)" "idle end held"
 is "$(grep -c ^rollback "$lib/var/jobs/back/log")" 1
 
 step="a folder that has the name of the staging folder is not emptied"
-stage=$box/.opsdeck-$(printf %s "$lib/var/jobs/stage" | cksum | tr -d ' ')
+stage=$box/.opsdeck-$(printf %s "$lib/var/jobs/stage" | sha256sum | cut -c 1-12)
 mkdir "$stage" && touch "$stage/theirs"
 job stage "step file write $box/f" "$(data stage)"
 start >/dev/null

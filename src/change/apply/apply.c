@@ -2,13 +2,12 @@
 
 #include "change/apply/apply.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/mem.h"
-#include "base/safe.h"
+#include "change/apply/internal.h"
 #include "change/apply/lease.h"
 #include "estate/runner/runner.h"
 
@@ -19,43 +18,6 @@
 #define REBOOT_MS 900000
 #define SELF_UNDO_MS 8000 /* from the end of a timer until a login should work again */
 #define SPARE_MS 600000	  /* for comparing, saving and validating */
-#define EVENTS_MAX 1000	  /* of one job */
-#define SHOWN_OUTPUT_MAX 4000
-
-/* What we know about a job. */
-struct progress {
-	bool started;	  /* it may have reached its host */
-	bool undone;	  /* the runner has tried */
-	char *failure;	  /* the first step that failed, in words; or NULL */
-	bool outdated;	  /* that was a comparison */
-	char *not_undone; /* the same for its rollback */
-	struct lease *lease;
-};
-
-struct apply {
-	struct apply_spec spec;
-	struct progress *progress; /* one for each job */
-	char *stopped;
-	int next_index;
-	struct step_run running; /* a step that has begun; its title is NULL if there is none */
-
-	/* The present phase: */
-	enum apply_phase phase;
-	size_t wave;
-	apply_end_fn *on_end; /* NULL between phases */
-	size_t visited;	      /* jobs so far */
-	enum apply_end end;
-	char *why;
-
-	/* Its present job: */
-	size_t at;
-	const char *request;
-	struct transport_run *run;
-	struct loop_timer *timer;
-	int64_t began_ms, heard_ms; /* monotonic */
-	int failures, refusals;	    /* since then */
-	bool warned;		    /* that its host is out of reach */
-};
 
 struct apply *apply_new(const struct apply_spec *spec)
 {
@@ -107,201 +69,9 @@ void apply_free(struct apply *a)
 	free(a);
 }
 
-static const struct planned_job *job_now(const struct apply *a)
-{
-	return &a->spec.jobs->v[a->at];
-}
-
 static const struct host *host_now(const struct apply *a)
 {
 	return fleet_host(a->spec.env.fleet, job_now(a)->job.host);
-}
-
-static long long events_seen(const struct apply *a)
-{
-	const char *count = strmap_get(a->spec.events, job_now(a)->job.name);
-
-	return count ? strtoll(count, NULL, 10) : 0;
-}
-
-/* ---- events ---- */
-
-/* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
-static const struct event_kind {
-	const char *name, *phase;
-	const char *prefix; /* of the title */
-	bool quiet;	    /* not worth a line if it succeeds without a word */
-} event_kinds[] = {
-	{"compare", "compare", "", true},
-	{"begin", "apply", "", false},
-	{"apply", "apply", "", false},
-	{"validate", "apply", "test after ", true},
-	{"undo", "rollback", "undo ", true},
-	{"settle", "rollback", "settle after ", true},
-	{"rollback", "rollback", "", false},
-};
-
-/* "restart nginx.service", "run /usr/bin/id -u". Heap. */
-static char *title_of(const struct job_step *s, const char *prefix)
-{
-	const char *verb = strchr(s->words, ' ') + 1, *object = strchr(verb, ' ') + 1;
-
-	if (str_starts(s->words, KIND_COMMAND " "))
-		return xasprintf("%srun %.*s", prefix, (int)s->data.len - 1, s->data.data);
-	return xasprintf(
-		"%s%.*s", prefix, (int)((size_t)(object - verb) + strcspn(object, " ")), verb);
-}
-
-/* Take secrets out before the text is cut, since half a secret is not recognized. Heap. */
-static char *output_text(const struct apply *a, const char *base64)
-{
-	CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
-	struct buf shown = {0};
-
-	if (!base64_decode(&raw, base64, strlen(base64), NULL))
-		redact_text(&text, &a->spec.env.redact, buf_str(&raw), raw.len);
-	safe_lines(&shown, buf_str(&text),
-		text.len < SHOWN_OUTPUT_MAX ? text.len : SHOWN_OUTPUT_MAX, SAFE_TEXT);
-	return buf_take(&shown);
-}
-
-/* The line of a failed step's output that says most: its kind's refusal, or else the first. */
-static char *failure_text(const struct step_run *r)
-{
-	const char *refusal = strstr(r->output, RUNNER_REFUSED);
-	const char *line = refusal ? refusal + strlen(RUNNER_REFUSED) : r->output;
-	const char *first = refusal > r->output ? r->output : "";
-
-	return xasprintf("%s on %s: %.*s%s%.*s", r->title, r->host, (int)strcspn(line, "\n"),
-		*line ? line : "it failed", *first ? ": " : "", (int)strcspn(first, "\n"), first);
-}
-
-static void begin_step(struct apply *a, const struct event_kind *kind, const struct job_step *s)
-{
-	step_run_finish(&a->running);
-	a->running = (struct step_run){.index = a->next_index++,
-		.phase = xstrdup(kind->phase),
-		.host = xstrdup(job_now(a)->job.host),
-		.title = title_of(s, kind->prefix),
-		.state = xstrdup("running"),
-		.started_ms = clock_wall(a->spec.env.clock),
-		.output = xstrdup("")};
-}
-
-/* Takes `output`. */
-static void end_step(struct apply *a, const char *state, char *output)
-{
-	struct step_run *r = &a->running;
-	struct progress *p = &a->progress[a->at];
-	char **failure = str_eq(r->phase, "rollback") ? &p->not_undone : &p->failure;
-	char *refusal;
-
-	free(r->output);
-	r->output = output;
-	str_set(&r->state, state);
-	if (str_eq(state, "failed") && !*failure) {
-		*failure = failure_text(r);
-		p->outdated = p->outdated || str_eq(r->phase, "compare");
-	}
-	refusal = strstr(r->output, RUNNER_REFUSED);
-	if (refusal && str_eq(state, "failed"))
-		memmove(refusal, refusal + strlen(RUNNER_REFUSED),
-			strlen(refusal) - strlen(RUNNER_REFUSED) + 1);
-	a->spec.on_step(a->spec.arg, r);
-	step_run_finish(r);
-}
-
-/* Report something about the job's timer. Takes `title`. */
-static void report_timer(struct apply *a, const char *state, char *title, const char *output)
-{
-	int64_t now = clock_wall(a->spec.env.clock);
-	struct step_run r = {.index = a->next_index++,
-		.phase = xstrdup("timer"),
-		.host = xstrdup(job_now(a)->job.host),
-		.title = title,
-		.state = xstrdup(state),
-		.started_ms = now,
-		.ended_ms = now,
-		.output = xstrdup(output)};
-
-	a->spec.on_step(a->spec.arg, &r);
-	step_run_finish(&r);
-}
-
-/* The step that has begun, if any, will never be heard of again. */
-static void abandon_step(struct apply *a)
-{
-	if (!a->running.title)
-		return;
-	a->running.ended_ms = clock_wall(a->spec.env.clock);
-	end_step(a, "unknown", xstrdup(""));
-}
-
-/* If the event says that the job's timer has undone it, take that as its failure. */
-static void read_expiry(struct apply *a, const char *event)
-{
-	struct progress *p = &a->progress[a->at];
-	const char *why = str_eq(event, "expired")    ? "no new login confirmed it in time"
-			  : str_eq(event, "rebooted") ? "the host restarted before it was confirmed"
-			  : str_eq(event, "stopped")  ? "it was cut short in the middle of a step"
-						      : NULL;
-
-	if (!why)
-		return;
-	abandon_step(a);
-	report_timer(a, "ok", xasprintf("rolls back by itself: %s", why), "");
-	if (!p->failure)
-		p->failure = xasprintf(
-			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
-}
-
-static void read_event(struct apply *a, const char *line, const char *base64)
-{
-	const struct event_kind *kind = NULL;
-	const struct job *job = &job_now(a)->job;
-	CLEANUP(strs_finish) struct strs w = {0};
-	long long step, status = 0, ms = 0;
-
-	read_expiry(a, line);
-	strs_split(&w, line, ' ');
-	for (size_t i = 0; w.n > 1 && i < sizeof event_kinds / sizeof *event_kinds; i++)
-		if (str_eq(w.v[0], event_kinds[i].name))
-			kind = &event_kinds[i];
-	if (!kind || !str_int(w.v[1], 1, (long long)job->step_count, &step) ||
-		(w.n > 3 && !(str_int(w.v[2], 0, 255, &status) &&
-				    str_int(w.v[3], 0, INT32_MAX, &ms))) ||
-		(kind->quiet && !status && !*base64))
-		return;
-	if (!str_eq(kind->name, "apply"))
-		abandon_step(a);
-	if (!a->running.title)
-		begin_step(a, kind, &job->steps[step - 1]);
-	if (str_eq(kind->name, "begin")) {
-		a->spec.on_step(a->spec.arg, &a->running);
-		return;
-	}
-	a->running.ended_ms = a->running.started_ms + ms;
-	end_step(a, status ? "failed" : "ok", output_text(a, base64));
-}
-
-/* Return the runner's last line, which says how the job stands; "" if there is none. */
-static const char *read_events(struct apply *a, const struct strs *lines)
-{
-	long long seen = events_seen(a);
-	const char *last = "";
-	char count[24];
-
-	for (size_t i = 0; i < lines->n; i++) {
-		const char *line = lines->v[i], *next = i + 1 < lines->n ? lines->v[i + 1] : "";
-
-		if (str_starts(line, "event ") && seen++ < EVENTS_MAX)
-			read_event(a, line + strlen("event "),
-				str_starts(next, "output ") ? next + strlen("output ") : "");
-		last = *line ? line : last;
-	}
-	snprintf(count, sizeof count, "%lld", seen);
-	strmap_set(a->spec.events, job_now(a)->job.name, count);
-	return last;
 }
 
 /* ---- one job ---- */
@@ -313,7 +83,7 @@ static void end_job(struct apply *a, enum apply_end end, char *why)
 {
 	if (end == APPLY_INTERRUPTED ||
 		!a->stopped) /* a step that we stopped waiting for will end */
-		abandon_step(a);
+		events_abandon_step(a);
 	if (a->phase != APPLY_START)
 		lease_end(TAKE(a->progress[a->at].lease));
 	if (end > a->end) {
@@ -368,11 +138,15 @@ static void send_later(struct apply *a, const char *request, int64_t pause_ms)
 	a->timer = loop_timer_add(a->spec.env.loop, pause_ms, send_request, a);
 }
 
-/* A login or sudo was refused. If the job has caused that, its timer will end it. */
-static int64_t refused_pause_ms(const struct planned_job *j)
+/* A login or sudo was refused. That may pass; but if the job has caused it, only its timer will end
+ * it. Try rarely, or we could get banned. */
+static int64_t refused_pause_ms(const struct apply *a)
 {
-	return j->job.confirm_seconds && !j->reboots ? j->job.confirm_seconds * 1000 + SELF_UNDO_MS
-						     : REFUSED_RETRY_MS;
+	int64_t timer_ms = job_now(a)->job.confirm_seconds * 1000;
+
+	if (!timer_ms || job_now(a)->reboots)
+		return REFUSED_RETRY_MS;
+	return a->phase == APPLY_START && a->refusals == 1 ? timer_ms / 3 : timer_ms + SELF_UNDO_MS;
 }
 
 static bool may_retry(const struct apply *a)
@@ -412,17 +186,17 @@ static void on_failure(struct apply *a, const struct transport_result *r, const 
 		fail_job(a, APPLY_INTERRUPTED, why);
 		return;
 	}
-	if (refused && !j->reboots) /* more refused logins could get us banned */
+	if (refused && !j->reboots)
 		lease_end(TAKE(a->progress[a->at].lease));
 	if (starting && r->ended && !a->progress[a->at].failure)
 		a->progress[a->at].failure = xasprintf("%s: %s", j->job.host, e->msg);
 	if (timed && !j->reboots && !a->warned &&
 		(refused || e->code == ERR_TIMEOUT || a->failures > 1)) {
 		a->warned = true;
-		report_timer(a, "unknown",
+		events_report_timer(a, "unknown",
 			xstrdup("out of reach; waiting for it to roll back by itself"), e->msg);
 	}
-	send_later(a, starting ? "status" : a->request, refused ? refused_pause_ms(j) : RETRY_MS);
+	send_later(a, starting ? "status" : a->request, refused ? refused_pause_ms(a) : RETRY_MS);
 }
 
 static void on_answer(void *arg, struct transport_result *r)
@@ -439,7 +213,9 @@ static void on_answer(void *arg, struct transport_result *r)
 	}
 	a->heard_ms = clock_mono(a->spec.env.clock);
 	a->failures = a->refusals = 0;
-	last = read_events(a, &lines);
+	if (a->phase == APPLY_START && !a->progress[a->at].lease)
+		a->progress[a->at].lease = lease_start(&a->spec.env, &job_now(a)->job, true);
+	last = events_read(a, &lines);
 	if (str_eq(last, "unknown") && failure)
 		end_job(a, APPLY_FAILED, xstrdup(failure));
 	else if (str_eq(last, "unknown"))
@@ -471,7 +247,7 @@ static void send_request(void *arg)
 	}
 	/* Now, because the connection may die without a word. */
 	if (starting && j->access && j->job.confirm_seconds)
-		report_timer(a, "ok",
+		events_report_timer(a, "ok",
 			xasprintf("if it goes silent, wait: it rolls back after %lld s",
 				(long long)j->job.confirm_seconds),
 			"");

@@ -31,20 +31,28 @@ int64_t confirm_seconds(const struct host *h)
 					 : seconds;
 }
 
-bool proposal_has_timer(const struct proposal *p, const struct host *h, const struct catalogue *c)
+bool proposal_has_rollback_on(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->rollback_count; i++)
+		if (str_eq(p->rollback[i].host, host))
+			return true;
+	return false;
+}
+
+bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c)
+{
+	const struct step_kind *kind = catalogue_kind(c, s->kind);
+
+	return (kind && strs_has(&kind->timer, s->verb)) || proposal_has_rollback_on(p, s->host);
+}
+
+static bool has_timer(const struct proposal *p, const struct host *h, const struct catalogue *c)
 {
 	if (!h || host_is_own_account(h) || h->transport == TRANSPORT_REPLAY)
 		return false;
-	for (size_t i = 0; i < p->step_count; i++) {
-		const struct step *s = &p->steps[i];
-		const struct step_kind *kind = catalogue_kind(c, s->kind);
-
-		if (kind && str_eq(s->host, h->name) && strs_has(&kind->timer, s->verb))
+	for (size_t i = 0; i < p->step_count; i++)
+		if (str_eq(p->steps[i].host, h->name) && step_has_timer(p, &p->steps[i], c))
 			return true;
-	}
-	for (size_t i = 0; i < p->rollback_count; i++)
-		if (str_eq(p->rollback[i].host, h->name))
-			return proposal_has_step_on(p, h->name);
 	return false;
 }
 
@@ -112,7 +120,7 @@ static struct planned_job *add_job(const struct maker *m, const char *host)
 	const struct host *h = fleet_host(m->env->fleet, host);
 	CLEANUP_FREE char *seed = NULL;
 
-	if (proposal_has_timer(p, h, m->env->catalogue))
+	if (has_timer(p, h, m->env->catalogue))
 		j->job.confirm_seconds = confirm_seconds(h);
 	/* Any command may be one that reboots. */
 	for (size_t i = 0; j->job.confirm_seconds && i < p->step_count; i++)

@@ -18,9 +18,10 @@ enum permit permit_for(const struct host *h, const struct step *s);
 
 /* For how long a host waits for word from the server before it rolls a change back. */
 int64_t confirm_seconds(const struct host *h);
-/* True if the plan's jobs on this host have such a timer: they have something to undo, and it is
- * not just what must not be undone unattended, such as an upgrade. */
-bool proposal_has_timer(const struct proposal *p, const struct host *h, const struct catalogue *c);
+bool proposal_has_rollback_on(const struct proposal *p, const char *host);
+/* True if a timer can take this step of the plan back, by its kind or by rollback steps. Then all
+ * jobs on its host have a timer. */
+bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c);
 /* True if the approver leaves a permit on this host, and a step there can lock people out. Then the
  * approver's own new login must confirm it too. `targets` has one for each step. */
 bool proposal_needs_own_login(

@@ -7,6 +7,7 @@
 #include "base/event/loop.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "change/apply/jobs.h"
 #include "change/apply/waves.h"
 #include "codec/redact/secret.h"
 #include "estate/proposal/proposal.h"
@@ -232,24 +233,37 @@ static void on_answer(void *arg, struct transport_result *result)
 /* ---- steps that need another ---- */
 
 /* `need` has the words "needs VERB,VERB... UNIT...", or "needs" alone if only a command will do.
- * The other step must be in the same job, or a rollback would not repeat it after the undo. */
+ * With "needs-if-started", the units are not in use yet. */
+static bool acts_on(const struct step *t, const struct strs *need, const char *verbs)
+{
+	CLEANUP(strs_finish) struct strs list = {0};
+
+	strs_split(&list, verbs, ',');
+	return step_is(t, "unit") && strs_has(&list, t->verb) && strs_has(need, t->object);
+}
+
+static bool is_needed(const struct proposal *p, const struct step *s, const struct strs *need)
+{
+	for (const struct step *t = p->steps; t < s; t++)
+		if (str_eq(t->host, s->host) && acts_on(t, need, "start,restart"))
+			return true;
+	return str_eq(need->v[0], "needs");
+}
+
+/* A file must be loaded after it is written, and in the same job: otherwise a rollback would not
+ * load it again after the undo. */
 static bool is_met(const struct proposal *p, const struct step *s, const struct strs *need)
 {
-	CLEANUP(strs_finish) struct strs verbs = {0};
-	bool has_rollback = false, keeps_order = waves_keep_order(p);
+	bool keeps_order = waves_keep_order(p);
 
-	strs_split(&verbs, need->n > 2 ? need->v[1] : "", ',');
-	for (size_t i = 0; i < p->rollback_count; i++)
-		has_rollback = has_rollback || str_eq(p->rollback[i].host, s->host);
-	for (const struct step *t = step_is(s, "unit") ? p->steps : s + 1;
-		t < p->steps + p->step_count; t++) {
+	for (const struct step *t = p->steps; t < p->steps + p->step_count; t++) {
 		if (t > s && t->host && !str_eq(t->host, s->host) && keeps_order)
 			return false;
-		if (!str_eq(t->host, s->host))
+		if (!str_eq(t->host, s->host) ||
+			(t < s && !step_is(s, "unit") && !str_eq(t->verb, "disable")))
 			continue;
-		if (step_is(t, KIND_COMMAND) ? t > s && has_rollback
-					     : step_is(t, "unit") && strs_has(&verbs, t->verb) &&
-						       strs_has(need, t->object))
+		if (need->n > 2 ? acts_on(t, need, need->v[1])
+				: step_is(t, KIND_COMMAND) && proposal_has_rollback_on(p, s->host))
 			return true;
 	}
 	return false;
@@ -262,7 +276,8 @@ static int check_need(const struct proposal *p, size_t i, const char *line, stru
 	CLEANUP_FREE char *advice = NULL;
 
 	strs_split(&need, line, ' ');
-	if (!need.n || !str_eq(need.v[0], "needs") || is_met(p, s, &need))
+	if (!need.n || !str_starts(need.v[0], "needs") || !is_needed(p, s, &need) ||
+		is_met(p, s, &need))
 		return 0;
 	advice =
 		need.n > 2

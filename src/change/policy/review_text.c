@@ -202,15 +202,19 @@ static char *lockout_text(const struct decide_review *in, const struct host *h)
 			     : own			   ? "opsdeck and you can log in again"
 				   : "opsdeck can log in again (your own login is not tried)";
 
-	for (size_t i = 0; i < in->p->step_count; i++)
-		access = access || (in->targets[i].access && str_eq(in->p->steps[i].host, h->name));
+	for (size_t i = 0; i < in->p->step_count; i++) {
+		if (!in->targets[i].access || !str_eq(in->p->steps[i].host, h->name))
+			continue;
+		if (!step_has_timer(in->p, &in->p->steps[i], in->catalogue))
+			return xasprintf("NOTHING ROLLS BACK %s: add a rollback step",
+				in->p->steps[i].object);
+		access = true;
+	}
 	if (!access)
 		return NULL;
 	if (!logins)
 		return xstrdup(
 			"NO LOGIN IS TRIED on the server's own machine: keep a session open");
-	if (!proposal_has_timer(in->p, h, in->catalogue))
-		return xstrdup("NOTHING ROLLS IT BACK: add a rollback step");
 	return xasprintf("rolls back by itself after %lld s, unless %s",
 		(long long)confirm_seconds(h), logins);
 }

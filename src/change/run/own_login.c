@@ -24,12 +24,13 @@ struct own_login {
 	struct strs hosts;
 	struct loop_timer *timer;
 	int64_t began_ms; /* wall clock */
+	bool lost_login;
 };
 
 static void report(const struct own_login *o, const char *host, const char *why)
 {
 	struct step_run step = {.index = FIRST_INDEX,
-		.phase = xstrdup("verify"),
+		.phase = xstrdup(o->spec.after_rollback ? "rollback" : "verify"),
 		.host = xstrdup(host),
 		.title = xstrdup(TITLE),
 		.state = xstrdup(why ? "failed" : "ok"),
@@ -51,7 +52,7 @@ static void finish(struct own_login *o, struct req *r, size_t at, const char *wh
 	*o->spec.req = r;
 	for (size_t i = 0; i < o->hosts.n && (!why || i <= at); i++)
 		report(o, o->hosts.v[i], i == at ? why : NULL);
-	o->spec.on_end(o->spec.arg, failed);
+	o->spec.on_end(o->spec.arg, failed, o->lost_login);
 	strs_finish(&o->hosts);
 	free(o);
 }
@@ -71,7 +72,7 @@ int handle_confirm(struct req *r, struct err *e)
 	struct own_login *o = changes_of(r->core)->own_login;
 	const char *id = req_str(r, "id", e), *error = doc_get_str(r->args, "error", NULL);
 	const struct redact redact = core_redact(r->core);
-	CLEANUP_FREE char *plain = error ? redact_str(&redact, error) : change_frozen(r->core);
+	CLEANUP_FREE char *plain = error ? redact_str(&redact, error) : NULL;
 	CLEANUP(buf_finish) struct buf why = {0};
 	size_t at = 0;
 
@@ -86,6 +87,7 @@ int handle_confirm(struct req *r, struct err *e)
 	for (size_t i = 0; i < o->hosts.n; i++)
 		if (str_eq(o->hosts.v[i], doc_get_str(r->args, "host", NULL)))
 			at = i;
+	o->lost_login = error;
 	if (plain)
 		safe_text(&why, plain, strnlen(plain, SHOWN_MAX), SAFE_TEXT);
 	finish(o, r, at, plain ? buf_str(&why) : NULL);

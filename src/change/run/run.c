@@ -43,6 +43,7 @@ struct change_run {
 	bool may_have_verified;		 /* that run may have begun to verify the present wave */
 	int64_t applied_ms;		 /* monotonic: when this run began to apply the wave */
 	bool lost_login;		 /* the verification could not log in */
+	bool lost_own_login;		 /* the approver could not */
 	enum proposal_state rollback_to; /* the state after a successful rollback */
 	char *why;			 /* of the rollback, or of the person who resolves */
 	struct err error;		 /* for the answer */
@@ -240,6 +241,18 @@ static void on_rollback_verified(void *arg, const char *failed, bool lost_login)
 
 static void start_verify(struct change_run *run);
 
+static void start_own_login(struct change_run *run, own_login_fn *fn)
+{
+	own_login_start(&(struct own_login_spec){.core = run->core,
+		.change = &run->c,
+		.wave = &run->wave,
+		.req = &run->req,
+		.after_rollback = run->lost_own_login,
+		.on_step = on_step,
+		.on_end = fn,
+		.arg = run});
+}
+
 /* A lock-out is not rolled back until a login works again. */
 static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 {
@@ -247,6 +260,8 @@ static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 
 	if (end == APPLY_DONE && run->lost_login)
 		start_verify(run);
+	else if (end == APPLY_DONE && run->lost_own_login)
+		start_own_login(run, on_rollback_verified);
 	else
 		end_rollback(run, end == APPLY_DONE, why);
 }
@@ -302,12 +317,14 @@ static void on_kept(void *arg, enum apply_end end, const char *why)
 		after_wave(run);
 }
 
-static void on_own_login(void *arg, const char *failed)
+static void on_own_login(void *arg, const char *failed, bool lost_login)
 {
 	struct change_run *run = arg;
+	CLEANUP_FREE char *frozen = change_frozen(run->core);
 
-	if (failed)
-		start_rollback(run, failed, PROPOSAL_ROLLED_BACK);
+	run->lost_own_login = lost_login;
+	if (failed || frozen)
+		start_rollback(run, failed ? failed : frozen, PROPOSAL_ROLLED_BACK);
 	else
 		apply_run(run->apply, APPLY_KEEP, run->done, on_kept);
 }
@@ -324,13 +341,7 @@ static void on_verified(void *arg, const char *failed, bool lost_login)
 	else if (left_out(run))
 		give_up(run, explain_left_out(left_out(run)));
 	else
-		own_login_start(&(struct own_login_spec){.core = run->core,
-			.change = &run->c,
-			.wave = &run->wave,
-			.req = &run->req,
-			.on_step = on_step,
-			.on_end = on_own_login,
-			.arg = run});
+		start_own_login(run, on_own_login);
 }
 
 static void start_verify(struct change_run *run)
@@ -541,8 +552,11 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 	struct change_run *run = arg;
 	struct err e = {0};
 
-	if (end == APPLY_FAILED && run->rollback_to == PROPOSAL_RESOLVED)
-		str_set(&run->outcome->rollback, why); /* the host did not wait for the person */
+	if (end == APPLY_FAILED && run->rollback_to == PROPOSAL_RESOLVED) {
+		CLEANUP_FREE char *reason = run->why;
+
+		run->why = xasprintf("%s (NOT KEPT: %s)", reason, why);
+	}
 	str_set(&run->outcome->resolved, run->why);
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
 		return;

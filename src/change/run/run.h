@@ -43,6 +43,9 @@ void login_start(const struct login_spec *spec);
 
 struct plan_part;
 
+/* `failed` is NULL on success. `lost_login` is true if a login was tried in vain. */
+typedef void own_login_fn(void *arg, const char *failed, bool lost_login);
+
 /* A change can lock its approver out, and still let opsdeck's logins in. Where the wave could do
  * that (proposal_needs_own_login), have the approver's client log in again. The question is the
  * answer to *req, and the client's reply, the request `confirm`, takes its place. All pointers are
@@ -52,9 +55,9 @@ struct own_login_spec {
 	const struct change *change;
 	const struct plan_part *wave;
 	struct req **req; /* *req is NULL while there is none to answer */
+	bool after_rollback;
 	void (*on_step)(void *arg, const struct step_run *r);
-	/* Called once; at once if there is nothing to wait for. `failed` is NULL on success. */
-	void (*on_end)(void *arg, const char *failed);
+	own_login_fn *on_end; /* at once if there is nothing to wait for */
 	void *arg;
 };
 

@@ -30,6 +30,7 @@ permit_max_seconds=43200
 undo_minutes=1440
 data_days=30
 boot_seconds=120
+timers_max=32
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
@@ -252,18 +253,21 @@ show_access() {
 		echo "warn nothing rolls it back if the host restarts before the change is confirmed"
 }
 
-# show_needs UNIT...: for `show`, say that the step takes effect only when the first of these units
-# that is in use reads its files again. Without systemd, that takes a command.
+# show_needs reload|restart UNIT...: for `show`, say that the step takes effect only when the first
+# of these units that is in use does that. Without systemd, it takes a command.
 show_needs() {
 	show_access
 	if [ ! -d /run/systemd/system ]; then
 		echo needs
 		return
 	fi
+	how=$1
+	shift
 	for unit; do
 		if [ "$(systemctl is-active -- "$unit")" = active ]; then
-			verbs=restart,stop
-			[ "$(systemctl show --value -p CanReload -- "$unit")" = no ] || verbs=reload,$verbs
+			verbs=restart,disable
+			[ "$how $(systemctl show --value -p CanReload -- "$unit")" != 'reload yes' ] ||
+				verbs=reload,$verbs
 		elif [ "$(systemctl is-enabled -- "$unit" 2>/dev/null)" = enabled ]; then
 			verbs=start,restart,disable
 		else
@@ -272,6 +276,11 @@ show_needs() {
 		echo needs $verbs $(systemctl show --value -p Names -- "$unit")
 		return
 	done
+	# A package may start its service as soon as it is installed.
+	case "$(systemctl show --value -p LoadState -- "$1") $earlier" in
+	not-found*package*) echo "needs restart $*" ;;
+	*) echo "needs-if-started $how,restart $*" ;;
+	esac
 }
 
 # ---- look
@@ -326,6 +335,27 @@ note() {
 
 last_event() {
 	tail -n 1 "$job/log"
+}
+
+waiting_jobs() {
+	find "$var/waiting" -type f | sed 's|.*/||'
+}
+
+free_kib() {
+	set -- $(df -Pk "$var" | tail -n 1)
+	echo "$4"
+}
+
+# A full disk must not block its own repair, nor a rollback.
+use_reserve() {
+	[ "$(free_kib)" -ge $reserve_kib ] || rm -f "$var/reserve"
+}
+
+# After sudo has refused one of opsdeck's logins, they stop calling it. If that happened during the
+# job, the job was the cause.
+forget_refusals() {
+	find "$refusals" -maxdepth 1 -type f -name 'refused.*' -newer "$job/steps" \
+		-exec sh -c 'true >"$1"' sh {} ';'
 }
 
 # decide keep|undo: true if that is the verdict now.
@@ -490,6 +520,7 @@ forward() {
 # Undo the steps, the last one first. Only then let them settle, in the written order, so that a
 # service restarts after its files are back. A second attempt repeats no rollback step.
 backward() {
+	use_reserve
 	result=undone begun='' reversed=''
 	for step in $steps; do
 		[ ! -e "$job/$step/begun" ] || begun="$begun $step" reversed="$step $reversed"
@@ -512,8 +543,7 @@ backward() {
 		state=$(run_phase state 120)
 		event rollback apply_step || result=held
 	done
-	# If sudo refused opsdeck's logins only because of this job, they may call it again.
-	find "$refusals" -maxdepth 1 -type f -name 'refused.*' -newer "$job/steps" -exec cp /dev/null {} ';'
+	forget_refusals
 	note "end $result"
 }
 
@@ -549,17 +579,16 @@ work() {
 # is still verifying, it renews the time. The timer is a process of its own, so that it also
 # undoes a job whose worker has died.
 
-waiting_jobs() {
-	find "$var/waiting" -type f | sed 's|.*/||'
-}
-
 arm() {
 	true >"$var/waiting/$id" && sync "$var/waiting" && spawn timer
 }
 
 # expire WHY: undo the job unless it was kept, and return when that is done.
 expire() {
-	[ -h "$job/verdict" ] || { decide undo && note "$1"; } || rm -f "$var/reserve"
+	if [ ! -h "$job/verdict" ]; then
+		use_reserve
+		decide undo && note "$1"
+	fi
 	while is_busy; do
 		nap 0.1
 	done
@@ -612,13 +641,10 @@ boot() {
 
 # ---- apply
 
-# A full disk must not block its own repair, so give up the reserve when space is short. Of old
-# jobs keep only the log: a name must never be used twice.
+# Of old jobs keep only the log: a name must never be used twice.
 make_room() {
-	set -- $(df -Pk "$var" | tail -n 1)
-	if [ "$4" -lt $reserve_kib ]; then
-		rm -f "$var/reserve"
-	elif [ ! -e "$var/reserve" ] && [ "$4" -gt $((reserve_kib * 4)) ]; then
+	use_reserve
+	if [ ! -e "$var/reserve" ] && [ "$(free_kib)" -gt $((reserve_kib * 4)) ]; then
 		head -c $((reserve_kib * 1024)) /dev/urandom >"$var/reserve"
 	fi
 	find "$var/jobs" -mindepth 2 -maxdepth 2 ! -name log ! -name verdict -mtime +$data_days \
@@ -664,6 +690,8 @@ unpack_line() {
 		if ! is_number "${rest% [01]}" || [ "${rest% [01]}" = "$rest" ] || [ "${rest% *}" -gt 3600 ]; then
 			refuse "invalid time to confirm"
 		fi
+		[ "$(waiting_jobs | wc -l)" -lt $timers_max ] || [ -e "$var/permits/$hash" ] ||
+			refuse "too many jobs are waiting to be confirmed: try again later"
 		echo "$rest" >"$new/confirm" || exit
 		;;
 	*:step)
@@ -731,6 +759,7 @@ keep() {
 	[ -e "$job" ] || refuse "there is no job $id"
 	grep -qx applied "$job/log" || ! is_busy || refuse "the job is still running"
 	decide keep || return 0
+	forget_refusals
 	[ "$(last_event)" = "end kept" ] || note "end kept"
 }
 

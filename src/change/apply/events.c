@@ -1,0 +1,196 @@
+/* Turns the events in a job's log into step runs, and notes the first failure. */
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "change/apply/internal.h"
+#include "estate/runner/runner.h"
+
+#define EVENTS_MAX 1000 /* of one job */
+#define SHOWN_OUTPUT_MAX 4000
+
+long long events_seen(const struct apply *a)
+{
+	const char *count = strmap_get(a->spec.events, job_now(a)->job.name);
+
+	return count ? strtoll(count, NULL, 10) : 0;
+}
+
+/* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
+static const struct event_kind {
+	const char *name, *phase;
+	const char *prefix; /* of the title */
+	bool quiet;	    /* not worth a line if it succeeds without a word */
+} event_kinds[] = {
+	{"compare", "compare", "", true},
+	{"begin", "apply", "", false},
+	{"apply", "apply", "", false},
+	{"validate", "apply", "test after ", true},
+	{"undo", "rollback", "undo ", true},
+	{"settle", "rollback", "settle after ", true},
+	{"rollback", "rollback", "", false},
+};
+
+/* "restart nginx.service", "run /usr/bin/id -u". Heap. */
+static char *title_of(const struct job_step *s, const char *prefix)
+{
+	const char *verb = strchr(s->words, ' ') + 1, *object = strchr(verb, ' ') + 1;
+
+	if (str_starts(s->words, KIND_COMMAND " "))
+		return xasprintf("%srun %.*s", prefix, (int)s->data.len - 1, s->data.data);
+	return xasprintf(
+		"%s%.*s", prefix, (int)((size_t)(object - verb) + strcspn(object, " ")), verb);
+}
+
+/* Take secrets out before the text is cut, since half a secret is not recognized. Heap. */
+static char *output_text(const struct apply *a, const char *base64)
+{
+	CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
+	struct buf shown = {0};
+
+	if (!base64_decode(&raw, base64, strlen(base64), NULL))
+		redact_text(&text, &a->spec.env.redact, buf_str(&raw), raw.len);
+	safe_lines(&shown, buf_str(&text),
+		text.len < SHOWN_OUTPUT_MAX ? text.len : SHOWN_OUTPUT_MAX, SAFE_TEXT);
+	return buf_take(&shown);
+}
+
+/* The line of a failed step's output that says most: its kind's refusal, or else the first. */
+static char *failure_text(const struct step_run *r)
+{
+	const char *refusal = strstr(r->output, RUNNER_REFUSED);
+	const char *line = refusal ? refusal + strlen(RUNNER_REFUSED) : r->output;
+	const char *first = refusal > r->output ? r->output : "";
+
+	return xasprintf("%s on %s: %.*s%s%.*s", r->title, r->host, (int)strcspn(line, "\n"),
+		*line ? line : "it failed", *first ? ": " : "", (int)strcspn(first, "\n"), first);
+}
+
+static void begin_step(struct apply *a, const struct event_kind *kind, const struct job_step *s)
+{
+	step_run_finish(&a->running);
+	a->running = (struct step_run){.index = a->next_index++,
+		.phase = xstrdup(kind->phase),
+		.host = xstrdup(job_now(a)->job.host),
+		.title = title_of(s, kind->prefix),
+		.state = xstrdup("running"),
+		.started_ms = clock_wall(a->spec.env.clock),
+		.output = xstrdup("")};
+}
+
+/* Takes `output`. */
+static void end_step(struct apply *a, const char *state, char *output)
+{
+	struct step_run *r = &a->running;
+	struct progress *p = &a->progress[a->at];
+	char **failure = str_eq(r->phase, "rollback") ? &p->not_undone : &p->failure;
+	char *refusal;
+
+	free(r->output);
+	r->output = output;
+	str_set(&r->state, state);
+	if (str_eq(state, "failed") && !*failure) {
+		*failure = failure_text(r);
+		p->outdated = p->outdated || str_eq(r->phase, "compare");
+	}
+	refusal = strstr(r->output, RUNNER_REFUSED);
+	if (refusal && str_eq(state, "failed"))
+		memmove(refusal, refusal + strlen(RUNNER_REFUSED),
+			strlen(refusal) - strlen(RUNNER_REFUSED) + 1);
+	a->spec.on_step(a->spec.arg, r);
+	step_run_finish(r);
+}
+
+void events_report_timer(struct apply *a, const char *state, char *title, const char *output)
+{
+	int64_t now = clock_wall(a->spec.env.clock);
+	struct step_run r = {.index = a->next_index++,
+		.phase = xstrdup("timer"),
+		.host = xstrdup(job_now(a)->job.host),
+		.title = title,
+		.state = xstrdup(state),
+		.started_ms = now,
+		.ended_ms = now,
+		.output = xstrdup(output)};
+
+	a->spec.on_step(a->spec.arg, &r);
+	step_run_finish(&r);
+}
+
+void events_abandon_step(struct apply *a)
+{
+	if (!a->running.title)
+		return;
+	a->running.ended_ms = clock_wall(a->spec.env.clock);
+	end_step(a, "unknown", xstrdup(""));
+}
+
+/* If the event says that the job's timer has undone it, take that as its failure. */
+static void read_expiry(struct apply *a, const char *event)
+{
+	struct progress *p = &a->progress[a->at];
+	const char *why = str_eq(event, "expired")    ? "no new login confirmed it in time"
+			  : str_eq(event, "rebooted") ? "the host restarted before it was confirmed"
+			  : str_eq(event, "stopped")  ? "it was cut short in the middle of a step"
+						      : NULL;
+
+	if (!why)
+		return;
+	events_abandon_step(a);
+	events_report_timer(a, "ok", xasprintf("rolls back by itself: %s", why), "");
+	if (!p->failure)
+		p->failure = xasprintf(
+			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
+}
+
+static void read_event(struct apply *a, const char *line, const char *base64)
+{
+	const struct event_kind *kind = NULL;
+	const struct job *job = &job_now(a)->job;
+	CLEANUP(strs_finish) struct strs w = {0};
+	long long step, status = 0, ms = 0;
+
+	read_expiry(a, line);
+	strs_split(&w, line, ' ');
+	for (size_t i = 0; w.n > 1 && i < sizeof event_kinds / sizeof *event_kinds; i++)
+		if (str_eq(w.v[0], event_kinds[i].name))
+			kind = &event_kinds[i];
+	if (!kind || !str_int(w.v[1], 1, (long long)job->step_count, &step) ||
+		(w.n > 3 && !(str_int(w.v[2], 0, 255, &status) &&
+				    str_int(w.v[3], 0, INT32_MAX, &ms))) ||
+		(kind->quiet && !status && !*base64))
+		return;
+	if (!str_eq(kind->name, "apply"))
+		events_abandon_step(a);
+	if (!a->running.title)
+		begin_step(a, kind, &job->steps[step - 1]);
+	if (str_eq(kind->name, "begin")) {
+		a->spec.on_step(a->spec.arg, &a->running);
+		return;
+	}
+	a->running.ended_ms = a->running.started_ms + ms;
+	end_step(a, status ? "failed" : "ok", output_text(a, base64));
+}
+
+const char *events_read(struct apply *a, const struct strs *lines)
+{
+	long long seen = events_seen(a);
+	const char *last = "";
+	char count[24];
+
+	for (size_t i = 0; i < lines->n; i++) {
+		const char *line = lines->v[i], *next = i + 1 < lines->n ? lines->v[i + 1] : "";
+
+		if (str_starts(line, "event ") && seen++ < EVENTS_MAX)
+			read_event(a, line + strlen("event "),
+				str_starts(next, "output ") ? next + strlen("output ") : "");
+		last = *line ? line : last;
+	}
+	snprintf(count, sizeof count, "%lld", seen);
+	strmap_set(a->spec.events, job_now(a)->job.name, count);
+	return last;
+}
