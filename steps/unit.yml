@@ -16,7 +16,7 @@ shared: |
   table_in() { sed -n "\|^$2 {|,/^}/p" "$dir/$1"; } # FILE TABLE
   # Loading the old nftables.conf does not remove new rules, unless it begins with a flush. So put
   # back each table that the step has changed. Other programs may have made the rest.
-  restore_tables() {
+  put_tables_back() {
     list_rules now
     sed -n 's/^\(table .*\) {.*/\1/p' "$dir/rules" "$dir/new-rules" | sort -u | while read -r table; do
       before=$(table_in rules "$table") after=$(table_in new-rules "$table") now=$(table_in now "$table")
@@ -119,5 +119,5 @@ settle: |
   [ ! -e "$dir/rules" ] || [ -e "$dir/new-rules" ] || list_rules new-rules
   status=0
   run_again || status=$?
-  [ ! -e "$dir/rules" ] || restore_tables
+  [ ! -e "$dir/rules" ] || put_tables_back
   return $status

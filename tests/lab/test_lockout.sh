@@ -51,6 +51,7 @@ start web1 "{file: /etc/nftables.conf, host: web1, content: \"table inet filter 
 until_true 30 "the job is applied" job_has applied
 on web1 nft add table inet theirs
 ends rolled-back 'no new login confirmed it in time'
+lacks "$said" 'verify +ok' "the verification"
 holds "$said" 'if it goes silent, wait' "the warning"
 on web1 nft delete table inet theirs || fail "another program's table is gone"
 same "$(on web1 nft list ruleset)" "$rules" "the rules"

@@ -7,7 +7,6 @@
 . "$lab_dir/screen.sh"
 
 propose_steps() { id=$(as_user luna propose "{title: A change, reason: The site needs it., steps: [$1]}"); }
-make_folder() { propose_steps "{command: [/usr/bin/mkdir, /srv/$1], host: web1}"; } # NAME
 permits_logged() { on web1 sh -c 'journalctl --sync; journalctl -t sudo -o cat' | grep -Ec 'max : .*opsdeck-host permit [0-9a-f]{64}'; }
 made_with_permit() # NAME COUNT
 {
@@ -27,7 +26,7 @@ all_hosts=(bastion web1) checks=(sudoers)
 estate_make
 
 say "without the words, or without a login, the proposal keeps waiting"
-make_folder one
+propose_steps "{command: [/usr/bin/mkdir, /srv/one], host: web1}"
 review "$id"
 holds "$view" '^ *boundary +OUTSIDE' "the review"
 refused 3 "the host's name alone" approve_reviewed "$id" web1
@@ -41,14 +40,14 @@ made_with_permit one 1
 
 say "a password is asked for only on a terminal, and goes only to a host that max knows"
 on web1 sh -ec 'echo max:secret | chpasswd; echo "max ALL=(ALL) ALL" >/etc/sudoers.d/max'
-make_folder two
+propose_steps "{command: [/usr/bin/mkdir, /srv/two], host: web1}, {file: /etc/hosts.allow, host: web1, content: ''}"
 review "$id"
 keeps_waiting "no terminal" 'password'
 as max rm /home/max/.ssh/known_hosts
 keeps_waiting "a key that only the server knows" 'not in your known_hosts'
 give_max_his_key
 
-say "in the cockpit"
+say "in the cockpit; the second login, which hosts.allow calls for, needs no second password"
 screen_open max max
 screen_wait "$id" 60
 screen_wait 'operator' 60
@@ -59,6 +58,7 @@ screen_wait 'sudo password' 60
 type_text secret
 keys Enter
 screen_wait 'committed as' 60
+screen_wait "approver's new login" 10
 screen_close
 made_with_permit two 2
 on web1 sh -c 'echo "max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max'

@@ -100,18 +100,19 @@ static void add_run(struct text *t, const struct step_run *r)
 	text_addf(t, state_role(st), " %s ",
 		st == FINDING_DRIFT ? "▸" : finding_state_sign(st, false));
 	text_addf(t, AS_DIM, "%-9s", r->phase ? r->phase : "");
-	t->indent = 10;
+	t->indent = 12;
 	text_words(t, AS_TEXT, r->host ? r->host : "the ops repo");
 	text_words(t, AS_TEXT, ": ");
 	text_words(t, AS_TEXT, r->title ? r->title : "");
-	text_addf(t, AS_DIM, "  %s %s", r->state ? r->state : "", took);
+	if (!str_eq(r->phase, "timer"))
+		text_addf(t, AS_DIM, "  %s %s", r->state ? r->state : "", took);
 	if (st == FINDING_CRIT && r->exit_status)
 		text_addf(t, AS_CRIT, "  exit %d", r->exit_status);
 	text_break(t);
 	t->indent = 0;
 	if (str_empty(r->output))
 		return;
-	t->indent = 10;
+	t->indent = 12;
 	doctext_plain(t, r->output, strlen(r->output));
 	t->indent = 0;
 }
@@ -239,7 +240,8 @@ static void status(struct app *a, void *state, struct buf *out)
 	if (p->waiting)
 		buf_adds(out, "running; you can leave this review, but do not quit");
 	else if (s && s->commit)
-		buf_addf(out, "committed as %.7s; press ⏎ to open it", s->commit);
+		buf_addf(out, "%s as %.7s; press ⏎ to open it",
+			s->state == PROPOSAL_COMMITTED ? "committed" : "recorded", s->commit);
 	else if (s && (s->state == PROPOSAL_HELD || s->state == PROPOSAL_INTERRUPTED))
 		buf_adds(out, "check the host, then press C to resolve this with a reason");
 	else if (s && s->unrecorded)

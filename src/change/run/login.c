@@ -34,11 +34,16 @@ struct login_run {
 /* The runner's greeting shows that sudo works too. */
 static void ask(struct login_run *l, bool new_login, transport_done_fn *fn)
 {
+	CLEANUP_FREE char *text =
+		l->identity == IDENTITY_APPLY && l->spec.nonce
+			? xasprintf("intact %s-%s 0\n", l->spec.env.plan->id, l->spec.nonce)
+			: xstrdup("hello\n");
+
 	runner_send(&l->spec.env,
 		&(struct runner_request){.host = l->spec.host,
 			.identity = l->identity,
 			.before = script,
-			.text = "hello\n",
+			.text = text,
 			.finishes = true,
 			.new_login = new_login,
 			.wait_ms = CONFIRM_KEY_MS},

@@ -30,6 +30,7 @@ struct login_spec {
 	struct server_core *core;
 	struct apply_env env;
 	const struct host *host;
+	const char *nonce;  /* of the jobs that must not have been undone; NULL after a rollback */
 	bool may_reboot;    /* if it does, wait until it is back or the estate is frozen */
 	int64_t applied_ms; /* monotonic: a reboot counts if it came after this time */
 	/* Called once, from the loop. `failed` (borrowed) is NULL on success. */

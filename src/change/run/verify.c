@@ -137,6 +137,7 @@ static bool start_next_login(struct verify_run *v)
 	login_start(&(struct login_spec){.core = spec->core,
 		.env = spec->env,
 		.host = h,
+		.nonce = spec->after_rollback ? NULL : spec->change->row.decision.nonce,
 		.may_reboot = may_reboot,
 		.applied_ms = spec->applied_ms,
 		.on_end = on_login,

@@ -779,6 +779,15 @@ undo() {
 	detach
 }
 
+# Refuse if a job of the change $id was undone. A login then says nothing about that change.
+intact() {
+	set +f
+	for verdict in "$job"-*/verdict; do
+		[ "$(readlink "$verdict")" != undo ] ||
+			refuse "it works only because the host has rolled the change back"
+	done
+}
+
 # report SEEN: wait until the job is at rest, but not for long. Then print the events after the
 # first SEEN, each with its output, and whether a worker runs.
 report() {
@@ -824,6 +833,10 @@ serve() {
 	case "$1 $request" in
 	'apply start') start "$hash" ;;
 	'apply status') ;;
+	'apply intact')
+		intact
+		return
+		;;
 	'apply renew')
 		true >"$job/renewed"
 		return
