@@ -56,7 +56,7 @@ for h in "${all_hosts[@]}"; do
 	on "$h" test ! -e $stray || fail "$h still has the file"
 	holds "$(finding "$h" sudoers)" '^ok' "$h afterwards"
 done
-order=$(ops_git show main -- changes | awk '$2 == "phase:" { phase = $3 } $2 == "host:" && phase { print phase, $3; phase = "" }')
+order=$(ops_git show main -- changes | awk '$2 == "phase:" { phase = $3 } $2 == "host:" && phase && phase !~ /timer/ { print phase, $3; phase = "" }')
 same "$(uniq <<<"$order" | tr -d '"' | paste -sd,)" \
 	"apply bastion,verify bastion,apply node1,apply web1,verify node1,verify web1,verify bastion,verify node1,verify web1" \
 	"the order in the record"

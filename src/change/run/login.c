@@ -107,7 +107,7 @@ static void on_attempt(void *arg, struct transport_result *r)
 	struct login_run *l = arg;
 	struct err e = {0};
 	const char *why = obstacle(l, r, &e);
-	bool refused = !r->ended && r->error.code == ERR_REFUSED;
+	bool refused = r->ended ? e.code == ERR_MISSING : r->error.code == ERR_REFUSED;
 	int64_t waited = clock_mono(l->spec.env.clock) - l->began_ms;
 	bool retry;
 
@@ -123,7 +123,7 @@ static void on_attempt(void *arg, struct transport_result *r)
 	notice_reboot(l, r);
 	/* Repeated refusals would get us banned, but pam_nologin refuses all during a reboot. */
 	retry = l->rebooting ? waited < REBOOT_MS : waited < WITHIN_MS && !refused && !r->ended;
-	if (retry)
+	if (retry && e.code != ERR_INPUT) /* the runner's own refusal is final */
 		loop_timer_add(l->spec.env.loop, refused ? REFUSED_PAUSE_MS : PAUSE_MS, attempt, l);
 	else
 		finish(l, xasprintf("as %s: %s", l->spec.host->user[l->identity], why));
