@@ -29,6 +29,7 @@ sweep
 on web1 sh -c 'cat /dev/zero >/var/lib/opsdeck-host/filler' 2>/dev/null || true
 on web1 test -s /var/lib/opsdeck-sudo/refused.opsdeck-read || fail "sudo has not refused the sweep"
 ends rolled-back 'out of reach'
+! job_has 'end held' || fail "the full disk has stopped the rollback"
 job_has expired || fail "the timer did not run out"
 is_watched sudoers
 on web1 sh -ec 'cd /var/lib; rm opsdeck-host/filler; cp -a opsdeck-host moved; umount -l opsdeck-host; mv -T moved opsdeck-host'
@@ -50,11 +51,12 @@ start web1 "{file: /etc/nftables.conf, host: web1, content: \"table inet filter 
 	{unit: nftables.service, do: reload, host: web1}"
 until_true 30 "the job is applied" job_has applied
 on web1 nft add table inet theirs
+until_true 40 "the job is undone" job_has 'end undone'
+on web1 nft delete table inet theirs || fail "another program's table is gone"
+same "$(on web1 nft list ruleset)" "$rules" "the rules"
 ends rolled-back 'no new login confirmed it in time'
 lacks "$said" 'verify +ok' "the verification"
 holds "$said" 'if it goes silent, wait' "the warning"
-on web1 nft delete table inet theirs || fail "another program's table is gone"
-same "$(on web1 nft list ruleset)" "$rules" "the rules"
 is_watched nftables
 
 say "sshd, and the server is gone for good"
