@@ -81,8 +81,8 @@ static void next_job(void *arg);
 /* Takes `why`. */
 static void end_job(struct apply *a, enum apply_end end, char *why)
 {
-	if (end == APPLY_INTERRUPTED ||
-		!a->stopped) /* a step that we stopped waiting for will end */
+	/* After a stop, a step may still be running, and the undo will hear how it ends. */
+	if (end == APPLY_INTERRUPTED || !a->stopped)
 		events_abandon_step(a);
 	if (a->phase != APPLY_START)
 		lease_end(TAKE(a->progress[a->at].lease));
@@ -194,7 +194,7 @@ static void on_failure(struct apply *a, const struct transport_result *r, const 
 		(refused || e->code == ERR_TIMEOUT || a->failures > 1)) {
 		a->warned = true;
 		events_report_timer(a, "unknown",
-			xstrdup("out of reach; waiting for it to roll back by itself"), e->msg);
+			xstrdup("out of reach; if that lasts, it rolls back by itself"), e->msg);
 	}
 	send_later(a, starting ? "status" : a->request, refused ? refused_pause_ms(a) : RETRY_MS);
 }
