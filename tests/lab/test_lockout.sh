@@ -51,12 +51,13 @@ start web1 "{file: /etc/nftables.conf, host: web1, content: \"table inet filter 
 	{unit: nftables.service, do: reload, host: web1}"
 until_true 30 "the job is applied" job_has applied
 on web1 nft add table inet theirs
+until_true 10 "the warning" grep 'if it goes silent, wait' "$tmp/said"
+! job_has 'end undone' || fail "the warning has come too late"
 until_true 40 "the job is undone" job_has 'end undone'
 on web1 nft delete table inet theirs || fail "another program's table is gone"
 same "$(on web1 nft list ruleset)" "$rules" "the rules"
 ends rolled-back 'no new login confirmed it in time'
 lacks "$said" 'verify +ok' "the verification"
-holds "$said" 'if it goes silent, wait' "the warning"
 is_watched nftables
 
 say "sshd, and the server is gone for good"

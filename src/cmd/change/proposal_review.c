@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -47,6 +48,7 @@ static void progress(void *arg, const struct doc *p)
 		out_printf("  %.*s\n", n, output);
 		output += n + (output[n] == '\n');
 	}
+	fflush(stdout);
 }
 
 static int print_result(const struct review_cmd *r, const struct doc *result, struct err *e)
