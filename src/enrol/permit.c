@@ -11,6 +11,7 @@
 #include "codec/doc.h"
 #include "codec/load.h"
 #include "console/console.h"
+#include "console/out.h"
 #include "enrol/own_ssh.h"
 #include "enrol/own_sudo.h"
 #include "estate/fleet/fleet.h"
@@ -201,6 +202,10 @@ static void log_in_again(struct permit_session *s, struct doc *args, const struc
 	struct err e = {0};
 	int rc = own_ssh_new(&ssh, NULL, &e);
 
+	/* Where a key is no longer accepted, ssh may ask for a password. */
+	if (console_is_terminal())
+		out_note("making sure that you can still log in; if you cannot, press Ctrl-C to "
+			 "roll back");
 	s->sudo.forget_tickets = true;
 	for (size_t i = 0; !rc && i < doc_len(hosts); i++) {
 		const char *host = doc_str(doc_at(hosts, i));

@@ -60,8 +60,8 @@ int app_permit(struct app *a, struct permit_session **session, enum request *req
 		return err_set(e, ERR_REFUSED, "this cockpit cannot leave permits");
 	if (real) {
 		a->term->ops->suspend(a->term);
-		puts(doc_get(answer, "permit") ? "Leaving permits with your own login ..."
-					       : "Making sure that you can still log in ...");
+		if (doc_get(answer, "permit"))
+			puts("Leaving permits with your own login ...");
 		fflush(stdout);
 	}
 	rc = a->spec->permit_answer(session, request, args, answer, e);
