@@ -182,7 +182,7 @@ shared: |
     esac
   }
 
-# Unless a line of the boundary names the file, say no more than any account can find out.
+# A file that the boundary does not name is read with the rights of an ordinary account.
 state: |
   case $object in
   /proc/* | /sys/* | /dev/*) refuse_other ;;
