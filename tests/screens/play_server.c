@@ -30,7 +30,7 @@ struct play {
 	int fd;
 	int64_t now_ms;
 	bool tampered;
-	bool sweeps; /* begin a sweep when asked, and never end it */
+	bool sweeps; /* begin a sweep when asked, and neither end nor answer it */
 };
 
 static void must(int rc, const struct err *e)
@@ -229,8 +229,6 @@ static int answer(
 		*out = parsed(
 			"{\"parts\": [{\"command\": \"journalctl -n 200\", \"omitted\": 198, "
 			"\"lines\": [\"jellyfin: starting\", \"jellyfin: out of memory\"]}]}");
-	else if (str_eq(name, "sweep") && p->sweeps)
-		return store_sweep_start(p->store, 31, e);
 	else if (str_eq(name, "patch"))
 		*out = patch();
 	else if (str_eq(name, "review-adopt"))
@@ -254,11 +252,15 @@ static void handle(struct play *p, const char *line, size_t n)
 	struct doc *d = NULL, *result = NULL;
 	struct buf out = {0};
 	struct err e = {0};
+	const char *name;
 	int64_t id;
 
 	must(json_read(&d, line, n, "request", &e), &e);
 	id = doc_get_int(d, "id", 0);
-	if (answer(p, doc_get_str(d, "request", ""), doc_get(d, "args"), &result, &e) < 0)
+	name = doc_get_str(d, "request", "");
+	if (p->sweeps && str_eq(name, "sweep"))
+		must(store_sweep_start(p->store, 31, &e), &e);
+	else if (answer(p, name, doc_get(d, "args"), &result, &e) < 0)
 		wire_put_error(&out, id, &e);
 	else
 		wire_put_answer(&out, id, result);
