@@ -19,6 +19,7 @@
 #define STARTED "<opsdeck:started>"
 #define DEADLINE_MS 120000 /* for an answer to what we sent */
 #define OUTPUT_MAX ((size_t)1 << 20)
+#define ARGUMENT_MAX ((size_t)32 << 10) /* Linux allows 128 KiB */
 
 struct dialogue {
 	struct own_sudo *shared;
@@ -27,6 +28,8 @@ struct dialogue {
 	int64_t end_ms;
 	struct buf output; /* since the last prompt */
 	int prompts;
+	char *script; /* one that is too long for an argument: it is sent once the shell has started
+		       */
 };
 
 static bool is_ready(const struct dialogue *d, int fd, short events)
@@ -81,6 +84,12 @@ static int converse(struct dialogue *d, bool as_root, struct err *e)
 		if (n <= 0)
 			return 0;
 		buf_add(&d->output, chunk, (size_t)n);
+		if (d->script && strstr(buf_str(&d->output), STARTED)) {
+			send_text(d, d->script);
+			free(TAKE(d->script));
+			close(d->to);
+			d->to = -1;
+		}
 		in_sudo = as_root && !strstr(buf_str(&d->output), STARTED);
 		if (in_sudo && strstr(buf_str(&d->output), PROMPT) && answer_prompt(d, e))
 			return -1;
@@ -89,9 +98,12 @@ static int converse(struct dialogue *d, bool as_root, struct err *e)
 	return err_prefix(e, "it did not finish");
 }
 
+/* With `script` NULL, the shell reads it from its input. */
 static void write_call(struct buf *out, const struct own_sudo *s, const char *script, bool as_root)
 {
-	CLEANUP_FREE char *inner = xasprintf("exec </dev/null; echo '" STARTED "'\n%s", script);
+	CLEANUP_FREE char *inner =
+		script ? xasprintf("exec </dev/null; echo '" STARTED "'\n%s", script)
+		       : xstrdup("echo '" STARTED "'; eval \"$(cat)\" </dev/null");
 
 	buf_adds(out, "exec ");
 	if (as_root)
@@ -120,21 +132,26 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	struct dialogue d = {.shared = s, .name = name, .output.max = OUTPUT_MAX};
 	CLEANUP(buf_finish) struct buf call = {0}, input = {0};
 	CLEANUP(strs_finish) struct strs argv = {0};
+	bool is_long = strlen(script) > ARGUMENT_MAX;
 	int rc, status = -1;
 	pid_t pid;
 
 	if (m ? str_eq(m->at.user, "root") : !geteuid())
 		as_root = false;
-	write_call(&call, s, script, as_root);
+	write_call(&call, s, is_long ? NULL : script, as_root);
 	/* Keep what the host and ssh print on stderr away from the terminal. */
 	strs_split(&argv, "/bin/sh\n-c\nexec \"$@\" 2>&1\nsh", '\n');
 	own_ssh_command(&argv, &input, m, OWN_SSH_BATCH, buf_str(&call));
 	if (child_pipe(&pid, &d.to, &d.from, (const char *const *)argv.v,
 		    (const char *const *)environ, e))
 		return -1;
+	/* In braces, so that nothing runs if it is cut short. */
+	d.script = is_long ? xasprintf("{\n%s\n}\n", script) : NULL;
 	send_text(&d, buf_str(&input));
 	rc = converse(&d, as_root, e);
-	close(d.to);
+	free(d.script);
+	if (d.to >= 0)
+		close(d.to);
 	close(d.from);
 	if (rc)
 		kill(pid, SIGKILL);
