@@ -123,6 +123,11 @@ The worst state wins, and the summary joins the texts.
 	a jq expression. With the kind tree, *from* names a command, and *root* is the
 	folder that it reads.
 
+	With lines, *follows* says which of them may follow a change by themselves. It
+	maps a shell pattern for "KIND VERB OBJECT" to a pattern as for announce in
+	*opsdeck-proposal*(5), in which {name} is the object without its folder. With a \* in it, it
+	takes only lines that had not drifted before the change.
+
 *valid_until*
 	jq: the epoch seconds after which the same output must be judged again.
 
@@ -241,9 +246,13 @@ nagios
 	and its performance data become metrics.
 
 tar
-	A list of {path, type, mode, uid, gid, link, size, sha256, text}. One of the host's
-	secret_files has secret: true; keep its text out of the facts. If *yaml* is
+	A list of {path, type, mode, uid, gid, link, size, sha256, text}. A private
+	file has secret: true; keep its text out of the facts. If *yaml* is
 	true, the .yml files are also read into "value".
+
+watch
+	The host's watched files, for a baseline of the kind tree: {files, blind}, their
+	number, and {path, why} for what cannot be watched. Such a command has no *argv*.
 
 http
 	For curl -sS -w "\\n%{json}" URL: {code, seconds, ip, type, size, verify, starts,

@@ -25,11 +25,12 @@ hosts:
     tags: [linux]
     labels: [lab]
     without: [restarts]
+    watch: [/etc/nginx, /srv/wiki/compose.yaml]
     secret_files: [/etc/restic/password]
   web2: {address: 192.0.2.12, jump: web1, tags: [linux]}
   myhost:
     transport: local
-    tags: [linux, scratch]
+    tags: [linux]
     scratch_dir: /home/max/scratch
 ```
 
@@ -43,6 +44,10 @@ hosts:
 
 *groups*
 	A map from a group's name to a list of hosts.
+
+*watch*
+	A map from a group's name, or "all", to paths that are watched on its hosts,
+	besides those of each host's own *watch*.
 
 *identities*
 	The defaults of *read*, *apply* and *personal* for all hosts.
@@ -136,13 +141,20 @@ hosts:
 
 The file _boundary/HOST_ says what opsdeck may change; see *opsdeck-runner*(7).
 
+*watch*
+	A list of files and folders for the check "files" to compare with the reference.
+	\* stands for any part of one name. A path need not exist, and must not lead
+	through a symbolic link. Folders are watched with all that is in them on the same
+	file system, up to 1000 entries. ACLs and file capabilities are not compared. For a folder that not every account may enter,
+	the boundary needs a *hash* or *read* line. The first enrolment offers the
+	configuration of the programs that it finds, and all _authorized_keys_.
+
 *secret_files*
-	A list of the paths of files whose content is never shown.
+	A list of the paths of files that are always private; see *opsdeck-repo*(5).
 
 *scratch_dir*
-	With transport local: a folder to try changes in. For a server under your own
-	account, it is inside the boundary. The tag scratch selects the check "files",
-	which watches this folder.
+	With transport local: a folder to try changes in. It is watched, and for a server
+	under your own account, it is inside the boundary.
 
 After you change the checks of a host, run *opsdeck host enrol* to renew its
 sudoers file.

@@ -37,7 +37,7 @@ server as well.
 *read*, *grep*
 	The accepted references, runbooks, notes, _check.yml_ files, _AGENTS.md_,
 	_README.md_ and opsdeck's settings in the ops repo. Secrets are replaced, and the
-	references of secret files are refused. *grep* takes a literal text.
+	references of private files are only tokens. *grep* takes a literal text.
 
 *boundary*
 	The steps that need no permit on a host, and the policy's verdict on each.

@@ -14,8 +14,7 @@ A proposal may ask for any change. What is outside a host's boundary also needs 
 permit from the approver's own login; see *opsdeck-runner*(7).
 
 Everybody who may connect to the server can read a proposal, so one that contains
-a secret is refused. If a harmless line is refused, add the word opsdeck-allow to
-it.
+a secret is refused. See SECRETS.
 
 # EXAMPLE
 
@@ -59,32 +58,96 @@ verify:
 
 # STEPS
 
-A step begins with its kind and names a *host*, or a list of *hosts*. *do* says what
-to do, and *timeout* how long that may take, at most 1h. To add a kind, see
-*opsdeck-step*(5).
+A step begins with its kind and names a *host*, or a list of *hosts*. That list may
+name groups, and "all". *do* says what to do, and *timeout* how long that may take, at
+most 1h. To add a kind, see *opsdeck-step*(5).
 
 @KINDS@
 
-The data of a file is in *content* or *content_base64*, or *from_reference* names a
-file of the ops repo. *secret*: true is for one of the host's secret_files. Only its
-size is then shown and committed, and the plan's hash does not help to guess the
-content.
-
 A step with the key *reference* has no host. It writes this file of the ops repo, with
-*content* or *content_base64*, or removes it, with *do*: remove. A proposal cannot
-copy, replace or remove the reference of a secret file. An agent cannot replace a file
-that it may not read.
+*content* or *content_base64*, or removes it, with *do*: remove. An agent cannot
+replace a file that it may not read.
+
+# FILES
+
+The new text of a file is in *content* or *content_base64*, or *from_reference* names a
+file of the ops repo. To change a part of it, give *edit* instead:
+
+```
+# proposal.yml
+title: Move MariaDB to 10.11
+reason: 10.6 gets no more fixes.
+steps:
+  - file: /home/max/scratch/compose.yaml
+    host: myhost
+    edit: [{old: "mariadb:10.6", new: "mariadb:10.11"}]
+```
+
+Each *old* must occur exactly once, and is replaced by *new*. Without *old*, the text is
+added at the end. The server reads the file on each host when the proposal is made, and
+notes in *edited* which content it found. If the file changes after that, propose the
+edit again. Only an open file can be edited; see *opsdeck-repo*(5).
+
+# REFERENCES
+
+References follow a change in the same commit, so that it is not drift.
+
+- The reference of a file becomes what was written. A file that no check compared is
+  watched from then on. If the file had drifted and the change keeps that, the review
+  says so.
+- Lines that the steps explain follow by themselves: the settings of sshd, cron jobs and
+  sudo rights after a change of their files, a service or timer that a step names, and
+  the units that are named after an installed or removed package. A line that had drifted
+  before stays drift, unless a step names its unit. The approver is told which lines have
+  followed, since somebody else could have changed one at the same moment.
+- Any other line, such as a new port, follows only if the proposal announces it; see
+  VERIFICATION.
+
+# SECRETS
+
+An open file is shown with tokens like [secret-3fa85f64c1d2] in place of its secrets.
+Leave them as they are in an edit or a new content: the host puts the secrets back. A
+token must stay where it is recognised as a secret.
+
+A new secret has a name, and its value stays on the host. This moves a password from a
+compose file into an env file, where only root can read it:
+
+```
+# proposal.yml
+title: Take the password out of the compose file
+reason: Every account can read it there.
+steps:
+  - {secret: db, do: take, from: /srv/wiki/compose.yaml, variable: DB_PASSWORD, host: web1}
+  - {file: /srv/wiki/.env, do: set, host: web1, content: "DB_PASSWORD=[secret:db]"}
+```
+
+An edit of the compose file would follow. The value is written as it is, so put quotes
+around the name where the file needs them. To rotate a secret, use *do*: rotate, write
+each file that has it again, and restart what reads them. A database needs a command
+too, which can read the new value from _/var/lib/opsdeck-host/secrets/NAME_.
+
+A generated secret is known to one host only. For one that several hosts share, or that
+you have already, use *do*: fetch. When you approve, your client runs the command that
+_~/.config/opsdeck/secrets.yml_ has for the name, such as "db: [pass, show, wiki/db]".
+The server passes its output on, and does not store it.
+
+A file that gets a named secret is private. A step with a secret needs a typed approval.
+
+If a file's content is refused although it has no secret, add *harmless*: true to its
+step. Everybody can then read that text in the review.
 
 # SHORT PROPOSALS
 
 The server fills in the rest of these. Except for *revert*, each takes *title*,
 *reason*, *runbook* and *expires*, and can also be a step of a full proposal. A
-file that cannot be taken because of its secrets is skipped, and named in the
+file that cannot be restored because of its secrets is skipped, and named in the
 reason.
 
 *restore*
 	Restore the files that this check compares, on *host* or *hosts*. Each file that
 	differed at the last sweep gets the content, owner and mode of the reference.
+	A private file, and one that has lost a secret, comes from the copy on its host.
+	A file that could lock you out comes with its reload; other services are not reloaded.
 	Files that the reference does not have are removed. The check verifies the
 	change.
 
@@ -95,7 +158,8 @@ reason.
 
 *adopt*
 	Make the host's present state the reference of this check; with *path*, only
-	that of one file. The server reads the host when the proposal is made.
+	that of one file. The server reads the host when the proposal is made. A private
+	file stays private.
 
 	```
 	# proposal.yml
@@ -129,8 +193,8 @@ reason.
 	files. Commands and package upgrades are not reverted, and the review of a
 	change says so beforehand.
 
-	An old file cannot be restored if it held a secret, was larger than 512 KiB, or
-	could not be read. The host keeps a copy of it for 30 days.
+	A file with secrets comes from the copy on its host. An old file cannot be
+	restored if it was larger than 1 MiB, or if the review was not bound to it.
 
 # VERIFICATION
 
@@ -159,9 +223,14 @@ Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
 	break; at most 30m each. It is repeated every two seconds. Each check has
 	defaults, which the review shows.
 
-Drift is not ok. To change a setting that a check such as sshd compares with its
-reference, add a *reference* step with the whole new reference. If the proposal
-verifies that check, the review warns when this step is missing.
+*announce*
+	With a *check* whose reference is lines: the change adds or removes lines with
+	these words, such as "9100" for ports. They become part of the reference. Give a
+	text or a list; \* stands for any text, and + or - in front allows only new or only
+	lost lines. The entry is ok once each fits such a line, or one that the reference
+	has already. Whatever else differs stays drift, and does not fail the entry.
+
+Drift is not ok for any other entry.
 
 A change that fails is rolled back; see JOBS and LOCK-OUTS in *opsdeck-runner*(7).
 

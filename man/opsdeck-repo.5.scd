@@ -92,8 +92,18 @@ shell pattern for entries that may or may not exist.
 ## Tree
 
 The reference is a folder with the files themselves, and a _MANIFEST_ with the
-mode, owner, type and link target of each. Exceptions are in
-_refs/HOST/CHECK.except.yml_, where the first match counts:
+mode, owner, type and link target of each. For the check "files", _files.watch_ beside
+it lists the files that are watched because a change wrote them, or because you adopted
+them by name.
+
+An *open* file is there with its text, and tokens for its secrets. Of a *private* file,
+there is only one token, and the MANIFEST names the copy that its host keeps. A file is
+open if every account on its host can read it, and nothing in it looks like a credential.
+You release another file by adopting it: a new one if its own mode lets everybody read it,
+and otherwise with *opsdeck drift adopt --path*. Env files and a host's secret_files are
+always private.
+
+Exceptions are in _refs/HOST/CHECK.except.yml_, where the first match counts:
 
 ```
 # refs/myhost/files.except.yml

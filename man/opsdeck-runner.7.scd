@@ -33,10 +33,15 @@ may package upgrade *
 *may* _KIND VERB OBJECT_ [_NAME_=_VALUE_...]
 	Such a step needs no permit. It still needs an approval. A step may set only
 	the params that the line names, so the third line above does not allow a step
-	with a mode. For a list of packages, each one needs a line.
+	with a mode, a copy or secrets. For a list of packages, each one needs a line.
 
 *read* _PATH_
-	A review may show this file, even if only root can read it.
+	The server may read this file, even if only root can. Whether its text is shown is
+	another question; see *opsdeck-repo*(5).
+
+*hash* _PATH_
+	The server may watch this file by its name, owner, mode and a keyed hash, even in
+	a folder that is closed to others.
 
 *never* _OBJECT_
 	No other line applies to this path, unit or package. Such a package is changed
@@ -50,9 +55,9 @@ validate* warns of the lines that it knows to be as good as root, such as one fo
 _/etc/cron.d_.
 
 Without a *read* line, the runner tells only what every account on the host can find
-out. Other files can still be replaced, but the review cannot show their present
-text. If no *may* line names such a file either, the approval is not bound to its
-content, and the review says NOT SHOWN AND NOT BOUND.
+out, and a keyed hash. Other files can still be replaced, but the review cannot show their
+present text. If such a file is in a closed folder, no line names it, and no change has
+written it, the approval is not bound to its content: the review says NOT SHOWN AND NOT BOUND.
 
 To add a line, propose it. This changes the ops repo and the host's copy together,
 with a permit, and can be a step of a larger proposal:
@@ -157,6 +162,14 @@ _/var/lib/opsdeck-host/jobs/JOB_
 	The _log_ of a job, and a folder for each step with its output. For a file step,
 	_old_ is the file that was replaced. After 30 days, only the log is kept. Once the
 	jobs take 256 MiB, new ones need a permit.
+
+_/var/lib/opsdeck-host/copies_
+	The contents that files had when they were adopted, and before and after each change,
+	up to 1 MiB each. Private files are restored from here. Nothing removes them. They
+	count towards the 256 MiB, and adoptions add none beyond 64 MiB.
+
+_/var/lib/opsdeck-host/secrets_
+	The named secrets, with their earlier values in _.old_.
 
 _/var/lib/opsdeck-host/reserve_
 	4 MiB that the runner gives up when the disk is full, so that a job can mend that.

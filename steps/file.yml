@@ -1,19 +1,25 @@
 about: >-
-  Write or remove a plain file. Its folder must exist, and its path must not lead through a symbolic
-  link. The file keeps its ACL. Some files are tested after they are written: those of sshd, sudo,
+  Write or remove a plain file. set is for a private file of NAME=VALUE lines: the content has only
+  the lines to add or replace, and a NAME alone to remove one. The file's folder must exist, and its path must not lead through a symbolic
+  link. The file keeps its ACL. One that is mounted into a container is overwritten in place, so that
+  the container sees the change. Some files are tested after they are written: those of sshd, sudo,
   nginx, nftables and Docker Compose.
 object: {name: PATH, pattern: '/.+', help: an absolute path}
-verbs: [write, remove]
+verbs: [write, remove, set]
 default: write
 params:
   owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; unchanged by default, root for a new file'}
   group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; unchanged by default, root for a new file'}
-  mode: {pattern: '0[0-7]{3}', help: 'like "0644", in quotes; unchanged by default, 0644 for a new file'}
+  mode: {pattern: '0[0-7]{3}', help: 'like "0644", in quotes; unchanged by default, 0644 for a new file, or 0600 with set or secrets'}
+  copy: {pattern: '[0-9a-f]{16}', help: 'in place of a content, the id of an earlier one that the host has kept, in quotes'}
+  secrets: {pattern: '[a-z][a-z0-9_,-]*', help: 'the names in [secret:NAME]; the server adds them'}
 
 shared: |
   parent=${object%/*}
   parent=${parent:-/}
   name=./${object##*/}
+  new_mode=0644
+  [ "$verb" != set ] && [ -z "$p_secrets" ] || new_mode=0600
   stage=.opsdeck-$(printf %s "${dir%/*}" | sum | cut -c 1-12)
 
   # Whoever may write in a folder of the path can put a link there at any moment. So enter or open
@@ -57,7 +63,7 @@ shared: |
       above=${above%/*}
     done
     [ -n "$link" ] || return 0
-    if is_root; then set -- as_nobody; fi
+    if is_root && ! is_clustered; then set -- as_nobody; fi
     real=$("$@" readlink -f "$link" 2>/dev/null) || refuse_link
     refuse_link "$real${object#"$link"}"
   }
@@ -92,8 +98,13 @@ shared: |
     done
     as_nobody test -x "$above" 2>/dev/null
   }
+  # True if the server could watch the file, and so learns nothing new from its hash.
+  is_listed() {
+    is_root && ! is_barred "$object" || return 1
+    as_nobody test -e "$object" 2>/dev/null || listed hash "$object" || grep -qsxF "$object" "$var/written"
+  }
   is_writable() {
-    ! is_barred "$object" && { has_line file write "$object" '' || has_line file remove "$object" ''; }
+    ! is_barred "$object" && { has_line file write "$object" '' || has_line file remove "$object" '' || has_line file set "$object" ''; }
   }
   # name_of passwd|group ID
   name_of() { getent "$1" "$2" 2>/dev/null | cut -d : -f 1 | grep . || echo "$2"; }
@@ -102,12 +113,46 @@ shared: |
   # Somebody else may have given a folder this name, so remove only what put leaves behind.
   remove_stage() {
     (cd -P "$stage" && [ "$(readlink /proc/self/cwd)" = "${parent%/}/$stage" ] && rm -f new) 2>/dev/null || true
-    rmdir "$stage" 2>/dev/null || true
+    rmdir "$stage" 2>/dev/null || ! is_clustered || rm -f "$stage"
   }
 
-  # put SOURCE OWNER MODE: replace the file in one go, from a folder that only we can enter.
+  # True if the open file is mounted somewhere by itself. Such a mount would keep showing the old
+  # file after a rename.
+  is_mounted() {
+    inode=$(stat -Lc %d:%i $held)
+    (set +f && grep -sHF "/${object##*/} " /proc/[0-9]*/mountinfo) |
+      while read -r table _ _ _ target _; do
+        [ "$(stat -Lc %d:%i "${table%/*}/root$(printf %b "$target")" 2>/dev/null)" != "$inode" ] || echo yes
+      done | grep -q yes
+  }
+  # keeps_access OWNER MODE. Whoever has the file open must not see a content that is closed to them.
+  keeps_access() {
+    set -- "$1" "$2" $(stat -Lc '%u %g %U %G %a' $held)
+    case $1 in "$3:$4" | "$5:$6" | "$3:$6" | "$5:$4") ;; *) return 1 ;; esac
+    [ $((0$2)) = $((0$7)) ]
+  }
+  # The cluster file system of Proxmox decides owners and modes itself.
+  is_clustered() { case $object in /etc/pve/*) ;; *) return 1 ;; esac; }
+
+  # put SOURCE OWNER MODE
   put() {
     enter
+    if is_clustered; then
+      cat "$1" >"$stage"
+      mv -T "$stage" "$name"
+    elif ! { exists && hold && is_mounted; }; then
+      replace "$@"
+    elif keeps_access "$2" "$3"; then
+      cat "$1" >$held
+      sync $held
+    else
+      replace "$@"
+      echo "its owner or mode has changed, so what has it mounted sees that only after a restart"
+    fi
+  }
+
+  # Replace the file in one go, from a folder that only we can enter.
+  replace() {
     remove_stage
     mkdir -m 700 "$stage"
     cd -P "$stage"
@@ -127,6 +172,80 @@ shared: |
     sync .
   }
 
+  # Print the data, with the secrets of the old file in place of their tokens, of 21 bytes each.
+  fill() {
+    ! was hidden && ! was unread || refuse "its secrets may not be read"
+    copied=0
+    while read -r at from length; do
+      tail -c +$((copied + 1)) "$dir/data" | head -c $((at - copied))
+      tail -c +$((from + 1)) "$dir/old" | head -c "$length"
+      copied=$((at + 21))
+    done <"$dir/fill"
+    tail -c +$((copied + 1)) "$dir/data"
+  }
+  # Put the named secrets into $dir/new. Their values are never an argument of a program.
+  insert_secrets() {
+    for secret in $(echo "$p_secrets" | tr , ' '); do
+      value=$(cat "$var/secrets/$secret" && echo .) || refuse "this host has no secret $secret"
+      value=${value%.} token="[secret:$secret]"
+      [ "$verb" != set ] || [ "$(printf %s "$value" | wc -l)" = 0 ] || refuse "the secret $secret has several lines"
+      rest=$(cat "$dir/new" && echo .)
+      while [ "${rest#*"$token"}" != "$rest" ]; do
+        printf %s%s "${rest%%"$token"*}" "$value"
+        rest=${rest#*"$token"}
+      done >"$dir/new"
+      printf %s "${rest%.}" >>"$dir/new"
+      grep -qsxF "$object" "$var/secrets/$secret.places" || echo "$object" >>"$var/secrets/$secret.places"
+    done
+  }
+  # Print the old file with the lines of $dir/new in place of those for the same variables.
+  merge_variables() {
+    awk 'function name(s) { sub(/^[ \t]*(export[ \t]+)?/, "", s); sub(/[ \t]*=.*/, "", s); return s }
+      function put(n) { if (!(n in written) && line[n] ~ /=/) print line[n]; written[n] = 1 }
+      FILENAME == ARGV[1] { if ($0 != "") line[order[++count] = name($0)] = $0; next }
+      open != "" { print; if (open == "\\" ? !/\\$/ : index($0, open)) open = ""; next }
+      /^[ \t]*(#|$)/ { print; next }
+      { value = $0; sub(/^[^=]*=[ \t]*/, "", value); quote = substr(value, 1, 1) }
+      /\\$/ { open = "\\" }
+      (quote == "\"" || quote == "\047") && !index(substr(value, 2), quote) { open = quote }
+      !(name($0) in line) { print; next }
+      open != "" { exit 1 }
+      { put(name($0)) }
+      END { for (i = 1; i <= count; i++) put(order[i]) }' "$dir/new" "$1"
+  }
+  set_variables() {
+    ! grep -Evqx '([A-Za-z_][A-Za-z0-9_.-]*(=.*)?)?' "$dir/new" || refuse "each line must be NAME=VALUE or NAME"
+    old=/dev/null
+    [ ! -e "$dir/old" ] || { check_set && old=$dir/old; }
+    merge_variables "$old" >"$dir/merged" || refuse "one of these variables has a value of several lines"
+    mv "$dir/merged" "$dir/new"
+  }
+  check_copy() {
+    [ -f "$var/copies/$p_copy" ] && [ "$(name_content <"$var/copies/$p_copy")" = "$p_copy" ] ||
+      refuse "the host has no copy $p_copy of it"
+  }
+  remember() {
+    [ "$(stat -c %s "$1")" -le 1048576 ] || return 0
+    kept=$(name_content <"$1")
+    keep_copy "$kept" <"$1"
+    sync "$var/copies/$kept" 2>/dev/null || true
+  }
+  # set keeps what nobody has seen, so it must not let anybody else read that.
+  check_set() {
+    case $verb:$p_owner$p_group:${p_mode:-0600} in
+    set::0?00 | write:* | remove:*) ;;
+    *) refuse "set cannot give an existing file another owner or group, or a mode that lets others in" ;;
+    esac
+  }
+  # With -C, the folders are the account's own, and only the file's mode counts.
+  is_open_to_all() {
+    if [ -n "$folder" ]; then
+      case $(stat -c %A "$object" 2>/dev/null) in ???????r*) ;; *) return 1 ;; esac
+    else
+      is_public
+    fi
+  }
+
   # Set $validator to the command that tests this file, or to nothing.
   find_validator() {
     case $object in
@@ -141,7 +260,7 @@ shared: |
     /etc/nftables.conf) validator='nft -c -f /etc/nftables.conf' ;;
     */compose.y*ml | */docker-compose.y*ml)
       validator="docker compose -f $object config -q"
-      [ "$verb" = write ] && docker compose version >/dev/null 2>&1 || validator=
+      [ "$verb" != remove ] && docker compose version >/dev/null 2>&1 || validator=
       ;;
     *) validator= ;;
     esac
@@ -176,7 +295,7 @@ shared: |
       stem=${stem%%.d/*}
       ! names_access "$stem" || show_needs restart "$stem"
       ;;
-    /etc/sudo* | /etc/doas.conf | /etc/pam.* | /etc/security/* | /etc/nsswitch.conf | /etc/ssh/* | /etc/dropbear/* | \
+    /etc/pve/*.fw | /etc/sudo* | /etc/doas.conf | /etc/pam.* | /etc/security/* | /etc/nsswitch.conf | /etc/ssh/* | /etc/dropbear/* | \
       /etc/passwd | /etc/shadow | /etc/group | /etc/shells | /etc/nologin | /etc/hosts.allow | /etc/hosts.deny | \
       */authorized_keys* | */.ssh/*) show_access ;;
     esac
@@ -188,15 +307,22 @@ state: |
   /proc/* | /sys/* | /dev/*) refuse_other ;;
   esac
   if may_read "$object"; then
-    describe_as_root
+    said=$(describe_as_root)
   elif is_public; then
-    describe_as_nobody
-  elif is_writable; then
-    describe_as_root
-    ! exists || echo hidden
+    said=$(describe_as_nobody)
+  elif is_writable || is_listed; then
+    said=$(
+      describe_as_root
+      ! exists || echo hidden
+    )
   else
-    echo unread
+    said=unread
   fi
+  echo "$said"
+  case $said in
+  *hidden) ;;
+  *content*) ! is_sealed "$(echo "$said" | sed -n 's/^content \(.\{16\}\).*/\1/p')" || echo hidden ;;
+  esac
 
 content: |
   if was absent || was hidden || was unread; then
@@ -210,15 +336,39 @@ content: |
 
 show: |
   is_root || [ -w "$parent" ] || need_root
+  ! is_clustered || [ -z "$p_owner$p_group$p_mode" ] || refuse "/etc/pve sets owner and mode itself: leave them out"
+  ! is_open_to_all || echo public
+  for secret in $(echo "$p_secrets" | tr , ' '); do
+    case "$earlier " in
+    *" secret "*) ;;
+    *) [ -e "$var/secrets/$secret" ] || refuse "this host has no secret $secret: add a step before, like {secret: $secret, do: generate}" ;;
+    esac
+  done
+  case ${p_secrets:+secrets}:${p_mode:-$(old mode)} in
+  secrets:???[4-7]) echo 'warn it gets a secret, and its mode lets EVERYBODY read it: give it mode "0600"' ;;
+  esac
+  if [ "$verb" = set ]; then
+    echo "note only these lines change; the rest of the file stays"
+    if may_read "$object" && [ -f "$object" ] && [ "${name%.env*}" != "$name" ]; then
+      hold
+      echo "note it has the variables" $(head -c 1048576 $held | sed -n 's/^\(export \)\{0,1\}\([A-Z][A-Z0-9_]\{0,63\}\)=[^=].*/\2/p')
+    fi
+  fi
+  if [ -n "$p_copy" ]; then
+    check_copy
+    echo "note it gets the content that it had on $(date -r "$var/copies/$p_copy" '+%F at %R UTC')"
+  fi
   if was unread; then
-    echo "warn NOT SHOWN AND NOT BOUND: whatever is there now is replaced; to see it, add \`read $object\` to the boundary"
+    fate=replaced
+    [ "$verb" != set ] || fate=changed
+    echo "warn NOT SHOWN AND NOT BOUND: whatever is there now is $fate; to see it, add \`read $object\` to the boundary"
     echo "rollback the file as the change finds it"
   elif was absent; then
-    [ "$verb" = write ] || refuse "it does not exist: there is nothing to remove"
+    [ "$verb" != remove ] || refuse "it does not exist: there is nothing to remove"
     if is_root; then
-      echo "note a new file: ${p_owner:-root}:${p_group:-root}, ${p_mode:-0644}"
+      echo "note a new file: ${p_owner:-root}:${p_group:-root}, ${p_mode:-$new_mode}"
     else
-      echo "note a new file: ${p_mode:-0644}"
+      echo "note a new file: ${p_mode:-$new_mode}"
     fi
     [ -d "$parent" ] || [ -n "$earlier" ] || refuse "the folder $parent is missing"
     echo "rollback the file is removed"
@@ -227,10 +377,10 @@ show: |
     0*) ;;
     *) [ "$verb" = remove ] || refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode" ;;
     esac
+    check_set
     owner=$(old owner)
     echo "note now $(name_of passwd "${owner%:*}"):$(name_of group "${owner#*:}"), $(old mode)"
     [ -z "$(old ACL)" ] || echo "note has the ACL $(old ACL)"
-    ! was hidden || echo "warn the present text is not shown; to see it, add \`read $object\` to the boundary"
     echo "rollback the present content, owner and mode come back"
     case $earlier in
     *package*) echo "warn it is replaced even if it changes during the package step" ;;
@@ -252,31 +402,54 @@ save: |
   cat $held >"$dir/old"
   [ "$(keyed_sum <"$dir/old")" = "$(saved content)" ] || refuse "it is too large, or somebody is changing it"
   cp -aL --attributes-only $held "$dir/old" 2>/dev/null || true
+  remember "$dir/old"
 
 apply: |
   if [ "$verb" = remove ]; then
     enter
     rm -f "$name"
-    sync .
+    sync . || is_clustered
+    echo "result absent"
     return
   fi
   owner=$(saved owner)
   owner=${owner:-0:0}
   mode=${p_mode:-$(saved mode)}
-  case ${mode:=0644} in
+  case ${mode:=$new_mode} in
   0*) ;;
   *) refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode" ;;
   esac
-  put "$dir/data" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$mode"
+  if [ -n "$p_copy" ]; then
+    check_copy
+    cat "$var/copies/$p_copy"
+  elif [ -e "$dir/fill" ]; then
+    fill
+  else
+    cat "$dir/data"
+  fi >"$dir/new"
+  insert_secrets
+  [ "$verb" != set ] || set_variables
+  content=$(name_content <"$dir/new")
+  [ -z "$p_secrets" ] || true >"$var/sealed/$content"
+  sync "$dir/new" "$var/sealed"
+  put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$mode"
+  remember "$dir/new"
+  grep -qsxF "$object" "$var/written" || echo "$object" >>"$var/written"
+  access=closed
+  ! may_read "$object" || access=readable
+  ! is_open_to_all || access=public
+  echo "result $(stat -c '%a %u %g' "$object") $content $access"
 
+# The firewall of Proxmox reads its files every ten seconds. A login before that would prove nothing.
 healthy: |
+  case $object in /etc/pve/*.fw) sleep 15 ;; esac
   now=$(describe_as_root)
   if [ "$verb" = remove ]; then
     [ "$now" = absent ] || refuse "it is still there"
     return
   fi
   case $now in
-  *"content $(keyed_sum <"$dir/data")"*) ;;
+  *"content $(keyed_sum <"$dir/new")"*) ;;
   *) refuse "it has other content than was written" ;;
   esac
   case $now in
@@ -304,7 +477,7 @@ undo: |
   [ "$now" != "$(cat "$dir/was")" ] || return 0
   if exists; then
     hold
-    if ! cmp -s $held "$dir/data"; then
+    if ! cmp -s $held "$dir/new"; then
       [ "$(stat -Lc %s $held)" -le 67108864 ] || refuse "it has grown too large to keep a copy: move it away"
       [ ! -e "$dir/found" ] || mv "$dir/found" "$dir/found.$$"
       head -c 67108864 $held >"$dir/found"

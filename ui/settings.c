@@ -18,17 +18,6 @@
 #define SETTINGS_MAX ((size_t)256 << 10)
 #define SETTLE_MS 100 /* an editor saves a file in several steps */
 
-/* The path of a file in the user's configuration folder (XDG Base Directory Specification), or NULL
- * without a home. */
-static char *config_path(const char *name)
-{
-	const char *xdg = getenv("XDG_CONFIG_HOME"), *home = getenv("HOME");
-
-	if (!str_empty(xdg) && xdg[0] == '/')
-		return xasprintf("%s/opsdeck/%s", xdg, name);
-	return str_empty(home) ? NULL : xasprintf("%s/.config/opsdeck/%s", home, name);
-}
-
 /* Watch the folder of a file, or the nearest one above it that exists. */
 static void watch_folder_of(int watch, const char *path)
 {
@@ -65,7 +54,7 @@ static int read_optional(struct buf *text, const char *path, int watch, struct e
 
 static int load_keys(struct keymap *m, int watch, struct err *e)
 {
-	CLEANUP_FREE char *path = config_path("keys.yml");
+	CLEANUP_FREE char *path = user_config_path("keys.yml");
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct keymap keys;
 
@@ -87,7 +76,7 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 	if (!name_is_valid(name))
 		return err_set(e, ERR_INPUT, "\"%s\" is not a valid theme name", name);
 	file = xasprintf("themes/%s.yml", name);
-	path = config_path(file);
+	path = user_config_path(file);
 	watch_file(watch, path);
 	if (!path || !file_exists(path)) {
 		free(path);
@@ -104,7 +93,7 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 static int load_config(struct theme *t, const char *otherwise, int watch, struct err *e)
 {
 	static const char *const keys[] = {"theme", NULL};
-	CLEANUP_FREE char *path = config_path("config.yml");
+	CLEANUP_FREE char *path = user_config_path("config.yml");
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(doc_freep) struct doc *d = NULL;
 	const struct doc *theme;
@@ -150,7 +139,7 @@ struct settings {
 /* The footer has one line: leave out the folder, so that there is room for the mistake. */
 static void add_problem(struct strs *problems, const char *what, const struct err *e)
 {
-	CLEANUP_FREE char *folder = config_path("");
+	CLEANUP_FREE char *folder = user_config_path("");
 	size_t skip = folder && str_starts(e->msg, folder) ? strlen(folder) : 0;
 
 	strs_addf(problems, "%s not changed: %s", what, e->msg + skip);

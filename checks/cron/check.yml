@@ -51,4 +51,10 @@ metrics:
 baseline:
   kind: lines
   from: '[(.jobs[] | "\(.file) \(.line)"), (.scripts[] | "script \(.)"), (.links[] | "link \(.)")] | unique'
+  follows:
+    "file * /etc/cron*": "*"
+    "file * /etc/anacrontab": "*"
+    "file * /etc/periodic/*": "*"
+    "file * /var/spool/cron/*": "*"
+    "package * *": "/etc/cron.*/{name}*"
 detect: {paths: [/etc/crontab, /etc/cron.d, /etc/crontabs]}

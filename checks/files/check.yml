@@ -1,22 +1,27 @@
-title: Files in the scratch directory
+title: Watched files
 about: >
-  All files, folders and links below the host's scratch directory, with content, owner and mode, compared
-  with refs/HOST/files. Meant for trying out opsdeck, and for folders that are managed in git. Needs no
-  sudo.
-system: Scratch directory
+  The files, folders and links that `watch` in fleet.yml names, and those that a change has written, compared with
+  refs/HOST/files by content, owner and mode. The host sends hashes, and a file's content only if it differs. Of a
+  private file, git has only a keyed hash. Runs on hosts that have something to watch.
+system: Watched files
 list: 1
-applies: {tags: [scratch]}
+applies: everywhere
 every: 60s
 commands:
   tree:
-    argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, "{scratch_dir}", .]
-    read: tar
-    cap: 4M
-    timeout: 20s
+    read: watch
+    cap: 8M
+    timeout: 25s
 facts: |
-  [.tree.value[] | select(.type == "file")] | {files: length, bytes: (map(.size) | add // 0)}
+  .tree.value | {files, blind: (.blind | unique)}
+items: |
+  def because: {closed: "not everybody may look there: add a `hash` or `read` line for it to the boundary",
+    link: "its path leads through a link: watch the real path", never: "the boundary bars it",
+    name: "something in it has a control character in its name", many: "it has more than 1000 entries",
+    mount: "another file system is mounted there: watch it by itself", large: "it is larger than 64 MiB",
+    unread: "it cannot be read"}[.why] // "the host does not say why";
+  [.blind[] | {name: .path} + unknown("not fully watched: \(because)")]
 ok: '"\(.files | count_text("file"; "files")) as in the reference"'
 metrics:
   - {name: files, unit: count, value: .files}
-  - {name: bytes, unit: bytes, value: .bytes}
-baseline: {kind: tree, from: tree, root: "{scratch_dir}"}
+baseline: {kind: tree, from: tree}

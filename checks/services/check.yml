@@ -116,5 +116,12 @@ valid_until: '[(.restarted[].at | select(. > $now - 600) | . + 601), $now + 8640
 baseline:
   kind: lines
   from: .enabled // .adopted
+  follows:
+    "unit enable *": "+{name}"
+    "unit start *": "+{name}"
+    "unit disable *": "-{name}"
+    "unit stop *": "-{name}"
+    "package install *": "+{name}*"
+    "package remove *": "-{name}*"
 detect:
   paths: [/run/systemd/system]

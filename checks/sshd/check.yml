@@ -128,4 +128,5 @@ ok: '"\(.settings | unique | length) settings as in the reference"'
 baseline:
   kind: lines
   from: 'if .exit == 0 then [.settings[].name] | unique else .adopted end'
+  follows: {"file * /etc/ssh/sshd_config*": "*"}
 detect: {paths: [/usr/sbin/sshd]}

@@ -90,5 +90,5 @@ ok: '"\(.rights | length | count_text("right"; "rights")) as in the reference"'
 metrics:
   - {name: rights, unit: count, value: .rights | length}
   - {name: risky, unit: count, value: .risky | length}
-baseline: {kind: lines, from: .rights}
+baseline: {kind: lines, from: .rights, follows: {"file * /etc/sudoers*": "*"}}
 detect: {paths: [/etc/sudoers]}

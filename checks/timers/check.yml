@@ -48,4 +48,9 @@ baseline:
   kind: lines
   from: >
     [.timers[] | "\(if .on then "" else "off " end)\(.unit) \(.activates)"] | unique
+  follows:
+    "unit * *.timer": "{name}"
+    "file * /etc/systemd/system/*.timer": "{name}"
+    "package install *": "+{name}*"
+    "package remove *": "{name}*"
 detect: {paths: [/run/systemd/system]}

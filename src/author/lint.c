@@ -169,7 +169,7 @@ static void lint_commands(struct lint *l)
 	for (size_t i = 0; i < l->check.command_count; i++) {
 		const struct check_command *cmd = &l->check.commands[i];
 
-		if (!cmd->script)
+		if (!cmd->script && cmd->argv.n)
 			lint_tool(l, cmd);
 		lint_words(l, cmd);
 		total_ms += cmd->timeout_ms;

@@ -261,3 +261,12 @@ bool name_is_valid(const char *name)
 
 	return n > 0 && n <= 64 && strchr(first, name[0]) && strspn(name, rest) == n;
 }
+
+char *user_config_path(const char *name)
+{
+	const char *xdg = getenv("XDG_CONFIG_HOME"), *home = getenv("HOME");
+
+	if (!str_empty(xdg) && xdg[0] == '/')
+		return xasprintf("%s/opsdeck/%s", xdg, name);
+	return str_empty(home) ? NULL : xasprintf("%s/.config/opsdeck/%s", home, name);
+}

@@ -46,4 +46,8 @@ bool path_is_clean_relative(const char *path);
 /* True for a valid name of a host, check or group: [a-z0-9][a-z0-9._-]{0,63}. */
 bool name_is_valid(const char *name);
 
+/* The path of a file in opsdeck's part of the user's configuration folder (XDG Base Directory
+ * Specification). Heap; NULL if the user has no home. */
+char *user_config_path(const char *name);
+
 #endif

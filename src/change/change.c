@@ -33,15 +33,17 @@ int handle_approve(struct req *r, struct err *e)
 	struct server_core *core = r->core;
 	CLEANUP(change_finish) struct change c = {0};
 	const char *id = req_str(r, "id", e);
-	struct doc *permits = NULL;
+	struct doc *question = NULL;
 
 	if (!id || change_load(core, id, &c, e) || change_take_approval(&c, r, e) ||
 		change_preflight(core, &c, e))
 		return -1;
-	if (!c.row.decision.waits && !doc_get(r->args, "nonce"))
-		permits = change_ask_permits(core, &c);
-	if (permits)
-		req_answer(r, permits);
+	if (!c.row.decision.waits)
+		question = change_ask_secrets(&c, r);
+	if (!c.row.decision.waits && !question && !doc_get(r->args, "nonce"))
+		question = change_ask_permits(core, &c);
+	if (question)
+		req_answer(r, question);
 	else if (change_store_approval(core, &c, r, e))
 		return -1;
 	else if (c.row.decision.waits)

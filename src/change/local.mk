@@ -27,6 +27,7 @@ libcore_a_SOURCES += \
 	src/change/policy/review_text.c \
 	src/change/policy/step.c \
 	src/change/propose/adopt_step.c \
+	src/change/propose/edit.c \
 	src/change/propose/options.c \
 	src/change/propose/propose.c src/change/propose/propose.h \
 	src/change/propose/restore.c \
@@ -34,6 +35,8 @@ libcore_a_SOURCES += \
 	src/change/propose/shorthand.c \
 	src/change/run/commit.c \
 	src/change/run/expect.c \
+	src/change/run/follow.c \
+	src/change/run/follow_files.c \
 	src/change/run/login.c \
 	src/change/run/own_login.c \
 	src/change/run/run.c src/change/run/run.h \

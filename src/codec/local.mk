@@ -14,6 +14,7 @@ libcore_a_SOURCES += \
 	src/codec/redact/file.c \
 	src/codec/redact/form.c \
 	src/codec/redact/name.c src/codec/redact/name.h \
+	src/codec/redact/private.c src/codec/redact/private.h \
 	src/codec/redact/redact.c src/codec/redact/redact.h \
 	src/codec/redact/scan.c src/codec/redact/scan.h \
 	src/codec/redact/secret.c src/codec/redact/secret.h

@@ -2,6 +2,7 @@ libcore_a_SOURCES += \
 	src/enrol/boundary.c \
 	src/enrol/commit.c \
 	src/enrol/enrol.c src/enrol/enrol.h \
+	src/enrol/fetch.c src/enrol/fetch.h \
 	src/enrol/hosts.c \
 	src/enrol/install.c \
 	src/enrol/login.c \

@@ -20,6 +20,8 @@
 #include "estate/runner/runner.h"
 #include "model/proposal/proposal.h"
 #include "port/ssh/hostkey/known_hosts.h"
+#include "enrol/fetch.h"
+#include "codec/fields.h"
 
 #define SSH_PORT 22
 
@@ -46,6 +48,7 @@ static int check_jobs(const struct doc *args, const struct doc *answer, struct e
 	const struct doc *list = doc_get(answer, "permit");
 	CLEANUP(review_finish) struct review review = {0};
 	CLEANUP_FREE bool *used = NULL;
+	CLEANUP(strmap_finish) struct strmap secrets = {0};
 
 	if (!str_ends(doc_get_str(args, "typed", ""), CONFIRM_PERSONAL) || doc_get(args, "nonce"))
 		return err_set(
@@ -54,11 +57,13 @@ static int check_jobs(const struct doc *args, const struct doc *answer, struct e
 		return err_set(e, ERR_REFUSED, "the server asks for a permit for another review");
 	if (review_from_answer(&review, answer, e))
 		return -1;
+	strmap_from_doc(&secrets, doc_get(args, "secrets"));
 	used = xcalloc(review.line_count + 1, sizeof *used);
 	for (size_t i = 0; i < doc_len(list); i++) {
 		CLEANUP(job_finish) struct job job = {0};
 
-		if (read_job(&job, doc_at(list, i), e) || job_check_review(&job, &review, used, e))
+		if (read_job(&job, doc_at(list, i), e) ||
+			job_check_review(&job, &review, &secrets, used, e))
 			return -1;
 	}
 	return 0;
@@ -227,6 +232,8 @@ int permit_answer(struct permit_session **session, enum request *request, struct
 		*session = xcalloc(1, sizeof **session);
 		(*session)->routes = doc_new_map();
 	}
+	if (doc_get(answer, "fetch"))
+		return fetch_secrets(args, answer, e) ? err_prefix(e, "not approved") : 0;
 	if (doc_get(answer, "permit"))
 		return leave_all(*session, args, answer, e) ? err_prefix(e, "not approved") : 0;
 	log_in_again(*session, args, doc_get(answer, "login"));

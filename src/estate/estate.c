@@ -305,6 +305,23 @@ static int load_boundaries(struct loading *l, struct err *e)
 	return 0;
 }
 
+static int load_watch_lists(struct loading *l, struct err *e)
+{
+	struct fleet *fleet = l->i->fleet;
+
+	(void)e;
+	for (struct host *h = fleet->hosts; h < fleet->hosts + fleet->host_count; h++) {
+		CLEANUP_FREE char *path = NULL;
+		CLEANUP(buf_finish) struct buf text = {0};
+		struct err missing;
+
+		path = xasprintf("refs/%s/" WATCH_LIST, h->name);
+		if (!read_text(l, path, &text, &missing))
+			watch_list_read(&h->watch, buf_str(&text), text.len);
+	}
+	return 0;
+}
+
 /* Do not complain that a check does not exist when it is only broken. */
 static int load_fleet_checks(struct loading *l, struct err *e)
 {
@@ -381,8 +398,8 @@ static int load_notes(struct loading *l, struct err *e)
 static int load_all(struct loading *l, struct err *first)
 {
 	static int (*const parts[])(struct loading *, struct err *) = {load_kinds, load_boundaries,
-		load_policy, load_waivers, load_windows, load_catalogue, load_fleet_checks,
-		load_rule_tags, load_notify, load_notes};
+		load_watch_lists, load_policy, load_waivers, load_windows, load_catalogue,
+		load_fleet_checks, load_rule_tags, load_notify, load_notes};
 	int rc = 0;
 
 	if (load_fleet(l, first)) {

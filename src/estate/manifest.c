@@ -5,10 +5,12 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "base/file.h"
 
 #define FIELDS 6
 #define ENTRIES_MAX 100000
@@ -24,6 +26,27 @@ bool manifest_path_ok(const char *path)
 			return true;
 		path += n + 1;
 	}
+}
+
+bool manifest_fits_git(const char *path)
+{
+	const char *at = path;
+
+	for (size_t n; *at; at += n + (at[n] == '/')) {
+		n = strcspn(at, "/");
+		if (n == 4 && !strncasecmp(at, ".git", 4))
+			return false;
+	}
+	return path_is_clean_relative(path) && !str_eq(path, "MANIFEST");
+}
+
+bool manifest_set_copy(struct manifest_entry *entry, const char *text)
+{
+	if (!text || strspn(text, "0123456789abcdef") != MANIFEST_COPY_LEN ||
+		text[MANIFEST_COPY_LEN])
+		return false;
+	memcpy(entry->copy, text, sizeof entry->copy);
+	return true;
 }
 
 static void entry_finish(struct manifest_entry *e)
@@ -88,6 +111,16 @@ void manifest_put(struct manifest *m, const struct manifest_entry *entry)
 	m->entries[at] = copy;
 }
 
+void manifest_remove(struct manifest *m, const char *path)
+{
+	size_t at;
+
+	if (!find_entry(m, path, &at))
+		return;
+	entry_finish(&m->entries[at]);
+	memmove(m->entries + at, m->entries + at + 1, (--m->count - at) * sizeof *m->entries);
+}
+
 /* ---- text ---- */
 
 static void add_escaped(struct buf *out, const char *s)
@@ -116,7 +149,7 @@ void manifest_write(struct buf *out, const struct manifest *m)
 			buf_adds(out, "%2D");
 		else
 			add_escaped(out, e->link);
-		buf_addc(out, '\n');
+		buf_addf(out, "%s%s\n", *e->copy ? " " : "", e->copy);
 	}
 }
 
@@ -181,8 +214,9 @@ static int read_line(
 	long long uid, gid;
 	int rc = 0;
 
-	if (fields->n != FIELDS || !octal(fields->v[1], &entry.mode) ||
-		!str_int(fields->v[2], 0, 4294967295, &uid) ||
+	if (fields->n < FIELDS || fields->n > FIELDS + 1 ||
+		(fields->n > FIELDS && !manifest_set_copy(&entry, fields->v[FIELDS])) ||
+		!octal(fields->v[1], &entry.mode) || !str_int(fields->v[2], 0, 4294967295, &uid) ||
 		!str_int(fields->v[3], 0, 4294967295, &gid) || !is_type(fields->v[4]))
 		return err_set(
 			e, ERR_INPUT, "%s:%d:1: must be PATH MODE UID GID TYPE LINK", name, line);
@@ -224,4 +258,33 @@ int manifest_read(struct manifest *out, const char *text, size_t n, const char *
 		}
 	}
 	return 0;
+}
+
+static bool is_below(const char *path, const char *folder)
+{
+	return str_starts(path, folder) && path[strlen(folder)] == '/';
+}
+
+int manifest_merge(struct buf *out, const struct manifest *old, const struct manifest *live,
+	const char *path, struct err *e)
+{
+	CLEANUP(manifest_finish) struct manifest merged = {0};
+	const struct manifest_entry *taken = manifest_get(live, path);
+	int rc = 0;
+
+	for (size_t i = 0; taken && i < live->count; i++)
+		if (&live->entries[i] == taken || is_below(path, live->entries[i].path))
+			manifest_put(&merged, &live->entries[i]);
+	for (size_t i = 0; i < old->count; i++) {
+		const struct manifest_entry *at = &old->entries[i];
+
+		if ((is_below(path, at->path) && !str_eq(at->type, "dir")) ||
+			(is_below(at->path, path) && !(taken && str_eq(taken->type, "dir"))))
+			rc = err_set(e, ERR_CONFLICT, "adopt /%.200s first", at->path);
+		if (!str_eq(at->path, path))
+			manifest_put(&merged, at);
+	}
+	buf_adds(out, MANIFEST_HEAD);
+	manifest_write(out, &merged);
+	return rc;
 }

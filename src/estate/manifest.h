@@ -4,7 +4,8 @@
  *
  * It has one line for each entry, sorted by path: "PATH MODE UID GID TYPE LINK", such as
  * "etc/sudoers.d/luna 0440 0 0 file -". In PATH and LINK, blanks, '%' and bytes that are not
- * printable ASCII are written as %XX.
+ * printable ASCII are written as %XX. A file with secrets can have a seventh word, the id of the
+ * copy that its host keeps.
  */
 #ifndef OPSDECK_ESTATE_MANIFEST_H
 #define OPSDECK_ESTATE_MANIFEST_H
@@ -18,6 +19,7 @@
 struct buf;
 
 #define MANIFEST_HEAD "# path mode uid gid type link; contents lie beside this file\n"
+#define MANIFEST_COPY_LEN 16
 
 struct manifest_entry {
 	char *path; /* relative, clean */
@@ -25,7 +27,13 @@ struct manifest_entry {
 	int64_t uid, gid;
 	char *type; /* "file", "dir", "symlink", "hardlink", "device", "fifo" (tar_type_name) */
 	char *link; /* NULL = none */
+	char copy[MANIFEST_COPY_LEN + 1]; /* "" = none */
 };
+
+/* Set entry->copy to the text if that is an id: MANIFEST_COPY_LEN hex digits. */
+bool manifest_set_copy(struct manifest_entry *entry, const char *text);
+/* False if git cannot have this path, or if it would replace the MANIFEST. */
+bool manifest_fits_git(const char *path);
 
 struct manifest {
 	struct manifest_entry *entries; /* sorted by path */
@@ -42,8 +50,14 @@ void manifest_finish(struct manifest *m);
 int manifest_read(struct manifest *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 void manifest_write(struct buf *out, const struct manifest *m);
+/* Append the whole file for `old` with one path as in `live`, and the new folders that lead to it.
+ * ERR_CONFLICT if a file would become a folder, or the reverse. */
+int manifest_merge(struct buf *out, const struct manifest *old, const struct manifest *live,
+	const char *path, struct err *e) WARN_UNUSED;
 /* Add a copy of the entry. Replaces the one with the same path. */
 void manifest_put(struct manifest *m, const struct manifest_entry *entry);
+/* Do nothing if there is no such entry. */
+void manifest_remove(struct manifest *m, const char *path);
 /* Borrowed, or NULL. */
 const struct manifest_entry *manifest_get(const struct manifest *m, const char *path);
 

@@ -11,6 +11,9 @@
 #include "estate/manifest.h"
 #include "model/proposal/proposal.h"
 #include "port/repo/repo.h"
+#include "base/file.h"
+#include "codec/redact/private.h"
+#include "model/fleet/check.h"
 
 #define FILES_MAX 100000
 #define FILE_MAX ((size_t)4 << 20)
@@ -96,7 +99,8 @@ static bool belongs(const char *below_host, const char *check)
 
 	if (strncmp(below_host, check, n))
 		return false;
-	return !below_host[n] || below_host[n] == '/' || str_eq(below_host + n, ".except.yml");
+	return !below_host[n] || below_host[n] == '/' || str_eq(below_host + n, ".except.yml") ||
+	       str_eq(below_host + n, ".watch");
 }
 
 struct reference_file *refs_of(const struct refs *r, const char *host, const char *check, size_t *n)
@@ -161,6 +165,42 @@ bool refs_manifest(struct manifest *out, const struct refs *r, const char *host,
 	const struct reference_file *file = refs_find(r, path);
 
 	return file && manifest_read(out, file->data, file->len, "MANIFEST", NULL) == 0;
+}
+
+const struct reference_file *reference_files_find(
+	const struct reference_file *files, size_t n, const char *path)
+{
+	for (size_t i = 0; i < n; i++)
+		if (str_eq(files[i].path, path))
+			return &files[i];
+	return NULL;
+}
+
+bool refs_cover(const struct refs *r, const struct host *h, const struct check *c, const char *path)
+{
+	CLEANUP(manifest_finish) struct manifest m = {0};
+	CLEANUP_FREE char *parent = path_dir(path);
+
+	if (c->baseline != BASELINE_TREE || !check_applies(c, h))
+		return false;
+	if (c->watches)
+		return watch_covers(&h->watch, path);
+	return refs_manifest(&m, r, h->name, c->name) &&
+	       (manifest_get(&m, path + 1) ||
+		       (manifest_get(&m, parent + 1) && !file_is_secret(NULL, path)));
+}
+
+const struct reference_file *refs_of_file(
+	const struct refs *r, const struct catalogue *c, const char *host, const char *path)
+{
+	for (size_t i = 0; i < c->check_count; i++) {
+		CLEANUP_FREE char *name = xasprintf("%s/%s%s", host, c->checks[i].name, path);
+		const struct reference_file *f = refs_find(r, name);
+
+		if (f)
+			return f;
+	}
+	return NULL;
 }
 
 size_t refs_count(const struct refs *r)

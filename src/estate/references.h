@@ -20,6 +20,13 @@ struct reference_file {
 /* Free an array of them. NULL is allowed. */
 void reference_files_free(struct reference_file *files, size_t n);
 
+/* Borrowed, or NULL. */
+const struct reference_file *reference_files_find(
+	const struct reference_file *files, size_t n, const char *path);
+
+struct catalogue;
+struct check;
+struct host;
 struct manifest;
 struct proposal;
 struct refs;
@@ -35,8 +42,8 @@ int refs_load(struct refs **out, struct repo *repo, const char *commit, struct s
 	struct err *e) WARN_UNUSED;
 void refs_free(struct refs *r);
 
-/* Get the files of one check of one host: CHECK, CHECK.except.yml and everything below CHECK/. Free
- * the array, not its contents. r may be NULL. */
+/* Get the files of one check of one host: CHECK, CHECK.except.yml, CHECK.watch and everything below
+ * CHECK/. Free the array, not its contents. r may be NULL. */
 struct reference_file *refs_of(
 	const struct refs *r, const char *host, const char *check, size_t *n);
 /* Apply the plan's reference steps to a result of refs_of, which then also borrows from `p`. */
@@ -48,6 +55,13 @@ const struct reference_file *refs_find(const struct refs *r, const char *path);
 /* Read the MANIFEST of one check of one host; false if it is missing or damaged. The caller
  * finishes *out, which must be empty before. */
 bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check);
+
+/* True if this check of the host compares the file, or would notice it. `path` is absolute. */
+bool refs_cover(
+	const struct refs *r, const struct host *h, const struct check *c, const char *path);
+/* The reference of a host's file: its text, or a token if it is private. Borrowed, or NULL. */
+const struct reference_file *refs_of_file(
+	const struct refs *r, const struct catalogue *c, const char *host, const char *path);
 
 /* All files; their paths are below refs/. */
 size_t refs_count(const struct refs *r);

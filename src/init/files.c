@@ -129,10 +129,8 @@ static char *fleet_text(const char *dir, const char *name, const char *hosts)
 	CLEANUP_FREE char *list = NULL;
 
 	strs_add(&tags, "linux");
-	if (dir) {
-		strs_add(&tags, "scratch");
+	if (dir)
 		add_scratch_dir(&more, dir);
-	}
 	add_without(&more, &tags);
 	list = strs_join(&tags, ", ");
 	return xasprintf(fleet_yml, name, list, buf_str(&more), hosts ? hosts : example);

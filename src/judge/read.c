@@ -109,8 +109,10 @@ void judge_read(struct judge_reading *g, const struct doc *body, const struct ju
 	const struct doc *commands = doc_get(body, "commands");
 	size_t most = doc_len(commands) + r->sample_count;
 	struct redact with_files = *redact;
+	CLEANUP(strs_finish) struct strs files = {0};
 
-	with_files.files = doc_get(params, "opsdeck_secret");
+	doc_strs(&files, doc_get(params, "opsdeck_secret"));
+	with_files.files = &files;
 	/* Only a comparison needs keyed tokens, and anybody can get a guess into a log. */
 	if (!doc_get(body, "baseline"))
 		with_files.key = NULL;

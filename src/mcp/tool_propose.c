@@ -130,7 +130,12 @@ const struct agent_tool tool_propose = {
 					"DATE} keeps what you learned. "
 					"{boundary: LINE, host} adds a line to boundary/HOST. "
 					"{reference: PATH in the ops repo, content}. "
-					"hosts: [...] can replace host. Steps on a host:",
+					"{file: PATH, host, edit: [{old, new}]} changes a part of "
+					"a file; without old it appends. "
+					"A file step can have content in place of edit; leave "
+					"[secret-...] tokens as they are. "
+					"hosts: [HOST or GROUP...] can replace host. Steps on a "
+					"host:",
 				.more_help = add_kinds},
 			{.name = "reason",
 				.help = "why, for the operator and the commit",
@@ -138,7 +143,9 @@ const struct agent_tool tool_propose = {
 			{.name = "title", .help = "one line; optional for a single short step"},
 			{.name = "verify",
 				.type = TOOL_MAPS,
-				.help = "{check, host, within?, stays?} must be ok"},
+				.help = "{check, host, within?, stays?} must be ok. With announce: "
+					"WORDS, such as a new port, lines with these words must "
+					"appear or go, and become the reference"},
 			{.name = "rollback",
 				.type = TOOL_MAPS,
 				.help = "steps to run after the others were undone"},

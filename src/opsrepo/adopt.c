@@ -22,6 +22,7 @@
 #include "store/write.h"
 #include "sweep/batch.h"
 #include "sweep/sweep.h"
+#include "codec/redact/redact.h"
 
 struct adopted {
 	char *host;
@@ -39,7 +40,8 @@ struct adopt {
 	struct adopted *files;
 	size_t file_count, file_cap;
 	struct strs hosts;
-	char *only; /* the one path to take, as in a MANIFEST; NULL = all */
+	char *only;	 /* the one path to take, as in a MANIFEST; NULL = all */
+	char *only_path; /* the same with its slash */
 	bool only_seen;
 	struct strs refused;	 /* paths; each also has a problem */
 	struct strmap unsettled; /* hosts that must not be adopted now, and why */
@@ -66,6 +68,7 @@ static void adopt_free(struct adopt *a)
 	strmap_finish(&a->unsettled);
 	free(a->parent);
 	free(a->only);
+	free(a->only_path);
 	free(a);
 }
 
@@ -179,38 +182,18 @@ static void add_answer(
 			add_file(a, host, answer->drop.v[i], NULL, 0);
 }
 
-static bool is_below(const char *path, const char *folder)
+static void add_watch(struct adopt *a, const char *host)
 {
-	return str_starts(path, folder) && path[strlen(folder)] == '/';
+	const struct reference_file *old = current_reference(a, host, WATCH_LIST);
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	watch_list_change(&text, old ? old->data : NULL, a->only_path, true);
+	add_file(a, host, WATCH_LIST, text.data, text.len);
 }
 
-/* Write `old` with one path as in `live`, and the new folders that lead to it. */
-static int merge_manifests(struct buf *out, const struct manifest *old, const struct manifest *live,
-	const char *path, struct err *e)
+static void add_only(struct adopt *a, const struct host *h, const struct check_result *c)
 {
-	CLEANUP(manifest_finish) struct manifest merged = {0};
-	const struct manifest_entry *taken = manifest_get(live, path);
-	int rc = 0;
-
-	for (size_t i = 0; taken && i < live->count; i++)
-		if (&live->entries[i] == taken || is_below(path, live->entries[i].path))
-			manifest_put(&merged, &live->entries[i]);
-	for (size_t i = 0; i < old->count; i++) {
-		const struct manifest_entry *at = &old->entries[i];
-
-		if ((is_below(path, at->path) && !str_eq(at->type, "dir")) ||
-			(is_below(at->path, path) && !(taken && str_eq(taken->type, "dir"))))
-			rc = err_set(e, ERR_CONFLICT, "adopt /%.200s first", at->path);
-		if (!str_eq(at->path, path))
-			manifest_put(&merged, at);
-	}
-	buf_adds(out, MANIFEST_HEAD);
-	manifest_write(out, &merged);
-	return rc;
-}
-
-static void add_only(struct adopt *a, const char *host, const struct check_result *c)
-{
+	const char *host = h->name;
 	CLEANUP_FREE char *name = path_join(c->check->name, "MANIFEST");
 	CLEANUP_FREE char *file = path_join(c->check->name, a->only);
 	const struct reference_file *was = current_reference(a, host, name), *is = NULL;
@@ -218,18 +201,23 @@ static void add_only(struct adopt *a, const char *host, const struct check_resul
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e;
 
-	for (size_t i = 0; i < c->answer.adopted_count; i++)
-		if (str_eq(c->answer.adopted[i].path, name))
-			is = &c->answer.adopted[i];
-	if (was && is &&
-		(manifest_read(&old, was->data, was->len, name, &e) ||
+	is = reference_files_find(c->answer.adopted, c->answer.adopted_count, name);
+	if (is && (was || c->check->watches) &&
+		((was && manifest_read(&old, was->data, was->len, name, &e)) ||
 			manifest_read(&live, is->data, is->len, name, &e) ||
-			merge_manifests(&text, &old, &live, a->only, &e))) {
+			manifest_merge(&text, &old, &live, a->only, &e))) {
 		add_problem(a, host, c->check->name, e.msg);
 	} else if (manifest_get(&old, a->only) || manifest_get(&live, a->only)) {
 		a->only_seen = true;
 		add_file(a, host, name, buf_str(&text), text.len);
 		add_answer(a, host, &c->answer, file);
+		is = reference_files_find(c->answer.adopted, c->answer.adopted_count, file);
+		if (a->r && is && redact_is_whole(is->data, is->len))
+			add_problem(a, host, a->only_path,
+				"it stays private: it is secret or not text, or the boundary has "
+				"no `read` line for it");
+		if (c->check->watches && !watch_covers(&h->watch, a->only_path))
+			add_watch(a, host);
 	}
 }
 
@@ -270,7 +258,7 @@ static void on_host(void *arg, struct host_result *g)
 		if (!answer->adopted_count && !answer->drop.n)
 			add_problem(a, g->host->name, c->check->name, answer->finding.summary);
 		else if (a->only)
-			add_only(a, g->host->name, c);
+			add_only(a, g->host, c);
 		else
 			add_answer(a, g->host->name, answer, NULL);
 	}
@@ -343,8 +331,8 @@ static int check_reading(const struct adopt *a, struct err *e)
 			"a change began while the hosts were read; try again when it is done");
 	if (a->only && !a->only_seen && !a->problems.n)
 		return err_set(e, ERR_MISSING,
-			"no reference of a folder covers /%.200s: name a file as `opsdeck diff` "
-			"does",
+			"there is no /%.200s, or it lies in a folder that the boundary keeps "
+			"closed",
 			a->only);
 	return 0;
 }
@@ -379,15 +367,37 @@ static bool has_reference(const struct refs *refs, const struct host *h, const s
 	return refs_find(refs, path);
 }
 
+/* The absolute path in the arguments, or NULL. Heap. */
+static char *named_path(const struct doc *args)
+{
+	const char *path = doc_get_str(args, "path", NULL);
+
+	return path ? xasprintf("/%s", path + (*path == '/')) : NULL;
+}
+
+/* A file that is adopted by name, and that no check compares, is watched from then on. */
+static bool starts_watching(const struct server_core *core, const char *path, const struct host *h)
+{
+	const struct catalogue *all = core->estate->catalogue;
+
+	for (size_t i = 0; i < all->check_count; i++)
+		if (refs_cover(core->refs, h, &all->checks[i], path))
+			return false;
+	return watch_pattern_ok(path) && !strchr(path, '*') && !strs_has(&h->without, WATCH_CHECK);
+}
+
 static bool wants_check(const struct server_core *core, const struct doc *args,
 	const struct host *h, const struct check *c)
 {
+	CLEANUP_FREE char *path = named_path(args);
+
 	if (doc_get_bool(args, "missing", false) && has_reference(core->refs, h, c))
 		return false;
-	if (doc_get(args, "path") && c->baseline != BASELINE_TREE)
+	if (c->baseline == BASELINE_NONE || !str_eq(doc_get_str(args, "check", c->name), c->name))
 		return false;
-	return c->baseline != BASELINE_NONE && check_applies(c, h) &&
-	       str_eq(doc_get_str(args, "check", c->name), c->name);
+	if (path && c->watches)
+		return refs_cover(core->refs, h, c, path) || starts_watching(core, path, h);
+	return check_applies(c, h) && (!path || c->baseline == BASELINE_TREE);
 }
 
 static bool wants_host(const struct doc *args, const struct host *h)
@@ -426,7 +436,6 @@ static int start_reading(
 {
 	const char *host = doc_get_str(args, "host", NULL);
 	const char *check = doc_get_str(args, "check", NULL);
-	const char *path = doc_get_str(args, "path", NULL);
 	const struct estate *in = core->estate;
 	struct batch_item *items;
 	CLEANUP(strmap_finish) struct strmap unsettled = {0};
@@ -458,12 +467,17 @@ static int start_reading(
 		.unsettled = unsettled,
 		.holds_taken = core->holds_taken};
 	unsettled = (struct strmap){0};
-	a->only = path ? xstrdup(path + (*path == '/')) : NULL;
+	a->only_path = named_path(args);
+	a->only = a->only_path ? xstrdup(a->only_path + 1) : NULL;
 	batch_start(&(struct batch_spec){.core = core,
 		.items = items,
 		.item_count = n,
 		.fresh = true,
 		.adopt = true,
+		.release = !a->r     ? NULL
+			   : a->only ? a->only
+				     : "", /* a proposal is public */
+		.also_watch = a->only_path,
 		.on_host = on_host,
 		.on_done = on_done,
 		.arg = a});

@@ -25,6 +25,7 @@
 #include "sweep/collect.h"
 #include "sweep/package_log.h"
 #include "sweep/reachable.h"
+#include "sweep/watch.h"
 
 #define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
 
@@ -277,9 +278,9 @@ static char *previous_facts(struct server_core *core, const char *host, const st
 	return facts;
 }
 
-/* The host's params, with what only the server knows: opsdeck's own logins there, and its secret
- * files. */
-static char *params_of(const struct host *host)
+/* The host's params, with what only the server knows: opsdeck's own logins there, its secret
+ * files, and what an operator releases. */
+static char *params_of(const struct batch_spec *spec, const struct host *host)
 {
 	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
 	CLEANUP(strs_finish) struct strs logins = {0};
@@ -290,8 +291,8 @@ static char *params_of(const struct host *host)
 	if (host->transport == TRANSPORT_LOCAL)
 		strs_take(&logins, user_name(geteuid()));
 	doc_set_strs(params, "opsdeck_logins", &logins);
-	if (host->secret_files.n)
-		doc_set_strs(params, "opsdeck_secret", &host->secret_files);
+	doc_set_strs(params, "opsdeck_secret", &host->secret_files);
+	doc_set_str(params, "opsdeck_release", spec->release);
 	json_write(&out, params);
 	return buf_take(&out);
 }
@@ -426,7 +427,7 @@ static void on_host(void *arg, struct collect_result *r)
 			.check_count = item->check_count}};
 	r->samples = NULL;
 	r->sample_count = 0;
-	h->params = params_of(r->host);
+	h->params = params_of(&g->spec, r->host);
 	h->g.checks = xcalloc(item->check_count + 1, sizeof *h->g.checks);
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
 	*ARR_ADD(g->runs, g->run_count, g->run_cap) = h;
@@ -439,6 +440,16 @@ static void on_host(void *arg, struct collect_result *r)
 	}
 	if (!--h->waiting)
 		host_run_done(h);
+}
+
+static int on_watch(void *arg, struct collect_call *out, const struct host *h,
+	const struct check *c, struct err *e)
+{
+	const struct batch_spec *spec = &((struct check_batch *)arg)->spec;
+
+	return watch_call(out,
+		&(struct watch_spec){spec->core, spec->proposed, spec->also_watch, spec->adopt}, h,
+		c, e);
 }
 
 static void on_collected(void *arg)
@@ -495,6 +506,7 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 		.width = core->estate ? core->estate->fleet->width : 1,
 		.items = items,
 		.item_count = spec->item_count,
+		.watch = on_watch,
 		.on_host = on_host,
 		.on_done = on_collected,
 		.arg = g};

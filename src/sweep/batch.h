@@ -57,6 +57,9 @@ struct batch_spec {
 	size_t item_count;
 	/* Judge by the references as this plan would leave them. Borrowed; may be NULL. */
 	const struct proposal *proposed;
+	/* For an adoption; borrowed, and may be NULL. `release` is set if an operator will see the
+	 * files: the path that they have named, without its first slash, or "". */
+	const char *release, *also_watch;
 	bool fresh;    /* judge unchanged output too */
 	bool explain;  /* also return how the finding came about */
 	bool adopt;    /* also return live state as new reference files */

@@ -66,6 +66,9 @@ static void add_sent(
 
 	if (check_command_argv(&argv, cmd, h, item, &e)) {
 		buf_addf(&line, "not sent: %s", e.msg);
+	} else if (cmd->read == READ_WATCH) {
+		buf_adds(&line, "(list) ");
+		shell_quote_argv(&line, &h->watch);
 	} else {
 		buf_adds(&line, cmd->script ? "(script) " : cmd->sudo ? "sudo -n " : "");
 		shell_quote_argv(&line, &argv);

@@ -27,8 +27,8 @@ struct part {
 	struct collect_job *job;
 	enum place place;
 	struct frame *frame;		/* NULL if there is nothing to run */
-	struct frame_command *commands; /* they point into argvs and items */
-	struct strs *argvs;
+	struct frame_command *commands; /* they point into calls and items */
+	struct collect_call *calls;
 	char **items;
 	size_t *at; /* index of the sample for each command */
 	size_t count;
@@ -60,17 +60,24 @@ struct collect {
 
 /* ---- ending ---- */
 
+static void call_finish(struct collect_call *call)
+{
+	strs_finish(&call->argv);
+	free(call->script);
+	free(call->input);
+}
+
 static void part_finish(struct part *p)
 {
 	if (p->run)
 		p->transport->ops->cancel(p->run);
 	frame_free(p->frame);
 	for (size_t i = 0; i < p->count; i++) {
-		strs_finish(&p->argvs[i]);
+		call_finish(&p->calls[i]);
 		free(p->items[i]);
 	}
 	free(p->commands);
-	free(p->argvs);
+	free(p->calls);
 	free(p->items);
 	free(p->at);
 }
@@ -381,44 +388,49 @@ static void not_made(struct sample *s, const struct task *t, int64_t now_ms, con
 		.note = xstrdup(note)};
 }
 
-static void part_add(struct part *p, const struct task *t, struct strs *argv, size_t at)
+static void part_add(struct part *p, const struct task *t, struct collect_call *call, size_t at)
 {
 	const struct check_command *cmd = t->command;
 
-	p->argvs[p->count] = *argv;
-	*argv = (struct strs){0};
+	p->calls[p->count] = *call;
 	p->items[p->count] = xstrdup(t->item);
 	p->commands[p->count] = (struct frame_command){.check = t->check->name,
 		.command = cmd->name,
 		.item = p->items[p->count],
-		.argv = &p->argvs[p->count],
-		.script = cmd->script,
+		.argv = &p->calls[p->count].argv,
+		.script = call->script ? call->script : cmd->script,
+		.input = call->input,
 		.present = cmd->present,
-		.sudo = cmd->sudo,
+		.sudo = cmd->sudo || call->sudo,
 		.timeout_ms = cmd->timeout_ms,
 		.cap = cmd->cap};
 	p->at[p->count++] = at;
+	*call = (struct collect_call){0};
 }
 
 static void sort_commands(
 	struct collect_job *j, const struct collect_item *item, const struct tasks *tasks)
 {
-	int64_t now = clock_wall(j->collect->spec.clock);
+	const struct collect_spec *spec = &j->collect->spec;
+	int64_t now = clock_wall(spec->clock);
 
 	for (size_t i = 0; i < item->check_count; i++)
 		j->result.asked |= !item->checks[i]->on_bastion;
 	for (size_t at = 0; at < tasks->n; at++) {
 		const struct task *t = &tasks->v[at];
 		enum place place = t->check->on_bastion ? PLACE_BASTION : PLACE_HOST;
-		CLEANUP(strs_finish) struct strs argv = {0};
+		CLEANUP(call_finish) struct collect_call call = {0};
 		struct err e = {0};
 
 		if (t->why)
 			not_made(&j->result.samples[at], t, now, t->why);
-		else if (check_command_argv(&argv, t->command, item->host, t->item, &e))
+		else if (t->command->read == READ_WATCH
+				 ? spec->watch(spec->arg, &call, item->host, t->check, &e)
+				 : check_command_argv(
+					   &call.argv, t->command, item->host, t->item, &e))
 			not_made(&j->result.samples[at], t, now, e.msg);
 		else
-			part_add(&j->parts[place], t, &argv, at);
+			part_add(&j->parts[place], t, &call, at);
 	}
 }
 
@@ -452,7 +464,7 @@ static void start_commands(
 		*p = (struct part){.job = j,
 			.place = (enum place)i,
 			.commands = xcalloc(tasks->n + 1, sizeof *p->commands),
-			.argvs = xcalloc(tasks->n + 1, sizeof *p->argvs),
+			.calls = xcalloc(tasks->n + 1, sizeof *p->calls),
 			.items = xcalloc(tasks->n + 1, sizeof *p->items),
 			.at = xcalloc(tasks->n + 1, sizeof *p->at)};
 	}

@@ -47,6 +47,18 @@ typedef void collect_host_fn(void *arg, struct collect_result *r);
 /* Called once after the last host. The collect is freed when this returns. */
 typedef void collect_done_fn(void *arg);
 
+/* A command as it is sent. */
+struct collect_call {
+	struct strs argv;
+	char *script; /* or NULL */
+	char *input;
+	bool sudo;
+};
+/* Say how to list the watched files of a host. The members of *out then belong to the caller; also
+ * after a failure. */
+typedef int collect_watch_fn(void *arg, struct collect_call *out, const struct host *h,
+	const struct check *c, struct err *e);
+
 struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
@@ -54,6 +66,7 @@ struct collect_spec {
 	int width; /* hosts at once, apart from those that do not answer */
 	const struct collect_item *items;
 	size_t item_count;
+	collect_watch_fn *watch; /* needed only if a check watches files */
 	collect_host_fn *on_host;
 	collect_done_fn *on_done; /* or NULL */
 	void *arg;

@@ -125,11 +125,16 @@ static void write_command(
 		write_unless_hung(f, c, i);
 	if (c->timeout_ms > 0)
 		buf_addf(&limit, "${t:+$t %lld} ", (long long)(c->timeout_ms + 999) / 1000);
+	if (c->input) {
+		buf_adds(s, "printf %s ");
+		shell_quote(s, c->input);
+		buf_adds(s, " | {\n");
+	}
 	if (sudo)
 		sudo_wrapper_call(s, c->argv, buf_str(&limit), o->sudo_flags);
 	else
 		write_plain(s, c, buf_str(&limit));
-	buf_addf(s, " </dev/null\nm \"e %zu $?\"\n", i);
+	buf_addf(s, "%s\nm \"e %zu $?\"\n", c->input ? "\n}" : " </dev/null", i);
 	if (guarded)
 		buf_adds(s, "fi\n");
 	if (c->present)

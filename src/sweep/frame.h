@@ -25,6 +25,7 @@ struct frame_command {
 	const struct strs *argv; /* absolute path and arguments; only arguments for a script */
 	const char *script;  /* run as /bin/sh -c SCRIPT NAME ARGV..., never with sudo; or NULL */
 	const char *present; /* skip the command if this path does not exist; or NULL */
+	const char *input;   /* its standard input; or NULL */
 	bool sudo;
 	int64_t timeout_ms; /* rounded up to seconds; 0 = none */
 	size_t cap;	    /* bytes kept of stdout */

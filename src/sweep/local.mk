@@ -8,4 +8,5 @@ libcore_a_SOURCES += \
 	src/sweep/reachable.c src/sweep/reachable.h \
 	src/sweep/scan.c src/sweep/scan.h \
 	src/sweep/schedule.c src/sweep/schedule.h \
-	src/sweep/sweep.c src/sweep/sweep.h
+	src/sweep/sweep.c src/sweep/sweep.h \
+	src/sweep/watch.c src/sweep/watch.h

@@ -37,6 +37,7 @@ static const char *const commands[] = {
 	"read: {kind: json-lines, noise: true}",
 	"read: {kind: tar, yaml: true}",
 	"read: dig",
+	"read: watch",
 };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)

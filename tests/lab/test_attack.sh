@@ -150,10 +150,11 @@ luna_proposes "$(file /opt/closed root 0600)"
 lacks "$(deck max proposal review "$id" </dev/null)" hunter3 "a file that the boundary lets us write, but not read"
 
 attack "a proposal as a way to read a file"
-luna_proposes "$(file /etc/passwd)"
+on bastion sh -c 'echo "login vera Hunter44" >/etc/odd.conf'
+luna_proposes "$(file /etc/odd.conf)"
 store_has() { as vera sqlite3 -readonly -cmd '.timeout 60000' "$state/readers.db" .dump | grep -F "$1" >/dev/null; }
-until_true 30 "what luna reads" store_has 'shown once an operator opens'
-! store_has root:x:0 || fail "what luna reads has the file"
+until_true 30 "what luna reads" store_has '/etc/odd.conf: the present content'
+! store_has Hunter44 || fail "what luna reads has the file"
 deck luna proposal withdraw "$id" -m "seen" >/dev/null
 
 attack "a rule below 9,000 lines of comments"
@@ -202,11 +203,11 @@ screen_wait '6 Proposals'
 
 attack "secrets are not in what they can read"
 luna_proposes "$(file /opt/env)"
-holds "$(deck max proposal review "$id" </dev/null)" 'DB_PASSWORD=\[secret-' "the review"
+holds "$(deck max proposal review "$id" </dev/null)" 'private and not shown' "the review"
 proposal '{reference: memory/db.md, content: "password=hunter2"}' | as luna tee secret.yml >/dev/null
 denied luna propose 'looks like a secret' proposal new secret.yml
 as vera sqlite3 -readonly -cmd '.timeout 60000' "$state/readers.db" .dump >"$tmp/dump"
-grep -q 'DB_PASSWORD=' "$tmp/dump" || fail "vera cannot read the review"
+grep -q '/opt/env: the present content' "$tmp/dump" || fail "vera cannot read the review"
 ! grep -Eo "hunter[23]|$(on bastion cat $state/estate.key)" "$tmp/dump" || fail "vera can read a secret"
 same "$(ops_git rev-parse main)" "$tip" "the branch after all of that"
 

@@ -61,7 +61,7 @@ for h in "${all_hosts[@]}"; do
 done
 install_build
 estate_repo
-sed 's|{scratch_dir}|/srv/site|; s|\[scratch\]|[linux]|' "$lab_dir/../../checks/files/check.yml" |
+sed 's|FOLDER|/srv/site|; s|every: 1h|every: 60s|; s|120s|20s|' "$lab_dir/../tools/tar_check.yml" |
 	as max sh -ec 'mkdir -p checks/site; cat >checks/site/check.yml'
 # A rule that is written by hand sets the terms, but does not act before its promotion.
 terms='groups: [web], action: auto, budget: {host: 1/1h, all: 5/1d}, expires: 2001-01-01'

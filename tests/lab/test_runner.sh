@@ -52,10 +52,15 @@ say "the keys read what everybody can, and what the boundary names"
 holds "$(look /etc/passwd)" '^root:' "a public file"
 on web1 runuser -u luna -- sh -ec 'cd; umask 077; echo mine >own; ln -s /root/victim link; ln -s /root/victim/f f-link; mkfifo pipe'
 holds "$(look /home/luna/own)" '^mine' "a file with a read line"
-for path in /root/victim/f /root/victim/none /etc/shadow /srv/shared /home/luna/private /var/lib/opsdeck-host/key; do
+for path in /root/victim/f /root/victim/none /home/luna/private /var/lib/opsdeck-host/key; do
 	said=$(look $path)
 	holds "$said" '^unread' $path
 	lacks "$said" 'treasure|^(content|mode|absent)' $path
+done
+for path in /etc/shadow /srv/shared; do
+	said=$(look $path)
+	holds "$said" '^hidden' $path
+	lacks "$said" 'treasure|^root:' $path
 done
 for path in /home/luna/{link/f,f-link,pipe,../../root/victim/f,./private,/private} /proc/1/root/root/victim/f //etc/passwd; do
 	said=$(look "$path")

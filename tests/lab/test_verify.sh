@@ -88,20 +88,11 @@ reboot_ends() # HOST OTHER
 estate_make
 give_max_his_key
 
-say "an sshd fix without its reference"
+say "the reference follows an sshd fix"
 start node1 <<<"$(sshd_change 'AllowTcpForwarding no' node1)
 verify: [{check: sshd, host: node1, within: 0s}]"
-ends rolled-back
-holds "$said" 'reference: refs/node1/sshd.*add .allowtcpforwarding no' "the way forward"
-
-say "an sshd fix with its reference"
-reference=$(ops_git show main:refs/node1/sshd | sed 's/^allowtcpforwarding yes/allowtcpforwarding no/' | base64 -w 0)
-start node1 <<END
-$(sshd_change 'AllowTcpForwarding no' node1)
-  - {reference: refs/node1/sshd, content_base64: "$reference"}
-verify: [{check: sshd, host: node1}]
-END
 ends committed
+holds "$said" '[+]allowtcpforwarding no' "what has followed"
 sweep
 holds "$(finding node1 sshd)" '^ok' "sshd after the fix"
 

@@ -164,7 +164,7 @@ catalogue() # the names of all checks
 }
 catalogue_tags() # every tag that any of them asks for, as a YAML list
 {
-	sed -n 's/^applies: {tags: \[\(.*\)\]}$/\1/p' "$tree"/checks/*/check.yml | tr -s ', ' '\n' | sort -u | grep -vx scratch | paste -sd, | sed 's/.*/[&]/'
+	sed -n 's/^applies: {tags: \[\(.*\)\]}$/\1/p' "$tree"/checks/*/check.yml | tr -s ', ' '\n' | sort -u | paste -sd, | sed 's/.*/[&]/'
 }
 
 # What of the source tree the server reads, not what was installed; and of the checks only those that

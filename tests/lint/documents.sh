@@ -50,8 +50,7 @@ keys()
 		grep -o '"[a-z0-9_]*"' | tr -d '"' | sort -u)
 	[ -n "$found" ] || echo "$*: no keys found"
 	for key in $found; do
-		# The size of hidden content is only in stored proposals.
-		[ "$key" = content_bytes ] || grep -qF "*$key*" "$page" || echo "$page lacks the key $key"
+		grep -qF "*$key*" "$page" || echo "$page lacks the key $key"
 	done
 }
 

@@ -36,7 +36,7 @@ estate: clients
 hosts:
   a:
     transport: local
-    tags: [scratch, mcp]
+    tags: [mcp]
     scratch_dir: $tmp/box
     params:
       mcp:

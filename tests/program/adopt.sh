@@ -13,7 +13,7 @@ echo soon >"$box/gone"
 cd "$tmp/ops"
 {
 	printf 'estate: test\nhosts:\n'
-	for host in a b c; do echo "  $host: {transport: local, tags: [scratch], scratch_dir: $box}"; done
+	for host in a b c; do echo "  $host: {transport: local, scratch_dir: $box}"; done
 } >fleet.yml
 echo "rules: []" >policy.yml
 git commit -qam "fleet: three alike"
@@ -42,7 +42,7 @@ has "$view" "+ | evil"
 has "$view" "+ | defaced"
 lacks "$view" wanted
 lacks "$view" soon
-refused 4 "covers /nowhere" "$opsdeck" drift adopt --path /nowhere
+refused 4 "no /nowhere" "$opsdeck" drift adopt --path /nowhere
 
 step="different changes"
 adopt a --path "$box/motd" >/dev/null

@@ -18,7 +18,7 @@ cat >fleet.yml <<END
 estate: alerts
 sweep: {every: 1d}
 hosts:
-  a: {transport: local, tags: [scratch], scratch_dir: $tmp/box}
+  a: {transport: local, scratch_dir: $tmp/box}
   web: {transport: replay, replay: $tmp/web, tags: [cluster]}
 END
 echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
@@ -81,7 +81,7 @@ review P-1
 has "$(approve_reviewed P-1 a)" committed
 echo wrong >"$tmp/box/conf"
 "$opsdeck" sweep >/dev/null
-lacks "$("$opsdeck" history)" "(P-1)"
+lacks "$("$opsdeck" history | grep drift)" "(P-1)"
 sent box/conf
 
 step="a change of state during a proposal carries its cause"

@@ -24,14 +24,6 @@ has "$view" "+evil"
 has "$view" "+<U+0000>"
 "$opsdeck" proposal withdraw "$id" -m "seen" >/dev/null
 
-step="only the files in secret_files can be hidden"
-refused 2 "leave \`secret\` out" "$opsdeck" proposal new - <<END
-title: t
-reason: r
-steps:
-  - {file: $tmp/ops/scratch/x, host: $host, content: evil, owner: root, group: root, secret: true}
-END
-
 step="a modified plan file is not applied"
 id=$(propose_file "$host" "$tmp/ops/scratch/flip" "one\n")
 review "$id"
@@ -242,17 +234,10 @@ verify:
 END
 )
 review "$id"
-has "$view" "-DB_PASSWORD=[secret-"
+has "$view" "private and not shown"
 # Whoever sees the rest of the file could find the password with a list of words and this.
 sum=$(sha256sum scratch/app.env | cut -c 1-16)
 lacks "$view" "$sum"
-first=$view
-printf 'DB_PASSWORD=hunter3\nlevel=1\n' >scratch/app.env
-review "$id"
-[ "$(printf '%s\n' "$view" | grep DB_)" != "$(printf '%s\n' "$first" | grep DB_)" ] ||
-	fail "a changed secret looks the same"
-printf 'DB_PASSWORD=hunter2\nlevel=1\n' >scratch/app.env
-review "$id"
 said=$(approve_reviewed "$id" "$host" 2>&1) || fail "$said"
 is "$(cat scratch/app.env)" level=1
 has "$(git show HEAD)" "token=[secret-"

@@ -50,7 +50,7 @@ from_kept "a person reverts it"
 drift wrong && acts
 confirm_and_sweep "$(propose "{revert: $id}")" a
 has "$(page)" "1 corrected"
-has "$(page)" "stopped: corrected"
+has "$(page)" "stopped: reference changed"
 
 from_kept "the agent is not separated"
 echo '{title: t, reason: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" proposal new --agent luna - >/dev/null

@@ -22,7 +22,7 @@ fleet()
 		groups: {web: [${2:-web1}]}
 		hosts:
 		  web1: {transport: local, scratch_dir: $tmp/${3:-web1}}
-		  web2: {transport: local, scratch_dir: $tmp/web2, secret_files: [$tmp/web2/pin]}
+		  web2: {transport: local, scratch_dir: $tmp/web2}
 		  far: {address: $1, port: 1, tags: [far]}
 	END
 }
@@ -150,28 +150,6 @@ fails_with "set the clock" approve_reviewed "$id" web2
 clock 0
 has "$(approve_reviewed "$id" web2)" committed
 is "$(ls "$tmp/web2")" four
-
-step="no hash tells whether a guess of a secret is right"
-# pin NAME SECRET: propose the same content for a file.
-pin()
-{
-	propose <<-END
-		title: a number
-		reason: the test wants it
-		steps:
-		  - {file: $tmp/web2/$1, host: web2, content: "4711\n", owner: $(id -un), group: $(id -gn), secret: $2}
-	END
-}
-id=$(pin pin true)
-review "$id"
-first=$plan
-has "$(approve_reviewed "$id" web2)" committed
-is "$(cat "$tmp/web2/pin")" 4711
-sum=$(sha256sum "$tmp/web2/pin" | cut -c 1-16)
-lacks "$(git show HEAD)" "$sum"
-! grep -q "$sum" "$state"/store.db* || fail "its SHA-256 is in the store"
-review "$(pin pin true)"
-lacks "$plan" "$first"
 
 step="a script that changed after the review is not run"
 runs() { printf 'title: run\nreason: the test wants it\n%b\n' "$1" | propose; }

@@ -106,15 +106,16 @@ chmod go-w "$tmp/scratch"
 validate
 commit_and_accept
 must_commit "$(propose_file myhost "$tmp/scratch/motd" hello)"
+(umask 022 && echo "image: mariadb:10.6" >"$tmp/scratch/compose.yaml")
 adopt myhost files >/dev/null
 echo "edited by hand" >>"$tmp/scratch/motd"
 "$opsdeck" sweep myhost >/dev/null
 
 step="a check that cannot run on its host is noticed"
-refused 2 "does not apply to web1" propose "title: t
+refused 2 "does not apply to web2" propose "title: t
 reason: r
 steps: [{unit: nginx.service, do: reload, host: web1}]
-verify: [{check: files, host: web1}]"
+verify: [{check: files, host: web2}]"
 
 for block in "$tmp"/blocks/*; do
 	step=${block##*/}

@@ -40,7 +40,7 @@ sweep: {every: 24h, deadline: 2m}
 identities: {read: $(id -un), apply: $(id -un)}
 hosts:
   gate: {address: 127.0.0.1, port: $(port gate)}
-  far: {address: 127.0.0.1, port: $(port far), jump: gate, tags: [scratch], params: {scratch_dir: $tmp/box}}
+  far: {address: 127.0.0.1, port: $(port far), jump: gate, params: {scratch_dir: $tmp/box}}
 END
 echo "rules: []" >policy.yml
 git commit -qam "fleet: a host behind a jump host"

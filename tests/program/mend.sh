@@ -19,11 +19,11 @@ git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 mkdir -p checks/files "$tmp/box"
 cp -r "$src/checks/reachable" checks
-sed "s|\[/usr/bin/tar|[/usr/bin/flock, -s, $tmp/gate, /usr/bin/tar|; s|20s|120s|; s|60s|1h|" \
-	"$src/checks/files/check.yml" >checks/files/check.yml
+sed "s|\[/usr/bin/tar|[/usr/bin/flock, -s, $tmp/gate, /usr/bin/tar|; s|FOLDER|$tmp/box|" \
+	"$src/tests/tools/tar_check.yml" >checks/files/check.yml
 {
 	printf 'estate: mend\nsweep: {every: 1h, deadline: 200s}\nhosts:\n'
-	for h in a b c; do echo "  $h: {transport: local, tags: [scratch], scratch_dir: $tmp/box}"; done
+	for h in a b c; do echo "  $h: {transport: local, scratch_dir: $tmp/box}"; done
 } >fleet.yml
 mkdir -p runbooks
 printf '%s\n' '- [ ] Ask around.' '- [ ] Wait.' '- [ ] Leave a note:' '' '~~~' "touch $tmp/NAME" '~~~' >runbooks/files.md
@@ -58,9 +58,11 @@ refused 2 "it is proposed, not committed" propose '{revert: P-3}'
 must_commit P-3 a
 lacks "$view" "later;"
 is "$(cat "$conf") $(stat -c %a "$conf")" "new 600"
-sweep
+is "$(files refs/*/files"$conf")" "new old old"
 
-step="a changed file is being checked, even if the drift stays the same"
+step="a changed file is being checked"
+echo stray >"$conf"
+sweep
 write "$conf" new ""
 flock 9
 must_commit P-4 a
@@ -69,7 +71,7 @@ flock -u 9
 sweep
 
 step="adopt on all hosts"
-operate "pane-2;wait-for 3 hosts  files;runbook;tick;back;$adopt"
+operate "pane-2;wait-for 2 hosts  files;runbook;tick;back;$adopt"
 is "$(files refs/*/files"$conf")" "new new new"
 adoption=$(git rev-parse HEAD)
 has "$(git log -1)" "Runbook-step: 1. Ask around."
@@ -102,14 +104,19 @@ must_commit P-8 a
 has "$view" "/usr/bin/true on a is not reverted"
 [ ! -e "$tmp/box/added" ] || fail "the file is still there"
 
-step="secrets are not kept"
+step="only the host keeps a secret"
 echo password=hunter2hunter2 >"$conf"
 write "$conf" plain ""
 must_commit P-9 a
 lacks "$(cat "$state"/plans/*)" hunter2
-refused 2 "was not kept" propose '{revert: P-9}'
+must_commit "$(propose '{revert: P-9}')" a
+is "$(cat "$conf")" password=hunter2hunter2
+lacks "$(cat "$state"/plans/*)" hunter2
 
 step="the command of a runbook step is proposed, and the commit has the ticks"
+echo newer >"$conf"
+adopt a >/dev/null
+echo plain >"$conf"
 sweep
 operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
 	propose-step;type .done;confirm;wait-for fill in NAME;confirm

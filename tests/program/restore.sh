@@ -8,12 +8,12 @@ git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 mkdir -p checks/config "$tmp/box" "$tmp/etc"
 cp -r "$src/checks/files" "$src/checks/reachable" checks
-sed "s|{scratch_dir}|$tmp/etc|" checks/files/check.yml >checks/config/check.yml
+sed "s|FOLDER|$tmp/etc|" "$src/tests/tools/tar_check.yml" >checks/config/check.yml
 cat >fleet.yml <<END
 estate: restore
 hosts:
-  a: {transport: local, tags: [scratch], scratch_dir: $tmp/box}
-  b: {transport: local, tags: [scratch], without: [files]}
+  a: {transport: local, scratch_dir: $tmp/box}
+  b: {transport: local, without: [files]}
 END
 git add -A && git commit -qm "an estate"
 umask 022
@@ -43,7 +43,6 @@ review P-1
 has "$view" "my words"
 has "$view" "check files on a is ok"
 lacks "$view" box/fine
-lacks "$view" "no step updates"
 has "$(approve_reviewed P-1 a)" committed
 is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,lost 644,open 600"
 is "$(sort -u "$tmp"/box/*)" right
@@ -54,10 +53,11 @@ has "$said" 'a b" by hand'
 
 step="a placeholder never overwrites the secret that it stands for"
 line='password=[secret-0123456789ab]'
-refused 2 placeholder propose "{title: t, reason: r, steps: [{file: $tmp/box/fine, host: a, mode: '0644', content: '$line'}]}"
+id=$(propose "{title: t, reason: r, steps: [{file: $tmp/box/fine, host: a, mode: '0644', content: '$line'}]}")
+refused 2 "stands for no secret" "$opsdeck" proposal review "$id"
 echo "$line" >"refs/a/files$tmp/box/fine"
 git commit -qam "a reference without its secret"
 accept >/dev/null
 "$opsdeck" sweep >/dev/null
-refused 2 placeholder propose '{restore: files, host: a}'
+refused 2 "keeps no copy" propose '{restore: files, host: a}'
 echo "restore: passed"

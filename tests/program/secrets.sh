@@ -17,7 +17,6 @@ estate: secrets
 hosts:
   a:
     transport: local
-    tags: [scratch]
     scratch_dir: $tmp/box
     secret_files: [$tmp/box/safe]
 END
@@ -35,18 +34,16 @@ mkdir "$tmp/box/.git"
 drift >/dev/null
 
 step="a trial adoption shows tokens"
-refused 0 "password=[secret-" tool propose '{"try": true, "reason": "r", "steps": [{"adopt": "files", "host": "a"}]}'
+refused 0 "+ | [secret-" tool propose '{"try": true, "reason": "r", "steps": [{"adopt": "files", "host": "a"}]}'
 lacks "$said" hunter
-has "$said" "Left out because of secrets: refs/a/files$tmp/box/binary, refs/a/files$tmp/box/safe"
+lacks "$said" password=
 
-step="a refused file stops no other"
+step="a file that git cannot keep stops no other"
 view=$("$opsdeck" drift adopt </dev/null)
-has "$view" "binary: left out"
 "$opsdeck" drift adopt --review-hash "$(printf '%s\n' "$view" | field review-hash)" -m right >/dev/null
 said=$(drift)
-has "$said" box/binary
 has "$said" "list it in files.except.yml"
-for f in known random encoded safe restic-pass disk.key; do
+for f in known random encoded safe restic-pass disk.key binary; do
 	has "$(cat "refs/a/files$tmp/box/$f")" "[secret-"
 	lacks "$said" "box/$f"
 done
@@ -56,12 +53,12 @@ adopt >/dev/null
 step="a guess in one file says nothing about another"
 lacks "$(cat "refs/a/files$tmp/box/guess")" "$(cat "refs/a/files$tmp/box/known")"
 
-step="a changed secret is drift, and its token is not restored"
+step="a changed secret is drift, and is restored"
 for f in known safe; do
 	sed -i s/hunter2/hunter3/ "$tmp/box/$f"
 	has "$(drift)" "box/$f"
-	refused 2 placeholder propose '{restore: files, host: a}'
-	sed -i s/hunter3/hunter2/ "$tmp/box/$f"
+	must_commit "$(propose '{restore: files, host: a}')" a
+	has "$(cat "$tmp/box/$f")" hunter2
 done
 
 step="a token in place of the secret is drift"
@@ -71,16 +68,6 @@ for f in known restic-pass; do
 	has "$(drift)" "box/$f"
 	cat "$tmp/right" >"$tmp/box/$f"
 done
-
-step="the other files are restored"
-echo "# wrong" | tee -a "$tmp/box/plain" >>"$tmp/box/known"
-drift >/dev/null
-id=$(propose '{restore: files, host: a}')
-review "$id"
-has "$view" "a:$tmp/box/known"
-approve_reviewed "$id" a >/dev/null
-is "$(cat "$tmp/box/plain")" right
-has "$(cat "$tmp/box/known")" hunter2
 
 step="the secret is nowhere"
 lacks "$(git log -p --text -- refs)" hunter
@@ -96,7 +83,7 @@ mkdir -p "$tmp/etc/sudoers.d"
 echo "root ALL=(ALL) ALL" >"$tmp/etc/sudoers"
 printf '@daily root %s\n' "job --password hunter2" "other Yx8vQ2mZp7LwR4tN9sB1cAa3Kx9vQ2" >"$tmp/etc/crontab"
 cp -r "$src/checks/cron" "$src/checks/sudoers" checks
-sed -i -e '/sudo: true/d; /present:/d; s/tags: .linux./tags: [scratch]/' \
+sed -i -e '/sudo: true/d; /present:/d; s/{tags: .linux.}/everywhere/' \
 	-e "s|/etc/crontab, .*/var/spool.*|-H, $tmp/etc/crontab]|; s|-C, /etc|--owner=0, -C, $tmp/etc|" \
 	checks/cron/check.yml checks/sudoers/check.yml
 git add -A && git commit -qm "more checks"

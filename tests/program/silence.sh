@@ -23,7 +23,7 @@ echo hello >"$box/motd"
 cd "$tmp/ops"
 {
 	printf 'estate: test\nhosts:\n'
-	for host in a b; do echo "  $host: {transport: local, tags: [scratch], scratch_dir: $box}"; done
+	for host in a b; do echo "  $host: {transport: local, labels: [scratch], scratch_dir: $box}"; done
 } >fleet.yml
 echo "rules: []" >policy.yml
 git commit -qam "fleet: two hosts"

@@ -23,9 +23,8 @@ hosts:
   web1:
     address: 127.0.0.1
     port: $port
-    tags: [scratch]
     sudo: none
-    params: {scratch_dir: $tmp/box}
+    watch: [$tmp/box]
 END
 echo "rules: []" >policy.yml
 git commit -qam "fleet: a host on loopback"

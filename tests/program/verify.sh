@@ -60,13 +60,11 @@ git commit -qm 'fleet: one host'
 step="without its reference, a change is drift"
 change new '{check: text, host: a}'
 has "$said" "$id rolled-back"
-has "$view" 'no step updates refs/a/text'
-has "$said" "{reference: refs/a/text, content: ...}: add \`new\`, remove \`old\`"
+has "$said" "\`announce\` with words of these lines: \`+new\`, \`-old\`"
 
 step="a change is compared with its own reference"
 change new '{check: text, host: a}' '{reference: refs/a/text, content: "new\n"}'
 has "$said" "$id committed"
-lacks "$view" 'no step updates'
 change other '{check: text, host: a}' '{reference: refs/a/text, content: "third\n"}'
 has "$said" "$id rolled-back"
 is "$(git show HEAD:refs/a/text)" new

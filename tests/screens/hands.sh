@@ -46,7 +46,7 @@ echo '# Files' >runbooks/files.md
 cat >checks/slow/check.yml <<END
 title: Slow
 about: Waits while the test holds a lock.
-applies: {tags: [scratch]}
+applies: everywhere
 commands: {wait: {argv: [/usr/bin/flock, $tmp/lock, /usr/bin/echo, free], read: lines, timeout: 4m}}
 facts: "{}"
 rules: [{when: "false", state: warn, say: '"never"'}]
@@ -57,7 +57,7 @@ estate: hands
 sweep: {every: 24h, deadline: 5m}
 identities: {read: $(id -un), apply: $(id -un)}
 hosts:
-  here: {transport: local, tags: [scratch], scratch_dir: $tmp/box}
+  here: {transport: local, labels: [scratch], scratch_dir: $tmp/box}
   far: {address: 127.0.0.1, port: $port, jump: "127.0.0.1:$gate"}
 END
 git add -A && git commit -qm "an estate"

@@ -23,7 +23,7 @@ mkdir checks memory "$tmp/box"
 cp -r "$src/checks/reachable" "$src/checks/files" checks
 {
 	printf 'estate: targets\nsweep: {every: 1h, deadline: 200s}\nhosts:\n'
-	for h in a b; do echo "  $h: {transport: local, tags: [scratch], scratch_dir: $tmp/box}"; done
+	for h in a b; do echo "  $h: {transport: local, scratch_dir: $tmp/box}"; done
 } >fleet.yml
 git add -A && git commit -qm "an estate"
 echo text >"$tmp/box/conf"

@@ -38,7 +38,7 @@ make_estate()
 		sweep: {every: 24h}
 		hosts:
 		  here: {transport: local}
-		  web1: {$sshd, tags: [scratch], params: {scratch_dir: $tmp/box}, $1}
+		  web1: {$sshd, params: {scratch_dir: $tmp/box}, $1}
 	END
 	[ $# = 1 ] || echo "  web2: {$sshd, $2}" >>fleet.yml
 	echo "rules: [{name: all, action: approve}]" >policy.yml

@@ -93,7 +93,7 @@ END
 cat >checks/files/check.yml <<END
 title: Files
 about: The scratch directory.
-applies: {tags: [scratch]}
+applies: everywhere
 commands:
   tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, "{scratch_dir}", .], read: tar, timeout: 120s}
   wait: {argv: [/bin/sh, $tmp/wait], read: exit, timeout: 120s}
@@ -118,7 +118,7 @@ estate: auto
 sweep: {every: 1h, deadline: 240s}
 groups: {web: [a]}
 hosts:
-  a: {transport: local, tags: [scratch, cluster], scratch_dir: $tmp/box}
+  a: {transport: local, tags: [cluster], scratch_dir: $tmp/box}
   b: {transport: local, tags: [cluster]}
   c: {transport: local, tags: [cluster]}
 END

@@ -42,8 +42,8 @@ estate: drifted
 sweep: {every: 1h, deadline: 200s}
 groups: {web: [a]}
 hosts:
-  a: {transport: local, tags: [scratch], scratch_dir: $tmp/a}
-  b: {transport: local, tags: [scratch, broken], scratch_dir: $tmp/b}
+  a: {transport: local, scratch_dir: $tmp/a}
+  b: {transport: local, tags: [broken], scratch_dir: $tmp/b}
 END
 git add -A && git commit -qm "an estate"
 echo Welcome | tee "$tmp/a/motd" >"$tmp/b/motd"

@@ -1,2 +1,2 @@
 state: unknown
-summary: "tree: cannot be read: tar archive, byte 1500: the archive is cut short"
+summary: "tree: cannot be read: the list of files is incomplete"

@@ -2,4 +2,3 @@ state: ok
 summary: "2 files as in the reference"
 metrics:
   files: 2.0
-  bytes: 97.0

@@ -3,4 +3,3 @@ condition: no-reference
 summary: "no reference yet: adopt takes what is there"
 metrics:
   files: 2.0
-  bytes: 97.0

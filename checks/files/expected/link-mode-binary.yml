@@ -1,23 +1,14 @@
 state: drift
-summary: "/tmp/sandbox/blob: not in the reference, file 0644 0:0, contents differ; /tmp/sandbox/conf/app.conf: mode 0640 -> 0666, +1 -1; /tmp/sandbox/current: link conf/app.conf -> /etc/shadow; and 1 more"
+summary: "/srv/sandbox/blob: not in the reference, file 0644 0:0, private; /srv/sandbox/current: link conf/app.conf -> motd; /srv/sandbox/motd: mode 0644 -> 0666"
 metrics:
   files: 3.0
-  bytes: 370.0
 diff:
-  - "--- tmp/sandbox/blob"
-  - "# not in the reference"
-  - "# file 0644 0:0"
-  - "# not there before"
-  - "# binary, 0 bytes before, 256 bytes after"
-  - "--- tmp/sandbox/conf/app.conf"
-  - "# mode 0640 -> 0666"
-  - " port = 8080"
-  - " workers = 4"
-  - "-db_password = [secret-660bf7df480f]"
-  - "+db_password = [secret-006ced649483]"
-  - "--- tmp/sandbox/current"
-  - "# link conf/app.conf -> /etc/shadow"
-  - "--- tmp/sandbox/motd"
-  - " Welcome to the estate."
-  - " No changes on Fridays."
-  - "+Call vera first."
+- "--- srv/sandbox/blob"
+- "# not in the reference"
+- "# file 0644 0:0"
+- "# not there before"
+- "+[secret-1b4ef26a32c6]"
+- "--- srv/sandbox/current"
+- "# link conf/app.conf -> motd"
+- "--- srv/sandbox/motd"
+- "# mode 0644 -> 0666"

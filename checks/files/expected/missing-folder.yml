@@ -1,2 +1,27 @@
-state: unknown
-summary: "tree: exit status 2: /usr/bin/tar: /tmp/gone: Cannot open: No such file or directory"
+state: drift
+summary: "/srv/sandbox: missing on the host, dir 0755 0:0; /srv/sandbox/conf: missing on the host, dir 0755 0:0; /srv/sandbox/conf/app.conf: missing on the host, file 0640 0:0, +0 -3; and 2 more"
+metrics:
+  files: 0.0
+diff:
+- "--- srv/sandbox"
+- "# missing on the host"
+- "# dir 0755 0:0"
+- "--- srv/sandbox/conf"
+- "# missing on the host"
+- "# dir 0755 0:0"
+- "--- srv/sandbox/conf/app.conf"
+- "# missing on the host"
+- "# file 0640 0:0"
+- "# not there after"
+- "-port = 8080"
+- "-workers = 4"
+- "-db_password = [secret-0ebf0eaf3be6]"
+- "--- srv/sandbox/current"
+- "# missing on the host"
+- "# symlink 0777 0:0 -> conf/app.conf"
+- "--- srv/sandbox/motd"
+- "# missing on the host"
+- "# file 0644 0:0"
+- "# not there after"
+- "-Welcome to the estate."
+- "-No changes on Fridays."

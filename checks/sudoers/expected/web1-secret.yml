@@ -8,4 +8,4 @@ diff:
   - "# file 0440 0:0"
   - "# not there before"
   - "+Defaults passprompt=\"pw\""
-  - "+# ldap bind password=[secret-daaf5a78c5e4]"
+  - "+# ldap bind password=[secret-42fc25c64b29]"

@@ -12,6 +12,7 @@
 
 #define EVENTS_MAX 1000 /* of one job */
 #define SHOWN_OUTPUT_MAX 4000
+#define RESULT "result "
 
 long long events_seen(const struct apply *a)
 {
@@ -147,12 +148,30 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
 }
 
+/* A file step ends its output with a line for the server: take that out. */
+static void take_result(struct apply *a, const struct job_step *s, char *output)
+{
+	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP_FREE char *key = NULL;
+
+	strs_split(&words, s->words, ' ');
+	if (!line || !str_eq(words.v[0], KIND_FILE))
+		return;
+	key = xasprintf("%s:%s", job_now(a)->job.host, words.v[2]);
+	line += *line == '\n';
+	line[strcspn(line, "\n")] = '\0';
+	strmap_set(a->spec.results, key, line + strlen(RESULT));
+	*line = '\0';
+}
+
 static void read_event(struct apply *a, const char *line, const char *base64)
 {
 	const struct event_kind *kind = NULL;
 	const struct job *job = &job_now(a)->job;
 	CLEANUP(strs_finish) struct strs w = {0};
 	long long step, status = 0, ms = 0;
+	char *output;
 
 	read_expiry(a, line);
 	strs_split(&w, line, ' ');
@@ -173,7 +192,9 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 		return;
 	}
 	a->running.ended_ms = a->running.started_ms + ms;
-	end_step(a, status ? "failed" : "ok", output_text(a, base64));
+	output = output_text(a, base64);
+	take_result(a, &job->steps[step - 1], output);
+	end_step(a, status ? "failed" : "ok", output);
 }
 
 const char *events_read(struct apply *a, const struct strs *lines)

@@ -154,6 +154,10 @@ static struct job_step *add_step(const struct maker *m, struct planned_job *j, c
 	out->words = step_words(s);
 	out->seconds = s->timeout_ms / 1000;
 	out->has_data = step_data(&out->data, s);
+	if (step_fetches(s) && m->env->secrets && strmap_get(m->env->secrets, s->object)) {
+		buf_adds(&out->data, strmap_get(m->env->secrets, s->object));
+		out->has_data = true;
+	}
 	if (kind)
 		sha256_hex(out->kind, kind->script, strlen(kind->script));
 	if (permit > j->permit)
@@ -190,6 +194,7 @@ static void add_steps(const struct maker *m, const struct plan_part *part)
 		if (!j || !str_eq(j->job.host, s->host))
 			j = add_job(m, s->host);
 		added = add_step(m, j, s);
+		added->fill = xstrdup(part->targets[i].fill);
 		j->access = j->access || part->targets[i].access;
 		if (!keep_order || !was_changed(part, s, j->job.step_count - 1))
 			sha256_hex(added->state, state, strlen(state));

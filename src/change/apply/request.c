@@ -13,16 +13,11 @@
 #define REFUSED_STATUS 3
 #define GREETING "opsdeck-host " RUNNER_VERSION "\n"
 
-char *runner_own_folder(const struct apply_env *env, const struct host *h)
-{
-	return xasprintf("%s/runner/%s", env->state, h->name);
-}
-
 /* `arguments` are words without specials. */
 static void add_call(struct buf *script, const struct apply_env *env,
 	const struct runner_request *r, const char *arguments)
 {
-	CLEANUP_FREE char *folder = runner_own_folder(env, r->host);
+	CLEANUP_FREE char *folder = runner_own_folder(env->state, r->host);
 	CLEANUP(strs_finish) struct strs argv = {0};
 
 	if (host_is_own_account(r->host)) {

@@ -13,6 +13,7 @@
 
 struct clock;
 struct loop;
+struct refs;
 
 /* A plan, and what is needed to carry it out. All borrowed. */
 struct apply_env {
@@ -21,9 +22,11 @@ struct apply_env {
 	struct transport *const *transports; /* by transport_kind */
 	const struct fleet *fleet;
 	const struct catalogue *catalogue;
-	const char *state; /* the server's folder */
+	const struct refs *refs; /* they say which files are released */
+	const char *state;	 /* the server's folder */
 	const struct proposal *plan;
-	struct redact redact; /* for all that hosts say */
+	const struct strmap *secrets; /* the values for its steps that fetch one; may be NULL */
+	struct redact redact;	      /* for all that hosts say */
 };
 
 struct runner_request {
@@ -51,7 +54,5 @@ int runner_answer(struct strs *lines, const struct host *h, const struct transpo
 /* Run a script that only reads, with the read login and without sudo. Finishes `script`. */
 void host_ask(const struct apply_env *env, const struct host *host, struct buf *script,
 	transport_done_fn *fn, void *arg);
-/* The folder of the runner's copy for a host that is changed under our own account. Heap. */
-char *runner_own_folder(const struct apply_env *env, const struct host *h);
 
 #endif

@@ -13,10 +13,16 @@
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
 #include "estate/runner/runner.h"
+#include "codec/redact/private.h"
+#include "estate/references.h"
+#include "codec/doc.h"
 
 #define LOOK_MS 120000 /* apt takes its time */
 #define CONTENT_MAX ((size_t)1 << 20)
 #define TEXT_MAX ((size_t)100 << 10) /* of a state, and of what a kind shows */
+
+/* What the reference of a file says about it. */
+enum privacy { UNDECIDED, RELEASED, PRIVATE };
 
 /* All hosts are asked at once. Of their errors, that of the first step is reported. */
 struct targets_read {
@@ -24,6 +30,7 @@ struct targets_read {
 	targets_done_fn *fn;
 	void *arg;
 	struct target *targets;
+	enum privacy *privacy; /* for each step */
 	size_t waiting;
 	struct err error;
 	size_t error_at;
@@ -34,6 +41,7 @@ struct look {
 	const struct host *host;
 	size_t step; /* the one that the answer has come to; at first, the host's first */
 	bool in_step;
+	bool is_public; /* its kind has shown that */
 };
 
 void targets_free(struct target *t, size_t n)
@@ -52,6 +60,7 @@ static void end_one(void *arg)
 	if (r->error.code)
 		targets_free(TAKE(r->targets), r->env.plan->step_count);
 	r->fn(r->arg, r->targets, r->error.code ? &r->error : NULL);
+	free(r->privacy);
 	free(r);
 }
 
@@ -105,14 +114,15 @@ static int take_state(struct target *t, struct buf *text, struct err *e)
 	return 0;
 }
 
-static void take_show(struct target *t, const struct apply_env *env, const struct buf *text)
+static void take_show(struct look *l, struct target *t, const struct buf *text)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 
 	free(t->show);
-	t->show = redact_str(&env->redact, buf_str(text));
+	t->show = redact_str(&l->read->env.redact, buf_str(text));
 	strs_split(&lines, t->show, '\n');
 	t->access = strs_has(&lines, "access");
+	l->is_public = strs_has(&lines, "public");
 	for (size_t i = 0; i < lines.n; i++) {
 		const char *rest = lines.v[i] + strcspn(lines.v[i], " ");
 
@@ -123,28 +133,55 @@ static void take_show(struct target *t, const struct apply_env *env, const struc
 	}
 }
 
-/* The old content would become part of a proposal, which everybody can read. */
-static bool may_publish(const struct target *t)
+static bool is_open(const struct look *l, const struct target *t, const struct buf *text)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
-	struct redact redact;
-
-	redact_in_file(&redact, &redact_keyless, t->object);
-	return t->content && t->content_len <= PROPOSAL_CONTENT_MAX &&
-	       !redact_text(&text, &redact, t->content, t->content_len) &&
-	       !secret_scan("", t->content, t->content_len, NULL);
+	if (!target_has(t, "content") || target_has(t, "hidden") || text->len > CONTENT_MAX ||
+		file_is_secret(&l->host->secret_files, t->object) ||
+		!file_is_text(buf_str(text), text->len))
+		return false;
+	if (l->read->privacy[l->step] != UNDECIDED)
+		return l->read->privacy[l->step] == RELEASED;
+	return file_is_open(t->object, l->is_public, buf_str(text), text->len);
 }
 
-static void take_content(struct target *t, const struct step *s, struct buf *text)
+static int find_secrets(const struct look *l, struct target *t, const struct step *s,
+	const struct buf *old, struct err *e)
 {
-	bool absent = target_has(t, "absent");
+	CLEANUP(buf_finish) struct buf fill = {0};
 
-	if (!s->secret && target_has(t, "content") && !target_has(t, "hidden") && !t->content) {
-		t->content_len = text->len;
-		t->content = buf_take(text);
+	if (!s->content || !secret_has_placeholder(s->content, s->content_len))
+		return 0;
+	if (!t->content || !file_is_text(s->content, s->content_len))
+		return err_set(e, ERR_INPUT,
+			"a [secret-...] token can stand only for a secret of an open file, and "
+			"this one is %s",
+			target_has(t, "absent") ? "missing" : "private");
+	if (file_find_secrets(&fill, &l->read->env.redact, t->object, buf_str(old), s->content, e))
+		return -1;
+	str_set(&t->fill, buf_str(&fill));
+	return 0;
+}
+
+/* This is where a file's bytes enter: those of a private one go no further. */
+static int take_content(const struct look *l, struct target *t, const struct step *s,
+	const struct buf *text, struct err *e)
+{
+	CLEANUP_FREE char *id = target_value(t, "content");
+	struct buf shown = {0};
+
+	if (s->edited && !(id && str_starts(id, s->edited)))
+		return err_set(e, ERR_CONFLICT,
+			"it has changed since this was proposed: propose it again");
+	if (!t->content && is_open(l, t, text)) {
+		file_redact(&shown, &l->read->env.redact, t->object, buf_str(text), text->len);
+		t->content_len = shown.len;
+		t->content = buf_take(&shown);
 	}
-	t->revertible = absent || may_publish(t);
+	if (str_eq(s->verb, "set") && t->content_len)
+		return err_set(e, ERR_INPUT, "its text is open: use edit in place of set");
+	t->revertible = target_has(t, "absent") || (id && text->len <= CONTENT_MAX);
 	str_set(&t->revert, NULL);
+	return find_secrets(l, t, s, text, e);
 }
 
 static int read_step_line(struct look *l, const char *key, const char *value, struct err *e)
@@ -164,12 +201,12 @@ static int read_step_line(struct look *l, const char *key, const char *value, st
 		return 0;
 	if (base64_decode(&text, value, strlen(value), NULL))
 		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
-	if (text.len > (is_content ? CONTENT_MAX : TEXT_MAX))
+	if (text.len > (is_content ? CONTENT_MAX + 1 : TEXT_MAX))
 		return err_set(e, ERR_LIMIT, "it is too large for a review");
 	if (is_content)
-		take_content(t, s, &text);
-	else if (str_eq(key, "show"))
-		take_show(t, env, &text);
+		return take_content(l, t, s, &text, e);
+	if (str_eq(key, "show"))
+		take_show(l, t, &text);
 	return str_eq(key, "state") ? take_state(t, &text, e) : 0;
 }
 
@@ -269,48 +306,76 @@ static bool is_met(const struct proposal *p, const struct step *s, const struct 
 	return false;
 }
 
-static int check_need(const struct proposal *p, size_t i, const char *line, struct err *e)
+/* Set `need` to the words of the first need of step `i` that the plan does not meet. */
+static bool find_need(
+	struct strs *need, const struct proposal *p, const struct target *targets, size_t i)
 {
-	const struct step *s = &p->steps[i];
-	CLEANUP(strs_finish) struct strs need = {0};
-	CLEANUP_FREE char *advice = NULL;
+	CLEANUP(strs_finish) struct strs lines = {0};
 
-	strs_split(&need, line, ' ');
-	if (!need.n || !str_starts(need.v[0], "needs") || !is_needed(p, s, &need) ||
-		is_met(p, s, &need))
-		return 0;
-	advice =
-		need.n > 2
-			? xasprintf("{unit: %.100s, do: %.*s, host: %s}", need.v[2],
-				  (int)strcspn(need.v[1], ","), need.v[1], s->host)
-			: xstrdup("the command that loads it, and that command as a rollback step");
-	return err_set(e, ERR_INPUT,
-		"step %zu, %s:%.200s, could lock you out later, when nothing rolls it back: right "
-		"after it, add %s",
-		i + 1, s->host, s->object, advice);
+	strs_split(&lines, targets[i].show, '\n');
+	for (size_t k = 0; k < lines.n; k++) {
+		strs_split(need, lines.v[k], ' ');
+		if (need->n && str_starts(need->v[0], "needs") &&
+			is_needed(p, &p->steps[i], need) && !is_met(p, &p->steps[i], need))
+			return true;
+		strs_finish(need);
+		*need = (struct strs){0};
+	}
+	return false;
+}
+
+struct doc *targets_missing_step(const struct proposal *p, const struct target *targets, size_t i)
+{
+	CLEANUP(strs_finish) struct strs need = {0};
+	struct doc *d;
+
+	if (!find_need(&need, p, targets, i) || need.n <= 2)
+		return NULL;
+	d = doc_new_map();
+	doc_set_str(d, "unit", need.v[2]);
+	doc_set(d, "do", doc_new_strn(need.v[1], strcspn(need.v[1], ",")));
+	doc_set_str(d, "host", p->steps[i].host);
+	return d;
 }
 
 int targets_check_needs(const struct proposal *p, const struct target *targets, struct err *e)
 {
 	for (size_t i = 0; i < p->step_count; i++) {
-		CLEANUP(strs_finish) struct strs lines = {0};
+		const struct step *s = &p->steps[i];
+		CLEANUP(strs_finish) struct strs need = {0};
+		CLEANUP_FREE char *advice = NULL;
 
-		strs_split(&lines, targets[i].show ? targets[i].show : "", '\n');
-		for (size_t k = 0; k < lines.n; k++)
-			if (check_need(p, i, lines.v[k], e))
-				return -1;
+		if (!find_need(&need, p, targets, i))
+			continue;
+		advice = need.n > 2 ? xasprintf("{unit: %.100s, do: %.*s, host: %s}", need.v[2],
+					      (int)strcspn(need.v[1], ","), need.v[1], s->host)
+				    : xstrdup("the command that loads it, and that command as a "
+					      "rollback step");
+		return err_set(e, ERR_INPUT,
+			"step %zu, %s:%.200s, could lock you out later, when nothing rolls it "
+			"back: right "
+			"after it, add %s",
+			i + 1, s->host, s->object, advice);
 	}
 	return 0;
 }
 
 /* ---- asking ---- */
 
+static enum privacy privacy_of(const struct apply_env *env, const struct step *s)
+{
+	const struct reference_file *f =
+		refs_of_file(env->refs, env->catalogue, s->host, s->object);
+
+	return !f ? UNDECIDED : redact_is_whole(f->data, f->len) ? PRIVATE : RELEASED;
+}
+
 /* `first` is the host's first step. */
 static int ask(struct targets_read *r, size_t first, struct err *e)
 {
 	const struct proposal *p = r->env.plan;
 	const struct host *h = fleet_host(r->env.fleet, p->steps[first].host);
-	CLEANUP_FREE char *folder = h ? runner_own_folder(&r->env, h) : NULL;
+	CLEANUP_FREE char *folder = h ? runner_own_folder(r->env.state, h) : NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct look *l;
 
@@ -325,6 +390,7 @@ static int ask(struct targets_read *r, size_t first, struct err *e)
 		if (!catalogue_kind(r->env.catalogue, p->steps[i].kind))
 			return err_set(e, ERR_CONFLICT, "there is no kind %s", p->steps[i].kind);
 		buf_addf(&text, "%s\n", words);
+		r->privacy[i] = privacy_of(&r->env, &p->steps[i]);
 		r->targets[i].host = xstrdup(h->name);
 		r->targets[i].object = xstrdup(p->steps[i].object);
 	}
@@ -346,6 +412,7 @@ void targets_read_start(const struct apply_env *env, targets_done_fn *fn, void *
 
 	*r = (struct targets_read){.env = *env, .fn = fn, .arg = arg, .waiting = 1};
 	r->targets = xcalloc(p->step_count + 1, sizeof *r->targets);
+	r->privacy = xcalloc(p->step_count + 1, sizeof *r->privacy);
 	for (size_t i = 0; i < p->step_count; i++) {
 		const char *host = p->steps[i].host;
 		struct err e = {0};

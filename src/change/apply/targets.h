@@ -6,6 +6,8 @@
 
 #include "change/apply/request.h"
 
+struct doc;
+
 /* Called once, from the loop. `targets` (one for each step) belongs to the callee, who frees it
  * with targets_free. On an error it is NULL: ERR_CONFLICT if a runner refuses a step, or has other
  * files than the ops repo. */
@@ -16,5 +18,7 @@ void targets_free(struct target *t, size_t n);
  * the plan lacks that. The message names the step to add. */
 int targets_check_needs(
 	const struct proposal *p, const struct target *targets, struct err *e) WARN_UNUSED;
+/* The unit step that step `i` lacks in this way, or NULL. The caller frees it. */
+struct doc *targets_missing_step(const struct proposal *p, const struct target *targets, size_t i);
 
 #endif

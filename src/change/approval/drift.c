@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include <string.h>
+
 #include "base/buf.h"
 #include "base/mem.h"
 #include "change/approval/review.h"
@@ -8,58 +10,12 @@
 #include "estate/estate.h"
 #include "estate/references.h"
 #include "model/fleet/check.h"
+#include "codec/redact/private.h"
+#include "codec/redact/secret.h"
+#include "estate/manifest.h"
 
 #define QUOTED_MAX 6 /* lines of a diff */
 
-/* True if the check has a reference on that host, and the plan writes no file of it. */
-static bool keeps_reference(
-	const struct server_core *core, const struct proposal *p, const struct verify *v)
-{
-	size_t accepted, proposed = 0;
-	CLEANUP_FREE struct reference_file *files =
-		refs_of(core->refs, v->host, v->check, &accepted);
-
-	refs_overlay(&files, &proposed, p, v->host, v->check);
-	return accepted && !proposed;
-}
-
-/* A check that waits for a result to last compares what is running, not what files say. */
-static bool compares_files(const struct server_core *core, const struct verify *v)
-{
-	const struct check *c = catalogue_check(core->estate->catalogue, v->check);
-
-	return c && !c->verify.stays_ms;
-}
-
-static bool writes_new_content(const struct proposal *p, const bool *restores, const char *host)
-{
-	for (size_t i = 0; i < p->step_count; i++) {
-		const struct step *s = &p->steps[i];
-
-		if (step_is(s, KIND_FILE) && str_eq(s->host, host) && !step_removes(s) &&
-			!s->from_reference && !restores[i])
-			return true;
-	}
-	return false;
-}
-
-void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p)
-{
-	CLEANUP_FREE bool *restores = change_restores(core, p);
-
-	for (size_t i = 0; i < p->verify_count; i++) {
-		const struct verify *v = &p->verify[i];
-
-		if (v->kind == VERIFY_CHECK && compares_files(core, v) &&
-			writes_new_content(p, restores, v->host) && keeps_reference(core, p, v))
-			strs_addf(warnings,
-				"no step updates refs/%s/%s: if the result differs from it, "
-				"the change is rolled back as drift",
-				v->host, v->check);
-	}
-}
-
-/* The rollback removes the difference, so this is the only place where it can be read later. */
 static void quote_diff(struct buf *out, const struct diff *d)
 {
 	size_t n = 0;
@@ -68,34 +24,123 @@ static void quote_diff(struct buf *out, const struct diff *d)
 		const struct diff_line *l = &d->lines[i];
 
 		if ((l->kind == DIFF_ADDED || l->kind == DIFF_REMOVED) && n++ < QUOTED_MAX)
-			buf_addf(out, "%s %s `%s`", n > 1 ? "," : ":",
-				l->kind == DIFF_ADDED ? "add" : "remove", l->text);
+			buf_addf(out, "%s `%c%.200s`", n > 1 ? "," : ":",
+				l->kind == DIFF_ADDED ? '+' : '-', l->text);
 	}
 	if (n > QUOTED_MAX)
 		buf_addf(out, ", and %zu more", n - QUOTED_MAX);
 }
 
-char *drift_explain(const struct finding *f, const char *host, const struct check *check)
+/* Of the lines in which the host differs from the reference, keep those that the step keeps so. */
+static void keep_lasting(struct diff *out, const struct diff *drift, const char *content)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, content, '\n');
+	for (const struct diff_line *l = drift->lines; l && l < drift->lines + drift->line_count;
+		l++)
+		if (l->kind == (strs_has(&lines, l->text) ? DIFF_ADDED : DIFF_REMOVED))
+			diff_add(out, l->kind, 0, 0, l->text, strlen(l->text));
+}
+
+static void add_lines(struct buf *out, const struct server_core *core, const struct step *s,
+	const struct target *t)
+{
+	const struct reference_file *ref =
+		refs_of_file(core->refs, core->estate->catalogue, s->host, s->object);
+	const struct redact redact = core_redact(core);
+	CLEANUP(diff_freep) struct diff *drift = diff_new(), *lasting = diff_new();
+	CLEANUP(buf_finish) struct buf old = {0};
+	struct redact of_file;
+
+	if (!ref || !t->content || !s->content)
+		return;
+	secret_hide(&old, redact_in_host_file(&of_file, &redact, s->object), ref->data, ref->len);
+	diff_lines(drift, buf_str(&old), old.len, t->content, t->content_len, NULL);
+	keep_lasting(lasting, drift, s->content);
+	quote_diff(out, lasting);
+}
+
+/* Add what else differs from the MANIFEST, and is left so by the step. */
+static void add_inherited(struct buf *out, const struct manifest_entry *ref, const struct step *s,
+	const struct target *t)
+{
+	CLEANUP_FREE char *mode = target_value(t, "mode"), *owner = target_value(t, "owner"),
+			  *id = target_value(t, "content");
+	CLEANUP_FREE char *its_owner =
+		xasprintf("%lld:%lld", (long long)ref->uid, (long long)ref->gid);
+
+	if (mode && !strmap_get(&s->params, "mode") && strtoul(mode, NULL, 8) != ref->mode)
+		buf_addf(out, "%s mode %.5s, not %04o", out->len ? "," : ":", mode, ref->mode);
+	if (owner && !str_eq(owner, its_owner) &&
+		!(strmap_get(&s->params, "owner") && strmap_get(&s->params, "group")))
+		buf_addf(out, "%s owner %.21s, not %s", out->len ? "," : ":", owner, its_owner);
+	if (id && str_eq(s->verb, "set") && !str_starts(id, ref->copy))
+		buf_addf(out, "%s a change of its private content", out->len ? "," : ":");
+}
+
+static void warn_of_file(struct strs *warnings, const struct server_core *core,
+	const struct step *s, const struct target *t)
+{
+	const struct catalogue *all = core->estate->catalogue;
+	CLEANUP(buf_finish) struct buf what = {0};
+
+	add_lines(&what, core, s, t);
+	for (size_t i = 0; i < all->check_count; i++) {
+		CLEANUP(manifest_finish) struct manifest m = {0};
+
+		if (refs_manifest(&m, core->refs, s->host, all->checks[i].name) &&
+			manifest_get(&m, s->object + 1)) {
+			add_inherited(&what, manifest_get(&m, s->object + 1), s, t);
+			break;
+		}
+	}
+	if (what.len)
+		strs_addf(warnings, "%s:%s has DRIFTED, and this becomes its reference too%s",
+			s->host, s->object, what.data);
+}
+
+/* Text in refs/HOST/CHECK/PATH has the host's file shown to everybody from then on. */
+static void warn_of_release(
+	struct strs *warnings, const struct server_core *core, const struct step *s)
+{
+	const char *host = s->object + strlen("refs/"), *check = strchr(host, '/');
+	const char *path = check ? strchr(check + 1, '/') : NULL;
+	const struct reference_file *old = refs_find(core->refs, host);
+
+	if (path && !str_eq(path, "/MANIFEST") && !redact_is_whole(s->content, s->content_len) &&
+		(!old || redact_is_whole(old->data, old->len)))
+		strs_addf(warnings,
+			"this RELEASES %.*s:%s: everybody will see the text that the host has",
+			(int)(check - host), host, path);
+}
+
+void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p,
+	const struct target *targets)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+
+		if (step_is(s, KIND_FILE) && !step_removes(s))
+			warn_of_file(warnings, core, s, &targets[i]);
+		else if (step_is(s, KIND_REFERENCE) && s->content && str_starts(s->object, "refs/"))
+			warn_of_release(warnings, core, s);
+	}
+}
+
+/* The rollback removes the difference, so this is the only place where it can be read later. */
+char *drift_explain(const struct finding *f, const struct check *check)
 {
 	CLEANUP(doc_freep) struct doc *doc = change_json(f->diff);
-	bool is_tree = check->baseline == BASELINE_TREE;
-	struct diff *diff;
+	CLEANUP(diff_freep) struct diff *diff = NULL;
 	struct buf text = {0};
 	struct err e;
 
 	buf_adds(&text, f->summary ? f->summary : finding_state_name(f->state));
-	if (f->state == FINDING_DRIFT && f->diff) {
-		buf_addf(&text,
-			"; if this is intended, propose it again with the step "
-			"{reference: refs/%s/%s%s, content: ...}",
-			host, check->name, is_tree ? "/PATH" : "");
-		if (is_tree) {
-			buf_adds(&text, " for each file and the MANIFEST, or without this check "
-					"and then run `opsdeck drift adopt`");
-		} else if (diff_from_doc(&diff, doc, &e) == 0) {
-			quote_diff(&text, diff);
-			diff_free(diff);
-		}
+	if (check->baseline == BASELINE_LINES && f->diff && !diff_from_doc(&diff, doc, &e)) {
+		buf_adds(&text, "; if the change is meant to cause this, give the verify entry "
+				"`announce` with words of these lines");
+		quote_diff(&text, diff);
 	}
 	return buf_take(&text);
 }

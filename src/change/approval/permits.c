@@ -1,4 +1,5 @@
-/* Asking the approver for permits: the jobs that need one, and the way to their hosts. */
+/* Asking the approver for secrets, and for permits: the jobs that need one, and the way to their
+ * hosts. */
 #include "config.h"
 
 #include "base/file.h"
@@ -111,6 +112,28 @@ struct doc *change_ask_permits(struct server_core *core, const struct change *c)
 			    &c->p, fleet_host(env.fleet, c->p.hosts.v[i]), c->row.binding.targets))
 			doc_set_bool(answer, "asks_again", true);
 	doc_set_str(answer, "nonce", c->row.decision.nonce);
+	doc_set_str(answer, "review_hash", c->row.shown);
+	doc_set(answer, "review", change_json(c->row.review));
+	return answer;
+}
+
+struct doc *change_ask_secrets(struct change *c, const struct req *r)
+{
+	CLEANUP(strs_finish) struct strs missing = {0};
+	struct doc *answer;
+
+	for (const struct step *s = c->p.steps; s < c->p.steps + c->p.step_count; s++) {
+		const char *value = doc_get_str(doc_get(r->args, "secrets"), s->object, NULL);
+
+		if (step_fetches(s) && value)
+			strmap_set(&c->secrets, s->object, value);
+		else if (step_fetches(s) && !strs_has(&missing, s->object))
+			strs_add(&missing, s->object);
+	}
+	if (!missing.n)
+		return NULL;
+	answer = doc_new_map();
+	doc_set_strs(answer, "fetch", &missing);
 	doc_set_str(answer, "review_hash", c->row.shown);
 	doc_set(answer, "review", change_json(c->row.review));
 	return answer;

@@ -22,7 +22,7 @@
 
 /* ---- what a proposal is about ---- */
 
-/* Unlike the plan's hash, this ignores secrets and their salt, time limits and verification. Heap.
+/* Unlike the plan's hash, this ignores time limits and verification. Heap.
  */
 static char *hash_steps(const struct proposal *p)
 {
@@ -35,11 +35,9 @@ static char *hash_steps(const struct proposal *p)
 		struct step *s = &bare.steps[i];
 
 		*s = p->steps[i];
-		s->salt[0] = '\0';
 		s->timeout_ms = 0;
 		s->from_reference = NULL;
-		if (s->secret)
-			s->content = NULL;
+		s->edited = NULL;
 	}
 	plan_encode(&bytes, &bare);
 	sha256_hex(hash, buf_str(&bytes), bytes.len);

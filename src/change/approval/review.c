@@ -22,9 +22,9 @@
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
-#include "estate/runner/boundary.h"
 #include "model/fleet/hours.h"
 #include "port/repo/repo.h"
+#include "estate/references.h"
 
 /* ---- the verdict ---- */
 
@@ -80,6 +80,24 @@ static int read_references(
 	return 0;
 }
 
+/* The reference follows a change, so restoring an earlier one would replace the present one. */
+static int check_restores(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		const struct reference_file *f =
+			s->from_reference
+				? refs_find(core->refs, s->from_reference + strlen("refs/"))
+				: NULL;
+
+		if (s->from_reference &&
+			!(f && f->len == s->content_len && !memcmp(f->data, s->content, f->len)))
+			return err_set(e, ERR_CONFLICT,
+				"%.300s has changed since this was proposed: propose it again",
+				s->from_reference);
+	}
+	return 0;
+}
+
 /* Takes `d`. */
 static void set_json(char **column, struct doc *d)
 {
@@ -114,9 +132,10 @@ static int make_review(
 	const struct redact redact = core_redact(core);
 	char hash[SHA256_HEX];
 
-	drift_warn(&warnings, core, &c->p);
+	drift_warn(&warnings, core, &c->p, targets);
 	binding_finish(&c->row.binding);
-	if (targets_check_needs(&c->p, targets, e) || change_verdict(&verdict, core, c, e) ||
+	if (check_restores(core, &c->p, e) || targets_check_needs(&c->p, targets, e) ||
+		change_verdict(&verdict, core, c, e) ||
 		read_references(&references, core, &c->p, e) ||
 		change_risks(&risks, core, &c->p, e) ||
 		rejections_for_review(&notes, &rejections, core, &c->p, e) ||
@@ -229,25 +248,6 @@ static void end_review(struct review_run *v, const struct err *e)
 	free(v);
 }
 
-/* Otherwise a proposal would be a way for an agent to read any file that is open on a host. */
-static void withhold_contents(const struct review_run *v)
-{
-	for (size_t i = 0; v->targets && !v->by_operator && i < v->c.p.step_count; i++) {
-		struct target *t = &v->targets[i];
-		char *show = t->show;
-
-		if (!t->content ||
-			boundary_names_file(fleet_host(v->estate->fleet, t->host), t->object))
-			continue;
-		free(TAKE(t->content));
-		t->content_len = 0;
-		t->show = xasprintf(
-			"%s\nwarn the present text is shown once an operator opens this proposal",
-			show);
-		free(show);
-	}
-}
-
 /* A small plan can have a large review, so one that nobody asked for must fit the agent's limit. */
 static int check_review_size(const struct review_run *v, struct err *e)
 {
@@ -282,7 +282,6 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 		end_review(v, error);
 		return;
 	}
-	withhold_contents(v);
 	if (make_review(v->core, &v->c, v->targets, &e) == 0 && check_review_size(v, &e) == 0) {
 		row->p.state = PROPOSAL_PROPOSED;
 		change_note_approvals(&v->c);

@@ -10,11 +10,13 @@
 
 /* ---- drift.c ---- */
 
-/* Add a warning for each verify entry that may see the plan's own files as drift. */
-void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p);
+/* Add a warning for each file that has drifted, and whose reference would follow the change; and
+ * for each that a reference step would release. */
+void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p,
+	const struct target *targets);
 /* The summary of a finding that verifies a change; for drift, also what to propose instead. Heap.
  */
-char *drift_explain(const struct finding *f, const char *host, const struct check *check);
+char *drift_explain(const struct finding *f, const struct check *check);
 
 /* ---- review.c ---- */
 
@@ -45,6 +47,9 @@ void change_review_start(
  * answer that asks for them (see enrol/permit.h), which the caller frees; else NULL.
  */
 struct doc *change_ask_permits(struct server_core *core, const struct change *c);
+/* Take the values that the plan fetches from the request's `secrets`. If some are missing, return
+ * the answer that asks for them, which the caller frees; otherwise NULL. */
+struct doc *change_ask_secrets(struct change *c, const struct req *r);
 
 /* ---- approval.c ---- */
 

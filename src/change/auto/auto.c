@@ -24,8 +24,7 @@
 
 #define PLANS_MAX 50 /* made after one sweep, because the server waits meanwhile */
 
-static const char no_way_back[] =
-	"the file now holds a secret, so no copy would be kept for a rollback";
+static const char no_way_back[] = "the file now holds a secret, which only a person may take out";
 
 /* One auto rule on one host. */
 struct auto_job {

@@ -158,7 +158,7 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 	if (is_our_file(core, h, object))
 		return "it is one of opsdeck's own files";
 	if (strs_has(&h->secret_files, object))
-		return "it is secret, so no copy is kept for a rollback";
+		return "it is secret";
 	if (attributes_of(core, h, c, object).mode & 07111)
 		return "it is a program";
 	if (names_logins(c->name) || logins_refer_to(core, h, object))

@@ -18,6 +18,7 @@
 #include "estate/proposal/review.h"
 #include "estate/runner/boundary.h"
 #include "model/fleet/agent_files.h"
+#include "codec/redact/private.h"
 
 static void add_prose(struct review *v, const char *text)
 {
@@ -27,17 +28,6 @@ static void add_prose(struct review *v, const char *text)
 	for (size_t i = 0; i < lines.n; i++)
 		if (i + 1 < lines.n || *lines.v[i])
 			review_addf(v, REVIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
-}
-
-/* Secrets are taken out of the old text only: all that will be written must be seen. It holds none,
- * since they are refused in proposals. */
-static void add_diff(struct review *v, const struct redact *redact, const char *old, size_t old_len,
-	const char *new, size_t new_len)
-{
-	CLEANUP(buf_finish) struct buf plain = {.max = (size_t)-1};
-
-	secret_hide(&plain, redact, old ? old : "", old ? old_len : 0);
-	job_review_data(v, old ? buf_str(&plain) : NULL, plain.len, new, new_len);
 }
 
 /* What follows the tag in a line that a kind has shown; NULL if it has another tag. */
@@ -76,30 +66,69 @@ static void add_reference(struct review *v, const struct decide_review *in, size
 {
 	const struct step *s = &in->p->steps[i];
 	const char *old = in->references->v[i];
+	CLEANUP(buf_finish) struct buf plain = {.max = (size_t)-1};
 
 	review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->object,
 		step_removes(s) ? "  is removed" : "");
 	if (s->content && agent_file_warning(s->object))
 		review_add(v, REVIEW_WARN, agent_file_warning(s->object));
-	add_diff(v, in->redact, *old ? old : NULL, strlen(old), s->content, s->content_len);
+	/* Secrets are taken out of the old text only: all that will be written must be seen. */
+	if (fleet_reference_is_secret(in->fleet, s->object) && !redact_is_whole(old, strlen(old)))
+		redact_whole(&plain, in->redact, old, strlen(old));
+	else
+		secret_hide(&plain, in->redact, old, strlen(old));
+	job_review_data(v, *old ? buf_str(&plain) : NULL, plain.len, s->content, s->content_len);
+}
+
+/* True if the new text has a line with a token that the old one lacks. */
+static bool moves_secret(const char *old, const char *new)
+{
+	CLEANUP(strs_finish) struct strs was = {0}, is = {0};
+
+	strs_split(&was, old, '\n');
+	strs_split(&is, new, '\n');
+	for (size_t i = 0; i < is.n; i++)
+		if (secret_has_placeholder(is.v[i], strlen(is.v[i])) && !strs_has(&was, is.v[i]))
+			return true;
+	return false;
+}
+
+static void add_secret_warnings(struct review *v, const struct step *s, const struct target *was)
+{
+	if (!was->content && target_has(was, "content") && !step_copy(s) && !str_eq(s->verb, "set"))
+		review_addf(v, REVIEW_WARN, SAFE_ASCII,
+			"the present text is private and not shown: ALL OF IT is %s",
+			step_removes(s) ? "removed" : "replaced");
+	if (was->content && !step_copy(s) && file_loses_secret(was->content, s->content))
+		review_add(
+			v, REVIEW_WARN, "a secret is taken out; the host keeps a copy of the file");
+	if (was->fill && moves_secret(was->content, s->content))
+		review_add(
+			v, REVIEW_WARN, "a line with a secret changes: see who gets that secret");
+	if (was->content && (step_copy(s) ? !s->copy_text : s->content && !step_shows_file(s)))
+		review_add(v, REVIEW_WARN, "the file is private from then on");
+	if (s->harmless)
+		review_add(v, REVIEW_WARN,
+			"the proposer says that this text has no secret; everybody can read it");
 }
 
 /* `number` is 0 for a rollback step. */
-static void add_step(struct review *v, const struct decide_review *in, size_t number,
-	const struct step *s, const struct target *was)
+static void add_step(
+	struct review *v, size_t number, const struct step *s, const struct target *was)
 {
 	CLEANUP_FREE char *words = step_words(s);
 	CLEANUP(buf_finish) struct buf data = {0};
 	bool has_data = step_data(&data, s);
-	struct redact of_file;
 
 	job_review_head(v, number, s->host, words);
 	add_shown(v, was, has_data || step_is(s, KIND_FILE));
-	if (s->secret && has_data)
-		job_review_secret(v, data.len);
-	else if (has_data || was->content)
-		add_diff(v, redact_in_file(&of_file, in->redact, s->object),
-			was->content ? was->content : "", was->content_len,
+	if (step_is(s, KIND_FILE))
+		add_secret_warnings(v, s, was);
+	if (s->copy_text)
+		job_review_data(v, was->content ? was->content : "", was->content_len, s->copy_text,
+			strlen(s->copy_text));
+	else if ((has_data || was->content) && !step_copy(s))
+		job_review_data(v, was->content ? was->content : "", was->content_len,
 			has_data ? buf_str(&data) : NULL, data.len);
 }
 
@@ -109,18 +138,18 @@ static void add_steps(struct review *v, const struct decide_review *in)
 
 	for (size_t i = 0; i < p->step_count; i++)
 		if (p->steps[i].host)
-			add_step(v, in, i + 1, &p->steps[i], &in->targets[i]);
+			add_step(v, i + 1, &p->steps[i], &in->targets[i]);
 		else
 			add_reference(v, in, i);
 	for (size_t i = 0; i < p->rollback_count; i++)
-		add_step(v, in, 0, &p->rollback[i], &(struct target){0});
+		add_step(v, 0, &p->rollback[i], &(struct target){0});
 }
 
 static void add_verify_entry(
 	struct review *v, const struct decide_review *in, const struct verify *c)
 {
 	struct patience patience = verify_patience(c, in->fleet, in->catalogue);
-	CLEANUP_FREE char *command = argv_text(&c->argv);
+	CLEANUP_FREE char *command = argv_text(&c->argv), *lines = strs_join(&c->lines, "`, `");
 	bool each_wave = in->waves && in->waves->n > 1 && !proposal_has_step_on(in->p, c->host);
 	const char *when = each_wave ? "after each wave, " : "";
 	CLEANUP(buf_finish) struct buf times = {0};
@@ -129,7 +158,11 @@ static void add_verify_entry(
 		buf_addf(&times, " within %lld s", (long long)patience.within_ms / 1000);
 	if (patience.stays_ms)
 		buf_addf(&times, " and stays so for %lld s", (long long)patience.stays_ms / 1000);
-	if (c->kind == VERIFY_CHECK)
+	if (c->lines.n)
+		review_add_key(v, "verify", SAFE_ASCII,
+			"%s%s on %s has changed lines with `%s`%s; they become its reference", when,
+			c->check, c->host, lines, buf_str(&times));
+	else if (c->kind == VERIFY_CHECK)
 		review_add_key(v, "verify", SAFE_ASCII, "%scheck %s on %s is ok%s", when, c->check,
 			c->host, buf_str(&times));
 	else

@@ -10,6 +10,7 @@
 #include "change/policy/internal.h"
 #include "model/fleet/as_root.h"
 #include "model/fleet/hours.h"
+#include "codec/redact/secret.h"
 
 void raise_action(struct verdict *v, enum action to, const char *rule, const char *reason)
 {
@@ -203,7 +204,7 @@ static const char *demands_typed_reference(const char *path)
 		return "it can silence an alarm";
 	if (!path || !str_starts(path, "refs/"))
 		return NULL;
-	if (str_ends(path, ".except.yml"))
+	if (str_ends(path, ".except.yml") || str_ends(path, WATCH_LIST))
 		return "it can hide drift";
 	check = strchr(path + strlen("refs/"), '/');
 	if (!check)
@@ -226,6 +227,15 @@ static const char *demands_typed(
 
 	if (kind && strs_has(&kind->as_root, s->verb))
 		return "it is as good as root";
+	if (s->harmless)
+		return "it has something that looks like a secret";
+	if (step_is(s, KIND_FILE) && !is_reference && s->content &&
+		secret_has_placeholder(s->content, s->content_len))
+		return "it decides what a secret is used for";
+	if (step_is(s, KIND_FILE) && strmap_get(&s->params, "secrets"))
+		return "it decides who gets a secret";
+	if (step_copy(s))
+		return "it brings back a secret or a private content";
 	if (step_is(s, KIND_FILE) && h && host_in_scratch_dir(h, s->object))
 		return NULL;
 	if (step_is(s, KIND_FILE))

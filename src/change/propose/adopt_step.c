@@ -11,7 +11,6 @@
 #include "opsrepo/adopt.h"
 
 struct adopt_step {
-	struct server_core *core;
 	struct doc *proposal;
 	adopt_fn *fn;
 	void *arg;
@@ -22,29 +21,13 @@ static void on_steps(void *arg, const struct doc *result, const struct err *erro
 	CLEANUP_FREE struct adopt_step *s = arg;
 	struct err e = error ? *error : (struct err){0};
 	const struct doc *steps = doc_get(result, "steps");
-	struct doc *open = doc_new_list(),
-		   *left_out = error ? NULL : doc_copy(doc_get(result, "left_out"));
-	const char *secret = NULL;
 
 	if (!e.code && !doc_len(steps))
 		err_set(&e, ERR_INPUT, "the reference is up to date: there is nothing to adopt");
-	for (size_t i = 0; !e.code && i < doc_len(steps); i++) {
-		const char *path = doc_get_str(doc_at(steps, i), "reference", "");
-
-		if (fleet_reference_is_secret(s->core->estate->fleet, path))
-			doc_push(left_out, doc_new_str(secret = path));
-		else
-			doc_push(open, doc_copy(doc_at(steps, i)));
+	if (!e.code) {
+		doc_set(s->proposal, "steps", doc_copy(steps));
+		doc_set(s->proposal, "left_out", doc_copy(doc_get(result, "left_out")));
 	}
-	if (secret && !doc_len(open))
-		err_set(&e, ERR_REFUSED, "%.300s is secret: only `opsdeck drift adopt` takes it",
-			secret);
-	if (left_out)
-		doc_set(s->proposal, "left_out", left_out);
-	if (e.code)
-		doc_free(open);
-	else
-		doc_set(s->proposal, "steps", open);
 	s->fn(s->arg, s->proposal, e.code ? &e : NULL);
 	doc_free(s->proposal);
 }
@@ -97,7 +80,7 @@ void adopt_as_proposal(
 	CLEANUP(doc_freep) struct doc *args = doc_new_map();
 	struct err e = {0};
 
-	*s = (struct adopt_step){.core = core, .fn = fn, .arg = arg};
+	*s = (struct adopt_step){.fn = fn, .arg = arg};
 	if (read_step(args, core->estate->fleet, &(struct load){.name = name, .e = &e}, step) ||
 		adopt_steps(core, args, on_steps, s, &e))
 		on_steps(s, NULL, &e);

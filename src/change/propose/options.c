@@ -90,10 +90,8 @@ static void add_line(struct options *o, const struct strs *words, const char *ve
 	struct doc *step = new_step(o, words->v[1], words->v[3]), *option;
 
 	doc_set_str(step, "do", verb);
-	if (str_eq(words->v[1], KIND_FILE) && str_eq(verb, "write"))
+	if (str_eq(words->v[1], KIND_FILE) && !str_eq(verb, "remove"))
 		doc_set_str(step, "content", "...");
-	if (strs_has(&o->host->secret_files, words->v[3]))
-		doc_set_bool(step, "secret", true);
 	if (*words->v[3] == '/' || !strchr(words->v[3], '*')) {
 		add_step(o, step);
 		return;

@@ -14,6 +14,7 @@
 #include "change/approval/review.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
 #include "core/agent_identity.h"
 #include "estate/estate.h"
@@ -24,6 +25,9 @@
 #include "opsrepo/load.h"
 #include "opsrepo/record.h"
 #include "port/repo/repo.h"
+#include "codec/redact/private.h"
+#include "estate/references.h"
+#include "estate/manifest.h"
 
 #define WAITING_MAX 200
 #define WAITING_PER_USER_MAX 50
@@ -52,6 +56,21 @@ static int read_argument(struct doc **out, const struct req *r, struct err *e)
 	return 0;
 }
 
+/* If the copy is the one that a MANIFEST names, the reference has its text. */
+static void find_copy_text(const struct server_core *core, struct step *s)
+{
+	CLEANUP(manifest_finish) struct manifest m = {0};
+	CLEANUP_FREE char *path = xasprintf("%s/" WATCH_CHECK "%s", s->host, s->object);
+	const struct reference_file *f = refs_find(core->refs, path);
+	const struct manifest_entry *entry = refs_manifest(&m, core->refs, s->host, WATCH_CHECK)
+						     ? manifest_get(&m, s->object + 1)
+						     : NULL;
+
+	if (f && entry && str_eq(entry->copy, step_copy(s)) && !redact_is_whole(f->data, f->len) &&
+		!secret_scan("", f->data, f->len, NULL))
+		str_set(&s->copy_text, f->data);
+}
+
 /* The plan contains the bytes themselves, as the accepted commit has them. */
 int change_fill_references(struct server_core *core, struct proposal *p, struct err *e)
 {
@@ -59,6 +78,8 @@ int change_fill_references(struct server_core *core, struct proposal *p, struct 
 		struct step *s = &p->steps[i];
 		struct buf bytes = {0};
 
+		if (step_copy(s))
+			find_copy_text(core, s);
 		if (!s->from_reference)
 			continue;
 		if (repo_read(core->repo, core->accepted, s->from_reference, PROPOSAL_CONTENT_MAX,
@@ -111,8 +132,21 @@ static int follow_boundaries(struct proposal *p, const struct fleet *f, struct e
 	return 0;
 }
 
-/* Everybody can read a proposal, so it must not hold secrets, except as content of a host's secret
- * files. */
+static int check_content(const struct step *s, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err found;
+
+	secret_hide(&text, s->harmless ? &redact_keyless : NULL, s->content, s->content_len);
+	if (!secret_scan(s->object, buf_str(&text), text.len, &found))
+		return 0;
+	return err_set(e, found.code, "%s%s", found.msg,
+		step_is(s, KIND_FILE) && !s->harmless
+			? "; if it is none, add `harmless: true` to the step"
+			: "");
+}
+
+/* Everybody can read a proposal, so it must not hold secrets. */
 static int check_secrets(const struct proposal *p, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
@@ -126,20 +160,31 @@ static int check_secrets(const struct proposal *p, struct err *e)
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		/*
-		 * The review would show such a line as unchanged, and the password would be
-		 * replaced by its placeholder, which everybody can read.
-		 */
-		if (step_is(s, KIND_FILE) && s->content &&
-			secret_has_placeholder(s->content, s->content_len))
-			return err_set(e, ERR_INPUT,
-				"%.300s: the content has a [secret-...] placeholder, which would "
-				"overwrite the real value: edit the file on the host, or add it to "
-				"the host's secret_files and give its real content",
-				s->object);
-		if (s->content && !s->secret &&
-			secret_scan(s->object, s->content, s->content_len, e))
+		if (s->content && check_content(s, e))
 			return -1;
+	}
+	return 0;
+}
+
+/* A check that reads files as an archive gets their text, whatever the runner would withhold. */
+static int check_named_secrets(
+	const struct server_core *core, const struct proposal *p, struct err *e)
+{
+	const struct catalogue *all = core->estate->catalogue;
+
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		const struct host *h = fleet_host(core->estate->fleet, s->host);
+
+		if (!step_is(s, KIND_FILE) || !strmap_get(&s->params, "secrets") ||
+			file_is_secret(&h->secret_files, s->object))
+			continue;
+		for (size_t i = 0; i < all->check_count; i++)
+			if (!all->checks[i].watches &&
+				refs_cover(core->refs, h, &all->checks[i], s->object))
+				return err_set(e, ERR_INPUT,
+					"%s:%.300s is read by the check %s: put the secret into an "
+					"env file, or add this one to secret_files",
+					s->host, s->object, all->checks[i].name);
 	}
 	return 0;
 }
@@ -179,15 +224,6 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 			return opsrepo_validate(
 				core->repo, core->accepted, files, n, core->paths.data, e);
 	return 0;
-}
-
-/* Everybody sees the plan's hash, and all of the plan but its secrets. Without a salt, they could
- * try words until the hash fits, or until the server says that this plan is already waiting. */
-static void salt_secrets(struct proposal *p)
-{
-	for (size_t i = 0; i < p->step_count; i++)
-		if (p->steps[i].secret)
-			random_hex(p->steps[i].salt, sizeof p->steps[i].salt / 2);
 }
 
 /* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
@@ -299,11 +335,10 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 		change_fill_references(core, p, e) ||
 		follow_boundaries(p, core->estate->fleet, e) ||
 		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
-		check_secrets(p, e) ||
+		check_secrets(p, e) || check_named_secrets(core, p, e) ||
 		(r->role != ROLE_OPERATOR && check_foreign_files(core, p, e)) ||
 		try_fleet(core, p, e))
 		return -1;
-	salt_secrets(p);
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	by_agent = agent || r->role == ROLE_AGENT;

@@ -6,6 +6,7 @@
 #define OPSDECK_CHANGE_PROPOSE_PROPOSE_H
 
 #include "change/state/state.h"
+#include "opsrepo/adopt.h"
 
 /* ---- propose.c ---- */
 
@@ -33,13 +34,20 @@ typedef void expanded_fn(struct req *r, const struct doc *full);
  * short step can also be the whole proposal. Takes `given`; `name` must live as long as `r`. */
 void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn);
 
+/* ---- edit.c ---- */
+
+/* Call `fn` once, now or later, with a proposal for {file: PATH, edit: [{old, new}], host or
+ * hosts}: a step for each host, with the whole new text of its file. `name` is for messages. */
+void edit_as_proposal(struct server_core *core, const struct doc *step, const char *name,
+	adopt_fn *fn, void *arg);
+
 /* ---- restore.c ---- */
 
 /* Make a whole proposal from the short form {restore: CHECK, host: HOST}: one step for each file
  * that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
  * missing. `name` is for messages. The caller finishes *out, also after a failure.
- * Files whose reference lacks their secrets are skipped, and added to `left_out` unless that is
- * NULL. */
+ * Files whose secrets neither the host nor git has are skipped, and added to `left_out` unless that
+ * is NULL. */
 int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
 
@@ -48,8 +56,8 @@ void change_expect_mended(struct server_core *core, const struct proposal *p);
 
 /* ---- revert.c ---- */
 
-/* Before a change is applied, keep the contents of its targets for as long as its plan. Contents
- * with secrets are not kept. Fails as file_write does. */
+/* Before a change is applied, keep the contents of its targets for as long as its plan. Private
+ * ones are left to the host's copy. Fails as file_write does. */
 int revert_keep(const struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e) WARN_UNUSED;
 /*

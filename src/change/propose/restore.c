@@ -12,13 +12,13 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/load.h"
-#include "codec/redact/secret.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/proposal/proposal.h"
 #include "estate/references.h"
 #include "estate/sudo/sudoers.h"
 #include "sweep/sweep.h"
+#include "codec/redact/private.h"
 
 /* A reason why a file cannot be restored, and the hosts that it applies to. */
 struct obstacle {
@@ -60,8 +60,6 @@ static struct doc *add_step(struct restore *b, const struct host *h, const char 
 
 	doc_set_str(step, "file", path);
 	doc_set_str(step, "host", h->name);
-	if (strs_has(&h->secret_files, path))
-		doc_set_bool(step, "secret", true);
 	doc_push(b->steps, step);
 	return step;
 }
@@ -71,42 +69,56 @@ static char *id_text(int64_t id)
 	return id ? xasprintf("%lld", (long long)id) : xstrdup("root");
 }
 
-/* Name owner and mode only if they must be set: a boundary need not allow that. */
+/* How a file has drifted. */
+struct drift {
+	bool sets_owner;  /* it is missing, or has another owner or mode */
+	bool lost_secret; /* it lacks a secret of its reference */
+};
+
+/* Name owner and mode only if they must be set: a boundary need not allow that. Tokens in the
+ * reference are filled in from the file. If it has lost a secret, only the host's copy helps. */
 static void add_old_file(struct restore *b, const struct host *h, const char *path,
-	const struct manifest_entry *ref, bool sets_owner)
+	const struct manifest_entry *ref, struct drift how)
 {
 	CLEANUP_FREE char *owner = id_text(ref->uid), *group = id_text(ref->gid);
 	CLEANUP_FREE char *mode = xasprintf("%04o", ref->mode);
 	CLEANUP_FREE char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
 	const struct reference_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
+	bool needs_copy = f && (how.lost_secret || redact_is_whole(f->data, f->len));
 	struct doc *step;
 
-	if (f && secret_has_placeholder(f->data, f->len)) {
+	if (needs_copy && !*ref->copy) {
 		strs_take(&b->left_out, xasprintf("%s:%s", h->name, path));
 		return;
 	}
 	step = add_step(b, h, path);
-	doc_set_str(step, "from_reference", copy);
-	if (sets_owner) {
+	doc_set_str(step, needs_copy ? "copy" : "from_reference", needs_copy ? ref->copy : copy);
+	if (how.sets_owner) {
 		doc_set_str(step, "owner", owner);
 		doc_set_str(step, "group", group);
 		doc_set_str(step, "mode", mode);
 	}
 }
 
-/* True if the diff has a note about the file at line `at`: it is missing, or has another owner or
- * mode. */
-static bool has_note(const struct diff *d, size_t at)
+/* `at` is the line with the file's name. */
+static struct drift read_drift(const struct diff *d, size_t at)
 {
-	while (++at < d->line_count && d->lines[at].kind != DIFF_FILE)
-		if (d->lines[at].kind == DIFF_NOTE && !d->lines[at].gap)
-			return true;
-	return false;
+	CLEANUP(buf_finish) struct buf removed = {0}, added = {0};
+	struct drift how = {0};
+
+	while (++at < d->line_count && d->lines[at].kind != DIFF_FILE) {
+		const struct diff_line *l = &d->lines[at];
+
+		how.sets_owner = how.sets_owner || (l->kind == DIFF_NOTE && !l->gap);
+		buf_adds(l->kind == DIFF_REMOVED ? &removed : &added, l->text);
+	}
+	how.lost_secret = file_loses_secret(buf_str(&removed), buf_str(&added));
+	return how;
 }
 
 /* `name` is the path without its first slash, as the host reported it. */
 static void add_file(struct restore *b, const struct host *h, const struct manifest *m,
-	const char *name, bool sets_owner)
+	const char *name, struct drift how)
 {
 	const struct manifest_entry *ref = manifest_get(m, name);
 	CLEANUP_FREE char *path = xasprintf("/%s", name);
@@ -122,7 +134,7 @@ static void add_file(struct restore *b, const struct host *h, const struct manif
 	else if (!ref)
 		doc_set_str(add_step(b, h, path), "do", "remove");
 	else if (str_eq(ref->type, "file"))
-		add_old_file(b, h, path, ref, sets_owner);
+		add_old_file(b, h, path, ref, how);
 	else
 		add_obstacle(b, h->name,
 			xasprintf("mend %.200s by hand, because it is not a plain file", path));
@@ -144,7 +156,7 @@ static void add_host(struct restore *b, const char *host)
 	else
 		for (size_t i = 0; i < diff->line_count && files <= PROPOSAL_STEPS_MAX; i++)
 			if (diff->lines[i].kind == DIFF_FILE) {
-				add_file(b, h, &m, diff->lines[i].text, has_note(diff, i));
+				add_file(b, h, &m, diff->lines[i].text, read_drift(diff, i));
 				files++;
 			}
 	/* A file that is left out stays drift, so the check cannot verify the others. */
@@ -233,8 +245,9 @@ int change_restore(struct proposal *out, struct strs *left_out, struct server_co
 		add_host(&b, hosts.v[i]);
 	if (b.left_out.n && !doc_len(b.steps) && !b.obstacle_count)
 		rc = err_set(e, ERR_INPUT,
-			"cannot restore %.300s, because its reference has a placeholder for a "
-			"secret: edit the file on the host, or adopt it",
+			"cannot restore %.300s, because a secret in it has changed, and the host "
+			"keeps no copy: "
+			"edit the file there, or adopt it",
 			b.left_out.v[0]);
 	for (size_t i = 0; left_out && i < b.left_out.n; i++)
 		strs_add(left_out, b.left_out.v[i]);

@@ -14,6 +14,8 @@
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 #include "opsrepo/record.h"
+#include "codec/redact/private.h"
+#include "estate/manifest.h"
 
 #define HISTORY 1000 /* commits to search */
 #define NOTES_MAX 30 /* the reason has a limit */
@@ -34,7 +36,8 @@ int revert_keep(const struct server_core *core, const struct change *c,
 	for (size_t i = 0; rc == 0 && i < c->p.step_count; i++) {
 		char *path = kept_path(core, c, i);
 
-		if (targets[i].revertible && targets[i].content)
+		if (targets[i].content && targets[i].content_len <= PROPOSAL_CONTENT_MAX &&
+			!secret_scan("", targets[i].content, targets[i].content_len, NULL))
 			rc = file_write(path, targets[i].content, targets[i].content_len, 0400, e);
 		else
 			unlink(path); /* from an attempt that became outdated */
@@ -52,8 +55,9 @@ struct revert {
 	size_t log_count, at;	 /* at: the change's commit */
 	struct change c;	 /* empty for an adoption */
 	struct doc *steps;
-	bool destroys;	   /* one of them is destructive, and so needs a runbook */
-	struct strs notes; /* what the approver must know */
+	struct strmap copy_texts; /* by id, for open files that come from their host's copy */
+	bool destroys;		  /* one of them is destructive, and so needs a runbook */
+	struct strs notes;	  /* what the approver must know */
 };
 
 static void set_content(struct doc *step, const char *bytes, size_t n)
@@ -86,27 +90,36 @@ static int add_file(struct revert *u, size_t i, const struct target *old, struct
 {
 	const struct step *s = &u->c.p.steps[i];
 	struct doc *step = doc_new_map();
-	CLEANUP_FREE char *path = kept_path(u->core, &u->c, i);
+	CLEANUP_FREE char *path = kept_path(u->core, &u->c, i), *id = target_value(old, "content");
+	CLEANUP_FREE char *copy = NULL;
 	CLEANUP(buf_finish) struct buf bytes = {0};
 	int rc = 0;
 
 	doc_push(u->steps, step);
 	doc_set_str(step, "file", s->object);
 	doc_set_str(step, "host", s->host);
-	doc_set_bool(step, "secret", s->secret);
 	if (target_has(old, "absent")) {
 		doc_set_str(step, "do", "remove");
-	} else if (!file_exists(path)) {
-		rc = err_set(e, ERR_INPUT,
-			"the old content of %s:%.200s was not kept (it has a secret, is over %zu "
-			"KiB, or may not be read): the host has a copy for 30 days, in "
-			"/var/lib/opsdeck-host/jobs",
-			s->host, s->object, PROPOSAL_CONTENT_MAX / 1024);
-	} else {
-		rc = file_read(&bytes, path, PROPOSAL_CONTENT_MAX, e);
-		set_content(step, buf_str(&bytes), bytes.len);
-		set_owner(step, s, old);
+		return 0;
 	}
+	if (!id)
+		return err_set(e, ERR_INPUT,
+			"the old content of %s:%.200s was not read; for 30 days, the host keeps it "
+			"as /var/lib/opsdeck-host/jobs/%s-*/*/old",
+			s->host, s->object, u->c.row.p.id);
+	if (file_exists(path))
+		rc = file_read(&bytes, path, PROPOSAL_CONTENT_MAX, e);
+	if (file_exists(path) &&
+		!file_loses_secret(buf_str(&bytes), step_shows_file(s) ? s->content : NULL) &&
+		(step_shows_file(s) || step_removes(s))) {
+		set_content(step, buf_str(&bytes), bytes.len);
+	} else {
+		copy = xstrndup(id, MANIFEST_COPY_LEN);
+		doc_set_str(step, "copy", copy);
+		if (file_exists(path))
+			strmap_set(&u->copy_texts, copy, buf_str(&bytes));
+	}
+	set_owner(step, s, old);
 	return rc;
 }
 
@@ -146,7 +159,7 @@ static bool is_repeated(const struct step *s, const struct target *old)
 
 static int add_host_steps(struct revert *u, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(&u->c.p, true);
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(&u->c.p, false);
 	const struct doc *rollback = doc_get(source, "rollback");
 	const struct target *old = u->c.row.binding.targets;
 	const struct step *steps = u->c.p.steps;
@@ -193,6 +206,24 @@ static int note_later_commit(struct revert *u, const char *path, struct err *e)
 	return 0;
 }
 
+/* True for a reference that has followed the steps by itself, and so will follow the revert. */
+static bool follows_again(const struct revert *u, const char *path)
+{
+	const struct proposal *p = &u->c.p;
+
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_is(&p->steps[i], KIND_REFERENCE) && str_eq(p->steps[i].object, path))
+			return false;
+	for (const struct verify *v = p->verify; v && v < p->verify + p->verify_count; v++) {
+		CLEANUP_FREE char *announced =
+			v->lines.n ? xasprintf("refs/%s/%s", v->host, v->check) : NULL;
+
+		if (str_eq(announced, path))
+			return false;
+	}
+	return p->id;
+}
+
 static int add_references(struct revert *u, struct err *e)
 {
 	struct repo_commit *two;
@@ -207,7 +238,7 @@ static int add_references(struct revert *u, struct err *e)
 	for (size_t i = 0; rc == 0 && i < n; i++) {
 		struct doc *step;
 
-		if (str_starts(v[i].path, "changes/"))
+		if (str_starts(v[i].path, "changes/") || follows_again(u, v[i].path))
 			continue;
 		doc_push(u->steps, step = doc_new_map());
 		doc_set_str(step, "reference", v[i].path);
@@ -352,6 +383,11 @@ int change_revert(struct proposal *out, const struct req *r, const struct doc *g
 	if (make_proposal(full, &u, e) ||
 		proposal_from_doc(out, full, name, r->core->estate->catalogue, e))
 		rc = err_prefix(e, "cannot revert %.12s", u.name);
+	for (size_t i = 0; i < out->step_count; i++)
+		if (step_copy(&out->steps[i]))
+			out->steps[i].copy_text =
+				xstrdup(strmap_get(&u.copy_texts, step_copy(&out->steps[i])));
+	strmap_finish(&u.copy_texts);
 	repo_commits_free(u.log, u.log_count);
 	change_finish(&u.c);
 	strs_finish(&u.notes);

@@ -20,6 +20,7 @@
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
 #include "opsrepo/adopt.h"
+#include "estate/manifest.h"
 
 #define LEFT_OUT_NAMED 5
 #define LEFT_OUT_BYTES 200
@@ -39,20 +40,75 @@ struct expansion {
 typedef void expand_fn(struct server_core *core, const struct doc *step, const char *name,
 	adopt_fn *fn, void *arg);
 
+struct restoring {
+	struct server_core *core;
+	struct change c;
+	struct strs left_out;
+	adopt_fn *fn;
+	void *arg;
+};
+
+static void push_once(struct doc *list, struct doc *step)
+{
+	for (size_t i = 0; step && i < doc_len(list); i++)
+		if (doc_equal(doc_at(list, i), step))
+			doc_free(TAKE(step));
+	if (step)
+		doc_push(list, step);
+}
+
+/* After the files of each host, add the reloads without which they would be refused. If the hosts
+ * cannot be asked, the review will say so. */
+static void end_restoring(void *arg, struct target *targets, const struct err *ignored)
+{
+	CLEANUP_FREE struct restoring *x = arg;
+	const struct proposal *p = &x->c.p;
+	CLEANUP(doc_freep) struct doc *d = proposal_to_doc(p, false);
+	struct doc *steps = doc_new_list();
+
+	(void)ignored;
+	for (size_t i = 0, first = 0; i < p->step_count; i++) {
+		struct doc *step = doc_copy(doc_at(doc_get(d, "steps"), i));
+		CLEANUP_FREE char *id = targets ? target_value(&targets[i], "content") : NULL;
+
+		/* A copy does not show that it would undo a later change. */
+		if (id && step_copy(&p->steps[i]))
+			doc_set(step, "edited", doc_new_strn(id, strnlen(id, MANIFEST_COPY_LEN)));
+		doc_push(steps, step);
+		if (i + 1 < p->step_count && str_eq(p->steps[i + 1].host, p->steps[i].host))
+			continue;
+		for (; targets && first <= i; first++)
+			push_once(steps, targets_missing_step(p, targets, first));
+	}
+	doc_set(d, "steps", steps);
+	doc_set_strs(d, "left_out", &x->left_out);
+	targets_free(targets, p->step_count);
+	x->fn(x->arg, d, NULL);
+	change_finish(&x->c);
+	strs_finish(&x->left_out);
+	core_return(x->core);
+}
+
 static void expand_restore(
 	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
 {
-	CLEANUP(proposal_finish) struct proposal p = {0};
-	CLEANUP(strs_finish) struct strs left_out = {0};
+	struct restoring x = {.core = core, .fn = fn, .arg = arg}, *kept;
+	struct apply_env env;
 	struct err e = {0};
-	CLEANUP(doc_freep)
-	struct doc *d = change_restore(&p, &left_out, core, step, name, &e)
-				? NULL
-				: proposal_to_doc(&p, false);
 
-	if (d)
-		doc_set_strs(d, "left_out", &left_out);
-	fn(arg, d, d ? NULL : &e);
+	if (change_restore(&x.c.p, &x.left_out, core, step, name, &e)) {
+		change_finish(&x.c);
+		strs_finish(&x.left_out);
+		fn(arg, NULL, &e);
+		return;
+	}
+	kept = xmemdup(&x, sizeof x);
+	env = change_env(core, &kept->c);
+	core_borrow(core);
+	if (str_eq(doc_get_str(step, "restore", NULL), WATCH_CHECK))
+		targets_read_start(&env, end_restoring, kept);
+	else
+		end_restoring(kept, NULL, NULL);
 }
 
 static struct doc *note_proposal(const struct doc *step, const char *note, const char *text)
@@ -135,6 +191,7 @@ static void expand_boundary(
 
 	doc_set(d, "steps", steps);
 	doc_set_str(d, "title", doc_get_str(step, "title", "Add to the boundary"));
+	doc_set_str(d, "reason", doc_get_str(step, "reason", "A change needs this line."));
 	for (size_t i = 0; !failed && i < hosts.n && i <= PROPOSAL_STEPS_MAX; i++)
 		failed = add_boundary(steps, core->estate->fleet, hosts.v[i], &lines, &e);
 	fn(arg, failed ? NULL : d, failed ? &e : NULL);
@@ -146,6 +203,7 @@ static const struct {
 } short_steps[] = {
 	{"restore", expand_restore},
 	{"adopt", adopt_as_proposal},
+	{"edit", edit_as_proposal},
 	{"note", expand_note},
 	{"boundary", expand_boundary},
 };
@@ -254,6 +312,55 @@ static bool has_short_steps(const struct doc *given)
 	return false;
 }
 
+/* In `hosts`, replace the name of a group by its hosts. A note keeps its own keys. */
+static void expand_group(struct doc *step, const struct fleet *f)
+{
+	const struct doc *given = doc_get(step, "hosts");
+	CLEANUP(strs_finish) struct strs names = {0}, hosts = {0};
+	bool has_group = false;
+
+	if (doc_str(given))
+		strs_add(&names, doc_str(given));
+	else if (!doc_strs(&names, given))
+		return;
+	for (size_t i = 0; i < names.n && i <= PROPOSAL_STEPS_MAX; i++) {
+		bool is_group = !fleet_host(f, names.v[i]) && fleet_has_group(f, names.v[i]);
+
+		has_group = has_group || is_group;
+		if (!is_group && !strs_has(&hosts, names.v[i]))
+			strs_add(&hosts, names.v[i]);
+		for (const struct host *h = f->hosts;
+			is_group && h < f->hosts + f->host_count && hosts.n <= PROPOSAL_STEPS_MAX;
+			h++)
+			if (host_in_group(f, h, names.v[i]) && !strs_has(&hosts, h->name))
+				strs_add(&hosts, h->name);
+	}
+	if (has_group && !doc_get(step, "note"))
+		doc_set_strs(step, "hosts", &hosts);
+}
+
+static void expand_groups(struct doc *given, const struct fleet *f)
+{
+	static const char *const keys[] = {"steps", "verify", "rollback"};
+
+	for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
+		const struct doc *list = doc_get(given, keys[k]);
+		struct doc *expanded;
+
+		if (doc_kind(list) != DOC_LIST)
+			continue;
+		expanded = doc_new_list();
+		doc_set_position(expanded, doc_line(list), doc_col(list));
+		for (size_t i = 0; i < doc_len(list); i++) {
+			struct doc *step = doc_copy(doc_at(list, i));
+
+			expand_group(step, f);
+			doc_push(expanded, step);
+		}
+		doc_set(given, keys[k], expanded);
+	}
+}
+
 void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn)
 {
 	struct expansion *x;
@@ -264,6 +371,7 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 		doc_push(steps, given);
 		doc_set(given = doc_new_map(), "steps", steps);
 	}
+	expand_groups(given, r->core->estate->fleet);
 	if (!has_short_steps(given)) {
 		fn(r, given);
 		doc_free(given);

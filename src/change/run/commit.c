@@ -12,6 +12,7 @@
 /* A commit_spec and what it borrows. */
 struct commit_input {
 	struct commit_spec spec;
+	struct proposal references;
 	struct repo_change *paths;
 	struct doc *proposal;
 	char *verified;
@@ -20,12 +21,13 @@ struct commit_input {
 static void commit_input_finish(struct commit_input *m)
 {
 	free(m->paths);
+	proposal_finish(&m->references);
 	doc_free(m->proposal);
 	free(m->verified);
 }
 
-static void commit_input_make(struct commit_input *m, struct server_core *core,
-	const struct change *c, bool with_references)
+static void commit_input_make(
+	struct commit_input *m, struct server_core *core, const struct change *c, bool succeeded)
 {
 	m->proposal = proposal_to_doc(&c->p, true);
 	m->spec = (struct commit_spec){.title = c->p.title,
@@ -39,8 +41,9 @@ static void commit_input_make(struct commit_input *m, struct server_core *core,
 		.proposed_ms = c->row.p.created_ms,
 		.proposal_doc = m->proposal,
 		.state = PROPOSAL_VERIFIED};
-	if (with_references)
-		m->spec.paths = m->paths = change_references(&c->p, &m->spec.path_count);
+	follow_references(&m->references, core, c,
+		succeeded ? SIZE_MAX : (size_t)c->row.outcome.waves_done, succeeded);
+	m->spec.paths = m->paths = change_references(&m->references, &m->spec.path_count);
 }
 
 int change_preflight(struct server_core *core, const struct change *c, struct err *e)
@@ -145,5 +148,7 @@ int change_commit(struct server_core *core, struct change *c, struct req *r, str
 	}
 	if (!rc && result.made.alone && succeeded)
 		change_expect_mended(core, &c->p);
+	if (!rc && result.made.alone)
+		change_expect_mended(core, &m.references);
 	return store_committed(core, &c->row, &result.made, e) ? -1 : rc;
 }

@@ -7,6 +7,8 @@
 #include "change/apply/waves.h"
 #include "change/run/run.h"
 #include "store/findings/alert.h"
+#include "estate/estate.h"
+#include "estate/references.h"
 
 /* "P-12", followed by the packages that it changes on the host. Caller frees. */
 static char *cause_on(const char *id, const struct plan_part *wave, const char *host)
@@ -32,17 +34,38 @@ static bool runs_programs_on(const struct proposal *plan, const char *host)
 	return false;
 }
 
-static int expect_on(struct store *store, const struct proposal *plan,
+static bool is_verified(const struct proposal *plan, const char *host, const char *check)
+{
+	for (size_t i = 0; i < plan->verify_count; i++)
+		if (str_eq(plan->verify[i].check, check) && str_eq(plan->verify[i].host, host))
+			return true;
+	return false;
+}
+
+static bool follows_file(const struct server_core *core, const struct proposal *plan,
+	const struct host *h, const struct check *c)
+{
+	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++)
+		if (step_is(s, KIND_FILE) && str_eq(s->host, h->name) &&
+			refs_cover(core->refs, h, c, s->object))
+			return true;
+	return false;
+}
+
+static int expect_on(struct server_core *core, const struct proposal *plan,
 	struct expected_change window, struct err *e)
 {
-	if (runs_programs_on(plan, window.host))
-		return store_expect(store, &window, e);
-	for (size_t i = 0; i < plan->verify_count; i++) {
-		const struct verify *v = &plan->verify[i];
+	const struct catalogue *all = core->estate->catalogue;
+	const struct host *h = fleet_host(core->estate->fleet, window.host);
 
-		window.check = v->check;
-		if (v->kind == VERIFY_CHECK && str_eq(v->host, window.host) &&
-			store_expect(store, &window, e))
+	if (runs_programs_on(plan, window.host))
+		return store_expect(core->store, &window, e);
+	for (const struct check *c = all->checks; h && c && c < all->checks + all->check_count;
+		c++) {
+		window.check = c->name;
+		if ((is_verified(plan, h->name, c->name) || follow_concerns(plan, h->name, c) ||
+			    follows_file(core, plan, h, c)) &&
+			store_expect(core->store, &window, e))
 			return -1;
 	}
 	return 0;
@@ -65,7 +88,7 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 
 		window.host = c->p.hosts.v[i];
 		window.cause = cause;
-		if (expect_on(core->store, &wave->plan, window, e))
+		if (expect_on(core, &wave->plan, window, e))
 			return -1;
 	}
 	return 0;

@@ -386,8 +386,9 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 static void end_outdated(struct change_run *run, const struct err *why);
 
 /* Once `applying` is on disk, no restart starts a job. */
-static void start_apply(struct change_run *run)
+static void start_apply(void *arg)
 {
+	struct change_run *run = arg;
 	char *frozen = change_frozen(run->core);
 	struct err e = {0};
 
@@ -400,6 +401,17 @@ static void start_apply(struct change_run *run)
 	run->applied_ms = clock_mono(run->core->clock);
 	if (set_state(run, PROPOSAL_APPLYING, NULL))
 		apply_run(run->apply, APPLY_START, run->done, on_applied);
+}
+
+static void note_drift(struct change_run *run)
+{
+	follow_read(&(struct follow_spec){.core = run->core,
+		.plan = &run->c.p,
+		.wave = &run->wave.plan,
+		.outcome = run->outcome,
+		.before = true,
+		.fn = start_apply,
+		.arg = run});
 }
 
 /* ---- before the first command of each wave: is everything as it was approved? ---- */
@@ -426,7 +438,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 		   revert_keep(run->core, &run->c, targets, &e)) {
 		end_outdated(run, &e);
 	} else {
-		start_apply(run);
+		note_drift(run);
 	}
 	targets_free(targets, count);
 }
@@ -440,7 +452,7 @@ static void on_wave_targets(void *arg, struct target *targets, const struct err 
 	if (error || binding_compare_targets(run->wave.targets, targets, count, &e))
 		end_outdated(run, error ? error : &e);
 	else
-		start_apply(run);
+		note_drift(run);
 	targets_free(targets, count);
 }
 
@@ -496,6 +508,7 @@ static struct change_run *new_run(
 	run->apply = apply_new(&(struct apply_spec){.env = env,
 		.jobs = &run->jobs,
 		.events = &run->outcome->events,
+		.results = &run->outcome->results,
 		.on_step = on_step,
 		.arg = run,
 		.first_index = resumed ? RESUMED_INDEX : 0});

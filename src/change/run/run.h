@@ -20,6 +20,46 @@ int change_preflight(struct server_core *core, const struct change *c, struct er
 int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e) WARN_UNUSED;
 
+/* ---- follow.c: references follow a change, so that it is not drift ---- */
+
+struct plan_part;
+
+/*
+ * Make a plan of reference steps only: those of the change if `with_own`, and those that follow
+ * from its outcome on the hosts of the first `waves` waves. The caller finishes *out.
+ */
+void follow_references(struct proposal *out, const struct server_core *core, const struct change *c,
+	size_t waves, bool with_own);
+
+/* Ask the hosts of a wave which lines differ from the references that follow its steps (`follows`
+ * in check.yml) or that it announces. Before the change, note them as the outcome's `drifted`;
+ * after it, note those that the change explains as `followed`. `fn` is called once, from the loop.
+ * All pointers are borrowed until then. */
+struct follow_spec {
+	struct server_core *core;
+	const struct proposal *plan, *wave;
+	struct outcome *outcome;
+	bool before;
+	void (*fn)(void *arg);
+	void *arg;
+};
+
+void follow_read(const struct follow_spec *spec);
+/* True if lines of this check's reference may follow the plan on that host. */
+bool follow_concerns(const struct proposal *p, const char *host, const struct check *c);
+/* The first pattern of the entry that no line fits, of those that have changed or that the
+ * reference has; NULL if there is none. Borrowed. */
+const char *follow_missing(
+	const struct server_core *core, const struct outcome *o, const struct verify *v);
+
+/* ---- follow_files.c ---- */
+
+/* Set the content of a reference step in *refs, or add that step. NULL removes the file. */
+void follow_put(struct proposal *refs, const char *path, const char *data, size_t n);
+/* Add to *refs what follows from a file step. `result` is what its kind has printed. */
+void follow_file(struct proposal *refs, const struct server_core *core, const struct step *s,
+	const char *result);
+
 /* ---- login.c ---- */
 
 /* Show that an SSH host is up, is not shutting down, and admits new logins and their sudo, the read
@@ -41,8 +81,6 @@ struct login_spec {
 void login_start(const struct login_spec *spec);
 
 /* ---- own_login.c ---- */
-
-struct plan_part;
 
 /* `failed` is NULL on success. `lost_login` is true if a login was tried in vain. */
 typedef void own_login_fn(void *arg, const char *failed, bool lost_login);

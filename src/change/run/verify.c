@@ -51,6 +51,9 @@ struct verify_run {
 	struct fleet *new_fleet; /* if the change replaces fleet.yml */
 	struct host checked;	 /* a shallow copy of the host, with its params from new_fleet */
 
+	struct proposal references; /* as the change would leave them */
+	bool followed;		    /* they are up to date for this round */
+
 	struct probe *probes;
 	size_t probe_count, next;
 	bool blocked; /* a probe of this round is not ok, so later ones do not begin yet */
@@ -183,15 +186,19 @@ static void on_result(struct verify_run *v, bool ok, int exit_status, const char
 
 static void on_checked(void *arg, struct host_result *g)
 {
+	struct verify_run *v = arg;
+	const struct verify *entry = v->probes[v->next].entry;
 	const struct finding *f = &g->checks[0].answer.finding;
-	CLEANUP_FREE char *text = NULL;
+	const char *missing = follow_missing(v->spec.core, v->spec.outcome, entry);
+	CLEANUP_FREE char *text = NULL, *said = NULL;
 
 	if (!g->checks[0].judged) {
-		on_result(arg, false, 0, g->error.msg);
+		on_result(v, false, 0, g->error.msg);
 		return;
 	}
-	text = drift_explain(f, g->host->name, g->checks[0].check);
-	on_result(arg, f->state == FINDING_OK, 0, text);
+	said = entry->lines.n ? xstrdup(f->summary) : drift_explain(f, g->checks[0].check);
+	text = missing ? xasprintf("no line with `%s` has changed; %s", missing, said) : TAKE(said);
+	on_result(v, entry->lines.n ? !missing : f->state == FINDING_OK, 0, text);
 }
 
 /* Give the host the params that the change brings. It is still reached as the approval bound it. */
@@ -222,7 +229,7 @@ static void run_check(struct verify_run *v, const struct verify *c)
 	batch_start(&(struct batch_spec){.core = v->spec.core,
 		.items = batch_one(with_new_params(v, host), check),
 		.item_count = 1,
-		.proposed = &v->spec.change->p,
+		.proposed = &v->references,
 		.fresh = true,
 		.store = true,
 		.cause = cause,
@@ -306,6 +313,7 @@ static bool start_next_round(struct verify_run *v)
 		if (!v->probes[v->next].done) {
 			v->blocked = false;
 			v->waited = true;
+			v->followed = false;
 			v->next_host = 0;
 			loop_timer_add(v->spec.core->loop, PAUSE_MS, verify_next, v);
 			return true;
@@ -332,8 +340,26 @@ static bool start_last_round(struct verify_run *v)
 
 /* ---- the whole verification ---- */
 
+static void report_followed(struct verify_run *v)
+{
+	const struct strmap *followed = &v->spec.outcome->followed;
+
+	for (size_t i = 0; i < followed->keys.n; i++) {
+		const char *key = followed->keys.v[i], *check = strchr(key, '/') + 1;
+		CLEANUP_FREE char *host = xstrndup(key, (size_t)(check - 1 - key));
+		CLEANUP(step_run_finish) struct step_run step = {0};
+
+		if (!*followed->values.v[i] || !strs_has(&v->spec.env.plan->hosts, host))
+			continue;
+		begin_step(v, &step, host, xasprintf("the reference of %s follows", check));
+		end_step(v, &step, "ok", followed->values.v[i]);
+	}
+}
+
 static void finish(struct verify_run *v)
 {
+	if (!v->failed && !v->spec.after_rollback)
+		report_followed(v);
 	for (struct probe *p = v->probes; p && p < v->probes + v->probe_count; p++) {
 		if (p->begun && !p->done)
 			end_step(v, &p->step, "unknown", "not completed");
@@ -343,9 +369,34 @@ static void finish(struct verify_run *v)
 	step_run_finish(&v->login);
 	strs_finish(&v->hosts);
 	fleet_free(v->new_fleet);
+	proposal_finish(&v->references);
 	free(v->probes);
 	free(v->failed);
 	free(v);
+}
+
+static void on_followed(void *arg)
+{
+	struct verify_run *v = arg;
+
+	proposal_finish(&v->references);
+	follow_references(&v->references, v->spec.core, v->spec.change, SIZE_MAX, true);
+	schedule_next(v);
+}
+
+/* Find out which lines follow the change, once in each round. Return false if that is done. */
+static bool start_following(struct verify_run *v)
+{
+	if (v->followed || v->spec.after_rollback)
+		return false;
+	v->followed = true;
+	follow_read(&(struct follow_spec){.core = v->spec.core,
+		.plan = &v->spec.change->p,
+		.wave = v->spec.env.plan,
+		.outcome = v->spec.outcome,
+		.fn = on_followed,
+		.arg = v});
+	return true;
 }
 
 /* Return false if nothing is left to do. */
@@ -353,8 +404,8 @@ static bool start_next(struct verify_run *v)
 {
 	if (!v->waited && start_next_login(v))
 		return true;
-	return start_next_probe(v) || start_next_round(v) || start_last_round(v) ||
-	       start_next_login(v);
+	return start_following(v) || start_next_probe(v) || start_next_round(v) ||
+	       start_last_round(v) || start_next_login(v);
 }
 
 static void verify_next(void *arg)

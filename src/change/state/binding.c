@@ -26,6 +26,7 @@ static struct target *copy_targets(const struct target *targets, size_t n)
 		copy[i] = (struct target){.host = xstrdup(targets[i].host),
 			.object = xstrdup(targets[i].object),
 			.state = xstrdup(targets[i].state),
+			.fill = xstrdup(targets[i].fill),
 			.access = targets[i].access,
 			.revertible = targets[i].revertible,
 			.revert = xstrdup(targets[i].revert)};

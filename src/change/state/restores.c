@@ -5,7 +5,6 @@
 
 #include "base/mem.h"
 #include "change/state/state.h"
-#include "codec/redact/secret.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/references.h"
@@ -40,22 +39,15 @@ static bool same_owner_and_mode(const struct refs *refs, const struct step *s, c
 }
 
 /* The reference copy of /etc/x is refs/HOST/CHECK/etc/x, beside refs/HOST/CHECK/MANIFEST. */
-static bool restores(const struct refs *refs, const struct step *s, const char *check)
+static bool restores(const struct server_core *core, const struct step *s, const char *check)
 {
-	CLEANUP_FREE char *path = xasprintf("%s/%s%s", s->host, check, s->object);
-	const struct reference_file *copy = refs_find(refs, path);
+	CLEANUP_FREE char *path = xasprintf("refs/%s/%s%s", s->host, check, s->object);
+	const struct reference_file *copy = refs_find(core->refs, path + strlen("refs/"));
 
-	return copy && copy->len == s->content_len &&
-	       !memcmp(copy->data, s->content, s->content_len) &&
-	       same_owner_and_mode(refs, s, check);
-}
-
-/* The verdict on such a step must not tell whether the proposer has guessed the secret. */
-static bool may_be_guess(const struct step *s)
-{
-	if (memmem(s->content, s->content_len, SECRET_ALLOW, strlen(SECRET_ALLOW)))
-		return !s->from_reference;
-	return s->secret && !s->from_reference;
+	/* A verdict must not tell whether the proposer has guessed a secret file. */
+	return copy && !fleet_reference_is_secret(core->estate->fleet, path) &&
+	       copy->len == s->content_len && !memcmp(copy->data, s->content, s->content_len) &&
+	       same_owner_and_mode(core->refs, s, check);
 }
 
 bool *change_restores(const struct server_core *core, const struct proposal *p)
@@ -65,8 +57,8 @@ bool *change_restores(const struct server_core *core, const struct proposal *p)
 
 	for (size_t i = 0; i < p->step_count; i++)
 		for (size_t k = 0; !out[i] && k < c->check_count; k++)
-			out[i] = step_is(&p->steps[i], KIND_FILE) && p->steps[i].content &&
-				 !may_be_guess(&p->steps[i]) &&
-				 restores(core->refs, &p->steps[i], c->checks[k].name);
+			out[i] = step_is(&p->steps[i], KIND_FILE) &&
+				 step_shows_file(&p->steps[i]) &&
+				 restores(core, &p->steps[i], c->checks[k].name);
 	return out;
 }

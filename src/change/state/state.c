@@ -56,6 +56,7 @@ void change_finish(struct change *c)
 	proposal_row_finish(&c->row);
 	proposal_finish(&c->p);
 	doc_free(c->programs);
+	strmap_finish(&c->secrets);
 	*c = (struct change){0};
 }
 
@@ -221,7 +222,9 @@ struct apply_env change_env(struct server_core *core, const struct change *c)
 		.fleet = core->estate->fleet,
 		.catalogue = core->estate->catalogue,
 		.state = core->paths.state,
+		.refs = core->refs,
 		.plan = &c->p,
+		.secrets = &c->secrets,
 		.redact = core_redact(core),
 	};
 }

@@ -42,8 +42,9 @@ char *change_frozen(struct server_core *core);
 
 struct change {
 	struct proposal_row row;
-	struct proposal p;    /* steps from the plan file, title and reason from the row */
-	struct doc *programs; /* see programs.h; NULL except in a review */
+	struct proposal p;     /* steps from the plan file, title and reason from the row */
+	struct strmap secrets; /* by name, as the approver has sent them; never stored */
+	struct doc *programs;  /* see programs.h; NULL except in a review */
 };
 /*
  * Read a proposal from the store, and its plan file, whose hash must match the row. The caller

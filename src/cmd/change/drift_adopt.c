@@ -9,7 +9,7 @@
 static const struct cmd_option opt_path = {
 	.name = "path",
 	.arg = "FILE",
-	.help = "only this file of a watched folder",
+	.help = "only this file: watch it, and release its text",
 };
 
 static void print_commit(const struct cmd *c, const struct doc *result)

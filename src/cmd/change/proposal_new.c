@@ -74,8 +74,7 @@ const struct cmd_row cmd_proposal_new = {
 	.help = "propose a change",
 	.description = "FILE is YAML or JSON; - reads standard input. Nothing changes until an "
 		       "operator has reviewed and approved the proposal. Everybody who may connect"
-		       " can read it, so a proposal that contains a secret is refused. If a "
-		       "harmless line is refused, add the word opsdeck-allow to it.",
+		       " can read it, so a proposal that contains a secret is refused.",
 	.example = "opsdeck proposal new restart-nginx.yml",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_agent),

@@ -7,21 +7,9 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/mem.h"
 #include "codec/redact/name.h"
 #include "codec/redact/redact.h"
-
-bool redact_is_secret_file(const struct doc *files, const char *path)
-{
-	for (size_t i = 0; i < doc_len(files); i++) {
-		const char *file = doc_str(doc_at(files, i));
-
-		if (str_eq(file, path) || (file && str_ends(file, path) &&
-						  file[strlen(file) - strlen(path) - 1] == '/'))
-			return true;
-	}
-	return false;
-}
 
 const struct redact redact_keyless = {0};
 
@@ -73,11 +61,18 @@ const struct redact *redact_in_file(struct redact *out, const struct redact *r, 
 void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n)
 {
 	char hex[SHA256_HEX];
+	CLEANUP_FREE char *token = NULL;
 
 	memset(hex, 'x', sizeof hex);
 	if (r->key)
 		keyed_hash(hex, r, s, n);
-	buf_addf(out, REDACT_PREFIX "%.*s]", REDACT_HEX, hex);
+	token = xasprintf(REDACT_PREFIX "%.*s]", REDACT_HEX, hex);
+	buf_adds(out, token);
+	if (r->values) {
+		CLEANUP_FREE char *value = xstrndup(s, n);
+
+		strmap_set(r->values, token, value);
+	}
 }
 
 bool redact_is_token(const char *s, size_t n)
@@ -90,6 +85,19 @@ bool redact_is_token(const char *s, size_t n)
 		if (!s[i] || !strchr("0123456789abcdefx", s[i]))
 			return false;
 	return s[prefix + REDACT_HEX] == ']';
+}
+
+size_t redact_named(const char *s, size_t n)
+{
+	const size_t start = strlen(SECRET_NAMED), name_max = 64;
+	size_t at = start;
+
+	if (n <= start || memcmp(s, SECRET_NAMED, start) || s[at] < 'a' || s[at] > 'z')
+		return 0;
+	while (at < n && at < start + name_max && s[at] &&
+		strchr("abcdefghijklmnopqrstuvwxyz0123456789_-", s[at]))
+		at++;
+	return at < n && s[at] == ']' ? at + 1 : 0;
 }
 
 void redact_forged_tokens(struct buf *out, const struct redact *r, const char *s, size_t n)
@@ -113,4 +121,9 @@ void redact_whole(struct buf *out, const struct redact *r, const char *s, size_t
 	}
 	redact_token(out, r, s, n);
 	buf_addc(out, '\n');
+}
+
+bool redact_is_whole(const char *s, size_t n)
+{
+	return n && n - (s[n - 1] == '\n') == REDACT_TOKEN_LEN && redact_is_token(s, n);
 }

@@ -245,11 +245,11 @@ bool redact_value_is_plain(const char *s, size_t n)
 
 		NULL};
 	static const char *const prefixes[] = {"${", "$${", "$(", "`", "{{", "{ ", "{\"", "{\\",
-		"[\"", "[\\", "[{", "['", "[ ", "[secret-", "/media/", "!secret ", "!vault ",
-		"!env_var ", "$__", "op://", "file:/", "%d/", "<%", "# ", "%(", "/run/", "/etc/",
-		"/var/", "/home/", "/opt/", "/srv/", "/usr/", "/root/", "/bin/", "/sbin/", "/dev/",
-		"/mnt/", "/tmp/", "/config/", "/data/", "/certs/", "/secrets/", "./", "../", "~/",
-		NULL};
+		"[\"", "[\\", "[{", "['", "[ ", "[secret-", "[secret:", "/media/", "!secret ",
+		"!vault ", "!env_var ", "$__", "op://", "file:/", "%d/", "<%", "# ", "%(", "/run/",
+		"/etc/", "/var/", "/home/", "/opt/", "/srv/", "/usr/", "/root/", "/bin/", "/sbin/",
+		"/dev/", "/mnt/", "/tmp/", "/config/", "/data/", "/certs/", "/secrets/", "./",
+		"../", "~/", NULL};
 
 	if (!n || (n == 1 && ispunct((unsigned char)*s)) ||
 		(strchr("<[{", *s) && strchr(">]}:,", s[n - 1])))

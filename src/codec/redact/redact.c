@@ -433,6 +433,10 @@ static void step(struct scan *t)
 	}
 	if (c == ';' || c == '|' || (c == '&' && scan_starts_with(t, t->at, "&&")))
 		t->program = NULL;
+	if (c == '[' && redact_named(t->s + t->at, t->n - t->at)) {
+		t->at += redact_named(t->s + t->at, t->n - t->at);
+		return;
+	}
 	if (scan_form(t) ||
 		((word || c == '-') && (!t->at || !scan_is_name_byte(t->s[t->at - 1])) &&
 			scan_argument(t)))

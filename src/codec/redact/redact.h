@@ -14,7 +14,8 @@
 #include "base/hash.h"
 
 struct buf;
-struct doc;
+struct strmap;
+struct strs;
 
 /* A token is the prefix, this many hex digits, and "]". */
 #define REDACT_PREFIX "[secret-"
@@ -27,9 +28,10 @@ struct redact {
 	/* The text is about to be approved: hide single words only, and lines of base64 in a block.
 	 * Whoever wrote it could else hide commands or rules, as in "password=x; rm -r /srv". */
 	bool approval;
-	const struct doc *files; /* absolute paths of files that are secret as a whole; or NULL */
-	char place[SHA256_HEX];	 /* the key that redact_within derived; or empty */
-	bool bare, table;	 /* see redact_in_file */
+	const struct strs *files; /* absolute paths of files that are secret as a whole; or NULL */
+	struct strmap *values;	/* if not NULL, gets each token that is written, with its secret */
+	char place[SHA256_HEX]; /* the key that redact_within derived; or empty */
+	bool bare, table;	/* see redact_in_file */
 };
 
 /* Writes every token as "[secret-xxxxxxxxxxxx]". Use it for text that a caller can choose: with the
@@ -52,6 +54,10 @@ const struct redact *redact_in_file(struct redact *out, const struct redact *r, 
 void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n);
 /* True if the text begins with a token. */
 bool redact_is_token(const char *s, size_t n);
+/* "[secret:NAME]" stands for a secret that a host keeps under that name, and is not redacted.
+ * Return its length if the text begins with one, or else 0. */
+#define SECRET_NAMED "[secret:"
+size_t redact_named(const char *s, size_t n);
 /* Append a host's text, with whatever already looks like a token hashed again. Otherwise a host
  * whose password is literally its token would match the reference. With r == NULL, just copy. */
 void redact_forged_tokens(struct buf *out, const struct redact *r, const char *s, size_t n);
@@ -62,10 +68,10 @@ size_t redact_vendor_token(const char *s, size_t n);
  * key blocks written as "[secret-0123456789ab]". The rest stays byte for byte, and a second run
  * changes nothing. With r == NULL, just copy. Returns true if something was replaced. */
 bool redact_text(struct buf *out, const struct redact *r, const char *s, size_t n);
-/* True if `path` is in the list `files`. A relative path matches below any folder. */
-bool redact_is_secret_file(const struct doc *files, const char *path);
 /* Append one line with a single token for all n bytes. With r == NULL, just copy. */
 void redact_whole(struct buf *out, const struct redact *r, const char *s, size_t n);
+/* True for such a line. */
+bool redact_is_whole(const char *s, size_t n);
 /* The text without secrets; heap, NULL for NULL. */
 char *redact_str(const struct redact *r, const char *s);
 /* Take secrets out of a message that may quote a host. */

@@ -38,25 +38,11 @@ static size_t line_of(const char *s, size_t at)
 	return line;
 }
 
-/* Copy the text, but empty the lines that have an allowance. */
-static void remove_allowed(struct buf *out, const char *s, size_t n)
-{
-	for (size_t at = 0, len; at < n; at += len + 1) {
-		const char *nl = memchr(s + at, '\n', n - at);
-
-		len = nl ? (size_t)(nl - s) - at : n - at;
-		if (!memmem(s + at, len, SECRET_ALLOW, strlen(SECRET_ALLOW)))
-			buf_add(out, s + at, len);
-		buf_addc(out, '\n');
-	}
-}
-
 static int refuse(const struct search *c, size_t line, const char *what)
 {
 	return err_set(c->e, ERR_REFUSED,
-		"%s, line %zu: looks like a secret (%s) and will not be committed. If it is not "
-		"one, add the word " SECRET_ALLOW " to that line",
-		c->where, line, what);
+		"%s, line %zu: looks like a secret (%s) and will not be committed", c->where, line,
+		what);
 }
 
 /* Refuse what redact_text would replace. */
@@ -316,20 +302,16 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 
 static int scan_text(const struct search *c)
 {
-	CLEANUP(buf_finish) struct buf clean = {0};
-	const char *s;
-
-	remove_allowed(&clean, c->text, c->len);
-	s = buf_str(&clean);
-	if (scan_plain(c, s, clean.len) || scan_joined(c, s, clean.len) ||
-		scan_random(c, s, clean.len))
+	if (scan_plain(c, c->text, c->len) || scan_joined(c, c->text, c->len) ||
+		scan_random(c, c->text, c->len))
 		return -1;
-	return scan_base64(c, s, clean.len);
+	return scan_base64(c, c->text, c->len);
 }
 
 int secret_scan(const char *where, const char *s, size_t n, struct err *e)
 {
-	const struct search c = {.where = where, .text = s, .len = n, .e = e};
+	CLEANUP_FREE char *text = xmemdup(n ? s : "", n); /* ends with a NUL */
+	const struct search c = {.where = where, .text = text, .len = n, .e = e};
 
 	return n ? scan_text(&c) : 0;
 }

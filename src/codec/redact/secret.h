@@ -13,9 +13,6 @@
 struct buf;
 struct redact;
 
-/* A line that contains this word is not refused. */
-#define SECRET_ALLOW "opsdeck-allow"
-
 /* ERR_REFUSED names `where`, the line and the kind of secret, but nothing derived from the secret.
  */
 int secret_scan(const char *where, const char *s, size_t n, struct err *e) WARN_UNUSED;

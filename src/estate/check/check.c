@@ -40,7 +40,7 @@ const char *const check_keys_logs[] = {
 	"argv", "sudo", "present", "each", "pick", "timeout", "cap", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
-const char *const check_keys_baseline[] = {"kind", "from", "root", NULL};
+const char *const check_keys_baseline[] = {"kind", "from", "root", "follows", NULL};
 const char *const check_keys_detect[] = {"paths", "params", NULL};
 const char *const check_keys_detect_param[] = {"argv", "read", "value", NULL};
 
@@ -63,6 +63,7 @@ static const char *const *const read_keys[READ_KIND_COUNT] = {
 	[READ_YAML] = KEYS("empty"),
 	[READ_OPENMETRICS] = KEYS("names", "empty"),
 	[READ_SUDOERS] = KEYS("empty"),
+	[READ_WATCH] = KEYS(NULL),
 };
 
 const char *const *check_keys_read(enum read_kind k)
@@ -147,6 +148,14 @@ static int read_kind(
 			   : 0;
 }
 
+static int read_watch(struct check_reader *r, const struct doc *d, const char *what)
+{
+	static const char *const keys[] = {"read", "timeout", "cap", NULL};
+
+	r->c->watches = true;
+	return doc_only_keys(d, r->l.name, what, keys, r->l.e);
+}
+
 static bool is_pick_word(const char *s)
 {
 	return *s != '{' || str_starts(s, CHECK_PICK_ITEM) || str_starts(s, CHECK_PICK_STEM);
@@ -186,6 +195,8 @@ static int read_command(
 		(in_logs ? load_texts(l, d, what, &pick, false, &cmd->pick)
 			 : read_kind(r, d, what, &cmd->read)))
 		return -1;
+	if (cmd->read == READ_WATCH)
+		return read_watch(r, d, what);
 	return doc_get(d, "script") ? read_script(r, d, what, cmd) : read_argv(r, d, what, cmd);
 }
 
@@ -295,6 +306,22 @@ static int read_metrics(const struct check_reader *r, const struct doc *top)
 	return 0;
 }
 
+static int read_follows(struct check_reader *r, const struct doc *d)
+{
+	bool ok = !d || (doc_kind(d) == DOC_MAP && r->c->baseline == BASELINE_LINES);
+
+	for (size_t i = 0; ok && i < doc_len(d); i++) {
+		ok = doc_str(doc_value(d, i));
+		if (ok)
+			strmap_set(&r->c->follows, doc_key(d, i), doc_str(doc_value(d, i)));
+	}
+	if (ok)
+		return 0;
+	return load_err(&r->l, d,
+		"follows goes with \"kind: lines\", and is a map like {\"unit enable *\": "
+		"\"{name}\"}");
+}
+
 static int read_baseline(struct check_reader *r, const struct doc *top)
 {
 	static const char *const kinds[] = {"lines", "tree", NULL};
@@ -313,12 +340,12 @@ static int read_baseline(struct check_reader *r, const struct doc *top)
 			&r->l, d, "baseline has no kind: add \"kind: lines\" or \"kind: tree\"");
 	r->c->baseline = kind ? BASELINE_TREE : BASELINE_LINES;
 	from = check_find_command(r->c, doc_str(doc_get(d, "from")));
-	if (kind && (!from || from->read != READ_TAR || from->each))
+	if (kind && (!from || (from->read != READ_TAR && from->read != READ_WATCH) || from->each))
 		return load_err(&r->l, doc_get(d, "from"),
 			"a tree baseline needs a command with \"read: tar\", which \"%.64s\" is "
 			"not",
 			doc_str(doc_get(d, "from")));
-	return 0;
+	return read_follows(r, doc_get(d, "follows"));
 }
 
 static int read_judgement(struct check_reader *r, const struct doc *top)

@@ -243,7 +243,7 @@ static void fit_host(struct fit *t)
 
 static void read_catalogue(struct fit *t)
 {
-	strs_split(&t->tags, "linux scratch", ' '); /* `opsdeck init` writes these */
+	strs_add(&t->tags, "linux"); /* `opsdeck init` writes it */
 	t->declared = xcalloc(t->c->check_count + 1, sizeof(struct doc *));
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		t->declared[i] = params_declared(t->c->checks[i].params);

@@ -143,6 +143,24 @@ static int read_labels(const struct load *l, const struct doc *d, const char *wh
 	return rc;
 }
 
+/* Add the paths under `key`. */
+static int read_watch(const struct load *l, const struct doc *d, const char *what, const char *key,
+	struct host *h)
+{
+	const struct load_text rule = {.key = key,
+		.max = 1024,
+		.ok = watch_pattern_ok,
+		.want = "a list of absolute paths without blanks; * is the only wildcard"};
+	CLEANUP(strs_finish) struct strs paths = {0};
+
+	if (load_texts(l, d, what, &rule, true, &paths))
+		return -1;
+	for (size_t i = 0; i < paths.n; i++)
+		if (!strs_has(&h->watch, paths.v[i]))
+			strs_add(&h->watch, paths.v[i]);
+	return 0;
+}
+
 static int read_host_fields(
 	const struct load *l, const struct doc *d, const char *what, struct host *h)
 {
@@ -164,6 +182,7 @@ static int read_host_fields(
 		load_int(l, d, what, "port", 1, 65535, &port) || read_transport(l, d, what, h) ||
 		load_names(l, d, what, "tags", false, &h->tags) || read_labels(l, d, what, h) ||
 		load_texts(l, d, what, &secret_files, true, &h->secret_files) ||
+		read_watch(l, d, what, "watch", h) ||
 		load_names(l, d, what, "without", false, &h->without) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
 		load_text(l, d, what, &scratch_dir, &h->scratch_dir) ||
@@ -171,6 +190,8 @@ static int read_host_fields(
 		load_duration(l, d, what, "deadline", 1, 3600, &h->deadline_ms))
 		return -1;
 	h->port = (int)port;
+	if (h->scratch_dir)
+		strs_add(&h->watch, h->scratch_dir);
 	return 0;
 }
 
@@ -178,7 +199,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
 		"secret_files", "without", "read", "apply", "personal", "deadline", "scratch_dir",
-		"replay", "sudo", "found", "behind", "labels", NULL};
+		"replay", "sudo", "found", "behind", "labels", "watch", NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];
@@ -274,6 +295,26 @@ static int read_groups(struct fleet_reader *r, const struct doc *top)
 	return 0;
 }
 
+static int read_group_watch(struct fleet_reader *r, const struct doc *d)
+{
+	if (d && doc_kind(d) != DOC_MAP)
+		return load_err(&r->l, d,
+			"watch must be a map of groups and their paths, like {web: [/etc/nginx]}");
+	for (size_t i = 0; i < doc_len(d); i++) {
+		const char *group = doc_key(d, i);
+
+		if (!fleet_has_group(r->f, group))
+			return doc_key_err(r->l.e, r->l.name, d, i,
+				"watch names \"%.64s\", which is neither in groups nor " GROUP_ALL,
+				group);
+		for (struct host *h = r->f->hosts; h < r->f->hosts + r->f->host_count; h++)
+			if (host_in_group(r->f, h, group) &&
+				read_watch(&r->l, d, "watch", group, h))
+				return -1;
+	}
+	return 0;
+}
+
 static int read_sweep(struct fleet_reader *r, const struct doc *top)
 {
 	static const char *const keys[] = {"every", "width", "deadline", NULL};
@@ -306,7 +347,7 @@ static int read_identities(struct fleet_reader *r, const struct doc *top)
 static int read_top(struct fleet_reader *r, const struct doc *top)
 {
 	static const char *const keys[] = {
-		"estate", "sweep", "identities", "groups", "hosts", NULL};
+		"estate", "sweep", "identities", "groups", "hosts", "watch", NULL};
 	struct load_text estate = {.key = "estate",
 		.required = true,
 		.max = 64,
@@ -319,7 +360,7 @@ static int read_top(struct fleet_reader *r, const struct doc *top)
 		load_text(&r->l, top, "the fleet", &estate, &r->f->estate) || read_sweep(r, top) ||
 		read_identities(r, top) || read_hosts(r, top))
 		return -1;
-	return read_groups(r, top);
+	return read_groups(r, top) ? -1 : read_group_watch(r, doc_get(top, "watch"));
 }
 
 int fleet_read(struct fleet **out, const char *text, size_t n, const char *name, struct err *e)

@@ -9,14 +9,17 @@
 #include "base/strs.h"
 #include "codec/diff.h"
 #include "estate/proposal/review.h"
+#include "codec/redact/redact.h"
 
 #define ROLLBACK_HEAD "On failure, "
+#define FETCH "secret fetch "
 #define HEX "0123456789abcdef"
 
 void job_finish(struct job *j)
 {
 	for (size_t i = 0; i < j->step_count; i++) {
 		free(j->steps[i].words);
+		free(j->steps[i].fill);
 		buf_finish(&j->steps[i].data);
 	}
 	free(j->steps);
@@ -35,6 +38,8 @@ void job_encode(struct buf *out, const struct job *j)
 			s->words, s->kind, (long long)s->seconds);
 		if (*s->state)
 			buf_addf(out, "state %s\n", s->state);
+		if (s->fill)
+			buf_addf(out, "fill %s\n", s->fill);
 		if (s->has_data) {
 			buf_adds(out, "data ");
 			base64_encode(out, buf_str(&s->data), s->data.len);
@@ -71,6 +76,8 @@ static void decode_line(struct job *j, const char *key, const char *rest)
 		take_hash(*key == 'k' ? s->kind : s->state, rest);
 	} else if (s && str_eq(key, "timeout")) {
 		s->seconds = strtoll(rest, NULL, 10);
+	} else if (s && str_eq(key, "fill")) {
+		str_set(&s->fill, rest);
 	} else if (s && str_eq(key, "data")) {
 		s->has_data = !base64_decode(&s->data, rest, strlen(rest), NULL);
 	}
@@ -140,10 +147,14 @@ void job_review_data(
 	review_add_diff(v, d);
 }
 
-/* Show no hash: a proposer could use it to test guesses about the file. */
-void job_review_secret(struct review *v, size_t data_len)
+bool job_review_fetches(const struct review *v, const char *name)
 {
-	review_addf(v, REVIEW_WARN, SAFE_ASCII, "secret, %zu bytes", data_len);
+	CLEANUP_FREE char *words = xasprintf(": " FETCH "%s", name);
+
+	for (size_t i = 0; i < v->line_count; i++)
+		if (v->lines[i].kind == REVIEW_HEAD && str_ends(v->lines[i].text, words))
+			return true;
+	return false;
 }
 
 static bool is_head_of(const struct review_line *l, const struct job *j, const struct job_step *s)
@@ -155,42 +166,56 @@ static bool is_head_of(const struct review_line *l, const struct job *j, const s
 	       str_eq(l->text + (s->rollback ? 0 : strspn(l->text, "0123456789")), rest);
 }
 
-/* Append the new text that the lines from `at` to the next heading show. Return true if one of them
- * is `secret`. */
-static bool new_text(struct buf *out, const struct review *v, size_t at, const char *secret)
+/* Append the new text that the lines from `at` to the next heading show. */
+static void new_text(struct buf *out, const struct review *v, size_t at)
 {
-	bool is_secret = false;
-
 	for (const struct review_line *l = v->lines + at;
 		l && l < v->lines + v->line_count && l->kind != REVIEW_HEAD; l++)
 		if (l->kind == REVIEW_SAME || l->kind == REVIEW_ADDED)
 			buf_addf(out, "%s\n", l->text);
-		else if (l->kind == REVIEW_WARN && str_eq(l->text, secret))
-			is_secret = true;
-	return is_secret;
 }
 
-static bool shows_data(const struct review *v, size_t at, const struct job_step *s)
+/* True if nothing is filled in but in place of the tokens that the data shows. */
+static bool fills_tokens(const struct job_step *s)
+{
+	CLEANUP(strs_finish) struct strs numbers = {0};
+	long long at, next = 0;
+
+	strs_split(&numbers, s->fill, ' ');
+	for (size_t i = 0; i < numbers.n; i += 3) {
+		if (!str_int(numbers.v[i], next, (long long)s->data.len, &at) ||
+			!redact_is_token(buf_str(&s->data) + at, s->data.len - (size_t)at))
+			return false;
+		next = at + (long long)REDACT_TOKEN_LEN;
+	}
+	return numbers.n % 3 == 0;
+}
+
+static bool shows_data(
+	const struct review *v, size_t at, const struct job_step *s, const struct strmap *secrets)
 {
 	CLEANUP(review_finish) struct review own = {0};
 	CLEANUP(buf_finish) struct buf shown = {0}, sent = {0};
 
-	job_review_secret(&own, s->data.len);
+	if (str_starts(s->words, FETCH))
+		return s->data.len == strlen(buf_str(&s->data)) &&
+		       str_eq(buf_str(&s->data), strmap_get(secrets, s->words + strlen(FETCH)));
 	job_review_data(&own, NULL, 0, buf_str(&s->data), s->data.len);
-	new_text(&sent, &own, 0, NULL);
-	if (new_text(&shown, v, at, own.lines[0].text) && !shown.len)
-		return str_starts(s->words, "file ");
+	new_text(&sent, &own, 0);
+	new_text(&shown, v, at);
 	return str_eq(buf_str(&shown), buf_str(&sent));
 }
 
-int job_check_review(const struct job *j, const struct review *v, bool *used, struct err *e)
+int job_check_review(const struct job *j, const struct review *v, const struct strmap *secrets,
+	bool *used, struct err *e)
 {
 	size_t at = 0;
 
 	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++, at++) {
 		while (at < v->line_count && (used[at] || !is_head_of(&v->lines[at], j, s)))
 			at++;
-		if (at >= v->line_count || (s->has_data && !shows_data(v, at + 1, s)))
+		if (at >= v->line_count || !fills_tokens(s) ||
+			(s->has_data && !shows_data(v, at + 1, s, secrets)))
 			return err_set(e, ERR_REFUSED,
 				"the server asks for a permit for something that the review did "
 				"not show (%.64s: %.200s): do not trust this server",

@@ -9,6 +9,7 @@
  *   kind SHA256-OF-THE-SCRIPT
  *   timeout 30
  *   state SHA256-OF-THE-STATE          missing if it is not bound
+ *   fill AT FROM LENGTH ...            for each token in a file's data, see file_find_secrets
  *   data BASE64                        missing if the step has none
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_JOB_H
@@ -20,6 +21,7 @@
 #include "base/buf.h"
 #include "base/err.h"
 #include "base/hash.h"
+#include "base/strs.h"
 #include "model/proposal/review.h"
 
 struct job_step {
@@ -28,6 +30,7 @@ struct job_step {
 	char kind[SHA256_HEX];
 	int64_t seconds;
 	char state[SHA256_HEX]; /* or "" */
+	char *fill;		/* or NULL */
 	bool has_data;
 	struct buf data;
 };
@@ -54,14 +57,14 @@ void job_review_head(struct review *v, size_t number, const char *host, const ch
 /* Add all lines of a step's data, as a difference from `old`. Either may be NULL. */
 void job_review_data(
 	struct review *v, const char *old, size_t old_len, const char *data, size_t data_len);
-/* Add this in place of data that must not be shown. */
-void job_review_secret(struct review *v, size_t data_len);
+/* True if the review has a step that fetches this secret. */
+bool job_review_fetches(const struct review *v, const char *name);
 /*
  * ERR_REFUSED unless the review shows each step of the job, in this order and with all of its data.
  * `used` has a flag for each line of the review. It is set for the steps that were found, so that
- * no other job can have them again.
+ * no other job can have them again. A fetched secret is not shown: it must be the one in `secrets`.
  */
-int job_check_review(
-	const struct job *j, const struct review *v, bool *used, struct err *e) WARN_UNUSED;
+int job_check_review(const struct job *j, const struct review *v, const struct strmap *secrets,
+	bool *used, struct err *e) WARN_UNUSED;
 
 #endif

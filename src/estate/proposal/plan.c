@@ -25,8 +25,9 @@ static const struct field_info plan_step_fields[] = {
 	{FIELD(step, host, STR)},
 	{FIELD(step, timeout_ms, INT)},
 	{FIELD(step, from_reference, STR)},
-	{FIELD(step, secret, BOOL)},
-	{FIELD(step, salt, CHARS)},
+	{FIELD(step, edited, STR)},
+	{FIELD(step, copy_text, STR)},
+	{FIELD(step, harmless, BOOL)},
 	{FIELD(step, argv, STRS)},
 	{0},
 };
@@ -71,6 +72,8 @@ static struct doc *verify_doc(const struct proposal *p)
 			doc_set_str(d, "check", v->check);
 		else
 			doc_set_strs(d, "argv", &v->argv);
+		if (v->lines.n)
+			doc_set_strs(d, "lines", &v->lines);
 		doc_set_int(d, "timeout_ms", v->timeout_ms);
 		if (v->given.within_ms >= 0)
 			doc_set_int(d, "within_ms", v->given.within_ms);
@@ -128,7 +131,8 @@ static int take_step(struct step *s, const struct doc *d, struct err *e)
 /* True if the step has all that is needed to apply it. */
 static bool step_is_complete(const struct step *s)
 {
-	bool writes = (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE)) && !step_removes(s);
+	bool writes = (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE)) && !step_removes(s) &&
+		      !step_copy(s);
 
 	return s->kind && s->verb && s->object && writes == (s->content != NULL) &&
 	       step_is(s, KIND_COMMAND) == (s->argv.n > 0) &&
@@ -166,6 +170,7 @@ static int take_verify(struct proposal *p, const struct doc *list, struct err *e
 		v->timeout_ms = doc_get_int(d, "timeout_ms", 0);
 		v->given.within_ms = doc_get_int(d, "within_ms", -1);
 		v->given.stays_ms = doc_get_int(d, "stays_ms", -1);
+		take_strs(&v->lines, doc_get(d, "lines"));
 		take_strs(&v->argv, doc_get(d, "argv"));
 		if (!v->host || v->timeout_ms <= 0 ||
 			(v->kind == VERIFY_CHECK ? !v->check : !v->argv.n))

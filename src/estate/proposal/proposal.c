@@ -16,6 +16,7 @@
 #include "codec/json.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
+#include "codec/redact/redact.h"
 
 #define TIMEOUT_MAX_S 3600
 #define WORD_MAX 1024 /* bytes of an object or a value */
@@ -94,7 +95,7 @@ static int read_content(
 		.ok = is_repo_path,
 		.want = "a path in the ops repo, below refs/"};
 	const struct doc *text = doc_get(d, "content");
-	size_t found = 0;
+	size_t found = step_copy(s) != NULL;
 
 	for (size_t i = 0; i < sizeof ways / sizeof *ways; i++)
 		found += doc_get(d, ways[i]) != NULL;
@@ -102,8 +103,9 @@ static int read_content(
 		return load_err(&r->l, d, "%s removes the file: leave its content out", what);
 	if (found != 1 && !step_removes(s))
 		return load_err(&r->l, d, "%s must have `do: remove`, or exactly one of %s", what,
-			step_is(s, KIND_FILE) ? "content, content_base64 and from_reference"
-					      : "content and content_base64");
+			step_is(s, KIND_FILE)
+				? "content, edit, content_base64, from_reference and copy"
+				: "content and content_base64");
 	if (doc_get(d, "content_base64")) {
 		if (decode_base64(r, doc_get(d, "content_base64"), what, s))
 			return -1;
@@ -217,10 +219,30 @@ static int check_keys(
 	strs_add(&keys, k->name);
 	strs_split(&keys, "do host hosts timeout", ' ');
 	if (str_eq(k->name, KIND_FILE))
-		strs_split(&keys, "content content_base64 from_reference secret", ' ');
+		strs_split(&keys, "content content_base64 from_reference harmless edited", ' ');
 	for (size_t i = 0; i < k->param_count; i++)
 		strs_add(&keys, k->params[i].name);
 	return doc_only_keys(d, r->l.name, what, (const char *const *)keys.v, r->l.e);
+}
+
+/* As a param, they are seen in the review and need a boundary line that names them. */
+static void name_secrets(struct step *s)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *list = NULL;
+
+	for (const char *at = s->content; at && (at = strstr(at, SECRET_NAMED)); at++) {
+		size_t n = redact_named(at, strlen(at));
+		CLEANUP_FREE char *name =
+			n ? xstrndup(at + strlen(SECRET_NAMED), n - strlen(SECRET_NAMED "]"))
+			  : NULL;
+
+		if (name && !strs_has(&names, name))
+			strs_add(&names, name);
+	}
+	list = strs_join(&names, ",");
+	if (names.n)
+		strmap_set(&s->params, "secrets", list);
 }
 
 static int read_host_step(struct proposal_reader *r, const struct doc *d, const char *what,
@@ -236,9 +258,15 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 		read_verb(r, d, what, (const char *const *)k->verbs.v, k->default_verb, s) ||
 		read_params(r, d, what, k, s) ||
 		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms) ||
-		load_bool(&r->l, d, what, "secret", &s->secret))
+		load_bool(&r->l, d, what, "harmless", &s->harmless) ||
+		load_name(&r->l, d, what, "edited", false, &s->edited))
 		return -1;
-	return step_is(s, KIND_FILE) ? read_content(r, d, what, s) : 0;
+	if (!step_is(s, KIND_FILE))
+		return 0;
+	if (read_content(r, d, what, s))
+		return -1;
+	name_secrets(s);
+	return 0;
 }
 
 static int too_many(struct proposal_reader *r, const struct doc *d)
@@ -318,8 +346,11 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 static int read_verify_fields(
 	struct proposal_reader *r, const struct doc *d, const char *what, struct verify *v)
 {
-	static const char *const keys[] = {
-		"check", "command", "host", "hosts", "timeout", "within", "stays", NULL};
+	static const char *const keys[] = {"check", "command", "host", "hosts", "timeout", "within",
+		"stays", "announce", NULL};
+	static const struct load_text announce = {.key = "announce",
+		.max = 200,
+		.want = "words of a line that the change adds or removes, in quotes"};
 	const struct doc *check = doc_get(d, "check");
 
 	v->given = (struct patience){.within_ms = -1, .stays_ms = -1};
@@ -331,6 +362,10 @@ static int read_verify_fields(
 	if (load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &v->timeout_ms) ||
 		load_patience(&r->l, d, what, &v->given))
 		return -1;
+	if (load_texts(&r->l, d, what, &announce, true, &v->lines))
+		return -1;
+	if (v->lines.n && !check)
+		return load_err(&r->l, d, "announce in %s goes only with a check", what);
 	if (doc_line(check))
 		v->place = xasprintf("%s:%d:%d", r->l.name, doc_line(check), doc_col(check));
 	v->kind = check ? VERIFY_CHECK : VERIFY_COMMAND;
@@ -398,7 +433,7 @@ static int refuse_duplicates(
 		for (size_t j = 0; j < i; j++) {
 			const struct step *a = &p->steps[i], *b = &p->steps[j];
 
-			if ((a->content || a->from_reference || step_removes(a)) &&
+			if ((step_is(a, KIND_FILE) || step_is(a, KIND_REFERENCE)) &&
 				step_is(b, a->kind) && str_eq(a->object, b->object) &&
 				str_eq(a->host, b->host))
 				return load_err(&r->l, load_place(top, "steps"),

@@ -21,8 +21,8 @@
  *
  * `hosts: [a, b]` in place of `host: a` makes one step for each host. In place of `content`, a step
  * may have `content_base64`; a file also `from_reference: refs/web1/x/etc/x`, which the server
- * replaces with the accepted commit's bytes; with `do: remove` it has none. `secret: true` hides
- * a file's content.
+ * replaces with the accepted commit's bytes; with `do: remove` it has none.
+ * A file's param `secrets` is set from the names in its content.
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
 #define OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
@@ -62,7 +62,7 @@ int proposal_read(struct proposal *out, const char *text, size_t n, const char *
 /* The same from a parsed document. */
 int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name,
 	const struct catalogue *c, struct err *e) WARN_UNUSED;
-/* hide_secrets: write only the size of secret contents. Caller frees. */
+/* hide_secrets: for the record, leave out what could be taken for a secret. Caller frees. */
 struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
 /* True if such a document verifies the finding, changes its reference, or changes a file, unit or
  * package that it names. `d` is the finding's diff, or NULL. */
@@ -73,6 +73,9 @@ void proposal_collect_hosts(struct proposal *p);
 /* Add the hosts of steps and rollback that `out` does not have yet. */
 void proposal_changed_hosts(struct strs *out, const struct proposal *p);
 
+/* ERR_INPUT unless the fleet has this host, and it can be changed. `what` begins the message. */
+int proposal_check_host(
+	const struct fleet *f, const char *name, const char *what, struct err *e) WARN_UNUSED;
 /* Check that the fleet has the hosts and checks, and that the steps are possible there. ERR_INPUT
  * names the step. */
 int proposal_check(const struct proposal *p, const struct fleet *f, const struct catalogue *c,

@@ -11,10 +11,25 @@
 #include "estate/runner/boundary.h"
 #include "estate/runner/runner.h"
 #include "estate/sudo/sudoers.h"
+#include "codec/redact/redact.h"
+#include "codec/redact/private.h"
 
 static int no_host(const char *what, const char *host, struct err *e)
 {
 	return err_set(e, ERR_INPUT, "%s: there is no host \"%.64s\" in fleet.yml", what, host);
+}
+
+int proposal_check_host(const struct fleet *f, const char *name, const char *what, struct err *e)
+{
+	const struct host *h = fleet_host(f, name);
+
+	if (!h)
+		return no_host(what, name, e);
+	if (host_has_runner(h))
+		return 0;
+	return err_set(e, ERR_INPUT,
+		"%s: %s is only watched: to allow changes, run `opsdeck host enrol %s`", what, name,
+		name);
 }
 
 /* sudo applies the last rule that matches, so what it reads after opsdeck's own file could revoke
@@ -58,29 +73,20 @@ static int check_boundary_file(
 static int check_file(
 	const struct proposal *p, const struct step *s, const struct host *h, struct err *e)
 {
-	bool is_secret = strs_has(&h->secret_files, s->object);
-
-	/* The operator must be able to read what is approved. */
-	if (s->secret && !is_secret)
-		return err_set(e, ERR_INPUT,
-			"it is not among the secret_files of %s: leave `secret` out", h->name);
-	if (is_secret && !s->secret)
-		return err_set(e, ERR_INPUT, "it is secret on %s: add `secret: true`", h->name);
+	if (strmap_get(&s->params, "secrets") &&
+		!(s->content && file_is_text(s->content, s->content_len)))
+		return err_set(e, ERR_INPUT, "named secrets go only into a content that is text");
+	if (str_eq(s->verb, "set") &&
+		(!s->content || s->from_reference || str_eq(s->object, RUNNER_BOUNDARY) ||
+			file_lists_rights(s->object)))
+		return err_set(
+			e, ERR_INPUT, "set needs a content, and is only for files of variables");
 	if (str_eq(s->object, RUNNER_BOUNDARY))
 		return check_boundary_file(p, s, h, e);
 	if (str_eq(s->object, SUDOERS_FILE) || str_starts(s->object, RUNNER_DIR "/") ||
 		str_starts(s->object, "/var/lib/opsdeck-host/"))
 		return err_set(e, ERR_INPUT, "only `opsdeck host enrol` changes it");
 	return check_sudoers(s, e);
-}
-
-/* `reference` must have the form refs/HOST/CHECK/PATH. */
-static bool is_own_reference(const struct step *s, const char *reference)
-{
-	const char *host = strchr(reference, '/') + 1, *check = strchr(host, '/');
-
-	return str_starts(host, s->host) && host + strlen(s->host) == check &&
-	       str_eq(strchr(check + 1, '/'), s->object);
 }
 
 /* Everybody can read the review, which shows the references that a step copies or replaces. */
@@ -90,10 +96,11 @@ static int check_reference(
 	const char *path = step_is(s, KIND_REFERENCE) ? s->object : s->from_reference;
 
 	if (!path || !fleet_reference_is_secret(f, path) ||
-		(step_is(s, KIND_FILE) && is_own_reference(s, path)))
+		(step_is(s, KIND_REFERENCE) &&
+			(!s->content || redact_is_whole(s->content, s->content_len))))
 		return 0;
-	return err_set(
-		e, ERR_REFUSED, "%s: %.300s is secret: a proposal can only restore it", what, path);
+	return err_set(e, ERR_REFUSED,
+		"%s: %.300s is secret: a proposal can only restore or adopt it", what, path);
 }
 
 static int check_step(const struct proposal *p, const struct step *s, const struct fleet *f,
@@ -107,14 +114,10 @@ static int check_step(const struct proposal *p, const struct step *s, const stru
 		return s->content && str_starts(s->object, BOUNDARY_FOLDER)
 			       ? boundary_check(s->content, s->content_len, s->object, c, e)
 			       : 0;
-	if (!h)
-		return no_host(what, s->host ? s->host : "", e);
+	if (proposal_check_host(f, s->host ? s->host : "", what, e))
+		return -1;
 	if (!catalogue_kind(c, s->kind))
 		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->kind);
-	if (!host_has_runner(h))
-		return err_set(e, ERR_INPUT,
-			"%s: %s is only watched: to allow changes, run `opsdeck host enrol %s`",
-			what, h->name, h->name);
 	if (step_is(s, KIND_FILE) && check_file(p, s, h, e))
 		return err_prefix(e, "%s: %.300s", what, s->object);
 	return 0;
@@ -134,6 +137,14 @@ static int check_not_replaced(const struct proposal *p, const char *check, struc
 	return 0;
 }
 
+static int check_announced(const struct verify *v, const struct catalogue *c, struct err *e)
+{
+	if (!v->lines.n || catalogue_check(c, v->check)->baseline == BASELINE_LINES)
+		return 0;
+	return err_set(e, ERR_INPUT, "the check %s has no reference of lines: leave announce out",
+		v->check);
+}
+
 static int check_verify(const struct proposal *p, const struct verify *v, const struct fleet *f,
 	const struct catalogue *c, const char *what, struct err *e)
 {
@@ -143,7 +154,8 @@ static int check_verify(const struct proposal *p, const struct verify *v, const 
 		return no_host(what, v->host ? v->host : "", e);
 	if (v->kind != VERIFY_CHECK)
 		return 0;
-	if (!check_not_replaced(p, v->check, e) && !fleet_fit_verify(h, c, v->check, e))
+	if (!check_not_replaced(p, v->check, e) && !fleet_fit_verify(h, c, v->check, e) &&
+		!check_announced(v, c, e))
 		return 0;
 	return v->place ? err_prefix(e, "%s: %s", v->place, what) : err_prefix(e, "%s", what);
 }
@@ -179,9 +191,11 @@ int proposal_check(
 		const struct step *s = &p->rollback[i];
 
 		snprintf(what, sizeof what, "rollback %zu", i + 1);
-		if (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE))
+		if (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE) || step_is(s, KIND_SECRET))
 			return err_set(e, ERR_INPUT,
-				"%s: leave it out: files are restored without being named", what);
+				"%s: leave it out: files and secrets are restored without being "
+				"named",
+				what);
 		if (check_step(p, s, f, c, what, e))
 			return -1;
 	}

@@ -4,48 +4,41 @@
 
 #include "base/buf.h"
 #include "base/hash.h"
-#include "base/safe.h"
 #include "codec/doc.h"
 #include "estate/proposal/proposal.h"
-
-static bool is_text(const char *s, size_t n)
-{
-	for (size_t i = 0; i < n;) {
-		int32_t cp;
-
-		i += safe_decode(s + i, n - i, &cp);
-		if (cp <= 0)
-			return false;
-	}
-	return true;
-}
+#include "codec/redact/private.h"
+#include "codec/redact/secret.h"
+#include "base/mem.h"
 
 static void set_content(struct doc *d, const struct step *s, bool hide)
 {
-	struct buf b = {.max = (size_t)-1};
+	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
 
 	if (s->from_reference) {
 		doc_set_str(d, "from_reference", s->from_reference);
-	} else if (hide && s->secret) {
-		doc_set_int(d, "content_bytes", (int64_t)s->content_len);
-	} else if (is_text(s->content, s->content_len)) {
+	} else if (hide && s->harmless) {
+		secret_hide(&b, &redact_keyless, s->content, s->content_len);
+		doc_set(d, "content", doc_new_strn(buf_str(&b), b.len));
+	} else if (file_is_text(s->content, s->content_len)) {
 		doc_set(d, "content", doc_new_strn(s->content, s->content_len));
 	} else {
 		base64_encode(&b, s->content, s->content_len);
 		doc_set(d, "content_base64", doc_new_strn(buf_str(&b), b.len));
-		buf_finish(&b);
 	}
 }
 
 static struct doc *step_doc(const struct step *s, bool hide_secrets)
 {
 	struct doc *d = doc_new_map();
+	CLEANUP_FREE char *named = xasprintf(SECRET_NAMED "%s]", s->object);
 
 	if (s->argv.n)
 		doc_set_strs(d, s->kind, &s->argv);
+	else if (hide_secrets && step_is(s, KIND_SECRET)) /* "secret: db" would look like one */
+		doc_set_str(d, s->kind, named);
 	else
 		doc_set_str(d, s->kind, s->object);
-	if (!s->argv.n && !s->content && !s->from_reference)
+	if (!s->argv.n && !((s->content || s->from_reference) && str_eq(s->verb, "write")))
 		doc_set_str(d, "do", s->verb);
 	if (s->host)
 		doc_set_str(d, "host", s->host);
@@ -53,8 +46,8 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 		set_content(d, s, hide_secrets);
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		doc_set_str(d, s->params.keys.v[i], s->params.values.v[i]);
-	if (s->secret)
-		doc_set_bool(d, "secret", true);
+	if (s->harmless)
+		doc_set_bool(d, "harmless", true);
 	if (s->host &&
 		(s->timeout_ms != PROPOSAL_TIMEOUT_MS || !(s->argv.n || step_is(s, KIND_FILE))))
 		doc_set_int(d, "timeout", s->timeout_ms / 1000);
@@ -74,6 +67,8 @@ static struct doc *verify_doc(const struct verify *v)
 		break;
 	}
 	doc_set_str(d, "host", v->host);
+	if (v->lines.n)
+		doc_set_strs(d, "announce", &v->lines);
 	if (v->timeout_ms != PROPOSAL_TIMEOUT_MS)
 		doc_set_int(d, "timeout", v->timeout_ms / 1000);
 	if (v->given.within_ms >= 0)

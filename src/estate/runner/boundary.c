@@ -91,10 +91,13 @@ static int check_line(const char *line, const struct catalogue *c, struct err *e
 				"the only wildcard");
 	if (str_eq(w.v[WORD_MAY], "may") && w.n >= WORD_PARAMS)
 		return check_may(&w, c, e);
-	if (w.n == 2 && (str_eq(w.v[0], "never") || (str_eq(w.v[0], "read") && *w.v[1] == '/')))
+	if (w.n == 2 &&
+		(str_eq(w.v[0], "never") ||
+			((str_eq(w.v[0], "read") || str_eq(w.v[0], "hash")) && *w.v[1] == '/')))
 		return 0;
 	return err_set(e, ERR_INPUT,
-		"a line is `may KIND VERB OBJECT [NAME=VALUE...]`, `read /PATH` or `never OBJECT`");
+		"a line is `may KIND VERB OBJECT [NAME=VALUE...]`, `read /PATH`, `hash /PATH` or "
+		"`never OBJECT`");
 }
 
 int boundary_check(
@@ -231,22 +234,12 @@ bool boundary_allows_restart(const struct host *h, const char *unit)
 	return allows(h, &(struct step){.kind = kind, .verb = verb, .object = object}, true);
 }
 
-bool boundary_names_file(const struct host *h, const char *path)
+bool boundary_bars(const struct host *h, const char *path)
 {
-	CLEANUP_FREE char *text = boundary_text(h);
-	CLEANUP(strs_finish) struct strs lines = {0};
+	char kind[] = KIND_FILE, verb[] = "write";
+	CLEANUP_FREE char *object = xstrdup(path);
 
-	strs_split(&lines, text, '\n');
-	for (size_t i = 0; i < lines.n; i++) {
-		CLEANUP(strs_finish) struct strs w = {0};
-
-		boundary_split(&w, lines.v[i]);
-		if ((w.n == 2 && str_eq(w.v[0], "read") && matches(w.v[1], path)) ||
-			(w.n >= WORD_PARAMS && str_eq(w.v[WORD_KIND], KIND_FILE) &&
-				matches(w.v[WORD_OBJECT], path)))
-			return true;
-	}
-	return false;
+	return !allows(h, &(struct step){.kind = kind, .verb = verb, .object = object}, false);
 }
 
 bool boundary_could_allow(const struct host *h, const struct step *s)

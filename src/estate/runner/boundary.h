@@ -26,8 +26,8 @@ char *boundary_text(const struct host *h);
 /* True if the step needs no permit on this host. */
 bool boundary_allows(const struct host *h, const struct step *s);
 bool boundary_allows_restart(const struct host *h, const char *unit);
-/* True if a `read` line matches the path, or a `may` line for files. */
-bool boundary_names_file(const struct host *h, const char *path);
+/* True for opsdeck's own files, and if a `never` line names the path. */
+bool boundary_bars(const struct host *h, const char *path);
 /* True if a `may` line could allow the step. */
 bool boundary_could_allow(const struct host *h, const struct step *s);
 

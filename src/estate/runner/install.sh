@@ -26,7 +26,7 @@ runner_folders() {
 			path=${path%/*}
 		done
 	done
-	chmod 700 "$var" && mkdir -p "$var/jobs" "$var/new" "$var/permits" "$var/waiting" || exit 1
+	chmod 700 "$var" && mkdir -p "$var/copies" "$var/jobs" "$var/new" "$var/permits" "$var/sealed" "$var/waiting" || exit 1
 	[ -s "$var/key" ] || head -c 32 /dev/urandom | sha256sum >"$var/key" || exit 1
 	rm -f "$lib"/steps/*.new
 }

@@ -17,7 +17,7 @@
 #define PHASES "state", "content", "show", "save", "apply", "healthy", "validate", "undo", "settle"
 
 /* Keys that already have a meaning in a step. */
-static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "secret",
+static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "edit",
 	"reference", "restore", "adopt", "note", "revert", "boundary", "check", NULL};
 
 static bool is_word(const char *s)

@@ -3,7 +3,7 @@
 # opsdeck-host, the runner: makes opsdeck's changes on this host, and undoes them if they fail.
 # `opsdeck host enrol` installs it. Nothing runs between two changes. See opsdeck-runner(7).
 #
-#   opsdeck-host look                      say what some steps would change; changes nothing
+#   opsdeck-host look                      say what some steps would change, or list the watched files
 #   opsdeck-host apply                     start, follow, keep or undo a job
 #   opsdeck-host permit HASH SECONDS HOST  let the job with this SHA-256 leave the boundary, once
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
@@ -14,7 +14,7 @@
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. Kinds, which are
 # read at run time, call some functions and set some variables.
-# shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090
+# shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091
 set -fu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin
 LC_ALL=C
@@ -25,6 +25,7 @@ cd / || exit
 version=1
 request_max_bytes=4000000
 jobs_max_kib=262144
+copies_max_kib=65536
 reserve_kib=4096
 permit_max_seconds=43200
 undo_minutes=1440
@@ -35,7 +36,7 @@ timers_max=32
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
 refusals=/var/lib/opsdeck-sudo
-folder=
+folder='' host_key='' has_userspec=''
 if [ "${1-}" = -C ]; then
 	folder=$2
 	lib=$folder
@@ -216,6 +217,37 @@ keyed_sum() {
 	printf '%s\n' "$key" "$object" "$(sum)" | sum
 }
 
+# name_digest SHA256: set $id to the start of that keyed hash. A content of the file $object is
+# known by it.
+name_digest() {
+	id=$(printf '%s\n' "${host_key:-$(cat "$var/key")}" "$object" "$1" | sha256sum)
+	id=${id%"${id#????????????????}"}
+}
+
+# Print the id of standard input.
+name_content() (
+	name_digest "$(sum)"
+	echo "$id"
+)
+
+# is_sealed ID: true if that content has a named secret. It never leaves the host.
+is_sealed() {
+	[ -e "$var/sealed/$1" ]
+}
+
+# keep_copy ID [limited]: keep standard input for good, since git cannot give back what is secret
+# in it. The read key's copies are limited.
+keep_copy() (
+	umask 077
+	[ ! -e "$var/copies/$1" ] || exit 0
+	if [ -n "${2-}" ]; then
+		used=$(du -sk "$var/copies")
+		[ "${used%%[!0-9]*}" -lt $copies_max_kib ] || exit 0
+	fi
+	copy=$var/copies/new.$$
+	{ cat >"$copy" && mv "$copy" "$var/copies/$1"; } || rm -f "$copy"
+)
+
 is_root() {
 	[ "$(id -u)" = 0 ]
 }
@@ -227,7 +259,7 @@ need_root() {
 # as_nobody COMMAND...: run it with the rights that every account has. The id 65533 is unused,
 # whereas some files belong to the account "nobody".
 as_nobody() {
-	if chroot --version >/dev/null 2>&1; then
+	if [ -n "$has_userspec" ] || chroot --version >/dev/null 2>&1; then
 		chroot --userspec=65533:65533 --groups=65533 / "$@"
 	else
 		su -s /bin/sh -c 'exec "$@"' -- nobody sh "$@"
@@ -310,6 +342,33 @@ look() {
 		[ "$1" != file ] || show_phase content
 		earlier="$earlier $1"
 	done
+}
+
+# ---- watch
+
+# With -C, the runner has only the rights of the server's own account anyway.
+as_anybody() {
+	[ -n "$folder" ] || set -- as_nobody "$@"
+	"$@"
+}
+
+may_hash() {
+	case $written in
+	*" $1 "*) return 0 ;;
+	esac
+	may_read "$1" || listed hash "$1" || has_line file write "$1" ''
+}
+
+watch() {
+	written=" $(tr '\n' ' ' 2>/dev/null <"$var/written") "
+	. "$lib/watch.sh"
+	host_key=$(cat "$var/key")
+	! chroot --version >/dev/null 2>&1 || has_userspec=yes
+	if [ "$(free_kib)" -gt $copies_max_kib ]; then
+		list_watched
+	else
+		grep -vx keep | list_watched
+	fi
 }
 
 # ---- a job's folder
@@ -650,9 +709,9 @@ make_room() {
 	find "$var/jobs" -mindepth 2 -maxdepth 2 ! -name log ! -name verdict -mtime +$data_days \
 		-exec rm -rf {} +
 	find "$var/permits" "$var/new" "$var/waiting" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
-	set -- $(du -sck "$var/jobs" "$var/new" 2>/dev/null | tail -n 1)
+	set -- $(du -sck "$var/jobs" "$var/new" "$var/copies" 2>/dev/null | tail -n 1)
 	[ "$1" -lt $jobs_max_kib ] || [ -e "$var/permits/$hash" ] ||
-		refuse "$var/jobs is too large: remove old jobs from it"
+		refuse "$var is too large: remove old jobs or copies from it"
 }
 
 # Make the folder $new, in which a job is put together.
@@ -712,6 +771,12 @@ unpack_line() {
 			refuse "invalid time limit"
 		fi
 		echo "$rest" >"$new/$n/timeout" || exit
+		;;
+	*:fill)
+		for number in $rest; do
+			is_number "$number" || refuse "invalid place of a secret"
+		done
+		printf '%s %s %s\n' $rest >"$new/$n/fill" || exit
 		;;
 	*:state) printf '%s\n' "$rest" >"$new/$n/state" || exit ;;
 	*:data) printf %s "$rest" | base64 -d >"$new/$n/data" || refuse "invalid data" ;;
@@ -824,10 +889,12 @@ serve() {
 		refuse "the runner has version $version: run \`opsdeck host enrol\`"
 	echo "opsdeck-host $version"
 	[ "$request" != hello ] || return 0
-	if [ "$1 $request" = "look look" ]; then
-		look
+	case $1:$request in
+	look:look | look:watch)
+		"$request"
 		return
-	fi
+		;;
+	esac
 	select_job "$name"
 	is_number "$seen" || refuse "invalid request"
 	case "$1 $request" in

@@ -16,6 +16,14 @@ static const char runner[] = "#!/bin/sh\n"
 #include "estate/runner/opsdeck-host.sh.inc"
 	;
 
+static const char watch_functions[] =
+#include "estate/runner/watch.sh.inc"
+	;
+
+static const char watch_alone[] =
+#include "estate/runner/watch_alone.sh.inc"
+	;
+
 static const char install_functions[] =
 #include "estate/runner/install.sh.inc"
 	;
@@ -25,9 +33,20 @@ const char *runner_mode(enum identity id)
 	return id == IDENTITY_READ ? "look" : "apply";
 }
 
+char *runner_own_folder(const char *state, const struct host *h)
+{
+	return xasprintf("%s/runner/%s", state, h->name);
+}
+
+char *runner_watch_alone(void)
+{
+	return xasprintf("%s%sread -r _\nlist_watched\n", watch_alone, watch_functions);
+}
+
 static void add_shared_files(struct strmap *out, const struct catalogue *c)
 {
 	strmap_set(out, path_base(RUNNER), runner);
+	strmap_set(out, "watch.sh", watch_functions);
 	for (size_t i = 0; i < c->kind_count; i++) {
 		CLEANUP_FREE char *path = path_join("steps", c->kinds[i].name);
 
@@ -99,8 +118,8 @@ static int copy_file(
 
 int runner_copy(const char *folder, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	static const char *const folders[] = {
-		"steps", "var/jobs", "var/new", "var/permits", "var/waiting"};
+	static const char *const folders[] = {"steps", "var/copies", "var/jobs", "var/new",
+		"var/permits", "var/sealed", "var/waiting"};
 	CLEANUP(strmap_finish) struct strmap files = {0};
 	char key[2 * RANDOM_HEX_MAX + 1];
 

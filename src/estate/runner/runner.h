@@ -19,10 +19,16 @@ struct buf;
 #define RUNNER_REFUSED "refused: " /* starts the line that says why it, or a kind, gives up */
 #define RUNNER_PERMIT_MAX_S 43200
 /* What the runner needs that a small BusyBox may lack. */
-#define RUNNER_TOOLS "base64 cmp find mktemp readlink setsid sha256sum stat timeout"
+#define RUNNER_TOOLS "awk base64 cmp find mktemp readlink setsid sha256sum stat timeout"
 
 /* The argument that each login may give the runner: "look" or "apply". */
 const char *runner_mode(enum identity id);
+
+/* The folder of the runner's copy for a host that is changed under the server's own account.
+ * `state` is the server's folder. Heap. */
+char *runner_own_folder(const char *state, const struct host *h);
+/* A script that answers the request `watch` on a host without a runner. Heap. */
+char *runner_watch_alone(void);
 
 /* Add the files below RUNNER_DIR: each relative path with its text. */
 void runner_files(struct strmap *out, const struct catalogue *c, const struct host *h);

@@ -13,6 +13,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/redact/secret.h"
+#include "judge/compare/compare.h"
 
 /* A line reference has one entry per line. A line that starts with "#" is a comment. " # except:
  * why" after an entry makes the entry a pattern (fnmatch(3)) for lines that may or may not be
@@ -314,6 +315,30 @@ static void keep_old(struct buf *out, const struct redact *redact, const struct 
 			buf_addf(out, "%s\n", lines.v[i]);
 		ref_line_finish(&line);
 	}
+}
+
+void compare_lines_patch(
+	struct buf *out, const char *reference, size_t n, const struct strs *changes)
+{
+	CLEANUP_FREE char *text = xstrndup(reference, n);
+	CLEANUP(strs_finish) struct strs lines = {0}, kept = {0};
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		struct ref_line line = {0};
+		bool entry = read_ref_line(&line, NULL, lines.v[i], 0);
+		CLEANUP_FREE char *removal = entry ? xasprintf("-%s", line.text) : NULL;
+
+		if (entry ? line.except || !strs_has(changes, removal)
+			  : lines.v[i][0] || i + 1 < lines.n)
+			buf_addf(out, "%s\n", lines.v[i]);
+		if (entry)
+			strs_add(&kept, line.text);
+		ref_line_finish(&line);
+	}
+	for (size_t i = 0; i < changes->n; i++)
+		if (*changes->v[i] == '+' && !strs_has(&kept, changes->v[i] + 1))
+			add_escaped(out, changes->v[i] + 1);
 }
 
 int compare_lines_adopt(

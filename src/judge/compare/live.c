@@ -47,13 +47,14 @@ static char *host_path(const char *root, const char *path)
 
 static void put_entry(struct live *live, const char *path, const struct doc *at)
 {
-	const struct manifest_entry entry = {.path = (char *)path,
+	struct manifest_entry entry = {.path = (char *)path,
 		.mode = (unsigned)strtoul(doc_get_str(at, "mode", "0"), NULL, 8),
 		.uid = doc_get_int(at, "uid", 0),
 		.gid = doc_get_int(at, "gid", 0),
 		.type = (char *)doc_get_str(at, "type", "file"),
 		.link = (char *)doc_get_str(at, "link", NULL)};
 
+	manifest_set_copy(&entry, doc_get_str(at, "id", NULL));
 	manifest_put(&live->entries, &entry);
 }
 
@@ -70,16 +71,16 @@ void live_read(struct live *live, const struct doc *raw, const char *root)
 				put_entry(live, path, at);
 			} else if (path) {
 				entry = manifest_get(&live->entries, path);
-				live->content[entry - live->entries.entries] = doc_get(at, "data");
+				live->raw[entry - live->entries.entries] = at;
 			}
 		}
 		if (pass == 0)
-			live->content = xcalloc(live->entries.count + 1, sizeof *live->content);
+			live->raw = xcalloc(live->entries.count + 1, sizeof *live->raw);
 	}
 }
 
 void live_finish(struct live *live)
 {
 	manifest_finish(&live->entries);
-	free(live->content);
+	free(live->raw);
 }

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
+#include <sys/stat.h>
 
 #include "base/file.h"
 #include "base/mem.h"
@@ -16,6 +16,8 @@
 #include "estate/sudo/sudoers.h"
 #include "judge/compare/except.h"
 #include "judge/compare/live.h"
+#include "codec/redact/private.h"
+#include "base/hash.h"
 
 #define CONTEXT_LINES 5
 #define SUMMARY_FILES 3
@@ -27,6 +29,8 @@ struct side {
 	size_t len;
 	bool token; /* a reference that is one token for the whole file */
 	bool live;
+	bool is_public;
+	const char *sum; /* live: the SHA-256 of contents that the host has not sent; or NULL */
 };
 
 struct tree {
@@ -37,7 +41,8 @@ struct tree {
 	struct manifest ref;
 	struct live live;
 	struct buf summary;
-	bool secret; /* the file that is being compared */
+	struct strs secret_files;
+	bool secret; /* the file that is being compared is private */
 	int files;   /* number of files that differ */
 };
 
@@ -79,33 +84,35 @@ static void diff_metadata(struct tree *t, struct buf *said, const struct manifes
 			live->link ? live->link : "(none)");
 }
 
+static bool is_file(const struct side *side)
+{
+	return side->entry && str_eq(side->entry->type, "file");
+}
+
 /* Return the contents, redacted and without the lines that an exception ignores; NULL if there are
  * none. The caller frees the result. */
 static char *normalise(
 	const struct tree *t, const struct side *side, const struct except *except, size_t *len)
 {
-	struct buf text = {0}, redacted = {0}, out = {0};
-	struct redact of_file = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, kept = {0};
+	struct buf out = {0};
+	struct redact of_file;
 	const struct redact *redact;
 
 	*len = 0;
-	if (!side->data)
+	if (!side->data && !(side->live && is_file(side)))
 		return NULL;
-	redact = redact_in_file(&of_file, t->in->redact, side->entry->path);
-	if (t->secret || (!of_file.bare && memchr(side->data, '\0', side->len))) {
-		buf_add(&redacted, side->data, side->len);
-	} else {
-		redact_forged_tokens(&text, side->live ? redact : NULL, side->data, side->len);
-		secret_hide(&redacted, redact, buf_str(&text), text.len);
-		buf_finish(&text);
-	}
-	except_filter(&out, except, buf_str(&redacted), redacted.len);
-	buf_finish(&redacted);
-	if (t->secret && !side->token) {
-		redact_whole(&redacted, redact, buf_str(&out), out.len);
-		buf_finish(&out);
-		out = redacted;
-	}
+	redact = redact_in_host_file(&of_file, t->in->redact, side->entry->path);
+	if (!side->data)
+		buf_adds(&text, side->sum ? side->sum : side->entry->copy);
+	else if (t->secret)
+		buf_add(&text, side->data, side->len);
+	else if (side->live)
+		file_redact(&text, t->in->redact, side->entry->path, side->data, side->len);
+	else
+		secret_hide(&text, redact, side->data, side->len);
+	except_filter(&kept, side->data && !side->token ? except : NULL, buf_str(&text), text.len);
+	redact_whole(&out, t->secret && !side->token ? redact : NULL, buf_str(&kept), kept.len);
 	*len = out.len;
 	return buf_take(&out);
 }
@@ -118,16 +125,33 @@ static void diff_contents(struct tree *t, struct buf *said, const struct side *r
 			  *new = normalise(t, live, except, &new_len);
 	CLEANUP(diff_freep) struct diff *d = diff_new();
 
-	if ((old || new) &&
-		(!old || !new || old_len != new_len || memcmp(old, new, old_len) != 0)) {
-		diff_lines(d, old, old_len, new, new_len, NULL);
-		diff_trim(d, CONTEXT_LINES);
-		diff_append(t->diff, d);
-		if (d->added || d->removed)
-			buf_addf(said, "%s+%d -%d", said->len ? ", " : "", d->added, d->removed);
-		else
-			buf_addf(said, "%scontents differ", said->len ? ", " : "");
-	}
+	if ((!old && !new) || (old && new &&old_len == new_len && !memcmp(old, new, old_len)))
+		return;
+	diff_lines(d, old, old_len, new, new_len, NULL);
+	diff_trim(d, CONTEXT_LINES);
+	diff_append(t->diff, d);
+	buf_adds(said, said->len ? ", " : "");
+	if (t->secret)
+		buf_adds(said, old && new ? "private content changed" : "private");
+	else if (d->added || d->removed)
+		buf_addf(said, "+%d -%d", d->added, d->removed);
+	else
+		buf_adds(said, "contents differ");
+}
+
+/* True if the host's hashes alone show that the contents are those of the reference. */
+static bool has_same_hash(const struct side *ref, const struct side *live)
+{
+	char sum[SHA256_HEX];
+
+	if (!ref->data || !is_file(live))
+		return false;
+	if (ref->token)
+		return *ref->entry->copy && str_eq(ref->entry->copy, live->entry->copy);
+	if (live->data || !live->sum)
+		return false;
+	sha256_hex(sum, ref->data, ref->len);
+	return str_eq(sum, live->sum);
 }
 
 static void compare_both(struct tree *t, struct buf *said, const struct side *ref,
@@ -136,7 +160,7 @@ static void compare_both(struct tree *t, struct buf *said, const struct side *re
 	unsigned ignore = except ? except->ignore : 0;
 
 	diff_metadata(t, said, ref->entry, live->entry, ignore);
-	if (ignore & EXCEPT_CONTENT)
+	if ((ignore & EXCEPT_CONTENT) || has_same_hash(ref, live))
 		return;
 	if (str_eq(ref->entry->type, "file") && !ref->data)
 		add_note(t, said, "the reference has no contents for it");
@@ -144,25 +168,12 @@ static void compare_both(struct tree *t, struct buf *said, const struct side *re
 		diff_contents(t, said, ref, live, except);
 }
 
-/* git rejects paths with a component ".git", and a file must not replace our own MANIFEST. */
-static bool is_valid_in_git(const char *path)
-{
-	const char *at = path;
-
-	for (size_t n; *at; at += n + (at[n] == '/')) {
-		n = strcspn(at, "/");
-		if (n == 4 && !strncasecmp(at, ".git", 4))
-			return false;
-	}
-	return path_is_clean_relative(path) && !str_eq(path, "MANIFEST");
-}
-
 static void compare_one_side(struct tree *t, struct buf *said, const struct side *ref,
 	const struct side *live, const struct except *except)
 {
 	const struct manifest_entry *e = live->entry ? live->entry : ref->entry;
 
-	if (live->entry && !is_valid_in_git(e->path))
+	if (live->entry && !manifest_fits_git(e->path))
 		add_notef(t, said, "git cannot keep this name: list it in %s.except.yml",
 			t->in->name);
 	else if (live->entry)
@@ -206,11 +217,18 @@ static struct side own_side(struct tree *t, const struct compare_file *own, cons
 	return (struct side){.entry = &entry, .data = live->data, .len = live->len};
 }
 
-static bool is_secret(const struct tree *t, const char *path)
+/* See codec/redact/private.h. `released`: an operator is shown the text before it is stored. */
+static bool is_private(const struct tree *t, const char *path, const struct side *ref,
+	const struct side *live, bool released)
 {
 	CLEANUP_FREE char *absolute = xasprintf("/%s", path);
 
-	return redact_is_secret_file(doc_get(t->in->params, "opsdeck_secret"), absolute);
+	if (file_is_secret(&t->secret_files, absolute) ||
+		(is_file(live) && !(live->data && file_is_text(live->data, live->len))))
+		return true;
+	if (released || ref->data)
+		return !released && ref->token;
+	return is_file(live) && !file_is_open(path, live->is_public, live->data, live->len);
 }
 
 /* Add a header and the differences of one path. Remove the header again if there are none. */
@@ -224,7 +242,7 @@ static void compare_path(
 
 	if ((!live->entry && (ignore & EXCEPT_MISSING)) || (!ref->entry && (ignore & EXCEPT_EXTRA)))
 		return;
-	t->secret = is_secret(t, path);
+	t->secret = is_private(t, path, ref, live, false);
 	diff_add(t->diff, DIFF_FILE, 0, 0, path, strlen(path));
 	if (ref->entry && live->entry)
 		compare_both(t, &said, ref, live, except);
@@ -253,20 +271,21 @@ static struct side ref_side(const struct tree *t, const struct manifest_entry *e
 	if (file) {
 		side.data = file->data;
 		side.len = file->len;
-		side.token =
-			side.len == REDACT_TOKEN_LEN + 1 && redact_is_token(side.data, side.len);
+		side.token = redact_is_whole(side.data, side.len);
 	}
 	return side;
 }
 
 static struct side live_side(const struct tree *t, size_t i)
 {
-	const struct doc *content = t->live.content[i];
+	const struct doc *raw = t->live.raw[i], *content = doc_get(raw, "data");
 
 	return (struct side){.entry = &t->live.entries.entries[i],
 		.data = doc_str(content),
 		.len = doc_str_len(content),
-		.live = true};
+		.live = true,
+		.is_public = doc_get_bool(raw, "public", false),
+		.sum = doc_get_str(raw, "sum", NULL)};
 }
 
 static void compare_all(struct tree *t)
@@ -321,6 +340,7 @@ static int tree_open(struct tree *t, const struct compare_input *in, struct err 
 		return err_set(e, ERR_FAIL, "the files could not be read");
 	if (!root)
 		return err_set(e, ERR_INPUT, "the host has no parameter for the baseline's root");
+	doc_strs(&t->secret_files, doc_get(in->params, "opsdeck_secret"));
 	live_read(&t->live, read->raw, root);
 	path = xasprintf("%s.except.yml", in->name);
 	except = compare_ref(in, path);
@@ -334,6 +354,7 @@ static void tree_close(struct tree *t)
 	excepts_finish(&t->excepts);
 	manifest_finish(&t->ref);
 	live_finish(&t->live);
+	strs_finish(&t->secret_files);
 	buf_finish(&t->summary);
 }
 
@@ -387,17 +408,38 @@ static void emit_file(const struct tree *t, const char *below, const char *data,
 	fn(arg, path, data, n);
 }
 
-/* A reference keeps the lines that an exception ignores, but the token of a whole file must not
- * depend on them. */
-static void emit_redacted(struct tree *t, const struct side *side, compare_file_fn *fn, void *arg)
+/* An operator's adoption releases the file that it names, and new files whose own mode lets
+ * everybody read them. */
+static bool is_released(const struct tree *t, const struct side *ref, const struct side *live)
 {
-	const char *path = side->entry->path;
+	const char *named = doc_get_str(t->in->params, "opsdeck_release", NULL);
+
+	return named &&
+	       (str_eq(named, live->entry->path) || (!ref->data && (live->entry->mode & S_IROTH)));
+}
+
+/* A reference keeps the lines that an exception ignores, but the token of a whole file must not
+ * depend on them. Return true if the reference lacks some of the contents. */
+static bool emit_redacted(struct tree *t, const struct side *live, compare_file_fn *fn, void *arg)
+{
+	const char *path = live->entry->path;
+	const struct except *except = excepts_find(&t->excepts, path);
+	struct side ref = ref_side(t, manifest_get(&t->ref, path));
 	size_t n;
 	CLEANUP_FREE char *text = NULL;
 
-	t->secret = is_secret(t, path);
-	text = normalise(t, side, t->secret ? excepts_find(&t->excepts, path) : NULL, &n);
-	emit_file(t, path, text ? text : "", n, fn, arg);
+	t->secret = is_private(t, path, &ref, live, is_released(t, &ref, live));
+	text = normalise(t, live, t->secret ? except : NULL, &n);
+	if (!t->secret && (redact_is_whole(text, n) || secret_scan("", text, n, NULL))) {
+		t->secret = true;
+		free(text);
+		text = normalise(t, live, except, &n);
+	}
+	if (t->secret && ref.token && has_same_hash(&ref, live))
+		emit_file(t, path, ref.data, ref.len, fn, arg);
+	else
+		emit_file(t, path, text, n, fn, arg);
+	return secret_has_placeholder(text, n);
 }
 
 /* Files that the new reference drops are passed with data == NULL. */
@@ -424,18 +466,23 @@ int compare_tree_adopt(
 	CLEANUP(manifest_finish) struct manifest kept = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(tree_close) struct tree t = {0};
+	CLEANUP_FREE char *name = xasprintf("%s/MANIFEST", in->name);
+	const struct compare_file *old = compare_ref(in, name);
 
 	if (tree_open(&t, in, e))
 		return -1;
+	if (old && manifest_read(&t.ref, old->data, old->len, name, NULL))
+		t.ref = (struct manifest){0}; /* adopting mends it */
 	for (size_t i = 0; i < t.live.entries.count; i++) {
 		struct side side = live_side(&t, i);
-		const char *path = side.entry->path;
+		struct manifest_entry entry = *side.entry;
+		const char *path = entry.path;
 
-		if (ignored_whole(&t, path) || own_sudoers(&t, path) || !is_valid_in_git(path))
+		if (ignored_whole(&t, path) || own_sudoers(&t, path) || !manifest_fits_git(path))
 			continue;
-		manifest_put(&kept, side.entry);
-		if (str_eq(side.entry->type, "file"))
-			emit_redacted(&t, &side, fn, arg);
+		if (is_file(&side) && !emit_redacted(&t, &side, fn, arg))
+			*entry.copy = '\0';
+		manifest_put(&kept, &entry);
 	}
 	buf_adds(&text, MANIFEST_HEAD);
 	manifest_write(&text, &kept);

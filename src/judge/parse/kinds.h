@@ -54,8 +54,12 @@ int parse_openmetrics(struct doc **out, const char *s, size_t n, const struct do
 	struct err *e) WARN_UNUSED;
 
 /* `value` gets the entries with redacted text, `raw` the same with original contents, `text` a
- * version that is safe to store. */
+ * list of them without any content, to be stored. */
 int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	const struct doc *options, const struct redact *redact, struct err *e) WARN_UNUSED;
+/* The same for the answer of estate/runner/watch.sh. `value` is {files, blind: [{why, path}]}. An
+ * entry of `raw` has `data`, `sum` and `id` only if the host has sent them. */
+int parse_watch(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
+	struct err *e) WARN_UNUSED;
 
 #endif

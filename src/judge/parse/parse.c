@@ -34,6 +34,12 @@ void parsed_finish(struct parsed *p)
 	*p = (struct parsed){0};
 }
 
+/* True if the output has the contents of files, which may be private. */
+static bool has_files(enum read_kind kind)
+{
+	return kind == READ_TAR || kind == READ_WATCH;
+}
+
 /* ---- commands that failed ---- */
 
 /* Return the first line with text, ignoring sudo's warning that the host name does not resolve. */
@@ -112,7 +118,8 @@ static char *busybox_refusal(const char *err)
 static bool unusable(
 	struct parsed *out, const struct doc *command, const struct sample *s, enum read_kind kind)
 {
-	if (doc_get_bool(command, "sudo", false) && s->exit_status && sudo_refused(out->err)) {
+	if ((kind == READ_WATCH || doc_get_bool(command, "sudo", false)) && s->exit_status &&
+		sudo_refused(out->err)) {
 		fail(out, PARSE_SUDO_MISSING, first_line(out->err, "sudo refused"));
 	} else if (s->truncated) {
 		fail(out, PARSE_FAILED,
@@ -126,7 +133,7 @@ static bool unusable(
 	} else if (!exit_is_expected(command, s, kind)) {
 		CLEANUP_FREE char *said = first_line(out->err, "");
 
-		if (!*said && kind != READ_TAR) {
+		if (!*said && !has_files(kind)) {
 			free(said);
 			said = first_line(out->out, "");
 		}
@@ -203,6 +210,7 @@ static int read_text(struct parsed *out, enum read_kind kind, const struct doc *
 	case READ_SUDOERS:
 		return sudoers_read(&out->value, out->out, out->out_len, e);
 	case READ_TAR:
+	case READ_WATCH:
 	case READ_KIND_COUNT:
 		break;
 	}
@@ -212,7 +220,7 @@ static int read_text(struct parsed *out, enum read_kind kind, const struct doc *
 /* A health endpoint may answer with a status only. */
 static bool may_print_nothing(enum read_kind kind)
 {
-	return kind == READ_TAR || kind == READ_EXIT || kind == READ_HTTP;
+	return has_files(kind) || kind == READ_EXIT || kind == READ_HTTP;
 }
 
 static void read_value(
@@ -228,7 +236,7 @@ static void read_value(
 			fail(out, PARSE_FAILED, first_line(out->err, "printed nothing"));
 		return;
 	}
-	if (kind != READ_TAR && read_text(out, kind, options, s, &e))
+	if (!has_files(kind) && read_text(out, kind, options, s, &e))
 		fail(out, PARSE_FAILED, xasprintf("cannot be read: %s", e.msg));
 }
 
@@ -310,19 +318,21 @@ static void read_aligned_columns(struct parsed *out, const struct doc *options,
 	doc_free(rows);
 }
 
-/* Parse a tar archive before redaction: only the text of its files can be redacted. */
-static void open_tar(struct parsed *out, const struct doc *options, const struct redact *redact,
-	const struct sample *s)
+/* Parse them before redaction: only the text of each file can be redacted. */
+static void open_files(struct parsed *out, enum read_kind kind, const struct doc *options,
+	const struct redact *redact, const struct sample *s)
 {
-	struct buf text = {0};
+	const char *bytes = s->out ? s->out : "";
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e = {0};
 
 	if (s->status == SAMPLE_RAN && !s->truncated && s->exit_status == 0 &&
-		parse_tar(&out->value, &out->raw, &text, s->out ? s->out : "", s->out_len, options,
-			redact, &e))
+		(kind == READ_TAR ? parse_tar(&out->value, &out->raw, &text, bytes, s->out_len,
+					    options, redact, &e)
+				  : parse_watch(
+					    &out->value, &out->raw, &text, bytes, s->out_len, &e)))
 		fail(out, PARSE_FAILED, xasprintf("cannot be read: %s", e.msg));
-	out->out_len = text.len;
-	out->out = buf_take(&text);
+	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
 }
 
 static void open_sudoers(struct parsed *out, const struct redact *redact, const struct sample *s)
@@ -344,8 +354,8 @@ void parse_sample(struct parsed *out, const struct doc *command, const struct sa
 	if (!read_kind_parse(parse_kind(command), &kind))
 		kind = READ_LINES;
 	redact_into(&out->err, &out->err_len, redact, s->err, s->err_len);
-	if (kind == READ_TAR)
-		open_tar(out, parse_options(command), redact, s);
+	if (has_files(kind))
+		open_files(out, kind, parse_options(command), redact, s);
 	else if (kind == READ_SUDOERS)
 		open_sudoers(out, redact, s);
 	else

@@ -5,30 +5,17 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/hash.h"
-#include "base/safe.h"
 #include "base/strs.h"
 #include "codec/doc.h"
-#include "codec/redact/secret.h"
+#include "codec/redact/private.h"
 #include "codec/tar.h"
 #include "codec/yaml.h"
 #include "estate/manifest.h"
-
-/* True for valid UTF-8 without NUL bytes. */
-static bool is_text(const char *s, size_t n)
-{
-	for (size_t at = 0; at < n;) {
-		int32_t cp;
-
-		at += safe_decode(s + at, n - at, &cp);
-		if (cp <= 0)
-			return false;
-	}
-	return true;
-}
 
 /* Normalise a path: "./a/b" becomes "a/b", the root is ".". Return NULL if it leaves the root. */
 static const char *clean_path(const char *path)
@@ -69,27 +56,20 @@ static void add_header(struct buf *out, const char *path, const struct tar_entry
 
 /* Add a file's redacted text as "text" and its hash as "sha256". Binary files have only the
  * hash. */
-static void add_content(
-	struct doc *value, struct buf *text, const struct tar_entry *t, const struct redact *redact)
+static void add_content(struct doc *value, const struct tar_entry *t, const struct redact *redact)
 {
 	char hex[SHA256_HEX];
 	CLEANUP(buf_finish) struct buf shown = {0};
 
 	doc_set_int(value, "size", (int64_t)t->size);
-	if (is_text(t->data, t->size)) {
+	if (file_is_text(t->data, t->size)) {
 		redact_text(&shown, redact, t->data, t->size);
 		sha256_hex(hex, buf_str(&shown), shown.len);
 		doc_set(value, "text", doc_new_strn(buf_str(&shown), shown.len));
-		secret_hide(text, redact, t->data, t->size);
-		if (shown.len && shown.data[shown.len - 1] != '\n')
-			buf_addc(text, '\n');
+	} else if (redact) { /* a plain hash would confirm a guess of a password in the file */
+		hmac_sha256_hex(hex, redact->place, SHA256_HEX - 1, t->data, t->size);
 	} else {
-		/* A plain hash would confirm a guess of a password in the file. */
-		if (redact)
-			hmac_sha256_hex(hex, redact->place, SHA256_HEX - 1, t->data, t->size);
-		else
-			sha256_hex(hex, t->data, t->size);
-		buf_addf(text, "(no text, keyed hash %s)\n", hex);
+		sha256_hex(hex, t->data, t->size);
 	}
 	doc_set_str(value, "sha256", hex);
 }
@@ -113,7 +93,16 @@ struct opened {
 	struct buf *text;
 	const struct redact *redact;
 	bool yaml;
+	struct strs *closed; /* folders that not everybody may enter, with a slash at the end */
 };
+
+static bool is_in_closed_folder(const struct opened *o, const char *path)
+{
+	for (size_t i = 0; i < o->closed->n; i++)
+		if (str_eq(o->closed->v[i], "./") || str_starts(path, o->closed->v[i]))
+			return true;
+	return false;
+}
 
 static int add_entry(const struct opened *o, const struct tar_entry *t, struct err *e)
 {
@@ -125,18 +114,19 @@ static int add_entry(const struct opened *o, const struct tar_entry *t, struct e
 	value = entry_base(path, t);
 	raw = entry_base(path, t);
 	add_header(o->text, path, t);
+	if (t->type == TAR_DIR && !(t->mode & S_IXOTH))
+		strs_addf(o->closed, "%s/", path);
 	if (t->type == TAR_FILE) {
-		bool secret = o->redact && redact_is_secret_file(o->redact->files, path);
+		const char *data = t->size ? t->data : "";
+		bool is_public = (t->mode & S_IROTH) && !is_in_closed_folder(o, path);
 		struct redact of_file;
-		const struct redact *redact = redact_in_file(&of_file, o->redact, path);
-		CLEANUP(buf_finish) struct buf hidden = {0};
 
-		doc_set(raw, "data", doc_new_strn(t->size ? t->data : "", t->size));
-		add_content(value, secret ? &hidden : o->text, t, redact);
-		if (secret) {
+		doc_set(raw, "data", doc_new_strn(data, t->size));
+		doc_set_bool(raw, "public", is_public);
+		add_content(value, t, redact_in_file(&of_file, o->redact, path));
+		if (o->redact && (file_is_secret(o->redact->files, path) ||
+					 !file_is_open(path, is_public, data, t->size)))
 			doc_set_bool(value, "secret", true);
-			redact_whole(o->text, redact, t->size ? t->data : "", t->size);
-		}
 		if (o->yaml)
 			add_yaml(value, path);
 	}
@@ -148,7 +138,9 @@ static int add_entry(const struct opened *o, const struct tar_entry *t, struct e
 int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	const struct doc *options, const struct redact *redact, struct err *e)
 {
-	const struct opened o = {.values = *value = doc_new_list(),
+	CLEANUP(strs_finish) struct strs closed = {0};
+	const struct opened o = {.closed = &closed,
+		.values = *value = doc_new_list(),
 		.raws = *raw = doc_new_list(),
 		.text = text,
 		.redact = redact,

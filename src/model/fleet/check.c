@@ -24,6 +24,7 @@ static const char *const read_kinds[READ_KIND_COUNT] = {
 	[READ_YAML] = "yaml",
 	[READ_OPENMETRICS] = "openmetrics",
 	[READ_SUDOERS] = "sudoers",
+	[READ_WATCH] = "watch",
 };
 NAMES_DEFINE(read_kind, read_kinds)
 
@@ -56,6 +57,7 @@ void check_finish(struct check *c)
 	free(c->upstream);
 	strs_finish(&c->tags);
 	strs_finish(&c->groups);
+	strmap_finish(&c->follows);
 	for (size_t i = 0; i < c->command_count; i++)
 		command_finish(&c->commands[i]);
 	free(c->commands);
@@ -117,6 +119,8 @@ static bool have_common(const struct strs *a, const struct strs *b)
 
 bool check_is_for(const struct check *c, const struct host *h)
 {
+	if (c->watches && !h->watch.n)
+		return false;
 	for (size_t i = 0; i < c->tags.n; i++)
 		if (host_has_check_tag(h, c->tags.v[i]))
 			return true;

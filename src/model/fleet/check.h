@@ -31,6 +31,7 @@ enum read_kind {
 	READ_YAML,
 	READ_OPENMETRICS,
 	READ_SUDOERS,
+	READ_WATCH, /* its command has no argv: it lists the host's watched files */
 	READ_KIND_COUNT
 };
 
@@ -82,6 +83,8 @@ struct check {
 	struct patience verify;	       /* unless the proposal gives other times */
 	enum pane pane;
 	enum baseline_kind baseline;
+	struct strmap follows; /* a pattern of steps to one of the lines that they may change */
+	bool watches;	       /* a command has READ_WATCH */
 	struct check_command *commands;
 	size_t command_count, command_cap;
 	struct check *logs; /* the commands of `logs:`, as a check that judges nothing; or NULL */
@@ -105,7 +108,7 @@ const struct check *catalogue_check(const struct catalogue *c, const char *name)
 const struct step_kind *catalogue_kind(const struct catalogue *c, const char *name);
 /* NULL if the check has no command of this name. */
 const struct check_command *check_find_command(const struct check *c, const char *name);
-/* True if the host's tags and groups call for the check. */
+/* True if the host's tags and groups call for the check, and there is something to watch. */
 bool check_is_for(const struct check *c, const struct host *h);
 /* The same, but false if the host leaves it out with `without`. */
 bool check_is_chosen(const struct check *c, const struct host *h);

@@ -3,12 +3,14 @@
 #include "model/fleet/host.h"
 
 #include <stdio.h>
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/names.h"
+#include "base/buf.h"
 
 static const char *const transports[TRANSPORT_KIND_COUNT] = {
 	[TRANSPORT_SSH] = "ssh",
@@ -40,6 +42,7 @@ void host_finish(struct host *h)
 	free(h->params);
 	free(h->replay);
 	free(h->boundary);
+	strs_finish(&h->watch);
 	strs_finish(&h->secret_files);
 	strs_finish(&h->without);
 	strs_finish(&h->found);
@@ -98,6 +101,16 @@ const struct host *fleet_host(const struct fleet *f, const char *name)
 	return NULL;
 }
 
+bool fleet_has_group(const struct fleet *f, const char *group)
+{
+	return strs_has(&f->groups, group) || str_eq(group, GROUP_ALL);
+}
+
+bool host_in_group(const struct fleet *f, const struct host *h, const char *group)
+{
+	return strs_has(&f->groups, group) ? strs_has(&h->groups, group) : str_eq(group, GROUP_ALL);
+}
+
 bool fleet_reference_is_secret(const struct fleet *f, const char *path)
 {
 	const char *host = str_starts(path, "refs/") ? path + strlen("refs/") : "";
@@ -110,6 +123,47 @@ bool fleet_reference_is_secret(const struct fleet *f, const char *path)
 	name = xstrndup(host, (size_t)(check - host));
 	h = fleet_host(f, name);
 	return h && strs_has(&h->secret_files, file);
+}
+
+bool watch_pattern_ok(const char *s)
+{
+	for (const char *c = s; *c; c++)
+		if (*c <= ' ' || *c > '~' || strchr("?[\\", *c))
+			return false;
+	return path_is_clean_absolute(s) && s[1];
+}
+
+void watch_list_read(struct strs *out, const char *text, size_t n)
+{
+	CLEANUP_FREE char *copy = xstrndup(text, n);
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, copy, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (watch_pattern_ok(lines.v[i]) && !strs_has(out, lines.v[i]))
+			strs_add(out, lines.v[i]);
+}
+
+void watch_list_change(struct buf *out, const char *old, const char *path, bool watched)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines,
+		old ? old : "# Watched besides what fleet.yml names. Remove a line to stop that.",
+		'\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (*lines.v[i] && !str_eq(lines.v[i], path))
+			buf_addf(out, "%s\n", lines.v[i]);
+	if (watched)
+		buf_addf(out, "%s\n", path);
+}
+
+bool watch_covers(const struct strs *patterns, const char *path)
+{
+	for (size_t i = 0; i < patterns->n; i++)
+		if (!fnmatch(patterns->v[i], path, FNM_PATHNAME | FNM_PERIOD | FNM_LEADING_DIR))
+			return true;
+	return false;
 }
 
 void fleet_set_local_logins(struct fleet *f, const char *login)

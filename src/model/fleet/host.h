@@ -15,6 +15,8 @@
 #include "base/strs.h"
 #include "model/fleet/hop.h"
 
+struct buf;
+
 enum transport_kind { TRANSPORT_SSH, TRANSPORT_LOCAL, TRANSPORT_REPLAY, TRANSPORT_KIND_COUNT };
 
 /* The SSH client for a host: libssh2, the installed ssh, or libssh2 where possible. */
@@ -29,6 +31,11 @@ enum sudo_mode {
 	SUDO_ALL,   /* everything, without a password: no file is needed */
 	SUDO_NONE,  /* nothing: checks that need root do not run */
 };
+
+/* The check that compares the watched files. Files that a change has written are watched from then
+ * on: refs/HOST/files.watch lists them. */
+#define WATCH_CHECK "files"
+#define WATCH_LIST WATCH_CHECK ".watch"
 
 #define BEHIND_MAX 16 /* links in a chain of `behind` */
 
@@ -51,6 +58,7 @@ struct host {
 	char *replay;	     /* TRANSPORT_REPLAY: folder with recorded samples */
 	int64_t deadline_ms; /* for one sweep of the host */
 	char *boundary;	     /* the text of boundary/NAME; NULL if there is none */
+	struct strs watch; /* patterns of files and folders: its own, its groups', and WATCH_LIST */
 	struct strs secret_files; /* whose content is never shown or stored */
 	struct strs without;	  /* checks not to run */
 	enum sudo_mode sudo;
@@ -85,6 +93,10 @@ const char *host_key_name(const struct host *h);
 void fleet_set_local_logins(struct fleet *f, const char *login);
 /* NULL if there is none. */
 const struct host *fleet_host(const struct fleet *f, const char *name);
+/* For these two, GROUP_ALL has every host, unless fleet.yml has a group of that name. */
+#define GROUP_ALL "all"
+bool fleet_has_group(const struct fleet *f, const char *group);
+bool host_in_group(const struct fleet *f, const struct host *h, const char *group);
 /* True if `path`, in the ops repo, is the reference of one of a host's secret files. */
 bool fleet_reference_is_secret(const struct fleet *f, const char *path);
 /* True if the host has the tag, and not just as a label. */
@@ -96,6 +108,15 @@ bool host_uses_sudo(const struct host *h);
 /* True if fleet.yml lists what was found on the host, and `path` is not among it. False for NULL.
  */
 bool host_lacks(const struct host *h, const char *path);
+/* True if the text can stand in `watch`: a clean absolute path of printable ASCII, in which * is
+ * the only wildcard. */
+bool watch_pattern_ok(const char *s);
+/* Add the valid lines of a WATCH_LIST that `out` does not have yet. */
+void watch_list_read(struct strs *out, const char *text, size_t n);
+/* Append a WATCH_LIST: `old` (may be NULL) with or without the path. */
+void watch_list_change(struct buf *out, const char *old, const char *path, bool watched);
+/* True if one of the patterns matches the path, or a folder above it. */
+bool watch_covers(const struct strs *patterns, const char *path);
 /* True if the path lies below the host's scratch directory. */
 bool host_in_scratch_dir(const struct host *h, const char *path);
 

@@ -11,6 +11,7 @@ static const struct field_info target_fields[] = {
 	{FIELD(target, revertible, BOOL)},
 	{FIELD(target, revert, STR)},
 	{FIELD(target, access, BOOL)},
+	{FIELD(target, fill, STR)},
 	{0},
 };
 
@@ -75,6 +76,9 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, steps, ARRAY), FIELD_OF(command_result, step_fields)},
 	{FIELD_AS("verify", outcome, checks, ARRAY), FIELD_OF(verify_result, verify_fields)},
 	{FIELD(outcome, events, STRMAP)},
+	{FIELD(outcome, results, STRMAP)},
+	{FIELD(outcome, drifted, STRMAP)},
+	{FIELD(outcome, followed, STRMAP)},
 	{FIELD(outcome, checks_planned, INT)},
 	{FIELD(outcome, unverified, STR)},
 	{FIELD(outcome, failed, STR)},

@@ -72,7 +72,10 @@ struct outcome {
 	size_t step_count, step_cap;
 	struct verify_result *checks;
 	size_t check_count, check_cap;
-	struct strmap events;	/* for each job, how many of its events are in `steps` */
+	struct strmap events;  /* for each job, how many of its events are in `steps` */
+	struct strmap results; /* "HOST:OBJECT" to what its step has printed after "result" */
+	/* "HOST/CHECK" to the lines of a diff: before the change, and those that follow it. */
+	struct strmap drifted, followed;
 	int64_t checks_planned; /* in all waves */
 	char *unverified;	/* why the verification failed */
 	char *failed;		/* why the change stopped */

@@ -59,6 +59,8 @@ static void step_finish(struct step *s)
 	free(s->host);
 	free(s->content);
 	free(s->from_reference);
+	free(s->edited);
+	free(s->copy_text);
 	strs_finish(&s->argv);
 	*s = (struct step){0};
 }
@@ -71,6 +73,21 @@ bool step_is(const struct step *s, const char *kind)
 bool step_removes(const struct step *s)
 {
 	return (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE)) && str_eq(s->verb, "remove");
+}
+
+bool step_fetches(const struct step *s)
+{
+	return step_is(s, KIND_SECRET) && str_eq(s->verb, "fetch");
+}
+
+bool step_shows_file(const struct step *s)
+{
+	return s->content && str_eq(s->verb, "write") && !strmap_get(&s->params, "secrets");
+}
+
+const char *step_copy(const struct step *s)
+{
+	return step_is(s, KIND_FILE) ? strmap_get(&s->params, "copy") : NULL;
 }
 
 char *step_words(const struct step *s)
@@ -121,6 +138,7 @@ static void verify_finish(struct verify *v)
 	free(v->check);
 	free(v->place);
 	strs_finish(&v->argv);
+	strs_finish(&v->lines);
 	*v = (struct verify){0};
 }
 

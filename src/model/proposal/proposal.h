@@ -15,9 +15,10 @@
 #include "model/fleet/host.h"
 
 /* A step is KIND VERB OBJECT with params. Kinds are data (model/fleet/step_kind.h). C knows only
- * these three, because they carry more than words. A reference changes the ops repo, not a host. */
+ * these four, because they carry more than words. A reference changes the ops repo, not a host. */
 #define KIND_FILE "file"
 #define KIND_COMMAND "command"
+#define KIND_SECRET "secret"
 #define KIND_REFERENCE "reference"
 
 struct step {
@@ -30,14 +31,22 @@ struct step {
 	char *content; /* file, reference: the new bytes; NULL if it is removed */
 	size_t content_len;
 	char *from_reference; /* file: take the content from this path in the ops repo; or NULL */
-	bool secret;
-	char salt[33];	  /* secret: random, so that the plan's hash tells nothing of the content */
+	char *edited;	      /* file: the step is only for the content with this id; or NULL */
+	char *copy_text;  /* file with a copy: its text with tokens, if the server knows that; or
+			     NULL */
+	bool harmless;	  /* file: the proposer says that what looks like a secret in it is none */
 	struct strs argv; /* command */
 };
 
 bool step_is(const struct step *s, const char *kind);
 /* True for a file or reference that is removed. */
 bool step_removes(const struct step *s);
+/* True if the approver's client supplies the step's data, the value of a secret. */
+bool step_fetches(const struct step *s);
+/* True for a file step whose content is all of the new file, with at most tokens in it. */
+bool step_shows_file(const struct step *s);
+/* The id of the host's copy that a file step writes in place of a content; or NULL. */
+const char *step_copy(const struct step *s);
 /* "file write /etc/motd mode=0644": as the runner, the boundary and the review have it. Heap. */
 char *step_words(const struct step *s);
 /* Append a file's content, or a command's argv as a line for the shell. False if it has neither. */
@@ -48,8 +57,9 @@ enum verify_kind { VERIFY_CHECK, VERIFY_COMMAND };
 struct verify {
 	enum verify_kind kind;
 	char *host;
-	char *check; /* VERIFY_CHECK: must be ok */
-	char *place; /* FILE:LINE:COL of the check's name, for messages; or NULL */
+	char *check;	   /* VERIFY_CHECK: must be ok, unless there are `lines` */
+	struct strs lines; /* patterns: such lines must appear or go, and its reference follows */
+	char *place;	   /* FILE:LINE:COL of the check's name, for messages; or NULL */
 	struct strs argv;
 	int64_t timeout_ms;
 	struct patience given; /* -1 for a time that the proposal leaves open */

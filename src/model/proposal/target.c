@@ -13,6 +13,7 @@ void target_release(struct target *t)
 	free(t->object);
 	free(t->state);
 	free(t->revert);
+	free(t->fill);
 	free(t->show);
 	free(t->content);
 	*t = (struct target){0};

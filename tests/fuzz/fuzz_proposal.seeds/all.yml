@@ -4,7 +4,7 @@ runbook: x
 expires: 1h
 steps:
   - {file: /etc/x, hosts: [a, b], content: "x\n", mode: "0440", owner: root}
-  - {file: /etc/y, host: a, content_base64: AAEC, secret: true}
+  - {file: /etc/y, host: a, content_base64: AAEC}
   - {file: /etc/z, host: a, from_reference: refs/a/z}
   - {reference: refs/a/p, do: remove}
   - {command: [/bin/x, -y], host: a, timeout: 5s, expect: 1}

@@ -398,25 +398,6 @@ static void view_of_many_tabs_is_quick(void **state)
 	unload(&w);
 }
 
-static void view_hides_secrets(void **state)
-{
-	struct world w;
-	struct review view = {0};
-	struct target t = {.host = (char *)"web1", .object = (char *)"/etc/motd"};
-
-	(void)state;
-	load(&w, "",
-		HEAD "  - {file: /etc/motd, host: web1, content: \"hunter2\\n\", owner: root, "
-		     "group: root, "
-		     "mode: \"0644\", secret: true}\n");
-	show(&view, &w, &t);
-	assert_non_null(line_of(&view, REVIEW_WARN, "secret, 8 bytes"));
-	for (size_t i = 0; i < view.line_count; i++)
-		assert_null(strstr(view.lines[i].text, "hunter2"));
-	review_finish(&view);
-	unload(&w);
-}
-
 /* A shell runs a script with NUL bytes, so the view must show it. */
 static void view_shows_text_with_nul_bytes(void **state)
 {
@@ -496,7 +477,6 @@ int main(void)
 		cmocka_unit_test(confirming),
 		cmocka_unit_test(view_shows_every_line),
 		cmocka_unit_test(view_of_many_tabs_is_quick),
-		cmocka_unit_test(view_hides_secrets),
 		cmocka_unit_test(view_shows_text_with_nul_bytes),
 		cmocka_unit_test(hash_binds_kind_and_text),
 		cmocka_unit_test(reboots_are_recognized),

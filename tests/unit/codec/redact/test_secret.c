@@ -133,17 +133,6 @@ static void never_names_the_secret(void **state)
 	assert_non_null(strstr(e.msg, "line 3"));
 }
 
-static void an_allowance_is_for_one_line(void **state)
-{
-	struct err e, other;
-
-	(void)state;
-	assert_int_equal(scan("password=example1 # " SECRET_ALLOW "\n", &e), 0);
-	assert_int_equal(scan("# " SECRET_ALLOW "\npassword=example1\n", &e), -1);
-	assert_int_equal(scan("# " SECRET_ALLOW "\npassword=example2\n", &other), -1);
-	assert_string_equal(e.msg, other.msg);
-}
-
 /* Nothing here may take time that grows with the square of the text. */
 static void hostile_text_is_no_trouble(void **state)
 {
@@ -168,7 +157,6 @@ int main(void)
 		cmocka_unit_test(leaves_ordinary_text),
 		cmocka_unit_test(finds_them_in_base64),
 		cmocka_unit_test(never_names_the_secret),
-		cmocka_unit_test(an_allowance_is_for_one_line),
 		cmocka_unit_test(hostile_text_is_no_trouble),
 	};
 

@@ -15,6 +15,8 @@
 #define START "job P-1-0-1 web1\nsalt 00\n"
 #define STEP(words) "step " words "\nkind 00\ntimeout 30\n"
 #define MOTD STEP("file write /etc/motd") "state 11\n"
+#define APP(fill)                                                                                  \
+	STEP("file write /etc/app") "fill " fill "\ndata cD1bc2VjcmV0LTAxMjM0NTY3ODlhYl0K\n"
 #define ID STEP("command run /usr/bin/id")
 #define RELOAD STEP("unit reload a.service")
 
@@ -26,8 +28,9 @@ static void make_review(struct review *v)
 	job_review_head(v, 2, "web1", "command run /usr/bin/id");
 	job_review_data(v, "", 0, "/usr/bin/id\n", 12);
 	job_review_head(v, 3, "web1", "unit reload a.service");
-	job_review_head(v, 4, "web1", "file write /etc/key");
-	job_review_secret(v, 4);
+	job_review_head(v, 4, "web1", "secret fetch db");
+	job_review_head(v, 6, "web1", "file write /etc/app");
+	job_review_data(v, "", 0, "p=[secret-0123456789ab]\n", 24);
 	job_review_head(v, 5, "nas", "unit stop a.service");
 	job_review_head(v, 0, "web1", "unit start b.service");
 }
@@ -35,11 +38,13 @@ static void make_review(struct review *v)
 static int check(const struct review *v, bool *used, const char *text)
 {
 	CLEANUP(job_finish) struct job j = {0};
+	CLEANUP(strmap_finish) struct strmap secrets = {0};
 	struct err e;
 
 	if (job_decode(&j, text, strlen(text), &e))
 		fail_msg("%s: %s", text, e.msg);
-	return job_check_review(&j, v, used, &e);
+	strmap_set(&secrets, "db", "a\nb\n");
+	return job_check_review(&j, v, &secrets, used, &e);
 }
 
 static void only_what_was_shown_passes(void **state)
@@ -52,8 +57,10 @@ static void only_what_was_shown_passes(void **state)
 			START MOTD "data YQpiCg==\n" ID "data L3Vzci9iaW4vaWQK\n" RELOAD
 				   "rollback unit start b.service\nkind 00\ntimeout 30\n",
 			0},
-		{"a secret of that size", START STEP("file write /etc/key") "data YQpiCg==\n", 0},
-		{"a secret of another size", START STEP("file write /etc/key") "data YQo=\n", -1},
+		{"the fetched secret", START STEP("secret fetch db") "data YQpiCg==\n", 0},
+		{"another secret", START STEP("secret fetch db") "data YQo=\n", -1},
+		{"a token that is filled", START APP("2 0 4"), 0},
+		{"shown text that is overwritten", START APP("0 0 4"), -1},
 		{"other content", START MOTD "data YQpjCg==\n", -1},
 		{"less content", START MOTD "data YQo=\n", -1},
 		{"no content", START MOTD "data \n", -1},

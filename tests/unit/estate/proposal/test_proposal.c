@@ -25,8 +25,7 @@ static const char whole[] =
 	"30m\n"
 	"steps:\n"
 	"  - {file: /etc/sudoers.d/luna, host: web1, content: \"a\\n\", mode: \"0440\"}\n"
-	"  - {file: /etc/key, host: nas, content_base64: AAEC, owner: max, group: adm, secret: "
-	"true}\n"
+	"  - {file: /etc/key, host: nas, content_base64: AAEC, owner: max, group: adm}\n"
 	"  - {file: /etc/z, host: web1, from_reference: refs/web1/x/etc/z}\n"
 	"  - {reference: refs/web1/ports, content: x}\n"
 	"  - {reference: refs/web1/old, do: remove}\n"
@@ -66,7 +65,6 @@ static void reads_a_whole_proposal(void **state)
 	assert_string_equal(strmap_get(&p.steps[0].params, "mode"), "0440");
 	assert_int_equal(p.steps[1].content_len, 3);
 	assert_memory_equal(p.steps[1].content, "\0\1\2", 3);
-	assert_true(p.steps[1].secret);
 	assert_string_equal(p.steps[2].from_reference, "refs/web1/x/etc/z");
 	assert_null(p.steps[2].content);
 	assert_null(p.steps[3].host);
@@ -119,7 +117,7 @@ static void names_every_mistake(void **state)
 		{HEAD "runbook: ../x\n", "p:3:10: runbook in the proposal must be"},
 		{HEAD "expires: 1s\n", "p:3:10: expires in the proposal must be a time from 60s"},
 		{STEP("host: a"), "p:4:5: step 1 must have exactly one of these kinds: command, "
-				  "file, package, unit, reference"},
+				  "file, package, secret, unit, reference"},
 		{STEP("file: /x, command: [/y], host: a"),
 			"p:4:5: step 1 must have exactly one of these"},
 		{FILE_STEP("contents: x"),
@@ -270,27 +268,6 @@ static void goes_to_a_doc_and_back(void **state)
 	proposal_finish(&q);
 }
 
-static void hidden_secrets_leave_their_size(void **state)
-{
-	struct proposal p, q;
-	struct doc *d;
-	struct err e = {0};
-	struct buf b = {0};
-
-	(void)state;
-	read_ok(&p, whole);
-	d = proposal_to_doc(&p, true);
-	json_write(&b, d);
-	assert_null(strstr(buf_str(&b), "AAEC"));
-	assert_null(strstr(buf_str(&b), "ae4b3280")); /* how its SHA-256 begins */
-	assert_int_equal(proposal_from_doc(&q, d, "doc", shipped_kinds(), &e), -1);
-	assert_non_null(strstr(buf_str(&b), "\"content_bytes\":3"));
-	buf_finish(&b);
-	doc_free(d);
-	proposal_finish(&p);
-	proposal_finish(&q);
-}
-
 static struct fleet *small_fleet(void)
 {
 	struct fleet *f = xcalloc(1, sizeof *f);
@@ -311,7 +288,7 @@ static void is_held_against_the_fleet(void **state)
 	static const struct {
 		const char *text, *message;
 	} cases[] = {
-		{STEP("file: /etc/x, host: web1, content: a, secret: true"), NULL},
+		{STEP("file: /etc/x, host: web1, content: a"), NULL},
 		{STEP("file: /tmp/box/a, host: here, content: a"), NULL},
 		{STEP("unit: a.service, do: restart, host: web1"), NULL},
 		{STEP("reference: refs/a, content: a") "verify: [{check: disk, host: web1}]\n",
@@ -320,10 +297,8 @@ static void is_held_against_the_fleet(void **state)
 		{STEP("file: /etc/y, host: web1, content: a"), NULL},
 		{STEP("file: /etc/y, host: watched, content: a"),
 			"step 1: watched is only watched: to allow changes, run"},
-		{STEP("file: /etc/x, host: web1, content: a"),
-			"step 1: /etc/x: it is secret on web1: add"},
-		{STEP("file: /tmp/box/a, host: here, content: a, secret: true"),
-			"step 1: /tmp/box/a: it is not among the secret_files of here"},
+		{STEP("file: /etc/sudoers.d/a, host: web1, do: set, content: a"),
+			"step 1: /etc/sudoers.d/a: set needs a content, and is only for"},
 		{STEP("file: /etc/sudoers.d/zz-opsdeck, host: web1, content: a"),
 			"step 1: /etc/sudoers.d/zz-opsdeck: only `opsdeck host enrol`"},
 		{STEP("file: /usr/local/lib/opsdeck/steps/file, host: web1, content: a"),
@@ -433,7 +408,7 @@ static void prose_keeps_the_hash_and_anything_else_changes_it(void **state)
 		{FILE_STEP("content: c"), false},
 		{FILE_STEP("content: b, mode: \"0600\""), false},
 		{FILE_STEP("content: b, owner: max"), false},
-		{FILE_STEP("content: b, secret: true"), false},
+		{FILE_STEP("content: b, harmless: true"), false},
 		{STEP("file: /etc/y, host: a, content: b"), false},
 		{STEP("file: /etc/x, host: b, content: b"), false},
 		{STEP("file: /etc/x, hosts: [a, b], content: b"), false},
@@ -570,7 +545,6 @@ int main(void)
 		cmocka_unit_test(names_every_mistake),
 		cmocka_unit_test(steps_and_contents_are_bounded),
 		cmocka_unit_test(goes_to_a_doc_and_back),
-		cmocka_unit_test(hidden_secrets_leave_their_size),
 		cmocka_unit_test(is_held_against_the_fleet),
 		cmocka_unit_test(the_plan_is_these_bytes),
 		cmocka_unit_test(prose_keeps_the_hash_and_anything_else_changes_it),

@@ -1,0 +1,14 @@
+#!/bin/sh
+# Comes before watch.sh on a host without a runner, where only the login's own rights count.
+# shellcheck disable=SC2034
+set -f
+folder=
+as_anybody() { "$@"; }
+may_hash() { true; }
+may_read() { true; }
+is_barred() { false; }
+encode() { base64 | tr -d '\n'; }
+name_digest() { id=-; }
+is_sealed() { false; }
+keep_copy() { cat >/dev/null; }
+refuse() { echo "$*" >&2 && exit 3; }

@@ -1,0 +1,139 @@
+/* Reads the list of a host's watched files; estate/runner/watch.sh has its form. */
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/buf.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "codec/doc.h"
+#include "estate/manifest.h"
+#include "judge/parse/kinds.h"
+
+struct listing {
+	struct doc *entries; /* by path */
+	struct doc *blind;
+	struct buf *text;
+};
+
+/* End the first word of *rest, and return it. */
+static char *take_word(char **rest)
+{
+	char *word = *rest;
+
+	*rest += strcspn(*rest, " ");
+	if (**rest)
+		*(*rest)++ = '\0';
+	return word;
+}
+
+static const char *type_name(unsigned long mode)
+{
+	return S_ISREG(mode)			? "file"
+	       : S_ISDIR(mode)			? "dir"
+	       : S_ISLNK(mode)			? "symlink"
+	       : S_ISBLK(mode) || S_ISCHR(mode) ? "device"
+						: "fifo";
+}
+
+static bool is_path(const char *s)
+{
+	return *s == '/' && manifest_path_ok(s + 1);
+}
+
+/* Two watched paths can lead to the same entry. */
+static bool read_entry(struct listing *l, const char *access, char *rest)
+{
+	unsigned long mode = strtoul(take_word(&rest), NULL, 16);
+	long long uid, gid;
+	struct doc *d;
+	char bits[8];
+
+	if (!str_int(take_word(&rest), 0, UINT32_MAX, &uid) ||
+		!str_int(take_word(&rest), 0, UINT32_MAX, &gid) || !is_path(rest))
+		return false;
+	if (doc_get(l->entries, rest))
+		return true;
+	snprintf(bits, sizeof bits, "%04lo", mode & 07777);
+	doc_set(l->entries, rest, d = doc_new_map());
+	doc_set_str(d, "path", rest + 1);
+	doc_set_str(d, "type", type_name(mode));
+	doc_set_str(d, "mode", bits);
+	doc_set_int(d, "uid", uid);
+	doc_set_int(d, "gid", gid);
+	doc_set_bool(d, "public", str_eq(access, "public"));
+	buf_addf(l->text, "== %s %s %s %lld:%lld\n", rest, type_name(mode), bits, uid, gid);
+	return true;
+}
+
+static bool read_line(struct listing *l, char *rest)
+{
+	const char *key = take_word(&rest), *word = take_word(&rest);
+	struct doc *d = (struct doc *)(uintptr_t)doc_get(l->entries, rest);
+	CLEANUP(buf_finish) struct buf bytes = {0};
+
+	if (str_eq(key, "entry"))
+		return read_entry(l, word, rest);
+	if (str_eq(key, "blind")) {
+		doc_push(l->blind, d = doc_new_map());
+		doc_set_str(d, "why", word);
+		doc_set_str(d, "path", rest);
+	} else if (d && (str_eq(key, "sum") || str_eq(key, "id"))) {
+		if (!str_eq(word, "-"))
+			doc_set_str(d, key, word);
+	} else if (d && (str_eq(key, "data") || str_eq(key, "link"))) {
+		if (!str_eq(word, "-") && base64_decode(&bytes, word, strlen(word), NULL))
+			return false;
+		doc_set(d, key, doc_new_strn(buf_str(&bytes), bytes.len));
+	}
+	return true;
+}
+
+/* A file of which nothing is known must not pass for unchanged. */
+static int64_t take_entries(struct doc *raw, const struct listing *l)
+{
+	int64_t files = 0;
+
+	for (size_t i = 0; i < doc_len(l->entries); i++) {
+		const struct doc *d = doc_value(l->entries, i);
+		struct doc *blind;
+
+		doc_push(raw, doc_copy(d));
+		if (!str_eq(doc_get_str(d, "type", NULL), "file"))
+			continue;
+		files++;
+		if (doc_get(d, "sum") || doc_get(d, "id"))
+			continue;
+		doc_push(l->blind, blind = doc_new_map());
+		doc_set_str(blind, "why", "unread");
+		doc_set_str(blind, "path", doc_key(l->entries, i));
+	}
+	return files;
+}
+
+int parse_watch(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
+	struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *entries = doc_new_map(), *blind = doc_new_list();
+	struct listing l = {.entries = entries, .blind = blind, .text = text};
+	CLEANUP_FREE char *copy = xstrndup(s, n);
+	bool ended = false;
+	char *rest;
+
+	for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+		ended = str_eq(line, "end");
+		if (!read_line(&l, line))
+			return err_set(e, ERR_INPUT, "the list of files is damaged");
+		if (doc_len(entries) + doc_len(blind) > PARSE_ROWS_MAX)
+			return err_set(e, ERR_LIMIT, "more than %d entries", PARSE_ROWS_MAX);
+	}
+	if (!ended)
+		return err_set(e, ERR_INPUT, "the list of files is incomplete");
+	*value = doc_new_map();
+	doc_set_int(*value, "files", take_entries(*raw = doc_new_list(), &l));
+	doc_set(*value, "blind", TAKE(blind));
+	return 0;
+}

@@ -1,0 +1,103 @@
+#!/bin/sh
+# Files with secrets are edited and restored, and nobody reads a private one.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+# shellcheck source=tests/tools/files.sh
+. "$src/tests/tools/files.sh"
+
+step="an edit keeps the secrets, and cannot move or guess them"
+before=$(cat "$box/compose")
+token=$(sed -n 's/DB_PASSWORD: //p' "refs/a/files$box/compose")
+refused 2 "does not occur" change "$(edit compose hunter2 x)"
+refused 2 "cuts through" change "$(edit compose "WORD: [secret-" "WORD: [secret-x")"
+id=$(propose "{title: t, reason: r, steps: [$(edit compose DB_PASSWORD note)]}")
+refused 2 "no longer be recognized" "$opsdeck" proposal review "$id"
+change "$(edit compose 10.6 10.11)"
+is "$(cat "$box/compose")" "$(echo "$before" | sed s/10.6/10.11/)"
+is_ok
+change "$(edit compose @db @other)"
+has "$view" "a line with a secret changes"
+
+step="a secret that an edit takes out comes back with the revert"
+before=$(cat "$box/compose")
+change "$(edit compose "DB_PASSWORD: $token" "")"
+has "$view" "a secret is taken out"
+rm -r "$tmp"/.local/state/opsdeck/*/runner/a/var/jobs/*
+must_commit "$(propose "{revert: $id}")" a
+is "$(cat "$box/compose")" "$before"
+has "$view" "+DB_PASSWORD: $token"
+has "$(cat "refs/a/files$box/compose")" "image: db:10.11"
+is_ok
+
+step="an operator releases a private file by name"
+(umask 077 && echo "size 1" >"$box/closed")
+adopt >/dev/null
+chmod 644 "$box/closed"
+refused 3 "drift adopt a --path $box/closed" change "$(edit closed 1 2)"
+adopt a --path "$box/closed" >/dev/null
+change "$(edit closed 1 2)"
+has "$("$opsdeck" drift adopt a --path "$box/.env" </dev/null 2>&1)" "it stays private"
+refused 3 "it is secret" change "$(edit .env TOKEN X)"
+
+step="files with secrets are restored"
+before=$(cat "$box/compose" "$box/.env" "$box/login")
+for f in compose .env login; do echo "# hunter6" >>"$box/$f"; done
+sed -i 's/# hunter6/# a comment/' "$box/compose"
+has "$(drift)" "login: private content changed"
+restore
+sed -i s/hunter2/hunter7/ "$box/compose"
+rm "$box/login"
+restore
+is "$(cat "$box/compose" "$box/.env" "$box/login")" "$before"
+is "$(stat -c %a "$box/login")" 600
+is_ok
+
+step="a restore does not undo a later change"
+echo "# by hand" >>"$box/plain"
+sweep
+stale=$(propose '{restore: files, host: a}')
+change "$(edit plain "# by hand" "# on purpose")"
+refused 5 "propose it again" "$opsdeck" proposal review "$stale"
+echo A=1 >>"$box/.env"
+sweep
+stale=$(propose '{restore: files, host: a}')
+change "{file: $box/.env, do: set, host: a, content: A=2}"
+refused 5 "propose it again" "$opsdeck" proposal review "$stale"
+
+step="a copy fits only its own file"
+copy=$(sed -n 's|.*/login .* ||p' refs/a/files/MANIFEST)
+id=$(propose "{title: t, reason: r, steps: [{file: $box/plain, host: a, copy: \"$copy\"}]}")
+refused 5 "has no copy" "$opsdeck" proposal review "$id"
+
+step="neither an agent nor a review reads a private file"
+echo "Salz für das login: hunter8X" >"$box/odd"
+cp "$box/login" "$box/login2"
+chmod 600 "$box/login2"
+echo hunter9 >"$box/.env.bak"
+sweep
+for f in login odd .env; do
+	said=$(tool propose "{\"try\": true, \"title\": \"t\", \"reason\": \"r\",
+		\"steps\": [{\"file\": \"$box/$f\", \"host\": \"a\", \"content\": \"x\"}]}")
+	has "$said" "private and not shown"
+	lacks "$said" hunter
+	review "$(propose_file a "$box/$f" x)"
+done
+said=$(tool propose '{"try": true, "reason": "r", "steps": [{"adopt": "files", "host": "a"}]}')
+has "$said" box/odd
+lacks "$said" hunter
+lacks "$("$opsdeck" check run a files --explain 2>&1; drift)" hunter
+
+step="what only looks like a secret"
+refused 3 "add \`harmless: true\`" change "{file: $box/doc, host: a, content: password=example1}"
+rm "$box/odd" "$box/login2" "$box/.env.bak"
+change "{file: $box/doc, host: a, content: password=example1, harmless: true}"
+has "$view" "+password=example1"
+is_ok
+
+step="a reference step that releases a file says so"
+review "$(propose "{title: t, reason: r, steps: [{reference: refs/a/files$box/login, content: vera}]}")"
+has "$view" "RELEASES a:$box/login"
+
+secrets_are_nowhere hunter
+echo "private_files: passed"
