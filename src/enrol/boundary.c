@@ -1,4 +1,4 @@
-/* The boundary with which a host is enrolled. */
+/* The boundary and the watched files with which a host is enrolled. */
 #include "config.h"
 
 #include <string.h>
@@ -6,8 +6,14 @@
 #include "base/mem.h"
 #include "enrol/steps.h"
 #include "estate/runner/boundary.h"
+#include "codec/doc.h"
 
 #define OFFERED_MAX 200 /* lines */
+#define CLUSTER_KEYS "/etc/pve/priv/authorized_keys"
+
+/* The enrolment cannot see which of these exist. */
+static const char *const key_files[] = {
+	"/root/.ssh/authorized_keys*", "/home/*/.ssh/authorized_keys*"};
 
 /* The host chose these lines, so take only the kinds that login.sh makes. */
 static bool may_offer(const char *line, const struct catalogue *c)
@@ -23,6 +29,23 @@ static bool may_offer(const char *line, const struct catalogue *c)
 	return known && !boundary_check(line, strlen(line), "", c, NULL);
 }
 
+static bool is_plain_path(const char *path)
+{
+	return watch_pattern_ok(path) && !strpbrk(path, "*#");
+}
+
+/* The boundary line, if any, that a watched path needs because its folder may be closed. */
+static const char *line_for(const char *path)
+{
+	bool in_home =
+		is_plain_path(path) && (str_starts(path, "/home/") || str_starts(path, "/root/"));
+
+	if (str_eq(path, CLUSTER_KEYS) ||
+		(in_home && (str_ends(path, "compose.yaml") || str_ends(path, "compose.yml"))))
+		return "read";
+	return in_home ? "hash" : NULL;
+}
+
 static char *offer(const struct enrol *en, const struct enrol_host *h)
 {
 	struct buf text = {0};
@@ -33,7 +56,34 @@ static char *offer(const struct enrol *en, const struct enrol_host *h)
 	for (size_t i = 0; i < h->found_lines.n && i < OFFERED_MAX; i++)
 		if (may_offer(h->found_lines.v[i], en->accepted->catalogue))
 			buf_addf(&text, "%s\n", h->found_lines.v[i]);
+	for (size_t i = 0; i < sizeof key_files / sizeof *key_files; i++)
+		buf_addf(&text, "read %s\n", key_files[i]);
+	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++)
+		if (line_for(h->found_watch.v[i]))
+			buf_addf(&text, "%s %s\n", line_for(h->found_watch.v[i]),
+				h->found_watch.v[i]);
 	return buf_take(&text);
+}
+
+void enrol_plan_watch(struct enrol_host *h)
+{
+	CLEANUP(strs_finish) struct strs paths = {0};
+	const char *boundary = h->boundary ? h->boundary : "";
+
+	if (h->host->has_found || h->host->watch.n)
+		return;
+	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++) {
+		const char *path = h->found_watch.v[i];
+
+		if (is_plain_path(path) && !strs_has(&paths, path) &&
+			(!line_for(path) || !h->boundary || strstr(boundary, path)))
+			strs_add(&paths, path);
+	}
+	for (size_t i = 0; i < sizeof key_files / sizeof *key_files; i++)
+		if (strstr(boundary, key_files[i]))
+			strs_add(&paths, key_files[i]);
+	if (paths.n)
+		doc_set_strs(h->changes, "watch", &paths);
 }
 
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)

@@ -33,6 +33,7 @@ static void enrol_finish(struct enrol *en)
 		doc_free(h->changes);
 		strs_finish(&h->lacks);
 		strs_finish(&h->found_lines);
+		strs_finish(&h->found_watch);
 		free(h->boundary);
 		strs_finish(&h->notes);
 		strs_finish(&h->former_tags);

@@ -232,6 +232,7 @@ static void take_login(struct enrol_host *h, const struct child_result *r)
 	h->has_sudo = strstr(buf_str(&r->out), "opsdeck:sudo\n");
 	h->has_accounts = strstr(buf_str(&r->out), "opsdeck:accounts\n");
 	take_lines(&h->lacks, &r->out, "opsdeck:lacks ");
+	take_lines(&h->found_watch, &r->out, "opsdeck:watch ");
 	take_lines(&h->found_lines, &r->out, "opsdeck:line ");
 	if (!strstr(buf_str(&r->out), "opsdeck:in\n"))
 		ssh_failed(&h->error, h->name, r);

@@ -16,4 +16,19 @@ systemctl list-units --type=service --state=running,failed --plain --full --no-l
 		[ "$(systemctl show --value -p CanReload -- "$unit")" != yes ] ||
 			echo "opsdeck:line may unit reload $unit"
 	done
+# The configuration of what is there, without folders of keys, and without files that change by themselves.
+for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables.conf /etc/network/interfaces \
+	/etc/nginx/nginx.conf /etc/nginx/conf.d /etc/nginx/sites-available /etc/nginx/sites-enabled /etc/caddy/Caddyfile \
+	/etc/apache2/apache2.conf /etc/apache2/sites-available /etc/apache2/sites-enabled /etc/haproxy/haproxy.cfg \
+	/etc/docker/daemon.json /etc/fail2ban/jail.local /etc/fail2ban/jail.d /etc/samba/smb.conf /etc/exports \
+	/etc/postfix/main.cf /etc/unbound/unbound.conf.d /etc/dnsmasq.d /etc/corosync/corosync.conf \
+	/etc/pve/storage.cfg /etc/pve/datacenter.cfg /etc/pve/jobs.cfg /etc/pve/firewall /etc/asterisk/pjsip.conf; do
+	[ ! -e $path ] || [ -h $path ] || echo "opsdeck:watch $path"
+done
+for path in /opt/*/ /opt/*/*/ /srv/ /srv/*/ /srv/*/*/ "$HOME"/ "$HOME"/*/ "$HOME"/*/*/; do
+	for name in compose.yaml compose.yml docker-compose.yaml docker-compose.yml .env; do
+		[ ! -f "$path$name" ] || printf 'opsdeck:watch %s\n' "$path$name"
+	done
+done
+[ ! -d /etc/pve ] || echo opsdeck:watch /etc/pve/priv/authorized_keys
 echo opsdeck:in

@@ -243,6 +243,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 		plan_checks(en, h);
 		if (sudo)
 			enrol_plan_boundary(en, h);
+		enrol_plan_watch(h);
 	}
 	if (enrol_make_fleet(en, e))
 		return -1;

@@ -28,6 +28,7 @@ struct enrol_host {
 	const char *login;	 /* the operator's login on the host */
 	bool has_sudo, has_accounts;
 	struct strs lacks;	 /* programs that the runner needs */
+	struct strs found_watch; /* files and folders that could be watched */
 	struct strs found_lines; /* for a new boundary: what could be allowed there */
 	char *boundary;		 /* the text that it will have; NULL if it gets no runner */
 	bool try_all;		 /* the installer finds out whether `sudo: all` holds */
@@ -78,6 +79,8 @@ int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* boundary.c: give a host the boundary of the work tree, or a new one. */
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h);
+/* Add `watch` to the changes of a host that is enrolled for the first time. Call it after that. */
+void enrol_plan_watch(struct enrol_host *h);
 /* Add fleet.yml and the boundaries that differ from the accepted commit: each path with its text.
  */
 void enrol_changed_files(struct strmap *out, const struct enrol *en);

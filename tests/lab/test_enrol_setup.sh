@@ -4,7 +4,7 @@
 # shellcheck source=tests/lab/enrol.sh
 . "$(dirname -- "$0")/enrol.sh" "$@"
 
-checks=(disk sudoers ssh-failures)
+checks=(disk files sudoers ssh-failures)
 untouched_hosts
 on node1 chpasswd <<<'max.muster:lab pass two'
 on store1 rm /home/max/.ssh/authorized_keys
@@ -27,6 +27,13 @@ same "$(as max git rev-parse HEAD)" "$(ops_git rev-parse HEAD)" "max's clone"
 holds "$(on web1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict,port-forwarding ssh-' "the jump host's key"
 holds "$(on node1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict ssh-' "the read key"
 lacks "$(on node1 cat /etc/sudoers.d/zz-opsdeck)" 'max' "the sudoers file"
+
+say "the configuration and the keys are watched"
+holds "$(finding web1 files)" '^ok' "web1's files"
+holds "$(ops_git show main:refs/web1/files/MANIFEST)" '^etc/nginx/nginx.conf ' "web1's reference"
+on node1 sh -c 'mkdir -p /root/.ssh; echo "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 eve" >>/root/.ssh/authorized_keys2'
+sweep
+holds "$(deck max diff node1 files || true)" 'ssh-ed25519 .* eve' "a new key for root"
 
 say "the first change"
 stray_file_is_removed node1 'lab pass two'
