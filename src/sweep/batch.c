@@ -278,8 +278,8 @@ static char *previous_facts(struct server_core *core, const char *host, const st
 	return facts;
 }
 
-/* The host's params, with what only the server knows: opsdeck's own logins there, its secret
- * files, and what an operator releases. */
+/* The host's params, with what only the server knows: opsdeck's own logins there, its secret and
+ * watched files, and what an operator releases. */
 static char *params_of(const struct batch_spec *spec, const struct host *host)
 {
 	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
@@ -292,6 +292,7 @@ static char *params_of(const struct batch_spec *spec, const struct host *host)
 		strs_take(&logins, user_name(geteuid()));
 	doc_set_strs(params, "opsdeck_logins", &logins);
 	doc_set_strs(params, "opsdeck_secret", &host->secret_files);
+	doc_set_strs(params, "opsdeck_watch", &host->watch);
 	doc_set_str(params, "opsdeck_release", spec->release);
 	json_write(&out, params);
 	return buf_take(&out);

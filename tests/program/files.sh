@@ -49,6 +49,12 @@ lacks "$(git ls-files refs; cat refs/a/files/MANIFEST)" "$tmp/new"
 [ ! -e refs/a/files.watch ] || fail "it is still watched"
 is_ok
 
+step="a file that is no longer watched is not missing"
+change "{file: $tmp/other, host: a, content: one}"
+git rm -q refs/a/files.watch
+commit_and_accept
+is_ok
+
 step="a change that is rolled back leaves the references alone"
 id=$(propose "{title: t, reason: r, steps: [$(edit plain two three)], verify: [{command: [/bin/false], host: a}]}")
 approve "$id" a >/dev/null 2>&1 || true

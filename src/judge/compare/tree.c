@@ -7,17 +7,18 @@
 #include <sys/stat.h>
 
 #include "base/file.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
+#include "codec/redact/private.h"
 #include "codec/redact/secret.h"
 #include "estate/manifest.h"
 #include "estate/sudo/sudoers.h"
 #include "judge/compare/except.h"
 #include "judge/compare/live.h"
-#include "codec/redact/private.h"
-#include "base/hash.h"
+#include "model/fleet/host.h"
 
 #define CONTEXT_LINES 5
 #define SUMMARY_FILES 3
@@ -42,8 +43,9 @@ struct tree {
 	struct live live;
 	struct buf summary;
 	struct strs secret_files;
-	bool secret; /* the file that is being compared is private */
-	int files;   /* number of files that differ */
+	struct strs watched; /* the patterns that the host was asked for; none for an archive */
+	bool secret;	     /* the file that is being compared is private */
+	int files;	     /* number of files that differ */
 };
 
 /* ---- comparing ---- */
@@ -231,6 +233,14 @@ static bool is_private(const struct tree *t, const char *path, const struct side
 	return is_file(live) && !file_is_open(path, live->is_public, live->data, live->len);
 }
 
+/* What is no longer watched stays in the reference until the next adoption. */
+static bool is_watched(const struct tree *t, const char *path)
+{
+	CLEANUP_FREE char *absolute = xasprintf("/%s", path);
+
+	return !t->watched.n || watch_covers(&t->watched, absolute);
+}
+
 /* Add a header and the differences of one path. Remove the header again if there are none. */
 static void compare_path(
 	struct tree *t, const char *path, const struct side *ref, const struct side *live)
@@ -240,7 +250,8 @@ static void compare_path(
 	CLEANUP(buf_finish) struct buf said = {0};
 	size_t start = t->diff->line_count;
 
-	if ((!live->entry && (ignore & EXCEPT_MISSING)) || (!ref->entry && (ignore & EXCEPT_EXTRA)))
+	if ((!live->entry && ((ignore & EXCEPT_MISSING) || !is_watched(t, path))) ||
+		(!ref->entry && (ignore & EXCEPT_EXTRA)))
 		return;
 	t->secret = is_private(t, path, ref, live, false);
 	diff_add(t->diff, DIFF_FILE, 0, 0, path, strlen(path));
@@ -327,6 +338,15 @@ static const struct compare_read *tree_read(const struct compare_input *in)
 	return read && read->read && read->raw ? read : NULL;
 }
 
+static void read_watched(struct tree *t)
+{
+	const struct compare_file *list = compare_ref(t->in, WATCH_LIST);
+
+	doc_strs(&t->watched, doc_get(t->in->params, "opsdeck_watch"));
+	if (list)
+		watch_list_read(&t->watched, list->data, list->len);
+}
+
 static int tree_open(struct tree *t, const struct compare_input *in, struct err *e)
 {
 	const struct compare_read *read = tree_read(in);
@@ -341,6 +361,8 @@ static int tree_open(struct tree *t, const struct compare_input *in, struct err 
 	if (!root)
 		return err_set(e, ERR_INPUT, "the host has no parameter for the baseline's root");
 	doc_strs(&t->secret_files, doc_get(in->params, "opsdeck_secret"));
+	if (doc_get(read->value, "blind"))
+		read_watched(t);
 	live_read(&t->live, read->raw, root);
 	path = xasprintf("%s.except.yml", in->name);
 	except = compare_ref(in, path);
@@ -355,6 +377,7 @@ static void tree_close(struct tree *t)
 	manifest_finish(&t->ref);
 	live_finish(&t->live);
 	strs_finish(&t->secret_files);
+	strs_finish(&t->watched);
 	buf_finish(&t->summary);
 }
 
