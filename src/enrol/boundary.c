@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "codec/doc.h"
 #include "enrol/steps.h"
 #include "estate/runner/boundary.h"
-#include "codec/doc.h"
 
 #define OFFERED_MAX 200 /* lines */
 #define CLUSTER_KEYS "/etc/pve/priv/authorized_keys"

@@ -9,10 +9,10 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/redact/private.h"
 #include "codec/yaml.h"
 #include "estate/proposal/job.h"
 #include "estate/proposal/review.h"
-#include "codec/redact/private.h"
 
 #define SETTINGS_MAX ((size_t)1 << 20)
 #define VALUE_MAX ((size_t)64 << 10)

@@ -9,9 +9,11 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/fields.h"
 #include "codec/load.h"
 #include "console/console.h"
 #include "console/out.h"
+#include "enrol/fetch.h"
 #include "enrol/own_ssh.h"
 #include "enrol/own_sudo.h"
 #include "estate/fleet/fleet.h"
@@ -20,8 +22,6 @@
 #include "estate/runner/runner.h"
 #include "model/proposal/proposal.h"
 #include "port/ssh/hostkey/known_hosts.h"
-#include "enrol/fetch.h"
-#include "codec/fields.h"
 
 #define SSH_PORT 22
 

@@ -8,9 +8,9 @@
 #include <strings.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "base/file.h"
 
 #define FIELDS 6
 #define ENTRIES_MAX 100000

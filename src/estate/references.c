@@ -6,14 +6,14 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "codec/redact/private.h"
 #include "estate/manifest.h"
+#include "model/fleet/check.h"
 #include "model/proposal/proposal.h"
 #include "port/repo/repo.h"
-#include "base/file.h"
-#include "codec/redact/private.h"
-#include "model/fleet/check.h"
 
 #define FILES_MAX 100000
 #define FILE_MAX ((size_t)4 << 20)

@@ -10,6 +10,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
@@ -22,7 +23,6 @@
 #include "store/write.h"
 #include "sweep/batch.h"
 #include "sweep/sweep.h"
-#include "codec/redact/redact.h"
 
 struct adopted {
 	char *host;

@@ -8,12 +8,12 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "codec/redact/redact.h"
+#include "codec/redact/secret.h"
 #include "core/core.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/references.h"
 #include "estate/runner/runner.h"
-#include "codec/redact/secret.h"
 
 #define KNOWN_MAX ((size_t)64 << 10) /* bytes; the request can be part of a command line */
 

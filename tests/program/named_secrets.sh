@@ -1,5 +1,6 @@
 #!/bin/sh
 # Secrets by name are moved, generated, rotated and fetched, and never shown.
+# shellcheck disable=SC2119 # arguments are optional
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Files with secrets are edited and restored, and nobody reads a private one.
+# shellcheck disable=SC2119 # arguments are optional
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154 # program.sh has the variables
+# shellcheck shell=sh disable=SC2154,SC2120 # program.sh has the variables; arguments are optional
 # An estate with watched files, some of them with secrets, all adopted. For files.sh, private_files.sh and named_secrets.sh.
 
 tool() { "$src/tests/tools/mcp-call" "$1" "$2" "$opsdeck" mcp; }

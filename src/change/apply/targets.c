@@ -9,13 +9,13 @@
 #include "base/mem.h"
 #include "change/apply/jobs.h"
 #include "change/apply/waves.h"
+#include "codec/doc.h"
+#include "codec/redact/private.h"
 #include "codec/redact/secret.h"
 #include "estate/proposal/proposal.h"
+#include "estate/references.h"
 #include "estate/runner/boundary.h"
 #include "estate/runner/runner.h"
-#include "codec/redact/private.h"
-#include "estate/references.h"
-#include "codec/doc.h"
 
 #define LOOK_MS 120000 /* apt takes its time */
 #define CONTENT_MAX ((size_t)1 << 20)

@@ -7,12 +7,12 @@
 #include "change/approval/review.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
-#include "estate/estate.h"
-#include "estate/references.h"
-#include "model/fleet/check.h"
 #include "codec/redact/private.h"
 #include "codec/redact/secret.h"
+#include "estate/estate.h"
 #include "estate/manifest.h"
+#include "estate/references.h"
+#include "model/fleet/check.h"
 
 #define QUOTED_MAX 6 /* lines of a diff */
 

@@ -22,9 +22,9 @@
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
+#include "estate/references.h"
 #include "model/fleet/hours.h"
 #include "port/repo/repo.h"
-#include "estate/references.h"
 
 /* ---- the verdict ---- */
 

@@ -11,6 +11,7 @@
 #include "change/apply/waves.h"
 #include "change/policy/policy.h"
 #include "codec/doc.h"
+#include "codec/redact/private.h"
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
 #include "estate/proposal/job.h"
@@ -18,7 +19,6 @@
 #include "estate/proposal/review.h"
 #include "estate/runner/boundary.h"
 #include "model/fleet/agent_files.h"
-#include "codec/redact/private.h"
 
 static void add_prose(struct review *v, const char *text)
 {

@@ -8,9 +8,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "change/policy/internal.h"
+#include "codec/redact/secret.h"
 #include "model/fleet/as_root.h"
 #include "model/fleet/hours.h"
-#include "codec/redact/secret.h"
 
 void raise_action(struct verdict *v, enum action to, const char *rule, const char *reason)
 {

@@ -14,20 +14,20 @@
 #include "change/approval/review.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "codec/redact/private.h"
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
 #include "core/agent_identity.h"
 #include "estate/estate.h"
+#include "estate/manifest.h"
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"
+#include "estate/references.h"
 #include "estate/runner/boundary.h"
 #include "estate/runner/runner.h"
 #include "opsrepo/load.h"
 #include "opsrepo/record.h"
 #include "port/repo/repo.h"
-#include "codec/redact/private.h"
-#include "estate/references.h"
-#include "estate/manifest.h"
 
 #define WAITING_MAX 200
 #define WAITING_PER_USER_MAX 50

@@ -12,13 +12,13 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/load.h"
+#include "codec/redact/private.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/proposal/proposal.h"
 #include "estate/references.h"
 #include "estate/sudo/sudoers.h"
 #include "sweep/sweep.h"
-#include "codec/redact/private.h"
 
 /* A reason why a file cannot be restored, and the hosts that it applies to. */
 struct obstacle {

@@ -10,12 +10,12 @@
 #include "base/mem.h"
 #include "change/propose/propose.h"
 #include "codec/doc.h"
+#include "codec/redact/private.h"
 #include "codec/redact/secret.h"
 #include "estate/estate.h"
+#include "estate/manifest.h"
 #include "estate/proposal/proposal.h"
 #include "opsrepo/record.h"
-#include "codec/redact/private.h"
-#include "estate/manifest.h"
 
 #define HISTORY 1000 /* commits to search */
 #define NOTES_MAX 30 /* the reason has a limit */

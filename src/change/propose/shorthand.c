@@ -16,11 +16,11 @@
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
 #include "estate/estate.h"
+#include "estate/manifest.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
 #include "opsrepo/adopt.h"
-#include "estate/manifest.h"
 
 #define LEFT_OUT_NAMED 5
 #define LEFT_OUT_BYTES 200

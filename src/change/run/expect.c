@@ -6,9 +6,9 @@
 #include "base/mem.h"
 #include "change/apply/waves.h"
 #include "change/run/run.h"
-#include "store/findings/alert.h"
 #include "estate/estate.h"
 #include "estate/references.h"
+#include "store/findings/alert.h"
 
 /* "P-12", followed by the packages that it changes on the host. Caller frees. */
 static char *cause_on(const char *id, const struct plan_part *wave, const char *host)

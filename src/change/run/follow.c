@@ -11,11 +11,11 @@
 #include "change/run/run.h"
 #include "codec/diff.h"
 #include "codec/doc.h"
+#include "codec/redact/secret.h"
 #include "estate/estate.h"
 #include "estate/references.h"
 #include "judge/compare/compare.h"
 #include "sweep/batch.h"
-#include "codec/redact/secret.h"
 
 #define NAME "{name}"
 
@@ -87,7 +87,7 @@ static bool any_fits(const struct strs *patterns, const char *change, bool only_
 	return false;
 }
 
-/* Earlier drift follows only if a step names it exactly. So does all if that drift is not known. */
+/* A line that had drifted before, or may have, follows only if a step names it exactly. */
 static bool is_explained(
 	const struct follow_spec *spec, const char *host, const struct check *c, const char *change)
 {

@@ -6,8 +6,8 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/hash.h"
-#include "base/strs.h"
 #include "base/mem.h"
+#include "base/strs.h"
 #include "codec/redact/name.h"
 #include "codec/redact/redact.h"
 

@@ -8,8 +8,8 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/diff.h"
-#include "estate/proposal/review.h"
 #include "codec/redact/redact.h"
+#include "estate/proposal/review.h"
 
 #define ROLLBACK_HEAD "On failure, "
 #define FETCH "secret fetch "

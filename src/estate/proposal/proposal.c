@@ -15,8 +15,8 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/load.h"
-#include "codec/yaml.h"
 #include "codec/redact/redact.h"
+#include "codec/yaml.h"
 
 #define TIMEOUT_MAX_S 3600
 #define WORD_MAX 1024 /* bytes of an object or a value */

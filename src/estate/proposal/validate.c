@@ -5,14 +5,14 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "codec/redact/private.h"
+#include "codec/redact/redact.h"
 #include "estate/fleet/fit.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
 #include "estate/runner/runner.h"
 #include "estate/sudo/sudoers.h"
-#include "codec/redact/redact.h"
-#include "codec/redact/private.h"
 
 static int no_host(const char *what, const char *host, struct err *e)
 {

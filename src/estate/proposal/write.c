@@ -4,11 +4,11 @@
 
 #include "base/buf.h"
 #include "base/hash.h"
+#include "base/mem.h"
 #include "codec/doc.h"
-#include "estate/proposal/proposal.h"
 #include "codec/redact/private.h"
 #include "codec/redact/secret.h"
-#include "base/mem.h"
+#include "estate/proposal/proposal.h"
 
 static void set_content(struct doc *d, const struct step *s, bool hide)
 {

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/names.h"
-#include "base/buf.h"
 
 static const char *const transports[TRANSPORT_KIND_COUNT] = {
 	[TRANSPORT_SSH] = "ssh",
