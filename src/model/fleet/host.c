@@ -149,7 +149,9 @@ void watch_list_change(struct buf *out, const char *old, const char *path, bool 
 	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines,
-		old ? old : "# Watched besides what fleet.yml names. Remove a line to stop that.",
+		old ? old
+		    : "# Files watched in addition to those in fleet.yml. Remove a line to stop "
+		      "watching one.",
 		'\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (*lines.v[i] && !str_eq(lines.v[i], path))
