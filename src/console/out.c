@@ -34,6 +34,16 @@ void out_text(const char *s, size_t n)
 	put(stdout, s, n);
 }
 
+void out_file(const char *text)
+{
+	for (size_t n; *text; text += n) {
+		n = strcspn(text, "\t");
+		put(stdout, text, n);
+		if (text[n])
+			putchar(text[n++]);
+	}
+}
+
 void out_printf(const char *fmt, ...)
 {
 	va_list ap;

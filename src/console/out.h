@@ -19,9 +19,11 @@ struct review;
  * there are colours, signs and headings, and tables and diffs have no marks. */
 bool out_is_styled(void);
 
-/* Print text of one or more lines. Escapes control characters, except newline and tab. */
+/* Print text of one or more lines. Escapes control characters, keeps newlines and expands tabs. */
 void out_text(const char *s, size_t n);
 void out_printf(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
+/* The same, but keep tabs: for a text that is meant to be saved or run. */
+void out_file(const char *text);
 /* Print indented JSON. Characters that are not plainly printable are written as \uXXXX. */
 void out_json(const struct doc *d);
 

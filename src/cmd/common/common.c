@@ -51,7 +51,7 @@ void cmd_print_text(const struct cmd *c, const char *text)
 	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	if (!cmd_json(c)) {
-		out_printf("%s", text);
+		out_file(text);
 		return;
 	}
 	d = doc_new_map();
