@@ -125,7 +125,8 @@ A change is refused if it breaks any limit that applies to one of its steps.
 	How many votes the cluster must still be able to lose while the host is down.
 	With 0, the cluster must keep running; with 1, it must also survive the loss
 	of one more vote. The votes are counted again before each later wave. Members
-	in a single wave count as down together.
+	in a single wave count as down together. A host that has no quorum already
+	may be changed, so that it can be repaired.
 
 # AUTOMATIC CHANGES
 

@@ -109,7 +109,7 @@ static char *check_quorum(
 {
 	const struct decide_host *h = facts_of(in, host);
 
-	if (keep < 0 || !h || !h->in_cluster)
+	if (keep < 0 || !h || !h->in_cluster || h->is_out)
 		return NULL;
 	if (h->spare < 0)
 		return xasprintf("no check says how many votes the cluster of %s has", host);
@@ -214,7 +214,10 @@ static void add_margin(struct strs *out, const struct decide_input *in, const st
 		if (!h || !h->in_cluster)
 			continue;
 		if (h->spare < 0) {
-			strs_addf(out, "quorum margin of %s unknown", h->host);
+			strs_addf(out,
+				h->is_out ? "%s has NO QUORUM already"
+					  : "quorum margin of %s unknown",
+				h->host);
 			return;
 		}
 		left = h->spare - (together ? votes_of(in, hosts) : h->votes);

@@ -25,8 +25,9 @@ struct decide_host {
 	const char *host;
 	int64_t backup_age_ms; /* of the oldest of its backups; -1 = one is missing */
 	bool in_cluster;
-	int spare; /* votes that its cluster can lose; -1 = no finding says */
-	int votes; /* its own */
+	bool is_out; /* it has no quorum, so that a repair cannot make things worse */
+	int spare;   /* votes that its cluster can lose; -1 = no finding says */
+	int votes;   /* its own */
 };
 
 struct decide_input {

@@ -70,6 +70,7 @@ void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t 
 	if (!str_eq(f->check, "quorum"))
 		return;
 	h->in_cluster = true;
+	h->is_out = f->state == FINDING_CRIT && spare < 0 && !finding_is_stale(f, now_ms);
 	h->votes = (int)metric_of(f, "own_votes", 1);
 	h->spare = finding_is_stale(f, now_ms) || spare < 0 ? -1 : (int)spare;
 }
@@ -162,6 +163,9 @@ static int judge_quorum(const struct recount *r, struct err *e)
 
 	if (change_facts_read(&facts, r->core, r->wave, e))
 		return -1;
+	/* An earlier wave may be the cause. */
+	for (size_t i = 0; i < facts.host_count; i++)
+		facts.hosts[i].is_out = false;
 	why = decide_quorum(&(struct decide_input){.p = r->wave,
 		.fleet = r->core->estate->fleet,
 		.policy = r->core->estate->policy,
