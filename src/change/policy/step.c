@@ -306,7 +306,8 @@ static void judge_step(
 		demand(v, ACTION_TYPED, "it is destructive");
 	if (step_is_destructive(s, in->catalogue) && str_empty(in->p->runbook))
 		demand(v, ACTION_FORBID,
-			"a destructive step needs a runbook, and the proposal has none");
+			"a destructive step needs a runbook, and the proposal has none: add "
+			"`runbook: NAME`");
 }
 
 void judge_steps(struct verdict *v, const struct decide_input *in)

@@ -228,8 +228,8 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 
 /* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
  * operator's login does not use up the operator's share. */
-static int check_waiting(
-	struct server_core *core, const char *plan, const char *user, bool by_agent, struct err *e)
+static int check_waiting(struct server_core *core, const char *plan, const char *runbook,
+	const char *user, bool by_agent, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	int64_t hour_ago = clock_wall(core->clock) - HOUR_MS;
@@ -246,7 +246,7 @@ static int check_waiting(
 			continue;
 		waiting++;
 		own += is_own;
-		if (str_eq(p->plan, plan)) {
+		if (str_eq(p->plan, plan) && str_eq(p->runbook, runbook)) {
 			err_set(e, ERR_CONFLICT, "%s already proposes exactly this (%s)", p->id,
 				proposal_state_name(p->state));
 			return err_existing(e, p->id);
@@ -342,7 +342,7 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	by_agent = agent || r->role == ROLE_AGENT;
-	if (check_waiting(core, plan, r->user, by_agent, e) ||
+	if (check_waiting(core, plan, p->runbook, r->user, by_agent, e) ||
 		change_check_room(core, r->uid, by_agent, bytes.len, e) ||
 		rejections_topic(&topic, core, p, e))
 		return -1;
@@ -395,7 +395,7 @@ int change_check_own(
 		return -1;
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
-	return check_waiting(core, plan, proposer, false, e);
+	return check_waiting(core, plan, p->runbook, proposer, false, e);
 }
 
 int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
