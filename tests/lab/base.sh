@@ -2,12 +2,26 @@
 # The base image that every lab host is an overlay over. Sourced by ./lab.
 # The image's name carries a hash of its recipe: edit that and a new image is made.
 
+# The image of most hosts is "base". That of docker1 is "docker", and always Debian 13, which has Compose 2.
+image=base
+
+# for_host HOST COMMAND...: run it with that host's image and suite.
+for_host()
+{
+	if [ "$1" = docker1 ]; then image=docker suite=trixie "${@:2}"; else "${@:2}"; fi
+}
+
 base_packages() # SUITE
 {
-	printf '%s\n' dbus openssh-server openssh-client sudo cron iproute2 procps iputils-ping \
+	printf '%s\n' dbus openssh-server sudo cron iproute2 procps busybox-static
+	if [ $image = docker ]; then
+		printf '%s\n' docker.io docker-cli docker-compose docker-registry
+		return
+	fi
+	printf '%s\n' openssh-client iputils-ping \
 		acl less tmux git ncurses-term ca-certificates gpg gpg-agent dropbear-bin tcsh \
 		corosync corosync-qdevice corosync-qnetd \
-		podman crun busybox-static restic nginx-light nftables sqlite3 \
+		podman crun skopeo restic nginx-light nftables sqlite3 \
 		libyaml-0-2 libsqlite3-0 libjq1 libjansson4 libmd4c0 libseccomp2 libexpat1 libncursesw6
 	case $1 in
 	bookworm) printf '%s\n' libgit2-1.5 libssh2-1 libcurl4 libssl3 libutf8proc2 ;;
@@ -33,7 +47,7 @@ base_hash()
 		declare -p base_role_services base_masked
 	} | sha256sum | cut -c1-10
 }
-base_name() { echo "base-$suite-$(base_hash)"; }
+base_name() { echo "$image-$suite-$(base_hash)"; }
 
 # First repository address of LABEL among the machine's own apt sources.
 apt_uri() # LABEL
@@ -49,7 +63,7 @@ base_make()
 	local dir
 	dir=$images/$(base_name)
 	mkdir -p "$images"
-	exec 7>"$images/base-$suite.lock"
+	exec 7>"$images/$image-$suite.lock"
 	flock 7
 	if [ -d "$dir" ]; then
 		touch "$dir"
@@ -99,7 +113,7 @@ image_unused() # DIR: for a day, and below no host that is mounted
 base_prune() # CURRENT
 {
 	local old
-	for old in "$images/base-$suite"-??????????; do
+	for old in "$images/$image-$suite"-??????????; do
 		[ "$old" = "$1" ] || ! image_unused "$old" || rm -rf --one-file-system "$old"
 	done
 }
@@ -114,7 +128,7 @@ base_install() # ROOT
 base_configure() # ROOT
 {
 	local root=$1 user
-	systemctl --root="$root" disable "${base_role_services[@]}" || return
+	[ $image != base ] || systemctl --root="$root" disable "${base_role_services[@]}" || return
 	systemctl --root="$root" mask "${base_masked[@]}" || return
 	systemctl --root="$root" enable systemd-networkd.service ssh.service cron.service || return
 	write "$root/etc/systemd/system.conf.d/lab.conf" <<-'END'

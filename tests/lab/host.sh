@@ -3,6 +3,17 @@
 
 nspawn_options=()
 
+# What runc wants beyond a usual host: keyrings, and control groups that can be written.
+docker_options=('--system-call-filter=add_key keyctl request_key bpf')
+docker_setup() # ROOT
+{
+	write "$1/etc/systemd/system/docker.service.d/lab.conf" <<-'END'
+		[Service]
+		ExecStartPre=/bin/sh -c 'umount /sys/fs/cgroup/cpuset; for g in memory cpu cpuacct pids blkio devices freezer; do mount -o remount,rw,bind /sys/fs/cgroup/$$g || true; done'
+	END
+	write "$1/etc/docker/daemon.json" <<<'{"storage-driver": "vfs"}'
+}
+
 host_dir() { echo "$lab/hosts/$1"; }
 
 proc_start() # PID: when it started, in ticks; a pid alone can be used again
@@ -61,17 +72,17 @@ host_cgroups() # HOST
 }
 
 # The image below a host, and what is written into it before it boots; tools.sh has its own.
-host_lower() { echo "$images/$(base_name)"; }
+host_lower() { echo "$images/$(for_host "$1" base_name)"; } # HOST
 host_role() { "role_${1%%[0-9]*}" "$1" "$2"; } # HOST ROOT
 
 host_prepare() # HOST: the overlay, mounted, with everything that stands before the first boot
 {
 	local h=$1 d base
-	d=$(host_dir "$h") base=$(base_name)
+	d=$(host_dir "$h") base=$(for_host "$h" base_name)
 	[ "$(cat "$d/base" 2>/dev/null)" = "$base $(roles_hash)" ] || host_wipe "$h"
 	mkdir -p "$d/root" "$d/upper" "$d/work"
 	if ! mountpoint -q "$d/root"; then
-		mount -t overlay "lab-$h" -o "lowerdir=$(host_lower),upperdir=$d/upper,workdir=$d/work" \
+		mount -t overlay "lab-$h" -o "lowerdir=$(host_lower "$h"),upperdir=$d/upper,workdir=$d/work" \
 			"$d/root" || skip "no overlay on $lab (OPSDECK_LAB_DIR names another place)"
 	fi
 	[ ! -f "$d/base" ] || return 0
@@ -82,8 +93,9 @@ host_prepare() # HOST: the overlay, mounted, with everything that stands before 
 
 host_start() # HOST
 {
-	local h=$1 d groups
+	local h=$1 d groups options=("${nspawn_options[@]}")
 	host_pid "$h" >/dev/null && return 0
+	[ "$h" != docker1 ] || options+=("${docker_options[@]}")
 	host_prepare "$h"
 	d=$(host_dir "$h")
 	mapfile -t groups < <(host_cgroups "$h")
@@ -94,7 +106,7 @@ host_start() # HOST
 		systemd-nspawn -q -D "$d/root" --machine="$bridge-$h" --hostname="$h" \
 		--register=no --keep-unit --network-bridge="$bridge" --capability=all \
 		--link-journal=no --resolv-conf=off --timezone=off --console=read-only \
-		"${nspawn_options[@]}" -b </dev/null >"$d/console.log" 2>&1 8>&- 9>&- &
+		"${options[@]}" -b </dev/null >"$d/console.log" 2>&1 8>&- 9>&- &
 	echo "$! $(proc_start $!)" >"$d/pid"
 }
 

@@ -187,6 +187,17 @@ role_web()
 	install -m 0440 "$root/etc/sudoers.d/luna" "$root/root/luna.sudoers"
 }
 
+role_docker()
+{
+	docker_setup "$2"
+	# Debian's own asks for a password.
+	write "$2/etc/docker/registry/config.yml" <<-'END'
+		version: 0.1
+		storage: {filesystem: {rootdirectory: /var/lib/docker-registry}}
+		http: {addr: ":5000"}
+	END
+}
+
 # Some states take more than a boot: return when they have come.
 up_settled()
 {

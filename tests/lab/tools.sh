@@ -67,19 +67,6 @@ loop_attach() # FILE SIZE: makes FILE, prints its device
 	losetup -f --show "$1"
 }
 
-# ---- words for tool_setup, on this machine
-
-# What runc wants beyond a usual host: keyrings, and control groups that can be written.
-# shellcheck disable=SC2034 # for descriptions: nspawn_options=("${docker_options[@]}")
-docker_options=('--system-call-filter=add_key keyctl request_key bpf')
-docker_setup() # ROOT
-{
-	write "$1/etc/systemd/system/docker.service.d/lab.conf" <<-'END'
-		[Service]
-		ExecStartPre=/bin/sh -c 'umount /sys/fs/cgroup/cpuset; for g in memory cpu cpuacct pids blkio devices freezer; do mount -o remount,rw,bind /sys/fs/cgroup/$$g || true; done'
-	END
-}
-
 # ---- a place of its own: number, bridge, network, folder
 
 # The first free number is this run's for as long as it holds the lock, which is the machine's, as the bridge

@@ -14,7 +14,6 @@ params:
 tool_setup() # ROOT HOST
 {
 	docker_setup "$1"
-	write "$1/etc/docker/daemon.json" <<<'{"storage-driver": "vfs"}'
 	mkdir -p "$1/srv/compose/home"
 	write "$1/srv/compose/home/compose.yaml" <<-'END'
 		services:

@@ -13,7 +13,6 @@ params:
 tool_setup() # ROOT HOST
 {
 	docker_setup "$1"
-	write "$1/etc/docker/daemon.json" <<<'{"storage-driver": "vfs"}'
 	write "$1/etc/containers/registries.conf.d/lab.conf" <<-'END'
 		[[registry]]
 		location = "127.0.0.1:5000"
