@@ -177,6 +177,31 @@ approve_apart()
 	echo $rc >"$3"
 }
 
+# start_approval TYPED: of the proposal $id, as it was reviewed last, in the background.
+# shellcheck disable=SC2154
+start_approval()
+{
+	approve_reviewed "$id" "$1" >"$tmp/said" 2>&1 &
+	approval=$!
+}
+# ends STATE [PATTERN]: wait for that approval, and leave its output in $said.
+ends()
+{
+	wait "$approval" || true
+	said=$(cat "$tmp/said")
+	same "$(proposal_state "$id")" "$1" "$id ($said)"
+	[ $# = 1 ] || holds "$said" "$2" "what the approver is told"
+}
+
+is_down() { "$lab" status | grep "^$1 .* down" >/dev/null; }
+# boot HOST: once it is down, since a container does not start again by itself.
+boot()
+{
+	until_true 60 "$1 is down" is_down "$1"
+	"$lab" down "$1"
+	"$lab" up "$1"
+}
+
 # ---- the build, installed
 
 stage_tree()

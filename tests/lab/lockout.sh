@@ -18,24 +18,8 @@ start() # TYPED STEPS [MORE]: propose, and approve in the background
 {
 	propose_steps "${@:2}"
 	review "$id"
-	approve_reviewed "$id" "$1" >"$tmp/said" 2>&1 &
-	approval=$!
-}
-ends() # STATE [PATTERN]
-{
-	wait "$approval" || true
-	said=$(cat "$tmp/said")
-	same "$(proposal_state "$id")" "$1" "$id ($said)"
-	holds "$said" "${2:-.}" "what the approver is told"
+	start_approval "$1"
 }
 
 # shellcheck disable=SC2016 # the host's shell expands it
 job_has() { on web1 sh -c 'grep -qx "$2" /var/lib/opsdeck-host/jobs/"$1"-*/log' sh "$id" "$1"; }
-is_down() { "$lab" status | grep '^web1 .* down' >/dev/null; }
-# A container does not start again by itself.
-boots_again()
-{
-	until_true 30 "web1 is down" is_down
-	"$lab" down web1
-	"$lab" up web1
-}

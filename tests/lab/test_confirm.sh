@@ -59,12 +59,12 @@ on web1 test ! -e $sshd_conf || fail "the file is still there"
 
 say "a reboot that the change asks for"
 start 'web1 as myself' "{file: /etc/motd, host: web1, content: new}, $reboot"
-boots_again
+boot web1
 ends committed
 same "$(on web1 cat /etc/motd)" new "the file"
 
 say "the same, but nobody can log in afterwards"
 start 'web1 as myself' "$(sshd_says 'AllowUsers nobody'), $reload_ssh, $reboot"
-boots_again
+boot web1
 ends rolled-back 'no new login confirmed it in time'
 say "confirmations: as they should be"

@@ -1,42 +1,17 @@
 #!/usr/bin/env bash
 # The kinds file and unit, with real systemd, nginx and sudo: apply, roll back, same state. test_packages.sh has the kind
 # package, and test_permit.sh the kind command.
-# shellcheck source=tests/lab/common.sh
-. "$(dirname -- "$0")/common.sh" "$@"
+# shellcheck source=tests/lab/kinds.sh
+. "$(dirname -- "$0")/kinds.sh" "$@"
 
 site=/etc/nginx/conf.d/site.conf
+host_keys() { echo 'tags: [linux]'; }
 boundary_of()
 {
 	printf '%s\n' 'read /etc/sudoers.d/*' 'may unit * app.service' 'may unit reload nginx.service'
 	printf 'may file * %s owner=* mode=*\n' '/etc/nginx/*' '/etc/sudoers.d/*' /etc/systemd/system/app.service '/srv/*'
 }
 
-# change STATE STEP...: approve the steps for web1. With "fails", the verification does, and they are rolled back.
-change()
-{
-	local state=$1 steps verify=
-	[ "$1" != fails ] || state=rolled-back verify='verify: [{command: [/bin/false], host: web1}]'
-	shift
-	steps=$(printf '{host: web1, %s}, ' "$@")
-	id=$(propose "{title: t, reason: r, runbook: services, steps: [$steps], $verify}")
-	review "$id"
-	said=$(approve_reviewed "$id" web1 2>&1) || true
-	same "$(proposal_state "$id")" "$state" "$* ($said)"
-}
-# back_and_forth PRINT STEP...: a rollback leaves what PRINT prints as it was, and so does a revert. The steps change it.
-back_and_forth()
-{
-	local before
-	before=$($1)
-	say "${*:2}"
-	change fails "${@:2}"
-	same "$($1)" "$before" "after the rollback"
-	change committed "${@:2}"
-	[ "$($1)" != "$before" ] || fail "nothing has changed: $before"
-	approve "$(propose "{revert: $id}")" web1 >"$tmp/said" 2>&1 || fail "revert: $(cat "$tmp/said")"
-	same "$($1)" "$before" "after the revert"
-	change committed "${@:2}"
-}
 file_state() { on web1 sh -c 'cd /srv; ls -A; getfacl -n note; cat note' 2>&1 || true; }
 unit_state() { on web1 sh -c 'systemctl is-active app; systemctl is-enabled app' 2>&1 || true; }
 unit_file() { printf 'file: /etc/systemd/system/app.service, content: "[Service]\\nExecStart=%s\\n[Install]\\nWantedBy=multi-user.target\\n"' "$1"; }

@@ -38,7 +38,7 @@ say "the host is killed while it waits"
 start web1 "$no_sudo"
 until_true 30 "the job is applied" job_has applied
 on web1 systemctl poweroff --force --force 2>/dev/null || true
-boots_again
+boot web1
 ends rolled-back
 job_has rebooted || fail "it was not undone at the boot"
 is_watched "the boot"

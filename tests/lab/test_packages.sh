@@ -5,26 +5,8 @@
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
-
-add_file() { install -D -m "$1" /dev/stdin "$tmp/root/$2"; } # MODE PATH <content
-
-pack() # NAME VERSION [DEPENDS]: of the files added since the last call
-{
-	local deb=$tmp/archive/$1_$2.deb
-	add_file 644 DEBIAN/control <<-END
-		Package: $1
-		Source: lab
-		Version: $2
-		Architecture: all
-		Maintainer: Max <max@lab.example>
-		Description: for the lab
-		${3:+Depends: $3}
-	END
-	dpkg-deb -Znone --root-owner-group -b "$tmp/root" "$deb" >/dev/null
-	rm -r "$tmp/root"
-	printf '%s\nFilename: ./%s\nSize: %s\nSHA256: %.64s\n\n' "$(dpkg-deb -f "$deb")" "${deb##*/}" \
-		"$(stat -c %s "$deb")" "$(sha256sum <"$deb")" >>"$tmp/archive/index-$2"
-}
+# shellcheck source=tests/lab/debs.sh
+. "$lab_dir/debs.sh"
 
 release() # VERSION POSTINST [MORE_DEPENDS]
 {

@@ -45,14 +45,7 @@ start() # TYPED <steps: propose, and approve in the background
 {
 	id=$({ printf 'title: A change\nreason: To be verified.\nrunbook: sshd\n' && cat; } | propose)
 	review "$id"
-	approve_reviewed "$id" "$1" >"$tmp/said" 2>&1 &
-	approval=$!
-}
-ends() # STATE
-{
-	wait "$approval" || true
-	said=$(cat "$tmp/said")
-	same "$(proposal_state "$id")" "$1" "$id ($said)"
+	start_approval "$1"
 }
 
 sshd_change() # SETTING HOSTS
@@ -65,7 +58,6 @@ sshd_change() # SETTING HOSTS
 }
 
 system_is() { [ "$(on "$1" systemctl is-system-running)" = "$2" ]; }
-is_down() { "$lab" status | grep "^$1 .* down" >/dev/null; }
 logins() { on "$1" journalctl -u ssh -o cat | grep -Ec '(Accepted .*|denied for user) opsdeck-'; }
 logins_reach() { [ "$(logins "$1")" -ge "$2" ]; }
 # The shutdown may end the connection before the server hears that the job is applied.
@@ -81,8 +73,7 @@ reboot_ends() # HOST OTHER
 	on "$2" systemctl -q is-active multi-user.target corosync.service || fail "$2 is down with $1"
 	! system_is "$2" stopping || fail "$2 shuts down while $1 is away"
 	is_under_way || fail "$id is $(proposal_state "$id") while $1 is away"
-	"$lab" down "$1" # a container does not start again by itself
-	"$lab" up "$1"
+	boot "$1"
 }
 
 estate_make
