@@ -41,6 +41,9 @@ start()
 permit() { runner permit "$hash" "${1:-600}" "${2:-$host}"; }
 run() { job "$1" 'step command run /bin/sh' 'timeout 200' "$(data "/bin/sh -c '$2'")"; }
 
+step="every kind is a script for sh"
+for kind in "$lib"/steps/*; do sh -n "$kind" || fail "$kind"; done
+
 step="a job runs once"
 job one "step file write $box/f" "$(data one)"
 has "$(start)" "idle applied"
@@ -252,21 +255,31 @@ first=$(state_of "$box/a")
 echo other >"$lib/var/key"
 lacks "$(state_of "$box/a")" "$first"
 
-step="random edits of a job change nothing outside"
+step="random edits of a request change nothing outside"
 echo "may file write $box/f mode=0600" >"$lib/boundary"
 outside() { find "$box" "$tmp/other" "$lib" ! -path "$lib/var/*" ! -path "$box/f" ! -type d -printf '%p %m %C@\n' | sort; }
 before=$(outside)
-for seed in $(seq "${RUNNER_FUZZ_RUNS:-120}"); do
+mutate() # SEED LINE...
+{
+	seed=$1
+	shift
 	# shellcheck disable=SC2016 # Perl
-	job "fuzz$seed" "$(printf '%s\n' "step file write $box/f mode=0600" 'timeout 9' "$(data x)" | perl -0777 -pe '
+	printf '%s\n' "$@" | perl -0777 -pe '
 		BEGIN { srand shift; $out = shift; @bits = (qw(.. / * ? [ \\ ; & | = - , owner=0 remove ${IFS} $lib), " ", "\t", "\n", "\r",
-			"\x27", "\"", "\xff", "\$(>$out)", "`>$out`", ";>$out;", " $out", "\nstep ", "\nrollback ", "\nkind ", "\ndata ") }
+			"\x27", "\"", "\xff", "\$(>$out)", "`>$out`", ";>$out;", " $out", "\nstep ", "\nrollback ", "\nkind ", "\ndata ",
+			"\nfill ", "\npath ") }
 		for $n (0 .. rand 3) {
 			@at = (rand length);
 			push @at, pos while /\b/g;
 			substr $_, $at[rand @at], rand 2, $bits[rand @bits];
-		}' "$seed" "$tmp/other/owned")"
-	start >/dev/null
-	[ "$(outside)" = "$before" ] || fail "$(cat "$tmp/job")"
+		}' "$seed" "$tmp/other/owned"
+}
+for seed in $(seq "${RUNNER_FUZZ_RUNS:-120}"); do
+	case $((seed % 4)) in
+	0) printf '1 watch\n%s\n' "$(mutate "$seed" "path $box/*" "known 0123456789abcdef $box/f" keep)" | runner look ;;
+	1) job "fuzz$seed" "$(mutate "$seed" "step file write $box/f" 'fill 0 0 1' "$(data '[secret-0123456789ab]')")" && start ;;
+	*) job "fuzz$seed" "$(mutate "$seed" "step file write $box/f mode=0600" 'timeout 9' "$(data x)")" && start ;;
+	esac >/dev/null
+	[ "$(outside)" = "$before" ] || fail "with the seed $seed"
 done
 echo "runner: passed"
