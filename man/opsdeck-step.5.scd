@@ -78,6 +78,14 @@ the line "may site \* shop".
 *patience*
 	For how long *healthy* is repeated until it succeeds (0s).
 
+*verify*
+	Checks that the server adds to the verification of each host that has such a step,
+	if they are ok there when it is proposed.
+
+*include*
+	A library of functions that opsdeck comes with: paths or containers. They are the
+	files _steps/NAME.sh_ in its data folder.
+
 # PHASES
 
 Each phase is commands for sh, which run as root with "set -efu". Only *apply* is
@@ -94,9 +102,9 @@ required. The commands of *shared* run before every phase.
 	- note, warn: something to know.
 	- add, remove: a line of a diff.
 	- rollback: what happens if the change fails.
-	- revert: the verb and object of the step that takes this one back after the
-	  commit, or nothing if none is needed. Without this line, the review says that
-	  the step cannot be reverted.
+	- revert: the verb, object and any NAME=VALUE of the step that takes this one back
+	  after the commit, or nothing if none is needed. Without this line, the review says
+	  that the step cannot be reverted.
 
 *content*
 	Print the present content of a file. Only the kind file uses it.

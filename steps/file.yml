@@ -1,9 +1,9 @@
 about: >-
   Write or remove a plain file. set is for a private file of NAME=VALUE lines: the content has only
-  the lines to add or replace, and a NAME alone to remove one. The file's folder must exist, and its path must not lead through a symbolic
-  link. The file keeps its ACL. One that is mounted into a container is overwritten in place, so that
-  the container sees the change. Some files are tested after they are written: those of sshd, sudo,
-  nginx, nftables and Docker Compose.
+  the lines to add or replace, and a NAME alone to remove one. The file's folder must exist, and its
+  path must not lead through a symbolic link. The file keeps its ACL. One that is mounted into a
+  container is overwritten in place, so that the container sees the change. Some files are tested
+  after they are written: those of sshd, sudo, nginx, nftables and Docker Compose.
 object: {name: PATH, pattern: '/.+', help: an absolute path}
 verbs: [write, remove, set]
 default: write
@@ -14,31 +14,18 @@ params:
   copy: {pattern: '[0-9a-f]{16}', help: 'in place of a content, the id of an earlier one that the host has kept, in quotes'}
   secrets: {pattern: '[a-z][a-z0-9_,-]*', help: 'the names in [secret:NAME]; the server adds them'}
 
+include: paths
 shared: |
-  parent=${object%/*}
-  parent=${parent:-/}
-  name=./${object##*/}
   new_mode=0644
   [ "$verb" != set ] && [ -z "$p_secrets" ] || new_mode=0600
   stage=.opsdeck-$(printf %s "${dir%/*}" | sum | cut -c 1-12)
 
-  # Whoever may write in a folder of the path can put a link there at any moment. So enter or open
-  # first, and then check the path of what is open.
-  enter() {
-    cd -P "$parent" || refuse "the folder $parent is missing"
-    [ "$(readlink /proc/self/cwd)" = "$parent" ] || refuse_link
-  }
   hold() {
     [ -f "$object" ] || refuse_other
-    exec 3<"$object"
-    held=/proc/self/fd/3
-    [ "$(readlink $held)" = "$object" ] || refuse_link
+    open_path
     [ -f $held ] || refuse_other
-    [ "$(stat -Lc %h $held)" = 1 ] || refuse "it has more than one name (a hard link)"
   }
-  refuse_link() { refuse "it is reached through a link: use the real path${1:+, $1}"; }
   refuse_other() { refuse "it is not a plain file; only plain files can be replaced"; }
-  exists() { "$@" test -e "$object" || "$@" test -h "$object"; }
 
   # describe PATH [as_nobody]
   describe() {
@@ -55,20 +42,8 @@ shared: |
       ;;
     esac
   }
-  # Name the first link in the path, and tell nothing about what lies behind it.
-  refuse_links() {
-    above=$object link=
-    while [ -n "$above" ]; do
-      [ ! -h "$above" ] || link=$above
-      above=${above%/*}
-    done
-    [ -n "$link" ] || return 0
-    if is_root && ! is_clustered; then set -- as_nobody; fi
-    real=$("$@" readlink -f "$link" 2>/dev/null) || refuse_link
-    refuse_link "$real${object#"$link"}"
-  }
   describe_as_root() {
-    refuse_links
+    refuse_links "$object"
     if exists; then
       hold
       describe $held
@@ -77,7 +52,7 @@ shared: |
     fi
   }
   describe_as_nobody() {
-    refuse_links
+    refuse_links "$object"
     if exists as_nobody; then
       as_nobody test -f "$object" || refuse_other
       describe "$object" as_nobody
@@ -88,15 +63,7 @@ shared: |
   # True if every account can read the file, or see that there is none.
   is_public() {
     is_root && ! is_barred "$object" || return 1
-    if exists as_nobody 2>/dev/null; then
-      as_nobody test -r "$object"
-      return
-    fi
-    above=$parent
-    until [ "$above" = / ] || as_nobody test -e "$above" -o -h "$above" 2>/dev/null; do
-      above=$(dirname "$above")
-    done
-    as_nobody test -x "$above" 2>/dev/null
+    if exists as_nobody 2>/dev/null; then as_nobody test -r "$object"; else is_reachable; fi
   }
   # True if the server could watch the file, and so learns nothing new from its hash.
   is_listed() {
@@ -106,8 +73,6 @@ shared: |
   is_writable() {
     ! is_barred "$object" && { has_line file write "$object" '' || has_line file remove "$object" '' || has_line file set "$object" ''; }
   }
-  # name_of passwd|group ID
-  name_of() { getent "$1" "$2" 2>/dev/null | cut -d : -f 1 | grep . || echo "$2"; }
   saved() { sed -n "s/^$1 //p" "$dir/was"; }
 
   # Somebody else may have given a folder this name, so remove only what put leaves behind.
@@ -131,8 +96,6 @@ shared: |
     case $1 in "$3:$4" | "$5:$6" | "$3:$6" | "$5:$4") ;; *) return 1 ;; esac
     [ $((0$2)) = $((0$7)) ]
   }
-  # The cluster file system of Proxmox decides owners and modes itself.
-  is_clustered() { case $object in /etc/pve/*) ;; *) return 1 ;; esac; }
 
   # put SOURCE OWNER MODE
   put() {
@@ -230,7 +193,7 @@ shared: |
     keep_copy "$kept" <"$1"
     sync "$var/copies/$kept" 2>/dev/null || true
   }
-  # set keeps what nobody has seen, so it must not let anybody else read that.
+  # The rest of the file is private, so set must not make it readable to more accounts.
   check_set() {
     case $verb:$p_owner$p_group:${p_mode:-0600} in
     set::0?00 | write:* | remove:*) ;;
@@ -244,61 +207,6 @@ shared: |
     else
       is_public
     fi
-  }
-
-  # Set $validator to the command that tests this file, or to nothing.
-  find_validator() {
-    case $object in
-    /etc/ssh/sshd_config | /etc/ssh/sshd_config.d/*) validator='sshd -t' ;;
-    /etc/sudoers | /etc/sudoers.d/*)
-      validator='visudo -c'
-      if sudo -V 2>&1 | grep -q sudo-rs && command -v visudo-rs >/dev/null; then
-        validator='visudo-rs -c'
-      fi
-      ;;
-    /etc/nginx/*) validator='nginx -t' ;;
-    /etc/nftables.conf) validator='nft -c -f /etc/nftables.conf' ;;
-    */compose.y*ml | */docker-compose.y*ml)
-      validator="docker compose -f $object config -q"
-      [ "$verb" != remove ] && docker compose version >/dev/null 2>&1 || validator=
-      ;;
-    *) validator= ;;
-    esac
-    command -v "${validator%% *}" >/dev/null 2>&1 || validator=
-  }
-
-  # Tell the review if the file can lock people out, and who has to read it first.
-  show_lockout() {
-    stem=${object##*/}
-    stem=${stem%.conf}
-    case $object in
-    /etc/ssh/sshd_config* | /etc/ssh/ssh_host_*key*) show_needs reload ssh.service sshd.service ;;
-    /etc/nftables* | /etc/sysconfig/nftables.conf) show_needs reload nftables.service ;;
-    /etc/iptables/* | /etc/sysconfig/ip*tables) show_needs reload netfilter-persistent.service iptables.service ;;
-    /etc/ufw/*) show_needs reload ufw.service ;;
-    /etc/firewalld/*) show_needs reload firewalld.service ;;
-    /etc/fail2ban/*) show_needs reload fail2ban.service ;;
-    /etc/network/interfaces*) show_needs reload networking.service ;;
-    /etc/systemd/network/*.link | /etc/netplan/* | /etc/NetworkManager/system-connections/*)
-      show_access
-      echo needs
-      ;;
-    /etc/systemd/network/*) show_needs reload systemd-networkd.service ;;
-    /etc/dhcpcd.conf) show_needs reload dhcpcd.service ;;
-    /etc/wireguard/*.conf) show_needs restart "wg-quick@$stem.service" ;;
-    /etc/openvpn/server/*.conf) show_needs restart "openvpn-server@$stem.service" ;;
-    /etc/openvpn/client/*.conf) show_needs restart "openvpn-client@$stem.service" ;;
-    /etc/openvpn/*.conf) show_needs restart "openvpn@$stem.service" ;;
-    /etc/default/* | /etc/sysconfig/* | /etc/conf.d/*) ! names_access "$stem" || show_needs restart "$stem.service" ;;
-    /etc/systemd/system/*)
-      stem=${object#/etc/systemd/system/}
-      stem=${stem%%.d/*}
-      ! names_access "$stem" || show_needs restart "$stem"
-      ;;
-    /etc/pve/*.fw | /etc/sudo* | /etc/doas.conf | /etc/pam.* | /etc/security/* | /etc/nsswitch.conf | /etc/ssh/* | /etc/dropbear/* | \
-      /etc/passwd | /etc/shadow | /etc/group | /etc/shells | /etc/nologin | /etc/hosts.allow | /etc/hosts.deny | \
-      */authorized_keys* | */.ssh/*) show_access ;;
-    esac
   }
 
 # A file that the boundary does not name is read with the rights of an ordinary account.
@@ -386,8 +294,7 @@ show: |
     *package*) echo "warn it is replaced even if it changes during the package step" ;;
     esac
   fi
-  find_validator
-  [ -z "$validator" ] || echo "note \`$validator\` must accept it"
+  show_validator
   show_lockout
 
 # A package may have brought the file since the states were compared.
@@ -438,7 +345,7 @@ apply: |
   access=closed
   ! may_read "$object" || access=readable
   ! is_open_to_all || access=public
-  echo "result $(stat -c '%a %u %g' "$object") $content $access"
+  echo "result $(stat -c 'file %a %u %g' "$object") $content $access"
 
 # The firewall of Proxmox reads its files every ten seconds. A login before that would prove nothing.
 healthy: |
@@ -457,16 +364,7 @@ healthy: |
   *) [ -z "$(saved ACL)" ] || refuse "it has lost its ACL" ;;
   esac
 
-# A validator can be made to quote any file, so only a line number leaves the host.
-validate: |
-  find_validator
-  [ -n "$validator" ] || return 0
-  if $validator >"$dir/validator" 2>&1; then
-    echo "\`$validator\` accepts it"
-    return
-  fi
-  line=$(grep -F "$object" "$dir/validator" | sed -n 's/.*\(line \|[a-z]:\)\([0-9]\{1,6\}\).*/ at line \2/p' | head -n 1)
-  refuse "\`$validator\` finds a mistake$line; to see it, run there: sudo cat $dir/validator"
+validate: run_validator
 
 # If somebody has changed the file since, that version is kept too.
 undo: |

@@ -55,3 +55,6 @@ detect: {paths: [/usr/bin/ss, /usr/sbin/ss]}
 baseline:
   kind: lines
   from: '[.open[] | "\(.net) \(.scope) \(.port) \(.program)"]'
+  follows:
+    "compose * *": "* docker-proxy"
+    "container st* *": "* docker-proxy"

@@ -4,6 +4,7 @@ libcore_a_SOURCES += \
 	src/change/apply/apply.c src/change/apply/apply.h \
 	src/change/apply/events.c src/change/apply/internal.h \
 	src/change/apply/jobs.c src/change/apply/jobs.h \
+	src/change/apply/reboots.c src/change/apply/reboots.h \
 	src/change/apply/lease.c src/change/apply/lease.h \
 	src/change/apply/request.c src/change/apply/request.h \
 	src/change/apply/targets.c src/change/apply/targets.h \
@@ -27,6 +28,7 @@ libcore_a_SOURCES += \
 	src/change/policy/review_text.c \
 	src/change/policy/step.c \
 	src/change/propose/adopt_step.c \
+	src/change/propose/complete.c \
 	src/change/propose/edit.c \
 	src/change/propose/options.c \
 	src/change/propose/propose.c src/change/propose/propose.h \

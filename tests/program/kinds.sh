@@ -92,6 +92,22 @@ is_over() { "$opsdeck" proposal list --all | grep -Eq "^$id +(committed|held|int
 wait_for is_over
 is "$(proposal_state "$id")" committed
 
+step="the server names the new images of a compose file"
+# shellcheck disable=SC2016 # a variable of Compose
+steps '{file: /srv/a/compose.yaml, host: a, content: "a:\n  image: \"db:2\" # new\n  # image: db:1\nb:\n  image: web:${TAG}\n"},
+  {file: /srv/b/compose.yaml, host: a, content: "image: other"}, {compose: /srv/a, do: up, host: a}' >/dev/null
+has "$(cat "$tmp"/.local/state/opsdeck/*/plans/* | tr -d ' ')" '"images":"db:2"'
+
+step="nothing runs while its host reboots"
+refused 2 "step 2 would run while a reboots" steps '{reboot: now, host: a}, {lamp: hall, do: light, host: a}'
+refused 2 "does not wait for a reboot" steps '{lamp: hall, do: light, host: a}' 'rollback: [{reboot: now, host: a}]'
+
+step="a path step keeps away from the runner"
+refused 2 "opsdeck host enrol" steps '{path: /usr/local/lib/opsdeck, do: mode, owner: nobody, host: a}'
+
+step="the printed installer has the tabs of the scripts"
+has "$("$opsdeck" host sudoers --all --script)" "$(printf '\texit 3')"
+
 step="a kind cannot replace one of opsdeck's"
 cp steps/lamp.yml steps/file.yml
 refused 2 "rename it" "$opsdeck" repo validate

@@ -205,6 +205,10 @@ steps:
 END
 )" "a, then n1, then n2, then b c;"
 
+step="hosts are rebooted one at a time"
+has "$(echo '{title: t, reason: r, runbook: sshd, steps: [{command: [/usr/bin/systemctl, reboot], hosts: [a, b, c]}]}' |
+	waves_of)" "a, then b, then c;"
+
 step="steps that depend on their order keep it"
 has "$(waves_of <<END
 title: drain, change, fill

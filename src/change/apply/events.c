@@ -43,6 +43,8 @@ static char *title_of(const struct job_step *s, const char *prefix)
 
 	if (str_starts(s->words, KIND_COMMAND " "))
 		return xasprintf("%srun %.*s", prefix, (int)s->data.len - 1, s->data.data);
+	if (str_starts(s->words, KIND_REBOOT " "))
+		return xasprintf("%sreboot %s", prefix, object);
 	return xasprintf(
 		"%s%.*s", prefix, (int)((size_t)(object - verb) + strcspn(object, " ")), verb);
 }
@@ -148,7 +150,7 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
 }
 
-/* A file step ends its output with a line for the server: take that out. */
+/* A file or path step ends its output with a line for the server: take that out. */
 static void take_result(struct apply *a, const struct job_step *s, char *output)
 {
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
@@ -156,9 +158,9 @@ static void take_result(struct apply *a, const struct job_step *s, char *output)
 	CLEANUP_FREE char *key = NULL;
 
 	strs_split(&words, s->words, ' ');
-	if (!line || !str_eq(words.v[0], KIND_FILE))
+	if (!line || !(str_eq(words.v[0], KIND_FILE) || str_eq(words.v[0], KIND_PATH)))
 		return;
-	key = xasprintf("%s:%s", job_now(a)->job.host, words.v[2]);
+	key = xasprintf("%s %s:%s", words.v[0], job_now(a)->job.host, words.v[2]);
 	line += *line == '\n';
 	line[strcspn(line, "\n")] = '\0';
 	strmap_set(a->spec.results, key, line + strlen(RESULT));

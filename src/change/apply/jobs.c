@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "base/file.h"
 #include "base/mem.h"
+#include "change/apply/reboots.h"
 #include "change/apply/waves.h"
 #include "estate/runner/boundary.h"
 
@@ -73,38 +73,6 @@ bool proposal_needs_own_login(
 	return permit && access;
 }
 
-/* True if the command reboots its own host within ten minutes. */
-static bool is_reboot(const struct strs *argv)
-{
-	const char *program = path_base(argv->v[0]), *first = "", *last = "";
-
-	for (size_t i = 1; i < argv->n; i++) {
-		const char *word = argv->v[i];
-
-		if (str_starts(word, "--on-calendar") || str_starts(word, "--when"))
-			return false;
-		if (*word == '-')
-			continue;
-		last = path_base(word);
-		first = *first ? first : word;
-	}
-	if (str_eq(program, "systemctl") || str_eq(program, "systemd-run"))
-		return str_eq(last, "reboot") || str_eq(last, "reboot.target") ||
-		       str_eq(last, "kexec");
-	if (str_eq(program, "shutdown")) /* its first operand is "now", "+MINUTES" or "HH:MM" */
-		return (strs_has(argv, "-r") || strs_has(argv, "--reboot")) &&
-		       !strchr(first, ':') && strtol(first, NULL, 10) <= 10;
-	return str_eq(program, "reboot");
-}
-
-bool proposal_reboots(const struct proposal *p, const char *host)
-{
-	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
-		if (step_is(s, KIND_COMMAND) && str_eq(s->host, host) && is_reboot(&s->argv))
-			return true;
-	return false;
-}
-
 struct maker {
 	struct job_list *jobs;
 	const struct apply_env *env;
@@ -122,14 +90,15 @@ static struct planned_job *add_job(const struct maker *m, const char *host)
 
 	if (has_timer(p, h, m->env->catalogue))
 		j->job.confirm_seconds = confirm_seconds(h);
+	j->reboots = proposal_reboots(p, host);
 	/* Any command may be one that reboots. */
 	for (size_t i = 0; j->job.confirm_seconds && i < p->step_count; i++)
-		if (step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host))
+		if (j->reboots ||
+			(step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host)))
 			j->job.outlasts_boot = true;
 	j->job.name = xasprintf("%s-%s-%zu", m->env->plan->id, m->nonce, m->jobs->n);
 	j->job.host = xstrdup(host);
 	j->wave = m->wave;
-	j->reboots = proposal_reboots(m->env->plan, host);
 	seed = xasprintf("job salt %s", j->job.name);
 	hmac_sha256_hex(
 		j->job.salt, m->env->redact.key, m->env->redact.key_len, seed, strlen(seed));

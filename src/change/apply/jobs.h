@@ -48,7 +48,4 @@ void job_list_make(struct job_list *out, const struct apply_env *env, const stru
 	const char *nonce);
 void job_list_finish(struct job_list *jobs);
 
-/* True if a step is a command that is known to reboot this host. */
-bool proposal_reboots(const struct proposal *p, const char *host);
-
 #endif

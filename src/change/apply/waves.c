@@ -6,6 +6,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "change/apply/reboots.h"
 #include "estate/proposal/proposal.h"
 #include "model/fleet/check.h"
 
@@ -81,8 +82,10 @@ void waves_make(struct waves *out, const struct proposal *p, const struct fleet 
 
 	list_hosts(&hosts, p);
 	for (size_t i = 0; i < hosts.n; i++) {
-		/* keep_quorum assumes the loss of one member at a time. */
-		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c);
+		/* keep_quorum assumes the loss of one member at a time. Other hosts may stand in
+		 * for each other too, or be the way to another. */
+		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c) ||
+			     proposal_reboots(p, hosts.v[i]);
 
 		if (!wave || (!keep_order && (alone || wave->n == room))) {
 			room = alone || !wave ? 1 : 2 * wave->n;

@@ -16,8 +16,8 @@
 struct catalogue;
 
 /* Add the waves of a plan to `out`, in the order in which the steps name the
- * hosts. A host with a quorum check is a wave by itself. A plan that goes back and forth between
- * hosts with different steps depends on its order, and is a single wave. */
+ * hosts. A host that has a quorum check or is rebooted is a wave by itself. A plan that goes back
+ * and forth between hosts with different steps depends on its order, and is a single wave. */
 void waves_make(struct waves *out, const struct proposal *p, const struct fleet *f,
 	const struct catalogue *c);
 

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "change/apply/reboots.h"
 #include "change/apply/waves.h"
 #include "change/policy/internal.h"
 #include "estate/proposal/proposal.h"
@@ -189,9 +190,16 @@ static void add_services(struct strs *out, const struct proposal *p)
 		const struct step *s = &p->steps[i];
 		CLEANUP_FREE char *effect = NULL;
 
-		if (step_is(s, "unit"))
+		if (step_is(s, "unit") || step_is(s, "container"))
 			effect = xasprintf("%ss %s", s->verb, s->object);
-		else if (s->host && !step_is(s, KIND_FILE))
+		else if (step_is(s, KIND_REBOOT))
+			effect = xasprintf("%s %s",
+				proposal_must_reboot(p, s->host) ? "reboots" : "may reboot",
+				s->host);
+		else if (step_is(s, "compose"))
+			effect = xasprintf("%s containers of %s",
+				str_eq(s->verb, "up") ? "may replace" : "removes the", s->object);
+		else if (s->host && !step_changes_path(s) && !step_is(s, "image"))
 			effect = xasprintf("%s steps may affect services", s->kind);
 		if (effect && !strs_has(&effects, effect))
 			strs_add(&effects, effect);

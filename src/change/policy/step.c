@@ -159,7 +159,7 @@ char *scope_mismatch(
 	const struct policy_scope *scope, const struct decide_input *in, const struct step *s)
 {
 	const char *unit = step_is(s, "unit") ? s->object : NULL;
-	const char *path = step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE) ? s->object : NULL;
+	const char *path = step_changes_path(s) || step_is(s, KIND_REFERENCE) ? s->object : NULL;
 
 	if (scope->kinds.n && !strs_has(&scope->kinds, s->kind))
 		return not_among("the kind is not", &scope->kinds);
@@ -238,7 +238,7 @@ static const char *demands_typed(
 		return "it brings back a secret or a private content";
 	if (step_is(s, KIND_FILE) && h && host_in_scratch_dir(h, s->object))
 		return NULL;
-	if (step_is(s, KIND_FILE))
+	if (step_changes_path(s))
 		return is_reference && !decides_logins(s->object) ? NULL : as_root_path(s->object);
 	if (step_is(s, KIND_COMMAND))
 		return as_root_command(&s->argv);

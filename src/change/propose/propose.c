@@ -23,8 +23,6 @@
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"
 #include "estate/references.h"
-#include "estate/runner/boundary.h"
-#include "estate/runner/runner.h"
 #include "opsrepo/load.h"
 #include "opsrepo/record.h"
 #include "port/repo/repo.h"
@@ -91,44 +89,6 @@ int change_fill_references(struct server_core *core, struct proposal *p, struct 
 		s->content_len = bytes.len;
 		s->content = buf_take(&bytes);
 	}
-	return 0;
-}
-
-static bool writes_boundary(const struct proposal *p, const char *host)
-{
-	for (size_t i = 0; i < p->step_count; i++)
-		if (str_eq(p->steps[i].host, host) && str_eq(p->steps[i].object, RUNNER_BOUNDARY))
-			return true;
-	return false;
-}
-
-/* A boundary that changes in git must change on its host too: add that step. */
-static int follow_boundaries(struct proposal *p, const struct fleet *f, struct err *e)
-{
-	for (size_t i = 0, n = p->step_count; i < n; i++) {
-		const struct step s = p->steps[i];
-		const struct host *h =
-			step_is(&s, KIND_REFERENCE) && str_starts(s.object, BOUNDARY_FOLDER)
-				? fleet_host(f, s.object + strlen(BOUNDARY_FOLDER))
-				: NULL;
-
-		if (!h || !host_has_runner(h) || host_is_own_account(h) ||
-			writes_boundary(p, h->name))
-			continue;
-		if (!s.content)
-			return err_set(e, ERR_INPUT,
-				"%s would stay in force on the host: make it empty instead",
-				s.object);
-		*ARR_ADD(p->steps, p->step_count, p->step_cap) =
-			(struct step){.kind = xstrdup(KIND_FILE),
-				.verb = xstrdup("write"),
-				.object = xstrdup(RUNNER_BOUNDARY),
-				.host = xstrdup(h->name),
-				.timeout_ms = PROPOSAL_TIMEOUT_MS,
-				.content = xmemdup(s.content, s.content_len),
-				.content_len = s.content_len};
-	}
-	proposal_collect_hosts(p);
 	return 0;
 }
 
@@ -332,8 +292,7 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 		(doc_get(full, "revert") ? change_revert(p, r, full, name_of(r), e)
 					 : proposal_from_doc(p, full, name_of(r),
 						   core->estate->catalogue, e)) ||
-		change_fill_references(core, p, e) ||
-		follow_boundaries(p, core->estate->fleet, e) ||
+		change_fill_references(core, p, e) || change_complete(core, p, e) ||
 		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
 		check_secrets(p, e) || check_named_secrets(core, p, e) ||
 		(r->role != ROLE_OPERATOR && check_foreign_files(core, p, e)) ||

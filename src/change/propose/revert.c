@@ -131,15 +131,21 @@ static bool has_step(const struct doc *steps, const struct doc *step)
 	return false;
 }
 
-/* Add the step that the kind has named, "VERB OBJECT". */
+/* Add the step that the kind has named, "VERB OBJECT [NAME=VALUE...]". */
 static void add_inverse(struct revert *u, const struct step *s, const char *inverse)
 {
-	const char *blank = strchr(inverse, ' ');
 	const struct step_kind *kind = catalogue_kind(u->core->estate->catalogue, s->kind);
+	CLEANUP(strs_finish) struct strs words = {0};
 	struct doc *step = doc_new_map();
 
-	doc_set_str(step, s->kind, blank ? blank + 1 : "");
-	doc_set(step, "do", doc_new_strn(inverse, strcspn(inverse, " ")));
+	strs_split(&words, inverse, ' ');
+	for (size_t i = 2; kind && i < words.n; i++)
+		for (const struct step_param *p = kind->params;
+			p && p < kind->params + kind->param_count; p++)
+			if (str_starts(words.v[i], p->name) && words.v[i][strlen(p->name)] == '=')
+				doc_set_str(step, p->name, words.v[i] + strlen(p->name) + 1);
+	doc_set_str(step, s->kind, words.n > 1 ? words.v[1] : "");
+	doc_set_str(step, "do", words.v[0]);
 	doc_set_str(step, "host", s->host);
 	if (kind && strs_has(&kind->destructive, doc_get_str(step, "do", "")))
 		u->destroys = true;
@@ -152,9 +158,15 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 /* True for a step like a restart, which is reverted by doing it again after the others. */
 static bool is_repeated(const struct step *s, const struct target *old)
 {
-	CLEANUP_FREE char *same = xasprintf("%s %s", s->verb, s->object);
+	CLEANUP_FREE char *text = step_words(s);
+	CLEANUP(strs_finish) struct strs own = {0}, inverse = {0};
 
-	return str_eq(old->revert, same);
+	strs_split(&own, text, ' ');
+	strs_split(&inverse, old->revert, ' ');
+	for (size_t i = 2; i < inverse.n; i++)
+		if (!strs_has(&own, inverse.v[i]))
+			return false;
+	return inverse.n > 1 && str_eq(inverse.v[0], s->verb) && str_eq(inverse.v[1], s->object);
 }
 
 static int add_host_steps(struct revert *u, struct err *e)

@@ -29,7 +29,7 @@ static char *cause_on(const char *id, const struct plan_part *wave, const char *
 static bool runs_programs_on(const struct proposal *plan, const char *host)
 {
 	for (size_t i = 0; i < plan->step_count; i++)
-		if (!step_is(&plan->steps[i], KIND_FILE) && str_eq(plan->steps[i].host, host))
+		if (!step_changes_path(&plan->steps[i]) && str_eq(plan->steps[i].host, host))
 			return true;
 	return false;
 }
@@ -46,7 +46,7 @@ static bool follows_file(const struct server_core *core, const struct proposal *
 	const struct host *h, const struct check *c)
 {
 	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++)
-		if (step_is(s, KIND_FILE) && str_eq(s->host, h->name) &&
+		if (step_changes_path(s) && str_eq(s->host, h->name) &&
 			refs_cover(core->refs, h, c, s->object))
 			return true;
 	return false;

@@ -248,9 +248,10 @@ void follow_references(struct proposal *out, const struct server_core *core, con
 	if (!waves || !core->estate)
 		return;
 	for (const struct step *s = c->p.steps; s < end; s++) {
-		CLEANUP_FREE char *key = s->host ? xasprintf("%s:%s", s->host, s->object) : NULL;
+		CLEANUP_FREE char *key =
+			s->host ? xasprintf("%s %s:%s", s->kind, s->host, s->object) : NULL;
 
-		if (step_is(s, KIND_FILE) && is_done(c, s->host, waves))
+		if (step_changes_path(s) && is_done(c, s->host, waves))
 			follow_file(out, core, s, strmap_get(&o->results, key));
 	}
 	for (size_t i = 0; i < o->followed.keys.n; i++) {

@@ -1,4 +1,4 @@
-/* The reference of a file that a change has written or removed. */
+/* The reference of a file, folder or link that a change has written or removed. */
 #include "config.h"
 
 #include <stdio.h>
@@ -14,8 +14,9 @@
 #include "estate/references.h"
 #include "estate/runner/boundary.h"
 
-/* What the kind `file` prints: "absent", or "MODE UID GID ID public|readable|closed". */
-enum { RESULT_MODE, RESULT_UID, RESULT_GID, RESULT_ID, RESULT_ACCESS, RESULT_WORDS };
+/* What the kinds print: "absent", or "TYPE MODE UID GID". A link adds its target, and a file step
+ * "ID public|readable|closed". */
+enum { RESULT_TYPE, RESULT_MODE, RESULT_UID, RESULT_GID, RESULT_ID, RESULT_ACCESS, RESULT_WORDS };
 
 struct written {
 	struct proposal *refs;
@@ -118,6 +119,31 @@ static bool follow_content(struct manifest *m, const struct written *w, const st
 	return true;
 }
 
+/* Take only what the step has set: the rest may be drift. Return false as follow_content does. */
+static bool follow_path(struct manifest *m, const struct written *w)
+{
+	const struct manifest_entry *old = manifest_get(m, w->entry.path);
+	const struct strmap *params = &w->step->params;
+	struct manifest_entry entry = w->entry;
+
+	if (old && str_eq(old->type, "file") != str_eq(entry.type, "file"))
+		return false;
+	if (!entry.type) {
+		manifest_remove(m, entry.path);
+		return true;
+	}
+	if (str_eq(w->step->verb, "remove") || (str_eq(w->step->verb, "mode") && !old))
+		return false;
+	if (str_eq(w->step->verb, "mode")) {
+		entry.uid = strmap_get(params, "owner") ? entry.uid : old->uid;
+		entry.gid = strmap_get(params, "group") ? entry.gid : old->gid;
+		entry.mode = strmap_get(params, "mode") ? entry.mode : old->mode;
+		memcpy(entry.copy, old->copy, sizeof entry.copy);
+	}
+	manifest_put(m, &entry);
+	return true;
+}
+
 static void follow_check(const struct written *w, const struct check *c)
 {
 	CLEANUP_FREE char *name = xasprintf("%s/MANIFEST", c->name);
@@ -130,7 +156,7 @@ static void follow_check(const struct written *w, const struct check *c)
 		return;
 	buf_adds(&before, MANIFEST_HEAD);
 	manifest_write(&before, &m);
-	if (!follow_content(&m, w, c))
+	if (!(step_is(w->step, KIND_PATH) ? follow_path(&m, w) : follow_content(&m, w, c)))
 		return;
 	buf_adds(&after, MANIFEST_HEAD);
 	manifest_write(&after, &m);
@@ -152,24 +178,33 @@ static void update_watch_list(const struct written *w)
 	put(w, WATCH_LIST, wanted || listed.n > 1 ? text.data : NULL);
 }
 
-static bool read_result(struct written *w, const char *result)
+/* The entry borrows from `words`. Its type stays NULL if nothing is there. */
+static bool read_result(struct written *w, const struct strs *words)
 {
-	static char type[] = "file";
-	CLEANUP(strs_finish) struct strs words = {0};
+	bool is_file = step_is(w->step, KIND_FILE);
 	long long uid, gid;
 
-	w->entry = (struct manifest_entry){.path = w->step->object + 1, .type = type};
-	if (step_removes(w->step))
-		return str_eq(result, "absent");
-	strs_split(&words, result, ' ');
-	if (words.n != RESULT_WORDS || !str_int(words.v[RESULT_UID], 0, UINT32_MAX, &uid) ||
-		!str_int(words.v[RESULT_GID], 0, UINT32_MAX, &gid))
+	w->entry = (struct manifest_entry){.path = w->step->object + 1};
+	if (words->n == 1 && str_eq(words->v[0], "absent"))
+		return step_removes(w->step) || (!is_file && str_eq(w->step->verb, "remove"));
+	if (words->n < (is_file ? RESULT_WORDS : RESULT_ID) ||
+		!str_int(words->v[RESULT_UID], 0, UINT32_MAX, &uid) ||
+		!str_int(words->v[RESULT_GID], 0, UINT32_MAX, &gid))
 		return false;
-	w->entry.mode = (unsigned)strtoul(words.v[RESULT_MODE], NULL, 8) & 07777;
+	w->entry.type = words->v[RESULT_TYPE];
+	w->entry.mode = (unsigned)strtoul(words->v[RESULT_MODE], NULL, 8) & 07777;
 	w->entry.uid = uid;
 	w->entry.gid = gid;
-	w->readable = !str_eq(words.v[RESULT_ACCESS], "closed");
-	return manifest_set_copy(&w->entry, words.v[RESULT_ID]);
+	if (str_eq(w->entry.type, "symlink") && str_eq(w->step->verb, "link") &&
+		words->n > RESULT_ID) {
+		w->entry.link = words->v[RESULT_ID];
+		return str_eq(w->entry.link, strmap_get(&w->step->params, "to"));
+	}
+	if (!is_file)
+		return str_eq(w->entry.type, "dir") ||
+		       (str_eq(w->entry.type, "file") && str_eq(w->step->verb, "mode"));
+	w->readable = !str_eq(words->v[RESULT_ACCESS], "closed");
+	return str_eq(w->entry.type, "file") && manifest_set_copy(&w->entry, words->v[RESULT_ID]);
 }
 
 static bool can_be_watched(const struct written *w)
@@ -189,9 +224,11 @@ void follow_file(struct proposal *refs, const struct server_core *core, const st
 		.core = core,
 		.step = s,
 		.host = fleet_host(core->estate->fleet, s->host)};
+	CLEANUP(strs_finish) struct strs words = {0};
 	bool covered = false;
 
-	if (!w.host || !read_result(&w, result) || !manifest_fits_git(w.entry.path) ||
+	strs_split(&words, result, ' ');
+	if (!w.host || !read_result(&w, &words) || !manifest_fits_git(w.entry.path) ||
 		secret_scan("", s->object, strlen(s->object), NULL))
 		return;
 	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++)
@@ -199,6 +236,8 @@ void follow_file(struct proposal *refs, const struct server_core *core, const st
 			follow_check(&w, c);
 			covered = true;
 		}
+	if (step_is(s, KIND_PATH))
+		return;
 	if (!covered && files && files->watches && can_be_watched(&w))
 		follow_check(&w, files);
 	else if (!watch_covers(&w.host->watch, s->object))

@@ -8,7 +8,7 @@
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "change/apply/jobs.h"
+#include "change/apply/reboots.h"
 #include "change/run/run.h"
 #include "estate/estate.h"
 #include "port/transport.h"
@@ -155,7 +155,7 @@ void login_start(const struct login_spec *spec)
 	*l = (struct login_run){
 		.spec = *spec, .identity = IDENTITY_READ, .began_ms = clock_mono(spec->env.clock)};
 	l->rebooting = spec->may_reboot && proposal_reboots(spec->env.plan, spec->host->name);
-	l->must_reboot = l->rebooting;
+	l->must_reboot = l->rebooting && proposal_must_reboot(spec->env.plan, spec->host->name);
 	/* A script can reboot too. Then only the connection that is still open can tell us. */
 	if (spec->may_reboot && !l->rebooting)
 		ask(l, false, on_state);

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Prints systemd's state, whether systemd-logind will shut the host down within ten minutes, and the
-# age of process 1 in seconds. login.c reads it.
+# Prints systemd's state, whether systemd-logind will shut the host down within ten minutes or a
+# reboot step has asked for that, and the age of process 1 in seconds. login.c reads it.
 
 # started PID: its start time in 1/100 s, field 22 of proc_pid_stat(5). A container's /proc/uptime
 # may be that of its host.
@@ -15,4 +15,5 @@ f=/run/systemd/shutdown/scheduled
 at=$(sed -n 's/^USEC=\([0-9]*\)[0-9]\{6\}$/\1/p' $f 2>/dev/null)
 [ -n "$at" ] && [ $((at - $(date +%s))) -le 600 ] && ! grep -q ^MODE=dry- $f &&
 	echo shutdown=scheduled
+[ ! -e /run/opsdeck-reboot ] || echo shutdown=scheduled
 echo "system-age=$((($(started self) - $(started 1)) / 100))"

@@ -8,7 +8,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "change/apply/jobs.h"
+#include "change/apply/reboots.h"
 #include "change/approval/review.h"
 #include "change/run/run.h"
 #include "codec/doc.h"
@@ -134,7 +134,7 @@ static bool start_next_login(struct verify_run *v)
 		h = fleet_host(spec->env.fleet, v->hosts.v[v->next_host++]);
 	} while (!h || h->transport != TRANSPORT_SSH);
 	begin_step(v, &v->login, h->name,
-		xstrdup(may_reboot && proposal_reboots(spec->env.plan, h->name)
+		xstrdup(may_reboot && proposal_must_reboot(spec->env.plan, h->name)
 				? "wait for the reboot"
 				: "new login"));
 	login_start(&(struct login_spec){.core = spec->core,

@@ -157,7 +157,7 @@ static int take_steps(
 
 static int take_verify(struct proposal *p, const struct doc *list, struct err *e)
 {
-	if (doc_kind(list) != DOC_LIST || doc_len(list) > PROPOSAL_STEPS_MAX)
+	if (doc_kind(list) != DOC_LIST || doc_len(list) > PROPOSAL_VERIFY_MAX)
 		return err_set(e, ERR_INPUT, PLAN " has a broken list of verify steps");
 	for (size_t i = 0; i < doc_len(list); i++) {
 		const struct doc *d = doc_at(list, i);

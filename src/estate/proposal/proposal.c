@@ -169,7 +169,8 @@ static int read_reference(
 	return read_content(r, d, what, s);
 }
 
-/* A text, a number, or a list of texts, which is joined by commas. NULL for anything else. Heap. */
+/* A text, a number, true, false, or a list of texts, which is joined by commas. NULL for anything
+ * else. Heap. */
 static char *word_of(const struct doc *v)
 {
 	CLEANUP(strs_finish) struct strs items = {0};
@@ -178,6 +179,8 @@ static char *word_of(const struct doc *v)
 		return strlen(doc_str(v)) == doc_str_len(v) ? xstrdup(doc_str(v)) : NULL;
 	if (doc_kind(v) == DOC_INT)
 		return xasprintf("%lld", (long long)doc_int(v));
+	if (doc_kind(v) == DOC_BOOL)
+		return xstrdup(doc_bool(v) ? "true" : "false");
 	if (!doc_strs(&items, v) || !items.n || *items.v[0] == '/')
 		return NULL;
 	return strs_join(&items, ",");
@@ -269,11 +272,6 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 	return 0;
 }
 
-static int too_many(struct proposal_reader *r, const struct doc *d)
-{
-	return load_err(&r->l, d, "more than %d steps (one for each host)", PROPOSAL_STEPS_MAX);
-}
-
 static bool has_param(const struct step_kind *k, const char *name)
 {
 	for (size_t i = 0; i < k->param_count; i++)
@@ -328,7 +326,8 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 		struct step *s;
 
 		if (*count >= PROPOSAL_STEPS_MAX)
-			return too_many(r, d);
+			return load_err(&r->l, d, "more than %d steps (one for each host)",
+				PROPOSAL_STEPS_MAX);
 		s = ARR_ADD(*steps, *count, *cap);
 		if (kind ? read_host_step(r, d, what, kind, s) : read_reference(r, d, what, s))
 			return -1;
@@ -382,8 +381,9 @@ static int read_verify(
 	while (!i || i < hosts.n) {
 		struct verify *v;
 
-		if (p->verify_count >= PROPOSAL_STEPS_MAX)
-			return too_many(r, d);
+		if (p->verify_count >= PROPOSAL_VERIFY_MAX)
+			return load_err(&r->l, d, "more than %d verify entries (one for each host)",
+				PROPOSAL_VERIFY_MAX);
 		v = ARR_ADD(p->verify, p->verify_count, p->verify_cap);
 		if (read_verify_fields(r, d, what, v))
 			return -1;

@@ -40,9 +40,10 @@ struct doc;
 struct finding;
 struct load;
 
-#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000)  /* of a verify entry that names none */
-#define PROPOSAL_TITLE_MAX 200			  /* bytes */
-#define PROPOSAL_STEPS_MAX 64			  /* steps, verify and rollback each */
+#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* of a verify entry that names none */
+#define PROPOSAL_TITLE_MAX 200			 /* bytes */
+#define PROPOSAL_STEPS_MAX 64			 /* steps and rollback each */
+#define PROPOSAL_VERIFY_MAX 256
 #define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
 
 /* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. ERR_LIMIT if

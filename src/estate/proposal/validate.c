@@ -70,6 +70,16 @@ static int check_boundary_file(
 	return err_set(e, ERR_INPUT, "it is a copy of %s: change that reference instead", path);
 }
 
+static bool is_from_enrolment(const struct step *s)
+{
+	CLEANUP_FREE char *below = xasprintf("%s/", s->object);
+
+	if (step_is(s, KIND_FILE) && str_eq(s->object, RUNNER_BOUNDARY))
+		return false;
+	return str_eq(s->object, SUDOERS_FILE) || str_starts(below, RUNNER_DIR "/") ||
+	       str_starts(below, "/var/lib/opsdeck-host/");
+}
+
 static int check_file(
 	const struct proposal *p, const struct step *s, const struct host *h, struct err *e)
 {
@@ -83,9 +93,6 @@ static int check_file(
 			e, ERR_INPUT, "set needs a content, and is only for files of variables");
 	if (str_eq(s->object, RUNNER_BOUNDARY))
 		return check_boundary_file(p, s, h, e);
-	if (str_eq(s->object, SUDOERS_FILE) || str_starts(s->object, RUNNER_DIR "/") ||
-		str_starts(s->object, "/var/lib/opsdeck-host/"))
-		return err_set(e, ERR_INPUT, "only `opsdeck host enrol` changes it");
 	return check_sudoers(s, e);
 }
 
@@ -118,6 +125,9 @@ static int check_step(const struct proposal *p, const struct step *s, const stru
 		return -1;
 	if (!catalogue_kind(c, s->kind))
 		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->kind);
+	if (step_changes_path(s) && is_from_enrolment(s))
+		return err_set(e, ERR_INPUT, "%s: %.300s: only `opsdeck host enrol` changes it",
+			what, s->object);
 	if (step_is(s, KIND_FILE) && check_file(p, s, h, e))
 		return err_prefix(e, "%s: %.300s", what, s->object);
 	return 0;
@@ -196,6 +206,9 @@ int proposal_check(
 				"%s: leave it out: files and secrets are restored without being "
 				"named",
 				what);
+		if (step_is(s, KIND_REBOOT))
+			return err_set(e, ERR_INPUT,
+				"%s: leave it out: a rollback does not wait for a reboot", what);
 		if (check_step(p, s, f, c, what, e))
 			return -1;
 	}

@@ -123,7 +123,9 @@ static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 		return NULL;
 	if (matches_any(w->v[WORD_VERB], &k->as_root))
 		return "its kind says so";
-	return str_eq(k->name, KIND_FILE) ? as_root_pattern(w->v[WORD_OBJECT]) : NULL;
+	return str_eq(k->name, KIND_FILE) || str_eq(k->name, KIND_PATH)
+		       ? as_root_pattern(w->v[WORD_OBJECT])
+		       : NULL;
 }
 
 void boundary_warnings(

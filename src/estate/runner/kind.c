@@ -125,8 +125,8 @@ static void write_types(struct buf *out, const struct step_kind *k)
 	shell_assign(out, "types", buf_str(&types));
 }
 
-static int write_function(
-	struct buf *out, const struct load *l, const struct doc *top, const char *key)
+static int write_function(struct buf *out, const struct load *l, const struct doc *top,
+	const char *key, const char *before)
 {
 	CLEANUP_FREE char *code = NULL;
 
@@ -135,19 +135,26 @@ static int write_function(
 			    .want = "commands for sh"},
 		    &code))
 		return -1;
-	buf_addf(out, "do_%s() {\n:\n%s%s}\n", key, code ? code : "",
+	buf_addf(out, "do_%s() {\n:\n%s%s%s}\n", key, before, code ? code : "",
 		code && !str_ends(code, "\n") ? "\n" : "");
 	return 0;
 }
 
 /* Reading the script runs none of the kind's code: each part is a function. */
-static int write_script(const struct load *l, const struct doc *top, struct step_kind *k)
+static int write_script(
+	const struct load *l, const struct doc *top, struct step_kind *k, const struct catalogue *c)
 {
 	static const char *const phases[] = {"shared", PHASES, NULL};
+	const char *library = doc_get(top, "include")
+				      ? strmap_get(&c->libraries, doc_get_str(top, "include", ""))
+				      : "";
 	CLEANUP(buf_finish) struct buf out = {0};
 	bool interruptible = true;
 	int64_t patience_ms = 0;
 
+	if (!library)
+		return load_err(
+			l, doc_get(top, "include"), "include must be a library of opsdeck-step(5)");
 	if (load_bool(l, top, "the kind", "interruptible", &interruptible) ||
 		load_duration(l, top, "the kind", "patience", 0, 1800, &patience_ms))
 		return -1;
@@ -160,7 +167,7 @@ static int write_script(const struct load *l, const struct doc *top, struct step
 			buf_addf(&out, " %s", phases[i]);
 	buf_adds(&out, "'\n");
 	for (size_t i = 0; phases[i]; i++)
-		if (write_function(&out, l, top, phases[i]))
+		if (write_function(&out, l, top, phases[i], i ? "" : library))
 			return -1;
 	k->has_undo = doc_get(top, "undo") || doc_get(top, "settle");
 	if (k->has_undo && !doc_get(top, "timer"))
@@ -171,11 +178,12 @@ static int write_script(const struct load *l, const struct doc *top, struct step
 
 /* ---- the file ---- */
 
-static int read_kind(const struct load *l, const struct doc *top, struct step_kind *k)
+static int read_kind(
+	const struct load *l, const struct doc *top, struct step_kind *k, const struct catalogue *c)
 {
 	static const char *const keys[] = {"about", "object", "verbs", "default", "params",
-		"destructive", "as_root", "timer", "timeout", "interruptible", "patience", "shared",
-		PHASES, NULL};
+		"destructive", "as_root", "timer", "timeout", "interruptible", "patience", "verify",
+		"include", "shared", PHASES, NULL};
 	static const struct load_text about = {"about", true, 1000, .want = "what the step does"};
 
 	k->timeout_ms = 30000;
@@ -189,9 +197,10 @@ static int read_kind(const struct load *l, const struct doc *top, struct step_ki
 			"a site}");
 	if (read_type(l, doc_get(top, "object"), "object", true, &k->object) ||
 		read_verbs(l, top, k) || read_params(l, doc_get(top, "params"), k) ||
+		load_names(l, top, "the kind", "verify", false, &k->verify) ||
 		load_duration(l, top, "the kind", "timeout", 1, 3600, &k->timeout_ms))
 		return -1;
-	return write_script(l, top, k);
+	return write_script(l, top, k, c);
 }
 
 int kind_add(struct catalogue *c, const char *path, const char *text, size_t n, struct err *e)
@@ -208,30 +217,41 @@ int kind_add(struct catalogue *c, const char *path, const char *text, size_t n, 
 	if (n > KIND_MAX)
 		return err_set(e, ERR_INPUT, "%s: it is larger than %zu KiB", path, KIND_MAX >> 10);
 	if (yaml_read(&top, text, n, path, e) ||
-		read_kind(&(struct load){.name = path, .e = e}, top, &k))
+		read_kind(&(struct load){.name = path, .e = e}, top, &k, c))
 		return -1;
 	*ARR_ADD(c->kinds, c->kind_count, c->kind_cap) = k;
 	k = (struct step_kind){0};
 	return 0;
 }
 
+static int add_shipped(struct catalogue *c, const char *dir, const char *file, struct err *e)
+{
+	CLEANUP_FREE char *path = path_join(dir, file), *name = xstrndup(file, strcspn(file, "."));
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (file_read(&text, path, KIND_MAX, e))
+		return -1;
+	if (str_ends(file, ".sh")) {
+		strmap_set(&c->libraries, name, buf_str(&text));
+		return 0;
+	}
+	if (kind_add(c, path, buf_str(&text), text.len, e))
+		return -1;
+	c->kinds[c->kind_count - 1].shipped = true;
+	return 0;
+}
+
 int kind_add_shipped(struct catalogue *c, const char *datadir, struct err *e)
 {
+	static const char *const endings[] = {".sh", ".yml"};
 	CLEANUP_FREE char *dir = path_join(datadir, "steps");
 	CLEANUP(strs_finish) struct strs names = {0};
 
 	if (file_is_dir(dir) && dir_list(&names, dir, e))
 		return -1;
-	for (size_t i = 0; i < names.n; i++) {
-		CLEANUP_FREE char *path = path_join(dir, names.v[i]);
-		CLEANUP(buf_finish) struct buf text = {0};
-
-		if (!str_ends(path, ".yml"))
-			continue;
-		if (file_read(&text, path, KIND_MAX, e) ||
-			kind_add(c, path, buf_str(&text), text.len, e))
-			return -1;
-		c->kinds[c->kind_count - 1].shipped = true;
-	}
+	for (size_t k = 0; k < sizeof endings / sizeof *endings; k++)
+		for (size_t i = 0; i < names.n; i++)
+			if (str_ends(names.v[i], endings[k]) && add_shipped(c, dir, names.v[i], e))
+				return -1;
 	return 0;
 }

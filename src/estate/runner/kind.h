@@ -12,7 +12,8 @@
  * column of the first mistake, or if the catalogue has that name already. */
 int kind_add(struct catalogue *c, const char *path, const char *text, size_t n,
 	struct err *e) WARN_UNUSED;
-/* Add the kinds in the folder steps/ of `datadir`. Stops at the first that cannot be read. */
+/* Add the libraries and kinds in the folder steps/ of `datadir`. Stops at the first that cannot be
+ * read. */
 int kind_add_shipped(struct catalogue *c, const char *datadir, struct err *e) WARN_UNUSED;
 
 #endif

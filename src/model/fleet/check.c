@@ -80,6 +80,7 @@ void catalogue_free(struct catalogue *c)
 	free(c->checks);
 	for (size_t i = 0; i < c->kind_count; i++)
 		step_kind_finish(&c->kinds[i]);
+	strmap_finish(&c->libraries);
 	free(c->kinds);
 	free(c);
 }

@@ -28,6 +28,7 @@ void step_kind_finish(struct step_kind *k)
 	strs_finish(&k->destructive);
 	strs_finish(&k->as_root);
 	strs_finish(&k->timer);
+	strs_finish(&k->verify);
 	free(k->script);
 	*k = (struct step_kind){0};
 }

@@ -29,6 +29,7 @@ struct step_kind {
 	struct strs destructive; /* verbs */
 	struct strs as_root;	 /* verbs that are as good as root, whatever the object */
 	struct strs timer;  /* verbs that the host rolls back by itself unless they are confirmed */
+	struct strs verify; /* checks that must be ok afterwards, if they were before */
 	int64_t timeout_ms; /* of a step that names none */
 	bool has_undo;
 	char *script; /* for the runner */

@@ -73,7 +73,7 @@ struct outcome {
 	struct verify_result *checks;
 	size_t check_count, check_cap;
 	struct strmap events;  /* for each job, how many of its events are in `steps` */
-	struct strmap results; /* "HOST:OBJECT" to what its step has printed after "result" */
+	struct strmap results; /* "KIND HOST:OBJECT" to what its step has printed after "result" */
 	/* "HOST/CHECK" to the lines of a diff: before the change, and those that follow it. */
 	struct strmap drifted, followed;
 	int64_t checks_planned; /* in all waves */

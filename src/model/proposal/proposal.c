@@ -75,6 +75,11 @@ bool step_removes(const struct step *s)
 	return (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE)) && str_eq(s->verb, "remove");
 }
 
+bool step_changes_path(const struct step *s)
+{
+	return step_is(s, KIND_FILE) || step_is(s, KIND_PATH);
+}
+
 bool step_fetches(const struct step *s)
 {
 	return step_is(s, KIND_SECRET) && str_eq(s->verb, "fetch");

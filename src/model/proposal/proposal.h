@@ -17,6 +17,8 @@
 /* A step is KIND VERB OBJECT with params. Kinds are data (model/fleet/step_kind.h). C knows only
  * these four, because they carry more than words. A reference changes the ops repo, not a host. */
 #define KIND_FILE "file"
+#define KIND_PATH "path"
+#define KIND_REBOOT "reboot"
 #define KIND_COMMAND "command"
 #define KIND_SECRET "secret"
 #define KIND_REFERENCE "reference"
@@ -41,6 +43,8 @@ struct step {
 bool step_is(const struct step *s, const char *kind);
 /* True for a file or reference that is removed. */
 bool step_removes(const struct step *s);
+/* True for the kinds file and path, whose object is the entry of a folder on the host. */
+bool step_changes_path(const struct step *s);
 /* True if the approver's client supplies the step's data, the value of a secret. */
 bool step_fetches(const struct step *s);
 /* True for a file step whose content is all of the new file, with at most tokens in it. */

@@ -14,7 +14,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "change/policy/policy.h"
-#include "change/apply/jobs.h"
+#include "change/apply/reboots.h"
 #include "codec/redact/redact.h"
 #include "estate/fleet/fleet.h"
 #include "estate/policy.h"
@@ -68,8 +68,9 @@ static void judge(struct world *w)
 /* A boundary for web1. */
 static void give_lines(struct world *w)
 {
-	w->fleet->hosts[0].boundary = xstrdup("may file write /etc/* owner=root group=root mode=*\n"
-					      "may unit * nginx.service\nmay package * nginx\n");
+	w->fleet->hosts[0].boundary =
+		xstrdup("may file write /etc/* owner=root group=root mode=*\n"
+			"may path folder /etc/*\nmay unit * nginx.service\nmay package * nginx\n");
 }
 
 #define FILE_STEP(path, mode)                                                                      \
@@ -115,6 +116,16 @@ static void actions(void **state)
 			HEAD "  - {command: [/usr/bin/flock, /x, /bin/rm, /y], host: web1}\n", true,
 			ACTION_FORBID},
 		{"a rule decides", APPROVE_ALL, HEAD FILE_STEP("/etc/motd", "0644"), true,
+			ACTION_APPROVE},
+		{"a rule about paths is about folders too",
+			"rules: [{name: a, paths: [/etc/app], action: forbid}]\n",
+			HEAD "  - {path: /etc/app, do: folder, host: web1}\n", true, ACTION_FORBID},
+		{"a folder whose files root obeys", APPROVE_ALL,
+			HEAD
+			"  - {path: /etc/systemd/system/a.service.d, do: folder, host: web1}\n",
+			true, ACTION_TYPED},
+		{"another folder", APPROVE_ALL,
+			HEAD "  - {path: /etc/app, do: folder, host: web1}\n", true,
 			ACTION_APPROVE},
 		{"the first rule that matches decides",
 			"rules:\n  - {name: motd, paths: [/etc/motd], action: forbid}\n"

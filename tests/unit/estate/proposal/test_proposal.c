@@ -117,7 +117,9 @@ static void names_every_mistake(void **state)
 		{HEAD "runbook: ../x\n", "p:3:10: runbook in the proposal must be"},
 		{HEAD "expires: 1s\n", "p:3:10: expires in the proposal must be a time from 60s"},
 		{STEP("host: a"), "p:4:5: step 1 must have exactly one of these kinds: command, "
-				  "file, package, secret, unit, reference"},
+				  "compose, container, file, group, guest, image, package, path, "
+				  "reboot, secret, unit, "
+				  "user, reference"},
 		{STEP("file: /x, command: [/y], host: a"),
 			"p:4:5: step 1 must have exactly one of these"},
 		{FILE_STEP("contents: x"),

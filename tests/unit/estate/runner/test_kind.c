@@ -26,6 +26,7 @@ static void names_every_mistake(void **state)
 		{"steps/a.yaml", START "apply: x\n", "steps/a.yaml: rename it"},
 		{"steps/restore.yml", START "apply: x\n", "steps/restore.yml: rename it"},
 		{"steps/a.yml", START, "steps/a.yml:1:1: the kind has no apply"},
+		{"steps/a.yml", START "apply: x\ninclude: nothing\n", "include must be a library"},
 		{"steps/a.yml", START "aply: x\n", "did you mean \"apply\""},
 		{"steps/a.yml", "about: a\nverbs: [on]\napply: x\n", "the kind has no object"},
 		{"steps/a.yml", START "apply: x\ndestructive: [drop]\n",

@@ -1,0 +1,14 @@
+/* Which hosts a plan reboots. */
+#ifndef OPSDECK_CHANGE_APPLY_REBOOTS_H
+#define OPSDECK_CHANGE_APPLY_REBOOTS_H
+
+#include <stdbool.h>
+
+#include "model/proposal/proposal.h"
+
+/* True if this host has a reboot step, or a command that is known to reboot it. */
+bool proposal_reboots(const struct proposal *p, const char *host);
+/* The same, but false if it reboots only when that is needed. */
+bool proposal_must_reboot(const struct proposal *p, const char *host);
+
+#endif

@@ -1,0 +1,218 @@
+about: >-
+  Bring a project of Docker Compose up or down, with the name and files that it was started with. up
+  replaces the containers whose settings or image have changed, starts those that are stopped, and
+  removes those that its files no longer have. All must become healthy and stay up. It builds nothing,
+  and pulls only images that an earlier step has added to the compose file, by the digest in the
+  review. For a newer image of the same name, put an image step before it. A rollback goes back to the
+  images that ran. Volumes are never removed, and their data is not rolled back.
+object: {name: FOLDER, pattern: '/.+', help: the absolute path of the folder with the compose file}
+verbs: [up, down]
+destructive: [down]
+as_root: [up, down]
+params:
+  services:
+    pattern: '[A-Za-z0-9][A-Za-z0-9_.-]*(,[A-Za-z0-9][A-Za-z0-9_.-]*)*'
+    help: a service, or a list of them; all by default
+  stays: {pattern: '[1-9][0-9]{0,2}s', help: 'for how long they must stay up, like 30s; 10s by default'}
+  images:
+    pattern: '[a-z0-9][A-Za-z0-9._:/@-]*(,[a-z0-9][A-Za-z0-9._:/@-]*)*'
+    help: images to pull if the host lacks them; the server adds those that are new in the compose file
+  project: {pattern: '[a-z0-9][a-z0-9_-]*', help: 'the name of a new project, if not that of its folder'}
+  files: {pattern: '.+', help: 'the compose files, with commas between them, if not the usual ones'}
+  env: {pattern: '.+', help: 'the env files in the same way, if not .env'}
+timeout: 15m
+
+include: containers
+shared: |
+  p_engine=docker
+  choose_engine
+  services=$(echo "$p_services" | tr , ' ')
+  options_file=$dir/options
+
+  label() { echo "{{index .Config.Labels \"com.docker.compose.$1\"}}"; }
+  # each FORMAT: describe the project's containers, but not those of `compose run`.
+  each() {
+    docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False |
+      xargs -r docker container inspect -f "$1" | sort -u
+  }
+  # Print "SERVICE CONTAINER STATUS IMAGE ID" for each.
+  containers() { each "$(label service) {{slice .Name 1}} {{.State.Status}} {{.Config.Image}} {{.Image}}"; }
+  # pick 'SERVICE...': of such lines, those of these services, or all.
+  pick() { awk -v names="$1" 'names == "" || index(" " names " ", " " $1 " ")'; }
+  # labelled KEY: the paths that the project was started with, one on each line. A container that
+  # was not replaced since may have a shorter list.
+  labelled() { each "$(label "project.$1")" | awk '{ print length, $0 }' | sort -n | sed -n '$s/^[0-9]* //p' | tr , '\n'; }
+  in_folder() { find "$object" -maxdepth 1 ! -type d "$@" 2>/dev/null || true; }
+  # Print "NAME INODE SIZE TIME" for the project's files. They are not read, and only those of a
+  # project that root has started are followed: a link must not tell about its target.
+  describe_files() {
+    in_folder \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c '%n %i %s %z' {} +
+    { labelled config_files && labelled environment_file; } | grep . | xargs -r -d '\n' stat -Lc '%n %i %s %z' 2>/dev/null || true
+  }
+  # Print the options for Compose, one on each line. The job may have added or removed an override.
+  options() {
+    echo "${p_project:-$(each "$(label project)")}" | sed -n 's/^./--project-name=&/p'
+    echo "${p_env:-$(labelled environment_file)}" | tr , '\n' | sed -n 's/^./--env-file=&/p'
+    used=$(echo "${p_files:-$(labelled config_files)}" | tr , '\n')
+    [ -z "$used" ] || [ -n "$p_files" ] || used=$({
+      echo "$used" | while read -r file; do [ ! -e "$file" ] || echo "$file"; done
+      in_folder -name '*compose.override.y*ml' -newer "$dir/words"
+    } | awk '!seen[$0]++')
+    echo "$used" | sed -n 's/^./--file=&/p'
+  }
+  # Compose may quote a secret, so only the complaints of the daemon leave the host.
+  compose() {
+    (cd "$object" && IFS=$(printf '\n\t') && docker compose $(cat "$options_file") "$@") 2>"$dir/compose" && return
+    said=$(sed -n 's/^Error response from daemon: //p' "$dir/compose" | tail -n 1)
+    mv "$dir/compose" "$dir/$phase.failure"
+    refuse "${said:-\`docker compose $1\` has failed}; for more, run there: sudo cat $dir/$phase.failure"
+  }
+  up() { compose up -d --pull never --no-build --remove-orphans "$@" >/dev/null; }
+  # await 'SERVICE...'. A container may end without an error, unless it ran before.
+  await() {
+    jobs=$(containers | awk 'FILENAME != "-" { if ($3 == "running") ran[$1]; next }
+      !($1 in ran) { print $2 }' "$dir/before" - | xargs)
+    stay_up $(containers | pick "$1" | cut -d ' ' -f 2)
+    containers | pick "$1" | grep -q '^\S* \S* running' || refuse "no container is running"
+  }
+  # Print the services that the files have, of those on standard input.
+  known() { compose --profile '*' config --services >"$dir/known" && sort -u | grep -Fxf "$dir/known" | xargs; }
+  # had 0|1: the services that were stopped or running before, and that the step may have changed.
+  had() {
+    pick "$services" <"$dir/before" | awk -v up="$1" '($3 == "running" || $3 == "restarting") == up { print $1 }' | known
+  }
+  # Print "CONTAINER VOLUME" for the volumes that have only a random name.
+  unnamed_volumes() { each '{{range .Mounts}}{{slice $.Name 1}} {{.Name}}{{println}}{{end}}' | grep -E ' [0-9a-f]{64}$' || true; }
+  settings() { each "{{slice .Name 1}} $(label config-hash)"; }
+
+state: |
+  docker compose version >/dev/null 2>&1 || refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
+  ! is_barred "$object" || refuse "the boundary has it as never"
+  [ "$(each "$(label project)" | wc -l)" -le 1 ] || refuse "several projects were started in this folder: give each its own"
+  among "${p_project:-*}" $(each "$(label project)") ||
+    refuse "it runs as the project $(each "$(label project)"): bring that down first"
+  [ "$verb" = up ] || [ -n "$(containers)" ] || refuse "no container was started from this folder"
+  containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
+  echo "files $(describe_files | sort | keyed_sum)"
+  for image in $(echo "$p_images" | tr , ' '); do
+    [ -n "$(image_id "$image")" ] || bind_image "$image"
+  done
+
+show: |
+  [ "$verb" = up ] || [ -z "$p_services$p_stays$p_images$p_project$p_files$p_env" ] ||
+    refuse "down takes no params: to drop a service, take it out of the file, and use up"
+  old pull | sed 's/^/add /'
+  if [ -z "$(old container)" ]; then
+    [ -n "$earlier$p_files" ] || ! as_nobody test -r "$object/" || [ -n "$(in_folder -name '*compose.y*ml')" ] ||
+      refuse "the folder has no compose file of a usual name: name it with files"
+    echo "note a new project"
+    echo "rollback it is taken down; its volumes stay"
+    echo "revert down $object"
+    return
+  fi
+  files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
+  echo "note started with $files" | sed "s|$object/||g"
+  containers | pick "$services" | while read -r service container status image id; do
+    case $verb:$status in
+    down:*) echo "remove $container: $status, $image" ;;
+    up:running) echo "note $container runs $image" ;;
+    *) echo "note $container is $status, and is started" ;;
+    esac
+    [ "$verb" = down ] || [ "sha256:$(image_id "$image")" = "$id" ] ||
+      echo "warn $container gets the other image that $image names by now"
+  done
+  containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
+    sed 's/.*/warn & has several containers, and gets as many as its files say/'
+  [ -z "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newermt "$(each '{{.Created}}' | tail -n 1)")" ] ||
+    echo "warn its files were edited after its containers were made: such edits take effect too, and no rollback undoes them"
+  [ "$verb" = down ] || describe_containers $(containers | pick "$services" | awk '$3 == "running" { print $2 }') |
+    awk '$4 == "unhealthy" { print "warn " $1 " is unhealthy: the step fails unless it recovers, or `services` leaves it out" }'
+  unnamed_volumes | cut -d ' ' -f 1 | uniq | while read -r container; do
+    echo "warn $container has a volume without a name: if it is removed for good, nothing attaches that data again"
+  done
+  echo "rollback the containers that run now come back with their images; DATA IS NOT ROLLED BACK"
+  case $verb:$files$env in
+  up:*) echo "revert up $object${p_services:+ services=$p_services}${p_stays:+ stays=$p_stays}" ;;
+  *[!!-~]*) ;;
+  *) echo "revert up $object project=$(each "$(label project)") files=$files${env:+ env=$env}" ;;
+  esac
+
+save: |
+  containers >"$dir/before"
+  settings >"$dir/settings"
+  unnamed_volumes >"$dir/volumes"
+  options >"$dir/options"
+  { each "--project-name=$(label project)" && labelled environment_file | sed -n 's/^./--env-file=&/p'; } >"$dir/old-options"
+  labelled config_files | sed 's/^/--file=/' >>"$dir/old-options"
+  describe_containers $(pick "$services" <"$dir/before" | cut -d ' ' -f 2) |
+    awk '$2 == "running" && $4 != "unhealthy" { print $1 }' >"$dir/well"
+
+# Compose leaves out the services of a profile unless they are named, even if they run.
+apply: |
+  compose config >"$dir/config"
+  if [ -s "$dir/before" ]; then
+    missing=$(sed -n 's/.*The [\"]*\([A-Za-z0-9_]*\)[\"]* variable is not set.*/\1/p' "$dir/compose" | sort -u | xargs)
+    [ "$verb" = down ] || [ -z "$missing" ] ||
+      refuse "the containers may have got $missing from a shell, and would lose that: set it in .env, if only to nothing"
+  else
+    name=$(sed -n 's/^name: //p' "$dir/config")
+    [ -z "$(docker ps -aq -f "label=com.docker.compose.project=$name")" ] ||
+      refuse "a project of its name was started from another folder: use that path, or give this one a name with project"
+  fi
+  rm "$dir/config"
+  if [ "$verb" = down ]; then
+    : >"$dir/touched"
+    compose down --remove-orphans >/dev/null
+    return
+  fi
+  wanted=${services:-$({ compose config --services && had 1; } | xargs -n 1 | sort -u)}
+  pull_images
+  images=$(compose config --images $wanted)
+  for image in $images; do
+    [ -n "$(image_id "$image")" ] || refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
+  done
+  : >"$dir/touched"
+  up ${services:+--no-deps} $wanted
+  await "$(echo $wanted)"
+  containers | pick "$(echo $wanted)" | awk '{ print $2 ": " $3 ", " $4 }'
+
+undo: |
+  [ -e "$dir/touched" ] || return 0
+  if [ ! -s "$dir/before" ]; then
+    compose down >/dev/null
+    echo "it is down again"
+    return
+  fi
+  containers | awk 'FILENAME != "-" { had[$1]; next } !($1 in had) { print $2 }' "$dir/before" - | while read -r container; do
+    docker stop "$container" >/dev/null
+    docker rm "$container" | sed 's/$/ is removed/'
+  done
+
+# Compose goes by the names of images, which may have moved long ago. So lend each name to the image
+# that ran.
+settle: |
+  [ -s "$dir/before" ] && [ -e "$dir/touched" ] || return 0
+  options_file=$dir/old-options
+  trap 'while read -r id image; do docker tag "$id" "$image"; done <"$dir/lent"' EXIT
+  : >>"$dir/lent"
+  pick "$services" <"$dir/before" | while read -r _ _ _ image id; do
+    present=$(image_id "$image")
+    [ "sha256:$present" != "$id" ] || continue
+    [ -z "$present" ] || grep -qF " $image" "$dir/lent" || echo "$present $image" >>"$dir/lent"
+    docker tag "$id" "$image"
+  done
+  services=${services:+$services $(containers | cat "$dir/before" - | sort | uniq -u | cut -d ' ' -f 1 | xargs)}
+  stopped=$(had 0) running=$(had 1)
+  scale=$(pick "$running" <"$dir/before" | cut -d ' ' -f 1 | uniq -cd | awk '{ print "--scale=" $2 "=" $1 }')
+  if [ -n "$stopped" ]; then
+    compose up --no-start --pull never --no-build --no-deps $stopped >/dev/null
+    compose stop $stopped >/dev/null
+  fi
+  [ -z "$running" ] || up --no-deps $scale $running
+  lost=$(containers | awk 'FILENAME == "-" { has[$2] = $5; next } $3 == "running" && has[$2] != $5 { print $2 }' - "$dir/before")
+  [ -z "$lost" ] || refuse "not back with the old image:" $lost
+  lost=$(unnamed_volumes | comm -13 - "$dir/volumes" | sed 's/ / had the volume /' | paste -sd ,)
+  [ -z "$lost" ] || refuse "back WITHOUT ITS DATA: $lost"
+  [ ! -s "$dir/well" ] || stay_up $(cat "$dir/well")
+  echo "the old images are back"
+  settings | comm -13 - "$dir/settings" | sed 's/ .*/ has the settings of its files, which are not those that it had/'

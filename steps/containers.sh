@@ -1,0 +1,138 @@
+#!/bin/sh
+# For kinds that use Docker or Podman.
+# shellcheck disable=SC2154,SC2046,SC2086
+
+# The package podman-docker installs Podman under Docker's name.
+has_docker() {
+	case $(docker --version 2>/dev/null) in
+	Docker*) ;;
+	*) return 1 ;;
+	esac
+}
+
+# Set $engine to the param of that name, or else to what the host has.
+choose_engine() {
+	need_root
+	engine=${p_engine-}
+	[ -n "$engine" ] || if has_docker; then engine=docker; else engine=podman; fi
+	command -v $engine >/dev/null || refuse "this host has no ${p_engine:-Docker or Podman}"
+	$engine ps -q >/dev/null 2>&1 || refuse "$engine does not answer: is its service running?"
+}
+
+# ---- images
+
+# image_id IMAGE: print nothing if the host does not have it.
+image_id() {
+	$engine image inspect -f '{{.Id}}' "$1" 2>/dev/null | sed -n 's/^\(sha256:\)\{0,1\}\(..*\)/\2/p'
+}
+
+registry_of() {
+	case ${1%%/*} in
+	"$1") echo docker.io ;;
+	*[.:A-Z]* | localhost) echo "${1%%/*}" ;;
+	*) echo docker.io ;;
+	esac
+}
+
+# Whoever proposes chooses the name, and must not make root contact just any address.
+may_ask() {
+	registry=$(registry_of "$1")
+	among 'docker.io ghcr.io quay.io lscr.io' "$registry" || has_line image pull "$1" '' ||
+		$engine images --format '{{.Repository}}' | sed -n 's|/.*||p' | grep -qxF "$registry"
+}
+
+# Docker's daemon knows its mirrors and proxies, and reads only the index, whereas `docker manifest`
+# counts as a pull for each platform. It drops a request if its input is closed.
+ask_docker() (
+	pipe=$(mktemp -d)
+	trap 'rm -r "$pipe"' EXIT
+	mkfifo "$pipe/request"
+	exec 3<>"$pipe/request"
+	printf 'GET /distribution/%s/json HTTP/1.0\r\n\r\n' "$1" >&3
+	timeout 40 docker system dial-stdio <&3 | sed -n 's/^{"Descriptor":{[^}]*"digest":"\(sha256:[0-9a-f]\{64\}\)".*/\1/p'
+)
+
+ask_skopeo() (
+	manifest=$(mktemp)
+	trap 'rm "$manifest"' EXIT
+	! timeout 40 skopeo inspect --raw "docker://$1" >"$manifest" || echo "sha256:$(sum <"$manifest")"
+)
+
+# bind_image IMAGE: for `state`, print "pull IMAGE DIGEST" with what the registry has.
+bind_image() {
+	case $1 in
+	*@*) digest=${1#*@} ;;
+	*)
+		may_ask "$1" || refuse "no image here is from $registry, so it is not asked before an approval:" \
+			"name $1@sha256:DIGEST, or add \`may image pull $registry/*\` to the boundary"
+		digest=$({ [ $engine != docker ] || ask_docker "$1"; } 2>/dev/null)
+		[ -n "$digest" ] || digest=$(ask_skopeo "$1" 2>/dev/null)
+		[ -n "$digest" ] || command -v skopeo >/dev/null || [ $engine = docker ] ||
+			refuse "with Podman, it takes skopeo to ask the registry: install that package, or name $1@sha256:DIGEST"
+		[ -n "$digest" ] ||
+			refuse "$registry does not offer $1: check the name; if it needs a login, the host also needs skopeo"
+		;;
+	esac
+	echo "pull $1 $digest"
+}
+
+# Pull what bind_image has printed, by its digest.
+pull_images() {
+	old pull | while read -r image digest; do
+		repository=${image%@*}
+		case ${repository##*/} in *:*) repository=${repository%:*} ;; esac
+		said=$($engine pull -q "$repository@$digest" 2>&1) || refuse "cannot pull $image: $(echo "$said" | tail -n 1)"
+		case $image in *@*) ;; *) $engine tag "$repository@$digest" "$image" ;; esac
+		echo "$image is $digest"
+	done
+}
+
+# ---- containers
+
+# describe_containers CONTAINER...: print "NAME STATUS EXIT_CODE HEALTH RESTARTS START" for each.
+describe_containers() {
+	[ $# = 0 ] || $engine container inspect -f '{{.Name}} {{.State.Status}} {{.State.ExitCode}}'\
+' {{if .State.Health}}{{or .State.Health.Status "-"}}{{else}}-{{end}} {{.RestartCount}} {{.State.StartedAt}}' "$@" |
+		sed 's|^/||'
+}
+
+# Read such lines, and print what is wrong: "fail NAME WHY" or "wait NAME WHY". $1 has the lines of
+# an earlier look. The containers named in $jobs may have ended.
+judge_containers() {
+	first=$1 awk -v jobs=" ${jobs-} " '
+		BEGIN { for (n = split(ENVIRON["first"], lines, "\n"); n; n--) { split(lines[n], w); restarts[w[1]] = w[5] } }
+		$5 - restarts[$1] >= 3 { print "fail", $1, "keeps restarting"; next }
+		$2 == "restarting" { print "wait", $1, "to stay up"; next }
+		$2 == "exited" && $3 == 0 && index(jobs, " " $1 " ") { next }
+		$2 == "exited" || $2 == "stopped" { print "fail", $1, "has exited with status " $3; next }
+		$2 != "running" { print "fail", $1, "is " $2; next }
+		$4 == "unhealthy" { print "fail", $1, "is unhealthy" }
+		$4 == "starting" { print "wait", $1, "to become healthy" }'
+}
+
+# stay_up CONTAINER...: return when all have been running and healthy for a while, without a restart.
+# A rollback may remove a failed container, so its log is saved. That may have secrets, and stays here.
+stay_up() {
+	stays=${p_stays:-10s} first=$(describe_containers "$@") last='' told=''
+	while :; do
+		seen=$(describe_containers "$@")
+		read_clock
+		read -r verdict container why <<-END
+			$(echo "$seen" | grep . | judge_containers "$first" | sort)
+		END
+		if [ "$verdict" = fail ]; then
+			$engine logs --tail 200 "$container" >"$dir/log" 2>&1 || true
+			refuse "$container $why; for its log, run there: sudo cat $dir/log"
+		elif [ "$verdict" = wait ]; then
+			[ "$told" = "$container" ] || echo "waiting for $container $why"
+			told=$container last=
+			# Podman runs health checks by a timer, if at all.
+			[ $engine != podman ] || podman healthcheck run "$container" >/dev/null 2>&1 || true
+		elif [ "$seen" != "$last" ]; then
+			last=$seen since=$now
+		elif [ $((now - since)) -ge $((${stays%s} * 100)) ]; then
+			return 0
+		fi
+		sleep 1
+	done
+}

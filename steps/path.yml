@@ -1,0 +1,208 @@
+about: >-
+  folder makes a folder, and link a symbolic link, or gives one another target. mode changes the
+  owner, group or mode of a file or folder, but not of what is in it. remove takes away a link or an
+  empty folder. The folder above must exist, and must not be reached through a link.
+object: {name: PATH, pattern: '/.+', help: an absolute path}
+verbs: [folder, link, mode, remove]
+as_root: [link, mode]
+params:
+  owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; root for a new folder'}
+  group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; root for a new folder'}
+  mode: {pattern: '[0-3][0-7]{3}', help: 'like "0750", in quotes; 0755 for a new folder'}
+  to: {pattern: '.+', help: 'the target of a link: an absolute path, or one without . and ..'}
+
+include: paths
+shared: |
+  # Print "absent", or "TYPE MODE UID GID [TARGET]" with a type of the MANIFEST.
+  describe() (
+    refuse_links "$parent"
+    [ ! -d "$parent" ] || enter
+    if [ ! -d "$parent" ] || ! exists; then
+      echo absent
+      exit
+    fi
+    set -- $(stat -c '%A %a %u %g' "$name")
+    case $1 in
+    d*) printf 'dir %04o %s %s\n' "0$2" "$3" "$4" ;;
+    -*) printf 'file %04o %s %s\n' "0$2" "$3" "$4" ;;
+    l*) printf 'symlink 0777 %s %s %s\n' "$3" "$4" "$(readlink -n "$name" | tr -c '!-~' '?')" ;;
+    *) refuse "it is no file, folder or link" ;;
+    esac
+  )
+  # Set $type, $mode, $uid, $gid and $target from such a line, and refuse what the verb cannot change.
+  examine() {
+    type=$1 mode=${2-} uid=${3-} gid=${4-} target=${5-}
+    case $verb:$type:$mode:${p_mode:-0} in
+    folder:absent:* | link:absent:* | link:symlink:* | mode:dir:* | mode:file:0*:0* | remove:dir:* | remove:symlink:*) ;;
+    folder:dir:*) has_wanted || refuse "it exists with another owner or mode: use do: mode" ;;
+    mode:file:*) refuse "a file may not have a set-user-ID, set-group-ID or sticky bit" ;;
+    mode:symlink:*) refuse "it is a link, which has no mode: name its target" ;;
+    remove:file:*) refuse "it is a file: remove it with a file step" ;;
+    *:absent:*) refuse "it does not exist" ;;
+    *) refuse "something else has that name" ;;
+    esac
+  }
+  refuse_loss() {
+    case $verb:$type:$(ls -ld "$object" 2>/dev/null) in
+    remove:dir:d?????????+*) refuse "it has an ACL, which a rollback would not bring back: use a command step" ;;
+    mode:file:*)
+      [ -z "$p_owner$p_group" ] || [ -z "$(getcap "$object" 2>/dev/null)" ] ||
+        refuse "it has capabilities, which a new owner or group would take away: use a command step"
+      ;;
+    esac
+  }
+  has_wanted() {
+    among "$uid $(name_of passwd "$uid")" ${p_owner:+"$p_owner"} && among "$gid $(name_of group "$gid")" ${p_group:+"$p_group"} &&
+      [ "${p_mode:-$mode}" = "$mode" ]
+  }
+  hold() {
+    [ -d "$name" ] || [ -f "$name" ] || refuse "it is no file or folder"
+    open_path
+  }
+  identity() { stat -Lc '%d:%i %F' $held | sed 's/ empty//'; }
+  is_same() {
+    hold
+    [ "$(identity)" = "$(cat "$dir/identity")" ]
+  }
+  # give OWNER GROUP MODE. Only with a fifth digit does chmod take a folder's set-group-ID bit away.
+  give() {
+    [ -z "$1$2" ] || chown "$1${2:+:$2}" $held
+    [ -z "$3" ] || chmod "0$3" $held
+  }
+  make_folder() {
+    mkdir -m 700 "$name"
+    hold
+    [ "$(stat -Lc %u:%A $held | tr S -) $(ls -A $held/)" = '0:drwx------ ' ] || refuse "somebody has swapped a folder"
+    give "$@"
+  }
+  is_empty() { [ -z "$(ls -A "$object" | head -n 1)" ]; }
+
+state: |
+  need_root
+  case $object/ in
+  /proc/* | /sys/* | /dev/* | /etc/pve/*) refuse "its file system does not work that way" ;;
+  esac
+  if may_read "$object" || { ! is_barred "$object" && { is_reachable || has_line path "$verb" "$object" ''; }; }; then
+    describe
+  else
+    echo unread
+  fi
+
+show: |
+  case $verb:${p_to:+to}:$p_owner$p_group$p_mode in
+  link:to: | folder::* | mode::?* | remove::) ;;
+  *) refuse "link needs to, mode needs owner, group or mode, and remove takes none of them" ;;
+  esac
+  if [ -z "$earlier" ]; then
+    case $p_owner in *[!0-9]*) getent passwd "$p_owner" >/dev/null || refuse "there is no user $p_owner" ;; esac
+    case $p_group in *[!0-9]*) getent group "$p_group" >/dev/null || refuse "there is no group $p_group" ;; esac
+  fi
+  case $verb in
+  folder) echo "rollback a new folder is removed, if it is empty" ;;
+  mode) echo "rollback the present owner and mode come back" ;;
+  *) echo "rollback it is as before" ;;
+  esac
+  case $verb:$object in
+  link:* | remove:*)
+    show_validator
+    show_lockout
+    ;;
+  */.ssh | /root | "/home/${object##*/}") show_access ;;
+  *) show_lockout | grep -v '^needs' || true ;;
+  esac
+  if was unread; then
+    echo "warn NOT SHOWN AND NOT BOUND: to see what is there now, add \`read $object\` to the boundary"
+    return
+  fi
+  examine $state
+  refuse_loss
+  case $type in
+  absent)
+    [ -d "$parent" ] || [ -n "$earlier" ] || refuse "the folder $parent is missing: add {path: $parent, do: folder}"
+    [ "$verb" = link ] || echo "note a new folder: ${p_owner:-root}:${p_group:-root}, ${p_mode:-0755}"
+    echo "revert remove $object"
+    ;;
+  symlink)
+    echo "note now a link to $target"
+    case /$target/ in
+    /-* | *[?\\]* | */../* | */./* | /?*//*) ;;
+    *) echo "revert link $object to=$target" ;;
+    esac
+    ;;
+  *)
+    echo "note now $(name_of passwd "$uid"):$(name_of group "$gid"), $mode"
+    if [ "$verb" = remove ]; then
+      is_empty || [ -n "$earlier" ] || refuse "it is not empty"
+      echo "note it stays unless it is empty by then"
+      echo "revert folder $object owner=$uid group=$gid mode=$mode"
+    elif has_wanted; then
+      echo "note it stays as it is"
+      echo revert
+    else
+      case $type:$mode:$p_mode in file:???[0-3]:???[4-7]) echo "warn EVERYBODY can then read it, the agent too" ;; esac
+      echo "revert mode $object${p_owner:+ owner=$uid}${p_group:+ group=$gid}${p_mode:+ mode=$mode}"
+    fi
+    ;;
+  esac
+
+save: |
+  describe >"$dir/was"
+  was unread || [ -n "$earlier" ] || [ "$(cat "$dir/was")" = "$state" ] || refuse "it has changed since the job began"
+  examine $(cat "$dir/was")
+  refuse_loss
+  if [ "$verb" = mode ]; then
+    enter
+    hold
+    identity >"$dir/identity"
+    [ "$(stat -Lc '%04a %u %g' $held)" = "$mode $uid $gid" ] || refuse "somebody has swapped it"
+    [ -d $held ] || examine file "$mode"
+  fi
+  [ "$type" != symlink ] || readlink "$object" >"$dir/target"
+
+apply: |
+  examine $(cat "$dir/was")
+  enter
+  case $verb:$type in
+  folder:absent) make_folder "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
+  link:*) ln -sfT "$p_to" "$name" ;;
+  mode:*)
+    is_same || refuse "somebody has swapped it"
+    give "$p_owner" "$p_group" "$p_mode"
+    ;;
+  remove:symlink) rm "$name" ;;
+  remove:dir) if is_empty; then rmdir "$name"; else echo "it is not empty, so it stays"; fi ;;
+  esac
+  [ "$verb" != link ] || [ -e "$name" ] || echo "its target does not exist"
+  sync .
+  echo "result $(describe)"
+
+validate: case $verb in link | remove) run_validator ;; esac
+
+undo: |
+  [ "$(describe)" != "$(cat "$dir/was")" ] || return 0
+  examine $(cat "$dir/was")
+  enter
+  case $verb:$type in
+  folder:absent)
+    if ! is_empty; then
+      echo "it is not empty, so it stays"
+      return
+    fi
+    rmdir "$name"
+    ;;
+  link:absent) [ ! -h "$name" ] || rm "$name" ;;
+  *:symlink)
+    ! exists || [ -h "$name" ] || refuse "something else has that name now"
+    ln -sfT -- "$(cat "$dir/target")" "$name"
+    chown -h "$uid:$gid" "$name"
+    ;;
+  remove:dir) make_folder "$uid" "$gid" "$mode" ;;
+  mode:*)
+    if ! is_same; then
+      echo "something else has that name by now, and stays as it is"
+      return
+    fi
+    give "$uid" "$gid" "$mode"
+    ;;
+  esac
+  echo "it is as before"

@@ -1,0 +1,91 @@
+#!/usr/bin/env bash
+# The kinds path, user and group: apply, roll back, same state. References follow, and links lead nowhere.
+# shellcheck source=tests/lab/kinds.sh
+. "$(dirname -- "$0")/kinds.sh" "$@"
+
+host_keys() { [ "$1" != web1 ] || echo 'watch: [/srv]'; }
+boundary_of()
+{
+	printf 'may %s\n' 'path * /srv/* owner=* group=* mode=* to=*' 'file * /srv/*' 'group * * gid=*' \
+		'user * * groups=* system=* home=*'
+}
+prepare_hosts()
+{
+	on web1 sh -ec 'cd /srv; mkdir -m 2775 shared; echo one >note; ln -s ../etc/hostname old; ln -s /etc door
+		install -m 0600 /dev/null /root/closed; ln /root/closed /var/twin; ln -s /root /var/way
+		useradd -m -c "Ann O." -G cdrom,audio -K PASS_MAX_DAYS=90 ann; echo ann:lab-only | chpasswd'
+}
+tree() { on web1 find /srv -printf '%p %y %m %u:%g %l\n' | sort; }
+accounts()
+{
+	on web1 sh -c 'cd /etc; sort passwd shadow subuid subgid; cut -d : -f 1-3 group gshadow | sort
+		id ann; id luna; ls -A /home /home/ann' 2>&1 || true
+}
+can_log_in() { ssh -F "$ssh_config" -o BatchMode=yes max@web1 true 2>/dev/null; }
+
+all_hosts=(bastion web1) checks=(files)
+estate_make
+keep_logins
+
+back_and_forth tree 'path: /srv/app, do: folder, owner: luna' 'file: /srv/app/conf, content: x' \
+	'path: /srv/current, do: link, to: /srv/app' 'path: /srv/note, do: mode, group: luna, mode: "0664"' \
+	'path: /srv/shared, do: mode, mode: "0755"'
+no_drift "new paths"
+back_and_forth tree 'path: /srv/current, do: remove' 'path: /srv/shared, do: remove'
+no_drift "removed paths"
+
+say "a link that a step cannot name is rolled back, but not reverted"
+before=$(tree)
+change fails 'path: /srv/old, do: link, to: /etc/hosts'
+holds "$view" 'step 1 cannot be reverted' "the review"
+same "$(tree)" "$before" "after the rollback"
+
+say "a new mode does not adopt another owner"
+on web1 chown luna /srv/note
+change committed 'path: /srv/note, do: mode, mode: "0644"'
+sweep
+holds "$(finding web1 files)" ^drift "the owner that was changed by hand"
+
+say "what a path step refuses"
+refuses 'use the real path, /etc/shadow' 'path: /srv/door/shadow, do: mode, mode: "0644"'
+refuses 'it is a link' 'path: /srv/door, do: mode, mode: "0777"'
+refuses 'set-user-ID' 'path: /srv/note, do: mode, mode: "2755"'
+refuses 'not empty' 'path: /srv/app, do: remove'
+refuses 'another owner or mode' 'path: /srv/app, do: folder, owner: max'
+on web1 mv /var/twin /srv/twin
+change rolled-back 'path: /srv/twin, do: mode, mode: "0644"'
+same "$(on web1 stat -c %a /root/closed)" 600 "the other name of a hard link"
+propose_steps 'path: /root/closed, do: mode, mode: "0640"'
+review "$id"
+lacks "$view" 0600 "a path in a closed folder"
+
+say "a rollback gives no rights to what has taken the place of a folder"
+on web1 sh -ec 'install -d -m 0777 /srv/lunas; install -d -g shadow -m 2755 /srv/lunas/d'
+cat >"$tmp/swap" <<<$'#!/bin/sh\ncd /srv/lunas; mv d old; cp /bin/cat d; false'
+"$lab" put web1 "$tmp/swap" /usr/local/bin/swap root 0755
+verify='verify: [{command: [/usr/local/bin/swap], host: web1}]' propose_steps 'path: /srv/lunas/d, do: mode, mode: "2750"'
+approve "$id" web1 >/dev/null 2>&1 || true
+same "$(on web1 stat -c '%a %U' /srv/lunas/d)" '755 opsdeck-read' "the program"
+
+back_and_forth accounts 'group: media, do: add' 'user: bob, do: add, groups: [media, cdrom]' \
+	'user: bot, do: add, system: true' 'user: ann, do: leave, groups: audio' 'user: luna, do: join, groups: media'
+holds "$(on web1 id bob)" 'cdrom.*media' "the new account"
+
+say "a removed account comes back with its password, but only by a rollback"
+before=$(accounts)
+change fails 'user: ann, do: remove'
+holds "$view" 'step 1 cannot be reverted' "the review"
+same "$(accounts)" "$before" "after the rollback"
+on web1 touch /home/ann/thesis
+change committed 'user: ann, do: remove'
+on web1 test -e /home/ann/thesis || fail "the home is gone"
+
+say "a locked account cannot use its key"
+change committed 'user: max, do: lock'
+! can_log_in || fail "max has logged in"
+revert
+can_log_in || fail "max is still locked"
+change rolled-back 'user: opsdeck-read, do: lock'
+refuses 'it is root' 'user: root, do: lock'
+refuses 'it has members' 'group: media, do: remove'
+say "done"
