@@ -1,8 +1,10 @@
 /* The boundary and the watched files with which a host is enrolled. */
 #include "config.h"
 
+#include <fnmatch.h>
 #include <string.h>
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "enrol/steps.h"
@@ -21,7 +23,8 @@ static bool may_offer(const char *line, const struct catalogue *c)
 	static const char *const fixed[] = {"read /etc/sudoers", "read /etc/sudoers.d/*",
 		"may package refresh all", "may package upgrade *"};
 	bool known =
-		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ")) &&
+		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ") ||
+			str_starts(line, "may container restart ")) &&
 		!strchr(line, '*');
 
 	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
@@ -41,7 +44,7 @@ static const char *line_for(const char *path)
 		is_plain_path(path) && (str_starts(path, "/home/") || str_starts(path, "/root/"));
 
 	if (str_eq(path, CLUSTER_KEYS) ||
-		(in_home && (str_ends(path, "compose.yaml") || str_ends(path, "compose.yml"))))
+		(in_home && !fnmatch("*compose*.y*ml", path_base(path), 0)))
 		return "read";
 	return in_home ? "hash" : NULL;
 }

@@ -16,6 +16,8 @@ systemctl list-units --type=service --state=running,failed --plain --full --no-l
 		[ "$(systemctl show --value -p CanReload -- "$unit")" != yes ] ||
 			echo "opsdeck:line may unit reload $unit"
 	done
+{ docker ps --format '{{.Names}}' || { [ "$(id -u)" = 0 ] && podman ps --format '{{.Names}}'; }; } 2>/dev/null |
+	sed 's/^/opsdeck:line may container restart /'
 # The configuration of what is there, without folders of keys, and without files that change by themselves.
 for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables.conf /etc/network/interfaces \
 	/etc/nginx/nginx.conf /etc/nginx/conf.d /etc/nginx/sites-available /etc/nginx/sites-enabled /etc/caddy/Caddyfile \
@@ -26,7 +28,8 @@ for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables
 	[ ! -e $path ] || [ -h $path ] || echo "opsdeck:watch $path"
 done
 for path in /opt/*/ /opt/*/*/ /srv/ /srv/*/ /srv/*/*/ "$HOME"/ "$HOME"/*/ "$HOME"/*/*/; do
-	for name in compose.yaml compose.yml docker-compose.yaml docker-compose.yml .env; do
+	for name in compose.yaml compose.yml docker-compose.yaml docker-compose.yml compose.override.yaml compose.override.yml \
+		docker-compose.override.yaml docker-compose.override.yml .env; do
 		[ ! -f "$path$name" ] || printf 'opsdeck:watch %s\n' "$path$name"
 	done
 done
