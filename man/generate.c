@@ -116,6 +116,9 @@ static void print_kind(const struct step_kind *k)
 		printf("++\n*%s*: ", k->params[i].name);
 		print_escaped(k->params[i].help);
 	}
+	for (size_t i = 0; i < k->destructive.n; i++)
+		printf("%s%s", i ? ", " : "++\nDestructive, so the proposal needs a runbook: ",
+			k->destructive.v[i]);
 	printf("++\n*timeout*: %llds by default\n\n", (long long)k->timeout_ms / 1000);
 }
 

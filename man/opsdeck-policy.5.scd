@@ -63,8 +63,8 @@ to. A key that is left out matches every step.
 	Times of day, in the server's time zone.
 
 *destructive*
-	If true, only steps that stop a unit or remove a package, and commands that
-	destroy data, such as rm, dd or mkfs.
+	If true, only the steps that *opsdeck-proposal*(5) lists as destructive, and
+	commands that destroy data, such as rm, dd or mkfs.
 
 # RULES
 

@@ -100,6 +100,7 @@ References follow a change in the same commit, so that it is not drift.
   the units that are named after an installed or removed package. A line that had drifted
   before stays drift, unless a step names its unit. The approver is told which lines have
   followed, since somebody else could have changed one at the same moment.
+- So do the ports that Docker publishes, after a compose or container step.
 - Any other line, such as a new port, follows only if the proposal announces it; see
   VERIFICATION.
 
@@ -190,8 +191,8 @@ reason.
 	The new proposal restores the old files and references, takes back the other
 	steps, runs the rollback steps of the change, and repeats its restarts and
 	reloads. It has no verify entries. Its reason names later changes of the same
-	files. Commands and package upgrades are not reverted, and the review of a
-	change says so beforehand.
+	files. Some steps, such as commands and package upgrades, are not reverted. The
+	review of a change says so beforehand.
 
 	A file with secrets comes from the copy on its host. An old file cannot be
 	restored if it was larger than 1 MiB, or if the review was not bound to it.
@@ -203,7 +204,7 @@ login and with the apply login. If a login fails, the change is
 rolled back over the connection that is still open. If the login still fails
 then, the change is held.
 
-If a step reboots the host (reboot, systemctl reboot, shutdown -r), or the host
+If a step reboots the host (also a command like systemctl reboot), or the host
 is shutting down or has a shutdown scheduled, opsdeck waits up to 15 minutes
 until it has started again. It does not wait for a reboot that is more than 10
 minutes away. A freeze ends the wait.
@@ -237,8 +238,8 @@ A change that fails is rolled back; see JOBS and LOCK-OUTS in *opsdeck-runner*(7
 # WAVES
 
 A change of several hosts goes to the first host that its steps name, then to the
-next two, then four, and so on. A host with a quorum check is always a wave by
-itself. Each wave is applied and verified before the next one starts.
+next two, then four, and so on. A host that has a quorum check or is rebooted is
+always a wave by itself. Each wave is applied and verified before the next one starts.
 
 A verify entry for a host that is not changed, such as a load balancer, must pass
 after every wave. An entry for a changed host must pass after its own wave and
@@ -324,6 +325,50 @@ needed.
 
 If the package lists no longer have an old version, the review warns you, and a
 failed change is held.
+
+# CONTAINERS
+
+```
+# proposal.yml
+title: Update the wiki
+reason: Its image has fixes.
+steps:
+  - {image: "ghcr.io/example/wiki:2", host: web1}
+  - {compose: /srv/wiki, do: up, host: web1}
+```
+
+The review shows the digest that the registry has for the name. If that changes before
+the approval, the proposal is outdated. To move to another tag, edit the compose file in
+place of the image step: the server finds its new lines "image: NAME", and the review
+shows their digests. A name that has a variable in it, such as a tag from _.env_, needs an
+image step.
+
+Before an approval, a host asks only Docker Hub, ghcr.io, quay.io, lscr.io, the registries
+that it has images from, and those that a line like "may image pull REGISTRY/\*" names.
+A name with @sha256:DIGEST needs no question. With Podman, or a registry that needs a
+login, the host must have skopeo.
+
+A container has failed if it exits with an error, is unhealthy, or restarts three times.
+Its log stays on the host, and the failure says where. The containers of other users than
+root, and Compose with Podman, are not supported.
+
+# REBOOTS
+
+```
+# proposal.yml
+title: Upgrade and reboot the web servers
+reason: It is patch day.
+runbook: restarts
+steps:
+  - {package: all, do: upgrade, hosts: [web1]}
+  - {reboot: if-needed, hosts: [web1]}
+```
+
+The review lists the checks that must be ok again before the next host follows. The limit
+*keep_quorum* in *opsdeck-policy*(5) refuses the reboot of a cluster member whose vote is
+needed. It does not count a quorum device; the review warns of that instead. If the change
+fails, the other steps on that host are rolled back without a second reboot. The bastion
+itself has to be rebooted by hand.
 
 # SEE ALSO
 

@@ -127,8 +127,8 @@ over new connections and used sudo. So a change is also rolled back if the serve
 the way to the host, is down for that long.
 
 If the host restarts in the meantime, it rolls the job back once it has booted. A job
-with a command step may have asked for the reboot, so it gets its time once more. This
-needs systemd, and a host that boots as far as its services. A rollback step that the
+with a reboot or command step may have asked for that, so it gets its time once more.
+This needs systemd, and a host that boots as far as its services. A rollback step that the
 restart has cut short is not run again.
 
 The review has a line "lock-out" if a step concerns sshd, PAM, sudo, accounts, keys, a
