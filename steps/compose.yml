@@ -42,21 +42,22 @@ shared: |
   # labelled KEY: the paths that the project was started with, one on each line. A container that
   # was not replaced since may have a shorter list.
   labelled() { each "$(label "project.$1")" | awk '{ print length, $0 }' | sort -n | sed -n '$s/^[0-9]* //p' | tr , '\n'; }
-  in_folder() { find "$object" -maxdepth 1 ! -type d "$@" 2>/dev/null || true; }
+  in_folder() { find "$object" -mindepth 1 -maxdepth 1 ! -type d "$@" 2>/dev/null || true; }
+  made() { each '{{.Created}}' | tail -n 1; }
   # Print "NAME INODE SIZE TIME" for the project's files. They are not read, and only those of a
   # project that root has started are followed: a link must not tell about its target.
   describe_files() {
     in_folder \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c '%n %i %s %z' {} +
     { labelled config_files && labelled environment_file; } | grep . | xargs -r -d '\n' stat -Lc '%n %i %s %z' 2>/dev/null || true
   }
-  # Print the options for Compose, one on each line. The job may have added or removed an override.
+  # Print the options for Compose, one on each line. An override may have come or gone since.
   options() {
     echo "${p_project:-$(each "$(label project)")}" | sed -n 's/^./--project-name=&/p'
     echo "${p_env:-$(labelled environment_file)}" | tr , '\n' | sed -n 's/^./--env-file=&/p'
     used=$(echo "${p_files:-$(labelled config_files)}" | tr , '\n')
     [ -z "$used" ] || [ -n "$p_files" ] || used=$({
       echo "$used" | while read -r file; do [ ! -e "$file" ] || echo "$file"; done
-      in_folder -name '*compose.override.y*ml' -newer "$dir/words"
+      in_folder -name '*compose.override.y*ml' -newermt "$(made)"
     } | awk '!seen[$0]++')
     echo "$used" | sed -n 's/^./--file=&/p'
   }
@@ -67,7 +68,19 @@ shared: |
     mv "$dir/compose" "$dir/$phase.failure"
     refuse "${said:-\`docker compose $1\` has failed}; for more, run there: sudo cat $dir/$phase.failure"
   }
-  up() { compose up -d --pull never --no-build --remove-orphans "$@" >/dev/null; }
+  # up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
+  # makes Compose replace it, so it is given only where it is needed.
+  up() {
+    named=$1 alone=
+    shift
+    among "$named" $(compose config --services $named) || alone=--no-deps
+    compose up -d --pull never --no-build --remove-orphans $alone "$@" $named >/dev/null
+  }
+  # Print the services outside $services that use the network of one inside.
+  sharers() {
+    each "$(label service) container:{{.Id}} {{.HostConfig.NetworkMode}}" | awk -v names=" $services " '
+      index(names, " " $1 " ") { named[$2]; next } { network[$1] = $3 } END { for (s in network) if (network[s] in named) print s }'
+  }
   # await 'SERVICE...'. A container may end without an error, unless it ran before.
   await() {
     jobs=$(containers | awk 'FILENAME != "-" { if ($3 == "running") ran[$1]; next }
@@ -92,6 +105,7 @@ state: |
   among "${p_project:-*}" $(each "$(label project)") ||
     refuse "it runs as the project $(each "$(label project)"): bring that down first"
   [ "$verb" = up ] || [ -n "$(containers)" ] || refuse "no container was started from this folder"
+  [ -z "$services" ] || [ -z "$(sharers)" ] || refuse "add those that share their network to services:" $(sharers)
   containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
   echo "files $(describe_files | sort | keyed_sum)"
   for image in $(echo "$p_images" | tr , ' '); do
@@ -123,7 +137,7 @@ show: |
   done
   containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
     sed 's/.*/warn & has several containers, and gets as many as its files say/'
-  [ -z "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newermt "$(each '{{.Created}}' | tail -n 1)")" ] ||
+  [ -z "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newermt "$(made)")" ] ||
     echo "warn its files were edited after its containers were made: such edits take effect too, and no rollback undoes them"
   [ "$verb" = down ] || describe_containers $(containers | pick "$services" | awk '$3 == "running" { print $2 }') |
     awk '$4 == "unhealthy" { print "warn " $1 " is unhealthy: the step fails unless it recovers, or `services` leaves it out" }'
@@ -134,7 +148,10 @@ show: |
   case $verb:$files$env in
   up:*) echo "revert up $object${p_services:+ services=$p_services}${p_stays:+ stays=$p_stays}" ;;
   *[!!-~]*) ;;
-  *) echo "revert up $object project=$(each "$(label project)") files=$files${env:+ env=$env}" ;;
+  *)
+    echo "revert up $object services=$(each "$(label service)" | paste -sd ,)" \
+      "project=$(each "$(label project)") files=$files${env:+ env=$env}"
+    ;;
   esac
 
 save: |
@@ -162,7 +179,8 @@ apply: |
   rm "$dir/config"
   if [ "$verb" = down ]; then
     : >"$dir/touched"
-    compose down --remove-orphans >/dev/null
+    compose --profile '*' down --remove-orphans >/dev/null
+    [ -z "$(containers)" ] || refuse "some of its containers are still there"
     return
   fi
   wanted=${services:-$({ compose config --services && had 1; } | xargs -n 1 | sort -u)}
@@ -172,14 +190,14 @@ apply: |
     [ -n "$(image_id "$image")" ] || refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
   done
   : >"$dir/touched"
-  up ${services:+--no-deps} $wanted
+  up "$wanted"
   await "$(echo $wanted)"
   containers | pick "$(echo $wanted)" | awk '{ print $2 ": " $3 ", " $4 }'
 
 undo: |
   [ -e "$dir/touched" ] || return 0
   if [ ! -s "$dir/before" ]; then
-    compose down >/dev/null
+    compose --profile '*' down >/dev/null
     echo "it is down again"
     return
   fi
@@ -208,11 +226,12 @@ settle: |
     compose up --no-start --pull never --no-build --no-deps $stopped >/dev/null
     compose stop $stopped >/dev/null
   fi
-  [ -z "$running" ] || up --no-deps $scale $running
+  [ -z "$running" ] || up "$running" $scale
   lost=$(containers | awk 'FILENAME == "-" { has[$2] = $5; next } $3 == "running" && has[$2] != $5 { print $2 }' - "$dir/before")
   [ -z "$lost" ] || refuse "not back with the old image:" $lost
   lost=$(unnamed_volumes | comm -13 - "$dir/volumes" | sed 's/ / had the volume /' | paste -sd ,)
   [ -z "$lost" ] || refuse "back WITHOUT ITS DATA: $lost"
   [ ! -s "$dir/well" ] || stay_up $(cat "$dir/well")
   echo "the old images are back"
+  [ -z "${alone-}" ] || return 0
   settings | comm -13 - "$dir/settings" | sed 's/ .*/ has the settings of its files, which are not those that it had/'

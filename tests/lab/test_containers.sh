@@ -82,16 +82,16 @@ say "a project keeps its name, its files and its profiles"
 odd() { on docker1 docker ps --format '{{.Names}} {{.Image}}' -f name=odd | sort | xargs; }
 on docker1 install -D -m 0644 /dev/stdin /srv/odd/prod.yml <<<"$(printf %b "services:\n$(service a db:1)    profiles: [x]\n    volumes: [/data]")"
 on docker1 docker compose -p oddity -f /srv/odd/prod.yml --profile x up -d 2>/dev/null
-change committed 'file: /srv/odd/prod.yml, edit: [{old: "db:1", new: "db:2"}, {old: "    profiles: [x]\n", new: "    profiles: [y]\n"}]' \
-	'compose: /srv/odd, do: up, stays: 1s'
+change committed 'file: /srv/odd/prod.yml, edit: [{old: "db:1", new: "db:2"}]' 'compose: /srv/odd, do: up, stays: 1s'
 same "$(odd)" "oddity-a-1 $registry/db:2" "the project"
 propose_steps 'compose: /srv/odd, do: down'
 review "$id"
 holds "$view" 'volume without a name' "the review"
-on docker1 sed -i /profiles/d /srv/odd/prod.yml
+on docker1 sed -i s/x]/y]/ /srv/odd/prod.yml
 approve_reviewed "$id" docker1 >/dev/null 2>&1 || true
 same "$(proposal_state "$id")" outdated "after its file has changed"
 approve "$id" docker1 >/dev/null
+same "$(odd)" '' "after down"
 revert
 same "$(odd)" "oddity-a-1 $registry/db:2" "after the revert"
 
