@@ -297,9 +297,11 @@ show: |
   show_validator
   show_lockout
 
-# A package may have brought the file since the states were compared.
+# A package may have brought the file since the states were compared. Secrets come only from the
+# file that was compared.
 save: |
   describe_as_root >"$dir/was"
+  [ ! -e "$dir/fill" ] || earlier=
   case "$earlier" in
   *package*) ;;
   *) was unread || [ "$(cat "$dir/was")" = "$(printf '%s\n' "$state" | grep -vx hidden)" ] ||
@@ -337,7 +339,9 @@ apply: |
   insert_secrets
   [ "$verb" != set ] || set_variables
   content=$(name_content <"$dir/new")
-  [ -z "$p_secrets" ] || true >"$var/sealed/$content"
+  if [ -n "$p_secrets" ] || { [ "$verb" = set ] && [ -e "$dir/old" ] && is_sealed "$(name_content <"$dir/old")"; }; then
+    true >"$var/sealed/$content"
+  fi
   sync "$dir/new" "$var/sealed"
   put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$mode"
   remember "$dir/new"

@@ -80,6 +80,7 @@ apply: |
 
 # A program may have got the new value in the meantime, so that is kept too.
 undo: |
+  [ -e "$dir/new" ] || return 0
   umask 077
   retire
   if [ -e "$dir/old" ]; then cp "$dir/old" "$value"; else rm -f "$value"; fi

@@ -28,6 +28,11 @@ is "${#generated} $(tail -n 1 "$box/app.env")" "32 TZ=UTC"
 change "{file: $box/app.env, do: set, host: a, content: \"TZ\nNEW=1\"}"
 is "$(xargs <"$box/app.env")" "DB_PASSWORD=$generated NEW=1"
 
+step="a file stays sealed when another variable is set"
+runner=$(echo "$tmp"/.local/state/opsdeck/*/runner/a)
+has "$(printf '1 look\nfile set %s\n' "$box/app.env" | sh "$runner/opsdeck-host" -C "$runner" look |
+	sed -n 's/^state //p' | base64 -d)" hidden
+
 step="a secret comes from the approver's own command"
 fetch="{secret: mail, do: fetch, host: a}, {file: $box/mail, host: a, content: \"max [secret:mail]\n\", mode: \"0644\"}"
 id=$(propose "{title: t, reason: r, steps: [$fetch]}")
