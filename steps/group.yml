@@ -2,6 +2,7 @@ about: Add a local group, or remove one that has no members. To give it members,
 object: {name: GROUP, pattern: '[a-z_][a-z0-9_.-]{0,31}', help: the name of a group}
 verbs: [add, remove]
 destructive: [remove]
+as_root: [add, remove]
 params:
   gid: {pattern: '[1-9][0-9]{0,8}', help: 'a number, for add; the next free one by default'}
 

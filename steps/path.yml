@@ -193,8 +193,9 @@ undo: |
   link:absent) [ ! -h "$name" ] || rm "$name" ;;
   *:symlink)
     ! exists || [ -h "$name" ] || refuse "something else has that name now"
-    ln -sfT -- "$(cat "$dir/target")" "$name"
-    chown -h "$uid:$gid" "$name"
+    # Not by chown, which could hit a file that somebody has just given this name.
+    set -- ln -sfT -- "$(cat "$dir/target")" "$name"
+    setpriv --reuid "$uid" --regid "$gid" --clear-groups "$@" 2>/dev/null || "$@"
     ;;
   remove:dir) make_folder "$uid" "$gid" "$mode" ;;
   mode:*)
