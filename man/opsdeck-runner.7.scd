@@ -34,6 +34,7 @@ may package upgrade *
 	Such a step needs no permit. It still needs an approval. A step may set only
 	the params that the line names, so the third line above does not allow a step
 	with a mode, a copy or secrets. For a list of packages, each one needs a line.
+	If a param is a list, each item must match by itself.
 
 *read* _PATH_
 	The server may read this file, even if only root can. Whether its text is shown is

@@ -255,6 +255,20 @@ first=$(state_of "$box/a")
 echo other >"$lib/var/key"
 lacks "$(state_of "$box/a")" "$first"
 
+step="a wildcard does not reach the other items of a list"
+echo "may file write $box/f secrets=app-* secrets=a,b" >"$lib/boundary"
+job items "step file write $box/f secrets=app-x,root" "$(data x)"
+has "$(start)" "there is no permit"
+job listed "step file write $box/f secrets=b,app-x" "$(data x)"
+has "$(start)" "event received"
+
+step="a rollback step that its kind refuses does not run"
+job refusal "rollback group add admins"
+permit
+start >/dev/null
+sed -i 's/^do_state() {/& refuse "not this";/; s/^do_apply() {/& exit;/' "$lib/var/jobs/refusal/kinds/group"
+has "$(ask undo refusal)" "end held"
+
 step="random edits of a request change nothing outside"
 echo "may file write $box/f mode=0600" >"$lib/boundary"
 outside() { find "$box" "$tmp/other" "$lib" ! -path "$lib/var/*" ! -path "$box/f" ! -type d -printf '%p %m %C@\n' | sort; }

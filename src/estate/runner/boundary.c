@@ -123,6 +123,9 @@ static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 		return NULL;
 	if (matches_any(w->v[WORD_VERB], &k->as_root))
 		return "its kind says so";
+	for (size_t i = WORD_PARAMS; str_eq(k->name, KIND_FILE) && i < w->n; i++)
+		if (str_starts(w->v[i], "copy="))
+			return "it can make an earlier content public, with its secrets";
 	return str_eq(k->name, KIND_FILE) || str_eq(k->name, KIND_PATH)
 		       ? as_root_pattern(w->v[WORD_OBJECT])
 		       : NULL;
@@ -157,14 +160,30 @@ char *boundary_text(const struct host *h)
 	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n", text, dir, dir);
 }
 
+/* Add NAME=ITEM for each item of the list, so that a * cannot match its commas. */
+static void split_param(struct strs *out, const char *name, size_t name_len, const char *list)
+{
+	CLEANUP(strs_finish) struct strs items = {0};
+
+	strs_split(&items, list, ',');
+	for (size_t i = 0; i < items.n; i++)
+		strs_addf(out, "%.*s=%s", (int)name_len, name, items.v[i]);
+}
+
 static bool has_param(const struct strs *w, const char *name, const char *value)
 {
-	CLEANUP_FREE char *word = xasprintf("%s=%s", name, value);
+	CLEANUP(strs_finish) struct strs patterns = {0}, given = {0};
+	size_t found = 0;
 
 	for (size_t i = WORD_PARAMS; i < w->n; i++)
-		if (matches(w->v[i], word))
-			return true;
-	return false;
+		if (strchr(w->v[i], '='))
+			split_param(&patterns, w->v[i], strcspn(w->v[i], "="),
+				strchr(w->v[i], '=') + 1);
+	split_param(&given, name, strlen(name), value);
+	for (size_t i = 0; i < given.n; i++)
+		for (size_t k = 0; found == i && k < patterns.n; k++)
+			found += matches(patterns.v[k], given.v[i]);
+	return found && found == given.n;
 }
 
 static bool covers(const struct strs *w, const struct step *s, const char *item)

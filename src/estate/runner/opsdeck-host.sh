@@ -119,13 +119,28 @@ among() {
 	done
 }
 
+# Set $split to these params, with NAME=ITEM for each item of a list. Otherwise a * would match the commas.
+split_params() {
+	split=
+	for each_param; do
+		IFS=,
+		for value_item in ${each_param#*=}; do
+			split="$split ${each_param%%=*}=$value_item"
+		done
+		unset IFS
+	done
+}
+
 # has_line KIND VERB OBJECT 'PARAM...': true if one `may` line covers all of it.
 has_line() {
+	split_params $4
+	given_params=$split
 	while read -r word its_kind its_verb its_object its_params || [ -n "$word" ]; do
 		[ "$word $its_kind" = "may $1" ] || continue
 		among "$its_verb" "$2" || continue
 		among "$its_object" "$3" || continue
-		among "$its_params" $4 && return 0
+		split_params $its_params
+		among "$split" $given_params && return 0
 	done <"$lib/boundary"
 	return 1
 }
@@ -545,6 +560,11 @@ apply_step() {
 	! has_phase healthy || wait_until_healthy
 }
 
+# A rollback step is bound to no state, but its kind may still refuse it.
+apply_rollback() {
+	state=$(run_phase state 120) && apply_step
+}
+
 # validate N...
 validate() {
 	for pending; do
@@ -599,8 +619,7 @@ backward() {
 			grep -q "^rollback $step 0 " "$job/log" || result=held
 			continue
 		fi
-		state=$(run_phase state 120)
-		event rollback apply_step || result=held
+		event rollback apply_rollback || result=held
 	done
 	forget_refusals
 	note "end $result"

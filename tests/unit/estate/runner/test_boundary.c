@@ -110,6 +110,7 @@ static void step_from_words(struct step *s, struct strs *w, const char *words)
 static const char boundary[] = "# may file write /no/comment\n"
 			       "may file write /no/motd\n"
 			       "\tmay file * /no/app/*  mode=06* owner=app\n"
+			       "may file write /no/env secrets=app-* secrets=a,b\n"
 			       "may file remove /etc/*\n"
 			       "may unit re* no-*.service\n"
 			       "may package upgrade no-*\n"
@@ -132,6 +133,8 @@ static const struct {
 	{"file write /no/app/a owner=app mode=0640", true},
 	{"file write /no/app/a mode=0640 mode=0755", false},
 	{"file write /no/app/a group=app", false},
+	{"file write /no/env secrets=b,app-x", true},
+	{"file write /no/env secrets=app-x,root", false},
 	{"file write /no/app/tls/key", false},
 	{"file remove /etc/no-such", true},
 	{"file remove /etc/opsdeck/apply", false},
