@@ -44,6 +44,8 @@ static const struct {
 	{"/etc/nsswitch.conf", DECIDES_RIGHTS},
 	{"/etc/polkit-1", DECIDES_RIGHTS},
 	{"/etc/dbus-1", DECIDES_RIGHTS},
+	{"/usr/share/polkit-1", DECIDES_RIGHTS},
+	{"/usr/share/dbus-1", DECIDES_RIGHTS},
 	{"/etc/fstab", DECIDES_RIGHTS},
 	{"/etc/crypttab", ROOT_RUNS_IT},
 	{"/etc/cron*", ROOT_RUNS_IT},
@@ -57,6 +59,14 @@ static const struct {
 	{"/etc/default", ROOT_RUNS_IT},
 	{"/etc/apt", ROOT_RUNS_IT},
 	{"/etc/dpkg", ROOT_RUNS_IT},
+	{"/var/lib/dpkg", ROOT_RUNS_IT},
+	{"/var/lib/apt", ROOT_RUNS_IT},
+	{"/var/cache/apt", ROOT_RUNS_IT},
+	{"/usr/share/keyrings", ROOT_RUNS_IT},
+	{"/usr/share/initramfs*", ROOT_RUNS_IT},
+	{"/usr/share/opsdeck", ROOT_RUNS_IT},
+	{"/usr/local/share/opsdeck", ROOT_RUNS_IT},
+	{"/etc/pve", ROOT_RUNS_IT},
 	{"/etc/yum*", ROOT_RUNS_IT},
 	{"/etc/dnf", ROOT_RUNS_IT},
 	{"/etc/alternatives", ROOT_RUNS_IT},
@@ -101,6 +111,13 @@ static const struct {
 	{"/usr/lib*", ALL_LOAD_IT},
 	{"/usr/local/*bin", ALL_LOAD_IT},
 	{"/usr/local/lib*", ALL_LOAD_IT},
+	{"/usr/share/perl*", ALL_LOAD_IT},
+	{"/usr/share/python*", ALL_LOAD_IT},
+	{"/usr/share/bash*", ALL_LOAD_IT},
+	{"/usr/share/debconf", ALL_LOAD_IT},
+	{"/usr/local/share/perl*", ALL_LOAD_IT},
+	{"/etc/perl", ALL_LOAD_IT},
+	{"/etc/python*", ALL_LOAD_IT},
 	{"/opt/*/*bin", ALL_LOAD_IT},
 	{"/opt/*/lib*", ALL_LOAD_IT},
 	{"/proc", ALL_LOAD_IT},
@@ -155,6 +172,27 @@ const char *as_root_path(const char *path)
 	return class < 0 ? NULL : path_reasons[class];
 }
 
+/* A * also matches slashes, so it can cover the keys in a home, or the programs of a package. */
+static const char *reaches_below(const char *pattern)
+{
+	static const struct {
+		const char *top, *below;
+	} places[] = {{"/home/", ".ssh/authorized_keys"}, {"/opt/", "bin/program"}};
+
+	for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+		size_t n = strlen(places[i].top);
+		CLEANUP_FREE char *path = NULL;
+
+		if (!str_starts(pattern, places[i].top))
+			continue;
+		n += strcspn(pattern + n, "/");
+		path = xasprintf("%.*s/%s", (int)n, pattern, places[i].below);
+		if (!fnmatch(pattern, path, 0))
+			return as_root_path(path);
+	}
+	return NULL;
+}
+
 const char *as_root_pattern(const char *pattern)
 {
 	size_t fixed = strcspn(pattern, "*");
@@ -164,7 +202,7 @@ const char *as_root_pattern(const char *pattern)
 	for (size_t i = 0; !why && pattern[fixed] && i < sizeof paths / sizeof *paths; i++)
 		if (str_starts(paths[i].pattern, start))
 			why = path_reasons[paths[i].class];
-	return why;
+	return why ? why : reaches_below(pattern);
 }
 
 bool decides_logins(const char *path)

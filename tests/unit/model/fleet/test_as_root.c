@@ -43,6 +43,22 @@ static void paths(void **state)
 	assert_false(decides_logins("/etc/cron.d/a"));
 }
 
+static void patterns(void **state)
+{
+	static const char *const as_root[] = {"/*", "/etc/*", "/home/*", "/home/max/*", "/home/m*",
+		"/home/*/.*", "/opt/app/*", "/var/lib/dpkg/*", "/var/cache/*", "/usr/share/*"};
+	static const char *const harmless[] = {
+		"/srv/www/*", "/home/max/www/*", "/home/*/motd", "/opt/app/*.conf", "/opt/app"};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(as_root); i++)
+		if (!as_root_pattern(as_root[i]))
+			fail_msg("%s is not as good as root", as_root[i]);
+	for (size_t i = 0; i < COUNT(harmless); i++)
+		if (as_root_pattern(harmless[i]))
+			fail_msg("%s: %s", harmless[i], as_root_pattern(harmless[i]));
+}
+
 static void commands(void **state)
 {
 	static const char *const as_root[] = {"/bin/su -", "/usr/bin/vim /etc/motd",
@@ -84,6 +100,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(paths),
+		cmocka_unit_test(patterns),
 		cmocka_unit_test(commands),
 	};
 
