@@ -81,6 +81,15 @@ struct maker {
 	size_t first; /* the first job of that wave */
 };
 
+/* Any command may be one that reboots. */
+static bool runs_command(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host))
+			return true;
+	return false;
+}
+
 static struct planned_job *add_job(const struct maker *m, const char *host)
 {
 	struct planned_job *j = ARR_ADD(m->jobs->v, m->jobs->n, m->jobs->cap);
@@ -91,11 +100,7 @@ static struct planned_job *add_job(const struct maker *m, const char *host)
 	if (has_timer(p, h, m->env->catalogue))
 		j->job.confirm_seconds = confirm_seconds(h);
 	j->reboots = proposal_reboots(p, host);
-	/* Any command may be one that reboots. */
-	for (size_t i = 0; j->job.confirm_seconds && i < p->step_count; i++)
-		if (j->reboots ||
-			(step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host)))
-			j->job.outlasts_boot = true;
+	j->job.outlasts_boot = j->job.confirm_seconds && (j->reboots || runs_command(p, host));
 	j->job.name = xasprintf("%s-%s-%zu", m->env->plan->id, m->nonce, m->jobs->n);
 	j->job.host = xstrdup(host);
 	j->wave = m->wave;
