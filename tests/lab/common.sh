@@ -184,6 +184,13 @@ start_approval()
 	approve_reviewed "$id" "$1" >"$tmp/said" 2>&1 &
 	approval=$!
 }
+# start_change TYPED <YAML: propose these steps, review them, and approve them in the background.
+start_change()
+{
+	id=$({ printf 'title: A change\nreason: To be verified.\nrunbook: services\n' && cat; } | propose)
+	review "$id"
+	start_approval "$1"
+}
 # ends STATE [PATTERN]: wait for that approval, and leave its output in $said.
 ends()
 {

@@ -18,19 +18,14 @@ prepare_hosts()
 	done
 }
 was_rebooted() { on "$1" test ! -e /run/not-rebooted; }
-start() # TYPED YAML: approve in the background
-{
-	id=$(propose "{title: t, reason: r, runbook: quorum, $2}")
-	review "$id"
-	start_approval "$1"
-}
 lost_quorum() { on "$1" journalctl -u corosync -o cat --since "@$2" | grep -c 'non-primary component' || true; }
 
 all_hosts=(bastion node1 node2 store1) checks=(quorum services) host=node1
 estate_make
 keep_logins
 
-say "if-needed, where nothing asks for it"
+say "if-needed, where nothing asks for it, and an earlier reboot was stopped"
+on node1 touch -d '1 hour ago' /run/opsdeck-reboot
 change committed 'reboot: if-needed'
 holds "$said" 'not rebooted' "the record"
 holds "$view" 'NONE, this step cannot be undone' "the review"
@@ -41,7 +36,7 @@ holds "$said" 'step 2 would run while node1 reboots' "the reason"
 say "both nodes, one of them with a file that must survive it"
 on node2 touch /run/reboot-required
 since=$(date +%s)
-start '2 hosts' 'steps: [{file: /etc/motd, content: new, host: node1}, {reboot: now, host: node1}, {reboot: if-needed, host: node2}]'
+start_change '2 hosts' <<<'steps: [{file: /etc/motd, content: new, host: node1}, {reboot: now, host: node1}, {reboot: if-needed, host: node2}]'
 holds "$view" 'check quorum on node1 is ok' "the checks that the server adds"
 boot node1
 same "$(lost_quorum node2 "$since")" 0 "node2 while node1 was away"
@@ -56,7 +51,7 @@ same "$(on node1 cat /etc/motd)" new "the file"
 say "a service of the first node does not come back"
 on node1 ln -s /dev/null /etc/systemd/system/cron.service
 on node2 touch /run/not-rebooted
-start '2 hosts' 'steps: [{reboot: now, hosts: [node1, node2]}]'
+start_change '2 hosts' <<<'steps: [{reboot: now, hosts: [node1, node2]}]'
 boot node1
 ends rolled-back
 holds "$said" 'check services on node1: .*cron' "the reason"

@@ -41,13 +41,6 @@ prepare() # HOST
 }
 prepare_hosts() { for h in node1 node2 store1; do prepare $h; done; }
 
-start() # TYPED <steps: propose, and approve in the background
-{
-	id=$({ printf 'title: A change\nreason: To be verified.\nrunbook: sshd\n' && cat; } | propose)
-	review "$id"
-	start_approval "$1"
-}
-
 sshd_change() # SETTING HOSTS
 {
 	cat <<-END
@@ -80,7 +73,7 @@ estate_make
 give_max_his_key
 
 say "the reference follows an sshd fix"
-start node1 <<<"$(sshd_change 'AllowTcpForwarding no' node1)
+start_change node1 <<<"$(sshd_change 'AllowTcpForwarding no' node1)
 verify: [{check: sshd, host: node1, within: 0s}]"
 ends committed
 holds "$said" '[+]allowtcpforwarding no' "what has followed"
@@ -89,14 +82,14 @@ holds "$(finding node1 sshd)" '^ok' "sshd after the fix"
 
 for login in opsdeck-read opsdeck-apply; do
 	say "a lock-out of $login"
-	start '2 hosts' <<<"$(sshd_change "DenyUsers $login" 'node1, node2')"
+	start_change '2 hosts' <<<"$(sshd_change "DenyUsers $login" 'node1, node2')"
 	ends rolled-back
 	holds "$said" "new login on node1: as $login" "the reason"
 	holds "$said" 'node2: not touched' "the second host"
 done
 
 say "a lock-out that the rollback does not end"
-start '2 hosts as myself' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
+start_change '2 hosts as myself' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
 rollback: [{command: [/usr/local/sbin/lock-again], host: node1}]"
 ends held
 holds "$said" 'rollback failed: new login on node1' "the reason"
@@ -106,7 +99,7 @@ deck max proposal resolve "$id" -m "Reloaded by hand." >/dev/null
 
 say "a container that dies after eight seconds"
 holds "$(finding store1 containers)" '^ok' "the containers before"
-start '2 hosts' <<END
+start_change '2 hosts' <<END
 steps: [{unit: app.service, do: restart, hosts: [store1, node2]}]
 verify: [{check: containers, host: store1, within: 5s}]
 END
@@ -115,7 +108,7 @@ holds "$said" 'app: exited with status 1' "the reason"
 holds "$said" 'node2: not touched' "the second host"
 
 say "a rolling reboot, which a script only schedules on the first node"
-start '2 hosts as myself' <<END
+start_change '2 hosts as myself' <<END
 steps: [{command: [/usr/local/sbin/patch-day], host: node1}, {command: [/usr/local/sbin/reboot], host: node2}]
 verify: [{check: quorum, hosts: [node1, node2], stays: 2s}]
 END

@@ -15,5 +15,6 @@ f=/run/systemd/shutdown/scheduled
 at=$(sed -n 's/^USEC=\([0-9]*\)[0-9]\{6\}$/\1/p' $f 2>/dev/null)
 [ -n "$at" ] && [ $((at - $(date +%s))) -le 600 ] && ! grep -q ^MODE=dry- $f &&
 	echo shutdown=scheduled
-[ ! -e /run/opsdeck-reboot ] || echo shutdown=scheduled
+# An older mark is that of a reboot that somebody has stopped.
+[ -z "$(find /run/opsdeck-reboot -mmin -10 2>/dev/null)" ] || echo shutdown=scheduled
 echo "system-age=$((($(started self) - $(started 1)) / 100))"
