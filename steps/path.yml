@@ -163,6 +163,7 @@ apply: |
   examine $(cat "$dir/was")
   enter
   case $verb:$type in
+  folder:dir) return ;;
   folder:absent) make_folder "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
   link:*) ln -sfT "$p_to" "$name" ;;
   mode:*)

@@ -46,6 +46,12 @@ change committed 'path: /srv/note, do: mode, mode: "0644"'
 sweep
 holds "$(finding web1 files)" ^drift "the owner that was changed by hand"
 
+say "nor does a folder that is there already"
+on web1 sh -c 'chown root /srv/note; chmod 0777 /srv/app'
+change committed 'path: /srv/app, do: folder'
+sweep
+holds "$(finding web1 files)" '^drift /srv/app' "the mode that was changed by hand"
+
 say "what a path step refuses"
 refuses 'use the real path, /etc/shadow' 'path: /srv/door/shadow, do: mode, mode: "0644"'
 refuses 'it is a link' 'path: /srv/door, do: mode, mode: "0777"'
