@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# The kinds path, user and group: apply, roll back, same state. References follow, and links lead nowhere.
+# The kinds path, user, group and secret: apply, roll back, same state. References follow, and links lead nowhere.
 # shellcheck source=tests/lab/kinds.sh
 . "$(dirname -- "$0")/kinds.sh" "$@"
 
 host_keys() { [ "$1" != web1 ] || echo 'watch: [/srv]'; }
 boundary_of()
 {
-	printf 'may %s\n' 'path * /srv/* owner=* group=* mode=* to=*' 'file * /srv/*' 'group * * gid=*' \
-		'user * * groups=* system=* home=*'
+	printf 'may %s\n' 'path * /srv/* owner=* group=* mode=* to=*' 'file * /srv/* secrets=db' 'group * * gid=*' \
+		'secret * db' 'user * * groups=* system=* home=*'
 }
 prepare_hosts()
 {
@@ -76,6 +76,18 @@ same "$(on web1 stat -c '%a %U' /srv/lunas/d)" '755 opsdeck-read' "the program"
 back_and_forth accounts 'group: media, do: add' 'user: bob, do: add, groups: [media, cdrom]' \
 	'user: bot, do: add, system: true' 'user: ann, do: leave, groups: audio' 'user: luna, do: join, groups: media'
 holds "$(on web1 id bob)" 'cdrom.*media' "the new account"
+
+say "a rollback takes a new secret away, and brings the value of a rotated one back"
+secret() { on web1 sh -c 'cat /var/lib/opsdeck-host/secrets/db /srv/.env 2>/dev/null; ls -l /srv/.env 2>&1 | cut -c -10'; }
+into_env='file: /srv/.env, do: set, content: "PASSWORD=[secret:db]"'
+for verb in generate rotate; do
+	before=$(secret)
+	change fails "secret: db, do: $verb" "$into_env"
+	same "$(secret)" "$before" "after the rollback of $verb"
+	change committed "secret: db, do: $verb" "$into_env"
+	[ "$(secret)" != "$before" ] || fail "$verb has changed nothing"
+done
+holds "$(secret)" '^([A-Za-z0-9]{32})PASSWORD=\1$' "the value and the file"
 
 say "a removed account comes back with its password, but only by a rollback"
 before=$(accounts)
