@@ -100,5 +100,16 @@ step="a reference step that releases a file says so"
 review "$(propose "{title: t, reason: r, steps: [{reference: refs/a/files$box/login, content: vera}]}")"
 has "$view" "RELEASES a:$box/login"
 
+step="no message has a secret"
+"$opsdeck" server stop >/dev/null
+echo "channels: {log: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$(echo "$tmp"/.local/state/opsdeck/*)/serve.yml"
+echo "{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}" >notify.yml
+commit_and_accept
+for f in compose .env login plain; do echo "API_TOKEN=hunter10" >>"$box/$f"; done
+echo "password=hunter11" >>"$tmp/settings"
+sweep
+for word in box/login password=; do wait_for grep -q "$word" "$tmp/sent"; done
+lacks "$(cat "$tmp/sent")" hunter
+
 secrets_are_nowhere hunter
 echo "private_files: passed"
