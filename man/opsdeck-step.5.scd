@@ -132,7 +132,9 @@ required. The commands of *shared* run before every phase.
 A phase can use these:
 
 $verb, $object, $p_NAME
-	The words of the step. A param that was left out is empty.
+	The words of the step. A param that was left out is empty. Anybody who can propose
+	chooses them, within their patterns, and *state* and *show* run before any approval.
+	So quote them, and never make them part of a program for sed, awk or eval.
 
 $state
 	What *state* printed before the job. "was LINE" is true if it has this line, and

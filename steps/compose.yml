@@ -42,13 +42,49 @@ shared: |
   # labelled KEY: the paths that the project was started with, one on each line. A container that
   # was not replaced since may have a shorter list.
   labelled() { each "$(label "project.$1")" | awk '{ print length, $0 }' | sort -n | sed -n '$s/^[0-9]* //p' | tr , '\n'; }
-  in_folder() { find "$object" -mindepth 1 -maxdepth 1 ! -type d "$@" 2>/dev/null || true; }
+  in_folder() { ${reader-} find "$object" -mindepth 1 -maxdepth 1 ! -type d "$@" 2>/dev/null || true; }
   made() { each '{{.Created}}' | tail -n 1; }
-  # Print "NAME INODE SIZE TIME" for the project's files. They are not read, and only those of a
-  # project that root has started are followed: a link must not tell about its target.
-  describe_files() {
-    in_folder \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c '%n %i %s %z' {} +
-    { labelled config_files && labelled environment_file; } | grep . | xargs -r -d '\n' stat -Lc '%n %i %s %z' 2>/dev/null || true
+  # Print the paths of the files that the step names, or else of those that Compose looks for.
+  named_files() {
+    usual=$(printf '%s,' compose.yaml compose.yml docker-compose.yaml docker-compose.yml)
+    echo "${p_files:-$usual$(echo "$usual" | sed 's/compose/&.override/g')},${p_env:-.env}" | tr , '\n' |
+      awk -v folder="$object" '/./ { print (/^\// ? "" : folder "/") $0 }'
+  }
+  without_folder() { awk -v folder="$object/" '{ print index($0, folder) == 1 ? substr($0, length(folder) + 1) : $0 }' | paste -sd ' '; }
+  # True if root may look into the folder for the server.
+  is_known() { [ -n "$(containers)" ] || may_read "$object/compose.yaml" || has_line compose up "$object" ''; }
+  # Print "OWNER MODE PATH ..." for the folder and the project's files, which are not read. Root follows
+  # only the links that it has started the project with: another must not tell about its target.
+  describe_files() (
+    format='%U %A %n %i %s %z'
+    is_known || reader=as_nobody
+    ${reader-} stat -c '%U %A %n' "$object" 2>/dev/null || true
+    in_folder \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c "$format" {} +
+    as_nobody stat -Lc "$format" $(named_files) 2>/dev/null || true
+    { labelled config_files && labelled environment_file; } | grep . | xargs -r -d '\n' stat -Lc "$format" -- 2>/dev/null || true
+  )
+  # is_described PATH: true if a change of it changes what describe_files prints.
+  is_described() {
+    case ${1#"$object"/} in */*) ;; *.y*ml | *.env) ! is_known || [ -h "$1" ] || return 0 ;; esac
+    ! { labelled config_files && labelled environment_file; } | grep -qxF "$1" || return 0
+    set -- "$1" -e
+    until as_nobody test -e "$1" -o -h "$1"; do set -- "$(dirname "$1")" -x; done
+    as_nobody test "$2" "$1"
+  }
+  show_files() {
+    described=$(describe_files)
+    echo "$described" | awk '/./ { print $1 } $2 ~ /^[d-].......w/ { print "everybody" }' | sort -u | while read -r owner; do
+      id -nG -- "$owner" 2>/dev/null | grep -Eqw 'root|docker|sudo|wheel' ||
+        echo "warn $owner can change its files until they are used, which is as good as root"
+    done
+    [ -z "$(old container)" ] || [ -n "$p_files$p_env" ] || return 0
+    present=$(echo "$described" | cut -d ' ' -f 3 | sort -u | grep -Fx "$(named_files)" | without_folder)
+    [ -z "$present" ] || echo "warn it uses these files, which only an earlier step can show: $present"
+    for file in $(named_files); do
+      is_described "$file" && continue
+      echo "warn NOT BOUND: files in a closed folder, which can change after this review"
+      break
+    done
   }
   # Print the options for Compose, one on each line. An override may have come or gone since.
   options() {
@@ -57,16 +93,21 @@ shared: |
     used=$(echo "${p_files:-$(labelled config_files)}" | tr , '\n')
     [ -z "$used" ] || [ -n "$p_files" ] || used=$({
       echo "$used" | while read -r file; do [ ! -e "$file" ] || echo "$file"; done
-      in_folder -name '*compose.override.y*ml' -newermt "$(made)"
+      in_folder -name '*compose.override.y*ml' -newerct "$(made)"
     } | awk '!seen[$0]++')
     echo "$used" | sed -n 's/^./--file=&/p'
   }
-  # Compose may quote a secret, so only the complaints of the daemon leave the host.
+  # Compose and the daemon may quote a secret, so only well-known words leave the host.
   compose() {
     (cd "$object" && IFS=$(printf '\n\t') && docker compose $(cat "$options_file") "$@") 2>"$dir/compose" && return
-    said=$(sed -n 's/^Error response from daemon: //p' "$dir/compose" | tail -n 1)
-    mv "$dir/compose" "$dir/$phase.failure"
-    refuse "${said:-\`docker compose $1\` has failed}; for more, run there: sudo cat $dir/$phase.failure"
+    said=$(grep -Eo -e 'port is already allocated|(address|is) already in use( by container)?|no space left on device' \
+      -e 'permission denied|no such file or directory|not a directory|is unhealthy' "$dir/compose" | tail -n 1)
+    refuse_quietly "$dir/compose" "\`docker compose $1\` has failed${said:+ ($said)}"
+  }
+  # refuse_quietly FILE TEXT
+  refuse_quietly() {
+    mv "$1" "$dir/$phase.failure"
+    refuse "$2; for more, run there: sudo cat $dir/$phase.failure"
   }
   # up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
   # makes Compose replace it, so it is given only where it is needed.
@@ -116,6 +157,7 @@ show: |
   [ "$verb" = up ] || [ -z "$p_services$p_stays$p_images$p_project$p_files$p_env" ] ||
     refuse "down takes no params: to drop a service, take it out of the file, and use up"
   old pull | sed 's/^/add /'
+  [ "$verb" = down ] || show_files
   if [ -z "$(old container)" ]; then
     [ -n "$earlier$p_files" ] || ! as_nobody test -r "$object/" || [ -n "$(in_folder -name '*compose.y*ml')" ] ||
       refuse "the folder has no compose file of a usual name: name it with files"
@@ -125,7 +167,7 @@ show: |
     return
   fi
   files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
-  echo "note started with $files" | sed "s|$object/||g"
+  echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_folder)"
   containers | pick "$services" | while read -r service container status image id; do
     case $verb:$status in
     down:*) echo "remove $container: $status, $image" ;;
@@ -137,7 +179,7 @@ show: |
   done
   containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
     sed 's/.*/warn & has several containers, and gets as many as its files say/'
-  [ -z "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newermt "$(made)")" ] ||
+  [ -z "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ] ||
     echo "warn its files were edited after its containers were made: such edits take effect too, and no rollback undoes them"
   [ "$verb" = down ] || describe_containers $(containers | pick "$services" | awk '$3 == "running" { print $2 }') |
     awk '$4 == "unhealthy" { print "warn " $1 " is unhealthy: the step fails unless it recovers, or `services` leaves it out" }'
@@ -166,11 +208,13 @@ save: |
 
 # Compose leaves out the services of a profile unless they are named, even if they run.
 apply: |
+  # Compose would go on to the folders above.
+  [ -s "$dir/before" ] || [ -n "$p_files" ] || [ -n "$(in_folder -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ] ||
+    refuse "the folder has no compose file of a usual name: name it with files"
   compose config >"$dir/config"
   if [ -s "$dir/before" ]; then
-    missing=$(sed -n 's/.*The [\"]*\([A-Za-z0-9_]*\)[\"]* variable is not set.*/\1/p' "$dir/compose" | sort -u | xargs)
-    [ "$verb" = down ] || [ -z "$missing" ] ||
-      refuse "the containers may have got $missing from a shell, and would lose that: set it in .env, if only to nothing"
+    [ "$verb" = down ] || ! grep -q 'variable is not set' "$dir/compose" || refuse_quietly "$dir/compose" \
+      "a variable is not set, and the containers may have got it from a shell: set it in .env, if only to nothing"
   else
     name=$(sed -n 's/^name: //p' "$dir/config")
     [ -z "$(docker ps -aq -f "label=com.docker.compose.project=$name")" ] ||
@@ -187,7 +231,11 @@ apply: |
   pull_images
   images=$(compose config --images $wanted)
   for image in $images; do
-    [ -n "$(image_id "$image")" ] || refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
+    [ -z "$(image_id "$image")" ] || continue
+    echo "$image" >"$dir/image"
+    compose config --no-interpolate | grep -qF -- "image: $image" ||
+      refuse_quietly "$dir/image" "the host lacks an image whose name has a variable: put an image step before this one"
+    refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
   done
   : >"$dir/touched"
   up "$wanted"

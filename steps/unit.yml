@@ -13,7 +13,7 @@ shared: |
     [ "$(property NeedDaemonReload) $(property LoadState)" = 'no loaded' ] || systemctl daemon-reload
   }
   list_rules() { nft -s list ruleset >"$dir/$1" && sync "$dir/$1"; }
-  table_in() { sed -n "\|^$2 {|,/^}/p" "$dir/$1"; } # FILE TABLE
+  table_in() { awk -v head="$2 {" 'index($0, head) == 1, /^}/' "$dir/$1"; } # FILE TABLE
   # Loading the old nftables.conf does not remove new rules, unless it begins with a flush. So put
   # back each table that the step has changed. Other programs may have made the rest.
   put_tables_back() {

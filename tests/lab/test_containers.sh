@@ -102,6 +102,43 @@ refuses 'not asked before an approval' 'image: 192.0.2.1/secret'
 refuses 'does not offer' "image: $registry/db:9"
 refuses 'no container of this name' "container: \"$(on docker1 docker ps -ql)\", do: restart"
 
+say "neither a label nor a failure gives away anything"
+folder='/x|y|;eid>/root/owned;#'
+on docker1 docker create --name labelled --network none -l com.docker.compose.oneoff=False \
+	-l "com.docker.compose.project.working_dir=$folder" "$registry/db:1" >/dev/null
+propose_steps "compose: '$folder', do: up"
+review "$id"
+on docker1 test ! -e /root/owned || fail "a review has run a command"
+on docker1 sh -ec 'docker rm labelled >/dev/null; mkdir /srv/leak; umask 077; echo TOKEN=treasure >/srv/leak/.env'
+# shellcheck disable=SC2016 # Compose expands these
+for setting in "image: $registry/db:1, user: '\$TOKEN'" 'image: db:$TOKEN'; do
+	change rolled-back "file: /srv/leak/compose.yaml, content: \"services: {a: {network_mode: none, $setting}}\"" 'compose: /srv/leak, do: up'
+	holds "$said" 'sudo cat' "the reason"
+	lacks "$said" treasure "the reason"
+done
+# shellcheck disable=SC2016
+on docker1 sh -c 'echo "A=b\$treasure" >/srv/shop/.env'
+change rolled-back "$up"
+lacks "$said" treasure "the reason"
+on docker1 rm /srv/shop/.env
+
+say "the files of a new project are named and bound"
+on docker1 sh -ec 'install -d -o luna /srv/new; cd /srv/new; touch real compose.override.yaml; ln -s real compose.yaml'
+for step in 'compose: /srv/new, do: up' 'compose: /srv/new, do: up, files: real'; do
+	propose_steps "$step"
+	review "$id"
+	holds "$view" 'can show: (compose.override.yaml compose.yaml|real)$' "the review"
+	holds "$view" 'luna can change its files' "the review"
+	on docker1 sh -c 'echo "# more" >>/srv/new/real'
+	approve_reviewed "$id" docker1 >/dev/null 2>&1 || true
+	same "$(proposal_state "$id")" outdated "after its file has changed"
+done
+on docker1 sh -ec 'mkdir /root/closed; touch /root/closed/compose.yaml'
+propose_steps 'compose: /root/closed, do: up'
+review "$id"
+holds "$view" 'NOT BOUND' "a closed folder"
+lacks "$view" compose.yaml "a closed folder"
+
 for each in 'docker1 docker shop-db-1' 'store1 podman web'; do
 	read -r host engine name <<<"$each"
 	say "a container of $engine"
