@@ -69,6 +69,7 @@ job old "step file write $box/old" "$(data old)"
 start >/dev/null
 touch -d '25 hours ago' "$lib/var/jobs/old/steps"
 has "$(ask undo old)" "more than a day old"
+has "$(ask renew old)" "more than a day old"
 
 step="an undo bars a job that is late"
 ask undo late >/dev/null

@@ -847,6 +847,12 @@ keep() {
 	[ "$(last_event)" = "end kept" ] || note "end kept"
 }
 
+# A key must not put a job's past back at any time, by an undo or by a timer that it keeps renewing.
+check_age() {
+	[ -n "$(find "$job/steps" -mmin -$undo_minutes 2>/dev/null)" ] ||
+		refuse "the job is more than a day old; what it replaced is in $job"
+}
+
 # For a job that has not arrived, take its name, so that it never runs.
 undo() {
 	if [ ! -e "$job" ]; then
@@ -857,8 +863,7 @@ undo() {
 		publish_job && return
 	fi
 	[ "$(last_event)" != "end undone" ] || return 0
-	[ -n "$(find "$job/steps" -mmin -$undo_minutes 2>/dev/null)" ] ||
-		refuse "the job is more than a day old; what it replaced is in $job"
+	check_age
 	decide undo || refuse "the job was kept"
 	detach
 }
@@ -924,6 +929,7 @@ serve() {
 		return
 		;;
 	'apply renew')
+		check_age
 		true >"$job/renewed"
 		return
 		;;
