@@ -31,9 +31,9 @@ shared: |
   describe() {
     path=$1
     shift
-    "$@" stat -L -c 'owner %u:%g' "$path"
-    mode=$("$@" stat -L -c %a "$path")
-    printf 'mode %04o\n' "0$mode"
+    # In one look, or the mode might be put back with a group that it never had.
+    access=$("$@" stat -L -c '%u:%g %a' "$path")
+    printf 'owner %s\nmode %04o\n' "${access% *}" "0${access#* }"
     echo "content $("$@" head -c 67108864 "$path" | keyed_sum)"
     case $("$@" ls -Lld "$path") in
     ??????????+*)
@@ -126,6 +126,7 @@ shared: |
     ! is_root || chown "$2" new
     # chown drops capabilities, which only the old content may have.
     [ "$1" != "$dir/old" ] || cp -a --attributes-only "$1" new 2>/dev/null || true
+    [ "$1" != "$dir/old" ] || ! is_root || [ "$(stat -c %u:%g new)" = "$2" ] || chown "$2" new
     touch new
     chmod "$3" new
     sync new
@@ -311,6 +312,7 @@ save: |
   cat $held >"$dir/old"
   [ "$(keyed_sum <"$dir/old")" = "$(saved content)" ] || refuse "it is too large, or somebody is changing it"
   cp -aL --attributes-only $held "$dir/old" 2>/dev/null || true
+  [ "$(stat -Lc '%u:%g %04a' $held)" = "$(saved owner) $(saved mode)" ] || refuse "somebody is changing it"
   remember "$dir/old"
 
 apply: |
