@@ -44,8 +44,6 @@ static const struct {
 	{"/etc/nsswitch.conf", DECIDES_RIGHTS},
 	{"/etc/polkit-1", DECIDES_RIGHTS},
 	{"/etc/dbus-1", DECIDES_RIGHTS},
-	{"/usr/share/polkit-1", DECIDES_RIGHTS},
-	{"/usr/share/dbus-1", DECIDES_RIGHTS},
 	{"/etc/fstab", DECIDES_RIGHTS},
 	{"/etc/crypttab", ROOT_RUNS_IT},
 	{"/etc/cron*", ROOT_RUNS_IT},
@@ -59,14 +57,6 @@ static const struct {
 	{"/etc/default", ROOT_RUNS_IT},
 	{"/etc/apt", ROOT_RUNS_IT},
 	{"/etc/dpkg", ROOT_RUNS_IT},
-	{"/var/lib/dpkg", ROOT_RUNS_IT},
-	{"/var/lib/apt", ROOT_RUNS_IT},
-	{"/var/cache/apt", ROOT_RUNS_IT},
-	{"/usr/share/keyrings", ROOT_RUNS_IT},
-	{"/usr/share/initramfs*", ROOT_RUNS_IT},
-	{"/usr/share/opsdeck", ROOT_RUNS_IT},
-	{"/usr/local/share/opsdeck", ROOT_RUNS_IT},
-	{"/etc/pve", ROOT_RUNS_IT},
 	{"/etc/yum*", ROOT_RUNS_IT},
 	{"/etc/dnf", ROOT_RUNS_IT},
 	{"/etc/alternatives", ROOT_RUNS_IT},
@@ -111,13 +101,6 @@ static const struct {
 	{"/usr/lib*", ALL_LOAD_IT},
 	{"/usr/local/*bin", ALL_LOAD_IT},
 	{"/usr/local/lib*", ALL_LOAD_IT},
-	{"/usr/share/perl*", ALL_LOAD_IT},
-	{"/usr/share/python*", ALL_LOAD_IT},
-	{"/usr/share/bash*", ALL_LOAD_IT},
-	{"/usr/share/debconf", ALL_LOAD_IT},
-	{"/usr/local/share/perl*", ALL_LOAD_IT},
-	{"/etc/perl", ALL_LOAD_IT},
-	{"/etc/python*", ALL_LOAD_IT},
 	{"/opt/*/*bin", ALL_LOAD_IT},
 	{"/opt/*/lib*", ALL_LOAD_IT},
 	{"/proc", ALL_LOAD_IT},
@@ -193,6 +176,24 @@ static const char *reaches_below(const char *pattern)
 	return NULL;
 }
 
+/* No list can name all the files that root obeys, so the system's folders are presumed to hold
+ * them. */
+static bool is_systems(const char *pattern)
+{
+	static const char *const tops[] = {"/etc/", "/usr/", "/var/", "/run/"};
+	static const char *const plain[] = {"/etc/motd", "/etc/issue", "/etc/issue.net",
+		"/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/etc/timezone", "/var/www/*",
+		"/var/tmp/*"};
+
+	for (size_t i = 0; i < sizeof plain / sizeof *plain; i++)
+		if (!fnmatch(plain[i], pattern, 0))
+			return false;
+	for (size_t i = 0; i < sizeof tops / sizeof *tops; i++)
+		if (str_starts(pattern, tops[i]))
+			return true;
+	return false;
+}
+
 const char *as_root_pattern(const char *pattern)
 {
 	size_t fixed = strcspn(pattern, "*");
@@ -202,6 +203,8 @@ const char *as_root_pattern(const char *pattern)
 	for (size_t i = 0; !why && pattern[fixed] && i < sizeof paths / sizeof *paths; i++)
 		if (str_starts(paths[i].pattern, start))
 			why = path_reasons[paths[i].class];
+	if (!why && is_systems(pattern))
+		return "a program that starts as root may obey it";
 	return why ? why : reaches_below(pattern);
 }
 

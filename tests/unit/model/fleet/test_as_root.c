@@ -46,9 +46,10 @@ static void paths(void **state)
 static void patterns(void **state)
 {
 	static const char *const as_root[] = {"/*", "/etc/*", "/home/*", "/home/max/*", "/home/m*",
-		"/home/*/.*", "/opt/app/*", "/var/lib/dpkg/*", "/var/cache/*", "/usr/share/*"};
-	static const char *const harmless[] = {
-		"/srv/www/*", "/home/max/www/*", "/home/*/motd", "/opt/app/*.conf", "/opt/app"};
+		"/home/*/.*", "/opt/app/*", "/var/lib/dpkg/*", "/var/cache/*", "/usr/share/*",
+		"/usr/s*", "/etc/login.defs", "/etc/samba/smb.conf"};
+	static const char *const harmless[] = {"/srv/www/*", "/var/www/*", "/etc/motd",
+		"/home/max/www/*", "/home/*/motd", "/opt/app/*.conf", "/opt/app"};
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(as_root); i++)
