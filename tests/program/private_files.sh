@@ -14,6 +14,9 @@ refused 2 "does not occur" change "$(edit compose hunter2 x)"
 refused 2 "cuts through" change "$(edit compose "WORD: [secret-" "WORD: [secret-x")"
 id=$(propose "{title: t, reason: r, steps: [$(edit compose DB_PASSWORD note)]}")
 refused 2 "no longer be recognized" "$opsdeck" proposal review "$id"
+# Whether it is recognized depends on its value, so an agent could spell it out by trying.
+has "$(tool propose "{\"try\": true, \"title\": \"t\", \"reason\": \"r\", \"steps\": [{\"file\": \"$box/compose\",
+	\"host\": \"a\", \"content\": \"note: $token\"}]}")" "a line with a secret changes"
 change "$(edit compose 10.6 10.11)"
 is "$(cat "$box/compose")" "$(echo "$before" | sed s/10.6/10.11/)"
 is_ok
@@ -75,9 +78,10 @@ step="neither an agent nor a review reads a private file"
 echo "Salz für das login: hunter8X" >"$box/odd"
 cp "$box/login" "$box/login2"
 chmod 600 "$box/login2"
+cp -p "$box/login" "$box/authorized_keys"
 echo hunter9 >"$box/.env.bak"
 sweep
-for f in login odd .env; do
+for f in login odd .env authorized_keys; do
 	said=$(tool propose "{\"try\": true, \"title\": \"t\", \"reason\": \"r\",
 		\"steps\": [{\"file\": \"$box/$f\", \"host\": \"a\", \"content\": \"x\"}]}")
 	has "$said" "private and not shown"
@@ -91,7 +95,7 @@ lacks "$("$opsdeck" check run a files --explain 2>&1; drift)" hunter
 
 step="what only looks like a secret"
 refused 3 "add \`harmless: true\`" change "{file: $box/doc, host: a, content: password=example1}"
-rm "$box/odd" "$box/login2" "$box/.env.bak"
+rm "$box/odd" "$box/login2" "$box/.env.bak" "$box/authorized_keys"
 change "{file: $box/doc, host: a, content: password=example1, harmless: true}"
 has "$view" "+password=example1"
 is_ok

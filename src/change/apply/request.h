@@ -27,6 +27,7 @@ struct apply_env {
 	const struct proposal *plan;
 	const struct strmap *secrets; /* the values for its steps that fetch one; may be NULL */
 	struct redact redact;	      /* for all that hosts say */
+	bool for_operator;	      /* an operator has asked or approved; see file_find_secrets */
 };
 
 struct runner_request {

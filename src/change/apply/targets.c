@@ -156,7 +156,8 @@ static int find_secrets(const struct look *l, struct target *t, const struct ste
 			"a [secret-...] token can stand only for a secret of an open file, and "
 			"this one is %s",
 			target_has(t, "absent") ? "missing" : "private");
-	if (file_find_secrets(&fill, &l->read->env.redact, t->object, buf_str(old), s->content, e))
+	if (file_find_secrets(&fill, &l->read->env.redact, t->object, buf_str(old), s->content,
+		    l->read->env.for_operator, e))
 		return -1;
 	str_set(&t->fill, buf_str(&fill));
 	return 0;

@@ -298,6 +298,7 @@ static void on_programs(void *arg, struct doc *programs, const struct err *e)
 	struct review_run *v = arg;
 	struct apply_env env = change_env(v->core, &v->c);
 
+	env.for_operator = v->by_operator;
 	doc_free(v->c.programs);
 	v->c.programs = programs;
 	if (began_again(v))

@@ -463,6 +463,7 @@ static void on_programs(void *arg, struct doc *programs, const struct err *error
 	struct apply_env env = run->done ? wave_env(run) : change_env(run->core, &run->c);
 	struct err e = {0};
 
+	env.for_operator = true;
 	if (error || binding_check_programs(&run->c, programs, &e))
 		end_outdated(run, error ? error : &e);
 	else

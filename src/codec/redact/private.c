@@ -51,13 +51,18 @@ bool file_is_secret(const struct strs *secret_files, const char *path)
 	return is_env_file(base);
 }
 
+static bool is_sudoers(const char *path)
+{
+	path += *path == '/';
+	return str_eq(path, "etc/sudoers") || str_starts(path, "etc/sudoers.d/");
+}
+
 bool file_lists_rights(const char *path)
 {
 	const char *base = path_base(path);
 
-	path += *path == '/';
-	return str_eq(path, "etc/sudoers") || str_starts(path, "etc/sudoers.d/") ||
-	       str_eq(base, "authorized_keys") || str_eq(base, "authorized_keys2");
+	return is_sudoers(path) || str_eq(base, "authorized_keys") ||
+	       str_eq(base, "authorized_keys2");
 }
 
 /* ---- by its content ---- */
@@ -128,14 +133,21 @@ static bool is_suspect(const char *s, size_t n)
 	return false;
 }
 
+/* In base64, each kind of key begins with the same letters. */
+static bool has_public_key(const char *s, size_t n)
+{
+	return memmem(s, n, " AAAA", 5) || memmem(s, n, "\tAAAA", 5);
+}
+
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf shown = {0};
 
 	if (!file_is_text(s, n))
 		return false;
-	/* A new rule or key must be seen, whatever else its author has put beside it. */
-	if (file_lists_rights(path))
+	/* A new rule or key must be seen, whatever else its author has put beside it. But whoever
+	 * owns a folder can give any file in it the name authorized_keys. */
+	if (is_sudoers(path) || (file_lists_rights(path) && (!n || has_public_key(s, n))))
 		return true;
 	file_redact(&shown, &redact_keyless, path, s, n);
 	return is_public && !secret_has_placeholder(buf_str(&shown), shown.len) &&
@@ -190,7 +202,7 @@ static int check_hidden(const struct redact *r, const char *path, const struct b
 }
 
 int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,
-	const char *text, struct err *e)
+	const char *text, bool check_places, struct err *e)
 {
 	CLEANUP(strmap_finish) struct strmap values = {0};
 	CLEANUP(buf_finish) struct buf shown = {0}, filled = {0};
@@ -213,7 +225,7 @@ int file_find_secrets(struct buf *out, const struct redact *r, const char *path,
 		buf_addf(&filled, "%.*s%s", (int)(at - done), done, value);
 	}
 	buf_adds(&filled, done);
-	return check_hidden(r, path, &filled, text, e);
+	return check_places ? check_hidden(r, path, &filled, text, e) : 0;
 }
 
 bool file_loses_secret(const char *old, const char *text)

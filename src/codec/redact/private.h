@@ -39,10 +39,11 @@ void file_redact(
  * Find out where the secrets are that the tokens in `text` stand for. For each token, append "AT
  * FROM LENGTH" in bytes, separated by blanks: its offset in `text`, and the secret's place in the
  * file's present content, `old`. Both texts end with a NUL. ERR_INPUT if `old` lacks one of the
- * secrets, or if it would not be recognized as a secret in its new place.
+ * secrets, or with `check_places` if one would not be recognized in its new place. That answer
+ * depends on the secret's value, so whoever can ask again and again must not get it.
  */
 int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,
-	const char *text, struct err *e) WARN_UNUSED;
+	const char *text, bool check_places, struct err *e) WARN_UNUSED;
 /* True if `old` has a token that `text` lacks. `text` may be NULL. */
 bool file_loses_secret(const char *old, const char *text);
 
