@@ -110,6 +110,12 @@ show: |
   */.ssh | /root | "/home/${object##*/}") show_access ;;
   *) show_lockout | grep -v '^needs' || true ;;
   esac
+  # Earlier steps may close it first.
+  case $verb:$p_mode:$earlier:$state in
+  mode:*::file\ ???[4-7]\ * | mode:*::dir\ ???[1357]\ *) ;;
+  mode:???[4-7]:*:file\ * | mode:???[4-7]:*:unread) echo "warn EVERYBODY can then read it, the agent too" ;;
+  mode:???[1357]:*:dir\ * | mode:???[13]:*:unread) echo "warn EVERYBODY can then enter it, the agent too" ;;
+  esac
   if was unread; then
     echo "warn NOT SHOWN AND NOT BOUND: to see what is there now, add \`read $object\` to the boundary"
     return
@@ -136,10 +142,9 @@ show: |
       echo "note it stays unless it is empty by then"
       echo "revert folder $object owner=$uid group=$gid mode=$mode"
     elif has_wanted; then
-      echo "note it stays as it is"
+      [ -n "$earlier" ] || echo "note it stays as it is"
       echo revert
     else
-      case $type:$mode:$p_mode in file:???[0-3]:???[4-7]) echo "warn EVERYBODY can then read it, the agent too" ;; esac
       echo "revert mode $object${p_owner:+ owner=$uid}${p_group:+ group=$gid}${p_mode:+ mode=$mode}"
     fi
     ;;
@@ -194,9 +199,13 @@ undo: |
   link:absent) [ ! -h "$name" ] || rm "$name" ;;
   *:symlink)
     ! exists || [ -h "$name" ] || refuse "something else has that name now"
-    # Not by chown, which could hit a file that somebody has just given this name.
+    # Where others can write, chown could hit a file that they have just given this name.
     set -- ln -sfT -- "$(cat "$dir/target")" "$name"
-    setpriv --reuid "$uid" --regid "$gid" --clear-groups "$@" 2>/dev/null || "$@"
+    case $uid:$(stat -c %u:%A .) in
+    *:0:?????-??-?) "$@" && chown -h "$uid:$gid" "$name" ;;
+    0:*) "$@" ;;
+    *) setpriv --reuid "$uid" --regid "$gid" --init-groups "$@" || refuse "its owner cannot make it again" ;;
+    esac
     ;;
   remove:dir) make_folder "$uid" "$gid" "$mode" ;;
   mode:*)

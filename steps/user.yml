@@ -34,8 +34,15 @@ shared: |
     [ -z "$unused" ] || rm -r "$home"
     [ ! -e "$home" ] || echo "its home $home stays"
   }
+  # holders UID GID: the other accounts and groups that have these numbers.
+  holders() {
+    getent passwd | awk -F : -v id="$1" -v name="$object" '$3 == id && $1 != name { print "the account", $1 }'
+    getent group | awk -F : -v id="$2" -v name="$object" '$3 == id && $1 != name { print "the group", $1 }'
+  }
   # The hash of the password is never an argument of a program.
   restore_user() {
+    other=$(holders "$(saved passwd 3)" "$(saved passwd 4)" | grep -vxFf "$dir/holders" | head -n 1)
+    [ -z "$other" ] || refuse "$other has its number by now: add it again; its old entries are in $dir"
     getent group "$(saved passwd 4)" >/dev/null || groupadd -g "$(saved passwd 4)" "$object"
     [ -e "$dir/had-home" ] && [ ! -e "$(saved passwd 6)" ] && set -- -m || set -- -M
     useradd "$1" -o -u "$(saved passwd 3)" -g "$(saved passwd 4)" -c "$(saved passwd 5)" -d "$(saved passwd 6)" \
@@ -54,6 +61,7 @@ state: |
   if [ -z "$(entry passwd)" ]; then
     ! getent passwd "$object" >/dev/null || refuse "it is not a local account"
     echo absent
+    ! getent group "$object" >/dev/null || echo "primary $object"
     return
   fi
   [ "$(field passwd 3)" != 0 ] || [ "$verb" = join ] || refuse "it is root"
@@ -75,8 +83,9 @@ show: |
   else
     echo "note now $(id "$object")"
   fi
+  old primary | sed 's/.*/note it gets the group &, which exists/'
   changed=
-  for group in $groups; do
+  for group in $groups $(old primary); do
     getent group "$group" >/dev/null || [ -n "$earlier" ] || refuse "there is no group $group: add {group: $group, do: add}"
     case $verb:$group in
     leave:*) ! was "group $group" || changed=$changed,$group ;;
@@ -110,6 +119,7 @@ save: |
   umask 077
   for file in passwd shadow group subuid subgid; do entry $file >"$dir/$file"; done
   memberships >"$dir/groups"
+  { echo none && holders "$(field passwd 3)" "$(field passwd 4)"; } >"$dir/holders"
   [ ! -d "$(field passwd 6)" ] || : >"$dir/had-home"
 
 apply: |

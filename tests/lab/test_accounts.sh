@@ -26,6 +26,7 @@ can_log_in() { ssh -F "$ssh_config" -o BatchMode=yes max@web1 true 2>/dev/null; 
 all_hosts=(bastion web1) checks=(files)
 estate_make
 keep_logins
+give_max_his_key
 
 back_and_forth tree 'path: /srv/app, do: folder, owner: luna' 'file: /srv/app/conf, content: x' \
 	'path: /srv/current, do: link, to: /srv/app' 'path: /srv/note, do: mode, group: luna, mode: "0664"' \
@@ -65,6 +66,28 @@ propose_steps 'path: /root/closed, do: mode, mode: "0640"'
 review "$id"
 lacks "$view" 0600 "a path in a closed folder"
 
+say "the review warns of what opens a path, or gives rights"
+warns() # PATTERN STEP...
+{
+	propose_steps "${@:2}"
+	review "$id"
+	holds "$view" "$1" "the review"
+}
+on web1 mkdir -m 0700 /srv/shut
+warns 'EVERYBODY can then enter' 'path: /srv/shut, do: mode, mode: "0755"'
+warns 'EVERYBODY can then read' 'file: /srv/note, content: x, mode: "0600"' 'path: /srv/note, do: mode, mode: "0644"'
+lacks "$view" 'stays as it is' "the review"
+warns 'the group shadow is as good as root' 'user: shadow, do: add, system: true'
+verify='rollback: [{user: luna, do: join, groups: sudo, host: web1}]' warns 'NOT BOUND, and as good as root' 'path: /srv/new, do: folder'
+on web1 rmdir /srv/shut
+
+say "a rollback does not give root the link of another account"
+on web1 sh -ec 'install -d -o luna -m 0555 /srv/hers; ln -s /etc/shadow /srv/hers/link; chown -h luna /srv/hers/link'
+propose_steps 'path: /srv/hers/link, do: remove' 'path: /srv/twin, do: mode, mode: "0600"'
+approve "$id" web1 >/dev/null 2>&1 || true
+same "$(on web1 find /srv/hers -type l -user root) $(proposal_state "$id")" ' held' "the link"
+deck max proposal resolve "$id" -m "It stays away." >/dev/null
+
 say "a rollback gives no rights to what has taken the place of a folder"
 on web1 sh -ec 'install -d -m 0777 /srv/lunas; install -d -g shadow -m 2755 /srv/lunas/d'
 cat >"$tmp/swap" <<<$'#!/bin/sh\ncd /srv/lunas; mv d old; cp /bin/cat d; false'
@@ -97,6 +120,16 @@ same "$(accounts)" "$before" "after the rollback"
 on web1 touch /home/ann/thesis
 change committed 'user: ann, do: remove'
 on web1 test -e /home/ann/thesis || fail "the home is gone"
+
+say "it does not come back with a number that another account has by now"
+cat >"$tmp/heir" <<<$'#!/bin/sh\nuseradd -u 4711 heir; false'
+"$lab" put web1 "$tmp/heir" /usr/local/bin/heir root 0755
+on web1 useradd -u 4711 -N gone
+propose_steps 'user: gone, do: remove' 'command: [/usr/local/bin/heir]'
+said=$(approve "$id" 'web1 as myself' 2>&1) || true
+holds "$said" 'the account heir has its number' "the reason"
+same "$(on web1 grep -c :4711:[0-9] /etc/passwd)" 1 "accounts with that number"
+deck max proposal resolve "$id" -m "It stays away." >/dev/null
 
 say "a locked account cannot use its key"
 change committed 'user: max, do: lock'

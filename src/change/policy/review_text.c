@@ -141,8 +141,15 @@ static void add_steps(struct review *v, const struct decide_review *in)
 			add_step(v, i + 1, &p->steps[i], &in->targets[i]);
 		else
 			add_reference(v, in, i);
-	for (size_t i = 0; i < p->rollback_count; i++)
-		add_step(v, 0, &p->rollback[i], &(struct target){0});
+	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++) {
+		const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+
+		add_step(v, 0, s, &(struct target){0});
+		if (kind && strs_has(&kind->as_root, s->verb))
+			review_add(v, REVIEW_WARN,
+				"NOT BOUND, and as good as root: the proposer can make the change "
+				"fail");
+	}
 }
 
 static void add_verify_entry(
