@@ -70,6 +70,10 @@ start >/dev/null
 touch -d '25 hours ago' "$lib/var/jobs/old/steps"
 has "$(ask undo old)" "more than a day old"
 has "$(ask renew old)" "more than a day old"
+# As if the caller had stopped an undo in time, and let it go on now.
+ln -s undo "$lib/var/jobs/old/verdict"
+refused 3 "more than a day old" sh "$lib/opsdeck-host" -C "$lib" work old
+is "$(cat "$box/old")" old
 
 step="an undo bars a job that is late"
 ask undo late >/dev/null

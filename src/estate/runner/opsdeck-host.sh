@@ -432,6 +432,15 @@ forget_refusals() {
 		-exec sh -c 'true >"$1"' sh {} ';'
 }
 
+# A key must not use a job whenever it likes, by an undo or by a timer that it keeps renewing. It can
+# stop the process that it has called, so the detached ones look again.
+is_recent() {
+	[ -n "$(find "$job/steps" -mmin -$undo_minutes 2>/dev/null)" ]
+}
+check_age() {
+	is_recent || refuse "the job is more than a day old; what it replaced is in $job"
+}
+
 # decide keep|undo: true if that is the verdict now.
 decide() {
 	ln -sn "$1" "$job/verdict" 2>/dev/null
@@ -640,6 +649,7 @@ work() {
 	while is_busy $turn; do
 		nap 0.1
 	done
+	[ -n "${by_timer-}" ] || check_age
 	read -r steps <"$job/steps"
 	read -r rollbacks <"$job/rollbacks"
 	if [ $turn = 1 ] && [ ! -h "$job/verdict" ]; then
@@ -671,7 +681,7 @@ expire() {
 		nap 0.1
 	done
 	if [ "$(readlink "$job/verdict")" = undo ] && ! grep -q '^end ' "$job/log"; then
-		/bin/sh "$job/opsdeck-host" ${folder:+-C "$folder"} work "$id"
+		by_timer=yes /bin/sh "$job/opsdeck-host" ${folder:+-C "$folder"} work "$id"
 	fi
 }
 
@@ -689,6 +699,9 @@ timer() {
 		# A service that is still starting could not be reloaded.
 		timeout $boot_seconds systemctl is-system-running --wait
 		[ "$(wc -l <"$job/boots")" -le "$boots" ] || expire_all rebooted
+	elif ! is_recent; then
+		rm -f "$var/waiting/$id"
+		exit
 	fi
 	await_worker 1
 	end=$((now + lease * 100))
@@ -826,9 +839,9 @@ start() {
 			refuse "outside the boundary, and there is no permit: $outside"
 		[ "$(date +%s)" -lt "$expires" ] || refuse "the permit has expired"
 	fi
-	rm "$new/job"
 	cp "$self" "$new/opsdeck-host" || exit
 	echo "$steps" >"$new/steps" || exit
+	touch -r "$new/job" "$new/steps" && rm "$new/job" || exit
 	echo "$rollbacks" >"$new/rollbacks" || exit
 	echo "received${who:+ with the permit of $who}" >"$new/log" || exit
 	(set +f && sync "$new"/* "$new"/*/*) || exit
@@ -845,12 +858,6 @@ keep() {
 	decide keep || return 0
 	forget_refusals
 	[ "$(last_event)" = "end kept" ] || note "end kept"
-}
-
-# A key must not put a job's past back at any time, by an undo or by a timer that it keeps renewing.
-check_age() {
-	[ -n "$(find "$job/steps" -mmin -$undo_minutes 2>/dev/null)" ] ||
-		refuse "the job is more than a day old; what it replaced is in $job"
 }
 
 # For a job that has not arrived, take its name, so that it never runs.
