@@ -123,6 +123,8 @@ static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 		return NULL;
 	if (matches_any(w->v[WORD_VERB], &k->as_root))
 		return "its kind says so";
+	if (str_eq(k->name, "unit") && *w->v[WORD_OBJECT] == '*')
+		return "some units open a shell, or guard the host";
 	for (size_t i = WORD_PARAMS; str_eq(k->name, KIND_FILE) && i < w->n; i++)
 		if (str_starts(w->v[i], "copy="))
 			return "it can make an earlier content public, with its secrets";

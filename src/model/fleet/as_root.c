@@ -155,25 +155,19 @@ const char *as_root_path(const char *path)
 	return class < 0 ? NULL : path_reasons[class];
 }
 
-/* A * also matches slashes, so it can cover the keys in a home, or the programs of a package. */
-static const char *reaches_below(const char *pattern)
+/* A * also matches slashes. So near the top of a home, it can cover the keys and start-up files,
+ * and in a package of /opt the programs. `start` is what stands before the first *. */
+static bool reaches_programs(const char *start)
 {
-	static const struct {
-		const char *top, *below;
-	} places[] = {{"/home/", ".ssh/authorized_keys"}, {"/opt/", "bin/program"}};
+	static const char *const tops[] = {"/home/", "/opt/"};
 
-	for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
-		size_t n = strlen(places[i].top);
-		CLEANUP_FREE char *path = NULL;
-
-		if (!str_starts(pattern, places[i].top))
-			continue;
-		n += strcspn(pattern + n, "/");
-		path = xasprintf("%.*s/%s", (int)n, pattern, places[i].below);
-		if (!fnmatch(pattern, path, 0))
-			return as_root_path(path);
-	}
-	return NULL;
+	for (size_t i = 0; i < sizeof tops / sizeof *tops; i++)
+		if (str_starts(tops[i], start) ||
+			(str_starts(start, tops[i]) &&
+				strchr(start + strlen(tops[i]), '/') ==
+					strrchr(start + strlen(tops[i]), '/')))
+			return true;
+	return false;
 }
 
 /* No list can name all the files that root obeys, so the system's folders are presumed to hold
@@ -203,9 +197,9 @@ const char *as_root_pattern(const char *pattern)
 	for (size_t i = 0; !why && pattern[fixed] && i < sizeof paths / sizeof *paths; i++)
 		if (str_starts(paths[i].pattern, start))
 			why = path_reasons[paths[i].class];
-	if (!why && is_systems(pattern))
-		return "a program that starts as root may obey it";
-	return why ? why : reaches_below(pattern);
+	if (!why && (is_systems(pattern) || (pattern[fixed] && reaches_programs(start))))
+		return "root, or somebody who can become root, may run or obey it";
+	return why;
 }
 
 bool decides_logins(const char *path)

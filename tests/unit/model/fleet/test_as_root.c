@@ -45,11 +45,12 @@ static void paths(void **state)
 
 static void patterns(void **state)
 {
-	static const char *const as_root[] = {"/*", "/etc/*", "/home/*", "/home/max/*", "/home/m*",
-		"/home/*/.*", "/opt/app/*", "/var/lib/dpkg/*", "/var/cache/*", "/usr/share/*",
-		"/usr/s*", "/etc/login.defs", "/etc/samba/smb.conf"};
+	static const char *const as_root[] = {"/*", "/etc/*", "/home/*", "/home/max/*", "/h*",
+		"/home/*rc", "/opt/app/*.so", "/home/*/.*", "/opt/app/*", "/var/lib/dpkg/*",
+		"/var/cache/*", "/usr/share/*", "/usr/s*", "/etc/login.defs",
+		"/etc/samba/smb.conf"};
 	static const char *const harmless[] = {"/srv/www/*", "/var/www/*", "/etc/motd",
-		"/home/max/www/*", "/home/*/motd", "/opt/app/*.conf", "/opt/app"};
+		"/home/max/www/*", "/home/max/motd", "/opt/app/etc/*", "/opt/app"};
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(as_root); i++)
