@@ -119,6 +119,8 @@ state: |
   for name in $(echo "$moves" | cut -d ' ' -f 1); do
     ! is_barred "${name%:*}" || among "$names" "${name%:*}" ||
       refuse "apt would change $name, which the boundary has as never: name it in the step, or hold it"
+    [ "$verb" != remove ] || among "$names" "${name%:*}" || has_line package remove "${name%:*}" '' ||
+      ! is_inside package remove "$object" || refuse "apt would remove $name too: name it in the step"
   done
   [ -z "$moves" ] || echo "$moves" | sed 's/^/simulation /'
 

@@ -179,6 +179,11 @@ for step in 'package: [lab-web, lab-data, lab-extra], do: remove' 'package: lab-
 done
 same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions in the end"
 
+say "a line that removes one package does not remove those that depend on it"
+on web1 sh -ec 'cd /usr/local/lib/opsdeck; cp boundary /root; echo may package remove lab-data >boundary'
+holds "$(on web1 /usr/local/lib/opsdeck/opsdeck-host look <<<$'1 look\npackage remove lab-data' 2>&1)" 'would remove lab-web too' "the runner"
+on web1 cp /root/boundary /usr/local/lib/opsdeck
+
 say "a package that the boundary has as never is not changed along with another"
 on web1 sh -c 'echo never lab-data >>/usr/local/lib/opsdeck/boundary'
 publish 2.0 3.0
