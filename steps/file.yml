@@ -18,7 +18,6 @@ include: paths
 shared: |
   new_mode=0644
   [ "$verb" != set ] && [ -z "$p_secrets" ] || new_mode=0600
-  stage=.opsdeck-$(printf %s "${dir%/*}" | sum | cut -c 1-12)
 
   hold() {
     [ -f "$object" ] || refuse_other
@@ -75,12 +74,6 @@ shared: |
   }
   saved() { sed -n "s/^$1 //p" "$dir/was"; }
 
-  # Somebody else may have given a folder this name, so remove only what put leaves behind.
-  remove_stage() {
-    (cd -P "$stage" && [ "$(readlink /proc/self/cwd)" = "${parent%/}/$stage" ] && rm -f new) 2>/dev/null || true
-    rmdir "$stage" 2>/dev/null || ! is_clustered || rm -f "$stage"
-  }
-
   # True if the open file is mounted somewhere by itself. Such a mount would keep showing the old
   # file after a rename.
   is_mounted() {
@@ -114,13 +107,8 @@ shared: |
     fi
   }
 
-  # Replace the file in one go, from a folder that only we can enter.
   replace() {
-    remove_stage
-    mkdir -m 700 "$stage"
-    cd -P "$stage"
-    [ "$(readlink /proc/self/cwd) $(stat -c %u:%A . | tr S -)" = "${parent%/}/$stage $(id -u):drwx------" ] ||
-      refuse "somebody has swapped a folder"
+    enter_stage
     cat "$1" >new
     cp -a --attributes-only "$dir/old" new 2>/dev/null || true
     ! is_root || chown "$2" new
@@ -130,10 +118,7 @@ shared: |
     touch new
     chmod "$3" new
     sync new
-    mv -T new "../$name"
-    cd -P ..
-    rmdir "$stage"
-    sync .
+    leave_stage
   }
 
   # Print the data, with the secrets of the old file in place of their tokens, of 21 bytes each.
@@ -253,8 +238,9 @@ show: |
     *) [ -e "$var/secrets/$secret" ] || refuse "this host has no secret $secret: add a step before, like {secret: $secret, do: generate}" ;;
     esac
   done
-  case ${p_secrets:+secrets}:${p_mode:-$(old mode)} in
-  secrets:???[4-7]) echo 'warn it gets a secret, and its mode lets EVERYBODY read it: give it mode "0600"' ;;
+  case ${p_secrets:+secrets}${p_copy:+copy}:$(old mode):${p_mode:-$(old mode)} in
+  secrets*:???[4-7]) echo 'warn it gets a secret, and its mode lets EVERYBODY read it: give it mode "0600"' ;;
+  *:???[0-3]:???[4-7] | copy::???[4-7]) echo "warn EVERYBODY on the host can then read it, with any secret in it" ;;
   esac
   if [ "$verb" = set ]; then
     echo "note only these lines change; the rest of the file stays"

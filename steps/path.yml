@@ -162,7 +162,13 @@ save: |
     [ "$(stat -Lc '%04a %u %g' $held)" = "$mode $uid $gid" ] || refuse "somebody has swapped it"
     [ -d $held ] || examine file "$mode"
   fi
-  [ "$type" != symlink ] || readlink "$object" >"$dir/target"
+  # The rollback must not give one link's target to the owner of another.
+  if [ "$type" = symlink ]; then
+    enter
+    stamp=$(stat -c '%u %g %i %z' "$name")
+    readlink "$name" >"$dir/target"
+    [ "$(stat -c "$uid $gid %i %z" "$name")" = "$stamp" ] || refuse "somebody has swapped it"
+  fi
 
 apply: |
   examine $(cat "$dir/was")
@@ -199,13 +205,10 @@ undo: |
   link:absent) [ ! -h "$name" ] || rm "$name" ;;
   *:symlink)
     ! exists || [ -h "$name" ] || refuse "something else has that name now"
-    # Where others can write, chown could hit a file that they have just given this name.
-    set -- ln -sfT -- "$(cat "$dir/target")" "$name"
-    case $uid:$(stat -c %u:%A .) in
-    *:0:?????-??-?) "$@" && chown -h "$uid:$gid" "$name" ;;
-    0:*) "$@" ;;
-    *) setpriv --reuid "$uid" --regid "$gid" --init-groups "$@" || refuse "its owner cannot make it again" ;;
-    esac
+    enter_stage
+    ln -s -- "$(cat "$dir/target")" new
+    chown -h "$uid:$gid" new
+    leave_stage
     ;;
   remove:dir) make_folder "$uid" "$gid" "$mode" ;;
   mode:*)

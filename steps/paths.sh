@@ -24,6 +24,27 @@ is_clustered() { case $object in /etc/pve/*) ;; *) return 1 ;; esac; }
 # name_of passwd|group ID
 name_of() { getent "$1" "$2" 2>/dev/null | cut -d : -f 1 | grep . || echo "$2"; }
 
+# To replace the path in one go, make `new` in a folder that only we can enter.
+stage=.opsdeck-$(printf %s "${dir%/*}" | sum | cut -c 1-12)
+enter_stage() {
+	remove_stage
+	mkdir -m 700 "$stage"
+	cd -P "$stage" || exit
+	[ "$(readlink /proc/self/cwd) $(stat -c %u:%A . | tr S -)" = "${parent%/}/$stage $(id -u):drwx------" ] ||
+		refuse "somebody has swapped a folder"
+}
+leave_stage() {
+	mv -T new "../$name"
+	cd -P .. || exit
+	rmdir "$stage"
+	sync .
+}
+# Somebody else may have given a folder this name, so remove only what we leave behind.
+remove_stage() {
+	(cd -P "$stage" && [ "$(readlink /proc/self/cwd)" = "${parent%/}/$stage" ] && rm -f new) 2>/dev/null || true
+	rmdir "$stage" 2>/dev/null || ! is_clustered || rm -f "$stage"
+}
+
 # refuse_links PATH: name its first link, and tell nothing about what lies behind it.
 refuse_links() {
 	above=$1 link=''

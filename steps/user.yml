@@ -5,7 +5,7 @@ about: >-
 object: {name: USER, pattern: '[a-z_][a-z0-9_.-]{0,31}', help: the name of an account}
 verbs: [add, remove, join, leave, lock, unlock]
 destructive: [remove, lock]
-as_root: [add, join, unlock]
+as_root: [add, remove, join, unlock]
 params:
   groups: {pattern: '[a-z_][a-z0-9_.-]*(,[a-z_][a-z0-9_.-]*)*', help: 'a group, or a list of them, for add, join and leave'}
   system: {pattern: 'true', help: 'true for the account of a service, which gets no shell and no home by default'}
@@ -51,7 +51,8 @@ shared: |
     set -- $(awk -F : '{ for (i = 3; i <= 8; i++) print ($i == "" ? -1 : $i) }' "$dir/shadow")
     chage -d "$1" -m "$2" -M "$3" -W "$4" -I "$5" -E "$6" "$object"
     for ids in subuid subgid; do
-      awk -F : '{ printf "%.0f-%.0f\n", $2, $2 + $3 - 1 }' "$dir/$ids" | xargs -r -I RANGE usermod "--add-${ids}s" RANGE "$object"
+      awk -F : -v all="/etc/$ids" 'BEGIN { while ((getline <all) > 0) taken[$2] }
+        !($2 in taken) { printf "%.0f-%.0f\n", $2, $2 + $3 - 1 }' "$dir/$ids" | xargs -r -I RANGE usermod "--add-${ids}s" RANGE "$object"
     done
   }
 

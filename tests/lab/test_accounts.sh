@@ -81,12 +81,11 @@ warns 'the group shadow is as good as root' 'user: shadow, do: add, system: true
 verify='rollback: [{user: luna, do: join, groups: sudo, host: web1}]' warns 'NOT BOUND, and as good as root' 'path: /srv/new, do: folder'
 on web1 rmdir /srv/shut
 
-say "a rollback does not give root the link of another account"
-on web1 sh -ec 'install -d -o luna -m 0555 /srv/hers; ln -s /etc/shadow /srv/hers/link; chown -h luna /srv/hers/link'
-propose_steps 'path: /srv/hers/link, do: remove' 'path: /srv/twin, do: mode, mode: "0600"'
-approve "$id" web1 >/dev/null 2>&1 || true
-same "$(on web1 find /srv/hers -type l -user root) $(proposal_state "$id")" ' held' "the link"
-deck max proposal resolve "$id" -m "It stays away." >/dev/null
+say "a link comes back with its owner, who need not be able to make it"
+on web1 sh -ec 'install -d -o luna -m 0555 /srv/hers; ln -s /etc/shadow /srv/hers/link; chown -h 4242:4242 /srv/hers/link'
+before=$(tree)
+change fails 'path: /srv/hers/link, do: remove'
+same "$(tree)" "$before" "after the rollback"
 
 say "a rollback gives no rights to what has taken the place of a folder"
 on web1 sh -ec 'install -d -m 0777 /srv/lunas; install -d -g shadow -m 2755 /srv/lunas/d'
