@@ -57,6 +57,10 @@ is "$(cat "$box/compose" "$box/.env" "$box/login")" "$before"
 is "$(stat -c %a "$box/login")" 600
 is_ok
 
+step="the review says when a file is opened to everybody"
+review "$(propose "{title: t, reason: r, steps: [{file: $box/login, host: a, content: x, mode: \"0644\"}]}")"
+has "$view" EVERYBODY
+
 step="a restore does not undo a later change"
 echo "# by hand" >>"$box/plain"
 sweep
@@ -79,6 +83,7 @@ echo "Salz für das login: hunter8X" >"$box/odd"
 cp "$box/login" "$box/login2"
 chmod 600 "$box/login2"
 cp -p "$box/login" "$box/authorized_keys"
+echo "ssh-ed25519 AAAA" >>"$box/authorized_keys"
 echo hunter9 >"$box/.env.bak"
 sweep
 for f in login odd .env authorized_keys; do

@@ -133,10 +133,19 @@ static bool is_suspect(const char *s, size_t n)
 	return false;
 }
 
-/* In base64, each kind of key begins with the same letters. */
-static bool has_public_key(const char *s, size_t n)
+/* True if each line is a comment, or has a public key. In base64, all of those begin alike. */
+static bool has_only_keys(const char *s, size_t n)
 {
-	return memmem(s, n, " AAAA", 5) || memmem(s, n, "\tAAAA", 5);
+	CLEANUP_FREE char *copy = xstrndup(s, n);
+	char *rest;
+
+	for (char *line = strtok_r(copy, "\r\n", &rest); line;
+		line = strtok_r(NULL, "\r\n", &rest)) {
+		line += strspn(line, " \t");
+		if (*line && *line != '#' && !strstr(line, " AAAA") && !strstr(line, "\tAAAA"))
+			return false;
+	}
+	return true;
 }
 
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
@@ -145,9 +154,9 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 
 	if (!file_is_text(s, n))
 		return false;
-	/* A new rule or key must be seen, whatever else its author has put beside it. But whoever
-	 * owns a folder can give any file in it the name authorized_keys. */
-	if (is_sudoers(path) || (file_lists_rights(path) && (!n || has_public_key(s, n))))
+	/* A new rule or key must be seen. But whoever owns a folder can give any file in it the
+	 * name authorized_keys. */
+	if (is_sudoers(path) || (file_lists_rights(path) && has_only_keys(s, n)))
 		return true;
 	file_redact(&shown, &redact_keyless, path, s, n);
 	return is_public && !secret_has_placeholder(buf_str(&shown), shown.len) &&
