@@ -35,6 +35,11 @@ shared: |
     docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False |
       xargs -r docker container inspect -f "$1" | sort -u
   }
+  # An image can bring such labels too. Print a container whose labels are not safe to use as words.
+  forged() {
+    quoted=$(for key in project service project.config_files project.environment_file; do label $key; done | sed 's/}}/ | printf "%q"&/')
+    each "{{slice .Name 1}} $(echo $quoted)" | grep -Evx '\S+( "[A-Za-z0-9][A-Za-z0-9_.-]*"){2}( "[^\"]*"){2}' | sed -n '1s/ .*//p'
+  }
   # Print "SERVICE CONTAINER STATUS IMAGE ID" for each.
   containers() { each "$(label service) {{slice .Name 1}} {{.State.Status}} {{.Config.Image}} {{.Image}}"; }
   # pick 'SERVICE...': of such lines, those of these services, or all.
@@ -52,13 +57,19 @@ shared: |
   }
   without_folder() { awk -v folder="$object/" '{ print index($0, folder) == 1 ? substr($0, length(folder) + 1) : $0 }' | paste -sd ' '; }
   # True if root may look into the folder for the server.
-  is_known() { [ -n "$(containers)" ] || may_read "$object/compose.yaml" || has_line compose up "$object" ''; }
-  # Print "OWNER MODE PATH ..." for the folder and the project's files, which are not read. Root follows
+  is_known() {
+    [ "$(readlink -f "$object")" = "$object" ] || return 1
+    [ -n "$(containers)" ] || may_read "$object/compose.yaml" || has_line compose up "$object" ''
+  }
+  # Print "OWNER GROUP MODE PATH ..." for the project's folders and files, which are not read. Root follows
   # only the links that it has started the project with: another must not tell about its target.
   describe_files() (
-    format='%U %A %n %i %s %z'
+    format='%U %G %A %n %i %s %z' above=$object
     is_known || reader=as_nobody
-    ${reader-} stat -c '%U %A %n' "$object" 2>/dev/null || true
+    while [ -n "$above" ]; do
+      ${reader-} stat -c '%U %G %A %n' "$above" 2>/dev/null || true
+      above=${above%/*}
+    done
     in_folder \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c "$format" {} +
     as_nobody stat -Lc "$format" $(named_files) 2>/dev/null || true
     { labelled config_files && labelled environment_file; } | grep . | xargs -r -d '\n' stat -Lc "$format" -- 2>/dev/null || true
@@ -71,14 +82,19 @@ shared: |
     until as_nobody test -e "$1" -o -h "$1"; do set -- "$(dirname "$1")" -x; done
     as_nobody test "$2" "$1"
   }
-  show_files() {
-    described=$(describe_files)
-    echo "$described" | awk '/./ { print $1 } $2 ~ /^[d-].......w/ { print "everybody" }' | sort -u | while read -r owner; do
-      id -nG -- "$owner" 2>/dev/null | grep -Eqw 'root|docker|sudo|wheel' ||
-        echo "warn $owner can change its files until they are used, which is as good as root"
+  # Print who can write one of the described paths, and cannot become root anyway.
+  writers() {
+    admins='root|docker|sudo|wheel'
+    describe_files | awk '{ print "user", $1 } $3 ~ /^[d-]....w...[^tT]/ && $2 != $1 { print "group", $2 }
+      $3 ~ /^[d-].......w[^tT]/ { print "everybody" }' | sort -u | while read -r what who; do
+      case $what in user) id -nG -- "$who" 2>/dev/null | tr ' ' '\n' ;; *) printf '%s\n' "$who" ;; esac | grep -Eqx "$admins" ||
+        printf '%s\n' "${who:+the }$what${who:+ $who}"
     done
+  }
+  show_files() {
+    writers | sed 's/.*/warn & can change its files until they are used, which is as good as root/'
     [ -z "$(old container)" ] || [ -n "$p_files$p_env" ] || return 0
-    present=$(echo "$described" | cut -d ' ' -f 3 | sort -u | grep -Fx "$(named_files)" | without_folder)
+    present=$(describe_files | cut -d ' ' -f 4 | sort -u | grep -Fx "$(named_files)" | without_folder)
     [ -z "$present" ] || echo "warn it uses these files, which only an earlier step can show: $present"
     for file in $(named_files); do
       is_described "$file" && continue
@@ -93,7 +109,7 @@ shared: |
     used=$(echo "${p_files:-$(labelled config_files)}" | tr , '\n')
     [ -z "$used" ] || [ -n "$p_files" ] || used=$({
       echo "$used" | while read -r file; do [ ! -e "$file" ] || echo "$file"; done
-      in_folder -name '*compose.override.y*ml' -newerct "$(made)"
+      in_folder -name '*compose.override.y*ml' -newermt "$(made)"
     } | awk '!seen[$0]++')
     echo "$used" | sed -n 's/^./--file=&/p'
   }
@@ -142,6 +158,8 @@ shared: |
 state: |
   docker compose version >/dev/null 2>&1 || refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
   ! is_barred "$object" || refuse "the boundary has it as never"
+  forged=$(forged)
+  [ -z "$forged" ] || refuse "the container $forged claims this folder, but Compose has not made its labels: remove it"
   [ "$(each "$(label project)" | wc -l)" -le 1 ] || refuse "several projects were started in this folder: give each its own"
   among "${p_project:-*}" $(each "$(label project)") ||
     refuse "it runs as the project $(each "$(label project)"): bring that down first"
@@ -180,7 +198,7 @@ show: |
   containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
     sed 's/.*/warn & has several containers, and gets as many as its files say/'
   [ -z "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ] ||
-    echo "warn its files were edited after its containers were made: such edits take effect too, and no rollback undoes them"
+    echo "warn its files have changed since its containers were made: such edits take effect too, and no rollback undoes them"
   [ "$verb" = down ] || describe_containers $(containers | pick "$services" | awk '$3 == "running" { print $2 }') |
     awk '$4 == "unhealthy" { print "warn " $1 " is unhealthy: the step fails unless it recovers, or `services` leaves it out" }'
   unnamed_volumes | cut -d ' ' -f 1 | uniq | while read -r container; do

@@ -92,7 +92,7 @@ pull_images() {
 # describe_containers CONTAINER...: print "NAME STATUS EXIT_CODE HEALTH RESTARTS START" for each.
 describe_containers() {
 	[ $# = 0 ] || $engine container inspect -f '{{.Name}} {{.State.Status}} {{.State.ExitCode}}'\
-' {{if .State.Health}}{{or .State.Health.Status "-"}}{{else}}-{{end}} {{.RestartCount}} {{.State.StartedAt}}' "$@" |
+' {{if .State.Health}}{{or .State.Health.Status "-"}}{{else}}-{{end}} {{.RestartCount}} {{.State.StartedAt}}' -- "$@" |
 		sed 's|^/||'
 }
 
