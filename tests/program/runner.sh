@@ -74,6 +74,12 @@ has "$(ask renew old)" "more than a day old"
 ln -s undo "$lib/var/jobs/old/verdict"
 refused 3 "more than a day old" sh "$lib/opsdeck-host" -C "$lib" work old
 is "$(cat "$box/old")" old
+cp -a "$lib/var/jobs/old" "$lib/var/jobs/held"
+rm "$lib/var/jobs/held/1/begun"
+echo received >"$lib/var/jobs/held/log"
+refused 3 "more than a day old" env by_timer=yes sh "$lib/opsdeck-host" -C "$lib" work held
+by_timer=yes sh "$lib/opsdeck-host" -C "$lib" work old
+[ ! -e "$box/old" ] || fail "the timer cannot undo it"
 
 step="an undo bars a job that is late"
 ask undo late >/dev/null

@@ -634,6 +634,10 @@ backward() {
 	note "end $result"
 }
 
+has_run() {
+	grep -qx applied "$job/log" || [ -n "$(find "$job" -name begun)" ]
+}
+
 # When the host shuts down, finish the present step, which may be the one that asked for that.
 work() {
 	stopping=
@@ -649,7 +653,8 @@ work() {
 	while is_busy $turn; do
 		nap 0.1
 	done
-	[ -n "${by_timer-}" ] || check_age
+	# The timer undoes what has run, however long the host was down.
+	{ [ -n "${by_timer-}" ] && has_run; } || check_age
 	read -r steps <"$job/steps"
 	read -r rollbacks <"$job/rollbacks"
 	if [ $turn = 1 ] && [ ! -h "$job/verdict" ]; then
@@ -699,9 +704,6 @@ timer() {
 		# A service that is still starting could not be reloaded.
 		timeout $boot_seconds systemctl is-system-running --wait
 		[ "$(wc -l <"$job/boots")" -le "$boots" ] || expire_all rebooted
-	elif ! is_recent; then
-		rm -f "$var/waiting/$id"
-		exit
 	fi
 	await_worker 1
 	end=$((now + lease * 100))
@@ -709,7 +711,7 @@ timer() {
 		read_clock
 		if ! is_busy && ! grep -qx applied "$job/log"; then
 			expire_all stopped
-		elif is_busy || rm "$job/renewed" 2>/dev/null; then
+		elif is_busy || { rm "$job/renewed" 2>/dev/null && is_recent; }; then
 			end=$((now + lease * 100))
 		elif [ "$now" -ge $end ]; then
 			expire_all expired
