@@ -84,6 +84,8 @@ static const struct {
 	{"/etc/letsencrypt/renewal*", ROOT_RUNS_IT},
 	{"/boot", ROOT_RUNS_IT},
 	{"/root", ROOT_RUNS_IT},
+	{"/home/*/.*", ROOT_RUNS_IT},
+	{"/home/*/bin", ROOT_RUNS_IT},
 	{".*profile", ROOT_RUNS_IT},
 	{".*login", ROOT_RUNS_IT},
 	{".*shrc", ROOT_RUNS_IT},

@@ -46,9 +46,9 @@ static void paths(void **state)
 static void patterns(void **state)
 {
 	static const char *const as_root[] = {"/*", "/etc/*", "/home/*", "/home/max/*", "/h*",
-		"/home/*rc", "/opt/app/*.so", "/home/*/.*", "/opt/app/*", "/var/lib/dpkg/*",
-		"/var/cache/*", "/usr/share/*", "/usr/s*", "/etc/login.defs",
-		"/etc/samba/smb.conf"};
+		"/home/*rc", "/home/max/.bash_aliases", "/home/max/bin/*", "/opt/app/*.so",
+		"/home/*/.*", "/opt/app/*", "/var/lib/dpkg/*", "/var/cache/*", "/usr/share/*",
+		"/usr/s*", "/etc/login.defs", "/etc/samba/smb.conf"};
 	static const char *const harmless[] = {"/srv/www/*", "/var/www/*", "/etc/motd",
 		"/home/max/www/*", "/home/max/motd", "/opt/app/etc/*", "/opt/app"};
 
