@@ -208,6 +208,8 @@ undo: |
     enter_stage
     ln -s -- "$(cat "$dir/target")" new
     chown -h "$uid:$gid" new
+    # The mv of BusyBox would follow a link to a folder.
+    [ ! -d "../$name" ] || mv --version >/dev/null 2>&1 || rm "../$name"
     leave_stage
     ;;
   remove:dir) make_folder "$uid" "$gid" "$mode" ;;
