@@ -133,7 +133,8 @@ static bool is_suspect(const char *s, size_t n)
 	return false;
 }
 
-/* True if each line is a comment, or has a public key. In base64, all of those begin alike. */
+/* True if each line is a comment, or begins as options and key types do and has a public key. In
+ * base64, all keys begin alike. */
 static bool has_only_keys(const char *s, size_t n)
 {
 	CLEANUP_FREE char *copy = xstrndup(s, n);
@@ -142,7 +143,10 @@ static bool has_only_keys(const char *s, size_t n)
 	for (char *line = strtok_r(copy, "\r\n", &rest); line;
 		line = strtok_r(NULL, "\r\n", &rest)) {
 		line += strspn(line, " \t");
-		if (*line && *line != '#' && !strstr(line, " AAAA") && !strstr(line, "\tAAAA"))
+		if (!*line || *line == '#')
+			continue;
+		if (!islower((unsigned char)*line) ||
+			(!strstr(line, " AAAA") && !strstr(line, "\tAAAA")))
 			return false;
 	}
 	return true;
