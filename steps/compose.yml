@@ -35,10 +35,14 @@ shared: |
     docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False |
       xargs -r docker container inspect -f "$1" | sort -u
   }
-  # An image can bring such labels too. Print a container whose labels are not safe to use as words.
+  # A container inherits the labels of its image. Print one whose image chooses the project's folder or
+  # files in this way, or whose labels are not safe to use as words.
   forged() {
     quoted=$(for key in project service project.config_files project.environment_file; do label $key; done | sed 's/}}/ | printf "%q"&/')
-    each "{{slice .Name 1}} $(echo $quoted)" | grep -Evx '\S+( "[A-Za-z0-9][A-Za-z0-9_.-]*"){2}( "[^\"]*"){2}' | sed -n '1s/ .*//p'
+    each "{{slice .Name 1}} $(echo $quoted)" | grep -Evx '\S+( "[A-Za-z0-9_.][A-Za-z0-9_.-]*"){2}( "[^\"]*"){2}' | cut -d ' ' -f 1
+    labelled=$(each '{{.Image}}' | xargs -r docker image inspect -f '{{.Id}} {{json .Config}}' 2>/dev/null |
+      grep -E '"com[.]docker[.]compose[.]project[.](working_dir|config_files|environment_file)":"[^"]' | cut -d ' ' -f 1)
+    [ -z "$labelled" ] || each '{{slice .Name 1}} {{.Image}}' | grep -F "$labelled" | cut -d ' ' -f 1
   }
   # Print "SERVICE CONTAINER STATUS IMAGE ID" for each.
   containers() { each "$(label service) {{slice .Name 1}} {{.State.Status}} {{.Config.Image}} {{.Image}}"; }
@@ -93,9 +97,19 @@ shared: |
   }
   show_files() {
     writers | sed 's/.*/warn & can change its files until they are used, which is as good as root/'
-    [ -z "$(old container)" ] || [ -n "$p_files$p_env" ] || return 0
-    present=$(describe_files | cut -d ' ' -f 4 | sort -u | grep -Fx "$(named_files)" | without_folder)
-    [ -z "$present" ] || echo "warn it uses these files, which only an earlier step can show: $present"
+    present=$(describe_files | cut -d ' ' -f 4 | sort -u | grep -Fx "$(named_files)") || true
+    if [ -n "$(old container)" ] && [ -z "$p_files$p_env" ]; then
+      for file in $(echo "$present" | grep '[.]override[.]y' | grep -vxF "$(labelled config_files)"); do
+        if options | grep -qxF -- "--file=$file"; then
+          echo "warn it also uses ${file##*/} from now on"
+        else
+          echo "note it goes on without ${file##*/}"
+        fi
+      done
+      ! is_known || return 0
+    elif [ -n "$present" ]; then
+      echo "warn it uses these files, which only an earlier step can show: $(echo "$present" | without_folder)"
+    fi
     for file in $(named_files); do
       is_described "$file" && continue
       echo "warn NOT BOUND: files in a closed folder, which can change after this review"
@@ -109,7 +123,7 @@ shared: |
     used=$(echo "${p_files:-$(labelled config_files)}" | tr , '\n')
     [ -z "$used" ] || [ -n "$p_files" ] || used=$({
       echo "$used" | while read -r file; do [ ! -e "$file" ] || echo "$file"; done
-      in_folder -name '*compose.override.y*ml' -newermt "$(made)"
+      in_folder -newermt "$(made)" | grep -Fx "$(named_files | grep '[.]override[.]y')" || true
     } | awk '!seen[$0]++')
     echo "$used" | sed -n 's/^./--file=&/p'
   }
@@ -158,8 +172,8 @@ shared: |
 state: |
   docker compose version >/dev/null 2>&1 || refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
   ! is_barred "$object" || refuse "the boundary has it as never"
-  forged=$(forged)
-  [ -z "$forged" ] || refuse "the container $forged claims this folder, but Compose has not made its labels: remove it"
+  forged=$(forged | head -n 1)
+  [ -z "$forged" ] || refuse "$forged or its image has labels that Compose has not made: remove it, or use a command step"
   [ "$(each "$(label project)" | wc -l)" -le 1 ] || refuse "several projects were started in this folder: give each its own"
   among "${p_project:-*}" $(each "$(label project)") ||
     refuse "it runs as the project $(each "$(label project)"): bring that down first"

@@ -33,7 +33,7 @@ state: |
 show: |
   echo "note now $(property .State.Status), with the image $(property .Config.Image)"
   unit=$(property 'index .Config.Labels "PODMAN_SYSTEMD_UNIT"' | tr -cd 'A-Za-z0-9@:._-')
-  [ -z "$unit" ] || ! systemctl -q is-active -- "$unit" || refuse "systemd runs it: use {unit: $unit, do: $verb}"
+  [ $engine != podman ] || [ -z "$unit" ] || ! systemctl -q is-active -- "$unit" || refuse "systemd runs it: use {unit: $unit, do: $verb}"
   ! names_access "$object" || show_access
   case $verb:$(old activity):$(property .HostConfig.AutoRemove) in
   stop:*:true)

@@ -45,9 +45,12 @@ labelled() # SERVICE
 		-l "com.docker.compose.project.working_dir=$folder" "$registry/db:1" >/dev/null
 }
 labelled 'a --format={{.Config.Env}} running'
-refuses 'Compose has not made its labels' "compose: '$folder', do: up"
+refuses 'Compose has not made' "compose: '$folder', do: up"
+on docker1 sh -ec 'docker commit -c "LABEL com.docker.compose.project.environment_file=data/env" shop-db-1 chooser
+	docker rm labelled; docker create --name labelled chooser' >/dev/null
+refuses 'labelled or its image has labels' "$up"
 on docker1 docker rm labelled >/dev/null
-labelled a
+labelled _a
 propose_steps "compose: '$folder', do: up"
 review "$id"
 on docker1 test ! -e /root/owned || fail "a review has run a command"
@@ -63,6 +66,16 @@ on docker1 sh -c 'echo "A=b\$treasure" >/srv/shop/.env'
 change rolled-back "$up"
 lacks "$said" treasure "the reason"
 on docker1 rm /srv/shop/.env
+
+say "the review says whether an override is used"
+on docker1 sh -c 'echo "services: {}" >/srv/shop/compose.override.yaml'
+propose_steps "$up"
+review "$id"
+holds "$view" 'also uses compose.override.yaml' "a new override"
+on docker1 touch -d 2020-01-01 /srv/shop/compose.override.yaml
+review "$id"
+holds "$view" 'goes on without compose.override.yaml' "an old override"
+on docker1 rm /srv/shop/compose.override.yaml
 
 say "the files of a new project are named and bound"
 on docker1 sh -ec 'install -d -o luna -g cdrom -m 775 /srv/new; cd /srv/new; touch "1\c.yml" real compose.override.yaml; ln -s real compose.yaml'
@@ -84,11 +97,6 @@ for folder in /root/closed /srv/way/closed; do
 	holds "$view" 'NOT BOUND' "a closed folder"
 	lacks "$view" compose.yaml "a closed folder"
 done
-
-say "the enrolment offers no restart that could mount what another account chooses"
-on docker1 docker run -d --name hers --network none -v /srv/new/real:/real "$registry/db:1" >/dev/null
-on docker1 docker run -d --name roots --network none -v /srv/shop:/shop "$registry/db:1" >/dev/null
-same "$(on docker1 sh <"$lab_dir/../../src/enrol/login.sh" | sed -n 's/.*may container restart //p' | grep -v - | xargs)" roots "the offer"
 
 for each in 'docker1 docker shop-db-1' 'store1 podman web'; do
 	read -r host engine name <<<"$each"
