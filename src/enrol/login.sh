@@ -16,20 +16,8 @@ systemctl list-units --type=service --state=running,failed --plain --full --no-l
 		[ "$(systemctl show --value -p CanReload -- "$unit")" != yes ] ||
 			echo "opsdeck:line may unit reload $unit"
 	done
-# Whoever can write above a mounted path can put a link there, and a restart would mount its target.
-has_safe_mounts() {
-	"$engine" inspect -f '{{range .Mounts}}{{if eq .Type "bind"}}{{println .Source}}{{end}}{{end}}' -- "$1" |
-		while read -r path; do
-			while path=${path%/*} && [ "${path#/}" != "$path" ]; do
-				find "$path/" -maxdepth 0 ! -user 0 ! -user "$(id -u)" -o -perm -002 -o -perm -020 ! -group 0 ! -group "$(id -g)"
-			done
-		done | { ! grep -q .; }
-}
-engine=docker
-docker ps >/dev/null 2>&1 || [ "$(id -u)" != 0 ] || engine=podman
-for name in $("$engine" ps --format '{{.Names}}' 2>/dev/null); do
-	has_safe_mounts "$name" 2>/dev/null && echo "opsdeck:line may container restart $name"
-done
+{ docker ps --format '{{.Names}}' || { [ "$(id -u)" = 0 ] && podman ps --format '{{.Names}}'; }; } 2>/dev/null |
+	sed 's/^/opsdeck:line may container restart /'
 # The configuration of what is there, without folders of keys, and without files that change by themselves.
 for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables.conf /etc/network/interfaces \
 	/etc/nginx/nginx.conf /etc/nginx/conf.d /etc/nginx/sites-available /etc/nginx/sites-enabled /etc/caddy/Caddyfile \
