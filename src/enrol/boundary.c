@@ -17,19 +17,21 @@
 static const char *const key_files[] = {
 	"/root/.ssh/authorized_keys*", "/home/*/.ssh/authorized_keys*"};
 
-/* The host chose these lines, so take only the kinds that login.sh makes. */
+/* The host chose these lines, so take only the kinds that login.sh makes, and none that is as good
+ * as root. */
 static bool may_offer(const char *line, const struct catalogue *c)
 {
 	static const char *const fixed[] = {"read /etc/sudoers", "read /etc/sudoers.d/*",
 		"may package refresh all", "may package upgrade *"};
+	CLEANUP(strs_finish) struct strs warnings = {0};
 	bool known =
-		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ") ||
-			str_starts(line, "may container restart ")) &&
+		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ")) &&
 		!strchr(line, '*');
 
 	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
 		known = known || str_eq(line, fixed[i]);
-	return known && !boundary_check(line, strlen(line), "", c, NULL);
+	boundary_warnings(&warnings, line, "", c);
+	return known && !warnings.n && !boundary_check(line, strlen(line), "", c, NULL);
 }
 
 static bool is_plain_path(const char *path)

@@ -12,12 +12,14 @@ command -v apt-get >/dev/null && printf 'opsdeck:line may package %s\n' 'refresh
 systemctl list-units --type=service --state=running,failed --plain --full --no-legend 2>/dev/null |
 	while read -r unit _; do
 		case $unit in systemd-* | dbus* | *getty* | *@* | run-* | opsdeck*) continue ;; esac
+		# A unit that starts containers can be as good as root, whatever its name.
+		case $(systemctl show -p ExecStart -p ExecStartPre -p ExecStartPost -p ExecReload -- "$unit") in
+		*docker* | *podman* | *containerd* | *nerdctl* | *crio* | *k3s* | *kubelet* | *lx[cd]* | *incus* | *nspawn*) continue ;;
+		esac
 		echo "opsdeck:line may unit restart $unit"
 		[ "$(systemctl show --value -p CanReload -- "$unit")" != yes ] ||
 			echo "opsdeck:line may unit reload $unit"
 	done
-{ docker ps --format '{{.Names}}' || { [ "$(id -u)" = 0 ] && podman ps --format '{{.Names}}'; }; } 2>/dev/null |
-	sed 's/^/opsdeck:line may container restart /'
 # The configuration of what is there, without folders of keys, and without files that change by themselves.
 for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables.conf /etc/network/interfaces \
 	/etc/nginx/nginx.conf /etc/nginx/conf.d /etc/nginx/sites-available /etc/nginx/sites-enabled /etc/caddy/Caddyfile \

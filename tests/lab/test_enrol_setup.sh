@@ -10,6 +10,7 @@ on node1 chpasswd <<<'max.muster:lab pass two'
 on store1 rm /home/max/.ssh/authorized_keys
 sshd_says store1 'Port 2223' 'HostKey /etc/ssh/only_rsa' 'PasswordAuthentication yes'
 as max tee -a /home/max/.ssh/config <<<'  ProxyCommand busybox nc %h 2223' >/dev/null
+on web1 sh -ec 'systemd-run -q -u containerd sleep 1d; systemd-run -q -u stack -p ExecStartPre=-/usr/bin/podman sleep 1d'
 as max sudo -S opsdeck setup --yes <<<"$password" >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 
 enrol_start --all
@@ -27,6 +28,10 @@ same "$(as max git rev-parse HEAD)" "$(ops_git rev-parse HEAD)" "max's clone"
 holds "$(on web1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict,port-forwarding ssh-' "the jump host's key"
 holds "$(on node1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict ssh-' "the read key"
 lacks "$(on node1 cat /etc/sudoers.d/zz-opsdeck)" 'max' "the sudoers file"
+
+say "restarts are offered, but none that starts containers"
+holds "$(ops_git show main:boundary/web1)" '^may unit restart nginx.service' "web1's boundary"
+lacks "$(ops_git show main:boundary/web1)" 'container|stack' "web1's boundary"
 
 say "the configuration and the keys are watched"
 holds "$(finding web1 files)" '^ok' "web1's files"

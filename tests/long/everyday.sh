@@ -139,6 +139,7 @@ printf 'Host %s\n' "${all_hosts[@]:1}" | as max install -m 0600 /dev/stdin .ssh/
 as max opsdeck init ops --from-ssh-config >/dev/null
 as max sudo opsdeck setup --agent luna --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 deck max host enrol --all --yes >"$tmp/enrol" 2>&1 </dev/null || fail "enrol: $(tail "$tmp/enrol")"
+lacks "$(ops_git grep -h '^may' main -- boundary)" 'docker|container|podman' "the offered lines"
 keep_logins
 make_hypervisor
 

@@ -115,6 +115,19 @@ int boundary_check(
 	return 0;
 }
 
+/* Whatever the verb: the rollback of a stop is a start. */
+static bool starts_containers(const struct step_kind *k, const char *pattern)
+{
+	static const char *const engines[] = {"docker.service", "docker.socket",
+		"containerd.service", "podman.service", "podman-restart.service",
+		"snap.docker.dockerd.service"};
+
+	for (size_t i = 0; str_eq(k->name, "unit") && i < sizeof engines / sizeof *engines; i++)
+		if (matches(pattern, engines[i]))
+			return true;
+	return str_eq(k->name, "container");
+}
+
 static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 {
 	const struct step_kind *k = w->n >= WORD_PARAMS ? catalogue_kind(c, w->v[WORD_KIND]) : NULL;
@@ -125,6 +138,9 @@ static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 		return "its kind says so";
 	if (str_eq(k->name, "unit") && *w->v[WORD_OBJECT] == '*')
 		return "some units open a shell, or guard the host";
+	if (starts_containers(k, w->v[WORD_OBJECT]))
+		return "a container mounts whatever another account has put in place of its "
+		       "folders";
 	for (size_t i = WORD_PARAMS; str_eq(k->name, KIND_FILE) && i < w->n; i++)
 		if (str_starts(w->v[i], "copy="))
 			return "it can make an earlier content public, with its secrets";

@@ -58,17 +58,34 @@ static void names_every_mistake(void **state)
 
 static void wide_lines_are_named(void **state)
 {
-	CLEANUP(strs_finish) struct strs found = {0};
+	static const struct {
+		const char *line;
+		bool warned;
+	} cases[] = {
+		{"may file write /etc/motd", false},
+		{"may file write /srv/www/*", false},
+		{"may file write /etc/*", true},
+		{"may file * /etc/nginx/a", true},
+		{"may file write *", true},
+		{"may package upgrade *", false},
+		{"may package * vim", true},
+		{"may unit restart nginx.service", false},
+		{"may unit * *", true},
+		{"may unit restart docker.service", true},
+		{"may unit stop contain*", true},
+		{"may container restart web", true},
+	};
 
 	(void)state;
-	boundary_warnings(&found,
-		"may file write /etc/motd\nmay file write /etc/*\nmay file * /etc/nginx/a\n"
-		"may package * vim\nmay package upgrade *\nmay file write /srv/www/*\nmay file "
-		"write *\n",
-		"b", shipped_kinds());
-	assert_int_equal(found.n, 4);
-	for (size_t i = 0; i < found.n; i++)
-		assert_int_equal(found.v[i][2], "2347"[i]);
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEANUP(strs_finish) struct strs found = {0};
+		CLEANUP_FREE char *text = xasprintf("# first\n%s\n", cases[i].line);
+
+		boundary_warnings(&found, text, "b", shipped_kinds());
+		if (found.n != cases[i].warned || (found.n && !str_starts(found.v[0], "b:2: ")))
+			fail_msg(
+				"%s\ngave: %s", cases[i].line, found.n ? found.v[0] : "no warning");
+	}
 }
 
 /* A step with a wrong state changes nothing, so only the refusal matters. */
