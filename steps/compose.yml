@@ -52,6 +52,10 @@ shared: |
   # was not replaced since may have a shorter list.
   labelled() { each "$(label "project.$1")" | awk '{ print length, $0 }' | sort -n | sed -n '$s/^[0-9]* //p' | tr , '\n'; }
   in_folder() { ${reader-} find "$object" -mindepth 1 -maxdepth 1 ! -type d "$@" 2>/dev/null || true; }
+  need_usual_file() {
+    [ -n "$p_files$(in_folder -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ] ||
+      refuse "the folder has no compose file of a usual name: name it with files"
+  }
   made() { each '{{.Created}}' | tail -n 1; }
   # Print the paths of the files that the step names, or else of those that Compose looks for.
   named_files() {
@@ -191,8 +195,7 @@ show: |
   old pull | sed 's/^/add /'
   [ "$verb" = down ] || show_files
   if [ -z "$(old container)" ]; then
-    [ -n "$earlier$p_files" ] || ! as_nobody test -r "$object/" || [ -n "$(in_folder -name '*compose.y*ml')" ] ||
-      refuse "the folder has no compose file of a usual name: name it with files"
+    [ -n "$earlier" ] || ! as_nobody test -r "$object/" || need_usual_file
     echo "note a new project"
     echo "rollback it is taken down; its volumes stay"
     echo "revert down $object"
@@ -241,8 +244,7 @@ save: |
 # Compose leaves out the services of a profile unless they are named, even if they run.
 apply: |
   # Compose would go on to the folders above.
-  [ -s "$dir/before" ] || [ -n "$p_files" ] || [ -n "$(in_folder -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ] ||
-    refuse "the folder has no compose file of a usual name: name it with files"
+  [ -s "$dir/before" ] || need_usual_file
   compose config >"$dir/config"
   if [ -s "$dir/before" ]; then
     [ "$verb" = down ] || ! grep -q 'variable is not set' "$dir/compose" || refuse_quietly "$dir/compose" \

@@ -33,6 +33,8 @@ same "$(odd)" "oddity-a-1 $registry/db:2" "after the revert"
 say "what is refused"
 change rolled-back 'file: /srv/shop/compose.yaml, content: "services: [x]"'
 holds "$said" 'config -q. finds a mistake' "the reason"
+on docker1 install -D -m 0644 /dev/null /srv/named/my-compose.yml
+refuses 'no compose file of a usual name' 'compose: /srv/named, do: up'
 refuses 'not asked before an approval' 'image: 192.0.2.1/secret'
 refuses 'does not offer' "image: $registry/db:9"
 refuses 'no container of this name' "container: \"$(on docker1 docker ps -ql)\", do: restart"
