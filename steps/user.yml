@@ -39,6 +39,12 @@ shared: |
     getent passwd | awk -F : -v id="$1" -v name="$object" '$3 == id && $1 != name { print "the account", $1 }'
     getent group | awk -F : -v id="$2" -v name="$object" '$3 == id && $1 != name { print "the group", $1 }'
   }
+  # free_ranges subuid|subgid: the account's old ranges, except those that overlap another's by now.
+  free_ranges() {
+    awk -F : -v all="/etc/$1" 'BEGIN { while ((getline <all) > 0) { from[++n] = $2; end[n] = $2 + $3 } }
+      { for (i = 1; i <= n; i++) if (from[i] < $2 + $3 && $2 < end[i]) next }
+      { printf "%.0f-%.0f\n", $2, $2 + $3 - 1 }' "$dir/$1"
+  }
   # The hash of the password is never an argument of a program.
   restore_user() {
     other=$(holders "$(saved passwd 3)" "$(saved passwd 4)" | grep -vxFf "$dir/holders" | head -n 1)
@@ -51,8 +57,7 @@ shared: |
     set -- $(awk -F : '{ for (i = 3; i <= 8; i++) print ($i == "" ? -1 : $i) }' "$dir/shadow")
     chage -d "$1" -m "$2" -M "$3" -W "$4" -I "$5" -E "$6" "$object"
     for ids in subuid subgid; do
-      awk -F : -v all="/etc/$ids" 'BEGIN { while ((getline <all) > 0) taken[$2] }
-        !($2 in taken) { printf "%.0f-%.0f\n", $2, $2 + $3 - 1 }' "$dir/$ids" | xargs -r -I RANGE usermod "--add-${ids}s" RANGE "$object"
+      free_ranges $ids | xargs -r -I RANGE usermod "--add-${ids}s" RANGE "$object"
     done
   }
 

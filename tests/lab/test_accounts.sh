@@ -87,6 +87,13 @@ before=$(tree)
 change fails 'path: /srv/hers/link, do: remove'
 same "$(tree)" "$before" "after the rollback"
 
+say "so does a link to a folder, where mv is that of BusyBox"
+on web1 sh -ec 'ln -s /bin/busybox /usr/sbin/mv; ln -s shared /srv/now'
+before=$(tree)
+change fails 'path: /srv/now, do: link, to: /srv/app'
+same "$(tree)" "$before" "after the rollback"
+on web1 rm /usr/sbin/mv
+
 say "a rollback gives no rights to what has taken the place of a folder"
 on web1 sh -ec 'install -d -m 0777 /srv/lunas; install -d -g shadow -m 2755 /srv/lunas/d'
 cat >"$tmp/swap" <<<$'#!/bin/sh\ncd /srv/lunas; mv d old; cp /bin/cat d; false'
@@ -129,6 +136,15 @@ said=$(approve "$id" 'web1 as myself' 2>&1) || true
 holds "$said" 'the account heir has its number' "the reason"
 same "$(on web1 grep -c :4711:[0-9] /etc/passwd)" 1 "accounts with that number"
 deck max proposal resolve "$id" -m "It stays away." >/dev/null
+
+say "nor with subordinate ids that another has"
+cat >"$tmp/heir" <<<$'#!/bin/sh\nusermod --add-subuids 9000500-9000599 heir; false'
+"$lab" put web1 "$tmp/heir" /usr/local/bin/heir root 0755
+on web1 sh -ec 'useradd -K SUB_UID_COUNT=0 sub; usermod --add-subuids 9000000-9000999 --add-subuids 9100000-9100999 sub'
+propose_steps 'user: sub, do: remove' 'command: [/usr/local/bin/heir]'
+approve "$id" 'web1 as myself' >/dev/null 2>&1 || true
+same "$(on web1 grep ^sub: /etc/subuid)" sub:9100000:1000 "its ranges"
+deck max proposal resolve "$id" -m "Seen." >/dev/null 2>&1 || true
 
 say "a locked account cannot use its key"
 change committed 'user: max, do: lock'
