@@ -13,7 +13,7 @@ systemctl list-units --type=service --state=running,failed --plain --full --no-l
 	while read -r unit _; do
 		case $unit in systemd-* | dbus* | *getty* | *@* | run-* | opsdeck*) continue ;; esac
 		# A unit that starts containers can be as good as root, whatever its name.
-		case $(systemctl show -p ExecStart -p ExecStartPre -p ExecStartPost -p ExecReload -- "$unit") in
+		case $(systemctl show -- "$unit" | grep '^Exec') in
 		*docker* | *podman* | *containerd* | *nerdctl* | *crio* | *k3s* | *kubelet* | *lx[cd]* | *incus* | *nspawn*) continue ;;
 		esac
 		echo "opsdeck:line may unit restart $unit"
@@ -30,6 +30,8 @@ for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables
 	[ ! -e $path ] || [ -h $path ] || echo "opsdeck:watch $path"
 done
 for path in /opt/*/ /opt/*/*/ /srv/ /srv/*/ /srv/*/*/ "$HOME"/ "$HOME"/*/ "$HOME"/*/*/; do
+	# Any account may have named the folder, and could add lines of its own with a line break.
+	case $path in *[[:cntrl:]]*) continue ;; esac
 	for name in compose.yaml compose.yml docker-compose.yaml docker-compose.yml compose.override.yaml compose.override.yml \
 		docker-compose.override.yaml docker-compose.override.yml .env; do
 		[ ! -f "$path$name" ] || printf 'opsdeck:watch %s\n' "$path$name"

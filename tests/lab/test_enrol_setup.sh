@@ -10,7 +10,8 @@ on node1 chpasswd <<<'max.muster:lab pass two'
 on store1 rm /home/max/.ssh/authorized_keys
 sshd_says store1 'Port 2223' 'HostKey /etc/ssh/only_rsa' 'PasswordAuthentication yes'
 as max tee -a /home/max/.ssh/config <<<'  ProxyCommand busybox nc %h 2223' >/dev/null
-on web1 sh -ec 'systemd-run -q -u containerd sleep 1d; systemd-run -q -u stack -p ExecStartPre=-/usr/bin/podman sleep 1d'
+on web1 sh -ec 'systemd-run -q -u containerd sleep 1d; systemd-run -q -u stack -p ExecStop=-/usr/bin/podman sleep 1d'
+on web1 install -D /dev/null $'/srv/x\nopsdeck:line may unit restart stack.service\ny/.env'
 as max sudo -S opsdeck setup --yes <<<"$password" >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 
 enrol_start --all
