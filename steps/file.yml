@@ -34,6 +34,11 @@ shared: |
     access=$("$@" stat -L -c '%u:%g %a' "$path")
     printf 'owner %s\nmode %04o\n' "${access% *}" "0${access#* }"
     echo "content $("$@" head -c 67108864 "$path" | keyed_sum)"
+    describe_acl "$path" "$@"
+  }
+  describe_acl() {
+    path=$1
+    shift
     case $("$@" ls -Lld "$path") in
     ??????????+*)
       acl=$("$@" getfacl -cnpE "$path" 2>/dev/null) || acl="of $("$@" stat -L -c %Z "$path")"
@@ -87,12 +92,33 @@ shared: |
   keeps_access() {
     set -- "$1" "$2" $(stat -Lc '%u %g %U %G %a' $held)
     case $1 in "$3:$4" | "$5:$6" | "$3:$6" | "$5:$4") ;; *) return 1 ;; esac
-    [ $((0$2)) = $((0$7)) ]
+    [ $((0$2)) = $((0$7)) ] && [ "$(describe_acl $held)" = "$(grep '^ACL ' "$dir/was")" ]
+  }
+  # Describe the working folder and those above it, unless everybody can pass through.
+  closed_folders() {
+    ls -ldn $(echo "$parent" | awk -F / '{ for (up = "."; ++n < NF; up = up "/..") print up }') |
+      while read -r bits _ uid gid rest; do
+        case ${bits%.} in
+        d??x??[xs]??[xt]) ;;
+        *+) echo "$uid:$gid $bits" $(getfacl -acnpE "${rest##* }" 2>/dev/null || stat -c '%i %W' "${rest##* }") ;;
+        *) echo "$uid:$gid ${bits%.}" ;;
+        esac
+      done
+  }
+  # A folder may be all that has kept the old content private, and another may have its name by now.
+  check_folders() {
+    [ ! -s "$dir/closed" ] || closed_folders | awk 'FILENAME == "-" { has[$0]; next } !($0 in has) { exit 1 }' - "$dir/closed" ||
+      refuse "a closed folder above it has another owner or mode by now; the old content is in $dir/old"
+  }
+  # A default ACL takes the place of the umask. BusyBox has no other way to tell.
+  has_default_acl() {
+    [ "$(for mask in 0 777; do umask $mask && : >new && stat -c %a new && rm -f new; done | xargs)" != '666 0' ]
   }
 
   # put SOURCE OWNER MODE
   put() {
     enter
+    check_folders
     if is_clustered; then
       cat "$1" >"$stage"
       mv -T "$stage" "$name"
@@ -103,12 +129,14 @@ shared: |
       sync $held
     else
       replace "$@"
-      echo "its owner or mode has changed, so what has it mounted sees that only after a restart"
+      echo "its owner, mode or ACL has changed, so what has it mounted sees that only after a restart"
     fi
   }
 
   replace() {
     enter_stage
+    [ ! -e "$dir/old" ] || cp --version >/dev/null 2>&1 || ! has_default_acl ||
+      refuse "it would get the default ACL of its folder: install the cp of GNU coreutils"
     cat "$1" >new
     cp -a --attributes-only "$dir/old" new 2>/dev/null || true
     ! is_root || chown "$2" new
@@ -295,6 +323,9 @@ save: |
     refuse "somebody has changed it just now" ;;
   esac
   grep -qx absent "$dir/was" && return
+  enter
+  [ "$(stat -c %d:%i "$name")" = "$(stat -Lc %d:%i $held)" ] || refuse "somebody has swapped a folder"
+  closed_folders >"$dir/closed"
   cat $held >"$dir/old"
   [ "$(keyed_sum <"$dir/old")" = "$(saved content)" ] || refuse "it is too large, or somebody is changing it"
   cp -aL --attributes-only $held "$dir/old" 2>/dev/null || true

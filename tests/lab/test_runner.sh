@@ -85,6 +85,33 @@ on web1 runuser -u luna -- sh -ec 'cd; rm -f roots; echo x >roots; setfacl -m u:
 holds "$(echo '1 undo acl 0' | with_key apply sudo -n $runner apply)" 'end undone' "the undo"
 refused 1 "luna reads the old file" on web1 runuser -u luna -- cat /home/luna/roots
 
+say "nor from one that she has mounted"
+luna() { on web1 runuser -u luna -- sh -ec "cd; $1"; }
+undo() { echo "1 undo $1 0" | with_key apply sudo -n $runner apply; }
+start apply mounted 'file write /home/luna/roots' >/dev/null
+# As a file would be that a job has made under her default ACL.
+on web1 sh -ec 'cd /home/luna; setfacl -m u:luna:r roots; touch /srv/roots; mount --bind roots /srv/roots'
+holds "$(undo mounted)" 'end undone' "the undo"
+refused 1 "luna reads the old file" luna 'cat roots'
+
+say "nor from a default ACL, with the cp of BusyBox"
+luna 'setfacl -dm u:luna:r .'
+on web1 ln -s /bin/busybox /usr/sbin/cp
+start apply busybox 'file write /home/luna/roots' >/dev/null
+undo busybox >/dev/null
+refused 1 "luna reads the old file" luna 'cat roots'
+same "$(on web1 sh -c 'rm /usr/sbin/cp; setfacl -k /home/luna; cat /home/luna/roots')" treasure "the file"
+
+say "an undo puts nothing from a closed folder into an open one"
+on web1 sh -ec 'cd /home/luna; mkdir -m 0700 shut; echo treasure >shut/f; chmod 0644 shut/f'
+start apply shut 'file write /home/luna/shut/f' >/dev/null
+luna 'mv shut aside; mkdir shut'
+undo shut >/dev/null
+refused 1 "luna reads the old file" luna 'cat shut/f'
+luna 'rmdir shut; mv aside shut'
+holds "$(undo shut)" 'end undone' "the second undo"
+same "$(on web1 cat /home/luna/shut/f)" treasure "the file"
+
 say "luna keeps swapping a folder for a link"
 # shellcheck disable=SC2016 # Perl
 on web1 systemd-run -q -u swapper --uid luna perl -e 'chdir "/home/luna"; mkdir "real"; open F, ">real/f"; close F;
