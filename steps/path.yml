@@ -165,9 +165,9 @@ save: |
   # The rollback must not give one link's target to the owner of another.
   if [ "$type" = symlink ]; then
     enter
-    stamp=$(stat -c '%u %g %i %z' "$name")
+    stamp=$(stat -c "$uid $gid %i %z" "$name")
     readlink "$name" >"$dir/target"
-    [ "$(stat -c "$uid $gid %i %z" "$name")" = "$stamp" ] || refuse "somebody has swapped it"
+    [ "$(stat -c '%u %g %i %z' "$name")" = "$stamp" ] || refuse "somebody has swapped it"
   fi
 
 apply: |
