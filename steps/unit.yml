@@ -1,6 +1,6 @@
 about: >-
   Control a systemd unit. Changed unit files are read first. A unit that is started or restarted must
-  stay up for two seconds. A rollback restarts or reloads it again, after the files are back.
+  stay up for two seconds. reload starts one that has failed. A rollback restarts or reloads it again, after the files are back.
 object: {name: UNIT, pattern: '[A-Za-z0-9][A-Za-z0-9@:._-]*[.](service|timer|socket|mount|path)', help: 'a unit, like nginx.service'}
 verbs: [restart, reload, start, stop, enable, disable]
 destructive: [stop, disable]
@@ -38,6 +38,9 @@ shared: |
     systemctl "$back" -- "$object" || return
     echo "$back: done"
   }
+  # After a reload that it cannot carry out, nginx reports success and keeps its old workers.
+  workers() { [ "$verb $object" != 'reload nginx.service' ] || (set +f && grep -ls "^PPid:.$(property MainPID)\$" /proc/[0-9]*/status) || true; }
+  has_reloaded() { [ ! -s "$dir/workers" ] || workers | grep -qvxFf "$dir/workers"; }
   found() { [ "$(cat "$dir/activity")" = "$1" ]; }
 
 # A service that keeps crashing changes its activity all the time, so a restart does not bind that.
@@ -46,6 +49,7 @@ state: |
   [ -d /run/systemd/system ] || refuse "this host does not run systemd"
   case $verb in
   start | stop) [ "$(property ActiveState)" = active ] && echo 'activity active' || echo 'activity inactive' ;;
+  reload) [ "$(property ActiveState)" != failed ] || echo 'activity failed' ;;
   enable | disable) echo "enablement $(property UnitFileState)" ;;
   esac
 
@@ -56,6 +60,9 @@ show: |
   else
     echo "note now $(property ActiveState), $(property UnitFileState)"
     [ "$verb $(property CanReload)" != 'reload no' ] || [ -n "$earlier" ] || refuse "it cannot be reloaded: restart it"
+    [ "$verb $(property ActiveState)" != 'reload inactive' ] || among "$earlier" unit || among "$earlier" package ||
+      among "$earlier" command || refuse "it is not running: start it, or leave this step out"
+    ! was 'activity failed' || echo "note it has failed, so it is started"
   fi
   case $verb:$(old '[a-z]*') in
   start:inactive) back=stop ;;
@@ -83,9 +90,11 @@ show: |
 save: |
   property ActiveState >"$dir/activity"
   [ "$object" != nftables.service ] || list_rules rules
+  workers >"$dir/workers"
 
 apply: |
   read_unit_files
+  ! was 'activity failed' || verb=restart
   systemctl "$verb" -- "$object"
   [ ! -e "$dir/rules" ] || list_rules new-rules
 
@@ -95,12 +104,14 @@ healthy: |
   esac
   [ "$(property Type) $(property Result)" != 'oneshot success' ] || return 0
   # A reload may only send a signal, and a login must not come before its effect.
-  if [ "$verb" != reload ] || names_access "$object"; then
+  if [ "$verb" != reload ] || was 'activity failed' || names_access "$object"; then
     run=$(property InvocationID)
     sleep 2
     [ "$run" = "$(property InvocationID)" ] || refuse "it keeps restarting"
   fi
   [ "$(property ActiveState)" = active ] || refuse "it is $(property ActiveState)"
+  for _ in 1 2 3 4 5 6 7 8 9 10; do has_reloaded && return || nap 0.05; done
+  refuse "it has kept its old configuration: is a port in use? See its error log"
 
 undo: |
   case $verb in

@@ -45,6 +45,18 @@ until_true 10 "the new site" serves one
 change fails "$(site_file 'return 200 two')" 'unit: nginx.service, do: reload'
 until_true 10 "the old site" serves one
 
+say "a reload that nginx gives up in silence is a failure"
+change rolled-back "$(site_file 'listen 22')" 'unit: nginx.service, do: reload'
+holds "$said" 'kept its old configuration' "the reason"
+
+say "a reload starts a unit that has failed, but not one that was stopped"
+on web1 sh -c 'systemctl stop nginx'
+refuses 'it is not running' 'unit: nginx.service, do: reload'
+on web1 sh -c "echo mistake >>$site; ! systemctl start nginx 2>/dev/null"
+change committed "$(site_file 'return 200 one')" 'unit: nginx.service, do: reload'
+holds "$view" 'so it is started' "the review"
+serves one || fail "nginx does not answer"
+
 say "a file that its program refuses is never loaded"
 change rolled-back "$(site_file 'include /etc/shadow')" 'unit: nginx.service, do: reload'
 holds "$said" 'nginx -t. finds a mistake' "the reason"
