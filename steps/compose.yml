@@ -131,9 +131,11 @@ shared: |
     } | awk '!seen[$0]++')
     echo "$used" | sed -n 's/^./--file=&/p'
   }
-  # Compose and the daemon may quote a secret, so only well-known words leave the host.
+  # A variable of ours would win over the one in .env. Compose and the daemon may quote a secret, so
+  # only well-known words leave the host.
   compose() {
-    (cd "$object" && IFS=$(printf '\n\t') && docker compose $(cat "$options_file") "$@") 2>"$dir/compose" && return
+    (cd "$object" && IFS=$(printf '\n\t') &&
+      env -i PATH="$PATH" HOME="$HOME" PWD="$object" docker compose $(cat "$options_file") "$@") 2>"$dir/compose" && return
     said=$(grep -Eo -e 'port is already allocated|(address|is) already in use( by container)?|no space left on device' \
       -e 'permission denied|no such file or directory|not a directory|is unhealthy' "$dir/compose" | tail -n 1)
     refuse_quietly "$dir/compose" "\`docker compose $1\` has failed${said:+ ($said)}"
@@ -142,6 +144,14 @@ shared: |
   refuse_quietly() {
     mv "$1" "$dir/$phase.failure"
     refuse "$2; for more, run there: sudo cat $dir/$phase.failure"
+  }
+  # If another account has started the project, root's ~ would give it empty folders in place of its data.
+  check_home() {
+    mounted=$(each '{{range .Mounts}}{{println .Source}}{{end}}')
+    sed -n "s|^ *source: $dir/home|$HOME|p" "$dir/config" | while read -r source; do
+      printf '%s\n' "$mounted" | grep -qxF "$source" ||
+        refuse "a volume begins with ~ or \$HOME, which is $HOME for this step: write the whole path"
+    done
   }
   # up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
   # makes Compose replace it, so it is given only where it is needed.
@@ -245,8 +255,10 @@ save: |
 apply: |
   # Compose would go on to the folders above.
   [ -s "$dir/before" ] || need_usual_file
-  compose config >"$dir/config"
+  ln -s "$HOME" "$dir/home"
+  (HOME=$dir/home && compose config) >"$dir/config"
   if [ -s "$dir/before" ]; then
+    [ "$verb" = down ] || check_home
     [ "$verb" = down ] || ! grep -q 'variable is not set' "$dir/compose" || refuse_quietly "$dir/compose" \
       "a variable is not set, and the containers may have got it from a shell: set it in .env, if only to nothing"
   else
@@ -254,7 +266,7 @@ apply: |
     [ -z "$(docker ps -aq -f "label=com.docker.compose.project=$name")" ] ||
       refuse "a project of its name was started from another folder: use that path, or give this one a name with project"
   fi
-  rm "$dir/config"
+  rm "$dir/config" "$dir/home"
   if [ "$verb" = down ]; then
     : >"$dir/touched"
     compose --profile '*' down --remove-orphans >/dev/null

@@ -279,7 +279,7 @@ show: |
   fi
   if [ -n "$p_copy" ]; then
     check_copy
-    echo "note it gets the content that it had on $(date -r "$var/copies/$p_copy" '+%F at %R UTC')"
+    echo "note it gets the content that it had on $(date -ur "$var/copies/$p_copy" '+%F at %R UTC')"
   fi
   if was unread; then
     fate=replaced

@@ -196,7 +196,7 @@ check_step() (
 run_phase() {
 	limit=
 	[ "$2" = 0 ] || limit="timeout -k 10 $2"
-	env -i HOME="${HOME:-/}" TZ=UTC kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" \
+	env -i HOME="${HOME:-/}" kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" \
 		PATH="$PATH" $limit /bin/sh "$self" ${folder:+-C "$folder"} phase "$1" $words </dev/null
 }
 
