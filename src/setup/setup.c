@@ -220,7 +220,7 @@ static int make(const struct setup_options *o, const struct setup_steps *steps, 
 		return 0;
 	show(steps);
 	if (!o->assume_yes &&
-		console_confirm("\nType yes to run these commands:", "nothing was changed", e))
+		console_confirm("\nType yes to run these commands:", "they were not run", e))
 		return -1;
 	for (size_t i = 0; i < steps->n; i++)
 		if (do_step(&steps->v[i], e))
