@@ -23,15 +23,14 @@ static bool may_offer(const char *line, const struct catalogue *c)
 {
 	static const char *const fixed[] = {"read /etc/sudoers", "read /etc/sudoers.d/*",
 		"may package refresh all", "may package upgrade *"};
-	CLEANUP(strs_finish) struct strs warnings = {0};
 	bool known =
 		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ")) &&
 		!strchr(line, '*');
 
 	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
 		known = known || str_eq(line, fixed[i]);
-	boundary_warnings(&warnings, line, "", c);
-	return known && !warnings.n && !boundary_check(line, strlen(line), "", c, NULL);
+	return known && !boundary_line_as_root(line, c) &&
+	       !boundary_check(line, strlen(line), "", c, NULL);
 }
 
 static bool is_plain_path(const char *path)

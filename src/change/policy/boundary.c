@@ -6,15 +6,18 @@
 #include "estate/runner/boundary.h"
 
 /* Why the step is outside, and what would bring it inside. Heap. */
-static char *explain_outside(const struct host *h, const struct step *s)
+static char *explain_outside(const struct host *h, const struct step *s, const struct catalogue *c)
 {
-	CLEANUP_FREE char *words = step_words(s);
+	CLEANUP_FREE char *words = step_words(s), *line = xasprintf("may %s", words);
 
 	if (!boundary_could_allow(h, s))
 		return xasprintf("no line can allow `%s` on %s", words, h->name);
-	return xasprintf("%s has no line for `%s`; to add one, propose the step {boundary: \"may "
-			 "%s\", host: %s}",
-		h->name, words, words, h->name);
+	if (boundary_line_as_root(line, c))
+		return xasprintf(
+			"%s has no line for `%s`; one would be as good as root", h->name, words);
+	return xasprintf("%s has no line for `%s`; to add one, propose the step {boundary: \"%s\", "
+			 "host: %s}",
+		h->name, words, line, h->name);
 }
 
 void judge_boundary(struct verdict *v, const struct decide_input *in)
@@ -32,7 +35,7 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 		if (permit == PERMIT_NONE)
 			continue;
 		if (!count++)
-			first = explain_outside(h, &s);
+			first = explain_outside(h, &s, in->catalogue);
 		if (!strs_has(hosts, h->name))
 			strs_add(hosts, h->name);
 	}

@@ -115,19 +115,6 @@ int boundary_check(
 	return 0;
 }
 
-/* Whatever the verb: the rollback of a stop is a start. */
-static bool starts_containers(const struct step_kind *k, const char *pattern)
-{
-	static const char *const engines[] = {"docker.service", "docker.socket",
-		"containerd.service", "podman.service", "podman-restart.service",
-		"snap.docker.dockerd.service"};
-
-	for (size_t i = 0; str_eq(k->name, "unit") && i < sizeof engines / sizeof *engines; i++)
-		if (matches(pattern, engines[i]))
-			return true;
-	return str_eq(k->name, "container");
-}
-
 static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 {
 	const struct step_kind *k = w->n >= WORD_PARAMS ? catalogue_kind(c, w->v[WORD_KIND]) : NULL;
@@ -136,17 +123,24 @@ static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 		return NULL;
 	if (matches_any(w->v[WORD_VERB], &k->as_root))
 		return "its kind says so";
-	if (str_eq(k->name, "unit") && *w->v[WORD_OBJECT] == '*')
-		return "some units open a shell, or guard the host";
-	if (starts_containers(k, w->v[WORD_OBJECT]))
-		return "a container mounts whatever another account has put in place of its "
-		       "folders";
+	if (str_eq(k->name, "unit"))
+		return as_root_unit(w->v[WORD_OBJECT]);
+	if (str_eq(k->name, "container"))
+		return as_root_container;
 	for (size_t i = WORD_PARAMS; str_eq(k->name, KIND_FILE) && i < w->n; i++)
-		if (str_starts(w->v[i], "copy="))
-			return "it can make an earlier content public, with its secrets";
+		if (str_starts(w->v[i], "copy=") || str_starts(w->v[i], "secrets="))
+			return "it can put secrets into a file that everybody can read";
 	return str_eq(k->name, KIND_FILE) || str_eq(k->name, KIND_PATH)
 		       ? as_root_pattern(w->v[WORD_OBJECT])
 		       : NULL;
+}
+
+const char *boundary_line_as_root(const char *line, const struct catalogue *c)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	boundary_split(&words, line);
+	return as_root_line(&words, c);
 }
 
 void boundary_warnings(
@@ -156,11 +150,8 @@ void boundary_warnings(
 
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; i < lines.n; i++) {
-		CLEANUP(strs_finish) struct strs words = {0};
-		const char *why;
+		const char *why = boundary_line_as_root(lines.v[i], c);
 
-		boundary_split(&words, lines.v[i]);
-		why = as_root_line(&words, c);
 		if (why)
 			strs_addf(
 				out, "%s:%zu: this line is as good as root: %s", path, i + 1, why);

@@ -16,6 +16,8 @@
 /* ERR_INPUT with PATH:LINE for the first mistake. */
 int boundary_check(const char *text, size_t n, const char *path, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
+/* Why the line is as good as root, or NULL. */
+const char *boundary_line_as_root(const char *line, const struct catalogue *c);
 /* Add a message with PATH:LINE for each line that is as good as root. */
 void boundary_warnings(
 	struct strs *out, const char *text, const char *path, const struct catalogue *c);

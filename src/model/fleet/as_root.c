@@ -248,6 +248,29 @@ const char *never_automatic(const char *object)
 	return *object == '/' ? as_root_path(object) : NULL;
 }
 
+/* ---- units ---- */
+
+const char as_root_container[] =
+	"for any account that can replace a folder that a container mounts";
+
+const char *as_root_unit(const char *pattern)
+{
+	static const char *const shells[] = {
+		"debug-shell.service", "emergency.service", "rescue.service"};
+	static const char *const engines[] = {"docker.service", "docker.socket",
+		"snap.docker.dockerd.service", "containerd.service", "podman.service",
+		"podman-restart.service", "crio.service", "k3s.service", "kubelet.service",
+		"lxc.service", "lxd.service", "incus.service"};
+
+	for (size_t i = 0; i < sizeof shells / sizeof *shells; i++)
+		if (*pattern == '*' || !fnmatch(pattern, shells[i], 0))
+			return "some units open a shell, or guard the host";
+	for (size_t i = 0; i < sizeof engines / sizeof *engines; i++)
+		if (!fnmatch(pattern, engines[i], 0))
+			return as_root_container;
+	return NULL;
+}
+
 /* ---- programs ---- */
 
 enum program_class {

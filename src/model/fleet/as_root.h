@@ -16,6 +16,10 @@
 const char *as_root_path(const char *path);
 /* The same for a pattern in which "*" stands for any text. */
 const char *as_root_pattern(const char *pattern);
+/* The same for whoever starts or stops the units that match such a pattern. */
+const char *as_root_unit(const char *pattern);
+/* The reason for any container. */
+extern const char as_root_container[];
 /* The same for a command that root runs: a mount, a copy to any place, or a program or an input
  * file that others may change. */
 const char *as_root_command(const struct strs *argv);

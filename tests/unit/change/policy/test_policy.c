@@ -248,6 +248,8 @@ static void boundary(void **state)
 		{HEAD FILE_STEP("/srv/x", "0644"), "web1 as myself",
 			"{boundary: \"may file write /srv/x owner=root group=root mode=0644\", "
 			"host: web1}"},
+		{HEAD FILE_STEP("/root/x", "0644"), "web1 as myself",
+			"one would be as good as root"},
 		{HEAD "  - {command: [/usr/bin/id], host: web1}\n", "web1 as myself",
 			"no line can allow"},
 		{HEAD "  - {command: [/usr/bin/id], hosts: [pve1, here]}\n", "2 hosts", "2 steps"},
