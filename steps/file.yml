@@ -24,6 +24,7 @@ shared: |
     open_path
     [ -f $held ] || refuse_other
   }
+  check_held() { [ "$(stat -c %d:%i "$name")" = "$(stat -Lc %d:%i $held)" ] || refuse "somebody has swapped a folder"; }
   refuse_other() { refuse "it is not a plain file; only plain files can be replaced"; }
 
   # describe PATH [as_nobody]
@@ -92,23 +93,32 @@ shared: |
   keeps_access() {
     set -- "$1" "$2" $(stat -Lc '%u %g %U %G %a' $held)
     case $1 in "$3:$4" | "$5:$6" | "$3:$6" | "$5:$4") ;; *) return 1 ;; esac
-    [ $((0$2)) = $((0$7)) ] && [ "$(describe_acl $held)" = "$(grep '^ACL ' "$dir/was")" ]
+    [ $((0$2)) = $((0$7)) ] || return 1
+    # Without getfacl, only the very same file is known to have the same ACL.
+    case $(saved ACL) in
+    'of '*) identities $held | grep -qxFf "$dir/identity" ;;
+    *) [ "$(describe_acl $held)" = "$(grep '^ACL ' "$dir/was")" ] ;;
+    esac
   }
-  # Describe the working folder and those above it, unless everybody can pass through.
+  # Print a word for each path that no other file has had, if the file system knows the time of birth.
+  identities() { stat -Lc %i@%w "$@" | tr -d ' ' | grep : || true; }
+  upwards() { echo "$parent" | awk -F / '{ for (up = "."; ++n < NF; up = up "/..") print up }'; }
+  # Print "IDENTITY ACCESS" for the working folder and those above it, unless everybody can pass through.
   closed_folders() {
-    ls -ldn $(echo "$parent" | awk -F / '{ for (up = "."; ++n < NF; up = up "/..") print up }') |
-      while read -r bits _ uid gid rest; do
-        case ${bits%.} in
-        d??x??[xs]??[xt]) ;;
-        *+) echo "$uid:$gid $bits" $(getfacl -acnpE "${rest##* }" 2>/dev/null || stat -c '%i %W' "${rest##* }") ;;
-        *) echo "$uid:$gid ${bits%.}" ;;
-        esac
-      done
+    ls -ldn $(upwards) | while read -r bits _ uid gid rest; do
+      case ${bits%.} in
+      d??x??[xs]??[xt]) continue ;;
+      *+) acl=$(getfacl -acnpE "${rest##* }" 2>/dev/null || stat -c '%i %w' "${rest##* }") ;;
+      *) acl= ;;
+      esac
+      echo "$(identities "${rest##* }" | grep . || echo -) $uid:$gid ${bits%.}" $acl
+    done
   }
   # A folder may be all that has kept the old content private, and another may have its name by now.
   check_folders() {
-    [ ! -s "$dir/closed" ] || closed_folders | awk 'FILENAME == "-" { has[$0]; next } !($0 in has) { exit 1 }' - "$dir/closed" ||
-      refuse "a closed folder above it has another owner or mode by now; the old content is in $dir/old"
+    [ ! -s "$dir/closed" ] || { identities $(upwards) && closed_folders | cut -d ' ' -f 2-; } |
+      awk 'FILENAME == "-" { has[$0]; next } !($1 in has || substr($0, length($1) + 2) in has) { exit 1 }' - "$dir/closed" ||
+      refuse "a closed folder above it has been replaced; the old content is in $dir/old"
   }
   # A default ACL takes the place of the umask. BusyBox has no other way to tell.
   has_default_acl() {
@@ -122,7 +132,7 @@ shared: |
     if is_clustered; then
       cat "$1" >"$stage"
       mv -T "$stage" "$name"
-    elif ! { exists && hold && is_mounted; }; then
+    elif ! { exists && hold && check_held && is_mounted; }; then
       replace "$@"
     elif keeps_access "$2" "$3"; then
       cat "$1" >$held
@@ -324,8 +334,9 @@ save: |
   esac
   grep -qx absent "$dir/was" && return
   enter
-  [ "$(stat -c %d:%i "$name")" = "$(stat -Lc %d:%i $held)" ] || refuse "somebody has swapped a folder"
+  check_held
   closed_folders >"$dir/closed"
+  identities $held >"$dir/identity"
   cat $held >"$dir/old"
   [ "$(keyed_sum <"$dir/old")" = "$(saved content)" ] || refuse "it is too large, or somebody is changing it"
   cp -aL --attributes-only $held "$dir/old" 2>/dev/null || true

@@ -70,9 +70,10 @@ shared: |
     [ -z "$3" ] || chmod "0$3" $held
   }
   make_folder() {
-    mkdir -m 700 "$name"
+    # Not 0700: for a moment, it could pass for a closed folder that had this name.
+    mkdir -m 0 "$name"
     hold
-    [ "$(stat -Lc %u:%A $held | tr S -) $(ls -A $held/)" = '0:drwx------ ' ] || refuse "somebody has swapped a folder"
+    [ "$(stat -Lc %u:%A $held | tr S -) $(ls -A $held/)" = '0:d--------- ' ] || refuse "somebody has swapped a folder"
     give "$@"
   }
   is_empty() { [ -z "$(ls -A "$object" | head -n 1)" ]; }

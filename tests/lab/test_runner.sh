@@ -109,6 +109,7 @@ luna 'mv shut aside; mkdir shut'
 undo shut >/dev/null
 refused 1 "luna reads the old file" luna 'cat shut/f'
 luna 'rmdir shut; mv aside shut'
+on web1 chgrp cdrom /home/luna/shut
 holds "$(undo shut)" 'end undone' "the second undo"
 same "$(on web1 cat /home/luna/shut/f)" treasure "the file"
 
