@@ -26,6 +26,9 @@ shared: |
     done
   }
   run_again() {
+    if found failed && [ -n "$earlier" ] && among 'restart reload' "$verb" && systemctl -q is-active -- "$object"; then
+      systemctl restart -- "$object" 2>/dev/null || echo "with its old files, it has failed as before"
+    fi
     found active || return 0
     if [ "$(property ActiveState)" != active ]; then
       back=start
@@ -39,7 +42,11 @@ shared: |
     echo "$back: done"
   }
   # After a reload that it cannot carry out, nginx reports success and keeps its old workers.
-  workers() { [ "$verb $object" != 'reload nginx.service' ] || (set +f && grep -ls "^PPid:.$(property MainPID)\$" /proc/[0-9]*/status) || true; }
+  workers() {
+    [ "$verb $object" = 'reload nginx.service' ] || return 0
+    master=$(property MainPID)
+    ! grep -qsx nginx "/proc/$master/comm" || (set +f && grep -ls "^PPid:.$master\$" /proc/[0-9]*/status) || true
+  }
   has_reloaded() { [ ! -s "$dir/workers" ] || workers | grep -qvxFf "$dir/workers"; }
   found() { [ "$(cat "$dir/activity")" = "$1" ]; }
 

@@ -53,6 +53,8 @@ say "a reload starts a unit that has failed, but not one that was stopped"
 on web1 sh -c 'systemctl stop nginx'
 refuses 'it is not running' 'unit: nginx.service, do: reload'
 on web1 sh -c "echo mistake >>$site; ! systemctl start nginx 2>/dev/null"
+change fails "$(site_file 'return 200 two')" 'unit: nginx.service, do: reload'
+same "$(on web1 systemctl is-active nginx || true)" failed "nginx after the rollback"
 change committed "$(site_file 'return 200 one')" 'unit: nginx.service, do: reload'
 holds "$view" 'so it is started' "the review"
 serves one || fail "nginx does not answer"
