@@ -135,7 +135,8 @@ shared: |
   # only well-known words leave the host.
   compose() {
     (cd "$object" && IFS=$(printf '\n\t') &&
-      env -i PATH="$PATH" HOME="$HOME" PWD="$object" docker compose $(cat "$options_file") "$@") 2>"$dir/compose" && return
+      env -i PATH="$PATH" HOME="${home:-$HOME}" DOCKER_CONFIG="$HOME/.docker" PWD="$object" \
+        docker compose $(cat "$options_file") "$@") 2>"$dir/compose" && return
     said=$(grep -Eo -e 'port is already allocated|(address|is) already in use( by container)?|no space left on device' \
       -e 'permission denied|no such file or directory|not a directory|is unhealthy' "$dir/compose" | tail -n 1)
     refuse_quietly "$dir/compose" "\`docker compose $1\` has failed${said:+ ($said)}"
@@ -145,13 +146,17 @@ shared: |
     mv "$1" "$dir/$phase.failure"
     refuse "$2; for more, run there: sudo cat $dir/$phase.failure"
   }
-  # If another account has started the project, root's ~ would give it empty folders in place of its data.
-  check_home() {
-    mounted=$(each '{{range .Mounts}}{{println .Source}}{{end}}')
-    sed -n "s|^ *source: $dir/home|$HOME|p" "$dir/config" | while read -r source; do
-      printf '%s\n' "$mounted" | grep -qxF "$source" ||
-        refuse "a volume begins with ~ or \$HOME, which is $HOME for this step: write the whole path"
+  # find_home SERVICE...: set $home to what ~ stood for when the project was started. Another would give
+  # it empty folders in place of its data.
+  find_home() {
+    home=$dir/home
+    ln -sfn "$HOME" "$home"
+    compose config "$@" | sed -n "s|/*\$||; s|^ *source: $home||p" >"$dir/below"
+    for home in "$HOME" $(getent passwd | cut -d : -f 6); do
+      [ -s "$dir/below" ] || return 0
+      ! awk -v home="$home" '{ print home $0 }' "$dir/below" | grep -qxFf "$dir/mounts" || return 0
     done
+    refuse "a volume begins with ~ or \$HOME, and no container shows whose home that is: write the whole path"
   }
   # up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
   # makes Compose replace it, so it is given only where it is needed.
@@ -245,6 +250,7 @@ save: |
   containers >"$dir/before"
   settings >"$dir/settings"
   unnamed_volumes >"$dir/volumes"
+  each '{{range .Mounts}}{{println .Source}}{{end}}' >"$dir/mounts"
   options >"$dir/options"
   { each "--project-name=$(label project)" && labelled environment_file | sed -n 's/^./--env-file=&/p'; } >"$dir/old-options"
   labelled config_files | sed 's/^/--file=/' >>"$dir/old-options"
@@ -255,10 +261,8 @@ save: |
 apply: |
   # Compose would go on to the folders above.
   [ -s "$dir/before" ] || need_usual_file
-  ln -s "$HOME" "$dir/home"
-  (HOME=$dir/home && compose config) >"$dir/config"
+  compose config >"$dir/config"
   if [ -s "$dir/before" ]; then
-    [ "$verb" = down ] || check_home
     [ "$verb" = down ] || ! grep -q 'variable is not set' "$dir/compose" || refuse_quietly "$dir/compose" \
       "a variable is not set, and the containers may have got it from a shell: set it in .env, if only to nothing"
   else
@@ -266,7 +270,7 @@ apply: |
     [ -z "$(docker ps -aq -f "label=com.docker.compose.project=$name")" ] ||
       refuse "a project of its name was started from another folder: use that path, or give this one a name with project"
   fi
-  rm "$dir/config" "$dir/home"
+  rm "$dir/config"
   if [ "$verb" = down ]; then
     : >"$dir/touched"
     compose --profile '*' down --remove-orphans >/dev/null
@@ -274,6 +278,7 @@ apply: |
     return
   fi
   wanted=${services:-$({ compose config --services && had 1; } | xargs -n 1 | sort -u)}
+  find_home $wanted
   pull_images
   images=$(compose config --images $wanted)
   for image in $images; do
@@ -315,6 +320,7 @@ settle: |
   done
   services=${services:+$services $(containers | cat "$dir/before" - | sort | uniq -u | cut -d ' ' -f 1 | xargs)}
   stopped=$(had 0) running=$(had 1)
+  [ -z "$stopped$running" ] || find_home $stopped $running
   scale=$(pick "$running" <"$dir/before" | cut -d ' ' -f 1 | uniq -cd | awk '{ print "--scale=" $2 "=" $1 }')
   if [ -n "$stopped" ]; then
     compose up --no-start --pull never --no-build --no-deps $stopped >/dev/null

@@ -32,15 +32,17 @@ same "$(odd)" "oddity-a-1 $registry/db:2" "after the revert"
 
 say "a project gets the values of its .env, and no folder of root in place of its own"
 # shellcheck disable=SC2016 # Compose expands these
-settings='    environment: [TZ=$TZ, LC_ALL=$LC_ALL]\n    volumes: [~/data:/data]'
+settings='    environment: [TZ=$TZ, LC_ALL=$LC_ALL]\n    volumes: [~/data/:/data]'
 on docker1 install -D -m 0644 /dev/stdin /srv/own/compose.yaml <<<"$(printf %b "services:\n$(service a db:1)$settings")"
 on docker1 sh -ec 'cd /srv/own; printf "TZ=Asia/Tokyo\nLC_ALL=ja\n" >.env; HOME=/home/max docker compose up -d 2>/dev/null'
-change rolled-back 'compose: /srv/own, do: up'
-holds "$said" 'write the whole path' "the reason"
-change committed 'file: /srv/own/compose.yaml, edit: [{old: "~", new: /home/max}]' 'compose: /srv/own, do: up, stays: 1s'
+data() { on docker1 docker inspect -f '{{range .Mounts}}{{.Source}}{{end}}' own-a-1; }
+change fails 'compose: /srv/own, do: down'
+same "$(data)" /home/max/data "its volume after a rollback"
+change committed 'file: /srv/own/compose.yaml, edit: [{old: "db:1", new: "db:2"}]' 'compose: /srv/own, do: up, stays: 1s'
+same "$(data)" /home/max/data "its volume"
 holds "$(on docker1 docker exec own-a-1 cat /proc/1/environ | tr '\0' '\n' | sort | xargs)" 'LC_ALL=ja .*TZ=Asia/Tokyo' "its environment"
-on docker1 sh -ec 'cd /srv/own; sed -i s,/home/max,~, compose.yaml; HOME=/root docker compose up -d 2>/dev/null'
-change committed 'compose: /srv/own, do: up, stays: 1s'
+change rolled-back 'file: /srv/own/compose.yaml, edit: [{old: "~/data", new: "~/other"}]' 'compose: /srv/own, do: up'
+holds "$said" 'write the whole path' "the reason"
 on docker1 docker rm -f own-a-1 >/dev/null
 
 say "what is refused"
