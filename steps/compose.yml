@@ -4,7 +4,8 @@ about: >-
   removes those that its files no longer have. All must become healthy and stay up. It builds nothing,
   and pulls only images that an earlier step has added to the compose file, by the digest in the
   review. For a newer image of the same name, put an image step before it. A rollback goes back to the
-  images that ran. Volumes are never removed, and their data is not rolled back.
+  images that ran. Volumes are never removed, and their data is not rolled back. A volume may begin
+  with ~ only while a container shows whose home that is, so not in a new project or after down.
 object: {name: FOLDER, pattern: '/.+', help: the absolute path of the folder with the compose file}
 verbs: [up, down]
 destructive: [down]
@@ -152,11 +153,13 @@ shared: |
     home=$dir/home
     ln -sfn "$HOME" "$home"
     compose config "$@" | sed -n "s|/*\$||; s|^ *source: $home||p" >"$dir/below"
-    for home in "$HOME" $(getent passwd | cut -d : -f 6); do
-      [ -s "$dir/below" ] || return 0
-      ! awk -v home="$home" '{ print home $0 }' "$dir/below" | grep -qxFf "$dir/mounts" || return 0
-    done
-    refuse "a volume begins with ~ or \$HOME, and no container shows whose home that is: write the whole path"
+    home=$HOME
+    [ -s "$dir/below" ] || return 0
+    home=$(getent passwd | cut -d : -f 6 | sort -u | while read -r each; do
+      ! awk -v home="$each" '{ print home $0 }' "$dir/below" | grep -qxFf "$dir/mounts" || echo "$each"
+    done)
+    [ "$(echo "$home" | grep -c .)" = 1 ] ||
+      refuse "a volume begins with ~ or \$HOME, and no container shows whose home that is: write the whole path"
   }
   # up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
   # makes Compose replace it, so it is given only where it is needed.
