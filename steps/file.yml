@@ -96,33 +96,34 @@ shared: |
     [ $((0$2)) = $((0$7)) ] || return 1
     # Without getfacl, only the very same file is known to have the same ACL.
     case $(saved ACL) in
-    'of '*) identities $held | grep -qxFf "$dir/identity" ;;
+    'of '*) identity | grep -qxFf "$dir/identity" ;;
     *) [ "$(describe_acl $held)" = "$(grep '^ACL ' "$dir/was")" ] ;;
     esac
   }
-  # Print a word for each path that no other file has had, if the file system knows the time of birth.
-  identities() { stat -Lc %i@%w "$@" | tr -d ' ' | grep : || true; }
-  upwards() { echo "$parent" | awk -F / '{ for (up = "."; ++n < NF; up = up "/..") print up }'; }
-  # Print "IDENTITY ACCESS" for the working folder and those above it, unless everybody can pass through.
+  # Print a word that no other file has had, if the file system knows the time of birth.
+  identity() { stat -Lc %i@%w $held | tr -d ' ' | grep : || true; }
+  # Describe the working folder and those above it, unless everybody can pass through.
   closed_folders() {
-    ls -ldn $(upwards) | while read -r bits _ uid gid rest; do
-      case ${bits%.} in
-      d??x??[xs]??[xt]) continue ;;
-      *+) acl=$(getfacl -acnpE "${rest##* }" 2>/dev/null || stat -c '%i %w' "${rest##* }") ;;
-      *) acl= ;;
-      esac
-      echo "$(identities "${rest##* }" | grep . || echo -) $uid:$gid ${bits%.}" $acl
-    done
+    ls -ldn $(echo "$parent" | awk -F / '{ for (up = "."; ++n < NF; up = up "/..") print up }') |
+      while read -r bits _ uid gid rest; do
+        case ${bits%.} in
+        d??x??[xs]??[xt]) ;;
+        *+) echo "$uid $gid $bits" $(getfacl -acnpE "${rest##* }" 2>/dev/null || stat -c '%i %w' "${rest##* }") ;;
+        *) echo "$uid $gid ${bits%.}" ;;
+        esac
+      done
   }
-  # A folder may be all that has kept the old content private, and another may have its name by now.
+  # A folder may be all that has kept the old content private. So there must still be one like it, or one
+  # that only its owner can enter.
   check_folders() {
-    [ ! -s "$dir/closed" ] || { identities $(upwards) && closed_folders | cut -d ' ' -f 2-; } |
-      awk 'FILENAME == "-" { has[$0]; next } !($1 in has || substr($0, length($1) + 2) in has) { exit 1 }' - "$dir/closed" ||
-      refuse "a closed folder above it has been replaced; the old content is in $dir/old"
+    [ ! -s "$dir/closed" ] || closed_folders | awk '
+      FILENAME == "-" { has[$0]; if ($3 ~ /^drwx..[-S]..[-T]/) has[$1]; next }
+      !($0 in has || $1 in has) { exit 1 }' - "$dir/closed" ||
+      refuse "a folder above it is no longer as closed as it was; the old content is in $dir/old"
   }
   # A default ACL takes the place of the umask. BusyBox has no other way to tell.
   has_default_acl() {
-    [ "$(for mask in 0 777; do umask $mask && : >new && stat -c %a new && rm -f new; done | xargs)" != '666 0' ]
+    [ "$(for mask in 0 777; do umask $mask && : >$staged && stat -c %a $staged && rm -f $staged; done | xargs)" != '666 0' ]
   }
 
   # put SOURCE OWNER MODE
@@ -147,15 +148,15 @@ shared: |
     enter_stage
     [ ! -e "$dir/old" ] || cp --version >/dev/null 2>&1 || ! has_default_acl ||
       refuse "it would get the default ACL of its folder: install the cp of GNU coreutils"
-    cat "$1" >new
-    cp -a --attributes-only "$dir/old" new 2>/dev/null || true
-    ! is_root || chown "$2" new
+    cat "$1" >$staged
+    cp -a --attributes-only "$dir/old" $staged 2>/dev/null || true
+    ! is_root || chown "$2" $staged
     # chown drops capabilities, which only the old content may have.
-    [ "$1" != "$dir/old" ] || cp -a --attributes-only "$1" new 2>/dev/null || true
-    [ "$1" != "$dir/old" ] || ! is_root || [ "$(stat -c %u:%g new)" = "$2" ] || chown "$2" new
-    touch new
-    chmod "$3" new
-    sync new
+    [ "$1" != "$dir/old" ] || cp -a --attributes-only "$1" $staged 2>/dev/null || true
+    [ "$1" != "$dir/old" ] || ! is_root || [ "$(stat -c %u:%g $staged)" = "$2" ] || chown "$2" $staged
+    touch $staged
+    chmod "$3" $staged
+    sync $staged
     leave_stage
   }
 
@@ -336,7 +337,7 @@ save: |
   enter
   check_held
   closed_folders >"$dir/closed"
-  identities $held >"$dir/identity"
+  identity >"$dir/identity"
   cat $held >"$dir/old"
   [ "$(keyed_sum <"$dir/old")" = "$(saved content)" ] || refuse "it is too large, or somebody is changing it"
   cp -aL --attributes-only $held "$dir/old" 2>/dev/null || true

@@ -207,8 +207,8 @@ undo: |
   *:symlink)
     ! exists || [ -h "$name" ] || refuse "something else has that name now"
     enter_stage
-    ln -s -- "$(cat "$dir/target")" new
-    chown -h "$uid:$gid" new
+    ln -s -- "$(cat "$dir/target")" $staged
+    chown -h "$uid:$gid" $staged
     # The mv of BusyBox would follow a link to a folder.
     [ ! -d "../$name" ] || mv --version >/dev/null 2>&1 || rm "../$name"
     leave_stage

@@ -24,8 +24,10 @@ is_clustered() { case $object in /etc/pve/*) ;; *) return 1 ;; esac; }
 # name_of passwd|group ID
 name_of() { getent "$1" "$2" 2>/dev/null | cut -d : -f 1 | grep . || echo "$2"; }
 
-# To replace the path in one go, make `new` in a folder that only we can enter.
+# To replace the path in one go, make $staged in a folder that only we can enter. Another folder of
+# root may be put in its place, so no file there may have that name.
 stage=.opsdeck-$(printf %s "${dir%/*}" | sum | cut -c 1-12)
+staged=$stage.new
 enter_stage() {
 	remove_stage
 	mkdir -m 700 "$stage"
@@ -34,14 +36,14 @@ enter_stage() {
 		refuse "somebody has swapped a folder"
 }
 leave_stage() {
-	mv -T new "../$name"
+	mv -T "$staged" "../$name"
 	cd -P .. || exit
 	rmdir "$stage"
 	sync .
 }
 # Somebody else may have given a folder this name, so remove only what we leave behind.
 remove_stage() {
-	(cd -P "$stage" && [ "$(readlink /proc/self/cwd)" = "${parent%/}/$stage" ] && rm -f new) 2>/dev/null || true
+	(cd -P "$stage" && [ "$(readlink /proc/self/cwd)" = "${parent%/}/$stage" ] && rm -f "$staged") 2>/dev/null || true
 	rmdir "$stage" 2>/dev/null || ! is_clustered || rm -f "$stage"
 }
 

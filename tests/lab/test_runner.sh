@@ -109,8 +109,10 @@ luna 'mv shut aside; mkdir shut'
 undo shut >/dev/null
 refused 1 "luna reads the old file" luna 'cat shut/f'
 luna 'rmdir shut; mv aside shut'
-on web1 chgrp cdrom /home/luna/shut
-holds "$(undo shut)" 'end undone' "the second undo"
+on web1 chmod 0755 /home/luna/shut
+holds "$(undo shut)" 'end held' "an undo into the opened folder"
+on web1 sh -ec 'chmod 0700 /home/luna/shut; chgrp cdrom /home/luna/shut'
+holds "$(undo shut)" 'end undone' "the last undo"
 same "$(on web1 cat /home/luna/shut/f)" treasure "the file"
 
 say "luna keeps swapping a folder for a link"
