@@ -9,12 +9,12 @@ name=./${object##*/}
 # first, and then check the path of what is open.
 enter() {
 	cd -P "$parent" || refuse "the folder $parent is missing"
-	[ "$(readlink /proc/self/cwd)" = "$parent" ] || refuse_link
+	is_in "$parent" || refuse_link
 }
 open_path() {
 	exec 3<"$object"
 	held=/proc/self/fd/3
-	[ "$(readlink $held)" = "$object" ] || refuse_link
+	is_at "$object" <&3 || refuse_link
 	[ -d $held ] || [ "$(stat -Lc %h $held)" = 1 ] || refuse "it has more than one name (a hard link)"
 }
 refuse_link() { refuse "it is reached through a link: use the real path${1:+, $1}"; }
@@ -32,7 +32,7 @@ enter_stage() {
 	remove_stage
 	mkdir -m 700 "$stage"
 	cd -P "$stage" || exit
-	[ "$(readlink /proc/self/cwd) $(stat -c %u:%A . | tr S -)" = "${parent%/}/$stage $(id -u):drwx------" ] ||
+	{ is_in "${parent%/}/$stage" && [ "$(stat -c %u:%A . | tr S -)" = "$(id -u):drwx------" ]; } ||
 		refuse "somebody has swapped a folder"
 }
 leave_stage() {
@@ -43,7 +43,7 @@ leave_stage() {
 }
 # Somebody else may have given a folder this name, so remove only what we leave behind.
 remove_stage() {
-	(cd -P "$stage" && [ "$(readlink /proc/self/cwd)" = "${parent%/}/$stage" ] && rm -f "$staged") 2>/dev/null || true
+	(cd -P "$stage" && is_in "${parent%/}/$stage" && rm -f "$staged") 2>/dev/null || true
 	rmdir "$stage" 2>/dev/null || ! is_clustered || rm -f "$stage"
 }
 

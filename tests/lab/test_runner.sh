@@ -13,12 +13,13 @@ with_key() { ssh -F "$ssh_config" -o BatchMode=yes "opsdeck-$1@web1" "${@:2}"; }
 # look PATH: all that the read key learns of it, decoded.
 look()
 {
-	printf '1 look\nfile write %s\n' "$1" | { with_key read sudo -n $runner look 2>&1 || true; } | while read -r key rest; do
+	printf '1 look\nfile write %s\n' "$1" | { with_key read sudo -n $runner look 2>"$tmp/refusal" || true; } | while read -r key rest; do
 		case $key in
 		state | show | content) base64 -d <<<"$rest" && echo ;;
 		*) echo "$key $rest" ;;
 		esac
 	done
+	cat "$tmp/refusal"
 }
 start() # KEY NAME STEP
 {
@@ -114,6 +115,27 @@ holds "$(undo shut)" 'end held' "an undo into the opened folder"
 on web1 sh -ec 'chmod 0700 /home/luna/shut; chgrp cdrom /home/luna/shut'
 holds "$(undo shut)" 'end undone' "the last undo"
 same "$(on web1 cat /home/luna/shut/f)" treasure "the file"
+
+say "a link into another mount namespace, where root's folder has the path of luna's, is not followed"
+# Any account can make such a namespace with `unshare -Urm`.
+on web1 systemd-run -q -u away --service-type exec -p TemporaryFileSystem=/home -p BindPaths=/root/victim:/home/luna/d \
+	sleep infinity
+luna "mkdir d; echo mine >d/f; ln -s /proc/$(on web1 systemctl show --value -p MainPID away)/root/home/luna/d away"
+# swapped_after PROGRAM COMMAND...: luna wins the race, right after the runner has first called that program.
+swapped_after()
+{
+	on web1 sh -c "cat >/usr/sbin/$1; chmod +x /usr/sbin/$1" <<-END
+		#!/bin/sh
+		/usr/bin/$1 "\$@" && cd /home/luna && if [ -h away ]; then mv d kept && mv away d; fi
+	END
+	"${@:2}"
+	on web1 sh -ec "rm /usr/sbin/$1; cd /home/luna; mv d away; mv kept d"
+}
+watched() { printf '1 watch\npath %s\n' "$1" | with_key read sudo -n $runner look; }
+holds "$(swapped_after getent look /home/luna/d/f)" 'through a link' "what was read"
+holds "$(swapped_after stat watched /home/luna/d/f)" '^blind link' "what was watched"
+swapped_after cp start apply away 'file write /home/luna/d/f' >/dev/null
+same "$(on web1 sh -ec 'cat /root/victim/f; rm -r /home/luna/d')" treasure "root's file"
 
 say "luna keeps swapping a folder for a link"
 # shellcheck disable=SC2016 # Perl

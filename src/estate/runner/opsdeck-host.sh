@@ -267,6 +267,23 @@ is_root() {
 	[ "$(id -u)" = 0 ]
 }
 
+# is_at PATH: true if standard input was opened at this path, through no link. A link to
+# /proc/PID/root leads into another mount namespace, where an ordinary account can give anything
+# that path. So the mount must be one of ours; in a chroot, mountinfo leaves out that of the root.
+is_at() {
+	[ "$(readlink /proc/self/fd/0)" = "$1" ] && mount_id=$(grep ^mnt_id: /proc/self/fdinfo/0) || return 1
+	grep -q "^${mount_id##*[!0-9]} " /proc/self/mountinfo || grep -qxF "$mount_id" /proc/self/fdinfo/0 </
+}
+
+# is_in FOLDER: the same for the working folder. In one that we cannot list, we have no special rights.
+is_in() {
+	if [ -r . ]; then
+		is_at "$1" <.
+	else
+		[ "$(readlink /proc/self/cwd)" = "$1" ]
+	fi
+}
+
 need_root() {
 	is_root || refuse "a $kind step needs root, which this server lacks: see \`opsdeck setup\`"
 }

@@ -5,7 +5,8 @@
 #
 #   as_anybody COMMAND...   run it with the rights that every account has
 #   may_hash PATH           true if the server may learn about it, even inside a closed folder
-#   may_read, is_barred, encode, refuse; name_digest, is_sealed and keep_copy, as the runner describes them
+#   may_read, is_barred, is_at, is_in, encode, refuse, name_digest, is_sealed, keep_copy
+#                           as the runner describes them
 #
 # The request has the lines "path PATTERN", "known PREFIX PATH" and "keep". The answer has these:
 #
@@ -44,7 +45,7 @@ describe_content() (
 	if [ "$access" != public ] && [ -z "$folder" ]; then
 		exec 3<"$object"
 		source=/proc/self/fd/3
-		[ "$(readlink $source)" = "$object" ] && [ -f $source ] || exit
+		is_at "$object" <&3 && [ -f $source ] || exit
 		{ may_read "$object" && [ "$(stat -Lc %h $source)" = 1 ]; } || readable=
 		set --
 	fi
@@ -166,7 +167,7 @@ enter_parent() {
 	elif ! cd -P "$parent/" 2>/dev/null; then
 		[ ! -d "$parent/" ] && [ "$closed" = - ] || [ "$(id -u)" = 0 ] && return 1
 		why=closed
-	elif [ "$(readlink /proc/self/cwd)" = "${parent:-/}" ]; then
+	elif is_in "${parent:-/}"; then
 		return 0
 	else
 		why='link'
