@@ -132,8 +132,8 @@ shared: |
     } | awk '!seen[$0]++')
     echo "$used" | sed -n 's/^./--file=&/p'
   }
-  # A variable of ours would win over the one in .env. Compose and the daemon may quote a secret, so
-  # only well-known words leave the host.
+  # Compose prefers the environment to .env, so it gets next to none. It and the daemon may quote a
+  # secret, so only well-known words leave the host.
   compose() {
     (cd "$object" && IFS=$(printf '\n\t') &&
       env -i PATH="$PATH" HOME="${home:-$HOME}" DOCKER_CONFIG="$HOME/.docker" PWD="$object" \
