@@ -87,7 +87,7 @@ shared: |
     (set +f && grep -sHF "/${object##*/} " /proc/[0-9]*/mountinfo) |
       while read -r table _ _ _ target _; do
         [ "$(stat -Lc %d:%i "${table%/*}/root$(printf %b "$target")" 2>/dev/null)" != "$inode" ] || echo yes
-      done | grep -q yes
+      done | grep yes >/dev/null
   }
   # keeps_access OWNER MODE. Whoever has the file open must not see a content that is closed to them.
   keeps_access() {
@@ -102,22 +102,25 @@ shared: |
   }
   # Print a word that no other file has had, if the file system knows the time of birth.
   identity() { stat -Lc %i@%w $held | tr -d ' ' | grep : || true; }
-  # Describe the working folder and those above it, unless everybody can pass through.
+  # For the working folder and each above it, print who can pass through, unless everybody can.
   closed_folders() {
     ls -ldn $(echo "$parent" | awk -F / '{ for (up = "."; ++n < NF; up = up "/..") print up }') |
       while read -r bits _ uid gid rest; do
         case ${bits%.} in
-        d??x??[xs]??[xt]) ;;
+        d?????[xs]??[xt]) ;;
+        d?????[-S]??[-T]*) echo "$uid" ;;
         *+) echo "$uid $gid $bits" $(getfacl -acnpE "${rest##* }" 2>/dev/null || stat -c '%i %w' "${rest##* }") ;;
-        *) echo "$uid $gid ${bits%.}" ;;
+        *[-T]) echo "$uid and $gid" ;;
+        *) echo "$uid and all but $gid" ;;
         esac
       done
   }
   # A folder may be all that has kept the old content private. So there must still be one like it, or one
   # that only its owner can enter.
   check_folders() {
+    case $(saved owner):$(saved mode) in 0:*:??00) return ;; esac
     [ ! -s "$dir/closed" ] || closed_folders | awk '
-      FILENAME == "-" { has[$0]; if ($3 ~ /^drwx..[-S]..[-T]/) has[$1]; next }
+      FILENAME == "-" { has[$0]; next }
       !($0 in has || $1 in has) { exit 1 }' - "$dir/closed" ||
       refuse "a folder above it is no longer as closed as it was; the old content is in $dir/old"
   }

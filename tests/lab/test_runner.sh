@@ -116,6 +116,19 @@ on web1 sh -ec 'chmod 0700 /home/luna/shut; chgrp cdrom /home/luna/shut'
 holds "$(undo shut)" 'end undone' "the last undo"
 same "$(on web1 cat /home/luna/shut/f)" treasure "the file"
 
+say "but a folder may change in any way that shows the old content to nobody new"
+# undone_after FOLDER-MODE FILE-MODE COMMAND
+undone_after()
+{
+	on web1 sh -ec "cd /home/luna; mkdir -m $1 $1-$2; echo old >$1-$2/f; chmod $2 $1-$2/f"
+	start apply "$1-$2" "file write /home/luna/$1-$2/f" >/dev/null
+	on web1 sh -c "$3 /home/luna/$1-$2"
+	holds "$(undo "$1-$2")" 'end undone' "the undo after $3"
+}
+undone_after 0770 0644 'chmod 2710'
+undone_after 0750 0644 'chmod 0700'
+undone_after 0700 0600 'chown luna'
+
 say "a link into another mount namespace, where root's folder has the path of luna's, is not followed"
 # Any account can make such a namespace with `unshare -Urm`.
 on web1 systemd-run -q -u away --service-type exec -p TemporaryFileSystem=/home -p BindPaths=/root/victim:/home/luna/d \
