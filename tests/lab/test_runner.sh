@@ -95,13 +95,29 @@ on web1 sh -ec 'cd /home/luna; setfacl -m u:luna:r roots; touch /srv/roots; moun
 holds "$(undo mounted)" 'end undone' "the undo"
 refused 1 "luna reads the old file" luna 'cat roots'
 
+say "even if there is no getfacl to compare them"
+on web1 sh -ec 'cd /home/luna; umask 027; echo treasure >plain; touch decoy; setfacl -m u:bin:r plain; setfacl -m u:luna:r decoy
+	umount /srv/roots; mount --bind decoy /srv/roots; ln -s /bin/false /usr/sbin/getfacl'
+# An ACL is then known only by the second in which its file was last changed.
+# shellcheck disable=SC2016 # a script
+printf '%s\n' '#!/bin/sh' 'case $* in *%Z*) echo 1 ;; *) exec /usr/bin/stat "$@" ;; esac' |
+	on web1 sh -c 'cat >/usr/sbin/stat; chmod +x /usr/sbin/stat'
+start apply blind 'file write /home/luna/plain' >/dev/null
+luna 'mv decoy plain'
+holds "$(undo blind)" 'end undone' "the undo"
+on web1 rm /usr/sbin/getfacl /usr/sbin/stat
+refused 1 "luna reads the old file" luna 'cat plain'
+
 say "nor from a default ACL, with the cp of BusyBox"
 luna 'setfacl -dm u:luna:r .'
 on web1 ln -s /bin/busybox /usr/sbin/cp
 start apply busybox 'file write /home/luna/roots' >/dev/null
 undo busybox >/dev/null
 refused 1 "luna reads the old file" luna 'cat roots'
-same "$(on web1 sh -c 'rm /usr/sbin/cp; setfacl -k /home/luna; cat /home/luna/roots')" treasure "the file"
+same "$(on web1 sh -c 'setfacl -k /home/luna; cat /home/luna/roots')" treasure "the file"
+holds "$(start apply honest 'file write /home/luna/roots')" '^idle applied' "a write without a default ACL"
+undo honest >/dev/null
+same "$(on web1 sh -c 'rm /usr/sbin/cp; cat /home/luna/roots')" treasure "the file"
 
 say "an undo puts nothing from a closed folder into an open one"
 on web1 sh -ec 'cd /home/luna; mkdir -m 0700 shut; echo treasure >shut/f; chmod 0644 shut/f'
@@ -139,7 +155,7 @@ swapped_after()
 {
 	on web1 sh -c "cat >/usr/sbin/$1; chmod +x /usr/sbin/$1" <<-END
 		#!/bin/sh
-		/usr/bin/$1 "\$@" && cd /home/luna && if [ -h away ]; then mv d kept && mv away d; fi
+		/usr/bin/$1 "\$@" && cd /home/luna && if [ ! -e kept ]; then mv d kept && mv away d; fi
 	END
 	"${@:2}"
 	on web1 sh -ec "rm /usr/sbin/$1; cd /home/luna; mv d away; mv kept d"
@@ -148,7 +164,13 @@ watched() { printf '1 watch\npath %s\n' "$1" | with_key read sudo -n $runner loo
 holds "$(swapped_after getent look /home/luna/d/f)" 'through a link' "what was read"
 holds "$(swapped_after stat watched /home/luna/d/f)" '^blind link' "what was watched"
 swapped_after cp start apply away 'file write /home/luna/d/f' >/dev/null
-same "$(on web1 sh -ec 'cat /root/victim/f; rm -r /home/luna/d')" treasure "root's file"
+same "$(on web1 sh -ec 'cat /root/victim/f; cd /home/luna; rm -r d away')" treasure "root's file"
+
+say "an undo does not write into a mounted file whose folder arrives after the check"
+on web1 sh -ec 'cd /home/luna; umask 022; mkdir -m 0700 d; mkdir away; echo treasure >d/f; touch away/f /srv/f; mount --bind away/f /srv/f'
+start apply late 'file write /home/luna/d/f' >/dev/null
+swapped_after awk undo late >/dev/null
+same "$(on web1 sh -ec 'cd /home/luna; cat away/f d/f; umount /srv/f; rm -r d away')" treasure "the two files"
 
 say "luna keeps swapping a folder for a link"
 # shellcheck disable=SC2016 # Perl
