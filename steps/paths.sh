@@ -5,17 +5,18 @@ parent=${object%/*}
 parent=${parent:-/}
 name=./${object##*/}
 
-# Whoever may write in a folder of the path can put a link there at any moment. So enter or open
-# first, and then check the path of what is open.
 enter() {
-	cd -P "$parent" || refuse "the folder $parent is missing"
-	is_in "$parent" || refuse_link
+	[ -d "$parent" ] || refuse "the folder $parent is missing"
+	enter_folder "$parent" || refuse_way -x "$parent"
 }
 open_path() {
-	exec 3<"$object"
+	open_file "$object" || refuse_way -r "$object"
 	held=/proc/self/fd/3
-	is_at "$object" <&3 || refuse_link
 	[ -d $held ] || [ "$(stat -Lc %h $held)" = 1 ] || refuse "it has more than one name (a hard link)"
+}
+refuse_way() {
+	test "$@" || refuse "$2 cannot be opened"
+	refuse_link
 }
 refuse_link() { refuse "it is reached through a link: use the real path${1:+, $1}"; }
 exists() { "$@" test -e "$object" || "$@" test -h "$object"; }
@@ -31,8 +32,7 @@ staged=$stage.new
 enter_stage() {
 	remove_stage
 	mkdir -m 700 "$stage"
-	cd -P "$stage" || exit
-	{ is_in "${parent%/}/$stage" && [ "$(stat -c %u:%A . | tr S -)" = "$(id -u):drwx------" ]; } ||
+	{ enter_folder "$stage" && [ "$(stat -c %u:%A . | tr S -)" = "$(id -u):drwx------" ]; } ||
 		refuse "somebody has swapped a folder"
 }
 leave_stage() {
@@ -43,7 +43,7 @@ leave_stage() {
 }
 # Somebody else may have given a folder this name, so remove only what we leave behind.
 remove_stage() {
-	(cd -P "$stage" && is_in "${parent%/}/$stage" && rm -f "$staged") 2>/dev/null || true
+	(enter_folder "$stage" && rm -f "$staged") 2>/dev/null || true
 	rmdir "$stage" 2>/dev/null || ! is_clustered || rm -f "$stage"
 }
 

@@ -23,8 +23,7 @@ shared: |
   }
   take() {
     [ -f "$p_from" ] && ! is_barred "$p_from" || refuse "$p_from is no file that can be read"
-    exec 3<"$p_from"
-    is_at "$p_from" <&3 && [ "$(stat -Lc %h /proc/self/fd/3)" = 1 ] ||
+    open_file "$p_from" && [ "$(stat -Lc %h /proc/self/fd/3)" = 1 ] ||
       refuse "$p_from is reached through a link: use the real path"
     found=$(head -c 1048576 <&3 | find_values | sort -u)
     [ -n "$found" ] || refuse "$p_from does not set $p_variable"

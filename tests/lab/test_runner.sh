@@ -170,7 +170,7 @@ say "an undo does not write into a mounted file whose folder arrives after the c
 on web1 sh -ec 'cd /home/luna; umask 022; mkdir -m 0700 d; mkdir away; echo treasure >d/f; touch away/f /srv/f; mount --bind away/f /srv/f'
 start apply late 'file write /home/luna/d/f' >/dev/null
 swapped_after awk undo late >/dev/null
-same "$(on web1 sh -ec 'cd /home/luna; cat away/f d/f; umount /srv/f; rm -r d away')" treasure "the two files"
+same "$(on web1 sh -ec 'cd /home/luna; cat away/f; umount /srv/f; rm -r d away')" '' "the mounted file"
 
 say "luna keeps swapping a folder for a link"
 # shellcheck disable=SC2016 # Perl

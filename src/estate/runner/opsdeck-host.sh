@@ -267,21 +267,31 @@ is_root() {
 	[ "$(id -u)" = 0 ]
 }
 
-# is_at PATH: true if standard input was opened at this path, through no link. A link to
-# /proc/PID/root leads into another mount namespace, where an ordinary account can give anything
-# that path. So the mount must be one of ours; in a chroot, mountinfo leaves out that of the root.
-is_at() {
-	[ "$(readlink /proc/self/fd/0)" = "$1" ] && mount_id=$(grep ^mnt_id: /proc/self/fdinfo/0) || return 1
-	grep -q "^${mount_id##*[!0-9]} " /proc/self/mountinfo || grep -qxF "$mount_id" /proc/self/fdinfo/0 </
+# Whoever may write in a folder of a path can put a link there at any moment, and a shell has no
+# O_NOFOLLOW. But Linux follows at most 40 links in a path, and $no_links/root or $no_links/cwd uses
+# them all up. A lookup that the kernel starts again counts its links twice; after /proc/sys, a
+# mount elsewhere no longer causes that.
+two=/root/proc/self
+six=$two$two$two
+no_links=/proc/sys/kernel/../../self$six$six$six$six$six$six$two
+
+check_link_limit() {
+	[ ! -e "$no_links/root/proc/self" ] || refuse "this kernel follows more than 40 links in a path"
 }
 
-# is_in FOLDER: the same for the working folder. In one that we cannot list, we have no special rights.
-is_in() {
-	if [ -r . ]; then
-		is_at "$1" <.
-	else
-		[ "$(readlink /proc/self/cwd)" = "$1" ]
-	fi
+# enter_folder PATH: change to it, or fail if that takes a link.
+enter_folder() {
+	check_link_limit
+	case $1 in
+	/*) cd -P "$no_links/root$1" ;;
+	*) cd -P "$no_links/cwd/$1" ;;
+	esac 2>/dev/null
+}
+
+# open_file PATH: in the same way, open an absolute path as descriptor 3.
+open_file() {
+	check_link_limit
+	{ command exec 3<"$no_links/root$1"; } 2>/dev/null
 }
 
 need_root() {

@@ -5,7 +5,7 @@
 #
 #   as_anybody COMMAND...   run it with the rights that every account has
 #   may_hash PATH           true if the server may learn about it, even inside a closed folder
-#   may_read, is_barred, is_at, is_in, encode, refuse, name_digest, is_sealed, keep_copy
+#   may_read, is_barred, enter_folder, open_file, encode, refuse, name_digest, is_sealed, keep_copy
 #                           as the runner describes them
 #
 # The request has the lines "path PATTERN", "known PREFIX PATH" and "keep". The answer has these:
@@ -36,16 +36,15 @@ shorten() {
 	prefix=${1%????????????????????????????????????????????????}
 }
 
-# describe_content SIZE. Whoever may write in a folder of the path can put a link there at any
-# moment. So either read without any rights, or check the path of what is open.
+# describe_content SIZE. A link may have taken the file's place by now. So either read without any
+# rights, or follow no link.
 describe_content() (
 	[ -f "$object" ] || exit
 	size=$1 readable=yes source=$object
 	set -- as_anybody
 	if [ "$access" != public ] && [ -z "$folder" ]; then
-		exec 3<"$object"
 		source=/proc/self/fd/3
-		is_at "$object" <&3 && [ -f $source ] || exit
+		open_file "$object" && [ -f $source ] || exit
 		{ may_read "$object" && [ "$(stat -Lc %h $source)" = 1 ]; } || readable=
 		set --
 	fi
@@ -164,13 +163,13 @@ enter_parent() {
 		why=closed
 	elif [ -n "$linked" ]; then
 		why='link'
-	elif ! cd -P "$parent/" 2>/dev/null; then
+	elif enter_folder "$parent/"; then
+		return 0
+	elif [ -x "$parent/" ]; then
+		why='link'
+	else
 		[ ! -d "$parent/" ] && [ "$closed" = - ] || [ "$(id -u)" = 0 ] && return 1
 		why=closed
-	elif is_in "${parent:-/}"; then
-		return 0
-	else
-		why='link'
 	fi
 	printf 'blind %s %s\n' $why "$1"
 	return 1

@@ -4,8 +4,8 @@
 set -f
 folder=
 as_anybody() { "$@"; }
-is_at() { [ "$(readlink /proc/self/fd/0)" = "$1" ]; }
-is_in() { [ "$(readlink /proc/self/cwd)" = "$1" ]; }
+enter_folder() { cd -P "$1" 2>/dev/null || return; }
+open_file() { exec 3<"$1"; }
 may_hash() { true; }
 may_read() { true; }
 is_barred() { false; }
