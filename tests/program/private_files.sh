@@ -57,6 +57,15 @@ is "$(cat "$box/compose" "$box/.env" "$box/login")" "$before"
 is "$(stat -c %a "$box/login")" 600
 is_ok
 
+step="a revert warns that it drops later edits of a private file"
+change "{file: $box/.env, do: set, host: a, content: A=0}"
+revert=$(propose "{revert: $id}")
+review "$revert"
+lacks "$view" DRIFTED
+echo B=1 >>"$box/.env"
+must_commit "$revert" a
+has "$view" "has DRIFTED: the edits by hand are private, and are LOST"
+
 step="the review says when a file is opened to everybody"
 review "$(propose "{title: t, reason: r, steps: [{file: $box/login, host: a, content: x, mode: \"0644\"}]}")"
 has "$view" EVERYBODY

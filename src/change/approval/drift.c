@@ -79,6 +79,16 @@ static void add_inherited(struct buf *out, const struct manifest_entry *ref, con
 		buf_addf(out, "%s a change of its private content", out->len ? "," : ":");
 }
 
+/* True if a copy would replace private content that is not the reference, and is no restore. */
+static bool drops_drift(
+	const struct manifest_entry *ref, const struct step *s, const struct target *t)
+{
+	CLEANUP_FREE char *id = target_value(t, "content");
+
+	return step_copy(s) && !t->content && id && !str_starts(id, ref->copy) &&
+	       !str_eq(step_copy(s), ref->copy);
+}
+
 static void warn_of_file(struct strs *warnings, const struct server_core *core,
 	const struct step *s, const struct target *t)
 {
@@ -88,12 +98,18 @@ static void warn_of_file(struct strs *warnings, const struct server_core *core,
 	add_lines(&what, core, s, t);
 	for (size_t i = 0; i < all->check_count; i++) {
 		CLEANUP(manifest_finish) struct manifest m = {0};
+		const struct manifest_entry *ref;
 
-		if (refs_manifest(&m, core->refs, s->host, all->checks[i].name) &&
-			manifest_get(&m, s->object + 1)) {
-			add_inherited(&what, manifest_get(&m, s->object + 1), s, t);
-			break;
-		}
+		if (!refs_manifest(&m, core->refs, s->host, all->checks[i].name) ||
+			!(ref = manifest_get(&m, s->object + 1)))
+			continue;
+		add_inherited(&what, ref, s, t);
+		if (drops_drift(ref, s, t))
+			strs_addf(warnings,
+				"%s:%s has DRIFTED: the edits by hand are private, and are LOST "
+				"too; the host keeps a copy",
+				s->host, s->object);
+		break;
 	}
 	if (what.len)
 		strs_addf(warnings, "%s:%s has DRIFTED, and this becomes its reference too%s",
