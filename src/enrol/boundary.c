@@ -13,9 +13,10 @@
 #define OFFERED_MAX 200 /* lines */
 #define CLUSTER_KEYS "/etc/pve/priv/authorized_keys"
 
-/* The enrolment cannot see which of these exist. */
-static const char *const key_files[] = {
-	"/root/.ssh/authorized_keys*", "/home/*/.ssh/authorized_keys*"};
+/* The enrolment cannot see which of these exist. A final * would also match all that is in a folder
+ * to which an account gives such a name. */
+static const char *const key_files[] = {"/root/.ssh/authorized_keys", "/root/.ssh/authorized_keys2",
+	"/home/*/.ssh/authorized_keys", "/home/*/.ssh/authorized_keys2"};
 
 /* The host chose these lines, so take only the kinds that login.sh makes, and none that is as good
  * as root. */
