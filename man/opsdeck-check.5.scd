@@ -188,7 +188,8 @@ only in "warn" and "crit", a host cannot set the first beyond the second.
 
 *sudo*
 	If true, run it with sudo -n. The sudoers file lists the exact command, so the
-	arguments must not contain blanks, wildcards or quotes.
+	arguments must not contain blanks, wildcards or quotes. Whoever has the read key
+	chooses the working folder, so the program must take no settings from there.
 
 *present*
 	Skip the command if this path does not exist. If all commands are skipped, the

@@ -11,14 +11,15 @@ pane: containers
 fail_after: 2
 params:
   compose_projects: {type: list, help: projects that must run; their containers are checked one by one}
+# Compose reads .env in the working folder, which the caller chooses, and quotes a line that it cannot parse.
 commands:
   projects:
-    argv: [/usr/bin/docker, compose, ls, -a, --format, json]
+    argv: [/usr/bin/docker, compose, --env-file, /dev/null, ls, -a, --format, json]
     sudo: true
     read: json
     timeout: 20s
   containers:
-    argv: [/usr/bin/docker, compose, -p, "{each}", ps, -a, --format, json]
+    argv: [/usr/bin/docker, compose, --env-file, /dev/null, -p, "{each}", ps, -a, --format, json]
     each: compose_projects
     sudo: true
     read: {kind: json-lines, empty: true}

@@ -49,4 +49,12 @@ change fails 'compose: /srv/shop, do: down'
 same "$(stack)" 'shop-app-1 shop-db-1 two' "after the rollback"
 on docker1 docker start shop-app-1 >/dev/null
 
+say "the check's commands read no .env in the working folder, which the read key chooses"
+on docker1 sh -ec 'mkdir /tmp/lure; echo hunter+2 >/root/password; ln -s /root/password /tmp/lure/.env'
+mapfile -t commands < <(sed -n 's/^ *argv: \[\(.*\)\]$/\1/p' "$lab_dir/../../checks/compose/check.yml" | tr -d ,)
+for command in "${commands[@]}"; do
+	holds "$(on docker1 sh -c "cd /tmp/lure; ${command/'{each}'/shop}" 2>&1 || true)" '"(Name|Project)":"shop"' "$command"
+done
+same ${#commands[@]} 2 "the number of commands"
+
 say "done"
