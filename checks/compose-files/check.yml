@@ -4,7 +4,8 @@ list: 1
 about: >
   Compares the files in the folder of the compose projects with the reference in git, and looks for secrets in compose
   files. It also says which services are privileged, can use the docker socket, or have no fixed image tag. `.env` files
-  are left out: see the check `env-files`.
+  are left out: see the check `env-files`. It uses no sudo, since the folder often belongs to another account, which
+  could make it a link. For closed files, use `watch`.
 applies: {tags: [compose-files]}
 every: 15m
 params:
@@ -15,7 +16,6 @@ commands:
   tree:
     argv: [/usr/bin/tar, --numeric-owner, --one-file-system, --exclude-vcs, --exclude=.env,
       -X, "{compose_exclude}", -cf, "-", -C, "{compose_dir}", .]
-    sudo: true
     read: {kind: tar, yaml: true}
     cap: 4M
     timeout: 30s
