@@ -49,6 +49,17 @@ done
 refused 1 "the read key applies" with_key read sudo -n $runner apply
 holds "$(start read j1 'file write /home/luna/f')" 'invalid request' "a start with the read key"
 
+say "the keys choose neither root's PATH nor its HOME, even where other accounts do"
+printf '%s\n' 'Defaults !secure_path, env_keep += HOME' 'ALL ALL=(root) NOPASSWD: /usr/bin/env' | on web1 sh -c 'cat >/etc/sudoers.d/lax'
+hostile='PATH=/hostile HOME=/hostile /usr/bin/sudo -n /usr/bin/env'
+same "$(on web1 runuser -u luna -- sh -c "$hostile" | grep -c hostile)" 2 "what luna chooses"
+for key in read apply; do
+	said=$(with_key $key "$hostile")
+	holds "$said" '^HOME=/root' "$key: the environment"
+	lacks "$said" hostile "$key: the environment"
+done
+on web1 rm /etc/sudoers.d/lax
+
 say "the keys read what everybody can, and what the boundary names"
 holds "$(look /etc/passwd)" '^root:' "a public file"
 on web1 runuser -u luna -- sh -ec 'cd; umask 077; echo mine >own; ln -s /root/victim link; ln -s /root/victim/f f-link; mkfifo pipe'

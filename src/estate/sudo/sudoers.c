@@ -16,7 +16,9 @@
 #include "model/fleet/as_root.h"
 
 #define RULE " ALL=(root) NOPASSWD: "
-#define SETTINGS " env_reset, !use_pty"
+#define SETTINGS                                                                                   \
+	" env_reset, !env_keep, !use_pty, "                                                        \
+	"secure_path=\"/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin\""
 #define CHECKSUM "# checksum "
 #define CHECKSUM_DIGITS 16
 
@@ -160,9 +162,10 @@ static bool has_login(const struct strs *lines, const char *login)
 	return false;
 }
 
-/* Use only settings that both sudo and sudo-rs know. Turn use_pty off: a pty would alter what the
- * commands read and write through pipes. Any login but opsdeck's own may be a person's, whose
- * settings must stay as they are. */
+/* Use only settings that both sudo and sudo-rs know. Whatever the host's defaults are, the caller
+ * must not choose PATH or HOME, where root would look for programs. Turn use_pty off: a pty would
+ * alter what the commands read and write through pipes. Any login but opsdeck's own may be a
+ * person's, whose settings must stay as they are. */
 static void render_defaults(struct buf *out, const struct strs *lines, const struct host *h)
 {
 	for (int i = 0; i < IDENTITY_COUNT; i++) {

@@ -100,8 +100,10 @@ static void estate_finish(struct estate *s)
 static void a_host_gets_the_smallest_file(void **state)
 {
 	static const char body[] =
-		"Defaults:opsdeck-read env_reset, !use_pty\n"
-		"Defaults:opsdeck-apply env_reset, !use_pty\n"
+		"Defaults:opsdeck-read env_reset, !env_keep, !use_pty, secure_path="
+		"\"/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin\"\n"
+		"Defaults:opsdeck-apply env_reset, !env_keep, !use_pty, secure_path="
+		"\"/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin\"\n"
 		"\n"
 		"opsdeck-read ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner "
 		"-cf - -C /etc sudoers\n"
