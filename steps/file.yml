@@ -228,6 +228,8 @@ shared: |
     *) refuse "set cannot give an existing file another owner or group, or a mode that lets others in" ;;
     esac
   }
+  # True if standard input is the content that the state describes. Another file may have its name by now.
+  is_described() { [ "$(head -c 67108864 | keyed_sum)" = "$(old content)" ]; }
   # With -C, the folders are the account's own, and only the file's mode counts.
   is_open_to_all() {
     if [ -n "$folder" ]; then
@@ -265,15 +267,19 @@ content: |
     return
   elif may_read "$object"; then
     hold
-    head -c 1048577 <&3
+    text=$(head -c 1048577 <&3 | encode)
   else
-    as_nobody head -c 1048577 "$object"
+    text=$(as_nobody head -c 1048577 "$object" | encode)
   fi
+  decode() { printf %s "$text" | base64 -d; }
+  # The server shows nothing of a larger file.
+  decode | is_described || [ "$(decode | wc -c)" -gt 1048576 ] || refuse "somebody is changing it"
+  decode
 
 show: |
   is_root || [ -w "$parent" ] || need_root
   ! is_clustered || [ -z "$p_owner$p_group$p_mode" ] || refuse "/etc/pve sets owner and mode itself: leave them out"
-  ! is_open_to_all || echo public
+  ! { is_open_to_all && as_anybody cat "$object" 2>/dev/null | is_described; } || echo public
   for secret in $(echo "$p_secrets" | tr , ' '); do
     case "$earlier " in
     *" secret "*) ;;

@@ -183,6 +183,14 @@ start apply late 'file write /home/luna/d/f' >/dev/null
 swapped_after awk undo late >/dev/null
 same "$(on web1 sh -ec 'cd /home/luna; cat away/f; umount /srv/f; rm -r d away')" '' "the mounted file"
 
+say "a look tells nothing about a file that has taken the place of the one that it described"
+on web1 sh -ec 'cd /home/luna; umask 022; chmod 0755 .; mkdir d away; echo decoy >away/f; echo treasure >d/f; chmod 0600 d/f'
+holds "$(look /home/luna/away/f)" '^public' "the decoy"
+said=$(swapped_after base64 look /home/luna/d/f)
+holds "$said" 'somebody is changing it' "what was read"
+lacks "$said" '^public|decoy' "what was read"
+on web1 rm -r /home/luna/{d,away}
+
 say "luna keeps swapping a folder for a link"
 # shellcheck disable=SC2016 # Perl
 on web1 systemd-run -q -u swapper --uid luna perl -e 'chdir "/home/luna"; mkdir "real"; open F, ">real/f"; close F;
