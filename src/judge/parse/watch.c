@@ -44,7 +44,8 @@ static bool is_path(const char *s)
 	return *s == '/' && manifest_path_ok(s + 1);
 }
 
-/* Two watched paths can lead to the same entry. */
+/* Two watched paths can lead to the same entry. Another file may have had its name in between, and
+ * the data can be that of either. */
 static bool read_entry(struct listing *l, const char *access, char *rest)
 {
 	unsigned long mode = strtoul(take_word(&rest), NULL, 16);
@@ -55,8 +56,11 @@ static bool read_entry(struct listing *l, const char *access, char *rest)
 	if (!str_int(take_word(&rest), 0, UINT32_MAX, &uid) ||
 		!str_int(take_word(&rest), 0, UINT32_MAX, &gid) || !is_path(rest))
 		return false;
-	if (doc_get(l->entries, rest))
+	if ((d = (struct doc *)(uintptr_t)doc_get(l->entries, rest))) {
+		if (!str_eq(access, "public"))
+			doc_set_bool(d, "public", false);
 		return true;
+	}
 	snprintf(bits, sizeof bits, "%04lo", mode & 07777);
 	doc_set(l->entries, rest, d = doc_new_map());
 	doc_set_str(d, "path", rest + 1);

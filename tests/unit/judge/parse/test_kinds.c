@@ -16,6 +16,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/yaml.h"
+#include "judge/parse/kinds.h"
 #include "judge/parse/parse.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
@@ -552,6 +553,20 @@ static void a_tar_gives_what_its_yaml_says(void **state)
 	buf_finish(&tar);
 }
 
+static void a_file_is_public_only_if_each_listing_says_so(void **state)
+{
+	static const char answer[] = "entry public 81a4 0 0 /f\nentry closed 8180 0 0 /f\n"
+				     "id 1 /f\ndata eA== /f\nend\n";
+	CLEANUP(doc_freep) struct doc *value = NULL, *raw = NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err e;
+
+	(void)state;
+	assert_int_equal(parse_watch(&value, &raw, &text, answer, strlen(answer), &e), 0);
+	assert_int_equal(doc_len(raw), 1);
+	assert_false(doc_get_bool(doc_at(raw, 0), "public", true));
+}
+
 static void options_are_checked(void **state)
 {
 	static const struct {
@@ -593,6 +608,7 @@ int main(void)
 		cmocka_unit_test(reads_metrics),
 		cmocka_unit_test(reads_sudoers),
 		cmocka_unit_test(a_tar_gives_what_its_yaml_says),
+		cmocka_unit_test(a_file_is_public_only_if_each_listing_says_so),
 		cmocka_unit_test(options_are_checked),
 	};
 
