@@ -107,9 +107,19 @@ has "$said" box/odd
 lacks "$said" hunter
 lacks "$("$opsdeck" check run a files --explain 2>&1; drift)" hunter
 
+step="a release of authorized_keys does not hold for another file under that name"
+echo "ssh-ed25519 AAAA" >"$box/authorized_keys"
+sweep
+adopt a --path "$box/authorized_keys" >/dev/null
+cp -p "$box/login" "$box/authorized_keys"
+has "$(drift)" "authorized_keys: private content changed"
+has "$(tool propose "{\"try\": true, \"title\": \"t\", \"reason\": \"r\",
+	\"steps\": [{\"file\": \"$box/authorized_keys\", \"host\": \"a\", \"content\": \"x\"}]}")" "private and not shown"
+echo "ssh-ed25519 AAAA" >"$box/authorized_keys"
+
 step="what only looks like a secret"
 refused 3 "add \`harmless: true\`" change "{file: $box/doc, host: a, content: password=example1}"
-rm "$box/odd" "$box/login2" "$box/.env.bak" "$box/authorized_keys"
+rm "$box/odd" "$box/login2" "$box/.env.bak"
 change "{file: $box/doc, host: a, content: password=example1, harmless: true}"
 has "$view" "+password=example1"
 is_ok

@@ -137,7 +137,7 @@ static bool is_open(const struct look *l, const struct target *t, const struct b
 {
 	if (!target_has(t, "content") || target_has(t, "hidden") || text->len > CONTENT_MAX ||
 		file_is_secret(&l->host->secret_files, t->object) ||
-		!file_is_text(buf_str(text), text->len))
+		!file_stays_open(t->object, l->is_public, buf_str(text), text->len))
 		return false;
 	if (l->read->privacy[l->step] != UNDECIDED)
 		return l->read->privacy[l->step] == RELEASED;

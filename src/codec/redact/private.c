@@ -167,6 +167,11 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 	       !is_suspect(s, n) && !secret_scan("", s, n, NULL);
 }
 
+bool file_stays_open(const char *path, bool is_public, const char *s, size_t n)
+{
+	return file_lists_rights(path) ? file_is_open(path, is_public, s, n) : file_is_text(s, n);
+}
+
 /* ---- tokens ---- */
 
 const struct redact *redact_in_host_file(

@@ -26,6 +26,9 @@ bool file_lists_rights(const char *path);
 /* True if the file needs no release. `is_public`: every account on its host can read it. Ask
  * file_is_secret first. */
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n);
+/* True if a release of the path also holds for this content. Any account can replace its own
+ * authorized_keys with a file that it cannot read, so that must still have only keys. */
+bool file_stays_open(const char *path, bool is_public, const char *s, size_t n);
 
 /* Like redact_in_file, but with tokens that depend on nothing else than the key and the path. So
  * references, diffs, proposals and reviews have the same ones. */

@@ -225,8 +225,9 @@ static bool is_private(const struct tree *t, const char *path, const struct side
 {
 	CLEANUP_FREE char *absolute = xasprintf("/%s", path);
 
-	if (file_is_secret(&t->secret_files, absolute) ||
-		(is_file(live) && !(live->data && file_is_text(live->data, live->len))))
+	if (file_is_secret(&t->secret_files, absolute) || (is_file(live) && !live->data))
+		return true;
+	if (is_file(live) && !file_stays_open(path, live->is_public, live->data, live->len))
 		return true;
 	if (released || ref->data)
 		return !released && ref->token;
