@@ -52,6 +52,7 @@ facts: |
     elif .name == "timestamp_timeout" and (.value | num | . > 60 or . < 0) then
       "timestamp_timeout \(.value): sudo remembers passwords for too long"
     elif .name == "env_reset" and .value == false then "!env_reset: users can pass on their environment"
+    elif .name == "setenv" and .value == true then "setenv: users can set any variable"
     elif (.name | IN("log_allowed", "syslog")) and .value == false then "!\(.name): commands are not logged"
     else empty end;
   # `opsdeck setup` lets the server become its two weaker accounts. These rights are still compared with the reference.

@@ -19,7 +19,7 @@ samples:
       luna ALL=(www-data) NOPASSWD: /usr/bin/tail -n 100 /var/log/nginx/error.log
       Defaults:vera !authenticate
       Defaults timestamp_timeout=-1
-      Defaults visiblepw, !syslog
+      Defaults visiblepw, !syslog, setenv
   syntax:
     exit: 0
     stdout: |
