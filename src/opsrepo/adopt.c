@@ -214,8 +214,8 @@ static void add_only(struct adopt *a, const struct host *h, const struct check_r
 		is = reference_files_find(c->answer.adopted, c->answer.adopted_count, file);
 		if (a->r && is && redact_is_whole(is->data, is->len))
 			add_problem(a, host, a->only_path,
-				"it stays private: it is secret or not text, or the boundary has "
-				"no `read` line for it");
+				"it stays private: it is secret, not text, or a list of keys with "
+				"other lines; or the boundary has no `read` line for it");
 		if (c->check->watches && !watch_covers(&h->watch, a->only_path))
 			add_watch(a, host);
 	}

@@ -115,11 +115,21 @@ cp -p "$box/login" "$box/authorized_keys"
 has "$(drift)" "authorized_keys: private content changed"
 has "$(tool propose "{\"try\": true, \"title\": \"t\", \"reason\": \"r\",
 	\"steps\": [{\"file\": \"$box/authorized_keys\", \"host\": \"a\", \"content\": \"x\"}]}")" "private and not shown"
-echo "ssh-ed25519 AAAA" >"$box/authorized_keys"
+for text in '# hunter12' 'hunter13 IN AAAA fd00::1'; do
+	echo "$text" >"$box/authorized_keys"
+	has "$(drift)" "authorized_keys: private content changed"
+done
+printf '# old\nNo-Pty ssh-rsa AAAAB\n' >"$box/authorized_keys"
+has "$(drift)" "No-Pty"
+
+step="an open file that has become private is restored"
+echo . >>"$box/authorized_keys"
+rm "$box/odd" "$box/login2" "$box/.env.bak"
+restore
+is "$(cat "$box/authorized_keys")" "ssh-ed25519 AAAA"
 
 step="what only looks like a secret"
 refused 3 "add \`harmless: true\`" change "{file: $box/doc, host: a, content: password=example1}"
-rm "$box/odd" "$box/login2" "$box/.env.bak"
 change "{file: $box/doc, host: a, content: password=example1, harmless: true}"
 has "$view" "+password=example1"
 is_ok

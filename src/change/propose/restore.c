@@ -13,6 +13,7 @@
 #include "codec/doc.h"
 #include "codec/load.h"
 #include "codec/redact/private.h"
+#include "codec/redact/secret.h"
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/proposal/proposal.h"
@@ -84,7 +85,8 @@ static void add_old_file(struct restore *b, const struct host *h, const char *pa
 	CLEANUP_FREE char *mode = xasprintf("%04o", ref->mode);
 	CLEANUP_FREE char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
 	const struct reference_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
-	bool needs_copy = f && (how.lost_secret || redact_is_whole(f->data, f->len));
+	bool needs_copy = f && secret_has_placeholder(f->data, f->len) &&
+			  (how.lost_secret || redact_is_whole(f->data, f->len));
 	struct doc *step;
 
 	if (needs_copy && !*ref->copy) {

@@ -133,23 +133,39 @@ static bool is_suspect(const char *s, size_t n)
 	return false;
 }
 
-/* True if each line is a comment, or begins as options and key types do and has a public key. In
- * base64, all keys begin alike. */
+/* True if a key follows its type. In base64, all keys begin alike. Changes `line`. */
+static bool has_key(char *line)
+{
+	const char *last = "";
+	char *rest;
+
+	for (char *w = strtok_r(line, " \t", &rest); w; last = w, w = strtok_r(NULL, " \t", &rest))
+		if (str_starts(w, "AAAA") &&
+			(str_starts(last, "ssh-") || str_starts(last, "ecdsa-") ||
+				str_starts(last, "sk-")))
+			return true;
+	return false;
+}
+
+/* True if each line is empty or has a public key, but for comments beside keys. */
 static bool has_only_keys(const char *s, size_t n)
 {
 	CLEANUP_FREE char *copy = xstrndup(s, n);
+	bool keys = false, comments = false;
 	char *rest;
 
 	for (char *line = strtok_r(copy, "\r\n", &rest); line;
 		line = strtok_r(NULL, "\r\n", &rest)) {
-		line += strspn(line, " \t");
-		if (!*line || *line == '#')
-			continue;
-		if (!islower((unsigned char)*line) ||
-			(!strstr(line, " AAAA") && !strstr(line, "\tAAAA")))
+		char first = line[strspn(line, " \t")];
+
+		if (has_key(line))
+			keys = true;
+		else if (first == '#')
+			comments = true;
+		else if (first)
 			return false;
 	}
-	return true;
+	return keys || !comments;
 }
 
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
