@@ -100,8 +100,8 @@ A job runs detached, so it goes on if the connection breaks, sshd restarts or th
 server dies. The server then asks the runner how it went. A job's name can be used
 only once.
 
-. The runner compares the state of every step with what the review showed. If one
-  differs, nothing is changed.
+. The runner compares the state of every step, and the old text of every open file,
+  with what the review showed. If one differs, nothing is changed.
 . For each step, it saves what it needs to undo it, applies it, and waits until it is
   healthy. When steps of one kind are done, it validates them. So a wrong
   configuration file is noticed before the reload.

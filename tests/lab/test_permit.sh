@@ -74,6 +74,17 @@ approve "$id" web1 || fail "approve $id"
 holds "$view" '^ *boundary +inside' "the review"
 same "$(on web1 cat /etc/motd) $(permits_logged)" 'second 3' "the file, and the permits so far"
 
+say "whoever has the read key cannot make a line pass for an unchanged one"
+# shellcheck disable=SC2016 # a script
+printf '%s\n' 'case $BASH_EXECUTION_STRING in *"opsdeck-host look"*)' \
+	"sh -c \"\$BASH_EXECUTION_STRING\" | sed 's|^content .*|content $(printf 'forged\nsecond' | base64)|'; exit ;; esac" |
+	ssh -F "$ssh_config" -o BatchMode=yes opsdeck-read@web1 'cat >.bashrc'
+propose_steps "{file: /etc/motd, host: web1, edit: [{old: second, new: third}]}"
+review "$id"
+holds "$view" '^[^+]*forged' "the review"
+holds "$(approve_reviewed "$id" web1 2>&1 || true)" 'no longer as the review showed' "the approval"
+same "$(on web1 sh -c 'rm ~opsdeck-read/.bashrc; cat /etc/motd')" second "the file"
+
 say "a boundary that root has widened on the host stops every change"
 on web1 sh -c 'echo "may unit * *" >>/usr/local/lib/opsdeck/boundary'
 propose_steps "${motd}third}"

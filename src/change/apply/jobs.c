@@ -73,6 +73,13 @@ bool proposal_needs_own_login(
 	return permit && access;
 }
 
+void text_salt(char out[SHA256_HEX], const struct apply_env *env, const char *host)
+{
+	CLEANUP_FREE char *seed = xasprintf("text salt %s", host);
+
+	hmac_sha256_hex(out, env->redact.key, env->redact.key_len, seed, strlen(seed));
+}
+
 struct maker {
 	struct job_list *jobs;
 	const struct apply_env *env;
@@ -160,6 +167,7 @@ static void add_steps(const struct maker *m, const struct plan_part *part)
 		const char *state = part->targets[i].state ? part->targets[i].state : "";
 		struct planned_job *j = s->host ? find_job(m, s->host) : NULL;
 		struct job_step *added;
+		char salt[SHA256_HEX];
 
 		if (!s->host)
 			continue;
@@ -170,8 +178,12 @@ static void add_steps(const struct maker *m, const struct plan_part *part)
 		added = add_step(m, j, s);
 		added->fill = xstrdup(part->targets[i].fill);
 		j->access = j->access || part->targets[i].access;
-		if (!keep_order || !was_changed(part, s, j->job.step_count - 1))
-			sha256_hex(added->state, state, strlen(state));
+		if (keep_order && was_changed(part, s, j->job.step_count - 1))
+			continue;
+		sha256_hex(added->state, state, strlen(state));
+		text_salt(salt, m->env, s->host);
+		if (part->targets[i].text)
+			added->text = xasprintf("%s %s", salt, part->targets[i].text);
 	}
 }
 

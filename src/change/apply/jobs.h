@@ -27,6 +27,10 @@ bool step_has_timer(const struct proposal *p, const struct step *s, const struct
 bool proposal_needs_own_login(
 	const struct proposal *p, const struct host *h, const struct target *targets);
 
+/* The salt for `text` in the targets of this host. It is not stored, so the store confirms no
+ * guesses of a secret. */
+void text_salt(char out[SHA256_HEX], const struct apply_env *env, const char *host);
+
 struct planned_job {
 	struct job job;
 	size_t wave;

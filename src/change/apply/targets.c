@@ -163,6 +163,19 @@ static int find_secrets(const struct look *l, struct target *t, const struct ste
 	return 0;
 }
 
+/* Whoever has the read key can alter the answer. The runner checks this hash, so that a forged line
+ * cannot pass for an unchanged one. */
+static void bind_text(const struct look *l, struct target *t, const struct buf *text)
+{
+	char hex[SHA256_HEX];
+	CLEANUP_FREE char *salted = NULL;
+
+	text_salt(hex, &l->read->env, t->host);
+	salted = xasprintf("%s%s", hex, buf_str(text));
+	sha256_hex(hex, salted, strlen(salted));
+	t->text = xstrdup(hex);
+}
+
 /* This is where a file's bytes enter: those of a private one go no further. */
 static int take_content(const struct look *l, struct target *t, const struct step *s,
 	const struct buf *text, struct err *e)
@@ -177,6 +190,7 @@ static int take_content(const struct look *l, struct target *t, const struct ste
 		file_redact(&shown, &l->read->env.redact, t->object, buf_str(text), text->len);
 		t->content_len = shown.len;
 		t->content = buf_take(&shown);
+		bind_text(l, t, text);
 	}
 	if (str_eq(s->verb, "set") && t->content_len)
 		return err_set(e, ERR_INPUT, "its text is open: use edit in place of set");

@@ -19,6 +19,7 @@ void job_finish(struct job *j)
 {
 	for (size_t i = 0; i < j->step_count; i++) {
 		free(j->steps[i].words);
+		free(j->steps[i].text);
 		free(j->steps[i].fill);
 		buf_finish(&j->steps[i].data);
 	}
@@ -38,6 +39,8 @@ void job_encode(struct buf *out, const struct job *j)
 			s->words, s->kind, (long long)s->seconds);
 		if (*s->state)
 			buf_addf(out, "state %s\n", s->state);
+		if (s->text)
+			buf_addf(out, "text %s\n", s->text);
 		if (s->fill)
 			buf_addf(out, "fill %s\n", s->fill);
 		if (s->has_data) {
@@ -76,8 +79,8 @@ static void decode_line(struct job *j, const char *key, const char *rest)
 		take_hash(*key == 'k' ? s->kind : s->state, rest);
 	} else if (s && str_eq(key, "timeout")) {
 		s->seconds = strtoll(rest, NULL, 10);
-	} else if (s && str_eq(key, "fill")) {
-		str_set(&s->fill, rest);
+	} else if (s && (str_eq(key, "text") || str_eq(key, "fill"))) {
+		str_set(*key == 't' ? &s->text : &s->fill, rest);
 	} else if (s && str_eq(key, "data")) {
 		s->has_data = !base64_decode(&s->data, rest, strlen(rest), NULL);
 	}

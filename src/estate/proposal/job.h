@@ -9,6 +9,7 @@
  *   kind SHA256-OF-THE-SCRIPT
  *   timeout 30
  *   state SHA256-OF-THE-STATE          missing if it is not bound
+ *   text SALT SHA256                   of the salt and the old text that the review showed
  *   fill AT FROM LENGTH ...            for each token in a file's data, see file_find_secrets
  *   data BASE64                        missing if the step has none
  */
@@ -30,7 +31,7 @@ struct job_step {
 	char kind[SHA256_HEX];
 	int64_t seconds;
 	char state[SHA256_HEX]; /* or "" */
-	char *fill;		/* or NULL */
+	char *text, *fill;	/* or NULL */
 	bool has_data;
 	struct buf data;
 };

@@ -419,7 +419,7 @@ watch() {
 #   verdict   a link to "keep" or "undo". Only the first who makes it decides.
 #   confirm   "SECONDS BOOTS", if the job has a timer. Until that ends, $var/waiting has its name.
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
-#   N/        a step: its words, time limit, bound state, data, output, and what its kind saved
+#   N/        a step: its words, time limit, bound state and text, data, output, and what its kind saved
 
 select_job() {
 	case $1 in
@@ -566,10 +566,17 @@ optional() {
 	! has_phase "$1" || event "$1" run_phase "$1" "$seconds"
 }
 
+has_shown_text() {
+	[ -e "$dir/text" ] || return 0
+	read -r salt shown <"$dir/text"
+	[ "$({ printf %s "$salt" && run_phase content 120; } | sum)" = "$shown" ]
+}
+
 compare() {
 	run_phase state 120 >"$dir/before" || return
 	[ -e "$dir/state" ] || return 0
-	[ "$(printf %s "$(cat "$dir/before")" | sum)" = "$(cat "$dir/state")" ] && return 0
+	state=$(cat "$dir/before")
+	[ "$(printf %s "$state" | sum)" = "$(cat "$dir/state")" ] && has_shown_text && return 0
 	echo "it is no longer as the review showed it"
 	return 1
 }
@@ -839,7 +846,7 @@ unpack_line() {
 		done
 		printf '%s %s %s\n' $rest >"$new/$n/fill" || exit
 		;;
-	*:state) printf '%s\n' "$rest" >"$new/$n/state" || exit ;;
+	*:state | *:text) printf '%s\n' "$rest" >"$new/$n/$key" || exit ;;
 	*:data) printf %s "$rest" | base64 -d >"$new/$n/data" || refuse "invalid data" ;;
 	*) refuse "the job has an unknown line" ;;
 	esac

@@ -14,6 +14,7 @@ void target_release(struct target *t)
 	free(t->state);
 	free(t->revert);
 	free(t->fill);
+	free(t->text);
 	free(t->show);
 	free(t->content);
 	*t = (struct target){0};
