@@ -161,7 +161,8 @@ sudoers file.
 
 # CONNECTIONS
 
-The server keeps one connection open for each host and login. It uses libssh2,
+The server keeps one connection open for each host and login. It logs in again
+after an hour, and only then notices that a host refuses its key. It uses libssh2,
 or one process of the installed ssh (OpenSSH 8.7 or later). The transport auto
 takes ssh in these cases:
 

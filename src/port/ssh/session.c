@@ -17,6 +17,7 @@
 #define BLOCK_MS ((int64_t)300000) /* after a refused login; doubled each time */
 #define BLOCK_MAX_MS (8 * BLOCK_MS)
 #define KEEPALIVE_MS 20000
+#define AGE_MAX_MS 3600000 /* log in again, or a host that refuses the key would stay ok */
 #define IDLE_MAX_MS 900000 /* close a session that nobody used for this long */
 #define CHANNEL_RETRIES 3
 #define CHANNEL_RETRY_MS 50
@@ -41,6 +42,7 @@ static void on_connect_next(void *arg)
 			continue;
 		s->state = SESSION_CONNECTING;
 		s->used_ms = 0;
+		s->connected_ms = now_ms(ssh);
 		s->dial = dial_new(ssh, s->route,
 			&(struct dial_spec){.key = ssh->key[s->identity],
 				.use_client = s->use_client,
@@ -514,6 +516,8 @@ void session_add(struct session *s, struct transport_run *r, int64_t deadline_ms
 {
 	int64_t now = now_ms(s->ssh);
 
+	if (s->state >= SESSION_OPENING && !s->runs && now - s->connected_ms >= AGE_MAX_MS)
+		disconnect(s, true);
 	run_append(&s->runs, r);
 	r->session = s;
 	r->queued_ms = now;

@@ -118,6 +118,7 @@ struct session {
 	struct slot slot;	    /* to log in */
 	int refused_channels;	    /* in a row, after a first channel worked */
 	uint64_t sent_before;	    /* bytes sent before the command */
+	int64_t connected_ms;	    /* monotonic: when it began to connect */
 	int64_t used_ms;	    /* monotonic: end of the last run; 0 = never used */
 	int64_t blocked_until_ms;   /* monotonic: do not log in before; 0 = not blocked */
 	int64_t block_ms;	    /* length of that block */

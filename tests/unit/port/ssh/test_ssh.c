@@ -645,6 +645,23 @@ static void what_came_before_the_deadline_counts(void **state)
 	end(&s);
 }
 
+static void an_old_session_logs_in_again(void **state)
+{
+	struct setup s;
+	struct outcome first, later;
+
+	(void)state;
+	begin(&s, NULL);
+	run(&s, &first, "echo $SSH_CONNECTION");
+	ahead_ms += 3600000;
+	run(&s, &later, "echo $SSH_CONNECTION");
+	assert_ran(&later);
+	assert_string_not_equal(buf_str(&first.r.out), buf_str(&later.r.out));
+	finish(&first);
+	finish(&later);
+	end(&s);
+}
+
 /* The connection ends under a held session, and under a script. The parent of $PPID is sshd's
  * process for it. */
 static void a_dead_session_is_made_anew_but_no_script_runs_twice(void **state)
@@ -1457,6 +1474,7 @@ static const struct CMUnitTest both[] = {
 	cmocka_unit_test(keys_that_cannot_be_used_are_named),
 	cmocka_unit_test(endless_output_is_cut),
 	cmocka_unit_test(what_came_before_the_deadline_counts),
+	cmocka_unit_test(an_old_session_logs_in_again),
 	cmocka_unit_test(a_dead_session_is_made_anew_but_no_script_runs_twice),
 	cmocka_unit_test(a_forced_command_is_what_runs),
 	cmocka_unit_test(dropped_connections_are_tried_again),
