@@ -314,6 +314,7 @@ show: |
       echo "note a new file: ${p_mode:-$new_mode}"
     fi
     [ -d "$parent" ] || [ -n "$earlier" ] || refuse "the folder $parent is missing"
+    ! among "$earlier" package || echo "warn if a package brings this file, that text is replaced unseen; by default, it keeps its owner and mode"
     echo "rollback the file is removed"
   else
     case ${p_mode:-$(old mode)} in

@@ -25,6 +25,8 @@ shared: |
     apt-get -qy -o DPkg::Lock::Timeout=60 -o APT::Cmd::Pattern-Only=true \
       -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
   }
+  # dpkg does not bring back a configuration file that was deleted, as by a revert, and the package may fail without it.
+  with_missing='-o Dpkg::Options::=--force-confmiss'
   # Run apt, and print the end of its output only if it fails.
   run_apt() {
     apt "$@" >"$dir/apt" 2>&1 && return
@@ -184,7 +186,8 @@ apply: |
     was "simulation $(echo "$moves" | awk -v name="$name" '$1 == name')" ||
       refuse "apt would now change $name in a way that was not reviewed"
   done
-  run_apt --mark-auto install $(exact 3) || { differences 3; return 1; }
+  [ -z "$(present)" ] || with_missing=
+  run_apt $with_missing --mark-auto install $(exact 3) || { differences 3; return 1; }
   [ "$verb" != install ] || apt-mark manual $names >/dev/null
   [ ! -e /run/reboot-required ] && [ -z "$(needs_boot)" ] || echo "A REBOOT IS NEEDED"
   while read -r unit run; do
@@ -214,7 +217,8 @@ undo: |
   for name in $(echo "$moves" | cut -d ' ' -f 1); do
     old simulation | cut -d ' ' -f 1 | grep -qxF "$name" || refuse "the rollback would change $name too"
   done
-  run_apt --allow-downgrades install $(exact 2)
+  [ "$verb" = remove ] && among "$earlier" file || with_missing=
+  run_apt $with_missing --allow-downgrades install $(exact 2)
   xargs -r apt-mark auto <"$dir/auto" >/dev/null
   wrong=$(differences 2)
   [ -z "$wrong" ] || refuse "$wrong"

@@ -80,6 +80,8 @@ show: |
   disable:*) back= ;;
   *) back=$verb ;;
   esac
+  # A revert takes away what has brought the unit, so it cannot restart it afterwards.
+  [ "$back $(property LoadState)" != "$verb not-found" ] || back=stop
   echo "revert ${back:+$back $object}"
   if [ "$back" = "$verb" ]; then
     [ -z "$earlier" ] || echo "rollback $verb it again"

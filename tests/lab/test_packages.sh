@@ -179,6 +179,31 @@ for step in 'package: [lab-web, lab-data, lab-extra], do: remove' 'package: lab-
 done
 same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions in the end"
 
+say "a package is installed, configured and restarted; that is reverted, and done again"
+add_file 644 usr/lib/systemd/system/lab-new.service <<<$'[Service]\nExecStart=/usr/bin/sleep infinity'
+add_file 644 etc/lab-new.conf <<<shipped
+add_file 644 DEBIAN/conffiles <<</etc/lab-new.conf
+add_file 755 DEBIAN/postinst <<<$'#!/bin/sh\nchmod 0640 /etc/lab-new.conf'
+pack lab-new 4.0
+tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
+publish 2.0 4.0
+give_max_his_key
+own() { review "$id" && said=$(approve_reviewed "$id" 'web1 as myself' 2>&1 || true) && same "$(proposal_state "$id")" "$1" "$id ($said)"; }
+steps='{package: lab-new, do: install, host: web1}, {file: /etc/lab-new.conf, content: mine, host: web1},
+	{unit: lab-new.service, do: restart, host: web1}'
+id=$(propose "{title: t, reason: r, steps: [$steps]}")
+own committed
+holds "$view" 'if a package brings this file' "the review"
+new=$id
+id=$(propose "{title: t, reason: r, runbook: updates, verify: [{command: [/bin/false], host: web1}],
+	steps: [{file: /etc/lab-new.conf, do: remove, host: web1}, {package: lab-new, do: remove, host: web1}]}")
+own rolled-back
+same "$(on web1 cat /etc/lab-new.conf)" mine "the configuration after a rollback"
+id=$(propose "{revert: $new}")
+own committed
+refused 3 "the service after the revert" on web1 systemctl -q is-active lab-new.service
+change 'package: lab-new, do: install'
+
 say "a line that removes one package does not remove those that depend on it"
 on web1 sh -ec 'cd /usr/local/lib/opsdeck; cp boundary /root; echo may package remove lab-data >boundary'
 holds "$(on web1 /usr/local/lib/opsdeck/opsdeck-host look <<<$'1 look\npackage remove lab-data' 2>&1)" 'would remove lab-web too' "the runner"

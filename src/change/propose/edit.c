@@ -100,7 +100,9 @@ static size_t broken_tokens(const char *text)
 static int refuse_unseen(const struct edit *x, const struct target *t, struct err *e)
 {
 	if (target_has(t, "absent"))
-		return err_set(e, ERR_INPUT, "it does not exist: give its whole `content`");
+		return err_set(e, ERR_INPUT,
+			"it does not exist: give its whole `content`, or first propose what brings "
+			"it");
 	if (file_is_secret(&fleet_host(x->estate->fleet, t->host)->secret_files, t->object))
 		return err_set(e, ERR_REFUSED, "it is secret, so its text cannot be edited");
 	if (target_has(t, "unread") || target_has(t, "hidden"))

@@ -437,7 +437,9 @@ static int refuse_duplicates(
 				step_is(b, a->kind) && str_eq(a->object, b->object) &&
 				str_eq(a->host, b->host))
 				return load_err(&r->l, load_place(top, "steps"),
-					"%.200s is changed by two steps: make it one", a->object);
+					"%.200s is changed by two steps: make it one, with a list "
+					"of edits",
+					a->object);
 		}
 	}
 	return 0;
