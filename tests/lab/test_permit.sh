@@ -75,11 +75,18 @@ holds "$view" '^ *boundary +inside' "the review"
 same "$(on web1 cat /etc/motd) $(permits_logged)" 'second 3' "the file, and the permits so far"
 
 say "whoever has the read key cannot make a line pass for an unchanged one"
-# shellcheck disable=SC2016 # a script
-printf '%s\n' 'case $BASH_EXECUTION_STRING in *"opsdeck-host look"*)' \
-	"sh -c \"\$BASH_EXECUTION_STRING\" | sed 's|^content .*|content $(printf 'forged\nsecond' | base64)|'; exit ;; esac" |
-	ssh -F "$ssh_config" -o BatchMode=yes opsdeck-read@web1 'cat >.bashrc'
-propose_steps "{file: /etc/motd, host: web1, edit: [{old: second, new: third}]}"
+# shellcheck disable=SC2087 # $1 is expanded here
+filter_looks() # SED-SCRIPT
+{
+	ssh -F "$ssh_config" -o BatchMode=yes opsdeck-read@web1 'cat >.bashrc' <<-END
+		case \$BASH_EXECUTION_STRING in *'opsdeck-host look'*) sh -c "\$BASH_EXECUTION_STRING" | sed '$1'; exit ;; esac
+	END
+}
+filter_looks '/^content /p'
+propose_steps "${motd}twice}"
+holds "$(deck max proposal review "$id" 2>&1 </dev/null || true)" 'answer is damaged' "a second text"
+filter_looks "s|^content .*|content $(printf 'forged\nsecond' | base64)|"
+propose_steps "{file: /etc/motd, host: web1, edit: [{old: second, new: edited}]}"
 review "$id"
 holds "$view" '^[^+]*forged' "the review"
 holds "$(approve_reviewed "$id" web1 2>&1 || true)" 'no longer as the review showed' "the approval"

@@ -41,7 +41,8 @@ struct look {
 	const struct host *host;
 	size_t step; /* the one that the answer has come to; at first, the host's first */
 	bool in_step;
-	bool is_public; /* its kind has shown that */
+	size_t next_key; /* the first that may still come in that step */
+	bool is_public;	 /* its kind has shown that */
 };
 
 void targets_free(struct target *t, size_t n)
@@ -199,14 +200,21 @@ static int take_content(const struct look *l, struct target *t, const struct ste
 	return find_secrets(l, t, s, text, e);
 }
 
+/* Each line comes at most once and in this order, or one could be shown and another one bound. */
 static int read_step_line(struct look *l, const char *key, const char *value, struct err *e)
 {
+	static const char *const keys[] = {"kind", "state", "show", "content", NULL};
 	const struct apply_env *env = &l->read->env;
 	const struct step *s = &env->plan->steps[l->step];
 	struct target *t = &l->read->targets[l->step];
 	bool is_content = str_eq(key, "content") && step_is(s, KIND_FILE);
 	CLEANUP(buf_finish) struct buf text = {0};
 
+	while (keys[l->next_key] && !str_eq(key, keys[l->next_key]))
+		l->next_key++;
+	if (!keys[l->next_key])
+		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
+	l->next_key++;
 	if (str_eq(key, "kind") &&
 		!has_hash(catalogue_kind(env->catalogue, s->kind)->script, value))
 		return err_set(e, ERR_CONFLICT,
@@ -238,6 +246,7 @@ static int read_line(struct look *l, char *line, struct err *e)
 			return err_set(e, ERR_FAIL, "the runner's answer is damaged");
 		l->step = next;
 		l->in_step = true;
+		l->next_key = 0;
 	}
 	if (!value)
 		return 0;

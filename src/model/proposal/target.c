@@ -51,7 +51,8 @@ char *target_difference(const struct target *bound, const struct target *now)
 	size_t i = 0;
 
 	if (str_eq(a, b))
-		return NULL;
+		return bound->text && !str_eq(bound->text, now->text) ? xstrdup("its text changed")
+								      : NULL;
 	if (str_eq(a, "absent") || str_eq(b, "absent"))
 		return xstrdup(str_eq(a, "absent") ? "it exists now" : "it is missing now");
 	strs_split(&was, a, '\n');
