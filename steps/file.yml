@@ -215,6 +215,16 @@ shared: |
     [ -f "$var/copies/$p_copy" ] && [ "$(name_content <"$var/copies/$p_copy")" = "$p_copy" ] ||
       refuse "the host has no copy $p_copy of it"
   }
+  # The data is the text that the review showed for the copy. A token in it stands for a part of its
+  # line, and may have been put in quotes.
+  check_shown() {
+    [ "$(wc -l <"$dir/data")" = "$(wc -l <"$1")" ] && tr '\0' '\1' <"$1" | awk -v data="$dir/data" '
+      (getline shown <data) < 1 { exit 1 }
+      { rest = "\n" $0 "\n"; count = split("\n" shown "\n", part, /("?\[secret-[0-9a-f]+\]"?)+/) }
+      { for (i = 1; i <= count; i++) if (at = index(rest, part[i])) rest = substr(rest, at + length(part[i])); else exit 1 }
+      END { if ((getline shown <data) > 0) exit 1 }' ||
+      refuse "the host's copy is not the text that the review showed: write the file with a content, or adopt it"
+  }
   remember() {
     [ "$(stat -c %s "$1")" -le 1048576 ] || return 0
     kept=$(name_content <"$1")
@@ -299,7 +309,7 @@ show: |
   fi
   if [ -n "$p_copy" ]; then
     check_copy
-    echo "note it gets the content that it had on $(date -ur "$var/copies/$p_copy" '+%F at %R UTC')"
+    echo "note it gets the content that it had on $(date -ur "$var/copies/$p_copy" '+%F at %R UTC'), with the secrets of that time"
   fi
   if was unread; then
     fate=replaced
@@ -371,6 +381,7 @@ apply: |
   esac
   if [ -n "$p_copy" ]; then
     check_copy
+    [ ! -e "$dir/data" ] || check_shown "$var/copies/$p_copy"
     cat "$var/copies/$p_copy"
   elif [ -e "$dir/fill" ]; then
     fill

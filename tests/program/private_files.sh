@@ -87,6 +87,27 @@ copy=$(sed -n 's|.*/login .* ||p' refs/a/files/MANIFEST)
 id=$(propose "{title: t, reason: r, steps: [{file: $box/plain, host: a, copy: \"$copy\"}]}")
 refused 5 "has no copy" "$opsdeck" proposal review "$id"
 
+step="a copy must have the text that the review showed"
+ref=refs/a/files$box/compose
+cp "$ref" "$tmp/reference"
+copy=$(sed -n 's|.*/compose .* ||p' refs/a/files/MANIFEST)
+# shellcheck disable=SC2016 # sed
+for forgery in '/image/d' '$d' '$a more: 1' 's/10.11/10.1/' 's/image/mage/' 's/DB_PASSWORD/PASSWORD/' 's/@other/@db/'; do
+	sed "$forgery" "$tmp/reference" >"$ref"
+	commit_and_accept
+	refused 1 "not the text that the review showed" change "{file: $box/compose, host: a, copy: \"$copy\"}"
+done
+cp "$tmp/reference" "$ref"
+commit_and_accept
+
+step="a copy fits its text if a token has got quotes, or is one of several"
+printf '{"password": 7714052,\n\n"url": "db://u:hunter14@h", "token": "hunter15"}' >"$box/json"
+adopt a --path "$box/json" >/dev/null
+sed -i s/hunter1/hunter2/ "$box/json"
+restore
+has "$view" '+"url": "db://u:[secret-'
+has "$(cat "$box/json")" hunter14
+
 step="neither an agent nor a review reads a private file"
 echo "Salz für das login: hunter8X" >"$box/odd"
 cp "$box/login" "$box/login2"

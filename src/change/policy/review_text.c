@@ -124,10 +124,7 @@ static void add_step(
 	add_shown(v, was, has_data || step_is(s, KIND_FILE));
 	if (step_is(s, KIND_FILE))
 		add_secret_warnings(v, s, was);
-	if (s->copy_text)
-		job_review_data(v, was->content ? was->content : "", was->content_len, s->copy_text,
-			strlen(s->copy_text));
-	else if ((has_data || was->content) && !step_copy(s))
+	if (has_data || (was->content && !step_copy(s)))
 		job_review_data(v, was->content ? was->content : "", was->content_len,
 			has_data ? buf_str(&data) : NULL, data.len);
 }

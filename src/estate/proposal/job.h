@@ -11,7 +11,7 @@
  *   state SHA256-OF-THE-STATE          missing if it is not bound
  *   text SALT SHA256                   of the salt and the old text that the review showed
  *   fill AT FROM LENGTH ...            for each token in a file's data, see file_find_secrets
- *   data BASE64                        missing if the step has none
+ *   data BASE64                        see step_data; missing if the step has none
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_JOB_H
 #define OPSDECK_ESTATE_PROPOSAL_JOB_H

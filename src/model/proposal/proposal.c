@@ -112,8 +112,10 @@ bool step_data(struct buf *out, const struct step *s)
 		buf_addc(out, '\n');
 	} else if (s->content) {
 		buf_add(out, s->content, s->content_len);
+	} else if (s->copy_text) {
+		buf_adds(out, s->copy_text);
 	}
-	return s->argv.n || s->content;
+	return s->argv.n || s->content || s->copy_text;
 }
 
 struct patience verify_patience(

@@ -53,7 +53,8 @@ bool step_shows_file(const struct step *s);
 const char *step_copy(const struct step *s);
 /* "file write /etc/motd mode=0644": as the runner, the boundary and the review have it. Heap. */
 char *step_words(const struct step *s);
-/* Append a file's content, or a command's argv as a line for the shell. False if it has neither. */
+/* Append a file's content, the text that its copy must have, or a command's argv as a line for the
+ * shell. False if it has none of them. */
 bool step_data(struct buf *out, const struct step *s);
 
 enum verify_kind { VERIFY_CHECK, VERIFY_COMMAND };
