@@ -437,8 +437,8 @@ static int refuse_duplicates(
 				step_is(b, a->kind) && str_eq(a->object, b->object) &&
 				str_eq(a->host, b->host))
 				return load_err(&r->l, load_place(top, "steps"),
-					"%.200s is changed by two steps: make it one, with a list "
-					"of edits",
+					"%.200s is changed by two steps: make them one (an edit "
+					"can be a list)",
 					a->object);
 		}
 	}
