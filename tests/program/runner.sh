@@ -292,7 +292,7 @@ mutate() # SEED LINE...
 	printf '%s\n' "$@" | perl -0777 -pe '
 		BEGIN { srand shift; $out = shift; @bits = (qw(.. / * ? [ \\ ; & | = - , owner=0 remove ${IFS} $lib), " ", "\t", "\n", "\r",
 			"\x27", "\"", "\xff", "\$(>$out)", "`>$out`", ";>$out;", " $out", "\nstep ", "\nrollback ", "\nkind ", "\ndata ",
-			"\nfill ", "\npath ") }
+			"\nfill ", "\ntext ", "\npath ") }
 		for $n (0 .. rand 3) {
 			@at = (rand length);
 			push @at, pos while /\b/g;
@@ -300,10 +300,12 @@ mutate() # SEED LINE...
 		}' "$seed" "$tmp/other/owned"
 }
 for seed in $(seq "${RUNNER_FUZZ_RUNS:-120}"); do
+	text=
+	[ $((seed % 8)) != 2 ] || text="text salt $({ printf salt && cat "$box/f"; } | sha256sum | cut -c 1-64)"
 	case $((seed % 4)) in
 	0) printf '1 watch\n%s\n' "$(mutate "$seed" "path $box/*" "known 0123456789abcdef $box/f" keep)" | runner look ;;
 	1) job "fuzz$seed" "$(mutate "$seed" "step file write $box/f" 'fill 0 0 1' "$(data '[secret-0123456789ab]')")" && start ;;
-	*) job "fuzz$seed" "$(mutate "$seed" "step file write $box/f mode=0600" 'timeout 9' "$(data x)")" && start ;;
+	*) job "fuzz$seed" "$(mutate "$seed" "step file write $box/f mode=0600" 'timeout 9' ${text:+"$text"} "$(data x)")" && start ;;
 	esac >/dev/null
 	[ "$(outside)" = "$before" ] || fail "with the seed $seed"
 done

@@ -20,6 +20,7 @@
 #include "model/fleet/host.h"
 #include "model/proposal/proposal.h"
 #include "model/proposal/review.h"
+#include "model/proposal/target.h"
 #include "model/snapshot.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
@@ -290,6 +291,20 @@ static void a_diff_counts_its_lines(void **state)
 	diff_free(d);
 }
 
+static void a_target_differs_by_its_text_alone(void **state)
+{
+	char same[] = "mode 0644", one[] = "1", two[] = "2";
+	struct target bound = {.state = same, .text = one}, now = bound;
+	char *why;
+
+	(void)state;
+	assert_null(target_difference(&bound, &now));
+	now.text = two;
+	why = target_difference(&bound, &now);
+	assert_string_equal(why, "its text changed");
+	free(why);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -314,6 +329,7 @@ int main(void)
 		cmocka_unit_test(a_host_is_explained_by_a_finding_in_its_state),
 		cmocka_unit_test(a_snapshot_finds_by_name),
 		cmocka_unit_test(a_diff_counts_its_lines),
+		cmocka_unit_test(a_target_differs_by_its_text_alone),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
