@@ -195,7 +195,9 @@ reason.
 	review of a change says so beforehand.
 
 	A file with secrets comes from the copy on its host. An old file cannot be
-	restored if it was larger than 1 MiB, or if the review was not bound to it.
+	restored if it was larger than 1 MiB, or if the review was not bound to it. If
+	the change installed a package and wrote its configuration file, that
+	file stays, as it does after "apt-get remove".
 
 # VERIFICATION
 

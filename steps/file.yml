@@ -340,6 +340,8 @@ show: |
     *package*) echo "warn it is replaced even if it changes during the package step" ;;
     esac
   fi
+  [ "$verb" != remove ] || ! is_conffile "$object" ||
+    echo "warn it is the configuration of a package: apt does not bring it back, and the package may fail to install without it"
   show_validator
   show_lockout
 

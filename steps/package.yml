@@ -2,7 +2,7 @@ about: >-
   Upgrade, install or remove Debian packages with apt, or refresh the package lists. The name all
   stands for every package, with upgrade and refresh. The review shows apt's simulation, and exactly
   those versions are installed. So a refresh or a new source needs a proposal of its own. Edited
-  configuration files are kept. A rollback needs the old versions in the archive.
+  configuration files are kept, also by a revert. A rollback needs the old versions in the archive.
 object:
   name: NAME
   pattern: '[a-z0-9][a-z0-9.+-]*[a-z0-9+](:[a-z0-9]+)?(,[a-z0-9][a-z0-9.+-]*[a-z0-9+](:[a-z0-9]+)?)*'
@@ -25,7 +25,7 @@ shared: |
     apt-get -qy -o DPkg::Lock::Timeout=60 -o APT::Cmd::Pattern-Only=true \
       -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
   }
-  # dpkg does not bring back a configuration file that was deleted, as by a revert, and the package may fail without it.
+  # dpkg does not bring back a configuration file that a file step has removed, and the package may fail without it.
   with_missing='-o Dpkg::Options::=--force-confmiss'
   # Run apt, and print the end of its output only if it fails.
   run_apt() {
@@ -150,7 +150,10 @@ show: |
     break
   done
   case $verb in
-  install) [ -n "$(present)" ] || echo "revert remove $(old simulation | cut -d ' ' -f 1 | paste -sd ,)" ;;
+  install)
+    [ -n "$(present)" ] || echo "revert remove $(old simulation | cut -d ' ' -f 1 | paste -sd ,)"
+    [ -n "$(present)" ] || echo "note a revert leaves the packages' configuration files, also those that this change writes"
+    ;;
   remove) [ -n "$lost" ] || echo "revert install $(present | paste -sd ,)" ;;
   esac
   inode=$(stat -c %i /var/lib/dpkg/lock-frontend 2>/dev/null) || inode=none
@@ -201,6 +204,10 @@ apply: |
     [ ! -e "${line% *}.dpkg-dist" ] || echo "${line% *} was kept: compare it with its .dpkg-dist"
   done
   old simulation | sed -e 's/ \(.*\) -$/ is removed (was \1)/;t' -e 's/ - \(.*\)/ is \1 (new)/;t' -e 's/ \(.*\) \(.*\)/ is \2 (was \1)/'
+  # For a revert: those of the job's files that now are a package's configuration.
+  [ "$verb" != install ] || echo "result conffiles" $(for path in $(set +f && awk '$1 == "file" { print $3 }' "$dir"/../*/words); do
+    ! is_conffile "$path" || echo "$path"
+  done)
 
 healthy: |
   wrong=$(differences 3)

@@ -182,14 +182,16 @@ same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions in the end"
 say "a package is installed, configured and restarted; that is reverted, and done again"
 add_file 644 usr/lib/systemd/system/lab-new.service <<<$'[Service]\nExecStart=/usr/bin/sleep infinity'
 add_file 644 etc/lab-new.conf <<<shipped
-add_file 644 DEBIAN/conffiles <<</etc/lab-new.conf
-add_file 755 DEBIAN/postinst <<<$'#!/bin/sh\nchmod 0640 /etc/lab-new.conf'
+add_file 644 etc/lab-early.conf <<<shipped
+add_file 644 DEBIAN/conffiles <<<$'/etc/lab-new.conf\n/etc/lab-early.conf'
+add_file 755 DEBIAN/postinst <<<$'#!/bin/sh\nchmod 0640 /etc/lab-new.conf /etc/lab-early.conf'
 pack lab-new 4.0
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 publish 2.0 4.0
 give_max_his_key
 own() { review "$id" && said=$(approve_reviewed "$id" 'web1 as myself' 2>&1 || true) && same "$(proposal_state "$id")" "$1" "$id ($said)"; }
-steps='{package: lab-new, do: install, host: web1}, {file: /etc/lab-new.conf, content: mine, host: web1},
+steps='{file: /etc/lab-early.conf, content: early, mode: "0640", host: web1}, {package: lab-new, do: install, host: web1},
+	{file: /etc/lab-new.conf, content: mine, host: web1}, {file: /etc/lab-own.conf, content: own, host: web1},
 	{unit: lab-new.service, do: restart, host: web1}'
 id=$(propose "{title: t, reason: r, steps: [$steps]}")
 own committed
@@ -198,10 +200,17 @@ new=$id
 id=$(propose "{title: t, reason: r, runbook: updates, verify: [{command: [/bin/false], host: web1}],
 	steps: [{file: /etc/lab-new.conf, do: remove, host: web1}, {package: lab-new, do: remove, host: web1}]}")
 own rolled-back
+holds "$view" 'apt does not bring it back' "the review"
 same "$(on web1 cat /etc/lab-new.conf)" mine "the configuration after a rollback"
 id=$(propose "{revert: $new}")
 own committed
 refused 3 "the service after the revert" on web1 systemctl -q is-active lab-new.service
+holds "$view" 'lab-new.conf on web1 stays' "the review"
+same "$(on web1 sh -c 'cat /etc/lab-early.conf /etc/lab-new.conf /etc/lab-own.conf 2>/dev/null || true')" earlymine "the files after the revert"
+on web1 apt-get -qy install lab-new >/dev/null
+
+say "a package is installed again without its configuration file"
+on web1 sh -c 'apt-get -qy remove lab-new && rm /etc/lab-new.conf' >/dev/null
 change 'package: lab-new, do: install'
 
 say "a line that removes one package does not remove those that depend on it"

@@ -150,7 +150,7 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
 }
 
-/* A file or path step ends its output with a line for the server: take that out. */
+/* A file, path or package step ends its output with a line for the server: take that out. */
 static void take_result(struct apply *a, const struct job_step *s, char *output)
 {
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
@@ -158,7 +158,8 @@ static void take_result(struct apply *a, const struct job_step *s, char *output)
 	CLEANUP_FREE char *key = NULL;
 
 	strs_split(&words, s->words, ' ');
-	if (!line || !(str_eq(words.v[0], KIND_FILE) || str_eq(words.v[0], KIND_PATH)))
+	if (!line || !(str_eq(words.v[0], KIND_FILE) || str_eq(words.v[0], KIND_PATH) ||
+			     str_eq(words.v[0], KIND_PACKAGE)))
 		return;
 	key = xasprintf("%s %s:%s", words.v[0], job_now(a)->job.host, words.v[2]);
 	line += *line == '\n';

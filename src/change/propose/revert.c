@@ -123,6 +123,23 @@ static int add_file(struct revert *u, size_t i, const struct target *old, struct
 	return rc;
 }
 
+/* True for a new file that a package of the change has as its configuration. dpkg would not bring
+ * it back, and the package could then fail to install. */
+static bool became_conffile(const struct revert *u, const struct step *s, const struct target *old)
+{
+	const struct proposal *p = &u->c.p;
+	CLEANUP(strs_finish) struct strs conffiles = {0};
+
+	for (const struct step *t = p->steps; t < p->steps + p->step_count; t++) {
+		const char *result = outcome_result(&u->c.row.outcome, t);
+
+		if (result && step_is(t, KIND_PACKAGE) && str_eq(t->host, s->host))
+			strs_split(&conffiles, result, ' ');
+	}
+	return step_is(s, KIND_FILE) && target_has(old, "absent") &&
+	       strs_has(&conffiles, s->object);
+}
+
 static bool has_step(const struct doc *steps, const struct doc *step)
 {
 	for (size_t i = 0; i < doc_len(steps); i++)
@@ -181,7 +198,11 @@ static int add_host_steps(struct revert *u, struct err *e)
 	for (size_t i = u->c.p.step_count; i-- > 0;) {
 		const struct step *s = &steps[i];
 
-		if (step_is(s, KIND_FILE) && add_file(u, i, &old[i], e))
+		if (became_conffile(u, s, &old[i]))
+			strs_addf(&u->notes,
+				"The file %.200s on %s stays, as the configuration of its package.",
+				s->object, s->host);
+		else if (step_is(s, KIND_FILE) && add_file(u, i, &old[i], e))
 			return -1;
 		if (old[i].revert && !is_repeated(s, &old[i]))
 			add_inverse(u, s, old[i].revert);

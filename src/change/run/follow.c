@@ -247,13 +247,9 @@ void follow_references(struct proposal *out, const struct server_core *core, con
 			follow_put(out, s->object, s->content, s->content_len);
 	if (!waves || !core->estate)
 		return;
-	for (const struct step *s = c->p.steps; s < end; s++) {
-		CLEANUP_FREE char *key =
-			s->host ? xasprintf("%s %s:%s", s->kind, s->host, s->object) : NULL;
-
+	for (const struct step *s = c->p.steps; s < end; s++)
 		if (step_changes_path(s) && is_done(c, s->host, waves))
-			follow_file(out, core, s, strmap_get(&o->results, key));
-	}
+			follow_file(out, core, s, outcome_result(o, s));
 	for (size_t i = 0; i < o->followed.keys.n; i++) {
 		CLEANUP_FREE char *host =
 			xstrndup(o->followed.keys.v[i], strcspn(o->followed.keys.v[i], "/"));

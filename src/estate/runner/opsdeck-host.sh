@@ -308,6 +308,12 @@ as_nobody() {
 	fi
 }
 
+# is_conffile PATH: true if dpkg or ucf manages it as the configuration of a package.
+is_conffile() {
+	(set +f && cat /var/lib/dpkg/info/*.conffiles && sed 's/^[^ ]* *//' /var/lib/ucf/hashfile) 2>/dev/null |
+		grep -qxF -- "$1"
+}
+
 # names_access NAME: true if a unit, package or program of this name decides who can log in.
 names_access() {
 	case $1 in

@@ -108,6 +108,14 @@ void outcome_finish(struct outcome *o)
 	fields_finish(outcome_fields, o);
 }
 
+const char *outcome_result(const struct outcome *o, const struct step *s)
+{
+	CLEANUP_FREE char *key =
+		s->host ? xasprintf("%s %s:%s", s->kind, s->host, s->object) : NULL;
+
+	return key ? strmap_get(&o->results, key) : NULL;
+}
+
 char *outcome_note(const struct outcome *o, enum proposal_state state)
 {
 	if (state == PROPOSAL_PARTIAL && o->failed && o->rest)

@@ -94,6 +94,8 @@ void binding_finish(struct binding *b);
 void decision_finish(struct decision *d);
 void outcome_finish(struct outcome *o);
 
+/* What the step has printed after "result", or NULL. Borrowed. */
+const char *outcome_result(const struct outcome *o, const struct step *s);
 /* Why a change that has ended in `state` did not succeed. On the heap; NULL if it did. */
 char *outcome_note(const struct outcome *o, enum proposal_state state);
 

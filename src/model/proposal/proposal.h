@@ -15,9 +15,10 @@
 #include "model/fleet/host.h"
 
 /* A step is KIND VERB OBJECT with params. Kinds are data (model/fleet/step_kind.h). C knows only
- * these four, because they carry more than words. A reference changes the ops repo, not a host. */
+ * these, because they carry more than words. A reference changes the ops repo, not a host. */
 #define KIND_FILE "file"
 #define KIND_PATH "path"
+#define KIND_PACKAGE "package"
 #define KIND_REBOOT "reboot"
 #define KIND_COMMAND "command"
 #define KIND_SECRET "secret"
