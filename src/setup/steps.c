@@ -180,14 +180,16 @@ static void authorized_keys(struct setup_steps *s, const struct setup *w)
 
 /* ---- accounts ---- */
 
-/* The password "*" matches nothing, but unlike "!" lets sshd accept keys without PAM. */
+/* The password "*" matches nothing, but unlike "!" lets sshd accept keys without PAM. For the ids,
+ * see enrol/let_in.sh. */
 static void account(struct setup_steps *s, const char *name, const char *home)
 {
 	const struct passwd *pw = getpwnam(name);
 
 	if (!pw)
 		run(s, "useradd", "--system", "--user-group", "--no-create-home", "--home-dir",
-			home, "--shell", "/bin/sh", "--password", "*", name, NULL);
+			home, "--shell", "/bin/sh", "--password", "*", "-KSYS_UID_MIN=700",
+			"-KSYS_UID_MAX=779", "-KSYS_GID_MIN=700", "-KSYS_GID_MAX=779", name, NULL);
 	else if (str_ends(pw->pw_shell, "/nologin") || str_ends(pw->pw_shell, "/false"))
 		run(s, "usermod", "--shell", "/bin/sh", name, NULL);
 }

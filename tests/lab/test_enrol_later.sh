@@ -23,6 +23,8 @@ same "$(deck max server info --repo /home/max/ops --json | json "d['system']")" 
 refused 1 "a second server" on bastion pgrep -u max -f 'server run --on-demand'
 deck max enrol --all --yes </dev/null
 lacks "$(as max cat fleet.yml)" 'sudo: all' "the fleet with the server's accounts"
+# The databases in many containers run as 999.
+for h in "${all_hosts[@]}"; do holds "$(on "$h" id opsdeck-read)" '^uid=7[0-7][0-9].* gid=7[0-7][0-9]' "the account on $h"; done
 sweep
 for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck host enrol|sudo line|^none' "sudoers on $h"; done
 
