@@ -216,11 +216,12 @@ shared: |
       refuse "the host has no copy $p_copy of it"
   }
   # The data is the text that the review showed for the copy. A token in it stands for a part of its
-  # line, and may have been put in quotes.
+  # line, and may have been put in quotes. For some programs, a carriage return begins a new line.
   check_shown() {
     [ "$(wc -l <"$dir/data")" = "$(wc -l <"$1")" ] && tr '\0' '\1' <"$1" | awk -v data="$dir/data" '
-      (getline shown <data) < 1 { exit 1 }
-      { rest = "\n" $0 "\n"; count = split("\n" shown "\n", part, /("?\[secret-[0-9a-f]+\]"?)+/) }
+      BEGIN { while (n++ < 12) hex = hex "[0-9a-f]"; token = "(\"?\\[secret-" hex "\\]\"?)+" }
+      (getline shown <data) < 1 || split($0, part, "\r.") > split(shown, part, "\r.") { exit 1 }
+      { rest = "\n" $0 "\n"; count = split("\n" shown "\n", part, token) }
       { for (i = 1; i <= count; i++) if (at = index(rest, part[i])) rest = substr(rest, at + length(part[i])); else exit 1 }
       END { if ((getline shown <data) > 0) exit 1 }' ||
       refuse "the host's copy is not the text that the review showed: write the file with a content, or adopt it"

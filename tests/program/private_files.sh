@@ -108,6 +108,17 @@ restore
 has "$view" '+"url": "db://u:[secret-'
 has "$(cat "$box/json")" hunter14
 
+step="a token does not stand for a carriage return and a further line"
+printf 'a=1\rb=2\n' >"$box/return"
+adopt a --path "$box/return" >/dev/null
+change "{file: $box/return, host: a, content: a=1}"
+copy=$(basename "$(grep -l '^a=1.b=2$' "$tmp"/.local/state/opsdeck/*/runner/a/var/copies/*)")
+echo "a=$token" >"refs/a/files$box/return"
+sed -i "s|/return .*|& $copy|" refs/a/files/MANIFEST
+commit_and_accept
+refused 1 "not the text that the review showed" change "{file: $box/return, host: a, copy: \"$copy\"}"
+change "{file: $box/return, host: a, do: remove}" "runbook: revert"
+
 step="neither an agent nor a review reads a private file"
 echo "Salz für das login: hunter8X" >"$box/odd"
 cp "$box/login" "$box/login2"
