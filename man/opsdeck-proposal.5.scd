@@ -196,7 +196,7 @@ reason.
 
 	A file with secrets comes from the copy on its host. An old file cannot be
 	restored if it was larger than 1 MiB, or if the review was not bound to it. If
-	the change installed a package and wrote its configuration file, that
+	the change installed a package and wrote a configuration file that it brings, that
 	file stays, as it does after "apt-get remove".
 
 # VERIFICATION

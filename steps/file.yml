@@ -341,7 +341,7 @@ show: |
     *package*) echo "warn it is replaced even if it changes during the package step" ;;
     esac
   fi
-  [ "$verb" != remove ] || ! is_conffile "$object" ||
+  [ "$verb" != remove ] || ! all_conffiles | grep -qxF "$object" ||
     echo "warn it is the configuration of a package: apt does not bring it back, and the package may fail to install without it"
   show_validator
   show_lockout

@@ -94,6 +94,15 @@ shared: |
     [ $# = 0 ] || echo "$text $*"
   }
   needs_boot() { old simulation | grep -Eo '^((linux-image|proxmox-kernel|pve-kernel)-|\S*-microcode)\S*' || true; }
+  # For a revert, print the files of steps that have now become the configuration of a package: those
+  # that were written before, and those in /etc that are still to be written.
+  brought() {
+    all_conffiles | grep -vxFf "$dir/conffiles" | grep -sxFf "$var/written" || true
+    for each in $(set +f && echo "$dir"/../*/words); do
+      set -- $(cat "$each")
+      case $1:$3 in file:/etc/*) [ -e "${each%/*}/begun" ] || [ ! -e "$3" ] || echo "$3" ;; esac
+    done
+  }
   invocation() { systemctl show --value -p InvocationID -- "$1"; }
 
 state: |
@@ -149,12 +158,15 @@ show: |
     show_access
     break
   done
+  # A step's object has at most 1024 bytes.
+  all=$(old simulation | cut -d ' ' -f 1 | paste -sd ,)
   case $verb in
   install)
-    [ -n "$(present)" ] || echo "revert remove $(old simulation | cut -d ' ' -f 1 | paste -sd ,)"
-    [ -n "$(present)" ] || echo "note a revert leaves the packages' configuration files, also those that this change writes"
+    [ -n "$(present)" ] || [ ${#all} -le 1024 ] || { all=$object && echo "note a revert removes only $object"; }
+    [ -n "$(present)" ] || echo "revert remove $all"
+    echo "note a revert leaves the configuration files that the packages bring, with any text that this change gives them"
     ;;
-  remove) [ -n "$lost" ] || echo "revert install $(present | paste -sd ,)" ;;
+  remove) [ -n "$lost" ] || [ ${#all} -gt 1024 ] || echo "revert install $all" ;;
   esac
   inode=$(stat -c %i /var/lib/dpkg/lock-frontend 2>/dev/null) || inode=none
   for pid in $(sed -n "s/^[0-9]*: POSIX .* WRITE \([0-9]*\) [0-9a-f:]*:$inode .*/\1/p" /proc/locks); do
@@ -173,6 +185,7 @@ show: |
 
 save: |
   apt-mark showauto >"$dir/auto"
+  all_conffiles >"$dir/conffiles"
   for unit in $(services $(present)); do
     echo "$unit $(invocation "$unit")"
   done >"$dir/units"
@@ -204,10 +217,7 @@ apply: |
     [ ! -e "${line% *}.dpkg-dist" ] || echo "${line% *} was kept: compare it with its .dpkg-dist"
   done
   old simulation | sed -e 's/ \(.*\) -$/ is removed (was \1)/;t' -e 's/ - \(.*\)/ is \1 (new)/;t' -e 's/ \(.*\) \(.*\)/ is \2 (was \1)/'
-  # For a revert: those of the job's files that now are a package's configuration.
-  [ "$verb" != install ] || echo "result conffiles" $(for path in $(set +f && awk '$1 == "file" { print $3 }' "$dir"/../*/words); do
-    ! is_conffile "$path" || echo "$path"
-  done)
+  [ "$verb" != install ] || echo "result conffiles" $(brought)
 
 healthy: |
   wrong=$(differences 3)

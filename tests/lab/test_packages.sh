@@ -184,7 +184,7 @@ add_file 644 usr/lib/systemd/system/lab-new.service <<<$'[Service]\nExecStart=/u
 add_file 644 etc/lab-new.conf <<<shipped
 add_file 644 etc/lab-early.conf <<<shipped
 add_file 644 DEBIAN/conffiles <<<$'/etc/lab-new.conf\n/etc/lab-early.conf'
-add_file 755 DEBIAN/postinst <<<$'#!/bin/sh\nchmod 0640 /etc/lab-new.conf /etc/lab-early.conf'
+add_file 755 DEBIAN/postinst <<<$'#!/bin/sh\n[ -n "$2" ] || touch /etc/lab-made.conf\nchmod 0640 /etc/lab-new.conf /etc/lab-early.conf /etc/lab-made.conf'
 pack lab-new 4.0
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 publish 2.0 4.0
@@ -192,7 +192,7 @@ give_max_his_key
 own() { review "$id" && said=$(approve_reviewed "$id" 'web1 as myself' 2>&1 || true) && same "$(proposal_state "$id")" "$1" "$id ($said)"; }
 steps='{file: /etc/lab-early.conf, content: early, mode: "0640", host: web1}, {package: lab-new, do: install, host: web1},
 	{file: /etc/lab-new.conf, content: mine, host: web1}, {file: /etc/lab-own.conf, content: own, host: web1},
-	{unit: lab-new.service, do: restart, host: web1}'
+	{file: /etc/lab-made.conf, content: made, host: web1}, {unit: lab-new.service, do: restart, host: web1}'
 id=$(propose "{title: t, reason: r, steps: [$steps]}")
 own committed
 holds "$view" 'if a package brings this file' "the review"
@@ -206,7 +206,7 @@ id=$(propose "{revert: $new}")
 own committed
 refused 3 "the service after the revert" on web1 systemctl -q is-active lab-new.service
 holds "$view" 'lab-new.conf on web1 stays' "the review"
-same "$(on web1 sh -c 'cat /etc/lab-early.conf /etc/lab-new.conf /etc/lab-own.conf 2>/dev/null || true')" earlymine "the files after the revert"
+same "$(on web1 sh -c 'cat /etc/lab-early.conf /etc/lab-new.conf /etc/lab-own.conf /etc/lab-made.conf 2>/dev/null || true')" earlyminemade "the files after the revert"
 on web1 apt-get -qy install lab-new >/dev/null
 
 say "a package is installed again without its configuration file"

@@ -308,10 +308,9 @@ as_nobody() {
 	fi
 }
 
-# is_conffile PATH: true if dpkg or ucf manages it as the configuration of a package.
-is_conffile() {
-	(set +f && cat /var/lib/dpkg/info/*.conffiles && sed 's/^[^ ]* *//' /var/lib/ucf/hashfile) 2>/dev/null |
-		grep -qxF -- "$1"
+# Print the paths of all files that dpkg or ucf manages as the configuration of a package.
+all_conffiles() {
+	(set +f && cat /var/lib/dpkg/info/*.conffiles && sed 's/^[^ ]* *//' /var/lib/ucf/hashfile) 2>/dev/null || true
 }
 
 # names_access NAME: true if a unit, package or program of this name decides who can log in.
