@@ -21,11 +21,20 @@ look()
 	done
 	cat "$tmp/refusal"
 }
+# at_rest NAME: pass on the runner's answer. It answers early about a slow job, which is then waited for.
+at_rest()
+{
+	local said
+	said=$(cat)
+	while [[ ${said##*$'\n'} == 'busy '* ]]; do said=$(echo "1 status $1 0" | with_key apply sudo -n $runner apply); done
+	printf '%s\n' "$said"
+}
+undo() { echo "1 undo $1 0" | with_key apply sudo -n $runner apply | at_rest "$1"; }
 start() # KEY NAME STEP
 {
 	printf 'job %s web1\nstep %s\ndata %s\n' "$2" "$3" "$(echo owned | base64)" >"$tmp/job"
 	{ echo "1 start $2 0 $(sha256sum <"$tmp/job" | cut -c -64)" && cat "$tmp/job"; } |
-		with_key "$1" sudo -n $runner "${1/read/look}" 2>&1 || true
+		with_key "$1" sudo -n $runner "${1/read/look}" 2>&1 | at_rest "$2" || true
 }
 outside() { on web1 sh -c 'find /etc /root /usr/local -type f -exec sha256sum {} + | sort'; }
 
@@ -88,18 +97,19 @@ done
 for path in link/f link/new f-link; do
 	holds "$(start apply "${path/\//-}" "file write /home/luna/$path")" '^idle end undone' "$path"
 done
-holds "$(start apply inside 'file write /home/luna/f owner=luna')" '^idle applied' "a step inside"
+printf '%s\n' '#!/bin/sh' 'sleep 1; exec /usr/bin/mv "$@"' | on web1 sh -c 'cat >/usr/sbin/mv; chmod +x /usr/sbin/mv'
+holds "$(start apply inside 'file write /home/luna/f owner=luna')" '^idle applied' "a step inside, on a slow disk"
+on web1 rm /usr/sbin/mv
 
 say "an undo takes no rights from a file that luna has put in its place"
 on web1 sh -ec 'cd /home/luna; echo treasure >roots; chmod 0640 roots'
 start apply acl 'file write /home/luna/roots' >/dev/null
 on web1 runuser -u luna -- sh -ec 'cd; rm -f roots; echo x >roots; setfacl -m u:luna:r roots'
-holds "$(echo '1 undo acl 0' | with_key apply sudo -n $runner apply)" 'end undone' "the undo"
+holds "$(undo acl)" 'end undone' "the undo"
 refused 1 "luna reads the old file" on web1 runuser -u luna -- cat /home/luna/roots
 
 say "nor from one that she has mounted"
 luna() { on web1 runuser -u luna -- sh -ec "cd; $1"; }
-undo() { echo "1 undo $1 0" | with_key apply sudo -n $runner apply; }
 start apply mounted 'file write /home/luna/roots' >/dev/null
 # As a file would be that a job has made under her default ACL.
 on web1 sh -ec 'cd /home/luna; setfacl -m u:luna:r roots; touch /srv/roots; mount --bind roots /srv/roots'
