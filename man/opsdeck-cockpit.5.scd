@@ -54,8 +54,9 @@ theme: light
 ```
 
 *theme*
-	dark (the default), light, contrast, colour-blind, terminal, or a theme of your
-	own.
+	dark, light, contrast, colour-blind, terminal, or a theme of your own. By
+	default, the cockpit asks the terminal for the colour of its background, and
+	takes dark or light. Without an answer, it uses the theme terminal.
 
 All of these keep the terminal's background. The theme terminal uses only the
 terminal's own palette. In the others, text has a contrast of at least 4.5:1 and

@@ -148,11 +148,14 @@ static void add_problem(struct strs *problems, const char *what, const struct er
 /* Read all files into the app. Return their problems in one line; the caller frees it. */
 static char *load(struct app *a, int watch)
 {
+	static const char *const defaults[] = {[BACKGROUND_UNKNOWN] = "terminal",
+		[BACKGROUND_DARK] = "dark",
+		[BACKGROUND_LIGHT] = "light"};
 	const char *name = a->spec->theme;
 	CLEANUP(strs_finish) struct strs problems = {0};
 	struct err e;
 
-	if (str_empty(name) ? load_config(&a->theme, "dark", watch, &e)
+	if (str_empty(name) ? load_config(&a->theme, defaults[a->term->background], watch, &e)
 			    : load_theme(&a->theme, name, watch, &e))
 		add_problem(&problems, "theme", &e);
 	if (!a->spec->script && load_keys(&a->keymap, watch, &e) < 0)
@@ -188,6 +191,16 @@ static void reload(void *arg)
 		app_info(a, "the new settings are in use");
 		apply(s);
 	}
+}
+
+void settings_follow_terminal(struct settings *s)
+{
+	struct theme theme = s->app->theme;
+
+	free(s->problems);
+	s->problems = load(s->app, s->watch);
+	if (memcmp(&theme, &s->app->theme, sizeof theme))
+		apply(s);
 }
 
 static void on_change(void *arg, int fd, short revents)

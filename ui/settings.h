@@ -13,6 +13,8 @@ struct strs;
  * and the app shows the mistake. A script has the default keys and is not updated. Free the result
  * before the app. */
 struct settings *settings_new(struct app *a);
+/* Choose the default theme again, for the background that the terminal has now. */
+void settings_follow_terminal(struct settings *s);
 void settings_free(struct settings *s);
 
 /* Append a line for each file with a mistake, and for each conflict between keys. */

@@ -74,6 +74,15 @@ static void on_click(void *arg, int x, int y)
 	input_click(arg, x, y);
 }
 
+static void on_background(void *arg, bool light)
+{
+	struct app *a = arg;
+
+	a->term->background = light ? BACKGROUND_LIGHT : BACKGROUND_DARK;
+	if (a->settings)
+		settings_follow_terminal(a->settings);
+}
+
 static void on_quiet(void *arg)
 {
 	app_dirty(arg);
@@ -88,7 +97,11 @@ struct app *ui_new(const struct ui_spec *spec, struct terminal *term, struct loo
 {
 	struct app *a = app_new(spec, term, loop);
 	const struct keyboard_handlers handlers = {
-		.input = {.key = on_key, .paste = on_paste, .click = on_click, .arg = a},
+		.input = {.key = on_key,
+			.paste = on_paste,
+			.click = on_click,
+			.background = on_background,
+			.arg = a},
 		.quiet = on_quiet,
 		.closed = on_closed,
 	};
@@ -116,7 +129,6 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 	struct terminal *term = NULL;
 	struct loop *loop;
 	struct app *a;
-	struct settings *settings;
 	int rc = 0;
 
 	if (spec->script)
@@ -125,7 +137,7 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 		return -1;
 	loop = loop_new(clock_system());
 	a = ui_new(spec, term, loop);
-	settings = settings_new(a);
+	a->settings = settings_new(a);
 	app_open(a, &page_home, NULL);
 	if (spec->script) {
 		connection_join(a);
@@ -133,7 +145,7 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 	} else {
 		run_interactive(a);
 	}
-	settings_free(settings);
+	settings_free(a->settings);
 	ui_free(a);
 	loop_free(loop);
 	term->ops->free(term);

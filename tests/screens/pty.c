@@ -45,6 +45,22 @@ static void leave_by(const char *name, const char *keys, int signo)
 	finish(&r);
 }
 
+/* `colour` is that of the strong text in the theme that is wanted. */
+static void follow_background(const char *answer, const char *colour)
+{
+	struct run r;
+
+	begin(&r, "xterm-256color", NULL, 80, 24);
+	drawn(&r);
+	expect(said(&r, "\033]11;?"), "the terminal was not asked", "background");
+	expect(!said(&r, "\033[38;5;"), "a colour was chosen without an answer", "background");
+	type(&r, answer, strlen(answer));
+	expect(await(&r, colour), "the theme does not suit the terminal", "background");
+	type(&r, "q", 1);
+	leaves_clean(&r, "background", true);
+	finish(&r);
+}
+
 static void hostile_payload_never_reaches_the_terminal(void)
 {
 	struct run r;
@@ -183,6 +199,8 @@ static int smoke(void)
 	leave_by("SIGHUP", NULL, SIGHUP);
 	leave_by("SIGINT", NULL, SIGINT);
 	leave_by("SIGQUIT", NULL, SIGQUIT);
+	follow_background("\033]11;rgb:ffff/ffff/ffff\033\\", "\033[38;5;234m");
+	follow_background("\033]11;rgb:1e/1e/1e\a", "\033[38;5;255m");
 	hostile_payload_never_reaches_the_terminal();
 	any_size();
 	any_input();

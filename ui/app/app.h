@@ -83,6 +83,7 @@ struct app {
 	struct connection *connection;
 	struct keyboard *keyboard;
 	struct prompt *prompt;
+	struct settings *settings; /* or NULL */
 	struct trail *trail;
 	struct watch *watch;
 };

@@ -71,11 +71,19 @@ static void on_click(void *arg, int x, int y)
 	k->to.input.click(k->to.input.arg, x, y);
 }
 
+static void on_background(void *arg, bool light)
+{
+	struct keyboard *k = arg;
+
+	k->to.input.background(k->to.input.arg, light);
+}
+
 static struct keyin_handlers handlers(struct keyboard *k)
 {
 	return (struct keyin_handlers){.key = on_key,
 		.paste = on_paste,
 		.click = k->term->mouse ? on_click : NULL,
+		.background = on_background,
 		.arg = k};
 }
 

@@ -2,9 +2,11 @@
 
 #include "ui/keymap/keyin.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/safe.h"
+#include "base/strs.h"
 #include "ui/keymap/key.h"
 
 #define ESC 0x1b
@@ -190,6 +192,8 @@ static void esc_byte(struct keyin *k, unsigned char byte, const struct keyin_han
 		k->seq[1] = byte;
 		k->string = true;
 		k->string_esc = false;
+		memset(k->answer, 0, sizeof k->answer);
+		k->answer_len = 0;
 		return;
 	case ESC:
 		send_key(to, KEYCODE_ESC);
@@ -208,12 +212,35 @@ static void esc_byte(struct keyin *k, unsigned char byte, const struct keyin_han
 		send_key(to, KEY_MOD_ALT | key);
 }
 
-static void string_byte(struct keyin *k, unsigned char byte)
+/* "11;rgb:RED/GREEN/BLUE", each with one to four hexadecimal digits. */
+static void string_done(const char *s, const struct keyin_handlers *to)
 {
-	if (byte == 0x07 || (k->string_esc && byte == '\\'))
-		k->string = false;
+	static const double luma[3] = {0.299, 0.587, 0.114}; /* ITU-R BT.601 */
+	double brightness = 0;
+
+	if (!to->background || !(str_starts(s, "11;rgb:") || str_starts(s, "11;rgba:")))
+		return;
+	s = strchr(s, ':');
+	for (int i = 0; i < 3; i++) {
+		size_t digits = *s == (i ? '/' : ':') ? strspn(++s, "0123456789abcdefABCDEF") : 0;
+
+		if (digits < 1 || digits > 4)
+			return;
+		brightness += luma[i] * (double)strtoul(s, NULL, 16) / ((1 << 4 * digits) - 1);
+		s += digits;
+	}
+	to->background(to->arg, brightness > 0.5);
+}
+
+static void string_byte(struct keyin *k, unsigned char byte, const struct keyin_handlers *to)
+{
+	k->string = byte != 0x07 && !(k->string_esc && byte == '\\');
 	k->string_esc = byte == ESC;
 	k->seq[1] = 0;
+	if (!k->string)
+		string_done(k->answer, to);
+	else if (k->answer_len + 1 < sizeof k->answer)
+		k->answer[k->answer_len++] = (char)byte;
 }
 
 /* Collect bytes of UTF-8 until they make a code point. */
@@ -253,7 +280,7 @@ void keyin_bytes(struct keyin *k, const void *bytes, size_t n, const struct keyi
 		if (k->pasting) {
 			paste_byte(k, p[i], to);
 		} else if (k->string) {
-			string_byte(k, p[i]);
+			string_byte(k, p[i], to);
 		} else if (k->len >= 2 && k->seq[0] == ESC) {
 			sequence_byte(k, p[i], to);
 		} else if (k->len == 1 && k->seq[0] == ESC) {

@@ -63,7 +63,7 @@ struct terminal *term_memory_new(int w, int h)
 {
 	struct memory *m = xcalloc(1, sizeof *m);
 
-	m->term = (struct terminal){.ops = &memory_ops, .fd = -1};
+	m->term = (struct terminal){.ops = &memory_ops, .fd = -1, .background = BACKGROUND_DARK};
 	term_memory_resize(&m->term, w, h);
 	return &m->term;
 }

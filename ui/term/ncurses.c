@@ -349,6 +349,8 @@ static void begin(struct real *r)
 	theme_plain(&r->theme);
 	refresh();
 	paste_mode(r, true);
+	if (r->has_paste && r->colours)
+		send("\033]11;?\033\\"); /* xterm's query for the colour of the background */
 }
 
 int term_ncurses_new(struct terminal **out, struct err *e)

@@ -36,11 +36,14 @@ struct term_ops {
 	void (*free)(struct terminal *t);
 };
 
+enum background { BACKGROUND_UNKNOWN, BACKGROUND_DARK, BACKGROUND_LIGHT };
+
 struct terminal {
 	const struct term_ops *ops;
-	int fd;	    /* for input; -1: none */
-	bool ascii; /* can show only ASCII */
-	bool mouse; /* set it to get clicks and the wheel from the next flush on */
+	int fd;			    /* for input; -1: none */
+	bool ascii;		    /* can show only ASCII */
+	enum background background; /* a real one is asked, and its answer is input (keyin.h) */
+	bool mouse;		    /* set it to get clicks and the wheel from the next flush on */
 };
 
 /* Use the terminal on stdin and stdout. ERR_INPUT if there is none, or it cannot place the cursor.
