@@ -4,10 +4,10 @@
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
+# shellcheck source=tests/tools/terminal.sh
+. "$src/tests/tools/terminal.sh"
 
-unset TMUX STY
 export LC_ALL=C.UTF-8 SHELL=/bin/sh SCREENDIR="$tmp/screens" TMPDIR="$tmp" VISUAL="sh $tmp/editor"
-terminal() { tmux -u -S "$tmp/outer" -f /dev/null "$@"; }
 clean_up()
 {
 	exec 9>&-
@@ -15,23 +15,6 @@ clean_up()
 	for socket in inner outer; do tmux -S "$tmp/$socket" kill-server 2>/dev/null || true; done
 	"$src/tests/lab/loopback" stop "$tmp/sshd"
 }
-keys() { terminal send-keys "$@"; }
-enter() { keys -l "$1" && keys Enter; }
-until_true()
-{
-	end=$(($(date +%s) + 120))
-	until "$@"; do
-		[ "$(date +%s)" -lt $end ] || fail "never true: $*$(echo && terminal capture-pane -p)"
-		sleep 0.1
-	done
-}
-is_shown() { case $(terminal capture-pane -p) in *"$1"*) ;; *) return 1 ;; esac }
-shows() { until_true is_shown "$1"; }
-# cockpit COMMAND: in a new window.
-cockpit() { terminal new-window -c "$tmp/ops" "$1" && shows "$(id -un)@"; }
-# A cockpit writes to $HOME as it ends. GNU screen may keep Ctrl-Q for itself.
-is_closed() { [ "$(terminal list-windows | wc -l)" = 1 ]; }
-leave() { enter :q && until_true is_closed; }
 
 LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 2 "$tmp/sshd"
 gate=$(sed -n 1p "$tmp/sshd/hosts.tsv" | cut -f 3)

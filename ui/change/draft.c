@@ -14,9 +14,9 @@
 #include "estate/proposal/proposal.h"
 
 /* A host may have chosen the name, and editors give a meaning to many characters in one. */
-static char *plain_name(const char *path)
+static char *plain_name(const char *path, const char *suffix)
 {
-	char *name = xasprintf("copy-%.200s", path_base(path));
+	char *name = xasprintf("copy-%.200s%s", path_base(path), suffix);
 
 	for (char *c = name; *c; c++)
 		if (!strchr("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-", *c))
@@ -33,9 +33,10 @@ int draft_init(struct draft *d, const struct subject *s, const char *text, struc
 			  *plain = NULL;
 	int rc;
 
-	*d = (struct draft){
-		.path = xasprintf("%s%s%s", p->folder, s->name, p->suffix), .base = xstrdup(text)};
-	plain = plain_name(d->path);
+	*d = (struct draft){.is_proposal = !p->document, .base = xstrdup(text)};
+	d->path = d->is_proposal ? xstrdup(s->proposal)
+				 : xasprintf("%s%s%s", p->folder, s->name, p->suffix);
+	plain = plain_name(d->path, d->is_proposal ? ".yml" : "");
 	if (mkdtemp(dir)) {
 		d->file = path_join(dir, plain);
 		rc = file_write(d->file, text, strlen(text), 0600, e);
@@ -99,10 +100,18 @@ int draft_proposal(struct doc **out, struct draft *d, struct err *e)
 
 	*out = NULL;
 	d->keep = true;
-	if (file_read(&text, d->file, PROPOSAL_CONTENT_MAX, e))
+	if (file_read(&text, d->file, (d->is_proposal ? 2 : 1) * PROPOSAL_CONTENT_MAX, e))
 		return -1;
 	d->keep = text.len != strlen(d->base) || !str_eq(buf_str(&text), d->base);
-	if (d->keep)
-		*out = new_proposal(d->path, &text);
+	if (!d->keep)
+		return 0;
+	*out = doc_new_map();
+	if (d->is_proposal) {
+		doc_set(*out, "proposal", doc_new_strn(buf_str(&text), text.len));
+		doc_set_str(*out, "name", path_base(d->file));
+		doc_set_str(*out, "replaces", d->path);
+	} else {
+		doc_set(*out, "proposal", new_proposal(d->path, &text));
+	}
 	return 0;
 }

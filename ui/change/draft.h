@@ -1,4 +1,5 @@
-/* A private copy of a file of the ops repo, for an editor. Knows neither the store nor git. */
+/* A private copy of a proposal or of a file of the ops repo, for an editor. Knows neither the store
+ * nor git. */
 #ifndef OPSDECK_UI_CHANGE_DRAFT_H
 #define OPSDECK_UI_CHANGE_DRAFT_H
 
@@ -12,13 +13,15 @@
 struct doc;
 
 struct draft {
-	char *path; /* in the ops repo */
+	char *path; /* in the ops repo; or the id of the proposal */
+	bool is_proposal;
 	char *file; /* the copy */
 	char *base; /* the accepted text that it is compared with */
 	bool keep;  /* the copy holds work that is stored nowhere else */
 };
 
-/* Write the copy of a document into a new temporary folder. Call draft_finish, also after an error.
+/* Write the copy of a document, or of s->proposal, into a new temporary folder. Call draft_finish,
+ * also after an error.
  */
 int draft_init(
 	struct draft *d, const struct subject *s, const char *text, struct err *e) WARN_UNUSED;
@@ -26,8 +29,8 @@ int draft_init(
 void draft_finish(struct draft *d);
 /* Append the command that opens the copy in $VISUAL, $EDITOR, or the system's editor. */
 void draft_editor(struct strs *argv, const struct draft *d);
-/* Make the proposal that stores the copy; the caller frees it. *out is NULL if nothing has changed.
- * Sets d->keep. Fails if the copy cannot be read or is too large. */
+/* Make the arguments of the request that proposes the copy; the caller frees them. *out is NULL if
+ * nothing has changed. Sets d->keep. Fails if the copy cannot be read or is too large. */
 int draft_proposal(struct doc **out, struct draft *d, struct err *e) WARN_UNUSED;
 
 #endif

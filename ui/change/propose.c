@@ -3,10 +3,14 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
+#include "codec/json.h"
+#include "codec/yaml.h"
+#include "estate/proposal/proposal.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/lend.h"
@@ -42,7 +46,11 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	}
 	p->draft.keep = false;
 	if (app_top(a)->state == p) {
+		bool replaces = p->draft.is_proposal;
+
 		app_back(a);
+		if (replaces && app_top(a)->class == &page_review)
+			app_back(a);
 		app_unmark(a);
 		change_open_proposal(a, &(struct subject){.proposal = id});
 	} else { /* keys that are meant for another page must not reach the review */
@@ -51,24 +59,19 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	}
 }
 
-/* Takes `proposal`. */
-static void send_proposal(struct app *a, struct doc *proposal)
-{
-	struct doc *args = doc_new_map();
-
-	doc_set(args, "proposal", proposal);
-	app_request(a, REQUEST_PROPOSE, args, NULL, on_answer);
-}
-
 /* Takes `proposal`, which is NULL if it is sent later. */
 static void propose(struct app *a, void *state, const char *title, struct doc *proposal)
 {
 	struct proposing *p = state;
+	struct doc *args;
 
 	p->title = title;
 	text_init(&p->text, &a->now, 0);
-	if (proposal)
-		send_proposal(a, proposal);
+	if (!proposal)
+		return;
+	args = doc_new_map();
+	doc_set(args, "proposal", proposal);
+	app_request(a, REQUEST_PROPOSE, args, NULL, on_answer);
 }
 
 static void open_restore(struct app *a, void *state, const struct subject *s)
@@ -184,12 +187,47 @@ static const struct page_class page_edit = {
 	.draw = draw_page,
 };
 
-/* The document that is selected or shown, if it can be edited; otherwise NULL. */
+/* True if it waits for an approval, or has ended without a change. */
+static bool is_editable(const struct snap_proposal *p)
+{
+	return p && (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||
+			    p->state == PROPOSAL_EXPIRED || p->state == PROPOSAL_REJECTED ||
+			    p->state == PROPOSAL_ROLLED_BACK);
+}
+
+/* The document or proposal that is selected or shown, if it can be edited; otherwise NULL. */
 static const struct subject *document(struct app *a)
 {
 	const struct subject *s = app_list(a) ? app_subject(a) : &app_top(a)->about;
 
+	if (s->proposal && !s->check && is_editable(snapshot_proposal(a->snap, s->proposal)))
+		return s;
 	return subject_table[s->kind].document ? s : NULL;
+}
+
+/* *text is on the heap. */
+static int read_text(char **text, struct app *a, const struct subject *s, struct err *e)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP(doc_freep) struct doc *source = NULL, *editable = NULL;
+	struct buf yaml = {0};
+
+	if (subject_table[s->kind].document)
+		return reader_doc(a->reader, subject_table[s->kind].document, s->name, text, e);
+	if (reader_proposal(a->reader, s->proposal, &row, e))
+		return -1;
+	if (str_empty(row.source))
+		return err_set(e, ERR_MISSING, "the text of %s is no longer stored", s->proposal);
+	if (json_read(&source, row.source, strlen(row.source), s->proposal, e))
+		return -1;
+	editable = proposal_editable(source);
+	buf_addf(&yaml,
+		"# If you change this, it becomes a new proposal of yours, in place of %s.\n"
+		"# You then review it. See opsdeck-proposal(5).\n",
+		s->proposal);
+	yaml_write(&yaml, editable);
+	*text = buf_take(&yaml);
+	return 0;
 }
 
 /* Make the draft, or refuse once if the accepted text has changed since it was made. */
@@ -198,7 +236,7 @@ static int read_base(struct app *a, struct draft *d, struct err *e)
 	const struct subject *s = &app_top(a)->about;
 	CLEANUP_FREE char *text = NULL;
 
-	if (reader_doc(a->reader, subject_table[s->kind].document, s->name, &text, e))
+	if (read_text(&text, a, s, e))
 		return -1;
 	if (!d->base && draft_init(d, s, text, e)) {
 		draft_finish(d);
@@ -234,7 +272,7 @@ static void run_editor(struct app *a, struct proposing *p)
 		refuse(p, status ? "The editor failed" : e.msg);
 	} else {
 		free(TAKE(p->refusal));
-		send_proposal(a, TAKE(proposal));
+		app_request(a, REQUEST_PROPOSE, TAKE(proposal), NULL, on_answer);
 	}
 }
 
@@ -262,7 +300,8 @@ static void edit(const struct call *c)
 	const struct finding *f = c->subject.drift_group ? NULL : c->finding;
 
 	if (!a->reader || (!document(a) && !f)) {
-		app_error(a, "edit: select a document, or a finding of one host");
+		app_error(
+			a, "edit: select a waiting proposal, a document, or a finding of one host");
 		return;
 	}
 	if (!document(a))

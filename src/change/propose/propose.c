@@ -189,7 +189,7 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 /* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
  * operator's login does not use up the operator's share. */
 static int check_waiting(struct server_core *core, const char *plan, const char *runbook,
-	const char *user, bool by_agent, struct err *e)
+	const char *user, bool by_agent, const struct strs *replaced, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	int64_t hour_ago = clock_wall(core->clock) - HOUR_MS;
@@ -202,7 +202,7 @@ static int check_waiting(struct server_core *core, const char *plan, const char 
 		bool is_own = proposer_has_login(p->proposer, user) && (by_agent || !p->agent);
 
 		recent += p->created_ms > hour_ago && is_own;
-		if (!proposal_state_waits(p->state))
+		if (!proposal_state_waits(p->state) || strs_has(replaced, p->id))
 			continue;
 		waiting++;
 		own += is_own;
@@ -246,6 +246,23 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 		.source = buf_take(&json),
 	};
 	strs_copy(&row->p.hosts, &p->hosts);
+}
+
+/* An operator may replace any proposal that has not been approved. One that is closed stays so. */
+static int find_replaced(struct strs *out, const struct req *r, struct err *e)
+{
+	const char *id = doc_get_str(r->args, "replaces", NULL);
+	CLEANUP(proposal_row_finish) struct proposal_row old = {0};
+
+	if (!id)
+		return 0;
+	if (r->role != ROLE_OPERATOR || doc_get(r->args, "agent"))
+		return err_set(e, ERR_REFUSED, "only an operator can replace a proposal by its id");
+	if (store_get_proposal(r->core->store, id, &old, e))
+		return -1;
+	if (old.p.state == PROPOSAL_PROPOSED || old.p.state == PROPOSAL_OUTDATED)
+		strs_add(out, id);
+	return 0;
 }
 
 static int withdraw_replaced(const struct req *r, const char *id, const char *by, struct err *e)
@@ -301,7 +318,8 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
 	by_agent = agent || r->role == ROLE_AGENT;
-	if (check_waiting(core, plan, p->runbook, r->user, by_agent, e) ||
+	if (find_replaced(&replaced, r, e) ||
+		check_waiting(core, plan, p->runbook, r->user, by_agent, &replaced, e) ||
 		change_check_room(core, r->uid, by_agent, bytes.len, e) ||
 		rejections_topic(&topic, core, p, e))
 		return -1;
@@ -354,7 +372,7 @@ int change_check_own(
 		return -1;
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
-	return check_waiting(core, plan, p->runbook, proposer, false, e);
+	return check_waiting(core, plan, p->runbook, proposer, false, &(struct strs){0}, e);
 }
 
 int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
@@ -395,8 +413,8 @@ static void on_expanded(struct req *r, const struct doc *full)
 	}
 }
 
-/* {proposal, name?, agent?, try?} -> as change_answer; with `try`, the review, and nothing is
- * stored */
+/* {proposal, name?, agent?, replaces?, try?} -> as change_answer; with `try`, the review, and
+ * nothing is stored */
 int handle_propose(struct req *r, struct err *e)
 {
 	struct doc *given = NULL;

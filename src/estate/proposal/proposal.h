@@ -65,6 +65,9 @@ int proposal_from_doc(struct proposal *out, const struct doc *d, const char *nam
 	const struct catalogue *c, struct err *e) WARN_UNUSED;
 /* hide_secrets: for the record, leave out what could be taken for a secret. Caller frees. */
 struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
+/* Such a document for a person to edit: what is the same on several hosts stands once, and what the
+ * server derives from a file's text is left out. Caller frees. */
+struct doc *proposal_editable(const struct doc *source);
 /* True if such a document verifies the finding, changes its reference, or changes a file, unit or
  * package that it names. `d` is the finding's diff, or NULL. */
 bool proposal_concerns(const struct doc *source, const struct finding *f, const struct diff *d);

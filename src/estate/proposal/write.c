@@ -6,9 +6,12 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/json.h"
 #include "codec/redact/private.h"
 #include "codec/redact/secret.h"
 #include "estate/proposal/proposal.h"
+#include "estate/runner/boundary.h"
+#include "estate/runner/runner.h"
 
 static void set_content(struct doc *d, const struct step *s, bool hide)
 {
@@ -100,5 +103,87 @@ struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets)
 	doc_set(d, "steps", steps);
 	doc_set(d, "verify", verify);
 	doc_set(d, "rollback", rollback);
+	return d;
+}
+
+/* ---- for editing ---- */
+
+static bool has_step(const struct doc *steps, const char *kind, const char *object_start)
+{
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (doc_get(doc_at(steps, i), kind) &&
+			str_starts(doc_get_str(doc_at(steps, i), kind, ""), object_start))
+			return true;
+	return false;
+}
+
+/* Copy a step or verify entry, with `hosts` in place of its host unless that is NULL. The server
+ * derives the images of a compose step, and the secrets of a file, again. */
+static struct doc *copy_entry(
+	const struct doc *entry, const struct doc *list, const struct strs *hosts)
+{
+	struct doc *copy = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(entry); i++) {
+		const char *key = doc_key(entry, i);
+
+		if ((str_eq(key, "images") && has_step(list, KIND_FILE, "")) ||
+			(str_eq(key, "secrets") && doc_get(entry, "content")))
+			continue;
+		if (hosts && str_eq(key, "host"))
+			doc_set_strs(copy, "hosts", hosts);
+		else
+			doc_set(copy, key, doc_copy(doc_value(entry, i)));
+	}
+	return copy;
+}
+
+static bool differs_only_in_host(const struct doc *a, const struct doc *b)
+{
+	CLEANUP(doc_freep) struct doc *x = copy_entry(a, NULL, &(struct strs){0});
+	CLEANUP(doc_freep) struct doc *y = copy_entry(b, NULL, &(struct strs){0});
+	CLEANUP(buf_finish) struct buf one = {0}, two = {0};
+
+	json_write(&one, x);
+	json_write(&two, y);
+	return doc_get(a, "host") && str_eq(buf_str(&one), buf_str(&two));
+}
+
+static struct doc *merge_hosts(const struct doc *list)
+{
+	struct doc *merged = doc_new_list();
+
+	for (size_t i = 0, end; i < doc_len(list); i = end) {
+		const struct doc *entry = doc_at(list, i);
+		CLEANUP(strs_finish) struct strs hosts = {0};
+
+		for (end = i; end < doc_len(list); end++) {
+			const char *host = doc_get_str(doc_at(list, end), "host", "");
+
+			if (end > i && (strs_has(&hosts, host) ||
+					       !differs_only_in_host(entry, doc_at(list, end))))
+				break;
+			strs_add(&hosts, host);
+		}
+		/* The server copies a boundary to its host. */
+		if (!str_eq(doc_get_str(entry, KIND_FILE, NULL), RUNNER_BOUNDARY) ||
+			!has_step(list, KIND_REFERENCE, BOUNDARY_FOLDER))
+			doc_push(merged, copy_entry(entry, list, hosts.n > 1 ? &hosts : NULL));
+	}
+	return merged;
+}
+
+struct doc *proposal_editable(const struct doc *source)
+{
+	struct doc *d = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(source); i++) {
+		const struct doc *value = doc_value(source, i);
+
+		if (doc_kind(value) != DOC_LIST)
+			doc_set(d, doc_key(source, i), doc_copy(value));
+		else if (doc_len(value))
+			doc_set(d, doc_key(source, i), merge_hosts(value));
+	}
 	return d;
 }
