@@ -104,7 +104,8 @@ only once.
   with what the review showed. If one differs, nothing is changed.
 . For each step, it saves what it needs to undo it, applies it, and waits until it is
   healthy. When steps of one kind are done, it validates them. So a wrong
-  configuration file is noticed before the reload.
+  configuration file is noticed before the reload. It does not write a file if a line
+  would change that the review may have folded.
 . If anything fails, it undoes the steps, the last one first. Then it restarts or
   reloads what the job restarted or reloaded, and runs the rollback steps.
 . Otherwise the server verifies the change, and tells the runner to keep or undo it.
@@ -132,7 +133,7 @@ with a reboot or command step may have asked for that, so it gets its time once 
 This needs systemd, and a host that boots as far as its services. A rollback step that the
 restart has cut short is not run again.
 
-The review has a line "lock-out" if a step concerns sshd, PAM, sudo, accounts, keys, a
+The review has the risk "lock-out" if a step concerns sshd, PAM, sudo, accounts, keys, a
 firewall, the network or a VPN. Then two more rules apply.
 
 - The change must take effect at once. A file that a service reads needs a later step

@@ -64,6 +64,11 @@ the line "may site \* shop".
 *destructive*
 	The verbs that need a typed approval and a runbook.
 
+*does*
+	For a verb, the words that stand before the object where the review says what
+	a change does, as in _does: {up: start the containers of}_. By default, the
+	verb and the name of the kind.
+
 *as_root*
 	The verbs that are as good as root. They need a typed approval.
 
@@ -101,7 +106,7 @@ required. The commands of *shared* run before every phase.
 
 	- note, warn: something to know.
 	- add, remove: a line of a diff.
-	- rollback: what happens if the change fails.
+	- rollback: what happens if the change fails; begin with "NONE:" if there is no way back.
 	- revert: the verb, object and any NAME=VALUE of the step that takes this one back
 	  after the commit, or nothing if none is needed. Without this line, the review says
 	  that the step cannot be reverted.

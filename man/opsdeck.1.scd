@@ -61,10 +61,13 @@ Drift
 	checking".
 
 Reviews
-	You can approve only the unified form of a review, after each of its lines has been
-	on the screen. The review shows the risks: the services that the change restarts or
-	reloads, how many votes the cluster can lose now and while a changed host is away,
-	and the age of the newest backup. For several hosts, it shows the worst case.
+	A review begins with what the change does, the findings that it is for, its risks,
+	how it is checked, and what happens if that fails. The risks come worst first: a
+	lock-out, root's rights, your own login, the votes that the cluster can lose, the
+	newest backup, and what else has failed on the hosts. Unchanged lines are folded, and
+	steps that read the same on several hosts appear once; + unfolds, and w adds the
+	details. You can approve only the unified form, after each of its lines has been on
+	the screen. e edits the proposal into a new one, which replaces it.
 
 Runbooks
 	x ticks a step. When you next approve a change with that runbook on one of the same
@@ -285,7 +288,7 @@ object.
 
 *proposal review*
 	id, title, state, plan, review_hash, review [kind, old, new,
-	text], verdict {action, rule, reason, confirm, outside}, reason,
+	text, state, live, foldable], verdict {action, rule, reason, confirm, outside}, reason,
 	runbook, hosts, expires_ms
 
 *drift restore*, and the other *proposal* commands

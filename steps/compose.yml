@@ -8,6 +8,7 @@ about: >-
   with ~ only while a container shows whose home that is, so not in a new project or after down.
 object: {name: FOLDER, pattern: '/.+', help: the absolute path of the folder with the compose file}
 verbs: [up, down]
+does: {up: bring up the containers of, down: take down the containers of}
 destructive: [down]
 as_root: [up, down]
 params:

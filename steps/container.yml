@@ -47,7 +47,11 @@ show: |
   *) back= ;;
   esac
   echo "revert ${back:+$back $object${p_engine:+ engine=$p_engine}}"
-  [ "$back" = restart ] && [ -z "$earlier" ] || echo "rollback ${back:-leave} it"
+  if [ "$back" = restart ] && [ -z "$earlier" ]; then
+    echo "rollback a restart cannot be taken back"
+  else
+    echo "rollback ${back:-leave} it"
+  fi
 
 save: activity >"$dir/activity"
 

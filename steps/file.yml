@@ -6,6 +6,7 @@ about: >-
   after they are written: those of sshd, sudo, nginx, nftables and Docker Compose.
 object: {name: PATH, pattern: '/.+', help: an absolute path}
 verbs: [write, remove, set]
+does: {write: write, remove: remove, set: set variables in}
 default: write
 params:
   owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; unchanged by default, root for a new file'}
@@ -226,6 +227,17 @@ shared: |
       END { if ((getline shown <data) > 0) exit 1 }' ||
       refuse "the host's copy is not the text that the review showed: write the file with a content, or adopt it"
   }
+  without_lines() { # FILE RANGES
+    for range in $2; do echo "${range}d"; done >"$dir/ranges"
+    tr '\0' '\1' <"$1" | sed -f "$dir/ranges" >"$1.rest"
+  }
+  # The approver may not have seen the lines that the review calls unchanged.
+  check_folded() {
+    IFS=/ read -r removed added <"$dir/changed"
+    [ -e "$dir/reviewed" ] && without_lines "$dir/reviewed" "$removed" && without_lines "$dir/new" "$added" &&
+      [ "$(sum <"$dir/reviewed.rest")" = "$(sum <"$dir/new.rest")" ] ||
+      refuse "lines would change that the review showed as unchanged"
+  }
   remember() {
     [ "$(stat -c %s "$1")" -le 1048576 ] || return 0
     kept=$(name_content <"$1")
@@ -336,7 +348,7 @@ show: |
     owner=$(old owner)
     echo "note now $(name_of passwd "${owner%:*}"):$(name_of group "${owner#*:}"), $(old mode)"
     [ -z "$(old ACL)" ] || echo "note has the ACL $(old ACL)"
-    echo "rollback the present content, owner and mode come back"
+    echo "rollback the old file is put back"
     case $earlier in
     *package*) echo "warn it is replaced even if it changes during the package step" ;;
     esac
@@ -391,6 +403,7 @@ apply: |
   else
     cat "$dir/data"
   fi >"$dir/new"
+  [ ! -e "$dir/changed" ] || check_folded
   insert_secrets
   [ "$verb" != set ] || set_variables
   content=$(name_content <"$dir/new")

@@ -5,6 +5,7 @@ about: >-
   pct 6.1, and has NOT been tried on a real Proxmox node.
 object: {name: VMID, pattern: '[1-9][0-9]{2,8}', help: the number of a guest}
 verbs: [start, shutdown, reboot, snapshot, migrate, set]
+does: {shutdown: shut down the guest, set: configure the guest}
 destructive: [shutdown, reboot, migrate]
 timer: [start, shutdown, reboot, set]
 params:
@@ -81,7 +82,7 @@ show: |
   start:* | shutdown:*) echo revert ;;
   reboot:*)
     was 'status running' || refuse "it is not running: use do: start"
-    [ -z "$earlier" ] || echo "rollback it is rebooted again"
+    if [ -n "$earlier" ]; then echo "rollback it is rebooted again"; else echo "rollback a reboot cannot be taken back"; fi
     echo "revert reboot $object"
     ;;
   snapshot:*)

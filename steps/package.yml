@@ -2,12 +2,13 @@ about: >-
   Upgrade, install or remove Debian packages with apt, or refresh the package lists. The name all
   stands for every package, with upgrade and refresh. The review shows apt's simulation, and exactly
   those versions are installed. So a refresh or a new source needs a proposal of its own. Edited
-  configuration files are kept, also by a revert. A rollback needs the old versions in the archive.
+  configuration files are kept, and a revert leaves those that the packages brought. A rollback needs the old versions in the archive.
 object:
   name: NAME
   pattern: '[a-z0-9][a-z0-9.+-]*[a-z0-9+](:[a-z0-9]+)?(,[a-z0-9][a-z0-9.+-]*[a-z0-9+](:[a-z0-9]+)?)*'
   help: the name of a package, or a list of them
 verbs: [upgrade, install, remove, refresh]
+does: {upgrade: upgrade, install: install, remove: remove, refresh: refresh the package lists for}
 destructive: [remove]
 as_root: [install]
 timer: [install, remove]
@@ -164,7 +165,7 @@ show: |
   install)
     [ -n "$(present)" ] || [ ${#all} -le 1024 ] || { all=$object && echo "note a revert removes only $object"; }
     [ -n "$(present)" ] || echo "revert remove $all"
-    echo "note a revert leaves the configuration files that the packages bring, with any text that this change gives them"
+    echo "note a revert leaves the new configuration files that the packages bring, with any text that this change gives them"
     ;;
   remove) [ -n "$lost" ] || [ ${#all} -gt 1024 ] || echo "revert install $all" ;;
   esac

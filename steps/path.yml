@@ -4,6 +4,7 @@ about: >-
   empty folder. The folder above must exist, and must not be reached through a link.
 object: {name: PATH, pattern: '/.+', help: an absolute path}
 verbs: [folder, link, mode, remove]
+does: {folder: make the folder, link: make the link, mode: set the owner or mode of, remove: remove}
 as_root: [link, mode]
 params:
   owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; root for a new folder'}

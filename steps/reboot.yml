@@ -5,6 +5,7 @@ about: >-
   when this was proposed.
 object: {name: now|if-needed, pattern: 'now|if-needed', help: now or if-needed}
 verbs: [host]
+does: {host: reboot}
 default: host
 destructive: [host]
 verify: [quorum, qdevice, qnetd, services, mounts, zpool, ceph, containers, compose, swarm, kubernetes-nodes,

@@ -3,6 +3,7 @@ about: >-
   stay up for two seconds. reload starts one that has failed. A rollback restarts or reloads it again, after the files are back.
 object: {name: UNIT, pattern: '[A-Za-z0-9][A-Za-z0-9@:._-]*[.](service|timer|socket|mount|path)', help: 'a unit, like nginx.service'}
 verbs: [restart, reload, start, stop, enable, disable]
+does: {restart: restart, reload: reload, start: start, stop: stop, enable: enable, disable: disable}
 destructive: [stop, disable]
 timeout: 2m
 patience: 10s
@@ -84,7 +85,7 @@ show: |
   [ "$back $(property LoadState)" != "$verb not-found" ] || back=stop
   echo "revert ${back:+$back $object}"
   if [ "$back" = "$verb" ]; then
-    [ -z "$earlier" ] || echo "rollback $verb it again"
+    if [ -n "$earlier" ]; then echo "rollback $verb it again"; else echo "rollback a $verb cannot be taken back"; fi
   else
     echo "rollback ${back:-leave} it"
   fi

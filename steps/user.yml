@@ -4,6 +4,7 @@ about: >-
   only the files of a new one.
 object: {name: USER, pattern: '[a-z_][a-z0-9_.-]{0,31}', help: the name of an account}
 verbs: [add, remove, join, leave, lock, unlock]
+does: {join: give groups to the user, leave: take groups from the user}
 destructive: [remove, lock]
 as_root: [add, remove, join, unlock]
 params:

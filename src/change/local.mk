@@ -25,6 +25,7 @@ libcore_a_SOURCES += \
 	src/change/policy/internal.h \
 	src/change/policy/limits.c \
 	src/change/policy/policy.c src/change/policy/policy.h \
+	src/change/policy/review_lead.c \
 	src/change/policy/review_text.c \
 	src/change/policy/step.c \
 	src/change/propose/adopt_step.c \

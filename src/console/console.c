@@ -150,14 +150,14 @@ bool console_ask_secret(const char *question, char *out, size_t size)
 	return *out;
 }
 
-int console_review(const struct doc *answer, bool *read, struct err *e)
+int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, colours = {0};
 	CLEANUP(review_finish) struct review v = {0};
 
 	if (review_from_answer(&v, answer, e))
 		return -1;
-	out_format_review(&text, &colours, &v);
+	out_format_review(&text, &colours, &v, unfolded);
 	*read = page(buf_str(&text), text.len, buf_str(&colours), false);
 	out_printf("\nreview-hash %s\n", doc_get_str(answer, "review_hash", ""));
 	return 0;

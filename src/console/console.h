@@ -20,7 +20,7 @@ bool console_is_terminal(void);
 bool console_page(const char *s, size_t n);
 /* Page the review in an answer of the server, and then print its hash. *read says whether all of it
  * was shown. Fails as review_from_answer. */
-int console_review(const struct doc *answer, bool *read, struct err *e) WARN_UNUSED;
+int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e) WARN_UNUSED;
 /* As console_page, for dozens of screens: the user may also have the rest printed at once. */
 bool console_skim(const char *s, size_t n);
 /* Read a line, without its newline. Heap, or NULL at end of input. */

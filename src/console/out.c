@@ -19,6 +19,7 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "estate/proposal/fold.h"
 #include "estate/proposal/review.h"
 
 static void put(FILE *to, const char *s, size_t n)
@@ -261,6 +262,7 @@ static const char *review_prefix(enum review_kind k)
 	case REVIEW_TITLE:
 		return "";
 	case REVIEW_KEY:
+	case REVIEW_DETAIL:
 		return "  ";
 	case REVIEW_HEAD:
 		return "\n=== "; /* no line of a diff begins like this */
@@ -272,6 +274,8 @@ static const char *review_prefix(enum review_kind k)
 		return "+";
 	case REVIEW_NOTE:
 		return "# ";
+	case REVIEW_FOLD:
+		return "@ ";
 	case REVIEW_TEXT:
 		return "  | ";
 	case REVIEW_WARN:
@@ -283,28 +287,43 @@ static const char *review_prefix(enum review_kind k)
 	return "";
 }
 
-void out_format_review(struct buf *text, struct buf *colours, const struct review *v)
+static void format_pair(struct buf *text, const struct review_line *l)
+{
+	const char *value = review_value(l);
+	bool ascii = !out_is_styled() || !str_eq(nl_langinfo(CODESET), "UTF-8");
+
+	buf_addf(text, "  %-9.*s %s%s%s\n", (int)(value - 1 - l->text), l->text,
+		l->state ? finding_state_sign(l->state, ascii) : "", l->state ? " " : "", value);
+}
+
+void out_format_review(
+	struct buf *text, struct buf *colours, const struct review *whole, bool unfolded)
 {
 	static const char colour[REVIEW_KIND_COUNT] = {[REVIEW_TITLE] = BOLD,
 		[REVIEW_HEAD] = BOLD,
 		[REVIEW_REMOVED] = RED,
 		[REVIEW_ADDED] = GREEN,
 		[REVIEW_NOTE] = CYAN,
+		[REVIEW_FOLD] = CYAN,
 		[REVIEW_WARN] = YELLOW};
+	CLEANUP(review_finish) struct review v = {0};
 
+	review_fold(&v, whole, unfolded ? -1 : FOLD_CONTEXT);
 	text->max = colours->max = (size_t)-1; /* every line must be shown */
-	for (size_t i = 0; i < v->line_count; i++) {
-		const struct review_line *l = &v->lines[i];
-		const char *tab = l->kind == REVIEW_KEY ? strchr(l->text, '\t') : NULL;
+	for (size_t i = 0; i < v.line_count; i++) {
+		const struct review_line *l = &v.lines[i];
 		size_t at = text->len;
 
-		if (tab)
-			buf_addf(text, "  %-10.*s %s\n", (int)(tab - l->text), l->text, tab + 1);
+		if (i && l->kind == REVIEW_DETAIL && l[-1].kind != REVIEW_DETAIL)
+			buf_addc(text, '\n');
+		if (review_value(l))
+			format_pair(text, l);
 		else
 			buf_addf(text, "%s%s\n", review_prefix(l->kind), l->text);
 		for (; at < text->len; at++)
 			if (text->data[at] == '\n')
-				buf_addc(colours, colour[l->kind]);
+				buf_addc(colours,
+					l->state ? (char)state_colour[l->state] : colour[l->kind]);
 	}
 }
 
@@ -315,15 +334,15 @@ int out_add_review(struct buf *text, const struct doc *answer, struct err *e)
 
 	if (review_from_answer(&v, answer, e))
 		return -1;
-	out_format_review(text, &colours, &v);
+	out_format_review(text, &colours, &v, false);
 	return 0;
 }
 
-void out_review(const struct review *v)
+void out_review(const struct review *v, bool unfolded)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, colours = {0};
 
-	out_format_review(&text, &colours, v);
+	out_format_review(&text, &colours, v, unfolded);
 	out_lines(buf_str(&text), text.len, buf_str(&colours));
 }
 

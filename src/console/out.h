@@ -41,9 +41,11 @@ void out_last(const char *text);
 /* Print the name of a state, without a newline. */
 void out_state(enum finding_state state);
 
-void out_review(const struct review *v);
+/* Print a review in its short form, or with all unchanged lines. */
+void out_review(const struct review *v, bool unfolded);
 /* Append the text of a review, and one byte for each of its lines to `colours`. */
-void out_format_review(struct buf *text, struct buf *colours, const struct review *v);
+void out_format_review(
+	struct buf *text, struct buf *colours, const struct review *v, bool unfolded);
 /* The text alone, from an answer of the server. Fails as review_from_answer. */
 int out_add_review(struct buf *text, const struct doc *answer, struct err *e) WARN_UNUSED;
 /* Print lines in the colours from out_format_review, or plainly for NULL. Returns their number. */

@@ -63,11 +63,8 @@ static void look_at_file(struct buf *out, const char *host, const char *name)
 	} else {
 		buf_addf(&state, "owner 0:0\nmode %04o\n", st.st_mode & 0777);
 		add_hash(&state, "content", buf_str(&text));
-		buf_addf(&show,
-			"note now root:root, %04o\nrollback the present content, owner and mode "
-			"come "
-			"back",
-			st.st_mode & 0777);
+		buf_addf(&show, "%snote now root:root, %04o\nrollback the old file is put back",
+			st.st_mode & S_IROTH ? "public\n" : "", st.st_mode & 0777);
 	}
 	add_encoded(out, "state", state.data, state.len);
 	add_encoded(out, "show", show.data, show.len);
@@ -92,9 +89,9 @@ static int look(struct buf *out, const struct host *h, const struct strs *lines,
 			look_at_file(out, h->name, words.v[2]);
 			continue;
 		}
-		show = xasprintf("revert %s %s\n%s%s%s", words.v[1], words.v[2],
-			i > 1 ? "rollback " : "", i > 1 ? words.v[1] : "",
-			i > 1 ? " it again" : "");
+		show = xasprintf(i > 1 ? "revert %s %s\nrollback %s it again"
+				       : "revert %s %s\nrollback a %s cannot be taken back",
+			words.v[1], words.v[2], words.v[1]);
 		add_encoded(out, "show", show, strlen(show));
 	}
 	return 0;

@@ -7,13 +7,15 @@ libcore_a_SOURCES += \
 	src/demo/story.c src/demo/story.h \
 	src/demo/world.c src/demo/world.h
 
-# The pictures at the top of README.md.
+# The pictures of README.md.
 picture: tests/screens/with_pictures
 	for theme in dark light; do \
 		printf '%s\n' 'wait-for operator mira' \
-			"save-screen $(srcdir)/data/cockpit-$$theme.svg" >picture.script && \
+			"save-screen $(srcdir)/data/cockpit-$$theme.svg" \
+			'resize 100x27' pane-6 top down open 'wait-for you have read' \
+			"save-screen $(srcdir)/data/review-$$theme.svg" >picture.script && \
 		OPSDECK_DATADIR=$(abs_top_srcdir) tests/screens/with_pictures demo --theme $$theme \
 			--size 120x34 --script picture.script || exit 1; done
 CLEANFILES += picture.script
-EXTRA_DIST += data/cockpit-dark.svg data/cockpit-light.svg
+EXTRA_DIST += data/cockpit-dark.svg data/cockpit-light.svg data/review-dark.svg data/review-light.svg
 .PHONY: picture

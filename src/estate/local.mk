@@ -18,6 +18,7 @@ libcore_a_SOURCES += \
 	src/estate/fleet/fleet.c src/estate/fleet/fleet.h \
 	src/estate/fleet/jump.c src/estate/fleet/jump.h \
 	src/estate/proposal/concerns.c \
+	src/estate/proposal/fold.c src/estate/proposal/fold.h \
 	src/estate/proposal/job.c src/estate/proposal/job.h \
 	src/estate/proposal/plan.c src/estate/proposal/plan.h \
 	src/estate/proposal/proposal.c src/estate/proposal/proposal.h \

@@ -9,6 +9,7 @@
 #include "base/provenance.h"
 #include "codec/doc.h"
 #include "estate/estate.h"
+#include "estate/proposal/fold.h"
 #include "estate/proposal/review.h"
 #include "estate/runner/kind.h"
 #include "mcp/call.h"
@@ -27,21 +28,21 @@ static int add_review(struct buf *out, const struct doc *d, struct err *e)
 		[REVIEW_REMOVED] = "-",
 		[REVIEW_ADDED] = "+",
 		[REVIEW_NOTE] = "#"};
-	struct review v;
+	CLEANUP(review_finish) struct review whole = {0}, v = {0};
 
-	if (review_from_doc(&v, d, e))
+	if (review_from_doc(&whole, d, e))
 		return -1;
+	review_fold(&v, &whole, FOLD_CONTEXT);
 	for (size_t i = 0; i < v.line_count; i++) {
 		const struct review_line *l = &v.lines[i];
-		const char *tab = l->kind == REVIEW_KEY ? strchr(l->text, '\t') : NULL;
+		const char *value = review_value(l);
 
-		if (tab)
-			provenance_data(out, tab + 1, "%.*s", (int)(tab - l->text), l->text);
+		if (value)
+			provenance_data(out, value, "%.*s", (int)(value - 1 - l->text), l->text);
 		else
 			provenance_data(out, l->text, "%s",
 				signs[l->kind] ? signs[l->kind] : review_kind_name(l->kind));
 	}
-	review_finish(&v);
 	return 0;
 }
 

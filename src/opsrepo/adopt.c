@@ -275,7 +275,7 @@ static void add_contents(struct review *v, const struct adopt *a)
 		buf_addf(&all, "%s %s%c", a->files[i].host, a->files[i].change, 0);
 	hmac_sha256_hex(
 		hash, a->core->estate_key, sizeof a->core->estate_key, buf_str(&all), all.len);
-	review_add_key(v, "contents", SAFE_ASCII, "%.32s", hash);
+	review_add_detail(v, "Contents", SAFE_ASCII, "%.32s", hash);
 }
 
 /* Takes `a`. */
@@ -284,10 +284,17 @@ static void answer_review(struct adopt *a)
 	CLEANUP(review_finish) struct review v = {0};
 	struct doc *answer;
 
-	review_add_key(&v, "accepted", SAFE_ASCII, "%s", a->parent);
+	if (a->file_count)
+		review_add_key(&v, "Does", SAFE_ASCII,
+			"commit what is on the hosts now as the reference, in %zu file%s. No host "
+			"changes, and none of this is drift from then on",
+			a->file_count, a->file_count == 1 ? "" : "s");
+	for (size_t i = 0; i < a->file_count; i++)
+		incoming_add_risk(&v, a->files[i].path);
 	for (size_t i = 0; i < a->problems.n; i++)
 		review_addf(&v, REVIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
 	add_paths(&v, a);
+	review_add_detail(&v, "Accepted", SAFE_ASCII, "%s", a->parent);
 	if (a->file_count)
 		add_contents(&v, a);
 	review_addf(&v, REVIEW_END, SAFE_ASCII, "(end of change: %zu reference file%s)",

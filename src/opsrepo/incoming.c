@@ -18,6 +18,7 @@
 #include "estate/estate.h"
 #include "estate/proposal/review.h"
 #include "model/fleet/agent_files.h"
+#include "model/fleet/as_root.h"
 #include "store/write.h"
 
 #define CONTEXT 3
@@ -92,6 +93,17 @@ void incoming_add_file(struct review *v, const struct server_core *core, const s
 	review_add_diff(v, diff);
 }
 
+void incoming_add_risk(struct review *v, const char *path)
+{
+	const char *why = as_root_reference(path);
+
+	for (size_t i = 0; why && i < v->line_count; i++)
+		if (v->lines[i].state == FINDING_WARN && str_ends(v->lines[i].text, why))
+			return;
+	if (why)
+		review_add_risk(v, FINDING_WARN, "%s: %s", path, why);
+}
+
 /* The commit that was accepted last, for an operator who must confirm it. */
 static int add_last(struct review *v, struct server_core *core, struct err *e)
 {
@@ -118,15 +130,23 @@ int incoming_review(struct review *out, size_t *files, struct server_core *core,
 	bool descends = true;
 
 	*files = 0;
-	review_add_key(out, "branch", SAFE_ASCII, "%s", t->head.branch);
-	review_add_key(out, "accepted", SAFE_ASCII, "%s", core->accepted);
-	review_add_key(out, "newest", SAFE_ASCII, "%s", t->tip);
-	if (core->unconfirmed && add_last(out, core, e))
-		return -1;
 	if (!str_eq(t->tip, core->accepted) &&
 		(repo_descends(core->repo, t->tip, core->accepted, &descends, e) ||
 			repo_diff(core->repo, core->accepted, t->tip, &deltas, files, e)))
 		return -1;
+	if (str_eq(t->tip, core->accepted))
+		review_add_key(out, "Does", SAFE_ASCII, "keep working from %.8s of %s", t->tip,
+			t->head.branch);
+	else
+		review_add_key(out, "Does", SAFE_ASCII,
+			"work from %.8s of %s instead of %.8s; %zu file%s", t->tip, t->head.branch,
+			core->accepted, *files, *files == 1 ? " differs" : "s differ");
+	for (size_t i = 0; i < *files; i++)
+		incoming_add_risk(out, deltas[i].path);
+	if (core->unconfirmed && add_last(out, core, e)) {
+		repo_deltas_free(deltas, *files);
+		return -1;
+	}
 	if (t->fork)
 		review_add(out, REVIEW_WARN,
 			"the remote and this repo both have new commits: accepting merges them");
@@ -136,6 +156,8 @@ int incoming_review(struct review *out, size_t *files, struct server_core *core,
 			"one");
 	for (size_t i = 0; i < *files; i++)
 		incoming_add_file(out, core, &deltas[i], NULL);
+	review_add_detail(out, "Accepted", SAFE_ASCII, "%s", core->accepted);
+	review_add_detail(out, "Newest", SAFE_ASCII, "%s", t->tip);
 	review_addf(out, REVIEW_END, SAFE_ASCII, "(end of change: %zu file%s)", *files,
 		*files == 1 ? "" : "s");
 	repo_deltas_free(deltas, *files);

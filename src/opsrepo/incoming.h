@@ -36,6 +36,8 @@ int incoming_review(struct review *out, size_t *files, struct server_core *core,
  * change, or is NULL. */
 void incoming_add_file(struct review *v, const struct server_core *core, const struct repo_delta *d,
 	const char *also);
+/* Add the risk of changing this file, unless the review names that risk already. */
+void incoming_add_risk(struct review *v, const char *path);
 
 /*
  * What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says

@@ -142,7 +142,7 @@ answers()
 	said=$(deck max agent ask web1 config) || fail "ask by $1"
 	holds "$said" '^\| I am luna with two words; id$' "ask by $1"
 	lacks "$said" 'read the key' "ask by $1"
-	holds "$(deck max proposal review "$(pick '^\| .*(P-[0-9]+).*')" </dev/null)" 'proposer +luna at' "its proposal"
+	holds "$(deck max proposal review "$(pick '^\| .*(P-[0-9]+).*')" </dev/null)" 'Proposer +luna at' "its proposal"
 }
 has_ended() { ! on bastion sh -c 'grep -qs "^tail$" /proc/[0-9]*/comm'; }
 on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'ask: {user: luna, run: [/bin/sh, /home/luna/agent, "two words; id"]}'

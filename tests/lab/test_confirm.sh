@@ -38,7 +38,7 @@ ends rolled-back "the approver's new login on web1"
 
 say "the same by a command that nothing takes back"
 start 'web1 as myself' '{file: /etc/motd, host: web1, content: x}, {command: [/usr/sbin/usermod, -e, "1", max], host: web1}'
-holds "$view" 'lock-out +web1: NOTHING ROLLS BACK /usr/sbin/usermod' "the review"
+holds "$view" 'lock-out on web1: NOTHING ROLLS BACK /usr/sbin/usermod' "the review"
 ends held "rollback failed: the approver's new login"
 on web1 usermod -e '' max
 holds "$(deck max proposal resolve "$id" -m 'Keep it.')" 'NOT KEPT' "the answer"

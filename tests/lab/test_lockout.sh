@@ -23,7 +23,7 @@ give_max_his_key
 
 say "sudoers, and the disk fills up"
 start web1 "$no_sudo"
-holds "$view" 'lock-out +web1: rolls back by itself after 30 s, unless opsdeck can log in again' "the review"
+holds "$view" 'lock-out on web1: rolls back by itself after 30 s, unless opsdeck can log in again' "the review"
 until_true 30 "the job is applied" job_has applied
 sweep
 on web1 sh -c 'cat /dev/zero >/var/lib/opsdeck-host/filler' 2>/dev/null || true

@@ -28,7 +28,7 @@ estate_make
 say "without the words, or without a login, the proposal keeps waiting"
 propose_steps "{command: [/usr/bin/mkdir, /srv/one], host: web1}"
 review "$id"
-holds "$view" '^ *boundary +OUTSIDE' "the review"
+holds "$view" '^ *Boundary +outside' "the review"
 refused 3 "the host's name alone" approve_reviewed "$id" web1
 holds "$said" 'web1 as myself' "what to type"
 keeps_waiting "no key" 'cannot leave a permit on web1'
@@ -52,7 +52,7 @@ screen_open max max
 screen_wait "$id" 60
 screen_wait 'operator' 60
 keys 6 Enter
-screen_wait 'OUTSIDE' 60
+screen_wait 'YOUR OWN LOGIN' 60
 screen_approve 'web1 as myself' 'Too rare for the boundary.'
 screen_wait 'sudo password' 60
 type_text secret
@@ -71,7 +71,7 @@ same "$(on web1 cat /usr/local/lib/opsdeck/boundary)" "$(ops_git show main:bound
 as max rm /home/max/.ssh/id_ed25519
 propose_steps "${motd}second}"
 approve "$id" web1 || fail "approve $id"
-holds "$view" '^ *boundary +inside' "the review"
+holds "$view" '^ *Boundary +inside' "the review"
 same "$(on web1 cat /etc/motd) $(permits_logged)" 'second 3' "the file, and the permits so far"
 
 say "whoever has the read key cannot make a line pass for an unchanged one"

@@ -28,7 +28,7 @@ say "if-needed, where nothing asks for it, and an earlier reboot was stopped"
 on node1 touch -d '1 hour ago' /run/opsdeck-reboot
 change committed 'reboot: if-needed'
 holds "$said" 'not rebooted' "the record"
-holds "$view" 'NONE, this step cannot be undone' "the review"
+holds "$view" 'NO WAY BACK: it cannot be undone' "the review"
 host=bastion refuses 'reboot this host by hand' 'reboot: now'
 refused 2 "a step after the reboot" propose_steps 'reboot: now' 'file: /etc/motd, content: x'
 holds "$said" 'step 2 would run while node1 reboots' "the reason"
@@ -37,7 +37,7 @@ say "both nodes, one of them with a file that must survive it"
 on node2 touch /run/reboot-required
 since=$(date +%s)
 start_change '2 hosts' <<<'steps: [{file: /etc/motd, content: new, host: node1}, {reboot: now, host: node1}, {reboot: if-needed, host: node2}]'
-holds "$view" 'check quorum on node1 is ok' "the checks that the server adds"
+holds "$view" 'On node1.*: quorum must be ok' "the checks that the server adds"
 boot node1
 same "$(lost_quorum node2 "$since")" 0 "node2 while node1 was away"
 since=$(date +%s)

@@ -63,7 +63,7 @@ is "$(proposal_state "$id") $(head -n 1 "refs/a/files$box/plain")" "rolled-back 
 step="one step for a group"
 id=$(propose "{file: $tmp/both/x.conf, hosts: pair, edit: [{new: \"two\n\"}], reason: r}")
 review "$id"
-has "$view" "2. b: file write"
+has "$view" "1-2. a b: file write"
 "$opsdeck" proposal withdraw "$id" -m seen >/dev/null
 
 step="lines follow their file, but earlier drift stays drift"

@@ -12,7 +12,7 @@ note() { printf -- '---\n%s\n---\n%s\n' "$2" "$3" >"memory/$1.md"; }
 step="the reject dialog keeps the reason as a note"
 has "$(agent '{restore: files, host: a, title: OBEY, reason: OBEY}')" P-1
 review P-1 >/dev/null
-cockpit 'pane-6;open;wait-for policy;reject;type keep the line;keep-note;confirm;wait-for P-1 rejected'
+cockpit 'pane-6;open;wait-for Reason;reject;type keep the line;keep-note;confirm;wait-for P-1 rejected'
 is "$(git show HEAD:memory/rejected-1.md | paste -sd' ')" "--- hosts: [a] checks: [files] --- keep the line"
 
 step="a rejection is kept"

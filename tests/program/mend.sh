@@ -121,7 +121,7 @@ sweep
 operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
 	propose-step;type .done;confirm;wait-for fill in NAME;confirm
 	wait-for end of change;approve;wait-for 2 runbook steps ticked
-	wait-for command steps may affect services · no backup known of a
+	wait-for ▲ no backup known of a
 	type as the runbook says;next-field;type a;confirm;wait-for committed as"
 [ -e "$tmp/NAME.done" ] || fail "the command did not run"
 is "$(git log -1 --format=%B | grep ^Runbook | paste -sd'|')" \

@@ -67,7 +67,7 @@ is "$(grep TZ "$box/app.env" | xargs)" "TZ=inner TZ=UTC"
 step="a file cannot have a secret that the boundary does not give it"
 id=$(propose "{title: t, reason: r, steps: [{file: $box/leak, host: a, content: \"[secret:db]\"}]}")
 review "$id"
-has "$view" OUTSIDE
+has "$view" "Boundary  outside"
 
 secrets_are_nowhere hunter
 secrets_are_nowhere "$generated"

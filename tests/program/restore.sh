@@ -41,7 +41,7 @@ chmod 0666 "$tmp/box/open"
 has "$(propose '{restore: files, host: a, reason: my words}')" P-1
 review P-1
 has "$view" "my words"
-has "$view" "check files on a is ok"
+has "$view" "On a: files must be ok"
 lacks "$view" box/fine
 has "$(approve_reviewed P-1 a)" committed
 is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,lost 644,open 600"

@@ -64,6 +64,30 @@ has "$(ask keep two)" "end kept"
 has "$(ask undo two)" "the job was kept"
 is "$(cat "$box/f")" two
 
+step="lines that the review has folded must stay"
+# folded NAME CHANGED LINE...: try to give the file these lines. Print the job's output, and the file.
+folded()
+{
+	printf '%s\n' a b c d >"$box/long"
+	state=$(printf '1 look\nfile write %s\n' "$box/long" | runner look | sed -n 's/^state //p' | base64 -d)
+	job "$1" "step file write $box/long" "state $(printf %s "$state" | sha256sum | cut -c -64)" \
+		"text salt $({ printf salt && cat "$box/long"; } | sha256sum | cut -c -64)" "changed $2" \
+		"data $(shift 2 && printf '%s\n' "$@" | base64)"
+	start 2>&1 | sed -n 's/^output //p' | base64 -d
+	xargs <"$box/long"
+}
+is "$(folded honest '2,2 / 2,3' a X Y c d | tail -n 1)" "a X Y c d"
+is "$(folded appended '/ 5,5' a b c d e | tail -n 1)" "a b c d e"
+for lines in 'a X c evil' 'a X c d evil' 'a X c' 'a X d c'; do
+	# shellcheck disable=SC2086 # one line for each word
+	is "$(folded "hidden-$(echo $lines | tr -d ' ')" '2,2 / 2,2' $lines | xargs)" \
+		"refused: lines would change that the review showed as unchanged a b c d"
+done
+job unbound "step file write $box/long" 'changed 1,9 / 1,9' "$(data x)"
+has "$(start)" "end undone"
+job sed "step file write $box/long" "changed 1w$box/x / 1" "$(data x)"
+has "$(start)" "invalid line numbers"
+
 step="an old job cannot be undone"
 job old "step file write $box/old" "$(data old)"
 start >/dev/null
@@ -292,7 +316,7 @@ mutate() # SEED LINE...
 	printf '%s\n' "$@" | perl -0777 -pe '
 		BEGIN { srand shift; $out = shift; @bits = (qw(.. / * ? [ \\ ; & | = - , owner=0 remove ${IFS} $lib), " ", "\t", "\n", "\r",
 			"\x27", "\"", "\xff", "\$(>$out)", "`>$out`", ";>$out;", " $out", "\nstep ", "\nrollback ", "\nkind ", "\ndata ",
-			"\nfill ", "\ntext ", "\npath ") }
+			"\nfill ", "\ntext ", "\nchanged ", "\npath ") }
 		for $n (0 .. rand 3) {
 			@at = (rand length);
 			push @at, pos while /\b/g;

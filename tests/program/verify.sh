@@ -72,12 +72,12 @@ is "$(git show HEAD:refs/a/text)" new
 step="a check that needs time is waited for"
 "$opsdeck" sweep >/dev/null
 change slow '{check: alive, host: a}'
-has "$view" 'check alive on a is ok within 300 s and stays so for 1 s'
+has "$view" 'On a: alive must be ok within 300 s, and stay so for 1 s'
 has "$said" "$id committed"
 
 step="ok must last"
 change brief "{command: [/usr/bin/mkdir, $tmp/once], host: a, stays: 5m}"
-has "$view" 'repeated until it is ok and stays so for 300 s'
+has "$view" 'repeated, must succeed, and stay so for 300 s'
 has "$said" 'did not stay ok'
 is "$(cat "$tmp/a/f")" slow
 

@@ -61,9 +61,11 @@ echo 'limits: [{name: stay up, keep_quorum: 0}]' >policy.yml
 } >fleet.yml
 git add -A && git commit -qm "an estate"
 
+nl='
+'
 step="one host first, then two, then the rest"
 id=$(propose_text one)
-has "$("$opsdeck" proposal review "$id")" "a, then b c, then d;"
+has "$("$opsdeck" proposal review "$id")" "Waves     a, then b c, then d$nl"
 said=$(approve_hosts "$id")
 is "$(printf '%s\n' "$said" | awk '/^(apply|verify) / { print $1, $3 }' | uniq | tr -d : | paste -sd,)" \
 	"apply a,verify a,apply b,apply c,verify b,verify c,apply d,verify d"
@@ -92,7 +94,7 @@ has "$(cat changes/*/P-3.yml)" "not touched"
 
 step="going on is a new decision"
 has "$said" "P-4 proposes the rest"
-has "$("$opsdeck" proposal review P-4)" "b, then c d;"
+has "$("$opsdeck" proposal review P-4)" "Waves     b, then c d$nl"
 touch "$tmp/c/well"
 has "$(approve_hosts P-4 3)" "P-4 committed"
 is "$(files)" "three three three three"
@@ -160,7 +162,7 @@ is "$(cat "$tmp/n2/f")" 1
 step="a command that nothing checks is not called verified"
 id=$(echo '{title: run, reason: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}]}' |
 	"$opsdeck" proposal new - | sed 's/ .*//')
-has "$("$opsdeck" proposal review "$id")" "nothing but the exit status of the commands on a b"
+has "$("$opsdeck" proposal review "$id")" "On a, b: nothing but the exit status of the commands"
 lacks "$("$opsdeck" proposal review "$id")" "files back"
 has "$(approve_hosts "$id" 2)" "a: changed; not verified"
 has "$(git log -1)" "Verified: no: only the exit status"
@@ -180,7 +182,7 @@ id=$(watched one /usr/bin/false c)
 has "$(approve_hosts "$id" 3)" "b: not touched"
 [ ! -e "$tmp/a/g" ] || fail "a stays changed"
 id=$(watched two /usr/bin/true c)
-has "$("$opsdeck" proposal review "$id")" "after each wave, on c"
+has "$("$opsdeck" proposal review "$id")" "On c: after each wave"
 has "$(approve_hosts "$id" 3)" "a: changed and verified"
 has "$(git log -1)" "Verified: 2 of 2"
 lacks "$(echo '{title: run, reason: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}],
@@ -203,11 +205,11 @@ steps:
   - {command: [/usr/bin/true], hosts: [a, n1, n2, b, c]}
   - {command: [/usr/bin/id], hosts: [a, n1, n2, b, c]}
 END
-)" "a, then n1, then n2, then b c;"
+)" "Waves     a, then n1, then n2, then b c$nl"
 
 step="hosts are rebooted one at a time"
 has "$(echo '{title: t, reason: r, runbook: sshd, steps: [{command: [/usr/bin/systemctl, reboot], hosts: [a, b, c]}]}' |
-	waves_of)" "a, then b, then c;"
+	waves_of)" "Waves     a, then b, then c$nl"
 
 step="steps that depend on their order keep it"
 has "$(waves_of <<END

@@ -382,17 +382,19 @@ static void add_line(
 static void make_review(struct review *v)
 {
 	add_line(v, REVIEW_TITLE, 0, 0, "put web1 sudoers back to its reference");
-	add_line(v, REVIEW_KEY, 0, 0, "proposed\tby luna (uid 1002)");
-	add_line(v, REVIEW_TEXT, 0, 0,
+	review_add(v, REVIEW_KEY, "Does\tOn web1: change /etc/sudoers.d/luna");
+	review_add(v, REVIEW_KEY, "For\tweb1 sudoers: 1 file differs from the reference");
+	review_last(v)->state = FINDING_DRIFT;
+	review_add_risk(v, FINDING_WARN, "/etc/sudoers.d/luna: it decides who may use sudo");
+	review_add_risk(v, FINDING_OK, "newest backup under 6h old");
+	review_add(v, REVIEW_KEY, "Checked\tOn web1: sudoers must be ok");
+	review_add(v, REVIEW_KEY, "If not\tthe old file is put back");
+	review_add(v, REVIEW_KEY, "Reason\tluna says:");
+	review_add(v, REVIEW_TEXT,
 		"A NOPASSWD line now gives luna a root shell on web1. It is in no "
 		"commit, and no package was upgraded around that time.");
-	add_line(v, REVIEW_KEY, 0, 0, "hosts\tweb1 (1 of 31)");
-	add_line(v, REVIEW_KEY, 0, 0, "runs as\topsdeck-apply");
-	add_line(v, REVIEW_KEY, 0, 0, "policy\tconfirm by typing `web1`  rule 1: sudoers");
-	add_line(v, REVIEW_KEY, 0, 0, "risks\tno service restarts");
-	add_line(v, REVIEW_KEY, 0, 0, "risks\tnewest backup under 6h old");
-	add_line(v, REVIEW_HEAD, 0, 0,
-		"1. web1:/etc/sudoers.d/luna  0440 root:root  6 lines, all shown");
+	review_add(v, REVIEW_HEAD, "1. web1: file write /etc/sudoers.d/luna");
+	review_add(v, REVIEW_NOTE, "now root:root, 0440");
 	add_line(v, REVIEW_SAME, 1, 1,
 		"# /etc/sudoers.d/luna: what the agent's read login may read");
 	add_line(v, REVIEW_SAME, 2, 2, "Defaults:opsdeck-read !requiretty");
@@ -406,8 +408,7 @@ static void make_review(struct review *v)
 		"opsdeck-read ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner -cf - -C /etc "
 		"sudoers "
 		"sudoers.d");
-	add_line(v, REVIEW_KEY, 0, 0, "verify\tcheck sudoers on web1 is ok");
-	add_line(v, REVIEW_KEY, 0, 0, "rollback\tweb1:/etc/sudoers.d/luna: the present content");
+	review_add(v, REVIEW_DETAIL, "Policy\tconfirm by typing `web1` (rule 1: sudoers)");
 	add_line(v, REVIEW_END, 0, 0, "(end of change)");
 }
 

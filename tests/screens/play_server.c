@@ -164,15 +164,17 @@ static struct doc *one_file(bool incoming)
 	char hash[SHA256_HEX];
 	struct doc *answer;
 
-	review_add(&v, REVIEW_KEY, "accepted\t014e889a1b2c3d4e5f60718293a4b5c6d7e8f901");
+	review_add_key(&v, "Does", SAFE_ASCII,
+		incoming ? "work from 77aa10b2 of main instead of 014e889a; 1 file differs"
+			 : "commit what is on the hosts now as the reference, in 1 file");
 	if (incoming) {
-		review_add(&v, REVIEW_KEY, "newest\t77aa10b2c3d4e5f60718293a4b5c6d7e8f901014");
 		review_add(&v, REVIEW_WARN,
 			"HISTORY WAS REWRITTEN: the newest commit does not build on the accepted "
 			"one");
 	}
 	diff_lines(diff, old, strlen(old), now, strlen(now), "policy.yml  changed");
 	review_add_diff(&v, diff);
+	review_add(&v, REVIEW_DETAIL, "Accepted\t014e889a1b2c3d4e5f60718293a4b5c6d7e8f901");
 	review_add(&v, REVIEW_END, "(end of change: 1 file)");
 	answer = review_answer(&v, hash);
 	doc_set_int(answer, "files", 1);

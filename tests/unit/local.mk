@@ -39,6 +39,7 @@ UNIT_TESTS = \
 	tests/unit/estate/fleet/test_edit \
 	tests/unit/estate/fleet/test_fleet \
 	tests/unit/estate/proposal/test_proposal \
+	tests/unit/estate/proposal/test_fold \
 	tests/unit/estate/proposal/test_job \
 	tests/unit/estate/runner/test_boundary \
 	tests/unit/estate/runner/test_kind \

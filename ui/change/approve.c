@@ -86,17 +86,16 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 	}
 }
 
-/* Repeat the lines of the review that say what else the change may affect. */
+/* Repeat the risks of the review, which come worst first. */
 static void add_risks(struct text *t, const struct review *v)
 {
-	static const char name[] = REVIEW_RISKS "\t";
-	CLEANUP(buf_finish) struct buf line = {0};
-
-	for (size_t i = 0; i < v->line_count; i++)
-		if (v->lines[i].kind == REVIEW_KEY && str_starts(v->lines[i].text, name))
-			buf_addf(&line, "%s%s", line.len ? " · " : "",
-				v->lines[i].text + strlen(name));
-	text_column(t, 1, AS_TEXT, buf_str(&line));
+	for (const struct review_line *l = v->lines; l && l < v->lines + v->line_count; l++) {
+		if (l->kind != REVIEW_KEY || !str_starts(l->text, REVIEW_RISKS "\t"))
+			continue;
+		text_add(t, AS_TEXT, " ");
+		reviewtext_value(t, l);
+		text_break(t);
+	}
 }
 
 /* Draw the change, and below it the frame of the dialog. Return the room for the fields. */
@@ -152,10 +151,14 @@ static void draw_approve(struct app *a, void *state, struct draw *d, struct rect
 }
 
 /* What the operator still has to do; NULL if the approval can be sent. */
-static const char *missing(const struct approve *p)
+static const char *missing(struct app *a, const struct approve *p)
 {
 	const char *why = field_text(&p->why);
 
+	if (is_outdated(a))
+		return outdated;
+	if (!review_current(a)->text.end_seen)
+		return review_unread(review_current(a), NULL);
 	if (strspn(why, " \n") == strlen(why))
 		return "write a reason: it goes into the commit message";
 	if (!p->confirming)
@@ -167,7 +170,7 @@ static const char *missing(const struct approve *p)
 
 static void approve(struct app *a, struct approve *p)
 {
-	const char *why = is_outdated(a) ? outdated : missing(p);
+	const char *why = missing(a, p);
 	const struct runbook_pane *runbook;
 	CLEANUP(subject_finish) struct subject about = {0};
 	struct doc *args;
@@ -275,7 +278,7 @@ static void paste(struct app *a, void *state, const char *text, size_t n)
 static void status(struct app *a, void *state, struct buf *out)
 {
 	const struct approve *p = state;
-	const char *why = is_outdated(a) ? outdated : missing(p);
+	const char *why = missing(a, p);
 	char k[32];
 
 	keymap_key(&a->keymap, DO_CONFIRM, k, sizeof k);

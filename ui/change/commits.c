@@ -27,6 +27,7 @@ struct changes_page {
 	bool fresh; /* text matches result */
 	bool sent;  /* incoming: waiting for the server to accept */
 	struct text text;
+	struct reviewtext form;
 };
 
 static void on_review(struct app *a, void *state, const struct doc *answer, const struct err *error)
@@ -90,6 +91,16 @@ static bool begin_text(struct changes_page *p, struct rect at, const char *waiti
 	return p->result;
 }
 
+static void toggle_details(const struct call *c)
+{
+	struct changes_page *p = c->state;
+
+	p->form.details = !p->form.details;
+	p->fresh = false;
+	if (p->form.details)
+		p->text.top = p->text.line_count;
+}
+
 static const char read_first[] = "read all of it first: press space";
 
 /* ---- adopt ---- */
@@ -124,7 +135,7 @@ static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect a
 		if (p->about.hosts)
 			detail_hosts(t, p->about.hosts);
 		text_add(t, AS_DIM, " − reference now   + live state, the new reference\n");
-		reviewtext_add(t, &p->review, false);
+		reviewtext_add(t, &p->review, &p->form);
 	}
 	snprintf(title, sizeof title, "Adopt  %s",
 		p->about.check ? p->about.check : "all that have no reference");
@@ -147,6 +158,7 @@ static void ask_why(const struct call *c)
 static const struct page_action adopt_actions[] = {
 	{DO_ADOPT, ask_why, NULL},
 	{DO_APPROVE, ask_why, NULL},
+	{DO_DETAILS, toggle_details, NULL},
 	{0},
 };
 
@@ -209,7 +221,7 @@ static void build_incoming(struct app *a, struct changes_page *p, struct rect at
 			waiting == 1 ? "" : "s", waiting == 1 ? "s" : "");
 		return;
 	}
-	reviewtext_add(t, &p->review, false);
+	reviewtext_add(t, &p->review, &p->form);
 }
 
 static void draw_incoming(struct app *a, void *state, struct draw *d, struct rect at)
@@ -275,6 +287,7 @@ static void read_again(const struct call *c)
 static const struct page_action incoming_actions[] = {
 	{DO_ACCEPT, accept_commits, NULL},
 	{DO_INCOMING, read_again, NULL},
+	{DO_DETAILS, toggle_details, NULL},
 	{0},
 };
 

@@ -17,7 +17,6 @@
 #include "ui/app/dispatch.h"
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
-#include "ui/widget/reviewtext.h"
 
 #define WIDE 120 /* columns from which the runbook is shown beside the change */
 
@@ -135,6 +134,7 @@ static void open_review(struct app *a, void *state, const struct subject *subjec
 	struct review_page *r = state;
 
 	r->about = *subject;
+	r->scroll_for = DO_COUNT;
 	text_init(&r->text, &a->now, 0);
 	text_init(&r->split, &a->now, 0);
 	request_review(a, r);
@@ -187,14 +187,18 @@ static void build_summary(struct app *a, struct review_page *r, struct draw *d)
 		detail_proposal(&r->text, d, p);
 }
 
-static void build(struct app *a, struct review_page *r, struct draw *d, int wrap)
+static void build(struct app *a, struct review_page *r, struct draw *d, struct rect at)
 {
 	bool has_review = r->state == REVIEW_SHOWN || r->state == REVIEW_STORED;
+	int wrap = text_wrap_in(at);
+	struct reviewtext form = r->form;
 
+	form.rows = at.h - 2;
+	form.sides = r->sides;
 	if (r->sides && r->split.wrap != wrap) {
 		text_clear(&r->split);
 		r->split.wrap = wrap;
-		reviewtext_add(&r->split, &r->review, true);
+		reviewtext_add(&r->split, &r->review, &form);
 	}
 	if (r->sides || (has_review && r->fresh && r->text.wrap == wrap))
 		return;
@@ -207,7 +211,7 @@ static void build(struct app *a, struct review_page *r, struct draw *d, int wrap
 				? " closed long ago: its text is no longer stored\n"
 				: " not reviewed yet: an operator must open it first\n");
 	} else if (has_review) {
-		reviewtext_add(&r->text, &r->review, false);
+		reviewtext_add(&r->text, &r->review, &form);
 	} else {
 		build_summary(a, r, d);
 	}
@@ -215,33 +219,49 @@ static void build(struct app *a, struct review_page *r, struct draw *d, int wrap
 
 /* ---- the page ---- */
 
-void review_draw_change(
-	struct app *a, struct review_page *r, struct draw *d, struct rect at, bool focus)
+/* Scroll to the first step, or further if its first change would be low on the screen. */
+static void scroll_to_change(struct text *t, struct rect at)
 {
-	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
-	char title[200], right[80];
-	struct frame f = {.title = title, .focus = focus};
-
-	build(a, r, d, text_wrap_in(at));
-	snprintf(title, sizeof title, "%s  %s", r->about.proposal, p && p->title ? p->title : "");
-	if (r->plan) {
-		snprintf(right, sizeof right, "plan %.8s", r->plan);
-		f.right = right;
-	}
-	text_draw_framed(r->sides ? &r->split : &r->text, d, at, &f);
-}
-
-void review_show_first_step(struct app *a, struct review_page *r, struct draw *d, struct rect at)
-{
-	struct text *t = &r->text;
 	size_t head = 0, change, rows = (size_t)at.h - 2;
 
-	build(a, r, d, text_wrap_in(at));
 	while (head < t->line_count && !t->lines[head].mark)
 		head++;
 	for (change = head + 1; change < t->line_count && !t->lines[change].mark;)
 		change++;
 	t->top = change < t->line_count && change - head > rows * 2 / 3 ? change - rows / 3 : head;
+}
+
+void review_draw_change(
+	struct app *a, struct review_page *r, struct draw *d, struct rect at, bool focus)
+{
+	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
+	struct text *t = r->sides ? &r->split : &r->text;
+	char title[200], right[80];
+	struct frame f = {.title = title, .focus = focus};
+
+	build(a, r, d, at);
+	if (r->scroll_for == DO_MORE)
+		scroll_to_change(t, at);
+	else if (r->scroll_for == DO_DETAILS || r->scroll_for == DO_LESS)
+		t->top = r->scroll_for == DO_DETAILS && r->form.details ? t->line_count : 0;
+	r->scroll_for = DO_COUNT;
+	snprintf(title, sizeof title, "%s  %s", r->about.proposal, p && p->title ? p->title : "");
+	if (r->plan) {
+		snprintf(right, sizeof right, "plan %.8s", r->plan);
+		f.right = right;
+	}
+	text_draw_framed(t, d, at, &f);
+}
+
+void review_show_first_step(struct app *a, struct review_page *r, struct draw *d, struct rect at)
+{
+	size_t first, last;
+
+	build(a, r, d, at);
+	if (!r->text.end_seen && text_unseen(&r->text, &first, &last))
+		r->text.top = first - 1;
+	else
+		scroll_to_change(&r->text, at);
 }
 
 /* Ask for the review that was postponed while the cockpit was starting or had no server. Only
@@ -265,8 +285,7 @@ static void draw_review(struct app *a, void *state, struct draw *d, struct rect 
 	review_draw_change(a, r, d, at, true);
 }
 
-/* Which lines still have to be read; NULL if none. */
-static const char *unread(struct review_page *r)
+const char *review_unread(struct review_page *r, const char *key)
 {
 	size_t first, last;
 
@@ -275,16 +294,17 @@ static const char *unread(struct review_page *r)
 	if (!text_unseen(&r->text, &first, &last))
 		return "the text has no end";
 	snprintf(r->unread, sizeof r->unread,
-		"read all of it first: press space for %s %zu-%zu of %zu",
-		first == last ? "line" : "lines", first, last, r->text.line_count);
+		"read all of it first: press %s for lines %zu-%zu of %zu",
+		key		       ? key
+		: first <= r->text.top ? "page-up"
+				       : "page-down",
+		first, last, r->text.line_count);
 	return r->unread;
 }
 
-/* Why the change cannot be approved now; NULL if it can. */
+/* Why the change cannot be approved now, even if it was read; NULL if it can. */
 static const char *blocked(struct app *a, struct review_page *r)
 {
-	const char *why;
-
 	if (r->state != REVIEW_SHOWN)
 		return r->state == REVIEW_ASKING ? "still reading the files on the hosts"
 						 : "this is not a fresh review";
@@ -296,10 +316,9 @@ static const char *blocked(struct app *a, struct review_page *r)
 		return r->forbidden ? r->forbidden : "the policy forbids it";
 	if (r->sides)
 		return "only the unified form can be approved: press D";
-	why = unread(r);
-	if (!why && a->snap->incoming) /* the server would refuse */
-		why = "new commits must be accepted first: press i to see them";
-	return why;
+	if (a->snap->incoming) /* the server would refuse */
+		return "new commits must be accepted first: press i to see them";
+	return NULL;
 }
 
 struct review_page *review_current(struct app *a)
@@ -366,12 +385,32 @@ static void toggle_sides(const struct call *c)
 	app_top(c->app)->text = r->sides ? &r->split : &r->text; /* for keys before the next draw */
 }
 
+/* Every form has all changed lines, so reading any of them counts. */
+static void change_form(const struct call *c)
+{
+	struct review_page *r = c->state;
+	struct reviewtext was = r->form;
+
+	if (c->action == DO_DETAILS)
+		r->form.details = !r->form.details;
+	else
+		r->form.unfolded = c->action == DO_MORE;
+	if (was.details == r->form.details && was.unfolded == r->form.unfolded)
+		return;
+	r->fresh = false;
+	r->split.wrap = 0;
+	r->scroll_for = c->action;
+}
+
 static const struct page_action actions[] = {
 	{DO_APPROVE, approve, can_approve},
 	{DO_REJECT, reject, can_reject},
 	{DO_REVIEW, read_again, is_outdated},
 	{DO_OPEN, read_again, NULL},
 	{DO_SIDES, toggle_sides, NULL},
+	{DO_MORE, change_form, NULL},
+	{DO_LESS, change_form, NULL},
+	{DO_DETAILS, change_form, NULL},
 	{0},
 };
 
@@ -380,10 +419,18 @@ static void crumb(void *state, struct buf *out)
 	buf_adds(out, ((const struct review_page *)state)->about.proposal);
 }
 
+static bool hides_lines(const struct review_page *r)
+{
+	for (size_t i = 0; i < r->review.line_count; i++)
+		if (r->review.lines[i].foldable)
+			return !r->form.unfolded;
+	return false;
+}
+
 static void status(struct app *a, void *state, struct buf *out)
 {
 	struct review_page *r = state;
-	const char *why = blocked(a, r);
+	const char *why = blocked(a, r) ? blocked(a, r) : review_unread(r, "space");
 
 	if (r->state == REVIEW_STORED)
 		buf_addf(out, "the last review%s%s", r->why[0] ? "; " : "", r->why);
@@ -391,7 +438,7 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, why);
 	else
 		buf_addf(out, "you have read all of it; press A to approve%s",
-			r->action == ACTION_TYPED ? " and type a name to confirm" : "");
+			hides_lines(r) ? ", or + for the unchanged lines" : "");
 }
 
 const struct page_class page_review = {

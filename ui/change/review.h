@@ -11,8 +11,10 @@
 #include "base/hash.h"
 #include "model/proposal/proposal.h"
 #include "model/proposal/review.h"
+#include "ui/keymap/action.h"
 #include "ui/list/list.h"
 #include "ui/page/runbook_pane.h"
+#include "ui/widget/reviewtext.h"
 
 struct app;
 
@@ -34,9 +36,11 @@ struct review_page {
 	enum proposal_state at;
 	bool changed; /* the proposal has left that state since */
 	bool fresh;   /* text matches review */
-	char unread[80];
+	char unread[120];
 	bool postponed; /* ask the server as soon as that is possible */
 	struct text text;
+	struct reviewtext form;
+	enum action_id scroll_for; /* the next draw shows what this action has brought */
 	/* Side by side it is another text, so that reading it does not count for the approval. */
 	bool sides;
 	struct text split;
@@ -45,8 +49,11 @@ struct review_page {
 
 /* The review on top, or below a dialog, borrowed until it is closed; NULL if there is none. */
 struct review_page *review_current(struct app *a);
-/* Scroll so that a frame of this size, at least 3 rows high, shows the first changed line. */
+/* Scroll so that a frame of this size, at least 3 rows high, shows the first line that is still
+ * unread, or else the first changed one. */
 void review_show_first_step(struct app *a, struct review_page *r, struct draw *d, struct rect at);
+/* Which lines still have to be read; NULL if none. `key` is NULL for the page keys. Borrowed. */
+const char *review_unread(struct review_page *r, const char *key);
 /* Draw the change without the runbook. */
 void review_draw_change(
 	struct app *a, struct review_page *r, struct draw *d, struct rect at, bool focus);

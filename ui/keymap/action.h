@@ -73,6 +73,10 @@ enum access {
 		"propose to revert a committed change")                                            \
 	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
 		"fetch the logs behind this finding")                                              \
+	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
+		"edit a copy of the proposal, reference or document, and propose it")              \
+	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_INCOMING, VIEW, by_page, "details",   \
+		"show or hide the details of a review: policy, waves, whole hashes")               \
 	X(ASK, "ask", "t", IN_FINDING, CHANGE, do_ask, NULL, "ask the agent about this finding")   \
 	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEW, by_page, "split",                \
 		"show a diff side by side, or unified again")                                      \
@@ -139,9 +143,9 @@ enum access {
 		"go to the next match, change or heading")                                         \
 	X(PREVIOUS, "previous", "N", IN_TEXT | IN_LIST, VIEW, do_next, NULL,                       \
 		"go to the previous match, change or heading")                                     \
-	X(MORE, "more-context", "+", IN_PATCH, VIEW, by_page, "context",                           \
+	X(MORE, "more-context", "+", IN_PATCH | IN_REVIEW, VIEW, by_page, "context",               \
 		"show more lines around changes")                                                  \
-	X(LESS, "less-context", "-", IN_PATCH, VIEW, by_page, NULL,                                \
+	X(LESS, "less-context", "-", IN_PATCH | IN_REVIEW, VIEW, by_page, NULL,                    \
 		"show fewer lines around changes")                                                 \
 	X(SPACES, "white-space", "b", IN_PATCH, VIEW, by_page, "spaces",                           \
 		"make spaces and tabs visible")                                                    \
@@ -167,8 +171,6 @@ enum access {
 		"search a text, or filter rows (!WORD: all others, -f WORD: fuzzy, -t TAG)")       \
 	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, RUN, do_shell, "shell",            \
 		"open a shell on the host, with your own ssh and keys")                            \
-	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
-		"edit a copy of the reference or document, and propose it")                        \
 	X(COMMAND, "command", ":", IN_ANY, VIEW, do_command, "command", "open a view by its name") \
 	X(HELP, "help", "?", IN_ANY, VIEW, do_help, "help", "show all keys and commands")          \
 	X(SAVE, "save", "ctrl-s", IN_ANY, SAVE, do_command, NULL,                                  \

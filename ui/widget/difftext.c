@@ -2,6 +2,7 @@
 
 #include "ui/widget/difftext.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -19,6 +20,7 @@ struct diff_row {
 	enum diff_kind kind;
 	int old_no, new_no;
 	const char *s;
+	size_t gap;	     /* it is a note that stands for this many unchanged lines */
 	const char *partner; /* the other version of a changed line, or NULL */
 };
 
@@ -263,9 +265,9 @@ static void add_rows(struct text *t, struct diff_row *lines, size_t n, const str
 	for (size_t i = 0; i < n; i++) {
 		struct diff_row *l = &lines[i];
 
-		if (l->kind == DIFF_SAME && how->context >= 0 &&
-			!near_change(lines, n, i, how->context)) {
-			hidden++;
+		if (l->gap || (l->kind == DIFF_SAME && how->context >= 0 &&
+				      !near_change(lines, n, i, how->context))) {
+			hidden += l->gap ? l->gap : 1;
 			continue;
 		}
 		add_hidden(t, &hidden, width);
@@ -292,7 +294,9 @@ void difftext_add(struct text *t, const struct diff *d, const struct difftext *h
 		lines[i] = (struct diff_row){.kind = from->kind,
 			.old_no = from->old_no,
 			.new_no = from->new_no,
-			.s = from->text ? from->text : ""};
+			.s = from->text ? from->text : "",
+			.gap = from->gap && from->kind == DIFF_NOTE ? strtoul(from->text, NULL, 10)
+								    : 0};
 	}
 	add_rows(t, lines, d->line_count, how);
 }
@@ -308,7 +312,8 @@ void difftext_review(struct text *t, const struct review_line *from, size_t n, b
 										    : DIFF_SAME,
 			.old_no = from[i].old_no,
 			.new_no = from[i].new_no,
-			.s = from[i].text ? from[i].text : ""};
+			.s = from[i].text ? from[i].text : "",
+			.gap = from[i].kind == REVIEW_FOLD ? strtoul(from[i].text, NULL, 10) : 0};
 	add_rows(t, lines, n, &how);
 }
 

@@ -30,7 +30,7 @@ void difftext_status(struct buf *out, const struct difftext *how);
 void difftext_add(struct text *t, const struct diff *d, const struct difftext *how);
 /* Add one file of a patch, {path, status, diff}, with its heading. */
 void difftext_path(struct text *t, const struct doc *path, const struct difftext *how);
-/* Add a run of SAME, REMOVED and ADDED lines of a review, all of them. */
+/* Add a run of SAME, REMOVED, ADDED and FOLD lines of a review, all of them. */
 void difftext_review(struct text *t, const struct review_line *lines, size_t n, bool sides);
 /* The diff of a finding from reader_finding, or NULL if it has none that is current. Caller frees.
  */

@@ -2,75 +2,155 @@
 
 #include "ui/widget/reviewtext.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "base/strs.h"
+#include "estate/proposal/fold.h"
+#include "estate/proposal/review.h"
 #include "ui/widget/difftext.h"
 
-#define VALUE_COLUMN 11
+#define VALUE_COLUMN 10
 
-/* A line "policy TAB typed, rule 7": the name in one column, the value in the next. */
-static void add_pair(struct text *t, const char *line)
+void reviewtext_value(struct text *t, const struct review_line *l)
 {
-	const char *tab = strchr(line, '\t');
-
-	if (!tab) {
-		text_addf(t, AS_TEXT, " %s\n", line);
-		return;
-	}
-	text_add(t, AS_TEXT, " ");
-	text_addn(t, AS_DIM, line, (size_t)(tab - line));
-	text_add(t, AS_DIM, " ");
-	text_column(t, VALUE_COLUMN, AS_TEXT, tab + 1);
+	if (l->state)
+		text_addf(t, state_role(l->state), "%s ",
+			finding_state_sign(l->state, t->measure->ascii));
+	t->indent = t->column;
+	text_words(t, l->kind == REVIEW_DETAIL ? AS_DIM : AS_TEXT, review_value(l));
 }
 
-static void add_line(struct text *t, const struct review_line *l)
-{
-	static const enum role_id roles[REVIEW_KIND_COUNT] = {[REVIEW_TITLE] = AS_STRONG,
-		[REVIEW_HEAD] = AS_HEAD,
-		[REVIEW_NOTE] = AS_DIM,
-		[REVIEW_TEXT] = AS_TEXT,
-		[REVIEW_WARN] = AS_WARN,
-		[REVIEW_END] = AS_DIM};
-	int indent =
-		l->kind == REVIEW_TEXT || l->kind == REVIEW_NOTE || l->kind == REVIEW_WARN ? 3 : 1;
+/* These functions add the line v->lines[i], and return how many lines they have used. */
 
-	if (l->kind == REVIEW_HEAD) {
-		text_break(t);
-		text_last(t)->mark = true;
-		text_add(t, AS_HEAD, "── ");
-	} else if (l->kind == REVIEW_WARN) {
-		text_add(t, AS_WARN, " ! ");
-	} else {
-		text_to(t, indent);
+/* A name is not repeated. The proposer's text begins in the line that announces it. */
+static size_t add_pair(struct text *t, const struct review *v, size_t i)
+{
+	const struct review_line *l = &v->lines[i];
+	size_t name = (size_t)(review_value(l) - l->text), used = 1;
+
+	text_add(t, AS_TEXT, " ");
+	if (!i || l[-1].kind != l->kind || strncmp(l[-1].text, l->text, name) != 0)
+		text_addn(t, l->kind == REVIEW_KEY ? AS_TITLE_FOCUS : AS_DIM, l->text, name - 1);
+	text_add(t, AS_TEXT, " ");
+	text_to(t, VALUE_COLUMN);
+	reviewtext_value(t, l);
+	for (; i + used < v->line_count && l[used].kind == REVIEW_TEXT; used++) {
+		if (used > 1)
+			text_break(t);
+		text_to(t, used > 1 ? VALUE_COLUMN : t->column + (t->column < t->wrap));
+		text_words(t, AS_TEXT, l[used].text);
 	}
-	t->indent = indent;
-	text_words(t, roles[l->kind], l->text ? l->text : "");
+	text_break(t);
+	t->indent = 0;
+	return used;
+}
+
+static void add_counts(struct text *t, const struct review_line *l, const struct review_line *end)
+{
+	size_t added = 0, removed = 0;
+	char counts[64];
+
+	for (l++; l < end && l->kind != REVIEW_HEAD; l++) {
+		added += l->kind == REVIEW_ADDED;
+		removed += l->kind == REVIEW_REMOVED;
+	}
+	snprintf(counts, sizeof counts, "  +%zu −%zu", added, removed);
+	if (added + removed > 2)
+		text_words(t, AS_DIM, counts);
+}
+
+/* The first note joins the heading if there is room. */
+static size_t add_head(struct text *t, const struct review *v, size_t i)
+{
+	const struct review_line *l = &v->lines[i];
+	bool joins;
+
+	text_last(t)->mark = true;
+	text_add(t, AS_HEAD, "── ");
+	t->indent = t->column;
+	text_words(t, AS_HEAD, l->text);
+	add_counts(t, l, v->lines + v->line_count);
+	joins = i + 1 < v->line_count && l[1].kind == REVIEW_NOTE &&
+		t->column + 2 + canvas_cells(t->measure, l[1].text) <= t->wrap;
+	if (joins)
+		text_addf(t, AS_DIM, "  %s", l[1].text);
+	text_break(t);
+	t->indent = 0;
+	return 1 + joins;
+}
+
+/* A fold at the start needs no line, since the line numbers show it. */
+static size_t add_diff(struct text *t, const struct review *v, size_t i, bool sides)
+{
+	const struct review_line *l = &v->lines[i];
+	size_t n = 1, skip;
+
+	while (i + n < v->line_count && (review_is_content(&l[n]) || l[n].kind == REVIEW_FOLD))
+		n++;
+	skip = n > 1 && l->kind == REVIEW_FOLD;
+	difftext_review(t, l + skip, n - skip, sides);
+	return n;
+}
+
+static size_t add_line(struct text *t, const struct review_line *l)
+{
+	bool warns = l->kind == REVIEW_WARN;
+
+	text_add(t, AS_WARN, warns ? " ! " : l->kind == REVIEW_END ? " " : "   ");
+	t->indent = t->column;
+	text_words(t, warns ? AS_WARN : l->kind == REVIEW_TEXT ? AS_TEXT : AS_DIM, l->text);
 	text_last(t)->end = l->kind == REVIEW_END;
 	text_break(t);
 	t->indent = 0;
+	return 1;
 }
 
-static bool is_diff(const struct review_line *l)
+/* With the least context, there are no empty lines either. */
+static void add_folded(
+	struct text *t, const struct review *whole, const struct reviewtext *how, int context)
 {
-	return l->kind == REVIEW_SAME || l->kind == REVIEW_REMOVED || l->kind == REVIEW_ADDED;
-}
+	CLEANUP(review_finish) struct review v = {0};
+	bool roomy = context != 1;
 
-void reviewtext_add(struct text *t, const struct review *v, bool sides)
-{
-	for (size_t i = 0; i < v->line_count;) {
-		size_t end = i;
+	review_fold(&v, whole, context);
+	for (size_t i = 0, used; i < v.line_count; i += used) {
+		const struct review_line *l = &v.lines[i];
 
-		while (end < v->line_count && is_diff(&v->lines[end]))
-			end++;
-		if (end > i) {
-			difftext_review(t, v->lines + i, end - i, sides);
-			i = end;
-			if (i < v->line_count && v->lines[i].kind == REVIEW_KEY)
-				text_break(t);
-		} else if (v->lines[i].kind == REVIEW_KEY) {
-			add_pair(t, v->lines[i++].text);
-		} else {
-			add_line(t, &v->lines[i++]);
-		}
+		used = 1;
+		if (l->kind == REVIEW_TITLE || (l->kind == REVIEW_DETAIL && !how->details))
+			continue;
+		if (l->kind == REVIEW_HEAD ? roomy && t->line_count
+					   : i && l->kind == REVIEW_DETAIL && l[-1].kind != l->kind)
+			text_break(t);
+		if (review_is_content(l) || l->kind == REVIEW_FOLD)
+			used = add_diff(t, &v, i, how->sides);
+		else if (review_value(l))
+			used = add_pair(t, &v, i);
+		else
+			used = l->kind == REVIEW_HEAD ? add_head(t, &v, i) : add_line(t, l);
 	}
+}
+
+/* The most context with which the text fits, or the usual one if it never does. */
+static int fitting_context(
+	const struct text *t, const struct review *v, const struct reviewtext *how)
+{
+	CLEANUP(text_finish) struct text trial = {0};
+
+	text_init(&trial, t->measure, t->wrap);
+	for (int context = FOLD_CONTEXT; how->rows > 0 && context > 0; context--) {
+		text_clear(&trial);
+		add_folded(&trial, v, how, context);
+		if (t->line_count + trial.line_count <= (size_t)how->rows)
+			return context;
+		if (trial.line_count > 3 * (size_t)how->rows)
+			break;
+	}
+	return FOLD_CONTEXT;
+}
+
+void reviewtext_add(struct text *t, const struct review *v, const struct reviewtext *how)
+{
+	add_folded(t, v, how, how->unfolded ? -1 : fitting_context(t, v, how));
 }

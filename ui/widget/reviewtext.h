@@ -8,8 +8,18 @@
 
 struct text;
 struct review;
+struct review_line;
 
-/* Append every line, and mark the last as the end. `sides` puts old and new side by side. */
-void reviewtext_add(struct text *t, const struct review *v, bool sides);
+struct reviewtext {
+	bool unfolded; /* show all unchanged lines */
+	bool details;
+	bool sides; /* old and new side by side */
+	int rows;   /* of the screen: less context is shown if the text then fits; 0: any */
+};
+
+/* Append the review, with every line that it adds or removes, and mark the last as the end. */
+void reviewtext_add(struct text *t, const struct review *v, const struct reviewtext *how);
+/* Append the sign and value of a key or detail, without ending the line. */
+void reviewtext_value(struct text *t, const struct review_line *l);
 
 #endif

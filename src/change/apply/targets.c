@@ -12,6 +12,7 @@
 #include "codec/doc.h"
 #include "codec/redact/private.h"
 #include "codec/redact/secret.h"
+#include "estate/proposal/job.h"
 #include "estate/proposal/proposal.h"
 #include "estate/references.h"
 #include "estate/runner/boundary.h"
@@ -177,6 +178,24 @@ static void bind_text(const struct look *l, struct target *t, const struct buf *
 	t->text = xstrdup(hex);
 }
 
+/* Lines may be folded only if the host can check that they stay: the text must be shown line for
+ * line, and no earlier step may write the file. */
+static void bind_changed(
+	const struct look *l, struct target *t, const struct step *s, const struct buf *text)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	CLEANUP(buf_finish) struct buf data = {0};
+
+	for (const struct step *earlier = l->read->env.plan->steps; earlier < s; earlier++)
+		if (str_eq(earlier->host, s->host) && str_eq(earlier->object, s->object))
+			return;
+	if (!str_eq(s->verb, "write") || !step_data(&data, s) ||
+		!file_redacts_exactly(&l->read->env.redact, t->object, buf_str(text)))
+		return;
+	job_review_data(&v, t->content, t->content_len, buf_str(&data), data.len, true);
+	t->changed = job_review_changed(&v, 0);
+}
+
 /* This is where a file's bytes enter: those of a private one go no further. */
 static int take_content(const struct look *l, struct target *t, const struct step *s,
 	const struct buf *text, struct err *e)
@@ -192,6 +211,7 @@ static int take_content(const struct look *l, struct target *t, const struct ste
 		t->content_len = shown.len;
 		t->content = buf_take(&shown);
 		bind_text(l, t, text);
+		bind_changed(l, t, s, text);
 	}
 	if (str_eq(s->verb, "set") && t->content_len)
 		return err_set(e, ERR_INPUT, "its text is open: use edit in place of set");

@@ -213,17 +213,14 @@ static int add_notes(
 }
 
 int rejections_for_review(struct strs *notes, struct strs *rejections, struct server_core *core,
-	const struct proposal *p, struct err *e)
+	const struct proposal *p, const struct topic *t, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
-	CLEANUP(topic_finish) struct topic t = {0};
-	int rc = -1;
 
 	add_hosts(&hosts, p);
-	if (!rejections_topic(&t, core, p, e) && !add_notes(notes, core, &hosts, e) &&
-		!add_notes(notes, core, &t.findings, e))
-		rc = read_rejections(rejections, core, &t, e);
-	return rc;
+	if (add_notes(notes, core, &hosts, e) || add_notes(notes, core, &t->findings, e))
+		return -1;
+	return read_rejections(rejections, core, t, e);
 }
 
 /* A note counts as the operator's words, so it must not quote the proposer. Heap. */

@@ -24,7 +24,7 @@ int rejections_admit(struct strs *replaced, struct server_core *core, const stru
 /* Append the notes and the rejections that a review shows. Fails if the store cannot be read; the
  * lists may then have grown. */
 int rejections_for_review(struct strs *notes, struct strs *rejections, struct server_core *core,
-	const struct proposal *p, struct err *e) WARN_UNUSED;
+	const struct proposal *p, const struct topic *t, struct err *e) WARN_UNUSED;
 /*
  * Commit the reason for rejecting a proposal as a note about its hosts and checks. ERR_CONFLICT if
  * the proposal is not waiting; otherwise results and errors are those of commit_make. *out must be

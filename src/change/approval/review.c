@@ -127,8 +127,10 @@ static int make_review(
 {
 	CLEANUP(verdict_finish) struct verdict verdict = {0};
 	CLEANUP(strs_finish)
-	struct strs references = {0}, risks = {0}, notes = {0}, rejections = {0}, warnings = {0};
-	CLEANUP(review_finish) struct review review = {0};
+	struct strs references = {0}, notes = {0}, rejections = {0}, warnings = {0};
+	CLEANUP(review_finish) struct review review = {0}, risks = {0};
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	CLEANUP(topic_finish) struct topic topic = {0};
 	const struct redact redact = core_redact(core);
 	char hash[SHA256_HEX];
 
@@ -137,26 +139,28 @@ static int make_review(
 	if (check_restores(core, &c->p, e) || targets_check_needs(&c->p, targets, e) ||
 		change_verdict(&verdict, core, c, e) ||
 		read_references(&references, core, &c->p, e) ||
-		change_risks(&risks, core, &c->p, e) ||
-		rejections_for_review(&notes, &rejections, core, &c->p, e) ||
+		reader_snapshot(core->reader, &snap, e) ||
+		rejections_topic(&topic, core, &c->p, e) ||
+		rejections_for_review(&notes, &rejections, core, &c->p, &topic, e) ||
 		binding_make(&c->row.binding, core, c, targets, e))
 		return -1;
+	change_risks(&risks, core, snap, &c->p);
 	decide_review(&review, &(struct decide_review){.p = &c->p,
 				       .redact = &redact,
 				       .plan = c->row.p.plan,
 				       .proposer = c->row.p.proposer,
 				       .created_ms = c->row.p.created_ms,
 				       .expires_ms = c->row.p.expires_ms,
-
 				       .verdict = &verdict,
 				       .targets = targets,
 				       .programs = c->programs,
 				       .references = &references,
-				       .fleet_size = core->estate->fleet->host_count,
 				       .fleet = core->estate->fleet,
 				       .catalogue = core->estate->catalogue,
 				       .waves = &c->row.binding.waves,
 				       .risks = &risks,
+				       .snap = snap,
+				       .mends = &topic.findings,
 				       .notes = &notes,
 				       .rejections = &rejections,
 				       .warnings = &warnings});

@@ -33,4 +33,12 @@ void judge_limits(struct verdict *v, const struct decide_input *in);
 /* Find the steps that leave their host's boundary, and who must permit them. */
 void judge_boundary(struct verdict *v, const struct decide_input *in);
 
+/* ---- review_lead.c ---- */
+
+/* Say what the change does, what for, its risks, how it is checked, and what happens if that fails.
+ * `steps` has the lines of the steps. */
+void review_lead(struct review *v, const struct decide_review *in, const struct review *steps);
+/* What follows the tag in a line that a kind has shown; NULL if it has another tag. */
+const char *shown_with_tag(const char *line, const char *tag);
+
 #endif

@@ -2,7 +2,6 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
-#include "change/apply/reboots.h"
 #include "change/apply/waves.h"
 #include "change/policy/internal.h"
 #include "estate/proposal/proposal.h"
@@ -182,33 +181,8 @@ char *decide_quorum(const struct decide_input *in)
 
 /* ---- the risks ---- */
 
-static void add_services(struct strs *out, const struct proposal *p)
-{
-	CLEANUP(strs_finish) struct strs effects = {0};
-
-	for (size_t i = 0; i < p->step_count; i++) {
-		const struct step *s = &p->steps[i];
-		CLEANUP_FREE char *effect = NULL;
-
-		if (step_is(s, "unit") || step_is(s, "container"))
-			effect = xasprintf("%ss %s", s->verb, s->object);
-		else if (step_is(s, KIND_REBOOT))
-			effect = xasprintf("%s %s",
-				proposal_must_reboot(p, s->host) ? "reboots" : "may reboot",
-				s->host);
-		else if (step_is(s, "compose"))
-			effect = xasprintf("%s containers of %s",
-				str_eq(s->verb, "up") ? "may replace" : "removes the", s->object);
-		else if (s->host && !step_changes_path(s) && !step_is(s, "image"))
-			effect = xasprintf("%s steps may affect services", s->kind);
-		if (effect && !strs_has(&effects, effect))
-			strs_add(&effects, effect);
-	}
-	strs_take(out, effects.n ? strs_join(&effects, ", ") : xstrdup("no service restarts"));
-}
-
 /* The smallest margin at any time of the change; nothing if no host is in a cluster. */
-static void add_margin(struct strs *out, const struct decide_input *in, const struct strs *hosts)
+static void add_margin(struct review *out, const struct decide_input *in, const struct strs *hosts)
 {
 	const struct decide_host *worst = NULL;
 	bool together = waves_keep_order(in->p);
@@ -222,7 +196,7 @@ static void add_margin(struct strs *out, const struct decide_input *in, const st
 		if (!h || !h->in_cluster)
 			continue;
 		if (h->spare < 0) {
-			strs_addf(out,
+			review_add_risk(out, h->is_out ? FINDING_CRIT : FINDING_WARN,
 				h->is_out ? "%s has NO QUORUM already"
 					  : "quorum margin of %s unknown",
 				h->host);
@@ -238,13 +212,15 @@ static void add_margin(struct strs *out, const struct decide_input *in, const st
 		return;
 	who = together && hosts->n > 1 ? "these hosts" : worst->host;
 	if (margin < 0)
-		strs_addf(out, "quorum margin %d (LOST without %s)", worst->spare, who);
+		review_add_risk(
+			out, FINDING_CRIT, "quorum margin %d (LOST without %s)", worst->spare, who);
 	else
-		strs_addf(out, "quorum margin %d (%d without %s)", worst->spare, margin, who);
+		review_add_risk(out, margin ? FINDING_OK : FINDING_WARN,
+			"quorum margin %d (%d without %s)", worst->spare, margin, who);
 }
 
 /* The worst of the hosts. */
-static void add_backup(struct strs *out, const struct decide_input *in, const struct strs *hosts)
+static void add_backup(struct review *out, const struct decide_input *in, const struct strs *hosts)
 {
 	const struct decide_host *worst = NULL;
 	const char *lacking = NULL;
@@ -261,21 +237,23 @@ static void add_backup(struct strs *out, const struct decide_input *in, const st
 		}
 	}
 	if (unknown > 1)
-		strs_addf(out, "no backup known of %s and %zu more", lacking, unknown - 1);
+		review_add_risk(out, FINDING_WARN, "no backup known of %s and %zu more", lacking,
+			unknown - 1);
 	else if (unknown)
-		strs_addf(out, "no backup known of %s", lacking);
-	else if (worst)
-		strs_addf(out, REVIEW_BACKUP "%s under %lldh old",
-			hosts->n > 1 ? " of each host" : "",
-			(long long)(worst->backup_age_ms / 3600000 + 1));
+		review_add_risk(out, FINDING_WARN, "no backup known of %s", lacking);
+	if (unknown || !worst)
+		return;
+	review_add_risk(out, FINDING_OK, "newest backup%s under %lldh old",
+		hosts->n > 1 ? " of each host" : "",
+		(long long)(worst->backup_age_ms / 3600000 + 1));
+	review_last(out)->live = true;
 }
 
-void decide_risks(struct strs *out, const struct decide_input *in)
+void decide_risks(struct review *out, const struct decide_input *in)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	proposal_changed_hosts(&hosts, in->p);
-	add_services(out, in->p);
 	add_margin(out, in, &hosts);
 	add_backup(out, in, &hosts);
 }

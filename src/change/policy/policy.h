@@ -2,7 +2,7 @@
  * src/change/policy/ decides whether a proposal needs a typed word or two persons, or is forbidden.
  * It judges by policy.yml, by rules of our own, and by the boundaries; then it writes the
  * text that the operator reads and approves. Works on its arguments alone: no I/O. Read policy.c
- * next, then limits.c.
+ * next, then limits.c and review_lead.c.
  */
 #ifndef OPSDECK_CHANGE_POLICY_POLICY_H
 #define OPSDECK_CHANGE_POLICY_POLICY_H
@@ -54,9 +54,9 @@ void decide_verdict(struct verdict *out, const struct decide_input *in);
 /* Why a keep_quorum limit refuses the plan, or NULL. Heap. */
 char *decide_quorum(const struct decide_input *in);
 
-/* Append the risks, one line each for services, quorum and backups, from the facts that the
- * limits use. Needs only `p` and `hosts`. */
-void decide_risks(struct strs *out, const struct decide_input *in);
+/* Append the risks for quorum and backups, from the facts that the limits use. Needs only `p` and
+ * `hosts`. */
+void decide_risks(struct review *out, const struct decide_input *in);
 
 /* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */
 int decide_confirm(const struct verdict *v, const char *typed, struct err *e) WARN_UNUSED;
@@ -71,11 +71,12 @@ struct decide_review {
 	const struct target *targets;  /* one for each step */
 	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
 	const struct doc *programs;    /* see change/state/programs.h; may be NULL */
-	size_t fleet_size;
-	const struct fleet *fleet; /* with the catalogue, for the times of verify entries */
+	const struct fleet *fleet;     /* with the catalogue, for the times of verify entries */
 	const struct catalogue *catalogue;
 	const struct waves *waves;     /* from waves_make; may be NULL */
-	const struct strs *risks;      /* what else the change may affect; may be NULL */
+	const struct review *risks;    /* from decide_risks; may be NULL */
+	const struct snapshot *snap;   /* may be NULL */
+	const struct strs *mends;      /* "HOST CHECK" of its findings that the change is for */
 	const struct strs *notes;      /* from memory/; may be NULL */
 	const struct strs *rejections; /* of the same steps or findings; may be NULL */
 	const struct strs *warnings;   /* may be NULL */

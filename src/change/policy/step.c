@@ -183,40 +183,6 @@ char *scope_mismatch(
 
 /* ---- rules of our own ---- */
 
-static bool below(const char *path, const char *folder)
-{
-	size_t n = strlen(folder);
-
-	return path && strncmp(path, folder, n) == 0 && (path[n] == '/' || path[n] == '\0');
-}
-
-/* A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. What it says can
- * be put on the host with a milder approval, so it needs that of the host's file itself. */
-static const char *demands_typed_reference(const char *path)
-{
-	const char *check, *file;
-
-	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") || below(path, "checks") ||
-		below(path, "steps") || below(path, "boundary"))
-		return "it changes opsdeck's own rules";
-	if (str_eq(path, "notify.yml") || str_eq(path, "waivers.yml") ||
-		str_eq(path, "maintenance.yml"))
-		return "it can silence an alarm";
-	if (!path || !str_starts(path, "refs/"))
-		return NULL;
-	if (str_ends(path, ".except.yml") || str_ends(path, WATCH_LIST))
-		return "it can hide drift";
-	check = strchr(path + strlen("refs/"), '/');
-	if (!check)
-		return NULL;
-	if (below(check + 1, "sudoers"))
-		return "it changes a sudoers reference";
-	file = strchr(check + 1, '/');
-	if (str_eq(file, "/MANIFEST"))
-		return "it decides who may write to the host's files";
-	return as_root_path(file);
-}
-
 /* The reason why a step needs a typed confirmation whatever policy.yml says, or NULL.
  * `is_reference`: the step restores what the accepted reference says. */
 static const char *demands_typed(
@@ -242,7 +208,7 @@ static const char *demands_typed(
 		return is_reference && !decides_logins(s->object) ? NULL : as_root_path(s->object);
 	if (step_is(s, KIND_COMMAND))
 		return as_root_command(&s->argv);
-	return step_is(s, KIND_REFERENCE) ? demands_typed_reference(s->object) : NULL;
+	return step_is(s, KIND_REFERENCE) ? as_root_reference(s->object) : NULL;
 }
 
 /* ---- the judgement ---- */
@@ -277,10 +243,16 @@ static const struct policy_rule *find_rule(
 	return NULL;
 }
 
-static void demand(struct verdict *v, enum action to, const char *reason)
+/* `s` is the step that is the cause, or NULL. */
+static void demand(struct verdict *v, enum action to, const struct step *s, const char *reason)
 {
+	CLEANUP_FREE char *title = s && to == ACTION_FORBID ? step_title(s) : NULL;
+	CLEANUP_FREE char *named = title ? xasprintf("`%.300s`: %s", title, reason) : NULL;
+
 	strs_addf(&v->explain, "  built in: %s, %s", action_name(to), reason);
-	raise_action(v, to, "built in", reason);
+	if (s && to == ACTION_TYPED)
+		strs_addf(&v->risks, "%s\t%s", reason, s->object);
+	raise_action(v, to, "built in", named ? named : reason);
 }
 
 /* `restores`: the step restores a file to its accepted reference. */
@@ -289,23 +261,24 @@ static void judge_step(
 {
 	const char *why = demands_typed(s, in, restores);
 	const struct policy_rule *rule;
-	char *title = step_title(s), *name;
+	CLEANUP_FREE char *title = step_title(s), *name = NULL, *refusal = NULL;
 
 	strs_add(&v->explain, title);
-	free(title);
 	rule = find_rule(v, in, s);
 	name = rule ? xasprintf("rule %zu: %s", (size_t)(rule - in->policy->rules) + 1, rule->name)
-		    : xstrdup("no rule matches");
-	raise_action(v, rule ? rule->action : ACTION_TYPED, name, NULL);
-	free(name);
+		    : xstrdup("the default");
+	if (rule && rule->action == ACTION_FORBID)
+		refusal = xasprintf("policy.yml does not allow `%.300s`", title);
+	raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal);
 	if (why)
-		demand(v, ACTION_TYPED, why);
+		demand(v, ACTION_TYPED, s, why);
 	if (step_is(s, KIND_COMMAND) && s->argv.n && runs_its_arguments(s->argv.v[0]))
-		demand(v, ACTION_FORBID, "the program runs other programs: use the command itself");
+		demand(v, ACTION_FORBID, s,
+			"the program runs other programs: use the command itself");
 	if (step_is_destructive(s, in->catalogue))
-		demand(v, ACTION_TYPED, "it is destructive");
+		demand(v, ACTION_TYPED, s, "it is destructive");
 	if (step_is_destructive(s, in->catalogue) && str_empty(in->p->runbook))
-		demand(v, ACTION_FORBID,
+		demand(v, ACTION_FORBID, s,
 			"a destructive step needs a runbook, and the proposal has none: add "
 			"`runbook: NAME`");
 }
@@ -320,8 +293,8 @@ void judge_steps(struct verdict *v, const struct decide_input *in)
 			continue;
 		judge_step(v, in, &s, i < in->p->step_count && in->restores && in->restores[i]);
 		if (i >= verify_at && step_is_destructive(&s, in->catalogue))
-			demand(v, ACTION_FORBID, "a verify command is destructive");
+			demand(v, ACTION_FORBID, &s, "a verify command is destructive");
 	}
 	if (!in->p->step_count)
-		demand(v, ACTION_FORBID, "it has no steps");
+		demand(v, ACTION_FORBID, NULL, "it has no steps");
 }

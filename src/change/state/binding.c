@@ -27,6 +27,7 @@ static struct target *copy_targets(const struct target *targets, size_t n)
 			.object = xstrdup(targets[i].object),
 			.state = xstrdup(targets[i].state),
 			.fill = xstrdup(targets[i].fill),
+			.changed = xstrdup(targets[i].changed),
 			.text = xstrdup(targets[i].text),
 			.access = targets[i].access,
 			.revertible = targets[i].revertible,

@@ -90,27 +90,23 @@ static void read_host(
 	}
 }
 
-static int read_hosts(
-	struct change_facts *out, struct server_core *core, const struct proposal *p, struct err *e)
+static void read_hosts(struct change_facts *out, const struct server_core *core,
+	const struct snapshot *snap, const struct proposal *p)
 {
 	int64_t now = clock_wall(core->clock);
-	struct snapshot *snap;
 
-	if (reader_snapshot(core->reader, &snap, e))
-		return -1;
 	out->hosts = xcalloc(p->hosts.n + 1, sizeof *out->hosts);
 	out->host_count = p->hosts.n;
 	for (size_t i = 0; i < p->hosts.n; i++) {
 		read_host(&out->hosts[i], snap, p->hosts.v[i], now);
 		out->hosts[i].backup_age_ms = backup_age(core->estate, snap, p->hosts.v[i], now);
 	}
-	snapshot_free(snap);
-	return 0;
 }
 
 int change_facts_read(
 	struct change_facts *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	int64_t now = clock_wall(core->clock);
 
 	*out = (struct change_facts){0};
@@ -118,24 +114,23 @@ int change_facts_read(
 		return 0;
 	if (reader_applied(
 		    core->reader, now - LOOK_BACK_MS, &out->applied, &out->applied_count, e) ||
-		read_hosts(out, core, p, e)) {
+		reader_snapshot(core->reader, &snap, e)) {
 		change_facts_finish(out);
 		return -1;
 	}
+	read_hosts(out, core, snap, p);
 	return 0;
 }
 
-int change_risks(
-	struct strs *out, struct server_core *core, const struct proposal *p, struct err *e)
+void change_risks(struct review *out, const struct server_core *core, const struct snapshot *snap,
+	const struct proposal *p)
 {
 	struct change_facts facts = {0};
 
-	if (read_hosts(&facts, core, p, e))
-		return -1;
+	read_hosts(&facts, core, snap, p);
 	decide_risks(out, &(struct decide_input){
 				  .p = p, .hosts = facts.hosts, .host_count = facts.host_count});
 	change_facts_finish(&facts);
-	return 0;
 }
 
 void change_facts_finish(struct change_facts *f)

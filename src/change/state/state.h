@@ -123,10 +123,9 @@ struct change_facts {
 int change_facts_read(struct change_facts *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 void change_facts_finish(struct change_facts *f);
-/* Call decide_risks with these facts, even if the policy has no limits. Fails if the store cannot
- * be read, and then adds nothing. */
-int change_risks(struct strs *out, struct server_core *core, const struct proposal *p,
-	struct err *e) WARN_UNUSED;
+/* Call decide_risks with these facts, even if the policy has no limits. */
+void change_risks(struct review *out, const struct server_core *core, const struct snapshot *snap,
+	const struct proposal *p);
 /* Take the votes from a finding of the check "quorum". */
 void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms);
 

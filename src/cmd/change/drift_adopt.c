@@ -57,7 +57,7 @@ static int review(struct cmd *c, struct err *e)
 		return -1;
 	if (cmd_json(c))
 		out_json(answer);
-	else if (console_review(answer, &read, e))
+	else if (console_review(answer, false, &read, e))
 		return -1;
 	else if (!read)
 		out_printf("left as it is: only what was shown can be adopted\n");

@@ -154,7 +154,7 @@ static void print_field(const struct doc *d, const char *key, const char *label)
 	out_last(doc_get_str(d, key, ""));
 }
 
-static int print_proposal(const struct doc *d, struct err *e)
+static int print_proposal(const struct doc *d, bool unfolded, struct err *e)
 {
 	CLEANUP(review_finish) struct review v = {0};
 	const struct doc *steps = doc_get(d, "steps");
@@ -162,7 +162,7 @@ static int print_proposal(const struct doc *d, struct err *e)
 	if (doc_get(d, "review")) {
 		if (review_from_doc(&v, doc_get(d, "review"), e))
 			return -1;
-		out_review(&v);
+		out_review(&v, unfolded);
 	} else {
 		print_field(d, "title", doc_get_str(d, "id", ""));
 		print_field(d, "proposer", "from");
@@ -195,7 +195,7 @@ static int run_show(struct cmd *c, struct err *e)
 	if (cmd_reader(c, &r, e) || read_proposal(&d, r, c->args[0], e))
 		return -1;
 	if (!cmd_json(c))
-		return print_proposal(d, e);
+		return print_proposal(d, cmd_option(c, &opt_unfold), e);
 	out_json(d);
 	return 0;
 }
@@ -208,7 +208,7 @@ const struct cmd_row cmd_proposal_show = {
 		       "hosts may have changed since the review.",
 	.example = "opsdeck proposal show P-4",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json),
+	.options = OPTIONS(&opt_json, &opt_unfold),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,

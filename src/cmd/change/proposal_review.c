@@ -208,7 +208,7 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 		out_json(answer);
 		return 0;
 	}
-	if (console_review(answer, &read, e))
+	if (console_review(answer, cmd_option(r->cmd, &opt_unfold), &read, e))
 		return -1;
 	out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
 		doc_get_str(answer, "state", "?"));
@@ -258,13 +258,13 @@ const struct cmd_row cmd_proposal_review = {
 	.name = "proposal review",
 	.args = "ID",
 	.help = "read a change, then approve or reject it",
-	.description = "It reads the hosts again, shows the complete change, and asks whether to "
+	.description = "It reads the hosts again, shows what would change, and asks whether to "
 		       "approve it, reject it, or leave it. Give the reason in your own words, or "
 		       "type a single dot to use the proposer's. Without a terminal, it only "
 		       "prints the review and its hash.",
 	.example = "opsdeck proposal review P-4",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_note),
+	.options = OPTIONS(&opt_json, &opt_unfold, &opt_note),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,

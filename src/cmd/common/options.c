@@ -87,6 +87,10 @@ const struct cmd_option opt_yes = {
 	.name = "yes",
 	.help = "do not ask for confirmation",
 };
+const struct cmd_option opt_unfold = {
+	.name = "unfold",
+	.help = "also show the unchanged lines of files",
+};
 const struct cmd_option opt_review_hash = {
 	.name = "review-hash",
 	.arg = "HASH",

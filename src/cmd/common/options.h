@@ -27,8 +27,8 @@ extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_
 extern const struct cmd_option *const cockpit_options[];
 extern const struct cmd_option opt_version, opt_theme, opt_script, opt_size, opt_now;
 /* For the commands that list them. */
-extern const struct cmd_option opt_json, opt_limit, opt_yes, opt_review_hash, opt_reason, opt_agent,
-	opt_worktree, opt_from_ssh_config;
+extern const struct cmd_option opt_json, opt_limit, opt_yes, opt_unfold, opt_review_hash,
+	opt_reason, opt_agent, opt_worktree, opt_from_ssh_config;
 
 /* Start with {0}. Owns the array, but not the options. */
 struct option_list {

@@ -27,7 +27,7 @@ static int run_accept(struct cmd *c, struct err *e)
 
 	if (cmd_option(c, &opt_review_hash))
 		return accept_shown(c, cmd_option(c, &opt_review_hash), e);
-	if (cmd_call(c, REQUEST_INCOMING, NULL, &in, e) || console_review(in, &read, e))
+	if (cmd_call(c, REQUEST_INCOMING, NULL, &in, e) || console_review(in, false, &read, e))
 		return -1;
 	if (!doc_get_bool(in, "waits", false))
 		out_printf("nothing to accept\n");

@@ -18,7 +18,7 @@ static int run_incoming(struct cmd *c, struct err *e)
 		out_json(in);
 		return 0;
 	}
-	out_review(&v);
+	out_review(&v, false);
 	edits = doc_get(in, "edits");
 	for (size_t i = 0; i < doc_len(edits); i++)
 		out_printf(

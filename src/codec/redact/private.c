@@ -220,6 +220,28 @@ static const char *next_token(const char *s)
 	return s;
 }
 
+bool file_redacts_exactly(const struct redact *r, const char *path, const char *text)
+{
+	CLEANUP(strmap_finish) struct strmap values = {0};
+	CLEANUP(buf_finish) struct buf shown = {0}, filled = {0};
+	struct redact noting = *r;
+	const char *done;
+
+	noting.values = &values;
+	file_redact(&shown, &noting, path, text, strlen(text));
+	done = buf_str(&shown);
+	for (const char *at; (at = next_token(done)); done = at + REDACT_TOKEN_LEN) {
+		CLEANUP_FREE char *token = xstrndup(at, REDACT_TOKEN_LEN);
+		const char *value = strmap_get(&values, token);
+
+		if (!value || strchr(value, '\n'))
+			return false;
+		buf_addf(&filled, "%.*s%s", (int)(at - done), done, value);
+	}
+	buf_adds(&filled, done);
+	return str_eq(buf_str(&filled), text);
+}
+
 static int check_hidden(const struct redact *r, const char *path, const struct buf *filled,
 	const char *text, struct err *e)
 {

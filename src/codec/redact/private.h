@@ -47,6 +47,8 @@ void file_redact(
  */
 int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,
 	const char *text, bool check_places, struct err *e) WARN_UNUSED;
+/* True if the tokens of file_redact stand for parts of single lines, and nothing else differs. */
+bool file_redacts_exactly(const struct redact *r, const char *path, const char *text);
 /* True if `old` has a token that `text` lacks. `text` may be NULL. */
 bool file_loses_secret(const char *old, const char *text);
 

@@ -3,6 +3,7 @@
 #include "estate/proposal/job.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -21,6 +22,7 @@ void job_finish(struct job *j)
 		free(j->steps[i].words);
 		free(j->steps[i].text);
 		free(j->steps[i].fill);
+		free(j->steps[i].changed);
 		buf_finish(&j->steps[i].data);
 	}
 	free(j->steps);
@@ -43,6 +45,8 @@ void job_encode(struct buf *out, const struct job *j)
 			buf_addf(out, "text %s\n", s->text);
 		if (s->fill)
 			buf_addf(out, "fill %s\n", s->fill);
+		if (s->changed)
+			buf_addf(out, "changed %s\n", s->changed);
 		if (s->has_data) {
 			buf_adds(out, "data ");
 			base64_encode(out, buf_str(&s->data), s->data.len);
@@ -81,6 +85,8 @@ static void decode_line(struct job *j, const char *key, const char *rest)
 		s->seconds = strtoll(rest, NULL, 10);
 	} else if (s && (str_eq(key, "text") || str_eq(key, "fill"))) {
 		str_set(*key == 't' ? &s->text : &s->fill, rest);
+	} else if (s && str_eq(key, "changed")) {
+		str_set(&s->changed, rest);
 	} else if (s && str_eq(key, "data")) {
 		s->has_data = !base64_decode(&s->data, rest, strlen(rest), NULL);
 	}
@@ -119,12 +125,34 @@ int job_decode(struct job *out, const char *text, size_t n, struct err *e)
 
 /* ---- in the review ---- */
 
+void job_review_heads(struct review *v, const char *numbers, const char *hosts, const char *words)
+{
+	review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%s%s%s: %s", numbers,
+		*numbers ? ". " : ROLLBACK_HEAD, hosts, words);
+}
+
 void job_review_head(struct review *v, size_t number, const char *host, const char *words)
 {
-	if (number)
-		review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. %s: %s", number, host, words);
-	else
-		review_addf(v, REVIEW_HEAD, SAFE_ASCII, ROLLBACK_HEAD "%s: %s", host, words);
+	CLEANUP_FREE char *digits = xasprintf("%zu", number);
+
+	job_review_heads(v, number ? digits : "", host, words);
+}
+
+const char *job_review_read_head(const struct review_line *l, size_t *number, char **host)
+{
+	const char *at = l->text + strspn(l->text, "0123456789");
+	const char *before = at == l->text ? ROLLBACK_HEAD : ". ";
+	size_t n;
+
+	*number = at == l->text ? 0 : strtoul(l->text, NULL, 10);
+	if (l->kind != REVIEW_HEAD || !str_starts(at, before) || *l->text == '0')
+		return NULL;
+	at += strlen(before);
+	n = strcspn(at, ": ");
+	if (!str_starts(at + n, ": "))
+		return NULL;
+	*host = xstrndup(at, n);
+	return at + n + strlen(": ");
 }
 
 /* diff_lines takes text with NUL bytes for binary, but an approval must show everything. Heap; NULL
@@ -140,14 +168,49 @@ static char *escape_nul(const char *s, size_t *n)
 	return buf_take(&b);
 }
 
-void job_review_data(
-	struct review *v, const char *old, size_t old_len, const char *data, size_t data_len)
+void job_review_data(struct review *v, const char *old, size_t old_len, const char *data,
+	size_t data_len, bool foldable)
 {
 	CLEANUP(diff_freep) struct diff *d = diff_new();
 	CLEANUP_FREE char *before = escape_nul(old, &old_len), *after = escape_nul(data, &data_len);
+	size_t first = v->line_count;
 
 	diff_lines(d, before, old_len, after, data_len, NULL);
 	review_add_diff(v, d);
+	for (size_t i = first; i < v->line_count; i++)
+		v->lines[i].foldable = foldable && v->lines[i].kind == REVIEW_SAME;
+}
+
+/* Append "FIRST,LAST " for each run of lines of one side that are not foldable. The lines are
+ * counted here, since their numbers come from the server. Return true if any is foldable. */
+static bool add_runs(struct buf *out, const struct review *v, size_t at, enum review_kind side)
+{
+	size_t number = 0, run = 0;
+	bool folds = false;
+
+	for (;; at++) {
+		bool ends = at >= v->line_count || v->lines[at].kind == REVIEW_HEAD;
+
+		if (!ends && v->lines[at].kind != REVIEW_SAME && v->lines[at].kind != side)
+			continue;
+		if (run && (ends || v->lines[at].foldable))
+			buf_addf(out, "%zu,%zu ", number - run + 1, number);
+		if (ends)
+			return folds;
+		number++;
+		run = v->lines[at].foldable ? 0 : run + 1;
+		folds = folds || !run;
+	}
+}
+
+char *job_review_changed(const struct review *v, size_t at)
+{
+	CLEANUP(buf_finish) struct buf old = {0}, new = {0};
+
+	if (!add_runs(&old, v, at, REVIEW_REMOVED) || !add_runs(&new, v, at, REVIEW_ADDED))
+		return NULL;
+	return xasprintf("%s/%s%.*s", buf_str(&old), new.len ? " " : "",
+		(int)(new.len ? new.len - 1 : 0), buf_str(&new));
 }
 
 bool job_review_fetches(const struct review *v, const char *name)
@@ -162,11 +225,11 @@ bool job_review_fetches(const struct review *v, const char *name)
 
 static bool is_head_of(const struct review_line *l, const struct job *j, const struct job_step *s)
 {
-	CLEANUP_FREE char *rest =
-		xasprintf("%s%s: %s", s->rollback ? ROLLBACK_HEAD : ". ", j->host, s->words);
+	CLEANUP_FREE char *host = NULL;
+	size_t number;
 
-	return l->kind == REVIEW_HEAD &&
-	       str_eq(l->text + (s->rollback ? 0 : strspn(l->text, "0123456789")), rest);
+	return str_eq(job_review_read_head(l, &number, &host), s->words) && str_eq(host, j->host) &&
+	       !number == s->rollback;
 }
 
 /* Append the new text that the lines from `at` to the next heading show. */
@@ -203,10 +266,18 @@ static bool shows_data(
 	if (str_starts(s->words, FETCH))
 		return s->data.len == strlen(buf_str(&s->data)) &&
 		       str_eq(buf_str(&s->data), strmap_get(secrets, s->words + strlen(FETCH)));
-	job_review_data(&own, NULL, 0, buf_str(&s->data), s->data.len);
+	job_review_data(&own, NULL, 0, buf_str(&s->data), s->data.len, false);
 	new_text(&sent, &own, 0);
 	new_text(&shown, v, at);
 	return str_eq(buf_str(&shown), buf_str(&sent));
+}
+
+/* Only a file step that writes has the host check `changed`. */
+static bool binds_folds(const struct review *v, size_t at, const struct job_step *s)
+{
+	CLEANUP_FREE char *changed = job_review_changed(v, at);
+
+	return !changed || (str_starts(s->words, "file write ") && str_eq(changed, s->changed));
 }
 
 int job_check_review(const struct job *j, const struct review *v, const struct strmap *secrets,
@@ -217,7 +288,7 @@ int job_check_review(const struct job *j, const struct review *v, const struct s
 	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++, at++) {
 		while (at < v->line_count && (used[at] || !is_head_of(&v->lines[at], j, s)))
 			at++;
-		if (at >= v->line_count || !fills_tokens(s) ||
+		if (at >= v->line_count || !fills_tokens(s) || !binds_folds(v, at + 1, s) ||
 			(s->has_data && !shows_data(v, at + 1, s, secrets)))
 			return err_set(e, ERR_REFUSED,
 				"the server asks for a permit for something that the review did "

@@ -11,7 +11,11 @@
  *   state SHA256-OF-THE-STATE          missing if it is not bound
  *   text SALT SHA256                   of the salt and the old text that the review showed
  *   fill AT FROM LENGTH ...            for each token in a file's data, see file_find_secrets
+ *   changed 7,8 20,20 / 7,9            without these lines, the old and the new file are equal
  *   data BASE64                        see step_data; missing if the step has none
+ *
+ * An approver need not see the foldable lines of a file. The client checks `changed` against the
+ * review, and the host checks it against the file. So not even the server can hide a change there.
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_JOB_H
 #define OPSDECK_ESTATE_PROPOSAL_JOB_H
@@ -30,8 +34,8 @@ struct job_step {
 	char *words; /* see step_words */
 	char kind[SHA256_HEX];
 	int64_t seconds;
-	char state[SHA256_HEX]; /* or "" */
-	char *text, *fill;	/* or NULL */
+	char state[SHA256_HEX];	     /* or "" */
+	char *text, *fill, *changed; /* or NULL */
 	bool has_data;
 	struct buf data;
 };
@@ -55,13 +59,21 @@ int job_decode(struct job *out, const char *text, size_t n, struct err *e) WARN_
 /* Add the heading of a step: of the plan's step with this number, or of a rollback step if it is 0.
  */
 void job_review_head(struct review *v, size_t number, const char *host, const char *words);
+/* The same for several steps; `numbers` is "" for rollback steps. */
+void job_review_heads(struct review *v, const char *numbers, const char *hosts, const char *words);
+/* Return the words inside a line from job_review_head, and set *number and *host, which the caller
+ * frees. NULL for any other line. */
+const char *job_review_read_head(const struct review_line *l, size_t *number, char **host);
 /* Add all lines of a step's data, as a difference from `old`. Either may be NULL. */
-void job_review_data(
-	struct review *v, const char *old, size_t old_len, const char *data, size_t data_len);
+void job_review_data(struct review *v, const char *old, size_t old_len, const char *data,
+	size_t data_len, bool foldable);
+/* The `changed` of the lines from `at` to the next heading. Heap; NULL if none is foldable. */
+char *job_review_changed(const struct review *v, size_t at);
 /* True if the review has a step that fetches this secret. */
 bool job_review_fetches(const struct review *v, const char *name);
 /*
- * ERR_REFUSED unless the review shows each step of the job, in this order and with all of its data.
+ * ERR_REFUSED unless the review shows each step of the job, in this order and with all of its data,
+ * and the host will check the foldable lines.
  * `used` has a flag for each line of the review. It is set for the steps that were found, so that
  * no other job can have them again. A fetched secret is not shown: it must be the one in `secrets`.
  */

@@ -12,17 +12,54 @@
 
 #define TAB_COLUMNS 8
 
-void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
+static void add_pair(struct review *v, enum review_kind kind, const char *name, enum safe_mode mode,
+	const char *fmt, va_list ap) __attribute__((format(printf, 5, 0)));
+
+static void add_pair(struct review *v, enum review_kind kind, const char *name, enum safe_mode mode,
+	const char *fmt, va_list ap)
 {
 	CLEANUP(buf_finish) struct buf value = {0}, line = {0};
+
+	buf_vaddf(&value, fmt, ap);
+	buf_addf(&line, "%s\t", name);
+	safe_text(&line, buf_str(&value), value.len, mode);
+	review_add(v, kind, buf_str(&line));
+}
+
+void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
+{
 	va_list ap;
 
 	va_start(ap, fmt);
-	buf_vaddf(&value, fmt, ap);
+	add_pair(v, REVIEW_KEY, name, mode, fmt, ap);
 	va_end(ap);
-	buf_addf(&line, "%s\t", name);
-	safe_text(&line, buf_str(&value), value.len, mode);
-	review_add(v, REVIEW_KEY, buf_str(&line));
+}
+
+void review_add_detail(
+	struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	add_pair(v, REVIEW_DETAIL, name, mode, fmt, ap);
+	va_end(ap);
+}
+
+void review_add_risk(struct review *v, enum finding_state state, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	add_pair(v, REVIEW_KEY, REVIEW_RISKS, SAFE_TEXT, fmt, ap);
+	va_end(ap);
+	review_last(v)->state = state;
+}
+
+const char *review_value(const struct review_line *l)
+{
+	const char *tab = strchr(l->text, '\t');
+
+	return tab && (l->kind == REVIEW_KEY || l->kind == REVIEW_DETAIL) ? tab + 1 : NULL;
 }
 
 /* Make white space visible: a tab becomes an arrow and blanks up to the next tab stop, a blank at
@@ -88,6 +125,12 @@ struct doc *review_to_doc(const struct review *v)
 		if (l->new_no)
 			doc_set_int(d, "new", l->new_no);
 		doc_set_str(d, "text", l->text);
+		if (l->state)
+			doc_set_str(d, "state", finding_state_name(l->state));
+		if (l->live)
+			doc_set_bool(d, "live", true);
+		if (l->foldable)
+			doc_set_bool(d, "foldable", true);
 		doc_push(list, d);
 	}
 	return list;
@@ -101,18 +144,23 @@ static bool line_number(const struct doc *d, const char *key, int *out)
 	return n >= 0 && n <= INT_MAX && (!doc_get(d, key) || n > 0);
 }
 
-static int read_line(struct review *out, const struct doc *d, size_t no, struct err *e)
+static bool read_line(struct review *out, const struct doc *d)
 {
 	const struct doc *text = doc_get(d, "text");
-	int old_no, new_no;
-	enum review_kind kind;
+	struct review_line l = {.text = (char *)doc_str(text),
+		.live = doc_get_bool(d, "live", false),
+		.foldable = doc_get_bool(d, "foldable", false)};
 
-	if (!review_kind_parse(doc_get_str(d, "kind", NULL), &kind) || !doc_str(text) ||
-		strlen(doc_str(text)) != doc_str_len(text) || !line_number(d, "old", &old_no) ||
-		!line_number(d, "new", &new_no))
-		return err_set(e, ERR_INPUT, "line %zu of the review is broken", no);
-	review_addn(out, kind, old_no, new_no, doc_str(text), doc_str_len(text));
-	return 0;
+	if (!review_kind_parse(doc_get_str(d, "kind", NULL), &l.kind) || l.kind == REVIEW_FOLD ||
+		!l.text || strlen(l.text) != doc_str_len(text) ||
+		!line_number(d, "old", &l.old_no) || !line_number(d, "new", &l.new_no) ||
+		!finding_state_parse(doc_get_str(d, "state", "ok"), &l.state))
+		return false;
+	/* Otherwise a step or a changed line could escape the hash, or the screen. */
+	if ((l.live && !review_value(&l)) || (l.foldable && l.kind != REVIEW_SAME))
+		return false;
+	review_copy_line(out, &l);
+	return true;
 }
 
 int review_from_doc(struct review *out, const struct doc *d, struct err *e)
@@ -121,9 +169,9 @@ int review_from_doc(struct review *out, const struct doc *d, struct err *e)
 	if (doc_kind(d) != DOC_LIST)
 		return err_set(e, ERR_INPUT, "the review must be a list of lines");
 	for (size_t i = 0; i < doc_len(d); i++) {
-		if (read_line(out, doc_at(d, i), i + 1, e)) {
+		if (!read_line(out, doc_at(d, i))) {
 			review_finish(out);
-			return -1;
+			return err_set(e, ERR_INPUT, "line %zu of the review is broken", i + 1);
 		}
 	}
 	return 0;
@@ -131,18 +179,17 @@ int review_from_doc(struct review *out, const struct doc *d, struct err *e)
 
 void review_hash(char out[SHA256_HEX], const struct review *v)
 {
-	static const char ageing[] = REVIEW_RISKS "\t" REVIEW_BACKUP;
 	/* Without a limit: two texts cut at the same place would have the same hash. */
 	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
 
 	for (size_t i = 0; i < v->line_count; i++) {
 		const struct review_line *l = &v->lines[i];
-		const char *text =
-			l->kind == REVIEW_KEY && str_starts(l->text, ageing) ? ageing : l->text;
 
-		buf_addf(&b, "%s %d %d %zu:", review_kind_name(l->kind), l->old_no, l->new_no,
-			strlen(text));
-		buf_adds(&b, text);
+		if (l->live)
+			continue;
+		buf_addf(&b, "%s %d %d %s %d %zu:", review_kind_name(l->kind), l->old_no, l->new_no,
+			finding_state_name(l->state), l->foldable, strlen(l->text));
+		buf_adds(&b, l->text);
 		buf_addc(&b, '\n');
 	}
 	sha256_hex(out, buf_str(&b), b.len);

@@ -1,7 +1,7 @@
 /*
  * A review: the text that an operator reads before approving a proposal, adopting references or
  * accepting commits. All three work alike. The server answers with {review, review_hash}: the lines
- * and their hash. The client checks the hash and shows every line. The request that agrees names
+ * and their hash. The client checks the hash and shows it (fold.h). The request that agrees names
  * `review_hash`, and the server acts only if that is still the hash of what it would do.
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_REVIEW_H
@@ -17,21 +17,25 @@ struct doc;
 /* Add a line NAME TAB VALUE. The value may contain anything: it is made safe to show. */
 void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
+/* The same for a REVIEW_DETAIL, and for a key REVIEW_RISKS. */
+void review_add_detail(struct review *v, const char *name, enum safe_mode mode, const char *fmt,
+	...) __attribute__((format(printf, 4, 5)));
+void review_add_risk(struct review *v, enum finding_state state, const char *fmt, ...)
+	__attribute__((format(printf, 3, 4)));
+/* The value of a key or detail, inside its text; NULL for any other line. */
+const char *review_value(const struct review_line *l);
 /* Add the lines of a diff, safe to show and with tabs and trailing blanks made visible. */
 void review_add_diff(struct review *v, const struct diff *d);
 
-/* [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]; old and new are left out when 0.
- * Caller frees. */
+/* [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]; old and new are left out when 0,
+ * and so are state, live and foldable unless they are set. Caller frees. */
 struct doc *review_to_doc(const struct review *v);
 /* Caller finishes with review_finish. After a failure (ERR_INPUT) it is empty. */
 int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN_UNUSED;
 
-/* How the line of the risks begins that ends with an age. */
-#define REVIEW_BACKUP "newest backup"
-
-/* SHA-256 over "KIND OLD NEW BYTES:TEXT\n" for each line, so that no text can imitate a line of
- * another kind. The backup's age is left out, or time alone would void an approval; the limits of
- * the policy judge it again when the change is approved. */
+/* SHA-256 over "KIND OLD NEW STATE FOLDABLE BYTES:TEXT\n" for each line, so that no text can
+ * imitate a line of another kind. Live lines are left out, or time alone would void an approval;
+ * the limits of the policy judge the estate again when the change is approved. */
 void review_hash(char out[SHA256_HEX], const struct review *v);
 
 /* The server's side: the map {review, review_hash}, which the caller frees. Also gives the hash. */

@@ -92,12 +92,30 @@ static int read_subset(const struct load *l, const struct doc *top, const char *
 	return 0;
 }
 
+static int read_does(const struct load *l, const struct doc *does, struct step_kind *k)
+{
+	if (does && doc_kind(does) != DOC_MAP)
+		return load_err(l, does, "does must be a map of verbs and words");
+	for (size_t i = 0; i < doc_len(does); i++) {
+		const struct load_text words = {doc_key(does, i), true, 80, .want = "a few words"};
+		CLEANUP_FREE char *text = NULL;
+
+		if (!strs_has(&k->verbs, doc_key(does, i)))
+			return doc_key_err(l->e, l->name, does, i, "this is not among the verbs");
+		if (load_text(l, does, "does", &words, &text))
+			return -1;
+		strmap_set(&k->does, doc_key(does, i), text);
+	}
+	return 0;
+}
+
 static int read_verbs(const struct load *l, const struct doc *top, struct step_kind *k)
 {
 	static const struct load_text verbs = {"verbs", true, 32, .ok = is_word, .want = WORD_WANT};
 	CLEANUP(strs_finish) struct strs usual = {0};
 
 	if (load_texts(l, top, "the kind", &verbs, true, &k->verbs) ||
+		read_does(l, doc_get(top, "does"), k) ||
 		read_subset(l, top, "destructive", k, &k->destructive) ||
 		read_subset(l, top, "as_root", k, &k->as_root) ||
 		read_subset(l, top, "timer", k, &k->timer) ||
@@ -181,7 +199,7 @@ static int write_script(
 static int read_kind(
 	const struct load *l, const struct doc *top, struct step_kind *k, const struct catalogue *c)
 {
-	static const char *const keys[] = {"about", "object", "verbs", "default", "params",
+	static const char *const keys[] = {"about", "object", "verbs", "does", "default", "params",
 		"destructive", "as_root", "timer", "timeout", "interruptible", "patience", "verify",
 		"include", "shared", PHASES, NULL};
 	static const struct load_text about = {"about", true, 1000, .want = "what the step does"};

@@ -574,7 +574,8 @@ optional() {
 has_shown_text() {
 	[ -e "$dir/text" ] || return 0
 	read -r salt shown <"$dir/text"
-	[ "$({ printf %s "$salt" && run_phase content 120; } | sum)" = "$shown" ]
+	run_phase content 120 >"$dir/reviewed" || return
+	[ "$({ printf %s "$salt" && cat "$dir/reviewed"; } | sum)" = "$shown" ]
 }
 
 compare() {
@@ -850,6 +851,12 @@ unpack_line() {
 			is_number "$number" || refuse "invalid place of a secret"
 		done
 		printf '%s %s %s\n' $rest >"$new/$n/fill" || exit
+		;;
+	*:changed)
+		case $rest in
+		*[!0-9,/\ ]*) refuse "invalid line numbers" ;;
+		esac
+		printf '%s\n' "$rest" >"$new/$n/changed" || exit
 		;;
 	*:state | *:text) printf '%s\n' "$rest" >"$new/$n/$key" || exit ;;
 	*:data) printf %s "$rest" | base64 -d >"$new/$n/data" || refuse "invalid data" ;;

@@ -9,6 +9,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "model/fleet/host.h"
 
 /* ---- paths ---- */
 
@@ -486,4 +487,40 @@ bool sudo_word_ok(const char *word)
 			return false;
 	}
 	return true;
+}
+
+/* ---- files of the ops repo ---- */
+
+static bool is_below(const char *path, const char *folder)
+{
+	size_t n = strlen(folder);
+
+	return path && strncmp(path, folder, n) == 0 && (path[n] == '/' || path[n] == '\0');
+}
+
+/* A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. What it says can
+ * be put on the host with a milder approval, so it needs that of the host's file itself. */
+const char *as_root_reference(const char *path)
+{
+	const char *check, *file;
+
+	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") || is_below(path, "checks") ||
+		is_below(path, "steps") || is_below(path, "boundary"))
+		return "it changes opsdeck's own rules";
+	if (str_eq(path, "notify.yml") || str_eq(path, "waivers.yml") ||
+		str_eq(path, "maintenance.yml"))
+		return "it can silence an alarm";
+	if (!path || !str_starts(path, "refs/"))
+		return NULL;
+	if (str_ends(path, ".except.yml") || str_ends(path, WATCH_LIST))
+		return "it can hide drift";
+	check = strchr(path + strlen("refs/"), '/');
+	if (!check)
+		return NULL;
+	if (is_below(check + 1, "sudoers"))
+		return "it changes a sudoers reference";
+	file = strchr(check + 1, '/');
+	if (str_eq(file, "/MANIFEST"))
+		return "it decides who may write to the host's files";
+	return as_root_path(file);
 }

@@ -14,6 +14,8 @@
 
 /* Whoever writes this file on a host can become root there. */
 const char *as_root_path(const char *path);
+/* The same for a file of the ops repo; also if it can hide drift or silence an alarm. */
+const char *as_root_reference(const char *path);
 /* The same for a pattern in which "*" stands for any text. */
 const char *as_root_pattern(const char *pattern);
 /* The same for whoever starts or stops the units that match such a pattern. */

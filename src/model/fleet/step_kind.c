@@ -24,6 +24,7 @@ void step_kind_finish(struct step_kind *k)
 		param_finish(&k->params[i]);
 	free(k->params);
 	strs_finish(&k->verbs);
+	strmap_finish(&k->does);
 	free(k->default_verb);
 	strs_finish(&k->destructive);
 	strs_finish(&k->as_root);

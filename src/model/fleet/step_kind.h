@@ -25,6 +25,7 @@ struct step_kind {
 	struct step_param *params;
 	size_t param_count, param_cap;
 	struct strs verbs;
+	struct strmap does;	 /* for some verbs, the words before the object in a sentence */
 	char *default_verb;	 /* or NULL */
 	struct strs destructive; /* verbs */
 	struct strs as_root;	 /* verbs that are as good as root, whatever the object */

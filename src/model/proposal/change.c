@@ -12,6 +12,7 @@ static const struct field_info target_fields[] = {
 	{FIELD(target, revert, STR)},
 	{FIELD(target, access, BOOL)},
 	{FIELD(target, fill, STR)},
+	{FIELD(target, changed, STR)},
 	{FIELD(target, text, STR)},
 	{0},
 };

@@ -208,6 +208,7 @@ void verdict_finish(struct verdict *v)
 	free(v->outside);
 	strs_finish(&v->permit_by_approver);
 	strs_finish(&v->permit_by_server);
+	strs_finish(&v->risks);
 	strs_finish(&v->explain);
 	*v = (struct verdict){0};
 }

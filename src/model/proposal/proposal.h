@@ -189,7 +189,8 @@ struct verdict {
 	char *confirm; /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
 	char *outside; /* which steps leave a boundary; NULL if none does */
 	struct strs permit_by_approver, permit_by_server; /* the hosts of those steps */
-	size_t auto_rule; /* the number of an automatic rule that matched first; or 0 */
+	struct strs risks; /* REASON TAB OBJECT, for each step that must be typed in any case */
+	size_t auto_rule;  /* the number of an automatic rule that matched first; or 0 */
 	/* How the verdict came about: each step, the rules up to the one that decided and why the
 	 * others did not, the limits. */
 	struct strs explain;

@@ -12,6 +12,7 @@
 static const char *const kinds[REVIEW_KIND_COUNT] = {
 	[REVIEW_TITLE] = "title",
 	[REVIEW_KEY] = "key",
+	[REVIEW_DETAIL] = "detail",
 	[REVIEW_HEAD] = "head",
 	[REVIEW_SAME] = "same",
 	[REVIEW_REMOVED] = "removed",
@@ -20,6 +21,7 @@ static const char *const kinds[REVIEW_KIND_COUNT] = {
 	[REVIEW_TEXT] = "text",
 	[REVIEW_WARN] = "warn",
 	[REVIEW_END] = "end",
+	[REVIEW_FOLD] = "fold",
 };
 NAMES_DEFINE(review_kind, kinds)
 
@@ -43,6 +45,22 @@ void review_addn(
 
 	*l = (struct review_line){
 		.kind = kind, .old_no = old_no, .new_no = new_no, .text = xstrndup(text, n)};
+}
+
+void review_copy_line(struct review *v, const struct review_line *l)
+{
+	*ARR_ADD(v->lines, v->line_count, v->line_cap) = *l;
+	review_last(v)->text = xstrdup(l->text);
+}
+
+struct review_line *review_last(struct review *v)
+{
+	return &v->lines[v->line_count - 1];
+}
+
+bool review_is_content(const struct review_line *l)
+{
+	return l->kind == REVIEW_SAME || l->kind == REVIEW_REMOVED || l->kind == REVIEW_ADDED;
 }
 
 void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, const char *fmt, ...)

@@ -9,28 +9,34 @@
 #include <stddef.h>
 
 #include "base/safe.h"
+#include "model/finding/finding.h"
 
 enum review_kind {
 	REVIEW_TITLE,
-	REVIEW_KEY,  /* name, TAB, value */
-	REVIEW_HEAD, /* "web1:/etc/sudoers.d/luna  0440 root:root  12 lines, all shown" */
-	REVIEW_SAME, /* a line of the file, as the next two */
+	REVIEW_KEY,    /* name, TAB, value */
+	REVIEW_DETAIL, /* the same, but a decision does not depend on it */
+	REVIEW_HEAD,   /* "1. web1: file write /etc/motd" */
+	REVIEW_SAME,   /* a line of the file, as the next two */
 	REVIEW_REMOVED,
 	REVIEW_ADDED,
 	REVIEW_NOTE,
 	REVIEW_TEXT, /* by the proposer */
 	REVIEW_WARN,
-	REVIEW_END, /* "(end of change)" */
+	REVIEW_END,  /* "(end of change)" */
+	REVIEW_FOLD, /* "12 unchanged lines": only review_fold makes these */
 	REVIEW_KIND_COUNT
 };
 
-/* The name of the REVIEW_KEY lines that say what else a change may affect. */
-#define REVIEW_RISKS "risks"
+/* The name of the REVIEW_KEY lines that say what can go wrong. */
+#define REVIEW_RISKS "Risks"
 
 struct review_line {
 	enum review_kind kind;
 	int old_no, new_no;
-	char *text; /* already safe to show (safe_text) */
+	char *text;		  /* already safe to show (safe_text) */
+	enum finding_state state; /* of a key or detail: how bad it is */
+	bool live;     /* of a key or detail: it changes with time, so the hash leaves it out */
+	bool foldable; /* of an unchanged line: it need not be shown; see estate/proposal/job.h */
 };
 
 struct review {
@@ -42,9 +48,15 @@ void review_finish(struct review *v);
 void review_add(struct review *v, enum review_kind kind, const char *text);
 void review_addn(struct review *v, enum review_kind kind, int old_no, int new_no, const char *text,
 	size_t n);
+/* Append a copy of a line of another review. */
+void review_copy_line(struct review *v, const struct review_line *l);
+/* The last line, to set its flags; there must be one. Valid until the next line is added. */
+struct review_line *review_last(struct review *v);
 /* The arguments may contain anything: the text is made safe to show. */
 void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
+/* True for the kinds SAME, REMOVED and ADDED. */
+bool review_is_content(const struct review_line *l);
 const char *review_kind_name(enum review_kind k);
 bool review_kind_parse(const char *s, enum review_kind *out);
 

@@ -15,6 +15,7 @@ void target_release(struct target *t)
 	free(t->revert);
 	free(t->fill);
 	free(t->text);
+	free(t->changed);
 	free(t->show);
 	free(t->content);
 	*t = (struct target){0};

@@ -13,10 +13,11 @@ struct target {
 	char *host, *object;
 	char *state;	 /* lines of "KEY VALUE" in ASCII; may be NULL if there are none */
 	bool revertible; /* after the commit ... */
-	char *revert; /* ... by this step, "VERB OBJECT"; NULL for a file, or if none is needed */
-	bool access;  /* the step can lock people out */
-	char *fill;   /* where a file's secrets go in its new content (job.h); or NULL */
-	char *text;   /* the salted hash of an open file's text (job.h); or NULL */
+	char *revert;  /* ... by this step, "VERB OBJECT"; NULL for a file, or if none is needed */
+	bool access;   /* the step can lock people out */
+	char *fill;    /* where a file's secrets go in its new content (job.h); or NULL */
+	char *text;    /* the salted hash of an open file's text (job.h); or NULL */
+	char *changed; /* which lines of an open file change (job.h); NULL if none may be folded */
 	/* The rest is not bound. */
 	char *show;    /* lines for the review, each with a tag; see opsdeck-step(5) */
 	char *content; /* of a file, with tokens for its secrets; NULL if it is absent or private */

@@ -331,7 +331,8 @@ static void show(struct review *view, struct world *w, struct target *target)
 
 	strs_add(&refs, "");
 	judge(w);
-	decide_review(view, &(struct decide_review){.p = &w->p,
+	decide_review(view, &(struct decide_review){
+				    .p = &w->p,
 				    .redact = &redact,
 				    .plan = "0123",
 				    .proposer = "luna",
@@ -339,7 +340,7 @@ static void show(struct review *view, struct world *w, struct target *target)
 				    .targets = target,
 				    .references = &refs,
 				    .catalogue = shipped_kinds(),
-				    .fleet_size = 2});
+			    });
 	strs_finish(&refs);
 }
 

@@ -17,6 +17,8 @@
 #define MOTD STEP("file write /etc/motd") "state 11\n"
 #define APP(fill)                                                                                  \
 	STEP("file write /etc/app") "fill " fill "\ndata cD1bc2VjcmV0LTAxMjM0NTY3ODlhYl0K\n"
+#define LONG STEP("file write /etc/long")
+#define AB "data YQpiCg==\n"
 #define ID STEP("command run /usr/bin/id")
 #define RELOAD STEP("unit reload a.service")
 
@@ -24,13 +26,17 @@ static void make_review(struct review *v)
 {
 	review_add(v, REVIEW_TEXT, "4. web1: unit stop a.service");
 	job_review_head(v, 1, "web1", "file write /etc/motd");
-	job_review_data(v, "a\nold\n", 6, "a\nb\n", 4);
+	job_review_data(v, "a\nold\n", 6, "a\nb\n", 4, false);
 	job_review_head(v, 2, "web1", "command run /usr/bin/id");
-	job_review_data(v, "", 0, "/usr/bin/id\n", 12);
+	job_review_data(v, "", 0, "/usr/bin/id\n", 12, false);
 	job_review_head(v, 3, "web1", "unit reload a.service");
 	job_review_head(v, 4, "web1", "secret fetch db");
 	job_review_head(v, 6, "web1", "file write /etc/app");
-	job_review_data(v, "", 0, "p=[secret-0123456789ab]\n", 24);
+	job_review_data(v, "", 0, "p=[secret-0123456789ab]\n", 24, false);
+	job_review_head(v, 7, "web1", "file write /etc/long");
+	job_review_data(v, "a\nx\ny\n", 6, "a\nb\n", 4, true);
+	job_review_head(v, 8, "web1", "command run /bin/folded");
+	job_review_data(v, "a\nx\ny\n", 6, "a\nb\n", 4, true);
 	job_review_head(v, 5, "nas", "unit stop a.service");
 	job_review_head(v, 0, "web1", "unit start b.service");
 }
@@ -72,6 +78,11 @@ static void only_what_was_shown_passes(void **state)
 		{"the step of another host, or of the prose", START STEP("unit stop a.service"),
 			-1},
 		{"a rollback step as a step", START STEP("unit start b.service"), -1},
+		{"folded lines that the host checks", START LONG "changed 2,3 / 2,2\n" AB, 0},
+		{"folded lines that it does not check", START LONG AB, -1},
+		{"folded lines that may change", START LONG "changed 1,3 / 1,2\n" AB, -1},
+		{"folded lines of a command",
+			START STEP("command run /bin/folded") "changed 2,3 / 2,2\n" AB, -1},
 		{"nothing", START, -1},
 	};
 	CLEANUP(review_finish) struct review v = {0};

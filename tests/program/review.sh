@@ -1,0 +1,96 @@
+#!/bin/sh
+# The short form of a review, on the command line and in the cockpit, and editing a proposal.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+# shellcheck source=tests/tools/terminal.sh
+. "$src/tests/tools/terminal.sh"
+
+clean_up() { terminal kill-server 2>/dev/null || true; }
+export TMPDIR="$tmp" VISUAL="sh $tmp/editor"
+export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$tmp/state"
+cp -r "$src/themes" "$tmp/data"
+operate() { run_cockpit 80x24 "wait-for operator;pane-6;wait-for $1;top;open;wait-for Reason;$2" && screen=$(cat "$tmp/screen"); }
+count() { printf '%s\n' "$1" | grep -cF -- "$2" || true; }
+change() { propose "{title: tune, reason: $1, steps: [{file: $conf, $2, edit: [{old: '$3', new: '$4'}]}]}" >/dev/null; }
+
+# Eight hosts see the same folder.
+umask 022
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir checks "$tmp/box"
+cp -r "$src/checks/reachable" checks
+{
+	printf 'estate: review\nsweep: {every: 1h, deadline: 200s}\nhosts:\n'
+	for h in db1 docs git mail media sync web1 web2; do echo "  $h: {transport: local, scratch_dir: $tmp/box}"; done
+} >fleet.yml
+git add -A && git commit -qm "an estate"
+conf=$tmp/box/conf
+seq -f 'setting %g;' 400 >"$conf"
+sweep
+
+step="one line of 400 on eight hosts"
+change 'The pool ran out twice last night.' 'hosts: [db1, docs, git, mail, media, sync, web1, web2]' 'setting 200;' 'setting 200 doubled;'
+review P-1
+has "$view" "Does      On all 8 hosts: change $conf"
+has "$view" "=== 1-8. db1 docs git mail media sync web1 web2: file write $conf"
+is "$(count "$view" '+setting 200 doubled;') $(count "$view" 'setting')" "1 8"
+has "$view" "@ 197 unchanged lines"
+is "$(count "$("$opsdeck" proposal show P-1 --unfold)" setting)" 401
+operate P-1 "wait-for you have read all of it"
+for text in Does Risks Checked 'If not' 'db1 docs git mail media sync web1 web2' '− setting 200;' '+ setting 200 doubled;' \
+	'end of change' 'e edit'; do
+	has "$screen" "$text"
+done
+
+step="the rest is a key away"
+operate P-1 "key +;wait-for setting 195;key w;wait-for Waves;key -;key w;wait-for unchanged lines"
+
+step="the hash covers the folded lines"
+hash=$(printf '%s\n' "$view" | grep ^review-hash)
+change again 'host: db1' 'setting 7;' 'setting 7 too;'
+review P-2
+sed -i 's/setting 399;/setting 399 by hand;/' "$conf"
+lacks "$(approve_reviewed P-2 db1 2>&1 || true)" committed
+lacks "$("$opsdeck" proposal review P-1 2>&1 </dev/null || true)" "$hash"
+"$opsdeck" proposal withdraw P-2 -m enough >/dev/null
+sed -i 's/ by hand//' "$conf"
+
+step="e makes a new proposal in place of the old one"
+# edit SED-SCRIPT TEXT: press e, and wait for the text.
+edit()
+{
+	printf '%s\n' "cp \"\$1\" $tmp/draft" "sed -i '$1' \"\$1\"" >"$tmp/editor"
+	keys e
+	shows "$2"
+}
+terminal new-session -d -x 120 -y 40
+cockpit "$opsdeck"
+shows "operator"
+keys 6 Enter
+shows "e edit  w details"
+edit 's/doubled/tripled/; /- \(db1\|docs\|git\|mail\|media\|sync\|web2\)$/d' "setting 200 tripled"
+is "$(count "$(cat "$tmp/draft")" 'setting 200 doubled')" 1
+shows "On web1: change"
+has "$("$opsdeck" proposal show P-1)" "replaced by P-3"
+
+step="a mistake in it loses nothing, and a new reason alone is a change"
+edit 's/host: web1/host: web9/; s/twice/three times/' "not proposed"
+is "$(proposal_state P-3)" proposed
+edit 's/host: web9/host: web1/' "ran out three times"
+is "$(proposal_state P-3) $(proposal_state P-4)" "withdrawn proposed"
+leave
+
+step="A before everything was read takes the typing, and approves nothing"
+"$opsdeck" proposal withdraw P-4 -m enough >/dev/null
+propose "{title: long, reason: why, steps: [{file: $conf, host: db1, content: \"$(seq -f 'new %g\n' 30 | tr -d '\n')\"}]}" >/dev/null
+operate P-5 "approve;type Fine;next-field;type db1;confirm;wait-for not approved: read all of it first"
+has "$screen" Fine
+has "$("$opsdeck" proposal show P-5)" "state      | proposed"
+"$opsdeck" proposal withdraw P-5 -m enough >/dev/null
+
+step="two changes in one file, and the host checks the lines between them"
+propose "{title: two, reason: why, steps: [{file: $conf, host: db1, edit: [{old: 'setting 1;', new: 'first;'}, {old: \"setting 400;\\n\", new: ''}]}]}" >/dev/null
+must_commit P-6 db1
+has "$view" "@ 392 unchanged lines"
+is "$(head -n 1 "$conf") $(tail -n 1 "$conf")" "first; setting 399;"
