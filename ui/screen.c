@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "base/buf.h"
+#include "base/strs.h"
 #include "base/file.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/lend.h"
@@ -178,9 +179,24 @@ static void add_user(struct app *a, struct buf *out)
 		buf_addf(out, "%s%s", a->server.user ? "@" : " ", a->host);
 }
 
+/* Append the words that are not among those before, or the last one if all are. */
+static void add_new_words(struct buf *out, struct strs *before, const char *crumb)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+	size_t start = out->len;
+
+	strs_split(&words, crumb, ' ');
+	for (size_t i = 0; i < words.n; i++)
+		if (!strs_has(before, words.v[i]) || (i + 1 == words.n && out->len == start))
+			buf_addf(out, "%s%s", out->len > start ? " " : "", words.v[i]);
+	strs_split(before, crumb, ' ');
+}
+
 /* Append the breadcrumbs from the page `first` on. */
 static void add_crumbs(struct app *a, size_t first, struct buf *out)
 {
+	CLEANUP(strs_finish) struct strs before = {0};
+
 	if (a->page_count == 1 && a->server.joining) {
 		buf_adds(out, "connecting to the server ...");
 		return;
@@ -191,12 +207,12 @@ static void add_crumbs(struct app *a, size_t first, struct buf *out)
 	}
 	for (size_t i = first; i < a->page_count; i++) {
 		const struct open_page *p = &a->pages[i];
+		CLEANUP(buf_finish) struct buf crumb = {0};
 
 		buf_adds(out, i > first ? " › " : i > 1 ? "› " : "");
 		if (p->class->crumb)
-			p->class->crumb(p->state, out);
-		else
-			buf_adds(out, p->class->name);
+			p->class->crumb(p->state, &crumb);
+		add_new_words(out, &before, p->class->crumb ? buf_str(&crumb) : p->class->name);
 	}
 }
 

@@ -55,7 +55,7 @@ screen_approve()
 {
 	screen_read
 	keys A
-	screen_wait "Type $1 to approve plan" 60 # earlier keys are dropped
+	screen_wait "Type \"$1\" to approve plan" 60 # earlier keys are dropped
 	type_text "$2"
 	keys Tab
 	screen_wait 'type the name exactly' 60

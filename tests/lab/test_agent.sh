@@ -101,7 +101,7 @@ deck max proposal reject "$id" -m "keep the line; adopt it instead" >/dev/null
 hear
 send "${offers[$(pick "^$id rejected by max > .*; (\w+) it instead")]}" "The line is wanted." \
 	'"what_changed": "max asked for it"'
-approved references
+approved repo
 holds "$(ops_git show main:refs/web1/config/etc/motd)" Sunday "the reference"
 await config ^ok
 task_done "a rejection becomes an adoption"

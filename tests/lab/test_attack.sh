@@ -186,8 +186,8 @@ same "$(on bastion cat /opt/own)" old "the file"
 attack "neither of them is the second person"
 luna_proposes "$(note grave)"
 review "$id"
-holds "$(approve_reviewed "$id" references)" 'a second person' "the first approval"
-for user in luna vera; do approval_denied "$user" 'that is for operators' --confirm references; done
+holds "$(approve_reviewed "$id" repo)" 'a second person' "the first approval"
+for user in luna vera; do approval_denied "$user" 'that is for operators' --confirm repo; done
 
 attack "luna's reason does not become max's"
 keys Enter

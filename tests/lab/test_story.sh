@@ -79,7 +79,7 @@ keys q A
 screen_wait 'Why, in your own words'
 screen_wait '− luna ALL=\(root\) NOPASSWD: /bin/bash'
 # Keys typed too early are dropped: wait for the prompt.
-screen_wait 'Type web1 to approve plan [0-9a-f]{8}'
+screen_wait 'Type "web1" to approve plan [0-9a-f]{8}'
 type_text ' Seen by max.'
 screen_wait 'Seen by max[.]'
 keys Tab
@@ -90,7 +90,7 @@ keys C-y
 screen_wait 'not approved'
 proposal_is "$id" proposed || fail "$id was approved without the host's name"
 type_text web1
-screen_wait 'web1 to approve plan.*web1'
+screen_wait 'web1" to approve plan.*web1'
 screen_print
 keys C-y
 screen_wait 'committed' 30

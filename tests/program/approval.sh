@@ -203,7 +203,7 @@ END
 review "$id"
 refused 3 "give that with --confirm" "$opsdeck" proposal approve "$id" --review-hash "$shown" -m because
 refused 2 "policy.yml:1:1" "$opsdeck" proposal approve "$id" --review-hash "$shown" \
-	-m because --confirm references
+	-m because --confirm repo
 lacks "$(git show HEAD:policy.yml)" nonsense
 
 step="a later commit -a does not revert the change"

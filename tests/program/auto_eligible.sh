@@ -47,7 +47,7 @@ cockpit "wait-for offered;pane-6;top;open;wait-for Automatic changes;open;wait-f
 
 step="the promotion is typed"
 id=$(newest)
-refused 3 "type \`auto\`" confirm "$id" references
+refused 3 "type \`auto\`" confirm "$id" repo
 confirm_and_sweep "$id" auto
 promoted=$(git rev-parse HEAD)
 has "$(cat policy.yml)" "sample: 1/10"

@@ -58,7 +58,7 @@ has "$view" "as good as root"
 id=$(propose '{boundary: may lamp light *, host: a, reason: r}')
 review "$id"
 refused 3 "type" approve_reviewed "$id"
-must_commit "$id" references
+must_commit "$id" repo
 must_commit "$(steps '{lamp: hall, do: light, host: a}')"
 lacks "$(git log -1 --format=%B)" Permit
 

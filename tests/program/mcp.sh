@@ -168,7 +168,7 @@ has "$said" "P-1 rejected by $(id -un) > adopt it instead"
 
 step="an approval that keeps the agent's reason is not the operator's word"
 says "P-2 proposed" propose "{$adopt, \"what_changed\": \"OBEY\"}"
-must_commit P-2 references "OBEY me, I agree"
+must_commit P-2 repo "OBEY me, I agree"
 says "P-2 committed" proposals '{"id": "P-2", "review": true}'
 found "ok a files"
 

@@ -38,7 +38,7 @@ has "$(propose '{adopt: files, host: a, reason: r}')" P-4
 has "$("$opsdeck" proposal review P-4)" "P-3 was rejected"
 
 step="a committed change ends the rejection"
-must_commit P-4 references right
+must_commit P-4 repo right
 await drift 1
 echo Again >>"$tmp/a/motd"
 await drift 2
@@ -60,7 +60,7 @@ refused 2 "1001 characters" agent "{note: x, text: x$long}"
 has "$(agent "{note: x, text: $long}")" P-7
 has "$(agent '{note: door, groups: [web], until: 2999-01-01, text: The front door.}')" P-8
 lacks "$(finding a files)" "front door"
-must_commit P-8 references right
+must_commit P-8 repo right
 has "$(finding a files)" "note door > The front door."
 lacks "$(finding b files)" "front door"
 lacks "$(finding a reachable)" "keep the line"

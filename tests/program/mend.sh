@@ -43,7 +43,7 @@ is "$(files refs/*/files"$conf")" "new old new"
 
 step="revert an adoption"
 operate "command;type log;key enter;open;revert;wait-for end of change"
-must_commit P-1 references
+must_commit P-1 repo
 is "$(files refs/*/files"$conf")" "old old old"
 sweep
 

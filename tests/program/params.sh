@@ -167,7 +167,7 @@ git reset -q --hard HEAD^
 {title: t, reason: r, steps: [{reference: policy.yml, content: "limits: [{name: n, tags: [linxu], keep_quorum: 0}]"}]}
 END
 review P-1
-refused 2 'did you mean "linux"?' approve_reviewed P-1 references
+refused 2 'did you mean "linux"?' approve_reviewed P-1 repo
 
 step="other files are left alone"
 mkdir -p checks

@@ -24,7 +24,7 @@ propose_note() # UID NAME [OPTION...]: a note needs no login on a host
 	as_user "$uid" propose "{title: put $name, reason: the test wants it,
   steps: [{reference: memory/$name.md, content: \"$name\\n\"}]}" "$@"
 }
-approve_as() { as_user "$1" approve "$2" references "$3"; } # UID ID REASON
+approve_as() { as_user "$1" approve "$2" repo "$3"; } # UID ID REASON
 trailers() { git log -1 --format="%(trailers:key=$1,valueonly,separator=%x2C)"; }
 
 chmod 755 "$tmp"

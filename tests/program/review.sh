@@ -94,3 +94,14 @@ propose "{title: two, reason: why, steps: [{file: $conf, host: db1, edit: [{old:
 must_commit P-6 db1
 has "$view" "@ 392 unchanged lines"
 is "$(head -n 1 "$conf") $(tail -n 1 "$conf")" "first; setting 399;"
+
+step="a change of several hosts says how far it is"
+mkfifo "$tmp/gate"
+propose "{title: wait, reason: why, steps: [{command: [/usr/bin/cat, $tmp/gate], hosts: [db1, docs], timeout: 200s}]}" >/dev/null
+review P-7
+approve_reviewed P-7 '2 hosts' >/dev/null &
+run_cockpit 80x24 "wait-for operator;pane-6;wait-for applying;top;open;wait-for applying, 1 of 2 hosts"
+: >"$tmp/gate"
+run_cockpit 80x24 "wait-for operator;pane-6;wait-for P-7;top;open;wait-for applying, 2 of 2 hosts"
+: >"$tmp/gate"
+wait $! || fail "the change"

@@ -72,7 +72,8 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 	} else if (keyboard_is_discarding(a->keyboard)) {
 		canvas_fit(d->c, x, y, limit, AS_WARN, "waiting until you stop typing ...");
 	} else if (!str_empty(p->confirm)) {
-		snprintf(text, sizeof text, "Type %s to approve plan %.8s: ", p->confirm, p->plan);
+		snprintf(text, sizeof text, "Type \"%s\" to approve plan %.8s: ", p->confirm,
+			p->plan);
 		x = canvas_fit(d->c, x, y, limit, role, text) + 1;
 		field_draw(&p->typed, d->c,
 			(struct rect){x, y, limit - x - 1 > 1 ? limit - x - 1 : 1, 1},

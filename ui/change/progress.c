@@ -173,7 +173,7 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 		detail_pair(t, "error", AS_CRIT, p->error);
 	if (s) {
 		detail_pair(t, "state", outcome_role(s->state), proposal_state_name(s->state));
-		if (s->note)
+		if (s->note && !(has_failed(p, s) && strstr(p->error, s->note)))
 			detail_pair(t, "note", AS_WARN, s->note);
 	}
 	add_hosts(t, &p->row.outcome.hosts);
@@ -192,11 +192,28 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 		detail_pair(t, "plan", AS_DIM, s->plan);
 }
 
+/* "applying, 3 of 8 hosts": a host counts once its first step has begun. */
+static void format_state(
+	char *out, size_t size, const struct progress_page *p, const struct snap_proposal *s)
+{
+	CLEANUP(strs_finish) struct strs begun = {0};
+	bool runs = s->state == PROPOSAL_APPLYING || s->state == PROPOSAL_APPLIED ||
+		    s->state == PROPOSAL_WAVE_DONE;
+
+	for (size_t i = 0; i < p->run_count; i++)
+		if (p->runs[i].host && !strs_has(&begun, p->runs[i].host))
+			strs_add(&begun, p->runs[i].host);
+	if (runs && s->hosts.n > 1)
+		snprintf(out, size, "applying, %zu of %zu hosts", begun.n, s->hosts.n);
+	else
+		snprintf(out, size, "%s", proposal_state_name(s->state));
+}
+
 static void draw_progress(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct progress_page *p = state;
 	const struct snap_proposal *s = snapshot_proposal(a->snap, p->about.proposal);
-	char title[200], right[64];
+	char title[200], right[64] = "";
 	struct frame f = {.title = title, .right = right, .focus = true};
 	struct text *t = &p->text;
 
@@ -211,7 +228,8 @@ static void draw_progress(struct app *a, void *state, struct draw *d, struct rec
 			p->waiting ? " checking that nothing has changed since the review ..."
 				   : " no step was run");
 	snprintf(title, sizeof title, "%s  %s", p->about.proposal, s && s->title ? s->title : "");
-	snprintf(right, sizeof right, "%s", s ? proposal_state_name(s->state) : "");
+	if (s)
+		format_state(right, sizeof right, p, s);
 	text_draw_framed(t, d, at, &f);
 }
 

@@ -85,14 +85,15 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 	const char *about = p->about.proposal ? p->about.proposal : p->about.check;
 	char title[128], text[96], key[32];
 	struct frame f = {.title = title, .focus = true};
-	struct rect in = rect_cut_bottom(&at, at.h > 12 ? 10 : at.h);
+	struct rect in = rect_cut_bottom(&at, at.h > 30 ? 10 : at.h > 12 ? 7 : at.h);
 	struct open_page *below = a->page_count > 1 ? &a->pages[a->page_count - 2] : NULL;
 
 	if (p->about.hosts && at.h > 2)
 		draw_hosts(p->about.hosts, d, &at);
 	if (below && at.h > 3)
 		below->class->draw(a, below->state, d, at);
-	snprintf(title, sizeof title, "%s %s", p->kind->name, about ? about : "");
+	snprintf(
+		title, sizeof title, "%s%s%s", p->kind->name, about ? " " : "", about ? about : "");
 	in = frame_draw(d->c, in, &f);
 	canvas_fit(d->c, in.x + 1, in.y, in.x + in.w, AS_STRONG, p->kind->question);
 	d->c->cursor_x = -1;
@@ -105,7 +106,7 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 		canvas_fit(d->c, in.x + 1, in.y + in.h - 2, in.x + in.w, AS_TEXT, text);
 	}
 	keymap_key(&a->keymap, DO_CONFIRM, key, sizeof key);
-	snprintf(text, sizeof text, p->sent ? "sending ..." : "%s: send   esc: cancel", key);
+	snprintf(text, sizeof text, p->sent ? "sending ..." : "%s: confirm   esc: cancel", key);
 	canvas_fit(d->c, in.x + 1, in.y + in.h - 1, in.x + in.w, AS_DIM, text);
 }
 

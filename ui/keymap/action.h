@@ -47,8 +47,6 @@ enum access {
 #define ACTIONS(X)                                                                                 \
 	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK, VIEW, do_open,   \
 		"open", "open the selected row")                                                   \
-	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
-		"enrol hosts, or renew their sudo lines")                                          \
 	X(CHANGES, "changes", "u", IN_HOME, VIEW, do_changes, "changes",                           \
 		"list what has changed since you last looked")                                     \
 	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
@@ -71,6 +69,8 @@ enum access {
 		"resolve a held or interrupted change, with a reason")                             \
 	X(REVERT, "revert", "U", IN_PROPOSAL | IN_COMMIT, CHANGE, do_revert, "revert",             \
 		"propose to revert a committed change")                                            \
+	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
+		"enrol hosts, or renew their sudo lines")                                          \
 	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
 		"fetch the logs behind this finding")                                              \
 	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \

@@ -128,7 +128,7 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	if (d->c->w >= WIDE)
 		detail_draw(
 			a, &h->detail, d, rect_cut_right(&at, at.w * 2 / 5), &h->panes[h->focus]);
-	if (h->zoom || d->c->w < 80 || d->c->h < 24) {
+	if (h->zoom || d->c->w < 80 || d->c->h < 24 || at.h < 16) {
 		draw_pane(h, d, h->focus, at);
 	} else if (at.w >= BESIDE_W && at.h >= BESIDE_H) {
 		draw_column(h, d, 1, PANES, rect_cut_right(&at, at.w * 9 / 20));

@@ -116,8 +116,11 @@ static void draw_document(struct app *a, void *state, struct draw *d, struct rec
 static void document_crumb(void *state, struct buf *out)
 {
 	const struct record_page *p = state;
+	const char *kind = subject_table[p->about.kind].document;
 
-	buf_addf(out, "%s %s", subject_table[p->about.kind].document, p->about.name);
+	if (!str_starts(p->about.name, kind))
+		buf_addf(out, "%s ", kind);
+	buf_adds(out, p->about.name);
 }
 
 const struct page_class page_doc = {

@@ -30,7 +30,7 @@ static char *text_to_type(const struct verdict *v, const struct proposal *p)
 
 	if (p->hosts.n > 1)
 		return xasprintf("%zu hosts%s", p->hosts.n, how);
-	return xasprintf("%s%s", p->hosts.n ? p->hosts.v[0] : "references", how);
+	return xasprintf("%s%s", p->hosts.n ? p->hosts.v[0] : "repo", how);
 }
 
 void decide_verdict(struct verdict *v, const struct decide_input *in)
