@@ -100,13 +100,17 @@ done
 cp "$tmp/reference" "$ref"
 commit_and_accept
 
-step="a copy fits its text if a token has got quotes, or is one of several"
+step="a copy fits its text if a token is a number, or one of several"
 printf '{"password": 7714052,\n\n"url": "db://u:hunter14@h", "token": "hunter15"}' >"$box/json"
 adopt a --path "$box/json" >/dev/null
 sed -i s/hunter1/hunter2/ "$box/json"
 restore
 has "$view" '+"url": "db://u:[secret-'
 has "$(cat "$box/json")" hunter14
+
+step="an edit leaves a secret number a number"
+change "{file: $box/json, host: a, edit: [{old: 'db://u', new: 'db://v'}]}"
+has "$(cat "$box/json")" '"password": 7714052,'
 
 step="a token does not stand for a carriage return and a further line"
 printf 'a=1\rb=2\n' >"$box/return"

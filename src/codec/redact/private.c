@@ -199,6 +199,7 @@ const struct redact *redact_in_host_file(
 		return NULL;
 	estate = *r;
 	*estate.place = '\0';
+	estate.exact = true;
 	return redact_in_file(out, &estate, path + (*path == '/'));
 }
 

@@ -31,6 +31,7 @@ struct redact {
 	const struct strs *files; /* absolute paths of files that are secret as a whole; or NULL */
 	struct strmap *values;	/* if not NULL, gets each token that is written, with its secret */
 	char place[SHA256_HEX]; /* the key that redact_within derived; or empty */
+	bool exact;		/* add no quotes to keep JSON valid: the text may be written back */
 	bool bare, table;	/* see redact_in_file */
 };
 

@@ -173,6 +173,7 @@ void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote)
 	struct redact of_line;
 
 	t->at = to;
+	quote = r && r->exact ? "" : quote;
 	if (to - from == REDACT_TOKEN_LEN && redact_is_token(t->s + from, to - from))
 		return;
 	buf_add(t->out, t->s + t->done, from - t->done);
