@@ -216,27 +216,34 @@ shared: |
     [ -f "$var/copies/$p_copy" ] && [ "$(name_content <"$var/copies/$p_copy")" = "$p_copy" ] ||
       refuse "the host has no copy $p_copy of it"
   }
-  # The data is the text that the review showed for the copy. A token in it stands for a part of its
-  # line, and may have been put in quotes. For some programs, a carriage return begins a new line.
-  check_shown() {
-    [ "$(wc -l <"$dir/data")" = "$(wc -l <"$1")" ] && tr '\0' '\1' <"$1" | awk -v data="$dir/data" '
+  # is_shown FILE TEXT: true if the file has the text that the review showed. A token in it stands for a part
+  # of its line, and may have been put in quotes. For some programs, a carriage return begins a new line.
+  is_shown() {
+    [ "$(wc -l <"$2")" = "$(wc -l <"$1")" ] && tr '\0' '\1' <"$1" | awk -v data="$2" '
       BEGIN { while (n++ < 12) hex = hex "[0-9a-f]"; token = "(\"?\\[secret-" hex "\\]\"?)+" }
       (getline shown <data) < 1 || split($0, part, "\r.") > split(shown, part, "\r.") { exit 1 }
       { rest = "\n" $0 "\n"; count = split("\n" shown "\n", part, token) }
       { for (i = 1; i <= count; i++) if (at = index(rest, part[i])) rest = substr(rest, at + length(part[i])); else exit 1 }
-      END { if ((getline shown <data) > 0) exit 1 }' ||
+      END { if ((getline shown <data) > 0) exit 1 }'
+  }
+  check_shown() {
+    is_shown "$1" "$dir/data" ||
       refuse "the host's copy is not the text that the review showed: write the file with a content, or adopt it"
   }
-  without_lines() { # FILE RANGES
-    for range in $2; do echo "${range}d"; done >"$dir/ranges"
-    tr '\0' '\1' <"$1" | sed -f "$dir/ranges" >"$1.rest"
+  # split_lines FILE RANGES: put those lines into FILE.changed, and the others into FILE.rest.
+  split_lines() {
+    for range in $2; do echo "${range}d"; done >"$dir/ranges" &&
+      tr '\0' '\1' <"$1" | sed -f "$dir/ranges" >"$1.rest" &&
+      tr d p <"$dir/ranges" >"$dir/others" &&
+      awk 1 "$1" | sed -n -f "$dir/others" >"$1.changed"
   }
   # The approver may not have seen the lines that the review calls unchanged.
   check_folded() {
     IFS=/ read -r removed added <"$dir/changed"
-    [ -e "$dir/reviewed" ] && without_lines "$dir/reviewed" "$removed" && without_lines "$dir/new" "$added" &&
-      [ "$(sum <"$dir/reviewed.rest")" = "$(sum <"$dir/new.rest")" ] ||
-      refuse "lines would change that the review showed as unchanged"
+    true >>"$dir/removed"
+    [ -e "$dir/reviewed" ] && split_lines "$dir/reviewed" "$removed" && split_lines "$dir/new" "$added" &&
+      [ "$(sum <"$dir/reviewed.rest")" = "$(sum <"$dir/new.rest")" ] && is_shown "$dir/reviewed.changed" "$dir/removed" ||
+      refuse "other lines would change than the review showed"
   }
   remember() {
     [ "$(stat -c %s "$1")" -le 1048576 ] || return 0

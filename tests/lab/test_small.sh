@@ -90,6 +90,12 @@ on node1 test -d /small/made || fail "the command did not run on node1"
 change node1 "{host: node1, $motd}"
 same "$(on node1 cat /small/etc/motd)" 'Hello!' "the file on node1"
 
+say "BusyBox checks the folded lines"
+on node1 sh -ec 'cd /small/etc; seq -f "line %g;" 20 >long; chmod 0644 long; echo nobody:x:65534:65534::/:/bin/false >>passwd'
+change node1 "{host: node1, file: /etc/long, edit: [{old: 'line 7;', new: seven}]}"
+change node1 '{host: node1, file: /etc/long, edit: [{old: seven, new: "seven\nmore"}]}'
+same "$(on node1 sed -n 6,9p /small/etc/long | xargs)" 'line 6; seven more line 8;' "the edited file"
+
 say "a rollback with BusyBox"
 on node1 chown 7:8 /small/etc/motd
 id=$(propose_step '{host: node1, file: /etc/motd, content: other, mode: "0600"}, {host: node1, command: [/bin/false]}')

@@ -181,6 +181,7 @@ static void add_steps(const struct maker *m, const struct plan_part *part)
 		if (keep_order && was_changed(part, s, j->job.step_count - 1))
 			continue;
 		added->changed = xstrdup(part->targets[i].changed);
+		added->removed = xstrdup(part->targets[i].removed);
 		sha256_hex(added->state, state, strlen(state));
 		text_salt(salt, m->env, s->host);
 		if (part->targets[i].text)

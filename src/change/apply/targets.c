@@ -178,6 +178,23 @@ static void bind_text(const struct look *l, struct target *t, const struct buf *
 	t->text = xstrdup(hex);
 }
 
+/* The lines of `old` that the review removes, in base64. Heap; NULL if there are none. */
+static char *removed_lines(const struct review *v, const char *old)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct buf encoded = {0};
+
+	strs_split(&lines, old, '\n');
+	for (size_t i = 0; i < v->line_count; i++)
+		if (v->lines[i].kind == REVIEW_REMOVED)
+			buf_addf(&text, "%s\n", lines.v[v->lines[i].old_no - 1]);
+	if (!text.len)
+		return NULL;
+	base64_encode(&encoded, text.data, text.len);
+	return buf_take(&encoded);
+}
+
 /* Lines may be folded only if the host can check that they stay: the text must be shown line for
  * line, and no earlier step may write the file. */
 static void bind_changed(
@@ -194,6 +211,7 @@ static void bind_changed(
 		return;
 	job_review_data(&v, t->content, t->content_len, buf_str(&data), data.len, true);
 	t->changed = job_review_changed(&v, 0);
+	t->removed = t->changed ? removed_lines(&v, t->content) : NULL;
 }
 
 /* This is where a file's bytes enter: those of a private one go no further. */

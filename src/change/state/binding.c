@@ -28,6 +28,7 @@ static struct target *copy_targets(const struct target *targets, size_t n)
 			.state = xstrdup(targets[i].state),
 			.fill = xstrdup(targets[i].fill),
 			.changed = xstrdup(targets[i].changed),
+			.removed = xstrdup(targets[i].removed),
 			.text = xstrdup(targets[i].text),
 			.access = targets[i].access,
 			.revertible = targets[i].revertible,

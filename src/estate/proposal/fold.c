@@ -79,9 +79,7 @@ static size_t block_length(const struct review_line *lines, size_t n)
 {
 	size_t end = 1;
 
-	while (lines->kind == REVIEW_HEAD && end < n &&
-		(review_is_content(&lines[end]) || lines[end].kind == REVIEW_NOTE ||
-			lines[end].kind == REVIEW_WARN || lines[end].kind == REVIEW_FOLD))
+	while (lines->kind == REVIEW_HEAD && end < n && review_is_of_step(&lines[end]))
 		end++;
 	return end;
 }

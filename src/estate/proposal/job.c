@@ -23,6 +23,7 @@ void job_finish(struct job *j)
 		free(j->steps[i].text);
 		free(j->steps[i].fill);
 		free(j->steps[i].changed);
+		free(j->steps[i].removed);
 		buf_finish(&j->steps[i].data);
 	}
 	free(j->steps);
@@ -47,6 +48,8 @@ void job_encode(struct buf *out, const struct job *j)
 			buf_addf(out, "fill %s\n", s->fill);
 		if (s->changed)
 			buf_addf(out, "changed %s\n", s->changed);
+		if (s->removed)
+			buf_addf(out, "removed %s\n", s->removed);
 		if (s->has_data) {
 			buf_adds(out, "data ");
 			base64_encode(out, buf_str(&s->data), s->data.len);
@@ -85,8 +88,8 @@ static void decode_line(struct job *j, const char *key, const char *rest)
 		s->seconds = strtoll(rest, NULL, 10);
 	} else if (s && (str_eq(key, "text") || str_eq(key, "fill"))) {
 		str_set(*key == 't' ? &s->text : &s->fill, rest);
-	} else if (s && str_eq(key, "changed")) {
-		str_set(&s->changed, rest);
+	} else if (s && (str_eq(key, "changed") || str_eq(key, "removed"))) {
+		str_set(*key == 'c' ? &s->changed : &s->removed, rest);
 	} else if (s && str_eq(key, "data")) {
 		s->has_data = !base64_decode(&s->data, rest, strlen(rest), NULL);
 	}
@@ -232,13 +235,26 @@ static bool is_head_of(const struct review_line *l, const struct job *j, const s
 	       !number == s->rollback;
 }
 
-/* Append the new text that the lines from `at` to the next heading show. */
-static void new_text(struct buf *out, const struct review *v, size_t at)
+/* Append the new text that the lines from `at` to the next heading show; or with `removed`, the old
+ * lines that are not foldable. */
+static void shown_text(struct buf *out, const struct review *v, size_t at, bool removed)
 {
 	for (const struct review_line *l = v->lines + at;
 		l && l < v->lines + v->line_count && l->kind != REVIEW_HEAD; l++)
-		if (l->kind == REVIEW_SAME || l->kind == REVIEW_ADDED)
+		if (l->kind == REVIEW_SAME ? !(removed && l->foldable)
+					   : l->kind == (removed ? REVIEW_REMOVED : REVIEW_ADDED))
 			buf_addf(out, "%s\n", l->text);
+}
+
+static bool shows_text(const struct review *v, size_t at, const struct buf *text, bool removed)
+{
+	CLEANUP(review_finish) struct review own = {0};
+	CLEANUP(buf_finish) struct buf shown = {0}, sent = {0};
+
+	job_review_data(&own, NULL, 0, buf_str(text), text->len, false);
+	shown_text(&sent, &own, 0, false);
+	shown_text(&shown, v, at, removed);
+	return str_eq(buf_str(&shown), buf_str(&sent));
 }
 
 /* True if nothing is filled in but in place of the tokens that the data shows. */
@@ -260,24 +276,24 @@ static bool fills_tokens(const struct job_step *s)
 static bool shows_data(
 	const struct review *v, size_t at, const struct job_step *s, const struct strmap *secrets)
 {
-	CLEANUP(review_finish) struct review own = {0};
-	CLEANUP(buf_finish) struct buf shown = {0}, sent = {0};
-
 	if (str_starts(s->words, FETCH))
 		return s->data.len == strlen(buf_str(&s->data)) &&
 		       str_eq(buf_str(&s->data), strmap_get(secrets, s->words + strlen(FETCH)));
-	job_review_data(&own, NULL, 0, buf_str(&s->data), s->data.len, false);
-	new_text(&sent, &own, 0);
-	new_text(&shown, v, at);
-	return str_eq(buf_str(&shown), buf_str(&sent));
+	return shows_text(v, at, &s->data, false);
 }
 
-/* Only a file step that writes has the host check `changed`. */
+/* Only a file step that writes has the host check the lines. */
 static bool binds_folds(const struct review *v, size_t at, const struct job_step *s)
 {
 	CLEANUP_FREE char *changed = job_review_changed(v, at);
+	CLEANUP(buf_finish) struct buf removed = {0};
 
-	return !changed || (str_starts(s->words, "file write ") && str_eq(changed, s->changed));
+	if (!changed)
+		return true;
+	if (s->removed && base64_decode(&removed, s->removed, strlen(s->removed), NULL))
+		return false;
+	return str_starts(s->words, "file write ") && str_eq(changed, s->changed) &&
+	       shows_text(v, at, &removed, true);
 }
 
 int job_check_review(const struct job *j, const struct review *v, const struct strmap *secrets,

@@ -12,10 +12,12 @@
  *   text SALT SHA256                   of the salt and the old text that the review showed
  *   fill AT FROM LENGTH ...            for each token in a file's data, see file_find_secrets
  *   changed 7,8 20,20 / 7,9            without these lines, the old and the new file are equal
+ *   removed BASE64                     those lines of the old file, with tokens for secrets
  *   data BASE64                        see step_data; missing if the step has none
  *
- * An approver need not see the foldable lines of a file. The client checks `changed` against the
- * review, and the host checks it against the file. So not even the server can hide a change there.
+ * An approver need not see the foldable lines of a file. The client checks `changed` and
+ * `removed` against the review, and the host checks them against the file. So not even the server
+ * can hide a change there.
  */
 #ifndef OPSDECK_ESTATE_PROPOSAL_JOB_H
 #define OPSDECK_ESTATE_PROPOSAL_JOB_H
@@ -34,8 +36,8 @@ struct job_step {
 	char *words; /* see step_words */
 	char kind[SHA256_HEX];
 	int64_t seconds;
-	char state[SHA256_HEX];	     /* or "" */
-	char *text, *fill, *changed; /* or NULL */
+	char state[SHA256_HEX];		       /* or "" */
+	char *text, *fill, *changed, *removed; /* or NULL */
 	bool has_data;
 	struct buf data;
 };

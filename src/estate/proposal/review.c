@@ -144,7 +144,8 @@ static bool line_number(const struct doc *d, const char *key, int *out)
 	return n >= 0 && n <= INT_MAX && (!doc_get(d, key) || n > 0);
 }
 
-static bool read_line(struct review *out, const struct doc *d)
+/* *in_step says whether only the lines of a step have come since the last heading. */
+static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 {
 	const struct doc *text = doc_get(d, "text");
 	struct review_line l = {.text = (char *)doc_str(text),
@@ -152,24 +153,30 @@ static bool read_line(struct review *out, const struct doc *d)
 		.foldable = doc_get_bool(d, "foldable", false)};
 
 	if (!review_kind_parse(doc_get_str(d, "kind", NULL), &l.kind) || l.kind == REVIEW_FOLD ||
-		!l.text || strlen(l.text) != doc_str_len(text) ||
+		!l.text || strcspn(l.text, "\n") != doc_str_len(text) ||
 		!line_number(d, "old", &l.old_no) || !line_number(d, "new", &l.new_no) ||
 		!finding_state_parse(doc_get_str(d, "state", "ok"), &l.state))
 		return false;
 	/* Otherwise a step or a changed line could escape the hash, or the screen. */
 	if ((l.live && !review_value(&l)) || (l.foldable && l.kind != REVIEW_SAME))
 		return false;
+	/* Or it could appear below the heading of another step. */
+	if (review_is_content(&l) && !*in_step)
+		return false;
+	*in_step = l.kind == REVIEW_HEAD || (*in_step && review_is_of_step(&l));
 	review_copy_line(out, &l);
 	return true;
 }
 
 int review_from_doc(struct review *out, const struct doc *d, struct err *e)
 {
+	bool in_step = false;
+
 	*out = (struct review){0};
 	if (doc_kind(d) != DOC_LIST)
 		return err_set(e, ERR_INPUT, "the review must be a list of lines");
 	for (size_t i = 0; i < doc_len(d); i++) {
-		if (!read_line(out, doc_at(d, i))) {
+		if (!read_line(out, doc_at(d, i), &in_step)) {
 			review_finish(out);
 			return err_set(e, ERR_INPUT, "line %zu of the review is broken", i + 1);
 		}

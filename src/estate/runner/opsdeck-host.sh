@@ -859,7 +859,7 @@ unpack_line() {
 		printf '%s\n' "$rest" >"$new/$n/changed" || exit
 		;;
 	*:state | *:text) printf '%s\n' "$rest" >"$new/$n/$key" || exit ;;
-	*:data) printf %s "$rest" | base64 -d >"$new/$n/data" || refuse "invalid data" ;;
+	*:data | *:removed) printf %s "$rest" | base64 -d >"$new/$n/$key" || refuse "invalid data" ;;
 	*) refuse "the job has an unknown line" ;;
 	esac
 }

@@ -13,6 +13,7 @@ static const struct field_info target_fields[] = {
 	{FIELD(target, access, BOOL)},
 	{FIELD(target, fill, STR)},
 	{FIELD(target, changed, STR)},
+	{FIELD(target, removed, STR)},
 	{FIELD(target, text, STR)},
 	{0},
 };

@@ -63,6 +63,12 @@ bool review_is_content(const struct review_line *l)
 	return l->kind == REVIEW_SAME || l->kind == REVIEW_REMOVED || l->kind == REVIEW_ADDED;
 }
 
+bool review_is_of_step(const struct review_line *l)
+{
+	return review_is_content(l) || l->kind == REVIEW_NOTE || l->kind == REVIEW_WARN ||
+	       l->kind == REVIEW_FOLD;
+}
+
 void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, const char *fmt, ...)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, safe = {0};

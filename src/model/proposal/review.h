@@ -57,6 +57,8 @@ void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, c
 	__attribute__((format(printf, 4, 5)));
 /* True for the kinds SAME, REMOVED and ADDED. */
 bool review_is_content(const struct review_line *l);
+/* True for the kinds that can follow a heading as part of its step or file. */
+bool review_is_of_step(const struct review_line *l);
 const char *review_kind_name(enum review_kind k);
 bool review_kind_parse(const char *s, enum review_kind *out);
 

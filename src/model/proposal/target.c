@@ -16,6 +16,7 @@ void target_release(struct target *t)
 	free(t->fill);
 	free(t->text);
 	free(t->changed);
+	free(t->removed);
 	free(t->show);
 	free(t->content);
 	*t = (struct target){0};

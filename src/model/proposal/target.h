@@ -18,6 +18,7 @@ struct target {
 	char *fill;    /* where a file's secrets go in its new content (job.h); or NULL */
 	char *text;    /* the salted hash of an open file's text (job.h); or NULL */
 	char *changed; /* which lines of an open file change (job.h); NULL if none may be folded */
+	char *removed; /* the old text of those lines, in base64; or NULL */
 	/* The rest is not bound. */
 	char *show;    /* lines for the review, each with a tag; see opsdeck-step(5) */
 	char *content; /* of a file, with tokens for its secrets; NULL if it is absent or private */

@@ -11,7 +11,7 @@
 
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "codec/json.h"
+#include "codec/yaml.h"
 #include "estate/proposal/fold.h"
 #include "estate/proposal/job.h"
 #include "estate/proposal/review.h"
@@ -111,16 +111,20 @@ static void each_host_keeps_its_order(void **state)
 
 static void the_server_cannot_fold_or_unbind_a_change(void **state)
 {
-	static const char *const cases[] = {"[{\"kind\":\"fold\",\"text\":\"9 unchanged lines\"}]",
-		"[{\"kind\":\"added\",\"text\":\"x\",\"foldable\":true}]",
-		"[{\"kind\":\"added\",\"text\":\"a\\tb\",\"live\":true}]"};
+	/* Each follows a heading. */
+	static const char *const cases[] = {"{kind: fold, text: 9 unchanged lines}",
+		"{kind: added, text: x, foldable: true}",
+		"{kind: added, text: \"a\\tb\", live: true}",
+		"{kind: same, text: \"two\\nlines\", foldable: true}",
+		"{kind: title, text: t}, {kind: note, text: n}, {kind: added, text: x}"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEANUP_FREE char *text = xasprintf("[{kind: head, text: h}, %s]", cases[i]);
 		CLEANUP(doc_freep) struct doc *d = NULL;
 		CLEANUP(review_finish) struct review v = {0};
 
-		assert_int_equal(json_read(&d, cases[i], strlen(cases[i]), "review", NULL), 0);
+		assert_int_equal(yaml_read(&d, text, strlen(text), "review", NULL), 0);
 		assert_int_equal(review_from_doc(&v, d, NULL), -1);
 	}
 }

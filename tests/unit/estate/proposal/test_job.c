@@ -18,6 +18,7 @@
 #define APP(fill)                                                                                  \
 	STEP("file write /etc/app") "fill " fill "\ndata cD1bc2VjcmV0LTAxMjM0NTY3ODlhYl0K\n"
 #define LONG STEP("file write /etc/long")
+#define XY "removed eAp5Cg==\n"
 #define AB "data YQpiCg==\n"
 #define ID STEP("command run /usr/bin/id")
 #define RELOAD STEP("unit reload a.service")
@@ -78,11 +79,13 @@ static void only_what_was_shown_passes(void **state)
 		{"the step of another host, or of the prose", START STEP("unit stop a.service"),
 			-1},
 		{"a rollback step as a step", START STEP("unit start b.service"), -1},
-		{"folded lines that the host checks", START LONG "changed 2,3 / 2,2\n" AB, 0},
-		{"folded lines that it does not check", START LONG AB, -1},
-		{"folded lines that may change", START LONG "changed 1,3 / 1,2\n" AB, -1},
+		{"folded lines that the host checks", START LONG "changed 2,3 / 2,2\n" XY AB, 0},
+		{"other removed lines", START LONG "changed 2,3 / 2,2\nremoved eAp6Cg==\n" AB, -1},
+		{"no removed lines", START LONG "changed 2,3 / 2,2\n" AB, -1},
+		{"folded lines that it does not check", START LONG XY AB, -1},
+		{"folded lines that may change", START LONG "changed 1,3 / 1,2\n" XY AB, -1},
 		{"folded lines of a command",
-			START STEP("command run /bin/folded") "changed 2,3 / 2,2\n" AB, -1},
+			START STEP("command run /bin/folded") "changed 2,3 / 2,2\n" XY AB, -1},
 		{"nothing", START, -1},
 	};
 	CLEANUP(review_finish) struct review v = {0};
