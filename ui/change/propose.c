@@ -210,6 +210,7 @@ static int read_text(char **text, struct app *a, const struct subject *s, struct
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	CLEANUP(doc_freep) struct doc *source = NULL, *editable = NULL;
+	CLEANUP_FREE char *reason = NULL;
 	struct buf yaml = {0};
 
 	if (subject_table[s->kind].document)
@@ -218,12 +219,19 @@ static int read_text(char **text, struct app *a, const struct subject *s, struct
 		return -1;
 	if (str_empty(row.source))
 		return err_set(e, ERR_MISSING, "the text of %s is no longer stored", s->proposal);
-	if (json_read(&source, row.source, strlen(row.source), s->proposal, e))
+	/* Its files are whole texts, which would undo what has changed since. */
+	if (!row.shown && row.p.note && row.p.state == PROPOSAL_PROPOSED)
+		return err_set(
+			e, ERR_CONFLICT, "%s cannot be reviewed: %s", s->proposal, row.p.note);
+	if (json_read(&source, row.source, strlen(row.source), s->proposal, e) ||
+		proposal_editable(&editable, source, e))
 		return -1;
-	editable = proposal_editable(source);
+	reason = xasprintf("Edited from %s, for which %s gave this reason: %s", s->proposal,
+		row.p.proposer, doc_get_str(source, "reason", ""));
+	doc_set_str(editable, "reason", reason);
 	buf_addf(&yaml,
 		"# If you change this, it becomes a new proposal of yours, in place of %s.\n"
-		"# You then review it. See opsdeck-proposal(5).\n",
+		"# You then review it. Keep the title true. See opsdeck-proposal(5).\n",
 		s->proposal);
 	yaml_write(&yaml, editable);
 	*text = buf_take(&yaml);

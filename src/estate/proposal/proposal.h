@@ -66,8 +66,9 @@ int proposal_from_doc(struct proposal *out, const struct doc *d, const char *nam
 /* hide_secrets: for the record, leave out what could be taken for a secret. Caller frees. */
 struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
 /* Such a document for a person to edit: what is the same on several hosts stands once, and what the
- * server derives from a file's text is left out. Caller frees. */
-struct doc *proposal_editable(const struct doc *source);
+ * server derives from a file's text is left out. The caller frees *out. ERR_REFUSED if the
+ * document does not have all that its steps would write. */
+int proposal_editable(struct doc **out, const struct doc *source, struct err *e) WARN_UNUSED;
 /* True if such a document verifies the finding, changes its reference, or changes a file, unit or
  * package that it names. `d` is the finding's diff, or NULL. */
 bool proposal_concerns(const struct doc *source, const struct finding *f, const struct diff *d);

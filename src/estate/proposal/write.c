@@ -1,6 +1,7 @@
 #include "config.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/hash.h"
@@ -125,13 +126,17 @@ static struct doc *copy_entry(
 	struct doc *copy = doc_new_map();
 
 	for (size_t i = 0; i < doc_len(entry); i++) {
-		const char *key = doc_key(entry, i);
+		const char *key = doc_key(entry, i), *text = doc_get_str(entry, key, "");
 
 		if ((str_eq(key, "images") && has_step(list, KIND_FILE, "")) ||
 			(str_eq(key, "secrets") && doc_get(entry, "content")))
 			continue;
 		if (hosts && str_eq(key, "host"))
 			doc_set_strs(copy, "hosts", hosts);
+		else if (str_eq(key, KIND_SECRET) && str_starts(text, SECRET_NAMED))
+			doc_set(copy, key,
+				doc_new_strn(text + strlen(SECRET_NAMED),
+					strcspn(text + strlen(SECRET_NAMED), "]")));
 		else
 			doc_set(copy, key, doc_copy(doc_value(entry, i)));
 	}
@@ -173,10 +178,26 @@ static struct doc *merge_hosts(const struct doc *list)
 	return merged;
 }
 
-struct doc *proposal_editable(const struct doc *source)
+/* The document lacks the true text of these steps. */
+static int check_editable(const struct doc *steps, struct err *e)
 {
-	struct doc *d = doc_new_map();
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (doc_get(doc_at(steps, i), "harmless") || doc_get(doc_at(steps, i), "copy"))
+			return err_set(e, ERR_REFUSED,
+				"the text of step %zu may have a secret, so it cannot be edited: "
+				"reject the proposal, or approve it and then edit the file",
+				i + 1);
+	return 0;
+}
 
+int proposal_editable(struct doc **out, const struct doc *source, struct err *e)
+{
+	struct doc *d;
+
+	if (check_editable(doc_get(source, "steps"), e) ||
+		check_editable(doc_get(source, "rollback"), e))
+		return -1;
+	*out = d = doc_new_map();
 	for (size_t i = 0; i < doc_len(source); i++) {
 		const struct doc *value = doc_value(source, i);
 
@@ -185,5 +206,5 @@ struct doc *proposal_editable(const struct doc *source)
 		else if (doc_len(value))
 			doc_set(d, doc_key(source, i), merge_hosts(value));
 	}
-	return d;
+	return 0;
 }
