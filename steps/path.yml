@@ -102,7 +102,7 @@ show: |
   case $verb in
   folder) echo "rollback a new folder is removed, if it is empty" ;;
   mode) echo "rollback the present owner and mode come back" ;;
-  *) echo "rollback it is as before" ;;
+  *) echo "rollback the path is as before" ;;
   esac
   case $verb:$object in
   link:* | remove:*)

@@ -85,7 +85,7 @@ show: |
   [ "$back $(property LoadState)" != "$verb not-found" ] || back=stop
   echo "revert ${back:+$back $object}"
   if [ "$back" = "$verb" ]; then
-    if [ -n "$earlier" ]; then echo "rollback $verb it again"; else echo "rollback a $verb cannot be taken back"; fi
+    if [ -n "$earlier" ]; then echo "rollback it is ${verb}ed again"; else echo "rollback a $verb cannot be taken back"; fi
   else
     echo "rollback ${back:-leave} it"
   fi

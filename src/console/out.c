@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "base/buf.h"
@@ -265,7 +266,7 @@ static const char *review_prefix(enum review_kind k)
 	case REVIEW_DETAIL:
 		return "  ";
 	case REVIEW_HEAD:
-		return "\n=== "; /* no line of a diff begins like this */
+		return "=== "; /* no line of a diff begins like this */
 	case REVIEW_SAME:
 		return " ";
 	case REVIEW_REMOVED:
@@ -287,13 +288,72 @@ static const char *review_prefix(enum review_kind k)
 	return "";
 }
 
-static void format_pair(struct buf *text, const struct review_line *l)
-{
-	const char *value = review_value(l);
-	bool ascii = !out_is_styled() || !str_eq(nl_langinfo(CODESET), "UTF-8");
+#define VALUE_COLUMN 12
 
-	buf_addf(text, "  %-9.*s %s%s%s\n", (int)(value - 1 - l->text), l->text,
-		l->state ? finding_state_sign(l->state, ascii) : "", l->state ? " " : "", value);
+/* The columns of the terminal; 0 if there is none, or it is too narrow to wrap for. */
+static size_t terminal_width(void)
+{
+	struct winsize size = {0};
+
+	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_col < 30 ? 0 : size.ws_col;
+}
+
+/* The bytes of `s` that fit into `cells`; for prose, up to a blank if there is one. */
+static size_t fitting_bytes(const char *s, size_t cells, bool prose)
+{
+	size_t n = strnlen(s, 4 * cells + 4), at = 0, blank = 0;
+
+	for (size_t used = 0, step; at < n; at += step) {
+		int32_t cp;
+
+		step = safe_decode(s + at, n - at, &cp);
+		used += cp > 0 && safe_width(cp) == 2 ? 2 : 1;
+		if (used > cells)
+			return prose && blank ? blank : at;
+		blank = cp == ' ' ? at + 1 : blank;
+	}
+	return at;
+}
+
+/* Wrap here, and begin each further row with `more`. If the terminal wrapped, a text could fill its
+ * row and go on with what looks like a line of ours. */
+static void add_wrapped(struct buf *text, const char *first, const char *more, const char *s,
+	size_t width, bool prose)
+{
+	do {
+		size_t used = safe_cells(first);
+		size_t n = width ? fitting_bytes(s, width > used + 2 ? width - used : 2, prose)
+				 : strlen(s);
+
+		buf_addf(text, "%s%.*s\n", first, (int)n, s);
+		s += n;
+		first = more;
+	} while (*s);
+}
+
+static void format_line(struct buf *text, const struct review *v, size_t i, size_t width)
+{
+	const struct review_line *l = &v->lines[i];
+	const char *value = review_value(l), *prefix = review_prefix(l->kind);
+	bool ascii = !out_is_styled() || !str_eq(nl_langinfo(CODESET), "UTF-8");
+	int name = value ? (int)(value - 1 - l->text) : 0;
+	CLEANUP_FREE char *first = NULL, *more = NULL;
+
+	if (l->kind == REVIEW_HEAD || (i && l->kind == REVIEW_DETAIL && l[-1].kind != l->kind))
+		buf_addc(text, '\n');
+	if (!value) {
+		more = l->kind == REVIEW_TITLE || l->kind == REVIEW_TEXT
+			       ? xstrdup(review_prefix(REVIEW_TEXT))
+			       : xasprintf("%c > ", *prefix ? *prefix : ' ');
+		add_wrapped(text, prefix, more, l->text, width, !review_is_content(l));
+		return;
+	}
+	if (width && i && !strncmp(l[-1].text, l->text, (size_t)name + 1))
+		name = 0;
+	first = xasprintf("  %-9.*s %s%s", name, l->text,
+		l->state ? finding_state_sign(l->state, ascii) : "", l->state ? " " : "");
+	more = xasprintf("%*s", VALUE_COLUMN + 2, "");
+	add_wrapped(text, first, more, value, width, true);
 }
 
 void out_format_review(
@@ -307,6 +367,7 @@ void out_format_review(
 		[REVIEW_FOLD] = CYAN,
 		[REVIEW_WARN] = YELLOW};
 	CLEANUP(review_finish) struct review v = {0};
+	size_t width = terminal_width();
 
 	review_fold(&v, whole, unfolded ? -1 : FOLD_CONTEXT);
 	text->max = colours->max = (size_t)-1; /* every line must be shown */
@@ -314,12 +375,7 @@ void out_format_review(
 		const struct review_line *l = &v.lines[i];
 		size_t at = text->len;
 
-		if (i && l->kind == REVIEW_DETAIL && l[-1].kind != REVIEW_DETAIL)
-			buf_addc(text, '\n');
-		if (review_value(l))
-			format_pair(text, l);
-		else
-			buf_addf(text, "%s%s\n", review_prefix(l->kind), l->text);
+		format_line(text, &v, i, width);
 		for (; at < text->len; at++)
 			if (text->data[at] == '\n')
 				buf_addc(colours,

@@ -89,7 +89,7 @@ static int look(struct buf *out, const struct host *h, const struct strs *lines,
 			look_at_file(out, h->name, words.v[2]);
 			continue;
 		}
-		show = xasprintf(i > 1 ? "revert %s %s\nrollback %s it again"
+		show = xasprintf(i > 1 ? "revert %s %s\nrollback it is %sed again"
 				       : "revert %s %s\nrollback a %s cannot be taken back",
 			words.v[1], words.v[2], words.v[1]);
 		add_encoded(out, "show", show, strlen(show));

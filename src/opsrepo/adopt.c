@@ -286,8 +286,8 @@ static void answer_review(struct adopt *a)
 
 	if (a->file_count)
 		review_add_key(&v, "Does", SAFE_ASCII,
-			"commit what is on the hosts now as the reference, in %zu file%s. No host "
-			"changes, and none of this is drift from then on",
+			"commit what the hosts have now as their reference (%zu file%s), so "
+			"that it is not drift. It does not touch the hosts",
 			a->file_count, a->file_count == 1 ? "" : "s");
 	for (size_t i = 0; i < a->file_count; i++)
 		incoming_add_risk(&v, a->files[i].path);

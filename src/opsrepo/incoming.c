@@ -22,6 +22,7 @@
 #include "store/write.h"
 
 #define CONTEXT 3
+#define COMMITS_MAX 5
 #define PATCH_MAX ((size_t)900 << 10) /* bytes of JSON, so that viewers can read it */
 #define PATCH_CONTEXT 100	      /* the reader chooses how much of it to show */
 
@@ -123,6 +124,24 @@ static int add_last(struct review *v, struct server_core *core, struct err *e)
 	return 0;
 }
 
+/* Name the newest commits, as their authors describe them. */
+static int add_commits(struct review *v, struct server_core *core, const char *tip, struct err *e)
+{
+	struct repo_commit *log;
+	size_t n, i;
+
+	if (repo_log(core->repo, tip, COMMITS_MAX + 1, &log, &n, e))
+		return -1;
+	for (i = 0; i < n && !str_eq(log[i].id, core->accepted); i++)
+		if (i < COMMITS_MAX)
+			review_add_key(v, "Commits", SAFE_TEXT, "%.8s %.40s: %.100s", log[i].id,
+				log[i].author, log[i].subject);
+	if (i > COMMITS_MAX)
+		review_add_key(v, "Commits", SAFE_ASCII, "and older ones: see `git log`");
+	repo_commits_free(log, n);
+	return 0;
+}
+
 int incoming_review(struct review *out, size_t *files, struct server_core *core,
 	const struct incoming_tip *t, struct err *e)
 {
@@ -143,7 +162,7 @@ int incoming_review(struct review *out, size_t *files, struct server_core *core,
 			core->accepted, *files, *files == 1 ? " differs" : "s differ");
 	for (size_t i = 0; i < *files; i++)
 		incoming_add_risk(out, deltas[i].path);
-	if (core->unconfirmed && add_last(out, core, e)) {
+	if (add_commits(out, core, t->tip, e) || (core->unconfirmed && add_last(out, core, e))) {
 		repo_deltas_free(deltas, *files);
 		return -1;
 	}

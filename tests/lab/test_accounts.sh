@@ -38,7 +38,7 @@ no_drift "removed paths"
 say "a link that a step cannot name is rolled back, but not reverted"
 before=$(tree)
 change fails 'path: /srv/old, do: link, to: /etc/hosts'
-holds "$view" 'Later .*cannot be reverted' "the review"
+holds "$view" 'Revert .*cannot be reverted' "the review"
 same "$(tree)" "$before" "after the rollback"
 
 say "a new mode does not adopt another owner"
@@ -121,7 +121,7 @@ holds "$(secret)" '^([A-Za-z0-9]{32})PASSWORD=\1$' "the value and the file"
 say "a removed account comes back with its password, but only by a rollback"
 before=$(accounts)
 change fails 'user: ann, do: remove'
-holds "$view" 'Later .*cannot be reverted' "the review"
+holds "$view" 'Revert .*cannot be reverted' "the review"
 same "$(accounts)" "$before" "after the rollback"
 on web1 touch /home/ann/thesis
 change committed 'user: ann, do: remove'

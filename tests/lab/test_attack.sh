@@ -153,7 +153,7 @@ attack "a proposal as a way to read a file"
 on bastion sh -c 'echo "login vera Hunter44" >/etc/odd.conf'
 luna_proposes "$(file /etc/odd.conf)"
 store_has() { as vera sqlite3 -readonly -cmd '.timeout 60000' "$state/readers.db" .dump | grep -F "$1" >/dev/null; }
-until_true 30 "what luna reads" store_has 'file write /etc/odd.conf"},{"kind":"note"'
+until_true 30 "what luna reads" store_has ': replace /etc/odd.conf'
 ! store_has Hunter44 || fail "what luna reads has the file"
 deck luna proposal withdraw "$id" -m "seen" >/dev/null
 
@@ -207,7 +207,7 @@ holds "$(deck max proposal review "$id" </dev/null)" 'private and not shown' "th
 proposal '{reference: memory/db.md, content: "password=hunter2"}' | as luna tee secret.yml >/dev/null
 denied luna propose 'looks like a secret' proposal new secret.yml
 as vera sqlite3 -readonly -cmd '.timeout 60000' "$state/readers.db" .dump >"$tmp/dump"
-grep -q 'file write /opt/env[^}]*},{"kind":"note"' "$tmp/dump" || fail "vera cannot read the review"
+grep -q ': replace /opt/env' "$tmp/dump" || fail "vera cannot read the review"
 ! grep -Eo "hunter[23]|$(on bastion cat $state/estate.key)" "$tmp/dump" || fail "vera can read a secret"
 same "$(ops_git rev-parse main)" "$tip" "the branch after all of that"
 

@@ -113,7 +113,7 @@ text=$(view)
 say "$text"
 for line in '^-lab-web 1.0' '^\+lab-web 2.0' '^\+lab-data 2.0' '^\+lab-extra 2.0' '^ *Boundary +inside' \
 	'dpkg lock, held by .*perl' 'held packages.*cron' 'edited configuration.*/etc/lab-web.conf' \
-	'may need a restart.*borrower.service' '^ *If not .*the old versions are installed'; do
+	'may need a restart.*borrower.service' '^ *Rollback .*the old versions are installed'; do
 	holds "$text" "$line" "the view"
 done
 lacks "$text" 'AS GOOD AS ROOT|reboot' "the view"

@@ -32,7 +32,7 @@ screen_open max max
 screen_wait 'operator max' 60
 screen_wait '3 hosts +sudoers' 60
 keys 2 p
-screen_wait '2 waves .bastion first' 60
+screen_wait '2, bastion first' 60
 keys BSpace
 
 say "a colleague's push comes in"

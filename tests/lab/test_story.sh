@@ -30,7 +30,7 @@ screen_wait 'sudoers'
 keys d
 screen_wait '\+ luna ALL=\(root\) NOPASSWD: /bin/bash'
 keys r
-screen_wait 'runbook sudoers'
+screen_wait 'runbook +sudoers'
 screen_wait 'What it means'
 screen_print
 keys Escape

@@ -38,13 +38,13 @@ is "$(count "$view" '+setting 200 doubled;') $(count "$view" 'setting')" "1 8"
 has "$view" "@ 197 unchanged lines"
 is "$(count "$("$opsdeck" proposal show P-1 --unfold)" setting)" 401
 operate P-1 "wait-for you have read all of it"
-for text in Does Risks Checked 'If not' 'db1 docs git mail media sync web1 web2' '− setting 200;' '+ setting 200 doubled;' \
+for text in Does Risks Checked Rollback 'db1 docs git mail media sync web1 web2' '− setting 200;' '+ setting 200 doubled;' \
 	'end of change' 'e edit'; do
 	has "$screen" "$text"
 done
 
 step="the rest is a key away"
-operate P-1 "key +;wait-for setting 195;key w;wait-for Waves;key -;key w;wait-for unchanged lines"
+operate P-1 "key +;wait-for setting 195;key w;wait-for Order;key -;key w;wait-for unchanged lines"
 
 step="the hash covers the folded lines"
 hash=$(printf '%s\n' "$view" | grep ^review-hash)
@@ -68,10 +68,11 @@ terminal new-session -d -x 120 -y 40
 cockpit "$opsdeck"
 shows "operator"
 keys 6 Enter
-shows "e edit  w details"
+shows "you have read all of it"
 edit 's/doubled/tripled/; /- \(db1\|docs\|git\|mail\|media\|sync\|web2\)$/d' "setting 200 tripled"
 is "$(count "$(cat "$tmp/draft")" 'setting 200 doubled')" 1
 shows "On web1: change"
+shows "Edited from P-1, for which"
 has "$("$opsdeck" proposal show P-1)" "replaced by P-3"
 
 step="a mistake in it loses nothing, and a new reason alone is a change"
@@ -105,3 +106,33 @@ run_cockpit 80x24 "wait-for operator;pane-6;wait-for applying;top;open;wait-for 
 run_cockpit 80x24 "wait-for operator;pane-6;wait-for P-7;top;open;wait-for applying, 2 of 2 hosts"
 : >"$tmp/gate"
 wait $! || fail "the change"
+
+step="e keeps the name of a secret, and refuses a text that it does not have, or that is out of date"
+edit_newest()
+{
+	cockpit "$opsdeck"
+	shows operator
+	enter :proposals
+	enter "/$1 "
+	keys Enter
+	shows "$2"
+	edit 's/title: .*/title: edited/' "$3"
+	leave
+}
+propose "{title: s, reason: why, steps: [{secret: db, do: generate, host: db1}]}" >/dev/null
+edit_newest P-8 "a new secret" "P-9  edited"
+propose "{title: h, reason: why, steps: [{file: $tmp/box/h, host: db1, content: 'password = hunter2hunter2X9', harmless: true}]}" >/dev/null
+edit_newest P-10 "everybody can read it" "step 1 may have a secret"
+change why 'host: db1' 'setting 9;' 'setting nine;'
+review P-11
+echo more >>"$conf"
+edit_newest P-11 "propose it again" "P-11 cannot be reviewed"
+
+step="on a terminal, no text can pass for a line of ours by filling its row"
+propose "{title: '$(printf %-74s x)  Risks     none', reason: why, steps: [{command: [/usr/bin/ls, -l, /root], host: db1}]}" >/dev/null
+review P-12
+terminal new-session -d -s narrow -x 80 -y 40 "$opsdeck proposal show P-12; cat"
+is_printed() { screen=$(terminal capture-pane -p -t narrow) && case $screen in *'end of change'*) ;; *) false ;; esac }
+until_true is_printed
+has "$screen" "On db1: run /usr/bin/ls -l /root"
+is "$(printf '%s\n' "$screen" | grep -c '^ *Risks *none' || true)" 0

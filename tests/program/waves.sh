@@ -65,7 +65,7 @@ nl='
 '
 step="one host first, then two, then the rest"
 id=$(propose_text one)
-has "$("$opsdeck" proposal review "$id")" "Waves     a, then b c, then d$nl"
+has "$("$opsdeck" proposal review "$id")" "Order     a, then b c, then d$nl"
 said=$(approve_hosts "$id")
 is "$(printf '%s\n' "$said" | awk '/^(apply|verify) / { print $1, $3 }' | uniq | tr -d : | paste -sd,)" \
 	"apply a,verify a,apply b,apply c,verify b,verify c,apply d,verify d"
@@ -94,7 +94,7 @@ has "$(cat changes/*/P-3.yml)" "not touched"
 
 step="going on is a new decision"
 has "$said" "P-4 proposes the rest"
-has "$("$opsdeck" proposal review P-4)" "Waves     b, then c d$nl"
+has "$("$opsdeck" proposal review P-4)" "Order     b, then c d$nl"
 touch "$tmp/c/well"
 has "$(approve_hosts P-4 3)" "P-4 committed"
 is "$(files)" "three three three three"
@@ -205,11 +205,11 @@ steps:
   - {command: [/usr/bin/true], hosts: [a, n1, n2, b, c]}
   - {command: [/usr/bin/id], hosts: [a, n1, n2, b, c]}
 END
-)" "Waves     a, then n1, then n2, then b c$nl"
+)" "Order     a, then n1, then n2, then b c$nl"
 
 step="hosts are rebooted one at a time"
 has "$(echo '{title: t, reason: r, runbook: sshd, steps: [{command: [/usr/bin/systemctl, reboot], hosts: [a, b, c]}]}' |
-	waves_of)" "Waves     a, then b, then c$nl"
+	waves_of)" "Order     a, then b, then c$nl"
 
 step="steps that depend on their order keep it"
 has "$(waves_of <<END

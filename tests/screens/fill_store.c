@@ -385,10 +385,11 @@ static void make_review(struct review *v)
 	review_add(v, REVIEW_KEY, "Does\tOn web1: change /etc/sudoers.d/luna");
 	review_add(v, REVIEW_KEY, "For\tweb1 sudoers: 1 file differs from the reference");
 	review_last(v)->state = FINDING_DRIFT;
+	review_last(v)->live = true;
 	review_add_risk(v, FINDING_WARN, "/etc/sudoers.d/luna: it decides who may use sudo");
 	review_add_risk(v, FINDING_OK, "newest backup under 6h old");
 	review_add(v, REVIEW_KEY, "Checked\tOn web1: sudoers must be ok");
-	review_add(v, REVIEW_KEY, "If not\tthe old file is put back");
+	review_add(v, REVIEW_KEY, "Rollback\tthe old file is put back");
 	review_add(v, REVIEW_KEY, "Reason\tluna says:");
 	review_add(v, REVIEW_TEXT,
 		"A NOPASSWD line now gives luna a root shell on web1. It is in no "

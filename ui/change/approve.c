@@ -87,11 +87,12 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 	}
 }
 
-/* Repeat the risks of the review, which come worst first. */
+/* Repeat what the review warns of. The worst comes first. */
 static void add_risks(struct text *t, const struct review *v)
 {
 	for (const struct review_line *l = v->lines; l && l < v->lines + v->line_count; l++) {
-		if (l->kind != REVIEW_KEY || !str_starts(l->text, REVIEW_RISKS "\t"))
+		/* Findings are live, and so is a recent backup. */
+		if (l->kind != REVIEW_KEY || !l->state || l->live)
 			continue;
 		text_add(t, AS_TEXT, " ");
 		reviewtext_value(t, l);
@@ -113,7 +114,7 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 	if (r && at.h > 12)
 		add_risks(&risks, &r->review);
 	panel = rect_cut_bottom(
-		&at, fields + 2 + (risks.line_count < 3 ? (int)risks.line_count : 3));
+		&at, fields + 2 + (risks.line_count < 4 ? (int)risks.line_count : 4));
 	if (r && at.h > 2) {
 		if (!p->placed)
 			review_show_first_step(a, r, d, at);

@@ -24,7 +24,8 @@
 
 static void clear(struct review_page *r)
 {
-	char **strings[] = {&r->why, &r->plan, &r->reason, &r->runbook, &r->confirm, &r->forbidden};
+	char **strings[] = {
+		&r->why, &r->plan, &r->reason, &r->runbook, &r->confirm, &r->forbidden, &r->note};
 
 	review_finish(&r->review);
 	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++) {
@@ -74,6 +75,7 @@ static void show_stored(struct app *a, struct review_page *r, const char *why)
 	r->runbook = xstrdup(row.p.runbook);
 	r->plan = xstrdup(row.p.plan);
 	r->at = row.p.state;
+	r->note = row.shown ? NULL : xstrdup(row.p.note);
 	if (row.review && json_read(&review, row.review, strlen(row.review), "review", &e) == 0 &&
 		review_from_doc(&r->review, review, &e) < 0)
 		review_finish(&r->review);
@@ -211,6 +213,8 @@ static void build(struct app *a, struct review_page *r, struct draw *d, struct r
 				? " closed long ago: its text is no longer stored\n"
 				: " not reviewed yet: an operator must open it first\n");
 	} else if (has_review) {
+		if (r->state == REVIEW_STORED && r->note)
+			text_column(&r->text, 1, AS_CRIT, r->note);
 		reviewtext_add(&r->text, &r->review, &form);
 	} else {
 		build_summary(a, r, d);
@@ -347,7 +351,8 @@ static bool can_approve(const struct call *c)
 {
 	const struct review_page *r = c->state;
 
-	return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED && !r->sides;
+	return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED && !r->sides &&
+	       r->action != ACTION_FORBID;
 }
 
 static void reject(const struct call *c)

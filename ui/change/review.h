@@ -26,7 +26,8 @@ struct review_page {
 		REVIEW_STORED, /* the last review in the store: for reading only */
 		REVIEW_FAILED
 	} state;
-	char *why; /* REVIEW_FAILED: the error; REVIEW_STORED: why there is no fresh review */
+	char *why;  /* REVIEW_FAILED: the error; REVIEW_STORED: why there is no fresh review */
+	char *note; /* REVIEW_STORED: why that review no longer holds; or NULL */
 	struct review review;
 	char shown[SHA256_HEX]; /* hash of review, computed here */
 	char *plan, *reason, *runbook;

@@ -80,15 +80,15 @@ static size_t add_head(struct text *t, const struct review *v, size_t i)
 	return 1 + joins;
 }
 
-/* A fold at the start needs no line, since the line numbers show it. */
-static size_t add_diff(struct text *t, const struct review *v, size_t i, bool sides)
+/* Without room, a fold at the start gets no line: the line numbers show it. */
+static size_t add_diff(struct text *t, const struct review *v, size_t i, bool sides, bool roomy)
 {
 	const struct review_line *l = &v->lines[i];
 	size_t n = 1, skip;
 
 	while (i + n < v->line_count && (review_is_content(&l[n]) || l[n].kind == REVIEW_FOLD))
 		n++;
-	skip = n > 1 && l->kind == REVIEW_FOLD;
+	skip = !roomy && n > 1 && l->kind == REVIEW_FOLD;
 	difftext_review(t, l + skip, n - skip, sides);
 	return n;
 }
@@ -124,7 +124,7 @@ static void add_folded(
 					   : i && l->kind == REVIEW_DETAIL && l[-1].kind != l->kind)
 			text_break(t);
 		if (review_is_content(l) || l->kind == REVIEW_FOLD)
-			used = add_diff(t, &v, i, how->sides);
+			used = add_diff(t, &v, i, how->sides, roomy);
 		else if (review_value(l))
 			used = add_pair(t, &v, i);
 		else

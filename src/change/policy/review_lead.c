@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -13,7 +14,8 @@
 #include "estate/proposal/review.h"
 #include "estate/runner/boundary.h"
 
-#define NAMES_MAX 3 /* in a sentence; the steps have them all */
+#define COMMAND_MAX 120 /* bytes */
+#define NAMES_MAX 3	/* in a sentence; the steps have them all */
 
 const char *shown_with_tag(const char *line, const char *tag)
 {
@@ -71,15 +73,28 @@ static char *verb_of(const struct decide_review *in, size_t i)
 {
 	const struct step *s = &in->p->steps[i];
 	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+	const struct host *h = in->fleet ? fleet_host(in->fleet, s->host) : NULL;
 	const char *words = kind ? strmap_get(&kind->does, s->verb) : NULL;
 
-	if (!s->host)
+	if (s->argv.n && h && !host_is_own_account(h))
+		words = "run, as root,";
+	else if (!s->host)
 		words = step_removes(s) ? "remove" : *in->references->v[i] ? "change" : "create";
 	else if (step_is(s, KIND_FILE) && str_eq(s->verb, "write"))
 		words = in->targets[i].content			? "change"
 			: target_has(&in->targets[i], "absent") ? "create"
 								: "replace";
 	return words ? xstrdup(words) : xasprintf("%s the %s", s->verb, s->kind);
+}
+
+/* For a command, the start of its line. Heap. */
+static char *object_of(const struct step *s)
+{
+	CLEANUP(buf_finish) struct buf line = {0};
+
+	shell_quote_argv(&line, &s->argv);
+	return xasprintf("%.*s%s", COMMAND_MAX, line.len ? line.data : s->object,
+		(line.len ? line.len : strlen(s->object)) > COMMAND_MAX ? " ..." : "");
 }
 
 /* `host` is NULL for the ops repo. Heap; empty if it has no steps. */
@@ -89,18 +104,19 @@ static char *steps_of(const struct decide_review *in, const char *host)
 	CLEANUP_FREE char *last = NULL, *key = NULL;
 	struct buf text = {0};
 
-	/* Only neighbours are joined, to keep the order. */
+	/* Only neighbours are joined, to keep the order, and commands never. */
 	for (size_t i = 0; i < in->p->step_count; i++) {
 		CLEANUP_FREE char *verb =
 			str_eq(in->p->steps[i].host, host) ? verb_of(in, i) : NULL;
+		CLEANUP_FREE char *object = NULL;
 
-		if (verb && !str_eq(verb, last)) {
+		if (verb && (!str_eq(verb, last) || in->p->steps[i].argv.n)) {
 			str_set(&last, verb);
 			free(key);
 			key = xasprintf("%zu %s", i, verb);
 		}
 		if (verb)
-			groups_add(&runs, key, in->p->steps[i].object);
+			groups_add(&runs, key, object = object_of(&in->p->steps[i]));
 	}
 	for (size_t i = 0; i < runs.n; i++) {
 		CLEANUP_FREE char *objects = some_names(&runs.names[i]);
@@ -188,6 +204,12 @@ static void add_rights(struct review *v, const struct decide_review *in)
 		CLEANUP_FREE char *reason = xstrndup(risk, strcspn(risk, "\t"));
 
 		groups_add(&g, reason, risk + strlen(reason) + 1);
+	}
+	for (const struct step *s = in->p->steps; s && s < in->p->steps + in->p->step_count; s++) {
+		const char *mode = step_changes_path(s) ? strmap_get(&s->params, "mode") : NULL;
+
+		if (mode && (strtol(mode, NULL, 8) & S_IWOTH))
+			groups_add(&g, "EVERYBODY on the host can then write to it", s->object);
 	}
 	for (size_t i = 0; i < g.n; i++) {
 		CLEANUP_FREE char *objects = some_names(&g.names[i]);
@@ -277,8 +299,7 @@ static void count_warnings(
 
 static void add_risks(struct review *v, const struct decide_review *in, const struct review *steps)
 {
-	static const enum finding_state worst_first[] = {
-		FINDING_CRIT, FINDING_UNREACHABLE, FINDING_WARN, FINDING_OK};
+	static const enum finding_state worst_first[] = {FINDING_CRIT, FINDING_WARN, FINDING_OK};
 	CLEANUP(review_finish) struct review risks = {0};
 
 	add_lockout(&risks, in);
@@ -290,7 +311,6 @@ static void add_risks(struct review *v, const struct decide_review *in, const st
 	count_warnings(&risks, in, steps);
 	for (size_t i = 0; in->risks && i < in->risks->line_count; i++)
 		review_copy_line(&risks, &in->risks->lines[i]);
-	add_worst(&risks, REVIEW_RISKS, in, is_other_failure);
 	for (size_t k = 0; k < sizeof worst_first / sizeof *worst_first; k++)
 		for (size_t i = 0; i < risks.line_count; i++)
 			if (risks.lines[i].state == worst_first[k])
@@ -339,7 +359,8 @@ static void add_checked(struct review *v, const struct decide_review *in)
 				&g, "nothing but the exit status of the commands", p->hosts.v[i]);
 		else if (!proposal_verifies(p, p->hosts.v[i]) &&
 			 proposal_has_step_on(p, p->hosts.v[i]))
-			groups_add(&g, "only what each step tests itself", p->hosts.v[i]);
+			groups_add(
+				&g, "no check; each step only tests its own result", p->hosts.v[i]);
 	for (size_t i = 0; i < g.n; i++) {
 		CLEANUP_FREE char *hosts = host_names(&g.names[i], p);
 
@@ -356,7 +377,7 @@ static void group_rollback(struct groups *g, const struct decide_review *in, siz
 	CLEANUP_FREE char *index = xasprintf("%zu", i);
 
 	if (!kind || !kind->has_undo) {
-		groups_add(g, "NONE: it cannot be undone", index);
+		groups_add(g, "NONE: it is not undone", index);
 		return;
 	}
 	strs_split(&lines, in->targets[i].show ? in->targets[i].show : "", '\n');
@@ -390,7 +411,7 @@ static void name_steps(struct buf *out, const struct proposal *p, const struct s
 	buf_adds(out, ": ");
 }
 
-static void add_if_not(struct review *v, const struct decide_review *in)
+static void add_rollback(struct review *v, const struct decide_review *in)
 {
 	CLEANUP(groups_finish) struct groups g = {0};
 
@@ -402,19 +423,19 @@ static void add_if_not(struct review *v, const struct decide_review *in)
 		const char *final = shown_with_tag(g.texts.v[i], "NONE:");
 
 		name_steps(&steps, in->p, &g.names[i]);
-		review_add_key(v, "If not", SAFE_ASCII, "%s%s%s", buf_str(&steps),
+		review_add_key(v, "Rollback", SAFE_ASCII, "%s%s%s", buf_str(&steps),
 			final ? "NO WAY BACK: " : "", final ? final : g.texts.v[i]);
 		review_last(v)->state = final ? FINDING_WARN : FINDING_OK;
 	}
 	if (in->p->rollback_count)
-		review_add_key(v, "If not", SAFE_ASCII, "the steps marked \"On failure\" run");
+		review_add_key(v, "Rollback", SAFE_ASCII, "the steps marked \"On failure\" run");
 	if (in->waves && in->waves->n > 1)
-		review_add_key(v, "If not", SAFE_ASCII,
-			"of %zu waves (%s first), a failed one rolls back and stops the rest",
+		review_add_key(v, "Waves", SAFE_ASCII,
+			"%zu, %s first; a failure rolls back its wave, and stops the rest",
 			in->waves->n, in->waves->v[0].v[0]);
 	else if (in->waves && in->waves->n && in->waves->v[0].n > 1)
-		review_add_key(v, "If not", SAFE_ASCII,
-			"no waves: the steps go back and forth between hosts, so all run in this "
+		review_add_key(v, "Waves", SAFE_ASCII,
+			"none: the steps go back and forth between hosts, so all run in this "
 			"order before any host is verified");
 }
 
@@ -429,8 +450,7 @@ static void add_revert(struct review *v, const struct decide_review *in)
 	if (!final.n)
 		return;
 	name_steps(&steps, in->p, &final);
-	review_add_key(v, "Later", SAFE_ASCII, "%sit cannot be reverted after the commit",
-		buf_str(&steps));
+	review_add_key(v, "Revert", SAFE_ASCII, "%sit cannot be reverted later", buf_str(&steps));
 }
 
 void review_lead(struct review *v, const struct decide_review *in, const struct review *steps)
@@ -445,7 +465,8 @@ void review_lead(struct review *v, const struct decide_review *in, const struct 
 	add_does(v, in);
 	add_worst(v, "For", in, is_mended);
 	add_risks(v, in, steps);
+	add_worst(v, "Already", in, is_other_failure);
 	add_checked(v, in);
-	add_if_not(v, in);
+	add_rollback(v, in);
 	add_revert(v, in);
 }

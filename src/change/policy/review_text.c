@@ -145,8 +145,7 @@ static void add_boundary(struct review *v, const struct decide_review *in)
 		review_add_detail(v, "Boundary", SAFE_ASCII, "inside");
 	if (*server)
 		review_add_detail(v, "Permit", SAFE_ASCII,
-			"the server leaves it on %s, where no boundary holds its login back",
-			server);
+			"opsdeck's login on %s needs no permit from you", server);
 }
 
 static void add_policy(struct review *v, const struct verdict *verdict)
@@ -165,7 +164,7 @@ static void add_details(struct review *v, const struct decide_review *in)
 	char created[TIME_RFC3339], expires[TIME_RFC3339];
 
 	if (order)
-		review_add_detail(v, "Waves", SAFE_ASCII, "%s", order);
+		review_add_detail(v, "Order", SAFE_ASCII, "%s", order);
 	add_policy(v, in->verdict);
 	add_boundary(v, in);
 	for (size_t i = 0; i < doc_len(in->programs); i++)

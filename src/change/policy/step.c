@@ -246,8 +246,8 @@ static const struct policy_rule *find_rule(
 /* `s` is the step that is the cause, or NULL. */
 static void demand(struct verdict *v, enum action to, const struct step *s, const char *reason)
 {
-	CLEANUP_FREE char *title = s && to == ACTION_FORBID ? step_title(s) : NULL;
-	CLEANUP_FREE char *named = title ? xasprintf("`%.300s`: %s", title, reason) : NULL;
+	CLEANUP_FREE char *named =
+		s && to == ACTION_FORBID ? xasprintf("%.200s: %s", s->object, reason) : NULL;
 
 	strs_addf(&v->explain, "  built in: %s, %s", action_name(to), reason);
 	if (s && to == ACTION_TYPED)
@@ -268,7 +268,7 @@ static void judge_step(
 	name = rule ? xasprintf("rule %zu: %s", (size_t)(rule - in->policy->rules) + 1, rule->name)
 		    : xstrdup("the default");
 	if (rule && rule->action == ACTION_FORBID)
-		refusal = xasprintf("policy.yml does not allow `%.300s`", title);
+		refusal = xasprintf("policy.yml does not allow the step %.300s", title);
 	raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal);
 	if (why)
 		demand(v, ACTION_TYPED, s, why);
