@@ -42,6 +42,10 @@ for text in Does Risks Checked Rollback 'db1 docs git mail media sync web1 web2'
 	'end of change' 'e edit'; do
 	has "$screen" "$text"
 done
+has "$screen" "or + for the unchanged lines"
+
+step="with less room, the change is still on the first screen"
+run_cockpit 80x19 "wait-for operator;pane-6;wait-for P-1;top;open;wait-for read all of it first;wait-for setting 200 doubled"
 
 step="the rest is a key away"
 operate P-1 "key +;wait-for setting 195;key w;wait-for Order;key -;key w;wait-for unchanged lines"

@@ -215,7 +215,7 @@ static void build(struct app *a, struct review_page *r, struct draw *d, struct r
 	} else if (has_review) {
 		if (r->state == REVIEW_STORED && r->note)
 			text_column(&r->text, 1, AS_CRIT, r->note);
-		reviewtext_add(&r->text, &r->review, &form);
+		r->folds = reviewtext_add(&r->text, &r->review, &form);
 	} else {
 		build_summary(a, r, d);
 	}
@@ -424,14 +424,6 @@ static void crumb(void *state, struct buf *out)
 	buf_adds(out, ((const struct review_page *)state)->about.proposal);
 }
 
-static bool hides_lines(const struct review_page *r)
-{
-	for (size_t i = 0; i < r->review.line_count; i++)
-		if (r->review.lines[i].foldable)
-			return !r->form.unfolded;
-	return false;
-}
-
 static void status(struct app *a, void *state, struct buf *out)
 {
 	struct review_page *r = state;
@@ -443,7 +435,7 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, why);
 	else
 		buf_addf(out, "you have read all of it; press A to approve%s",
-			hides_lines(r) ? ", or + for the unchanged lines" : "");
+			r->folds ? ", or + for the unchanged lines" : "");
 }
 
 const struct page_class page_review = {

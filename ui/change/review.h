@@ -41,6 +41,7 @@ struct review_page {
 	bool postponed; /* ask the server as soon as that is possible */
 	struct text text;
 	struct reviewtext form;
+	bool folds;		   /* the text leaves out unchanged lines */
 	enum action_id scroll_for; /* the next draw shows what this action has brought */
 	/* Side by side it is another text, so that reading it does not count for the approval. */
 	bool sides;

@@ -106,14 +106,16 @@ static size_t add_line(struct text *t, const struct review_line *l)
 	return 1;
 }
 
-/* With the least context, there are no empty lines either. */
-static void add_folded(
+/* With the least context, there are no empty lines either. Return true if lines are folded. */
+static bool add_folded(
 	struct text *t, const struct review *whole, const struct reviewtext *how, int context)
 {
 	CLEANUP(review_finish) struct review v = {0};
-	bool roomy = context != 1;
+	bool roomy = context != 1, folds = false;
 
 	review_fold(&v, whole, context);
+	for (size_t i = 0; i < v.line_count; i++)
+		folds = folds || v.lines[i].kind == REVIEW_FOLD;
 	for (size_t i = 0, used; i < v.line_count; i += used) {
 		const struct review_line *l = &v.lines[i];
 
@@ -130,27 +132,45 @@ static void add_folded(
 		else
 			used = l->kind == REVIEW_HEAD ? add_head(t, &v, i) : add_line(t, l);
 	}
+	return folds;
 }
 
-/* The most context with which the text fits, or the usual one if it never does. */
+/* The rows up to the first added or removed line, and one more. */
+static size_t rows_to_change(const struct text *t)
+{
+	for (size_t i = 0; i < t->line_count; i++)
+		for (size_t k = 0; k < t->lines[i].span_count; k++)
+			if (t->lines[i].spans[k].role == AS_ADDED ||
+				t->lines[i].spans[k].role == AS_REMOVED)
+				return i + 2;
+	return 0;
+}
+
+/* The most context with which all of the text fits, or else its first change. */
 static int fitting_context(
 	const struct text *t, const struct review *v, const struct reviewtext *how)
 {
 	CLEANUP(text_finish) struct text trial = {0};
+	size_t rows = (size_t)how->rows;
+	int shows_change = 1;
 
 	text_init(&trial, t->measure, t->wrap);
-	for (int context = FOLD_CONTEXT; how->rows > 0 && context > 0; context--) {
+	for (int context = FOLD_CONTEXT; context > 0; context--) {
 		text_clear(&trial);
 		add_folded(&trial, v, how, context);
-		if (t->line_count + trial.line_count <= (size_t)how->rows)
+		if (t->line_count + trial.line_count <= rows)
 			return context;
-		if (trial.line_count > 3 * (size_t)how->rows)
+		if (context > shows_change && t->line_count + rows_to_change(&trial) <= rows)
+			shows_change = context;
+		if (shows_change > 1 && trial.line_count > 3 * rows)
 			break;
 	}
-	return FOLD_CONTEXT;
+	return shows_change;
 }
 
-void reviewtext_add(struct text *t, const struct review *v, const struct reviewtext *how)
+bool reviewtext_add(struct text *t, const struct review *v, const struct reviewtext *how)
 {
-	add_folded(t, v, how, how->unfolded ? -1 : fitting_context(t, v, how));
+	if (how->unfolded)
+		return add_folded(t, v, how, -1);
+	return add_folded(t, v, how, how->rows > 0 ? fitting_context(t, v, how) : FOLD_CONTEXT);
 }

@@ -17,8 +17,9 @@ struct reviewtext {
 	int rows;   /* of the screen: less context is shown if the text then fits; 0: any */
 };
 
-/* Append the review, with every line that it adds or removes, and mark the last as the end. */
-void reviewtext_add(struct text *t, const struct review *v, const struct reviewtext *how);
+/* Append the review, with every line that it adds or removes, and mark the last as the end. Return
+ * true if unchanged lines are folded. */
+bool reviewtext_add(struct text *t, const struct review *v, const struct reviewtext *how);
 /* Append the sign and value of a key or detail, without ending the line. */
 void reviewtext_value(struct text *t, const struct review_line *l);
 
