@@ -241,7 +241,9 @@ shared: |
   check_folded() {
     IFS=/ read -r removed added <"$dir/changed"
     true >>"$dir/removed"
-    [ -e "$dir/reviewed" ] && split_lines "$dir/reviewed" "$removed" && split_lines "$dir/new" "$added" &&
+    # The lines were counted in the data, so a token must not have brought further ones.
+    [ "$(wc -l <"$dir/new")" = "$(wc -l <"$dir/data")" ] &&
+      [ -e "$dir/reviewed" ] && split_lines "$dir/reviewed" "$removed" && split_lines "$dir/new" "$added" &&
       [ "$(sum <"$dir/reviewed.rest")" = "$(sum <"$dir/new.rest")" ] && is_shown "$dir/reviewed.changed" "$dir/removed" ||
       refuse "other lines would change than the review showed"
   }

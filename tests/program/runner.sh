@@ -72,7 +72,7 @@ folded()
 	state=$(printf '1 look\nfile write %s\n' "$box/long" | runner look | sed -n 's/^state //p' | base64 -d)
 	job "$1" "step file write $box/long" "state $(printf %s "$state" | sha256sum | cut -c -64)" \
 		"text salt $({ printf salt && cat "$box/long"; } | sha256sum | cut -c -64)" "changed $2" \
-		"removed $(printf '%b' "${removed-b\n}" | base64)" \
+		${fill:+"fill $fill"} "removed $(printf '%b' "${removed-b\n}" | base64)" \
 		"data $(shift 2 && printf '%s\n' "$@" | base64)"
 	start 2>&1 | sed -n 's/^output //p' | base64 -d
 	xargs <"$box/long"
@@ -85,6 +85,7 @@ for lines in 'a X c evil' 'a X c d evil' 'a X c' 'a X d c'; do
 		"refused: other lines would change than the review showed a b c d"
 done
 has "$(removed='# a comment\n' && folded other '2,2 /' a c d)" "other lines would change"
+has "$(removed='' fill='0 0 3' && folded filled '/ 3,3' '[secret-0123456789ab]' evil c d)" "other lines would change"
 job unbound "step file write $box/long" 'changed 1,9 / 1,9' "$(data x)"
 has "$(start)" "end undone"
 job sed "step file write $box/long" "changed 1w$box/x / 1" "$(data x)"

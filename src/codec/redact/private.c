@@ -235,7 +235,7 @@ bool file_redacts_exactly(const struct redact *r, const char *path, const char *
 		CLEANUP_FREE char *token = xstrndup(at, REDACT_TOKEN_LEN);
 		const char *value = strmap_get(&values, token);
 
-		if (!value || strchr(value, '\n'))
+		if (!value || strpbrk(value, "\r\n"))
 			return false;
 		buf_addf(&filled, "%.*s%s", (int)(at - done), done, value);
 	}

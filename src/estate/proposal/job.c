@@ -305,7 +305,8 @@ int job_check_review(const struct job *j, const struct review *v, const struct s
 		while (at < v->line_count && (used[at] || !is_head_of(&v->lines[at], j, s)))
 			at++;
 		if (at >= v->line_count || !fills_tokens(s) || !binds_folds(v, at + 1, s) ||
-			(s->has_data && !shows_data(v, at + 1, s, secrets)))
+			((s->has_data || str_starts(s->words, "file ")) &&
+				!shows_data(v, at + 1, s, secrets)))
 			return err_set(e, ERR_REFUSED,
 				"the server asks for a permit for something that the review did "
 				"not show (%.64s: %.200s): do not trust this server",

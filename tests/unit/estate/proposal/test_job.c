@@ -70,6 +70,7 @@ static void only_what_was_shown_passes(void **state)
 		{"shown text that is overwritten", START APP("0 0 4"), -1},
 		{"other content", START MOTD "data YQpjCg==\n", -1},
 		{"less content", START MOTD "data YQo=\n", -1},
+		{"a copy in place of the content", START MOTD, -1},
 		{"no content", START MOTD "data \n", -1},
 		{"another argument", START ID "data L3Vzci9iaW4vaWQgLXUK\n", -1},
 		{"another param", START STEP("file write /etc/motd mode=0666") "data YQpiCg==\n",
