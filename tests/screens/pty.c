@@ -153,6 +153,8 @@ static void terminal_types(void)
 		finish(&r);
 	}
 	begin(&r, "sixteen", NULL, 80, 24); /* from pty.sh */
+	drawn(&r);
+	type(&r, "\033]11;rgb:0/0/0\a", strlen("\033]11;rgb:0/0/0\a"));
 	expect(await(&r, "\033[90m") && await(&r, "\033[91m"), "no grey or bright red", "sixteen");
 	type(&r, "q", 1);
 	leaves_clean(&r, "sixteen", true);

@@ -245,7 +245,7 @@ static void a_view_goes_to_a_doc_and_back(void **state)
 	struct doc *d;
 
 	(void)state;
-	review_add(&v, REVIEW_TITLE, "put it back");
+	review_add(&v, REVIEW_HEAD, "put it back");
 	review_addn(&v, REVIEW_ADDED, 0, 7, "xy", 1);
 	d = review_to_doc(&v);
 	if (review_from_doc(&back, d, &e))
