@@ -123,11 +123,8 @@ static int by_change(const void *a, const void *b)
 	return order ? order : strcmp(x->host, y->host);
 }
 
-/* The order puts a file that differs on one host next to the same file of the others. */
-static void add_paths(struct review *v, struct adopt *a)
+static void add_paths(struct review *v, const struct adopt *a)
 {
-	if (a->file_count)
-		qsort(a->files, a->file_count, sizeof *a->files, by_change);
 	for (size_t i = 0, n; i < a->file_count; i += n) {
 		const struct adopted *f = &a->files[i];
 
@@ -284,6 +281,10 @@ static void answer_review(struct adopt *a)
 	CLEANUP(review_finish) struct review v = {0};
 	struct doc *answer;
 
+	/* Hosts answer in any order. This one puts a file that differs on one host next to the same
+	 * file of the others. */
+	if (a->file_count)
+		qsort(a->files, a->file_count, sizeof *a->files, by_change);
 	if (a->file_count)
 		review_add_key(&v, "Does", SAFE_ASCII,
 			"commit what the hosts have now as their reference (%zu file%s), so "
