@@ -62,7 +62,7 @@ refused 5 "lets others in" "$opsdeck" proposal review "$id"
 printf 'KEY="one\nTZ=inner\nend"\n' >>"$box/app.env"
 change "{file: $box/app.env, do: set, host: a, content: TZ=UTC}"
 has "$view" "a change of its private content"
-is "$(grep TZ "$box/app.env" | xargs)" "TZ=inner TZ=UTC"
+is "$(grep ^TZ= "$box/app.env" | xargs)" "TZ=inner TZ=UTC"
 
 step="a file cannot have a secret that the boundary does not give it"
 id=$(propose "{title: t, reason: r, steps: [{file: $box/leak, host: a, content: \"[secret:db]\"}]}")
