@@ -315,8 +315,8 @@ static size_t fitting_bytes(const char *s, size_t cells, bool prose)
 	return at;
 }
 
-/* Wrap here, and begin each further row with `more`. If the terminal wrapped, a text could fill its
- * row and go on with what looks like a line of ours. */
+/* Wrap the text, and begin each further row with `more`. If the terminal wrapped it, a padded text
+ * could imitate a line of the summary. */
 static void add_wrapped(struct buf *text, const char *first, const char *more, const char *s,
 	size_t width, bool prose)
 {
